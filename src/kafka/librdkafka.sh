@@ -2,24 +2,32 @@
 # Builds librdkafka into a folder, once, for all MODEs and compilers:
 #
 #	librdkafka.sh DIR [SOURCE]
+#	librdkafka.sh --check-system    only tells whether kchaos can use the system's library; also on macOS
 #
-# SOURCE is a folder, a tarball or the URL of one. Without it the source comes from the npm package that is
-# pinned below, where there is npm, else from Debian's next release, by apt and with its signatures checked.
-# Where neither can be had, DIR leads to the system's librdkafka. Up to date: silent.
+# SOURCE is a folder, a tarball or the URL of one. Without it the source is the first that can be had of: the
+# release archive (LIBRDKAFKA_URL names a mirror, LIBRDKAFKA_SHA256 another checksum), the npm package of its authors,
+# and the source package of Debian's next release. With none of them, DIR leads to the system's library.
+# Up to date: silent.
 #
-# DIR then has include/, LICENSES.txt (of a library built here), and what to link with, as arguments for the
-# linker: libs (static), and libs-shared, since ThreadSanitizer tells the library by its file. Exit 3: it
-# cannot be built.
+# DIR then has include/, source.tar.gz and LICENSES.txt (of a library downloaded and built here), and what to link
+# with, as arguments for the linker: libs (static), and libs-shared, since ThreadSanitizer tells the library by its
+# file. Exit 3: there is no library that kchaos can use.
 set -euo pipefail
 
-# librdkafka 2.16.0, in a package of its own authors, and the checksum of the file that npm gets.
-readonly package=@confluentinc/kafka-javascript@1.11.1
-readonly checksum=9cd471605c9704625581c3b71d56d0d2af20793ef0d51a9a79549b654332716b
+readonly release=2.16.0
+readonly url=${LIBRDKAFKA_URL:-https://github.com/confluentinc/librdkafka/archive/refs/tags/v$release.tar.gz}
+# Homebrew's formula has the same.
+readonly checksum=${LIBRDKAFKA_SHA256:-e6b61de61d3282879a88e4ee3d9f634a8b05bf78a9198dfc25c4820c0c9ed231}
+readonly npm_package=@confluentinc/kafka-javascript@1.11.1
+readonly npm_checksum=9cd471605c9704625581c3b71d56d0d2af20793ef0d51a9a79549b654332716b
 readonly keyring=/usr/share/keyrings/debian-archive-keyring.gpg
+readonly oldest=2.0.0 # the first with rd_kafka_conf_set_resolve_cb()
+# Without --enable, configure leaves out silently what it finds no headers for.
+options=(--enable-ssl --enable-zlib --enable-zstd --disable-curl --disable-gssapi --disable-lz4-ext --disable-syslog)
 
 readonly dir=${1:?usage: $0 DIR [SOURCE]} given=${2:-}
-work=$(realpath -m "$dir/work")
-readonly work log=$dir/log
+readonly log=$dir/log archive=$dir/source.tar.gz
+work=
 
 say() { printf 'librdkafka: %s\n' "$*" >&2; }
 
@@ -30,10 +38,25 @@ fail() {
 
 has() { command -v "$1" >/dev/null 2>&1; }
 
+unpack() { tar -xzf "$1" -C "$work/source" && mv "$1" "$archive"; }
+
+# unpack_checked FILE SHA256 WHAT : a wrong checksum is told to the user (3), not only to the log
+unpack_checked() {
+	if ! echo "$2  $1" | sha256sum -c -; then
+		say "$3 is not used: its SHA-256 is not $2" 2>&3
+		return 1
+	fi
+	unpack "$1"
+}
+
+download() { curl -fsSL --connect-timeout 10 --speed-limit 1000 --speed-time 30 -o "$work/download" "$1"; }
+
+from_release() { download "$url" && unpack_checked "$work/download" "$checksum" "the release archive"; }
+
 from_npm() {
-	has npm || return 1
-	npm pack "$package" --ignore-scripts --pack-destination "$work" --fetch-retries=1 --fetch-timeout=20000 </dev/null &&
-		echo "$checksum  $(echo "$work"/*.tgz)" | sha256sum -c - && tar -xzf "$work"/*.tgz -C "$work/source"
+	has npm || { echo "there is no npm" && return 1; }
+	npm pack "$npm_package" --ignore-scripts --loglevel=warn --pack-destination "$work" --fetch-retries=1 --fetch-timeout=20000 </dev/null &&
+		unpack_checked "$work"/*.tgz $npm_checksum "the npm package"
 }
 
 # apt with sources, lists and cache of its own: the machine's stay as they are.
@@ -44,7 +67,10 @@ private_apt() {
 
 from_debian() {
 	local mirror
-	if ! has apt-get || [ ! -e $keyring ]; then return 1; fi
+	if ! has apt-get || [ ! -e $keyring ]; then
+		echo "there is no apt with Debian's keyring"
+		return 1
+	fi
 	# shellcheck disable=SC2016 # apt's variables
 	mirror=$(apt-get indextargets --format '$(LABEL) $(REPO_URI)' 'Created-By: Packages' | sed -n 's/^Debian //p' | head -n 1)
 	if [ -z "$mirror" ]; then
@@ -55,12 +81,12 @@ from_debian() {
 	printf 'Types: deb-src\nURIs: %s\nSuites: testing\nComponents: main\nSigned-By: %s\n' "$mirror" $keyring \
 		>"$work/debian.sources"
 	private_apt update && (cd "$work" && private_apt source --download-only librdkafka) &&
-		tar -xzf "$work"/librdkafka_*.orig.tar.gz -C "$work/source"
+		unpack "$work"/librdkafka_*.orig.tar.gz
 }
 
 from_given() {
 	case $given in
-	*://*) curl -fsSL --connect-timeout 20 -o "$work/given" "$given" && tar -xf "$work/given" -C "$work/source" ;;
+	*://*) download "$given" && tar -xf "$work/download" -C "$work/source" ;;
 	*)
 		if [ -d "$given" ]; then
 			tar -C "$given" --exclude=.git --exclude='*.o' -cf - . | tar -C "$work/source" -xf -
@@ -91,8 +117,8 @@ compile() (
 	unset MAKEFLAGS MFLAGS MAKELEVEL CPPFLAGS LDFLAGS
 	export CC=cc CXX=cc CFLAGS=-g0
 	cd "$1" &&
-		./configure --disable-curl --disable-gssapi --disable-lz4-ext --disable-syslog </dev/null &&
-		make -j"$(nproc)" -C src librdkafka.a
+		./configure "${options[@]}" </dev/null &&
+		make -j"$(getconf _NPROCESSORS_ONLN)" -C src librdkafka.a
 )
 
 link_shared() {
@@ -118,43 +144,89 @@ keep() {
 
 build() {
 	local source
-	source=$(unpacked) || return 1
+	source=$(unpacked) || fail "there is no librdkafka in ${given:-$archive}: it has no src/rdkafka.h"
 	echo "  BUILD librdkafka $(version_of "$source"), once; this takes a minute or two"
-	{ compile "$source" && keep "$source"; } >>"$log" 2>&1
+	{ compile "$source" && keep "$source"; } >>"$log" 2>&1 ||
+		fail "cannot build it, see $log; next step: make setup names missing headers (OpenSSL, zlib, zstd), or make LIBRDKAFKA=system"
+}
+
+# Only the library itself knows what it was built with.
+system_features() (
+	scratch=$(mktemp -d)
+	trap 'rm -rf "$scratch"' EXIT
+	cat >"$scratch/features.c" <<-'END'
+		#include <librdkafka/rdkafka.h>
+		#include <stdio.h>
+		int main(void)
+		{
+			char text[512] = "";
+			size_t size = sizeof(text);
+
+			rd_kafka_conf_get(rd_kafka_conf_new(), "builtin.features", text, &size);
+			return puts(text) < 0;
+		}
+	END
+	# shellcheck disable=SC2046 # several
+	cc -o "$scratch/features" "$scratch/features.c" $(pkg-config --cflags --libs rdkafka) && "$scratch/features"
+)
+
+# Prints why kchaos cannot use the system's library; nothing if it can.
+system_defect() {
+	local version features feature lacks=
+	if ! version=$(pkg-config --modversion rdkafka 2>/dev/null); then
+		echo "the system has no librdkafka with headers"
+	elif ! pkg-config --atleast-version=$oldest rdkafka; then
+		echo "the system's $version is too old: kchaos needs $oldest or newer"
+	elif ! features=$(system_features); then
+		echo "a program with the system's $version cannot be built or started"
+	else
+		for feature in ssl gzip zstd; do
+			[[ ,$features, == *,$feature,* ]] || lacks="$lacks $feature"
+		done
+		[ -z "$lacks" ] || echo "the system's $version was built without$lacks"
+	fi
+}
+
+check_system() {
+	local defect next="'make LIBRDKAFKA=' builds $release"
+	[ "$(uname -s)" != Darwin ] || next="brew install librdkafka"
+	defect=$(system_defect)
+	[ -z "$defect" ] || fail "$defect; next step: $next"
 }
 
 use_system() {
-	pkg-config --exists rdkafka ||
-		fail "cannot build a current one, see $log, and the system has none; next step: make setup"
-	say "cannot build a current one, see $log: using the system's $(pkg-config --modversion rdkafka); to try again: rm -r $dir"
+	local defect cause
+	cause="cannot download $release ($(head -n 1 "$log"); more in $log)"
+	defect=$(system_defect)
+	[ -z "$defect" ] ||
+		fail "$cause, and $defect; next step: check the network, install npm as a second way, or make LIBRDKAFKA=TARBALL"
+	say "$cause: using the system's $(pkg-config --modversion rdkafka); to try again: rm -r $dir"
 	mkdir -p "$dir/include"
 	ln -sfn "$(pkg-config --variable=includedir rdkafka)/librdkafka" "$dir/include/librdkafka"
 	pkg-config --libs rdkafka | tee "$dir/libs-shared" >"$dir/libs"
 }
 
-build_given() {
-	from_given >>"$log" 2>&1 || fail "cannot get $given: $(head -n 1 "$log")"
-	unpacked >/dev/null || fail "there is no librdkafka in $given: it has no src/rdkafka.h"
-	build || fail "cannot build $given, see $log; next step: make without LIBRDKAFKA takes the usual one"
-}
-
 main() {
-	local wanted=${given:-$package}
+	local wanted="${given:-$checksum} ${options[*]}"
 	mkdir -p "$dir"
+	work=$(cd "$dir" && pwd)/work
 	# Two makes at once, such as those of two MODEs, build it once.
 	exec 9>"$dir/lock"
-	flock 9
+	if has flock; then flock 9; fi
 	if [ -e "$dir/libs" ] && [ "$(cat "$dir/wanted" 2>/dev/null)" = "$wanted" ]; then return; fi
 	rm -rf "$work" "$dir"/{include,libs,libs-shared,LICENSES.txt}
 	mkdir -p "$work/source"
 	: >"$log"
 	if [ -n "$given" ]; then
-		build_given
-	elif ! { { from_npm || from_debian; } >>"$log" 2>&1 && build; }; then
+		from_given >>"$log" 2>&1 || fail "cannot get $given: $(head -n 1 "$log")"
+		build
+	elif { from_release || from_npm || from_debian; } 3>&2 >>"$log" 2>&1; then
+		build
+	else
 		use_system
 	fi
 	echo "$wanted" >"$dir/wanted"
 	rm -rf "$work"
 }
 
-main
+if [ "$1" = --check-system ]; then check_system; else main; fi
