@@ -8,6 +8,7 @@
 #include "docker/inside.h"
 #include "docker/streams.h"
 #include "fake_engine.h"
+#include "proc.h"
 #include "scratch.h"
 #include "unit.h"
 
@@ -269,6 +270,9 @@ static Suite *docker_ssh_suite(void)
 	Suite *s = suite_create("docker_ssh");
 	TCase *tc = tcase_create("ssh");
 
+	suite_add_tcase(s, tc);
+	if (!unit_has_proc())
+		return s;
 	tcase_set_timeout(tc, 30);
 	tcase_add_loop_test(tc, calls_go_through_one_ssh_and_leave_nothing_behind, 0,
 			    (int)ARRAY_LEN(ways));
@@ -276,7 +280,6 @@ static Suite *docker_ssh_suite(void)
 	tcase_add_test(tc, a_missing_ssh_is_said_to_be_missing);
 	tcase_add_test(tc, a_call_that_is_given_up_ends_its_ssh);
 	tcase_add_test(tc, streams_go_through_an_ssh_each);
-	suite_add_tcase(s, tc);
 	return s;
 }
 

@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "fault/host.h"
+#include "proc.h"
 #include "unit.h"
 
 #include <errno.h>
@@ -212,8 +213,10 @@ static Suite *host_suite(void)
 	tcase_add_test(tc, what_takes_too_long_is_killed_with_all_its_children);
 	tcase_add_test(tc, an_interrupted_run_kills_it_at_once);
 	tcase_add_test(tc, what_is_left_in_the_background_goes_on);
-	tcase_add_test(tc, signals_work_as_usual_in_it);
-	tcase_add_test(tc, no_file_of_ours_is_open_in_it);
+	if (unit_has_proc()) {
+		tcase_add_test(tc, signals_work_as_usual_in_it);
+		tcase_add_test(tc, no_file_of_ours_is_open_in_it);
+	}
 	suite_add_tcase(s, tc);
 	return s;
 }

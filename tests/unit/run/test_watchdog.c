@@ -1,3 +1,4 @@
+#include "proc.h"
 #include "run/watchdog.h"
 #include "scratch.h"
 #include "unit.h"
@@ -302,7 +303,8 @@ static Suite *watchdog_suite(void)
 	tcase_add_test(tc, before_there_is_a_project_it_goes_without_a_word);
 	tcase_add_test(tc, what_it_says_is_in_the_run_directory_too);
 	tcase_add_test(tc, without_room_for_its_pipe_it_says_so);
-	tcase_add_test(tc, signals_do_not_end_it);
+	if (unit_has_proc())
+		tcase_add_test(tc, signals_do_not_end_it);
 	tcase_add_test(tc, started_without_standard_files_it_works_all_the_same);
 	tcase_add_test(tc, without_a_watchdog_everything_is_accepted);
 	suite_add_tcase(s, tc);
