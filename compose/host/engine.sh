@@ -1,6 +1,6 @@
 #!/bin/bash
-# Makes sure that a Docker engine answers: the one of DOCKER_HOST, else the one behind
-# /var/run/docker.sock; if none does and we are root, starts one (and installs it first if needed).
+# Makes sure that the engine answers which `docker` uses: that of DOCKER_HOST or of a context, else the one behind
+# /var/run/docker.sock. Only this last one is started (and installed first if needed), by root on Linux.
 # Silent when an engine answers. Exit 3: none does and none could be started.
 set -euo pipefail
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
@@ -17,21 +17,41 @@ fail() {
 	exit 3
 }
 
-answers() {
-	local host=${DOCKER_HOST:-unix://$socket}
-	if [[ $host = unix://* ]] && command -v curl >/dev/null; then
-		curl -sf --max-time 5 --unix-socket "${host#unix://}" http://localhost/_ping
-	else
-		timeout 10 docker -H "$host" version
-	fi >/dev/null 2>&1
+# Prints docker's error. macOS has no timeout(1).
+ask() {
+	local deadline=$((SECONDS + 10)) pid
+	{ exec docker version >/dev/null; } 2>&1 &
+	pid=$!
+	while kill -0 $pid 2>/dev/null; do
+		if [ $SECONDS -ge $deadline ]; then
+			kill -KILL $pid
+			echo "no answer"
+			break
+		fi
+		sleep 0.05
+	done
+	wait $pid 2>/dev/null
 }
 
-# For a caller who may not use the socket the engine is there, only not for him.
-explain_refusal() {
-	if [ -S "$socket" ] && [ ! -w "$socket" ]; then
-		fail "cannot use the engine at $socket: permission denied; next step: run as root or join the group docker"
+answers() { ask >/dev/null; }
+
+# fail_unless_ours CAUSE : a second daemon does not help who has chosen another engine, or may not use this one.
+fail_unless_ours() {
+	local context
+	if [ -n "${DOCKER_HOST:-}" ]; then
+		fail "cannot reach the engine at DOCKER_HOST=$DOCKER_HOST: $1; next step: start it, or unset DOCKER_HOST"
 	fi
-	fail "cannot reach an engine at $socket and not root: next step: start Docker (sudo $here/engine.sh) or set DOCKER_HOST"
+	context=${DOCKER_CONTEXT:-$(docker context inspect -f '{{.Name}}' 2>/dev/null || docker context show 2>/dev/null || true)}
+	context=${context//$'\n'/}
+	if [ "${context:-default}" != default ]; then
+		fail "cannot reach the engine of the Docker context '$context': $1; next step: start it, or choose another of 'docker context ls'"
+	elif [ "$(uname -s)" != Linux ]; then
+		fail "cannot reach an engine: $1; next step: start Docker Desktop, or another program that provides one"
+	elif [[ $1 == *"permission denied"* ]]; then
+		fail "cannot use the engine at $socket: permission denied; next step: sudo usermod -aG docker $(id -un), and log in again"
+	elif [ "$(id -u)" != 0 ]; then
+		fail "cannot reach an engine at $socket and not root: next step: start Docker (sudo $here/engine.sh) or set DOCKER_HOST"
+	fi
 }
 
 # A pid file counts only while its process is the program that wrote it: after a reboot or in a
@@ -101,12 +121,11 @@ start_locked() {
 }
 
 main() {
-	if answers; then return; fi
-	if [ -n "${DOCKER_HOST:-}" ]; then
-		fail "cannot reach the engine at DOCKER_HOST=$DOCKER_HOST: no answer; next step: start it, or unset DOCKER_HOST"
-	fi
-	if [ "$(id -u)" != 0 ]; then explain_refusal; fi
+	local cause
 	"$here/packages.sh" engine
+	if cause=$(ask); then return; fi
+	fail_unless_ours "${cause##*$'\n'}"
+	"$here/packages.sh" daemon
 	exec 9>/var/run/kchaos-engine.lock
 	flock 9
 	if answers; then return; fi

@@ -1,17 +1,70 @@
 #!/bin/bash
 # Makes sure that what a group of tasks needs is installed:
 #
-#	packages.sh build|engine|image|helper|lint|fuzz|witness|ssh|ci|page|browser|writeup|package|shells|hosts ...
+#	packages.sh GROUP...    one of the functions group_* below, such as build, engine, test or lint
+#	packages.sh --python    prints the first python3 of the PATH that has the modules of the tests
 #
 # A need counts as met however the tool got here (a probe, not a package name), so nothing is
 # installed over a hand-made set-up. Nothing missing: silent. Otherwise, as root on a system with
-# apt, the missing ones are installed; else the command to run is printed. Exit 3: cannot.
+# apt, the missing ones are installed; else one line has the command for apt, dnf or Homebrew. Exit 3: cannot.
 set -euo pipefail
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
+
+# Packages go by Debian's names. Those that Fedora or Homebrew call otherwise; "-": there is none.
+readonly other_names='
+bsdextrautils         util-linux              util-linux
+busybox-static        busybox                 -
+clang                 clang                   llvm
+clang-format          clang-tools-extra       clang-format
+clang-tidy            clang-tools-extra       llvm
+check                 check-devel             check
+cmark-gfm             -                       cmark-gfm
+default-jdk-headless  java-devel              openjdk
+docker-cli            docker-cli              docker
+docker.io             moby-engine             -
+dpkg-dev              dpkg-dev                dpkg
+fonts-dejavu-core     dejavu-sans-fonts       font-dejavu
+gnuplot-nox           gnuplot                 gnuplot
+iproute2              iproute                 -
+iptables              iptables-nft            -
+iputils-ping          iputils                 -
+libc6-dev             glibc-devel             -
+libclang-rt-dev       compiler-rt             llvm
+libcurl4-openssl-dev  libcurl-devel           curl
+libjansson-dev        jansson-devel           jansson
+librdkafka-dev        librdkafka-devel        librdkafka
+libssl-dev            openssl-devel           openssl@3
+libxml2-utils         libxml2                 libxml2
+libyaml-dev           libyaml-devel           libyaml
+libzstd-dev           libzstd-devel           zstd
+lintian               -                       -
+mmdebstrap            -                       -
+npm                   npm                     node
+openssh-client        openssh-clients         openssh
+openssh-server        openssh-server          openssh
+perl                  perl-Test-Harness       perl
+pkg-config            pkgconf-pkg-config      pkgconf
+procps                procps-ng               -
+python3-jsonschema    python3-jsonschema      -
+python3-yaml          python3-pyyaml          -
+shellcheck            ShellCheck              shellcheck
+uidmap                shadow-utils            -
+xz-utils              xz                      xz
+zlib1g-dev            zlib-devel              zlib
+'
 
 missing=()
 
 say() { printf 'packages: %s\n' "$*" >&2; }
+
+fail() {
+	say "$*"
+	exit 3
+}
+
+is_linux() { [ "$(uname -s)" = Linux ]; }
+
+is_root() { [ "$(id -u)" = 0 ]; }
 
 has() { command -v "$1" >/dev/null 2>&1; }
 
@@ -22,29 +75,38 @@ need() {
 	"$@" >/dev/null 2>&1 || missing+=("$package")
 }
 
-# All libraries at once: one process instead of eight when nothing is missing. zlib and libzstd are for the
-# librdkafka that is built here (src/kafka/librdkafka.sh).
+# libraries PACKAGE:MODULE...
 libraries() {
 	local pair
-	local all=(librdkafka-dev:rdkafka zlib1g-dev:zlib libzstd-dev:libzstd libcurl4-openssl-dev:libcurl
-		libjansson-dev:jansson libyaml-dev:yaml-0.1 libssl-dev:openssl check:check)
-	pkg-config --exists "${all[@]#*:}" 2>/dev/null && return
-	for pair in "${all[@]}"; do
+	for pair in "$@"; do
 		need "${pair%%:*}" pkg-config --exists "${pair#*:}"
 	done
 }
 
-engine_answers() {
-	local host=${DOCKER_HOST:-unix:///var/run/docker.sock}
-	case $host in
-	unix://*) curl -sf --max-time 5 --unix-socket "${host#unix://}" http://localhost/_ping ;;
-	*) timeout 10 docker -H "$host" version ;;
-	esac >/dev/null 2>&1
+# python_with CODE : prints the first python3 that can run it. That of a venv does not see the system's packages.
+python_with() {
+	local python
+	while read -r python; do
+		if "$python" -c "$1" </dev/null 2>/dev/null; then echo "$python" && return; fi
+	done <<<"$(type -ap python3)"
+	return 1
+}
+
+tests_python() { python_with 'import yaml; from jsonschema import Draft202012Validator'; }
+
+python_modules() {
+	need python3 has python3
+	if tests_python >/dev/null; then return; fi
+	if ! is_linux || python_with 'import yaml, jsonschema' >/dev/null; then
+		fail "the tests need jsonschema 4 or newer, which this system has no package of; run in a venv: python3 -m pip install -U pyyaml jsonschema"
+	fi
+	need python3-yaml /usr/bin/python3 -c 'import yaml'
+	missing+=(python3-jsonschema)
 }
 
 # Debian 12 has the client inside docker.io, later ones apart.
 client_package() {
-	if has apt-cache && [ -n "$(apt-cache search --names-only '^docker-cli$' 2>/dev/null)" ]; then
+	if ! has apt-cache || [ -n "$(apt-cache search --names-only '^docker-cli$' 2>/dev/null)" ]; then
 		echo docker-cli
 	else
 		echo docker.io
@@ -56,41 +118,64 @@ clang_runtime() { compgen -G "$(clang -print-resource-dir)/lib/*/libclang_rt.fuz
 # The sanitizers' and fuzzer's runtime is a package named after clang's version.
 clang_runtime_package() {
 	local version
+	if ! has apt-cache; then echo libclang-rt-dev && return; fi
 	version=$(clang -dumpversion 2>/dev/null || apt-cache depends clang 2>/dev/null | grep -om1 'clang-[0-9]*' || true)
 	version=${version#clang-}
 	echo "libclang-rt-${version%%.*}-dev"
 }
 
+c_headers() { cc -E - <<<'#include <stdio.h>'; }
+
+# On Linux librdkafka is downloaded and built (src/kafka/librdkafka.sh), elsewhere it is the system's.
 group_build() {
 	need make has make
-	need gcc has gcc
-	need libc6-dev test -e /usr/include/stdio.h
+	need gcc has cc
+	need libc6-dev c_headers
 	need pkg-config has pkg-config
-	libraries
+	libraries libcurl4-openssl-dev:libcurl libjansson-dev:jansson libyaml-dev:yaml-0.1 libssl-dev:openssl
+	if is_linux && [ "${LIBRDKAFKA:-}" != system ]; then
+		need curl has curl
+		libraries zlib1g-dev:zlib libzstd-dev:libzstd
+	else
+		libraries librdkafka-dev:rdkafka
+	fi
 }
 
-# A running engine needs neither a daemon nor packet filtering of ours, only the client.
+group_unit() { libraries check:check; }
+
+# The client; where there is no sign of Docker at all, the daemon too.
 group_engine() {
-	has docker || missing+=("$(client_package)")
-	if has dockerd && has iptables && has curl; then return; fi
-	if engine_answers; then return; fi
+	if has docker; then return; fi
+	missing+=("$(client_package)")
+	if is_linux && [ -z "${DOCKER_HOST:-}" ] && [ ! -e /var/run/docker.sock ]; then group_daemon; fi
+}
+
+group_daemon() {
 	need docker.io has dockerd
 	need iptables has iptables
-	need curl has curl
+}
+
+# All that `make test` needs.
+group_test() {
+	local group
+	for group in build unit engine witness ci shells writeup; do "group_$group"; done
 }
 
 group_image() {
 	need mmdebstrap has mmdebstrap
 	need maven has mvn
-	need default-jre-headless has java
+	need default-jdk-headless has jlink
 }
 
+# Without root, mmdebstrap works in a user namespace.
 group_helper() {
 	need mmdebstrap has mmdebstrap
+	is_root || need uidmap has newuidmap
 }
 
 group_lint() {
 	local tool
+	group_unit
 	for tool in clang clang-tidy clang-format cppcheck shellcheck; do
 		need "$tool" has "$tool"
 	done
@@ -104,11 +189,12 @@ group_fuzz() {
 group_witness() {
 	need kcat has kcat
 	need jq has jq
-	need python3 has python3
+	need xz-utils has xz
+	need procps has pgrep
+	need openssl has openssl
 	need mandoc has mandoc
 	need bsdextrautils has col
-	need python3-yaml python3 -c "import yaml"
-	need python3-jsonschema python3 -c "from jsonschema import Draft202012Validator"
+	python_modules
 }
 
 # An sshd to be started at a port of a test's own; Debian starts the usual one, too, where there is a service manager.
@@ -117,13 +203,10 @@ group_ssh() {
 	need openssh-server has sshd
 }
 
-# A python3 that is not the system's does not see its packages.
-yaml_reader() { python3 -c 'import yaml' || /usr/bin/python3 -c 'import yaml'; }
-
 group_ci() {
 	need libxml2-utils has xmllint
-	need python3 has python3
-	need python3-yaml yaml_reader
+	need perl has prove
+	python_modules
 }
 
 # Half a gigabyte where neither is there: only for those who ask for it.
@@ -165,9 +248,8 @@ group_package() {
 
 # Three engines of its own on one machine (tests/hosts/bed.sh), and what looks at them.
 group_hosts() {
-	need docker.io has dockerd
-	has docker || missing+=("$(client_package)")
-	need iptables has iptables
+	group_engine
+	group_daemon
 	need iproute2 has ip
 	need openssl has openssl
 	need busybox-static has busybox
@@ -175,18 +257,48 @@ group_hosts() {
 	need kcat has kcat
 }
 
+# An engine of its own for an ordinary user (tests/user/run.sh).
+group_user() {
+	group_daemon
+	need iproute2 has ip
+	need git has git
+	need jq has jq
+	need python3 has python3
+}
+
+once_each() { printf '%s\n' "$@" | LC_ALL=C sort -u | xargs; }
+
+# command_line COLUMN COMMAND : the command with the missing packages, as that column of other_names has them
+command_line() {
+	local package name known='' unknown=''
+	for package in $(once_each "${missing[@]}"); do
+		name=$(awk -v package="$package" -v column="$1" '$1 == package { print $column }' <<<"$other_names")
+		if [ "$name" = - ]; then unknown="$unknown $package"; else known="$known ${name:-$package}"; fi
+	done
+	# shellcheck disable=SC2086 # package names hold no blanks
+	echo "${known:+$2 $(once_each $known)}${unknown:+ # and from elsewhere, by their names in Debian:$unknown}"
+}
+
+advice() {
+	local apt dnf brew
+	apt=$(command_line 1 "sudo apt-get install -y --no-install-recommends")
+	dnf=$(command_line 2 "sudo dnf install -y")
+	brew=$(command_line 3 "brew install")
+	if has apt-get; then
+		echo "run: $apt"
+	elif has dnf; then
+		echo "run: $dnf"
+	elif ! is_linux; then
+		echo "run: $brew"
+	else
+		echo "run this system's equivalent of '$apt', '$dnf' or '$brew'"
+	fi
+}
+
 install() {
 	local names log
-	names=$(printf '%s\n' "${missing[@]}" | sort -u | tr '\n' ' ')
-	names=${names% }
-	if ! has apt-get; then
-		say "cannot install: no apt-get here; install what these Debian packages hold, then try again: $names"
-		exit 3
-	fi
-	if [ "$(id -u)" != 0 ]; then
-		say "cannot install: not root; run: sudo apt-get install -y --no-install-recommends $names"
-		exit 3
-	fi
+	if ! has apt-get || ! is_root; then fail "some are missing; $(advice)"; fi
+	names=$(once_each "${missing[@]}")
 	say "installing $names"
 	log=$(mktemp)
 	# One vendor's broken source must not stop the rest: what matters is the install.
@@ -194,8 +306,7 @@ install() {
 	if ! { apt-get -q update || true; apt_install $names; } >"$log" 2>&1; then
 		tail -n 15 "$log" >&2
 		rm -f "$log"
-		say "cannot install $names: see apt's words above; next step: apt-get update, then try again"
-		exit 3
+		fail "cannot install $names: see apt's words above; next step: apt-get update, then try again"
 	fi
 	rm -f "$log"
 }
@@ -208,13 +319,13 @@ apt_install() {
 
 main() {
 	local group
-	if [ $# = 0 ]; then
-		say "which? usage: packages.sh build|engine|image|helper|lint|fuzz|witness|ssh|ci|page|browser|writeup|package|shells|hosts ..."
-		exit 2
+	if [ "${1:-}" = --python ]; then
+		tests_python
+		return
 	fi
-	for group in "$@"; do
+	for group in "${@:-}"; do
 		if ! declare -F "group_$group" >/dev/null; then
-			say "no group \"$group\"; there are: build engine image helper lint fuzz witness ssh ci page browser writeup package shells hosts"
+			say "no group \"$group\"; there are: $(declare -F | sed -n 's/.* group_//p' | xargs)"
 			exit 2
 		fi
 		"group_$group"

@@ -14,7 +14,8 @@ version=$(cat "$here/VERSION")
 readonly here version
 readonly default=apache/kafka:$version
 readonly wanted=${KAFKA_IMAGE:-$default}
-readonly built=kchaos/kafka:${wanted#apache/kafka:}
+readonly tag=${wanted##*:}
+readonly built=kchaos/kafka:$tag
 readonly patience=20 limit=900
 
 say() { printf 'image: %s\n' "$*" >&2; }
@@ -28,14 +29,16 @@ is_present() { docker image inspect "$1" >/dev/null 2>&1; }
 
 # The first line comes once the registry has answered; a pull without it hangs on the network.
 pull() {
-	local log=$1 deadline=$((SECONDS + patience)) pid
-	timeout "$limit" docker pull "$wanted" >"$log" 2>&1 &
+	local log=$1 start=$SECONDS allowed=$patience pid
+	docker pull "$wanted" >"$log" 2>&1 &
 	pid=$!
+	trap 'kill $pid 2>/dev/null; rm -f "$log"; exit 130' INT TERM HUP
 	while kill -0 "$pid" 2>/dev/null; do
-		if [ ! -s "$log" ] && [ $SECONDS -ge $deadline ]; then
+		if [ -s "$log" ]; then allowed=$limit; fi
+		if [ $((SECONDS - start)) -ge $allowed ]; then
 			kill "$pid"
 			wait "$pid" || true
-			echo "the registry does not answer within $patience s" >"$log"
+			echo "the registry has not sent it within $allowed s" >"$log"
 			return 1
 		fi
 		sleep 0.1
@@ -43,11 +46,14 @@ pull() {
 	wait "$pid"
 }
 
+# Names below kchaos/ are only built locally: what a registry has under them is somebody else's.
 try_pull() {
 	local log status=0
+	if [[ $wanted == kchaos/* ]]; then return 1; fi
 	log=$(mktemp)
 	say "pulling $wanted"
 	pull "$log" || status=1
+	trap - INT TERM HUP
 	if [ $status != 0 ]; then
 		say "cannot pull $wanted: $(grep -v '^[[:space:]]*$' "$log" | tail -n 1 | cut -c1-300)"
 	fi
@@ -59,7 +65,7 @@ try_pull() {
 can_build() {
 	local one
 	for one in $("$here/build.sh" --versions); do
-		if [ "$wanted" = "apache/kafka:$one" ]; then return 0; fi
+		case $wanted in "apache/kafka:$one" | "kchaos/kafka:$one") return 0 ;; esac
 	done
 	return 1
 }
@@ -68,7 +74,7 @@ can_build() {
 found() {
 	if is_present "$wanted"; then
 		echo "$wanted"
-	elif can_build && KAFKA_VERSION=${wanted#apache/kafka:} "$here/build.sh" --present; then
+	elif can_build && KAFKA_VERSION=$tag "$here/build.sh" --present; then
 		echo "$built"
 	else
 		return 1
@@ -76,15 +82,16 @@ found() {
 }
 
 get() {
-	"$here/../host/packages.sh" engine
 	"$here/../host/engine.sh"
 	if found; then return; fi
 	if try_pull; then
 		echo "$wanted"
 	elif ! can_build; then
 		fail "cannot get $wanted: it can neither be found nor pulled, and only $("$here/build.sh" --versions | sed 's|^|apache/kafka:|' | xargs) can be built here; next step: unset KAFKA_IMAGE, or load the image"
+	elif ! command -v apt-get >/dev/null; then
+		fail "cannot get $wanted: it can neither be found nor pulled, and building an equivalent needs Debian or Ubuntu; next step: check the network and 'docker login', or 'docker load' it"
 	else
-		KAFKA_VERSION=${wanted#apache/kafka:} "$here/build.sh"
+		KAFKA_VERSION=$tag "$here/build.sh"
 		echo "$built"
 	fi
 }

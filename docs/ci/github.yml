@@ -1,7 +1,9 @@
 # Runs scenarios against a real cluster on GitHub Actions. Copy it to .github/workflows/, and say where kchaos is: a
-# repository variable KCHAOS_REPOSITORY (owner/name). Scenarios of your own are paths below your repository.
+# repository variable KCHAOS_REPOSITORY (owner/name). In the matrix, name shipped scenarios, or files of your own by
+# their path in your repository, such as chaos/outage.yaml.
 #
-# A job with a `container:` works, too: GitHub gives it the engine's socket, and kchaos joins the nodes' network from there.
+# A job with a `container:` of Debian or Ubuntu works, too: GitHub gives it the engine's socket, and kchaos joins the
+# nodes' network from there.
 #
 # kchaos writes the job's summary and the annotations by itself; a failed or inconclusive run fails the job.
 name: kafka outages
@@ -38,20 +40,21 @@ jobs:
 
       - name: Install what is missing, build
         run: |
-          sudo make -C kchaos setup
+          as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
+          as_root kchaos/compose/host/packages.sh build
           make -C kchaos -j"$(nproc)"
-          sudo make -C kchaos install
+          as_root make -C kchaos install
 
       - name: Run the scenario
         env:
           SCENARIO: ${{ matrix.scenario }}
-        run: kchaos run "/usr/local/share/kchaos/scenarios/$SCENARIO.yaml" -o "runs/$SCENARIO"
+        run: kchaos run "$SCENARIO" -o "runs/$(basename "$SCENARIO" .yaml)"
 
       - name: Keep the run directory with its reports
         if: always()
         uses: actions/upload-artifact@v4
         with:
-          name: run-${{ matrix.scenario }}
+          name: run-${{ strategy.job-index }}
           path: runs/
           if-no-files-found: error
 

@@ -1,10 +1,11 @@
 # Runs scenarios against a real cluster on GitLab CI. Copy it to .gitlab-ci.yml, and say where kchaos is: a CI/CD
-# variable KCHAOS_REPOSITORY (an address that git clones).
+# variable KCHAOS_REPOSITORY (an address that git clones). In the matrix, name shipped scenarios, or files of your own by
+# their path in your repository, such as chaos/outage.yaml.
 #
 # It needs a runner tagged "kchaos" on a machine with a Docker engine. With the shell executor that is all; with the docker
 # executor its jobs need the engine's socket (config.toml: volumes = ["/var/run/docker.sock:/var/run/docker.sock", "/cache"]) and an
-# image of Debian (image: debian:12, and apt-get install -y git make before the clone): kchaos then joins the nodes' network from
-# the job's container. As root `make setup` installs what is missing; else install it before.
+# image of Debian (image: debian:12, and apt-get install -y git before the clone): kchaos then joins the nodes' network from
+# the job's container. As root the job installs missing packages; else it prints the command for an administrator.
 stages: [outages]
 
 kafka-outages:
@@ -17,10 +18,10 @@ kafka-outages:
   before_script:
     - rm -rf kchaos
     - git clone --depth 1 "$KCHAOS_REPOSITORY" kchaos
-    - make -C kchaos setup
-    - make -C kchaos -j"$(nproc)"
+    - kchaos/compose/host/packages.sh build
+    - make -C kchaos install -j"$(nproc)" PREFIX="$PWD/kchaos/installed"
   script:
-    - kchaos/build/release/kchaos run "kchaos/scenarios/$SCENARIO.yaml" -o "runs/$SCENARIO"
+    - kchaos/installed/bin/kchaos run "$SCENARIO" -o "runs/$(basename "$SCENARIO" .yaml)"
   artifacts:
     when: always
     expire_in: 4 weeks

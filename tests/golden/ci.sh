@@ -124,13 +124,14 @@ assert matrix and set(matrix) <= shipped, matrix
 targets = set(re.findall(r"^([\w-]+):", open(os.path.join(top, "Makefile")).read(), re.M))
 for target in re.findall(r"make -C kchaos ([a-z]\S*)", "\n".join(scripts)):
     assert target in targets, target
-assert any(re.search(r"kchaos run .* -o ", s) for s in scripts)
+(words,) = re.findall(r"kchaos run (.*)", "\n".join(scripts))
+for scenario in ("outage", "chaos/outage.yaml"):
+    given = subprocess.check_output(["sh", "-c", f"SCENARIO={scenario}; echo {words}"], text=True)
+    assert given.split() == [scenario, "-o", "runs/outage"], given
 PY
 }
 
-# One with a YAML reader: packages are the system's, and python3 need not be.
-python=python3
-"$python" -c 'import yaml' 2>/dev/null || python=/usr/bin/python3
+python=$("$top/compose/host/packages.sh" --python)
 for file in github.yml gitlab.yml; do
 	check "docs/ci/$file is a workflow that runs what is shipped and keeps its reports" workflow "$file"
 done

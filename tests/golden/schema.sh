@@ -3,6 +3,7 @@
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
 compose/host/packages.sh witness || exit 3
+python=$(compose/host/packages.sh --python)
 shipped=(scenarios/*.yaml)
 bad=0
 if "${KCHAOS:-build/release/kchaos}" schema | diff - scenarios/scenario.schema.json >/dev/null; then
@@ -12,7 +13,7 @@ else
 fi
 # From this line on, docs/results.md is made of the tables.
 mark='<!-- made of the tables of the program: KCHAOS_ACCEPT=1 tests/golden/schema.sh -->'
-made=$(sed "/^<!-- made of/,\$d" docs/results.md && echo "$mark" && python3 -W ignore tests/golden/schema.py --reference "${KCHAOS:-build/release/kchaos}")
+made=$(sed "/^<!-- made of/,\$d" docs/results.md && echo "$mark" && "$python" -W ignore tests/golden/schema.py --reference "${KCHAOS:-build/release/kchaos}")
 [ ! "${KCHAOS_ACCEPT:-}" ] || echo "$made" >docs/results.md
 if diff -u docs/results.md - <<<"$made" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then
 	echo "ok - docs/results.md is what the tables say"
@@ -23,5 +24,5 @@ for file in "${shipped[@]}"; do
 	# shellcheck disable=SC2016 # $schema is a word of the editors
 	grep -qxF '# yaml-language-server: $schema=scenario.schema.json' "$file" || { echo "not ok - $file does not tell editors its schema" && bad=1; }
 done
-python3 -W ignore tests/golden/schema.py "${KCHAOS:-build/release/kchaos}" "${shipped[@]}" -- tests/golden/scenario/*.yaml || bad=1
+"$python" -W ignore tests/golden/schema.py "${KCHAOS:-build/release/kchaos}" "${shipped[@]}" -- tests/golden/scenario/*.yaml || bad=1
 exit "$bad"
