@@ -41,7 +41,7 @@ $(error MODE must be one of release debug asan tsan cov fuzz, not '$(MODE)')
 endif
 
 # librdkafka is the system's where that is new enough, else built once for all MODEs. `system` takes the
-# system's whatever its version, as elsewhere than on Linux; a folder, a tarball or a URL is built instead of the usual release.
+# system's from 2.0 on, as elsewhere than on Linux; a folder, a tarball or a URL is built instead of the usual release.
 LIBRDKAFKA  ?= $(shell { [ "$$(uname -s)" != Linux ] || pkg-config --atleast-version=2.15.0 rdkafka 2>/dev/null; } && echo system)
 ifeq ($(LIBRDKAFKA),system)
 PKGS    += rdkafka
@@ -67,7 +67,7 @@ CFILES  := $(sort $(wildcard $(foreach d,src tests,$(d)/*/*.[ch] $(d)/*/*/*.[ch]
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* src/*/*.sh src/*/*/*.sh compose/*/*.sh tests/*.sh tests/*/*.sh tests/tools/*)))
 obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
-.PHONY: all setup run test test-all test-unit test-browser test-hosts bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax \
+.PHONY: all setup image system-librdkafka run test test-all test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax \
         page install uninstall deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
@@ -117,41 +117,64 @@ FORCE:
 ifdef RDKAFKA
 $(RDKAFKA)/libs: FORCE
 	$(Q)src/kafka/librdkafka.sh $(RDKAFKA) '$(LIBRDKAFKA)'
+else
+$(BUILD)/flags: | system-librdkafka
+system-librdkafka:
+	$(Q)src/kafka/librdkafka.sh --check-system
 endif
 
-setup:                                  ## install what is missing: packages, engine, Kafka image
-	$(Q)compose/host/packages.sh build
-	$(Q)compose/host/engine.sh
-	$(Q)compose/image/get.sh
-	$(Q)compose/image/helper.sh
+# All packages of a target in one call, so that one line names what is missing.
+define prepare
+$(Q)compose/host/packages.sh build engine $(1)
+$(Q)compose/host/engine.sh
+endef
 
-# What is built may only be known once the packages are there: hence a second make.
-run: setup                              ## set up, build, and run the first scenario to a verdict
-	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all
+# What is built may only be known once the packages are there: hence a second make. Its extra job is for the image,
+# which mostly waits for the network and the disk.
+WITH_IMAGE := --no-print-directory -j$$(($(JOBS) + 1)) image
+image:
+	$(Q)compose/image/get.sh
+
+setup:                                  ## install what is missing: packages, engine, Kafka image, helper image
+	$(call prepare,unit)
+	$(Q)compose/image/get.sh
+	$(Q)compose/image/helper.sh || echo "setup: warning: there is no helper image; only network and disk faults need it, and kchaos then tries to build it" >&2
+
+run:                                    ## set up, build, and run the first scenario to a verdict
+	$(call prepare)
+	$(Q)$(MAKE) $(WITH_IMAGE) all
 	$(Q)$(BUILD)/kchaos run scenarios/minority-outage.yaml
 
-test: setup                             ## set up and run unit, golden, mock and short cluster tests
-	$(Q)compose/host/packages.sh witness ci shells writeup
-	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all $(BUILD)/unit
+test:                                   ## set up and run unit, golden, mock and short cluster tests
+	$(call prepare,test)
+	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
+	$(Q)compose/image/helper.sh
 	$(Q)BUILD=$(BUILD) tests/run.sh unit golden e2e
 
-test-all: setup                         ## every test: also shipped scenarios five times, torture, and packages
-	$(Q)compose/host/packages.sh witness ci shells writeup package
-	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all $(BUILD)/unit
+test-all:                               ## every test: also shipped scenarios five times, torture, and packages
+	$(call prepare,test package)
+	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
+	$(Q)compose/image/helper.sh
 	$(Q)BUILD=$(BUILD) tests/run.sh unit golden e2e long faults scenarios torture packages
 
 test-unit: $(BUILD)/unit                ## unit tests only; no Docker, no network
 	$(Q)TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tsan.supp $(TSAN_OPTIONS)" ./$<
 
 test-browser:                           ## the HTML report in a real browser: of RUNS, or of kept runs
-	$(Q)compose/host/packages.sh build browser
+	$(Q)compose/host/packages.sh build unit browser
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all $(BUILD)/bench_scale
 	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos SCALE=$(CURDIR)/$(BUILD)/bench_scale tests/browser/run.sh
 
-test-hosts: setup                       ## clusters over several hosts: three engines on this machine; root
-	$(Q)compose/host/packages.sh witness hosts
-	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all
+test-hosts:                             ## clusters over several hosts: three engines on this machine; root
+	$(call prepare,witness hosts)
+	$(Q)$(MAKE) $(WITH_IMAGE) all
+	$(Q)compose/image/helper.sh
 	$(Q)BUILD=$(BUILD) tests/hosts/run.sh
+
+test-user:                              ## `make run`, or TARGET, in a fresh clone, by an ordinary user on a new engine; root
+	$(call prepare)
+	$(Q)$(MAKE) $(WITH_IMAGE) $(RDKAFKA:%=%/libs)
+	$(Q)tests/user/run.sh $(or $(TARGET),run)
 
 bench: setup                            ## print the measured figures of docs/performance.md
 	$(Q)compose/host/packages.sh witness
@@ -191,6 +214,8 @@ lint:                                   ## everything that reads the code withou
 	$(Q)$(MAKE) --no-print-directory fmt-check headers syntax layers codes tidy
 	$(Q)cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc src
 	$(Q)shellcheck -x $(SCRIPTS)
+	$(Q)tests/tools/linter ruff check --quiet --no-cache
+	$(Q)tests/tools/linter actionlint .github/workflows/*.yml docs/ci/github.yml
 	$(Q)echo "lint: clean"
 
 fmt:                                    ## format in place

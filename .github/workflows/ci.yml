@@ -1,0 +1,50 @@
+# What .ci/run cannot show without an image registry or a Mac: README's two commands, by an ordinary user with the
+# images of Apache and Confluent, and the build on macOS.
+name: ci
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  ubuntu:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        image:
+          - apache/kafka:4.3.1
+          - confluentinc/cp-kafka:8.0.0
+    env:
+      KAFKA_IMAGE: ${{ matrix.image }}
+    steps:
+      - uses: actions/checkout@v4
+      - run: sudo compose/host/packages.sh build
+      - run: make run
+      - run: sudo compose/host/packages.sh test
+      - run: make test
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: runs-${{ strategy.job-index }}
+          path: runs/
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - name: Install the libraries
+        run: |
+          brew install make pkgconf openssl@3 librdkafka jansson libyaml curl check
+          echo "PKG_CONFIG_PATH=$(brew --prefix curl)/lib/pkgconfig" >>"$GITHUB_ENV"
+      - run: compose/host/packages.sh build unit
+      - run: gmake -j"$(getconf _NPROCESSORS_ONLN)" all build/release/unit
+      - run: build/release/kchaos validate scenarios/minority-outage.yaml
+      - run: gmake test-unit
