@@ -65,6 +65,7 @@ void topology_copy_into(struct topology *to, const struct topology *from)
 
 void cluster_release(struct cluster *c)
 {
+	free(c->required);
 	topology_release(&c->topology);
 	ids_release(&c->absent);
 	free(c->engine_id);
@@ -122,6 +123,16 @@ void cluster_files(const struct cluster *c, struct text_list *out)
 {
 	if (c->ops->files)
 		c->ops->files(c, out);
+}
+
+void cluster_set_progress(struct cluster *c, cluster_progress_fn *progress, void *arg)
+{
+	c->progress = (struct progress){progress, arg};
+}
+
+void cluster_require_service(struct cluster *c, const struct node *service, int port)
+{
+	*GROW(c->required, c->n_required) = (struct required_port){service->id, port};
 }
 
 int cluster_up(struct cluster *c, cluster_progress_fn *progress, void *arg, struct err *e)

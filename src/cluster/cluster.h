@@ -77,6 +77,12 @@ void cluster_files(const struct cluster *c, struct text_list *out);
 /* From now on calls end soon after *cancel became true. Borrowed; NULL: never. */
 void cluster_set_cancel(struct cluster *c, const atomic_bool *cancel);
 
+/* From now on cluster_help() reports there, in its calling thread, while the helper image is built. NULL: nowhere. */
+void cluster_set_progress(struct cluster *c, cluster_progress_fn *progress, void *arg);
+
+/* Before cluster_up(): the service is not left out, its image is pulled, and this port of it is published. */
+void cluster_require_service(struct cluster *c, const struct node *service, int port);
+
 /*
  * From now on other processes see that the cluster is in use, and by which one (project_locked()), until cluster_unlock()
  * or the end of this process, however that comes. One that is not up yet is locked by cluster_up(). `dir`:
@@ -166,7 +172,7 @@ bool cluster_shares_network(struct cluster *c, const struct node *node);
 /*
  * A short script of kchaos beside a node: a container of its own (label io.kchaos.role=helper, removed
  * afterwards), so nothing is needed in the node's image. Every capability but those named is dropped.
- * The image: $KCHAOS_HELPER_IMAGE, else one labelled io.kchaos.helper; without: ERR_ENVIRONMENT with the way to get it.
+ * The image: $KCHAOS_HELPER_IMAGE, else one labelled io.kchaos.helper; the first call builds a missing one.
  */
 struct helper_job {
 	const char *script; /* for `sh -ec`, as root */

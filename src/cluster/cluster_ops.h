@@ -70,6 +70,12 @@ struct cluster {
 	const atomic_bool *cancel;     /* or NULL */
 	const struct admin_ops *admin; /* admin/admin.h; NULL: over the wire */
 	void *admin_arg;
+	struct progress progress; /* of cluster_set_progress() */
+	struct required_port {
+		int32_t service; /* its id in the topology */
+		int port;
+	} * required; /* of cluster_require_service() */
+	size_t n_required;
 	bool is_adopted;
 	char *missing;     /* hosts whose engines did not answer, and why; NULL: none */
 	struct ids absent; /* nodes that did not run when it was adopted */

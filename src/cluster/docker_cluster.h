@@ -181,6 +181,9 @@ int image_choose(struct engine *en, const struct image_request *request,
 int image_find(struct engine *en, const char *named, const struct progress *p,
 	       struct image_choice *out, struct err *e);
 int image_is_here(struct engine *en, const char *named, struct err *e); /* likewise */
+/* Only pulls it; the error has the cause, and no advice. */
+int image_fetch(struct engine *en, const struct image_request *request,
+		const struct progress *p, atomic_bool *stop, struct err *e);
 void image_choice_release(struct image_choice *i);
 
 /* The id of the newest image for helper containers; caller frees. NULL: there is none. docker_help.c */
