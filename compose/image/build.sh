@@ -1,6 +1,7 @@
 #!/bin/bash
-# Builds an image that stands for apache/kafka where no image registry can be reached: a minimal
-# root of this system's distribution with a Java run time, Kafka's jars, and apache/kafka's start.
+# Builds an image that stands for apache/kafka where no image registry can be reached: a few packages of
+# this system's distribution, a Java without a compiler, and Kafka's jars. It must be no kinder than
+# apache/kafka, or tests would hide faults; tests/e2e/image.sh checks that.
 #
 #	build.sh            does nothing when the image of this recipe is present
 #	build.sh --force    builds it anyway
@@ -8,8 +9,8 @@
 #	build.sh --versions  which versions of Kafka it can build: those whose jars are pinned here
 #	build.sh --pin      writes down the checksums of the jars of KAFKA_VERSION, to build it from then on
 #
-# KAFKA_VERSION is the version in the file VERSION unless it is set. kchaos finds the image by its label io.kchaos.stands-for; by io.kchaos.helper it knows that faults
-# can be made with it (it has iproute2, iptables and ping). Exit 3: cannot build here.
+# KAFKA_VERSION is the version in the file VERSION unless it is set.
+# kchaos finds the image by its label io.kchaos.stands-for. Exit 3: cannot build here.
 set -euo pipefail
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 
@@ -23,7 +24,7 @@ readonly here default version pinned
 readonly tag=kchaos/kafka:$version
 readonly stands_for=apache/kafka:$version
 readonly recipe_files=("$pinned" pom.xml build.sh root.sh entrypoint.sh train.sh tool.sh
-	log4j2.properties tools-log4j2.properties)
+	install.sh config/server.properties config/{,tools-}log4j{2.yaml,.properties})
 
 # shellcheck source=compose/image/root.sh
 . "$here/root.sh"
@@ -75,10 +76,8 @@ step() {
 }
 
 fetch_jars() {
-	local profile=()
-	case $version in 3.*) profile=(-P kafka3) ;; esac
 	cp "$here/pom.xml" "$work/"
-	(cd "$work" && mvn -q -B -Dstyle.color=never "${profile[@]}" "-Dkafka.version=$version" \
+	(cd "$work" && mvn -q -B -Dstyle.color=never -P "kafka${version%%.*}" "-Dkafka.version=$version" \
 		dependency:copy-dependencies -DincludeScope=runtime "-DoutputDirectory=$work/stage/opt/kafka/libs")
 }
 
@@ -97,40 +96,36 @@ pin() {
 	say "$pinned is written"
 }
 
-java_package() {
-	local release
-	for release in 21 17; do
-		if apt-cache policy "openjdk-$release-jre-headless" | grep -q 'Candidate: [^(]'; then
-			echo "openjdk-$release-jre-headless"
-			return
-		fi
-	done
-	echo default-jre-headless
-}
-
 import_root() {
-	make_root "$work/root.tar" "$(java_package)" iproute2 iptables iputils-ping bash
+	unpack_packages "$work/root.tar" bash dash coreutils busybox libc-bin libstdc++6 zlib1g
 	docker import "$work/root.tar" >"$work/root.id"
 	rm "$work/root.tar"
 }
 
+# The run time packages of distributions include the compiler.
+link_java() {
+	local modules=(java.se jdk.{charsets,crypto.ec,httpserver,management,management.agent,naming.dns,net}
+		jdk.{security.auth,security.jgss,unsupported,zipfs})
+	[ "$(jlink --version | cut -d. -f1)" -ge 17 ]
+	jlink -J-XX:TieredStopAtLevel=1 --add-modules "$(IFS=, && echo "${modules[*]}")" --no-header-files \
+		--no-man-pages --output "$work/stage/opt/java/openjdk"
+}
+
 stage_files() {
-	local stage=$work/stage name
-	mkdir -p "$stage"/opt/kafka/{bin,config,logs,libs} "$stage"/etc/kafka/docker \
-		"$stage"/var/lib/kafka/data "$stage"/mnt/shared/config
-	cp "$here"/log4j2.properties "$here"/tools-log4j2.properties "$stage/opt/kafka/config/"
-	install -m 755 "$here/entrypoint.sh" "$stage/etc/kafka/docker/run"
-	install -m 755 "$here/tool.sh" "$stage/opt/kafka/bin/kafka-run-class.sh"
-	for name in $("$here/tool.sh" --list); do
-		ln -s kafka-run-class.sh "$stage/opt/kafka/bin/$name"
+	local stage=$work/stage logging=log4j2.yaml folder
+	case $version in 3.*) logging=log4j.properties ;; esac
+	for folder in etc/kafka/docker opt/kafka/config; do
+		install -D -m 644 -t "$stage/$folder" "$here"/config/{server.properties,{,tools-}"$logging"}
 	done
-	install -m 755 "$here/train.sh" "$stage/opt/kafka/train.sh"
+	install "$here/entrypoint.sh" "$stage/etc/kafka/docker/run"
+	install -D "$here/tool.sh" "$stage/opt/kafka/bin/kafka-run-class.sh"
+	install -D -t "$stage/build" "$here"/{install,train}.sh
 	chmod -R u+rwX,go+rX "$stage"
 }
 
 train() {
 	local container
-	docker create --network none -e TZ=UTC "$(cat "$work/root.id")" /opt/kafka/train.sh >"$work/container.id"
+	docker create --network none --hostname localhost "$(cat "$work/root.id")" /build/install.sh >"$work/container.id"
 	container=$(cat "$work/container.id")
 	docker cp "$work/stage/." "$container:/"
 	docker start -a "$container"
@@ -139,10 +134,11 @@ train() {
 commit() {
 	docker commit --pause=false \
 		--change 'CMD ["/etc/kafka/docker/run"]' \
-		--change 'ENV TZ=UTC LANG=C.UTF-8' \
+		--change 'ENV LANG=C.UTF-8 JAVA_HOME=/opt/java/openjdk' \
+		--change 'USER appuser' \
 		--change 'EXPOSE 9092' \
-		--change 'VOLUME ["/var/lib/kafka/data"]' \
-		--change "LABEL io.kchaos.stands-for=$stands_for io.kchaos.recipe=$(recipe) io.kchaos.helper=1" \
+		--change 'VOLUME ["/etc/kafka/secrets", "/var/lib/kafka/data", "/mnt/shared/config"]' \
+		--change "LABEL io.kchaos.stands-for=$stands_for io.kchaos.recipe=$(recipe)" \
 		"$(cat "$work/container.id")" "$tag"
 }
 
@@ -171,6 +167,7 @@ build() {
 	step "jars from the Maven repository" fetch_jars "the jars cannot be fetched"
 	step "checksums of the jars" check_jars "the jars are not the pinned ones" "compare with SHA256SUMS"
 	step "root from the distribution's packages" import_root "the root cannot be made"
+	step "Java without a compiler" link_java "Java cannot be linked" "put jlink of a JDK 17 or newer on the PATH"
 	step "files in place" stage_files
 	step "one node trained for the class-data archive" train
 	step "image written" commit

@@ -2,7 +2,8 @@
 # A minimal root of this system's distribution, from the package sources that apt knows. Sourced by
 # build.sh and helper.sh; needs mmdebstrap.
 #
-#	make_root TAR PACKAGE...
+#	make_root TAR PACKAGE...         a system with apt, and these installed
+#	unpack_packages TAR PACKAGE...   only their files and those that they depend on; quick, and needs no root
 
 # The files of apt's configuration that name the distribution itself; those of vendors are left out.
 package_sources() {
@@ -17,9 +18,10 @@ find_sources() {
 	package_sources "$distribution"
 }
 
-make_root() {
-	local tar=$1 codename distribution found include proxy sources
-	shift
+# bootstrap MODE VARIANT TAR PACKAGE...
+bootstrap() {
+	local mode=$1 variant=$2 tar=$3 codename distribution found include proxy sources
+	shift 3
 	# shellcheck disable=SC1091 # not ours
 	read -r distribution codename < <(. /etc/os-release && echo "$ID $VERSION_CODENAME")
 	found=$(find_sources "$distribution")
@@ -31,8 +33,16 @@ make_root() {
 	proxy=$(apt-config shell proxy Acquire::http::Proxy)
 	if [ -n "$proxy" ]; then eval "$proxy" && export http_proxy=$proxy; fi
 	include=$(printf ',%s' "$@")
-	mmdebstrap --variant=minbase "--include=${include#,}" \
+	mmdebstrap "--mode=$mode" "--variant=$variant" "--include=${include#,}" \
 		--dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
 		--dpkgopt='path-exclude=/usr/share/man/*/*/*' \
 		"$codename" "$tar" "${sources[@]}"
+}
+
+make_root() { bootstrap auto minbase "$@"; }
+
+unpack_packages() {
+	local mode=chrootless
+	if [ "$(id -u)" = 0 ]; then mode=root; fi
+	bootstrap "$mode" extract "$@"
 }

@@ -1,52 +1,64 @@
 #!/bin/bash
-# Kafka's command line tools under the names they have in apache/kafka: the name this is called by
-# picks the class (build.sh makes the links from the list below).
+# Kafka's scripts, which obey the same variables as those of its release. The name by which this is called
+# picks the class from /opt/kafka/classes (install.sh writes that file and makes the links).
 set -euo pipefail
 
 readonly home=/opt/kafka
+readonly logs=${LOG_DIR:-$home/logs}
+readonly name=${0##*/}
+readonly collector='-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent'
 
-tools() {
-	cat <<-END
-		kafka-broker-api-versions.sh org.apache.kafka.tools.BrokerApiVersionsCommand
-		kafka-cluster.sh org.apache.kafka.tools.ClusterTool
-		kafka-configs.sh kafka.admin.ConfigCommand
-		kafka-console-consumer.sh org.apache.kafka.tools.consumer.ConsoleConsumer
-		kafka-console-producer.sh org.apache.kafka.tools.ConsoleProducer
-		kafka-consumer-groups.sh org.apache.kafka.tools.consumer.group.ConsumerGroupCommand
-		kafka-consumer-perf-test.sh org.apache.kafka.tools.ConsumerPerformance
-		kafka-dump-log.sh kafka.tools.DumpLogSegments
-		kafka-features.sh org.apache.kafka.tools.FeatureCommand
-		kafka-get-offsets.sh org.apache.kafka.tools.GetOffsetShell
-		kafka-leader-election.sh org.apache.kafka.tools.LeaderElectionCommand
-		kafka-log-dirs.sh org.apache.kafka.tools.LogDirsCommand
-		kafka-metadata-quorum.sh org.apache.kafka.tools.MetadataQuorumCommand
-		kafka-producer-perf-test.sh org.apache.kafka.tools.ProducerPerformance
-		kafka-reassign-partitions.sh org.apache.kafka.tools.reassign.ReassignPartitionsCommand
-		kafka-storage.sh kafka.tools.StorageTool
-		kafka-topics.sh org.apache.kafka.tools.TopicCommand
-	END
-}
-
-class_of() {
-	tools | sed -n "s/^$1 //p"
-}
-
-main() {
-	local class jars=("$home"/libs/*.jar) name=${0##*/}
-	if [ "${1:-}" = --list ]; then
-		tools | cut -d' ' -f1
-		return
+# log_option [tools-]
+log_option() {
+	if [ -e "$home/config/log4j2.yaml" ]; then
+		echo "-Dlog4j2.configurationFile=$home/config/${1:-}log4j2.yaml"
+	else
+		echo "-Dlog4j.configuration=file:$home/config/${1:-}log4j.properties"
 	fi
-	class=$(class_of "$name")
-	if [ -z "$class" ]; then
-		class=${1:?usage: kafka-run-class.sh CLASS ARGUMENT...}
-		shift
-	fi
-	# shellcheck disable=SC2086 # options are words
-	exec java ${KAFKA_HEAP_OPTS:--Xmx256m} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-		-XX:SharedArchiveFile=$home/kafka.jsa -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off \
-		-cp "$(IFS=: && echo "${jars[*]}")" \
-		"-Dlog4j2.configurationFile=$home/config/tools-log4j2.properties" "$class" "$@"
 }
 
-main "$@"
+jmx_options() {
+	local prefix=-Dcom.sun.management.jmxremote
+	[ -n "${JMX_PORT:-}${KAFKA_JMX_OPTS:-}" ] || return 0
+	echo "${KAFKA_JMX_OPTS:-$prefix.authenticate=false $prefix.ssl=false}"
+	echo "${JMX_PORT:+$prefix.port=$JMX_PORT $prefix.rmi.port=$JMX_PORT}"
+	echo "${KAFKA_JMX_HOSTNAME:+-Djava.rmi.server.hostname=$KAFKA_JMX_HOSTNAME}"
+}
+
+# archive_options CLASS. Silent where the class-data archive does not fit the flags: the start is only slower then.
+archive_options() {
+	local archive=$home/kafka.jsa
+	case $1 in *.KafkaDockerWrapper | *.StorageTool) archive=$home/storage.jsa ;; esac
+	if [ -e "$archive" ]; then
+		echo "-XX:SharedArchiveFile=$archive -Xlog:cds=off -Xlog:cds+dynamic=off"
+	elif [ -n "${WRITE_CLASS_ARCHIVES:-}" ]; then
+		echo "-XX:ArchiveClassesAtExit=$archive"
+	fi
+}
+
+run_class() {
+	local jars=("$home"/libs/*.jar)
+	# shellcheck disable=SC2046,SC2086 # options are words
+	exec java ${KAFKA_HEAP_OPTS:--Xmx256m} ${KAFKA_JVM_PERFORMANCE_OPTS:-$collector} ${KAFKA_GC_LOG_OPTS:-} \
+		$(archive_options "$1") $(jmx_options) "-Dkafka.logs.dir=$logs" ${KAFKA_LOG4J_OPTS:-$(log_option tools-)} \
+		-cp "${CLASSPATH:+$CLASSPATH:}$(IFS=: && echo "${jars[*]}")" ${KAFKA_OPTS:-} "$@"
+}
+
+start_server() {
+	: "${1:?usage: $name [-daemon] server.properties [--override NAME=VALUE]...}"
+	: "${KAFKA_HEAP_OPTS:=-Xmx1G -Xms1G}" "${KAFKA_LOG4J_OPTS:=$(log_option)}"
+	mkdir -p "$logs"
+	if [ "$1" != -daemon ]; then run_class kafka.Kafka "$@"; fi
+	run_class kafka.Kafka "${@:2}" >"$logs/kafkaServer.out" 2>&1 </dev/null &
+}
+
+stop_server() {
+	grep -l 'kafka\.Kafka' /proc/[0-9]*/cmdline | cut -d/ -f3 | xargs kill -s "${SIGNAL:-TERM}"
+}
+
+case $name in
+kafka-server-start.sh) start_server "$@" ;;
+kafka-server-stop.sh) stop_server ;;
+kafka-run-class.sh) run_class "${1:?usage: $name CLASS ARGUMENT...}" "${@:2}" ;;
+*) run_class "$(sed -n "s/^$name //p" "$home/classes")" "$@" ;;
+esac

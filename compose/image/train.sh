@@ -1,15 +1,15 @@
 #!/bin/bash
 # Runs once inside the image while it is built: one node with the compose files' JVM flags lives for
-# a moment, and at its end the JVM writes the classes it has loaded to the class-data archive.
+# a moment, and each of its two JVMs writes the classes that it has loaded to a class-data archive.
 set -euo pipefail
 
-readonly archive=/opt/kafka/kafka.jsa
 readonly log=/tmp/train.log
 
 export KAFKA_LOG_DIRS=/tmp/train
 export KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=broker,controller
 export KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093 KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER
 export KAFKA_LISTENERS=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093
+export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092 KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS=0
 export KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS=1
 export KAFKA_HEAP_OPTS="-Xms256m -Xmx256m"
 export KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
@@ -39,14 +39,15 @@ exercise() {
 
 main() {
 	local node
-	KAFKA_OPTS=-XX:ArchiveClassesAtExit=$archive /etc/kafka/docker/run >"$log" 2>&1 &
+	java -Xshare:dump
+	WRITE_CLASS_ARCHIVES=1 /etc/kafka/docker/run >"$log" 2>&1 &
 	node=$!
 	started "$node"
 	exercise || tail -n 5 "$log" >&2
 	kill -TERM "$node"
 	wait "$node" || true
-	[ -s "$archive" ]
-	rm -rf /tmp/train "$log" /tmp/hsperfdata_* /opt/kafka/config/server.properties
+	ls /opt/kafka/{kafka,storage}.jsa
+	rm -rf /tmp/train "$log" /tmp/hsperfdata_* /opt/kafka/logs
 }
 
 main "$@"

@@ -1,10 +1,10 @@
-# A dynamic quorum: who votes is in the cluster's own metadata, not in settings. With the start of this
-# tree, whatever image is here.
+# A dynamic quorum: who votes is in the cluster's own metadata, not in settings.
 name: e2e-dynamic
 
 x-node: &node
-  image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
-  volumes: ["../../compose/image/entrypoint.sh:/etc/kafka/docker/run:ro"]
+  image: apache/kafka:4.3.1 # whose paths the start script has
+  volumes: ["./dynamic-start.sh:/start.sh:ro"]
+  command: [/start.sh]
 
 x-environment: &environment
   CLUSTER_ID: kchaosAAAAAAAAAAAAAADA

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The Kafka image by itself: three nodes started with plain docker commands come up, log what chaos
-# runs read, stop on SIGTERM and come back with their data. TAP on stdout; exit 1 when a check failed.
+# runs read, stop on SIGTERM and come back with their data. The same checks hold for apache/kafka and for the
+# image of compose/image/build.sh, so that the second is no kinder. TAP on stdout; exit 1 when a check failed.
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -46,10 +47,10 @@ start_node() {
 		-e KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT \
 		-e KAFKA_LISTENERS=PLAINTEXT://:19092,CONTROLLER://:9093,PLAINTEXT_HOST://:9092 \
 		-e "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://$run-$id:19092,PLAINTEXT_HOST://localhost:9092" \
-		-e KAFKA_LOG_DIRS=/var/lib/kafka/data -e KAFKA_MIN_INSYNC_REPLICAS=2 \
+		-e KAFKA_MIN_INSYNC_REPLICAS=2 \
 		-e 'KAFKA_HEAP_OPTS=-Xms256m -Xmx256m' \
 		-e 'KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1' \
-		-e 'KAFKA_LOG4J_LOGGERS=org.apache.kafka.controller=INFO,state.change.logger=INFO' \
+		-e 'KAFKA_LOG4J_LOGGERS=state.change.logger=INFO' \
 		"$image" >/dev/null
 }
 
@@ -77,6 +78,13 @@ all_registered() {
 
 java_is_first() { [ "$(docker exec "$run-$1" cat /proc/1/comm)" = java ]; }
 
+inside() { docker exec "$run-1" sh -ec "$1"; }
+
+controller_lines_are_in_a_file() {
+	inside 'grep -F "(org.apache.kafka.controller." /opt/kafka/logs/controller.log' &&
+		! any_log_has '\(org.apache.kafka.controller\.'
+}
+
 any_log_has() {
 	local id
 	for id in "${nodes[@]}"; do
@@ -103,7 +111,7 @@ makes_topic() {
 
 keeps_data() {
 	docker start "$run-$1" && await_running 2 "$1" &&
-		docker exec "$run-$1" test -e /var/lib/kafka/data/image-0
+		docker exec "$run-$1" test -e /tmp/kafka-logs/image-0
 }
 
 compose_files_name_version() {
@@ -121,19 +129,26 @@ start_all() {
 }
 
 main() {
-	image=$("$root/compose/image/get.sh" --print) || bail_out "no image"
+	image=$(env -u KAFKA_IMAGE "$root/compose/image/get.sh" --print) || bail_out "no image"
 	trap cleanup EXIT
 	trap 'exit 130' INT TERM HUP
 	start_all
 	echo "# $image: three nodes run after $started s"
 	check "three nodes are registered and unfenced" all_registered
 	check "java is process 1" java_is_first 1
-	check "controller lines are in the container's log" any_log_has 'Becoming the active controller .*\(org.apache.kafka.controller'
+	check "the user is not root" inside 'id -u | grep -x 1000'
+	check "Java has no compiler" inside 'java --list-modules >/tmp/modules; ! grep jdk.compiler /tmp/modules'
+	check "there are no tools for network faults" inside '! command -v iptables && ! command -v tc'
+	check "Kafka's scripts are there" inside 'cd /opt/kafka/bin; ls kafka-server-start.sh kafka-acls.sh'
+	check "the data is on no volume" inside 'ls /tmp/kafka-logs/meta.properties; ! grep " /tmp" /proc/mounts'
+	check "controller lines are in a file only" controller_lines_are_in_a_file
 	check "log lines are stamped as the log reader expects" lines_are_stamped 1
 	check "a topic can be made" makes_topic
 	check "state changes are in the container's log" any_log_has 'Leader image-[0-9] .*\(state.change.logger\)'
 	check "SIGTERM stops a node cleanly" stops_on_sigterm 3
 	check "a stopped node comes back with its data" keeps_data 3
+	check "it has tried to format its storage again" log_has 3 1 'already formatted'
+	check "the class in service-3.yaml is that of its source" "$root/compose/orders/compile.sh" --check
 	check "compose files name the pinned version" compose_files_name_version
 	echo "1..$checks"
 	[ "$failed" = 0 ]

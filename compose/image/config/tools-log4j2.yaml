@@ -1,0 +1,6 @@
+# The tools of Kafka 4. Their answer is on stdout, so the log is on stderr.
+Configuration:
+  Appenders:
+    Console: {name: STDERR, target: SYSTEM_ERR, PatternLayout: {pattern: "[%d] %p %m (%c)%n"}}
+  Loggers:
+    Root: {level: WARN, AppenderRef: [{ref: STDERR}]}
