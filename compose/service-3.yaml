@@ -4,9 +4,9 @@
 #     POST http://orders:8080/orders      201: the order is in Kafka; 503: it is not
 #     POST http://orders:8080/orders/2    the same, in partition 2
 #
-# The service is a single Java file, further below. It runs in the image that compose/image/build.sh makes, because
-# this has both what it needs: Kafka's Java client, and a Java that runs source files. apache/kafka has no
-# compiler. Any other image with a JDK, and with Kafka's jars in /opt/kafka/libs, can be set as ORDERS_IMAGE.
+# The service is one Java class, compose/orders/Orders.java in the sources of kchaos. It runs in the Kafka image,
+# which has Java and Kafka's client but no compiler; so it stands compiled at the end of this file. ORDERS_IMAGE
+# gives it another Kafka image than the nodes.
 name: kchaos-service-3
 
 include:
@@ -14,13 +14,19 @@ include:
 
 services:
   orders:
-    image: ${ORDERS_IMAGE:-${KAFKA_IMAGE:-kchaos/kafka:4.3.1}}
+    image: ${ORDERS_IMAGE:-${KAFKA_IMAGE:-apache/kafka:4.3.1}}
     restart: "no"
     # The service stops at once: it keeps nothing.
     stop_grace_period: 2s
-    command: [java, -Xmx96m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, "/opt/kafka/libs/*", /srv/Orders.java]
+    command:
+      - sh
+      - -c
+      - >-
+        base64 -d /srv/Orders.base64 >/tmp/Orders.class &&
+        exec java -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+        -cp '/tmp:/opt/kafka/libs/*:/usr/share/java/kafka/*:/opt/bitnami/kafka/libs/*' Orders
     configs:
-      - {source: orders, target: /srv/Orders.java}
+      - {source: orders, target: /srv/Orders.base64}
     ports:
       # kchaos finds the port that Docker has chosen.
       - "127.0.0.1::8080"
@@ -30,63 +36,68 @@ services:
       # An order that is not in Kafka after this time is refused.
       TIMEOUT_MS: ${ORDERS_TIMEOUT_MS:-3000}
 
+# Written by compose/orders/compile.sh from the source with checksum 566181843.
 configs:
   orders:
     content: |
-      import com.sun.net.httpserver.HttpExchange;
-      import com.sun.net.httpserver.HttpServer;
-      import java.io.IOException;
-      import java.net.InetSocketAddress;
-      import java.util.Map;
-      import java.util.concurrent.ExecutionException;
-      import java.util.concurrent.Executors;
-      import org.apache.kafka.clients.producer.KafkaProducer;
-      import org.apache.kafka.clients.producer.ProducerRecord;
-      import org.apache.kafka.common.serialization.ByteArraySerializer;
-
-      class Orders {
-          static final String TOPIC = System.getenv("TOPIC");
-          static final int TIMEOUT_MS = Integer.parseInt(System.getenv("TIMEOUT_MS"));
-
-          static final KafkaProducer<byte[], byte[]> PRODUCER = new KafkaProducer<>(Map.of(
-              "bootstrap.servers", System.getenv("BOOTSTRAP_SERVERS"),
-              "acks", "all",
-              // A killed broker refuses no connection: this is how long the client waits for it to answer.
-              "socket.connection.setup.timeout.ms", Math.min(TIMEOUT_MS / 3, 10_000),
-              "socket.connection.setup.timeout.max.ms", Math.min(TIMEOUT_MS, 30_000),
-              "request.timeout.ms", Math.min(TIMEOUT_MS, 30_000),
-              "delivery.timeout.ms", TIMEOUT_MS + 5, // a request, and linger.ms
-              "max.block.ms", Math.min(TIMEOUT_MS, 60_000)), new ByteArraySerializer(), new ByteArraySerializer());
-
-          public static void main(String[] arguments) throws IOException {
-              HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
-              server.createContext("/orders", Orders::take);
-              server.setExecutor(Executors.newCachedThreadPool());
-              server.start();
-          }
-
-          static void take(HttpExchange exchange) throws IOException {
-              byte[] order = exchange.getRequestBody().readAllBytes();
-              try {
-                  Integer partition = partition(exchange.getRequestURI().getPath());
-                  long offset = PRODUCER.send(new ProducerRecord<>(TOPIC, partition, null, order)).get().offset();
-                  answer(exchange, 201, "{\"state\": \"saved\", \"offset\": " + offset + "}\n");
-              } catch (ExecutionException | InterruptedException | RuntimeException e) {
-                  answer(exchange, 503, "{\"state\": \"refused\"}\n");
-                  System.err.println(e);
-              }
-          }
-
-          // Of "/orders/2"; null: Kafka's client chooses one.
-          static Integer partition(String path) {
-              String last = path.substring(path.lastIndexOf('/') + 1);
-              return last.matches("[0-9]+") ? Integer.valueOf(last) : null;
-          }
-
-          static void answer(HttpExchange exchange, int status, String text) throws IOException {
-              exchange.getResponseHeaders().set("Content-Type", "application/json");
-              exchange.sendResponseHeaders(status, text.length());
-              exchange.getResponseBody().write(text.getBytes());
-              exchange.close();
-          }
-      }
+      yv66vgAAADcBGwoAAgADBwAEDAAFAAYBABBqYXZhL2xhbmcvT2JqZWN0AQAGPGluaXQ+AQADKClWBwAIAQAaamF2YS9uZXQvSW5ldFNvY2tldEFk
+      ZHJlc3MKAAcACgwABQALAQAEKEkpVgoADQAOBwAPDAAQABEBACFjb20vc3VuL25ldC9odHRwc2VydmVyL0h0dHBTZXJ2ZXIBAAZjcmVhdGUBAEIo
+      TGphdmEvbmV0L0luZXRTb2NrZXRBZGRyZXNzO0kpTGNvbS9zdW4vbmV0L2h0dHBzZXJ2ZXIvSHR0cFNlcnZlcjsIABMBAAcvb3JkZXJzEgAAABUM
+      ABYAFwEABmhhbmRsZQEAJigpTGNvbS9zdW4vbmV0L2h0dHBzZXJ2ZXIvSHR0cEhhbmRsZXI7CgANABkMABoAGwEADWNyZWF0ZUNvbnRleHQBAFwo
+      TGphdmEvbGFuZy9TdHJpbmc7TGNvbS9zdW4vbmV0L2h0dHBzZXJ2ZXIvSHR0cEhhbmRsZXI7KUxjb20vc3VuL25ldC9odHRwc2VydmVyL0h0dHBD
+      b250ZXh0OwoAHQAeBwAfDAAgACEBAB5qYXZhL3V0aWwvY29uY3VycmVudC9FeGVjdXRvcnMBABNuZXdDYWNoZWRUaHJlYWRQb29sAQAoKClMamF2
+      YS91dGlsL2NvbmN1cnJlbnQvRXhlY3V0b3JTZXJ2aWNlOwoADQAjDAAkACUBAAtzZXRFeGVjdXRvcgEAIihMamF2YS91dGlsL2NvbmN1cnJlbnQv
+      RXhlY3V0b3I7KVYKAA0AJwwAKAAGAQAFc3RhcnQKACoAKwcALAwALQAuAQAjY29tL3N1bi9uZXQvaHR0cHNlcnZlci9IdHRwRXhjaGFuZ2UBAA5n
+      ZXRSZXF1ZXN0Qm9keQEAFygpTGphdmEvaW8vSW5wdXRTdHJlYW07CgAwADEHADIMADMANAEAE2phdmEvaW8vSW5wdXRTdHJlYW0BAAxyZWFkQWxs
+      Qnl0ZXMBAAQoKVtCCgAqADYMADcAOAEADWdldFJlcXVlc3RVUkkBABAoKUxqYXZhL25ldC9VUkk7CgA6ADsHADwMAD0APgEADGphdmEvbmV0L1VS
+      SQEAB2dldFBhdGgBABQoKUxqYXZhL2xhbmcvU3RyaW5nOwoAQABBBwBCDABDAEQBAAZPcmRlcnMBAAlwYXJ0aXRpb24BACcoTGphdmEvbGFuZy9T
+      dHJpbmc7KUxqYXZhL2xhbmcvSW50ZWdlcjsJAEAARgwARwBIAQAIUFJPRFVDRVIBADFMb3JnL2FwYWNoZS9rYWZrYS9jbGllbnRzL3Byb2R1Y2Vy
+      L0thZmthUHJvZHVjZXI7BwBKAQAwb3JnL2FwYWNoZS9rYWZrYS9jbGllbnRzL3Byb2R1Y2VyL1Byb2R1Y2VyUmVjb3JkCQBAAEwMAE0ATgEABVRP
+      UElDAQASTGphdmEvbGFuZy9TdHJpbmc7CgBJAFAMAAUAUQEATChMamF2YS9sYW5nL1N0cmluZztMamF2YS9sYW5nL0ludGVnZXI7TGphdmEvbGFu
+      Zy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7KVYKAFMAVAcAVQwAVgBXAQAvb3JnL2FwYWNoZS9rYWZrYS9jbGllbnRzL3Byb2R1Y2VyL0thZmth
+      UHJvZHVjZXIBAARzZW5kAQBRKExvcmcvYXBhY2hlL2thZmthL2NsaWVudHMvcHJvZHVjZXIvUHJvZHVjZXJSZWNvcmQ7KUxqYXZhL3V0aWwvY29u
+      Y3VycmVudC9GdXR1cmU7CwBZAFoHAFsMAFwAXQEAG2phdmEvdXRpbC9jb25jdXJyZW50L0Z1dHVyZQEAA2dldAEAFCgpTGphdmEvbGFuZy9PYmpl
+      Y3Q7BwBfAQAwb3JnL2FwYWNoZS9rYWZrYS9jbGllbnRzL3Byb2R1Y2VyL1JlY29yZE1ldGFkYXRhCgBeAGEMAGIAYwEABm9mZnNldAEAAygpShIA
+      AQBlDABmAGcBABdtYWtlQ29uY2F0V2l0aENvbnN0YW50cwEAFShKKUxqYXZhL2xhbmcvU3RyaW5nOwoAQABpDABqAGsBAAZhbnN3ZXIBADsoTGNv
+      bS9zdW4vbmV0L2h0dHBzZXJ2ZXIvSHR0cEV4Y2hhbmdlO0lMamF2YS9sYW5nL1N0cmluZzspVgcAbQEAJ2phdmEvdXRpbC9jb25jdXJyZW50L0V4
+      ZWN1dGlvbkV4Y2VwdGlvbgcAbwEAHmphdmEvbGFuZy9JbnRlcnJ1cHRlZEV4Y2VwdGlvbgcAcQEAGmphdmEvbGFuZy9SdW50aW1lRXhjZXB0aW9u
+      CABzAQAVeyJzdGF0ZSI6ICJyZWZ1c2VkIn0KCQB1AHYHAHcMAHgAeQEAEGphdmEvbGFuZy9TeXN0ZW0BAANlcnIBABVMamF2YS9pby9QcmludFN0
+      cmVhbTsKAHsAfAcAfQwAfgB/AQATamF2YS9pby9QcmludFN0cmVhbQEAB3ByaW50bG4BABUoTGphdmEvbGFuZy9PYmplY3Q7KVYKAIEAggcAgwwA
+      hACFAQAQamF2YS9sYW5nL1N0cmluZwEAC2xhc3RJbmRleE9mAQAEKEkpSQoAgQCHDACIAIkBAAlzdWJzdHJpbmcBABUoSSlMamF2YS9sYW5nL1N0
+      cmluZzsIAIsBAAZbMC05XSsKAIEAjQwAjgCPAQAHbWF0Y2hlcwEAFShMamF2YS9sYW5nL1N0cmluZzspWgoAkQCSBwCTDACUAEQBABFqYXZhL2xh
+      bmcvSW50ZWdlcgEAB3ZhbHVlT2YKACoAlgwAlwCYAQASZ2V0UmVzcG9uc2VIZWFkZXJzAQAiKClMY29tL3N1bi9uZXQvaHR0cHNlcnZlci9IZWFk
+      ZXJzOwgAmgEADENvbnRlbnQtVHlwZQgAnAEAEGFwcGxpY2F0aW9uL2pzb24KAJ4AnwcAoAwAoQCiAQAeY29tL3N1bi9uZXQvaHR0cHNlcnZlci9I
+      ZWFkZXJzAQADc2V0AQAnKExqYXZhL2xhbmcvU3RyaW5nO0xqYXZhL2xhbmcvU3RyaW5nOylWCgCBAKQMAKUApgEABmxlbmd0aAEAAygpSQoAKgCo
+      DACpAKoBABNzZW5kUmVzcG9uc2VIZWFkZXJzAQAFKElKKVYKACoArAwArQCuAQAPZ2V0UmVzcG9uc2VCb2R5AQAYKClMamF2YS9pby9PdXRwdXRT
+      dHJlYW07CgCBALAMALEANAEACGdldEJ5dGVzCgCzALQHALUMALYAtwEAFGphdmEvaW8vT3V0cHV0U3RyZWFtAQAFd3JpdGUBAAUoW0IpVgoAKgC5
+      DAC6AAYBAAVjbG9zZQgATQoAdQC9DAC+AL8BAAZnZXRlbnYBACYoTGphdmEvbGFuZy9TdHJpbmc7KUxqYXZhL2xhbmcvU3RyaW5nOwgAwQEAClRJ
+      TUVPVVRfTVMKAJEAwwwAxADFAQAIcGFyc2VJbnQBABUoTGphdmEvbGFuZy9TdHJpbmc7KUkJAEAAxwwAwQDIAQABSQgAygEAEWJvb3RzdHJhcC5z
+      ZXJ2ZXJzCADMAQARQk9PVFNUUkFQX1NFUlZFUlMIAM4BAARhY2tzCADQAQADYWxsCADSAQAic29ja2V0LmNvbm5lY3Rpb24uc2V0dXAudGltZW91
+      dC5tcwoA1ADVBwDWDADXANgBAA5qYXZhL2xhbmcvTWF0aAEAA21pbgEABShJSSlJCgCRANoMAJQA2wEAFihJKUxqYXZhL2xhbmcvSW50ZWdlcjsI
+      AN0BACZzb2NrZXQuY29ubmVjdGlvbi5zZXR1cC50aW1lb3V0Lm1heC5tcwgA3wEAEnJlcXVlc3QudGltZW91dC5tcwgA4QEAE2RlbGl2ZXJ5LnRp
+      bWVvdXQubXMIAOMBAAxtYXguYmxvY2subXMDAADqYAsA5gDnBwDoDADpAOoBAA1qYXZhL3V0aWwvTWFwAQACb2YBAQ0oTGphdmEvbGFuZy9PYmpl
+      Y3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFu
+      Zy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGph
+      dmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7TGphdmEvbGFuZy9PYmplY3Q7KUxqYXZhL3V0aWwvTWFw
+      OwcA7AEAOW9yZy9hcGFjaGUva2Fma2EvY29tbW9uL3NlcmlhbGl6YXRpb24vQnl0ZUFycmF5U2VyaWFsaXplcgoA6wADCgBTAO8MAAUA8AEAdihM
+      amF2YS91dGlsL01hcDtMb3JnL2FwYWNoZS9rYWZrYS9jb21tb24vc2VyaWFsaXphdGlvbi9TZXJpYWxpemVyO0xvcmcvYXBhY2hlL2thZmthL2Nv
+      bW1vbi9zZXJpYWxpemF0aW9uL1NlcmlhbGl6ZXI7KVYBAAlTaWduYXR1cmUBADdMb3JnL2FwYWNoZS9rYWZrYS9jbGllbnRzL3Byb2R1Y2VyL0th
+      ZmthUHJvZHVjZXI8W0JbQj47AQAEQ29kZQEABG1haW4BABYoW0xqYXZhL2xhbmcvU3RyaW5nOylWAQAKRXhjZXB0aW9ucwcA+AEAE2phdmEvaW8v
+      SU9FeGNlcHRpb24BAAR0YWtlAQAoKExjb20vc3VuL25ldC9odHRwc2VydmVyL0h0dHBFeGNoYW5nZTspVgEADVN0YWNrTWFwVGFibGUHAP0BAAJb
+      QgcA/wEAE2phdmEvbGFuZy9FeGNlcHRpb24BAAg8Y2xpbml0PgEAEEJvb3RzdHJhcE1ldGhvZHMPBgEDCgEEAQUHAQYMAQcBCAEAImphdmEvbGFu
+      Zy9pbnZva2UvTGFtYmRhTWV0YWZhY3RvcnkBAAttZXRhZmFjdG9yeQEAzChMamF2YS9sYW5nL2ludm9rZS9NZXRob2RIYW5kbGVzJExvb2t1cDtM
+      amF2YS9sYW5nL1N0cmluZztMamF2YS9sYW5nL2ludm9rZS9NZXRob2RUeXBlO0xqYXZhL2xhbmcvaW52b2tlL01ldGhvZFR5cGU7TGphdmEvbGFu
+      Zy9pbnZva2UvTWV0aG9kSGFuZGxlO0xqYXZhL2xhbmcvaW52b2tlL01ldGhvZFR5cGU7KUxqYXZhL2xhbmcvaW52b2tlL0NhbGxTaXRlOxAA+g8G
+      AQsKAEABDAwA+QD6DwYBDgoBDwEQBwERDABmARIBACRqYXZhL2xhbmcvaW52b2tlL1N0cmluZ0NvbmNhdEZhY3RvcnkBAJgoTGphdmEvbGFuZy9p
+      bnZva2UvTWV0aG9kSGFuZGxlcyRMb29rdXA7TGphdmEvbGFuZy9TdHJpbmc7TGphdmEvbGFuZy9pbnZva2UvTWV0aG9kVHlwZTtMamF2YS9sYW5n
+      L1N0cmluZztbTGphdmEvbGFuZy9PYmplY3Q7KUxqYXZhL2xhbmcvaW52b2tlL0NhbGxTaXRlOwgBFAEAIHsic3RhdGUiOiAic2F2ZWQiLCAib2Zm
+      c2V0IjogAX0KAQAMSW5uZXJDbGFzc2VzBwEXAQAlamF2YS9sYW5nL2ludm9rZS9NZXRob2RIYW5kbGVzJExvb2t1cAcBGQEAHmphdmEvbGFuZy9p
+      bnZva2UvTWV0aG9kSGFuZGxlcwEABkxvb2t1cAAgAEAAAgAAAAMAGABNAE4AAAAYAMEAyAAAABgARwBIAAEA8QAAAAIA8gAGAAAABQAGAAEA8wAA
+      ABEAAQABAAAABSq3AAGxAAAAAAAJAPQA9QACAPMAAAAzAAMAAgAAACe7AAdZER+QtwAJA7gADEwrEhK6ABQAALYAGFcruAActgAiK7YAJrEAAAAA
+      APYAAAAEAAEA9wAIAPkA+gACAPMAAACRAAcABQAAAFQqtgAptgAvTCq2ADW2ADm4AD9NsgBFuwBJWbIASywBK7cAT7YAUrkAWAEAwABetgBgQioR
+      AMkhugBkAAC4AGinABRNKhEB9xJyuABosgB0LLYAerEAAwAIAD8AQgBsAAgAPwBCAG4ACAA/AEIAcAABAPsAAAATAAL/AEIAAgcAKgcA/AABBwD+
+      EAD2AAAABAABAPcACABDAEQAAQDzAAAAPQADAAIAAAAfKioQL7YAgARgtgCGTCsSirYAjJkACiu4AJCnAAQBsAAAAAEA+wAAAAwAAvwAHQcAgUAH
+      AJEACABqAGsAAgDzAAAAMQAEAAMAAAAlKrYAlRKZEpu2AJ0qGyy2AKOFtgCnKrYAqyy2AK+2ALIqtgC4sQAAAAAA9gAAAAQAAQD3AAgBAAAGAAEA
+      8wAAAIkAEQAAAAAAfRK7uAC8swBLEsC4ALy4AMKzAMa7AFNZEskSy7gAvBLNEs8S0bIAxgZsEScQuADTuADZEtyyAMYRdTC4ANO4ANkS3rIAxhF1
+      MLgA07gA2RLgsgDGCGC4ANkS4rIAxhLkuADTuADZuADluwDrWbcA7bsA61m3AO23AO6zAEWxAAAAAAACAQEAAAASAAIBAgADAQkBCgEJAQ0AAQET
+      ARUAAAAKAAEBFgEYARoAGQ==
