@@ -16,12 +16,15 @@ static const char *const signs[] = {
 	"InvalidReplicationFactorException:",
 	"java.lang.OutOfMemoryError",
 	"No space left on device",
+	"AccessDeniedException:",
 	"entrypoint:",
 	"Exception in thread \"main\"",
 	"KafkaException:",
 	" FATAL ",
 	" ERROR ",
 };
+
+enum { JOINED_LINE_MIN = 300 }; /* bytes */
 
 static const char *line_begin(const char *log, const char *at)
 {
@@ -53,20 +56,42 @@ static size_t length_in_words(const char *line, size_t max)
 	return n;
 }
 
+/* The images of Apache and Confluent join all output of the formatting into one long line, in which the cause
+ * comes late: from the word with `sign` on, or without one the last words that fit. */
+static const char *cause_in_joined_line(const char *line, size_t n,
+					const char *sign /* or NULL */, size_t cap)
+{
+	const char *at = sign;
+
+	if (!sign) {
+		at = line + n - cap;
+		at += strcspn(at, " \r\n");
+		return *at == ' ' ? at + 1 : line;
+	}
+	while (at > line && at[-1] != ' ')
+		at--;
+	return at;
+}
+
 void log_cause(const char *log, char *out, size_t cap)
 {
-	const char *at = NULL;
+	const char *at, *sign = NULL;
 	size_t n;
 
-	for (size_t i = 0; i < ARRAY_LEN(signs) && !at; i++)
-		at = strstr(log, signs[i]);
-	at = at ? line_begin(log, at) : log_last_line(log);
+	for (size_t i = 0; i < ARRAY_LEN(signs) && !sign; i++)
+		sign = strstr(log, signs[i]);
+	at = sign ? line_begin(log, sign) : log_last_line(log);
 	n = strcspn(at, "\r\n");
 	if (at > log && n > 9 && strncmp(at + n - 9, "see above", 9) == 0)
 		at = line_begin(log, at - 1);
 	while (*at == ' ' || *at == '\t')
 		at++;
 	n = strcspn(at, "\r\n");
+	if (n >= cap && n > JOINED_LINE_MIN) {
+		at = cause_in_joined_line(at, n, sign && sign < at + n ? sign : NULL,
+					  cap);
+		n = strcspn(at, "\r\n");
+	}
 	if (n >= cap)
 		n = length_in_words(at, cap - 1);
 	memcpy(out, at, n);

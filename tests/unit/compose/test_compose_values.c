@@ -393,6 +393,23 @@ START_TEST(whom_a_node_looked_for_last_in_vain_is_read_from_its_log)
 }
 END_TEST
 
+START_TEST(the_cause_at_the_end_of_joined_lines_is_shown)
+{
+	char log[1000], out[60];
+
+	(void)snprintf(
+		log, sizeof(log),
+		"Bootstrap metadata: %0800d java.nio.file.AccessDeniedException: /var/lib/kafka\n",
+		0);
+	log_cause(log, out, sizeof(out));
+	ck_assert_str_eq(out, "java.nio.file.AccessDeniedException: /var/lib/kafka");
+	(void)snprintf(log, sizeof(log),
+		       "Bootstrap metadata: %0800d /data: Read-only file system\n", 0);
+	log_cause(log, out, sizeof(out));
+	ck_assert_str_eq(out, "/data: Read-only file system");
+}
+END_TEST
+
 START_TEST(a_long_line_is_cut_between_words)
 {
 	char out[26];
@@ -430,6 +447,7 @@ static Suite *compose_values_suite(void)
 	tcase_add_test(tc, a_line_that_points_at_the_one_above_is_not_the_cause);
 	tcase_add_test(tc, without_an_exception_the_last_line_is_the_cause);
 	tcase_add_test(tc, a_long_line_is_cut_between_words);
+	tcase_add_test(tc, the_cause_at_the_end_of_joined_lines_is_shown);
 	tcase_add_test(tc, whom_a_node_looked_for_last_in_vain_is_read_from_its_log);
 	suite_add_tcase(s, tc);
 	return s;
