@@ -43,8 +43,8 @@ x-environment: &environment
   # Small and quick to start. For sustained throughput leave out TieredStopAtLevel.
   KAFKA_HEAP_OPTS: -Xms256m -Xmx256m
   KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-  # apache/kafka writes these two to files; here they belong to the container's log.
-  KAFKA_LOG4J_LOGGERS: org.apache.kafka.controller=INFO,state.change.logger=INFO
+  # Changes of leaders in the container's log. Kafka 3 would silence the controller if it were named here.
+  KAFKA_LOG4J_LOGGERS: state.change.logger=INFO
   # Log times are read as UTC.
   TZ: UTC
 

@@ -39,8 +39,8 @@ x-environment: &environment
   KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
   KAFKA_HEAP_OPTS: -Xms512m -Xmx512m
   KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC
-  # apache/kafka writes these two to files; here they belong to the container's log.
-  KAFKA_LOG4J_LOGGERS: org.apache.kafka.controller=INFO,state.change.logger=INFO
+  # Changes of leaders in the container's log. Kafka 3 would silence the controller if it were named here.
+  KAFKA_LOG4J_LOGGERS: state.change.logger=INFO
   # Log times are read as UTC.
   TZ: UTC
 

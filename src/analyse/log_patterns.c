@@ -1,7 +1,7 @@
 /*
  * log_patterns.c - explains lines of the nodes' logs in plain words, and counts them by phase.
  *
- * The texts are those of Kafka 3.9 to 4.4. Lines that are not in the table are ignored, because most lines of
+ * The texts are those of Kafka 3.3 to 4.4. Lines that are not in the table are ignored, because most lines of
  * a log do not report a problem. The logs only explain: no number and no verdict depends on them.
  */
 #include "analyse/findings_steps.h"

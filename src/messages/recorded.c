@@ -15,6 +15,8 @@ static const struct recorded_row {
 	{"the cluster has no topic __consumer_offsets; it creates the topic for the consumer groups of this run and keeps it",
 	 "в кластере нет топика __consumer_offsets; он создаёт его для групп потребителей этого прогона и оставляет"},
 	{"the first phase started although not all replicas were in sync: *", "первая фаза началась, хотя синхронны были не все реплики: {0}"},
+	{"the log lines of the controllers are missing: they are neither in the containers' logs nor in *; with apache/kafka 3.x, take * out of *",
+	 "строк журнала контроллеров нет ни в журналах контейнеров, ни в {0}; для apache/kafka 3.x уберите {1} из {2}"},
 	{"the replicas were not compared: *", "реплики не сравнивались: {0}"},
 	{"the latency of the load was not stable after * s; the first phase starts nevertheless",
 	 "задержка нагрузки не стала ровной за {0} с; первая фаза всё равно начинается"},

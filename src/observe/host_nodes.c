@@ -22,7 +22,8 @@ struct watched_node {
 	char *container_id;      /* NULL: not known */
 	enum standing standing;  /* as last reported */
 	bool is_removed;         /* the container; a stopped one is not */
-	struct node_log log;     /* log.to NULL: not read */
+	bool has_controller_file;
+	struct node_log log; /* log.to NULL: not read */
 };
 
 /* ---- the log of one node ---- */
@@ -37,6 +38,7 @@ static void node_log_on_line(struct node_log *l, const struct container_log_line
 
 	if (line->wall_ns > l->last_wall_ns)
 		l->last_wall_ns = line->wall_ns;
+	log_style_learn(&l->style, line);
 	stream_log_line(l->to, at, line->is_stderr, line->text);
 }
 
@@ -327,4 +329,78 @@ void host_nodes_logs_break(struct host_nodes *h, struct streams *s)
 {
 	for (size_t i = 0; i < h->len; i++)
 		node_log_break(&h->at[i].log, s);
+}
+
+/* ---- the controllers' files ---- */
+
+/* The file in the run directory is created by its first line. */
+struct controller_log_copy {
+	const struct watched_node *of;
+	struct record *record;
+	struct stream *to;
+	struct err error;
+};
+
+static void controller_log_copy_line(void *arg, const struct container_log_line *line)
+{
+	struct controller_log_copy *c = arg;
+	const struct node_log *log = &c->of->log;
+
+	if (!c->to && c->error.kind == ERR_NONE) {
+		char *name = xasprintf("logs/%s.controller.log", c->of->node->name);
+
+		c->to = record_stream(c->record, name, &c->error);
+		free(name);
+	}
+	if (c->to)
+		stream_log_line(c->to, log->place(log->arg, line->wall_ns), false,
+				line->text);
+}
+
+static int watched_node_copy_controller_log(struct watched_node *n, struct engine *en,
+					    struct record *r, struct controller_log file,
+					    struct err *e)
+{
+	struct controller_log_copy copy = {.of = n, .record = r};
+	struct log_style *style = &n->log.style;
+	struct err ignored = {0}; /* the zone is UTC then */
+
+	if (!style->has_zone) /* an adopted node may have been silent during the run */
+		(void)container_logs(en, n->node->container,
+				     &(struct logs_query){.tail = 100}, log_style_learn,
+				     style, &ignored);
+	if (style->has_controller_lines)
+		return 0;
+	file.zone_ns = style->zone_ns;
+	file.on_line = controller_log_copy_line;
+	file.arg = &copy;
+	if (controller_log_read(&file, en, n->node->container, e) < 0)
+		return -1;
+	n->has_controller_file = file.has_lines;
+	if (copy.error.kind == ERR_NONE)
+		return 0;
+	*e = copy.error;
+	return -1;
+}
+
+int host_nodes_copy_controller_logs(struct host_nodes *h, struct engine *en,
+				    struct record *r, int64_t from_wall_ns,
+				    int64_t to_wall_ns, bool *out_missing, struct err *e)
+{
+	const struct controller_log span = {.from_wall_ns = from_wall_ns,
+					    .to_wall_ns = to_wall_ns};
+	bool has_log = false, has_lines = false;
+
+	for (size_t i = 0; i < h->len; i++) {
+		struct watched_node *n = &h->at[i];
+
+		if (!n->log.to || !(n->node->roles & ROLE_CONTROLLER) || n->is_removed)
+			continue;
+		if (watched_node_copy_controller_log(n, en, r, span, e) < 0)
+			return -1;
+		has_log |= n->log.style.has_zone;
+		has_lines |= n->log.style.has_controller_lines || n->has_controller_file;
+	}
+	*out_missing = has_log && !has_lines;
+	return 0;
 }

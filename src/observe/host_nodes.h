@@ -12,6 +12,7 @@
 #include "base/clock.h"
 #include "docker/streams.h"
 #include "model/topology.h"
+#include "observe/controller_log.h"
 #include "record/writer.h"
 
 /* Where the log of a container is written to (logs/NODE.log), also after restarts of the container or of Docker. */
@@ -26,6 +27,7 @@ struct node_log {
 	int stream;           /* 0: not followed now */
 	bool was_asked;
 	int64_t retry_ns;
+	struct log_style style;
 };
 
 /* Receives the events of a node: `word` ("die") and `detail` ("": none) are borrowed for the call. */
@@ -67,5 +69,11 @@ int host_nodes_inspect(struct host_nodes *h, struct engine *en, int64_t now_wall
 void host_nodes_logs_since(struct host_nodes *h, int64_t wall_ns);
 void host_nodes_logs_turn(struct host_nodes *h, struct streams *s);
 void host_nodes_logs_break(struct host_nodes *h, struct streams *s);
+
+/* Writes logs/NODE.controller.log for controllers that keep these lines in a file. The span is in the daemon's
+ * time. `*out_missing`: controllers have written Kafka's log, but none has such lines anywhere. */
+int host_nodes_copy_controller_logs(struct host_nodes *h, struct engine *en,
+				    struct record *r, int64_t from_wall_ns,
+				    int64_t to_wall_ns, bool *out_missing, struct err *e);
 
 #endif

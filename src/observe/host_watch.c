@@ -18,6 +18,7 @@ enum {
 	TURN_MS = 100, /* interval for the other work of the loop */
 	/* Long, because Docker does not answer for a container while it starts it. */
 	INSPECT_MS = 15000,
+	LAST_CALL_MS = 3000, /* after the request to stop */
 };
 
 struct host_watch {
@@ -290,6 +291,35 @@ static void set_begin(struct host_watch *w)
 			      host_heartbeat_to_wall_time(w->pulse, w->logs_since_ns));
 }
 
+static void host_watch_note_missing_lines(struct host_watch *w)
+{
+	struct event ev = EVENT(NOTE, clock_now(w->all->clock));
+
+	ev.text = xstrdup(
+		"the log lines of the controllers are missing: they are neither in the containers' logs nor in " CONTROLLER_LOG_PATH
+		"; with apache/kafka 3.x, take org.apache.kafka.controller out of KAFKA_LOG4J_LOGGERS");
+	host_watch_publish(w, &ev);
+	event_release(&ev);
+}
+
+/* Only at the end: while Docker copies a file, it does nothing else with the container. */
+static void host_watch_copy_controller_logs(struct host_watch *w)
+{
+	int64_t from = host_heartbeat_to_wall_time(w->pulse, w->logs_since_ns);
+	int64_t to = host_heartbeat_to_wall_time(w->pulse, clock_now(w->all->clock));
+	struct err e = {0};
+	struct engine *en = engine_open_within(&w->where, LAST_CALL_MS, NULL, &e);
+	bool missing = false;
+
+	if (!en || host_nodes_copy_controller_logs(&w->nodes, en, w->all->record, from,
+						   to, &missing, &e) < 0)
+		log_info("engine", "the log lines of the controllers were not read: %s",
+			 e.msg);
+	if (missing)
+		host_watch_note_missing_lines(w);
+	engine_close(en);
+}
+
 static void host_watch_run_loop(struct host_watch *w)
 {
 	set_begin(w);
@@ -308,6 +338,8 @@ static void host_watch_run_loop(struct host_watch *w)
 					  clock_now(w->all->clock) + TURN_MS * NS_PER_MS);
 		}
 	}
+	if (w->was_opened && !w->events_are_lost && !host_watch_is_unresponsive(w))
+		host_watch_copy_controller_logs(w);
 }
 
 static void *host_watch_run(void *arg)

@@ -79,6 +79,21 @@ static int read_log(struct span_lines *s, const char *path, int32_t node, struct
 	return rc;
 }
 
+static int read_node_logs(struct span_lines *s, const char *dir, const struct node *n,
+			  struct err *e)
+{
+	static const char *const endings[] = {"log", "controller.log"};
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < ARRAY_LEN(endings); i++) {
+		char *path = xasprintf("%s/logs/%s.%s", dir, n->name, endings[i]);
+
+		rc = read_log(s, path, n->id, e);
+		free(path);
+	}
+	return rc;
+}
+
 /* qsort() does not keep the order of lines with equal times, so the index decides. */
 struct indexed_line {
 	struct node_log_line line;
@@ -114,11 +129,7 @@ int run_log_lines(const struct run *run, int64_t from_ns, int64_t to_ns,
 	const struct topology *t = &run->header.topology;
 
 	for (size_t i = 0; i < t->len; i++) {
-		char *path = xasprintf("%s/logs/%s.log", run->dir, t->nodes[i].name);
-		int rc = read_log(&s, path, t->nodes[i].id, e);
-
-		free(path);
-		if (rc < 0) {
+		if (read_node_logs(&s, run->dir, &t->nodes[i], e) < 0) {
 			run_log_lines_free(s.line, s.len);
 			return -1;
 		}

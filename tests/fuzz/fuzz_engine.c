@@ -12,6 +12,7 @@
 #include "docker/loglines.h"
 #include "docker/state.h"
 #include "docker/tar.h"
+#include "observe/controller_log.h"
 
 #include <sys/stat.h>
 
@@ -23,6 +24,7 @@ static void on_line(void *arg, const struct container_log_line *line)
 {
 	struct strbuf *all = arg;
 
+	log_style_learn(&(struct log_style){0}, line);
 	MUST(line->len <= LOG_LINE_MAX && line->text[line->len] == '\0');
 	strbuf_addf(all, "%lld %d %d ", (long long)line->wall_ns, line->is_stderr,
 		    line->is_cut);
@@ -46,6 +48,16 @@ static int feed_logs(const char *bytes, size_t n, size_t cut, int64_t since_ns,
 	return rc;
 }
 
+static void feed_controller_log(const char *bytes, size_t n, size_t cut,
+				struct strbuf *all)
+{
+	struct controller_log l = {
+		.to_wall_ns = INT64_MAX, .on_line = on_line, .arg = all};
+
+	MUST(controller_log_feed(&l, bytes, cut) &&
+	     controller_log_feed(&l, bytes + cut, n - cut));
+}
+
 /* Wherever the bytes are cut: the same lines, or refused. */
 static void logs(const char *bytes, size_t n, size_t cut)
 {
@@ -54,6 +66,8 @@ static void logs(const char *bytes, size_t n, size_t cut)
 	int rc = feed_logs(bytes, n, n, since, &whole);
 
 	MUST(feed_logs(bytes, n, cut, since, &halves) == rc);
+	feed_controller_log(bytes, n, n, &whole);
+	feed_controller_log(bytes, n, cut, &halves);
 	MUST(whole.len == halves.len &&
 	     strcmp(strbuf_text(&whole), strbuf_text(&halves)) == 0);
 	strbuf_release(&whole);
