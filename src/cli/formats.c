@@ -71,7 +71,7 @@ const struct format formats[] = {
 	 "HTML page with timeline, evidence and tables; a single file that works offline"},
 	{"json", as_json, "results.json", "all results as JSON"},
 	{"junit", report_junit, "junit.xml", "JUnit XML for build servers"},
-	{"tap", report_tap, NULL, "TAP 14 with diagnostics"},
+	{"tap", report_tap, NULL, "TAP 13 with diagnostics"},
 	{"csv", report_csv, NULL, "values of each workload over time, for spreadsheets"},
 	{"md", writeup_md, "report.md",
 	 "written report as Markdown, with a chart in a separate file"},

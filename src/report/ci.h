@@ -1,5 +1,5 @@
 /*
- * ci.h - reports for build servers and spreadsheets: JUnit XML, TAP 14, CSV.
+ * ci.h - reports for build servers and spreadsheets: JUnit XML, TAP 13, CSV.
  *
  * docs/reports.md describes their content. Names from users' files cannot become markup, commands or formulas.
  */

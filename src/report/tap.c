@@ -1,4 +1,4 @@
-/* tap.c - a run as TAP 14: a test point per expectation, with its evidence as YAML. */
+/* tap.c - a run as TAP 13: a test point per expectation, with its evidence as YAML. */
 #include "report/ci.h"
 #include "report/json_table.h"
 #include "report/plain.h"
@@ -109,7 +109,7 @@ int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct
 
 	for (size_t i = 0; i < t->len; i++)
 		n += t->runs[i].v.len ? t->runs[i].v.len : 1;
-	strbuf_addf(out, "TAP version 14\n1..%zu\n", n);
+	strbuf_addf(out, "TAP version 13\n1..%zu\n", n);
 	for (size_t i = 0; i < t->len; i++) {
 		const struct loaded_run *run = &t->runs[i];
 

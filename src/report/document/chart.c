@@ -217,6 +217,19 @@ static void chart_set_svg_title(const struct report_request *t, struct strbuf *s
 	strbuf_release(&rest);
 }
 
+/* gnuplot leaves '>' in a text as it is, but XML forbids "]]>" there. Its picture has no CDATA. */
+static void chart_escape_svg(struct strbuf *svg, size_t from)
+{
+	char *text = plain_text(strbuf_text(svg) + from);
+	const char *rest = text;
+
+	svg->len = from;
+	for (const char *end; (end = strstr(rest, "]]>")); rest = end + strlen("]]>"))
+		strbuf_addf(svg, "%.*s]]&gt;", (int)(end - rest), rest);
+	strbuf_addstr(svg, rest);
+	free(text);
+}
+
 /* ---- gnuplot: script, picture and errors are in temporary files, so neither process waits for the other ---- */
 
 enum { LIMIT_MS = 30000, COMPLAINT_SHOWN = 200 };
@@ -330,8 +343,10 @@ int chart_draw(const struct report_request *t, enum picture kind, struct strbuf 
 
 	chart_write_script(t, kind, &text);
 	rc = gnuplot_run(&text, out, e);
-	if (rc == 0 && kind == PICTURE_SVG)
+	if (rc == 0 && kind == PICTURE_SVG) {
 		chart_set_svg_title(t, out, before);
+		chart_escape_svg(out, before);
+	}
 	strbuf_release(&text);
 	return rc;
 }

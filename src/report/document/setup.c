@@ -39,7 +39,7 @@ static void write_about(struct writer *w, const char *about)
 		size_t len = end ? (size_t)(end - about) : strlen(about);
 		char *part = xstrndup(about, len);
 
-		strbuf_addf(w->out, "%s\n\n", w_name(w, part));
+		strbuf_addf(w->out, "%s\n\n", w_line_start(w, w_name(w, part)));
 		free(part);
 		about += len;
 		about += strspn(about, "\n");

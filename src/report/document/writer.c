@@ -52,11 +52,23 @@ void w_paragraph(struct writer *w, enum msg_id id, const char *const *values)
 	strbuf_addstr(w->out, "\n\n");
 }
 
+const char *w_line_start(struct writer *w, const char *text)
+{
+	size_t digits;
+	char mark;
+
+	text += strspn(text, " \t");
+	digits = strspn(text, "0123456789");
+	mark = text[digits];
+	if (!mark || !strchr(digits ? ".)" : "-+", mark) ||
+	    !strchr(" \t-", text[digits + 1]))
+		return text;
+	return w_keepf(w, "%.*s\\%s", (int)digits, text, text + digits);
+}
+
 void w_item(struct writer *w, enum msg_id id, const char *const *values)
 {
-	strbuf_addstr(w->out, "- ");
-	w_append(w, id, values);
-	strbuf_addch(w->out, '\n');
+	strbuf_addf(w->out, "- %s\n", w_line_start(w, w_text(w, id, values)));
 }
 
 const char *w_number(struct writer *w, uint64_t n)
@@ -132,19 +144,39 @@ const char *w_message(struct writer *w, const struct message *m)
 	return w_name(w, message_in(m, w->lang));
 }
 
+static size_t longest_ticks(const char *text)
+{
+	size_t longest = 0, now = 0;
+
+	for (; *text; text++) {
+		now = *text == '`' ? now + 1 : 0;
+		longest = now > longest ? now : longest;
+	}
+	return longest;
+}
+
+static void add_ticks(struct strbuf *out, size_t n)
+{
+	while (n-- > 0)
+		strbuf_addch(out, '`');
+}
+
 /* A longer run of backticks than any in it; a bar would end a table's cell even in code. */
 const char *w_quote(struct writer *w, const char *text)
 {
-	bool ticks = strchr(text, '`');
+	size_t ticks = longest_ticks(text);
+	const char *gap = ticks ? " " : "";
 	struct strbuf b = STRBUF_INIT;
 
-	strbuf_addstr(&b, ticks ? "``` " : "`");
+	add_ticks(&b, ticks + 1);
+	strbuf_addstr(&b, gap);
 	for (; *text; text++) {
 		if (*text == '|')
 			strbuf_addch(&b, '\\');
 		strbuf_addch(&b, (char)((unsigned char)*text < ' ' ? ' ' : *text));
 	}
-	strbuf_addstr(&b, ticks ? " ```" : "`");
+	strbuf_addstr(&b, gap);
+	add_ticks(&b, ticks + 1);
 	return w_keep(w, strbuf_detach(&b));
 }
 
@@ -201,17 +233,6 @@ void w_table_row(struct writer *w, const char *const *cells)
 	strbuf_addstr(w->out, "|\n");
 }
 
-static size_t longest_ticks(const char *text)
-{
-	size_t longest = 0, now = 0;
-
-	for (; *text; text++) {
-		now = *text == '`' ? now + 1 : 0;
-		longest = now > longest ? now : longest;
-	}
-	return longest;
-}
-
 /* Marks of kchaos within a user's text would be mistaken for blocks. */
 static void add_unmarked(struct strbuf *out, const char *text)
 {
@@ -231,12 +252,10 @@ void w_fence(struct writer *w, const char *text)
 
 	if (ticks < 3)
 		ticks = 3;
-	for (size_t i = 0; i < ticks; i++)
-		strbuf_addch(w->out, '`');
+	add_ticks(w->out, ticks);
 	strbuf_addch(w->out, '\n');
 	add_unmarked(w->out, text);
-	for (size_t i = 0; i < ticks; i++)
-		strbuf_addch(w->out, '`');
+	add_ticks(w->out, ticks);
 	strbuf_addstr(w->out, "\n\n");
 }
 

@@ -81,4 +81,7 @@ void w_block_end(struct writer *w, const char *id);
 /* The empty line for the reader's own words. */
 void w_notes_placeholder(struct writer *w);
 
+/* An escaped text for the start of a line, where "1. ", "- " or blanks would begin a list or code. */
+const char *w_line_start(struct writer *w, const char *text);
+
 #endif

@@ -6,7 +6,7 @@ import struct
 import sys
 import zlib
 
-EVIL = "<script>alert(1)</script>|`id`$(id)'\"*b*_i_[l](http://x/)![p](http://x/)\\"
+EVIL = "<script>alert(1)</script>|`id`$(id)'\"*b*_i_[l](http://x/)![p](http://x/)]]>```[m](n)\\"
 TAGS = set("h1 h2 h3 p ul li strong em code pre table thead tbody tr th td blockquote details summary img".split())
 
 
@@ -108,10 +108,12 @@ def spoil(run):
     told = json.load(open(path))
     plan = told["plan"]
     plan["name"] = EVIL
-    plan["about"] = EVIL + "\n```\n<!-- kchaos:end goal -->\n" + EVIL
+    plan["about"] = "1. a\n\n---\n\n 2) b\r3. c\r\r1. " + EVIL + "\n```\n<!-- kchaos:end goal -->\n" + EVIL
     plan["question"] = EVIL
     for phase in plan["phases"]:
-        phase["name"] += EVIL
+        phase["name"] = "1. " + phase["name"] + EVIL
+    plan["workloads"][0]["config"]["client.rack"] = {"text": EVIL, "num": 0}
+    told["topology"]["image"] += EVIL
     for node in told["topology"]["nodes"]:
         node["name"] += EVIL
     plan["questions"] = [

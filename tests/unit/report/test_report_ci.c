@@ -235,7 +235,7 @@ START_TEST(a_test_point_has_its_numbers_as_yaml)
 	own[0].line = 41;
 	told_as(report_tap);
 	HAS(strbuf_text(&text),
-	    "TAP version 14\n1..2\nnot ok 1 - minority-outage, outage, "
+	    "TAP version 13\n1..2\nnot ok 1 - minority-outage, outage, "
 	    "outage: {at_most: 5s}\n  ---\n  verdict: \"fail\"\n"
 	    "  expected: \"longest outage at most 5.00 s (produce)\"\n");
 	HAS(strbuf_text(&text),

@@ -316,7 +316,8 @@ START_TEST(code_within_a_cell_has_no_bar)
 	struct writer w = {.out = &text};
 
 	ck_assert_str_eq(w_quote(&w, "a|b\nc"), "`a\\|b c`");
-	ck_assert_str_eq(w_quote(&w, "a`b"), "``` a`b ```");
+	ck_assert_str_eq(w_quote(&w, "a`b"), "`` a`b ``");
+	ck_assert_str_eq(w_quote(&w, "a```b"), "```` a```b ````");
 	writer_end(&w);
 }
 END_TEST
