@@ -10,6 +10,7 @@
 #include "compose/dotenv.h"
 #include "compose/kafka_node.h"
 #include "compose/port_reservation.h"
+#include "compose/translate.h"
 
 /* Far beyond any cluster; keeps every search through them short. */
 enum { SERVICES_MAX = 200 };
@@ -282,6 +283,7 @@ static void compose_read_model(struct compose *c, const struct compose_opts *opt
 	read_resources(&r, root);
 	read_file_objects(&r, root);
 	read_services(&r, root);
+	translate_nodes(&r);
 	check_links(&r);
 	kafka_topology(c, &c->topology, d);
 	if (opts->hosts && opts->hosts->len > 0 &&

@@ -8,8 +8,6 @@
 #include "compose/compose_read.h"
 #include "compose/dotenv.h"
 #include "compose/kafka_node.h"
-#include "compose/service_files.h"
-#include "compose/settings_file.h"
 
 void read_own_name(struct compose_reader *r, struct service *s, const struct ynode *v)
 {
@@ -265,41 +263,18 @@ static void compose_report_no_image(struct compose_reader *r, struct service *s)
 	free(variable);
 }
 
-/* A custom image may read its settings from another path. The image that replaces it is apache/kafka or similar, which reads
- * them from this one. */
-static void mount_settings_again(struct service *s)
-{
-	static const char usual[] = "/mnt/shared/config/server.properties";
-	struct settings_file file = {0};
-	char *source;
-
-	settings_file_find(s, &file);
-	source = file.path ? service_file_source(s, file.path) : NULL;
-	if (source && !service_mounts(s, usual))
-		*GROW(s->spec.mounts,
-		      s->spec.n_mounts) = (struct mount_map){.kind = MOUNT_BIND,
-							     .source = xstrdup(source),
-							     .target = xstrdup(usual),
-							     .is_read_only = true};
-	free(source);
-	settings_file_release(&file);
-}
-
 /* One that is built has the name that Compose gives it, unless the file names it. */
 void check_image(struct compose_reader *r, struct service *s)
 {
-	if (r->image && s->is_kafka) {
-		mount_settings_again(s);
-		free(s->spec.image);
-		s->spec.image = xstrdup(r->image);
-	}
 	if (s->spec.image && !*s->spec.image) {
 		free(s->spec.image);
 		s->spec.image = NULL;
 	}
 	if (s->spec.image || !ynode_is_map(s->map) || s->is_off || s->map->is_broken)
 		return;
-	if (s->has_build)
+	if (r->image && s->is_kafka)
+		s->spec.image = xstrdup(r->image);
+	else if (s->has_build)
 		s->spec.image = xasprintf("%s-%s", r->compose->own_project, s->name);
 	else
 		compose_report_no_image(r, s);

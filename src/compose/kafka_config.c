@@ -268,7 +268,29 @@ static void topo_read_nodes(struct topo *t, bool alone)
 			kafka_node_release(&n);
 		t->is_partial |= rc < 0;
 	}
-	topo_drop_helpers(t);
+}
+
+static void topo_release(struct topo *t)
+{
+	for (size_t i = 0; i < t->len; i++)
+		kafka_node_release(&t->nodes[i]);
+	free(t->nodes);
+}
+
+void kafka_find_helpers(struct compose *c, struct text_list *out)
+{
+	struct diags ignored = DIAGS_INIT; /* reported when the topology is made */
+	struct topo t = {.compose = c, .diags = &ignored};
+
+	topo_read_nodes(&t, false);
+	for (size_t i = 0; i < t.len; i++)
+		if (is_helper(&t, &t.nodes[i]))
+			text_list_add(out, t.nodes[i].service->name);
+	for (size_t i = 0; i < c->n_services; i++)
+		if (topo_is_awaited(c, &c->services[i]))
+			text_list_add(out, c->services[i].name);
+	topo_release(&t);
+	diags_release(&ignored);
 }
 
 static void topo_add_nodes(struct topo *t, struct topology *out)
@@ -344,6 +366,7 @@ void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 	/* A mistake above may well be the reason for there being none. */
 	if (t.len == 0 && diags_count_errors(d) == c->errors_before)
 		topo_read_nodes(&t, true);
+	topo_drop_helpers(&t);
 	if (t.len > 0) {
 		topo_add_nodes(&t, out);
 		topo_find_security(&t, out);
@@ -361,8 +384,6 @@ void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 				     ? "KAFKA_PROCESS_ROLES is set in none"
 				     : "each one is left out");
 	}
-	for (size_t i = 0; i < t.len; i++)
-		kafka_node_release(&t.nodes[i]);
-	free(t.nodes);
+	topo_release(&t);
 	diags_release(&settled);
 }

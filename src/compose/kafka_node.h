@@ -60,4 +60,7 @@ bool kafka_node_protocol(const struct kafka_node *n, const char *listener,
  * cluster/attach.c) it works as well. */
 void kafka_topology(struct compose *c, struct topology *out, struct diags *d);
 
+/* The names of services that are no nodes, though they may share the settings of one. */
+void kafka_find_helpers(struct compose *c, struct text_list *out);
+
 #endif

@@ -10,6 +10,7 @@
 #include "compose/listeners.h"
 #include "compose/service_files.h"
 #include "compose/settings_file.h"
+#include "model/image_maker.h"
 
 /* ---- names of settings ---- */
 
@@ -52,35 +53,34 @@ char *setting_key(const char *variable)
 	return strbuf_detach(&key);
 }
 
-/* "node.id" -> "NODE_ID", with two underscores for one and three for a hyphen. */
-static void add_variable(struct strbuf *out, const char *key)
+char *setting_variable(const char *prefix, const char *key)
 {
+	struct strbuf name = STRBUF_INIT;
+
+	strbuf_addstr(&name, prefix);
 	for (; *key; key++) {
 		const char *mark = strchr(marks, *key);
 
 		if (!mark)
-			strbuf_addch(out, setting_upper(*key));
+			strbuf_addch(&name, setting_upper(*key));
 		for (const char *m = marks; mark && m <= mark; m++)
-			strbuf_addch(out, '_');
+			strbuf_addch(&name, '_');
 	}
+	return strbuf_detach(&name);
 }
 
 char *settings_name(const struct settings *s, const char *key)
 {
 	const struct kafka_setting *example = settings_find(s, "process.roles");
-	struct strbuf name = STRBUF_INIT;
 
 	if (!example && s->len > 0)
 		example = &s->items[0];
-	if (example && example->form == SETTING_PROPERTY) {
-		strbuf_addstr(&name, key);
-		return strbuf_detach(&name);
-	}
-	strbuf_addstr(&name, example && example->form == SETTING_CFG_VARIABLE
-				     ? "KAFKA_CFG_"
-				     : "KAFKA_");
-	add_variable(&name, key);
-	return strbuf_detach(&name);
+	if (example && example->form == SETTING_PROPERTY)
+		return xstrdup(key);
+	return setting_variable(example && example->form == SETTING_CFG_VARIABLE
+					? maker_bitnami.prefix
+					: maker_apache.prefix,
+				key);
 }
 
 const struct kafka_setting *settings_find(const struct settings *s, const char *key)
@@ -127,33 +127,9 @@ static void settings_add_default(struct settings *s, const char *key, const char
 
 /* ---- settings of images ---- */
 
-/* Is it the image with this name, from whatever registry and with whatever tag? */
-static bool is_image(const struct service *s, const char *name)
-{
-	const char *image = s->spec.image ? s->spec.image : "";
-	const char *slash = strrchr(image, '/');
-	size_t len = (size_t)((slash ? slash : image) - image), n = strlen(name);
-
-	len += strcspn(image + len, ":@");
-	return len >= n && strncmp(image + len - n, name, n) == 0 &&
-	       (len == n || image[len - n - 1] == '/');
-}
-
-static bool is_one_of(const struct service *s, const char *const *names)
-{
-	for (; *names; names++)
-		if (is_image(s, *names))
-			return true;
-	return false;
-}
-
 bool settings_image_is_known(const struct service *s)
 {
-	static const char *const names[] = {
-		"apache/kafka", "apache/kafka-native", "kchaos/kafka",        "cp-kafka",
-		"cp-server",    "bitnami/kafka",       "bitnamilegacy/kafka", NULL};
-
-	return is_one_of(s, names);
+	return image_maker_of(s->spec.image) != NULL;
 }
 
 typedef const char *default_setting[2];
@@ -196,12 +172,10 @@ static void add_defaults_of_kafka(struct settings *out)
 /* Adds what the image sets by itself when the user does not. */
 static void settings_image_defaults(const struct service *s, struct settings *out)
 {
-	static const char *const bitnami[] = {"bitnami/kafka", "bitnamilegacy/kafka",
-					      NULL};
-
-	if (is_image(s, "confluentinc/confluent-local"))
+	if (image_is(s->spec.image, "confluentinc/confluent-local"))
 		add_defaults(out, confluent_local, ARRAY_LEN(confluent_local));
-	else if (is_one_of(s, bitnami) && settings_find(out, "process.roles"))
+	else if (image_maker_of(s->spec.image) == &maker_bitnami &&
+		 settings_find(out, "process.roles"))
 		settings_add_default(out, "controller.listener.names", "CONTROLLER");
 	else if (settings_find(out, "process.roles") && !settings_are_whole(s, out))
 		add_defaults_of_kafka(out);
@@ -215,14 +189,13 @@ bool settings_are_whole(const struct service *s, const struct settings *all)
 /* Is it apache/kafka, or built by kchaos instead of it, and started with the command of the image? */
 static bool is_plain_apache(const struct service *s)
 {
-	static const char *const names[] = {"apache/kafka", "apache/kafka-native",
-					    "kchaos/kafka", NULL};
+	const struct image_maker *maker = image_maker_of(s->spec.image);
 	const struct text_list *cmd = &s->spec.cmd;
 
 	if (s->map ? cmd->len + s->spec.entrypoint.len > 0
-		   : cmd->len != 1 || strcmp(cmd->items[0], "/etc/kafka/docker/run") != 0)
+		   : cmd->len != 1 || strcmp(cmd->items[0], maker_apache.start) != 0)
 		return false;
-	return is_one_of(s, names);
+	return maker == &maker_apache || maker == &maker_native;
 }
 
 bool settings_of_image(const struct service *s, struct settings *out)

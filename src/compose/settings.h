@@ -61,5 +61,7 @@ char *settings_name(const struct settings *s, const char *key);
 /* KAFKA_NODE_ID and KAFKA_CFG_NODE_ID are "node.id"; two underscores stand for one, three for a
  * hyphen. NULL: no setting. Caller frees. */
 char *setting_key(const char *variable);
+/* The other way: KAFKA_NODE_ID for "KAFKA_" and "node.id". Caller frees. */
+char *setting_variable(const char *prefix, const char *key);
 
 #endif

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "compose/compose_read.h"
 #include "compose/service_files.h"
+#include "model/image_maker.h"
 
 /* ---- what a service runs ---- */
 
@@ -216,8 +217,14 @@ static const char *const usual_names[] = {
 	"controller.properties", "config/kraft/server.properties",
 };
 
-/* Bitnami's image leaves variables aside when this one is there. */
-static const char instead_of_variables[] = "/bitnami/kafka/config/server.properties";
+/* Bitnami's image leaves variables aside when its file is there. An unknown image may be built on it. */
+static bool replaces_variables(const struct service *s, const char *path)
+{
+	const struct image_maker *maker = image_maker_of(s->spec.image);
+
+	return (!maker || maker == &maker_bitnami) &&
+	       strcmp(path, maker_bitnami.config_file) == 0;
+}
 
 void settings_file_release(struct settings_file *f)
 {
@@ -373,7 +380,7 @@ void settings_file_find(const struct service *s, struct settings_file *out)
 		find_mounted(s, out);
 	if (!out->path && usual)
 		out->path = xstrdup(usual);
-	if (out->path && strcmp(out->path, instead_of_variables) == 0)
+	if (out->path && replaces_variables(s, out->path))
 		out->beats_variables = true;
 }
 

@@ -1,6 +1,7 @@
 /* Any text as a Compose file: a cluster, or errors that say why. */
 #include "kit.h"
 
+#include "base/secret.h"
 #include "compose/compose.h"
 
 /* What was accepted has a name and nodes that can be told apart. */
@@ -15,10 +16,13 @@ static void look_at(const struct compose *c)
 	}
 }
 
-/* The length says whether the project's name is given, so that real files are seeds as they are. */
+/* The length says whether the project's name and an image are given, so that real files are seeds as they are. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	struct compose_opts opts = {.project = size % 2 ? "fuzz" : NULL};
+	static const char *const images[7] = {"apache/kafka", "apache/kafka-native",
+					      "cp-kafka", "bitnami/kafka"};
+	struct compose_opts opts = {.project = size % 2 ? "fuzz" : NULL,
+				    .image = images[size % ARRAY_LEN(images)]};
 	struct bytes in = {data, size};
 	char *text = take_text(&in);
 	struct diags d = DIAGS_INIT;
@@ -35,5 +39,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	diags_release(&d);
 	strbuf_release(&said);
 	free(text);
+	secret_forget_all();
 	return 0;
 }

@@ -236,9 +236,15 @@ END_TEST
 
 START_TEST(bitnami_leaves_variables_aside_when_a_file_is_there)
 {
-	check_node(load_node("    volumes: ['%s:/bitnami/kafka/config']\n"
-			     "    environment: {KAFKA_CFG_NODE_ID: 9}\n"),
-		   7);
+	char *text = xasprintf(
+		"services:\n  kafka1:\n    image: bitnami/kafka\n"
+		"    ports: ['127.0.0.1:29092:9092', '127.0.0.1:29191:9093']\n"
+		"    volumes: ['%s:/bitnami/kafka/config']\n"
+		"    environment: {KAFKA_CFG_NODE_ID: 9}\n",
+		dir);
+
+	check_node(&compose_topology(compose_kit_load(text, NULL))->nodes[0], 7);
+	free(text);
 }
 END_TEST
 
