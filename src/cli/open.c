@@ -7,6 +7,7 @@
 #include "cli/hosts.h"
 #include "cli/nodes.h"
 #include "compose/compose.h"
+#include "compose/translate.h"
 #include "load/load.h"
 #include "scenario/scenario.h"
 
@@ -207,6 +208,7 @@ static void scenario_check_with_compose(const struct scenario *s, const struct c
 	(void)scenario_check(s, compose_topology(c),
 			     d); /* errors are counted by the caller */
 	(void)scenario_check_urls(s, compose_topology(c), d); /* likewise */
+	scenario_check_images(s, compose_check_next_image, c, d);
 	variables_check(c, ynode_get(ynode_get(s->doc.root, "cluster"), "variables"), d);
 	if (is_other)
 		scenario_check_other(s, own ? compose_topology(own) : NULL,

@@ -24,6 +24,7 @@ struct consumer {
 	bool said_down; /* it has reported, since the last record, that no broker is reachable */
 	bool said_fatal; /* it has reported that it cannot read any more */
 	atomic_int assigned;
+	atomic_bool has_died;
 	struct client_switch client_switch;
 	struct live_counters *live_counters;
 	pthread_t thread;
@@ -46,6 +47,7 @@ static void consumer_on_error(void *arg, int code, const char *text)
 	log_debug(c->plan->name, "%s: %s", client_error_name(code), text);
 	if (code == CLIENT_ERR_FATAL && !c->said_fatal) {
 		c->said_fatal = true;
+		atomic_store(&c->has_died, true);
 		control_event(c->control, c->plan->name, c->member, "fatal: %s", text);
 	}
 	if (code == CLIENT_ERR_ALL_BROKERS_DOWN && !c->said_down) {
@@ -303,7 +305,8 @@ static void *consumer_main(void *arg)
 		bool is_running = consumer_follow_switch(c);
 
 		if (c->java) /* also while it is frozen: what it had received may arrive late */
-			java_consumer_poll(c->java, LOAD_GLANCE_MS);
+			atomic_store(&c->has_died,
+				     !java_consumer_poll(c->java, LOAD_GLANCE_MS));
 		else if (is_running)
 			consumer_poll(c);
 		else
@@ -347,6 +350,11 @@ struct consumer *consumer_start(struct control *control, size_t workload, int me
 fail:
 	consumer_free(c);
 	return NULL;
+}
+
+bool consumer_has_died(const struct consumer *c)
+{
+	return atomic_load(&c->has_died);
 }
 
 int consumer_assigned(const struct consumer *c)

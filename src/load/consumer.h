@@ -28,6 +28,9 @@ struct consumer;
 struct consumer *consumer_start(struct control *control, size_t workload, int member,
 				struct marks *received, struct err *e);
 
+/* For the warm-up: has its client ended by itself, or had a fatal error? */
+bool consumer_has_died(const struct consumer *c);
+
 /* The number of partitions that it reads now. */
 int consumer_assigned(const struct consumer *c);
 struct client_switch *consumer_switch(struct consumer *c);

@@ -16,11 +16,31 @@ static const struct {
 } java_consumer_options[] = {
 	{"auto.offset.reset", "--reset-policy"},
 	{"group.instance.id", "--group-instance-id"},
-	{"group.protocol", "--group-protocol"},
-	{"group.remote.assignor", "--group-remote-assignor"},
 	{"partition.assignment.strategy", "--assignment-strategy"},
 	{"session.timeout.ms", "--session-timeout"},
 };
+
+#define ASSIGNOR(name) "org.apache.kafka.clients.consumer." name "Assignor"
+
+/* librdkafka's names, so that one `config` serves both clients. */
+static const char *const java_assignors[][2] = {
+	{"range", ASSIGNOR("Range")},
+	{"roundrobin", ASSIGNOR("RoundRobin")},
+	{"range,roundrobin", ASSIGNOR("Range") "," ASSIGNOR("RoundRobin")},
+	{"cooperative-sticky", ASSIGNOR("CooperativeSticky")},
+};
+
+static const char *java_option_value(const struct params *config, const char *property)
+{
+	const char *value = params_text(config, property, NULL);
+
+	if (!value || strcmp(property, "partition.assignment.strategy") != 0)
+		return value;
+	for (size_t i = 0; i < ARRAY_LEN(java_assignors); i++)
+		if (strcmp(value, java_assignors[i][0]) == 0)
+			return java_assignors[i][1];
+	return value;
+}
 
 /* "payments/0,1", as client_consumer.h has it. */
 static void java_format_partitions(const char *topic, const struct ids *partitions,
@@ -90,17 +110,20 @@ static void java_consumer_add_options(const struct java_consumer_spec *spec,
 	text_list_add(to, "--group-id");
 	text_list_add(to, spec->workload->group);
 	for (size_t i = 0; i < ARRAY_LEN(java_consumer_options); i++) {
-		const char *value = params_text(spec->config,
-						java_consumer_options[i].property, NULL);
+		const char *value = java_option_value(spec->config,
+						      java_consumer_options[i].property);
 
 		if (!value)
 			continue;
 		text_list_add(to, java_consumer_options[i].option);
 		text_list_add(to, value);
 	}
-	/* The default of Kafka 3's tool is 30 s, that of the client 45 s. */
-	if (!params_get(spec->config, "session.timeout.ms") &&
-	    strcmp(protocol, NEW_PROTOCOL) != 0) {
+	if (strcasecmp(protocol, NEW_PROTOCOL) ==
+	    0) { /* tools before 3.7 lack the option */
+		text_list_add(to, "--group-protocol");
+		text_list_add(to, NEW_PROTOCOL);
+	} else if (!params_get(spec->config, "session.timeout.ms")) {
+		/* The default of Kafka 3's tool is 30 s, that of the client 45 s. */
 		text_list_add(to, "--session-timeout");
 		text_list_add(to, "45000");
 	}
@@ -134,9 +157,9 @@ struct java_consumer *java_consumer_start(const struct java_consumer_spec *spec,
 	return NULL;
 }
 
-void java_consumer_poll(struct java_consumer *j, int timeout_ms)
+bool java_consumer_poll(struct java_consumer *j, int timeout_ms)
 {
-	(void)java_tool_poll(j->tool, timeout_ms);
+	return java_tool_poll(j->tool, timeout_ms);
 }
 
 void java_consumer_assignment(const struct java_consumer *j, struct strbuf *out)

@@ -26,8 +26,8 @@ struct java_consumer;
 struct java_consumer *java_consumer_start(const struct java_consumer_spec *spec,
 					  struct err *e);
 
-/* Reports what happened, and waits up to `timeout_ms` for it. */
-void java_consumer_poll(struct java_consumer *j, int timeout_ms);
+/* Reports what happened, and waits up to `timeout_ms` for it. False: the process has ended. */
+bool java_consumer_poll(struct java_consumer *j, int timeout_ms);
 
 /* The partitions that the member has: "payments/0,1", or "nothing". */
 void java_consumer_assignment(const struct java_consumer *j, struct strbuf *out);

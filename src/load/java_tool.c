@@ -13,11 +13,19 @@
 enum { CALL_MS = 20 * 1000 };
 static const int64_t OPEN_AGAIN_NS = 200 * NS_PER_MS;
 
-/* Images of different makers have the script in different folders. */
+/*
+ * Images of different makers have the script in different folders. $0 is the option for the configuration before
+ * Kafka 4.2 (Confluent 8.2), which replaces it. The name of a jar has the version; an image's tag may not.
+ */
 static const char SCRIPT[] =
 	"PATH=$PATH:/opt/kafka/bin:/opt/bitnami/kafka/bin; "
 	"run=$(command -v kafka-run-class.sh || command -v kafka-run-class) || "
-	"{ echo 'the image has no kafka-run-class.sh' >&2; exit 127; }; exec \"$run\" \"$@\"";
+	"{ echo 'the image has no kafka-run-class.sh' >&2; exit 127; }; "
+	"option=$0; top=${run%/*}/..; "
+	"for jar in \"$top\"/libs/* \"$top\"/share/java/kafka/*; do "
+	"case ${jar##*/kafka-tools-} in [37].* | [48].[01].*) ;; "
+	"[1-9]*) option=--command-config ;; esac; done; "
+	"exec \"$run\" \"$@\" \"$option\" " CONFIG_FILE;
 
 struct java_tool {
 	struct control *control;
@@ -66,11 +74,10 @@ static void java_set_command(struct container_spec *s, const struct java_tool_sp
 	text_list_add(to, "sh");
 	text_list_add(to, "-c");
 	text_list_add(to, SCRIPT);
-	text_list_add(to, "sh");
+	text_list_add(to, spec->config_option);
 	text_list_add(to, spec->class_name);
 	java_add_option(to, "--topic", spec->workload->topic);
 	java_add_option(to, "--bootstrap-server", bootstrap);
-	java_add_option(to, spec->config_option, CONFIG_FILE);
 	for (size_t i = 0; i < spec->arguments->len; i++)
 		text_list_add(to, spec->arguments->items[i]);
 	s->clears_cmd = true;

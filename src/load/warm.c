@@ -126,13 +126,19 @@ static bool is_warm(const struct load *l, struct strbuf *why)
 	return true;
 }
 
-/* Has a producer ended before the load began? It will never be ready. */
-static bool has_ended_producer(const struct load *l)
+/* The workload of a client that has ended before the load began, and so will never be ready; or NULL. */
+static const char *ended_workload(const struct load *l)
 {
-	for (size_t i = 0; i < l->len; i++)
-		if (l->running[i].producer && producer_is_done(l->running[i].producer))
-			return true;
-	return false;
+	for (size_t i = 0; i < l->len; i++) {
+		const struct running_workload *r = &l->running[i];
+
+		if (r->producer && producer_is_done(r->producer))
+			return r->plan->name;
+		for (size_t k = 0; k < r->n_consumers; k++)
+			if (consumer_has_died(r->consumers[k]))
+				return r->plan->name;
+	}
+	return NULL;
 }
 
 int load_warm(struct load *l, int64_t until_ns, struct err *e)
@@ -141,9 +147,16 @@ int load_warm(struct load *l, int64_t until_ns, struct err *e)
 	int rc = 0;
 
 	while (rc == 0 && !is_warm(l, &why)) {
+		const char *ended = ended_workload(l);
+
 		if (load_is_interrupted(l))
 			rc = err_set(e, CODE_INTERRUPTED, "interrupted while warming up");
-		else if (control_now(&l->control) >= until_ns || has_ended_producer(l))
+		else if (ended)
+			rc = err_set(
+				e, CODE_NOT_WARM,
+				"a client of workload '%s' has ended during the warm-up (check its 'config'; the log has the cause): %s",
+				ended, strbuf_text(&why));
+		else if (control_now(&l->control) >= until_ns)
 			rc = err_set(e, CODE_NOT_WARM,
 				     "the clients did not warm up in time: %s",
 				     strbuf_text(&why));

@@ -30,7 +30,7 @@ static struct group_kind group_kind_of(const struct simulation *s,
 	const char *protocol = params_text(&w->config, "group.protocol", "classic");
 	struct group_kind g = {
 		.is_group = w->group != NULL,
-		.is_new = strcmp(protocol, "consumer") == 0,
+		.is_new = strcasecmp(protocol, "consumer") == 0,
 		.is_static = params_text(&w->config, "group.instance.id", NULL) != NULL,
 		.session_ns = sim_client_setting_ns(w, "session.timeout.ms", 45000),
 		.heartbeat_ns = sim_client_setting_ns(w, "heartbeat.interval.ms", 3000),

@@ -47,6 +47,28 @@ static void scenario_check_actions(
 	}
 }
 
+/* NOLINTNEXTLINE(misc-no-recursion): two levels */
+static void check_action_images(const struct ynode *list, scenario_image_fn *fn,
+				const void *arg, struct diags *d)
+{
+	yaml_foreach (item, list) {
+		const struct yentry *e = action_entry(item->value);
+		const struct action_row *row = e ? action_find(e->key->text) : NULL;
+
+		if (row && ynode_get(e->value, "image"))
+			fn(arg, ynode_get(e->value, "image"), d);
+		if (row && row->inner)
+			check_action_images(ynode_get(e->value, row->inner), fn, arg, d);
+	}
+}
+
+void scenario_check_images(const struct scenario *s, scenario_image_fn *fn,
+			   const void *arg, struct diags *d)
+{
+	yaml_foreach (phase, ynode_get(s->doc.root, "phases"))
+		check_action_images(ynode_get(phase->value, "do"), fn, arg, d);
+}
+
 /* Of `available` and `outage`: the broker they are about. */
 static void check_expects(const struct ynode *list, const struct topology *t,
 			  struct diags *d)
@@ -70,6 +92,7 @@ int scenario_check(const struct scenario *s, const struct topology *t, struct di
 	size_t before = diags_count_errors(d);
 
 	scenario_check_topics(s, t, d);
+	scenario_check_java(s, t, d);
 	yaml_foreach (phase, ynode_get(s->doc.root, "phases")) {
 		scenario_check_actions(s, ynode_get(phase->value, "do"), t, d);
 		check_expects(ynode_get(phase->value, "expect"), t, d);

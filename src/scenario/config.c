@@ -15,10 +15,9 @@ static const struct property_unit {
 	enum field_type type;
 	int64_t size; /* of the property's unit, in what a field of this type counts */
 } property_units[] = {
-	{".ms", FIELD_DURATION, NS_PER_MS},
-	{".kbytes", FIELD_SIZE, 1024},
-	{".bytes", FIELD_SIZE, 1},
-	{"batch.size", FIELD_SIZE, 1},
+	{".ms", FIELD_DURATION, NS_PER_MS}, {".kbytes", FIELD_SIZE, 1024},
+	{".bytes", FIELD_SIZE, 1},          {"batch.size", FIELD_SIZE, 1},
+	{"buffer.memory", FIELD_SIZE, 1},   {"max.request.size", FIELD_SIZE, 1},
 };
 
 static const struct property_unit *property_unit_of(const char *name)

@@ -55,6 +55,16 @@ void scenario_release(struct scenario *s);
 /* Second stage, with the cluster's nodes. Returns -1 when it added errors. */
 int scenario_check(const struct scenario *s, const struct topology *t, struct diags *d);
 
+/* A part of it: can the Java client of the brokers' image run the workloads that ask for it? */
+void scenario_check_java(const struct scenario *s, const struct topology *t,
+			 struct diags *d);
+
+/* Calls `fn` with the `image` of each action that has one. */
+typedef void scenario_image_fn(const void *arg, const struct ynode *image,
+			       struct diags *d);
+void scenario_check_images(const struct scenario *s, scenario_image_fn *fn,
+			   const void *arg, struct diags *d);
+
 /* Are the hosts of URLs services of the cluster, or known to this machine? May ask a name server. */
 int scenario_check_urls(const struct scenario *s, const struct topology *t,
 			struct diags *d);

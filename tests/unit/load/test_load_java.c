@@ -214,6 +214,36 @@ START_TEST(a_client_that_ends_at_once_ends_the_warm_up)
 }
 END_TEST
 
+static const struct {
+	const char *property, *value, *options;
+} consumer_options[] = {
+	{"group.protocol", "CONSUMER", "\"g\",\"--group-protocol\",\"consumer\"]"},
+	{"group.protocol", "classic", "\"g\",\"--session-timeout\",\"45000\"]"},
+	{"partition.assignment.strategy", "cooperative-sticky",
+	 "consumer.CooperativeStickyAssignor"},
+};
+
+START_TEST(a_consumer_gets_its_options_and_its_end_ends_the_warm_up)
+{
+	struct workload_plan *w = bench_consumer(&bench, "r");
+	struct err e = {0};
+
+	w->group = xstrdup("g");
+	w->is_java = true;
+	params_set(&w->config, consumer_options[_i].property, consumer_options[_i].value,
+		   0);
+	fake_engine_on(engine, "GET", "/containers/j1/logs",
+		       &(struct fake_reply){.body = AT "ConfigException\n"});
+	bench_start(&bench);
+	ck_assert_int_eq(
+		load_warm(bench.load, clock_now(&bench.clock) + 60 * NS_PER_S, &e), -1);
+	ck_assert_ptr_nonnull(strstr(e.msg, "a client of workload 'r' has ended"));
+	bench_finish(&bench);
+	ck_assert_ptr_nonnull(
+		strstr(request_with("/containers/create"), consumer_options[_i].options));
+}
+END_TEST
+
 START_TEST(a_member_of_a_group_gets_partitions_and_records)
 {
 	struct workload_plan *w = bench_consumer(&bench, "r");
@@ -398,6 +428,8 @@ static Suite *load_java_suite(void)
 	tcase_add_test(tc, its_lines_become_rows_of_the_same_kind_as_others);
 	tcase_add_test(tc, its_container_is_one_of_ours_beside_the_brokers);
 	tcase_add_test(tc, a_container_that_cannot_be_made_ends_the_start);
+	tcase_add_loop_test(tc, a_consumer_gets_its_options_and_its_end_ends_the_warm_up,
+			    0, ARRAY_LEN(consumer_options));
 	tcase_add_test(tc, a_client_that_ends_at_once_ends_the_warm_up);
 	tcase_add_test(tc, a_member_of_a_group_gets_partitions_and_records);
 	tcase_add_test(tc, a_member_is_killed_started_again_paused_and_stopped);
