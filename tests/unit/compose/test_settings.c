@@ -241,7 +241,7 @@ START_TEST(bitnami_leaves_variables_aside_when_a_file_is_there)
 		"    ports: ['127.0.0.1:29092:9092', '127.0.0.1:29191:9093']\n"
 		"    volumes: ['%s:/bitnami/kafka/config']\n"
 		"    environment: {KAFKA_CFG_NODE_ID: 9}\n",
-		dir);
+		folder);
 
 	check_node(&compose_topology(compose_kit_load(text, NULL))->nodes[0], 7);
 	free(text);
