@@ -1,5 +1,6 @@
 #include "base/log.h"
 
+#include "base/secret.h"
 #include "base/strbuf.h"
 
 #include <pthread.h>
@@ -61,7 +62,7 @@ static void to_terminal(enum log_level level, const char *actor, const char *tex
 static void log_write_line(enum log_level level, const char *actor,
 			   const struct strbuf *line)
 {
-	const char *text = strbuf_text(line);
+	char *text = secret_mask(strbuf_text(line));
 
 	pthread_mutex_lock(&logger.lock);
 	if (level <= logger.level)
@@ -73,6 +74,7 @@ static void log_write_line(enum log_level level, const char *actor,
 		(void)fflush(logger.file); /* a log that is lost in a crash is no log */
 	}
 	pthread_mutex_unlock(&logger.lock);
+	free(text);
 }
 
 void log_at(enum log_level level, const char *actor, const char *fmt, ...)

@@ -7,6 +7,7 @@
 #include "cli/project.h"
 #include "cluster/project.h"
 #include "fault/journal.h"
+#include "fault/saved_command.h"
 #include "scenario/scenario.h"
 
 #include <inttypes.h>
@@ -142,6 +143,14 @@ static void hosts_append_path(struct strbuf *out, const char *key, const char *p
 	free(whole);
 }
 
+static void hosts_append_command(struct strbuf *out, const char *key, const char *command)
+{
+	char *saved = command ? saved_command_new(command) : NULL;
+
+	hosts_append_text(out, key, saved);
+	free(saved);
+}
+
 static void hosts_format_yaml(const struct hosts *h, struct strbuf *out)
 {
 	strbuf_addf(out, "network: %s\nhosts:\n", host_network_name(h->network));
@@ -151,9 +160,9 @@ static void hosts_format_yaml(const struct hosts *h, struct strbuf *out)
 		hosts_append_path(out, "tls", h->at[i].tls);
 		hosts_append_text(out, "rack", h->at[i].rack);
 		hosts_append_text(out, "address", h->at[i].address);
-		hosts_append_text(out, "engine_stop", h->at[i].engine_stop);
-		hosts_append_text(out, "engine_kill", h->at[i].engine_kill);
-		hosts_append_text(out, "engine_start", h->at[i].engine_start);
+		hosts_append_command(out, "engine_stop", h->at[i].engine_stop);
+		hosts_append_command(out, "engine_kill", h->at[i].engine_kill);
+		hosts_append_command(out, "engine_start", h->at[i].engine_start);
 	}
 }
 

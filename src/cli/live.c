@@ -2,6 +2,7 @@
 
 #include "base/format.h"
 #include "base/log.h"
+#include "base/secret.h"
 #include "base/strbuf.h"
 #include "base/utf8.h"
 #include "record/writer.h"
@@ -91,10 +92,13 @@ void live_end(struct live *l)
 
 static void live_print_line(struct live *l, int64_t now_ns, const char *text)
 {
+	char *masked = secret_mask(text);
+
 	pthread_mutex_lock(&l->lock);
 	erase(l);
-	(void)fprintf(stderr, "%+8.2fs  %s\n", ns_to_s(now_ns), text);
+	(void)fprintf(stderr, "%+8.2fs  %s\n", ns_to_s(now_ns), masked);
 	pthread_mutex_unlock(&l->lock);
+	free(masked);
 }
 
 static void live_on_stage(void *arg, int64_t now_ns, const char *text)

@@ -43,7 +43,7 @@ void compose_free(struct compose *c); /* NULL is fine */
 /* The file, then those it takes in: override, included, extended; each once. */
 void compose_paths(const struct compose *c, struct text_list *out);
 
-/* The file with "***" in the place of passwords. Caller frees; NULL: it cannot be read. */
+/* The file with "***" for all that is not known to be harmless. Caller frees; NULL: it cannot be read. */
 char *compose_public_text(const char *path, struct err *e);
 
 const char *compose_project(const struct compose *c);
@@ -56,7 +56,7 @@ const struct topology *compose_topology(const struct compose *c);
 /* Their names, each once. */
 void variables_read_by(const struct compose *c, struct text_list *out);
 
-/* Adds "variable NAME" for each that is set, in any place, except for names that suggest a secret. */
+/* Adds "variable NAME" for each that is set, in any place, with "***" unless its value is harmless. */
 void variables_describe(const struct compose *c, struct params *out);
 
 /* A warning for each of `map` (a scenario's `variables`) that the file never reads. */

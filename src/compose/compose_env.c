@@ -1,6 +1,7 @@
 /* compose_env.c - the keys `environment`, `env_file` and `profiles` of a service. */
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "compose/compose_read.h"
 #include "compose/dotenv.h"
 #include "compose/port_reservation.h"
@@ -47,6 +48,8 @@ static void env_set(struct env_reader *x, const char *key, const char *value,
 		var->key = xstrdup(key);
 		name_index_add(&x->names, var->key, s->n_env - 1);
 	}
+	if (value)
+		secret_add_setting(key, value);
 	free(var->value);
 	var->value = xstrdup_or_null(value);
 	var->at = at;

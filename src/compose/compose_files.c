@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "compose/port_reservation.h"
+#include "compose/redact.h"
 #include "yaml/interpolate.h"
 
 /* What Compose looks for in a folder when no file is named, in this order. */
@@ -102,6 +103,7 @@ static void prepare_layer(struct file_reader *r, const struct file_scope *s,
 {
 	struct file_scope lookup = *s; /* not written to: the argument has no const */
 
+	compose_scan_secrets(layer, file_scope_resolve_variable, &lookup);
 	yaml_interpolate(layer, file_scope_resolve_variable, &lookup, r->diags);
 	if (strcmp(s->dir, r->compose->dir) != 0)
 		model_resolve_paths(layer, s->dir);

@@ -1,6 +1,7 @@
 /* compose_secrets.c - `secrets` and `configs`, at the top level and of a service. */
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "compose/compose_read.h"
 
 static const char *what_of(bool is_secret)
@@ -20,6 +21,23 @@ static void read_from_environment(struct compose_reader *r, struct file_object *
 	value = compose_variable(r->compose, v->text);
 	o->text = xstrdup_or_null(value);
 	o->variable = xstrdup(v->text);
+}
+
+/* A file that cannot be read here has nothing to mask; the engine mounts it. */
+static void file_object_add_secrets(const struct file_object *o)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct err unread = {0};
+
+	if (o->text)
+		strbuf_addstr(&text, o->text);
+	else if (o->file && path_is_file(o->file))
+		(void)file_read(o->file, YAML_MAX_SCALAR, &text, &unread);
+	if (o->is_secret || o->variable)
+		secret_add_setting("", strbuf_text(&text));
+	else
+		secret_add_parts(strbuf_text(&text));
+	strbuf_release(&text);
 }
 
 static void read_object(struct compose_reader *r, const struct yentry *e, bool is_secret)
@@ -47,6 +65,7 @@ static void read_object(struct compose_reader *r, const struct yentry *e, bool i
 		diags_report(r->diags, CODE_KEY_MISSING, e->key,
 			     "%s '%s' needs a 'file', 'environment' or 'content'",
 			     what_of(is_secret), o->key);
+	file_object_add_secrets(o);
 }
 
 void read_file_objects(struct compose_reader *r, const struct ynode *root)

@@ -5,6 +5,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/str.h"
 
 enum { FOLDERS_DEEP = 2 };
@@ -81,6 +82,8 @@ int service_file_read(const struct service *s, const char *path, struct strbuf *
 	else
 		rc = err_set(e, CODE_FILE_READ, "'%s' is no file here",
 			     source ? source : path);
+	if (rc == 0)
+		secret_add_parts(strbuf_text(out));
 	free(source);
 	return rc;
 }

@@ -4,6 +4,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/str.h"
 #include "compose/service.h"
 #include "model/header.h"
@@ -122,12 +123,14 @@ void variables_describe(const struct compose *c, struct params *out)
 	variables_read_by(c, &names);
 	for (size_t i = 0; i < names.len; i++) {
 		const char *value = compose_variable(c, names.items[i]);
-		char *what;
+		char *what, *shown;
 
-		if (!value || params_name_is_secret(names.items[i]))
+		if (!value)
 			continue;
 		what = xasprintf(VARIABLE_PREFIX "%s", names.items[i]);
-		params_set(out, what, value, 0);
+		shown = secret_shown_setting(names.items[i], value);
+		params_set(out, what, shown, 0);
+		free(shown);
 		free(what);
 	}
 	text_list_release(&names);

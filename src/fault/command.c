@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "fault/host.h"
 #include "fault/job.h"
+#include "fault/saved_command.h"
 #include "fault/undo.h"
 
 #define HOST    "host"
@@ -90,6 +91,16 @@ static int command_fits(const struct plan *plan UNUSED, const struct action_plan
 	return 0;
 }
 
+static int command_add_undo(struct action_result *r, struct journal *j,
+			    const struct node *node, const char *undo, struct err *e)
+{
+	char *saved = saved_command_new(undo);
+	int rc = result_add_undo(r, j, UNDO_COMMAND, node, saved, e);
+
+	free(saved);
+	return rc;
+}
+
 static int command_run_at(struct action_ctx *ctx, const struct params *p,
 			  const struct node *node, struct action_result *r,
 			  struct strbuf *text, struct err *e)
@@ -102,7 +113,7 @@ static int command_run_at(struct action_ctx *ctx, const struct params *p,
 
 	if (job_cancelled(ctx))
 		return err_set(e, CODE_INTERRUPTED, "interrupted");
-	if (undo && result_add_undo(r, ctx->journal, UNDO_COMMAND, node, undo, e) < 0)
+	if (undo && command_add_undo(r, ctx->journal, node, undo, e) < 0)
 		return -1;
 	if (text->len)
 		strbuf_addstr(text, "; ");
@@ -135,9 +146,14 @@ int undo_command(struct undo_job *job, struct err *e)
 	struct command_place s = {
 		.cluster = job->cluster, .node = job->node, .timeout_ns = UNDO_NS};
 	struct strbuf said = STRBUF_INIT, script = STRBUF_INIT;
-	int rc = command_exec_checked(&s, job->undo_entry->detail, &said, e);
+	char *command = saved_command_expand(job->undo_entry->detail, e);
+	int rc;
 
-	host_tail(&script, job->undo_entry->detail);
+	if (!command)
+		return -1;
+	rc = command_exec_checked(&s, command, &said, e);
+	host_tail(&script, command);
+	free(command);
 	if (rc == 0)
 		undo_append_text(job, "command undone by '%s': %s", strbuf_text(&script),
 				 strbuf_text(&said));

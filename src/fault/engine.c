@@ -14,6 +14,7 @@
 #include "fault/heal.h"
 #include "fault/host.h"
 #include "fault/job.h"
+#include "fault/saved_command.h"
 #include "fault/undo.h"
 
 #define TIMEOUT_NS       (60 * NS_PER_S)
@@ -136,15 +137,17 @@ static void engine_update_state(void *arg)
 
 static int engine_run_command(struct engine_task *t, struct err *e)
 {
-	const struct host_job run = {.script = t->script,
+	char *script = saved_command_expand(t->script, e);
+	const struct host_job run = {.script = script,
 				     .timeout_ns = t->timeout_ns,
 				     .cancel = t->cancel,
 				     .topology = cluster_topology(t->cluster),
 				     .on_wait = engine_update_state,
 				     .arg = t};
 	struct strbuf out = STRBUF_INIT, tail = STRBUF_INIT;
-	int code = 0, rc = host_run(&run, &code, &out, e);
+	int code = 0, rc = script ? host_run(&run, &code, &out, e) : -1;
 
+	free(script);
 	host_tail(&tail, strbuf_text(&out));
 	if (rc < 0)
 		rc = err_wrap(e, "'%s' of host '%s'", engine_command_key(t->to), t->name);
@@ -331,7 +334,7 @@ static int engine_write_undo(struct engine_action *t, int32_t host, struct err *
 {
 	const struct host *h = &t->ctx->topology->hosts.at[host];
 	struct engine_undo_entry in = {.host = xstrdup(h->name),
-				       .script = xstrdup(h->engine_start)};
+				       .script = saved_command_new(h->engine_start)};
 	struct journal *j = t->ctx->journal;
 	const struct node *n;
 	char *detail;

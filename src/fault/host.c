@@ -4,6 +4,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/os.h"
+#include "base/secret.h"
 #include "base/spawn.h"
 #include "model/command_environment.h"
 
@@ -91,8 +92,9 @@ int host_run(const struct host_job *job, int *out_exit_code, struct strbuf *out,
 	return rc;
 }
 
-void host_tail(struct strbuf *to, const char *text)
+void host_tail(struct strbuf *to, const char *output)
 {
+	char *text = secret_mask_output(output);
 	size_t len = strlen(text), from;
 
 	while (len > 0 && isspace((unsigned char)text[len - 1]))
@@ -109,4 +111,5 @@ void host_tail(struct strbuf *to, const char *text)
 			c = ' ';
 		strbuf_addch(to, c);
 	}
+	free(text);
 }

@@ -32,6 +32,6 @@ int host_run(const struct host_job *job, int *out_exit_code, struct strbuf *out,
 	     struct err *e);
 
 /* Appends the end of a command's output, on one line. */
-void host_tail(struct strbuf *to, const char *text);
+void host_tail(struct strbuf *to, const char *output);
 
 #endif

@@ -1,5 +1,6 @@
 /* plain.c - explains a scenario in the order of its steps, for explain.h. */
 #include "base/format.h"
+#include "base/secret.h"
 #include "expect/table.h"
 #include "fault/action.h"
 #include "help/explain.h"
@@ -32,9 +33,13 @@ static void explain_topic(const struct plan_printer *t, const struct topic_plan 
 {
 	struct strbuf more = STRBUF_INIT;
 
-	for (size_t i = 0; i < p->config.len; i++)
-		strbuf_addf(&more, ", %s %s", p->config.item[i].name,
-			    p->config.item[i].text);
+	for (size_t i = 0; i < p->config.len; i++) {
+		const struct param *setting = &p->config.item[i];
+		char *shown = secret_shown_setting(setting->name, setting->text);
+
+		strbuf_addf(&more, ", %s %s", setting->name, shown);
+		free(shown);
+	}
 	explain_print(t, 2, "- topic %s: %d partition%s, %d replica%s%s", p->name,
 		      p->partitions, p->partitions == 1 ? "" : "s", p->replication,
 		      p->replication == 1 ? "" : "s", strbuf_text(&more));
@@ -110,10 +115,12 @@ static void explain_action_values(const struct action_plan *a, struct strbuf *ou
 {
 	for (size_t i = 0; i < a->params.len; i++) {
 		const struct param *p = &a->params.item[i];
+		char *shown = action_param_shown(p->name, p->text);
 
 		if (strcmp(p->name, "target") != 0 && strcmp(p->name, "as") != 0 &&
 		    strcmp(p->name, "at") != 0)
-			strbuf_addf(out, ", %s %s", p->name, p->text);
+			strbuf_addf(out, ", %s %s", p->name, shown);
+		free(shown);
 	}
 }
 

@@ -1,6 +1,8 @@
 #include "model/params.h"
 
 #include "base/mem.h"
+#include "base/secret.h"
+#include "base/str.h"
 
 void params_release(struct params *p)
 {
@@ -52,13 +54,11 @@ int64_t params_num(const struct params *p, const char *name, int64_t fallback)
 	return found ? found->num : fallback;
 }
 
-bool params_name_is_secret(const char *name)
+char *action_param_shown(const char *name, const char *text)
 {
-	static const char *const parts[] = {"PASSWORD", "PASSWD", "SECRET",
-					    "TOKEN",    "KEY",    "JAAS"};
-
-	for (size_t i = 0; i < ARRAY_LEN(parts); i++)
-		if (strcasestr(name, parts[i]))
-			return true;
-	return false;
+	if (str_starts(name, "config:"))
+		return secret_shown_setting(name, text);
+	if (strcmp(name, "run") == 0 || strcmp(name, "undo") == 0)
+		return secret_as_written(text);
+	return xstrdup(text);
 }

@@ -25,8 +25,8 @@ void params_release(struct params *p);
 void params_set(struct params *p, const char *name, const char *text,
 		int64_t num);                                             /* copies */
 const struct param *params_get(const struct params *p, const char *name); /* or NULL */
-/* Does the name contain a word such as PASSWORD or TOKEN? Then its value is not shown. */
-bool params_name_is_secret(const char *name);
+/* A parameter of an action as it may be recorded and shown (base/secret.h). Caller frees. */
+char *action_param_shown(const char *name, const char *text);
 const char *params_text(const struct params *p, const char *name, const char *fallback);
 int64_t params_num(const struct params *p, const char *name, int64_t fallback);
 

@@ -1,6 +1,7 @@
 #include "record/description_json.h"
 
 #include "base/mem.h"
+#include "base/secret.h"
 #include "record/json_layout.h"
 #include "record/mapped.h"
 #include "record/reader.h"
@@ -20,7 +21,9 @@ static const struct json_layout partition = {sizeof(struct described_partition),
 					     partition_rows};
 
 static const struct json_member config_rows[] = {
-	OF(described_config, TEXT, name), OF(described_config, TEXT, value), MEMBER_END};
+	OF(described_config, TEXT, name),
+	TEXT_SHOWN("value", false, struct described_config, value, secret_mask),
+	MEMBER_END};
 static const struct json_layout config = {sizeof(struct described_config), config_rows};
 
 static const struct json_member topic_rows[] = {

@@ -1,5 +1,6 @@
 #include "record/event_json.h"
 
+#include "base/secret.h"
 #include "base/utf8.h"
 #include "record/json_layout.h"
 #include "record/writer.h"
@@ -14,15 +15,16 @@ static const char *const sides[] = {
 
 #define MINE(kind, member)     MEMBER(kind, struct event, member)
 #define AS(name, kind, member) MEMBER_AS(name, kind, struct event, member)
+#define MASKED(name)           TEXT_SHOWN(name, false, struct event, text, secret_mask)
 
 static const struct json_member voter_rows[] = {
 	MEMBER(INT32, struct voter_lag, id),
 	MEMBER_AS("end", INT64, struct voter_lag, log_end_offset), MEMBER_END};
 static const struct json_layout voter = {sizeof(struct voter_lag), voter_rows};
 
-static const struct json_member text_rows[] = {MINE(TEXT, text), MEMBER_END};
+static const struct json_member text_rows[] = {MASKED("text"), MEMBER_END};
 static const struct json_member phase_rows[] = {MINE(INT32, phase), AS("begin", BOOL, up),
-						MINE(TEXT, text), MEMBER_END};
+						MASKED("text"), MEMBER_END};
 static const struct json_member action_rows[] = {
 	MINE(INT32, phase),
 	MINE(INT32, action),
@@ -30,11 +32,11 @@ static const struct json_member action_rows[] = {
 	MEMBER_OF("step", ENUM, struct event, step, steps),
 	MEMBER_OPTIONAL(INT32, struct event, node),
 	AS("nodes", IDS, ids),
-	MINE(TEXT, text),
+	MASKED("text"),
 	MINE(TEXT, code),
 	MEMBER_END};
 static const struct json_member workload_rows[] = {MINE(TEXT, name), MINE(INT32, member),
-						   MINE(TEXT, text), MEMBER_END};
+						   MASKED("text"), MEMBER_END};
 static const struct json_member response_rows[] = {
 	MINE(TEXT, name), MINE(INT32, node), AS("took_ns", INT64, late_ns), MEMBER_END};
 static const struct json_member instrument_rows[] = {
@@ -48,7 +50,7 @@ static const struct json_member settled_rows[] = {MINE(TEXT, topic),
 						  MINE(INT64, read),
 						  MINE(INT64, foreign),
 						  MINE(BOOL, complete),
-						  MINE(TEXT, text),
+						  MASKED("text"),
 						  MEMBER_END};
 static const struct json_member replica_rows[] = {MINE(INT32, node),
 						  MINE(TEXT, topic),
@@ -61,11 +63,11 @@ static const struct json_member replica_rows[] = {MINE(INT32, node),
 						  MINE(INT64, read),
 						  MINE(BOOL, complete),
 						  MINE(INT64, offset),
-						  MINE(TEXT, text),
+						  MASKED("text"),
 						  MEMBER_END};
 static const struct json_member reach_rows[] = {
 	MINE(INT32, node), MEMBER_OF("side", ENUM, struct event, side, sides),
-	MINE(BOOL, up), MINE(TEXT, text), MEMBER_END};
+	MINE(BOOL, up), MASKED("text"), MEMBER_END};
 static const struct json_member claim_rows[] = {
 	MINE(INT32, node),
 	AS("leads", BOOL, up),
@@ -88,11 +90,11 @@ static const struct json_member engine_rows[] = {
 	MINE(INT32, node),
 	AS("what", TEXT, name),
 	MINE(INT32, exit_code),
-	AS("detail", TEXT, text),
+	MASKED("detail"),
 	MEMBER_OPTIONAL(SOME64, struct event, unsure_ns),
 	MEMBER_END};
 static const struct json_member host_rows[] = {AS("host", TEXT, name), MINE(BOOL, up),
-					       AS("nodes", IDS, ids), MINE(TEXT, text),
+					       AS("nodes", IDS, ids), MASKED("text"),
 					       MEMBER_END};
 static const struct json_member clock_rows[] = {
 	AS("host", TEXT, name), MINE(INT64, offset), MINE(INT64, unsure_ns), MEMBER_END};

@@ -1,6 +1,7 @@
 #include "record/header_json.h"
 
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/utf8.h"
 #include "model/ledger.h"
 #include "model/plan.h"
@@ -34,7 +35,7 @@ _Static_assert(ROLE_BROKER == 1 && ROLE_CONTROLLER == 2, "in the order of role_w
 #define TOPIC(kind, member) MEMBER(kind, struct topic_plan, member)
 static const struct json_member topic_rows[] = {
 	TOPIC(TEXT, name), TOPIC(INT32, partitions), TOPIC(INT32, replication),
-	TOPIC(PARAMS, config), MEMBER_END};
+	PARAMS_SHOWN(false, struct topic_plan, config, secret_shown_setting), MEMBER_END};
 static const struct json_layout topic_layout = {sizeof(struct topic_plan), topic_rows};
 
 #define LOAD(kind, member)          MEMBER(kind, struct workload_plan, member)
@@ -45,7 +46,7 @@ static const struct json_member workload_rows[] = {
 	LOAD(TEXT, name),
 	LOAD_ENUM("kind", kind, workload_words),
 	LOAD(TEXT, topic),
-	LOAD(PARAMS, config),
+	PARAMS_SHOWN(false, struct workload_plan, config, secret_shown_setting),
 	LOAD(INT64, rate_mps),
 	LOAD_ENUM("acks", acks, acks_words),
 	LOAD(BOOL, idempotent),
@@ -62,11 +63,11 @@ static const struct json_member workload_rows[] = {
 	LOAD_OPTIONAL(INT64, every_ns),
 	LOAD_OPTIONAL(INT64, timeout_ns),
 	LOAD_OPTIONAL(BOOL, fresh),
-	LOAD_OPTIONAL(TEXT, target),
+	TEXT_SHOWN("target", true, struct workload_plan, target, secret_as_written),
 	LOAD_OPTIONAL(TEXT, method),
-	LOAD_OPTIONAL(TEXT, body),
+	TEXT_SHOWN("body", true, struct workload_plan, body, secret_as_written),
 	LOAD_OPTIONAL(TEXT, status),
-	LOAD_OPTIONAL(TEXT, contains),
+	TEXT_SHOWN("contains", true, struct workload_plan, contains, secret_as_written),
 	LOAD_OPTIONAL(INT64, records),
 	LOAD_OPTIONAL(INT32, begin_phase),
 	LOAD_OPTIONAL(INT32, records_per_turn),
@@ -84,7 +85,7 @@ static const struct json_layout action_layout; /* actions can contain actions */
 static const struct json_member action_rows[] = {
 	ACTION(TEXT, kind),
 	ACTION(TEXT, label),
-	ACTION(PARAMS, params),
+	PARAMS_SHOWN(false, struct action_plan, params, action_param_shown),
 	ACTION(INT64, at_ns),
 	ACTION(INT32, line),
 	MEMBER_OPTIONAL(INT64, struct action_plan, weight),
@@ -139,7 +140,7 @@ static const struct json_member plan_rows[] = {
 	PLAN_LIST(workloads, &workload_layout),
 	PLAN_LIST(phases, &phase_layout),
 	PLAN_LIST(expects, &expect_layout),
-	MEMBER_OPTIONAL(PARAMS, struct plan, variables),
+	PARAMS_SHOWN(true, struct plan, variables, secret_shown_setting),
 	MEMBER_OPTIONAL(TEXT, struct plan, question),
 	LIST_OPTIONAL("questions", struct plan, questions, n_questions, &question_layout),
 	MEMBER_OPTIONAL(TEXT, struct plan, image),

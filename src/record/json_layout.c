@@ -1,7 +1,6 @@
 #include "record/json_layout.h"
 
 #include "base/mem.h"
-#include "model/client_config.h"
 #include "model/ids.h"
 #include "model/params.h"
 
@@ -111,7 +110,21 @@ static void json_append_ids(struct strbuf *out, const struct ids *ids)
 	}
 }
 
-static void json_append_params(struct strbuf *out, const struct params *params)
+static void json_append_shown(struct strbuf *out, const struct json_member *row,
+			      const char *name, const char *text)
+{
+	char *shown = NULL;
+
+	if (row->shown_text)
+		shown = row->shown_text(text);
+	else if (row->shown_param)
+		shown = row->shown_param(name, text);
+	json_append_text(out, shown ? shown : text);
+	free(shown);
+}
+
+static void json_append_params(struct strbuf *out, const struct json_member *row,
+			       const struct params *params)
 {
 	for (size_t i = 0; i < params->len; i++) {
 		const struct param *p = &params->item[i];
@@ -119,8 +132,7 @@ static void json_append_params(struct strbuf *out, const struct params *params)
 		json_append_comma(out);
 		json_append_text(out, p->name);
 		strbuf_addstr(out, ":{\"text\":");
-		json_append_text(out,
-				 client_property_is_secret(p->name) ? "***" : p->text);
+		json_append_shown(out, row, p->name, p->text);
 		strbuf_addf(out, ",\"num\":%" PRId64 "}", p->num);
 	}
 }
@@ -152,7 +164,9 @@ static void json_append_member(struct strbuf *out, const struct json_member *row
 	case MEMBER_UINT64:
 		strbuf_addf(out, "\"%" PRIu64 "\"", TAKE(uint64_t, at));
 		break;
-	case MEMBER_TEXT: json_append_text(out, json_pointer_at(at)); break;
+	case MEMBER_TEXT:
+		json_append_shown(out, row, row->name, json_pointer_at(at));
+		break;
 	case MEMBER_ENUM: json_append_text(out, row->words[TAKE(unsigned, at)]); break;
 	case MEMBER_FLAGS:
 		strbuf_addch(out, '[');
@@ -166,7 +180,7 @@ static void json_append_member(struct strbuf *out, const struct json_member *row
 		break;
 	case MEMBER_PARAMS:
 		strbuf_addch(out, '{');
-		json_append_params(out, (const void *)at);
+		json_append_params(out, row, (const void *)at);
 		strbuf_addch(out, '}');
 		break;
 	case MEMBER_PART:

@@ -34,7 +34,7 @@ enum json_member_type {
 	/* unsigned; a list of the names in `words`, from bit 0 on */
 	MEMBER_FLAGS,
 	MEMBER_IDS, /* struct ids */
-	/* struct params; an object in the same order; passwords are written as "***" */
+	/* struct params; an object in the same order */
 	MEMBER_PARAMS,
 	/* a struct within this one; `part` is its layout */
 	MEMBER_PART,
@@ -51,6 +51,9 @@ struct json_member {
 	size_t len_at;
 	const struct json_layout *part;
 	const char *const *words; /* NULL ends them */
+	/* What is written in place of a text or parameter that may have secrets; the result is freed. Or NULL. */
+	char *(*shown_text)(const char *text);
+	char *(*shown_param)(const char *name, const char *text);
 };
 
 struct json_layout {
@@ -60,7 +63,11 @@ struct json_layout {
 
 /* clang-format off */
 #define MEMBER_ROW(name, kind, may_be_absent, at, len_at, part, words) \
-	{name, MEMBER_##kind, may_be_absent, at, len_at, part, words}
+	{name, MEMBER_##kind, may_be_absent, at, len_at, part, words, NULL, NULL}
+#define TEXT_SHOWN(name, may_be_absent, type, member, shown) \
+	{name, MEMBER_TEXT, may_be_absent, offsetof(type, member), 0, NULL, NULL, shown, NULL}
+#define PARAMS_SHOWN(may_be_absent, type, member, shown) \
+	{#member, MEMBER_PARAMS, may_be_absent, offsetof(type, member), 0, NULL, NULL, NULL, shown}
 /* clang-format on */
 #define MEMBER(kind, type, member) MEMBER_AS(#member, kind, type, member)
 #define MEMBER_AS(name, kind, type, member) \

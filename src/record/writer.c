@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/strbuf.h"
 #include "record/description_json.h"
 #include "record/header_json.h"
@@ -317,13 +318,15 @@ void stream_log_line(struct stream *s, int64_t at_ns, bool is_stderr, const char
 {
 	uint64_t ns = at_ns < 0 ? 0 - (uint64_t)at_ns : (uint64_t)at_ns;
 	struct strbuf b = STRBUF_INIT;
+	char *masked = secret_mask(line);
 	size_t text;
 
 	strbuf_addf(&b, "%c%" PRIu64 ".%09" PRIu64 " %s ", at_ns < 0 ? '-' : '+',
 		    ns / (uint64_t)NS_PER_S, ns % (uint64_t)NS_PER_S,
 		    is_stderr ? "err" : "out");
 	text = b.len;
-	strbuf_addstr(&b, line);
+	strbuf_addstr(&b, masked);
+	free(masked);
 	for (char *c = b.buf + text; *c; c++)
 		if (*c == '\n')
 			*c = ' '; /* a line break would end the line */

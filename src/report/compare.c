@@ -1,6 +1,7 @@
 #include "report/compare.h"
 
 #include "base/format.h"
+#include "base/harmless.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "report/compare_parts.h"
@@ -326,7 +327,7 @@ static void compare_list_variables(const struct listing *l)
 		if (str_starts(env->item[i].name, VARIABLE_PREFIX))
 			compare_add_text_setting(l, env->item[i].name, env->item[i].text);
 	for (size_t i = 0; i < own->len; i++)
-		if (!params_name_is_secret(own->item[i].name))
+		if (value_is_harmless(own->item[i].name, own->item[i].text))
 			compare_add_setting(l, own->item[i].text, VARIABLE_PREFIX "%s",
 					    own->item[i].name);
 }

@@ -96,8 +96,6 @@ void scenario_read_hosts(struct build *b, const struct ynode *map, const struct 
 
 /* client.c: `cluster: client:`, a mapping of properties or the path of a file. */
 void read_client(struct build *b, const struct ynode *cluster);
-/* Before variables are replaced: passwords written into the file are shown and copied nowhere. */
-void scenario_hide_secrets(struct yaml_doc *doc, struct diags *d);
 
 /* names.c: odd spaces around keys, then around values and within the names of phases, are not meant. Keys come before secrets
  * are hidden by them, values after variables are replaced. */

@@ -1,59 +1,7 @@
 /* client.c - the login of clients in a secured cluster: from the scenario, or from a file of its own. */
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "scenario/build.h"
-
-#include <ctype.h>
-
-/* "${NAME}", "$NAME", "${NAME:?text}": nothing of the value stands in the file. */
-static bool is_variable(const char *text)
-{
-	const char *p = text + 1;
-	bool has_brace = text[0] == '$' && *p == '{';
-
-	if (text[0] != '$')
-		return false;
-	p += has_brace;
-	while (isalnum((unsigned char)*p) || *p == '_')
-		p++;
-	if (!has_brace)
-		return *p == '\0';
-	return strcmp(p, "}") == 0 || *p == '?' || str_starts(p, ":?");
-}
-
-static bool is_written_secret(const struct yentry *e)
-{
-	return e->key && client_property_is_secret(e->key->text) &&
-	       ynode_is_scalar(e->value) && !ynode_is_null(e->value) &&
-	       !is_variable(e->value->text);
-}
-
-static void hide_values(struct yaml_doc *doc, const struct ynode *map)
-{
-	yaml_foreach (e, map)
-		if (is_written_secret(e))
-			yaml_hide(doc, e->value);
-}
-
-void scenario_hide_secrets(struct yaml_doc *doc, struct diags *d)
-{
-	const struct ynode *workloads = ynode_get(doc->root, "workloads");
-	const struct ynode *cluster = ynode_get(doc->root, "cluster");
-	const struct ynode *client = ynode_get(cluster, "client");
-
-	hide_values(doc, client);
-	hide_values(doc, ynode_get(cluster, "variables"));
-	yaml_foreach (w, workloads)
-		hide_values(doc, ynode_get(w->value, "config"));
-	/* Only now: a diagnostic shows the whole line. */
-	yaml_foreach (e, client)
-		if (is_written_secret(e) && !strchr(e->value->text, '$'))
-			diags_report(d, CODE_CLIENT_SECRET, e->key,
-				     "'%.60s' stands in this file for everybody to read: "
-				     "'${NAME}' takes it from the environment",
-				     e->key->text);
-}
 
 static void read_properties(struct build *b, const struct ynode *map,
 			    struct client_config *out)

@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "scenario/build.h"
+#include "scenario/secrets.h"
 
 #include <arpa/inet.h>
 
@@ -212,7 +213,7 @@ int hosts_load(struct hosts *out, const char *path, struct diags *d)
 	*out = (struct hosts){0};
 	if (yaml_load(&doc, path, d) == 0) {
 		names_trim_keys(&doc, doc.root);
-		yaml_interpolate(doc.root, scenario_environment, NULL, d);
+		scenario_expand(&doc, scenario_environment, NULL, d);
 		names_mend(doc.root);
 		hosts_read_document(&b, doc.root, out);
 	}

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "scenario/build.h"
+#include "scenario/secrets.h"
 
 enum { NAME_MAX_CHARS = 64 };
 
@@ -125,10 +126,9 @@ static void build(struct scenario *s, const struct scenario_source *src, struct 
 
 	s->plan.file = xstrdup(src->path);
 	names_trim_keys(&s->doc, s->doc.root);
-	scenario_hide_secrets(&s->doc, d);
+	scenario_expand(&s->doc, src->lookup ? src->lookup : no_variables,
+			src->lookup_arg, d);
 	s->plan.file_text = yaml_text_to_show(&s->doc);
-	yaml_interpolate(s->doc.root, src->lookup ? src->lookup : no_variables,
-			 src->lookup_arg, d);
 	names_mend(s->doc.root);
 	if (refuse_other_file(s->doc.root, d))
 		goto out;

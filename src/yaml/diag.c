@@ -1,6 +1,7 @@
 #include "yaml/diag.h"
 
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/utf8.h"
 #include "yaml/tree.h"
 
@@ -8,9 +9,10 @@
 
 enum {
 	TAB_STOP = 8,
-	WIDTH = 100, /* terminal columns of the source line that are shown */
-	BEFORE = 30, /* of these, before the caret when the line is cut */
-	NEAR = 400,  /* characters on each side of the caret that are looked at */
+	WIDTH = 100,   /* terminal columns of the source line that are shown */
+	BEFORE = 30,   /* of these, before the caret when the line is cut */
+	NEAR = 400,    /* characters on each side of the caret that are looked at */
+	MASKED = 4096, /* and that are searched for secrets */
 };
 
 struct excerpt_line {
@@ -23,12 +25,14 @@ struct excerpt_line {
 };
 
 /* Finds the range. Of a line that may be a megabyte long only the neighbourhood is kept. */
-static struct excerpt_line excerpt_find_line(const struct ypos *at)
+static struct excerpt_line excerpt_find_line(const struct ypos *at, const char *line,
+					     size_t len)
 {
 	struct excerpt_line l = {.first = at->col - 1, .last = at->col - 1 + at->len};
 	size_t skip = l.first > NEAR ? l.first - NEAR : 0, bytes;
 
-	l.text = source_line(at->source, at->line, &l.len);
+	l.text = line;
+	l.len = len;
 	bytes = utf8_skip(l.text, l.len, skip);
 	l.text += bytes;
 	l.len -= bytes;
@@ -132,14 +136,33 @@ static void trim(struct strbuf *out)
 		out->buf[--out->len] = '\0';
 }
 
+/* Appends the line without its secrets, as far as it can be shown. It may have NUL bytes. */
+static void excerpt_mask_line(struct strbuf *out, const struct ypos *at)
+{
+	size_t len;
+	const char *line = source_line(at->source, at->line, &len);
+	size_t from = utf8_skip(line, len, at->col > MASKED ? at->col - MASKED : 0);
+	size_t n = strnlen(line + from,
+			   utf8_skip(line + from, len - from, MASKED + MASKED));
+	char *near = xstrndup(line + from, n), *masked = secret_mask_columns(near);
+
+	strbuf_add(out, line, from);
+	strbuf_addstr(out, masked);
+	strbuf_add(out, line + from + n, len - from - n);
+	free(masked);
+	free(near);
+}
+
 static void excerpt_add(struct strbuf *out, const struct ypos *at)
 {
+	struct strbuf line = STRBUF_INIT;
 	struct excerpt_line l;
 	size_t skew;
 
 	if (!at || !at->source || at->line == 0 || at->line > at->source->n_lines)
 		return;
-	l = excerpt_find_line(at);
+	excerpt_mask_line(&line, at);
+	l = excerpt_find_line(at, strbuf_text(&line), line.len);
 	choose_window(&l);
 	strbuf_addf(out, "%5zu | %s", at->line, l.cut_front ? "…" : "");
 	skew = excerpt_append_text(out, &l);
@@ -148,6 +171,7 @@ static void excerpt_add(struct strbuf *out, const struct ypos *at)
 	strbuf_addstr(out, "\n      | ");
 	add_carets(out, &l, l.caret - l.from_col - skew + (l.cut_front ? 1 : 0));
 	strbuf_addch(out, '\n');
+	strbuf_release(&line);
 }
 
 /* ---- diagnostics ---- */
@@ -178,13 +202,15 @@ void diags_release(struct diags *d)
 PRINTF_LIKE(1, 0) static char *render_message(const char *fmt, va_list ap)
 {
 	struct strbuf raw = STRBUF_INIT, shown = STRBUF_INIT;
+	char *masked;
 
 	strbuf_vaddf(&raw, fmt, ap);
 	if (raw.len > MESSAGE_BYTES)
 		raw.buf[MESSAGE_BYTES] = '\0';
-	if (raw.buf)
-		utf8_drop_cut_letters(raw.buf);
-	utf8_add_escaped(&shown, strbuf_text(&raw), MESSAGE_CHARS);
+	masked = secret_mask(strbuf_text(&raw));
+	utf8_drop_cut_letters(masked);
+	utf8_add_escaped(&shown, masked, MESSAGE_CHARS);
+	free(masked);
 	strbuf_release(&raw);
 	return strbuf_detach(&shown);
 }

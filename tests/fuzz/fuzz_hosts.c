@@ -5,6 +5,7 @@
 #include "kit.h"
 
 #include "base/file.h"
+#include "base/secret.h"
 #include "cli/hosts.h"
 #include "scenario/scenario.h"
 
@@ -83,5 +84,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	diags_release(&d);
 	hosts_release(&h);
 	free(path);
+	secret_forget_all();
 	return 0;
 }

@@ -1,6 +1,7 @@
 /* Any text as a scenario: a plan that is whole and can be recorded, or errors that say why. */
 #include "kit.h"
 
+#include "base/secret.h"
 #include "record/header_json.h"
 #include "scenario/scenario.h"
 
@@ -63,5 +64,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	diags_release(&d);
 	topology_release(&t);
 	strbuf_release(&text);
+	secret_forget_all();
 	return 0;
 }

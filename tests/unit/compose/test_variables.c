@@ -69,9 +69,11 @@ START_TEST(what_was_set_is_described_but_for_secrets)
 	ck_assert_int_eq(setenv("SESSION_MS", "9000", 1), 0);
 	ck_assert_int_eq(setenv("SSL_PASSWORD", "hunter2", 1), 0);
 	ck_assert_int_eq(setenv("NOT_MENTIONED", "x", 1), 0);
-	load("      X: ${SESSION_MS:-3000} ${SSL_PASSWORD} ${FROM_FILE} ${UNSET:-1}\n");
+	load("      X: ${SESSION_MS:-3000} ${SSL_PASSWORD} ${UNSET:-1}\n"
+	     "      KAFKA_BROKER_RACK: ${FROM_FILE}${SSL_PASSWORD:+1}\n");
 	variables_describe(compose, &p);
-	ck_assert_uint_eq(p.len, 2);
+	ck_assert_uint_eq(p.len, 3);
+	ck_assert_str_eq(params_text(&p, "variable SSL_PASSWORD", ""), "***");
 	ck_assert_str_eq(params_text(&p, "variable SESSION_MS", ""), "9000");
 	ck_assert_str_eq(params_text(&p, "variable FROM_FILE", ""), "from file");
 	params_release(&p);

@@ -1,0 +1,46 @@
+#include "base/secret.h"
+#include "fault/saved_command.h"
+#include "unit.h"
+
+START_TEST(expands_only_with_the_values_of_the_run)
+{
+	struct err e = {0};
+	char *saved, *command;
+
+	secret_add("login hunter2 $X", "login ${TEST_PW} $$X");
+	saved = saved_command_new("login hunter2 $X");
+	ck_assert_ptr_null(strstr(saved, "hunter2"));
+	secret_forget_all();
+	ck_assert_int_eq(setenv("TEST_PW", "hunter2", 1), 0);
+	command = saved_command_expand(saved, &e);
+	ck_assert_str_eq(command, "login hunter2 $X");
+	ck_assert_int_eq(unsetenv("TEST_PW"), 0);
+	ck_assert_ptr_null(saved_command_expand(saved, &e));
+	ck_assert(strstr(e.msg, "${TEST_PW}"));
+	free(command);
+	free(saved);
+}
+END_TEST
+
+START_TEST(a_plain_entry_is_not_expanded)
+{
+	struct err e = {0};
+	char *command = saved_command_expand("true\necho $HOME $$", &e);
+
+	ck_assert_str_eq(command, "true\necho $HOME $$");
+	free(command);
+}
+END_TEST
+
+static Suite *saved_command_suite(void)
+{
+	Suite *s = suite_create("saved-command");
+	TCase *tc = tcase_create("all");
+
+	tcase_add_test(tc, expands_only_with_the_values_of_the_run);
+	tcase_add_test(tc, a_plain_entry_is_not_expanded);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(saved_command_suite)
