@@ -41,11 +41,19 @@ assert {e.tag for e in root.iter()} <= known
 PY
 }
 
+# prove reads it without a complaint, and fails it only for a point that is not ok.
+proved() {
+	local want=PASS
+	! grep -q '^not ok' "$work/report" || want=FAIL
+	prove -e cat "$work/report" >"$work/proved" 2>&1
+	! grep 'Parse errors' "$work/proved" && grep -q "^Result: $want" "$work/proved"
+}
+
 points() {
-	report tap "$@" && python3 - "$work/report" <<'PY'
+	report tap "$@" && proved && python3 - "$work/report" <<'PY'
 import re, sys
 lines = open(sys.argv[1], encoding="utf-8").read().split("\n")
-assert lines[0] == "TAP version 14" and lines[-1] == ""
+assert lines[0] == "TAP version 13" and lines[-1] == ""
 plan = int(re.fullmatch(r"1\.\.(\d+)", lines[1]).group(1))
 inside, seen = False, 0
 for line in lines[2:-1]:
