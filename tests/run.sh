@@ -25,10 +25,21 @@ count() {
 	failed=$((failed + bad))
 }
 
+# takes_image SCRIPT : is KAFKA_IMAGE for it? Golden texts name the default image, and some tests call programs
+# at the paths that they have in Apache's.
+takes_image() {
+	case $1 in
+	tests/golden/*) false ;;
+	*/bulk.sh | */image.sh | */listeners.sh | */topologies.sh) [[ ${KAFKA_IMAGE:-} != *@(confluentinc|bitnami)* ]] ;;
+	esac
+}
+
+start() { if takes_image "$1"; then "$1"; else env -u KAFKA_IMAGE "$1"; fi; }
+
 script() {
 	local log=$out/log begin=$SECONDS rc
 	echo "# $1"
-	"$1" 2>&1 | tee "$log"
+	start "$1" 2>&1 | tee "$log"
 	rc=${PIPESTATUS[0]}
 	echo "# $1 took $((SECONDS - begin)) s"
 	count "$log" "$rc" "$1"
@@ -38,7 +49,7 @@ script() {
 in_lane() {
 	local log begin=$SECONDS
 	log=$out/$(basename "$1")
-	"$1" >"$log" 2>&1
+	start "$1" >"$log" 2>&1
 	echo "$? $((SECONDS - begin))" >"$log.end"
 }
 
@@ -83,7 +94,7 @@ side_by_side() {
 unit() {
 	local log=$out/unit line
 	echo "# unit and mock-cluster tests"
-	"$BUILD/unit" >"$log" 2>&1
+	env -u KAFKA_IMAGE "$BUILD/unit" >"$log" 2>&1
 	local rc=$?
 	line=$(grep '^unit: ' "$log" | tail -n 1)
 	if [ -z "$line" ]; then
