@@ -154,7 +154,7 @@ int load_warm(struct load *l, int64_t until_ns, struct err *e)
 		else if (ended)
 			rc = err_set(
 				e, CODE_NOT_WARM,
-				"a client of workload '%s' has ended during the warm-up (check its 'config'; the log has the cause): %s",
+				"a client of workload '%s' has ended during the warm-up (check its 'config'; the log has the cause); first of those not ready: %s",
 				ended, strbuf_text(&why));
 		else if (control_now(&l->control) >= until_ns)
 			rc = err_set(e, CODE_NOT_WARM,
