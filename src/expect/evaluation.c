@@ -158,6 +158,15 @@ static struct caveat *inner_caveat(const struct evaluation *j, size_t phase)
 	return NULL;
 }
 
+struct caveat *evaluation_actions_caveat(const struct evaluation *j, size_t phase)
+{
+	struct caveat *caveat = NULL;
+
+	for (size_t a = 0; a < j->plan->phases[phase].n_actions && !caveat; a++)
+		caveat = action_caveat(j, phase, a);
+	return caveat ? caveat : inner_caveat(j, phase);
+}
+
 struct caveat *evaluation_scope_caveat(const struct evaluation *j)
 {
 	struct caveat *caveat = NULL;
@@ -166,10 +175,8 @@ struct caveat *evaluation_scope_caveat(const struct evaluation *j)
 		if (j->x->phase >= 0 && j->x->phase != (int)i)
 			continue;
 		caveat = phase_caveat(j, i);
-		for (size_t a = 0; a < j->plan->phases[i].n_actions && !caveat; a++)
-			caveat = action_caveat(j, i, a);
 		if (!caveat)
-			caveat = inner_caveat(j, i);
+			caveat = evaluation_actions_caveat(j, i);
 	}
 	return caveat;
 }

@@ -56,6 +56,9 @@ int64_t evaluation_num(const struct evaluation *j, const char *name);
  * off, an action in it failed. Caller frees. */
 struct caveat *evaluation_scope_caveat(const struct evaluation *j);
 
+/* The first action of this phase without a confirmed effect, or NULL. Caller frees. */
+struct caveat *evaluation_actions_caveat(const struct evaluation *j, size_t phase);
+
 /* One workload that an expectation is about. */
 struct target {
 	size_t workload;

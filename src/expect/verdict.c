@@ -263,6 +263,28 @@ static void excuse_unserved(struct verdicts *v, const struct plan *plan)
 	}
 }
 
+/* A run does not pass without its faults, also if no expectation is about their phases. The expectations get the
+ * reason, because the reports for CI consist of them. */
+static void require_actions(struct verdicts *v, const struct findings *f)
+{
+	struct evaluation all = {.f = f, .plan = &f->run->header.plan};
+	struct caveat *caveat = NULL;
+
+	if (f->overloaded || verdicts_count(v, VERDICT_PASS) < v->len)
+		return;
+	for (size_t i = 0; i < all.plan->n_phases && !caveat; i++)
+		caveat = evaluation_actions_caveat(&all, i);
+	for (size_t i = 0; caveat && i < v->len; i++) {
+		struct expect_result *j = &v->expect_result[i];
+
+		j->verdict = VERDICT_INCONCLUSIVE;
+		j->code = caveat->code;
+		message_release(&j->why);
+		j->why = message_copy(&caveat->text);
+	}
+	caveat_free(caveat);
+}
+
 void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 {
 	const struct plan *plan = &f->run->header.plan;
@@ -272,6 +294,7 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 	for (size_t i = 0; i < v->len; i++)
 		evaluate_expectation(&v->expect_result[i], f, &plan->expects[i], strict);
 	excuse_unserved(v, plan);
+	require_actions(v, f);
 	v->overall = verdicts_count(v, VERDICT_FAIL) ? VERDICT_FAIL
 		     : verdicts_count(v, VERDICT_INCONCLUSIVE) || !v->len || f->overloaded
 			     ? VERDICT_INCONCLUSIVE

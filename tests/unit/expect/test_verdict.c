@@ -40,7 +40,22 @@ START_TEST(a_failed_action_does_not_touch_other_phases)
 	verdict_load(12000, 15000);
 	GROW(ph->actions, ph->n_actions)->kind = xstrdup("kill"); /* never took place */
 	verdict_duration(fake_expect(&judged_told, "outage", STEADY), "at_most", 5000);
-	verdict_expect(VERDICT_PASS);
+	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	ck_assert_int_eq(verdict_judge(false)->verdict, VERDICT_PASS);
+	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(a_run_does_not_pass_without_a_fault_of_a_phase_that_expects_nothing)
+{
+	struct phase_plan *ph = &judged_told.run.header.plan.phases[_i];
+
+	verdict_load(12000, 15000);
+	GROW(ph->actions, ph->n_actions)->kind = xstrdup("kill"); /* never took place */
+	verdict_duration(fake_expect(&judged_told, "outage", 1 - _i), "at_most", 5000);
+	verdict_expect(VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(said.expect_result[0].code, CODE_ACTION_UNPROVEN);
 }
 END_TEST
 
@@ -398,6 +413,9 @@ static void add_doubts(Suite *s)
 	tcase_add_test(tc, no_demand_is_never_a_pass);
 	tcase_add_test(tc, a_failed_action_makes_its_phase_inconclusive);
 	tcase_add_test(tc, a_failed_action_does_not_touch_other_phases);
+	tcase_add_loop_test(
+		tc, a_run_does_not_pass_without_a_fault_of_a_phase_that_expects_nothing,
+		0, 2);
 	tcase_add_test(tc, an_action_that_never_took_place_makes_its_phase_inconclusive);
 	tcase_add_test(tc,
 		       an_action_not_seen_to_take_effect_makes_its_phase_inconclusive);
