@@ -348,8 +348,31 @@ int cluster_disk(struct cluster *c, const struct node *node, struct node_disk *o
 	return c->ops->disk(c, node, out, e);
 }
 
+void cluster_use_log_volumes(struct cluster *c)
+{
+	c->uses_log_volumes = true;
+}
+
+/* Docker names anonymous volumes with 64 hexadecimal digits, and removes them with their container. */
+bool node_disk_is_own(const struct node_disk *d)
+{
+	enum { ANONYMOUS_LEN = 64 };
+
+	return d->volume &&
+	       (d->is_ours || (strspn(d->volume, "0123456789abcdef") == ANONYMOUS_LEN &&
+			       !d->volume[ANONYMOUS_LEN]));
+}
+
 void node_disk_release(struct node_disk *d)
 {
+	while (d->next) {
+		struct node_disk *other = d->next;
+
+		d->next = other->next;
+		free(other->dir);
+		free(other->volume);
+		free(other);
+	}
 	free(d->dir);
 	free(d->volume);
 	*d = (struct node_disk){0};

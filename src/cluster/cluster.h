@@ -93,6 +93,9 @@ void cluster_require_service(struct cluster *c, const struct node *service, int 
 int cluster_lock(struct cluster *c, const char *dir, bool is_successor, struct err *e);
 void cluster_unlock(struct cluster *c);
 
+/* Before cluster_up(): log directories that would be in the containers of the nodes get anonymous volumes. */
+void cluster_use_log_volumes(struct cluster *c);
+
 /*
  * Makes and starts everything in the Compose file, or nothing: what a failed call has made is removed again (but
  * see keep_failed). Fails if any part of that project exists already.
@@ -117,7 +120,7 @@ int cluster_down(struct cluster *c, cluster_progress_fn *progress /* or NULL */,
 		 void *arg, struct err *e);
 
 /* SIGTERM (or the container's own stop signal), then SIGKILL after `grace_ns` (-1: the
- * container's own grace). Returns when the process has ended. */
+ * container's own grace). The signal is repeated for a node that was starting. Returns when the process has ended. */
 int cluster_stop(struct cluster *c, const struct node *node, int64_t grace_ns,
 		 struct err *e);
 
@@ -228,8 +231,9 @@ struct node_limits {
 };
 int cluster_limits(struct cluster *c, const struct node *node, struct node_limits *out,
 		   struct err *e);
-/* What some engines cannot do to a container that is there; -1 and why. */
-enum cluster_ability { CAN_PAUSE, CAN_LIMIT };
+/* What some engines cannot do to a container that is there; -1 and why. CAN_STOP: without the loss of
+ * an adopted node's data. */
+enum cluster_ability { CAN_PAUSE, CAN_LIMIT, CAN_STOP };
 int cluster_can(struct cluster *c, const struct node *node, enum cluster_ability what,
 		struct err *e);
 /* At most so many CPUs; 0 with `old`: as it was in there. */
@@ -299,14 +303,19 @@ bool cluster_ports_on_other_machine(void);
 bool cluster_is_adopted(const struct cluster *c);
 bool cluster_is_absent(const struct cluster *c, const struct node *node);
 
-/* Where the node keeps its log (the first of log.dirs; without that it fails), and whether on
- * a disk of limited size that kchaos made. */
+/* A directory with data of a node, and what it lies on. The first one is the first of log.dirs; of a node that is only
+ * a controller, that of the metadata. cluster_disk() fails if they are unknown. */
 struct node_disk {
 	char *dir; /* in the container: "/var/lib/kafka/data" */
 	char *volume; /* it lies on, with a name chosen by Docker if the file gives none; or NULL */
-	bool is_ours;       /* the volume has the label of the project */
-	int64_t size_bytes; /* of the volume, from its options; 0: not limited */
+	bool is_ours;           /* the volume has the label of the project */
+	int64_t size_bytes;     /* of the volume, from its options; 0: not limited */
+	bool is_bound;          /* a directory of the host */
+	bool is_volatile;       /* a tmpfs that is emptied when the node stops */
+	struct node_disk *next; /* owned: the node's next directory, or NULL */
 };
+/* Is it on a volume of the project, or on one that only this node has? */
+bool node_disk_is_own(const struct node_disk *d);
 void node_disk_release(struct node_disk *d);
 int cluster_disk(struct cluster *c, const struct node *node, struct node_disk *out,
 		 struct err *e);

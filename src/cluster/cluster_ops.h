@@ -77,6 +77,7 @@ struct cluster {
 	} * required; /* of cluster_require_service() */
 	size_t n_required;
 	bool is_adopted;
+	bool uses_log_volumes;
 	char *missing;     /* hosts whose engines did not answer, and why; NULL: none */
 	struct ids absent; /* nodes that did not run when it was adopted */
 };

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "cluster/labels.h"
+#include "cluster/log_dirs.h"
 #include "cluster/project.h"
 
 /* ---- calls for a node ---- */
@@ -150,29 +151,9 @@ static void docker_free(struct cluster *c)
 	free(d->image_used);
 	free(d->aux_services);
 	adopted_states_release(&d->found);
+	log_dirs_forget(d);
 	cluster_release(c);
 	free(d);
-}
-
-static int docker_stop_node(struct cluster *c, const struct node *n, int64_t grace_ns,
-			    struct err *e)
-{
-	struct engine *en = docker_take(c, n, e);
-	int grace_s = grace_ns < 0 ? -1 : (int)((grace_ns + NS_PER_S - 1) / NS_PER_S);
-	enum engine_result result = en ? container_stop(en, n->container, grace_s, e)
-				       : ENGINE_FAILED;
-
-	return docker_put(c, n, en, "stop", docker_result_to_rc(result, n, e), e);
-}
-
-static int docker_kill_node(struct cluster *c, const struct node *n, const char *signal,
-			    struct err *e)
-{
-	struct engine *en = docker_take(c, n, e);
-	enum engine_result result = en ? container_kill(en, n->container, signal, e)
-				       : ENGINE_FAILED;
-
-	return docker_put(c, n, en, "kill", docker_result_to_rc(result, n, e), e);
 }
 
 static int docker_start_node(struct cluster *c, const struct node *n, struct err *e)

@@ -37,6 +37,7 @@ struct docker_cluster {
 	atomic_bool stop;
 	char *aux_services; /* of a project that is adopted: "web-ui, app"; else NULL */
 	struct adopted_states found;
+	struct known_log_dirs *log_dirs; /* log_dirs.c */
 	struct published_address {
 		char *host;
 		int port;
@@ -96,7 +97,13 @@ __typeof__(cluster_limits) docker_limits;
 __typeof__(cluster_can) docker_can;
 __typeof__(cluster_limit_cpu) docker_limit_cpu;
 __typeof__(cluster_limit_memory) docker_limit_memory;
+
+/* docker_data.c */
 __typeof__(cluster_disk) docker_disk;
+
+/* docker_stop.c */
+__typeof__(cluster_stop) docker_stop_node;
+__typeof__(cluster_kill) docker_kill_node;
 
 /* docker_recreate.c */
 __typeof__(cluster_can_recreate) docker_can_recreate;

@@ -1,10 +1,5 @@
-#include "base/mem.h"
-#include "cluster/docker_cluster.h"
-#include "cluster/labels.h"
-#include "compose/service_files.h"
-#include "compose/settings.h"
-
-/* ---- CPU and memory ---- */
+/* docker_faults.c - limits of CPU and memory, and what an engine can do to a container. */
+#include "cluster/docker_data.h"
 
 enum {
 	DEFAULT_PERIOD_US = 100000, /* the kernel's default, if the engine reports none */
@@ -72,9 +67,13 @@ static int docker_check_update(struct engine *en, const struct node *n, struct e
 int docker_can(struct cluster *c, const struct node *n, enum cluster_ability what,
 	       struct err *e)
 {
-	struct engine *en = docker_take(c, n, e);
-	int rc = en ? docker_check_cgroups(en, e) : -1;
+	struct engine *en;
+	int rc;
 
+	if (what == CAN_STOP)
+		return data_check_stop(c, n, e);
+	en = docker_take(c, n, e);
+	rc = en ? docker_check_cgroups(en, e) : -1;
 	if (rc == 0 && what == CAN_LIMIT)
 		rc = docker_check_update(en, n, e);
 	pool_put(docker_pool(docker_cluster_of(c), n), en);
@@ -217,87 +216,4 @@ int docker_limit_memory(struct cluster *c, const struct node *n, int64_t bytes,
 	return docker_put(c, n, en,
 			  bytes ? "limit the memory of" : "restore the memory of",
 			  en ? change_memory(en, n, bytes, old, e) : -1, e);
-}
-
-/* ---- where the log is ---- */
-
-/* "/a" of "/a, /b": with several, the first has the metadata log. Caller frees *out; NULL: unknown. */
-static int log_dir(struct engine *en, const struct container_state *state, char **out,
-		   struct err *e)
-{
-	struct diags ignored = DIAGS_INIT; /* the caller reports a missing result */
-	struct settings settings = {0};
-	struct service s;
-	const char *value;
-	size_t len;
-	int rc = service_from_container(en, &s, "", state, e);
-
-	settings_read(&s, &settings, &ignored);
-	value = settings_get(&settings, "log.dirs", NULL);
-	if (!value)
-		value = settings_get(&settings, "log.dir", NULL);
-	if (value) {
-		value += strspn(value, " ");
-		len = strcspn(value, ", ");
-		while (len > 1 && value[len - 1] == '/')
-			len--;
-		*out = xstrndup(value, len);
-	}
-	settings_release(&settings);
-	service_release(&s);
-	diags_release(&ignored);
-	return rc;
-}
-
-static int node_disk_inspect_volume(struct engine *en, const char *project,
-				    struct node_disk *out, struct err *e)
-{
-	struct volume v = {0};
-	enum engine_result result = volume_inspect(en, out->volume, &v, e);
-	const char *owner = pair_list_get(&v.labels, LABEL_PROJECT);
-
-	if (result == ENGINE_DONE) {
-		out->is_ours = owner && strcmp(owner, project) == 0;
-		out->size_bytes = volume_size(&v.options);
-	}
-	volume_release(&v);
-	if (result == ENGINE_GONE)
-		return err_set(e, CODE_NODE_FOLDER,
-			       "its volume '%s' does not exist any more", out->volume);
-	return result == ENGINE_FAILED ? -1 : 0;
-}
-
-static int node_disk_find(struct engine *en, const char *project,
-			  const struct container_state *s, struct node_disk *out,
-			  struct err *e)
-{
-	const struct mount_map *m;
-
-	if (log_dir(en, s, &out->dir, e) < 0)
-		return -1;
-	if (!out->dir)
-		return err_set(
-			e, CODE_NODE_FOLDER,
-			"its location is unknown: set KAFKA_LOG_DIRS in the Compose file");
-	m = mounts_find(s->mounts, s->n_mounts, out->dir);
-	if (!m || m->kind != MOUNT_VOLUME)
-		return 0;
-	out->volume = xstrdup(m->source);
-	return node_disk_inspect_volume(en, project, out, e);
-}
-
-int docker_disk(struct cluster *c, const struct node *n, struct node_disk *out,
-		struct err *e)
-{
-	struct engine *en = docker_take(c, n, e);
-	struct container_state s = {0};
-	int rc = -1;
-
-	*out = (struct node_disk){0};
-	if (en && docker_inspect_container(en, n, &s, e) == 0)
-		rc = node_disk_find(en, c->topology.project, &s, out, e);
-	container_state_release(&s);
-	if (rc < 0)
-		node_disk_release(out);
-	return docker_put(c, n, en, "find the log directory of", rc, e);
 }

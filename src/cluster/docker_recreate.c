@@ -1,10 +1,13 @@
 /*
  * docker_recreate.c - gives a node another image or other settings: the container of a stopped node is made anew
- * from the Compose file, with the volumes of the old one. Docker can change neither in an existing container.
+ * from the Compose file, with the volumes and log directories of the old one. Docker can change neither in an
+ * existing container. The old one is removed last.
  */
 #include "base/mem.h"
+#include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
 #include "compose/settings.h"
+#include "docker/directories.h"
 
 /* A service with another environment; everything else is borrowed. */
 struct changed_service {
@@ -70,8 +73,7 @@ static const struct service *docker_own_service(const struct docker_cluster *d,
 
 	if (!s)
 		err_set(e, CODE_NOT_ADOPTED,
-			"project '%s' is known from its containers only, and kchaos "
-			"makes none of them anew",
+			"project '%s' is adopted, and 'image', 'config' and 'new_address' would replace its containers; let kchaos start its own cluster for this action, without --adopt",
 			d->base.topology.project);
 	return s;
 }
@@ -89,22 +91,108 @@ static int docker_choose_image(struct docker_cluster *d, struct engine *en,
 	return image_choose(en, &request, &quiet, &d->stop, out, e);
 }
 
+/* ---- the log directories ---- */
+
+/* Settings may add directories. Without one that it has, the node would start without its data. */
+static int log_dirs_change(struct log_dirs *l, const struct pair_list *settings,
+			   struct err *e)
+{
+	char *metadata = xstrdup(log_dirs_metadata(l));
+	struct text_list before = {0};
+	const char *left = NULL;
+	int rc = 0;
+
+	text_list_copy(&before, &l->logs);
+	log_dirs_apply(l, settings);
+	for (size_t i = 0; i < before.len; i++)
+		if (!text_list_has(&l->logs, before.items[i]))
+			left = before.items[i];
+	if (!left && strcmp(metadata, log_dirs_metadata(l)) != 0)
+		left = metadata;
+	if (left)
+		rc = err_set(
+			e, CODE_NODE_FOLDER,
+			"with this 'config' it would start without its data in %s: only add directories at the end of log.dirs, or use wipe-disk for an empty disk",
+			left);
+	text_list_release(&before);
+	free(metadata);
+	return rc;
+}
+
+/* Every node has the metadata log: if it is not there, the directories are wrong. */
+static int check_metadata_log(struct engine *en, const char *id, const struct log_dirs *l,
+			      struct err *e)
+{
+	char *path = xasprintf("%s/" METADATA_LOG, log_dirs_metadata(l));
+	enum engine_result result = container_has_path(en, id, path, e);
+
+	if (result == ENGINE_GONE)
+		(void)err_set(
+			e, CODE_NODE_FOLDER,
+			"there is no %s, so it is unknown where its data is: set log.dirs and metadata.log.dir to absolute paths in the Compose file",
+			path);
+	free(path);
+	return result == ENGINE_DONE ? 0 : -1;
+}
+
+/* What the next container of a node is made of. */
+struct successor {
+	struct container_state old;
+	struct log_dirs dirs; /* none for other services */
+	struct changed_service changed;
+};
+
+static int successor_init(struct successor *next, struct docker_cluster *d,
+			  struct engine *en, const struct node *n,
+			  const struct node_change *change, struct err *e)
+{
+	const struct service *s = docker_own_service(d, n, e);
+	bool is_node = !is_aux_service(n->id);
+	struct pair_list settings = {0};
+	int rc;
+
+	if (!s || docker_inspect_container(en, n, &next->old, e) < 0)
+		return -1;
+	if (is_node && (log_dirs_find(d, en, n, &next->old, &next->dirs, e) < 0 ||
+			log_dirs_change(&next->dirs, &change->settings, e) < 0))
+		return -1;
+	pair_list_copy(&settings, &change->settings);
+	if (is_node)
+		log_dirs_pin(&next->dirs, s, &settings);
+	rc = changed_service_init(&next->changed, s, &settings, e);
+	pair_list_release(&settings);
+	return rc;
+}
+
+static void successor_release(struct successor *next)
+{
+	container_state_release(&next->old);
+	log_dirs_release(&next->dirs);
+	changed_service_release(&next->changed);
+}
+
 int docker_can_recreate(struct cluster *c, const struct node *n,
 			const struct node_change *change, struct err *e)
 {
 	struct docker_cluster *d = docker_cluster_of(c);
-	const struct service *s = docker_own_service(d, n, e);
-	struct engine *en = s ? docker_take(c, n, e) : NULL;
-	struct changed_service changed = {0};
+	struct engine *en = docker_take(c, n, e);
 	struct image_choice image = {0};
-	int rc = en ? changed_service_init(&changed, s, &change->settings, e) : -1;
+	struct successor next = {0};
+	int rc = en ? successor_init(&next, d, en, n, change, e) : -1;
 
+	if (rc == 0 && next.dirs.logs.len &&
+	    (data_check_durable(c, n, e) < 0 ||
+	     check_metadata_log(en, next.old.id, &next.dirs, e) < 0))
+		rc = -1;
 	if (rc == 0 && change->image)
-		rc = docker_choose_image(d, en, s, change->image, &image, e);
+		rc = docker_choose_image(d, en, &next.changed.service, change->image,
+					 &image, e);
 	image_choice_release(&image);
-	changed_service_release(&changed);
+	successor_release(&next);
 	return docker_put(c, n, en, "change", rc, e);
 }
+
+/* ---- the new container ---- */
 
 /* The addresses that the old container was created with; NULL: Docker chooses them. */
 static void docker_set_addresses(struct container_spec *spec,
@@ -120,17 +208,19 @@ static void docker_set_addresses(struct container_spec *spec,
 	}
 }
 
-/* With all volumes of the container `old`, those without a name, too. */
+/* Under another name. *out_id (caller frees) is set if it exists, also after a failure. */
 static int docker_create_successor(struct docker_cluster *d, struct engine *en,
-				   const struct service *s,
-				   const struct node_change *change,
-				   const struct container_state *old, struct err *e)
+				   const struct successor *next,
+				   const struct node_change *change, char **out_id,
+				   struct err *e)
 {
+	const struct service *s = &next->changed.service;
+	const struct container_state *old = &next->old;
 	const char *up = pair_list_get(&old->labels, LABEL_UP);
 	struct label_set labels = {d->compose, d->opts.run_id, up ? up : ""};
 	struct image_choice image = {0};
 	struct container_spec made;
-	struct text_list volumes = {0};
+	struct text_list dirs = {0};
 	char *id = NULL;
 	int rc = docker_choose_image(d, en, s, change->image, &image, e);
 
@@ -138,64 +228,73 @@ static int docker_create_successor(struct docker_cluster *d, struct engine *en,
 		return -1;
 	service_spec_init(&made, &labels, s, image.use, image.id,
 			  topology_by_name(&d->base.topology, s->name) != NULL);
+	free(made.name);
+	made.name = xasprintf("%s-next", s->container);
 	docker_set_addresses(&made, change->new_address ? NULL : old);
-	text_list_copy(&volumes, &made.volumes_from);
-	text_list_add(&volumes, old->id);
-	made.volumes_from = volumes;
-	rc = container_create(en, &made, &id, e);
-	made.volumes_from = (struct text_list){0};
-	text_list_release(&volumes);
+	log_dirs_all(&next->dirs, &dirs);
+	rc = data_create_container(en, &made, &dirs, old, &id, e);
+	if (rc == 0)
+		rc = data_hand_over(d, en, old, id, &dirs, e);
+	text_list_release(&dirs);
 	service_spec_release(&made);
 	image_choice_release(&image);
 	for (size_t i = 0; rc == 0 && i < s->n_copies; i++)
 		if (container_copy_file(en, id, &s->copies[i], e) != ENGINE_DONE)
 			rc = -1;
-	if (rc < 0 && id) {
-		struct err ignored = {0}; /* the first error is reported */
-
-		(void)container_remove(en, id, true, false, &ignored);
-	}
-	free(id);
+	*out_id = id;
 	return rc;
 }
 
-/* The old container keeps its name until the new one exists: names are unique. */
-static int docker_replace_container(struct docker_cluster *d, struct engine *en,
-				    const struct node *n, const struct service *s,
-				    const struct node_change *change, struct err *e)
+/* Names are unique. After a failure the old container has the name again. */
+static int docker_pass_name(struct engine *en, const struct node *n, const char *old,
+			    const char *id, struct err *e)
 {
-	struct container_state old = {0};
 	struct err ignored = {0}; /* the first error is reported */
 	char *aside = xasprintf("%s-before", n->container);
-	int rc = docker_inspect_container(en, n, &old, e);
+	int rc = docker_result_to_rc(container_rename(en, old, aside, e), n, e);
 
-	if (rc == 0 && old.running)
-		rc = err_set(e, CODE_NODE_UP, "the node is running: stop it first");
-	if (rc == 0)
-		rc = docker_result_to_rc(container_rename(en, old.id, aside, e), n, e);
-	if (rc == 0) {
-		rc = docker_create_successor(d, en, s, change, &old, e);
-		if (rc < 0)
-			(void)container_rename(en, old.id, n->container, &ignored);
-		else if (container_remove(en, old.id, true, false, e) == ENGINE_FAILED)
-			rc = -1;
-	}
-	container_state_release(&old);
 	free(aside);
+	if (rc == 0)
+		rc = docker_result_to_rc(container_rename(en, id, n->container, e), n, e);
+	if (rc < 0)
+		(void)container_rename(en, old, n->container, &ignored);
 	return rc;
+}
+
+/* Only a container with all data has the node's name: that one is started after a failure or a crash. */
+static int docker_replace_container(struct docker_cluster *d, struct engine *en,
+				    const struct node *n, const struct successor *next,
+				    const struct node_change *change, struct err *e)
+{
+	struct err ignored = {0}; /* the first error is reported */
+	char *id = NULL;
+	int rc = docker_create_successor(d, en, next, change, &id, e);
+
+	engine_set_cancel(en, NULL);
+	if (rc == 0)
+		rc = docker_pass_name(en, n, next->old.id, id, e);
+	if (rc < 0 && id) /* Docker keeps the volumes that the old container uses */
+		(void)container_remove(en, id, true, true, &ignored);
+	free(id);
+	if (rc < 0)
+		return -1;
+	log_dirs_remember(d, n, &next->dirs);
+	return container_remove(en, next->old.id, true, false, e) == ENGINE_FAILED ? -1
+										   : 0;
 }
 
 int docker_recreate(struct cluster *c, const struct node *n,
 		    const struct node_change *change, struct err *e)
 {
 	struct docker_cluster *d = docker_cluster_of(c);
-	const struct service *s = docker_own_service(d, n, e);
-	struct engine *en = s ? docker_take(c, n, e) : NULL;
-	struct changed_service changed = {0};
-	int rc = en ? changed_service_init(&changed, s, &change->settings, e) : -1;
+	struct engine *en = docker_take(c, n, e);
+	struct successor next = {0};
+	int rc = en ? successor_init(&next, d, en, n, change, e) : -1;
 
+	if (rc == 0 && next.old.running)
+		rc = err_set(e, CODE_NODE_UP, "the node is running: stop it first");
 	if (rc == 0)
-		rc = docker_replace_container(d, en, n, &changed.service, change, e);
-	changed_service_release(&changed);
+		rc = docker_replace_container(d, en, n, &next, change, e);
+	successor_release(&next);
 	return docker_put(c, n, en, "change", rc, e);
 }

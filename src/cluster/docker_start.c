@@ -2,6 +2,7 @@
  * dependencies. */
 #include "base/clock.h"
 #include "base/mem.h"
+#include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
 #include "cluster/parallel.h"
 #include "compose/port_reservation.h"
@@ -180,12 +181,16 @@ static int make_and_start(struct startup *u, struct engine *en, const struct ser
 {
 	const struct image_choice *image = startup_image(u, s);
 	bool is_node = topology_by_name(&u->cluster->base.topology, s->name) != NULL;
+	struct text_list dirs = {0};
 	struct container_spec made;
 	char *id = NULL;
 	int rc;
 
 	service_spec_init(&made, &u->labels, s, image->use, image->id, is_node);
-	rc = container_create(en, &made, &id, e);
+	if (is_node && u->cluster->base.uses_log_volumes)
+		log_dirs_expected(s, &dirs);
+	rc = data_create_container(en, &made, &dirs, NULL, &id, e);
+	text_list_release(&dirs);
 	service_spec_release(&made);
 	if (rc == 0)
 		rc = copy_files(en, id, s, e);

@@ -165,6 +165,8 @@ static void container_state_read_config(const json_t *o, struct container_state 
 {
 	s->image = js_dup(o, "Image");
 	s->hostname = js_dup(o, "Hostname");
+	s->user = js_dup(o, "User");
+	s->stop_signal = js_dup(o, "StopSignal");
 	s->tty = js_bool(o, "Tty");
 	s->stop_timeout_s = json_is_integer(js_at(o, "StopTimeout"))
 				    ? (int)js_int(o, "StopTimeout")
@@ -240,7 +242,8 @@ const struct port_map *container_state_port(const struct container_state *s,
 void container_state_release(struct container_state *s)
 {
 	FREE_TEXTS(s->id, s->name, s->image, s->image_id, s->error, s->health,
-		   s->hostname, s->network_mode, s->restart_policy);
+		   s->hostname, s->user, s->stop_signal, s->network_mode,
+		   s->restart_policy);
 	text_list_release(&s->env);
 	text_list_release(&s->cmd);
 	text_list_release(&s->entrypoint);

@@ -43,6 +43,8 @@ struct container_state {
 	int64_t finished_at_ns;
 	int64_t reported_at_ns; /* time of the report, in whole seconds; 0: unknown */
 	char *hostname;
+	char *user;        /* "": root */
+	char *stop_signal; /* "": SIGTERM */
 	struct pair_list labels;
 	struct text_list env;
 	struct text_list cmd;

@@ -2,6 +2,8 @@
 
 #include <assert.h>
 
+#include "base/str.h"
+
 /* The header's fields, as POSIX has them: numbers are octal text. */
 struct tar_head {
 	char name[100];
@@ -46,6 +48,8 @@ void tar_write(struct strbuf *out, const char *name, unsigned mode, unsigned uid
 	size_t over = n % TAR_BLOCK;
 
 	assert(strlen(name) <= TAR_NAME_MAX);
+	if (str_ends(name, "/"))
+		h.type = '5';
 	memcpy(h.name, name, strlen(name));
 	put_octal(h.mode, sizeof(h.mode), mode & 07777U);
 	put_octal(h.uid, sizeof(h.uid), uid & 07777777U);

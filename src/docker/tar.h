@@ -13,7 +13,8 @@
 
 enum { TAR_BLOCK = 512, TAR_NAME_MAX = 99 };
 
-/* Adds the archive to `out`; `name` is at most TAR_NAME_MAX bytes long. */
+/* Adds the archive to `out`; `name` is at most TAR_NAME_MAX bytes long. With a slash at its end, it is
+ * a directory. */
 void tar_write(struct strbuf *out, const char *name, unsigned mode, unsigned uid,
 	       unsigned gid, const void *bytes, size_t n);
 

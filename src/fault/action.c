@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "fault/action_exec.h"
 #include "fault/job.h"
+#include "fault/node_data.h"
 #include "fault/undo.h"
 
 #include <assert.h>
@@ -397,5 +398,7 @@ int action_possible(struct action_ctx *ctx, const struct action_plan *a, struct 
 			ctx->topology->project, row->not_adopted);
 	if (action_check_networks(ctx, row, e) < 0 || check_targets(ctx, row, a, e) < 0)
 		return -1;
-	return row->possible ? row->possible(ctx, a, e) : 0;
+	if (row->possible && row->possible(ctx, a, e) < 0)
+		return -1;
+	return action_check_data_survives(ctx, a, e);
 }

@@ -32,7 +32,8 @@ static const struct bound corrupt_bounds[] = {
 /* The names of segments are their first offsets with leading zeros, so the last name is the newest. The active
  * segment may still be empty. */
 static const char corrupt_script[] =
-	"[ -d \"$log\" ] || fail \"there is no $log in $(pwd)\"\n"
+	"for d; do if [ -d \"$d/$log\" ]; then cd \"$d\"; fi; done\n"
+	"[ -d \"$log\" ] || fail \"there is no $log in $*\"\n"
 	"cd \"$log\"\n"
 	"f=''\n"
 	"for s in [0-9]*.log; do if [ -s \"$s\" ]; then f=$s; fi; done\n"
@@ -148,6 +149,13 @@ static int corrupt_node(struct node_job *job, struct err *e)
 	return rc;
 }
 
+static int corrupt_possible(struct action_ctx *ctx, const struct action_plan *a,
+			    struct err *e)
+{
+	return disk_possible_writable(ctx, a,
+				      "need wc cksum truncate head tr dd sync date", e);
+}
+
 const struct action_row corrupt_row = {
 	.name = "corrupt",
 	.help = "overwrite or truncate the end of a log of a stopped node",
@@ -160,6 +168,6 @@ const struct action_row corrupt_row = {
 	.shorthand = "node",
 	.fits = corrupt_fits,
 	.not_adopted = "corrupt overwrites data that kchaos cannot restore",
-	.possible = disk_possible_writable,
+	.possible = corrupt_possible,
 	.node = corrupt_node,
 };

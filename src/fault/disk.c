@@ -6,35 +6,43 @@
 
 #include <inttypes.h>
 
-enum { NAME_MAX_LEN = 40, ANONYMOUS_LEN = 64, REASON_MAX = 300 };
+enum { NAME_MAX_LEN = 40, REASON_MAX = 300 };
 
-/* Docker names anonymous volumes with 64 hexadecimal digits, and removes them with their container. */
-static bool is_anonymous(const char *volume)
+static const char *disk_advice(const struct node_disk *d, enum disk_need need)
 {
-	size_t n = strspn(volume, "0123456789abcdef");
+	if (d->is_bound)
+		return " but a directory of the host, and hence not touched: give the service a named volume there";
+	if (d->is_volatile)
+		return " but a tmpfs that only the running node has: use a volume like those of compose/small-disks-3.yaml";
+	if (need == DISK_LIMITED)
+		return ": give the service one of limited size there, as compose/small-disks-3.yaml does";
+	return ": name this directory in the service's settings (KAFKA_LOG_DIRS), so that kchaos puts one there";
+}
 
-	return n == ANONYMOUS_LEN && volume[n] == '\0';
+static int disk_check_own(const struct node *node, const struct node_disk *d,
+			  enum disk_need need, struct err *e)
+{
+	if (!d->volume)
+		return err_set(e, CODE_DISK_UNFIT,
+			       "%s keeps its log in %s, which is no volume%s",
+			       node_title(node).text, d->dir, disk_advice(d, need));
+	if (!node_disk_is_own(d))
+		return err_set(
+			e, CODE_DISK_UNFIT,
+			"%s keeps its log on volume '%.80s', which is not of this project and hence not touched",
+			node_title(node).text, d->volume);
+	return 0;
 }
 
 int disk_find(struct cluster *c, const struct node *node, enum disk_need need,
 	      struct node_disk *out, struct err *e)
 {
 	*out = (struct node_disk){0};
-	if (cluster_disk(c, node, out, e) < 0)
-		return err_wrap(e, "cannot determine the log directory of node %d",
-				node->id);
-	if (!out->volume)
-		return err_set(
-			e, CODE_DISK_UNFIT,
-			"node %d (%s) keeps its log in %s, which is no volume: give the service "
-			"a named volume there, as compose/small-disks-3.yaml does",
-			node->id, node->name, out->dir);
-	if (!out->is_ours && !is_anonymous(out->volume))
-		return err_set(
-			e, CODE_DISK_UNFIT,
-			"node %d (%s) keeps its log on volume '%.80s', which is not of "
-			"this project and hence not touched",
-			node->id, node->name, out->volume);
+	if (cluster_disk(c, node, out, e) < 0 || disk_check_own(node, out, need, e) < 0)
+		return -1;
+	for (const struct node_disk *d = out->next; d && need == DISK_OURS; d = d->next)
+		if (disk_check_own(node, d, need, e) < 0)
+			return -1;
 	if (need == DISK_LIMITED && out->size_bytes <= 0)
 		return err_set(
 			e, CODE_DISK_UNFIT,
@@ -94,6 +102,12 @@ static int script_failed(const struct node *node, const char *text, int exit_cod
 		       (int)(len < REASON_MAX ? len : REASON_MAX), reason);
 }
 
+/* Tools are looked for beforehand, because pipes and substitutions hide their absence. */
+static const char disk_functions[] =
+	"fail() { echo \"$*\"; exit 1; }\n"
+	"need() { for t; do command -v $t >/dev/null ||\n"
+	"	fail \"the helper image has no $t: add it, or unset KCHAOS_HELPER_IMAGE\"; done; }\n";
+
 int disk_script(struct cluster *c, const struct node *node, const struct node_disk *disk,
 		const struct disk_task *task, struct params *said, struct err *e)
 {
@@ -101,10 +115,14 @@ int disk_script(struct cluster *c, const struct node *node, const struct node_di
 	struct helper_job job = {.with_volumes = true};
 	int exit_code = 0, rc;
 
-	strbuf_addf(&script, "# %s\nfail() { echo \"$*\"; exit 1; }\n", task->name);
-	strbuf_addf(&script, "limit=%" PRId64 " %s\ncd ", disk->size_bytes, task->vars);
-	disk_append_shell_quoted(&script, disk->dir);
-	strbuf_addf(&script, "\n%s", task->body);
+	strbuf_addf(&script, "# %s\n%s", task->name, disk_functions);
+	strbuf_addf(&script, "limit=%" PRId64 " %s\nset --", disk->size_bytes,
+		    task->vars);
+	for (const struct node_disk *d = disk; d; d = d->next) {
+		strbuf_addch(&script, ' ');
+		disk_append_shell_quoted(&script, d->dir);
+	}
+	strbuf_addf(&script, "\ncd \"$1\"\n%s", task->body);
 	strbuf_addf(&caps, "DAC_OVERRIDE FOWNER%s%s", *task->caps ? " " : "", task->caps);
 	job.script = strbuf_text(&script);
 	job.caps = strbuf_text(&caps);
@@ -151,10 +169,20 @@ int disk_possible(const struct action_ctx *ctx, const struct action_plan *a,
 	return 0;
 }
 
-int disk_possible_writable(struct action_ctx *ctx, const struct action_plan *a,
-			   struct err *e)
+/* Every node has the metadata log: without it, these are not its directories. */
+int disk_possible_writable(const struct action_ctx *ctx, const struct action_plan *a,
+			   const char *check, struct err *e)
 {
-	static const struct disk_task probe = {"look", "", "", "test -w .\n"};
+	char *body = xasprintf(
+		"%s\nfound=\nfor d; do\n"
+		"	[ -w \"$d\" ] || fail \"$d is missing or read-only\"\n"
+		"	[ ! -d \"$d/__cluster_metadata-0\" ] || found=yes\n"
+		"done\n"
+		"[ -n \"$found\" ] || fail \"there is no metadata log in $*: set KAFKA_LOG_DIRS\"\n",
+		check);
+	struct disk_task probe = {"look", "", "", body};
+	int rc = disk_possible(ctx, a, DISK_OURS, &probe, e);
 
-	return disk_possible(ctx, a, DISK_OURS, &probe, e);
+	free(body);
+	return rc;
 }

@@ -13,7 +13,7 @@
 
 enum disk_need {
 	DISK_OURS, /* a volume of the run's project, or one that only this container has */
-	/* the same, with a limited size, so that it is a separate file system */
+	/* the same for the first directory only, with a limited size, so that it is a separate file system */
 	DISK_LIMITED,
 };
 
@@ -21,8 +21,9 @@ enum disk_need {
 int disk_find(struct cluster *c, const struct node *node, enum disk_need need,
 	      struct node_disk *out, struct err *e);
 
-/* A script (sh -e) that runs in the log directory. In it, `limit` is the volume's size, and `fail TEXT` ends it
- * with that text as the error. It runs as root, with access to all files and the capabilities `caps`. */
+/* A script (sh -e) that runs in the first log directory, and has all of them as its arguments. In it, `limit` is the
+ * volume's size, `fail TEXT` ends it with that text as the error, and `need TOOL...` fails without these. It runs as root,
+ * with access to all files and the capabilities `caps`. */
 struct disk_task {
 	const char *name; /* one word or two */
 	const char *caps; /* "SYS_ADMIN", or "" */
@@ -43,9 +44,9 @@ int disk_run(struct cluster *c, const struct node *node, enum disk_need need,
 int disk_possible(const struct action_ctx *ctx, const struct action_plan *a,
 		  enum disk_need need, const struct disk_task *probe, struct err *e);
 
-/* The same with DISK_OURS, for actions that only write files. */
-int disk_possible_writable(struct action_ctx *ctx, const struct action_plan *a,
-			   struct err *e);
+/* The same with DISK_OURS, for actions that only write files. `check`: a line that tries the action's tools. */
+int disk_possible_writable(const struct action_ctx *ctx, const struct action_plan *a,
+			   const char *check, struct err *e);
 
 /* The time of the change, as printed by the script: "at" in wall-clock ns. NEVER: not printed. */
 int64_t disk_at(const struct params *said);

@@ -26,6 +26,7 @@ static const struct field fill_disk_fields[] = {
 
 /* df(1) counts in KiB. A file system larger than the volume is the host's, and must not be filled. */
 static const char look_script[] =
+	"need df wc truncate dd rm date\n"
 	"size() { df -Pk . | { read -r _; read -r _ n _; echo $((n * 1024)); }; }\n"
 	"free() { df -Pk . | { read -r _; read -r _ _ _ n _; echo $((n * 1024)); }; }\n"
 	"[ $(size) -le $limit ] ||\n"

@@ -84,6 +84,13 @@ static bool limit_pending(struct journal *j, enum undo undo, int32_t node, int64
 	return found;
 }
 
+static bool limit_is_set(enum undo undo, int64_t want, const struct node_limits *now)
+{
+	if (undo == UNDO_CPU)
+		return limit_cpus(now) == want;
+	return now->memory_bytes == want && now->memory_swap_bytes == want;
+}
+
 /* Writes `want` and the original limits to the journal. */
 static int limit_add_undo(struct node_job *job, enum undo undo, int64_t want,
 			  struct limit_detail *out, struct err *e)
@@ -93,8 +100,13 @@ static int limit_add_undo(struct node_job *job, enum undo undo, int64_t want,
 	bool ran;
 	int rc = 0;
 
-	if (!limit_pending(job->ctx->journal, undo, job->node->id, 0, out))
+	if (!limit_pending(job->ctx->journal, undo, job->node->id, 0, out)) {
 		rc = cluster_limits(c, job->node, &out->original, e);
+		if (rc == 0 && limit_is_set(undo, want, &out->original))
+			rc = err_set(e, CODE_NO_EFFECT,
+				     "no effect: %s has this limit already",
+				     node_title(job->node).text);
+	}
 	out->want = want;
 	if (rc == 0)
 		rc = node_process_runs(c, job->node, &ran, e);

@@ -28,36 +28,67 @@ static const struct bound power_cut_bounds[] = {
 };
 
 #define SIZES ".kchaos-sizes"
-#define LIST_SIZES                                                \
-	"sizes() { find . -mindepth 2 -maxdepth 2 -name '*.log' " \
-	"! -path './__cluster_metadata-*' -printf '%p %s\\n' | LC_ALL=C sort; }\n"
 
-static const char record_script[] = LIST_SIZES "sizes >" SIZES "\n"
-					       "echo logs $(wc -l <" SIZES ")\n";
+/* Lines "SIZE ./PARTITION/SEGMENT" of the current directory. It fails if retention deletes a segment meanwhile. */
+#define LIST_SIZES                                                                            \
+	"sizes() { set -- ./*/*.log; [ \"$1\" = './*/*.log' ] || stat -c '%s %n' \"$@\"; }\n" \
+	"is_metadata() { case $1 in ./__cluster_metadata-0/*) ;; *) false ;; esac; }\n"
 
-/* Kafka rebuilds the indexes, because the shutdown was not clean. */
+static const char record_script[] = LIST_SIZES
+	"logs=0\n"
+	"for d; do\n"
+	"	cd \"$d\"\n"
+	"	sizes >" SIZES " || sizes >" SIZES "\n"
+	"	while read -r _ log; do is_metadata \"$log\" || logs=$((logs + 1)); done <" SIZES
+	"\n"
+	"done\n"
+	"echo logs $logs\n";
+
+/* A segment that was not listed is new. Kafka rebuilds the indexes, because the shutdown was not clean. */
 static const char cut_script[] = LIST_SIZES
-	"sizes >" SIZES ".now\n"
-	"LC_ALL=C join -a 1 -e 0 -o 0,1.2,2.2 " SIZES ".now " SIZES " >" SIZES ".cut\n"
 	"logs=0 bytes=0\n"
-	"while read -r log now before; do\n"
-	"	if [ \"$now\" -gt \"$before\" ]; then\n"
+	"for d; do\n"
+	"	cd \"$d\"\n"
+	"	sizes >" SIZES ".now\n"
+	"	while read -r now log; do\n"
+	"		if [ \"$now\" = 0 ] || is_metadata \"$log\"; then continue; fi\n"
+	"		before=$(grep -F \" $log\" " SIZES ") || [ $? = 1 ]\n"
+	"		before=${before%% *}\n"
+	"		[ \"$now\" -gt \"${before:=0}\" ] || continue\n"
 	"		truncate -s \"$before\" \"$log\"\n"
+	"		[ \"$(stat -c %s \"$log\")\" = \"$before\" ] || fail \"no effect: $log was not cut\"\n"
 	"		logs=$((logs + 1)) bytes=$((bytes + now - before))\n"
-	"	fi\n"
-	"done <" SIZES ".cut\n"
-	"rm -f " SIZES " " SIZES ".now " SIZES ".cut\n"
-	"sync .\n"
+	"	done <" SIZES ".now\n"
+	"	rm -f " SIZES " " SIZES ".now\n"
+	"	sync .\n"
+	"done\n"
 	"echo logs $logs\necho bytes $bytes\n";
+
+/* A node that is only a controller has nothing but the metadata log. */
+static int power_cut_list_logs(struct node_job *job, const struct node_disk *d,
+			       struct err *e)
+{
+	static const struct disk_task task = {"sizes", "", "", record_script};
+	struct params said = {0};
+	int rc = disk_script(job->ctx->cluster, job->node, d, &task, &said, e);
+
+	if (rc == 0 && (job->node->roles & ROLE_BROKER) &&
+	    params_num(&said, "logs", 0) == 0)
+		rc = err_set(
+			e, CODE_NO_EFFECT,
+			"no effect: %s has no log of a partition in %s; use 'kill' for a broker without replicas",
+			node_title(job->node).text, d->dir);
+	params_release(&said);
+	return rc;
+}
 
 static int power_cut_record_sizes(struct node_job *job, const struct node_disk *d,
 				  int64_t *out_kill_ns, struct err *e)
 {
-	static const struct disk_task task = {"sizes", "", "", record_script};
 	int64_t unflushed_ns = params_num(&job->plan->params, "unflushed", 5 * NS_PER_S);
 	int64_t recorded_ns;
 
-	if (disk_script(job->ctx->cluster, job->node, d, &task, NULL, e) < 0)
+	if (power_cut_list_logs(job, d, e) < 0)
 		return -1;
 	recorded_ns = clock_now(job->ctx->clock);
 	if (job->group->len > 1 && recorded_ns < job->requested_ns + RECORDING_NS)
@@ -75,7 +106,10 @@ static int power_cut_truncate(struct node_job *job, const struct node_disk *d,
 	int64_t logs;
 
 	logs = params_num(&said, "logs", 0);
-	if (rc == 0)
+	if (rc == 0 && logs == 0)
+		job_effect(job, NEVER,
+			   "killed; it had written nothing that could be lost");
+	else if (rc == 0)
 		job_effect(job, NEVER,
 			   "killed, and lost the last %s of %" PRId64 " log%s",
 			   BYTES_TEXT(params_num(&said, "bytes", 0)), logs,
@@ -102,6 +136,15 @@ static int power_cut_node(struct node_job *job, struct err *e)
 	return rc;
 }
 
+static int power_cut_possible(struct action_ctx *ctx, const struct action_plan *a,
+			      struct err *e)
+{
+	return disk_possible_writable(ctx, a,
+				      "need stat grep truncate rm sync\n"
+				      "stat -c %s . >/dev/null",
+				      e);
+}
+
 const struct action_row power_cut_row = {
 	.name = "power-cut",
 	.help = "kill the node, and lose what it had not flushed to its disk",
@@ -116,6 +159,6 @@ const struct action_row power_cut_row = {
 	.reverts = REVERTS(UNPAUSE),
 	.goal = PROCESS_EXITED,
 	.not_adopted = "power-cut deletes data that kchaos cannot restore",
-	.possible = disk_possible_writable,
+	.possible = power_cut_possible,
 	.node = power_cut_node,
 };

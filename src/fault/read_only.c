@@ -22,6 +22,7 @@ static const struct field read_only_fields[] = {
 /* Only for a whole file system: for a directory of the host's disk, the host's file system would become read-only,
  * because remounting without "bind" changes the file system everywhere. */
 static const char remount_script[] =
+	"need df tail head mount rm date\n"
 	"mnt=$(df -P . | { read -r _; read -r _ _ _ _ _ m; echo \"$m\"; })\n"
 	"line=$(while read -r l; do set -- $l; [ \"$5\" = \"$mnt\" ] && echo \"$l\"; done "
 	"</proc/self/mountinfo | tail -n 1)\n"

@@ -2,8 +2,10 @@
  * restart, rolling-restart: restart nodes at the same time, or one after the other with the active controller
  * last. A node may come back with another image or configuration, as in an upgrade.
  */
+#include "base/secret.h"
 #include "base/str.h"
 #include "fault/chain.h"
+#include "fault/node_data.h"
 
 /* A scenario with `config: {a.b: 1}` gives the parameter "config:a.b". */
 #define CONFIG_PREFIX "config:"
@@ -56,6 +58,15 @@ static bool restart_read_change(const struct params *p, struct node_change *out)
 	return out->image || out->settings.len > 0 || out->new_address;
 }
 
+bool restart_recreates(const struct action_plan *a)
+{
+	struct node_change change;
+	bool does = restart_read_change(&a->params, &change);
+
+	pair_list_release(&change.settings);
+	return does;
+}
+
 static int restart_possible(struct action_ctx *ctx, const struct action_plan *a,
 			    struct err *e)
 {
@@ -82,16 +93,20 @@ static void restart_write_proof(struct node_job *job, int64_t down_ns,
 	strbuf_addf(&text, "exited, running again %.2f s later", ns_to_s(down_ns));
 	if (change->image)
 		strbuf_addf(&text, ", with image %s", change->image);
-	for (size_t i = 0; i < change->settings.len; i++)
-		strbuf_addf(&text, ", with %s=%s", change->settings.items[i].key,
-			    change->settings.items[i].value);
+	for (size_t i = 0; i < change->settings.len; i++) {
+		const struct text_pair *p = &change->settings.items[i];
+		char *shown = secret_shown_setting(p->key, p->value);
+
+		strbuf_addf(&text, ", with %s=%s", p->key, shown);
+		free(shown);
+	}
 	if (change->new_address)
 		strbuf_addstr(&text, ", with another address");
 	(void)snprintf(job->proof, sizeof(job->proof), "%s", strbuf_text(&text));
 	strbuf_release(&text);
 }
 
-static int restart_node(struct node_job *job, struct err *e)
+static int restart_stop_and_start(struct node_job *job, struct err *e)
 {
 	int64_t down_for = params_num(&job->plan->params, "down_for", 0), stopped_ns;
 	struct node_change change;
@@ -110,6 +125,32 @@ static int restart_node(struct node_job *job, struct err *e)
 	}
 	pair_list_release(&change.settings);
 	return rc;
+}
+
+/* Docker chooses the first free address, which is the old one if Docker had chosen that, too. */
+static int restart_with_new_address(struct node_job *job, struct err *e)
+{
+	struct strbuf before = STRBUF_INIT, after = STRBUF_INIT;
+	int rc = cluster_addresses(job->ctx->cluster, job->node, &before, e);
+
+	if (rc == 0)
+		rc = restart_stop_and_start(job, e);
+	if (rc == 0)
+		rc = cluster_addresses(job->ctx->cluster, job->node, &after, e);
+	if (rc == 0 && strcmp(strbuf_text(&before), strbuf_text(&after)) == 0)
+		rc = err_set(e, CODE_NO_EFFECT,
+			     "no effect: Docker gave %s the address '%s' again",
+			     node_title(job->node).text, strbuf_text(&after));
+	strbuf_release(&before);
+	strbuf_release(&after);
+	return rc;
+}
+
+static int restart_node(struct node_job *job, struct err *e)
+{
+	return params_num(&job->plan->params, "new_address", 0)
+		       ? restart_with_new_address(job, e)
+		       : restart_stop_and_start(job, e);
 }
 
 /* ---- rolling-restart ---- */

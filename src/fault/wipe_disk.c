@@ -9,11 +9,18 @@
 
 #include <inttypes.h>
 
-static const char wipe_script[] = "files() { find . -mindepth 1 -type f | wc -l; }\n"
-				  "echo files $(files)\n"
-				  "echo bytes $(($(du -sk . | cut -f1) * 1024))\n"
-				  "find . -mindepth 1 -delete\n"
-				  "echo left $(files)\n";
+/* A directory that lies in another one is deleted with it. */
+static const char wipe_script[] =
+	"count() { all=$(find . -type f); n=0; [ -z \"$all\" ] || n=$(echo \"$all\" | wc -l); }\n"
+	"files=0 kib=0 left=0\n"
+	"for d; do\n"
+	"	[ -d \"$d\" ] || continue\n"
+	"	cd \"$d\"\n"
+	"	count; files=$((files + n)) kib=$((kib + $(du -sk . | cut -f1)))\n"
+	"	find . -mindepth 1 -delete\n"
+	"	count; left=$((left + n))\n"
+	"done\n"
+	"echo files $files\necho bytes $((kib * 1024))\necho left $left\n";
 
 static int wipe_disk_delete_log(struct node_job *job, struct params *said, struct err *e)
 {
@@ -54,8 +61,18 @@ static int wipe_disk_node(struct node_job *job, struct err *e)
 		rc = wipe_disk_delete_log(job, &said, e);
 	if (rc == 0)
 		rc = start_again(job, &said, e);
+	if (rc == 0 && params_num(&said, "files", 0) == 0)
+		rc = err_set(e, CODE_NO_EFFECT,
+			     "no effect: %s had no files in its log directory",
+			     node_title(job->node).text);
 	params_release(&said);
 	return rc;
+}
+
+static int wipe_disk_possible(struct action_ctx *ctx, const struct action_plan *a,
+			      struct err *e)
+{
+	return disk_possible_writable(ctx, a, "need find wc du cut", e);
 }
 
 const struct action_row wipe_disk_row = {
@@ -70,6 +87,6 @@ const struct action_row wipe_disk_row = {
 	.undo = UNDO_START,
 	.reverts = REVERTS(START) | REVERTS(UNPAUSE),
 	.not_adopted = "wipe-disk deletes data that kchaos cannot restore",
-	.possible = disk_possible_writable,
+	.possible = wipe_disk_possible,
 	.node = wipe_disk_node,
 };

@@ -198,8 +198,8 @@ void delete_topics_request(struct strbuf *body, const char *name, int32_t timeou
 
 /* ---- DescribeConfigs, IncrementalAlterConfigs ---- */
 
-enum { RESOURCE_TOPIC = 2 };        /* ConfigResource.Type */
-enum { CHANGE_SET, CHANGE_DELETE }; /* AlterConfigOp.OpType */
+enum { RESOURCE_TOPIC = 2, RESOURCE_BROKER = 4 }; /* ConfigResource.Type */
+enum { CHANGE_SET, CHANGE_DELETE };               /* AlterConfigOp.OpType */
 
 static const struct response_field synonym_fields[] = {FIELD_SKIP(TEXT), /* name */
 						       FIELD_SKIP(TEXT), /* value */
@@ -228,11 +228,12 @@ static const struct response_field describe_configs_fields[] = {
 const struct response describe_configs_response = RESPONSE(DESCRIBE_CONFIGS, config_view,
 							   describe_configs_fields);
 
-void describe_configs_request(struct strbuf *body, const char *topic, const char *key)
+static void put_configs_request(struct strbuf *body, int8_t type, const char *name,
+				const char *key)
 {
 	wire_put_count(body, 1);
-	wire_put_i8(body, RESOURCE_TOPIC);
-	wire_put_str(body, topic);
+	wire_put_i8(body, type);
+	wire_put_str(body, name);
 	if (key) {
 		wire_put_count(body, 1);
 		wire_put_str(body, key);
@@ -243,6 +244,19 @@ void describe_configs_request(struct strbuf *body, const char *topic, const char
 	wire_put_bool(body, false); /* synonyms */
 	wire_put_bool(body, false); /* documentation */
 	wire_put_no_tags(body);
+}
+
+void describe_configs_request(struct strbuf *body, const char *topic, const char *key)
+{
+	put_configs_request(body, RESOURCE_TOPIC, topic, key);
+}
+
+void describe_node_configs_request(struct strbuf *body, int32_t node)
+{
+	char id[16];
+
+	(void)snprintf(id, sizeof(id), "%d", (int)node);
+	put_configs_request(body, RESOURCE_BROKER, id, NULL);
 }
 
 const struct config_row *config_view_find(const struct config_view *v, const char *name)

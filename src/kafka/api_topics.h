@@ -117,6 +117,8 @@ extern const struct response describe_configs_response;
 
 /* One setting of a topic; `key` NULL: all. The response lacks unknown settings. */
 void describe_configs_request(struct strbuf *body, const char *topic, const char *key);
+/* All settings of the node that is asked. */
+void describe_node_configs_request(struct strbuf *body, int32_t node);
 const struct config_row *config_view_find(const struct config_view *v,
 					  const char *name); /* or NULL */
 

@@ -104,6 +104,24 @@ int kcall_quorum_view(struct kconn *c, struct quorum_view *out, int64_t timeout_
 	return kcall_read(c, &describe_quorum_response, &body, out, timeout_ms, e);
 }
 
+int kcall_node_configs(struct kconn *c, int32_t node, struct config_view *out,
+		       int64_t timeout_ms, struct err *e)
+{
+	struct strbuf body = STRBUF_INIT;
+
+	describe_node_configs_request(&body, node);
+	return kcall_read(c, &describe_configs_response, &body, out, timeout_ms, e);
+}
+
+int kcall_log_dirs(struct kconn *c, struct log_dir_view *out, int64_t timeout_ms,
+		   struct err *e)
+{
+	struct strbuf body = STRBUF_INIT;
+
+	describe_log_dirs_request(&body, NULL, 0);
+	return kcall_read(c, &describe_log_dirs_response, &body, out, timeout_ms, e);
+}
+
 int kcall_cluster(struct kconn *c, enum endpoint_type type, struct cluster_view *out,
 		  int64_t timeout_ms, struct err *e)
 {

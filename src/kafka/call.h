@@ -17,6 +17,7 @@
 #define KAFKA_CALL_H
 
 #include "kafka/api_cluster.h"
+#include "kafka/api_partitions.h"
 #include "kafka/api_topics.h"
 #include "kafka/conn.h"
 
@@ -33,5 +34,13 @@ int kcall_quorum_view(struct kconn *c, struct quorum_view *out, int64_t timeout_
 /* To either, with the type that fits the listener. */
 int kcall_cluster(struct kconn *c, enum endpoint_type type, struct cluster_view *out,
 		  int64_t timeout_ms, struct err *e);
+
+/* To that node; a controller answers from Kafka 3.7 on. */
+int kcall_node_configs(struct kconn *c, int32_t node, struct config_view *out,
+		       int64_t timeout_ms, struct err *e);
+
+/* To a broker. */
+int kcall_log_dirs(struct kconn *c, struct log_dir_view *out, int64_t timeout_ms,
+		   struct err *e);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "base/log.h"
 #include "base/mem.h"
+#include "fault/node_data.h"
 
 /* Called by the signal thread: ends all waiting. */
 static void run_cancel_waits(void *arg)
@@ -56,6 +57,8 @@ int run_scenario(const struct plan *plan, struct cluster *cluster,
 	running_set_leftover(&r, CODE_INTERRUPTED, "nothing was started yet.");
 	watchdog_follow(opts->watchdog, r.topology->project, opts->dir);
 	cluster_set_cancel(cluster, &r.cancel);
+	if (plan_needs_log_volumes(plan))
+		cluster_use_log_volumes(cluster);
 	rc = signals_begin(&r.signals, run_cancel_waits, &r, e);
 	if (rc == 0) {
 		rc = running_setup(&r, e);

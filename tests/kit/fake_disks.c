@@ -69,6 +69,12 @@ static int wipe(struct fake_disk *d, struct strbuf *out)
 	return 0;
 }
 
+static int sizes(const struct fake_disk *d, struct strbuf *out)
+{
+	strbuf_addf(out, "logs %d\n", d->files);
+	return 0;
+}
+
 static int cut(struct fake_disk *d, struct strbuf *out)
 {
 	strbuf_addf(out, "logs %d\nbytes %" PRId64 "\n", d->unflushed > 0, d->unflushed);
@@ -113,7 +119,7 @@ bool fake_disks_answer(struct fake_cluster *f, const struct node *node,
 	else if (str_starts(s, "# corrupt"))
 		*out_exit_code = corrupt(d, s, out);
 	else if (str_starts(s, "# sizes"))
-		*out_exit_code = 0;
+		*out_exit_code = sizes(d, out);
 	else if (str_starts(s, "# cut"))
 		*out_exit_code = cut(d, out);
 	else

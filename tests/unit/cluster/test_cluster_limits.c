@@ -211,6 +211,7 @@ START_TEST(a_node_that_does_not_say_where_its_log_is_is_an_error)
 
 	canned_on("GET", "/containers/proj-kafka1-1/json", 200,
 		  "{\"Id\":\"c1\",\"State\":{\"Status\":\"exited\"},\"Config\":{}}");
+	canned_on("GET", "/containers/c1/archive", 404, "{}");
 	ck_assert_int_lt(cluster_disk(canned.cluster, canned.node, &d, &canned.err), 0);
 	ck_assert_ptr_nonnull(strstr(canned.err.msg, "set KAFKA_LOG_DIRS in"));
 	ck_assert_ptr_null(d.dir);

@@ -300,6 +300,14 @@ static void add_repetitions(Suite *s)
 	suite_add_tcase(s, tc);
 }
 
+START_TEST(a_new_address_that_is_the_old_one_has_no_effect)
+{
+	ck_assert_int_lt(
+		run_plan(read_action("restart: {node: kafka1, new_address: true}")), 0);
+	ck_assert_int_eq(why.code, CODE_NO_EFFECT);
+}
+END_TEST
+
 static Suite *fault_chain_suite(void)
 {
 	Suite *s = suite_create("fault_chain");
@@ -315,6 +323,7 @@ static Suite *fault_chain_suite(void)
 		tc, a_node_in_a_crash_loop_dies_each_time_it_is_back_and_runs_in_the_end);
 	tcase_add_test(tc, a_crash_loop_that_is_over_while_the_node_is_down_starts_it);
 	tcase_add_test(tc, an_interrupted_crash_loop_leaves_its_node_to_be_healed);
+	tcase_add_test(tc, a_new_address_that_is_the_old_one_has_no_effect);
 	suite_add_tcase(s, tc);
 	add_repetitions(s);
 	tcase_add_loop_test(

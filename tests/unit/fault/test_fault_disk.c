@@ -235,6 +235,15 @@ START_TEST(a_power_cut_kills_and_takes_the_last_writes)
 }
 END_TEST
 
+START_TEST(a_fault_on_a_disk_without_files_has_no_effect)
+{
+	fake_disk[2].files = 0;
+	ck_assert_int_lt(run(_i ? "wipe-disk" : "power-cut", "kafka2"), 0);
+	ck_assert_int_eq(why.code, CODE_NO_EFFECT);
+	ck_assert_int_eq(state(2), PROCESS_RUNNING);
+}
+END_TEST
+
 START_TEST(a_wipe_that_broke_off_is_healed_by_a_start)
 {
 	fake_cluster_fail(fake, _i);
@@ -350,6 +359,7 @@ static Suite *fault_disk_suite(void)
 	tcase_add_test(tc, a_node_that_runs_for_long_by_a_clock_ahead_is_not_waited_for);
 	tcase_add_test(tc, a_removed_node_needs_no_room_on_its_disk);
 	tcase_add_test(tc, a_power_cut_kills_and_takes_the_last_writes);
+	tcase_add_loop_test(tc, a_fault_on_a_disk_without_files_has_no_effect, 0, 2);
 	tcase_add_test(tc, a_wiped_node_runs_again_on_an_empty_disk);
 	tcase_add_loop_test(tc, a_wipe_that_broke_off_is_healed_by_a_start, 0, 10);
 	tcase_add_test(tc, a_read_only_node_was_stopped_for_it_and_started_on_it);

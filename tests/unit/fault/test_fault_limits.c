@@ -325,6 +325,16 @@ START_TEST(whatever_call_on_a_limit_lies_healing_leaves_it_clean)
 }
 END_TEST
 
+START_TEST(a_limit_that_the_node_has_by_itself_has_no_effect)
+{
+	ck_assert_int_eq(cluster_limit_cpu(fake_cluster(fake), node(2), CPU, NULL, &why),
+			 0);
+	ck_assert_int_lt(run_with("cpu", "kafka2", "limit", "1", CPU), 0);
+	ck_assert_int_eq(why.code, CODE_NO_EFFECT);
+	ck_assert_uint_eq(journal_pending(journal), 0);
+}
+END_TEST
+
 static Suite *fault_limits_suite(void)
 {
 	Suite *s = suite_create("fault limits");
@@ -354,6 +364,7 @@ static Suite *fault_limits_suite(void)
 			    2 * MOST_CALLS);
 	tcase_add_loop_test(tc, whatever_call_on_a_limit_lies_healing_leaves_it_clean, 0,
 			    2 * MOST_CALLS);
+	tcase_add_test(tc, a_limit_that_the_node_has_by_itself_has_no_effect);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -1,0 +1,294 @@
+#include "cluster/log_dirs.h"
+
+#include "base/mem.h"
+#include "compose/settings.h"
+#include "docker/directories.h"
+#include "kafka/call.h"
+
+enum { ASK_MS = 3000 };
+
+static const char *const keys[] = {"log.dirs", "log.dir", "metadata.log.dir"};
+
+static const char *const image_defaults[] = {
+	"/tmp/kafka-logs",          /* Kafka's own */
+	"/tmp/kraft-combined-logs", /* apache/kafka without any setting */
+	"/var/lib/kafka/data",      /* Confluent */
+	"/bitnami/kafka/data",
+};
+
+void log_dirs_release(struct log_dirs *l)
+{
+	text_list_release(&l->logs);
+	free(l->metadata);
+	*l = (struct log_dirs){0};
+}
+
+const char *log_dirs_metadata(const struct log_dirs *l)
+{
+	return l->metadata || !l->logs.len ? l->metadata : l->logs.items[0];
+}
+
+void log_dirs_all(const struct log_dirs *l, struct text_list *out)
+{
+	for (size_t i = 0; i < l->logs.len; i++)
+		text_list_add_once(out, l->logs.items[i]);
+	text_list_add_once(out, l->metadata);
+}
+
+/* ---- by settings ---- */
+
+/* "/a" of " /a/, /b". NULL: it is relative, or the root. Caller frees. */
+static char *first_path(const char *list)
+{
+	size_t len;
+
+	list += strspn(list, " ");
+	len = strcspn(list, ",");
+	while (len > 0 && (list[len - 1] == '/' || list[len - 1] == ' '))
+		len--;
+	return len > 0 && *list == '/' ? xstrndup(list, len) : NULL;
+}
+
+static void add_paths(struct text_list *out, const char *list)
+{
+	while (*list) {
+		char *path = first_path(list);
+
+		text_list_add_once(out, path);
+		free(path);
+		list += strcspn(list, ",");
+		list += *list == ',';
+	}
+}
+
+void log_dirs_apply(struct log_dirs *l, const struct pair_list *settings)
+{
+	const char *logs = pair_list_get(settings, "log.dirs");
+	const char *metadata = pair_list_get(settings, "metadata.log.dir");
+
+	if (!logs)
+		logs = pair_list_get(settings, "log.dir");
+	if (logs) {
+		text_list_release(&l->logs);
+		add_paths(&l->logs, logs);
+	}
+	if (metadata) {
+		free(l->metadata);
+		l->metadata = first_path(metadata);
+	}
+}
+
+/* Returns whether the service is configured by variables. */
+static bool log_dirs_of_service(const struct service *s, struct log_dirs *out)
+{
+	struct diags ignored = DIAGS_INIT; /* they were reported when the file was read */
+	const struct kafka_setting *roles;
+	struct pair_list found = {0};
+	struct settings all = {0};
+	bool has_variables;
+
+	settings_read(s, &all, &ignored);
+	for (size_t i = 0; i < ARRAY_LEN(keys); i++) {
+		const char *value = settings_get(&all, keys[i], NULL);
+
+		if (value)
+			pair_list_set(&found, keys[i], value);
+	}
+	log_dirs_apply(out, &found);
+	roles = settings_find(&all, "process.roles");
+	has_variables = roles && roles->form != SETTING_PROPERTY;
+	pair_list_release(&found);
+	settings_release(&all);
+	diags_release(&ignored);
+	return has_variables;
+}
+
+void log_dirs_expected(const struct service *s, struct text_list *out)
+{
+	struct log_dirs l = {0};
+
+	(void)log_dirs_of_service(s, &l);
+	log_dirs_all(&l, out);
+	for (size_t i = 0; !l.logs.len && i < ARRAY_LEN(image_defaults); i++)
+		text_list_add_once(out, image_defaults[i]);
+	log_dirs_release(&l);
+}
+
+/* A properties file means the same in every image, and apache/kafka drops its defaults at the first variable. */
+void log_dirs_pin(const struct log_dirs *l, const struct service *s,
+		  struct pair_list *settings)
+{
+	struct strbuf list = STRBUF_INIT;
+	struct log_dirs own = {0};
+
+	if (log_dirs_of_service(s, &own)) {
+		for (size_t i = 0; i < l->logs.len; i++)
+			strbuf_addf(&list, "%s%s", i ? "," : "", l->logs.items[i]);
+		pair_list_set(settings, "log.dirs", strbuf_text(&list));
+		if (l->metadata)
+			pair_list_set(settings, "metadata.log.dir", l->metadata);
+	}
+	log_dirs_release(&own);
+	strbuf_release(&list);
+}
+
+/* ---- by asking the node; what it does not answer stays as it is ---- */
+
+static void ask_configs(struct kconn *c, const struct node *n, struct log_dirs *l)
+{
+	struct pair_list found = {0};
+	struct config_view v = {0};
+	struct err ignored = {0};
+
+	if (kcall_node_configs(c, n->id, &v, ASK_MS, &ignored) < 0)
+		return;
+	for (size_t i = 0; i < ARRAY_LEN(keys); i++) {
+		const struct config_row *row = config_view_find(&v, keys[i]);
+
+		if (row && row->value)
+			pair_list_set(&found, keys[i], row->value);
+	}
+	if (found.len)
+		log_dirs_release(l);
+	log_dirs_apply(l, &found);
+	pair_list_release(&found);
+	response_release(&describe_configs_response, &v);
+}
+
+/* The response has absolute paths in no order: that of the settings is kept. */
+static void ask_log_dirs(struct kconn *c, struct log_dirs *l)
+{
+	struct text_list told = {0}, ordered = {0};
+	struct log_dir_view v = {0};
+	struct err ignored = {0};
+
+	if (kcall_log_dirs(c, &v, ASK_MS, &ignored) < 0)
+		return;
+	for (size_t i = 0; i < v.len; i++)
+		if (v.dirs[i].path)
+			add_paths(&told, v.dirs[i].path);
+	for (size_t i = 0; i < l->logs.len; i++)
+		if (!told.len || text_list_has(&told, l->logs.items[i]))
+			text_list_add(&ordered, l->logs.items[i]);
+	for (size_t i = 0; i < told.len; i++)
+		text_list_add_once(&ordered, told.items[i]);
+	text_list_release(&l->logs);
+	l->logs = ordered;
+	text_list_release(&told);
+	response_release(&describe_log_dirs_response, &v);
+}
+
+static void ask_node(const struct topology *t, const struct node *n, struct log_dirs *l)
+{
+	bool is_broker = n->roles & ROLE_BROKER;
+	struct err ignored = {0};
+	struct kconn c;
+
+	if (!(is_broker ? n->broker.host : n->controller.host))
+		return;
+	node_conn_init(&c, t, n, is_broker ? ROLE_BROKER : ROLE_CONTROLLER,
+		       "kchaos-admin");
+	if (kcall_open(&c, ASK_MS, &ignored) == 0) {
+		ask_configs(&c, n, l);
+		if (is_broker)
+			ask_log_dirs(&c, l);
+	}
+	kconn_release(&c);
+}
+
+/* ---- of a container ---- */
+
+static int find_formatted_default(struct engine *en, const char *id, struct log_dirs *l,
+				  struct err *e)
+{
+	for (size_t i = 0; i < ARRAY_LEN(image_defaults); i++) {
+		char *path = xasprintf("%s/meta.properties", image_defaults[i]);
+		enum engine_result result = container_has_path(en, id, path, e);
+
+		free(path);
+		if (result == ENGINE_FAILED)
+			return -1;
+		if (result == ENGINE_DONE)
+			text_list_add(&l->logs, image_defaults[i]);
+	}
+	if (l->logs.len == 1)
+		return 0;
+	return err_set(
+		e, CODE_NODE_FOLDER,
+		"neither the node nor its settings tell where its data is: set KAFKA_LOG_DIRS in the Compose file (Bitnami: KAFKA_CFG_LOG_DIRS)");
+}
+
+struct known_log_dirs {
+	struct known_log_dirs *older;
+	int32_t node;
+	struct log_dirs dirs;
+};
+
+static pthread_mutex_t known_lock = PTHREAD_MUTEX_INITIALIZER;
+
+static void log_dirs_copy(struct log_dirs *to, const struct log_dirs *from)
+{
+	text_list_copy(&to->logs, &from->logs);
+	to->metadata = xstrdup_or_null(from->metadata);
+}
+
+void log_dirs_remember(struct docker_cluster *d, const struct node *n,
+		       const struct log_dirs *l)
+{
+	struct known_log_dirs *k = xcalloc(1, sizeof(*k));
+
+	k->node = n->id;
+	log_dirs_copy(&k->dirs, l);
+	(void)pthread_mutex_lock(&known_lock);
+	k->older = d->log_dirs;
+	d->log_dirs = k;
+	(void)pthread_mutex_unlock(&known_lock);
+}
+
+static bool log_dirs_recall(const struct docker_cluster *d, const struct node *n,
+			    struct log_dirs *out)
+{
+	const struct known_log_dirs *k;
+
+	(void)pthread_mutex_lock(&known_lock);
+	k = d->log_dirs;
+	(void)pthread_mutex_unlock(&known_lock);
+	while (k && k->node != n->id)
+		k = k->older;
+	if (k)
+		log_dirs_copy(out, &k->dirs);
+	return k != NULL;
+}
+
+void log_dirs_forget(struct docker_cluster *d)
+{
+	while (d->log_dirs) {
+		struct known_log_dirs *k = d->log_dirs;
+
+		d->log_dirs = k->older;
+		log_dirs_release(&k->dirs);
+		free(k);
+	}
+}
+
+int log_dirs_find(struct docker_cluster *d, struct engine *en, const struct node *n,
+		  const struct container_state *state, struct log_dirs *out,
+		  struct err *e)
+{
+	struct service s;
+	int rc;
+
+	*out = (struct log_dirs){0};
+	if (log_dirs_recall(d, n, out))
+		return 0;
+	rc = service_from_container(en, &s, "", state, e);
+	(void)log_dirs_of_service(&s, out);
+	service_release(&s);
+	if (rc == 0 && state->running && !state->paused)
+		ask_node(&d->base.topology, n, out);
+	if (rc == 0 && !out->logs.len)
+		rc = find_formatted_default(en, state->id, out, e);
+	if (rc == 0)
+		log_dirs_remember(d, n, out);
+	return rc;
+}

@@ -1,0 +1,36 @@
+/* Signals for a node whose start script still runs, on an engine of canned replies. */
+#include "test_cluster_canned.h"
+#include "unit.h"
+
+#define NODE "/containers/proj-kafka1-1"
+
+START_TEST(the_signal_is_repeated_when_kafka_has_replaced_the_shell)
+{
+	canned_state(true, NULL);
+	canned_once("GET", NODE "/top", 200, "{\"Processes\":[[\"7\",\"bash /run\"]]}");
+	canned_on("GET", NODE "/top", 200, "{\"Processes\":[[\"7\",\"java x.sh\"]]}");
+	canned_on("POST", NODE "/kill", 204, NULL);
+	fake_engine_on(canned.engine, "POST", NODE "/stop",
+		       &(struct fake_reply){
+			       .body = " ", .chunk = 1, .open_until = "signal=SIGTERM"});
+	ck_assert_int_eq(
+		cluster_stop(canned.cluster, canned.node, 30 * NS_PER_S, &canned.err), 0);
+	ck_assert_ptr_nonnull(strstr(canned_request(1), "/top"));
+	ck_assert_ptr_nonnull(strstr(canned_request(2), "/top"));
+	ck_assert_ptr_nonnull(strstr(canned_request(4), "/kill?signal=SIGTERM"));
+}
+END_TEST
+
+static Suite *docker_stop_suite(void)
+{
+	Suite *s = suite_create("docker stop");
+	TCase *tc = tcase_create("stop");
+
+	tcase_set_timeout(tc, 20);
+	tcase_add_checked_fixture(tc, canned_open, canned_close);
+	tcase_add_test(tc, the_signal_is_repeated_when_kafka_has_replaced_the_shell);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(docker_stop_suite)

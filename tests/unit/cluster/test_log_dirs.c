@@ -1,0 +1,95 @@
+/* Where a node keeps its data, by its settings and its files. tests/e2e/faults_data.sh asks real nodes. */
+#include "cluster/log_dirs.h"
+#include "test_cluster_canned.h"
+#include "unit.h"
+
+static const struct {
+	const char *dirs, *dir, *metadata, *all;
+} settings[] = {
+	{" /a/ , /b b,,/a", NULL, NULL, "/a;/b b;"},
+	{"/a", "/ignored", "/m/", "/a;/m;"},
+	{NULL, "/one", "/one", "/one;"},
+	{"relative,/", NULL, "too", ""},
+};
+
+START_TEST(settings_are_read_as_kafka_reads_them)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct pair_list pairs = {0};
+	struct text_list all = {0};
+	struct log_dirs l = {0};
+
+	if (settings[_i].dirs)
+		pair_list_set(&pairs, "log.dirs", settings[_i].dirs);
+	if (settings[_i].dir)
+		pair_list_set(&pairs, "log.dir", settings[_i].dir);
+	if (settings[_i].metadata)
+		pair_list_set(&pairs, "metadata.log.dir", settings[_i].metadata);
+	log_dirs_apply(&l, &pairs);
+	log_dirs_all(&l, &all);
+	for (size_t i = 0; i < all.len; i++)
+		strbuf_addf(&text, "%s;", all.items[i]);
+	ck_assert_str_eq(strbuf_text(&text), settings[_i].all);
+	strbuf_release(&text);
+	pair_list_release(&pairs);
+	text_list_release(&all);
+	log_dirs_release(&l);
+}
+END_TEST
+
+static void node_without_settings(size_t formatted_defaults)
+{
+	struct strbuf tar = STRBUF_INIT;
+
+	tar_write(&tar, "meta.properties", 0644, 0, 0, "x", 1);
+	canned_on("GET", "/containers/proj-kafka1-1/json", 200,
+		  "{\"Id\":\"c1\",\"State\":{\"Status\":\"exited\"},\"Config\":{}}");
+	fake_engine_on(canned.engine, "GET", "/containers/c1/archive",
+		       &(struct fake_reply){.body = tar.buf,
+					    .len = tar.len,
+					    .times = formatted_defaults});
+	canned_on("GET", "/containers/c1/archive", 404, "{}");
+	strbuf_release(&tar);
+}
+
+START_TEST(a_formatted_default_is_found_and_remembered)
+{
+	node_without_settings(1);
+	for (int i = 0; i < 2; i++) {
+		struct node_disk d;
+
+		ck_assert_msg(
+			cluster_disk(canned.cluster, canned.node, &d, &canned.err) == 0,
+			"%s", canned.err.msg);
+		ck_assert_str_eq(d.dir, "/tmp/kafka-logs");
+		ck_assert_ptr_null(d.next);
+		node_disk_release(&d);
+	}
+}
+END_TEST
+
+START_TEST(of_two_formatted_defaults_none_is_guessed)
+{
+	struct node_disk d;
+
+	node_without_settings(2);
+	ck_assert_int_lt(cluster_disk(canned.cluster, canned.node, &d, &canned.err), 0);
+	ck_assert_int_eq(canned.err.code, CODE_NODE_FOLDER);
+}
+END_TEST
+
+static Suite *log_dirs_suite(void)
+{
+	Suite *s = suite_create("log dirs");
+	TCase *tc = tcase_create("log dirs");
+
+	tcase_add_checked_fixture(tc, canned_open, canned_close);
+	tcase_add_loop_test(tc, settings_are_read_as_kafka_reads_them, 0,
+			    (int)ARRAY_LEN(settings));
+	tcase_add_test(tc, a_formatted_default_is_found_and_remembered);
+	tcase_add_test(tc, of_two_formatted_defaults_none_is_guessed);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(log_dirs_suite)
