@@ -10,6 +10,9 @@
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __GLIBC__
+#include <nss.h>
+#endif
 
 enum { MAX_SUITES = 256 };
 enum { PER_PROCESSOR = 4 }; /* suites at once: most of them mostly wait */
@@ -191,6 +194,14 @@ static void run_all(void)
 	repeat_failed();
 }
 
+/* Without a network an unknown name would be "try again", not unknown. */
+static void ask_no_name_server(void)
+{
+#ifdef __GLIBC__
+	must(__nss_configure_lookup("hosts", "files") == 0, "hosts: files");
+#endif
+}
+
 /* CK_RUN_SUITE and CK_RUN_CASE choose. */
 int main(void)
 {
@@ -200,6 +211,7 @@ int main(void)
 	results = mmap(NULL, MAX_SUITES * sizeof(*results), PROT_READ | PROT_WRITE,
 		       MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	must(results != MAP_FAILED, "mmap");
+	ask_no_name_server();
 	scratch_begin();
 	run_all();
 	scratch_end();

@@ -28,6 +28,13 @@ await() {
 	done
 }
 
+# No name server answers here; an unknown name is to be unknown all the same.
+start_network() {
+	ip link set lo up
+	printf '%s: files\n' passwd group hosts >"$work/nsswitch.conf"
+	mount --bind "$work/nsswitch.conf" /etc/nsswitch.conf
+}
+
 add_user() {
 	{ cat /etc/passwd && echo "newcomer:x:$uid:$uid::$work/home:/bin/bash"; } >"$work/passwd"
 	{ grep -v ^docker: /etc/group && printf '%s\n' "newcomer:x:$uid:" "docker:x:$((uid + 1)):newcomer"; } >"$work/group"
@@ -76,7 +83,7 @@ nothing_left() {
 		sed 's/^/# left: /' | grep .
 }
 
-ip link set lo up
+start_network
 add_user
 start_engine
 import_images
