@@ -106,6 +106,7 @@ __typeof__(cluster_stop) docker_stop_node;
 __typeof__(cluster_kill) docker_kill_node;
 
 /* docker_recreate.c */
+#define SUCCESSOR_SUFFIX "-kchaos-next" /* of a container that has not all data yet */
 __typeof__(cluster_can_recreate) docker_can_recreate;
 __typeof__(cluster_recreate) docker_recreate;
 

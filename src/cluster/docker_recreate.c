@@ -7,6 +7,7 @@
 #include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
 #include "compose/settings.h"
+#include "compose/translate.h"
 #include "docker/directories.h"
 
 /* A service with another environment; everything else is borrowed. */
@@ -184,6 +185,8 @@ int docker_can_recreate(struct cluster *c, const struct node *n,
 	    (data_check_durable(c, n, e) < 0 ||
 	     check_metadata_log(en, next.old.id, &next.dirs, e) < 0))
 		rc = -1;
+	if (rc == 0 && change->image && !is_aux_service(n->id))
+		rc = service_check_next_image(&next.changed.service, change->image, e);
 	if (rc == 0 && change->image)
 		rc = docker_choose_image(d, en, &next.changed.service, change->image,
 					 &image, e);
@@ -229,7 +232,7 @@ static int docker_create_successor(struct docker_cluster *d, struct engine *en,
 	service_spec_init(&made, &labels, s, image.use, image.id,
 			  topology_by_name(&d->base.topology, s->name) != NULL);
 	free(made.name);
-	made.name = xasprintf("%s-next", s->container);
+	made.name = xasprintf("%s" SUCCESSOR_SUFFIX, s->container);
 	docker_set_addresses(&made, change->new_address ? NULL : old);
 	log_dirs_all(&next->dirs, &dirs);
 	rc = data_create_container(en, &made, &dirs, old, &id, e);
