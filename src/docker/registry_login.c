@@ -7,8 +7,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/log.h"
 #include "base/mem.h"
 #include "base/os.h"
+#include "base/secret.h"
 #include "base/spawn.h"
 #include "docker/call.h"
 
@@ -90,6 +92,7 @@ static void add_decoded(struct strbuf *out, const char *text)
 struct program {
 	int in, out; /* our ends of its pipes */
 	pid_t pid;
+	bool is_cancelled;
 };
 
 static bool start_program(const char *name, struct program *p)
@@ -130,7 +133,8 @@ static bool credential_program_query(struct program *p, const char *server,
 				     struct strbuf *out, login_off_fn *is_off, void *arg)
 {
 	size_t n = strlen(server);
-	ssize_t got = write(p->in, server, n) == (ssize_t)n ? 1 : -1;
+	/* A program that ends without reading may have printed why. */
+	ssize_t got = write(p->in, server, n) == (ssize_t)n || errno == EPIPE ? 1 : -1;
 	char buf[4096];
 
 	(void)close(p->in);
@@ -138,7 +142,8 @@ static bool credential_program_query(struct program *p, const char *server,
 		struct pollfd fd = {.fd = p->out, .events = POLLIN};
 		int ready = poll(&fd, 1, 100);
 
-		if (is_off && is_off(arg))
+		p->is_cancelled = is_off && is_off(arg);
+		if (p->is_cancelled)
 			got = -1;
 		else if (ready > 0 && (got = read(p->out, buf, sizeof(buf))) > 0)
 			strbuf_add(out, buf, (size_t)got);
@@ -147,6 +152,28 @@ static bool credential_program_query(struct program *p, const char *server,
 	}
 	(void)close(p->out);
 	return got == 0 && !out->overflow;
+}
+
+static void credential_program_warn(const char *name, const char *server, const char *why)
+{
+	log_warn("docker",
+		 "no login for %s from docker-credential-%s, continuing without it: %s",
+		 server, name, why);
+}
+
+/* Such a program prints its error instead of the JSON. Output with JSON in it may hold the secret, and is not shown. */
+static void credential_program_failed(const char *name, const char *server, int exit_code,
+				      const char *output)
+{
+	char *line, *why;
+
+	if (strstr(output, "credentials not found"))
+		return;
+	line = xstrndup(output, strchr(output, '{') ? 0 : strcspn(output, "\r\n\033"));
+	why = xasprintf("exit code %d%s%.200s; 'docker login' renews a login", exit_code,
+			*line ? ", " : "", line);
+	credential_program_warn(name, server, why);
+	FREE_TEXTS(line, why);
 }
 
 /* {"ServerURL": ..., "Username": ..., "Secret": ...}; NULL: it has none, or is not there. */
@@ -158,13 +185,25 @@ static json_t *read_program(const char *name, const char *server, login_off_fn *
 	struct program p = {0};
 	json_t *o = NULL;
 	bool has_answered;
+	int status;
 
-	if (!*name || strchr(name, '/') || !start_program(name, &p))
+	if (strchr(name, '/') || !start_program(name, &p)) {
+		credential_program_warn(
+			name, server,
+			"it cannot be started; install it, or remove it from Docker's config.json");
 		return NULL;
+	}
 	strbuf_limit(&text, ANSWER_MAX);
 	has_answered = credential_program_query(&p, server, &text, is_off, arg);
-	if (spawn_end(p.pid, has_answered ? 1000 : 0) == 0 && has_answered)
+	status = spawn_end(p.pid, has_answered ? 1000 : 0);
+	if (has_answered && status == 0)
 		o = js_parse(strbuf_text(&text), text.len, &ignored);
+	if (has_answered && status != 0)
+		credential_program_failed(name, server, spawn_exit_code(status),
+					  strbuf_text(&text));
+	else if (!o && !p.is_cancelled)
+		credential_program_warn(name, server,
+					"it gave no valid response; try 'docker login'");
 	strbuf_release(&text);
 	return o;
 }
@@ -183,6 +222,7 @@ static json_t *login_of(const char *user, const char *secret, const char *server
 	json_t *o = json_object();
 	bool is_token = strcmp(user, "<token>") == 0;
 
+	secret_add(secret, NULL);
 	registry_login_put(o, "username", is_token ? "" : user);
 	registry_login_put(o, is_token ? "identitytoken" : "password", secret);
 	registry_login_put(o, "serveraddress", server);
@@ -254,12 +294,29 @@ static json_t *login_of_file(json_t *auths, const char *server)
 	return login;
 }
 
+static json_t *login_of_environment(const char *server)
+{
+	const char *text = docker_environment("DOCKER_AUTH_CONFIG");
+	json_t *config = json_loads(text, 0, NULL);
+	json_t *auths = json_object_get(config, "auths"),
+	       *login = login_of_file(auths, server);
+
+	if (*text && !json_is_object(auths))
+		log_warn(
+			"docker",
+			"continuing without DOCKER_AUTH_CONFIG: it must be JSON with 'auths', as in Docker's config.json");
+	json_decref(config);
+	return login;
+}
+
 static json_t *registry_login_find(json_t *config, const char *server,
 				   login_off_fn *is_off, void *arg)
 {
 	const char *program = js_text(js_at(config, "credHelpers"), server);
-	json_t *login;
+	json_t *login = login_of_environment(server);
 
+	if (login)
+		return login;
 	if (!*program)
 		program = js_text(config, "credsStore");
 	login = *program ? login_of_program(program, server, is_off, arg) : NULL;
@@ -272,7 +329,7 @@ char *registry_login_header(const char *ref, login_off_fn *is_off, void *arg)
 	const char *server = strcmp(host, "docker.io") == 0 ? HUB_KEY : host;
 	char *dir = docker_config_dir();
 	json_t *config = docker_config_read(dir, "config.json");
-	json_t *login = config ? registry_login_find(config, server, is_off, arg) : NULL;
+	json_t *login = registry_login_find(config, server, is_off, arg);
 	struct strbuf out = STRBUF_INIT;
 
 	if (login) {

@@ -2,10 +2,10 @@
  * registry_login.h - the logins that `docker login` keeps on this machine, for an engine that fetches an image: engines keep
  * none, the client sends one with each request.
  *
- * Taken from config.json in $DOCKER_CONFIG or ~/.docker as the docker client does it: the program docker-credential-NAME
- * of `credHelpers` or `credsStore`, else `auths`.
- * Owner: the caller of the texts. Threads: any. Fails: never; without a login the request is anonymous, and the error
- * of the registry has the cause.
+ * Taken as the docker client does it: from $DOCKER_AUTH_CONFIG; else from config.json in $DOCKER_CONFIG or ~/.docker, by the
+ * program docker-credential-NAME of `credHelpers` or `credsStore`, else by `auths`.
+ * Owner: the caller of the texts. Threads: any. Fails: never; a source of logins that does not work is a warning, and
+ * without a login the request is anonymous.
  */
 #ifndef DOCKER_REGISTRY_LOGIN_H
 #define DOCKER_REGISTRY_LOGIN_H

@@ -2,6 +2,7 @@
 #include "docker/registry_login.h"
 
 #include "base/file.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "docker/images.h"
@@ -40,14 +41,25 @@ static void write_program(const char *user)
 	free(text);
 }
 
+static char warned[512];
+
+static void keep_warning(UNUSED void *arg, UNUSED enum log_level level, const char *line)
+{
+	(void)snprintf(warned, sizeof(warned), "%s", line);
+}
+
 static void set_up(void)
 {
+	warned[0] = '\0';
+	log_set_sink(keep_warning, NULL);
+	ck_assert_int_eq(unsetenv("DOCKER_AUTH_CONFIG"), 0);
 	dir = scratch_dir();
 	ck_assert_int_eq(setenv("DOCKER_CONFIG", dir, 1), 0);
 }
 
 static void tear_down(void)
 {
+	log_set_sink(NULL, NULL);
 	free(dir);
 }
 
@@ -196,6 +208,46 @@ START_TEST(a_pull_that_is_silent_is_waited_for_until_it_is_called_off)
 }
 END_TEST
 
+START_TEST(a_login_of_the_environment_comes_first)
+{
+	const char *a_b =
+		"eyJ1c2VybmFtZSI6ImEiLCJwYXNzd29yZCI6ImIiLCJzZXJ2ZXJhZGRyZXNzIjoieC5pbyJ9";
+
+	ck_assert_int_eq(setenv("DOCKER_AUTH_CONFIG",
+				"{\"auths\":{\"x.io\":{\"auth\":\"YTpi\"}}}", 1),
+			 0);
+	check("x.io/a", a_b);
+	write_text("config.json", "{\"auths\":{\"x.io\":{\"auth\":\"Yzpk\"}}}");
+	check("x.io/a", a_b);
+	check("y.io/a", NULL);
+	ck_assert_str_eq(warned, "");
+	ck_assert_int_eq(setenv("DOCKER_AUTH_CONFIG", "{s3cret", 1), 0);
+	check("y.io/a", NULL);
+	ck_assert_ptr_nonnull(strstr(warned, "without DOCKER_AUTH_CONFIG"));
+	ck_assert_ptr_null(strstr(warned, "s3cret"));
+}
+END_TEST
+
+START_TEST(a_program_that_fails_or_is_missing_is_a_warning)
+{
+	write_program("me");
+	write_text("config.json", "{\"credsStore\":\"test\"}");
+	check("x.io/a", NULL);
+	ck_assert_str_eq(warned, ""); /* it only has no login for this one */
+	write_text("docker-credential-test",
+		   "#!/bin/sh\nread -r s; echo login has expired; exit 1\n");
+	check("x.io/a", NULL);
+	ck_assert_ptr_nonnull(strstr(warned, "exit code 1, login has expired"));
+	write_text("docker-credential-test",
+		   "#!/bin/sh\nread -r s; echo '{\"Secret\":\"s3cret\"}'; exit 2\n");
+	check("x.io/a", NULL);
+	ck_assert_ptr_nonnull(strstr(warned, "exit code 2; 'docker login'"));
+	write_text("config.json", "{\"credsStore\":\"none-such\"}");
+	check("x.io/a", NULL);
+	ck_assert_ptr_nonnull(strstr(warned, "docker-credential-none-such"));
+}
+END_TEST
+
 static Suite *registry_login_suite(void)
 {
 	Suite *s = suite_create("registry-login");
@@ -211,6 +263,8 @@ static Suite *registry_login_suite(void)
 	tcase_add_test(t, without_a_configuration_there_is_no_login);
 	tcase_add_test(t, a_pull_carries_the_login_and_the_platform);
 	tcase_add_test(t, a_pull_that_is_silent_is_waited_for_until_it_is_called_off);
+	tcase_add_test(t, a_login_of_the_environment_comes_first);
+	tcase_add_test(t, a_program_that_fails_or_is_missing_is_a_warning);
 	suite_add_tcase(s, t);
 	return s;
 }
