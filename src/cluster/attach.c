@@ -1,12 +1,13 @@
 /* attach.c - reads the topology from the containers of a running cluster. */
 #include "base/mem.h"
-#include "base/os.h"
-#include "base/str.h"
+#include "base/secret.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/labels.h"
 #include "compose/kafka_node.h"
 #include "compose/service_files.h"
 #include "compose/settings_file.h"
+#include "docker/local_network.h"
+#include "docker/own_container.h"
 
 static void service_copy_env(struct service *s, const struct text_list *env)
 {
@@ -18,6 +19,8 @@ static void service_copy_env(struct service *s, const struct text_list *env)
 				.key = xstrndup(text, (size_t)(equals - text)),
 				.value = xstrdup(equals + 1)};
 	}
+	for (size_t i = 0; i < s->n_env; i++)
+		secret_add_setting(s->env[i].key, s->env[i].value);
 }
 
 static void service_copy_ports(struct service *s, const struct container_state *state)
@@ -90,6 +93,7 @@ int service_from_container(struct engine *en, struct service *s, const char *nam
 			   const struct container_state *state, struct err *e)
 {
 	*s = (struct service){.name = xstrdup(name), .container = xstrdup(state->name)};
+	secret_add_public(s->name);
 	s->has_ended = state->status == CONTAINER_EXITED && state->exit_code == 0;
 	s->spec.image = xstrdup(state->image);
 	s->spec.hostname = xstrdup(state->hostname);
@@ -115,7 +119,27 @@ struct attaching {
 	int32_t host;
 	struct compose *compose;
 	bool adopts; /* nodes are known by the ids of their containers */
+	bool has_looked_for_self;
 };
+
+/* A kchaos in a container of this engine joins the networks of the nodes. */
+static bool attach_is_near(struct attaching *a, const struct container_state *s)
+{
+	char *self;
+	bool is_guest;
+
+	if (a->compose->topology.hosts.len > 0)
+		return false;
+	if (a->compose->is_near || local_network_address(s))
+		return true;
+	if (a->has_looked_for_self)
+		return false;
+	a->has_looked_for_self = true;
+	self = own_container_find(a->en);
+	is_guest = self != NULL;
+	free(self);
+	return is_guest;
+}
 
 static int add_container(struct attaching *a, const struct container_item *item,
 			 struct err *e)
@@ -134,6 +158,7 @@ static int add_container(struct attaching *a, const struct container_item *item,
 		/* The name of its service; of several containers of one service, each has its own name. */
 		const char *name = compose_service(c, service) ? state.name : service;
 
+		c->is_near = attach_is_near(a, &state);
 		rc = service_from_container(a->en, GROW(c->services, c->n_services), name,
 					    &state, e);
 		c->services[c->n_services - 1].host = a->host;
@@ -248,6 +273,16 @@ static int read_inside(void *arg, const struct service *s, const char *path, siz
 	return got == ENGINE_FAILED ? -1 : 0;
 }
 
+/* Other gaps of a topology can be lived with, but a client configuration is obeyed or refused. */
+static int attach_check_client(const struct diags *d, struct err *e)
+{
+	for (size_t i = 0; i < d->len; i++)
+		if (d->list[i].code == CODE_CLIENT_SECURITY ||
+		    d->list[i].code == CODE_KEYSTORE || d->list[i].code == CODE_FILE_READ)
+			return err_set(e, d->list[i].code, "%s", d->list[i].message);
+	return 0;
+}
+
 int attach_topology(struct engines *engines, char *const *missing, const char *project,
 		    const struct client_config *client, struct strbuf *aux_services,
 		    struct topology *out, struct err *e)
@@ -257,8 +292,6 @@ int attach_topology(struct engines *engines, char *const *missing, const char *p
 	struct diags d = DIAGS_INIT; /* an address that is not found stays NULL */
 	int rc;
 
-	c->is_near = os_has_containers() && engines->hosts.len == 0 &&
-		     str_starts(engines->pools[0].where.url, "unix:");
 	c->client = client;
 	c->read_inside = read_inside;
 	c->read_arg = engines;
@@ -268,6 +301,8 @@ int attach_topology(struct engines *engines, char *const *missing, const char *p
 		rc = make_topology(c, project, &d);
 		if (aux_services && c->n_services > 0 &&
 		    attach_check_topology(&c->topology, &d, e) < 0)
+			rc = -1;
+		if (rc >= 0 && client && attach_check_client(&d, e) < 0)
 			rc = -1;
 	}
 	if (rc >= 0) {

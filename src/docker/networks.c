@@ -17,6 +17,7 @@ void endpoint_read(const char *network, const json_t *o, struct endpoint *out)
 				 .gateway_priority = js_int(o, "GwPriority"),
 				 .network_id = js_dup(o, "NetworkID"),
 				 .ipv4 = js_dup(o, "IPAddress"),
+				 .gateway = js_dup(o, "Gateway"),
 				 .ipv6 = js_dup(o, "GlobalIPv6Address"),
 				 .mac = js_dup(o, "MacAddress")};
 	js_texts(o, "Aliases", &out->aliases);
@@ -54,6 +55,7 @@ void endpoint_copy(struct endpoint *to, const struct endpoint *from)
 				.gateway_priority = from->gateway_priority,
 				.network_id = xstrdup_or_null(from->network_id),
 				.ipv4 = xstrdup_or_null(from->ipv4),
+				.gateway = xstrdup_or_null(from->gateway),
 				.ipv6 = xstrdup_or_null(from->ipv6),
 				.mac = xstrdup_or_null(from->mac)};
 	text_list_copy(&to->aliases, &from->aliases);
@@ -65,7 +67,7 @@ void endpoint_copy(struct endpoint *to, const struct endpoint *from)
 void endpoint_release(struct endpoint *p)
 {
 	FREE_TEXTS(p->network, p->fixed_ipv4, p->fixed_ipv6, p->fixed_mac, p->network_id,
-		   p->ipv4, p->ipv6, p->mac);
+		   p->ipv4, p->gateway, p->ipv6, p->mac);
 	text_list_release(&p->aliases);
 	text_list_release(&p->links);
 	text_list_release(&p->link_local_ips);

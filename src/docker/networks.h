@@ -27,6 +27,7 @@ struct endpoint {
 	/* Set by the engine, ignored when connecting; "" while not running. */
 	char *network_id;
 	char *ipv4;
+	char *gateway;
 	char *ipv6;
 	char *mac;
 };

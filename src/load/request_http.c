@@ -144,5 +144,5 @@ int request_http_check(const struct topology *t, const struct workload_plan *w,
 			e, CODE_NODE_UNKNOWN,
 			"'%s': no service of the Compose file is called '%s', and this machine does not know the name either",
 			w->target, to.host);
-	return 0;
+	return n ? request_service_check(t, n, to.port, e) : 0;
 }

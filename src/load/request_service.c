@@ -2,9 +2,11 @@
 
 #include "base/mem.h"
 #include "docker/containers.h"
+#include "docker/local_network.h"
 #include "docker/own_container.h"
 
 #define THIS_MACHINE "127.0.0.1"
+#define CHECK_NS     (5 * NS_PER_S)
 
 struct request_service {
 	const struct topology *topology;
@@ -16,6 +18,7 @@ struct request_service {
 	struct container_state self;
 	char *address; /* the last address; NULL: none */
 	bool is_sure;
+	bool is_running; /* when it was last inspected */
 };
 
 struct request_service *request_service_new(const struct topology *t,
@@ -49,16 +52,14 @@ static bool is_in_host_network(const struct container_state *s)
 	return strcmp(s->network_mode ? s->network_mode : "", "host") == 0;
 }
 
-/* The container's address in a network that it shares with `self`. `self` NULL: in its first
- * network. */
+/* The container's address in a network that it shares with `self`. */
 static const char *container_address(const struct container_state *s,
 				     const struct container_state *self)
 {
 	for (size_t i = 0; i < s->n_networks; i++) {
 		const struct endpoint *p = &s->networks[i];
 
-		if (p->ipv4 && *p->ipv4 &&
-		    (!self || container_state_network(self, p->network)))
+		if (p->ipv4 && *p->ipv4 && container_state_network(self, p->network))
 			return p->ipv4;
 	}
 	return NULL;
@@ -90,7 +91,7 @@ char *request_service_address(const struct container_state *s,
 		return join_address(host, port);
 	if (published && published->host_port)
 		return published_address(published, host);
-	ip = container_address(s, NULL);
+	ip = local_network_address(s);
 	return ip ? join_address(ip, port) : NULL;
 }
 
@@ -153,9 +154,27 @@ const char *request_service_find(struct request_service *s, int64_t timeout_ns)
 							       : THIS_MACHINE,
 					       s->port);
 		s->is_sure = s->address != NULL;
+		s->is_running = state.running && !state.restarting;
 	}
 	container_state_release(&state);
 	return s->address;
+}
+
+int request_service_check(const struct topology *t, const struct node *n, int port,
+			  struct err *e)
+{
+	struct request_service *s = request_service_new(t, n, port, NULL);
+	bool is_out_of_reach = !request_service_find(s, CHECK_NS) && s->is_running;
+	const char *advice = s->self.id ? "put it into a network of the nodes"
+					: "publish the port with 'ports'";
+
+	request_service_free(s);
+	if (!is_out_of_reach)
+		return 0;
+	return err_set(
+		e, CODE_NOT_WARM,
+		"port %d of service '%s' cannot be reached, because kchaos is in none of its networks: %s",
+		port, n->name, advice);
 }
 
 void request_service_doubt(struct request_service *s)

@@ -31,6 +31,10 @@ const char *request_service_find(struct request_service *s, int64_t timeout_ns);
 /* To be called after a request without a response: the address may have changed. */
 void request_service_doubt(struct request_service *s);
 
+/* Before the load starts. Fails if the service runs, but there is no way to its port. */
+int request_service_check(const struct topology *t, const struct node *n, int port,
+			  struct err *e);
+
 struct container_state;
 
 /* Computes the address from the state of the container. NULL: none. `self`: the container of

@@ -1,6 +1,5 @@
 /* A cluster that others started, known from its containers alone. */
 #include "base/mem.h"
-#include "base/os.h"
 #include "cluster/cluster.h"
 #include "fake_engine.h"
 #include "unit.h"
@@ -68,18 +67,35 @@ static struct cluster *attach(const char *config, const char *networks)
 
 START_TEST(a_controller_that_publishes_nothing_is_asked_where_its_container_is)
 {
-	struct cluster *c = attach(CONTROLLER, "\"n\":{\"IPAddress\":\"\"},"
-					       "\"m\":{\"IPAddress\":\"172.18.0.5\"}");
+	struct cluster *c = attach(
+		CONTROLLER,
+		"\"n\":{\"IPAddress\":\"\"},"
+		"\"m\":{\"IPAddress\":\"127.0.0.5\",\"Gateway\":\"127.0.0.1\"}");
 	const struct node *n = &cluster_topology(c)->nodes[0];
 
 	ck_assert_uint_eq(n->roles, ROLE_CONTROLLER);
-	if (os_has_containers()) {
-		ck_assert_str_eq(n->controller.host, "172.18.0.5");
-		ck_assert_int_eq(n->controller.port, 9093);
-	} else {
-		ck_assert_ptr_null(n->controller.host);
-	}
+	ck_assert_str_eq(n->controller.host, "127.0.0.5");
+	ck_assert_int_eq(n->controller.port, 9093);
 	ck_assert_int_eq(cluster_topology(c)->quorum, QUORUM_DYNAMIC);
+	cluster_free(c);
+}
+END_TEST
+
+/* As with Docker Desktop: the socket is on this machine, the network is not. */
+START_TEST(a_published_listener_is_chosen_where_containers_are_out_of_reach)
+{
+	struct cluster *c = attach(
+		"\"Env\":[\"KAFKA_PROCESS_ROLES=broker,controller\",\"KAFKA_NODE_ID=1\","
+		"\"KAFKA_LISTENERS=PLAINTEXT://:9092,C://:9093,SSL://:9094\","
+		"\"KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://k:9092,SSL://localhost:29094\","
+		"\"KAFKA_CONTROLLER_QUORUM_VOTERS=1@k:9093\",\"KAFKA_CONTROLLER_LISTENER_NAMES=C\"]",
+		"\"m\":{\"IPAddress\":\"203.0.113.5\",\"Gateway\":\"203.0.113.1\"}},"
+		"\"Ports\":{\"9094/tcp\":[{\"HostIp\":\"\",\"HostPort\":\"29094\"}]");
+	const struct node *n = &cluster_topology(c)->nodes[0];
+
+	ck_assert_pstr_eq(n->broker.host, "127.0.0.1");
+	ck_assert_int_eq(n->broker.port, 29094);
+	ck_assert_ptr_null(n->controller.host);
 	cluster_free(c);
 }
 END_TEST
@@ -305,6 +321,8 @@ static Suite *cluster_adopted_suite(void)
 	tcase_add_test(tc, an_advertised_port_may_differ_from_the_published_one);
 	tcase_add_test(tc, an_ended_helper_with_the_nodes_variables_is_no_node);
 	tcase_add_test(tc, what_is_there_without_a_node_is_not_adopted);
+	tcase_add_test(tc,
+		       a_published_listener_is_chosen_where_containers_are_out_of_reach);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -296,7 +296,7 @@ static const struct {
 	struct container_state *self;
 	const char *want;
 } ways[] = {
-	{NULL, NULL, "172.18.0.5:80"},
+	{NULL, NULL, NULL}, /* the bridge of its network is not on this machine */
 	{&any, NULL, "127.0.0.1:8001"},
 	{&local, NULL, "10.0.0.1:8001"},
 	{&any, &in_x, "172.18.0.5:80"},
