@@ -295,6 +295,7 @@ static int heal_project(const struct cli *cli, const char *project, bool quiet,
 	if (c)
 		j = project_journal(cluster_engine_id(c), project, e);
 	if (j) {
+		cluster_set_progress(c, cmd_cluster_print_progress, &quiet);
 		heal_join_network(c, j);
 		heal_await_inflight(c, j, cmd_heal_print_progress, &quiet);
 		rc = heal(c, j, cmd_heal_print_progress, &quiet, &undone, e);

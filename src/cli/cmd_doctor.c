@@ -176,7 +176,7 @@ static void cmd_doctor_run_checks(struct checkup *c, const struct hosts *hosts)
 		checkup_engine(c, image);
 	cmd_doctor_check_disk(c);
 	cmd_doctor_check_ports(c);
-	if (hosts->len == 0 && os_has_containers())
+	if (hosts->len == 0 && os_has_containers() && !c->has_other_kernel)
 		cmd_doctor_check_kernel(c);
 	if (os_has_containers())
 		cmd_doctor_check_cpu_pressure(c);

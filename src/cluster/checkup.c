@@ -1,11 +1,14 @@
 #include "cluster/checkup.h"
 
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/os.h"
-#include "cluster/docker_cluster.h"
+#include "base/shipped.h"
+#include "base/str.h"
+#include "cluster/helper_image.h"
 #include "cluster/labels.h"
 #include "cluster/parallel.h"
 #include "docker/engineclock.h"
@@ -46,17 +49,20 @@ void checkup_release(struct checkup *c)
 	*c = (struct checkup){0};
 }
 
+static char *no_engine_advice(const struct err *e)
+{
+	if (!os_has_containers())
+		return xstrdup(
+			"start Docker Desktop or another program that provides the Docker API");
+	if (strstr(e->msg, "ermission"))
+		return xstrdup("sudo usermod -aG docker \"$USER\", then log in again");
+	return xasprintf("sudo systemctl start docker (if Docker is not installed: %s)",
+			 shipped_script_find("compose/host/engine.sh").text);
+}
+
 static void no_engine(struct checkup *c, const struct err *e)
 {
-	bool forbidden = strstr(e->msg, "ermission") != NULL;
-
-	checkup_add_err(
-		c, CHECK_MISSING, "engine", e,
-		xstrdup(!os_has_containers()
-				? "start Docker Desktop or another program that provides the Docker API"
-			: forbidden
-				? "sudo usermod -aG docker \"$USER\", then log in again"
-				: "sudo systemctl start docker (if Docker is not installed: compose/host/engine.sh, or make setup)"));
+	checkup_add_err(c, CHECK_MISSING, "engine", e, no_engine_advice(e));
 }
 
 static void machine(struct checkup *c, const struct engine_info *i)
@@ -167,13 +173,16 @@ static void checkup_kafka_image(struct checkup *c, struct engine *en, const char
 
 	if (here < 0)
 		checkup_add_err(c, CHECK_WARNING, "Kafka image", &e, NULL);
+	else if (here == 0 && image_is_local_only(image))
+		checkup_add(c, CHECK_WARNING, "Kafka image",
+			    xasprintf("%s is not available, and is never pulled", image),
+			    image_advice(image));
 	else if (here == 0)
 		checkup_add(
 			c, CHECK_WARNING, "Kafka image",
 			xasprintf("%s is not available locally; a run pulls it", image),
-			xasprintf(
-				"docker pull %s (without a registry: compose/image/get.sh)",
-				image));
+			xasprintf("docker pull %s (without a registry: %s)", image,
+				  shipped_script_find("compose/image/get.sh").text));
 	else
 		checkup_add(c, CHECK_OK, "Kafka image",
 			    xasprintf("%s is available", image), NULL);
@@ -181,23 +190,42 @@ static void checkup_kafka_image(struct checkup *c, struct engine *en, const char
 
 static void checkup_helper_image(struct checkup *c, struct engine *en)
 {
-	const char *named = environment_get("KCHAOS_HELPER_IMAGE");
-	struct image_list list = {0};
+	const char *named = helper_image_named();
 	struct err e = {0};
-	bool here = (named && *named) ||
-		    (image_list(en, LABEL_HELPER, &list, &e) == 0 && list.len > 0);
+	char *image;
+	int here = helper_image_find(en, &image, &e);
 
-	if (here)
+	if (here < 0)
+		checkup_add_err(c, CHECK_WARNING, "helper image", &e, NULL);
+	else if (here > 0)
 		checkup_add(
 			c, CHECK_OK, "helper image",
-			xstrdup("the tools for network and disk faults are available"),
+			named ? xasprintf("%s is available; a run checks its tools",
+					  named)
+			      : xstrdup("the tools for network and disk faults are available"),
 			NULL);
+	else if (named)
+		checkup_add(c, CHECK_WARNING, "helper image",
+			    xasprintf("%s (KCHAOS_HELPER_IMAGE) is not available locally",
+				      named),
+			    image_advice(named));
 	else
 		checkup_add(
 			c, CHECK_WARNING, "helper image",
-			xstrdup("not available: network and disk faults are not possible"),
-			xstrdup("compose/image/helper.sh"));
-	image_list_release(&list);
+			xasprintf(
+				"not built yet; the first run with a network or disk fault builds it from %s",
+				helper_image_base()),
+			xasprintf("%s builds it now",
+				  shipped_script_find("compose/image/helper.sh").text));
+	free(image);
+}
+
+static bool checkup_shares_kernel(const struct engine *en, const struct engine_info *i)
+{
+	struct utsname u;
+
+	return str_starts(engine_url(en), "unix:") && !strstr(i->os, "Docker Desktop") &&
+	       uname(&u) == 0 && strcmp(u.release, i->kernel) == 0;
 }
 
 /* False: it does not respond. `info` is kept for checks that compare several hosts. */
@@ -226,7 +254,15 @@ void checkup_engine(struct checkup *c, const char *image)
 	struct engine_info info = {0};
 	struct engine *en = engine_open(NULL, &e);
 
-	(void)checkup_inspect_engine(c, en, &e, image, &info);
+	c->has_other_kernel = checkup_inspect_engine(c, en, &e, image, &info) &&
+			      !checkup_shares_kernel(en, &info);
+	if (c->has_other_kernel)
+		checkup_add(
+			c, CHECK_WARNING, "kernel",
+			xasprintf(
+				"not checked: containers run on the kernel of another or a virtual machine (%s); a run tests the modules that its faults require",
+				info.kernel),
+			NULL);
 	engine_info_release(&info);
 	engine_close(en);
 }

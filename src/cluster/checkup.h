@@ -28,6 +28,7 @@ struct checkup_line {
 struct checkup {
 	struct checkup_line *at;
 	size_t len;
+	bool has_other_kernel; /* containers do not run on the kernel of this machine */
 };
 
 /* Appends a line; `found` and `mend` (or NULL) are taken. */

@@ -9,13 +9,14 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cluster/docker_up.h"
+#include "cluster/helper_image.h"
 #include "cluster/parallel.h"
 
 enum { ASK_MS = 20 * 1000 };
 
 /* A helper container on a host, which tries to reach the others. */
 struct connectivity_probe {
-	char *id;
+	char *id; /* NULL: the host has neither a node nor the helper image, and is not checked */
 	char *address; /* where the others try it */
 };
 
@@ -75,38 +76,63 @@ static int connectivity_probe_read_address(const struct reaching *r, struct engi
 				 r->network->name);
 }
 
+/* The helper image has ping, but is not worth building for that: the image of a node does the simpler check.
+ * 1: *out is set; 0: the host has neither. */
+static int connectivity_probe_image(const struct startup *u, struct engine *en,
+				    size_t host, char **out, struct err *e)
+{
+	int found = helper_image_share(u->cluster, en, out, e);
+
+	for (size_t i = 0; found == 0 && i < u->compose->n_services; i++) {
+		const struct service *s = &u->compose->services[i];
+
+		if ((size_t)s->host == host &&
+		    topology_by_name(&u->cluster->base.topology, s->name)) {
+			*out = xstrdup(startup_image(u, s)->use);
+			found = 1;
+		}
+	}
+	return found;
+}
+
+static int connectivity_probe_create(struct reaching *r, struct engine *en, size_t i,
+				     char *take_image, struct err *e)
+{
+	struct container_spec spec = {0};
+	int rc;
+
+	connectivity_probe_fill_spec(r, take_image, &spec);
+	rc = container_create(en, &spec, &r->at[i].id, e);
+	container_spec_release(&spec);
+	if (rc < 0 || container_start(en, r->at[i].id, e) == ENGINE_FAILED)
+		return -1;
+	return connectivity_probe_read_address(r, en, i, e);
+}
+
 static int connectivity_probe_start(void *arg, size_t i, struct err *e)
 {
 	struct reaching *r = arg;
 	struct engine_pool *pool = &r->up->cluster->engines.pools[i];
 	struct engine *en = pool_take(pool, &r->up->cluster->stop, e);
-	char *image = en ? helper_image(en, e) : NULL;
-	struct container_spec spec = {0};
-	int rc = -1;
+	char *image = NULL;
+	int rc = en ? connectivity_probe_image(r->up, en, i, &image, e) : -1;
 
-	if (image) {
-		connectivity_probe_fill_spec(r, image, &spec);
-		rc = container_create(en, &spec, &r->at[i].id, e);
-	}
-	if (rc == 0 && container_start(en, r->at[i].id, e) == ENGINE_FAILED)
-		rc = -1;
-	if (rc == 0)
-		rc = connectivity_probe_read_address(r, en, i, e);
-	container_spec_release(&spec);
+	if (rc > 0)
+		rc = connectivity_probe_create(r, en, i, image, e);
 	pool_put(pool, en);
 	return rc < 0 ? engines_wrap_error(&r->up->cluster->engines, i, e) : 0;
 }
 
 /*
  * A line for each address: what is wrong, or "ok". The first that is wrong is the last: each takes seconds, and
- * there may be many hosts. Without ping in the image, a closed port is tried: a refusal has come
+ * there may be many hosts. Without ip and the ping of iputils, a closed port is tried: a refusal has come
  * all the way, too. The largest packet that the interface lets out is sent whole.
  */
 const char startup_connectivity_script[] =
 	"whole() { ping -c 1 -W 2 -M do -s $((mtu - head)) \"$to\" >/dev/null 2>&1; }\n"
 	"heard() { ping -c 1 -W 2 \"$to\" >/dev/null 2>&1; }\n"
 	"for to in \"$@\"; do\n"
-	"if command -v ping >/dev/null; then\n"
+	"if ping -V >/dev/null 2>&1 && command -v ip >/dev/null; then\n"
 	"  dev=$(ip -o route get \"$to\" | sed 's/.* dev \\([^ ]*\\).*/\\1/')\n"
 	"  mtu=$(cat /sys/class/net/$dev/mtu)\n"
 	"  case $to in *:*) head=48 ;; *) head=28 ;; esac\n"
@@ -150,7 +176,7 @@ static int connectivity_check_output(const struct reaching *r, size_t from, char
 	for (size_t to = 0; to < r->up->n_engines; to++) {
 		size_t n = strcspn(lines, "\n");
 
-		if (to == from)
+		if (to == from || !r->at[to].id)
 			continue;
 		if (lines[n] == '\0')
 			return err_set(e, CODE_HELPER_FAILED,
@@ -175,7 +201,7 @@ static int connectivity_probe_run(const struct reaching *r, struct engine *en, s
 	text_list_add(&spec.cmd, startup_connectivity_script);
 	text_list_add(&spec.cmd, "reach");
 	for (size_t k = 0; k < r->up->n_engines; k++)
-		if (k != i)
+		if (k != i && r->at[k].id)
 			text_list_add(&spec.cmd, r->at[k].address);
 	result = container_exec(en, r->at[i].id, &spec, out, e);
 	text_list_release(&spec.cmd);
@@ -189,10 +215,14 @@ static int connectivity_check_host(void *arg, size_t i, struct err *e)
 {
 	struct reaching *r = arg;
 	struct engine_pool *pool = &r->up->cluster->engines.pools[i];
-	struct engine *en = pool_take(pool, &r->up->cluster->stop, e);
 	struct exec_result result = {0};
-	int rc = en ? connectivity_probe_run(r, en, i, &result, e) : -1;
+	struct engine *en;
+	int rc;
 
+	if (!r->at[i].id)
+		return 0;
+	en = pool_take(pool, &r->up->cluster->stop, e);
+	rc = en ? connectivity_probe_run(r, en, i, &result, e) : -1;
 	if (rc < 0) {
 		(void)engines_wrap_error(&r->up->cluster->engines, i, e);
 	} else {

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "cluster/docker_cluster.h"
+#include "cluster/helper_image.h"
 #include "cluster/labels.h"
 
 /* ---- a command in the container ---- */
@@ -135,42 +136,6 @@ struct helper {
 	struct container_spec spec;
 };
 
-/* The newest of those here. */
-static const struct image *image_list_newest(const struct image_list *l)
-{
-	const struct image *best = NULL;
-
-	for (size_t i = 0; i < l->len; i++)
-		if (!best || l->items[i].created_at_ns > best->created_at_ns)
-			best = &l->items[i];
-	return best;
-}
-
-char *helper_image(struct engine *en, struct err *e)
-{
-	const char *named = environment_get("KCHAOS_HELPER_IMAGE");
-	struct image_list list = {0};
-	const struct image *found;
-	char *id = NULL;
-
-	if (named && *named)
-		return xstrdup(named);
-	if (image_list(en, LABEL_HELPER, &list, e) < 0)
-		return NULL;
-	found = image_list_newest(&list);
-	if (found)
-		id = xstrdup(found->id);
-	else
-		(void)err_set(
-			e, CODE_HELPER_MISSING,
-			"no image on the Docker engine at %s is labelled %s: "
-			"'compose/image/helper.sh' makes one (or set KCHAOS_HELPER_IMAGE to an "
-			"image with sh, iproute2 and iptables)",
-			engine_url(en), LABEL_HELPER);
-	image_list_release(&list);
-	return id;
-}
-
 static void helper_append_words(struct text_list *to, const char *words)
 {
 	while (words && *words) {
@@ -274,7 +239,7 @@ static void helper_remove(struct helper *h, const char *name)
 static int helper_run(struct helper *h, int *out_exit_code, struct strbuf *out,
 		      struct err *e)
 {
-	char *id = NULL, *image = helper_image(h->en, e);
+	char *id = NULL, *image = helper_image_provide(h->cluster, h->en, e);
 	int rc;
 
 	if (!image)

@@ -1,6 +1,7 @@
 /* docker_image.c - finds the image of a node on the Docker daemon, or pulls it. */
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/shipped.h"
 #include "base/str.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/labels.h"
@@ -117,7 +118,7 @@ static bool image_fetch_is_cancelled(void *arg)
 	return atomic_load(w->stop);
 }
 
-static int pull(struct engine *en, const struct image_request *request,
+int image_fetch(struct engine *en, const struct image_request *request,
 		const struct progress *p, atomic_bool *stop, struct err *e)
 {
 	struct pulling w = {.p = p, .named = request->named, .stop = stop};
@@ -128,7 +129,10 @@ static int pull(struct engine *en, const struct image_request *request,
 				 .arg = &w};
 	int rc;
 
-	if (!progress_reportf(p, "fetching %s", request->named))
+	if (request->no_pull)
+		return err_set(e, CODE_IMAGE_MISSING, "fetching is turned off");
+	if (!image_is_local_only(request->named) &&
+	    !progress_reportf(p, "fetching %s", request->named))
 		return err_set(e, CODE_INTERRUPTED, "interrupted");
 	rc = image_pull(en, &how, e);
 	for (size_t i = 0; i < w.len; i++)
@@ -163,8 +167,11 @@ static void advise_to_pull(const char *named, const struct err *e, struct strbuf
 {
 	char *registry = registry_of_image(named);
 	const char *where = strcmp(registry, "docker.io") == 0 ? "" : registry;
+	char *advice = image_advice(named);
 
-	if (err_mentions_any(e, limit_words))
+	if (image_is_local_only(named))
+		strbuf_addstr(out, advice);
+	else if (err_mentions_any(e, limit_words))
 		strbuf_addf(
 			out,
 			"'docker login%s%s' raises the registry's limit, or wait, then "
@@ -179,7 +186,7 @@ static void advise_to_pull(const char *named, const struct err *e, struct strbuf
 			    named);
 	else
 		strbuf_addf(out, "'docker pull %s', or 'docker load' from a file", named);
-	free(registry);
+	FREE_TEXTS(registry, advice);
 }
 
 /* An image of Kafka that was built here can take the place of any other. */
@@ -216,8 +223,8 @@ static int image_fail_missing(struct engine *en, const struct image_request *req
 	else
 		advise_to_pull(named, e, &advice);
 	if (request->is_node && is_apache_kafka(named))
-		strbuf_addstr(&advice,
-			      "; 'compose/image/build.sh' builds one without a registry");
+		strbuf_addf(&advice, "; %s builds one without a registry",
+			    shipped_script_find("compose/image/build.sh").text);
 	/* A registry's refusal comes as the engine's; an engine that went away is another matter. */
 	(void)err_wrap_as(e,
 			  e->code == CODE_ENGINE_REFUSED ? CODE_IMAGE_MISSING : e->code,
@@ -253,11 +260,7 @@ int image_choose(struct engine *en, const struct image_request *request,
 
 	if (found != 0)
 		return found < 0 ? -1 : 0;
-	if (request->no_pull) {
-		(void)err_set(e, CODE_IMAGE_MISSING, "fetching is turned off");
-		return image_fail_missing(en, request, e);
-	}
-	if (pull(en, request, p, stop, e) < 0)
+	if (image_fetch(en, request, p, stop, e) < 0)
 		return e->kind == ERR_INTERRUPTED ? -1
 						  : image_fail_missing(en, request, e);
 	found = image_find_named(en, request->named, out, e);

@@ -214,6 +214,63 @@ int startup_reserve_ports(struct startup *u, const struct service *s, struct err
 	return 0;
 }
 
+/* ---- services that workloads need ---- */
+
+/* On a host, the address that the ports of its nodes are bound to. */
+static const char *service_bind_address(const struct compose *c, const struct service *s)
+{
+	if (c->topology.hosts.len == 0)
+		return "127.0.0.1";
+	for (const struct service *n = c->services; n < c->services + c->n_services; n++)
+		if (n->host == s->host && n->spec.n_ports > 0 &&
+		    topology_by_name(&c->topology, n->name))
+			return n->spec.ports[0].host_ip;
+	return c->topology.hosts.at[s->host].address;
+}
+
+static struct port_map *service_tcp_port(struct service *s, int port)
+{
+	for (size_t i = 0; i < s->spec.n_ports; i++)
+		if (s->spec.ports[i].container_port == port &&
+		    strcmp(s->spec.ports[i].protocol, "tcp") == 0)
+			return &s->spec.ports[i];
+	GROW(s->port_origins, s->n_port_origins)->at = s->at;
+	*GROW(s->spec.ports, s->spec.n_ports) = (struct port_map){
+		.container_port = (uint16_t)port, .protocol = "tcp"};
+	return &s->spec.ports[s->spec.n_ports - 1];
+}
+
+/* The address of its container may be out of reach. */
+static void service_publish_port(const struct compose *c, struct service *s, int port)
+{
+	char *address = xstrdup(service_bind_address(c, s));
+	struct port_map *p = service_tcp_port(s, port);
+
+	p->is_published = true;
+	free(p->host_ip);
+	p->host_ip = address;
+}
+
+/* NULL: it was left out when the file was read. */
+static struct service *required_service(const struct startup *u, size_t i)
+{
+	const struct cluster *c = &u->cluster->base;
+	const struct node *n = topology_any_by_id(&c->topology, c->required[i].service);
+
+	return n ? compose_service(u->compose, n->name) : NULL;
+}
+
+static void startup_publish_required(struct startup *u)
+{
+	for (size_t i = 0; i < u->cluster->base.n_required; i++) {
+		struct service *s = required_service(u, i);
+
+		if (s && !service_is_on_host(s) && s->n_networks > 0)
+			service_publish_port(u->compose, s,
+					     u->cluster->base.required[i].port);
+	}
+}
+
 /* ---- services that can be left out ---- */
 
 static bool is_node(const struct startup *u, const struct service *s)
@@ -221,12 +278,18 @@ static bool is_node(const struct startup *u, const struct service *s)
 	return topology_by_name(&u->cluster->base.topology, s->name) != NULL;
 }
 
-/* Marks what nodes cannot do without, over as many steps as it takes: depends_on has no circles. */
+/* Marks what nodes and workloads cannot do without, over as many steps as it takes: depends_on has no circles. */
 static bool *find_needed(const struct startup *u)
 {
 	const struct compose *c = u->compose;
 	bool *needed = xcalloc(c->n_services, sizeof(*needed)), moved = true;
 
+	for (size_t i = 0; i < u->cluster->base.n_required; i++) {
+		const struct service *s = required_service(u, i);
+
+		if (s)
+			needed[s - c->services] = true;
+	}
 	while (moved) {
 		moved = false;
 		for (size_t i = 0; i < c->n_services; i++) {
@@ -287,21 +350,30 @@ static int aux_service_skip(struct startup *u, struct service *s, const char *wh
 	return rc;
 }
 
+/* Caller frees. */
+static char *service_image_advice(const struct compose *c, const struct service *s)
+{
+	char *command = build_command(c, s);
+	char *advice = s->has_build ? xasprintf("'%s' builds it", command)
+				    : image_advice(s->spec.image);
+
+	free(command);
+	return advice;
+}
+
 static int aux_service_check(struct startup *u, struct service *s, struct err *e)
 {
 	int found = image_is_here(startup_engine(u, s), s->spec.image, e);
 	struct err taken = {0};
-	char *why, *command;
+	char *why, *advice;
 
 	if (found > 0 && startup_reserve_ports(u, s, &taken) < 0)
 		return aux_service_skip(u, s, taken.msg, e);
 	if (found != 0)
 		return found < 0 ? -1 : 0;
-	command = s->has_build ? build_command(u->compose, s)
-			       : xasprintf("docker pull %s", s->spec.image);
-	why = xasprintf("its image '%s' is not here; '%s' %s it", s->spec.image, command,
-			s->has_build ? "builds" : "gets");
-	free(command);
+	advice = service_image_advice(u->compose, s);
+	why = xasprintf("its image '%s' is not here; %s", s->spec.image, advice);
+	free(advice);
 	found = aux_service_skip(u, s, why, e);
 	free(why);
 	return found;
@@ -334,6 +406,7 @@ int startup_skip_services(struct startup *u, struct err *e)
 	bool *needed = find_needed(u);
 	int rc = 0;
 
+	startup_publish_required(u);
 	for (size_t i = 0; rc == 0 && i < c->n_services; i++) {
 		struct service *s = &c->services[i];
 

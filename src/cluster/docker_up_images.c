@@ -153,7 +153,7 @@ static int image_provide_for_service(struct bringing *b, struct engine *en,
 		    ? image_provide(b, (size_t)s->host, en, &request, &choice, e) < 0
 		    : image_choose(en, &request, b->up->progress, &d->stop, &choice, e) <
 			      0)
-		return -1;
+		return s->is_kafka ? -1 : err_wrap(e, "service '%s'", s->name);
 	choice.host = s->host;
 	*GROW(l->items, l->len) = choice;
 	return 0;

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "docker/call.h"
+#include "docker/images.h"
 
 #define NO_CONTAINER "no such container"
 
@@ -10,12 +11,15 @@
 static int create_refused(struct engine *en, const struct call *c,
 			  const struct container_spec *s, struct err *e)
 {
-	if (call_gone(c, "no such image") || call_gone(c, "image not known"))
-		return err_set(
-			e, CODE_IMAGE_MISSING,
-			"image '%s' is not on the Docker engine at %s: build it, or "
-			"'docker pull %s'",
-			s->image, engine_url(en), s->image);
+	if (call_gone(c, "no such image") || call_gone(c, "image not known")) {
+		char *advice = image_advice(s->image);
+
+		(void)err_set(e, CODE_IMAGE_MISSING,
+			      "image '%s' is not on the Docker engine at %s: %s",
+			      s->image, engine_url(en), advice);
+		free(advice);
+		return -1;
+	}
 	(void)call_refused(c, e);
 	if (c->reply.status == 409)
 		return err_wrap(e, "container name '%s' is in use", s->name);

@@ -3,18 +3,22 @@
 #include "base/clock.h"
 #include "base/format.h"
 #include "base/mem.h"
+#include "base/secret.h"
+#include "base/shipped.h"
 #include "base/str.h"
 #include "docker/call.h"
 #include "docker/registry_login.h"
+#include "docker/tar.h"
 
-/* ---- the report of a pull or a load ---- */
+/* ---- the report of a pull, a build or a load ---- */
 
 /* A sequence of objects; one of them may have the error. */
 struct steps {
 	struct json_split split;
 	pull_progress_fn *fn; /* or NULL */
 	void *arg;
-	char *failure; /* the error in the report, or NULL */
+	char *failure;    /* the error in the report, or NULL */
+	char output[160]; /* the last line that a command of a build wrote */
 };
 
 static void steps_init(struct steps *s, pull_progress_fn *fn, void *arg)
@@ -27,6 +31,41 @@ static void steps_release(struct steps *s)
 {
 	json_split_release(&s->split);
 	free(s->failure);
+}
+
+/* Without the colours in which the engine wraps standard error. */
+static char *build_output_plain(const char *text)
+{
+	struct strbuf out = STRBUF_INIT;
+
+	for (; *text; text++) {
+		if (str_starts(text, "\033[")) {
+			size_t n = 2 + strspn(text + 2, "0123456789;");
+
+			text += text[n] ? n : n - 1;
+		} else if (*text == '\n' || *text == '\r') {
+			strbuf_addch(&out, '\n');
+		} else if (*text >= ' ' && *text <= '~') {
+			strbuf_addch(&out, *text);
+		}
+	}
+	return strbuf_detach(&out);
+}
+
+static void steps_take_output(struct steps *s, const char *text)
+{
+	char *plain = build_output_plain(text);
+	size_t len;
+	const char *line = str_last_line(plain, &len);
+
+	/* The engine's own lines follow the cause of a failure. */
+	if (len > 0 && !strstr(line, "--->") && !strstr(line, "intermediate container")) {
+		(void)snprintf(s->output, sizeof(s->output), "%.*s", (int)len, line);
+		if (s->fn)
+			s->fn(s->arg,
+			      &(struct pull_progress){.layer = "", .status = s->output});
+	}
+	free(plain);
 }
 
 static void on_step(void *arg, const char *text, size_t n)
@@ -46,6 +85,8 @@ static void on_step(void *arg, const char *text, size_t n)
 		s->failure = xstrdup(failure);
 	else if (*step.status && s->fn)
 		s->fn(s->arg, &step);
+	else if (*js_text(o, "stream"))
+		steps_take_output(s, js_text(o, "stream"));
 	json_decref(o);
 }
 
@@ -168,33 +209,128 @@ static bool image_pull_is_cancelled(void *arg)
 	       (p->of->is_off && p->of->is_off(p->of->arg));
 }
 
+/* "kchaos/kafka:4" of "docker.io/kchaos/kafka:4". */
+static const char *image_hub_name(const char *ref)
+{
+	static const char *const hubs[] = {"docker.io/", "index.docker.io/",
+					   "registry-1.docker.io/"};
+
+	for (size_t i = 0; i < ARRAY_LEN(hubs); i++)
+		if (str_starts(ref, hubs[i]))
+			return ref + strlen(hubs[i]);
+	return ref;
+}
+
+bool image_is_local_only(const char *ref)
+{
+	return str_starts(image_hub_name(ref), "kchaos/");
+}
+
+char *image_advice(const char *ref)
+{
+	const char *name = image_hub_name(ref);
+
+	if (!image_is_local_only(ref))
+		return xasprintf("'docker pull %s' gets it", ref);
+	if (str_starts(name, "kchaos/kafka"))
+		return xasprintf("%s builds it",
+				 shipped_script_find("compose/image/build.sh").text);
+	if (str_starts(name, "kchaos/helper"))
+		return xasprintf("%s builds it",
+				 shipped_script_find("compose/image/helper.sh").text);
+	return xstrdup("build it, or 'docker load' it from a file");
+}
+
+/* Runs a call whose response is a report of steps, and releases it. */
+static int pull_follow(struct engine *en, struct call *c, struct pull *p, struct err *e)
+{
+	int rc;
+
+	steps_init(&p->steps, p->of->progress, p->of->arg);
+	c->extra_ms = IMAGE_PATIENCE_MS;
+	c->req.is_endless = true;
+	c->req.on_bytes = steps_feed;
+	c->req.arg = &p->steps;
+	c->req.is_off = image_pull_is_cancelled;
+	c->req.read_arg = p;
+	rc = call_run(en, c, e);
+	rc = steps_outcome(&p->steps, c, rc, e);
+	if (rc < 0 && p->steps.failure && *p->steps.output)
+		(void)err_wrap(e, "%s", p->steps.output);
+	steps_release(&p->steps);
+	call_release(c);
+	return rc;
+}
+
 int image_pull(struct engine *en, const struct image_pull *of, struct err *e)
 {
 	struct pull p = {.of = of, .engine = en};
-	char *login = registry_login_header(of->ref, image_pull_is_cancelled, &p);
 	struct call c = CALL("POST");
+	char *login;
 	int rc;
 
-	steps_init(&p.steps, of->progress, of->arg);
+	if (image_is_local_only(of->ref))
+		return err_set(e, CODE_IMAGE_MISSING,
+			       "'%s' is never pulled: kchaos publishes no images",
+			       of->ref);
+	login = registry_login_header(of->ref, image_pull_is_cancelled, &p);
 	call_path(&c, "/images/create", "", "");
 	pull_query(&c, of->ref);
 	if (of->platform)
 		call_query(&c, "platform", of->platform);
-	c.extra_ms = IMAGE_PATIENCE_MS;
 	c.req.header = login;
-	c.req.is_endless = true;
-	c.req.on_bytes = steps_feed;
-	c.req.arg = &p.steps;
-	c.req.is_off = image_pull_is_cancelled;
-	c.req.read_arg = &p;
-	rc = call_run(en, &c, e);
-	rc = steps_outcome(&p.steps, &c, rc, e);
-	if (rc < 0)
-		(void)err_wrap(e, "cannot pull image '%s'", of->ref);
-	steps_release(&p.steps);
-	call_release(&c);
+	rc = pull_follow(en, &c, &p, e);
 	free(login);
-	return rc;
+	return rc < 0 ? err_wrap(e, "cannot pull image '%s'", of->ref) : 0;
+}
+
+/* ---- building one ---- */
+
+/* The engine keeps these arguments out of the image and its history. */
+static void build_query_proxies(struct call *c, const struct engine *en)
+{
+	static const char *const names[][2] = {{"httpProxy", "http_proxy"},
+					       {"httpsProxy", "https_proxy"},
+					       {"noProxy", "no_proxy"}};
+	char *dir = docker_config_dir(), *text;
+	json_t *config = docker_config_read(dir, "config.json"), *args = json_object();
+	const json_t *all = js_at(config, "proxies"), *own = js_at(all, engine_url(en));
+
+	for (size_t i = 0; i < ARRAY_LEN(names); i++) {
+		const char *value = js_text(own ? own : js_at(all, "default"),
+					    names[i][0]);
+
+		secret_add_parts(value);
+		if (*value)
+			json_object_set_new(args, names[i][1], json_string(value));
+	}
+	text = json_object_size(args) ? json_dumps(args, JSON_COMPACT) : NULL;
+	if (text)
+		call_query(c, "buildargs", text);
+	json_decref(args);
+	json_decref(config);
+	FREE_TEXTS(dir, text);
+}
+
+int image_build(struct engine *en, const char *dockerfile, const struct image_pull *of,
+		struct err *e)
+{
+	struct pull p = {.of = of, .engine = en};
+	struct strbuf context = STRBUF_INIT;
+	struct call c = CALL("POST");
+	int rc;
+
+	tar_write(&context, "Dockerfile", 0644, 0, 0, dockerfile, strlen(dockerfile));
+	call_path(&c, "/build", "", "");
+	call_query(&c, "t", of->ref);
+	call_query(&c, "forcerm", "1");
+	build_query_proxies(&c, en);
+	c.req.content_type = "application/x-tar";
+	c.req.body = context.buf;
+	c.req.body_len = context.len;
+	rc = pull_follow(en, &c, &p, e);
+	strbuf_release(&context);
+	return rc < 0 ? err_wrap(e, "cannot build it") : 0;
 }
 
 /* ---- a body that is read piece by piece ---- */

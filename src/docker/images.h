@@ -69,6 +69,19 @@ struct image_pull {
  * the engine's timeout and IMAGE_PATIENCE_MS: failed. */
 int image_pull(struct engine *en, const struct image_pull *of, struct err *e);
 
+/* Has the engine build the image of->ref from a Dockerfile that copies no files, with the proxies of Docker's
+ * configuration. The `status` of a step is a line of the build's output. The engine removes the containers of a build,
+ * also of one that failed or was cancelled. */
+int image_build(struct engine *en, const char *dockerfile, const struct image_pull *of,
+		struct err *e);
+
+/* Is it a name that kchaos gives to images it builds ("kchaos/...")? In a registry, anybody may own that name, so
+ * image_pull() refuses it. */
+bool image_is_local_only(const char *ref);
+
+/* The next step for an image that is missing: "'docker pull a:1' gets it". Caller frees. */
+char *image_advice(const char *ref);
+
 /* How much of a copy has gone over, all in all. */
 typedef void image_copy_fn(void *arg, int64_t bytes);
 

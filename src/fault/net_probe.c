@@ -63,8 +63,7 @@ static int net_probe_fail(const struct strbuf *out, int code, struct err *e)
 	if (tool)
 		return err_set(
 			e, CODE_HELPER_MISSING,
-			"the helper's image has no '%.*s': compose/image/helper.sh "
-			"builds an image with it",
+			"the helper image has no '%.*s': kchaos builds one that has it if KCHAOS_HELPER_IMAGE is not set",
 			len, name);
 	return err_set(e, CODE_HELPER_FAILED,
 		       "a test in a helper container failed: %.*s (exit code %d)", len,

@@ -8,14 +8,16 @@
 #include "compose/compose.h"
 #include "fault/heal.h"
 #include "model/coordinator.h"
+#include "run/services.h"
 
 #include <inttypes.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#define READY_NS  (120 * NS_PER_S)
-#define TOPICS_NS (60 * NS_PER_S)
-#define WARM_NS   (60 * NS_PER_S)
+#define READY_NS    (120 * NS_PER_S)
+#define TOPICS_NS   (60 * NS_PER_S)
+#define SERVICES_NS (500 * NS_PER_MS) /* between two checks of the services */
+#define WARM_NS     (60 * NS_PER_S)
 
 static void describe_host(struct params *env)
 {
@@ -121,6 +123,34 @@ static bool cluster_progress(void *arg, const char *text)
 	return running_may_continue(r);
 }
 
+struct ready_wait {
+	struct running_scenario *run;
+	struct service_watch *services;
+	int64_t next_check_ns;
+};
+
+static bool ready_progress(void *arg, const char *text)
+{
+	struct ready_wait *w = arg;
+	struct running_scenario *r = w->run;
+
+	if (!cluster_progress(r, text))
+		return false;
+	if (clock_now(&r->clock) < w->next_check_ns)
+		return true;
+	w->next_check_ns = clock_now(&r->clock) + SERVICES_NS;
+	return service_watch_check(w->services, false, &r->stop) == 0;
+}
+
+static int setup_await_ready(struct running_scenario *r, struct service_watch *services,
+			     struct err *e)
+{
+	struct ready_wait w = {.run = r, .services = services};
+
+	return running_reason(
+		r, cluster_ready(r->cluster, READY_NS, ready_progress, &w, e), e);
+}
+
 static int start_cluster(struct running_scenario *r, struct err *e)
 {
 	int rc = cluster_up(r->cluster, cluster_progress, r, e);
@@ -137,7 +167,8 @@ static int start_cluster(struct running_scenario *r, struct err *e)
 	return running_reason(r, rc, e);
 }
 
-static int setup_cluster(struct running_scenario *r, struct err *e)
+static int setup_cluster(struct running_scenario *r, struct service_watch *services,
+			 struct err *e)
 {
 	int64_t before = clock_now(&r->clock);
 	bool adopts = cluster_is_adopted(r->cluster);
@@ -166,8 +197,7 @@ static int setup_cluster(struct running_scenario *r, struct err *e)
 	r->snapshots = snapshots_begin(r->cluster, r->observer, &r->clock, r->record, e);
 	if (!r->snapshots)
 		return -1;
-	if (running_reason(r, cluster_ready(r->cluster, READY_NS, cluster_progress, r, e),
-			   e) < 0)
+	if (setup_await_ready(r, services, e) < 0)
 		return -1;
 	running_stage(r, "%zu nodes ready after %.1f s", r->topology->len,
 		      ns_to_s(clock_now(&r->clock) - before));
@@ -175,7 +205,44 @@ static int setup_cluster(struct running_scenario *r, struct err *e)
 	return 0;
 }
 
-static int setup_load(struct running_scenario *r, struct err *e)
+/* The check of a network or disk fault is the first use of the helper image, which may have to be built. */
+static int setup_check_actions(struct running_scenario *r, struct err *e)
+{
+	int rc;
+
+	cluster_set_progress(r->cluster, cluster_progress, r);
+	rc = running_check_actions(r, e);
+	cluster_set_progress(r->cluster, NULL, NULL);
+	if (rc < 0)
+		(void)running_may_continue(r); /* a signal may be the reason */
+	return running_reason(r, rc, e);
+}
+
+/* Waits in short steps, and checks the services after each. */
+static int setup_warm_up(struct running_scenario *r, struct service_watch *services,
+			 struct err *e)
+{
+	int64_t until_ns = clock_now(&r->clock) + WARM_NS;
+
+	for (;;) {
+		int64_t step_ns = clock_now(&r->clock) + SERVICES_NS;
+		struct err cold = {0};
+		int rc = load_warm(r->load, step_ns, &cold);
+		bool has_failed = rc < 0 &&
+				  (cold.code != CODE_NOT_WARM || step_ns >= until_ns ||
+				   clock_now(&r->clock) < step_ns);
+
+		if (service_watch_check(services, has_failed, e) < 0)
+			return -1;
+		if (has_failed)
+			*e = cold;
+		if (has_failed || rc == 0)
+			return rc;
+	}
+}
+
+static int setup_load(struct running_scenario *r, struct service_watch *services,
+		      struct err *e)
 {
 	running_stage(r, "creating %zu topic%s", r->plan->n_topics,
 		      r->plan->n_topics == 1 ? "" : "s");
@@ -192,10 +259,22 @@ static int setup_load(struct running_scenario *r, struct err *e)
 	(void)pthread_mutex_lock(&r->interruptible_lock); /* fails on misuse only */
 	r->interruptible = r->load;
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
-	if (load_warm(r->load, clock_now(&r->clock) + WARM_NS, e) == 0)
+	if (setup_warm_up(r, services, e) == 0)
 		return 0;
 	(void)running_may_continue(r); /* a signal may be the reason */
 	return running_reason(r, -1, e);
+}
+
+static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
+{
+	struct service_watch services = {.cluster = r->cluster, .plan = r->plan};
+	bool has_failed = service_watch_require(&services, e) < 0 ||
+			  setup_cluster(r, &services, e) < 0 ||
+			  setup_check_actions(r, e) < 0 ||
+			  setup_load(r, &services, e) < 0;
+
+	service_watch_release(&services);
+	return has_failed ? -1 : 0;
 }
 
 char *group_remark(const struct topology *t, const struct view *view, const char *group)
@@ -242,8 +321,7 @@ int running_setup(struct running_scenario *r, struct err *e)
 	load_describe(r->plan, &r->header.environment, &r->header.client_defaults);
 	if (open_record(r, e) < 0 || open_journal(r, e) < 0 || write_header(r, e) < 0)
 		return -1;
-	if (load_check(r->plan, e) < 0 || setup_cluster(r, e) < 0 ||
-	    running_check_actions(r, e) < 0 || setup_load(r, e) < 0)
+	if (load_check(r->plan, e) < 0 || setup_cluster_and_load(r, e) < 0)
 		return -1;
 	load_begin(r->load, clock_now(&r->clock) + 50 * NS_PER_MS);
 	running_milestone(r, "loaded");

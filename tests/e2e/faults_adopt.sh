@@ -4,7 +4,7 @@
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
-image=$(docker image ls -q --filter label=io.kchaos.helper | head -n 1)
+image=$("$top/compose/image/get.sh" --print) || exit 1
 base=$((20000 + RANDOM % 10000))
 
 remove_all() {

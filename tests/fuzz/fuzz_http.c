@@ -288,6 +288,13 @@ static void pull(struct engine *en, struct err *e)
 							   .arg = &bytes},
 				      e),
 			   e);
+	*e = (struct err){0};
+	(void)kit_said_why(image_build(en, "FROM i\n",
+				       &(struct image_pull){.ref = "b:1",
+							    .progress = on_step,
+							    .arg = &bytes},
+				       e),
+			   e);
 }
 
 /* ---- streams ---- */

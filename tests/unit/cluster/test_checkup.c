@@ -5,6 +5,7 @@
 #include "unit.h"
 
 #include <jansson.h>
+#include <sys/utsname.h>
 
 static struct checkup c;
 static struct strbuf out;
@@ -141,6 +142,52 @@ START_TEST(one_manager_is_few_and_one_engine_under_two_names_is_none)
 }
 END_TEST
 
+/* Of an engine without images. */
+static void check_one(const char *os, const char *kernel)
+{
+	struct fake_engine *f = fake_engine_new();
+	char *info = xasprintf("{\"OperatingSystem\":\"%s\",\"KernelVersion\":\"%s\"}",
+			       os, kernel);
+	struct fake_reply absent = {.status = 404,
+				    .body = "{\"message\":\"No such image\"}"};
+
+	fake_engine_on(f, "GET", "/info", &(struct fake_reply){.body = info});
+	fake_engine_on(f, "GET", "/images/json", &(struct fake_reply){.body = "[]"});
+	fake_engine_on(f, "GET", "/images/tools/json", &absent);
+	fake_engine_on(f, "GET", "/images/kchaos/kafka/json", &absent);
+	ck_assert_int_eq(setenv("DOCKER_HOST", fake_engine_host(f), 1), 0);
+	checkup_release(&c);
+	checkup_engine(&c, "kchaos/kafka");
+	fake_engine_free(f);
+	free(info);
+}
+
+START_TEST(absent_images_are_warnings_and_ours_is_not_to_be_pulled)
+{
+	ck_assert_int_eq(setenv("KCHAOS_HELPER_IMAGE", "tools", 1), 0);
+	check_one("Debian", "1");
+	ck_assert_int_eq(line("helper image", NULL)->state, CHECK_WARNING);
+	ck_assert_pstr_eq(line("helper image", NULL)->mend,
+			  "'docker pull tools' gets it");
+	ck_assert_pstr_eq(line("Kafka image", NULL)->mend,
+			  "'compose/image/build.sh' builds it");
+}
+END_TEST
+
+START_TEST(this_kernel_is_judged_only_if_containers_run_on_it)
+{
+	struct utsname u;
+
+	ck_assert_int_eq(uname(&u), 0);
+	check_one("Debian", u.release);
+	ck_assert(!c.has_other_kernel);
+	check_one("Docker Desktop", u.release);
+	ck_assert(c.has_other_kernel);
+	check_one("Debian", "0.1-vm");
+	ck_assert_ptr_nonnull(strstr(line("kernel", NULL)->found, "not checked"));
+}
+END_TEST
+
 static Suite *checkup_suite(void)
 {
 	Suite *s = suite_create("checkup");
@@ -153,6 +200,8 @@ static Suite *checkup_suite(void)
 	tcase_add_test(tc, each_host_has_its_lines_and_a_silent_one_is_named);
 	tcase_add_test(tc, a_host_outside_the_swarm_is_named);
 	tcase_add_test(tc, one_manager_is_few_and_one_engine_under_two_names_is_none);
+	tcase_add_test(tc, absent_images_are_warnings_and_ours_is_not_to_be_pulled);
+	tcase_add_test(tc, this_kernel_is_judged_only_if_containers_run_on_it);
 	suite_add_tcase(s, tc);
 	return s;
 }

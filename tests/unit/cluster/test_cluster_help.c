@@ -104,29 +104,6 @@ START_TEST(a_helper_outside_the_network_has_none_and_sees_volumes_when_asked)
 }
 END_TEST
 
-START_TEST(the_environment_may_name_the_image)
-{
-	ck_assert_int_eq(setenv("KCHAOS_HELPER_IMAGE", "my/tools:2", 1), 0);
-	ck_assert_int_eq(help(&(struct helper_job){.script = "true"}), 0);
-	ck_assert_int_eq(unsetenv("KCHAOS_HELPER_IMAGE"), 0);
-	ck_assert_ptr_nonnull(strstr(canned_request(0), "\"Image\":\"my/tools:2\""));
-}
-END_TEST
-
-START_TEST(without_an_image_the_error_says_how_to_get_one)
-{
-	canned_close();
-	canned_open();
-	canned_on("GET", "/images/json", 200, "[]");
-	ck_assert_int_lt(help(&(struct helper_job){.script = "true"}), 0);
-	ck_assert_int_eq(canned.err.kind, ERR_ENVIRONMENT);
-	ck_assert_ptr_nonnull(
-		strstr(canned.err.msg, "'compose/image/helper.sh' makes one"));
-	ck_assert_ptr_nonnull(strstr(canned.err.msg, "node 1 (kafka1)"));
-	ck_assert_uint_eq(canned_count(), 1);
-}
-END_TEST
-
 /* Only the engine that answers too late for it: the rest is as ever. */
 static void never_ends(void)
 {
@@ -287,8 +264,6 @@ static Suite *cluster_help_suite(void)
 	tcase_add_test(tc, a_helper_gets_no_more_rights_than_were_asked_for);
 	tcase_add_test(tc,
 		       a_helper_outside_the_network_has_none_and_sees_volumes_when_asked);
-	tcase_add_test(tc, the_environment_may_name_the_image);
-	tcase_add_test(tc, without_an_image_the_error_says_how_to_get_one);
 	tcase_add_test(tc, a_helper_that_takes_too_long_is_removed);
 	tcase_add_test(tc, a_helper_that_is_interrupted_is_removed);
 	tcase_add_loop_test(tc, whatever_request_fails_no_helper_stays, 0, 5);

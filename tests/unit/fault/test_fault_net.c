@@ -97,8 +97,10 @@ START_TEST(a_missing_tool_is_named)
 	net_helper_says = "no-tool iptables\n";
 	net_helper_code = 3;
 	ck_assert_int_eq(net_can("loss", "target=node 1;percent=1%"), -1);
-	ck_assert_str_eq(why.msg, "the helper's image has no 'iptables': "
-				  "compose/image/helper.sh builds an image with it");
+	ck_assert_str_eq(
+		why.msg,
+		"the helper image has no 'iptables': "
+		"kchaos builds one that has it if KCHAOS_HELPER_IMAGE is not set");
 }
 END_TEST
 

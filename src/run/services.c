@@ -1,0 +1,134 @@
+#include "run/services.h"
+
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/secret.h"
+#include "model/http_target.h"
+
+enum { SERVICE_LOG_LINES = 100, SERVICE_LINE_MAX = 250 };
+
+void service_watch_release(struct service_watch *w)
+{
+	ids_release(&w->warned);
+}
+
+/* The service that the workload sends requests to, or NULL. */
+static const struct node *workload_service(const struct service_watch *w,
+					   const struct workload_plan *workload,
+					   int *out_port)
+{
+	struct http_target to = {{0}, 0};
+
+	if (workload_operation(workload) != OPERATION_HTTP ||
+	    http_target_parse(workload->target, &to))
+		return NULL;
+	*out_port = to.port;
+	return topology_any_by_name(cluster_topology(w->cluster), to.host);
+}
+
+int service_watch_require(const struct service_watch *w, struct err *e)
+{
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		int port = 0;
+		const struct node *n = workload_service(w, &w->plan->workloads[i], &port);
+
+		if (n && n->left_out)
+			return err_set(e, CODE_NODE_UNKNOWN,
+				       "workload '%s': service '%s' is left out: %s",
+				       w->plan->workloads[i].name, n->name, n->left_out);
+		if (n)
+			cluster_require_service(w->cluster, n, port);
+	}
+	return 0;
+}
+
+static const char *service_first_workload(const struct service_watch *w,
+					  const struct node *n)
+{
+	int port;
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		if (workload_service(w, &w->plan->workloads[i], &port) == n)
+			return w->plan->workloads[i].name;
+	return NULL;
+}
+
+/* Indented lines are passed over: they are the frames of a stack trace. */
+static const char *service_last_message(const char *log)
+{
+	const char *last = log;
+
+	for (const char *at = strchr(log, '\n'); at; at = strchr(at + 1, '\n'))
+		if (at[1] && !strchr(" \t\r\n", at[1]))
+			last = at + 1;
+	return last;
+}
+
+/* "ended with exit code 1; its log ends with: ..." Caller frees. */
+static char *service_describe_end(const struct service_watch *w, const struct node *n,
+				  const struct node_state *s)
+{
+	struct strbuf log = STRBUF_INIT, out = STRBUF_INIT;
+	struct err unread = {0};
+	int rc = cluster_log_tail(w->cluster, n, SERVICE_LOG_LINES, &log, &unread);
+	char *masked = secret_mask_output(strbuf_text(&log)); /* before it is cut */
+	const char *line = service_last_message(masked);
+	size_t len = strcspn(line, "\r\n");
+
+	strbuf_addf(&out, "ended with exit code %d%s; ", s->exit_code,
+		    s->oom_killed ? " (out of memory)" : "");
+	if (len > 0)
+		strbuf_addf(&out, "its log ends with: %.*s",
+			    len < SERVICE_LINE_MAX ? (int)len : SERVICE_LINE_MAX, line);
+	else
+		strbuf_addstr(&out,
+			      rc < 0 ? "its log cannot be read" : "its log is empty");
+	free(masked);
+	strbuf_release(&log);
+	return strbuf_detach(&out);
+}
+
+static bool service_has_ended(const struct service_watch *w, const struct node *n,
+			      bool is_final, struct node_state *out)
+{
+	struct err ignored = {0}; /* the run notices an engine that is away */
+
+	return !n->left_out && cluster_inspect(w->cluster, n, out, &ignored) == 0 &&
+	       out->state == PROCESS_EXITED && (is_final || out->restart_count == 0);
+}
+
+static int service_check_end(struct service_watch *w, const struct node *n, bool is_final,
+			     struct err *e)
+{
+	const char *workload = service_first_workload(w, n);
+	struct node_state s;
+	char *end;
+
+	/* In an adopted project, it may have been stopped long ago. */
+	if (!workload && (ids_has(&w->warned, n->id) || cluster_is_adopted(w->cluster)))
+		return 0;
+	if (!service_has_ended(w, n, is_final, &s) || (!workload && s.exit_code == 0))
+		return 0;
+	end = service_describe_end(w, n, &s);
+	if (workload) {
+		(void)err_set(e, CODE_DEPENDENCY,
+			      "service '%s', which workload '%s' needs, %s", n->name,
+			      workload, end);
+	} else {
+		log_warning(CODE_COMPOSE_LEFT_OUT, "run",
+			    "continuing without service '%s', which %s", n->name, end);
+		ids_add(&w->warned, n->id);
+	}
+	free(end);
+	return workload ? -1 : 0;
+}
+
+int service_watch_check(struct service_watch *w, bool is_final, struct err *e)
+{
+	const struct topology *t = cluster_topology(w->cluster);
+
+	for (size_t i = 0; i < t->n_aux_services; i++)
+		if (service_check_end(w, &t->aux_services[i], is_final, e) < 0)
+			return -1;
+	return 0;
+}

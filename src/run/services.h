@@ -1,0 +1,25 @@
+/*
+ * services.h - the services beside the nodes, until the load begins: those that workloads send requests to must
+ * start and keep running. Private to run/. Owner: the caller; service_watch_release(). Threads: one.
+ */
+#ifndef RUN_SERVICES_H
+#define RUN_SERVICES_H
+
+#include "cluster/cluster.h"
+#include "model/plan.h"
+
+struct service_watch {
+	struct cluster *cluster;
+	const struct plan *plan;
+	struct ids warned; /* services that no workload names, and that have failed */
+};
+void service_watch_release(struct service_watch *w);
+
+/* Before the cluster starts. Fails if one of them was left out when the Compose file was read. */
+int service_watch_require(const struct service_watch *w, struct err *e);
+
+/* Fails if one of them has ended; the failure of another service is a warning. A service that Docker restarts may be
+ * waiting for Kafka, so it counts only with `is_final`. */
+int service_watch_check(struct service_watch *w, bool is_final, struct err *e);
+
+#endif
