@@ -1,6 +1,12 @@
 #include "base/properties.h"
 
-#include "base/strbuf.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/utf8.h"
+
+#include <ctype.h>
+
+enum { PROPERTIES_FILE_MAX = 1024 * 1024 };
 
 static bool properties_is_blank(char c)
 {
@@ -32,6 +38,48 @@ static const char *skip_line(const char *p)
 	return skip_newline(p + strcspn(p, "\r\n"));
 }
 
+static void properties_add_char(struct strbuf *out, uint32_t c)
+{
+	static const uint8_t leads[] = {0x00, 0xC0, 0xE0, 0xF0};
+	int more = (c >= 0x80) + (c >= 0x800) + (c >= 0x10000);
+
+	strbuf_addch(out, (char)(leads[more] | c >> 6 * more));
+	while (more-- > 0)
+		strbuf_addch(out, (char)(0x80 | (c >> 6 * more & 0x3F)));
+}
+
+enum { UNIT_LEN = 5 };
+
+/* The UTF-16 unit that "u00FC" stands for; 0: it is something else. */
+static uint32_t properties_unit_at(const char *p)
+{
+	char digits[UNIT_LEN] = "";
+
+	if (*p != 'u')
+		return 0;
+	for (int i = 1; i < UNIT_LEN; i++) {
+		if (!isxdigit((unsigned char)p[i]))
+			return 0;
+		digits[i - 1] = p[i];
+	}
+	return (uint32_t)strtoul(digits, NULL, 16);
+}
+
+/* One unit, or a pair of surrogates. Java encodes half a pair as '?'. */
+static const char *properties_read_units(const char *p, struct strbuf *out)
+{
+	uint32_t c = properties_unit_at(p), low;
+
+	p += UNIT_LEN;
+	low = *p == '\\' ? properties_unit_at(p + 1) : 0;
+	if ((c & 0xFC00) == 0xD800 && (low & 0xFC00) == 0xDC00) {
+		properties_add_char(out, 0x10000 + ((c & 0x3FF) << 10 | (low & 0x3FF)));
+		return p + 1 + UNIT_LEN;
+	}
+	properties_add_char(out, (c & 0xF800) == 0xD800 ? '?' : c);
+	return p;
+}
+
 /* What stands after a backslash, which `p` is behind of; nothing at a line's end: it goes on. */
 static const char *read_escape(const char *p, struct strbuf *out)
 {
@@ -41,11 +89,22 @@ static const char *read_escape(const char *p, struct strbuf *out)
 
 	if (properties_is_line_end(c))
 		return properties_skip_blanks(skip_newline(p));
+	if (properties_unit_at(p))
+		return properties_read_units(p, out);
 	letter = strchr(letters, c);
 	if (letter)
 		c = meant[letter - letters];
 	strbuf_addch(out, c);
 	return p + 1;
+}
+
+/* Blanks before the sign between key and value; the line may be continued there. */
+static const char *properties_skip_gap(const char *p)
+{
+	p = properties_skip_blanks(p);
+	while (*p == '\\' && properties_is_line_end(p[1]))
+		p = properties_skip_blanks(skip_newline(p + 1));
+	return p;
 }
 
 static const char *properties_read_key(const char *p, struct strbuf *key)
@@ -58,7 +117,7 @@ static const char *properties_read_key(const char *p, struct strbuf *key)
 		}
 		strbuf_addch(key, *p++);
 	}
-	p = properties_skip_blanks(p);
+	p = properties_skip_gap(p);
 	if (*p == '=' || *p == ':')
 		p = properties_skip_blanks(p + 1);
 	return p;
@@ -118,10 +177,55 @@ bool properties_parse(const char *text, struct pair_list *out)
 	return properties_each(text, properties_set_pair, out);
 }
 
+static void properties_to_utf8(struct strbuf *text)
+{
+	size_t mark = utf8_mark_length(strbuf_text(text), text->len);
+	struct strbuf converted = STRBUF_INIT;
+
+	if (mark)
+		strbuf_drop_front(text, mark);
+	if (utf8_is_valid(strbuf_text(text), text->len))
+		return;
+	for (size_t i = 0; i < text->len; i++)
+		properties_add_char(&converted, (unsigned char)text->buf[i]);
+	strbuf_release(text);
+	*text = converted;
+}
+
+int properties_load(const char *path, struct pair_list *out, struct err *e)
+{
+	struct strbuf text = STRBUF_INIT;
+	int rc = file_read(path, PROPERTIES_FILE_MAX, &text, e);
+
+	properties_to_utf8(&text);
+	if (rc == 0 && strlen(strbuf_text(&text)) < text.len)
+		rc = err_set(e, CODE_NO_TEXT,
+			     "'%s' is UTF-16, or no text at all: save it as UTF-8", path);
+	if (rc == 0 && !properties_parse(strbuf_text(&text), out))
+		rc = err_set(e, CODE_FILE_SIZE, "'%s' has more than %d properties", path,
+			     PROPERTIES_MAX);
+	strbuf_release(&text);
+	return rc;
+}
+
 char *properties_unescape(const char *value)
 {
 	struct strbuf out = STRBUF_INIT;
 
 	(void)properties_read_value(value, &out);
 	return strbuf_detach(&out);
+}
+
+void properties_split(const char *value, struct text_list *out)
+{
+	while (value && *value) {
+		const char *item = properties_skip_blanks(value);
+		size_t len = strcspn(item, ",");
+
+		value = item + len + (item[len] == ',');
+		while (len > 0 && properties_is_blank(item[len - 1]))
+			len--;
+		if (len > 0)
+			*GROW(out->items, out->len) = xstrndup(item, len);
+	}
 }

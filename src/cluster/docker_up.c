@@ -289,8 +289,8 @@ static int read_login_inside(struct startup *u, struct err *e)
 
 	if (!t->has_login_inside)
 		return 0;
-	rc = attach_topology(&u->cluster->engines, NULL, u->compose->project, NULL, NULL,
-			     &found, e);
+	rc = attach_topology(&u->cluster->engines, NULL, u->compose->project,
+			     u->cluster->opts.client, NULL, &found, e);
 	if (rc >= 0) {
 		client_security_release(&t->security);
 		client_security_release(&t->controller_security);

@@ -103,16 +103,6 @@ static const struct kafka_node *find_same_address(const struct topo *t,
 	return NULL;
 }
 
-/* What the user's client configuration was written for; false: there is none, or it has no address. */
-static bool protocol_of_user(const struct topo *t, enum security_protocol *out)
-{
-	const struct client_config *client = t->compose->client;
-	const char *name =
-		client ? pair_list_get(&client->properties, "security.protocol") : NULL;
-
-	return name && security_protocol_from(name, out);
-}
-
 /*
  * How little a listener suits clients; less is better. The protocol that the user's client
  * configuration names comes first, else a plain one. Next to count is whether
@@ -120,6 +110,7 @@ static bool protocol_of_user(const struct topo *t, enum security_protocol *out)
  * faults can distinguish by its port.
  */
 enum {
+	COST_WEAKER_PROTOCOL = 200, /* is refused later, with its name */
 	COST_OTHER_PROTOCOL = 100,
 	COST_NOT_PUBLISHED = 10,
 	COST_AMONG_BROKERS = 1,
@@ -129,15 +120,16 @@ enum {
 static int cost_at(const struct topo *t, const struct kafka_node *n, const char *name)
 {
 	const struct listener *l = listeners_find(&n->advertised, name);
-	enum security_protocol protocol = SECURITY_PLAINTEXT, wanted;
+	enum security_protocol protocol = SECURITY_PLAINTEXT;
+	enum security_protocol wanted = client_config_protocol(t->compose->client);
 	int cost = 0;
 
 	if (!l || names_has(n->controller_names, name) || !is_reachable(t, n, l) ||
 	    find_same_address(t, n, l))
 		return COST_UNUSABLE;
 	(void)kafka_node_protocol(n, name, &protocol); /* none: another mistake */
-	if (!protocol_of_user(t, &wanted))
-		wanted = SECURITY_PLAINTEXT;
+	if (security_is_weaker(protocol, wanted))
+		cost += COST_WEAKER_PROTOCOL;
 	if (protocol != wanted)
 		cost += COST_OTHER_PROTOCOL;
 	if (!published(n, bound_port(n, l)))

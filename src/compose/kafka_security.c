@@ -1,11 +1,12 @@
 /*
- * How kchaos logs in to a secured cluster: by the client configuration that its user names, else as a broker
- * does. Brokers log in to each other, so their settings contain a user with all rights, and which certificates to
+ * How kchaos logs in to a secured cluster: at brokers by the user's client configuration; without one, and at
+ * controllers, as a node does. Nodes log in to each other, so their settings contain a user with all rights, and which certificates to
  * trust: sasl.jaas.config, a JAAS file that a Java option names, truststore and keystore, or the variables
  * of Bitnami's images.
  */
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/str.h"
 #include "compose/kafka_topo.h"
 #include "compose/service_files.h"
@@ -150,6 +151,7 @@ static void add_secret_files(struct node_files *files, struct pair_list *setting
 						  strcspn(strbuf_text(&text), "\r\n"));
 
 			pair_list_set(settings, passwords[i][1], password);
+			secret_add_setting("password", password);
 			free(password);
 		}
 		strbuf_release(&text);
@@ -260,8 +262,8 @@ static int read_own_login(const struct compose *c, const struct kafka_node *n,
 		rc = client_security_read(&settings, read_node_file, &files, out, &same,
 					  e);
 	/* A node without a truststore is trusted by the certificates that it has itself. */
-	if (security_has_tls(protocol) && !out->ca_pem && out->cert_pem)
-		out->ca_pem = xstrdup(out->cert_pem);
+	if (security_has_tls(protocol) && !out->ca_pem && out->keys.len)
+		out->ca_pem = xstrdup(out->keys.items[0].chain_pem);
 	/* The engine has the container of an address. */
 	out->any_host_name = true;
 	*out_is_inside = files.is_inside;
@@ -270,74 +272,111 @@ static int read_own_login(const struct compose *c, const struct kafka_node *n,
 	return rc;
 }
 
-/* ---- the user's own configuration ---- */
+/* ---- which login for which listener ---- */
 
-static int read_user_file(void *arg, const char *path, struct strbuf *out, struct err *e)
+/* The listener may be safer than the configuration asks for, but never less safe. */
+static int read_user_login(const struct client_config *client, const struct kafka_node *n,
+			   const char *listener, enum security_protocol protocol,
+			   struct client_security *out, struct err *e)
 {
-	const struct client_config *client = arg;
-	char *here = path_join(client->dir, path);
-	int rc = file_read(here, SECRET_FILE_MAX, out, e);
+	enum security_protocol wanted = client_config_protocol(client);
 
-	free(here);
-	return rc;
+	if (!security_is_weaker(protocol, wanted))
+		return client_security_of_config(client, protocol, out, e);
+	return err_set(
+		e, CODE_CLIENT_SECURITY,
+		"the client configuration asks for %s, but service '%s' has no such listener that kchaos can use ('%s' is %s): add one, or set security.protocol=%s",
+		security_protocol_name(wanted), n->service->name, listener,
+		security_protocol_name(protocol), security_protocol_name(protocol));
 }
 
-/* Its protocol is that of the listener, whatever the configuration was written for. */
-static int read_user_login(const struct client_config *client,
-			   enum security_protocol protocol, struct client_security *out,
-			   struct err *e)
-{
-	struct client_config copy;
-	enum security_protocol same;
-	int rc;
-
-	client_config_copy(&copy, client);
-	pair_list_set(&copy.properties, "security.protocol",
-		      security_protocol_name(protocol));
-	rc = client_security_read(&copy.properties, read_user_file, &copy, out, &same, e);
-	client_config_release(&copy);
-	return rc < 0 ? err_wrap(e, "client configuration") : 0;
-}
-
-/* ---- */
-
-static void security_find_login(struct topo *t, const struct kafka_node *n,
-				const char *listener, enum security_protocol protocol,
-				struct client_security *out, bool *out_is_inside)
+static int find_broker_login(const struct topo *t, const struct kafka_node *n,
+			     enum security_protocol protocol, struct topology *out,
+			     struct err *e)
 {
 	const struct client_config *client = t->compose->client;
-	struct err e = {0};
 	bool is_inside = false;
-	int rc = client ? read_user_login(client, protocol, out, &e)
-			: read_own_login(t->compose, n, listener, protocol, out,
-					 &is_inside, &e);
 
-	*out_is_inside |= rc < 0 && is_inside;
-	if (rc < 0 && !is_inside)
-		diags_report(t->diags, e.code, topo_place(n, "listeners"), "%s", e.msg);
+	if (client)
+		return read_user_login(client, n, t->client_listener, protocol,
+				       &out->security, e);
+	if (protocol == SECURITY_PLAINTEXT ||
+	    read_own_login(t->compose, n, t->client_listener, protocol, &out->security,
+			   &is_inside, e) == 0)
+		return 0;
+	out->has_login_inside |= is_inside;
+	return is_inside ? 0 : -1;
+}
+
+/* A controller has users of its own. The client configuration serves only if the node's settings do not. */
+static int find_controller_login(const struct topo *t, const struct kafka_node *n,
+				 enum security_protocol protocol, struct topology *out,
+				 struct err *e)
+{
+	const struct client_config *client = t->compose->client;
+	const char *listener = kafka_node_controller(n)->name;
+	bool is_inside = false;
+
+	if (read_own_login(t->compose, n, listener, protocol, &out->controller_security,
+			   &is_inside, e) == 0)
+		return 0;
+	out->has_login_inside |= is_inside;
+	if (is_inside || !client)
+		return is_inside ? 0 : -1;
+	*e = (struct err){0};
+	/* Without SASL no password is sent, and the certificates are all that is needed. */
+	if (protocol == SECURITY_SSL)
+		return client_security_of_config(client, protocol,
+						 &out->controller_security, e);
+	if (read_user_login(client, n, listener, protocol, &out->controller_security, e) <
+	    0)
+		return err_wrap(
+			e,
+			"the controller's settings have no login that kchaos can read");
+	return 0;
+}
+
+static void topo_secure_brokers(struct topo *t, struct topology *out)
+{
+	enum security_protocol wanted = client_config_protocol(t->compose->client);
+	bool has_login = false;
+
+	for (size_t i = 0; i < out->len; i++) {
+		const struct address *at = &out->nodes[i].broker;
+		const struct kafka_node *n = topo_node(t, out->nodes[i].id);
+		struct err e = {0};
+
+		/* One login serves all brokers, but any of them may be the weaker one. */
+		if (!n || !at->host ||
+		    (has_login && !security_is_weaker(at->protocol, wanted)))
+			continue;
+		if (find_broker_login(t, n, at->protocol, out, &e) < 0) {
+			diags_report(t->diags, e.code, topo_place(n, "listeners"), "%s",
+				     e.msg);
+			return;
+		}
+		has_login = at->protocol != SECURITY_PLAINTEXT;
+	}
+}
+
+static void topo_secure_controllers(struct topo *t, struct topology *out)
+{
+	for (size_t i = 0; i < out->len; i++) {
+		enum security_protocol protocol = out->nodes[i].controller.protocol;
+		const struct kafka_node *n = topo_node(t, out->nodes[i].id);
+		struct err e = {0};
+
+		if (!n || protocol == SECURITY_PLAINTEXT)
+			continue;
+		if (find_controller_login(t, n, protocol, out, &e) < 0)
+			diags_report(t->diags, e.code, topo_place(n, "listeners"), "%s",
+				     e.msg);
+		return;
+	}
 }
 
 void topo_find_security(struct topo *t, struct topology *out)
 {
-	bool has_broker = false, has_controller = false;
-
-	for (size_t i = 0; i < out->len; i++) {
-		const struct node *node = &out->nodes[i];
-		const struct kafka_node *n = topo_node(t, node->id);
-
-		if (n && node->broker.protocol != SECURITY_PLAINTEXT && !has_broker) {
-			has_broker = true;
-			security_find_login(t, n, t->client_listener,
-					    node->broker.protocol, &out->security,
-					    &out->has_login_inside);
-		}
-		if (n && node->controller.protocol != SECURITY_PLAINTEXT &&
-		    !has_controller) {
-			has_controller = true;
-			security_find_login(t, n, kafka_node_controller(n)->name,
-					    node->controller.protocol,
-					    &out->controller_security,
-					    &out->has_login_inside);
-		}
-	}
+	topo_secure_brokers(t, out);
+	topo_secure_controllers(t, out);
 }

@@ -49,7 +49,7 @@ int sasl_authenticate_decode(struct sasl_answer *out, struct wire_reader *r,
 
 	a.len = wire_get_count(r, 1);
 	a.bytes = wire_get_bytes(r, a.len);
-	(void)wire_get_i64(r); /* how long the login is valid */
+	a.session_ms = wire_get_i64(r);
 	wire_skip_tags(r);
 	if (wire_done(r, KAPI_SASL_AUTHENTICATE, e) < 0) {
 		sasl_answer_release(&a);

@@ -24,6 +24,7 @@ struct sasl_answer {
 	char *message;        /* of the node, with an error; or NULL */
 	const uint8_t *bytes; /* of the mechanism; borrowed from the reader */
 	size_t len;
+	int64_t session_ms; /* how long the login is valid; 0: for ever */
 };
 
 void sasl_authenticate_request(struct strbuf *body, const struct strbuf *message);

@@ -58,7 +58,7 @@ static int read_trust(struct property_reader *r, struct err *e)
 	if (text)
 		rc = certificates_read_text("ssl.truststore.certificates", text, NULL,
 					    false, &k, e);
-	else if (path)
+	else if (path && strcmp(path, "probe") != 0) /* those of this machine */
 		rc = read_store(r, path, property_value(r, "ssl.truststore.password"),
 				false, &k, e);
 	r->out->ca_pem = k.certificates_pem;
@@ -99,10 +99,10 @@ static int certificates_read_key_pair(const struct property_reader *r,
 
 static int check_identity(const char *path, const struct keystore *k, struct err *e)
 {
-	if (!k->key_pem)
+	if (k->keys.len == 0)
 		return err_set(e, CODE_KEYSTORE, "%s: there is no private key in it",
 			       path);
-	if (!k->chain_pem)
+	if (!k->keys.items[0].chain_pem)
 		return err_set(e, CODE_KEYSTORE,
 			       "%s: there is no certificate for its private key", path);
 	return 0;
@@ -115,9 +115,8 @@ static void keep_identity(struct property_reader *r, struct keystore *k)
 		r->out->ca_pem = k->certificates_pem;
 		k->certificates_pem = NULL;
 	}
-	r->out->cert_pem = k->chain_pem;
-	r->out->key_pem = k->key_pem;
-	k->chain_pem = k->key_pem = NULL;
+	r->out->keys = k->keys;
+	k->keys = (struct client_keys){0};
 }
 
 static int read_identity(struct property_reader *r, struct err *e)
@@ -128,7 +127,7 @@ static int read_identity(struct property_reader *r, struct err *e)
 				   true, &k, e)
 		      : certificates_read_key_pair(r, &k, e);
 
-	if (rc == 0 && (path || k.key_pem || k.certificates_pem))
+	if (rc == 0 && (path || k.keys.len || k.certificates_pem))
 		rc = check_identity(path ? path : "ssl.keystore.key", &k, e);
 	if (rc == 0)
 		keep_identity(r, &k);
@@ -147,5 +146,7 @@ int client_certificates_read(struct property_reader *r, struct err *e)
 	r->out->any_host_name = names && (!names->value[0] ||
 					  strcasecmp(names->value, "none") == 0);
 	r->out->any_certificate = checks && strcasecmp(checks, "false") == 0;
-	return read_trust(r, e) < 0 ? -1 : read_identity(r, e);
+	if (client_ciphers_read(r, e) < 0 || read_trust(r, e) < 0)
+		return -1;
+	return read_identity(r, e);
 }

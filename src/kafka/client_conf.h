@@ -19,6 +19,9 @@ struct client_handle {
 /* The cluster may be released from now on; the client resolves no more names. */
 void client_handle_forget_cluster(struct client_handle *self);
 
+/* Is this certificate itself in the truststore for the cluster? */
+bool client_handle_trusts(const struct client_handle *self, const void *der, size_t len);
+
 /* Defaults, how the cluster is reached, then the user's properties (may be NULL). `self` outlives the
  * client. NULL on failure, kind ERR_USAGE. */
 rd_kafka_conf_t *client_conf_new(enum client_kind kind, struct client_handle *self,
@@ -26,7 +29,7 @@ rd_kafka_conf_t *client_conf_new(enum client_kind kind, struct client_handle *se
 
 /*
  * Sets the properties for a secured cluster; `s` is copied. librdkafka checks a broker's certificate against the name
- * that the cluster advertises. It trusts the certificates of `s` that signed themselves, and those that these signed.
+ * that the cluster advertises. The opaque pointer of `conf` is a client_handle.
  * -1 with CODE_CLIENT_SECURITY: this librdkafka has no TLS or SASL, or refuses a certificate.
  */
 int client_conf_secure(rd_kafka_conf_t *conf, enum security_protocol protocol,

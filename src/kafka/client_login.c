@@ -91,6 +91,7 @@ static void take_login(struct client_security *out, const char *mechanism,
 	out->mechanism = xstrdup(mechanism);
 	out->username = l->username;
 	out->password = l->password;
+	out->is_token = l->is_token && strcmp(mechanism, "PLAIN") != 0;
 	l->username = l->password = NULL;
 	jaas_login_release(l);
 }

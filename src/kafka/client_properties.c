@@ -1,6 +1,12 @@
 #include "kafka/client_property.h"
 
+#include "base/file.h"
+#include "base/secret.h"
 #include "base/str.h"
+#include "kafka/keystore.h"
+
+#include <dirent.h>
+#include <fnmatch.h>
 
 /* ---- finding properties ------------------------------------------------------------------ */
 
@@ -47,22 +53,22 @@ bool property_is_of_broker(const struct property_reader *r)
 	       property_find(r, "advertised.listeners");
 }
 
-/* Kafka reads "${file:...}" with its config providers; kchaos has none. */
+/* A broker's config providers read inside its container. A client's have been asked by now. */
 static int refuse_providers(const struct property_reader *r, struct err *e)
 {
 	const struct pair_list *l = r->properties;
 
-	if (!property_find(r, "config.providers"))
+	if (!property_is_of_broker(r) || !property_find(r, "config.providers"))
 		return 0; /* it is part of the text then, of a password for example */
 	for (size_t i = 0; i < l->len; i++) {
 		const char *key = l->items[i].key;
 
 		if ((str_starts(key, "ssl.") || str_starts(key, "sasl.")) &&
 		    strstr(l->items[i].value, "${"))
-			return err_set(e, CODE_CLIENT_SECURITY,
-				       "%s refers to a config provider, which kchaos "
-				       "does not ask: write the value itself",
-				       key);
+			return err_set(
+				e, CODE_CLIENT_SECURITY,
+				"%s refers to a config provider of the node, which kchaos does not ask: name a client configuration with --client-config FILE",
+				key);
 	}
 	return 0;
 }
@@ -76,12 +82,7 @@ static int property_read_protocol(struct property_reader *r, struct err *e)
 	if (!name)
 		return 0;
 	r->has_protocol = true;
-	if (security_protocol_from(name, &r->protocol))
-		return 0;
-	return err_set(e, CODE_CLIENT_SECURITY,
-		       "security.protocol '%.64s' is none of PLAINTEXT, SSL, "
-		       "SASL_PLAINTEXT and SASL_SSL",
-		       name);
+	return security_protocol_read(name, &r->protocol, e);
 }
 
 /* ---- all of it --------------------------------------------------------------------------- */
@@ -102,7 +103,69 @@ int client_security_read(const struct pair_list *properties, client_file_fn *rea
 		client_security_release(&s);
 		return -1;
 	}
+	if (s.password)
+		secret_add_setting("password", s.password);
 	*out = s;
 	*out_protocol = r.protocol;
 	return 0;
+}
+
+/* ---- the user's configuration ------------------------------------------------------------- */
+
+/* OpenSSL trusts those files of a folder that are named by a hash. */
+static int is_hashed_certificate(const struct dirent *entry)
+{
+	return strspn(entry->d_name, "0123456789abcdef") == 8 &&
+	       fnmatch(".[0-9]*", entry->d_name + 8, 0) == 0;
+}
+
+static int read_certificate_folder(const char *folder, struct strbuf *out, struct err *e)
+{
+	struct dirent **entries = NULL;
+	int n = scandir(folder, &entries, is_hashed_certificate, NULL), rc = 0;
+
+	if (n < 0)
+		return err_set_errno(e, CODE_KEYSTORE, "cannot read '%s'", folder);
+	for (int i = 0; i < n; i++) {
+		char *path = path_join(folder, entries[i]->d_name);
+
+		if (rc == 0 && out->len <= KEYSTORE_MAX_BYTES && path_is_file(path))
+			rc = file_read(path, KEYSTORE_MAX_BYTES, out, e);
+		free(path);
+		free(entries[i]);
+	}
+	free(entries);
+	if (rc == 0 && out->len == 0)
+		return err_set(
+			e, CODE_KEYSTORE,
+			"'%s' is a folder without hashed certificates: name a file, or run 'openssl rehash' on it",
+			folder);
+	return rc;
+}
+
+static int read_user_file(void *arg, const char *path, struct strbuf *out, struct err *e)
+{
+	const struct client_config *client = arg;
+	char *here = path_join(client->dir, path);
+	int rc = path_is_dir(here) ? read_certificate_folder(here, out, e)
+				   : file_read(here, KEYSTORE_MAX_BYTES, out, e);
+
+	free(here);
+	return rc;
+}
+
+int client_security_of_config(const struct client_config *client,
+			      enum security_protocol protocol,
+			      struct client_security *out, struct err *e)
+{
+	struct client_config copy;
+	enum security_protocol same;
+	int rc;
+
+	client_config_copy(&copy, client);
+	pair_list_set(&copy.properties, "security.protocol",
+		      security_protocol_name(protocol));
+	rc = client_security_read(&copy.properties, read_user_file, &copy, out, &same, e);
+	client_config_release(&copy);
+	return rc < 0 ? err_wrap(e, "client configuration") : 0;
 }

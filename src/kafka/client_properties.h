@@ -16,7 +16,7 @@
 #include "base/err.h"
 #include "base/lists.h"
 #include "base/strbuf.h"
-#include "model/security.h"
+#include "model/client_config.h"
 
 /* Appends the content of a keystore or of a PEM file, which may hold any bytes. */
 typedef int client_file_fn(void *arg, const char *path, struct strbuf *out,
@@ -29,6 +29,11 @@ typedef int client_file_fn(void *arg, const char *path, struct strbuf *out,
 int client_security_read(const struct pair_list *properties, client_file_fn *read_file,
 			 void *arg, struct client_security *out,
 			 enum security_protocol *out_protocol, struct err *e);
+
+/* The same for the user's configuration, at a listener with `protocol`. Its files are on this machine. */
+int client_security_of_config(const struct client_config *client,
+			      enum security_protocol protocol,
+			      struct client_security *out, struct err *e);
 
 /*
  * Reads mechanism, user name and password from a JAAS file, or from the value of sasl.jaas.config.

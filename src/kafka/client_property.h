@@ -1,6 +1,6 @@
 /*
  * client_property.h - inside kafka/client_*.c only: how the properties of a secured cluster are looked up,
- * and the two halves of client_security_read().
+ * and the parts of client_security_read().
  *
  * Owner: everything is borrowed but what stands in `out`. Threads: one per reader.
  * Fails: as client_properties.h says.
@@ -37,5 +37,8 @@ bool property_is_of_broker(const struct property_reader *r);
 /* Mechanism, user name and password; certificates and keys. Each only if the protocol needs them. */
 int client_login_read(struct property_reader *r, struct err *e);
 int client_certificates_read(struct property_reader *r, struct err *e);
+
+/* What narrows TLS down: versions and ciphers. Refuses what kchaos cannot obey. */
+int client_ciphers_read(struct property_reader *r, struct err *e);
 
 #endif

@@ -241,6 +241,8 @@ static enum kconn_event complete(struct kconn *c)
 	if (c->state == KCONN_NEGOTIATING)
 		return c->request.api == KAPI_API_VERSIONS ? negotiated(c)
 							   : kconn_log_in(c, &r);
+	if (kconn_is_renewing(c))
+		return kconn_log_in(c, &r);
 	c->state = KCONN_READY;
 	c->deadline_ns = INT64_MAX;
 	return KCONN_REPLY;
@@ -416,6 +418,8 @@ enum kconn_event kconn_send(struct kconn *c, enum kapi api, int version,
 	assert(c->state == KCONN_READY);
 	c->state = KCONN_WAITING;
 	set_deadline(c, now_ns, timeout_ns);
+	if (kconn_login_is_due(c))
+		return kconn_renew_login(c, api, version, body);
 	return kconn_start_request(c, api, version, body);
 }
 

@@ -34,6 +34,15 @@ enum kconn_event kconn_shake(struct kconn *c);
 /* Goes on after a reply of the login; `r` stands behind its header. */
 enum kconn_event kconn_log_in(struct kconn *c, struct wire_reader *r);
 
+/*
+ * A node may limit how long a login is valid, and closes a connection that is used later (KIP-368). So a
+ * request may have to wait for a new login on the same connection, within its own deadline.
+ */
+bool kconn_login_is_due(const struct kconn *c);
+enum kconn_event kconn_renew_login(struct kconn *c, enum kapi api, int version,
+				   const struct strbuf *body);
+bool kconn_is_renewing(const struct kconn *c);
+
 /* Forgets TLS and the login of this connection; _release: also what the next one could use. */
 void kconn_secure_close(struct kconn *c);
 void kconn_secure_release(struct kconn *c);

@@ -4,6 +4,7 @@
  */
 #include "kafka/conn_parts.h"
 
+#include "base/clock.h"
 #include "base/mem.h"
 #include "kafka/api_sasl.h"
 #include "kafka/scram.h"
@@ -16,6 +17,15 @@
 struct kconn_login {
 	int round; /* messages sent */
 	struct scram scram;
+	struct clock
+		session; /* starts when a message is sent, so before the node's session */
+	int64_t renew_at_ms; /* on that clock; 0: never */
+
+	/* The request that waits for the login to be renewed. */
+	bool is_renewing;
+	enum kapi api;
+	int version;
+	struct strbuf body;
 };
 
 /* Reading certificates takes some ms: done before the connection is one of many in a loop. */
@@ -57,6 +67,10 @@ void kconn_secure_close(struct kconn *c)
 {
 	tls_socket_free(c->tls);
 	c->tls = NULL;
+	if (c->login) {
+		c->login->is_renewing = false;
+		strbuf_release(&c->login->body);
+	}
 }
 
 void kconn_secure_release(struct kconn *c)
@@ -89,6 +103,7 @@ static enum kconn_event send_message(struct kconn *c, struct strbuf *message)
 	enum kconn_event got;
 
 	c->login->round++;
+	clock_start(&c->login->session);
 	sasl_authenticate_request(&body, message);
 	got = kconn_start_request(c, KAPI_SASL_AUTHENTICATE, 2, &body);
 	if (message->buf)
@@ -107,6 +122,8 @@ static enum kconn_event send_first_message(struct kconn *c)
 	if (scram_bits(s)) {
 		scram_begin(&c->login->scram, scram_bits(s), s->username, s->password,
 			    NULL, &message);
+		if (s->is_token)
+			scram_add_extension(&c->login->scram, "tokenauth=true", &message);
 		return send_message(c, &message);
 	}
 	strbuf_addch(&message, '\0');
@@ -163,6 +180,55 @@ static enum kconn_event after_handshake(struct kconn *c, struct wire_reader *r)
 	return got;
 }
 
+bool kconn_login_is_due(const struct kconn *c)
+{
+	const struct kconn_login *l = c->login;
+
+	return l && l->renew_at_ms > 0 &&
+	       clock_now(&l->session) / NS_PER_MS >= l->renew_at_ms;
+}
+
+enum kconn_event kconn_renew_login(struct kconn *c, enum kapi api, int version,
+				   const struct strbuf *body)
+{
+	struct kconn_login *l = c->login;
+
+	l->is_renewing = true;
+	l->api = api;
+	l->version = version;
+	strbuf_clear(&l->body);
+	strbuf_add(&l->body, strbuf_text(body), body->len);
+	return start_login(c);
+}
+
+bool kconn_is_renewing(const struct kconn *c)
+{
+	return c->login && c->login->is_renewing;
+}
+
+/* The last quarter is left for a request to reach the node. Kafka allows one renewal a second. */
+static int64_t login_renewal_time(const struct kconn_login *l, int64_t session_ms)
+{
+	int64_t earliest = l->is_renewing ? clock_now(&l->session) / NS_PER_MS + 1001 : 0;
+	int64_t at = session_ms - session_ms / 4;
+
+	if (session_ms <= 0)
+		return 0;
+	return at > earliest ? at : earliest;
+}
+
+static enum kconn_event after_login(struct kconn *c, int64_t session_ms)
+{
+	struct kconn_login *l = c->login;
+
+	l->renew_at_ms = login_renewal_time(l, session_ms);
+	if (!l->is_renewing)
+		return kconn_request_versions(c,
+					      kapi_row(KAPI_API_VERSIONS)->max_version);
+	l->is_renewing = false;
+	return kconn_start_request(c, l->api, l->version, &l->body);
+}
+
 /* The mechanism's answer to message `round`. */
 static enum kconn_event after_message(struct kconn *c, const struct sasl_answer *a)
 {
@@ -170,8 +236,7 @@ static enum kconn_event after_message(struct kconn *c, const struct sasl_answer 
 	struct kconn_login *l = c->login;
 
 	if (!scram_bits(c->security)) /* PLAIN has one message only */
-		return kconn_request_versions(c,
-					      kapi_row(KAPI_API_VERSIONS)->max_version);
+		return after_login(c, a->session_ms);
 	if (l->round == 1) {
 		if (scram_answer(&l->scram, a->bytes, a->len, &message))
 			return send_message(c, &message);
@@ -183,7 +248,7 @@ static enum kconn_event after_message(struct kconn *c, const struct sasl_answer 
 	if (!scram_check(&l->scram, a->bytes, a->len))
 		return kconn_fail(c, KCONN_LOGIN_REFUSED,
 				  "the node does not know the password itself");
-	return kconn_request_versions(c, kapi_row(KAPI_API_VERSIONS)->max_version);
+	return after_login(c, a->session_ms);
 }
 
 static enum kconn_event after_authenticate(struct kconn *c, struct wire_reader *r)
@@ -197,6 +262,10 @@ static enum kconn_event after_authenticate(struct kconn *c, struct wire_reader *
 		return kconn_fail(c, KCONN_GARBAGE, "%s", e.msg);
 	if (a.error == KERR_NONE)
 		got = after_message(c, &a);
+	else if (a.error == KERR_SASL_AUTHENTICATION_FAILED && c->security->is_token)
+		got = kconn_fail(c, KCONN_LOGIN_REFUSED,
+				 "the delegation token is wrong or has expired (%s)",
+				 c->security->mechanism);
 	else if (a.error == KERR_SASL_AUTHENTICATION_FAILED)
 		got = kconn_fail(c, KCONN_LOGIN_REFUSED,
 				 "wrong user name or password (user '%.40s', %s)",

@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "base/strbuf.h"
 
+#include <strings.h>
+
 enum token_type {
 	TOKEN_END,
 	TOKEN_WORD, /* quoted or not */
@@ -126,6 +128,8 @@ static void keep_option(struct jaas_login *l, struct known_user *known, const ch
 		jaas_replace_text(&l->username, value);
 	else if (strcmp(key, "password") == 0)
 		jaas_replace_text(&l->password, value);
+	else if (strcmp(key, "tokenauth") == 0)
+		l->is_token = strcasecmp(value, "true") == 0;
 	else if (str_starts(key, "user_") && !known->name) {
 		known->name = xstrdup(key + strlen("user_"));
 		known->password = xstrdup(value);

@@ -25,6 +25,7 @@ struct jaas_login {
 	char *module;   /* its class: "org.apache....PlainLoginModule" */
 	char *username; /* NULL with JAAS_NO_USER */
 	char *password;
+	bool is_token; /* tokenauth="true" */
 };
 
 /*

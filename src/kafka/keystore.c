@@ -25,6 +25,23 @@ enum keystore_result keystore_add_certificate(struct keystore_parts *p, X509 *x)
 	return KEYSTORE_READ;
 }
 
+enum keystore_result keystore_add_key(struct keystore_parts *p, EVP_PKEY *key)
+{
+	if (!key)
+		return KEYSTORE_BROKEN;
+	if (p->n_keys == KEYSTORE_MAX_KEYS) {
+		EVP_PKEY_free(key);
+		return KEYSTORE_TOO_LARGE;
+	}
+	p->keys[p->n_keys++] = key;
+	return KEYSTORE_READ;
+}
+
+enum keystore_result keystore_skip_key(const struct keystore_parts *p)
+{
+	return p->n_keys ? KEYSTORE_READ : KEYSTORE_WRONG_PASSWORD;
+}
+
 /* The rounds of a key derivation; -1: not supported. */
 static int64_t rounds_of_pbkdf2(const ASN1_TYPE *parameter)
 {
@@ -82,6 +99,7 @@ enum keystore_result keystore_open_key(struct keystore_parts *p, const X509_SIG 
 	const X509_ALGOR *algorithm;
 	enum keystore_result result;
 	PKCS8_PRIV_KEY_INFO *opened;
+	EVP_PKEY *key;
 
 	if (!password)
 		return KEYSTORE_NO_PASSWORD;
@@ -91,10 +109,10 @@ enum keystore_result keystore_open_key(struct keystore_parts *p, const X509_SIG 
 		return result;
 	opened = PKCS8_decrypt(closed, password, (int)strlen(password));
 	if (!opened)
-		return KEYSTORE_WRONG_PASSWORD;
-	p->key = EVP_PKCS82PKEY(opened);
+		return keystore_skip_key(p);
+	key = EVP_PKCS82PKEY(opened);
 	PKCS8_PRIV_KEY_INFO_free(opened);
-	return p->key ? KEYSTORE_READ : KEYSTORE_UNSUPPORTED;
+	return key ? keystore_add_key(p, key) : KEYSTORE_UNSUPPORTED;
 }
 
 void keystore_wipe(struct strbuf *b)
@@ -135,12 +153,12 @@ static char *all_certificates(const struct keystore_parts *p)
 	return bio_free_to_text(bio);
 }
 
-static X509 *find_own(const struct keystore_parts *p)
+static X509 *find_own(const struct keystore_parts *p, const EVP_PKEY *key)
 {
 	for (int i = 0; i < sk_X509_num(p->certificates); i++) {
 		X509 *x = sk_X509_value(p->certificates, i);
 
-		if (X509_check_private_key(x, p->key) == 1)
+		if (X509_check_private_key(x, key) == 1)
 			return x;
 	}
 	return NULL;
@@ -158,11 +176,11 @@ static X509 *find_issuer(const struct keystore_parts *p, X509 *of)
 }
 
 /* Ends at a certificate that signed itself; a circle is as long as a chain can be. */
-static char *own_chain(const struct keystore_parts *p)
+static char *own_chain(const struct keystore_parts *p, const EVP_PKEY *key)
 {
 	enum { LONGEST_CHAIN = 10 };
 	BIO *bio = bio_new_memory();
-	X509 *x = find_own(p);
+	X509 *x = find_own(p, key);
 
 	for (int i = 0; x && i < LONGEST_CHAIN; i++) {
 		(void)PEM_write_bio_X509(bio, x);
@@ -177,6 +195,16 @@ static char *open_key_text(EVP_PKEY *key)
 
 	(void)PEM_write_bio_PKCS8PrivateKey(bio, key, NULL, NULL, 0, NULL, NULL);
 	return bio_free_to_text(bio);
+}
+
+static void keystore_write_keys(const struct keystore_parts *p, struct client_keys *out)
+{
+	for (size_t i = 0; i < p->n_keys; i++) {
+		struct client_key *key = GROW(out->items, out->len);
+
+		key->chain_pem = own_chain(p, p->keys[i]);
+		key->key_pem = open_key_text(p->keys[i]);
+	}
 }
 
 /* ---- which kind, and what went wrong ----------------------------------------------------- */
@@ -229,15 +257,16 @@ int keystore_read(const struct keystore_source *source, struct keystore *out,
 	if (!parts.certificates)
 		abort(); /* out of memory */
 	result = read_parts(source, &parts);
-	if (result == KEYSTORE_READ && sk_X509_num(parts.certificates) == 0 && !parts.key)
+	if (result == KEYSTORE_READ && sk_X509_num(parts.certificates) == 0 &&
+	    !parts.n_keys)
 		result = KEYSTORE_BROKEN;
 	if (result == KEYSTORE_READ) {
 		out->certificates_pem = all_certificates(&parts);
-		out->chain_pem = parts.key ? own_chain(&parts) : NULL;
-		out->key_pem = parts.key ? open_key_text(parts.key) : NULL;
+		keystore_write_keys(&parts, &out->keys);
 	}
 	sk_X509_pop_free(parts.certificates, X509_free);
-	EVP_PKEY_free(parts.key);
+	for (size_t i = 0; i < parts.n_keys; i++)
+		EVP_PKEY_free(parts.keys[i]);
 	ERR_clear_error();
 	return result == KEYSTORE_READ ? 0 : keystore_fail(source, result, e);
 }
@@ -245,9 +274,6 @@ int keystore_read(const struct keystore_source *source, struct keystore *out,
 void keystore_release(struct keystore *k)
 {
 	free(k->certificates_pem);
-	free(k->chain_pem);
-	if (k->key_pem)
-		mem_wipe(k->key_pem, strlen(k->key_pem));
-	free(k->key_pem);
+	client_keys_release(&k->keys);
 	*k = (struct keystore){0};
 }

@@ -4,13 +4,13 @@
  *
  * Stores come from outside: each is bounded in size, in certificates and in the work that its
  * password costs.
- * Owner: the texts are the caller's; keystore_release() wipes the key. Threads: any.
+ * Owner: the texts are the caller's; keystore_release() wipes the keys. Threads: any.
  * Fails: -1 with CODE_KEYSTORE and the store's name in the message; the output is empty then.
  */
 #ifndef KAFKA_KEYSTORE_H
 #define KAFKA_KEYSTORE_H
 
-#include "base/err.h"
+#include "model/security.h"
 
 enum { KEYSTORE_MAX_BYTES = 8 << 20 };
 
@@ -25,8 +25,7 @@ struct keystore_source {
 
 struct keystore {
 	char *certificates_pem; /* all of the store; NULL: none */
-	char *chain_pem; /* the private key's certificate, then those that signed it */
-	char *key_pem;   /* the first private key, not encrypted; NULL: none */
+	struct client_keys keys;
 };
 
 int keystore_read(const struct keystore_source *source, struct keystore *out,

@@ -138,10 +138,10 @@ static enum keystore_result open_key(const uint8_t *bytes, size_t len,
 		result = decrypt_key(ASN1_STRING_get0_data(content),
 				     (size_t)ASN1_STRING_length(content), password,
 				     &opened);
-	if (result == KEYSTORE_READ) {
-		out->key = jks_decode_key(&opened);
-		result = out->key ? KEYSTORE_READ : KEYSTORE_BROKEN;
-	}
+	if (result == KEYSTORE_READ)
+		result = keystore_add_key(out, jks_decode_key(&opened));
+	else if (result == KEYSTORE_WRONG_PASSWORD)
+		result = keystore_skip_key(out);
 	keystore_wipe(&opened);
 	X509_SIG_free(closed);
 	return result;
@@ -173,7 +173,7 @@ static enum keystore_result read_key_entry(struct wire_reader *r, int32_t versio
 
 	if (r->bad)
 		return KEYSTORE_BROKEN;
-	if (s->wants_key && !out->key)
+	if (s->wants_key)
 		result = open_key(bytes, len, s, out);
 	while (n-- > 0 && result == KEYSTORE_READ)
 		result = jks_read_certificate(r, version, out);

@@ -13,7 +13,7 @@
 
 #include <openssl/x509.h>
 
-enum { KEYSTORE_MAX_CERTIFICATES = 2000 };
+enum { KEYSTORE_MAX_CERTIFICATES = 2000, KEYSTORE_MAX_KEYS = 32 };
 
 enum keystore_result {
 	KEYSTORE_READ,
@@ -26,8 +26,9 @@ enum keystore_result {
 
 struct keystore_parts {
 	STACK_OF(X509) * certificates;
-	EVP_PKEY *key; /* the first one; NULL: none, or not needed */
-	long rounds;   /* of hashing, which the passwords have cost so far */
+	EVP_PKEY *keys[KEYSTORE_MAX_KEYS];
+	size_t n_keys;
+	long rounds; /* of hashing, which the passwords have cost so far */
 };
 
 enum keystore_result keystore_read_pem(const struct keystore_source *s,
@@ -39,6 +40,12 @@ enum keystore_result keystore_read_jks(const struct keystore_source *s,
 
 /* Takes `x` in any case; NULL is a broken one. */
 enum keystore_result keystore_add_certificate(struct keystore_parts *p, X509 *x);
+
+/* The same for a private key. */
+enum keystore_result keystore_add_key(struct keystore_parts *p, EVP_PKEY *key);
+
+/* For a key that the password does not open: behind one that it did open, that is somebody else's. */
+enum keystore_result keystore_skip_key(const struct keystore_parts *p);
 
 /* Counts what deriving a key by `algorithm` will cost, before it is done. */
 enum keystore_result keystore_count_rounds(struct keystore_parts *p,

@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <openssl/pem.h>
 
-/* ---- PEM on one line --------------------------------------------------------------------- */
+/* ---- layout ------------------------------------------------------------------------------ */
 
 enum { LINE = 64 };
 
@@ -30,31 +30,56 @@ static const char *copy_boundary(struct strbuf *out, const char *p)
 {
 	const char *name = p + strspn(p, "-"), *end = strchr(name, '-');
 
-	end = end ? end + strspn(end, "-") : name + strlen(name);
+	/* The next boundary may follow without a gap. */
+	end = end ? end + strnlen(end, strlen("-----")) : name + strlen(name);
 	strbuf_add(out, p, (size_t)(end - p));
 	strbuf_addch(out, '\n');
 	return end;
 }
 
-/* A property holds a PEM text on one line, with blanks where its lines ended. */
+/* The two header lines of an old encrypted key, if they are at `p`. */
+static const char *pem_copy_headers(struct strbuf *out, const char *p)
+{
+	static const char *const names[] = {"Proc-Type:", "DEK-Info:"};
+	static const char space[] = " \t\r\n";
+
+	for (size_t i = 0; i < ARRAY_LEN(names); i++) {
+		size_t len = strlen(names[i]);
+
+		p += strspn(p, space);
+		if (strncmp(p, names[i], len) != 0)
+			return p;
+		len += strspn(p + len, " ");
+		len += strcspn(p + len, space);
+		strbuf_addf(out, "%.*s\n", (int)len, p);
+		p += len;
+	}
+	strbuf_addch(out, '\n');
+	return p;
+}
+
+static bool pem_is_commented_out(const char *text, const char *p)
+{
+	while (p > text && p[-1] == ' ')
+		p--;
+	return p > text && p[-1] == '#';
+}
+
+/* Java takes white space anywhere: texts are indented, or on the one line of a property. OpenSSL does not. */
 static void fold_lines(struct strbuf *out, const char *text)
 {
 	const char *p = strstr(text, "-----BEGIN ");
 
 	while (p) {
-		p = fold_base64(out, copy_boundary(out, p));
-		if (*p)
+		bool is_comment = pem_is_commented_out(text, p);
+
+		if (!is_comment)
+			p = fold_base64(out,
+					pem_copy_headers(out, copy_boundary(out, p)));
+		if (!is_comment && *p)
 			p = copy_boundary(out, p);
-		p = strstr(p, "-----BEGIN ");
+		p = strstr(p + is_comment, "-----BEGIN ");
 	}
-}
-
-static bool is_on_one_line(const char *text)
-{
-	const char *begin = strstr(text, "-----BEGIN ");
-	const char *end = begin ? strstr(begin, "-----END ") : NULL;
-
-	return end && !memchr(begin, '\n', (size_t)(end - begin));
 }
 
 /* ---- its blocks -------------------------------------------------------------------------- */
@@ -95,6 +120,7 @@ static enum keystore_result read_old_key(struct pem_block *b,
 	} password = {.text = s->key_password ? s->key_password : s->password};
 	const unsigned char *at = b->bytes;
 	EVP_CIPHER_INFO cipher;
+	EVP_PKEY *key;
 
 	if (PEM_get_EVP_CIPHER_INFO(b->header, &cipher) != 1)
 		return KEYSTORE_UNSUPPORTED;
@@ -102,9 +128,9 @@ static enum keystore_result read_old_key(struct pem_block *b,
 		return KEYSTORE_NO_PASSWORD;
 	if (PEM_do_header(&cipher, b->bytes, &b->len, give_password, password.arg) != 1)
 		return KEYSTORE_WRONG_PASSWORD;
-	out->key = d2i_AutoPrivateKey(NULL, &at, b->len);
-	if (out->key)
-		return KEYSTORE_READ;
+	key = d2i_AutoPrivateKey(NULL, &at, b->len);
+	if (key)
+		return keystore_add_key(out, key);
 	return cipher.cipher ? KEYSTORE_WRONG_PASSWORD : KEYSTORE_BROKEN;
 }
 
@@ -144,7 +170,7 @@ static enum keystore_result read_block(struct pem_block *b,
 {
 	if (is_certificate(b->name))
 		return pem_read_certificate(b, out);
-	if (!s->wants_key || out->key || !strstr(b->name, "PRIVATE KEY"))
+	if (!s->wants_key || out->n_keys || !strstr(b->name, "PRIVATE KEY"))
 		return KEYSTORE_READ; /* parameters, requests, a second key */
 	if (strcmp(b->name, PEM_STRING_PKCS8) == 0)
 		return read_closed_key(b, s, out);
@@ -170,16 +196,12 @@ enum keystore_result keystore_read_pem(const struct keystore_source *s,
 				       struct keystore_parts *out)
 {
 	struct strbuf text = STRBUF_INIT, folded = STRBUF_INIT;
-	const struct strbuf *readable = &text;
 	enum keystore_result result;
 	BIO *bio;
 
 	strbuf_add(&text, s->bytes, s->len);
-	if (is_on_one_line(strbuf_text(&text))) {
-		fold_lines(&folded, strbuf_text(&text));
-		readable = &folded;
-	}
-	bio = BIO_new_mem_buf(strbuf_text(readable), (int)readable->len);
+	fold_lines(&folded, strbuf_text(&text));
+	bio = BIO_new_mem_buf(strbuf_text(&folded), (int)folded.len);
 	if (!bio)
 		abort(); /* out of memory */
 	result = read_blocks(bio, s, out);

@@ -52,14 +52,13 @@ static enum keystore_result read_open_key(struct pkcs12_reader *r,
 {
 	const PKCS8_PRIV_KEY_INFO *key = PKCS12_SAFEBAG_get0_p8inf(bag);
 
-	r->out->key = key ? EVP_PKCS82PKEY(key) : NULL;
-	return r->out->key ? KEYSTORE_READ : KEYSTORE_BROKEN;
+	return keystore_add_key(r->out, key ? EVP_PKCS82PKEY(key) : NULL);
 }
 
 static enum keystore_result read_bag(struct pkcs12_reader *r, const PKCS12_SAFEBAG *bag,
 				     int nesting)
 {
-	bool wants_key = r->source->wants_key && !r->out->key;
+	bool wants_key = r->source->wants_key;
 
 	switch (PKCS12_SAFEBAG_get_nid(bag)) {
 	case NID_certBag:
@@ -172,7 +171,8 @@ enum keystore_result keystore_read_pkcs12(const struct keystore_source *s,
 {
 	const unsigned char *at = s->bytes;
 	PKCS12 *store = d2i_PKCS12(NULL, &at, (long)s->len);
-	struct pkcs12_reader r = {.source = s,
+	struct keystore_source source = *s;
+	struct pkcs12_reader r = {.source = &source,
 				  .out = out,
 				  .password = s->password,
 				  .password_len = s->password ? (int)strlen(s->password)
@@ -182,6 +182,8 @@ enum keystore_result keystore_read_pkcs12(const struct keystore_source *s,
 	if (!store)
 		return KEYSTORE_BROKEN;
 	result = check_password(&r, store);
+	if (!source.password && PKCS12_mac_present(store))
+		source.password = ""; /* the check has tried that one */
 	if (result == KEYSTORE_READ)
 		result = read_safes(&r, store);
 	PKCS12_free(store);

@@ -148,6 +148,12 @@ void scram_begin(struct scram *s, int hash_bits, const char *username,
 	strbuf_addf(out, "n,,%s", strbuf_text(&s->first));
 }
 
+void scram_add_extension(struct scram *s, const char *extension, struct strbuf *out)
+{
+	strbuf_addf(&s->first, ",%s", extension);
+	strbuf_addf(out, ",%s", extension);
+}
+
 /* Writes the last message, from the nonce, salt and rounds of the server. */
 static bool answer_fields(struct scram *s, const char *message, const char *nonce,
 			  const char *salt_text, const char *rounds_text,

@@ -37,6 +37,8 @@ struct scram {
 /* `nonce` NULL: a random one. */
 void scram_begin(struct scram *s, int hash_bits, const char *username,
 		 const char *password, const char *nonce, struct strbuf *out);
+/* Appends "name=value" to the first message. */
+void scram_add_extension(struct scram *s, const char *extension, struct strbuf *out);
 bool scram_answer(struct scram *s, const void *message, size_t len, struct strbuf *out);
 bool scram_check(struct scram *s, const void *message, size_t len);
 void scram_release(struct scram *s);

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/strbuf.h"
+#include "kafka/certificates.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -183,37 +184,70 @@ static bool trust(SSL_CTX *ctx, const char *pem)
 	return any && X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN) == 1;
 }
 
-static bool use_chain(SSL_CTX *ctx, const char *pem)
+static bool use_chain(SSL *ssl, const char *pem)
 {
 	BIO *bio = open_text(pem);
 	X509 *x = PEM_read_bio_X509(bio, NULL, NULL, NULL);
-	bool ok = x && SSL_CTX_use_certificate(ctx, x) == 1;
+	bool ok = x && SSL_use_certificate(ssl, x) == 1;
 
 	X509_free(x);
 	while (ok && (x = PEM_read_bio_X509(bio, NULL, NULL, NULL)) != NULL) {
-		ok = SSL_CTX_add1_chain_cert(ctx, x) == 1;
+		ok = SSL_add1_chain_cert(ssl, x) == 1;
 		X509_free(x);
 	}
 	BIO_free(bio);
 	return ok;
 }
 
-static bool use_key(SSL_CTX *ctx, const char *pem)
+static bool use_key(SSL *ssl, const char *pem)
 {
 	BIO *bio = open_text(pem);
 	EVP_PKEY *key = PEM_read_bio_PrivateKey(bio, NULL, NULL, NULL);
-	bool ok = key && SSL_CTX_use_PrivateKey(ctx, key) == 1 &&
-		  SSL_CTX_check_private_key(ctx) == 1;
+	bool ok = key && SSL_use_PrivateKey(ssl, key) == 1 &&
+		  SSL_check_private_key(ssl) == 1;
 
 	EVP_PKEY_free(key);
 	BIO_free(bio);
 	return ok;
 }
 
+/* As Java does: the first key with an issuer that the node names. */
+static const struct client_key *tls_choose_key(const SSL *ssl,
+					       const struct client_keys *keys)
+{
+	for (size_t i = 0; keys->len > 1 && i < keys->len; i++) {
+		struct client_key *key = &keys->items[i];
+
+		if (key->chain_pem &&
+		    certificates_have_issuer(key->chain_pem,
+					     SSL_get_client_CA_list(ssl))) {
+			atomic_store(&key->is_asked_for, true);
+			return key;
+		}
+	}
+	return keys->items;
+}
+
+/* OpenSSL's callback for a node that asks for a certificate. */
+static int tls_present_key(SSL *ssl, UNUSED void *arg)
+{
+	struct tls_socket *t = SSL_get_app_data(ssl);
+	const struct client_key *key = tls_choose_key(ssl, &t->security->keys);
+	bool ok = !key || (use_chain(ssl, key->chain_pem) && use_key(ssl, key->key_pem));
+
+	ERR_clear_error();
+	if (!ok)
+		(void)snprintf(
+			t->why, sizeof(t->why),
+			"OpenSSL refuses the certificate of kchaos or its private key (ssl.keystore.location)");
+	return ok;
+}
+
 /* NULL, or what is wrong with it. */
 static const char *tls_configure_context(SSL_CTX *ctx, const struct client_security *s)
 {
-	(void)SSL_CTX_set_min_proto_version(ctx, TLS1_2_VERSION);
+	(void)SSL_CTX_set_min_proto_version(ctx, s->needs_tls13 ? TLS1_3_VERSION
+								: TLS1_2_VERSION);
 	(void)SSL_CTX_set_mode(ctx, SSL_MODE_ENABLE_PARTIAL_WRITE |
 					    SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER |
 					    SSL_MODE_RELEASE_BUFFERS);
@@ -225,10 +259,10 @@ static const char *tls_configure_context(SSL_CTX *ctx, const struct client_secur
 		return "the certificates to be trusted cannot be read";
 	if (!s->ca_pem && SSL_CTX_set_default_verify_paths(ctx) != 1)
 		return "the authorities of this machine cannot be read";
-	if (s->cert_pem && !use_chain(ctx, s->cert_pem))
-		return "the certificate of kchaos cannot be read";
-	if (s->key_pem && !use_key(ctx, s->key_pem))
-		return "the private key of kchaos does not fit its certificate";
+	if ((s->tls12_ciphers && SSL_CTX_set_cipher_list(ctx, s->tls12_ciphers) != 1) ||
+	    (s->tls13_ciphers && SSL_CTX_set_ciphersuites(ctx, s->tls13_ciphers) != 1))
+		return "OpenSSL has none of the ciphers of ssl.cipher.suites";
+	SSL_CTX_set_cert_cb(ctx, tls_present_key, NULL);
 	return NULL;
 }
 
@@ -367,10 +401,12 @@ static const char *text_of_alert(const struct tls_socket *t, int reason)
 	case SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN:
 	case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
 	case SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED:
-		return t->security->cert_pem
+		return t->security->keys.len
 			       ? "the node does not accept the certificate of kchaos"
 			       : "the node requires a certificate, and none is set "
 				 "(ssl.keystore.location)";
+	case SSL_R_TLSV1_ALERT_PROTOCOL_VERSION:
+		return "the node has no version of TLS that is allowed (ssl.enabled.protocols)";
 	case SSL_R_WRONG_VERSION_NUMBER: return "the node does not speak TLS there";
 	default: return NULL;
 	}

@@ -21,10 +21,10 @@ static void read_store(const uint8_t *data, size_t size, bool wants_key)
 	struct err e = {0};
 	int rc = kit_said_why(keystore_read(&s, &k, &e), &e);
 
-	MUST(rc == 0 || (!k.certificates_pem && !k.chain_pem && !k.key_pem));
-	MUST(rc < 0 || k.certificates_pem || k.key_pem);
-	MUST(!k.chain_pem || k.key_pem);
-	MUST(wants_key || !k.key_pem);
+	MUST(rc == 0 || (!k.certificates_pem && !k.keys.len));
+	MUST(rc < 0 || k.certificates_pem || k.keys.len);
+	MUST(!k.keys.len == !client_keys_best(&k.keys));
+	MUST(wants_key || !k.keys.len);
 	keystore_release(&k);
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/clock.h"
 #include "base/format.h"
+#include "base/mem.h"
 #include "base/properties.h"
 #include "base/str.h"
 #include "cluster/docker_cluster.h"
@@ -18,6 +19,7 @@
 #include "compose/settings.h"
 #include "docker/json.h"
 #include "load/value.h"
+#include "model/client_config.h"
 #include "model/ledger.h"
 
 typedef void words_fn(const char *text, size_t n);
@@ -213,6 +215,23 @@ static void quorums(const char *text, UNUSED size_t n)
 	voters_release(&servers);
 }
 
+/* As a client configuration. It has no provider that reads files: those could be any of this machine. */
+static void prepare_client(const struct pair_list *all)
+{
+	struct client_config client = {.dir = xstrdup("")};
+	struct err e = {0};
+
+	pair_list_copy(&client.properties, all);
+	pair_list_set(&client.properties, "config.providers", "e");
+	pair_list_set(&client.properties, "config.providers.e.class",
+		      "org.apache.kafka.common.config.provider.EnvVarConfigProvider");
+	pair_list_set(&client.properties, "config.providers.e.param.allowlist.pattern",
+		      "P.*");
+	if (kit_said_why(client_config_prepare(&client, &e), &e) == 0)
+		MUST(client_config_protocol(&client) < SECURITY_PROTOCOL_COUNT);
+	client_config_release(&client);
+}
+
 static void properties(const char *text, UNUSED size_t n)
 {
 	struct pair_list all = {0};
@@ -220,6 +239,7 @@ static void properties(const char *text, UNUSED size_t n)
 	MUST(properties_parse(text, &all) || all.len <= PROPERTIES_MAX);
 	for (size_t i = 0; i < all.len; i++)
 		MUST(pair_list_get(&all, all.items[i].key) == all.items[i].value);
+	prepare_client(&all);
 	pair_list_release(&all);
 	free(setting_key(text));
 }

@@ -230,7 +230,7 @@ void node_answer_someone_else(int fd)
 
 static void *serve(void *arg)
 {
-	const struct node *n = arg;
+	const struct listening_node *n = arg;
 	int fd;
 
 	while ((fd = accept(n->fd, NULL, NULL)) >= 0) {
@@ -243,9 +243,9 @@ static void *serve(void *arg)
 	return NULL;
 }
 
-struct node node_listen(void)
+struct listening_node node_listen(void)
 {
-	struct node n = {.fd = os_socket(AF_INET, SOCK_STREAM)};
+	struct listening_node n = {.fd = os_socket(AF_INET, SOCK_STREAM)};
 	struct sockaddr_in a = {.sin_family = AF_INET};
 	socklen_t len = sizeof(a);
 
@@ -257,14 +257,14 @@ struct node node_listen(void)
 	return n;
 }
 
-void node_start(struct node *n, behave_fn *behave)
+void node_start(struct listening_node *n, behave_fn *behave)
 {
 	*n = node_listen();
 	n->behave = behave;
 	ck_assert_int_eq(pthread_create(&n->thread, NULL, serve, n), 0);
 }
 
-void node_stop(struct node *n)
+void node_stop(struct listening_node *n)
 {
 	(void)shutdown(n->fd, SHUT_RDWR); /* wakes accept() */
 	(void)pthread_join(n->thread, NULL);

@@ -11,7 +11,7 @@
 
 typedef void behave_fn(int fd);
 
-struct node {
+struct listening_node {
 	int fd;
 	uint16_t port;
 	behave_fn *behave; /* for each connection */
@@ -19,12 +19,12 @@ struct node {
 };
 
 /* A socket only: nobody accepts. */
-struct node node_listen(void);
+struct listening_node node_listen(void);
 
-void node_start(struct node *n, behave_fn *behave);
+void node_start(struct listening_node *n, behave_fn *behave);
 
 /* Once the other side is closed. */
-void node_stop(struct node *n);
+void node_stop(struct listening_node *n);
 
 /* Behaviours. ApiVersions is answered with Metadata v0 to v13, all else with the request's size. */
 void node_answer_all(int fd);

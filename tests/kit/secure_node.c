@@ -1,5 +1,6 @@
 #include "secure_node.h"
 
+#include "base/clock.h"
 #include "base/mem.h"
 #include "kafka/wire.h"
 #include "security_kit.h"
@@ -18,6 +19,7 @@ struct peer {
 	int fd;
 	SSL *ssl; /* NULL: plain */
 	const struct secure_node *node;
+	struct clock session;
 	struct strbuf
 		first; /* SCRAM: "n=user,r=nonce", then what the server said behind it */
 };
@@ -128,7 +130,7 @@ static void answer_login(const struct peer *p, const struct wire_request *q, int
 	wire_put_i16(&body, (int16_t)error);
 	wire_put_str(&body, error ? "Authentication failed: a secret" : NULL);
 	wire_put_str(&body, text); /* bytes have the same form */
-	wire_put_i64(&body, 0);
+	wire_put_i64(&body, p->node->session_ms);
 	wire_put_no_tags(&body);
 	answer(p, q, &body);
 }
@@ -174,9 +176,11 @@ static void answer_scram_first(struct peer *p, const struct wire_request *q,
 			       const struct strbuf *message)
 {
 	const char *bare = strbuf_text(message) + strlen("n,,");
+	const char *nonce = strstr(bare, "r=");
 	struct strbuf said = STRBUF_INIT;
 
-	strbuf_addf(&said, "%sours,s=c2FsdA==,i=4096", strstr(bare, "r="));
+	strbuf_addf(&said, "%.*sours,s=c2FsdA==,i=4096", (int)strcspn(nonce, ","), nonce);
+	strbuf_clear(&p->first);
 	answer_login(p, q, 0, strbuf_text(&said));
 	strbuf_addf(&p->first, "%s,%s", bare, strbuf_text(&said));
 	strbuf_release(&said);
@@ -208,13 +212,13 @@ static bool answer_scram_last(struct peer *p, const struct wire_request *q,
 	return fits;
 }
 
-/* False: refused. */
+/* After the handshake. False: refused. */
 static bool log_in(struct peer *p)
 {
 	struct wire_request q;
 	struct strbuf body = STRBUF_INIT, message = STRBUF_INIT;
 	bool is_plain = strcmp(p->node->mechanism, "PLAIN") == 0;
-	bool ok = read_request(p, &q, &body) && answer_handshake(p, &q, &body);
+	bool ok = true;
 
 	for (int round = 0; ok && round < (is_plain ? 1 : 2); round++) {
 		struct wire_reader r;
@@ -234,6 +238,8 @@ static bool log_in(struct peer *p)
 	}
 	strbuf_release(&body);
 	strbuf_release(&message);
+	clock_start(&p->session);
+	current->n_logins += ok;
 	return ok;
 }
 
@@ -262,13 +268,28 @@ static void answer_usual(const struct peer *p, const struct wire_request *q, siz
 	answer(p, q, &body);
 }
 
+static bool has_session(const struct peer *p)
+{
+	int ms = p->node->session_ms;
+
+	return p->session.mono_start_ns &&
+	       (!ms || clock_now(&p->session) < ms * NS_PER_MS);
+}
+
 static void serve(struct peer *p)
 {
 	struct strbuf body = STRBUF_INIT;
 	struct wire_request q;
+	bool ok = true;
 
-	while (read_request(p, &q, &body))
-		answer_usual(p, &q, body.len);
+	while (ok && read_request(p, &q, &body)) {
+		if (p->node->mechanism && q.api == KAPI_SASL_HANDSHAKE)
+			ok = answer_handshake(p, &q, &body) && log_in(p);
+		else if (p->node->mechanism && !has_session(p))
+			ok = false;
+		else
+			answer_usual(p, &q, body.len);
+	}
 	strbuf_release(&body);
 }
 
@@ -279,7 +300,11 @@ static SSL_CTX *server_context(const struct secure_node *n)
 
 	ck_assert_int_eq(SSL_CTX_use_certificate_chain_file(ctx, path), 1);
 	ck_assert_int_eq(SSL_CTX_use_PrivateKey_file(ctx, path, SSL_FILETYPE_PEM), 1);
+	if (n->is_tls12)
+		ck_assert_int_eq(SSL_CTX_set_max_proto_version(ctx, TLS1_2_VERSION), 1);
 	if (n->wants_certificate) {
+		SSL_CTX_set_client_CA_list(
+			ctx, SSL_load_client_CA_file(SECURITY_FOLDER "ca.pem"));
 		ck_assert_int_eq(SSL_CTX_load_verify_locations(
 					 ctx, SECURITY_FOLDER "ca.pem", NULL),
 				 1);
@@ -306,11 +331,8 @@ static void behave(int fd)
 		ck_assert_int_eq(SSL_set_fd(p.ssl, fd), 1);
 	}
 	if (!ctx || SSL_accept(p.ssl) == 1) {
-		bool ok = !current->mechanism || log_in(&p);
-
-		current->n_logins += ok;
-		if (ok)
-			serve(&p);
+		current->n_logins += !current->mechanism;
+		serve(&p);
 	}
 	strbuf_release(&p.first);
 	SSL_free(p.ssl);

@@ -10,6 +10,8 @@
 
 #include "node.h"
 
+#include <stdatomic.h>
+
 struct secure_node {
 	/* Set before the start. */
 	const char *certificate; /* file of tests/golden/security; NULL: no TLS */
@@ -18,9 +20,11 @@ struct secure_node {
 	const char *username, *password;
 	bool forgets_password; /* signs its last SCRAM message with another one */
 	bool ends_early;       /* closes when the first bytes have come */
+	int session_ms; /* closes a connection that is used longer after its login; 0: never */
+	bool is_tls12; /* has no newer version */
 
-	struct node node;
-	int n_logins; /* that succeeded */
+	struct listening_node node;
+	atomic_int n_logins; /* that succeeded */
 };
 
 void secure_node_start(struct secure_node *n);

@@ -1,7 +1,6 @@
 #include "predict/input/live_state.h"
 
 #include "admin/node_description.h"
-#include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "kafka/client_properties.h"
@@ -127,18 +126,6 @@ int live_state_read_settings(const struct broker_access *at, int32_t id,
 
 /* ---- the whole ---- */
 
-enum { KEY_FILE_MAX = 1 << 20 };
-
-static int login_read_file(void *arg, const char *path, struct strbuf *out, struct err *e)
-{
-	const struct client_config *const *client = arg;
-	char *here = path_join((*client)->dir, path);
-	int rc = file_read(here, KEY_FILE_MAX, out, e);
-
-	free(here);
-	return rc;
-}
-
 /* "host:9092" or "[::1]:9092", with spaces around it. Returns the host; caller frees. */
 static char *server_parse(const char *text, size_t len, int *port, struct err *e)
 {
@@ -255,14 +242,13 @@ static int live_state_read_server(struct live_state *s, const struct broker_acce
 int live_state_read(struct live_state *out, const char *servers,
 		    const struct client_config *client, int64_t timeout_ms, struct err *e)
 {
-	enum security_protocol protocol = SECURITY_PLAINTEXT;
+	enum security_protocol protocol = client_config_protocol(client);
 	struct client_security security = {0};
 	int rc = -1;
 
 	*out = (struct live_state){0};
-	if (client->dir && client_security_read(&client->properties, login_read_file,
-						&client, &security, &protocol, e) < 0)
-		return err_wrap(e, "client configuration");
+	if (client->dir && client_security_of_config(client, protocol, &security, e) < 0)
+		return -1;
 	for (const char *at = servers; rc < 0 && *at;) {
 		size_t len = strcspn(at, ",");
 		struct broker_access server = {.protocol = protocol,

@@ -56,3 +56,20 @@ cp "$work/alice.p12" alice-openssl.p12
 		-file "$work/ca.crt" -keystore trust-open.p12 -storetype PKCS12 "${pass[@]}"
 	keytool -importcert -alias ca -file "$work/ca.crt" -keystore trust.jceks -storetype JCEKS "${pass[@]}"
 } 2>/dev/null
+
+# Parts and other forms of the above.
+openssl x509 -in kafka1.pem -out kafka1-alone.pem
+sed '1,/END CERTIFICATE/d' kafka1.pem | openssl x509 -out step.pem
+sed 's/^/    /' ca.pem >ca-indented.pem
+mkdir -p hashed
+cp ca.pem "hashed/$(openssl x509 -hash -noout -in ca.pem).0"
+openssl pkcs12 -export -in alice.pem -passout pass: -out alice-open.p12
+
+# Another authority that is called "step" signs two nodes. The key of one comes before alice's in a store.
+sign step step 'basicConstraints=critical,CA:true'
+sign unsigned step 'subjectAltName=DNS:localhost\nauthorityKeyIdentifier=none'
+sign elsewhere step 'subjectAltName=DNS:elsewhere'
+cat "$work/unsigned.crt" step.pem "$work/unsigned.key" >unsigned.pem
+cat "$work/elsewhere.crt" "$work/elsewhere.key" >elsewhere.pem
+openssl pkcs12 -export -in elsewhere.pem -name elsewhere -passout pass:secret1 -out two-keys.p12
+keytool -importkeystore -srckeystore alice.p12 -srcstorepass secret1 -destkeystore two-keys.p12 "${pass[@]}" 2>/dev/null

@@ -145,7 +145,9 @@ static const struct {
 	{"security.protocol=SSL\nssl.keystore.location=" SECURITY_FOLDER
 	 "trust.jks\nssl.keystore.password=secret1",
 	 "trust.jks: there is no private key in it"},
-	{"config.providers=file\nsecurity.protocol=SSL\nssl.keystore.password=${file:/x:hidden}",
+	{"security.protocol=SSL\nssl.crl.location=x", "cannot obey ssl.crl.location"},
+	{"security.protocol=SSL\nssl.cipher.suites=TLS_NO_SUCH", "none of the ciphers"},
+	{"process.roles=broker\nconfig.providers=file\nsecurity.protocol=SSL\nssl.keystore.password=${file:/x:hidden}",
 	 "ssl.keystore.password refers to a config provider"},
 };
 
@@ -199,8 +201,11 @@ START_TEST(stores_become_pem_that_librdkafka_takes)
 
 	must_read(stores[_i].text);
 	ck_assert_uint_eq(count_of(security.ca_pem, "BEGIN CERT"), stores[_i].n_trusted);
-	ck_assert_uint_eq(count_of(security.cert_pem, "BEGIN CERT"), stores[_i].n_own);
-	ck_assert(!security.key_pem == (stores[_i].n_own == 0));
+	ck_assert_uint_eq(
+		count_of(security.keys.len ? security.keys.items[0].chain_pem : "",
+			 "BEGIN CERT"),
+		stores[_i].n_own);
+	ck_assert(!security.keys.len == (stores[_i].n_own == 0));
 	ck_assert(security.any_host_name == stores[_i].any_host_name);
 
 	ck_assert_int_eq(rd_kafka_conf_set(conf, "log_level", "0", why, sizeof(why)),
@@ -227,8 +232,8 @@ START_TEST(texts_instead_of_files_can_be_given)
 					   &protocol, &e) == 0,
 		      "%s", e.msg);
 	ck_assert_uint_eq(count_of(security.ca_pem, "BEGIN CERT"), 1);
-	ck_assert_uint_eq(count_of(security.cert_pem, "BEGIN CERT"), 3);
-	ck_assert_ptr_nonnull(security.key_pem);
+	ck_assert_uint_eq(count_of(security.keys.items[0].chain_pem, "BEGIN CERT"), 3);
+	ck_assert_ptr_nonnull(security.keys.items[0].key_pem);
 	pair_list_release(&l);
 	free(ca);
 	free(alice);
@@ -288,6 +293,19 @@ START_TEST(scram_with_kafka_4_needs_a_newer_librdkafka)
 }
 END_TEST
 
+START_TEST(a_delegation_token_is_read_and_refused_for_librdkafka)
+{
+	struct api_versions node = {0};
+	struct err e = {0};
+
+	must_read("sasl.jaas.config=" SCRAM
+		  " required username=i password=h tokenauth=\"true\";");
+	ck_assert(security.is_token);
+	ck_assert_int_eq(client_login_check(SECURITY_SASL_SSL, &security, &node, &e), -1);
+	ck_assert_ptr_nonnull(strstr(e.msg, "delegation token"));
+}
+END_TEST
+
 static Suite *client_properties_suite(void)
 {
 	Suite *s = suite_create("client_properties");
@@ -303,6 +321,7 @@ static Suite *client_properties_suite(void)
 	tcase_add_loop_test(tc, a_jaas_file_has_a_section_for_each_purpose, 0,
 			    (int)ARRAY_LEN(jaas));
 	tcase_add_test(tc, scram_with_kafka_4_needs_a_newer_librdkafka);
+	tcase_add_test(tc, a_delegation_token_is_read_and_refused_for_librdkafka);
 	suite_add_tcase(s, tc);
 	return s;
 }

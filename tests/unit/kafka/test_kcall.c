@@ -9,7 +9,7 @@ START_TEST(a_call_waits_for_its_reply)
 	struct strbuf body = STRBUF_INIT;
 	struct wire_reader r;
 	struct err e = {0};
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_answer_byte_by_byte);
@@ -27,7 +27,7 @@ START_TEST(a_call_says_who_did_not_answer)
 {
 	char want[128];
 	struct err e = {0};
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_say_nothing);
@@ -47,7 +47,7 @@ START_TEST(a_call_the_node_does_not_speak_is_not_sent)
 {
 	struct quorum_view v;
 	struct err e = {0}, closed = {0};
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_answer_all);

@@ -40,7 +40,7 @@ static enum kconn_event ask(struct kconn *c, size_t body_size)
 
 START_TEST(opening_negotiates_and_requests_are_answered)
 {
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, _i ? node_answer_byte_by_byte : node_answer_all);
@@ -63,7 +63,7 @@ END_TEST
 
 START_TEST(an_old_node_is_asked_again_with_v0)
 {
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_answer_like_an_old_node);
@@ -79,7 +79,7 @@ START_TEST(a_request_larger_than_the_socket_takes_goes_out_in_parts)
 {
 	enum { LARGE = 8 << 20 };
 	struct wire_reader r;
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_answer_all);
@@ -109,7 +109,7 @@ static const struct {
 
 START_TEST(a_bad_start_has_its_reason)
 {
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, bad_starts[_i].behave);
@@ -125,7 +125,7 @@ END_TEST
 
 START_TEST(nobody_there_is_refused)
 {
-	struct node n = node_listen();
+	struct listening_node n = node_listen();
 	struct kconn c;
 
 	(void)close(n.fd);
@@ -138,7 +138,7 @@ END_TEST
 
 START_TEST(a_failed_connection_can_be_opened_again)
 {
-	struct node n = node_listen();
+	struct listening_node n = node_listen();
 	struct kconn c;
 	uint16_t port = n.port;
 
@@ -155,7 +155,7 @@ END_TEST
 
 START_TEST(a_silent_node_times_out_at_its_deadline_and_not_before)
 {
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_say_nothing);
@@ -177,7 +177,7 @@ START_TEST(what_has_arrived_counts_even_after_the_deadline)
 {
 	struct strbuf body = STRBUF_INIT;
 	struct pollfd p = {0};
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_answer_all);
@@ -193,7 +193,7 @@ END_TEST
 
 START_TEST(a_node_that_hangs_up_later_is_told_from_one_that_never_served)
 {
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_answer_once_then_hang_up_on_the_next);
@@ -209,7 +209,7 @@ END_TEST
 
 START_TEST(the_end_of_an_idle_connection_is_noticed)
 {
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, _i ? node_answer_once_then_speak : node_answer_once);
@@ -224,7 +224,7 @@ END_TEST
 
 START_TEST(a_name_with_several_addresses_is_tried_to_the_end)
 {
-	struct node n;
+	struct listening_node n;
 	struct kconn c;
 
 	node_start(&n, node_answer_all);

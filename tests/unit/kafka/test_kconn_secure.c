@@ -1,4 +1,5 @@
 /* kafka/conn.h with TLS and logins, against nodes of the test; kafka/scram.h by the RFC's example. */
+#include "base/clock.h"
 #include "base/mem.h"
 #include "kafka/call.h"
 #include "kafka/scram.h"
@@ -194,11 +195,52 @@ START_TEST(a_node_that_wants_a_certificate_gets_it_with_its_chain)
 	struct secure_node n = {.certificate = "kafka1.pem", .wants_certificate = true};
 	struct err e = {0};
 
-	security.cert_pem = security_file("alice.pem");
-	security.key_pem = security_file("alice.pem");
+	*GROW(security.keys.items, security.keys.len) = (struct client_key){
+		.chain_pem = security_file("alice.pem"),
+		.key_pem = security_file("alice.pem")};
 	secure_node_start(&n);
 	ck_assert_msg(open_to(&n, "localhost", &e) == 0, "%s", e.msg);
 	ask_metadata(5);
+	kconn_close(&conn);
+	secure_node_stop(&n);
+}
+END_TEST
+
+START_TEST(a_login_is_renewed_when_its_session_has_run_out)
+{
+	struct secure_node n = {.certificate = "kafka1.pem",
+				.mechanism = _i ? "PLAIN" : "SCRAM-SHA-512",
+				.username = "alice",
+				.password = "p=w,",
+				.session_ms = 1500};
+	struct err e = {0};
+	struct clock clock;
+
+	set_text(&security.mechanism, n.mechanism);
+	set_text(&security.username, "alice");
+	secure_node_start(&n);
+	ck_assert_msg(open_to(&n, "kafka1", &e) == 0, "%s", e.msg);
+	clock_start(&clock);
+	clock_sleep_until(&clock, (n.session_ms + 1) * NS_PER_MS);
+	ask_metadata(7);
+	ask_metadata(5);
+	kconn_close(&conn);
+	secure_node_stop(&n);
+	ck_assert_int_eq(n.n_logins, 2);
+}
+END_TEST
+
+START_TEST(a_delegation_token_is_announced_as_one)
+{
+	/* The node looks for its user name anywhere in the first message. */
+	struct secure_node n = {.mechanism = "SCRAM-SHA-512",
+				.username = ",tokenauth=true",
+				.password = "p=w,"};
+	struct err e = {0};
+
+	security.is_token = _i;
+	secure_node_start(&n);
+	ck_assert_int_eq(open_to(&n, NULL, &e), _i ? 0 : -1);
 	kconn_close(&conn);
 	secure_node_stop(&n);
 }
@@ -266,7 +308,7 @@ END_TEST
 
 START_TEST(a_silent_node_ends_the_handshake_at_the_deadline)
 {
-	struct node n;
+	struct listening_node n;
 	struct err e = {0};
 
 	node_start(&n, node_say_nothing);
@@ -347,6 +389,8 @@ static Suite *kconn_secure_suite(void)
 	tcase_add_loop_test(tc, other_protocols_at_that_port_are_told, 0,
 			    (int)ARRAY_LEN(others));
 	tcase_add_loop_test(tc, a_silent_node_ends_the_handshake_at_the_deadline, 0, 2);
+	tcase_add_loop_test(tc, a_login_is_renewed_when_its_session_has_run_out, 0, 2);
+	tcase_add_loop_test(tc, a_delegation_token_is_announced_as_one, 0, 2);
 	suite_add_tcase(s, tc);
 	tcase_add_test(scram, scram_is_as_in_rfc_7677);
 	tcase_add_loop_test(scram, a_server_that_talks_nonsense_gets_no_proof, 0,

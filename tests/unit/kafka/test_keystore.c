@@ -60,8 +60,7 @@ START_TEST(a_truststore_gives_its_certificates)
 		      "%s", e.msg);
 	ck_assert_uint_eq(count_of(k.certificates_pem, "BEGIN CERTIFICATE"), 1);
 	assert_first_is(k.certificates_pem, "ca");
-	ck_assert_ptr_null(k.key_pem);
-	ck_assert_ptr_null(k.chain_pem);
+	ck_assert_uint_eq(k.keys.len, 0);
 	keystore_release(&k);
 }
 END_TEST
@@ -86,9 +85,10 @@ START_TEST(a_keystore_gives_key_and_chain)
 	ck_assert_msg(read_store(keystores[_i].name, keystores[_i].password,
 				 keystores[_i].key_password, &k, &e) == 0,
 		      "%s", e.msg);
-	ck_assert_uint_eq(count_of(k.key_pem, "-----BEGIN PRIVATE KEY-----"), 1);
-	ck_assert_uint_eq(count_of(k.chain_pem, "BEGIN CERTIFICATE"), 3);
-	assert_first_is(k.chain_pem, "alice");
+	ck_assert_uint_eq(
+		count_of(k.keys.items[0].key_pem, "-----BEGIN PRIVATE KEY-----"), 1);
+	ck_assert_uint_eq(count_of(k.keys.items[0].chain_pem, "BEGIN CERTIFICATE"), 3);
+	assert_first_is(k.keys.items[0].chain_pem, "alice");
 	keystore_release(&k);
 }
 END_TEST
@@ -120,7 +120,7 @@ START_TEST(a_store_that_stays_closed_says_why)
 	ck_assert_int_eq(e.code, CODE_KEYSTORE);
 	ck_assert_msg(strstr(e.msg, refused[_i].want) != NULL, "%s", e.msg);
 	ck_assert_ptr_null(k.certificates_pem);
-	ck_assert_ptr_null(k.key_pem);
+	ck_assert_uint_eq(k.keys.len, 0);
 }
 END_TEST
 
@@ -146,7 +146,7 @@ START_TEST(a_store_that_is_cut_short_is_refused_or_lacks_something)
 		if (keystore_read(&s, &k, &e) < 0)
 			ck_assert_int_eq(e.code, CODE_KEYSTORE);
 		else
-			ck_assert(!k.key_pem || !k.chain_pem || _i == 2);
+			ck_assert(!k.keys.len || !k.keys.items[0].chain_pem || _i == 2);
 		keystore_release(&k);
 	}
 	strbuf_release(&bytes);
@@ -167,8 +167,8 @@ START_TEST(pem_on_one_line_can_be_read)
 	s.bytes = text;
 	s.len = strlen(text);
 	ck_assert_msg(keystore_read(&s, &k, &e) == 0, "%s", e.msg);
-	ck_assert_uint_eq(count_of(k.chain_pem, "BEGIN CERTIFICATE"), 3);
-	ck_assert_ptr_nonnull(k.key_pem);
+	ck_assert_uint_eq(count_of(k.keys.items[0].chain_pem, "BEGIN CERTIFICATE"), 3);
+	ck_assert_ptr_nonnull(k.keys.items[0].key_pem);
 	keystore_release(&k);
 	free(text);
 }

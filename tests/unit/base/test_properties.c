@@ -1,0 +1,66 @@
+/* base/properties.h: escapes and encodings of a file. */
+#include "base/file.h"
+#include "base/properties.h"
+#include "scratch.h"
+#include "unit.h"
+
+static int load(const char *bytes, size_t len, struct pair_list *out, struct err *e)
+{
+	char *dir = scratch_dir(), *path = path_join(dir, "p");
+	int rc;
+
+	ck_assert_int_eq(file_write_atomic(path, bytes, len, e), 0);
+	rc = properties_load(path, out, e);
+	free(path);
+	free(dir);
+	return rc;
+}
+
+static const struct {
+	const char *text, *value;
+} files[] = {
+	{"k=gr\\u00FCn", "gr\u00fcn"},
+	{"k=gr\xfcn", "gr\u00fcn"},
+	{"k=gr\u00fcn", "gr\u00fcn"},
+	{"\xEF\xBB\xBFk=v", "v"},
+	{"\\u006b=\\u20ac1", "\u20ac1"},
+	{"k=\\uD83D\\uDE00", "\U0001F600"},
+	{"k=\\uD83D\\u0041", "?A"},
+	{"k=\\\\u00fc", "\\u00fc"},
+	{"k=\\u00", "u00"},
+	{"k \\\n = v", "v"},
+};
+
+START_TEST(values_become_utf8)
+{
+	struct pair_list all = {0};
+	struct err e = {0};
+
+	ck_assert_int_eq(load(files[_i].text, strlen(files[_i].text), &all, &e), 0);
+	ck_assert_str_eq(pair_list_get(&all, "k"), files[_i].value);
+	pair_list_release(&all);
+}
+END_TEST
+
+START_TEST(utf16_is_refused)
+{
+	struct pair_list all = {0};
+	struct err e = {0};
+
+	ck_assert_int_eq(load("\xFF\xFEk\0=\0v\0", 8, &all, &e), -1);
+	ck_assert_int_eq(e.code, CODE_NO_TEXT);
+}
+END_TEST
+
+static Suite *properties_suite(void)
+{
+	Suite *s = suite_create("properties");
+	TCase *tc = tcase_create("core");
+
+	tcase_add_loop_test(tc, values_become_utf8, 0, (int)ARRAY_LEN(files));
+	tcase_add_test(tc, utf16_is_refused);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(properties_suite)
