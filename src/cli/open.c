@@ -100,6 +100,20 @@ static void plan_replace_text(char **text, const char *given)
 	*text = xstrdup(given);
 }
 
+static int cli_check_java_logins(const struct plan *plan, struct err *e)
+{
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		const struct workload_plan *w = &plan->workloads[i];
+		const char *protocol = params_text(&w->config, "security.protocol",
+						   "PLAINTEXT");
+
+		if (w->is_java &&
+		    client_config_check_java(&plan->client, protocol, e) < 0)
+			return err_wrap(e, "workload '%s'", w->name);
+	}
+	return 0;
+}
+
 static int cli_apply_client_config(const struct cli *cli, struct plan *plan,
 				   struct err *e)
 {
@@ -107,13 +121,13 @@ static int cli_apply_client_config(const struct cli *cli, struct plan *plan,
 
 	if (client_config_of_option(cli, &given, e) < 0)
 		return -1;
-	if (!given.dir)
-		return 0;
-	client_config_release(&plan->client);
-	free(plan->client_names);
-	plan->client = given;
-	plan->client_names = client_config_names(&given);
-	return 0;
+	if (given.dir) {
+		client_config_release(&plan->client);
+		free(plan->client_names);
+		plan->client = given;
+		plan->client_names = client_config_names(&given);
+	}
+	return cli_check_java_logins(plan, e);
 }
 
 /* As a shell takes it back. */
