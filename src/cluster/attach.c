@@ -1,6 +1,7 @@
 /* attach.c - reads the topology from the containers of a running cluster. */
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/str.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/labels.h"
 #include "compose/kafka_node.h"
@@ -151,7 +152,8 @@ static int add_container(struct attaching *a, const struct container_item *item,
 	enum engine_result result;
 	int rc = 0;
 
-	if (!service || (oneoff && strcmp(oneoff, "True") == 0))
+	if (!service || (oneoff && strcmp(oneoff, "True") == 0) ||
+	    str_ends(item->name, SUCCESSOR_SUFFIX))
 		return 0;
 	result = container_inspect(a->en, item->id, &state, e);
 	if (result == ENGINE_DONE) {

@@ -7,8 +7,10 @@
 #include "cluster/docker_cluster.h"
 #include "cluster/project.h"
 #include "docker/containers.h"
+#include "docker/directories.h"
 #include "docker/images.h"
 #include "docker/inside.h"
+#include "docker/processes.h"
 #include "docker/streams.h"
 #include "docker/volumes.h"
 
@@ -78,6 +80,8 @@ static void start(struct engine *en, struct err *e)
 static void stop(struct engine *en, struct err *e)
 {
 	(void)is_done(container_stop(en, "c", -1, e), e);
+	(void)container_runs_shell(en, "c");
+	(void)is_done(container_copy_dir(en, "c", "d", "/data", anew(e)), e);
 }
 
 static void kill_it(struct engine *en, struct err *e)
