@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "base/secret.h"
 #include "cli/hosts.h"
+#include "fault/saved_command.h"
 #include "scenario/scenario.h"
 
 static bool same_text(const char *a, const char *b)
@@ -14,14 +15,23 @@ static bool same_text(const char *a, const char *b)
 	return a == b || (a && b && strcmp(a, b) == 0);
 }
 
+static bool same_command(const char *command, const char *noted)
+{
+	char *saved = command ? saved_command_new(command) : NULL;
+	bool is_same = same_text(saved, noted);
+
+	free(saved);
+	return is_same;
+}
+
 /* Folders of certificates are noted from the root. */
 static void must_be_same(const struct host *a, const struct host *b)
 {
 	MUST(same_text(a->name, b->name) && same_text(a->rack, b->rack));
 	MUST(same_text(a->engine, b->engine) && same_text(a->address, b->address));
-	MUST(same_text(a->engine_stop, b->engine_stop));
-	MUST(same_text(a->engine_kill, b->engine_kill));
-	MUST(same_text(a->engine_start, b->engine_start));
+	MUST(same_command(a->engine_stop, b->engine_stop));
+	MUST(same_command(a->engine_kill, b->engine_kill));
+	MUST(same_command(a->engine_start, b->engine_start));
 	MUST(!a->tls == !b->tls);
 }
 

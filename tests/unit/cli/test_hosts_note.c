@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "cluster/labels.h"
 #include "fake_engine.h"
+#include "fault/saved_command.h"
 #include "scenario/scenario.h"
 #include "scratch.h"
 #include "unit.h"
@@ -84,6 +85,20 @@ START_TEST(a_command_comes_back_byte_by_byte)
 }
 END_TEST
 
+START_TEST(a_command_is_noted_without_the_values_of_variables)
+{
+	char *command;
+
+	ck_assert_int_eq(setenv("TEST_PW", "hunter2", 1), 0);
+	load("hosts: {a: {engine: 'tcp://a:2376', address: a, engine_start: 'start ${TEST_PW} $$1'}}\n");
+	note_and_read_elsewhere();
+	ck_assert_ptr_null(strstr(read_again.at[0].engine_start, "hunter2"));
+	command = saved_command_expand(read_again.at[0].engine_start, &e);
+	ck_assert_str_eq(command, "start hunter2 $1");
+	free(command);
+}
+END_TEST
+
 #define HOST_A "a: {engine: 'unix:///run/a.sock', address: 10.0.0.1}"
 #define HOST_B "b: {engine: 'unix:///run/b.sock', address: 10.0.0.2}"
 
@@ -149,6 +164,7 @@ static Suite *hosts_note_suite(void)
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, a_folder_of_keys_is_found_from_anywhere);
 	tcase_add_loop_test(tc, a_command_comes_back_byte_by_byte, 0, 4);
+	tcase_add_test(tc, a_command_is_noted_without_the_values_of_variables);
 	tcase_add_test(tc, hosts_that_are_forgotten_by_a_new_file_are_told);
 	tcase_add_test(tc, more_hosts_and_other_commands_may_be_noted);
 	tcase_add_test(tc, hosts_are_forgotten_when_they_have_nothing_of_the_project);
