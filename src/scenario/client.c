@@ -6,6 +6,8 @@
 static void read_properties(struct build *b, const struct ynode *map,
 			    struct client_config *out)
 {
+	struct err refused = {0};
+
 	if (map->len == 0)
 		diags_report(b->diags, CODE_EMPTY, map, "'client' names no property");
 	if (!read_count(b, map, MAX_ITEMS, "properties of 'client'"))
@@ -19,6 +21,8 @@ static void read_properties(struct build *b, const struct ynode *map,
 			pair_list_set(&out->properties, e->key->text, e->value->text);
 	}
 	out->dir = xstrdup(b->dir);
+	if (!b->src->trust_files && client_config_prepare(out, &refused) < 0)
+		diags_report(b->diags, refused.code, map, "%s", refused.msg);
 }
 
 static void client_config_read_file(struct build *b, const struct ynode *at,
