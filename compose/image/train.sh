@@ -3,7 +3,7 @@
 # a moment, and each of its two JVMs writes the classes that it has loaded to a class-data archive.
 set -euo pipefail
 
-readonly log=/tmp/train.log
+readonly log=/tmp/train.log patience=300
 
 export KAFKA_LOG_DIRS=/tmp/train
 export KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=broker,controller
@@ -15,10 +15,11 @@ export KAFKA_HEAP_OPTS="-Xms256m -Xmx256m"
 export KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
 
 started() {
-	local node=$1 deadline=$((SECONDS + 60))
+	local node=$1 deadline=$((SECONDS + patience))
 	until grep -q 'Kafka Server started' "$log"; do
 		if ! kill -0 "$node" 2>/dev/null || [ $SECONDS -ge $deadline ]; then
 			tail -n 20 "$log" >&2
+			echo "the node has ended, or has not started within $patience s" >&2
 			return 1
 		fi
 		sleep 0.1
