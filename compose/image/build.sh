@@ -23,7 +23,7 @@ if [ "$version" != "$default" ]; then pinned=SHA256SUMS-$version; fi
 readonly here default version pinned
 readonly tag=kchaos/kafka:$version
 readonly stands_for=apache/kafka:$version
-readonly recipe_files=("$pinned" pom.xml build.sh root.sh entrypoint.sh train.sh tool.sh
+recipe_files=("$pinned" pom.xml build.sh root.sh entrypoint.sh train.sh tool.sh
 	install.sh config/server.properties config/{,tools-}log4j{2.yaml,.properties})
 
 # shellcheck source=compose/image/root.sh
