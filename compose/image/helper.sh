@@ -5,6 +5,7 @@
 #
 #	helper.sh            silent when there is one; else builds it
 #	helper.sh --force    builds it anyway
+#	helper.sh --print    as without an option, and prints its name
 #	helper.sh --present  only says by its exit code whether there is one
 #
 # KCHAOS_HELPER_BASE names another base image; KCHAOS_HELPER_IMAGE names a finished image, and nothing is built.
@@ -36,13 +37,15 @@ fail() {
 
 has_image() { docker image inspect "$1" >/dev/null 2>&1; }
 
-is_present() {
-	if [ -n "${KCHAOS_HELPER_IMAGE:-}$chosen_base" ]; then
-		has_image "${KCHAOS_HELPER_IMAGE:-$tag}"
-	else
-		[ -n "$(docker image ls -q --filter label=io.kchaos.helper)" ]
+find_image() {
+	if has_image "${KCHAOS_HELPER_IMAGE:-$tag}"; then
+		echo "${KCHAOS_HELPER_IMAGE:-$tag}"
+	elif [ -z "${KCHAOS_HELPER_IMAGE:-}$chosen_base" ]; then
+		docker image ls -q --filter label=io.kchaos.helper | sed -n 1p
 	fi
 }
+
+is_present() { [ -n "$(find_image)" ]; }
 
 get_base() {
 	if has_image "$base"; then return; fi
@@ -108,8 +111,13 @@ lock() {
 main() {
 	case ${1:-} in
 	--present) is_present && exit 0 || exit 1 ;;
+	--print)
+		main >&2
+		find_image
+		return
+		;;
 	--force | '') ;;
-	*) say "no option \"$1\"; usage: helper.sh [--force|--present]" && exit 2 ;;
+	*) say "no option \"$1\"; usage: helper.sh [--force|--print|--present]" && exit 2 ;;
 	esac
 	"$here/../host/packages.sh" engine
 	"$here/../host/engine.sh"

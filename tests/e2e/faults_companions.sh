@@ -6,8 +6,7 @@ set -uo pipefail
 . "$(dirname "$0")/lib.sh"
 
 # Any small image that is here will do: one for helper containers has a shell.
-"$top/compose/image/helper.sh" || exit 1
-image=${KCHAOS_HELPER_IMAGE:-$(docker image ls --filter label=io.kchaos.helper --format '{{.Repository}}:{{.Tag}}' | head -n 1)}
+image=$("$top/compose/image/helper.sh" --print) || exit 1
 
 # The cluster of combined-3, a companion that ends with code 7 when it is asked to, and one that cannot be.
 export KCHAOS_TEST_COMPOSE=$work/compose.yaml KCHAOS_TEST_COMPANION=idle

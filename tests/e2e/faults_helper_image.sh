@@ -5,8 +5,7 @@ set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 
-"$top/compose/image/helper.sh" || exit 1
-tools=${KCHAOS_HELPER_IMAGE:-$(docker image ls -q kchaos/helper | head -n 1)}
+tools=$("$top/compose/image/helper.sh" --print) || exit 1
 unset KCHAOS_HELPER_IMAGE
 export KCHAOS_HELPER_BASE=kchaos/$project:base
 plain=kchaos/$project:plain
@@ -35,6 +34,7 @@ scenario() {
 		topics: {t: {partitions: 1, replication: 1}}
 		workloads: {meta: {ask: metadata, topic: t, every: 200ms, timeout: 9s, late_after: 5s}}
 		phases: [{name: fault, do: [$2], for: $3}]
+		expect: [available: {plane: metadata, at_least: 1%}]
 	YAML
 }
 

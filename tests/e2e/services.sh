@@ -5,8 +5,7 @@ set -uo pipefail
 . "$(dirname "$0")/lib.sh"
 
 # The helper image has a shell and Perl.
-"$top/compose/image/helper.sh" || exit 1
-tools=${KCHAOS_HELPER_IMAGE:-$(docker image ls --format '{{.Repository}}:{{.Tag}}' kchaos/helper | head -n 1)}
+tools=$("$top/compose/image/helper.sh" --print) || exit 1
 
 cat "$here/smallest.yaml" - >"$work/compose.yaml" <<YAML
   other: {image: "$tools", command: [sh, -c, "echo no database; exit 5"]}

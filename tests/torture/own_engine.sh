@@ -6,7 +6,7 @@
 # shellcheck source=tests/torture/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 PATH=$PATH:/usr/sbin:/sbin
-image=${IMAGE:-kchaos/kafka:$(cat "$top/compose/image/VERSION")}
+image=${IMAGE:-$("$top/compose/image/get.sh" --print)}
 ns=kchaos-$$
 
 if [ "$(id -u)" != 0 ] || ! command -v dockerd ip nsenter >/dev/null || ! ip netns add "$ns" 2>/dev/null; then
@@ -74,7 +74,7 @@ exec nsenter --net=/run/netns/$ns -- $KCHAOS "\$@"
 END
 chmod +x "$work/kchaos"
 within ip link set lo up
-if ! docker save "$image" -o "$work/image.tar"; then
+if ! docker save "$image" "$("$top/compose/image/helper.sh" --print)" -o "$work/image.tar"; then
 	not_ok "the image $image is here"
 	exit
 fi

@@ -1,7 +1,7 @@
 /* A cluster over two hosts, on engines with canned answers: what is refused before, or as soon as, something is made,
  * and how images come there. */
 #include "base/mem.h"
-#include "cluster/cluster.h"
+#include "cluster/helper_image.h"
 #include "compose/compose.h"
 #include "compose_kit.h"
 #include "fake_engine.h"
@@ -140,6 +140,49 @@ START_TEST(a_subnet_in_which_a_host_is_is_refused)
 			     "has the subnet 10.0.1.0/24, in which host 'b' itself "
 			     "is (10.0.1.5)"),
 		      "%s", e.msg);
+}
+END_TEST
+
+START_TEST(without_a_helper_image_the_outpost_is_made_of_the_image_of_a_node)
+{
+	makes_network("10.9.0.0/24");
+	ck_assert_int_eq(setenv("DOCKER_HOST", fake_engine_host(engine[0]), 1), 0);
+	for (int i = 0; i < HOSTS; i++)
+		on(i, "GET", "/images/json", 200, "[]");
+	ck_assert_int_eq(up(""), -1); /* these engines create nothing */
+	ck_assert_msg(
+		was_asked(
+			0,
+			"POST /v1.41/containers/create?name=proj-outpost {\"Image\":\"apache/kafka:4.3.1\""),
+		"%s", e.msg);
+	ck_assert(!was_asked(1, "POST ")); /* it has no node */
+}
+END_TEST
+
+START_TEST(the_helper_image_of_another_host_is_copied)
+{
+	const char *path = "/images/tools:1/json",
+		   *image = "{\"Id\":\"sha256:2\",\"Architecture\":\"amd64\"}";
+	struct engine *to = fake_engine_open(engine[1], &e);
+	char *name;
+
+	ck_assert_int_eq(setenv("DOCKER_HOST", fake_engine_host(engine[0]), 1), 0);
+	ck_assert_int_eq(setenv("KCHAOS_HELPER_IMAGE", "tools:1", 1), 0);
+	engine_is(0, "A", "a");
+	engine_is(1, "B", "b");
+	on(0, "GET", path, 200, image);
+	on(0, "GET", "/images/tools:1/get", 200, "layers");
+	fake_engine_on(
+		engine[1], "GET", path,
+		&(struct fake_reply){.status = 404, .body = "No such image", .times = 2});
+	on(1, "GET", path, 200, image);
+	on(1, "POST", "/images/load", 200, "{}");
+	read_file("services:\n" COMPOSE_NODE);
+	ck_assert_int_eq(helper_image_share(docker_cluster_of(cluster), to, &name, &e),
+			 1);
+	ck_assert(was_asked(1, "POST /v1.41/images/load"));
+	free(name);
+	engine_close(to);
 }
 END_TEST
 
@@ -304,6 +347,9 @@ static Suite *up_hosts_suite(void)
 	tcase_add_test(tc, one_engine_at_two_addresses_is_no_second_host);
 	tcase_add_test(tc, a_subnet_in_which_a_host_is_is_refused);
 	tcase_add_test(tc, the_address_of_the_swarm_counts_too);
+	tcase_add_test(tc,
+		       without_a_helper_image_the_outpost_is_made_of_the_image_of_a_node);
+	tcase_add_test(tc, the_helper_image_of_another_host_is_copied);
 	tcase_add_test(tc, so_does_a_subnet_that_the_file_names);
 	tcase_add_test(tc, a_start_waits_until_it_knows_its_networks_again);
 	tcase_add_test(tc, but_for_nothing_else);

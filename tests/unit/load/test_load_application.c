@@ -240,12 +240,29 @@ START_TEST(a_service_is_reached_where_docker_says)
 	bench_sleep(&bench, 300);
 	r = finish();
 	ck_assert_uint_eq(count(&r, OUTCOME_ACKED, 0), r.len);
-	/* Not for each request. */
-	ck_assert_uint_eq(count_inspections(), (size_t)count_clients());
+	/* One check before the load, one for each client, and none for a request. */
+	ck_assert_uint_eq(count_inspections(), 1 + (size_t)count_clients());
 	last = fake_web_last(web);
 	ck_assert_ptr_nonnull(strstr(last, "Host: orders:8080\r\n"));
 	free(last);
 	free(r.at);
+}
+END_TEST
+
+START_TEST(a_service_out_of_reach_is_refused)
+{
+	const char *state =
+		"{\"Id\":\"c1\",\"State\":{\"Running\":true},\"NetworkSettings\":{\"Networks\":"
+		"{\"x\":{\"IPAddress\":\"203.0.113.5\",\"Gateway\":\"203.0.113.1\"}}}}";
+	struct err e = {0};
+
+	begin_with_service();
+	fake_engine_on(engine, "GET", "/containers/x-orders-1/json",
+		       &(struct fake_reply){.body = state});
+	ck_assert_int_eq(request_service_check(&bench.topology,
+					       bench.topology.aux_services, 8080, &e),
+			 -1);
+	ck_assert_msg(strstr(e.msg, "publish the port"), "%s", e.msg);
 }
 END_TEST
 
@@ -255,7 +272,7 @@ START_TEST(a_service_that_comes_back_at_another_address_is_found)
 
 	begin_with_service();
 	bench.plan.workloads[0].timeout_ns = 200 * NS_PER_MS;
-	add_service("true", (size_t)count_clients());
+	add_service("true", 1 + (size_t)count_clients());
 	begin();
 	bench_sleep(&bench, 150);
 	add_service("false", 3);
@@ -513,6 +530,7 @@ static Suite *load_application_suite(void)
 	tcase_set_timeout(service, 30);
 	tcase_add_checked_fixture(service, setup, teardown);
 	tcase_add_test(service, a_service_is_reached_where_docker_says);
+	tcase_add_test(service, a_service_out_of_reach_is_refused);
 	tcase_add_test(service, a_service_that_comes_back_at_another_address_is_found);
 	tcase_add_loop_test(service, the_way_to_a_service_depends_on_where_kchaos_runs, 0,
 			    ARRAY_LEN(ways));
