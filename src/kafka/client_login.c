@@ -74,8 +74,15 @@ static int read_mechanism(const struct property_reader *r, const char **out,
 	return 0;
 }
 
-static int refuse_jaas(const char *property, enum jaas_result result, struct err *e)
+static int refuse_jaas(const struct text_pair *p, enum jaas_result result, struct err *e)
 {
+	const char *property = p->key;
+
+	if (strstr(p->value, "\u00a0"))
+		return err_set(
+			e, CODE_CLIENT_SECURITY,
+			"%s has a no-break space, as web pages do: type its spaces anew",
+			property);
 	if (result == JAAS_NO_SEMICOLON)
 		return err_set(e, CODE_CLIENT_SECURITY,
 			       "%s: a semicolon is missing at its end", property);
@@ -105,7 +112,7 @@ static int read_jaas_value(struct property_reader *r, const struct text_pair *p,
 	int rc = 0;
 
 	if (result != JAAS_READ && result != JAAS_NO_USER)
-		return refuse_jaas(p->key, result, e);
+		return refuse_jaas(p, result, e);
 	if (!mechanism)
 		mechanism = mechanism_of(l.module);
 	if (!find_mechanism(mechanism))

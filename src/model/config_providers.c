@@ -50,7 +50,7 @@ static bool provider_allows_variable(const struct provider_query *q)
 static int provide_variable(const struct provider_query *q, struct strbuf *out,
 			    struct err *e)
 {
-	const char *value = getenv(q->key);
+	const char *value = environment_get(q->key);
 
 	if (!provider_allows_variable(q))
 		return err_set(

@@ -118,6 +118,8 @@ END_TEST
 static const struct {
 	const char *text, *want;
 } refused[] = {
+	{"sasl.jaas.config=" PLAIN "\u00a0required username=a password=hidden;",
+	 "no-break space"},
 	{"security.protocol=SASL_TLS", "'SASL_TLS' is none of PLAINTEXT, SSL"},
 	{"security.protocol=SASL_SSL\nsasl.jaas.config=" PLAIN
 	 " required username=\"alice\" password=\"hidden\"",
