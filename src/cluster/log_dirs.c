@@ -20,7 +20,7 @@ void log_dirs_release(struct log_dirs *l)
 {
 	text_list_release(&l->logs);
 	free(l->metadata);
-	*l = (struct log_dirs){0};
+	l->metadata = NULL;
 }
 
 const char *log_dirs_metadata(const struct log_dirs *l)
