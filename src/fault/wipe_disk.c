@@ -17,7 +17,7 @@ static const char wipe_script[] =
 	"	[ -d \"$d\" ] || continue\n"
 	"	cd \"$d\"\n"
 	"	count; files=$((files + n)) kib=$((kib + $(du -sk . | cut -f1)))\n"
-	"	find . -mindepth 1 -delete\n"
+	"	find . -mindepth 1 -maxdepth 1 -exec rm -rf {} +\n"
 	"	count; left=$((left + n))\n"
 	"done\n"
 	"echo files $files\necho bytes $((kib * 1024))\necho left $left\n";
@@ -72,7 +72,7 @@ static int wipe_disk_node(struct node_job *job, struct err *e)
 static int wipe_disk_possible(struct action_ctx *ctx, const struct action_plan *a,
 			      struct err *e)
 {
-	return disk_possible_writable(ctx, a, "need find wc du cut", e);
+	return disk_possible_writable(ctx, a, "need find rm wc du cut", e);
 }
 
 const struct action_row wipe_disk_row = {
