@@ -194,9 +194,6 @@ int image_fetch(struct engine *en, const struct image_request *request,
 		const struct progress *p, atomic_bool *stop, struct err *e);
 void image_choice_release(struct image_choice *i);
 
-/* The id of the newest image for helper containers; caller frees. NULL: there is none. docker_help.c */
-char *helper_image(struct engine *en, struct err *e);
-
 /* ---- project.c ---- */
 
 /* Removes everything with a label "key=value", on every engine; never cancelled. An engine that does not respond is the
