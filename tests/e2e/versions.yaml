@@ -10,7 +10,7 @@ topics:
 workloads:
   checkout: {produce: payments, rate: 20/s, acks: all, late_after: 2s}
   ledger: {consume: payments, group: ledger, late_after: 2s}
-  lookup: {ask: metadata, every: 500ms, late_after: 2s}
+  lookup: {ask: metadata, topic: payments, every: 500ms, late_after: 2s}
 
 phases:
   - name: killed
