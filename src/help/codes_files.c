@@ -144,7 +144,7 @@ const struct code_advice advice_files[] = {
 	 "Each request type has its own keys: some require a topic, some a partition, some neither.",
 	 "Remove or add the key; `kchaos explain metadata` (or describe, admin, new-client, group) describes a request type."},
 	{CODE_CLIENT_PROPERTY,
-	 "The property is misspelt, librdkafka refuses its value, or kchaos sets it itself because the measurement depends on it.",
+	 "The property is misspelt, the client refuses its value, or kchaos sets it itself because the measurement depends on it.",
 	 "Correct it; instead of a reserved property, use the key of the workload that the message names."},
 	{CODE_RECORD_TEMPLATE,
 	 "The template file cannot be read or is empty, or it contains an unknown placeholder.",
