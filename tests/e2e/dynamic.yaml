@@ -4,7 +4,7 @@ name: e2e-dynamic
 x-node: &node
   image: apache/kafka:4.3.1 # whose paths the start script has
   volumes: ["./dynamic-start.sh:/start.sh:ro"]
-  command: [/start.sh]
+  command: [bash, /start.sh]
 
 x-environment: &environment
   CLUSTER_ID: kchaosAAAAAAAAAAAAAADA
