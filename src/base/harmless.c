@@ -74,9 +74,11 @@ static char *name_normalized(const char *name)
 {
 	char *copy = xstrdup(name);
 
-	for (char *c = copy; *c; c++)
-		*c = (char)(isalnum((unsigned char)*c) ? tolower((unsigned char)*c)
-						       : '.');
+	for (char *c = copy; *c; c++) {
+		int lower = tolower((unsigned char)*c);
+
+		*c = (char)(isalnum(lower) ? lower : '.');
+	}
 	return copy;
 }
 
