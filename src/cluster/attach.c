@@ -281,7 +281,7 @@ static int attach_check_client(const struct diags *d, struct err *e)
 	for (size_t i = 0; i < d->len; i++)
 		if (d->list[i].code == CODE_CLIENT_SECURITY ||
 		    d->list[i].code == CODE_KEYSTORE || d->list[i].code == CODE_FILE_READ)
-			return err_set(e, d->list[i].code, "%s", d->list[i].message);
+			return err_set(e, (int)d->list[i].code, "%s", d->list[i].message);
 	return 0;
 }
 
