@@ -143,8 +143,6 @@ static void make_dir(struct strbuf *tar)
 
 	tar_write(tar, "t-0/", 0755, 0, 0, "", 0);
 	tar->len -= 2 * TAR_BLOCK;
-	tar->buf[156] = '5'; /* a folder; its checksum no longer fits, */
-	tar->buf[153] = (char)(tar->buf[153] + 5); /* but now it does: '0' became '5' */
 	add_file(tar, "t-0/a.index", "no");
 	add_file(tar, "t-0/a.log", "first");
 	add_file(tar, "t-0/b.index", big);
