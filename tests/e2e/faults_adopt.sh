@@ -164,7 +164,8 @@ look before
 
 adopt all "$here/adopt.yaml"
 check "a run on an adopted cluster passes" is "$rc" 0 all
-check "it says whose cluster it was" grep -q "existing project '$project' (--adopt)" "$work/all.out"
+"$KCHAOS" report "$work/all" >"$work/all.report"
+check "its report says whose cluster it was" grep -q "existing project '$project' (--adopt)" "$work/all.report"
 check "its controllers were asked, though they publish no port" \
 	test "$(field all 'r["phases"][0]["controller_begin"] > 0')" = True
 check "everything is as it was" as_before after

@@ -67,7 +67,8 @@ check "the run passes" is "$?" 0 run
 check "what was left was undone in the end" grep -q 'companion idle started again' "$work/run.err"
 check "what has no image here was left out" grep -q 'leaving out absent: its image' "$work/run.err"
 check "nothing is left" nothing_left
-check "the report calls it by its name" grep -qE 'stop +idle' "$work/run.out"
+"$KCHAOS" report "$work/run" >"$work/run.report"
+check "the report calls it by its name" grep -qE 'stop +idle' "$work/run.report"
 check "results.json has it among the action's nodes" test "$(field run 'r["actions"][0]["nodes"]')" != "[]"
 python3 - "$work/run" <<'PY' >"$work/seen" 2>&1
 import json, sys
@@ -75,7 +76,7 @@ run = json.load(open(sys.argv[1] + "/run.json"))
 idle = {c["name"]: c for c in run["topology"]["companions"]}["idle"]
 assert [n["name"] for n in run["topology"]["nodes"]] == ["kafka1", "kafka2", "kafka3"]
 lines = [json.loads(l) for l in open(sys.argv[1] + "/engine.jsonl")]
-told = [e["what"] for e in lines if e["node"] == idle["id"]]
+told = [e["what"] for e in lines if e.get("node") == idle["id"]]
 assert {"die", "start", "pause", "unpause", "disconnect", "connect"} <= set(told), told
 seen = [json.loads(l) for l in open(sys.argv[1] + "/observer.jsonl")]
 assert not [e for e in seen if e.get("node") == idle["id"]]

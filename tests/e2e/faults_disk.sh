@@ -102,10 +102,11 @@ check "with another identity" test "$(grep '^directory.id' "$(volume kafka1)/met
 
 # ---- memory ----
 check "memory takes effect on a stopped node" seen 5 0 effective
-check "the kernel kills it" eventually is_state kafka3 exited
+check "the node ends" seen 5 1 "done"
+check "the kernel kills it" is_state kafka3 exited
 check "the engine calls it out of memory" \
 	test "$(docker inspect -f '{{.State.OOMKilled}} {{.State.ExitCode}}' "$(container kafka3)")" = "true 137"
-check "heal is done" seen 5 2 "done"
+check "heal is done" seen 5 3 "done"
 check "the node runs again" is_state kafka3 running
 check "with more memory" has_limit kafka3 -gt 2147483648
 
@@ -113,5 +114,6 @@ wait "$pid"
 check "the run passes" is "$?" 0 faults
 check "no action failed" test "$(field faults '[a["action"] for a in r["actions"] if a["failed"]]')" = "[]"
 check "the engine's word is in the record" grep -q '"what": *"oom"' "$work/faults/engine.jsonl"
-check "and the report names it" grep -q 'kafka3 was killed because it ran out of memory' "$work/faults.out"
+"$KCHAOS" report "$work/faults" >"$work/faults.report"
+check "and the report names it" grep -q 'kafka3 was killed because it ran out of memory' "$work/faults.report"
 check "nothing of it is left" nothing_left

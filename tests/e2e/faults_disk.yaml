@@ -43,7 +43,8 @@ phases:
   - name: out of memory
     do:
       - memory: {node: kafka3, limit: 150MiB, restart: true}
-      - wait: 6s
+      - command: {run: "docker wait $$KCHAOS_PROJECT-kafka3-1", timeout: 60s}
+      - wait: 3s
       - heal
     until: {isr: full, timeout: 60s}
 
