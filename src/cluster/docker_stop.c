@@ -2,16 +2,18 @@
  * docker_stop.c - stops and kills containers, and repeats a signal that a starting node may have lost.
  *
  * The kernel drops a signal for PID 1 that has no handler. In Kafka's images, PID 1 is a shell while the storage is
- * formatted, and then a JVM that installs its handlers a moment later. Kafka ignores further signals during its
- * shutdown. A shell gets none: with a trap it has got the first, and a second one could end it before Kafka.
+ * formatted, and then a JVM that installs its handlers a moment later. Kafka logs a signal that it got; where its log
+ * is elsewhere, it ignores further ones. A shell gets none: with a trap it has got the first, and a second one could end
+ * it before Kafka.
  */
 #include "base/clock.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/parallel.h"
+#include "docker/inside.h"
 #include "docker/processes.h"
 
 #define REPEAT_NS NS_PER_S
-enum { REPEATS = 2, START_SCRIPT_MS = 10000 };
+enum { REPEATS = 2, START_SCRIPT_MS = 10000, SHUTDOWN_LINES = 2000 };
 
 struct stopping {
 	struct cluster *cluster;
@@ -23,11 +25,30 @@ struct stopping {
 	int repeats;
 };
 
+static void line_find_signal(void *arg, const struct container_log_line *line)
+{
+	bool *is_found = arg;
+
+	*is_found |= strstr(line->text, "Terminating process due to signal") != NULL;
+}
+
+static bool node_has_logged_signal(struct engine *en, const struct container_state *is)
+{
+	struct logs_query query = {.tail = SHUTDOWN_LINES,
+				   .since_wall_ns = is->started_at_ns};
+	struct err ignored = {0}; /* the signal is repeated then */
+	bool is_found = false;
+
+	(void)container_logs(en, is->id, &query, line_find_signal, &is_found, &ignored);
+	return is_found;
+}
+
 static void stopping_send_again(struct stopping *s, struct engine *en, struct err *e)
 {
 	struct container_state is = {0};
 
-	if (docker_inspect_container(en, s->node, &is, e) == 0 && is.running) {
+	if (docker_inspect_container(en, s->node, &is, e) == 0 && is.running &&
+	    !node_has_logged_signal(en, &is)) {
 		const char *own = *is.stop_signal ? is.stop_signal : "SIGTERM";
 
 		(void)container_kill(en, s->node->container, s->signal ? s->signal : own,

@@ -17,7 +17,28 @@ START_TEST(the_signal_is_repeated_when_kafka_has_replaced_the_shell)
 		cluster_stop(canned.cluster, canned.node, 30 * NS_PER_S, &canned.err), 0);
 	ck_assert_ptr_nonnull(strstr(canned_request(1), "/top"));
 	ck_assert_ptr_nonnull(strstr(canned_request(2), "/top"));
-	ck_assert_ptr_nonnull(strstr(canned_request(4), "/kill?signal=SIGTERM"));
+	ck_assert_ptr_nonnull(strstr(canned_request(5), "/kill?signal=SIGTERM"));
+}
+END_TEST
+
+START_TEST(a_node_that_logged_the_signal_gets_no_second_one)
+{
+	static const char log[] =
+		"\1\0\0\0\0\0\0\x3f"
+		"2026-01-01T00:00:00Z Terminating process due to signal SIGTERM\n";
+
+	canned_state(true, NULL);
+	canned_on("GET", NODE "/top", 200, "{\"Processes\":[[\"7\",\"java\"]]}");
+	canned_on("POST", NODE "/kill", 204, NULL);
+	fake_engine_on(canned.engine, "GET", "/containers/" CANNED_ID "/logs",
+		       &(struct fake_reply){.body = log, .len = sizeof(log) - 1});
+	fake_engine_on(
+		canned.engine, "POST", NODE "/stop",
+		&(struct fake_reply){.body = " ", .chunk = 1, .open_until = "/logs"});
+	ck_assert_int_eq(
+		cluster_stop(canned.cluster, canned.node, 30 * NS_PER_S, &canned.err), 0);
+	for (size_t i = 0; i < canned_count(); i++)
+		ck_assert_ptr_null(strstr(canned_request(i), "/kill"));
 }
 END_TEST
 
@@ -29,6 +50,7 @@ static Suite *docker_stop_suite(void)
 	tcase_set_timeout(tc, 20);
 	tcase_add_checked_fixture(tc, canned_open, canned_close);
 	tcase_add_test(tc, the_signal_is_repeated_when_kafka_has_replaced_the_shell);
+	tcase_add_test(tc, a_node_that_logged_the_signal_gets_no_second_one);
 	suite_add_tcase(s, tc);
 	return s;
 }
