@@ -19,10 +19,21 @@ begin() {
 	pid=$!
 }
 
-# reaches NAME TEXT : waits until the run says so on standard error; fails when it ends before
+# has_reached NAME TEXT : a step of an action, such as "stop kafka2: effective", is among the events; any other text is
+# on standard error
+has_reached() {
+	if [[ $2 =~ ^([a-z]+)\ (kafka([0-9]))?:\ ([a-z]+)$ ]]; then
+		local kind=${BASH_REMATCH[1]} node=${BASH_REMATCH[3]} step=${BASH_REMATCH[4]}
+		grep -qs "\"kind\":\"$kind\",\"step\":\"$step\"${node:+.*\"nodes\":\[$node}" "$work/$1/events.jsonl"
+	else
+		grep -qs -- "$2" "$work/$1.err"
+	fi
+}
+
+# reaches NAME TEXT : waits for has_reached; fails when the run ends before
 reaches() {
 	for _ in $(seq 1200); do
-		grep -q -- "$2" "$work/$1.err" 2>/dev/null && return 0
+		has_reached "$@" && return 0
 		kill -0 "$pid" 2>/dev/null || break
 		sleep 0.05
 	done
