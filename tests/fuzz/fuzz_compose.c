@@ -1,8 +1,10 @@
 /* Any text as a Compose file: a cluster, or errors that say why. */
 #include "kit.h"
 
+#include "base/file.h"
 #include "base/secret.h"
 #include "compose/compose.h"
+#include "yaml/tree.h"
 
 /* What was accepted has a name and nodes that can be told apart. */
 static void look_at(const struct compose *c)
@@ -14,6 +16,24 @@ static void look_at(const struct compose *c)
 		MUST(t->nodes[i].name && t->nodes[i].roles);
 		MUST(topology_by_id(t, t->nodes[i].id) == &t->nodes[i]);
 	}
+}
+
+/* The copy for the run directory is YAML again, because `kchaos plan RUN` reads it. */
+static void copy_without_secrets(const char *text, size_t size)
+{
+	char *path = path_join(kit_dir(), "compose.yaml"), *copy;
+	struct diags d = DIAGS_INIT;
+	struct yaml_doc doc = {0};
+	struct err e = {0};
+
+	kit_write("compose.yaml", text, size);
+	copy = compose_public_text(path, &e);
+	if (kit_said_why(copy ? 0 : -1, &e) == 0)
+		MUST(yaml_load_layers(&doc, path, copy, strlen(copy), &d) == 0);
+	yaml_release(&doc);
+	diags_release(&d);
+	free(copy);
+	free(path);
 }
 
 /* The length says whether the project's name and an image are given, so that real files are seeds as they are. */
@@ -30,10 +50,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct compose *c = compose_parse("/nowhere/fuzz/compose.yaml", text, size, &opts,
 					  &d);
 
-	if (c)
+	if (c) {
 		look_at(c);
-	else
+		copy_without_secrets(text, size);
+	} else {
 		MUST(diags_count_errors(&d) > 0);
+	}
 	compose_free(c);
 	diags_text(&d, &said);
 	diags_release(&d);
