@@ -7,7 +7,8 @@ set -uo pipefail
 . "$(dirname "$0")/lib.sh"
 data=/var/lib/kafka/data
 
-volume() { docker inspect -f "{{range .Mounts}}{{if eq .Destination \"$data\"}}{{.Source}}{{end}}{{end}}" "$project-$1-1"; }
+# copy_partition NODE : prints the folder of the copy. Only root may read the engine's volumes directly.
+copy_partition() { docker cp "$project-$1-1:$data/payments-0" "$work/$1" >&2 && echo "$work/$1"; }
 
 run changed --keep "$here/replicas.yaml"
 check "the run fails" is "$rc" 1 changed
@@ -21,12 +22,12 @@ check "the one that differs is named" \
 	test "$(field changed '[(d["node"], d["topic"], d["partition"]) for d in r["replicas"]["differences"]]')" = "[(3, 'payments', 0)]"
 check "the summary says so" grep -q '8 of 9 replicas identical' "$work/changed.out"
 
-# The same segments as the host sees them: the first batch whose bytes are not as another node has them.
-first=$(python3 - "$(volume kafka1)" "$(volume kafka3)" <<'PY'
+# Copies of the same segments: the first batch whose bytes are not as another node has them.
+first=$(python3 - "$(copy_partition kafka1)" "$(copy_partition kafka3)" <<'PY'
 import glob, struct, sys
 
 def batches(folder):
-    for path in sorted(glob.glob(folder + "/payments-0/*.log")):
+    for path in sorted(glob.glob(folder + "/*.log")):
         data, at = open(path, "rb").read(), 0
         while at + 61 <= len(data):
             base, length = struct.unpack_from(">qi", data, at)
