@@ -93,6 +93,15 @@ any_log_has() {
 	return 1
 }
 
+# The controller confirms a topic before the brokers have created its logs.
+await_state_change() {
+	local deadline=$((SECONDS + patience))
+	until any_log_has 'Leader image-[0-9] .*\(state.change.logger\)'; do
+		[ $SECONDS -lt $deadline ] || return 1
+		sleep 0.2
+	done
+}
+
 # "[2026-01-31 12:34:56,789] LEVEL message (logger)"; lists of settings and stack traces go on below.
 lines_are_stamped() {
 	local stamp='^\[[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}:[0-9]{2},[0-9]{3}\] (TRACE|DEBUG|INFO|WARN|ERROR|FATAL) '
@@ -144,7 +153,7 @@ main() {
 	check "controller lines are in a file only" controller_lines_are_in_a_file
 	check "log lines are stamped as the log reader expects" lines_are_stamped 1
 	check "a topic can be made" makes_topic
-	check "state changes are in the container's log" any_log_has 'Leader image-[0-9] .*\(state.change.logger\)'
+	check "state changes are in the container's log" await_state_change
 	check "SIGTERM stops a node cleanly" stops_on_sigterm 3
 	check "a stopped node comes back with its data" keeps_data 3
 	check "it has tried to format its storage again" log_has 3 1 'already formatted'
