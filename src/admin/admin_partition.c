@@ -3,8 +3,8 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "cluster/cluster_ops.h"
-#include "kafka/api_partitions.h"
-#include "kafka/api_topics.h"
+#include "kafka/protocol/api_partitions.h"
+#include "kafka/protocol/api_topics.h"
 
 /* ---- a topic's partitions ---- */
 

@@ -6,9 +6,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cluster/cluster_ops.h"
-#include "kafka/api_groups.h"
-#include "kafka/api_partitions.h"
-#include "kafka/api_topics.h"
+#include "kafka/protocol/api_groups.h"
+#include "kafka/protocol/api_partitions.h"
+#include "kafka/protocol/api_topics.h"
 
 /* ---- queries ---- */
 

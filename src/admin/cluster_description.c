@@ -4,7 +4,7 @@
 #include "admin/node_query.h"
 #include "base/mem.h"
 #include "cluster/parallel.h"
-#include "kafka/api_partitions.h"
+#include "kafka/protocol/api_partitions.h"
 
 /* Brokers and controllers are queried by a thread each, which fill different members of the description. */
 struct description_query {

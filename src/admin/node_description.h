@@ -8,7 +8,7 @@
 #define ADMIN_NODE_DESCRIPTION_H
 
 #include "admin/node_query.h"
-#include "kafka/api_topics.h"
+#include "kafka/protocol/api_topics.h"
 #include "model/description.h"
 
 /* Nothing is known yet. */

@@ -142,7 +142,7 @@ static void node_query_wait(struct node_query *a)
 
 /* ---- opening ---- */
 
-/* On a broker, how far its image of the metadata has come (kafka/api_cluster.h). */
+/* On a broker, how far its image of the metadata has come (kafka/protocol/api_cluster.h). */
 static int64_t freshness(const struct queried_node *n)
 {
 	return n->conn.state == KCONN_READY ? n->conn.versions.features_epoch : INT64_MIN;

@@ -15,7 +15,7 @@
 
 #include "base/clock.h"
 #include "cluster/cluster.h"
-#include "kafka/conn.h"
+#include "kafka/client/conn.h"
 
 /* One node, and its last error. */
 struct queried_node {

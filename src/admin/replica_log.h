@@ -10,7 +10,7 @@
 #define ADMIN_REPLICA_LOG_H
 
 #include "admin/replicas.h"
-#include "kafka/batches.h"
+#include "kafka/protocol/batches.h"
 
 /* What is read of a log: batches that reach into [from, to), to being the high watermark. */
 struct log_span {

@@ -4,7 +4,7 @@
 #include "admin/node_query.h"
 #include "admin/replica_log.h"
 #include "base/mem.h"
-#include "kafka/api_partitions.h"
+#include "kafka/protocol/api_partitions.h"
 
 #define TABLES_NS (10 * NS_PER_S)
 #define ASK_NS    (15 * NS_PER_S)

@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "cli/command.h"
 #include "cli/live.h"
-#include "report/compare.h"
+#include "report/compare/compare.h"
 
 #include <stdio.h>
 

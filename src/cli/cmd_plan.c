@@ -5,9 +5,9 @@
 #include "load/load.h"
 #include "predict/forecast.h"
 #include "predict/input/compose_settings.h"
-#include "predict/report/check_json.h"
-#include "predict/report/forecast_json.h"
 #include "record/reader.h"
+#include "report/forecast/check_json.h"
+#include "report/forecast/forecast_json.h"
 #include "report/loaded_run.h"
 #include "scenario/scenario.h"
 

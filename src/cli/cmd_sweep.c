@@ -7,8 +7,8 @@
 #include "cli/sweep_runs.h"
 #include "compose/compose.h"
 #include "predict/input/compose_settings.h"
-#include "predict/report/sweep_json.h"
-#include "predict/report/sweep_page.h"
+#include "report/forecast/sweep_json.h"
+#include "report/forecast/sweep_page.h"
 #include "scenario/scenario.h"
 
 #define SWEEP_DIR "runs/sweep" /* without -o */

@@ -9,9 +9,9 @@
 #include "cli/project.h"
 #include "compose/settings_file.h"
 #include "predict/input/live_state.h"
-#include "predict/report/what_if_json.h"
 #include "predict/tool_output.h"
 #include "predict/what_if.h"
+#include "report/forecast/what_if_json.h"
 
 /* A node that responds does so in a fraction of it. */
 enum { WHAT_IF_TIMEOUT_MS = 4000 };

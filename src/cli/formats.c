@@ -2,7 +2,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "report/ci.h"
+#include "report/ci/ci.h"
 #include "report/document/writeup.h"
 #include "report/html/page.h"
 #include "report/report.h"

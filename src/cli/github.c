@@ -1,7 +1,7 @@
 #include "cli/github.h"
 
 #include "base/log.h"
-#include "report/github.h"
+#include "report/ci/github.h"
 
 /* Other steps' and runs' sections stay. */
 static int github_append_file(const char *path, const struct strbuf *text, struct err *e)

@@ -78,7 +78,7 @@ int docker_up(struct cluster *c, const struct progress *p, struct err *e);
 int docker_ready(struct cluster *c, int64_t timeout_ns, const struct progress *p,
 		 struct err *e);
 
-/* docker_help.c */
+/* helper_container.c */
 enum { HELP_OUTPUT_MAX = 64 * 1024, HELP_TIMEOUT_S = 30 };
 __typeof__(cluster_help) docker_help;
 __typeof__(cluster_exec) docker_exec;

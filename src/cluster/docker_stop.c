@@ -9,7 +9,7 @@
 #include "base/clock.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/parallel.h"
-#include "docker/inside.h"
+#include "docker/exec.h"
 #include "docker/processes.h"
 
 #define REPEAT_NS NS_PER_S

@@ -3,7 +3,7 @@
 #include "base/mem.h"
 #include "compose/settings.h"
 #include "docker/directories.h"
-#include "kafka/call.h"
+#include "kafka/client/call.h"
 
 enum { ASK_MS = 3000 };
 

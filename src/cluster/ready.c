@@ -2,8 +2,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "cluster/docker_cluster.h"
-#include "kafka/call.h"
-#include "kafka/client.h"
+#include "kafka/client/call.h"
+#include "kafka/client/client.h"
 
 #define REFUSED_NS (5 * NS_PER_S)
 #define NAMES_NS   (20 * NS_PER_S) /* by then all have started, and are known */

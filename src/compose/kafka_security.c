@@ -10,7 +10,7 @@
 #include "base/str.h"
 #include "compose/kafka_topo.h"
 #include "compose/service_files.h"
-#include "kafka/client_properties.h"
+#include "kafka/security/client_properties.h"
 
 enum { SECRET_FILE_MAX = 1024 * 1024 };
 

@@ -2,7 +2,7 @@
 
 #include "base/mem.h"
 #include "docker/call.h"
-#include "docker/inside.h"
+#include "docker/exec.h"
 
 static bool any_file(UNUSED void *arg, UNUSED const char *name)
 {

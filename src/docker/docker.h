@@ -3,8 +3,8 @@
 #define DOCKER_DOCKER_H
 
 #include "docker/containers.h"
+#include "docker/exec.h"
 #include "docker/images.h"
-#include "docker/inside.h"
 #include "docker/volumes.h"
 
 #endif

@@ -7,7 +7,7 @@
 #include "base/mem.h"
 #include "base/os.h"
 #include "base/rng.h"
-#include "docker/inside.h"
+#include "docker/exec.h"
 #include "docker/spec.h"
 
 enum { ID_LEN = 64 };

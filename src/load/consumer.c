@@ -2,7 +2,7 @@
 
 #include "base/log.h"
 #include "base/mem.h"
-#include "kafka/client_consumer.h"
+#include "kafka/client/consumer.h"
 #include "load/java_consumer.h"
 
 enum {

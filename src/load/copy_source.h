@@ -17,8 +17,8 @@
 #ifndef LOAD_COPY_SOURCE_H
 #define LOAD_COPY_SOURCE_H
 
-#include "kafka/client_consumer.h"
-#include "kafka/client_producer.h"
+#include "kafka/client/consumer.h"
+#include "kafka/client/producer.h"
 #include "load/control.h"
 
 struct copy_source {

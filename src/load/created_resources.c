@@ -1,7 +1,7 @@
 #include "load/created_resources.h"
 
 #include "base/mem.h"
-#include "kafka/client_admin.h"
+#include "kafka/client/admin.h"
 
 static bool created_resources_include(const struct created_resources *l, bool is_group,
 				      const char *name)

@@ -42,7 +42,7 @@ static const char *java_option_value(const struct params *config, const char *pr
 	return value;
 }
 
-/* "payments/0,1", as client_consumer.h has it. */
+/* "payments/0,1", as consumer.h has it. */
 static void java_format_partitions(const char *topic, const struct ids *partitions,
 				   struct strbuf *out)
 {

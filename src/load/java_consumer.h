@@ -7,7 +7,7 @@
 #ifndef LOAD_JAVA_CONSUMER_H
 #define LOAD_JAVA_CONSUMER_H
 
-#include "kafka/client_consumer.h"
+#include "kafka/client/consumer.h"
 #include "load/java_tool.h"
 
 typedef void java_message_fn(void *arg, const struct kmessage *m, int64_t received_ns);

@@ -4,9 +4,9 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "kafka/client_admin.h"
-#include "kafka/client_consumer.h"
-#include "kafka/client_producer.h"
+#include "kafka/client/admin.h"
+#include "kafka/client/consumer.h"
+#include "kafka/client/producer.h"
 #include "load/value.h"
 
 static int check_producer(const struct workload_plan *w, struct err *e)

@@ -2,7 +2,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "kafka/client.h"
+#include "kafka/client/client.h"
 #include "load/java_producer.h"
 #include "load/perf_producer.h"
 #include "load/sender.h"

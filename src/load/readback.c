@@ -1,7 +1,7 @@
 #include "load/readback.h"
 
 #include "base/mem.h"
-#include "kafka/client_consumer.h"
+#include "kafka/client/consumer.h"
 #include "load/control.h"
 #include "load/readback_bitmap.h"
 

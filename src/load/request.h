@@ -30,7 +30,7 @@
 #ifndef LOAD_REQUEST_H
 #define LOAD_REQUEST_H
 
-#include "kafka/call.h"
+#include "kafka/client/call.h"
 #include "load/control.h"
 #include "model/ledger.h"
 

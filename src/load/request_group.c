@@ -4,7 +4,7 @@
  * The group has one member at a time. If one could not leave, the next join waits for it for REBALANCE_MS at
  * most, and the coordinator removes it after SESSION_MS.
  */
-#include "kafka/api_groups.h"
+#include "kafka/protocol/api_groups.h"
 #include "load/request.h"
 
 /* librdkafka's code for a response that refers to an earlier state */

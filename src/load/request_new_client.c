@@ -1,5 +1,5 @@
 /* request_new_client.c - a new client without any state: bootstrap, metadata, the first record. */
-#include "kafka/client_consumer.h"
+#include "kafka/client/consumer.h"
 #include "load/request.h"
 
 enum { TIMED_OUT = -185, CLIENT_FAILS = -196 };

@@ -27,7 +27,7 @@
 #ifndef LOAD_SENDER_H
 #define LOAD_SENDER_H
 
-#include "kafka/client_producer.h"
+#include "kafka/client/producer.h"
 #include "load/control.h"
 #include "load/inflight.h"
 #include "load/transaction.h"

@@ -20,7 +20,7 @@
 #ifndef LOAD_TRANSACTION_H
 #define LOAD_TRANSACTION_H
 
-#include "kafka/client_producer.h"
+#include "kafka/client/producer.h"
 #include "load/control.h"
 #include "load/copy_source.h"
 

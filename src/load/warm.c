@@ -1,7 +1,7 @@
 /* warm.c - the warm-up before the first phase: waits until everything that will be measured has worked once. */
 #include "load/load.h"
 
-#include "kafka/client.h"
+#include "kafka/client/client.h"
 #include "load/consumer.h"
 #include "load/producer.h"
 #include "load/running.h"

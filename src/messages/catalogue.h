@@ -14,7 +14,7 @@
 #include "messages/clients.h"
 #include "messages/document_answer.h"
 #include "messages/document_frame.h"
-#include "messages/document_seen.h"
+#include "messages/document_observations.h"
 #include "messages/expected.h"
 #include "messages/findings.h"
 #include "messages/page.h"

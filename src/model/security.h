@@ -3,7 +3,7 @@
  *
  * It contains passwords and private keys, so nothing of it is written to a run directory, report or
  * message. Certificates and keys are PEM texts, whatever their original format
- * (kafka/client_properties.h). Owner: the topology; client_security_release(). Threads: const after
+ * (kafka/security/client_properties.h). Owner: the topology; client_security_release(). Threads: const after
  * reading, but for `is_asked_for`.
  */
 #ifndef MODEL_SECURITY_H

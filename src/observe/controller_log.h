@@ -3,12 +3,12 @@
  *
  * Kafka's default logging, and so apache/kafka, writes them to controller.log only. That file has the local
  * time of the container, without a zone; the container's own log tells the zone.
- * Owner: the caller; nothing to release. Threads: one at a time. Fails: as docker/inside.h.
+ * Owner: the caller; nothing to release. Threads: one at a time. Fails: as docker/exec.h.
  */
 #ifndef OBSERVE_CONTROLLER_LOG_H
 #define OBSERVE_CONTROLLER_LOG_H
 
-#include "docker/inside.h"
+#include "docker/exec.h"
 
 #define CONTROLLER_LOG_PATH "/opt/kafka/logs/controller.log"
 

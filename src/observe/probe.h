@@ -2,7 +2,7 @@
  * probe.h - queries one listener of one node (as broker or as controller) over one connection, at a fixed
  * interval, and emits an event for every change. The requests are in probe_broker.c and probe_controller.c.
  *
- * The caller waits for the connection, as in kafka/conn.h:
+ * The caller waits for the connection, as in kafka/client/conn.h:
  *
  *     probe_init(p, ...);
  *     for (;;) {
@@ -16,7 +16,7 @@
 #ifndef OBSERVE_PROBE_H
 #define OBSERVE_PROBE_H
 
-#include "kafka/conn.h"
+#include "kafka/client/conn.h"
 #include "model/event.h"
 #include "model/topology.h"
 

@@ -2,8 +2,8 @@
 #include "observe/probe.h"
 
 #include "base/mem.h"
-#include "kafka/api_cluster.h"
-#include "kafka/api_topics.h"
+#include "kafka/protocol/api_cluster.h"
+#include "kafka/protocol/api_topics.h"
 
 /* ---- the partitions that a broker reports, and the changes since its last report ---- */
 

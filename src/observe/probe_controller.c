@@ -2,7 +2,7 @@
 #include "observe/probe.h"
 
 #include "base/mem.h"
-#include "kafka/api_cluster.h"
+#include "kafka/protocol/api_cluster.h"
 
 /* The last reported state of one controller. */
 struct controller_probe {

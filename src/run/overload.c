@@ -12,7 +12,7 @@
 #include "base/os.h"
 #include "base/strbuf.h"
 #include "run/interim_verdict.h"
-#include "run/settling.h"
+#include "run/warmup.h"
 
 #define POLL_NS (50 * NS_PER_MS)
 

@@ -26,7 +26,7 @@
 #include "run/run.h"
 #include "run/signals.h"
 #include "run/snapshots.h"
-#include "run/timed.h"
+#include "run/undo_timers.h"
 #include "run/watchdog.h"
 
 struct running_scenario {

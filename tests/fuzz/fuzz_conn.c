@@ -7,7 +7,7 @@
  */
 #include "kit.h"
 
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 #include "model/view.h"
 #include "observe/probe.h"
 #include "record/event_json.h"

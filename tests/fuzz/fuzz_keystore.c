@@ -5,9 +5,9 @@
  */
 #include "kit.h"
 
-#include "kafka/jaas.h"
-#include "kafka/keystore.h"
-#include "kafka/scram.h"
+#include "kafka/security/jaas.h"
+#include "kafka/security/keystore.h"
+#include "kafka/security/scram.h"
 
 static void read_store(const uint8_t *data, size_t size, bool wants_key)
 {

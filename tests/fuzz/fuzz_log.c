@@ -5,7 +5,7 @@
 #include "kit.h"
 
 #include "docker/tar.h"
-#include "kafka/batches.h"
+#include "kafka/protocol/batches.h"
 
 struct seen {
 	int64_t ends_at; /* byte behind the last batch told */

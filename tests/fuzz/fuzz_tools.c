@@ -4,9 +4,9 @@
 #include "kit.h"
 
 #include "base/utf8.h"
-#include "predict/report/what_if_json.h"
 #include "predict/tool_output.h"
 #include "predict/what_if.h"
+#include "report/forecast/what_if_json.h"
 
 /* What is printed is the text of others, and must not command a terminal. */
 static void must_be_harmless(const struct strbuf *text)

@@ -1,7 +1,7 @@
 #include "base/mem.h"
-#include "kafka/api_groups.h"
-#include "kafka/api_partitions.h"
-#include "kafka/api_sasl.h"
+#include "kafka/protocol/api_groups.h"
+#include "kafka/protocol/api_partitions.h"
+#include "kafka/protocol/api_sasl.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -3,7 +3,7 @@
 #include "base/mem.h"
 #include "base/os.h"
 #include "cluster/cluster_ops.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 
 #include <netinet/in.h>
 #include <pthread.h>

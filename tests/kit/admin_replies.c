@@ -1,7 +1,7 @@
 /* What the listeners of admin_kit.h answer. */
 #include "admin_kit.h"
 
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 #include "replies.h"
 
 static void put_str_ids(struct strbuf *b, const char *digits)

@@ -1,8 +1,8 @@
 #include "batch_kit.h"
 
 #include "base/crc32c.h"
-#include "kafka/batches.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/batches.h"
+#include "kafka/protocol/wire.h"
 
 void batch_kit_add(struct strbuf *segment, int64_t base, int32_t records, int32_t epoch,
 		   const char *payload)

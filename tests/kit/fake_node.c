@@ -4,7 +4,7 @@
 #include "base/os.h"
 #include "base/strbuf.h"
 #include "fake_topics.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 #include "replies.h"
 
 #include <netinet/in.h>

@@ -10,7 +10,7 @@
 
 #include "base/strbuf.h"
 #include "fake_node.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 
 /* The topic of the first partition told, with all of its partitions. */
 void fake_put_metadata(struct strbuf *b, const struct fake_words *w);

@@ -1,7 +1,7 @@
 #include "node.h"
 
 #include "base/os.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 #include "unit.h"
 
 #include <netinet/in.h>

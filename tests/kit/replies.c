@@ -1,6 +1,6 @@
 #include "replies.h"
 
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 
 bool make_from_the_future;
 

@@ -5,7 +5,7 @@
 #define TESTS_REPLIES_H
 
 #include "base/strbuf.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 
 /* Structs end with tagged fields nobody knows yet, instead of none. */
 extern bool make_from_the_future;

@@ -1,6 +1,6 @@
 #include "replies_faults.h"
 
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 #include "replies.h"
 
 static void put_tags(struct strbuf *b)

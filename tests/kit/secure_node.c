@@ -2,7 +2,7 @@
 
 #include "base/clock.h"
 #include "base/mem.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 #include "security_kit.h"
 #include "unit.h"
 

@@ -7,7 +7,7 @@
 #include "fake_kernel.h"
 #include "fault/action.h"
 #include "fault/heal.h"
-#include "run/timed.h"
+#include "run/undo_timers.h"
 #include "scenario/scenario.h"
 #include "unit.h"
 

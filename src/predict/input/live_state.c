@@ -3,7 +3,7 @@
 #include "admin/node_description.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "kafka/client_properties.h"
+#include "kafka/security/client_properties.h"
 
 /* For people: what could not be read, and why. */
 static void live_state_assume(struct live_state *s, const char *what,

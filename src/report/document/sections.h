@@ -40,7 +40,7 @@ void write_expectations(struct writer *w);
 void write_conclusions(struct writer *w);
 void write_appendix(struct writer *w);
 
-/* seen.c: parts of a phase's own section, which answers use as well. */
+/* observations.c: parts of a phase's own section, which answers use as well. */
 void write_seen(struct writer *w, size_t phase);
 void write_leaders(struct writer *w, size_t topic, struct span s);
 /* A sentence if there was no controller at the end of the phase, because then no ISR can change. */

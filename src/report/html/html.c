@@ -3,7 +3,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/utf8.h"
-#include "report/plain.h"
+#include "report/escape.h"
 #include "report/sentences.h"
 
 /* How an ASCII character is written; NULL: as it is. */

@@ -24,7 +24,7 @@ const char *page_phrase(const struct page *p, enum msg_id id);
 #define W(p, id) page_phrase(p, MSG_PAGE_##id)
 const char *page_message(const struct page *p, const struct message *m);
 
-/* Appends markup; its values are escaped, within an attribute's quotes, too (escape_vaddf() in report/plain.h). */
+/* Appends markup; its values are escaped, within an attribute's quotes, too (escape_vaddf() in report/escape.h). */
 void html_write(const struct page *p, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* <tag class="class">text</tag>; class NULL: none. */

@@ -1,7 +1,7 @@
 /* Finding the engine, agreeing on a version, and what is said when it does not work. */
 #include "docker/containers.h"
 #include "docker/engine.h"
-#include "docker/inside.h"
+#include "docker/exec.h"
 #include "fake_engine.h"
 #include "scratch.h"
 #include "unit.h"

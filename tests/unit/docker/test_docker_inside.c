@@ -1,8 +1,8 @@
 /* What is inside containers, images and the engine's lists, against canned replies. */
 #include "base/mem.h"
 #include "docker/containers.h"
+#include "docker/exec.h"
 #include "docker/images.h"
-#include "docker/inside.h"
 #include "docker/tar.h"
 #include "docker/volumes.h"
 #include "fake_engine.h"

@@ -1,7 +1,7 @@
 /* What a Compose file can say of containers and networks, as the engine is told it. */
 #include "base/mem.h"
 #include "docker/containers.h"
-#include "docker/inside.h"
+#include "docker/exec.h"
 #include "fake_engine.h"
 #include "unit.h"
 

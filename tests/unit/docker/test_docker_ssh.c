@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/os.h"
 #include "docker/containers.h"
-#include "docker/inside.h"
+#include "docker/exec.h"
 #include "docker/streams.h"
 #include "fake_engine.h"
 #include "proc.h"

@@ -1,8 +1,8 @@
 /* Requests against byte vectors (all but the last made by another implementation). */
 #include "base/mem.h"
-#include "kafka/api_cluster.h"
-#include "kafka/api_partitions.h"
-#include "kafka/api_topics.h"
+#include "kafka/protocol/api_cluster.h"
+#include "kafka/protocol/api_partitions.h"
+#include "kafka/protocol/api_topics.h"
 #include "unit.h"
 
 /* ---- requests --------------------------------------------------------------------------- */

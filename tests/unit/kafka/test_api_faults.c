@@ -1,9 +1,9 @@
 /* What faults ask and tell: requests against byte vectors made by another implementation; replies
  * read, cut at every byte, and with fields of later versions. */
 #include "base/mem.h"
-#include "kafka/api_groups.h"
-#include "kafka/api_partitions.h"
-#include "kafka/api_topics.h"
+#include "kafka/protocol/api_groups.h"
+#include "kafka/protocol/api_partitions.h"
+#include "kafka/protocol/api_topics.h"
 #include "replies.h"
 #include "replies_faults.h"
 #include "unit.h"

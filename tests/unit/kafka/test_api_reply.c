@@ -1,8 +1,8 @@
 /* Replies built by hand, read; then cut at every byte, and with fields of later versions. */
 #include "base/mem.h"
-#include "kafka/api_cluster.h"
-#include "kafka/api_partitions.h"
-#include "kafka/api_topics.h"
+#include "kafka/protocol/api_cluster.h"
+#include "kafka/protocol/api_partitions.h"
+#include "kafka/protocol/api_topics.h"
 #include "replies.h"
 #include "unit.h"
 

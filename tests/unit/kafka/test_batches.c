@@ -2,7 +2,7 @@
 #include "base/crc32c.h"
 #include "base/mem.h"
 #include "batch_kit.h"
-#include "kafka/batches.h"
+#include "kafka/protocol/batches.h"
 #include "unit.h"
 
 static struct strbuf segment;

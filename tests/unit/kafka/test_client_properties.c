@@ -1,10 +1,10 @@
-/* kafka/client_properties.h: client.properties as people write them, and a broker's settings. */
-#include "kafka/client_properties.h"
+/* kafka/security/client_properties.h: client.properties as people write them, and a broker's settings. */
+#include "kafka/security/client_properties.h"
 
 #include "base/mem.h"
 #include "base/properties.h"
-#include "kafka/client.h"
-#include "kafka/client_conf.h"
+#include "kafka/client/client.h"
+#include "kafka/client/conf.h"
 #include "security_kit.h"
 #include "unit.h"
 

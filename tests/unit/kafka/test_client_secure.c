@@ -1,9 +1,9 @@
 /* With the same properties, librdkafka accepts and refuses the same nodes as kchaos's own connections. */
 #include "base/mem.h"
 #include "base/properties.h"
-#include "kafka/call.h"
-#include "kafka/client_conf.h"
-#include "kafka/client_properties.h"
+#include "kafka/client/call.h"
+#include "kafka/client/conf.h"
+#include "kafka/security/client_properties.h"
 #include "model/topology.h"
 #include "secure_node.h"
 #include "security_kit.h"

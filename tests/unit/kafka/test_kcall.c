@@ -1,4 +1,4 @@
-#include "kafka/call.h"
+#include "kafka/client/call.h"
 #include "node.h"
 #include "unit.h"
 

@@ -1,4 +1,4 @@
-#include "kafka/conn.h"
+#include "kafka/client/conn.h"
 #include "node.h"
 #include "unit.h"
 

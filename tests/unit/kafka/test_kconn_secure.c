@@ -1,8 +1,8 @@
-/* kafka/conn.h with TLS and logins, against nodes of the test; kafka/scram.h by the RFC's example. */
+/* kafka/client/conn.h with TLS and logins, against nodes of the test; kafka/security/scram.h by the RFC's example. */
 #include "base/clock.h"
 #include "base/mem.h"
-#include "kafka/call.h"
-#include "kafka/scram.h"
+#include "kafka/client/call.h"
+#include "kafka/security/scram.h"
 #include "secure_node.h"
 #include "security_kit.h"
 #include "unit.h"

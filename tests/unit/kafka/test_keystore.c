@@ -1,5 +1,5 @@
-/* kafka/keystore.h: stores as keytool and openssl write them, and broken ones. */
-#include "kafka/keystore.h"
+/* kafka/security/keystore.h: stores as keytool and openssl write them, and broken ones. */
+#include "kafka/security/keystore.h"
 
 #include "base/file.h"
 #include "security_kit.h"

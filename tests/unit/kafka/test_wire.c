@@ -1,5 +1,5 @@
 #include "base/mem.h"
-#include "kafka/wire.h"
+#include "kafka/protocol/wire.h"
 #include "unit.h"
 
 static char *hex(const struct strbuf *b)

@@ -1,6 +1,6 @@
 /* Producing workloads against the mock cluster: rows are exact whatever the brokers do. */
 #include "base/mem.h"
-#include "kafka/client.h"
+#include "kafka/client/client.h"
 #include "test_load_bench.h"
 #include "unit.h"
 

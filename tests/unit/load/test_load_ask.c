@@ -1,7 +1,7 @@
 /* Asking workloads against nodes of canned answers, and new clients against the mock cluster. */
 #include "base/mem.h"
 #include "fake_node.h"
-#include "kafka/api_key.h"
+#include "kafka/protocol/api_key.h"
 #include "test_load_bench.h"
 #include "unit.h"
 

@@ -1,6 +1,6 @@
 /* Consuming workloads and the reading back at the end, against the mock cluster. */
 #include "base/mem.h"
-#include "kafka/client_producer.h"
+#include "kafka/client/producer.h"
 #include "test_load_bench.h"
 #include "unit.h"
 

@@ -2,7 +2,7 @@
 
 #include "base/mem.h"
 #include "fake_node.h"
-#include "kafka/api_key.h"
+#include "kafka/protocol/api_key.h"
 #include "record_kit.h"
 #include "unit.h"
 

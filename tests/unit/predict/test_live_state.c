@@ -2,7 +2,7 @@
  * timeouts at the address that it advertises. */
 #include "base/mem.h"
 #include "fake_node.h"
-#include "kafka/api_key.h"
+#include "kafka/protocol/api_key.h"
 #include "predict/input/live_state.h"
 #include "unit.h"
 

@@ -1,5 +1,5 @@
 /* Runs held against each other: hand-made findings of two, the second one changed. */
-#include "report/compare.h"
+#include "report/compare/compare.h"
 #include "report_kit.h"
 #include "unit.h"
 

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "record/description_json.h"
 #include "record_kit.h"
-#include "report/describe.h"
+#include "report/text/describe.h"
 #include "unit.h"
 
 #define PATIENCE (10 * NS_PER_S)

@@ -1,5 +1,5 @@
 /* How far a share or a percentile of one run may be off. */
-#include "report/interval.h"
+#include "report/compare/interval.h"
 #include "unit.h"
 
 #include <math.h>

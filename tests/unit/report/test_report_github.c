@@ -3,7 +3,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "cli/github.h"
-#include "report/github.h"
+#include "report/ci/github.h"
 #include "report_kit.h"
 #include "scratch.h"
 #include "unit.h"

@@ -1,4 +1,4 @@
-#include "report/plain.h"
+#include "report/escape.h"
 #include "report/report.h"
 #include "report_kit.h"
 #include "unit.h"

@@ -1,6 +1,6 @@
 #include "base/mem.h"
 #include "base/rng.h"
-#include "report/char_timeline.h"
+#include "report/text/char_timeline.h"
 #include "report_kit.h"
 #include "unit.h"
 

@@ -1,6 +1,6 @@
 #include "base/strbuf.h"
 #include "report/sentences.h"
-#include "report/text.h"
+#include "report/text/text.h"
 #include "report_kit.h"
 #include "unit.h"
 

@@ -1,4 +1,4 @@
-#include "run/settling.h"
+#include "run/warmup.h"
 #include "test_analyse_run.h"
 #include "unit.h"
 

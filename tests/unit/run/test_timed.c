@@ -1,4 +1,4 @@
-#include "run/timed.h"
+#include "run/undo_timers.h"
 #include "test_fault_world.h"
 #include "unit.h"
 

@@ -1,7 +1,7 @@
-/* kafka/client*.h: properties before a run; producer and consumer against the mock cluster. */
+/* kafka/client/: properties before a run; producer and consumer against the mock cluster. */
 #include "base/mem.h"
-#include "kafka/client_consumer.h"
-#include "kafka/client_producer.h"
+#include "kafka/client/consumer.h"
+#include "kafka/client/producer.h"
 #include "test_client_mock.h"
 #include "unit.h"
 

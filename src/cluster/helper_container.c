@@ -1,0 +1,273 @@
+/* helper_container.c - runs commands in the containers of nodes, and scripts in helper containers. */
+#include <inttypes.h>
+
+#include "base/format.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/rng.h"
+#include "cluster/docker_cluster.h"
+#include "cluster/helper_image.h"
+#include "cluster/labels.h"
+
+/* ---- a command in the container ---- */
+
+enum {
+	GRACE_S = 2,    /* between the signals with which timeout(1) ends the command */
+	LATE_MS = 5000, /* on top, until what ends it is itself given up */
+};
+
+/* A command under way. */
+struct exec_command {
+	const char *const *argv;
+	int64_t timeout_s;
+	struct exec_spec spec;
+	struct exec_result result;
+};
+
+static void add_argv(struct exec_command *k)
+{
+	for (const char *const *a = k->argv; *a; a++)
+		text_list_add(&k->spec.cmd, *a);
+}
+
+/* The engine does not end a command: timeout(1) in the container does. */
+static void limit_time(struct exec_command *k)
+{
+	text_list_add(&k->spec.cmd, "timeout");
+	text_list_add(&k->spec.cmd, "-k");
+	text_list_take(&k->spec.cmd, xasprintf("%d", GRACE_S));
+	text_list_take(&k->spec.cmd, xasprintf("%" PRId64, k->timeout_s));
+}
+
+static int exec_command_run_once(struct exec_command *k, struct engine *en,
+				 const struct node *n, struct err *e)
+{
+	enum engine_result result;
+
+	k->spec.called = k->argv[0];
+	k->spec.mixes = true;
+	k->spec.max_output = HELP_OUTPUT_MAX;
+	k->spec.timeout_ms = (k->timeout_s + GRACE_S) * 1000 + LATE_MS;
+	result = container_exec(en, n->container, &k->spec, &k->result, e);
+	text_list_release(&k->spec.cmd);
+	return docker_result_to_rc(result, n, e);
+}
+
+/* The engine's words for a program that is not in the image: then it goes without. */
+static bool lacks_timeout(const struct exec_command *k)
+{
+	return (k->result.exit_code == 126 || k->result.exit_code == 127) &&
+	       strstr(strbuf_text(&k->result.out), "exec: \"timeout\"");
+}
+
+/* Ended by a signal, or by the timeout as coreutils report it. */
+static bool was_ended(const struct exec_command *k)
+{
+	int code = k->result.exit_code;
+
+	return code == 124 || code == 137 || code == 143;
+}
+
+static int exec_command_run(struct exec_command *k, struct engine *en,
+			    const struct node *n, struct err *e)
+{
+	struct clock clock;
+
+	clock_start(&clock);
+	limit_time(k);
+	add_argv(k);
+	if (exec_command_run_once(k, en, n, e) < 0)
+		return -1;
+	if (lacks_timeout(k)) {
+		exec_result_release(&k->result);
+		add_argv(k);
+		if (exec_command_run_once(k, en, n, e) < 0)
+			return -1;
+	}
+	if (was_ended(k) && clock_now(&clock) >= k->timeout_s * NS_PER_S)
+		return err_set(e, CODE_HELPER_FAILED,
+			       "'%s' has not come to its end within %lld s and was ended",
+			       k->argv[0], (long long)k->timeout_s);
+	return 0;
+}
+
+int docker_exec(struct cluster *c, const struct node *n, const char *const *argv,
+		int64_t timeout_ns, int *out_exit_code, struct strbuf *out, struct err *e)
+{
+	struct engine *en = docker_take(c, n, e);
+	struct exec_command k = {.argv = argv, .timeout_s = HELP_TIMEOUT_S};
+	int rc = -1;
+
+	if (timeout_ns > 0)
+		k.timeout_s = (timeout_ns + NS_PER_S - 1) / NS_PER_S;
+	if (en)
+		rc = exec_command_run(&k, en, n, e);
+	if (rc == 0) {
+		*out_exit_code = k.result.exit_code;
+		strbuf_add(out, strbuf_text(&k.result.out), k.result.out.len);
+	}
+	exec_result_release(&k.result);
+	return docker_put(c, n, en, "run a command in", rc, e);
+}
+
+int docker_read_dir(struct cluster *c, const struct node *n, const char *dir,
+		    node_file_fn *file, node_bytes_fn *bytes, void *arg, struct err *e)
+{
+	struct engine *en = docker_take(c, n, e);
+	enum engine_result result = ENGINE_FAILED;
+
+	if (en)
+		result = container_read_dir(en, n->container, dir, file, bytes, arg, e);
+	if (result == ENGINE_GONE)
+		(void)err_set(e, CODE_NODE_FOLDER, "there is no '%s' in container '%s'",
+			      dir, n->container);
+	return docker_put(c, n, en, "read a directory of", result == ENGINE_DONE ? 0 : -1,
+			  e);
+}
+
+/* ---- a container beside it ---- */
+
+/* A helper under way. */
+struct helper {
+	struct docker_cluster *cluster;
+	const struct node *node;
+	const struct helper_job *job;
+	struct engine *en;
+	struct container_spec spec;
+};
+
+static void helper_append_words(struct text_list *to, const char *words)
+{
+	while (words && *words) {
+		size_t n = strcspn(words, " ");
+
+		if (n > 0)
+			text_list_take(to, xstrndup(words, n));
+		words += n + (words[n] == ' ');
+	}
+}
+
+static void put_rights(struct helper *h)
+{
+	struct container_spec *s = &h->spec;
+
+	text_list_add(&s->cap_drop, "ALL");
+	helper_append_words(&s->cap_add, h->job->caps);
+	if (text_list_has(&s->cap_add, "SYS_ADMIN")) /* it would be there for nothing */
+		text_list_add(&s->security_opt, "apparmor=unconfined");
+}
+
+static void helper_fill_spec(struct helper *h, char *take_image)
+{
+	const char *project = h->cluster->base.topology.project;
+	struct container_spec *s = &h->spec;
+
+	s->name = xasprintf("%s-helper-%08" PRIx32, project, (uint32_t)rng_fresh_seed());
+	s->image = take_image;
+	s->user = xstrdup("0");
+	text_list_add(&s->entrypoint, "sh");
+	text_list_add(&s->entrypoint, "-ec");
+	/* One stream, so that the two outputs stay in the order they were written in. */
+	text_list_take(&s->entrypoint, xasprintf("exec 2>&1; %s", h->job->script));
+	s->network_mode = h->job->in_network
+				  ? xasprintf("container:%s", h->node->container)
+				  : xstrdup("none");
+	if (h->job->with_volumes)
+		text_list_add(&s->volumes_from, h->node->container);
+	s->log_driver = xstrdup(
+		"json-file"); /* whatever the engine's default: it is read */
+	text_list_add(&s->health.test, "NONE");
+	put_rights(h);
+	labels_beside(project, "helper", h->cluster->opts.run_id, NULL, &s->labels);
+}
+
+static int helper_wait(struct helper *h, const char *id, int *out_exit_code,
+		       struct err *e)
+{
+	int64_t timeout_ns = h->job->timeout_ns ? h->job->timeout_ns
+						: HELP_TIMEOUT_S * NS_PER_S;
+	enum engine_result result = container_wait(h->en, id, timeout_ns / NS_PER_MS,
+						   out_exit_code, e);
+
+	if (result == ENGINE_TIMED_OUT)
+		return err_set(e, CODE_HELPER_FAILED,
+			       "it has not come to its end within %s and was ended",
+			       DURATION_TEXT(timeout_ns));
+	if (result == ENGINE_GONE)
+		return err_set(e, CODE_HELPER_FAILED, "somebody removed it while it ran");
+	return result == ENGINE_FAILED ? -1 : 0;
+}
+
+static int helper_run_container(struct helper *h, const char *id, int *out_exit_code,
+				struct strbuf *out, struct err *e)
+{
+	struct logs_query all = {0};
+	enum engine_result result;
+
+	if (container_start(h->en, id, e) == ENGINE_FAILED ||
+	    helper_wait(h, id, out_exit_code, e) < 0)
+		return -1;
+	strbuf_limit(out, HELP_OUTPUT_MAX);
+	result = container_logs(h->en, id, &all, log_line_append, out, e);
+	if (result == ENGINE_GONE)
+		return err_set(e, CODE_HELPER_FAILED,
+			       "somebody removed it before its end");
+	if (result == ENGINE_FAILED)
+		return -1;
+	if (out->overflow)
+		return err_set(e, CODE_HELPER_FAILED,
+			       "its output is longer than %d bytes", HELP_OUTPUT_MAX);
+	return 0;
+}
+
+/*
+ * Also if the script was ended by the cancel flag; and by its name, for the response with the
+ * id may have been lost. With its volumes: the image may bring some of its own. Those of the node are
+ * in use by it.
+ */
+static void helper_remove(struct helper *h, const char *name)
+{
+	struct err e = {0};
+
+	engine_set_cancel(h->en, NULL);
+	if (container_remove(h->en, name, true, true, &e) == ENGINE_FAILED)
+		log_warning(CODE_HELPER_STAYS, "cluster",
+			    "helper '%s' may stay until 'kchaos down %s': %s", name,
+			    h->cluster->base.topology.project, e.msg);
+}
+
+static int helper_run(struct helper *h, int *out_exit_code, struct strbuf *out,
+		      struct err *e)
+{
+	char *id = NULL, *image = helper_image_provide(h->cluster, h->en, e);
+	int rc;
+
+	if (!image)
+		return -1;
+	helper_fill_spec(h, image);
+	rc = container_create(h->en, &h->spec, &id, e);
+	if (rc == 0)
+		rc = helper_run_container(h, id, out_exit_code, out, e);
+	helper_remove(h, id ? id : h->spec.name);
+	free(id);
+	return rc;
+}
+
+int docker_help(struct cluster *c, const struct node *n, const struct helper_job *job,
+		int *out_exit_code, struct strbuf *out, struct err *e)
+{
+	struct helper h = {.cluster = docker_cluster_of(c), .node = n, .job = job};
+	struct strbuf output = STRBUF_INIT;
+	int rc = -1, exit_code = 0;
+
+	h.en = docker_take(c, n, e);
+	if (h.en)
+		rc = helper_run(&h, &exit_code, &output, e);
+	container_spec_release(&h.spec);
+	if (rc == 0) {
+		*out_exit_code = exit_code;
+		strbuf_add(out, strbuf_text(&output), output.len);
+	}
+	strbuf_release(&output);
+	return docker_put(c, n, h.en, "run a helper beside", rc, e);
+}

@@ -1,0 +1,91 @@
+/*
+ * consumer.h - one librdkafka consumer: with assigned partitions, or in a group.
+ *
+ * With assigned partitions no group coordinator is involved at all (librdkafka's plain consumer),
+ * so such a workload measures fetching and nothing else.
+ *
+ * Owner: the thread that polls; all calls from that thread, the callbacks run inside
+ * kconsumer_poll(). A message is borrowed until the next poll.
+ * Fails: kconsumer_new() and _assign() with struct err; later trouble comes out of poll.
+ */
+#ifndef KAFKA_CLIENT_CONSUMER_H
+#define KAFKA_CLIENT_CONSUMER_H
+
+#include "base/strbuf.h"
+#include "kafka/client/client.h"
+
+/* `n` partitions given to or taken from a group member; `text` is "payments/0,1" or "nothing". */
+typedef void rebalance_fn(void *arg, bool assigned, int n, const char *text);
+
+struct kconsumer_params {
+	const struct topology *cluster; /* borrowed; NULL: contacts no broker, to check */
+	const char *topic;
+	const char *group; /* NULL: partitions are assigned by kconsumer_assign */
+	bool is_reader;    /* reports the end of a partition: KPOLL_END */
+	const struct params *config; /* the user's properties, or NULL */
+	rebalance_fn *on_rebalance;  /* group only; or NULL */
+	client_error_fn *on_error;   /* or NULL */
+	void *arg;                   /* of both */
+};
+
+struct kconsumer;
+
+/* Returns at once; a group member starts joining. */
+struct kconsumer *kconsumer_new(const struct kconsumer_params *p, struct err *e);
+/* Commits and leaves the group, so that the group can be deleted at once and not only when the session has expired. Waits
+ * for at most `timeout_ms`, because in an outage no coordinator may respond. The callbacks are not called any more. */
+void kconsumer_leave(struct kconsumer *c, int timeout_ms);
+/* Appends what it reads now, as rebalance_fn gets it: "payments/0,1" or "nothing". Returns the number of
+ * partitions. */
+int kconsumer_assignment(struct kconsumer *c, struct strbuf *out);
+/* Does not leave the group, which could hang in an outage. Takes NULL. */
+void kconsumer_free(struct kconsumer *c);
+
+enum { KOFFSET_BEGIN = -2 }; /* the first offset there is */
+
+/* Adds a partition, read from `offset` on; a partition already read starts over there. */
+int kconsumer_assign(struct kconsumer *c, int32_t partition, int64_t offset,
+		     struct err *e);
+
+struct kmessage {
+	int32_t partition;
+	int64_t offset;
+	const void *value;
+	size_t value_len;
+};
+
+enum kpoll {
+	KPOLL_NOTHING,
+	KPOLL_MESSAGE,
+	KPOLL_END,   /* reader: caught up; `partition`, and `offset` would be the next */
+	KPOLL_ERROR, /* *out_error; `partition` is -1 if it concerns none */
+};
+
+/* One at a time. */
+enum kpoll kconsumer_poll(struct kconsumer *c, int timeout_ms, struct kmessage *out,
+			  int *out_error);
+
+/* What arrives within `timeout_ms`, at most KREAD_MOST of it, in one go; assigned partitions only. `m` and
+ * `error` as kconsumer_poll() gives them; borrowed until `fn` returns. Returns how many. */
+enum { KREAD_MOST = 2000 };
+typedef void kread_fn(void *arg, enum kpoll what, const struct kmessage *m, int error);
+size_t kconsumer_read(struct kconsumer *c, int timeout_ms, kread_fn *fn, void *arg);
+
+/* The high watermark in the last response for the partition; -1: none yet. */
+int64_t kconsumer_high_watermark(struct kconsumer *c, int32_t partition);
+
+/* Asks the leaders for the high watermarks of the first `n` partitions; out[i]: -1: unknown, also while a new leader does
+ * not know it yet. Waits up to `timeout_ms`. */
+void kconsumer_ask_high_watermarks(struct kconsumer *c, int n, int timeout_ms,
+				   int64_t *out);
+
+/*
+ * The offsets that a group has committed; out[i]: of partition i, -1: none. Waits for transactions that are being
+ * committed. Uses a client of its own. Threads: any. Fails: -1 with the error of the coordinator, or if it does not
+ * respond in time.
+ */
+int client_committed_offsets(const struct topology *cluster, const char *group,
+			     const char *topic, int partitions, int timeout_ms,
+			     int64_t *out, struct err *e);
+
+#endif

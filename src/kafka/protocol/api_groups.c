@@ -1,0 +1,200 @@
+#include "kafka/protocol/api_groups.h"
+
+/* For responses that are read into an int16_t. */
+struct error_only {
+	int16_t error;
+};
+
+/* ---- FindCoordinator, DeleteGroups ---- */
+
+static const struct response_field coordinator_fields[] = {
+	FIELD_SKIP(TEXT), /* group */
+	FIELD(coordinator_view, node),
+	FIELD_SKIP(TEXT),  /* host: the topology has the addresses */
+	FIELD_SKIP(INT32), /* port */
+	FIELD(coordinator_view, error),
+	FIELD_OR_NULL(coordinator_view, message),
+	FIELD_END};
+static const struct response_field find_coordinator_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(coordinator_fields), FIELD_END};
+
+static void coordinator_view_check(void *read, UNUSED struct wire_reader *r)
+{
+	struct coordinator_view *v = read;
+
+	if (v->error)
+		v->node = -1;
+}
+
+const struct response find_coordinator_response = {
+	.api = KAPI_FIND_COORDINATOR,
+	.bytes = sizeof(struct coordinator_view),
+	.fields = find_coordinator_fields,
+	.empty = &(const struct coordinator_view){.node = -1},
+	.check = coordinator_view_check};
+
+void find_coordinator_request(struct strbuf *body, const char *group)
+{
+	wire_put_i8(body, 0); /* CoordinatorType.GROUP */
+	wire_put_count(body, 1);
+	wire_put_str(body, group);
+	wire_put_no_tags(body);
+}
+
+static const struct response_field deleted_group_fields[] = {
+	FIELD_SKIP(TEXT), FIELD(error_only, error), FIELD_END};
+static const struct response_field delete_groups_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(deleted_group_fields), FIELD_END};
+const struct response delete_groups_response = RESPONSE(DELETE_GROUPS, error_only,
+							delete_groups_fields);
+
+void delete_groups_request(struct strbuf *body, const char *group)
+{
+	wire_put_count(body, 1);
+	wire_put_str(body, group);
+	wire_put_no_tags(body);
+}
+
+/* ---- JoinGroup, SyncGroup, LeaveGroup ---- */
+
+static const struct response_field member_fields[] = {FIELD_SKIP(TEXT), /* name */
+						      FIELD_SKIP(TEXT), /* instance */
+						      FIELD_SKIP(TEXT), /* metadata */
+						      FIELD_END};
+static const struct response_field join_group_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD(joined, error),
+	FIELD(joined, generation),
+	FIELD_SKIP(TEXT), /* protocol */
+	FIELD_SKIP(TEXT), /* leader */
+	FIELD(joined, member),
+	FIELD_SKIP_LIST(0, member_fields),
+	FIELD_END};
+const struct response join_group_response = {
+	.api = KAPI_JOIN_GROUP,
+	.bytes = sizeof(struct joined),
+	.fields = join_group_fields,
+	.empty = &(const struct joined){.generation = -1}};
+
+void join_group_request(struct strbuf *body, const struct join *j)
+{
+	wire_put_str(body, j->group);
+	wire_put_i32(body, j->session_timeout_ms);
+	wire_put_i32(body, j->rebalance_timeout_ms);
+	wire_put_str(body, j->member);
+	wire_put_str(body, NULL); /* instance */
+	wire_put_str(
+		body,
+		"kchaos"); /* protocol type; the coordinator would parse the metadata of "consumer" */
+	wire_put_count(body, 1);
+	wire_put_str(body, "ask"); /* protocol */
+	wire_put_str(body, "");    /* metadata */
+	wire_put_no_tags(body);
+	wire_put_no_tags(body);
+}
+
+static const struct response_field sync_group_fields[] = {
+	FIELD_SKIP(INT32),                          /* throttle time */
+	FIELD(error_only, error), FIELD_SKIP(TEXT), /* assignment */
+	FIELD_END};
+const struct response sync_group_response = RESPONSE(SYNC_GROUP, error_only,
+						     sync_group_fields);
+
+void sync_group_request(struct strbuf *body, const char *group, int32_t generation,
+			const char *member)
+{
+	wire_put_str(body, group);
+	wire_put_i32(body, generation);
+	wire_put_str(body, member);
+	wire_put_str(body, NULL); /* instance */
+	wire_put_count(body, 1);
+	wire_put_str(body, member);
+	wire_put_str(body, ""); /* assignment */
+	wire_put_no_tags(body);
+	wire_put_no_tags(body);
+}
+
+void leave_group_request(struct strbuf *body, const char *group, const char *member)
+{
+	wire_put_str(body, group);
+	wire_put_count(body, 1);
+	wire_put_str(body, member);
+	wire_put_str(body, NULL); /* instance */
+	wire_put_no_tags(body);
+	wire_put_no_tags(body);
+}
+
+/* ---- OffsetCommit, OffsetFetch ---- */
+
+static const struct response_field commit_partition_fields[] = {
+	FIELD_SKIP(INT32), FIELD(error_only, error), FIELD_END};
+static const struct response_field commit_topic_fields[] = {
+	FIELD_SKIP(TEXT), FIELD_ONE(commit_partition_fields), FIELD_END};
+static const struct response_field offset_commit_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(commit_topic_fields), FIELD_END};
+const struct response offset_commit_response = RESPONSE(OFFSET_COMMIT, error_only,
+							offset_commit_fields);
+
+void offset_commit_request(struct strbuf *body, const struct commit *c)
+{
+	wire_put_str(body, c->group);
+	wire_put_i32(body, c->generation);
+	wire_put_str(body, c->member);
+	wire_put_str(body, NULL); /* instance */
+	wire_put_count(body, 1);
+	wire_put_str(body, c->topic);
+	wire_put_count(body, 1);
+	wire_put_i32(body, c->partition);
+	wire_put_i64(body, c->offset);
+	wire_put_i32(body, -1);   /* leader epoch: unknown */
+	wire_put_str(body, NULL); /* metadata */
+	wire_put_no_tags(body);
+	wire_put_no_tags(body);
+	wire_put_no_tags(body);
+}
+
+static const struct response_field committed_partition_fields[] = {
+	FIELD(committed, partition),
+	FIELD(committed, offset),
+	FIELD_SKIP(INT32), /* leader epoch */
+	FIELD_SKIP(TEXT),  /* metadata */
+	FIELD(committed, error),
+	FIELD_END};
+static const struct response_field committed_topic_fields[] = {
+	FIELD_SKIP(TEXT), FIELD_ONE(committed_partition_fields), FIELD_END};
+static const struct response_field offset_fetch_fields[] = {
+	FIELD_SKIP(INT32),                         /* throttle time */
+	FIELD_AT_MOST_ONE(committed_topic_fields), /* none if the group has an error */
+	FIELD(committed, error), FIELD_END};
+
+static void committed_check(void *read, struct wire_reader *r)
+{
+	struct committed *c = read;
+
+	r->bad = c->partition < 0 && !c->error; /* neither an offset nor a reason */
+	if (c->error)
+		c->offset = -1;
+}
+
+const struct response offset_fetch_response = {
+	.api = KAPI_OFFSET_FETCH,
+	.bytes = sizeof(struct committed),
+	.fields = offset_fetch_fields,
+	.empty = &(const struct committed){.partition = -1, .offset = -1},
+	.check = committed_check};
+
+void offset_fetch_request(struct strbuf *body, const char *group, const char *topic,
+			  int32_t partition)
+{
+	wire_put_str(body, group);
+	wire_put_count(body, 1);
+	wire_put_str(body, topic);
+	wire_put_count(body, 1);
+	wire_put_i32(body, partition);
+	wire_put_no_tags(body);
+	wire_put_bool(body, false); /* also while a transaction is open */
+	wire_put_no_tags(body);
+}

@@ -1,0 +1,51 @@
+#include "kafka/protocol/api_key.h"
+
+#include "model/kafka_error.h"
+
+static const struct kapi_row apis[] = {
+	/* Fetch only as the read-only quorum probe, which needs topic ids: v13. */
+	{"Fetch", KAPI_FETCH, 12, 13, 13},
+	{"ListOffsets", KAPI_LIST_OFFSETS, 6, 7, 7},
+	{"Metadata", KAPI_METADATA, 9, 12, 12},
+	{"OffsetCommit", KAPI_OFFSET_COMMIT, 8, 8, 8},
+	{"OffsetFetch", KAPI_OFFSET_FETCH, 6, 7, 7},
+	{"FindCoordinator", KAPI_FIND_COORDINATOR, 3, 4, 4},
+	{"JoinGroup", KAPI_JOIN_GROUP, 6, 6, 6},
+	{"LeaveGroup", KAPI_LEAVE_GROUP, 4, 4, 4},
+	{"SyncGroup", KAPI_SYNC_GROUP, 4, 4, 4},
+	/* Never flexible. */
+	{"SaslHandshake", KAPI_SASL_HANDSHAKE, INT16_MAX, 1, 1},
+	{"ApiVersions", KAPI_API_VERSIONS, 3, 0, 3},
+	{"CreateTopics", KAPI_CREATE_TOPICS, 5, 5, 7},
+	{"DeleteTopics", KAPI_DELETE_TOPICS, 4, 6, 6},
+	{"DescribeConfigs", KAPI_DESCRIBE_CONFIGS, 4, 4, 4},
+	{"DescribeLogDirs", KAPI_DESCRIBE_LOG_DIRS, 2, 2, 4},
+	{"SaslAuthenticate", KAPI_SASL_AUTHENTICATE, 2, 2, 2},
+	{"DeleteGroups", KAPI_DELETE_GROUPS, 2, 2, 2},
+	{"ElectLeaders", KAPI_ELECT_LEADERS, 2, 2, 2},
+	{"IncrementalAlterConfigs", KAPI_INCREMENTAL_ALTER_CONFIGS, 1, 1, 1},
+	{"AlterPartitionReassignments", KAPI_ALTER_PARTITION_REASSIGNMENTS, 0, 0, 0},
+	{"ListPartitionReassignments", KAPI_LIST_PARTITION_REASSIGNMENTS, 0, 0, 0},
+	{"DescribeQuorum", KAPI_DESCRIBE_QUORUM, 0, 0, 2},
+	{"DescribeCluster", KAPI_DESCRIBE_CLUSTER, 0, 0, 2},
+	{"DescribeTopicPartitions", KAPI_DESCRIBE_TOPIC_PARTITIONS, 0, 0, 0},
+};
+
+const struct kapi_row *kapi_row(enum kapi api)
+{
+	for (size_t i = 0; i < ARRAY_LEN(apis); i++)
+		if (apis[i].api == api)
+			return &apis[i];
+	abort(); /* a defect of kchaos */
+}
+
+char *kerr_text(char *buf, size_t cap, int code)
+{
+	const struct kafka_error *row = kafka_error_find(code);
+
+	if (row->code == code)
+		(void)snprintf(buf, cap, "%s", row->name);
+	else
+		(void)snprintf(buf, cap, "error %d", code);
+	return buf;
+}

@@ -1,0 +1,295 @@
+#include "kafka/protocol/api_topics.h"
+
+#include "base/mem.h"
+
+/* ---- Metadata, DescribeTopicPartitions ---- */
+
+#define PARTITION_FIELDS                                                   \
+	FIELD(partition_row, error), FIELD(partition_row, index),          \
+		FIELD(partition_row, leader), FIELD(partition_row, epoch), \
+		FIELD(partition_row, replicas), FIELD(partition_row, isr)
+#define TOPIC_FIELDS(partitions_fields)                                             \
+	FIELD(topic_row, error), FIELD_AS(FIELD_TEXT_OR_EMPTY, 0, topic_row, name), \
+		FIELD(topic_row, id), FIELD(topic_row, is_internal),                \
+		FIELD_LIST(topic_row, partitions, n_partitions, partitions_fields), \
+		FIELD_SKIP(INT32) /* authorized operations */
+
+static const struct response_field partition_fields[] = {
+	PARTITION_FIELDS, FIELD(partition_row, offline), FIELD_END};
+static const struct response_field topic_fields[] = {TOPIC_FIELDS(partition_fields),
+						     FIELD_END};
+static const struct response_field metadata_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_LIST(metadata_view, brokers.rows, brokers.len, node_fields),
+	FIELD_OR_NULL(metadata_view, cluster_id),
+	FIELD_SKIP(INT32), /* "controller": a random broker in KRaft */
+	FIELD_LIST(metadata_view, topics.rows, topics.len, topic_fields),
+	FIELD_END};
+const struct response metadata_response = RESPONSE(METADATA, metadata_view,
+						   metadata_fields);
+
+static const struct response_field described_partition_fields[] = {
+	PARTITION_FIELDS, FIELD(partition_row, elr), FIELD(partition_row, last_known_elr),
+	FIELD(partition_row, offline), FIELD_END};
+static const struct response_field described_topic_fields[] = {
+	TOPIC_FIELDS(described_partition_fields), FIELD_END};
+static const struct response_field cursor_fields[] = {
+	FIELD(topic_cursor, topic), FIELD(topic_cursor, partition), FIELD_END};
+static const struct response_field topic_page_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_LIST(topic_page, topics.rows, topics.len, described_topic_fields),
+	FIELD_PART(topic_page, next, cursor_fields), FIELD_END};
+const struct response describe_topic_partitions_response = RESPONSE(
+	DESCRIBE_TOPIC_PARTITIONS, topic_page, topic_page_fields);
+
+void metadata_request(struct strbuf *body, const char *topic)
+{
+	if (topic) {
+		wire_put_count(body, 1);
+		wire_put_uuid(body, (struct wire_uuid){{0}}); /* requested by name */
+		wire_put_str(body, topic);
+		wire_put_no_tags(body);
+	} else {
+		wire_put_null_array(body);
+	}
+	wire_put_bool(body, false); /* create missing topics */
+	wire_put_bool(body, false); /* authorized operations */
+	wire_put_no_tags(body);
+}
+
+void describe_topic_partitions_request(struct strbuf *body,
+				       const struct topic_cursor *from)
+{
+	enum { PARTITIONS_MOST = 2000, STRUCT_NULL = -1, STRUCT_PRESENT = 1 };
+
+	wire_put_count(body, 0); /* all topics */
+	wire_put_i32(body, PARTITIONS_MOST);
+	if (from && from->topic) {
+		wire_put_i8(body, STRUCT_PRESENT);
+		wire_put_str(body, from->topic);
+		wire_put_i32(body, from->partition);
+		wire_put_no_tags(body);
+	} else {
+		wire_put_i8(body, STRUCT_NULL);
+	}
+	wire_put_no_tags(body);
+}
+
+const struct topic_row *topic_list_find(const struct topic_list *l, const char *name)
+{
+	for (size_t i = 0; i < l->len; i++)
+		if (strcmp(l->rows[i].name, name) == 0)
+			return &l->rows[i];
+	return NULL;
+}
+
+const struct partition_row *topic_row_partition(const struct topic_row *t, int32_t index)
+{
+	for (size_t i = 0; i < t->n_partitions; i++)
+		if (t->partitions[i].index == index)
+			return &t->partitions[i];
+	return NULL;
+}
+
+void topic_list_release(struct topic_list *l)
+{
+	struct topic_page page = {.topics = *l};
+
+	response_release(&describe_topic_partitions_response, &page);
+	*l = (struct topic_list){0};
+}
+
+/* Moves the n items of `more` behind the len items of `array`; frees `more`. */
+static void *topic_array_append(void *array, size_t len, void *more, size_t n,
+				size_t size)
+{
+	char *all = xrealloc(array, len + n, size);
+
+	if (n)
+		memcpy(all + len * size, more, n * size);
+	free(more);
+	return all;
+}
+
+/* The first topic of a page may be the last one of the page before, cut by the limit. */
+static void join_cut_topic(struct topic_list *l, struct topic_list *more)
+{
+	struct topic_row *last = l->len ? &l->rows[l->len - 1] : NULL;
+	struct topic_row *first = more->rows;
+
+	if (!last || !more->len || strcmp(last->name, first->name) != 0)
+		return;
+	last->partitions = topic_array_append(last->partitions, last->n_partitions,
+					      first->partitions, first->n_partitions,
+					      sizeof(*last->partitions));
+	last->n_partitions += first->n_partitions;
+	free(first->name);
+	more->len--;
+	memmove(first, first + 1, more->len * sizeof(*first));
+}
+
+void topic_list_append(struct topic_list *l, struct topic_list *more)
+{
+	join_cut_topic(l, more);
+	l->rows = topic_array_append(l->rows, l->len, more->rows, more->len,
+				     sizeof(*l->rows));
+	l->len += more->len;
+	*more = (struct topic_list){0};
+}
+
+/* ---- CreateTopics, DeleteTopics ---- */
+
+static const struct response_field created_setting_fields[] = {
+	FIELD_SKIP(TEXT), /* name */
+	FIELD_SKIP(TEXT), /* value */
+	FIELD_SKIP(BOOL), /* read-only */
+	FIELD_SKIP(INT8), /* source */
+	FIELD_SKIP(BOOL), /* sensitive */
+	FIELD_END};
+static const struct response_field created_fields[] = {
+	FIELD_SKIP(TEXT),          /* name */
+	FIELD_SKIP_SINCE(7, UUID), /* id */
+	FIELD(change_result, error),
+	FIELD_OR_NULL(change_result, message),
+	FIELD_SKIP(INT32), /* partitions */
+	FIELD_SKIP(INT16), /* replicas */
+	FIELD_SKIP_LIST(0, created_setting_fields),
+	FIELD_END};
+static const struct response_field create_topics_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(created_fields), FIELD_END};
+const struct response create_topics_response = RESPONSE(CREATE_TOPICS, change_result,
+							create_topics_fields);
+
+void create_topics_request(struct strbuf *body, const char *name, int32_t partitions,
+			   int16_t replicas, int32_t timeout_ms)
+{
+	wire_put_count(body, 1);
+	wire_put_str(body, name);
+	wire_put_i32(body, partitions);
+	wire_put_i16(body, replicas);
+	wire_put_count(body, 0); /* assignments */
+	wire_put_count(body, 0); /* settings */
+	wire_put_no_tags(body);
+	wire_put_i32(body, timeout_ms);
+	wire_put_bool(body, false); /* validate only */
+	wire_put_no_tags(body);
+}
+
+static const struct response_field deleted_fields[] = {
+	FIELD_SKIP(TEXT), /* name */
+	FIELD_SKIP(UUID), /* id */
+	FIELD(change_result, error), FIELD_OR_NULL(change_result, message), FIELD_END};
+static const struct response_field delete_topics_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(deleted_fields), FIELD_END};
+const struct response delete_topics_response = RESPONSE(DELETE_TOPICS, change_result,
+							delete_topics_fields);
+
+void delete_topics_request(struct strbuf *body, const char *name, int32_t timeout_ms)
+{
+	wire_put_count(body, 1);
+	wire_put_str(body, name);
+	wire_put_uuid(body, (struct wire_uuid){{0}}); /* identified by name */
+	wire_put_no_tags(body);
+	wire_put_i32(body, timeout_ms);
+	wire_put_no_tags(body);
+}
+
+/* ---- DescribeConfigs, IncrementalAlterConfigs ---- */
+
+enum { RESOURCE_TOPIC = 2, RESOURCE_BROKER = 4 }; /* ConfigResource.Type */
+enum { CHANGE_SET, CHANGE_DELETE };               /* AlterConfigOp.OpType */
+
+static const struct response_field synonym_fields[] = {FIELD_SKIP(TEXT), /* name */
+						       FIELD_SKIP(TEXT), /* value */
+						       FIELD_SKIP(INT8), /* source */
+						       FIELD_END};
+static const struct response_field config_fields[] = {
+	FIELD(config_row, name),
+	FIELD_OR_NULL(config_row, value),
+	FIELD_SKIP(BOOL), /* read-only */
+	FIELD(config_row, source),
+	FIELD_SKIP(BOOL), /* sensitive */
+	FIELD_SKIP_LIST(0, synonym_fields),
+	FIELD_SKIP(INT8), /* type */
+	FIELD_SKIP(TEXT), /* documentation */
+	FIELD_END};
+static const struct response_field configs_of_topic_fields[] = {
+	FIELD(config_view, error),
+	FIELD_OR_NULL(config_view, message),
+	FIELD_SKIP(INT8), /* resource type */
+	FIELD_SKIP(TEXT), /* its name */
+	FIELD_LIST(config_view, rows, len, config_fields),
+	FIELD_END};
+static const struct response_field describe_configs_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(configs_of_topic_fields), FIELD_END};
+const struct response describe_configs_response = RESPONSE(DESCRIBE_CONFIGS, config_view,
+							   describe_configs_fields);
+
+static void put_configs_request(struct strbuf *body, int8_t type, const char *name,
+				const char *key)
+{
+	wire_put_count(body, 1);
+	wire_put_i8(body, type);
+	wire_put_str(body, name);
+	if (key) {
+		wire_put_count(body, 1);
+		wire_put_str(body, key);
+	} else {
+		wire_put_null_array(body);
+	}
+	wire_put_no_tags(body);
+	wire_put_bool(body, false); /* synonyms */
+	wire_put_bool(body, false); /* documentation */
+	wire_put_no_tags(body);
+}
+
+void describe_configs_request(struct strbuf *body, const char *topic, const char *key)
+{
+	put_configs_request(body, RESOURCE_TOPIC, topic, key);
+}
+
+void describe_node_configs_request(struct strbuf *body, int32_t node)
+{
+	char id[16];
+
+	(void)snprintf(id, sizeof(id), "%d", (int)node);
+	put_configs_request(body, RESOURCE_BROKER, id, NULL);
+}
+
+const struct config_row *config_view_find(const struct config_view *v, const char *name)
+{
+	for (size_t i = 0; i < v->len; i++)
+		if (strcmp(v->rows[i].name, name) == 0)
+			return &v->rows[i];
+	return NULL;
+}
+
+static const struct response_field altered_fields[] = {
+	FIELD(change_result, error), FIELD_OR_NULL(change_result, message),
+	FIELD_SKIP(INT8), /* resource type */
+	FIELD_SKIP(TEXT), /* its name */
+	FIELD_END};
+static const struct response_field alter_configs_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(altered_fields), FIELD_END};
+const struct response alter_configs_response = RESPONSE(
+	INCREMENTAL_ALTER_CONFIGS, change_result, alter_configs_fields);
+
+void alter_configs_request(struct strbuf *body, const char *topic, const char *key,
+			   const char *value)
+{
+	wire_put_count(body, 1);
+	wire_put_i8(body, RESOURCE_TOPIC);
+	wire_put_str(body, topic);
+	wire_put_count(body, 1);
+	wire_put_str(body, key);
+	wire_put_i8(body, value ? CHANGE_SET : CHANGE_DELETE);
+	wire_put_str(body, value);
+	wire_put_no_tags(body);
+	wire_put_no_tags(body);
+	wire_put_bool(body, false); /* validate only */
+	wire_put_no_tags(body);
+}

@@ -1,0 +1,130 @@
+/*
+ * api_topics.h - topics and their settings: Metadata, DescribeTopicPartitions, CreateTopics, DeleteTopics,
+ * DescribeConfigs, IncrementalAlterConfigs.
+ *
+ * A broker answers queries from its own image of the metadata, also without a controller or connection to it. So the
+ * response may be outdated: query each broker at its own address, and compare features_epoch (api_cluster.h).
+ * Changes need the active controller. A broker forwards them, and delays them for up to 60 s while there is none, so
+ * that a change may be executed after the client has given up. An inactive controller responds with NOT_CONTROLLER.
+ *
+ * Owner, threads, failures: response.h.
+ */
+#ifndef KAFKA_PROTOCOL_API_TOPICS_H
+#define KAFKA_PROTOCOL_API_TOPICS_H
+
+#include "kafka/protocol/api_cluster.h"
+
+/* ---- Metadata v12, DescribeTopicPartitions v0 ---- */
+
+struct partition_row {
+	int32_t index;
+	int32_t leader; /* -1: none */
+	int32_t epoch;
+	int16_t error; /* Metadata: LEADER_NOT_AVAILABLE without a leader; the other: always 0 */
+	struct ids replicas; /* the first one is the preferred leader */
+	struct ids isr;
+	struct ids elr;            /* DescribeTopicPartitions only (KIP-966) */
+	struct ids last_known_elr; /* DescribeTopicPartitions only */
+	struct ids offline; /* fenced, unregistered, or with a dead log directory */
+};
+
+struct topic_row {
+	int16_t error;
+	char *name; /* "": unknown to the node */
+	struct wire_uuid id;
+	bool is_internal;
+	struct partition_row *partitions; /* in the order of the response */
+	size_t n_partitions;
+};
+
+struct topic_list {
+	struct topic_row *rows;
+	size_t len;
+};
+
+/* NULL: not listed. */
+const struct topic_row *topic_list_find(const struct topic_list *l, const char *name);
+const struct partition_row *topic_row_partition(const struct topic_row *t, int32_t index);
+void topic_list_release(struct topic_list *l);
+
+struct metadata_view {
+	struct node_list brokers; /* unfenced ones only */
+	char *cluster_id;         /* or NULL */
+	struct topic_list topics;
+};
+extern const struct response metadata_response;
+
+/* `topic` NULL: all. Never creates one. */
+void metadata_request(struct strbuf *body, const char *topic);
+
+/* The start of the next page; topic NULL: the beginning, or there is no further page. */
+struct topic_cursor {
+	char *topic;
+	int32_t partition;
+};
+
+struct topic_page {
+	struct topic_list topics;
+	struct topic_cursor next;
+};
+extern const struct response describe_topic_partitions_response;
+
+/* All topics, 2000 partitions a page (Kafka's own limit). */
+void describe_topic_partitions_request(struct strbuf *body,
+				       const struct topic_cursor *from);
+
+/* Moves all topics of `more` to the end of `l`. A topic may continue on the next page: its parts are joined. */
+void topic_list_append(struct topic_list *l, struct topic_list *more);
+
+/* ---- changes ---- */
+
+/* The response to a change of one thing. */
+struct change_result {
+	int16_t error;
+	char *message; /* or NULL */
+};
+
+/* `timeout_ms`: how long the broker waits for the change. After a timeout, the change may still have been made: then
+ * TOPIC_ALREADY_EXISTS or UNKNOWN_TOPIC_OR_PARTITION is a success. */
+void create_topics_request(struct strbuf *body, const char *name, int32_t partitions,
+			   int16_t replicas, int32_t timeout_ms);
+extern const struct response create_topics_response; /* struct change_result */
+
+void delete_topics_request(struct strbuf *body, const char *name, int32_t timeout_ms);
+extern const struct response delete_topics_response; /* struct change_result */
+
+/* ---- settings ---- */
+
+/* The source of a value (DescribeConfigsResponse.ConfigSource); only those that are used here. */
+enum config_source {
+	CONFIG_OF_TOPIC = 1,   /* set for the topic itself */
+	CONFIG_OF_DEFAULT = 5, /* not set anywhere */
+};
+
+struct config_row {
+	char *name;
+	char *value; /* NULL: a secret, or none */
+	int8_t source;
+};
+
+struct config_view {
+	int16_t error;
+	char *message; /* or NULL */
+	struct config_row *rows;
+	size_t len;
+};
+extern const struct response describe_configs_response;
+
+/* One setting of a topic; `key` NULL: all. The response lacks unknown settings. */
+void describe_configs_request(struct strbuf *body, const char *topic, const char *key);
+/* All settings of the node that is asked. */
+void describe_node_configs_request(struct strbuf *body, int32_t node);
+const struct config_row *config_view_find(const struct config_view *v,
+					  const char *name); /* or NULL */
+
+/* Changes one setting of a topic; `value` NULL: unsets it. */
+void alter_configs_request(struct strbuf *body, const char *topic, const char *key,
+			   const char *value);
+extern const struct response alter_configs_response; /* struct change_result */
+
+#endif

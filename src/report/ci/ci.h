@@ -1,0 +1,22 @@
+/*
+ * ci.h - reports for build servers and spreadsheets: JUnit XML, TAP 13, CSV.
+ *
+ * docs/reports.md describes their content. Names from users' files cannot become markup, commands or formulas.
+ */
+#ifndef REPORT_CI_CI_H
+#define REPORT_CI_CI_H
+
+#include "report/loaded_run.h"
+
+/* A suite per phase and one for the whole run, a case per expectation; inconclusive is an error. */
+report_fn report_junit;
+
+/* A test point per expectation; if it does not pass, it is "not ok" with expected and observed values. */
+report_fn report_tap;
+
+/* A row per workload and bucket of time. */
+report_fn report_csv;
+/* Its columns as a Markdown table, for docs/reports.md. */
+void report_csv_reference(struct strbuf *out);
+
+#endif

@@ -1,0 +1,126 @@
+#include "report/ci/github.h"
+
+#include "base/mem.h"
+
+#include "report/escape.h"
+#include "report/report.h"
+#include "report/sentences.h"
+
+/* ---- the summary ---- */
+
+static const char cut_words[] =
+	"\n*This is cut: the whole report is too long for a job's summary. `kchaos report RUN --format "
+	"summary` shows it.*\n";
+
+/* The end of the last whole line within `room` bytes; *inside: it is in a block of code. */
+static size_t github_find_cut(const char *text, size_t room, bool *inside)
+{
+	size_t end = 0;
+
+	*inside = false;
+	for (size_t next; text[end]; end = next) {
+		next = end + strcspn(text + end, "\n") + 1;
+		if (next > room)
+			break;
+		if (strncmp(text + end, "```", 3) == 0)
+			*inside = !*inside;
+	}
+	return end;
+}
+
+void github_summary(const struct loaded_run *t, size_t most, struct strbuf *out)
+{
+	static const char fence[] = "```\n";
+	struct run_tables tables = {t->tables, t->n_tables};
+	struct strbuf all = STRBUF_INIT;
+	size_t spare = sizeof(cut_words) + sizeof(fence), end;
+	bool inside = false;
+
+	report_markdown(&t->f, &t->v, &tables, &all);
+	if (all.len <= most) {
+		strbuf_add(out, strbuf_text(&all), all.len);
+	} else {
+		end = github_find_cut(strbuf_text(&all), most > spare ? most - spare : 0,
+				      &inside);
+		strbuf_add(out, strbuf_text(&all), end);
+		strbuf_addf(out, "%s%s", inside ? fence : "", cut_words);
+	}
+	strbuf_release(&all);
+}
+
+/* ---- annotations ---- */
+
+enum { ANNOTATIONS_MOST = 9 };
+
+/* A line end would end the command; in a property a colon or comma would end it as well. */
+static void github_append_escaped(struct strbuf *out, const char *text, bool property)
+{
+	char *plain = plain_text(text);
+
+	for (const char *p = plain; *p; p++)
+		if (strchr(property ? "%\n:," : "%\n", *p))
+			strbuf_addf(out, "%%%02X", (unsigned)*p);
+		else
+			strbuf_addch(out, *p);
+	free(plain);
+}
+
+/* At the line `line` of the scenario; 0: without a line. */
+static void github_append_command(const struct loaded_run *t, int line, const char *title,
+				  const char *text, struct strbuf *out)
+{
+	const char *file = t->run.header.plan.file;
+
+	strbuf_addstr(out, "::error ");
+	if (file && line > 0) {
+		strbuf_addstr(out, "file=");
+		github_append_escaped(out, file, true);
+		strbuf_addf(out, ",line=%d,", line);
+	}
+	strbuf_addstr(out, "title=");
+	github_append_escaped(out, title, true);
+	strbuf_addstr(out, "::");
+	github_append_escaped(out, text, false);
+	strbuf_addch(out, '\n');
+}
+
+static void github_append_annotation(const struct loaded_run *t,
+				     const struct expect_result *j, struct strbuf *out)
+{
+	const struct plan *plan = &t->run.header.plan;
+	struct strbuf title = STRBUF_INIT, line = STRBUF_INIT;
+
+	strbuf_addf(&title, "%s, %s: %s", plan->name,
+		    plan_scope_name(plan, j->expect->phase), verdict_name(j->verdict));
+	verdict_append_line(j, &line);
+	github_append_command(t, j->expect->line, strbuf_text(&title), strbuf_text(&line),
+			      out);
+	strbuf_release(&title);
+	strbuf_release(&line);
+}
+
+/* The failed ones first: they are what is to be mended. Returns how many there are, shown or not. */
+static size_t github_annotate_verdict(const struct loaded_run *t, enum verdict which,
+				      size_t n, struct strbuf *out)
+{
+	for (size_t i = 0; i < t->v.len; i++)
+		if (t->v.expect_result[i].verdict == which && n++ < ANNOTATIONS_MOST)
+			github_append_annotation(t, &t->v.expect_result[i], out);
+	return n;
+}
+
+void github_annotations(const struct loaded_run *t, struct strbuf *out)
+{
+	const char *name = t->run.header.plan.name;
+	size_t n = github_annotate_verdict(t, VERDICT_FAIL, 0, out);
+
+	n = github_annotate_verdict(t, VERDICT_INCONCLUSIVE, n, out);
+	if (n > ANNOTATIONS_MOST) {
+		char *more = xasprintf("and %zu more", n - ANNOTATIONS_MOST);
+
+		github_append_command(t, 0, name, more, out);
+		free(more);
+	}
+	if (t->v.len == 0)
+		github_append_command(t, 0, name, t->v.sentence.en, out);
+}

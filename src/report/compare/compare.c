@@ -1,0 +1,433 @@
+#include "report/compare/compare.h"
+
+#include "base/format.h"
+#include "base/harmless.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "report/compare/parts.h"
+#include "report/layout.h"
+
+#include <inttypes.h>
+
+/* ---- one number against another ---- */
+
+enum difference compared_difference(const struct compared *c, size_t i)
+{
+	const struct value *a = &c->of[0], *b = &c->of[i];
+
+	if (!a->there || !b->there)
+		return DIFFERENCE_NONE;
+	if (a->caveat || b->caveat)
+		return DIFFERENCE_CAVEAT;
+	if (!(a->at < b->at) && !(a->at > b->at))
+		return DIFFERENCE_SAME;
+	if (c->sense == SENSE_CHANCE)
+		return DIFFERENCE_CHANCE;
+	if (a->lo <= b->hi && b->lo <= a->hi)
+		return DIFFERENCE_WITHIN;
+	if (c->sense == SENSE_NEITHER)
+		return DIFFERENCE_OTHER;
+	return (b->at < a->at) == (c->sense == SENSE_LESS) ? DIFFERENCE_BETTER
+							   : DIFFERENCE_WORSE;
+}
+
+size_t compare_count_differences(const struct comparison *c, enum difference d,
+				 size_t run)
+{
+	size_t n = 0;
+
+	for (size_t p = 0; p < c->n_parts; p++)
+		for (size_t r = 0; r < c->parts[p].len; r++)
+			n += compared_difference(&c->parts[p].rows[r], run) == d;
+	return n;
+}
+
+bool compare_is_worse(const struct comparison *c)
+{
+	for (size_t i = 1; i < c->len; i++)
+		if (compare_count_differences(c, DIFFERENCE_WORSE, i))
+			return true;
+	return false;
+}
+
+const char *compare_letter(char *buf, size_t cap, size_t run)
+{
+	if (run < 26)
+		(void)snprintf(buf, cap, "%c", (char)('A' + run));
+	else
+		(void)snprintf(buf, cap, "%zu", run + 1);
+	return buf;
+}
+
+static int compare_find_phase(const struct plan *p, const char *name)
+{
+	for (size_t i = 0; i < p->n_phases; i++)
+		if (strcmp(p->phases[i].name, name) == 0)
+			return (int)i;
+	return NOT_THERE;
+}
+
+/* Of the same name it may be another thing: one that reads is not compared with one that writes. */
+int compare_find_workload(const struct plan *p, const struct workload_plan *like)
+{
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (strcmp(p->workloads[i].name, like->name) == 0 &&
+		    workload_operation(&p->workloads[i]) == workload_operation(like))
+			return (int)i;
+	return NOT_THERE;
+}
+
+/* ---- rows ---- */
+
+static void release_row(struct compared *row, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		free(row->of[i].text);
+	free(row->of);
+}
+
+/* Kept if the first run and another have it. */
+static void compare_add_row(const struct comparison *c, struct compared_part *part,
+			    const struct metric *m, struct metric_scope *scopes)
+{
+	struct compared row = {m->what, m->sense, xcalloc(c->len, sizeof(*row.of))};
+	size_t n = 0;
+
+	for (size_t i = 0; i < c->len; i++) {
+		scopes[i].of = m->of;
+		if (scopes[i].phase != NOT_THERE && scopes[i].workload != NOT_THERE)
+			row.of[i] = m->measure(&scopes[i]);
+		n += row.of[i].there;
+	}
+	if (row.of[0].there && n > 1)
+		*GROW(part->rows, part->len) = row;
+	else
+		release_row(&row, c->len);
+}
+
+/* Takes the title; a part without rows is none. */
+static void add_part(struct comparison *c, char *title, const struct metric *first,
+		     const struct metric *second, struct metric_scope *scopes)
+{
+	struct compared_part part = {.title = title};
+
+	for (const struct metric *m = first; m->what; m++)
+		compare_add_row(c, &part, m, scopes);
+	for (const struct metric *m = second; m && m->what; m++)
+		compare_add_row(c, &part, m, scopes);
+	if (part.len)
+		*GROW(c->parts, c->n_parts) = part;
+	else
+		free(title);
+}
+
+/* ---- what is compared ---- */
+
+static const struct plan *compare_run_plan(const struct comparison *c, size_t i)
+{
+	return &c->runs[i].run.header.plan;
+}
+
+/* The same phase in every run; `phase` is the first run's. */
+static struct metric_scope *scopes_of(const struct comparison *c, int phase)
+{
+	struct metric_scope *s = xcalloc(c->len, sizeof(*s));
+
+	for (size_t i = 0; i < c->len; i++) {
+		s[i] = (struct metric_scope){&c->runs[i], phase, NO_WORKLOAD, 0};
+		if (phase >= 0)
+			s[i].phase = compare_find_phase(
+				compare_run_plan(c, i),
+				compare_run_plan(c, 0)->phases[phase].name);
+		if (s[i].phase >= 0 && !c->runs[i].f.phases[s[i].phase].begun)
+			s[i].phase = NOT_THERE;
+	}
+	return s;
+}
+
+static void compare_workloads(struct comparison *c, const char *where,
+			      struct metric_scope *scopes)
+{
+	const struct plan *plan = compare_run_plan(c, 0);
+
+	for (size_t w = 0; w < plan->n_workloads; w++) {
+		for (size_t i = 0; i < c->len; i++)
+			scopes[i].workload = compare_find_workload(compare_run_plan(c, i),
+								   &plan->workloads[w]);
+		add_part(
+			c,
+			xasprintf("%s, %s %s", where,
+				  operation_name(workload_operation(&plan->workloads[w])),
+				  plan->workloads[w].name),
+			workload_metrics,
+			scopes[0].phase == WHOLE_RUN ? reconciliation_metrics : NULL,
+			scopes);
+	}
+}
+
+static void compare_scope(struct comparison *c, int phase)
+{
+	const char *where = phase < 0 ? "whole run"
+				      : compare_run_plan(c, 0)->phases[phase].name;
+	struct metric_scope *scopes = scopes_of(c, phase);
+
+	add_part(c, xstrdup(where), phase < 0 ? run_metrics : phase_metrics,
+		 phase < 0 ? phase_metrics : NULL, scopes);
+	compare_workloads(c, where, scopes);
+	free(scopes);
+}
+
+/* ---- what is not ---- */
+
+PRINTF_LIKE(2, 3)
+static void compare_add_unshared(struct comparison *c, const char *fmt, ...)
+{
+	struct strbuf text = STRBUF_INIT;
+	va_list ap;
+
+	va_start(ap, fmt);
+	strbuf_vaddf(&text, fmt, ap);
+	va_end(ap);
+	*GROW(c->unshared, c->n_unshared) = strbuf_detach(&text);
+}
+
+/* What `run` has and `other` has not. */
+static void compare_list_missing(struct comparison *c, size_t run, size_t other)
+{
+	const struct plan *p = compare_run_plan(c, run), *q = compare_run_plan(c, other);
+
+	for (size_t i = 0; i < p->n_phases; i++)
+		if (compare_find_phase(q, p->phases[i].name) == NOT_THERE)
+			compare_add_unshared(c, "phase '%s' is in %s and not in %s",
+					     p->phases[i].name, LETTER(run),
+					     LETTER(other));
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (compare_find_workload(q, &p->workloads[i]) == NOT_THERE)
+			compare_add_unshared(
+				c, "workload '%s' (%s) is in %s and not in %s",
+				p->workloads[i].name,
+				operation_name(workload_operation(&p->workloads[i])),
+				LETTER(run), LETTER(other));
+}
+
+static void compare_list_unmeasured(struct comparison *c, size_t run)
+{
+	const struct plan *p = compare_run_plan(c, run);
+	const struct findings *f = &c->runs[run].f;
+
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (!f->workloads[i].measurable)
+			compare_add_unshared(c,
+					     "workload '%s' of %s was not measured: "
+					     "acks=0 acknowledges nothing",
+					     p->workloads[i].name, LETTER(run));
+	for (size_t i = 0; i < p->n_phases; i++)
+		if (!f->phases[i].begun)
+			compare_add_unshared(c, "phase '%s' of %s did not start",
+					     p->phases[i].name, LETTER(run));
+	if (!f->observed)
+		compare_add_unshared(
+			c, "%s has no monitoring data: its controllers are unknown",
+			LETTER(run));
+}
+
+/* ---- settings and versions that differ: without them, a difference in numbers cannot be explained ---- */
+
+struct listing {
+	struct comparison *c;
+	size_t run; /* the run whose settings are listed */
+};
+
+static struct compared_setting *setting_of(struct comparison *c, const char *what)
+{
+	struct compared_setting *s;
+
+	for (size_t i = 0; i < c->n_settings; i++)
+		if (strcmp(c->settings[i].what, what) == 0)
+			return &c->settings[i];
+	s = GROW(c->settings, c->n_settings);
+	s->what = xstrdup(what);
+	s->of = xcalloc(c->len, sizeof(*s->of));
+	return s;
+}
+
+/* Its value, then its name. The first of a name counts. */
+PRINTF_LIKE(3, 4)
+static void compare_add_setting(const struct listing *l, const char *value,
+				const char *fmt, ...)
+{
+	struct strbuf what = STRBUF_INIT;
+	va_list ap;
+	char **of;
+
+	va_start(ap, fmt);
+	strbuf_vaddf(&what, fmt, ap);
+	va_end(ap);
+	of = &setting_of(l->c, strbuf_text(&what))->of[l->run];
+	if (!*of)
+		*of = xstrdup(value);
+	strbuf_release(&what);
+}
+
+static void compare_add_text_setting(const struct listing *l, const char *what,
+				     const char *value)
+{
+	if (value && *value)
+		compare_add_setting(l, value, "%s", what);
+}
+
+static void compare_list_topic(const struct listing *l, const struct topic_plan *t)
+{
+	compare_add_setting(l, COUNT_TEXT((uint64_t)t->partitions),
+			    "topic %s: partitions", t->name);
+	compare_add_setting(l, COUNT_TEXT((uint64_t)t->replication), "topic %s: replicas",
+			    t->name);
+	for (size_t i = 0; i < t->config.len; i++)
+		compare_add_setting(l, t->config.item[i].text, "topic %s: %s", t->name,
+				    t->config.item[i].name);
+}
+
+static void compare_list_producer(const struct listing *l, const struct workload_plan *w)
+{
+	char rate[40];
+
+	compare_add_setting(l, acks_name(w->acks), "%s: acks", w->name);
+	compare_add_setting(l, w->idempotent ? "yes" : "no", "%s: idempotent", w->name);
+	(void)snprintf(rate, sizeof(rate), "%g/s", (double)w->rate_mps / 1000);
+	if (w->records)
+		compare_add_setting(l, COUNT_TEXT((uint64_t)w->records), "%s: records",
+				    w->name);
+	else
+		compare_add_setting(l, rate, "%s: rate", w->name);
+}
+
+static void compare_list_workload(const struct listing *l, const struct workload_plan *w)
+{
+	if (w->kind == WORKLOAD_PRODUCE)
+		compare_list_producer(l, w);
+	if (w->group)
+		compare_add_setting(l, COUNT_TEXT((uint64_t)w->members), "%s: members",
+				    w->name);
+	if (w->kind == WORKLOAD_REQUEST)
+		compare_add_setting(l, DURATION_TEXT(w->every_ns), "%s: every", w->name);
+	compare_add_setting(l, DURATION_TEXT(w->late_after_ns), "%s: late after",
+			    w->name);
+	for (size_t i = 0; i < w->config.len; i++)
+		compare_add_setting(l, w->config.item[i].text, "%s: %s", w->name,
+				    w->config.item[i].name);
+}
+
+/* Variables of the Compose file; runs of older releases recorded only those of the scenario. */
+static void compare_list_variables(const struct listing *l)
+{
+	const struct run_header *h = &l->c->runs[l->run].run.header;
+	const struct params *env = &h->environment, *own = &h->plan.variables;
+
+	for (size_t i = 0; i < env->len; i++)
+		if (str_starts(env->item[i].name, VARIABLE_PREFIX))
+			compare_add_text_setting(l, env->item[i].name, env->item[i].text);
+	for (size_t i = 0; i < own->len; i++)
+		if (value_is_harmless(own->item[i].name, own->item[i].text))
+			compare_add_setting(l, own->item[i].text, VARIABLE_PREFIX "%s",
+					    own->item[i].name);
+}
+
+static void compare_list_settings(const struct listing *l)
+{
+	const struct run_header *h = &l->c->runs[l->run].run.header;
+	const struct params *env = &h->environment;
+
+	compare_list_variables(l);
+	compare_add_text_setting(l, "scenario", h->plan.name);
+	compare_add_text_setting(l, "Compose file", h->plan.compose);
+	compare_add_setting(l, COUNT_TEXT(h->topology.len), "nodes");
+	compare_add_text_setting(l, "image", h->topology.image);
+	compare_add_text_setting(l, "kchaos", h->kchaos);
+	for (size_t i = 0; i < env->len; i++)
+		if (!str_starts(env->item[i].name, "librdkafka artefact"))
+			compare_add_text_setting(l, env->item[i].name, env->item[i].text);
+	for (size_t i = 0; i < h->plan.n_topics; i++)
+		compare_list_topic(l, &h->plan.topics[i]);
+	for (size_t i = 0; i < h->plan.n_workloads; i++)
+		compare_list_workload(l, &h->plan.workloads[i]);
+	compare_add_setting(l, COUNT_TEXT(h->plan.seed), "seed");
+}
+
+static bool compared_setting_is_same(const struct compared_setting *s, size_t n)
+{
+	for (size_t i = 1; i < n; i++)
+		if (!s->of[0] != !s->of[i] ||
+		    (s->of[0] && strcmp(s->of[0], s->of[i]) != 0))
+			return false;
+	return true;
+}
+
+/* ---- all of it ---- */
+
+static void compared_setting_release(struct compared_setting *s, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		free(s->of[i]);
+	free(s->of);
+	free(s->what);
+}
+
+/* Variables first, also when only a later run has any. */
+static void compare_settings(struct comparison *c)
+{
+	size_t kept = 0, variables = 0;
+
+	for (size_t i = 0; i < c->len; i++)
+		compare_list_settings(&(struct listing){c, i});
+	for (size_t i = 0; i < c->n_settings; i++) {
+		struct compared_setting s = c->settings[i];
+
+		if (compared_setting_is_same(&s, c->len)) {
+			compared_setting_release(&s, c->len);
+			continue;
+		}
+		c->settings[kept++] = s;
+		if (!str_starts(s.what, VARIABLE_PREFIX))
+			continue;
+		memmove(&c->settings[variables + 1], &c->settings[variables],
+			(kept - 1 - variables) * sizeof(s));
+		c->settings[variables++] = s;
+	}
+	c->n_settings = kept;
+}
+
+void compare_make(struct comparison *c, const struct loaded_run *runs, size_t len)
+{
+	*c = (struct comparison){.runs = runs, .len = len};
+	compare_settings(c);
+	compare_list_unmeasured(c, 0);
+	for (size_t i = 1; i < len; i++) {
+		compare_list_missing(c, 0, i);
+		compare_list_missing(c, i, 0);
+		compare_list_unmeasured(c, i);
+	}
+	for (int p = WHOLE_RUN; p < (int)compare_run_plan(c, 0)->n_phases; p++)
+		compare_scope(c, p);
+}
+
+static void release_part(struct compared_part *part, size_t n)
+{
+	while (part->len > 0)
+		release_row(&part->rows[--part->len], n);
+	free(part->rows);
+	free(part->title);
+}
+
+void compare_release(struct comparison *c)
+{
+	for (size_t i = 0; i < c->n_settings; i++)
+		compared_setting_release(&c->settings[i], c->len);
+	free(c->settings);
+	for (size_t i = 0; i < c->n_parts; i++)
+		release_part(&c->parts[i], c->len);
+	free(c->parts);
+	for (size_t i = 0; i < c->n_unshared; i++)
+		free(c->unshared[i]);
+	free(c->unshared);
+	*c = (struct comparison){0};
+}

@@ -1,0 +1,78 @@
+#include "report/forecast/check_json.h"
+
+#include "base/mem.h"
+#include "report/forecast/forecast_json.h"
+
+struct checked_case_json {
+	const char *phase, *workload, *result;
+	struct expected_outage expected;
+	struct checked_outage observed;
+};
+
+#define CHECKED(member) VALUE_AT(struct checked_case_json, member)
+static const struct json_row checked_rows[] = {
+	{"phase", CHECKED(phase), NULL},
+	{"workload", CHECKED(workload), NULL},
+	{"expected", VALUE_EXPECTED(struct checked_case_json, expected),
+	 "null: there is no rule for it"},
+	{"observed_s", VALUE_SECONDS(struct checked_case_json, observed.observed_ns),
+	 "longest outage of one partition; 0: none"},
+	{"bar_s", VALUE_SECONDS(struct checked_case_json, observed.bar_ns),
+	 "its error bar"},
+	{"to_end", CHECKED(observed.is_to_end), "it lasted to the end of the phase"},
+	{"result", CHECKED(result), "right, wrong, no claim, or - (nothing to compare)"},
+	JSON_ROW_END,
+};
+static const struct json_table checked_table = {.name = "checked_case",
+						.rows = checked_rows};
+
+struct check_json {
+	size_t right, wrong, no_claim;
+	struct checked_case_json *cases;
+	size_t n_cases;
+};
+
+#define CHECK(member) VALUE_AT(struct check_json, member)
+static const struct json_row check_rows[] = {
+	{"right", CHECK(right), "number of cases, from the first action on"},
+	{"wrong", CHECK(wrong), NULL},
+	{"no_claim", CHECK(no_claim), NULL},
+	{"cases", VALUE_LIST(struct check_json, cases, n_cases, &checked_table),
+	 "each phase with each workload"},
+	JSON_ROW_END,
+};
+static const struct json_table *const check_objects[] = {&expected_table, &checked_table,
+							 NULL};
+const struct json_table forecast_check_table = {
+	.name = "forecast_check", .rows = check_rows, .objects = check_objects};
+
+static struct checked_case_json checked_case_of(const struct forecast_check *o,
+						size_t phase, size_t workload)
+{
+	const struct plan *plan = &o->findings->run->header.plan;
+	const struct checked_outage *c = &o->cells[phase * plan->n_workloads + workload];
+	struct checked_case_json j = {.phase = plan->phases[phase].name,
+				      .workload = plan->workloads[workload].name,
+				      .result = agreement_name(c->agreement),
+				      .observed = *c};
+
+	if (o->forecast.phases) /* else the run is too large for a forecast */
+		j.expected = o->forecast.phases[phase].workloads[workload];
+	return j;
+}
+
+void forecast_check_json(const struct forecast_check *o, struct strbuf *out)
+{
+	const struct plan *plan = &o->findings->run->header.plan;
+	struct check_json j = {.right = o->count[AGREES] - o->count_early[AGREES],
+			       .wrong = o->count[DIFFERS] - o->count_early[DIFFERS],
+			       .no_claim = o->count[NO_CLAIM] - o->count_early[NO_CLAIM],
+			       .n_cases = plan->n_phases * plan->n_workloads};
+
+	j.cases = xcalloc(j.n_cases + 1, sizeof(*j.cases));
+	for (size_t i = 0; i < j.n_cases; i++)
+		j.cases[i] = checked_case_of(o, i / plan->n_workloads,
+					     i % plan->n_workloads);
+	value_dump(json_table_object(&forecast_check_table, &j, NULL), out);
+	free(j.cases);
+}

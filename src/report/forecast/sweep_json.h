@@ -1,0 +1,14 @@
+/*
+ * sweep_json.h - the table of `kchaos sweep` as JSON.
+ * Everything is borrowed. Threads: any. Fails: never.
+ */
+#ifndef REPORT_FORECAST_SWEEP_JSON_H
+#define REPORT_FORECAST_SWEEP_JSON_H
+
+#include "predict/sweep.h"
+
+struct json_table;
+extern const struct json_table sweep_table_json;
+void sweep_json(const struct sweep_table *t, struct strbuf *out);
+
+#endif

@@ -1,0 +1,12 @@
+/*
+ * sweep_page.h - the table of `kchaos sweep` as a page in Markdown: docs/atlas.md.
+ * Everything is borrowed. Threads: any. Fails: never.
+ */
+#ifndef REPORT_FORECAST_SWEEP_PAGE_H
+#define REPORT_FORECAST_SWEEP_PAGE_H
+
+#include "predict/sweep.h"
+
+void sweep_page(const struct sweep_table *t, struct strbuf *out);
+
+#endif

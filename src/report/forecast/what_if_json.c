@@ -1,0 +1,133 @@
+#include "report/forecast/what_if_json.h"
+
+#include "report/forecast/forecast_json.h"
+
+/* The context of all tables here is the description, which has the names of the topics. */
+
+static json_t *topic_names_json(const void *context, const void *at)
+{
+	const struct description *d = context;
+	const struct ids *topics = at;
+	json_t *out = json_array();
+
+	for (size_t i = 0; i < topics->len; i++)
+		value_push(out, value_text(d->topics[topics->id[i]].name));
+	return out;
+}
+
+/* ---- partitions with an outage ---- */
+
+struct affected_json {
+	size_t partitions;
+	struct ids topics;
+};
+
+static const struct json_row affected_rows[] = {
+	{"partitions", VALUE_AT(struct affected_json, partitions), NULL},
+	{"topics", VALUE_BY(struct affected_json, topics, "[s]", topic_names_json), NULL},
+	JSON_ROW_END,
+};
+static const struct json_table affected_table = {.name = "affected",
+						 .rows = affected_rows};
+
+static json_t *refuse_json(const void *context, const void *at)
+{
+	const struct affected *a = at;
+	struct affected_json j = {a->refuse, a->refuse_topics};
+
+	return json_table_object(&affected_table, &j, context);
+}
+
+static json_t *offline_json(const void *context, const void *at)
+{
+	const struct affected *a = at;
+	struct affected_json j = {a->offline, a->offline_topics};
+
+	return json_table_object(&affected_table, &j, context);
+}
+
+#define VALUE_REFUSE(type, member)  VALUE_BY(type, member, "affected", refuse_json)
+#define VALUE_OFFLINE(type, member) VALUE_BY(type, member, "affected", offline_json)
+
+/* ---- some nodes ---- */
+
+static json_t *is_outage_json(UNUSED const void *context, const void *at)
+{
+	return json_boolean(node_loss_is_outage(at));
+}
+
+#define LOSS(member) VALUE_AT(struct node_loss, member)
+static const struct json_row loss_rows[] = {
+	{"name", LOSS(name), NULL},
+	{"nodes", VALUE_PLAIN_LIST(struct node_loss, nodes.id, nodes.len), "node ids"},
+	{"controller", LOSS(has_controller), "the active controller is among them"},
+	{"quorum", LOSS(has_quorum), "a majority of the controllers remains"},
+	{"outage", VALUE_MADE("b", is_outage_json),
+	 "an orderly stop would be an outage for some client"},
+	{"leads", LOSS(leads), "number of partitions, summed over the nodes"},
+	{"in_isr", LOSS(in_isr), "the same of those with a replica in the ISR"},
+	{"waits_least_s", VALUE_SECONDS(struct node_loss, waits.least_ns),
+	 "after a crash, producers with acks=all wait at least this long"},
+	{"waits_most_s", VALUE_SECONDS(struct node_loss, waits.most_ns), NULL},
+	{"crash_refuse", VALUE_REFUSE(struct node_loss, crash),
+	 "after a crash, acks=all is refused until a node is back"},
+	{"crash_offline", VALUE_OFFLINE(struct node_loss, crash), NULL},
+	{"stop_refuse", VALUE_REFUSE(struct node_loss, stop),
+	 "the same after an orderly stop"},
+	{"stop_offline", VALUE_OFFLINE(struct node_loss, stop), NULL},
+	JSON_ROW_END,
+};
+static const struct json_table loss_table = {.name = "loss", .rows = loss_rows};
+
+/* ---- the whole ---- */
+
+struct what_if_json {
+	struct what_if all;
+	struct what_if_answer answer;
+	const char *worst;
+};
+
+#define WHAT_IF(member) VALUE_AT(struct what_if_json, member)
+#define WHAT_IF_TOPICS(member) \
+	VALUE_BY(struct what_if_json, member, "[s]", topic_names_json)
+#define WHAT_IF_LOSSES(member, len) \
+	VALUE_LIST(struct what_if_json, member, len, &loss_table)
+static const struct json_row what_if_rows[] = {
+	{"outage", WHAT_IF(answer.is_outage),
+	 "with --stop: stopping these nodes is an outage; else: a rolling restart is one"},
+	{"brokers", WHAT_IF(all.n_brokers), NULL},
+	{"controllers", WHAT_IF(all.n_voters), "0: unknown"},
+	{"controllers_up", WHAT_IF(all.n_voters_up), NULL},
+	{"partitions", WHAT_IF(all.n_partitions), NULL},
+	{"not_in_sync", WHAT_IF(all.not_in_sync), "number of replicas"},
+	{"assumed", VALUE_OR_NULL(struct what_if_json, answer.assumed),
+	 "text for people: what could not be read"},
+	{"worst_node", VALUE_OR_NULL(struct what_if_json, worst), NULL},
+	{"offline_now", VALUE_OFFLINE(struct what_if_json, all.current), NULL},
+	{"refuse_now", VALUE_REFUSE(struct what_if_json, all.current), NULL},
+	{"rolling_offline", VALUE_OFFLINE(struct what_if_json, all.rolling),
+	 "for a time, while the nodes are restarted one after the other"},
+	{"rolling_refuse", VALUE_REFUSE(struct what_if_json, all.rolling), NULL},
+	{"one_replica", WHAT_IF_TOPICS(all.one_replica),
+	 "topics with one replica; those of Kafka itself first"},
+	{"no_spare", WHAT_IF_TOPICS(all.no_spare),
+	 "topics with as many replicas as min.insync.replicas"},
+	{"nodes", WHAT_IF_LOSSES(all.nodes, all.n_nodes), NULL},
+	{"racks", WHAT_IF_LOSSES(all.racks, all.n_racks), NULL},
+	{"pairs", WHAT_IF_LOSSES(all.pairs, all.n_pairs), NULL},
+	{"steps", WHAT_IF_LOSSES(answer.steps, answer.n_steps), "of --stop and --then"},
+	JSON_ROW_END,
+};
+static const struct json_table *const what_if_objects[] = {&affected_table, &loss_table,
+							   NULL};
+const struct json_table what_if_table = {
+	.name = "what_if", .rows = what_if_rows, .objects = what_if_objects};
+
+void what_if_json(const struct what_if_answer *a, struct strbuf *out)
+{
+	const struct what_if *w = a->all;
+	struct what_if_json j = {*w, *a,
+				 w->worst < w->n_nodes ? w->nodes[w->worst].name : NULL};
+
+	value_dump(json_table_object(&what_if_table, &j, w->in.now), out);
+}

@@ -1,0 +1,24 @@
+/*
+ * what_if_json.h - a what-if analysis as JSON, which `kchaos what-if --json` prints.
+ * Everything is borrowed. Threads: any. Fails: never.
+ */
+#ifndef REPORT_FORECAST_WHAT_IF_JSON_H
+#define REPORT_FORECAST_WHAT_IF_JSON_H
+
+#include "predict/what_if.h"
+
+struct what_if_answer {
+	const struct what_if *all;
+	const struct node_loss *steps;
+	size_t n_steps;
+	const char *assumed;
+	bool is_outage;
+};
+
+/* For its schema. */
+struct json_table;
+extern const struct json_table what_if_table;
+
+void what_if_json(const struct what_if_answer *a, struct strbuf *out);
+
+#endif

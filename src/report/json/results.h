@@ -1,0 +1,38 @@
+/*
+ * results.h - the tables of results.json.
+ *
+ * report_json() writes the file by them; `kchaos schema results` and docs/results.md are made of them.
+ * A new value is a row here. Names and meanings are a promise to users (docs/compatibility.md).
+ */
+#ifndef REPORT_JSON_RESULTS_H
+#define REPORT_JSON_RESULTS_H
+
+#include "expect/verdict.h"
+#include "report/json_table.h"
+
+/* Everything that results.json is made of, for rows to refer to. Shallow copies: what they point to is borrowed. */
+struct results {
+	int format;
+	struct run_header header;
+	struct findings f;
+	struct verdicts v;
+};
+
+extern const struct json_table results_table; /* of the object that is the file */
+
+/* The tables of the objects in it. `context` of all of them is a struct results. */
+
+/* results_workloads.c */
+extern const struct json_table workload_table, perf_table, transactions_table,
+	broken_transaction_table, client_loss_table, scheduled_load_table,
+	expected_outage_table, latency_table, error_table, over_time_table, window_table,
+	cause_table, reason_table;
+
+/* results_cluster.c */
+extern const struct json_table node_table, state_table, controller_table,
+	stale_controller_table, topic_table, isr_step_table, leader_step_table,
+	reconciliation_table, lost_table, replicas_table, replica_table, disk_table;
+
+json_make_fn verdict_json; /* of an enum verdict */
+
+#endif

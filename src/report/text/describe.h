@@ -1,0 +1,26 @@
+/*
+ * describe.h - a description of the cluster as text tables. Quorum and topics have the form of
+ * kafka-metadata-quorum and kafka-topics; the table of nodes is kchaos's own.
+ *
+ * Pure. Owner: the caller of the buffer, to which is appended. Threads: one. Fails: never.
+ */
+#ifndef REPORT_TEXT_DESCRIBE_H
+#define REPORT_TEXT_DESCRIBE_H
+
+#include "model/description.h"
+#include "report/layout.h"
+
+/* The table of nodes alone. */
+void report_nodes(const struct description *d, int width, struct strbuf *out);
+
+/* `width`: columns of the terminal; 0: 100. */
+void report_description(const struct description *d, int width, struct strbuf *out);
+
+/* The cells of the tables of nodes and of the quorum's replicas, their heads first. The caller empties them. */
+struct table report_node_cells(const struct description *d);
+struct table report_quorum_cells(const struct description *d);
+
+/* The output of kafka-metadata-quorum --status: a label and a value in a row. */
+struct table report_status_cells(const struct description *d);
+
+#endif

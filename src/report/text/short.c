@@ -1,0 +1,318 @@
+/* short.c - the result of a run on one screen: verdict, timeline, what happened, records, remarks. */
+#include "report/text/text.h"
+
+#include "base/format.h"
+#include "base/mem.h"
+#include "report/sentences.h"
+#include "report/story.h"
+#include "report/text/char_timeline.h"
+
+#include <inttypes.h>
+
+enum {
+	LABEL_LEAST = 8,
+	LABEL_MOST = 22,
+	AFTER_ROW = 14, /* "  9.6 s out" */
+	ROWS_SHOWN = 8, /* workloads */
+	RESULTS_SHOWN = 4,
+	WHEN_WIDTH = 9, /* "+123.4 s " */
+};
+
+/* ---- timeline ---- */
+
+/* "checkout acks=all"; for consumers and requests, the operation. Caller frees. */
+static char *short_label(const struct text *t, size_t i)
+{
+	const struct workload_plan *w = &t->plan->workloads[i];
+
+	if (w->kind == WORKLOAD_PRODUCE)
+		return xasprintf("%s acks=%s", w->name, acks_name(w->acks));
+	return xasprintf("%s %s", w->name, operation_name(t->f->workloads[i].operation));
+}
+
+static size_t short_label_width(const struct text *t)
+{
+	size_t widest = LABEL_LEAST;
+
+	for (size_t i = 0; i < t->plan->n_workloads; i++) {
+		char *label = short_label(t, i);
+		size_t width = layout_width(label);
+
+		widest = width > widest ? width : widest;
+		free(label);
+	}
+	return widest < LABEL_MOST ? widest : LABEL_MOST;
+}
+
+/* "|steady   |one node down": each name from the column its phase begins in, as far as there is room. */
+static void short_print_phases(const struct text *t, const struct char_timeline *s,
+			       size_t indent)
+{
+	size_t at = 0, last = SIZE_MAX;
+
+	strbuf_addf(t->out, "%*s", (int)indent, "");
+	for (size_t i = 0; i < t->plan->n_phases; i++) {
+		const struct phase_finding *p = &t->f->phases[i];
+		const struct phase_finding *next = i + 1 < t->plan->n_phases && p[1].begun
+							   ? &p[1]
+							   : NULL;
+		size_t from, to;
+
+		if (!p->begun)
+			break;
+		from = (size_t)((p->begin_ns - t->f->begin_ns) / s->cell_ns);
+		to = next ? (size_t)((next->begin_ns - t->f->begin_ns) / s->cell_ns)
+			  : s->cells + AFTER_ROW;
+		if (from == last || to <= from)
+			continue;
+		last = from;
+		strbuf_addf(t->out, "%*s", (int)(from > at ? from - at : 0), "");
+		strbuf_addstr(t->out, "|");
+		if (to - from > 2)
+			layout_pad(t->out, t->plan->phases[i].name, to - from - 1);
+		at = to - from > 2 ? to : from + 1;
+	}
+	layout_end_line(t->out);
+}
+
+/* The outage that the rules expect in the phase with the longest one, if there is room on the line. */
+static void short_print_expected(const struct text *t, size_t workload, int64_t ns,
+				 size_t used)
+{
+	const struct scheduled_load *phases = t->f->workloads[workload].phases;
+	const struct expected_finding *x = NULL;
+	char *text;
+
+	for (size_t i = 0; i < t->plan->n_phases && !x; i++)
+		x = phases[i].longest_ns == ns ? phases[i].expected : NULL;
+	if (!x)
+		return;
+	text = x->rule ? xasprintf(", expected %s", x->outage.en)
+		       : xstrdup(", not expected");
+	if (used + layout_width(text) <= t->width)
+		strbuf_addstr(t->out, text);
+	free(text);
+}
+
+static void short_print_row(const struct text *t, const struct char_timeline *s, size_t i,
+			    size_t width)
+{
+	const struct workload_finding *w = &t->f->workloads[i];
+	struct longest l = findings_longest(w, ANY_PARTITION, t->f->begin_ns,
+					    t->f->end_ns);
+	char *label = short_label(t, i);
+	size_t from = t->out->len;
+
+	layout_pad(t->out, label, width);
+	strbuf_addstr(t->out, "  ");
+	char_timeline_workload(s, i, t->out);
+	if (l.ns > 0) {
+		bool vague = story_is_vague(l.ns, l.bar_ns);
+
+		strbuf_addf(t->out, "  %s%s%s out%s", text_paint(t, RED),
+			    vague ? "≤" : "",
+			    DURATION_TEXT(l.ns + (vague ? l.bar_ns : 0)),
+			    text_paint(t, PLAIN));
+		short_print_expected(t, i, l.ns,
+				     layout_width(strbuf_text(t->out) + from));
+	}
+	strbuf_addch(t->out, '\n');
+	free(label);
+}
+
+/* Only the signs that are in it are explained. */
+static void short_print_legend(const struct text *t, const struct char_timeline *s,
+			       size_t from, size_t indent)
+{
+	static const struct {
+		const char *sign, *meaning;
+	} signs[] = {{"█", "served"},      {"▓", "late"}, {"▒", "partly unavailable"},
+		     {"░", "unavailable"}, {"·", "idle"}, {"?", "not measured"}};
+	struct strbuf legend = STRBUF_INIT;
+
+	strbuf_addf(&legend, "%g s a column", ns_to_s(s->cell_ns));
+	for (size_t i = 0; i < ARRAY_LEN(signs); i++)
+		if (strstr(t->out->buf + from, signs[i].sign))
+			strbuf_addf(&legend, "  %s %s", signs[i].sign, signs[i].meaning);
+	strbuf_addf(t->out, "%*s%s\n", (int)indent, "", strbuf_text(&legend));
+	strbuf_release(&legend);
+}
+
+static void short_print_timeline(const struct text *t)
+{
+	size_t width = short_label_width(t), shown = 0, from;
+	struct char_timeline s;
+
+	if (!text_any_has_due_times(t) || t->f->end_ns <= t->f->begin_ns)
+		return;
+	s = char_timeline_fit(t->f, t->width - width - 2 - AFTER_ROW);
+	if (s.cells == 0)
+		return;
+	strbuf_addch(t->out, '\n');
+	short_print_phases(t, &s, width + 2);
+	from = t->out->len;
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		if (!t->f->workloads[i].perf && shown++ < ROWS_SHOWN)
+			short_print_row(t, &s, i, width);
+	if (shown > ROWS_SHOWN)
+		strbuf_addf(t->out, "and %zu more workloads\n", shown - ROWS_SHOWN);
+	short_print_legend(t, &s, from, width + 2);
+}
+
+/* ---- what happened ---- */
+
+static void short_print_story(const struct text *t)
+{
+	struct story s;
+
+	story_make(&s, t->f);
+	if (s.len)
+		strbuf_addch(t->out, '\n');
+	for (size_t i = 0; i < s.len; i++) {
+		const struct story_line *line = &s.lines[i];
+		char when[32];
+
+		(void)snprintf(when, sizeof(when), "%+.1f s",
+			       ns_to_s(line->at_ns - t->f->begin_ns));
+		strbuf_addf(t->out, "%*s  ", WHEN_WIDTH, when);
+		layout_wrap(t->out, line->what.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2,
+			    t->width);
+		if (line->why.en) {
+			strbuf_addf(t->out, "%*s", WHEN_WIDTH + 4, "");
+			layout_wrap(t->out, line->why.en, WHEN_WIDTH + 4, WHEN_WIDTH + 4,
+				    t->width);
+		}
+	}
+	if (s.left_out)
+		strbuf_addf(t->out, "%*s%zu shorter outage%s not shown\n", WHEN_WIDTH + 2,
+			    "", s.left_out, s.left_out == 1 ? "" : "s");
+	story_release(&s);
+}
+
+/* ---- records ---- */
+
+static void short_add_lost(const struct text *t, struct strbuf *b)
+{
+	const char *between = " (";
+
+	for (size_t i = 0; i < t->f->n_reconciliations; i++) {
+		const struct reconciliation *r = &t->f->reconciliations[i];
+		const struct workload_plan *w = &t->plan->workloads[r->workload];
+
+		if (!r->lost)
+			continue;
+		strbuf_addf(b, "%s%s, acks=%s", between, w->name, acks_name(w->acks));
+		between = "; ";
+	}
+	strbuf_addstr(b, ")");
+}
+
+static void short_print_records(const struct text *t)
+{
+	const struct replicas_finding *r = &t->f->replicas;
+	struct reconciliation sum = reconciliations_sum(t->f);
+	struct strbuf b = STRBUF_INIT;
+	if (!t->f->n_reconciliations)
+		return;
+	strbuf_addf(&b, "%" PRIu64 " acknowledged, %s%" PRIu64 " lost%s", sum.acked,
+		    text_paint(t, sum.lost ? RED : ""), sum.lost,
+		    text_paint(t, sum.lost ? PLAIN : ""));
+	if (sum.lost)
+		short_add_lost(t, &b);
+	strbuf_addf(&b, ", %" PRIu64 " duplicated", sum.duplicated);
+	if (sum.unverified)
+		strbuf_addf(&b, ", %" PRIu64 " not verified", sum.unverified);
+	if (r->len)
+		strbuf_addf(&b, "; %zu of %zu replicas identical", r->same, r->len);
+	strbuf_addf(t->out, "\nrecords    ");
+	layout_wrap(t->out, strbuf_text(&b), WHEN_WIDTH + 2, WHEN_WIDTH + 2, t->width);
+	strbuf_release(&b);
+}
+
+/* A line for each workload that has some. */
+static void short_print_transactions(const struct text *t)
+{
+	for (size_t i = 0; i < t->f->n_transactions; i++) {
+		const struct transactions_finding *x = &t->f->transactions[i];
+		struct message line = sentence_transactions(t->f, x);
+		bool is_bad = x->torn || x->aborted_visible;
+
+		strbuf_addf(t->out, "%*s%s", WHEN_WIDTH + 2, "",
+			    text_paint(t, is_bad ? RED : ""));
+		layout_wrap(t->out, line.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2, t->width);
+		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
+		message_release(&line);
+	}
+}
+
+/* ---- verdict ---- */
+
+/* If the run ended before the first fault, the verdict's sentence has the reason for all expectations. */
+static bool short_shows_expectation(const struct text *t, const struct expect_result *j)
+{
+	return j->verdict == VERDICT_PASS ||
+	       (t->f->overloaded && j->code == CODE_OVERLOADED);
+}
+
+/* Expectations that do not hold; the verdict's sentence has the first one. */
+static void short_print_failures(const struct text *t, const struct verdicts *v)
+{
+	size_t shown = 0, all = 0;
+
+	for (size_t i = 0; i < v->len; i++)
+		all += !short_shows_expectation(t, &v->expect_result[i]);
+	if (all < 2)
+		return;
+	strbuf_addch(t->out, '\n');
+	for (size_t i = 0; i < v->len && shown < RESULTS_SHOWN; i++) {
+		const struct expect_result *j = &v->expect_result[i];
+
+		if (short_shows_expectation(t, j))
+			continue;
+		shown++;
+		text_paragraph(t, 0, "%s%s%s  %s: expected %s; %s",
+			       text_paint(t, text_verdict_colour(j->verdict)),
+			       verdict_mark(j->verdict), text_paint(t, PLAIN),
+			       plan_scope_name(t->plan, j->expect->phase), j->expected.en,
+			       j->why.en ? j->why.en : j->observed.en);
+	}
+	if (all > shown)
+		strbuf_addf(t->out, "   and %zu more that do not hold\n", all - shown);
+}
+
+static void short_print_note(const struct text *t, const char *text)
+{
+	strbuf_addf(t->out, "%snote%s       ", text_paint(t, YELLOW),
+		    text_paint(t, PLAIN));
+	layout_wrap(t->out, text, WHEN_WIDTH + 2, WHEN_WIDTH + 2, t->width);
+}
+
+static void short_print_remarks(const struct text *t, const struct verdicts *v)
+{
+	struct message *remarks;
+	size_t len = story_remarks(t->f, v, &remarks);
+
+	if (!t->f->run->ended)
+		short_print_note(t, phrase_template(MSG_PAGE_RUN_CUT_OFF, LANG_EN));
+	for (size_t i = 0; i < len; i++) {
+		short_print_note(t, remarks[i].en);
+		message_release(&remarks[i]);
+	}
+	free(remarks);
+}
+
+void report_text_short(const struct findings *f, const struct verdicts *v,
+		       const struct text_style *style, struct strbuf *out)
+{
+	struct text t = text_begin(f, style, out);
+	size_t begin = out->len;
+
+	text_verdict(&t, v);
+	short_print_timeline(&t);
+	short_print_story(&t);
+	short_print_failures(&t, v);
+	short_print_records(&t);
+	short_print_transactions(&t);
+	short_print_remarks(&t, v);
+	layout_clean(out, begin);
+}

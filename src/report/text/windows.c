@@ -1,0 +1,213 @@
+/* windows.c - the section of the text report on outages. */
+#include "report/text/text.h"
+
+#include "base/format.h"
+#include "base/mem.h"
+#include "report/sentences.h"
+
+#include <inttypes.h>
+
+static void window_cause(const struct text *t, const struct window *w, struct strbuf *out)
+{
+	const struct attribution *s = &w->attribution;
+
+	if (s->cause < 0) {
+		strbuf_addstr(out, "unexplained");
+		return;
+	}
+	action_append(t->f, &t->f->actions[s->cause], "nobody", out);
+	if (s->cluster_share_ns != NEVER && s->client_share_ns != NEVER)
+		strbuf_addf(out, ": cluster %s, client %s",
+			    DURATION_TEXT(s->cluster_share_ns),
+			    DURATION_TEXT(s->client_share_ns));
+}
+
+/* "12 records, 3 never served" */
+static void window_records(const struct text *t, const struct window *w, uint64_t records,
+			   uint64_t unserved, struct strbuf *out)
+{
+	strbuf_addf(out, "%" PRIu64 " %s%s", records,
+		    t->plan->workloads[w->workload].kind == WORKLOAD_REQUEST ? "question"
+									     : "record",
+		    records == 1 ? "" : "s");
+	if (unserved)
+		strbuf_addf(out, ", %" PRIu64 " never served", unserved);
+}
+
+/* Successive outages with the same reason have the same evidence, which is printed once. */
+static void window_reason(const struct window *w, const struct window *before,
+			  struct strbuf *out)
+{
+	if (w->why.n_evidence && !(before && windows_share_reason(w, before)))
+		strbuf_addf(out, "\n%s", w->why.evidence[0].en);
+}
+
+static void text_add_window_row(const struct text *t, struct table *table,
+				const struct window *w, const struct window *before)
+{
+	struct strbuf b = STRBUF_INIT;
+	char *part = findings_target_name(t->f, w->workload, w->partition);
+
+	if (operation_targets(w->operation) == TARGETS_PARTITIONS)
+		table_add(table, "partition %d", w->partition);
+	else
+		TABLE_ADD(table, part);
+	free(part);
+	window_records(t, w, w->records, w->unserved, &b);
+	strbuf_addf(&b, "\n%s; ", reason_name(w->why.reason));
+	window_cause(t, w, &b);
+	window_errors("; ", w->errors, w->other_errors, &b);
+	window_reason(w, before, &b);
+	TABLE_ADD(table, w->unstarted ? "before" : WHEN(t, w->from_ns), "..",
+		  w->open ? "the end" : WHEN(t, w->to_ns), WINDOW_LENGTH_TEXT(w),
+		  strbuf_text(&b));
+	strbuf_release(&b);
+}
+
+enum { WINDOWS_SHOWN = 12 }; /* per workload; results.json has all of them */
+
+/* How many windows from this one on have the same reason and cause, and overlap: partitions that shared a
+ * fate. */
+static size_t window_count_alike(const struct window *w, size_t n)
+{
+	int64_t until = w[0].to_ns;
+	size_t k = 1;
+
+	while (k < n && windows_share_reason(&w[k], &w[0]) && w[k].from_ns < until) {
+		until = w[k].to_ns > until ? w[k].to_ns : until;
+		k++;
+	}
+	return k;
+}
+
+static int partition_compare_number(const void *a, const void *b)
+{
+	const int32_t *x = a, *y = b;
+
+	return (*x > *y) - (*x < *y);
+}
+
+/* "partitions 1, 2, 7 to 9". */
+static void alike_parts(const struct window *w, size_t n, struct strbuf *out)
+{
+	int32_t *part = xcalloc(n, sizeof(*part));
+
+	for (size_t i = 0; i < n; i++)
+		part[i] = w[i].partition;
+	qsort(part, n, sizeof(*part), partition_compare_number);
+	strbuf_addstr(out, "\npartitions");
+	for (size_t i = 0, end; i < n; i = end) {
+		for (end = i + 1; end < n && part[end] <= part[end - 1] + 1; end++)
+			;
+		strbuf_addf(out, "%s%" PRId32, i ? ", " : " ", part[i]);
+		if (part[end - 1] != part[i])
+			strbuf_addf(out, " to %" PRId32, part[end - 1]);
+	}
+	free(part);
+}
+
+/* The windows of many partitions as one row; its length is that of the longest. */
+static void alike_row(const struct text *t, struct table *table, const struct window *w,
+		      size_t n, const struct window *before)
+{
+	const struct window *longest = w, *first = w, *last = w;
+	uint64_t records = 0, unserved = 0;
+	struct strbuf b = STRBUF_INIT;
+
+	for (size_t i = 0; i < n; i++) {
+		first = w[i].from_ns < first->from_ns ? &w[i] : first;
+		last = w[i].to_ns > last->to_ns ? &w[i] : last;
+		longest = window_length_ns(&w[i]) > window_length_ns(longest) ? &w[i]
+									      : longest;
+		records += w[i].records;
+		unserved += w[i].unserved;
+	}
+	window_records(t, w, records, unserved, &b);
+	strbuf_addf(&b, "; the longest one's length\n%s; ", reason_name(w->why.reason));
+	window_cause(t, longest, &b);
+	window_reason(w, before, &b);
+	alike_parts(w, n, &b);
+	table_add(table, "%zu windows", n);
+	TABLE_ADD(table, first->unstarted ? "before" : WHEN(t, first->from_ns), "..",
+		  last->open ? "the end" : WHEN(t, last->to_ns),
+		  WINDOW_LENGTH_TEXT(longest), strbuf_text(&b));
+	strbuf_release(&b);
+}
+
+/* A row each; of many windows of many partitions, similar ones share a row. Returns the number of rows. */
+static size_t window_rows(const struct text *t, const struct workload_finding *w,
+			  struct table *table)
+{
+	bool together = w->n_windows > WINDOWS_SHOWN && w->n_partitions > WINDOWS_SHOWN &&
+			operation_targets(w->operation) == TARGETS_PARTITIONS;
+	size_t n_shown = 0;
+
+	for (size_t rows = 0; n_shown < w->n_windows && rows < WINDOWS_SHOWN; rows++) {
+		const struct window *next = &w->windows[n_shown];
+		const struct window *before = n_shown ? next - 1 : NULL;
+		size_t n = together ? window_count_alike(next, w->n_windows - n_shown)
+				    : 1;
+
+		if (n > 1)
+			alike_row(t, table, next, n, before);
+		else
+			text_add_window_row(t, table, next, before);
+		n_shown += n;
+	}
+	return n_shown;
+}
+
+static void workload_windows(const struct text *t, size_t i)
+{
+	const struct workload_finding *w = &t->f->workloads[i];
+	const struct workload_plan *plan = &t->plan->workloads[i];
+	const char *none =
+		!w->measurable ? ": not measured, because acks=0 has no acknowledgements"
+		: w->n_windows == 0 ? ": none"
+				    : "";
+	struct table table = {.align = "lrlrll", .hang = INDENT + 4};
+	size_t n_shown;
+
+	text_paragraph(t, INDENT, "%s %s%s%s%s%s", operation_name(w->operation),
+		       plan->name, plan->topic[0] ? " (" : "", plan->topic,
+		       plan->topic[0] ? ")" : "", none);
+	n_shown = window_rows(t, w, &table);
+	text_table(t, &table, INDENT + 2);
+	if (n_shown < w->n_windows)
+		text_paragraph(t, INDENT + 2, "... and %zu more (see results.json)",
+			       w->n_windows - n_shown);
+}
+
+static bool text_windows_have_reason(const struct text *t, enum reason r)
+{
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		for (size_t k = 0; k < t->f->workloads[i].n_windows; k++)
+			if (t->f->workloads[i].windows[k].why.reason == r)
+				return true;
+	return false;
+}
+
+/* What the reasons mean that some window has. */
+static void reasons_explained(const struct text *t)
+{
+	struct table table = {.align = "ll"};
+
+	for (unsigned r = 0; r < REASON_COUNT; r++) {
+		if (!text_windows_have_reason(t, (enum reason)r))
+			continue;
+		TABLE_ADD(&table, reason_name((enum reason)r),
+			  reason_meaning((enum reason)r));
+	}
+	text_table(t, &table, INDENT);
+}
+
+void text_windows(const struct text *t)
+{
+	if (!text_any_has_due_times(t))
+		return;
+	text_heading(t, "windows", "partition unavailable: last success .. next success");
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		if (!t->f->workloads[i].perf)
+			workload_windows(t, i);
+	reasons_explained(t);
+}
