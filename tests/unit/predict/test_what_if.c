@@ -2,6 +2,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "predict/what_if.h"
+#include "sanitizer.h"
 #include "unit.h"
 
 #include <string.h>
@@ -303,6 +304,8 @@ START_TEST(a_large_cluster_takes_milliseconds_and_a_larger_one_no_more_per_parti
 
 	ck_assert_int_lt(small, NS_PER_S);
 	small = time_of(10000);
+	if (UNIT_IS_SANITIZED)
+		return;
 	large = time_of(100000);
 	/* Ten times as many; twice that is allowed for caches and busy machines. */
 	ck_assert_msg(large < small * 20 + NS_PER_S, "%lld ms, then %lld ms",
