@@ -26,8 +26,7 @@ struct suite {
 
 struct result {
 	int passed, failed;
-	bool is_complete;   /* else the runner died */
-	bool may_be_timing; /* only assertions failed: a busy machine can break them */
+	bool is_complete; /* else the runner died */
 };
 
 static struct suite suites[MAX_SUITES];
@@ -49,19 +48,6 @@ static void must(bool ok, const char *what)
 	abort();
 }
 
-/* Not a signal, a report of a sanitizer, a test that did not end, ... */
-static bool has_only_assertions(SRunner *sr)
-{
-	TestResult **all = srunner_failures(sr);
-	bool only = true;
-
-	for (int i = 0; i < srunner_ntests_failed(sr); i++)
-		only = only && tr_rtype(all[i]) == CK_FAILURE &&
-		       strncmp(tr_msg(all[i]), "Early exit", 10) != 0;
-	free(all);
-	return only;
-}
-
 static void run_suite(size_t i)
 {
 	SRunner *sr = srunner_create(suites[i].make());
@@ -70,7 +56,6 @@ static void run_suite(size_t i)
 	srunner_run_all(sr, CK_SILENT);
 	r.failed = srunner_ntests_failed(sr);
 	r.passed = srunner_ntests_run(sr) - r.failed;
-	r.may_be_timing = r.failed && has_only_assertions(sr);
 	if (r.failed)
 		srunner_print(sr, CK_NORMAL);
 	srunner_free(sr);
@@ -100,7 +85,6 @@ static void start_suite(size_t i)
 
 	s->output = tmpfile();
 	must(s->output != NULL, "tmpfile");
-	results[i] = (struct result){0};
 	(void)fflush(NULL);
 	s->runner = fork();
 	must(s->runner >= 0, "fork");
@@ -143,7 +127,6 @@ static void await_suite(void)
 	(void)printf("unit: the process that ran a suite ended with status %#x\n",
 		     (unsigned)status);
 	results[i].failed++;
-	results[i].may_be_timing = false;
 }
 
 /* The long ones begin first: none of them is then waited for alone at the end. */
@@ -165,19 +148,6 @@ static void run_side_by_side(void)
 		await_suite();
 }
 
-/* One after the other, with the machine for themselves. */
-static void repeat_failed(void)
-{
-	for (size_t i = 0; i < n_suites; i++) {
-		if (!results[i].may_be_timing)
-			continue;
-		(void)printf("unit: once more, for the machine may have been busy\n");
-		start_suite(i);
-		await_suite();
-		(void)printf("unit: %d of its tests failed again\n", results[i].failed);
-	}
-}
-
 static void run_all(void)
 {
 	const char *fork_mode = getenv("CK_FORK");
@@ -191,7 +161,6 @@ static void run_all(void)
 	(void)setenv("CK_TIMEOUT_MULTIPLIER", "4", 0);
 	on_end(end_runners);
 	run_side_by_side();
-	repeat_failed();
 }
 
 /* Without a network an unknown name would be "try again", not unknown. */
