@@ -56,18 +56,22 @@ CFLAGS_ALL  := $(STD) $(WARN) $(FLAGS_$(MODE)) -pthread $(RDKAFKA_CFLAGS) $(shel
 LDFLAGS_ALL := $(FLAGS_$(MODE)) $(LINK_$(MODE)) -pthread $(LDFLAGS)
 LIBS        := $(RDKAFKA_LIBS) $(shell pkg-config --libs $(PKGS) 2>/dev/null) -lm
 
-ALLSRC  := $(sort $(wildcard src/*/*.c src/*/*/*.c))
+# below FOLDERS,PATTERN : the files at any depth
+below    = $(sort $(shell find $(1) -name node_modules -prune -o -type f -name '$(2)' -print))
+ALLSRC  := $(call below,src,*.c)
 SRC     := $(filter-out src/base/os_$(OTHEROS).c,$(ALLSRC))
 ASSETS  := build/page/assets.c
 LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS)
-TESTSRC := $(sort $(wildcard tests/unit/*/*.c tests/kit/*.c))
+TESTSRC := $(call below,tests/unit tests/kit,*.c)
 FUZZSRC := $(sort $(wildcard tests/fuzz/fuzz_*.c))
 FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/fuzz/*.c)))
-CFILES  := $(sort $(wildcard $(foreach d,src tests,$(d)/*/*.[ch] $(d)/*/*/*.[ch])))
+BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_load bench_scale plain_loop topic)
+BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
+CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* src/*/*.sh src/*/*/*.sh compose/*/*.sh tests/*.sh tests/*/*.sh tests/tools/*)))
 obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
-.PHONY: all setup image system-librdkafka run test test-all test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax \
+.PHONY: all setup image system-librdkafka run test test-all test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         page install uninstall deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
@@ -76,10 +80,9 @@ all: $(BUILD)/kchaos                    ## build the program (MODE=release|debug
 $(BUILD)/kchaos: $(call obj,$(SRC) $(ASSETS))
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
-$(BUILD)/unit: $(call obj,$(LIBSRC) $(TESTSRC))
+$(BUILD)/unit: $(call obj,$(LIBSRC) $(TESTSRC)) | test-files
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS) $(shell pkg-config --libs check)
 
-BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_load bench_scale plain_loop topic)
 $(BUILD)/bench_analyse $(BUILD)/bench_load: $(BUILD)/%: $(BUILD)/tests/bench/%.o $(call obj,$(LIBSRC))
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
@@ -190,11 +193,14 @@ page:                                   ## get uPlot for the HTML report, where 
 	$(Q)rm -f build/page/uplot; $(MAKE) --no-print-directory all
 
 headers: $(RDKAFKA:%=%/libs)            ## each header compiles alone
-	$(Q)for h in src/*/*.h src/*/*/*.h; do printf '#include "%s"\ntypedef int not_empty;\n' "$${h#src/}" | \
+	$(Q)for h in $(filter src/%.h,$(CFILES)); do printf '#include "%s"\ntypedef int not_empty;\n' "$${h#src/}" | \
 	  $(CC) $(CFLAGS_ALL) -fsyntax-only -x c - || exit 1; done
 
 syntax: $(RDKAFKA:%=%/libs)             ## what tests do not build compiles, too: fuzz targets and benchmarks
-	$(Q)$(CC) $(CFLAGS_ALL) -Werror -Itests/kit -fsyntax-only tests/fuzz/*.c tests/bench/*.c
+	$(Q)$(CC) $(CFLAGS_ALL) -Werror -Itests/kit -fsyntax-only $(FUZZSRC) $(FUZZKIT) $(BENCHSRC)
+
+test-files:                             ## each C file under tests/ is built, and each unit test file has a suite
+	$(Q)tests/tools/check-test-files $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC)
 
 codes:                                  ## each code of a message is used, and hardly any message has none
 	$(Q)tests/tools/check-codes

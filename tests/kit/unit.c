@@ -1,4 +1,5 @@
 #include "unit.h"
+#include "base/base.h"
 #include "base/err.h"
 #include "scratch.h"
 
@@ -14,11 +15,11 @@
 #include <nss.h>
 #endif
 
-enum { MAX_SUITES = 256 };
 enum { PER_PROCESSOR = 4 }; /* suites at once: most of them mostly wait */
 
 struct suite {
 	Suite *(*make)(void);
+	const char *file;
 	bool is_long;
 	pid_t runner; /* 0: not running */
 	FILE *output; /* of the runner and its tests */
@@ -29,16 +30,9 @@ struct result {
 	bool is_complete; /* else the runner died */
 };
 
-static struct suite suites[MAX_SUITES];
+static struct suite *suites;
 static size_t n_suites;
 static struct result *results; /* one per suite, in memory that the runners share */
-
-void unit_register(Suite *(*make)(void), bool is_long)
-{
-	if (n_suites == MAX_SUITES)
-		abort(); /* raise MAX_SUITES */
-	suites[n_suites++] = (struct suite){.make = make, .is_long = is_long};
-}
 
 static void must(bool ok, const char *what)
 {
@@ -46,6 +40,35 @@ static void must(bool ok, const char *what)
 		return;
 	perror(what);
 	abort();
+}
+
+void unit_register(Suite *(*make)(void), const char *file, bool is_long)
+{
+	suites = realloc(suites, (n_suites + 1) * sizeof(*suites));
+	must(suites != NULL, "realloc");
+	suites[n_suites++] = (struct suite){
+		.make = make, .file = file, .is_long = is_long};
+}
+
+/* The variables by which check runs only some of the tests. */
+static const char *const filters[] = {"CK_RUN_SUITE", "CK_RUN_CASE", "CK_INCLUDE_TAGS",
+				      "CK_EXCLUDE_TAGS"};
+
+static bool is_filtered(void)
+{
+	for (size_t i = 0; i < ARRAY_LEN(filters); i++)
+		if (getenv(filters[i]))
+			return true;
+	return false;
+}
+
+static void show_unmatched_filters(void)
+{
+	(void)printf("unit: no test matches");
+	for (size_t i = 0; i < ARRAY_LEN(filters); i++)
+		if (getenv(filters[i]))
+			(void)printf(" %s='%s'", filters[i], getenv(filters[i]));
+	(void)printf("\n");
 }
 
 static void run_suite(size_t i)
@@ -58,6 +81,10 @@ static void run_suite(size_t i)
 	r.passed = srunner_ntests_run(sr) - r.failed;
 	if (r.failed)
 		srunner_print(sr, CK_NORMAL);
+	if (!srunner_ntests_run(sr) && !is_filtered()) {
+		(void)printf("unit: a suite of %s has no test\n", suites[i].file);
+		r.failed++;
+	}
 	srunner_free(sr);
 	results[i] = r;
 }
@@ -124,8 +151,8 @@ static void await_suite(void)
 	show_output(&suites[i]);
 	if (results[i].is_complete && status == 0)
 		return;
-	(void)printf("unit: the process that ran a suite ended with status %#x\n",
-		     (unsigned)status);
+	(void)printf("unit: the process that ran a suite of %s ended with status %#x\n",
+		     suites[i].file, (unsigned)status);
 	results[i].failed++;
 }
 
@@ -171,13 +198,12 @@ static void ask_no_name_server(void)
 #endif
 }
 
-/* CK_RUN_SUITE and CK_RUN_CASE choose. */
 int main(void)
 {
 	int passed = 0, failed = 0;
 
 	err_is_strict = true;
-	results = mmap(NULL, MAX_SUITES * sizeof(*results), PROT_READ | PROT_WRITE,
+	results = mmap(NULL, n_suites * sizeof(*results), PROT_READ | PROT_WRITE,
 		       MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	must(results != MAP_FAILED, "mmap");
 	ask_no_name_server();
@@ -187,6 +213,10 @@ int main(void)
 	for (size_t i = 0; i < n_suites; i++) {
 		passed += results[i].passed;
 		failed += results[i].failed;
+	}
+	if (passed + failed == 0) {
+		show_unmatched_filters();
+		failed++;
 	}
 	(void)printf("unit: %d passed, %d failed\n", passed, failed);
 	return failed ? EXIT_FAILURE : EXIT_SUCCESS;

@@ -9,12 +9,12 @@
 #include <check.h>
 #include <stdbool.h>
 
-void unit_register(Suite *(*make)(void), bool is_long);
+void unit_register(Suite *(*make)(void), const char *file, bool is_long);
 
 #define UNIT_SUITE_OF(fn, is_long)                                   \
 	__attribute__((constructor)) static void register_##fn(void) \
 	{                                                            \
-		unit_register(fn, is_long);                          \
+		unit_register(fn, __FILE__, is_long);                \
 	}
 
 #define UNIT_SUITE(fn)      UNIT_SUITE_OF(fn, false)
