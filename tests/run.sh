@@ -1,6 +1,7 @@
 #!/bin/bash
 # run.sh GROUP... : runs groups of tests (unit golden e2e long faults scenarios torture packages hosts), shows what they print
 # and how long each group took, and ends in one line "N passed, N failed". BUILD names the build tree.
+# A script's path may stand for a group. run.sh --list GROUP prints the scripts of a group.
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit 3
 BUILD=${BUILD:-build/release}
@@ -96,21 +97,22 @@ unit() {
 	echo "# unit and mock-cluster tests"
 	env -u KAFKA_IMAGE "$BUILD/unit" >"$log" 2>&1
 	local rc=$?
-	line=$(grep '^unit: ' "$log" | tail -n 1)
+	line=$(grep -E '^unit: [0-9]+ passed' "$log" | tail -n 1)
 	if [ -z "$line" ]; then
 		tail -n 40 "$log"
 		echo "not ok - the unit test program ended with exit code $rc"
 		failed=$((failed + 1))
 		return
 	fi
-	# Also what passed only when it was tried once more.
-	if [ "$rc" != 0 ] || grep -q '^unit: once more' "$log"; then
-		grep -vE '^(100%|Running|unit: [0-9])' "$log" | tail -n 60
-	fi
+	[ "$rc" = 0 ] || grep -vE '^(100%|Running|unit: [0-9])' "$log" | tail -n 60
 	echo "$line"
-	[[ $line =~ ([0-9]+)\ passed,\ ([0-9]+)\ failed ]] || return
+	[[ $line =~ ([0-9]+)\ passed,\ ([0-9]+)\ failed ]]
 	passed=$((passed + BASH_REMATCH[1]))
 	failed=$((failed + BASH_REMATCH[2]))
+	if [ "$rc" != 0 ] && [ "${BASH_REMATCH[2]}" = 0 ]; then
+		echo "not ok - the unit test program ended with exit code $rc"
+		failed=$((failed + 1))
+	fi
 }
 
 # scripts PATTERN... : those that can be run, one per line
@@ -119,26 +121,34 @@ scripts() {
 	for s; do [ ! -x "$s" ] || echo "$s"; done
 }
 
-run_group() {
-	local list=()
+# scripts_of GROUP : one per line
+scripts_of() {
 	case $1 in
-	unit) unit ;;
-	golden) mapfile -t list < <(scripts tests/golden/*.sh) ;;
+	golden | scenarios | torture | packages) scripts tests/"$1"/*.sh ;;
 	# Those named after faults and adoption, and the long ones, are groups of their own.
-	e2e) mapfile -t list < <(scripts tests/e2e/*.sh | grep -vE '/(faults|long)_') ;;
-	long) mapfile -t list < <(scripts tests/e2e/long_*.sh) ;;
-	faults) mapfile -t list < <(scripts tests/e2e/faults_*.sh) ;;
-	scenarios | torture | packages) mapfile -t list < <(scripts tests/"$1"/*.sh) ;;
+	e2e) scripts tests/e2e/*.sh | grep -vE '/(faults|long)_' ;;
+	long | faults) scripts tests/e2e/"$1"_*.sh ;;
 	# In the bed that tests/hosts/run.sh makes, which goes at the end.
-	hosts) mapfile -t list < <(scripts tests/hosts/{bed_test,remake}.sh tests/hosts/test_*.sh tests/hosts/leave.sh) ;;
-	*) echo "run.sh: no test group '$1'" >&2 && exit 2 ;;
+	hosts) scripts tests/hosts/{bed_test,remake}.sh tests/hosts/test_*.sh tests/hosts/leave.sh ;;
+	tests/*.sh) scripts "$1" ;;
 	esac
+}
+
+run_group() {
+	local s list
+	[ "$1" != unit ] || { unit; return; }
+	mapfile -t list < <(scripts_of "$1")
+	[ ${#list[@]} != 0 ] || { echo "run.sh: no test group or script '$1'" >&2 && exit 2; }
 	case $1 in
 	golden | e2e | long) side_by_side "${list[@]}" ;;
 	*) for s in "${list[@]}"; do script "$s"; done ;;
 	esac
 }
 
+if [ "${1:-}" = --list ]; then
+	scripts_of "$2"
+	exit
+fi
 for group; do
 	begin=$SECONDS
 	run_group "$group"

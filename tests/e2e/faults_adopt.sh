@@ -1,6 +1,7 @@
 #!/bin/bash
 # A cluster that others started is adopted: found, used, hurt, and given back exactly as it was, also after a
 # SIGKILL, with or without a watchdog.
+# Slice: 470 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

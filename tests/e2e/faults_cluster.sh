@@ -1,6 +1,7 @@
 #!/bin/bash
 # The actions on the cluster as a whole, each seen by others than kchaos: Kafka's own tools, kcat, the
 # files that commands touch.
+# Slice: 80 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A companion (no Kafka node: here a shell that sleeps) is hurt when a scenario names it, and put back: looked
 # at with the engine's own tool. Nobody else notices, and no group picks it.
+# Slice: 90 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

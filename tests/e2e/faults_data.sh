@@ -1,6 +1,7 @@
 #!/bin/bash
 # Log directories on no volume: several of them, of a dedicated controller, and such that only the node knows.
 # faults_data.sh [disks|hidden]...
+# Slice: 60 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

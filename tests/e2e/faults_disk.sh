@@ -1,6 +1,7 @@
 #!/bin/bash
 # The disk and resource families on a real cluster, each effect looked at by other means than kchaos:
 # df, the kernel's mounts and cgroup files, the bytes on the volume, the engine's inspect.
+# Slice: 100 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The engine builds the helper image when a fault needs it. So that no network is needed, the base is a copy of the
 # helper image in which iptables is hidden, with an apt-get that brings it back, fails or hangs.
+# Slice: 30 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

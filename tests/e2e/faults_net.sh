@@ -1,6 +1,7 @@
 #!/bin/bash
 # Faults in a node's network, looked at from outside: the kernel's own rules and counters, probes from
 # inside the nodes' namespaces, the engine's inspect. Needs root, as nsenter does.
+# Slice: 80 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Faults that last, crash loops, repetitions and rolling restarts, as the engine itself saw them.
+# Slice: 90 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # An engine reached by ssh: a real sshd on this machine.
+# Slice: 20 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

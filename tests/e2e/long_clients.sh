@@ -1,5 +1,6 @@
 #!/bin/bash
 # Clients that fail themselves: killed, stopped, paused and started again, with each kind of consumer group.
+# Slice: 80 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

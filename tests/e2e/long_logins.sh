@@ -1,6 +1,7 @@
 #!/bin/bash
 # A client configuration against a node with short SASL sessions, whose controller has another user. The truststore has
 # the issuing authority only, and the password comes from a config provider.
+# Slice: 30 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The oldest Kafka that is supported, the last of 3.x and the current one give the same verdict and explanations.
 # VERSIONS names others that compose/image/get.sh can get.
+# Slice: 240 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

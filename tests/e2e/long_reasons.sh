@@ -1,5 +1,6 @@
 #!/bin/bash
 # Why each window was one, on a real cluster: the only controller is killed, and then a broker.
+# Slice: 90 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # `kchaos sweep --run`: Ctrl-C ends the current run in order, the same command continues, and what has a result is
 # not run again.
+# Slice: 100 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

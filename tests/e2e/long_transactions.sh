@@ -2,6 +2,7 @@
 # Transactions on real clusters: aborted ones are counted and unseen, and a fenced producer is replaced. A record of an
 # aborted transaction that somebody writes again outside of any is found, and so are transactions of which one
 # partition lost its part. Commits that wait for a dead coordinator are an outage with that reason.
+# Slice: 160 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The recorded controller timeline against an independent witness that asks the same controllers
 # beside it.
+# Slice: 70 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # bed_test.sh - the test bed itself: what kchaos relies on is so in it, and none of it stays.
+# Slice: 90 s
 set -uo pipefail
 # shellcheck source=tests/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

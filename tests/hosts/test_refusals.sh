@@ -1,5 +1,6 @@
 #!/bin/bash
 # What would not work on several hosts is refused before anything starts, with the host, the cause and what to do.
+# Slice: 90 s
 set -uo pipefail
 # shellcheck source=tests/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Every scenario for several hosts passes, TIMES of TIMES (default 3), and leaves nothing on any host. SCENARIOS names some.
+# Slice: 150 s TIMES=1 SCENARIOS=scenarios/hosts/*.yaml
 set -uo pipefail
 # shellcheck source=tests/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

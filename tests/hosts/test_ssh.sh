@@ -1,5 +1,6 @@
 #!/bin/bash
 # One of the hosts is reached by ssh: a whole run goes through it, and no ssh process stays.
+# Slice: 120 s
 set -uo pipefail
 # shellcheck source=tests/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

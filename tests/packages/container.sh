@@ -3,6 +3,7 @@
 # it was started; Ctrl-C heals; when kchaos is killed its watchdog takes the cluster down before the container ends; when the
 # container is killed, another one does. In no case anything is left. A container that goes on, as a job of CI does, has
 # the networks afterwards that it had before.
+# Slice: 300 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

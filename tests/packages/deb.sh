@@ -1,6 +1,7 @@
 #!/bin/bash
 # The Debian package: the same bytes twice; installed, it runs minority-outage from an empty folder; its pages and
 # completions are where they are looked for; removed, it leaves nothing.
+# Slice: 240 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The tarball of the sources: the same bytes twice, and all that is needed to build them without a network.
+# Slice: 200 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # make install puts everything below DESTDIR and PREFIX, and make uninstall takes all of it away again, but nothing else.
+# Slice: 5 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The samples of README.md and docs/ that need a cluster, in the order of their page, compared by their words: see
 # tests/golden/samples.py.
+# Slice: 240 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Every shipped scenario passes, TIMES times of TIMES (default 5). SCENARIOS names some of them.
+# Slice: 70 s TIMES=1 SCENARIOS=scenarios/*.yaml
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

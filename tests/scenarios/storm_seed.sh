@@ -1,5 +1,6 @@
 #!/bin/bash
 # One seed, one storm: chaos-storm twice with --seed 7 does the same to the same nodes, in turn.
+# Slice: 100 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

@@ -1,6 +1,10 @@
 #!/bin/bash
 # Every template of `kchaos init` passes as it is written, on a real cluster; so do those of other shapes. TEMPLATES, with commas
 # between them, names some: TEMPLATES="load,majority --nodes 4" tests/scenarios/templates.sh
+# Slice: 100 s TEMPLATES=minority,majority
+# Slice: 170 s TEMPLATES=controller,load
+# Slice: 45 s TEMPLATES=ci
+# Slice: 240 s TEMPLATES=homework
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"

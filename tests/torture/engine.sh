@@ -1,6 +1,7 @@
 #!/bin/bash
 # The engine is restarted, or goes away, in the middle of a run: no pass comes of it, kchaos says what is
 # to be done, and nothing is left in the end. It is an engine of the test's own.
+# Slice: 370 s
 set -uo pipefail
 # shellcheck source=tests/torture/own_engine.sh
 . "$(dirname "$0")/own_engine.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The long form of what the unit tests do on a cluster in memory: every action there is, with each call
 # of the engine failing or lying in turn; and SIGKILL at KILLS random moments (default 200).
+# Slice: 350 s
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
 unit=${BUILD:-build/release}/unit

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Ctrl-C in each phase of a real run, twice as well; SIGKILL with --keep; a run directory on a disk that
 # becomes full: exit codes, nothing left, and never a pass.
+# Slice: 480 s
 set -uo pipefail
 # shellcheck source=tests/torture/lib.sh
 . "$(dirname "$0")/lib.sh"
