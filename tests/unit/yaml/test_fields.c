@@ -78,7 +78,7 @@ START_TEST(a_value_that_fits_is_taken_without_a_word)
 }
 END_TEST
 
-/* The first line of what is said; the caret line is test_yaml_diag.c's matter. */
+/* The first line of what is said; the caret line is test_diag.c's matter. */
 static const struct {
 	const char *text, *want;
 } misfits[] = {

@@ -1,4 +1,4 @@
-/* What fuzzing, and making its targets, found in what an engine says. Runs: test_fuzz_found_run.c. */
+/* What fuzzing, and making its targets, found in what an engine says. Runs: test_module_fuzz_found.c. */
 #include "cluster/project.h"
 #include "docker/call.h"
 #include "docker/containers.h"
