@@ -15,10 +15,10 @@
 #include "base/str.h"
 #include "fake_node.h"
 #include "load/load.h"
+#include "mock_cluster.h"
 #include "observe/observer.h"
 #include "report/html/page.h"
 #include "report/report.h"
-#include "test_client_mock.h"
 
 #include <dirent.h>
 #include <signal.h>

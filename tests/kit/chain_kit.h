@@ -1,12 +1,12 @@
 /*
- * chain_kit.h - actions as a scenario writes them, run on the fake cluster of test_fault_world.h; the
+ * chain_kit.h - actions as a scenario writes them, run on the fake cluster of fault_world.h; the
  * view is the one of view_kit.h.
  */
 #ifndef TESTS_CHAIN_KIT_H
 #define TESTS_CHAIN_KIT_H
 
 #include "base/rng.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "view_kit.h"
 
 extern struct rng dice; /* of the action */

@@ -1,11 +1,11 @@
 /*
- * net_world.h - what the tests of faults in nodes' networks share: the world of test_fault_world.h, with
+ * net_world.h - what the tests of faults in nodes' networks share: the world of fault_world.h, with
  * nodes that have a kernel (fake_kernel.h).
  */
 #ifndef TESTS_NET_WORLD_H
 #define TESTS_NET_WORLD_H
 
-#include "test_fault_world.h"
+#include "fault_world.h"
 
 /* What every helper says and ends with, instead of what the kernel does. NULL: nothing of that. */
 extern const char *net_helper_says;

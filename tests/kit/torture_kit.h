@@ -7,9 +7,9 @@
 #ifndef TESTS_TORTURE_KIT_H
 #define TESTS_TORTURE_KIT_H
 
+#include "fake_admin.h"
 #include "fake_cluster.h"
 #include "model/plan.h"
-#include "test_fault_admin.h"
 
 struct torture {
 	struct fake_cluster *fake;

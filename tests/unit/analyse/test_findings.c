@@ -1,6 +1,6 @@
 #include "analyse/sort.h"
 #include "base/rng.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 static struct fake k;

@@ -1,7 +1,7 @@
 /* What became of the partitions of consumers that were ended or paused. */
 #include "analyse/group.h"
 #include "base/mem.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 static struct fake k;

@@ -1,7 +1,7 @@
 /* Why windows were ones: a stream of events made by hand for each reason. */
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 enum {

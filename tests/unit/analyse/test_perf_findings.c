@@ -1,9 +1,9 @@
 /* Bulk workloads analysed: rates, latencies and settlement from intervals and runs. */
 #include "base/mem.h"
 #include "expect/verdict.h"
+#include "fake_run.h"
 #include "model/ledger.h"
 #include "report/report.h"
-#include "test_analyse_run.h"
 #include "unit.h"
 
 enum { RECORDS = 100000, BYTES = 1000, PARTITIONS = 2 };

@@ -1,7 +1,7 @@
 /* What changes over a measurement: workloads in buckets, and how each node was. */
 #include "base/mem.h"
+#include "fake_run.h"
 #include "model/ledger.h"
-#include "test_analyse_run.h"
 #include "unit.h"
 
 static struct fake k;

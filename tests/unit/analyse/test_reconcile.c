@@ -1,5 +1,5 @@
 #include "base/mem.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 static struct fake k;

@@ -1,6 +1,6 @@
 #include "analyse/spans.h"
 #include "analyse/windows.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 static void expect_edges(const struct window *w, int64_t from, int64_t from_latest,

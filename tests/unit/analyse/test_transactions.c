@@ -1,6 +1,6 @@
 #include "base/mem.h"
 #include "expect/verdict.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 enum { EACH = 10, FENCED = -144 };

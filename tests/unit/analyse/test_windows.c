@@ -2,7 +2,7 @@
 #include "analyse/windows.h"
 #include "base/mem.h"
 #include "base/rng.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 /* One partition: records {due, answered}, ms; NEVER_MS: not at all. */

@@ -1,6 +1,6 @@
 /* Windows, stale answers and shares of the planes that are asked. */
 #include "base/mem.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 enum { STEP_MS = 100, TIMED_OUT = -185, OUTDATED = -167, NEVER_ASKED = -166 };

@@ -1,6 +1,6 @@
 /* How nodes of an adopted cluster were found, and that they have their addresses again. */
 #include "base/mem.h"
-#include "test_cluster_canned.h"
+#include "canned_cluster.h"
 #include "unit.h"
 
 #define AT(address)                                                                    \

@@ -1,6 +1,6 @@
 /* The data of a node when it stops or gets a new container, on an engine of canned replies. */
+#include "canned_cluster.h"
 #include "cluster/docker_data.h"
-#include "test_cluster_canned.h"
 #include "unit.h"
 
 START_TEST(an_adopted_node_with_a_log_in_memory_is_not_stopped)

@@ -1,6 +1,6 @@
 /* A node's cable: pulled out of every network, and plugged in again as it was. */
 #include "base/mem.h"
-#include "test_cluster_canned.h"
+#include "canned_cluster.h"
 #include "unit.h"
 
 /* The main one, "net", last: so the engine may list them. It adds the alias 0123456789ab itself. */

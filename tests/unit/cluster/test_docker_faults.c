@@ -1,7 +1,7 @@
 /* A node's limits, changed and given back; and the disk that its log is on. */
 #include "base/mem.h"
+#include "canned_cluster.h"
 #include "compose/service.h"
-#include "test_cluster_canned.h"
 #include "unit.h"
 
 #define GIB    (INT64_C(1) << 30)

@@ -1,9 +1,9 @@
 /* kchaos in a container: a guest in the nodes' networks, for as long as it needs them. */
 #include "base/mem.h"
+#include "canned_cluster.h"
 #include "cluster/project.h"
 #include "fault/heal.h"
 #include "scratch.h"
-#include "test_cluster_canned.h"
 #include "unit.h"
 
 #define NET                                                                 \

@@ -1,6 +1,6 @@
 /* Volumes in memory: one container holds them, from before the nodes until down. */
 #include "base/str.h"
-#include "test_cluster_kit.h"
+#include "cluster_kit.h"
 #include "unit.h"
 
 enum { MORE_THAN_UP_NEEDS = 60 };

@@ -1,5 +1,5 @@
 /* Signals for a node whose start script still runs, on an engine of canned replies. */
-#include "test_cluster_canned.h"
+#include "canned_cluster.h"
 #include "unit.h"
 
 #define NODE "/containers/proj-kafka1-1"

@@ -1,8 +1,8 @@
 /* The image of the Kafka nodes: chosen beside the Compose file, and what is said when it cannot be had. */
 #include "base/str.h"
+#include "cluster_kit.h"
 #include "compose/service.h"
 #include "compose_kit.h"
-#include "test_cluster_kit.h"
 #include "unit.h"
 
 static const char *image_of(const struct compose *c, const char *service)

@@ -1,7 +1,7 @@
 /* A helper beside a node, and a command in it: what the engine is asked, and that nothing stays. */
 #include "base/mem.h"
 #include "base/str.h"
-#include "test_cluster_canned.h"
+#include "canned_cluster.h"
 #include "unit.h"
 
 #include <pthread.h>

@@ -2,8 +2,8 @@
 #include "cluster/helper_image.h"
 
 #include "base/file.h"
+#include "canned_cluster.h"
 #include "scratch.h"
-#include "test_cluster_canned.h"
 #include "unit.h"
 
 #define ABSENT "{\"message\":\"No such image\"}"

@@ -1,6 +1,6 @@
 /* Where a node keeps its data, by its settings and its files. tests/e2e/faults_data.sh asks real nodes. */
+#include "canned_cluster.h"
 #include "cluster/log_dirs.h"
-#include "test_cluster_canned.h"
 #include "unit.h"
 
 static const struct {

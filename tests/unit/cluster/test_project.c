@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cluster/project.h"
-#include "test_cluster_kit.h"
+#include "cluster_kit.h"
 #include "unit.h"
 
 START_TEST(projects_are_found_by_their_labels)

@@ -1,6 +1,6 @@
 /* Nodes that do not find each other by name, as with Podman that lacks a package. */
+#include "canned_cluster.h"
 #include "cluster/docker_cluster.h"
-#include "test_cluster_canned.h"
 #include "unit.h"
 
 /* One frame of its output: "\1", three zeros, its length. */

@@ -5,7 +5,7 @@
 #include "chain_kit.h"
 #include "cluster/cluster_ops.h"
 #include "fault/undo.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 #include <inttypes.h>

@@ -1,4 +1,4 @@
-#include "test_verdict_kit.h"
+#include "verdict_kit.h"
 
 static size_t reader;
 

@@ -1,5 +1,5 @@
 /* Stale controllers: found in a run, and judged. Node 1 leads; phases: 0 to 10 s, 10 to 30 s. */
-#include "test_verdict_kit.h"
+#include "verdict_kit.h"
 
 static struct event told_of(enum event_kind kind, int32_t node, int64_t at_ms)
 {

@@ -1,5 +1,5 @@
 #include "expect/table.h"
-#include "test_verdict_kit.h"
+#include "verdict_kit.h"
 
 /* ---- when nothing can be said ---- */
 

@@ -1,5 +1,5 @@
 /* Nodes on several hosts: what an engine's clock does to a verdict, and what its silence to its nodes. */
-#include "test_verdict_kit.h"
+#include "verdict_kit.h"
 
 /* Hosts a, b and c with a node each. */
 static void spread(void)

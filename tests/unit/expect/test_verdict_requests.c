@@ -1,5 +1,5 @@
 /* Expectations about the planes that are asked. */
-#include "test_verdict_kit.h"
+#include "verdict_kit.h"
 
 static size_t watchman;
 

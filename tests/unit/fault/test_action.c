@@ -1,4 +1,4 @@
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 START_TEST(a_stopped_node_is_down_proven_and_to_be_started_again)

@@ -1,7 +1,7 @@
 /* burst, as an action: what it asks of the load, and when it took effect. */
 #include "base/mem.h"
-#include "test_fault_admin.h"
-#include "test_fault_world.h"
+#include "fake_admin.h"
+#include "fault_world.h"
 #include "unit.h"
 
 static struct plan loads;

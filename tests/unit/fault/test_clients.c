@@ -1,7 +1,7 @@
 /* Actions on clients: what they ask of the load, how they are reverted, and what a scenario may not say. */
 #include "base/mem.h"
-#include "test_fault_admin.h"
-#include "test_fault_world.h"
+#include "fake_admin.h"
+#include "fault_world.h"
 #include "unit.h"
 
 static struct plan loads;

@@ -1,9 +1,9 @@
 /* command: what runs where, its proof, and that its undoing is never forgotten. */
 #include "base/file.h"
 #include "base/mem.h"
+#include "fake_admin.h"
+#include "fault_world.h"
 #include "scratch.h"
-#include "test_fault_admin.h"
-#include "test_fault_world.h"
 #include "unit.h"
 
 static char *folder;

@@ -1,8 +1,8 @@
 /* configure and elect: effect, proof, and that what was changed is put back however it overlaps. */
 #include "base/mem.h"
+#include "fake_admin.h"
 #include "fault/undo.h"
-#include "test_fault_admin.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 static void no_nodes(void)

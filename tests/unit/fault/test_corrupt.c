@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "fake_disks.h"
 #include "fault/disk.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 #define MIB (1024LL * 1024)

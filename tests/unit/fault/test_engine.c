@@ -2,7 +2,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "fault/engine.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 static int heal_now(size_t *undone)

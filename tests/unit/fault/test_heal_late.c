@@ -1,5 +1,5 @@
+#include "fault_world.h"
 #include "scratch.h"
-#include "test_fault_world.h"
 #include "unit.h"
 
 #include "base/file.h"

@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "fault/limits.h"
 #include "fault/undo.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 #define MIB (1024LL * 1024)

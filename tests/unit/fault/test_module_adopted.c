@@ -1,8 +1,8 @@
 /* Actions on a cluster that others started, and giving it back. */
 #include "base/mem.h"
+#include "fake_admin.h"
 #include "fault/undo.h"
-#include "test_fault_admin.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 /* As a run does it: every node, then the names of what it makes. */

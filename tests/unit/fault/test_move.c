@@ -1,7 +1,7 @@
 /* move: effect, proof, and that partitions come back however moves overlap. */
 #include "base/mem.h"
-#include "test_fault_admin.h"
-#include "test_fault_world.h"
+#include "fake_admin.h"
+#include "fault_world.h"
 #include "unit.h"
 
 START_TEST(a_partition_is_moved_proven_and_moved_back)

@@ -1,7 +1,7 @@
 /* Effects on top of each other: what is left when one goes. */
 #include "base/mem.h"
 #include "fault/override_layer.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 static int64_t put_on(const char *thing, const char *before, const char *mine)

@@ -1,6 +1,6 @@
 /* Clients that are ended, paused and started again while the load runs; against the mock cluster. */
 #include "base/mem.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 200 };

@@ -1,7 +1,7 @@
 /* Consuming workloads and the reading back at the end, against the mock cluster. */
 #include "base/mem.h"
 #include "kafka/client/producer.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 200 };

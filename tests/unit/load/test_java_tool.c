@@ -1,7 +1,7 @@
 /* A workload of Kafka's Java client: the container of a canned Docker daemon, and the lines that Kafka's tool prints. */
 #include "base/mem.h"
 #include "fake_engine.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 10, NOT_ENOUGH_REPLICAS = 19 };

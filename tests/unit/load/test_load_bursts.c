@@ -1,6 +1,6 @@
 /* Bursts on a running load, against the mock cluster: every record more is a row like any other. */
 #include "base/mem.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 50, MORE_PER_S = 400 };

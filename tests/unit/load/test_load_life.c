@@ -1,7 +1,7 @@
 /* Warming up, live counters, and what load/ tells before a run; against the mock cluster. */
 #include "base/mem.h"
 #include "base/str.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 200 };

@@ -3,9 +3,9 @@
 #include "base/mem.h"
 #include "load/delivery_outcomes.h"
 #include "load/readback_bitmap.h"
+#include "load_kit.h"
 #include "record/ledger_file.h"
 #include "scratch.h"
-#include "test_load_bench.h"
 #include "unit.h"
 
 enum { RECORDS = 5000, BYTES = 200 };

@@ -1,7 +1,7 @@
 /* Producing workloads against the mock cluster: rows are exact whatever the brokers do. */
 #include "base/mem.h"
 #include "kafka/client/client.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 200 };

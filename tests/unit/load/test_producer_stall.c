@@ -2,7 +2,7 @@
 #include "analyse/findings.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 #include <signal.h>

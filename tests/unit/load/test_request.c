@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "fake_node.h"
 #include "kafka/protocol/api_key.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { BAD_MSG = -199, TRANSPORT = -195, TIMED_OUT = -185, NEVER_ASKED = -166 };

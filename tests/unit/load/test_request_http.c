@@ -5,7 +5,7 @@
 #include "fake_engine.h"
 #include "fake_web.h"
 #include "load/request_service.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { TRANSPORT = -195, TIMED_OUT = -185, NEVER_ASKED = -166, EXIT_CODES = 1000 };

@@ -1,6 +1,6 @@
 /* When clients count as served, for `until: {served: ...}`; against the mock cluster. */
 #include "base/mem.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 100, LATE_MS = 300 };

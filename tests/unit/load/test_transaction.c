@@ -1,7 +1,7 @@
 /* Transactional producers, against the mock cluster. It knows transactions, but no isolation: all records are visible. */
 #include "base/mem.h"
 #include "load/sender.h"
-#include "test_load_bench.h"
+#include "load_kit.h"
 #include "unit.h"
 
 enum { PER_S = 200, MOCK_END_TXN = 26, MOCK_TXN_OFFSET_COMMIT = 28 };

@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "report/report.h"
 #include "report_kit.h"
-#include "test_verdict_kit.h"
+#include "verdict_kit.h"
 
 #include <jansson.h>
 

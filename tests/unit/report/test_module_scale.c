@@ -3,9 +3,9 @@
  * held against each other and never against a clock, and that reports of such runs stay readable.
  */
 #include "base/mem.h"
+#include "fake_run.h"
 #include "report/html/page.h"
 #include "report/report.h"
-#include "test_analyse_run.h"
 #include "unit.h"
 
 enum { TRIES = 5 };

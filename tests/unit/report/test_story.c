@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 static struct fake k;

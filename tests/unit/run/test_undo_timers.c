@@ -1,5 +1,5 @@
+#include "fault_world.h"
 #include "run/undo_timers.h"
-#include "test_fault_world.h"
 #include "unit.h"
 
 #include "base/mem.h"

@@ -1,5 +1,5 @@
+#include "fake_run.h"
 #include "run/warmup.h"
-#include "test_analyse_run.h"
 #include "unit.h"
 
 enum { LATE_MS = 1000, LOOK_MS = 50 };

@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "kafka/client/consumer.h"
 #include "kafka/client/producer.h"
-#include "test_client_mock.h"
+#include "mock_cluster.h"
 #include "unit.h"
 
 /* Properties. */

@@ -1,4 +1,4 @@
-#include "test_load_bench.h"
+#include "load_kit.h"
 
 #include "base/file.h"
 #include "base/mem.h"

@@ -1,5 +1,5 @@
 /*
- * test_cluster_kit.h - a cluster of two nodes on an engine that remembers (test_cluster_world.h),
+ * cluster_kit.h - a cluster of two nodes on an engine that remembers (stateful_engine.h),
  * opened and closed around each test.
  */
 #ifndef TESTS_CLUSTER_KIT_H
@@ -7,7 +7,7 @@
 
 #include "cluster/cluster.h"
 #include "compose/compose.h"
-#include "test_cluster_world.h"
+#include "stateful_engine.h"
 
 struct kit {
 	struct world *world;

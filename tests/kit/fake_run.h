@@ -1,12 +1,12 @@
 /*
- * test_analyse_run.h - run directories made by hand, in memory, for the tests of analysis and
+ * fake_run.h - run directories made by hand, in memory, for the tests of analysis and
  * verdict. Times are whole milliseconds; nodes 1, 2, 3 are brokers and controllers.
  *
  * Owner: the test; fake_release() frees everything. Order of calls: topics, workloads, phases,
  * then rows and events in any order, then fake_analyse().
  */
-#ifndef TESTS_UNIT_TEST_ANALYSE_RUN_H
-#define TESTS_UNIT_TEST_ANALYSE_RUN_H
+#ifndef TESTS_FAKE_RUN_H
+#define TESTS_FAKE_RUN_H
 
 #include "analyse/findings.h"
 

@@ -1,4 +1,4 @@
-#include "test_cluster_canned.h"
+#include "canned_cluster.h"
 
 #include "base/mem.h"
 #include "unit.h"

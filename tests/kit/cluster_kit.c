@@ -1,4 +1,4 @@
-#include "test_cluster_kit.h"
+#include "cluster_kit.h"
 
 #include "unit.h"
 

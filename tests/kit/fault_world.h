@@ -1,5 +1,5 @@
 /*
- * test_fault_world.h - what the tests of actions and healing share: a fake cluster of three, a journal
+ * fault_world.h - what the tests of actions and healing share: a fake cluster of three, a journal
  * in a folder of its own, and what was emitted.
  */
 #ifndef TESTS_FAULT_WORLD_H

@@ -1,10 +1,10 @@
 /*
- * test_cluster_server.h - just enough HTTP on a unix socket for test_cluster_world.h.
+ * socket_server.h - just enough HTTP on a unix socket for stateful_engine.h.
  *
  * Each connection has a thread; `fn` is called in it. Owner: the test. Fails: aborts.
  */
-#ifndef TESTS_CLUSTER_SERVER_H
-#define TESTS_CLUSTER_SERVER_H
+#ifndef TESTS_SOCKET_SERVER_H
+#define TESTS_SOCKET_SERVER_H
 
 #include "base/base.h"
 

@@ -1,13 +1,13 @@
 /*
- * test_verdict_kit.h - what the tests of expectations share: a run of two phases with a producer,
+ * verdict_kit.h - what the tests of expectations share: a run of two phases with a producer,
  * and the verdicts on it.
  */
-#ifndef TESTS_UNIT_TEST_VERDICT_KIT_H
-#define TESTS_UNIT_TEST_VERDICT_KIT_H
+#ifndef TESTS_VERDICT_KIT_H
+#define TESTS_VERDICT_KIT_H
 
 #include "base/mem.h"
 #include "expect/verdict.h"
-#include "test_analyse_run.h"
+#include "fake_run.h"
 #include "unit.h"
 
 extern struct fake judged_told; /* topic "t" with 2 partitions */

@@ -1,7 +1,7 @@
-#include "test_cluster_world.h"
+#include "stateful_engine.h"
 
 #include "base/mem.h"
-#include "test_cluster_server.h"
+#include "socket_server.h"
 
 #include <assert.h>
 #include <jansson.h>

@@ -1,12 +1,12 @@
 /*
- * test_cluster_canned.h - a cluster of one node, attached to on an engine made of canned replies
+ * canned_cluster.h - a cluster of one node, attached to on an engine made of canned replies
  * (fake_engine.h): what is asked of the engine can be read word by word.
  *
  * The project is "proj", the node 1 "kafka1", its container "proj-kafka1-1" with the id CANNED_ID.
  * Owner: fixture; canned_open() and canned_close(). Fails: aborts.
  */
-#ifndef TESTS_CLUSTER_CANNED_H
-#define TESTS_CLUSTER_CANNED_H
+#ifndef TESTS_CANNED_CLUSTER_H
+#define TESTS_CANNED_CLUSTER_H
 
 #include "cluster/cluster.h"
 #include "fake_engine.h"

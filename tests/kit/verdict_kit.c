@@ -1,4 +1,4 @@
-#include "test_verdict_kit.h"
+#include "verdict_kit.h"
 
 struct fake judged_told;
 struct verdicts said;

@@ -1,4 +1,4 @@
-#include "test_analyse_run.h"
+#include "fake_run.h"
 
 #include "base/mem.h"
 #include "unit.h"

@@ -1,15 +1,15 @@
 /*
- * test_load_bench.h - a whole load/ against a mock cluster: plan, clock, run directory; and the rows
+ * load_kit.h - a whole load/ against a mock cluster: plan, clock, run directory; and the rows
  * it wrote, read back.
  */
-#ifndef TESTS_LOAD_BENCH_H
-#define TESTS_LOAD_BENCH_H
+#ifndef TESTS_LOAD_KIT_H
+#define TESTS_LOAD_KIT_H
 
 #include "base/clock.h"
 #include "load/load.h"
 #include "load/readback.h"
+#include "mock_cluster.h"
 #include "model/ledger.h"
-#include "test_client_mock.h"
 
 enum { BENCH_RUN = 0xabc };
 

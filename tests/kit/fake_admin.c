@@ -1,8 +1,8 @@
-#include "test_fault_admin.h"
+#include "fake_admin.h"
 
 #include "base/mem.h"
 #include "cluster/cluster_ops.h"
-#include "test_fault_world.h"
+#include "fault_world.h"
 #include "unit.h"
 
 #include <pthread.h>

@@ -1,10 +1,10 @@
 /*
- * test_fault_admin.h - the Kafka side of a fake cluster, in memory: topic configs, one partition's
+ * fake_admin.h - the Kafka side of a fake cluster, in memory: topic configs, one partition's
  * replicas, elections. Its i-th call can be made to fail, or to have its effect and say it failed.
- * And what the tests of actions on it share: a world (test_fault_world.h) with a topic "payments".
+ * And what the tests of actions on it share: a world (fault_world.h) with a topic "payments".
  */
-#ifndef TESTS_FAULT_ADMIN_H
-#define TESTS_FAULT_ADMIN_H
+#ifndef TESTS_FAKE_ADMIN_H
+#define TESTS_FAKE_ADMIN_H
 
 #include "admin/admin.h"
 

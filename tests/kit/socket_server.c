@@ -1,4 +1,4 @@
-#include "test_cluster_server.h"
+#include "socket_server.h"
 
 #include "base/mem.h"
 #include "base/os.h"

@@ -1,9 +1,9 @@
 /*
- * test_client_mock.h - librdkafka's own mock cluster: brokers in this process that answer as they
+ * mock_cluster.h - librdkafka's own mock cluster: brokers in this process that answer as they
  * are told. It knows no ISR and no topics but those made here; it never moves a leader by itself.
  */
-#ifndef TESTS_CLIENT_MOCK_H
-#define TESTS_CLIENT_MOCK_H
+#ifndef TESTS_MOCK_CLUSTER_H
+#define TESTS_MOCK_CLUSTER_H
 
 #include "model/topology.h"
 

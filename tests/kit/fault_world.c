@@ -1,4 +1,4 @@
-#include "test_fault_world.h"
+#include "fault_world.h"
 
 #include "base/file.h"
 #include "base/mem.h"

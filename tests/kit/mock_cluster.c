@@ -1,4 +1,4 @@
-#include "test_client_mock.h"
+#include "mock_cluster.h"
 
 #include "base/mem.h"
 #include "base/str.h"
