@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../.." || exit 3
 unit=${BUILD:-build/release}/unit
 export KCHAOS_TORTURE_ALL=1 KCHAOS_KILLS=${KILLS:-200}
 
-for suite in torture torture_kill; do
+for suite in fault/module_torture fault/module_torture_kill; do
 	out=$(CK_RUN_SUITE=$suite "$unit" 2>/dev/null)
 	rc=$?
 	echo "$out" | sed -n 's/^torture: /# /p'

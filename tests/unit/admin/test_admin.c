@@ -252,7 +252,7 @@ END_TEST
 
 static Suite *admin_suite(void)
 {
-	Suite *s = suite_create("admin");
+	Suite *s = suite_create("admin/admin");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

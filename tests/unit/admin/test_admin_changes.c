@@ -351,7 +351,7 @@ END_TEST
 
 static Suite *admin_change_suite(void)
 {
-	Suite *s = suite_create("admin_change");
+	Suite *s = suite_create("admin/admin_changes");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -360,7 +360,7 @@ END_TEST
 
 static Suite *replica_log_suite(void)
 {
-	Suite *s = suite_create("replica_log");
+	Suite *s = suite_create("admin/replica_log");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

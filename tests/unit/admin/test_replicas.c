@@ -207,7 +207,7 @@ END_TEST
 
 static Suite *replicas_suite(void)
 {
-	Suite *s = suite_create("replicas");
+	Suite *s = suite_create("admin/replicas");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 60);

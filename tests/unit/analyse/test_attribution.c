@@ -272,7 +272,7 @@ END_TEST
 
 static Suite *analyse_split_suite(void)
 {
-	Suite *s = suite_create("analyse split");
+	Suite *s = suite_create("analyse/attribution");
 	TCase *sp = tcase_create("shares");
 
 	tcase_add_checked_fixture(sp, setup, teardown);

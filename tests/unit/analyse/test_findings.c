@@ -374,7 +374,7 @@ static void add_demand(Suite *s)
 
 static Suite *analyse_suite(void)
 {
-	Suite *s = suite_create("analyse");
+	Suite *s = suite_create("analyse/findings");
 	TCase *tc = tcase_create("sort");
 
 	add_demand(s);

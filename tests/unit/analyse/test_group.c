@@ -117,7 +117,7 @@ END_TEST
 
 static Suite *analyse_group_suite(void)
 {
-	Suite *s = suite_create("analyse group");
+	Suite *s = suite_create("analyse/group");
 	TCase *tc = tcase_create("losses");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

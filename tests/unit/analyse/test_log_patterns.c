@@ -155,7 +155,7 @@ END_TEST
 
 static Suite *digest_suite(void)
 {
-	Suite *s = suite_create("digest");
+	Suite *s = suite_create("analyse/log_patterns");
 	TCase *found = tcase_create("found"), *shown = tcase_create("shown");
 
 	tcase_add_checked_fixture(found, begin, end);

@@ -1027,7 +1027,7 @@ END_TEST
 
 static Suite *analyse_why_suite(void)
 {
-	Suite *s = suite_create("analyse why");
+	Suite *s = suite_create("analyse/outage_reasons");
 	TCase *p = tcase_create("partitions"), *q = tcase_create("quorum"),
 	      *a = tcase_create("asks"), *o = tcase_create("old and unknown");
 

@@ -376,7 +376,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *s = suite_create("analyse bulk");
+	Suite *s = suite_create("analyse/perf_findings");
 	TCase *rates = tcase_create("rates"), *settled = tcase_create("settlement");
 
 	tcase_add_checked_fixture(rates, setup, teardown);

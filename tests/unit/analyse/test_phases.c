@@ -292,7 +292,7 @@ static void add_phases(Suite *s)
 
 static Suite *analyse_phases_suite(void)
 {
-	Suite *s = suite_create("analyse phases");
+	Suite *s = suite_create("analyse/phases");
 
 	add_phases(s);
 	return s;

@@ -225,7 +225,7 @@ END_TEST
 
 static Suite *analyse_timeline_suite(void)
 {
-	Suite *s = suite_create("analyse timeline");
+	Suite *s = suite_create("analyse/rates");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -275,7 +275,7 @@ END_TEST
 
 static Suite *settle_suite(void)
 {
-	Suite *s = suite_create("settle");
+	Suite *s = suite_create("analyse/reconcile");
 	TCase *tc = tcase_create("rules");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -232,7 +232,7 @@ static void add_consuming(Suite *s)
 
 static Suite *analyse_consume_suite(void)
 {
-	Suite *s = suite_create("analyse consuming");
+	Suite *s = suite_create("analyse/records_consumed");
 
 	add_consuming(s);
 	return s;

@@ -234,7 +234,7 @@ END_TEST
 
 static Suite *analyse_cluster_suite(void)
 {
-	Suite *s = suite_create("analyse cluster");
+	Suite *s = suite_create("analyse/replay");
 	TCase *c = tcase_create("controllers"), *i = tcase_create("isr");
 
 	tcase_add_checked_fixture(c, setup, teardown);

@@ -142,7 +142,7 @@ END_TEST
 
 static Suite *analyse_spans_suite(void)
 {
-	Suite *s = suite_create("analyse spans");
+	Suite *s = suite_create("analyse/spans");
 	TCase *st = tcase_create("stalls"), *sp = tcase_create("spans");
 
 	tcase_add_test(st, a_stall_at_an_edge_widens_its_bar);

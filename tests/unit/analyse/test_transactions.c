@@ -325,7 +325,7 @@ END_TEST
 
 static Suite *analyse_transactions_suite(void)
 {
-	Suite *s = suite_create("analyse transactions");
+	Suite *s = suite_create("analyse/transactions");
 	TCase *tc = tcase_create("rules");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -386,7 +386,7 @@ END_TEST
 
 static Suite *windows_suite(void)
 {
-	Suite *s = suite_create("windows");
+	Suite *s = suite_create("analyse/windows");
 	TCase *tc = tcase_create("rules"), *any = tcase_create("any demand");
 
 	tcase_add_test(tc, records_served_in_time_make_no_window);

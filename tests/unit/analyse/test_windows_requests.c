@@ -509,7 +509,7 @@ END_TEST
 
 static Suite *analyse_asks_suite(void)
 {
-	Suite *s = suite_create("analyse asks");
+	Suite *s = suite_create("analyse/windows_requests");
 	TCase *tc = tcase_create("asks");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

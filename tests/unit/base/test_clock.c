@@ -214,7 +214,7 @@ END_TEST
 
 static Suite *clock_suite(void)
 {
-	Suite *s = suite_create("clock");
+	Suite *s = suite_create("base/clock");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_stamp_is_read_exactly_or_refused, 0,

@@ -146,7 +146,7 @@ END_TEST
 
 static Suite *err_suite(void)
 {
-	Suite *s = suite_create("err");
+	Suite *s = suite_create("base/err");
 	TCase *tc = tcase_create("core");
 	TCase *dies = tcase_create("dies");
 

@@ -123,7 +123,7 @@ END_TEST
 
 static Suite *field_suite(void)
 {
-	Suite *s = suite_create("field");
+	Suite *s = suite_create("base/field");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_value_is_read_by_its_type, 0, (int)ARRAY_LEN(values));

@@ -249,7 +249,7 @@ END_TEST
 
 static Suite *file_suite(void)
 {
-	Suite *s = suite_create("file");
+	Suite *s = suite_create("base/file");
 	TCase *tc = tcase_create("core"), *disk = tcase_create("disk");
 
 	tcase_add_test(tc, a_missing_file_is_named);

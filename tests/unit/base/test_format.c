@@ -91,7 +91,7 @@ END_TEST
 
 static Suite *format_suite(void)
 {
-	Suite *s = suite_create("format");
+	Suite *s = suite_create("base/format");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_duration_is_written_as_people_say_it, 0,

@@ -42,7 +42,7 @@ END_TEST
 
 static Suite *harmless_suite(void)
 {
-	Suite *s = suite_create("harmless");
+	Suite *s = suite_create("base/harmless");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_test(tc, known_settings_are_harmless);

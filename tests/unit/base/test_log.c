@@ -207,7 +207,7 @@ END_TEST
 
 static Suite *log_suite(void)
 {
-	Suite *s = suite_create("log");
+	Suite *s = suite_create("base/log");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, quiet_again, quiet_again);

@@ -120,7 +120,7 @@ END_TEST
 
 static Suite *mem_suite(void)
 {
-	Suite *s = suite_create("mem");
+	Suite *s = suite_create("base/mem");
 	TCase *tc = tcase_create("core");
 	TCase *dies = tcase_create("dies");
 

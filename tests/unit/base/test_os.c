@@ -77,7 +77,7 @@ END_TEST
 
 static Suite *os_suite(void)
 {
-	Suite *s = suite_create("os");
+	Suite *s = suite_create("base/os");
 	TCase *tc = tcase_create("both ways");
 
 	tcase_add_test(tc, a_port_is_claimed_once_until_it_is_given_back);

@@ -54,7 +54,7 @@ END_TEST
 
 static Suite *properties_suite(void)
 {
-	Suite *s = suite_create("properties");
+	Suite *s = suite_create("base/properties");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, values_become_utf8, 0, (int)ARRAY_LEN(files));

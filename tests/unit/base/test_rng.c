@@ -121,7 +121,7 @@ END_TEST
 
 static Suite *rng_suite(void)
 {
-	Suite *s = suite_create("rng");
+	Suite *s = suite_create("base/rng");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, the_generator_is_xoshiro256_starstar);

@@ -64,7 +64,7 @@ END_TEST
 
 static Suite *secret_suite(void)
 {
-	Suite *s = suite_create("secret");
+	Suite *s = suite_create("base/secret");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_test(tc, parts_of_a_value_are_masked_alone);

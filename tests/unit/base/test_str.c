@@ -224,7 +224,7 @@ END_TEST
 
 static Suite *str_suite(void)
 {
-	Suite *s = suite_create("str");
+	Suite *s = suite_create("base/str");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, values_are_read_exactly_or_refused, 0,

@@ -200,7 +200,7 @@ END_TEST
 
 static Suite *strbuf_suite(void)
 {
-	Suite *s = suite_create("strbuf");
+	Suite *s = suite_create("base/strbuf");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, a_buffer_never_used_reads_as_empty);

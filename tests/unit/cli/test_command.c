@@ -222,7 +222,7 @@ static int n_commands(void)
 
 static Suite *cli_suite(void)
 {
-	Suite *s = suite_create("cli");
+	Suite *s = suite_create("cli/command");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_command_line_is_understood, 0, (int)ARRAY_LEN(good));

@@ -158,7 +158,7 @@ END_TEST
 
 static Suite *hosts_note_suite(void)
 {
-	Suite *s = suite_create("hosts_note");
+	Suite *s = suite_create("cli/hosts");
 	TCase *tc = tcase_create("note");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

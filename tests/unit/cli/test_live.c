@@ -30,7 +30,7 @@ END_TEST
 
 static Suite *live_suite(void)
 {
-	Suite *s = suite_create("live");
+	Suite *s = suite_create("cli/live");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, lines_are_cut_to_the_terminal, 0, ARRAY_LEN(lines));

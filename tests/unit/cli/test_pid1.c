@@ -164,7 +164,7 @@ END_TEST
 
 static Suite *first_suite(void)
 {
-	Suite *s = suite_create("first");
+	Suite *s = suite_create("cli/pid1");
 	TCase *tc = tcase_create("first process");
 
 	tcase_add_test(tc, it_ends_with_the_exit_code_of_kchaos);

@@ -95,7 +95,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("sweep_runs");
+	Suite *suite = suite_create("cli/sweep_runs");
 	TCase *c = tcase_create("sweep_runs");
 
 	tcase_add_checked_fixture(c, setup, teardown);

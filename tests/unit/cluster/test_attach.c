@@ -305,7 +305,7 @@ END_TEST
 
 static Suite *cluster_adopted_suite(void)
 {
-	Suite *s = suite_create("cluster-adopted");
+	Suite *s = suite_create("cluster/attach");
 	TCase *tc = tcase_create("containers");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -190,7 +190,7 @@ END_TEST
 
 static Suite *checkup_suite(void)
 {
-	Suite *s = suite_create("checkup");
+	Suite *s = suite_create("cluster/checkup");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

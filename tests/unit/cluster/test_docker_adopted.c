@@ -290,7 +290,7 @@ END_TEST
 
 static Suite *cluster_seats_suite(void)
 {
-	Suite *s = suite_create("cluster-seats");
+	Suite *s = suite_create("cluster/docker_adopted");
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);

@@ -105,7 +105,7 @@ END_TEST
 
 static Suite *reach_script_suite(void)
 {
-	Suite *s = suite_create("reach_script");
+	Suite *s = suite_create("cluster/docker_connectivity");
 	TCase *tc = tcase_create("script");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -76,7 +76,7 @@ END_TEST
 
 static Suite *docker_data_suite(void)
 {
-	Suite *s = suite_create("docker data");
+	Suite *s = suite_create("cluster/docker_data");
 	TCase *tc = tcase_create("data");
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);

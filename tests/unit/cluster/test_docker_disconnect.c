@@ -197,7 +197,7 @@ END_TEST
 
 static Suite *cluster_plug_suite(void)
 {
-	Suite *s = suite_create("cluster-plug");
+	Suite *s = suite_create("cluster/docker_disconnect");
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);

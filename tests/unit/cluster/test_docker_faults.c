@@ -248,7 +248,7 @@ END_TEST
 
 static Suite *cluster_limits_suite(void)
 {
-	Suite *s = suite_create("cluster-limits");
+	Suite *s = suite_create("cluster/docker_faults");
 	TCase *tc = tcase_create("canned"), *pure = tcase_create("pure");
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);

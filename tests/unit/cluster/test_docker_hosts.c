@@ -339,7 +339,7 @@ END_TEST
 
 static Suite *up_hosts_suite(void)
 {
-	Suite *s = suite_create("up_hosts");
+	Suite *s = suite_create("cluster/docker_hosts");
 	TCase *tc = tcase_create("hosts");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -214,7 +214,7 @@ END_TEST
 
 static Suite *cluster_guest_suite(void)
 {
-	Suite *s = suite_create("cluster-guest");
+	Suite *s = suite_create("cluster/docker_join");
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, canned_open_contained, canned_close);

@@ -255,7 +255,7 @@ END_TEST
 
 static Suite *cluster_lock_suite(void)
 {
-	Suite *s = suite_create("cluster-lock");
+	Suite *s = suite_create("cluster/docker_lock");
 	TCase *tc = tcase_create("fake engine");
 
 	tcase_set_timeout(tc, 60);

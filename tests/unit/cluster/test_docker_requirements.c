@@ -46,7 +46,7 @@ END_TEST
 
 static Suite *port_user_suite(void)
 {
-	Suite *s = suite_create("port user");
+	Suite *s = suite_create("cluster/docker_requirements");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, who_has_a_port_is_named_with_what_to_do, 0,

@@ -92,7 +92,7 @@ END_TEST
 
 static Suite *cluster_holder_suite(void)
 {
-	Suite *s = suite_create("cluster-holder");
+	Suite *s = suite_create("cluster/docker_start_tmpfs");
 	TCase *tc = tcase_create("world"), *every = tcase_create("every request");
 
 	tcase_add_checked_fixture(tc, with_disk_in_memory, cluster_kit_close);

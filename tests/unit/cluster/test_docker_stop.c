@@ -44,7 +44,7 @@ END_TEST
 
 static Suite *docker_stop_suite(void)
 {
-	Suite *s = suite_create("docker stop");
+	Suite *s = suite_create("cluster/docker_stop");
 	TCase *tc = tcase_create("stop");
 
 	tcase_set_timeout(tc, 20);

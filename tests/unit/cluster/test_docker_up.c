@@ -388,7 +388,7 @@ END_TEST
 
 static Suite *cluster_up_suite(void)
 {
-	Suite *s = suite_create("cluster-up");
+	Suite *s = suite_create("cluster/docker_up");
 	TCase *tc = tcase_create("world"), *slow = tcase_create("slow"),
 	      *every = tcase_create("every request");
 

@@ -38,7 +38,7 @@ END_TEST
 
 static Suite *node_image_suite(void)
 {
-	Suite *s = suite_create("node-image");
+	Suite *s = suite_create("cluster/docker_up_images");
 	TCase *read = tcase_create("read"), *up = tcase_create("up");
 
 	tcase_add_test(read, an_image_replaces_that_of_the_nodes_only);

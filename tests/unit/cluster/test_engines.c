@@ -85,7 +85,7 @@ END_TEST
 
 static Suite *pool_suite(void)
 {
-	Suite *s = suite_create("pool");
+	Suite *s = suite_create("cluster/engines");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 30);

@@ -253,7 +253,7 @@ END_TEST
 
 static Suite *cluster_help_suite(void)
 {
-	Suite *s = suite_create("cluster-help");
+	Suite *s = suite_create("cluster/helper_container");
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -108,7 +108,7 @@ END_TEST
 
 static Suite *helper_image_suite(void)
 {
-	Suite *s = suite_create("helper_image");
+	Suite *s = suite_create("cluster/helper_image");
 	TCase *tc = tcase_create("all");
 
 	tcase_set_timeout(tc, 30);

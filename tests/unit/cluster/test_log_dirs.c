@@ -80,7 +80,7 @@ END_TEST
 
 static Suite *log_dirs_suite(void)
 {
-	Suite *s = suite_create("log dirs");
+	Suite *s = suite_create("cluster/log_dirs");
 	TCase *tc = tcase_create("log dirs");
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);

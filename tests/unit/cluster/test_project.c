@@ -169,7 +169,7 @@ END_TEST
 
 static Suite *cluster_found_suite(void)
 {
-	Suite *s = suite_create("cluster-found");
+	Suite *s = suite_create("cluster/project");
 	TCase *tc = tcase_create("world");
 
 	tcase_add_checked_fixture(tc, cluster_kit_open, cluster_kit_close);

@@ -79,7 +79,7 @@ END_TEST
 
 static Suite *remove_hosts_suite(void)
 {
-	Suite *s = suite_create("remove_hosts");
+	Suite *s = suite_create("cluster/project_hosts");
 	TCase *tc = tcase_create("hosts");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

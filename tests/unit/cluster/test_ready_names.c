@@ -43,7 +43,7 @@ END_TEST
 
 static Suite *cluster_names_suite(void)
 {
-	Suite *s = suite_create("cluster-names");
+	Suite *s = suite_create("cluster/ready_names");
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);

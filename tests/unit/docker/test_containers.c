@@ -378,7 +378,7 @@ END_TEST
 
 static Suite *docker_calls_suite(void)
 {
-	Suite *s = suite_create("docker_calls");
+	Suite *s = suite_create("docker/containers");
 	TCase *tc = tcase_create("calls");
 
 	tcase_add_checked_fixture(tc, open_engine, close_engine);

@@ -524,7 +524,7 @@ END_TEST
 
 static Suite *docker_engine_suite(void)
 {
-	Suite *s = suite_create("docker_engine");
+	Suite *s = suite_create("docker/engine");
 	TCase *tc = tcase_create("engine");
 
 	tcase_add_checked_fixture(tc, clean_environment, NULL);

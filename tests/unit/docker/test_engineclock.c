@@ -162,7 +162,7 @@ END_TEST
 
 static Suite *docker_clock_suite(void)
 {
-	Suite *s = suite_create("docker_clock");
+	Suite *s = suite_create("docker/engineclock");
 	TCase *tc = tcase_create("clock");
 
 	tcase_add_checked_fixture(tc, open_engine, close_engine);

@@ -218,7 +218,7 @@ END_TEST
 
 static Suite *docker_copy_suite(void)
 {
-	Suite *s = suite_create("docker_copy");
+	Suite *s = suite_create("docker/images_copy");
 	TCase *tc = tcase_create("copy");
 
 	tcase_add_checked_fixture(tc, open_engines, close_engines);

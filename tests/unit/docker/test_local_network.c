@@ -23,7 +23,7 @@ END_TEST
 
 static Suite *local_network_suite(void)
 {
-	Suite *s = suite_create("local_network");
+	Suite *s = suite_create("docker/local_network");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_test(tc, the_bridge_of_another_engine_may_have_the_same_address);

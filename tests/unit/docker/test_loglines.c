@@ -274,7 +274,7 @@ END_TEST
 
 static Suite *docker_logs_suite(void)
 {
-	Suite *s = suite_create("docker_logs");
+	Suite *s = suite_create("docker/loglines");
 	TCase *tc = tcase_create("streams");
 
 	tcase_add_test(tc, log_lines_are_the_same_wherever_the_bytes_are_cut);

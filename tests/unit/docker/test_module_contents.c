@@ -306,7 +306,7 @@ END_TEST
 
 static Suite *docker_inside_suite(void)
 {
-	Suite *s = suite_create("docker_inside");
+	Suite *s = suite_create("docker/module_contents");
 	TCase *tc = tcase_create("calls");
 
 	tcase_add_checked_fixture(tc, open_engine, close_engine);

@@ -127,7 +127,7 @@ END_TEST
 
 static Suite *fuzz_found_suite(void)
 {
-	Suite *s = suite_create("fuzz_found");
+	Suite *s = suite_create("docker/module_fuzz_found");
 	TCase *tc = tcase_create("engine");
 
 	tcase_add_checked_fixture(tc, begin_engine, end_engine);

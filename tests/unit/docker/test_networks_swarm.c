@@ -147,7 +147,7 @@ END_TEST
 
 static Suite *docker_swarm_suite(void)
 {
-	Suite *s = suite_create("docker_swarm");
+	Suite *s = suite_create("docker/networks_swarm");
 	TCase *tc = tcase_create("swarm");
 
 	tcase_add_checked_fixture(tc, open_engine, close_engine);

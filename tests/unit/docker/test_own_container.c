@@ -87,7 +87,7 @@ END_TEST
 
 static Suite *docker_self_suite(void)
 {
-	Suite *s = suite_create("docker-self");
+	Suite *s = suite_create("docker/own_container");
 	TCase *tc = tcase_create("guesses");
 
 	tcase_add_checked_fixture(tc, NULL, release);

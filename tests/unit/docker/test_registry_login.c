@@ -250,7 +250,7 @@ END_TEST
 
 static Suite *registry_login_suite(void)
 {
-	Suite *s = suite_create("registry-login");
+	Suite *s = suite_create("docker/registry_login");
 	TCase *t = tcase_create("all");
 
 	tcase_set_timeout(t, 30);

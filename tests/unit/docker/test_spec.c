@@ -187,7 +187,7 @@ END_TEST
 
 static Suite *docker_spec_suite(void)
 {
-	Suite *s = suite_create("docker_spec");
+	Suite *s = suite_create("docker/spec");
 	TCase *tc = tcase_create("bodies");
 
 	tcase_add_test(tc, an_empty_entrypoint_is_none_and_no_entrypoint_is_the_images);

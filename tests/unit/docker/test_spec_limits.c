@@ -39,7 +39,7 @@ END_TEST
 
 static Suite *docker_ceiling_suite(void)
 {
-	Suite *s = suite_create("docker-ceiling");
+	Suite *s = suite_create("docker/spec_limits");
 	TCase *tc = tcase_create("proc");
 
 	tcase_add_test(tc, who_may_raise_limits_has_no_ceiling);

@@ -256,7 +256,7 @@ END_TEST
 
 static Suite *docker_streams_suite(void)
 {
-	Suite *suite = suite_create("docker_streams");
+	Suite *suite = suite_create("docker/streams");
 	TCase *tc = tcase_create("streams");
 
 	tcase_add_checked_fixture(tc, open_streams, close_streams);

@@ -267,7 +267,7 @@ END_TEST
 
 static Suite *docker_ssh_suite(void)
 {
-	Suite *s = suite_create("docker_ssh");
+	Suite *s = suite_create("docker/tunnel");
 	TCase *tc = tcase_create("ssh");
 
 	suite_add_tcase(s, tc);

@@ -185,7 +185,7 @@ END_TEST
 
 static Suite *web_client_suite(void)
 {
-	Suite *s = suite_create("web client");
+	Suite *s = suite_create("docker/web_client");
 	TCase *tc = tcase_create("requests");
 
 	tcase_set_timeout(tc, 30);

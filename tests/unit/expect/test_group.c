@@ -64,7 +64,7 @@ END_TEST
 
 static Suite *verdict_group_suite(void)
 {
-	Suite *s = suite_create("verdict group");
+	Suite *s = suite_create("expect/group");
 	TCase *tc = verdict_case(s, "redelivered, rebalances");
 
 	tcase_add_test(tc, few_enough_repeats_pass);

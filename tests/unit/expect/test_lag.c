@@ -108,7 +108,7 @@ END_TEST
 
 static Suite *verdict_lag_suite(void)
 {
-	Suite *s = suite_create("verdict lag");
+	Suite *s = suite_create("expect/lag");
 	TCase *tc = verdict_case(s, "lag, rejected");
 
 	tcase_add_test(tc, a_lag_within_its_limit_passes);

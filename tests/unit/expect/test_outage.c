@@ -200,7 +200,7 @@ static void add_outage(Suite *s)
 
 static Suite *verdict_outage_suite(void)
 {
-	Suite *s = suite_create("verdict outage");
+	Suite *s = suite_create("expect/outage");
 
 	add_outage(s);
 	return s;

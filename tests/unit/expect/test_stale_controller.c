@@ -187,7 +187,7 @@ END_TEST
 
 static Suite *stale_controller_suite(void)
 {
-	Suite *s = suite_create("stale_controller");
+	Suite *s = suite_create("expect/stale_controller");
 	TCase *tc = verdict_case(s, "stale");
 
 	tcase_add_test(tc, a_frozen_controller_is_stale_until_it_says_otherwise);

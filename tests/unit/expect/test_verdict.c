@@ -459,7 +459,7 @@ static void add_overall(Suite *s)
 
 static Suite *verdict_suite(void)
 {
-	Suite *s = suite_create("verdict");
+	Suite *s = suite_create("expect/verdict");
 
 	add_doubts(s);
 	add_settlement(s);

@@ -319,7 +319,7 @@ static void add_cluster(Suite *s)
 
 static Suite *verdict_cluster_suite(void)
 {
-	Suite *s = suite_create("verdict cluster");
+	Suite *s = suite_create("expect/verdict_cluster");
 
 	add_cluster(s);
 	return s;

@@ -200,7 +200,7 @@ END_TEST
 
 static Suite *verdict_hosts_suite(void)
 {
-	Suite *s = suite_create("verdict_hosts");
+	Suite *s = suite_create("expect/verdict_hosts");
 	TCase *clocks = verdict_case(s, "clocks");
 	TCase *silence = verdict_case(s, "silence");
 

@@ -102,7 +102,7 @@ END_TEST
 
 static Suite *overload_suite(void)
 {
-	Suite *s = suite_create("verdict overload");
+	Suite *s = suite_create("expect/verdict_overload");
 	TCase *tc = verdict_case(s, "core");
 
 	tcase_add_test(tc, what_was_missed_before_anything_was_done_is_no_failure);

@@ -169,7 +169,7 @@ static void add_rates(Suite *s)
 
 static Suite *verdict_rates_suite(void)
 {
-	Suite *s = suite_create("verdict rates");
+	Suite *s = suite_create("expect/verdict_rates");
 
 	add_rates(s);
 	return s;

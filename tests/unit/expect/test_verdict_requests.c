@@ -93,7 +93,7 @@ END_TEST
 
 static Suite *verdict_asks_suite(void)
 {
-	Suite *s = suite_create("verdict asks");
+	Suite *s = suite_create("expect/verdict_requests");
 	TCase *tc = verdict_case(s, "planes");
 
 	tcase_add_test(tc, an_outage_of_one_broker_is_one_of_its_plane_and_names_it);

@@ -198,7 +198,7 @@ END_TEST
 
 static Suite *fault_suite(void)
 {
-	Suite *s = suite_create("fault");
+	Suite *s = suite_create("fault/action");
 	TCase *tc = tcase_create("actions");
 
 	tcase_add_checked_fixture(tc, fault_set_up, fault_tear_down);

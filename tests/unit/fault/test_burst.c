@@ -113,7 +113,7 @@ END_TEST
 
 static Suite *fault_burst_suite(void)
 {
-	Suite *s = suite_create("fault burst");
+	Suite *s = suite_create("fault/burst");
 	TCase *tc = tcase_create("burst");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

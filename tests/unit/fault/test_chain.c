@@ -310,7 +310,7 @@ END_TEST
 
 static Suite *fault_chain_suite(void)
 {
-	Suite *s = suite_create("fault_chain");
+	Suite *s = suite_create("fault/chain");
 	TCase *tc = tcase_create("nodes");
 
 	tcase_add_checked_fixture(tc, chain_set_up, chain_tear_down);

@@ -212,7 +212,7 @@ END_TEST
 
 static Suite *fault_clients_suite(void)
 {
-	Suite *s = suite_create("fault clients");
+	Suite *s = suite_create("fault/clients");
 	TCase *tc = tcase_create("clients");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -312,7 +312,7 @@ END_TEST
 
 static Suite *fault_command_suite(void)
 {
-	Suite *s = suite_create("fault command");
+	Suite *s = suite_create("fault/command");
 	TCase *tc = tcase_create("command");
 
 	tcase_set_timeout(tc, 20);

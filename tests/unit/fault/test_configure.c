@@ -328,7 +328,7 @@ static TCase *case_of(const char *name)
 
 static Suite *fault_topic_suite(void)
 {
-	Suite *s = suite_create("fault topics");
+	Suite *s = suite_create("fault/configure");
 	TCase *c = case_of("configure"), *el = case_of("elect"),
 	      *any = case_of("failures");
 

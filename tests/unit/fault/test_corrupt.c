@@ -185,7 +185,7 @@ END_TEST
 
 static Suite *fault_corrupt_suite(void)
 {
-	Suite *s = suite_create("fault corrupt");
+	Suite *s = suite_create("fault/corrupt");
 	TCase *tc = tcase_create("corrupt");
 
 	tcase_add_checked_fixture(tc, set_up, fault_tear_down);

@@ -104,7 +104,7 @@ static TCase *cable_tests(void)
 
 static Suite *fault_plug_suite(void)
 {
-	Suite *s = suite_create("fault_plug");
+	Suite *s = suite_create("fault/disconnect");
 
 	suite_add_tcase(s, cable_tests());
 	return s;

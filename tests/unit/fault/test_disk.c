@@ -342,7 +342,7 @@ END_TEST
 
 static Suite *fault_disk_suite(void)
 {
-	Suite *s = suite_create("fault disk");
+	Suite *s = suite_create("fault/disk");
 	TCase *tc = tcase_create("disk");
 
 	tcase_add_checked_fixture(tc, set_up, fault_tear_down);

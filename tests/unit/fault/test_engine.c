@@ -358,7 +358,7 @@ END_TEST
 
 static Suite *fault_engine_suite(void)
 {
-	Suite *s = suite_create("fault_engine");
+	Suite *s = suite_create("fault/engine");
 	TCase *tc = tcase_create("engines");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

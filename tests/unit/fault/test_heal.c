@@ -133,7 +133,7 @@ END_TEST
 
 static Suite *fault_heal_suite(void)
 {
-	Suite *s = suite_create("fault_heal");
+	Suite *s = suite_create("fault/heal");
 	TCase *tc = tcase_create("heal");
 
 	tcase_add_checked_fixture(tc, fault_set_up, fault_tear_down);

@@ -203,7 +203,7 @@ END_TEST
 
 static Suite *fault_late_suite(void)
 {
-	Suite *s = suite_create("fault_late");
+	Suite *s = suite_create("fault/heal_late");
 	TCase *tc = tcase_create("late");
 
 	tcase_set_timeout(tc, 20);

@@ -200,7 +200,7 @@ END_TEST
 
 static Suite *host_suite(void)
 {
-	Suite *s = suite_create("commands on this machine");
+	Suite *s = suite_create("fault/host");
 	TCase *tc = tcase_create("host");
 
 	tcase_set_timeout(tc, 30);

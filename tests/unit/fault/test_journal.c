@@ -319,7 +319,7 @@ END_TEST
 
 static Suite *journal_suite(void)
 {
-	Suite *s = suite_create("fault_journal");
+	Suite *s = suite_create("fault/journal");
 	TCase *tc = tcase_create("file"), *place = tcase_create("place");
 
 	tcase_add_checked_fixture(tc, make_place, forget_place);

@@ -337,7 +337,7 @@ END_TEST
 
 static Suite *fault_limits_suite(void)
 {
-	Suite *s = suite_create("fault limits");
+	Suite *s = suite_create("fault/limits");
 	TCase *tc = tcase_create("limits");
 
 	tcase_add_checked_fixture(tc, fault_set_up, fault_tear_down);

@@ -203,7 +203,7 @@ END_TEST
 
 static Suite *fault_adopted_suite(void)
 {
-	Suite *s = suite_create("fault-adopted");
+	Suite *s = suite_create("fault/module_adopted");
 	TCase *tc = tcase_create("adopted");
 
 	tcase_add_checked_fixture(tc, topic_set_up, topic_tear_down);

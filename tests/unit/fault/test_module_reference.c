@@ -70,7 +70,7 @@ END_TEST
 
 static Suite *faults_reference_suite(void)
 {
-	Suite *s = suite_create("faults_reference");
+	Suite *s = suite_create("fault/module_reference");
 	TCase *tc = tcase_create("docs");
 
 	tcase_add_test(tc, the_page_of_faults_has_every_action);

@@ -124,7 +124,7 @@ END_TEST
 
 static Suite *torture_suite(void)
 {
-	Suite *s = suite_create("torture");
+	Suite *s = suite_create("fault/module_torture");
 	TCase *tc = tcase_create("calls");
 
 	tcase_set_timeout(tc, 600);

@@ -109,7 +109,7 @@ END_TEST
 
 static Suite *torture_kill_suite(void)
 {
-	Suite *s = suite_create("torture_kill");
+	Suite *s = suite_create("fault/module_torture_kill");
 	TCase *tc = tcase_create("kill");
 
 	tcase_set_timeout(tc, 600);

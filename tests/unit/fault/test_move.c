@@ -88,7 +88,7 @@ END_TEST
 
 static Suite *fault_move_suite(void)
 {
-	Suite *s = suite_create("fault move");
+	Suite *s = suite_create("fault/move");
 	TCase *m = tcase_create("move");
 
 	tcase_set_timeout(m, 20);

@@ -212,7 +212,7 @@ static TCase *acting_tests(void)
 
 static Suite *fault_net_suite(void)
 {
-	Suite *s = suite_create("fault_net");
+	Suite *s = suite_create("fault/net");
 
 	suite_add_tcase(s, acting_tests());
 	return s;

@@ -166,7 +166,7 @@ static TCase *wish_tests(void)
 
 static Suite *net_wish_suite(void)
 {
-	Suite *s = suite_create("net_wish");
+	Suite *s = suite_create("fault/net_fault");
 
 	suite_add_tcase(s, wish_tests());
 	return s;

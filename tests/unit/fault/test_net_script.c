@@ -339,7 +339,7 @@ static TCase *seen_tests(void)
 
 static Suite *net_script_suite(void)
 {
-	Suite *s = suite_create("net_script");
+	Suite *s = suite_create("fault/net_script");
 
 	suite_add_tcase(s, script_tests());
 	suite_add_tcase(s, seen_tests());

@@ -197,7 +197,7 @@ static TCase *undoing_tests(void)
 
 static Suite *fault_net_undo_suite(void)
 {
-	Suite *s = suite_create("fault_net_undo");
+	Suite *s = suite_create("fault/net_undo");
 
 	suite_add_tcase(s, undoing_tests());
 	return s;

@@ -129,7 +129,7 @@ END_TEST
 
 static Suite *overlay_suite(void)
 {
-	Suite *s = suite_create("fault overlay");
+	Suite *s = suite_create("fault/override_layer");
 	TCase *tc = tcase_create("overlay");
 
 	tcase_add_checked_fixture(tc, fault_set_up, fault_tear_down);

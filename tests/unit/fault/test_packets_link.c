@@ -124,7 +124,7 @@ static TCase *script_tests(void)
 
 static Suite *fault_link_suite(void)
 {
-	Suite *s = suite_create("fault_link");
+	Suite *s = suite_create("fault/packets_link");
 
 	suite_add_tcase(s, acting_tests());
 	suite_add_tcase(s, script_tests());

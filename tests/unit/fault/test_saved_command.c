@@ -34,7 +34,7 @@ END_TEST
 
 static Suite *saved_command_suite(void)
 {
-	Suite *s = suite_create("saved-command");
+	Suite *s = suite_create("fault/saved_command");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_test(tc, expands_only_with_the_values_of_the_run);

@@ -166,7 +166,7 @@ static void add_cuts(Suite *s)
 
 static Suite *fault_storm_suite(void)
 {
-	Suite *s = suite_create("fault_storm");
+	Suite *s = suite_create("fault/storm");
 	TCase *tc = tcase_create("storm");
 
 	tcase_add_checked_fixture(tc, chain_set_up, chain_tear_down);

@@ -254,7 +254,7 @@ END_TEST
 
 static Suite *guide_suite(void)
 {
-	Suite *s = suite_create("guide");
+	Suite *s = suite_create("help/explain");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

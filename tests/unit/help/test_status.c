@@ -91,7 +91,7 @@ END_TEST
 
 static Suite *status_suite(void)
 {
-	Suite *s = suite_create("status");
+	Suite *s = suite_create("help/status");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -138,7 +138,7 @@ END_TEST
 
 static Suite *template_suite(void)
 {
-	Suite *s = suite_create("template");
+	Suite *s = suite_create("help/template");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -111,7 +111,7 @@ END_TEST
 
 static Suite *cluster_fake_suite(void)
 {
-	Suite *s = suite_create("cluster-fake");
+	Suite *s = suite_create("kit/fake_cluster");
 	TCase *tc = tcase_create("fake");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -308,7 +308,7 @@ END_TEST
 
 static Suite *cluster_fake_faults_suite(void)
 {
-	Suite *s = suite_create("cluster-fake-faults");
+	Suite *s = suite_create("kit/fake_cluster_faults");
 	TCase *tc = tcase_create("fake");
 	int n = (int)ARRAY_LEN(calls);
 

@@ -61,7 +61,7 @@ END_TEST
 
 static Suite *scratch_suite(void)
 {
-	Suite *s = suite_create("scratch");
+	Suite *s = suite_create("kit/scratch");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, every_folder_is_fresh_and_below_the_programs);

@@ -293,7 +293,7 @@ END_TEST
 
 static Suite *load_clients_suite(void)
 {
-	Suite *s = suite_create("load clients");
+	Suite *s = suite_create("load/clients");
 	TCase *producers = tcase_create("producers");
 
 	tcase_add_checked_fixture(producers, setup, teardown);
@@ -310,7 +310,7 @@ static Suite *load_clients_suite(void)
 
 static Suite *load_client_groups_suite(void)
 {
-	Suite *s = suite_create("load client groups");
+	Suite *s = suite_create("load/clients:groups");
 	TCase *consumers = tcase_create("consumers");
 
 	tcase_add_checked_fixture(consumers, setup, teardown);

@@ -56,7 +56,7 @@ END_TEST
 
 static Suite *load_made_suite(void)
 {
-	Suite *s = suite_create("load-made");
+	Suite *s = suite_create("load/created_resources");
 	TCase *tc = tcase_create("plain");
 
 	tcase_add_checked_fixture(tc, NULL, release);

@@ -190,7 +190,7 @@ END_TEST
 
 static Suite *load_burst_suite(void)
 {
-	Suite *s = suite_create("load bursts");
+	Suite *s = suite_create("load/load_bursts");
 	TCase *tc = tcase_create("burst");
 
 	tcase_set_timeout(tc, 60);

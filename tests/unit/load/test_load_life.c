@@ -193,7 +193,7 @@ END_TEST
 
 static Suite *load_life_suite(void)
 {
-	Suite *s = suite_create("load life");
+	Suite *s = suite_create("load/load_life");
 	TCase *life = tcase_create("life");
 
 	tcase_set_timeout(life, 60);

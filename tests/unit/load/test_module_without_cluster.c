@@ -331,7 +331,7 @@ END_TEST
 
 static Suite *load_plain_suite(void)
 {
-	Suite *s = suite_create("load plain");
+	Suite *s = suite_create("load/module_without_cluster");
 	TCase *schedule = tcase_create("schedule");
 	TCase *value = tcase_create("value");
 	TCase *ring = tcase_create("inflight");

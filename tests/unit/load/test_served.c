@@ -103,7 +103,7 @@ END_TEST
 
 static Suite *load_served_suite(void)
 {
-	Suite *s = suite_create("load served");
+	Suite *s = suite_create("load/served");
 	TCase *tc = tcase_create("served");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -100,7 +100,7 @@ END_TEST
 
 static Suite *timetable_suite(void)
 {
-	Suite *s = suite_create("load timetable");
+	Suite *s = suite_create("load/timetable");
 	TCase *tc = tcase_create("due");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

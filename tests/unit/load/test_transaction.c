@@ -465,7 +465,7 @@ END_TEST
 
 static Suite *load_transactions_suite(void)
 {
-	Suite *s = suite_create("load transactions");
+	Suite *s = suite_create("load/transaction");
 	TCase *tc = tcase_create("transactions");
 
 	tcase_set_timeout(tc, 60);
@@ -487,7 +487,7 @@ static Suite *load_transactions_suite(void)
 
 static Suite *load_copies_suite(void)
 {
-	Suite *s = suite_create("load copies");
+	Suite *s = suite_create("load/transaction:copies");
 	TCase *tc = tcase_create("copying");
 
 	tcase_set_timeout(tc, 60);

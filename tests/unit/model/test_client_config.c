@@ -202,7 +202,7 @@ END_TEST
 
 static Suite *client_config_suite(void)
 {
-	Suite *suite = suite_create("client-config");
+	Suite *suite = suite_create("model/client_config");
 	TCase *t = tcase_create("all");
 
 	tcase_add_checked_fixture(t, set_up, tear_down);

@@ -78,7 +78,7 @@ END_TEST
 
 static Suite *config_providers_suite(void)
 {
-	Suite *s = suite_create("config_providers");
+	Suite *s = suite_create("model/config_providers");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, references_are_replaced_or_refused, 0,

@@ -91,7 +91,7 @@ END_TEST
 
 static Suite *event_suite(void)
 {
-	Suite *s = suite_create("event");
+	Suite *s = suite_create("model/event");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, every_kind_is_found_by_its_name, 0, EVENT_COUNT);

@@ -101,7 +101,7 @@ END_TEST
 
 static Suite *timeline_suite(void)
 {
-	Suite *s = suite_create("timeline");
+	Suite *s = suite_create("model/event_timeline");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, events_of_equal_time_keep_the_order_they_were_added_in, 0,

@@ -58,7 +58,7 @@ END_TEST
 
 static Suite *event_words_suite(void)
 {
-	Suite *s = suite_create("event words");
+	Suite *s = suite_create("model/event_words");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_phase_ends_for_a_reason, 0, ARRAY_LEN(ends));

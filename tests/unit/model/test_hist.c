@@ -162,7 +162,7 @@ END_TEST
 
 static Suite *hist_suite(void)
 {
-	Suite *s = suite_create("hist");
+	Suite *s = suite_create("model/hist");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_percentile_is_never_below_and_within_a_32nd_above, 0,

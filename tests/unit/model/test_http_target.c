@@ -99,7 +99,7 @@ END_TEST
 
 static Suite *http_target_suite(void)
 {
-	Suite *s = suite_create("http target");
+	Suite *s = suite_create("model/http_target");
 	TCase *tc = tcase_create("text");
 
 	tcase_add_loop_test(tc, a_url_names_host_and_port, 0, ARRAY_LEN(urls));

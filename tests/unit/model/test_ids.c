@@ -106,7 +106,7 @@ END_TEST
 
 static Suite *ids_suite(void)
 {
-	Suite *s = suite_create("ids");
+	Suite *s = suite_create("model/ids");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, lists_are_the_same_when_their_members_are, 0,

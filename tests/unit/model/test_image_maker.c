@@ -29,7 +29,7 @@ END_TEST
 
 static Suite *image_maker_suite(void)
 {
-	Suite *s = suite_create("image maker");
+	Suite *s = suite_create("model/image_maker");
 	TCase *tc = tcase_create("names");
 
 	tcase_add_loop_test(tc, the_name_tells_maker_and_version, 0, ARRAY_LEN(images));

@@ -47,7 +47,7 @@ END_TEST
 
 static Suite *java_keys_suite(void)
 {
-	Suite *s = suite_create("java keys");
+	Suite *s = suite_create("model/java_keys");
 	TCase *tc = tcase_create("keys");
 
 	tcase_add_loop_test(tc, hashes_are_those_of_the_client, 0,

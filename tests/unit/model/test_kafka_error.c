@@ -68,7 +68,7 @@ END_TEST
 
 static Suite *kafka_error_suite(void)
 {
-	Suite *s = suite_create("kafka_error");
+	Suite *s = suite_create("model/kafka_error");
 	TCase *tc = tcase_create("table");
 
 	tcase_add_test(tc, codes_are_listed_once_and_in_order);

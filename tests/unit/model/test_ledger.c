@@ -214,7 +214,7 @@ END_TEST
 
 static Suite *ledger_suite(void)
 {
-	Suite *s = suite_create("ledger");
+	Suite *s = suite_create("model/ledger");
 	TCase *rows = tcase_create("rows");
 	TCase *stamps = tcase_create("stamps");
 

@@ -73,7 +73,7 @@ END_TEST
 
 static Suite *params_suite(void)
 {
-	Suite *s = suite_create("params");
+	Suite *s = suite_create("model/params");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, fill, release);

@@ -116,7 +116,7 @@ END_TEST
 
 static Suite *plan_suite(void)
 {
-	Suite *s = suite_create("plan");
+	Suite *s = suite_create("model/plan");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, build, release);

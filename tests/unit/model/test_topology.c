@@ -108,7 +108,7 @@ END_TEST
 
 static Suite *topology_suite(void)
 {
-	Suite *s = suite_create("topology");
+	Suite *s = suite_create("model/topology");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, build, release);

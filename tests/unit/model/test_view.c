@@ -183,7 +183,7 @@ END_TEST
 
 static Suite *view_suite(void)
 {
-	Suite *s = suite_create("view");
+	Suite *s = suite_create("model/view");
 	TCase *tc = tcase_create("controller");
 
 	tcase_add_checked_fixture(tc, view_kit_begin, view_kit_end);

@@ -271,7 +271,7 @@ END_TEST
 
 static Suite *view_brokers_suite(void)
 {
-	Suite *s = suite_create("view_brokers");
+	Suite *s = suite_create("model/view_brokers");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, view_kit_begin, view_kit_end);

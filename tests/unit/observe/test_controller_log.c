@@ -81,7 +81,7 @@ END_TEST
 
 static Suite *controller_log_suite(void)
 {
-	Suite *s = suite_create("controller_log");
+	Suite *s = suite_create("observe/controller_log");
 	TCase *tc = tcase_create("lines");
 
 	tcase_add_loop_test(tc, the_zone_follows_from_a_line_and_dockers_time, 0,

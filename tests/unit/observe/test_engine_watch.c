@@ -669,7 +669,7 @@ END_TEST
 
 static Suite *engine_watch_suite(void)
 {
-	Suite *s = suite_create("engine_watch");
+	Suite *s = suite_create("observe/engine_watch");
 	TCase *events = tcase_create("events");
 	TCase *logs = tcase_create("logs");
 	TCase *ends = tcase_create("ends");

@@ -312,7 +312,7 @@ END_TEST
 
 static Suite *engine_hosts_suite(void)
 {
-	Suite *s = suite_create("engine_hosts");
+	Suite *s = suite_create("observe/engine_watch_hosts");
 	TCase *tc = tcase_create("hosts");
 
 	tcase_set_timeout(tc, 60);

@@ -598,7 +598,7 @@ END_TEST
 
 static Suite *observer_suite(void)
 {
-	Suite *s = suite_create("observer");
+	Suite *s = suite_create("observe/observer");
 	TCase *reach = tcase_create("reach");
 	TCase *quorum = tcase_create("quorum");
 	TCase *metadata = tcase_create("metadata");

@@ -434,7 +434,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("predict_forecast");
+	Suite *suite = suite_create("predict/forecast");
 	TCase *c = tcase_create("forecast");
 
 	tcase_add_checked_fixture(c, setup, teardown);

@@ -131,7 +131,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("predict_kept_runs");
+	Suite *suite = suite_create("predict/module_kept_runs");
 	TCase *c = tcase_create("kept runs");
 
 	tcase_set_timeout(c, 300);

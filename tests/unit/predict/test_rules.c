@@ -120,7 +120,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("predict_rules");
+	Suite *suite = suite_create("predict/rules");
 	TCase *t = tcase_create("rules");
 
 	tcase_add_checked_fixture(t, setup, NULL);

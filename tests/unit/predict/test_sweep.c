@@ -71,7 +71,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("predict_sweep");
+	Suite *suite = suite_create("predict/sweep");
 	TCase *c = tcase_create("sweep");
 
 	tcase_add_checked_fixture(c, NULL, teardown);

@@ -206,7 +206,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("predict_tool_output");
+	Suite *suite = suite_create("predict/tool_output");
 	TCase *c = tcase_create("tool output");
 
 	tcase_add_checked_fixture(c, setup, teardown);

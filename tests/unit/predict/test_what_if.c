@@ -315,7 +315,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("predict_what_if");
+	Suite *suite = suite_create("predict/what_if");
 	TCase *c = tcase_create("what if"), *size = tcase_create("size");
 
 	tcase_add_checked_fixture(c, setup, teardown);

@@ -236,7 +236,7 @@ END_TEST
 
 static Suite *fuzz_found_run_suite(void)
 {
-	Suite *s = suite_create("fuzz_found_run");
+	Suite *s = suite_create("record/module_fuzz_found");
 	TCase *tc = tcase_create("numbers and texts");
 
 	tcase_add_loop_test(tc, an_instant_beyond_all_measure_is_refused, 0,

@@ -147,7 +147,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *s = suite_create("record bulk");
+	Suite *s = suite_create("record/reader_bulk");
 	TCase *tc = tcase_create("ledgers");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

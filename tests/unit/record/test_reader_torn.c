@@ -523,7 +523,7 @@ END_TEST
 
 static Suite *record_torn_suite(void)
 {
-	Suite *s = suite_create("record_torn");
+	Suite *s = suite_create("record/reader_torn");
 	TCase *torn = tcase_create("torn");
 	TCase *refused = tcase_create("refused");
 	TCase *header = tcase_create("header");

@@ -394,7 +394,7 @@ END_TEST
 
 static Suite *record_suite(void)
 {
-	Suite *s = suite_create("record");
+	Suite *s = suite_create("record/writer");
 	TCase *tc = tcase_create("events");
 	TCase *dir = tcase_create("directory");
 

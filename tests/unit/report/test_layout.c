@@ -164,7 +164,7 @@ END_TEST
 
 static Suite *layout_suite(void)
 {
-	Suite *s = suite_create("layout");
+	Suite *s = suite_create("report/layout");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, width_counts_characters_and_no_colours, 0,

@@ -74,7 +74,7 @@ END_TEST
 
 static Suite *report_hosts_suite(void)
 {
-	Suite *s = suite_create("report_hosts");
+	Suite *s = suite_create("report/module_hosts");
 	TCase *tc = tcase_create("hosts");
 
 	tcase_add_checked_fixture(tc, begin, end);

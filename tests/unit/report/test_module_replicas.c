@@ -163,7 +163,7 @@ END_TEST
 
 static Suite *replicas_found_suite(void)
 {
-	Suite *s = suite_create("replicas_found");
+	Suite *s = suite_create("report/module_replicas");
 	TCase *expect_result = verdict_case(s, "verdict");
 	TCase *shown = tcase_create("reports");
 

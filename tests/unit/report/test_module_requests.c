@@ -93,7 +93,7 @@ END_TEST
 
 static Suite *report_asks_suite(void)
 {
-	Suite *s = suite_create("report asks");
+	Suite *s = suite_create("report/module_requests");
 	TCase *tc = tcase_create("asks");
 
 	tcase_add_checked_fixture(tc, begin, end);

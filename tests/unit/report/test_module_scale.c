@@ -309,7 +309,7 @@ END_TEST
 
 static Suite *scale_suite(void)
 {
-	Suite *s = suite_create("scale");
+	Suite *s = suite_create("report/module_scale");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 120);

@@ -204,7 +204,7 @@ END_TEST
 
 static Suite *brief_suite(void)
 {
-	Suite *s = suite_create("brief");
+	Suite *s = suite_create("report/run_summary");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);

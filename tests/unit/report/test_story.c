@@ -239,7 +239,7 @@ END_TEST
 
 static Suite *story_suite(void)
 {
-	Suite *s = suite_create("story");
+	Suite *s = suite_create("report/story");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

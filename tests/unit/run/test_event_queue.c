@@ -136,7 +136,7 @@ END_TEST
 
 static Suite *inbox_suite(void)
 {
-	Suite *s = suite_create("inbox");
+	Suite *s = suite_create("run/event_queue");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, events_come_out_in_the_order_they_were_put);

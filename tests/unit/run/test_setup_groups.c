@@ -54,7 +54,7 @@ END_TEST
 
 static Suite *group_remarks_suite(void)
 {
-	Suite *s = suite_create("group remarks");
+	Suite *s = suite_create("run/setup_groups");
 	TCase *tc = tcase_create("remarks");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -177,7 +177,7 @@ END_TEST
 
 static Suite *signals_suite(void)
 {
-	Suite *suite = suite_create("signals");
+	Suite *suite = suite_create("run/signals");
 	TCase *tc = tcase_create("core"), *forks = tcase_create("forks");
 
 	tcase_add_checked_fixture(tc, begin, end);

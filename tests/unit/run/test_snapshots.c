@@ -121,7 +121,7 @@ END_TEST
 
 static Suite *snapshots_suite(void)
 {
-	Suite *s = suite_create("snapshots");
+	Suite *s = suite_create("run/snapshots");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 60);

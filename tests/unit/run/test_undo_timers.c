@@ -295,7 +295,7 @@ END_TEST
 
 static Suite *timed_suite(void)
 {
-	Suite *s = suite_create("timed");
+	Suite *s = suite_create("run/undo_timers");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -107,7 +107,7 @@ END_TEST
 
 static Suite *settling_suite(void)
 {
-	Suite *suite = suite_create("settling");
+	Suite *suite = suite_create("run/warmup");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -291,7 +291,7 @@ END_TEST
 
 static Suite *watchdog_suite(void)
 {
-	Suite *s = suite_create("watchdog");
+	Suite *s = suite_create("run/watchdog");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, make_dir, forget_dir);

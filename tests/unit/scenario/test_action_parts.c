@@ -146,7 +146,7 @@ END_TEST
 
 static Suite *scenario_schedule_suite(void)
 {
-	Suite *s = suite_create("scenario_schedule");
+	Suite *s = suite_create("scenario/action_parts");
 	TCase *tc = tcase_create("read");
 
 	tcase_add_checked_fixture(tc, NULL, release);

@@ -72,7 +72,7 @@ END_TEST
 
 static Suite *check_java_suite(void)
 {
-	Suite *s = suite_create("check java");
+	Suite *s = suite_create("scenario/check_java");
 	TCase *tc = tcase_create("properties");
 
 	tcase_add_loop_test(tc, what_the_client_would_ignore_or_die_of_is_reported, 0,

@@ -272,7 +272,7 @@ END_TEST
 
 static Suite *hosts_suite(void)
 {
-	Suite *s = suite_create("hosts");
+	Suite *s = suite_create("scenario/hosts");
 	TCase *tc = tcase_create("hosts");
 
 	tcase_add_checked_fixture(tc, open_all, close_all);

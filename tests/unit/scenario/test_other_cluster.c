@@ -121,7 +121,7 @@ END_TEST
 
 static Suite *other_cluster_suite(void)
 {
-	Suite *s = suite_create("other-cluster");
+	Suite *s = suite_create("scenario/other_cluster");
 	TCase *t = tcase_create("all");
 
 	tcase_add_test(t, what_fits_is_said_nothing_about);

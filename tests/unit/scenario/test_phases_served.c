@@ -65,7 +65,7 @@ END_TEST
 
 static Suite *served_suite(void)
 {
-	Suite *s = suite_create("served");
+	Suite *s = suite_create("scenario/phases_served");
 	TCase *tc = tcase_create("until");
 
 	tcase_add_test(tc, a_phase_can_wait_for_clients);

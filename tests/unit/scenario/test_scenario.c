@@ -352,7 +352,7 @@ END_TEST
 
 static Suite *scenario_suite(void)
 {
-	Suite *s = suite_create("scenario");
+	Suite *s = suite_create("scenario/scenario");
 	TCase *files = tcase_create("files"), *read = tcase_create("read");
 	TCase *find = tcase_create("find");
 

@@ -191,7 +191,7 @@ END_TEST
 
 static Suite *typed_suite(void)
 {
-	Suite *suite = suite_create("typed");
+	Suite *suite = suite_create("scenario/scenario_typed");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, NULL, tear_down);

@@ -144,7 +144,7 @@ END_TEST
 
 static Suite *reference_suite(void)
 {
-	Suite *s = suite_create("scenario_reference");
+	Suite *s = suite_create("scenario/tables_reference");
 	TCase *tc = tcase_create("docs");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -105,7 +105,7 @@ END_TEST
 
 static Suite *scenario_java_suite(void)
 {
-	Suite *suite = suite_create("scenario java");
+	Suite *suite = suite_create("scenario/workload_java");
 	TCase *tc = tcase_create("client");
 
 	tcase_add_checked_fixture(tc, NULL, tear_down);

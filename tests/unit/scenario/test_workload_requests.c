@@ -171,7 +171,7 @@ END_TEST
 
 static Suite *scenario_application_suite(void)
 {
-	Suite *suite = suite_create("scenario application");
+	Suite *suite = suite_create("scenario/workload_requests");
 	TCase *tc = tcase_create("workloads");
 
 	tcase_add_checked_fixture(tc, NULL, tear_down);

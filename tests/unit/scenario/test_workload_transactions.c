@@ -122,7 +122,7 @@ END_TEST
 
 static Suite *scenario_transactions_suite(void)
 {
-	Suite *suite = suite_create("scenario transactions");
+	Suite *suite = suite_create("scenario/workload_transactions");
 	TCase *tc = tcase_create("keys");
 
 	tcase_add_checked_fixture(tc, NULL, tear_down);

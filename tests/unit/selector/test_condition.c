@@ -201,7 +201,7 @@ END_TEST
 
 static Suite *condition_suite(void)
 {
-	Suite *s = suite_create("fault_condition");
+	Suite *s = suite_create("selector/condition");
 	TCase *tc = tcase_create("holds");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -165,7 +165,7 @@ END_TEST
 
 static Suite *selector_place_suite(void)
 {
-	Suite *s = suite_create("selector_place");
+	Suite *s = suite_create("selector/place");
 	TCase *tc = tcase_create("places");
 
 	tcase_add_loop_test(tc, nodes_are_picked_by_where_they_are, 0, ARRAY_LEN(picked));

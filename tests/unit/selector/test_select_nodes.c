@@ -383,7 +383,7 @@ END_TEST
 
 static Suite *selector_pick_suite(void)
 {
-	Suite *s = suite_create("selector_pick");
+	Suite *s = suite_create("selector/select_nodes");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_selector_picks_what_its_word_says, 0,

@@ -379,7 +379,7 @@ END_TEST
 
 static Suite *selector_effect_suite(void)
 {
-	Suite *s = suite_create("selector_effect");
+	Suite *s = suite_create("selector/select_nodes_effect");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, below_min_takes_as_many_as_it_needs_and_spares_the_leader);

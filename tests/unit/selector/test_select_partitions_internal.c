@@ -81,7 +81,7 @@ END_TEST
 
 static Suite *selector_internal_suite(void)
 {
-	Suite *s = suite_create("selector internal");
+	Suite *s = suite_create("selector/select_partitions_internal");
 	TCase *tc = tcase_create("internal");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

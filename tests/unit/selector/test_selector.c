@@ -297,7 +297,7 @@ END_TEST
 
 static Suite *selector_suite(void)
 {
-	Suite *s = suite_create("selector");
+	Suite *s = suite_create("selector/selector");
 	TCase *tc = tcase_create("text");
 
 	tcase_add_loop_test(tc, what_is_no_selector_is_refused_with_its_place, 0,

@@ -334,7 +334,7 @@ END_TEST
 
 static Suite *yaml_diag_suite(void)
 {
-	Suite *s = suite_create("yaml_diag");
+	Suite *s = suite_create("yaml/diag");
 	TCase *tc = tcase_create("diag");
 
 	tcase_add_loop_test(tc, the_caret_stands_under_what_is_meant, 0,

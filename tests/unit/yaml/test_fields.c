@@ -335,7 +335,7 @@ END_TEST
 
 static Suite *yaml_fields_suite(void)
 {
-	Suite *s = suite_create("yaml_fields");
+	Suite *s = suite_create("yaml/fields");
 	TCase *tc = tcase_create("fields");
 
 	tcase_add_loop_test(tc, a_value_that_fits_is_taken_without_a_word, 0,

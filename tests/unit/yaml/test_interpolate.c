@@ -267,7 +267,7 @@ END_TEST
 
 static Suite *yaml_interpolate_suite(void)
 {
-	Suite *s = suite_create("yaml_interpolate");
+	Suite *s = suite_create("yaml/interpolate");
 	TCase *tc = tcase_create("interpolate");
 
 	tcase_add_loop_test(tc, a_variable_is_replaced_as_compose_does_it, 0,

@@ -439,7 +439,7 @@ END_TEST
 
 static Suite *yaml_suite(void)
 {
-	Suite *s = suite_create("yaml");
+	Suite *s = suite_create("yaml/parse");
 	TCase *tc = tcase_create("tree");
 
 	tcase_add_loop_test(tc, a_file_is_read_as_it_is_written, 0,

@@ -65,7 +65,7 @@ END_TEST
 
 static Suite *kcall_suite(void)
 {
-	Suite *s = suite_create("kcall");
+	Suite *s = suite_create("kafka/client/call");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, a_call_waits_for_its_reply);

@@ -391,7 +391,7 @@ END_TEST
 
 static Suite *client_suite(void)
 {
-	Suite *s = suite_create("client");
+	Suite *s = suite_create("kafka/client/client");
 	TCase *props = tcase_create("properties");
 	TCase *prod = tcase_create("producer");
 	TCase *cons = tcase_create("reader");

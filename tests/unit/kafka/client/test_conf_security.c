@@ -139,7 +139,7 @@ END_TEST
 
 static Suite *client_secure_suite(void)
 {
-	Suite *s = suite_create("client_secure");
+	Suite *s = suite_create("kafka/client/conf_security");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 30);

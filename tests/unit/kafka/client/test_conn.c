@@ -256,7 +256,7 @@ END_TEST
 
 static Suite *kconn_suite(void)
 {
-	Suite *s = suite_create("kconn");
+	Suite *s = suite_create("kafka/client/conn");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, opening_negotiates_and_requests_are_answered, 0, 2);

@@ -375,7 +375,7 @@ END_TEST
 
 static Suite *kconn_secure_suite(void)
 {
-	Suite *s = suite_create("kconn_secure");
+	Suite *s = suite_create("kafka/client/conn_secure");
 	TCase *tc = tcase_create("connections"), *scram = tcase_create("scram");
 
 	tcase_set_timeout(tc, 30);

@@ -196,7 +196,7 @@ END_TEST
 
 static Suite *batches_suite(void)
 {
-	Suite *s = suite_create("batches");
+	Suite *s = suite_create("kafka/protocol/batches");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -510,7 +510,7 @@ END_TEST
 
 static Suite *faults_suite(void)
 {
-	Suite *s = suite_create("api_faults");
+	Suite *s = suite_create("kafka/protocol/module_faults");
 	TCase *tc = tcase_create("core");
 	const int n = (int)ARRAY_LEN(answers);
 

@@ -158,7 +158,7 @@ END_TEST
 
 static Suite *api_suite(void)
 {
-	Suite *s = suite_create("api");
+	Suite *s = suite_create("kafka/protocol/module_requests");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, requests_match_the_protocol_byte_by_byte, 0,

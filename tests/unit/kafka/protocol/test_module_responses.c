@@ -280,7 +280,7 @@ END_TEST
 
 static Suite *reply_suite(void)
 {
-	Suite *s = suite_create("api_reply");
+	Suite *s = suite_create("kafka/protocol/module_responses");
 	TCase *tc = tcase_create("core");
 	const int n = (int)(sizeof(replies) / sizeof(replies[0]));
 

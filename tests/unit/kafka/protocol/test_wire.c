@@ -217,7 +217,7 @@ END_TEST
 
 static Suite *wire_suite(void)
 {
-	Suite *s = suite_create("wire");
+	Suite *s = suite_create("kafka/protocol/wire");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, numbers_are_big_endian);

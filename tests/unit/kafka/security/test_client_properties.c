@@ -310,7 +310,7 @@ END_TEST
 
 static Suite *client_properties_suite(void)
 {
-	Suite *s = suite_create("client_properties");
+	Suite *s = suite_create("kafka/security/client_properties");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

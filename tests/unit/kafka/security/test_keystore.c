@@ -176,7 +176,7 @@ END_TEST
 
 static Suite *keystore_suite(void)
 {
-	Suite *s = suite_create("keystore");
+	Suite *s = suite_create("kafka/security/keystore");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 30);

@@ -120,7 +120,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *suite = suite_create("predict_live_state");
+	Suite *suite = suite_create("predict/input/live_state");
 	TCase *c = tcase_create("live state");
 
 	tcase_add_checked_fixture(c, setup, teardown);

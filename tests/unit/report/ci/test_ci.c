@@ -316,7 +316,7 @@ END_TEST
 
 static Suite *report_ci_suite(void)
 {
-	Suite *s = suite_create("report ci");
+	Suite *s = suite_create("report/ci/ci");
 	TCase *tc = tcase_create("ci");
 
 	tcase_add_checked_fixture(tc, begin, end);

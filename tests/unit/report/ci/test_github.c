@@ -216,7 +216,7 @@ END_TEST
 
 static Suite *report_github_suite(void)
 {
-	Suite *s = suite_create("report github");
+	Suite *s = suite_create("report/ci/github");
 	TCase *tc = tcase_create("github");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -110,7 +110,7 @@ END_TEST
 
 static Suite *report_markdown_suite(void)
 {
-	Suite *s = suite_create("report markdown");
+	Suite *s = suite_create("report/ci/run_paragraph");
 	TCase *tc = tcase_create("markdown");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -441,7 +441,7 @@ END_TEST
 
 static Suite *compare_suite(void)
 {
-	Suite *s = suite_create("compare");
+	Suite *s = suite_create("report/compare/compare");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -101,7 +101,7 @@ END_TEST
 
 static Suite *interval_suite(void)
 {
-	Suite *s = suite_create("interval");
+	Suite *s = suite_create("report/compare/interval");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_share_of_independent_records, 0,

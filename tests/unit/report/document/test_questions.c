@@ -270,7 +270,7 @@ END_TEST
 
 static Suite *answers_suite(void)
 {
-	Suite *s = suite_create("writeup_answers");
+	Suite *s = suite_create("report/document/questions");
 	TCase *tc = tcase_create("answers");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -418,7 +418,7 @@ END_TEST
 
 static Suite *writeup_suite(void)
 {
-	Suite *s = suite_create("writeup");
+	Suite *s = suite_create("report/document/writeup");
 	TCase *tc = tcase_create("sentences");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -458,7 +458,7 @@ END_TEST
 
 static Suite *page_suite(void)
 {
-	Suite *s = suite_create("page");
+	Suite *s = suite_create("report/html/page");
 	TCase *c = tcase_create("all");
 
 	tcase_add_checked_fixture(c, begin, end);

@@ -253,7 +253,7 @@ END_TEST
 
 static Suite *report_json_suite(void)
 {
-	Suite *s = suite_create("report_json");
+	Suite *s = suite_create("report/json/results");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -365,7 +365,7 @@ END_TEST
 
 static Suite *strip_suite(void)
 {
-	Suite *s = suite_create("strip");
+	Suite *s = suite_create("report/text/char_timeline");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);

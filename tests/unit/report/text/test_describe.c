@@ -315,7 +315,7 @@ END_TEST
 
 static Suite *describe_suite(void)
 {
-	Suite *s = suite_create("describe");
+	Suite *s = suite_create("report/text/describe");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 30);

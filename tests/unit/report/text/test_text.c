@@ -408,7 +408,7 @@ END_TEST
 
 static Suite *report_suite(void)
 {
-	Suite *s = suite_create("report");
+	Suite *s = suite_create("report/text/text");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);

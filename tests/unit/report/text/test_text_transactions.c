@@ -78,7 +78,7 @@ END_TEST
 
 static Suite *text_transactions_suite(void)
 {
-	Suite *s = suite_create("text transactions");
+	Suite *s = suite_create("report/text/text_transactions");
 	TCase *tc = tcase_create("lines");
 
 	tcase_add_checked_fixture(tc, setup, teardown);
