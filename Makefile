@@ -61,7 +61,8 @@ below    = $(sort $(shell find $(1) -name node_modules -prune -o -type f -name '
 ALLSRC  := $(call below,src,*.c)
 SRC     := $(filter-out src/base/os_$(OTHEROS).c,$(ALLSRC))
 ASSETS  := build/page/assets.c
-LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS)
+BUILDID := build/build_id.c
+LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS) $(BUILDID)
 TESTSRC := $(call below,tests/unit tests/kit,*.c)
 FUZZSRC := $(sort $(wildcard tests/fuzz/fuzz_*.c))
 FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/fuzz/*.c)))
@@ -77,7 +78,7 @@ obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
 all: $(BUILD)/kchaos                    ## build the program (MODE=release|debug|asan|tsan|cov; PORTABLE=1: as on macOS)
 
-$(BUILD)/kchaos: $(call obj,$(SRC) $(ASSETS))
+$(BUILD)/kchaos: $(call obj,$(SRC) $(ASSETS) $(BUILDID))
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 $(BUILD)/unit: $(call obj,$(LIBSRC) $(TESTSRC)) | test-files
@@ -111,6 +112,11 @@ $(ASSETS): src/report/html/embed.sh src/report/html/page.css src/report/html/pag
 	$(Q)echo "  EMBED $@"; src/report/html/embed.sh page_css=src/report/html/page.css page_js=src/report/html/page.js \
 	  uplot_js=$(UPLOT)/dist/uPlot.iife.min.js uplot_css=$(UPLOT)/dist/uPlot.min.css \
 	  uplot_licence=$(UPLOT)/LICENSE > $@
+
+# The commit is in a file of its own, so that a new one recompiles nothing else.
+$(BUILDID): FORCE
+	$(Q)mkdir -p $(@D); text=$$(compose/package/build-id.sh --source) && \
+	  { printf '%s\n' "$$text" | cmp -s - $@ || printf '%s\n' "$$text" > $@; }
 
 # Rebuild everything when the flags change, and only then.
 $(BUILD)/flags: FORCE

@@ -10,17 +10,25 @@ name=dist
 # shellcheck source=compose/package/stage.sh
 . "$(dirname "${BASH_SOURCE[0]}")/stage.sh"
 
+# The settings of whoever packs have no say, such as tar.umask.
+archive() {
+	git -C "$top" -c tar.umask=0022 -c core.autocrlf=false archive --format=tar \
+		--prefix="kchaos-$version/" "$@"
+}
+
 main() {
-	local tarball
+	local tarball checksum
 	begin "$@"
 	is_clone || fail "cannot tell what is committed: $top is no clone; next step: make dist in a clone of the repository"
 	if [ -n "$(git -C "$top" status --porcelain)" ]; then
 		say "what is not committed is not packed: $(git -C "$top" status --porcelain | wc -l) files, see git status"
 	fi
 	tarball=$out/kchaos-$version.tar.gz
-	# The settings of whoever packs have no say, such as tar.umask.
-	git -C "$top" -c tar.umask=0022 -c core.autocrlf=false archive --format=tar \
-		--prefix="kchaos-$version/" HEAD >"$work/tar"
+	# For build-id.sh, which has no git there.
+	archive HEAD | tar -xf - -C "$work"
+	checksum=$("$work/kchaos-$version/compose/package/build-id.sh" --checksum)
+	echo "$(git -C "$top" rev-parse HEAD) $checksum" >"$work/.commit"
+	archive --add-file="$work/.commit" HEAD >"$work/tar"
 	gzip -9n <"$work/tar" >"$work/tar.gz"
 	mv "$work/tar.gz" "$tarball"
 	say "$tarball is ready"

@@ -13,7 +13,10 @@ enum {
 
 struct run_header {
 	int format;
-	char *kchaos;    /* version of kchaos that wrote the run */
+	/* version of kchaos that wrote the run */
+	char *kchaos;
+	/* its build (base/build_id.h); NULL in runs of builds that did not record it */
+	char *build;
 	uint32_t run_id; /* in every record's stamp */
 	int64_t wall_start_ns;
 	struct plan plan;

@@ -191,6 +191,7 @@ const struct workload_plan *plan_workload(const struct plan *p, const char *name
 void run_header_release(struct run_header *h)
 {
 	free(h->kchaos);
+	free(h->build);
 	plan_release(&h->plan);
 	topology_release(&h->topology);
 	params_release(&h->environment);

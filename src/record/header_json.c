@@ -197,6 +197,7 @@ enum { MOST_PARTITIONS = 1 << 16 };
 static const struct json_member header_rows[] = {
 	MEMBER(INT32, struct run_header, format),
 	MEMBER(TEXT, struct run_header, kchaos),
+	MEMBER_OPTIONAL(TEXT, struct run_header, build),
 	MEMBER(UINT32, struct run_header, run_id),
 	MEMBER(WALL, struct run_header, wall_start_ns),
 	MEMBER(PARAMS, struct run_header, environment),

@@ -1,6 +1,7 @@
 /* setup.c - everything before the first phase: run directory, undo journal, start of the cluster and the load. */
 #include "run/running.h"
 
+#include "base/build_id.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -314,6 +315,7 @@ int running_setup(struct running_scenario *r, struct err *e)
 {
 	r->header.format = RUN_FORMAT;
 	r->header.kchaos = xstrdup(KCHAOS_VERSION);
+	r->header.build = xstrdup(build_id);
 	r->header.run_id = (uint32_t)rng_fresh_seed();
 	r->header.wall_start_ns = r->clock.wall_start_ns;
 	describe_host(&r->header.environment);

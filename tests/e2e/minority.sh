@@ -9,6 +9,7 @@ patient minority --json "$top/scenarios/minority-outage.yaml"
 check "minority-outage passes" is "$rc" 0 minority
 check "nothing of it is left" nothing_left
 check "results.json says pass" test "$(field minority 'r["verdict"]')" = pass
+check "run.json names the build" grep -qF "\"build\": \"$("$KCHAOS" --version | sed -n 's/^build //p')\"" "$work/minority/run.json"
 check "no record that all replicas had acknowledged is lost" \
 	test "$(field minority '[s["lost"] for s in r["settlement"] if s["workload"] == "checkout"]')" = "[0]"
 check "every record is accounted for" \

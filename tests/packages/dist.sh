@@ -20,7 +20,7 @@ sleep 1.1 # a time in it would be another
 (umask 077 && TZ=Asia/Tokyo make_dist)
 check "the tarball is the same bytes twice" cmp "$tarball" "$work/first.tar.gz"
 tar -tzf "$tarball" >"$work/files"
-check "it has what was committed" test "$(grep -vc '/$' "$work/files")" = "$(git -C "$top" ls-tree -r HEAD | wc -l)"
+check "it has what was committed" test "$(grep -vcE '/(\.commit)?$' "$work/files")" = "$(git -C "$top" ls-tree -r HEAD | wc -l)"
 
 # A network of its own, with nobody in it. Not everybody may have one.
 alone=(unshare -n)
@@ -35,6 +35,7 @@ check "it builds without a network" builds
 KCHAOS=$work/kchaos-$version/build/release/kchaos
 cd "$work/kchaos-$version" || exit 3
 check "what it builds is this version" test "$("$KCHAOS" --version | sed -n 1p)" = "kchaos $version"
+check "and this commit" test "$("$KCHAOS" --version | sed -n 's/^build //p')" = "$(git -C "$top" rev-parse HEAD | cut -c1-12)"
 patient dist minority-outage
 check "minority-outage passes from it" is "$rc" 0 dist
 check "nothing of it is left" nothing_left

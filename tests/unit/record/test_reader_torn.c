@@ -300,6 +300,23 @@ START_TEST(a_plan_of_an_earlier_version_is_read)
 }
 END_TEST
 
+START_TEST(the_build_is_recorded_and_optional)
+{
+	struct run_header h = kit_header(), back;
+	struct err e = {0};
+	char *text;
+
+	h.build = _i ? xstrdup("0123456789ab") : NULL;
+	text = header_to_json(&h);
+	ck_assert_int_eq(strstr(text, "\"build\": \"0123456789ab\"") != NULL, _i);
+	ck_assert_msg(header_from_json(&back, text, strlen(text), &e) == 0, "%s", e.msg);
+	ck_assert_pstr_eq(back.build, h.build);
+	free(text);
+	run_header_release(&back);
+	run_header_release(&h);
+}
+END_TEST
+
 /* Every member of the plan is set by kit_header(): what were lost would be missing in the second
  * text; what never is written is caught by comparing members below. */
 START_TEST(a_header_comes_back_as_it_was)
@@ -550,6 +567,7 @@ static Suite *record_torn_suite(void)
 			    0, 2);
 	tcase_add_test(refused, a_plan_of_an_earlier_version_is_read);
 	suite_add_tcase(s, refused);
+	tcase_add_loop_test(header, the_build_is_recorded_and_optional, 0, 2);
 	tcase_add_test(header, a_header_comes_back_as_it_was);
 	tcase_add_test(header, every_member_of_a_plan_comes_back);
 	tcase_add_test(header, every_member_of_a_topology_comes_back);
