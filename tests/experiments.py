@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Writes the results of runs into docs/experiments.md: experiments.py RUN...
+"""Writes the results of runs into docs/experiments.md and docs/experiments-details.md: experiments.py RUN...
 
-The page has a row and a section for each scenario in scenarios/. Only those of the given runs are written anew. The text
-between a section's heading and its list is written by hand and kept; a new section starts with the scenario's `about`.
+Each scenario in scenarios/ has a row in the first page, and a section with its `about` in the second. Only those of the
+given runs are written anew.
 KCHAOS names the program.
 """
 import glob
@@ -15,6 +15,7 @@ import textwrap
 
 KCHAOS = os.environ.get("KCHAOS", "build/release/kchaos")
 PAGE = "docs/experiments.md"
+DETAILS = "docs/experiments-details.md"
 FAILURES_SHOWN = 3
 NOT_SERVED = "K913"
 
@@ -36,11 +37,17 @@ Machine: {machine}. All nodes and kchaos run on it.
 - *-*: not measured. The scenario has no such producer, the producer sends as fast as it can, or the
   run ended before anything was done to the cluster.
 
-[measuring.md](measuring.md) defines all terms. `kchaos run NAME` repeats a scenario and writes the
-full report.
+[measuring.md](measuring.md) defines all terms. A scenario's name leads to what it does and to the
+details of its run. `kchaos run NAME` repeats it and writes the full report.
 
 | scenario | longest outage, `acks=all` | longest outage, `acks=1` | lost | new controller | CPU wait | verdict |
 | --- | --- | --- | --- | --- | --- | --- |
+"""
+
+DETAILS_HEAD = """\
+# The shipped scenarios, one by one
+
+What each scenario does, and the details of its run in [experiments.md](experiments.md).
 """
 
 
@@ -125,7 +132,7 @@ def measured(run):
 
 def row(run):
     cells = measured(run) if run.has_result() else ["-"] * 5
-    return "| " + " | ".join([f"[`{run.name}`](#{run.name})", *cells, run.results["verdict"]]) + " |"
+    return "| " + " | ".join([f"[`{run.name}`](experiments-details.md#{run.name})", *cells, run.results["verdict"]]) + " |"
 
 
 def action(run, done):
@@ -206,28 +213,28 @@ def facts(run):
 
 
 def kept():
-    """-> the page's machine, and of each scenario its row, its own words and its facts."""
+    """-> the page's machine, and of each scenario its row and its section."""
     with open(PAGE, encoding="utf-8") as text:
         page = text.read()
     machine = re.search(r"^Machine: (.*)\. All nodes", page, re.M)
     rows = {m[1]: m[0] for m in re.finditer(r"^\| \[`(.+?)`\].*$", page, re.M)}
-    sections = re.findall(r"^## (\S+)\n(.*?)(?=^- \*\*|^## |\Z)(.*?)(?=^## |\Z)", page, re.M | re.S)
-    return machine and machine[1], rows, {name: words.strip() for name, words, _ in sections}, {name: told.strip() for name, _, told in sections}
+    with open(DETAILS, encoding="utf-8") as text:
+        sections = re.findall(r"^## (\S+)\n(.*?)(?=^## |\Z)", text.read(), re.M | re.S)
+    return machine and machine[1], rows, {name: section.strip() for name, section in sections}
 
 
 def main():
-    machine, rows, words, told = kept()
+    machine, rows, sections = kept()
     for run in map(Run, sys.argv[1:]):
         machine = run.machine()
         rows[run.name] = row(run)
-        words.setdefault(run.name, wrapped(run.plan["about"]))
-        told[run.name] = facts(run)
+        sections[run.name] = wrapped(run.plan["about"]) + "\n\n" + facts(run)
     shipped = [os.path.basename(path)[:-len(".yaml")] for path in sorted(glob.glob("scenarios/*.yaml"))]
     names = [name for name in shipped if name in rows]
     with open(PAGE, "w", encoding="utf-8") as page:
         page.write(HEAD.format(machine=machine) + "\n".join(rows[name] for name in names) + "\n")
-        for name in names:
-            page.write(f"\n## {name}\n\n{words[name]}\n\n{told[name]}\n")
+    with open(DETAILS, "w", encoding="utf-8") as page:
+        page.write(DETAILS_HEAD + "".join(f"\n## {name}\n\n{sections[name]}\n" for name in names))
 
 
 if __name__ == "__main__":

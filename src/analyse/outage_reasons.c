@@ -2,8 +2,8 @@
  * outage_reasons.c - decides the reason of each outage, such as "no quorum": outage_reason_at().
  *
  * Every moment of an outage gets one reason, so the shares add up to its length. The reason with the largest
- * share is the reason of the outage. Rules: docs/architecture.md "How a reason is chosen"; their limits:
- * docs/measuring.md "Why".
+ * share is the reason of the outage. Rules: docs/internals/analysis.md "How a reason is chosen";
+ * their limits: docs/measuring.md "Why".
  */
 #include "analyse/outage_reasons.h"
 

@@ -9,7 +9,8 @@
  * An application is explained by its own container, else by the partition that was away the longest, of those that
  * were away when its outage began (outage_application.c).
  *
- * Rules: docs/architecture.md "How a reason is chosen". Owner: outage_reasons.c. Threads: one. Fails: never.
+ * Rules: docs/internals/analysis.md "How a reason is chosen".
+ * Owner: outage_reasons.c. Threads: one. Fails: never.
  */
 #ifndef ANALYSE_OUTAGE_REASONS_H
 #define ANALYSE_OUTAGE_REASONS_H

@@ -2,7 +2,7 @@
  * reason.h - the reasons that an outage can have, with their names and meanings in English and Russian.
  *
  * If two reasons have the same total time, the first in this list is named. When each applies:
- * docs/architecture.md "How a reason is chosen".
+ * docs/internals/analysis.md "How a reason is chosen".
  * Threads: const. Fails: never.
  */
 #ifndef ANALYSE_REASON_H

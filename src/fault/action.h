@@ -6,7 +6,7 @@
  * the proof ("exited (143)"), and DONE; or FAILED, if an effect is not confirmed or no node is left. With `for`, it is
  * reverted after that time, counted from the effect on the last node.
  *
- * How to add an action: docs/architecture.md "A new action".
+ * How to add an action: docs/internals/changing.md "A new action".
  * Owner: the caller of everything. Threads: several actions at once, each with its own context; events are emitted in
  * the calling thread. Fails: with the text of the FAILED event. What had begun is in the journal.
  */

@@ -4,7 +4,7 @@
     schema.py KCHAOS GOOD... -- BAD...
     schema.py --stream KCHAOS FILE RUN      what `kchaos run --json` printed, of the run directory RUN
     schema.py --answer KCHAOS WHAT FILE...  what a command printed, against `kchaos schema WHAT`
-    schema.py --reference KCHAOS            prints the members of results.json as Markdown, for docs/results.md
+    schema.py --reference KCHAOS PAGE       prints the members of results.json that PAGE of docs/ has, as Markdown
 
 Good files must pass both. Of bad ones the schema may pass what only the whole file, or the cluster, tells; but what it
 refuses, kchaos must refuse; and of single faults planted in good files it must see most.
@@ -17,6 +17,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from typing import Any
 
 import jsonschema
 import yaml
@@ -217,31 +218,44 @@ def machine(kchaos, runs):
     report(not results.is_valid(without), "results without a member are refused")
 
 
-def type_name(schema):
-    """A member's type in words, with a link to the object it names."""
+def type_name(schema: dict[str, Any], elsewhere: dict[str, str]) -> str:
+    """A member's type in words, with a link to the object it names; `elsewhere` has the pages of those on another one."""
     if "anyOf" in schema:
-        return type_name(schema["anyOf"][0]) + " or null"
+        return type_name(schema["anyOf"][0], elsewhere) + " or null"
     if "$ref" in schema:
         name = schema["$ref"].rsplit("/", 1)[1]
-        return f"[{name}](#{name})"
+        return f"[{name}]({elsewhere.get(name, '')}#{name})"
     if schema.get("type") == "array":
-        return "list of " + type_name(schema["items"]).replace("list of", "lists of", 1)
-    return {"string": "text", None: "object"}.get(schema.get("type"), schema.get("type"))
+        return "list of " + type_name(schema["items"], elsewhere).replace("list of", "lists of", 1)
+    kind: str = schema.get("type", "object")
+    return "text" if kind == "string" else kind
 
 
-def reference(kchaos):
-    """A table for each object of results.json."""
+def objects_in(name: str, objects: dict[str, Any]) -> set[str]:
+    """This object, and all that are part of it."""
+    parts = re.findall(r"#/\$defs/(\w+)", json.dumps(objects[name]))
+    return {name}.union(*(objects_in(part, objects) for part in parts))
+
+
+def reference(kchaos: str, page: str) -> None:
+    """A table for each object of results.json that the page has."""
     schema = json.loads(subprocess.run([kchaos, "schema", "results"], capture_output=True, check=True).stdout)
-    for name, of in {"The file": schema, **schema["$defs"]}.items():
+    objects = {"The file": schema, **schema["$defs"]}
+    of_workload = objects_in("workload", objects)
+    pages = {name: "results-workloads.md" if name in of_workload else "results.md" for name in objects}
+    elsewhere = {name: other for name, other in pages.items() if other != page}
+    for name, of in objects.items():
+        if name in elsewhere:
+            continue
         print(f"\n## {name}\n\n| member | type | meaning |\n| --- | --- | --- |")
         for member, value in of["properties"].items():
             optional = "" if member in of["required"] else ", optional"
-            print(f"| `{member}` | {type_name(value)}{optional} | {value.get('description', '')} |".replace("  |", " |"))
+            print(f"| `{member}` | {type_name(value, elsewhere)}{optional} | {value.get('description', '')} |".replace("  |", " |"))
 
 
 def main():
     if sys.argv[1] == "--reference":
-        reference(sys.argv[2])
+        reference(sys.argv[2], sys.argv[3])
         return 0
     if sys.argv[1] == "--stream":
         stream(*sys.argv[2:])

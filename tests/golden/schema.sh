@@ -11,15 +11,17 @@ if "${KCHAOS:-build/release/kchaos}" schema | diff - scenarios/scenario.schema.j
 else
 	echo "not ok - scenarios/scenario.schema.json is out of date: kchaos schema > scenarios/scenario.schema.json" && bad=1
 fi
-# From this line on, docs/results.md is made of the tables.
+# From this line on, the pages about results.json are made of the tables.
 mark='<!-- made of the tables of the program: KCHAOS_ACCEPT=1 tests/golden/schema.sh -->'
-made=$(sed "/^<!-- made of/,\$d" docs/results.md && echo "$mark" && "$python" -W ignore tests/golden/schema.py --reference "${KCHAOS:-build/release/kchaos}")
-[ ! "${KCHAOS_ACCEPT:-}" ] || echo "$made" >docs/results.md
-if diff -u docs/results.md - <<<"$made" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then
-	echo "ok - docs/results.md is what the tables say"
-else
-	echo "not ok - docs/results.md is not what the tables say (KCHAOS_ACCEPT=1 writes it)" && bad=1
-fi
+for page in results.md results-workloads.md; do
+	made=$(sed "/^<!-- made of/,\$d" "docs/$page" && echo "$mark" && "$python" -W ignore tests/golden/schema.py --reference "${KCHAOS:-build/release/kchaos}" "$page")
+	[ ! "${KCHAOS_ACCEPT:-}" ] || echo "$made" >"docs/$page"
+	if diff -u "docs/$page" - <<<"$made" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then
+		echo "ok - docs/$page is what the tables say"
+	else
+		echo "not ok - docs/$page is not what the tables say (KCHAOS_ACCEPT=1 writes it)" && bad=1
+	fi
+done
 for file in "${shipped[@]}"; do
 	# shellcheck disable=SC2016 # $schema is a word of the editors
 	grep -qxF '# yaml-language-server: $schema=scenario.schema.json' "$file" || { echo "not ok - $file does not tell editors its schema" && bad=1; }

@@ -1,4 +1,4 @@
-/* docs/faults.md has every action, docs/scenario.md the selectors as their table says. */
+/* docs/faults.md has every action, docs/selectors.md the selectors as their table says. */
 #include "base/file.h"
 #include "base/mem.h"
 #include "fault/action.h"
@@ -63,7 +63,7 @@ START_TEST(the_selectors_are_what_the_table_says)
 	strbuf_addstr(&text, "| selector | picks |\n| --- | --- |\n");
 	for (const struct selector_row *w = selector_rows; w->name; w++)
 		strbuf_addf(&text, "| `%s` | %s |\n", w->usage, w->help);
-	reference_block("docs/scenario.md", "selectors", strbuf_text(&text));
+	reference_block("docs/selectors.md", "selectors", strbuf_text(&text));
 	strbuf_release(&text);
 }
 END_TEST

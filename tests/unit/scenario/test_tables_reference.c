@@ -1,4 +1,4 @@
-/* docs/scenario.md against the tables it describes. */
+/* The pages about the scenario file against the tables they describe. */
 #include "base/file.h"
 #include "base/mem.h"
 #include "expect/table.h"
@@ -11,13 +11,22 @@ enum { FILE_MAX = 256 * 1024 };
 
 #define REFERENCE "docs/scenario.md"
 
+static const char *const pages[] = {REFERENCE, "docs/workloads.md",
+				    "docs/expectations.md"};
+
+/* All pages, one after the other. */
 static struct strbuf doc;
 
 static void set_up(void)
 {
-	struct err e = {0};
+	for (size_t i = 0; i < ARRAY_LEN(pages); i++) {
+		struct strbuf page = STRBUF_INIT;
+		struct err e = {0};
 
-	ck_assert_int_eq(file_read(REFERENCE, FILE_MAX, &doc, &e), 0);
+		ck_assert_int_eq(file_read(pages[i], FILE_MAX, &page, &e), 0);
+		strbuf_addstr(&doc, strbuf_text(&page));
+		strbuf_release(&page);
+	}
 }
 
 static void tear_down(void)
@@ -28,7 +37,7 @@ static void tear_down(void)
 static void check_has(const char *line)
 {
 	ck_assert_msg(strstr(strbuf_text(&doc), line) != NULL,
-		      "not in " REFERENCE ":\n%s", line);
+		      "not in " REFERENCE " or the pages of its parts:\n%s", line);
 }
 
 static void check_field(const struct field *f)
