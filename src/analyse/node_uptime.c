@@ -2,7 +2,7 @@
 
 #include "analyse/replay.h"
 #include "base/mem.h"
-#include "model/action_effect.h"
+#include "model/action.h"
 
 void node_uptime_init(struct node_uptime *a, const struct view *v)
 {

@@ -2,7 +2,7 @@
  * node_uptime.h - when each node was up, as the analysis counts it.
  *
  * A node is up if it responds and its process runs. Actions that make a node unavailable (kill, stop,
- * partition, ...: model/action_effect.c) count from their request on: the node is "hit" and counts as
+ * partition, ...: model/action.h) count from their request on: the node is "hit" and counts as
  * down, even while it still responds. (An orderly stop moves the partitions away first, and a node that is cut
  * off from others still responds.) This ends when the node was seen down and up again, or when another action
  * requested its return.

@@ -5,7 +5,7 @@
 #include "analyse/findings_steps.h"
 #include "analyse/outage_reasons.h"
 #include "base/mem.h"
-#include "model/action_effect.h"
+#include "model/action.h"
 #include "model/http_target.h"
 
 enum {

@@ -10,23 +10,6 @@
 
 #include <assert.h>
 
-#define ACTION_ROW(name) &name##_row,
-const struct action_row *const action_rows[] = {ACTIONS(ACTION_ROW)};
-#undef ACTION_ROW
-
-const struct bound action_bounds[] = {ACTION_BOUNDS};
-
-const struct field action_node_fields[] = {ACTION_NODE, ACTION_LAST_KEYS};
-const struct field action_fault_fields[] = {ACTION_NODE, ACTION_FAULT_KEYS};
-
-const struct action_row *action_find(const char *name)
-{
-	for (size_t i = 0; i < ACTION_COUNT; i++)
-		if (strcmp(action_rows[i]->name, name) == 0)
-			return action_rows[i];
-	return NULL;
-}
-
 void action_result_release(struct action_result *r)
 {
 	ids_release(&r->nodes);
@@ -48,7 +31,7 @@ static void action_exec_emit(const struct action_exec *exec, enum step step,
 	ev.action = exec->ctx->action;
 	ev.step = step;
 	ev.node = node;
-	ev.name = xstrdup(exec->row->name);
+	ev.name = xstrdup(exec->row->type.name);
 	ev.text = xstrdup(text);
 	ev.code = why ? xstrdup(code_text(why->code)) : NULL;
 	if (ids)
@@ -300,13 +283,13 @@ static void action_exec_schedule_undo(const struct action_exec *exec)
 	int64_t ns = params_num(&exec->plan->params, "for", 0);
 	struct deferred_undo l = {.phase = exec->ctx->phase,
 				  .action = exec->ctx->action,
-				  .name = exec->row->name,
+				  .name = exec->row->type.name,
 				  .nodes = &r->nodes,
 				  .numbers = r->numbers,
 				  .n = r->n_numbers,
 				  .clients = r->reverts_clients ? &r->clients : NULL};
 
-	if (!exec->row->lasts || ns <= 0 || !(r->n_numbers || l.clients) ||
+	if (!exec->row->type.lasts || ns <= 0 || !(r->n_numbers || l.clients) ||
 	    !exec->ctx->undo_at)
 		return;
 	l.at_ns = (r->effective_ns == NEVER ? r->done_ns : r->effective_ns) + ns;
@@ -356,9 +339,8 @@ static int action_check_selector(const struct action_ctx *ctx,
 static int check_targets(const struct action_ctx *ctx, const struct action_row *row,
 			 const struct action_plan *a, struct err *e)
 {
-	for (const struct field *f = row->fields; f->name; f++) {
-		const char *as = strcmp(f->name, "node") == 0 ? "target" : f->name;
-		const char *text = params_text(&a->params, as, NULL);
+	for (const struct field *f = row->type.fields; f->name; f++) {
+		const char *text = action_text(a, f->name);
 
 		if (f->type == FIELD_SELECTOR && text && !field_has_keyword(f, text) &&
 		    action_check_selector(ctx, row, text, e) < 0)
@@ -378,7 +360,7 @@ static int action_check_networks(const struct action_ctx *ctx,
 			return err_set(
 				e, CODE_NETWORK_FAULT,
 				"%s uses its host's network, and '%s' would affect the whole host: give the nodes a separate network (%s)",
-				node_title(n).text, row->name,
+				node_title(n).text, row->type.name,
 				ctx->topology->hosts.len
 					? "'network: overlay'"
 					: "without 'network_mode: host'");

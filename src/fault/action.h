@@ -1,5 +1,5 @@
 /*
- * action.h - what a scenario can do to the cluster: the table of actions, and the function that runs one.
+ * action.h - what a scenario can do to the cluster: the row of an action, and the function that runs one.
  *
  * An action resolves its selector to nodes, writes to the undo journal how to revert itself, and emits the event
  * REQUESTED. Then it changes all its nodes at the same time, each in its own thread, and emits EFFECTIVE for each, with
@@ -15,11 +15,10 @@
 
 #include "base/clock.h"
 #include "base/err.h"
-#include "base/field.h"
 #include "fault/journal.h"
+#include "model/action.h"
 #include "model/client_change.h"
 #include "model/event.h"
-#include "model/plan.h"
 #include "selector/selector.h"
 
 #include <stdatomic.h>
@@ -102,8 +101,8 @@ struct node_job {
 	const struct action_plan *plan;
 	const struct node *node;
 	const struct ids *group; /* nodes selected by `node` */
-	const struct ids
-		*others; /* nodes selected by `from`; empty: see action_row.targets */
+	/* nodes selected by `from`; empty: see action_row.targets */
+	const struct ids *others;
 	int64_t requested_ns;
 	int64_t effective_ns; /* out: when it took effect, on the run's clock */
 	char proof[200];      /* out: text that proves the effect: "exited (143)" */
@@ -112,32 +111,32 @@ struct node_job {
 };
 
 struct action_row {
-	const char *name; /* must be the first member, see str_nearest() */
+	/* The part that analysis, predictions and reports use, too. Must be the first member. */
+	struct action_type type;
 	const char *help;
-	const char *
-		needs; /* what it requires of Docker, kernel or cluster; NULL: nothing special */
+	/* what it requires of Docker, kernel or cluster; NULL: nothing special */
+	const char *needs;
 	const char *proven; /* how its effect is confirmed */
 	const char *undone; /* how it is reverted; NULL: there is nothing to revert */
-	const struct field *fields;
 	const struct bound *bounds; /* see ACTION_BOUNDS; NULL: action_bounds */
-	const char *
-		shorthand; /* the key that gets the value of `- stop: minority`; NULL: none */
-	const char *
-		one_of; /* "for|isr": exactly one of these keys must be given; NULL: no such rule */
-	enum undo
-		undo; /* written to the journal before `node` is called; UNDO_NONE: `node` writes its own */
+	/* the key that gets the value of `- stop: minority`; NULL: none */
+	const char *shorthand;
+	/* "for|isr": exactly one of these keys must be given; NULL: no such rule */
+	const char *one_of;
+	/* written to the journal before `node` is called; UNDO_NONE: `node` writes its own */
+	enum undo undo;
 	unsigned reverts; /* bits 1 << enum undo: the effects that it reverts */
 	/* Nodes in this state already are skipped. PROCESS_UNKNOWN: none is. */
 	enum process_state goal;
 	int lock;           /* lock for `detail` and `node`, see node_lock(); 0: none */
-	bool lasts;         /* it is reverted at the end of its duration `for` */
 	bool any_container; /* also possible for other services of the Compose file, if named */
-	bool is_chain;   /* made of other actions: not allowed in a storm */
 	bool ends_hosts; /* affects whole hosts: not allowed in a storm */
 	bool in_network; /* needs the node's own network: not possible with the host's network */
-	/* The field with a list of actions: "do", or "of" (with weights). NULL: none. Such an
-	 * action cannot be part of another one. */
-	const char *inner;
+	/* It may end the process of a node, although `undo` is not UNDO_START. */
+	bool may_end_process;
+	/* Must the log be on a volume, because it is changed or the container is replaced?
+	 * NULL: no. */
+	bool (*needs_log_volume)(const struct action_plan *a);
 	/* Writes what is needed to revert it, for the journal, and changes nothing. NULL: nothing is needed. */
 	int (*detail)(struct node_job *job, struct strbuf *out, struct err *e);
 	/* For actions with a field `from` (a selector or "clients"; default: all other nodes): the nodes
@@ -168,18 +167,14 @@ struct action_row {
 /* The value of `from` that is not a selector: all processes that are not nodes of the cluster. */
 #define FROM_CLIENTS "clients"
 
-/* kill_row and so on, each in the file of its action. */
-#define ACTION_DECLARE(name) extern const struct action_row name##_row;
-ACTIONS(ACTION_DECLARE)
-#undef ACTION_DECLARE
+/* Stands below each row, and makes the action known before main() begins. */
+#define ACTION_REGISTER(row)                                          \
+	__attribute__((constructor)) static void row##_register(void) \
+	{                                                             \
+		action_type_register(&(row).type);                    \
+	}
 
-enum {
-#define ACTION_NUMBER(name) name##_number,
-	ACTIONS(ACTION_NUMBER)
-#undef ACTION_NUMBER
-		ACTION_COUNT
-};
-extern const struct action_row *const action_rows[ACTION_COUNT];
+const struct action_row *action_row_at(size_t i);       /* below action_count() */
 const struct action_row *action_find(const char *name); /* or NULL */
 
 /* The ranges of keys that many actions have. An action with other ranges lists its own before these. */

@@ -40,7 +40,7 @@ static int resolve(struct action_ctx *ctx, const struct action_row *row,
 	return rc;
 }
 
-int action_select_nodes(struct action_ctx *ctx, const struct action_row *row,
+int action_select_nodes(struct action_ctx *ctx, const struct action_plan *a,
 			const char *selector, struct ids *out, struct strbuf *seen,
 			struct err *e)
 {
@@ -49,7 +49,7 @@ int action_select_nodes(struct action_ctx *ctx, const struct action_row *row,
 	int rc = selector_parse(selector, &s, &place, e);
 
 	if (rc == 0)
-		rc = resolve(ctx, row, &s, out, seen, e);
+		rc = resolve(ctx, action_find(a->kind), &s, out, seen, e);
 	selector_release(&s);
 	return rc < 0 ? err_wrap(e, "'%s' picks nothing", selector) : 0;
 }
@@ -57,7 +57,7 @@ int action_select_nodes(struct action_ctx *ctx, const struct action_row *row,
 static int pick(struct action_exec *exec, const char *text, struct ids *out,
 		struct err *e)
 {
-	return action_select_nodes(exec->ctx, exec->row, text, out, &exec->text, e);
+	return action_select_nodes(exec->ctx, exec->plan, text, out, &exec->text, e);
 }
 
 /* The other side of a network fault. No node can be on both sides. */

@@ -81,14 +81,17 @@ static int burst_action(struct action_ctx *ctx, const struct action_plan *a,
 	return 0;
 }
 
-const struct action_row burst_row = {
-	.name = "burst",
+static const struct action_row burst_row = {
+	.type.name = "burst",
+	.type.order = 290,
+	.type.fields = burst_fields,
+	.type.sentence = {"additional load", "дополнительная нагрузка"},
 	.help = "produce additional records for a limited time",
 	.needs = "a producing workload",
 	.proven =
 		"the producers have scheduled the additional records; each one is recorded",
-	.fields = burst_fields,
 	.bounds = burst_bounds,
 	.fits = burst_fits,
 	.on_cluster = burst_action,
 };
+ACTION_REGISTER(burst_row)

@@ -185,48 +185,64 @@ static int scale_group_action(struct action_ctx *ctx, const struct action_plan *
 	.shorthand = WORKLOAD_KEY, .fits = client_fits, .on_cluster = client_action
 #define CLIENT_END_ROW                                                                 \
 	.proven = "the client has ended; the report names the partitions that it had", \
-	.undone = "the client is started again", .lasts = true, .fields = end_fields,  \
-	CLIENT_ROW
+	.undone = "the client is started again", .type.lasts = true,                   \
+	.type.fields = end_fields, CLIENT_ROW
 
-const struct action_row stop_client_row = {
-	.name = "stop-client",
+static const struct action_row stop_client_row = {
+	.type.name = "stop-client",
+	.type.order = 300,
+	.type.sentence = {"client of {0} stopped", "{0}: клиент остановлен"},
 	.help = "end clients of a workload in order: a consumer commits and leaves its group, a producer waits for its acknowledgements",
 	CLIENT_END_ROW,
 };
+ACTION_REGISTER(stop_client_row)
 
-const struct action_row kill_client_row = {
-	.name = "kill-client",
+static const struct action_row kill_client_row = {
+	.type.name = "kill-client",
+	.type.order = 310,
+	.type.sentence = {"client of {0} killed", "{0}: клиент принудительно завершён"},
 	.help = "end clients of a workload as by a crash: no commit, no leave of the group, unsent records are dropped",
 	CLIENT_END_ROW,
 };
+ACTION_REGISTER(kill_client_row)
 
-const struct action_row pause_client_row = {
-	.name = "pause-client",
+static const struct action_row pause_client_row = {
+	.type.name = "pause-client",
+	.type.order = 320,
+	.type.fields = end_fields,
+	.type.lasts = true,
+	.type.sentence = {"client of {0} paused", "{0}: клиент приостановлен"},
 	.help = "let the application of a client hang: it neither polls nor sends, but heartbeats continue; with 'client: java', the whole process is frozen, heartbeats included",
 	.proven = "the client has stopped to poll and to send",
 	.undone = "the application continues",
-	.lasts = true,
-	.fields = end_fields,
 	CLIENT_ROW,
 };
+ACTION_REGISTER(pause_client_row)
 
-const struct action_row start_client_row = {
-	.name = "start-client",
+static const struct action_row start_client_row = {
+	.type.name = "start-client",
+	.type.order = 330,
+	.type.fields = start_client_fields,
+	.type.sentence = {"client of {0} started", "{0}: клиент запущен"},
 	.help = "start stopped and killed clients again, and resume paused ones",
 	.proven = "the client exists again; the report names the partitions that it gets",
-	.fields = start_client_fields,
 	CLIENT_ROW,
 };
+ACTION_REGISTER(start_client_row)
 
-const struct action_row scale_group_row = {
-	.name = "scale-group",
+static const struct action_row scale_group_row = {
+	.type.name = "scale-group",
+	.type.order = 340,
+	.type.fields = scale_fields,
+	.type.lasts = true,
+	.type.sentence = {"number of members of {0} changed",
+			  "{0}: изменено число участников группы"},
 	.help = "change the number of running members of a consumer group",
 	.needs = "a consuming workload with a group",
 	.proven = "the new members exist, or the others have left the group",
 	.undone = "the group gets its previous number of members",
-	.lasts = true,
-	.fields = scale_fields,
 	.bounds = client_bounds,
 	.fits = scale_fits,
 	.on_cluster = scale_group_action,
 };
+ACTION_REGISTER(scale_group_row)

@@ -129,7 +129,7 @@ static int command_action(struct action_ctx *ctx, const struct action_plan *a,
 
 	if (strcmp(on, HOST) == 0)
 		return command_run_at(ctx, p, NULL, r, text, e);
-	rc = action_select_nodes(ctx, &command_row, on, &r->nodes, text, e);
+	rc = action_select_nodes(ctx, a, on, &r->nodes, text, e);
 	for (size_t i = 0; rc == 0 && i < r->nodes.len; i++)
 		rc = command_run_at(ctx, p,
 				    topology_any_by_id(ctx->topology, r->nodes.id[i]), r,
@@ -164,16 +164,19 @@ int undo_command(struct undo_job *job, struct err *e)
 	return rc;
 }
 
-const struct action_row command_row = {
-	.name = "command",
+static const struct action_row command_row = {
+	.type.name = "command",
+	.type.order = 380,
+	.type.fields = command_fields,
+	.type.lasts = true,
+	.type.sentence = {"command run", "выполнена команда"},
 	.help = "run a shell command on this machine or in the containers of nodes",
 	.needs = "/bin/sh on this machine or in the containers",
 	.proven = "the exit code is 0",
 	.undone = "the `undo` command is run, if the action has one",
-	.lasts = true,
 	.any_container = true,
-	.fields = command_fields,
 	.shorthand = "run",
 	.fits = command_fits,
 	.on_cluster = command_action,
 };
+ACTION_REGISTER(command_row)

@@ -194,13 +194,17 @@ int undo_config(struct undo_job *job, struct err *e)
 	return rc;
 }
 
-const struct action_row configure_row = {
-	.name = "configure",
+static const struct action_row configure_row = {
+	.type.name = "configure",
+	.type.order = 350,
+	.type.fields = configure_fields,
+	.type.lasts = true,
+	.type.sentence = {"configuration of a topic changed",
+			  "изменены настройки топика"},
 	.help = "change the configuration of a topic",
 	.proven = "the brokers report the new value",
 	.undone = "the previous value is restored",
-	.lasts = true,
-	.fields = configure_fields,
 	.fits = configure_fits,
 	.on_cluster = configure_action,
 };
+ACTION_REGISTER(configure_row)

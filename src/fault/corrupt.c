@@ -156,18 +156,22 @@ static int corrupt_possible(struct action_ctx *ctx, const struct action_plan *a,
 				      "need wc cksum truncate head tr dd sync date", e);
 }
 
-const struct action_row corrupt_row = {
-	.name = "corrupt",
+static const struct action_row corrupt_row = {
+	.type.name = "corrupt",
+	.type.order = 220,
+	.type.fields = corrupt_fields,
+	.type.sentence = {"a log of {0} corrupted", "{0}: журнал повреждён"},
 	.help = "overwrite or truncate the end of a log of a stopped node",
 	.needs = "a stopped node with its log directory on a volume",
 	.proven = "size or checksum of the log segment have changed",
 	.undone =
 		"not possible; use wipe-disk, and the node copies its replicas from the other brokers",
-	.fields = corrupt_fields,
 	.bounds = corrupt_bounds,
 	.shorthand = "node",
 	.fits = corrupt_fits,
 	.not_adopted = "corrupt overwrites data that kchaos cannot restore",
 	.possible = corrupt_possible,
 	.node = corrupt_node,
+	.needs_log_volume = action_always,
 };
+ACTION_REGISTER(corrupt_row)

@@ -95,9 +95,8 @@ static int crash_loop_action(struct action_ctx *ctx, const struct action_plan *a
 	int rc = chain_begin(&l.chain, ctx, e);
 
 	if (rc == 0)
-		rc = action_select_nodes(ctx, &crash_loop_row,
-					 params_text(&a->params, "target", ""), &r->nodes,
-					 text, e);
+		rc = action_select_nodes(ctx, a, params_text(&a->params, "target", ""),
+					 &r->nodes, text, e);
 	if (rc == 0) {
 		l.until_ns = clock_now(ctx->clock) +
 			     params_num(&a->params, "for", 20 * NS_PER_S);
@@ -111,15 +110,21 @@ static int crash_loop_action(struct action_ctx *ctx, const struct action_plan *a
 	return rc;
 }
 
-const struct action_row crash_loop_row = {
-	.name = "crash-loop",
+static const struct action_row crash_loop_row = {
+	.type.name = "crash-loop",
+	.type.order = 70,
+	.type.fields = crash_loop_fields,
+	.type.is_chain = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} killed each time after its start",
+			  "{0}: завершение после каждого запуска"},
 	.help = "kill the node each time after it is started",
 	.proven = "for each kill, Docker reports the container as exited",
 	.undone = "the node is started and keeps running",
 	.any_container = true,
-	.fields = crash_loop_fields,
 	.bounds = crash_loop_bounds,
 	.shorthand = "node",
-	.is_chain = true,
 	.on_cluster = crash_loop_action,
+	.may_end_process = true,
 };
+ACTION_REGISTER(crash_loop_row)

@@ -151,31 +151,40 @@ int undo_disconnect(struct undo_job *job, struct err *e)
 	return net_restore(job->cluster, job->journal, job->node, e);
 }
 
-const struct action_row disconnect_row = {
-	.name = "disconnect",
+static const struct action_row disconnect_row = {
+	.type.name = "disconnect",
+	.type.order = 170,
+	.type.fields = action_fault_fields,
+	.type.lasts = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} disconnected from the network", "{0}: отключение от сети"},
 	.in_network = true,
 	.help = "disconnect the node from all its Docker networks; its published ports stop working, too",
 	.proven = "Docker reports no network for the container",
 	.undone =
 		"the node is connected to the same networks, with the same addresses and aliases",
-	.lasts = true,
 	.any_container = true,
-	.fields = action_fault_fields,
 	.shorthand = "node",
 	.undo = UNDO_RECONNECT,
 	.lock = UNDO_NET,
 	.detail = disconnect_detail,
 	.node = disconnect_node,
 };
+ACTION_REGISTER(disconnect_row)
 
-const struct action_row connect_row = {
-	.name = "connect",
+static const struct action_row connect_row = {
+	.type.name = "connect",
+	.type.order = 180,
+	.type.fields = action_node_fields,
+	.type.effect = ACTION_BRINGS_BACK,
+	.type.sentence = {"{0} connected to the network again",
+			  "{0}: снова подключён к сети"},
 	.in_network = true,
 	.help = "connect a disconnected node to its networks again",
 	.proven = "Docker reports the networks of the container",
 	.any_container = true,
-	.fields = action_node_fields,
 	.shorthand = "node",
 	.reverts = REVERTS(RECONNECT),
 	.node = connect_node,
 };
+ACTION_REGISTER(connect_row)

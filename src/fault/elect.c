@@ -184,15 +184,18 @@ static int elect_action(struct action_ctx *ctx, const struct action_plan *a,
 	return rc;
 }
 
-const struct action_row elect_row = {
-	.name = "elect",
+static const struct action_row elect_row = {
+	.type.name = "elect",
+	.type.order = 360,
+	.type.fields = elect_fields,
+	.type.sentence = {"leader election triggered", "запущены выборы лидеров"},
 	.help = "trigger a leader election: preferred, or unclean for partitions without a leader",
 	.needs = "an active controller",
 	.proven = "the controller reports which partitions have a new leader",
-	.fields = elect_fields,
 	.bounds = elect_bounds,
 	.shorthand = "type",
 	.fits = elect_fits,
 	.possible = elect_possible,
 	.on_cluster = elect_action,
 };
+ACTION_REGISTER(elect_row)

@@ -81,7 +81,7 @@ static const char *engine_command_key(enum engine_change to)
 static int engine_suits(const struct action_row *row, const struct topology *t,
 			const struct ids *may, struct err *e)
 {
-	enum engine_change to = engine_change_of(row->name), missing;
+	enum engine_change to = engine_change_of(row->type.name), missing;
 
 	if (t->hosts.len == 0)
 		return err_set(
@@ -288,9 +288,8 @@ static int engine_find_hosts(struct engine_action *t, const struct action_plan *
 {
 	const struct topology *topo = t->ctx->topology;
 	struct ids selected = {0};
-	int rc = action_select_nodes(t->ctx, action_find(a->kind),
-				     params_text(&a->params, "target", ""), &selected,
-				     t->text, e);
+	int rc = action_select_nodes(t->ctx, a, params_text(&a->params, "target", ""),
+				     &selected, t->text, e);
 
 	for (size_t i = 0; i < topo->len && rc == 0; i++)
 		if (ids_has(&selected, topo->nodes[i].id))
@@ -453,33 +452,43 @@ int undo_engine(struct undo_job *job, struct err *e)
 #define ENGINE_DOWN_ROW                                                               \
 	.proven = "the Docker daemon does not respond",                               \
 	.undone = "the Docker daemon is started, and the nodes that ran on the host", \
-	.fields = engine_down_fields, .shorthand = "node", .lasts = true,             \
+	.type.fields = engine_down_fields, .shorthand = "node", .type.lasts = true,   \
 	.ends_hosts = true, .suits = engine_suits, .on_cluster = engine_action
 
-const struct action_row stop_engine_row = {
-	.name = "stop-engine",
+static const struct action_row stop_engine_row = {
+	.type.name = "stop-engine",
+	.type.order = 250,
+	.type.sentence = {"Docker daemon of {0} stopped", "{0}: демон Docker остановлен"},
 	.help = "stop the Docker daemon of a host and all its containers (except with live-restore)",
 	.needs =
 		"a cluster on several hosts, with engine_stop and engine_start in the hosts file",
 	ENGINE_DOWN_ROW,
 };
+ACTION_REGISTER(stop_engine_row)
 
-const struct action_row kill_engine_row = {
-	.name = "kill-engine",
+static const struct action_row kill_engine_row = {
+	.type.name = "kill-engine",
+	.type.order = 260,
+	.type.sentence = {"Docker daemon of {0} killed",
+			  "{0}: демон Docker принудительно завершён"},
 	.help = "kill the Docker daemon of a host; its containers end, or keep running without a daemon",
 	.needs =
 		"a cluster on several hosts, with engine_kill and engine_start in the hosts file",
 	ENGINE_DOWN_ROW,
 };
+ACTION_REGISTER(kill_engine_row)
 
-const struct action_row start_engine_row = {
-	.name = "start-engine",
+static const struct action_row start_engine_row = {
+	.type.name = "start-engine",
+	.type.order = 270,
+	.type.fields = engine_up_fields,
+	.type.sentence = {"Docker daemon of {0} started", "{0}: демон Docker запущен"},
 	.help = "start the Docker daemon of a host and the nodes that ran there",
 	.needs = "a cluster on several hosts, with engine_start in the hosts file",
 	.proven = "the Docker daemon responds and reports the containers as running",
-	.fields = engine_up_fields,
 	.shorthand = "node",
 	.ends_hosts = true,
 	.suits = engine_suits,
 	.on_cluster = engine_action,
 };
+ACTION_REGISTER(start_engine_row)

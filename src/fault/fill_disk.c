@@ -171,18 +171,22 @@ int undo_disk_filler(struct undo_job *job, struct err *e)
 	return rc;
 }
 
-const struct action_row fill_disk_row = {
-	.name = "fill-disk",
+static const struct action_row fill_disk_row = {
+	.type.name = "fill-disk",
+	.type.order = 190,
+	.type.fields = fill_disk_fields,
+	.type.lasts = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"disk of {0} filled", "{0}: диск заполнен"},
 	.help = "fill the disk of the log directory; the broker shuts down at its next failed write",
 	.needs =
 		"a log directory on a volume of limited size, see compose/small-disks-3.yaml",
 	.proven = "df reports the free space of the node's log directory",
 	.undone =
 		"the file that fills the disk is removed; a node that stopped because the disk was full is restarted",
-	.lasts = true,
-	.fields = fill_disk_fields,
 	.shorthand = "node",
 	.possible = fill_disk_possible,
 	.lock = LOCK_NODE,
 	.node = fill_disk_node,
 };
+ACTION_REGISTER(fill_disk_row)

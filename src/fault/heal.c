@@ -349,10 +349,14 @@ static int heal_action(struct action_ctx *ctx, UNUSED const struct action_plan *
 	return rc;
 }
 
-const struct action_row heal_row = {
-	.name = "heal",
+static const struct action_row heal_row = {
+	.type.name = "heal",
+	.type.order = 280,
+	.type.fields = heal_fields,
+	.type.effect = ACTION_BRINGS_BACK,
+	.type.sentence = {"all faults reverted", "все отказы отменены"},
 	.help = "revert all active faults of this run",
 	.proven = "kchaos checks each reverted fault",
-	.fields = heal_fields,
 	.on_cluster = heal_action,
 };
+ACTION_REGISTER(heal_row)

@@ -38,6 +38,9 @@
 /* The keys of an action on nodes that has no others, and of one that can have a duration. */
 extern const struct field action_node_fields[], action_fault_fields[];
 
+/* For action_row.needs_log_volume. */
+bool action_always(const struct action_plan *a);
+
 /* For action_row.reverts: REVERTS(START) | REVERTS(UNPAUSE) */
 #define REVERTS(undo) (1U << UNDO_##undo)
 
@@ -81,9 +84,9 @@ int job_add_undo(struct node_job *job, enum undo undo, const char *detail, struc
 int result_add_undo(struct action_result *r, struct journal *j, enum undo undo,
 		    const struct node *node, const char *detail, struct err *e);
 
-/* Appends to `out` the nodes that a selector selects now, and to `seen` the reason. The row says whether the
- * action is possible for other services of the Compose file. */
-int action_select_nodes(struct action_ctx *ctx, const struct action_row *row,
+/* Appends to `out` the nodes that a selector selects now, and to `seen` the reason. Other services of the
+ * Compose file are selected only if the action is possible for them. */
+int action_select_nodes(struct action_ctx *ctx, const struct action_plan *a,
 			const char *selector, struct ids *out, struct strbuf *seen,
 			struct err *e);
 

@@ -13,7 +13,7 @@
 #define FAULT_JOURNAL_H
 
 #include "base/err.h"
-#include "fault/actions.h"
+#include "fault/undo_kinds.h"
 #include "model/ids.h"
 #include "model/topology.h"
 

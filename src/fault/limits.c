@@ -334,30 +334,37 @@ int undo_memory(struct undo_job *job, struct err *e)
 	return rc == 0 ? undo_restart_if_exited(job, e) : rc;
 }
 
-const struct action_row cpu_row = {
-	.name = "cpu",
+static const struct action_row cpu_row = {
+	.type.name = "cpu",
+	.type.order = 230,
+	.type.fields = cpu_fields,
+	.type.lasts = true,
+	.type.sentence = {"CPU of {0} limited", "{0}: процессор ограничен"},
 	.help = "limit the CPU time of the node",
 	.proven = "Docker reports the limit",
 	.undone = "the previous limit is restored",
-	.lasts = true,
 	.any_container = true,
-	.fields = cpu_fields,
 	.possible = limit_possible,
 	.lock = LOCK_NODE,
 	.node = cpu_node,
 };
+ACTION_REGISTER(cpu_row)
 
-const struct action_row memory_row = {
-	.name = "memory",
+static const struct action_row memory_row = {
+	.type.name = "memory",
+	.type.order = 240,
+	.type.fields = memory_fields,
+	.type.lasts = true,
+	.type.sentence = {"memory of {0} limited", "{0}: память ограничена"},
 	.help = "limit the memory of the node, without swap; the kernel kills a process that exceeds the limit",
 	.proven = "Docker reports the limit",
 	.undone =
 		"the previous limit is restored; a node that was killed is started again",
-	.lasts = true,
 	.any_container = true,
-	.fields = memory_fields,
 	.bounds = memory_bounds,
 	.possible = memory_possible,
 	.lock = LOCK_NODE,
 	.node = memory_node,
+	.may_end_process = true,
 };
+ACTION_REGISTER(memory_row)

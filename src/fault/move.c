@@ -212,8 +212,8 @@ static int move_action(struct action_ctx *ctx, const struct action_plan *a,
 	int rc;
 
 	if (move_fits(ctx->plan, a, e) < 0 ||
-	    action_select_nodes(ctx, &move_row, params_text(params, "to", ""), &r->nodes,
-				text, e) < 0 ||
+	    action_select_nodes(ctx, a, params_text(params, "to", ""), &r->nodes, text,
+				e) < 0 ||
 	    check_brokers(ctx, &r->nodes, e) < 0)
 		return -1;
 	/* move_fits() has checked the text */
@@ -258,15 +258,18 @@ int undo_replicas(struct undo_job *job, struct err *e)
 	return rc;
 }
 
-const struct action_row move_row = {
-	.name = "move",
+static const struct action_row move_row = {
+	.type.name = "move",
+	.type.order = 370,
+	.type.fields = move_fields,
+	.type.lasts = true,
+	.type.sentence = {"a partition reassigned to {0}", "раздел перенесён на {0}"},
 	.help = "reassign the replicas of a partition to other brokers and wait for completion",
 	.needs = "an active controller",
 	.proven =
 		"the brokers report the new replicas, and no reassignment is in progress",
 	.undone = "the partition is reassigned to its previous replicas",
-	.lasts = true,
-	.fields = move_fields,
 	.fits = move_fits,
 	.on_cluster = move_action,
 };
+ACTION_REGISTER(move_row)

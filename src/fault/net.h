@@ -106,9 +106,9 @@ void net_targets(const struct action_plan *a, const struct ids *group,
 		 const struct ids *others, struct ids *out);
 int net_detail(struct node_job *job, struct strbuf *out, struct err *e);
 int net_node(struct node_job *job, struct err *e);
-#define NET_ROW                                                                \
-	.in_network = true, .lasts = true, .undo = UNDO_NET, .lock = UNDO_NET, \
-	.goal = PROCESS_UNKNOWN, .targets = net_targets, .detail = net_detail, \
+#define NET_ROW                                                                     \
+	.in_network = true, .type.lasts = true, .undo = UNDO_NET, .lock = UNDO_NET, \
+	.goal = PROCESS_UNKNOWN, .targets = net_targets, .detail = net_detail,      \
 	.node = net_node
 
 /* Are the packets of all processes that are not nodes affected (`from: clients`)? */

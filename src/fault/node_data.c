@@ -6,9 +6,7 @@ static bool action_needs_log_volumes(const struct action_plan *a)
 {
 	const struct action_row *row = action_find(a->kind);
 
-	if (row == &restart_row || row == &rolling_restart_row)
-		return restart_recreates(a);
-	return row == &wipe_disk_row || row == &corrupt_row || row == &power_cut_row;
+	return row->needs_log_volume && row->needs_log_volume(a);
 }
 
 static bool phase_needs_log_volumes(const struct phase_plan *p)
@@ -35,8 +33,7 @@ bool plan_needs_log_volumes(const struct plan *plan)
 
 static bool action_ends_process(const struct action_row *row)
 {
-	return row->undo == UNDO_START || row == &rolling_restart_row ||
-	       row == &crash_loop_row || row == &memory_row;
+	return row->undo == UNDO_START || row->may_end_process;
 }
 
 int action_check_data_survives(const struct action_ctx *ctx, const struct action_plan *a,

@@ -11,7 +11,4 @@ bool plan_needs_log_volumes(const struct plan *plan);
 int action_check_data_survives(const struct action_ctx *ctx, const struct action_plan *a,
 			       struct err *e);
 
-/* restart.c: does this restart or rolling-restart give nodes a new container? */
-bool restart_recreates(const struct action_plan *a);
-
 #endif

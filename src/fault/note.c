@@ -15,11 +15,14 @@ static int note_instant(UNUSED struct action_ctx *ctx, const struct action_plan 
 	return 0;
 }
 
-const struct action_row note_row = {
-	.name = "note",
+static const struct action_row note_row = {
+	.type.name = "note",
+	.type.order = 400,
+	.type.fields = note_fields,
+	.type.sentence = {"note: {0}", "заметка: {0}"},
 	.help = "mark an instant of the run with a text; nothing is done to the cluster",
 	.proven = "always",
-	.fields = note_fields,
 	.shorthand = "text",
 	.on_cluster = note_instant,
 };
+ACTION_REGISTER(note_row)

@@ -53,18 +53,22 @@ static int partition_possible(struct action_ctx *ctx, const struct action_plan *
 	return net_possible(ctx, a, e);
 }
 
-const struct action_row partition_row = {
-	.name = "partition",
+static const struct action_row partition_row = {
+	.type.name = "partition",
+	.type.order = 100,
+	.type.fields = partition_fields,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} cut off by a network partition", "{0}: отрезан от сети"},
 	.help = "network partition: drop all packets between two groups of nodes, or between nodes and clients",
 	.needs = "a helper image with iptables",
 	.proven = "the kernel lists the rules in the node's network namespace",
 	.undone = "the rules are removed, and the number of dropped packets is logged",
-	.fields = partition_fields,
 	.shorthand = "node",
 	.fits = partition_fits,
 	.possible = partition_possible,
 	NET_ROW,
 };
+ACTION_REGISTER(partition_row)
 
 /* ---- loss: drops a share of the packets to a node, as on a bad link ---- */
 
@@ -80,17 +84,20 @@ static const struct field loss_fields[] = {
 	ACTION_FAULT_KEYS,
 };
 
-const struct action_row loss_row = {
-	.name = "loss",
+static const struct action_row loss_row = {
+	.type.name = "loss",
+	.type.order = 110,
+	.type.fields = loss_fields,
+	.type.sentence = {"{0}: packet loss", "{0}: потеря пакетов"},
 	.help = "packet loss: drop a share of the arriving packets",
 	.needs = "a helper image with iptables; kernel: xt_statistic",
 	.proven = "the kernel lists the rules in the node's network namespace",
 	.undone = "the rules are removed, and the number of dropped packets is logged",
-	.fields = loss_fields,
 	.fits = net_fits,
 	.possible = net_possible,
 	NET_ROW,
 };
+ACTION_REGISTER(loss_row)
 
 /* ---- rate: limits the bandwidth. Packets above the limit are delayed, and dropped if the delay would be too long ---- */
 
@@ -121,19 +128,23 @@ static int rate_fits(UNUSED const struct plan *plan, const struct action_plan *a
 	return 0;
 }
 
-const struct action_row rate_row = {
-	.name = "rate",
+static const struct action_row rate_row = {
+	.type.name = "rate",
+	.type.order = 120,
+	.type.fields = rate_fields,
+	.type.sentence = {"{0}: network bandwidth limited",
+			  "{0}: полоса сети ограничена"},
 	.help = "limit the network bandwidth",
 	.needs =
 		"a helper image with tc; kernel: sch_tbf, ifb, act_mirred; with `from`: sch_htb",
 	.proven = "the kernel lists the limit in the node's network namespace",
 	.undone = "the limit is removed",
-	.fields = rate_fields,
 	.bounds = rate_bounds,
 	.fits = rate_fits,
 	.possible = net_possible,
 	NET_ROW,
 };
+ACTION_REGISTER(rate_row)
 
 /* ---- delay, reorder-packets, duplicate-packets, corrupt-packets: change what a node sends, with the kernel's netem ---- */
 
@@ -198,30 +209,42 @@ static const struct bound netem_bounds[] = {
 	.undone = "the rule is removed", .bounds = netem_bounds, .fits = net_fits, \
 	.possible = net_possible, NET_ROW
 
-const struct action_row delay_row = {
-	.name = "delay",
+static const struct action_row delay_row = {
+	.type.name = "delay",
+	.type.order = 130,
+	.type.fields = delay_fields,
+	.type.sentence = {"{0}: packets delayed", "{0}: задержка пакетов"},
 	.help = "add latency to the packets that the node sends",
-	.fields = delay_fields,
 	NETEM_ROW,
 };
+ACTION_REGISTER(delay_row)
 
-const struct action_row reorder_packets_row = {
-	.name = "reorder-packets",
+static const struct action_row reorder_packets_row = {
+	.type.name = "reorder-packets",
+	.type.order = 140,
+	.type.fields = reorder_fields,
+	.type.sentence = {"{0}: packets reordered", "{0}: нарушен порядок пакетов"},
 	.help = "change the order of the packets that the node sends",
-	.fields = reorder_fields,
 	NETEM_ROW,
 };
+ACTION_REGISTER(reorder_packets_row)
 
-const struct action_row duplicate_packets_row = {
-	.name = "duplicate-packets",
+static const struct action_row duplicate_packets_row = {
+	.type.name = "duplicate-packets",
+	.type.order = 150,
+	.type.fields = duplicate_fields,
+	.type.sentence = {"{0}: packets duplicated", "{0}: дублирование пакетов"},
 	.help = "duplicate a share of the packets that the node sends",
-	.fields = duplicate_fields,
 	NETEM_ROW,
 };
+ACTION_REGISTER(duplicate_packets_row)
 
-const struct action_row corrupt_packets_row = {
-	.name = "corrupt-packets",
+static const struct action_row corrupt_packets_row = {
+	.type.name = "corrupt-packets",
+	.type.order = 160,
+	.type.fields = corrupt_packets_fields,
+	.type.sentence = {"{0}: packets corrupted", "{0}: повреждение пакетов"},
 	.help = "corrupt a share of the packets that the node sends",
-	.fields = corrupt_packets_fields,
 	NETEM_ROW,
 };
+ACTION_REGISTER(corrupt_packets_row)

@@ -145,14 +145,18 @@ static int power_cut_possible(struct action_ctx *ctx, const struct action_plan *
 				      e);
 }
 
-const struct action_row power_cut_row = {
-	.name = "power-cut",
+static const struct action_row power_cut_row = {
+	.type.name = "power-cut",
+	.type.order = 30,
+	.type.fields = power_cut_fields,
+	.type.lasts = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0}: power failure; what was not on the disk yet is lost",
+			  "{0}: отключение питания, потеряно всё, что не было на диске"},
 	.help = "kill the node, and lose what it had not flushed to its disk",
 	.needs = "a log directory on a volume",
 	.proven = "Docker reports the container as exited, and its logs are shorter",
 	.undone = "the node is started again; the lost records stay lost",
-	.lasts = true,
-	.fields = power_cut_fields,
 	.bounds = power_cut_bounds,
 	.shorthand = "node",
 	.undo = UNDO_START,
@@ -161,4 +165,6 @@ const struct action_row power_cut_row = {
 	.not_adopted = "power-cut deletes data that kchaos cannot restore",
 	.possible = power_cut_possible,
 	.node = power_cut_node,
+	.needs_log_volume = action_always,
 };
+ACTION_REGISTER(power_cut_row)

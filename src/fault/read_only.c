@@ -122,18 +122,22 @@ int undo_readonly(struct undo_job *job, struct err *e)
 	return rc == 0 ? undo_restart_if_exited(job, e) : rc;
 }
 
-const struct action_row read_only_row = {
-	.name = "read-only",
+static const struct action_row read_only_row = {
+	.type.name = "read-only",
+	.type.order = 210,
+	.type.fields = read_only_fields,
+	.type.lasts = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"disk of {0} made read-only", "{0}: диск только для чтения"},
 	.help = "stop the node, make the disk of its log directory read-only, start it; the node then fails",
 	.needs =
 		"a log directory on a volume of limited size, see compose/small-disks-3.yaml",
 	.proven = "writing a file to the disk fails",
 	.undone = "the disk is made writable, and the node is started again",
-	.lasts = true,
-	.fields = read_only_fields,
 	.shorthand = "node",
 	.reverts = REVERTS(UNPAUSE), /* Docker unpauses a container that it stops */
 	.possible = read_only_possible,
 	.lock = LOCK_NODE,
 	.node = read_only_node,
 };
+ACTION_REGISTER(read_only_row)

@@ -118,16 +118,19 @@ static int repeat_action(struct action_ctx *ctx, const struct action_plan *a,
 	return rc;
 }
 
-const struct action_row repeat_row = {
-	.name = "repeat",
+static const struct action_row repeat_row = {
+	.type.name = "repeat",
+	.type.order = 410,
+	.type.fields = repeat_fields,
+	.type.is_chain = true,
+	.type.inner = "do",
+	.type.sentence = {"repeated actions", "повторяющиеся действия"},
 	.help = "repeat actions: a number of times, for a duration, or until a condition holds",
 	.proven = "as for each of the actions",
 	.undone = "as for each of the actions",
-	.fields = repeat_fields,
 	.bounds = repeat_bounds,
 	.one_of = "times|for|until",
-	.is_chain = true,
-	.inner = "do",
 	.possible = chain_possible,
 	.on_cluster = repeat_action,
 };
+ACTION_REGISTER(repeat_row)

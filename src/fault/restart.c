@@ -5,7 +5,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "fault/chain.h"
-#include "fault/node_data.h"
+#include "fault/stop.h"
 
 /* A scenario with `config: {a.b: 1}` gives the parameter "config:a.b". */
 #define CONFIG_PREFIX "config:"
@@ -58,7 +58,8 @@ static bool restart_read_change(const struct params *p, struct node_change *out)
 	return out->image || out->settings.len > 0 || out->new_address;
 }
 
-bool restart_recreates(const struct action_plan *a)
+/* Do the nodes get a new container? */
+static bool restart_recreates(const struct action_plan *a)
 {
 	struct node_change change;
 	bool does = restart_read_change(&a->params, &change);
@@ -110,7 +111,7 @@ static int restart_stop_and_start(struct node_job *job, struct err *e)
 {
 	int64_t down_for = params_num(&job->plan->params, "down_for", 0), stopped_ns;
 	struct node_change change;
-	int rc = stop_row.node(job, e);
+	int rc = stop_node(job, e);
 
 	stopped_ns = job->effective_ns;
 	if (rc == 0)
@@ -118,7 +119,7 @@ static int restart_stop_and_start(struct node_job *job, struct err *e)
 	if (restart_read_change(&job->plan->params, &change) && rc == 0)
 		rc = cluster_recreate(job->ctx->cluster, job->node, &change, e);
 	if (rc == 0)
-		rc = start_row.node(job, e);
+		rc = start_node(job, e);
 	if (rc == 0) {
 		restart_write_proof(job, job->effective_ns - stopped_ns, &change);
 		job->effective_ns = stopped_ns;
@@ -222,9 +223,8 @@ static int rolling_action(struct action_ctx *ctx, const struct action_plan *a,
 	int rc = chain_begin(&s, ctx, e);
 
 	if (rc == 0)
-		rc = action_select_nodes(ctx, &rolling_restart_row,
-					 params_text(&a->params, "target", ""), &nodes,
-					 text, e);
+		rc = action_select_nodes(ctx, a, params_text(&a->params, "target", ""),
+					 &nodes, text, e);
 	if (rc == 0) {
 		rolling_put_controller_last(ctx, &nodes);
 		rc = rolling_restart_all(&s, &a->params, &nodes, &r->nodes, e);
@@ -237,29 +237,41 @@ static int rolling_action(struct action_ctx *ctx, const struct action_plan *a,
 	return rc;
 }
 
-const struct action_row restart_row = {
-	.name = "restart",
+static const struct action_row restart_row = {
+	.type.name = "restart",
+	.type.order = 50,
+	.type.fields = restart_fields,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} restarted", "{0}: перезапуск"},
 	.help = "stop the node and start it again, also with another image or configuration",
 	.proven = "Docker reports the container as exited, then as running",
 	.undone = "the node is started again if the action was interrupted",
 	.any_container = true,
-	.fields = restart_fields,
 	.shorthand = "node",
 	.undo = UNDO_START,
 	.reverts = REVERTS(START) | REVERTS(UNPAUSE),
 	.possible = restart_possible,
 	.node = restart_node,
+	.needs_log_volume = restart_recreates,
 };
+ACTION_REGISTER(restart_row)
 
-const struct action_row rolling_restart_row = {
-	.name = "rolling-restart",
+static const struct action_row rolling_restart_row = {
+	.type.name = "rolling-restart",
+	.type.order = 60,
+	.type.fields = rolling_fields,
+	.type.is_chain = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} restarted, one after the other",
+			  "{0}: перезапуск по очереди"},
 	.help = "restart the nodes one after the other, the active controller last; by default, wait for the replicas in between",
 	.proven =
 		"for each restart, Docker reports the container as exited, then as running, and every replica is in sync",
 	.undone = "the node is started again if the action was interrupted",
-	.fields = rolling_fields,
 	.shorthand = "node",
-	.is_chain = true,
 	.possible = restart_possible,
 	.on_cluster = rolling_action,
+	.needs_log_volume = restart_recreates,
+	.may_end_process = true,
 };
+ACTION_REGISTER(rolling_restart_row)

@@ -1,4 +1,6 @@
 /* stop, kill, start, pause, unpause: the process of a node, as `docker stop` and the like do it. */
+#include "fault/stop.h"
+
 #include "fault/job.h"
 #include "fault/net.h"
 #include "fault/undo.h"
@@ -12,7 +14,7 @@ static const struct field stop_fields[] = {
 	ACTION_FAULT_KEYS,
 };
 
-static int stop_node(struct node_job *job, struct err *e)
+int stop_node(struct node_job *job, struct err *e)
 {
 	struct node_state s;
 
@@ -23,7 +25,7 @@ static int stop_node(struct node_job *job, struct err *e)
 	return 0;
 }
 
-static int start_node(struct node_job *job, struct err *e)
+int start_node(struct node_job *job, struct err *e)
 {
 	struct node_state s;
 
@@ -46,32 +48,40 @@ int undo_start(struct undo_job *job, struct err *e)
 		       : 0;
 }
 
-const struct action_row stop_row = {
-	.name = "stop",
+static const struct action_row stop_row = {
+	.type.name = "stop",
+	.type.order = 10,
+	.type.fields = stop_fields,
+	.type.lasts = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} stopped", "{0}: остановка"},
 	.help = "stop the node with SIGTERM (controlled shutdown), then SIGKILL after a timeout",
 	.proven = "Docker reports the container as exited, with its exit code",
 	.undone = "the node is started again",
-	.lasts = true,
 	.any_container = true,
-	.fields = stop_fields,
 	.shorthand = "node",
 	.undo = UNDO_START,
 	.reverts = REVERTS(UNPAUSE), /* Docker unpauses a container that it stops */
 	.goal = PROCESS_EXITED,
 	.node = stop_node,
 };
+ACTION_REGISTER(stop_row)
 
-const struct action_row start_row = {
-	.name = "start",
+static const struct action_row start_row = {
+	.type.name = "start",
+	.type.order = 40,
+	.type.fields = action_node_fields,
+	.type.effect = ACTION_BRINGS_BACK,
+	.type.sentence = {"{0} started", "{0}: запуск"},
 	.help = "start stopped nodes",
 	.proven = "Docker reports the container as running",
 	.any_container = true,
-	.fields = action_node_fields,
 	.shorthand = "node",
 	.reverts = REVERTS(START),
 	.goal = PROCESS_RUNNING,
 	.node = start_node,
 };
+ACTION_REGISTER(start_row)
 
 /* ---- kill: SIGKILL, as in a crash. Data that the kernel has accepted still reaches the disk ---- */
 
@@ -102,20 +112,24 @@ static int kill_node(struct node_job *job, struct err *e)
 	return 0;
 }
 
-const struct action_row kill_row = {
-	.name = "kill",
+static const struct action_row kill_row = {
+	.type.name = "kill",
+	.type.order = 20,
+	.type.fields = kill_fields,
+	.type.lasts = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} killed", "{0}: принудительное завершение"},
 	.help = "kill the process with SIGKILL, as in a crash",
 	.proven = "Docker reports the container as exited, with its exit code",
 	.undone = "the node is started again",
-	.lasts = true,
 	.any_container = true,
-	.fields = kill_fields,
 	.shorthand = "node",
 	.undo = UNDO_START,
 	.reverts = REVERTS(UNPAUSE),
 	.goal = PROCESS_EXITED,
 	.node = kill_node,
 };
+ACTION_REGISTER(kill_row)
 
 /* ---- pause, unpause: connections stay open, so clients wait instead of being refused ---- */
 
@@ -149,29 +163,37 @@ int undo_unpause(struct undo_job *job, struct err *e)
 	return undo_by_call(job, &r, e);
 }
 
-const struct action_row pause_row = {
-	.name = "pause",
+static const struct action_row pause_row = {
+	.type.name = "pause",
+	.type.order = 80,
+	.type.fields = action_fault_fields,
+	.type.lasts = true,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"{0} paused", "{0}: пауза"},
 	.help = "freeze the processes of the container: connections stay open, but the node does not respond",
 	.proven = "Docker reports the container as paused",
 	.undone = "the container is unpaused",
-	.lasts = true,
 	.any_container = true,
-	.fields = action_fault_fields,
 	.shorthand = "node",
 	.undo = UNDO_UNPAUSE,
 	.goal = PROCESS_PAUSED,
 	.possible = pause_possible,
 	.node = pause_node,
 };
+ACTION_REGISTER(pause_row)
 
-const struct action_row unpause_row = {
-	.name = "unpause",
+static const struct action_row unpause_row = {
+	.type.name = "unpause",
+	.type.order = 90,
+	.type.fields = action_node_fields,
+	.type.effect = ACTION_BRINGS_BACK,
+	.type.sentence = {"{0} resumed", "{0}: продолжение после паузы"},
 	.help = "resume a paused node",
 	.proven = "Docker reports the container as running",
 	.any_container = true,
-	.fields = action_node_fields,
 	.shorthand = "node",
 	.reverts = REVERTS(UNPAUSE),
 	.goal = PROCESS_RUNNING,
 	.node = unpause_node,
 };
+ACTION_REGISTER(unpause_row)

@@ -110,15 +110,18 @@ static int storm_action(struct action_ctx *ctx, const struct action_plan *a,
 	return rc;
 }
 
-const struct action_row storm_row = {
-	.name = "storm",
+static const struct action_row storm_row = {
+	.type.name = "storm",
+	.type.order = 420,
+	.type.fields = storm_fields,
+	.type.is_chain = true,
+	.type.inner = "of",
+	.type.sentence = {"random faults", "случайные отказы"},
 	.help = "random faults, repeatable with the same seed; the number of simultaneous faults is limited",
 	.proven =
 		"as for each of the actions; the storm fails if every fault was skipped",
 	.undone = "as for each of the actions",
-	.fields = storm_fields,
-	.is_chain = true,
-	.inner = "of",
 	.possible = chain_possible,
 	.on_cluster = storm_action,
 };
+ACTION_REGISTER(storm_row)

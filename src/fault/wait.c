@@ -36,12 +36,15 @@ static int wait_action(struct action_ctx *ctx, const struct action_plan *a,
 	return 0;
 }
 
-const struct action_row wait_row = {
-	.name = "wait",
+static const struct action_row wait_row = {
+	.type.name = "wait",
+	.type.order = 390,
+	.type.fields = wait_fields,
+	.type.sentence = {"wait", "ожидание"},
 	.help = "wait for a duration or a condition before the next action",
 	.proven = "the condition holds, or the duration has passed",
-	.fields = wait_fields,
 	.shorthand = "for",
 	.one_of = "for|isr|quorum|leaders|nodes",
 	.on_cluster = wait_action,
 };
+ACTION_REGISTER(wait_row)

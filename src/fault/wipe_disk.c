@@ -75,18 +75,24 @@ static int wipe_disk_possible(struct action_ctx *ctx, const struct action_plan *
 	return disk_possible_writable(ctx, a, "need find rm wc du cut", e);
 }
 
-const struct action_row wipe_disk_row = {
-	.name = "wipe-disk",
+static const struct action_row wipe_disk_row = {
+	.type.name = "wipe-disk",
+	.type.order = 200,
+	.type.fields = action_node_fields,
+	.type.effect = ACTION_TAKES_DOWN,
+	.type.sentence = {"disk of {0} replaced by an empty one",
+			  "{0}: диск заменён пустым"},
 	.help = "replace the disk: kill the node, delete everything in its log directory, start it",
 	.needs = "a log directory on a volume",
 	.proven =
 		"the log directory is empty, then Docker reports the container as running",
 	.undone = "not possible; the node copies its replicas from the other brokers",
-	.fields = action_node_fields,
 	.shorthand = "node",
 	.undo = UNDO_START,
 	.reverts = REVERTS(START) | REVERTS(UNPAUSE),
 	.not_adopted = "wipe-disk deletes data that kchaos cannot restore",
 	.possible = wipe_disk_possible,
 	.node = wipe_disk_node,
+	.needs_log_volume = action_always,
 };
+ACTION_REGISTER(wipe_disk_row)

@@ -63,9 +63,9 @@ static void term_print_line(const char *title, const char *text, int width,
 
 static void term_print_action(const struct action_row *r, int width, struct strbuf *out)
 {
-	char *own = r->shorthand
-			    ? xasprintf("`- %s: VALUE` sets `%s`", r->name, r->shorthand)
-			    : NULL;
+	char *own = r->shorthand ? xasprintf("`- %s: VALUE` sets `%s`", r->type.name,
+					     r->shorthand)
+				 : NULL;
 
 	term_print_line("Short form:", own, width, out);
 	term_print_line("Requires:", r->needs, width, out);

@@ -184,10 +184,10 @@ static struct items schema_actions(json_t *defs)
 {
 	struct items it = {defs, "action", json_object(), json_array()};
 
-	for (size_t i = 0; i < ACTION_COUNT; i++) {
-		const struct action_row *r = action_rows[i];
+	for (size_t i = 0; i < action_count(); i++) {
+		const struct action_row *r = action_row_at(i);
 
-		add_item(&it, r->name, r->help, r->fields, r->shorthand);
+		add_item(&it, r->type.name, r->help, r->type.fields, r->shorthand);
 	}
 	return it;
 }

@@ -37,11 +37,11 @@ static void terms_add(struct terms *t, struct term term)
 
 static void add_actions(struct terms *t)
 {
-	for (size_t i = 0; i < ACTION_COUNT; i++) {
-		const struct action_row *r = action_rows[i];
+	for (size_t i = 0; i < action_count(); i++) {
+		const struct action_row *r = action_row_at(i);
 
-		terms_add(t, (struct term){r->name, TERM_ACTION, NULL, r->help, r->fields,
-					   r});
+		terms_add(t, (struct term){r->type.name, TERM_ACTION, NULL, r->help,
+					   r->type.fields, r});
 	}
 }
 

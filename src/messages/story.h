@@ -5,28 +5,6 @@
 /* clang-format off */
 #define STORY_PHRASES(X) \
 	/* what was done */ \
-	X(DID_STOP, "{0} stopped", "{0}: остановка") \
-	X(DID_KILL, "{0} killed", "{0}: принудительное завершение") \
-	X(DID_POWER_CUT, "{0}: power failure; what was not on the disk yet is lost", "{0}: отключение питания, потеряно всё, что не было на диске") \
-	X(DID_START, "{0} started", "{0}: запуск") \
-	X(DID_RESTART, "{0} restarted", "{0}: перезапуск") \
-	X(DID_ROLLING_RESTART, "{0} restarted, one after the other", "{0}: перезапуск по очереди") \
-	X(DID_CRASH_LOOP, "{0} killed each time after its start", "{0}: завершение после каждого запуска") \
-	X(DID_FILL_DISK, "disk of {0} filled", "{0}: диск заполнен") \
-	X(DID_WIPE_DISK, "disk of {0} replaced by an empty one", "{0}: диск заменён пустым") \
-	X(DID_READ_ONLY, "disk of {0} made read-only", "{0}: диск только для чтения") \
-	X(DID_STORM, "random faults", "случайные отказы") \
-	X(DID_PAUSE, "{0} paused", "{0}: пауза") \
-	X(DID_UNPAUSE, "{0} resumed", "{0}: продолжение после паузы") \
-	X(DID_STOP_CLIENT, "client of {0} stopped", "{0}: клиент остановлен") \
-	X(DID_KILL_CLIENT, "client of {0} killed", "{0}: клиент принудительно завершён") \
-	X(DID_PAUSE_CLIENT, "client of {0} paused", "{0}: клиент приостановлен") \
-	X(DID_START_CLIENT, "client of {0} started", "{0}: клиент запущен") \
-	X(DID_SCALE_GROUP, "number of members of {0} changed", "{0}: изменено число участников группы") \
-	X(DID_DISCONNECT, "{0} disconnected from the network", "{0}: отключение от сети") \
-	X(DID_CONNECT, "{0} connected to the network again", "{0}: снова подключён к сети") \
-	X(DID_PARTITION, "{0} cut off by a network partition", "{0}: отрезан от сети") \
-	X(DID_HEAL, "all faults reverted", "все отказы отменены") \
 	X(DID_OTHER, "{0} {1}", "{0} {1}") \
 	X(THIS_MACHINE, "this machine", "эта машина") \
 	X(DID_COMMAND, "{0}: command `{1}`", "{0}: команда «{1}»") \

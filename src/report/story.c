@@ -2,7 +2,7 @@
 
 #include "base/mem.h"
 #include "base/utf8.h"
-#include "model/action_effect.h"
+#include "model/action.h"
 #include "report/sentences.h"
 
 #include <stdlib.h>
@@ -57,40 +57,16 @@ static struct message story_nodes(const struct findings *f, const struct ids *no
 
 /* ---- what was done ---- */
 
-static const struct story_verb {
-	const char *kind;
-	enum msg_id id;
-} story_verbs[] = {
-	{"stop", MSG_DID_STOP},
-	{"kill", MSG_DID_KILL},
-	{"power-cut", MSG_DID_POWER_CUT},
-	{"start", MSG_DID_START},
-	{"restart", MSG_DID_RESTART},
-	{"rolling-restart", MSG_DID_ROLLING_RESTART},
-	{"crash-loop", MSG_DID_CRASH_LOOP},
-	{"fill-disk", MSG_DID_FILL_DISK},
-	{"wipe-disk", MSG_DID_WIPE_DISK},
-	{"read-only", MSG_DID_READ_ONLY},
-	{"storm", MSG_DID_STORM},
-	{"pause", MSG_DID_PAUSE},
-	{"unpause", MSG_DID_UNPAUSE},
-	{"stop-client", MSG_DID_STOP_CLIENT},
-	{"kill-client", MSG_DID_KILL_CLIENT},
-	{"pause-client", MSG_DID_PAUSE_CLIENT},
-	{"start-client", MSG_DID_START_CLIENT},
-	{"scale-group", MSG_DID_SCALE_GROUP},
-	{"disconnect", MSG_DID_DISCONNECT},
-	{"connect", MSG_DID_CONNECT},
-	{"partition", MSG_DID_PARTITION},
-	{"heal", MSG_DID_HEAL},
-};
-
-static const struct story_verb *story_verb_find(const char *kind)
+/* "kafka1 killed". Takes `subject`. */
+static struct message story_action_sentence(const char *name, struct message subject)
 {
-	for (size_t i = 0; i < ARRAY_LEN(story_verbs); i++)
-		if (strcmp(story_verbs[i].kind, kind) == 0)
-			return &story_verbs[i];
-	return NULL;
+	struct message did = {action_sentence(name, false, subject.en),
+			      action_sentence(name, true, subject.ru), MSG_COUNT};
+
+	if (!did.en)
+		return MESSAGE(DID_OTHER, message_text(name), subject);
+	message_release(&subject);
+	return did;
 }
 
 /* Who led each partition of a topic at `at_ns`; caller frees. */
@@ -172,7 +148,6 @@ static struct message story_command(const struct action_plan *p, struct message 
 static void story_add_action(struct story *s, const struct findings *f,
 			     const struct action_finding *a)
 {
-	const struct story_verb *verb = story_verb_find(a->kind);
 	const struct action_plan *planned = plan_action(&f->run->header.plan, a->phase,
 							a->action);
 	const char *workload = planned ? params_text(&planned->params, "workload", NULL)
@@ -192,13 +167,10 @@ static void story_add_action(struct story *s, const struct findings *f,
 		free(why);
 		return;
 	}
-	if (verb)
-		what = message_make(verb->id,
-				    (struct message[]){nodes, {NULL, NULL, MSG_COUNT}});
-	else if (planned && strcmp(a->kind, "command") == 0)
+	if (planned && strcmp(a->kind, "command") == 0)
 		what = story_command(planned, nodes);
 	else
-		what = MESSAGE(DID_OTHER, message_text(a->kind), nodes);
+		what = story_action_sentence(a->kind, nodes);
 	details = action_effect(a->kind) == ACTION_TAKES_DOWN
 			  ? story_duties(f, a)
 			  : (struct message){NULL, NULL, MSG_COUNT};

@@ -93,7 +93,7 @@ static void set_nested(struct params *p, const char *field, const char *key,
 static void action_read_config(struct build *b, const struct ynode *map,
 			       const struct action_row *row, struct action_plan *a)
 {
-	char *what = xasprintf("action '%s'", row->name);
+	char *what = xasprintf("action '%s'", row->type.name);
 	struct params config = {0};
 
 	read_kafka_config(b, map, what, &config);
@@ -186,7 +186,7 @@ void read_special(struct build *b, const struct keyed_item *it,
 	const struct ynode *at;
 
 	check_selectors(b->diags, row, it->value, NULL, NULL, &b->labels);
-	if (field_find(row->fields, "isr") && map)
+	if (field_find(row->type.fields, "isr") && map)
 		read_condition(b, map, &a->params, &kind, &want);
 	if ((at = ynode_get(map, "config")))
 		action_read_config(b, at, row, a);
@@ -194,12 +194,12 @@ void read_special(struct build *b, const struct keyed_item *it,
 		action_read_until(b, at, a);
 	if ((at = ynode_get(map, "at_once")))
 		check_at_once(b, at, params_text(&a->params, "at_once", "minority"));
-	if (field_find(row->fields, "every") && map)
+	if (field_find(row->type.fields, "every") && map)
 		check_jitter(b, map, a);
-	if (row == &burst_row && (at = action_field_value(it, row, "workload")))
+	if (row == action_find("burst") && (at = action_field_value(it, row, "workload")))
 		action_check_workload(b, at, params_text(&a->params, "workload", ""));
 	if (row->fits && diags_count_errors(b->diags) == before &&
 	    row->fits(b->plan, a, &why) < 0)
-		diags_report(b->diags, why.code, it->key, "action '%s': %s", row->name,
-			     why.msg);
+		diags_report(b->diags, why.code, it->key, "action '%s': %s",
+			     row->type.name, why.msg);
 }

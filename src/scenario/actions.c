@@ -17,16 +17,16 @@ static const struct action_row *action_find_by_key(struct build *b,
 						   const struct ynode *key)
 {
 	const struct action_row *row = action_find(key->text);
-	const char *names[ACTION_COUNT];
+	const char *names[ACTIONS_MAX];
 	struct strbuf hint = STRBUF_INIT;
 
 	if (row)
 		return row;
-	for (size_t i = 0; i < ACTION_COUNT; i++)
-		names[i] = action_rows[i]->name;
+	for (size_t i = 0; i < action_count(); i++)
+		names[i] = action_row_at(i)->type.name;
 	diags_report(
 		b->diags, CODE_ACTION_UNKNOWN, key, "unknown action '%.60s'%s", key->text,
-		did_you_mean(key->text, names, ACTION_COUNT, sizeof(names[0]), &hint));
+		did_you_mean(key->text, names, action_count(), sizeof(names[0]), &hint));
 	strbuf_release(&hint);
 	return NULL;
 }
@@ -40,10 +40,10 @@ static bool action_read_shorthand(struct build *b, const struct keyed_item *it,
 				  const struct action_row *row, struct params *p)
 {
 	if (row->shorthand)
-		return read_shorthand(b, it->value, row->fields, action_ranges(row),
+		return read_shorthand(b, it->value, row->type.fields, action_ranges(row),
 				      row->shorthand, p);
 	diags_report(b->diags, CODE_WRONG_SHAPE, it->value,
-		     "action '%s' takes nothing here but a mapping", row->name);
+		     "action '%s' takes nothing here but a mapping", row->type.name);
 	return false;
 }
 
@@ -51,7 +51,7 @@ static bool check_required(struct build *b, const struct ynode *at,
 			   const struct action_row *row, const struct params *p,
 			   const char *what)
 {
-	for (const struct field *f = row->fields; f->name; f++) {
+	for (const struct field *f = row->type.fields; f->name; f++) {
 		if (!(f->flags & FIELD_REQUIRED) || params_get(p, f->name))
 			continue;
 		diags_report(b->diags, CODE_KEY_MISSING, at, "%s needs '%s': %s", what,
@@ -64,14 +64,14 @@ static bool check_required(struct build *b, const struct ynode *at,
 static bool action_read_params(struct build *b, const struct keyed_item *it,
 			       const struct action_row *row, struct params *p)
 {
-	char *what = xasprintf("action '%s'", row->name);
+	char *what = xasprintf("action '%s'", row->type.name);
 	bool ok;
 
 	if (ynode_is_null(it->value)) {
-		read_fields(b, NULL, row->fields, NULL, what, p);
+		read_fields(b, NULL, row->type.fields, NULL, what, p);
 		ok = check_required(b, it->key, row, p, what);
 	} else if (ynode_is_map(it->value)) {
-		ok = read_fields(b, it->value, row->fields, action_ranges(row), what,
+		ok = read_fields(b, it->value, row->type.fields, action_ranges(row), what,
 				 p) &&
 		     (!row->one_of ||
 		      read_one_of(b, it->value, it->value, row->one_of, what));
@@ -124,13 +124,13 @@ static void refuse_inside(struct build *b, const struct keyed_item *it, const ch
 	if (at)
 		diags_report(b->diags, CODE_NESTING, at,
 			     "'%s' has no meaning inside '%s', whose actions take turns",
-			     key, place->inside->name);
+			     key, place->inside->type.name);
 }
 
 /* Does it draw from its actions by their weights? */
 static bool is_storm(const struct action_row *row)
 {
-	return row && row->inner && strcmp(row->inner, "of") == 0;
+	return row && row->type.inner && strcmp(row->type.inner, "of") == 0;
 }
 
 static bool may_be_here(struct build *b, const struct ynode *key,
@@ -142,14 +142,14 @@ static bool may_be_here(struct build *b, const struct ynode *key,
 		diags_report(b->diags, CODE_NESTING, key,
 			     "'%s' cannot be part of '%s': it takes whole hosts, however "
 			     "few nodes 'at_once' allows",
-			     row->name, inside->name);
+			     row->type.name, inside->type.name);
 		return false;
 	}
-	if (!inside || !(row->inner || (is_storm(inside) && row->is_chain)))
+	if (!inside || !(row->type.inner || (is_storm(inside) && row->type.is_chain)))
 		return true;
 	diags_report(b->diags, CODE_NESTING, key,
 		     "'%s' cannot be part of '%s': it is made of actions itself",
-		     row->name, inside->name);
+		     row->type.name, inside->type.name);
 	return false;
 }
 
@@ -164,7 +164,8 @@ static void read_inner(
 	struct action_plan *a)
 {
 	struct action_location place = {.phase = outer->phase, .inside = row};
-	const struct ynode *list = row->inner ? ynode_get(it->value, row->inner) : NULL;
+	const struct ynode *list = row->type.inner ? ynode_get(it->value, row->type.inner)
+						   : NULL;
 
 	if (!list || !ynode_is_list(list) ||
 	    !read_count(b, list, MAX_ITEMS, "actions in a list"))
@@ -173,7 +174,7 @@ static void read_inner(
 		read_action(b, e->value, &place, GROW(a->inner, a->n_inner));
 	if (list->len == 0)
 		diags_report(b->diags, CODE_EMPTY, list,
-			     "'%s' is empty: nothing would happen", row->inner);
+			     "'%s' is empty: nothing would happen", row->type.inner);
 }
 
 static void read_place(struct build *b, const struct keyed_item *it,
@@ -198,7 +199,7 @@ static void read_known(
 {
 	bool ok;
 
-	a->kind = xstrdup(row->name);
+	a->kind = xstrdup(row->type.name);
 	ok = action_read_params(b, it, row, &a->params);
 	read_inner(b, it, row, place, a);
 	if (!ok)
@@ -219,7 +220,7 @@ static bool refuse_beside(struct build *b, const struct ynode *n)
 		return false;
 	flow_text(e->value, &rest);
 	for (size_t i = 1; i < n->len; i++) {
-		if (!field_find(row->fields, n->items[i].key->text)) {
+		if (!field_find(row->type.fields, n->items[i].key->text)) {
 			strbuf_release(&rest);
 			return false;
 		}
@@ -228,8 +229,8 @@ static bool refuse_beside(struct build *b, const struct ynode *n)
 	}
 	diags_report(b->diags, CODE_WRONG_SHAPE, n->items[1].key,
 		     "'%s' belongs into the braces of '%s': write '%s: {%s: %s}'",
-		     n->items[1].key->text, row->name, row->name, row->shorthand,
-		     strbuf_text(&rest));
+		     n->items[1].key->text, row->type.name, row->type.name,
+		     row->shorthand, strbuf_text(&rest));
 	strbuf_release(&rest);
 	return true;
 }

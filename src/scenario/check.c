@@ -42,8 +42,9 @@ static void scenario_check_actions(
 		if (!row)
 			continue;
 		check_selectors(d, row, e->value, t, &s->plan, NULL);
-		if (row->inner)
-			scenario_check_actions(s, ynode_get(e->value, row->inner), t, d);
+		if (row->type.inner)
+			scenario_check_actions(s, ynode_get(e->value, row->type.inner), t,
+					       d);
 	}
 }
 
@@ -57,8 +58,9 @@ static void check_action_images(const struct ynode *list, scenario_image_fn *fn,
 
 		if (row && ynode_get(e->value, "image"))
 			fn(arg, ynode_get(e->value, "image"), d);
-		if (row && row->inner)
-			check_action_images(ynode_get(e->value, row->inner), fn, arg, d);
+		if (row && row->type.inner)
+			check_action_images(ynode_get(e->value, row->type.inner), fn, arg,
+					    d);
 	}
 }
 

@@ -65,14 +65,15 @@ static void roles_check_actions(
 		const struct yentry *e = action_entry(item->value);
 		const struct action_row *row = e ? action_find(e->key->text) : NULL;
 
-		for (const struct field *f = row ? row->fields : NULL; f && f->name; f++)
+		for (const struct field *f = row ? row->type.fields : NULL; f && f->name;
+		     f++)
 			if (f->type == FIELD_SELECTOR && ynode_is_map(e->value))
 				roles_check_value(f, ynode_get(e->value, f->name), d);
 			else if (f->type == FIELD_SELECTOR && row->shorthand &&
 				 strcmp(row->shorthand, f->name) == 0)
 				roles_check_value(f, e->value, d);
-		if (row && row->inner)
-			roles_check_actions(ynode_get(e->value, row->inner), d);
+		if (row && row->type.inner)
+			roles_check_actions(ynode_get(e->value, row->type.inner), d);
 	}
 }
 

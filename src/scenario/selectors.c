@@ -72,10 +72,10 @@ static char *aux_service_list_actions(void)
 {
 	struct strbuf names = STRBUF_INIT;
 
-	for (size_t i = 0; i < ACTION_COUNT; i++)
-		if (action_rows[i]->any_container)
+	for (size_t i = 0; i < action_count(); i++)
+		if (action_row_at(i)->any_container)
 			strbuf_addf(&names, "%s%s", names.len ? ", " : "",
-				    action_rows[i]->name);
+				    action_row_at(i)->type.name);
 	return strbuf_detach(&names);
 }
 
@@ -97,7 +97,7 @@ static bool check_aux_services(struct diags *d, const struct ynode *n,
 		why = xasprintf(
 			"'%s' is for Kafka nodes, and '%.60s' is a companion; what "
 			"can be done to those is %s",
-			row->name, aux_service->name, can);
+			row->type.name, aux_service->name, can);
 		ok = selector_report_error(
 			d, n, (struct selector_place){term->offset, term->length},
 			CODE_NODE_UNKNOWN, why);
@@ -119,7 +119,7 @@ static bool check_suits(struct diags *d, const struct ynode *n, const struct sel
 	selector_may_select(s, t, &may);
 	ok = row->suits(row, t, &may, &why) == 0;
 	if (!ok)
-		diags_report(d, why.code, n, "action '%s': %s", row->name, why.msg);
+		diags_report(d, why.code, n, "action '%s': %s", row->type.name, why.msg);
 	ids_release(&may);
 	return ok;
 }
@@ -185,7 +185,7 @@ void check_selectors(struct diags *d, const struct action_row *row,
 {
 	const struct against a = {row, t, plan, labels};
 
-	for (const struct field *f = row->fields; f->name; f++) {
+	for (const struct field *f = row->type.fields; f->name; f++) {
 		bool is_short = row->shorthand && strcmp(row->shorthand, f->name) == 0;
 
 		if (f->type != FIELD_SELECTOR)

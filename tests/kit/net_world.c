@@ -43,7 +43,7 @@ static void take_params(struct action_plan *a, const char *text)
 		int64_t num = 0;
 
 		*value++ = '\0';
-		(void)field_parse(field_find(action_find(a->kind)->fields,
+		(void)field_parse(field_find(action_find(a->kind)->type.fields,
 					     strcmp(w, "target") == 0 ? "node" : w),
 				  value, &num); /* a text has no number */
 		params_set(&a->params, w, value, num);

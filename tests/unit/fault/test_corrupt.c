@@ -159,9 +159,9 @@ START_TEST(a_node_that_is_not_named_need_not_be_possible)
 
 	fake_cluster_disk(fake, 2, &(struct node_disk){.dir = (char[]){"/data"}});
 	params_set(&a.params, "target", "kafka1, node 3", 0);
-	ck_assert_int_eq(fill_disk_row.possible(&ctx, &a, &why), 0);
+	ck_assert_int_eq(action_find("fill-disk")->possible(&ctx, &a, &why), 0);
 	params_set(&a.params, "target", "kafka1, node 2", 0);
-	ck_assert_int_lt(fill_disk_row.possible(&ctx, &a, &why), 0);
+	ck_assert_int_lt(action_find("fill-disk")->possible(&ctx, &a, &why), 0);
 	params_release(&a.params);
 	free(a.kind);
 }
@@ -177,7 +177,8 @@ START_TEST(a_volume_that_the_engine_named_belongs_to_its_container)
 	fake_cluster_disk(
 		fake, 2, &(struct node_disk){.dir = (char[]){"/data"}, .volume = volume});
 	params_set(&a.params, "target", "all", 0);
-	ck_assert_msg(wipe_disk_row.possible(&ctx, &a, &why) == 0, "%s", why.msg);
+	ck_assert_msg(action_find("wipe-disk")->possible(&ctx, &a, &why) == 0, "%s",
+		      why.msg);
 	params_release(&a.params);
 	free(a.kind);
 }

@@ -2,7 +2,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "fault/action.h"
-#include "model/action_effect.h"
+#include "model/action.h"
 #include "reference_kit.h"
 #include "selector/selector.h"
 #include "unit.h"
@@ -16,9 +16,10 @@ START_TEST(the_page_of_faults_has_every_action)
 	struct err e = {0};
 
 	ck_assert_int_eq(file_read("docs/faults.md", FILE_MAX, &page, &e), 0);
-	for (size_t i = 0; i < ACTION_COUNT; i++) {
-		const struct action_row *row = action_rows[i];
-		char *link = xasprintf("[`%s`](reference.md#%s)", row->name, row->name);
+	for (size_t i = 0; i < action_count(); i++) {
+		const struct action_row *row = action_row_at(i);
+		char *link = xasprintf("[`%s`](reference.md#%s)", row->type.name,
+				       row->type.name);
 
 		ck_assert_msg(strstr(strbuf_text(&page), link) != NULL,
 			      "not in docs/faults.md: %s", link);
@@ -30,28 +31,26 @@ END_TEST
 
 START_TEST(each_action_tells_how_its_effect_is_proven)
 {
-	for (size_t i = 0; i < ACTION_COUNT; i++)
-		ck_assert_msg(action_rows[i]->proven && action_rows[i]->help,
-			      "'%s' tells nothing", action_rows[i]->name);
+	for (size_t i = 0; i < action_count(); i++)
+		ck_assert_msg(action_row_at(i)->proven && action_row_at(i)->help,
+			      "'%s' tells nothing", action_row_at(i)->type.name);
 }
 END_TEST
 
 /* Else the analysis would look for other reasons of what they cause. */
 START_TEST(the_analysis_knows_what_takes_nodes_down)
 {
-	for (size_t i = 0; i < ACTION_COUNT; i++) {
-		const struct action_row *row = action_rows[i];
+	for (size_t i = 0; i < action_count(); i++) {
+		const struct action_row *row = action_row_at(i);
 		bool takes_down = row->undo == UNDO_START || row->undo == UNDO_UNPAUSE ||
 				  row->undo == UNDO_RECONNECT;
 
 		if (takes_down)
-			ck_assert_msg(action_effect(row->name) == ACTION_TAKES_DOWN,
-				      "'%s' is missing in model/action_effect.c",
-				      row->name);
+			ck_assert_msg(action_effect(row->type.name) == ACTION_TAKES_DOWN,
+				      "'%s' has the wrong effect", row->type.name);
 		if (row->goal == PROCESS_RUNNING)
-			ck_assert_msg(action_effect(row->name) == ACTION_BRINGS_BACK,
-				      "'%s' is missing in model/action_effect.c",
-				      row->name);
+			ck_assert_msg(action_effect(row->type.name) == ACTION_BRINGS_BACK,
+				      "'%s' has the wrong effect", row->type.name);
 	}
 }
 END_TEST

@@ -29,16 +29,16 @@ static void check_clean(const char *after, int i)
 
 START_TEST(every_action_is_tortured)
 {
-	for (size_t a = 0; a < ACTION_COUNT; a++) {
-		const struct action_row *row = action_rows[a];
+	for (size_t a = 0; a < action_count(); a++) {
+		const struct action_row *row = action_row_at(a);
 		bool is_there = false;
 
 		for (size_t i = 0; i < t.plan.n_phases; i++)
 			for (size_t k = 0; k < t.plan.phases[i].n_actions; k++)
 				is_there |= strcmp(t.plan.phases[i].actions[k].kind,
-						   row->name) == 0;
+						   row->type.name) == 0;
 		ck_assert_msg(is_there, "tests/torture/everything.yaml has no '%s'",
-			      row->name);
+			      row->type.name);
 	}
 }
 END_TEST

@@ -85,9 +85,9 @@ START_TEST(every_row_of_the_tables_is_a_term)
 {
 	size_t n;
 
-	for (size_t i = 0; i < ACTION_COUNT; i++)
-		ck_assert_ptr_eq(term(TERM_ACTION, action_rows[i]->name)->fields,
-				 action_rows[i]->fields);
+	for (size_t i = 0; i < action_count(); i++)
+		ck_assert_ptr_eq(term(TERM_ACTION, action_row_at(i)->type.name)->fields,
+				 action_row_at(i)->type.fields);
 	for (const struct expect_row *r = expect_rows; r->name; r++)
 		ck_assert_ptr_eq(term(TERM_EXPECTATION, r->name)->fields, r->fields);
 	for (enum operation p = 0; p < OPERATION_COUNT; p++)

@@ -1,0 +1,71 @@
+/*
+ * action.h - the description of each action: its keys with their defaults, its effect and its
+ * sentence. Scenarios, runs, the analysis, predictions and reports all take them from here.
+ *
+ * A description stands in the file of its action in fault/, which registers it before main().
+ * Threads: const from then on. Fails: never.
+ */
+#ifndef MODEL_ACTION_H
+#define MODEL_ACTION_H
+
+#include "base/field.h"
+#include "model/plan.h"
+
+/* What an action does to the nodes that it is applied to. */
+enum action_effect {
+	ACTION_LEAVES_UP,   /* the node stays up, perhaps slower */
+	ACTION_TAKES_DOWN,  /* stopped, paused, or cut off from the other nodes */
+	ACTION_BRINGS_BACK, /* ends what another action did */
+};
+
+struct action_type {
+	const char *name;
+	/* Help and manual list the actions by this number. */
+	int order;
+	/* Its keys. This is the only place of their defaults. */
+	const struct field *fields;
+	enum action_effect effect;
+	/* What was done, for reports. "{0}" stands for the nodes, the workload or the text. */
+	struct {
+		const char *en, *ru;
+	} sentence;
+	/* It is reverted at the end of its duration `for`. */
+	bool lasts;
+	/* It is made of other actions, which are recorded, too. Not allowed in a storm. */
+	bool is_chain;
+	/* The key with a list of actions: "do", or "of" (with weights). NULL: none. Such an
+	 * action cannot be part of another one. */
+	const char *inner;
+};
+
+enum { ACTIONS_MAX = 128 };
+
+void action_type_register(const struct action_type *type); /* see ACTION_REGISTER */
+size_t action_count(void);
+const struct action_type *action_type_at(size_t i);
+/* NULL: none, as for a run that a later version recorded. Takes NULL. */
+const struct action_type *action_type_find(const char *name);
+
+/* An unknown action leaves its nodes up. */
+enum action_effect action_effect(const char *name);
+/* "kafka1 killed". Caller frees. NULL: an unknown action. */
+char *action_sentence(const char *name, bool in_russian, const char *subject);
+
+/* ---- values of keys: as in the scenario, else the default ---- */
+
+/* `config: {a.b: 1}` gives the parameter "config:a.b". */
+#define ACTION_CONFIG_PREFIX "config:"
+
+/* NULL: the key has neither a value nor a default. */
+const char *action_text(const struct action_plan *a, const char *key);
+/* 0: the key has neither. */
+int64_t action_num(const struct action_plan *a, const char *key);
+/* For a key without a default, if 0 is one of its values. */
+int64_t action_num_or(const struct action_plan *a, const char *key, int64_t absent);
+bool action_text_is(const struct action_plan *a, const char *key, const char *text);
+/* Has the key a value other than its default? */
+bool action_sets(const struct action_plan *a, const char *key);
+/* The name of the Kafka setting, if this parameter is one of `config`; else NULL. */
+const char *action_config_key(const struct param *p);
+
+#endif
