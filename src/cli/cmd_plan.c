@@ -3,6 +3,7 @@
 #include "cli/command.h"
 #include "cli/open.h"
 #include "load/load.h"
+#include "nodes/load.h"
 #include "predict/forecast.h"
 #include "predict/input/compose_settings.h"
 #include "record/reader.h"

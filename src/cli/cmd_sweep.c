@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "cli/command.h"
 #include "cli/sweep_runs.h"
-#include "compose/compose.h"
+#include "nodes/load.h"
 #include "predict/input/compose_settings.h"
 #include "report/forecast/sweep_json.h"
 #include "report/forecast/sweep_page.h"

@@ -7,7 +7,7 @@
 #include "cli/node_access.h"
 #include "cli/nodes.h"
 #include "cli/project.h"
-#include "compose/settings_file.h"
+#include "nodes/settings_file.h"
 #include "predict/input/live_state.h"
 #include "predict/tool_output.h"
 #include "predict/what_if.h"

@@ -6,9 +6,10 @@
 #include "base/rng.h"
 #include "cli/hosts.h"
 #include "cli/nodes.h"
-#include "compose/compose.h"
-#include "compose/translate.h"
+#include "compose/variable_names.h"
 #include "load/load.h"
+#include "nodes/load.h"
+#include "nodes/translate.h"
 #include "scenario/scenario.h"
 
 #include <inttypes.h>

@@ -4,6 +4,7 @@
 #include "cluster/labels.h"
 #include "cluster/log_dirs.h"
 #include "cluster/project.h"
+#include "compose/variable_names.h"
 
 /* ---- calls for a node ---- */
 

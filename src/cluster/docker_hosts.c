@@ -7,7 +7,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cluster/docker_up.h"
-#include "compose/kafka_node.h"
+#include "nodes/kafka_node.h"
+#include "nodes/settings.h"
 
 /* Voters may be named by all of these. */
 static void service_names(const struct service *s, struct text_list *out)

@@ -6,9 +6,9 @@
 #include "base/mem.h"
 #include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
-#include "compose/settings.h"
-#include "compose/translate.h"
 #include "docker/directories.h"
+#include "nodes/settings.h"
+#include "nodes/translate.h"
 
 /* A service with another environment; everything else is borrowed. */
 struct changed_service {

@@ -1,9 +1,10 @@
 #include "cluster/log_dirs.h"
 
 #include "base/mem.h"
-#include "compose/settings.h"
+#include "cluster/container_service.h"
 #include "docker/directories.h"
 #include "kafka/client/call.h"
+#include "nodes/settings.h"
 
 enum { ASK_MS = 3000 };
 

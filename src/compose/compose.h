@@ -1,6 +1,6 @@
 /*
- * compose.h - an ordinary Compose file, read for one cluster: what to start, and which of it is
- * Kafka.
+ * compose.h - an ordinary Compose file, read for one cluster: what to start. nodes/load.h reads
+ * one and finds which of it is Kafka.
  *
  * Variables come from the caller, then the environment, then .env beside the file. One that is set in neither
  * and stands for the host port of a published port gets a free port, so that two clusters from one
@@ -9,8 +9,7 @@
  * Ports are bound to 127.0.0.1 only. What this program does not support is an error where leaving
  * it out would change the cluster, else a note.
  *
- * Owner: the caller; compose_free(). Threads: one, then const. Fails: NULL, with errors in the
- * diags; notes and warnings may be there in either case.
+ * Owner: the caller; compose_free(). Threads: one, then const.
  */
 #ifndef COMPOSE_COMPOSE_H
 #define COMPOSE_COMPOSE_H
@@ -33,33 +32,14 @@ struct compose_opts {
 	bool ports_on_other_machine; /* ports are of another machine: it is unknown whether a default is free there */
 };
 
-struct compose *compose_load(const char *path, const struct compose_opts *opts,
-			     struct diags *d);
-/* The same from a text that is called `path` (NULL text: read the file). */
-struct compose *compose_parse(const char *path, const char *text, size_t len,
-			      const struct compose_opts *opts, struct diags *d);
 void compose_free(struct compose *c); /* NULL is fine */
 
 /* The file, then those it takes in: override, included, extended; each once. */
 void compose_paths(const struct compose *c, struct text_list *out);
 
-/* The file with "***" for all that is not known to be harmless. Caller frees; NULL: it cannot be read. */
-char *compose_public_text(const char *path, struct err *e);
-
 const char *compose_project(const struct compose *c);
 
 /* The nodes, with the ports as chosen. */
 const struct topology *compose_topology(const struct compose *c);
-
-/* ---- variables ---- */
-
-/* Their names, each once. */
-void variables_read_by(const struct compose *c, struct text_list *out);
-
-/* Adds "variable NAME" for each that is set, in any place, with "***" unless its value is harmless. */
-void variables_describe(const struct compose *c, struct params *out);
-
-/* A warning for each of `map` (a scenario's `variables`) that the file never reads. */
-void variables_check(const struct compose *c, const struct ynode *map, struct diags *d);
 
 #endif

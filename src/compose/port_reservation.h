@@ -1,5 +1,5 @@
 /*
- * port_reservation.h - free ports of this machine, chosen for one cluster; for compose/ and cluster/.
+ * port_reservation.h - free ports of this machine, chosen for one cluster.
  *
  * A claim is two things: a socket bound to the port, so that no other program takes it before the container
  * does, and a name that only one process can have, so that no other kchaos takes it
@@ -13,7 +13,7 @@
 #ifndef COMPOSE_PORT_RESERVATION_H
 #define COMPOSE_PORT_RESERVATION_H
 
-#include "compose/service.h"
+#include "base/base.h"
 
 struct port_reservations;
 
@@ -39,17 +39,5 @@ bool port_reservations_has(const struct port_reservations *c, uint16_t port);
 
 /* Takes a port whose number is given; false: it is in use (or reserved). */
 bool port_reservations_take(struct port_reservations *c, const char *ip, uint16_t port);
-
-/* ---- variables that stand for host ports ---- */
-
-void port_variables_choose(struct compose *c, const struct ynode *root, struct diags *d);
-
-/* The host part of a short port, "${A:-1}" of "127.0.0.1:${A:-1}:9092", its colons inside braces
- * not taken for the port's own. Returns NULL when there is none; *out_len its length. */
-const char *port_host_part(const char *text, size_t *out_len);
-
-/* Exactly one variable and nothing else: its name (caller frees) and default (0: none, or no
- * port). NULL: something else. */
-char *port_variable(const char *text, size_t len, uint16_t *out_default);
 
 #endif

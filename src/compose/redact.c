@@ -10,7 +10,6 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "base/word_list.h"
-#include "compose/compose.h"
 #include "yaml/secret_scan.h"
 
 enum part {

@@ -1,5 +1,5 @@
 /*
- * service.h - the contents of a Compose file as structs; for compose/ and cluster/.
+ * service.h - the contents of a Compose file as structs; for compose/, nodes/ and cluster/.
  *
  * A service is read straight into a container_spec; what only makes sense within a project (its
  * networks, names and labels) is kept beside it and filled in when the container is made.
@@ -160,6 +160,8 @@ struct compose_reader {
 	struct compose *compose;
 	struct diags *diags;
 	const char *image; /* of Kafka nodes, instead of their own; or NULL */
+	/* What is not supported is an error in a node; any other service is left out for it. */
+	bool (*is_node)(const struct service *s);
 };
 
 const char *service_env(const struct service *s, const char *key,
@@ -168,26 +170,29 @@ struct service *compose_service(const struct compose *c, const char *name); /* o
 struct resource *compose_network(const struct compose *c, const char *key); /* or NULL */
 struct resource *compose_volume(const struct compose *c, const char *key);  /* or NULL */
 
-/* cluster/attach.c: a container as a service of a Compose file would be, without places: environment, ports,
- * mounts, command, and the files with its settings, read from the container. */
-int service_from_container(struct engine *en, struct service *s, const char *name,
-			   const struct container_state *state, struct err *e);
 /* Is it in the network of its machine itself (`network_mode: host`)? */
 bool service_is_on_host(const struct service *s);
-/* A node there is reached at the ports it listens on, and called localhost. */
-void service_join_host(struct service *s);
 
+/* Can other containers reach the service by this name or address? */
+bool service_has_name(const struct service *s, const char *host);
+
+/* Has it a `command` or an `entrypoint`? */
+bool service_has_command(const struct service *s);
+
+/* Waits for the start of another service, as `depends_on` does. */
+void service_add_dependency(struct service *s, const char *name, const struct ynode *at);
+
+struct service_network *service_add_network(struct service *s, const char *key,
+					    const struct ynode *at);
 void service_leave_networks(struct service *s);
 void service_release(struct service *s);
-
-/* The project's name: as wanted, else of the environment, of `at` (the file's `name`, or NULL) or of
- * the folder. */
-void compose_name_project(struct compose *c, const struct ynode *at, const char *wanted,
-			  struct diags *d);
 
 /* A variable as Compose sees it: the environment, then .env; COMPOSE_PROJECT_NAME is the project's
  * name, wherever that is from. NULL: unset. */
 const char *compose_variable(const struct compose *c, const char *name);
+
+/* A path of this machine as the file means it: from the file's folder, or from ~. Caller frees. */
+char *compose_absolute_path(const struct compose *c, const char *path);
 
 /* {"type": "tmpfs", ...}: mounted while a container uses it, and empty after the last one. */
 bool volume_is_tmpfs(const char *driver /* or NULL: "local" */,
@@ -195,10 +200,5 @@ bool volume_is_tmpfs(const char *driver /* or NULL: "local" */,
 
 /* The limit that such options set, in bytes; 0: none, or one that depends on the host. */
 int64_t volume_size(const struct pair_list *options);
-
-/* The variable of the service for a setting such as "advertised.listeners"; NULL: by none. */
-struct env_var *service_setting(struct service *s, const char *setting);
-
-void compose_place(struct compose *c, const struct hosts *hosts, struct diags *d);
 
 #endif

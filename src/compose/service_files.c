@@ -19,6 +19,16 @@ static size_t length_without_slash(const char *path)
 	return n;
 }
 
+const char *path_below(const char *path, const char *folder)
+{
+	size_t n = strlen(folder);
+
+	while (n > 0 && folder[n - 1] == '/')
+		n--;
+	return strncmp(path, folder, n) == 0 && (path[n] == '/' || !path[n]) ? path + n
+									     : NULL;
+}
+
 const struct mount_map *mounts_find(const struct mount_map *mounts, size_t len,
 				    const char *path)
 {

@@ -1,5 +1,5 @@
 /*
- * service_files.h - files as a service's container sees them; for compose/ and cluster/.
+ * service_files.h - files as a service's container sees them.
  *
  * Paths are those in the container. A Compose file's service has what it mounts from this machine; a
  * container that is there has what was read out of it (struct service, `files`).
@@ -12,6 +12,9 @@
 
 /* Far beyond any server.properties or start script. */
 enum { SERVICE_FILE_MAX = 256 * 1024 };
+
+/* What follows the folder in the path: "" or "/data". NULL: the path is not in it. */
+const char *path_below(const char *path, const char *folder);
 
 /* The innermost mount that holds a path in the container, or NULL: it is the image's. */
 const struct mount_map *mounts_find(const struct mount_map *mounts, size_t len,

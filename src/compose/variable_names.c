@@ -1,5 +1,5 @@
-/* variable_names.c - lists the variables that a Compose file uses. yaml/interpolate.c replaces
- * them by their values. */
+#include "compose/variable_names.h"
+
 #include <ctype.h>
 
 #include "base/file.h"

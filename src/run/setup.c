@@ -6,7 +6,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "compose/compose.h"
+#include "compose/redact.h"
 #include "fault/heal.h"
 #include "model/coordinator.h"
 #include "run/services.h"

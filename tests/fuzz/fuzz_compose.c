@@ -3,7 +3,8 @@
 
 #include "base/file.h"
 #include "base/secret.h"
-#include "compose/compose.h"
+#include "compose/redact.h"
+#include "nodes/load.h"
 #include "yaml/tree.h"
 
 /* What was accepted has a name and nodes that can be told apart. */

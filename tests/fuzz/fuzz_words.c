@@ -11,16 +11,17 @@
 #include "base/properties.h"
 #include "base/str.h"
 #include "cluster/docker_cluster.h"
-#include "compose/compose_read.h"
 #include "compose/dotenv.h"
-#include "compose/listeners.h"
-#include "compose/port_reservation.h"
+#include "compose/port_variables.h"
 #include "compose/service.h"
-#include "compose/settings.h"
+#include "compose/values.h"
+#include "compose/words.h"
 #include "docker/json.h"
 #include "load/value.h"
 #include "model/client_config.h"
 #include "model/ledger.h"
+#include "nodes/listeners.h"
+#include "nodes/settings.h"
 
 typedef void words_fn(const char *text, size_t n);
 typedef bool number_fn(const char *text, int64_t *out);

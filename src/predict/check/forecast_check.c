@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/header.h"
+#include "nodes/load.h"
 
 #include <math.h>
 #include <string.h>

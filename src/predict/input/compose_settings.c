@@ -2,7 +2,7 @@
 
 #include "base/mem.h"
 #include "compose/service.h"
-#include "compose/settings.h"
+#include "nodes/settings.h"
 
 #include <string.h>
 

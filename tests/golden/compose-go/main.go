@@ -1,5 +1,5 @@
 // What compose-go, the reader inside docker compose, makes of Compose files: one line of JSON for each
-// line of the files of cases named as arguments. tests/unit/compose/test_compose_go.c says what a case looks
+// line of the files of cases named as arguments. tests/unit/compose/test_read_compose_go.c says what a case looks
 // like, and prints what kchaos reads in the same form.
 package main
 

@@ -3,7 +3,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "compose/compose.h"
+#include "nodes/load.h"
 #include "predict/failover_settings.h"
 #include "scenario/scenario.h"
 #include "scratch.h"

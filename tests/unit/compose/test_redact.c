@@ -1,8 +1,9 @@
 /* The copy of a Compose file that a run keeps. */
 #include "base/file.h"
 #include "base/mem.h"
-#include "compose/compose.h"
-#include "compose/settings.h"
+#include "compose/redact.h"
+#include "nodes/load.h"
+#include "nodes/settings.h"
 #include "scratch.h"
 #include "unit.h"
 

@@ -1,6 +1,6 @@
 /* Each rule at work in a small scenario: its outage, its time, its reason. */
 #include "base/mem.h"
-#include "compose/compose.h"
+#include "nodes/load.h"
 #include "predict/forecast.h"
 #include "scenario/scenario.h"
 #include "unit.h"

@@ -1,7 +1,8 @@
 /* Scenarios on another Compose file than their own, and how such a file is found. */
 #include "base/file.h"
 #include "base/mem.h"
-#include "compose/compose.h"
+#include "compose/variable_names.h"
+#include "nodes/load.h"
 #include "scenario/scenario.h"
 #include "scratch.h"
 #include "unit.h"
