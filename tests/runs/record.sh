@@ -4,7 +4,9 @@
 #
 #	record.sh [NAME...]
 #
-# RUNS=DIR: the run directories DIR/NAME are packed instead of new runs.
+# NAME.counts has what the recording version found; tests/golden/kept_counts.sh holds later ones to it.
+# RUNS=DIR: the run directories DIR/NAME are packed instead of new runs. java-and-http and transactions-kill, which
+# commit bf9833d6 recorded, were added in this way; their scenarios are only in the archives.
 # A run whose verdict is not "pass" is tried once more and then kept as it is: a failure is a report, too.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
@@ -40,6 +42,7 @@ pack() { # DIR NAME
 	tar --sort=name --owner=0 --group=0 --numeric-owner --mtime=@0 --mode=go-w \
 		--exclude=results.json --exclude='report.*' --exclude=junit.xml --exclude=charts --exclude=kchaos.log \
 		-C "$1" -cJf "tests/runs/$2.tar.xz" "$2"
+	tests/runs/counts.py "$1/$2/results.json" >"tests/runs/$2.counts"
 }
 
 export XZ_OPT=-9e
