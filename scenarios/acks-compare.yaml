@@ -1,7 +1,8 @@
 name: acks-compare
 about: >-
-  Three producers that differ in acks only, side by side, with three, two and one broker alive. The
-  controller is a node of its own and stays up. What goes on, for whom, and what is lost of it?
+  Three producers with acks 0, 1 and all write side by side to three, two and one broker. The
+  controller is a separate node and stays up. With one broker left, acks=all fails because
+  min.insync.replicas is 2.
 question: >-
   With acks 0, 1 and all side by side: what goes on with 3, 2 and 1 brokers alive, and what is lost?
 

@@ -1,8 +1,7 @@
 name: acks1-loss
 about: >-
-  Both followers of a partition hang while its leader goes on acknowledging to whoever asks for acks 1.
-  Then the leader dies. What it alone had is lost, acknowledged or not: here that is expected, and
-  counted. Who asked for acks all loses nothing.
+  Both followers of a partition are paused, then its leader is killed. Records that only the leader
+  had are lost, although it had acknowledged them with acks=1. With acks=all nothing is lost.
 
 cluster:
   compose: ../compose/combined-3.yaml

@@ -1,8 +1,7 @@
 name: chaos-storm
 about: >-
-  Nodes are frozen, stopped, killed and cut off at random, never more than a minority of them at the same time.
-  Whatever the storm does to availability, what was acknowledged by all in-sync replicas is there afterwards.
-  The seed decides who is hit, how and when: --seed N makes another storm, the same N the same one.
+  Random faults, on at most a minority of the nodes at a time. The seed determines them: --seed N
+  repeats the same faults.
 
 seed: 7
 

@@ -1,8 +1,8 @@
 name: consumer-dies
 about: >-
-  Two groups read the same topic, one with the classic group protocol and one with the new one of Kafka 4. A
-  member of each is killed. Its coordinator waits for it until its session has ended, 45 s by default; then
-  the other members get its partitions.
+  Two groups read the same topic, one with the classic group protocol and one with the new one of
+  Kafka 4. A member of each is killed. Its coordinator waits for it until its session has ended, 45
+  s by default; then the other members get its partitions.
 question: >-
   When a consumer is killed, for how long are its partitions unread, and what is read twice?
 

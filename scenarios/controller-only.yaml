@@ -1,8 +1,8 @@
 name: controller-only
 about: >-
-  The only controller of three brokers is stopped. Clients go on as if nothing had happened, but whatever
-  needs a decision waits: describing, creating topics, a broker that wants to leave in order. When that
-  broker is killed at last, nobody takes it out of the ISR or gives its partitions another leader.
+  The only controller of three brokers is stopped. Producers and consumers continue, but cluster
+  descriptions, topic creation and the orderly shutdown of a broker wait for a controller. A broker
+  that fails meanwhile stays in the ISR, and its partitions get no new leader.
 question: >-
   Without any controller, what goes on and what hangs; what does a broker do that is told to stop; what
   when it is killed?

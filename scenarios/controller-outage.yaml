@@ -1,7 +1,7 @@
 name: controller-outage
 about: >-
-  The active controller, a combined node, is killed. The others elect a new one within seconds; who
-  writes with acks all waits until the new controller has given the dead broker up.
+  The active controller, which is also a broker, is killed. The other nodes elect a new one within
+  seconds. Producers with acks=all wait until the new controller fences the dead broker.
 
 cluster:
   compose: ../compose/combined-3.yaml

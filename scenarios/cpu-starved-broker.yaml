@@ -1,7 +1,7 @@
 name: cpu-starved-broker
 about: >-
-  One broker is left with a tenth of a CPU, as by a noisy neighbour. It neither dies nor leaves, it
-  is slow, and everybody whose records must be on it waits. With its CPUs back it is as before.
+  One broker is limited to a tenth of a CPU for 12 s. It stays in the cluster but responds slowly,
+  so producers that need it as leader or in-sync replica are delayed.
 
 cluster:
   compose: ../compose/combined-3.yaml

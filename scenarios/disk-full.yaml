@@ -1,8 +1,8 @@
 name: disk-full
 about: >-
-  The disk of one of three nodes runs full. Kafka ends when its only log directory fails, and an end
-  without a farewell costs acks all a broker's session; acknowledged records stay. With room on its
-  disk again the node comes back and catches up.
+  The disk of one of three nodes fills up. Kafka exits when its only log directory fails. Producers
+  with acks=all wait until the session of this broker expires. When there is free space again,
+  kchaos starts the node, and it catches up.
 
 cluster:
   compose: ../compose/small-disks-3.yaml

@@ -1,7 +1,8 @@
 name: disk-replaced
 about: >-
-  A node loses its disk and comes back with an empty one, still a voter of the quorum. Everything it
-  had comes back from the others, and nothing that was acknowledged is missing.
+  A node loses its data and restarts with an empty disk, still a voter of the quorum. It copies
+  everything from the other nodes. Then one of the others is stopped, so that clients depend on the
+  new disk.
 
 cluster:
   compose: ../compose/combined-3.yaml

@@ -1,7 +1,7 @@
 name: four-nodes
 about: >-
-  Four nodes, of which one, two and three are taken away in turn. An even quorum ends with the second
-  node, as that of three would; what has its replicas goes on without it, until the third is gone.
+  One, two and three of four nodes are down in turn. With two down there is no quorum, but clients
+  continue; with three down acks=all fails, and partitions whose leader died get no new one.
 question: >-
   With 1, 2 and 3 of 4 nodes down in turn, which way of using the cluster dies when?
 

@@ -1,7 +1,7 @@
 name: group-outage
 about: >-
-  Two members of one group read while the broker that coordinates the group is killed. Who reads goes on
-  reading what it was given; whoever wants to join, commit or look up an offset waits for a new coordinator.
+  The coordinator of a consumer group is killed. Members keep reading their assigned partitions;
+  joins, commits and offset lookups wait for a new coordinator.
 question: >-
   When a group's coordinator dies, does the group rebalance, is anything delivered twice, and for how long
   is nothing read, committed or joined?

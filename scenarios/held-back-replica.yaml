@@ -1,8 +1,8 @@
 name: held-back-replica
 about: >-
-  A replica that was down comes back but is kept from replicating; then the two that are in sync die. It
-  is the only one left and may not lead, for it has not all that was acknowledged. When unclean election
-  is allowed it does lead, and what it never had is lost: counted here.
+  A replica restarts and is cut off from the other brokers, so it cannot replicate. Then both
+  in-sync replicas are killed. The remaining one may not lead until unclean leader election is
+  enabled. Then the records that it never received are lost.
 question: >-
   Can a replica that fell behind become leader when it is the only one left: while unclean election is off,
   and when it is on, and what is lost then?

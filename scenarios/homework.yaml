@@ -1,7 +1,7 @@
 name: homework
 about: >-
-  A course assignment, step by step: a topic of eight partitions, a load test, an event every half second; then
-  the controller is stopped, then the next one, and both come back. Each step is a phase with its own answer.
+  A course assignment in steps: a load test, then the active controller is stopped, then the next
+  one, then both return.
 question: >-
   3: how many nodes may fail for whom? 4: how many records a second, how late, and are they on all brokers?
   5a: do events go on when the controller is stopped, for how long not, and who is the new one? 5b: do writes

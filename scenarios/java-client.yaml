@@ -1,7 +1,7 @@
 name: java-client
 about: >-
-  Kafka's Java client and librdkafka write to the same partitions, and read them, while a broker is killed, and while
-  another one is stopped in order. Both have their default settings.
+  Kafka's Java client and librdkafka write to the same partitions, and read them, while a broker is
+  killed, and while another one is stopped in order. Both have their default settings.
 question: >-
   How long does each client take to write again after the partition has a new leader?
 

@@ -1,8 +1,8 @@
 name: java-consumer-dies
 about: >-
-  Two groups of three members read the same topic, one with Kafka's Java client and one with librdkafka. A member of
-  each is killed, and started again; later one is stopped in order. Both groups have the classic protocol and their
-  default settings.
+  Two groups of three members read the same topic, one with Kafka's Java client and one with
+  librdkafka. A member of each is killed, and started again; later one is stopped in order. Both
+  groups have the classic protocol and their default settings.
 question: >-
   When a Java consumer is killed, for how long are its partitions unread, and is it the same with librdkafka?
 

@@ -1,7 +1,7 @@
 name: leader-kill
 about: >-
-  The leader of one partition is killed. Who writes to that partition waits for a new leader, and no
-  acknowledged record goes with the old one.
+  The leader of one partition is killed. Producers wait for a new leader, and no acknowledged record
+  is lost.
 
 cluster:
   compose: ../compose/combined-3.yaml

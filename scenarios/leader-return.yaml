@@ -1,7 +1,8 @@
 name: leader-return
 about: >-
-  A broker is stopped and comes back. Its partitions are led by others then; where the cluster balances
-  leaders by itself, here every 5 s instead of every 5 minutes, each partition's first replica leads again.
+  A broker is stopped and restarted. The cluster balances leaders itself
+  (auto.leader.rebalance.enable, here every 5 s instead of every 5 minutes), so the broker leads its
+  preferred partitions again.
 question: >-
   Which leaders move back to a broker that was restarted, when, and does that cost the clients anything?
 

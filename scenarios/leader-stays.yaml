@@ -1,7 +1,7 @@
 name: leader-stays
 about: >-
-  The same as leader-return in a cluster that does not balance leaders by itself: a broker that was
-  restarted leads nothing until somebody has the preferred leaders elected.
+  As leader-return, but without automatic balancing: the restarted broker leads nothing until a
+  preferred leader election.
 question: >-
   Does a broker that was restarted lead again where leaders are not balanced, and what brings them back?
 

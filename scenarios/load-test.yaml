@@ -1,8 +1,7 @@
 name: load-test
 about: >-
-  A million records of 1000 bytes as fast as three nodes take them, with the settings people give to
-  kafka-producer-perf-test, and every one of them accounted for: acknowledged, read back, lost, doubled, out of
-  order. Afterwards each of them is on all three brokers.
+  A million records of 1000 bytes, as fast as three nodes accept them. Afterwards every record is on
+  all three brokers.
 
 cluster:
   compose: ../compose/throughput-3.yaml

@@ -1,7 +1,7 @@
 name: majority-outage
 about: >-
-  Two of three nodes are killed at once. Without a quorum nothing can be written with acks all: here
-  that is what is expected, and proven. When they come back, everything acknowledged is still there.
+  Two of three nodes are killed at the same time. Without a quorum nothing can be written with
+  acks=all. When the nodes are back, every acknowledged record is still there.
 
 cluster:
   compose: ../compose/combined-3.yaml

@@ -1,7 +1,7 @@
 name: metadata-corrupt
 about: >-
-  The end of a dead node's metadata log is garbled, as by a disk that lied about what it had written.
-  When it is started again it must notice, cut off what is damaged, and learn the rest from the quorum.
+  The end of a dead node's metadata log is overwritten with garbage. After its restart the node must
+  detect the damage, truncate the log and fetch the rest from the quorum.
 
 cluster:
   compose: ../compose/combined-3.yaml

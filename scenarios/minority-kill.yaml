@@ -1,7 +1,7 @@
 name: minority-kill
 about: >-
-  One of three nodes is killed. The dead broker stays in the ISR until its session (9 s) ends, so until
-  then nobody can write with acks all, while acks 1 goes on wherever the leader lives.
+  One of three nodes is killed. It stays in the ISR until its session expires (9 s), so nothing can
+  be written with acks=all until then. With acks=1 only the partitions that it led are affected.
 
 cluster:
   compose: ../compose/combined-3.yaml

@@ -1,5 +1,7 @@
 name: minority-outage
-about: One of three nodes is stopped. Clients may stall for one fail-over, and nothing may be lost.
+about: >-
+  One of three nodes is stopped in an orderly way: it hands over its partitions first, so the outage
+  is short.
 
 cluster:
   compose: ../compose/combined-3.yaml    # an ordinary Compose file: docker compose up starts it too

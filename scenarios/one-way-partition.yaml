@@ -1,7 +1,8 @@
 name: one-way-partition
 about: >-
-  The active controller no longer hears the other nodes, although they hear it. They elect another one.
-  The old one goes on as a broker that nobody told: what it takes with acks 1 is lost when it is back.
+  The active controller receives nothing from the other nodes, but they receive its messages. They
+  elect a new controller. The old one continues as a broker: records that it acknowledges with
+  acks=1 are lost when the network is back.
 
 cluster:
   compose: ../compose/combined-3.yaml

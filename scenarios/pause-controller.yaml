@@ -1,8 +1,8 @@
 name: pause-controller
 about: >-
-  The active controller is frozen, as by a long garbage collection or a stalled virtual machine. The others elect
-  a new one in a higher epoch, while the frozen one still holds itself for the leader and says so until it
-  learns better.
+  The active controller is paused, as by a long garbage collection. The others elect a new one in a
+  higher epoch. After the pause the old one considers itself the active controller until it learns
+  of the new epoch.
 
 cluster:
   compose: ../compose/combined-3.yaml

@@ -1,7 +1,7 @@
 name: rolling-restart
 about: >-
-  Every node is restarted, one after the other, the active controller last, as for an upgrade: the next one
-  only when all replicas are in sync again. Clients should hardly notice.
+  All nodes are restarted one after the other, as for an upgrade, the active controller last. kchaos
+  waits until all replicas are in sync before it restarts the next node.
 
 cluster:
   compose: ../compose/combined-3.yaml

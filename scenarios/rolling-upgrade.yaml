@@ -1,6 +1,8 @@
 # A rolling upgrade: each node is stopped and comes back with a newer version of Kafka and its old data.
 name: rolling-upgrade
-about: Kafka 3.9 is replaced by the current release, one node after the other, while clients write and read.
+about: >-
+  Kafka 3.9 is replaced by the current release, one node after the other, while clients write and
+  read.
 
 cluster:
   compose: ../compose/combined-3.yaml

@@ -1,7 +1,7 @@
 name: service-outage
 about: >-
-  A service takes orders by HTTP and writes them to Kafka. One broker is killed, then a second one: first the
-  users wait for a moment, then every order is refused, until Kafka has a majority again.
+  A service takes orders by HTTP and writes them to Kafka. One broker is killed, then a second one:
+  first the users wait for a moment, then every order is refused, until Kafka has a majority again.
 question: >-
   What do the users of a service notice when the Kafka cluster behind it fails, and for how long?
 

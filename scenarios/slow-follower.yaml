@@ -1,7 +1,7 @@
 name: slow-follower
 about: >-
-  One follower gets 50 KiB/s where 200 KiB/s are written. Who writes with acks all waits for it until it
-  leaves the ISR, then goes on without it. With its link back it catches up and is in sync again.
+  One follower receives 50 KiB/s while 200 KiB/s are written. Producers with acks=all wait for it
+  until it leaves the ISR. With a normal link it catches up and joins the ISR again.
 
 cluster:
   compose: ../compose/combined-3.yaml

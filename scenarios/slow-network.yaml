@@ -1,7 +1,8 @@
 name: slow-network
 about: >-
-  The links between the nodes get bad, not broken: first one node loses half of what the others send it,
-  then it gets 50 KiB/s where 200 KiB/s are written. Does it leave the ISR, when, and who waits for it?
+  One follower first loses half of the packets from its leader, then receives only 50 KiB/s while
+  200 KiB/s are written. In both cases acks=all waits as long as the follower is in the ISR, and
+  acks=1 does not.
 question: >-
   With lossy and slow links between the nodes, who leaves the ISR, when, and for whom does it matter?
 

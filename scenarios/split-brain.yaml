@@ -1,7 +1,7 @@
 name: split-brain
 about: >-
-  Five nodes fall apart into two groups: two, the active controller among them, and three. The three elect
-  a controller and go on; the two can no longer agree on anything, and what they take with acks 1 is lost.
+  Five nodes are split into two and three, with the active controller among the two. The three elect
+  a new controller and continue. Records that the two acknowledge with acks=1 are lost.
 
 cluster:
   compose: ../compose/combined-5.yaml

@@ -1,8 +1,8 @@
 name: transactions
 about: >-
-  A producer writes in transactions, a second one copies its records exactly once, and a consumer reads
-  what is committed. Each broker is killed in turn, the coordinator of the transactions among them.
-  Commits wait, and nothing is torn, seen too early, lost or copied twice.
+  A producer writes in transactions, a second one copies its records exactly once, and a consumer
+  reads what is committed. Each broker is killed in turn, the coordinator of the transactions among
+  them. Commits wait, and nothing is torn, seen too early, lost or copied twice.
 question: >-
   Do transactions stay whole when a broker or their coordinator dies, and for how long can none be committed?
 

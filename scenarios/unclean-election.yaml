@@ -1,8 +1,8 @@
 name: unclean-election
 about: >-
-  With min.insync.replicas 1 the last replica in sync may go on alone, and when it dies nobody may lead.
-  An operator who wants to write again at any price elects a replica that was not in sync: acknowledged
-  records are lost, with acks all, too. Here that is expected, and counted.
+  With min.insync.replicas 1 the last in-sync replica accepts writes alone. When it is killed, an
+  operator elects a replica that was not in sync, and acknowledged records are lost, even with
+  acks=all.
 
 cluster:
   compose: ../compose/combined-3.yaml

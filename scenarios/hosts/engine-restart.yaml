@@ -1,7 +1,7 @@
 name: engine-restart
 about: >-
-  The Docker engine of one host crashes and is started again. Its containers run on without it, and so does Kafka: until the
-  engine is back and ends the containers it finds. Nobody may be told that a node is down before it is.
+  The Docker engine of one host crashes and is started again. Its containers keep running, and so
+  does Kafka, until the engine is back and stops them. No node may be reported as down before that.
 question: What does a cluster notice of an engine that is gone, and what of its return?
 
 cluster:

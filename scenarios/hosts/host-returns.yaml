@@ -1,7 +1,7 @@
 name: host-returns
 about: >-
-  A host drops out as a whole, its engine with it, and comes back half a minute later: its engine first, then its nodes,
-  which catch up with what was written without them.
+  A host fails together with its Docker engine and returns half a minute later: first the engine,
+  then its nodes, which copy the records that they missed.
 question: Does a host that comes back fit in again, with all that it missed?
 
 cluster:

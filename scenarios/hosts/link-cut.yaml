@@ -1,7 +1,7 @@
 name: link-cut
 about: >-
-  The link between two hosts is cut, both ways, while each still reaches the third. Who led there, the controller
-  among them or not, somebody reaches everybody: nothing acknowledged may be lost, and when the link is back all replicas are.
+  The link between two hosts is cut in both directions, while each still reaches the third. No
+  acknowledged record may be lost, and all replicas are in sync again when the link is back.
 question: What does a cut link between two of three hosts do that a dead host does not?
 
 cluster:

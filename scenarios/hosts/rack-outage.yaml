@@ -1,7 +1,8 @@
 name: rack-outage
 about: >-
-  Three racks, a controller and a broker in each. The rack of a leader loses its power at once and comes back. What is
-  written with acks all is there afterwards, and nobody is without a leader for longer than one fail-over.
+  Three racks have a controller and a broker each. The rack of a leader loses its power and returns.
+  Records written with acks=all are there afterwards, and no partition lacks a leader for longer
+  than one fail-over.
 question: Does the cluster outlive a whole rack, and for how long does it hold up its clients?
 
 cluster:
