@@ -54,7 +54,10 @@ void clock_sleep_until(const struct clock *c, int64_t at_ns)
 {
 	struct timespec ts = clock_abstime(c, at_ns);
 
-	os_sleep_until(&ts);
+	if (!c->fake_now_ns)
+		os_sleep_until(&ts);
+	else if (at_ns > *c->fake_now_ns)
+		*c->fake_now_ns = at_ns;
 }
 
 static bool clock_parse_digits(const char **p, int n, int *out)

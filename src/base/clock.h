@@ -12,9 +12,10 @@
 #include "base/base.h"
 
 struct clock {
-	int64_t mono_start_ns;      /* CLOCK_MONOTONIC at run start */
-	int64_t wall_start_ns;      /* CLOCK_REALTIME at run start, ns since 1970 */
-	const int64_t *fake_now_ns; /* tests: the time instead, or NULL */
+	int64_t mono_start_ns; /* CLOCK_MONOTONIC at run start */
+	int64_t wall_start_ns; /* CLOCK_REALTIME at run start, ns since 1970 */
+	/* Tests: the time instead, or NULL. Sleeping takes no time then, and moves it on. */
+	int64_t *fake_now_ns;
 };
 
 void clock_start(struct clock *c);

@@ -123,6 +123,10 @@ START_TEST(a_fake_clock_says_what_it_is_told)
 	ck_assert_int_eq(clock_now(&c), 42);
 	now = 43;
 	ck_assert_int_eq(clock_now(&c), 43);
+	clock_sleep_until(&c, NS_PER_HOUR);
+	ck_assert_int_eq(clock_now(&c), NS_PER_HOUR);
+	clock_sleep_until(&c, 44);
+	ck_assert_int_eq(clock_now(&c), NS_PER_HOUR);
 }
 END_TEST
 
