@@ -1,5 +1,6 @@
 #include "torture_kit.h"
 
+#include "await.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/rng.h"
@@ -128,7 +129,9 @@ struct running {
 	struct clock clock;
 	struct node_labels node_labels;
 	struct timed timed;
+	enum torture_timers timers;
 	atomic_int next_action, looks;
+	atomic_size_t timers_ended, timers_failed;
 	size_t failed;
 };
 
@@ -151,11 +154,20 @@ static void look(void *arg, struct view *out)
 
 static void take(void *arg, const struct deferred_undo *l)
 {
-	timed_add(&((struct running *)arg)->timed, l);
+	struct running *r = arg;
+	size_t ended = atomic_load(&r->timers_ended);
+
+	timed_add(&r->timed, l);
+	if (r->timers == TIMERS_AWAITED)
+		AWAIT(atomic_load(&r->timers_ended) > ended);
 }
 
-static void ignore(UNUSED void *arg, UNUSED const struct event *ev)
+static void count_timer(void *arg, const struct event *ev)
 {
+	struct running *r = arg;
+
+	atomic_fetch_add(&r->timers_failed, ev->step == STEP_FAILED);
+	atomic_fetch_add(&r->timers_ended, 1);
 }
 
 static int add_load(UNUSED void *arg, UNUSED const char *workload,
@@ -187,7 +199,7 @@ static struct journal *open_it(const struct torture *t)
 	return j;
 }
 
-static void set_up(struct running *r, struct cluster *c, bool in_time)
+static void set_up(struct running *r, struct cluster *c)
 {
 	clock_start(&r->clock);
 	r->ctx = (struct action_ctx){.cluster = c,
@@ -205,10 +217,11 @@ static void set_up(struct running *r, struct cluster *c, bool in_time)
 	r->timed = (struct timed){.cluster = c,
 				  .journal = r->ctx.journal,
 				  .clock = &r->clock,
-				  .emit = ignore,
+				  .emit = count_timer,
+				  .arg = r,
 				  .change_clients = change_clients};
 	timed_begin(&r->timed);
-	if (in_time)
+	if (r->timers != TIMERS_NONE)
 		r->ctx.undo_at = take;
 }
 
@@ -232,12 +245,12 @@ static void one_action(struct running *r, const struct action_plan *a)
 	action_result_release(&result);
 }
 
-size_t torture_run(struct torture *t, struct cluster *c, bool in_time)
+size_t torture_run(struct torture *t, struct cluster *c, enum torture_timers timers)
 {
-	struct running r = {.torture = t};
+	struct running r = {.torture = t, .timers = timers};
 	struct err ignored = {0}; /* what is left is found later */
 
-	set_up(&r, c, in_time);
+	set_up(&r, c);
 	for (size_t i = 0; i < t->plan.n_phases; i++) {
 		const struct phase_plan *phase = &t->plan.phases[i];
 
@@ -252,7 +265,7 @@ size_t torture_run(struct torture *t, struct cluster *c, bool in_time)
 	(void)heal(c, r.ctx.journal, NULL, NULL, NULL, &ignored);
 	journal_close(r.ctx.journal);
 	node_labels_release(&r.node_labels);
-	return r.failed;
+	return r.failed + atomic_load(&r.timers_failed);
 }
 
 int torture_heal(struct torture *t)

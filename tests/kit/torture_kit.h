@@ -22,9 +22,17 @@ struct torture {
 void torture_begin(struct torture *t);
 void torture_end(struct torture *t);
 
-/* All of it, and the healing at the end, on `c`: how many actions failed. `in_time`: what has a
- * duration is undone in its time, as in a run. */
-size_t torture_run(struct torture *t, struct cluster *c, bool in_time);
+/* When a fault with a duration is undone. */
+enum torture_timers {
+	TIMERS_NONE, /* by the healing at the end */
+	/* In its time, and the next action waits for that. */
+	TIMERS_AWAITED,
+	/* In its time, as in a run. The next action may meet the undoing on its node, and fail. */
+	TIMERS_BESIDE,
+};
+
+/* All of it, and the healing at the end, on `c`: how many actions and timers failed. */
+size_t torture_run(struct torture *t, struct cluster *c, enum torture_timers timers);
 
 /* What a run that ended anyhow has left in the journal is healed, twice if need be. How many things
  * were pending; -1: healing failed twice. */

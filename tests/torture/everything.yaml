@@ -53,8 +53,8 @@ phases:
       - rolling-restart: {node: brokers, wait: no}
       - wait: {for: 10ms}
       - note: half of the nodes were restarted
-      - kill-engine: {node: hosts of node 2, timeout: 1s}
-      - start-engine: {node: host b, timeout: 1s}
+      - kill-engine: {node: hosts of node 2, timeout: 30s}
+      - start-engine: {node: host b, timeout: 30s}
     for: 1s
   - name: disks and the cluster itself
     do:
@@ -85,7 +85,7 @@ phases:
           do:
             - pause: {node: node 1}
             - unpause: {node: node 1}
-      - stop-engine: {node: host a, timeout: 1s, for: 20ms}
+      - stop-engine: {node: host a, timeout: 30s, for: 20ms}
       - heal: {}
       - storm:
           for: 400ms

@@ -46,7 +46,7 @@ END_TEST
 START_TEST(without_failures_everything_works_and_nothing_is_left)
 {
 	ck_assert_int_eq(setenv("KCHAOS_TORTURE_TELLS", "1", 1), 0);
-	ck_assert_uint_eq(torture_run(&t, fake_cluster(t.fake), false), 0);
+	ck_assert_uint_eq(torture_run(&t, fake_cluster(t.fake), TIMERS_NONE), 0);
 	check_clean("a run", 0);
 }
 END_TEST
@@ -110,7 +110,8 @@ START_TEST(whatever_call_goes_wrong_nothing_is_left)
 	for (; was_reached; i += stride(), points++) {
 		torture_begin(&t);
 		ways[_i].spoil(i);
-		(void)torture_run(&t, fake_cluster(t.fake), false); /* something fails */
+		(void)torture_run(&t, fake_cluster(t.fake),
+				  TIMERS_NONE); /* something fails */
 		was_reached = ways[_i].of_kafka ? t.kafka.calls > i
 						: (int)fake_cluster_count(t.fake) > i;
 		check_clean(ways[_i].name, i);

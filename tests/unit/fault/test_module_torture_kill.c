@@ -2,11 +2,11 @@
  * A process that does every action to a cluster is killed (SIGKILL) at a random moment: healing from its
  * journal leaves nothing. The cluster is in this process, and finishes what the dead one had asked for.
  */
+#include "await.h"
 #include "fake_remote.h"
 #include "torture_kit.h"
 #include "unit.h"
 
-#include "base/clock.h"
 #include "base/rng.h"
 
 #include <signal.h>
@@ -24,56 +24,63 @@ static int64_t number_from(const char *name, int64_t otherwise)
 }
 
 /* A run in a process of its own. */
-static pid_t begin(struct fake_remote *r)
+static pid_t begin(struct fake_remote *r, enum torture_timers timers)
 {
 	pid_t pid = fork();
 
 	if (pid == 0)
-		_exit(torture_run(&t, fake_remote_cluster(r), true) == 0 ? 0 : 1);
+		_exit(torture_run(&t, fake_remote_cluster(r), timers) == 0 ? 0 : 1);
 	ck_assert_int_gt(pid, 0);
 	fake_remote_serve(r);
 	return pid;
 }
 
-/* How long it takes when nobody kills it; it must do all it is to do. */
-static int64_t measure(void)
+/* The calls of a run that is not killed; it must do all it is to do. */
+static size_t count_calls(void)
 {
 	struct fake_remote *r;
-	struct clock clock;
-	int64_t took;
+	size_t calls;
 	char *left;
 	int status;
 	pid_t pid;
 
 	torture_begin(&t);
 	r = fake_remote_new(t.fake, 1);
-	clock_start(&clock);
-	pid = begin(r);
+	ck_assert_int_eq(setenv("KCHAOS_TORTURE_TELLS", "1", 1), 0);
+	pid = begin(r, TIMERS_AWAITED);
 	ck_assert_int_eq(waitpid(pid, &status, 0), pid);
-	took = clock_now(&clock);
 	fake_remote_free(r);
-	ck_assert(WIFEXITED(status) && WEXITSTATUS(status) == 0);
+	ck_assert_int_eq(unsetenv("KCHAOS_TORTURE_TELLS"), 0);
+	ck_assert_int_eq(status, 0);
+	calls = fake_cluster_count(t.fake);
 	left = torture_leftovers(&t);
 	ck_assert_str_eq(left, "");
 	free(left);
 	torture_end(&t);
-	return took;
+	return calls;
 }
 
-/* Kills it after `ns` and heals; how many things were pending. */
-static int kill_after(int64_t ns, uint64_t seed)
+/* It is left to be waited for. */
+static bool has_ended(pid_t pid)
+{
+	siginfo_t info = {0};
+
+	return waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) != 0 ||
+	       info.si_pid != 0;
+}
+
+/* Kills it within a few milliseconds after so many calls, and heals; how many things were pending. */
+static int kill_after(size_t calls, uint64_t seed)
 {
 	struct fake_remote *r;
-	struct clock clock;
 	char *left;
 	pid_t pid;
 	int found;
 
 	torture_begin(&t);
 	r = fake_remote_new(t.fake, seed);
-	pid = begin(r);
-	clock_start(&clock);
-	clock_sleep_until(&clock, ns);
+	pid = begin(r, TIMERS_BESIDE);
+	AWAIT(fake_cluster_count(t.fake) >= calls || has_ended(pid));
 	(void)kill(pid,
 		   SIGKILL); /* it may have ended: then all must be in order anyway */
 	ck_assert_int_eq(waitpid(pid, NULL, 0), pid);
@@ -81,8 +88,8 @@ static int kill_after(int64_t ns, uint64_t seed)
 	found = torture_heal(&t);
 	left = torture_leftovers(&t);
 	ck_assert_msg(found >= 0 && !*left,
-		      "KCHAOS_SEED=%lld: killed after %.1f ms there is left:\n%s",
-		      (long long)seed, ns_to_s(ns) * 1e3, left);
+		      "KCHAOS_SEED=%lld: killed after %zu calls there is left:\n%s",
+		      (long long)seed, calls, left);
 	free(left);
 	torture_end(&t);
 	return found;
@@ -90,14 +97,15 @@ static int kill_after(int64_t ns, uint64_t seed)
 
 START_TEST(killed_at_any_moment_it_can_be_healed)
 {
-	int64_t kills = number_from("KCHAOS_KILLS", 20), took = measure();
+	int64_t kills = number_from("KCHAOS_KILLS", 20);
+	size_t calls = count_calls();
 	uint64_t seed = (uint64_t)number_from("KCHAOS_SEED", (int64_t)rng_fresh_seed());
 	int with_something = 0;
 	struct rng rng;
 
 	for (int64_t i = 0; i < kills; i++, seed++) {
 		rng_init(&rng, seed, "moment");
-		if (kill_after((int64_t)rng_below(&rng, (uint64_t)took), seed) > 0)
+		if (kill_after((size_t)rng_below(&rng, calls), seed) > 0)
 			with_something++;
 	}
 	(void)printf("torture: SIGKILL: points %lld, %d of them with something to undo, "
