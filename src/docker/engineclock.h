@@ -28,6 +28,24 @@ struct engine_clock {
 /* Takes up to about 1.2 s, of which it sleeps most: until the engine's next full second. */
 int engine_clock(struct engine *en, struct engine_clock *out, struct err *e);
 
+/* One answer of the engine, between two readings of our wall clock. */
+struct clock_answer {
+	int64_t sent_ns, received_ns;
+	int64_t time_ns; /* SystemTime; of /info only */
+	int64_t date_s;  /* the header Date; 0: there is none */
+};
+
+/* Our wall clock and an engine, as engine_clock() uses them; tests simulate both. */
+struct clock_peer {
+	int64_t (*now)(void *arg);
+	int (*sleep_until)(void *arg, int64_t at_ns, struct err *e);
+	int (*info)(void *arg, struct clock_answer *out, struct err *e);
+	int (*ping)(void *arg, struct clock_answer *out, struct err *e);
+	void *arg;
+};
+int clock_peer_measure(const struct clock_peer *p, struct engine_clock *out,
+		       struct err *e);
+
 /*
  * The bounds of an offset: it lies in [low, high]. Pure; for tests.
  * clock_bounds_stamp(): the engine sent a time of which `unit_ns` is the smallest step, written

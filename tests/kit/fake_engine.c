@@ -46,7 +46,6 @@ struct fake_engine {
 	bool has_clock, has_date;
 	int info_ms;
 	int64_t ahead_ns;
-	int64_t drift_ppm, drifts_since_ns;
 	char version[256];
 	struct connection connections[CONNECTIONS];
 };
@@ -91,6 +90,8 @@ static bool was_asked(struct fake_engine *f, const char *text)
 static bool send_chunks(struct fake_engine *f, int fd, const struct fake_reply *r,
 			size_t len)
 {
+	while (r->is_held && atomic_load(r->is_held) && !atomic_load(&f->is_dead))
+		(void)usleep(2000);
 	for (size_t at = 0; at < len; at += r->chunk) {
 		size_t n = len - at < r->chunk ? len - at : r->chunk;
 		struct strbuf b = STRBUF_INIT;
@@ -138,7 +139,7 @@ static long tell_time(const struct fake_engine *f, struct tm *out)
 	int64_t ns = wall_ns();
 	time_t s;
 
-	ns += f->ahead_ns + (ns - f->drifts_since_ns) / 1000 * f->drift_ppm / 1000;
+	ns += f->ahead_ns;
 	s = (time_t)(ns / NS_PER_S);
 	must(gmtime_r(&s, out) != NULL);
 	return (long)(ns % NS_PER_S);
@@ -468,14 +469,6 @@ void fake_engine_clock(struct fake_engine *f, int64_t ahead_ns, bool has_date)
 	f->has_clock = true;
 	f->has_date = has_date;
 	f->ahead_ns = ahead_ns;
-	must(pthread_mutex_unlock(&f->lock) == 0);
-}
-
-void fake_engine_drift(struct fake_engine *f, int64_t ppm)
-{
-	must(pthread_mutex_lock(&f->lock) == 0);
-	f->drift_ppm = ppm;
-	f->drifts_since_ns = wall_ns();
 	must(pthread_mutex_unlock(&f->lock) == 0);
 }
 

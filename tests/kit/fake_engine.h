@@ -14,6 +14,8 @@
 
 #include "base/base.h"
 
+#include <stdatomic.h>
+
 struct fake_reply {
 	int status;       /* 0: 200 */
 	const char *body; /* NULL: none */
@@ -25,6 +27,8 @@ struct fake_reply {
 	bool stays_open;  /* chunked: the last chunk never comes */
 	const char *
 		open_until; /* chunked: the last chunk comes when a request has this text; not copied */
+	/* chunked: the first chunk comes when this is false, or NULL */
+	const atomic_bool *is_held;
 	bool until_close; /* neither length nor chunks: the end of the connection ends it */
 	bool is_cut;      /* close after half of the body */
 	bool never;       /* say nothing, and keep the connection */
@@ -50,9 +54,6 @@ void fake_engine_speaks(struct fake_engine *f, const char *version, const char *
 /* From now on it has a clock, so far ahead of ours: answers carry a Date if `has_date`, and /info
  * tells the time and nothing else. */
 void fake_engine_clock(struct fake_engine *f, int64_t ahead_ns, bool has_date);
-
-/* ... and gains so many millionths from now on (negative: loses). */
-void fake_engine_drift(struct fake_engine *f, int64_t ppm);
 
 /* ... and takes so long for /info, telling a time in the middle. */
 void fake_engine_slow_info(struct fake_engine *f, int ms);

@@ -83,31 +83,106 @@ static const struct {
 START_TEST(an_engines_clock_is_as_far_from_ours_as_is_said_or_nearer)
 {
 	struct engine_clock c;
+	struct clock took;
 	int64_t off;
 
+	clock_start(&took);
 	fake_engine_clock(f, clocks[_i].ahead_ns, clocks[_i].has_date);
 	fake_engine_on(f, "GET", "/_ping",
 		       &(struct fake_reply){.body = "OK", .type = "text/plain"});
 	ck_assert_msg(engine_clock(en, &c, &e) == 0, "%s", e.msg);
 	off = c.offset_ns - clocks[_i].ahead_ns;
 	ck_assert_int_le(off < 0 ? -off : off, c.error_ns);
-	ck_assert_int_lt(c.error_ns, 200 * NS_PER_MS);
+	ck_assert_int_le(c.error_ns, clock_now(&took) / 2);
 	ck_assert_int_gt(c.at_wall_ns, 0);
 }
 END_TEST
 
+/* ---- an engine and our clock, simulated: what is known then depends on no machine ---- */
+
+#define BEGIN_NS (1790000000 * NS_PER_S)
+#define PING_NS  (100 * NS_PER_US)
+
+struct simulated {
+	int64_t passed_ns; /* since BEGIN_NS */
+	int64_t ahead_ns, drift_ppm;
+	int64_t info_ns;       /* /info takes so long */
+	int64_t oversleeps_ns; /* as on a busy machine */
+};
+
+static int64_t true_offset(const struct simulated *s)
+{
+	return s->ahead_ns + s->passed_ns * s->drift_ppm / 1000000;
+}
+
+static int64_t simulated_now(void *arg)
+{
+	return BEGIN_NS + ((const struct simulated *)arg)->passed_ns;
+}
+
+static int simulated_sleep(void *arg, int64_t at_ns, UNUSED struct err *why)
+{
+	struct simulated *s = arg;
+
+	if (at_ns > simulated_now(s))
+		s->passed_ns = at_ns - BEGIN_NS + s->oversleeps_ns;
+	return 0;
+}
+
+/* Not stamped in the middle, which would be right by chance. */
+static int simulated_answer(struct simulated *s, int64_t takes_ns,
+			    struct clock_answer *out)
+{
+	out->sent_ns = simulated_now(s);
+	s->passed_ns += takes_ns / 4;
+	out->time_ns = simulated_now(s) + true_offset(s);
+	out->date_s = out->time_ns / NS_PER_S;
+	s->passed_ns += takes_ns - takes_ns / 4;
+	out->received_ns = simulated_now(s);
+	return 0;
+}
+
+static int simulated_info(void *arg, struct clock_answer *out, UNUSED struct err *why)
+{
+	return simulated_answer(arg, ((const struct simulated *)arg)->info_ns, out);
+}
+
+static int simulated_ping(void *arg, struct clock_answer *out, UNUSED struct err *why)
+{
+	return simulated_answer(arg, PING_NS, out);
+}
+
+/* Returns the error, which must be a bound; but for the drift during the last answer. */
+static int64_t measure(struct simulated s)
+{
+	const struct clock_peer peer = {simulated_now, simulated_sleep, simulated_info,
+					simulated_ping, &s};
+	struct engine_clock c;
+
+	ck_assert_msg(clock_peer_measure(&peer, &c, &e) == 0, "%s", e.msg);
+	ck_assert_int_eq(c.at_wall_ns, simulated_now(&s));
+	ck_assert_int_le(llabs(c.offset_ns - true_offset(&s)),
+			 c.error_ns + s.info_ns * llabs(s.drift_ppm) / 1000000);
+	return c.error_ns;
+}
+
 /* A slow /info alone would leave an error of half its time. */
 START_TEST(a_slow_info_is_made_up_for_by_the_turn_of_the_second)
 {
-	struct engine_clock c;
+	for (int64_t ahead = 23 * NS_PER_MS; ahead < NS_PER_S; ahead += 100 * NS_PER_MS)
+		ck_assert_int_le(measure((struct simulated){.ahead_ns = ahead,
+							    .info_ns = 150 * NS_PER_MS}),
+				 2 * PING_NS);
+}
+END_TEST
 
-	fake_engine_clock(f, 123 * NS_PER_MS, true);
-	fake_engine_slow_info(f, 150);
-	fake_engine_on(f, "GET", "/_ping",
-		       &(struct fake_reply){.body = "OK", .type = "text/plain"});
-	ck_assert_msg(engine_clock(en, &c, &e) == 0, "%s", e.msg);
-	ck_assert_int_le(llabs(c.offset_ns - 123 * NS_PER_MS), c.error_ns);
-	ck_assert_int_lt(c.error_ns, 70 * NS_PER_MS);
+START_TEST(a_missed_turn_of_the_second_leaves_the_error_of_info)
+{
+	const struct simulated busy = {.ahead_ns = 123 * NS_PER_MS,
+				       .info_ns = 6 * NS_PER_MS,
+				       .oversleeps_ns = 300 * NS_PER_MS};
+
+	ck_assert_int_le(measure(busy), 3 * NS_PER_MS);
 }
 END_TEST
 
@@ -117,19 +192,11 @@ static const int64_t drifts_ppm[] = {400, 2500, -2500, 4500, -4500};
  * second that a Date is sure to. */
 START_TEST(a_clock_that_drifts_while_it_is_measured_is_known_as_well)
 {
-	struct engine_clock c;
-	int64_t drift = drifts_ppm[_i], truth;
-	struct clock now;
+	const struct simulated drifting = {.ahead_ns = 90250 * NS_PER_MS,
+					   .drift_ppm = drifts_ppm[_i],
+					   .info_ns = NS_PER_MS};
 
-	fake_engine_clock(f, 90250 * NS_PER_MS, true);
-	fake_engine_drift(f, drift);
-	clock_start(&now);
-	fake_engine_on(f, "GET", "/_ping",
-		       &(struct fake_reply){.body = "OK", .type = "text/plain"});
-	ck_assert_msg(engine_clock(en, &c, &e) == 0, "%s", e.msg);
-	truth = 90250 * NS_PER_MS + (c.at_wall_ns - now.wall_start_ns) / 1000000 * drift;
-	ck_assert_int_lt(c.error_ns, 200 * NS_PER_MS);
-	ck_assert_int_le(llabs(c.offset_ns - truth), c.error_ns + NS_PER_MS);
+	ck_assert_int_le(measure(drifting), 2 * PING_NS);
 }
 END_TEST
 
@@ -175,6 +242,7 @@ static Suite *docker_clock_suite(void)
 	tcase_add_loop_test(tc, an_engines_clock_is_as_far_from_ours_as_is_said_or_nearer,
 			    0, (int)ARRAY_LEN(clocks));
 	tcase_add_test(tc, a_slow_info_is_made_up_for_by_the_turn_of_the_second);
+	tcase_add_test(tc, a_missed_turn_of_the_second_leaves_the_error_of_info);
 	tcase_add_loop_test(tc, a_clock_that_drifts_while_it_is_measured_is_known_as_well,
 			    0, (int)ARRAY_LEN(drifts_ppm));
 	tcase_add_test(tc, an_engine_without_a_clock_says_so);
