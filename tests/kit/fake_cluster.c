@@ -33,6 +33,8 @@ enum fake_result fake_begin(struct fake_cluster *f, struct fake_node **out_node,
 	enum fake_result fake_result = FAKE_WORKS;
 	struct clock clock;
 
+	if (f->before)
+		f->before(what);
 	if (f->delay_ns > 0) {
 		clock_start(&clock);
 		while (clock_now(&clock) < f->delay_ns && !cluster_is_cancelled(&f->base))
@@ -402,6 +404,11 @@ void fake_cluster_lie(struct fake_cluster *f, int i)
 void fake_cluster_delay(struct fake_cluster *f, int64_t ns)
 {
 	f->delay_ns = ns;
+}
+
+void fake_cluster_before(struct fake_cluster *f, void (*before)(const char *what))
+{
+	f->before = before;
 }
 
 struct node_state fake_cluster_state(struct fake_cluster *f, int32_t node)

@@ -32,6 +32,8 @@ void fake_cluster_fail(struct fake_cluster *f, int i);
 void fake_cluster_lie(struct fake_cluster *f, int i);
 /* Each call from now on takes so long. */
 void fake_cluster_delay(struct fake_cluster *f, int64_t ns);
+/* Each call from now on begins with this, in the caller's thread; `what` as in fake_cluster_calls(). */
+void fake_cluster_before(struct fake_cluster *f, void (*before)(const char *what));
 
 /* It is one that others started, as after cluster_attach() with opts.adopt. */
 void fake_cluster_adopt(struct fake_cluster *f);

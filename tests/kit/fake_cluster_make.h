@@ -34,6 +34,7 @@ struct fake_cluster {
 	int fail_in; /* calls until one fails; below 0: never */
 	int lie_in;
 	int64_t delay_ns;
+	void (*before)(const char *what);
 	int64_t wall_ns; /* its own clock: a millisecond per call */
 	fake_help_fn *on_help;
 	fake_exec_fn *on_exec;

@@ -188,38 +188,53 @@ void kit_open(const struct kit *k, struct run *run)
 	ck_assert_msg(run_open(run, k->dir, &e) == 0, "%s", e.msg);
 }
 
-static bool kit_find_engine(const struct kit *k, int32_t node, const char *word,
-			    struct event *out)
+static bool kit_find_event(const struct kit *k, kit_match_fn *matches, const void *arg,
+			   struct event *out)
 {
 	const struct event *found = NULL;
 	struct run run;
 
 	kit_open(k, &run);
-	for (size_t i = 0; i < run.timeline.len && !found; i++) {
-		const struct event *ev = &run.timeline.at[i];
-
-		if (ev->kind == EVENT_ENGINE && ev->node == node &&
-		    strcmp(ev->name, word) == 0)
-			found = ev;
-	}
+	for (size_t i = 0; i < run.timeline.len && !found; i++)
+		if (matches(&run.timeline.at[i], arg))
+			found = &run.timeline.at[i];
 	if (found && out)
 		event_copy(out, found);
 	run_close(&run);
 	return found != NULL;
 }
 
-bool kit_wait_engine(struct kit *k, int32_t node, const char *word, struct event *out)
+bool kit_wait_event(struct kit *k, kit_match_fn *matches, const void *arg,
+		    struct event *out)
 {
 	struct clock clock;
 
 	clock_start(&clock);
-	while (clock_now(&clock) < 10 * NS_PER_S) {
+	while (clock_now(&clock) < 30 * NS_PER_S) {
 		record_flush(k->record);
-		if (kit_find_engine(k, node, word, out))
+		if (kit_find_event(k, matches, arg, out))
 			return true;
 		clock_sleep_until(&clock, clock_now(&clock) + 10 * NS_PER_MS);
 	}
 	return false;
+}
+
+struct engine_word {
+	int32_t node;
+	const char *word;
+};
+
+static bool is_engine_word(const struct event *ev, const void *arg)
+{
+	const struct engine_word *want = arg;
+
+	return ev->kind == EVENT_ENGINE && ev->node == want->node &&
+	       strcmp(ev->name, want->word) == 0;
+}
+
+bool kit_wait_engine(struct kit *k, int32_t node, const char *word, struct event *out)
+{
+	return kit_wait_event(k, is_engine_word, &(struct engine_word){node, word}, out);
 }
 
 void kit_remove(struct kit *k)

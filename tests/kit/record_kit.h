@@ -24,6 +24,10 @@ void kit_put_text(struct kit *k, const char *name, const char *text);
 void kit_close(struct kit *k);                       /* the record */
 void kit_open(const struct kit *k, struct run *run); /* must succeed */
 
+/* Waits until the record has an event that matches. `out`: a copy of it, or NULL. */
+typedef bool kit_match_fn(const struct event *ev, const void *arg);
+bool kit_wait_event(struct kit *k, kit_match_fn *matches, const void *arg,
+		    struct event *out);
 /* Waits until engine.jsonl has the event `word` of the node. `out`: a copy of it, or NULL. */
 bool kit_wait_engine(struct kit *k, int32_t node, const char *word, struct event *out);
 void kit_remove(struct kit *k); /* its folder goes with the program: scratch.h */

@@ -1,4 +1,5 @@
 /* A helper beside a node, and a command in it: what the engine is asked, and that nothing stays. */
+#include "await.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "canned_cluster.h"
@@ -133,11 +134,9 @@ END_TEST
 
 static atomic_bool cancel;
 
-static void *cancel_soon(UNUSED void *arg)
+static void *cancel_while_it_runs(UNUSED void *arg)
 {
-	const struct timespec soon = {.tv_nsec = 200 * NS_PER_MS};
-
-	(void)nanosleep(&soon, NULL);
+	AWAIT(canned_was_asked("POST /v1.41/containers/h1/wait"));
 	atomic_store(&cancel, true);
 	return NULL;
 }
@@ -149,7 +148,7 @@ START_TEST(a_helper_that_is_interrupted_is_removed)
 	never_ends();
 	atomic_store(&cancel, false);
 	cluster_set_cancel(canned.cluster, &cancel);
-	ck_assert_int_eq(pthread_create(&thread, NULL, cancel_soon, NULL), 0);
+	ck_assert_int_eq(pthread_create(&thread, NULL, cancel_while_it_runs, NULL), 0);
 	ck_assert_int_lt(help(&(struct helper_job){.script = "sleep 9"}), 0);
 	ck_assert_int_eq(pthread_join(thread, NULL), 0);
 	ck_assert_int_eq(canned.err.kind, ERR_INTERRUPTED);

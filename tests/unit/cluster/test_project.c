@@ -93,13 +93,14 @@ START_TEST(a_cluster_that_never_answers_says_who_is_silent)
 	ck_assert_int_eq(kit_up(), 0);
 	at = &cluster_topology(kit.cluster)->nodes[0].controller;
 	want = xasprintf(
-		"the cluster is not ready after 0 s: the controller of node 1 (kafka1) "
-		"does not answer at 127.0.0.1:%d: ",
+		" s: the controller of node 1 (kafka1) does not answer at 127.0.0.1:%d: ",
 		at->port);
 	ck_assert_int_lt(
 		cluster_ready(kit.cluster, 200 * NS_PER_MS, kit_note, NULL, &kit.err), 0);
 	ck_assert_int_eq(kit.err.kind, ERR_ENVIRONMENT);
-	ck_assert_msg(str_starts(kit.err.msg, want), "%s", kit.err.msg);
+	ck_assert_msg(str_starts(kit.err.msg, "the cluster is not ready after ") &&
+			      strstr(kit.err.msg, want),
+		      "%s", kit.err.msg);
 	ck_assert_ptr_nonnull(strstr(kit.err.msg, "its container is running"));
 	free(want);
 }

@@ -1,3 +1,5 @@
+#include "await.h"
+#include "base/str.h"
 #include "fault_world.h"
 #include "unit.h"
 
@@ -40,17 +42,22 @@ START_TEST(each_node_of_an_action_has_its_own_effect)
 }
 END_TEST
 
-/* One after the other would take three times as long as one. */
+static atomic_int kills_begun;
+
+/* One kill after the other would never get past this. */
+static void gather_kills(const char *what)
+{
+	if (!str_starts(what, "kill "))
+		return;
+	atomic_fetch_add(&kills_begun, 1);
+	AWAIT(atomic_load(&kills_begun) == 3);
+}
+
 START_TEST(all_nodes_are_asked_at_the_same_moment)
 {
-	int64_t before = clock_now(&the_clock), took;
-
-	fake_cluster_delay(fake, 200 * NS_PER_MS);
+	fake_cluster_before(fake, gather_kills);
 	ck_assert_int_eq(run("kill", "all"), 0);
-	took = clock_now(&the_clock) - before;
-	ck_assert_int_ge(took,
-			 1000 * NS_PER_MS); /* three inspections, then kill and inspect */
-	ck_assert_int_lt(took, 1600 * NS_PER_MS);
+	ck_assert_int_eq(atomic_load(&kills_begun), 3);
 }
 END_TEST
 

@@ -70,7 +70,7 @@ START_TEST(a_burst_begins_a_little_later_and_does_not_wait_for_its_end)
 	ck_assert_int_eq(asked.until_ns, asked.from_ns + 10 * NS_PER_S);
 	ck_assert_int_eq(result.effective_ns, asked.from_ns);
 	ck_assert_int_ge(result.done_ns, result.effective_ns);
-	ck_assert_int_lt(clock_now(&the_clock) - before, 2 * NS_PER_S);
+	ck_assert_int_lt(clock_now(&the_clock), asked.until_ns);
 	ck_assert_str_eq(result.text, "500/s more for checkout (200/s), for 10.00 s");
 	ck_assert_uint_eq(journal_pending(journal), 0);
 }

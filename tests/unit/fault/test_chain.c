@@ -1,4 +1,5 @@
 /* Actions made of other actions, one node at a time or again and again, on the fake cluster. */
+#include "await.h"
 #include "chain_kit.h"
 #include "unit.h"
 
@@ -14,6 +15,14 @@ static void all_in_sync(void)
 	}
 	tell_metadata(0, 1, 5);
 	tell_partition(0, 1, 0, 1, "123");
+}
+
+/* Time passes only by sleeping: the rounds that fit into a duration do not depend on the machine. */
+static void use_fake_clock(void)
+{
+	static int64_t now;
+
+	the_clock.fake_now_ns = &now;
 }
 
 /* ---- rolling-restart ---- */
@@ -88,6 +97,7 @@ START_TEST(a_node_in_a_crash_loop_dies_each_time_it_is_back_and_runs_in_the_end)
 {
 	struct action_plan *a = read_action("crash-loop: node 2");
 
+	use_fake_clock();
 	shorten(a, "for", 500);
 	shorten(a, "down_for", 30);
 	ck_assert_int_eq(run_plan(a), 0);
@@ -109,9 +119,9 @@ START_TEST(a_crash_loop_that_is_over_while_the_node_is_down_starts_it)
 }
 END_TEST
 
-static void *interrupt_soon(void *arg UNUSED)
+static void *interrupt_when_killed(void *arg UNUSED)
 {
-	clock_sleep_until(&the_clock, clock_now(&the_clock) + 100 * NS_PER_MS);
+	AWAIT(state(2) == PROCESS_EXITED);
 	atomic_store(&cancel, true);
 	return NULL;
 }
@@ -120,7 +130,7 @@ START_TEST(an_interrupted_crash_loop_leaves_its_node_to_be_healed)
 {
 	pthread_t thread;
 
-	ck_assert_int_eq(pthread_create(&thread, NULL, interrupt_soon, NULL), 0);
+	ck_assert_int_eq(pthread_create(&thread, NULL, interrupt_when_killed, NULL), 0);
 	ck_assert_int_eq(
 		run_plan(read_action("crash-loop: {node: node 2, down_for: 60s}")), -1);
 	ck_assert_int_eq(why.kind, ERR_INTERRUPTED);
@@ -178,15 +188,15 @@ START_TEST(a_repetition_keeps_to_its_grid_and_lasts_its_time)
 {
 	struct action_plan *a = read_action(
 		"repeat: {every: 1s, for: 1s, do: [restart: node 2]}");
-	int64_t before = clock_now(&the_clock), took;
+	int64_t before;
 
+	use_fake_clock();
 	shorten(a, "every", 100);
 	shorten(a, "for", 250);
+	before = clock_now(&the_clock);
 	ck_assert_int_eq(run_plan(a), 0);
-	took = clock_now(&the_clock) - before;
-	ck_assert_uint_ge(count_hits("restart"), 2); /* at 0, 100 and 200 ms */
-	ck_assert_uint_le(count_hits("restart"), 3);
-	ck_assert_int_ge(took, 250 * NS_PER_MS);
+	ck_assert_uint_eq(count_hits("restart"), 3); /* at 0, 100 and 200 ms */
+	ck_assert_int_eq(clock_now(&the_clock) - before, 250 * NS_PER_MS);
 }
 END_TEST
 
@@ -214,6 +224,8 @@ START_TEST(a_condition_that_does_not_come_fails_the_repetition)
 {
 	struct action_plan *a = until_quorum("present");
 
+	use_fake_clock();
+	shorten(a, "every", 500);
 	shorten(a, "until:timeout", 2000);
 	ck_assert_int_eq(run_plan(a), -1);
 	ck_assert_str_eq(why.msg, "repeated for 2 s in vain: quorum: no leader");

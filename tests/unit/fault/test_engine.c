@@ -133,8 +133,7 @@ static void change(size_t host, const char *stop, const char *start)
 START_TEST(a_command_that_fails_is_quoted)
 {
 	change(0, "echo out of luck; exit 3", NULL);
-	ck_assert_int_eq(run_with("stop-engine", "host a", "timeout", "", NS_PER_S / 5),
-			 -1);
+	ck_assert_int_eq(run("stop-engine", "host a"), -1);
 	ck_assert_str_eq(why.msg,
 			 "'engine_stop' of host 'a' ended with exit code 3: out of luck");
 	check_heals();
@@ -144,10 +143,10 @@ END_TEST
 START_TEST(an_engine_that_goes_on_answering_is_no_effect)
 {
 	change(0, "true", NULL);
-	ck_assert_int_eq(run_with("stop-engine", "host a", "timeout", "", NS_PER_S / 5),
+	ck_assert_int_eq(run_with("stop-engine", "host a", "timeout", "", 3 * NS_PER_S),
 			 -1);
 	ck_assert_str_eq(why.msg,
-			 "no effect: the engine of host 'a' still answers 200 ms "
+			 "no effect: the engine of host 'a' still answers 3.00 s "
 			 "after 'engine_stop'");
 	check_heals();
 }

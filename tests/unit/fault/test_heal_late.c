@@ -64,18 +64,24 @@ static void die(int seconds_ago)
 	begin();
 }
 
-static int64_t wait_ns(void)
+static void note(void *arg, UNUSED int32_t node, UNUSED bool is_error, const char *text)
 {
-	int64_t before = clock_now(&the_clock);
+	(void)snprintf(arg, 128, "%s", text);
+}
 
-	heal_await_inflight(fake_cluster(fake), j, NULL, NULL);
-	return clock_now(&the_clock) - before;
+/* Each wait is announced. */
+static bool waits(void)
+{
+	char text[128] = "";
+
+	heal_await_inflight(fake_cluster(fake), j, note, text);
+	return *text != '\0';
 }
 
 START_TEST(what_is_our_own_is_not_in_doubt)
 {
 	intend(UNDO_START, 1, false);
-	ck_assert_int_lt(wait_ns(), NS_PER_S / 2);
+	ck_assert(!waits());
 }
 END_TEST
 
@@ -83,7 +89,7 @@ START_TEST(an_effect_that_was_seen_is_not_in_doubt)
 {
 	intend(UNDO_START, 1, true);
 	die(0);
-	ck_assert_int_lt(wait_ns(), NS_PER_S / 2);
+	ck_assert(!waits());
 }
 END_TEST
 
@@ -92,15 +98,19 @@ START_TEST(what_is_long_ago_is_not_waited_for)
 	intend(UNDO_START, 1, false);
 	intend(UNDO_UNPAUSE, 2, false);
 	die(40);
-	ck_assert_int_lt(wait_ns(), NS_PER_S / 2);
+	ck_assert(!waits());
 }
 END_TEST
 
 START_TEST(a_pause_may_come_for_some_seconds_yet)
 {
+	int64_t died;
+
 	intend(UNDO_UNPAUSE, 2, false);
+	died = clock_now(&the_clock);
 	die(2);
-	ck_assert_int_gt(wait_ns(), NS_PER_S / 2);
+	(void)waits();
+	ck_assert_int_gt(clock_now(&the_clock) - died, NS_PER_S / 2);
 }
 END_TEST
 
@@ -124,7 +134,8 @@ START_TEST(a_stop_under_way_is_waited_for_and_healed)
 	intend(UNDO_START, 1, false);
 	die(0);
 	ck_assert_int_eq(pthread_create(&thread, NULL, end_node_1, NULL), 0);
-	ck_assert_int_lt(wait_ns(), 5 * NS_PER_S);
+	(void)waits();
+	ck_assert_int_lt(clock_now(&the_clock), 30 * NS_PER_S); /* and not after 35 */
 	ck_assert_int_eq(heal(fake_cluster(fake), j, NULL, NULL, &undone, &e), 0);
 	ck_assert_uint_eq(undone, 1);
 	ck_assert_int_eq(state(1), PROCESS_RUNNING);
@@ -132,18 +143,19 @@ START_TEST(a_stop_under_way_is_waited_for_and_healed)
 }
 END_TEST
 
-static void note(void *arg, UNUSED int32_t node, UNUSED bool is_error, const char *text)
+static void note_and_end(void *arg, int32_t node, bool is_error, const char *text)
 {
-	(void)snprintf(arg, 128, "%s", text);
+	note(arg, node, is_error, text);
+	(void)end_node_1(NULL);
 }
 
 START_TEST(a_wait_is_told)
 {
 	char text[128] = "";
 
-	intend(UNDO_UNPAUSE, 2, false);
+	intend(UNDO_START, 1, false);
 	die(2);
-	heal_await_inflight(fake_cluster(fake), j, note, text);
+	heal_await_inflight(fake_cluster(fake), j, note_and_end, text);
 	ck_assert_ptr_nonnull(strstr(
 		text, "waiting for the last requests to the Docker engine, at most"));
 }

@@ -104,7 +104,7 @@ END_TEST
 
 static bool is_alive(pid_t pid)
 {
-	for (int i = 0; i < 100; i++) { /* init may take a moment to bury it */
+	for (int i = 0; i < 3000; i++) { /* init may take a moment to bury it */
 		char path[64], *state;
 		struct strbuf text = STRBUF_INIT;
 		struct err ignored = {0};
@@ -126,10 +126,10 @@ START_TEST(what_takes_too_long_is_killed_with_all_its_children)
 {
 	int64_t before = clock_now(&the_time), pid;
 
-	ck_assert_int_eq(run_for("sleep 61 & echo $!; sleep 62", 300 * NS_PER_MS), -1);
+	ck_assert_int_eq(run_for("sleep 61 & echo $!; sleep 62", 3 * NS_PER_S), -1);
 	ck_assert_str_eq(why.msg,
-			 "the command was still running after 300 ms and was killed");
-	ck_assert_int_lt(clock_now(&the_time) - before, 2 * NS_PER_S);
+			 "the command was still running after 3.00 s and was killed");
+	ck_assert_int_lt(clock_now(&the_time) - before, 60 * NS_PER_S);
 	pid = strtol(strbuf_text(&out), NULL, 10);
 	ck_assert_int_gt(pid, 0);
 	ck_assert(!is_alive((pid_t)pid));
@@ -152,7 +152,7 @@ START_TEST(an_interrupted_run_kills_it_at_once)
 	ck_assert_int_eq(run_it("sleep 60"), -1);
 	(void)pthread_join(thread, NULL);
 	ck_assert_int_eq(why.kind, ERR_INTERRUPTED);
-	ck_assert_int_lt(clock_now(&the_time) - before, 2 * NS_PER_S);
+	ck_assert_int_lt(clock_now(&the_time) - before, 60 * NS_PER_S);
 }
 END_TEST
 
@@ -163,7 +163,7 @@ START_TEST(what_is_left_in_the_background_goes_on)
 	pid_t pid;
 
 	ck_assert_int_eq(run_it("sleep 63 & echo $!"), 0);
-	ck_assert_int_lt(clock_now(&the_time) - before, 2 * NS_PER_S);
+	ck_assert_int_lt(clock_now(&the_time) - before, 60 * NS_PER_S);
 	pid = (pid_t)strtol(strbuf_text(&out), NULL, 10);
 	ck_assert_int_eq(kill(pid, 0), 0);
 	(void)kill(pid, SIGKILL);

@@ -1,6 +1,7 @@
 /* The watch of the engine and of the nodes' logs, against canned replies. */
 #include "observe/engine_watch.h"
 
+#include "await.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "fake_engine.h"
@@ -18,6 +19,8 @@ struct rig {
 	struct topology topology;
 	struct fake_engine *engine;
 	struct engine_watch *watch;
+	/* Until the watch has started: what it finds by inspecting comes first. */
+	atomic_bool holds_events;
 	struct run run; /* after rig_read() */
 };
 
@@ -70,6 +73,7 @@ static void rig_events(struct rig *r, struct strbuf *events, bool stays_open,
 				   .len = events->len,
 				   .chunk = EVENT_BYTES,
 				   .pause_ms = 100,
+				   .is_held = &r->holds_events,
 				   .stays_open = stays_open,
 				   .times = times};
 
@@ -84,6 +88,7 @@ static struct rig *rig_new(void)
 	(void)unsetenv("DOCKER_API_VERSION");
 	r->kit = kit_new();
 	r->engine = fake_engine_new();
+	atomic_init(&r->holds_events, true);
 	clock_start(&r->clock);
 	*topology_add(&r->topology) = (struct node){
 		.id = 1, .name = xstrdup("kafka1"), .container = xstrdup("kc-kafka1-1")};
@@ -99,6 +104,7 @@ static void rig_start(struct rig *r)
 	r->watch = engine_watch_start(&r->topology, &r->clock, r->kit.record,
 				      NULL /* no observer */, &opts, &e);
 	ck_assert_msg(r->watch != NULL, "%s", e.msg);
+	atomic_store(&r->holds_events, false);
 }
 
 static void rig_read(struct rig *r)
@@ -305,14 +311,9 @@ START_TEST(other_containers_and_health_checks_are_not_told)
 END_TEST
 
 /* Until the watch says that the cluster's containers are gone, or that they are there. */
-static bool becomes_removed(const struct rig *r, bool want)
+static void await_removed(const struct rig *r, bool want)
 {
-	int64_t until = clock_now(&r->clock) + 5 * NS_PER_S;
-
-	while ((engine_watch_removed_ns(r->watch) > 0) != want &&
-	       clock_now(&r->clock) < until)
-		clock_sleep_until(&r->clock, clock_now(&r->clock) + 10 * NS_PER_MS);
-	return (engine_watch_removed_ns(r->watch) > 0) == want;
+	AWAIT((engine_watch_removed_ns(r->watch) > 0) == want);
 }
 
 /* Stopped, killed, paused and disconnected nodes are there, also those of an engine that was restarted. */
@@ -332,7 +333,7 @@ START_TEST(only_containers_that_are_destroyed_are_gone)
 	rig_stands(r, "running", true, false, 0);
 	rig_start(r);
 	ck_assert(wait_for(r, "rename"));
-	ck_assert(becomes_removed(r, _i == 1));
+	await_removed(r, _i == 1);
 	engine_watch_stop(r->watch);
 	kit_close(&r->kit);
 	rig_free(r);
@@ -350,7 +351,7 @@ START_TEST(a_container_made_anew_is_there_again)
 	rig_stands(r, "running", true, false, 0);
 	rig_start(r);
 	ck_assert(wait_for(r, "create"));
-	ck_assert(becomes_removed(r, false));
+	await_removed(r, false);
 	engine_watch_stop(r->watch);
 	kit_close(&r->kit);
 	rig_free(r);
@@ -511,9 +512,7 @@ static size_t count_asked(struct rig *r, const char *start)
 
 static void await_asked(struct rig *r, const char *start, size_t want)
 {
-	for (int i = 0; i < 5000 && count_asked(r, start) < want; i++)
-		(void)usleep(1000);
-	ck_assert_uint_ge(count_asked(r, start), want);
+	AWAIT(count_asked(r, start) >= want);
 }
 
 static char *read_log(const struct rig *r)
@@ -529,6 +528,20 @@ static char *read_log(const struct rig *r)
 			    lines[i].is_stderr ? "!" : " ", lines[i].text);
 	run_log_lines_free(lines, n);
 	return strbuf_detach(&b);
+}
+
+static bool has_logged(struct rig *r)
+{
+	char *log;
+	bool has;
+
+	record_flush(r->kit.record);
+	kit_open(&r->kit, &r->run);
+	log = read_log(r);
+	has = *log != '\0';
+	free(log);
+	run_close(&r->run);
+	return has;
 }
 
 static void check_log(struct rig *r, const char *want)
@@ -574,9 +587,6 @@ START_TEST(a_log_goes_on_after_its_node_started_again_without_doubles)
 	struct strbuf b = STRBUF_INIT;
 	int64_t zero = whole_ms(r);
 
-	for (int i = 0; i < 5; i++) /* half a second: inspect must say "exited" before */
-		add_event(&b, "container", "die", "c9", "\"name\":\"somebody\"",
-			  wall(r, 0));
 	add_container_event(&b, "start", wall(r, 0));
 	rig_events(r, &b, true, 0);
 	rig_stands(r, "exited", false, false, 0);
@@ -604,7 +614,7 @@ START_TEST(the_log_of_a_node_that_is_down_is_read_once)
 	add_line(&b, 1, whole_ms(r), "last words");
 	rig_log(r, &b, false, 0);
 	rig_start(r);
-	await_asked(r, LOGS, 1);
+	AWAIT(has_logged(r));
 	(void)usleep(350000); /* three tries' time: none is to come */
 	ck_assert_uint_eq(count_asked(r, LOGS), 1);
 	rig_read(r);
@@ -643,6 +653,11 @@ START_TEST(an_engine_that_dies_is_survived)
 }
 END_TEST
 
+static bool is_instrument(const struct event *ev, UNUSED const void *arg)
+{
+	return ev->kind == EVENT_INSTRUMENT;
+}
+
 START_TEST(our_own_lateness_is_told_each_second)
 {
 	struct kit k = kit_new();
@@ -654,7 +669,7 @@ START_TEST(our_own_lateness_is_told_each_second)
 	clock_start(&c);
 	i = instrument_start(&c, k.record, &e);
 	ck_assert_msg(i != NULL, "%s", e.msg);
-	clock_sleep_until(&c, 1500 * NS_PER_MS);
+	ck_assert(kit_wait_event(&k, is_instrument, NULL, NULL));
 	instrument_stop(i);
 	kit_close(&k);
 	kit_open(&k, &run);

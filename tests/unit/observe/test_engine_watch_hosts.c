@@ -1,6 +1,7 @@
 /* The watch of several engines: each for its own nodes, silent ones, and clocks that are off. */
 #include "observe/engine_watch.h"
 
+#include "await.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "fake_engine.h"
@@ -122,9 +123,9 @@ static const struct event *nth(const struct rig *r, enum event_kind kind, size_t
 	return NULL;
 }
 
-static void wait_s(struct rig *r, double s)
+static bool is_host_up(const struct event *ev, UNUSED const void *arg)
 {
-	clock_sleep_until(&r->clock, clock_now(&r->clock) + (int64_t)(s * 1e9));
+	return ev->kind == EVENT_HOST && ev->up;
 }
 
 static enum process_state stood(const struct rig *r, int32_t node, const struct event *at)
@@ -196,11 +197,10 @@ START_TEST(the_nodes_of_an_engine_that_dies_are_unknown_and_the_others_are_watch
 		tells(r, i, NULL, 0);
 	rig_start(r);
 	fake_engine_die(r->engine[1]);
-	wait_s(r, 3.5);
+	AWAIT(engine_watch_is_unresponsive(r->watch, 2));
+	AWAIT(engine_watch_host_lost_ns(r->watch, 1) > 2 * NS_PER_S);
 	ck_assert_int_eq(engine_watch_lost_ns(r->watch, NULL), 0);
-	ck_assert_int_gt(engine_watch_host_lost_ns(r->watch, 1), 2 * NS_PER_S);
 	ck_assert_int_eq(engine_watch_host_lost_ns(r->watch, 2), 0);
-	ck_assert(engine_watch_is_unresponsive(r->watch, 2));
 	ck_assert(!engine_watch_is_unresponsive(r->watch, 3));
 	rig_read(r);
 	ev = nth(r, EVENT_HOST, 0);
@@ -228,8 +228,7 @@ START_TEST(a_run_has_no_engine_left_when_all_are_gone)
 	rig_start(r);
 	for (size_t i = 0; i < HOSTS; i++)
 		fake_engine_die(r->engine[i]);
-	wait_s(r, 1);
-	ck_assert_int_gt(engine_watch_lost_ns(r->watch, NULL), NS_PER_S / 10);
+	AWAIT(engine_watch_lost_ns(r->watch, NULL) > NS_PER_S);
 	ids_add(&without, 1);
 	ck_assert_int_gt(engine_watch_lost_ns(r->watch, &without), NS_PER_S / 10);
 	ids_add(&without, 0);
@@ -254,7 +253,8 @@ START_TEST(an_engine_that_is_frozen_is_silent_and_known_again_once_it_was_looked
 	fake_engine_on(r->engine[2], "GET", "/_ping", &answers);
 	fake_engine_on(r->engine[2], "GET", "/_ping", &frozen);
 	rig_start(r);
-	wait_s(r, 9);
+	ck_assert(kit_wait_event(&r->kit, is_host_up, NULL, NULL));
+	(void)sleep(2); /* four more questions, which must add nothing */
 	rig_read(r);
 	down = nth(r, EVENT_HOST, 0);
 	up = nth(r, EVENT_HOST, 1);

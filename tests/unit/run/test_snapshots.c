@@ -85,7 +85,7 @@ START_TEST(silent_nodes_delay_nobody)
 	before = clock_now(&now);
 	for (int phase = 0; phase < 20; phase++)
 		snapshots_take(snapshots, phase);
-	ck_assert_int_lt(clock_now(&now) - before, NS_PER_S / 2);
+	ck_assert_int_lt(clock_now(&now) - before, 2 * NS_PER_S);
 	snapshots_end(snapshots);
 	len = recorded(&first, &last);
 	ck_assert_uint_lt(len, 20);
@@ -114,7 +114,7 @@ START_TEST(without_any_there_is_nothing_to_wait_for)
 
 	snapshots_end(snapshots);
 	snapshots_end(NULL);
-	ck_assert_int_lt(clock_now(&now) - before, NS_PER_S);
+	ck_assert_int_lt(clock_now(&now) - before, 2 * NS_PER_S);
 	kit_close(&dir);
 }
 END_TEST

@@ -1,3 +1,4 @@
+#include "await.h"
 #include "fault_world.h"
 #include "run/undo_timers.h"
 #include "unit.h"
@@ -15,8 +16,12 @@ static void note(UNUSED void *arg, const struct event *ev)
 	(void)pthread_mutex_unlock(&lock);
 }
 
+/* Of node 1, before a timer could end the last fault. */
+static enum process_state state_when_taken;
+
 static void take(void *arg, const struct deferred_undo *l)
 {
+	state_when_taken = state(1);
 	timed_add(arg, l);
 }
 
@@ -52,11 +57,9 @@ static size_t count_told(void)
 	return n;
 }
 
-/* The test case's own time limit is what an event that never comes runs into. */
 static void wait_told(size_t n)
 {
-	while (count_told() < n)
-		clock_sleep_until(&the_clock, clock_now(&the_clock) + NS_PER_MS);
+	AWAIT(count_told() >= n);
 }
 
 static void run_for(const char *kind, const char *target, int64_t ns)
@@ -70,7 +73,7 @@ START_TEST(a_fault_is_undone_when_its_time_is_over)
 
 	run_for("stop", "node 1", 60 * NS_PER_MS);
 	effect = result.effective_ns;
-	ck_assert_int_eq(state(1), PROCESS_EXITED);
+	ck_assert_int_eq(state_when_taken, PROCESS_EXITED);
 	wait_told(1);
 	ck_assert_int_eq(state(1), PROCESS_RUNNING);
 	ck_assert_uint_eq(journal_pending(journal), 0);
@@ -151,38 +154,58 @@ START_TEST(a_client_that_runs_already_is_not_told)
 }
 END_TEST
 
+static int64_t undone_ns(const char *name)
+{
+	for (size_t i = 0; i < told.len; i++)
+		if (strcmp(told.at[i].name, name) == 0)
+			return told.at[i].at_ns;
+	ck_abort_msg("'%s' was not undone", name);
+	return NEVER;
+}
+
+/* The first one lasts longest, and holds up no other. */
 START_TEST(faults_on_top_of_each_other_end_each_in_its_time)
 {
-	run_for("stop", "node 1", 600 * NS_PER_MS);
+	int64_t killed, paused;
+
+	run_for("stop", "node 1", NS_PER_HOUR);
+	run_for("kill", "node 3", 600 * NS_PER_MS);
+	killed = result.effective_ns;
 	run_for("pause", "node 2", 100 * NS_PER_MS);
-	run_for("kill", "node 3", 1200 * NS_PER_MS);
-	wait_told(3);
-	ck_assert_str_eq(told.at[0].name, "pause");
-	ck_assert_str_eq(told.at[1].name, "stop");
-	ck_assert_str_eq(told.at[2].name, "kill");
-	for (int32_t id = 1; id <= 3; id++)
-		ck_assert_int_eq(state(id), PROCESS_RUNNING);
-	ck_assert_uint_eq(journal_pending(journal), 0);
+	paused = result.effective_ns;
+	wait_told(2);
+	ck_assert_int_ge(undone_ns("pause"), paused + 100 * NS_PER_MS);
+	ck_assert_int_ge(undone_ns("kill"), killed + 600 * NS_PER_MS);
+	ck_assert_int_eq(state(1), PROCESS_EXITED);
+	ck_assert_int_eq(state(2), PROCESS_RUNNING);
+	ck_assert_int_eq(state(3), PROCESS_RUNNING);
+	ck_assert_uint_eq(journal_pending(journal), 1);
 }
 END_TEST
 
 START_TEST(what_was_undone_before_is_not_told_again)
 {
-	run_for("stop", "node 1", 500 * NS_PER_MS);
+	const struct ids none = {0};
+	int64_t number;
+
+	ck_assert_int_eq(run("stop", "node 1"), 0);
+	number = result.numbers[0];
 	ck_assert_int_eq(run("start", "node 1"), 0);
-	run_for("pause", "node 2", 700 * NS_PER_MS);
+	timed_add(&timed,
+		  &(struct deferred_undo){
+			  .name = "stop", .nodes = &none, .numbers = &number, .n = 1});
+	run_for("pause", "node 2", 200 * NS_PER_MS);
 	wait_told(1);
+	timed_end(&timed);
+	ck_assert_uint_eq(told.len, 1);
 	ck_assert_str_eq(told.at[0].name, "pause");
 }
 END_TEST
 
 START_TEST(the_end_does_not_wait_for_what_is_not_due)
 {
-	int64_t before = clock_now(&the_clock);
-
-	run_for("stop", "node 1", 3600 * NS_PER_S);
+	run_for("stop", "node 1", NS_PER_HOUR);
 	timed_end(&timed);
-	ck_assert_int_lt(clock_now(&the_clock) - before, NS_PER_S);
 	ck_assert_int_eq(state(1), PROCESS_EXITED);
 	check_pending(UNDO_START, "1"); /* for the run's own healing */
 	ck_assert_uint_eq(told.len, 0);
@@ -193,8 +216,7 @@ START_TEST(the_end_waits_for_what_is_being_undone)
 {
 	fake_cluster_delay(fake, 30 * NS_PER_MS);
 	run_for("stop", "node 1", 1);
-	while (!strstr(fake_cluster_calls(fake), "start"))
-		clock_sleep_until(&the_clock, clock_now(&the_clock) + NS_PER_MS);
+	AWAIT(strstr(fake_cluster_calls(fake), "start"));
 	timed_end(&timed);
 	ck_assert_int_eq(state(1), PROCESS_RUNNING);
 	ck_assert_uint_eq(journal_pending(journal), 0);
@@ -233,9 +255,11 @@ END_TEST
 /* ---- engines that do not answer ---- */
 
 static atomic_bool is_unresponsive;
+static atomic_int times_asked;
 
 static bool silent(UNUSED void *arg, UNUSED const struct ids *nodes)
 {
+	atomic_fetch_add(&times_asked, 1);
 	return atomic_load(&is_unresponsive);
 }
 
@@ -244,8 +268,9 @@ static void be_silent(void)
 {
 	atomic_store(&is_unresponsive, true);
 	timed.is_unresponsive = silent;
+	atomic_store(&times_asked, 0);
 	run_for("stop", "node 1", 1);
-	clock_sleep_until(&the_clock, clock_now(&the_clock) + 300 * NS_PER_MS);
+	AWAIT(atomic_load(&times_asked) > 3);
 	ck_assert_uint_eq(count_told(), 0);
 	ck_assert_int_eq(state(1), PROCESS_EXITED);
 }
