@@ -24,6 +24,8 @@ struct watch {
 	int64_t since_ns;  /* cause requested */
 	int64_t serves_ns; /* since when the cluster can serve again; NEVER: it cannot */
 	bool seen;         /* the observer knew what it takes at all */
+	/* for a time, it depended on an unknown min.insync.replicas */
+	bool is_unsure;
 };
 
 struct attributions {
@@ -136,11 +138,14 @@ static void attribution_update_partition(struct watch *w, const struct replay *r
 	struct attribution *attribution = &w->window->attribution;
 	const struct partition_view *p = prerequisites_partition(&w->prerequisites,
 								 &r->view);
+	enum isr_size size;
 	bool fenced, leader;
+	int min;
 
 	if (!p)
 		return;
 	w->seen = true;
+	size = partition_isr_size(r->f->run, p, r->now_ns, &min);
 	fenced = p->isr.len > 0 &&
 		 isr_find_dead_node(&r->node_uptime, &r->view, p) == NO_NODE;
 	leader = p->leader >= 0 &&
@@ -148,10 +153,11 @@ static void attribution_update_partition(struct watch *w, const struct replay *r
 	holds_since(&attribution->fenced_ns, fenced, r->now_ns);
 	holds_since(&attribution->leader_ns, leader, r->now_ns);
 	holds_since(&w->serves_ns,
-		    leader &&
-			    (!w->prerequisites.all_replicas ||
-			     (fenced && prerequisites_are_met_by(&w->prerequisites, p))),
+		    leader && (!w->prerequisites.all_replicas ||
+			       (fenced && size == ISR_ENOUGH)),
 		    r->now_ns);
+	w->is_unsure |= w->prerequisites.all_replicas && leader && fenced &&
+			size == ISR_MAYBE_TOO_SMALL;
 }
 
 static void attribution_update(struct watch *w, const struct replay *r)
@@ -210,7 +216,7 @@ static void attribution_set_shares(const struct findings *f, struct watch *w)
 		need_controller(f, w, end);
 	served = w->serves_ns;
 
-	if (!w->seen)
+	if (!w->seen || w->is_unsure)
 		return;
 	if (served == NEVER || served > end)
 		served = end; /* the client's success is the proof that it could serve */

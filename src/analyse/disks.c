@@ -4,20 +4,15 @@
 
 void find_disks(struct findings *f)
 {
-	struct description *all = NULL;
 	const struct description *last;
-	struct err e = {0};
-	size_t len = 0;
 
-	/* An invalid table is ignored here. `kchaos describe` reports it. */
-	if (run_descriptions(f->run, &all, &len, &e) < 0 || len == 0)
+	if (!f->run->n_snapshots)
 		return;
-	last = &all[len - 1];
+	last = &f->run->snapshots[f->run->n_snapshots - 1];
 	for (size_t i = 0; i < last->n_nodes; i++)
 		if (last->nodes[i].is_broker)
 			*GROW(f->disks, f->n_disks) = (struct disk_finding){
 				last->nodes[i].id, last->nodes[i].bytes};
-	run_descriptions_free(all, len);
 }
 
 static bool event_is_run_state(const struct event *ev, const char *text)

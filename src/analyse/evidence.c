@@ -211,10 +211,9 @@ static void evidence_append_state(const struct evidence_writer *w,
 					   evidence_partition(w), evidence_end(w, m)));
 		break;
 	case STATE_SMALL_ISR:
-		evidence_append(
-			w, MESSAGE(SMALL_ISR, evidence_partition(w),
-				   message_number(m->in_isr), evidence_end(w, m),
-				   message_textf("%d", w->c->prerequisites.min_isr)));
+		evidence_append(w, MESSAGE(SMALL_ISR, evidence_partition(w),
+					   message_number(m->in_isr), evidence_end(w, m),
+					   message_textf("%d", m->min_isr)));
 		break;
 	case STATE_NO_COORDINATOR: evidence_append_coordinator(w, m, at_ns); break;
 	case STATE_UNASSIGNED:
@@ -345,6 +344,9 @@ static void evidence_append_unknown(const struct evidence_writer *w,
 	if (!p->moment)
 		evidence_append(w,
 				MESSAGE(NO_MONITORING_AT, evidence_time(w, p->from_ns)));
+	else if (p->moment->state == STATE_UNREPORTED && p->moment->in_isr)
+		evidence_append(w, MESSAGE(MIN_ISR_UNKNOWN, evidence_partition(w),
+					   message_number(p->moment->in_isr)));
 	else if (p->moment->state == STATE_UNREPORTED)
 		evidence_append(w, MESSAGE_PLAIN(STATE_NOT_REPORTED));
 	else

@@ -21,7 +21,7 @@
 
 /* What prevented serving; if several apply, the first one that state_history.c finds. */
 enum outage_state {
-	STATE_UNREPORTED, /* no broker reported the state */
+	STATE_UNREPORTED, /* no broker reported the state, or min.insync.replicas */
 	STATE_NODE_DOWN,
 	STATE_LEADERLESS,
 	STATE_LEADER_DEAD,
@@ -39,7 +39,9 @@ struct state_interval {
 	int64_t from_ns; /* it lasts until the next one begins */
 	enum outage_state state;
 	int32_t node; /* the dead node, or the one that reports a former leader; STATE_SERVES: the leader */
-	size_t in_isr;    /* STATE_SMALL_ISR */
+	/* STATE_SMALL_ISR; STATE_UNREPORTED if only `min_isr` is unknown */
+	size_t in_isr;
+	int min_isr;
 	int64_t since_ns; /* last change of the partition's leader or ISR; NEVER: unknown */
 	/* Why there is no leader: the only replica; or a running one without all records, and one
 	 * with all. NO_NODE: none */

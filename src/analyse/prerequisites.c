@@ -1,26 +1,15 @@
 #include "analyse/prerequisites.h"
 
 #include "base/mem.h"
-#include "base/str.h"
 #include "model/coordinator.h"
 
-static int min_isr_of(const struct topic_plan *t)
-{
-	const char *text = params_text(&t->config, "min.insync.replicas", "1");
-	int64_t n;
-
-	return str_to_int(text, &n) && n >= 1 && n <= INT16_MAX ? (int)n : 1;
-}
-
-/* Commits are written to a partition of this topic; its min.insync.replicas is not known. */
 struct prerequisites prerequisites_of_coordinator(const char *topic, const char *name)
 {
 	return (struct prerequisites){.topic = topic,
 				      .partition = coordinator_hash(name),
 				      .by_hash = true,
 				      .node = NO_NODE,
-				      .all_replicas = true,
-				      .min_isr = 1};
+				      .all_replicas = true};
 }
 
 static struct prerequisites needs_of_partition(const struct topic_plan *t,
@@ -29,8 +18,7 @@ static struct prerequisites needs_of_partition(const struct topic_plan *t,
 	return (struct prerequisites){.topic = t->name,
 				      .partition = partition,
 				      .node = NO_NODE,
-				      .all_replicas = all_replicas,
-				      .min_isr = min_isr_of(t)};
+				      .all_replicas = all_replicas};
 }
 
 bool prerequisites_of_application(const struct plan *plan, size_t i,
@@ -106,12 +94,16 @@ const struct partition_view *prerequisites_partition(const struct prerequisites 
 	return of ? view_partition(v, n->topic, n->partition % of) : NULL;
 }
 
-bool prerequisites_are_met_by(const struct prerequisites *n,
-			      const struct partition_view *p)
+enum isr_size partition_isr_size(const struct run *run, const struct partition_view *p,
+				 int64_t at_ns, int *out_min)
 {
-	size_t min = (size_t)n->min_isr;
+	struct setting_value min = topic_min_isr_at(&run->settings, p->topic,
+						    p->replicas.len, at_ns);
 
-	return p->isr.len >= (min < p->replicas.len ? min : p->replicas.len);
+	*out_min = (int)min.value;
+	if (min.source)
+		return (int64_t)p->isr.len < min.value ? ISR_TOO_SMALL : ISR_ENOUGH;
+	return p->isr.len < p->replicas.len ? ISR_MAYBE_TOO_SMALL : ISR_ENOUGH;
 }
 
 int32_t isr_find_dead_node(const struct node_uptime *a, const struct view *v,

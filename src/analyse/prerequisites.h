@@ -17,7 +17,6 @@ struct prerequisites {
 	int32_t node; /* node that must be up; NO_NODE: no specific one */
 	bool controller;   /* an active controller is needed */
 	bool all_replicas; /* records must be on the whole ISR: acks=all, consumers */
-	int min_isr;
 };
 
 struct prerequisites prerequisites_of_window(const struct findings *f,
@@ -38,9 +37,11 @@ bool prerequisites_are_empty(const struct prerequisites *n);
 const struct partition_view *prerequisites_partition(const struct prerequisites *n,
 						     const struct view *v);
 
-/* Is the ISR large enough? Its nodes may be up or down. */
-bool prerequisites_are_met_by(const struct prerequisites *n,
-			      const struct partition_view *p);
+/* Is the ISR large enough for acks=all? Its nodes may be up or down. If min.insync.replicas is unknown,
+ * only a complete ISR is known to be, and *out_min is 0. */
+enum isr_size { ISR_ENOUGH, ISR_TOO_SMALL, ISR_MAYBE_TOO_SMALL };
+enum isr_size partition_isr_size(const struct run *run, const struct partition_view *p,
+				 int64_t at_ns, int *out_min);
 
 /* The first node of the ISR that is down; NO_NODE: all are up. */
 int32_t isr_find_dead_node(const struct node_uptime *a, const struct view *v,

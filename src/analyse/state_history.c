@@ -35,15 +35,17 @@ static int32_t partition_find_stale_broker(const struct replay *r,
 	return NO_NODE;
 }
 
-/* Kafka's replica.lag.time.max.ms: a replica that was in sync less than this ago is waited for. */
-#define REPLICA_LAG_NS (30 * NS_PER_S)
-
 /* A replica that registered again, but is not in sync yet: the leader confirms nothing that it does not have
  * (Partition.maybeIncrementLeaderHW). NO_NODE: there is none. */
 static int32_t partition_find_returning_replica(const struct replay *r,
 						const struct partition_view *p)
 {
 	const struct node_view *freshest = view_reference_broker(&r->view);
+	/* A replica that was in sync less than this ago is waited for. */
+	int64_t lag_ns = setting_or_default(
+		node_setting_at(&r->f->run->settings, p->leader, SETTING_REPLICA_LAG,
+				r->now_ns),
+		SETTING_REPLICA_LAG);
 
 	for (size_t i = 0; freshest && i < p->replicas.len; i++) {
 		int32_t id = p->replicas.id[i];
@@ -53,7 +55,7 @@ static int32_t partition_find_returning_replica(const struct replay *r,
 		    !node_uptime_is_up(&r->node_uptime, &r->view, id))
 			continue;
 		x = node_uptime_last_downtime(&r->node_uptime, id, r->now_ns);
-		if (x && r->now_ns - x->from_ns < REPLICA_LAG_NS)
+		if (x && r->now_ns - x->from_ns < lag_ns)
 			return id;
 	}
 	return NO_NODE;
@@ -108,7 +110,7 @@ static struct state_interval outage_state_of_leader(const struct replay *r,
 
 static struct state_interval outage_state_of_partition(
 	const struct replay *r, const struct prerequisites *prerequisites,
-	const struct partition_view *p)
+	const struct partition_view *p, int64_t at_ns)
 {
 	struct state_interval m = outage_state_of_leader(r, p);
 	int32_t node;
@@ -120,12 +122,18 @@ static struct state_interval outage_state_of_partition(
 	if (m.state != STATE_SERVES)
 		return m;
 	if (prerequisites->all_replicas) {
+		int min;
+		enum isr_size size = partition_isr_size(r->f->run, p, at_ns, &min);
+
 		node = isr_find_dead_node(&r->node_uptime, &r->view, p);
 		if (node != NO_NODE)
 			return state_interval_new(STATE_DEAD_IN_ISR, node);
-		if (!prerequisites_are_met_by(prerequisites, p)) {
-			m = state_interval_new(STATE_SMALL_ISR, NO_NODE);
+		if (size != ISR_ENOUGH) {
+			m = state_interval_new(size == ISR_TOO_SMALL ? STATE_SMALL_ISR
+								     : STATE_UNREPORTED,
+					       NO_NODE);
 			m.in_isr = p->isr.len;
+			m.min_isr = min;
 			return m;
 		}
 		node = partition_find_returning_replica(r, p);
@@ -179,7 +187,7 @@ static struct state_interval outage_state_of_node(const struct replay *r, int32_
 }
 
 static struct state_interval outage_state_now(const struct replay *r,
-					      struct state_history *c)
+					      struct state_history *c, int64_t at_ns)
 {
 	struct state_interval m = state_interval_new(STATE_SERVES, NO_NODE);
 	const struct partition_view *p;
@@ -198,19 +206,20 @@ static struct state_interval outage_state_now(const struct replay *r,
 		return state_interval_new(STATE_UNREPORTED, NO_NODE);
 	c->partition = p->partition;
 	return outage_state_of_coordinator(
-		r, c, outage_state_of_partition(r, &c->prerequisites, p));
+		r, c, outage_state_of_partition(r, &c->prerequisites, p, at_ns));
 }
 
 void state_history_update(const struct replay *r, struct state_history *c,
 			  int64_t from_ns)
 {
-	struct state_interval m = outage_state_now(r, c);
+	struct state_interval m = outage_state_now(r, c, from_ns);
 	const struct state_interval *last = c->len ? &c->state_intervals[c->len - 1]
 						   : NULL;
 
 	m.from_ns = from_ns;
 	if (last && last->state == m.state && last->node == m.node &&
-	    last->in_isr == m.in_isr && last->eligible == m.eligible)
+	    last->in_isr == m.in_isr && last->min_isr == m.min_isr &&
+	    last->eligible == m.eligible)
 		return;
 	*GROW(c->state_intervals, c->len) = m;
 }

@@ -142,18 +142,12 @@ static int cmd_describe_print_recorded(const struct cli *cli, const struct run *
 
 static int cmd_describe_run(const struct cli *cli, struct err *e)
 {
-	struct description *all;
 	struct run run;
-	size_t len;
 	int rc;
 
 	if (run_open(&run, cli->args[0], e) < 0)
 		return -1;
-	rc = run_descriptions(&run, &all, &len, e);
-	if (rc == 0) {
-		rc = cmd_describe_print_recorded(cli, &run, all, len, e);
-		run_descriptions_free(all, len);
-	}
+	rc = cmd_describe_print_recorded(cli, &run, run.snapshots, run.n_snapshots, e);
 	run_close(&run);
 	return rc;
 }

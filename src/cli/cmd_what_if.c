@@ -100,7 +100,12 @@ static void what_if_project_settings(const struct topology *t,
 				     const struct description *d,
 				     struct failover_settings *out)
 {
-	*out = failover_settings_of(kafka_series_of(t->image));
+	struct effective_settings image = {0};
+
+	effective_settings_add_image(&image, t);
+	*out = failover_settings_from(&image);
+	out->from = NULL;
+	effective_settings_release(&image);
 	for (size_t i = 0; i < t->len; i++) {
 		const struct node *n = &t->nodes[i];
 		struct broker_access at = {n->broker.host, n->broker.port,

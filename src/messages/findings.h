@@ -29,6 +29,8 @@
 	X(MACHINE_BUSY, "programs of this machine waited for a CPU {0} % of the time in this phase", "в этой фазе программы этой машины {0} % времени ждали процессора") \
 	X(SMALL_ISR, "the ISR of {0} had {1} {1:member|members} {2}, and min.insync.replicas is {3}", \
 	  "в ISR {0} {2} {1:была|было|было} {1} {1:реплика|реплики|реплик}, а min.insync.replicas — {3}") \
+	X(MIN_ISR_UNKNOWN, "the ISR of {0} had {1} {1:member|members}, and min.insync.replicas is unknown", \
+	  "в ISR {0} {1:была|было|было} {1} {1:реплика|реплики|реплик}, а min.insync.replicas неизвестен") \
 	X(GROUP_HAD, "the group '{0}' had", "у группы {0}") \
 	X(TRANSACTIONS_HAD, "the transactions of '{0}' had", "у транзакций {0}") \
 	X(NO_COORDINATOR, "{0} no coordinator from {1} {2}", "{0} не было координатора с {1} {2}") \

@@ -57,15 +57,21 @@ const char *described_config(const struct described_topic *t, const char *name)
 	return NULL;
 }
 
+struct setting_value described_topic_setting(const struct described_topic *t,
+					     enum setting_id id)
+{
+	const char *text = described_config(t, kafka_setting_rows[id].key);
+
+	if (!text && t->configs_told)
+		return (struct setting_value){kafka_setting_default(id), SOURCE_CLUSTER};
+	return kafka_setting_parse(id, text, SOURCE_CLUSTER);
+}
+
 int described_min_isr(const struct described_topic *t,
 		      const struct described_partition *p)
 {
-	const char *text = described_config(t, "min.insync.replicas");
-	int64_t n = t->configs_told ? 1 : 0; /* Kafka's default */
-
-	if (text && !str_to_int(text, &n))
-		return 0;
-	return n > (int64_t)p->replicas.len ? (int)p->replicas.len : (int)n;
+	return kafka_min_isr(described_topic_setting(t, SETTING_MIN_ISR).value,
+			     p->replicas.len, 0);
 }
 
 struct described_share described_share(const struct description *d, int32_t node)

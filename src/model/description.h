@@ -11,6 +11,7 @@
 #define MODEL_DESCRIPTION_H
 
 #include "model/ids.h"
+#include "model/kafka_setting.h"
 
 struct described_partition {
 	int32_t partition;
@@ -85,7 +86,11 @@ void description_release(struct description *d);
 /* The value of a topic's configuration. NULL: unknown, or Kafka's default. */
 const char *described_config(const struct described_topic *t, const char *name);
 
-/* min.insync.replicas of one partition, at most the number of its replicas. 0: unknown. */
+/* The same as a number, also if it is Kafka's default. */
+struct setting_value described_topic_setting(const struct described_topic *t,
+					     enum setting_id id);
+
+/* min.insync.replicas of one partition, as kafka_min_isr() gives it. 0: unknown. */
 int described_min_isr(const struct described_topic *t,
 		      const struct described_partition *p);
 

@@ -92,10 +92,10 @@ const struct image_maker *image_maker_of(const char *image)
 	return NULL;
 }
 
-int image_kafka_version(const char *image)
+int image_tag_version(const char *image)
 {
 	const struct image_maker *maker = image_maker_of(image);
-	const char *tag = maker ? image + image_name_length(image) : "";
+	const char *tag = image ? image + image_name_length(image) : "";
 	int major, minor;
 
 	if (tag[0] != ':' || !isdigit((unsigned char)tag[1]) || tag[2] != '.' ||
@@ -105,5 +105,10 @@ int image_kafka_version(const char *image)
 	minor = tag[3] - '0';
 	if (isdigit((unsigned char)tag[4]))
 		minor = minor * 10 + tag[4] - '0';
-	return major > 0 ? major * 100 + minor : 0;
+	return major > 0 && (maker || major == 3 || major == 4) ? major * 100 + minor : 0;
+}
+
+int image_kafka_version(const char *image)
+{
+	return image_maker_of(image) ? image_tag_version(image) : 0;
 }

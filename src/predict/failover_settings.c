@@ -1,10 +1,9 @@
 #include "predict/failover_settings.h"
 
-#include "base/str.h"
+#include "model/coordinator.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 const struct kafka_series_row kafka_series_rows[KAFKA_SERIES] = {
 	[KAFKA_3_9] = {"3.9", false, false, 0},
@@ -12,65 +11,82 @@ const struct kafka_series_row kafka_series_rows[KAFKA_SERIES] = {
 	[KAFKA_4_1] = {"4.1 and later", true, true, 8},
 };
 
-enum kafka_series kafka_series_of(const char *version_or_image)
-{
-	const char *at = version_or_image ? strrchr(version_or_image, ':') : NULL;
+#define AT(member) offsetof(struct failover_settings, member)
+static const size_t failover_members[SETTINGS_WITH_KEY] = {
+	[SETTING_MIN_ISR] = AT(min_insync),
+	[SETTING_UNCLEAN_ELECTION] = AT(unclean_election),
+	[SETTING_SESSION_TIMEOUT] = AT(session_ns),
+	[SETTING_HEARTBEAT_INTERVAL] = AT(heartbeat_ns),
+	[SETTING_REPLICA_LAG] = AT(replica_lag_ns),
+	[SETTING_FETCH_BACKOFF] = AT(fetch_backoff_ns),
+	[SETTING_QUORUM_FETCH_TIMEOUT] = AT(quorum_fetch_ns),
+	[SETTING_QUORUM_ELECTION_TIMEOUT] = AT(quorum_election_ns),
+	[SETTING_CONNECTION_SETUP_TIMEOUT] = AT(connection_setup_ns),
+	[SETTING_LEADER_REBALANCE] = AT(balances_leaders),
+	[SETTING_LEADER_REBALANCE_INTERVAL] = AT(balance_check_ns),
+	[SETTING_UNCLEAN_ELECTION_INTERVAL] = AT(unclean_check_ns),
+	[SETTING_OFFSETS_PARTITIONS] = AT(offsets_partitions),
+	[SETTING_OFFSETS_REPLICAS] = AT(offsets_replicas),
+	[SETTING_TRANSACTIONS_PARTITIONS] = AT(transactions_partitions),
+	[SETTING_TRANSACTIONS_REPLICAS] = AT(transactions_replicas),
+	[SETTING_TRANSACTIONS_MIN_ISR] = AT(transactions_min_insync),
+	[SETTING_GROUP_SESSION_TIMEOUT] = AT(group_session_ns),
+	[SETTING_GROUP_HEARTBEAT_INTERVAL] = AT(group_heartbeat_ns),
+};
 
-	at = at ? at + 1 : version_or_image;
-	if (!at)
-		return KAFKA_4_1;
-	if (strncmp(at, "3.", 2) == 0)
-		return KAFKA_3_9;
-	if (strcmp(at, "4.0") == 0 || strncmp(at, "4.0.", 4) == 0)
-		return KAFKA_4_0;
-	return KAFKA_4_1;
+static void failover_put(struct failover_settings *s, enum setting_id id,
+			 struct setting_value v)
+{
+	int64_t value = setting_or_default(v, id);
+
+	s->assumed = v.source ? s->assumed & ~(1U << id) : s->assumed | 1U << id;
+	if (id < SETTINGS_WITH_KEY) {
+		memcpy((char *)s + failover_members[id], &value, sizeof(value));
+	} else if (id == SETTING_VERSION) {
+		s->version = value;
+		s->series = value < 400    ? KAFKA_3_9
+			    : value == 400 ? KAFKA_4_0
+					   : KAFKA_4_1;
+		s->has_elr = kafka_series_rows[s->series].has_elr;
+	} else if (v.source) {
+		s->has_elr = value;
+	}
 }
 
-enum { DAY_S = 24 * 3600, DAY_MS = DAY_S * 1000 };
-
-/* clang-format off */
-#define SETTING(member) offsetof(struct failover_settings, member)
-const struct failover_setting_row failover_setting_rows[] = {
-	{"broker.session.timeout.ms", SETTING(session_ns), NS_PER_MS, 9000, DAY_MS},
-	{"broker.heartbeat.interval.ms", SETTING(heartbeat_ns), NS_PER_MS, 2000, DAY_MS},
-	{"replica.lag.time.max.ms", SETTING(replica_lag_ns), NS_PER_MS, 30000, DAY_MS},
-	{"replica.fetch.backoff.ms", SETTING(fetch_backoff_ns), NS_PER_MS, 1000, DAY_MS},
-	{"controller.quorum.fetch.timeout.ms", SETTING(quorum_fetch_ns), NS_PER_MS, 2000, DAY_MS},
-	{"controller.quorum.election.timeout.ms", SETTING(quorum_election_ns), NS_PER_MS, 1000, DAY_MS},
-	{"socket.connection.setup.timeout.ms", SETTING(connection_setup_ns), NS_PER_MS, 10000, DAY_MS},
-	{"auto.leader.rebalance.enable", SETTING(balances_leaders), 0, 1, 1},
-	{"leader.imbalance.check.interval.seconds", SETTING(balance_check_ns), NS_PER_S, 300, DAY_S},
-	{"unclean.leader.election.interval.ms", SETTING(unclean_check_ns), NS_PER_MS, 300000, DAY_MS},
-	{"min.insync.replicas", SETTING(min_insync), 1, 1, 100},
-	{"unclean.leader.election.enable", SETTING(unclean_election), 0, 0, 1},
-	{"offsets.topic.num.partitions", SETTING(offsets_partitions), 1, 50, 10000},
-	{"offsets.topic.replication.factor", SETTING(offsets_replicas), 1, 3, 100},
-	{"transaction.state.log.num.partitions", SETTING(transactions_partitions), 1, 50, 10000},
-	{"transaction.state.log.replication.factor", SETTING(transactions_replicas), 1, 3, 100},
-	{"transaction.state.log.min.isr", SETTING(transactions_min_insync), 1, 2, 100},
-	{"group.consumer.session.timeout.ms", SETTING(group_session_ns), NS_PER_MS, 45000, DAY_MS},
-	{"group.consumer.heartbeat.interval.ms", SETTING(group_heartbeat_ns), NS_PER_MS, 5000, DAY_MS},
-	{0},
-};
-/* clang-format on */
-
-static int64_t *failover_setting_at(struct failover_settings *s,
-				    const struct failover_setting_row *row)
+struct failover_settings failover_settings_from(const struct effective_settings *from)
 {
-	return (int64_t *)(void *)((char *)s + row->at);
+	struct failover_settings s = {.from = from, .slowness = 1};
+
+	for (enum setting_id id = 0; id < SETTING_COUNT; id++)
+		failover_put(&s, id, cluster_setting_at(from, id, AT_START));
+	return s;
 }
 
 struct failover_settings failover_settings_of(enum kafka_series series)
 {
-	struct failover_settings s = {.series = series,
-				      .has_elr = kafka_series_rows[series].has_elr,
-				      .slowness = 1};
+	static const int versions[KAFKA_SERIES] = {309, 400, 401};
+	struct failover_settings s = failover_settings_from(
+		&(struct effective_settings){0});
 
-	for (const struct failover_setting_row *row = failover_setting_rows; row->key;
-	     row++)
-		*failover_setting_at(&s, row) = row->fallback *
-						(row->unit ? row->unit : 1);
+	s.from = NULL;
+	failover_put(&s, SETTING_VERSION,
+		     (struct setting_value){versions[series], SOURCE_DEFAULT});
 	return s;
+}
+
+int64_t failover_topic_setting(const struct failover_settings *s, const struct plan *plan,
+			       const char *topic, enum setting_id id)
+{
+	struct setting_value v = s->from ? topic_setting_at(s->from, topic, id, AT_START)
+					 : planned_topic_setting(plan_topic(plan, topic),
+								 id);
+
+	if (v.source)
+		return v.value;
+	if (id == SETTING_UNCLEAN_ELECTION)
+		return s->unclean_election;
+	return strcmp(topic, TRANSACTIONS_TOPIC) == 0 ? s->transactions_min_insync
+						      : s->min_insync;
 }
 
 void failover_settings_set_client(struct failover_settings *s, const char *librdkafka)
@@ -82,36 +98,16 @@ void failover_settings_set_client(struct failover_settings *s, const char *librd
 	s->has_slow_consumers = major > 0 && (major < 2 || (major == 2 && minor < 10));
 }
 
-static bool failover_value_read(const struct failover_setting_row *row, const char *value,
-				int64_t *out)
-{
-	int64_t n;
-
-	if (!row->unit) {
-		bool on = strcasecmp(value, "true") == 0;
-
-		*out = on;
-		return on || strcasecmp(value, "false") == 0;
-	}
-	if (!str_to_int(value, &n) || n < 1 || n > row->most)
-		return false;
-	*out = n * row->unit;
-	return true;
-}
-
 bool failover_settings_set(struct failover_settings *s, const char *key,
 			   const char *value)
 {
-	int64_t n;
+	enum setting_id id = kafka_setting_of_key(key);
+	struct setting_value v;
 
-	for (const struct failover_setting_row *row = failover_setting_rows; row->key;
-	     row++) {
-		if (strcmp(row->key, key) != 0)
-			continue;
-		if (!failover_value_read(row, value, &n))
-			return false;
-		*failover_setting_at(s, row) = n;
-		return true;
-	}
-	return false;
+	if (id == SETTING_COUNT)
+		return false;
+	v = kafka_setting_parse(id, value, SOURCE_ACTION);
+	if (v.source)
+		failover_put(s, id, v);
+	return v.source != SOURCE_UNKNOWN;
 }

@@ -1,13 +1,13 @@
 /*
- * failover_settings.h - the settings of Kafka that decide how long a failure lasts, and what differs between its
- * versions.
+ * failover_settings.h - the effective settings of a cluster (model/effective_settings.h) as predictions use
+ * them: one value each, Kafka's default where it is unknown; and what differs between Kafka's versions.
  *
  * Owner: plain data, nothing to release. Threads: any. Fails: never; an unknown key or value changes nothing.
  */
 #ifndef PREDICT_FAILOVER_SETTINGS_H
 #define PREDICT_FAILOVER_SETTINGS_H
 
-#include "base/base.h"
+#include "model/effective_settings.h"
 
 /* The columns of `kafka_series_rows`: versions between which the behaviour of a failure changed. */
 enum kafka_series { KAFKA_3_9, KAFKA_4_0, KAFKA_4_1, KAFKA_SERIES };
@@ -20,11 +20,13 @@ struct kafka_series_row {
 };
 extern const struct kafka_series_row kafka_series_rows[KAFKA_SERIES];
 
-/* "apache/kafka:3.9.1", "4.0.0", ...; a text without a known version counts as the latest series. */
-enum kafka_series kafka_series_of(const char *version_or_image);
-
 /* Durations in ns, switches 0 or 1. */
 struct failover_settings {
+	/* What the values are from, for the topics' own; borrowed. NULL: the plan tells these. */
+	const struct effective_settings *from;
+	/* Bits 1 << enum setting_id: unknown, so Kafka's default is assumed. */
+	unsigned assumed;
+	int64_t version;
 	enum kafka_series series;
 	bool has_elr; /* of the cluster; the version's default if it is unknown */
 	int64_t session_ns;
@@ -55,17 +57,16 @@ struct node_traits {
 	int rack;         /* nodes with the same number are in one rack; 0: none */
 };
 
-struct failover_setting_row {
-	const char *key; /* of Kafka; NULL ends the table */
-	size_t at;       /* in struct failover_settings */
-	int64_t unit;    /* 0: true or false */
-	int64_t fallback;
-	int64_t most; /* of the number as written */
-};
-extern const struct failover_setting_row failover_setting_rows[];
-
 /* Kafka's defaults. */
 struct failover_settings failover_settings_of(enum kafka_series series);
+
+/* Those at the start. The result borrows `from`. */
+struct failover_settings failover_settings_from(const struct effective_settings *from);
+
+/* SETTING_MIN_ISR or SETTING_UNCLEAN_ELECTION of a topic at the start. For the first, see
+ * kafka_min_isr(). */
+int64_t failover_topic_setting(const struct failover_settings *s, const struct plan *plan,
+			       const char *topic, enum setting_id id);
 
 /* "2.16.0": the version of librdkafka that clients use; NULL: unknown. */
 void failover_settings_set_client(struct failover_settings *s, const char *librdkafka);

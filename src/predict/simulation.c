@@ -130,8 +130,7 @@ void sim_recover(struct simulation *s)
 
 struct topic_shape {
 	const char *name;
-	int partitions, replicas, min_insync;
-	bool may_be_unclean;
+	int partitions, replicas;
 };
 
 /* Takes the next of `rest` out, if possible one in a rack without a replica. */
@@ -181,6 +180,10 @@ static void sim_place_replicas(struct simulation *s, struct sim_partition *p,
 
 static void sim_add_topic(struct simulation *s, const struct topic_shape *t)
 {
+	int64_t min = failover_topic_setting(s->settings, s->plan, t->name,
+					     SETTING_MIN_ISR);
+	bool may_be_unclean = failover_topic_setting(s->settings, s->plan, t->name,
+						     SETTING_UNCLEAN_ELECTION);
 	int brokers[SIM_NODES_MAX], n_brokers = 0, first;
 
 	for (int i = 0; i < s->n_nodes; i++)
@@ -197,9 +200,9 @@ static void sim_add_topic(struct simulation *s, const struct topic_shape *t)
 		p->topic = t->name;
 		p->number = i;
 		p->n_replicas = t->replicas < n_brokers ? t->replicas : n_brokers;
-		p->min_insync = t->min_insync < p->n_replicas ? t->min_insync
-							      : p->n_replicas;
-		p->may_be_unclean = t->may_be_unclean;
+		p->min_insync = kafka_min_isr(min, (size_t)p->n_replicas,
+					      s->settings->version);
+		p->may_be_unclean = may_be_unclean;
 		p->replicas = xcalloc((size_t)p->n_replicas, sizeof(*p->replicas));
 		sim_place_replicas(s, p, brokers, n_brokers, (first + i) % n_brokers);
 		p->leader = p->written_to = p->replicas[0].node;
@@ -210,32 +213,18 @@ static void sim_add_topic(struct simulation *s, const struct topic_shape *t)
 	}
 }
 
-static int topic_number(const struct topic_plan *t, const char *key, int64_t fallback)
-{
-	const char *text = params_text(&t->config, key, NULL);
-
-	return text ? (int)strtol(text, NULL, 10) : (int)fallback;
-}
-
 static void sim_add_topics(struct simulation *s)
 {
 	const struct failover_settings *f = s->settings;
 	struct topic_shape offsets = {OFFSETS_TOPIC, (int)f->offsets_partitions,
-				      (int)f->offsets_replicas, (int)f->min_insync,
-				      false};
-	struct topic_shape transactions = {
-		TRANSACTIONS_TOPIC, (int)f->transactions_partitions,
-		(int)f->transactions_replicas, (int)f->transactions_min_insync, false};
+				      (int)f->offsets_replicas};
+	struct topic_shape transactions = {TRANSACTIONS_TOPIC,
+					   (int)f->transactions_partitions,
+					   (int)f->transactions_replicas};
 
 	for (size_t i = 0; i < s->plan->n_topics; i++) {
 		const struct topic_plan *t = &s->plan->topics[i];
-		const char *unclean = params_text(&t->config,
-						  "unclean.leader.election.enable",
-						  f->unclean_election ? "true" : "false");
-		struct topic_shape shape = {
-			t->name, t->partitions, t->replication,
-			topic_number(t, "min.insync.replicas", f->min_insync),
-			strcmp(unclean, "true") == 0};
+		struct topic_shape shape = {t->name, t->partitions, t->replication};
 
 		sim_add_topic(s, &shape);
 	}

@@ -3,8 +3,6 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "record/json_layout.h"
-#include "record/mapped.h"
-#include "record/reader.h"
 
 #define OF(type, kind, member) MEMBER(kind, struct type, member)
 
@@ -124,50 +122,4 @@ int description_from_json(struct description *d, const char *text, size_t n,
 		rc = description_check_texts(d, e);
 	json_decref(root);
 	return rc;
-}
-
-static int description_append_line(struct description **out, size_t *len,
-				   const char *line, size_t n, struct err *e)
-{
-	struct description d;
-
-	if (description_from_json(&d, line, n, e) < 0) {
-		description_release(&d);
-		return -1;
-	}
-	*GROW(*out, *len) = d;
-	return 0;
-}
-
-int run_descriptions(const struct run *run, struct description **out, size_t *out_len,
-		     struct err *e)
-{
-	char *path = xasprintf("%s/snapshots.jsonl", run->dir);
-	struct description *all = NULL;
-	struct mapped m = {0};
-	size_t at = 0, n, len = 0;
-	const char *line;
-	int rc = mapped_open(&m, path, e);
-
-	while (rc == 0 && mapped_line(&m, &at, &line, &n)) {
-		rc = description_append_line(&all, &len, line, n, e);
-		if (rc < 0)
-			err_wrap(e, "%s:%zu", path, len + 1);
-	}
-	mapped_release(&m);
-	free(path);
-	if (rc < 0) {
-		run_descriptions_free(all, len);
-		return -1;
-	}
-	*out = all;
-	*out_len = len;
-	return 0;
-}
-
-void run_descriptions_free(struct description *d, size_t len)
-{
-	for (size_t i = 0; i < len; i++)
-		description_release(&d[i]);
-	free(d);
 }

@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "model/ledger.h"
+#include "record/description_json.h"
 #include "record/event_json.h"
 #include "record/header_json.h"
 #include "record/ledger_file.h"
@@ -355,7 +356,17 @@ static int run_add_event_line(struct run *run, const char *line, size_t n, struc
 	return 0;
 }
 
-static int run_read_stream(struct run *run, const char *name, struct err *e)
+static int run_add_snapshot_line(struct run *run, const char *line, size_t n,
+				 struct err *e)
+{
+	return description_from_json(GROW(run->snapshots, run->n_snapshots), line, n, e);
+}
+
+typedef int line_read_fn(struct run *run, const char *line, size_t n, struct err *e);
+
+/* Returns 1 if the last line is incomplete. */
+static int run_read_stream(struct run *run, const char *name, line_read_fn *add,
+			   struct err *e)
 {
 	char *path = path_join(run->dir, name);
 	struct mapped m = {0};
@@ -365,12 +376,12 @@ static int run_read_stream(struct run *run, const char *name, struct err *e)
 
 	while (rc == 0 && mapped_line(&m, &at, &line, &n)) {
 		number++;
-		rc = run_add_event_line(run, line, n, e);
+		rc = add(run, line, n, e);
 		if (rc < 0)
 			err_wrap(e, "%s:%zu", path, number);
 	}
 	if (rc == 0 && at < m.len)
-		run->torn_lines++;
+		rc = 1;
 	mapped_release(&m);
 	free(path);
 	return rc;
@@ -380,10 +391,17 @@ static int run_read_files(struct run *run, struct err *e)
 {
 	if (run_read_header(&run->header, run->dir, e) < 0)
 		return -1;
-	for (size_t i = 0; i < ARRAY_LEN(event_streams); i++)
-		if (run_read_stream(run, event_streams[i], e) < 0)
+	for (size_t i = 0; i < ARRAY_LEN(event_streams); i++) {
+		int rc = run_read_stream(run, event_streams[i], run_add_event_line, e);
+
+		if (rc < 0)
 			return -1;
+		run->torn_lines += (size_t)rc;
+	}
 	timeline_sort(&run->timeline);
+	if (run_read_stream(run, "snapshots.jsonl", run_add_snapshot_line, e) < 0)
+		return -1;
+	run_find_settings(run);
 	return ledgers_open(run, e);
 }
 
@@ -399,6 +417,10 @@ int run_open(struct run *run, const char *dir, struct err *e)
 void run_close(struct run *run)
 {
 	ledgers_close(run);
+	effective_settings_release(&run->settings);
+	for (size_t i = 0; i < run->n_snapshots; i++)
+		description_release(&run->snapshots[i]);
+	free(run->snapshots);
 	timeline_release(&run->timeline);
 	run_header_release(&run->header);
 	free(run->dir);

@@ -11,6 +11,7 @@
 
 #include "base/err.h"
 #include "model/description.h"
+#include "model/effective_settings.h"
 #include "model/event.h"
 #include "model/header.h"
 #include "model/ledger.h"
@@ -51,6 +52,12 @@ struct run {
 	char *dir;
 	struct run_header header;
 	struct timeline timeline; /* all streams merged by time */
+	/* of the cluster at the start and end of phases, in order; runs of earlier versions
+	 * have none */
+	struct description *snapshots;
+	size_t n_snapshots;
+	/* without those of the Compose file, which loaded_run_open() adds */
+	struct effective_settings settings;
 	struct ledger *ledgers;
 	size_t n_ledgers;
 	size_t torn_lines; /* number of incomplete last lines, which were skipped */
@@ -74,10 +81,8 @@ int run_log_lines(const struct run *run, int64_t from_ns, int64_t to_ns,
 		  struct node_log_line **out, size_t *out_len, struct err *e);
 void run_log_lines_free(struct node_log_line *lines, size_t len);
 
-/* Returns the descriptions of the cluster at the start and end of phases, in order. Runs of
- * earlier versions have none. The caller calls run_descriptions_free(). */
-int run_descriptions(const struct run *run, struct description **out, size_t *out_len,
-		     struct err *e);
-void run_descriptions_free(struct description *d, size_t len);
+/* A step of run_open(), also for a run that is made in memory: fills `settings` from header,
+ * timeline and snapshots. */
+void run_find_settings(struct run *run);
 
 #endif

@@ -2,16 +2,16 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "predict/check/run_compose.h"
 #include "record/reader.h"
 
 static int work_out(struct loaded_run *t, bool strict, struct err *e)
 {
-	if (run_descriptions(&t->run, &t->tables, &t->n_tables, e) < 0)
+	run_add_compose_settings(&t->run);
+	t->tables = t->run.snapshots;
+	t->n_tables = t->run.n_snapshots;
+	if (findings_make(&t->f, &t->run, e) < 0)
 		return -1;
-	if (findings_make(&t->f, &t->run, e) < 0) {
-		run_descriptions_free(t->tables, t->n_tables);
-		return -1;
-	}
 	verdicts_make(&t->v, &t->f, strict);
 	forecast_check_make(&t->forecast, &t->f, t->tables, t->n_tables);
 	return 0;
@@ -35,7 +35,6 @@ void loaded_run_close(struct loaded_run *t)
 	forecast_check_release(&t->forecast);
 	verdicts_release(&t->v);
 	findings_release(&t->f);
-	run_descriptions_free(t->tables, t->n_tables);
 	run_close(&t->run);
 	free(t->dir);
 	*t = (struct loaded_run){0};

@@ -25,6 +25,7 @@ void fake_release(struct fake *k)
 	free(k->run.ledgers);
 	free(k->run.dir);
 	free(k->next_seq);
+	effective_settings_release(&k->run.settings);
 	timeline_release(&k->run.timeline);
 	topology_release(&k->run.header.topology);
 	params_release(&k->run.header.environment);
@@ -39,6 +40,16 @@ void fake_topic(struct fake *k, const char *name, int partitions)
 	*t = (struct topic_plan){
 		.name = xstrdup(name), .partitions = partitions, .replication = 3};
 	params_set(&t->config, "min.insync.replicas", "2", 0);
+}
+
+void fake_brokers_min_isr(struct fake *k, int min)
+{
+	effective_settings_add(&k->run.settings,
+			       (struct setting_change){.node = 1,
+						       .roles = ROLE_BROKER,
+						       .id = SETTING_MIN_ISR,
+						       .from_ns = AT_START,
+						       .to = {min, SOURCE_CLUSTER}});
 }
 
 static size_t new_workload(struct fake *k, const char *name, const char *topic)
@@ -344,6 +355,7 @@ struct params *fake_expect(struct fake *k, const char *kind, int phase)
 void fake_finish(struct fake *k)
 {
 	timeline_sort(&k->run.timeline);
+	run_find_settings(&k->run);
 }
 
 const struct findings *fake_analyse(struct fake *k)

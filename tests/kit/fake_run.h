@@ -26,6 +26,8 @@ void fake_release(struct fake *k);
 
 /* Topic "t" or another; min.insync.replicas 2, 3 replicas. */
 void fake_topic(struct fake *k, const char *name, int partitions);
+/* For the topics without a value of their own. */
+void fake_brokers_min_isr(struct fake *k, int min);
 size_t fake_producer(struct fake *k, const char *name, const char *topic, enum acks acks);
 size_t fake_consumer(struct fake *k, const char *name, const char *topic);
 

@@ -1,10 +1,8 @@
 #include "predict/check/forecast_check.h"
 
-#include "base/file.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "model/header.h"
-#include "nodes/load.h"
+#include "predict/check/run_compose.h"
 
 #include <math.h>
 #include <string.h>
@@ -126,42 +124,31 @@ static double machine_slowness(const struct run *run)
 
 /* ---- its settings ---- */
 
-/* The variables that the run used, so that the result does not depend on the environment of this process. */
-static struct params recorded_variables(const struct run_header *h)
-{
-	const struct params *given = &h->plan.variables, *env = &h->environment;
-	struct params all = {0};
-
-	for (size_t i = 0; i < env->len; i++)
-		if (str_starts(env->item[i].name, VARIABLE_PREFIX))
-			params_set(&all, env->item[i].name + strlen(VARIABLE_PREFIX),
-				   env->item[i].text, 0);
-	for (size_t i = 0; i < given->len; i++)
-		params_set(&all, given->item[i].name, given->item[i].text, 0);
-	return all;
-}
-
 static void read_run_settings(struct forecast_check *o)
 {
 	const struct run *run = o->findings->run;
-	char *path = run->dir ? path_join(run->dir, "compose.yaml") : NULL;
-	struct params variables = recorded_variables(&run->header);
-	struct compose_opts opts = {.variables = &variables, .no_environment = true};
-	struct diags ignored = {0}; /* the run has reported them */
-	struct compose *c = path && file_exists(path)
-				    ? compose_load(path, &opts, &ignored)
-				    : NULL;
+	struct compose *c = run_compose_load(run);
 
-	compose_settings_read(&o->settings, c, &run->header.topology);
-	o->has_settings = c != NULL;
+	o->settings.failover = failover_settings_from(&run->settings);
+	o->settings.traits = compose_node_traits(c, &run->header.topology);
+	o->has_settings = !(o->settings.failover.assumed & 1U << SETTING_SESSION_TIMEOUT);
 	o->settings.failover.slowness = machine_slowness(run);
 	failover_settings_set_client(
 		&o->settings.failover,
 		params_text(&run->header.environment, "librdkafka", NULL));
 	compose_free(c);
-	diags_release(&ignored);
-	params_release(&variables);
-	free(path);
+}
+
+static bool run_knows_min_isr(const struct run *run)
+{
+	const struct plan *plan = &run->header.plan;
+
+	for (size_t i = 0; i < plan->n_topics; i++)
+		if (!topic_setting_at(&run->settings, plan->topics[i].name,
+				      SETTING_MIN_ISR, AT_START)
+			     .source)
+			return false;
+	return true;
 }
 
 /* ---- an expected outage, as reports show it ---- */
@@ -403,7 +390,7 @@ void forecast_check_make(struct forecast_check *o, struct findings *f,
 	in.traits = o->settings.traits;
 	in.seen = o->seen;
 	in.draws = forecast_check_draws(o);
-	if (in.draws)
+	if (in.draws && run_knows_min_isr(f->run))
 		forecast_make(&o->forecast, &in);
 	forecast_check_cells(o, f);
 }

@@ -3,8 +3,8 @@
  * rules are right about it.
  *
  * The forecast gets the state that was recorded when each phase began, the nodes that were really affected, the length of
- * the phases, and the settings in the compose.yaml of the run directory. An adopted cluster has no such file. Then there is
- * a claim only where it does not depend on timeouts: no outage, or one to the end of the phase.
+ * the phases, and the effective settings at the start. Where the timeouts are unknown, there is a claim only if
+ * it does not depend on them: no outage, or one to the end of the phase. Without min.insync.replicas there is none.
  *
  * Owner: the caller of forecast_check_make(); the findings are borrowed until forecast_check_release(). Threads: one.
  * Fails: never.
@@ -48,7 +48,7 @@ struct forecast_check {
 	size_t count_early[NOT_SHOWN + 1]; /* the same, before the first action */
 };
 
-/* `states`: recorded at the starts of phases (run_descriptions()). Sets `expected` in the findings of each phase with a
+/* `states`: recorded at the starts of phases. Sets `expected` in the findings of each phase with a
  * claim; it is valid until forecast_check_release(). */
 void forecast_check_make(struct forecast_check *o, struct findings *f,
 			 const struct description *states, size_t n_states);

@@ -8,61 +8,95 @@
 
 static int64_t service_grace_ns(const struct service *s)
 {
-	return s->spec.has_stop_timeout ? s->spec.stop_timeout_s * NS_PER_S
-					: 10 * NS_PER_S;
+	return s && s->spec.has_stop_timeout ? s->spec.stop_timeout_s * NS_PER_S
+					     : 10 * NS_PER_S;
 }
 
-/* Nodes mostly have the same settings; of different ones, those of the last node count. Returns the rack, as the service
- * sets it or as its host has it. Caller frees; NULL: none. */
-static char *service_read_settings(const struct service *s, const struct host *host,
-				   struct failover_settings *out)
+static struct settings service_read_settings(const struct service *s)
 {
 	struct diags ignored = DIAGS_INIT; /* reported when the file was checked */
 	struct settings all = {0};
-	const char *rack;
-	char *copy;
 
 	settings_read(s, &all, &ignored);
-	for (size_t i = 0; i < all.len; i++)
-		if (all.items[i].value)
-			(void)failover_settings_set(out, all.items[i].key,
-						    all.items[i].value);
-	rack = settings_get(&all, "broker.rack", NULL);
+	diags_release(&ignored);
+	return all;
+}
+
+static void add_service_settings(struct effective_settings *s,
+				 const struct service *service, const struct node *n)
+{
+	struct setting_change c = {.node = n->id, .roles = n->roles, .from_ns = AT_START};
+	struct settings all = service_read_settings(service);
+
+	for (c.id = 0; c.id < SETTINGS_WITH_KEY; c.id++) {
+		const char *text = settings_get(&all, kafka_setting_rows[c.id].key, NULL);
+
+		c.to = text ? kafka_setting_parse(c.id, text, SOURCE_COMPOSE)
+			    : (struct setting_value){kafka_setting_default(c.id),
+						     SOURCE_DEFAULT};
+		effective_settings_add(s, c);
+	}
+	settings_release(&all);
+}
+
+void effective_settings_add_compose(struct effective_settings *s, const struct compose *c,
+				    const struct topology *t)
+{
+	for (size_t i = 0; c && i < t->len; i++) {
+		const struct service *service = compose_service(c, t->nodes[i].name);
+
+		if (service)
+			add_service_settings(s, service, &t->nodes[i]);
+	}
+}
+
+/* The number of the rack that the service sets, or else its host has. 0: none. */
+static int service_rack(const struct service *s, const struct host *host,
+			struct text_list *racks)
+{
+	struct settings all = service_read_settings(s);
+	const char *rack = settings_get(&all, "broker.rack", NULL);
+	int number = 0;
+
 	if (!rack && host)
 		rack = host->rack;
-	copy = rack ? xstrdup(rack) : NULL;
+	if (rack)
+		text_list_add_once(racks, rack);
+	for (size_t k = 0; rack && k < racks->len; k++)
+		if (strcmp(racks->items[k], rack) == 0)
+			number = (int)k + 1;
 	settings_release(&all);
-	diags_release(&ignored);
-	return copy;
+	return number;
+}
+
+struct node_traits *compose_node_traits(const struct compose *c, const struct topology *t)
+{
+	struct node_traits *traits = xcalloc(t->len + 1, sizeof(*traits));
+	struct text_list racks = {0};
+
+	for (size_t i = 0; i < t->len; i++) {
+		const struct service *s = c ? compose_service(c, t->nodes[i].name) : NULL;
+
+		traits[i].grace_ns = service_grace_ns(s);
+		if (s)
+			traits[i].rack = service_rack(s, topology_host(t, &t->nodes[i]),
+						      &racks);
+	}
+	text_list_release(&racks);
+	return traits;
 }
 
 void compose_settings_read(struct compose_settings *out, const struct compose *c,
 			   const struct topology *t)
 {
-	struct text_list racks = {0};
+	struct effective_settings all = {0};
 
-	*out = (struct compose_settings){
-		.failover = failover_settings_of(kafka_series_of(t->image)),
-		.traits = xcalloc(t->len + 1, sizeof(*out->traits))};
-	for (size_t i = 0; i < t->len; i++) {
-		const struct service *s = c ? compose_service(c, t->nodes[i].name) : NULL;
-		struct node_traits *to = &out->traits[i];
-		char *rack;
-
-		to->grace_ns = 10 * NS_PER_S;
-		if (!s)
-			continue;
-		to->grace_ns = service_grace_ns(s);
-		rack = service_read_settings(s, topology_host(t, &t->nodes[i]),
-					     &out->failover);
-		if (rack && !text_list_has(&racks, rack))
-			text_list_add(&racks, rack);
-		for (size_t k = 0; rack && k < racks.len; k++)
-			if (strcmp(racks.items[k], rack) == 0)
-				to->rack = (int)k + 1;
-		free(rack);
-	}
-	text_list_release(&racks);
+	effective_settings_add_image(&all, t);
+	effective_settings_add_compose(&all, c, t);
+	*out = (struct compose_settings){failover_settings_from(&all),
+					 compose_node_traits(c, t)};
+	out->failover.from = NULL;
+	effective_settings_release(&all);
 }
 
 void compose_settings_release(struct compose_settings *s)

@@ -178,6 +178,64 @@ START_TEST(a_partition_whose_metadata_name_nobody_has_no_leader)
 }
 END_TEST
 
+/* Two replicas are in sync during an outage from 10 s to 25 s. */
+static const struct outage_reason *why_with_two_in_sync(void)
+{
+	size_t w = outage(0, ACKS_ALL, 25000);
+
+	kill_3();
+	told(0, 1, "12", 10100);
+	return only_why(w);
+}
+
+static void configure_step(enum step step, const char *text, int64_t at_ms)
+{
+	struct event ev = EVENT(ACTION, MS(at_ms));
+
+	ev.name = xstrdup("configure");
+	ev.step = step;
+	ev.text = xstrdup(text);
+	fake_event(&k, ev);
+}
+
+START_TEST(the_minimum_of_the_brokers_counts)
+{
+	params_release(&k.run.header.plan.topics[0].config);
+	fake_brokers_min_isr(&k, 3);
+	assert_reason(why_with_two_in_sync(), REASON_BELOW_MIN_ISR);
+}
+END_TEST
+
+START_TEST(a_configured_minimum_counts_until_it_is_reverted)
+{
+	const struct outage_reason *why;
+
+	configure_step(STEP_EFFECTIVE, "topic t; min.insync.replicas 3, was 2", 5000);
+	configure_step(STEP_UNDONE, "topic t: min.insync.replicas 2 again, was 3", 24500);
+	why = why_with_two_in_sync();
+	assert_reason(why, REASON_BELOW_MIN_ISR);
+	assert_share(why, REASON_BELOW_MIN_ISR, 14400);
+	assert_evidence(
+		why, 0,
+		"the ISR of t/0 had 2 members until +24.50 s, and min.insync.replicas is 3");
+}
+END_TEST
+
+START_TEST(with_an_unknown_minimum_the_client_is_not_blamed)
+{
+	const struct outage_reason *why;
+
+	params_release(&k.run.header.plan.topics[0].config);
+	why = why_with_two_in_sync();
+	assert_reason(why, REASON_UNKNOWN);
+	assert_evidence(
+		why, 0,
+		"the ISR of t/0 had 2 members, and min.insync.replicas is unknown");
+	ck_assert_int_eq(k.findings.workloads[0].windows[0].attribution.client_share_ns,
+			 NEVER);
+}
+END_TEST
+
 START_TEST(a_small_isr_is_below_the_minimum)
 {
 	size_t w = outage(0, ACKS_ALL, 25000);
@@ -1035,6 +1093,9 @@ static Suite *analyse_why_suite(void)
 	tcase_add_test(p, writes_wait_for_a_dead_node_that_is_in_sync_by_the_metadata);
 	tcase_add_test(p, a_partition_led_by_the_dead_node_has_no_leader);
 	tcase_add_test(p, a_partition_whose_metadata_name_nobody_has_no_leader);
+	tcase_add_test(p, the_minimum_of_the_brokers_counts);
+	tcase_add_test(p, a_configured_minimum_counts_until_it_is_reverted);
+	tcase_add_test(p, with_an_unknown_minimum_the_client_is_not_blamed);
 	tcase_add_test(p, a_small_isr_is_below_the_minimum);
 	tcase_add_test(p, who_asks_for_acks_1_does_not_mind_the_isr);
 	tcase_add_test(p, a_window_nobody_caused_has_a_reason_all_the_same);

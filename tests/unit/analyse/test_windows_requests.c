@@ -299,6 +299,7 @@ START_TEST(a_group_waits_for_the_leader_of_its_coordinators_partition)
 	const struct attribution *s;
 
 	(void)fake_phase(&k, "a", 0, 30000);
+	fake_brokers_min_isr(&k, 2);
 	fake_healthy(&k, 3, -1000);
 	for (int p = 0; p < 10; p++)
 		offsets_partition(p, 1, -1000);

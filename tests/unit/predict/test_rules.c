@@ -1,4 +1,5 @@
 /* The table of rules, and the durations that follow from Kafka's settings. */
+#include "base/mem.h"
 #include "predict/rules.h"
 #include "reference_kit.h"
 #include "unit.h"
@@ -96,13 +97,26 @@ START_TEST(the_version_is_read_from_the_image)
 	static const struct {
 		const char *text;
 		enum kafka_series series;
-	} cases[] = {
-		{"apache/kafka:3.9.1", KAFKA_3_9},   {"4.0.0", KAFKA_4_0},
-		{"apache/kafka:4.0", KAFKA_4_0},     {"apache/kafka:4.3.1", KAFKA_4_1},
-		{"localhost:5000/kafka", KAFKA_4_1}, {NULL, KAFKA_4_1}};
+	} cases[] = {{"apache/kafka:3.9.1", KAFKA_3_9},
+		     {"mirror/broker:4.0.0", KAFKA_4_0},
+		     {"confluentinc/cp-kafka:7.9.1", KAFKA_3_9},
+		     {"apache/kafka:4.0", KAFKA_4_0},
+		     {"apache/kafka:4.3.1", KAFKA_4_1},
+		     {"localhost:5000/kafka", KAFKA_4_1},
+		     {NULL, KAFKA_4_1}};
 
-	for (size_t i = 0; i < ARRAY_LEN(cases); i++)
-		ck_assert_int_eq(kafka_series_of(cases[i].text), cases[i].series);
+	for (size_t i = 0; i < ARRAY_LEN(cases); i++) {
+		struct node node = {.id = 1, .roles = ROLE_BROKER};
+		struct topology t = {.image = xstrdup_or_null(cases[i].text),
+				     .nodes = &node,
+				     .len = 1};
+		struct effective_settings all = {0};
+
+		effective_settings_add_image(&all, &t);
+		ck_assert_int_eq(failover_settings_from(&all).series, cases[i].series);
+		effective_settings_release(&all);
+		free(t.image);
+	}
 	ck_assert(!failover_settings_of(KAFKA_4_0).has_elr);
 	ck_assert(failover_settings_of(KAFKA_4_1).has_elr);
 }

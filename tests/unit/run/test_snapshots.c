@@ -45,17 +45,15 @@ static void tear_down(void)
 /* How many; the first and the last one's phases. */
 static size_t recorded(int *first, int *last)
 {
-	struct description *all;
 	struct run run;
 	size_t len;
 
 	kit_close(&dir);
 	kit_open(&dir, &run);
-	ck_assert_msg(run_descriptions(&run, &all, &len, &e) == 0, "%s", e.msg);
+	len = run.n_snapshots;
 	ck_assert_uint_gt(len, 0);
-	*first = all[0].phase;
-	*last = all[len - 1].phase;
-	run_descriptions_free(all, len);
+	*first = run.snapshots[0].phase;
+	*last = run.snapshots[len - 1].phase;
 	run_close(&run);
 	return len;
 }

@@ -258,21 +258,16 @@ START_TEST(snapshots_are_read_back_in_their_order)
 {
 	struct kit k = kit_new();
 	struct stream *s = kit_stream(&k, "snapshots.jsonl");
-	struct description *all;
-	struct err e = {0};
 	struct run run;
-	size_t len;
 
 	look();
 	for (d.phase = 0; d.phase < 3; d.phase++)
 		stream_description(s, &d);
 	kit_close(&k);
 	kit_open(&k, &run);
-	ck_assert_msg(run_descriptions(&run, &all, &len, &e) == 0, "%s", e.msg);
-	ck_assert_uint_eq(len, 3);
-	ck_assert_int_eq(all[2].phase, 2);
-	ck_assert_str_eq(all[2].topics[0].name, "t");
-	run_descriptions_free(all, len);
+	ck_assert_uint_eq(run.n_snapshots, 3);
+	ck_assert_int_eq(run.snapshots[2].phase, 2);
+	ck_assert_str_eq(run.snapshots[2].topics[0].name, "t");
 	run_close(&run);
 	kit_remove(&k);
 }
@@ -282,21 +277,17 @@ END_TEST
 static int read_snapshots(const char *text, struct err *e)
 {
 	struct kit k = kit_new();
-	struct description *all;
 	struct run run;
-	size_t len = 7;
 	int rc;
 
 	if (text)
 		kit_put_text(&k, "snapshots.jsonl", text);
 	kit_close(&k);
-	kit_open(&k, &run);
-	rc = run_descriptions(&run, &all, &len, e);
+	rc = run_open(&run, k.dir, e);
 	if (rc == 0) {
-		ck_assert_uint_eq(len, 0);
-		run_descriptions_free(all, len);
+		ck_assert_uint_eq(run.n_snapshots, 0);
+		run_close(&run);
 	}
-	run_close(&run);
 	kit_remove(&k);
 	return rc;
 }

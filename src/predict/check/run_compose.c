@@ -1,0 +1,45 @@
+#include "predict/check/run_compose.h"
+
+#include "base/file.h"
+#include "base/str.h"
+#include "nodes/load.h"
+#include "predict/input/compose_settings.h"
+
+/* The variables that the run used, so that the result does not depend on the environment of this process. */
+static struct params recorded_variables(const struct run_header *h)
+{
+	const struct params *given = &h->plan.variables, *env = &h->environment;
+	struct params all = {0};
+
+	for (size_t i = 0; i < env->len; i++)
+		if (str_starts(env->item[i].name, VARIABLE_PREFIX))
+			params_set(&all, env->item[i].name + strlen(VARIABLE_PREFIX),
+				   env->item[i].text, 0);
+	for (size_t i = 0; i < given->len; i++)
+		params_set(&all, given->item[i].name, given->item[i].text, 0);
+	return all;
+}
+
+struct compose *run_compose_load(const struct run *run)
+{
+	char *path = run->dir ? path_join(run->dir, "compose.yaml") : NULL;
+	struct params variables = recorded_variables(&run->header);
+	struct compose_opts opts = {.variables = &variables, .no_environment = true};
+	struct diags ignored = {0};
+	struct compose *c = path && file_exists(path)
+				    ? compose_load(path, &opts, &ignored)
+				    : NULL;
+
+	diags_release(&ignored);
+	params_release(&variables);
+	free(path);
+	return c;
+}
+
+void run_add_compose_settings(struct run *run)
+{
+	struct compose *c = run_compose_load(run);
+
+	effective_settings_add_compose(&run->settings, c, &run->header.topology);
+	compose_free(c);
+}
