@@ -2,9 +2,11 @@
 """Checks the Markdown pages of the repository: pages.py, in its top folder. Prints TAP.
 
 - Each link to a file or a heading leads there. Links to other sites are not followed.
+- Each source file, and each path in src/ or tests/, that a written page names exists.
 - No page is much longer than 400 lines, unless it is generated.
 - Each page of docs/ is linked from another one.
 """
+import fnmatch
 import re
 import sys
 from collections.abc import Iterator
@@ -13,12 +15,17 @@ from urllib.parse import unquote
 
 MOST_LINES = 420
 # The reference is generated, and the examples are reports of kchaos.
-ANY_LENGTH = ("docs/reference.md", "docs/examples/")
+GENERATED = ("docs/reference.md", "docs/examples/")
 
 FENCE = re.compile(r"^ *```.*?^ *```", re.MULTILINE | re.DOTALL)
 CODE = re.compile(r"`[^`\n]+`")
 LINK = re.compile(r"\]\(([^)\s]+)[^)]*\)|^\[[^]\n]+\]: +(\S+)|(?:href|src)=\"([^\"]+)\"", re.MULTILINE)
 OTHER_SITE = re.compile(r"[a-z]+:")
+
+# A name may lack its first folders, such as `fault/stop.c` or `unit/fault/`. NAME and * stand for any text.
+WORD = re.compile(r"[\w.*/{}$<>~:-]+")
+SOURCE = re.compile(r"(src|tests|unit|golden|e2e|torture)/[\w.*/-]*|[\w*][\w.*/-]*\.(c|h|sh|py|js|mjs|css)")
+SOURCE_FOLDERS = ("src", "tests", "compose")
 
 
 def pages_of(top: Path) -> list[Path]:
@@ -70,10 +77,30 @@ def dead_links(top: Path, pages: list[Path]) -> Iterator[str]:
                 yield f"{page.relative_to(top)}:{line}: {file.name} has no heading #{anchor}"
 
 
+def named_sources(page: Path) -> Iterator[tuple[int, str]]:
+    """Line and text of each name. Outside of `code`, such as in a block of commands, only whole paths count."""
+    for number, line in enumerate(page.read_text(encoding="utf-8").split("\n"), 1):
+        in_code = WORD.findall(" ".join(CODE.findall(line)))
+        for word in WORD.findall(line):
+            name = word.rstrip(".:")
+            if SOURCE.fullmatch(name) and (word in in_code or name.startswith(("src/", "tests/"))):
+                yield number, name
+
+
+def missing_sources(top: Path, pages: list[Path]) -> Iterator[str]:
+    paths = [f"/{path.relative_to(top)}" for folder in SOURCE_FOLDERS for path in (top / folder, *(top / folder).rglob("*"))]
+    for page in pages:
+        if str(page.relative_to(top)).startswith(GENERATED):
+            continue
+        for line, name in named_sources(page):
+            if not fnmatch.filter(paths, "*/" + name.rstrip("/").replace("NAME", "*")):
+                yield f"{page.relative_to(top)}:{line}: there is no {name}"
+
+
 def long_pages(top: Path, pages: list[Path]) -> Iterator[str]:
     for page in pages:
         name, lines = str(page.relative_to(top)), page.read_bytes().count(b"\n")
-        if lines > MOST_LINES and not name.startswith(ANY_LENGTH):
+        if lines > MOST_LINES and not name.startswith(GENERATED):
             yield f"{name} has {lines} lines; move a topic to a page of its own"
 
 
@@ -89,6 +116,7 @@ def main() -> int:
     pages = pages_of(top)
     checks = {
         "links and anchors lead somewhere": dead_links,
+        "the sources that they name exist": missing_sources,
         f"none has more than {MOST_LINES} lines": long_pages,
         "each is linked": lonely_pages,
     }
