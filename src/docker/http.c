@@ -372,13 +372,14 @@ int http_failure(const struct http_broken *b, struct err *e)
 
 void http_escape(struct strbuf *out, const char *text)
 {
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789-._~/:@";
+	while (*text) {
+		size_t n = strcspn(text, "/:@"), kept = strspn(text + n, "/:@");
+		char *escaped = curl_easy_escape(NULL, n ? text : "", (int)n);
 
-	for (; *text; text++) {
-		if (strchr(plain, *text))
-			strbuf_addch(out, *text);
-		else
-			strbuf_addf(out, "%%%02X", (unsigned)(unsigned char)*text);
+		if (!escaped)
+			abort(); /* out of memory, like xcalloc() */
+		strbuf_addf(out, "%s%.*s", escaped, (int)kept, text + n);
+		curl_free(escaped);
+		text += n + kept;
 	}
 }

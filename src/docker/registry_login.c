@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/base64.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/os.h"
@@ -33,58 +34,6 @@ char *registry_of_image(const char *ref)
 		return first;
 	free(first);
 	return xstrdup("docker.io");
-}
-
-/* ---- base64, as RFC 4648 has it ---- */
-
-static const char letters[] =
-	"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-static char letter_of(unsigned value)
-{
-	return letters[value];
-}
-
-/* For a header: '-' and '_' instead of '+' and '/'. */
-static void add_base64url(struct strbuf *out, const char *text)
-{
-	size_t n = strlen(text);
-
-	for (size_t i = 0; i < n; i += 3) {
-		unsigned a = (unsigned char)text[i];
-		unsigned b = i + 1 < n ? (unsigned char)text[i + 1] : 0;
-		unsigned c = i + 2 < n ? (unsigned char)text[i + 2] : 0;
-
-		strbuf_addch(out, letter_of(a >> 2));
-		strbuf_addch(out, letter_of((a & 3) << 4 | b >> 4));
-		if (i + 1 < n)
-			strbuf_addch(out, letter_of((b & 15) << 2 | c >> 6));
-		if (i + 2 < n)
-			strbuf_addch(out, letter_of(c & 63));
-	}
-	for (size_t i = n; i % 3; i++)
-		strbuf_addch(out, '=');
-}
-
-/* What is no letter ends it. */
-static void add_decoded(struct strbuf *out, const char *text)
-{
-	unsigned bits = 0, have = 0;
-
-	for (; *text; text++) {
-		const char *at = strchr(letters, *text);
-
-		if (!at && *text != '+' && *text != '/')
-			break;
-		bits = bits << 6 | (at             ? (unsigned)(at - letters)
-				    : *text == '+' ? 62
-						   : 63);
-		have += 6;
-		if (have >= 8) {
-			have -= 8;
-			strbuf_addch(out, (char)(bits >> have & 0xFF));
-		}
-	}
 }
 
 /* ---- a credential program ---- */
@@ -275,7 +224,7 @@ static json_t *login_of_file(json_t *auths, const char *server)
 	json_t *login = NULL;
 	char *colon;
 
-	add_decoded(&both, js_text(auth, "auth"));
+	(void)base64_read(js_text(auth, "auth"), &both);
 	colon = both.len ? strchr(both.buf, ':') : NULL;
 	if (colon) {
 		*colon = '\0';
@@ -335,7 +284,7 @@ char *registry_login_header(const char *ref, login_off_fn *is_off, void *arg)
 	if (login) {
 		text = json_dumps(login, JSON_COMPACT);
 		strbuf_addstr(&out, "X-Registry-Auth: ");
-		add_base64url(&out, text);
+		base64url_add(&out, text, strlen(text));
 		free(text);
 	}
 	json_decref(login);

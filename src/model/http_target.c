@@ -2,10 +2,9 @@
 
 #include "base/str.h"
 
+#include <curl/curl.h>
 #include <netdb.h>
 #include <strings.h>
-
-enum { HTTP_PORT = 80, HTTPS_PORT = 443, PORT_MAX = 65535 };
 
 /* Characters that must be escaped in a URL, such as spaces and letters that are not ASCII. */
 static bool has_unfit_characters(const char *url)
@@ -16,60 +15,58 @@ static bool has_unfit_characters(const char *url)
 	return false;
 }
 
-/* Skips "http://" or "https://". NULL: the URL begins with neither. */
-static const char *skip_scheme(const char *url, int *default_port)
+#define NO_HOST "has no host"
+#define NO_PORT "has no port from 1 to 65535 after the host"
+
+/* Host and port as libcurl reads them, which also sends the requests. */
+static const char *http_target_read(const char *url, struct http_target *out)
 {
-	if (strncasecmp(url, "http://", 7) == 0) {
-		*default_port = HTTP_PORT;
-		return url + 7;
-	}
-	if (strncasecmp(url, "https://", 8) == 0) {
-		*default_port = HTTPS_PORT;
-		return url + 8;
-	}
-	return NULL;
+	CURLU *parts = curl_url();
+	CURLUcode code = curl_url_set(parts, CURLUPART_URL, url, 0);
+	char *host = NULL, *port = NULL;
+	const char *wrong = NULL;
+	int64_t number = 0;
+
+	(void)curl_url_get(parts, CURLUPART_HOST, &host,
+			   0); /* each stays NULL on failure */
+	(void)curl_url_get(parts, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT);
+	if (code != CURLUE_OK)
+		wrong = code == CURLUE_BAD_PORT_NUMBER ? NO_PORT : NO_HOST;
+	else if (!host || strlen(host) >= sizeof(out->host))
+		wrong = NO_HOST;
+	else if (!port || !str_to_int(port, &number) || number == 0)
+		wrong = NO_PORT;
+	else
+		(void)snprintf(out->host, sizeof(out->host), "%.*s",
+			       (int)strcspn(host + (*host == '['), "]"),
+			       host + (*host == '['));
+	out->port = (int)number;
+	curl_free(host);
+	curl_free(port);
+	curl_url_cleanup(parts);
+	return wrong;
 }
 
-static bool read_port(const char *text, size_t len, int *out)
-{
-	char digits[8] = {0};
-	int64_t port;
-
-	if (len == 0 || len >= sizeof(digits))
-		return false;
-	memcpy(digits, text, len);
-	if (!str_to_int(digits, &port) || port < 1 || port > PORT_MAX)
-		return false;
-	*out = (int)port;
-	return true;
-}
-
+/* Refuses what libcurl would mend by a guess: no scheme, a slash too many, a colon without port. */
 const char *http_target_parse(const char *url, struct http_target *out)
 {
-	const char *at = skip_scheme(url, &out->port), *end, *host_end;
+	const char *authority = strstr(url, "://");
+	size_t n;
 
 	if (has_unfit_characters(url))
 		return "has a space, or a character that must be written as % and two "
 		       "hex digits";
-	if (!at)
-		return strstr(url, "://") ? "is neither http:// nor https://"
-					  : "has no 'http://' in front";
-	end = at + strcspn(at, "/?#");
-	if (memchr(at, '@', (size_t)(end - at)))
+	if (!authority)
+		return "has no 'http://' in front";
+	if (strncasecmp(url, "http://", 7) != 0 && strncasecmp(url, "https://", 8) != 0)
+		return "is neither http:// nor https://";
+	authority += strlen("://");
+	n = strcspn(authority, "/?#");
+	if (memchr(authority, '@', n))
 		return "has a user name or password, which every report would show";
-	host_end = *at == '[' ? memchr(at, ']', (size_t)(end - at))
-			      : at + strcspn(at, ":/?#");
-	if (*at == '[' && host_end)
-		at++;
-	if (!host_end || host_end == at || (size_t)(host_end - at) >= sizeof(out->host))
-		return "has no host";
-	(void)snprintf(out->host, sizeof(out->host), "%.*s", (int)(host_end - at), at);
-	host_end += *host_end == ']';
-	if (host_end < end &&
-	    (*host_end != ':' ||
-	     !read_port(host_end + 1, (size_t)(end - host_end - 1), &out->port)))
-		return "has no port from 1 to 65535 after the host";
-	return NULL;
+	if (n == 0 || *authority == ':')
+		return NO_HOST;
+	return authority[n - 1] == ':' ? NO_PORT : http_target_read(url, out);
 }
 
 /* Three digits, 100 to 599. */

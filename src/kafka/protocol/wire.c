@@ -1,5 +1,6 @@
 #include "kafka/protocol/wire.h"
 
+#include "base/base64.h"
 #include "base/mem.h"
 
 #include <assert.h>
@@ -315,17 +316,9 @@ int32_t wire_get_response_header(struct wire_reader *r, enum kapi api, int versi
 
 char *wire_uuid_text(struct wire_uuid u)
 {
-	static const char digits[] =
-		"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-	char text[23] = {0};
+	struct strbuf text = STRBUF_INIT;
 
-	for (size_t i = 0; i < sizeof(text) - 1; i++) {
-		size_t bit = i * 6;
-		unsigned two = (unsigned)u.bytes[bit / 8] << 8;
-
-		if (bit / 8 + 1 < sizeof(u.bytes))
-			two |= u.bytes[bit / 8 + 1];
-		text[i] = digits[two >> (10 - bit % 8) & 63U];
-	}
-	return xstrdup(text);
+	base64url_add(&text, u.bytes, sizeof(u.bytes));
+	text.buf[strcspn(text.buf, "=")] = '\0';
+	return strbuf_detach(&text);
 }

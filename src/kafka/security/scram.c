@@ -1,5 +1,6 @@
 #include "kafka/security/scram.h"
 
+#include "base/base64.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -22,30 +23,15 @@ static size_t hash_size(const struct scram *s)
 
 /* ---- texts ------------------------------------------------------------------------------- */
 
-static void add_base64(struct strbuf *out, const uint8_t *bytes, size_t n)
-{
-	unsigned char text[4 * (SCRAM_MAX_HASH + 2) / 3 + 1];
-
-	strbuf_add(out, text, (size_t)EVP_EncodeBlock(text, bytes, (int)n));
-}
-
 /* False: no base64, or more than there is of use. */
 static bool read_base64(const char *text, struct strbuf *out)
 {
-	unsigned char bytes[MAX_SALT];
-	size_t len = strlen(text), padding = 0;
-	int n;
+	size_t len = strlen(text);
 
-	if (len == 0 || len % 4 != 0 || len / 4 * 3 > sizeof(bytes))
-		return false;
-	while (padding < 2 && text[len - 1 - padding] == '=')
-		padding++;
-	n = EVP_DecodeBlock(bytes, (const unsigned char *)text, (int)len);
-	if (n < (int)padding)
+	if (len == 0 || len % 4 != 0 || len / 4 * 3 > MAX_SALT || strpbrk(text, "-_"))
 		return false;
 	strbuf_clear(out);
-	strbuf_add(out, bytes, (size_t)n - padding);
-	return true;
+	return str_starts("==", base64_read(text, out));
 }
 
 /* Commas separate the fields of a message, and "=" stands behind their names. */
@@ -111,7 +97,7 @@ static void scram_append_proof(struct scram *s, const struct strbuf *auth,
 	hmac(s, stored_key, auth->buf, auth->len, signature);
 	for (size_t i = 0; i < hash_size(s); i++)
 		signature[i] ^= client_key[i];
-	add_base64(out, signature, hash_size(s));
+	base64_add(out, signature, hash_size(s));
 
 	hmac(s, s->salted_password, "Server Key", strlen("Server Key"), server_key);
 	hmac(s, server_key, auth->buf, auth->len, s->server_signature);

@@ -13,6 +13,7 @@ static const struct {
 	{"https://localhost:8443/a?at=10:30#x", "localhost", 8443},
 	{"http://[::1]:8080/", "::1", 8080},
 	{"http://[::1]/", "::1", 80},
+	{"http://my_app.local:65535/${ID}/***", "my_app.local", 65535},
 	{"http://10.0.0.1:1/a@b", "10.0.0.1", 1},
 };
 
@@ -47,6 +48,7 @@ static const struct {
 	{"http://[::1]8080/", "has no port from 1 to 65535 after the host"},
 	{"http://ops:secret@orders/",
 	 "has a user name or password, which every report would show"},
+	{"http://@orders/", "has a user name or password, which every report would show"},
 	{"http://orders/new order",
 	 "has a space, or a character that must be written as % and two hex digits"},
 	{"http://orders/заказ",
