@@ -153,7 +153,7 @@ END_TEST
 
 static Suite *compose_env_suite(void)
 {
-	Suite *s = suite_create("compose-env");
+	Suite *s = suite_create("compose/env");
 	TCase *tc = tcase_create("files");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -146,7 +146,7 @@ static void list_corpus(void)
 
 static Suite *compose_files_suite(void)
 {
-	Suite *s = suite_create("compose-files");
+	Suite *s = suite_create("compose/files");
 	TCase *tc = tcase_create("folders");
 
 	list_corpus();

@@ -207,7 +207,7 @@ END_TEST
 
 static Suite *compose_keys_suite(void)
 {
-	Suite *s = suite_create("compose-keys");
+	Suite *s = suite_create("compose/keys");
 	TCase *tc = tcase_create("keys");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);

@@ -386,7 +386,7 @@ END_TEST
 
 static Suite *compose_go_suite(void)
 {
-	Suite *s = suite_create("compose-go");
+	Suite *s = suite_create("compose/read_compose_go");
 	TCase *tc = tcase_create("against the reference");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);

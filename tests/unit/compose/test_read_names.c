@@ -126,7 +126,7 @@ END_TEST
 
 static Suite *compose_names_suite(void)
 {
-	Suite *s = suite_create("compose-names");
+	Suite *s = suite_create("compose/read_names");
 	TCase *tc = tcase_create("names");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);

@@ -76,7 +76,7 @@ END_TEST
 
 static Suite *redact_suite(void)
 {
-	Suite *s = suite_create("redact");
+	Suite *s = suite_create("compose/redact");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_test(tc, copy_has_no_secret);

@@ -424,7 +424,7 @@ END_TEST
 
 static Suite *compose_values_suite(void)
 {
-	Suite *s = suite_create("compose-values");
+	Suite *s = suite_create("compose/values");
 	TCase *tc = tcase_create("texts");
 
 	tcase_add_loop_test(tc, sizes_are_read_as_compose_reads_them, 0,

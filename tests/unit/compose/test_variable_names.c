@@ -107,7 +107,7 @@ END_TEST
 
 static Suite *variables_suite(void)
 {
-	Suite *s = suite_create("variables");
+	Suite *s = suite_create("compose/variable_names");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

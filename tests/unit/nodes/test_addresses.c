@@ -134,7 +134,7 @@ END_TEST
 
 static Suite *kafka_reach_suite(void)
 {
-	Suite *s = suite_create("kafka-reach");
+	Suite *s = suite_create("nodes/addresses");
 	TCase *tc = tcase_create("listeners");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);

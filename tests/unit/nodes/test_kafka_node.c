@@ -193,7 +193,7 @@ END_TEST
 
 static Suite *kafka_node_suite(void)
 {
-	Suite *s = suite_create("kafka-node");
+	Suite *s = suite_create("nodes/kafka_node");
 	TCase *tc = tcase_create("listeners");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, node_close);

@@ -318,7 +318,7 @@ END_TEST
 
 static Suite *compose_suite(void)
 {
-	Suite *s = suite_create("compose");
+	Suite *s = suite_create("nodes/load");
 	TCase *tc = tcase_create("files");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);

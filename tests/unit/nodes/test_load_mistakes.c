@@ -78,7 +78,7 @@ static void list_corpus(void)
 
 static Suite *compose_golden_suite(void)
 {
-	Suite *s = suite_create("compose-golden");
+	Suite *s = suite_create("nodes/load_mistakes");
 	TCase *tc = tcase_create("diagnostics");
 
 	list_corpus();

@@ -299,7 +299,7 @@ static void list_folder(const char *folder)
 
 static Suite *compose_wild_suite(void)
 {
-	Suite *s = suite_create("compose-wild");
+	Suite *s = suite_create("nodes/load_wild");
 	TCase *tc = tcase_create("files");
 
 	list_folder("tests/golden/compose-wild");

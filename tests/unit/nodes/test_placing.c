@@ -124,7 +124,7 @@ END_TEST
 
 static Suite *placing_suite(void)
 {
-	Suite *s = suite_create("placing");
+	Suite *s = suite_create("nodes/placing");
 	TCase *tc = tcase_create("placing");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

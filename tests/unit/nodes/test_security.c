@@ -125,7 +125,7 @@ END_TEST
 
 static Suite *kafka_security_suite(void)
 {
-	Suite *s = suite_create("kafka_security");
+	Suite *s = suite_create("nodes/security");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);

@@ -450,7 +450,7 @@ END_TEST
 
 static Suite *settings_suite(void)
 {
-	Suite *s = suite_create("settings");
+	Suite *s = suite_create("nodes/settings");
 	TCase *pure = tcase_create("texts"), *files = tcase_create("files");
 
 	tcase_add_test(pure, properties_are_read_as_java_reads_them);

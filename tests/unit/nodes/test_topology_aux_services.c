@@ -334,7 +334,7 @@ END_TEST
 
 static Suite *companions_suite(void)
 {
-	Suite *s = suite_create("companions");
+	Suite *s = suite_create("nodes/topology_aux_services");
 	TCase *tc = tcase_create("on the fake cluster");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);

@@ -177,7 +177,7 @@ END_TEST
 
 static Suite *translate_suite(void)
 {
-	Suite *s = suite_create("translate");
+	Suite *s = suite_create("nodes/translate");
 	TCase *tc = tcase_create("makers");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);
