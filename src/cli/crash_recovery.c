@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/mem.h"
 #include "cli/hosts.h"
 #include "cli/project.h"
 #include "cluster/cluster.h"
@@ -14,6 +15,7 @@
 
 struct crash_recovery {
 	const struct watched_run *w;
+	char *dir; /* of the run, as the label of its lock has it */
 	struct clock clock;
 	struct cluster *cluster;
 	struct journal *journal;
@@ -235,12 +237,25 @@ static void recovery_on_log(void *arg, UNUSED enum log_level level, const char *
 	watched_run_log(r->w, CODE_NONE, "%s", line);
 }
 
+/* The lock of the dead process runs for three more seconds, and Docker removes it some time after that. It
+ * is removed while the lock of the watchdog is still held, so that the project is never unlocked. */
+static void recovery_remove_run_lock(struct crash_recovery *r)
+{
+	struct err why = {0}; /* it ends by itself */
+
+	if (r->cluster &&
+	    project_remove_run_lock(NULL, &r->hosts, r->w->project, r->dir, &why) < 0)
+		log_debug("watchdog", "%s", why.msg);
+}
+
 static void recovery_release(struct crash_recovery *r)
 {
+	recovery_remove_run_lock(r);
 	log_set_sink(NULL, NULL);
 	journal_close(r->journal);
 	cluster_free(r->cluster);
 	hosts_release(&r->hosts);
+	free(r->dir);
 }
 
 /* The start had not begun. There may be an empty journal, which is removed when it is closed, and a file with
@@ -268,12 +283,10 @@ static bool recovery_open_reachable(struct crash_recovery *r)
 /* Creates a new lock, because that of the dead process ended with it. Without a lock, the recovery continues. */
 static void recovery_lock_cluster(struct crash_recovery *r)
 {
-	char *dir = realpath(r->w->dir, NULL);
 	struct err why = {0};
 
-	if (cluster_lock(r->cluster, dir ? dir : r->w->dir, true, &why) < 0)
+	if (cluster_lock(r->cluster, r->dir, true, &why) < 0)
 		log_debug("watchdog", "%s", why.msg);
-	free(dir);
 }
 
 void crash_recovery_run(const struct watched_run *w)
@@ -290,6 +303,9 @@ void crash_recovery_run(const struct watched_run *w)
 			recovery_log_unfinished(&r, CODE_CLUSTER_MAY_STAY);
 		return;
 	}
+	r.dir = realpath(w->dir, NULL);
+	if (!r.dir)
+		r.dir = xstrdup(w->dir);
 	if (!w->begun) {
 		recovery_finish_unstarted(&r);
 		recovery_release(&r);

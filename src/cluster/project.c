@@ -142,6 +142,7 @@ struct removal {
 	struct engines *engines;
 	struct text_list labels; /* all of them */
 	bool takes_locks; /* else they stay until everything else is removed: another process is working on it */
+	const char *only_name; /* NULL: containers of any name */
 	struct doomed *containers;
 	size_t n_containers;
 	const struct progress *progress;
@@ -257,6 +258,8 @@ static int list_containers(struct removal *r, struct engine *en, size_t engine,
 		const char *role = pair_list_get(&list.items[i].labels, LABEL_ROLE);
 
 		if (!r->takes_locks && role && strcmp(role, "lock") == 0)
+			continue;
+		if (r->only_name && strcmp(list.items[i].name, r->only_name) != 0)
 			continue;
 		*GROW(r->containers, r->n_containers) = (struct doomed){
 			.engine = engine,
@@ -397,22 +400,47 @@ int remove_labelled(struct engines *engines, const char *label, bool keep_volume
 	return rc;
 }
 
+static struct removal removal_of_role(struct engines *engines, const char *name,
+				      const char *role)
+{
+	static const struct progress quiet;
+	struct removal r = {.engines = engines, .progress = &quiet, .takes_locks = true};
+
+	r.gone = xcalloc(engines->len, sizeof(*r.gone));
+	text_list_take(&r.labels, label_filter(LABEL_PROJECT, name));
+	text_list_take(&r.labels, label_filter(LABEL_ROLE, role));
+	return r;
+}
+
 static int remove_of_role(struct engines *engines, const char *name, const char *role,
 			  size_t *out_n, struct err *e)
 {
-	char *ours = label_filter(LABEL_PROJECT, name);
-	char *its_role = label_filter(LABEL_ROLE, role);
-	struct progress quiet = {0};
-	struct removal r = {.engines = engines, .progress = &quiet, .takes_locks = true};
-	int rc;
+	struct removal r = removal_of_role(engines, name, role);
+	int rc = remove_containers(&r, out_n, e);
 
-	r.gone = xcalloc(engines->len, sizeof(*r.gone));
-	text_list_add(&r.labels, ours);
-	text_list_add(&r.labels, its_role);
-	rc = remove_containers(&r, out_n, e);
 	removal_release(&r);
-	free(ours);
-	free(its_role);
+	return rc;
+}
+
+int project_remove_run_lock(const char *engine, const struct hosts *hosts,
+			    const char *name, const char *dir, struct err *e)
+{
+	char *owner = project_owner_here(), *lock = xasprintf("%s-lock", name);
+	struct engines engines;
+	int rc = engines_init(&engines, engine, hosts, e);
+
+	if (rc == 0) {
+		struct removal r = removal_of_role(&engines, name, "lock");
+		size_t n = 0;
+
+		r.only_name = lock;
+		text_list_take(&r.labels, label_filter(LABEL_OWNER, owner));
+		text_list_take(&r.labels, label_filter(LABEL_RUN_DIR, dir));
+		rc = remove_containers(&r, &n, e);
+		removal_release(&r);
+	}
+	engines_release(&engines);
+	FREE_TEXTS(owner, lock);
 	return rc;
 }
 

@@ -65,6 +65,12 @@ int project_sweep(const char *engine /* or NULL */,
 		  const struct hosts *hosts /* or NULL */, const char *name,
 		  size_t *out_n, struct err *e);
 
+/* Removes the lock that a killed run of this user with run directory `dir` left, and waits until it is
+ * gone. The locks of other runs and of a watchdog stay. */
+int project_remove_run_lock(const char *engine /* or NULL */,
+			    const struct hosts *hosts /* or NULL */, const char *name,
+			    const char *dir, struct err *e);
+
 /*
  * Removes what carries this program's and the project's labels, but for its lock; containers with SIGKILL. To be
  * repeated at will: what is gone or going is no failure. `out` may be NULL.
