@@ -6,10 +6,6 @@
 #include "model/java_keys.h"
 #include "model/kafka_error.h"
 
-#include <ctype.h>
-
-enum { MESSAGE_TIMED_OUT = -192, UNKNOWN_ERROR = -1 };
-
 /* The tool sends the records of 2 ms at once; the rest is for the estimate of its clock. */
 enum { AHEAD_MS = 20 };
 
@@ -65,35 +61,6 @@ static void java_expect_due(struct java_producer *j)
 
 /* ---- the events of the tool ---- */
 
-static char java_upper(char c)
-{
-	return (char)toupper((unsigned char)c);
-}
-
-/* "class org.apache.kafka.common.errors.NotEnoughReplicasException" is NOT_ENOUGH_REPLICAS. */
-static int java_error_code(const char *class_name)
-{
-	const char *at = strrchr(class_name, '.');
-	struct strbuf name = STRBUF_INIT;
-	size_t n;
-	const struct kafka_error *rows = kafka_errors(&n);
-	int code = UNKNOWN_ERROR;
-
-	at = at ? at + 1 : class_name;
-	for (const char *c = at; *c && strcmp(c, "Exception") != 0; c++) {
-		if (c > at && isupper((unsigned char)*c))
-			strbuf_addch(&name, '_');
-		strbuf_addch(&name, java_upper(*c));
-	}
-	if (strcmp(strbuf_text(&name), "TIMEOUT") == 0)
-		code = MESSAGE_TIMED_OUT;
-	for (size_t i = 0; i < n; i++)
-		if (strcmp(rows[i].name, strbuf_text(&name)) == 0)
-			code = rows[i].code;
-	strbuf_release(&name);
-	return code;
-}
-
 /* The client may have sent a record several times before it reports an error, so the record may have been written. */
 static void java_on_response(struct java_producer *j, const struct java_event *event,
 			     uint32_t seq)
@@ -104,7 +71,7 @@ static void java_on_response(struct java_producer *j, const struct java_event *e
 		.tag = seq,
 		.partition = is_good ? (int32_t)js_int(o, "partition") : -1,
 		.offset = is_good ? js_int(o, "offset") : -1,
-		.error = is_good ? 0 : java_error_code(js_text(o, "exception")),
+		.error = is_good ? 0 : kafka_error_of_exception(js_text(o, "exception")),
 		.status = is_good ? DELIVERY_WRITTEN : DELIVERY_POSSIBLY_WRITTEN,
 	};
 

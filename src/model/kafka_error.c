@@ -480,3 +480,67 @@ const char *kafka_error_name(int code)
 {
 	return kafka_error_find(code)->name;
 }
+
+/*
+ * From org.apache.kafka.common.protocol.Errors of Kafka 4.3, as far as a producer can meet them.
+ * The first two arise in the client, and get librdkafka's codes for the same cause.
+ */
+static const struct {
+	const char *name;
+	int code;
+} java_exceptions[] = {
+	{"BufferExhaustedException", -184},
+	{"TimeoutException", -192},
+	{"CorruptRecordException", 2},
+	{"UnknownTopicOrPartitionException", 3},
+	{"LeaderNotAvailableException", 5},
+	{"NotLeaderOrFollowerException", 6},
+	{"BrokerNotAvailableException", 8},
+	{"ReplicaNotAvailableException", 9},
+	{"RecordTooLargeException", 10},
+	{"NetworkException", 13},
+	{"CoordinatorLoadInProgressException", 14},
+	{"CoordinatorNotAvailableException", 15},
+	{"NotCoordinatorException", 16},
+	{"InvalidTopicException", 17},
+	{"RecordBatchTooLargeException", 18},
+	{"NotEnoughReplicasException", 19},
+	{"NotEnoughReplicasAfterAppendException", 20},
+	{"InvalidRequiredAcksException", 21},
+	{"TopicAuthorizationException", 29},
+	{"ClusterAuthorizationException", 31},
+	{"InvalidTimestampException", 32},
+	{"UnsupportedSaslMechanismException", 33},
+	{"IllegalSaslStateException", 34},
+	{"UnsupportedVersionException", 35},
+	{"InvalidRequestException", 42},
+	{"UnsupportedForMessageFormatException", 43},
+	{"PolicyViolationException", 44},
+	{"OutOfOrderSequenceException", 45},
+	{"DuplicateSequenceException", 46},
+	{"InvalidProducerEpochException", 47},
+	{"InvalidTxnStateException", 48},
+	{"InvalidPidMappingException", 49},
+	{"TransactionalIdAuthorizationException", 53},
+	{"KafkaStorageException", 56},
+	{"SaslAuthenticationException", 58},
+	{"UnknownProducerIdException", 59},
+	{"FencedLeaderEpochException", 74},
+	{"UnknownLeaderEpochException", 75},
+	{"UnsupportedCompressionTypeException", 76},
+	{"InvalidRecordException", 87},
+	{"ThrottlingQuotaExceededException", 89},
+	{"ProducerFencedException", 90},
+	{"UnknownTopicIdException", 100},
+	{"InconsistentTopicIdException", 103},
+};
+
+int kafka_error_of_exception(const char *class_name)
+{
+	const char *dot = strrchr(class_name, '.');
+
+	for (size_t i = 0; i < ARRAY_LEN(java_exceptions); i++)
+		if (strcmp(java_exceptions[i].name, dot ? dot + 1 : class_name) == 0)
+			return java_exceptions[i].code;
+	return -1;
+}

@@ -45,4 +45,8 @@ const struct kafka_error *kafka_errors(size_t *out_len);
 const struct kafka_error *kafka_error_find(int code);
 const char *kafka_error_name(int code);
 
+/* The code of an exception of Java's producer, by the name of its class, with or without the
+ * package. Exceptions without a code give -1, UNKNOWN_SERVER_ERROR, as they do in Kafka. */
+int kafka_error_of_exception(const char *class_name);
+
 #endif

@@ -107,6 +107,50 @@ void bench_sleep(struct bench *b, int ms)
 		clock_sleep_until(&b->clock, until);
 }
 
+struct bench_counts bench_counts(const struct bench *b, const char *name)
+{
+	size_t index = (size_t)(plan_workload(&b->plan, name) - b->plan.workloads);
+	const struct live_counters *t[64];
+	size_t n = load_counters(b->load, index, t, ARRAY_LEN(t));
+	struct bench_counts sum = {0};
+
+	for (size_t i = 0; i < n && i < ARRAY_LEN(t); i++) {
+		sum.sent += counter_read(&t[i]->sent);
+		sum.acked += counter_read(&t[i]->acked);
+		sum.rejected += counter_read(&t[i]->rejected);
+		sum.unknown += counter_read(&t[i]->unknown);
+	}
+	return sum;
+}
+
+void bench_await_total(struct bench *b, const char *name, struct bench_counts want)
+{
+	int64_t until = clock_now(&b->clock) + 30 * NS_PER_S;
+	struct bench_counts now = bench_counts(b, name);
+
+	while (now.sent < want.sent || now.acked < want.acked ||
+	       now.rejected < want.rejected || now.unknown < want.unknown) {
+		if (clock_now(&b->clock) >= until)
+			ck_abort_msg(
+				"'%s' stays at %lld sent, %lld acked, %lld rejected, %lld unknown",
+				name, (long long)now.sent, (long long)now.acked,
+				(long long)now.rejected, (long long)now.unknown);
+		bench_sleep(b, 5);
+		now = bench_counts(b, name);
+	}
+}
+
+void bench_await(struct bench *b, const char *name, struct bench_counts more)
+{
+	struct bench_counts now = bench_counts(b, name);
+
+	bench_await_total(b, name,
+			  (struct bench_counts){.sent = now.sent + more.sent,
+						.acked = now.acked + more.acked,
+						.rejected = now.rejected + more.rejected,
+						.unknown = now.unknown + more.unknown});
+}
+
 int64_t bench_end(struct bench *b, int drain_ms)
 {
 	int64_t given_up = load_drain(b->load,

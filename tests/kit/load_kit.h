@@ -38,6 +38,15 @@ void bench_start(struct bench *b);
 /* Warms up and begins the schedules 50 ms later. */
 void bench_begin(struct bench *b);
 void bench_sleep(struct bench *b, int ms);
+/* The live counters of a workload, summed over its clients. */
+struct bench_counts {
+	int64_t sent, acked, rejected, unknown;
+};
+struct bench_counts bench_counts(const struct bench *b, const char *name);
+/* Returns when each count has reached that of `want`; fails after 30 s. */
+void bench_await_total(struct bench *b, const char *name, struct bench_counts want);
+/* ... has grown by that of `more`. */
+void bench_await(struct bench *b, const char *name, struct bench_counts more);
 /* Stops, drains and ends the load, and closes the record: the rows can be read now. */
 int64_t bench_end(struct bench *b, int drain_ms);
 /* load_stop() and closing the record only. */

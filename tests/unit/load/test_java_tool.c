@@ -116,6 +116,52 @@ static void print_log(void)
 	strbuf_release(&log);
 }
 
+static const struct {
+	const char *exception;
+	int code;
+} exceptions[] = {
+	{"NetworkException", 13},
+	{"RecordTooLargeException", 10},
+	{"TopicAuthorizationException", 29},
+	{"KafkaStorageException", 56},
+	{"OutOfOrderSequenceException", 45},
+	{"NotEnoughReplicasAfterAppendException", 20},
+	{"TimeoutException", -192},
+	{"NotYetInventedException", -1},
+};
+
+START_TEST(exceptions_get_the_error_codes_of_kafka)
+{
+	struct strbuf log = STRBUF_INIT;
+	struct bench_rows r;
+
+	add_java();
+	strbuf_addstr(&log, AT "{\"timestamp\":1000000,\"name\":\"startup_complete\"}\n");
+	for (uint32_t i = 0; i < ARRAY_LEN(exceptions); i++) {
+		char *rest = xasprintf(
+			"\"exception\":\"class org.apache.kafka.common.errors.%s\"",
+			exceptions[i].exception);
+
+		add_line(&log, "producer_send_error", i, rest);
+		free(rest);
+	}
+	fake_engine_on(engine, "GET", "/containers/j1/logs",
+		       &(struct fake_reply){.body = strbuf_text(&log),
+					    .len = log.len,
+					    .chunk = log.len,
+					    .stays_open = true});
+	bench_start(&bench);
+	bench_await_total(&bench, "w",
+			  (struct bench_counts){.unknown = ARRAY_LEN(exceptions)});
+	bench_finish(&bench);
+	r = bench_rows(&bench, "w");
+	for (size_t i = 0; i < ARRAY_LEN(exceptions); i++)
+		ck_assert_int_eq(r.at[i].error, exceptions[i].code);
+	free(r.at);
+	strbuf_release(&log);
+}
+END_TEST
+
 static const char *request_with(const char *text)
 {
 	for (size_t i = 0; i < fake_engine_count(engine); i++)
@@ -426,6 +472,7 @@ static Suite *load_java_suite(void)
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_set_timeout(tc, 60);
 	tcase_add_test(tc, its_lines_become_rows_of_the_same_kind_as_others);
+	tcase_add_test(tc, exceptions_get_the_error_codes_of_kafka);
 	tcase_add_test(tc, its_container_is_one_of_ours_beside_the_brokers);
 	tcase_add_test(tc, a_container_that_cannot_be_made_ends_the_start);
 	tcase_add_loop_test(tc, a_consumer_gets_its_options_and_its_end_ends_the_warm_up,
