@@ -4,6 +4,7 @@
 #include "base/mem.h"
 
 static const int64_t REPLACE_AGAIN_NS = 1 * NS_PER_S;
+static const int64_t COPY_ROOM_NS = 2 * NS_PER_S;
 /* librdkafka's code for a record that was never sent */
 enum { PURGED_FROM_QUEUE = -152 };
 
@@ -292,7 +293,27 @@ static void sender_send_waiting(struct sender *s)
 	}
 }
 
-/* Copies the next record of the source, if there is one. It is due when it was read. */
+/* Waits for room in the client's queue. Without it the record fails, and so its transaction. */
+static void sender_send_copy(struct sender *s, uint32_t seq,
+			     const struct sent_record *sent)
+{
+	int64_t until = sent->sent_ns + COPY_ROOM_NS;
+	enum send_result result;
+	int error = 0;
+
+	while ((result = sender_hand_to_client(s, seq, sent, &error)) == SEND_FULL &&
+	       control_now(s->control) < until)
+		(void)kproducer_poll(s->client, LOAD_GLANCE_MS);
+	if (result != SEND_OK)
+		sender_make_response(s, seq, OUTCOME_REJECTED,
+				     result == SEND_FULL ? CLIENT_ERR_QUEUE_FULL : error);
+}
+
+/*
+ * Copies the next record of the source, if there is one. It is due when it was read. The current
+ * transaction commits its offset, so the copy must not wait for the next one: after an abort it
+ * would be written twice, or not at all.
+ */
 static void sender_copy(struct sender *s, int32_t partition)
 {
 	struct sent_record sent = {.partition = partition};
@@ -304,7 +325,8 @@ static void sender_copy(struct sender *s, int32_t partition)
 		return;
 	sent.due_ns = sent.sent_ns = control_now(s->control);
 	sender_add_inflight(s, &sent);
-	sender_send_waiting(s);
+	transaction_note_sent(&s->transaction, s->next_to_client++);
+	sender_send_copy(s, seq, &sent);
 }
 
 void sender_expect(struct sender *s, int32_t partition, int64_t due_ns, bool warm)

@@ -349,22 +349,29 @@ START_TEST(each_record_is_copied_once)
 {
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 1500);
+	bench_await(&bench, "c", (struct bench_counts){.acked = 100});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	ck_assert_uint_gt(check_copies(), 50);
 }
 END_TEST
 
+/* With a queue for one record, the client refuses most records at first. So the time of a
+ * transaction ends between reading a record and sending its copy. */
+static const char *const queue_sizes[] = {"100000", "1"};
+
 START_TEST(after_an_aborted_transaction_its_records_are_copied_again)
 {
 	struct bench_rows t;
 
+	params_set(&bench.plan.workloads[1].config, "queue.buffering.max.messages",
+		   queue_sizes[_i], 0);
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 700);
+	bench_await(&bench, "c", (struct bench_counts){.acked = 20});
 	mock_errors(&bench.mock, MOCK_TXN_OFFSET_COMMIT, 1,
 		    RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED);
-	bench_sleep(&bench, 2500);
+	bench_await(&bench, "c", (struct bench_counts){.rejected = 1});
+	bench_await(&bench, "c", (struct bench_counts){.acked = 100});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	t = bench_asked(&bench, "c", 0);
 	ck_assert_uint_ge(count_transactions(&t, OUTCOME_REJECTED), 1);
@@ -493,7 +500,8 @@ static Suite *load_copies_suite(void)
 	tcase_set_timeout(tc, 60);
 	tcase_add_checked_fixture(tc, setup_copy, teardown);
 	tcase_add_test(tc, each_record_is_copied_once);
-	tcase_add_test(tc, after_an_aborted_transaction_its_records_are_copied_again);
+	tcase_add_loop_test(tc, after_an_aborted_transaction_its_records_are_copied_again,
+			    0, ARRAY_LEN(queue_sizes));
 	tcase_add_test(tc, a_new_client_goes_on_where_the_coordinator_says);
 	tcase_add_test(tc, a_client_that_waits_for_ever_for_the_coordinator_is_replaced);
 	suite_add_tcase(s, tc);
