@@ -2,8 +2,8 @@
 #include "load/load.h"
 
 #include "base/mem.h"
-#include "load/consumer.h"
-#include "load/producer.h"
+#include "load/drivers/librdkafka_consumer.h"
+#include "load/drivers/librdkafka_producer.h"
 #include "load/running.h"
 
 /* Longer than a producer waits for its acknowledgements, or a consumer for its coordinator. */

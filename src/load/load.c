@@ -2,8 +2,8 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "load/consumer.h"
-#include "load/producer.h"
+#include "load/drivers/librdkafka_consumer.h"
+#include "load/drivers/librdkafka_producer.h"
 #include "load/running.h"
 
 #include <assert.h>

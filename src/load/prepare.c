@@ -7,7 +7,7 @@
 #include "kafka/client/admin.h"
 #include "kafka/client/consumer.h"
 #include "kafka/client/producer.h"
-#include "load/value.h"
+#include "load/drivers/value.h"
 
 static int check_producer(const struct workload_plan *w, struct err *e)
 {

@@ -8,7 +8,7 @@
 #define LOAD_RUNNING_H
 
 #include "load/control.h"
-#include "load/probers.h"
+#include "load/drivers/probers.h"
 
 struct consumer;
 struct producer;

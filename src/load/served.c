@@ -4,8 +4,8 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "load/consumer.h"
-#include "load/producer.h"
+#include "load/drivers/librdkafka_consumer.h"
+#include "load/drivers/librdkafka_producer.h"
 #include "load/running.h"
 
 /* A fault that has just begun is visible only when a response is late. So everything must be served for

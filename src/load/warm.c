@@ -2,8 +2,8 @@
 #include "load/load.h"
 
 #include "kafka/client/client.h"
-#include "load/consumer.h"
-#include "load/producer.h"
+#include "load/drivers/librdkafka_consumer.h"
+#include "load/drivers/librdkafka_producer.h"
 #include "load/running.h"
 #include "model/kafka_error.h"
 

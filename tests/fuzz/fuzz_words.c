@@ -17,7 +17,7 @@
 #include "compose/values.h"
 #include "compose/words.h"
 #include "docker/json.h"
-#include "load/value.h"
+#include "load/drivers/value.h"
 #include "model/client_config.h"
 #include "model/ledger.h"
 #include "nodes/listeners.h"

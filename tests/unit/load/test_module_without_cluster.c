@@ -1,8 +1,8 @@
 /* The parts of load/ that need no cluster: schedule, values, records in flight. */
 #include "base/mem.h"
+#include "load/drivers/value.h"
 #include "load/inflight.h"
 #include "load/schedule.h"
-#include "load/value.h"
 #include "unit.h"
 
 static const struct {

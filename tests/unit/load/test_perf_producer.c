@@ -1,7 +1,7 @@
 /* Bulk workloads against a mock cluster: each record has its outcome, and is found again. */
 #include "base/file.h"
 #include "base/mem.h"
-#include "load/delivery_outcomes.h"
+#include "load/drivers/delivery_outcomes.h"
 #include "load/readback_bitmap.h"
 #include "load_kit.h"
 #include "record/ledger_file.h"

@@ -4,7 +4,7 @@
 #include "docker/containers.h"
 #include "fake_engine.h"
 #include "fake_web.h"
-#include "load/request_service.h"
+#include "load/drivers/request_service.h"
 #include "load_kit.h"
 #include "unit.h"
 

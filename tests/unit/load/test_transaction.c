@@ -1,6 +1,6 @@
 /* Transactional producers, against the mock cluster. It knows transactions, but no isolation: all records are visible. */
 #include "base/mem.h"
-#include "load/sender.h"
+#include "load/drivers/sender.h"
 #include "load_kit.h"
 #include "unit.h"
 

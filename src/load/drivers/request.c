@@ -1,0 +1,150 @@
+#include "load/drivers/request.h"
+
+#include "base/mem.h"
+
+static void add_conn(struct request_client *a, const struct node *n)
+{
+	struct kconn *c = GROW(a->conns, a->n_conns);
+
+	node_conn_init(c, a->control->topology, n, ROLE_BROKER, "kchaos-ask");
+}
+
+static void add_conns(struct request_client *a, int place)
+{
+	const struct topology *t = a->control->topology;
+
+	for (size_t i = 0; i < t->len; i++)
+		if (t->nodes[i].broker.host &&
+		    (place == REQUEST_ANY_BROKER || i == (size_t)place))
+			add_conn(a, &t->nodes[i]);
+}
+
+void request_client_open(struct request_client *a, struct control *control,
+			 const struct workload_plan *plan, int place)
+{
+	*a = (struct request_client){.control = control, .plan = plan};
+	if (plan->ask == OPERATION_HTTP)
+		request_http_open(a);
+	else if (plan->ask == OPERATION_COMMAND)
+		request_command_open(a);
+	else if (plan->ask != OPERATION_NEW_CLIENT)
+		add_conns(a, place);
+	a->own = workload_resource_name(plan);
+}
+
+void request_client_close(struct request_client *a)
+{
+	if (a->leftover)
+		request_admin_clean_up(a);
+	for (size_t i = 0; i < a->n_conns; i++)
+		kconn_release(&a->conns[i]);
+	request_http_close(a);
+	request_command_close(a);
+	free(a->conns);
+	free(a->own);
+	*a = (struct request_client){0};
+}
+
+bool request_must_end(const struct request_client *a)
+{
+	return !a->is_final &&
+	       (atomic_load(&a->control->give_up) || atomic_load(&a->control->quit));
+}
+
+void request_set_answered(struct request_result *out, int error, int64_t offset)
+{
+	out->outcome = error ? OUTCOME_REJECTED : OUTCOME_ACKED;
+	out->error = error;
+	out->offset = error ? -1 : offset;
+}
+
+static void metadata_answer(const struct request_client *a, const struct metadata_view *v,
+			    struct request_result *out)
+{
+	const struct topic_plan *plan = plan_topic(a->control->plan, a->plan->topic);
+	const struct topic_row *t = topic_list_find(&v->topics, a->plan->topic);
+	int64_t sum = 0;
+
+	if (!t || t->error) {
+		request_set_answered(out, t ? t->error : KERR_UNKNOWN_TOPIC_OR_PARTITION,
+				     -1);
+		return;
+	}
+	for (int p = 0; plan && p < plan->partitions; p++) {
+		const struct partition_row *row = topic_row_partition(t, p);
+
+		sum += row ? row->epoch : -1;
+	}
+	request_set_answered(out, 0, sum);
+}
+
+static void ask_metadata(struct request_client *a, int64_t until_ns,
+			 struct request_result *out)
+{
+	struct strbuf body = STRBUF_INIT;
+	struct metadata_view v = {0};
+	struct wire_reader r;
+	struct err e = {0};
+
+	metadata_request(&body, a->plan->topic);
+	if (!request_exchange(a, a->conns, KAPI_METADATA, &body, until_ns, &r, out))
+		return;
+	if (response_read(&metadata_response, &r, &v, &e) < 0) {
+		request_fail_unreadable(a->conns, out);
+		return;
+	}
+	metadata_answer(a, &v, out);
+	response_release(&metadata_response, &v);
+}
+
+static void ask_describe(struct request_client *a, int64_t until_ns,
+			 struct request_result *out)
+{
+	struct strbuf body = STRBUF_INIT;
+	struct quorum_view v = {0};
+	struct wire_reader r;
+	struct err e = {0};
+
+	describe_quorum_request(&body);
+	if (!request_exchange(a, a->conns, KAPI_DESCRIBE_QUORUM, &body, until_ns, &r,
+			      out))
+		return;
+	if (response_read(&describe_quorum_response, &r, &v, &e) < 0) {
+		request_fail_unreadable(a->conns, out);
+		return;
+	}
+	request_set_answered(out, v.error, v.epoch);
+	response_release(&describe_quorum_response, &v);
+}
+
+static void request_via_broker(struct request_client *a, int64_t until_ns,
+			       struct request_result *out)
+{
+	if (!request_connect(a, a->conns, until_ns, out))
+		return;
+	if (a->plan->ask == OPERATION_METADATA)
+		ask_metadata(a, until_ns, out);
+	else
+		ask_describe(a, until_ns, out);
+}
+
+void request_run(struct request_client *a, int32_t partition, int64_t until_ns,
+		 struct request_result *out)
+{
+	*out = (struct request_result){
+		.outcome = OUTCOME_UNKNOWN, .offset = -1, .done_ns = NEVER};
+	if (a->plan->ask == OPERATION_NEW_CLIENT)
+		request_new_client(a, partition, until_ns, out);
+	else if (a->plan->ask == OPERATION_ADMIN)
+		request_admin(a, until_ns, out);
+	else if (a->plan->ask == OPERATION_GROUP)
+		request_group(a, until_ns, out);
+	else if (a->plan->ask == OPERATION_HTTP)
+		request_http(a, until_ns, out);
+	else if (a->plan->ask == OPERATION_COMMAND)
+		request_command(a, until_ns, out);
+	else
+		request_via_broker(a, until_ns, out);
+	if (out->done_ns == NEVER)
+		out->done_ns = control_now(a->control);
+}

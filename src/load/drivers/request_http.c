@@ -1,0 +1,148 @@
+/* request_http.c - an HTTP request to an application, such as a service of the Compose file. */
+#include "base/mem.h"
+#include "docker/web_client.h"
+#include "load/drivers/request.h"
+#include "load/drivers/request_service.h"
+#include "model/http_target.h"
+
+#include <arpa/inet.h>
+
+/* librdkafka's codes for errors that the client itself detects. */
+enum {
+	BAD_MSG = -199,
+	TRANSPORT = -195,
+	RESOLVE = -193,
+	TIMED_OUT = -185,
+	TLS_FAILED = -181
+};
+
+struct request_http {
+	struct web_client *web;
+	struct request_service *service; /* NULL: the URL is used as typed */
+	struct http_statuses served;
+};
+
+/* The plan was checked when the scenario was read. If it was not, a wrong URL counts as no response. */
+static const struct node *http_service(const struct topology *t,
+				       const struct workload_plan *w, int *port)
+{
+	struct http_target to = {{0}, 0};
+
+	if (http_target_parse(w->target, &to))
+		return NULL;
+	*port = to.port;
+	return topology_any_by_name(t, to.host);
+}
+
+void request_http_open(struct request_client *a)
+{
+	int port = 0;
+	const struct node *n = http_service(a->control->topology, a->plan, &port);
+
+	a->http = xcalloc(1, sizeof(*a->http));
+	a->http->web = web_client_new();
+	(void)http_statuses_parse(a->plan->status, &a->http->served);
+	if (n)
+		a->http->service = request_service_new(a->control->topology, n, port,
+						       &a->control->quit);
+}
+
+void request_http_close(struct request_client *a)
+{
+	if (!a->http)
+		return;
+	request_service_free(a->http->service);
+	web_client_free(a->http->web);
+	free(a->http);
+}
+
+/* ---- requests ---- */
+
+static bool request_http_must_end(const void *arg)
+{
+	return request_must_end(arg);
+}
+
+static int http_error_of(enum web_outcome outcome)
+{
+	switch (outcome) {
+	case WEB_TIMED_OUT: return TIMED_OUT;
+	case WEB_UNRESOLVED: return RESOLVE;
+	case WEB_TLS_FAILED: return TLS_FAILED;
+	case WEB_GARBLED: return BAD_MSG;
+	case WEB_ANSWERED:
+	case WEB_ENDED: return 0;
+	case WEB_NOT_CONNECTED:
+	case WEB_LOST: break;
+	}
+	return TRANSPORT;
+}
+
+bool request_has_text(const struct strbuf *content, const char *text)
+{
+	return !text || memmem(strbuf_text(content), content->len, text, strlen(text));
+}
+
+/* The offset is the status. If the response is not the expected one, the status is the error, too. */
+static void http_answer(const struct request_client *a, const struct web_response *r,
+			struct request_result *out)
+{
+	const struct http_statuses *served = &a->http->served;
+	bool ok = r->status >= served->first && r->status <= served->last &&
+		  request_has_text(r->content, a->plan->contains);
+
+	out->outcome = ok ? OUTCOME_ACKED : OUTCOME_REJECTED;
+	out->error = ok ? 0 : r->status;
+	out->offset = r->status;
+}
+
+void request_http(struct request_client *a, int64_t until_ns, struct request_result *out)
+{
+	struct request_http *h = a->http;
+	struct web_request q = {.method = a->plan->method,
+				.url = a->plan->target,
+				.body = a->plan->body,
+				.must_end = request_http_must_end,
+				.arg = a};
+	struct web_response r;
+
+	if (h->service) {
+		q.via = request_service_find(h->service,
+					     until_ns - control_now(a->control));
+		if (!q.via) {
+			out->error = TRANSPORT;
+			return;
+		}
+	}
+	q.timeout_ns = until_ns - control_now(a->control);
+	r = web_client_request(h->web, &q);
+	if (r.outcome == WEB_ANSWERED) {
+		http_answer(a, &r, out);
+		return;
+	}
+	out->error = http_error_of(r.outcome);
+	if (h->service)
+		request_service_doubt(h->service);
+}
+
+/* ---- before the load starts ---- */
+
+int request_http_check(const struct topology *t, const struct workload_plan *w,
+		       struct err *e)
+{
+	struct http_target to = {{0}, 0};
+	const struct node *n;
+
+	if (http_target_parse(w->target, &to))
+		return 0;
+	n = topology_any_by_name(t, to.host);
+	if (n && n->left_out)
+		return err_set(e, CODE_NODE_UNKNOWN, "service '%s' is left out: %s",
+			       n->name, n->left_out);
+	if (!n && !http_host_is_known(to.host))
+		return err_set(
+			e, CODE_NODE_UNKNOWN,
+			"'%s': no service of the Compose file is called '%s', and this machine does not know the name either",
+			w->target, to.host);
+	return n ? request_service_check(t, n, to.port, e) : 0;
+}

@@ -1,0 +1,547 @@
+#include "load/drivers/sender.h"
+
+#include "base/log.h"
+#include "base/mem.h"
+
+static const int64_t REPLACE_AGAIN_NS = 1 * NS_PER_S;
+static const int64_t COPY_ROOM_NS = 2 * NS_PER_S;
+/* librdkafka's code for a record that was never sent */
+enum { PURGED_FROM_QUEUE = -152 };
+
+enum outcome sender_outcome(const struct sender *s, const struct delivery *d)
+{
+	if (d->error && d->status == DELIVERY_NOT_WRITTEN)
+		return OUTCOME_REJECTED;
+	if (d->error || s->plan->acks == ACKS_NONE)
+		return OUTCOME_UNKNOWN;
+	return OUTCOME_ACKED;
+}
+
+static void sender_count_outcome(struct live_counters *t, const struct produced *row)
+{
+	switch ((enum outcome)row->outcome) {
+	case OUTCOME_ACKED:
+		counter_increment(&t->acked);
+		counter_set(&t->last_good_ns, row->done_ns);
+		counter_set(&t->error, 0);
+		return;
+	case OUTCOME_REJECTED: counter_increment(&t->rejected); break;
+	case OUTCOME_UNKNOWN: counter_increment(&t->unknown); break;
+	}
+	if (row->error)
+		counter_set(&t->error, row->error);
+}
+
+static void sender_record_outcome(struct sender *s, const struct sent_record *sent,
+				  struct produced *row)
+{
+	row->due_ns = sent->due_ns;
+	row->sent_ns = sent->sent_ns;
+	row->warm = sent->warm;
+	if (row->partition < 0)
+		row->partition = sent->partition;
+	stream_produced(s->rows, row);
+	sender_count_outcome(s->live_counters, row);
+	counter_set(&s->live_counters->oldest_due_ns, inflight_oldest_due(&s->inflight));
+	if (row->outcome == OUTCOME_ACKED)
+		marks_raise(&s->control->acked[s->topic], row->partition,
+			    row->offset + 1);
+	if (s->on_answer)
+		s->on_answer(s->arg, row);
+}
+
+/* Keeps the response to a record of a transaction. Its row is written when the transaction has
+ * ended. */
+static void sender_keep_response(struct sender *s, const struct produced *row)
+{
+	if (!inflight_answer(&s->inflight, row->seq))
+		return;
+	transaction_note_response(&s->transaction, row->error);
+	*GROW(s->responses, s->n_responses) = *row;
+	counter_set(&s->live_counters->oldest_due_ns, inflight_oldest_due(&s->inflight));
+	if (!row->error)
+		counter_set(&s->live_counters->last_good_ns, row->done_ns);
+}
+
+void sender_accept(struct sender *s, const struct delivery *d, int64_t done_ns)
+{
+	struct produced row = {
+		.done_ns = done_ns,
+		.offset = d->offset,
+		.seq = (uint32_t)d->tag,
+		.partition = d->partition,
+		.error = (int16_t)d->error,
+		.outcome = (uint8_t)sender_outcome(s, d),
+	};
+	struct sent_record sent;
+
+	if (s->is_transactional)
+		sender_keep_response(s, &row);
+	else if (inflight_take(&s->inflight, row.seq, &sent))
+		sender_record_outcome(s, &sent, &row);
+}
+
+static void on_delivery(void *arg, const struct delivery *d)
+{
+	struct sender *s = arg;
+
+	if (d->error == CLIENT_ERR_FATAL)
+		s->is_fatal = true;
+	if (s->diverted && (uint32_t)d->tag >= s->divert_from)
+		s->diverted(s->diverted_arg, d);
+	else
+		sender_accept(s, d, control_now(s->control));
+}
+
+void sender_divert(struct sender *s, uint32_t first, delivery_fn *fn, void *arg)
+{
+	s->divert_from = first;
+	s->diverted_arg = arg;
+	s->diverted = fn;
+}
+
+static void sender_on_error(void *arg, int code, const char *text)
+{
+	struct sender *s = arg;
+
+	if (code == CLIENT_ERR_FATAL)
+		s->is_fatal = true;
+	counter_set(&s->live_counters->error, code);
+	log_debug(s->plan->name, "%s: %s", client_error_name(code), text);
+	if (code == CLIENT_ERR_ALL_BROKERS_DOWN && !s->said_down) {
+		s->said_down = true; /* the client repeats this every second */
+		control_event(s->control, s->plan->name, 0, "client: %s", text);
+	}
+}
+
+static void sender_on_slow_response(void *arg, const struct slow_response *r)
+{
+	const struct sender *s = arg;
+	struct event ev = EVENT(RESPONSE, control_now(s->control) - r->ago_ns);
+
+	ev.name = s->plan->name;
+	ev.node = r->node;
+	ev.late_ns = r->took_ns;
+	control_write(s->control, &ev);
+}
+
+static struct kproducer *new_client(struct sender *s, struct err *e)
+{
+	char *id = workload_transactional_id(s->control->plan, s->plan);
+	struct kproducer *client;
+	struct kproducer_params p = {
+		.cluster = s->control->topology,
+		.topic = s->plan->topic,
+		.acks = s->plan->acks,
+		.idempotent = s->plan->idempotent,
+		.transactional_id = s->is_transactional ? id : NULL,
+		.config = &s->plan->config,
+		.on_delivery = on_delivery,
+		.on_error = sender_on_error,
+		.on_slow_response = sender_on_slow_response,
+		.arg = s,
+	};
+
+	client = kproducer_new(&p, e);
+	free(id);
+	return client;
+}
+
+static int sender_init_transactions(struct sender *s, struct err *e)
+{
+	struct stream *rows;
+	char *id;
+	int rc = 0;
+
+	s->is_transactional = workload_is_transactional(s->plan);
+	if (!s->is_transactional)
+		return 0;
+	rows = control_rows(s->control, s->plan->name, 0, "asked", e);
+	transaction_init(&s->transaction, s->control, s->plan, rows,
+			 s->plan->source ? &s->source : NULL);
+	if (!rows)
+		return -1;
+	id = workload_transactional_id(s->control->plan, s->plan);
+	if (s->plan->source)
+		rc = copy_source_init(&s->source, s->control, s->plan, id, e);
+	free(id);
+	return rc;
+}
+
+int sender_init(struct sender *s, struct control *control, size_t workload, struct err *e)
+{
+	const struct workload_plan *w = &control->plan->workloads[workload];
+
+	*s = (struct sender){.control = control, .plan = w, .index = (uint16_t)workload};
+	s->topic = plan_topic_index(control->plan, w->topic);
+	s->live_counters = live_counters_new();
+	value_maker_init(&s->values, w, control->plan->seed);
+	s->rows = control_rows(control, w->name, 0, "produced", e);
+	if (!s->rows || sender_init_transactions(s, e) < 0)
+		return -1;
+	if (w->is_java)
+		return 0;
+	s->client = new_client(s, e);
+	return s->client ? 0 : -1;
+}
+
+void sender_release(struct sender *s)
+{
+	kproducer_free(s->client);
+	copy_source_release(&s->source);
+	value_maker_release(&s->values);
+	inflight_release(&s->inflight);
+	free(s->responses);
+	free(s->live_counters);
+}
+
+/* Makes the value of a record. */
+static const struct strbuf *make_value(struct sender *s, uint32_t seq,
+				       const struct sent_record *sent, const char *key)
+{
+	struct value_facts f = {
+		.stamp = {.run = s->control->run_id,
+			  .producer = s->index,
+			  .seq = seq,
+			  .partition = sent->partition},
+		.due_wall_ns = clock_to_wall(s->control->clock, sent->due_ns),
+		.key = key,
+	};
+
+	return value_make(&s->values, &f);
+}
+
+/* The row of a record without a response. */
+static struct produced sender_make_row(const struct sender *s, uint32_t seq,
+				       enum outcome outcome, int error)
+{
+	return (struct produced){.done_ns = control_now(s->control),
+				 .offset = -1,
+				 .seq = seq,
+				 .partition = -1,
+				 .error = (int16_t)error,
+				 .outcome = (uint8_t)outcome};
+}
+
+/* Writes the row of a record that was never sent. */
+static void sender_reject(struct sender *s, uint32_t seq, int error)
+{
+	struct produced row = sender_make_row(s, seq, OUTCOME_REJECTED, error);
+	struct sent_record sent;
+
+	if (error == CLIENT_ERR_FATAL)
+		s->is_fatal = true;
+	if (inflight_take(&s->inflight, seq, &sent))
+		sender_record_outcome(s, &sent, &row);
+}
+
+static void sender_add_inflight(struct sender *s, const struct sent_record *sent)
+{
+	inflight_add(&s->inflight, sent);
+	counter_increment(&s->live_counters->sent);
+	counter_set(&s->live_counters->oldest_due_ns, inflight_oldest_due(&s->inflight));
+	if (!sent->warm)
+		counter_set(&s->live_counters->lag_ns, sent->sent_ns - sent->due_ns);
+}
+
+static enum send_result sender_hand_to_client(struct sender *s, uint32_t seq,
+					      const struct sent_record *sent,
+					      int *out_error)
+{
+	bool by_key = sent->partition < 0;
+	char key_text[KEY_MAX];
+	const char *key = by_key ? value_key(&s->values, s->index, seq, key_text) : NULL;
+	const struct strbuf *value = make_value(s, seq, sent, key);
+	struct krecord r = {.partition = sent->partition,
+			    .key = key,
+			    .key_len = key ? strlen(key) : 0,
+			    .value = value->buf,
+			    .value_len = value->len,
+			    .tag = seq};
+
+	return kproducer_send(s->client, &r, out_error);
+}
+
+/* Adds a response to a record of the transaction that has none from the client. */
+static void sender_make_response(struct sender *s, uint32_t seq, enum outcome outcome,
+				 int error)
+{
+	struct produced row = sender_make_row(s, seq, outcome, error);
+
+	sender_keep_response(s, &row);
+}
+
+/* Sends the waiting records, as far as the current transaction accepts them. */
+static void sender_send_waiting(struct sender *s)
+{
+	for (; s->next_to_client != s->inflight.next; s->next_to_client++) {
+		uint32_t seq = s->next_to_client;
+		const struct sent_record *sent = inflight_find(&s->inflight, seq);
+		enum send_result result;
+		int error = 0;
+
+		if (!sent)
+			continue; /* it was skipped */
+		if (!transaction_accept(&s->transaction, s->client, seq, sent->warm))
+			return;
+		result = sender_hand_to_client(s, seq, sent, &error);
+		if (result == SEND_FULL)
+			return;
+		transaction_note_sent(&s->transaction, seq);
+		if (result == SEND_ERROR)
+			sender_make_response(s, seq, OUTCOME_REJECTED, error);
+	}
+}
+
+/* Waits for room in the client's queue. Without it the record fails, and so its transaction. */
+static void sender_send_copy(struct sender *s, uint32_t seq,
+			     const struct sent_record *sent)
+{
+	int64_t until = sent->sent_ns + COPY_ROOM_NS;
+	enum send_result result;
+	int error = 0;
+
+	while ((result = sender_hand_to_client(s, seq, sent, &error)) == SEND_FULL &&
+	       control_now(s->control) < until)
+		(void)kproducer_poll(s->client, LOAD_GLANCE_MS);
+	if (result != SEND_OK)
+		sender_make_response(s, seq, OUTCOME_REJECTED,
+				     result == SEND_FULL ? CLIENT_ERR_QUEUE_FULL : error);
+}
+
+/*
+ * Copies the next record of the source, if there is one. It is due when it was read. The current
+ * transaction commits its offset, so the copy must not wait for the next one: after an abort it
+ * would be written twice, or not at all.
+ */
+static void sender_copy(struct sender *s, int32_t partition)
+{
+	struct sent_record sent = {.partition = partition};
+	uint32_t seq = s->inflight.next;
+
+	if (s->next_to_client != seq ||
+	    !transaction_accept(&s->transaction, s->client, seq, false) ||
+	    !copy_source_take(&s->source))
+		return;
+	sent.due_ns = sent.sent_ns = control_now(s->control);
+	sender_add_inflight(s, &sent);
+	transaction_note_sent(&s->transaction, s->next_to_client++);
+	sender_send_copy(s, seq, &sent);
+}
+
+void sender_expect(struct sender *s, int32_t partition, int64_t due_ns, bool warm)
+{
+	sender_add_inflight(s, &(struct sent_record){.due_ns = due_ns,
+						     .sent_ns = due_ns,
+						     .partition = partition,
+						     .warm = warm});
+}
+
+enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns,
+			     bool warm)
+{
+	struct sent_record sent = {
+		.due_ns = due_ns, .partition = partition, .warm = warm};
+	uint32_t seq = s->inflight.next;
+	enum send_result result;
+	int error = 0;
+
+	if (s->plan->source && !warm) {
+		sender_copy(s, partition);
+		return SEND_OK;
+	}
+	if (s->is_transactional) {
+		sent.sent_ns = transaction_sent_ns(&s->transaction, due_ns);
+		sender_add_inflight(s, &sent);
+		sender_send_waiting(s);
+		return SEND_OK;
+	}
+	sent.sent_ns = control_now(s->control);
+	result = sender_hand_to_client(s, seq, &sent, &error);
+	if (result == SEND_FULL)
+		return result;
+	sender_add_inflight(s, &sent);
+	if (result == SEND_ERROR)
+		sender_reject(s, seq, error);
+	return result;
+}
+
+void sender_skip(struct sender *s, int32_t partition, int64_t due_ns)
+{
+	struct sent_record sent = {.due_ns = due_ns, .partition = partition};
+	uint32_t seq = s->inflight.next;
+
+	/* copies have no due times */
+	if (s->plan->source)
+		return;
+	sent.sent_ns = control_now(s->control); /* end of the attempts to send it */
+	sender_add_inflight(s, &sent);
+	sender_reject(s, seq, CLIENT_ERR_QUEUE_FULL);
+}
+
+/* Records without a response, also after the purge: their outcome is unknown. */
+static void abandon(struct sender *s, int error)
+{
+	struct sent_record sent;
+	uint32_t seq;
+
+	while (inflight_take_oldest(&s->inflight, &seq, &sent)) {
+		struct produced row = sender_make_row(s, seq, OUTCOME_UNKNOWN, error);
+
+		sender_record_outcome(s, &sent, &row);
+	}
+}
+
+/* Changes the outcome of a record to that of its transaction. */
+static void sender_apply_transaction(const struct sender *s, enum outcome transaction,
+				     struct produced *row)
+{
+	if (transaction == OUTCOME_ACKED || row->outcome == OUTCOME_REJECTED)
+		return;
+	row->outcome = (uint8_t)transaction;
+	if (!row->error)
+		row->error = (int16_t)s->transaction.error;
+}
+
+/* Writes the rows of all records of the transaction. */
+static void sender_end_transaction(struct sender *s, enum outcome outcome)
+{
+	struct sent_record sent;
+
+	for (size_t i = 0; i < s->n_responses; i++) {
+		struct produced *row = &s->responses[i];
+
+		sender_apply_transaction(s, outcome, row);
+		if (inflight_take(&s->inflight, row->seq, &sent))
+			sender_record_outcome(s, &sent, row);
+	}
+	s->n_responses = 0;
+}
+
+/* The client is unusable or given up: its transaction ends. Records that wait for the next transaction continue to
+ * wait. */
+static void sender_lose_transaction(struct sender *s, int error)
+{
+	enum outcome outcome;
+
+	(void)kproducer_purge(s->client, SENDER_PURGE_MS);
+	for (uint32_t seq = s->transaction.first; seq != s->transaction.next; seq++)
+		sender_make_response(s, seq, OUTCOME_UNKNOWN,
+				     error); /* where there is none */
+	if (transaction_lose(&s->transaction, error, &outcome))
+		sender_end_transaction(s, outcome);
+}
+
+/* Writes the rows of all records without a response. */
+static void sender_drop_records(struct sender *s)
+{
+	if (s->is_transactional) {
+		sender_lose_transaction(s, CLIENT_ERR_PURGE_INFLIGHT);
+		while (s->inflight.n_open > 0)
+			sender_reject(s, s->inflight.oldest, PURGED_FROM_QUEUE);
+		return;
+	}
+	if (s->client)
+		(void)kproducer_purge(s->client, SENDER_PURGE_MS);
+	abandon(s, CLIENT_ERR_PURGE_INFLIGHT);
+}
+
+int64_t sender_give_up(struct sender *s)
+{
+	int64_t n = s->inflight.n_open;
+	int error = 0;
+
+	if (n == 0)
+		return 0;
+	/* Otherwise the coordinator ends it, only after transaction.timeout.ms. */
+	if (s->is_transactional && s->transaction.state == TRANSACTION_OPEN)
+		(void)kproducer_transact(s->client, TRANSACT_ABORT, SENDER_PURGE_MS,
+					 &error);
+	sender_drop_records(s);
+	return n;
+}
+
+void sender_disown_inflight(struct sender *s)
+{
+	struct inflight *f = &s->inflight;
+
+	for (uint32_t seq = f->oldest; seq != f->next; seq++)
+		f->slots[seq & (f->cap - 1)].sent.warm = true;
+}
+
+void sender_stop_client(struct sender *s)
+{
+	if (!s->client)
+		return;
+	sender_drop_records(s);
+	kproducer_free(s->client);
+	s->client = NULL;
+	s->is_fatal = false;
+}
+
+int sender_start_client(struct sender *s, struct err *e)
+{
+	if (s->client)
+		return 0;
+	s->client = new_client(s, e);
+	if (s->client && s->is_transactional)
+		transaction_restart(&s->transaction);
+	return s->client ? 0 : -1;
+}
+
+/* Replaces an unusable client. The new one continues with the next sequence number. */
+static void sender_replace_client(struct sender *s)
+{
+	struct err e = {0};
+	char why[256] = "";
+	int error = kproducer_fatal(s->client, why, sizeof(why));
+	struct kproducer *fresh = new_client(s, &e);
+
+	if (!error && s->is_transactional) { /* only its transactions failed */
+		error = s->transaction.error ? s->transaction.error : CLIENT_ERR_FATAL;
+		(void)snprintf(why, sizeof(why), "%s", client_error_name(error));
+	}
+	if (!fresh) {
+		control_event(s->control, s->plan->name, 0,
+			      "fatal: %s; no new producer: %s", why, e.msg);
+		s->not_before_ns = control_now(s->control) + REPLACE_AGAIN_NS;
+		return;
+	}
+	if (s->is_transactional) {
+		sender_lose_transaction(s, error);
+		transaction_restart(&s->transaction);
+		/* The new client may fail at once, for the same reason. */
+		s->not_before_ns = control_now(s->control) + REPLACE_AGAIN_NS;
+	} else {
+		(void)kproducer_purge(s->client, SENDER_PURGE_MS);
+		abandon(s, CLIENT_ERR_FATAL);
+	}
+	kproducer_free(s->client);
+	s->client = fresh;
+	s->is_fatal = false;
+	control_event(s->control, s->plan->name, 0, "fatal: %s; replaced the producer%s",
+		      why,
+		      s->is_transactional ? " by one with the same transactional id"
+					  : " (an artefact of the client)");
+}
+
+static void sender_poll_transaction(struct sender *s, int timeout_ms)
+{
+	enum outcome outcome;
+
+	if (transaction_step(&s->transaction, s->client, timeout_ms, &outcome))
+		sender_end_transaction(s, outcome);
+	if (!s->is_fatal)
+		sender_send_waiting(s);
+	s->is_fatal |= s->transaction.state == TRANSACTION_LOST;
+}
+
+void sender_poll(struct sender *s, int timeout_ms)
+{
+	if (s->is_transactional)
+		sender_poll_transaction(s, timeout_ms);
+	else
+		(void)kproducer_poll(s->client, timeout_ms);
+	if (s->is_fatal && control_now(s->control) >= s->not_before_ns)
+		sender_replace_client(s);
+}
