@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "model/kafka_error.h"
 
-enum { NEVER_ASKED = -166 }; /* load/prober.c */
+enum { NEVER_ASKED = -166 }; /* load/drivers/prober.c */
 
 struct evidence_writer {
 	const struct reason_ctx *reason_ctx;

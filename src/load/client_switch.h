@@ -3,7 +3,7 @@
  *
  * client_switch_set() asks for a state. The client's own thread finds it with client_switch_wanted() when it next
  * looks, makes the change, and confirms it; client_switch_await() returns then.
- * Owner: the client. Threads: `set` and `await` one at a time (load.c has a lock); `wanted` and `confirm` the
+ * Owner: the client. Threads: `set` and `await` one at a time (clients.c has a lock); `wanted` and `confirm` the
  * client's thread; `state` any.
  */
 #ifndef LOAD_CLIENT_SWITCH_H

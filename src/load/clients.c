@@ -2,73 +2,55 @@
 #include "load/load.h"
 
 #include "base/mem.h"
-#include "load/drivers/librdkafka_consumer.h"
-#include "load/drivers/librdkafka_producer.h"
 #include "load/running.h"
 
 /* Longer than a producer waits for its acknowledgements, or a consumer for its coordinator. */
-static const int64_t CHANGE_NS = PRODUCER_FLUSH_NS + 10 * NS_PER_S;
+static const int64_t CHANGE_NS = CLIENT_STOP_NS + 10 * NS_PER_S;
 
-/* A client to be changed. */
-struct client_ref {
-	const struct running_workload *running;
-	int member;
-	struct client_switch *client_switch;
-};
-
+/* The clients to be changed. */
 struct client_refs {
-	struct client_ref *at;
+	struct client **at;
 	size_t len;
 };
 
-static bool client_has_ended(const struct client_switch *s)
+static bool client_has_ended(const struct client *c)
 {
-	enum client_state state = client_switch_state(s);
-
-	return state == CLIENT_STOPPED || state == CLIENT_KILLED;
+	return client_state_of(c) == CLIENT_STOPPED ||
+	       client_state_of(c) == CLIENT_KILLED;
 }
 
 /* A client that has ended can only be started again. */
-static bool client_needs_change(const struct client_switch *s, enum client_state want)
+static bool client_needs_change(const struct client *c, enum client_state want)
 {
-	return client_switch_state(s) != want &&
-	       (want == CLIENT_RUNNING || !client_has_ended(s));
+	return client_state_of(c) != want &&
+	       (want == CLIENT_RUNNING || !client_has_ended(c));
 }
 
-static void clients_add(struct client_refs *refs, const struct running_workload *r,
-			int member, struct client_switch *s, enum client_state want)
+/* Clients that send follow a change only while their schedule runs. */
+static bool workload_can_change(const struct load *l, const struct running_workload *r)
 {
-	if (client_needs_change(s, want))
-		*GROW(refs->at, refs->len) = (struct client_ref){r, member, s};
-}
-
-static bool producer_can_change(const struct load *l, const struct running_workload *r)
-{
-	return r->producer && !workload_is_perf(r->plan) &&
-	       atomic_load(&l->control.begin_ns) != NEVER &&
-	       atomic_load(&l->control.end_ns) == INT64_MAX;
+	return !r->team.driver.kind->refuses_change &&
+	       (workload_consumes(r) || control_is_scheduling(&l->control));
 }
 
 /* Starting all members of a workload does not start those that `scale-group` had added. */
 static bool is_extra_start(const struct running_workload *r, int member,
 			   enum client_state want)
 {
-	return want == CLIENT_RUNNING && member >= r->plan->members;
+	return want == CLIENT_RUNNING && member >= r->n_first;
 }
 
 /* False: the workload has no such client. */
 static bool clients_add_of(const struct load *l, const struct running_workload *r,
 			   int member, enum client_state want, struct client_refs *refs)
 {
-	int n = (int)atomic_load(&r->n_consumers);
+	int n = workload_can_change(l, r) ? (int)atomic_load(&r->n_clients) : 0;
 
-	if (producer_can_change(l, r) && member <= 0) {
-		clients_add(refs, r, 0, producer_switch(r->producer), want);
-		return true;
-	}
 	for (int m = 0; m < n; m++)
-		if (member == m || (member == ALL_MEMBERS && !is_extra_start(r, m, want)))
-			clients_add(refs, r, m, consumer_switch(r->consumers[m]), want);
+		if ((member == m ||
+		     (member == ALL_MEMBERS && !is_extra_start(r, m, want))) &&
+		    client_needs_change(r->clients[m], want))
+			*GROW(refs->at, refs->len) = r->clients[m];
 	return n > 0 && member < n;
 }
 
@@ -93,12 +75,12 @@ static int clients_find(const struct load *l, const struct client_change *change
 }
 
 /* "ledger-2 had payments/1, payments/4" */
-static void client_describe(const struct client_ref *c, struct strbuf *done)
+static void client_describe(const struct client *c, struct strbuf *done)
 {
-	const char *text = c->client_switch->text;
+	const char *text = c->client_switch.text;
 
-	strbuf_addf(done, "%s%s-%d%s%s", done->len ? "; " : "", c->running->plan->name,
-		    c->member, *text ? " " : "", text);
+	strbuf_addf(done, "%s%s-%d%s%s", done->len ? "; " : "", c->plan->name, c->member,
+		    *text ? " " : "", text);
 }
 
 /* Changes all clients at the same time. */
@@ -110,20 +92,20 @@ static int clients_switch(const struct load *l, const struct client_refs *refs,
 	struct err first = {0};
 
 	for (size_t i = 0; i < refs->len; i++)
-		client_switch_set(refs->at[i].client_switch, want);
+		client_switch_set(&refs->at[i]->client_switch, want);
 	for (size_t i = 0; i < refs->len; i++) {
-		struct client_ref *c = &refs->at[i];
+		struct client *c = refs->at[i];
 		struct err why = {0};
 
-		if (client_switch_await(c->client_switch, l->control.clock, until, &why) <
-		    0) {
-			err_wrap(&why, "client %s-%d", c->running->plan->name, c->member);
+		if (client_switch_await(&c->client_switch, l->control.clock, until,
+					&why) < 0) {
+			err_wrap(&why, "client %s-%d", c->plan->name, c->member);
 			first = first.kind == ERR_NONE ? why : first;
 			continue;
 		}
 		client_describe(c, done);
-		if (c->client_switch->at_ns > *at_ns)
-			*at_ns = c->client_switch->at_ns;
+		if (c->client_switch.at_ns > *at_ns)
+			*at_ns = c->client_switch.at_ns;
 	}
 	if (first.kind == ERR_NONE)
 		return 0;
@@ -149,8 +131,8 @@ static int running_members(const struct running_workload *r)
 {
 	int n = 0;
 
-	for (size_t m = 0; m < atomic_load(&r->n_consumers); m++)
-		n += !client_has_ended(consumer_switch(r->consumers[m]));
+	for (size_t m = 0; m < atomic_load(&r->n_clients); m++)
+		n += !client_has_ended(r->clients[m]);
 	return n;
 }
 
@@ -174,12 +156,12 @@ int load_running_members(const struct load *l, const char *workload)
 /* The first member that has ended, or the last one that runs; -1: none. */
 static int member_to_change(const struct running_workload *r, bool is_growing)
 {
-	int n = (int)atomic_load(&r->n_consumers);
+	int n = (int)atomic_load(&r->n_clients);
 
 	for (int k = 0; k < n; k++) {
 		int m = is_growing ? k : n - 1 - k;
 
-		if (client_has_ended(consumer_switch(r->consumers[m])) == is_growing)
+		if (client_has_ended(r->clients[m]) == is_growing)
 			return m;
 	}
 	return -1;
@@ -190,13 +172,13 @@ static int group_add_new_member(struct load *l, size_t i, struct strbuf *done,
 {
 	const struct running_workload *r = &l->running[i];
 
-	if ((int)atomic_load(&r->n_consumers) >= r->received.len)
+	if ((int)atomic_load(&r->n_clients) >= r->team.received.len)
 		return err_set(e, CODE_NO_LOAD,
 			       "group '%s' has a member for each partition already",
 			       r->plan->group);
 	*at_ns = control_now(&l->control);
 	strbuf_addf(done, "%s%s-%d joins", done->len ? "; " : "", r->plan->name,
-		    (int)atomic_load(&r->n_consumers));
+		    (int)atomic_load(&r->n_clients));
 	return load_add_member(l, i, e);
 }
 

@@ -90,6 +90,13 @@ bool control_read_stamp(const struct control *c, const void *value, size_t len,
 	return true;
 }
 
+void control_sleep(const struct control *c, int64_t at_ns)
+{
+	int64_t glance = control_now(c) + LOAD_GLANCE_MS * NS_PER_MS;
+
+	clock_sleep_until(c->clock, at_ns < glance ? at_ns : glance);
+}
+
 void control_write(struct control *c, const struct event *ev)
 {
 	(void)pthread_mutex_lock(&c->events_lock); /* a plain lock cannot fail */

@@ -22,6 +22,9 @@
 /* The longest time that a thread waits for its client before it reads the flags again. */
 enum { LOAD_GLANCE_MS = 20 };
 
+/* The time between two attempts to get a first response from a target. */
+#define WARM_AGAIN_NS (200 * NS_PER_MS)
+
 /* One number per partition that only grows, e.g. the last acknowledged offset. */
 struct marks {
 	atomic_int_fast64_t *at;
@@ -66,6 +69,36 @@ static inline int64_t control_now(const struct control *c)
 {
 	return clock_now(c->clock);
 }
+
+static inline bool control_has_begun(const struct control *c)
+{
+	return atomic_load(&c->begin_ns) != NEVER;
+}
+
+static inline int64_t control_end_ns(const struct control *c)
+{
+	return atomic_load(&c->end_ns);
+}
+
+/* Have the schedules begun, and no end yet? */
+static inline bool control_is_scheduling(const struct control *c)
+{
+	return control_has_begun(c) && control_end_ns(c) == INT64_MAX;
+}
+
+static inline bool control_must_give_up(const struct control *c)
+{
+	return atomic_load(&c->give_up) || atomic_load(&c->quit);
+}
+
+static inline bool control_warmup_is_over(const struct control *c)
+{
+	return control_must_give_up(c) || control_end_ns(c) != INT64_MAX ||
+	       control_has_begun(c);
+}
+
+/* Sleeps until `at_ns`, but at most for LOAD_GLANCE_MS. */
+void control_sleep(const struct control *c, int64_t at_ns);
 
 /* Writes an event. Any thread. */
 void control_write(struct control *c, const struct event *ev);

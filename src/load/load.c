@@ -2,8 +2,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "load/drivers/librdkafka_consumer.h"
-#include "load/drivers/librdkafka_producer.h"
+#include "load/driver_table.h"
 #include "load/running.h"
 
 #include <assert.h>
@@ -15,77 +14,70 @@ static const int64_t TAKEN_NS = 5 * NS_PER_S; /* a producer may be replacing its
 int load_add_member(struct load *l, size_t i, struct err *e)
 {
 	struct running_workload *r = &l->running[i];
-	size_t member = atomic_load(&r->n_consumers);
-	struct consumer *c = consumer_start(&l->control, i, (int)member, &r->received, e);
+	size_t member = atomic_load(&r->n_clients);
+	struct client *c = client_start(&l->control, &r->team, (int)member, e);
 
 	if (!c)
 		return -1;
-	r->consumers[member] = c;
-	atomic_store(&r->n_consumers, member + 1); /* other threads may use it now */
+	r->clients[member] = c;
+	atomic_store(&r->n_clients, member + 1); /* other threads may use it now */
 	return 0;
 }
 
-static int start_consumers(struct load *l, size_t i, struct err *e)
+static int count_clients(const struct load *l, const struct running_workload *r)
 {
-	struct running_workload *r = &l->running[i];
+	const struct client_ops *ops = r->team.driver.ops;
 
-	int partitions = l->control.plan->topics[r->topic].partitions;
-
-	marks_init(&r->received, partitions);
-	r->consumers = xcalloc(
-		(size_t)(partitions > r->plan->members ? partitions : r->plan->members),
-		sizeof(struct consumer *));
-	for (int m = 0; m < r->plan->members; m++)
-		if (load_add_member(l, i, e) < 0)
-			return -1;
-	return 0;
-}
-
-static int start_producer(struct load *l, size_t i, struct err *e)
-{
-	l->running[i].producer = producer_start(&l->control, i, e);
-	return l->running[i].producer ? 0 : -1;
+	if (ops->count)
+		return ops->count(&l->control, r->plan);
+	return workload_consumes(r) ? r->plan->members : 1;
 }
 
 static int start_workload(struct load *l, size_t i, struct err *e)
 {
-	switch (l->running[i].plan->kind) {
-	case WORKLOAD_PRODUCE: return start_producer(l, i, e);
-	case WORKLOAD_CONSUME: return start_consumers(l, i, e);
-	case WORKLOAD_REQUEST: break;
-	}
-	return probers_start(&l->running[i].probers, &l->control, i, e);
-}
+	struct running_workload *r = &l->running[i];
+	int room;
 
-static int start_kind(struct load *l, enum workload_kind kind, struct err *e)
-{
-	for (size_t i = 0; i < l->len; i++) {
-		const struct workload_plan *w = l->running[i].plan;
-
-		if (w->kind != kind)
-			continue;
-		if (start_workload(l, i, e) < 0)
-			return err_wrap(e, "workload '%s'", w->name);
-	}
+	if (workload_consumes(r))
+		marks_init(&r->team.received, l->control.acked[r->team.topic].len);
+	r->n_first = count_clients(l, r);
+	room = r->team.received.len > r->n_first ? r->team.received.len : r->n_first;
+	r->clients = xcalloc((size_t)room, sizeof(struct client *));
+	for (int m = 0; m < r->n_first; m++)
+		if (load_add_member(l, i, e) < 0)
+			return err_wrap(e, "workload '%s'", r->plan->name);
 	return 0;
 }
 
-static void load_init_workloads(struct load *l, const struct plan *plan)
+static int start_workloads(struct load *l, enum workload_kind role, struct err *e)
+{
+	for (size_t i = 0; i < l->len; i++)
+		if (l->running[i].plan->kind == role && start_workload(l, i, e) < 0)
+			return -1;
+	return 0;
+}
+
+static void load_init_workloads(struct load *l, const struct plan *plan,
+				driver_fn *find_driver)
 {
 	l->len = plan->n_workloads;
 	l->running = xcalloc(l->len, sizeof(*l->running));
 	for (size_t i = 0; i < l->len; i++) {
-		l->running[i].plan = &plan->workloads[i];
-		l->running[i].topic = plan_topic_index(plan, plan->workloads[i].topic);
-		assert(l->running[i].topic < plan->n_topics ||
-		       plan->workloads[i].kind ==
-			       WORKLOAD_REQUEST); /* scenario/ has checked it */
+		struct running_workload *r = &l->running[i];
+
+		r->plan = &plan->workloads[i];
+		r->team.driver = find_driver(r->plan);
+		r->team.workload = i;
+		r->team.topic = plan_topic_index(plan, r->plan->topic);
+		/* scenario/ has checked it */
+		assert(r->team.topic < plan->n_topics ||
+		       r->plan->kind == WORKLOAD_REQUEST);
 	}
 }
 
-struct load *load_start(const struct plan *plan, const struct topology *topology,
-			const struct clock *clock, struct record *record, uint32_t run_id,
-			struct err *e)
+struct load *load_start_drivers(const struct plan *plan, const struct topology *topology,
+				const struct clock *clock, struct record *record,
+				uint32_t run_id, driver_fn *find_driver, struct err *e)
 {
 	struct load *l = xcalloc(1, sizeof(*l));
 
@@ -96,14 +88,21 @@ struct load *load_start(const struct plan *plan, const struct topology *topology
 	l->control.run_id = run_id;
 	(void)pthread_mutex_init(&l->clients_lock,
 				 NULL); /* cannot fail with default attributes */
-	load_init_workloads(l, plan);
+	load_init_workloads(l, plan, find_driver);
 	if (control_init(&l->control, e) == 0 &&
-	    start_kind(l, WORKLOAD_CONSUME, e) == 0 &&
-	    start_kind(l, WORKLOAD_PRODUCE, e) == 0 &&
-	    start_kind(l, WORKLOAD_REQUEST, e) == 0)
+	    start_workloads(l, WORKLOAD_CONSUME, e) == 0 &&
+	    start_workloads(l, WORKLOAD_PRODUCE, e) == 0 &&
+	    start_workloads(l, WORKLOAD_REQUEST, e) == 0)
 		return l;
 	load_stop(l);
 	return NULL;
+}
+
+struct load *load_start(const struct plan *plan, const struct topology *topology,
+			const struct clock *clock, struct record *record, uint32_t run_id,
+			struct err *e)
+{
+	return load_start_drivers(plan, topology, clock, record, run_id, driver_of, e);
 }
 
 /* ---- counters ---- */
@@ -112,18 +111,10 @@ size_t load_counters(const struct load *l, size_t index, const struct live_count
 		     size_t cap)
 {
 	const struct running_workload *r = &l->running[index];
-	size_t n;
+	size_t n = atomic_load(&r->n_clients);
 
-	if (r->producer) {
-		if (cap > 0)
-			out[0] = producer_counters(r->producer);
-		return 1;
-	}
-	if (r->probers.len)
-		return probers_counters(&r->probers, out, cap);
-	n = atomic_load(&r->n_consumers);
 	for (size_t i = 0; i < n && i < cap; i++)
-		out[i] = consumer_counters(r->consumers[i]);
+		out[i] = r->clients[i]->counters;
 	return n;
 }
 
@@ -149,15 +140,15 @@ bool load_written(const struct load *l, const char *workload, struct strbuf *see
 	for (size_t i = 0; i < l->len; i++) {
 		const struct running_workload *r = &l->running[i];
 
-		if (!r->producer || strcmp(r->plan->name, workload) != 0)
+		if (r->plan->kind != WORKLOAD_PRODUCE ||
+		    strcmp(r->plan->name, workload) != 0)
 			continue;
 		if (seen)
-			strbuf_addf(seen, "%s: %lld of %lld records acknowledged",
-				    workload,
-				    (long long)counter_read(
-					    &producer_counters(r->producer)->acked),
-				    (long long)r->plan->records);
-		return producer_is_done(r->producer);
+			strbuf_addf(
+				seen, "%s: %lld of %lld records acknowledged", workload,
+				(long long)counter_read(&r->clients[0]->counters->acked),
+				(long long)r->plan->records);
+		return atomic_load(&r->clients[0]->is_done);
 	}
 	return false;
 }
@@ -173,10 +164,9 @@ void load_stop_producing(struct load *l)
 
 static bool produces(const struct load *l, const struct running_workload *r)
 {
-	return r->producer && workload_has_own_schedule(r->plan) &&
-	       !producer_is_done(r->producer) &&
-	       atomic_load(&l->control.begin_ns) != NEVER &&
-	       atomic_load(&l->control.end_ns) == INT64_MAX;
+	return client_kind_takes_bursts(r->team.driver.kind) &&
+	       !atomic_load(&r->clients[0]->is_done) &&
+	       control_is_scheduling(&l->control);
 }
 
 static bool load_includes_workload(const struct load *l, const struct running_workload *r,
@@ -192,7 +182,7 @@ static int wait_until_taken(const struct load *l, const struct running_workload 
 {
 	int64_t until = control_now(&l->control) + TAKEN_NS;
 
-	while (!producer_has_taken(r->producer)) {
+	while (atomic_load(&r->clients[0]->has_bursts)) {
 		if (!produces(l, r))
 			return err_set(e, CODE_NO_LOAD,
 				       "workload '%s' does not produce any more",
@@ -221,7 +211,7 @@ int load_add(struct load *l, const char *workload, int64_t rate_mps, int64_t fro
 		if (!produces(l, r))
 			return err_set(e, CODE_NO_LOAD,
 				       "workload '%s' does not produce now", workload);
-		producer_add(r->producer, &s, until_ns);
+		client_add_burst(r->clients[0], &s, until_ns);
 		n++;
 	}
 	if (n == 0)
@@ -239,24 +229,23 @@ void load_interrupt(struct load *l)
 	atomic_store(&l->control.interrupted, true);
 }
 
-static bool is_done(const struct running_workload *r)
-{
-	return probers_are_done(&r->probers) &&
-	       (!r->producer || producer_is_done(r->producer));
-}
-
+/* Consumers are never done: they read until load_stop(). */
 static bool all_done(const struct load *l)
 {
-	for (size_t i = 0; i < l->len; i++)
-		if (!is_done(&l->running[i]))
-			return false;
+	for (size_t i = 0; i < l->len; i++) {
+		const struct running_workload *r = &l->running[i];
+
+		for (size_t m = 0; !workload_consumes(r) && m < r->n_clients; m++)
+			if (!atomic_load(&r->clients[m]->is_done))
+				return false;
+	}
 	return true;
 }
 
 static bool caught_up(const struct load *l)
 {
 	for (size_t i = 0; i < l->len; i++)
-		if (l->running[i].n_consumers &&
+		if (workload_consumes(&l->running[i]) &&
 		    !load_has_everything(l, &l->running[i], false))
 			return false;
 	return true;
@@ -280,13 +269,9 @@ int64_t load_drain(struct load *l, int64_t until_ns)
 	while (!all_done(l)) /* a purge takes a limited time */
 		load_pause(l);
 	load_wait_until(l, caught_up, control_now(&l->control) + LOAD_CATCH_UP_NS);
-	for (size_t i = 0; i < l->len; i++) {
-		const struct running_workload *r = &l->running[i];
-
-		if (r->producer)
-			given_up += producer_given_up(r->producer);
-		given_up += probers_given_up(&r->probers);
-	}
+	for (size_t i = 0; i < l->len; i++)
+		for (size_t m = 0; m < l->running[i].n_clients; m++)
+			given_up += atomic_load(&l->running[i].clients[m]->given_up);
 	return given_up;
 }
 
@@ -298,13 +283,11 @@ void load_stop(struct load *l)
 	for (size_t i = 0; i < l->len; i++) {
 		struct running_workload *r = &l->running[i];
 
-		producer_join(r->producer);
-		for (size_t m = 0; m < r->n_consumers; m++)
-			consumer_join(r->consumers[m]);
-		probers_join(&r->probers);
-		free(r->consumers);
+		for (size_t m = 0; m < r->n_clients; m++)
+			client_join(r->clients[m]);
+		free(r->clients);
 		free(r->served.reads);
-		marks_release(&r->received);
+		marks_release(&r->team.received);
 	}
 	free(l->running);
 	(void)pthread_mutex_destroy(&l->clients_lock); /* no thread uses it any more */

@@ -10,9 +10,11 @@
  *   load_served       are the clients served?
  *   load_stop_producing, load_drain, load_stop
  *
+ * Each workload has one or more clients, which a driver runs (client.h).
+ *
  * Every record has exactly one row in "load/NAME-0.produced", or without a schedule a place in a
- * range (perf_producer.h). Records that consumers receive are in "load/NAME-MEMBER.consumed", and
- * requests in "load/NAME-MEMBER.asked" (prober.h). Everything else (started, warm, fatal errors,
+ * range (drivers/perf_producer.c). Records that consumers receive are in "load/NAME-MEMBER.consumed", and
+ * requests in "load/NAME-MEMBER.asked" (drivers/prober.c). Everything else (started, warm, fatal errors,
  * group assignments) is a WORKLOAD event in the stream "load.jsonl".
  *
  * Owner: the running scenario. Threads: the main thread calls all functions. Any thread may call

@@ -5,63 +5,25 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "kafka/client/admin.h"
-#include "kafka/client/consumer.h"
-#include "kafka/client/producer.h"
-#include "load/drivers/value.h"
-
-static int check_producer(const struct workload_plan *w, struct err *e)
-{
-	struct kproducer_params p = {
-		.topic = w->topic,
-		.acks = w->acks,
-		.idempotent = w->idempotent,
-		.transactional_id = workload_is_transactional(w) ? w->name : NULL,
-		.config = &w->config};
-	struct kproducer *made;
-
-	if (value_check(w, e) < 0)
-		return -1;
-	made = kproducer_new(&p, e);
-	kproducer_free(made);
-	return made ? 0 : -1;
-}
-
-static int check_consumer(const struct workload_plan *w, struct err *e)
-{
-	struct kconsumer_params p = {
-		.topic = w->topic, .group = w->group, .config = &w->config};
-	struct kconsumer *made = kconsumer_new(&p, e);
-
-	kconsumer_free(made);
-	return made ? 0 : -1;
-}
+#include "load/driver_table.h"
 
 int load_check(const struct plan *plan, struct err *e)
 {
 	for (size_t i = 0; i < plan->n_workloads; i++) {
 		const struct workload_plan *w = &plan->workloads[i];
-		int rc = w->is_java ? 0 /* the client checks them at its start */
-			 : w->kind == WORKLOAD_PRODUCE ? check_producer(w, e)
-			 : w->kind == WORKLOAD_CONSUME ? check_consumer(w, e)
-						       : 0;
+		const struct client_ops *ops = driver_of(w).ops;
 
-		if (rc < 0)
+		if (ops->check && ops->check(w, e) < 0)
 			return err_wrap(e, "workload '%s'", w->name);
 	}
 	return 0;
 }
 
-/* The clients of librdkafka that a workload has. */
-static unsigned client_kinds(const struct workload_plan *w)
+static unsigned librdkafka_clients(const struct workload_plan *w)
 {
-	if (w->is_java)
-		return 0;
-	if (w->kind == WORKLOAD_PRODUCE)
-		return w->idempotent ? CLIENT_PRODUCER | CLIENT_IDEMPOTENT
-				     : CLIENT_PRODUCER;
-	if (w->kind == WORKLOAD_CONSUME)
-		return w->group ? CLIENT_GROUP : CLIENT_CONSUMER;
-	return w->ask == OPERATION_NEW_CLIENT ? CLIENT_CONSUMER : 0;
+	const struct client_ops *ops = driver_of(w).ops;
+
+	return ops->librdkafka_clients ? ops->librdkafka_clients(w) : 0;
 }
 
 static void describe_artefacts(const struct plan *plan, struct params *environment)
@@ -72,7 +34,7 @@ static void describe_artefacts(const struct plan *plan, struct params *environme
 	size_t n;
 
 	for (size_t i = 0; plan && i < plan->n_workloads; i++)
-		kinds |= client_kinds(&plan->workloads[i]);
+		kinds |= librdkafka_clients(&plan->workloads[i]);
 	n = client_artefacts(client_version(), kinds, rows, ARRAY_LEN(rows));
 	if (n == 0)
 		return;

@@ -4,6 +4,7 @@
 #include "kafka/client/consumer.h"
 #include "load/control.h"
 #include "load/readback_bitmap.h"
+#include "model/client_kind.h"
 
 enum { POLL_MS = 100, PROGRESS_MS = 250, ASK_MS = 1000 };
 
@@ -357,7 +358,7 @@ static int readback_topics(const struct readback_job *s, struct readback_bitmap 
 static bool plan_has_perf_workload(const struct plan *p)
 {
 	for (size_t i = 0; i < p->n_workloads; i++)
-		if (workload_is_perf(&p->workloads[i]))
+		if (!workload_has_due_times(&p->workloads[i]))
 			return true;
 	return false;
 }

@@ -1,6 +1,7 @@
 #include "load/readback_bitmap.h"
 
 #include "base/mem.h"
+#include "model/client_kind.h"
 
 enum {
 	BITS = 64,
@@ -49,7 +50,7 @@ struct readback_bitmap *readback_bitmap_new(const struct plan *plan)
 		const struct workload_plan *w = &plan->workloads[i];
 		const struct topic_plan *t = plan_topic(plan, w->topic);
 
-		if (workload_is_perf(w) && t)
+		if (!workload_has_due_times(w) && t)
 			readback_bitmap_init(&c->of[i], w, t->partitions, (uint16_t)i);
 	}
 	return c;

@@ -1,5 +1,5 @@
 /*
- * running.h - the running workloads of a plan, for load.c and warm.c. Private to load/.
+ * running.h - the running workloads of a plan, for the files that implement load.h. Private to load/.
  *
  * Owner: load_start() to load_stop(). Threads: those of the callers of load.h. The threads of the workloads
  * report through flags, marks and counters.
@@ -7,11 +7,7 @@
 #ifndef LOAD_RUNNING_H
 #define LOAD_RUNNING_H
 
-#include "load/control.h"
-#include "load/drivers/probers.h"
-
-struct consumer;
-struct producer;
+#include "load/client.h"
 
 /* For a partition: the offset that the consumers should reach, and since when. */
 struct read_watch {
@@ -28,12 +24,12 @@ struct served_watch {
 /* A workload of the plan, running. */
 struct running_workload {
 	const struct workload_plan *plan;
-	size_t topic;
-	struct producer *producer;   /* or consumers, or probers */
-	struct consumer **consumers; /* room for one per partition */
-	atomic_size_t n_consumers;   /* grows when an action adds members */
-	struct marks received;       /* by any of the consumers */
-	struct probers probers;
+	struct client_team team;
+	/* with room for one for each partition, because actions may add members to a group */
+	struct client **clients;
+	atomic_size_t n_clients;
+	/* number of clients at the start */
+	int n_first;
 	struct served_watch served;
 };
 
@@ -44,13 +40,24 @@ struct load {
 	pthread_mutex_t clients_lock; /* one change of clients at a time */
 };
 
-/* Starts one more consumer of workload `i`. */
+/* load_start() with other drivers than those of driver_table.h. */
+typedef struct driver driver_fn(const struct workload_plan *w);
+struct load *load_start_drivers(const struct plan *plan, const struct topology *topology,
+				const struct clock *clock, struct record *record,
+				uint32_t run_id, driver_fn *find_driver, struct err *e);
+
+/* Starts one more client of workload `i`. */
 int load_add_member(struct load *l, size_t i, struct err *e);
 
 /* Have the consumers received all acknowledged records; with `only_first`, one from each partition with
  * records? */
 bool load_has_everything(const struct load *l, const struct running_workload *r,
 			 bool only_first);
+
+static inline bool workload_consumes(const struct running_workload *r)
+{
+	return r->plan->kind == WORKLOAD_CONSUME;
+}
 
 bool load_is_interrupted(const struct load *l);
 void load_pause(const struct load *l); /* waits some milliseconds */

@@ -4,8 +4,6 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "load/drivers/librdkafka_consumer.h"
-#include "load/drivers/librdkafka_producer.h"
 #include "load/running.h"
 
 /* A fault that has just begun is visible only when a response is late. So everything must be served for
@@ -23,7 +21,7 @@ void load_watch_served(struct load *l)
 
 		r->served.since_ns = now;
 		r->served.failures = -1;
-		for (int p = 0; r->served.reads && p < r->received.len; p++)
+		for (int p = 0; r->served.reads && p < r->team.received.len; p++)
 			r->served.reads[p] = (struct read_watch){.since_ns = now};
 	}
 }
@@ -35,8 +33,8 @@ static bool partition_is_read(const struct load *l, const struct running_workloa
 {
 	struct read_watch *w = &r->served.reads[p];
 
-	if (marks_get(&r->received, p) >= w->want) {
-		w->want = marks_get(&l->control.acked[r->topic], p);
+	if (marks_get(&r->team.received, p) >= w->want) {
+		w->want = marks_get(&l->control.acked[r->team.topic], p);
 		w->since_ns = now;
 	}
 	if (now - w->since_ns <= r->plan->late_after_ns)
@@ -52,9 +50,9 @@ static bool consumers_are_served(const struct load *l, struct running_workload *
 	bool is_served = true;
 
 	if (!r->served.reads)
-		r->served.reads = xcalloc((size_t)r->received.len,
+		r->served.reads = xcalloc((size_t)r->team.received.len,
 					  sizeof(*r->served.reads));
-	for (int p = 0; p < r->received.len; p++) {
+	for (int p = 0; p < r->team.received.len; p++) {
 		struct strbuf one = STRBUF_INIT;
 
 		if (!partition_is_read(l, r, p, now, &one) && is_served) {
@@ -106,9 +104,9 @@ static bool answers_are_good(const struct load *l, struct running_workload *r,
 /* An application that does not run has no records due. */
 static bool demands_nothing(const struct running_workload *r)
 {
-	return r->producer &&
-	       (workload_is_perf(r->plan) ||
-		client_switch_state(producer_switch(r->producer)) != CLIENT_RUNNING);
+	return r->plan->kind == WORKLOAD_PRODUCE &&
+	       (r->team.driver.kind->is_unscheduled ||
+		client_state_of(r->clients[0]) != CLIENT_RUNNING);
 }
 
 static bool workload_is_served(const struct load *l, struct running_workload *r,
@@ -116,9 +114,8 @@ static bool workload_is_served(const struct load *l, struct running_workload *r,
 {
 	struct strbuf why = STRBUF_INIT;
 	bool is_good = demands_nothing(r) ||
-		       (r->plan->kind == WORKLOAD_CONSUME
-				? consumers_are_served(l, r, now, &why)
-				: answers_are_good(l, r, now, &why));
+		       (workload_consumes(r) ? consumers_are_served(l, r, now, &why)
+					     : answers_are_good(l, r, now, &why));
 	int64_t calm_ns;
 
 	if (!is_good)

@@ -1,9 +1,6 @@
 /* warm.c - the warm-up before the first phase: waits until everything that will be measured has worked once. */
 #include "load/load.h"
 
-#include "kafka/client/client.h"
-#include "load/drivers/librdkafka_consumer.h"
-#include "load/drivers/librdkafka_producer.h"
 #include "load/running.h"
 #include "model/kafka_error.h"
 
@@ -12,12 +9,12 @@ static const int64_t LOOK_AGAIN_NS = 10 * NS_PER_MS;
 bool load_has_everything(const struct load *l, const struct running_workload *r,
 			 bool only_first)
 {
-	const struct marks *acked = &l->control.acked[r->topic];
+	const struct marks *acked = &l->control.acked[r->team.topic];
 
 	for (int p = 0; p < acked->len; p++) {
 		int64_t want = marks_get(acked, p);
 
-		if (marks_get(&r->received, p) < (only_first && want > 1 ? 1 : want))
+		if (marks_get(&r->team.received, p) < (only_first && want > 1 ? 1 : want))
 			return false;
 	}
 	return true;
@@ -38,8 +35,8 @@ static int assigned_of(const struct running_workload *r)
 {
 	int n = 0;
 
-	for (size_t i = 0; i < r->n_consumers; i++)
-		n += consumer_assigned(r->consumers[i]);
+	for (size_t i = 0; i < r->n_clients; i++)
+		n += atomic_load(&r->clients[i]->assigned);
 	return n;
 }
 
@@ -47,17 +44,23 @@ static int assigned_of(const struct running_workload *r)
  * others have joined. This has ended when each member has a partition. -1: each has one. */
 static int member_without_share(const struct running_workload *r)
 {
-	for (size_t i = 0; i < r->n_consumers; i++)
-		if (consumer_assigned(r->consumers[i]) == 0)
+	for (size_t i = 0; i < r->n_clients; i++)
+		if (atomic_load(&r->clients[i]->assigned) == 0)
 			return (int)i;
 	return -1;
 }
 
-static bool is_unanswered(const struct running_workload *r, struct strbuf *why)
+static bool is_unanswered(const struct load *l, const struct running_workload *r,
+			  struct strbuf *why)
 {
-	int cold = probers_cold(&r->probers, NULL);
+	int cold = 0;
 
-	if (cold > 0)
+	for (size_t i = 0; i < r->n_clients; i++)
+		cold += atomic_load(&r->clients[i]->cold);
+	if (cold > 0 && r->plan->kind == WORKLOAD_PRODUCE)
+		strbuf_addf(why, "%d of %d partitions of '%s' have acknowledged nothing",
+			    cold, l->control.acked[r->team.topic].len, r->plan->topic);
+	else if (cold > 0)
 		strbuf_addf(why, "%d of its requests %s not answered so far", cold,
 			    cold == 1 ? "was" : "were");
 	return cold > 0;
@@ -67,18 +70,10 @@ static bool is_unanswered(const struct running_workload *r, struct strbuf *why)
 static bool is_cold(const struct load *l, const struct running_workload *r,
 		    struct strbuf *why)
 {
-	int all;
+	int all = r->team.received.len;
 
-	if (r->plan->kind == WORKLOAD_REQUEST)
-		return is_unanswered(r, why);
-	all = l->control.acked[r->topic].len;
-	if (r->producer && producer_cold(r->producer) > 0) {
-		strbuf_addf(why, "%d of %d partitions of '%s' have acknowledged nothing",
-			    producer_cold(r->producer), all, r->plan->topic);
-		return true;
-	}
-	if (r->producer)
-		return false;
+	if (!workload_consumes(r))
+		return is_unanswered(l, r, why);
 	if (assigned_of(r) < all) {
 		strbuf_addf(why, "%d of %d partitions of '%s' are assigned",
 			    assigned_of(r), all, r->plan->topic);
@@ -96,24 +91,24 @@ static bool is_cold(const struct load *l, const struct running_workload *r,
 	return true;
 }
 
-/* The counters of a client that is not ready; they may have an error. */
-static const struct live_counters *cold_client_counters(const struct running_workload *r)
+/* The last error of a client that is not ready; 0: none. */
+static int cold_client_error(const struct running_workload *r)
 {
-	const struct prober *cold = NULL;
+	for (size_t i = 0; i < r->n_clients; i++) {
+		const struct client *c = r->clients[i];
+		int error = (int)counter_read(&c->counters->error);
 
-	if (r->producer)
-		return producer_counters(r->producer);
-	if (probers_cold(&r->probers, &cold) > 0)
-		return prober_counters(cold);
-	return r->n_consumers ? consumer_counters(r->consumers[0]) : NULL;
+		if (error && (workload_consumes(r) || atomic_load(&c->cold) > 0))
+			return error;
+	}
+	return 0;
 }
 
 static bool is_warm(const struct load *l, struct strbuf *why)
 {
 	for (size_t i = 0; i < l->len; i++) {
 		const struct running_workload *r = &l->running[i];
-		const struct live_counters *t = cold_client_counters(r);
-		int error = t ? (int)counter_read(&t->error) : 0;
+		int error = cold_client_error(r);
 
 		strbuf_clear(why);
 		strbuf_addf(why, "workload '%s': ", r->plan->name);
@@ -132,10 +127,9 @@ static const char *ended_workload(const struct load *l)
 	for (size_t i = 0; i < l->len; i++) {
 		const struct running_workload *r = &l->running[i];
 
-		if (r->producer && producer_is_done(r->producer))
-			return r->plan->name;
-		for (size_t k = 0; k < r->n_consumers; k++)
-			if (consumer_has_died(r->consumers[k]))
+		for (size_t k = 0; k < r->n_clients; k++)
+			if (atomic_load(&r->clients[k]->has_died) ||
+			    atomic_load(&r->clients[k]->is_done))
 				return r->plan->name;
 	}
 	return NULL;

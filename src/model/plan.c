@@ -19,6 +19,7 @@ static void workload_release(struct workload_plan *w)
 	free(w->name);
 	free(w->topic);
 	params_release(&w->config);
+	free(w->client);
 	free(w->value_file);
 	free(w->source);
 	free(w->target);

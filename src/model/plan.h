@@ -44,6 +44,10 @@ struct workload_plan {
 	enum workload_kind kind;
 	char *topic;          /* "": requests that need no topic */
 	struct params config; /* properties of the client, as the user wrote them */
+	/* the value of `client` (client_kind.h); NULL: the default */
+	char *client;
+	/* `client` is "java"; runs of earlier versions have recorded only this */
+	bool is_java;
 
 	/* produce */
 	int64_t rate_mps; /* thousandths of a record per second, for the whole workload */
@@ -54,7 +58,6 @@ struct workload_plan {
 	int records_per_turn;
 	enum acks acks;
 	bool idempotent;
-	bool is_java; /* the client is Kafka's Java client in a container, not librdkafka */
 	enum spread spread; /* how records are distributed over the partitions */
 	int64_t keys;       /* SPREAD_KEY: number of distinct keys */
 	int partition;

@@ -75,6 +75,7 @@ static const struct json_member workload_rows[] = {
 	LOAD_OPTIONAL(INT64, commit_every_ns),
 	LOAD_OPTIONAL(INT64, commit_records),
 	LOAD_OPTIONAL(BOOL, is_java),
+	LOAD_OPTIONAL(TEXT, client),
 	MEMBER_END,
 };
 static const struct json_layout workload_layout = {sizeof(struct workload_plan),

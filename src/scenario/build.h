@@ -126,9 +126,9 @@ void read_transactional(struct build *b, const struct ynode *map,
 void read_source(struct build *b, const struct ynode *map, const struct params *p,
 		 struct workload_plan *w);
 void check_transactions(struct build *b, const struct ynode *workloads);
-/* workload_java.c: `client` of a workload, and what does not go with Java's. */
-void read_workload_client(struct build *b, const struct ynode *map,
-			  const struct params *p, struct workload_plan *w);
+/* workload_java.c: what does not go with `client: java`. */
+void read_java_workload(struct build *b, const struct ynode *map,
+			struct workload_plan *w);
 /* What only the whole list of workloads can tell. */
 void check_request_workloads(struct build *b, const struct ynode *workloads);
 /* Reports a topic that the plan does not have. */

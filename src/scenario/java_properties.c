@@ -10,7 +10,7 @@
 #define ONE_OF(choices)   0, 0, choices, false
 #define ANY_CASE(choices) 0, 0, choices, true
 
-/* As ProducerConfig.configDef() and ConsumerConfig.configDef() list them. load/java_consumer.c makes classes of
+/* As ProducerConfig.configDef() and ConsumerConfig.configDef() list them. load/drivers/java_consumer.c makes classes of
  * librdkafka's names of assignors. */
 static const struct java_property java_properties[] = {
 	{"acks", JAVA_PRODUCER, 0, ONE_OF("all|-1|0|1")},

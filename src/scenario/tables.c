@@ -1,5 +1,6 @@
 /* tables.c - the keys of the scenario file. Those of actions and expectations are in tables of their own
  * (fault/, expect/). */
+#include "model/client_kind.h"
 #include "scenario/build.h"
 
 const struct field scenario_fields[] = {
@@ -122,7 +123,7 @@ const struct field produce_fields[] = {
 	 "content of the records: payment, click, log, {size: 1KiB} or {file: PATH}"},
 	{"late_after", FIELD_DURATION, 0, "250ms", NULL,
 	 "a response that arrives later than this after its scheduled time counts as late"},
-	{"client", FIELD_CHOICE, 0, "librdkafka", "librdkafka|java",
+	{"client", FIELD_CHOICE, 0, DEFAULT_CLIENT, CLIENT_CHOICES(PRODUCER_KINDS),
 	 "client library; java: Kafka's Java client, which runs in a container beside the brokers"},
 	{"config", FIELD_MAP, 0, NULL, NULL,
 	 "properties of the client, such as linger.ms: 5"},
@@ -139,7 +140,7 @@ const struct field consume_fields[] = {
 	 "whether records of transactions are received only after the commit; default: read_committed"},
 	{"late_after", FIELD_DURATION, 0, "250ms", NULL,
 	 "a record that is received later than this after its acknowledgement counts as late; with read_committed the default is longer by the time between two commits"},
-	{"client", FIELD_CHOICE, 0, "librdkafka", "librdkafka|java",
+	{"client", FIELD_CHOICE, 0, DEFAULT_CLIENT, CLIENT_CHOICES(CONSUMER_KINDS),
 	 "client library; java: Kafka's Java client, which needs `group` and runs in containers beside the brokers"},
 	{"config", FIELD_MAP, 0, NULL, NULL,
 	 "properties of the client, such as fetch.max.bytes: 1MiB"},

@@ -77,17 +77,12 @@ static void java_choose_keys(struct build *b, struct workload_plan *w)
 	w->spread = SPREAD_KEY;
 }
 
-void read_workload_client(struct build *b, const struct ynode *map,
-			  const struct params *p, struct workload_plan *w)
+void read_java_workload(struct build *b, const struct ynode *map, struct workload_plan *w)
 {
-	w->is_java = strcmp(params_text(p, "client", ""), "java") == 0;
+	w->is_java = w->client && strcmp(w->client, "java") == 0;
 	if (!w->is_java)
 		return;
 	java_check_properties(b, ynode_get(map, "config"));
-	if (b->plan->hosts.len > 0)
-		diags_report(
-			b->diags, CODE_WORKLOAD_UNFIT, ynode_key(map, "client"),
-			"'client: java' is not possible in a cluster on several hosts: its container would be in the network of a single Docker daemon; use librdkafka");
 	if (w->kind == WORKLOAD_CONSUME && !w->group)
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "client"),
 			     "'client: java' reads in a group: set 'group'");

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "model/client_kind.h"
 #include "model/ledger.h"
 
 enum { WORKLOAD_NAME_MAX = 64, GROUP_MAX = 249 };
@@ -65,6 +66,21 @@ void check_plan_topic(struct build *b, const struct ynode *at, const char *topic
 			     did_you_mean(topic, p->topics, p->n_topics,
 					  sizeof(*p->topics), &hint));
 	strbuf_release(&hint);
+}
+
+static void read_workload_client(struct build *b, const struct ynode *map,
+				 const struct params *p, struct workload_plan *w)
+{
+	const char *client = params_text(p, "client", DEFAULT_CLIENT);
+
+	if (strcmp(client, DEFAULT_CLIENT) != 0)
+		w->client = xstrdup(client);
+	if (client_kind_of(w)->in_container && b->plan->hosts.len > 0)
+		diags_report(
+			b->diags, CODE_WORKLOAD_UNFIT, ynode_key(map, "client"),
+			"'client: %s' is not possible in a cluster on several hosts: its container would be in the network of a single Docker daemon; use librdkafka",
+			client);
+	read_java_workload(b, map, w);
 }
 
 /* ---- produce ---- */

@@ -19,7 +19,7 @@
 #include "model/topology.h"
 
 /* The clients that a default is for. A bit mask. */
-enum client_kind {
+enum client_purpose {
 	CLIENT_PRODUCER = 1 << 0,
 	CLIENT_CONSUMER = 1 << 1, /* of assigned partitions */
 	CLIENT_GROUP = 1 << 2,    /* member of a consumer group */

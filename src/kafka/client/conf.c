@@ -140,7 +140,7 @@ static void client_on_log(const rd_kafka_t *rk, UNUSED int level, const char *fa
 }
 
 /* A version of librdkafka that does not know one of the properties does without it. */
-static void set_defaults(rd_kafka_conf_t *conf, enum client_kind kind)
+static void set_defaults(rd_kafka_conf_t *conf, enum client_purpose kind)
 {
 	size_t n;
 	const struct client_default *rows = client_defaults(&n);
@@ -246,7 +246,7 @@ static int set_cluster(rd_kafka_conf_t *conf, struct client_handle *self, struct
 		       : client_conf_secure(conf, protocol, &self->cluster->security, e);
 }
 
-rd_kafka_conf_t *client_conf_new(enum client_kind kind, struct client_handle *self,
+rd_kafka_conf_t *client_conf_new(enum client_purpose kind, struct client_handle *self,
 				 const struct params *user, struct err *e)
 {
 	rd_kafka_conf_t *conf = rd_kafka_conf_new();

@@ -24,7 +24,7 @@ bool client_handle_trusts(const struct client_handle *self, const void *der, siz
 
 /* Defaults, how the cluster is reached, then the user's properties (may be NULL). `self` outlives the
  * client. NULL on failure, kind ERR_USAGE. */
-rd_kafka_conf_t *client_conf_new(enum client_kind kind, struct client_handle *self,
+rd_kafka_conf_t *client_conf_new(enum client_purpose kind, struct client_handle *self,
 				 const struct params *user, struct err *e);
 
 /*

@@ -79,9 +79,9 @@ static void kconsumer_on_rebalance(rd_kafka_t *rk, rd_kafka_resp_err_t err,
 static rd_kafka_conf_t *kconsumer_make_conf(const struct kconsumer_params *p,
 					    struct kconsumer *self, struct err *e)
 {
-	enum client_kind kind = p->group       ? CLIENT_GROUP
-				: p->is_reader ? CLIENT_READER
-					       : CLIENT_CONSUMER;
+	enum client_purpose kind = p->group       ? CLIENT_GROUP
+				   : p->is_reader ? CLIENT_READER
+						  : CLIENT_CONSUMER;
 	rd_kafka_conf_t *conf = client_conf_new(kind, &self->client, p->config, e);
 
 	if (!conf)

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "base/mem.h"
+#include "load/received_records.h"
 
 enum {
 	SEND_OFFSETS_MS = 5000, /* then the transaction is aborted */
@@ -84,21 +85,13 @@ static bool copy_source_is_open(struct copy_source *s)
 bool copy_source_take(struct copy_source *s)
 {
 	struct kmessage m;
-	struct stamp stamp;
 	int error = 0;
 
 	while (copy_source_is_open(s) &&
 	       kconsumer_poll(s->client, 0, &m, &error) == KPOLL_MESSAGE) {
 		s->next[m.partition] = m.offset + 1;
-		if (!control_read_stamp(s->control, m.value, m.value_len, &stamp))
-			continue;
-		stream_consumed(s->rows,
-				&(struct consumed){.received_ns = control_now(s->control),
-						   .offset = m.offset,
-						   .seq = stamp.seq,
-						   .producer = stamp.producer,
-						   .partition = (uint16_t)m.partition});
-		return true;
+		if (received_write_row(s->control, s->rows, &m, control_now(s->control)))
+			return true;
 	}
 	return false;
 }

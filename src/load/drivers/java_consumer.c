@@ -1,12 +1,19 @@
-#include "load/drivers/java_consumer.h"
-
+/*
+ * java_consumer.c - the driver of a workload that Kafka's Java client reads: each member of the
+ * group is a VerifiableConsumer in a container. It commits every auto.commit.interval.ms, as
+ * Java's client does by default.
+ */
 #include "base/mem.h"
+#include "load/drivers/java_tool.h"
+#include "load/received_records.h"
+
+/* At the end of the run; the container is removed anyway. */
+static const int64_t LEAVE_NS = 2 * NS_PER_S;
 
 struct java_consumer {
-	struct java_consumer_spec spec;
-	struct java_tool *tool;
-	struct ids partitions; /* that the member has */
-	int64_t last_ns;       /* when it last received a record */
+	struct java_tool *tool; /* NULL: it was ended */
+	struct ids partitions;  /* that the member has */
+	int64_t last_ns;        /* when it last received a record */
 };
 
 /* These have options of their own, whose defaults replace what the configuration file has. */
@@ -42,7 +49,7 @@ static const char *java_option_value(const struct params *config, const char *pr
 	return value;
 }
 
-/* "payments/0,1", as consumer.h has it. */
+/* "payments/0,1", as rebalance_fn gets it. */
 static void java_format_partitions(const char *topic, const struct ids *partitions,
 				   struct strbuf *out)
 {
@@ -54,8 +61,9 @@ static void java_format_partitions(const char *topic, const struct ids *partitio
 	ids_text(partitions, out);
 }
 
-static void java_on_record(struct java_consumer *j, const struct java_event *event)
+static void java_on_record(struct client *c, const struct java_event *event)
 {
+	struct java_consumer *j = c->data;
 	const char *value = js_text(event->members, "value");
 	struct kmessage m = {.partition = (int32_t)js_int(event->members, "partition"),
 			     .offset = js_int(event->members, "offset"),
@@ -64,12 +72,12 @@ static void java_on_record(struct java_consumer *j, const struct java_event *eve
 
 	if (event->at_ns > j->last_ns)
 		j->last_ns = event->at_ns;
-	j->spec.on_message(j->spec.arg, &m, event->at_ns);
+	received_note_record(c, &m, event->at_ns);
 }
 
-static void java_on_rebalance(struct java_consumer *j, bool is_assigned,
-			      const json_t *list)
+static void java_on_rebalance(struct client *c, bool is_assigned, const json_t *list)
 {
+	struct java_consumer *j = c->data;
 	struct ids changed = {0};
 	struct strbuf text = STRBUF_INIT;
 
@@ -81,117 +89,144 @@ static void java_on_rebalance(struct java_consumer *j, bool is_assigned,
 		if (is_assigned)
 			ids_add(&j->partitions, p);
 	}
-	java_format_partitions(j->spec.workload->topic, &changed, &text);
-	j->spec.on_rebalance(j->spec.arg, is_assigned, (int)changed.len,
-			     strbuf_text(&text));
+	java_format_partitions(c->plan->topic, &changed, &text);
+	received_note_rebalance(c, is_assigned, (int)changed.len, strbuf_text(&text));
 	strbuf_release(&text);
 	ids_release(&changed);
 }
 
-static void java_consumer_on_event(void *arg, const struct java_event *event)
+static void java_consumer_on_event(struct client *c, const struct java_event *event)
 {
-	struct java_consumer *j = arg;
 	bool is_assigned = strcmp(event->name, "partitions_assigned") == 0;
 
 	if (strcmp(event->name, "record_data") == 0)
-		java_on_record(j, event);
+		java_on_record(c, event);
 	else if (is_assigned || strcmp(event->name, "partitions_revoked") == 0)
-		java_on_rebalance(j, is_assigned, js_at(event->members, "partitions"));
+		java_on_rebalance(c, is_assigned, js_at(event->members, "partitions"));
 }
 
-static void java_consumer_add_options(const struct java_consumer_spec *spec,
+static void java_consumer_add_options(const char *group, const struct params *config,
 				      struct text_list *to)
 {
 	static const char NEW_PROTOCOL[] = "consumer";
-	const char *protocol = params_text(spec->config, "group.protocol", "");
+	const char *protocol = params_text(config, "group.protocol", "");
 
 	text_list_add(to, "--verbose");
 	text_list_add(to, "--enable-autocommit");
-	text_list_add(to, "--group-id");
-	text_list_add(to, spec->workload->group);
+	java_add_option(to, "--group-id", group);
 	for (size_t i = 0; i < ARRAY_LEN(java_consumer_options); i++) {
-		const char *value = java_option_value(spec->config,
+		const char *value = java_option_value(config,
 						      java_consumer_options[i].property);
 
-		if (!value)
-			continue;
-		text_list_add(to, java_consumer_options[i].option);
-		text_list_add(to, value);
+		if (value)
+			java_add_option(to, java_consumer_options[i].option, value);
 	}
-	if (strcasecmp(protocol, NEW_PROTOCOL) ==
-	    0) { /* tools before 3.7 lack the option */
-		text_list_add(to, "--group-protocol");
-		text_list_add(to, NEW_PROTOCOL);
-	} else if (!params_get(spec->config, "session.timeout.ms")) {
-		/* The default of Kafka 3's tool is 30 s, that of the client 45 s. */
-		text_list_add(to, "--session-timeout");
-		text_list_add(to, "45000");
-	}
+	/* Tools before 3.7 lack the option. */
+	if (strcasecmp(protocol, NEW_PROTOCOL) == 0)
+		java_add_option(to, "--group-protocol", NEW_PROTOCOL);
+	/* The default of Kafka 3's tool is 30 s, that of the client 45 s. */
+	else if (!params_get(config, "session.timeout.ms"))
+		java_add_option(to, "--session-timeout", "45000");
 }
 
-struct java_consumer *java_consumer_start(const struct java_consumer_spec *spec,
-					  struct err *e)
+static int java_consumer_start_tool(struct client *c, struct err *e)
 {
-	struct java_consumer *j = xcalloc(1, sizeof(*j));
+	struct java_consumer *j = c->data;
+	struct params config = group_member_config(c);
 	struct text_list arguments = {0};
-	struct java_tool_spec tool = {
-		.control = spec->control,
-		.workload = spec->workload,
-		.member = spec->member,
+	struct java_tool_spec spec = {
+		.client = c,
 		.class_name = "org.apache.kafka.tools.VerifiableConsumer",
 		.config_option = "--consumer.config",
 		.arguments = &arguments,
-		.config = spec->config,
+		.config = &config,
 		.on_event = java_consumer_on_event,
-		.arg = j,
 	};
 
-	j->spec = *spec;
 	j->last_ns = NEVER;
-	java_consumer_add_options(spec, &arguments);
-	j->tool = java_tool_start(&tool, e);
+	java_consumer_add_options(c->plan->group, &config, &arguments);
+	j->tool = java_tool_start(&spec, e);
 	text_list_release(&arguments);
+	params_release(&config);
+	return j->tool ? 0 : -1;
+}
+
+static int java_consumer_open(struct client *c, struct err *e)
+{
+	c->data = xcalloc(1, sizeof(struct java_consumer));
+	return java_consumer_start_tool(c, e);
+}
+
+/* Also while the tool is frozen: what it had received may arrive late. */
+static bool java_consumer_poll(struct client *c)
+{
+	struct java_consumer *j = c->data;
+
 	if (j->tool)
-		return j;
-	free(j);
-	return NULL;
+		atomic_store(&c->has_died, !java_tool_poll(j->tool, LOAD_GLANCE_MS));
+	else
+		control_sleep(c->control, INT64_MAX);
+	return true;
 }
 
-bool java_consumer_poll(struct java_consumer *j, int timeout_ms)
+static void java_consumer_clear(struct java_consumer *j)
 {
-	return java_tool_poll(j->tool, timeout_ms);
-}
-
-void java_consumer_assignment(const struct java_consumer *j, struct strbuf *out)
-{
-	java_format_partitions(j->spec.workload->topic, &j->partitions, out);
-}
-
-int64_t java_consumer_last_ns(const struct java_consumer *j)
-{
-	return j->last_ns;
-}
-
-bool java_consumer_leave(struct java_consumer *j, int timeout_ms)
-{
-	return java_tool_end_wait(j->tool, timeout_ms);
-}
-
-int java_consumer_kill(struct java_consumer *j, struct err *e)
-{
-	return java_tool_kill(j->tool, e);
-}
-
-int java_consumer_freeze(struct java_consumer *j, bool is_frozen, struct err *e)
-{
-	return java_tool_freeze(j->tool, is_frozen, e);
-}
-
-void java_consumer_free(struct java_consumer *j)
-{
-	if (!j)
-		return;
 	java_tool_free(j->tool);
 	ids_release(&j->partitions);
-	free(j);
+	*j = (struct java_consumer){0};
 }
+
+/* The tool goes on reading until the signal arrives: it has ended when it received its last record. */
+static int java_consumer_end(struct java_consumer *j, struct client_effect *effect,
+			     struct err *e)
+{
+	int64_t asked_ns = effect->at_ns;
+
+	if (java_tool_stop(j->tool, effect, e) < 0)
+		return -1;
+	effect->event_ns = j->last_ns > asked_ns ? j->last_ns : asked_ns;
+	if (effect->state == CLIENT_KILLED)
+		effect->at_ns = effect->event_ns;
+	java_consumer_clear(j);
+	return 0;
+}
+
+static int java_consumer_change(struct client *c, struct client_effect *effect,
+				struct err *e)
+{
+	struct java_consumer *j = c->data;
+
+	if (effect->state == CLIENT_RUNNING)
+		return j->tool ? java_tool_freeze(j->tool, false, e)
+			       : java_consumer_start_tool(c, e);
+	java_format_partitions(c->plan->topic, &j->partitions, &effect->text);
+	if (effect->state != CLIENT_PAUSED)
+		return java_consumer_end(j, effect, e);
+	if (java_tool_freeze(j->tool, true, e) < 0)
+		return -1;
+	effect->at_ns = control_now(c->control);
+	return 0;
+}
+
+static int64_t java_consumer_leave(struct client *c)
+{
+	struct java_consumer *j = c->data;
+
+	if (j->tool)
+		(void)java_tool_end_wait(j->tool, LEAVE_NS);
+	return 0;
+}
+
+static void java_consumer_release(struct client *c)
+{
+	java_consumer_clear(c->data);
+	free(c->data);
+}
+
+const struct client_ops java_consumer_ops = {
+	.open = java_consumer_open,
+	.poll = java_consumer_poll,
+	.change = java_consumer_change,
+	.finish = java_consumer_leave,
+	.release = java_consumer_release,
+};

@@ -1,22 +1,54 @@
-#include "load/drivers/java_producer.h"
-
+/*
+ * java_producer.c - the driver of a workload that Kafka's Java client writes: a VerifiableProducer
+ * in a container.
+ *
+ * The tool sends record n at `start + n / rate`, and kchaos computes the same times: so a record is due whether or
+ * not the tool could send it. After an outage the tool catches up.
+ *
+ * The tool sends records a little early: it sends the first ones at once, and sleeps for whole intervals. It does not
+ * report when. So the schedule begins earlier by as much as a record was ever acknowledged too early, and latencies are
+ * too long by up to one interval.
+ *
+ * The tool can be ended and started again. It cannot be paused: a frozen
+ * tool would send afterwards what was due meanwhile. Each start has its own schedule, which begins when the tool is
+ * ready. The records are counted on, although the tool begins at 0 again (control_read_stamp()).
+ *
+ * Each record has one of a few keys, because they decide its partition without regard to the partition's state. Values
+ * are those of the tool (stamp_tool_prefix()).
+ */
 #include "base/log.h"
 #include "base/mem.h"
-#include "load/drivers/librdkafka_producer.h"
+#include "kafka/client/client.h"
+#include "load/drivers/java_tool.h"
+#include "load/sent_records.h"
 #include "model/java_keys.h"
 #include "model/kafka_error.h"
 
 /* The tool sends the records of 2 ms at once; the rest is for the estimate of its clock. */
 enum { AHEAD_MS = 20 };
 
+struct java_producer {
+	struct client *client;
+	struct sent_records sent;
+	/* NULL: it was ended */
+	struct java_tool *tool;
+	/* number of starts of the tool */
+	int starts;
+	/* number of its first record since the last start */
+	uint32_t first;
+	/* what is due from here on is no load, because the tool is ending */
+	int64_t until_ns;
+	/* of the tool's schedule, on the container's clock; 0: it has not started */
+	int64_t start_ms;
+	/* how far the tool is ahead of its schedule */
+	int64_t early_ns;
+	/* the load has ended, and the tool got its signal */
+	bool is_ending;
+};
+
 static struct control *java_control(const struct java_producer *j)
 {
-	return j->sender->control;
-}
-
-static int64_t java_end_ns(const struct java_producer *j)
-{
-	return atomic_load(&java_control(j)->end_ns);
+	return j->client->control;
 }
 
 /* ---- the schedule ---- */
@@ -25,7 +57,7 @@ static int64_t java_due_ns(const struct java_producer *j, uint32_t seq)
 {
 	struct schedule s = {.start_ns = java_tool_time(j->tool, j->start_ms) -
 					 j->early_ns,
-			     .rate_mps = j->sender->plan->rate_mps};
+			     .rate_mps = j->client->plan->rate_mps};
 
 	return schedule_due(&s, seq - j->first);
 }
@@ -33,25 +65,29 @@ static int64_t java_due_ns(const struct java_producer *j, uint32_t seq)
 /* What the tool sends before the first phase or after the last one is no load. */
 static void java_expect_next(struct java_producer *j, int64_t due_ns)
 {
-	const struct workload_plan *w = j->sender->plan;
+	const struct workload_plan *w = j->client->plan;
 	int64_t begin = atomic_load(&java_control(j)->begin_ns);
-	bool is_load = begin != NEVER && due_ns >= begin && due_ns < java_end_ns(j) &&
-		       due_ns < j->until_ns;
+	bool is_load = begin != NEVER && due_ns >= begin &&
+		       due_ns < control_end_ns(java_control(j)) && due_ns < j->until_ns;
+	struct sent_record sent = {
+		.due_ns = due_ns,
+		.sent_ns = due_ns,
+		.partition = java_partition(j->sent.inflight.next - j->first, w->keys,
+					    j->sent.partitions),
+		.warm = !is_load,
+	};
 
-	sender_expect(j->sender,
-		      java_partition(j->sender->inflight.next - j->first, w->keys,
-				     j->partitions),
-		      due_ns, !is_load);
+	sent_records_add(&j->sent, &sent);
 }
 
 static void java_expect_due(struct java_producer *j)
 {
-	int64_t now = control_now(java_control(j)), end = java_end_ns(j);
+	int64_t now = control_now(java_control(j)), end = control_end_ns(java_control(j));
 
 	if (!j->start_ms)
 		return;
 	for (;;) {
-		int64_t due = java_due_ns(j, j->sender->inflight.next);
+		int64_t due = java_due_ns(j, j->sent.inflight.next);
 
 		if (due > now || due >= end)
 			return;
@@ -67,30 +103,33 @@ static void java_on_response(struct java_producer *j, const struct java_event *e
 {
 	const json_t *o = event->members;
 	bool is_good = strcmp(event->name, "producer_send_success") == 0;
-	struct delivery d = {
-		.tag = seq,
+	struct produced row = {
+		.done_ns = event->at_ns,
+		.seq = seq,
 		.partition = is_good ? (int32_t)js_int(o, "partition") : -1,
 		.offset = is_good ? js_int(o, "offset") : -1,
-		.error = is_good ? 0 : kafka_error_of_exception(js_text(o, "exception")),
-		.status = is_good ? DELIVERY_WRITTEN : DELIVERY_POSSIBLY_WRITTEN,
+		.error = (int16_t)(is_good ? 0
+					   : kafka_error_of_exception(
+						     js_text(o, "exception"))),
+		.outcome = is_good ? OUTCOME_ACKED : OUTCOME_UNKNOWN,
 	};
 
 	if (!is_good)
-		log_debug(j->sender->plan->name, "%s", js_text(o, "message"));
-	while (seq - j->sender->inflight.oldest >=
-	       j->sender->inflight.next - j->sender->inflight.oldest) {
-		int64_t due = java_due_ns(j, j->sender->inflight.next);
+		log_debug(j->client->plan->name, "%s", js_text(o, "message"));
+	while (seq - j->sent.inflight.oldest >=
+	       j->sent.inflight.next - j->sent.inflight.oldest) {
+		int64_t due = java_due_ns(j, j->sent.inflight.next);
 
 		java_expect_next(j, due < event->at_ns ? due : event->at_ns);
 	}
-	sender_accept(j->sender, &d, event->at_ns);
+	sent_records_answer(&j->sent, &row);
 	if (is_good && java_due_ns(j, seq) > event->at_ns)
 		j->early_ns += java_due_ns(j, seq) - event->at_ns;
 }
 
-static void java_producer_on_event(void *arg, const struct java_event *event)
+static void java_producer_on_event(struct client *c, const struct java_event *event)
 {
-	struct java_producer *j = arg;
+	struct java_producer *j = c->data;
 	const char *value = js_text(event->members, "value");
 	struct stamp stamp;
 
@@ -98,7 +137,7 @@ static void java_producer_on_event(void *arg, const struct java_event *event)
 		j->start_ms = event->at_ms;
 	else if (strncmp(event->name, "producer_send_", 14) == 0 && j->start_ms &&
 		 control_read_stamp(java_control(j), value, strlen(value), &stamp) &&
-		 stamp.seq - j->sender->inflight.oldest <= INT32_MAX)
+		 stamp.seq - j->sent.inflight.oldest <= INT32_MAX)
 		java_on_response(j, event, stamp.seq);
 }
 
@@ -119,40 +158,36 @@ static void java_add_number(struct text_list *to, const char *option, int64_t va
 {
 	char *text = xasprintf("%lld", (long long)value);
 
-	text_list_add(to, option);
-	text_list_add(to, text);
+	java_add_option(to, option, text);
 	free(text);
 }
 
 /* The records of this start are counted on from the last one. */
 static int java_producer_number(struct java_producer *j, struct err *e)
 {
-	struct sender *s = j->sender;
-
 	if (j->starts == TOOL_STARTS_MAX)
 		return err_set(e, CODE_NO_LOAD,
 			       "Kafka's Java client was started %d times already",
 			       TOOL_STARTS_MAX);
-	j->first = s->inflight.next;
-	marks_raise(&s->control->tool_firsts[s->index], j->starts, j->first);
+	j->first = j->sent.inflight.next;
+	marks_raise(&java_control(j)->tool_firsts[j->client->team->workload], j->starts,
+		    j->first);
 	j->starts++;
 	return 0;
 }
 
 static int java_producer_start_tool(struct java_producer *j, struct err *e)
 {
-	const struct workload_plan *w = j->sender->plan;
+	const struct workload_plan *w = j->client->plan;
 	struct text_list arguments = {0};
 	struct params config;
 	struct java_tool_spec spec = {
-		.control = java_control(j),
-		.workload = w,
+		.client = j->client,
 		.class_name = "org.apache.kafka.tools.VerifiableProducer",
 		.config_option = "--producer.config",
 		.arguments = &arguments,
 		.config = &config,
 		.on_event = java_producer_on_event,
-		.arg = j,
 	};
 
 	if (java_producer_number(j, e) < 0)
@@ -163,7 +198,8 @@ static int java_producer_start_tool(struct java_producer *j, struct err *e)
 			w->acks == ACKS_ALL ? -1 : w->acks == ACKS_LEADER);
 	java_add_number(&arguments, "--repeating-keys", w->keys);
 	java_add_number(&arguments, "--value-prefix",
-			stamp_tool_prefix(java_control(j)->run_id, j->sender->index,
+			stamp_tool_prefix(java_control(j)->run_id,
+					  (uint16_t)j->client->team->workload,
 					  j->starts - 1));
 	j->start_ms = j->early_ns = 0;
 	j->until_ns = INT64_MAX;
@@ -173,24 +209,25 @@ static int java_producer_start_tool(struct java_producer *j, struct err *e)
 	return j->tool ? 0 : -1;
 }
 
-int java_producer_init(struct java_producer *j, struct sender *sender,
-		       struct client_switch *client_switch, int partitions, struct err *e)
+static int java_producer_open(struct client *c, struct err *e)
 {
-	*j = (struct java_producer){.sender = sender,
-				    .client_switch = client_switch,
-				    .partitions = partitions};
+	struct java_producer *j = c->data = xcalloc(1, sizeof(*j));
+
+	j->client = c;
+	sent_records_init(&j->sent, c);
+	for (int i = 0; i < j->sent.partitions; i++)
+		if (java_keys_include(c->plan->keys, j->sent.partitions, i))
+			sent_records_set_cold(&j->sent, i);
 	return java_producer_start_tool(j, e);
 }
 
-void java_producer_release(struct java_producer *j)
+static void java_producer_release(struct client *c)
 {
-	java_tool_free(j->tool);
-}
+	struct java_producer *j = c->data;
 
-static bool java_must_give_up(const struct java_producer *j)
-{
-	return atomic_load(&java_control(j)->give_up) ||
-	       atomic_load(&java_control(j)->quit);
+	java_tool_free(j->tool);
+	sent_records_release(&j->sent);
+	free(j);
 }
 
 /* ---- ended and started again ---- */
@@ -199,120 +236,68 @@ static bool java_must_give_up(const struct java_producer *j)
  * numbers. */
 static void java_expect_ahead(struct java_producer *j)
 {
-	int64_t n = 2 + j->sender->plan->rate_mps * AHEAD_MS / 1000 / 1000;
+	int64_t n = 2 + j->client->plan->rate_mps * AHEAD_MS / 1000 / 1000;
 
 	for (; j->start_ms && n > 0; n--)
 		java_expect_next(j, j->until_ns);
 }
 
-/* True: in order. */
-static bool java_end_tool(struct java_producer *j, enum client_state how, struct err *e)
+static int64_t java_producer_give_up(struct client *c)
 {
-	if (how == CLIENT_STOPPED &&
-	    java_tool_end_wait(j->tool, (int)(PRODUCER_FLUSH_NS / NS_PER_MS)))
-		return true;
-	(void)java_tool_kill(j->tool, e);
-	return false;
+	struct java_producer *j = c->data;
+
+	return sent_records_abandon(&j->sent, CLIENT_ERR_PURGE_INFLIGHT);
 }
 
-static void java_producer_end(struct java_producer *j, enum client_state how)
+static int java_producer_change(struct client *c, struct client_effect *effect,
+				struct err *e)
 {
-	int64_t open, now = control_now(java_control(j));
-	struct err why = {0};
-	bool is_in_order;
-	char *text;
+	struct java_producer *j = c->data;
 
+	if (effect->state == CLIENT_RUNNING)
+		return java_producer_start_tool(j, e);
 	java_expect_due(j);
-	j->until_ns = now;
-	is_in_order = java_end_tool(j, how, &why);
-	if (why.kind != ERR_NONE) {
+	j->until_ns = effect->event_ns = effect->at_ns;
+	if (java_tool_stop(j->tool, effect, e) < 0) {
 		j->until_ns = INT64_MAX;
-		client_switch_refuse(j->client_switch, &why);
-		return;
+		return -1;
 	}
-	open = j->sender->inflight.n_open;
-	text = xasprintf("%lld records in flight", (long long)open);
-	if (!is_in_order)
+	sent_records_describe(&j->sent, &effect->text);
+	if (effect->state == CLIENT_KILLED)
 		java_expect_ahead(j);
-	sender_disown_inflight(j->sender);
-	(void)sender_give_up(j->sender);
+	sent_records_disown(&j->sent);
+	(void)java_producer_give_up(c);
 	java_tool_free(j->tool);
 	j->tool = NULL;
-	control_event_at(java_control(j), j->sender->plan->name, 0, now, "%s; %s",
-			 is_in_order ? "stopped" : "killed", text);
-	client_switch_confirm(j->client_switch, how,
-			      is_in_order ? control_now(java_control(j)) : now, text);
-	free(text);
-}
-
-static void java_producer_run_again(struct java_producer *j)
-{
-	int64_t now = control_now(java_control(j));
-	struct err why = {0};
-
-	if (java_producer_start_tool(j, &why) < 0) {
-		client_switch_refuse(j->client_switch, &why);
-		return;
-	}
-	control_event(java_control(j), j->sender->plan->name, 0, "started again");
-	client_switch_confirm(j->client_switch, CLIENT_RUNNING, now, "runs again");
-}
-
-static void java_producer_refuse_pause(struct java_producer *j)
-{
-	struct err why = {0};
-
-	err_set(&why, CODE_NO_LOAD, "Kafka's producer tool cannot be paused");
-	client_switch_refuse(j->client_switch, &why);
-}
-
-static void java_producer_follow_switch(struct java_producer *j)
-{
-	enum client_state want = client_switch_wanted(j->client_switch);
-
-	if (want == client_switch_state(j->client_switch))
-		return;
-	if (want == CLIENT_RUNNING)
-		java_producer_run_again(j);
-	else if (want == CLIENT_PAUSED)
-		java_producer_refuse_pause(j);
-	else
-		java_producer_end(j, want);
+	return 0;
 }
 
 /* ---- its thread ---- */
 
-/* False: the tool has ended by itself. */
-static bool java_producer_poll(struct java_producer *j)
+/* If the tool has ended by itself, the records stay due: to the user, the application is down.
+ * Before the load begins, the client is of no use then. */
+static bool java_producer_poll(struct client *c)
 {
-	bool runs;
+	struct java_producer *j = c->data;
+	bool runs = false;
 
-	if (!j->tool) {
-		clock_sleep_until(java_control(j)->clock,
-				  control_now(java_control(j)) +
-					  LOAD_GLANCE_MS * NS_PER_MS);
-		return false;
+	if (j->tool) {
+		runs = java_tool_poll(j->tool, LOAD_GLANCE_MS);
+		java_expect_due(j);
+	} else {
+		control_sleep(c->control, INT64_MAX);
 	}
-	runs = java_tool_poll(j->tool, LOAD_GLANCE_MS);
-	java_expect_due(j);
-	return runs;
+	if (runs && !j->is_ending && control_end_ns(c->control) != INT64_MAX) {
+		j->is_ending = true;
+		java_tool_end(j->tool);
+	}
+	return runs || control_is_scheduling(c->control);
 }
 
-/* Without its tool, the records stay due: to the user, the application is down. Before the load begins, it is of no
- * use. */
-int64_t java_producer_run(struct java_producer *j)
-{
-	bool runs = true, is_ending = false;
-
-	while (!java_must_give_up(j) &&
-	       (runs || (java_end_ns(j) == INT64_MAX &&
-			 atomic_load(&java_control(j)->begin_ns) != NEVER))) {
-		java_producer_follow_switch(j);
-		runs = java_producer_poll(j);
-		if (runs && !is_ending && java_end_ns(j) != INT64_MAX) {
-			is_ending = true;
-			java_tool_end(j->tool);
-		}
-	}
-	return sender_give_up(j->sender);
-}
+const struct client_ops java_producer_ops = {
+	.open = java_producer_open,
+	.poll = java_producer_poll,
+	.change = java_producer_change,
+	.finish = java_producer_give_up,
+	.release = java_producer_release,
+};

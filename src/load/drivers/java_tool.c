@@ -28,10 +28,9 @@ static const char SCRIPT[] =
 	"exec \"$run\" \"$@\" \"$option\" " CONFIG_FILE;
 
 struct java_tool {
+	struct client *client;
 	struct control *control;
-	const struct workload_plan *workload;
 	java_event_fn *on_event;
-	void *arg;
 	struct engine *engine;
 	char *container;
 	struct streams *streams; /* of the thread that polls */
@@ -42,13 +41,12 @@ struct java_tool {
 	int64_t not_before_ns; /* the log is not opened again before */
 	int64_t last_wall_ns;  /* of the last line */
 	int64_t clock_offset;  /* from the container's clock to that of the run */
-	int member;
-	char *last_words; /* the last line that was no event */
+	char *last_words;      /* the last line that was no event */
 };
 
 /* ---- its container ---- */
 
-static void java_add_option(struct text_list *to, const char *option, const char *value)
+void java_add_option(struct text_list *to, const char *option, const char *value)
 {
 	text_list_add(to, option);
 	text_list_add(to, value);
@@ -76,7 +74,7 @@ static void java_set_command(struct container_spec *s, const struct java_tool_sp
 	text_list_add(to, SCRIPT);
 	text_list_add(to, spec->config_option);
 	text_list_add(to, spec->class_name);
-	java_add_option(to, "--topic", spec->workload->topic);
+	java_add_option(to, "--topic", spec->client->plan->topic);
 	java_add_option(to, "--bootstrap-server", bootstrap);
 	for (size_t i = 0; i < spec->arguments->len; i++)
 		text_list_add(to, spec->arguments->items[i]);
@@ -86,10 +84,10 @@ static void java_set_command(struct container_spec *s, const struct java_tool_sp
 static void java_fill_spec(struct container_spec *s, const struct java_tool_spec *spec,
 			   const struct container_state *broker, const char *bootstrap)
 {
-	const char *project = spec->control->topology->project;
+	const char *project = spec->client->control->topology->project;
 
-	s->name = xasprintf("%s-%s-%d-%08x", project, spec->workload->name, spec->member,
-			    spec->control->run_id);
+	s->name = xasprintf("%s-%s-%d-%08x", project, spec->client->plan->name,
+			    spec->client->member, spec->client->control->run_id);
 	s->image = xstrdup(broker->image_id);
 	java_set_command(s, spec, bootstrap);
 	text_list_add(&s->env, "KAFKA_HEAP_OPTS=-Xmx128m");
@@ -124,8 +122,8 @@ static int java_copy_config(struct java_tool *t, const struct java_tool_spec *sp
 
 	for (size_t i = 0; i < spec->config->len; i++)
 		java_add_property(&text, &spec->config->item[i]);
-	for (size_t i = 0; i < spec->workload->config.len; i++)
-		java_add_property(&text, &spec->workload->config.item[i]);
+	for (size_t i = 0; i < spec->client->plan->config.len; i++)
+		java_add_property(&text, &spec->client->plan->config.item[i]);
 	file.text = strbuf_detach(&text);
 	result = container_copy_file(t->engine, t->container, &file, e);
 	free(file.path);
@@ -138,7 +136,7 @@ static int java_copy_config(struct java_tool *t, const struct java_tool_spec *sp
 static int java_create(struct java_tool *t, const struct java_tool_spec *spec,
 		       const char *bootstrap, struct err *e)
 {
-	const struct topology *topology = spec->control->topology;
+	const struct topology *topology = spec->client->control->topology;
 	struct container_state broker = {0};
 	struct container_spec s = {0};
 	enum engine_result result = container_inspect(
@@ -160,10 +158,10 @@ static int java_create(struct java_tool *t, const struct java_tool_spec *spec,
 static int java_launch(struct java_tool *t, const struct java_tool_spec *spec,
 		       struct err *e)
 {
-	char *bootstrap = java_bootstrap(spec->control->topology);
+	char *bootstrap = java_bootstrap(spec->client->control->topology);
 	int rc = -1;
 
-	if (spec->control->topology->hosts.len > 0)
+	if (spec->client->control->topology->hosts.len > 0)
 		err_set(e, CODE_NO_LOAD, "the cluster is on several hosts");
 	else
 		t->engine = engine_open(NULL, e);
@@ -182,11 +180,9 @@ struct java_tool *java_tool_start(const struct java_tool_spec *spec, struct err 
 {
 	struct java_tool *t = xcalloc(1, sizeof(*t));
 
-	*t = (struct java_tool){.control = spec->control,
-				.workload = spec->workload,
-				.member = spec->member,
+	*t = (struct java_tool){.client = spec->client,
+				.control = spec->client->control,
 				.on_event = spec->on_event,
-				.arg = spec->arg,
 				.clock_offset = INT64_MAX,
 				.last_words = xstrdup("")};
 	if (java_launch(t, spec, e) == 0)
@@ -226,9 +222,9 @@ static int java_send_signal(struct java_tool *t, const char *signal, struct err 
 	return -1;
 }
 
-static bool java_await_end(struct java_tool *t, int timeout_ms)
+static bool java_await_end(struct java_tool *t, int64_t timeout_ns)
 {
-	int64_t until = control_now(t->control) + timeout_ms * NS_PER_MS;
+	int64_t until = control_now(t->control) + timeout_ns;
 
 	while (java_tool_poll(t, LOAD_GLANCE_MS))
 		if (control_now(t->control) >= until)
@@ -241,20 +237,26 @@ void java_tool_end(struct java_tool *t)
 	struct err e = {0};
 
 	if (java_send_signal(t, "SIGTERM", &e) < 0)
-		log_warning(CODE_HELPER_FAILED, t->workload->name, "%s", e.msg);
+		log_warning(CODE_HELPER_FAILED, t->client->plan->name, "%s", e.msg);
 }
 
-bool java_tool_end_wait(struct java_tool *t, int timeout_ms)
+bool java_tool_end_wait(struct java_tool *t, int64_t timeout_ns)
 {
 	java_tool_end(t);
-	return java_await_end(t, timeout_ms);
+	return java_await_end(t, timeout_ns);
 }
 
-int java_tool_kill(struct java_tool *t, struct err *e)
+int java_tool_stop(struct java_tool *t, struct client_effect *effect, struct err *e)
 {
+	if (effect->state == CLIENT_STOPPED && java_tool_end_wait(t, CLIENT_STOP_NS)) {
+		effect->at_ns = control_now(t->control);
+		return 0;
+	}
+	effect->state = CLIENT_KILLED;
 	if (java_send_signal(t, "SIGKILL", e) < 0)
 		return -1;
-	(void)java_await_end(t, CALL_MS); /* it has ended; its log may be incomplete */
+	/* It has ended; its log may be incomplete. */
+	(void)java_await_end(t, CALL_MS * NS_PER_MS);
 	return 0;
 }
 
@@ -267,7 +269,7 @@ void java_tool_free(struct java_tool *t)
 	streams_free(t->streams);
 	if (t->container &&
 	    container_remove(t->engine, t->container, true, true, &e) == ENGINE_FAILED)
-		log_warning(CODE_HELPER_STAYS, t->workload->name,
+		log_warning(CODE_HELPER_STAYS, t->client->plan->name,
 			    "its container may stay until 'kchaos down %s': %s",
 			    t->control->topology->project, e.msg);
 	engine_close(t->engine);
@@ -302,7 +304,7 @@ static void java_on_event(struct java_tool *t, const char *text, size_t len)
 	if (event.at_ms > 0) {
 		java_compare_clocks(t, event.at_ms);
 		event.at_ns = java_tool_time(t, event.at_ms);
-		t->on_event(t->arg, &event);
+		t->on_event(t->client, &event);
 	}
 	json_decref(o);
 }
@@ -315,7 +317,7 @@ static void java_on_line(struct java_tool *t, const struct container_log_line *l
 		java_on_event(t, line->text, line->len);
 		return;
 	}
-	log_debug(t->workload->name, "%s", line->text);
+	log_debug(t->client->plan->name, "%s", line->text);
 	if (line->len == 0 || isspace((unsigned char)line->text[0]))
 		return;
 	free(t->last_words);
@@ -334,12 +336,9 @@ static void java_on_log(void *arg, const struct logs_news *n)
 
 static void java_report_end(const struct java_tool *t)
 {
-	const char *name = t->workload->name;
-
-	control_event(t->control, name, t->member, "fatal: the Java client has ended: %s",
-		      t->last_words);
-	log_warning(CODE_HELPER_FAILED, name, "the Java client has ended: %s",
-		    t->last_words);
+	client_event(t->client, "fatal: the Java client has ended: %s", t->last_words);
+	log_warning(CODE_HELPER_FAILED, t->client->plan->name,
+		    "the Java client has ended: %s", t->last_words);
 }
 
 /* The log also ends when the Docker daemon is restarted. */

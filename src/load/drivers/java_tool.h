@@ -14,7 +14,7 @@
 
 #include "base/lists.h"
 #include "docker/json.h"
-#include "load/control.h"
+#include "load/client.h"
 
 struct java_event {
 	const char *name; /* "producer_send_success" */
@@ -22,21 +22,20 @@ struct java_event {
 	int64_t at_ns;    /* on the clock of the run */
 	const json_t *members;
 };
-typedef void java_event_fn(void *arg, const struct java_event *event);
+typedef void java_event_fn(struct client *c, const struct java_event *event);
 
-/* All of it is borrowed for the call, except `control`, `workload` and `arg`. */
+/* All of it is borrowed for the call, except `client`. */
 struct java_tool_spec {
-	struct control *control;
-	const struct workload_plan *workload;
-	int member;
+	struct client *client;
 	const char *class_name;    /* "org.apache.kafka.tools.VerifiableProducer" */
 	const char *config_option; /* "--producer.config" */
 	const struct text_list
 		*arguments; /* besides the topic, the brokers and the configuration */
 	const struct params *config; /* properties; those of the workload replace them */
 	java_event_fn *on_event;
-	void *arg;
 };
+
+void java_add_option(struct text_list *to, const char *option, const char *value);
 
 struct java_tool;
 struct java_tool *java_tool_start(const struct java_tool_spec *spec, struct err *e);
@@ -51,11 +50,13 @@ int64_t java_tool_time(const struct java_tool *t, int64_t container_ms);
  * event show what it printed last. */
 void java_tool_end(struct java_tool *t);
 
-/* ... and waits for its end, for at most `timeout_ms`. False: it still runs. */
-bool java_tool_end_wait(struct java_tool *t, int timeout_ms);
+/* ... and waits for its end, for at most `timeout_ns`. False: it still runs. */
+bool java_tool_end_wait(struct java_tool *t, int64_t timeout_ns);
 
-/* Ends the tool as a crash does, and reports what it had done before. */
-int java_tool_kill(struct java_tool *t, struct err *e);
+/* Ends the tool in order, or as a crash does, as effect->state says, and reports what it still
+ * does. A tool that does not stop in CLIENT_STOP_NS is killed. Sets effect->state, and at_ns if it
+ * has stopped. */
+int java_tool_stop(struct java_tool *t, struct client_effect *effect, struct err *e);
 
 /* Freezes all threads of the tool, also those that send heartbeats, or lets them continue. */
 int java_tool_freeze(struct java_tool *t, bool is_frozen, struct err *e);

@@ -1,37 +1,89 @@
-#include "load/drivers/prober.h"
-
+/*
+ * prober.c - the driver of a request workload (`ask`). Its clients have their own connections: one
+ * for each broker (metadata, describe), one for the cluster, or several that take turns (http,
+ * command).
+ *
+ * Request n is due at start + n * every, independent of the others. A client never has more than one in progress.
+ * If its next request is due while the one before has no response yet, it cannot be sent. It is recorded as
+ * rejected, with its due time as the time of sending, and the end of the previous request as its end. So each
+ * due time has one row (model/ledger.h) in "load/NAME-MEMBER.asked". All probers of a workload share the
+ * sequence numbers.
+ *
+ * Before the schedule begins, each target (model/operation.h) gets requests until one is answered (warm-up
+ * rows, which do not count as load).
+ */
 #include "base/mem.h"
+#include "kafka/client/client.h"
+#include "load/client.h"
 #include "load/drivers/request.h"
 
 /* librdkafka's code for a request that waited too long to be sent */
 enum { NEVER_ASKED = -166 };
-static const int64_t WARM_AGAIN_NS = 200 * NS_PER_MS;
+
+/* Requests to an application do not wait for each other. Those to Kafka do, because a client has
+ * one connection. */
+enum { MOST_TURNS = 16 };
 
 struct prober {
 	struct request_client ask;
+	struct client *client;
 	struct control *control;
 	const struct workload_plan *plan;
-	struct prober_share share;
-	int parts; /* number of targets that get requests in turn: partitions, otherwise 1 */
-	struct stream *rows;
-	struct live_counters *live_counters;
-	atomic_uint_fast32_t *next_seq;
-	atomic_int cold;
-	atomic_bool is_done;
-	atomic_int_fast64_t given_up;
-	pthread_t thread;
+	/* index in the topology of the broker that gets the requests, or REQUEST_ANY_BROKER */
+	int place;
+	/* number of targets that get requests in turn: partitions, otherwise 1 */
+	int parts;
+	/* number and due time of its next request; NEVER: the load has not begun */
+	int64_t next, due_ns;
+	int64_t given_up;
 };
 
-static int64_t prober_end_ns(const struct prober *a)
+/* ---- which requests are its own ---- */
+
+static int count_turns(const struct workload_plan *w)
 {
-	return atomic_load(&a->control->end_ns);
+	int64_t n = (w->timeout_ns + w->every_ns - 1) / w->every_ns;
+
+	if (!operation_is_of_application(w->ask))
+		return 1;
+	return n < MOST_TURNS ? (int)n : MOST_TURNS;
 }
+
+static bool prober_can_ask(const struct node *n)
+{
+	return (n->roles & ROLE_BROKER) && n->broker.host;
+}
+
+static int prober_count(const struct control *control, const struct workload_plan *w)
+{
+	int n = 0;
+
+	if (operation_targets(w->ask) != TARGETS_NODES)
+		return count_turns(w);
+	for (size_t i = 0; i < control->topology->len; i++)
+		n += prober_can_ask(&control->topology->nodes[i]);
+	return n;
+}
+
+static int prober_place(const struct client *c)
+{
+	const struct topology *t = c->control->topology;
+	int before = 0;
+
+	for (size_t i = 0; operation_targets(c->plan->ask) == TARGETS_NODES && i < t->len;
+	     i++)
+		if (prober_can_ask(&t->nodes[i]) && before++ == c->member)
+			return (int)i;
+	return REQUEST_ANY_BROKER;
+}
+
+/* ---- one request ---- */
 
 /* The target of request n, for the member `partition` of its row. */
 static int32_t prober_target(const struct prober *a, int64_t n)
 {
-	if (a->share.place != REQUEST_ANY_BROKER)
-		return a->share.place;
+	if (a->place != REQUEST_ANY_BROKER)
+		return a->place;
 	if (a->plan->ask == OPERATION_NEW_CLIENT && a->plan->partition >= 0)
 		return a->plan->partition;
 	return (int32_t)(n % a->parts);
@@ -39,21 +91,8 @@ static int32_t prober_target(const struct prober *a, int64_t n)
 
 static void prober_write_row(struct prober *a, struct produced *row)
 {
-	row->seq = (uint32_t)atomic_fetch_add(a->next_seq, 1);
-	stream_produced(a->rows, row);
-}
-
-static void prober_count_result(struct prober *a, const struct request_result *answer)
-{
-	counter_set(&a->live_counters->error, answer->error);
-	if (answer->outcome == OUTCOME_ACKED) {
-		counter_increment(&a->live_counters->acked);
-		counter_set(&a->live_counters->last_good_ns, answer->done_ns);
-	} else if (answer->outcome == OUTCOME_REJECTED) {
-		counter_increment(&a->live_counters->rejected);
-	} else {
-		counter_increment(&a->live_counters->unknown);
-	}
+	row->seq = (uint32_t)atomic_fetch_add(&a->client->team->next_seq, 1);
+	stream_produced(a->client->rows, row);
 }
 
 /* Sends a request, waits for the response and writes the row. */
@@ -67,12 +106,13 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 			       .warm = warm};
 	struct request_result answer;
 
-	counter_increment(&a->live_counters->sent);
-	counter_set(&a->live_counters->lag_ns, sent - due_ns);
-	counter_set(&a->live_counters->oldest_due_ns, due_ns);
+	counter_increment(&a->client->counters->sent);
+	counter_set(&a->client->counters->lag_ns, sent - due_ns);
+	counter_set(&a->client->counters->oldest_due_ns, due_ns);
 	request_run(&a->ask, row.partition, sent + a->plan->timeout_ns, &answer);
-	counter_set(&a->live_counters->oldest_due_ns, NEVER);
-	prober_count_result(a, &answer);
+	counter_set(&a->client->counters->oldest_due_ns, NEVER);
+	client_count_outcome(a->client->counters, answer.outcome, answer.error,
+			     answer.done_ns);
 	row.done_ns = answer.done_ns;
 	row.offset = answer.offset;
 	row.error = (int16_t)answer.error;
@@ -93,36 +133,24 @@ static void prober_write_missed(struct prober *a, int64_t n, int64_t due_ns,
 			       .error = NEVER_ASKED,
 			       .outcome = OUTCOME_REJECTED};
 
-	counter_increment(&a->live_counters->sent);
-	counter_increment(&a->live_counters->rejected);
+	counter_increment(&a->client->counters->sent);
+	counter_increment(&a->client->counters->rejected);
 	prober_write_row(a, &row);
 }
 
-static void prober_sleep_until(const struct prober *a, int64_t at_ns)
+/* ---- its thread ---- */
+
+static void prober_warm_up(struct client *c)
 {
-	int64_t glance = control_now(a->control) + LOAD_GLANCE_MS * NS_PER_MS;
-
-	clock_sleep_until(a->control->clock, at_ns < glance ? at_ns : glance);
-}
-
-/* ---- warming up ---- */
-
-static bool prober_warmup_is_over(const struct prober *a)
-{
-	return request_must_end(&a->ask) || prober_end_ns(a) != INT64_MAX ||
-	       atomic_load(&a->control->begin_ns) != NEVER;
-}
-
-static void prober_warm_up(struct prober *a)
-{
+	struct prober *a = c->data;
 	int64_t again = NEVER;
 
-	while (!prober_warmup_is_over(a)) {
+	while (!control_warmup_is_over(a->control)) {
 		int64_t now = control_now(a->control);
-		int cold = atomic_load(&a->cold);
+		int cold = atomic_load(&c->cold);
 
 		if (cold == 0 || (again != NEVER && now < again)) {
-			prober_sleep_until(a, INT64_MAX);
+			control_sleep(a->control, INT64_MAX);
 			continue;
 		}
 		again = now + WARM_AGAIN_NS;
@@ -130,51 +158,44 @@ static void prober_warm_up(struct prober *a)
 		    OUTCOME_ACKED)
 			continue;
 		again = NEVER;
-		if (atomic_fetch_sub(&a->cold, 1) == 1)
-			control_event(a->control, a->plan->name, a->share.member, "warm");
+		client_note_warm(c);
 	}
+	a->due_ns = atomic_load(&a->control->begin_ns);
+	if (a->due_ns != NEVER)
+		a->due_ns += c->member % count_turns(a->plan) * a->plan->every_ns;
 }
 
-/* ---- requests ---- */
-
-static void prober_run_schedule(struct prober *a, int64_t begin_ns)
+static bool prober_poll(struct client *c)
 {
-	int64_t due = begin_ns + a->share.turn * a->plan->every_ns, n = 0;
-	int64_t step = a->share.turns * a->plan->every_ns;
+	struct prober *a = c->data;
+	int64_t step = count_turns(a->plan) * a->plan->every_ns;
+	struct request_result answer;
 
-	while (due < prober_end_ns(a) && !request_must_end(&a->ask)) {
-		struct request_result answer;
-
-		if (control_now(a->control) < due) {
-			prober_sleep_until(a, due);
-			continue;
-		}
-		answer = prober_send_request(a, n++, due, false);
-		for (due += step; due <= answer.done_ns && due < prober_end_ns(a);
-		     due += step)
-			prober_write_missed(a, n++, due, answer.done_ns);
-		if (request_must_end(&a->ask))
-			atomic_fetch_add(&a->given_up, answer.outcome == OUTCOME_UNKNOWN);
+	if (a->due_ns == NEVER || a->due_ns >= control_end_ns(a->control))
+		return false;
+	if (control_now(a->control) < a->due_ns) {
+		control_sleep(a->control, a->due_ns);
+		return true;
 	}
+	answer = prober_send_request(a, a->next++, a->due_ns, false);
+	for (a->due_ns += step;
+	     a->due_ns <= answer.done_ns && a->due_ns < control_end_ns(a->control);
+	     a->due_ns += step)
+		prober_write_missed(a, a->next++, a->due_ns, answer.done_ns);
+	if (request_must_end(&a->ask))
+		a->given_up += answer.outcome == OUTCOME_UNKNOWN;
+	return true;
 }
 
-static void *prober_main(void *arg)
+static int64_t prober_finish(struct client *c)
 {
-	struct prober *a = arg;
-	int64_t begin;
+	struct prober *a = c->data;
 
-	control_event(a->control, a->plan->name, a->share.member, "start");
-	prober_warm_up(a);
-	begin = atomic_load(&a->control->begin_ns);
-	if (begin != NEVER)
-		prober_run_schedule(a, begin);
 	request_client_close(&a->ask);
-	control_event(a->control, a->plan->name, a->share.member, "stop");
-	atomic_store(&a->is_done, true);
-	return NULL;
+	return a->given_up;
 }
 
-/* ---- starting and ending ---- */
+/* ---- opening and releasing ---- */
 
 static int prober_count_targets(const struct control *c, const struct workload_plan *w)
 {
@@ -184,68 +205,43 @@ static int prober_count_targets(const struct control *c, const struct workload_p
 								       : 1;
 }
 
-static void prober_free(struct prober *a)
+static int prober_open(struct client *c, struct err *e)
 {
-	free(a->live_counters);
+	struct prober *a;
+
+	if (c->plan->ask == OPERATION_HTTP && c->member == 0 &&
+	    request_http_check(c->control->topology, c->plan, e) < 0)
+		return -1;
+	c->data = a = xcalloc(1, sizeof(*a));
+	*a = (struct prober){.client = c,
+			     .control = c->control,
+			     .plan = c->plan,
+			     .place = prober_place(c),
+			     .parts = prober_count_targets(c->control, c->plan)};
+	atomic_store(&c->cold, a->parts);
+	request_client_open(&a->ask, c->control, c->plan, a->place);
+	return 0;
+}
+
+static void prober_release(struct client *c)
+{
+	struct prober *a = c->data;
+
+	request_client_close(&a->ask); /* if its thread could not be started */
 	free(a);
 }
 
-struct prober *prober_start(struct control *control, size_t workload,
-			    const struct prober_share *share,
-			    atomic_uint_fast32_t *next_seq, struct err *e)
+static unsigned prober_librdkafka_clients(const struct workload_plan *w)
 {
-	const struct workload_plan *plan = &control->plan->workloads[workload];
-	struct prober *a;
-
-	if (plan->ask == OPERATION_HTTP && share->turn == 0 &&
-	    request_http_check(control->topology, plan, e) < 0)
-		return NULL;
-	a = xcalloc(1, sizeof(*a));
-	a->control = control;
-	a->plan = plan;
-	a->share = *share;
-	a->parts = prober_count_targets(control, a->plan);
-	a->next_seq = next_seq;
-	a->live_counters = live_counters_new();
-	atomic_init(&a->cold, a->parts);
-	a->rows = control_rows(control, a->plan->name, share->member, "asked", e);
-	if (!a->rows)
-		goto fail;
-	request_client_open(&a->ask, control, a->plan, share->place);
-	if (pthread_create(&a->thread, NULL, prober_main, a) == 0)
-		return a;
-	request_client_close(&a->ask);
-	err_set(e, CODE_NO_RESOURCE, "cannot start a thread for workload '%s'",
-		a->plan->name);
-fail:
-	prober_free(a);
-	return NULL;
+	return w->ask == OPERATION_NEW_CLIENT ? CLIENT_CONSUMER : 0;
 }
 
-int prober_cold(const struct prober *a)
-{
-	return atomic_load(&a->cold);
-}
-
-bool prober_is_done(const struct prober *a)
-{
-	return atomic_load(&a->is_done);
-}
-
-int64_t prober_given_up(const struct prober *a)
-{
-	return atomic_load(&a->given_up);
-}
-
-const struct live_counters *prober_counters(const struct prober *a)
-{
-	return a->live_counters;
-}
-
-void prober_join(struct prober *a)
-{
-	if (!a)
-		return;
-	(void)pthread_join(a->thread, NULL); /* it was started, and is joined only here */
-	prober_free(a);
-}
+const struct client_ops prober_ops = {
+	.librdkafka_clients = prober_librdkafka_clients,
+	.count = prober_count,
+	.open = prober_open,
+	.warm_up = prober_warm_up,
+	.poll = prober_poll,
+	.finish = prober_finish,
+	.release = prober_release,
+};

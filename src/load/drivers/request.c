@@ -47,8 +47,7 @@ void request_client_close(struct request_client *a)
 
 bool request_must_end(const struct request_client *a)
 {
-	return !a->is_final &&
-	       (atomic_load(&a->control->give_up) || atomic_load(&a->control->quit));
+	return !a->is_final && control_must_give_up(a->control);
 }
 
 void request_set_answered(struct request_result *out, int error, int64_t offset)

@@ -17,68 +17,35 @@ enum outcome sender_outcome(const struct sender *s, const struct delivery *d)
 	return OUTCOME_ACKED;
 }
 
-static void sender_count_outcome(struct live_counters *t, const struct produced *row)
-{
-	switch ((enum outcome)row->outcome) {
-	case OUTCOME_ACKED:
-		counter_increment(&t->acked);
-		counter_set(&t->last_good_ns, row->done_ns);
-		counter_set(&t->error, 0);
-		return;
-	case OUTCOME_REJECTED: counter_increment(&t->rejected); break;
-	case OUTCOME_UNKNOWN: counter_increment(&t->unknown); break;
-	}
-	if (row->error)
-		counter_set(&t->error, row->error);
-}
-
-static void sender_record_outcome(struct sender *s, const struct sent_record *sent,
-				  struct produced *row)
-{
-	row->due_ns = sent->due_ns;
-	row->sent_ns = sent->sent_ns;
-	row->warm = sent->warm;
-	if (row->partition < 0)
-		row->partition = sent->partition;
-	stream_produced(s->rows, row);
-	sender_count_outcome(s->live_counters, row);
-	counter_set(&s->live_counters->oldest_due_ns, inflight_oldest_due(&s->inflight));
-	if (row->outcome == OUTCOME_ACKED)
-		marks_raise(&s->control->acked[s->topic], row->partition,
-			    row->offset + 1);
-	if (s->on_answer)
-		s->on_answer(s->arg, row);
-}
-
 /* Keeps the response to a record of a transaction. Its row is written when the transaction has
  * ended. */
 static void sender_keep_response(struct sender *s, const struct produced *row)
 {
-	if (!inflight_answer(&s->inflight, row->seq))
+	if (!inflight_answer(&s->sent.inflight, row->seq))
 		return;
 	transaction_note_response(&s->transaction, row->error);
 	*GROW(s->responses, s->n_responses) = *row;
-	counter_set(&s->live_counters->oldest_due_ns, inflight_oldest_due(&s->inflight));
+	counter_set(&s->client->counters->oldest_due_ns,
+		    inflight_oldest_due(&s->sent.inflight));
 	if (!row->error)
-		counter_set(&s->live_counters->last_good_ns, row->done_ns);
+		counter_set(&s->client->counters->last_good_ns, row->done_ns);
 }
 
-void sender_accept(struct sender *s, const struct delivery *d, int64_t done_ns)
+static void sender_accept(struct sender *s, const struct delivery *d)
 {
 	struct produced row = {
-		.done_ns = done_ns,
+		.done_ns = control_now(s->control),
 		.offset = d->offset,
 		.seq = (uint32_t)d->tag,
 		.partition = d->partition,
 		.error = (int16_t)d->error,
 		.outcome = (uint8_t)sender_outcome(s, d),
 	};
-	struct sent_record sent;
 
 	if (s->is_transactional)
 		sender_keep_response(s, &row);
-	else if (inflight_take(&s->inflight, row.seq, &sent))
-		sender_record_outcome(s, &sent, &row);
+	else
+		sent_records_answer(&s->sent, &row);
 }
 
 static void on_delivery(void *arg, const struct delivery *d)
@@ -90,7 +57,7 @@ static void on_delivery(void *arg, const struct delivery *d)
 	if (s->diverted && (uint32_t)d->tag >= s->divert_from)
 		s->diverted(s->diverted_arg, d);
 	else
-		sender_accept(s, d, control_now(s->control));
+		sender_accept(s, d);
 }
 
 void sender_divert(struct sender *s, uint32_t first, delivery_fn *fn, void *arg)
@@ -106,11 +73,11 @@ static void sender_on_error(void *arg, int code, const char *text)
 
 	if (code == CLIENT_ERR_FATAL)
 		s->is_fatal = true;
-	counter_set(&s->live_counters->error, code);
+	counter_set(&s->client->counters->error, code);
 	log_debug(s->plan->name, "%s: %s", client_error_name(code), text);
 	if (code == CLIENT_ERR_ALL_BROKERS_DOWN && !s->said_down) {
 		s->said_down = true; /* the client repeats this every second */
-		control_event(s->control, s->plan->name, 0, "client: %s", text);
+		client_event(s->client, "client: %s", text);
 	}
 }
 
@@ -168,31 +135,54 @@ static int sender_init_transactions(struct sender *s, struct err *e)
 	return rc;
 }
 
-int sender_init(struct sender *s, struct control *control, size_t workload, struct err *e)
+int sender_check(const struct workload_plan *w, struct err *e)
 {
-	const struct workload_plan *w = &control->plan->workloads[workload];
+	struct kproducer_params p = {
+		.topic = w->topic,
+		.acks = w->acks,
+		.idempotent = w->idempotent,
+		.transactional_id = workload_is_transactional(w) ? w->name : NULL,
+		.config = &w->config};
+	struct kproducer *made;
 
-	*s = (struct sender){.control = control, .plan = w, .index = (uint16_t)workload};
-	s->topic = plan_topic_index(control->plan, w->topic);
-	s->live_counters = live_counters_new();
-	value_maker_init(&s->values, w, control->plan->seed);
-	s->rows = control_rows(control, w->name, 0, "produced", e);
-	if (!s->rows || sender_init_transactions(s, e) < 0)
+	if (value_check(w, e) < 0)
 		return -1;
-	if (w->is_java)
-		return 0;
-	s->client = new_client(s, e);
-	return s->client ? 0 : -1;
+	made = kproducer_new(&p, e);
+	kproducer_free(made);
+	return made ? 0 : -1;
+}
+
+unsigned sender_librdkafka_clients(const struct workload_plan *w)
+{
+	return w->idempotent ? CLIENT_PRODUCER | CLIENT_IDEMPOTENT : CLIENT_PRODUCER;
+}
+
+int sender_init(struct sender *s, struct client *client, struct err *e)
+{
+	const struct workload_plan *w = client->plan;
+
+	*s = (struct sender){.client = client,
+			     .control = client->control,
+			     .plan = w,
+			     .index = (uint16_t)client->team->workload};
+	sent_records_init(&s->sent, client);
+	for (int i = 0; i < s->sent.partitions; i++)
+		if (w->spread != SPREAD_PARTITION || w->partition == i)
+			sent_records_set_cold(&s->sent, i);
+	value_maker_init(&s->values, w, s->control->plan->seed);
+	if (sender_init_transactions(s, e) < 0)
+		return -1;
+	s->producer = new_client(s, e);
+	return s->producer ? 0 : -1;
 }
 
 void sender_release(struct sender *s)
 {
-	kproducer_free(s->client);
+	kproducer_free(s->producer);
 	copy_source_release(&s->source);
 	value_maker_release(&s->values);
-	inflight_release(&s->inflight);
+	sent_records_release(&s->sent);
 	free(s->responses);
-	free(s->live_counters);
 }
 
 /* Makes the value of a record. */
@@ -211,37 +201,15 @@ static const struct strbuf *make_value(struct sender *s, uint32_t seq,
 	return value_make(&s->values, &f);
 }
 
-/* The row of a record without a response. */
-static struct produced sender_make_row(const struct sender *s, uint32_t seq,
-				       enum outcome outcome, int error)
-{
-	return (struct produced){.done_ns = control_now(s->control),
-				 .offset = -1,
-				 .seq = seq,
-				 .partition = -1,
-				 .error = (int16_t)error,
-				 .outcome = (uint8_t)outcome};
-}
-
 /* Writes the row of a record that was never sent. */
 static void sender_reject(struct sender *s, uint32_t seq, int error)
 {
-	struct produced row = sender_make_row(s, seq, OUTCOME_REJECTED, error);
-	struct sent_record sent;
+	struct produced row = sent_records_unanswered(&s->sent, seq, OUTCOME_REJECTED,
+						      error);
 
 	if (error == CLIENT_ERR_FATAL)
 		s->is_fatal = true;
-	if (inflight_take(&s->inflight, seq, &sent))
-		sender_record_outcome(s, &sent, &row);
-}
-
-static void sender_add_inflight(struct sender *s, const struct sent_record *sent)
-{
-	inflight_add(&s->inflight, sent);
-	counter_increment(&s->live_counters->sent);
-	counter_set(&s->live_counters->oldest_due_ns, inflight_oldest_due(&s->inflight));
-	if (!sent->warm)
-		counter_set(&s->live_counters->lag_ns, sent->sent_ns - sent->due_ns);
+	sent_records_answer(&s->sent, &row);
 }
 
 static enum send_result sender_hand_to_client(struct sender *s, uint32_t seq,
@@ -259,14 +227,14 @@ static enum send_result sender_hand_to_client(struct sender *s, uint32_t seq,
 			    .value_len = value->len,
 			    .tag = seq};
 
-	return kproducer_send(s->client, &r, out_error);
+	return kproducer_send(s->producer, &r, out_error);
 }
 
 /* Adds a response to a record of the transaction that has none from the client. */
 static void sender_make_response(struct sender *s, uint32_t seq, enum outcome outcome,
 				 int error)
 {
-	struct produced row = sender_make_row(s, seq, outcome, error);
+	struct produced row = sent_records_unanswered(&s->sent, seq, outcome, error);
 
 	sender_keep_response(s, &row);
 }
@@ -274,15 +242,15 @@ static void sender_make_response(struct sender *s, uint32_t seq, enum outcome ou
 /* Sends the waiting records, as far as the current transaction accepts them. */
 static void sender_send_waiting(struct sender *s)
 {
-	for (; s->next_to_client != s->inflight.next; s->next_to_client++) {
+	for (; s->next_to_client != s->sent.inflight.next; s->next_to_client++) {
 		uint32_t seq = s->next_to_client;
-		const struct sent_record *sent = inflight_find(&s->inflight, seq);
+		const struct sent_record *sent = inflight_find(&s->sent.inflight, seq);
 		enum send_result result;
 		int error = 0;
 
 		if (!sent)
 			continue; /* it was skipped */
-		if (!transaction_accept(&s->transaction, s->client, seq, sent->warm))
+		if (!transaction_accept(&s->transaction, s->producer, seq, sent->warm))
 			return;
 		result = sender_hand_to_client(s, seq, sent, &error);
 		if (result == SEND_FULL)
@@ -303,7 +271,7 @@ static void sender_send_copy(struct sender *s, uint32_t seq,
 
 	while ((result = sender_hand_to_client(s, seq, sent, &error)) == SEND_FULL &&
 	       control_now(s->control) < until)
-		(void)kproducer_poll(s->client, LOAD_GLANCE_MS);
+		(void)kproducer_poll(s->producer, LOAD_GLANCE_MS);
 	if (result != SEND_OK)
 		sender_make_response(s, seq, OUTCOME_REJECTED,
 				     result == SEND_FULL ? CLIENT_ERR_QUEUE_FULL : error);
@@ -317,24 +285,16 @@ static void sender_send_copy(struct sender *s, uint32_t seq,
 static void sender_copy(struct sender *s, int32_t partition)
 {
 	struct sent_record sent = {.partition = partition};
-	uint32_t seq = s->inflight.next;
+	uint32_t seq = s->sent.inflight.next;
 
 	if (s->next_to_client != seq ||
-	    !transaction_accept(&s->transaction, s->client, seq, false) ||
+	    !transaction_accept(&s->transaction, s->producer, seq, false) ||
 	    !copy_source_take(&s->source))
 		return;
 	sent.due_ns = sent.sent_ns = control_now(s->control);
-	sender_add_inflight(s, &sent);
+	sent_records_add(&s->sent, &sent);
 	transaction_note_sent(&s->transaction, s->next_to_client++);
 	sender_send_copy(s, seq, &sent);
-}
-
-void sender_expect(struct sender *s, int32_t partition, int64_t due_ns, bool warm)
-{
-	sender_add_inflight(s, &(struct sent_record){.due_ns = due_ns,
-						     .sent_ns = due_ns,
-						     .partition = partition,
-						     .warm = warm});
 }
 
 enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns,
@@ -342,7 +302,7 @@ enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns
 {
 	struct sent_record sent = {
 		.due_ns = due_ns, .partition = partition, .warm = warm};
-	uint32_t seq = s->inflight.next;
+	uint32_t seq = s->sent.inflight.next;
 	enum send_result result;
 	int error = 0;
 
@@ -352,7 +312,7 @@ enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns
 	}
 	if (s->is_transactional) {
 		sent.sent_ns = transaction_sent_ns(&s->transaction, due_ns);
-		sender_add_inflight(s, &sent);
+		sent_records_add(&s->sent, &sent);
 		sender_send_waiting(s);
 		return SEND_OK;
 	}
@@ -360,7 +320,7 @@ enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns
 	result = sender_hand_to_client(s, seq, &sent, &error);
 	if (result == SEND_FULL)
 		return result;
-	sender_add_inflight(s, &sent);
+	sent_records_add(&s->sent, &sent);
 	if (result == SEND_ERROR)
 		sender_reject(s, seq, error);
 	return result;
@@ -369,27 +329,14 @@ enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns
 void sender_skip(struct sender *s, int32_t partition, int64_t due_ns)
 {
 	struct sent_record sent = {.due_ns = due_ns, .partition = partition};
-	uint32_t seq = s->inflight.next;
+	uint32_t seq = s->sent.inflight.next;
 
 	/* copies have no due times */
 	if (s->plan->source)
 		return;
 	sent.sent_ns = control_now(s->control); /* end of the attempts to send it */
-	sender_add_inflight(s, &sent);
+	sent_records_add(&s->sent, &sent);
 	sender_reject(s, seq, CLIENT_ERR_QUEUE_FULL);
-}
-
-/* Records without a response, also after the purge: their outcome is unknown. */
-static void abandon(struct sender *s, int error)
-{
-	struct sent_record sent;
-	uint32_t seq;
-
-	while (inflight_take_oldest(&s->inflight, &seq, &sent)) {
-		struct produced row = sender_make_row(s, seq, OUTCOME_UNKNOWN, error);
-
-		sender_record_outcome(s, &sent, &row);
-	}
 }
 
 /* Changes the outcome of a record to that of its transaction. */
@@ -406,14 +353,9 @@ static void sender_apply_transaction(const struct sender *s, enum outcome transa
 /* Writes the rows of all records of the transaction. */
 static void sender_end_transaction(struct sender *s, enum outcome outcome)
 {
-	struct sent_record sent;
-
 	for (size_t i = 0; i < s->n_responses; i++) {
-		struct produced *row = &s->responses[i];
-
-		sender_apply_transaction(s, outcome, row);
-		if (inflight_take(&s->inflight, row->seq, &sent))
-			sender_record_outcome(s, &sent, row);
+		sender_apply_transaction(s, outcome, &s->responses[i]);
+		sent_records_answer(&s->sent, &s->responses[i]);
 	}
 	s->n_responses = 0;
 }
@@ -424,7 +366,7 @@ static void sender_lose_transaction(struct sender *s, int error)
 {
 	enum outcome outcome;
 
-	(void)kproducer_purge(s->client, SENDER_PURGE_MS);
+	(void)kproducer_purge(s->producer, SENDER_PURGE_MS);
 	for (uint32_t seq = s->transaction.first; seq != s->transaction.next; seq++)
 		sender_make_response(s, seq, OUTCOME_UNKNOWN,
 				     error); /* where there is none */
@@ -437,56 +379,47 @@ static void sender_drop_records(struct sender *s)
 {
 	if (s->is_transactional) {
 		sender_lose_transaction(s, CLIENT_ERR_PURGE_INFLIGHT);
-		while (s->inflight.n_open > 0)
-			sender_reject(s, s->inflight.oldest, PURGED_FROM_QUEUE);
+		while (s->sent.inflight.n_open > 0)
+			sender_reject(s, s->sent.inflight.oldest, PURGED_FROM_QUEUE);
 		return;
 	}
-	if (s->client)
-		(void)kproducer_purge(s->client, SENDER_PURGE_MS);
-	abandon(s, CLIENT_ERR_PURGE_INFLIGHT);
+	(void)kproducer_purge(s->producer, SENDER_PURGE_MS);
+	(void)sent_records_abandon(&s->sent, CLIENT_ERR_PURGE_INFLIGHT);
 }
 
 int64_t sender_give_up(struct sender *s)
 {
-	int64_t n = s->inflight.n_open;
+	int64_t n = s->sent.inflight.n_open;
 	int error = 0;
 
 	if (n == 0)
 		return 0;
 	/* Otherwise the coordinator ends it, only after transaction.timeout.ms. */
 	if (s->is_transactional && s->transaction.state == TRANSACTION_OPEN)
-		(void)kproducer_transact(s->client, TRANSACT_ABORT, SENDER_PURGE_MS,
+		(void)kproducer_transact(s->producer, TRANSACT_ABORT, SENDER_PURGE_MS,
 					 &error);
 	sender_drop_records(s);
 	return n;
 }
 
-void sender_disown_inflight(struct sender *s)
-{
-	struct inflight *f = &s->inflight;
-
-	for (uint32_t seq = f->oldest; seq != f->next; seq++)
-		f->slots[seq & (f->cap - 1)].sent.warm = true;
-}
-
 void sender_stop_client(struct sender *s)
 {
-	if (!s->client)
+	if (!s->producer)
 		return;
 	sender_drop_records(s);
-	kproducer_free(s->client);
-	s->client = NULL;
+	kproducer_free(s->producer);
+	s->producer = NULL;
 	s->is_fatal = false;
 }
 
 int sender_start_client(struct sender *s, struct err *e)
 {
-	if (s->client)
+	if (s->producer)
 		return 0;
-	s->client = new_client(s, e);
-	if (s->client && s->is_transactional)
+	s->producer = new_client(s, e);
+	if (s->producer && s->is_transactional)
 		transaction_restart(&s->transaction);
-	return s->client ? 0 : -1;
+	return s->producer ? 0 : -1;
 }
 
 /* Replaces an unusable client. The new one continues with the next sequence number. */
@@ -494,7 +427,7 @@ static void sender_replace_client(struct sender *s)
 {
 	struct err e = {0};
 	char why[256] = "";
-	int error = kproducer_fatal(s->client, why, sizeof(why));
+	int error = kproducer_fatal(s->producer, why, sizeof(why));
 	struct kproducer *fresh = new_client(s, &e);
 
 	if (!error && s->is_transactional) { /* only its transactions failed */
@@ -502,8 +435,7 @@ static void sender_replace_client(struct sender *s)
 		(void)snprintf(why, sizeof(why), "%s", client_error_name(error));
 	}
 	if (!fresh) {
-		control_event(s->control, s->plan->name, 0,
-			      "fatal: %s; no new producer: %s", why, e.msg);
+		client_event(s->client, "fatal: %s; no new producer: %s", why, e.msg);
 		s->not_before_ns = control_now(s->control) + REPLACE_AGAIN_NS;
 		return;
 	}
@@ -513,23 +445,22 @@ static void sender_replace_client(struct sender *s)
 		/* The new client may fail at once, for the same reason. */
 		s->not_before_ns = control_now(s->control) + REPLACE_AGAIN_NS;
 	} else {
-		(void)kproducer_purge(s->client, SENDER_PURGE_MS);
-		abandon(s, CLIENT_ERR_FATAL);
+		(void)kproducer_purge(s->producer, SENDER_PURGE_MS);
+		(void)sent_records_abandon(&s->sent, CLIENT_ERR_FATAL);
 	}
-	kproducer_free(s->client);
-	s->client = fresh;
+	kproducer_free(s->producer);
+	s->producer = fresh;
 	s->is_fatal = false;
-	control_event(s->control, s->plan->name, 0, "fatal: %s; replaced the producer%s",
-		      why,
-		      s->is_transactional ? " by one with the same transactional id"
-					  : " (an artefact of the client)");
+	client_event(s->client, "fatal: %s; replaced the producer%s", why,
+		     s->is_transactional ? " by one with the same transactional id"
+					 : " (an artefact of the client)");
 }
 
 static void sender_poll_transaction(struct sender *s, int timeout_ms)
 {
 	enum outcome outcome;
 
-	if (transaction_step(&s->transaction, s->client, timeout_ms, &outcome))
+	if (transaction_step(&s->transaction, s->producer, timeout_ms, &outcome))
 		sender_end_transaction(s, outcome);
 	if (!s->is_fatal)
 		sender_send_waiting(s);
@@ -541,7 +472,29 @@ void sender_poll(struct sender *s, int timeout_ms)
 	if (s->is_transactional)
 		sender_poll_transaction(s, timeout_ms);
 	else
-		(void)kproducer_poll(s->client, timeout_ms);
+		(void)kproducer_poll(s->producer, timeout_ms);
 	if (s->is_fatal && control_now(s->control) >= s->not_before_ns)
 		sender_replace_client(s);
+}
+
+static void sender_send_warm(struct sender *s)
+{
+	int64_t now = control_now(s->control);
+	enum warmth *warmth = s->sent.warmth;
+
+	for (int i = 0; i < s->sent.partitions && now >= s->sent.warm_again_ns; i++) {
+		if (warmth[i] != COLD)
+			continue;
+		warmth[i] = TRYING;
+		if (sender_send(s, i, now, true) == SEND_FULL)
+			warmth[i] = COLD;
+	}
+}
+
+void sender_warm_up(struct sender *s)
+{
+	while (!control_warmup_is_over(s->control)) {
+		sender_send_warm(s);
+		sender_poll(s, LOAD_GLANCE_MS);
+	}
 }

@@ -1,11 +1,14 @@
 /*
- * sender.h - sends the records of a producing workload and writes a row for each with its outcome.
+ * sender.h - sends records with librdkafka, and finds the outcome of each for sent_records.h.
  *
  * The row is written when the outcome is known, at the latest in sender_give_up(). Outcomes:
  *   acked     the broker acknowledged the record
  *   rejected  librdkafka guarantees that the record was not written
  *   unknown   all others; also every record with acks=0 that was sent without an error,
  *             because its delivery report only proves that the bytes were sent
+ *
+ * During the warm-up, each partition gets records until one is acknowledged. These rows do not
+ * count as load. The sequence numbers continue from there.
  *
  * A producer that librdkafka declares unusable (fatal error, idempotence) is replaced by a new one.
  * Its outstanding records get the outcome that librdkafka reports, or unknown.
@@ -20,40 +23,29 @@
  * one would be due, it copies the next record of its source, if there is one and the transaction
  * accepts it.
  *
- * A workload of Kafka's Java client (java_producer.h) has no client here.
- *
  * Owner and thread: one producer thread, from sender_init() on. Fails: sender_init() only.
  */
 #ifndef LOAD_DRIVERS_SENDER_H
 #define LOAD_DRIVERS_SENDER_H
 
 #include "kafka/client/producer.h"
-#include "load/control.h"
 #include "load/drivers/transaction.h"
 #include "load/drivers/value.h"
-#include "load/inflight.h"
-#include "model/live_counters.h"
+#include "load/sent_records.h"
 
 enum { SENDER_PURGE_MS = 2000 };
 
-/* Called with each row after it was written. */
-typedef void answer_fn(void *arg, const struct produced *row);
-
 struct sender {
+	struct client *client;
 	struct control *control;
 	const struct workload_plan *plan;
 	uint16_t index; /* of the workload in the plan */
-	size_t topic;   /* index in the plan */
-	struct kproducer *client;
-	struct stream *rows;
+	struct kproducer *producer;
 	struct value_maker values;
-	struct inflight inflight;
-	answer_fn *on_answer; /* or NULL */
-	void *arg;
+	struct sent_records sent;
 	bool is_fatal; /* the client is to be replaced */
 	bool said_down; /* it has reported, since the last acknowledgement, that no broker is reachable */
 	int64_t not_before_ns; /* the client is not replaced before */
-	struct live_counters *live_counters;
 	bool is_transactional;
 	struct transaction transaction;
 	struct copy_source source; /* of a workload that copies */
@@ -68,9 +60,16 @@ struct sender {
 	uint32_t divert_from;
 };
 
-int sender_init(struct sender *s, struct control *control, size_t workload,
-		struct err *e);
+/* `check` and `librdkafka_clients` of the drivers that use a sender. */
+int sender_check(const struct workload_plan *w, struct err *e);
+unsigned sender_librdkafka_clients(const struct workload_plan *w);
+
+/* sender_release() also after a failure. */
+int sender_init(struct sender *s, struct client *client, struct err *e);
 void sender_release(struct sender *s);
+
+/* Returns when the warm-up of the load is over. */
+void sender_warm_up(struct sender *s);
 
 /* Sends the next record. SEND_FULL: it was not accepted; try again later. Otherwise it has
  * its sequence number, and after SEND_ERROR also its row. */
@@ -80,17 +79,9 @@ enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns
 /* Writes the row of a record that was due but could not be sent before the end: rejected. */
 void sender_skip(struct sender *s, int32_t partition, int64_t due_ns);
 
-/* For records that another program sends: adds the next record, which waits for its response. */
-void sender_expect(struct sender *s, int32_t partition, int64_t due_ns, bool warm);
-/* Records the response to such a record, which arrived at `done_ns`. */
-void sender_accept(struct sender *s, const struct delivery *d, int64_t done_ns);
-
 /* Handles delivery reports, and waits up to `timeout_ms` for the first one. Replaces the client after a fatal
  * error. */
 void sender_poll(struct sender *s, int timeout_ms);
-
-/* The application that sent them has ended: records without a response do not count as load. */
-void sender_disown_inflight(struct sender *s);
 
 /* Ends the client as in a crash: records that it has not sent are dropped. Until
  * sender_start_client(), only these two functions may be called. The sequence numbers continue. */

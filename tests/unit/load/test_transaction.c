@@ -191,6 +191,8 @@ END_TEST
 /* A sender without a producer's thread around it. */
 struct alone {
 	struct control control;
+	struct client_team team;
+	struct client client;
 	struct sender sender;
 };
 
@@ -204,7 +206,9 @@ static void alone_open(struct alone *a)
 					.record = bench.record,
 					.run_id = BENCH_RUN}};
 	ck_assert_msg(control_init(&a->control, &e) == 0, "%s", e.msg);
-	ck_assert_msg(sender_init(&a->sender, &a->control, 0, &e) == 0, "%s", e.msg);
+	ck_assert_msg(client_init(&a->client, &a->control, &a->team, 0, &e) == 0, "%s",
+		      e.msg);
+	ck_assert_msg(sender_init(&a->sender, &a->client, &e) == 0, "%s", e.msg);
 }
 
 static void alone_send(struct alone *a, int n)
@@ -217,9 +221,9 @@ static void alone_send(struct alone *a, int n)
 
 static void alone_wait_for(struct alone *a, int64_t open)
 {
-	for (int i = 0; i < 1000 && a->sender.inflight.n_open != open; i++)
+	for (int i = 0; i < 1000 && a->sender.sent.inflight.n_open != open; i++)
 		sender_poll(&a->sender, 10);
-	ck_assert_int_eq(a->sender.inflight.n_open, open);
+	ck_assert_int_eq(a->sender.sent.inflight.n_open, open);
 }
 
 START_TEST(a_crashed_client_leaves_no_record_without_a_row_and_the_next_goes_on)
@@ -237,12 +241,13 @@ START_TEST(a_crashed_client_leaves_no_record_without_a_row_and_the_next_goes_on)
 	for (int i = 0; i < 20; i++)
 		sender_poll(&a.sender, 10);
 	sender_stop_client(&a.sender);
-	ck_assert_int_eq(a.sender.inflight.n_open, 0);
+	ck_assert_int_eq(a.sender.sent.inflight.n_open, 0);
 	ck_assert_msg(sender_start_client(&a.sender, &e) == 0, "%s", e.msg);
 	alone_send(&a, 10);
 	alone_wait_for(&a, 0);
 	ck_assert_int_eq(sender_give_up(&a.sender), 0);
 	sender_release(&a.sender);
+	client_release(&a.client);
 	control_release(&a.control);
 	bench_finish(&bench);
 
@@ -276,6 +281,7 @@ START_TEST(a_commit_that_nobody_waits_for_any_more_is_in_doubt)
 	sender_poll(&a.sender, 10);
 	ck_assert_int_eq(sender_give_up(&a.sender), 7);
 	sender_release(&a.sender);
+	client_release(&a.client);
 	control_release(&a.control);
 	bench_finish(&bench);
 

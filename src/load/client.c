@@ -1,0 +1,173 @@
+#include "load/client.h"
+
+#include "base/mem.h"
+
+/* ---- ended, paused and started again ---- */
+
+static const char *client_change_word(enum client_state from, enum client_state to)
+{
+	switch (to) {
+	case CLIENT_PAUSED: return "paused";
+	case CLIENT_STOPPED: return "stopped";
+	case CLIENT_KILLED: return "killed";
+	case CLIENT_RUNNING: break;
+	}
+	return from == CLIENT_PAUSED ? "resumed" : "started again";
+}
+
+static void client_report_change(struct client *c, enum client_state want,
+				 const struct client_effect *effect)
+{
+	bool has_partitions = c->plan->kind == WORKLOAD_CONSUME && want != CLIENT_RUNNING;
+	const char *verb = want == CLIENT_PAUSED ? "has " : "had ";
+	char *text = xasprintf("%s%s", has_partitions ? verb : "",
+			       strbuf_text(&effect->text));
+	int64_t at = effect->event_ns == NEVER ? control_now(c->control)
+					       : effect->event_ns;
+
+	control_event_at(c->control, c->plan->name, c->member, at, "%s%s%s",
+			 client_change_word(client_state_of(c), effect->state),
+			 *text ? "; " : "", text);
+	if (has_partitions && want != CLIENT_PAUSED) {
+		control_event_at(c->control, c->plan->name, c->member, at, "revoked %s",
+				 strbuf_text(&effect->text));
+		atomic_store(&c->assigned, 0);
+	}
+	client_switch_confirm(&c->client_switch, want, effect->at_ns,
+			      want == CLIENT_RUNNING ? "runs again" : text);
+	free(text);
+}
+
+static int client_change(struct client *c, struct client_effect *effect, struct err *e)
+{
+	const struct driver *d = &c->team->driver;
+
+	if (effect->state == CLIENT_PAUSED && d->kind->refuses_pause)
+		return err_set(e, CODE_NO_LOAD, "workload '%s' %s", c->plan->name,
+			       d->kind->refuses_pause);
+	return d->ops->change(c, effect, e);
+}
+
+static void client_follow_switch(struct client *c, enum client_state want)
+{
+	struct client_effect effect = {.state = want,
+				       .at_ns = control_now(c->control),
+				       .event_ns = NEVER,
+				       .text = STRBUF_INIT};
+	struct err why = {0};
+
+	if (client_change(c, &effect, &why) == 0)
+		client_report_change(c, want, &effect);
+	else
+		client_switch_refuse(&c->client_switch, &why);
+	strbuf_release(&effect.text);
+}
+
+/* ---- the thread ---- */
+
+static void *client_main(void *arg)
+{
+	struct client *c = arg;
+	const struct client_ops *ops = c->team->driver.ops;
+
+	client_event(c, "start");
+	if (ops->warm_up)
+		ops->warm_up(c);
+	while (!client_must_end(c)) {
+		enum client_state want = client_switch_wanted(&c->client_switch);
+
+		if (want != client_state_of(c))
+			client_follow_switch(c, want);
+		if (!ops->poll(c))
+			break;
+	}
+	atomic_store(&c->given_up, ops->finish ? ops->finish(c) : 0);
+	if (c->plan->kind == WORKLOAD_CONSUME)
+		client_event(c, "stop; records that are not of this run: %lld",
+			     (long long)c->foreign);
+	else
+		client_event(c, "stop");
+	atomic_store(&c->is_done, true);
+	return NULL;
+}
+
+void client_note_warm(struct client *c)
+{
+	if (atomic_fetch_sub(&c->cold, 1) == 1)
+		client_event(c, "warm");
+}
+
+/* ---- bursts ---- */
+
+void client_add_burst(struct client *c, const struct schedule *schedule, int64_t until_ns)
+{
+	(void)pthread_mutex_lock(&c->lock); /* fails on misuse only */
+	*GROW(c->bursts, c->n_bursts) = (struct burst_request){*schedule, until_ns};
+	atomic_store(&c->has_bursts, true);
+	(void)pthread_mutex_unlock(&c->lock);
+}
+
+void client_take_bursts(struct client *c, struct timetable *due)
+{
+	if (!atomic_load(&c->has_bursts))
+		return;
+	(void)pthread_mutex_lock(&c->lock);
+	for (size_t i = 0; i < c->n_bursts; i++)
+		timetable_add(due, &c->bursts[i].schedule, c->bursts[i].until_ns);
+	free(c->bursts);
+	c->bursts = NULL;
+	c->n_bursts = 0;
+	atomic_store(&c->has_bursts, false);
+	(void)pthread_mutex_unlock(&c->lock);
+}
+
+/* ---- starting and ending ---- */
+
+int client_init(struct client *c, struct control *control, struct client_team *team,
+		int member, struct err *e)
+{
+	static const char *const suffixes[] = {[WORKLOAD_PRODUCE] = "produced",
+					       [WORKLOAD_CONSUME] = "consumed",
+					       [WORKLOAD_REQUEST] = "asked"};
+	const struct workload_plan *w = &control->plan->workloads[team->workload];
+
+	*c = (struct client){
+		.control = control, .plan = w, .team = team, .member = member};
+	(void)pthread_mutex_init(&c->lock, NULL); /* cannot fail with these attributes */
+	c->counters = live_counters_new();
+	c->rows = control_rows(control, w->name, member, suffixes[w->kind], e);
+	return c->rows ? 0 : -1;
+}
+
+void client_release(struct client *c)
+{
+	if (c->data)
+		c->team->driver.ops->release(c);
+	(void)pthread_mutex_destroy(&c->lock); /* no thread uses it any more */
+	free(c->bursts);
+	free(c->counters);
+}
+
+struct client *client_start(struct control *control, struct client_team *team, int member,
+			    struct err *e)
+{
+	struct client *c = xcalloc(1, sizeof(*c));
+
+	if (client_init(c, control, team, member, e) == 0 &&
+	    team->driver.ops->open(c, e) == 0) {
+		if (pthread_create(&c->thread, NULL, client_main, c) == 0)
+			return c;
+		err_set(e, CODE_NO_RESOURCE, "cannot start a thread for workload '%s'",
+			c->plan->name);
+	}
+	client_release(c);
+	free(c);
+	return NULL;
+}
+
+void client_join(struct client *c)
+{
+	(void)pthread_join(c->thread, NULL); /* it was started, and is joined only here */
+	client_release(c);
+	free(c);
+}
