@@ -7,6 +7,7 @@
  */
 #include "analyse/findings_steps.h"
 #include "base/mem.h"
+#include "model/client_kind.h"
 
 struct copies {
 	const struct findings *f;
@@ -28,7 +29,7 @@ static bool writes_source(const struct copies *c, size_t workload)
 	const struct workload_plan *all = copies_plan(c)->workloads;
 
 	return all[workload].kind == WORKLOAD_PRODUCE &&
-	       !workload_is_perf(&all[workload]) &&
+	       workload_has_due_times(&all[workload]) &&
 	       strcmp(all[workload].topic, all[c->to->workload].source) == 0;
 }
 

@@ -7,6 +7,7 @@
  */
 #include "analyse/findings_steps.h"
 #include "base/mem.h"
+#include "model/client_kind.h"
 
 enum { UNSEEN = -1 };
 
@@ -267,7 +268,7 @@ void find_reconciliations(struct findings *f, struct records *records)
 	for (size_t w = 0; w < plan->n_workloads; w++) {
 		if (plan->workloads[w].kind != WORKLOAD_PRODUCE)
 			continue;
-		if (workload_is_perf(&plan->workloads[w]))
+		if (!workload_has_due_times(&plan->workloads[w]))
 			reconcile_perf_workload(&s, w);
 		reconcile_workload(&s, w);
 		find_offsets(&s, w);

@@ -4,6 +4,7 @@
 #include "analyse/spans.h"
 #include "analyse/windows.h"
 #include "base/mem.h"
+#include "model/client_kind.h"
 
 /* A ticker this late is a stall, not the scheduler's everyday. */
 #define STALL_NS (20 * NS_PER_MS)
@@ -178,7 +179,8 @@ static void workload_analyse(struct findings *f, size_t workload, struct records
 		series_of_consumer(&s, f->run, workload, records, &m);
 	}
 	scheduled_load_count(w, &in);
-	w->rates = workload_is_perf(p) ? rates_new(f) : rates_of(f, &s, p->late_after_ns);
+	w->rates = workload_has_due_times(p) ? rates_of(f, &s, p->late_after_ns)
+					     : rates_new(f);
 	if (w->measurable)
 		find_windows(f, workload, &s, stalls);
 	find_spans(f, w);

@@ -8,6 +8,7 @@
 #include "cli/nodes.h"
 #include "compose/variable_names.h"
 #include "load/load.h"
+#include "model/client_kind.h"
 #include "nodes/load.h"
 #include "nodes/translate.h"
 #include "scenario/scenario.h"
@@ -108,7 +109,7 @@ static int cli_check_java_logins(const struct plan *plan, struct err *e)
 		const char *protocol = params_text(&w->config, "security.protocol",
 						   "PLAINTEXT");
 
-		if (w->is_java &&
+		if (client_kind_of(w)->in_container &&
 		    client_config_check_java(&plan->client, protocol, e) < 0)
 			return err_wrap(e, "workload '%s'", w->name);
 	}

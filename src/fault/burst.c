@@ -2,6 +2,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "fault/job.h"
+#include "model/client_kind.h"
 
 /* Time that the threads of the producers need to notice the change. */
 #define AHEAD_NS (50 * NS_PER_MS)
@@ -24,7 +25,8 @@ static const struct bound burst_bounds[] = {
 
 static bool burst_affects_workload(const struct workload_plan *w, const char *name)
 {
-	return workload_has_own_schedule(w) && (!name || strcmp(name, w->name) == 0);
+	return client_kind_takes_bursts(client_kind_of(w)) &&
+	       (!name || strcmp(name, w->name) == 0);
 }
 
 static int burst_fits(const struct plan *plan, const struct action_plan *a, struct err *e)
@@ -32,11 +34,9 @@ static int burst_fits(const struct plan *plan, const struct action_plan *a, stru
 	const char *name = params_text(&a->params, "workload", NULL);
 	const struct workload_plan *w = name ? plan_workload(plan, name) : NULL;
 
-	if (w && w->is_java && w->kind == WORKLOAD_PRODUCE)
-		return err_set(
-			e, CODE_ACTION_VALUE,
-			"workload '%s' writes with 'client: java', and Kafka's tool cannot change its rate; use a second workload that start-client starts for this time",
-			name);
+	if (w && client_kind_of(w)->refuses_burst)
+		return err_set(e, CODE_ACTION_VALUE, "workload '%s' %s", name,
+			       client_kind_of(w)->refuses_burst);
 	for (size_t i = 0; i < plan->n_workloads; i++)
 		if (burst_affects_workload(&plan->workloads[i], name))
 			return 0;

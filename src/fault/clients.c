@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "fault/job.h"
+#include "model/client_kind.h"
 
 /* The key of the workload's name. */
 #define WORKLOAD_KEY "workload"
@@ -61,14 +62,9 @@ static const struct workload_plan *client_workload(const struct plan *plan,
 		err_set(e, CODE_NAME_UNKNOWN, "no workload is called '%s'%s%s%s", name,
 			near ? " (did you mean '" : "", near ? near : "",
 			near ? "'?)" : "");
-	else if (w->kind == WORKLOAD_REQUEST)
-		err_set(e, CODE_ACTION_VALUE,
-			"workload '%s' sends requests; only clients that produce or consume can be changed",
-			name);
-	else if (workload_is_perf(w))
-		err_set(e, CODE_ACTION_VALUE,
-			"workload '%s' has 'records' instead of a rate; its client cannot be changed",
-			name);
+	else if (client_kind_of(w)->refuses_change)
+		err_set(e, CODE_ACTION_VALUE, "workload '%s' %s", name,
+			client_kind_of(w)->refuses_change);
 	else
 		return w;
 	return NULL;
@@ -92,12 +88,9 @@ static int client_fits(const struct plan *plan, const struct action_plan *a,
 
 	if (!w)
 		return -1;
-	if (w->is_java && w->kind == WORKLOAD_PRODUCE &&
-	    strcmp(a->kind, "pause-client") == 0)
-		return err_set(
-			e, CODE_ACTION_VALUE,
-			"workload '%s' writes with 'client: java', which cannot be paused: Kafka's tool would send afterwards what was due meanwhile; use stop-client or kill-client",
-			w->name);
+	if (client_kind_of(w)->refuses_pause && strcmp(a->kind, "pause-client") == 0)
+		return err_set(e, CODE_ACTION_VALUE, "workload '%s' %s", w->name,
+			       client_kind_of(w)->refuses_pause);
 	if (member < client_most_members(plan, w))
 		return 0;
 	return err_set(e, CODE_ACTION_VALUE,

@@ -191,11 +191,6 @@ static inline bool workload_is_perf(const struct workload_plan *w)
 {
 	return w->kind == WORKLOAD_PRODUCE && w->records > 0;
 }
-/* Does kchaos send its records by a schedule? Then actions can change the rate. */
-static inline bool workload_has_own_schedule(const struct workload_plan *w)
-{
-	return w->kind == WORKLOAD_PRODUCE && w->records == 0 && !w->is_java;
-}
 static inline bool workload_is_transactional(const struct workload_plan *w)
 {
 	return w->kind == WORKLOAD_PRODUCE &&

@@ -1,5 +1,6 @@
 /* sim_clients.c - which requests are served, and when clients find a new leader. */
 #include "base/mem.h"
+#include "model/client_kind.h"
 #include "model/coordinator.h"
 #include "predict/simulation.h"
 
@@ -489,7 +490,7 @@ void sim_clients_make(struct simulation *s)
 		w->plan = &s->plan->workloads[k];
 		w->operation = workload_operation(w->plan);
 		w->members = w->plan->members;
-		w->is_measured = !workload_is_perf(w->plan) &&
+		w->is_measured = workload_has_due_times(w->plan) &&
 				 w->operation != OPERATION_HTTP &&
 				 w->operation != OPERATION_COMMAND &&
 				 !(w->operation == OPERATION_PRODUCE &&

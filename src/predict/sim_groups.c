@@ -2,6 +2,7 @@
  * wait for their coordinator. */
 #include "base/str.h"
 #include "model/client_change.h"
+#include "model/client_kind.h"
 #include "model/coordinator.h"
 #include "predict/simulation.h"
 
@@ -65,7 +66,8 @@ static void sim_member_ends(struct simulation *s, struct sim_workload *w, int me
 		why = RULE_STATIC_MEMBER;
 	if (!g.is_group)
 		session_ns = INT64_MAX;
-	else if (is_paused && !w->plan->is_java) /* its heartbeats continue */
+	else if (is_paused &&
+		 !client_kind_of(w->plan)->in_container) /* its heartbeats continue */
 		session_ns = g.is_new ? session_ns + g.poll_ns
 				      : s->now_ns + g.poll_ns +
 						sim_between(s, 0, g.heartbeat_ns);

@@ -1,6 +1,7 @@
 #include "run/warmup.h"
 
 #include "base/mem.h"
+#include "model/client_kind.h"
 
 #define CALM_NS             (3 * NS_PER_S) /* settled if nothing was nearly late in this time */
 #define BLOCK_NS            (5 * NS_PER_S) /* shares are computed for blocks of this length */
@@ -35,7 +36,7 @@ static void settling_update_workload(struct settling *s, size_t i,
 
 	if (w->out || w->waiting_ns > p->late_after_ns / 2)
 		s->calm_since_ns = now_ns;
-	if (workload_is_perf(p)) /* without a schedule there are no due times */
+	if (!workload_has_due_times(p)) /* without a schedule there are no due times */
 		return;
 	s->late[i] += w->waiting_ns > p->late_after_ns;
 	if (w->waiting_ns > s->longest_ns[i])

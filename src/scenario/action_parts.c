@@ -4,6 +4,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/client_kind.h"
 
 static const struct bound random_fault_bounds[] = {
 	{"weight", 1, 1000, "1 to 1000"},
@@ -160,7 +161,7 @@ static void action_check_workload(struct build *b, const struct ynode *at,
 	else if (w->kind != WORKLOAD_PRODUCE)
 		diags_report(b->diags, CODE_WORKLOAD_UNFIT, at,
 			     "workload '%s' writes nothing", name);
-	else if (workload_is_perf(w))
+	else if (!workload_has_due_times(w))
 		diags_report(b->diags, CODE_WORKLOAD_UNFIT, at,
 			     "workload '%s' has no rate: it writes as fast as it can",
 			     name);

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "expect/table.h"
+#include "model/client_kind.h"
 #include "model/operation.h"
 
 #include <limits.h>
@@ -80,7 +81,7 @@ static bool check_plane_has_users(const struct expect_parser *r, const char *ope
 
 		if (strcmp(workload_operation_name(w), operation) != 0 || !is_measured(w))
 			continue;
-		if (!workload_is_perf(w) || !expect_needs_due_times(r))
+		if (workload_has_due_times(w) || !expect_needs_due_times(r))
 			return true;
 		is_bulk_only = true;
 	}
@@ -180,7 +181,7 @@ static bool expect_set_operation(struct expect_parser *r, const struct workload_
 			r, "workload",
 			"workload '%s' has acks 0, which is never answered: not measured",
 			w->name);
-	if (workload_is_perf(w) && expect_needs_due_times(r))
+	if (!workload_has_due_times(w) && expect_needs_due_times(r))
 		return expect_report_error(
 			r, "workload",
 			"workload '%s' has 'records' instead of a 'rate': without "
@@ -274,7 +275,7 @@ static bool expect_check_workload(struct expect_parser *r)
 			"workload '%s' has acks 0, which is never answered: not measured",
 			w->name);
 	if (w && w->kind == WORKLOAD_PRODUCE && strcmp(r->row->name, "throughput") == 0 &&
-	    !workload_is_perf(w) && params_num(&r->p, "at_least", 0) > w->rate_mps)
+	    workload_has_due_times(w) && params_num(&r->p, "at_least", 0) > w->rate_mps)
 		return expect_report_error(
 			r, "at_least", "workload '%s' does not offer that much", w->name);
 	return true;

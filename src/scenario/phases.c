@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "model/client_kind.h"
 #include "selector/condition.h"
 
 enum { PHASE_NAME_MAX = 80 };
@@ -77,7 +78,7 @@ static void check_served(struct build *b, const struct ynode *at, const char *na
 			     name,
 			     did_you_mean(name, p->workloads, p->n_workloads,
 					  sizeof(*p->workloads), &hint));
-	else if (workload_is_perf(w))
+	else if (!workload_has_due_times(w))
 		diags_report(b->diags, CODE_WORKLOAD_UNFIT, at,
 			     "workload '%s' has no rate, so nothing of it is late: wait "
 			     "with 'written: %s'",

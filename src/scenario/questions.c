@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "model/answer_kind.h"
+#include "model/client_kind.h"
 #include "scenario/build.h"
 
 enum { QUESTION_MAX = 2000, ID_MAX_CHARS = 20 };
@@ -83,7 +84,8 @@ static bool answer_target_exists(const struct plan *p, enum answer_of of,
 
 	switch (of) {
 	case OF_SERVED:
-		return (w && !workload_is_perf(w)) || (!w && is_plane_measured(p, name));
+		return (w && workload_has_due_times(w)) ||
+		       (!w && is_plane_measured(p, name));
 	case OF_WORKLOAD: return w;
 	case OF_WRITER: return w && w->kind == WORKLOAD_PRODUCE;
 	case OF_READER: return w && w->kind == WORKLOAD_CONSUME && w->group;

@@ -3,6 +3,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "model/client_kind.h"
 
 #define COMMIT_EVERY_NS (1 * NS_PER_S)
 #define COPY_RATE_MPS   (INT64_C(1000) * 1000)
@@ -162,7 +163,7 @@ static void check_copied_workloads(struct build *b, const struct ynode *map,
 	for (size_t i = 0; i < b->plan->n_workloads; i++) {
 		const struct workload_plan *from = &b->plan->workloads[i];
 
-		if (workload_is_perf(from) && strcmp(from->topic, w->source) == 0)
+		if (!workload_has_due_times(from) && strcmp(from->topic, w->source) == 0)
 			diags_report(
 				b->diags, CODE_WORKLOAD_UNFIT, ynode_get(map, "from"),
 				"'%s' cannot be copied: workload '%s' writes 'records' "

@@ -1,6 +1,7 @@
 /* text.c - a comparison as text. */
 #include "report/text/text.h"
 #include "base/mem.h"
+#include "model/client_kind.h"
 #include "report/compare/parts.h"
 #include "report/layout.h"
 #include "report/text/char_timeline.h"
@@ -259,7 +260,7 @@ static void compare_draw_workload(const struct lanes *l, const struct workload_p
 {
 	char *what = xasprintf("%s %s", operation_name(workload_operation(w)), w->name);
 
-	for (size_t i = 0; i < l->c->len && !workload_is_perf(w); i++)
+	for (size_t i = 0; i < l->c->len && workload_has_due_times(w); i++)
 		compare_draw_run_row(
 			l, i, what, char_timeline_workload,
 			compare_find_workload(&l->c->runs[i].run.header.plan, w));

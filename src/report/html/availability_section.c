@@ -5,6 +5,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "model/client_kind.h"
 
 #include <inttypes.h>
 
@@ -16,8 +17,8 @@ static char *served_format_caption(const struct page *p, size_t i)
 	strbuf_addf(&b, "%s (%s", w->name, operation_name(p->f->workloads[i].operation));
 	if (w->topic[0])
 		strbuf_addf(&b, ", %s", w->topic);
-	if (w->is_java)
-		strbuf_addstr(&b, ", client: java");
+	if (workload_client_name(w))
+		strbuf_addf(&b, ", client: %s", workload_client_name(w));
 	if (w->kind == WORKLOAD_PRODUCE)
 		strbuf_addf(&b, ", acks=%s%s", acks_name(w->acks),
 			    w->idempotent ? ", idempotent" : "");

@@ -3,6 +3,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "model/client_kind.h"
 #include "report/sentences.h"
 
 #include <inttypes.h>
@@ -22,8 +23,8 @@ static void workload_title(const struct text *t, size_t i)
 
 	strbuf_addf(&b, "%s %s (%s", operation_name(t->f->workloads[i].operation),
 		    w->name, w->topic);
-	if (w->is_java)
-		strbuf_addstr(&b, ", client: java");
+	if (workload_client_name(w))
+		strbuf_addf(&b, ", client: %s", workload_client_name(w));
 	if (w->kind == WORKLOAD_REQUEST)
 		strbuf_addf(&b, "%severy %s, time limit %s", w->topic[0] ? ", " : "",
 			    DURATION_TEXT(w->every_ns), DURATION_TEXT(w->timeout_ns));
