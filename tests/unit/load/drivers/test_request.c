@@ -527,7 +527,7 @@ END_TEST
 
 static Suite *load_ask_suite(void)
 {
-	Suite *s = suite_create("load/request");
+	Suite *s = suite_create("load/drivers/request");
 	TCase *tc = tcase_create("wire"), *mock = tcase_create("new client");
 
 	tcase_set_timeout(tc, 30);

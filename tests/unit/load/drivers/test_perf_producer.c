@@ -400,7 +400,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *s = suite_create("load/perf_producer");
+	Suite *s = suite_create("load/drivers/perf_producer");
 	TCase *run = tcase_create("mock"), *parts = tcase_create("parts");
 
 	tcase_add_checked_fixture(run, setup, teardown);

@@ -127,7 +127,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *s = suite_create("load/producer_stall");
+	Suite *s = suite_create("load/drivers/librdkafka_producer_stall");
 	TCase *tc = tcase_create("stall");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -466,7 +466,7 @@ END_TEST
 
 static Suite *load_java_suite(void)
 {
-	Suite *s = suite_create("load/java_tool");
+	Suite *s = suite_create("load/drivers/java_tool");
 	TCase *tc = tcase_create("producer");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

@@ -478,7 +478,7 @@ END_TEST
 
 static Suite *load_transactions_suite(void)
 {
-	Suite *s = suite_create("load/transaction");
+	Suite *s = suite_create("load/drivers/transaction");
 	TCase *tc = tcase_create("transactions");
 
 	tcase_set_timeout(tc, 60);
@@ -500,7 +500,7 @@ static Suite *load_transactions_suite(void)
 
 static Suite *load_copies_suite(void)
 {
-	Suite *s = suite_create("load/transaction:copies");
+	Suite *s = suite_create("load/drivers/transaction:copies");
 	TCase *tc = tcase_create("copying");
 
 	tcase_set_timeout(tc, 60);

@@ -380,7 +380,7 @@ END_TEST
 
 static Suite *load_consume_suite(void)
 {
-	Suite *s = suite_create("load/consumer");
+	Suite *s = suite_create("load/drivers/librdkafka_consumer");
 	TCase *consume = tcase_create("consume");
 
 	tcase_set_timeout(consume, 60);
@@ -398,7 +398,7 @@ static Suite *load_consume_suite(void)
 
 static Suite *load_read_back_suite(void)
 {
-	Suite *s = suite_create("load/consumer:readback");
+	Suite *s = suite_create("load/drivers/librdkafka_consumer:readback");
 	TCase *settle = tcase_create("settle");
 
 	tcase_set_timeout(settle, 60);

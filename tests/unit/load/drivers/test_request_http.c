@@ -516,7 +516,7 @@ END_TEST
 
 static Suite *load_application_suite(void)
 {
-	Suite *s = suite_create("load/request_http");
+	Suite *s = suite_create("load/drivers/request_http");
 	TCase *http = tcase_create("http"), *service = tcase_create("service"),
 	      *command = tcase_create("command");
 

@@ -354,7 +354,7 @@ END_TEST
 
 static Suite *load_suite(void)
 {
-	Suite *s = suite_create("load/producer");
+	Suite *s = suite_create("load/drivers/librdkafka_producer");
 	TCase *run = tcase_create("run");
 
 	tcase_set_timeout(run, 60);
