@@ -142,6 +142,15 @@ static void producer_end_client(struct producer *p, struct client_effect *effect
 	sender_stop_client(&p->sender);
 }
 
+/* Drops the records that are due while the application does not run. */
+static void producer_drop_due(struct producer *p, int64_t until_ns)
+{
+	int64_t end = producer_end_ns(p);
+
+	for (; next_due(p) <= until_ns && next_due(p) < end; timetable_take(&p->due))
+		p->not_due++;
+}
+
 static int producer_change(struct client *c, struct client_effect *effect, struct err *e)
 {
 	struct producer *p = c->data;
@@ -149,6 +158,7 @@ static int producer_change(struct client *c, struct client_effect *effect, struc
 	if (effect->state == CLIENT_RUNNING) {
 		if (sender_start_client(&p->sender, e) < 0)
 			return -1;
+		producer_drop_due(p, effect->at_ns);
 		strbuf_addf(&effect->text, "%lld records were not due meanwhile",
 			    (long long)p->not_due);
 		p->not_due = 0;
@@ -158,19 +168,10 @@ static int producer_change(struct client *c, struct client_effect *effect, struc
 	return 0;
 }
 
-/* Drops the records that are due while the application does not run. */
-static void producer_drop_due(struct producer *p)
-{
-	int64_t now = producer_now(p), end = producer_end_ns(p);
-
-	for (; next_due(p) <= now && next_due(p) < end; timetable_take(&p->due))
-		p->not_due++;
-}
-
 /* For a client that was ended or paused. */
 static void producer_idle(struct producer *p)
 {
-	producer_drop_due(p);
+	producer_drop_due(p, producer_now(p));
 	if (p->sender.producer)
 		sender_poll(&p->sender, LOAD_GLANCE_MS);
 	else

@@ -86,10 +86,9 @@ static struct bench_rows end_producer(int64_t dead_ns, int64_t back_ns)
 	rows = bench_rows(&bench, "w");
 	for (size_t i = 0; i < rows.len; i++) {
 		ck_assert_uint_eq(rows.at[i].seq, i);
-		if (!rows.at[i].warm) /* 20 ms: when its thread looked */
-			ck_assert_msg(rows.at[i].due_ns < dead_ns + 20 * NS_PER_MS ||
-					      rows.at[i].due_ns >=
-						      back_ns - 30 * NS_PER_MS,
+		if (!rows.at[i].warm)
+			ck_assert_msg(rows.at[i].due_ns <= dead_ns ||
+					      rows.at[i].due_ns > back_ns,
 				      "record %zu was due while nobody demanded it", i);
 	}
 	return rows;
@@ -107,7 +106,7 @@ static void check_producer_gap(enum client_state how, const char *event)
 	bench_sleep(&bench, 400);
 	set("w", 0, CLIENT_RUNNING);
 	ck_assert_str_eq(strbuf_text(&done), "w-0 runs again");
-	bench_sleep(&bench, 300);
+	bench_await(&bench, "w", (struct bench_counts){.sent = 20});
 	rows = end_producer(dead_ns, changed_ns);
 	ck_assert_int_gt(rows.at[rows.len - 1].due_ns, changed_ns);
 	ck_assert_uint_eq(bench_count(&rows, OUTCOME_REJECTED), 0);
