@@ -69,10 +69,11 @@ FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/fuzz/*.c)))
 BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_load bench_scale plain_loop topic)
 BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 CFILES  := $(call below,src tests,*.[ch])
-SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* src/*/*.sh src/*/*/*.sh compose/*/*.sh tests/*.sh tests/*/*.sh tests/tools/*)))
+SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/tools/*) $(call below,src compose tests,*.sh)))
 obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
 .PHONY: all setup image system-librdkafka run test test-all test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
+        tidy-tests cppcheck shellcheck lint-python lint-javascript actionlint \
         page install uninstall deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
@@ -216,18 +217,48 @@ layers:                                 ## the include arrows point downwards on
 	$(Q)tests/tools/check_names.py
 
 compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
-	$(Q)tests/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/kit)' $(ALLSRC) $(TESTSRC) > $@
+	$(Q)tests/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/kit)' $(filter %.c,$(CFILES)) > $@
 
-tidy: compile_commands.json             ## clang-tidy, two files at a time
-	$(Q)printf '%s\n' $(ALLSRC) | xargs -P $(JOBS) -n 4 clang-tidy --quiet -p .
+# The analyzer takes nearly all of the time of `make lint`; with these settings of glibc's malloc a quarter less.
+TIDY    := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000 clang-tidy --quiet -p .
+TIDIED  := $(patsubst %.c,$(BUILD)/tidy/%.ok,$(ALLSRC))
+tidy: $(TIDIED)                         ## clang-tidy on src/: the files that changed since they were clean
+$(BUILD)/tidy/%.ok: %.c .clang-tidy $(BUILD)/flags | compile_commands.json
+	$(Q)mkdir -p $(@D); $(CC) $(CFLAGS_ALL) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
+	$(Q)$(TIDY) $< >$@ 2>&1 || { cat $@; exit 1; }
 
+# lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/tools/lint-files
+lint     = files=$$(tests/tools/lint-files $(1)) && { [ -z "$$files" ] || printf '%s\n' $$files | $(2); }
+LINTER  := tests/tools/linter
+
+tidy-tests: compile_commands.json       ## clang-tidy on the C files under tests/, but for the old ones
+	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs -r -P $(JOBS) -n 1 env $(TIDY) \
+	  --header-filter="$$(printf '%s|' $$files)src/.*")
+
+cppcheck:
+	$(Q)cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc src
+
+shellcheck:
+	$(Q)shellcheck -x $(SCRIPTS)
+
+lint-python:                            ## ruff; for what is no test also annotations and mypy
+	$(Q)$(call lint,python,xargs $(LINTER) ruff check --quiet --no-cache)
+	$(Q)$(call lint,python-types,xargs $(LINTER) ruff check --quiet --no-cache --select ANN)
+	$(Q)$(call lint,python-types,xargs -n 1 $(LINTER) mypy --strict --no-error-summary --cache-dir build/tools/mypy-cache)
+
+lint-javascript:                        ## eslint; for what is no test also tsc
+	$(Q)$(call lint,javascript,xargs $(LINTER) eslint --config tests/lint/eslint.config.mjs --max-warnings 0)
+	$(Q)$(call lint,javascript-types,xargs $(LINTER) tsc --allowJs --checkJs --noEmit --strict --skipLibCheck \
+	  --target es2022 --module nodenext --typeRoots build/tools/node/node_modules/@types --types node)
+
+actionlint:
+	$(Q)$(LINTER) actionlint .github/workflows/*.yml docs/ci/github.yml
+
+# The quick ones first, and the many short jobs of tidy last: no processor is idle at the end.
 lint:                                   ## everything that reads the code without running it
 	$(Q)compose/host/packages.sh build lint
-	$(Q)$(MAKE) --no-print-directory fmt-check headers syntax layers codes tidy
-	$(Q)cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc src
-	$(Q)shellcheck -x $(SCRIPTS)
-	$(Q)tests/tools/linter ruff check --quiet --no-cache
-	$(Q)tests/tools/linter actionlint .github/workflows/*.yml docs/ci/github.yml
+	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-javascript actionlint \
+	  shellcheck headers syntax cppcheck tidy-tests tidy
 	$(Q)echo "lint: clean"
 
 fmt:                                    ## format in place
@@ -287,4 +318,4 @@ clean:                                  ## remove build/
 help:                                   ## this list
 	@awk -F ':.*## ' '/^[a-z_.-]*:.*## / {printf "  %-22s%s\n", $$1, $$2}' Makefile
 
--include $(patsubst %.o,%.d,$(call obj,$(SRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT)))
+-include $(patsubst %.o,%.d,$(call obj,$(SRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT))) $(TIDIED:.ok=.d)

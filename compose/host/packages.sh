@@ -176,7 +176,7 @@ group_helper() {
 group_lint() {
 	local tool
 	group_unit
-	for tool in clang clang-tidy clang-format cppcheck shellcheck; do
+	for tool in clang clang-tidy clang-format cppcheck shellcheck npm; do
 		need "$tool" has "$tool"
 	done
 }
