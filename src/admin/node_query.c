@@ -282,36 +282,49 @@ void node_query_reasons(const struct node_query *a, const char *otherwise,
 			    *a->nodes[i].why ? a->nodes[i].why : otherwise);
 }
 
-static int node_query_fail_unanswered(const struct node_query *a, struct err *e)
+static int node_query_fail_unanswered(const struct node_query *a, const char *reasons,
+				      struct err *e)
 {
 	const char *who = a->side == SIDE_BROKER ? "broker" : "controller";
-	struct strbuf said = STRBUF_INIT;
 
 	if (!a->len)
 		return err_set(e, CODE_KAFKA_UNREACHABLE,
 			       "no %s's port can be reached from here; publish it in the "
 			       "Compose file",
 			       who);
-	node_query_reasons(a, "not asked", &said);
-	(void)err_set(e, CODE_KAFKA_NO_ANSWER, "no %s did it within %s (%s)",
-		      a->side == SIDE_BROKER ? "broker" : "active controller",
-		      DURATION_TEXT(a->timeout_ns), strbuf_text(&said));
-	strbuf_release(&said);
-	return -1;
+	return err_set(e, CODE_KAFKA_NO_ANSWER, "no %s did it within %s (%s)",
+		       a->side == SIDE_BROKER ? "broker" : "active controller",
+		       DURATION_TEXT(a->timeout_ns), reasons);
 }
 
-int node_query_in_turn(struct node_query *a, node_query_fn *question, void *arg,
-		       struct err *e)
+static int node_query_rounds(struct node_query *a, node_query_fn *question, void *arg,
+			     struct strbuf *reasons, struct err *e)
 {
 	for (;;) {
+		int64_t left = time_left(a);
 		enum query_result got = node_query_try_each(a, question, arg, e);
 
 		if (got != QUERY_TRY_NEXT)
 			return got == QUERY_ANSWERED ? 0 : -1;
 		if (node_query_is_cancelled(a))
 			return err_set(e, CODE_INTERRUPTED, "interrupted");
+		/* A round that was short of time has "no reply within 9 ms" for the real reasons. */
+		if (!reasons->len || time_left(a) > left / 2) {
+			strbuf_clear(reasons);
+			node_query_reasons(a, "not asked", reasons);
+		}
 		if (!a->len || time_left(a) <= PAUSE_MS * NS_PER_MS)
-			return node_query_fail_unanswered(a, e);
+			return node_query_fail_unanswered(a, strbuf_text(reasons), e);
 		clock_sleep_until(&a->clock, clock_now(&a->clock) + PAUSE_MS * NS_PER_MS);
 	}
+}
+
+int node_query_in_turn(struct node_query *a, node_query_fn *question, void *arg,
+		       struct err *e)
+{
+	struct strbuf reasons = STRBUF_INIT;
+	int rc = node_query_rounds(a, question, arg, &reasons, e);
+
+	strbuf_release(&reasons);
+	return rc;
 }

@@ -98,6 +98,17 @@ static void reply(struct door *d, int fd, struct wire_reader *r)
 	strbuf_release(&body);
 }
 
+static bool is_silent(struct door *d)
+{
+	bool is;
+
+	(void)pthread_mutex_lock(&d->lock);
+	is = d->says.silent ||
+	     (d->says.silent_after && d->answers >= d->says.silent_after);
+	(void)pthread_mutex_unlock(&d->lock);
+	return is;
+}
+
 static void converse(struct door *d, int fd)
 {
 	uint8_t bytes[4096];
@@ -113,7 +124,7 @@ static void converse(struct door *d, int fd)
 		must(r.len <= sizeof(bytes));
 		if (recv(fd, bytes, r.len, MSG_WAITALL) != (ssize_t)r.len)
 			return;
-		if (!d->says.silent)
+		if (!is_silent(d))
 			reply(d, fd, &r);
 	}
 }

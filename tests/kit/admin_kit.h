@@ -13,10 +13,11 @@
 
 /* What one listener says. Errors are Kafka's codes. */
 struct says {
-	bool silent;        /* takes connections and says nothing, as a paused one */
-	int64_t freshness;  /* of its metadata */
-	int16_t error;      /* to every question, */
-	size_t error_times; /* so often; 0: always */
+	bool silent;         /* takes connections and says nothing, as a paused one */
+	size_t silent_after; /* so many answers, ApiVersions aside; 0: never */
+	int64_t freshness;   /* of its metadata */
+	int16_t error;       /* to every question, */
+	size_t error_times;  /* so often; 0: always */
 	const char *message;
 	const char *value; /* of the setting asked for; NULL: it knows no such setting */
 	int8_t source;

@@ -3,8 +3,8 @@
 #include "base/clock.h"
 #include "unit.h"
 
-#define PATIENCE (5 * NS_PER_S)
-#define SHORT    (1500 * NS_PER_MS)
+#define PATIENCE (10 * NS_PER_S)
+#define SHORT    (4 * NS_PER_S)
 
 static struct admin_kit *kit;
 static struct err why;
@@ -100,6 +100,22 @@ START_TEST(a_new_active_controller_is_waited_for)
 }
 END_TEST
 
+/* The last round may have only a few milliseconds, in which no node answers. */
+START_TEST(a_round_that_runs_out_of_time_does_not_hide_the_reasons)
+{
+	only_active(0);
+	for (int32_t id = 1; id <= 3; id++)
+		controller(id)->silent_after = 1;
+	ck_assert_int_eq(admin_set_topic_config(admin_kit_cluster(kit), "t", "k", "v",
+						SHORT, &why),
+			 -1);
+	ck_assert_msg(
+		strstr(why.msg,
+		       "(node 1: NOT_CONTROLLER; node 2: NOT_CONTROLLER; node 3: NOT_CONTROLLER)"),
+		"%s", why.msg);
+}
+END_TEST
+
 START_TEST(without_an_active_controller_each_ones_words_are_told)
 {
 	struct clock clock;
@@ -114,7 +130,7 @@ START_TEST(without_an_active_controller_each_ones_words_are_told)
 	ck_assert_ptr_nonnull(strstr(
 		why.msg,
 		"cannot set 'k' of topic 't' to 'v': no active controller did it within "
-		"1.50 s (node 1: NOT_CONTROLLER; node 2: NOT_CONTROLLER; node 3: connection "
+		"4.00 s (node 1: NOT_CONTROLLER; node 2: NOT_CONTROLLER; node 3: connection "
 		"accepted, but no answer within"));
 	ck_assert_int_eq(why.kind, ERR_ENVIRONMENT);
 }
@@ -368,6 +384,7 @@ static Suite *admin_change_suite(void)
 	tcase_add_test(tc, a_topic_is_deleted_by_the_active_controller);
 	tcase_add_test(tc, a_group_is_deleted_by_its_coordinator);
 	tcase_add_test(tc, a_group_with_members_is_waited_for_and_told);
+	tcase_add_test(tc, a_round_that_runs_out_of_time_does_not_hide_the_reasons);
 	tcase_add_test(tc,
 		       a_cluster_that_never_had_groups_is_not_asked_for_a_coordinator);
 	tcase_add_test(tc, a_move_that_cannot_be_is_refused_in_the_controllers_words);
