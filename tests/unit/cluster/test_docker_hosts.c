@@ -289,9 +289,9 @@ START_TEST(one_image_in_two_kinds_of_store_is_one)
 }
 END_TEST
 
-static bool stop_at_once(UNUSED void *arg, const char *text)
+static bool stop_while_it_copies(UNUSED void *arg, UNUSED const char *text)
 {
-	return text != NULL;
+	return !was_asked(1, "GET /v1.41/images/apache/kafka:4.3.1/get");
 }
 
 /* The engine of this machine has the image, and says nothing when it shall send it. */
@@ -305,7 +305,7 @@ START_TEST(a_copy_to_one_host_alone_is_ended_by_an_interrupt)
 		       &(struct fake_reply){.never = true});
 	ck_assert_int_eq(setenv("DOCKER_HOST", fake_engine_host(engine[1]), 1), 0);
 	read_file("services:\n" COMPOSE_NODE);
-	ck_assert_int_eq(cluster_up(cluster, stop_at_once, NULL, &e), -1);
+	ck_assert_int_eq(cluster_up(cluster, stop_while_it_copies, NULL, &e), -1);
 	ck_assert_int_eq(e.kind, ERR_INTERRUPTED);
 	ck_assert(was_asked(1, "GET /v1.41/images/apache/kafka:4.3.1/get"));
 }

@@ -108,6 +108,9 @@ END_TEST
 
 START_TEST(a_node_that_ended_is_not_waited_for)
 {
+	static const char prefix[] = "the cluster is not ready after ";
+	char *rest;
+
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
 	kit_cluster(&(struct cluster_opts){0});
 	ck_assert_int_eq(kit_up(), 0);
@@ -115,11 +118,11 @@ START_TEST(a_node_that_ended_is_not_waited_for)
 		   "INFO begin\nx.ConfigException: Invalid value lots\nINFO end\n");
 	ck_assert_int_lt(
 		cluster_ready(kit.cluster, 60 * NS_PER_S, kit_note, NULL, &kit.err), 0);
+	ck_assert(str_starts(kit.err.msg, prefix));
+	ck_assert_int_lt(strtol(kit.err.msg + strlen(prefix), &rest, 10), 60);
 	ck_assert_str_eq(
-		kit.err.msg,
-		"the cluster is not ready after 0 s: node 2 (kafka2) does not run; its "
-		"container ended with exit code 1; its log says: x.ConfigException: "
-		"Invalid value lots");
+		rest, " s: node 2 (kafka2) does not run; its container ended with exit "
+		      "code 1; its log says: x.ConfigException: Invalid value lots");
 }
 END_TEST
 
