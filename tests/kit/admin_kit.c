@@ -12,7 +12,7 @@
 
 struct door;
 
-/* Each guest has a thread of its own, as with a broker: who talks long keeps nobody waiting. */
+/* Each connection has its own thread, as with a broker, so a slow one blocks no other. */
 struct guest {
 	struct door *door;
 	int fd;

@@ -21,7 +21,7 @@ struct says {
 	const char *message;
 	const char *value; /* of the setting asked for; NULL: it knows no such setting */
 	int8_t source;
-	const char *policy; /* of the topic's cleanup; NULL: not told */
+	const char *policy; /* of the topic's cleanup; NULL: not reported */
 	int32_t node;       /* coordinator */
 	int64_t log_end;    /* of its copy */
 	int64_t log_begin;  /* the same: its first offset */

@@ -26,7 +26,7 @@ void shorten(struct action_plan *a, const char *name, int64_t ms);
 
 int run_plan(const struct action_plan *a);
 
-/* "2 3 1": whom the effects of these actions were on, in turn; and how many there were. */
+/* "2 3 1": the nodes that these actions affected, in order; and how many there were. */
 void check_hits(const char *kind, const char *want);
 size_t count_hits(const char *kind);
 

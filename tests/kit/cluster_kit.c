@@ -57,7 +57,7 @@ void cluster_kit_close(void)
 	cluster_free(kit.cluster);
 	compose_free(kit.compose);
 	world_free(kit.world);
-	strbuf_release(&kit.told);
+	strbuf_release(&kit.progress_lines);
 	kit = (struct kit){0};
 }
 
@@ -79,7 +79,7 @@ int kit_up(void)
 bool kit_note(UNUSED void *arg, const char *text)
 {
 	if (text)
-		strbuf_addf(&kit.told, "%s\n", text);
+		strbuf_addf(&kit.progress_lines, "%s\n", text);
 	return true;
 }
 

@@ -13,9 +13,9 @@ struct kit {
 	struct world *world;
 	struct compose *compose;
 	struct cluster *cluster;
-	bool has_disk_in_memory; /* the volume; set it before kit_cluster() */
-	const char *beside;      /* more services; NULL: none; set it before, too */
-	struct strbuf told;      /* what was told of the progress, line by line */
+	bool has_disk_in_memory;      /* the volume; set it before kit_cluster() */
+	const char *beside;           /* more services; NULL: none; set it before, too */
+	struct strbuf progress_lines; /* the progress messages */
 	struct err err;
 };
 extern struct kit kit;

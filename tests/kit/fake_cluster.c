@@ -381,7 +381,7 @@ void fake_cluster_free(struct fake_cluster *f)
 	free(f->nodes);
 	strbuf_release(&f->calls);
 	free(f->calls_shown);
-	(void)pthread_mutex_destroy(&f->lock); /* nobody holds it */
+	(void)pthread_mutex_destroy(&f->lock); /* not held */
 	cluster_release(&f->base);
 	free(f);
 }

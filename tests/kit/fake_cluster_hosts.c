@@ -41,7 +41,7 @@ static bool fake_host_is_down(const struct fake_cluster *f, int32_t host)
 	       file_exists(f->down[host]);
 }
 
-/* Under the lock. Whoever looks finds its nodes ended. */
+/* Under the lock. Its nodes then show as exited. */
 static void end_nodes(struct fake_cluster *f, int32_t host)
 {
 	const struct node *n;

@@ -213,7 +213,7 @@ static size_t read_chunks(int fd, struct strbuf *in, size_t at, struct strbuf *o
 	}
 }
 
-/* The same for a body whose length is told, or none. */
+/* The same for a body with a given length, or none. */
 static size_t read_counted(int fd, struct strbuf *in, size_t at, size_t size,
 			   struct strbuf *out)
 {

@@ -4,7 +4,7 @@
  *     struct fake_engine *f = fake_engine_new();
  *     fake_engine_on(f, "GET", "/info", &(struct fake_reply){.body = "{}"});
  *
- * It answers /version at once (API 1.41, see fake_engine_speaks()), everything else as told, and
+ * It answers /version at once (API 1.41, see fake_engine_speaks()), everything else as prepared, and
  * 404 "page not found" else. It notes every request. Paths are without the version prefix and the
  * query. Owner: the test; fake_engine_free(). Threads: any may ask it; it has its own.
  * Fails: aborts.
@@ -69,7 +69,7 @@ void fake_engine_drop(struct fake_engine *f, size_t i);
 /* The i-th request from now on (0 is the next, /version counts) is answered with a 500. */
 void fake_engine_fail(struct fake_engine *f, size_t i);
 
-/* The engine is gone: nobody listens, every connection is closed. */
+/* The engine is gone: nothing listens, every connection is closed. */
 void fake_engine_die(struct fake_engine *f);
 
 /* How many requests came, but for /version; and one of them: "POST /v1.41/x/start?t=1 BODY", and behind it a

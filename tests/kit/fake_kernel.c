@@ -81,7 +81,7 @@ bool fake_kernel_answer(struct fake_cluster *f, const struct node *node,
 {
 	struct namespace *n = &namespaces[node->id % NAMESPACES];
 	int64_t since = fake_cluster_state(f, node->id).started_wall_ns;
-	bool network_count = is_plugged(f, node->id);
+	bool is_connected = is_plugged(f, node->id);
 
 	*out_exit_code = 0;
 	if (str_starts(job->script, "has() {"))
@@ -91,11 +91,10 @@ bool fake_kernel_answer(struct fake_cluster *f, const struct node *node,
 	if (n->since_wall_ns != since)
 		forget(n, since);
 	strbuf_addf(out, "kchaos: at 1763797400.123456789%s\nkchaos: was\n",
-		    network_count ? " eth0" : "");
+		    is_connected ? " eth0" : "");
 	look(n, out);
 	refill(n, job->script);
-	n->shapes_out = network_count &&
-			strstr(job->script, "add dev \"$d\" root handle");
+	n->shapes_out = is_connected && strstr(job->script, "add dev \"$d\" root handle");
 	n->shapes_in = strstr(job->script, "add dev kchaos0 root handle") != NULL;
 	strbuf_addstr(out, "kchaos: is\n");
 	look(n, out);

@@ -278,7 +278,7 @@ static void put_answer(struct strbuf *b, int api, const struct fake_words *w,
 	case KAPI_SYNC_GROUP: fake_put_synced(b, w); break;
 	case KAPI_LEAVE_GROUP: fake_put_left(b); break;
 	case KAPI_OFFSET_FETCH: fake_put_committed(b, w); break;
-	default: abort(); /* nobody asks anything else */
+	default: abort(); /* kchaos sends no other request */
 	}
 }
 

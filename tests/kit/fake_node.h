@@ -17,7 +17,7 @@ enum fake_mood {
 	FAKE_ANSWERS,
 	FAKE_SILENT,   /* accepts and reads, says nothing: a paused container */
 	FAKE_HANGS_UP, /* accepts and closes: a container whose Kafka is not there yet */
-	FAKE_REFUSES,  /* nobody listens */
+	FAKE_REFUSES,  /* nothing listens */
 	FAKE_BABBLES, /* answers DescribeQuorum and ApiVersions with rubbish once negotiated */
 };
 

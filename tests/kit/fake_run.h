@@ -80,7 +80,7 @@ void fake_healthy(struct fake *k, int partitions, int64_t at_ms);
 /* phase -1: the whole run. */
 struct params *fake_expect(struct fake *k, const char *kind, int phase);
 
-/* Analyses; aborts the test if that fails. Call once, when everything is told. */
+/* Analyses; aborts the test if that fails. Call once, after all data is added. */
 const struct findings *fake_analyse(struct fake *k);
 /* Only puts the run in order, to call findings_make() oneself. */
 void fake_finish(struct fake *k);

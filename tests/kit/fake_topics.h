@@ -1,5 +1,5 @@
 /*
- * fake_topics.h - what a fake node answers to those who ask about topics, or change them: Metadata v12,
+ * fake_topics.h - what a fake node answers to requests that read or change topics: Metadata v12,
  * CreateTopics v7, DeleteTopics v6, each of one topic; or keep offsets: FindCoordinator v4, OffsetCommit v8,
  * OffsetFetch v7, of one partition.
  *
@@ -12,12 +12,12 @@
 #include "fake_node.h"
 #include "kafka/protocol/wire.h"
 
-/* The topic of the first partition told, with all of its partitions. */
+/* The topic of the node's first partition, with all of its partitions. */
 void fake_put_metadata(struct strbuf *b, const struct fake_words *w);
 void fake_put_created(struct strbuf *b, const struct fake_words *w);
-/* A group: what one node was told to keep, all know. */
+/* A group: all nodes know what one of them has stored. */
 void fake_put_coordinator(struct strbuf *b, const struct fake_words *w);
-/* Who joins without a name is told one first. */
+/* A member that joins without an id is assigned one first. */
 void fake_put_joined(struct strbuf *b, const struct fake_words *w, struct wire_reader *r);
 void fake_put_synced(struct strbuf *b, const struct fake_words *w);
 void fake_put_left(struct strbuf *b);

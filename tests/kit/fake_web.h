@@ -31,7 +31,7 @@ int fake_web_port(const struct fake_web *f);
 /* From now on; the texts are borrowed. */
 void fake_web_say(struct fake_web *f, const struct fake_web_reply *reply);
 
-/* Nobody listens any more, and all connections are closed; or again, on the same port. */
+/* Stops listening and closes all connections; or listens again, on the same port. */
 void fake_web_stop(struct fake_web *f);
 void fake_web_start(struct fake_web *f);
 

@@ -18,7 +18,7 @@ struct listening_node {
 	pthread_t thread;
 };
 
-/* A socket only: nobody accepts. */
+/* A socket only: it accepts no connection. */
 struct listening_node node_listen(void);
 
 void node_start(struct listening_node *n, behave_fn *behave);

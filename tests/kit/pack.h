@@ -26,7 +26,7 @@ const char *unpack_text(struct pack *p);          /* borrowed; or NULL */
 char *unpack_copy(struct pack *p);                /* or NULL */
 bool unpack_ids(struct pack *p, struct ids *out); /* false: it was NULL */
 
-/* Over a socket that keeps messages apart; false: nobody is at the other end. */
+/* Over a socket that keeps messages apart; false: the other end is closed. */
 bool pack_send(int fd, const struct pack *p);
 bool pack_receive(int fd, struct pack *p);
 

@@ -7,10 +7,10 @@
 #include "base/strbuf.h"
 #include "kafka/protocol/wire.h"
 
-/* Structs end with tagged fields nobody knows yet, instead of none. */
+/* Structs end with unknown tagged fields, instead of none. */
 extern bool make_from_the_future;
 
-/* One voter or observer of DescribeQuorum v2; times in ms, -1: not told. */
+/* One voter or observer of DescribeQuorum v2; times in ms, -1: not reported. */
 void put_replica(struct strbuf *b, int32_t id, struct wire_uuid directory, int64_t end,
 		 int64_t fetched_ms, int64_t caught_up_ms);
 

@@ -257,7 +257,7 @@ void make_joined(struct strbuf *b)
 	put_tags(b);
 }
 
-/* To who joins without a name. */
+/* For a member that joins without an id. */
 void make_member_id(struct strbuf *b)
 {
 	wire_put_i32(b, 0);

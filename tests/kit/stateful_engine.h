@@ -2,7 +2,7 @@
  * stateful_engine.h - a Docker engine that remembers what was made and removed, and fails one
  * request of choice: what fake_engine.h cannot, because it has no memory.
  *
- * Containers, networks, volumes; images are as told. It serves one unix socket; each connection is
+ * Containers, networks, volumes; the test sets the images. It serves one unix socket; each connection is
  * answered by a thread of its own. Owner: the test. Threads: any. Fails: aborts.
  */
 #ifndef TESTS_STATEFUL_ENGINE_H

@@ -24,7 +24,7 @@ static void answer(void *arg, const struct node *node, const struct helper_job *
 {
 	if (!fake_kernel_answer(arg, node, job, out_exit_code, out) &&
 	    !fake_disks_answer(arg, node, job, out_exit_code, out))
-		abort(); /* a script that nobody here knows: teach one of them */
+		abort(); /* no fake knows this script: add it to one */
 }
 
 /* What waits for time to pass waits for little of it. */
@@ -135,7 +135,7 @@ struct running {
 	size_t failed;
 };
 
-/* Partitions whose leaders are new at each look, so that nobody waits for an election's outcome. */
+/* Partitions whose leaders are new at each poll, so that no action waits for an election's outcome. */
 static void look(void *arg, struct view *out)
 {
 	struct running *r = arg;

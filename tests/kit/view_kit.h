@@ -1,5 +1,5 @@
 /*
- * view_kit.h - a view of three combined nodes 1..3 and a broker 4, told by one call per event.
+ * view_kit.h - a view of three combined nodes 1..3 and a broker 4, fed by one call per event.
  *
  * Times are ms of the run. Owner: the fixture view_kit_begin() / view_kit_end().
  */
@@ -27,7 +27,7 @@ void tell_metadata(int64_t at, int32_t node, int64_t offset);
 void tell_partition(int64_t at, int32_t node, int32_t p, int32_t leader, const char *isr);
 void tell_engine(int64_t at, int32_t node, const char *word);
 
-/* An answering broker with one partition, led by whom it says. */
+/* An answering broker with one partition, with the leader that it reports. */
 void tell_broker(int32_t node, int64_t offset, int32_t leader);
 int32_t controller_at(int64_t at);
 

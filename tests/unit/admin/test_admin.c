@@ -42,7 +42,7 @@ static size_t asked(int32_t id, enum side side, int api)
 
 /* ---- reading ---- */
 
-START_TEST(a_topics_own_setting_is_told_apart_from_a_default)
+START_TEST(a_topics_own_setting_differs_from_a_default)
 {
 	char *value = NULL;
 	int n = 0;
@@ -62,7 +62,7 @@ START_TEST(a_topics_own_setting_is_told_apart_from_a_default)
 	ck_assert_ptr_null(value);
 	ck_assert_int_eq(
 		admin_min_insync(admin_kit_cluster(kit), "t", PATIENCE, &n, &why), 0);
-	ck_assert_int_eq(n, 2); /* whoever set it */
+	ck_assert_int_eq(n, 2); /* wherever it was set */
 }
 END_TEST
 
@@ -82,7 +82,7 @@ START_TEST(the_broker_with_the_freshest_metadata_is_believed)
 }
 END_TEST
 
-START_TEST(a_broker_that_says_nothing_is_passed_over)
+START_TEST(a_silent_broker_is_skipped)
 {
 	char *value = NULL;
 
@@ -96,7 +96,7 @@ START_TEST(a_broker_that_says_nothing_is_passed_over)
 }
 END_TEST
 
-START_TEST(a_setting_that_does_not_exist_is_said)
+START_TEST(an_unknown_setting_is_an_error)
 {
 	char *value = NULL;
 
@@ -113,7 +113,7 @@ START_TEST(a_setting_that_does_not_exist_is_said)
 }
 END_TEST
 
-START_TEST(a_minimum_that_is_no_number_is_said)
+START_TEST(a_minimum_that_is_no_number_is_an_error)
 {
 	int n = 7;
 
@@ -182,7 +182,7 @@ START_TEST(lags_are_measured_from_the_farthest_copy)
 }
 END_TEST
 
-START_TEST(when_nobody_tells_how_far_it_is_that_is_an_error)
+START_TEST(lag_that_no_replica_reports_is_an_error)
 {
 	static int32_t of_ids[] = {1, 2};
 	const struct ids of = {of_ids, 2};
@@ -231,7 +231,7 @@ START_TEST(a_wait_ends_when_it_is_cancelled)
 }
 END_TEST
 
-START_TEST(a_cluster_without_reachable_ports_is_said_at_once)
+START_TEST(a_cluster_without_reachable_ports_fails_at_once)
 {
 	struct clock clock;
 	int32_t node;
@@ -256,17 +256,17 @@ static Suite *admin_suite(void)
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);
-	tcase_add_test(tc, a_topics_own_setting_is_told_apart_from_a_default);
+	tcase_add_test(tc, a_topics_own_setting_differs_from_a_default);
 	tcase_add_test(tc, the_broker_with_the_freshest_metadata_is_believed);
-	tcase_add_test(tc, a_broker_that_says_nothing_is_passed_over);
-	tcase_add_test(tc, a_setting_that_does_not_exist_is_said);
-	tcase_add_test(tc, a_minimum_that_is_no_number_is_said);
+	tcase_add_test(tc, a_silent_broker_is_skipped);
+	tcase_add_test(tc, an_unknown_setting_is_an_error);
+	tcase_add_test(tc, a_minimum_that_is_no_number_is_an_error);
 	tcase_add_test(tc, replicas_keep_their_order);
 	tcase_add_test(tc, a_coordinator_that_is_not_there_yet_is_waited_for);
 	tcase_add_test(tc, lags_are_measured_from_the_farthest_copy);
-	tcase_add_test(tc, when_nobody_tells_how_far_it_is_that_is_an_error);
+	tcase_add_test(tc, lag_that_no_replica_reports_is_an_error);
 	tcase_add_test(tc, a_wait_ends_when_it_is_cancelled);
-	tcase_add_test(tc, a_cluster_without_reachable_ports_is_said_at_once);
+	tcase_add_test(tc, a_cluster_without_reachable_ports_fails_at_once);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -1,4 +1,4 @@
-/* What a cluster is told to change. */
+/* Requests that change a cluster. */
 #include "admin_kit.h"
 #include "base/clock.h"
 #include "unit.h"
@@ -37,7 +37,7 @@ static struct says *controller(int32_t id)
 	return admin_kit_says(kit, id, SIDE_CONTROLLER);
 }
 
-/* Who is not active says so. */
+/* The other controllers answer that they are not active. */
 static void only_active(int32_t id)
 {
 	for (int32_t i = 1; i <= 3; i++)
@@ -116,7 +116,7 @@ START_TEST(a_round_that_runs_out_of_time_does_not_hide_the_reasons)
 }
 END_TEST
 
-START_TEST(without_an_active_controller_each_ones_words_are_told)
+START_TEST(without_an_active_controller_each_error_is_listed)
 {
 	struct clock clock;
 
@@ -152,7 +152,7 @@ END_TEST
 
 /* ---- elections ---- */
 
-START_TEST(elections_are_counted_and_refusals_told)
+START_TEST(elections_are_counted_and_refusals_reported)
 {
 	struct strbuf said = STRBUF_INIT;
 	size_t elected = 9;
@@ -229,7 +229,7 @@ END_TEST
 static int32_t four_one[] = {4, 1};
 static const struct ids to_four_one = {four_one, 2};
 
-START_TEST(a_move_is_told_and_asked_after)
+START_TEST(a_reassignment_is_requested_and_polled)
 {
 	bool moves = false;
 
@@ -337,7 +337,7 @@ START_TEST(a_group_is_deleted_by_its_coordinator)
 }
 END_TEST
 
-START_TEST(a_group_with_members_is_waited_for_and_told)
+START_TEST(a_group_with_members_is_waited_for_and_reported)
 {
 	bool was_there = false;
 
@@ -374,16 +374,16 @@ static Suite *admin_change_suite(void)
 	tcase_add_test(tc, a_change_goes_to_the_active_controller_and_to_no_broker);
 	tcase_add_test(tc, where_not_all_controllers_can_be_reached_brokers_pass_it_on);
 	tcase_add_test(tc, a_new_active_controller_is_waited_for);
-	tcase_add_test(tc, without_an_active_controller_each_ones_words_are_told);
+	tcase_add_test(tc, without_an_active_controller_each_error_is_listed);
 	tcase_add_test(tc, a_refusal_is_final_and_has_the_controllers_words);
-	tcase_add_test(tc, elections_are_counted_and_refusals_told);
+	tcase_add_test(tc, elections_are_counted_and_refusals_reported);
 	tcase_add_test(tc, all_of_a_topic_are_named_one_by_one);
 	tcase_add_test(tc, an_election_in_a_topic_that_is_not_there_fails);
-	tcase_add_test(tc, a_move_is_told_and_asked_after);
+	tcase_add_test(tc, a_reassignment_is_requested_and_polled);
 	tcase_add_test(tc, giving_up_a_move_that_is_over_is_no_failure);
 	tcase_add_test(tc, a_topic_is_deleted_by_the_active_controller);
 	tcase_add_test(tc, a_group_is_deleted_by_its_coordinator);
-	tcase_add_test(tc, a_group_with_members_is_waited_for_and_told);
+	tcase_add_test(tc, a_group_with_members_is_waited_for_and_reported);
 	tcase_add_test(tc, a_round_that_runs_out_of_time_does_not_hide_the_reasons);
 	tcase_add_test(tc,
 		       a_cluster_that_never_had_groups_is_not_asked_for_a_coordinator);

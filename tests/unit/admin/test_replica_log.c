@@ -259,7 +259,7 @@ START_TEST(a_log_that_goes_back_is_found)
 END_TEST
 
 /* What is above the high watermark may still go, what is below the log's begin is gone. */
-START_TEST(only_what_lies_in_the_span_counts)
+START_TEST(only_batches_in_the_span_count)
 {
 	struct strbuf *b = file_of(2, 0, "t-0/00000000000000000003.log");
 
@@ -275,13 +275,13 @@ START_TEST(only_what_lies_in_the_span_counts)
 	read_log(2, false);
 	check(REPLICA_SAME, -1, NULL);
 	ck_assert_int_eq(found.batches, 2);
-	span.to = 3; /* nothing: nobody is asked */
+	span.to = 3; /* empty: no request is sent */
 	read_log(3, false);
 	check(REPLICA_SAME, -1, NULL);
 }
 END_TEST
 
-START_TEST(what_could_not_be_read_is_no_difference)
+START_TEST(an_unreadable_log_is_no_difference)
 {
 	read_log(1, true);
 	check(REPLICA_UNREAD, -1, "no segment was found there");
@@ -326,7 +326,7 @@ START_TEST(segments_are_fetched_by_their_names)
 }
 END_TEST
 
-START_TEST(what_is_called_otherwise_is_found_in_the_whole_directory)
+START_TEST(segments_with_other_names_are_found_in_the_directory)
 {
 	split_log("t-0/00000000000000000002.log");
 	read_log(2, true);
@@ -375,10 +375,10 @@ static Suite *replica_log_suite(void)
 	tcase_add_test(tc, batches_cut_in_other_places_are_not_the_same);
 	tcase_add_test(tc, a_missing_batch_in_the_middle_is_found);
 	tcase_add_test(tc, a_log_that_goes_back_is_found);
-	tcase_add_test(tc, only_what_lies_in_the_span_counts);
-	tcase_add_test(tc, what_could_not_be_read_is_no_difference);
+	tcase_add_test(tc, only_batches_in_the_span_count);
+	tcase_add_test(tc, an_unreadable_log_is_no_difference);
 	tcase_add_test(tc, segments_are_fetched_by_their_names);
-	tcase_add_test(tc, what_is_called_otherwise_is_found_in_the_whole_directory);
+	tcase_add_test(tc, segments_with_other_names_are_found_in_the_directory);
 	tcase_add_test(tc, a_difference_in_a_segment_of_its_own_is_one);
 	suite_add_tcase(s, tc);
 	return s;

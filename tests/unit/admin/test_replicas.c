@@ -6,13 +6,13 @@
 #include "batch_kit.h"
 #include "unit.h"
 
-enum { TOLD_MOST = 16 };
+enum { MAX_EMITTED = 16 };
 
 static struct admin_kit *kit;
 static struct err why;
 static struct strbuf logs[4]; /* by node id */
-static struct event told[TOLD_MOST];
-static size_t n_told;
+static struct event emitted[MAX_EMITTED];
+static size_t n_emitted;
 static bool must_stop;
 
 static bool read_log(UNUSED void *arg, const struct node *node, const char *dir,
@@ -29,7 +29,7 @@ static void set_up(void)
 {
 	kit = admin_kit_begin(3, 3, 3);
 	why = (struct err){0};
-	n_told = 0;
+	n_emitted = 0;
 	must_stop = false;
 	fake_cluster_on_read(admin_kit_fake(kit), read_log, NULL);
 	for (int32_t id = 1; id <= 3; id++) {
@@ -49,8 +49,8 @@ static void set_up(void)
 static void tear_down(void)
 {
 	admin_kit_end(kit);
-	for (size_t i = 0; i < n_told; i++)
-		event_release(&told[i]);
+	for (size_t i = 0; i < n_emitted; i++)
+		event_release(&emitted[i]);
 	for (size_t i = 0; i < ARRAY_LEN(logs); i++)
 		strbuf_release(&logs[i]);
 }
@@ -62,8 +62,8 @@ static bool stop(UNUSED void *arg)
 
 static void publish_event(UNUSED void *arg, const struct event *ev)
 {
-	ck_assert_uint_lt(n_told, TOLD_MOST);
-	event_copy(&told[n_told++], ev);
+	ck_assert_uint_lt(n_emitted, MAX_EMITTED);
+	event_copy(&emitted[n_emitted++], ev);
 }
 
 static int compare(void)
@@ -81,17 +81,17 @@ static int compare(void)
 /* Of t/0; t/1 is on no disk. */
 static const struct event *of(int32_t node)
 {
-	for (size_t i = 0; i < n_told; i++)
-		if (told[i].node == node && told[i].partition == 0)
-			return &told[i];
+	for (size_t i = 0; i < n_emitted; i++)
+		if (emitted[i].node == node && emitted[i].partition == 0)
+			return &emitted[i];
 	ck_abort_msg("nothing was told of node %d", node);
 	return NULL;
 }
 
-START_TEST(replicas_that_are_the_same_are_told_so)
+START_TEST(identical_replicas_are_reported_as_such)
 {
 	ck_assert_msg(compare() == 0, "%s", why.msg);
-	ck_assert_uint_eq(n_told, 6); /* t/0 and t/1 */
+	ck_assert_uint_eq(n_emitted, 6); /* t/0 and t/1 */
 	for (int32_t id = 1; id <= 3; id++) {
 		const struct event *ev = of(id);
 
@@ -107,19 +107,19 @@ START_TEST(replicas_that_are_the_same_are_told_so)
 }
 END_TEST
 
-START_TEST(a_partition_nobody_tells_the_end_of_is_not_compared)
+START_TEST(a_partition_with_an_unknown_end_is_not_compared)
 {
 	ck_assert_int_eq(compare(), 0);
-	for (size_t i = 0; i < n_told; i++)
-		if (told[i].partition == 1) {
-			ck_assert(!told[i].complete);
-			ck_assert_str_eq(told[i].text,
+	for (size_t i = 0; i < n_emitted; i++)
+		if (emitted[i].partition == 1) {
+			ck_assert(!emitted[i].complete);
+			ck_assert_str_eq(emitted[i].text,
 					 "no leader reported the high watermark");
 		}
 }
 END_TEST
 
-START_TEST(the_one_that_differs_is_told_with_its_offset)
+START_TEST(a_differing_replica_is_reported_with_its_offset)
 {
 	strbuf_clear(&logs[3]);
 	batch_kit_add(&logs[3], 0, 3, 0, "abc");
@@ -133,7 +133,7 @@ START_TEST(the_one_that_differs_is_told_with_its_offset)
 END_TEST
 
 /* The leader's own log may be the bad one: then the next is what the others are held against. */
-START_TEST(a_broken_log_is_not_what_others_are_held_against)
+START_TEST(a_broken_log_is_not_the_reference)
 {
 	logs[1].buf[61 + 3 + 61] ^= 1;
 	ck_assert_int_eq(compare(), 0);
@@ -147,7 +147,7 @@ START_TEST(a_broken_log_is_not_what_others_are_held_against)
 }
 END_TEST
 
-START_TEST(a_node_that_says_nothing_is_not_compared_and_the_others_are)
+START_TEST(a_silent_node_is_not_compared_and_the_others_are)
 {
 	admin_kit_says(kit, 2, SIDE_BROKER)->silent = true;
 	ck_assert_int_eq(compare(), 0);
@@ -170,7 +170,7 @@ START_TEST(a_compacted_topic_is_not_compared)
 }
 END_TEST
 
-START_TEST(what_was_deleted_on_one_does_not_count_on_the_others)
+START_TEST(offsets_deleted_on_one_replica_are_not_compared)
 {
 	admin_kit_says(kit, 2, SIDE_BROKER)->log_begin = 3;
 	strbuf_drop_front(&logs[2], 64);
@@ -201,7 +201,7 @@ START_TEST(without_a_broker_there_is_nothing_to_compare)
 		admin_kit_says(kit, id, SIDE_BROKER)->silent = true;
 	ck_assert_int_eq(compare(), -1);
 	ck_assert_str_eq(why.msg, "no broker reported the replicas");
-	ck_assert_uint_eq(n_told, 0);
+	ck_assert_uint_eq(n_emitted, 0);
 }
 END_TEST
 
@@ -212,13 +212,13 @@ static Suite *replicas_suite(void)
 
 	tcase_set_timeout(tc, 60);
 	tcase_add_checked_fixture(tc, set_up, tear_down);
-	tcase_add_test(tc, replicas_that_are_the_same_are_told_so);
-	tcase_add_test(tc, a_partition_nobody_tells_the_end_of_is_not_compared);
-	tcase_add_test(tc, the_one_that_differs_is_told_with_its_offset);
-	tcase_add_test(tc, a_broken_log_is_not_what_others_are_held_against);
-	tcase_add_test(tc, a_node_that_says_nothing_is_not_compared_and_the_others_are);
+	tcase_add_test(tc, identical_replicas_are_reported_as_such);
+	tcase_add_test(tc, a_partition_with_an_unknown_end_is_not_compared);
+	tcase_add_test(tc, a_differing_replica_is_reported_with_its_offset);
+	tcase_add_test(tc, a_broken_log_is_not_the_reference);
+	tcase_add_test(tc, a_silent_node_is_not_compared_and_the_others_are);
 	tcase_add_test(tc, a_compacted_topic_is_not_compared);
-	tcase_add_test(tc, what_was_deleted_on_one_does_not_count_on_the_others);
+	tcase_add_test(tc, offsets_deleted_on_one_replica_are_not_compared);
 	tcase_add_test(tc, it_ends_when_it_must);
 	tcase_add_test(tc, without_a_broker_there_is_nothing_to_compare);
 	suite_add_tcase(s, tc);

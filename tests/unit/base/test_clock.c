@@ -102,7 +102,7 @@ START_TEST(wall_time_is_written_in_utc_cut_to_ms)
 }
 END_TEST
 
-START_TEST(what_is_written_reads_back)
+START_TEST(a_formatted_time_is_parsed_back)
 {
 	for (int64_t day = -3000; day < 3000; day++) {
 		int64_t ns = day * (86399 * NS_PER_S + 997 * NS_PER_MS), got = 0;
@@ -115,7 +115,7 @@ START_TEST(what_is_written_reads_back)
 }
 END_TEST
 
-START_TEST(a_fake_clock_says_what_it_is_told)
+START_TEST(a_fake_clock_returns_the_time_that_is_set)
 {
 	int64_t now = 42;
 	struct clock c = {.fake_now_ns = &now};
@@ -226,8 +226,8 @@ static Suite *clock_suite(void)
 	tcase_add_test(tc, a_stamp_cut_anywhere_is_refused);
 	tcase_add_loop_test(tc, wall_time_is_written_in_utc_cut_to_ms, 0,
 			    (int)ARRAY_LEN(writings));
-	tcase_add_test(tc, what_is_written_reads_back);
-	tcase_add_test(tc, a_fake_clock_says_what_it_is_told);
+	tcase_add_test(tc, a_formatted_time_is_parsed_back);
+	tcase_add_test(tc, a_fake_clock_returns_the_time_that_is_set);
 	tcase_add_test(tc, wall_and_run_time_are_one_axis);
 	tcase_add_test(tc, run_time_starts_near_zero_and_does_not_go_back);
 	tcase_add_test(tc, a_wall_clock_that_was_not_set_has_hardly_drifted);

@@ -57,7 +57,7 @@ START_TEST(the_kind_follows_from_the_code)
 }
 END_TEST
 
-START_TEST(who_knows_better_gives_another_code)
+START_TEST(wrapping_can_replace_the_code)
 {
 	struct err e = {0};
 
@@ -154,7 +154,7 @@ static Suite *err_suite(void)
 	tcase_add_test(tc, a_long_cause_is_cut_never_overrun);
 	tcase_add_test(tc, errno_text_is_the_cause);
 	tcase_add_loop_test(tc, the_kind_follows_from_the_code, 0, n_codes());
-	tcase_add_test(tc, who_knows_better_gives_another_code);
+	tcase_add_test(tc, wrapping_can_replace_the_code);
 	tcase_add_test(tc, a_release_keeps_the_first_cause);
 	tcase_add_test(tc, a_kind_is_its_general_code);
 	tcase_add_test(tc, codes_are_in_order_and_of_one_shape);

@@ -93,7 +93,7 @@ START_TEST(rows_are_counted_up_to_the_end)
 }
 END_TEST
 
-START_TEST(every_type_says_what_it_wants)
+START_TEST(every_type_describes_its_valid_values)
 {
 	for (int type = FIELD_TEXT; type <= FIELD_ANY; type++)
 		ck_assert_uint_gt(strlen(field_wants((enum field_type)type)), 3);
@@ -131,7 +131,7 @@ static Suite *field_suite(void)
 			    (int)ARRAY_LEN(node_labels));
 	tcase_add_test(tc, a_row_is_found_by_its_whole_name);
 	tcase_add_test(tc, rows_are_counted_up_to_the_end);
-	tcase_add_test(tc, every_type_says_what_it_wants);
+	tcase_add_test(tc, every_type_describes_its_valid_values);
 	tcase_add_loop_test(tc, the_examples_of_a_message_are_true, 0,
 			    (int)ARRAY_LEN(examples));
 	suite_add_tcase(s, tc);

@@ -53,7 +53,7 @@ static void holds(const char *path, const char *text)
 	strbuf_release(&b);
 }
 
-START_TEST(what_was_written_reads_back)
+START_TEST(a_written_file_reads_back)
 {
 	char *path = in_dir("f");
 
@@ -204,7 +204,7 @@ static const struct {
 	{"f/x/y", ": Not a directory"},
 };
 
-START_TEST(a_file_in_the_way_of_a_directory_is_told)
+START_TEST(a_file_in_place_of_a_directory_is_an_error)
 {
 	char *file = in_dir("f"), *path = in_dir(blocked[_i].path);
 	struct err e = {0};
@@ -262,13 +262,13 @@ static Suite *file_suite(void)
 	tcase_add_loop_test(tc, the_directory_of_a_path, 0, (int)ARRAY_LEN(parents));
 	suite_add_tcase(s, tc);
 	tcase_add_checked_fixture(disk, make_dir, remove_dir);
-	tcase_add_test(disk, what_was_written_reads_back);
+	tcase_add_test(disk, a_written_file_reads_back);
 	tcase_add_loop_test(disk, a_file_is_read_up_to_the_limit_and_no_further, 0,
 			    (int)ARRAY_LEN(sizes));
 	tcase_add_test(disk, a_full_disk_leaves_the_old_file_and_no_half_one);
 	tcase_add_test(disk, a_directory_in_the_way_stays_and_the_temporary_goes);
 	tcase_add_loop_test(disk, missing_parents_are_made_too, 0, (int)ARRAY_LEN(deep));
-	tcase_add_loop_test(disk, a_file_in_the_way_of_a_directory_is_told, 0,
+	tcase_add_loop_test(disk, a_file_in_place_of_a_directory_is_an_error, 0,
 			    (int)ARRAY_LEN(blocked));
 	suite_add_tcase(s, disk);
 	return s;

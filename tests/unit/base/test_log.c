@@ -54,7 +54,7 @@ START_TEST(a_warning_has_its_code_behind_it)
 }
 END_TEST
 
-START_TEST(without_being_told_the_terminal_gets_warnings_but_no_chatter)
+START_TEST(the_default_level_prints_warnings_but_no_details)
 {
 	struct seen seen = {.lines = STRBUF_INIT};
 
@@ -76,7 +76,7 @@ static const struct {
 	{LOG_DEBUG, "kchaos: observer: node 2 of 3\n"},
 };
 
-START_TEST(a_line_for_the_terminal_says_how_bad_it_is_or_who_speaks)
+START_TEST(a_terminal_line_has_its_level_or_its_source)
 {
 	struct seen seen = {.lines = STRBUF_INIT};
 
@@ -213,9 +213,9 @@ static Suite *log_suite(void)
 	tcase_add_checked_fixture(tc, quiet_again, quiet_again);
 	tcase_add_loop_test(tc, the_terminal_gets_levels_up_to_the_chosen_one, 0, 16);
 	tcase_add_test(tc, a_warning_has_its_code_behind_it);
-	tcase_add_test(tc, without_being_told_the_terminal_gets_warnings_but_no_chatter);
-	tcase_add_loop_test(tc, a_line_for_the_terminal_says_how_bad_it_is_or_who_speaks,
-			    0, (int)ARRAY_LEN(lines));
+	tcase_add_test(tc, the_default_level_prints_warnings_but_no_details);
+	tcase_add_loop_test(tc, a_terminal_line_has_its_level_or_its_source, 0,
+			    (int)ARRAY_LEN(lines));
 	tcase_add_test(tc, the_file_gets_every_level_with_its_time);
 	tcase_add_test(tc, a_line_is_in_the_file_before_the_next_one_is_written);
 	tcase_add_test(tc, a_file_taken_away_gets_nothing_more);

@@ -70,7 +70,7 @@ static const struct {
 	{1, "", "ab", "", true},
 };
 
-START_TEST(what_exceeds_the_limit_is_left_out_whole_and_told)
+START_TEST(an_addition_over_the_limit_is_dropped_and_flagged)
 {
 	struct strbuf b = STRBUF_INIT;
 
@@ -208,7 +208,7 @@ static Suite *strbuf_suite(void)
 	tcase_add_test(tc, pieces_are_joined_in_order);
 	tcase_add_test(tc, a_nul_byte_is_a_byte_like_any_other);
 	tcase_add_test(tc, it_grows_by_single_characters_without_losing_any);
-	tcase_add_loop_test(tc, what_exceeds_the_limit_is_left_out_whole_and_told, 0,
+	tcase_add_loop_test(tc, an_addition_over_the_limit_is_dropped_and_flagged, 0,
 			    (int)ARRAY_LEN(limits));
 	tcase_add_test(tc, a_formatted_text_obeys_the_limit_too);
 	tcase_add_test(tc, clearing_makes_room_and_forgets_the_overflow);

@@ -135,7 +135,7 @@ static const struct {
 	{"run a -n5", "'kchaos run' has no option '--tail'; see 'kchaos run --help'"},
 };
 
-START_TEST(a_mistake_is_named_with_what_was_meant)
+START_TEST(a_mistake_is_reported_with_a_suggestion)
 {
 	struct err e = {0};
 	struct line l;
@@ -226,7 +226,7 @@ static Suite *cli_suite(void)
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_command_line_is_understood, 0, (int)ARRAY_LEN(good));
-	tcase_add_loop_test(tc, a_mistake_is_named_with_what_was_meant, 0,
+	tcase_add_loop_test(tc, a_mistake_is_reported_with_a_suggestion, 0,
 			    (int)ARRAY_LEN(bad));
 	tcase_add_test(tc, a_program_without_even_a_name_is_no_crash);
 	tcase_add_loop_test(tc, help_of_a_command_lists_its_own_options_and_no_others, 0,

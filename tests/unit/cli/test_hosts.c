@@ -1,4 +1,4 @@
-/* Where a project's hosts are, noted for those who put things in order later. */
+/* The note of a project's hosts, for commands that clean up later. */
 #include "cli/hosts.h"
 
 #include "base/file.h"
@@ -102,7 +102,7 @@ END_TEST
 #define HOST_A "a: {engine: 'unix:///run/a.sock', address: 10.0.0.1}"
 #define HOST_B "b: {engine: 'unix:///run/b.sock', address: 10.0.0.2}"
 
-START_TEST(hosts_that_are_forgotten_by_a_new_file_are_told)
+START_TEST(a_new_file_that_omits_a_noted_host_is_refused)
 {
 	load("hosts: {" HOST_A ", " HOST_B "}\n");
 	ck_assert_int_eq(hosts_note("kc", &hosts, &e), 0);
@@ -165,7 +165,7 @@ static Suite *hosts_note_suite(void)
 	tcase_add_test(tc, a_folder_of_keys_is_found_from_anywhere);
 	tcase_add_loop_test(tc, a_command_comes_back_byte_by_byte, 0, 4);
 	tcase_add_test(tc, a_command_is_noted_without_the_values_of_variables);
-	tcase_add_test(tc, hosts_that_are_forgotten_by_a_new_file_are_told);
+	tcase_add_test(tc, a_new_file_that_omits_a_noted_host_is_refused);
 	tcase_add_test(tc, more_hosts_and_other_commands_may_be_noted);
 	tcase_add_test(tc, hosts_are_forgotten_when_they_have_nothing_of_the_project);
 	suite_add_tcase(s, tc);

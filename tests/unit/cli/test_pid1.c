@@ -14,11 +14,11 @@
 #include <sys/prctl.h>
 #endif
 
-/* What kchaos would do; what it writes to the pipe tells that it, or who outlived it, was there. */
-typedef void kchaos_fn(int told);
+/* Stands in for kchaos. A letter in the pipe shows that it ran, or a process that outlived it. */
+typedef void kchaos_fn(int write_end);
 
 /* A first process, as in a container: orphans come to it. */
-static pid_t first_with(kchaos_fn *body, int *event_history)
+static pid_t first_with(kchaos_fn *body, int *read_end)
 {
 	int ends[2];
 	pid_t pid;
@@ -36,7 +36,7 @@ static pid_t first_with(kchaos_fn *body, int *event_history)
 	}
 	ck_assert_int_gt(pid, 0);
 	(void)close(ends[1]);
-	*event_history = ends[0];
+	*read_end = ends[0];
 	return pid;
 }
 
@@ -49,46 +49,46 @@ static int code_of(pid_t pid)
 	return WEXITSTATUS(status);
 }
 
-static void tell(int told, char letter)
+static void write_letter(int write_end, char letter)
 {
-	ck_assert_int_eq(write(told, &letter, 1), 1);
+	ck_assert_int_eq(write(write_end, &letter, 1), 1);
 }
 
-/* The next letter, or 0 when nobody is left to write one. */
-static char hear(int event_history)
+/* The next letter, or 0 when no writer is left. */
+static char read_letter(int read_end)
 {
 	char letter = 0;
 	ssize_t n;
 
 	do
-		n = read(event_history, &letter, 1);
+		n = read(read_end, &letter, 1);
 	while (n < 0 && errno == EINTR);
 	return n == 1 ? letter : '\0';
 }
 
-static void ends_with_four(UNUSED int told)
+static void ends_with_four(UNUSED int write_end)
 {
 	_exit(4);
 }
 
-static void is_killed(UNUSED int told)
+static void is_killed(UNUSED int write_end)
 {
 	(void)raise(SIGKILL);
 }
 
 START_TEST(it_ends_with_the_exit_code_of_kchaos)
 {
-	int event_history;
+	int read_end;
 
-	ck_assert_int_eq(code_of(first_with(ends_with_four, &event_history)), 4);
-	(void)close(event_history);
-	ck_assert_int_eq(code_of(first_with(is_killed, &event_history)), 128 + SIGKILL);
-	(void)close(event_history);
+	ck_assert_int_eq(code_of(first_with(ends_with_four, &read_end)), 4);
+	(void)close(read_end);
+	ck_assert_int_eq(code_of(first_with(is_killed, &read_end)), 128 + SIGKILL);
+	(void)close(read_end);
 }
 END_TEST
 
 /* Works on for a while after kchaos was killed, as a watchdog does. */
-static void is_killed_and_survived(int told)
+static void is_killed_and_survived(int write_end)
 {
 	pid_t kchaos = getpid();
 
@@ -96,24 +96,24 @@ static void is_killed_and_survived(int told)
 		(void)pause();
 	(void)kill(kchaos, SIGKILL);
 	(void)usleep(300 * 1000);
-	tell(told, 'w');
+	write_letter(write_end, 'w');
 	_exit(7);
 }
 
-START_TEST(it_waits_for_who_outlives_kchaos)
+START_TEST(it_waits_for_processes_that_outlive_kchaos)
 {
-	int event_history;
-	pid_t first = first_with(is_killed_and_survived, &event_history);
+	int read_end;
+	pid_t first = first_with(is_killed_and_survived, &read_end);
 
 	ck_assert_int_eq(code_of(first), 128 + SIGKILL);
 	/* Written before the first process ended, else it would have found nothing to wait for. */
-	(void)fcntl(event_history, F_SETFL, O_NONBLOCK);
-	ck_assert_int_eq(hear(event_history), 'w');
-	(void)close(event_history);
+	(void)fcntl(read_end, F_SETFL, O_NONBLOCK);
+	ck_assert_int_eq(read_letter(read_end), 'w');
+	(void)close(read_end);
 }
 END_TEST
 
-static void takes_one(int told)
+static void takes_one(int write_end)
 {
 	sigset_t set;
 	int number;
@@ -122,43 +122,45 @@ static void takes_one(int told)
 	(void)sigaddset(&set, SIGINT);
 	(void)sigaddset(&set, SIGTERM);
 	(void)sigprocmask(SIG_BLOCK, &set, NULL);
-	tell(told, 'r');
+	write_letter(write_end, 'r');
 	(void)sigwait(&set, &number);
-	tell(told, number == SIGINT ? 'i' : 't');
+	write_letter(write_end, number == SIGINT ? 'i' : 't');
 	_exit(130);
 }
 
-START_TEST(it_passes_on_what_it_is_sent)
+START_TEST(it_forwards_signals)
 {
 	static const int numbers[] = {SIGINT, SIGTERM};
-	int event_history, number = numbers[_i];
-	pid_t first = first_with(takes_one, &event_history);
+	int read_end, number = numbers[_i];
+	pid_t first = first_with(takes_one, &read_end);
 
-	ck_assert_int_eq(hear(event_history), 'r');
+	ck_assert_int_eq(read_letter(read_end), 'r');
 	ck_assert_int_eq(kill(first, number), 0);
-	ck_assert_int_eq(hear(event_history), number == SIGINT ? 'i' : 't');
+	ck_assert_int_eq(read_letter(read_end), number == SIGINT ? 'i' : 't');
 	ck_assert_int_eq(code_of(first), 130);
-	(void)close(event_history);
+	(void)close(read_end);
 }
 END_TEST
 
-/* What it had been told to ignore or block is as it was. */
-static void looks_at_its_mask(int told)
+/* Signals that were ignored or blocked at its start stay so. */
+static void looks_at_its_mask(int write_end)
 {
 	sigset_t now;
 
 	(void)sigprocmask(SIG_BLOCK, NULL, &now);
-	tell(told, sigismember(&now, SIGTERM) || sigismember(&now, SIGCHLD) ? 'b' : 'f');
+	write_letter(write_end, sigismember(&now, SIGTERM) || sigismember(&now, SIGCHLD)
+					? 'b'
+					: 'f');
 }
 
 START_TEST(kchaos_has_the_signals_it_was_given)
 {
-	int event_history;
-	pid_t first = first_with(looks_at_its_mask, &event_history);
+	int read_end;
+	pid_t first = first_with(looks_at_its_mask, &read_end);
 
-	ck_assert_int_eq(hear(event_history), 'f');
+	ck_assert_int_eq(read_letter(read_end), 'f');
 	ck_assert_int_eq(code_of(first), 0);
-	(void)close(event_history);
+	(void)close(read_end);
 }
 END_TEST
 
@@ -169,9 +171,9 @@ static Suite *first_suite(void)
 
 	tcase_add_test(tc, it_ends_with_the_exit_code_of_kchaos);
 #ifdef __linux__
-	tcase_add_test(tc, it_waits_for_who_outlives_kchaos);
+	tcase_add_test(tc, it_waits_for_processes_that_outlive_kchaos);
 #endif
-	tcase_add_loop_test(tc, it_passes_on_what_it_is_sent, 0, 2);
+	tcase_add_loop_test(tc, it_forwards_signals, 0, 2);
 	tcase_add_test(tc, kchaos_has_the_signals_it_was_given);
 	suite_add_tcase(s, tc);
 	return s;

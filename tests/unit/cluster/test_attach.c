@@ -109,7 +109,7 @@ START_TEST(a_controller_without_an_address_is_not_asked)
 }
 END_TEST
 
-START_TEST(what_the_command_says_counts_in_a_container_too)
+START_TEST(settings_in_a_containers_command_count)
 {
 	struct cluster *c = attach(
 		"\"Cmd\":[\"kafka-server-start.sh\",\"/x.properties\",\"--override\","
@@ -289,7 +289,7 @@ START_TEST(an_advertised_port_may_differ_from_the_published_one)
 }
 END_TEST
 
-START_TEST(what_is_there_without_a_node_is_not_adopted)
+START_TEST(a_project_without_a_node_is_not_adopted)
 {
 	struct cluster_opts opts = {.engine = fake_engine_host(engine), .adopt = true};
 	struct err e = {0};
@@ -312,7 +312,7 @@ static Suite *cluster_adopted_suite(void)
 	tcase_add_test(
 		tc, a_controller_that_publishes_nothing_is_asked_where_its_container_is);
 	tcase_add_test(tc, a_controller_without_an_address_is_not_asked);
-	tcase_add_test(tc, what_the_command_says_counts_in_a_container_too);
+	tcase_add_test(tc, settings_in_a_containers_command_count);
 	tcase_add_test(tc, a_file_that_is_in_the_container_is_read_there);
 	tcase_add_test(tc, a_start_script_in_the_container_names_the_file);
 	tcase_add_test(tc, a_folder_that_is_mounted_in_the_container_is_searched);
@@ -320,7 +320,7 @@ static Suite *cluster_adopted_suite(void)
 	tcase_add_test(tc, an_adopted_node_is_known_by_the_id_of_its_container);
 	tcase_add_test(tc, an_advertised_port_may_differ_from_the_published_one);
 	tcase_add_test(tc, an_ended_helper_with_the_nodes_variables_is_no_node);
-	tcase_add_test(tc, what_is_there_without_a_node_is_not_adopted);
+	tcase_add_test(tc, a_project_without_a_node_is_not_adopted);
 	tcase_add_test(tc,
 		       a_published_listener_is_chosen_where_containers_are_out_of_reach);
 	suite_add_tcase(s, tc);

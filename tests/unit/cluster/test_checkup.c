@@ -22,7 +22,7 @@ static void teardown(void)
 	strbuf_release(&out);
 }
 
-START_TEST(without_an_engine_that_is_all_that_is_said_of_it)
+START_TEST(a_missing_engine_is_the_only_engine_finding)
 {
 	ck_assert_int_eq(setenv("DOCKER_HOST", "unix:///nowhere/docker.sock", 1), 0);
 	checkup_engine(&c, "apache/kafka:4.3.1");
@@ -33,7 +33,7 @@ START_TEST(without_an_engine_that_is_all_that_is_said_of_it)
 }
 END_TEST
 
-START_TEST(a_line_tells_state_what_and_how_to_mend_it)
+START_TEST(a_line_has_state_finding_and_remedy)
 {
 	checkup_add(&c, CHECK_WARNING, "gnuplot", xstrdup("not here"),
 		    xstrdup("apt-get it"));
@@ -44,7 +44,7 @@ START_TEST(a_line_tells_state_what_and_how_to_mend_it)
 END_TEST
 
 /* An engine tells what it likes. */
-START_TEST(what_was_found_cannot_break_json_or_terminal)
+START_TEST(a_finding_cannot_break_json_or_terminal)
 {
 	json_t *a;
 
@@ -194,9 +194,9 @@ static Suite *checkup_suite(void)
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);
-	tcase_add_test(tc, without_an_engine_that_is_all_that_is_said_of_it);
-	tcase_add_test(tc, a_line_tells_state_what_and_how_to_mend_it);
-	tcase_add_test(tc, what_was_found_cannot_break_json_or_terminal);
+	tcase_add_test(tc, a_missing_engine_is_the_only_engine_finding);
+	tcase_add_test(tc, a_line_has_state_finding_and_remedy);
+	tcase_add_test(tc, a_finding_cannot_break_json_or_terminal);
 	tcase_add_test(tc, each_host_has_its_lines_and_a_silent_one_is_named);
 	tcase_add_test(tc, a_host_outside_the_swarm_is_named);
 	tcase_add_test(tc, one_manager_is_few_and_one_engine_under_two_names_is_none);

@@ -97,7 +97,7 @@ START_TEST(a_node_is_written_down_as_it_is)
 }
 END_TEST
 
-START_TEST(what_does_not_run_is_noted_as_such)
+START_TEST(a_stopped_node_is_recorded_as_stopped)
 {
 	char *line = NULL;
 
@@ -110,7 +110,7 @@ START_TEST(what_does_not_run_is_noted_as_such)
 }
 END_TEST
 
-START_TEST(a_line_of_somebody_else_is_refused)
+START_TEST(a_malformed_state_line_is_refused)
 {
 	static const char *const bad[] = {"", "node=1", "node=1 state=running []",
 					  "state=running container=a []"};
@@ -133,7 +133,7 @@ START_TEST(a_first_free_address_needs_no_helper)
 }
 END_TEST
 
-START_TEST(what_is_free_below_its_address_is_held_while_it_starts)
+START_TEST(lower_free_addresses_are_reserved_during_a_start)
 {
 	recall();
 	stands("exited", AT(""), 0);
@@ -149,7 +149,7 @@ START_TEST(what_is_free_below_its_address_is_held_while_it_starts)
 }
 END_TEST
 
-START_TEST(an_address_that_somebody_has_does_not_keep_a_node_from_starting)
+START_TEST(a_node_starts_even_if_its_address_is_taken)
 {
 	recall();
 	canned_on("GET", "/networks/net", 200, NETWORK(TAKEN("z", "10.1.0.4")));
@@ -221,7 +221,7 @@ START_TEST(a_node_at_another_address_is_moved_back)
 }
 END_TEST
 
-START_TEST(an_address_that_somebody_keeps_is_told)
+START_TEST(an_address_that_stays_taken_is_reported)
 {
 	struct strbuf did = STRBUF_INIT;
 
@@ -295,16 +295,15 @@ static Suite *cluster_seats_suite(void)
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);
 	tcase_add_test(tc, a_node_is_written_down_as_it_is);
-	tcase_add_test(tc, what_does_not_run_is_noted_as_such);
-	tcase_add_loop_test(tc, a_line_of_somebody_else_is_refused, 0, 4);
+	tcase_add_test(tc, a_stopped_node_is_recorded_as_stopped);
+	tcase_add_loop_test(tc, a_malformed_state_line_is_refused, 0, 4);
 	tcase_add_test(tc, a_first_free_address_needs_no_helper);
-	tcase_add_test(tc, what_is_free_below_its_address_is_held_while_it_starts);
-	tcase_add_test(tc,
-		       an_address_that_somebody_has_does_not_keep_a_node_from_starting);
+	tcase_add_test(tc, lower_free_addresses_are_reserved_during_a_start);
+	tcase_add_test(tc, a_node_starts_even_if_its_address_is_taken);
 	tcase_add_test(tc, a_node_that_is_as_it_was_is_left_alone);
 	tcase_add_test(tc, a_node_that_was_unplugged_is_plugged_in_with_its_names);
 	tcase_add_test(tc, a_node_at_another_address_is_moved_back);
-	tcase_add_test(tc, an_address_that_somebody_keeps_is_told);
+	tcase_add_test(tc, an_address_that_stays_taken_is_reported);
 	tcase_add_test(tc, a_move_that_fails_twice_has_one_cause);
 	tcase_add_test(tc, a_node_that_ran_is_started);
 	tcase_add_test(tc, another_container_of_that_name_is_not_touched);

@@ -1,4 +1,4 @@
-/* What a host is asked before the cluster is made: whom it reaches. Bash runs it, the network's tools are fakes. */
+/* The script that checks which hosts a host reaches. Bash runs it with fake network tools. */
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
@@ -22,7 +22,7 @@ static void tool(const char *name, const char *text)
 	free(path);
 }
 
-/* Packets of 1450 bytes get through, larger ones do not; nobody answers at addresses that end with 9. */
+/* Packets of 1450 bytes get through, larger ones do not; addresses ending in 9 are silent. */
 static void setup(void)
 {
 	bin = scratch_dir();
@@ -80,7 +80,7 @@ START_TEST(whole_packets_get_through_by_either_kind_of_address)
 }
 END_TEST
 
-START_TEST(packets_that_are_too_large_are_told)
+START_TEST(packets_that_are_too_large_are_reported)
 {
 	ck_assert_int_eq(setenv("MTU", "1451", 1), 0);
 	says("10.0.0.2", "mtu 1451\n");
@@ -88,7 +88,7 @@ START_TEST(packets_that_are_too_large_are_told)
 }
 END_TEST
 
-/* Each silent one takes seconds, and only the first one is told. */
+/* Each silent one takes seconds, and only the first one is reported. */
 START_TEST(the_first_that_is_silent_is_the_last_to_be_asked)
 {
 	struct strbuf asked = STRBUF_INIT;
@@ -110,7 +110,7 @@ static Suite *reach_script_suite(void)
 
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, whole_packets_get_through_by_either_kind_of_address);
-	tcase_add_test(tc, packets_that_are_too_large_are_told);
+	tcase_add_test(tc, packets_that_are_too_large_are_reported);
 	tcase_add_test(tc, the_first_that_is_silent_is_the_last_to_be_asked);
 	suite_add_tcase(s, tc);
 	return s;

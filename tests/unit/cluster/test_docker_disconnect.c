@@ -128,7 +128,7 @@ START_TEST(plugging_in_gives_names_and_address_back)
 }
 END_TEST
 
-START_TEST(what_is_plugged_in_already_stays_so)
+START_TEST(a_connected_network_is_left_alone)
 {
 	canned_state(true, TWO);
 	canned_on("POST", "/networks/net/connect", 403, "{\"message\":\"exists\"}");
@@ -139,7 +139,7 @@ START_TEST(what_is_plugged_in_already_stays_so)
 END_TEST
 
 /* As an engine may do that starts a container which is in no network. */
-START_TEST(what_was_plugged_in_without_its_name_is_plugged_in_anew)
+START_TEST(a_connection_without_its_alias_is_made_again)
 {
 	canned_state(true, "\"NetworkSettings\":{\"Networks\":{\"net\":{\"NetworkID\":"
 			   "\"n1\",\"Aliases\":[\"0123456789ab\"]}}}");
@@ -206,8 +206,8 @@ static Suite *cluster_plug_suite(void)
 	tcase_add_test(tc, one_network_that_fails_does_not_spare_the_others);
 	tcase_add_test(tc, a_node_without_networks_has_nothing_to_unplug);
 	tcase_add_test(tc, plugging_in_gives_names_and_address_back);
-	tcase_add_test(tc, what_is_plugged_in_already_stays_so);
-	tcase_add_test(tc, what_was_plugged_in_without_its_name_is_plugged_in_anew);
+	tcase_add_test(tc, a_connected_network_is_left_alone);
+	tcase_add_test(tc, a_connection_without_its_alias_is_made_again);
 	tcase_add_loop_test(tc, a_line_that_was_not_saved_by_us_is_refused, 0, 5);
 	tcase_add_test(tc, a_stopped_node_has_the_address_that_is_reserved_for_it);
 	tcase_add_test(tc, the_networks_of_a_node_that_is_gone_cannot_be_found);

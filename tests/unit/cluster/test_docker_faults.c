@@ -75,7 +75,7 @@ static const struct {
 	 NULL},
 };
 
-START_TEST(memory_and_swap_are_always_told_together)
+START_TEST(memory_and_swap_are_always_set_together)
 {
 	limited_to(true, memories[_i].now);
 	canned_on("POST", "/containers/proj-kafka1-1/update", 200, "{}");
@@ -254,7 +254,7 @@ static Suite *cluster_limits_suite(void)
 	tcase_add_checked_fixture(tc, canned_open, canned_close);
 	tcase_add_loop_test(tc, cpus_are_limited_in_the_way_the_container_has_it, 0,
 			    (int)ARRAY_LEN(cpus));
-	tcase_add_loop_test(tc, memory_and_swap_are_always_told_together, 0,
+	tcase_add_loop_test(tc, memory_and_swap_are_always_set_together, 0,
 			    (int)ARRAY_LEN(memories));
 	tcase_add_loop_test(
 		tc, a_limit_the_kernel_refuses_comes_with_its_words_and_advice, 0, 2);

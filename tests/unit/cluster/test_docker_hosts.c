@@ -12,7 +12,7 @@ enum { HOSTS = 2 };
 static struct fake_engine *engine[HOSTS];
 static struct hosts hosts;
 static struct cluster *cluster;
-static struct strbuf told;
+static struct strbuf progress_lines;
 static struct err e;
 
 static void on(int i, const char *method, const char *path, int status, const char *body)
@@ -55,7 +55,7 @@ static void setup(void)
 	hosts = (struct hosts){.quorum_on_one_host = true};
 	e = (struct err){0};
 	cluster = NULL;
-	told = (struct strbuf){0};
+	progress_lines = (struct strbuf){0};
 	for (int i = 0; i < HOSTS; i++)
 		host(i);
 }
@@ -65,7 +65,7 @@ static void teardown(void)
 	cluster_free(cluster);
 	compose_kit_close();
 	hosts_release(&hosts);
-	strbuf_release(&told);
+	strbuf_release(&progress_lines);
 	for (int i = 0; i < HOSTS; i++)
 		fake_engine_free(engine[i]);
 }
@@ -73,7 +73,7 @@ static void teardown(void)
 static bool note(UNUSED void *arg, const char *text)
 {
 	if (text)
-		strbuf_addf(&told, "%s\n", text);
+		strbuf_addf(&progress_lines, "%s\n", text);
 	return true;
 }
 
@@ -313,7 +313,7 @@ END_TEST
 
 #define DIGEST "sha256:1111111111111111111111111111111111111111111111111111111111111111"
 
-/* It cannot be copied, and need not be: whoever fetches by it gets that very image. */
+/* It cannot be copied, and need not be: a pull by this reference gives exactly that image. */
 START_TEST(an_image_named_by_its_digest_is_fetched)
 {
 	char *file = xasprintf("services:\n  kafka1:\n    image: apache/kafka@" DIGEST

@@ -91,7 +91,7 @@ START_TEST(a_container_without_a_network_of_its_own_stays_where_it_is)
 }
 END_TEST
 
-START_TEST(who_was_put_there_by_the_user_is_left_there)
+START_TEST(a_network_that_the_user_connected_is_kept)
 {
 	char *line;
 
@@ -109,7 +109,7 @@ START_TEST(who_was_put_there_by_the_user_is_left_there)
 END_TEST
 
 /* Its kchaos was killed, and the container goes on: a job of CI. */
-START_TEST(what_an_earlier_process_joined_is_taken_over_by_a_run_only)
+START_TEST(only_a_run_takes_over_an_earlier_join)
 {
 	char *line;
 
@@ -128,7 +128,7 @@ START_TEST(what_an_earlier_process_joined_is_taken_over_by_a_run_only)
 }
 END_TEST
 
-START_TEST(who_is_gone_or_no_guest_any_more_is_not_touched)
+START_TEST(a_removed_container_or_former_guest_is_not_touched)
 {
 	static const char line[] = "me [{\"Network\":\"net\"}]";
 
@@ -180,8 +180,8 @@ START_TEST(the_journal_knows_of_it_before_it_is_done)
 }
 END_TEST
 
-/* The engine keeps a network with somebody in it. */
-START_TEST(a_network_is_removed_once_guests_have_left_and_nobody_else_is_touched)
+/* The engine keeps a network that a container is connected to. */
+START_TEST(only_guests_are_disconnected_to_remove_a_network)
 {
 	struct project_removed n = {0};
 
@@ -222,14 +222,12 @@ static Suite *cluster_guest_suite(void)
 		       the_nodes_are_reached_at_their_own_addresses_while_it_is_there);
 	tcase_add_loop_test(
 		tc, a_container_without_a_network_of_its_own_stays_where_it_is, 0, 3);
-	tcase_add_test(tc, who_was_put_there_by_the_user_is_left_there);
-	tcase_add_test(tc, what_an_earlier_process_joined_is_taken_over_by_a_run_only);
-	tcase_add_test(tc, who_is_gone_or_no_guest_any_more_is_not_touched);
+	tcase_add_test(tc, a_network_that_the_user_connected_is_kept);
+	tcase_add_test(tc, only_a_run_takes_over_an_earlier_join);
+	tcase_add_test(tc, a_removed_container_or_former_guest_is_not_touched);
 	tcase_add_test(tc, a_node_in_its_machines_network_needs_us_there_too);
 	tcase_add_test(tc, the_journal_knows_of_it_before_it_is_done);
-	tcase_add_test(
-		tc,
-		a_network_is_removed_once_guests_have_left_and_nobody_else_is_touched);
+	tcase_add_test(tc, only_guests_are_disconnected_to_remove_a_network);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -1,4 +1,4 @@
-/* Who has a cluster: a small container that lives as long as its holder, seen by everybody on the engine. */
+/* The lock of a cluster: a small container that lives as long as the process that holds it. */
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
@@ -140,7 +140,7 @@ START_TEST(a_lock_is_held_before_it_runs_and_removed_in_the_end)
 }
 END_TEST
 
-START_TEST(a_cluster_that_another_has_is_refused_with_who)
+START_TEST(a_locked_cluster_is_refused_with_its_holder)
 {
 	attach();
 	lists("running", HELD_BY_BOB);
@@ -153,7 +153,7 @@ START_TEST(a_cluster_that_another_has_is_refused_with_who)
 END_TEST
 
 /* An image without `cat`, an engine that refuses: the run is as good. */
-START_TEST(a_lock_that_cannot_be_made_stops_nobody)
+START_TEST(a_lock_that_cannot_be_made_is_no_error)
 {
 	attach();
 	on("GET", "/containers/json", 200, "[]", 0);
@@ -199,7 +199,7 @@ START_TEST(a_lock_that_does_not_run_is_nobodys)
 }
 END_TEST
 
-START_TEST(where_no_lock_could_be_made_the_journal_tells)
+START_TEST(without_a_lock_a_held_journal_is_detected)
 {
 	struct journal *j = project_journal("E", "proj", &e);
 
@@ -261,11 +261,11 @@ static Suite *cluster_lock_suite(void)
 	tcase_set_timeout(tc, 60);
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, a_lock_is_held_before_it_runs_and_removed_in_the_end);
-	tcase_add_test(tc, a_cluster_that_another_has_is_refused_with_who);
-	tcase_add_test(tc, a_lock_that_cannot_be_made_stops_nobody);
+	tcase_add_test(tc, a_locked_cluster_is_refused_with_its_holder);
+	tcase_add_test(tc, a_lock_that_cannot_be_made_is_no_error);
 	tcase_add_test(tc, a_cluster_in_use_is_not_removed_without_force);
 	tcase_add_loop_test(tc, a_lock_that_does_not_run_is_nobodys, 0, 2);
-	tcase_add_test(tc, where_no_lock_could_be_made_the_journal_tells);
+	tcase_add_test(tc, without_a_lock_a_held_journal_is_detected);
 	tcase_add_loop_test(tc, without_a_name_others_clusters_are_not_meant, 0, 2);
 	tcase_add_test(tc, without_a_name_the_only_own_one_is_meant);
 	tcase_add_test(tc, a_name_is_taken_as_it_is);

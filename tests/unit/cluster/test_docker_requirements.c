@@ -20,7 +20,7 @@ static const struct {
 	 "perhaps by what 'ss -ltnp sport = :9093' shows: stop that"},
 };
 
-START_TEST(who_has_a_port_is_named_with_what_to_do)
+START_TEST(the_user_of_a_port_is_named_with_advice)
 {
 	struct container_item item = {
 		.name = name, .published = ports, .n_published = ARRAY_LEN(ports)};
@@ -35,7 +35,7 @@ START_TEST(who_has_a_port_is_named_with_what_to_do)
 }
 END_TEST
 
-START_TEST(an_engine_that_does_not_tell_leaves_it_to_the_user)
+START_TEST(an_unknown_user_of_a_port_gives_general_advice)
 {
 	char *text = port_user_text(NULL, 80);
 
@@ -49,9 +49,9 @@ static Suite *port_user_suite(void)
 	Suite *s = suite_create("cluster/docker_requirements");
 	TCase *tc = tcase_create("core");
 
-	tcase_add_loop_test(tc, who_has_a_port_is_named_with_what_to_do, 0,
+	tcase_add_loop_test(tc, the_user_of_a_port_is_named_with_advice, 0,
 			    (int)ARRAY_LEN(users));
-	tcase_add_test(tc, an_engine_that_does_not_tell_leaves_it_to_the_user);
+	tcase_add_test(tc, an_unknown_user_of_a_port_gives_general_advice);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -79,7 +79,7 @@ static bool up_with_failure(int i)
 	return worked;
 }
 
-START_TEST(whatever_request_is_refused_no_holder_is_left)
+START_TEST(no_refused_request_leaves_a_holder_behind)
 {
 	int i = 0;
 
@@ -102,7 +102,7 @@ static Suite *cluster_holder_suite(void)
 	tcase_add_test(tc, the_holder_is_not_taken_for_a_node);
 	suite_add_tcase(s, tc);
 	tcase_set_timeout(every, 120);
-	tcase_add_test(every, whatever_request_is_refused_no_holder_is_left);
+	tcase_add_test(every, no_refused_request_leaves_a_holder_behind);
 	suite_add_tcase(s, every);
 	return s;
 }

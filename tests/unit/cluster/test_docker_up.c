@@ -20,7 +20,8 @@ START_TEST(up_makes_all_that_the_file_says)
 	ck_assert_uint_eq(world_count(kit.world, "containers"), 2);
 	ck_assert_uint_eq(world_count(kit.world, "networks"), 1);
 	ck_assert_uint_eq(world_count(kit.world, "volumes"), 1);
-	ck_assert_str_eq(strbuf_text(&kit.told), "starting kafka1\nstarting kafka2\n");
+	ck_assert_str_eq(strbuf_text(&kit.progress_lines),
+			 "starting kafka1\nstarting kafka2\n");
 }
 END_TEST
 
@@ -40,11 +41,12 @@ START_TEST(down_of_nothing_says_so_and_is_fine)
 	ck_assert_int_eq(project_remove(world_host(kit.world), NULL, "proj", false,
 					kit_note, NULL, NULL, &kit.err),
 			 0);
-	ck_assert_str_eq(strbuf_text(&kit.told), "project 'proj' does not exist\n");
+	ck_assert_str_eq(strbuf_text(&kit.progress_lines),
+			 "project 'proj' does not exist\n");
 }
 END_TEST
 
-START_TEST(down_keeps_volumes_when_told_so)
+START_TEST(down_keeps_volumes_on_request)
 {
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
 	kit_cluster(&(struct cluster_opts){.keep_volumes = true});
@@ -55,7 +57,7 @@ START_TEST(down_keeps_volumes_when_told_so)
 }
 END_TEST
 
-START_TEST(down_leaves_what_is_not_ours)
+START_TEST(down_leaves_foreign_resources)
 {
 	world_volume(kit.world, "theirs", "com.docker.compose.project", "proj");
 	ck_assert_int_eq(project_remove(world_host(kit.world), NULL, "proj", false, NULL,
@@ -86,7 +88,7 @@ static bool up_with_failure(int i, enum world_failure how)
 	return worked;
 }
 
-START_TEST(whatever_request_is_refused_nothing_is_left)
+START_TEST(no_refused_request_leaves_resources_behind)
 {
 	int i = 0;
 
@@ -98,7 +100,7 @@ START_TEST(whatever_request_is_refused_nothing_is_left)
 END_TEST
 
 /* Some are repeated by the connection and succeed: so go on to the last one whatever happens. */
-START_TEST(whatever_answer_is_lost_nothing_is_left)
+START_TEST(no_lost_response_leaves_resources_behind)
 {
 	int failures = 0;
 
@@ -108,7 +110,7 @@ START_TEST(whatever_answer_is_lost_nothing_is_left)
 }
 END_TEST
 
-START_TEST(a_failed_up_leaves_its_things_when_told_so)
+START_TEST(a_failed_up_keeps_its_resources_on_request)
 {
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
 	kit_cluster(&(struct cluster_opts){.keep_failed = true});
@@ -141,8 +143,8 @@ static bool stop_while_it_starts(void *arg, const char *text)
 	return !*has_begun || text != NULL;
 }
 
-/* An engine does not stop making what was asked for because whoever asked has hung up. */
-START_TEST(what_is_made_after_the_interrupt_is_removed_too)
+/* An engine completes a create request even if the client has disconnected. */
+START_TEST(resources_created_after_an_interrupt_are_removed)
 {
 	bool has_begun = false;
 
@@ -176,7 +178,7 @@ START_TEST(an_image_built_here_stands_for_the_named_one)
 	kit_cluster(&(struct cluster_opts){0});
 	ck_assert_msg(kit_up() == 0, "%s", kit.err.msg);
 	ck_assert(str_starts(
-		strbuf_text(&kit.told),
+		strbuf_text(&kit.progress_lines),
 		"using kchaos/kafka:4.3.1, built here, for apache/kafka:4.3.1\n"));
 	ck_assert_ptr_nonnull(strstr(world_made(kit.world, "containers", "proj-kafka1-1"),
 				     "\"Image\":\"kchaos/kafka:4.3.1\""));
@@ -214,7 +216,7 @@ static int listen_anywhere(uint16_t *out_port)
 	return fd;
 }
 
-START_TEST(a_fixed_port_that_is_taken_is_told_before_anything_is_made)
+START_TEST(a_taken_fixed_port_is_reported_before_creation)
 {
 	uint16_t port;
 	int fd = listen_anywhere(&port);
@@ -236,7 +238,7 @@ START_TEST(a_fixed_port_that_is_taken_is_told_before_anything_is_made)
 }
 END_TEST
 
-/* A second document of the file: the network is somebody else's. */
+/* A second document of the file: the network is external. */
 #define OUTSIDE                                                  \
 	"---\n"                                                  \
 	"services: {kafka1: {volumes: ['theirs:/t']}}\n"         \
@@ -245,7 +247,7 @@ END_TEST
 	"volumes: {theirs: {external: true}}\n"                  \
 	"---\n"
 
-START_TEST(what_is_external_is_missed_before_anything_is_made)
+START_TEST(a_missing_external_resource_is_reported_first)
 {
 	kit.beside = OUTSIDE;
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
@@ -258,7 +260,7 @@ START_TEST(what_is_external_is_missed_before_anything_is_made)
 }
 END_TEST
 
-START_TEST(what_is_external_is_used_and_stays)
+START_TEST(external_resources_are_used_and_kept)
 {
 	kit.beside = OUTSIDE;
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
@@ -275,7 +277,7 @@ START_TEST(what_is_external_is_used_and_stays)
 }
 END_TEST
 
-START_TEST(an_image_that_is_not_built_yet_says_what_builds_it)
+START_TEST(an_unbuilt_image_gives_the_build_command)
 {
 	kit.beside = "---\nservices: {kafka2: {image: !reset null, build: .}}\n";
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
@@ -298,7 +300,7 @@ START_TEST(a_companion_whose_image_is_not_here_is_left_out)
 	kit_cluster(&(struct cluster_opts){0});
 	ck_assert_msg(kit_up() == 0, "%s", kit.err.msg);
 	ck_assert_str_eq(
-		strbuf_text(&kit.told),
+		strbuf_text(&kit.progress_lines),
 		"leaving out ui: its image 'web/ui' is not here; 'docker pull web/ui' gets it\n"
 		"leaving out proxy: it needs ui\n"
 		"starting kafka1\nstarting kafka2\n");
@@ -309,7 +311,7 @@ START_TEST(a_companion_whose_image_is_not_here_is_left_out)
 }
 END_TEST
 
-/* By whoever finds the containers only, too: `kchaos heal` after a crash. */
+/* Also by a process that has only the containers: `kchaos heal` after a crash. */
 START_TEST(a_companion_is_known_by_the_same_id_from_its_container)
 {
 	struct cluster_opts opts = {.engine = world_host(kit.world)};
@@ -348,7 +350,7 @@ START_TEST(a_companion_whose_image_is_here_is_started)
 }
 END_TEST
 
-START_TEST(what_a_node_depends_on_is_no_companion)
+START_TEST(a_dependency_of_a_node_is_no_companion)
 {
 	kit.beside =
 		"  kafka3:\n"
@@ -379,7 +381,8 @@ START_TEST(a_companion_whose_port_is_taken_is_left_out)
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
 	kit_cluster(&(struct cluster_opts){0});
 	ck_assert_msg(kit_up() == 0, "%s", kit.err.msg);
-	ck_assert_ptr_nonnull(strstr(strbuf_text(&kit.told), "leaving out ui: port "));
+	ck_assert_ptr_nonnull(
+		strstr(strbuf_text(&kit.progress_lines), "leaving out ui: port "));
 	ck_assert_uint_eq(world_count(kit.world, "containers"), 2);
 	free(ui);
 	close(fd);
@@ -396,30 +399,30 @@ static Suite *cluster_up_suite(void)
 	tcase_add_test(tc, up_makes_all_that_the_file_says);
 	tcase_add_test(tc, down_removes_all_of_it);
 	tcase_add_test(tc, down_of_nothing_says_so_and_is_fine);
-	tcase_add_test(tc, down_keeps_volumes_when_told_so);
-	tcase_add_test(tc, down_leaves_what_is_not_ours);
-	tcase_add_test(tc, a_failed_up_leaves_its_things_when_told_so);
+	tcase_add_test(tc, down_keeps_volumes_on_request);
+	tcase_add_test(tc, down_leaves_foreign_resources);
+	tcase_add_test(tc, a_failed_up_keeps_its_resources_on_request);
 	tcase_add_test(tc, up_that_is_interrupted_leaves_nothing);
 	tcase_add_test(tc, a_project_that_is_there_is_not_touched);
 	tcase_add_test(tc, an_image_built_here_stands_for_the_named_one);
 	tcase_add_test(tc, an_image_that_cannot_be_had_says_how_to_get_one);
-	tcase_add_test(tc, a_fixed_port_that_is_taken_is_told_before_anything_is_made);
-	tcase_add_test(tc, what_is_external_is_missed_before_anything_is_made);
-	tcase_add_test(tc, what_is_external_is_used_and_stays);
-	tcase_add_test(tc, an_image_that_is_not_built_yet_says_what_builds_it);
+	tcase_add_test(tc, a_taken_fixed_port_is_reported_before_creation);
+	tcase_add_test(tc, a_missing_external_resource_is_reported_first);
+	tcase_add_test(tc, external_resources_are_used_and_kept);
+	tcase_add_test(tc, an_unbuilt_image_gives_the_build_command);
 	tcase_add_test(tc, a_companion_whose_image_is_not_here_is_left_out);
 	tcase_add_test(tc, a_companion_is_known_by_the_same_id_from_its_container);
 	tcase_add_test(tc, a_companion_whose_image_is_here_is_started);
-	tcase_add_test(tc, what_a_node_depends_on_is_no_companion);
+	tcase_add_test(tc, a_dependency_of_a_node_is_no_companion);
 	tcase_add_test(tc, a_companion_whose_port_is_taken_is_left_out);
 	suite_add_tcase(s, tc);
 	tcase_add_checked_fixture(slow, cluster_kit_open, cluster_kit_close);
 	tcase_set_timeout(slow, 60);
-	tcase_add_test(slow, what_is_made_after_the_interrupt_is_removed_too);
+	tcase_add_test(slow, resources_created_after_an_interrupt_are_removed);
 	suite_add_tcase(s, slow);
 	tcase_set_timeout(every, 120);
-	tcase_add_test(every, whatever_request_is_refused_nothing_is_left);
-	tcase_add_test(every, whatever_answer_is_lost_nothing_is_left);
+	tcase_add_test(every, no_refused_request_leaves_resources_behind);
+	tcase_add_test(every, no_lost_response_leaves_resources_behind);
 	suite_add_tcase(s, every);
 	return s;
 }

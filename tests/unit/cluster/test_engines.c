@@ -44,7 +44,7 @@ START_TEST(a_connection_is_used_again)
 }
 END_TEST
 
-START_TEST(what_is_under_way_ends_when_it_is_given_up)
+START_TEST(calls_fail_once_the_engine_is_given_up)
 {
 	struct engine *en = take();
 	struct err e = {0};
@@ -56,7 +56,7 @@ START_TEST(what_is_under_way_ends_when_it_is_given_up)
 }
 END_TEST
 
-/* Whoever told it may be late: told again, it counts for nothing, until it was seen to answer. */
+/* A report may be late: a repeated one is ignored until the engine has answered again. */
 START_TEST(one_that_answers_is_given_up_no_longer)
 {
 	pool_give_up(&pool, true);
@@ -91,7 +91,7 @@ static Suite *pool_suite(void)
 	tcase_set_timeout(tc, 30);
 	tcase_add_checked_fixture(tc, set_up, tear_down);
 	tcase_add_test(tc, a_connection_is_used_again);
-	tcase_add_test(tc, what_is_under_way_ends_when_it_is_given_up);
+	tcase_add_test(tc, calls_fail_once_the_engine_is_given_up);
 	tcase_add_test(tc, one_that_answers_is_given_up_no_longer);
 	tcase_add_test(tc, one_that_is_gone_stays_given_up);
 	suite_add_tcase(s, tc);

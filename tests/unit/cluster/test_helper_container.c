@@ -49,7 +49,7 @@ static int help(const struct helper_job *job)
 	return cluster_help(canned.cluster, canned.node, job, &code, &out, &canned.err);
 }
 
-START_TEST(a_helper_tells_its_exit_code_and_both_outputs)
+START_TEST(a_helper_returns_its_exit_code_and_both_outputs)
 {
 	ck_assert_msg(help(&(struct helper_job){.script = "true"}) == 0, "%s",
 		      canned.err.msg);
@@ -157,7 +157,7 @@ START_TEST(a_helper_that_is_interrupted_is_removed)
 END_TEST
 
 /* The answer to its making may only have been lost: then it is known by its name. */
-START_TEST(whatever_request_fails_no_helper_stays)
+START_TEST(no_failed_request_leaves_a_helper_behind)
 {
 	fake_engine_fail(canned.engine, (size_t)_i);
 	ck_assert_int_lt(help(&(struct helper_job){.script = "true"}), 0);
@@ -169,7 +169,7 @@ START_TEST(whatever_request_fails_no_helper_stays)
 }
 END_TEST
 
-START_TEST(more_output_than_anybody_wants_is_a_failure)
+START_TEST(output_over_the_limit_is_a_failure)
 {
 	static const char line[] = "\1\0\0\0\0\0\0\32" /* 26 */
 				   "2026-11-22T04:10:00.5Z ab\n";
@@ -256,7 +256,7 @@ static Suite *cluster_help_suite(void)
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);
-	tcase_add_test(tc, a_helper_tells_its_exit_code_and_both_outputs);
+	tcase_add_test(tc, a_helper_returns_its_exit_code_and_both_outputs);
 	tcase_add_test(
 		tc,
 		a_helper_is_made_of_the_newest_image_and_removed_with_its_own_volumes);
@@ -265,8 +265,8 @@ static Suite *cluster_help_suite(void)
 		       a_helper_outside_the_network_has_none_and_sees_volumes_when_asked);
 	tcase_add_test(tc, a_helper_that_takes_too_long_is_removed);
 	tcase_add_test(tc, a_helper_that_is_interrupted_is_removed);
-	tcase_add_loop_test(tc, whatever_request_fails_no_helper_stays, 0, 5);
-	tcase_add_test(tc, more_output_than_anybody_wants_is_a_failure);
+	tcase_add_loop_test(tc, no_failed_request_leaves_a_helper_behind, 0, 5);
+	tcase_add_test(tc, output_over_the_limit_is_a_failure);
 	tcase_add_test(tc, a_command_is_run_with_a_time_limit_and_its_outputs_mixed);
 	tcase_add_test(tc, a_command_in_an_image_without_timeout_is_run_without);
 	tcase_add_test(tc, a_command_that_a_signal_ended_early_is_no_failure);

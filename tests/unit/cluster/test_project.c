@@ -83,7 +83,7 @@ START_TEST(an_error_about_a_node_names_it)
 }
 END_TEST
 
-START_TEST(a_cluster_that_never_answers_says_who_is_silent)
+START_TEST(a_readiness_timeout_names_the_silent_nodes)
 {
 	const struct address *at;
 	char *want;
@@ -142,23 +142,23 @@ START_TEST(waiting_for_a_cluster_can_be_interrupted)
 }
 END_TEST
 
-START_TEST(what_is_up_already_is_taken_over_when_told_so)
+START_TEST(a_running_cluster_is_reused_on_request)
 {
 	int port;
 
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
 	kit_cluster(&(struct cluster_opts){.reuse = true});
 	ck_assert_int_eq(kit_up(), 0);
-	strbuf_clear(&kit.told);
+	strbuf_clear(&kit.progress_lines);
 	port = cluster_topology(kit.cluster)->nodes[0].broker.port;
 	ck_assert_msg(kit_up() == 0, "%s", kit.err.msg);
-	ck_assert_str_eq(strbuf_text(&kit.told), "already up\n");
+	ck_assert_str_eq(strbuf_text(&kit.progress_lines), "already up\n");
 	ck_assert_uint_eq(kit_things(), 4);
 	ck_assert_int_eq(cluster_topology(kit.cluster)->nodes[0].broker.port, port);
 }
 END_TEST
 
-START_TEST(what_is_up_in_part_is_not_taken_over)
+START_TEST(a_partly_running_cluster_is_not_reused)
 {
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
 	kit_cluster(&(struct cluster_opts){.reuse = true});
@@ -182,11 +182,11 @@ static Suite *cluster_found_suite(void)
 	tcase_add_test(tc, a_project_that_is_not_there_cannot_be_attached_to);
 	tcase_add_test(tc, a_node_that_is_gone_is_no_failure_to_inspect);
 	tcase_add_test(tc, an_error_about_a_node_names_it);
-	tcase_add_test(tc, a_cluster_that_never_answers_says_who_is_silent);
+	tcase_add_test(tc, a_readiness_timeout_names_the_silent_nodes);
 	tcase_add_test(tc, a_node_that_ended_is_not_waited_for);
 	tcase_add_test(tc, waiting_for_a_cluster_can_be_interrupted);
-	tcase_add_test(tc, what_is_up_already_is_taken_over_when_told_so);
-	tcase_add_test(tc, what_is_up_in_part_is_not_taken_over);
+	tcase_add_test(tc, a_running_cluster_is_reused_on_request);
+	tcase_add_test(tc, a_partly_running_cluster_is_not_reused);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -51,7 +51,7 @@ static size_t removed_on(int i)
 	return n;
 }
 
-START_TEST(what_the_hosts_have_is_removed)
+START_TEST(resources_are_removed_from_all_hosts)
 {
 	struct project_removed n = {0};
 	struct err e = {0};
@@ -62,7 +62,7 @@ START_TEST(what_the_hosts_have_is_removed)
 }
 END_TEST
 
-START_TEST(a_host_that_does_not_answer_is_told_and_the_others_are_cleared)
+START_TEST(a_silent_host_is_reported_and_the_others_cleared)
 {
 	struct project_removed n = {0};
 	struct err e = {0};
@@ -84,9 +84,8 @@ static Suite *remove_hosts_suite(void)
 
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_set_timeout(tc, 60);
-	tcase_add_test(tc, what_the_hosts_have_is_removed);
-	tcase_add_test(tc,
-		       a_host_that_does_not_answer_is_told_and_the_others_are_cleared);
+	tcase_add_test(tc, resources_are_removed_from_all_hosts);
+	tcase_add_test(tc, a_silent_host_is_reported_and_the_others_cleared);
 	suite_add_tcase(s, tc);
 	return s;
 }

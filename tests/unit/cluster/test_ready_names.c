@@ -21,7 +21,7 @@ static int check(void)
 				  &canned.err);
 }
 
-START_TEST(a_node_that_runs_and_is_not_found_is_told)
+START_TEST(an_unresolved_name_of_a_running_node_is_reported)
 {
 	canned_state(true, NULL);
 	log_is("2026-12-21T04:00:00Z java.net.UnknownHostException: kafka1\n");
@@ -47,7 +47,7 @@ static Suite *cluster_names_suite(void)
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, canned_open, canned_close);
-	tcase_add_test(tc, a_node_that_runs_and_is_not_found_is_told);
+	tcase_add_test(tc, an_unresolved_name_of_a_running_node_is_reported);
 	tcase_add_test(tc, one_that_is_down_has_no_name);
 	suite_add_tcase(s, tc);
 	return s;

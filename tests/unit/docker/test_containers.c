@@ -92,7 +92,7 @@ static const struct {
 	{REMOVE, 409, "{}", 200, RUNNING, ENGINE_FAILED},
 };
 
-START_TEST(what_a_call_came_to_is_told_by_status_and_state)
+START_TEST(a_calls_outcome_follows_from_status_and_state)
 {
 	static const char *const paths[] = {"/start", "/stop",    "/kill",
 					    "/pause", "/unpause", ""};
@@ -289,7 +289,7 @@ START_TEST(a_container_is_read_whole)
 }
 END_TEST
 
-START_TEST(when_a_containers_state_was_told_is_told_by_the_engines_clock)
+START_TEST(a_containers_state_is_dated_by_the_engines_clock)
 {
 	struct container_state s;
 	struct clock now;
@@ -382,7 +382,7 @@ static Suite *docker_calls_suite(void)
 	TCase *tc = tcase_create("calls");
 
 	tcase_add_checked_fixture(tc, open_engine, close_engine);
-	tcase_add_loop_test(tc, what_a_call_came_to_is_told_by_status_and_state, 0,
+	tcase_add_loop_test(tc, a_calls_outcome_follows_from_status_and_state, 0,
 			    (int)ARRAY_LEN(outcomes));
 	tcase_add_test(tc, stopping_asks_for_the_grace_and_names_the_version);
 	tcase_add_test(
@@ -392,7 +392,7 @@ static Suite *docker_calls_suite(void)
 	tcase_add_test(tc, a_missing_image_says_how_to_get_it);
 	tcase_add_test(tc, text_that_is_not_utf8_is_refused_before_it_is_sent);
 	tcase_add_test(tc, a_container_is_read_whole);
-	tcase_add_test(tc, when_a_containers_state_was_told_is_told_by_the_engines_clock);
+	tcase_add_test(tc, a_containers_state_is_dated_by_the_engines_clock);
 	tcase_add_test(tc, a_saved_endpoint_connects_as_before);
 	tcase_add_loop_test(tc, a_refused_plug_looks_whether_it_is_already_so, 0,
 			    (int)ARRAY_LEN(saved_endpoints));

@@ -293,7 +293,7 @@ START_TEST(tls_can_be_had_without_checking_the_engine)
 }
 END_TEST
 
-START_TEST(a_missing_socket_says_what_to_do)
+START_TEST(a_missing_socket_is_reported_with_advice)
 {
 	struct err e = {0};
 
@@ -306,7 +306,7 @@ START_TEST(a_missing_socket_says_what_to_do)
 }
 END_TEST
 
-START_TEST(a_dead_engine_is_told_from_a_missing_one)
+START_TEST(a_dead_engine_differs_from_a_missing_one)
 {
 	struct fake_engine *f = fake_engine_new();
 	struct err e = {0};
@@ -421,7 +421,7 @@ START_TEST(an_answer_that_is_too_long_is_refused)
 }
 END_TEST
 
-START_TEST(an_engine_that_says_nothing_is_given_up_in_time)
+START_TEST(a_silent_engine_times_out)
 {
 	struct fake_engine *f = fake_engine_new();
 	struct err e = {0};
@@ -467,7 +467,7 @@ START_TEST(a_cancelled_call_ends_as_interrupted)
 }
 END_TEST
 
-/* That is a failure like any other of an engine that does not answer: nobody has called it off. */
+/* This is an ordinary failure of a silent engine, and no cancellation. */
 START_TEST(a_call_to_an_engine_that_was_given_up_is_not_waited_for)
 {
 	struct fake_engine *f = fake_engine_new();
@@ -539,15 +539,15 @@ static Suite *docker_engine_suite(void)
 		tc, tls_files_are_wanted_whole_and_found_beside_the_file_that_names_them);
 	tcase_add_test(tc, the_current_context_of_the_docker_configuration_is_used);
 	tcase_add_test(tc, tls_can_be_had_without_checking_the_engine);
-	tcase_add_test(tc, a_missing_socket_says_what_to_do);
-	tcase_add_test(tc, a_dead_engine_is_told_from_a_missing_one);
+	tcase_add_test(tc, a_missing_socket_is_reported_with_advice);
+	tcase_add_test(tc, a_dead_engine_differs_from_a_missing_one);
 	tcase_add_test(tc, an_engine_that_hangs_up_at_once_is_named);
 	tcase_add_loop_test(tc, refusals_are_quoted_whether_json_or_plain_text, 0, 2);
 	tcase_add_test(tc, ids_in_errors_are_short);
 	tcase_add_loop_test(tc, an_engine_that_goes_away_in_mid_answer_is_an_error, 0, 2);
 	tcase_add_test(tc, a_kept_connection_that_the_engine_closed_is_opened_anew);
 	tcase_add_test(tc, an_answer_that_is_too_long_is_refused);
-	tcase_add_test(tc, an_engine_that_says_nothing_is_given_up_in_time);
+	tcase_add_test(tc, a_silent_engine_times_out);
 	tcase_add_test(tc, a_cancelled_call_ends_as_interrupted);
 	tcase_add_test(tc, a_call_to_an_engine_that_was_given_up_is_not_waited_for);
 	tcase_add_test(tc, engines_of_different_threads_do_not_disturb_each_other);

@@ -24,7 +24,7 @@ static void close_engine(void)
 }
 
 /* Each statement narrows what is known, whatever its unit; one that contradicts begins anew. */
-START_TEST(what_an_answer_says_of_the_clock_narrows_what_is_known)
+START_TEST(each_response_narrows_the_clocks_bounds)
 {
 	struct clock_bounds b = {0};
 
@@ -41,14 +41,14 @@ START_TEST(what_an_answer_says_of_the_clock_narrows_what_is_known)
 	clock_bounds_stamp(&b, 3000, 1000, 3010, 3020);
 	ck_assert_int_eq(b.low_ns, -20);
 	ck_assert_int_eq(b.high_ns, 19);
-	clock_bounds_stamp(&b, 9000, 1, 4000, 4100); /* somebody set it */
+	clock_bounds_stamp(&b, 9000, 1, 4000, 4100); /* the clock was set */
 	ck_assert_int_eq(b.low_ns, 4900);
 	ck_assert_int_eq(b.high_ns, 5000);
 }
 END_TEST
 
 /* Ten seconds on a clock has drifted by 5 ms at most. */
-START_TEST(a_measurement_that_tells_little_is_taken_together_with_the_one_before)
+START_TEST(wide_bounds_are_joined_with_the_previous_ones)
 {
 	const struct clock_bounds before = {NS_PER_S, NS_PER_S + NS_PER_MS, true};
 	struct clock_bounds now = {0, 2 * NS_PER_S, true};
@@ -80,7 +80,7 @@ static const struct {
 	{40 * NS_PER_MS, false},
 };
 
-START_TEST(an_engines_clock_is_as_far_from_ours_as_is_said_or_nearer)
+START_TEST(an_engines_clock_offset_is_within_its_bounds)
 {
 	struct engine_clock c;
 	struct clock took;
@@ -234,13 +234,11 @@ static Suite *docker_clock_suite(void)
 
 	tcase_add_checked_fixture(tc, open_engine, close_engine);
 	tcase_set_timeout(tc, 30);
-	tcase_add_test(tc, what_an_answer_says_of_the_clock_narrows_what_is_known);
-	tcase_add_test(
-		tc,
-		a_measurement_that_tells_little_is_taken_together_with_the_one_before);
+	tcase_add_test(tc, each_response_narrows_the_clocks_bounds);
+	tcase_add_test(tc, wide_bounds_are_joined_with_the_previous_ones);
 	tcase_add_test(tc, a_clock_that_jumped_is_believed);
-	tcase_add_loop_test(tc, an_engines_clock_is_as_far_from_ours_as_is_said_or_nearer,
-			    0, (int)ARRAY_LEN(clocks));
+	tcase_add_loop_test(tc, an_engines_clock_offset_is_within_its_bounds, 0,
+			    (int)ARRAY_LEN(clocks));
 	tcase_add_test(tc, a_slow_info_is_made_up_for_by_the_turn_of_the_second);
 	tcase_add_test(tc, a_missed_turn_of_the_second_leaves_the_error_of_info);
 	tcase_add_loop_test(tc, a_clock_that_drifts_while_it_is_measured_is_known_as_well,

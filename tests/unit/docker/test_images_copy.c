@@ -67,7 +67,7 @@ START_TEST(an_image_goes_over_byte_by_byte)
 	static const char load[] = "POST /v1.41/images/load ";
 	size_t n = 3 * 1000 * 1000;
 	char *tar = xcalloc(1, n + 1);
-	int64_t told = 0;
+	int64_t reported = 0;
 
 	for (size_t i = 0; i < n; i++)
 		tar[i] = (char)('a' + (i * 7 + i / 1000) % 26);
@@ -76,9 +76,10 @@ START_TEST(an_image_goes_over_byte_by_byte)
 				      .type = "application/x-tar",
 				      .chunk = _i ? 70001 : 0});
 	to_takes(_i ? NO_IMAGE : OTHER, IMAGE, &(struct fake_reply){.body = LOADED});
-	ck_assert_msg(image_copy(from, to, "k:1", on_progress, &told, &e) == ENGINE_DONE,
+	ck_assert_msg(image_copy(from, to, "k:1", on_progress, &reported, &e) ==
+			      ENGINE_DONE,
 		      "%s", e.msg);
-	ck_assert_int_eq(told, (int64_t)n);
+	ck_assert_int_eq(reported, (int64_t)n);
 	ck_assert_int_eq(strncmp(fake_engine_request(f_to, 1), load, strlen(load)), 0);
 	ck_assert(strcmp(fake_engine_request(f_to, 1) + strlen(load), tar) == 0);
 	free(tar);
@@ -95,7 +96,7 @@ START_TEST(an_image_that_is_there_already_stays_where_it_is)
 }
 END_TEST
 
-START_TEST(an_image_that_is_nowhere_is_told_from_a_failure)
+START_TEST(a_missing_image_differs_from_a_failed_copy)
 {
 	fake_engine_on(f_from, "GET", IMAGE_JSON,
 		       &(struct fake_reply){.status = 404, .body = NO_IMAGE});
@@ -225,7 +226,7 @@ static Suite *docker_copy_suite(void)
 	tcase_set_timeout(tc, 30);
 	tcase_add_loop_test(tc, an_image_goes_over_byte_by_byte, 0, 2);
 	tcase_add_test(tc, an_image_that_is_there_already_stays_where_it_is);
-	tcase_add_test(tc, an_image_that_is_nowhere_is_told_from_a_failure);
+	tcase_add_test(tc, a_missing_image_differs_from_a_failed_copy);
 	tcase_add_test(tc, a_name_without_tag_means_latest_and_a_digest_does_not_go_over);
 	tcase_add_test(tc, the_same_image_in_another_kind_of_store_is_known_again);
 	tcase_add_loop_test(tc, a_copy_that_fails_says_on_which_side, 0,

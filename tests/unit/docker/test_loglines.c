@@ -10,8 +10,8 @@
 #define T3 "2026-11-22T04:10:00.5Z "
 static const int64_t t1_ns = INT64_C(1795320600000000001);
 
-/* Everything told, as text: "O ns text\n". */
-struct told {
+/* All lines delivered, as text: "O ns text\n". */
+struct collected {
 	struct strbuf text;
 	size_t lines;
 	bool is_cut;
@@ -20,7 +20,7 @@ struct told {
 
 static void note(void *arg, const struct container_log_line *line)
 {
-	struct told *t = arg;
+	struct collected *t = arg;
 
 	strbuf_addf(&t->text, "%c%s %.60s\n", line->is_stderr ? 'E' : 'O',
 		    line->wall_ns == NEVER ? "?" : "", line->text);
@@ -72,7 +72,7 @@ START_TEST(log_lines_are_the_same_wherever_the_bytes_are_cut)
 
 	sample(&bytes);
 	for (size_t cut = 0; cut <= bytes.len; cut++) {
-		struct told t = {0};
+		struct collected t = {0};
 		struct log_lines l;
 
 		log_lines_init(&l, 0, note, &t);
@@ -90,7 +90,7 @@ END_TEST
 START_TEST(log_lines_come_out_of_single_bytes)
 {
 	struct strbuf bytes = STRBUF_INIT;
-	struct told t = {0};
+	struct collected t = {0};
 	struct log_lines l;
 
 	sample(&bytes);
@@ -110,7 +110,7 @@ START_TEST(a_terminals_log_has_no_frames)
 	static const char raw[] = T1 "one\r\n" T2 "two words\r\nno time\r\n" T3 "end";
 
 	for (size_t cut = 0; cut + 1 < sizeof(raw); cut++) {
-		struct told t = {0};
+		struct collected t = {0};
 		struct log_lines l;
 
 		log_lines_init(&l, 0, note, &t);
@@ -125,10 +125,10 @@ START_TEST(a_terminals_log_has_no_frames)
 }
 END_TEST
 
-START_TEST(a_reopened_log_tells_no_line_twice)
+START_TEST(a_reopened_log_repeats_no_line)
 {
 	struct strbuf bytes = STRBUF_INIT;
-	struct told t = {0};
+	struct collected t = {0};
 	struct log_lines l;
 
 	frame(&bytes, 1, T1 "told before\n");
@@ -147,7 +147,7 @@ START_TEST(a_line_longer_than_the_limit_is_cut_and_says_so)
 {
 	static const char piece[] = T1 "0123456789012345678901234567890123456789";
 	struct strbuf bytes = STRBUF_INIT;
-	struct told t = {0};
+	struct collected t = {0};
 	struct log_lines l;
 
 	for (int i = 0; i < LOG_LINE_MAX / 40 + 10; i++)
@@ -169,7 +169,7 @@ END_TEST
 START_TEST(bytes_that_are_no_frames_are_refused)
 {
 	static const char bad[] = {1, 0, 7, 0, 0, 0, 0, 1, 'x'};
-	struct told t = {0};
+	struct collected t = {0};
 	struct log_lines l;
 
 	log_lines_init(&l, 0, note, &t);
@@ -280,7 +280,7 @@ static Suite *docker_logs_suite(void)
 	tcase_add_test(tc, log_lines_are_the_same_wherever_the_bytes_are_cut);
 	tcase_add_test(tc, log_lines_come_out_of_single_bytes);
 	tcase_add_test(tc, a_terminals_log_has_no_frames);
-	tcase_add_test(tc, a_reopened_log_tells_no_line_twice);
+	tcase_add_test(tc, a_reopened_log_repeats_no_line);
 	tcase_add_test(tc, a_line_longer_than_the_limit_is_cut_and_says_so);
 	tcase_add_test(tc, bytes_that_are_no_frames_are_refused);
 	tcase_add_test(tc, json_objects_are_found_wherever_the_bytes_are_cut);

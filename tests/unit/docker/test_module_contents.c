@@ -110,7 +110,7 @@ START_TEST(a_command_gives_its_two_outputs_and_its_exit_code)
 }
 END_TEST
 
-/* What a walk through a directory's archive told: "+name" if its bytes are wanted, then those. */
+/* The callbacks of a walk through an archive: "+name" if its bytes are wanted, then those. */
 static struct strbuf walked;
 static size_t enough;
 
@@ -254,7 +254,7 @@ static void keep_last(void *arg, const struct container_log_line *line)
 	(void)snprintf(arg, 16, "%s", line->text);
 }
 
-START_TEST(a_log_is_told_line_by_line_and_a_missing_one_is_gone)
+START_TEST(a_log_is_read_by_line_and_a_missing_one_is_gone)
 {
 	static const char log[] = "\1\0\0\0\0\0\0\x21"
 				  "2026-11-22T04:10:00.000000001Z a\n";
@@ -320,7 +320,7 @@ static Suite *docker_inside_suite(void)
 	tcase_add_test(tc, an_archive_that_is_garbled_or_cut_off_is_refused);
 	tcase_add_test(tc, a_file_is_taken_out_of_a_container);
 	tcase_add_test(tc, waiting_ends_with_the_exit_code_or_in_time);
-	tcase_add_test(tc, a_log_is_told_line_by_line_and_a_missing_one_is_gone);
+	tcase_add_test(tc, a_log_is_read_by_line_and_a_missing_one_is_gone);
 	tcase_add_test(tc, lists_ask_by_label_and_are_read);
 	suite_add_tcase(s, tc);
 	return s;

@@ -35,8 +35,8 @@ static void on(const char *path, int status, const char *body)
 	"{\"Id\":\"c2\",\"Name\":\"v2\",\"Labels\":{\"io.kchaos.project\":\"theirs\"}}," \
 	"{\"Id\":\"c3\",\"Name\":\"v3\",\"Labels\":null}]"
 
-/* What is listed is removed: an engine that shows too much must not cost anybody's containers. */
-START_TEST(only_what_carries_the_label_is_listed)
+/* Listed containers get removed, so foreign ones that an engine lists must be filtered out. */
+START_TEST(only_resources_with_the_label_are_listed)
 {
 	static const char label[] = "io.kchaos.project=ours";
 	struct text_list labels = {0};
@@ -131,7 +131,7 @@ static Suite *fuzz_found_suite(void)
 	TCase *tc = tcase_create("engine");
 
 	tcase_add_checked_fixture(tc, begin_engine, end_engine);
-	tcase_add_test(tc, only_what_carries_the_label_is_listed);
+	tcase_add_test(tc, only_resources_with_the_label_are_listed);
 	tcase_add_test(tc, without_a_label_everything_is_listed);
 	tcase_add_test(tc, a_container_without_our_label_is_no_project);
 	tcase_add_test(tc, a_list_that_is_not_there_is_a_failure_with_a_text);

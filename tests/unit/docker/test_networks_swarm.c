@@ -49,7 +49,7 @@ static const struct {
 	{"{\"ID\":\"E\"}", "", "", "", "", false, 0, 0},
 };
 
-START_TEST(an_engines_place_in_a_swarm_is_told)
+START_TEST(an_engines_swarm_state_is_read)
 {
 	struct engine_info info;
 
@@ -130,7 +130,7 @@ static const struct {
 	{500, "{\"message\":\"disk on fire\"}", "Docker engine: "},
 };
 
-START_TEST(what_a_swarm_refuses_is_said_in_words_of_people)
+START_TEST(refusals_of_a_swarm_are_explained)
 {
 	struct network_spec spec = {.name = "ov", .driver = "overlay"};
 	char *id = NULL;
@@ -152,10 +152,10 @@ static Suite *docker_swarm_suite(void)
 
 	tcase_add_checked_fixture(tc, open_engine, close_engine);
 	tcase_set_timeout(tc, 30);
-	tcase_add_loop_test(tc, an_engines_place_in_a_swarm_is_told, 0,
+	tcase_add_loop_test(tc, an_engines_swarm_state_is_read, 0,
 			    (int)ARRAY_LEN(swarms));
 	tcase_add_test(tc, a_network_over_hosts_is_made_and_looked_at);
-	tcase_add_loop_test(tc, what_a_swarm_refuses_is_said_in_words_of_people, 0,
+	tcase_add_loop_test(tc, refusals_of_a_swarm_are_explained, 0,
 			    (int)ARRAY_LEN(refusals));
 	suite_add_tcase(s, tc);
 	return s;

@@ -58,7 +58,7 @@ static void on_archive(struct fake_engine *f, const char *id, const struct fake_
 }
 
 /* As with `--network container:OTHER`, which has the host name and files of that one. */
-START_TEST(whoever_does_not_have_our_files_is_not_us)
+START_TEST(a_container_without_our_files_is_not_ours)
 {
 	struct fake_engine *f = fake_engine_new();
 	struct err e = {0};
@@ -96,7 +96,7 @@ static Suite *docker_self_suite(void)
 		a_container_is_guessed_by_its_files_then_its_group_then_its_host_name);
 	tcase_add_test(tc, podmans_folders_are_read_too);
 	tcase_add_test(tc, a_machine_is_no_container);
-	tcase_add_test(tc, whoever_does_not_have_our_files_is_not_us);
+	tcase_add_test(tc, a_container_without_our_files_is_not_ours);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -1,4 +1,4 @@
-/* What a Compose file can say of containers and networks, as the engine is told it. */
+/* Compose settings of containers and networks, as they are sent to the engine. */
 #include "base/mem.h"
 #include "docker/containers.h"
 #include "docker/exec.h"
@@ -138,7 +138,7 @@ static const struct {
 		 "\"IPAMConfig\":{\"LinkLocalIPs\":[\"169.254.8.8\"]}}}"},
 };
 
-START_TEST(a_place_in_a_network_is_told_as_far_as_the_engine_knows_it)
+START_TEST(endpoint_settings_depend_on_the_api_version)
 {
 	struct endpoint *p;
 
@@ -196,8 +196,7 @@ static Suite *docker_spec_suite(void)
 	tcase_add_test(tc,
 		       a_folder_of_a_volume_is_refused_where_the_whole_would_be_mounted);
 	tcase_add_test(tc, devices_and_namespaces_are_passed_on);
-	tcase_add_loop_test(tc,
-			    a_place_in_a_network_is_told_as_far_as_the_engine_knows_it, 0,
+	tcase_add_loop_test(tc, endpoint_settings_depend_on_the_api_version, 0,
 			    (int)ARRAY_LEN(endpoints));
 	tcase_add_test(tc, a_network_has_all_its_address_pools);
 	suite_add_tcase(s, tc);

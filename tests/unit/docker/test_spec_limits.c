@@ -7,7 +7,7 @@
 	"Max processes             32768                32768                processes \n" \
 	"Max open files            1024                 20000                files     \n"
 
-START_TEST(who_may_raise_limits_has_no_ceiling)
+START_TEST(a_process_that_may_raise_limits_has_no_ceiling)
 {
 	struct podman_limits c = podman_limits_parse(
 		LIMITS, "Name:\tpodman\nCapEff:\t000001ffffffffff\n");
@@ -17,7 +17,7 @@ START_TEST(who_may_raise_limits_has_no_ceiling)
 }
 END_TEST
 
-START_TEST(who_may_not_gives_at_most_its_own)
+START_TEST(an_unprivileged_process_gives_at_most_its_limits)
 {
 	struct podman_limits c = podman_limits_parse(
 		LIMITS, "Name:\tpodman\nCapEff:\t000001fffeffffff\n");
@@ -42,8 +42,8 @@ static Suite *docker_ceiling_suite(void)
 	Suite *s = suite_create("docker/spec_limits");
 	TCase *tc = tcase_create("proc");
 
-	tcase_add_test(tc, who_may_raise_limits_has_no_ceiling);
-	tcase_add_test(tc, who_may_not_gives_at_most_its_own);
+	tcase_add_test(tc, a_process_that_may_raise_limits_has_no_ceiling);
+	tcase_add_test(tc, an_unprivileged_process_gives_at_most_its_limits);
 	tcase_add_test(tc, unlimited_is_no_ceiling);
 	suite_add_tcase(s, tc);
 	return s;

@@ -10,7 +10,7 @@
 static struct fake_engine *f;
 static struct streams *s;
 static struct err e;
-static struct strbuf told; /* everything the callbacks were told */
+static struct strbuf received; /* by the callbacks */
 
 static void open_streams(void)
 {
@@ -29,7 +29,7 @@ static void close_streams(void)
 {
 	streams_free(s);
 	fake_engine_free(f);
-	strbuf_release(&told);
+	strbuf_release(&received);
 }
 
 static void note_news(enum stream_news news, const char *why)
@@ -40,7 +40,7 @@ static void note_news(enum stream_news news, const char *why)
 		[STREAM_FAILED] = "failed",
 	};
 
-	strbuf_addf(&told, "%s%s%s|", words[news], why ? ": " : "", why ? why : "");
+	strbuf_addf(&received, "%s%s%s|", words[news], why ? ": " : "", why ? why : "");
 }
 
 static void on_event(UNUSED void *arg, const struct events_news *n)
@@ -49,29 +49,29 @@ static void on_event(UNUSED void *arg, const struct events_news *n)
 		note_news(n->news, n->why);
 		return;
 	}
-	strbuf_addf(&told, "%s %s %s %s %d|", n->event->type, n->event->action,
+	strbuf_addf(&received, "%s %s %s %s %d|", n->event->type, n->event->action,
 		    n->event->container, n->event->name, n->event->exit_code);
 }
 
 static void on_log(UNUSED void *arg, const struct logs_news *n)
 {
 	if (n->news == STREAM_ITEM)
-		strbuf_addf(&told, "%d %s|", (int)n->tag, n->line->text);
+		strbuf_addf(&received, "%d %s|", (int)n->tag, n->line->text);
 	else
 		note_news(n->news, n->why);
 }
 
-/* Runs until all streams have ended or `want` was told; fails after some seconds. */
+/* Runs until all streams have ended or `want` was received; fails after some seconds. */
 static void run_until(const char *want)
 {
 	for (int i = 0; i < 500; i++) {
 		int left = streams_run_once(s, 20, &e);
 
 		ck_assert_int_ge(left, 0);
-		if (want ? strstr(strbuf_text(&told), want) != NULL : left == 0)
+		if (want ? strstr(strbuf_text(&received), want) != NULL : left == 0)
 			return;
 	}
-	ck_abort_msg("still waiting; told: %s", strbuf_text(&told));
+	ck_abort_msg("still waiting; told: %s", strbuf_text(&received));
 }
 
 #define DIE                                                                    \
@@ -89,7 +89,7 @@ START_TEST(events_arrive_whole_wherever_the_stream_is_cut)
 		       &(struct fake_reply){.body = DIE UNPLUG, .chunk = (size_t)_i});
 	(void)streams_events(s, NULL, on_event, NULL);
 	run_until(NULL);
-	ck_assert_str_eq(strbuf_text(&told), "opened|" TOLD_DIE TOLD_UNPLUG "ended|");
+	ck_assert_str_eq(strbuf_text(&received), "opened|" TOLD_DIE TOLD_UNPLUG "ended|");
 }
 END_TEST
 
@@ -99,7 +99,7 @@ START_TEST(a_subscription_without_events_says_that_it_is_open)
 		       &(struct fake_reply){.chunk = 1, .stays_open = true});
 	(void)streams_events(s, NULL, on_event, NULL);
 	run_until("opened|");
-	ck_assert_str_eq(strbuf_text(&told), "opened|");
+	ck_assert_str_eq(strbuf_text(&received), "opened|");
 }
 END_TEST
 
@@ -109,14 +109,14 @@ START_TEST(an_engine_that_never_begins_to_answer_is_given_up)
 	streams_set_timeout(s, 100);
 	(void)streams_events(s, NULL, on_event, NULL);
 	run_until(NULL);
-	ck_assert_msg(strstr(strbuf_text(&told), "it does not answer; is it stuck") !=
+	ck_assert_msg(strstr(strbuf_text(&received), "it does not answer; is it stuck") !=
 			      NULL,
-		      "%s", strbuf_text(&told));
-	ck_assert_ptr_null(strstr(strbuf_text(&told), "opened"));
+		      "%s", strbuf_text(&received));
+	ck_assert_ptr_null(strstr(strbuf_text(&received), "opened"));
 }
 END_TEST
 
-START_TEST(a_reconnected_stream_tells_no_event_twice)
+START_TEST(a_reconnected_stream_repeats_no_event)
 {
 	struct events_filter filter = {.since_wall_ns = 1000};
 
@@ -129,7 +129,7 @@ START_TEST(a_reconnected_stream_tells_no_event_twice)
 	run_until(NULL);
 	(void)streams_events(s, &filter, on_event, NULL);
 	run_until(NULL);
-	ck_assert_str_eq(strbuf_text(&told),
+	ck_assert_str_eq(strbuf_text(&received),
 			 "opened|" TOLD_DIE "ended|opened|" TOLD_UNPLUG "ended|");
 	ck_assert_str_eq(fake_engine_request(f, 1),
 			 "GET /v1.41/events?since=0.000001000&filters="
@@ -138,7 +138,7 @@ START_TEST(a_reconnected_stream_tells_no_event_twice)
 }
 END_TEST
 
-START_TEST(a_broken_stream_fails_after_what_it_brought)
+START_TEST(a_broken_stream_fails_after_delivering_its_data)
 {
 	fake_engine_on(f, "GET", "/events",
 		       &(struct fake_reply){.body = DIE "{\"half", .chunk = 5});
@@ -148,12 +148,12 @@ START_TEST(a_broken_stream_fails_after_what_it_brought)
 				     .body = "{\"message\":\"No such container\"}"});
 	(void)streams_events(s, NULL, on_event, NULL);
 	run_until(NULL);
-	ck_assert_str_eq(strbuf_text(&told), "opened|" TOLD_DIE "ended|");
-	strbuf_clear(&told);
+	ck_assert_str_eq(strbuf_text(&received), "opened|" TOLD_DIE "ended|");
+	strbuf_clear(&received);
 	(void)streams_logs(s, "c1", 7, 0, on_log, NULL);
 	run_until(NULL);
 	ck_assert_str_eq(
-		strbuf_text(&told),
+		strbuf_text(&received),
 		"failed: Docker engine: a stream of logs: 404 No such container|");
 }
 END_TEST
@@ -166,7 +166,7 @@ START_TEST(an_engine_that_dies_fails_its_streams)
 	run_until("opened|");
 	fake_engine_die(f);
 	run_until("failed: ");
-	strbuf_clear(&told);
+	strbuf_clear(&received);
 	(void)streams_events(s, NULL, on_event, NULL);
 	run_until("failed: cannot reach the Docker engine");
 }
@@ -180,7 +180,7 @@ START_TEST(garbage_in_a_stream_fails_it)
 		       &(struct fake_reply){.body = "\1\1\1\1\1\1\1\1\1", .chunk = 9});
 	(void)streams_events(s, NULL, on_event, NULL);
 	run_until("what it sends makes no sense|");
-	strbuf_clear(&told);
+	strbuf_clear(&received);
 	(void)streams_logs(s, "c1", 7, 0, on_log, NULL);
 	run_until("what it sends makes no sense|");
 }
@@ -206,10 +206,10 @@ START_TEST(followed_logs_of_several_containers_come_line_by_line)
 	(void)streams_logs(s, "c1", 1, 0, on_log, NULL);
 	(void)streams_logs(s, "c2", 2, INT64_C(1795320600000000001), on_log, NULL);
 	run_until(NULL);
-	ck_assert_ptr_nonnull(strstr(strbuf_text(&told), "1 a|"));
-	ck_assert_ptr_nonnull(strstr(strbuf_text(&told), "1 b|"));
-	ck_assert_ptr_nonnull(strstr(strbuf_text(&told), "2 b|"));
-	ck_assert_ptr_null(strstr(strbuf_text(&told), "2 a|"));
+	ck_assert_ptr_nonnull(strstr(strbuf_text(&received), "1 a|"));
+	ck_assert_ptr_nonnull(strstr(strbuf_text(&received), "1 b|"));
+	ck_assert_ptr_nonnull(strstr(strbuf_text(&received), "2 b|"));
+	ck_assert_ptr_null(strstr(strbuf_text(&received), "2 a|"));
 }
 END_TEST
 
@@ -230,7 +230,7 @@ START_TEST(a_callback_may_open_the_next_stream)
 		&(struct fake_reply){.body = body, .len = sizeof(body) - 1, .chunk = 50});
 	(void)streams_logs(s, "c1", 1, 0, reopen, NULL);
 	run_until(NULL);
-	ck_assert_str_eq(strbuf_text(&told),
+	ck_assert_str_eq(strbuf_text(&received),
 			 "opened|1 a|ended|opened|2 a|ended|opened|3 a|ended|");
 }
 END_TEST
@@ -250,7 +250,7 @@ START_TEST(a_callback_may_stop_its_own_stream)
 		       &(struct fake_reply){.body = DIE UNPLUG, .chunk = 999});
 	number = streams_events(s, NULL, stop_itself, NULL);
 	run_until(NULL);
-	ck_assert_str_eq(strbuf_text(&told), "opened|" TOLD_DIE);
+	ck_assert_str_eq(strbuf_text(&received), "opened|" TOLD_DIE);
 }
 END_TEST
 
@@ -265,8 +265,8 @@ static Suite *docker_streams_suite(void)
 			    (int)sizeof(DIE));
 	tcase_add_test(tc, a_subscription_without_events_says_that_it_is_open);
 	tcase_add_test(tc, an_engine_that_never_begins_to_answer_is_given_up);
-	tcase_add_test(tc, a_reconnected_stream_tells_no_event_twice);
-	tcase_add_test(tc, a_broken_stream_fails_after_what_it_brought);
+	tcase_add_test(tc, a_reconnected_stream_repeats_no_event);
+	tcase_add_test(tc, a_broken_stream_fails_after_delivering_its_data);
 	tcase_add_test(tc, an_engine_that_dies_fails_its_streams);
 	tcase_add_test(tc, garbage_in_a_stream_fails_it);
 	tcase_add_test(tc, followed_logs_of_several_containers_come_line_by_line);

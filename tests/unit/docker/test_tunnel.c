@@ -185,7 +185,7 @@ START_TEST(calls_go_through_one_ssh_and_leave_nothing_behind)
 }
 END_TEST
 
-START_TEST(what_ssh_says_is_the_error)
+START_TEST(the_message_of_ssh_is_the_error)
 {
 	begin("refuse");
 	ck_assert_ptr_null(engine_open(&w, &e));
@@ -201,7 +201,7 @@ START_TEST(what_ssh_says_is_the_error)
 }
 END_TEST
 
-START_TEST(a_missing_ssh_is_said_to_be_missing)
+START_TEST(a_missing_ssh_is_reported)
 {
 	begin("relay");
 	(void)setenv("KCHAOS_SSH", "/nonexistent/ssh", 1);
@@ -276,8 +276,8 @@ static Suite *docker_ssh_suite(void)
 	tcase_set_timeout(tc, 30);
 	tcase_add_loop_test(tc, calls_go_through_one_ssh_and_leave_nothing_behind, 0,
 			    (int)ARRAY_LEN(ways));
-	tcase_add_test(tc, what_ssh_says_is_the_error);
-	tcase_add_test(tc, a_missing_ssh_is_said_to_be_missing);
+	tcase_add_test(tc, the_message_of_ssh_is_the_error);
+	tcase_add_test(tc, a_missing_ssh_is_reported);
 	tcase_add_test(tc, a_call_that_is_given_up_ends_its_ssh);
 	tcase_add_test(tc, streams_go_through_an_ssh_each);
 	return s;

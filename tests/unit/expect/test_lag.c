@@ -62,7 +62,7 @@ START_TEST(at_the_end_an_earlier_lag_does_not_count)
 }
 END_TEST
 
-START_TEST(what_is_never_received_is_still_behind_at_the_end)
+START_TEST(records_never_received_still_lag_at_the_end)
 {
 	lag_story();
 	(void)fake_acked(&judged_told, checkout, 0, 20000, 20001);
@@ -115,7 +115,7 @@ static Suite *verdict_lag_suite(void)
 	tcase_add_test(tc, a_larger_lag_fails);
 	tcase_add_test(tc, a_lag_can_be_limited_in_time);
 	tcase_add_test(tc, at_the_end_an_earlier_lag_does_not_count);
-	tcase_add_test(tc, what_is_never_received_is_still_behind_at_the_end);
+	tcase_add_test(tc, records_never_received_still_lag_at_the_end);
 	tcase_add_test(tc, without_records_a_lag_of_none_proves_nothing);
 	tcase_add_test(tc, rejected_records_are_counted_in_their_phase);
 	tcase_add_test(tc, more_rejected_records_than_allowed_fail);

@@ -71,7 +71,7 @@ START_TEST(a_frozen_controller_is_stale_until_it_says_otherwise)
 }
 END_TEST
 
-START_TEST(one_that_claims_after_the_other_took_over_said_so)
+START_TEST(a_claim_after_the_takeover_confirms_staleness)
 {
 	frozen();
 	fake_claim(&judged_told, 1, 1, 6, 15000);
@@ -178,7 +178,7 @@ START_TEST(a_stale_controller_counts_within_its_phase_only)
 }
 END_TEST
 
-START_TEST(without_an_observer_nobody_knows_who_was_stale)
+START_TEST(without_an_observer_staleness_is_unknown)
 {
 	expect_stale("at_most", 100, FAULT);
 	verdict_expect(VERDICT_INCONCLUSIVE);
@@ -191,7 +191,7 @@ static Suite *stale_controller_suite(void)
 	TCase *tc = verdict_case(s, "stale");
 
 	tcase_add_test(tc, a_frozen_controller_is_stale_until_it_says_otherwise);
-	tcase_add_test(tc, one_that_claims_after_the_other_took_over_said_so);
+	tcase_add_test(tc, a_claim_after_the_takeover_confirms_staleness);
 	tcase_add_test(tc, naming_itself_is_holding_itself_for_the_leader);
 	tcase_add_test(tc, a_dead_controller_is_not_stale);
 	tcase_add_test(tc,
@@ -202,7 +202,7 @@ static Suite *stale_controller_suite(void)
 	tcase_add_test(tc, a_stale_controller_that_is_not_allowed_fails);
 	tcase_add_test(tc, a_stale_controller_that_did_not_come_fails);
 	tcase_add_test(tc, a_stale_controller_counts_within_its_phase_only);
-	tcase_add_test(tc, without_an_observer_nobody_knows_who_was_stale);
+	tcase_add_test(tc, without_an_observer_staleness_is_unknown);
 	return s;
 }
 

@@ -264,7 +264,7 @@ START_TEST(nothing_lost_is_not_known_after_an_incomplete_reading)
 }
 END_TEST
 
-START_TEST(what_was_seen_lost_is_lost_even_if_an_action_failed)
+START_TEST(an_observed_loss_fails_even_if_an_action_failed)
 {
 	struct phase_plan *ph = &judged_told.run.header.plan.phases[1];
 
@@ -277,7 +277,7 @@ START_TEST(what_was_seen_lost_is_lost_even_if_an_action_failed)
 }
 END_TEST
 
-START_TEST(nothing_lost_says_nothing_if_the_action_failed)
+START_TEST(no_loss_is_inconclusive_if_the_action_failed)
 {
 	struct phase_plan *ph = &judged_told.run.header.plan.phases[1];
 
@@ -347,7 +347,7 @@ END_TEST
 
 /* ---- the whole ---- */
 
-START_TEST(a_failure_beats_what_could_not_be_judged)
+START_TEST(fail_beats_inconclusive)
 {
 	verdict_load(12000, 15000);
 	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most",
@@ -361,7 +361,7 @@ START_TEST(a_failure_beats_what_could_not_be_judged)
 }
 END_TEST
 
-START_TEST(what_could_not_be_judged_beats_a_pass)
+START_TEST(inconclusive_beats_pass)
 {
 	verdict_load(12000, 15000);
 	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
@@ -437,8 +437,8 @@ static void add_settlement(Suite *s)
 	tcase_add_test(tc, nothing_lost_passes_after_a_complete_reading);
 	tcase_add_test(tc, a_lost_record_fails);
 	tcase_add_test(tc, nothing_lost_is_not_known_after_an_incomplete_reading);
-	tcase_add_test(tc, what_was_seen_lost_is_lost_even_if_an_action_failed);
-	tcase_add_test(tc, nothing_lost_says_nothing_if_the_action_failed);
+	tcase_add_test(tc, an_observed_loss_fails_even_if_an_action_failed);
+	tcase_add_test(tc, no_loss_is_inconclusive_if_the_action_failed);
 	tcase_add_test(tc, a_demanded_loss_that_came_passes);
 	tcase_add_test(tc, without_records_nothing_was_lost_for_certain);
 	tcase_add_test(tc, duplicates_are_counted_apart_from_losses);
@@ -450,8 +450,8 @@ static void add_overall(Suite *s)
 {
 	TCase *tc = verdict_case(s, "overall");
 
-	tcase_add_test(tc, a_failure_beats_what_could_not_be_judged);
-	tcase_add_test(tc, what_could_not_be_judged_beats_a_pass);
+	tcase_add_test(tc, fail_beats_inconclusive);
+	tcase_add_test(tc, inconclusive_beats_pass);
 	tcase_add_test(tc, nothing_stated_is_nothing_judged);
 	tcase_add_test(tc, verdicts_have_exit_codes);
 	tcase_add_test(tc, every_expectation_that_can_be_stated_can_be_judged);

@@ -71,7 +71,7 @@ START_TEST(an_observer_gap_at_the_phases_end_is_inconclusive)
 }
 END_TEST
 
-START_TEST(a_lost_quorum_may_be_what_is_wanted)
+START_TEST(a_lost_quorum_can_be_expected)
 {
 	controller_killed(40000);
 	(void)quorum("absent", 5000);
@@ -95,7 +95,7 @@ START_TEST(without_within_the_phases_end_decides)
 }
 END_TEST
 
-START_TEST(a_phase_shorter_than_within_cannot_tell)
+START_TEST(a_phase_shorter_than_within_is_inconclusive)
 {
 	controller_killed(40000);
 	(void)quorum("present", 60000);
@@ -218,7 +218,7 @@ START_TEST(an_isr_that_must_not_be_full_passes_when_it_is_not)
 }
 END_TEST
 
-START_TEST(an_isr_that_nobody_tells_any_more_is_not_known)
+START_TEST(an_isr_that_is_no_longer_reported_is_unknown)
 {
 	isr_story(25000);
 	for (int32_t i = 1; i <= 3; i++)
@@ -296,10 +296,10 @@ static void add_cluster(Suite *s)
 	tcase_add_test(tc, a_quorum_that_stays_away_fails);
 	tcase_add_test(tc, within_counts_from_the_last_action);
 	tcase_add_test(tc, an_observer_gap_at_the_phases_end_is_inconclusive);
-	tcase_add_test(tc, a_lost_quorum_may_be_what_is_wanted);
+	tcase_add_test(tc, a_lost_quorum_can_be_expected);
 	tcase_add_test(tc, a_wanted_loss_of_quorum_that_did_not_last_fails);
 	tcase_add_test(tc, without_within_the_phases_end_decides);
-	tcase_add_test(tc, a_phase_shorter_than_within_cannot_tell);
+	tcase_add_test(tc, a_phase_shorter_than_within_is_inconclusive);
 	tcase_add_test(tc, a_recovery_near_the_deadline_is_close);
 	tcase_add_test(tc, an_observer_gap_longer_than_the_time_judged_is_inconclusive);
 	tcase_add_test(tc, without_an_observer_the_quorum_is_not_known);
@@ -310,7 +310,7 @@ static void add_cluster(Suite *s)
 	tcase_add_test(tc, an_isr_full_again_too_late_fails);
 	tcase_add_test(tc, an_isr_that_is_too_small_at_the_end_fails);
 	tcase_add_test(tc, an_isr_that_must_not_be_full_passes_when_it_is_not);
-	tcase_add_test(tc, an_isr_that_nobody_tells_any_more_is_not_known);
+	tcase_add_test(tc, an_isr_that_is_no_longer_reported_is_unknown);
 	tcase_add_test(tc, leaders_back_in_time_pass);
 	tcase_add_loop_test(tc, one_leader_that_stays_elsewhere_is_seen, 0,
 			    ARRAY_LEN(elsewhere));

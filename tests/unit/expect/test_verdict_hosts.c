@@ -75,7 +75,7 @@ START_TEST(a_clock_that_is_known_badly_widens_the_bar)
 }
 END_TEST
 
-START_TEST(a_clock_that_drifts_widens_the_bar_by_what_it_drifted)
+START_TEST(the_drift_of_a_clock_widens_the_bar)
 {
 	spread();
 	clock_of("a", -500, 3 * NS_PER_S, 200000);
@@ -171,7 +171,7 @@ static bool has_note(const struct findings *f, const char *text)
 	return false;
 }
 
-/* A process that died while its engine did not answer is told only when it does. */
+/* A process that died while its engine did not answer is reported only when it answers. */
 START_TEST(a_node_is_unknown_while_neither_it_nor_its_host_answers)
 {
 	struct event die = EVENT(ENGINE, MS(13000));
@@ -206,7 +206,7 @@ static Suite *verdict_hosts_suite(void)
 
 	tcase_add_test(clocks, without_hosts_a_clock_that_is_ours_changes_nothing);
 	tcase_add_test(clocks, a_clock_that_is_known_badly_widens_the_bar);
-	tcase_add_test(clocks, a_clock_that_drifts_widens_the_bar_by_what_it_drifted);
+	tcase_add_test(clocks, the_drift_of_a_clock_widens_the_bar);
 	tcase_add_test(clocks, a_clock_that_is_steady_does_not);
 	tcase_add_test(clocks, a_clock_that_jumped_proves_nothing);
 	tcase_add_test(clocks, a_jump_of_another_hosts_clock_is_none_of_its_business);

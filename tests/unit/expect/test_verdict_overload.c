@@ -10,7 +10,7 @@ static void end_early(void)
 	fake_event(&judged_told, gave_up);
 }
 
-START_TEST(what_was_missed_before_anything_was_done_is_no_failure)
+START_TEST(a_miss_before_the_first_action_is_no_failure)
 {
 	verdict_load(2000, 9000);
 	verdict_number(fake_expect(&judged_told, "available", STEADY), "at_least",
@@ -48,7 +48,7 @@ START_TEST(a_run_that_went_on_fails_as_ever)
 END_TEST
 
 /* What was lost is lost on a busy machine, too. */
-START_TEST(what_fails_after_an_unserved_begin_is_no_finding)
+START_TEST(a_miss_after_an_unserved_start_is_no_finding)
 {
 	verdict_load(2000, 29000);
 	fake_action(&judged_told, "kill", 1, 12000, 12100);
@@ -63,7 +63,7 @@ START_TEST(what_fails_after_an_unserved_begin_is_no_finding)
 }
 END_TEST
 
-START_TEST(what_fails_after_a_served_begin_is_a_failure)
+START_TEST(a_miss_after_a_served_start_is_a_failure)
 {
 	verdict_load(12000, 29000);
 	fake_action(&judged_told, "kill", 1, 12000, 12100);
@@ -105,11 +105,11 @@ static Suite *overload_suite(void)
 	Suite *s = suite_create("expect/verdict_overload");
 	TCase *tc = verdict_case(s, "core");
 
-	tcase_add_test(tc, what_was_missed_before_anything_was_done_is_no_failure);
+	tcase_add_test(tc, a_miss_before_the_first_action_is_no_failure);
 	tcase_add_test(tc, a_run_that_ended_early_never_passes);
 	tcase_add_test(tc, a_run_that_went_on_fails_as_ever);
-	tcase_add_test(tc, what_fails_after_an_unserved_begin_is_no_finding);
-	tcase_add_test(tc, what_fails_after_a_served_begin_is_a_failure);
+	tcase_add_test(tc, a_miss_after_an_unserved_start_is_no_finding);
+	tcase_add_test(tc, a_miss_after_a_served_start_is_a_failure);
 	tcase_add_loop_test(tc, only_a_load_that_is_not_served_ends_a_run, 0,
 			    (int)ARRAY_LEN(wants));
 	return s;

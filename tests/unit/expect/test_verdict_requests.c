@@ -83,7 +83,7 @@ START_TEST(a_broker_that_was_not_asked_is_no_pass)
 }
 END_TEST
 
-START_TEST(a_plane_that_nobody_measures_is_no_pass)
+START_TEST(an_unmeasured_plane_is_no_pass)
 {
 	ask(17000);
 	(void)expect_outage("admin", 100);
@@ -101,7 +101,7 @@ static Suite *verdict_asks_suite(void)
 	tcase_add_test(tc, a_single_broker_can_be_meant);
 	tcase_add_test(tc, the_share_of_a_single_broker_is_its_own);
 	tcase_add_test(tc, a_broker_that_was_not_asked_is_no_pass);
-	tcase_add_test(tc, a_plane_that_nobody_measures_is_no_pass);
+	tcase_add_test(tc, an_unmeasured_plane_is_no_pass);
 	return s;
 }
 

@@ -50,7 +50,7 @@ static bool is_sentence(const char *text)
 	return strlen(text) > 1 && text[strlen(text) - 1] == '.';
 }
 
-START_TEST(each_code_of_a_message_says_why_and_what_to_do)
+START_TEST(each_message_code_has_a_cause_and_advice)
 {
 	for (const struct code_row *r = code_rows; r->text; r++) {
 		const struct code_advice *a = code_advice(r->code);
@@ -143,7 +143,7 @@ END_TEST
 
 /* ---- what is said ---- */
 
-START_TEST(an_action_tells_its_keys_its_proof_and_how_it_is_undone)
+START_TEST(an_action_is_explained_with_keys_proof_and_undo)
 {
 	const char *text = explained(TERM_ACTION, "kill");
 
@@ -156,7 +156,7 @@ START_TEST(an_action_tells_its_keys_its_proof_and_how_it_is_undone)
 }
 END_TEST
 
-START_TEST(an_error_tells_what_it_takes_down_and_what_heals_it)
+START_TEST(an_error_is_explained_with_effect_and_remedy)
 {
 	const char *text = explained(TERM_ERROR, "not_enough_replicas");
 
@@ -177,7 +177,7 @@ START_TEST(errors_of_outages_have_advice_of_their_own)
 }
 END_TEST
 
-START_TEST(a_key_is_told_wherever_it_is_one)
+START_TEST(a_key_is_explained_for_each_of_its_uses)
 {
 	ck_assert(explain_key(&all, "late_after", WIDTH, &out));
 	ck_assert_ptr_nonnull(strstr(strbuf_text(&out), "(produce)"));
@@ -210,7 +210,7 @@ static void tell(const char *path, struct plan *plan)
 	diags_release(&d);
 }
 
-START_TEST(a_scenario_is_told_in_its_order)
+START_TEST(a_scenario_is_explained_in_its_order)
 {
 	struct plan plan;
 	const char *text, *stop, *start;
@@ -229,7 +229,7 @@ START_TEST(a_scenario_is_told_in_its_order)
 }
 END_TEST
 
-START_TEST(every_shipped_scenario_can_be_told)
+START_TEST(every_shipped_scenario_can_be_explained)
 {
 	glob_t found;
 
@@ -259,18 +259,18 @@ static Suite *guide_suite(void)
 
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, every_row_of_the_tables_is_a_term);
-	tcase_add_test(tc, each_code_of_a_message_says_why_and_what_to_do);
+	tcase_add_test(tc, each_message_code_has_a_cause_and_advice);
 	tcase_add_test(tc, each_advice_is_of_one_code);
 	tcase_add_test(tc, the_exit_codes_of_verdicts_are_explained);
 	tcase_add_test(tc, every_term_says_something_within_the_width);
 	tcase_add_test(tc, a_name_is_found_however_it_is_spelled);
-	tcase_add_test(tc, an_action_tells_its_keys_its_proof_and_how_it_is_undone);
-	tcase_add_test(tc, an_error_tells_what_it_takes_down_and_what_heals_it);
+	tcase_add_test(tc, an_action_is_explained_with_keys_proof_and_undo);
+	tcase_add_test(tc, an_error_is_explained_with_effect_and_remedy);
 	tcase_add_test(tc, errors_of_outages_have_advice_of_their_own);
-	tcase_add_test(tc, a_key_is_told_wherever_it_is_one);
+	tcase_add_test(tc, a_key_is_explained_for_each_of_its_uses);
 	tcase_add_test(tc, the_list_names_every_term_by_its_kind);
-	tcase_add_test(tc, a_scenario_is_told_in_its_order);
-	tcase_add_test(tc, every_shipped_scenario_can_be_told);
+	tcase_add_test(tc, a_scenario_is_explained_in_its_order);
+	tcase_add_test(tc, every_shipped_scenario_can_be_explained);
 	suite_add_tcase(s, tc);
 	return s;
 }

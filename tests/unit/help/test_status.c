@@ -69,7 +69,7 @@ static void check_is(const char *name, const char *missing)
 	free(path);
 }
 
-START_TEST(a_cluster_that_answers_is_told_with_its_controller)
+START_TEST(a_responding_cluster_is_shown_with_its_controller)
 {
 	topology.quorum = QUORUM_DYNAMIC;
 	topology.hosts = (struct hosts){.at = hosts, .len = ARRAY_LEN(hosts)};
@@ -83,7 +83,7 @@ START_TEST(a_cluster_that_answers_is_told_with_its_controller)
 }
 END_TEST
 
-START_TEST(what_is_not_known_is_null)
+START_TEST(unknown_values_are_null)
 {
 	check_is("status-unknown", "host 'c' does not answer: timed out");
 }
@@ -95,8 +95,8 @@ static Suite *status_suite(void)
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);
-	tcase_add_test(tc, a_cluster_that_answers_is_told_with_its_controller);
-	tcase_add_test(tc, what_is_not_known_is_null);
+	tcase_add_test(tc, a_responding_cluster_is_shown_with_its_controller);
+	tcase_add_test(tc, unknown_values_are_null);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -49,7 +49,7 @@ START_TEST(a_started_node_has_a_later_start_than_its_end)
 }
 END_TEST
 
-START_TEST(what_is_so_already_stays_so)
+START_TEST(a_call_for_the_present_state_changes_nothing)
 {
 	ck_assert_int_eq(cluster_start(c, n1, &err), 0);
 	ck_assert_int_eq(cluster_unpause(c, n1, &err), 0);
@@ -117,7 +117,7 @@ static Suite *cluster_fake_suite(void)
 	tcase_add_checked_fixture(tc, set_up, tear_down);
 	tcase_add_test(tc, a_stopped_node_ends_with_the_code_of_sigterm);
 	tcase_add_test(tc, a_started_node_has_a_later_start_than_its_end);
-	tcase_add_test(tc, what_is_so_already_stays_so);
+	tcase_add_test(tc, a_call_for_the_present_state_changes_nothing);
 	tcase_add_test(tc, a_paused_node_cannot_be_started);
 	tcase_add_test(tc, the_call_that_is_to_fail_has_no_effect);
 	tcase_add_test(tc, the_call_that_lies_has_its_effect);

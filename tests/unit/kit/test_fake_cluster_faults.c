@@ -141,7 +141,7 @@ START_TEST(each_call_has_its_effect_and_is_noted)
 }
 END_TEST
 
-START_TEST(each_call_can_be_told_to_fail_without_effect)
+START_TEST(each_call_can_be_made_to_fail_without_effect)
 {
 	fake_cluster_fail(fake, 0);
 	ck_assert_int_lt(calls[_i].call(), 0);
@@ -151,7 +151,7 @@ START_TEST(each_call_can_be_told_to_fail_without_effect)
 }
 END_TEST
 
-START_TEST(each_call_can_be_told_to_lie)
+START_TEST(each_call_can_be_made_to_lie)
 {
 	fake_cluster_lie(fake, 0);
 	ck_assert_int_lt(calls[_i].call(), 0);
@@ -166,7 +166,7 @@ START_TEST(each_call_fails_when_the_container_is_gone)
 }
 END_TEST
 
-START_TEST(what_is_undone_is_no_fault_any_more)
+START_TEST(a_reverted_fault_is_no_longer_listed)
 {
 	struct node_limits old;
 	char *saved = NULL;
@@ -314,10 +314,10 @@ static Suite *cluster_fake_faults_suite(void)
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);
 	tcase_add_loop_test(tc, each_call_has_its_effect_and_is_noted, 0, n);
-	tcase_add_loop_test(tc, each_call_can_be_told_to_fail_without_effect, 0, n);
-	tcase_add_loop_test(tc, each_call_can_be_told_to_lie, 0, n);
+	tcase_add_loop_test(tc, each_call_can_be_made_to_fail_without_effect, 0, n);
+	tcase_add_loop_test(tc, each_call_can_be_made_to_lie, 0, n);
 	tcase_add_loop_test(tc, each_call_fails_when_the_container_is_gone, 0, n);
-	tcase_add_test(tc, what_is_undone_is_no_fault_any_more);
+	tcase_add_test(tc, a_reverted_fault_is_no_longer_listed);
 	tcase_add_test(tc, memory_without_a_limit_comes_back_as_the_hosts);
 	tcase_add_test(tc, the_hook_answers_for_the_helper);
 	tcase_add_test(tc, a_helper_that_fails_has_no_effect_and_one_that_lies_has);

@@ -41,7 +41,7 @@ static bool is_swept(void)
 	return !file_exists(dir);
 }
 
-START_TEST(only_who_made_it_removes_it_and_then_whole)
+START_TEST(only_its_creator_removes_the_folder_and_whole)
 {
 	char *dir = scratch_dir();
 	int status;
@@ -65,7 +65,7 @@ static Suite *scratch_suite(void)
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, every_folder_is_fresh_and_below_the_programs);
-	tcase_add_test(tc, only_who_made_it_removes_it_and_then_whole);
+	tcase_add_test(tc, only_its_creator_removes_the_folder_and_whole);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -124,7 +124,7 @@ static void rig_free(struct rig *r)
 }
 
 /* "start die:137 pause(inspected) ": the events in order. */
-static char *told(const struct rig *r)
+static char *emitted_events(const struct rig *r)
 {
 	struct strbuf b = STRBUF_INIT;
 
@@ -144,7 +144,7 @@ static char *told(const struct rig *r)
 
 static void check_told(struct rig *r, const char *want)
 {
-	char *got = told(r);
+	char *got = emitted_events(r);
 
 	ck_assert_str_eq(got, want);
 	free(got);
@@ -172,7 +172,7 @@ static void rig_stands_nowhere(struct rig *r)
 				     .body = "{\"message\":\"No such container: x\"}"});
 }
 
-START_TEST(a_node_that_runs_is_said_to_have_started_when_it_did)
+START_TEST(a_running_node_is_reported_with_its_start_time)
 {
 	struct rig *r = rig_new();
 	struct strbuf none = STRBUF_INIT;
@@ -190,7 +190,7 @@ START_TEST(a_node_that_runs_is_said_to_have_started_when_it_did)
 }
 END_TEST
 
-START_TEST(a_node_that_is_paused_is_said_to_be)
+START_TEST(a_paused_node_is_reported)
 {
 	struct rig *r = rig_new();
 	struct strbuf none = STRBUF_INIT;
@@ -204,7 +204,7 @@ START_TEST(a_node_that_is_paused_is_said_to_be)
 }
 END_TEST
 
-START_TEST(a_node_that_ended_is_said_to_have_died)
+START_TEST(an_exited_node_is_reported_as_dead)
 {
 	struct rig *r = rig_new();
 	struct strbuf none = STRBUF_INIT;
@@ -218,7 +218,7 @@ START_TEST(a_node_that_ended_is_said_to_have_died)
 }
 END_TEST
 
-START_TEST(a_node_that_ended_for_lack_of_memory_is_said_so)
+START_TEST(a_node_that_ran_out_of_memory_is_reported)
 {
 	struct rig *r = rig_new();
 	struct strbuf none = STRBUF_INIT;
@@ -240,7 +240,7 @@ START_TEST(a_node_that_ended_for_lack_of_memory_is_said_so)
 }
 END_TEST
 
-START_TEST(an_event_of_too_little_memory_is_told_as_the_engine_calls_it)
+START_TEST(an_oom_event_keeps_the_engines_name)
 {
 	struct rig *r = rig_new();
 	struct strbuf b = STRBUF_INIT;
@@ -292,7 +292,7 @@ START_TEST(a_kill_comes_with_its_signal_and_a_death_with_its_code)
 }
 END_TEST
 
-START_TEST(other_containers_and_health_checks_are_not_told)
+START_TEST(other_containers_and_health_checks_are_ignored)
 {
 	struct rig *r = rig_new();
 	struct strbuf b = STRBUF_INIT;
@@ -358,8 +358,8 @@ START_TEST(a_container_made_anew_is_there_again)
 }
 END_TEST
 
-/* Its starts and ends are told like a node's; its log is nobody's business. */
-START_TEST(a_companion_is_told_by_its_own_id)
+/* Its starts and ends are reported like a node's; its log is not followed. */
+START_TEST(a_companion_is_reported_with_its_own_id)
 {
 	struct rig *r = rig_new();
 	struct strbuf b = STRBUF_INIT;
@@ -388,7 +388,7 @@ START_TEST(a_companion_is_told_by_its_own_id)
 }
 END_TEST
 
-START_TEST(a_network_is_told_of_the_container_with_the_id)
+START_TEST(a_network_event_is_matched_by_container_id)
 {
 	struct rig *r = rig_new();
 	struct strbuf b = STRBUF_INIT;
@@ -416,7 +416,7 @@ START_TEST(lost_events_are_asked_for_again_from_the_last_one_on)
 
 	add_container_event(&b, "pause", wall(r, 10));
 	rig_events(r, &b, false, 1);
-	add_container_event(&b, "pause", wall(r, 10)); /* told before */
+	add_container_event(&b, "pause", wall(r, 10)); /* reported before */
 	add_container_event(&b, "unpause", wall(r, 20));
 	rig_events(r, &b, true, 0);
 	rig_stands_nowhere(r);
@@ -433,7 +433,7 @@ START_TEST(lost_events_are_asked_for_again_from_the_last_one_on)
 }
 END_TEST
 
-START_TEST(what_events_did_not_tell_is_found_by_inspecting)
+START_TEST(a_change_without_an_event_is_found_by_inspecting)
 {
 	struct rig *r = rig_new();
 	struct strbuf none = STRBUF_INIT;
@@ -450,7 +450,7 @@ START_TEST(what_events_did_not_tell_is_found_by_inspecting)
 }
 END_TEST
 
-START_TEST(what_the_engine_said_reaches_the_observers_view)
+START_TEST(engine_events_reach_the_observers_view)
 {
 	struct rig *r = rig_new();
 	struct engine_watch_opts opts = {.engine = fake_engine_host(r->engine)};
@@ -658,7 +658,7 @@ static bool is_instrument(const struct event *ev, UNUSED const void *arg)
 	return ev->kind == EVENT_INSTRUMENT;
 }
 
-START_TEST(our_own_lateness_is_told_each_second)
+START_TEST(our_own_lateness_is_reported_each_second)
 {
 	struct kit k = kit_new();
 	struct err e = {0};
@@ -690,22 +690,21 @@ static Suite *engine_watch_suite(void)
 	TCase *ends = tcase_create("ends");
 
 	tcase_set_timeout(events, 30);
-	tcase_add_test(events, a_node_that_runs_is_said_to_have_started_when_it_did);
-	tcase_add_test(events, a_node_that_is_paused_is_said_to_be);
-	tcase_add_test(events, a_node_that_ended_is_said_to_have_died);
-	tcase_add_test(events, a_node_that_ended_for_lack_of_memory_is_said_so);
-	tcase_add_test(events,
-		       an_event_of_too_little_memory_is_told_as_the_engine_calls_it);
+	tcase_add_test(events, a_running_node_is_reported_with_its_start_time);
+	tcase_add_test(events, a_paused_node_is_reported);
+	tcase_add_test(events, an_exited_node_is_reported_as_dead);
+	tcase_add_test(events, a_node_that_ran_out_of_memory_is_reported);
+	tcase_add_test(events, an_oom_event_keeps_the_engines_name);
 	tcase_add_test(events, events_carry_the_engines_time);
 	tcase_add_test(events, a_kill_comes_with_its_signal_and_a_death_with_its_code);
-	tcase_add_test(events, other_containers_and_health_checks_are_not_told);
-	tcase_add_test(events, a_companion_is_told_by_its_own_id);
+	tcase_add_test(events, other_containers_and_health_checks_are_ignored);
+	tcase_add_test(events, a_companion_is_reported_with_its_own_id);
 	tcase_add_loop_test(events, only_containers_that_are_destroyed_are_gone, 0, 2);
 	tcase_add_test(events, a_container_made_anew_is_there_again);
-	tcase_add_test(events, a_network_is_told_of_the_container_with_the_id);
+	tcase_add_test(events, a_network_event_is_matched_by_container_id);
 	tcase_add_test(events, lost_events_are_asked_for_again_from_the_last_one_on);
-	tcase_add_test(events, what_events_did_not_tell_is_found_by_inspecting);
-	tcase_add_test(events, what_the_engine_said_reaches_the_observers_view);
+	tcase_add_test(events, a_change_without_an_event_is_found_by_inspecting);
+	tcase_add_test(events, engine_events_reach_the_observers_view);
 	suite_add_tcase(s, events);
 	tcase_set_timeout(logs, 30);
 	tcase_add_test(logs, a_log_is_written_with_run_time);
@@ -715,7 +714,7 @@ static Suite *engine_watch_suite(void)
 	tcase_set_timeout(ends, 30);
 	tcase_add_test(ends, an_engine_that_is_not_there_is_a_failure_at_the_start);
 	tcase_add_test(ends, an_engine_that_dies_is_survived);
-	tcase_add_test(ends, our_own_lateness_is_told_each_second);
+	tcase_add_test(ends, our_own_lateness_is_reported_each_second);
 	suite_add_tcase(s, ends);
 	return s;
 }

@@ -149,7 +149,7 @@ static bool was_asked(const struct rig *r, size_t i, const char *what)
 	return false;
 }
 
-START_TEST(each_engine_tells_of_its_own_nodes)
+START_TEST(each_engine_reports_its_own_nodes)
 {
 	struct rig *r = rig_new();
 
@@ -269,7 +269,7 @@ START_TEST(an_engine_that_is_frozen_is_silent_and_known_again_once_it_was_looked
 }
 END_TEST
 
-START_TEST(a_clock_that_is_off_is_corrected_and_what_is_unsure_of_it_is_told)
+START_TEST(a_clock_offset_is_corrected_and_its_error_reported)
 {
 	struct rig *r = rig_new();
 	const struct event *clock;
@@ -316,7 +316,7 @@ static Suite *engine_hosts_suite(void)
 	TCase *tc = tcase_create("hosts");
 
 	tcase_set_timeout(tc, 60);
-	tcase_add_test(tc, each_engine_tells_of_its_own_nodes);
+	tcase_add_test(tc, each_engine_reports_its_own_nodes);
 	tcase_add_test(tc, all_engines_must_be_there_at_the_start);
 	tcase_add_test(
 		tc,
@@ -325,8 +325,7 @@ static Suite *engine_hosts_suite(void)
 	tcase_add_test(
 		tc,
 		an_engine_that_is_frozen_is_silent_and_known_again_once_it_was_looked_at);
-	tcase_add_test(tc,
-		       a_clock_that_is_off_is_corrected_and_what_is_unsure_of_it_is_told);
+	tcase_add_test(tc, a_clock_offset_is_corrected_and_its_error_reported);
 	tcase_add_test(tc, an_offset_that_may_be_none_is_none);
 	suite_add_tcase(s, tc);
 	return s;

@@ -202,7 +202,7 @@ START_TEST(a_claim_is_seen_with_its_epoch_and_voters)
 }
 END_TEST
 
-START_TEST(a_follower_claims_nothing_and_tells_its_belief)
+START_TEST(a_follower_claims_nothing_and_names_its_leader)
 {
 	struct fake_words says = leading;
 	struct rig *r;
@@ -227,7 +227,7 @@ static const struct {
 	{FAKE_SILENT, "timed out: connection accepted, but no answer within "},
 };
 
-/* However often it is tried: the same reason is not told twice running. */
+/* However often it is tried: the same reason is not reported twice in a row. */
 static void check_told_once(const struct rig *r)
 {
 	const char *last[2] = {"", ""};
@@ -351,7 +351,7 @@ static void check_gaps(const struct rig *r, enum event_kind kind)
 				 250 * NS_PER_MS);
 }
 
-START_TEST(moving_offsets_are_told_at_most_four_times_a_second)
+START_TEST(offsets_are_reported_at_most_four_times_a_second)
 {
 	struct rig *r = rig_new(&leading);
 
@@ -367,7 +367,7 @@ START_TEST(moving_offsets_are_told_at_most_four_times_a_second)
 END_TEST
 
 /* In the first round that sees it, long before an offset would be due. */
-START_TEST(a_new_epoch_is_told_at_once)
+START_TEST(a_new_epoch_is_reported_at_once)
 {
 	struct rig *r = rig_new(&leading);
 
@@ -381,7 +381,7 @@ START_TEST(a_new_epoch_is_told_at_once)
 }
 END_TEST
 
-START_TEST(partitions_on_several_pages_are_all_told)
+START_TEST(partitions_on_several_pages_are_all_reported)
 {
 	struct fake_words says = leading;
 	struct rig *r;
@@ -395,7 +395,7 @@ START_TEST(partitions_on_several_pages_are_all_told)
 }
 END_TEST
 
-START_TEST(a_partition_is_told_with_leader_isr_and_elr)
+START_TEST(a_partition_is_reported_with_leader_isr_and_elr)
 {
 	struct rig *r = rig_new(&leading);
 	const struct event *ev;
@@ -418,7 +418,7 @@ static bool isr_shrank(const struct node_view *n)
 	return n->partitions.len == 3 && n->partitions.at[1]->isr.len == 1;
 }
 
-START_TEST(a_shrunken_isr_is_told_alone)
+START_TEST(a_shrunken_isr_is_reported_alone)
 {
 	struct rig *r = rig_new(&leading);
 
@@ -435,7 +435,7 @@ START_TEST(a_shrunken_isr_is_told_alone)
 END_TEST
 
 /* Known by its bytes; the one behind it is news all the same. */
-START_TEST(the_same_partitions_of_a_later_image_are_not_told_again)
+START_TEST(unchanged_partitions_are_not_reported_again)
 {
 	struct rig *r = rig_new(&leading);
 
@@ -451,7 +451,7 @@ START_TEST(the_same_partitions_of_a_later_image_are_not_told_again)
 }
 END_TEST
 
-START_TEST(a_deleted_partition_is_told_without_replicas)
+START_TEST(a_deleted_partition_is_reported_without_replicas)
 {
 	struct rig *r = rig_new(&leading);
 
@@ -477,7 +477,7 @@ START_TEST(partitions_are_not_asked_for_while_the_image_stands_still)
 }
 END_TEST
 
-START_TEST(the_image_is_told_before_what_was_read_off_it)
+START_TEST(the_image_is_reported_before_its_contents)
 {
 
 	struct rig *r = rig_new(&leading);
@@ -485,7 +485,7 @@ START_TEST(the_image_is_told_before_what_was_read_off_it)
 
 	rig_await(r, knows_partitions);
 	(void)usleep(
-		300000); /* TELL_EVERY_NS is over: a moving image might be told at once */
+		300000); /* TELL_EVERY_NS is over: a moving image might be reported at once */
 	r->says.partition[1].n_isr = 1;
 	r->says.image++;
 	rig_say(r);
@@ -494,7 +494,7 @@ START_TEST(the_image_is_told_before_what_was_read_off_it)
 	partition = nth_of(r, EVENT_PARTITION, 3);
 	ck_assert_int_eq(nth_of(r, EVENT_METADATA, 1)->offset, 100);
 	ck_assert(nth_of(r, EVENT_METADATA, 1) < partition); /* both in the timeline */
-	/* Together: else this broker were believed before it told. */
+	/* Together: else this broker would be trusted before it has reported. */
 	ck_assert_int_eq(nth_of(r, EVENT_METADATA, 1)->at_ns, partition->at_ns);
 	rig_free(r);
 }
@@ -510,7 +510,7 @@ static bool has_fenced(const struct node_view *n)
 	return n->fenced.len == 1;
 }
 
-START_TEST(a_fenced_broker_is_told)
+START_TEST(a_fenced_broker_is_reported)
 {
 	struct rig *r = rig_new(&leading);
 
@@ -531,7 +531,7 @@ static bool knows_all(const struct node_view *n)
 	       n->reported_leader == 1;
 }
 
-START_TEST(a_snapshot_tells_everything_again)
+START_TEST(a_snapshot_reports_everything_again)
 {
 	struct rig *r = rig_new(&leading);
 
@@ -572,7 +572,7 @@ static bool is_paused(const struct node_view *n)
 	return n->process == PROCESS_PAUSED;
 }
 
-START_TEST(what_the_engine_says_is_in_the_view)
+START_TEST(engine_events_are_in_the_view)
 {
 	struct rig *r = rig_new(&leading);
 	struct event ev = EVENT(ENGINE, 5);
@@ -608,7 +608,7 @@ static void stall(void)
 	(void)waitpid(waker, NULL, 0);
 }
 
-START_TEST(a_stall_of_our_own_is_told_as_a_gap_and_made_up_for_by_nobody)
+START_TEST(our_own_stall_is_a_gap_and_no_burst_of_polls_follows)
 {
 	struct rig *r = rig_new(&leading);
 	size_t before, rounds;
@@ -644,32 +644,31 @@ static Suite *observer_suite(void)
 			    FAKE_SILENT, FAKE_REFUSES + 1);
 	tcase_add_test(reach, a_lone_cut_connection_is_no_outage);
 	tcase_add_test(reach, an_answer_that_makes_no_sense_is_no_answer);
-	tcase_add_test(reach, what_the_engine_says_is_in_the_view);
+	tcase_add_test(reach, engine_events_are_in_the_view);
 	suite_add_tcase(s, reach);
 	tcase_set_timeout(quorum, 30);
 	tcase_add_test(quorum, a_claim_is_seen_with_its_epoch_and_voters);
-	tcase_add_test(quorum, a_follower_claims_nothing_and_tells_its_belief);
+	tcase_add_test(quorum, a_follower_claims_nothing_and_names_its_leader);
 	tcase_add_test(quorum, a_node_that_comes_back_claims_anew);
-	tcase_add_test(quorum, a_new_epoch_is_told_at_once);
+	tcase_add_test(quorum, a_new_epoch_is_reported_at_once);
 	suite_add_tcase(s, quorum);
 	tcase_set_timeout(metadata, 30);
 	tcase_add_test(metadata, only_changes_are_written);
-	tcase_add_test(metadata, moving_offsets_are_told_at_most_four_times_a_second);
-	tcase_add_test(metadata, partitions_on_several_pages_are_all_told);
-	tcase_add_test(metadata, a_partition_is_told_with_leader_isr_and_elr);
-	tcase_add_test(metadata, a_shrunken_isr_is_told_alone);
-	tcase_add_test(metadata, the_same_partitions_of_a_later_image_are_not_told_again);
-	tcase_add_test(metadata, a_deleted_partition_is_told_without_replicas);
+	tcase_add_test(metadata, offsets_are_reported_at_most_four_times_a_second);
+	tcase_add_test(metadata, partitions_on_several_pages_are_all_reported);
+	tcase_add_test(metadata, a_partition_is_reported_with_leader_isr_and_elr);
+	tcase_add_test(metadata, a_shrunken_isr_is_reported_alone);
+	tcase_add_test(metadata, unchanged_partitions_are_not_reported_again);
+	tcase_add_test(metadata, a_deleted_partition_is_reported_without_replicas);
 	tcase_add_test(metadata,
 		       partitions_are_not_asked_for_while_the_image_stands_still);
-	tcase_add_test(metadata, the_image_is_told_before_what_was_read_off_it);
-	tcase_add_test(metadata, a_fenced_broker_is_told);
-	tcase_add_test(metadata, a_snapshot_tells_everything_again);
+	tcase_add_test(metadata, the_image_is_reported_before_its_contents);
+	tcase_add_test(metadata, a_fenced_broker_is_reported);
+	tcase_add_test(metadata, a_snapshot_reports_everything_again);
 	suite_add_tcase(s, metadata);
 	tcase_set_timeout(dies, 30);
 	tcase_set_tags(dies, "dies"); /* stops its process: needs fork */
-	tcase_add_test(dies,
-		       a_stall_of_our_own_is_told_as_a_gap_and_made_up_for_by_nobody);
+	tcase_add_test(dies, our_own_stall_is_a_gap_and_no_burst_of_polls_follows);
 	suite_add_tcase(s, dies);
 	return s;
 }

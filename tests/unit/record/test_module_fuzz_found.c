@@ -36,7 +36,7 @@ START_TEST(an_instant_beyond_all_measure_is_refused)
 END_TEST
 
 /* A node may tell any offset: the run must be readable all the same. */
-START_TEST(what_a_node_told_is_written_so_that_it_can_be_read)
+START_TEST(values_from_a_node_are_written_readably)
 {
 	struct event ev = EVENT(METADATA, INT64_MAX), back;
 	struct err why = {0};
@@ -241,7 +241,7 @@ static Suite *fuzz_found_run_suite(void)
 
 	tcase_add_loop_test(tc, an_instant_beyond_all_measure_is_refused, 0,
 			    (int)ARRAY_LEN(far_lines));
-	tcase_add_test(tc, what_a_node_told_is_written_so_that_it_can_be_read);
+	tcase_add_test(tc, values_from_a_node_are_written_readably);
 	tcase_add_test(tc, a_topic_of_impossible_size_is_refused);
 	tcase_add_loop_test(tc, a_row_beyond_all_measure_is_refused_with_its_number, 0,
 			    (int)ARRAY_LEN(produced_rows));

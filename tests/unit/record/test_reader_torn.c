@@ -162,7 +162,7 @@ START_TEST(an_event_of_a_phase_that_is_not_planned_is_refused)
 }
 END_TEST
 
-START_TEST(a_newer_format_is_refused_with_what_to_do)
+START_TEST(a_newer_format_is_refused_with_advice)
 {
 	struct kit k = kit_new();
 
@@ -191,7 +191,7 @@ START_TEST(a_ledger_under_another_ones_name_is_refused)
 }
 END_TEST
 
-START_TEST(a_ledger_of_nobody_is_refused)
+START_TEST(a_ledger_of_an_unknown_workload_is_refused)
 {
 	struct kit k = kit_new();
 
@@ -473,7 +473,7 @@ static void limit_files(size_t bytes)
 	ck_assert_int_eq(setrlimit(RLIMIT_FSIZE, &small), 0);
 }
 
-START_TEST(a_full_disk_is_remembered_and_told_with_the_file)
+START_TEST(a_full_disk_is_remembered_and_names_the_file)
 {
 	struct kit k = kit_new();
 	struct stream *s = kit_stream(&k, "observer.jsonl");
@@ -557,10 +557,10 @@ static Suite *record_torn_suite(void)
 	suite_add_tcase(s, torn);
 	tcase_add_test(refused, a_garbled_line_in_the_middle_names_file_and_line);
 	tcase_add_test(refused, an_event_of_a_phase_that_is_not_planned_is_refused);
-	tcase_add_test(refused, a_newer_format_is_refused_with_what_to_do);
+	tcase_add_test(refused, a_newer_format_is_refused_with_advice);
 	tcase_add_test(refused, a_newer_ledger_is_refused);
 	tcase_add_test(refused, a_ledger_under_another_ones_name_is_refused);
-	tcase_add_test(refused, a_ledger_of_nobody_is_refused);
+	tcase_add_test(refused, a_ledger_of_an_unknown_workload_is_refused);
 	tcase_add_test(refused, a_directory_that_is_no_run_is_refused);
 	tcase_add_test(refused, ledgers_come_in_the_plans_order);
 	tcase_add_loop_test(refused, a_question_comes_back_and_a_garbled_one_is_refused,
@@ -573,7 +573,7 @@ static Suite *record_torn_suite(void)
 	tcase_add_test(header, every_member_of_a_topology_comes_back);
 	suite_add_tcase(s, header);
 	tcase_set_tags(disk, "dies"); /* limits its process: needs fork */
-	tcase_add_test(disk, a_full_disk_is_remembered_and_told_with_the_file);
+	tcase_add_test(disk, a_full_disk_is_remembered_and_names_the_file);
 	tcase_add_test(disk, nothing_is_written_behind_a_failed_write);
 	tcase_set_timeout(disk, 60);
 	tcase_add_test(disk, two_million_rows_are_written_and_read);

@@ -83,7 +83,7 @@ START_TEST(every_kind_is_the_line_that_a_json_writer_writes)
 }
 END_TEST
 
-START_TEST(a_kind_tells_its_own_members_only)
+START_TEST(an_event_has_only_the_members_of_its_kind)
 {
 	struct event ev = full_event(EVENT_METADATA);
 	char *line = event_to_json(&ev);
@@ -218,7 +218,7 @@ START_TEST(a_line_of_an_earlier_version_is_read)
 }
 END_TEST
 
-START_TEST(a_kind_of_a_later_version_is_told_apart_from_garbage)
+START_TEST(a_kind_of_a_later_version_differs_from_garbage)
 {
 	const char *line = "{\"t\":1,\"event\":\"eclipse\",\"moon\":true}";
 	struct event ev;
@@ -285,7 +285,7 @@ START_TEST(a_run_with_its_end_is_whole)
 }
 END_TEST
 
-START_TEST(what_was_flushed_can_be_read_while_the_run_goes_on)
+START_TEST(flushed_data_can_be_read_during_the_run)
 {
 	struct kit k = kit_new();
 	struct stream *s = kit_stream(&k, "events.jsonl");
@@ -401,20 +401,20 @@ static Suite *record_suite(void)
 	tcase_add_loop_test(tc, every_kind_comes_back_as_it_was, 0, EVENT_COUNT);
 	tcase_add_loop_test(tc, every_kind_is_the_line_that_a_json_writer_writes, 0,
 			    EVENT_COUNT);
-	tcase_add_test(tc, a_kind_tells_its_own_members_only);
+	tcase_add_test(tc, an_event_has_only_the_members_of_its_kind);
 	tcase_add_test(tc, the_members_of_a_claim_come_back);
 	tcase_add_test(tc, the_members_of_a_partition_come_back);
 	tcase_add_test(tc, an_unused_member_keeps_its_default);
 	tcase_add_test(tc, text_that_is_no_utf8_is_kept_readable);
 	tcase_add_loop_test(tc, a_garbled_line_is_refused_with_the_member, 0,
 			    (int)ARRAY_LEN(bad_lines));
-	tcase_add_test(tc, a_kind_of_a_later_version_is_told_apart_from_garbage);
+	tcase_add_test(tc, a_kind_of_a_later_version_differs_from_garbage);
 	tcase_add_loop_test(tc, a_line_of_an_earlier_version_is_read, 0, 2);
 	suite_add_tcase(s, tc);
 	tcase_add_test(dir, streams_are_merged_by_time);
 	tcase_add_test(dir, a_run_without_its_end_was_cut_off);
 	tcase_add_test(dir, a_run_with_its_end_is_whole);
-	tcase_add_test(dir, what_was_flushed_can_be_read_while_the_run_goes_on);
+	tcase_add_test(dir, flushed_data_can_be_read_during_the_run);
 	tcase_add_test(dir, a_directory_with_something_in_it_is_not_taken);
 	tcase_add_test(dir, a_stream_is_never_begun_twice);
 	tcase_add_test(dir, log_lines_come_back_by_time);

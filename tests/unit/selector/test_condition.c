@@ -128,7 +128,7 @@ START_TEST(a_leader_that_does_not_answer_is_none)
 }
 END_TEST
 
-START_TEST(a_partition_nobody_has_told_of_is_not_in_sync)
+START_TEST(an_unreported_partition_is_not_in_sync)
 {
 	plan.topics[0].partitions = 2;
 	tell_all_up();
@@ -137,7 +137,7 @@ START_TEST(a_partition_nobody_has_told_of_is_not_in_sync)
 }
 END_TEST
 
-START_TEST(an_isr_that_nobody_tells_any_more_does_not_count)
+START_TEST(an_isr_that_is_no_longer_reported_does_not_count)
 {
 	tell_all_up();
 	tell_partition(0, 1, 3);
@@ -147,7 +147,7 @@ START_TEST(an_isr_that_nobody_tells_any_more_does_not_count)
 }
 END_TEST
 
-START_TEST(the_quorum_is_present_while_somebody_leads_it)
+START_TEST(the_quorum_is_present_while_it_has_a_leader)
 {
 	struct event ev = EVENT(CLAIM, NS_PER_S);
 
@@ -172,7 +172,7 @@ START_TEST(nodes_are_up_when_they_answer_on_every_side)
 }
 END_TEST
 
-START_TEST(how_it_stands_is_told)
+START_TEST(the_progress_of_a_condition_is_described)
 {
 	struct strbuf seen = STRBUF_INIT;
 
@@ -211,11 +211,11 @@ static Suite *condition_suite(void)
 	tcase_add_test(tc, a_partition_without_a_leader_is_not_in_sync);
 	tcase_add_test(tc, leaders_are_preferred_when_each_leads_that_is_named_first);
 	tcase_add_test(tc, a_leader_that_does_not_answer_is_none);
-	tcase_add_test(tc, a_partition_nobody_has_told_of_is_not_in_sync);
-	tcase_add_test(tc, an_isr_that_nobody_tells_any_more_does_not_count);
-	tcase_add_test(tc, the_quorum_is_present_while_somebody_leads_it);
+	tcase_add_test(tc, an_unreported_partition_is_not_in_sync);
+	tcase_add_test(tc, an_isr_that_is_no_longer_reported_does_not_count);
+	tcase_add_test(tc, the_quorum_is_present_while_it_has_a_leader);
 	tcase_add_test(tc, nodes_are_up_when_they_answer_on_every_side);
-	tcase_add_test(tc, how_it_stands_is_told);
+	tcase_add_test(tc, the_progress_of_a_condition_is_described);
 	tcase_add_test(tc, a_node_of_one_role_answers_by_that_one);
 	suite_add_tcase(s, tc);
 	return s;

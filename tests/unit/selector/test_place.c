@@ -53,7 +53,7 @@ START_TEST(a_role_of_a_host_is_those_of_both)
 }
 END_TEST
 
-START_TEST(what_was_seen_names_the_places)
+START_TEST(the_explanation_names_hosts_and_racks)
 {
 	struct kit k;
 
@@ -71,7 +71,7 @@ START_TEST(what_was_seen_names_the_places)
 }
 END_TEST
 
-/* The same seed decides who the minority is. */
+/* The seed decides which nodes the minority has. */
 START_TEST(the_hosts_of_a_minority_are_whole)
 {
 	for (uint64_t seed = 0; seed < 20; seed++) {
@@ -123,7 +123,7 @@ static const struct {
 	{"brokers of controller", false, NULL, 0},
 };
 
-START_TEST(what_can_pick_nothing_is_refused_before_the_run)
+START_TEST(a_selector_that_cannot_match_is_refused_early)
 {
 	struct kit k;
 	struct selector s = {0};
@@ -170,9 +170,9 @@ static Suite *selector_place_suite(void)
 
 	tcase_add_loop_test(tc, nodes_are_picked_by_where_they_are, 0, ARRAY_LEN(picked));
 	tcase_add_test(tc, a_role_of_a_host_is_those_of_both);
-	tcase_add_test(tc, what_was_seen_names_the_places);
+	tcase_add_test(tc, the_explanation_names_hosts_and_racks);
 	tcase_add_test(tc, the_hosts_of_a_minority_are_whole);
-	tcase_add_loop_test(tc, what_can_pick_nothing_is_refused_before_the_run, 0,
+	tcase_add_loop_test(tc, a_selector_that_cannot_match_is_refused_early, 0,
 			    ARRAY_LEN(checked));
 	tcase_add_test(tc, a_host_without_nodes_is_refused);
 	suite_add_tcase(s, tc);

@@ -33,7 +33,7 @@ static const struct {
 	{"random 1 of all but controller except node 1", "3"},
 	{"random 1 except controller except kafka3", "1"},
 	{"random 3 except controller", "! 'random 3' has only 2 nodes to pick from"},
-	{"all but stopped", "1,2,3"}, /* nobody is: nobody is left out */
+	{"all but stopped", "1,2,3"}, /* none is stopped, so none is excluded */
 	{"all but paused", "1,2,3"},
 	{"all but leader of payments/1",
 	 "! whom to leave out: payments/1 is in no broker's metadata yet"},
@@ -42,7 +42,7 @@ static const struct {
 	{"same as first", "! no action with the label 'first' has selected nodes yet"},
 };
 
-START_TEST(a_selector_picks_what_its_word_says)
+START_TEST(each_selector_picks_its_nodes)
 {
 	struct kit k;
 
@@ -52,7 +52,7 @@ START_TEST(a_selector_picks_what_its_word_says)
 }
 END_TEST
 
-START_TEST(what_was_seen_is_told)
+START_TEST(a_selection_is_explained)
 {
 	struct kit k;
 	char *seen, *got;
@@ -153,7 +153,7 @@ START_TEST(another_seed_picks_other_nodes_some_time)
 }
 END_TEST
 
-START_TEST(a_minority_counts_who_is_down_already)
+START_TEST(a_minority_counts_nodes_that_are_down)
 {
 	struct kit k;
 
@@ -165,7 +165,7 @@ START_TEST(a_minority_counts_who_is_down_already)
 }
 END_TEST
 
-START_TEST(a_majority_counts_who_is_down_already)
+START_TEST(a_majority_counts_nodes_that_are_down)
 {
 	struct kit k;
 
@@ -176,7 +176,7 @@ START_TEST(a_majority_counts_who_is_down_already)
 }
 END_TEST
 
-START_TEST(random_picks_nobody_who_is_down)
+START_TEST(random_picks_no_node_that_is_down)
 {
 	struct kit k;
 
@@ -189,7 +189,7 @@ START_TEST(random_picks_nobody_who_is_down)
 }
 END_TEST
 
-START_TEST(random_of_what_is_stopped_picks_of_that)
+START_TEST(random_of_stopped_picks_stopped_nodes)
 {
 	struct kit k;
 
@@ -213,7 +213,7 @@ START_TEST(a_leader_that_was_stopped_is_a_leader_no_more)
 }
 END_TEST
 
-START_TEST(a_partition_without_a_leader_has_nobody_to_pick)
+START_TEST(a_partition_without_a_leader_gives_no_node)
 {
 	struct kit k;
 
@@ -237,7 +237,7 @@ START_TEST(a_claim_that_went_stale_is_no_controller)
 }
 END_TEST
 
-START_TEST(the_same_as_an_earlier_action_is_what_that_picked)
+START_TEST(same_as_gives_the_nodes_of_the_earlier_action)
 {
 	struct kit k;
 	struct ids earlier = {0};
@@ -252,7 +252,7 @@ START_TEST(the_same_as_an_earlier_action_is_what_that_picked)
 }
 END_TEST
 
-START_TEST(who_is_left_out_is_told)
+START_TEST(excluded_nodes_are_explained)
 {
 	struct kit k;
 
@@ -265,7 +265,7 @@ START_TEST(who_is_left_out_is_told)
 }
 END_TEST
 
-START_TEST(what_is_stopped_can_be_left_out)
+START_TEST(stopped_nodes_can_be_excluded)
 {
 	struct kit k;
 
@@ -278,8 +278,8 @@ START_TEST(what_is_stopped_can_be_left_out)
 }
 END_TEST
 
-/* Not to know who the controller is must not hit it. */
-START_TEST(who_must_be_spared_must_be_known)
+/* An unknown controller must not be hit by accident. */
+START_TEST(an_exclusion_that_cannot_be_resolved_is_an_error)
 {
 	struct kit k;
 
@@ -322,7 +322,7 @@ START_TEST(a_dedicated_controller_is_picked_by_its_vote)
 }
 END_TEST
 
-START_TEST(the_former_controller_is_who_led_before)
+START_TEST(the_former_controller_is_the_previous_leader)
 {
 	struct kit k;
 
@@ -386,28 +386,27 @@ static Suite *selector_pick_suite(void)
 	Suite *s = suite_create("selector/select_nodes");
 	TCase *tc = tcase_create("core");
 
-	tcase_add_loop_test(tc, a_selector_picks_what_its_word_says, 0,
-			    (int)ARRAY_LEN(picked));
-	tcase_add_test(tc, what_was_seen_is_told);
+	tcase_add_loop_test(tc, each_selector_picks_its_nodes, 0, (int)ARRAY_LEN(picked));
+	tcase_add_test(tc, a_selection_is_explained);
 	tcase_add_test(tc, a_minority_leaves_the_active_controller_alone);
 	tcase_add_test(tc, a_majority_begins_with_the_active_controller);
 	tcase_add_test(tc, quorum_breaking_is_fewer_than_a_majority_of_an_even_number);
 	tcase_add_test(tc, the_same_seed_picks_the_same_nodes);
 	tcase_add_test(tc, another_seed_picks_other_nodes_some_time);
-	tcase_add_test(tc, a_minority_counts_who_is_down_already);
-	tcase_add_test(tc, a_majority_counts_who_is_down_already);
-	tcase_add_test(tc, random_picks_nobody_who_is_down);
-	tcase_add_test(tc, random_of_what_is_stopped_picks_of_that);
+	tcase_add_test(tc, a_minority_counts_nodes_that_are_down);
+	tcase_add_test(tc, a_majority_counts_nodes_that_are_down);
+	tcase_add_test(tc, random_picks_no_node_that_is_down);
+	tcase_add_test(tc, random_of_stopped_picks_stopped_nodes);
 	tcase_add_test(tc, a_leader_that_was_stopped_is_a_leader_no_more);
-	tcase_add_test(tc, a_partition_without_a_leader_has_nobody_to_pick);
+	tcase_add_test(tc, a_partition_without_a_leader_gives_no_node);
 	tcase_add_test(tc, a_claim_that_went_stale_is_no_controller);
-	tcase_add_test(tc, the_same_as_an_earlier_action_is_what_that_picked);
-	tcase_add_test(tc, who_is_left_out_is_told);
-	tcase_add_test(tc, what_is_stopped_can_be_left_out);
-	tcase_add_test(tc, who_must_be_spared_must_be_known);
+	tcase_add_test(tc, same_as_gives_the_nodes_of_the_earlier_action);
+	tcase_add_test(tc, excluded_nodes_are_explained);
+	tcase_add_test(tc, stopped_nodes_can_be_excluded);
+	tcase_add_test(tc, an_exclusion_that_cannot_be_resolved_is_an_error);
 	tcase_add_test(tc, observers_are_the_brokers_that_do_not_vote);
 	tcase_add_test(tc, a_dedicated_controller_is_picked_by_its_vote);
-	tcase_add_test(tc, the_former_controller_is_who_led_before);
+	tcase_add_test(tc, the_former_controller_is_the_previous_leader);
 	tcase_add_test(tc, before_any_controller_was_seen_there_is_no_former_one);
 	tcase_add_test(tc, a_pick_can_follow_a_word_in_the_record);
 	suite_add_tcase(s, tc);

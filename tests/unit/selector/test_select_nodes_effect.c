@@ -72,7 +72,7 @@ START_TEST(below_min_takes_the_partition_that_needs_least)
 }
 END_TEST
 
-START_TEST(below_min_counts_who_is_down_already)
+START_TEST(below_min_counts_nodes_that_are_down)
 {
 	struct kit k;
 
@@ -91,7 +91,7 @@ START_TEST(below_min_counts_who_is_down_already)
 }
 END_TEST
 
-START_TEST(below_min_says_what_was_found_when_it_is_so_already)
+START_TEST(below_min_reports_an_isr_that_is_below_already)
 {
 	struct kit k;
 
@@ -121,7 +121,7 @@ START_TEST(a_minimum_above_the_replicas_is_that_of_the_replicas)
 END_TEST
 
 /* Four partitions alike: each of them is the one for some seed, and the same seed picks the same,
- * in whatever order they were told. */
+ * in whatever order they were reported. */
 START_TEST(ties_are_broken_by_the_seed_alone)
 {
 	bool seen[4] = {false};
@@ -175,7 +175,7 @@ START_TEST(leaderless_is_the_smallest_isr)
 END_TEST
 
 /* Out of sync, up, and electable all the same (KIP-966). */
-START_TEST(leaderless_takes_whoever_else_could_be_elected)
+START_TEST(leaderless_takes_all_electable_replicas)
 {
 	struct kit k;
 
@@ -210,7 +210,7 @@ END_TEST
 
 /* ---- leader of most partitions ---- */
 
-START_TEST(who_leads_most_is_counted)
+START_TEST(the_node_with_most_leaderships_is_picked)
 {
 	struct kit k;
 
@@ -233,7 +233,7 @@ START_TEST(who_leads_most_is_counted)
 }
 END_TEST
 
-START_TEST(who_leads_as_many_is_drawn)
+START_TEST(a_tie_in_leaderships_is_drawn)
 {
 	bool seen[4] = {false};
 
@@ -253,7 +253,7 @@ START_TEST(who_leads_as_many_is_drawn)
 }
 END_TEST
 
-START_TEST(without_leaders_nobody_leads_most)
+START_TEST(without_leaders_no_node_leads_most)
 {
 	struct kit k;
 
@@ -287,7 +287,7 @@ START_TEST(the_laggard_is_the_farthest_follower_in_sync)
 }
 END_TEST
 
-START_TEST(who_does_not_tell_is_no_laggard)
+START_TEST(a_replica_with_unknown_lag_is_no_laggard)
 {
 	struct kit k;
 
@@ -386,18 +386,18 @@ static Suite *selector_effect_suite(void)
 	tcase_add_test(tc, below_min_believes_the_cluster_more_than_the_plan);
 	tcase_add_test(tc, below_min_needs_to_know_the_minimum);
 	tcase_add_test(tc, below_min_takes_the_partition_that_needs_least);
-	tcase_add_test(tc, below_min_counts_who_is_down_already);
-	tcase_add_test(tc, below_min_says_what_was_found_when_it_is_so_already);
+	tcase_add_test(tc, below_min_counts_nodes_that_are_down);
+	tcase_add_test(tc, below_min_reports_an_isr_that_is_below_already);
 	tcase_add_test(tc, a_minimum_above_the_replicas_is_that_of_the_replicas);
 	tcase_add_test(tc, ties_are_broken_by_the_seed_alone);
 	tcase_add_test(tc, leaderless_is_the_smallest_isr);
-	tcase_add_test(tc, leaderless_takes_whoever_else_could_be_elected);
+	tcase_add_test(tc, leaderless_takes_all_electable_replicas);
 	tcase_add_test(tc, leaderless_says_when_it_is_so_already);
-	tcase_add_test(tc, who_leads_most_is_counted);
-	tcase_add_test(tc, who_leads_as_many_is_drawn);
-	tcase_add_test(tc, without_leaders_nobody_leads_most);
+	tcase_add_test(tc, the_node_with_most_leaderships_is_picked);
+	tcase_add_test(tc, a_tie_in_leaderships_is_drawn);
+	tcase_add_test(tc, without_leaders_no_node_leads_most);
 	tcase_add_test(tc, the_laggard_is_the_farthest_follower_in_sync);
-	tcase_add_test(tc, who_does_not_tell_is_no_laggard);
+	tcase_add_test(tc, a_replica_with_unknown_lag_is_no_laggard);
 	tcase_add_test(tc, a_laggard_is_in_sync_and_up);
 	tcase_add_test(tc, the_coordinator_is_asked_for);
 	tcase_add_test(tc, the_coordinator_of_transactions_is_that_of_the_workloads_id);

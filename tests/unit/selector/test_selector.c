@@ -95,7 +95,7 @@ static const struct {
 	 "too many selectors inside one another"},
 };
 
-START_TEST(what_is_no_selector_is_refused_with_its_place)
+START_TEST(an_invalid_selector_is_refused_with_its_position)
 {
 	struct selector s = {0};
 	struct selector_place place = {0};
@@ -159,7 +159,7 @@ static const struct {
 	{"all but kafka2", 3, NULL},
 	{"all but kafka4", 3,
 	 "no node and no selector is called 'kafka4' (did you mean 'kafka1'?)"},
-	{"all but controller", 1, NULL}, /* who that is can change */
+	{"all but controller", 1, NULL}, /* the controller can change */
 	{"all but kafka1", 1, "'all' without these selects no node"},
 	{"brokers except voters", 3, "'brokers' without these selects no node"},
 	{"brokers except leader of orders/0", 3, "no topic is called 'orders'"},
@@ -300,7 +300,7 @@ static Suite *selector_suite(void)
 	Suite *s = suite_create("selector/selector");
 	TCase *tc = tcase_create("text");
 
-	tcase_add_loop_test(tc, what_is_no_selector_is_refused_with_its_place, 0,
+	tcase_add_loop_test(tc, an_invalid_selector_is_refused_with_its_position, 0,
 			    (int)ARRAY_LEN(refused));
 	tcase_add_loop_test(tc, a_selector_that_can_pick_nothing_is_known_before_the_run,
 			    0, (int)ARRAY_LEN(checked));

@@ -40,7 +40,7 @@ static char *shown_at(const char *text, size_t col, size_t len)
 	return strbuf_detach(&out);
 }
 
-START_TEST(the_caret_stands_under_what_is_meant)
+START_TEST(the_caret_stands_under_the_error)
 {
 	char *got = shown_at(excerpts[_i].line, excerpts[_i].col, excerpts[_i].len);
 	const char *line = strchr(got, '\n');
@@ -169,7 +169,7 @@ START_TEST(diagnostics_are_sorted_by_file_and_place_with_their_notes)
 }
 END_TEST
 
-START_TEST(the_same_thing_is_said_once)
+START_TEST(a_repeated_message_is_shown_once)
 {
 	struct files f;
 	char *got;
@@ -337,7 +337,7 @@ static Suite *yaml_diag_suite(void)
 	Suite *s = suite_create("yaml/diag");
 	TCase *tc = tcase_create("diag");
 
-	tcase_add_loop_test(tc, the_caret_stands_under_what_is_meant, 0,
+	tcase_add_loop_test(tc, the_caret_stands_under_the_error, 0,
 			    (int)ARRAY_LEN(excerpts));
 	tcase_add_loop_test(tc, a_long_line_is_cut_around_the_caret, 0,
 			    (int)ARRAY_LEN(cuts));
@@ -348,7 +348,7 @@ static Suite *yaml_diag_suite(void)
 	tcase_add_loop_test(tc, characters_are_decoded_strictly, 0,
 			    (int)ARRAY_LEN(chars));
 	tcase_add_test(tc, diagnostics_are_sorted_by_file_and_place_with_their_notes);
-	tcase_add_test(tc, the_same_thing_is_said_once);
+	tcase_add_test(tc, a_repeated_message_is_shown_once);
 	tcase_add_test(tc, the_first_errors_by_place_are_printed_not_the_first_found);
 	tcase_add_test(tc, a_long_message_is_cut);
 	tcase_add_test(tc, lines_end_where_libyaml_ends_them);

@@ -414,7 +414,7 @@ START_TEST(nodes_know_their_place)
 }
 END_TEST
 
-START_TEST(accessors_take_what_is_not_there)
+START_TEST(accessors_accept_missing_nodes)
 {
 	struct reading *r = read_text("a: [1]\n");
 	const struct ynode *list = ynode_get(r->doc.root, "a");
@@ -455,7 +455,7 @@ static Suite *yaml_suite(void)
 	tcase_add_test(tc, a_file_of_100_mb_is_not_read);
 	tcase_add_test(tc, a_file_that_is_not_there_is_named);
 	tcase_add_test(tc, nodes_know_their_place);
-	tcase_add_test(tc, accessors_take_what_is_not_there);
+	tcase_add_test(tc, accessors_accept_missing_nodes);
 	suite_add_tcase(s, tc);
 	return s;
 }
