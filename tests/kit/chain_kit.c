@@ -68,6 +68,13 @@ void shorten(struct action_plan *a, const char *name, int64_t ms)
 	params_set(&a->params, name, "", ms * NS_PER_MS);
 }
 
+void use_fake_clock(void)
+{
+	static int64_t now;
+
+	the_clock.fake_now_ns = &now;
+}
+
 int run_plan(const struct action_plan *a)
 {
 	action_result_release(&result);

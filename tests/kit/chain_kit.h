@@ -24,6 +24,9 @@ struct action_plan *read_action(const char *text);
 /* Its times may be shorter here than a file may have them. */
 void shorten(struct action_plan *a, const char *name, int64_t ms);
 
+/* Time passes only by sleeping: the rounds that fit into a duration do not depend on the machine. */
+void use_fake_clock(void);
+
 int run_plan(const struct action_plan *a);
 
 /* "2 3 1": the nodes that these actions affected, in order; and how many there were. */

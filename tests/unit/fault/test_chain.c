@@ -17,14 +17,6 @@ static void all_in_sync(void)
 	tell_partition(0, 1, 0, 1, "123");
 }
 
-/* Time passes only by sleeping: the rounds that fit into a duration do not depend on the machine. */
-static void use_fake_clock(void)
-{
-	static int64_t now;
-
-	the_clock.fake_now_ns = &now;
-}
-
 /* ---- rolling-restart ---- */
 
 START_TEST(the_active_controller_is_restarted_last)
@@ -112,6 +104,7 @@ START_TEST(a_crash_loop_that_is_over_while_the_node_is_down_starts_it)
 {
 	struct action_plan *a = read_action("crash-loop: node 2");
 
+	use_fake_clock();
 	shorten(a, "for", 50);
 	ck_assert_int_eq(run_plan(a), 0);
 	check_hits("kill", "2");

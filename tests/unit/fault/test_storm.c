@@ -10,6 +10,7 @@ static struct action_plan *read_storm(const char *rest)
 	struct action_plan *a = read_action(text);
 
 	free(text);
+	use_fake_clock();
 	shorten(a, "for", 300);
 	shorten(a, "every", 10);
 	return a;
@@ -23,7 +24,7 @@ static char *picks_of_a_storm(uint64_t seed)
 	struct action_plan *a = read_storm("of: [{restart: random 1, weight: 2}, "
 					   "{restart: {node: random 2}}]");
 
-	shorten(a, "for", 800);
+	shorten(a, "for", 100);
 	rng_init(&dice, seed, "test");
 	ck_assert_int_eq(run_plan(a), 0);
 	for (size_t i = before; i < world_told.len; i++)
@@ -41,9 +42,8 @@ START_TEST(the_same_seed_makes_the_same_storm)
 	char *one = picks_of_a_storm(7), *same = picks_of_a_storm(7);
 	char *other = picks_of_a_storm(8);
 
-	ck_assert_uint_gt(strlen(one),
-			  FIRST_PICKS); /* how many there is time for chance decides */
-	ck_assert_int_eq(strncmp(one, same, FIRST_PICKS), 0);
+	ck_assert_uint_gt(strlen(one), FIRST_PICKS);
+	ck_assert_str_eq(one, same);
 	ck_assert_int_ne(strncmp(one, other, FIRST_PICKS), 0);
 	free(one);
 	free(same);
@@ -66,8 +66,8 @@ START_TEST(weights_decide_how_often_a_stroke_is_drawn)
 	struct action_plan *a = read_storm("of: [{restart: node 1, weight: 9}, restart: "
 					   "node 2]");
 
-	for (int i = 0; i < 20 && count_hits("restart") < 30; i++)
-		ck_assert_int_eq(run_plan(a), 0);
+	ck_assert_int_eq(run_plan(a), 0);
+	ck_assert_uint_eq(count_hits("restart"), 30);
 	ck_assert_uint_ge(count_restarts_of(2), 1);
 	ck_assert_uint_ge(count_restarts_of(1), 3 * count_restarts_of(2));
 }
@@ -177,6 +177,7 @@ static Suite *fault_storm_suite(void)
 	tcase_add_test(tc, a_storm_may_be_allowed_a_number);
 	tcase_add_test(tc, a_storm_that_struck_nobody_has_failed);
 	tcase_add_test(tc, an_action_made_of_actions_needs_numbers_for_them);
+	tcase_set_timeout(tc, 30);
 	suite_add_tcase(s, tc);
 	add_cuts(s);
 	return s;

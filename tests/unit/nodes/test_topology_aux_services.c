@@ -267,6 +267,7 @@ START_TEST(it_does_not_count_among_those_hurt_at_once)
 	struct action_plan *a = read_action(
 		"storm: {for: 30s, every: 1s, at_once: 1, of: [{pause: kafka1}]}");
 
+	use_fake_clock();
 	shorten(a, "for", 50);
 	shorten(a, "every", 20);
 	ck_assert_int_eq(run("stop", "web-ui"), 0);
