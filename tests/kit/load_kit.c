@@ -232,6 +232,34 @@ struct bench_rows bench_asked(const struct bench *b, const char *name, int membe
 	return rows_of(b, xasprintf("load/%s-%d.asked", name, member));
 }
 
+static size_t count_asked(struct bench *b, const char *name, int member, int error)
+{
+	size_t index = (size_t)(plan_workload(&b->plan, name) - b->plan.workloads), n = 0;
+
+	record_flush(b->record);
+	for (int m = 0; m < (int)load_counters(b->load, index, NULL, 0); m++) {
+		struct bench_rows r = bench_asked(b, name, m);
+
+		for (size_t i = 0; (member == ALL_MEMBERS || member == m) && i < r.len;
+		     i++)
+			n += !r.at[i].warm && r.at[i].error == error;
+		free(r.at);
+	}
+	return n;
+}
+
+void bench_await_asked(struct bench *b, const char *name, int member, int error, size_t n)
+{
+	int64_t until = clock_now(&b->clock) + 30 * NS_PER_S;
+	size_t want = count_asked(b, name, member, error) + n;
+
+	while (count_asked(b, name, member, error) < want) {
+		ck_assert_msg(clock_now(&b->clock) < until,
+			      "'%s' has too few rows with error %d", name, error);
+		bench_sleep(b, 20);
+	}
+}
+
 size_t bench_count(const struct bench_rows *r, enum outcome o)
 {
 	size_t n = 0;

@@ -47,6 +47,10 @@ struct bench_counts bench_counts(const struct bench *b, const char *name);
 void bench_await_total(struct bench *b, const char *name, struct bench_counts want);
 /* ... has grown by that of `more`. */
 void bench_await(struct bench *b, const char *name, struct bench_counts more);
+/* Returns when a client of a request workload, or all together (ALL_MEMBERS), have written `n` more
+ * rows with this error (0: none) after the warm-up. */
+void bench_await_asked(struct bench *b, const char *name, int member, int error,
+		       size_t n);
 /* Stops, drains and ends the load, and closes the record: the rows can be read now. */
 int64_t bench_end(struct bench *b, int drain_ms);
 /* load_stop() and closing the record only. */

@@ -134,9 +134,9 @@ START_TEST(what_a_killed_producer_had_in_flight_is_unknown_and_no_load)
 
 	bench_producer(&bench, "w", PER_S);
 	begin();
-	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 1, 2000);
-	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 2000);
-	bench_sleep(&bench, 200);
+	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 1, 20000);
+	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 20000);
+	bench_await(&bench, "w", (struct bench_counts){.sent = 40});
 	set("w", 0, CLIENT_KILLED);
 	bench_finish(&bench);
 	rows = bench_rows(&bench, "w");

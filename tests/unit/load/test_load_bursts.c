@@ -136,10 +136,11 @@ START_TEST(the_end_of_production_ends_a_burst)
 	begin();
 	burst("w", 60000);
 	bench_sleep(&bench, 300);
+	load_stop_producing(bench.load);
 	end = clock_now(&bench.clock);
 	(void)bench_end(&bench, 5000);
 	rows = bench_rows(&bench, "w");
-	ck_assert_uint_eq(due_within(end + 20 * NS_PER_MS, INT64_MAX), 0);
+	ck_assert_uint_eq(due_within(end, INT64_MAX), 0);
 	ck_assert_uint_gt(rows.len, MORE_PER_S / 10);
 }
 END_TEST

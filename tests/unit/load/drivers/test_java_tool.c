@@ -314,7 +314,7 @@ START_TEST(a_member_of_a_group_gets_partitions_and_records)
 					    .stays_open = true});
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 100);
+	bench_await_total(&bench, "r", (struct bench_counts){.acked = 1});
 	(void)bench_end(&bench, 100);
 	rows = bench_consumed(&bench, "r-0", &n);
 	ck_assert_uint_eq(n, 1);
@@ -374,6 +374,21 @@ static void change(const char *workload, enum client_state want, const char *say
 	strbuf_release(&done);
 }
 
+static void await_assignments(int want)
+{
+	for (int n = 0; n < want; bench_sleep(&bench, 10)) {
+		char *events;
+
+		record_flush(bench.record);
+		events = bench_text(&bench, "load.jsonl");
+		n = 0;
+		for (const char *at = strstr(events, "assigned"); at;
+		     at = strstr(at + 1, "assigned"))
+			n++;
+		free(events);
+	}
+}
+
 START_TEST(a_member_is_killed_started_again_paused_and_stopped)
 {
 	struct workload_plan *w = bench_consumer(&bench, "r");
@@ -390,7 +405,7 @@ START_TEST(a_member_is_killed_started_again_paused_and_stopped)
 	ck_assert_ptr_nonnull(strstr(request_with("/j1/kill"), "SIGKILL"));
 	ck_assert_str_ne(request_with("DELETE /v1.41/containers/j1"), "");
 	change("r", CLIENT_RUNNING, "r-0 runs again");
-	bench_sleep(&bench, 300);
+	await_assignments(2);
 	change("r", CLIENT_PAUSED, "r-0 has t/0,1");
 	ck_assert_str_ne(request_with("/j2/pause"), "");
 	change("r", CLIENT_RUNNING, "r-0 runs again");
@@ -445,11 +460,11 @@ START_TEST(a_killed_producer_demands_nothing_and_counts_on_when_it_is_back)
 	print_start("j2", 1, "/j2/kill");
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 300);
+	bench_await_total(&bench, "w", (struct bench_counts){.sent = 4});
 	change("w", CLIENT_KILLED, " records in flight");
 	bench_sleep(&bench, 1000);
 	change("w", CLIENT_RUNNING, "w-0 runs again");
-	bench_sleep(&bench, 300);
+	bench_await_total(&bench, "w", (struct bench_counts){.acked = 4});
 	(void)bench_end(&bench, 2000);
 	r = bench_rows(&bench, "w");
 	first = second_start(&r);

@@ -53,14 +53,18 @@ static int64_t worst_latency(void)
 
 START_TEST(a_calm_run_acknowledges_everything)
 {
+	int64_t ended_ns;
+
 	one_producer();
 	bench_start(&bench);
 	bench_begin(&bench);
 	bench_sleep(&bench, 1050);
+	load_stop_producing(bench.load);
+	ended_ns = clock_now(&bench.clock);
 	end_and_check(5000);
 	check_all_acked();
 	ck_assert_uint_ge(bench_count(&rows, OUTCOME_ACKED), PER_S - 1);
-	ck_assert_uint_le(bench_count(&rows, OUTCOME_ACKED), PER_S * 2);
+	ck_assert_int_lt(rows.at[rows.len - 1].due_ns, ended_ns);
 }
 END_TEST
 
@@ -209,7 +213,7 @@ START_TEST(what_is_given_up_is_counted_and_has_its_rows)
 	bench_sleep(&bench, 200);
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 1, 5000);
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 5000);
-	bench_sleep(&bench, 400);
+	bench_await(&bench, "w", (struct bench_counts){.sent = 80});
 	given_up = bench_end(&bench, 100);
 	rows = bench_rows(&bench, "w");
 	bench_check_rows(&bench, &rows, PER_S);
@@ -234,7 +238,7 @@ START_TEST(a_full_queue_delays_demand_and_drops_none)
 	bench_sleep(&bench, 500);
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 1, 0);
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 0);
-	bench_sleep(&bench, 500);
+	bench_await(&bench, "w", (struct bench_counts){.acked = 100});
 	end_and_check(8000);
 	check_all_acked();
 	events = bench_text(&bench, "load.jsonl");
@@ -312,6 +316,17 @@ START_TEST(a_fixed_partition_gets_everything)
 }
 END_TEST
 
+/* Returns when a record was rejected or is unknown. */
+static void await_failure(void)
+{
+	struct bench_counts n = bench_counts(&bench, "w");
+
+	while (n.rejected + n.unknown == 0) {
+		bench_sleep(&bench, 5);
+		n = bench_counts(&bench, "w");
+	}
+}
+
 START_TEST(a_fatal_idempotent_producer_is_replaced_and_goes_on)
 {
 	struct workload_plan *w = one_producer();
@@ -320,10 +335,11 @@ START_TEST(a_fatal_idempotent_producer_is_replaced_and_goes_on)
 	w->idempotent = true;
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 300);
+	bench_await(&bench, "w", (struct bench_counts){.acked = 20});
 	mock_errors(&bench.mock, MOCK_PRODUCE, 1,
 		    RD_KAFKA_RESP_ERR_OUT_OF_ORDER_SEQUENCE_NUMBER);
-	bench_sleep(&bench, 1500);
+	await_failure();
+	bench_await(&bench, "w", (struct bench_counts){.acked = 100});
 	end_and_check(8000);
 	events = bench_text(&bench, "load.jsonl");
 	ck_assert_ptr_nonnull(strstr(events, "fatal: "));

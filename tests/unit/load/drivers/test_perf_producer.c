@@ -151,7 +151,7 @@ START_TEST(what_is_left_when_production_ends_was_never_due)
 	bench_start(&bench);
 	bench_begin(&bench);
 	load_enter_phase(bench.load, 0);
-	bench_sleep(&bench, 300);
+	bench_await(&bench, "p", (struct bench_counts){.acked = 100});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	s = sum_up(count_warm());
 	ck_assert_uint_gt(s.of[OUTCOME_ACKED], 0);
@@ -188,7 +188,8 @@ START_TEST(what_nobody_answers_is_given_up_as_unknown)
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 1, 20000);
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 20000);
 	load_enter_phase(bench.load, 0);
-	bench_sleep(&bench, 300);
+	bench_await_total(&bench, "p", (struct bench_counts){.sent = 100});
+	bench_sleep(&bench, 300); /* it is on the wire */
 	ck_assert_int_gt(bench_end(&bench, 100), 0);
 	s = sum_up(count_warm());
 	ck_assert_uint_gt(s.of[OUTCOME_UNKNOWN], 0);

@@ -7,6 +7,9 @@
 
 enum { BAD_MSG = -199, TRANSPORT = -195, TIMED_OUT = -185, NEVER_ASKED = -166 };
 
+/* For the response to the last request; the wait ends when it is there. */
+enum { DRAIN_MS = 10000 };
+
 static struct bench bench;
 static struct fake_node *nodes[2];
 static struct fake_words says;
@@ -94,8 +97,9 @@ START_TEST(each_broker_is_asked_for_itself_and_on_time)
 
 	(void)bench_asker(&bench, "w", OPERATION_METADATA);
 	begin();
-	bench_sleep(&bench, 600);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, 0, 4);
+	bench_await_asked(&bench, "w", 1, 0, 4);
+	(void)bench_end(&bench, DRAIN_MS);
 	for (int m = 0; m < 2; m++) {
 		struct bench_rows r = bench_asked(&bench, "w", m);
 
@@ -124,8 +128,8 @@ START_TEST(the_quorum_is_described_through_a_broker)
 
 	(void)bench_asker(&bench, "w", OPERATION_DESCRIBE);
 	begin();
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 1, 0, 4);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 1);
 	asked_only(&r);
 	ck_assert_uint_gt(bench_count(&r, OUTCOME_ACKED), 3);
@@ -142,8 +146,8 @@ START_TEST(an_error_in_the_answer_is_no_service)
 	begin();
 	says.leads = false;
 	both_say();
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, KERR_NOT_LEADER_OR_FOLLOWER, 3);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_gt(bench_count(&r, OUTCOME_REJECTED), 2);
@@ -160,8 +164,8 @@ START_TEST(a_topic_that_is_not_there_is_no_service)
 	begin();
 	says.topic_error = KERR_UNKNOWN_TOPIC_OR_PARTITION;
 	both_say();
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, KERR_UNKNOWN_TOPIC_OR_PARTITION, 3);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_gt(count_error(&r, KERR_UNKNOWN_TOPIC_OR_PARTITION), 2);
@@ -169,7 +173,7 @@ START_TEST(a_topic_that_is_not_there_is_no_service)
 }
 END_TEST
 
-/* The node is silent for 0.7 s of questions with a time limit of 0.3 s, due every 0.05 s. */
+/* The node is silent for two requests with a time limit of 0.3 s, due every 0.05 s. */
 START_TEST(due_times_that_pass_while_a_question_hangs_are_unserved)
 {
 	struct bench_rows r, other;
@@ -177,14 +181,14 @@ START_TEST(due_times_that_pass_while_a_question_hangs_are_unserved)
 
 	bench_asker(&bench, "w", OPERATION_METADATA)->timeout_ns = 300 * NS_PER_MS;
 	begin();
-	bench_sleep(&bench, 200);
+	bench_await_asked(&bench, "w", 0, 0, 2);
 	says.mood = FAKE_SILENT;
 	fake_node_say(nodes[0], &says);
-	bench_sleep(&bench, 700);
+	bench_await_asked(&bench, "w", 0, TIMED_OUT, 2);
 	says.mood = FAKE_ANSWERS;
 	fake_node_say(nodes[0], &says);
-	bench_sleep(&bench, 500);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, 0, 4);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	check_due(&r);
 	hung = count_error(&r, TIMED_OUT);
@@ -192,7 +196,6 @@ START_TEST(due_times_that_pass_while_a_question_hangs_are_unserved)
 	ck_assert_uint_le(hung, 4);
 	ck_assert_uint_ge(count_error(&r, NEVER_ASKED), 4 * hung);
 	ck_assert_uint_ge(bench_count(&r, OUTCOME_ACKED), 4);
-	ck_assert_int_eq(r.at[r.len - 1].outcome, OUTCOME_ACKED);
 	for (size_t i = 0; i < r.len; i++)
 		if (r.at[i].error == NEVER_ASKED) {
 			ck_assert_int_eq(r.at[i].outcome, OUTCOME_REJECTED);
@@ -201,6 +204,8 @@ START_TEST(due_times_that_pass_while_a_question_hangs_are_unserved)
 	other = bench_asked(&bench, "w", 1); /* was not slowed down by it */
 	ck_assert_uint_eq(bench_count(&other, OUTCOME_UNKNOWN), 0);
 	ck_assert_uint_lt(count_error(&other, NEVER_ASKED), count_error(&r, NEVER_ASKED));
+	asked_only(&r);
+	ck_assert_int_eq(r.at[r.len - 1].outcome, OUTCOME_ACKED);
 	free(r.at);
 	free(other.at);
 }
@@ -212,14 +217,14 @@ START_TEST(a_node_that_hangs_up_and_comes_back_is_asked_anew)
 
 	(void)bench_asker(&bench, "w", OPERATION_METADATA);
 	begin();
-	bench_sleep(&bench, 150);
+	bench_await_asked(&bench, "w", 0, 0, 1);
 	says.mood = FAKE_REFUSES;
 	fake_node_say(nodes[0], &says);
-	bench_sleep(&bench, 450);
+	bench_await_asked(&bench, "w", 0, TRANSPORT, 3);
 	says.mood = FAKE_ANSWERS;
 	fake_node_say(nodes[0], &says);
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, 0, 2);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	check_due(&r);
 	asked_only(&r);
@@ -238,8 +243,8 @@ START_TEST(rubbish_is_no_answer)
 	begin();
 	says.mood = FAKE_BABBLES;
 	fake_node_say(nodes[0], &says);
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, BAD_MSG, 3);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_ge(count_error(&r, BAD_MSG), 3);
@@ -294,8 +299,8 @@ START_TEST(a_write_makes_its_topic_and_takes_it_away)
 
 	(void)bench_asker(&bench, "w", OPERATION_ADMIN);
 	begin();
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, 0, 3);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	check_due(&r);
 	asked_only(&r);
@@ -315,8 +320,8 @@ START_TEST(another_broker_is_asked_when_one_cannot_be_reached)
 	begin();
 	says.mood = FAKE_REFUSES;
 	fake_node_say(nodes[0], &says);
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, 0, 5);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_ge(fake_node_count(nodes[1], KAPI_DELETE_TOPICS), 3);
@@ -335,8 +340,8 @@ START_TEST(what_a_lost_answer_left_behind_is_no_error)
 	says.delete_error = KERR_UNKNOWN_TOPIC_OR_PARTITION;
 	both_say();
 	begin();
-	bench_sleep(&bench, 350);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, 0, 2);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_ge(bench_count(&r, OUTCOME_ACKED), 2);
@@ -354,8 +359,8 @@ START_TEST(a_topic_that_may_be_left_is_deleted_at_the_end)
 	begin();
 	says.delete_error = KERR_REQUEST_TIMED_OUT;
 	both_say();
-	bench_sleep(&bench, 450);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, KERR_REQUEST_TIMED_OUT, 3);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	asked = count_error(&r, KERR_REQUEST_TIMED_OUT);
@@ -378,8 +383,8 @@ START_TEST(the_coordinator_is_found_and_keeps_offsets)
 	says.coordinator = 2;
 	both_say();
 	begin();
-	bench_sleep(&bench, 400);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, 0, 3);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	check_due(&r);
 	asked_only(&r);
@@ -421,7 +426,8 @@ START_TEST(a_coordinator_that_cannot_is_no_service)
 	says.coordinator = 2;
 	both_say();
 	begin();
-	bench_sleep(&bench, 200); /* so that 0 is not what was committed last */
+	bench_await_asked(&bench, "w", 0, 0,
+			  2); /* so that 0 is not what was committed last */
 	says.find_error = troubles[_i].find;
 	says.join_error = troubles[_i].join;
 	says.sync_error = troubles[_i].sync;
@@ -430,8 +436,8 @@ START_TEST(a_coordinator_that_cannot_is_no_service)
 	says.coordinator = troubles[_i].coordinator;
 	says.forgets = troubles[_i].forgets;
 	both_say();
-	bench_sleep(&bench, 400);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, troubles[_i].want, 2);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_ge(count_error(&r, troubles[_i].want), 2);
@@ -451,8 +457,8 @@ START_TEST(a_coordinator_that_is_away_is_no_service)
 	begin();
 	says.mood = FAKE_REFUSES;
 	fake_node_say(nodes[1], &says);
-	bench_sleep(&bench, 400);
-	(void)bench_end(&bench, 1000);
+	bench_await_asked(&bench, "w", 0, TRANSPORT, 2);
+	(void)bench_end(&bench, DRAIN_MS);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_ge(count_error(&r, TRANSPORT), 2);

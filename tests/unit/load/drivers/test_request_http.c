@@ -76,7 +76,7 @@ static struct bench_rows finish(void)
 	struct bench_rows all = {0};
 	int clients = count_clients();
 
-	(void)bench_end(&bench, 1000);
+	(void)bench_end(&bench, 10000); /* returns with the last response */
 	for (int m = 0; m < clients; m++) {
 		struct bench_rows r = bench_asked(&bench, "w", m);
 
@@ -107,9 +107,9 @@ START_TEST(a_response_of_the_expected_status_is_served)
 
 	(void)add_web();
 	begin();
-	bench_sleep(&bench, 300);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 2);
 	fake_web_say(web, &(struct fake_web_reply){.status = 503});
-	bench_sleep(&bench, 300);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 503, 2);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_ACKED, 0), 2);
 	ck_assert_uint_ge(count(&r, OUTCOME_REJECTED, 503), 2);
@@ -126,9 +126,9 @@ START_TEST(a_response_without_the_expected_text_is_not_served)
 	add_web()->contains = xstrdup("\"saved\"");
 	fake_web_say(web, &(struct fake_web_reply){.content = "{\"state\": \"saved\"}"});
 	begin();
-	bench_sleep(&bench, 250);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 1);
 	fake_web_say(web, &(struct fake_web_reply){.content = "{\"state\": \"lost\"}"});
-	bench_sleep(&bench, 250);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 200, 1);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_ACKED, 0), 1);
 	ck_assert_uint_ge(count(&r, OUTCOME_REJECTED, 200), 1);
@@ -143,12 +143,12 @@ START_TEST(an_application_that_is_away_or_silent_is_unknown)
 	add_web()->timeout_ns = 200 * NS_PER_MS;
 	begin();
 	fake_web_stop(web);
-	bench_sleep(&bench, 300);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, TRANSPORT, 2);
 	fake_web_say(web, &(struct fake_web_reply){.mood = FAKE_WEB_SILENT});
 	fake_web_start(web);
-	bench_sleep(&bench, 500);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, TIMED_OUT, 1);
 	fake_web_say(web, &(struct fake_web_reply){0});
-	bench_sleep(&bench, 400);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 4);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TRANSPORT), 2);
 	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TIMED_OUT), 1);
@@ -165,7 +165,7 @@ START_TEST(no_request_waits_for_another_one)
 	add_web()->timeout_ns = 600 * NS_PER_MS;
 	begin();
 	fake_web_say(web, &(struct fake_web_reply){.mood = FAKE_WEB_SILENT});
-	bench_sleep(&bench, 1000);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, TIMED_OUT, 5);
 	r = finish();
 	for (size_t i = 0; i < r.len; i++) {
 		ck_assert_int_eq((r.at[i].due_ns - bench.begin_ns) % (50 * NS_PER_MS), 0);
@@ -237,7 +237,7 @@ START_TEST(a_service_is_reached_where_docker_says)
 	begin_with_service();
 	add_service("true", 0);
 	begin();
-	bench_sleep(&bench, 300);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 3);
 	r = finish();
 	ck_assert_uint_eq(count(&r, OUTCOME_ACKED, 0), r.len);
 	/* One check before the load, one for each client, and none for a request. */
@@ -274,14 +274,14 @@ START_TEST(a_service_that_comes_back_at_another_address_is_found)
 	bench.plan.workloads[0].timeout_ns = 200 * NS_PER_MS;
 	add_service("true", 1 + (size_t)count_clients());
 	begin();
-	bench_sleep(&bench, 150);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 1);
 	add_service("false", 3);
 	fake_web_stop(web);
-	bench_sleep(&bench, 300);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, TRANSPORT, 2);
 	fake_web_free(web);
 	web = fake_web_new(); /* on another port */
 	add_service("true", 0);
-	bench_sleep(&bench, 500);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 8);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TRANSPORT), 2);
 	ck_assert_int_eq(r.at[r.len - 1].outcome, OUTCOME_ACKED);
@@ -408,9 +408,9 @@ START_TEST(a_command_serves_by_its_exit_code)
 
 	add_command(text)->every_ns = 100 * NS_PER_MS;
 	begin();
-	bench_sleep(&bench, 400);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 1);
 	write_file(file, "7");
-	bench_sleep(&bench, 500);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, EXIT_CODES + 7, 2);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_ACKED, 0), 1);
 	ck_assert_uint_ge(count(&r, OUTCOME_REJECTED, EXIT_CODES + 7), 1);
@@ -432,9 +432,9 @@ START_TEST(a_command_without_the_expected_text_is_not_served)
 		->contains = xstrdup("shop 127.0.0.1:");
 	ck_assert_int_eq(setenv("FAILS", file, 1), 0);
 	begin();
-	bench_sleep(&bench, 300);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 1);
 	write_file(file, "");
-	bench_sleep(&bench, 400);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, EXIT_CODES, 1);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_ACKED, 0), 1);
 	ck_assert_uint_ge(count(&r, OUTCOME_REJECTED, EXIT_CODES), 1);
@@ -488,7 +488,7 @@ START_TEST(a_command_that_hangs_is_killed_with_its_children)
 	add_command(text)->timeout_ns = 300 * NS_PER_MS;
 	begin();
 	write_file(hangs, "");
-	bench_sleep(&bench, 1000);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, TIMED_OUT, 2);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TIMED_OUT), 1);
 	for (size_t i = 0; i < r.len; i++)
@@ -507,7 +507,7 @@ START_TEST(output_without_end_is_bounded)
 
 	add_command("head -c 3000000 /dev/zero")->every_ns = 200 * NS_PER_MS;
 	begin();
-	bench_sleep(&bench, 500);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 1);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_ACKED, 0), 1);
 	free(r.at);

@@ -65,14 +65,23 @@ START_TEST(records_are_committed_as_often_as_asked)
 
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 1000);
+	for (int i = 0; i < 4; i++) /* a commit each */
+		bench_await(&bench, "w", (struct bench_counts){.acked = 1});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	records = bench_rows(&bench, "w");
 	bench_check_rows(&bench, &records, PER_S);
 	t = transactions(&records);
 	ck_assert_uint_eq(count_transactions(&t, OUTCOME_ACKED), t.len);
+	/* No commit comes early, and no record joins a transaction whose time is over. */
+	for (size_t i = 0; i + 1 < t.len; i++) {
+		if (t.at[i].warm)
+			continue;
+		ck_assert_int_ge(t.at[i].sent_ns - t.at[i].due_ns,
+				 writer->commit_every_ns);
+		ck_assert_int_lt(records.at[t.at[i].offset - 1].due_ns - t.at[i].due_ns,
+				 writer->commit_every_ns);
+	}
 	ck_assert_uint_ge(t.len, 4);
-	ck_assert_uint_le(t.len, 14);
 	check_outcomes(&records, &t);
 	free(records.at);
 	free(t.at);
@@ -87,7 +96,7 @@ START_TEST(a_transaction_has_no_more_records_than_asked)
 	writer->commit_records = 25;
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 1000);
+	bench_await(&bench, "w", (struct bench_counts){.acked = PER_S});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	records = bench_rows(&bench, "w");
 	t = transactions(&records);
@@ -142,10 +151,11 @@ START_TEST(after_a_failed_record_the_transaction_is_aborted_and_the_next_one_wor
 
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 200);
+	bench_await(&bench, "w", (struct bench_counts){.acked = 20});
 	mock_errors(&bench.mock, MOCK_PRODUCE, 1,
 		    RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
-	bench_sleep(&bench, 1000);
+	bench_await_total(&bench, "w", (struct bench_counts){.rejected = 1});
+	bench_await(&bench, "w", (struct bench_counts){.acked = 40});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	records = bench_rows(&bench, "w");
 	bench_check_rows(&bench, &records, PER_S);
@@ -166,9 +176,10 @@ START_TEST(a_fenced_producer_is_replaced_and_said_to_be)
 
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 300);
+	bench_await(&bench, "w", (struct bench_counts){.acked = 20});
 	mock_errors(&bench.mock, MOCK_END_TXN, 1, RD_KAFKA_RESP_ERR_PRODUCER_FENCED);
-	bench_sleep(&bench, 1500);
+	bench_await_total(&bench, "w", (struct bench_counts){.unknown = 1});
+	bench_await(&bench, "w", (struct bench_counts){.acked = 40});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	records = bench_rows(&bench, "w");
 	bench_check_rows(&bench, &records, PER_S);
@@ -376,7 +387,7 @@ START_TEST(after_an_aborted_transaction_its_records_are_copied_again)
 	bench_await(&bench, "c", (struct bench_counts){.acked = 20});
 	mock_errors(&bench.mock, MOCK_TXN_OFFSET_COMMIT, 1,
 		    RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED);
-	bench_await(&bench, "c", (struct bench_counts){.rejected = 1});
+	bench_await_total(&bench, "c", (struct bench_counts){.rejected = 1});
 	bench_await(&bench, "c", (struct bench_counts){.acked = 100});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	t = bench_asked(&bench, "c", 0);
@@ -418,11 +429,12 @@ START_TEST(a_new_client_goes_on_where_the_coordinator_says)
 
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 700);
+	bench_await(&bench, "c", (struct bench_counts){.acked = 100});
 	commit_places();
 	mock_errors(&bench.mock, MOCK_TXN_OFFSET_COMMIT, 1,
 		    RD_KAFKA_RESP_ERR_INVALID_PRODUCER_EPOCH);
-	bench_sleep(&bench, 4000);
+	bench_await_total(&bench, "c", (struct bench_counts){.rejected = 1});
+	bench_await(&bench, "c", (struct bench_counts){.acked = 100});
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	t = bench_asked(&bench, "c", 0);
 	ck_assert_int_eq(t.at[t.len - 1].partition, 1); /* the second client */
@@ -457,12 +469,12 @@ START_TEST(a_client_that_waits_for_ever_for_the_coordinator_is_replaced)
 
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 700);
+	bench_await(&bench, "c", (struct bench_counts){.acked = 20});
 	set_group_coordinator(99); /* there is no such broker */
-	bench_sleep(&bench, 9000);
+	bench_await_total(&bench, "c", (struct bench_counts){.rejected = 1});
 	set_group_coordinator(1);
 	back_ns = clock_now(&bench.clock);
-	bench_sleep(&bench, 4000);
+	bench_await(&bench, "c", (struct bench_counts){.acked = 20});
 	ck_assert_int_eq(bench_end(&bench, 20000), 0);
 	t = bench_asked(&bench, "c", 0);
 	ck_assert_int_ge(t.at[t.len - 1].partition, 1); /* another client */
