@@ -264,8 +264,6 @@ int admin_replica_lags(struct cluster *c, const char *topic, int32_t partition,
 
 /* ---- deletion of topics and groups ---- */
 
-#define GROUPS_TOPIC "__consumer_offsets"
-
 /* Time for one coordinator; another one may have taken over meanwhile. */
 #define ROUND_NS (5 * NS_PER_S)
 #define LEAST_NS (500 * NS_PER_MS) /* a shorter attempt would only time out */

@@ -9,6 +9,8 @@
 #include "admin/admin.h"
 #include "admin/node_query.h"
 
+#define GROUPS_TOPIC "__consumer_offsets"
+
 /* Where changes go: to the controllers if all can be reached, else to the brokers. */
 enum side admin_change_side(const struct cluster *c);
 

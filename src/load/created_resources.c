@@ -1,7 +1,6 @@
 #include "load/created_resources.h"
 
 #include "base/mem.h"
-#include "kafka/client/admin.h"
 
 static bool created_resources_include(const struct created_resources *l, bool is_group,
 				      const char *name)
@@ -67,43 +66,4 @@ void created_resources_of_plan(const struct plan *plan, struct created_resources
 			created_resources_add_own(out, &plan->workloads[i]);
 	for (size_t i = 0; i < plan->n_topics; i++)
 		created_resources_add(out, false, plan->topics[i].name);
-}
-
-static int created_resource_fail_taken(const struct created_resource *m,
-				       const char *project, struct err *e)
-{
-	return err_set(
-		e, CODE_NAME_TAKEN,
-		"%s '%s' exists already in project '%s'. A run on an adopted cluster creates and deletes %s of its own: choose another name in the scenario",
-		m->is_group ? "consumer group" : "topic", m->name, project,
-		m->is_group ? "groups" : "topics");
-}
-
-static int created_resource_check_name(struct kadmin *a, const struct created_resource *m,
-				       const char *project, int64_t timeout_ns,
-				       struct err *e)
-{
-	bool is_there = false;
-	int rc = m->is_group ? kadmin_has_group(a, m->name, timeout_ns, &is_there, e)
-			     : kadmin_has_topic(a, m->name, timeout_ns, &is_there, e);
-
-	return rc == 0 && is_there ? created_resource_fail_taken(m, project, e) : rc;
-}
-
-int created_resources_check(const struct created_resources *l, const struct topology *t,
-			    int64_t timeout_ns, bool *out_makes_offsets, struct err *e)
-{
-	struct kadmin *a = kadmin_new(t, e);
-	bool has_offsets = true, has_groups = l->len > 0 && l->items[0].is_group;
-	int rc = a ? 0 : -1;
-
-	for (size_t i = 0; rc == 0 && i < l->len; i++)
-		rc = created_resource_check_name(a, &l->items[i], t->project, timeout_ns,
-						 e);
-	if (rc == 0 && has_groups)
-		rc = kadmin_has_topic(a, "__consumer_offsets", timeout_ns, &has_offsets,
-				      e);
-	*out_makes_offsets = rc == 0 && !has_offsets;
-	kadmin_free(a);
-	return rc;
 }

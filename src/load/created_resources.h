@@ -2,15 +2,12 @@
  * created_resources.h - the topics and consumer groups that a run creates, by name. In a cluster that kchaos
  * did not start, none of them may exist before, because the run writes to them and deletes them at its end.
  *
- * Owner: the caller; created_resources_release(). Threads: one. Fails: if one exists already, or no broker
- * responds.
+ * Owner: the caller; created_resources_release(). Threads: one. Fails: never.
  */
 #ifndef LOAD_CREATED_RESOURCES_H
 #define LOAD_CREATED_RESOURCES_H
 
-#include "base/err.h"
 #include "model/plan.h"
-#include "model/topology.h"
 
 struct created_resource {
 	char *name;
@@ -24,10 +21,5 @@ void created_resources_release(struct created_resources *l);
 
 /* Groups are first in the list: they are deleted before the topics that they read. */
 void created_resources_of_plan(const struct plan *plan, struct created_resources *out);
-
-/* Checks that none of them exists. *out_makes_offsets: the cluster has no topic __consumer_offsets yet, and
- * will create it for one of the groups. */
-int created_resources_check(const struct created_resources *l, const struct topology *t,
-			    int64_t timeout_ns, bool *out_makes_offsets, struct err *e);
 
 #endif

@@ -50,12 +50,6 @@ void load_describe(const struct plan *plan /* or NULL */, struct params *environ
  * unload libraries that the client still uses. */
 bool load_is_still_closing(void);
 
-/* Creates the plan's topics and waits for their leaders. A topic that exists already causes a warning, or with
- * `out_foreign` an error, and *out_foreign is its name. */
-int load_create_topics(const struct plan *plan, const struct topology *topology,
-		       int64_t timeout_ns, const char **out_foreign /* or NULL */,
-		       struct err *e);
-
 /* All arguments are borrowed until load_stop(). Topics must exist. NULL on failure. */
 struct load *load_start(const struct plan *plan, const struct topology *topology,
 			const struct clock *clock, struct record *record, uint32_t run_id,

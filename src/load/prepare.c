@@ -1,10 +1,9 @@
-/* prepare.c - the functions of load.h for the time before a run: checking, describing, creating topics. */
+/* prepare.c - the functions of load.h for the time before a run: checking and describing. */
 #include "load/load.h"
 
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "kafka/client/admin.h"
+#include "kafka/client/client.h"
 #include "load/driver_table.h"
 
 int load_check(const struct plan *plan, struct err *e)
@@ -71,39 +70,4 @@ void load_describe(const struct plan *plan, struct params *environment,
 		params_set(defaults, rows[i].property, text, 0);
 		free(text);
 	}
-}
-
-/* The topic was on the disks of the nodes, if the cluster was just started. */
-static void warn_of_earlier(const char *topic)
-{
-	log_warning(
-		CODE_TOPIC_LEFT, "load",
-		"topic '%s' exists already and contains records of an earlier run: empty the data directories or volumes of the nodes, or give the topic another name",
-		topic);
-}
-
-int load_create_topics(const struct plan *plan, const struct topology *topology,
-		       int64_t timeout_ns, const char **out_foreign, struct err *e)
-{
-	struct kadmin *a = kadmin_new(topology, e);
-	int rc = a ? 0 : -1;
-
-	for (size_t i = 0; i < plan->n_topics && rc == 0; i++) {
-		struct err why = {0};
-		bool existed = false;
-
-		rc = kadmin_create_topic(a, &plan->topics[i], timeout_ns, &existed, &why);
-		if (existed && out_foreign) {
-			*out_foreign = plan->topics[i].name;
-			rc = err_set(e, CODE_TOPIC_DIFFERS,
-				     "another program has just created topic '%s'",
-				     plan->topics[i].name);
-		} else if (rc < 0) {
-			*e = why;
-		} else if (existed) {
-			warn_of_earlier(plan->topics[i].name);
-		}
-	}
-	kadmin_free(a);
-	return rc;
 }

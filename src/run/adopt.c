@@ -1,5 +1,6 @@
 /* adopt.c - runs on a cluster that kchaos did not start: records its original state, and restores it at the
  * end. */
+#include "admin/new_topics.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "cluster/project.h"
@@ -44,20 +45,41 @@ int running_adopt(struct running_scenario *r, struct err *e)
 	return 0;
 }
 
+static int adopt_check_name(struct running_scenario *r, const struct created_resource *m,
+			    struct err *e)
+{
+	bool is_there = false;
+	int rc = m->is_group
+			 ? admin_has_group(r->cluster, m->name, TOPICS_NS, &is_there, e)
+			 : admin_has_topic(r->cluster, m->name, TOPICS_NS, &is_there, e);
+
+	if (rc < 0 || !is_there)
+		return rc;
+	return err_set(
+		e, CODE_NAME_TAKEN,
+		"%s '%s' exists already in project '%s'. A run on an adopted cluster creates and deletes %s of its own: choose another name in the scenario",
+		m->is_group ? "consumer group" : "topic", m->name, r->topology->project,
+		m->is_group ? "groups" : "topics");
+}
+
 static int adopt_write_undo(struct running_scenario *r, struct err *e)
 {
 	struct created_resources made = {0};
-	bool makes_offsets = false;
-	int rc;
+	bool has_offsets = true;
+	int rc = 0;
 
 	created_resources_of_plan(r->plan, &made);
-	rc = created_resources_check(&made, r->topology, TOPICS_NS, &makes_offsets, e);
+	for (size_t i = 0; rc == 0 && i < made.len; i++)
+		rc = adopt_check_name(r, &made.items[i], e);
+	if (rc == 0 && made.len > 0 && made.items[0].is_group)
+		rc = admin_has_topic(r->cluster, "__consumer_offsets", TOPICS_NS,
+				     &has_offsets, e);
 	for (size_t i = 0; rc == 0 && i < made.len; i++)
 		if (journal_add_undo(r->journal,
 				     made.items[i].is_group ? UNDO_GROUP : UNDO_TOPIC,
 				     NULL, made.items[i].name, e) < 0)
 			rc = -1;
-	if (makes_offsets)
+	if (!has_offsets)
 		running_note(
 			r,
 			"the cluster has no topic __consumer_offsets; it creates the topic for the consumer groups of this run and keeps it");
@@ -83,7 +105,7 @@ int running_make_topics(struct running_scenario *r, int64_t timeout_ns, struct e
 	int rc = adopt_write_undo(r, e);
 
 	if (rc == 0)
-		rc = load_create_topics(r->plan, r->topology, timeout_ns, &foreign, e);
+		rc = admin_create_topics(r->cluster, r->plan, timeout_ns, &foreign, e);
 	if (foreign)
 		adopt_drop_topic_undo(r, foreign);
 	return rc;

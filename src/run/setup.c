@@ -1,6 +1,7 @@
 /* setup.c - everything before the first phase: run directory, undo journal, start of the cluster and the load. */
 #include "run/running.h"
 
+#include "admin/new_topics.h"
 #include "base/build_id.h"
 #include "base/file.h"
 #include "base/log.h"
@@ -249,7 +250,7 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 		      r->plan->n_topics == 1 ? "" : "s");
 	if ((cluster_is_adopted(r->cluster)
 		     ? running_make_topics(r, TOPICS_NS, e)
-		     : load_create_topics(r->plan, r->topology, TOPICS_NS, NULL, e)) < 0)
+		     : admin_create_topics(r->cluster, r->plan, TOPICS_NS, NULL, e)) < 0)
 		return -1;
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);

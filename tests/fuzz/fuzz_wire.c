@@ -27,6 +27,7 @@ static const struct response *const messages[] = {
 	&join_group_response,
 	&sync_group_response,
 	&delete_groups_response,
+	&list_groups_response,
 };
 
 /* What callers do with a message. */

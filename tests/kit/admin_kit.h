@@ -35,6 +35,9 @@ struct says {
 	const char *replicas; /* of t/0 and t/1: "123" */
 	bool moves;           /* t/0 */
 	const char *topic;    /* what its topic is called; NULL: "t" */
+	const char *brokers;  /* in its metadata: "123"; NULL: none */
+	const char *group;    /* that it coordinates; NULL: none */
+	int16_t uncreated;    /* what becomes of a topic that is to be created */
 	int16_t undeleted;    /* what becomes of a group that is to be deleted */
 	int16_t elected[2];   /* what becomes of the elections of t/0 and t/1 */
 };

@@ -25,6 +25,8 @@ static void put_versions(struct strbuf *b, const struct says *s)
 					 KAPI_DESCRIBE_QUORUM,
 					 KAPI_DESCRIBE_CLUSTER,
 					 KAPI_DESCRIBE_TOPIC_PARTITIONS,
+					 KAPI_CREATE_TOPICS,
+					 KAPI_LIST_GROUPS,
 					 KAPI_DELETE_TOPICS,
 					 KAPI_DELETE_GROUPS};
 
@@ -84,7 +86,14 @@ static void put_altered(struct strbuf *b, const struct says *s, int16_t error)
 
 static void put_topic(struct strbuf *b, const struct says *s, int16_t error)
 {
-	wire_put_count(b, 0); /* brokers */
+	wire_put_count(b, s->brokers ? strlen(s->brokers) : 0);
+	for (const char *id = s->brokers; id && *id; id++) {
+		wire_put_i32(b, *id - '0');
+		wire_put_str(b, "kafka");
+		wire_put_i32(b, 9092);
+		wire_put_str(b, NULL); /* rack */
+		wire_put_no_tags(b);
+	}
 	wire_put_str(b, NULL);
 	wire_put_i32(b, 1);
 	wire_put_count(b, 1);
@@ -304,6 +313,30 @@ static void put_quorum(struct strbuf *b, const struct says *s)
 	wire_put_count(b, 0); /* nodes */
 }
 
+static void put_created_topic(struct strbuf *b, const struct says *s, int16_t error)
+{
+	wire_put_count(b, 1);
+	wire_put_str(b, "t");
+	wire_put_uuid(b, (struct wire_uuid){{0}});
+	wire_put_i16(b, (int16_t)(error ? error : s->uncreated));
+	wire_put_str(b, s->message);
+	wire_put_i32(b, -1);  /* partitions */
+	wire_put_i16(b, -1);  /* replicas */
+	wire_put_count(b, 0); /* settings */
+	wire_put_no_tags(b);
+}
+
+static void put_groups(struct strbuf *b, const struct says *s, int16_t error)
+{
+	wire_put_i16(b, error);
+	wire_put_count(b, s->group && !error);
+	if (!s->group || error)
+		return;
+	wire_put_str(b, s->group);
+	wire_put_str(b, "consumer");
+	wire_put_no_tags(b);
+}
+
 void admin_kit_reply(struct strbuf *b, int api, const struct says *s, int16_t error)
 {
 	if (api == KAPI_API_VERSIONS) {
@@ -320,6 +353,8 @@ void admin_kit_reply(struct strbuf *b, int api, const struct says *s, int16_t er
 	case KAPI_ALTER_PARTITION_REASSIGNMENTS: put_moved(b, s, error); break;
 	case KAPI_LIST_PARTITION_REASSIGNMENTS: put_moving(b, s, error); break;
 	case KAPI_FIND_COORDINATOR: put_coordinator(b, s, error); break;
+	case KAPI_CREATE_TOPICS: put_created_topic(b, s, error); break;
+	case KAPI_LIST_GROUPS: put_groups(b, s, error); break;
 	case KAPI_DELETE_TOPICS: put_deleted_topic(b, error); break;
 	case KAPI_DELETE_GROUPS: put_deleted_group(b, s); break;
 	case KAPI_LIST_OFFSETS: put_log_end(b, s, error); break;

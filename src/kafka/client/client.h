@@ -24,9 +24,8 @@ enum client_purpose {
 	CLIENT_CONSUMER = 1 << 1, /* of assigned partitions */
 	CLIENT_GROUP = 1 << 2,    /* member of a consumer group */
 	CLIENT_READER = 1 << 3,   /* reads everything back */
-	CLIENT_ADMIN = 1 << 4,    /* creates topics */
 	/* Besides CLIENT_PRODUCER, where it matters. Defaults do not depend on it. */
-	CLIENT_IDEMPOTENT = 1 << 5,
+	CLIENT_IDEMPOTENT = 1 << 4,
 };
 
 struct client_default {

@@ -5,7 +5,7 @@ struct error_only {
 	int16_t error;
 };
 
-/* ---- FindCoordinator, DeleteGroups ---- */
+/* ---- FindCoordinator, ListGroups, DeleteGroups ---- */
 
 static const struct response_field coordinator_fields[] = {
 	FIELD_SKIP(TEXT), /* group */
@@ -39,6 +39,21 @@ void find_coordinator_request(struct strbuf *body, const char *group)
 	wire_put_i8(body, 0); /* CoordinatorType.GROUP */
 	wire_put_count(body, 1);
 	wire_put_str(body, group);
+	wire_put_no_tags(body);
+}
+
+static const struct response_field listed_group_fields[] = {
+	FIELD(listed_group, name), FIELD_SKIP(TEXT), /* protocol type */
+	FIELD_END};
+static const struct response_field list_groups_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD(group_list, error), FIELD_LIST(group_list, rows, len, listed_group_fields),
+	FIELD_END};
+const struct response list_groups_response = RESPONSE(LIST_GROUPS, group_list,
+						      list_groups_fields);
+
+void list_groups_request(struct strbuf *body)
+{
 	wire_put_no_tags(body);
 }
 

@@ -25,6 +25,18 @@ void find_coordinator_request(struct strbuf *body, const char *group);
 extern const struct response delete_groups_response; /* int16_t */
 void delete_groups_request(struct strbuf *body, const char *group);
 
+/* The groups of all protocols that one broker coordinates. */
+struct listed_group {
+	char *name;
+};
+struct group_list {
+	int16_t error;
+	struct listed_group *rows;
+	size_t len;
+};
+extern const struct response list_groups_response;
+void list_groups_request(struct strbuf *body);
+
 /* ---- a (classic) group with one member, which is assigned nothing ---- */
 
 struct joined {

@@ -13,6 +13,7 @@ static const struct kapi_row apis[] = {
 	{"JoinGroup", KAPI_JOIN_GROUP, 6, 6, 6},
 	{"LeaveGroup", KAPI_LEAVE_GROUP, 4, 4, 4},
 	{"SyncGroup", KAPI_SYNC_GROUP, 4, 4, 4},
+	{"ListGroups", KAPI_LIST_GROUPS, 3, 3, 3},
 	/* Never flexible. */
 	{"SaslHandshake", KAPI_SASL_HANDSHAKE, INT16_MAX, 1, 1},
 	{"ApiVersions", KAPI_API_VERSIONS, 3, 0, 3},

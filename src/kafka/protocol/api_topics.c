@@ -1,6 +1,7 @@
 #include "kafka/protocol/api_topics.h"
 
 #include "base/mem.h"
+#include "model/plan.h"
 
 /* ---- Metadata, DescribeTopicPartitions ---- */
 
@@ -161,15 +162,20 @@ static const struct response_field create_topics_fields[] = {
 const struct response create_topics_response = RESPONSE(CREATE_TOPICS, change_result,
 							create_topics_fields);
 
-void create_topics_request(struct strbuf *body, const char *name, int32_t partitions,
-			   int16_t replicas, int32_t timeout_ms)
+void create_topics_request(struct strbuf *body, const struct topic_plan *t,
+			   int32_t timeout_ms)
 {
 	wire_put_count(body, 1);
-	wire_put_str(body, name);
-	wire_put_i32(body, partitions);
-	wire_put_i16(body, replicas);
+	wire_put_str(body, t->name);
+	wire_put_i32(body, t->partitions);
+	wire_put_i16(body, (int16_t)t->replication);
 	wire_put_count(body, 0); /* assignments */
-	wire_put_count(body, 0); /* settings */
+	wire_put_count(body, t->config.len);
+	for (size_t i = 0; i < t->config.len; i++) {
+		wire_put_str(body, t->config.item[i].name);
+		wire_put_str(body, t->config.item[i].text);
+		wire_put_no_tags(body);
+	}
 	wire_put_no_tags(body);
 	wire_put_i32(body, timeout_ms);
 	wire_put_bool(body, false); /* validate only */

@@ -84,10 +84,12 @@ struct change_result {
 	char *message; /* or NULL */
 };
 
+struct topic_plan;
+
 /* `timeout_ms`: how long the broker waits for the change. After a timeout, the change may still have been made: then
  * TOPIC_ALREADY_EXISTS or UNKNOWN_TOPIC_OR_PARTITION is a success. */
-void create_topics_request(struct strbuf *body, const char *name, int32_t partitions,
-			   int16_t replicas, int32_t timeout_ms);
+void create_topics_request(struct strbuf *body, const struct topic_plan *t,
+			   int32_t timeout_ms);
 extern const struct response create_topics_response; /* struct change_result */
 
 void delete_topics_request(struct strbuf *body, const char *name, int32_t timeout_ms);

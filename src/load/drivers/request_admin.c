@@ -33,9 +33,10 @@ static bool request_change(struct request_client *a, struct kconn *c,
 static bool request_create_topic(struct request_client *a, struct kconn *c,
 				 int64_t until_ns, struct request_result *out)
 {
+	struct topic_plan topic = {.name = a->own, .partitions = 1, .replication = 1};
 	struct strbuf body = STRBUF_INIT;
 
-	create_topics_request(&body, a->own, 1, 1, broker_timeout_ms(a, until_ns));
+	create_topics_request(&body, &topic, broker_timeout_ms(a, until_ns));
 	a->leftover = true;
 	return request_change(a, c, &create_topics_response, &body,
 			      KERR_TOPIC_ALREADY_EXISTS, until_ns, out);

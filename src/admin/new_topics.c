@@ -1,0 +1,215 @@
+#include "admin/new_topics.h"
+
+#include "admin/admin_wire.h"
+#include "base/log.h"
+#include "kafka/protocol/api_groups.h"
+#include "kafka/protocol/api_topics.h"
+
+/* No fault is under way, so a broker that is slow to connect is far away or has just started. */
+static const int64_t CONNECT_NS = 5 * NS_PER_S;
+
+/* `only`: NULL, or the brokers to ask. */
+static int ask_brokers(struct cluster *c, const struct ids *only, int64_t timeout_ns,
+		       node_query_fn *question, void *arg, struct err *e)
+{
+	struct node_query a;
+	struct err why = {0};
+	int rc;
+
+	node_query_init(&a, c, SIDE_BROKER, only, timeout_ns);
+	a.open_ns = CONNECT_NS;
+	rc = node_query_in_turn(&a, question, arg, &why);
+	node_query_release(&a);
+	if (rc == 0)
+		return 0;
+	return err_set(
+		e, why.kind == ERR_INTERRUPTED ? CODE_INTERRUPTED : CODE_TOPIC_NOT_MADE,
+		"%s", why.msg);
+}
+
+/* ---- what a broker knows ---- */
+
+struct topic_lookup {
+	const char *name;
+	/* false: the answer may be that the topic is missing, or lacks leaders */
+	bool needs_leaders;
+	/* the answer */
+	bool exists;
+	size_t partitions;
+	struct ids *brokers; /* or NULL */
+};
+
+static enum query_result lookup_read_topic(struct topic_lookup *q, struct queried_node *n,
+					   const struct topic_row *t)
+{
+	size_t led = 0;
+
+	/* Without the right to see it, a topic cannot be written to or deleted either. */
+	q->exists = t && t->error != KERR_UNKNOWN_TOPIC_OR_PARTITION &&
+		    t->error != KERR_TOPIC_AUTHORIZATION_FAILED;
+	q->partitions = t ? t->n_partitions : 0;
+	for (size_t i = 0; i < q->partitions; i++)
+		led += t->partitions[i].leader >= 0;
+	if (!q->needs_leaders || (led > 0 && led == q->partitions))
+		return QUERY_ANSWERED;
+	if (t && t->error)
+		(void)snprintf(n->why, sizeof(n->why), "%s", KERR_TEXT(t->error));
+	else
+		(void)snprintf(n->why, sizeof(n->why),
+			       "%zu of %zu partitions have a leader", led, q->partitions);
+	return QUERY_TRY_NEXT;
+}
+
+static enum query_result lookup_topic(struct node_query *a, struct queried_node *n,
+				      void *arg, UNUSED struct err *e)
+{
+	struct topic_lookup *q = arg;
+	struct strbuf body = STRBUF_INIT;
+	struct metadata_view v = {0};
+	enum query_result got;
+
+	metadata_request(&body, q->name);
+	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
+		return QUERY_TRY_NEXT;
+	got = lookup_read_topic(q, n, topic_list_find(&v.topics, q->name));
+	for (size_t i = 0; q->brokers && i < v.brokers.len; i++)
+		ids_add(q->brokers, v.brokers.rows[i].id);
+	response_release(&metadata_response, &v);
+	return got;
+}
+
+int admin_has_topic(struct cluster *c, const char *name, int64_t timeout_ns, bool *out,
+		    struct err *e)
+{
+	struct topic_lookup q = {.name = name};
+
+	if (ask_brokers(c, NULL, timeout_ns, lookup_topic, &q, e) < 0)
+		return err_wrap(e, "cannot find out whether there is a '%s'", name);
+	*out = q.exists;
+	return 0;
+}
+
+struct group_lookup {
+	const char *name;
+	bool exists;
+};
+
+static enum query_result lookup_group(struct node_query *a, struct queried_node *n,
+				      void *arg, struct err *e)
+{
+	struct group_lookup *q = arg;
+	struct strbuf body = STRBUF_INIT;
+	struct group_list l = {0};
+	enum query_result got;
+
+	list_groups_request(&body);
+	if (node_query_read(a, n, &list_groups_response, &body, &l) < 0)
+		return QUERY_TRY_NEXT;
+	got = admin_check_error(n, l.error, NULL, e);
+	for (size_t i = 0; i < l.len; i++)
+		q->exists |= strcmp(l.rows[i].name, q->name) == 0;
+	response_release(&list_groups_response, &l);
+	return got;
+}
+
+/* A query for the group's coordinator would make the cluster create the topic of offsets. */
+int admin_has_group(struct cluster *c, const char *name, int64_t timeout_ns, bool *out,
+		    struct err *e)
+{
+	struct ids brokers = {0};
+	struct topic_lookup any = {.name = GROUPS_TOPIC, .brokers = &brokers};
+	struct group_lookup q = {.name = name};
+	int rc = ask_brokers(c, NULL, timeout_ns, lookup_topic, &any, e);
+
+	if (rc == 0 && brokers.len == 0)
+		rc = err_set(e, CODE_TOPIC_NOT_MADE, "the cluster reports no broker");
+	for (size_t i = 0; rc == 0 && !q.exists && i < brokers.len; i++) {
+		struct ids one = {0};
+
+		ids_add(&one, brokers.id[i]);
+		rc = ask_brokers(c, &one, timeout_ns, lookup_group, &q, e);
+		ids_release(&one);
+	}
+	ids_release(&brokers);
+	if (rc < 0)
+		return err_wrap(e, "cannot find out whether there is a '%s'", name);
+	*out = q.exists;
+	return 0;
+}
+
+/* ---- creating ---- */
+
+struct topic_creation {
+	const struct topic_plan *topic;
+	/* a request without a definite answer may have created it */
+	bool may_be_ours;
+	bool existed;
+};
+
+static enum query_result create_topic_at(struct node_query *a, struct queried_node *n,
+					 void *arg, struct err *e)
+{
+	struct topic_creation *q = arg;
+	struct strbuf body = STRBUF_INIT;
+	struct change_result r = {0};
+	enum query_result got = QUERY_TRY_NEXT;
+
+	create_topics_request(&body, q->topic, node_query_node_timeout_ms(a));
+	if (node_query_read(a, n, &create_topics_response, &body, &r) < 0) {
+		q->may_be_ours = true;
+		return QUERY_TRY_NEXT;
+	}
+	q->may_be_ours |= r.error == KERR_REQUEST_TIMED_OUT ||
+			  r.error == KERR_NOT_CONTROLLER;
+	q->existed = r.error == KERR_TOPIC_ALREADY_EXISTS && !q->may_be_ours;
+	if (r.error == KERR_TOPIC_ALREADY_EXISTS)
+		got = QUERY_ANSWERED;
+	else if (r.error == KERR_INVALID_REPLICATION_FACTOR) /* too few brokers, so far */
+		(void)snprintf(n->why, sizeof(n->why), "%s",
+			       r.message ? r.message : KERR_TEXT(r.error));
+	else
+		got = admin_check_error(n, r.error, r.message, e);
+	response_release(&create_topics_response, &r);
+	return got;
+}
+
+static int await_leaders(struct cluster *c, const struct topic_plan *t,
+			 int64_t timeout_ns, struct err *e)
+{
+	struct topic_lookup q = {.name = t->name, .needs_leaders = true};
+
+	if (ask_brokers(c, NULL, timeout_ns, lookup_topic, &q, e) < 0)
+		return err_wrap(e, "topic '%s' was created, but lacks leaders", t->name);
+	if (q.partitions == (size_t)t->partitions)
+		return 0;
+	return err_set(e, CODE_TOPIC_DIFFERS,
+		       "topic '%s' exists with %zu partitions, the scenario says %d",
+		       t->name, q.partitions, t->partitions);
+}
+
+int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t timeout_ns,
+			const char **out_foreign, struct err *e)
+{
+	for (size_t i = 0; i < plan->n_topics; i++) {
+		const struct topic_plan *t = &plan->topics[i];
+		struct topic_creation q = {.topic = t};
+
+		if (ask_brokers(c, NULL, timeout_ns, create_topic_at, &q, e) < 0)
+			return err_wrap(e, "cannot create topic '%s'", t->name);
+		if (q.existed && out_foreign) {
+			*out_foreign = t->name;
+			return err_set(e, CODE_TOPIC_DIFFERS,
+				       "another program has just created topic '%s'",
+				       t->name);
+		}
+		if (await_leaders(c, t, timeout_ns, e) < 0)
+			return -1;
+		/* It was on the disks of the nodes, if the cluster was just started. */
+		if (q.existed)
+			log_warning(
+				CODE_TOPIC_LEFT, "load",
+				"topic '%s' exists already and contains records of an earlier run: empty the data directories or volumes of the nodes, or give the topic another name",
+				t->name);
+	}
+	return 0;
+}

@@ -1,0 +1,183 @@
+/* Creating the topics of a run, and finding names that are taken; against scripted brokers. */
+#include "admin/new_topics.h"
+#include "admin_kit.h"
+#include "base/mem.h"
+#include "kafka/protocol/api_key.h"
+#include "unit.h"
+
+#define PATIENCE (20 * NS_PER_S)
+#define SHORT    (1500 * NS_PER_MS)
+
+enum { INVALID_CONFIG = 40 };
+
+static struct admin_kit *kit;
+static struct plan plan;
+static struct err why;
+static const char *foreign;
+
+static struct says *broker(int32_t id)
+{
+	return admin_kit_says(kit, id, SIDE_BROKER);
+}
+
+/* Broker 1 is asked first. Both know topic "t", with two partitions. */
+static void setup(void)
+{
+	kit = admin_kit_begin(2, 2, 2);
+	for (int32_t id = 1; id <= 2; id++)
+		*broker(id) = (struct says){.replicas = "12", .brokers = "12"};
+	plan = (struct plan){0};
+	*GROW(plan.topics, plan.n_topics) = (struct topic_plan){
+		.name = xstrdup("t"), .partitions = 2, .replication = 2};
+	why = (struct err){0};
+	foreign = NULL;
+}
+
+static void teardown(void)
+{
+	plan_release(&plan);
+	admin_kit_end(kit);
+}
+
+static int create(int64_t timeout_ns)
+{
+	return admin_create_topics(admin_kit_cluster(kit), &plan, timeout_ns, &foreign,
+				   &why);
+}
+
+static void check_failure(enum code code, const char *text)
+{
+	ck_assert_int_eq(why.code, code);
+	ck_assert_msg(strstr(why.msg, text) != NULL, "%s", why.msg);
+}
+
+START_TEST(a_topic_is_created_when_there_are_enough_brokers)
+{
+	broker(1)->error = broker(2)->error = KERR_INVALID_REPLICATION_FACTOR;
+	broker(1)->error_times = broker(2)->error_times = 1;
+	ck_assert_msg(create(PATIENCE) == 0, "%s", why.msg);
+	ck_assert_ptr_null(foreign);
+	ck_assert_uint_eq(admin_kit_asked(kit, 1, SIDE_BROKER, KAPI_CREATE_TOPICS), 2);
+	ck_assert_uint_eq(admin_kit_asked(kit, 1, SIDE_BROKER, KAPI_METADATA), 1);
+}
+END_TEST
+
+START_TEST(settings_are_sent_and_a_refusal_has_the_words_of_the_broker)
+{
+	params_set(&plan.topics[0].config, "a", "b", 0);
+	broker(1)->uncreated = INVALID_CONFIG;
+	broker(1)->message = "Unknown topic config name: a";
+	ck_assert_int_eq(create(PATIENCE), -1);
+	check_failure(CODE_TOPIC_NOT_MADE, "Unknown topic config name: a");
+	/* "t", 2 partitions, 2 replicas, no assignments, one setting */
+	ck_assert_ptr_nonnull(strstr(admin_kit_request(kit, 1, SIDE_BROKER),
+				     "027400000002000201020261026200"));
+}
+END_TEST
+
+START_TEST(a_topic_of_another_program_is_named)
+{
+	broker(1)->uncreated = KERR_TOPIC_ALREADY_EXISTS;
+	ck_assert_int_eq(create(PATIENCE), -1);
+	check_failure(CODE_TOPIC_DIFFERS, "another program has just created topic 't'");
+	ck_assert_pstr_eq(foreign, "t");
+}
+END_TEST
+
+START_TEST(a_request_that_timed_out_may_have_created_it)
+{
+	broker(1)->uncreated = KERR_REQUEST_TIMED_OUT;
+	broker(2)->uncreated = KERR_TOPIC_ALREADY_EXISTS;
+	ck_assert_msg(create(PATIENCE) == 0, "%s", why.msg);
+	ck_assert_ptr_null(foreign);
+}
+END_TEST
+
+START_TEST(another_number_of_partitions_is_an_error)
+{
+	plan.topics[0].partitions = 3;
+	ck_assert_int_eq(create(PATIENCE), -1);
+	check_failure(CODE_TOPIC_DIFFERS,
+		      "exists with 2 partitions, the scenario says 3");
+}
+END_TEST
+
+START_TEST(a_topic_without_leaders_is_an_error)
+{
+	broker(1)->replicas = broker(2)->replicas = NULL;
+	ck_assert_int_eq(create(2 * SHORT), -1);
+	check_failure(CODE_TOPIC_NOT_MADE, "topic 't' was created, but lacks leaders");
+}
+END_TEST
+
+static const struct {
+	int16_t error;
+	bool exists;
+} topic_errors[] = {{KERR_NONE, true},
+		    {KERR_LEADER_NOT_AVAILABLE, true},
+		    {KERR_UNKNOWN_TOPIC_OR_PARTITION, false}};
+
+START_TEST(a_topic_exists_also_without_a_leader)
+{
+	bool exists = !topic_errors[_i].exists;
+
+	broker(1)->error = topic_errors[_i].error;
+	ck_assert_int_eq(
+		admin_has_topic(admin_kit_cluster(kit), "t", PATIENCE, &exists, &why), 0);
+	ck_assert_int_eq(exists, topic_errors[_i].exists);
+}
+END_TEST
+
+START_TEST(a_group_is_found_at_any_broker_once_it_has_loaded)
+{
+	bool exists = false;
+
+	broker(2)->group = "g";
+	broker(2)->error = KERR_COORDINATOR_LOAD_IN_PROGRESS;
+	broker(2)->error_times = 2;
+	ck_assert_int_eq(
+		admin_has_group(admin_kit_cluster(kit), "g", PATIENCE, &exists, &why), 0);
+	ck_assert(exists);
+	ck_assert_int_eq(
+		admin_has_group(admin_kit_cluster(kit), "h", PATIENCE, &exists, &why), 0);
+	ck_assert(!exists);
+}
+END_TEST
+
+/* One broker keeps failing; one is in the metadata and has no address here; there is none. */
+START_TEST(without_the_answer_of_every_broker_no_group_is_free)
+{
+	static const char *const listed[] = {"12", "13", ""};
+	bool exists = false;
+
+	broker(1)->brokers = listed[_i];
+	broker(2)->error = KERR_COORDINATOR_NOT_AVAILABLE;
+	ck_assert_int_eq(
+		admin_has_group(admin_kit_cluster(kit), "g", SHORT, &exists, &why), -1);
+	check_failure(CODE_TOPIC_NOT_MADE, "cannot find out whether there is a 'g'");
+}
+END_TEST
+
+static Suite *suite(void)
+{
+	Suite *s = suite_create("admin/new_topics");
+	TCase *tc = tcase_create("brokers");
+
+	tcase_set_timeout(tc, 60);
+	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_add_test(tc, a_topic_is_created_when_there_are_enough_brokers);
+	tcase_add_test(tc, settings_are_sent_and_a_refusal_has_the_words_of_the_broker);
+	tcase_add_test(tc, a_topic_of_another_program_is_named);
+	tcase_add_test(tc, a_request_that_timed_out_may_have_created_it);
+	tcase_add_test(tc, another_number_of_partitions_is_an_error);
+	tcase_add_test(tc, a_topic_without_leaders_is_an_error);
+	tcase_add_loop_test(tc, a_topic_exists_also_without_a_leader, 0,
+			    ARRAY_LEN(topic_errors));
+	tcase_add_test(tc, a_group_is_found_at_any_broker_once_it_has_loaded);
+	tcase_add_loop_test(tc, without_the_answer_of_every_broker_no_group_is_free, 0,
+			    3);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(suite)
