@@ -54,20 +54,23 @@ struct client_ops {
 	int (*check)(const struct workload_plan *w, struct err *e);
 	/* The clients of librdkafka that it uses (enum client_purpose), for their known defects. */
 	unsigned (*librdkafka_clients)(const struct workload_plan *w);
-	/* The number of clients at the start. Default: `members` of a consuming workload, else 1. */
+	/* The number of clients at the start. Default: `members` of a consuming workload, else
+	 * 1. */
 	int (*count)(const struct control *control, const struct workload_plan *w);
 
 	/* Sets c->data and c->cold, and starts the library's client or the process. */
 	int (*open)(struct client *c, struct err *e);
-	/* Works on c->cold, and returns when control_warmup_is_over(). No change is made meanwhile. */
+	/* Works on c->cold, and returns when control_warmup_is_over(). No change is made
+	 * meanwhile. */
 	void (*warm_up)(struct client *c);
-	/* Does what is due, and waits for news for about LOAD_GLANCE_MS. It is also called while the
-	 * client is paused or ended. False: the client has nothing more to do. */
+	/* Does what is due, and waits for news for about LOAD_GLANCE_MS. It is also called while
+	 * the client is paused or ended. False: the client has nothing more to do. */
 	bool (*poll)(struct client *c);
 	/* Brings the client from client_state_of() to effect->state. -1: it stays as it was.
 	 * Required unless the kind refuses changes. */
 	int (*change)(struct client *c, struct client_effect *effect, struct err *e);
-	/* Writes the remaining rows. Returns the number of records or requests that were given up. */
+	/* Writes the remaining rows. Returns the number of records or requests that were given
+	 * up. */
 	int64_t (*finish)(struct client *c);
 	/* Frees c->data and leaves no process behind; also after `open` has failed. */
 	void (*release)(struct client *c);

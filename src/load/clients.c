@@ -1,4 +1,5 @@
-/* clients.c - ends, pauses and starts clients of running workloads: load_change_clients() of load.h. */
+/* clients.c - ends, pauses and starts clients of running workloads: load_change_clients() of
+ * load.h. */
 #include "load/load.h"
 
 #include "base/mem.h"

@@ -175,8 +175,8 @@ static bool load_includes_workload(const struct load *l, const struct running_wo
 	return workload ? strcmp(r->plan->name, workload) == 0 : produces(l, r);
 }
 
-/* Waits until the producer has accepted the burst. A producer that is stopping may never do so: that is
- * another error than a stalled one. */
+/* Waits until the producer has accepted the burst. A producer that is stopping may never do so:
+ * that is another error than a stalled one. */
 static int wait_until_taken(const struct load *l, const struct running_workload *r,
 			    struct err *e)
 {

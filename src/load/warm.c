@@ -1,4 +1,5 @@
-/* warm.c - the warm-up before the first phase: waits until everything that will be measured has worked once. */
+/* warm.c - the warm-up before the first phase: waits until everything that will be measured has
+ * worked once. */
 #include "load/load.h"
 
 #include "load/running.h"
@@ -121,7 +122,8 @@ static bool is_warm(const struct load *l, struct strbuf *why)
 	return true;
 }
 
-/* The workload of a client that has ended before the load began, and so will never be ready; or NULL. */
+/* The workload of a client that has ended before the load began, and so will never be ready; or
+ * NULL. */
 static const char *ended_workload(const struct load *l)
 {
 	for (size_t i = 0; i < l->len; i++) {

@@ -176,7 +176,8 @@ static void java_consumer_clear(struct java_consumer *j)
 	*j = (struct java_consumer){0};
 }
 
-/* The tool goes on reading until the signal arrives: it has ended when it received its last record. */
+/* The tool goes on reading until the signal arrives: it has ended when it received its last
+ * record. */
 static int java_consumer_end(struct java_consumer *j, struct client_effect *effect,
 			     struct err *e)
 {

@@ -2,19 +2,19 @@
  * java_producer.c - the driver of a workload that Kafka's Java client writes: a VerifiableProducer
  * in a container.
  *
- * The tool sends record n at `start + n / rate`, and kchaos computes the same times: so a record is due whether or
- * not the tool could send it. After an outage the tool catches up.
+ * The tool sends record n at `start + n / rate`, and kchaos computes the same times: so a record is
+ * due whether or not the tool could send it. After an outage the tool catches up.
  *
- * The tool sends records a little early: it sends the first ones at once, and sleeps for whole intervals. It does not
- * report when. So the schedule begins earlier by as much as a record was ever acknowledged too early, and latencies are
- * too long by up to one interval.
+ * The tool sends records a little early: it sends the first ones at once, and sleeps for whole
+ * intervals. It does not report when. So the schedule begins earlier by as much as a record was
+ * ever acknowledged too early, and latencies are too long by up to one interval.
  *
- * The tool can be ended and started again. It cannot be paused: a frozen
- * tool would send afterwards what was due meanwhile. Each start has its own schedule, which begins when the tool is
- * ready. The records are counted on, although the tool begins at 0 again (control_read_stamp()).
+ * The tool can be ended and started again. It cannot be paused: a frozen tool would send afterwards
+ * what was due meanwhile. Each start has its own schedule, which begins when the tool is ready. The
+ * records are counted on, although the tool begins at 0 again (control_read_stamp()).
  *
- * Each record has one of a few keys, because they decide its partition without regard to the partition's state. Values
- * are those of the tool (stamp_tool_prefix()).
+ * Each record has one of a few keys, because they decide its partition without regard to the
+ * partition's state. Values are those of the tool (stamp_tool_prefix()).
  */
 #include "base/log.h"
 #include "base/mem.h"
@@ -97,7 +97,8 @@ static void java_expect_due(struct java_producer *j)
 
 /* ---- the events of the tool ---- */
 
-/* The client may have sent a record several times before it reports an error, so the record may have been written. */
+/* The client may have sent a record several times before it reports an error, so the record may
+ * have been written. */
 static void java_on_response(struct java_producer *j, const struct java_event *event,
 			     uint32_t seq)
 {
@@ -232,8 +233,8 @@ static void java_producer_release(struct client *c)
 
 /* ---- ended and started again ---- */
 
-/* The tool may have sent some records ahead of its schedule. Without a response, they may be written, and so need their
- * numbers. */
+/* The tool may have sent some records ahead of its schedule. Without a response, they may be
+ * written, and so need their numbers. */
 static void java_expect_ahead(struct java_producer *j)
 {
 	int64_t n = 2 + j->client->plan->rate_mps * AHEAD_MS / 1000 / 1000;

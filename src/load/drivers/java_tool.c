@@ -14,8 +14,9 @@ enum { CALL_MS = 20 * 1000 };
 static const int64_t OPEN_AGAIN_NS = 200 * NS_PER_MS;
 
 /*
- * Images of different makers have the script in different folders. $0 is the option for the configuration before
- * Kafka 4.2 (Confluent 8.2), which replaces it. The name of a jar has the version; an image's tag may not.
+ * Images of different makers have the script in different folders. $0 is the option for the
+ * configuration before Kafka 4.2 (Confluent 8.2), which replaces it. The name of a jar has the
+ * version; an image's tag may not.
  */
 static const char SCRIPT[] =
 	"PATH=$PATH:/opt/kafka/bin:/opt/bitnami/kafka/bin; "

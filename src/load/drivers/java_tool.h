@@ -1,11 +1,13 @@
 /*
- * java_tool.h - a container in which one of Kafka's own Java tools runs, and the events that the tool prints.
+ * java_tool.h - a container in which one of Kafka's own Java tools runs, and the events that the
+ * tool prints.
  *
- * The container has the image and the networks of the brokers, and connects to the listener that they use among
- * themselves. Its labels are those of a helper: `kchaos down` and `kchaos heal` remove it if kchaos could not.
+ * The container has the image and the networks of the brokers, and connects to the listener that
+ * they use among themselves. Its labels are those of a helper: `kchaos down` and `kchaos heal`
+ * remove it if kchaos could not.
  *
- * The tools print a line of JSON for each event, with the time in milliseconds of the container's clock. The smallest
- * difference to the time of arrival converts it, so the clocks need not agree.
+ * The tools print a line of JSON for each event, with the time in milliseconds of the container's
+ * clock. The smallest difference to the time of arrival converts it, so the clocks need not agree.
  *
  * Owner: the caller; java_tool_free(). Threads: one at a time.
  */
@@ -46,8 +48,8 @@ bool java_tool_poll(struct java_tool *t, int timeout_ms);
 /* A time of the container's clock on the clock of the run, as it is known by now. */
 int64_t java_tool_time(const struct java_tool *t, int64_t container_ms);
 
-/* Asks the tool to end in order; java_tool_poll() reports what it still does. If it ends without this, a warning and an
- * event show what it printed last. */
+/* Asks the tool to end in order; java_tool_poll() reports what it still does. If it ends without
+ * this, a warning and an event show what it printed last. */
 void java_tool_end(struct java_tool *t);
 
 /* ... and waits for its end, for at most `timeout_ns`. False: it still runs. */

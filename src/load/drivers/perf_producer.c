@@ -2,10 +2,10 @@
  * perf_producer.c - the driver of a workload with `records` instead of a rate: librdkafka sends
  * them as fast as it accepts them.
  *
- * The client limits the rate: a record is sent as soon as there is room for it (slots.h). So there are no due
- * times, and latency is measured from the handover to the client. Each record is still accounted for: its tag
- * has its sequence number and the time of the handover, its outcome becomes part of a range
- * (delivery_outcomes.h), and its response part of an interval (rate_stats.h).
+ * The client limits the rate: a record is sent as soon as there is room for it (slots.h). So there
+ * are no due times, and latency is measured from the handover to the client. Each record is still
+ * accounted for: its tag has its sequence number and the time of the handover, its outcome becomes
+ * part of a range (delivery_outcomes.h), and its response part of an interval (rate_stats.h).
  */
 #include "base/format.h"
 #include "base/mem.h"
@@ -160,8 +160,8 @@ static enum send_result perf_send_record(struct perf_producer *b)
 	return result;
 }
 
-/* Waking up for each batch, and waking the client's threads for a few records at a time, would cost CPU time. The
- * outstanding records last much longer than this wait. */
+/* Waking up for each batch, and waking the client's threads for a few records at a time, would cost
+ * CPU time. The outstanding records last much longer than this wait. */
 static void wait_for_room(struct perf_producer *b)
 {
 	int64_t since = b->now_ns;

@@ -3,14 +3,14 @@
  * for each broker (metadata, describe), one for the cluster, or several that take turns (http,
  * command).
  *
- * Request n is due at start + n * every, independent of the others. A client never has more than one in progress.
- * If its next request is due while the one before has no response yet, it cannot be sent. It is recorded as
- * rejected, with its due time as the time of sending, and the end of the previous request as its end. So each
- * due time has one row (model/ledger.h) in "load/NAME-MEMBER.asked". All probers of a workload share the
- * sequence numbers.
+ * Request n is due at start + n * every, independent of the others. A client never has more than
+ * one in progress. If its next request is due while the one before has no response yet, it cannot
+ * be sent. It is recorded as rejected, with its due time as the time of sending, and the end of the
+ * previous request as its end. So each due time has one row (model/ledger.h) in
+ * "load/NAME-MEMBER.asked". All probers of a workload share the sequence numbers.
  *
- * Before the schedule begins, each target (model/operation.h) gets requests until one is answered (warm-up
- * rows, which do not count as load).
+ * Before the schedule begins, each target (model/operation.h) gets requests until one is answered
+ * (warm-up rows, which do not count as load).
  */
 #include "base/mem.h"
 #include "kafka/client/client.h"
@@ -121,7 +121,8 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 	return answer;
 }
 
-/* Writes the row of a request that was due while the one before had no response, so that it could not be sent. */
+/* Writes the row of a request that was due while the one before had no response, so that it could
+ * not be sent. */
 static void prober_write_missed(struct prober *a, int64_t n, int64_t due_ns,
 				int64_t done_ns)
 {

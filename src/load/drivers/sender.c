@@ -360,8 +360,8 @@ static void sender_end_transaction(struct sender *s, enum outcome outcome)
 	s->n_responses = 0;
 }
 
-/* The client is unusable or given up: its transaction ends. Records that wait for the next transaction continue to
- * wait. */
+/* The client is unusable or given up: its transaction ends. Records that wait for the next
+ * transaction continue to wait. */
 static void sender_lose_transaction(struct sender *s, int error)
 {
 	enum outcome outcome;

@@ -79,8 +79,8 @@ enum send_result sender_send(struct sender *s, int32_t partition, int64_t due_ns
 /* Writes the row of a record that was due but could not be sent before the end: rejected. */
 void sender_skip(struct sender *s, int32_t partition, int64_t due_ns);
 
-/* Handles delivery reports, and waits up to `timeout_ms` for the first one. Replaces the client after a fatal
- * error. */
+/* Handles delivery reports, and waits up to `timeout_ms` for the first one. Replaces the client
+ * after a fatal error. */
 void sender_poll(struct sender *s, int timeout_ms);
 
 /* Ends the client as in a crash: records that it has not sent are dropped. Until
