@@ -4,11 +4,11 @@
 #include "admin/node_query.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "cluster/cluster_ops.h"
 #include "kafka/protocol/api_groups.h"
 #include "kafka/protocol/api_partitions.h"
 #include "kafka/protocol/api_topics.h"
+#include "model/kafka_setting.h"
 
 /* ---- queries ---- */
 
@@ -133,16 +133,17 @@ int admin_min_insync(struct cluster *c, const char *topic, int64_t timeout_ns, i
 	if (c->admin)
 		return c->admin->min_insync(c, topic, timeout_ns, out, e);
 
-	static const char key[] = "min.insync.replicas";
+	const char *key = kafka_setting_rows[SETTING_MIN_ISR].key;
 	char *value = NULL;
 	int8_t source = 0;
-	int64_t n;
+	struct setting_value v;
 	int rc = 0;
 
 	if (topic_config_read(c, topic, key, timeout_ns, &value, &source, e) < 0)
 		return -1;
-	if (value && str_to_int(value, &n) && n > 0 && n <= INT16_MAX)
-		*out = (int)n;
+	v = kafka_setting_parse(SETTING_MIN_ISR, value, SOURCE_CLUSTER);
+	if (v.source)
+		*out = (int)v.value;
 	else
 		rc = err_set(e, CODE_KAFKA_GARBLED,
 			     "'%s' of topic '%s' is '%s', no number", key, topic,

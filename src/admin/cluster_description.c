@@ -111,6 +111,23 @@ static void description_query_log_dirs(struct description_query *l, struct node_
 	free(asked);
 }
 
+/* ---- settings of the nodes ---- */
+
+/* A node with both roles is asked as a broker only, so that one thread writes its row. */
+static void description_query_settings(struct description_query *l, struct node_query *a)
+{
+	for (size_t i = 0; i < a->len; i++) {
+		struct queried_node *n = &a->nodes[i];
+		struct described_node *row = description_node(l, n);
+
+		if (n->conn.state != KCONN_READY ||
+		    row->is_broker != (a->side == SIDE_BROKER))
+			continue;
+		described_node_set_version(row, n);
+		(void)described_node_query_configs(row, a, n); /* else they are unknown */
+	}
+}
+
 /* ---- the quorum, as reported by its leader ---- */
 
 static void quorum_query_controllers(struct description_query *l)
@@ -133,6 +150,7 @@ static void quorum_query_controllers(struct description_query *l)
 		response_release(&describe_quorum_response, &v);
 	}
 	free(asked);
+	description_query_settings(l, &a);
 	node_query_release(&a);
 }
 
@@ -205,8 +223,9 @@ static void broker_side(struct description_query *l)
 	description_query_first(l, &a, description_query_topics);
 	description_query_first(l, &a, description_query_brokers);
 	description_query_first(l, &a, description_query_configs);
-	begin_step(l, &a, 1); /* last: a disk that hangs holds up nothing else */
+	begin_step(l, &a, 1); /* late: a disk that hangs holds up little else */
 	description_query_log_dirs(l, &a);
+	description_query_settings(l, &a);
 	node_query_release(&a);
 }
 

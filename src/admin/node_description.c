@@ -132,7 +132,21 @@ void description_set_quorum(struct description *d, const struct quorum_view *v)
 	description_add_replicas(d, v->observers, v->n_observers, false);
 }
 
-/* ---- settings ---- */
+/* ---- settings of several topics or a node: DescribeConfigs v4 ---- */
+
+enum config_owner_type { CONFIG_OWNER_TOPIC = 2, CONFIG_OWNER_BROKER = 4 };
+
+struct config_owner {
+	int16_t error;
+	char *name; /* of the topic, or the id of the node */
+	struct config_row *rows;
+	size_t len;
+};
+
+struct config_owner_list {
+	struct config_owner *owners;
+	size_t len;
+};
 
 static const struct response_field config_synonym_fields[] = {
 	FIELD_SKIP(TEXT), /* name */
@@ -159,12 +173,20 @@ static const struct response_field config_owner_fields[] = {
 static const struct response_field config_owners_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
 	FIELD_LIST(config_owner_list, owners, len, config_owner_fields), FIELD_END};
-const struct response config_owners_response = RESPONSE(
+static const struct response config_owners_response = RESPONSE(
 	DESCRIBE_CONFIGS, config_owner_list, config_owners_fields);
 
-int node_query_configs(struct node_query *a, struct queried_node *n,
-		       enum config_owner_type type, const char *const *names,
-		       size_t n_names, struct config_owner_list *out)
+/* Nodes have hundreds of settings, and secrets among them. */
+static void put_setting_keys(struct strbuf *body)
+{
+	wire_put_count(body, SETTINGS_WITH_KEY);
+	for (enum setting_id id = 0; id < SETTINGS_WITH_KEY; id++)
+		wire_put_str(body, kafka_setting_rows[id].key);
+}
+
+static int node_query_configs(struct node_query *a, struct queried_node *n,
+			      enum config_owner_type type, const char *const *names,
+			      size_t n_names, struct config_owner_list *out)
 {
 	struct strbuf body = STRBUF_INIT;
 
@@ -172,13 +194,60 @@ int node_query_configs(struct node_query *a, struct queried_node *n,
 	for (size_t i = 0; i < n_names; i++) {
 		wire_put_i8(&body, (int8_t)type);
 		wire_put_str(&body, names[i]);
-		wire_put_null_array(&body); /* all settings */
+		if (type == CONFIG_OWNER_BROKER)
+			put_setting_keys(&body);
+		else
+			wire_put_null_array(&body); /* all settings */
 		wire_put_no_tags(&body);
 	}
 	wire_put_bool(&body, false); /* synonyms */
 	wire_put_bool(&body, false); /* documentation */
 	wire_put_no_tags(&body);
 	return node_query_read(a, n, &config_owners_response, &body, out);
+}
+
+/* False: the node refused to report them. */
+static bool copy_configs(const struct config_owner *from, struct described_config **to,
+			 size_t *n)
+{
+	if (from->error != KERR_NONE)
+		return false;
+	for (size_t i = 0; i < from->len; i++)
+		if (from->rows[i].source != CONFIG_OF_DEFAULT)
+			*GROW(*to, *n) = (struct described_config){
+				xstrdup(from->rows[i].name),
+				xstrdup_or_null(from->rows[i].value)};
+	return true;
+}
+
+void described_node_set_version(struct described_node *to, const struct queried_node *n)
+{
+	const struct api_versions *v = &n->conn.versions;
+	int in_use = api_versions_feature(v, "metadata.version");
+	int newest = api_versions_supported(v, "metadata.version");
+	int elr = api_versions_feature(v, "eligible.leader.replicas.version");
+
+	if (in_use < 0) /* it has no metadata yet */
+		return;
+	to->kafka_version = kafka_version_of_metadata(newest > in_use ? newest : in_use);
+	/* Older requests leave the feature out. A cluster has it if 4.1 or later created it. */
+	to->has_elr = elr >= 0 ? elr > 0 : kafka_version_of_metadata(in_use) >= 401;
+}
+
+bool described_node_query_configs(struct described_node *to, struct node_query *a,
+				  struct queried_node *n)
+{
+	char *id = xasprintf("%d", to->id);
+	struct config_owner_list read = {0};
+	int rc = node_query_configs(a, n, CONFIG_OWNER_BROKER, (const char *[]){id}, 1,
+				    &read);
+
+	if (read.len == 1 && strcmp(read.owners->name, id) == 0)
+		to->configs_told = copy_configs(read.owners, &to->configs,
+						&to->n_configs);
+	response_release(&config_owners_response, &read);
+	free(id);
+	return rc == 0;
 }
 
 static int topic_name_compare(const void *name, const void *topic)
@@ -192,16 +261,8 @@ static void description_set_configs(struct description *d,
 	struct described_topic *t = bsearch(from->name, d->topics, d->n_topics,
 					    sizeof(*d->topics), topic_name_compare);
 
-	if (!t || t->configs_told || from->error != KERR_NONE)
-		return;
-	t->configs_told = true;
-	for (size_t i = 0; i < from->len; i++)
-		if (from->rows[i].source != CONFIG_OF_DEFAULT)
-			*GROW(t->configs, t->n_configs) = (struct described_config){
-				.name = xstrdup(from->rows[i].name),
-				.value = from->rows[i].value
-						 ? xstrdup(from->rows[i].value)
-						 : NULL};
+	if (t && !t->configs_told)
+		t->configs_told = copy_configs(from, &t->configs, &t->n_configs);
 }
 
 bool description_query_configs(struct description *d, struct node_query *a,

@@ -24,28 +24,14 @@ bool description_query_topics(struct description *d, struct node_query *a,
 bool description_query_configs(struct description *d, struct node_query *a,
 			       struct queried_node *n);
 
+/* The version of the node that `n` is connected to; this needs no request. */
+void described_node_set_version(struct described_node *to, const struct queried_node *n);
+
+/* Its settings. A node reports only its own. */
+bool described_node_query_configs(struct described_node *to, struct node_query *a,
+				  struct queried_node *n);
+
 /* Two nodes may report to be the leader: the higher epoch counts. */
 void description_set_quorum(struct description *d, const struct quorum_view *v);
-
-/* ---- settings of several topics or brokers: DescribeConfigs v4 ---- */
-
-enum config_owner_type { CONFIG_OWNER_TOPIC = 2, CONFIG_OWNER_BROKER = 4 };
-
-struct config_owner {
-	int16_t error;
-	char *name; /* of the topic, or the id of the broker */
-	struct config_row *rows;
-	size_t len;
-};
-
-struct config_owner_list {
-	struct config_owner *owners;
-	size_t len;
-};
-extern const struct response config_owners_response;
-
-int node_query_configs(struct node_query *a, struct queried_node *n,
-		       enum config_owner_type type, const char *const *names,
-		       size_t n_names, struct config_owner_list *out);
 
 #endif

@@ -30,6 +30,22 @@ static void what_if_source_release(struct what_if_source *s)
 	free(s->assumed);
 }
 
+/* Where defaults stand in for unknown values. NULL: nowhere. */
+static char *what_if_assumed(const struct what_if_source *s)
+{
+	const char *timeouts = failover_timeouts_are_known(&s->settings)
+				       ? NULL
+				       : "timeouts are Kafka's defaults";
+
+	for (size_t i = 0; i < s->now.n_topics; i++)
+		if (!described_topic_setting(&s->now.topics[i], SETTING_MIN_ISR).source)
+			return xasprintf(
+				"min.insync.replicas is unknown for some topics and taken as %lld%s%s",
+				(long long)s->settings.min_insync, timeouts ? "; " : "",
+				timeouts ? timeouts : "");
+	return xstrdup_or_null(timeouts);
+}
+
 /* ---- saved output of Kafka's tools ---- */
 
 static int read_stdin(struct strbuf *out, struct err *e)
@@ -65,6 +81,7 @@ static int what_if_read_file(const char *path, struct what_if_source *out, struc
 		out->now = read.now;
 		out->settings = read.settings;
 		out->missing_voters = read.missing_voters;
+		out->assumed = what_if_assumed(out);
 	}
 	strbuf_release(&text);
 	return rc;
@@ -95,31 +112,6 @@ static int what_if_read_servers(const struct cli *cli, const char *servers,
 
 /* ---- a project ---- */
 
-/* Brokers report their own timeouts; one of them is enough. */
-static void what_if_project_settings(const struct topology *t,
-				     const struct description *d,
-				     struct failover_settings *out)
-{
-	struct effective_settings image = {0};
-
-	effective_settings_add_image(&image, t);
-	*out = failover_settings_from(&image);
-	out->from = NULL;
-	effective_settings_release(&image);
-	for (size_t i = 0; i < t->len; i++) {
-		const struct node *n = &t->nodes[i];
-		struct broker_access at = {n->broker.host, n->broker.port,
-					   n->broker.advertised_host, n->broker.protocol,
-					   &t->security};
-		struct err ignored = {0}; /* then Kafka's defaults count */
-
-		if (n->broker.host && d->nodes[i].broker_answers &&
-		    live_state_read_settings(&at, n->id, WHAT_IF_TIMEOUT_MS, out,
-					     &ignored) == 0)
-			return;
-	}
-}
-
 static int what_if_read_cluster(struct cluster *c, struct what_if_source *out,
 				struct err *e)
 {
@@ -131,7 +123,8 @@ static int what_if_read_cluster(struct cluster *c, struct what_if_source *out,
 	cluster_read_description(c, WHAT_IF_TIMEOUT_MS * NS_PER_MS, &out->now);
 	for (size_t i = 0; i < t->len; i++)
 		out->now.nodes[i].process = xstrdup(node_process(c, &t->nodes[i]));
-	what_if_project_settings(t, &out->now, &out->settings);
+	out->settings = failover_settings_described(&out->now, t);
+	out->assumed = what_if_assumed(out);
 	if (node_access_end(&access, e) < 0)
 		return -1;
 	if (!out->now.topics_told)
@@ -280,7 +273,7 @@ static int what_if_answer(const struct cli *cli, const struct what_if_source *s,
 
 int command_what_if(const struct cli *cli, struct err *e)
 {
-	struct what_if_source s = {.settings = failover_settings_of(KAFKA_4_1)};
+	struct what_if_source s = {0};
 	struct ids *steps = NULL;
 	size_t n = 0;
 	int rc = what_if_read(cli, &s, e);

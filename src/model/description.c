@@ -1,6 +1,6 @@
 #include "model/description.h"
 
-#include "base/str.h"
+#include "base/mem.h"
 
 static void release_partition(struct described_partition *p)
 {
@@ -10,15 +10,20 @@ static void release_partition(struct described_partition *p)
 	ids_release(&p->last_known_elr);
 }
 
+static void release_configs(struct described_config *configs, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		free(configs[i].name);
+		free(configs[i].value);
+	}
+	free(configs);
+}
+
 static void release_topic(struct described_topic *t)
 {
-	for (size_t i = 0; i < t->n_configs; i++) {
-		free(t->configs[i].name);
-		free(t->configs[i].value);
-	}
+	release_configs(t->configs, t->n_configs);
 	for (size_t i = 0; i < t->n_partitions; i++)
 		release_partition(&t->partitions[i]);
-	free(t->configs);
 	free(t->partitions);
 	free(t->name);
 	free(t->id);
@@ -31,6 +36,7 @@ static void release_node(struct described_node *n)
 	free(n->registered);
 	free(n->rack);
 	free(n->host);
+	release_configs(n->configs, n->n_configs);
 	free(n->why);
 }
 
@@ -49,35 +55,85 @@ void description_release(struct description *d)
 	*d = (struct description){0};
 }
 
+static const char *config_value(const struct described_config *configs, size_t n,
+				const char *name)
+{
+	for (size_t i = 0; i < n; i++)
+		if (strcmp(configs[i].name, name) == 0)
+			return configs[i].value;
+	return NULL;
+}
+
 const char *described_config(const struct described_topic *t, const char *name)
 {
-	for (size_t i = 0; i < t->n_configs; i++)
-		if (strcmp(t->configs[i].name, name) == 0)
-			return t->configs[i].value;
-	return NULL;
+	return config_value(t->configs, t->n_configs, name);
+}
+
+static struct setting_value reported_setting(const struct described_config *configs,
+					     size_t n, bool is_told, enum setting_id id)
+{
+	const char *text = config_value(configs, n, kafka_setting_rows[id].key);
+
+	if (!text && is_told)
+		return (struct setting_value){kafka_setting_default(id), SOURCE_CLUSTER};
+	return kafka_setting_parse(id, text, SOURCE_CLUSTER);
 }
 
 struct setting_value described_topic_setting(const struct described_topic *t,
 					     enum setting_id id)
 {
-	const char *text = described_config(t, kafka_setting_rows[id].key);
+	return reported_setting(t->configs, t->n_configs, t->configs_told, id);
+}
 
-	if (!text && t->configs_told)
-		return (struct setting_value){kafka_setting_default(id), SOURCE_CLUSTER};
-	return kafka_setting_parse(id, text, SOURCE_CLUSTER);
+struct setting_value described_node_setting(const struct described_node *n,
+					    enum setting_id id)
+{
+	if (id < SETTINGS_WITH_KEY)
+		return reported_setting(n->configs, n->n_configs, n->configs_told, id);
+	if (n->kafka_version <= 0)
+		return (struct setting_value){0, SOURCE_UNKNOWN};
+	return (struct setting_value){id == SETTING_ELR ? n->has_elr : n->kafka_version,
+				      SOURCE_CLUSTER};
 }
 
 int described_min_isr(const struct described_topic *t,
-		      const struct described_partition *p)
+		      const struct described_partition *p, int64_t version)
 {
 	return kafka_min_isr(described_topic_setting(t, SETTING_MIN_ISR).value,
-			     p->replicas.len, 0);
+			     p->replicas.len, version);
+}
+
+bool description_has_node(const struct description *d, int32_t id)
+{
+	for (size_t i = 0; i < d->n_nodes; i++)
+		if (d->nodes[i].id == id)
+			return true;
+	for (size_t i = 0; i < d->n_replicas; i++)
+		if (d->replicas[i].is_voter && d->replicas[i].id == id)
+			return true;
+	for (size_t t = 0; t < d->n_topics; t++)
+		for (size_t i = 0; i < d->topics[t].n_partitions; i++)
+			if (ids_has(&d->topics[t].partitions[i].replicas, id))
+				return true;
+	return false;
+}
+
+char *described_node_title(const struct description *d, int32_t id)
+{
+	for (size_t i = 0; i < d->n_nodes; i++)
+		if (d->nodes[i].id == id && d->nodes[i].name)
+			return xstrdup(d->nodes[i].name);
+	return xasprintf("node %d", id);
 }
 
 struct described_share described_share(const struct description *d, int32_t node)
 {
 	struct described_share s = {0};
+	int32_t version = 0;
 
+	for (size_t i = 0; i < d->n_nodes; i++)
+		if (d->nodes[i].id == node)
+			version = d->nodes[i].kafka_version;
 	for (size_t i = 0; i < d->n_topics; i++) {
 		const struct described_topic *t = &d->topics[i];
 
@@ -89,7 +145,7 @@ struct described_share described_share(const struct description *d, int32_t node
 			s.replicas++;
 			s.in_sync += ids_has(&p->isr, node);
 			s.leads += p->leader == node;
-			s.under_min += (int)p->isr.len < described_min_isr(t, p);
+			s.under_min += (int)p->isr.len < described_min_isr(t, p, version);
 			s.offline += p->leader < 0;
 		}
 	}

@@ -59,6 +59,13 @@ struct described_node {
 	char *host; /* the host that it runs on; NULL: the cluster has no hosts */
 	/* disk usage of its partitions, without the metadata log; -1: unknown */
 	int64_t bytes;
+	/* 309 for Kafka 3.9. 0: unknown, and so is `has_elr`. */
+	int32_t kafka_version;
+	bool has_elr;
+	/* of the settings in kafka_setting.h, those that are not Kafka's default */
+	bool configs_told;
+	struct described_config *configs;
+	size_t n_configs;
 	char *why; /* why some values are unknown; NULL: all are known */
 };
 
@@ -89,10 +96,18 @@ const char *described_config(const struct described_topic *t, const char *name);
 /* The same as a number, also if it is Kafka's default. */
 struct setting_value described_topic_setting(const struct described_topic *t,
 					     enum setting_id id);
+struct setting_value described_node_setting(const struct described_node *n,
+					    enum setting_id id);
 
 /* min.insync.replicas of one partition, as kafka_min_isr() gives it. 0: unknown. */
 int described_min_isr(const struct described_topic *t,
-		      const struct described_partition *p);
+		      const struct described_partition *p, int64_t version);
+
+/* Is the node named anywhere in the description? */
+bool description_has_node(const struct description *d, int32_t id);
+
+/* "kafka2", or "node 2" if the name is unknown. Caller frees. */
+char *described_node_title(const struct description *d, int32_t id);
 
 /* The state of the partitions that have a replica on one node. */
 struct described_share {

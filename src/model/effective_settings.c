@@ -220,8 +220,20 @@ void effective_settings_add_description(struct effective_settings *s,
 					const struct description *d,
 					const struct plan *plan)
 {
-	struct setting_change c = {.node = NO_NODE, .from_ns = d->at_ns};
+	struct setting_change c = {.from_ns = d->at_ns};
 
+	for (size_t i = 0; i < d->n_nodes; i++) {
+		const struct described_node *n = &d->nodes[i];
+
+		c.node = n->id;
+		c.roles = (n->is_broker ? ROLE_BROKER : 0U) |
+			  (n->is_controller ? ROLE_CONTROLLER : 0U);
+		for (c.id = 0; c.id < SETTING_COUNT; c.id++) {
+			c.to = described_node_setting(n, c.id);
+			add_reported_setting(s, c);
+		}
+	}
+	c.node = NO_NODE;
 	for (size_t i = 0; plan && i < d->n_topics; i++) {
 		c.topic = d->topics[i].name;
 		if (!plan_depends_on_topic(plan, c.topic))

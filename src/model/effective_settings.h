@@ -24,7 +24,7 @@
 struct setting_change {
 	/* NULL: of a node */
 	const char *topic;
-	/* NO_NODE: of a topic, or of a node whose id is unknown */
+	/* NO_NODE: of a topic */
 	int32_t node;
 	/* enum role, of the node */
 	unsigned roles;

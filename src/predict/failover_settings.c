@@ -62,6 +62,26 @@ struct failover_settings failover_settings_from(const struct effective_settings 
 	return s;
 }
 
+struct failover_settings failover_settings_described(const struct description *d,
+						     const struct topology *t)
+{
+	struct effective_settings all = {0};
+	struct failover_settings s;
+
+	if (t)
+		effective_settings_add_image(&all, t);
+	effective_settings_add_description(&all, d, NULL);
+	s = failover_settings_from(&all);
+	s.from = NULL;
+	effective_settings_release(&all);
+	return s;
+}
+
+bool failover_timeouts_are_known(const struct failover_settings *s)
+{
+	return !(s->assumed & 1U << SETTING_SESSION_TIMEOUT);
+}
+
 struct failover_settings failover_settings_of(enum kafka_series series)
 {
 	static const int versions[KAFKA_SERIES] = {309, 400, 401};

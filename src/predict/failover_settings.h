@@ -63,10 +63,16 @@ struct failover_settings failover_settings_of(enum kafka_series series);
 /* Those at the start. The result borrows `from`. */
 struct failover_settings failover_settings_from(const struct effective_settings *from);
 
+/* Those that the nodes reported. `t` (or NULL): for the version, if they did not. */
+struct failover_settings failover_settings_described(const struct description *d,
+						     const struct topology *t);
+
 /* SETTING_MIN_ISR or SETTING_UNCLEAN_ELECTION of a topic at the start. For the first, see
  * kafka_min_isr(). */
 int64_t failover_topic_setting(const struct failover_settings *s, const struct plan *plan,
 			       const char *topic, enum setting_id id);
+
+bool failover_timeouts_are_known(const struct failover_settings *s);
 
 /* "2.16.0": the version of librdkafka that clients use; NULL: unknown. */
 void failover_settings_set_client(struct failover_settings *s, const char *librdkafka);

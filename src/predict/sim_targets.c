@@ -98,6 +98,18 @@ static int sim_find_lags(UNUSED void *arg, UNUSED const char *topic,
 	return 0;
 }
 
+static int sim_find_min_insync(void *arg, const char *topic, int *out, struct err *e)
+{
+	const struct simulation *s = arg;
+
+	for (int i = 0; i < s->n_partitions; i++)
+		if (strcmp(s->partitions[i].topic, topic) == 0) {
+			*out = s->partitions[i].min_insync;
+			return 0;
+		}
+	return err_set(e, CODE_CANNOT_ASK, "there is no topic '%s'", topic);
+}
+
 node_set sim_node_set(const struct simulation *s, const struct ids *ids)
 {
 	node_set out = 0;
@@ -111,7 +123,9 @@ node_set sim_node_set(const struct simulation *s, const struct ids *ids)
 node_set sim_select(struct simulation *s, const char *selector)
 {
 	static const struct selector_queries queries = {
-		.coordinator = sim_find_coordinator, .lags = sim_find_lags};
+		.coordinator = sim_find_coordinator,
+		.lags = sim_find_lags,
+		.min_insync = sim_find_min_insync};
 	struct ids stopped = {0}, paused = {0}, picked = {0};
 	struct strbuf seen = STRBUF_INIT;
 	struct selector parsed = {0};

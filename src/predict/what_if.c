@@ -96,12 +96,11 @@ static void model_add_partition(struct cluster_model *m, size_t topic,
 {
 	const struct description *d = m->in->now;
 	struct model_partition *p = &m->partitions[m->n_partitions++];
-	int min = described_min_isr(&d->topics[topic], from);
+	struct setting_value own = described_topic_setting(&d->topics[topic],
+							   SETTING_MIN_ISR);
+	int min = kafka_min_isr(own.source ? own.value : m->in->settings->min_insync,
+				from->replicas.len, m->in->settings->version);
 
-	if (!min)
-		min = (int)m->in->settings->min_insync;
-	if ((size_t)min > from->replicas.len)
-		min = (int)from->replicas.len;
 	*p = (struct model_partition){.topic = (uint32_t)topic,
 				      .isr_from = (uint32_t)m->isr_len,
 				      .leader = model_index(m, from->leader),
@@ -383,29 +382,6 @@ bool what_if_rolling_is_outage(const struct what_if *w)
 		if (!w->nodes[i].has_quorum)
 			return true;
 	return w->rolling.offline || w->rolling.refuse;
-}
-
-bool description_has_node(const struct description *d, int32_t id)
-{
-	for (size_t i = 0; i < d->n_nodes; i++)
-		if (d->nodes[i].id == id)
-			return true;
-	for (size_t i = 0; i < d->n_replicas; i++)
-		if (d->replicas[i].is_voter && d->replicas[i].id == id)
-			return true;
-	for (size_t t = 0; t < d->n_topics; t++)
-		for (size_t i = 0; i < d->topics[t].n_partitions; i++)
-			if (ids_has(&d->topics[t].partitions[i].replicas, id))
-				return true;
-	return false;
-}
-
-char *described_node_title(const struct description *d, int32_t id)
-{
-	for (size_t i = 0; i < d->n_nodes; i++)
-		if (d->nodes[i].id == id && d->nodes[i].name)
-			return xstrdup(d->nodes[i].name);
-	return xasprintf("node %d", id);
 }
 
 static char *titles_joined(const struct description *d, const struct ids *nodes)

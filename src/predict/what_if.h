@@ -68,12 +68,6 @@ bool node_loss_is_outage(const struct node_loss *l);
 /* Would stopping and starting each node in turn be one, as things stand? */
 bool what_if_rolling_is_outage(const struct what_if *w);
 
-/* Is the node named anywhere in the description? */
-bool description_has_node(const struct description *d, int32_t id);
-
-/* "kafka2", or "node 2" if the name is unknown. Caller frees. */
-char *described_node_title(const struct description *d, int32_t id);
-
 void what_if_text(const struct what_if *w, struct strbuf *out);
 void what_if_sequence_text(const struct what_if_input *in, const struct node_loss *steps,
 			   size_t n, struct strbuf *out);

@@ -61,6 +61,10 @@ static const struct json_member node_rows[] = {
 	OF(described_node, TEXT, host),
 	OF(described_node, INT64, bytes),
 	OF(described_node, TEXT, why),
+	MEMBER_OPTIONAL(INT32, struct described_node, kafka_version),
+	MEMBER_OPTIONAL(BOOL, struct described_node, has_elr),
+	MEMBER_OPTIONAL(BOOL, struct described_node, configs_told),
+	LIST_OPTIONAL("configs", struct described_node, configs, n_configs, &config),
 	MEMBER_END};
 static const struct json_layout node = {sizeof(struct described_node), node_rows};
 
@@ -89,6 +93,17 @@ char *description_to_json(const struct description *d, bool indented)
 	return json_layout_text(&whole, d, indented);
 }
 
+static int configs_check_names(const struct described_config *configs, size_t n,
+			       const char *owners, size_t owner, struct err *e)
+{
+	for (size_t k = 0; k < n; k++)
+		if (!configs[k].name)
+			return err_set(e, CODE_RUN_DAMAGED,
+				       "%s: item %zu: configs: item %zu: no name", owners,
+				       owner, k);
+	return 0;
+}
+
 /* Checks texts that other functions require. */
 static int description_check_texts(const struct description *d, struct err *e)
 {
@@ -98,13 +113,13 @@ static int description_check_texts(const struct description *d, struct err *e)
 		if (!t->name)
 			return err_set(e, CODE_RUN_DAMAGED, "topics: item %zu: no name",
 				       i);
-		for (size_t k = 0; k < t->n_configs; k++)
-			if (!t->configs[k].name)
-				return err_set(e, CODE_RUN_DAMAGED,
-					       "topics: item %zu: configs: item %zu: no "
-					       "name",
-					       i, k);
+		if (configs_check_names(t->configs, t->n_configs, "topics", i, e) < 0)
+			return -1;
 	}
+	for (size_t i = 0; i < d->n_nodes; i++)
+		if (configs_check_names(d->nodes[i].configs, d->nodes[i].n_configs,
+					"nodes", i, e) < 0)
+			return -1;
 	return 0;
 }
 

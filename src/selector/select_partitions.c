@@ -2,7 +2,8 @@
 #include "selector/select_nodes.h"
 
 #include "base/mem.h"
-#include "base/str.h"
+#include "model/effective_settings.h"
+#include "model/image_maker.h"
 
 #include <inttypes.h>
 
@@ -338,22 +339,42 @@ static void selector_append_targets(const struct selector_world *w,
 		strbuf_addf(&out->note, ", leader %d", p->leader);
 }
 
-/* Gets min.insync.replicas from the cluster, because actions may have changed it; without a
- * cluster, from the scenario. */
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as the file */
+static bool actions_set_min_isr(const struct action_plan *a, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if ((strcmp(a[i].kind, "configure") == 0 &&
+		     params_get(&a[i].params, "config:min.insync.replicas")) ||
+		    actions_set_min_isr(a[i].inner, a[i].n_inner))
+			return true;
+	return false;
+}
+
+/* The scenario's value, unless an action may have changed it. */
+static struct setting_value plan_constant_min_isr(const struct plan *plan,
+						  const char *topic)
+{
+	const struct topic_plan *t = plan ? plan_topic(plan, topic) : NULL;
+
+	for (size_t i = 0; t && i < plan->n_phases; i++)
+		if (actions_set_min_isr(plan->phases[i].actions,
+					plan->phases[i].n_actions))
+			t = NULL;
+	return planned_topic_setting(t, SETTING_MIN_ISR);
+}
+
+/* Gets min.insync.replicas from the cluster; if that does not respond, from the scenario. */
 static int selector_topic_min_insync(const struct selector_world *w, const char *topic,
 				     int *out, struct err *e)
 {
-	const struct topic_plan *t = w->plan ? plan_topic(w->plan, topic) : NULL;
-	const char *text = t ? params_text(&t->config, "min.insync.replicas", NULL)
-			     : NULL;
+	struct setting_value planned = plan_constant_min_isr(w->plan, topic);
 	struct err why = {0};
-	int64_t n;
 
 	if (w->ask && w->ask->min_insync &&
 	    w->ask->min_insync(w->ask_arg, topic, out, &why) == 0)
 		return 0;
-	if (text && str_to_int(text, &n) && n > 0 && n <= INT16_MAX) {
-		*out = (int)n;
+	if (planned.source) {
+		*out = (int)planned.value;
 		return 0;
 	}
 	if (why.kind != ERR_NONE) {
@@ -371,8 +392,8 @@ static int consider_partition(const struct selector_world *w, enum selector_kind
 			      const struct partition_view *p, int min,
 			      struct loss_candidate *best, struct err *e)
 {
-	/* The minimum cannot be greater than the number of replicas. */
-	size_t least = (size_t)min < p->replicas.len ? (size_t)min : p->replicas.len;
+	size_t least = (size_t)kafka_min_isr(min, p->replicas.len,
+					     image_tag_version(w->topology->image));
 	struct strbuf text = STRBUF_INIT;
 	struct ids up = {0};
 

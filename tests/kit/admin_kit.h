@@ -21,12 +21,13 @@ struct says {
 	const char *message;
 	const char *value; /* of the setting asked for; NULL: it knows no such setting */
 	int8_t source;
-	const char *policy; /* of the topic's cleanup; NULL: not reported */
-	int32_t node;       /* coordinator */
-	int64_t log_end;    /* of its copy */
-	int64_t log_begin;  /* the same: its first offset */
-	const char *dir;    /* where its copy of t/0 is; NULL: it has none */
-	int64_t bytes;      /* of that */
+	const char *config_owner; /* whose setting it is; NULL: "t" */
+	const char *policy;       /* of the topic's cleanup; NULL: not reported */
+	int32_t node;             /* coordinator */
+	int64_t log_end;          /* of its copy */
+	int64_t log_begin;        /* the same: its first offset */
+	const char *dir;          /* where its copy of t/0 is; NULL: it has none */
+	int64_t bytes;            /* of that */
 	const char
 		*isr; /* of t/0 and t/1: "12", its first one leading; NULL: as replicas */
 	const char *rack;     /* of node 1 */

@@ -65,7 +65,7 @@ static void put_config(struct strbuf *b, const struct says *s, int16_t error)
 	wire_put_i16(b, error);
 	wire_put_str(b, error ? s->message : NULL);
 	wire_put_i8(b, 2);
-	wire_put_str(b, "t");
+	wire_put_str(b, s->config_owner ? s->config_owner : "t");
 	wire_put_count(b, (s->value ? 1U : 0U) + (s->policy ? 1U : 0U));
 	if (s->value)
 		put_setting(b, s, "min.insync.replicas", s->value);

@@ -8,6 +8,11 @@ static const struct response_field feature_fields[] = {
 	FIELD(api_feature, name), FIELD(api_feature, level),
 	FIELD_SKIP(INT16), /* the lowest level that is still finalized */
 	FIELD_END};
+static const struct response_field supported_fields[] = {
+	FIELD(api_feature, name), FIELD_SKIP(INT16), /* the lowest level */
+	FIELD(api_feature, level), FIELD_END};
+static const struct response_field supported_tag[] = {
+	FIELD_LIST(api_versions, supported, n_supported, supported_fields), FIELD_END};
 static const struct response_field features_epoch_tag[] = {
 	FIELD(api_versions, features_epoch), FIELD_END};
 static const struct response_field features_tag[] = {
@@ -16,6 +21,7 @@ static const struct response_field api_versions_fields[] = {
 	FIELD(api_versions, error),
 	FIELD_LIST(api_versions, ranges, n_ranges, range_fields),
 	FIELD_SKIP_SINCE(1, INT32), /* throttle time */
+	FIELD_TAG(0, supported_tag),
 	FIELD_TAG(1, features_epoch_tag),
 	FIELD_TAG(2, features_tag),
 	FIELD_END};
@@ -67,12 +73,22 @@ int api_versions_best(const struct api_versions *v, enum kapi api, int wanted_ma
 	return -1;
 }
 
+static int api_feature_level(const struct api_feature *all, size_t n, const char *name)
+{
+	for (size_t i = 0; i < n; i++)
+		if (strcmp(all[i].name, name) == 0)
+			return all[i].level;
+	return -1;
+}
+
 int api_versions_feature(const struct api_versions *v, const char *name)
 {
-	for (size_t i = 0; i < v->n_features; i++)
-		if (strcmp(v->features[i].name, name) == 0)
-			return v->features[i].level;
-	return -1;
+	return api_feature_level(v->features, v->n_features, name);
+}
+
+int api_versions_supported(const struct api_versions *v, const char *name)
+{
+	return api_feature_level(v->supported, v->n_supported, name);
 }
 
 /* ---- DescribeCluster ---- */

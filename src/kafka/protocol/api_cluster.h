@@ -30,6 +30,9 @@ struct api_versions {
 	struct api_feature
 		*features; /* finalized ones; v3 lacks those whose minimum is 0 */
 	size_t n_features;
+	/* those that the node's software knows, with their highest levels */
+	struct api_feature *supported;
+	size_t n_supported;
 };
 extern const struct response api_versions_response;
 
@@ -42,6 +45,8 @@ int api_versions_best(const struct api_versions *v, enum kapi api, int wanted_ma
 
 /* The level of the finalized feature `name`; -1: unknown. */
 int api_versions_feature(const struct api_versions *v, const char *name);
+/* The same for the highest level that the node supports. */
+int api_versions_supported(const struct api_versions *v, const char *name);
 
 /* ---- DescribeCluster v0-2 ---- */
 

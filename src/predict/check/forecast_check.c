@@ -131,7 +131,7 @@ static void read_run_settings(struct forecast_check *o)
 
 	o->settings.failover = failover_settings_from(&run->settings);
 	o->settings.traits = compose_node_traits(c, &run->header.topology);
-	o->has_settings = !(o->settings.failover.assumed & 1U << SETTING_SESSION_TIMEOUT);
+	o->has_settings = failover_timeouts_are_known(&o->settings.failover);
 	o->settings.failover.slowness = machine_slowness(run);
 	failover_settings_set_client(
 		&o->settings.failover,

@@ -14,6 +14,15 @@ static void live_state_assume(struct live_state *s, const char *what,
 
 /* ---- requests to one broker ---- */
 
+/* How to reach one broker. */
+struct broker_access {
+	const char *host;
+	int port;
+	const char *name; /* in its certificate; NULL: not checked */
+	enum security_protocol protocol;
+	const struct client_security *security;
+};
+
 static int broker_access_fail(const struct node_query *a, struct err *e)
 {
 	const struct kconn *c = &a->nodes->conn;
@@ -52,21 +61,6 @@ static void live_state_add_nodes(struct live_state *s, const struct cluster_view
 	}
 }
 
-static void live_state_set_series(struct live_state *s, const struct kconn *c)
-{
-	/* MetadataVersion: 22 is 4.0-IV0, 26 is 4.1-IV0. */
-	int level = api_versions_feature(&c->versions, "metadata.version");
-	int elr = api_versions_feature(&c->versions, "eligible.leader.replicas.version");
-
-	if (level < 0)
-		return;
-	s->settings = failover_settings_of(level < 22   ? KAFKA_3_9
-					   : level < 26 ? KAFKA_4_0
-							: KAFKA_4_1);
-	if (elr >= 0) /* older requests leave it out */
-		s->settings.has_elr = elr > 0;
-}
-
 /* On a connection of its own: without a controller, the broker keeps the request for a minute. */
 static void live_state_read_quorum(struct live_state *s, const struct broker_access *at,
 				   int64_t timeout_ms)
@@ -90,38 +84,6 @@ static void live_state_read_quorum(struct live_state *s, const struct broker_acc
 	response_release(&describe_quorum_response, &v);
 	strbuf_release(&body);
 	node_query_release(&a);
-}
-
-/* ---- a broker's settings ---- */
-
-static void failover_settings_read(struct failover_settings *out,
-				   const struct config_owner *broker)
-{
-	for (size_t i = 0; i < broker->len && !broker->error; i++)
-		if (broker->rows[i].value)
-			(void)failover_settings_set(out, broker->rows[i].name,
-						    broker->rows[i].value);
-}
-
-int live_state_read_settings(const struct broker_access *at, int32_t id,
-			     int64_t timeout_ms, struct failover_settings *out,
-			     struct err *e)
-{
-	char *name = xasprintf("%d", id);
-	const char *const names[] = {name};
-	struct config_owner_list read = {0};
-	struct node_query a;
-	int rc = broker_access_open(&a, at, timeout_ms, e);
-
-	if (rc == 0 &&
-	    node_query_configs(&a, a.nodes, CONFIG_OWNER_BROKER, names, 1, &read) < 0)
-		rc = broker_access_fail(&a, e);
-	for (size_t i = 0; i < read.len; i++)
-		failover_settings_read(out, &read.owners[i]);
-	response_release(&config_owners_response, &read);
-	node_query_release(&a);
-	free(name);
-	return rc;
 }
 
 /* ---- the whole ---- */
@@ -187,7 +149,8 @@ static int live_state_read_cluster(struct live_state *s, struct node_query *a,
 		return err_set(e, CODE_KAFKA_REFUSED, "%s:%u: %s", c->host,
 			       (unsigned)c->port, KERR_TEXT(nodes->error));
 	live_state_add_nodes(s, nodes);
-	live_state_set_series(s, c);
+	for (size_t i = 0; i < s->now.n_nodes; i++) /* they mostly have the same */
+		described_node_set_version(&s->now.nodes[i], a->nodes);
 	if (!description_query_topics(&s->now, a, a->nodes))
 		return broker_access_fail(a, e);
 	live_state_read_configs(s, a);
@@ -206,15 +169,23 @@ static void live_state_ask_settings(struct live_state *s,
 	while (i < nodes->nodes.len && nodes->nodes.rows[i].is_fenced)
 		i++;
 	if (i < nodes->nodes.len) {
+		struct node_query a;
+
 		at.host = at.name = nodes->nodes.rows[i].host;
 		at.port = nodes->nodes.rows[i].port;
-		(void)live_state_read_settings(&at, nodes->nodes.rows[i].id, timeout_ms,
-					       &s->settings, &why);
+		if (broker_access_open(&a, &at, timeout_ms, &why) == 0 &&
+		    !described_node_query_configs(&s->now.nodes[i], &a, a.nodes))
+			(void)broker_access_fail(&a, &why);
+		node_query_release(&a);
 	} else {
 		(void)err_set(&why, CODE_KAFKA_NO_ANSWER, "no broker is available");
 	}
+	if (!why.msg[0] && !s->now.nodes[i].configs_told)
+		(void)err_set(&why, CODE_KAFKA_REFUSED,
+			      "the settings of a broker may not be read");
 	if (why.msg[0])
 		live_state_assume(s, "timeouts are Kafka's defaults", &why);
+	s->settings = failover_settings_described(&s->now, NULL);
 }
 
 static int live_state_read_server(struct live_state *s, const struct broker_access *at,
@@ -224,8 +195,7 @@ static int live_state_read_server(struct live_state *s, const struct broker_acce
 	struct node_query a;
 	int rc = broker_access_open(&a, at, timeout_ms, e);
 
-	*s = (struct live_state){.now = DESCRIPTION_EMPTY,
-				 .settings = failover_settings_of(KAFKA_4_1)};
+	*s = (struct live_state){.now = DESCRIPTION_EMPTY};
 	if (rc == 0)
 		rc = live_state_read_cluster(s, &a, &nodes, e);
 	node_query_release(&a);

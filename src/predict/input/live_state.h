@@ -14,7 +14,6 @@
 #include "base/err.h"
 #include "model/client_config.h"
 #include "model/description.h"
-#include "model/security.h"
 #include "predict/failover_settings.h"
 
 struct live_state {
@@ -28,19 +27,5 @@ int live_state_read(struct live_state *out, const char *servers,
 		    const struct client_config *client, int64_t timeout_ms,
 		    struct err *e);
 void live_state_release(struct live_state *s);
-
-/* How to reach one broker. */
-struct broker_access {
-	const char *host;
-	int port;
-	const char *name; /* in its certificate; NULL: not checked */
-	enum security_protocol protocol;
-	const struct client_security *security;
-};
-
-/* The settings of the broker at this address, which has the id `id`. -1: it did not report them. */
-int live_state_read_settings(const struct broker_access *at, int32_t id,
-			     int64_t timeout_ms, struct failover_settings *out,
-			     struct err *e);
 
 #endif

@@ -70,7 +70,7 @@ static void is_pay(void)
 	has_ids(&partition(0, 1)->isr, "3");
 	ck_assert_int_eq(partition(0, 0)->leader, 1);
 	ck_assert_int_eq(partition(0, 1)->leader, -1);
-	ck_assert_int_eq(described_min_isr(&t.now.topics[0], partition(0, 0)), 2);
+	ck_assert_int_eq(described_min_isr(&t.now.topics[0], partition(0, 0), 0), 2);
 }
 
 START_TEST(formats_of_different_versions_are_the_same_cluster)

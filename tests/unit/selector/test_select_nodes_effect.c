@@ -58,6 +58,23 @@ START_TEST(below_min_needs_to_know_the_minimum)
 }
 END_TEST
 
+START_TEST(below_min_does_not_believe_a_plan_that_changes_the_minimum)
+{
+	struct action_plan *a;
+	struct phase_plan *phase;
+	struct kit k;
+
+	kit_init(&k, 3);
+	phase = GROW(k.plan.phases, k.plan.n_phases);
+	a = GROW(phase->actions, phase->n_actions);
+	a->kind = xstrdup("configure");
+	params_set(&a->params, "config:min.insync.replicas", "3", 0);
+	kit_may_ask(&k);
+	kit_check_pick(&k, "isr-below-min of payments", "! nobody tells of 'payments'");
+	kit_release(&k);
+}
+END_TEST
+
 START_TEST(below_min_takes_the_partition_that_needs_least)
 {
 	struct kit k;
@@ -385,6 +402,7 @@ static Suite *selector_effect_suite(void)
 	tcase_add_test(tc, below_min_takes_as_many_as_it_needs_and_spares_the_leader);
 	tcase_add_test(tc, below_min_believes_the_cluster_more_than_the_plan);
 	tcase_add_test(tc, below_min_needs_to_know_the_minimum);
+	tcase_add_test(tc, below_min_does_not_believe_a_plan_that_changes_the_minimum);
 	tcase_add_test(tc, below_min_takes_the_partition_that_needs_least);
 	tcase_add_test(tc, below_min_counts_nodes_that_are_down);
 	tcase_add_test(tc, below_min_reports_an_isr_that_is_below_already);
