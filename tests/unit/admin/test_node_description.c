@@ -81,7 +81,8 @@ static Suite *suite(void)
 	TCase *c = tcase_create("core");
 
 	tcase_set_timeout(c, 30);
-	tcase_add_test(c, the_version_is_that_of_the_software_and_elr_that_of_the_cluster);
+	tcase_add_test(c,
+		       the_version_is_that_of_the_software_and_elr_that_of_the_cluster);
 	tcase_add_test(c, brokers_and_controllers_report_their_own_settings);
 	suite_add_tcase(suite, c);
 	return suite;

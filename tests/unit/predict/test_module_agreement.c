@@ -75,9 +75,12 @@ static void parse_scenario(int replicas, const char *action)
 
 static void check_crash(struct ids lost, const char *what)
 {
-	struct seen_action kill = {.plan = scenario.plan.phases[0].actions, .nodes = lost};
-	struct seen_phase phase = {
-		.state = &state, .length_ns = 60 * NS_PER_S, .actions = &kill, .n_actions = 1};
+	struct seen_action kill = {.plan = scenario.plan.phases[0].actions,
+				   .nodes = lost};
+	struct seen_phase phase = {.state = &state,
+				   .length_ns = 60 * NS_PER_S,
+				   .actions = &kill,
+				   .n_actions = 1};
 	struct forecast_input plan = {.plan = &scenario.plan,
 				      .topology = &topology,
 				      .settings = &settings,
@@ -94,15 +97,18 @@ static void check_crash(struct ids lost, const char *what)
 	one = &f.phases[0].workloads[1];
 	ck_assert(all->has_claim && one->has_claim);
 	ck_assert_msg(all->to_end == (double)(loss.crash.refuse + loss.crash.offline),
-		      "%s, %s: acks=all is out in %.2f of the simulations", what, loss.name, all->to_end);
+		      "%s, %s: acks=all is out in %.2f of the simulations", what,
+		      loss.name, all->to_end);
 	ck_assert_msg(one->to_end == (double)loss.crash.offline,
-		      "%s, %s: acks=1 is out in %.2f of the simulations", what, loss.name, one->to_end);
-	ck_assert_msg(f.phases[0].has_controller == (loss.has_quorum ? 1 : 0), "%s, %s: quorum", what, loss.name);
+		      "%s, %s: acks=1 is out in %.2f of the simulations", what, loss.name,
+		      one->to_end);
+	ck_assert_msg(f.phases[0].has_controller == (loss.has_quorum ? 1 : 0),
+		      "%s, %s: quorum", what, loss.name);
 	if (all->to_end == 0) /* the simulation adds the time that the client needs */
 		ck_assert_msg(all->ns.least >= loss.waits.least_ns - NS_PER_S / 2 &&
 				      all->ns.most <= loss.waits.most_ns + 3 * NS_PER_S,
-			      "%s, %s: %.1f to %.1f s, not %.1f to %.1f s", what, loss.name,
-			      ns_to_s(all->ns.least), ns_to_s(all->ns.most),
+			      "%s, %s: %.1f to %.1f s, not %.1f to %.1f s", what,
+			      loss.name, ns_to_s(all->ns.least), ns_to_s(all->ns.most),
 			      ns_to_s(loss.waits.least_ns), ns_to_s(loss.waits.most_ns));
 	forecast_release(&f);
 	node_loss_release(&loss);
@@ -130,8 +136,10 @@ END_TEST
 
 START_TEST(a_simulated_selector_knows_the_minimum_of_the_brokers)
 {
-	struct forecast_input in = {
-		.plan = &scenario.plan, .topology = &topology, .settings = &settings, .draws = 2};
+	struct forecast_input in = {.plan = &scenario.plan,
+				    .topology = &topology,
+				    .settings = &settings,
+				    .draws = 2};
 	struct forecast f;
 
 	make_cluster(false, 3, 2);
