@@ -120,12 +120,24 @@ static struct setting_value role_setting_at(const struct effective_settings *s,
 	return best;
 }
 
+/* With eligible leader replicas, the default since 4.1, the controller makes its own
+ * min.insync.replicas that of the cluster, whatever the files of the brokers say. */
+static bool controllers_set_min_isr(const struct effective_settings *s)
+{
+	return setting_or_default(
+		       role_setting_at(s, ROLE_CONTROLLER, SETTING_VERSION, AT_START),
+		       SETTING_VERSION) >= 401;
+}
+
 struct setting_value cluster_setting_at(const struct effective_settings *s,
 					enum setting_id id, int64_t at_ns)
 {
 	struct setting_value v = role_setting_at(s, kafka_setting_rows[id].role, id,
 						 at_ns);
 
+	if (id == SETTING_MIN_ISR && v.source != SOURCE_CLUSTER &&
+	    controllers_set_min_isr(s))
+		v = role_setting_at(s, ROLE_CONTROLLER, id, AT_START);
 	return v.source ? v
 			: role_setting_at(s, ROLE_BROKER | ROLE_CONTROLLER, id, at_ns);
 }

@@ -120,6 +120,16 @@ START_TEST(the_nodes_that_apply_a_setting_decide)
 }
 END_TEST
 
+/* Seen with Kafka 4.3.1. */
+START_TEST(since_4_1_the_controllers_file_decides_the_minimum)
+{
+	node_has(1, ROLE_BROKER, SETTING_MIN_ISR, 2);
+	node_has(11, ROLE_CONTROLLER, SETTING_MIN_ISR, 1);
+	node_has(11, ROLE_CONTROLLER, SETTING_VERSION, _i ? 401 : 400);
+	check_min_isr(0, _i ? 1 : 2, SOURCE_COMPOSE);
+}
+END_TEST
+
 START_TEST(the_topic_of_transactions_has_a_minimum_of_its_own)
 {
 	node_has(1, ROLE_BROKER, SETTING_MIN_ISR, 1);
@@ -142,6 +152,7 @@ static Suite *suite(void)
 	tcase_add_test(c, a_report_after_an_action_says_nothing_about_the_start);
 	tcase_add_test(c, the_minimum_is_capped_by_the_replicas_since_3_7);
 	tcase_add_test(c, the_nodes_that_apply_a_setting_decide);
+	tcase_add_loop_test(c, since_4_1_the_controllers_file_decides_the_minimum, 0, 2);
 	tcase_add_test(c, the_topic_of_transactions_has_a_minimum_of_its_own);
 	suite_add_tcase(suite, c);
 	return suite;
