@@ -7,6 +7,7 @@
 #include "fault/job.h"
 #include "fault/node_data.h"
 #include "fault/undo.h"
+#include "model/action_schedule.h"
 
 #include <assert.h>
 
@@ -280,7 +281,7 @@ static void action_exec_finish(struct action_exec *exec, int rc, const struct er
 static void action_exec_schedule_undo(const struct action_exec *exec)
 {
 	const struct action_result *r = exec->result;
-	int64_t ns = params_num(&exec->plan->params, "for", 0);
+	int64_t ns = schedule_revert_after(exec->plan);
 	struct deferred_undo l = {.phase = exec->ctx->phase,
 				  .action = exec->ctx->action,
 				  .name = exec->row->type.name,
@@ -289,8 +290,7 @@ static void action_exec_schedule_undo(const struct action_exec *exec)
 				  .n = r->n_numbers,
 				  .clients = r->reverts_clients ? &r->clients : NULL};
 
-	if (!exec->row->type.lasts || ns <= 0 || !(r->n_numbers || l.clients) ||
-	    !exec->ctx->undo_at)
+	if (ns <= 0 || !(r->n_numbers || l.clients) || !exec->ctx->undo_at)
 		return;
 	l.at_ns = (r->effective_ns == NEVER ? r->done_ns : r->effective_ns) + ns;
 	exec->ctx->undo_at(exec->ctx->arg, &l);

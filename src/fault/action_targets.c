@@ -63,7 +63,7 @@ static int pick(struct action_exec *exec, const char *text, struct ids *out,
 /* The other side of a network fault. No node can be on both sides. */
 static int select_others(struct action_exec *exec, struct err *e)
 {
-	const char *from = params_text(&exec->plan->params, "from", NULL);
+	const char *from = action_text(exec->plan, "from");
 	const struct topology *t = exec->ctx->topology;
 
 	if (from && strcmp(from, FROM_CLIENTS) == 0)
@@ -191,8 +191,7 @@ static int action_filter_targets(struct action_exec *exec, const struct ids *fro
 int action_exec_select_nodes(struct action_exec *exec, struct err *e)
 {
 	struct ids targets = {0};
-	int rc = pick(exec, params_text(&exec->plan->params, "target", ""),
-		      &exec->result->nodes, e);
+	int rc = pick(exec, action_text(exec->plan, "node"), &exec->result->nodes, e);
 
 	if (rc == 0 && exec->row->targets)
 		rc = select_others(exec, e);
@@ -222,8 +221,7 @@ bool action_may_select(const struct action_ctx *ctx, const struct action_plan *a
 
 	if (cluster_is_absent(ctx->cluster, node))
 		return false;
-	if (selector_parse(params_text(&a->params, "target", ""), &s, &place, &ignored) ==
-	    0) {
+	if (selector_parse(action_text(a, "node"), &s, &place, &ignored) == 0) {
 		selector_may_select(&s, ctx->topology, &may);
 		is = ids_has(&may, node->id);
 	}

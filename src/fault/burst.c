@@ -31,7 +31,7 @@ static bool burst_affects_workload(const struct workload_plan *w, const char *na
 
 static int burst_fits(const struct plan *plan, const struct action_plan *a, struct err *e)
 {
-	const char *name = params_text(&a->params, "workload", NULL);
+	const char *name = action_text(a, "workload");
 	const struct workload_plan *w = name ? plan_workload(plan, name) : NULL;
 
 	if (w && client_kind_of(w)->refuses_burst)
@@ -45,12 +45,12 @@ static int burst_fits(const struct plan *plan, const struct action_plan *a, stru
 }
 
 /* "500/s more for checkout (200/s) and fire-hose (50/s), for 10 s" */
-static void burst_format(const struct action_ctx *ctx, const struct params *p,
+static void burst_format(const struct action_ctx *ctx, const struct action_plan *a,
 			 struct strbuf *text)
 {
-	const char *name = params_text(p, "workload", NULL), *between = "";
+	const char *name = action_text(a, "workload"), *between = "";
 
-	strbuf_addf(text, "%g/s more for ", (double)params_num(p, "rate", 0) / 1000.0);
+	strbuf_addf(text, "%g/s more for ", (double)action_num(a, "rate") / 1000.0);
 	for (size_t i = 0; i < ctx->plan->n_workloads; i++) {
 		const struct workload_plan *w = &ctx->plan->workloads[i];
 
@@ -60,24 +60,22 @@ static void burst_format(const struct action_ctx *ctx, const struct params *p,
 			    (double)w->rate_mps / 1000.0);
 		between = ", ";
 	}
-	strbuf_addf(text, ", for %s", DURATION_TEXT(params_num(p, "for", 0)));
+	strbuf_addf(text, ", for %s", DURATION_TEXT(action_num(a, "for")));
 }
 
 static int burst_action(struct action_ctx *ctx, const struct action_plan *a,
 			struct action_result *r, struct strbuf *text, struct err *e)
 {
-	const struct params *p = &a->params;
 	int64_t from = clock_now(ctx->clock) + AHEAD_NS;
 
 	if (!ctx->add_load)
 		return err_set(e, CODE_NO_EFFECT, "no effect: there is no load");
-	if (ctx->add_load(ctx->arg, params_text(p, "workload", NULL),
-			  params_num(p, "rate", 0), from, from + params_num(p, "for", 0),
-			  e) < 0 ||
+	if (ctx->add_load(ctx->arg, action_text(a, "workload"), action_num(a, "rate"),
+			  from, from + action_num(a, "for"), e) < 0 ||
 	    action_sleep(ctx, from, e) < 0)
 		return -1;
 	r->effective_ns = from;
-	burst_format(ctx, p, text);
+	burst_format(ctx, a, text);
 	return 0;
 }
 

@@ -2,16 +2,7 @@
 
 #include "base/log.h"
 #include "base/mem.h"
-
-int chain_begin(struct chain *s, struct action_ctx *ctx, struct err *e)
-{
-	*s = (struct chain){.ctx = ctx};
-	if (!ctx->next_action)
-		return err_set(e, CODE_NESTING,
-			       "an action made of other actions cannot be run here");
-	s->seed = rng_next(ctx->rng);
-	return 0;
-}
+#include "selector/condition.h"
 
 static void chain_effect_release(struct chain_effect *l)
 {
@@ -88,7 +79,7 @@ static void chain_init_action(struct chain *s, struct action_ctx *ctx, struct rn
 	char actor[32];
 
 	(void)snprintf(actor, sizeof(actor), "inner %zu", s->run);
-	rng_init(rng, s->seed, actor);
+	rng_init(rng, s->schedule.seed, actor);
 	*ctx = *s->ctx;
 	ctx->rng = rng;
 	ctx->action = atomic_fetch_add(ctx->next_action, 1);
@@ -98,8 +89,11 @@ static void chain_init_action(struct chain *s, struct action_ctx *ctx, struct rn
 	ctx->affected_arg = s;
 }
 
-int chain_run(struct chain *s, const struct action_plan *a, struct err *e)
+/* ---- struct schedule_ops; `arg` is the chain ---- */
+
+static int chain_run(void *arg, const struct action_plan *a, struct err *e)
 {
+	struct chain *s = arg;
 	struct action_result r;
 	struct action_ctx ctx;
 	struct rng rng;
@@ -113,7 +107,7 @@ int chain_run(struct chain *s, const struct action_plan *a, struct err *e)
 	s->run++;
 	if (rc > 0) {
 		s->skipped++;
-		log_debug("fault", "'%s' passed over: %s", a->kind, why.msg);
+		log_debug("fault", "'%s' skipped: %s", a->kind, why.msg);
 	}
 	if (job_cancelled(s->ctx))
 		return err_set(e, CODE_INTERRUPTED, "interrupted");
@@ -121,40 +115,86 @@ int chain_run(struct chain *s, const struct action_plan *a, struct err *e)
 		s->first = why;
 		(void)err_wrap(&s->first, "%s", a->kind);
 	}
+	return rc < 0;
+}
+
+static int64_t chain_now(void *arg)
+{
+	return clock_now(((struct chain *)arg)->ctx->clock);
+}
+
+static int chain_sleep_until(void *arg, int64_t at_ns, struct err *e)
+{
+	return action_sleep(((struct chain *)arg)->ctx, at_ns, e);
+}
+
+static bool chain_holds(void *arg, const char *kind, const char *want,
+			struct strbuf *seen)
+{
+	const struct action_ctx *ctx = ((struct chain *)arg)->ctx;
+	struct view view = {0};
+	struct condition_world w = {.topology = ctx->topology,
+				    .plan = ctx->plan,
+				    .view = &view,
+				    .now_ns = clock_now(ctx->clock)};
+	bool holds;
+
+	ctx->copy_view(ctx->arg, &view);
+	holds = condition_holds(kind, want, &w, seen);
+	view_release(&view);
+	return holds;
+}
+
+static int chain_is_down(void *arg, int32_t id, struct err *e)
+{
+	const struct action_ctx *ctx = ((struct chain *)arg)->ctx;
+	const struct node *node = topology_any_by_id(ctx->topology, id);
+	struct node_state s;
+
+	if (cluster_inspect(ctx->cluster, node, &s, e) < 0)
+		return -1;
+	if (!s.exists)
+		return err_set(e, CODE_CONTAINER_GONE, "%s is gone",
+			       node_title(node).text);
+	return s.state == PROCESS_EXITED;
+}
+
+static int32_t chain_controller(void *arg)
+{
+	const struct action_ctx *ctx = ((struct chain *)arg)->ctx;
+	struct view view = {0};
+	int32_t id;
+
+	ctx->copy_view(ctx->arg, &view);
+	id = view_controller(&view, clock_now(ctx->clock), NULL);
+	view_release(&view);
+	return id;
+}
+
+/* ---- the outer action ---- */
+
+void chain_init(struct chain *s, struct action_ctx *ctx)
+{
+	static const struct schedule_ops ops = {.now = chain_now,
+						.sleep_until = chain_sleep_until,
+						.holds = chain_holds,
+						.run = chain_run,
+						.is_down = chain_is_down,
+						.controller = chain_controller};
+
+	*s = (struct chain){
+		.ctx = ctx,
+		.schedule = {.ops = &ops, .arg = s, .topology = ctx->topology}};
+}
+
+int chain_begin(struct chain *s, struct action_ctx *ctx, struct err *e)
+{
+	chain_init(s, ctx);
+	if (!ctx->next_action)
+		return err_set(e, CODE_NESTING,
+			       "an action made of other actions cannot be run here");
+	s->schedule.seed = rng_next(ctx->rng);
 	return 0;
-}
-
-/* Writes the nodes as a selector. Other services are selected by their names. */
-static char *chain_format_target(const struct topology *t, const struct ids *nodes)
-{
-	struct strbuf text = STRBUF_INIT;
-
-	for (size_t i = 0; i < nodes->len; i++) {
-		strbuf_addstr(&text, i ? ", " : "");
-		if (is_aux_service(nodes->id[i]))
-			strbuf_addstr(&text, topology_any_by_id(t, nodes->id[i])->name);
-		else
-			strbuf_addf(&text, "node %d", nodes->id[i]);
-	}
-	return strbuf_detach(&text);
-}
-
-int chain_run_on(struct chain *s, const char *kind, const struct ids *nodes,
-		 const struct params *extra, struct err *e)
-{
-	struct action_plan a = {.kind = xstrdup(kind)};
-	char *target = chain_format_target(s->ctx->topology, nodes);
-	int rc;
-
-	params_set(&a.params, "target", target, 0);
-	for (size_t i = 0; extra && i < extra->len; i++)
-		params_set(&a.params, extra->item[i].name, extra->item[i].text,
-			   extra->item[i].num);
-	rc = chain_run(s, &a, e);
-	params_release(&a.params);
-	free(a.kind);
-	free(target);
-	return rc;
 }
 
 int chain_end(const struct chain *s, struct err *e)
@@ -163,12 +203,6 @@ int chain_end(const struct chain *s, struct err *e)
 		return 0;
 	*e = s->first;
 	return err_wrap(e, "%zu of %zu failed", s->failed, s->run);
-}
-
-int64_t chain_due(struct rng *timetable, size_t n, int64_t every_ns, int64_t jitter_ns)
-{
-	return (int64_t)n * every_ns +
-	       (int64_t)rng_below(timetable, (uint64_t)jitter_ns + 1);
 }
 
 int chain_possible(struct action_ctx *ctx, const struct action_plan *a, struct err *e)

@@ -52,7 +52,7 @@ static const struct workload_plan *client_workload(const struct plan *plan,
 						   const struct action_plan *a,
 						   struct err *e)
 {
-	const char *name = params_text(&a->params, WORKLOAD_KEY, "");
+	const char *name = action_text(a, WORKLOAD_KEY);
 	const struct workload_plan *w = plan_workload(plan, name);
 	const char *near = w ? NULL
 			     : str_nearest(name, plan->workloads, plan->n_workloads,
@@ -84,7 +84,7 @@ static int client_fits(const struct plan *plan, const struct action_plan *a,
 		       struct err *e)
 {
 	const struct workload_plan *w = client_workload(plan, a, e);
-	int64_t member = params_num(&a->params, "member", 0);
+	int64_t member = action_num(a, "member");
 
 	if (!w)
 		return -1;
@@ -101,7 +101,7 @@ static int client_fits(const struct plan *plan, const struct action_plan *a,
 static int scale_fits(const struct plan *plan, const struct action_plan *a, struct err *e)
 {
 	const struct workload_plan *w = client_workload(plan, a, e);
-	int64_t members = params_num(&a->params, "members", 1);
+	int64_t members = action_num(a, "members");
 
 	if (!w)
 		return -1;
@@ -147,8 +147,8 @@ static int client_action(struct action_ctx *ctx, const struct action_plan *a,
 			 struct action_result *r, struct strbuf *text, struct err *e)
 {
 	struct client_change change = {
-		.workload = params_text(&a->params, WORKLOAD_KEY, NULL),
-		.member = (int)params_num(&a->params, "member", ALL_MEMBERS),
+		.workload = action_text(a, WORKLOAD_KEY),
+		.member = (int)action_num_or(a, "member", ALL_MEMBERS),
 		.want = client_state_after(a->kind)};
 
 	r->clients = change;
@@ -159,9 +159,8 @@ static int client_action(struct action_ctx *ctx, const struct action_plan *a,
 static int scale_group_action(struct action_ctx *ctx, const struct action_plan *a,
 			      struct action_result *r, struct strbuf *text, struct err *e)
 {
-	struct client_change change = {
-		.workload = params_text(&a->params, WORKLOAD_KEY, NULL),
-		.running = (int)params_num(&a->params, "members", 1)};
+	struct client_change change = {.workload = action_text(a, WORKLOAD_KEY),
+				       .running = (int)action_num(a, "members")};
 
 	r->clients = change;
 	r->clients.running = ctx->running_members

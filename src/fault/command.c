@@ -85,7 +85,7 @@ static int command_exec_checked(const struct command_place *s, const char *scrip
 static int command_fits(const struct plan *plan UNUSED, const struct action_plan *a,
 			struct err *e)
 {
-	if (params_get(&a->params, "for") && !params_get(&a->params, "undo"))
+	if (action_text(a, "for") && !action_text(a, "undo"))
 		return err_set(e, CODE_ACTION_VALUE,
 			       "'for' requires 'undo': the command that ends it");
 	return 0;
@@ -101,14 +101,14 @@ static int command_add_undo(struct action_result *r, struct journal *j,
 	return rc;
 }
 
-static int command_run_at(struct action_ctx *ctx, const struct params *p,
+static int command_run_at(struct action_ctx *ctx, const struct action_plan *a,
 			  const struct node *node, struct action_result *r,
 			  struct strbuf *text, struct err *e)
 {
-	const char *undo = params_text(p, "undo", NULL);
+	const char *undo = action_text(a, "undo");
 	struct command_place s = {.cluster = ctx->cluster,
 				  .node = node,
-				  .timeout_ns = params_num(p, "timeout", 30 * NS_PER_S),
+				  .timeout_ns = action_num(a, "timeout"),
 				  .cancel = ctx->cancel};
 
 	if (job_cancelled(ctx))
@@ -117,21 +117,20 @@ static int command_run_at(struct action_ctx *ctx, const struct params *p,
 		return -1;
 	if (text->len)
 		strbuf_addstr(text, "; ");
-	return command_exec_checked(&s, params_text(p, "run", ""), text, e);
+	return command_exec_checked(&s, action_text(a, "run"), text, e);
 }
 
 static int command_action(struct action_ctx *ctx, const struct action_plan *a,
 			  struct action_result *r, struct strbuf *text, struct err *e)
 {
-	const struct params *p = &a->params;
-	const char *on = params_text(p, "on", HOST);
+	const char *on = action_text(a, "on");
 	int rc;
 
 	if (strcmp(on, HOST) == 0)
-		return command_run_at(ctx, p, NULL, r, text, e);
+		return command_run_at(ctx, a, NULL, r, text, e);
 	rc = action_select_nodes(ctx, a, on, &r->nodes, text, e);
 	for (size_t i = 0; rc == 0 && i < r->nodes.len; i++)
-		rc = command_run_at(ctx, p,
+		rc = command_run_at(ctx, a,
 				    topology_any_by_id(ctx->topology, r->nodes.id[i]), r,
 				    text, e);
 	return rc;

@@ -1,7 +1,6 @@
 /* configure: changes a topic's configuration, and restores the original value. */
 #include "admin/admin.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "fault/job.h"
 #include "fault/override_layer.h"
 #include "fault/undo.h"
@@ -11,9 +10,6 @@
 #define SEEN_NS \
 	(10 * NS_PER_S) /* brokers learn of changes milliseconds after the controllers */
 #define POLL_NS (20 * NS_PER_MS)
-
-/* A scenario with `config: {min.insync.replicas: 1}` gives the parameter "config:min.insync.replicas". */
-#define KEY_PREFIX "config:"
 
 static const struct field configure_fields[] = {
 	{"topic", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL, "name of the topic"},
@@ -111,19 +107,20 @@ static int configure_change_key(struct action_ctx *ctx, const struct topic_confi
 	return rc;
 }
 
-static int configure_change_all(struct action_ctx *ctx, const struct params *p,
+static int configure_change_all(struct action_ctx *ctx, const struct action_plan *a,
 				struct action_result *r, struct strbuf *text,
 				struct err *e)
 {
+	const struct params *p = &a->params;
 	struct topic_config_key s = {.cluster = ctx->cluster,
-				     .topic = params_text(p, "topic", ""),
+				     .topic = action_text(a, "topic"),
 				     .timeout_ns = CALL_NS};
 
 	strbuf_addf(text, "topic %s", s.topic);
 	for (size_t i = 0; i < p->len; i++) {
-		if (!str_starts(p->item[i].name, KEY_PREFIX))
+		if (!action_config_key(&p->item[i]))
 			continue;
-		s.key = p->item[i].name + strlen(KEY_PREFIX);
+		s.key = action_config_key(&p->item[i]);
 		if (configure_change_key(ctx, &s, p->item[i].text, r, text, e) < 0)
 			return -1;
 	}
@@ -139,17 +136,17 @@ static int configure_fits(const struct plan *plan, const struct action_plan *a,
 	size_t keys = 0;
 
 	for (size_t i = 0; i < p->len; i++) {
-		if (!str_starts(p->item[i].name, KEY_PREFIX))
+		if (!action_config_key(&p->item[i]))
 			continue;
 		keys++;
 		if (strchr(p->item[i].text, '\n') || strchr(p->item[i].name, '\n'))
 			return err_set(e, CODE_ACTION_VALUE,
 				       "a topic's configuration has no line breaks: '%s'",
-				       p->item[i].name + strlen(KEY_PREFIX));
+				       action_config_key(&p->item[i]));
 	}
 	if (keys == 0)
 		return err_set(e, CODE_ACTION_VALUE, "'config' names nothing to change");
-	return action_check_topic(plan, params_text(p, "topic", ""), ANY_PARTITION_OF, e);
+	return action_check_topic(plan, action_text(a, "topic"), ANY_PARTITION_OF, e);
 }
 
 static int configure_action(struct action_ctx *ctx, const struct action_plan *a,
@@ -158,7 +155,7 @@ static int configure_action(struct action_ctx *ctx, const struct action_plan *a,
 	int rc;
 
 	node_lock(UNDO_CONFIG, NO_NODE);
-	rc = configure_change_all(ctx, &a->params, r, text, e);
+	rc = configure_change_all(ctx, a, r, text, e);
 	node_unlock(UNDO_CONFIG, NO_NODE);
 	return rc;
 }

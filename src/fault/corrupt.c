@@ -70,7 +70,7 @@ static char *corrupt_log_directory(const char *what)
 static int corrupt_fits(const struct plan *plan, const struct action_plan *a,
 			struct err *e)
 {
-	const char *what = params_text(&a->params, "what", "metadata");
+	const char *what = action_text(a, "what");
 	char *folder = corrupt_log_directory(what), *topic;
 	int32_t partition;
 	int rc = 0;
@@ -114,8 +114,7 @@ static int corrupt_check_effect(struct node_job *job, const struct params *said,
 			       params_text(said, "segment", "?"), job->node->id);
 	job_effect(job, disk_at(said),
 		   "%s of %s: %s bytes before, %s after, cksum %.*s, then %.*s",
-		   params_text(said, "segment", "?"),
-		   params_text(&job->plan->params, "what", "metadata"),
+		   params_text(said, "segment", "?"), action_text(job->plan, "what"),
 		   params_text(said, "before", "?"), params_text(said, "after", "?"),
 		   (int)strcspn(before, " "), before, (int)strcspn(after, " "), after);
 	return 0;
@@ -123,11 +122,10 @@ static int corrupt_check_effect(struct node_job *job, const struct params *said,
 
 static int corrupt_segment(struct node_job *job, struct params *said, struct err *e)
 {
-	const struct params *p = &job->plan->params;
-	char *folder = corrupt_log_directory(params_text(p, "what", "metadata"));
+	char *folder = corrupt_log_directory(action_text(job->plan, "what"));
 	char *vars = xasprintf("log=%s how=%s bytes=%" PRId64, folder,
-			       params_text(p, "how", "garble"),
-			       params_num(p, "bytes", 1024));
+			       action_text(job->plan, "how"),
+			       action_num(job->plan, "bytes"));
 	struct disk_task task = {"corrupt", "", vars, corrupt_script};
 	int rc = disk_run(job->ctx->cluster, job->node, DISK_OURS, &task, said, e);
 

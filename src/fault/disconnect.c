@@ -13,7 +13,7 @@ static int disconnect_detail(struct node_job *job, struct strbuf *out, struct er
 
 	if (rc == 0 && network_count == 0)
 		rc = err_set(e, CODE_NO_EFFECT,
-			     "no effect: %s is plugged into no network",
+			     "no effect: %s is connected to no network",
 			     node_title(job->node).text);
 	if (rc == 0)
 		rc = cluster_saved_endpoints(c, job->node, &saved, e);
@@ -147,7 +147,7 @@ int undo_disconnect(struct undo_job *job, struct err *e)
 	node_unlock(UNDO_NET, job->node->id);
 	if (rc < 0 || !did)
 		return rc;
-	undo_append_text(job, "plugged in again");
+	undo_append_text(job, "connected again");
 	return net_restore(job->cluster, job->journal, job->node, e);
 }
 

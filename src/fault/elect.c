@@ -30,9 +30,8 @@ static const struct bound elect_bounds[] = {
 
 static int elect_fits(const struct plan *plan, const struct action_plan *a, struct err *e)
 {
-	const struct params *p = &a->params;
-	const char *topic = params_text(p, "topic", NULL);
-	int64_t partition = params_num(p, "partition", ANY);
+	const char *topic = action_text(a, "topic");
+	int64_t partition = action_num_or(a, "partition", ANY);
 
 	if (partition != ANY && !topic)
 		return err_set(e, CODE_ACTION_VALUE, "'partition' requires 'topic'");
@@ -43,10 +42,9 @@ static int elect_fits(const struct plan *plan, const struct action_plan *a, stru
 static int elect_possible(struct action_ctx *ctx, const struct action_plan *a,
 			  struct err *e)
 {
-	const char *topic = params_text(&a->params, "topic", NULL);
+	const char *topic = action_text(a, "topic");
 
-	if (!cluster_is_adopted(ctx->cluster) ||
-	    strcmp(params_text(&a->params, "type", ""), "unclean") != 0 ||
+	if (!cluster_is_adopted(ctx->cluster) || !action_text_is(a, "type", "unclean") ||
 	    (topic && plan_topic(ctx->plan, topic)))
 		return 0;
 	return err_set(
@@ -163,18 +161,15 @@ static void elect_report_leaders(struct action_ctx *ctx, const struct election *
 static int elect_action(struct action_ctx *ctx, const struct action_plan *a,
 			struct action_result *r, struct strbuf *text, struct err *e)
 {
-	const struct params *p = &a->params;
 	struct election el = {.cluster = ctx->cluster,
-			      .topic = params_text(p, "topic", NULL),
-			      .partition = (int32_t)params_num(p, "partition", ANY),
+			      .topic = action_text(a, "topic"),
+			      .partition = (int32_t)action_num_or(a, "partition", ANY),
 			      .refused = STRBUF_INIT};
 	int rc;
 
-	el.how = strcmp(params_text(p, "type", ""), "unclean") == 0
-			 ? ADMIN_ELECT_UNCLEAN
-			 : ADMIN_ELECT_PREFERRED;
-	rc = elect_retry_until_elected(ctx, &el, params_num(p, "timeout", 10 * NS_PER_S),
-				       e);
+	el.how = action_text_is(a, "type", "unclean") ? ADMIN_ELECT_UNCLEAN
+						      : ADMIN_ELECT_PREFERRED;
+	rc = elect_retry_until_elected(ctx, &el, action_num(a, "timeout"), e);
 	if (rc == 0) {
 		r->effective_ns = clock_now(ctx->clock);
 		elect_report_leaders(ctx, &el, r, text);

@@ -288,13 +288,12 @@ static int engine_find_hosts(struct engine_action *t, const struct action_plan *
 {
 	const struct topology *topo = t->ctx->topology;
 	struct ids selected = {0};
-	int rc = action_select_nodes(t->ctx, a, params_text(&a->params, "target", ""),
-				     &selected, t->text, e);
+	int rc = action_select_nodes(t->ctx, a, action_text(a, "node"), &selected,
+				     t->text, e);
 
 	for (size_t i = 0; i < topo->len && rc == 0; i++)
 		if (ids_has(&selected, topo->nodes[i].id))
-			engine_add_task(t, topo->nodes[i].host,
-					params_num(&a->params, "timeout", TIMEOUT_NS));
+			engine_add_task(t, topo->nodes[i].host, action_num(a, "timeout"));
 	ids_release(&selected);
 	if (rc == 0 && !t->len)
 		return err_set(e, CODE_NO_EFFECT, "no effect: %s", strbuf_text(t->text));

@@ -104,8 +104,8 @@ static int fill_disk_write_undo(struct node_job *job, struct err *e)
 
 	if (node_process_runs(job->ctx->cluster, job->node, &ran, e) < 0)
 		return -1;
-	detail = xasprintf("leave=%" PRId64 " ran=%d",
-			   params_num(&job->plan->params, "leave", 1024LL * 1024), ran);
+	detail = xasprintf("leave=%" PRId64 " ran=%d", action_num(job->plan, "leave"),
+			   ran);
 	rc = job_add_undo(job, UNDO_DISK_FILLER, detail, e);
 	free(detail);
 	return rc;

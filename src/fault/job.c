@@ -3,12 +3,10 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "selector/condition.h"
 
 #include <assert.h>
 
-#define POLL_NS           (20 * NS_PER_MS)
-#define CONDITION_POLL_NS (50 * NS_PER_MS)
+#define POLL_NS (20 * NS_PER_MS)
 
 /* Docker's clock may differ from the clock of kchaos. */
 #define CLOCK_SLACK_NS (50 * NS_PER_MS)
@@ -63,7 +61,7 @@ int job_stop(struct node_job *job, struct node_state *out, struct err *e)
 {
 	struct err said = {0};
 	int rc = cluster_stop(job->ctx->cluster, job->node,
-			      params_num(&job->plan->params, "timeout", -1), &said);
+			      action_num_or(job->plan, "timeout", -1), &said);
 
 	return job_verify(job, PROCESS_EXITED, rc, &said, out, e);
 }
@@ -163,39 +161,6 @@ void job_effect(struct node_job *job, int64_t wall_ns, const char *fmt, ...)
 	(void)vsnprintf(job->proof, sizeof(job->proof), fmt, ap); /* cut if need be */
 	va_end(ap);
 	job->effective_ns = effect_at(job, wall_ns);
-}
-
-bool action_holds(struct action_ctx *ctx, const char *kind, const char *want,
-		  struct strbuf *seen)
-{
-	struct view view = {0};
-	struct condition_world w = {.topology = ctx->topology,
-				    .plan = ctx->plan,
-				    .view = &view,
-				    .now_ns = clock_now(ctx->clock)};
-	bool holds;
-
-	ctx->copy_view(ctx->arg, &view);
-	strbuf_clear(seen);
-	holds = condition_holds(kind, want, &w, seen);
-	view_release(&view);
-	return holds;
-}
-
-int action_await(struct action_ctx *ctx, const char *kind, const char *want,
-		 int64_t limit_ns, struct strbuf *seen, struct err *e)
-{
-	int64_t until = clock_now(ctx->clock) + limit_ns;
-
-	while (!action_holds(ctx, kind, want, seen)) {
-		if (job_cancelled(ctx))
-			return err_set(e, CODE_INTERRUPTED, "interrupted");
-		if (clock_now(ctx->clock) >= until)
-			return err_set(e, CODE_IN_VAIN, "waited %s in vain: %s",
-				       DURATION_TEXT(limit_ns), strbuf_text(seen));
-		clock_sleep_until(ctx->clock, clock_now(ctx->clock) + CONDITION_POLL_NS);
-	}
-	return 0;
 }
 
 int action_check_topic(const struct plan *plan, const char *topic, int64_t partition,

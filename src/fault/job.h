@@ -95,14 +95,6 @@ int action_select_nodes(struct action_ctx *ctx, const struct action_plan *a,
 bool action_may_select(const struct action_ctx *ctx, const struct action_plan *a,
 		       const struct node *node);
 
-/* Waits at most `limit_ns` until a condition (selector/condition.h) holds; `seen`: its last state. */
-int action_await(struct action_ctx *ctx, const char *kind, const char *want,
-		 int64_t limit_ns, struct strbuf *seen, struct err *e);
-
-/* Does the condition hold now? */
-bool action_holds(struct action_ctx *ctx, const char *kind, const char *want,
-		  struct strbuf *seen);
-
 /* Sleeps until `until_ns`. If cancelled: -1, ERR_INTERRUPTED. */
 int action_sleep(const struct action_ctx *ctx, int64_t until_ns, struct err *e);
 

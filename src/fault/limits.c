@@ -160,7 +160,7 @@ static int cpu_set_limit(struct cluster *c, const struct node *node, int64_t wan
 
 static int cpu_node(struct node_job *job, struct err *e)
 {
-	int64_t want = params_num(&job->plan->params, "limit", 0);
+	int64_t want = action_num(job->plan, "limit");
 	struct node_limits now = {0};
 	struct limit_detail l;
 
@@ -262,8 +262,8 @@ static int memory_set_limit(struct node_job *job, int64_t want,
 
 static int memory_node(struct node_job *job, struct err *e)
 {
-	int64_t want = params_num(&job->plan->params, "limit", 0);
-	bool restart = params_num(&job->plan->params, "restart", 0) != 0;
+	int64_t want = action_num(job->plan, "limit");
+	bool restart = action_num(job->plan, "restart") != 0;
 	struct node_state s;
 	struct limit_detail l;
 

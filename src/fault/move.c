@@ -133,7 +133,7 @@ static int reassign_and_wait(const struct reassigned_partition *p, const struct 
 
 static int move_fits(const struct plan *plan, const struct action_plan *a, struct err *e)
 {
-	const char *text = params_text(&a->params, "partition", "");
+	const char *text = action_text(a, "partition");
 	int32_t partition;
 	char *topic;
 	int rc;
@@ -206,22 +206,18 @@ static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
 static int move_action(struct action_ctx *ctx, const struct action_plan *a,
 		       struct action_result *r, struct strbuf *text, struct err *e)
 {
-	const struct params *params = &a->params;
 	struct reassigned_partition p = {
 		.cluster = ctx->cluster, .call_ns = CALL_NS, .cancel = ctx->cancel};
 	int rc;
 
 	if (move_fits(ctx->plan, a, e) < 0 ||
-	    action_select_nodes(ctx, a, params_text(params, "to", ""), &r->nodes, text,
-				e) < 0 ||
+	    action_select_nodes(ctx, a, action_text(a, "to"), &r->nodes, text, e) < 0 ||
 	    check_brokers(ctx, &r->nodes, e) < 0)
 		return -1;
 	/* move_fits() has checked the text */
-	(void)partition_from_text(params_text(params, "partition", ""), &p.topic,
-				  &p.partition);
+	(void)partition_from_text(action_text(a, "partition"), &p.topic, &p.partition);
 	clock_start(&p.clock);
-	rc = move_it(ctx, &p, &r->nodes, params_num(params, "timeout", BACK_NS), r, text,
-		     e);
+	rc = move_it(ctx, &p, &r->nodes, action_num(a, "timeout"), r, text, e);
 	free(p.topic);
 	return rc;
 }

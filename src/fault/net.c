@@ -193,7 +193,7 @@ static const char *net_no_effect_reason(const struct net_act *a,
 	if (is_rules(&item->net_fault) && !item->rules)
 		return "none of these has an address and such a port now";
 	if (!is_rules(&item->net_fault) && !a->seen.has_devices)
-		return "it is plugged into no network now";
+		return "it is connected to no network now";
 	if ((item->net_fault.kind > NET_RATE || item->net_fault.from.len) &&
 	    a->plan.filter_is_empty)
 		return "none of these has an address now";
@@ -315,16 +315,11 @@ int undo_net(struct undo_job *job, struct err *e)
 
 /* ---- what the actions share ---- */
 
-/* Where the packets are changed, for each kind of fault. */
-static const struct net_method {
-	const char *direction; /* the default of the key, which is always possible */
-	bool at_sender; /* packets are changed where they are sent, not where they arrive */
-} net_methods[] = {
-	[NET_DROP] = {"both", false},  [NET_LOSS] = {"in", false},
-	[NET_RATE] = {"both", true},   [NET_DELAY] = {"out", true},
-	[NET_REORDER] = {"out", true}, [NET_DUPLICATE] = {"out", true},
-	[NET_CORRUPT] = {"out", true},
-};
+/* Are the packets changed where they are sent, not where they arrive? */
+static bool net_acts_at_sender(enum net_kind kind)
+{
+	return kind != NET_DROP && kind != NET_LOSS;
+}
 
 enum net_kind net_kind_of(const struct action_plan *a)
 {
@@ -334,26 +329,20 @@ enum net_kind net_kind_of(const struct action_plan *a)
 	return kind;
 }
 
-static const char *net_direction(const struct action_plan *a)
-{
-	return params_text(&a->params, "direction",
-			   net_methods[net_kind_of(a)].direction);
-}
-
 bool net_is_to_clients(const struct action_plan *a)
 {
-	return strcmp(params_text(&a->params, "from", ""), FROM_CLIENTS) == 0;
+	return action_text_is(a, "from", FROM_CLIENTS);
 }
 
 void net_targets(const struct action_plan *a, const struct ids *group,
 		 const struct ids *others, struct ids *out)
 {
-	bool at_sender = net_methods[net_kind_of(a)].at_sender;
-	bool is_in = strcmp(net_direction(a), "in") == 0;
-	bool is_out = strcmp(net_direction(a), "out") == 0;
+	bool at_sender = net_acts_at_sender(net_kind_of(a));
+	bool is_in = action_text_is(a, "direction", "in");
+	bool is_out = action_text_is(a, "direction", "out");
 
 	/* Without another side, the selected nodes limit both directions. */
-	if (net_kind_of(a) == NET_RATE && !params_get(&a->params, "from")) {
+	if (net_kind_of(a) == NET_RATE && !action_text(a, "from")) {
 		ids_copy(out, group);
 		return;
 	}
@@ -365,12 +354,14 @@ void net_targets(const struct action_plan *a, const struct ids *group,
 
 int net_fits(UNUSED const struct plan *plan, const struct action_plan *a, struct err *e)
 {
-	const char *own = net_methods[net_kind_of(a)].direction;
-	const char *direction = net_direction(a);
+	/* The default is always possible. */
+	const char *own =
+		field_find(action_type_find(a->kind)->fields, "direction")->fallback;
+	const char *direction = action_text(a, "direction");
 
 	if (strcmp(direction, own) == 0)
 		return 0;
-	if (!params_get(&a->params, "from"))
+	if (!action_text(a, "from"))
 		return err_set(
 			e, CODE_ACTION_VALUE,
 			"'direction: %s' requires 'from': the other side of the link",
@@ -386,21 +377,21 @@ int net_fits(UNUSED const struct plan *plan, const struct action_plan *a, struct
 /* The fault of the action on one of the nodes that are changed. */
 static void net_fault_make(const struct node_job *job, struct net_fault *w)
 {
-	const struct params *p = &job->plan->params;
-	const char *direction = net_direction(job->plan);
-	bool has_other_side = params_get(p, "from") != NULL;
+	const char *direction = action_text(job->plan, "direction");
+	bool has_other_side = action_text(job->plan, "from") != NULL;
 
 	*w = (struct net_fault){.kind = net_kind_of(job->plan),
 				.from_clients = net_is_to_clients(job->plan),
-				.ppm = params_num(p, "percent", 0),
-				.delay_ns = params_num(p, "time", 0),
-				.jitter_ns = params_num(p, "jitter", 0)};
+				.ppm = action_num(job->plan, "percent"),
+				.delay_ns = action_num(job->plan, "time"),
+				.jitter_ns = action_num(job->plan, "jitter")};
 	/* Receivers cannot limit the bandwidth by source. */
 	if (strcmp(direction, "out") != 0 && !has_other_side)
-		w->in_rate = params_num(p, "per_second", 0);
+		w->in_rate = action_num(job->plan, "per_second");
 	if (strcmp(direction, "in") != 0 || has_other_side)
-		w->out_rate = params_num(p, "per_second", 0);
-	(void)net_listener_from(params_text(p, "listener", "all"), &w->listener);
+		w->out_rate = action_num(job->plan, "per_second");
+	if (action_sets(job->plan, "listener"))
+		(void)net_listener_from(action_text(job->plan, "listener"), &w->listener);
 	if (!w->from_clients && (has_other_side || w->kind == NET_DROP))
 		ids_copy(&w->from,
 			 ids_has(job->group, job->node->id) ? job->others : job->group);

@@ -116,8 +116,8 @@ int net_possible(struct action_ctx *ctx, const struct action_plan *a, struct err
 	case NET_DROP: return net_probe_hosts(ctx, rules, "", e);
 	case NET_LOSS: return net_probe_hosts(ctx, rules, loss, e);
 	case NET_RATE:
-		return net_probe_hosts(ctx, rate,
-				       params_get(&a->params, "from") ? filter : "", e);
+		return net_probe_hosts(ctx, rate, action_text(a, "from") ? filter : "",
+				       e);
 	case NET_DELAY:
 	case NET_REORDER:
 	case NET_DUPLICATE:

@@ -11,7 +11,7 @@ static int note_instant(UNUSED struct action_ctx *ctx, const struct action_plan 
 			UNUSED struct action_result *r, struct strbuf *text,
 			UNUSED struct err *e)
 {
-	strbuf_addf(text, "%s", params_text(&a->params, "text", ""));
+	strbuf_addf(text, "%s", action_text(a, "text"));
 	return 0;
 }
 

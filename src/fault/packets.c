@@ -20,8 +20,7 @@ static const struct field partition_fields[] = {
 static int partition_fits(UNUSED const struct plan *plan, const struct action_plan *a,
 			  struct err *e)
 {
-	if (net_is_to_clients(a) &&
-	    strcmp(params_text(&a->params, "direction", "both"), "out") == 0)
+	if (net_is_to_clients(a) && action_text_is(a, "direction", "out"))
 		return err_set(
 			e, CODE_ACTION_VALUE,
 			"'direction: out' from clients is not possible: the packets would "
@@ -35,8 +34,7 @@ static int partition_possible(struct action_ctx *ctx, const struct action_plan *
 			      struct err *e)
 {
 	const struct topology *t = ctx->topology;
-	bool is_for_clients = strcmp(params_text(&a->params, "listener", "all"),
-				     "clients") == 0;
+	bool is_for_clients = action_text_is(a, "listener", "clients");
 
 	for (size_t i = 0; is_for_clients && !net_is_to_clients(a) && i < t->len; i++) {
 		const struct listens *l = &t->nodes[i].listens;
@@ -120,8 +118,7 @@ static const struct bound rate_bounds[] = {
 static int rate_fits(UNUSED const struct plan *plan, const struct action_plan *a,
 		     struct err *e)
 {
-	if (net_is_to_clients(a) &&
-	    strcmp(params_text(&a->params, "direction", "both"), "out") != 0)
+	if (net_is_to_clients(a) && !action_text_is(a, "direction", "out"))
 		return err_set(
 			e, CODE_ACTION_VALUE,
 			"packets that clients send can only be limited where the clients run; 'direction: out' limits those that they receive");

@@ -85,7 +85,7 @@ static int power_cut_list_logs(struct node_job *job, const struct node_disk *d,
 static int power_cut_record_sizes(struct node_job *job, const struct node_disk *d,
 				  int64_t *out_kill_ns, struct err *e)
 {
-	int64_t unflushed_ns = params_num(&job->plan->params, "unflushed", 5 * NS_PER_S);
+	int64_t unflushed_ns = action_num(job->plan, "unflushed");
 	int64_t recorded_ns;
 
 	if (power_cut_list_logs(job, d, e) < 0)

@@ -3,12 +3,8 @@
  * last. A node may come back with another image or configuration, as in an upgrade.
  */
 #include "base/secret.h"
-#include "base/str.h"
 #include "fault/chain.h"
 #include "fault/stop.h"
-
-/* A scenario with `config: {a.b: 1}` gives the parameter "config:a.b". */
-#define CONFIG_PREFIX "config:"
 
 /* Keys of both actions: image, configuration and address of the node after the restart. */
 static const char image_help[] =
@@ -46,14 +42,15 @@ static const struct field rolling_fields[] = {
 };
 
 /* False: nothing is different. The caller calls pair_list_release(&out->settings). */
-static bool restart_read_change(const struct params *p, struct node_change *out)
+static bool restart_read_change(const struct action_plan *a, struct node_change *out)
 {
-	*out = (struct node_change){.image = params_text(p, "image", NULL),
-				    .new_address = params_num(p, "new_address", 0)};
+	const struct params *p = &a->params;
+
+	*out = (struct node_change){.image = action_text(a, "image"),
+				    .new_address = action_num(a, "new_address")};
 	for (size_t i = 0; i < p->len; i++)
-		if (str_starts(p->item[i].name, CONFIG_PREFIX))
-			pair_list_set(&out->settings,
-				      p->item[i].name + strlen(CONFIG_PREFIX),
+		if (action_config_key(&p->item[i]))
+			pair_list_set(&out->settings, action_config_key(&p->item[i]),
 				      p->item[i].text);
 	return out->image || out->settings.len > 0 || out->new_address;
 }
@@ -62,7 +59,7 @@ static bool restart_read_change(const struct params *p, struct node_change *out)
 static bool restart_recreates(const struct action_plan *a)
 {
 	struct node_change change;
-	bool does = restart_read_change(&a->params, &change);
+	bool does = restart_read_change(a, &change);
 
 	pair_list_release(&change.settings);
 	return does;
@@ -74,7 +71,7 @@ static int restart_possible(struct action_ctx *ctx, const struct action_plan *a,
 	struct node_change change;
 	int rc = 0;
 
-	if (restart_read_change(&a->params, &change))
+	if (restart_read_change(a, &change))
 		for (size_t i = 0; rc == 0 && i < ctx->topology->len; i++)
 			if (action_may_select(ctx, a, &ctx->topology->nodes[i]))
 				rc = cluster_can_recreate(ctx->cluster,
@@ -109,14 +106,14 @@ static void restart_write_proof(struct node_job *job, int64_t down_ns,
 
 static int restart_stop_and_start(struct node_job *job, struct err *e)
 {
-	int64_t down_for = params_num(&job->plan->params, "down_for", 0), stopped_ns;
+	int64_t down_for = action_num(job->plan, "down_for"), stopped_ns;
 	struct node_change change;
 	int rc = stop_node(job, e);
 
 	stopped_ns = job->effective_ns;
 	if (rc == 0)
 		rc = action_sleep(job->ctx, clock_now(job->ctx->clock) + down_for, e);
-	if (restart_read_change(&job->plan->params, &change) && rc == 0)
+	if (restart_read_change(job->plan, &change) && rc == 0)
 		rc = cluster_recreate(job->ctx->cluster, job->node, &change, e);
 	if (rc == 0)
 		rc = start_node(job, e);
@@ -149,71 +146,11 @@ static int restart_with_new_address(struct node_job *job, struct err *e)
 
 static int restart_node(struct node_job *job, struct err *e)
 {
-	return params_num(&job->plan->params, "new_address", 0)
-		       ? restart_with_new_address(job, e)
-		       : restart_stop_and_start(job, e);
+	return action_num(job->plan, "new_address") ? restart_with_new_address(job, e)
+						    : restart_stop_and_start(job, e);
 }
 
 /* ---- rolling-restart ---- */
-
-/* Restarts the active controller last, so that the controller changes only once. */
-static void rolling_put_controller_last(struct action_ctx *ctx, struct ids *nodes)
-{
-	struct view view = {0};
-	int32_t controller;
-	size_t kept = 0;
-
-	ctx->copy_view(ctx->arg, &view);
-	controller = view_controller(&view, clock_now(ctx->clock), NULL);
-	view_release(&view);
-	if (!ids_has(nodes, controller))
-		return;
-	for (size_t i = 0; i < nodes->len; i++)
-		if (nodes->id[i] != controller)
-			nodes->id[kept++] = nodes->id[i];
-	nodes->id[kept] = controller;
-}
-
-static int rolling_restart_one(struct chain *s, const struct params *p, int32_t id,
-			       struct err *e)
-{
-	struct strbuf seen = STRBUF_INIT;
-	struct params extra = {0};
-	struct ids one = {0};
-	int rc;
-
-	ids_add(&one, id);
-	for (size_t i = 0; i < p->len; i++)
-		if (strcmp(p->item[i].name, "down_for") == 0 ||
-		    strcmp(p->item[i].name, "image") == 0 ||
-		    strcmp(p->item[i].name, "new_address") == 0 ||
-		    str_starts(p->item[i].name, CONFIG_PREFIX))
-			params_set(&extra, p->item[i].name, p->item[i].text,
-				   p->item[i].num);
-	rc = chain_run_on(s, "restart", &one, &extra, e);
-	params_release(&extra);
-	ids_release(&one);
-	if (rc < 0 || s->failed || strcmp(params_text(p, "wait", "isr"), "no") == 0)
-		return rc;
-	rc = action_await(s->ctx, "isr", "full", params_num(p, "timeout", 120 * NS_PER_S),
-			  &seen, e);
-	strbuf_release(&seen);
-	return rc < 0 ? err_wrap(e, "after node %d's restart", id) : 0;
-}
-
-/* Ends at the first failure, so that no further node is restarted. */
-static int rolling_restart_all(struct chain *s, const struct params *p,
-			       const struct ids *nodes, struct ids *done, struct err *e)
-{
-	for (size_t i = 0; i < nodes->len; i++) {
-		if (rolling_restart_one(s, p, nodes->id[i], e) < 0)
-			return -1;
-		if (s->failed)
-			return chain_end(s, e);
-		ids_add(done, nodes->id[i]);
-	}
-	return 0;
-}
 
 static int rolling_action(struct action_ctx *ctx, const struct action_plan *a,
 			  struct action_result *r, struct strbuf *text, struct err *e)
@@ -223,11 +160,13 @@ static int rolling_action(struct action_ctx *ctx, const struct action_plan *a,
 	int rc = chain_begin(&s, ctx, e);
 
 	if (rc == 0)
-		rc = action_select_nodes(ctx, a, params_text(&a->params, "target", ""),
-					 &nodes, text, e);
+		rc = action_select_nodes(ctx, a, action_text(a, "node"), &nodes, text, e);
 	if (rc == 0) {
-		rolling_put_controller_last(ctx, &nodes);
-		rc = rolling_restart_all(&s, &a->params, &nodes, &r->nodes, e);
+		rc = schedule_rolling_restart(&s.schedule, a, &nodes, e);
+		if (rc == 0)
+			rc = chain_end(&s, e);
+		for (size_t i = 0; i < s.schedule.rounds; i++)
+			ids_add(&r->nodes, nodes.id[i]);
 		strbuf_addf(text, "; restarted %zu of %zu, in this order: ", r->nodes.len,
 			    nodes.len);
 		ids_text(&r->nodes, text);

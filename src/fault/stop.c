@@ -97,15 +97,14 @@ static const struct field kill_fields[] = {
 
 static int kill_node(struct node_job *job, struct err *e)
 {
-	const struct params *p = &job->plan->params;
-	const char *signal = params_text(p, "signal", "SIGKILL");
+	const char *signal = action_text(job->plan, "signal");
 	struct err said = {0};
 	struct node_state s;
 	int rc = cluster_kill(job->ctx->cluster, job->node, signal, &said);
 
 	if (rc == 0 && strcmp(signal, "SIGKILL") != 0)
-		rc = job_wait(job, PROCESS_EXITED,
-			      params_num(p, "timeout", 60 * NS_PER_S), &s, &said);
+		rc = job_wait(job, PROCESS_EXITED, action_num(job->plan, "timeout"), &s,
+			      &said);
 	if (job_verify(job, PROCESS_EXITED, rc, &said, &s, e) < 0)
 		return -1;
 	job_effect(job, s.finished_wall_ns, "exited (%d) of %s", s.exit_code, signal);

@@ -135,11 +135,11 @@ static void sim_change_members(struct simulation *s, const struct action_plan *a
 			       size_t workload)
 {
 	struct sim_workload *w = &s->workloads[workload];
-	int member = (int)params_num(&a->params, "member", ALL_MEMBERS);
-	int64_t for_ns = params_num(&a->params, "for", 0);
+	int member = (int)action_num_or(a, "member", ALL_MEMBERS);
+	int64_t for_ns = action_num(a, "for");
 
 	if (strcmp(a->kind, "scale-group") == 0) {
-		sim_set_members(s, w, (int)params_num(&a->params, "members", 1));
+		sim_set_members(s, w, (int)action_num(a, "members"));
 		if (for_ns)
 			sim_at(s, s->now_ns + for_ns, SIM_RESCALE, (int)workload);
 	} else if (strcmp(a->kind, "start-client") == 0) {
@@ -156,7 +156,7 @@ static void sim_change_members(struct simulation *s, const struct action_plan *a
 void sim_change_clients(struct simulation *s, const struct action_plan *a,
 			UNUSED node_set nodes)
 {
-	const char *name = params_text(&a->params, "workload", "");
+	const char *name = action_text(a, "workload");
 
 	for (size_t i = 0; i < s->n_workloads; i++)
 		if (s->workloads[i].operation == OPERATION_CONSUME &&

@@ -139,10 +139,10 @@ static void check_at_once(struct build *b, const struct ynode *at, const char *t
 static void check_jitter(struct build *b, const struct ynode *map,
 			 const struct action_plan *a)
 {
-	if (params_num(&a->params, "jitter", 0) > params_num(&a->params, "every", 0))
+	if (action_num(a, "jitter") > action_num(a, "every"))
 		diags_report(b->diags, CODE_ACTION_VALUE, ynode_get(map, "jitter"),
 			     "'jitter' may not be longer than 'every', which is %s",
-			     params_text(&a->params, "every", ""));
+			     action_text(a, "every"));
 }
 
 /* `burst: checkout`: the workload must write at a rate. */
@@ -194,11 +194,11 @@ void read_special(struct build *b, const struct keyed_item *it,
 	if ((at = ynode_get(map, "until")))
 		action_read_until(b, at, a);
 	if ((at = ynode_get(map, "at_once")))
-		check_at_once(b, at, params_text(&a->params, "at_once", "minority"));
+		check_at_once(b, at, action_text(a, "at_once"));
 	if (field_find(row->type.fields, "every") && map)
 		check_jitter(b, map, a);
 	if (row == action_find("burst") && (at = action_field_value(it, row, "workload")))
-		action_check_workload(b, at, params_text(&a->params, "workload", ""));
+		action_check_workload(b, at, action_text(a, "workload"));
 	if (row->fits && diags_count_errors(b->diags) == before &&
 	    row->fits(b->plan, a, &why) < 0)
 		diags_report(b->diags, why.code, it->key, "action '%s': %s",

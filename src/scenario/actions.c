@@ -94,7 +94,7 @@ static void action_rename_target(struct params *p)
 
 static void read_label(struct build *b, const struct ynode *at, struct action_plan *a)
 {
-	const char *label = params_text(&a->params, "as", NULL);
+	const char *label = action_text(a, "as");
 
 	if (!label || !scenario_check_name(b, at, label, "a label", LABEL_MAX))
 		return;
@@ -185,7 +185,7 @@ static void read_place(struct build *b, const struct keyed_item *it,
 		refuse_inside(b, it, "as", place);
 		return;
 	}
-	a->at_ns = params_num(&a->params, "at", 0);
+	a->at_ns = action_num(a, "at");
 	check_at(b, ynode_get(it->value, "at"), place->phase, a);
 	read_label(b, ynode_get(it->value, "as"), a);
 }

@@ -2,6 +2,7 @@
  * (fault/, expect/). */
 #include "model/client_kind.h"
 #include "scenario/build.h"
+#include "selector/condition.h"
 
 const struct field scenario_fields[] = {
 	{"name", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
@@ -206,13 +207,7 @@ const struct field phase_fields[] = {
 };
 
 const struct field until_fields[] = {
-	{"isr", FIELD_TEXT, 0, NULL, NULL,
-	 "full, or the minimum number of in-sync replicas, for every partition of the scenario's topics"},
-	{"quorum", FIELD_CHOICE, 0, NULL, "present|absent",
-	 "present: there is an active controller; absent: there is none"},
-	{"leaders", FIELD_CHOICE, 0, NULL, "preferred|present",
-	 "preferred: every partition of the scenario's topics is led by its preferred replica; present: every partition has a leader"},
-	{"nodes", FIELD_CHOICE, 0, NULL, "up", "up: every node responds"},
+	CONDITION_KEYS,
 	{"written", FIELD_TEXT, 0, NULL, NULL,
 	 "name of a workload with `records`: it has sent all its records and received every acknowledgement"},
 	{"served", FIELD_TEXT, 0, NULL, NULL,

@@ -37,106 +37,118 @@ const struct condition_row condition_rows[] = {
 	{0},
 };
 
-static bool condition_node_responds(const struct condition_world *w, int32_t id,
-				    enum side side)
-{
-	const struct node_view *n = view_node(w->view, id);
-
-	return n && n->answers[side];
-}
-
 /* A killed replica stays in the ISR until its session ends, so "full" also requires that it responds. */
-static bool is_in_sync(const struct condition_world *w, const struct partition_view *p,
-		       int64_t want)
+static bool is_in_sync(const struct condition_partition *p, const char *want)
 {
-	if (p->leader < 0)
-		return false;
-	if (want > 0)
-		return (int64_t)p->isr.len >= want;
-	for (size_t i = 0; i < p->replicas.len; i++)
-		if (!condition_node_responds(w, p->replicas.id[i], SIDE_BROKER))
-			return false;
-	return p->isr.len == p->replicas.len;
+	int64_t least;
+
+	if (str_to_int(want, &least))
+		return p->has_leader && (int64_t)p->in_sync >= least;
+	return p->has_leader && p->in_sync == p->replicas && p->responding == p->replicas;
 }
 
-/* The number of partitions that must exist. 0: unknown. */
-static size_t plan_count_partitions(const struct plan *plan)
+static bool is_led(const struct condition_partition *p, const char *want)
 {
-	size_t n = 0;
-
-	for (size_t i = 0; plan && i < plan->n_topics; i++)
-		n += (size_t)plan->topics[i].partitions;
-	return n;
-}
-
-static bool is_led(const struct condition_world *w, const struct partition_view *p,
-		   const char *want)
-{
-	return condition_node_responds(w, p->leader, SIDE_BROKER) &&
-	       (strcmp(want, "present") == 0 || partition_has_preferred_leader(p));
+	return p->leader_responds &&
+	       (strcmp(want, "present") == 0 || p->leader_is_preferred);
 }
 
 /* Does the condition hold for each partition of the scenario's topics? */
 static bool partitions_hold(const char *kind, const char *want,
-			    const struct condition_world *w, struct strbuf *seen)
+			    const struct condition_state *s, struct strbuf *seen)
 {
-	size_t len, there = 0, good = 0, due = plan_count_partitions(w->plan);
-	const struct partition_view **at = view_partitions(w->view, &len);
+	size_t good = 0,
+	       due = s->planned > s->n_partitions ? s->planned : s->n_partitions;
 	bool isr = strcmp(kind, "isr") == 0;
-	int64_t n = 0;
 
-	(void)str_to_int(want, &n); /* "full" leaves it 0 */
-	for (size_t i = 0; i < len; i++) {
-		if (w->plan && !plan_topic(w->plan, at[i]->topic))
-			continue;
-		there++;
-		good += isr ? is_in_sync(w, at[i], n) : is_led(w, at[i], want);
-	}
-	free(at);
-	if (due < there)
-		due = there;
+	for (size_t i = 0; i < s->n_partitions; i++)
+		good += isr ? is_in_sync(&s->partitions[i], want)
+			    : is_led(&s->partitions[i], want);
 	if (seen)
 		strbuf_addf(seen, "%s %s: %zu of %zu partitions", kind, want, good, due);
-	return good == due && due > 0 && view_freshest(w->view) >= 0;
+	return good == due && due > 0 && s->any_broker_responds;
 }
 
-static bool quorum_holds(const char *want, const struct condition_world *w,
+static bool quorum_holds(const char *want, const struct condition_state *s,
 			 struct strbuf *seen)
 {
-	int32_t epoch, id = view_controller(w->view, w->now_ns, &epoch);
-
-	if (seen && id >= 0)
-		strbuf_addf(seen, "quorum: node %d is the leader, epoch %d", id, epoch);
+	if (seen && s->controller >= 0)
+		strbuf_addf(seen, "quorum: node %d is the leader, epoch %d",
+			    s->controller, s->epoch);
 	else if (seen)
 		strbuf_addstr(seen, "quorum: no leader");
-	return (id >= 0) == (strcmp(want, "present") == 0);
+	return (s->controller >= 0) == (strcmp(want, "present") == 0);
 }
 
-static bool node_is_up(const struct condition_world *w, const struct node *n)
+bool condition_holds_in(const char *kind, const char *want,
+			const struct condition_state *state, struct strbuf *seen)
 {
-	if ((n->roles & ROLE_BROKER) && !condition_node_responds(w, n->id, SIDE_BROKER))
+	if (strcmp(kind, "isr") == 0 || strcmp(kind, "leaders") == 0)
+		return partitions_hold(kind, want, state, seen);
+	if (strcmp(kind, "quorum") == 0)
+		return quorum_holds(want, state, seen);
+	if (strcmp(kind, "nodes") != 0)
+		return false;
+	if (seen)
+		strbuf_addf(seen, "nodes: %zu of %zu respond", state->nodes_up,
+			    state->nodes);
+	return state->nodes_up == state->nodes;
+}
+
+/* ---- the state by a view ---- */
+
+static bool condition_node_responds(const struct view *v, int32_t id, enum side side)
+{
+	const struct node_view *n = view_node(v, id);
+
+	return n && n->answers[side];
+}
+
+static bool node_is_up(const struct view *v, const struct node *n)
+{
+	if ((n->roles & ROLE_BROKER) && !condition_node_responds(v, n->id, SIDE_BROKER))
 		return false;
 	return !(n->roles & ROLE_CONTROLLER) ||
-	       condition_node_responds(w, n->id, SIDE_CONTROLLER);
+	       condition_node_responds(v, n->id, SIDE_CONTROLLER);
 }
 
-static bool nodes_hold(const struct condition_world *w, struct strbuf *seen)
+static struct condition_partition condition_partition_of(const struct view *v,
+							 const struct partition_view *p)
 {
-	size_t up = 0;
+	struct condition_partition out = {
+		.has_leader = p->leader >= 0,
+		.leader_responds = condition_node_responds(v, p->leader, SIDE_BROKER),
+		.leader_is_preferred = partition_has_preferred_leader(p),
+		.replicas = p->replicas.len,
+		.in_sync = p->isr.len};
 
-	for (size_t i = 0; i < w->topology->len; i++)
-		up += node_is_up(w, &w->topology->nodes[i]);
-	if (seen)
-		strbuf_addf(seen, "nodes: %zu of %zu respond", up, w->topology->len);
-	return up == w->topology->len;
+	for (size_t i = 0; i < p->replicas.len; i++)
+		out.responding += condition_node_responds(v, p->replicas.id[i],
+							  SIDE_BROKER);
+	return out;
 }
 
 bool condition_holds(const char *kind, const char *want, const struct condition_world *w,
 		     struct strbuf *seen)
 {
-	if (strcmp(kind, "isr") == 0 || strcmp(kind, "leaders") == 0)
-		return partitions_hold(kind, want, w, seen);
-	if (strcmp(kind, "quorum") == 0)
-		return quorum_holds(want, w, seen);
-	return strcmp(kind, "nodes") == 0 && nodes_hold(w, seen);
+	struct condition_state s = {.any_broker_responds = view_freshest(w->view) >= 0,
+				    .nodes = w->topology->len};
+	size_t len;
+	const struct partition_view **all = view_partitions(w->view, &len);
+	bool holds;
+
+	s.controller = view_controller(w->view, w->now_ns, &s.epoch);
+	for (size_t i = 0; i < s.nodes; i++)
+		s.nodes_up += node_is_up(w->view, &w->topology->nodes[i]);
+	for (size_t i = 0; w->plan && i < w->plan->n_topics; i++)
+		s.planned += (size_t)w->plan->topics[i].partitions;
+	s.partitions = xcalloc(len + 1, sizeof(*s.partitions));
+	for (size_t i = 0; i < len; i++)
+		if (!w->plan || plan_topic(w->plan, all[i]->topic))
+			s.partitions[s.n_partitions++] = condition_partition_of(w->view,
+										all[i]);
+	holds = condition_holds_in(kind, want, &s, seen);
+	free(s.partitions);
+	free(all);
+	return holds;
 }

@@ -24,6 +24,41 @@ struct condition_row {
 };
 extern const struct condition_row condition_rows[]; /* ends with name NULL */
 
+/* The same as keys of `until` and `wait`. */
+/* clang-format off */
+#define CONDITION_KEYS \
+	{"isr", FIELD_TEXT, 0, NULL, NULL, \
+	 "full, or the minimum number of in-sync replicas, for every partition of the scenario's topics"}, \
+	{"quorum", FIELD_CHOICE, 0, NULL, "present|absent", \
+	 "present: there is an active controller; absent: there is none"}, \
+	{"leaders", FIELD_CHOICE, 0, NULL, "preferred|present", \
+	 "preferred: every partition of the scenario's topics is led by its preferred replica; present: every partition has a leader"}, \
+	{"nodes", FIELD_CHOICE, 0, NULL, "up", "up: every node responds"}
+/* clang-format on */
+
+struct condition_partition {
+	bool has_leader, leader_responds, leader_is_preferred;
+	/* Numbers of its replicas: all, those in the ISR, those whose brokers respond. */
+	size_t replicas, in_sync, responding;
+};
+
+/* What the conditions depend on, in a real cluster or in a simulated one. */
+struct condition_state {
+	/* The known partitions of the scenario's topics. */
+	struct condition_partition *partitions;
+	size_t n_partitions;
+	/* The number of partitions that must exist. 0: unknown. */
+	size_t planned;
+	bool any_broker_responds;
+	/* The id of the active controller; -1: none. */
+	int32_t controller, epoch;
+	size_t nodes, nodes_up;
+};
+
+/* Is the condition true? Appends its state to `seen` (or NULL): "isr full: 47 of 48 partitions". */
+bool condition_holds_in(const char *kind, const char *want,
+			const struct condition_state *state, struct strbuf *seen);
+
 struct condition_world {
 	const struct topology *topology;
 	const struct plan *plan; /* only its topics count; NULL: all topics of the view */
@@ -31,7 +66,7 @@ struct condition_world {
 	int64_t now_ns;
 };
 
-/* Is the condition true? Appends its state to `seen` (or NULL): "isr full: 47 of 48 partitions". */
+/* The same by a view of the cluster. */
 bool condition_holds(const char *kind, const char *want, const struct condition_world *w,
 		     struct strbuf *seen);
 

@@ -20,7 +20,7 @@ START_TEST(healing_plugs_in_again)
 {
 	check_net_acts("disconnect", "target=minority");
 	ck_assert_int_eq(net_heal_now(), 0);
-	ck_assert_ptr_nonnull(strstr(net_told, "plugged in again"));
+	ck_assert_ptr_nonnull(strstr(net_told, "connected again"));
 	check_net_faults("");
 	ck_assert_uint_eq(journal_pending(journal), 0);
 }
@@ -30,7 +30,7 @@ START_TEST(pulling_a_cable_twice_is_no_effect)
 {
 	check_net_acts("disconnect", "target=node 1");
 	check_net_fails("disconnect", "target=node 1",
-			"no effect: node 1 (kafka1) is plugged into no network");
+			"no effect: node 1 (kafka1) is connected to no network");
 	ck_assert_int_eq(net_take_back(0), 0);
 	check_net_faults("");
 }

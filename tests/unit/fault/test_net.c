@@ -151,7 +151,7 @@ START_TEST(a_limit_without_a_network_is_no_effect)
 {
 	check_net_acts("disconnect", "target=node 1");
 	check_net_fails("rate", "target=node 1;per_second=1MiB",
-			"it is plugged into no network now");
+			"it is connected to no network now");
 	ck_assert_int_eq(net_heal_now(), 0);
 	check_net_faults("");
 }

@@ -77,7 +77,7 @@ START_TEST(a_storm_leaves_no_more_than_a_minority_hurt)
 {
 	ck_assert_int_eq(run_plan(read_storm("of: [kill: random 1]")), 0);
 	ck_assert_uint_eq(count_hits("kill"), 1); /* of three voters one may be down */
-	ck_assert_ptr_nonnull(strstr(result.text, "1 stroke, "));
+	ck_assert_ptr_nonnull(strstr(result.text, "1 fault, "));
 	ck_assert_uint_eq(count_steps(STEP_FAILED), 0);
 }
 END_TEST
@@ -133,7 +133,7 @@ START_TEST(a_cut_hurts_those_that_are_cut_off)
 	int32_t first = 0;
 
 	ck_assert_int_eq(run_plan(read_storm("of: [partition: random 1]")), 0);
-	ck_assert_uint_ge(count_steps(STEP_DONE), 2); /* a stroke's, and the storm's */
+	ck_assert_uint_ge(count_steps(STEP_DONE), 2); /* a fault's, and the storm's */
 	for (size_t i = 0; i < world_told.len; i++) {
 		const struct event *ev = &world_told.at[i];
 

@@ -101,7 +101,7 @@ static const struct {
 	{"stop", NULL, NULL, 0, "exited", "started again"},
 	{"kill", NULL, NULL, 0, "exited", "started again"},
 	{"pause", NULL, NULL, 0, "paused", "unpaused"},
-	{"disconnect", NULL, NULL, 0, "unplugged", "plugged in again"},
+	{"disconnect", NULL, NULL, 0, "unplugged", "connected again"},
 	{"cpu", "limit", "0.2", 200000000, "cpu 0.20", "has all CPUs again"},
 	{"memory", "limit", "64MiB", INT64_C(64) << 20, "memory 67108864",
 	 "has all memory again"},
