@@ -128,6 +128,12 @@ bool action_sets(const struct action_plan *a, const char *key)
 	return p->num || d.num ? p->num != d.num : strcasecmp(p->text, d.text) != 0;
 }
 
+char *action_param_key(const struct param *p)
+{
+	return strcmp(p->name, "target") == 0 ? xstrdup("node")
+					      : xstrndup(p->name, strcspn(p->name, ":"));
+}
+
 const char *action_config_key(const struct param *p)
 {
 	return str_starts(p->name, ACTION_CONFIG_PREFIX)

@@ -65,6 +65,8 @@ int64_t action_num_or(const struct action_plan *a, const char *key, int64_t abse
 bool action_text_is(const struct action_plan *a, const char *key, const char *text);
 /* Has the key a value other than its default? */
 bool action_sets(const struct action_plan *a, const char *key);
+/* The key that a parameter is from: "config" for "config:a.b". Caller frees. */
+char *action_param_key(const struct param *p);
 /* The name of the Kafka setting, if this parameter is one of `config`; else NULL. */
 const char *action_config_key(const struct param *p);
 

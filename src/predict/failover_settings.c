@@ -1,6 +1,7 @@
 #include "predict/failover_settings.h"
 
 #include "model/coordinator.h"
+#include "model/image_maker.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -116,6 +117,16 @@ void failover_settings_set_client(struct failover_settings *s, const char *librd
 	long minor = end && *end == '.' ? strtol(end + 1, NULL, 10) : 0;
 
 	s->has_slow_consumers = major > 0 && (major < 2 || (major == 2 && minor < 10));
+}
+
+void failover_settings_set_image(struct failover_settings *s, const char *image)
+{
+	struct setting_value version = {image_tag_version(image), SOURCE_ACTION};
+	bool has_elr = s->has_elr;
+
+	if (version.value)
+		failover_put(s, SETTING_VERSION, version);
+	s->has_elr = has_elr;
 }
 
 bool failover_settings_set(struct failover_settings *s, const char *key,

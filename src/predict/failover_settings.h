@@ -77,6 +77,9 @@ bool failover_timeouts_are_known(const struct failover_settings *s);
 /* "2.16.0": the version of librdkafka that clients use; NULL: unknown. */
 void failover_settings_set_client(struct failover_settings *s, const char *librdkafka);
 
+/* A node gets this image. The features of the cluster stay. NULL, or no version: no change. */
+void failover_settings_set_image(struct failover_settings *s, const char *image);
+
 /* False: another setting, or no value that it can have. */
 bool failover_settings_set(struct failover_settings *s, const char *key,
 			   const char *value);

@@ -1,6 +1,7 @@
 #include "predict/forecast.h"
 
 #include "base/mem.h"
+#include "model/action_schedule.h"
 #include "predict/simulation.h"
 
 #include <assert.h>
@@ -20,6 +21,7 @@ struct played_phase {
 	bool has_controller;
 	int64_t controller_changes, in_sync;
 	int replicas;
+	bool is_cut_short; /* see struct simulation */
 };
 
 static void played_phase_end(struct simulation *s, struct played_phase *p, size_t changes)
@@ -28,6 +30,7 @@ static void played_phase_end(struct simulation *s, struct played_phase *p, size_
 	p->length_ns = p->end_ns - p->begin_ns;
 	if (p->done_ns == NEVER)
 		p->done_ns = p->end_ns;
+	p->is_cut_short = s->is_cut_short;
 	p->has_controller = s->controller != NO_INDEX;
 	p->controller_changes = (int64_t)(s->controller_changes - changes);
 	for (int i = 0; i < s->n_partitions; i++) {
@@ -62,6 +65,14 @@ static void play_planned(struct simulation *s, const struct phase_plan *p,
 		sim_step(s);
 }
 
+static bool sim_is_restarting(const struct simulation *s)
+{
+	for (int i = 0; i < s->n_nodes; i++)
+		if (s->nodes[i].restarts_after_ns != NEVER)
+			return true;
+	return false;
+}
+
 /* Goes on until the real phase ended, but notes when it would have ended by the rules. */
 static int64_t play_seen_condition(struct simulation *s, const struct until_plan *u,
 				   int64_t end_ns)
@@ -69,10 +80,32 @@ static int64_t play_seen_condition(struct simulation *s, const struct until_plan
 	int64_t done_ns = NEVER;
 
 	for (; s->now_ns < end_ns; sim_step(s))
-		if (done_ns == NEVER && s->rolling_node == NO_INDEX &&
+		if (done_ns == NEVER && !sim_is_restarting(s) &&
 		    sim_condition(s, u->kind, u->want ? u->want : ""))
 			done_ns = s->now_ns;
 	return done_ns;
+}
+
+/* Its label stands for the nodes of all its steps. */
+static void label_seen_action(struct simulation *s, const struct seen_phase *p,
+			      const struct action_plan *a)
+{
+	struct ids nodes = {0};
+
+	for (size_t i = 0; i < p->n_actions; i++)
+		if (p->actions[i].plan == a)
+			ids_merge(&nodes, &p->actions[i].nodes);
+	node_labels_set(&s->labels, a->label, &nodes);
+	ids_release(&nodes);
+}
+
+static void play_seen_action(struct simulation *s, const struct seen_action *a)
+{
+	struct action_plan step = a->step ? schedule_step(a->plan, a->step)
+					  : (struct action_plan){0};
+
+	sim_begin_action(s, a->step ? &step : a->plan, sim_node_set(s, &a->nodes));
+	schedule_step_release(&step);
 }
 
 static int64_t play_seen(struct simulation *s, const struct seen_phase *p,
@@ -84,8 +117,9 @@ static int64_t play_seen(struct simulation *s, const struct seen_phase *p,
 		int64_t at_ns = begin_ns + p->actions[i].at_ns;
 
 		sim_run_until(s, at_ns < end_ns ? at_ns : end_ns);
-		sim_begin_action(s, p->actions[i].plan,
-				 sim_node_set(s, &p->actions[i].nodes));
+		if (p->actions[i].plan->label)
+			label_seen_action(s, p, p->actions[i].plan);
+		play_seen_action(s, &p->actions[i]);
 	}
 	if (u->kind && strcmp(u->kind, "written") != 0)
 		return play_seen_condition(s, u, end_ns);
@@ -276,6 +310,10 @@ static struct expected_phase expect_phase(const struct draws *d, size_t phase,
 	for (size_t i = 0; i < d->n; i++)
 		e.has_controller += first[i * d->n_phases].has_controller;
 	e.has_controller /= (double)d->n;
+	for (size_t i = 0; i < d->n && !e.no_claim; i++)
+		if (first[i * d->n_phases].is_cut_short)
+			e.no_claim = xasprintf("an action made of more than %d others",
+					       SIM_INNER_ACTIONS_MAX);
 	for (size_t i = 0; i < d->n_workloads; i++)
 		e.workloads[i] = expect_outage(d, phase, i, s);
 	return e;
@@ -283,55 +321,84 @@ static struct expected_phase expect_phase(const struct draws *d, size_t phase,
 
 /* ---- actions without a rule ---- */
 
-static const char *unknown_action(const struct action_plan *a, bool java)
+/* What has no rule, by how long it is in effect. NULL: nothing. */
+struct missing_rules {
+	char *in_phase, *until_heal, *for_good;
+};
+
+static void missing_rule_replace(char **to, const char *what)
 {
-	if (!sim_knows_action(a->kind, java))
-		return a->kind;
-	if (strcmp(a->kind, "partition") == 0 &&
-	    strcmp(params_text(&a->params, "listener", "all"), "all") != 0)
-		return "partition of one listener";
-	for (size_t i = 0; i < a->n_inner; i++)
-		if (unknown_action(&a->inner[i], java))
-			return unknown_action(&a->inner[i], java);
-	return NULL;
+	free(*to);
+	*to = xstrdup_or_null(what);
 }
 
-/* Such an action has a claim again after its duration, or when everything was reverted. Returns what there is no rule for
- * in this phase; *lasting: and in those after it. */
-static const char *unknown_in_phase(const struct forecast *f, size_t phase, bool java,
-				    const char **lasting)
+/* `left_ns`: from the latest start of the action to the end of its phase. */
+static void missing_rules_add(struct missing_rules *m, const struct action_plan *a,
+			      bool java, int64_t left_ns)
+{
+	const struct action_type *type = action_type_find(a->kind);
+	char *what = sim_missing_rule(a, java);
+	int64_t for_ns = action_num(a, "for");
+
+	if (!what)
+		return;
+	missing_rule_replace(&m->in_phase, what);
+	if (type && !type->lasts &&
+	    sim_has_rule(a->kind)) /* as a restart with a setting */
+		missing_rule_replace(&m->for_good, what);
+	else if (!for_ns || for_ns > left_ns)
+		missing_rule_replace(&m->until_heal, what);
+	free(what);
+}
+
+/* Such an action has a claim again after its duration, or when everything was reverted. Returns
+ * what there is no rule for in this phase; valid until the next call. */
+static const char *missing_in_phase(const struct forecast *f, size_t phase, bool java,
+				    struct missing_rules *m)
 {
 	const struct phase_plan *p = &f->in.plan->phases[phase];
-	const char *here = *lasting;
+	int64_t begins_ns = 0;
 
+	missing_rule_replace(&m->in_phase, m->for_good ? m->for_good : m->until_heal);
 	for (size_t i = 0; i < p->n_actions; i++) {
 		const struct action_plan *a = &p->actions[i];
-		int64_t lasts_ns = params_num(&a->params, "for", 0);
+		int64_t takes_ns = sim_is_scheduled(a->kind) ? action_num(a, "for") : 0,
+			left_ns;
 
-		if (strcmp(a->kind, "heal") == 0 && f->in.topology->len <= SIM_NODES_MAX)
-			*lasting = NULL;
-		if (!unknown_action(a, java))
-			continue;
-		here = unknown_action(a, java);
-		if (!lasts_ns || a->at_ns + lasts_ns > f->phases[phase].length_ns.least)
-			*lasting = here;
+		begins_ns = a->at_ns > begins_ns ? a->at_ns : begins_ns;
+		left_ns = f->phases[phase].length_ns.least - begins_ns;
+		begins_ns += takes_ns;
+		if (strcmp(a->kind, "heal") == 0)
+			missing_rule_replace(&m->until_heal, NULL);
+		missing_rules_add(m, a, java, left_ns);
+		/* Without `for`, the last round may be at any time. */
+		for (size_t k = 0; k < a->n_inner; k++)
+			missing_rules_add(m, &a->inner[k], java,
+					  takes_ns ? left_ns - takes_ns : 0);
 	}
-	return here;
+	return m->in_phase;
+}
+
+static void missing_rules_release(struct missing_rules *m)
+{
+	free(m->in_phase);
+	free(m->until_heal);
+	free(m->for_good);
 }
 
 static void mark_unknown(struct forecast *f)
 {
 	const struct plan *plan = f->in.plan;
-	const char *lasting = f->in.topology->len > SIM_NODES_MAX
-				      ? "a cluster of more than 64 nodes"
-				      : NULL;
-	const char *lasting_java = NULL;
+	struct missing_rules all = {0}, java = {0};
 
+	if (f->in.topology->len > SIM_NODES_MAX)
+		all.for_good = xstrdup("a cluster of more than 64 nodes");
 	for (size_t p = 0; p < plan->n_phases; p++) {
-		bool is_known_java = !unknown_in_phase(f, p, true, &lasting_java);
+		bool is_known_java = !missing_in_phase(f, p, true, &java);
 		struct expected_phase *phase = &f->phases[p];
 
-		phase->no_claim = unknown_in_phase(f, p, false, &lasting);
+		if (missing_in_phase(f, p, false, &all))
+			missing_rule_replace(&phase->no_claim, all.in_phase);
 		for (size_t i = 0; i < plan->n_workloads; i++) {
 			const struct workload_plan *w = &plan->workloads[i];
 			bool is_known = is_known_java || !w->is_java ||
@@ -343,6 +410,8 @@ static void mark_unknown(struct forecast *f)
 							phase->workloads[i].is_measured;
 		}
 	}
+	missing_rules_release(&all);
+	missing_rules_release(&java);
 }
 
 /* ---- the whole ---- */
@@ -395,8 +464,10 @@ bool forecast_has_claims(const struct forecast *f)
 
 void forecast_release(struct forecast *f)
 {
-	for (size_t i = 0; f->phases && i < f->in.plan->n_phases; i++)
+	for (size_t i = 0; f->phases && i < f->in.plan->n_phases; i++) {
+		free(f->phases[i].no_claim);
 		free(f->phases[i].workloads);
+	}
 	free(f->phases);
 	free(f->records);
 	*f = (struct forecast){0};

@@ -21,6 +21,8 @@ enum { FORECAST_DRAWS = 64 };
 /* An action of a finished run. */
 struct seen_action {
 	const struct action_plan *plan;
+	/* "kill", "start" or "restart": a step of `plan`, see schedule_step(). NULL: `plan` itself. */
+	const char *step;
 	struct ids nodes;
 	int64_t at_ns; /* after the start of its phase */
 };
@@ -60,7 +62,7 @@ struct expected_outage {
 
 struct expected_phase {
 	const char *name;
-	const char *no_claim; /* the action without a rule; NULL: there is a claim */
+	char *no_claim; /* the action or key without a rule; NULL: there is a claim */
 	struct range length_ns;
 	double has_controller; /* at its end, as a share of the simulations */
 	struct range controller_changes;

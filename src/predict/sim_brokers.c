@@ -112,8 +112,6 @@ static void sim_registration_step(struct simulation *s, int node, bool reaches)
 	bool waits = kafka_series_rows[s->settings->series].keeps_session_after_stop ||
 		     !n->ended_orderly;
 
-	if (!n->is_fenced && sim_session_ended(s, n))
-		sim_fence(s, node, LEADER_FENCED, false);
 	if (n->has_new_disk && reaches) {
 		sim_fence(s, node, LEADER_RESTARTED, false);
 		n->has_new_disk = false;
@@ -149,7 +147,7 @@ static void sim_broker_step(struct simulation *s, int node)
 		else if (sim_ticked(s, n->heartbeat_offset_ns, s->settings->heartbeat_ns))
 			n->contact_ns = s->now_ns;
 	}
-	if (n->is_registered && !n->is_fenced)
+	if (!n->is_fenced)
 		sim_session_step(s, node);
 	if (!n->is_registered)
 		sim_registration_step(s, node, reaches);

@@ -1,6 +1,7 @@
 /* sim_groups.c - clients that end or return, consumer groups that give their partitions to others, and transactions that
  * wait for their coordinator. */
 #include "base/str.h"
+#include "model/action_schedule.h"
 #include "model/client_change.h"
 #include "model/client_kind.h"
 #include "model/coordinator.h"
@@ -136,7 +137,7 @@ static void sim_change_members(struct simulation *s, const struct action_plan *a
 {
 	struct sim_workload *w = &s->workloads[workload];
 	int member = (int)action_num_or(a, "member", ALL_MEMBERS);
-	int64_t for_ns = action_num(a, "for");
+	int64_t for_ns = schedule_revert_after(a);
 
 	if (strcmp(a->kind, "scale-group") == 0) {
 		sim_set_members(s, w, (int)action_num(a, "members"));

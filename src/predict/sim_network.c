@@ -6,22 +6,16 @@
  * 8 s apart. */
 #define SOCKET_TIMEOUT_NS (30 * NS_PER_S)
 
-static bool sim_hears(const struct simulation *s, int a, int b)
+bool sim_linked(const struct simulation *s, int a, int b)
 {
 	for (size_t i = 0; i < s->n_cuts; i++) {
 		const struct sim_cut *c = &s->cuts[i];
 
-		if ((c->in && (c->these & node_bit(a)) && (c->others & node_bit(b))) ||
-		    (c->out && (c->others & node_bit(a)) && (c->these & node_bit(b))))
+		if (((c->these & node_bit(a)) && (c->others & node_bit(b))) ||
+		    ((c->others & node_bit(a)) && (c->these & node_bit(b))))
 			return false;
 	}
 	return true;
-}
-
-/* TCP needs both directions. */
-bool sim_linked(const struct simulation *s, int a, int b)
-{
-	return a == b || (sim_hears(s, a, b) && sim_hears(s, b, a));
 }
 
 bool sim_replicates(const struct simulation *s, int a, int b)
@@ -50,8 +44,7 @@ int64_t sim_cut_since(const struct simulation *s, int node)
 	return since_ns == NEVER ? s->nodes[node].was_cut_ns : since_ns;
 }
 
-/* The node left the network, and clients with it. */
-static bool sim_is_unplugged(const struct sim_cut *c)
+bool sim_is_disconnection(const struct sim_cut *c)
 {
 	return c->clients && c->others;
 }
@@ -63,7 +56,7 @@ int sim_cut_links(struct simulation *s, const struct sim_cut *cut)
 	*c = *cut;
 	c->id = ++s->last_cut;
 	c->since_ns = s->now_ns;
-	for (int i = 0; sim_is_unplugged(c) && i < s->n_nodes; i++)
+	for (int i = 0; sim_is_disconnection(c) && i < s->n_nodes; i++)
 		if (c->these & node_bit(i)) {
 			s->nodes[i].unplugged_ns = s->now_ns;
 			s->nodes[i].plugged_ns = NEVER;
@@ -102,8 +95,8 @@ static void sim_restore_clients(struct simulation *s, const struct sim_cut *c)
 		at = s->now_ns;
 	for (int i = 0; i < s->n_nodes; i++)
 		if (c->these & node_bit(i))
-			*(sim_is_unplugged(c) ? &s->nodes[i].plugged_ns
-					      : &s->nodes[i].clients_back_ns) = at;
+			*(sim_is_disconnection(c) ? &s->nodes[i].plugged_ns
+						  : &s->nodes[i].clients_back_ns) = at;
 }
 
 static void sim_link_set(struct simulation *s, const struct sim_cut *c, int64_t back_ns)
@@ -163,7 +156,7 @@ void sim_restore_links(struct simulation *s, int cut)
 			sim_restore_clients(s, &c);
 		if (c.others)
 			sim_restore_metadata(s, &c);
-		if (sim_is_unplugged(&c))
+		if (sim_is_disconnection(&c))
 			sim_connect_anew(s, &c);
 		else
 			sim_link_set(s, &c, sim_retry_after(s, c.since_ns));

@@ -106,31 +106,48 @@ void sim_elect_absent(struct simulation *s)
 				       LEADER_RESTARTED);
 }
 
-static void sim_elect_unclean(struct simulation *s, const char *topic)
+/* These two return whether the partition has got a new leader. */
+static bool sim_elect_unclean(struct simulation *s, struct sim_partition *p,
+			      bool is_forced)
 {
-	for (int i = 0; i < s->n_partitions; i++) {
-		struct sim_partition *p = &s->partitions[i];
-		bool before = p->may_be_unclean;
+	bool before = p->may_be_unclean;
 
-		if (p->leader != NO_INDEX || (topic && strcmp(p->topic, topic) != 0))
-			continue;
-		p->may_be_unclean |= topic != NULL;
-		sim_change_isr(s, p, 0, 0, LEADER_RESTARTED);
-		p->may_be_unclean = before;
-	}
+	if (p->leader != NO_INDEX)
+		return false;
+	p->may_be_unclean |= is_forced;
+	sim_change_isr(s, p, 0, 0, LEADER_RESTARTED);
+	p->may_be_unclean = before;
+	return p->leader != NO_INDEX;
 }
 
-void sim_elect_preferred(struct simulation *s, const char *topic)
+static bool sim_elect_preferred(struct simulation *s, struct sim_partition *p)
 {
-	for (int i = 0; i < s->n_partitions; i++) {
-		struct sim_partition *p = &s->partitions[i];
-		int first = p->replicas[0].node;
+	int first = p->replicas[0].node;
 
-		if ((topic && strcmp(p->topic, topic) != 0) || p->leader == first ||
-		    !(p->isr & node_bit(first)) || s->nodes[first].is_fenced)
+	if (p->leader == first || !(p->isr & node_bit(first)) ||
+	    s->nodes[first].is_fenced)
+		return false;
+	sim_set_leader(s, p, first, LEADER_BALANCED);
+	return true;
+}
+
+void sim_election_step(struct simulation *s)
+{
+	const struct action_plan *a = s->election.plan;
+	bool is_over = s->now_ns >= s->election.until_ns;
+
+	for (int i = 0; a && s->controller != NO_INDEX && i < s->n_partitions; i++) {
+		struct sim_partition *p = &s->partitions[i];
+
+		if ((action_text(a, "topic") && !action_text_is(a, "topic", p->topic)) ||
+		    action_num_or(a, "partition", p->number) != p->number)
 			continue;
-		sim_set_leader(s, p, first, LEADER_BALANCED);
+		is_over |= action_text_is(a, "type", "unclean")
+				   ? sim_elect_unclean(s, p, true)
+				   : sim_elect_preferred(s, p);
 	}
+	if (is_over)
+		s->election.plan = NULL;
 }
 
 /* ---- in time ---- */
@@ -254,16 +271,12 @@ void sim_partitions_step(struct simulation *s)
 		sim_partition_step(s, &s->partitions[i]);
 	if (s->settings->balances_leaders && s->now_ns >= s->balance_ns) {
 		s->balance_ns = s->now_ns + s->settings->balance_check_ns;
-		sim_elect_preferred(s, NULL);
+		for (int i = 0; i < s->n_partitions; i++)
+			(void)sim_elect_preferred(s, &s->partitions[i]);
 	}
 	if (s->unclean_ns != NEVER && s->now_ns >= s->unclean_ns) {
 		s->unclean_ns = s->now_ns + s->settings->unclean_check_ns;
-		sim_elect_unclean(s, NULL);
+		for (int i = 0; i < s->n_partitions; i++)
+			(void)sim_elect_unclean(s, &s->partitions[i], false);
 	}
-	if (!s->electing_topic)
-		return;
-	if (s->now_ns < s->electing_until_ns)
-		sim_elect_unclean(s, s->electing_topic);
-	else
-		s->electing_topic = NULL;
 }

@@ -120,7 +120,7 @@ node_set sim_node_set(const struct simulation *s, const struct ids *ids)
 	return out;
 }
 
-node_set sim_select(struct simulation *s, const char *selector)
+node_set sim_select(struct simulation *s, const char *selector, struct ids *out_ids)
 {
 	static const struct selector_queries queries = {
 		.coordinator = sim_find_coordinator,
@@ -157,6 +157,8 @@ node_set sim_select(struct simulation *s, const char *selector)
 	if (selector_parse(selector, &parsed, &place, &e) == 0 &&
 	    selector_resolve(&parsed, &w, &picked, &seen, &e) == 0)
 		out = sim_node_set(s, &picked);
+	if (out && out_ids)
+		ids_copy(out_ids, &picked);
 	selector_release(&parsed);
 	view_release(&view);
 	strbuf_release(&seen);

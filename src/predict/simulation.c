@@ -51,19 +51,17 @@ void sim_at(struct simulation *s, int64_t at_ns, enum sim_event_kind kind, int w
 
 static void sim_event(struct simulation *s, const struct sim_event *e)
 {
-	bool is_node = e->kind != SIM_RECONNECT && e->kind != SIM_RESCALE;
-	struct sim_node *n = &s->nodes[is_node ? e->what : 0];
-
 	switch (e->kind) {
 	case SIM_START: sim_start(s, e->what, false); return;
 	case SIM_START_EMPTY: sim_start(s, e->what, true); return;
 	case SIM_UNPAUSE:
-		if (n->process == PROCESS_PAUSED)
-			n->process = PROCESS_RUNNING;
+		if (s->nodes[e->what].process == PROCESS_PAUSED)
+			s->nodes[e->what].process = PROCESS_RUNNING;
 		s->changed_ns = s->now_ns;
 		return;
 	case SIM_RECONNECT: sim_restore_links(s, e->what); return;
-	case SIM_UNLIMIT: n->too_slow_ns = NEVER; return;
+	case SIM_UNLIMIT: s->nodes[e->what].too_slow_ns = NEVER; return;
+	case SIM_UNCONFIGURE: sim_unconfigure(s, (size_t)e->what); return;
 	case SIM_RESCALE: sim_rescale_group(s, (size_t)e->what); return;
 	}
 }
@@ -92,20 +90,29 @@ static int64_t sim_step_length(const struct simulation *s)
 	return quiet < 600 * NS_PER_S ? 500 * NS_PER_MS : 5 * NS_PER_S;
 }
 
+/* The cluster has the settings that its active controller was started with. */
+static void sim_settings_step(struct simulation *s)
+{
+	if (s->controller != s->settings_node && s->controller != NO_INDEX)
+		s->controller_settings = s->nodes[s->controller].settings;
+	s->settings_node = s->controller;
+}
+
 static void sim_cluster_step(struct simulation *s)
 {
 	s->step_ns = sim_step_length(s);
 	s->now_ns += s->step_ns;
 	sim_events_step(s);
 	sim_quorum_step(s);
+	sim_settings_step(s);
 	sim_brokers_step(s);
 	sim_partitions_step(s);
+	sim_election_step(s);
 }
 
 void sim_step(struct simulation *s)
 {
 	sim_cluster_step(s);
-	sim_actions_step(s);
 	sim_clients_step(s);
 }
 
@@ -255,6 +262,7 @@ static void sim_add_nodes(struct simulation *s, const struct node_traits *traits
 			.process = PROCESS_RUNNING,
 			.traits = traits ? traits[i]
 					 : (struct node_traits){10 * NS_PER_S, 0},
+			.settings = *s->settings,
 			.moves_ns = NEVER,
 			.ends_ns = NEVER,
 			.killed_ns = NEVER,
@@ -291,7 +299,8 @@ void simulation_make(struct simulation *s, const struct plan *plan,
 
 	*s = (struct simulation){.plan = plan,
 				 .topology = t,
-				 .settings = settings,
+				 .settings = &s->controller_settings,
+				 .controller_settings = *settings,
 				 .n_nodes = (int)n,
 				 .nodes = xcalloc(n + 1, sizeof(*s->nodes)),
 				 .link_back_ns = xcalloc(n * n + 1, sizeof(int64_t)),
@@ -302,7 +311,7 @@ void simulation_make(struct simulation *s, const struct plan *plan,
 				 .elected_ns = NEVER,
 				 .had_majority = true,
 				 .unclean_ns = NEVER,
-				 .rolling_node = NO_INDEX};
+				 .settings_node = NO_INDEX};
 	rng_init(&s->rng, seed, "forecast");
 	for (size_t i = 0; i < n * n; i++)
 		s->link_back_ns[i] = NEVER;
@@ -326,6 +335,7 @@ void simulation_release(struct simulation *s)
 	free(s->nodes);
 	free(s->cuts);
 	free(s->events);
+	free(s->configured);
 	free(s->outages);
 	free(s->link_back_ns);
 	free(s->link_cut_ns);

@@ -11,8 +11,8 @@
 #define PREDICT_SIMULATION_H
 
 #include "base/rng.h"
+#include "model/action.h"
 #include "model/description.h"
-#include "model/plan.h"
 #include "model/topology.h"
 #include "predict/rules.h"
 #include "selector/selector.h"
@@ -20,6 +20,9 @@
 #include <limits.h>
 
 enum { SIM_NODES_MAX = 64, NO_INDEX = -1 };
+
+/* Of one `repeat`, `storm` or `crash-loop`. More would take minutes to simulate. */
+#define SIM_INNER_ACTIONS_MAX 2000
 
 /* How long librdkafka waits for a response on an open connection (socket.timeout.ms). */
 #define CLIENT_TIMEOUT_NS (60 * NS_PER_S)
@@ -52,6 +55,7 @@ struct sim_node {
 	bool is_broker, is_voter;
 	enum process_state process; /* RUNNING, PAUSED or EXITED */
 	struct node_traits traits;
+	struct failover_settings settings; /* a restart may change them */
 
 	/* process */
 	int64_t votes_ns, fetches_ns; /* from then on, if it runs */
@@ -123,12 +127,12 @@ struct sim_partition {
 	bool lost_records; /* by an unclean election, or by damaged logs */
 };
 
-/* Packets from `others` to `these` (in), or back (out), are dropped. */
+/* Connections between `these` and `others` do not work. */
 struct sim_cut {
 	int id;
 	int64_t since_ns;
 	node_set these, others;
-	bool in, out, clients; /* clients: these are cut off from them, too */
+	bool clients; /* these are cut off from them, too */
 };
 
 enum sim_event_kind {
@@ -137,12 +141,13 @@ enum sim_event_kind {
 	SIM_UNPAUSE,
 	SIM_RECONNECT,
 	SIM_UNLIMIT,
+	SIM_UNCONFIGURE,
 	SIM_RESCALE
 };
 struct sim_event {
 	int64_t at_ns;
 	enum sim_event_kind kind;
-	int what; /* node, id of a cut, or workload */
+	int what; /* node, id of a cut, index in `configured`, or workload */
 };
 
 /* An outage of one partition, or of another target of requests, for one workload. */
@@ -188,10 +193,24 @@ struct sim_workload {
 	enum rule_id commit_why;
 };
 
+/* The action `elect`, until a partition has a new leader or its time is over. */
+struct sim_election {
+	const struct action_plan *plan; /* NULL: none */
+	int64_t until_ns;
+};
+
+/* The action `configure`. */
+struct sim_topic_change {
+	const struct action_plan *plan; /* NULL: it was reverted */
+};
+
 struct simulation {
 	const struct plan *plan;
 	const struct topology *topology;
+	/* Points to `controller_settings`, which are those of the node `settings_node`. */
 	const struct failover_settings *settings;
+	struct failover_settings controller_settings;
+	int settings_node;
 	struct rng rng;
 	int64_t now_ns, step_ns;
 	int64_t changed_ns; /* something happened last: soon afterwards steps are short */
@@ -222,13 +241,12 @@ struct simulation {
 	int64_t balance_ns, unclean_ns; /* next check; NEVER */
 
 	struct node_labels labels;
-	const char *electing_topic; /* action elect: until it has succeeded; NULL: none */
-	int64_t electing_until_ns;
-	/* rolling-restart: nodes still to be restarted, and the one that is. */
-	node_set rolling_left;
-	int rolling_node;
-	bool rolling_waits;
-	int64_t rolling_until_ns, rolling_timeout_ns, rolling_down_ns;
+	struct sim_election election;
+	struct sim_topic_change *configured; /* oldest first */
+	size_t n_configured;
+	/* Inner actions of the present action. If any had too many, the rest was not played. */
+	int inner_actions;
+	bool is_cut_short;
 
 	struct sim_outage *outages;
 	size_t n_outages;
@@ -265,6 +283,8 @@ bool sim_replicates(const struct simulation *s, int a, int b);
 bool sim_reached_by_clients(const struct simulation *s, int node);
 /* When the node was cut off from others, now or last; NEVER. */
 int64_t sim_cut_since(const struct simulation *s, int node);
+/* The nodes left the network, and clients with it. */
+bool sim_is_disconnection(const struct sim_cut *c);
 int sim_cut_links(struct simulation *s, const struct sim_cut *cut);
 void sim_restore_links(struct simulation *s, int cut);
 void sim_restore_all(struct simulation *s);
@@ -292,7 +312,7 @@ void sim_leave(struct simulation *s, struct sim_partition *p, node_set left,
 /* The end of a log is lost on this node; `log`: "payments/0", NULL: of all. */
 void sim_damage(struct simulation *s, int node, const char *log);
 void sim_elect_absent(struct simulation *s);
-void sim_elect_preferred(struct simulation *s, const char *topic /* or NULL: all */);
+void sim_election_step(struct simulation *s);
 
 /* ---- sim_clients.c ---- */
 
@@ -332,18 +352,28 @@ void sim_adopt_state(struct simulation *s, const struct description *d);
 
 /* Begins an action on these nodes and returns at once. */
 void sim_begin_action(struct simulation *s, const struct action_plan *a, node_set nodes);
-void sim_actions_step(struct simulation *s);
+void sim_unconfigure(struct simulation *s, size_t number);
 void sim_revert_all(struct simulation *s);
-/* False: there is no rule for this action; `java`: for consumers of Kafka's Java client. */
-bool sim_knows_action(const char *kind, bool java);
-/* The same on the nodes that it selects now, and waits for its end. */
+bool sim_has_rule(const char *kind);
+bool sim_is_scheduled(const char *kind);
+/* Is this key of the action simulated? */
+bool sim_reads_key(const char *kind, const char *key);
+/* Why the key changes no forecast; NULL: it may. */
+const char *sim_idle_key_reason(const char *kind, const char *key);
+/* What there is no rule for, without the inner actions: "cpu", "kill with signal: SIGBUS". NULL:
+ * there is one. `java`: for consumers of Kafka's Java client. Caller frees. */
+char *sim_missing_rule(const struct action_plan *a, bool java);
+
+/* ---- sim_schedule.c ---- */
+
+/* Plays an action on the nodes that it selects now, and returns when the next one may begin. */
 void sim_play_action(struct simulation *s, const struct action_plan *a);
 bool sim_condition(const struct simulation *s, const char *kind, const char *want);
 
 /* ---- sim_targets.c ---- */
 
-/* Resolves a selector by the simulated state; 0: no node matches. */
-node_set sim_select(struct simulation *s, const char *selector);
+/* Resolves a selector by the simulated state; 0: no node matches. `out_ids` may be NULL. */
+node_set sim_select(struct simulation *s, const char *selector, struct ids *out_ids);
 /* Nodes by their ids; unknown ones are left out. */
 node_set sim_node_set(const struct simulation *s, const struct ids *ids);
 

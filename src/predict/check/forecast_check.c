@@ -1,6 +1,7 @@
 #include "predict/check/forecast_check.h"
 
 #include "base/mem.h"
+#include "model/action.h"
 #include "model/header.h"
 #include "predict/check/run_compose.h"
 
@@ -8,12 +9,6 @@
 #include <string.h>
 
 /* ---- what was done ---- */
-
-/* Their inner actions are recorded, too, and are played instead. */
-static bool is_chain(const char *kind)
-{
-	return strcmp(kind, "storm") == 0 || strcmp(kind, "repeat") == 0;
-}
 
 /* An action within a storm has no place in the plan, but its kind. */
 static const struct action_plan *find_inner_plan(const struct phase_plan *p,
@@ -23,7 +18,7 @@ static const struct action_plan *find_inner_plan(const struct phase_plan *p,
 		for (size_t k = 0; k < p->actions[i].n_inner; k++)
 			if (strcmp(p->actions[i].inner[k].kind, kind) == 0)
 				return &p->actions[i].inner[k];
-	return NULL; /* a restart of a rolling restart, which is played as a whole */
+	return NULL;
 }
 
 static const struct action_plan *find_action_plan(const struct plan *plan,
@@ -36,33 +31,27 @@ static const struct action_plan *find_action_plan(const struct plan *plan,
 	return ev->name ? find_inner_plan(p, ev->name) : NULL;
 }
 
-/* The nodes of a rolling restart are those that were restarted, in case it did not end. */
-static void add_restarted(struct forecast_check *o, const struct event *ev)
-{
-	struct seen_phase *p = &o->seen[ev->phase];
-
-	for (size_t i = 0; i < p->n_actions; i++)
-		for (size_t k = 0; k < ev->ids.len; k++)
-			if (strcmp(p->actions[i].plan->kind, "rolling-restart") == 0 &&
-			    !ids_has(&p->actions[i].nodes, ev->ids.id[k]))
-				ids_add(&p->actions[i].nodes, ev->ids.id[k]);
-}
-
-static void add_seen_action(struct forecast_check *o, const struct event *ev)
+/* The inner actions of a chain are recorded, too, and are played instead. `*stepping`: the crash
+ * loop or rolling restart that is going on, whose steps are not in the plan. */
+static void add_seen_action(struct forecast_check *o, const struct event *ev,
+			    const struct action_plan **stepping)
 {
 	const struct findings *f = o->findings;
-	const struct action_plan *a = find_action_plan(&f->run->header.plan, ev);
+	const struct action_plan *a =
+		*stepping ? *stepping : find_action_plan(&f->run->header.plan, ev);
+	const struct action_type *type = action_type_find(ev->name);
 	struct seen_phase *p = &o->seen[ev->phase];
 	struct seen_action *to;
 
-	if (!a) {
-		add_restarted(o, ev);
+	if (!a || !type)
+		return;
+	if (type->is_chain) {
+		*stepping = type->inner ? NULL : a;
 		return;
 	}
-	if (is_chain(a->kind))
-		return;
 	to = GROW(p->actions, p->n_actions);
 	to->plan = a;
+	to->step = *stepping ? type->name : NULL;
 	to->at_ns = ev->at_ns - f->phases[ev->phase].begin_ns;
 	ids_copy(&to->nodes, &ev->ids);
 }
@@ -84,6 +73,7 @@ static void complete_seen_action(struct forecast_check *o, const struct event *e
 static void find_seen_actions(struct forecast_check *o)
 {
 	const struct run *run = o->findings->run;
+	const struct action_plan *stepping = NULL;
 
 	for (size_t i = 0; i < run->timeline.len; i++) {
 		const struct event *ev = &run->timeline.at[i];
@@ -92,7 +82,9 @@ static void find_seen_actions(struct forecast_check *o)
 		    ev->phase >= (int)run->header.plan.n_phases)
 			continue;
 		if (ev->step == STEP_REQUESTED)
-			add_seen_action(o, ev);
+			add_seen_action(o, ev, &stepping);
+		else if (stepping && ev->name && strcmp(ev->name, stepping->kind) == 0)
+			stepping = NULL;
 		else if (ev->step == STEP_DONE)
 			complete_seen_action(o, ev);
 	}

@@ -80,7 +80,7 @@ END_TEST
 
 static Suite *suite(void)
 {
-	Suite *s = suite_create("model_action");
+	Suite *s = suite_create("model/action");
 	TCase *tc = tcase_create("action");
 
 	tcase_add_test(tc, description_is_complete);

@@ -410,7 +410,7 @@ START_TEST(a_rolling_restart_that_cannot_go_on_ends)
 {
 	load("combined-3", TOPIC, WRITE,
 	     "[{name: a, for: 2s, do: [kill: majority]}, "
-	     "{name: p, for: 5s, do: [rolling-restart: {node: brokers, timeout: 30s}]}]");
+	     "{name: p, for: 5s, do: [rolling-restart: {node: brokers except stopped, timeout: 30s}]}]");
 	ck_assert_int_lt(last_phase()->length_ns.most, 200 * NS_PER_S);
 	ck_assert_double_gt(last_phase()->workloads[0].to_end, 0.99);
 }
