@@ -22,9 +22,9 @@ struct chain_effect {
 };
 
 struct chain {
-	struct action_ctx *ctx;   /* the outer action's */
-	struct schedule schedule; /* its seed is also that of the inner actions */
-	bool may_skip;            /* see action_ctx */
+	struct action_ctx *ctx;          /* the outer action's */
+	struct action_schedule schedule; /* its seed is also that of the inner actions */
+	bool may_skip;                   /* see action_ctx */
 	size_t at_once;
 	/* number of inner actions; `run` includes the others */
 	size_t run, failed, skipped;

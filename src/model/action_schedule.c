@@ -7,17 +7,19 @@
 
 #define CONDITION_POLL_NS (50 * NS_PER_MS)
 
-static int64_t schedule_now(const struct schedule *s)
+static int64_t schedule_now(const struct action_schedule *s)
 {
 	return s->ops->now(s->arg);
 }
 
-static int schedule_sleep(const struct schedule *s, int64_t until_ns, struct err *e)
+static int schedule_sleep(const struct action_schedule *s, int64_t until_ns,
+			  struct err *e)
 {
 	return s->ops->sleep_until(s->arg, until_ns, e);
 }
 
-static int schedule_run(struct schedule *s, const struct action_plan *a, struct err *e)
+static int schedule_run(struct action_schedule *s, const struct action_plan *a,
+			struct err *e)
 {
 	int rc = s->ops->run(s->arg, a, e);
 
@@ -54,14 +56,14 @@ static struct awaited_condition schedule_condition(const struct action_plan *a,
 	return (struct awaited_condition){0};
 }
 
-static bool schedule_holds(const struct schedule *s, struct awaited_condition c,
+static bool schedule_holds(const struct action_schedule *s, struct awaited_condition c,
 			   struct strbuf *seen)
 {
 	strbuf_clear(seen);
 	return s->ops->holds(s->arg, c.kind, c.want, seen);
 }
 
-static int schedule_await(const struct schedule *s, struct awaited_condition c,
+static int schedule_await(const struct action_schedule *s, struct awaited_condition c,
 			  int64_t limit_ns, struct strbuf *seen, struct err *e)
 {
 	int64_t until_ns = schedule_now(s) + limit_ns;
@@ -76,8 +78,8 @@ static int schedule_await(const struct schedule *s, struct awaited_condition c,
 	return 0;
 }
 
-int schedule_wait(struct schedule *s, const struct action_plan *a, struct strbuf *seen,
-		  struct err *e)
+int schedule_wait(struct action_schedule *s, const struct action_plan *a,
+		  struct strbuf *seen, struct err *e)
 {
 	struct awaited_condition c = schedule_condition(a, "");
 
@@ -95,7 +97,7 @@ struct round_times {
 	int64_t begin_ns, end_ns; /* without `for`, both are the same */
 };
 
-static struct round_times round_times_begin(const struct schedule *s,
+static struct round_times round_times_begin(const struct action_schedule *s,
 					    const struct action_plan *a)
 {
 	struct round_times t = {.plan = a, .begin_ns = schedule_now(s)};
@@ -116,7 +118,7 @@ static int64_t round_times_due(struct round_times *t, size_t n)
 
 /* 1: another round begins now. `times` and `for` are checked before waiting for it, a condition
  * when it is due. */
-static int schedule_await_round(const struct schedule *s, struct round_times *t,
+static int schedule_await_round(const struct action_schedule *s, struct round_times *t,
 				struct strbuf *seen, struct err *e)
 {
 	struct awaited_condition until = schedule_condition(t->plan, "until:");
@@ -140,8 +142,8 @@ static int schedule_await_round(const struct schedule *s, struct round_times *t,
 		       ns_to_s(limit_ns), strbuf_text(seen));
 }
 
-int schedule_repeat(struct schedule *s, const struct action_plan *a, struct strbuf *seen,
-		    struct err *e)
+int schedule_repeat(struct action_schedule *s, const struct action_plan *a,
+		    struct strbuf *seen, struct err *e)
 {
 	struct round_times t = round_times_begin(s, a);
 	int more;
@@ -167,7 +169,7 @@ static const struct action_plan *schedule_draw_fault(const struct action_plan *a
 	return &a->inner[n];
 }
 
-int schedule_storm(struct schedule *s, const struct action_plan *a, struct err *e)
+int schedule_storm(struct action_schedule *s, const struct action_plan *a, struct err *e)
 {
 	struct round_times t = round_times_begin(s, a);
 	int more;
@@ -214,7 +216,7 @@ void schedule_step_release(struct action_plan *step)
 }
 
 /* Other services of the Compose file are selected by their names. */
-static void schedule_add_to_selector(const struct schedule *s, int32_t id,
+static void schedule_add_to_selector(const struct action_schedule *s, int32_t id,
 				     struct strbuf *out)
 {
 	strbuf_addstr(out, out->len ? ", " : "");
@@ -224,7 +226,7 @@ static void schedule_add_to_selector(const struct schedule *s, int32_t id,
 		strbuf_addf(out, "node %d", id);
 }
 
-static int schedule_run_step(struct schedule *s, const struct action_plan *outer,
+static int schedule_run_step(struct action_schedule *s, const struct action_plan *outer,
 			     const char *kind, const char *selector, struct err *e)
 {
 	struct action_plan step = schedule_step(outer, kind);
@@ -239,7 +241,7 @@ static int schedule_run_step(struct schedule *s, const struct action_plan *outer
 /* ---- crash-loop ---- */
 
 /* Starts the nodes that are down, or kills the others, if there are any. */
-static int crash_loop_step(struct schedule *s, const struct action_plan *a,
+static int crash_loop_step(struct action_schedule *s, const struct action_plan *a,
 			   const struct ids *nodes, bool starts, struct err *e)
 {
 	struct strbuf selector = STRBUF_INIT;
@@ -257,7 +259,7 @@ static int crash_loop_step(struct schedule *s, const struct action_plan *a,
 	return rc < 0 ? -1 : 0;
 }
 
-static int crash_loop_sleep(const struct schedule *s, int64_t ns, int64_t end_ns,
+static int crash_loop_sleep(const struct action_schedule *s, int64_t ns, int64_t end_ns,
 			    struct err *e)
 {
 	int64_t until_ns = schedule_now(s) + ns;
@@ -265,7 +267,7 @@ static int crash_loop_sleep(const struct schedule *s, int64_t ns, int64_t end_ns
 	return schedule_sleep(s, until_ns < end_ns ? until_ns : end_ns, e);
 }
 
-int schedule_crash_loop(struct schedule *s, const struct action_plan *a,
+int schedule_crash_loop(struct action_schedule *s, const struct action_plan *a,
 			const struct ids *nodes, struct err *e)
 {
 	int64_t end_ns = schedule_now(s) + action_num(a, "for");
@@ -285,7 +287,8 @@ int schedule_crash_loop(struct schedule *s, const struct action_plan *a,
 /* ---- rolling-restart ---- */
 
 /* Restarts the active controller last, so that the controller changes only once. */
-static void rolling_put_controller_last(const struct schedule *s, struct ids *nodes)
+static void rolling_put_controller_last(const struct action_schedule *s,
+					struct ids *nodes)
 {
 	int32_t controller = s->ops->controller(s->arg);
 	size_t kept = 0;
@@ -298,7 +301,7 @@ static void rolling_put_controller_last(const struct schedule *s, struct ids *no
 	nodes->id[kept] = controller;
 }
 
-static int rolling_restart_one(struct schedule *s, const struct action_plan *a,
+static int rolling_restart_one(struct action_schedule *s, const struct action_plan *a,
 			       int32_t id, struct err *e)
 {
 	static const struct awaited_condition in_sync = {"isr", "full"};
@@ -316,7 +319,7 @@ static int rolling_restart_one(struct schedule *s, const struct action_plan *a,
 }
 
 /* Ends at the first failure, so that no further node is restarted. */
-int schedule_rolling_restart(struct schedule *s, const struct action_plan *a,
+int schedule_rolling_restart(struct action_schedule *s, const struct action_plan *a,
 			     struct ids *nodes, struct err *e)
 {
 	rolling_put_controller_last(s, nodes);

@@ -28,7 +28,7 @@ struct schedule_ops {
 	int32_t (*controller)(void *arg);
 };
 
-struct schedule {
+struct action_schedule {
 	const struct schedule_ops *ops;
 	void *arg;
 	const struct topology *topology;
@@ -41,15 +41,15 @@ struct schedule {
 };
 
 /* Each returns when the next action may begin. `seen`: the last state of the condition. */
-int schedule_wait(struct schedule *s, const struct action_plan *a, struct strbuf *seen,
-		  struct err *e);
-int schedule_repeat(struct schedule *s, const struct action_plan *a, struct strbuf *seen,
-		    struct err *e);
-int schedule_storm(struct schedule *s, const struct action_plan *a, struct err *e);
-int schedule_crash_loop(struct schedule *s, const struct action_plan *a,
+int schedule_wait(struct action_schedule *s, const struct action_plan *a,
+		  struct strbuf *seen, struct err *e);
+int schedule_repeat(struct action_schedule *s, const struct action_plan *a,
+		    struct strbuf *seen, struct err *e);
+int schedule_storm(struct action_schedule *s, const struct action_plan *a, struct err *e);
+int schedule_crash_loop(struct action_schedule *s, const struct action_plan *a,
 			const struct ids *nodes, struct err *e);
 /* Puts `nodes` into the order of their restarts. */
-int schedule_rolling_restart(struct schedule *s, const struct action_plan *a,
+int schedule_rolling_restart(struct action_schedule *s, const struct action_plan *a,
 			     struct ids *nodes, struct err *e);
 
 /* The number of nodes that a storm may have under fault at the same time. 0: any number. */

@@ -189,7 +189,8 @@ static bool sim_play_schedule(struct simulation *s, const struct action_plan *a,
 						.is_down = sim_chain_is_down,
 						.controller = sim_chain_controller};
 	struct sim_chain c = {.s = s};
-	struct schedule schedule = {.ops = &ops, .arg = &c, .topology = s->topology};
+	struct action_schedule schedule = {
+		.ops = &ops, .arg = &c, .topology = s->topology};
 	struct strbuf seen = STRBUF_INIT;
 	struct err e = {0};
 	int rc;

@@ -8,7 +8,7 @@
 static int64_t played_ns;
 static struct strbuf played; /* "kill@0 start@1000", in ms */
 static bool is_killed;
-static struct schedule schedule;
+static struct action_schedule schedule;
 
 static int64_t played_now(UNUSED void *arg)
 {
@@ -49,7 +49,7 @@ static void schedule_set_up(void)
 						.is_down = played_is_down};
 
 	chain_set_up();
-	schedule = (struct schedule){.ops = &ops};
+	schedule = (struct action_schedule){.ops = &ops};
 	played_ns = 0;
 	is_killed = false;
 }
