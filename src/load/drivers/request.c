@@ -45,18 +45,6 @@ void request_client_close(struct request_client *a)
 	*a = (struct request_client){0};
 }
 
-bool request_must_end(const struct request_client *a)
-{
-	return !a->is_final && control_must_give_up(a->control);
-}
-
-void request_set_answered(struct request_result *out, int error, int64_t offset)
-{
-	out->outcome = error ? OUTCOME_REJECTED : OUTCOME_ACKED;
-	out->error = error;
-	out->offset = error ? -1 : offset;
-}
-
 static void metadata_answer(const struct request_client *a, const struct metadata_view *v,
 			    struct request_result *out)
 {

@@ -132,3 +132,15 @@ struct kconn *request_connect_any(struct request_client *a, int64_t until_ns,
 	}
 	return NULL;
 }
+
+bool request_must_end(const struct request_client *a)
+{
+	return !a->is_final && control_must_give_up(a->control);
+}
+
+void request_set_answered(struct request_result *out, int error, int64_t offset)
+{
+	out->outcome = error ? OUTCOME_REJECTED : OUTCOME_ACKED;
+	out->error = error;
+	out->offset = error ? -1 : offset;
+}
