@@ -4,8 +4,8 @@
 #include "cli/github.h"
 #include "cli/live.h"
 #include "cli/verdict.h"
+#include "report/json/results.h"
 #include "report/layout.h"
-#include "report/report.h"
 
 static void print_line(const struct loaded_run *run)
 {

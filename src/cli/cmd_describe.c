@@ -9,7 +9,7 @@
 #include "cli/project.h"
 #include "record/description_json.h"
 #include "record/reader.h"
-#include "report/text/describe.h"
+#include "report/cluster_tables.h"
 
 /* Nodes that are there answer in a fraction of it; one that is paused is waited for. */
 #define LOOK_NS (4 * NS_PER_S)

@@ -3,9 +3,11 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "report/ci/ci.h"
+#include "report/ci/summary.h"
 #include "report/document/writeup.h"
 #include "report/html/page.h"
-#include "report/report.h"
+#include "report/json/results.h"
+#include "report/text/text_report.h"
 
 static int as_text(const struct report_request *t, struct strbuf *out,
 		   UNUSED struct err *e)

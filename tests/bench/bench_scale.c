@@ -18,7 +18,8 @@
 #include "mock_cluster.h"
 #include "observe/observer.h"
 #include "report/html/page.h"
-#include "report/report.h"
+#include "report/json/results.h"
+#include "report/text/text_report.h"
 
 #include <dirent.h>
 #include <signal.h>

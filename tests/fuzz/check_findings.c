@@ -1,6 +1,7 @@
 #include "check_findings.h"
 
-#include "report/report.h"
+#include "report/json/results.h"
+#include "report/text/text_report.h"
 
 #include <jansson.h>
 

@@ -2,8 +2,8 @@
 
 #include "base/mem.h"
 
+#include "report/ci/summary.h"
 #include "report/escape.h"
-#include "report/report.h"
 #include "report/sentences.h"
 
 /* ---- the summary ---- */

@@ -2,9 +2,9 @@
 #include "report/text/text.h"
 #include "base/mem.h"
 #include "model/client_kind.h"
+#include "report/char_timeline.h"
 #include "report/compare/parts.h"
 #include "report/layout.h"
-#include "report/text/char_timeline.h"
 
 enum { NO_WRAP = 100000 };
 

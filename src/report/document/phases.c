@@ -1,7 +1,7 @@
 /* phases.c - the phases one by one: actions, observations, reasons of outages, tables of the cluster. */
+#include "report/cluster_tables.h"
 #include "report/document/sections.h"
 #include "report/sentences.h"
-#include "report/text/describe.h"
 
 #include "base/mem.h"
 

@@ -5,8 +5,6 @@
  */
 #include "report/json/results.h"
 
-#include "report/report.h"
-
 enum { RESULTS_FORMAT = 1 };
 
 /* ---- expectations ---- */

@@ -10,6 +10,9 @@
 #include "expect/verdict.h"
 #include "report/json_table.h"
 
+/* results.json, documented in docs/run-directory.md; versioned by "format". Caller frees. */
+char *report_json(const struct findings *f, const struct verdicts *v);
+
 /* Everything that results.json is made of, for rows to refer to. Shallow copies: what they point to is borrowed. */
 struct results {
 	int format;

@@ -3,9 +3,9 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "report/char_timeline.h"
 #include "report/sentences.h"
 #include "report/story.h"
-#include "report/text/char_timeline.h"
 
 #include <inttypes.h>
 

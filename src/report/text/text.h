@@ -8,7 +8,7 @@
 
 #include "base/format.h"
 #include "report/layout.h"
-#include "report/report.h"
+#include "report/text/text_report.h"
 
 enum { INDENT = 2 };
 

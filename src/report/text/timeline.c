@@ -2,7 +2,7 @@
 #include "report/text/text.h"
 
 #include "base/mem.h"
-#include "report/text/char_timeline.h"
+#include "report/char_timeline.h"
 
 enum {
 	LABEL_MAX = 30,

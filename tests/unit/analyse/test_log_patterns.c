@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "record_kit.h"
-#include "report/report.h"
+#include "report/text/text_report.h"
 #include "report_kit.h"
 #include "unit.h"
 

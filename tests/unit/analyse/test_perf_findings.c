@@ -3,7 +3,7 @@
 #include "expect/verdict.h"
 #include "fake_run.h"
 #include "model/ledger.h"
-#include "report/report.h"
+#include "report/text/text_report.h"
 #include "unit.h"
 
 enum { RECORDS = 100000, BYTES = 1000, PARTITIONS = 2 };

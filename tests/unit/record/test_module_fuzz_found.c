@@ -4,7 +4,7 @@
 #include "record/event_json.h"
 #include "record/header_json.h"
 #include "record_kit.h"
-#include "report/report.h"
+#include "report/text/text_report.h"
 #include "report_kit.h"
 #include "scenario/scenario.h"
 #include "unit.h"

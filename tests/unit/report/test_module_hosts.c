@@ -1,6 +1,7 @@
 /* Where nodes were, as reports tell it. */
 #include "base/mem.h"
-#include "report/report.h"
+#include "report/ci/summary.h"
+#include "report/json/results.h"
 #include "report_kit.h"
 #include "unit.h"
 

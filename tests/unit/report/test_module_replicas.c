@@ -1,6 +1,7 @@
 /* What a run says of its replicas, from the events to verdict and reports. */
 #include "base/mem.h"
-#include "report/report.h"
+#include "report/json/results.h"
+#include "report/text/text_report.h"
 #include "report_kit.h"
 #include "verdict_kit.h"
 

@@ -1,5 +1,6 @@
 /* How the planes that are asked are shown. */
-#include "report/report.h"
+#include "report/json/results.h"
+#include "report/text/text_report.h"
 #include "report_kit.h"
 #include "unit.h"
 

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "fake_run.h"
 #include "report/html/page.h"
-#include "report/report.h"
+#include "report/text/text_report.h"
 #include "unit.h"
 
 enum { TRIES = 5 };

@@ -1,4 +1,4 @@
-#include "report/report.h"
+#include "report/json/results.h"
 #include "report_kit.h"
 #include "unit.h"
 

@@ -1,6 +1,6 @@
 #include "base/str.h"
 #include "report/layout.h"
-#include "report/report.h"
+#include "report/text/text_report.h"
 #include "report_kit.h"
 #include "unit.h"
 

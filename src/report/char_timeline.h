@@ -5,8 +5,8 @@
  * A cell covers `cell_ns` and shows the worst state in this time, so that a short outage is always
  * visible.
  */
-#ifndef REPORT_TEXT_CHAR_TIMELINE_H
-#define REPORT_TEXT_CHAR_TIMELINE_H
+#ifndef REPORT_CHAR_TIMELINE_H
+#define REPORT_CHAR_TIMELINE_H
 
 #include "analyse/findings.h"
 #include "base/strbuf.h"

@@ -1,11 +1,11 @@
 /*
- * describe.h - a description of the cluster as text tables. Quorum and topics have the form of
+ * cluster_tables.h - a description of the cluster as text tables. Quorum and topics have the form of
  * kafka-metadata-quorum and kafka-topics; the table of nodes is kchaos's own.
  *
  * Pure. Owner: the caller of the buffer, to which is appended. Threads: one. Fails: never.
  */
-#ifndef REPORT_TEXT_DESCRIBE_H
-#define REPORT_TEXT_DESCRIBE_H
+#ifndef REPORT_CLUSTER_TABLES_H
+#define REPORT_CLUSTER_TABLES_H
 
 #include "model/description.h"
 #include "report/layout.h"

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "record/description_json.h"
 #include "record_kit.h"
-#include "report/text/describe.h"
+#include "report/cluster_tables.h"
 #include "unit.h"
 
 #define PATIENCE (10 * NS_PER_S)
@@ -306,7 +306,7 @@ END_TEST
 
 static Suite *describe_suite(void)
 {
-	Suite *s = suite_create("report/text/describe");
+	Suite *s = suite_create("report/cluster_tables");
 	TCase *tc = tcase_create("core");
 
 	tcase_set_timeout(tc, 30);

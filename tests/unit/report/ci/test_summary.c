@@ -1,5 +1,5 @@
+#include "report/ci/summary.h"
 #include "report/escape.h"
-#include "report/report.h"
 #include "report_kit.h"
 #include "unit.h"
 
@@ -110,7 +110,7 @@ END_TEST
 
 static Suite *report_markdown_suite(void)
 {
-	Suite *s = suite_create("report/ci/run_paragraph");
+	Suite *s = suite_create("report/ci/summary");
 	TCase *tc = tcase_create("markdown");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -1,4 +1,4 @@
-#include "report/text/char_timeline.h"
+#include "report/char_timeline.h"
 
 #define HOUR (3600 * NS_PER_S)
 

@@ -1,4 +1,4 @@
-#include "report/text/describe.h"
+#include "report/cluster_tables.h"
 
 #include "base/format.h"
 #include "base/mem.h"

@@ -1,6 +1,6 @@
 #include "base/mem.h"
 #include "base/rng.h"
-#include "report/text/char_timeline.h"
+#include "report/char_timeline.h"
 #include "report_kit.h"
 #include "unit.h"
 
@@ -365,7 +365,7 @@ END_TEST
 
 static Suite *strip_suite(void)
 {
-	Suite *s = suite_create("report/text/char_timeline");
+	Suite *s = suite_create("report/char_timeline");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, begin, end);

@@ -1,11 +1,11 @@
-/* run_paragraph.c - a run as a section of Markdown: setup, results as a paragraph, verdict, expectations. */
-#include "report/report.h"
+/* summary.c - a run as a section of Markdown: setup, results as a paragraph, verdict, expectations. */
+#include "report/ci/summary.h"
 
 #include "base/format.h"
 #include "base/str.h"
+#include "report/cluster_tables.h"
 #include "report/escape.h"
 #include "report/sentences.h"
-#include "report/text/describe.h"
 
 #include <inttypes.h>
 

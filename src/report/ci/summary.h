@@ -1,0 +1,26 @@
+/*
+ * summary.h - a run as one section of Markdown, for a job's summary or a page about many runs.
+ *
+ * Pure. Owner: the caller of the buffer, to which is appended. Threads: any. Fails: never.
+ */
+#ifndef REPORT_CI_SUMMARY_H
+#define REPORT_CI_SUMMARY_H
+
+#include "report/loaded_run.h"
+
+/* The tables of a run's snapshots, in its order; none: an earlier version recorded it. Borrowed. */
+struct run_tables {
+	const struct description *at;
+	size_t len;
+};
+
+/* Question, setup, the answer in a paragraph, verdict, expectations. */
+void report_markdown(const struct findings *f, const struct verdicts *v,
+		     const struct run_tables *tables, struct strbuf *out);
+
+/* Its paragraphs: the results of each phase and of the records; what was started, and how much of
+ * it may fail by the settings alone. */
+void report_run_paragraph(const struct findings *f, struct strbuf *out);
+void report_setup(const struct findings *f, struct strbuf *out);
+
+#endif

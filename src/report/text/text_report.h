@@ -1,0 +1,26 @@
+/*
+ * text_report.h - findings and verdict as text for a terminal.
+ *
+ * Pure functions of their input: the same run directory gives the same bytes. Times are shown
+ * as seconds since the first phase began ("+10.31 s").
+ */
+#ifndef REPORT_TEXT_TEXT_REPORT_H
+#define REPORT_TEXT_TEXT_REPORT_H
+
+#include "base/strbuf.h"
+#include "expect/verdict.h"
+
+struct text_style {
+	bool colour;
+	int width; /* columns of the terminal; 0: 100 */
+};
+
+/* The whole report. Appends. */
+void report_text(const struct findings *f, const struct verdicts *v,
+		 const struct text_style *style, struct strbuf *out);
+
+/* The same on one screen: verdict, timeline, what happened, records. Appends. */
+void report_text_short(const struct findings *f, const struct verdicts *v,
+		       const struct text_style *style, struct strbuf *out);
+
+#endif
