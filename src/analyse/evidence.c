@@ -411,12 +411,9 @@ static void evidence_append_interval(const struct evidence_writer *w,
 }
 
 /* Requests of one client follow each other: what is due while the previous one hangs is never sent. */
-static struct message evidence_error_meaning(const struct evidence_writer *w, int code)
+struct message error_meaning(const struct workload_plan *w, int code)
 {
-	const struct plan *plan = &w->reason_ctx->f->run->header.plan;
-
-	if (code == NEVER_ASKED &&
-	    plan->workloads[w->c->window->workload].kind == WORKLOAD_REQUEST)
+	if (code == NEVER_ASKED && w->kind == WORKLOAD_REQUEST)
 		return MESSAGE_PLAIN(NOT_SENT_YET);
 	return message_pair(kafka_error_find(code)->meaning,
 			    kafka_error_find(code)->russian);
@@ -430,7 +427,9 @@ static void evidence_append_errors(const struct evidence_writer *w)
 		evidence_append(w,
 				MESSAGE(ERRORS_SEEN, message_number(x->errors[i].count),
 					message_text(kafka_error_name(x->errors[i].code)),
-					evidence_error_meaning(w, x->errors[i].code)));
+					error_meaning(&w->reason_ctx->f->run->header.plan
+							       .workloads[x->workload],
+						      x->errors[i].code)));
 	if (x->other_errors)
 		evidence_append(w,
 				MESSAGE(OTHER_ERRORS, message_number(x->other_errors)));

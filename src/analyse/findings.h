@@ -53,6 +53,9 @@ struct error_share {
 	uint64_t count;
 };
 
+/* What an error of this workload means. */
+struct message error_meaning(const struct workload_plan *w, int code);
+
 /*
  * How the time of an outage is divided between cluster and client, by the observer's data. NEVER: unknown.
  * cluster share + client share = window_end_ns() - window_start_ns(), when they are known.

@@ -19,6 +19,7 @@
 #include "messages/findings.h"
 #include "messages/page.h"
 #include "messages/story.h"
+#include "messages/timeline.h"
 #include "messages/verdict.h"
 
 #define PHRASES(X)          \
@@ -28,6 +29,7 @@
 	SEEN_PHRASES(X)     \
 	ANSWER_PHRASES(X)   \
 	STORY_PHRASES(X)    \
+	TIMELINE_PHRASES(X) \
 	PAGE_PHRASES(X)     \
 	EXPECTED_PHRASES(X) \
 	CLIENT_PHRASES(X)

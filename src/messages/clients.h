@@ -19,6 +19,13 @@
 	X(COMMITTED, "committed", "зафиксирована") \
 	X(ABORTED, "aborted", "отменена") \
 	X(IN_DOUBT, "in doubt", "исход неизвестен") \
+	X(WORKLOAD_EVERY, "every {0}, time limit {1}", "каждые {0}, предел ожидания {1}") \
+	X(WORKLOAD_RECORDS, "{0} records of {1}", "записей: {0}, по {1}") \
+	X(WORKLOAD_LATE, "late is more than {0}", "опоздание — больше {0}") \
+	X(GROUP_COUNTS, "group {0}, {1} {1:member|members}{2}: {3} {3:rebalance|rebalances}, {4} {4:record|records} delivered again", \
+	  "группа {0}, участников {1}{2}: ребалансировок {3}, повторно получено записей: {4}") \
+	X(GROUP_STATIC, "static members", "статические участники") \
+	X(STALE_IS_MISSING, "Such a response counts as missing.", "Такой ответ считается отсутствующим.") \
 	X(CLIENT_LOST, "client {0} {1} at {2}", "клиент {0} {1} в {2}") \
 	X(CLIENT_KILLED, "killed", "принудительно завершён") \
 	X(CLIENT_STOPPED, "stopped", "остановлен") \

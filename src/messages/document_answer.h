@@ -12,16 +12,18 @@
 	X(A_SERVED_ALL, "{0} ({1}): yes, without interruption: everything due was served in time ({2}).", "{0} ({1}): да, без перерыва: всё, что требовалось, обслужено вовремя ({2}).") \
 	X(A_SERVED_LATE, "{0} ({1}): yes, without an outage; {2} of {3} were served in time, the others late.", "{0} ({1}): да, без простоя; вовремя {2} из {3}, остальное позже.") \
 	X(A_SERVED_NO_WINDOW, "{0} ({1}): {2} of {3} were served in time; no stretch was long enough to count as an outage.", "{0} ({1}): вовремя {2} из {3}; ни один отрезок не был достаточно длинным, чтобы считаться простоем.") \
-	X(A_SERVED_SOME, "{0} ({1}): with an interruption: {2} of {3} in time; the longest outage of a part was {4}.", "{0} ({1}): с перерывом: вовремя {2} из {3}; наибольший простой одной части — {4}.") \
+	X(A_SERVED_SOME, "{0} ({1}): with an interruption: {2} of {3} in time; the longest outage of a part was {4}.", \
+	  "{0} ({1}): с перерывом: вовремя {2} из {3}; наибольший простой одной части — {4}.") \
 	X(A_SERVED_NONE, "{0} ({1}): no: none of {2} was served in time; out for {3}.", "{0} ({1}): нет: вовремя не обслужено ничего из {2}; простой {3}.") \
 	X(A_OUT_FROM, "It was unavailable from {0} to {1}.", "Простой длился с {0} до {1}.") \
 	X(A_OUT_OPEN, "It was unavailable from {0} until the end of the measurement.", "Простой начался в {0} и до конца измерения не закончился.") \
-	X(A_OUT_BEFORE, "The outage started before the phase and ended at {0}.", "Простой начался ещё до этого и закончился в {0}.") \
-	X(A_OUT_NEVER, "The outage started before the phase and lasted until the end of the measurement.", "Простой начался ещё до этого и до конца измерения не закончился.") \
 	X(A_OUT_IDLE, "{0} ({1}): nothing was due; the longest outage of a part was {2}.", "{0} ({1}): ничего не требовалось; наибольший простой одной части — {2}.") \
-	X(A_OUT_THROUGH, "It was unavailable during the whole phase; the outage started before and ended afterwards.", "Простой длился всё это время: начался раньше и закончился позже.") \
 	X(A_ALL_OUT, "All partitions together were unavailable for {0}.", "Все части сразу были недоступны {0}.") \
 	X(A_NEVER_ALL, "At least one partition was available at all times.", "Все части сразу не были недоступны ни разу.") \
+	X(A_SERVED_WHEN_DUE, "{0} ({1}): {2} of {3} were served in time.", "{0} ({1}): вовремя {2} из {3}.") \
+	X(A_OUT_WHOLE, "That is a part of an outage of {0}, from {1} to {2}.", "Это часть простоя длиной {0}, с {1} до {2}.") \
+	X(A_OUT_WHOLE_OPEN, "That is a part of an outage from {0} until the end of the measurement.", \
+	  "Это часть простоя, который начался в {0} и до конца измерения не закончился.") \
 	X(A_REASON, "Reason: {0} — {1}.", "Причина: {0} — {1}.") \
 	X(A_ERRORS, "{0}: {1}.", "{0}: {1}.") \
 	X(A_ERRORS_NONE, "{0}: no errors.", "{0}: ошибок не было.") \
@@ -31,27 +33,20 @@
 	  "{0}: от срока до ответа p50 {1}, p95 {2}, p99 {3}, p99.9 {4}, не больше {5}; {6} {6:ответ|ответа|ответов}.") \
 	X(A_LATENCY_NONE, "{0}: no latency, because there were no responses.", "{0}: ответов не было, поэтому нет и задержки.") \
 	X(A_RATE, "{0}: {1} records/s of {2} due were served in time on average.", "{0}: вовремя в среднем {1} {1:запись|записи|записей}/с из {2} запланированных.") \
-	X(A_CONTROLLER_NEW, "The controller was {0} (epoch {1}); after {2} without any, {3} took over at {4} (epoch {5}).", \
-	  "Контроллером был {0} (эпоха {1}); через {2} без контроллера его сменил {3}, в {4} (эпоха {5}).") \
-	X(A_CONTROLLER_CHANGED, "The controller was {0} (epoch {1}); {2} took over at {3} (epoch {4}).", "Контроллером был {0} (эпоха {1}); его сменил {2}, в {3} (эпоха {4}).") \
-	X(A_CONTROLLER_STAYED, "The controller was {0} (epoch {1}) all the time.", "Контроллером всё время был {0} (эпоха {1}).") \
-	X(A_CONTROLLER_LOST, "The controller was {0} (epoch {1}); from {2} on there was none, for {3} up to the end of this part.", \
-	  "Контроллером был {0} (эпоха {1}); с {2} контроллера нет, {3} до конца этого отрезка.") \
-	X(A_CONTROLLER_OPEN, "The controller was {0} (epoch {1}); from {2} on there was none, and none came before the measurement ended.", \
-	  "Контроллером был {0} (эпоха {1}); с {2} контроллера нет, и до конца измерения он не появился.") \
-	X(A_CONTROLLER_CAME, "There was none for {0}; {1} became controller at {2} (epoch {3}).", "{0} контроллера не было; в {2} им стал {1} (эпоха {3}).") \
 	X(A_CONTROLLER_NONE, "There was no active controller during the whole time: {0}.", "Контроллера не было всё это время: {0}.") \
 	X(A_NODES, "At {0}:", "В {0}:") \
-	X(A_ACTIVE, "Active controller: {0}. Replicas in sync: {1} of {2}.", "Активный контроллер: {0}. Синхронных реплик: {1} из {2}.") \
+	X(A_ACTIVE, "Active controller: {0}. Replicas in sync: {1} of {2} in all topics.", \
+	  "Активный контроллер: {0}. Синхронных реплик во всех топиках: {1} из {2}.") \
 	X(A_SIZES, "On disk at {0}: {1}.", "На дисках в {0}: {1}.") \
 	X(A_ON_ALL, "So each record of {0} is on {1} {1:broker|brokers}.", "Значит, каждая запись {0} есть на {1} {1:брокере|брокерах|брокерах}.") \
-	X(A_QUORUM_BEAR, "The quorum survives the failure of {0} of {1} {1:voter|voters}; if more fail, no controller can be elected.", "Кворум переносит отказ {0} из {1} {1:голосующего узла|голосующих узлов|голосующих узлов}; если откажет больше, контроллер не выбирается.") \
 	X(A_BEAR_WRITE, "{0} (acks={1}, {2} {2:replica|replicas}, min.insync.replicas {3}): {4} of a partition's brokers may be down; with more down it cannot write.", \
 	  "{0} (acks={1}, реплик {2}, min.insync.replicas {3}): из брокеров раздела допустимо потерять {4}; если откажет больше, запись невозможна.") \
 	X(A_BEAR_LEADER, "{0} (acks={1}): a living leader is enough, so {2} of a partition's {3} brokers may be down, one after the other; what the leader had not passed on may then be lost.", \
 	  "{0} (acks={1}): достаточно живого лидера, поэтому по очереди допустимо потерять {2} из {3} брокеров раздела; непереданное лидером при этом может потеряться.") \
-	X(A_BEAR_UNKNOWN, "{0} (acks={1}): how many brokers may be down depends on the cluster's own min.insync.replicas, which the scenario does not set.", \
-	  "{0} (acks={1}): сколько брокеров могут отказать, зависит от min.insync.replicas кластера; сценарий его не задаёт.") \
+	X(A_BEAR_UNKNOWN, "{0} (acks={1}): how many brokers may be down depends on min.insync.replicas, which is not known.", \
+	  "{0} (acks={1}): сколько брокеров могут отказать, зависит от min.insync.replicas, а оно неизвестно.") \
+	X(A_BEAR_NONE, "{0} (acks={1}) cannot write at all: min.insync.replicas is {3}, with {2} {2:replica|replicas}.", \
+	  "{0} (acks={1}) не может писать вовсе: min.insync.replicas — {3}, а реплик {2}.") \
 	X(A_BEAR_READ, "{0} reads from the leader of a partition: it needs a living one, and in a group a coordinator as well.", "{0} читает у лидера раздела: нужен живой лидер, а для группы ещё и координатор.") \
 	X(A_BEAR_SAID, "This follows from the settings; the sections about the phases show what happened.", "Это следует из настроек; что было на деле, сказано в фазах.") \
 	X(A_GROUP, "The group of {0} was rebalanced {1} {1:time|times} and was delivered {2} {2:record|records} again.", \
@@ -71,18 +66,15 @@
 	X(A_EXPECT_ROW, "{0}: {1}; observed: {2}", "{0}: {1}; наблюдалось: {2}") \
 	X(A_EXPECT_NONE, "There are no expectations for this part.", "Здесь ничего не ожидалось.") \
 	/* conclusions */ \
-	X(C_OUTAGE, "{0} ({1}): {2} of {3} served in time; the longest outage of a part was {4}, mostly for this reason: {5}.", \
-	  "{0} ({1}): вовремя {2} из {3}; наибольший простой одной части — {4}, главная причина: {5}.") \
-	X(C_OUTAGE_OPEN, "{0} ({1}): {2} of {3} served in time; the longest outage of a part was {4} and was not over when the measurement ended; mostly for this reason: {5}.", \
-	  "{0} ({1}): вовремя {2} из {3}; наибольший простой одной части — {4}, до конца измерения не восстановилось; главная причина: {5}.") \
-	X(C_NO_OUTAGE, "{0} ({1}): {2} of {3} served in time, no outage.", "{0} ({1}): вовремя {2} из {3}, простоев не было.") \
-	X(C_NOT_MEASURED, "{0} ({1}): nothing was due, or it cannot be measured.", "{0} ({1}): ничего не требовалось или измерить нельзя.") \
 	X(C_CONTROLLER, "The active controller changed {0} {0:time|times}.", "Активный контроллер сменился {0} {0:раз|раза|раз}.") \
 	X(C_CONTROLLER_NO, "The active controller did not change.", "Активный контроллер не менялся.") \
 	X(C_NO_QUORUM, "Without an active controller: {0} in all.", "Без активного контроллера в сумме: {0}.") \
-	X(C_ALL_SYNC, "At the end all {0} replicas were in sync.", "В конце синхронны все реплики, {0}.") \
-	X(C_NOT_SYNC, "At the end {0} of {1} replicas were in sync.", "В конце синхронны {0} из {1} реплик.") \
-	X(C_STALE, "A former controller still considered itself active for {0} after another one had taken over ({1}, epoch {2}).", "Контроллер {1} (эпоха {2}) ещё {0} считал себя лидером после смены.")
+	X(C_ALL_SYNC, "At the end all {0} replicas of all topics, Kafka's own included, were in sync.", \
+	  "В конце синхронны все реплики всех топиков, включая служебные: {0}.") \
+	X(C_NOT_SYNC, "At the end {0} of {1} replicas of all topics, Kafka's own included, were in sync.", \
+	  "В конце синхронны {0} из {1} реплик всех топиков, включая служебные.") \
+	X(A_ALL_SILENT, "{0} ({1}): with an interruption: {2} of {3} in time; no broker answered for {4}.", \
+	  "{0} ({1}): с перерывом: вовремя {2} из {3}; ни один брокер не отвечал {4}.")
 /* clang-format on */
 
 #endif

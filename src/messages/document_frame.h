@@ -5,6 +5,7 @@
 /* clang-format off */
 #define FRAME_PHRASES(X) \
 	X(AND, " and ", " и ") \
+	X(OUT_OF, "of", "из") \
 	X(NOBODY, "nobody", "никто") \
 	X(OWN_WORDS, "> **Your conclusion:** _..._", "> **Вывод:** _..._") \
 	X(PASS, "pass", "пройдено") \
@@ -26,10 +27,11 @@
 	X(INTERPRET, "This report is generated from the recorded data of the run and contains only measured values. Replace the lines that begin with “Your conclusion”: your text is kept when the report is generated again.", \
 	  "Всё ниже получено из записи прогона; ничего, что не измерялось, не утверждается. Строки «Вывод» оставлены для ваших слов: при повторной генерации они сохраняются.") \
 	/* set-up */ \
-	X(SETUP_NODES, "{0} {0:node|nodes}: {1} {1:broker|brokers}, {2} {2:voter|voters} in the quorum. The quorum survives the failure of {3} {3:voter|voters}; if more fail, no controller can be elected.", \
-	  "{0} {0:узел|узла|узлов}: {1} {1:брокер|брокера|брокеров}, {2} {2:участник|участника|участников} кворума с правом голоса. Из них допустимо потерять {3}; если не работает больше, никого нельзя выбрать и ничего нельзя решить.") \
+	X(SETUP_NODES, "{0} {0:node|nodes}: {1} {1:broker|brokers}, {2} {2:voter|voters}. The quorum survives the failure of {3} of {2} {2:voter|voters}; if more fail, no controller can be elected.", \
+	  "{0} {0:узел|узла|узлов}: {1} {1:брокер|брокера|брокеров}, голосующих {2}. Кворум переносит отказ {3} из {2} {2:голосующего узла|голосующих узлов|голосующих узлов}; если откажет больше, контроллер не выбирается.") \
 	X(SETUP_ADOPTED, "kchaos did not start the cluster, but attached to the existing project {0}.", "Кластер запущен не kchaos: взят работающий проект {0}.") \
-	X(SETUP_TABLES, "State at the start of the first phase:", "К началу первой фазы:") \
+	X(SETUP_TABLES, "State at the start of the first phase; counts of replicas include Kafka's own topics, such as `__consumer_offsets`:", \
+	  "К началу первой фазы; в числе реплик учтены и служебные топики Kafka, такие как `__consumer_offsets`:") \
 	X(SETUP_NO_TABLES, "The state of the cluster was not recorded, because the run is from an earlier version of kchaos.", "Таблицы кластера не записаны: прогон сделан прежней версией.") \
 	X(T_PARAMETER, "parameter", "параметр") \
 	X(T_VALUE, "value", "значение") \
@@ -77,9 +79,10 @@
 	  "Когда всё было восстановлено, каждый раздел прочитан от первого смещения до последнего, и каждая отправленная запись найдена по номеру.") \
 	X(METHOD_NO_SETTLE, "The final read-back of all records is missing or incomplete: records that were not read are unverified, not lost.", \
 	  "Контрольного чтения всех записей не было или оно неполно: непрочитанное не проверено, но и не потеряно.") \
-	X(METHOD_INSTRUMENT, "kchaos itself was delayed by at most {0} and used {1} % of a CPU core.", "Сама программа kchaos опаздывала не более чем на {0} и занимала {1} % ядра.") \
-	X(METHOD_CONTENDED, "Programs of this machine had to wait for a CPU {0} % of the time, which also increases the measured latencies.", \
-	  "{0} % времени какая-то программа машины ждала процессор: малые задержки принадлежат машине не меньше, чем кластеру.") \
+	X(METHOD_INSTRUMENT, "kchaos used {0} % of a CPU core and {1} MiB of memory; its longest delay was {2}, its longest gap in monitoring {3}", \
+	  "kchaos занимала {0} % ядра и {1} МиБ памяти; наибольшая задержка — {2}, наибольший перерыв в наблюдении — {3}") \
+	X(METHOD_CONTENDED, "programs of this machine waited for a CPU {0} % of the time{1}, which increases the measured latencies", \
+	  "программы этой машины {0} % времени ждали процессора{1}, что увеличивает измеренные задержки") \
 	X(METHOD_CUT, "The run was interrupted before its end; the report covers the time until then.", "Прогон оборвался до конца: рассказ на этом кончается.") \
 	X(METHOD_NOTES, "Notes:", "Следует учесть:") \
 	/* expectations, conclusions, appendix */ \
@@ -90,7 +93,7 @@
 	X(T_OBSERVED, "observed", "наблюдалось") \
 	X(WHOLE_RUN, "whole run", "весь прогон") \
 	X(CLOSE_CALL, "{0} (within its error bar of the limit)", "{0} (у предела, в пределах погрешности)") \
-	X(BUT, "{0}; inconclusive: {1}", "{0}; судить нельзя: {1}") \
+	X(BUT, "{0}; inconclusive: {1} [{2}]", "{0}; судить нельзя: {1} [{2}]") \
 	X(REPEAT_COMMAND, "This command repeats the run with the same selected nodes and the same records (times may differ):", "Те же узлы и то же содержимое ещё раз (но не те же моменты времени):") \
 	X(REPEAT_SEED, "The scenario is `scenario.yaml` in the run directory, and the seed is {0}: add `seed: {0}` to the file to select the same nodes.", \
 	  "Выполненный сценарий — `scenario.yaml` в каталоге прогона, зерно — {0}: с `seed: {0}` в файле будут выбраны те же узлы.") \
@@ -100,31 +103,13 @@
 	X(DEFINITIONS, "Definitions of all values: `docs/measuring.md` of kchaos.", "Точные определения чисел: `docs/measuring.md` в kchaos.") \
 	/* charts */ \
 	X(CHART_ALT, "Timeline of the run", "Ход прогона на шкале времени") \
-	X(CHART_STRIP, "There is no chart here, because {0}. A column is {1}; █ served, ▓ late, ▒ some parts out, ░ all out, · nothing scheduled, digits are phases, nodes and replicas:", \
-	  "Графика здесь нет: {0}. Один столбец — {1}; █ обслужено, ▓ с опозданием, ▒ часть недоступна, ░ недоступно всё, · ничего не запланировано, цифры — фазы, узлы и реплики:") \
-	X(STRIP_SECONDS, "seconds", "секунды") \
-	X(STRIP_PHASES, "phase begins", "начало фазы") \
-	X(STRIP_CONTROLLER, "active controller", "активный контроллер") \
-	X(STRIP_ISR, "smallest ISR {0}", "наименьший ISR {0}") \
-	X(STRIP_NODES, "nodes running", "узлов работает") \
+	X(CHART_STRIP, "There is no chart here, because {0}. A column is {1}; digits are phases, nodes and replicas; {2}:", \
+	  "Графика здесь нет: {0}. Один столбец — {1}; цифры — фазы, узлы и реплики; {2}:") \
 	X(NO_FILE, "a document without a file has nothing beside it (name one with -o)", "у документа без файла нет соседних файлов (задайте файл через -o)") \
-	X(G_NODES, "nodes", "узлы") \
-	X(G_CONTROLLER, "controller", "контроллер") \
-	X(G_NO_CONTROLLER, "none", "нет") \
-	X(G_ISR, "ISR", "ISR") \
 	X(G_RATE, "in time, per second", "вовремя, в секунду") \
 	X(G_LATENCY, "latency, ms", "задержка, мс") \
 	X(G_SECONDS, "seconds since the first phase began", "секунды от начала первой фазы") \
-	X(G_OUT_SOME, "partly unavailable", "часть недоступна") \
-	X(G_OUT_ALL, "unavailable", "недоступно всё") \
-	X(G_WELL, "normal", "всё в порядке") \
-	X(G_STOPPED, "stopped", "остановлен") \
-	X(G_PAUSED, "paused", "приостановлен") \
-	X(G_UNKNOWN, "host does not respond", "хост не отвечает") \
-	X(G_SILENT, "does not respond", "не отвечает") \
-	X(G_HIT, "under a fault", "под воздействием") \
-	X(G_BAND, "{0}: p50 to p99", "{0}: p50–p99") \
-	X(G_NO_DATA, "no data", "нет данных")
+	X(G_BAND, "{0}: p50 to p99", "{0}: p50–p99")
 /* clang-format on */
 
 #endif

@@ -16,28 +16,33 @@
 	X(DONE_BULK, "**Actions.** The workload {0} started: {1} {1:record|records}, as fast as the client accepts them.", "**Что сделано.** Началась нагрузка {0}: {1} {1:запись|записи|записей} так быстро, как их принимают.") \
 	X(DONE_WAITED, "The phase then waited for the condition `{0}: {1}`.", "Затем ждали условия: `{0}: {1}`.") \
 	X(T_ACTION, "action", "действие") \
-	X(T_NODES, "nodes", "узлы") \
 	X(T_REQUESTED, "requested", "запрошено") \
 	X(T_EFFECTIVE, "took effect", "подействовало") \
 	X(T_OVER, "done", "завершено") \
 	X(T_PROOF, "confirmed by", "подтверждение") \
-	X(ACTION_FAILED, "failed", "не удалось") \
-	X(ACTION_UNSEEN, "not confirmed", "не замечено") \
+	X(ACTION_FAILED, "{0} failed", "{0}: не удалось") \
+	X(ACTION_UNSEEN, "{0} had no confirmed effect", "{0}: действие не замечено") \
 	X(SEEN, "**Observations**", "**Что наблюдалось**") \
 	X(CONTROLLER_WAS, "The active controller was {0}.", "Активный контроллер: {0}.") \
-	X(CONTROLLER_SAME, "The active controller was {0} (epoch {1}) all the time.", "Активным контроллером всё время был {0} (эпоха {1}).") \
-	X(CONTROLLER_NONE, "There was no active controller at any time.", "Активного контроллера не было ни в какой момент.") \
+	X(CONTROLLER_SAME, "The active controller was {0} all the time.", "Активным контроллером всё время был {0}.") \
 	X(CONTROLLER_SPAN, "{0} (epoch {1})", "{0} (эпоха {1})") \
 	X(CONTROLLER_GAP, "none for {0}", "{0} без контроллера") \
 	X(CONTROLLER_OPEN_GAP, "none from {0} until the end of the measurement", "с {0} и до конца измерения без контроллера") \
+	X(CONTROLLER_FROM, "{0} from {1}", "{0} с {1}") \
+	X(CONTROLLER_STALE, "stale controller: {0} considered itself active in epoch {1} from {2} to {3} ({4}), while {5} was the controller in epoch {6}; {7}", \
+	  "прежний контроллер {0} считал себя активным в эпохе {1} с {2} до {3} ({4}), хотя контроллером был {5} в эпохе {6}; {7}") \
+	X(CONTROLLER_STALE_REPORTED, "reported by the node itself", "по словам самого узла") \
+	X(CONTROLLER_STALE_SILENT, "the node did not respond during this time", "узел в это время не отвечал") \
 	X(THEN, ", then ", ", затем ") \
 	X(LEADERS_MOVED, "Leaders of {0} moved: {1}.", "Лидеры разделов {0} сменились: {1}.") \
 	X(LEADERS_MOVE, "from {0} to {1}: {2:partition|partitions} {3} (first at {4})", "с {0} на {1}: {2:раздел|разделы|разделы} {3} (впервые в {4})") \
 	X(LEADERS_GONE, "from {0} to none: {1:partition|partitions} {2} (first at {3})", "{0} больше не лидер, и никто вместо него: {1:раздел|разделы|разделы} {2} (впервые в {3})") \
 	X(LEADERS_CAME, "from none to {0}: {1:partition|partitions} {2} (first at {3})", "снова есть лидер, {0}: {1:раздел|разделы|разделы} {2} (впервые в {3})") \
 	X(LEADERS_STAYED, "No partition of {0} got another leader.", "Ни у одного раздела {0} лидер не сменился.") \
-	X(ISR_SAME, "Replicas in sync: {0} of {1}, at the beginning and at the end.", "Синхронных реплик: {0} из {1}, в начале и в конце.") \
-	X(ISR_CHANGED, "Replicas in sync: {0} of {1} at the beginning, {2} of {3} at the end.", "Синхронных реплик: {0} из {1} в начале, {2} из {3} в конце.") \
+	X(ISR_SAME, "Replicas in sync: {0} of {1} in all topics, at the beginning and at the end.", \
+	  "Синхронных реплик во всех топиках: {0} из {1}, в начале и в конце.") \
+	X(ISR_CHANGED, "Replicas in sync: {0} of {1} in all topics at the beginning, {2} of {3} at the end.", \
+	  "Синхронных реплик во всех топиках: {0} из {1} в начале, {2} из {3} в конце.") \
 	X(ISR_TOPIC, "{0}: {1} of {2} replicas in sync at the beginning, {3} of {4} at the end.", "{0}: синхронны {1} из {2} реплик в начале, {3} из {4} в конце.") \
 	X(ISR_STALE, "For {0}, no broker responded at the end; this is the last known state.", "По {0} в конце не отвечал ни один брокер: это то, что сообщили последним.") \
 	X(ISR_FROZEN, "There was no active controller at that time, and only the controller can change an ISR. This is the last state in the metadata; some of these replicas may have been down.", \
@@ -46,21 +51,21 @@
 	X(NODES_UNKNOWN, "State unknown at the end, because their hosts did not respond: {0}.", "В конце неизвестно, их хосты не отвечали: {0}.") \
 	X(NODES_DOWN, "Not up at the end: {0}.", "В конце не работали: {0}.") \
 	X(T_WORKLOAD, "workload", "нагрузка") \
-	X(T_PLANE, "operation", "вид запросов") \
 	X(T_DUE, "scheduled", "всего") \
 	X(T_SERVED, "served in time", "вовремя") \
 	X(T_LATE, "late", "поздно") \
 	X(T_REJECTED, "rejected", "отклонено") \
 	X(T_UNKNOWN, "unknown", "неизвестно") \
-	X(T_LONGEST, "longest outage", "наибольший простой") \
-	X(T_ANY, "partly unavailable", "часть недоступна") \
-	X(T_ALL, "unavailable", "недоступно всё") \
+	X(T_LONGEST, "longest outage of a part", "наибольший простой одной части") \
+	X(T_ANY, "at least partly unavailable", "недоступна хотя бы часть") \
+	X(T_ALL, "wholly unavailable", "недоступно всё") \
 	X(T_P50, "p50", "p50") \
 	X(T_P99, "p99", "p99") \
 	X(T_MAX, "max", "макс.") \
 	X(NOT_MEASURABLE, "{0} writes with acks=0: nothing is acknowledged, so its availability is not measurable.", "{0} пишет с acks=0: ничего не подтверждается, поэтому её доступность измерить нельзя.") \
-	X(BULK_LINE, "{0} wrote as fast as it could: {1} {1:record|records} acknowledged in {2}, {3} records/s ({4} MiB/s) on average, {5} records/s ({6} MiB/s) in the best second.", \
-	  "{0} писала так быстро, как могла: за {2} {1:подтверждена|подтверждены|подтверждено} {1} {1:запись|записи|записей}, в среднем {3} {3:запись|записи|записей}/с ({4} МиБ/с), в лучшую секунду {5} {5:запись|записи|записей}/с ({6} МиБ/с).") \
+	X(BULK_LINE, "{0} wrote as fast as it could: {1} {1:record|records} acknowledged in {2}, {3} records/s ({4} MiB/s) on average, {5} records/s ({6} MiB/s) in the best second, from {7} on.", \
+	  "{0} писала так быстро, как могла: за {2} {1:подтверждена|подтверждены|подтверждено} {1} {1:запись|записи|записей}, в среднем {3} {3:запись|записи|записей}/с ({4} МиБ/с), в лучшую секунду, с {7}, {5} {5:запись|записи|записей}/с ({6} МиБ/с).") \
+	X(BULK_FAILED, "{0} {0:record was|records were} not acknowledged.", "Не подтверждено записей: {0}.") \
 	X(BULK_NOT_BEGUN, "{0} did not start: none of its records was sent.", "{0} не началась: ни одной записи не передано.") \
 	X(BULK_NO_ACK, "{0} sent {1} {1:record|records}, and none was acknowledged.", "{0} передала {1} {1:запись|записи|записей}, ни одна не подтверждена.") \
 	X(BULK_LATENCY, "Latency from sending to the acknowledgement: average {0}, p50 {1}, p95 {2}, p99 {3}, p99.9 {4}, maximum {5}.", \
@@ -70,15 +75,21 @@
 	X(STALE_ANSWERS, "{0} {0:response|responses} to {1} {0:was|were} stale: older than the state that the cluster had reported before.", "{0} {0:ответ|ответа|ответов} для {1} {0:устарел|устарели|устарели}: старше того, что кластер уже сообщал.") \
 	X(WHY, "**Causes**", "**Почему**") \
 	X(WHY_NOTHING, "**Causes.** There was no outage: all measured requests were served in time, or none were scheduled.", "**Почему.** Окон недоступности не было: всё измеряемое обслужено в пределах сроков, либо ничего не требовалось.") \
+	X(WHY_NOT_ALL_SERVED, "**Causes.** There was no outage, but not everything was served in time:", \
+	  "**Почему.** Окон недоступности не было, но не всё обслужено вовремя:") \
 	X(WHY_NOTHING_NEW, "**Causes.** Outages that overlap this phase are described in the phase in which they started or in which their cause lies.", "**Почему.** Окна, которые задевают эту фазу, описаны там, где они начались или где их причина.") \
 	X(WHY_GROUP_OF, "**{0}**, {1}: {2}. Meaning: {3}.", "**{0}**, {1}: {2} — {3}.") \
 	X(WHY_LENGTH, "{0} {0:outage|outages}, the longest {1}", "{0} {0:окно|окна|окон}, наибольшее {1}") \
+	X(WHY_LENGTH_SILENT, "no answer from a broker {0} {0:time|times}, at the longest for {1}", \
+	  "брокер не отвечал {0} {0:раз|раза|раз}, дольше всего {1}") \
 	X(WHY_LENGTH_OPEN, "{0} {0:outage|outages}, the longest {1} and still active at the end of the measurement", "{0} {0:окно|окна|окон}, наибольшее {1}; до конца измерения не восстановилось") \
-	X(WHY_CAUSE, "Cause: {0} {1}, effective at {2}.", "Причина: {0} {1}, подействовало в {2}.") \
+	X(WHY_CAUSE, "Cause: {0}.", "Причина: {0}.") \
 	X(WHY_UNEXPLAINED, "No action of the scenario explains it.", "Ни одно действие сценария этого не объясняет.") \
-	X(WHY_SHARES, "Share of the cluster: {0}; share of the client: {1}.", "Из них на кластер приходится {0}, на клиента {1}.") \
-	X(WHY_EVIDENCE, "Evidence: {0}.", "Видно: {0}.") \
-	X(WHY_PARTS, "Affected: {0}.", "Затронуто: {0}.") \
+	X(WHY_SHARES, "{0}: cluster {1}, client {2}", "{0}: на кластер приходится {1}, на клиента {2}") \
+	X(WHY_ACTION, "{0}, effective at {1}", "{0}, подействовало в {1}") \
+	X(ACTION_EFFECTIVE, "{0} took effect at {1}", "{0}: подействовало в {1}") \
+	X(WHY_EVIDENCE, "Observed: {0}.", "Наблюдалось: {0}.") \
+	X(WHY_PARTS, "Affected: {0}. {1}", "Затронуто: {0}. {1}") \
 	X(WHY_UNSERVED, "{0} {0:request was|requests were} scheduled during these outages; {1} {1:was|were} never served.", "На эти окна пришлось записей или вопросов: {0}; так и не обслужено: {1}.") \
 	X(LOGS, "**Logs of the nodes** (for explanation only; no measured value depends on them)", "**Что говорят журналы узлов** (они поясняют; числа на них не опираются)") \
 	X(T_WHEN, "when", "когда") \
@@ -94,17 +105,10 @@
 	  "Всё на одних часах, в секундах от начала первой фазы: действия, узлы, контроллер, реплики и доступность.") \
 	X(E_PHASE, "**phase {0}: {1}**", "**фаза {0}: {1}**") \
 	X(E_ACTION, "`{0}` {1}: took effect", "`{0}` {1}: подействовало") \
-	X(E_NODE_UNKNOWN, "state of {0} unknown: its host does not respond", "работает ли {0}, неизвестно: его хост не отвечает") \
-	X(E_NODE_STOPPED, "{0} stopped", "{0} остановлен") \
-	X(E_NODE_PAUSED, "{0} paused", "{0} приостановлен") \
-	X(E_NODE_SILENT, "{0} runs but does not respond", "{0} запущен и не отвечает") \
-	X(E_NODE_HIT, "{0} under a fault", "{0} под воздействием") \
 	X(E_NODE_UP, "{0} responds again", "{0} снова отвечает") \
-	X(E_NO_CONTROLLER, "no active controller", "активного контроллера нет") \
-	X(E_CONTROLLER, "{0} is active controller, epoch {1}", "{0} — активный контроллер, эпоха {1}") \
 	X(E_ISR_SHORT, "{0}: not all replicas in sync any more", "{0}: синхронны уже не все реплики") \
 	X(E_ISR_FULL, "{0}: all {1} replicas in sync", "{0}: синхронны все реплики, {1}") \
-	X(E_OUT, "{0}: partly unavailable", "{0}: часть не обслуживается") \
+	X(E_READS, "{0}: has records to read again", "{0}: снова есть что читать") \
 	X(E_SERVED, "{0}: fully available again", "{0}: снова обслуживается всё") \
 	X(E_NEVER_SERVED, "{0}: not fully available again before the end of the measurement", "{0}: до конца измерения полностью не восстановилось") \
 	/* data */ \
@@ -125,16 +129,28 @@
 	X(LOST_SOME, "{0}: {1} of {2} acknowledged {2:record|records} {1:was|were} lost.", "{0}: {1:потеряна|потеряны|потеряно} {1} {1:запись|записи|записей} из {2} подтверждённых.") \
 	X(LOST_NOBODY_KNOWS, "{0}: of {1} acknowledged {1:record|records} {2} could not be verified.", "{0}: из {1} подтверждённых записей не удалось проверить {2}.") \
 	X(LOST_NO_ACKS, "{0}: no record was acknowledged, so no acknowledged record could be lost.", "{0}: ничего не было подтверждено, поэтому нечему было и потеряться.") \
-	X(LOST_FIRST, "First lost: {0}.", "Первые потерянные: {0}.") \
-	X(LOST_RECORD, "record {0} of partition {1}", "запись {0} раздела {1}") \
+	X(RECORDS_SUM, "{0}: {1} produced = {2} acked + {3} rejected + {4} unknown", \
+	  "{0}: отправлено {1} = подтверждено {2} + отклонено {3} + неизвестно {4}") \
+	X(RECORDS_DEFECTS, "lost {0}, duplicated {1}, reordered {2}, unverified {3}, unaccounted {4}", \
+	  "потеряно {0}, дубликатов {1}, не по порядку {2}, не проверено {3}, без исхода {4}") \
+	X(RECORDS_WRITTEN, "{0} of the unknown were written all the same", "из неизвестных всё же записано: {0}") \
+	X(RECORDS_CONTRADICTION, "contradiction: {0} rejected records are in the topic", "противоречие: в топике есть отклонённые записи ({0})") \
+	X(LOST_LINE, "lost: {0}", "потеряна: {0}") \
+	X(LOST_ACKED, "{0}, acknowledged {1} at offset {2}", "{0}, подтверждена в {1} со смещением {2}") \
+	X(LOST_MORE, "... and {0} more lost", "... и потеряно ещё {0}") \
+	X(REPLICA_DIFFERS, "{0}, from offset {1} on: {2}", "{0}, со смещения {1}: {2}") \
+	X(REPLICA_AGAINST, "compared with {0}", "в сравнении с {0}") \
+	X(REPLICA_NOT_COMPARED, "not compared: {0}: {1}", "не сравнивалась: {0}: {1}") \
+	X(REPLICAS_MORE, "... and {0} more", "... и ещё {0}") \
+	X(LOST_RECORD, "record {0}, partition {1}", "запись {0} раздела {1}") \
 	X(DOUBLED_NONE, "{0}: no duplicates.", "{0}: ни одна запись не записана дважды.") \
 	X(DOUBLED_SOME, "{1}: {0} {0:duplicate was|duplicates were} found; a client retry after a lost response causes them.", "{1}: {0:найдена|найдены|найдено} {0} {0:лишняя копия|лишние копии|лишних копий}, как от повтора клиента после потерянного ответа.") \
 	X(REORDERED_NONE, "{0}: all records are in order.", "{0}: все записи идут по порядку.") \
 	X(REORDERED_SOME, "{1}: {0} {0:record is|records are} stored after a later one.", "{1}: {0} {0:запись стоит|записи стоят|записей стоит} после более поздней.") \
 	X(FOREIGN, "{0} {0:record|records} in the topics {0:does|do} not belong to this run and {0:was|were} not counted.", "{0} {0:запись|записи|записей} в топиках не из этого прогона и не {0:учтена|учтены|учтены}.") \
-	X(REPLICAS_SAME, "All {0} replicas are identical; their log files were compared byte for byte up to the high watermark.", \
-	  "Сравнены все реплики ({0}) там, где они лежат на дисках, побайтно до high watermark: они одинаковы.") \
-	X(REPLICAS_DIFFER, "Of {0} replicas {1} {1:differs|differ} from the others, {2} are identical, {3} could not be compared.", \
+	X(REPLICAS_SAME, "All {0} replicas of the scenario's topics are identical; their log files were compared byte for byte up to the high watermark.", \
+	  "Сравнены все реплики топиков сценария ({0}) там, где они лежат на дисках, побайтно до high watermark: они одинаковы.") \
+	X(REPLICAS_DIFFER, "Of {0} replicas {1} {1:differs|differ} from the others, {2} {2:is|are} identical, {3} could not be compared.", \
 	  "Из {0} реплик {1:отличается|отличаются|отличаются} от других {1}, одинаковы {2}, не удалось сравнить {3}.") \
 	X(REPLICAS_NONE, "The replicas were not compared with each other, because the scenario does not require it or the run ended before.", \
 	  "Реплики между собой не сравнивались (сценарий этого не требует, или прогон до этого не дошёл).") \

@@ -42,7 +42,8 @@
 	X(QUORUM_LEADERLESS, "the quorum had no leader from {0} until {1}", "у кворума не было лидера с {0} до {1}") \
 	X(QUORUM_LEADERLESS_ON, "the quorum had no leader from {0} on", "у кворума не было лидера с {0} и до конца") \
 	X(TOO_FEW_VOTERS, "{0} of {1} voters {0:was|were} running, and a majority is {2}", "голосующих узлов работало {0} из {1}, а большинство — {2}") \
-	X(ACTIVE_CONTROLLER_FROM, "{0} was the active controller from {1} on", "{0} был активным контроллером с {1}") \
+	X(ACTIVE_CONTROLLER_FROM, "{0} was the active controller from {1} on, but was not reached", \
+	  "{0} был активным контроллером с {1}, но связи с ним не было") \
 	X(NEXT_SUCCESS, "the next successful response came {0} later", "следующий успешный ответ пришёл через {0}") \
 	X(LEADER_AVAILABLE, "{0} was the leader of {1} and available from {2} on", "{0} был лидером {1} и мог обслуживать его с {2}") \
 	X(AVAILABLE_FROM, "{0} was available from {1} on", "{0}: обслуживание было возможно с {1}") \

@@ -23,6 +23,8 @@ struct message message_make(enum msg_id id, struct message *values);
 	message_make(MSG_##id, (struct message[]){__VA_ARGS__, {NULL, NULL, MSG_COUNT}})
 #define MESSAGE_PLAIN(id) message_make(MSG_##id, NULL)
 
+#define MESSAGE_NONE ((struct message){NULL, NULL, MSG_COUNT})
+
 /* Values. Names are the same in each language. */
 struct message message_text(const char *text);
 struct message message_textf(const char *fmt, ...) PRINTF_LIKE(1, 2);

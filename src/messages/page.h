@@ -26,7 +26,6 @@
 	X(PAGE_LOST, "acknowledged records lost", "потеряно подтверждённых записей") \
 	X(PAGE_DUPLICATED, "duplicated", "дубликатов") \
 	X(PAGE_ELECTIONS, "changes of the active controller", "смен активного контроллера") \
-	X(PAGE_NOT_OBSERVED, "not observed", "не наблюдалось") \
 	X(PAGE_NOT_SETTLED, "not read back", "не перечитано") \
 	X(PAGE_NONE, "none", "нет") \
 	X(PAGE_TIMELINE, "Timeline", "Временная шкала") \
@@ -58,22 +57,14 @@
 	X(PAGE_PHASES, "Phases", "Фазы") \
 	X(PAGE_ACTIONS, "Actions", "Действия") \
 	X(PAGE_CONTROLLER, "controller", "контроллер") \
-	X(PAGE_ISR, "minimum ISR", "наименьший ISR") \
-	X(PAGE_OBSERVER, "monitoring", "наблюдатель") \
-	X(PAGE_DID_NOT_LOOK, "gap", "не смотрел") \
 	X(PAGE_NOBODY, "none", "никто") \
-	X(PAGE_EPOCH, "epoch", "эпоха") \
 	X(PAGE_RATE, "per second", "в секунду") \
 	X(PAGE_LATENCY, "latency", "задержка") \
 	X(PAGE_DUE, "scheduled", "положено") \
 	X(PAGE_SERVED, "served", "обслужено") \
 	X(PAGE_LATE, "late", "поздно") \
 	X(PAGE_FAILED, "failed", "отказ") \
-	X(PAGE_ALL_SERVED, "served", "обслуживается") \
-	X(PAGE_SOME_OUT, "partly unavailable", "частично нет") \
-	X(PAGE_ALL_OUT, "unavailable", "нет") \
 	X(PAGE_NOT_MEASURED, "not measured, because acks=0 has no acknowledgements", "не измеряется: acks=0 ничего не доказывает") \
-	X(PAGE_BULK, "sent as fast as possible, without a schedule", "с полной скоростью: сроков нет") \
 	X(PAGE_WINDOWS, "Outages", "Окна недоступности") \
 	X(PAGE_WINDOWS_HELP, \
 	  "An outage is the time in which a partition was unavailable, from the last successful request to the next successful one.", \
@@ -96,10 +87,8 @@
 	X(PAGE_BETWEEN, "between", "между") \
 	X(PAGE_AND, "and", "и") \
 	X(PAGE_ERRORS, "errors", "ошибки") \
-	X(PAGE_PARTS_OUT, "affected partitions", "затронуто частей") \
+	X(PAGE_PARTS_OUT, "affected", "затронуто") \
 	X(PAGE_SHARES, "share of the time", "куда ушло время") \
-	X(PAGE_SHARE_CLUSTER, "cluster", "кластер") \
-	X(PAGE_SHARE_CLIENT, "client", "клиент") \
 	X(PAGE_SEEN, "observations", "что наблюдалось") \
 	X(PAGE_CLUSTER_THEN, "state of the cluster", "кластер в это время") \
 	X(PAGE_LOG_LINES, "log lines at that time", "строки журналов рядом") \
@@ -107,9 +96,6 @@
 	X(PAGE_LINES_LEFT_OUT, "lines not shown", "строк опущено") \
 	X(PAGE_WIDENED, "the error bar is wider because kchaos itself was delayed", "край шире: сам kchaos задержался") \
 	X(PAGE_AVAILABILITY, "Availability by phase", "Доступность по фазам") \
-	X(PAGE_ANY_OUT, "partly unavailable", "частично нет") \
-	X(PAGE_IN_TIME, "in time", "вовремя") \
-	X(PAGE_BULK_LOAD, "Throughput", "Полная нагрузка") \
 	X(PAGE_CLUSTER, "The cluster at each phase boundary", "Кластер на границах фаз") \
 	X(PAGE_CLUSTER_HELP, \
 	  "The state reported by all nodes at the same time. Differences from the previous table are marked with ◆ and the old value.", \
@@ -130,21 +116,6 @@
 	X(PAGE_READ_BACK_MISSING, \
 	  "The read-back is missing or incomplete: unverified records are not necessarily lost.", \
 	  "Перечитывание не состоялось или неполно: непроверенное не значит потерянное.") \
-	X(PAGE_WORKLOAD, "workload", "нагрузка") \
-	X(PAGE_PRODUCED, "produced", "отправлено") \
-	X(PAGE_ACKED, "acknowledged", "подтверждено") \
-	X(PAGE_REJECTED, "rejected", "отклонено") \
-	X(PAGE_UNKNOWN, "unknown", "неизвестно") \
-	X(PAGE_UNKNOWN_FOUND, "of them written", "из них записано") \
-	X(PAGE_LOST_SHORT, "lost", "потеряно") \
-	X(PAGE_REORDERED, "reordered", "переставлено") \
-	X(PAGE_UNVERIFIED, "unverified", "не проверено") \
-	X(PAGE_UNACCOUNTED, "not recorded", "без следа") \
-	X(PAGE_FIRST_LOST, "the first lost records", "первые потерянные записи") \
-	X(PAGE_FOREIGN, "records in the topics that do not belong to this run", "записей в топиках не из этого прогона") \
-	X(PAGE_REPLICAS, "replicas", "реплики") \
-	X(PAGE_IDENTICAL, "identical", "одинаковы") \
-	X(PAGE_NOT_COMPARED, "replicas were not compared", "реплики не сравнивались") \
 	X(PAGE_LOGS, "Logs of the nodes", "Что писали узлы") \
 	X(PAGE_NOTHING_LOGGED, "No known messages were found.", "Значимых строк не найдено.") \
 	X(PAGE_NODE, "node", "узел") \
@@ -156,10 +127,7 @@
 	X(PAGE_ENVIRONMENT, "Environment", "Окружение") \
 	X(PAGE_REPRODUCE, "How to reproduce", "Как повторить") \
 	X(PAGE_NO_SCENARIO, "The run directory has no scenario.yaml.", "В прогоне нет scenario.yaml.") \
-	X(PAGE_WHAT, "what", "что") \
-	X(PAGE_EFFECT, "took effect", "подействовало") \
 	X(PAGE_UNDONE, "reverted", "отменено") \
-	X(PAGE_PROOF, "confirmed by", "подтверждение") \
 	X(PAGE_NO_EFFECT, "no confirmed effect", "действия не видно") \
 	X(PAGE_ENDED_BY, "ended by", "закончена") \
 	X(PAGE_IN_SYNC, "in sync", "в синхроне") \
@@ -170,16 +138,7 @@
 	X(PAGE_NOT_OBSERVED_LONG, \
 	  "This run has no monitoring data: controller, ISR and cluster state are unknown.", \
 	  "В этом прогоне за кластером не наблюдали: контроллер, ISR и таблицы неизвестны.") \
-	X(PAGE_STALE, "last known state, no broker responds", "прежние сведения, никто не отвечает") \
-	X(PAGE_FROZEN, "last known state, no controller", "как было, контроллера нет") \
-	X(PAGE_LEADERLESS, "without a leader", "без лидера") \
 	X(PAGE_ABOUT_PAGE, "About this page", "Об этой странице") \
-	X(PAGE_STATE_UP, "up", "работает") \
-	X(PAGE_STATE_SILENT, "not responding", "молчит") \
-	X(PAGE_STATE_HIT, "under fault", "под действием") \
-	X(PAGE_STATE_PAUSED, "paused", "на паузе") \
-	X(PAGE_STATE_STOPPED, "stopped", "остановлен") \
-	X(PAGE_STATE_UNKNOWN, "unknown: the host does not respond", "неизвестно: хост не отвечает") \
 	X(PAGE_LEGEND, "Legend", "Обозначения")
 /* clang-format on */
 

@@ -16,7 +16,20 @@
 	X(UNDONE_AT, "reverted at {0}", "отменено в {0}") \
 	/* what happened */ \
 	X(STORY_OUTAGE, "{0} unavailable for {1}{2}", "{0}: недоступно {1}{2}") \
-	X(STORY_OUTAGE_OPEN, "{0} unavailable for {1}{2}, until the end of the run", "{0}: недоступно {1}{2}, до конца прогона") \
+	X(STORY_SILENT, "no answer from {0} for {1}", "нет ответа от {0} в течение {1}") \
+	X(STORY_OTHERS_ANSWERED, "{0}, while other brokers answered", "{0}, другие брокеры отвечали") \
+	X(STORY_NONE_ANSWERED, "{0}, of which {1} with no broker answering {2}", "{0}, из них {1} ни один брокер не отвечал {2}") \
+	X(STORY_TO_THE_END, "{0}, until the end of the run", "{0}, до конца прогона") \
+	X(STORY_WITH_BAR, "{0} ± {1}", "{0} ± {1}") \
+	X(STORY_NOTHING_TO_READ, "nothing to read from {0} to {1}", "нечего читать с {0} до {1}") \
+	X(STORY_SERVED, "{0} of {1} served in time", "вовремя {0} из {1}") \
+	X(STORY_NOTHING_DUE, "nothing was due", "ничего не требовалось") \
+	X(STORY_NO_OUTAGE, "no outage", "простоев не было") \
+	X(STORY_LONGEST, "longest outage {0} ({1})", "наибольший простой {0} ({1})") \
+	X(STORY_LONGEST_OPEN, "longest outage {0} ({1}), not over at the end of the measurement", \
+	  "наибольший простой {0} ({1}), до конца измерения не восстановилось") \
+	X(STORY_REASON_SHARES, "Reasons in this time: {0}", "Причины за это время: {0}") \
+	X(ALL_BROKERS, "all brokers", "все брокеры") \
 	X(STORY_AT_MOST, "at most {0}", "не более {0}") \
 	X(STORY_PARTS, " ({0} of {1} partitions)", " (разделов: {0} из {1})") \
 	X(STORY_MORE, "{0} and {1} more", "{0} и ещё {1}") \

@@ -1,5 +1,8 @@
 #include "report/char_timeline.h"
 
+#include "base/mem.h"
+#include "report/layout.h"
+
 #define HOUR (3600 * NS_PER_S)
 
 static size_t cells_of(int64_t length, int64_t cell)
@@ -19,20 +22,13 @@ struct char_timeline char_timeline_fit(const struct findings *f, size_t columns)
 	for (size_t i = ARRAY_LEN(round_ms); i-- > 0;)
 		if (cells_of(length, round_ms[i] * NS_PER_MS) <= columns)
 			cell = round_ms[i] * NS_PER_MS;
-	return (struct char_timeline){
-		.f = f, .cell_ns = cell, .cells = cells_of(length, cell)};
+	return (struct char_timeline){.f = f,
+				      .from_ns = f->begin_ns,
+				      .cell_ns = cell,
+				      .cells = cells_of(length, cell)};
 }
 
-static struct span cell_span(const struct char_timeline *s, size_t i)
-{
-	int64_t from = s->f->begin_ns + (int64_t)i * s->cell_ns;
-	int64_t to = from + s->cell_ns;
-
-	return (struct span){from, to < s->f->end_ns ? to : s->f->end_ns};
-}
-
-void char_timeline_axis(const struct char_timeline *s, UNUSED size_t index,
-			struct strbuf *out)
+void char_timeline_axis(const struct char_timeline *s, struct strbuf *out)
 {
 	size_t next = 0;
 
@@ -54,187 +50,199 @@ void char_timeline_axis(const struct char_timeline *s, UNUSED size_t index,
 	}
 }
 
-void char_timeline_phases(const struct char_timeline *s, UNUSED size_t index,
-			  struct strbuf *out)
-{
-	const struct plan *plan = &s->f->run->header.plan;
+/* ---- a row ---- */
 
-	for (size_t i = 0; i < s->cells; i++) {
-		struct span cell = cell_span(s, i);
-		char mark = ' ';
-
-		for (size_t p = 0; p < plan->n_phases; p++) {
-			const struct phase_finding *ph = &s->f->phases[p];
-
-			if (ph->begun && ph->begin_ns >= cell.from_ns &&
-			    ph->begin_ns < cell.to_ns)
-				mark = (char)(p < 9 && mark == ' ' ? '1' + p : '+');
-		}
-		strbuf_addch(out, mark);
-	}
-}
-
-static bool overlaps(const struct span *spans, size_t n, struct span cell)
-{
-	for (size_t i = 0; i < n; i++)
-		if (spans[i].from_ns < cell.to_ns && spans[i].to_ns > cell.from_ns)
-			return true;
-	return false;
-}
-
-/* What was scheduled between two instants, and how much of it was served late. */
-struct cell_load {
-	uint64_t due, late;
+static const char *const workload_signs[LOOK_COUNT] = {
+	[LOOK_IDLE] = "·",     [LOOK_FINE] = "█",    [LOOK_NAMED] = "█",
+	[LOOK_DEGRADED] = "▓", [LOOK_SILENT] = "▄",  [LOOK_PARTLY] = "▒",
+	[LOOK_DOWN] = "░",     [LOOK_UNKNOWN] = "?",
 };
 
-static struct cell_load char_timeline_load(const struct char_timeline *s, size_t workload,
-					   int64_t from_ns, int64_t to_ns)
+/* The bars from `first` on are those that have not ended before the cell. */
+static char char_of_phases(const struct timeline_row *r, size_t first, struct span cell)
 {
-	const struct rate *rates = s->f->workloads[workload].rates;
-	int64_t begin = s->f->begin_ns, bucket = s->f->bucket_ns;
-	struct cell_load sum = {0};
-	size_t i = from_ns > begin ? (size_t)((from_ns - begin) / bucket) : 0;
+	char mark = ' ';
 
-	for (; i < s->f->n_buckets && begin + (int64_t)i * bucket < to_ns; i++) {
-		sum.due += rates[i].due;
-		sum.late += rates[i].late;
-	}
-	return sum;
+	for (size_t i = first; i < r->len && r->bars[i].from_ns < cell.to_ns; i++)
+		if (r->bars[i].from_ns >= cell.from_ns)
+			mark = (char)(r->bars[i].value <= 9 && mark == ' '
+					      ? '0' + r->bars[i].value
+					      : '+');
+	return mark;
 }
 
-/* Of a cell in which no partition was out: "█" served, "▓" mostly late, "·" nothing was scheduled. Requests that are
- * sent every few seconds are not idle in between. */
-static const char *char_timeline_served(const struct char_timeline *s, size_t workload,
-					struct span cell)
+static void char_add_worst(const struct timeline_row *r, size_t first, struct span cell,
+			   struct strbuf *out)
 {
-	int64_t every = s->f->run->header.plan.workloads[workload].every_ns;
-	int64_t around = every > NS_PER_S ? every : NS_PER_S;
-	struct cell_load load;
+	const struct row_bar *b = NULL;
 
-	if (!s->f->workloads[workload].rates || s->f->bucket_ns <= 0)
-		return "█";
-	if (char_timeline_load(s, workload, cell.from_ns - around, cell.to_ns + around)
-		    .due == 0)
-		return "·";
-	load = char_timeline_load(s, workload, cell.from_ns, cell.to_ns);
-	return load.late > 0 && 2 * load.late >= load.due ? "▓" : "█";
+	for (size_t i = first; i < r->len && r->bars[i].from_ns < cell.to_ns; i++)
+		if (r->bars[i].to_ns > cell.from_ns && (!b || r->bars[i].rank >= b->rank))
+			b = &r->bars[i];
+	if (b && r->kind == ROW_WORKLOAD)
+		strbuf_addstr(out, workload_signs[b->look]);
+	else if (!b || b->value < 0)
+		strbuf_addch(out, b && b->look == LOOK_DOWN ? '-' : ' ');
+	else if (b->look == LOOK_UNKNOWN)
+		strbuf_addch(out, '?');
+	else
+		strbuf_addf(out, "%d",
+			    r->kind == ROW_CONTROLLER ? b->value % 10
+			    : b->value > 9            ? 9
+						      : b->value);
 }
 
-void char_timeline_workload(const struct char_timeline *s, size_t workload,
-			    struct strbuf *out)
+static void char_add_cells(const struct char_timeline *s, const struct timeline_row *r,
+			   struct strbuf *out)
 {
-	const struct workload_finding *w = &s->f->workloads[workload];
+	size_t first = 0;
 
 	for (size_t i = 0; i < s->cells; i++) {
-		struct span cell = cell_span(s, i);
+		int64_t from_ns = s->from_ns + (int64_t)i * s->cell_ns;
+		struct span cell = {from_ns, from_ns + s->cell_ns};
 
-		if (!w->measurable)
-			strbuf_addstr(out, "?");
-		else if (overlaps(w->all, w->n_all, cell))
-			strbuf_addstr(out, "░");
-		else if (overlaps(w->any, w->n_any, cell))
-			strbuf_addstr(out, "▒");
+		while (first < r->len && r->bars[first].to_ns < from_ns)
+			first++;
+		if (r->kind == ROW_PHASES)
+			strbuf_addch(out, char_of_phases(r, first, cell));
 		else
-			strbuf_addstr(out, char_timeline_served(s, workload, cell));
+			char_add_worst(r, first, cell, out);
 	}
 }
 
-void char_timeline_controller(const struct char_timeline *s, UNUSED size_t index,
-			      struct strbuf *out)
+void char_timeline_row(const struct char_timeline *s, enum row_kind kind, size_t index,
+		       struct strbuf *out)
 {
-	for (size_t i = 0; i < s->cells; i++) {
-		struct span cell = cell_span(s, i);
-		char mark = ' ';
+	struct timeline_row r = timeline_row_make(s->f, kind, index);
 
-		for (size_t c = 0; c < s->f->n_controllers; c++) {
-			const struct controller_span *span = &s->f->controllers[c];
+	char_add_cells(s, &r, out);
+	timeline_row_release(&r);
+}
 
-			if (span->from_ns >= cell.to_ns || span->to_ns <= cell.from_ns)
-				continue;
-			if (span->node < 0)
-				mark = '-';
-			else if (mark != '-')
-				mark = (char)('0' + span->node % 10);
+char *char_timeline_legend(const struct legend *l, enum lang lang)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	for (size_t i = 0; i < l->len; i++)
+		strbuf_addf(&text, "%s%s %s", i ? "  " : "",
+			    workload_signs[l->key[i].look],
+			    phrase_template(l->key[i].state, lang));
+	return strbuf_detach(&text);
+}
+
+/* ---- all rows ---- */
+
+enum {
+	LABEL_MAX = 30,
+	ROWS_APART = 12, /* of a kind: if there are more, identical ones share a line */
+	MORE_WIDTH = 5   /* " +999" */
+};
+
+struct char_line {
+	struct timeline_row row;
+	char *label;
+	struct strbuf cells;
+	bool is_crowded;
+	/* By an earlier one that looks the same. */
+	bool is_shown;
+};
+
+static bool char_lines_are_akin(const struct char_line *a, const struct char_line *b)
+{
+	return strcmp(a->row.what.en, b->row.what.en) == 0;
+}
+
+static size_t char_lines_make(const struct findings *f, enum lang lang,
+			      struct char_line **out)
+{
+	static const enum row_kind kinds[] = {ROW_PHASES, ROW_WORKLOAD, ROW_CONTROLLER,
+					      ROW_ISR, ROW_NODES_RUNNING};
+	size_t len = 0;
+
+	*out = NULL;
+	for (size_t k = 0; k < ARRAY_LEN(kinds); k++)
+		for (size_t i = 0; i < timeline_rows_count(f, kinds[k]); i++) {
+			struct char_line *l;
+
+			if (kinds[k] == ROW_WORKLOAD && f->workloads[i].perf)
+				continue; /* nothing was due at a time */
+			l = GROW(*out, len);
+			l->row = timeline_row_make(f, kinds[k], i);
+			l->label = kinds[k] == ROW_PHASES
+					   ? xstrdup(phrase_template(MSG_ROW_PHASE_START,
+								     lang))
+					   : timeline_row_label(&l->row, lang);
 		}
-		strbuf_addch(out, mark);
+	for (size_t i = 0; i < len; i++) {
+		size_t n_akin = 0;
+
+		for (size_t k = 0; k < len; k++)
+			n_akin += char_lines_are_akin(&(*out)[i], &(*out)[k]);
+		(*out)[i].is_crowded = n_akin > ROWS_APART;
 	}
+	return len;
 }
 
-static char digit(size_t n)
-{
-	return "0123456789"[n > 9 ? 9 : n];
-}
-
-/* The smallest ISR in the cell, from step `step` on. */
-static char isr_mark(const struct topic_finding *t, size_t step, struct span cell)
-{
-	size_t worst = SIZE_MAX;
-
-	for (; step < t->n_steps && t->steps[step].at_ns < cell.to_ns; step++) {
-		if (t->steps[step].stale)
-			return '?';
-		if (t->steps[step].min_isr < worst)
-			worst = t->steps[step].min_isr;
-	}
-	if (worst == SIZE_MAX)
-		return ' ';
-	return digit(worst);
-}
-
-void char_timeline_isr(const struct char_timeline *s, size_t topic, struct strbuf *out)
-{
-	const struct topic_finding *t = &s->f->topics[topic];
-	size_t step = 0;
-
-	for (size_t i = 0; i < s->cells; i++) {
-		struct span cell = cell_span(s, i);
-
-		while (step + 1 < t->n_steps && t->steps[step + 1].at_ns <= cell.from_ns)
-			step++;
-		strbuf_addch(out, isr_mark(t, step, cell));
-	}
-}
-
-static size_t running(const struct view *view)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < view->len; i++)
-		n += view->nodes[i].process == PROCESS_RUNNING;
-	return n;
-}
-
-/* Applies Docker's events before `until_ns` to the view, from event *i on. Returns the smallest number of running nodes in this time, including its start. */
-static size_t fewest_running(struct view *view, const struct timeline *t, size_t *i,
-			     int64_t until_ns)
-{
-	size_t fewest = running(view);
-
-	for (; *i < t->len && t->at[*i].at_ns < until_ns; (*i)++) {
-		size_t now;
-
-		if (t->at[*i].kind != EVENT_ENGINE)
-			continue;
-		view_apply(view, &t->at[*i]);
-		now = running(view);
-		fewest = now < fewest ? now : fewest;
-	}
-	return fewest;
-}
-
-void char_timeline_nodes_up(const struct char_timeline *s, UNUSED size_t index,
+/* Appends the first of `n` lines, for the others that look the same as well. */
+static void char_line_write(struct char_line *l, size_t n, size_t indent, size_t width,
 			    struct strbuf *out)
 {
-	const struct timeline *t = &s->f->run->timeline;
-	struct view view;
-	size_t ev = 0;
+	char more[24] = "";
+	size_t n_same = 0;
 
-	view_init(&view, &s->f->run->header.topology);
-	for (size_t i = 0; i < view.len; i++)
-		view.nodes[i].process = PROCESS_RUNNING;
-	(void)fewest_running(&view, t, &ev, s->f->begin_ns); /* as it was left before */
-	for (size_t i = 0; i < s->cells; i++)
-		strbuf_addch(out,
-			     digit(fewest_running(&view, t, &ev, cell_span(s, i).to_ns)));
-	view_release(&view);
+	for (size_t i = 1; l->is_crowded && i < n; i++)
+		if (char_lines_are_akin(l, &l[i]) &&
+		    strcmp(strbuf_text(&l->cells), strbuf_text(&l[i].cells)) == 0) {
+			l[i].is_shown = true;
+			(void)snprintf(more, sizeof(more), " +%zu", ++n_same);
+		}
+	strbuf_addf(out, "%*s", (int)indent, "");
+	layout_pad(out, l->label, width - strlen(more));
+	strbuf_addf(out, "%s  %s", more, strbuf_text(&l->cells));
+	layout_end_line(out);
+}
+
+struct char_chart char_chart_make(const struct findings *f, size_t indent, size_t width,
+				  enum lang lang)
+{
+	struct char_line *lines;
+	size_t len = char_lines_make(f, lang, &lines), label = 0;
+	struct strbuf text = STRBUF_INIT;
+	struct legend legend = {0};
+	struct char_timeline s;
+	bool is_crowded = false;
+	char *keys;
+
+	for (size_t i = 0; i < len; i++) {
+		label = layout_width(lines[i].label) > label
+				? layout_width(lines[i].label)
+				: label;
+		is_crowded |= lines[i].is_crowded;
+	}
+	label = (label < LABEL_MAX ? label : LABEL_MAX) + (is_crowded ? MORE_WIDTH : 0);
+	s = char_timeline_fit(f, width - indent - label - 2);
+	strbuf_addf(&text, "%*s", (int)indent, "");
+	layout_pad(&text, phrase_template(MSG_ROW_SECONDS, lang), label + 2);
+	char_timeline_axis(&s, &text);
+	layout_end_line(&text);
+	for (size_t i = 0; i < len; i++)
+		char_add_cells(&s, &lines[i].row, &lines[i].cells);
+	for (size_t i = 0; i < len; i++) {
+		if (!lines[i].is_shown)
+			char_line_write(&lines[i], len - i, indent, label, &text);
+		timeline_row_release(&lines[i].row);
+		strbuf_release(&lines[i].cells);
+		free(lines[i].label);
+	}
+	free(lines);
+	legend_add(&legend, f, ROW_WORKLOAD);
+	keys = char_timeline_legend(&legend, lang);
+	if (is_crowded) {
+		char *both = xasprintf("%s;  %s", keys,
+				       phrase_template(MSG_ROWS_MERGED, lang));
+
+		free(keys);
+		keys = both;
+	}
+	return (struct char_chart){s.cells, s.cell_ns, strbuf_detach(&text), keys};
 }

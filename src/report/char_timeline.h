@@ -1,6 +1,5 @@
 /*
- * char_timeline.h - the timeline of a run as rows of characters: availability of each workload, and the
- * controller.
+ * char_timeline.h - the rows of the timeline (timeline_rows.h) as characters.
  *
  * A cell covers `cell_ns` and shows the worst state in this time, so that a short outage is always
  * visible.
@@ -8,15 +7,13 @@
 #ifndef REPORT_CHAR_TIMELINE_H
 #define REPORT_CHAR_TIMELINE_H
 
-#include "analyse/findings.h"
 #include "base/strbuf.h"
-
-/* What the signs of a workload's row mean. */
-#define CHAR_TIMELINE_LEGEND \
-	"█ served  ▓ late  ▒ partly unavailable  ░ unavailable  · idle"
+#include "report/timeline_rows.h"
 
 struct char_timeline {
 	const struct findings *f;
+	/* The start of the first cell. */
+	int64_t from_ns;
 	int64_t cell_ns;
 	size_t cells;
 };
@@ -24,14 +21,27 @@ struct char_timeline {
 /* A strip of at most `columns` (> 0) cells over the measurement; the cell is a round length. */
 struct char_timeline char_timeline_fit(const struct findings *f, size_t columns);
 
-/* Appends a row: a character per cell. `index`: of the workload or topic; the other rows ignore it. */
-typedef void char_timeline_fn(const struct char_timeline *s, size_t index,
-			      struct strbuf *out);
-char_timeline_fn char_timeline_axis, /* seconds, at every tenth cell */
-	char_timeline_phases, /* the number of a phase where it begins; '+': past 9, or several */
-	char_timeline_workload, /* served, some partitions out, all out; '?': not measurable */
-	char_timeline_controller, /* last digit of the node's id; '-': none */
-	char_timeline_isr,        /* the topic's smallest ISR; '?': no broker responded */
-	char_timeline_nodes_up;   /* smallest number of running nodes */
+/* Appends seconds, at every tenth cell. */
+void char_timeline_axis(const struct char_timeline *s, struct strbuf *out);
+
+/*
+ * Appends a character per cell. Phases: the number where one begins; '+': past 9, or several.
+ * Controller: the last digit of its id; '-': none. Counts: the smallest; '?': no broker responded.
+ */
+void char_timeline_row(const struct char_timeline *s, enum row_kind kind, size_t index,
+		       struct strbuf *out);
+
+/* "█ served  ░ unavailable". Caller frees. */
+char *char_timeline_legend(const struct legend *l, enum lang lang);
+
+/* All rows with their labels. The caller frees both texts. */
+struct char_chart {
+	/* 0: nothing was measured. */
+	size_t cells;
+	int64_t cell_ns;
+	char *lines, *legend;
+};
+struct char_chart char_chart_make(const struct findings *f, size_t indent, size_t width,
+				  enum lang lang);
 
 #endif

@@ -252,6 +252,12 @@ static void describe_print_topic(const struct described_topic *t, struct strbuf 
 
 void report_description(const struct description *d, int width, struct strbuf *out)
 {
+	report_description_of(d, d, width, out);
+}
+
+void report_description_of(const struct description *d, const struct description *listed,
+			   int width, struct strbuf *out)
+{
 	size_t begin = out->len;
 
 	report_nodes(d, width, out);
@@ -259,8 +265,8 @@ void report_description(const struct description *d, int width, struct strbuf *o
 	describe_print_quorum(d, (size_t)(width > 0 ? width : WIDTH), out);
 	strbuf_addch(out, '\n');
 	layout_clean(out, begin);
-	for (size_t i = 0; i < d->n_topics; i++)
-		describe_print_topic(&d->topics[i], out);
+	for (size_t i = 0; i < listed->n_topics; i++)
+		describe_print_topic(&listed->topics[i], out);
 	if (!d->topics_told)
 		strbuf_addstr(out, "topics: no broker reported them\n");
 }

@@ -16,6 +16,10 @@ void report_nodes(const struct description *d, int width, struct strbuf *out);
 /* `width`: columns of the terminal; 0: 100. */
 void report_description(const struct description *d, int width, struct strbuf *out);
 
+/* The same, but only the topics of `listed` have their partitions listed; all are counted. */
+void report_description_of(const struct description *d, const struct description *listed,
+			   int width, struct strbuf *out);
+
 /* The cells of the tables of nodes and of the quorum's replicas, their heads first. The caller empties them. */
 struct table report_node_cells(const struct description *d);
 struct table report_quorum_cells(const struct description *d);

@@ -1,10 +1,33 @@
 #include "report/sentences.h"
 
 #include "base/format.h"
+#include "base/mem.h"
 #include "expect/table.h"
 #include "model/kafka_error.h"
 
 #include <inttypes.h>
+
+void sentences_add(struct sentences *all, unsigned flags, struct message text)
+{
+	if (text.en)
+		*GROW(all->at, all->len) = (struct sentence){text, flags};
+}
+
+struct sentences sentences_of(struct message text)
+{
+	struct sentences all = {0};
+
+	sentences_add(&all, 0, text);
+	return all;
+}
+
+void sentences_release(struct sentences *all)
+{
+	while (all->len > 0)
+		message_release(&all->at[--all->len].text);
+	free(all->at);
+	all->at = NULL;
+}
 
 const char *plan_scope_name(const struct plan *p, int phase)
 {
@@ -16,33 +39,153 @@ const char *verdict_mark(enum verdict v)
 	return v == VERDICT_PASS ? "✓" : v == VERDICT_FAIL ? "✗" : "?";
 }
 
-void action_append(const struct findings *f, const struct action_finding *a,
-		   const char *unknown, struct strbuf *out)
+struct message sentence_verdict(enum verdict v)
 {
-	strbuf_addstr(out, a->kind);
-	for (size_t i = 0; i < a->nodes.len; i++) {
-		const char *name = topology_name(&f->run->header.topology,
-						 a->nodes.id[i]);
+	return message_make(v == VERDICT_PASS   ? MSG_PASS
+			    : v == VERDICT_FAIL ? MSG_FAIL
+						: MSG_INCONCLUSIVE,
+			    NULL);
+}
 
-		strbuf_addf(out, "%s%s", i ? ", " : " ", name ? name : unknown);
+struct message sentence_observed(const struct expect_result *j)
+{
+	struct message m = message_copy(&j->observed);
+
+	if (j->close)
+		m = MESSAGE(CLOSE_CALL, m);
+	return j->why.en ? MESSAGE(BUT, m, message_copy(&j->why),
+				   message_text(code_text(j->code)))
+			 : m;
+}
+
+struct message sentence_action(const struct findings *f, const struct action_finding *a)
+{
+	struct message m = message_text(a->kind);
+
+	for (size_t i = 0; i < a->nodes.len; i++)
+		message_append(&m, i ? ", " : " ", sentence_node(f, a->nodes.id[i]));
+	return m;
+}
+
+struct message sentence_action_effect(const struct findings *f,
+				      const struct action_finding *a)
+{
+	struct message what = sentence_action(f, a);
+
+	if (a->failed)
+		return MESSAGE(ACTION_FAILED, what);
+	if (a->effective_ns == NEVER)
+		return MESSAGE(ACTION_UNSEEN, what);
+	return MESSAGE(ACTION_EFFECTIVE, what, message_at(a->effective_ns - f->begin_ns));
+}
+
+struct message sentence_cause(const struct findings *f, const struct window *w)
+{
+	const struct attribution *s = &w->attribution;
+	struct message m = s->cause < 0 ? MESSAGE_PLAIN(PAGE_UNEXPLAINED)
+					: sentence_action(f, &f->actions[s->cause]);
+
+	if (s->cause >= 0 && s->fault_ns != NEVER)
+		m = MESSAGE(WHY_ACTION, m, message_at(s->fault_ns - f->begin_ns));
+	if (s->cluster_share_ns == NEVER || s->client_share_ns == NEVER ||
+	    (!s->cluster_share_ns && !s->client_share_ns))
+		return m;
+	return MESSAGE(WHY_SHARES, m, message_duration(s->cluster_share_ns),
+		       message_duration(s->client_share_ns));
+}
+
+#define INSTANT_TEXT(f, at_ns) \
+	((at_ns) == NEVER ? "-" : ELAPSED_TEXT(at_ns, (f)->begin_ns))
+
+struct table actions_table(const struct findings *f, int phase, size_t most,
+			   enum lang lang)
+{
+	static const enum msg_id titles[] = {MSG_T_ACTION,    MSG_T_REQUESTED,
+					     MSG_T_EFFECTIVE, MSG_T_OVER,
+					     MSG_PAGE_UNDONE, MSG_T_PROOF};
+	struct table t = {.align = "lrrrrl"};
+
+	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
+		TABLE_ADD(&t, phrase_template(titles[i], lang));
+	for (size_t i = 0, n = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		struct message what;
+		char *proof;
+
+		if ((phase >= 0 && a->phase != phase) || n++ >= most)
+			continue;
+		what = a->failed ? sentence_action_effect(f, a) : sentence_action(f, a);
+		proof = action_outcome_text(a);
+		table_add(&t, "%s%s", a->is_inner ? "– " : "", message_in(&what, lang));
+		TABLE_ADD(&t, INSTANT_TEXT(f, a->requested_ns),
+			  a->effective_ns == NEVER
+				  ? phrase_template(MSG_PAGE_NO_EFFECT, lang)
+				  : INSTANT_TEXT(f, a->effective_ns),
+			  INSTANT_TEXT(f, a->done_ns), INSTANT_TEXT(f, a->undone_ns),
+			  *proof ? proof : "-");
+		message_release(&what);
+		free(proof);
 	}
+	return t;
 }
 
-void table_add_change(struct table *t, const char *from, const char *arrow,
-		      const char *to)
+static void table_add_change(struct table *t, struct message from, struct message to,
+			     enum lang lang)
 {
-	bool same = strcmp(from, to) == 0;
+	bool same = strcmp(from.en, to.en) == 0;
 
-	table_add(t, "%s%s%s", from, same ? "" : arrow, same ? "" : to);
+	table_add(t, "%s%s%s", same ? "" : message_in(&from, lang), same ? "" : " -> ",
+		  message_in(&to, lang));
+	message_release(&from);
+	message_release(&to);
 }
 
-void table_add_in_sync(struct table *t, const struct phase_finding *p, const char *arrow,
-		       const char *of)
+void phase_cells_add(struct table *t, const struct findings *f, size_t phase,
+		     enum lang lang)
 {
+	const struct phase_finding *p = &f->phases[phase];
 	size_t from = p->isr_begin.in_sync, to = p->isr_end.in_sync;
 
-	table_add(t, "%s%s%zu%s%zu", from == to ? "" : COUNT_TEXT(from),
-		  from == to ? "" : arrow, to, of, p->isr_end.replicas);
+	if (!p->begun) {
+		TABLE_ADD(t, "-", "-", phrase_template(MSG_PAGE_DID_NOT_BEGIN, lang), "",
+			  "");
+		return;
+	}
+	TABLE_ADD(t, ELAPSED_TEXT(p->begin_ns, f->begin_ns),
+		  ELAPSED_TEXT(p->end_ns, f->begin_ns),
+		  !p->ended ? phrase_template(MSG_PAGE_CUT_OFF, lang)
+		  : p->why  ? p->why
+			    : "?");
+	if (f->observed)
+		table_add_change(t, sentence_node(f, p->controller_begin),
+				 sentence_node(f, p->controller_end), lang);
+	else
+		TABLE_ADD(t, phrase_template(MSG_STATE_NOT_OBSERVED, lang));
+	if (f->observed && p->isr_end.replicas)
+		table_add(t, "%s%s%zu %s %zu", from == to ? "" : COUNT_TEXT(from),
+			  from == to ? "" : " -> ", to, phrase_template(MSG_OUT_OF, lang),
+			  p->isr_end.replicas);
+	else
+		TABLE_ADD(t, "?");
+}
+
+const char *sentence_stop(const struct message *m)
+{
+	return *m->en && m->en[strlen(m->en) - 1] == '.' ? "" : ".";
+}
+
+struct message sentence_node(const struct findings *f, int32_t id)
+{
+	const char *name = topology_name(&f->run->header.topology, id);
+
+	return name ? message_text(name) : MESSAGE_PLAIN(NOBODY);
+}
+
+struct message sentence_controller(const struct findings *f,
+				   const struct controller_span *c)
+{
+	return MESSAGE(CONTROLLER_SPAN, sentence_node(f, c->node),
+		       message_textf("%d", c->epoch));
 }
 
 const struct controller_span *controller_span_at(const struct findings *f, int64_t at_ns)
@@ -93,22 +236,38 @@ double hist_percentile_ms(const struct hist *h, unsigned permyriad)
 	return (double)hist_percentile(h, permyriad) / (double)NS_PER_MS;
 }
 
-/* `expected`: the expected outage; NULL: the table has no column for it. */
-static void load_add_row(struct table *t, const char *what,
-			 const struct scheduled_load *d, bool failed,
-			 const char *expected)
+struct table load_table(enum msg_id first, bool has_expected, enum lang lang)
 {
+	const enum msg_id titles[] = {
+		first,         MSG_T_DUE,     MSG_T_SERVED,   MSG_T_LATE, MSG_T_REJECTED,
+		MSG_T_UNKNOWN, MSG_T_LONGEST, MSG_T_EXPECTED, MSG_T_ANY,  MSG_T_ALL,
+		MSG_T_P50,     MSG_T_P99,     MSG_T_MAX};
+	struct table t = {.align = has_expected ? "lrrrrrrrrrrrr" : "lrrrrrrrrrrr"};
+
+	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
+		if (has_expected || titles[i] != MSG_T_EXPECTED)
+			TABLE_ADD(&t, phrase_template(titles[i], lang));
+	return t;
+}
+
+void load_add_row(struct table *t, const char *what, const struct scheduled_load *d,
+		  bool narrow, const char *expected)
+{
+	struct message longest = sentence_length(d->longest_ns,
+						 narrow ? 0 : d->longest_bar_ns);
+
 	TABLE_ADD(t, what, COUNT_TEXT(d->due), SHARE_TEXT(d->served, d->due),
 		  COUNT_TEXT(d->late),
-		  COUNT_TEXT(d->rejected + (failed ? d->unknown : 0)),
-		  failed ? NULL : COUNT_TEXT(d->unknown), LENGTH_TEXT(d->longest_ns),
-		  expected, LENGTH_TEXT(d->any_ns), LENGTH_TEXT(d->all_ns),
-		  LATENCY_TEXT(d->latency, 5000), LATENCY_TEXT(d->latency, 9900),
-		  LATENCY_TEXT(d->latency, 10000));
+		  COUNT_TEXT(d->rejected + (narrow ? d->unknown : 0)),
+		  narrow ? NULL : COUNT_TEXT(d->unknown),
+		  d->longest_ns > 0 ? longest.en : "-", expected, LENGTH_TEXT(d->any_ns),
+		  LENGTH_TEXT(d->all_ns), LATENCY_TEXT(d->latency, 5000),
+		  LATENCY_TEXT(d->latency, 9900), LATENCY_TEXT(d->latency, 10000));
+	message_release(&longest);
 }
 
 void load_rows_add(struct table *t, const struct findings *f, size_t workload,
-		   bool failed, enum lang lang, const char *whole)
+		   bool narrow, enum lang lang)
 {
 	const struct workload_finding *w = &f->workloads[workload];
 	const struct plan *plan = &f->run->header.plan;
@@ -117,111 +276,29 @@ void load_rows_add(struct table *t, const struct findings *f, size_t workload,
 	for (size_t i = 0; i < plan->n_phases; i++) {
 		const struct expected_finding *x = w->phases[i].expected;
 
-		load_add_row(t, plan->phases[i].name, &w->phases[i], failed,
+		load_add_row(t, plan->phases[i].name, &w->phases[i], narrow,
 			     x ? message_in(&x->outage, lang) : none);
 	}
-	load_add_row(t, whole, &w->run, failed, none);
+	load_add_row(t, phrase_template(MSG_WHOLE_RUN, lang), &w->run, narrow, none);
 }
 
-struct message sentence_transactions(const struct findings *f,
-				     const struct transactions_finding *x)
+struct message sentence_length(int64_t ns, int64_t bar_ns)
 {
-	const char *who = f->run->header.plan.workloads[x->workload].name;
-	struct message m = MESSAGE(TRANSACTIONS, message_text(who),
-				   message_number(x->committed),
-				   message_number(x->aborted));
-
-	if (x->in_doubt)
-		message_append(
-			&m, ", ",
-			MESSAGE(TRANSACTIONS_IN_DOUBT, message_number(x->in_doubt)));
-	message_append(&m, ", ", MESSAGE(TRANSACTIONS_TORN, message_number(x->torn)));
-	if (x->aborted_visible)
-		message_append(&m, ", ",
-			       MESSAGE(TRANSACTIONS_VISIBLE,
-				       message_number(x->aborted_visible)));
-	if (x->is_copying)
-		message_append(&m, "; ",
-			       MESSAGE(TRANSACTIONS_COPIED, message_number(x->copied),
-				       message_number(x->not_copied),
-				       message_number(x->copied_again)));
-	if (x->unverified)
-		message_append(
-			&m, ", ",
-			MESSAGE(TRANSACTIONS_UNVERIFIED, message_number(x->unverified)));
-	if (x->fenced)
-		message_append(&m, "; ",
-			       MESSAGE(TRANSACTIONS_FENCED, message_number(x->fenced)));
-	if (x->blocked_ns)
-		message_append(&m, "; ",
-			       MESSAGE(TRANSACTIONS_BLOCKED,
-				       message_duration(x->blocked_ns),
-				       message_at(x->blocked_at_ns - f->begin_ns)));
-	if (x->held_back)
-		message_append(&m, "; ",
-			       MESSAGE(TRANSACTIONS_HIDE, message_number(x->held_back)));
-	return m;
+	if (bar_ns < 50 * NS_PER_US)
+		return message_duration(ns);
+	return MESSAGE(STORY_WITH_BAR, message_duration(ns), message_duration(bar_ns));
 }
 
-struct message sentence_commit_time(const struct transactions_finding *x)
+struct message sentence_lost_record(const struct findings *f, const struct lost_record *r)
 {
-	if (x->commit_max_ns < 0)
-		return (struct message){.id = MSG_COUNT};
-	return MESSAGE(COMMIT_TOOK, message_duration(x->commit_p50_ns),
-		       message_duration(x->commit_max_ns));
-}
+	struct message m = MESSAGE(LOST_RECORD, message_number(r->seq),
+				   message_textf("%d", r->partition));
 
-struct message sentence_broken_transaction(const struct findings *f,
-					   const struct broken_transaction *b)
-{
-	struct message outcome = b->outcome == OUTCOME_ACKED ? MESSAGE_PLAIN(COMMITTED)
-				 : b->outcome == OUTCOME_REJECTED
-					 ? MESSAGE_PLAIN(ABORTED)
-					 : MESSAGE_PLAIN(IN_DOUBT);
-
-	return MESSAGE(TRANSACTION_BROKEN, outcome, message_number(b->found),
-		       message_number(b->records), message_number(b->first),
-		       message_number(b->next - 1), message_at(b->begin_ns - f->begin_ns),
-		       message_at(b->done_ns - f->begin_ns));
-}
-
-static struct message loss_word(const struct client_loss *l)
-{
-	return *l->how == 'k'   ? MESSAGE_PLAIN(CLIENT_KILLED)
-	       : *l->how == 's' ? MESSAGE_PLAIN(CLIENT_STOPPED)
-				: MESSAGE_PLAIN(CLIENT_PAUSED);
-}
-
-struct message sentence_client_loss(const struct findings *f, const struct client_loss *l)
-{
-	struct message m = MESSAGE(CLIENT_LOST, message_textf("%d", l->member),
-				   loss_word(l), message_at(l->at_ns - f->begin_ns));
-	struct strbuf partitions = STRBUF_INIT;
-
-	ids_text(&l->partitions, &partitions);
-	message_append(
-		&m, ": ",
-		l->partitions.len
-			? MESSAGE(CLIENT_HAD, message_number(l->partitions.len),
-				  message_text(strbuf_text(&partitions)),
-				  l->unread_ns == NEVER
-					  ? MESSAGE_PLAIN(NOT_READ_AGAIN)
-					  : MESSAGE(UNREAD_FOR,
-						    message_duration(l->unread_ns)),
-				  message_number(l->again))
-			: MESSAGE_PLAIN(CLIENT_HAD_NONE));
-	strbuf_release(&partitions);
-	return m;
-}
-
-int64_t window_bar_ns(const struct window *w)
-{
-	return (w->from_latest_ns - w->from_ns + w->to_ns - w->to_earliest_ns) / 2;
-}
-
-int64_t window_length_ns(const struct window *w)
-{
-	return window_end_ns(w) - window_start_ns(w);
+	/* Not recorded for a workload without a schedule. */
+	if (r->done_ns == NEVER)
+		return m;
+	return MESSAGE(LOST_ACKED, m, message_at(r->done_ns - f->begin_ns),
+		       message_textf("%" PRId64, r->offset));
 }
 
 char *format_window_length(char *buf, size_t cap, const struct window *w)
@@ -231,12 +308,6 @@ char *format_window_length(char *buf, size_t cap, const struct window *w)
 	(void)snprintf(buf, cap, "%s%s%s", DURATION_TEXT(window_length_ns(w)),
 		       bar > 0 ? " ± " : "", bar > 0 ? DURATION_TEXT(bar) : "");
 	return buf;
-}
-
-bool windows_share_reason(const struct window *a, const struct window *b)
-{
-	return a->why.reason == b->why.reason &&
-	       a->attribution.cause == b->attribution.cause;
 }
 
 void window_errors(const char *before, const struct error_share errors[WINDOW_ERRORS],
@@ -364,15 +435,10 @@ static void verdict_print_lost(const struct verdict_evidence *p,
 	if (only && strcmp(only, name) != 0)
 		return;
 	for (size_t i = 0; i < n; i++) {
-		const struct lost_record *r = &s->first_lost[i];
+		struct message m = sentence_lost_record(&p->t->f, &s->first_lost[i]);
 
-		strbuf_addf(p->out, "lost: %s, record %" PRIu32 ", partition %d", name,
-			    r->seq, r->partition);
-		if (r->done_ns != NEVER)
-			strbuf_addf(p->out, ", acknowledged %s at offset %" PRId64,
-				    ELAPSED_TEXT(r->done_ns, p->t->f.begin_ns),
-				    r->offset);
-		strbuf_addch(p->out, '\n');
+		strbuf_addf(p->out, "lost: %s, %s\n", name, m.en);
+		message_release(&m);
 	}
 	if (s->lost > n)
 		strbuf_addf(p->out, "... and %" PRIu64 " more lost\n", s->lost - n);

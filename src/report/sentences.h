@@ -6,25 +6,66 @@
 #ifndef REPORT_SENTENCES_H
 #define REPORT_SENTENCES_H
 
-#include "analyse/group.h"
 #include "base/strbuf.h"
+#include "report/availability.h"
 #include "report/layout.h"
 #include "report/loaded_run.h"
+
+enum sentence_flag {
+	/* It belongs to the sentence before it. */
+	SENTENCE_DETAIL = 1,
+	SENTENCE_BAD = 2,
+};
+
+/* Each format has one function that writes and releases them. */
+struct sentences {
+	struct sentence {
+		struct message text;
+		unsigned flags;
+	} * at;
+	size_t len;
+};
+
+/* Takes the message; none: nothing is added. */
+void sentences_add(struct sentences *all, unsigned flags, struct message text);
+struct sentences sentences_of(struct message text);
+void sentences_release(struct sentences *all);
 
 /* The name of the phase; "whole run" for -1. */
 const char *plan_scope_name(const struct plan *p, int phase);
 
 const char *verdict_mark(enum verdict v); /* "✓" */
 
-/* "kill kafka1, kafka2"; `unknown`: for a node without a name. */
-void action_append(const struct findings *f, const struct action_finding *a,
-		   const char *unknown, struct strbuf *out);
+/* "pass", "FAIL", "inconclusive" */
+struct message sentence_verdict(enum verdict v);
+/* What was observed, whether that was close to the limit, and why it is inconclusive. */
+struct message sentence_observed(const struct expect_result *j);
 
-/* "kafka1", or "kafka1 -> kafka2"; in-sync replicas during a phase: "5 of 6", or "3 -> 5 of 6". */
-void table_add_change(struct table *t, const char *from, const char *arrow,
-		      const char *to);
-void table_add_in_sync(struct table *t, const struct phase_finding *p, const char *arrow,
-		       const char *of);
+/* "kill kafka1, kafka2" */
+struct message sentence_action(const struct findings *f, const struct action_finding *a);
+/* "kill kafka1 took effect at +20.25 s" */
+struct message sentence_action_effect(const struct findings *f,
+				      const struct action_finding *a);
+/* "kill kafka1, effective at +20.25 s: cluster 2.70 s, client 1.10 s"; "unexplained". */
+struct message sentence_cause(const struct findings *f, const struct window *w);
+
+/* With its titles: the first `most` actions of a phase, or of all phases (-1). */
+struct table actions_table(const struct findings *f, int phase, size_t most,
+			   enum lang lang);
+
+/* Five cells: from, to, why it ended, controller ("kafka1 -> kafka2"), in sync ("3 -> 5 of 6"). */
+void phase_cells_add(struct table *t, const struct findings *f, size_t phase,
+		     enum lang lang);
+
+/* What ends it where it stands alone: ".", or "" if it has one. */
+const char *sentence_stop(const struct message *m);
+
+/* The name of a node or of another service; "nobody" for -1. */
+struct message sentence_node(const struct findings *f, int32_t id);
+
+/* "kafka2 (epoch 5)" */
+struct message sentence_controller(const struct findings *f,
+				   const struct controller_span *c);
 
 /* Which controller was active then, or that none was; NULL: unknown. */
 const struct controller_span *controller_span_at(const struct findings *f, int64_t at_ns);
@@ -38,10 +79,16 @@ struct reconciliation reconciliations_sum(const struct findings *f);
 /* Is any outage of it expected or excluded by the rules? Otherwise tables have no such column. */
 bool has_expected_outages(const struct findings *f, size_t workload);
 
-/* A row for each phase and one for the run, which is called `whole`. `failed`: rejected and unknown records are in one
- * cell. `lang`: of the expected outages. */
+/* A table of loads with its titles, of which the first is `first`; a row of it. `expected`: the
+ * expected outage, NULL: the table has no such column. */
+struct table load_table(enum msg_id first, bool has_expected, enum lang lang);
+void load_add_row(struct table *t, const char *what, const struct scheduled_load *d,
+		  bool narrow, const char *expected);
+
+/* A row for each phase and one for the run. `narrow`: rejected and unknown records are in one cell,
+ * and outages have no error bar. */
 void load_rows_add(struct table *t, const struct findings *f, size_t workload,
-		   bool failed, enum lang lang, const char *whole);
+		   bool narrow, enum lang lang);
 
 /* "4.0 ms"; "-": no response */
 const char *format_latency(char *buf, size_t cap, const struct hist *h,
@@ -50,28 +97,16 @@ const char *format_latency(char *buf, size_t cap, const struct hist *h,
 
 double hist_percentile_ms(const struct hist *h, unsigned permyriad);
 
-/* "copier: 27 transactions committed, 1 aborted, 0 torn; no commit for 3.00 s from +12.00 s" */
-struct message sentence_transactions(const struct findings *f,
-				     const struct transactions_finding *x);
-/* None if nothing was committed. */
-struct message sentence_commit_time(const struct transactions_finding *x);
-struct message sentence_broken_transaction(const struct findings *f,
-					   const struct broken_transaction *b);
+/* "3.80 s ± 200 ms" */
+struct message sentence_length(int64_t ns, int64_t bar_ns);
 
-/* "client 1 killed at +10.12 s: partitions 2,5 unread for 45.20 s, 31 records delivered again" */
-struct message sentence_client_loss(const struct findings *f,
-				    const struct client_loss *l);
+/* "record 7, partition 1, acknowledged +20.50 s at offset 42" */
+struct message sentence_lost_record(const struct findings *f,
+				    const struct lost_record *r);
 
-/* Between the middles of the bars of its start and its end. */
-int64_t window_length_ns(const struct window *w);
-/* Half the difference between the longest and the shortest length that fit. */
-int64_t window_bar_ns(const struct window *w);
 /* "3.81 s ± 120 ms" */
 char *format_window_length(char *buf, size_t cap, const struct window *w);
 #define WINDOW_LENGTH_TEXT(w) format_window_length((char[80]){0}, 80, (w))
-
-/* The same reason, and the same action caused them. */
-bool windows_share_reason(const struct window *a, const struct window *b);
 
 /* "_MSG_TIMED_OUT x12, others x3", and `before` in front of it; nothing where there are none. */
 void window_errors(const char *before, const struct error_share errors[WINDOW_ERRORS],

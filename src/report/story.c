@@ -3,7 +3,9 @@
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "model/action.h"
+#include "report/cluster_story.h"
 #include "report/sentences.h"
+#include "report/workload_story.h"
 
 #include <stdlib.h>
 
@@ -37,19 +39,12 @@ static struct story_line *story_add(struct story *s, int64_t at_ns, struct messa
 	return line;
 }
 
-static struct message story_node(const struct findings *f, int32_t id)
-{
-	const struct node *n = topology_any_by_id(&f->run->header.topology, id);
-
-	return n ? message_text(n->name) : MESSAGE_PLAIN(UNKNOWN_NODE);
-}
-
 static struct message story_nodes(const struct findings *f, const struct ids *nodes)
 {
 	struct message all = {NULL, NULL, MSG_COUNT};
 
 	for (size_t i = 0; i < nodes->len && i < NAMES_SHOWN; i++)
-		message_append(&all, ", ", story_node(f, nodes->id[i]));
+		message_append(&all, ", ", sentence_node(f, nodes->id[i]));
 	if (nodes->len > NAMES_SHOWN)
 		return MESSAGE(STORY_MORE, all, message_number(nodes->len - NAMES_SHOWN));
 	return all.en ? all : message_text("");
@@ -171,9 +166,8 @@ static void story_add_action(struct story *s, const struct findings *f,
 		what = story_command(planned, nodes);
 	else
 		what = story_action_sentence(a->kind, nodes);
-	details = action_effect(a->kind) == ACTION_TAKES_DOWN
-			  ? story_duties(f, a)
-			  : (struct message){NULL, NULL, MSG_COUNT};
+	details = action_effect(a->kind) == ACTION_TAKES_DOWN ? story_duties(f, a)
+							      : MESSAGE_NONE;
 	if (workload && a->proof) /* the partitions that the client had */
 		details = message_recorded(a->proof);
 	if (planned && params_get(&planned->params, "image"))
@@ -242,63 +236,65 @@ static struct story_outage *story_outages(const struct findings *f, size_t *len)
 	return all;
 }
 
-static bool story_outages_are_alike(const struct window *a, const struct window *b)
+static bool story_outages_are_alike(const struct findings *f, const struct window *a,
+				    const struct window *b)
 {
 	int64_t apart = window_start_ns(a) - window_start_ns(b);
 
 	return windows_share_reason(a, b) && apart <= SAME_TIME_NS &&
-	       apart >= -SAME_TIME_NS;
+	       apart >= -SAME_TIME_NS &&
+	       window_is_silent_broker(f, a) == window_is_silent_broker(f, b);
 }
 
-/* Who was affected, and how many of the partitions of the workload with the longest outage. */
+/* Who was affected, and the windows of the workload with the longest outage. */
 struct story_affected {
 	struct message names;
-	size_t n_names, n_partitions;
+	struct outage_sum sum;
+	/* The longest time within one of the windows in which its whole workload was unavailable. */
+	int64_t total_ns;
+	size_t total_of;
 };
 
 static struct story_affected story_collect_alike(const struct findings *f,
 						 struct story_outage *all, size_t len,
 						 const struct window *longest)
 {
-	struct story_affected out = {.names = {NULL, NULL, MSG_COUNT}};
-	bool *seen = xcalloc(f->run->header.plan.n_workloads + 1, sizeof(*seen));
-	size_t n_partitions = f->workloads[longest->workload].n_partitions;
-	bool *is_out = xcalloc(n_partitions + 1, sizeof(*is_out));
+	struct story_affected out = {.names = MESSAGE_NONE};
+	const struct span run = {f->begin_ns, f->end_ns};
+	struct ids seen = {0};
 
 	for (size_t i = 0; i < len; i++) {
 		const struct window *w = all[i].w;
 
-		if (all[i].is_shown || !story_outages_are_alike(w, longest))
+		if (all[i].is_shown || !story_outages_are_alike(f, w, longest))
 			continue;
 		all[i].is_shown = true;
-		if (w->workload == longest->workload && w->partition >= 0 &&
-		    (size_t)w->partition < n_partitions && !is_out[w->partition]) {
-			is_out[w->partition] = true;
-			out.n_partitions++;
+		if (window_total_ns(f, w, run) > out.total_ns) {
+			out.total_ns = window_total_ns(f, w, run);
+			out.total_of = w->workload;
 		}
-		if (seen[w->workload])
+		if (w->workload == longest->workload)
+			outage_sum_add(&out.sum, w);
+		if (ids_has(&seen, (int32_t)w->workload))
 			continue;
-		seen[w->workload] = true;
-		if (out.n_names++ < NAMES_SHOWN)
+		ids_add(&seen, (int32_t)w->workload);
+		if (seen.len <= NAMES_SHOWN)
 			message_append(
 				&out.names, ", ",
 				message_text(
 					f->run->header.plan.workloads[w->workload].name));
 	}
-	free(is_out);
-	free(seen);
+	if (seen.len > NAMES_SHOWN)
+		out.names = MESSAGE(STORY_MORE, out.names,
+				    message_number(seen.len - NAMES_SHOWN));
+	ids_release(&seen);
 	return out;
-}
-
-bool story_is_vague(int64_t ns, int64_t bar_ns)
-{
-	return bar_ns > ns / 2;
 }
 
 /* The length is uncertain, for example because a consumer had nothing to read for long. Then only the maximum is shown. */
 static bool story_outage_is_vague(const struct window *w)
 {
-	return story_is_vague(window_length_ns(w), window_bar_ns(w));
+	return length_is_vague(window_length_ns(w), window_bar_ns(w));
 }
 
 /* The start of an outage has an error bar; the action that caused it comes first. */
@@ -324,16 +320,11 @@ static struct message story_outage_length(const struct findings *f,
 	return message_duration(window_length_ns(w) - (past_ns > 0 ? past_ns : 0));
 }
 
-static struct message story_reason_name(enum reason r)
-{
-	return message_pair(reason_name_in(r, LANG_EN), reason_name_in(r, LANG_RU));
-}
-
 /* The main reason with its first fact, and what else took a good part of the outage, such as clients that came back
  * late. How long there was no controller has lines of its own. */
 static struct message story_outage_why(const struct window *w)
 {
-	struct message why = story_reason_name(w->why.reason);
+	struct message why = sentence_reason(w->why.reason);
 	int64_t least = window_length_ns(w) / 5;
 
 	least = least < NS_PER_S ? NS_PER_S : least;
@@ -341,33 +332,36 @@ static struct message story_outage_why(const struct window *w)
 		why = MESSAGE(STORY_WHY, why, message_copy(&w->why.evidence[0]));
 	for (unsigned r = 0; r < REASON_COUNT && !story_outage_is_vague(w); r++)
 		if (r != w->why.reason && r != REASON_NO_QUORUM && w->why.ns[r] >= least)
-			why = MESSAGE(STORY_ALSO, why, story_reason_name((enum reason)r),
+			why = MESSAGE(STORY_ALSO, why, sentence_reason((enum reason)r),
 				      message_duration(w->why.ns[r]));
 	return why;
 }
 
+/* Takes what `who` has. */
 static void story_add_outage(struct story *s, const struct findings *f,
 			     const struct window *w, struct story_affected *who)
 {
-	const struct workload_finding *load = &f->workloads[w->workload];
-	struct message parts = message_text(""), length;
-	struct story_line *line;
+	size_t n_out = who->sum.targets.len,
+	       n_all = f->workloads[w->workload].n_partitions;
+	struct message length = story_outage_length(f, w), what;
 
-	if (who->n_names > NAMES_SHOWN)
-		who->names = MESSAGE(STORY_MORE, who->names,
-				     message_number(who->n_names - NAMES_SHOWN));
-	if (operation_targets(w->operation) == TARGETS_PARTITIONS &&
-	    who->n_partitions < load->n_partitions) {
-		message_release(&parts);
-		parts = MESSAGE(STORY_PARTS, message_number(who->n_partitions),
-				message_number(load->n_partitions));
-	}
-	length = story_outage_length(f, w);
-	line = story_add(s, story_outage_begin_ns(f, w),
-			 w->open || window_end_ns(w) > f->end_ns
-				 ? MESSAGE(STORY_OUTAGE_OPEN, who->names, length, parts)
-				 : MESSAGE(STORY_OUTAGE, who->names, length, parts));
-	line->why = story_outage_why(w);
+	if (window_is_silent_broker(f, w))
+		what = MESSAGE(
+			STORY_WHY, who->names,
+			sentence_silence(
+				sentence_targets(f, &who->sum, NAMES_SHOWN), length,
+				who->total_ns,
+				f->run->header.plan.workloads[who->total_of].name));
+	else if (operation_targets(w->operation) == TARGETS_PARTITIONS && n_out < n_all)
+		what = MESSAGE(STORY_OUTAGE, who->names, length,
+			       MESSAGE(STORY_PARTS, message_number(n_out),
+				       message_number(n_all)));
+	else
+		what = MESSAGE(STORY_OUTAGE, who->names, length, message_text(""));
+	if (w->open || window_end_ns(w) > f->end_ns)
+		what = MESSAGE(STORY_TO_THE_END, what);
+	story_add(s, story_outage_begin_ns(f, w), what)->why = story_outage_why(w);
+	ids_release(&who->sum.targets);
 }
 
 static void story_add_outages(struct story *s, const struct findings *f)
@@ -411,10 +405,10 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 		if (c->node != last || without_ns >= WITHOUT_SHOWN_NS) {
 			(void)story_add(s, c->from_ns,
 					without_ns ? MESSAGE(STORY_CONTROLLER_AFTER,
-							     story_node(f, c->node),
+							     sentence_node(f, c->node),
 							     message_duration(without_ns))
 						   : MESSAGE(STORY_CONTROLLER,
-							     story_node(f, c->node)));
+							     sentence_node(f, c->node)));
 			n_shown++;
 		}
 		last = c->node;
@@ -425,7 +419,7 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 		const struct stale_controller *c = &f->stale_controllers[i];
 
 		(void)story_add(s, c->from_ns,
-				MESSAGE(STORY_STALE, story_node(f, c->node),
+				MESSAGE(STORY_STALE, sentence_node(f, c->node),
 					message_duration(c->to_ns - c->from_ns)));
 	}
 }
@@ -436,23 +430,13 @@ static int64_t story_in_sync_ns(const struct findings *f)
 	int64_t last = NEVER;
 
 	for (size_t t = 0; t < f->run->header.plan.n_topics; t++) {
-		const struct topic_finding *topic = &f->topics[t];
-		int64_t since = NEVER;
-		bool was_out = false;
+		bool is_full;
+		int64_t since = topic_in_sync_since_ns(&f->topics[t], INT64_MAX,
+						       &is_full);
 
-		for (size_t i = 0; i < topic->n_steps; i++) {
-			const struct isr_step *step = &topic->steps[i];
-
-			if (step->stale || step->in_sync < step->replicas) {
-				since = NEVER;
-				was_out = true;
-			} else if (since == NEVER) {
-				since = step->at_ns;
-			}
-		}
-		if (since == NEVER && was_out)
+		if (!is_full)
 			return NEVER;
-		if (was_out && (last == NEVER || since > last))
+		if (since != NEVER && (last == NEVER || since > last))
 			last = since;
 	}
 	return last;

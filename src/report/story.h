@@ -27,9 +27,6 @@ struct story {
 void story_make(struct story *s, const struct findings *f);
 void story_release(struct story *s);
 
-/* The error bar is so large that only the maximum is shown. */
-bool story_is_vague(int64_t ns, int64_t bar_ns);
-
 /* Remarks on unexpected results and on what could be misunderstood. The caller owns *out and its messages. */
 size_t story_remarks(const struct findings *f, const struct verdicts *v,
 		     struct message **out);

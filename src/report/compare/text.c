@@ -147,9 +147,9 @@ static void compare_print_part(const struct compare_output *p,
 enum { LEAST_COLUMNS = 20, NAME_MOST = 24 /* longest name in a label */ };
 
 struct run_timeline {
-	struct findings f; /* the run's, beginning where a column begins */
-	size_t lead;       /* columns before the first action */
-	struct char_timeline char_timeline; /* of f */
+
+	size_t lead; /* columns before the first action */
+	struct char_timeline char_timeline;
 };
 
 struct lanes {
@@ -192,13 +192,13 @@ static void begin_lane(struct run_timeline *l, const struct findings *f, int64_t
 {
 	int64_t action = first_action(f);
 
-	l->f = *f;
 	l->lead = (size_t)((action - f->begin_ns + cell - 1) / cell);
-	l->f.begin_ns = action - (int64_t)l->lead * cell;
+
 	l->char_timeline = (struct char_timeline){
-		.f = &l->f,
+		.f = f,
+		.from_ns = action - (int64_t)l->lead * cell,
 		.cell_ns = cell,
-		.cells = (size_t)((f->end_ns - l->f.begin_ns + cell - 1) / cell)};
+		.cells = l->lead + (size_t)((f->end_ns - action + cell - 1) / cell)};
 }
 
 static void blanks(struct strbuf *out, size_t n)
@@ -236,24 +236,24 @@ static void compare_draw_axis(const struct lanes *l, size_t columns, int64_t cel
 
 /* `index`: of the run's workload or topic; NOT_THERE: it has no such row. */
 static void compare_draw_run_row(const struct lanes *l, size_t run, const char *what,
-				 char_timeline_fn *draw, int index)
+				 enum row_kind kind, int index)
 {
 	char *label = xasprintf("%s %s", LETTER(run), what);
 
 	if (index != NOT_THERE) {
 		begin_row(l, label);
 		blanks(l->out, l->lead - l->lane[run].lead);
-		draw(&l->lane[run].char_timeline, (size_t)index, l->out);
+		char_timeline_row(&l->lane[run].char_timeline, kind, (size_t)index,
+				  l->out);
 		layout_end_line(l->out);
 	}
 	free(label);
 }
 
-static void compare_draw_rows(const struct lanes *l, const char *what,
-			      char_timeline_fn *draw)
+static void compare_draw_rows(const struct lanes *l, const char *what, enum row_kind kind)
 {
 	for (size_t i = 0; i < l->c->len; i++)
-		compare_draw_run_row(l, i, what, draw, 0);
+		compare_draw_run_row(l, i, what, kind, 0);
 }
 
 static void compare_draw_workload(const struct lanes *l, const struct workload_plan *w)
@@ -262,7 +262,7 @@ static void compare_draw_workload(const struct lanes *l, const struct workload_p
 
 	for (size_t i = 0; i < l->c->len && workload_has_due_times(w); i++)
 		compare_draw_run_row(
-			l, i, what, char_timeline_workload,
+			l, i, what, ROW_WORKLOAD,
 			compare_find_workload(&l->c->runs[i].run.header.plan, w));
 	free(what);
 }
@@ -275,7 +275,7 @@ static void compare_draw_topic(const struct lanes *l, const char *topic)
 		const struct plan *plan = &l->c->runs[i].run.header.plan;
 		size_t index = plan_topic_index(plan, topic);
 
-		compare_draw_run_row(l, i, what, char_timeline_isr,
+		compare_draw_run_row(l, i, what, ROW_ISR,
 				     index < plan->n_topics ? (int)index : NOT_THERE);
 	}
 	free(what);
@@ -286,13 +286,13 @@ static void compare_draw_timelines(const struct lanes *l, size_t columns, int64_
 	const struct plan *plan = &l->c->runs[0].run.header.plan;
 
 	compare_draw_axis(l, columns, cell);
-	compare_draw_rows(l, "phase start", char_timeline_phases);
+	compare_draw_rows(l, "phase start", ROW_PHASES);
 	for (size_t i = 0; i < plan->n_workloads; i++)
 		compare_draw_workload(l, &plan->workloads[i]);
-	compare_draw_rows(l, "active controller", char_timeline_controller);
+	compare_draw_rows(l, "active controller", ROW_CONTROLLER);
 	for (size_t i = 0; i < plan->n_topics; i++)
 		compare_draw_topic(l, plan->topics[i].name);
-	compare_draw_rows(l, "nodes running", char_timeline_nodes_up);
+	compare_draw_rows(l, "nodes running", ROW_NODES_RUNNING);
 }
 
 static void compare_timelines(const struct comparison *c, size_t width,
@@ -302,6 +302,8 @@ static void compare_timelines(const struct comparison *c, size_t width,
 			  .lane = xcalloc(c->len, sizeof(*l.lane)),
 			  .label = NAME_MOST,
 			  .out = out};
+	struct legend legend = {0};
+	char *keys;
 	size_t room = width > INDENT + l.label + 2 + LEAST_COLUMNS
 			      ? width - INDENT - l.label - 2
 			      : LEAST_COLUMNS;
@@ -309,6 +311,7 @@ static void compare_timelines(const struct comparison *c, size_t width,
 	size_t columns = 0;
 
 	for (size_t i = 0; i < c->len; i++) {
+		legend_add(&legend, &c->runs[i].f, ROW_WORKLOAD);
 		begin_lane(&l.lane[i], &c->runs[i].f, cell);
 		l.lead = l.lane[i].lead > l.lead ? l.lane[i].lead : l.lead;
 	}
@@ -317,11 +320,12 @@ static void compare_timelines(const struct comparison *c, size_t width,
 
 		columns = wide > columns ? wide : columns;
 	}
+	keys = char_timeline_legend(&legend, LANG_EN);
 	strbuf_addf(
 		out,
-		"\ntimelines  (one column is %g s, 0 is the first action of each run;  " CHAR_TIMELINE_LEGEND
-		")\n",
-		ns_to_s(cell));
+		"\ntimelines  (one column is %g s, 0 is the first action of each run;  %s)\n",
+		ns_to_s(cell), keys);
+	free(keys);
 	if (columns)
 		compare_draw_timelines(&l, columns, cell);
 	free(l.lane);

@@ -1,93 +1,16 @@
 /* answer_cluster.c - answers about the cluster, its data, and recovery. */
+#include "report/cluster_story.h"
 #include "report/document/sections.h"
+#include "report/records_story.h"
 
-#include "base/str.h"
+#include "base/mem.h"
 
 /* ---- controller, leaders, replicas, nodes, logs ---- */
 
-static const char *controller_epoch_text(struct writer *w,
-					 const struct controller_span *c)
-{
-	return w_keepf(w, "%d", c->epoch);
-}
-
-static bool controller_span_overlaps(const struct controller_span *c, struct span s)
-{
-	return c->from_ns < s.to_ns && c->to_ns > s.from_ns;
-}
-
-/* The end of a stretch without a controller: by the next one, with the stretch, or with the measurement. */
-static void answer_controller_lost(struct writer *w, const struct controller_span *was,
-				   const struct controller_span *gap, struct span s)
-{
-	w_item(w,
-	       gap->to_ns >= w->f->end_ns ? MSG_A_CONTROLLER_OPEN : MSG_A_CONTROLLER_LOST,
-	       VALUES(w_node_name(w, was->node), controller_epoch_text(w, was),
-		      w_when(w, gap->from_ns), w_length(w, s.to_ns - gap->from_ns)));
-}
-
-static void answer_controller_changed(struct writer *w, const struct controller_span *was,
-				      const struct controller_span *gap,
-				      const struct controller_span *now)
-{
-	if (gap)
-		w_item(w, MSG_A_CONTROLLER_NEW,
-		       VALUES(w_node_name(w, was->node), controller_epoch_text(w, was),
-			      w_length(w, gap->to_ns - gap->from_ns),
-			      w_node_name(w, now->node), w_when(w, now->from_ns),
-			      controller_epoch_text(w, now)));
-	else
-		w_item(w, MSG_A_CONTROLLER_CHANGED,
-		       VALUES(w_node_name(w, was->node), controller_epoch_text(w, was),
-			      w_node_name(w, now->node), w_when(w, now->from_ns),
-			      controller_epoch_text(w, now)));
-}
-
-static void answer_controller_elected(struct writer *w, const struct controller_span *gap,
-				      const struct controller_span *now, struct span s)
-{
-	int64_t from = gap->from_ns > s.from_ns ? gap->from_ns : s.from_ns;
-
-	w_item(w, MSG_A_CONTROLLER_CAME,
-	       VALUES(w_length(w, gap->to_ns - from), w_node_name(w, now->node),
-		      w_when(w, now->from_ns), controller_epoch_text(w, now)));
-}
-
-/* One sentence for each change; `was` and `gap` are what the change came from. */
 void answer_controller(struct writer *w, const struct answer_query *q)
 {
-	const struct controller_span *was = NULL, *gap = NULL;
-	size_t n_written = 0;
-
-	for (size_t i = 0; i < w->f->n_controllers; i++) {
-		const struct controller_span *c = &w->f->controllers[i];
-
-		if (!w->f->observed || !controller_span_overlaps(c, q->s))
-			continue;
-		if (c->node < 0) {
-			gap = c;
-			continue;
-		}
-		if (was && (was->node != c->node || was->epoch != c->epoch)) {
-			answer_controller_changed(w, was, gap, c);
-			n_written++;
-		} else if (!was && gap) {
-			answer_controller_elected(w, gap, c, q->s);
-			n_written++;
-		}
-		was = c;
-		gap = NULL;
-	}
-	if (!w->f->observed)
-		w_item(w, MSG_NOT_OBSERVED, NULL);
-	else if (was && gap)
-		answer_controller_lost(w, was, gap, q->s);
-	else if (gap)
-		w_item(w, MSG_A_CONTROLLER_NONE,
-		       VALUES(w_length(w, q->s.to_ns - q->s.from_ns)));
-	else if (was && !n_written)
-		w_item(w, MSG_A_CONTROLLER_STAYED,
-		       VALUES(w_node_name(w, was->node), controller_epoch_text(w, was)));
+	w_sentence(w, w->f->observed ? sentence_controllers(w->f, q->s)
+				     : MESSAGE_PLAIN(NOT_OBSERVED));
 }
 
 static bool answer_covers_topic(const struct writer *w, const struct answer_query *q,
@@ -132,7 +55,8 @@ void answer_isr(struct writer *w, const struct answer_query *q)
 	for (size_t i = 0; i < w->plan->n_topics; i++)
 		if (answer_covers_topic(w, q, i))
 			answer_topic_isr(w, q, i);
-	write_isr_frozen(w, &w->f->phases[q->last]);
+	if (w->f->phases[q->last].controller_end < 0)
+		w_item(w, MSG_ISR_FROZEN, NULL);
 }
 
 /* Of the user's topics and Kafka's own, as kafka-topics would list them. */
@@ -159,57 +83,23 @@ void answer_nodes(struct writer *w, const struct answer_query *q)
 void answer_sizes(struct writer *w, const struct answer_query *q)
 {
 	const struct description *d = tables_at(w, q->last + 1);
-	const char *at[64];
-	size_t n = 0;
+	struct message all = MESSAGE_NONE;
 
-	for (size_t i = 0; d && i < d->n_nodes && n < 64; i++)
+	for (size_t i = 0; d && i < d->n_nodes; i++)
 		if (d->nodes[i].is_broker)
-			at[n++] = w_text(w, MSG_DISK,
-					 VALUES(w_node_name(w, d->nodes[i].id),
-						d->nodes[i].bytes < 0
-							? w_text(w, MSG_NO_VALUE, NULL)
-							: w_bytes(w, d->nodes[i].bytes)));
-	if (n)
-		w_item(w, MSG_A_SIZES, VALUES(w_when(w, d->at_ns), w_joined(w, at, n)));
+			message_append(
+				&all, ", ",
+				sentence_disk(w->f, d->nodes[i].id, d->nodes[i].bytes));
+	if (all.en)
+		w_sentence(w,
+			   MESSAGE(A_SIZES, message_at(d->at_ns - w->f->begin_ns), all));
 }
 
-static void answer_producer_tolerance(struct writer *w, const struct workload_plan *p,
-				      const struct topic_plan *t)
+void answer_settings(struct writer *w, UNUSED const struct answer_query *q)
 {
-	const char *text = params_text(&t->config, "min.insync.replicas", NULL);
-	const char *who = w_name(w, p->name),
-		   *replicas = w_number(w, (uint64_t)t->replication);
-	int64_t least;
-
-	if (p->acks != ACKS_ALL)
-		w_item(w, MSG_A_BEAR_LEADER,
-		       VALUES(who, acks_name(p->acks),
-			      w_number(w, (uint64_t)(t->replication - 1)), replicas));
-	else if (!text || !str_to_int(text, &least) || least > t->replication)
-		w_item(w, MSG_A_BEAR_UNKNOWN, VALUES(who, acks_name(p->acks)));
-	else
-		w_item(w, MSG_A_BEAR_WRITE,
-		       VALUES(who, acks_name(p->acks), replicas,
-			      w_number(w, (uint64_t)least),
-			      w_number(w, (uint64_t)(t->replication - least))));
-}
-
-void answer_settings(struct writer *w, const struct answer_query *q)
-{
-	size_t voters = topology_voters(&w->f->run->header.topology);
-
-	(void)q;
-	w_item(w, MSG_A_QUORUM_BEAR,
-	       VALUES(w_number(w, quorum_minority(voters)), w_number(w, voters)));
-	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		const struct workload_plan *p = &w->plan->workloads[i];
-		const struct topic_plan *t = plan_topic(w->plan, p->topic);
-
-		if (p->kind == WORKLOAD_PRODUCE && t)
-			answer_producer_tolerance(w, p, t);
-		else if (p->kind == WORKLOAD_CONSUME)
-			w_item(w, MSG_A_BEAR_READ, VALUES(w_name(w, p->name)));
-	}
+	w_sentence(w, sentence_quorum(w->f));
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		w_sentence(w, sentence_tolerance(w->f, i));
 	w_item(w, MSG_A_BEAR_SAID, NULL);
 }
 
@@ -273,7 +163,7 @@ void answer_replicas(struct writer *w, const struct answer_query *q)
 	const struct replicas_finding *r = &w->f->replicas;
 
 	(void)q;
-	write_replicas(w);
+	w_sentences(w, story_replicas(w->f));
 	for (size_t i = 0; r->len && r->same == r->len && i < w->plan->n_topics; i++)
 		w_item(w, MSG_A_ON_ALL,
 		       VALUES(w_name(w, w->plan->topics[i].name),
@@ -325,7 +215,8 @@ void answer_expectations(struct writer *w, const struct answer_query *q)
 		if (is_asked(q, v->expect_result[i].expect->phase))
 			w_item(w, MSG_A_EXPECT_ROW,
 			       VALUES(w_quote(w, v->expect_result[i].expect->text),
-				      w_verdict_text(w, v->expect_result[i].verdict),
+				      w_take(w, sentence_verdict(
+							v->expect_result[i].verdict)),
 				      w_message(w, &v->expect_result[i].observed)));
 }
 
@@ -374,16 +265,9 @@ static size_t answer_recovered_replicas(struct writer *w, size_t topic, struct s
 {
 	const struct topic_finding *t = &w->f->topics[topic];
 	const char *who = w_name(w, w->plan->topics[topic].name);
-	int64_t since = NEVER;
-	bool full = true;
+	bool full;
+	int64_t since = topic_in_sync_since_ns(t, s.to_ns, &full);
 
-	for (size_t i = 0; i < t->n_steps && t->steps[i].at_ns <= s.to_ns; i++) {
-		bool now = t->steps[i].in_sync == t->steps[i].replicas;
-
-		if (now && !full)
-			since = t->steps[i].at_ns;
-		full = now;
-	}
 	if (!full)
 		w_item(w, MSG_A_NOT_BACK_ISR, VALUES(who));
 	else if (since != NEVER && falls_in(s, since))
@@ -393,16 +277,18 @@ static size_t answer_recovered_replicas(struct writer *w, size_t topic, struct s
 
 static size_t answer_recovered_workload(struct writer *w, size_t workload, struct span s)
 {
-	const struct workload_finding *f = &w->f->workloads[workload];
+	struct period *p;
+	size_t i = availability_periods(w->f, workload, &p);
 
-	for (size_t i = f->n_any; i-- > 0;) {
-		if (is_open_span(w, workload, f->any[i]) || !falls_in(s, f->any[i].to_ns))
-			continue;
+	while (i > 1 && !(availability_is_reduced(p[i - 2].state) &&
+			  !availability_is_reduced(p[i - 1].state) &&
+			  falls_in(s, p[i - 1].from_ns)))
+		i--;
+	if (i > 1)
 		w_item(w, MSG_A_BACK_SERVED,
-		       VALUES(w_workload_name(w, workload), w_when(w, f->any[i].to_ns)));
-		return 1;
-	}
-	return 0;
+		       VALUES(w_workload_name(w, workload), w_when(w, p[i - 1].from_ns)));
+	free(p);
+	return i > 1;
 }
 
 void answer_recovery(struct writer *w, const struct answer_query *q)

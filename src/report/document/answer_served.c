@@ -1,11 +1,11 @@
 /* answer_served.c - answers about availability: length and reasons of outages, errors, latencies, rates. */
 #include "model/kafka_error.h"
 #include "report/document/sections.h"
-#include "report/sentences.h"
+#include "report/workload_story.h"
 
 struct load_sum {
 	uint64_t due, served, late;
-	struct longest longest;
+	struct setbacks worst;
 };
 
 /* Demand counts in each phase; the longest window is looked for in each, too, for phases need not follow each
@@ -25,60 +25,51 @@ static struct load_sum answer_sum_load(const struct writer *w,
 		s.late += d->late;
 		if (q->phase[i] == q->first || q->phase[i] != q->phase[i - 1] + 1) {
 			size_t k = i;
-			struct longest l;
 
 			while (k + 1 < q->n_phases && q->phase[k + 1] == q->phase[k] + 1)
 				k++;
-			l = findings_longest(f, ANY_PARTITION, p->begin_ns,
-					     w->f->phases[q->phase[k]].end_ns);
-			if (l.window && l.ns > s.longest.ns)
-				s.longest = l;
+			setbacks_add(&s.worst, w->f, workload,
+				     (struct span){p->begin_ns,
+						   w->f->phases[q->phase[k]].end_ns});
 		}
 	}
 	return s;
 }
 
-static void answer_outage_extent(struct writer *w, const struct answer_query *q,
-				 const struct window *x)
+/* Only the part of an outage that is in the question's phases has been counted. */
+static void answer_outage_extent(struct writer *w, const struct setbacks *s)
 {
-	bool before = window_start_ns(x) < q->s.from_ns;
-	bool after = window_end_ns(x) > q->s.to_ns && !x->open;
+	const char *from = w_when(w, s->extent.from_ns), *to = w_when(w, s->extent.to_ns);
+	int64_t whole_ns = s->extent.to_ns - s->extent.from_ns;
+	bool is_open = s->outage.window->open &&
+		       s->extent.to_ns == window_end_ns(s->outage.window);
 
-	if (before && x->open)
-		w_append(w, MSG_A_OUT_NEVER, NULL);
-	else if (before && after)
-		w_append(w, MSG_A_OUT_THROUGH, NULL);
-	else if (before)
-		w_append(w, MSG_A_OUT_BEFORE, VALUES(w_when(w, window_end_ns(x))));
-	else if (x->open)
-		w_append(w, MSG_A_OUT_OPEN, VALUES(w_when(w, window_start_ns(x))));
+	if (s->outage.ns >= whole_ns)
+		w_append(w, is_open ? MSG_A_OUT_OPEN : MSG_A_OUT_FROM, VALUES(from, to));
+	else if (is_open)
+		w_append(w, MSG_A_OUT_WHOLE_OPEN, VALUES(from));
 	else
-		w_append(w, MSG_A_OUT_FROM,
-			 VALUES(w_when(w, window_start_ns(x)),
-				w_when(w, window_end_ns(x))));
+		w_append(w, MSG_A_OUT_WHOLE, VALUES(w_length(w, whole_ns), from, to));
 }
 
 /* The reason, and the evidence for it. */
 static void answer_outage_reasons(struct writer *w, const struct window *x)
 {
-	strbuf_addstr(w->out, "\n  - ");
-	w_append(w, MSG_A_REASON,
-		 VALUES(w_reason_text(w, x->why.reason),
-			w_name(w, reason_meaning_in(x->why.reason, w->lang))));
-	for (size_t i = 0; i < x->why.n_evidence; i++) {
-		strbuf_addstr(w->out, "\n  - ");
-		w_append(w, MSG_WHY_EVIDENCE, VALUES(w_message(w, &x->why.evidence[i])));
-	}
+	strbuf_addstr(w->out, "  ");
+	w_item(w, MSG_A_REASON,
+	       VALUES(w_take(w, sentence_reason(x->why.reason)),
+		      w_name(w, reason_meaning_in(x->why.reason, w->lang))));
+	write_outage_evidence(w, x);
 }
 
-/* Of several parts: whether there was always one that was served. */
+/* Of several partitions: whether there was always one that was served. */
 static void answer_total_outage(struct writer *w, const struct answer_query *q,
 				size_t workload)
 {
 	const struct workload_finding *f = &w->f->workloads[workload];
 	int64_t all_ns = 0;
 
-	if (f->n_partitions < 2)
+	if (f->n_partitions < 2 || operation_targets(f->operation) != TARGETS_PARTITIONS)
 		return;
 	for (size_t i = 0; i < q->n_phases; i++)
 		all_ns += f->phases[q->phase[i]].all_ns;
@@ -93,7 +84,9 @@ static void answer_longest_outage(struct writer *w, const struct answer_query *q
 				  const char *who, const char *operation,
 				  const struct load_sum *s)
 {
-	const char *how_long = w_length_bar(w, s->longest.ns, s->longest.bar_ns);
+	const struct window *x = s->worst.outage.window;
+	const char *how_long = w_take(
+		w, sentence_length(s->worst.outage.ns, s->worst.outage.bar_ns));
 
 	strbuf_addstr(w->out, "- ");
 	if (s->due == 0)
@@ -102,14 +95,17 @@ static void answer_longest_outage(struct writer *w, const struct answer_query *q
 		w_append(w, MSG_A_SERVED_NONE,
 			 VALUES(who, operation, w_number(w, s->due), how_long));
 	else
-		w_append(w, MSG_A_SERVED_SOME,
+		w_append(w,
+			 operation_targets(x->operation) == TARGETS_NODES
+				 ? MSG_A_ALL_SILENT
+				 : MSG_A_SERVED_SOME,
 			 VALUES(who, operation, w_number(w, s->served),
 				w_number(w, s->due), how_long));
 	strbuf_addch(w->out, ' ');
-	answer_outage_extent(w, q, s->longest.window);
-	answer_total_outage(w, q, s->longest.window->workload);
-	answer_outage_reasons(w, s->longest.window);
+	answer_outage_extent(w, &s->worst);
+	answer_total_outage(w, q, x->workload);
 	strbuf_addch(w->out, '\n');
+	answer_outage_reasons(w, x);
 }
 
 static void answer_workload_outage(struct writer *w, const struct answer_query *q,
@@ -118,15 +114,27 @@ static void answer_workload_outage(struct writer *w, const struct answer_query *
 	const char *who = w_workload_name(w, i);
 	const char *operation = operation_name(w->f->workloads[i].operation);
 	struct load_sum s = answer_sum_load(w, q, i);
+	struct message lesser = sentence_lesser_setbacks(w->f, &s.worst);
 
-	if (s.longest.window)
+	if (s.worst.outage.window)
 		answer_longest_outage(w, q, who, operation, &s);
+	else if (lesser.en && s.due)
+		w_item(w, MSG_A_SERVED_WHEN_DUE,
+		       VALUES(who, operation, w_number(w, s.served), w_number(w, s.due)));
 	else if (s.due)
 		w_item(w,
 		       s.served == s.due            ? MSG_A_SERVED_ALL
 		       : s.served + s.late == s.due ? MSG_A_SERVED_LATE
 						    : MSG_A_SERVED_NO_WINDOW,
 		       VALUES(who, operation, w_number(w, s.served), w_number(w, s.due)));
+	if (!lesser.en)
+		return;
+	w_sentence(w, MESSAGE(STORY_WHY,
+			      message_textf("%s (%s)", w->plan->workloads[i].name,
+					    operation),
+			      lesser));
+	if (s.worst.silence.window)
+		answer_outage_reasons(w, s.worst.silence.window);
 }
 
 void answer_outage(struct writer *w, const struct answer_query *q)
@@ -178,20 +186,18 @@ static void no_errors(struct writer *w, size_t workload, struct load_sum s)
 		w_item(w, MSG_A_ERRORS_NONE, VALUES(who));
 }
 
-static void answer_workload_errors(struct writer *w, const struct answer_query *q,
-				   size_t workload)
+void write_errors(struct writer *w, const struct answer_query *q, size_t workload)
 {
 	struct error_share all[ERRORS_MOST];
 	const char *texts[ERRORS_MOST];
 	size_t n = answer_collect_errors(w, q, workload, all);
 
 	for (size_t i = 0; i < n; i++) {
-		const struct kafka_error *e = kafka_error_find(all[i].code);
-
 		texts[i] = w_text(
 			w, MSG_A_ERROR,
 			VALUES(w_number(w, all[i].count), kafka_error_name(all[i].code),
-			       w_name(w, w->lang == LANG_RU ? e->russian : e->meaning)));
+			       w_take(w, error_meaning(&w->plan->workloads[workload],
+						       all[i].code))));
 	}
 	if (n)
 		w_item(w, MSG_A_ERRORS,
@@ -204,18 +210,19 @@ void answer_errors(struct writer *w, const struct answer_query *q)
 {
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (answer_means(w, q, i) && workload_is_scheduled(&w->f->workloads[i]))
-			answer_workload_errors(w, q, i);
+			write_errors(w, q, i);
 }
 
 static void answer_workload_latency(struct writer *w, size_t workload,
 				    const struct hist *h)
 {
-	const char *who = w_workload_name(w, workload);
-
 	if (!h || h->count == 0)
-		w_item(w, MSG_A_LATENCY_NONE, VALUES(who));
+		w_item(w, MSG_A_LATENCY_NONE, VALUES(w_workload_name(w, workload)));
 	else
-		write_latency(w, MSG_A_LATENCY, who, h);
+		w_sentence(w,
+			   sentence_latency(
+				   MSG_A_LATENCY,
+				   message_text(w->plan->workloads[workload].name), h));
 }
 
 /* Of the whole run, or of each phase: percentiles of several do not add up. */
@@ -227,7 +234,7 @@ void answer_latency(struct writer *w, const struct answer_query *q)
 		if (!answer_means(w, q, i) || !f->measurable)
 			continue;
 		if (f->perf)
-			write_perf_results(w, i);
+			w_sentences(w, story_throughput(w->f, i, true));
 		else if (q->is_whole)
 			answer_workload_latency(w, i, f->run.latency);
 		else
@@ -259,7 +266,7 @@ void answer_throughput(struct writer *w, const struct answer_query *q)
 		    w->plan->workloads[i].kind != WORKLOAD_PRODUCE)
 			continue;
 		if (w->f->workloads[i].perf)
-			write_perf_results(w, i);
+			w_sentences(w, story_throughput(w->f, i, true));
 		else if (w->f->workloads[i].measurable)
 			answer_workload_rate(w, q, i);
 	}

@@ -96,17 +96,20 @@ void canvas_box(const struct canvas *c, double from_s, double to_s, double low,
 			from_s, low, to_s, high, ink);
 }
 
-void canvas_label(const struct canvas *c, double from_s, double to_s, double y,
+bool canvas_label(const struct canvas *c, double from_s, double to_s, double y,
 		  const char *text, const char *ink)
 {
 	from_s = canvas_clamp(c, from_s);
 	to_s = canvas_clamp(c, to_s);
-	if ((int)layout_width(text) <= canvas_letters(c, from_s, to_s))
-		canvas_write(
-			c,
-			"set label %s at first %.6f, first %.6f center front noenhanced textcolor rgb "
-			"%s font ',10'\n",
-			text, (from_s + to_s) / 2, y, ink);
+	if (!text || (int)layout_width(text) > canvas_letters(c, from_s, to_s))
+		return false;
+
+	canvas_write(
+		c,
+		"set label %s at first %.6f, first %.6f center front noenhanced textcolor rgb "
+		"%s font ',10'\n",
+		text, (from_s + to_s) / 2, y, ink);
+	return true;
 }
 
 void canvas_backdrop(const struct canvas *c)
@@ -122,10 +125,10 @@ void canvas_backdrop(const struct canvas *c)
 				canvas_clamp(c, canvas_seconds(c, f->phases[i].begin_ns)),
 				canvas_clamp(c, canvas_seconds(c, f->phases[i].end_ns)));
 	for (size_t i = 0; i < f->n_actions; i++) {
-		double s = canvas_seconds(c, f->actions[i].effective_ns);
+		double s = canvas_seconds(c, f->actions[i].requested_ns);
 
 		if (!f->actions[i].failed && f->actions[i].nodes.len &&
-		    f->actions[i].effective_ns != NEVER)
+		    f->actions[i].requested_ns != NEVER)
 			canvas_write(
 				c,
 				"set arrow from first %.6f, graph 0 to first %.6f, graph 1 nohead "

@@ -8,6 +8,7 @@
 #define REPORT_DOCUMENT_CANVAS_H
 
 #include "report/document/writer.h"
+#include "report/timeline_rows.h"
 
 /* Okabe and Ito's colours, which colour-blind readers can distinguish. */
 #define INK_UP           "#0072B2"
@@ -17,13 +18,15 @@
 #define INK_PAUSED       "#767676"
 #define INK_UNKNOWN      "#5D4A8A"
 #define INK_SOME         "#E69F00"
+#define INK_DEGRADED     "#F0E442"
+#define INK_IDLE         "#d9dde3"
 #define INK_SKY          "#56B4E9"
 #define INK_TEXT         "#24292f"
 #define INK_PALE         "#eef2f6"
 
 enum {
 	CHART_WIDTH = 1200,
-	CHART_LEFT = 170,
+	CHART_LEFT = 200,
 	CHART_RIGHT = 24,
 	LETTER = 7,   /* pixels of one, a little more than its mean width */
 	LANE = 26,    /* height of one */
@@ -58,14 +61,15 @@ void canvas_end(struct canvas *c, int height);
 /* A box in the panel's own coordinates; what is behind everything else is pale. */
 void canvas_box(const struct canvas *c, double from_s, double to_s, double low,
 		double high, const char *ink);
-/* A text in its middle, where it fits. */
-void canvas_label(const struct canvas *c, double from_s, double to_s, double y,
+/* A text in its middle; false: it does not fit, or is NULL. */
+bool canvas_label(const struct canvas *c, double from_s, double to_s, double y,
 		  const char *text, const char *ink);
 
 /* Phases shaded, actions as lines: behind each panel. */
 void canvas_backdrop(const struct canvas *c);
 
 /* chart_lanes.c, chart_curves.c: heights, and the panels themselves. */
+const char *lane_ink(enum bar_look look);
 int lanes_height(const struct writer *w);
 void draw_lanes(struct canvas *c);
 int curves_height(const struct writer *w);

@@ -12,7 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { TITLE = 34, LEGEND = 26, FOOT = 22, NOTE = 18, XLABEL = 16, NOTE_LETTERS = 165 };
+enum { TITLE = 34, LEGEND = 44, FOOT = 22, NOTE = 18, XLABEL = 16, NOTE_LETTERS = 165 };
 
 /* In Latin letters: Cyrillic ones are a sixth wider. */
 static size_t note_width(const char *text)
@@ -92,27 +92,15 @@ static int legend_item(const struct canvas *c, int x, const char *ink, enum msg_
 	return x + 18 + ((int)layout_width(text) + 3) * LETTER;
 }
 
-static void chart_draw_legend(struct canvas *c)
+static void chart_draw_legend(struct canvas *c, enum row_kind kind)
 {
-	static const struct {
-		const char *ink;
-		enum msg_id word;
-	} items[] = {
-		{INK_UP, MSG_G_WELL},
-		{INK_DOWN, MSG_G_STOPPED},
-		{INK_UNRESPONSIVE, MSG_G_SILENT},
-		{INK_HIT, MSG_G_HIT},
-		{INK_PAUSED, MSG_G_PAUSED},
-		{INK_SOME, MSG_G_OUT_SOME},
-		{INK_DOWN, MSG_G_OUT_ALL},
-	};
+	struct legend l = {0};
 	int x = CHART_LEFT;
 
-	for (size_t i = 0; i < ARRAY_LEN(items); i++)
-		x = legend_item(c, x, items[i].ink, items[i].word);
-	if (node_state_seen(c->w->f, NODE_UNKNOWN))
-		(void)legend_item(c, x, INK_UNKNOWN, MSG_G_UNKNOWN);
-	c->top += LEGEND;
+	legend_add(&l, c->w->f, kind);
+	for (size_t i = 0; i < l.len; i++)
+		x = legend_item(c, x, lane_ink(l.key[i].look), l.key[i].state);
+	c->top += LEGEND / 2;
 }
 
 /* Beneath the panels, a line each. */
@@ -139,7 +127,8 @@ static void draw_run(struct canvas *c)
 	int top = c->top, end = top + run_height(c->w);
 
 	chart_draw_title(c);
-	chart_draw_legend(c);
+	chart_draw_legend(c, ROW_NODE);
+	chart_draw_legend(c, ROW_WORKLOAD);
 	c->top = end - FOOT - notes_height(c) + XLABEL;
 	chart_draw_notes(c);
 	c->top = top + TITLE + LEGEND;
@@ -353,44 +342,17 @@ int chart_draw(const struct report_request *t, enum picture kind, struct strbuf 
 
 /* ---- the timeline as text ---- */
 
-enum { COLUMNS = 100 /* of the characters */ };
-
-static void document_timeline_add(struct strbuf *text, const char *label,
-				  const struct char_timeline *s, char_timeline_fn *draw,
-				  size_t index)
-{
-	layout_pad(text, label, 28);
-	strbuf_addstr(text, "  ");
-	draw(s, index, text);
-	layout_end_line(text);
-}
+enum { COLUMNS = 130 };
 
 void write_char_timeline(struct writer *w)
 {
-	struct char_timeline s = char_timeline_fit(w->f, COLUMNS);
-	struct strbuf text = STRBUF_INIT;
+	struct char_chart c = char_chart_make(w->f, 0, COLUMNS, w->lang);
 
-	if (s.cells == 0)
-		return;
-	w_paragraph(w, MSG_CHART_STRIP, VALUES(w->no_chart, w_length(w, s.cell_ns)));
-#define ROW(id, draw, i, ...) \
-	document_timeline_add(&text, w_text(w, MSG_STRIP_##id, __VA_ARGS__), &s, draw, i)
-	ROW(SECONDS, char_timeline_axis, 0, NULL);
-	ROW(PHASES, char_timeline_phases, 0, NULL);
-	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		if (!w->f->workloads[i].perf)
-			document_timeline_add(
-				&text,
-				w_keepf(w, "%s %s",
-					operation_name(w->f->workloads[i].operation),
-					w->plan->workloads[i].name),
-				&s, char_timeline_workload, i);
-	if (w->f->observed)
-		ROW(CONTROLLER, char_timeline_controller, 0, NULL);
-	for (size_t i = 0; w->f->observed && i < w->plan->n_topics; i++)
-		ROW(ISR, char_timeline_isr, i, VALUES(w->plan->topics[i].name));
-	ROW(NODES, char_timeline_nodes_up, 0, NULL);
-#undef ROW
-	w_fence(w, strbuf_text(&text));
-	strbuf_release(&text);
+	if (c.cells) {
+		w_paragraph(w, MSG_CHART_STRIP,
+			    VALUES(w->no_chart, w_length(w, c.cell_ns), c.legend));
+		w_fence(w, c.lines);
+	}
+	free(c.lines);
+	free(c.legend);
 }

@@ -1,5 +1,6 @@
 /* chronology.c - the list of all changes in order of time. */
 #include "report/document/sections.h"
+#include "report/timeline_rows.h"
 
 #include "base/mem.h"
 
@@ -41,40 +42,48 @@ static void phases_and_actions(struct writer *w, struct chronology_entries *all)
 	}
 }
 
-/* What was so before the measurement is no change. */
-static void chronology_add_nodes(struct writer *w, struct chronology_entries *all)
+/* Being late, and having no load, are no events. */
+static bool bar_is_usual(const struct row_bar *b)
 {
-	static const enum msg_id words[] = {[NODE_UP] = MSG_E_NODE_UP,
-					    [NODE_UNRESPONSIVE] = MSG_E_NODE_SILENT,
-					    [NODE_HIT] = MSG_E_NODE_HIT,
-					    [NODE_PAUSED] = MSG_E_NODE_PAUSED,
-					    [NODE_STOPPED] = MSG_E_NODE_STOPPED,
-					    [NODE_UNKNOWN] = MSG_E_NODE_UNKNOWN};
-	const struct topology *t = &w->f->run->header.topology;
-
-	for (size_t i = 0; i < w->f->n_node_spans; i++) {
-		const struct node_span *n = &w->f->node_spans[i];
-
-		if (n->from_ns > w->f->begin_ns)
-			chronology_append(w, all, n->from_ns, words[n->state],
-					  VALUES(w_name(w, t->nodes[n->node].name)));
-	}
+	return b->look == LOOK_FINE ||
+	       (b->look <= LOOK_DEGRADED && b->state != MSG_COUNT &&
+		b->state != MSG_STATE_NOTHING_TO_READ);
 }
 
-static void chronology_add_controllers(struct writer *w, struct chronology_entries *all)
+/* What was so before the measurement is no change, but a workload's outage is always listed. */
+static void chronology_add_row(struct writer *w, struct chronology_entries *all,
+			       enum row_kind kind, size_t index)
 {
-	for (size_t i = 0; w->f->observed && i < w->f->n_controllers; i++) {
-		const struct controller_span *c = &w->f->controllers[i];
+	struct timeline_row r = timeline_row_make(w->f, kind, index);
+	const char *who = w_name(w, r.name ? r.name : message_in(&r.what, w->lang));
+	enum msg_id usual = kind == ROW_NODE ? MSG_E_NODE_UP : MSG_E_SERVED;
 
-		if (c->from_ns <= w->f->begin_ns)
-			continue;
-		if (c->node < 0)
-			chronology_append(w, all, c->from_ns, MSG_E_NO_CONTROLLER, NULL);
-		else
-			chronology_append(w, all, c->from_ns, MSG_E_CONTROLLER,
-					  VALUES(w_node_name(w, c->node),
-						 w_keepf(w, "%d", c->epoch)));
+	for (size_t i = kind != ROW_WORKLOAD; i < r.len; i++) {
+		const struct row_bar *b = &r.bars[i];
+
+		if (!bar_is_usual(b))
+			chronology_append(
+				w, all, b->from_ns, MSG_P_OF,
+				VALUES(who, b->state == MSG_COUNT
+						    ? w_message(w, &b->text)
+						    : w_text(w, b->state, NULL)));
+		else if (i > 0 && !bar_is_usual(b - 1))
+			chronology_append(w, all, b->from_ns,
+					  b[-1].look == LOOK_IDLE ? MSG_E_READS : usual,
+					  VALUES(who));
+		if (kind == ROW_WORKLOAD && i + 1 == r.len && b->look >= LOOK_SILENT &&
+		    b->look <= LOOK_DOWN)
+			chronology_append(w, all, b->to_ns, MSG_E_NEVER_SERVED,
+					  VALUES(who));
 	}
+	timeline_row_release(&r);
+}
+
+static void chronology_add_rows(struct writer *w, struct chronology_entries *all,
+				enum row_kind kind)
+{
+	for (size_t i = 0; i < timeline_rows_count(w->f, kind); i++)
+		chronology_add_row(w, all, kind, i);
 }
 
 static void chronology_add_replicas(struct writer *w, struct chronology_entries *all)
@@ -97,24 +106,6 @@ static void chronology_add_replicas(struct writer *w, struct chronology_entries 
 	}
 }
 
-static void chronology_add_outages(struct writer *w, struct chronology_entries *all)
-{
-	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		const struct workload_finding *f = &w->f->workloads[i];
-		const char *who = w_workload_name(w, i);
-
-		for (size_t k = 0; k < f->n_any; k++) {
-			bool is_open = is_open_span(w, i, f->any[k]);
-
-			chronology_append(w, all, f->any[k].from_ns, MSG_E_OUT,
-					  VALUES(who));
-			chronology_append(
-				w, all, is_open ? w->f->end_ns : f->any[k].to_ns,
-				is_open ? MSG_E_NEVER_SERVED : MSG_E_SERVED, VALUES(who));
-		}
-	}
-}
-
 static int chronology_compare_time(const void *a, const void *b)
 {
 	const struct chronology_entry *x = a, *y = b;
@@ -124,17 +115,17 @@ static int chronology_compare_time(const void *a, const void *b)
 	return x->order < y->order ? -1 : x->order > y->order;
 }
 
-enum { ROWS_SHOWN = 120 };
+enum { ROWS_SHOWN = 200 };
 
 void write_chronology(struct writer *w)
 {
 	struct chronology_entries all = {0};
 
 	phases_and_actions(w, &all);
-	chronology_add_nodes(w, &all);
-	chronology_add_controllers(w, &all);
+	chronology_add_rows(w, &all, ROW_NODE);
+	chronology_add_rows(w, &all, ROW_CONTROLLER);
 	chronology_add_replicas(w, &all);
-	chronology_add_outages(w, &all);
+	chronology_add_rows(w, &all, ROW_WORKLOAD);
 	if (all.len)
 		qsort(all.at, all.len, sizeof(*all.at), chronology_compare_time);
 	w_block_begin(w, "chronology");

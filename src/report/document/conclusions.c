@@ -1,16 +1,10 @@
 /* conclusions.c - expectations, conclusions, and how to repeat the run. */
+#include "report/cluster_story.h"
 #include "report/document/sections.h"
+#include "report/records_story.h"
+#include "report/workload_story.h"
 
 #include "base/clock.h"
-
-static const char *document_observed_text(struct writer *w, const struct expect_result *j)
-{
-	const char *text = w_message(w, &j->observed);
-
-	if (j->why.en)
-		return w_text(w, MSG_BUT, VALUES(text, w_message(w, &j->why)));
-	return j->close ? w_text(w, MSG_CLOSE_CALL, VALUES(text)) : text;
-}
 
 static const char *scope_of(struct writer *w, const struct expect_result *j)
 {
@@ -30,36 +24,15 @@ void write_expectations(struct writer *w)
 		HEAD(w, MSG_T_VERDICT, MSG_T_PHASE, MSG_T_EXPECTED, MSG_T_OBSERVED);
 		for (size_t i = 0; i < v->len; i++)
 			w_table_row(
-				w,
-				VALUES(w_verdict_text(w, v->expect_result[i].verdict),
-				       scope_of(w, &v->expect_result[i]),
-				       w_quote(w, v->expect_result[i].expect->text),
-				       document_observed_text(w, &v->expect_result[i])));
+				w, VALUES(w_take(w, sentence_verdict(
+							    v->expect_result[i].verdict)),
+					  scope_of(w, &v->expect_result[i]),
+					  w_quote(w, v->expect_result[i].expect->text),
+					  w_take(w, sentence_observed(
+							    &v->expect_result[i]))));
 		strbuf_addch(w->out, '\n');
 	}
 	w_block_end(w, "expectations");
-}
-
-static void conclusion_write_workload(struct writer *w, size_t i)
-{
-	const struct workload_finding *f = &w->f->workloads[i];
-	const struct scheduled_load *d = &f->run;
-	struct longest l = findings_longest(f, ANY_PARTITION, w->f->begin_ns,
-					    w->f->end_ns);
-	const char *who = w_workload_name(w, i),
-		   *operation = operation_name(f->operation);
-	const char *in_time = d->due ? w_share(w, d->served, d->due) : "";
-
-	if (!f->measurable || d->due == 0)
-		w_item(w, MSG_C_NOT_MEASURED, VALUES(who, operation));
-	else if (!l.window)
-		w_item(w, MSG_C_NO_OUTAGE,
-		       VALUES(who, operation, in_time, w_number(w, d->due)));
-	else
-		w_item(w, l.window->open ? MSG_C_OUTAGE_OPEN : MSG_C_OUTAGE,
-		       VALUES(who, operation, in_time, w_number(w, d->due),
-			      w_length_bar(w, l.ns, l.bar_ns),
-			      w_reason_text(w, l.window->why.reason)));
 }
 
 static void conclusion_write_controllers(struct writer *w)
@@ -77,13 +50,7 @@ static void conclusion_write_controllers(struct writer *w)
 				   w->f->controllers[i].from_ns;
 	if (without > 0)
 		w_item(w, MSG_C_NO_QUORUM, VALUES(w_length(w, without)));
-	for (size_t i = 0; i < w->f->n_stale_controllers; i++) {
-		const struct stale_controller *s = &w->f->stale_controllers[i];
-
-		w_item(w, MSG_C_STALE,
-		       VALUES(w_length(w, s->to_ns - s->from_ns), w_node_name(w, s->node),
-			      w_keepf(w, "%d", s->epoch)));
-	}
+	w_sentences(w, story_stale_controllers(w->f));
 }
 
 /* The state at the end of the last phase that began. */
@@ -109,9 +76,11 @@ void write_conclusions(struct writer *w)
 	w_paragraph(w, MSG_H_CONCLUSIONS, NULL);
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		if (w->f->workloads[i].perf)
-			write_perf_results(w, i);
+			w_sentences(w, story_throughput(w->f, i, true));
+		else if (!w->f->workloads[i].measurable)
+			w_item(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
 		else
-			conclusion_write_workload(w, i);
+			w_sentence(w, sentence_availability(w->f, i, -1));
 	}
 	if (w->f->observed) {
 		conclusion_write_controllers(w);
@@ -119,7 +88,7 @@ void write_conclusions(struct writer *w)
 	}
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)
 		write_reconciliation(w, &w->f->reconciliations[i]);
-	write_replicas(w);
+	w_sentences(w, story_replicas(w->f));
 	strbuf_addch(w->out, '\n');
 	w_block_end(w, "conclusions");
 	w_notes_placeholder(w);

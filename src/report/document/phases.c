@@ -1,7 +1,7 @@
 /* phases.c - the phases one by one: actions, observations, reasons of outages, tables of the cluster. */
 #include "report/cluster_tables.h"
 #include "report/document/sections.h"
-#include "report/sentences.h"
+#include "report/workload_story.h"
 
 #include "base/mem.h"
 
@@ -52,7 +52,7 @@ static void write_tables(struct writer *w, const struct description *d)
 
 	if (partitions > PARTITIONS_SHOWN)
 		own.n_topics = 0;
-	report_description(&own, COLUMNS, &text);
+	report_description_of(d, &own, COLUMNS, &text);
 	while (text.len > 1 && text.buf[text.len - 2] == '\n')
 		text.buf[--text.len] = '\0';
 	w_fence(w, strbuf_text(&text));
@@ -96,110 +96,54 @@ static bool reason_group_is_listed(const struct writer *w,
 	return false;
 }
 
-/* Windows of one reason and cause. */
-struct reason_group {
-	const struct window *longest;
-	size_t n;
-	uint64_t records, unserved;
-	bool open;
-	const char *parts; /* their names, as far as they fit */
-};
-
 enum { PARTS_SHOWN = 8 };
 
-static bool is_first_of_part(const struct workload_finding *f, size_t from, size_t k)
+/* The windows of one reason and cause, from window `i` on. */
+static struct outage_sum reason_group_collect(const struct writer *w,
+					      const struct workload_finding *f, size_t i,
+					      size_t phase)
 {
-	for (size_t i = from; i < k; i++)
-		if (f->windows[i].partition == f->windows[k].partition &&
-		    windows_share_reason(&f->windows[i], &f->windows[k]))
-			return false;
-	return true;
-}
+	struct outage_sum g = {0};
 
-static struct reason_group reason_group_collect(struct writer *w,
-						const struct workload_finding *f,
-						size_t i, size_t phase)
-{
-	struct reason_group g = {.longest = &f->windows[i]};
-	struct strbuf parts = STRBUF_INIT;
-	size_t named = 0;
-
-	for (size_t k = i; k < f->n_windows; k++) {
-		const struct window *x = &f->windows[k];
-		struct message part;
-
-		if (!begins_in(w, x, phase) || !windows_share_reason(x, &f->windows[i]))
-			continue;
-		g.n++;
-		g.records += x->records;
-		g.unserved += x->unserved;
-		g.open |= x->open;
-		if (window_length_ns(x) > window_length_ns(g.longest))
-			g.longest = x;
-		if (!is_first_of_part(f, i, k) || named++ >= PARTS_SHOWN)
-			continue;
-		part = findings_target(w->f, x->workload, x->partition);
-		strbuf_addf(&parts, "%s%s", named > 1 ? ", " : "", w_message(w, &part));
-		message_release(&part);
-	}
-	if (named > PARTS_SHOWN)
-		strbuf_addf(&parts, ", … (%zu)", named);
-	g.parts = w_keep(w, strbuf_detach(&parts));
+	outage_sum_add(&g, &f->windows[i]);
+	for (size_t k = i + 1; k < f->n_windows; k++)
+		if (begins_in(w, &f->windows[k], phase) &&
+		    windows_share_reason(&f->windows[k], &f->windows[i]))
+			outage_sum_add(&g, &f->windows[k]);
 	return g;
 }
 
-static void reason_write_cause(struct writer *w, const struct attribution *s)
+void write_outage_evidence(struct writer *w, const struct window *x)
 {
-	const struct action_finding *a;
-
-	if (s->cause < 0) {
-		w_append(w, MSG_WHY_UNEXPLAINED, NULL);
-		return;
-	}
-	a = &w->f->actions[s->cause];
-	w_append(w, MSG_WHY_CAUSE,
-		 VALUES(w_quote(w, a->kind), w_node_names(w, &a->nodes),
-			w_when(w, a->first_effective_ns)));
-	if (s->cluster_share_ns == NEVER || s->client_share_ns == NEVER)
-		return;
-	strbuf_addch(w->out, ' ');
-	w_append(w, MSG_WHY_SHARES,
-		 VALUES(w_length(w, s->cluster_share_ns),
-			w_length(w, s->client_share_ns)));
-}
-
-/* A line of the list beneath the group. */
-static void reason_begin_subitem(struct writer *w)
-{
-	strbuf_addstr(w->out, "  - ");
+	w_detail(w, sentence_reason_shares(x));
+	for (size_t i = 0; i < x->why.n_evidence; i++)
+		w_detail(w, MESSAGE(WHY_EVIDENCE, message_copy(&x->why.evidence[i])));
 }
 
 static void reason_write_group(struct writer *w, size_t workload,
-			       const struct reason_group *g)
+			       const struct outage_sum *g)
 {
 	const struct window *x = g->longest;
 	enum reason r = x->why.reason;
-	const char *length = w_length_bar(w, window_length_ns(x), window_bar_ns(x));
+	const char *length = w_take(
+		w, sentence_length(window_length_ns(x), window_bar_ns(x)));
 
 	w_item(w, MSG_WHY_GROUP_OF,
 	       VALUES(w_workload_name(w, workload),
-		      w_text(w, g->open ? MSG_WHY_LENGTH_OPEN : MSG_WHY_LENGTH,
+		      w_text(w,
+			     g->is_open                         ? MSG_WHY_LENGTH_OPEN
+			     : window_is_silent_broker(w->f, x) ? MSG_WHY_LENGTH_SILENT
+								: MSG_WHY_LENGTH,
 			     VALUES(w_number(w, g->n), length)),
-		      w_reason_text(w, r), w_name(w, reason_meaning_in(r, w->lang))));
-	reason_begin_subitem(w);
-	reason_write_cause(w, &x->attribution);
-	strbuf_addch(w->out, '\n');
-	for (size_t i = 0; i < x->why.n_evidence; i++) {
-		reason_begin_subitem(w);
-		w_append(w, MSG_WHY_EVIDENCE, VALUES(w_message(w, &x->why.evidence[i])));
-		strbuf_addch(w->out, '\n');
-	}
-	reason_begin_subitem(w);
-	w_append(w, MSG_WHY_PARTS, VALUES(g->parts));
-	strbuf_addch(w->out, ' ');
-	w_append(w, MSG_WHY_UNSERVED,
-		 VALUES(w_number(w, g->records), w_number(w, g->unserved)));
-	strbuf_addch(w->out, '\n');
+		      w_take(w, sentence_reason(r)),
+		      w_name(w, reason_meaning_in(r, w->lang))));
+	w_detail(w, x->attribution.cause < 0
+			    ? MESSAGE_PLAIN(WHY_UNEXPLAINED)
+			    : MESSAGE(WHY_CAUSE, sentence_cause(w->f, x)));
+	write_outage_evidence(w, x);
+	w_detail(w, MESSAGE(WHY_PARTS, sentence_targets(w->f, g, PARTS_SHOWN),
+			    MESSAGE(WHY_UNSERVED, message_number(g->records),
+				    message_number(g->unserved))));
 }
 
 static size_t reason_write_workload(struct writer *w, size_t workload, size_t phase,
@@ -208,7 +152,7 @@ static size_t reason_write_workload(struct writer *w, size_t workload, size_t ph
 	const struct workload_finding *f = &w->f->workloads[workload];
 
 	for (size_t i = 0; i < f->n_windows; i++) {
-		struct reason_group g;
+		struct outage_sum g;
 
 		if (!begins_in(w, &f->windows[i], phase) ||
 		    reason_group_is_listed(w, f, i, phase))
@@ -217,8 +161,34 @@ static size_t reason_write_workload(struct writer *w, size_t workload, size_t ph
 		if (!n_written++)
 			w_paragraph(w, MSG_WHY, NULL);
 		reason_write_group(w, workload, &g);
+		ids_release(&g.targets);
 	}
 	return n_written;
+}
+
+/* Requests can fail or be late without an outage: between two that succeed in time. */
+static void write_without_outage(struct writer *w, size_t phase)
+{
+	const struct answer_query q = {
+		.first = phase, .last = phase, .phase = &phase, .n_phases = 1};
+	bool any = false;
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		const struct scheduled_load *d = &w->f->workloads[i].phases[phase];
+
+		if (!workload_is_scheduled(&w->f->workloads[i]) || d->served == d->due)
+			continue;
+		if (!any)
+			w_paragraph(w, MSG_WHY_NOT_ALL_SERVED, NULL);
+		any = true;
+		w_sentence(w, sentence_availability(w->f, i, (int)phase));
+		if (d->errors[0].count)
+			write_errors(w, &q, i);
+	}
+	if (any)
+		strbuf_addch(w->out, '\n');
+	else
+		w_paragraph(w, MSG_WHY_NOTHING, NULL);
 }
 
 static void write_outage_reasons(struct writer *w, size_t phase)
@@ -232,31 +202,13 @@ static void write_outage_reasons(struct writer *w, size_t phase)
 	}
 	if (n_written)
 		strbuf_addch(w->out, '\n');
+	else if (any)
+		w_paragraph(w, MSG_WHY_NOTHING_NEW, NULL);
 	else
-		w_paragraph(w, any ? MSG_WHY_NOTHING_NEW : MSG_WHY_NOTHING, NULL);
+		write_without_outage(w, phase);
 }
 
 /* ---- phases ---- */
-
-static const char *action_effect_text(struct writer *w, const struct action_finding *a)
-{
-	if (a->failed)
-		return w_text(w, MSG_ACTION_FAILED, NULL);
-	if (a->effective_ns == NEVER)
-		return w_text(w, MSG_ACTION_UNSEEN, NULL);
-	return w_when(w, a->effective_ns);
-}
-
-static void phase_write_action(struct writer *w, const struct action_finding *a)
-{
-	char *words = action_outcome_text(a);
-
-	w_table_row(w, VALUES(w_quote(w, a->kind),
-			      a->nodes.len ? w_node_names(w, &a->nodes) : "—",
-			      w_when(w, a->requested_ns), action_effect_text(w, a),
-			      w_when(w, a->done_ns), *words ? w_quote(w, words) : "—"));
-	free(words);
-}
 
 /* A load that begins with the phase is something done. */
 static bool perf_begins(struct writer *w, size_t phase)
@@ -279,23 +231,15 @@ static bool perf_begins(struct writer *w, size_t phase)
 static void phase_write_actions(struct writer *w, size_t phase)
 {
 	const struct until_plan *u = &w->plan->phases[phase].until;
-	bool any = false;
+	struct table t = actions_table(w->f, (int)phase, SIZE_MAX, w->lang);
 
-	for (size_t i = 0; i < w->f->n_actions; i++) {
-		if (w->f->actions[i].phase != (int)phase)
-			continue;
-		if (!any) {
-			w_paragraph(w, MSG_DONE, NULL);
-			HEAD(w, MSG_T_ACTION, MSG_T_NODES, MSG_T_REQUESTED,
-			     MSG_T_EFFECTIVE, MSG_T_OVER, MSG_T_PROOF);
-		}
-		any = true;
-		phase_write_action(w, &w->f->actions[i]);
-	}
-	if (any)
-		strbuf_addch(w->out, '\n');
-	else if (!perf_begins(w, phase))
+	if (t.len > strlen(t.align)) {
+		w_paragraph(w, MSG_DONE, NULL);
+		w_table(w, &t);
+	} else if (!perf_begins(w, phase)) {
 		w_paragraph(w, MSG_DONE_NOTHING, NULL);
+	}
+	table_clear(&t);
 	if (u->kind)
 		w_paragraph(w, MSG_DONE_WAITED, VALUES(u->kind, u->want ? u->want : ""));
 }

@@ -10,10 +10,6 @@
 #include "model/answer_kind.h"
 #include "report/document/writer.h"
 
-/* Names of reasons and verdicts in the document's language; escaped. */
-const char *w_reason_text(struct writer *w, enum reason r);
-const char *w_verdict_text(struct writer *w, enum verdict v);
-
 /* setup.c */
 void write_title(struct writer *w);
 void write_goal(struct writer *w);
@@ -27,12 +23,15 @@ void write_nodes_table(struct writer *w, const struct description *d);
 /* The tables of the boundary at which phase `i` began (n_phases: the last one had ended); NULL: not recorded. */
 const struct description *tables_at(const struct writer *w, size_t phase);
 
+/* Items beneath an outage: how its reasons share it, and what was observed in it. */
+void write_outage_evidence(struct writer *w, const struct window *x);
+
 /* chronology.c */
 void write_chronology(struct writer *w);
 /* data.c */
 void write_data(struct writer *w);
 void write_reconciliation(struct writer *w, const struct reconciliation *s);
-void write_replicas(struct writer *w);
+
 /* questions.c; nothing if the scenario has no questions */
 void write_questions(struct writer *w);
 /* conclusions.c */
@@ -43,14 +42,6 @@ void write_appendix(struct writer *w);
 /* observations.c: parts of a phase's own section, which answers use as well. */
 void write_seen(struct writer *w, size_t phase);
 void write_leaders(struct writer *w, size_t topic, struct span s);
-/* A sentence if there was no controller at the end of the phase, because then no ISR can change. */
-void write_isr_frozen(struct writer *w, const struct phase_finding *p);
-/* Does a stretch of `any` or `all` last to the end of the measurement? A window without an end ends in the middle of a bar. */
-bool is_open_span(const struct writer *w, size_t workload, struct span s);
-void write_perf_results(struct writer *w, size_t workload);
-/* A phrase about `first`: percentiles 50, 95, 99, 99.9 and 100, and the number of responses, of which there are some. */
-void write_latency(struct writer *w, enum msg_id id, const char *first,
-		   const struct hist *h);
 /* The last step before an instant; NULL: there was no report until then. */
 const struct isr_step *isr_step_at(const struct topic_finding *t, int64_t at_ns);
 /* Rows of the digest in [from, to), of one node or of ANY_NODE; how many there were. */
@@ -81,7 +72,8 @@ struct answer_query {
 
 typedef void answer_fn(struct writer *w, const struct answer_query *q);
 
-/* answer_served.c */
+/* answer_served.c: an item with the errors of a workload in some phases. */
+void write_errors(struct writer *w, const struct answer_query *q, size_t workload);
 answer_fn answer_outage, answer_errors, answer_latency, answer_throughput;
 /* answer_cluster.c */
 answer_fn answer_controller, answer_leaders, answer_isr, answer_nodes, answer_sizes,

@@ -1,4 +1,5 @@
 /* setup.c - purpose of the run, its setup, and how it was measured. */
+#include "report/cluster_story.h"
 #include "report/document/sections.h"
 
 #include "base/mem.h"
@@ -6,26 +7,12 @@
 
 /* ---- purpose and result ---- */
 
-const char *w_reason_text(struct writer *w, enum reason r)
-{
-	return w_name(w, reason_name_in(r, w->lang));
-}
-
-const char *w_verdict_text(struct writer *w, enum verdict v)
-{
-	static const enum msg_id words[] = {[VERDICT_PASS] = MSG_PASS,
-					    [VERDICT_FAIL] = MSG_FAIL,
-					    [VERDICT_INCONCLUSIVE] = MSG_INCONCLUSIVE};
-
-	return w_text(w, words[v], NULL);
-}
-
 void write_title(struct writer *w)
 {
 	w_block_begin(w, "title");
 	strbuf_addf(w->out, "# %s\n\n", w_name(w, w->plan->name));
 	w_paragraph(w, MSG_VERDICT,
-		    VALUES(w_verdict_text(w, w->loaded->v.overall),
+		    VALUES(w_take(w, sentence_verdict(w->loaded->v.overall)),
 			   w_message(w, &w->loaded->v.sentence)));
 	w_paragraph(w, MSG_INTERPRET, NULL);
 	w_block_end(w, "title");
@@ -172,14 +159,10 @@ static void document_write_cluster(struct writer *w)
 
 static void document_write_node_counts(struct writer *w)
 {
-	const struct topology *t = &w->f->run->header.topology;
 	const char *adopted = params_text(&w->f->run->header.environment, "adopted",
 					  NULL);
-	size_t voters = topology_voters(t);
 
-	w_paragraph(w, MSG_SETUP_NODES,
-		    VALUES(w_number(w, t->len), w_number(w, topology_brokers(t)),
-			   w_number(w, voters), w_number(w, quorum_minority(voters))));
+	strbuf_addf(w->out, "%s\n\n", w_take(w, sentence_quorum(w->f)));
 	if (adopted)
 		w_paragraph(w, MSG_SETUP_ADOPTED, VALUES(w_name(w, adopted)));
 }
@@ -225,7 +208,6 @@ static void method_write_notes(struct writer *w)
 
 void write_method(struct writer *w)
 {
-	const struct instrument_finding *i = &w->f->instrument;
 
 	w_block_begin(w, "method");
 	w_paragraph(w, MSG_H_METHOD, NULL);
@@ -233,13 +215,7 @@ void write_method(struct writer *w)
 	w_item(w, MSG_METHOD_WINDOWS, NULL);
 	w_item(w, w->f->observed ? MSG_METHOD_WHO : MSG_METHOD_UNOBSERVED, NULL);
 	w_item(w, w->f->settled ? MSG_METHOD_SETTLE : MSG_METHOD_NO_SETTLE, NULL);
-	if (i->worst_late_ns > 0)
-		w_item(w, MSG_METHOD_INSTRUMENT,
-		       VALUES(w_length(w, i->worst_late_ns),
-			      w_decimal(w, 100 * i->cpu_share, 0)));
-	if (i->contended >= 0.01)
-		w_item(w, MSG_METHOD_CONTENDED,
-		       VALUES(w_decimal(w, 100 * i->contended, 0)));
+	w_sentences(w, story_measurement(w->f));
 	if (!w->f->run->ended)
 		w_item(w, MSG_METHOD_CUT, NULL);
 	w_item(w, MSG_DEFINITIONS, NULL);

@@ -71,6 +71,29 @@ void w_item(struct writer *w, enum msg_id id, const char *const *values)
 	strbuf_addf(w->out, "- %s\n", w_line_start(w, w_text(w, id, values)));
 }
 
+void w_sentence(struct writer *w, struct message m)
+{
+	if (m.en)
+		strbuf_addf(w->out, "- %s%s\n", w_line_start(w, w_message(w, &m)),
+			    sentence_stop(&m));
+	message_release(&m);
+}
+
+void w_detail(struct writer *w, struct message m)
+{
+	if (m.en)
+		strbuf_addstr(w->out, "  ");
+	w_sentence(w, m);
+}
+
+void w_sentences(struct writer *w, struct sentences all)
+{
+	for (size_t i = 0; i < all.len; i++)
+		(all.at[i].flags & SENTENCE_DETAIL ? w_detail : w_sentence)(
+			w, message_copy(&all.at[i].text));
+	sentences_release(&all);
+}
+
 const char *w_number(struct writer *w, uint64_t n)
 {
 	return w_keepf(w, "%" PRIu64, n);
@@ -101,34 +124,11 @@ const char *w_length(struct writer *w, int64_t ns)
 	return in_language(w, w_keepf(w, "%s", DURATION_TEXT(ns)));
 }
 
-const char *w_length_bar(struct writer *w, int64_t ns, int64_t bar_ns)
-{
-	return bar_ns >= 50 * NS_PER_US
-		       ? w_keepf(w, "%s ± %s", w_length(w, ns), w_length(w, bar_ns))
-		       : w_length(w, ns);
-}
-
 const char *w_when(struct writer *w, int64_t at_ns)
 {
 	if (at_ns == NEVER)
 		return "—";
 	return in_language(w, w_keepf(w, "%s", ELAPSED_TEXT(at_ns, w->f->begin_ns)));
-}
-
-const char *w_bytes(struct writer *w, int64_t n)
-{
-	return in_language(w, w_keepf(w, "%s", BYTES_TEXT(n)));
-}
-
-const char *w_share(struct writer *w, uint64_t part, uint64_t of)
-{
-	char buf[32], *point;
-
-	(void)format_share(buf, sizeof(buf), of ? part : 1, of ? of : 1, 2);
-	point = strchr(buf, '.');
-	if (point && w->lang == LANG_RU)
-		*point = ',';
-	return w_keepf(w, "%s", buf);
 }
 
 const char *w_name(struct writer *w, const char *text)
@@ -142,6 +142,14 @@ const char *w_name(struct writer *w, const char *text)
 const char *w_message(struct writer *w, const struct message *m)
 {
 	return w_name(w, message_in(m, w->lang));
+}
+
+const char *w_take(struct writer *w, struct message m)
+{
+	const char *text = w_message(w, &m);
+
+	message_release(&m);
+	return text;
 }
 
 static size_t longest_ticks(const char *text)
@@ -182,9 +190,7 @@ const char *w_quote(struct writer *w, const char *text)
 
 const char *w_node_name(struct writer *w, int32_t id)
 {
-	const char *name = topology_name(&w->f->run->header.topology, id);
-
-	return name ? w_name(w, name) : w_text(w, MSG_NOBODY, NULL);
+	return w_take(w, sentence_node(w->f, id));
 }
 
 const char *w_node_names(struct writer *w, const struct ids *nodes)
@@ -231,6 +237,22 @@ void w_table_row(struct writer *w, const char *const *cells)
 	for (; *cells; cells++)
 		strbuf_addf(w->out, "| %s ", *cells);
 	strbuf_addstr(w->out, "|\n");
+}
+
+void w_table(struct writer *w, struct table *t)
+{
+	size_t n = strlen(t->align);
+
+	for (size_t i = 0; i < t->len; i++) {
+		strbuf_addf(w->out, "| %s %s",
+			    t->align[i % n] == 'r' ? in_language(w, t->cells[i])
+						   : w_name(w, t->cells[i]),
+			    (i + 1) % n ? "" : "|\n");
+		for (size_t k = 0; i + 1 == n && k <= n; k++)
+			strbuf_addstr(w->out, k < n ? "| --- " : "|\n");
+	}
+	strbuf_addch(w->out, '\n');
+	table_clear(t);
 }
 
 /* Marks of kchaos within a user's text would be mistaken for blocks. */

@@ -10,6 +10,7 @@
 
 #include "messages/message.h"
 #include "report/loaded_run.h"
+#include "report/sentences.h"
 
 struct writer {
 	const struct loaded_run *loaded;
@@ -40,21 +41,25 @@ const char *w_text(struct writer *w, enum msg_id id, const char *const *values);
 void w_paragraph(struct writer *w, enum msg_id id, const char *const *values);
 void w_item(struct writer *w, enum msg_id id, const char *const *values);
 
+/* The message as an item, with a full stop. Takes it; none: nothing. */
+void w_sentence(struct writer *w, struct message m);
+/* The same as an item beneath the last one. */
+void w_detail(struct writer *w, struct message m);
+
+/* An item each. Takes them. */
+void w_sentences(struct writer *w, struct sentences all);
+
 const char *w_number(struct writer *w, uint64_t n);
 const char *w_decimal(struct writer *w, double n, int digits); /* a comma in Russian */
 const char *w_length(struct writer *w, int64_t ns);            /* "3.81 s", "3,81 с" */
-const char *w_length_bar(struct writer *w, int64_t ns,
-			 int64_t bar_ns); /* with its error bar, where there is one */
 const char *w_when(
 	struct writer *w,
 	int64_t at_ns); /* "+10.31 s" since the first phase began; "—" for NEVER */
-const char *w_bytes(struct writer *w, int64_t n);
-const char *w_share(struct writer *w, uint64_t part,
-		    uint64_t of); /* "99.99 %", cut and not rounded */
 
 const char *w_name(struct writer *w, const char *text); /* escaped, as it is */
 const char *w_message(struct writer *w,
 		      const struct message *m); /* escaped, in the document's language */
+const char *w_take(struct writer *w, struct message m);  /* the same; takes it */
 const char *w_quote(struct writer *w, const char *text); /* as code, on one line */
 const char *w_node_name(struct writer *w, int32_t id);
 const char *w_node_names(struct writer *w,
@@ -70,6 +75,9 @@ void w_table_row(struct writer *w, const char *const *cells);
 #define HEAD(w, ...)                                        \
 	w_table_head(w, (const enum msg_id[]){__VA_ARGS__}, \
 		     sizeof((const enum msg_id[]){__VA_ARGS__}) / sizeof(enum msg_id))
+
+/* A table of cells, titles first; it is emptied. Columns that are aligned right are numbers. */
+void w_table(struct writer *w, struct table *t);
 
 /* Preformatted text, with a fence that it cannot close. */
 void w_fence(struct writer *w, const char *text);

@@ -1,6 +1,7 @@
 /* evidence.c - the details of one outage: error bars, errors, reasons, state of the cluster, the nodes' logs. */
+#include "report/cluster_story.h"
 #include "report/html/outage_group.h"
-#include "report/sentences.h"
+#include "report/workload_story.h"
 
 #include "base/format.h"
 #include "base/mem.h"
@@ -39,44 +40,20 @@ static void evidence_write_bounds(const struct page *p, const struct window *w)
 
 enum { PARTS_NAMED = 12 };
 
-/* Is the part of window `i` that of one before? */
-static bool was_named(const struct outage_group *x, size_t i)
+static void evidence_write_affected(const struct page *p, const struct outage_group *x)
 {
-	for (size_t k = 0; k < i; k++)
-		if (x->windows[k].partition == x->windows[i].partition)
-			return true;
-	return false;
-}
+	struct outage_sum sum = {0};
+	struct message targets;
 
-static void evidence_write_targets(const struct page *p, const struct outage_group *x)
-{
-	size_t n = 0;
-
-	html_write(p, "<dt>%s</dt><dd>", W(p, PARTS_OUT));
-	for (size_t i = 0; i < x->len; i++) {
-		char *part;
-
-		if (was_named(x, i) || n++ >= PARTS_NAMED)
-			continue;
-		part = findings_target_name(p->f, x->workload, x->windows[i].partition);
-		html_write(p, "%s%s", n > 1 ? ", " : "", part);
-		free(part);
-	}
-	if (n > PARTS_NAMED)
-		html_write(p, " + %zu", n - PARTS_NAMED);
-	html_write(p, "</dd>\n");
-}
-
-static void evidence_write_records(const struct page *p, const struct outage_group *x)
-{
-	uint64_t due = 0, unserved = 0;
-
-	for (size_t i = 0; i < x->len; i++) {
-		due += x->windows[i].records;
-		unserved += x->windows[i].unserved;
-	}
+	for (size_t i = 0; i < x->len; i++)
+		outage_sum_add(&sum, &x->windows[i]);
+	targets = sentence_targets(p->f, &sum, PARTS_NAMED);
+	html_write(p, "<dt>%s</dt><dd>%s</dd>\n", W(p, PARTS_OUT),
+		   page_message(p, &targets));
 	html_write(p, "<dt>%s</dt><dd>%" PRIu64 ", %s: %" PRIu64 "</dd>\n", W(p, RECORDS),
-		   due, W(p, NEVER_SERVED), unserved);
+		   sum.records, W(p, NEVER_SERVED), sum.unserved);
+	message_release(&targets);
+	ids_release(&sum.targets);
 }
 
 static void evidence_write_errors(const struct page *p, const struct window *w)
@@ -84,11 +61,14 @@ static void evidence_write_errors(const struct page *p, const struct window *w)
 	html_write(p, "<dt>%s</dt><dd>%s", W(p, ERRORS),
 		   w->errors[0].count ? "" : W(p, NONE));
 	for (size_t i = 0; i < WINDOW_ERRORS && w->errors[i].count; i++) {
-		const struct kafka_error *k = kafka_error_find(w->errors[i].code);
+		struct message meaning = error_meaning(&p->plan->workloads[w->workload],
+						       w->errors[i].code);
 
 		html_write(p, i ? "<br>" : "");
-		html_write(p, "<code>%s</code> × %" PRIu64 " <small>%s</small>", k->name,
-			   w->errors[i].count, k->meaning ? k->meaning : "");
+		html_write(p, "<code>%s</code> × %" PRIu64 " <small>%s</small>",
+			   kafka_error_name(w->errors[i].code), w->errors[i].count,
+			   page_message(p, &meaning));
+		message_release(&meaning);
 	}
 	if (w->other_errors)
 		html_write(p, "<br>+ %" PRIu64, w->other_errors);
@@ -97,22 +77,10 @@ static void evidence_write_errors(const struct page *p, const struct window *w)
 
 static void evidence_write_cause(const struct page *p, const struct window *w)
 {
-	const struct attribution *s = &w->attribution;
+	struct message cause = sentence_cause(p->f, w);
 
-	html_write(p, "<dt>%s</dt><dd>", W(p, CAUSE));
-	if (s->cause < 0) {
-		html_write(p, "%s", W(p, UNEXPLAINED));
-	} else {
-		char *what = page_action(p, &p->f->actions[s->cause]);
-
-		html_write(p, "%s, %s", what, WHEN(p, s->fault_ns));
-		free(what);
-	}
-	if (s->cluster_share_ns != NEVER && s->client_share_ns != NEVER)
-		html_write(p, "; %s %s, %s %s", W(p, SHARE_CLUSTER),
-			   DURATION_TEXT(s->cluster_share_ns), W(p, SHARE_CLIENT),
-			   DURATION_TEXT(s->client_share_ns));
-	html_write(p, "</dd>\n");
+	html_write(p, "<dt>%s</dt><dd>%s</dd>\n", W(p, CAUSE), page_message(p, &cause));
+	message_release(&cause);
 }
 
 /* The reasons' shares of the window, as bars and in figures. */
@@ -152,26 +120,12 @@ static bool window_overlaps(int64_t from_ns, int64_t to_ns, const struct window 
 
 static void evidence_write_controllers(const struct page *p, const struct window *w)
 {
-	const char *comma = "";
+	struct message m = sentence_controllers(p->f,
+						(struct span){w->from_ns, w->to_ns});
 
-	html_write(p, "%s: ", W(p, CONTROLLER));
-	if (!p->f->observed) {
-		html_write(p, "%s", W(p, NOT_OBSERVED));
-		return;
-	}
-	for (size_t i = 0; i < p->f->n_controllers; i++) {
-		const struct controller_span *c = &p->f->controllers[i];
-
-		if (!window_overlaps(c->from_ns, c->to_ns, w))
-			continue;
-		html_write(p, "%s%s", comma, page_node(p, c->node));
-		if (c->node >= 0)
-			html_write(p, " (%s %d)", W(p, EPOCH), c->epoch);
-		else
-			html_write(p, " (%s .. %s)", WHEN(p, c->from_ns),
-				   WHEN(p, c->to_ns));
-		comma = " → ";
-	}
+	html_write(p, "%s",
+		   m.en ? page_message(p, &m) : page_phrase(p, MSG_STATE_NOT_OBSERVED));
+	message_release(&m);
 }
 
 static void evidence_write_nodes(const struct page *p, const struct window *w)
@@ -208,8 +162,8 @@ static void evidence_write_isr(const struct page *p, const struct window *w)
 			least = t->steps[i].min_isr;
 	}
 	if (least >= 0)
-		html_write(p, "<br>%s (%s): %d", W(p, ISR), p->plan->topics[topic].name,
-			   least);
+		html_write(p, "<br>%s (%s): %d", page_phrase(p, MSG_ROW_ISR),
+			   p->plan->topics[topic].name, least);
 }
 
 /* ---- log lines ---- */
@@ -330,8 +284,7 @@ void outage_group_write(const struct page *p, const struct outage_group *x,
 		reason_name_in(w->why.reason, p->t->lang), OUTAGE_GROUP_ANCHOR(p, x));
 	free(name);
 	evidence_write_bounds(p, w);
-	evidence_write_targets(p, x);
-	evidence_write_records(p, x);
+	evidence_write_affected(p, x);
 	evidence_write_errors(p, w);
 	evidence_write_cause(p, w);
 	evidence_write_reasons(p, w);

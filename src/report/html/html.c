@@ -64,11 +64,15 @@ void element(const struct page *p, const char *tag, const char *class, const cha
 	html_write(p, ">%s</%s>", text, tag);
 }
 
-void html_write_paragraph(const struct page *p, struct message m)
+void html_write_sentences(const struct page *p, struct sentences all)
 {
-	if (m.en)
-		element(p, "p", NULL, page_message(p, &m));
-	message_release(&m);
+	for (size_t i = 0; i < all.len; i++)
+		element(p, "p",
+			all.at[i].flags & SENTENCE_BAD      ? "warn"
+			: all.at[i].flags & SENTENCE_DETAIL ? "detail"
+							    : NULL,
+			page_message(p, &all.at[i].text));
+	sentences_release(&all);
 }
 
 void html_write_left_out(const struct page *p, size_t all, size_t shown)
@@ -228,12 +232,4 @@ const char *page_node(const struct page *p, int32_t id)
 	const char *name = topology_name(&p->f->run->header.topology, id);
 
 	return name ? name : W(p, NOBODY);
-}
-
-char *page_action(const struct page *p, const struct action_finding *a)
-{
-	struct strbuf b = STRBUF_INIT;
-
-	action_append(p->f, a, W(p, NOBODY), &b);
-	return strbuf_detach(&b);
 }

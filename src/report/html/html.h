@@ -9,6 +9,7 @@
 
 #include "report/layout.h"
 #include "report/loaded_run.h"
+#include "report/sentences.h"
 
 struct page {
 	const struct report_request *t;
@@ -29,8 +30,8 @@ void html_write(const struct page *p, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* <tag class="class">text</tag>; class NULL: none. */
 void element(const struct page *p, const char *tag, const char *class, const char *text);
-/* The message as a paragraph. Takes it; none: nothing. */
-void html_write_paragraph(const struct page *p, struct message m);
+/* A paragraph each. Takes them. */
+void html_write_sentences(const struct page *p, struct sentences all);
 /* "+ 12 more": only some of `all` are on the page. Nothing if all are. */
 void html_write_left_out(const struct page *p, size_t all, size_t shown);
 
@@ -57,9 +58,6 @@ char *page_when(const struct page *p, char *buf, size_t cap, int64_t at_ns);
 double page_seconds(const struct page *p, int64_t at_ns);
 
 const char *page_node(const struct page *p, int32_t id);
-
-/* "kill kafka1, kafka2". Caller frees. */
-char *page_action(const struct page *p, const struct action_finding *a);
 
 /* ---- the sections of a run, in their order; each appends itself to p->out ---- */
 

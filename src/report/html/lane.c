@@ -23,10 +23,46 @@ struct bar *lane_add(const struct page *p, struct lane *l, int64_t from_ns, int6
 	return b;
 }
 
-void lane_add_whole(const struct page *p, struct lane *l, const char *class,
-		    const char *text)
+const char *lane_class(enum bar_look look)
 {
-	(void)lane_add(p, l, p->f->begin_ns, p->f->end_ns, 0, class, "%s", text);
+	static const char *const classes[LOOK_COUNT] = {
+		[LOOK_IDLE] = "idle",         [LOOK_FINE] = "ok",
+		[LOOK_NAMED] = "who",         [LOOK_DEGRADED] = "degraded",
+		[LOOK_SILENT] = "silent",     [LOOK_HIT] = "hit",
+		[LOOK_PAUSED] = "paused",     [LOOK_PARTLY] = "out",
+		[LOOK_STOPPED] = "stopped",   [LOOK_DOWN] = "out all",
+		[LOOK_LAST_KNOWN] = "frozen", [LOOK_HOST_SILENT] = "away",
+		[LOOK_UNKNOWN] = "unknown",
+	};
+
+	return classes[look];
+}
+
+struct lane lane_of_row(const struct page *p, const struct timeline_row *r)
+{
+	struct lane l = {0};
+
+	for (size_t i = 0; i < r->len; i++) {
+		const struct row_bar *b = &r->bars[i];
+		const char *text = page_message(p, &b->text);
+
+		if (r->kind == ROW_PHASES)
+			(void)lane_add(p, &l, b->from_ns, b->to_ns, b->rank,
+				       i % 2 ? "phase odd" : "phase", "%d %s", b->value,
+				       text);
+		else if (r->kind == ROW_ACTIONS)
+			(void)lane_add(p, &l, b->from_ns, b->to_ns, b->rank,
+				       b->look == LOOK_DOWN ? "flag failed" : "flag",
+				       "▼ %s", text);
+		else
+			(void)lane_add(p, &l, b->from_ns, b->to_ns, b->rank,
+				       r->kind == ROW_CONTROLLER &&
+						       b->look == LOOK_NAMED && i % 2
+					       ? "who odd"
+					       : lane_class(b->look),
+				       "%s", text);
+	}
+	return l;
 }
 
 /* The worst bar that touches the cell; of equals the first. NULL: none. */
@@ -77,11 +113,12 @@ static void lane_fit(const struct page *p, struct lane *l)
 
 		if (!b)
 			continue;
-		if (last && last->to_ns == at && strcmp(last->text, b->text) == 0)
+		if (last && last->to_ns == at && strcmp(last->text, b->text) == 0) {
 			last->to_ns = at + cell;
-		else
-			(void)lane_add(p, &fit, at, at + cell, b->rank, b->class, "%s",
-				       b->text);
+			continue;
+		}
+		last = lane_add(p, &fit, at, at + cell, b->rank, b->class, "%s", b->text);
+		last->anchor = xstrdup_or_null(b->anchor);
 	}
 	lane_clear(l);
 	*l = fit;
@@ -173,7 +210,8 @@ void group_lane(struct lane_group *g, const struct page *p, struct lane *l,
 	if (g)
 		g->members++;
 	for (size_t i = 0; g && i < l->len; i++)
-		if (strcmp(l->bars[i].class, "ok") != 0)
+		if (strcmp(l->bars[i].class, "ok") != 0 &&
+		    strcmp(l->bars[i].class, "idle") != 0)
 			add_bar(g, &l->bars[i]);
 	lane_write(group_page(g, p), l, kind, name, sub);
 }

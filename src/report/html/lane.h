@@ -9,6 +9,7 @@
 #define REPORT_HTML_LANE_H
 
 #include "report/html/html.h"
+#include "report/timeline_rows.h"
 
 enum {
 	LANE_BARS =
@@ -32,9 +33,11 @@ struct lane {
 struct bar *lane_add(const struct page *p, struct lane *l, int64_t from_ns, int64_t to_ns,
 		     int rank, const char *class, const char *fmt, ...) PRINTF_LIKE(7, 8);
 
-/* A bar over the whole measurement, behind all others. */
-void lane_add_whole(const struct page *p, struct lane *l, const char *class,
-		    const char *text);
+/* The class of a look in the style sheet. */
+const char *lane_class(enum bar_look look);
+
+/* A bar for each of the row's, in their order. */
+struct lane lane_of_row(const struct page *p, const struct timeline_row *r);
 
 /* `kind`: class of the row; `sub`: what the name is of, NULL: nothing. */
 void lane_write(const struct page *p, struct lane *l, const char *kind, const char *name,
@@ -66,7 +69,7 @@ struct lane_group {
 };
 
 void group_begin(struct lane_group *g, const struct page *p);
-/* Writes the next lane, into the group unless it is NULL, and counts what of it is not "ok"; empties it. */
+/* Writes the next lane, into the group unless it is NULL, and counts what of it is neither "ok" nor "idle"; empties it. */
 void group_lane(struct lane_group *g, const struct page *p, struct lane *l,
 		const char *kind, const char *name, const char *sub);
 /* Where lanes of other kinds that belong to it are written. */

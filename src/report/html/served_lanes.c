@@ -4,31 +4,25 @@
 #include "report/html/outage_group.h"
 #include "report/sentences.h"
 
-#include "base/format.h"
 #include "base/mem.h"
 
 #include <inttypes.h>
 
-static void served_lanes_add_outages(const struct page *p, size_t workload,
-				     struct lane *l)
+/* The bars of an outage lead to its evidence. */
+static void served_lanes_link_outages(const struct page *p, size_t workload,
+				      struct lane *l)
 {
-	const struct workload_finding *w = &p->f->workloads[workload];
-	size_t n;
+	size_t n, next = 0;
 	struct outage_group *all = outage_groups_of_workload(p, workload, &n);
 
-	for (size_t i = 0; i < n; i++) {
-		struct bar *b = lane_add(p, l, all[i].from_ns, all[i].to_ns, 1, "out",
-					 "%s %s", W(p, SOME_OUT),
-					 DURATION_TEXT(all[i].to_ns - all[i].from_ns));
-
-		if (b && all[i].is_shown)
-			b->anchor = xstrdup(OUTAGE_GROUP_ANCHOR(p, &all[i]));
+	for (size_t i = 0; i < l->len; i++) {
+		while (next < n && all[next].to_ns <= l->bars[i].from_ns)
+			next++;
+		if (next < n && all[next].from_ns < l->bars[i].to_ns &&
+		    all[next].is_shown)
+			l->bars[i].anchor = xstrdup(OUTAGE_GROUP_ANCHOR(p, &all[next]));
 	}
 	free(all);
-	for (size_t i = 0; i < w->n_all; i++)
-		(void)lane_add(p, l, w->all[i].from_ns, w->all[i].to_ns, 2, "out all",
-			       "%s %s", W(p, ALL_OUT),
-			       DURATION_TEXT(w->all[i].to_ns - w->all[i].from_ns));
 }
 
 static void partition_lane(const struct page *p, struct lane_group *g, size_t workload,
@@ -39,7 +33,8 @@ static void partition_lane(const struct page *p, struct lane_group *g, size_t wo
 			       partition);
 	struct lane l = {0};
 
-	lane_add_whole(p, &l, "ok", W(p, ALL_SERVED));
+	(void)lane_add(p, &l, p->f->begin_ns, p->f->end_ns, 0, "ok", "%s",
+		       page_phrase(p, MSG_STATE_SERVED));
 	for (size_t k = 0; k < w->n_windows; k++) {
 		const struct window *x = &w->windows[k];
 
@@ -82,26 +77,20 @@ static void served_lanes_write_partitions(const struct page *p, size_t workload)
 		if (out[i])
 			partition_lane(p, &g, workload, i);
 	g.members = (size_t)t->partitions; /* those without a lane were well */
-	group_end(&g, p, "part", t->name, W(p, ALL_SERVED), "%s", W(p, PARTITIONS));
+	group_end(&g, p, "part", t->name, page_phrase(p, MSG_STATE_SERVED), "%s",
+		  W(p, PARTITIONS));
 	free(out);
 }
 
 static void served_lanes_write_workload(const struct page *p, struct lane_group *g,
 					size_t i)
 {
-	const struct workload_finding *w = &p->f->workloads[i];
-	struct lane l = {0};
+	struct timeline_row r = timeline_row_make(p->f, ROW_WORKLOAD, i);
+	struct lane l = lane_of_row(p, &r);
 
-	if (!w->measurable) {
-		lane_add_whole(p, &l, "unknown", W(p, NOT_MEASURED));
-	} else if (w->perf) {
-		lane_add_whole(p, &l, "unknown", W(p, BULK));
-	} else {
-		lane_add_whole(p, &l, "ok", W(p, ALL_SERVED));
-		served_lanes_add_outages(p, i, &l);
-	}
-	group_lane(g, p, &l, "served", p->plan->workloads[i].name,
-		   operation_name(w->operation));
+	served_lanes_link_outages(p, i, &l);
+	group_lane(g, p, &l, "served", r.name, page_message(p, &r.what));
+	timeline_row_release(&r);
 	chart_lanes(group_page(g, p), i);
 	served_lanes_write_partitions(group_page(g, p), i);
 }
@@ -120,8 +109,9 @@ static void served_lanes_write_operation(const struct page *p, enum operation op
 		if (p->f->workloads[i].operation == operation)
 			served_lanes_write_workload(p, grouped ? &g : NULL, i);
 	if (grouped)
-		group_end(&g, p, "served", operation_name(operation), W(p, ALL_SERVED),
-			  "%s (%zu)", W(p, WORKLOADS), n);
+		group_end(&g, p, "served", operation_name(operation),
+			  page_phrase(p, MSG_STATE_SERVED), "%s (%zu)", W(p, WORKLOADS),
+			  n);
 }
 
 void served_lanes(const struct page *p)

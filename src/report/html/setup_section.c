@@ -1,8 +1,8 @@
 /* setup_section.c - the nodes' logs, the quality of the measurement, the setup, and how to repeat the run. */
+#include "report/cluster_story.h"
 #include "report/html/html.h"
 
 #include "base/file.h"
-#include "base/format.h"
 #include "base/mem.h"
 
 #include <inttypes.h>
@@ -38,23 +38,10 @@ void section_logs(const struct page *p)
 
 void section_quality(const struct page *p)
 {
-	const struct instrument_finding *m = &p->f->instrument;
-
 	section_begin(p, "quality", W(p, QUALITY));
-	html_write(
-		p,
-		"<ul>\n<li>kchaos used %.1f %% of a core and %.1f MiB; its clock ticked at worst %s late; "
-		"the observer&#39;s longest gap was %s</li>\n",
-		100.0 * m->cpu_share, (double)m->peak_rss_kib / 1024.0,
-		DURATION_TEXT(m->worst_late_ns), DURATION_TEXT(m->observer_gap_ns));
-	if (m->contended >= 0)
-		html_write(
-			p,
-			"<li>programs of this machine waited for a processor %.0f %% of the time</li>\n",
-			100.0 * m->contended);
+	html_write_sentences(p, story_measurement(p->f));
 	for (size_t i = 0; i < p->f->n_notes; i++)
-		html_write(p, "<li>%s</li>\n", page_message(p, &p->f->notes[i]));
-	html_write(p, "</ul>\n");
+		element(p, "p", NULL, page_message(p, &p->f->notes[i]));
 	section_end(p);
 }
 

@@ -2,6 +2,7 @@
 #include "report/html/html.h"
 #include "report/sentences.h"
 #include "report/story.h"
+#include "report/workload_story.h"
 
 #include "base/clock.h"
 #include "base/format.h"
@@ -21,14 +22,13 @@ const char *page_verdict_class(enum verdict v)
 	return v == VERDICT_PASS ? "pass" : v == VERDICT_FAIL ? "fail" : "open";
 }
 
-/* The longest window of all workloads. */
+/* Of all workloads. */
 static struct longest page_longest_outage(const struct page *p)
 {
 	struct longest most = {0};
 
 	for (size_t i = 0; i < p->plan->n_workloads; i++) {
-		struct longest one = findings_longest(&p->f->workloads[i], ANY_PARTITION,
-						      p->f->begin_ns, p->f->end_ns);
+		struct longest one = setbacks_of_run(p->f, i).outage;
 
 		if (one.window && one.ns > most.ns)
 			most = one;
@@ -56,6 +56,7 @@ static void summary_write_figure(const struct page *p, const char *what,
 static void summary_write_outage(const struct page *p)
 {
 	struct longest l = page_longest_outage(p);
+	struct message length;
 	char *part, *note;
 
 	if (!l.window) {
@@ -63,11 +64,16 @@ static void summary_write_outage(const struct page *p)
 			summary_write_figure(p, W(p, LONGEST_OUT), W(p, NONE), NULL);
 		return;
 	}
-	part = findings_target_name(p->f, l.window->workload, l.window->partition);
+	part = operation_targets(l.window->operation) == TARGETS_NODES
+		       ? xstrdup(page_phrase(p, MSG_ALL_BROKERS))
+		       : findings_target_name(p->f, l.window->workload,
+					      l.window->partition);
 	note = xasprintf("%s, %s, %s: %s", p->plan->workloads[l.window->workload].name,
 			 part, WHEN(p, l.window->from_ns),
 			 reason_name_in(l.window->why.reason, p->t->lang));
-	summary_write_figure(p, W(p, LONGEST_OUT), WINDOW_LENGTH_TEXT(l.window), note);
+	length = sentence_length(l.ns, l.bar_ns);
+	summary_write_figure(p, W(p, LONGEST_OUT), page_message(p, &length), note);
+	message_release(&length);
 	free(note);
 	free(part);
 }
@@ -115,7 +121,8 @@ static void summary_write_all_figures(const struct page *p)
 		summary_write_figure(p, W(p, ELECTIONS),
 				     COUNT_TEXT(p->f->controller_changes), NULL);
 	else
-		summary_write_figure(p, W(p, ELECTIONS), "?", W(p, NOT_OBSERVED));
+		summary_write_figure(p, W(p, ELECTIONS), "?",
+				     page_phrase(p, MSG_STATE_NOT_OBSERVED));
 	summary_write_figure(p, W(p, LASTED), LENGTH_TEXT(p->f->end_ns - p->f->begin_ns),
 			     when);
 	html_write(p, "</dl>\n");

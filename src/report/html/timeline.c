@@ -3,7 +3,6 @@
 #include "report/html/lane.h"
 
 #include "base/mem.h"
-#include "base/str.h"
 
 #include <math.h>
 
@@ -55,88 +54,40 @@ static void timeline_write_background(const struct page *p)
 
 /* ---- lanes ---- */
 
-static void timeline_write_phases(const struct page *p)
+/* Into the group, unless that is NULL. A row without bars is left out, unless it has a name. */
+static void timeline_write_row(const struct page *p, struct lane_group *g,
+			       enum row_kind kind, size_t index)
 {
-	struct lane l = {0};
+	static const char *const classes[] = {[ROW_PHASES] = "phases",
+					      [ROW_NODE] = "node",
+					      [ROW_CONTROLLER] = "controller",
+					      [ROW_MONITORING] = "observer",
+					      [ROW_ISR] = "isr"};
+	struct timeline_row r = timeline_row_make(p->f, kind, index);
+	struct lane l = lane_of_row(p, &r);
+	const char *what = page_message(p, &r.what);
 
-	for (size_t i = 0; i < p->plan->n_phases; i++)
-		if (p->f->phases[i].begun)
-			(void)lane_add(p, &l, p->f->phases[i].begin_ns,
-				       p->f->phases[i].end_ns, 0,
-				       i % 2 ? "phase odd" : "phase", "%zu %s", i + 1,
-				       p->plan->phases[i].name);
-	lane_write(p, &l, "phases", W(p, PHASES), NULL);
+	if (r.name || r.len)
+		group_lane(g, p, &l, classes[kind], r.name ? r.name : what,
+			   r.name ? what : NULL);
+	timeline_row_release(&r);
 }
 
-/* Each flag has the room up to the next one. */
 static void timeline_write_actions(const struct page *p)
 {
-	struct lane l = {0};
-	size_t n = p->f->n_actions < ACTIONS_SHOWN ? p->f->n_actions : ACTIONS_SHOWN;
+	struct timeline_row r = timeline_row_make(p->f, ROW_ACTIONS, 0), first = r;
 	char *left_out = NULL;
+	struct lane l;
 
-	for (size_t i = 0; i < n; i++) {
-		const struct action_finding *a = &p->f->actions[i];
-		int64_t to = i + 1 < p->f->n_actions ? p->f->actions[i + 1].requested_ns
-						     : p->f->end_ns;
-		char *what = page_action(p, a);
-
-		(void)lane_add(p, &l, a->requested_ns,
-			       to > a->requested_ns ? to : a->requested_ns, 1,
-			       a->failed ? "flag failed" : "flag", "▼ %s%s", what,
-			       a->failed ? " ✗" : "");
-		free(what);
+	if (r.len > ACTIONS_SHOWN) {
+		first.len = ACTIONS_SHOWN;
+		left_out = xasprintf("+ %zu %s", r.len - first.len, W(p, MORE_LEFT_OUT));
 	}
-	if (p->f->n_actions > n)
-		left_out = xasprintf("+ %zu %s", p->f->n_actions - n,
-				     W(p, MORE_LEFT_OUT));
-	if (n)
-		lane_write(p, &l, "actions", W(p, ACTIONS), left_out);
+	l = lane_of_row(p, &first);
+	if (l.len)
+		lane_write(p, &l, "actions", page_message(p, &r.what), left_out);
 	free(left_out);
-}
-
-/* The class of a bar in the style sheet, and its name in the legend. */
-struct lane_state {
-	const char *class;
-	enum msg_id name;
-};
-
-static const struct lane_state node_states[] = {
-	[NODE_UP] = {"ok", MSG_PAGE_STATE_UP},
-	[NODE_UNRESPONSIVE] = {"silent", MSG_PAGE_STATE_SILENT},
-	[NODE_HIT] = {"hit", MSG_PAGE_STATE_HIT},
-	[NODE_PAUSED] = {"paused", MSG_PAGE_STATE_PAUSED},
-	[NODE_STOPPED] = {"stopped", MSG_PAGE_STATE_STOPPED},
-	[NODE_UNKNOWN] = {"away", MSG_PAGE_STATE_UNKNOWN},
-};
-
-static const char *timeline_node_roles(const struct node *n)
-{
-	if (n->roles == (ROLE_BROKER | ROLE_CONTROLLER))
-		return "broker, controller";
-	return n->roles == ROLE_BROKER ? "broker" : "controller";
-}
-
-static void node_lane(const struct page *p, struct lane_group *g, size_t i)
-{
-	const struct topology *t = &p->f->run->header.topology;
-	const struct node *n = &t->nodes[i];
-	const struct host *host = topology_host(t, n);
-	struct lane l = {0};
-	char *name;
-
-	for (size_t k = 0; k < p->f->n_node_spans; k++) {
-		const struct node_span *s = &p->f->node_spans[k];
-
-		if (s->node == i)
-			(void)lane_add(p, &l, s->from_ns, s->to_ns, (int)s->state,
-				       node_states[s->state].class, "%s%s%s",
-				       page_phrase(p, node_states[s->state].name),
-				       s->by ? ": " : "", s->by ? s->by : "");
-	}
-	name = host ? xasprintf("%s (%s)", n->name, host->name) : xstrdup(n->name);
-	group_lane(g, p, &l, "node", name, timeline_node_roles(n));
-	free(name);
+	timeline_row_release(&r);
 }
 
 /* How nodes are grouped, if there are many. */
@@ -144,7 +95,7 @@ static const char *node_group(const struct topology *t, size_t i)
 {
 	const struct host *host = topology_host(t, &t->nodes[i]);
 
-	return host ? host->rack : timeline_node_roles(&t->nodes[i]);
+	return host ? host->rack : node_roles_text(&t->nodes[i]);
 }
 
 /* Of each group, at its first node. */
@@ -160,9 +111,9 @@ static void timeline_write_node_group(const struct page *p, size_t first)
 	group_begin(&g, p);
 	for (size_t i = first; i < t->len; i++)
 		if (strcmp(node_group(t, i), what) == 0)
-			node_lane(p, &g, i);
-	group_end(&g, p, "node", what, W(p, STATE_UP), "%s (%zu)", W(p, NODES),
-		  g.members);
+			timeline_write_row(p, &g, ROW_NODE, i);
+	group_end(&g, p, "node", what, page_phrase(p, MSG_STATE_UP), "%s (%zu)",
+		  W(p, NODES), g.members);
 }
 
 static void timeline_write_nodes(const struct page *p)
@@ -173,88 +124,7 @@ static void timeline_write_nodes(const struct page *p)
 		if (t->len > LANES_APART)
 			timeline_write_node_group(p, i);
 		else
-			node_lane(p, NULL, i);
-}
-
-static void timeline_write_controllers(const struct page *p)
-{
-	struct lane l = {0};
-
-	for (size_t i = 0; p->f->observed && i < p->f->n_controllers; i++) {
-		const struct controller_span *c = &p->f->controllers[i];
-
-		if (c->node < 0)
-			(void)lane_add(p, &l, c->from_ns, c->to_ns, 1, "out all", "%s",
-				       W(p, NOBODY));
-		else
-			(void)lane_add(p, &l, c->from_ns, c->to_ns, 0,
-				       i % 2 ? "who odd" : "who", "%s · %s %d",
-				       page_node(p, c->node), W(p, EPOCH), c->epoch);
-	}
-	if (!p->f->observed)
-		lane_add_whole(p, &l, "unknown", W(p, NOT_OBSERVED));
-	lane_write(p, &l, "controller", W(p, CONTROLLER), "quorum");
-}
-
-static const char *isr_class(const struct topic_plan *t, const struct isr_step *s)
-{
-	int64_t least = 1;
-	const char *text = params_text(&t->config, "min.insync.replicas", NULL);
-
-	if (text)
-		(void)str_to_int(text, &least);
-	if (s->stale)
-		return "unknown";
-	if (s->leaderless || s->min_isr < least)
-		return "out all";
-	return s->in_sync < s->replicas ? "silent" : "ok";
-}
-
-/* Without an active controller no ISR can change: reports of that time show earlier decisions. */
-static void timeline_add_frozen_isr(const struct page *p, struct lane *l,
-				    const struct isr_step *s, int64_t to_ns)
-{
-	for (size_t i = 0; i < p->f->n_controllers; i++) {
-		const struct controller_span *c = &p->f->controllers[i];
-
-		if (c->node < 0 && c->from_ns < to_ns && c->to_ns > s->at_ns)
-			(void)lane_add(p, l,
-				       c->from_ns > s->at_ns ? c->from_ns : s->at_ns,
-				       c->to_ns < to_ns ? c->to_ns : to_ns, 200, "frozen",
-				       "%u (%s)", s->min_isr, W(p, FROZEN));
-	}
-}
-
-static void timeline_add_isr(const struct page *p, struct lane *l, size_t topic, size_t i)
-{
-	const struct topic_finding *t = &p->f->topics[topic];
-	const struct isr_step *s = &t->steps[i];
-	int64_t to = i + 1 < t->n_steps ? s[1].at_ns : p->f->end_ns;
-	struct strbuf b = STRBUF_INIT;
-
-	strbuf_addf(&b, "%u", s->min_isr);
-	if (s->leaderless)
-		strbuf_addf(&b, ", %u %s", s->leaderless, W(p, LEADERLESS));
-	if (s->stale)
-		strbuf_addf(&b, " (%s)", W(p, STALE));
-	(void)lane_add(p, l, s->at_ns, to,
-		       s->stale + 2 * (s->leaderless > 0) + 100 - s->min_isr,
-		       isr_class(&p->plan->topics[topic], s), "%s", strbuf_text(&b));
-	strbuf_release(&b);
-	if (p->f->observed)
-		timeline_add_frozen_isr(p, l, s, to);
-}
-
-static void timeline_write_isr(const struct page *p, struct lane_group *g, size_t topic)
-{
-	const struct topic_finding *t = &p->f->topics[topic];
-	struct lane l = {0};
-
-	for (size_t i = 0; i < t->n_steps; i++)
-		timeline_add_isr(p, &l, topic, i);
-	if (!t->n_steps)
-		lane_add_whole(p, &l, "unknown", W(p, NOT_OBSERVED));
-	group_lane(g, p, &l, "isr", W(p, ISR), p->plan->topics[topic].name);
+			timeline_write_row(p, NULL, ROW_NODE, i);
 }
 
 static void timeline_write_topics(const struct page *p)
@@ -265,21 +135,10 @@ static void timeline_write_topics(const struct page *p)
 
 	group_begin(&g, p);
 	for (size_t i = 0; i < n; i++)
-		timeline_write_isr(p, grouped ? &g : NULL, i);
+		timeline_write_row(p, grouped ? &g : NULL, ROW_ISR, i);
 	if (grouped)
-		group_end(&g, p, "isr", W(p, TOPICS), "", "%s (%zu)", W(p, ISR), n);
-}
-
-/* Intervals without observation are marked, so that they are not mistaken for quiet ones. */
-static void timeline_write_gaps(const struct page *p)
-{
-	struct lane l = {0};
-
-	for (size_t i = 0; i < p->f->n_gaps; i++)
-		(void)lane_add(p, &l, p->f->gaps[i].from_ns, p->f->gaps[i].to_ns, 1,
-			       "unknown", "%s", W(p, DID_NOT_LOOK));
-	if (l.len)
-		lane_write(p, &l, "observer", W(p, OBSERVER), NULL);
+		group_end(&g, p, "isr", W(p, TOPICS), "", "%s (%zu)",
+			  page_phrase(p, MSG_ROW_ISR), n);
 }
 
 /* ---- the whole ---- */
@@ -332,25 +191,16 @@ static void timeline_write_toolbar(const struct page *p)
 	html_write(p, "<small>%s</small></div>\n", W(p, TIMELINE_KEYS));
 }
 
-static void timeline_write_legend_key(const struct page *p, const struct lane_state *key)
-{
-	html_write(p, " <span><i class=\"%s\"></i> %s</span>", key->class,
-		   page_phrase(p, key->name));
-}
-
 static void timeline_write_legend(const struct page *p)
 {
-	static const struct lane_state outages[] = {{"out", MSG_PAGE_SOME_OUT},
-						    {"out all", MSG_PAGE_ALL_OUT},
-						    {"unknown", MSG_PAGE_NOT_OBSERVED}};
+	struct legend l = {0};
 
+	legend_add(&l, p->f, ROW_NODE);
+	legend_add(&l, p->f, ROW_WORKLOAD);
 	html_write(p, "<p class=\"legend\"><span>%s:</span>", W(p, LEGEND));
-	for (size_t i = 0; i < NODE_UNKNOWN; i++)
-		timeline_write_legend_key(p, &node_states[i]);
-	for (size_t i = 0; i < ARRAY_LEN(outages); i++)
-		timeline_write_legend_key(p, &outages[i]);
-	if (node_state_seen(p->f, NODE_UNKNOWN))
-		timeline_write_legend_key(p, &node_states[NODE_UNKNOWN]);
+	for (size_t i = 0; i < l.len; i++)
+		html_write(p, " <span><i class=\"%s\"></i> %s</span>",
+			   lane_class(l.key[i].look), page_phrase(p, l.key[i].state));
 	html_write(p, "</p>\n");
 }
 
@@ -373,11 +223,11 @@ void section_timeline(const struct page *p)
 	html_write(p, "<div class=\"lanes\">\n");
 	timeline_write_background(p);
 	timeline_write_axis(p, span);
-	timeline_write_phases(p);
+	timeline_write_row(p, NULL, ROW_PHASES, 0);
 	timeline_write_actions(p);
 	timeline_write_nodes(p);
-	timeline_write_controllers(p);
-	timeline_write_gaps(p);
+	timeline_write_row(p, NULL, ROW_CONTROLLER, 0);
+	timeline_write_row(p, NULL, ROW_MONITORING, 0);
 	timeline_write_topics(p);
 	served_lanes(p);
 	html_write(p, "</div>\n");

@@ -15,15 +15,13 @@ enum {
 static void window_add_row(const struct page *p, struct table *t, const struct window *w)
 {
 	char *part = findings_target_name(p->f, w->workload, w->partition);
-	char *cause = w->attribution.cause < 0
-			      ? xstrdup(W(p, UNEXPLAINED))
-			      : page_action(p, &p->f->actions[w->attribution.cause]);
+	struct message cause = sentence_cause(p->f, w);
 
 	TABLE_ADD(t, part, w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, w->from_ns),
 		  w->open ? W(p, OPEN_END) : WHEN(p, w->to_ns), WINDOW_LENGTH_TEXT(w),
 		  COUNT_TEXT(w->records), COUNT_TEXT(w->unserved),
-		  reason_name_in(w->why.reason, p->t->lang), cause);
-	free(cause);
+		  reason_name_in(w->why.reason, p->t->lang), page_message(p, &cause));
+	message_release(&cause);
 	free(part);
 }
 
@@ -61,7 +59,7 @@ static void windows_write_workload(const struct page *p, size_t i,
 				   const struct node_log_line *lines, size_t n_lines)
 {
 	const struct workload_finding *w = &p->f->workloads[i];
-	const char *none = w->perf             ? W(p, BULK)
+	const char *none = w->perf             ? page_phrase(p, MSG_STATE_UNSCHEDULED)
 			   : !w->measurable    ? W(p, NOT_MEASURED)
 			   : w->n_windows == 0 ? W(p, NONE)
 					       : NULL;

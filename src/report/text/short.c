@@ -4,7 +4,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/char_timeline.h"
-#include "report/sentences.h"
+#include "report/records_story.h"
 #include "report/story.h"
 
 #include <inttypes.h>
@@ -97,22 +97,22 @@ static void short_print_expected(const struct text *t, size_t workload, int64_t 
 static void short_print_row(const struct text *t, const struct char_timeline *s, size_t i,
 			    size_t width)
 {
-	const struct workload_finding *w = &t->f->workloads[i];
-	struct longest l = findings_longest(w, ANY_PARTITION, t->f->begin_ns,
-					    t->f->end_ns);
+	struct setbacks worst = setbacks_of_run(t->f, i);
+	struct longest l = worst.outage.ns ? worst.outage : worst.silence;
 	char *label = short_label(t, i);
 	size_t from = t->out->len;
 
 	layout_pad(t->out, label, width);
 	strbuf_addstr(t->out, "  ");
-	char_timeline_workload(s, i, t->out);
+	char_timeline_row(s, ROW_WORKLOAD, i, t->out);
 	if (l.ns > 0) {
-		bool vague = story_is_vague(l.ns, l.bar_ns);
+		bool vague = length_is_vague(l.ns, l.bar_ns);
 
-		strbuf_addf(t->out, "  %s%s%s out%s", text_paint(t, RED),
+		strbuf_addf(t->out, "  %s%s%s %s%s",
+			    text_paint(t, worst.outage.ns ? RED : YELLOW),
 			    vague ? "≤" : "",
 			    DURATION_TEXT(l.ns + (vague ? l.bar_ns : 0)),
-			    text_paint(t, PLAIN));
+			    worst.outage.ns ? "out" : "▄", text_paint(t, PLAIN));
 		short_print_expected(t, i, l.ns,
 				     layout_width(strbuf_text(t->out) + from));
 	}
@@ -120,27 +120,26 @@ static void short_print_row(const struct text *t, const struct char_timeline *s,
 	free(label);
 }
 
-/* Only the signs that are in it are explained. */
 static void short_print_legend(const struct text *t, const struct char_timeline *s,
-			       size_t from, size_t indent)
+			       size_t indent)
 {
-	static const struct {
-		const char *sign, *meaning;
-	} signs[] = {{"█", "served"},      {"▓", "late"}, {"▒", "partly unavailable"},
-		     {"░", "unavailable"}, {"·", "idle"}, {"?", "not measured"}};
-	struct strbuf legend = STRBUF_INIT;
+	struct legend legend = {0};
+	char *keys, *line;
 
-	strbuf_addf(&legend, "%g s a column", ns_to_s(s->cell_ns));
-	for (size_t i = 0; i < ARRAY_LEN(signs); i++)
-		if (strstr(t->out->buf + from, signs[i].sign))
-			strbuf_addf(&legend, "  %s %s", signs[i].sign, signs[i].meaning);
-	strbuf_addf(t->out, "%*s%s\n", (int)indent, "", strbuf_text(&legend));
-	strbuf_release(&legend);
+	legend_add(&legend, t->f, ROW_WORKLOAD);
+	keys = char_timeline_legend(&legend, LANG_EN);
+	line = xasprintf("%g s a column  %s", ns_to_s(s->cell_ns), keys);
+	if (indent + layout_width(line) > t->width)
+		indent = layout_width(line) < t->width ? t->width - layout_width(line)
+						       : 0;
+	strbuf_addf(t->out, "%*s%s\n", (int)indent, "", line);
+	free(line);
+	free(keys);
 }
 
 static void short_print_timeline(const struct text *t)
 {
-	size_t width = short_label_width(t), shown = 0, from;
+	size_t width = short_label_width(t), shown = 0;
 	struct char_timeline s;
 
 	if (!text_any_has_due_times(t) || t->f->end_ns <= t->f->begin_ns)
@@ -150,13 +149,12 @@ static void short_print_timeline(const struct text *t)
 		return;
 	strbuf_addch(t->out, '\n');
 	short_print_phases(t, &s, width + 2);
-	from = t->out->len;
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
 		if (!t->f->workloads[i].perf && shown++ < ROWS_SHOWN)
 			short_print_row(t, &s, i, width);
 	if (shown > ROWS_SHOWN)
 		strbuf_addf(t->out, "and %zu more workloads\n", shown - ROWS_SHOWN);
-	short_print_legend(t, &s, from, width + 2);
+	short_print_legend(t, &s, width + 2);
 }
 
 /* ---- what happened ---- */

@@ -2,7 +2,8 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/sentences.h"
+#include "report/char_timeline.h"
+#include "report/cluster_story.h"
 
 #include <inttypes.h>
 
@@ -32,6 +33,18 @@ void text_paragraph(const struct text *t, size_t indent, const char *fmt, ...)
 	va_end(ap);
 }
 
+void text_sentences(const struct text *t, size_t indent, struct sentences all)
+{
+	for (size_t i = 0; i < all.len; i++) {
+		bool is_bad = all.at[i].flags & SENTENCE_BAD;
+
+		text_paragraph(t, indent + (all.at[i].flags & SENTENCE_DETAIL ? 2 : 0),
+			       "%s%s%s", text_paint(t, is_bad ? RED : ""),
+			       all.at[i].text.en, text_paint(t, is_bad ? PLAIN : ""));
+	}
+	sentences_release(&all);
+}
+
 const char *text_node(const struct text *t, int32_t id)
 {
 	const char *name = topology_name(&t->f->run->header.topology, id);
@@ -57,25 +70,6 @@ static void text_add_phase_name(const struct text *t, struct table *table,
 	strbuf_release(&cut);
 }
 
-static void text_add_phase_row(const struct text *t, struct table *table, size_t i)
-{
-	const struct phase_finding *p = &t->f->phases[i];
-
-	table_add(table, "%zu", i + 1);
-	text_add_phase_name(t, table, t->plan->phases[i].name);
-	if (!p->begun) {
-		TABLE_ADD(table, "-", "-", "did not start", "", "");
-		return;
-	}
-	TABLE_ADD(table, WHEN(t, p->begin_ns), WHEN(t, p->end_ns),
-		  !p->ended ? "cut off"
-		  : p->why  ? p->why
-			    : "?");
-	table_add_change(table, text_node(t, p->controller_begin), " -> ",
-			 text_node(t, p->controller_end));
-	table_add_in_sync(table, p, " -> ", " of ");
-}
-
 /* A cluster that others started, and may have other uses. */
 static void text_print_adopted(const struct text *t)
 {
@@ -99,8 +93,11 @@ static void text_print_phases(const struct text *t)
 
 	text_heading(t, "phases", NULL);
 	TABLE_ADD(&table, "", "phase", "from", "to", "ended by", "controller", "in sync");
-	for (size_t i = 0; i < t->plan->n_phases; i++)
-		text_add_phase_row(t, &table, i);
+	for (size_t i = 0; i < t->plan->n_phases; i++) {
+		table_add(&table, "%zu", i + 1);
+		text_add_phase_name(t, &table, t->plan->phases[i].name);
+		phase_cells_add(&table, t->f, i, LANG_EN);
+	}
 	text_table(t, &table, INDENT);
 }
 
@@ -112,12 +109,11 @@ static void text_print_actions(const struct text *t)
 		text_heading(t, "actions", NULL);
 	for (size_t i = 0; i < t->f->n_actions; i++) {
 		const struct action_finding *a = &t->f->actions[i];
-		struct strbuf what = STRBUF_INIT;
+		struct message what = sentence_action(t->f, a);
 		char *words = action_outcome_text(a);
 
-		strbuf_addstr(&what, a->is_inner ? "- " : "");
-		action_append(t->f, a, "nobody", &what);
-		TABLE_ADD(&table, WHEN(t, a->requested_ns), strbuf_text(&what));
+		TABLE_ADD(&table, WHEN(t, a->requested_ns));
+		table_add(&table, "%s%s", a->is_inner ? "- " : "", what.en);
 		if (a->effective_ns == NEVER)
 			table_add(&table, "no confirmed effect");
 		else
@@ -127,10 +123,25 @@ static void text_print_actions(const struct text *t)
 			  text_paint(t, a->failed ? PLAIN : ""),
 			  a->undone_ns == NEVER ? "" : "; reverted ",
 			  a->undone_ns == NEVER ? "" : WHEN(t, a->undone_ns));
-		strbuf_release(&what);
+		message_release(&what);
 		free(words);
 	}
 	text_table(t, &table, INDENT);
+}
+
+static void text_timeline(const struct text *t)
+{
+	struct char_chart c = char_chart_make(t->f, INDENT, t->width, LANG_EN);
+	char *explained = xasprintf("one column is %g s;  %s", ns_to_s(c.cell_ns),
+				    c.legend);
+
+	if (c.cells) {
+		text_heading(t, "timeline", explained);
+		strbuf_addstr(t->out, c.lines);
+	}
+	free(explained);
+	free(c.lines);
+	free(c.legend);
 }
 
 static void text_print_controllers(const struct text *t)
@@ -151,92 +162,27 @@ static void text_print_controllers(const struct text *t)
 	text_table(t, &table, INDENT);
 }
 
-static void stale_controllers(const struct text *t)
-{
-	for (size_t i = 0; i < t->f->n_stale_controllers; i++) {
-		const struct stale_controller *s = &t->f->stale_controllers[i];
-
-		text_paragraph(
-			t, INDENT,
-			"stale controller: %s considered itself active in epoch %d from %s to %s (%s), while %s was the controller in epoch %d; %s",
-			text_node(t, s->node), s->epoch, WHEN(t, s->from_ns),
-			WHEN(t, s->to_ns), DURATION_TEXT(s->to_ns - s->from_ns),
-			text_node(t, s->by), s->by_epoch,
-			s->said_so ? "reported by the node itself"
-				   : "the node did not respond during this time");
-	}
-}
-
 /* ---- leader changes: time, partitions, former and new leader ---- */
 
 enum { LEADER_CHANGES_SHOWN = 16, LOG_PATTERNS_SHOWN = 12 };
 
-/* The steps of one instant: [from, to). */
-struct instant_steps {
-	const struct leader_step *from, *to;
-};
-
-static bool is_change(const struct leader_step *s)
-{
-	return !s->first && s->from != s->node;
-}
-
-static bool leader_changes_match(const struct leader_step *a, const struct leader_step *b)
-{
-	return is_change(b) && a->node == b->node && a->from == b->from &&
-	       a->preferred == b->preferred;
-}
-
-/* Is it part of an earlier row? */
-static bool leader_change_is_listed(const struct instant_steps *at,
-				    const struct leader_step *s)
-{
-	for (const struct leader_step *k = at->from; k < s; k++)
-		if (leader_changes_match(s, k))
-			return true;
-	return false;
-}
-
-static void text_add_leader_row(const struct text *t, struct table *table,
-				const struct instant_steps *at,
-				const struct leader_step *s)
-{
-	struct strbuf partitions = STRBUF_INIT;
-
-	for (const struct leader_step *k = s; k < at->to; k++)
-		if (leader_changes_match(s, k))
-			strbuf_addf(&partitions, "%s%d", k == s ? "" : ", ",
-				    k->partition);
-	TABLE_ADD(table, WHEN(t, s->at_ns));
-	table_add(table, "%s -> %s", text_node(t, s->from), text_node(t, s->node));
-	table_add(table, "%s%s", strbuf_text(&partitions),
-		  s->preferred ? " (preferred)" : "");
-	strbuf_release(&partitions);
-}
-
-static size_t instant_rows(const struct text *t, struct table *table,
-			   const struct instant_steps *at, size_t n)
-{
-	for (const struct leader_step *s = at->from; s < at->to; s++)
-		if (is_change(s) && s->at_ns >= t->f->begin_ns &&
-		    !leader_change_is_listed(at, s) && n++ < LEADER_CHANGES_SHOWN)
-			text_add_leader_row(t, table, at, s);
-	return n;
-}
-
 static void topic_leaders(const struct text *t, const struct topic_finding *topic,
 			  const char *name)
 {
-	const struct leader_step *end = topic->leaders + topic->n_leaders;
-	struct instant_steps at = {.to = topic->leaders};
+	struct leader_move moves[LEADER_CHANGES_SHOWN];
+	size_t n = leader_moves_find(topic, (struct span){t->f->begin_ns, INT64_MAX},
+				     true, moves, LEADER_CHANGES_SHOWN);
 	struct table table = {.align = "rll"};
-	size_t n = 0;
 
-	while (at.to < end) {
-		at.from = at.to;
-		while (at.to < end && at.to->at_ns == at.from->at_ns)
-			at.to++;
-		n = instant_rows(t, &table, &at, n);
+	for (size_t i = 0; i < n && i < LEADER_CHANGES_SHOWN; i++) {
+		const struct leader_step *s = moves[i].step;
+
+		TABLE_ADD(&table, WHEN(t, s->at_ns));
+		table_add(&table, "%s -> %s", text_node(t, s->from),
+			  text_node(t, s->node));
+		table_add(&table, "%s%s", strbuf_text(&moves[i].partitions),
+			  s->preferred ? " (preferred)" : "");
+		strbuf_release(&moves[i].partitions);
 	}
 	if (n == 0)
 		return;
@@ -299,39 +245,10 @@ static void text_print_log_patterns(const struct text *t)
 
 /* ---- measurement and expectations ---- */
 
-/* What other programs, and the nodes among themselves, took from each other. */
-static void text_print_cpu_pressure(const struct text *t)
-{
-	double worst = -1;
-	size_t in = 0;
-
-	if (t->f->instrument.contended < 0)
-		return;
-	for (size_t i = 0; i < t->plan->n_phases; i++)
-		if (t->f->phases[i].contended > worst) {
-			worst = t->f->phases[i].contended;
-			in = i;
-		}
-	if (worst < 0)
-		return;
-	text_paragraph(
-		t, INDENT,
-		"programs of this machine waited for a CPU %.0f %% of the time (%s: %.0f %%)",
-		100.0 * t->f->instrument.contended, t->plan->phases[in].name,
-		100.0 * worst);
-}
-
 static void measurement(const struct text *t)
 {
-	const struct instrument_finding *m = &t->f->instrument;
-
 	text_heading(t, "measurement", NULL);
-	text_paragraph(
-		t, INDENT,
-		"kchaos used %.1f %% of a CPU core and %.1f MiB of memory; its longest delay was %s, its longest gap in monitoring %s",
-		100.0 * m->cpu_share, (double)m->peak_rss_kib / 1024.0,
-		DURATION_TEXT(m->worst_late_ns), DURATION_TEXT(m->observer_gap_ns));
-	text_print_cpu_pressure(t);
+	text_sentences(t, INDENT, story_measurement(t->f));
 	for (size_t i = 0; i < t->f->n_notes; i++)
 		text_paragraph(t, INDENT, "note: %s", t->f->notes[i].en);
 }
@@ -399,7 +316,7 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	text_availability(&t);
 	text_perf(&t);
 	text_print_controllers(&t);
-	stale_controllers(&t);
+	text_sentences(&t, INDENT, story_stale_controllers(f));
 	text_print_leaders(&t);
 	text_print_log_patterns(&t);
 	text_reconciliation(&t);

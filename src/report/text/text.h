@@ -8,6 +8,7 @@
 
 #include "base/format.h"
 #include "report/layout.h"
+#include "report/sentences.h"
 #include "report/text/text_report.h"
 
 enum { INDENT = 2 };
@@ -46,13 +47,15 @@ void text_table(const struct text *t, struct table *table, size_t indent);
 void text_paragraph(const struct text *t, size_t indent, const char *fmt, ...)
 	PRINTF_LIKE(3, 4);
 
+/* A paragraph each. Takes them. */
+void text_sentences(const struct text *t, size_t indent, struct sentences all);
+
 const char *text_node(const struct text *t, int32_t id);
 
 /* Bulk workloads have neither windows nor shares: they have their own section. */
 bool text_any_has_due_times(const struct text *t);
 
-/* timeline.c, windows.c, served.c */
-void text_timeline(const struct text *t);
+/* windows.c, served.c */
 void text_windows(const struct text *t);
 void text_availability(const struct text *t);
 void text_perf(const struct text *t); /* nothing where no workload is one */

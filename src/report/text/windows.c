@@ -3,23 +3,16 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/sentences.h"
+#include "report/workload_story.h"
 
 #include <inttypes.h>
 
 static void window_cause(const struct text *t, const struct window *w, struct strbuf *out)
 {
-	const struct attribution *s = &w->attribution;
+	struct message cause = sentence_cause(t->f, w);
 
-	if (s->cause < 0) {
-		strbuf_addstr(out, "unexplained");
-		return;
-	}
-	action_append(t->f, &t->f->actions[s->cause], "nobody", out);
-	if (s->cluster_share_ns != NEVER && s->client_share_ns != NEVER)
-		strbuf_addf(out, ": cluster %s, client %s",
-			    DURATION_TEXT(s->cluster_share_ns),
-			    DURATION_TEXT(s->client_share_ns));
+	strbuf_addstr(out, cause.en);
+	message_release(&cause);
 }
 
 /* "12 records, 3 never served" */
@@ -88,12 +81,8 @@ static int partition_compare_number(const void *a, const void *b)
 }
 
 /* "partitions 1, 2, 7 to 9". */
-static void alike_parts(const struct window *w, size_t n, struct strbuf *out)
+static void alike_parts(int32_t *part, size_t n, struct strbuf *out)
 {
-	int32_t *part = xcalloc(n, sizeof(*part));
-
-	for (size_t i = 0; i < n; i++)
-		part[i] = w[i].partition;
 	qsort(part, n, sizeof(*part), partition_compare_number);
 	strbuf_addstr(out, "\npartitions");
 	for (size_t i = 0, end; i < n; i = end) {
@@ -103,34 +92,28 @@ static void alike_parts(const struct window *w, size_t n, struct strbuf *out)
 		if (part[end - 1] != part[i])
 			strbuf_addf(out, " to %" PRId32, part[end - 1]);
 	}
-	free(part);
 }
 
 /* The windows of many partitions as one row; its length is that of the longest. */
 static void alike_row(const struct text *t, struct table *table, const struct window *w,
 		      size_t n, const struct window *before)
 {
-	const struct window *longest = w, *first = w, *last = w;
-	uint64_t records = 0, unserved = 0;
+	struct outage_sum sum = {0};
 	struct strbuf b = STRBUF_INIT;
 
-	for (size_t i = 0; i < n; i++) {
-		first = w[i].from_ns < first->from_ns ? &w[i] : first;
-		last = w[i].to_ns > last->to_ns ? &w[i] : last;
-		longest = window_length_ns(&w[i]) > window_length_ns(longest) ? &w[i]
-									      : longest;
-		records += w[i].records;
-		unserved += w[i].unserved;
-	}
-	window_records(t, w, records, unserved, &b);
+	outage_sum_add(&sum, w);
+	for (size_t i = 1; i < n; i++)
+		outage_sum_add(&sum, &w[i]);
+	window_records(t, w, sum.records, sum.unserved, &b);
 	strbuf_addf(&b, "; the longest one's length\n%s; ", reason_name(w->why.reason));
-	window_cause(t, longest, &b);
+	window_cause(t, sum.longest, &b);
 	window_reason(w, before, &b);
-	alike_parts(w, n, &b);
+	alike_parts(sum.targets.id, sum.targets.len, &b);
+	ids_release(&sum.targets);
 	table_add(table, "%zu windows", n);
-	TABLE_ADD(table, first->unstarted ? "before" : WHEN(t, first->from_ns), "..",
-		  last->open ? "the end" : WHEN(t, last->to_ns),
-		  WINDOW_LENGTH_TEXT(longest), strbuf_text(&b));
+	TABLE_ADD(table, sum.first->unstarted ? "before" : WHEN(t, sum.first->from_ns),
+		  "..", sum.last->open ? "the end" : WHEN(t, sum.last->to_ns),
+		  WINDOW_LENGTH_TEXT(sum.longest), strbuf_text(&b));
 	strbuf_release(&b);
 }
 

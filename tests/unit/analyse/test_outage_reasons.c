@@ -632,7 +632,9 @@ START_TEST(a_question_that_hangs_on_after_the_election_did_not_reach_the_control
 	assert_reason(why, REASON_CONTROLLER_NOT_REACHED);
 	assert_share(why, REASON_NO_QUORUM, 2050);
 	assert_share(why, REASON_CONTROLLER_NOT_REACHED, 7950);
-	assert_evidence(why, 0, "kafka1 was the active controller from +12.00 s on");
+	assert_evidence(
+		why, 0,
+		"kafka1 was the active controller from +12.00 s on, but was not reached");
 }
 END_TEST
 

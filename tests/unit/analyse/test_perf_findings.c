@@ -227,7 +227,7 @@ START_TEST(the_report_says_it_as_the_perf_tool_does)
 	ck_assert_ptr_nonnull(
 		strstr(at, "100000 records sent, 50000.0 records/sec (47.68 MB/sec), "));
 	ck_assert_ptr_nonnull(
-		strstr(at, "best second: 60000.0 records/sec (57.22 MB/sec)"));
+		strstr(at, "60000 records/s (57.22 MiB/s) in the best second"));
 	ck_assert_ptr_nonnull(strstr(at, "queue was full 30 % of the time"));
 	/* Nothing was due at a time: there is nothing to say about that. */
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "availability"));

@@ -12,6 +12,7 @@ static void begin(void)
 {
 	report_kit_begin(&k);
 	k.f.end_ns = SEC(15);
+	k.f.observed = true;
 	row = (struct strbuf)STRBUF_INIT;
 }
 
@@ -90,7 +91,7 @@ START_TEST(the_axis_has_a_mark_at_every_tenth_cell)
 
 	k.f.end_ns = k.f.begin_ns + SEC(25);
 	s = char_timeline_fit(&k.f, 25);
-	char_timeline_axis(&s, 0, &row);
+	char_timeline_axis(&s, &row);
 	ck_assert_str_eq(strbuf_text(&row), "0         10        20   ");
 }
 END_TEST
@@ -101,7 +102,7 @@ START_TEST(a_mark_that_does_not_fit_is_left_out)
 
 	k.f.end_ns = k.f.begin_ns + SEC(21);
 	s = char_timeline_fit(&k.f, 21);
-	char_timeline_axis(&s, 0, &row);
+	char_timeline_axis(&s, &row);
 	ck_assert_str_eq(strbuf_text(&row), "0         10        ");
 }
 END_TEST
@@ -110,7 +111,8 @@ END_TEST
 
 static void phase_at(size_t i, double from_s)
 {
-	k.phases[i] = (struct phase_finding){.begun = true, .begin_ns = SEC(from_s)};
+	k.phases[i] = (struct phase_finding){
+		.begun = true, .begin_ns = SEC(from_s), .end_ns = SEC(15)};
 }
 
 START_TEST(a_phase_shows_its_number_where_it_begins)
@@ -119,7 +121,7 @@ START_TEST(a_phase_shows_its_number_where_it_begins)
 
 	phase_at(0, 5);
 	phase_at(1, 8.999);
-	char_timeline_phases(&s, 0, &row);
+	char_timeline_row(&s, ROW_PHASES, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "1  2      ");
 }
 END_TEST
@@ -130,7 +132,7 @@ START_TEST(phases_that_begin_in_one_cell_do_not_hide_each_other)
 
 	phase_at(0, 5);
 	phase_at(1, 5.5);
-	char_timeline_phases(&s, 0, &row);
+	char_timeline_row(&s, ROW_PHASES, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "+         ");
 }
 END_TEST
@@ -142,7 +144,7 @@ START_TEST(a_phase_that_did_not_begin_is_not_shown)
 	phase_at(0, 5);
 	phase_at(1, 8);
 	k.phases[1].begun = false;
-	char_timeline_phases(&s, 0, &row);
+	char_timeline_row(&s, ROW_PHASES, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "1         ");
 }
 END_TEST
@@ -176,7 +178,7 @@ START_TEST(an_outage_shows_in_every_cell_it_touches)
 	w->n_any = outages[_i].any_to > 0;
 	w->all = k.all;
 	w->n_all = outages[_i].all_to > 0;
-	char_timeline_workload(&s, 0, &row);
+	char_timeline_row(&s, ROW_WORKLOAD, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), outages[_i].want);
 }
 END_TEST
@@ -198,7 +200,7 @@ START_TEST(a_short_outage_never_vanishes)
 		k.any[0] = (struct span){from, from + 1000};
 		s = char_timeline_fit(&k.f, 10 + rng_below(&r, 100));
 		strbuf_clear(&row);
-		char_timeline_workload(&s, 0, &row);
+		char_timeline_row(&s, ROW_WORKLOAD, 0, &row);
 		ck_assert_ptr_nonnull(strstr(strbuf_text(&row), "▒"));
 	}
 }
@@ -208,7 +210,7 @@ START_TEST(what_cannot_be_measured_is_not_shown_as_served)
 {
 	struct char_timeline s = ten_cells();
 
-	char_timeline_workload(&s, 2, &row);
+	char_timeline_row(&s, ROW_WORKLOAD, 2, &row);
 	ck_assert_str_eq(strbuf_text(&row), "??????????");
 }
 END_TEST
@@ -230,7 +232,7 @@ START_TEST(the_controllers_last_digit_is_shown)
 	struct char_timeline s = ten_cells();
 
 	controllers(2, (const double[]){9, 15}, (const int32_t[]){1, 103});
-	char_timeline_controller(&s, 0, &row);
+	char_timeline_row(&s, ROW_CONTROLLER, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "1111333333");
 }
 END_TEST
@@ -240,7 +242,7 @@ START_TEST(a_moment_without_controller_does_not_vanish)
 	struct char_timeline s = ten_cells();
 
 	controllers(3, (const double[]){7.2, 7.3, 15}, (const int32_t[]){1, -1, 2});
-	char_timeline_controller(&s, 0, &row);
+	char_timeline_row(&s, ROW_CONTROLLER, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "11-2222222");
 }
 END_TEST
@@ -250,7 +252,7 @@ START_TEST(where_nothing_is_known_of_a_controller_nothing_is_shown)
 	struct char_timeline s = ten_cells();
 
 	controllers(1, (const double[]){8}, (const int32_t[]){1});
-	char_timeline_controller(&s, 0, &row);
+	char_timeline_row(&s, ROW_CONTROLLER, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "111       ");
 }
 END_TEST
@@ -270,7 +272,7 @@ START_TEST(the_smallest_isr_of_a_cell_is_shown)
 
 	steps(5, (const double[]){1, 7.1, 7.2, 10, 12.5},
 	      (const uint16_t[]){3, 1, 3, 2, 12});
-	char_timeline_isr(&s, 0, &row);
+	char_timeline_row(&s, ROW_ISR, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "3313322299"); /* 9: nine or more */
 }
 END_TEST
@@ -280,7 +282,7 @@ START_TEST(before_the_first_snapshot_the_isr_is_blank)
 	struct char_timeline s = ten_cells();
 
 	steps(1, (const double[]){8}, (const uint16_t[]){3});
-	char_timeline_isr(&s, 0, &row);
+	char_timeline_row(&s, ROW_ISR, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "   3333333");
 }
 END_TEST
@@ -291,7 +293,7 @@ START_TEST(while_no_broker_answers_the_isr_is_a_question)
 
 	steps(3, (const double[]){1, 8, 10}, (const uint16_t[]){3, 3, 2});
 	k.steps[1].stale = true;
-	char_timeline_isr(&s, 0, &row);
+	char_timeline_row(&s, ROW_ISR, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "333??22222");
 }
 END_TEST
@@ -301,7 +303,7 @@ START_TEST(a_topic_never_seen_has_a_blank_isr)
 	struct char_timeline s = ten_cells();
 
 	steps(0, NULL, NULL);
-	char_timeline_isr(&s, 0, &row);
+	char_timeline_row(&s, ROW_ISR, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "          ");
 }
 END_TEST
@@ -321,7 +323,7 @@ START_TEST(nodes_run_unless_the_engine_says_otherwise)
 {
 	struct char_timeline s = ten_cells();
 
-	char_timeline_nodes_up(&s, 0, &row);
+	char_timeline_row(&s, ROW_NODES_RUNNING, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "3333333333");
 }
 END_TEST
@@ -335,7 +337,7 @@ START_TEST(a_node_that_died_counts_until_it_is_started)
 	engine(8, 2, "pause");
 	engine(10.5, 2, "unpause");
 	engine(12.5, 1, "start");
-	char_timeline_nodes_up(&s, 0, &row);
+	char_timeline_row(&s, ROW_NODES_RUNNING, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "3321112233");
 }
 END_TEST
@@ -346,7 +348,7 @@ START_TEST(a_quick_restart_does_not_vanish)
 
 	engine(7.5, 1, "die");
 	engine(7.6, 1, "start");
-	char_timeline_nodes_up(&s, 0, &row);
+	char_timeline_row(&s, ROW_NODES_RUNNING, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "3323333333");
 }
 END_TEST
@@ -358,7 +360,7 @@ START_TEST(what_happened_before_the_measurement_counts_as_it_was_left)
 	engine(1, 1, "die");
 	engine(2, 1, "start");
 	engine(3, 2, "die");
-	char_timeline_nodes_up(&s, 0, &row);
+	char_timeline_row(&s, ROW_NODES_RUNNING, 0, &row);
 	ck_assert_str_eq(strbuf_text(&row), "2222222222");
 }
 END_TEST

@@ -118,7 +118,7 @@ START_TEST(the_summary_names_what_differs)
 	report_text(&k.f, &k.v, &style, &text);
 	ck_assert_msg(
 		strstr(strbuf_text(&text),
-		       "  replicas: 1 of 3 identical; not all replicas could be compared\n    kafka2, payments/0, from offset 512 on: other bytes, compared with kafka1\n    not compared: kafka3, payments/0: it is gone\n") !=
+		       "  Of 3 replicas 1 differs from the others, 1 is identical, 1 could not be compared.\n    kafka2, payments/0, from offset 512 on: other bytes, compared with kafka1\n    not compared: kafka3, payments/0: it is gone\n") !=
 			NULL,
 		"%s", strbuf_text(&text));
 	strbuf_release(&text);

@@ -60,7 +60,7 @@ START_TEST(what_is_asked_how_often_is_shown_and_how_many_answers_were_stale)
 	assert_shows(
 		"  metadata watchman (payments, every 500 ms, time limit 2.00 s; late "
 		"is more than 500 ms)\n");
-	assert_shows("3 answers were stale: older than what the cluster had told");
+	assert_shows("3 responses to watchman were stale: older than the state that");
 }
 END_TEST
 

@@ -25,15 +25,16 @@ START_TEST(the_answer_is_one_paragraph_of_what_was_seen)
 	report_run_paragraph(&k.f, &text);
 	ck_assert_str_eq(
 		strbuf_text(&text),
-		"**steady** (+0.0 to +20.0 s): The active controller was kafka1 (epoch 4). Served: "
-		"checkout (produce) 100.00 % of 4000 in time. At its end 6 of 6 replicas were in "
-		"sync. **outage** (+20.0 to +80.0 s): kill kafka1 took effect at +20.25 s. The "
-		"active controller was kafka1 (epoch 4), then nobody for 2.50 s, then kafka2 (epoch "
-		"5). Served: checkout (produce) 96.73 % of 12000 in time, out for 3.80 s ± 200 ms (no "
-		"leader). At its end 4 of 6 replicas were in sync. metrics is not measured: with acks=0 "
-		"nothing is acknowledged. **Records**: checkout wrote 16000 records: "
-		"15988 acknowledged, 0 rejected, 12 of unknown fate (3 of them written); **lost 0**, "
-		"duplicated 0, reordered 0.\n");
+		"**steady** (+0.0 to +20.0 s): The active controller was kafka1 (epoch 4) all the time. "
+		"checkout (produce): 100.00 % of 4000 served in time. Replicas in sync: 6 of 6 in all "
+		"topics, at the beginning and at the end. **outage** (+20.0 to +80.0 s): kill kafka1 took "
+		"effect at +20.25 s. The active controller was kafka1 (epoch 4), then none for 2.50 s "
+		"from +20.30 s, then kafka2 (epoch 5) from +22.80 s. checkout (produce): 96.73 % of 12000 "
+		"served in time; longest outage 3.80 s ± 200 ms (no leader). Replicas in sync: 6 of 6 in "
+		"all topics at the beginning, 4 of 6 at the end. metrics writes with acks=0: nothing is "
+		"acknowledged, so its availability is not measurable. **Records**: checkout: 16000 "
+		"produced = 15988 acked + 0 rejected + 12 unknown; lost 0, duplicated 0, reordered 0, "
+		"unverified 0, unaccounted 0; 3 of the unknown were written all the same.\n");
 }
 END_TEST
 
@@ -42,7 +43,7 @@ START_TEST(what_is_measured_is_not_said_to_be_without)
 	for (size_t w = 0; w < k.f.run->header.plan.n_workloads; w++)
 		k.f.workloads[w].measurable = true;
 	report_run_paragraph(&k.f, &text);
-	ck_assert_ptr_null(strstr(strbuf_text(&text), "not measured"));
+	ck_assert_ptr_null(strstr(strbuf_text(&text), "not measurable"));
 }
 END_TEST
 
@@ -59,14 +60,21 @@ END_TEST
 START_TEST(the_set_up_says_how_much_may_fail)
 {
 	params_set(&k.f.run->header.plan.topics[0].config, "min.insync.replicas", "2", 0);
+	effective_settings_add_plan(&k.run.settings, &k.run.header.plan);
 	report_setup(&k.f, &text);
 	ck_assert_str_eq(
 		strbuf_text(&text),
-		"3 nodes: 3 brokers, 3 voters, of which 1 may be down: with more down no leader is "
-		"elected, and nothing else decided. Topic payments: 2 partitions, 3 replicas, "
-		"min.insync.replicas 2. checkout writes with acks=all (of a partition's 3 replicas 1 "
-		"may be down). billing reads. metrics writes with acks=0 (of a partition's 3 replicas "
-		"2 may be down).\n");
+		"3 nodes: 3 brokers, 3 voters. The quorum survives the failure of 1 of 3 voters; if more "
+		"fail, no controller can be elected. Topic payments: 2 partitions, 3 replicas, "
+		"min.insync.replicas 2. produce checkout (payments, acks=all, idempotent, 200/s; late is "
+		"more than 500 ms). checkout (acks=all, 3 replicas, min.insync.replicas 2): 1 of a "
+		"partition's brokers may be down; with more down it cannot write. consume billing "
+		"(payments; late is more than 2.00 s). billing reads from the leader of a partition: it "
+		"needs a living one, and in a group a coordinator as well. produce metrics (payments, "
+		"acks=0, 0/s; late is more than 0.0 ms). metrics (acks=0): a living leader is enough, so 2 "
+		"of a partition's 3 brokers may be down, one after the other; what the leader had not "
+		"passed on may then be lost.\n");
+	effective_settings_release(&k.run.settings);
 	params_release(&k.f.run->header.plan.topics[0].config);
 }
 END_TEST

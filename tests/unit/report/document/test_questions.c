@@ -80,10 +80,10 @@ static const struct {
 	{"errors", "checkout", true, "12 × `_MSG_TIMED_OUT` (not acknowledged within",
 	 "12 × `_MSG_TIMED_OUT` (нет подтверждения за message.timeout.ms)"},
 	{"controller", NULL, true,
-	 "The controller was kafka1 (epoch 4); after 2.50 s without any, kafka2 took over at "
-	 "+22.80 s (epoch 5).",
-	 "Контроллером был kafka1 (эпоха 4); через 2,50 с без контроллера его сменил kafka2, в "
-	 "+22,80 с (эпоха 5)."},
+	 "The active controller was kafka1 (epoch 4), then none for 2.50 s from +20.30 s, then "
+	 "kafka2 (epoch 5) from +22.80 s.",
+	 "Активный контроллер: kafka1 (эпоха 4), затем 2,50 с без контроллера с +20,30 с, затем "
+	 "kafka2 (эпоха 5) с +22,80 с."},
 	{"leaders", "payments", true,
 	 "from kafka1 to none: partition 0 (first at +22.00 s)",
 	 "kafka1 больше не лидер, и никто вместо него: раздел 0 (впервые в +22,00 с)"},
@@ -127,10 +127,9 @@ START_TEST(a_controller_that_never_came_back_is_said_so)
 	k.controllers[1].to_ns = SEC(85);
 	k.f.n_controllers = 2;
 	ask("controller", NULL, true, LANG_EN);
-	check_says(
-		"from +20.30 s on there was none, and none came before the measurement ended.");
+	check_says("none from +20.30 s until the end of the measurement.");
 	ask("controller", NULL, true, LANG_RU);
-	check_says("с +20,30 с контроллера нет, и до конца измерения он не появился.");
+	check_says("с +20,30 с и до конца измерения без контроллера.");
 }
 END_TEST
 

@@ -210,8 +210,8 @@ END_TEST
 START_TEST(its_reason_and_its_evidence_are_told)
 {
 	check_says(LANG_EN, "no leader. Meaning: the partition had no running leader");
-	check_says(LANG_EN, "Cause: `kill` kafka1, effective at +20.25 s.");
-	check_says(LANG_RU, "Причина: `kill` kafka1, подействовало в +20,25 с.");
+	check_says(LANG_EN, "Cause: kill kafka1, effective at +20.25 s: cluster 2.70 s");
+	check_says(LANG_RU, "Причина: kill kafka1, подействовало в +20,25 с: ");
 	check_says(LANG_RU,
 		   "kafka1 (kill в +20,00 с) числился лидером payments/0 до +23,00 с");
 }
@@ -223,9 +223,30 @@ START_TEST(what_nobody_observed_is_not_told)
 	check_says(LANG_EN, "has no monitoring data");
 	check_silent(LANG_EN, "The active controller was");
 	check_silent(LANG_EN, "in sync: ");
-	check_silent(LANG_EN, "active controller, epoch");
+	check_silent(LANG_EN, "active controller: kafka");
 	check_silent(LANG_EN, "active controller did not change");
 	check_silent(LANG_RU, "Синхронных реплик");
+}
+END_TEST
+
+START_TEST(rejected_records_without_an_outage_are_not_called_served)
+{
+	k.scheduled_load[0][0].served -= 6;
+	k.scheduled_load[0][0].rejected = 6;
+	k.scheduled_load[0][0].errors[0] = (struct error_share){19, 6};
+	check_says(LANG_EN,
+		   "There was no outage, but not everything was served in time:\n\n"
+		   "- checkout (produce): 99.85 % of 4000 served in time.\n"
+		   "- checkout: 6 × `NOT_ENOUGH_REPLICAS`");
+	check_silent(LANG_EN, "all measured requests were served in time");
+}
+END_TEST
+
+START_TEST(all_reasons_of_an_outage_stand_before_their_evidence)
+{
+	check_says(LANG_EN,
+		   "  - Reasons in this time: no leader 2.70 s, client artefact 1.10 s.\n"
+		   "  - Observed: ");
 }
 END_TEST
 
@@ -240,7 +261,7 @@ START_TEST(a_phase_that_did_not_begin_has_no_findings)
 {
 	k.phases[1].begun = k.phases[1].ended = false;
 	check_says(LANG_EN, "This phase did not start.");
-	check_silent(LANG_EN, "| `kill` | kafka1 |");
+	check_silent(LANG_EN, "| kill kafka1 |");
 }
 END_TEST
 
@@ -411,7 +432,7 @@ START_TEST(an_action_on_another_service_has_its_name)
 	k.run.header.topology.aux_services = &service;
 	k.run.header.topology.n_aux_services = 1;
 	k.actions[0].nodes = (struct ids){&id, 1};
-	check_says(LANG_EN, "| web-ui |");
+	check_says(LANG_EN, "| kill web-ui |");
 	k.run.header.topology.n_aux_services = 0;
 }
 END_TEST
@@ -435,6 +456,8 @@ static Suite *writeup_suite(void)
 	tcase_add_test(tc, an_open_window_is_not_over_in_the_chronology);
 	tcase_add_test(tc, its_reason_and_its_evidence_are_told);
 	tcase_add_test(tc, what_nobody_observed_is_not_told);
+	tcase_add_test(tc, rejected_records_without_an_outage_are_not_called_served);
+	tcase_add_test(tc, all_reasons_of_an_outage_stand_before_their_evidence);
 	tcase_add_test(tc, who_acknowledges_nothing_is_not_measured);
 	tcase_add_test(tc, a_phase_that_did_not_begin_has_no_findings);
 	tcase_add_test(tc, a_run_that_was_cut_off_says_so);

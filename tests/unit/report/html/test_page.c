@@ -151,7 +151,7 @@ START_TEST(verdict_expectations_and_numbers_are_there_without_a_script)
 	has("longest outage at most 5.00 s (produce)");
 	has("3.80 s ±0.20 (checkout, payments/0, at +20.30 s)");
 	has("kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s");
-	has("kafka2 · epoch 5");
+	has("kafka2 (epoch 5)");
 	has("96.733 %");
 	has("_MSG_TIMED_OUT");
 	is_whole(page());
@@ -313,7 +313,7 @@ START_TEST(what_nobody_observed_is_not_told)
 {
 	k.f.observed = false;
 	has("This run has no monitoring data");
-	has_not("kafka2 · epoch 5");
+	has_not("kafka2 (epoch 5)");
 	is_whole(page());
 }
 END_TEST

@@ -11,6 +11,7 @@ static struct text_style style;
 static void begin(void)
 {
 	report_kit_begin(&k);
+	k.f.observed = true;
 	text = (struct strbuf)STRBUF_INIT;
 	style = (struct text_style){0};
 }
@@ -79,9 +80,9 @@ static const char *const golden[] = {
 	"\nactions\n"
 	"  +20.00 s  kill kafka1  effective +20.25 s  exited with code 137\n",
 
-	"\ntimeline  (one column is 1.5 s;  █ served  ▓ late  ▒ partly unavailable  ░ unavailable  · idle)\n  seconds               0         15        30        45        60        75\n  phase start           1            2\n  produce checkout      █████████████▒▒▒▒█████████████████████████████████████\n  consume billing       ██████████████████████████████████████████████████████\n  produce metrics       ??????????????????????????????????????????????????????\n  active controller     1111111111111---22222222222222222222222222222222222222\n  minimum ISR payments  333333333333333222222222222222222222222222222222222222\n  nodes running         333333333333333333333333333333333333333333333333333333\n",
+	"\ntimeline  (one column is 1.5 s;  █ served  ▒ partly unavailable  ? not measured)\n  seconds               0         15        30        45        60        75\n  phase start           1            2\n  produce checkout      █████████████▒▒▒▒█████████████████████████████████████\n  consume billing       ██████████████████████████████████████████████████████\n  produce metrics       ??????????????????????????????????????????????????????\n  active controller     1111111111111---22222222222222222222222222222222222222\n  minimum ISR payments  333333333333333222222222222222222222222222222222222222\n  nodes running         333333333333333333333333333333333333333333333333333333\n",
 
-	"  produce checkout (payments)\n    partition 0  +20.20 s  ..  +24.20 s  3.80 s ± 200 ms  380 records, 12 never served\n      no leader; kill kafka1: cluster 2.70 s, client 1.10 s; _MSG_TIMED_OUT x12\n      kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s\n  consume billing (payments): none\n  produce metrics (payments): not measured, because acks=0 has no acknowledgements\n  no leader  the partition had no running leader\n",
+	"  produce checkout (payments)\n    partition 0  +20.20 s  ..  +24.20 s  3.80 s ± 200 ms  380 records, 12 never served\n      no leader; kill kafka1, effective at +20.25 s: cluster 2.70 s, client 1.10 s; _MSG_TIMED_OUT\n      x12\n      kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s\n  consume billing (payments): none\n  produce metrics (payments): not measured, because acks=0 has no acknowledgements\n  no leader  the partition had no running leader\n",
 
 	"  leader changes of payments (partitions)\n    +22.00 s  kafka1 -> nobody  0\n    +23.00 s  nobody -> kafka2  0\n",
 
@@ -278,7 +279,8 @@ START_TEST(a_split_that_is_not_known_is_not_shown)
 {
 	k.windows[0].attribution.cluster_share_ns = NEVER;
 	k.windows[0].attribution.client_share_ns = NEVER;
-	assert_shows("\n      no leader; kill kafka1; _MSG_TIMED_OUT x12\n");
+	assert_shows(
+		"\n      no leader; kill kafka1, effective at +20.25 s; _MSG_TIMED_OUT x12\n");
 }
 END_TEST
 
@@ -371,8 +373,11 @@ END_TEST
 static const struct {
 	uint64_t n;
 	const char *want;
-} foreign[] = {{1, "  1 record in the topics is not ours\n"},
-	       {2, "  2 records in the topics are not ours\n"}};
+} foreign[] = {
+	{1,
+	 "  1 record in the topics does not belong to this run and was not counted.\n"},
+	{2,
+	 "  2 records in the topics do not belong to this run and were not counted.\n"}};
 
 START_TEST(records_of_others_are_counted)
 {

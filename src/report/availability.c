@@ -1,0 +1,282 @@
+#include "report/availability.h"
+
+#include "analyse/spans.h"
+#include "base/mem.h"
+
+/* ---- windows ---- */
+
+int64_t window_bar_ns(const struct window *w)
+{
+	return (w->from_latest_ns - w->from_ns + w->to_ns - w->to_earliest_ns) / 2;
+}
+
+int64_t window_length_ns(const struct window *w)
+{
+	return window_end_ns(w) - window_start_ns(w);
+}
+
+bool length_is_vague(int64_t ns, int64_t bar_ns)
+{
+	return bar_ns > ns / 2;
+}
+
+bool windows_share_reason(const struct window *a, const struct window *b)
+{
+	return a->why.reason == b->why.reason &&
+	       a->attribution.cause == b->attribution.cause;
+}
+
+static struct span span_clipped(struct span s, struct span within)
+{
+	return (struct span){s.from_ns > within.from_ns ? s.from_ns : within.from_ns,
+			     s.to_ns < within.to_ns ? s.to_ns : within.to_ns};
+}
+
+static int64_t span_length_ns(struct span s)
+{
+	return s.to_ns > s.from_ns ? s.to_ns - s.from_ns : 0;
+}
+
+static struct span window_span(const struct window *w)
+{
+	return (struct span){window_start_ns(w), window_end_ns(w)};
+}
+
+int64_t window_total_ns(const struct findings *f, const struct window *w,
+			struct span within)
+{
+	const struct workload_finding *load = &f->workloads[w->workload];
+	struct span s = span_clipped(window_span(w), within);
+
+	return span_length_ns(s)
+		       ? spans_covered(load->all, load->n_all, s.from_ns, s.to_ns)
+		       : 0;
+}
+
+/* Brokers that fall silent together do so within the error bars of each other. */
+bool window_is_silent_broker(const struct findings *f, const struct window *w)
+{
+	int64_t total_ns;
+
+	if (operation_targets(w->operation) != TARGETS_NODES)
+		return false;
+	total_ns = window_total_ns(f, w, window_span(w));
+	return total_ns == 0 || window_length_ns(w) - total_ns > 2 * window_bar_ns(w);
+}
+
+/* ---- periods ---- */
+
+/* Where one state applies, by time; `next` is the first span that has not ended yet. */
+struct period_layer {
+	enum availability state;
+	struct span *spans;
+	size_t len, next;
+};
+
+static void layer_add(struct period_layer *l, int64_t from_ns, int64_t to_ns)
+{
+	*GROW(l->spans, l->len) = (struct span){from_ns, to_ns};
+}
+
+/* What is due every second or so is not idle in between. */
+static void layers_add_load(struct period_layer *idle, struct period_layer *late,
+			    const struct findings *f, size_t workload)
+{
+	const struct workload_finding *w = &f->workloads[workload];
+	int64_t every_ns = f->run->header.plan.workloads[workload].every_ns;
+	int64_t pause_ns = 2 * (every_ns > NS_PER_S ? every_ns : NS_PER_S);
+	int64_t last_ns = f->begin_ns;
+
+	if (!w->rates || f->n_buckets == 0)
+		return;
+	for (size_t i = 0; i < f->n_buckets; i++) {
+		const struct rate *r = &w->rates[i];
+		int64_t at_ns = f->begin_ns + (int64_t)i * f->bucket_ns;
+
+		if (r->due == 0)
+			continue;
+		if (at_ns - last_ns > pause_ns)
+			layer_add(idle, last_ns, at_ns);
+		last_ns = at_ns + f->bucket_ns;
+		if (!w->perf && 2 * (uint64_t)r->late >= r->due)
+			layer_add(late, at_ns, last_ns);
+	}
+	if (last_ns == f->begin_ns || f->end_ns - last_ns > pause_ns)
+		layer_add(idle, last_ns, f->end_ns);
+}
+
+/* Of the windows in which an outage ends at `at_ns`: has any of them no end, or has none one? */
+static bool outage_is_open(const struct workload_finding *w, int64_t at_ns, bool of_all)
+{
+	size_t n_open = 0, n_closed = 0;
+
+	for (size_t i = 0; i < w->n_windows; i++) {
+		const struct window *x = &w->windows[i];
+
+		if (window_start_ns(x) < at_ns && window_end_ns(x) >= at_ns)
+			++*(x->open ? &n_open : &n_closed);
+	}
+	return n_open > 0 && !(of_all && n_closed > 0);
+}
+
+/* A window without an end is measured to the middle of its error bar, but nothing was served
+ * behind that. */
+static void layer_add_outages(struct period_layer *l, const struct findings *f,
+			      const struct workload_finding *w, bool of_all)
+{
+	const struct span *s = of_all ? w->all : w->any;
+
+	for (size_t i = 0; i < (of_all ? w->n_all : w->n_any); i++)
+		layer_add(l, s[i].from_ns,
+			  outage_is_open(w, s[i].to_ns, of_all) ? f->end_ns : s[i].to_ns);
+}
+
+/* Gives the period the layer's state if that applies at its start, and ends it where that changes. */
+static void layer_apply(struct period_layer *l, struct period *p)
+{
+	const struct span *s;
+	int64_t change_ns;
+
+	while (l->next < l->len && l->spans[l->next].to_ns <= p->from_ns)
+		l->next++;
+	if (l->next == l->len)
+		return;
+	s = &l->spans[l->next];
+	if (s->from_ns <= p->from_ns)
+		p->state = l->state;
+	change_ns = s->from_ns <= p->from_ns ? s->to_ns : s->from_ns;
+	if (change_ns < p->to_ns)
+		p->to_ns = change_ns;
+}
+
+bool availability_is_reduced(enum availability state)
+{
+	return state >= AVAILABILITY_BROKER_SILENT && state <= AVAILABILITY_NONE;
+}
+
+size_t availability_periods(const struct findings *f, size_t workload,
+			    struct period **out)
+{
+	const struct workload_finding *w = &f->workloads[workload];
+	enum availability usual = !w->measurable ? AVAILABILITY_NOT_MEASURED
+				  : w->perf      ? AVAILABILITY_UNSCHEDULED
+						 : AVAILABILITY_SERVED;
+	/* A later layer covers an earlier one. */
+	struct period_layer layers[] = {
+		{.state = w->operation == OPERATION_CONSUME && w->run.due
+				  ? AVAILABILITY_NOTHING_TO_READ
+				  : AVAILABILITY_IDLE},
+		{.state = AVAILABILITY_LATE},
+		{.state = operation_targets(w->operation) == TARGETS_NODES
+				  ? AVAILABILITY_BROKER_SILENT
+				  : AVAILABILITY_PARTLY},
+		{.state = AVAILABILITY_NONE},
+	};
+	size_t len = 0;
+
+	*out = NULL;
+	if (w->measurable) {
+		layers_add_load(&layers[0], &layers[1], f, workload);
+		layer_add_outages(&layers[2], f, w, false);
+		layer_add_outages(&layers[3], f, w, true);
+	}
+	for (int64_t at_ns = f->begin_ns; at_ns < f->end_ns;) {
+		struct period p = {at_ns, f->end_ns, usual, false};
+
+		for (size_t i = 0; i < ARRAY_LEN(layers); i++)
+			layer_apply(&layers[i], &p);
+		p.is_open = p.to_ns == f->end_ns && availability_is_reduced(p.state);
+		if (len > 0 && (*out)[len - 1].state == p.state)
+			p.from_ns = (*out)[len - 1].from_ns;
+		else
+			(void)GROW(*out, len);
+		(*out)[len - 1] = p;
+		at_ns = p.to_ns;
+	}
+	for (size_t i = 0; i < ARRAY_LEN(layers); i++)
+		free(layers[i].spans);
+	return len;
+}
+
+/* ---- the longest ones ---- */
+
+static struct longest window_within(struct window *w, struct span within)
+{
+	const struct workload_finding alone = {.windows = w, .n_windows = 1};
+
+	return findings_longest(&alone, ANY_PARTITION, within.from_ns, within.to_ns);
+}
+
+/* A time in which no broker answered has the reason and the error bar of the shortest window
+ * that contains it: that of the broker that was silent only then. */
+static void setbacks_add_total(struct setbacks *out, const struct workload_finding *w,
+			       struct span total, struct span within)
+{
+	int64_t ns = span_length_ns(span_clipped(total, within));
+	struct window *shortest = NULL;
+
+	for (size_t i = 0; ns > out->outage.ns && i < w->n_windows; i++) {
+		struct window *x = &w->windows[i];
+
+		if (span_length_ns(span_clipped(window_span(x), total)) > 0 &&
+		    (!shortest || window_length_ns(x) < window_length_ns(shortest)))
+			shortest = x;
+	}
+	if (!shortest)
+		return;
+	out->outage = (struct longest){ns, window_within(shortest, within).bar_ns,
+				       shortest};
+	out->extent = total;
+}
+
+static void setbacks_add_window(struct setbacks *out, const struct findings *f,
+				struct window *w, struct span within)
+{
+	struct longest part = window_within(w, within);
+
+	if (operation_targets(w->operation) != TARGETS_NODES) {
+		if (part.ns > out->outage.ns) {
+			out->outage = part;
+			out->extent = window_span(w);
+		}
+	} else if (part.ns > out->silence.ns && window_is_silent_broker(f, w) &&
+		   part.ns > window_total_ns(f, w, within)) {
+		out->silence = part;
+		out->all_silent_ns = window_total_ns(f, w, within);
+	}
+}
+
+void setbacks_add(struct setbacks *out, const struct findings *f, size_t workload,
+		  struct span within)
+{
+	const struct workload_finding *w = &f->workloads[workload];
+	struct period *periods = NULL;
+	size_t n = w->operation == OPERATION_CONSUME
+			   ? availability_periods(f, workload, &periods)
+			   : 0;
+
+	for (size_t i = 0; i < w->n_windows; i++)
+		setbacks_add_window(out, f, &w->windows[i], within);
+	for (size_t i = 0;
+	     operation_targets(w->operation) == TARGETS_NODES && i < w->n_all; i++)
+		setbacks_add_total(out, w, w->all[i], within);
+	for (size_t i = 0; i < n; i++) {
+		struct span s = {periods[i].from_ns, periods[i].to_ns};
+
+		/* Its edges are those of buckets, and a pause between two records is none. */
+		if (periods[i].state == AVAILABILITY_NOTHING_TO_READ &&
+		    span_length_ns(span_clipped(s, within)) >
+			    f->bucket_ns + NS_PER_S / 2 &&
+		    span_length_ns(s) > span_length_ns(out->nothing_to_read))
+			out->nothing_to_read = s;
+	}
+	free(periods);
+}
+
+struct setbacks setbacks_of_run(const struct findings *f, size_t workload)
+{
+	struct setbacks s = {0};
+
+	setbacks_add(&s, f, workload, (struct span){f->begin_ns, f->end_ns});
+	return s;
+}

@@ -1,0 +1,82 @@
+/*
+ * availability.h - what a workload went through: served, late, nothing to read, a broker silent,
+ * partly or wholly unavailable, and from when to when. Every report takes it from here.
+ *
+ * A workload that asks each broker (metadata, describe) has an outage only while no broker
+ * answers it. Pure. Threads: any. Fails: never.
+ */
+#ifndef REPORT_AVAILABILITY_H
+#define REPORT_AVAILABILITY_H
+
+#include "analyse/findings.h"
+
+enum availability {
+	/* Nothing was scheduled for some seconds. */
+	AVAILABILITY_IDLE,
+	/* The same of a consumer that has records to read at other times: none was acknowledged. */
+	AVAILABILITY_NOTHING_TO_READ,
+	AVAILABILITY_SERVED,
+	/* Records were sent as fast as possible, so none could be late. */
+	AVAILABILITY_UNSCHEDULED,
+	/* At least half was served late. */
+	AVAILABILITY_LATE,
+	/* Some brokers did not answer, while others did. */
+	AVAILABILITY_BROKER_SILENT,
+	/* Some partitions were unavailable, while others were not. */
+	AVAILABILITY_PARTLY,
+	AVAILABILITY_NONE,
+	/* acks=0 */
+	AVAILABILITY_NOT_MEASURED,
+};
+
+struct period {
+	int64_t from_ns, to_ns;
+	enum availability state;
+	/* An outage that the end of the measurement cut off. */
+	bool is_open;
+};
+
+/* The measurement without gaps, by time; neighbours differ. Caller frees *out. */
+size_t availability_periods(const struct findings *f, size_t workload,
+			    struct period **out);
+
+/* Did a partition or a broker fail to serve? */
+bool availability_is_reduced(enum availability state);
+
+/* The longest of each kind within a part of the run; time outside does not count. */
+struct setbacks {
+	/* Of one partition; for requests to each broker: of all brokers at once. */
+	struct longest outage;
+	/* The start and the end of that outage, also where they are outside. */
+	struct span extent;
+	/* Of one broker while others answered, and the time in it in which none did. */
+	struct longest silence;
+	int64_t all_silent_ns;
+	/* Whole, also where it is outside; empty: a consumer always had something to read. */
+	struct span nothing_to_read;
+};
+
+/* Keeps in *out, which is zeroed at first, what is longer than what it has. */
+void setbacks_add(struct setbacks *out, const struct findings *f, size_t workload,
+		  struct span within);
+struct setbacks setbacks_of_run(const struct findings *f, size_t workload);
+
+/* Between the middles of the bars of its start and its end. */
+int64_t window_length_ns(const struct window *w);
+/* Half the difference between the longest and the shortest length that fit. */
+int64_t window_bar_ns(const struct window *w);
+
+/* The error bar is so large that only the maximum is shown. */
+bool length_is_vague(int64_t ns, int64_t bar_ns);
+
+/* The same reason, and the same action caused them. */
+bool windows_share_reason(const struct window *a, const struct window *b);
+
+/* Is it the silence of one broker while others answered, at least for a part of it? */
+bool window_is_silent_broker(const struct findings *f, const struct window *w);
+
+/* The time in it, and in `within`, in which the whole workload was unavailable. */
+int64_t window_total_ns(const struct findings *f, const struct window *w,
+			struct span within);
+
+#endif

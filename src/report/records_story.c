@@ -1,0 +1,222 @@
+#include "report/records_story.h"
+
+#include "base/format.h"
+
+#include <inttypes.h>
+
+/* ---- sent and stored ---- */
+
+struct table records_table(const struct findings *f, enum lang lang)
+{
+	static const enum msg_id titles[] = {
+		MSG_T_WORKLOAD,   MSG_T_PRODUCED,  MSG_T_ACKED,      MSG_T_REJECTED,
+		MSG_T_UNKNOWN,    MSG_T_WRITTEN,   MSG_T_LOST,       MSG_T_UNVERIFIED,
+		MSG_T_DUPLICATED, MSG_T_REORDERED, MSG_T_UNACCOUNTED};
+	struct table t = {.align = "lrrrrrrrrrr"};
+
+	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
+		TABLE_ADD(&t, phrase_template(titles[i], lang));
+	for (size_t i = 0; i < f->n_reconciliations; i++) {
+		const struct reconciliation *s = &f->reconciliations[i];
+
+		TABLE_ADD(&t, f->run->header.plan.workloads[s->workload].name,
+			  COUNT_TEXT(s->produced), COUNT_TEXT(s->acked),
+			  COUNT_TEXT(s->rejected), COUNT_TEXT(s->unknown),
+			  COUNT_TEXT(s->unknown_found), COUNT_TEXT(s->lost),
+			  COUNT_TEXT(s->unverified), COUNT_TEXT(s->duplicated),
+			  COUNT_TEXT(s->reordered), COUNT_TEXT(s->unaccounted));
+	}
+	return t;
+}
+
+struct sentences story_record_counts(const struct findings *f,
+				     const struct reconciliation *s)
+{
+	struct sentences all = sentences_of(
+		MESSAGE(RECORDS_SUM,
+			message_text(f->run->header.plan.workloads[s->workload].name),
+			message_number(s->produced), message_number(s->acked),
+			message_number(s->rejected), message_number(s->unknown)));
+
+	sentences_add(&all, SENTENCE_DETAIL | (s->lost ? SENTENCE_BAD : 0),
+		      MESSAGE(RECORDS_DEFECTS, message_number(s->lost),
+			      message_number(s->duplicated), message_number(s->reordered),
+			      message_number(s->unverified),
+			      message_number(s->unaccounted)));
+	if (s->unknown_found)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(RECORDS_WRITTEN, message_number(s->unknown_found)));
+	return all;
+}
+
+struct sentences story_wrong_records(const struct findings *f,
+				     const struct reconciliation *s)
+{
+	struct sentences all = {0};
+
+	if (s->rejected_found)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(RECORDS_CONTRADICTION,
+				      message_number(s->rejected_found)));
+	for (size_t i = 0; i < s->n_first_lost; i++)
+		sentences_add(
+			&all, SENTENCE_DETAIL,
+			MESSAGE(LOST_LINE, sentence_lost_record(f, &s->first_lost[i])));
+	if (s->lost > s->n_first_lost && s->n_first_lost)
+		sentences_add(
+			&all, SENTENCE_DETAIL,
+			MESSAGE(LOST_MORE, message_number(s->lost - s->n_first_lost)));
+	return all;
+}
+
+/* ---- transactions ---- */
+
+struct message sentence_transactions(const struct findings *f,
+				     const struct transactions_finding *x)
+{
+	const char *who = f->run->header.plan.workloads[x->workload].name;
+	struct message m = MESSAGE(TRANSACTIONS, message_text(who),
+				   message_number(x->committed),
+				   message_number(x->aborted));
+
+	if (x->in_doubt)
+		message_append(
+			&m, ", ",
+			MESSAGE(TRANSACTIONS_IN_DOUBT, message_number(x->in_doubt)));
+	message_append(&m, ", ", MESSAGE(TRANSACTIONS_TORN, message_number(x->torn)));
+	if (x->aborted_visible)
+		message_append(&m, ", ",
+			       MESSAGE(TRANSACTIONS_VISIBLE,
+				       message_number(x->aborted_visible)));
+	if (x->is_copying)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_COPIED, message_number(x->copied),
+				       message_number(x->not_copied),
+				       message_number(x->copied_again)));
+	if (x->unverified)
+		message_append(
+			&m, ", ",
+			MESSAGE(TRANSACTIONS_UNVERIFIED, message_number(x->unverified)));
+	if (x->fenced)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_FENCED, message_number(x->fenced)));
+	if (x->blocked_ns)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_BLOCKED,
+				       message_duration(x->blocked_ns),
+				       message_at(x->blocked_at_ns - f->begin_ns)));
+	if (x->held_back)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_HIDE, message_number(x->held_back)));
+	return m;
+}
+
+static struct message sentence_broken_transaction(const struct findings *f,
+						  const struct broken_transaction *b)
+{
+	struct message outcome = b->outcome == OUTCOME_ACKED ? MESSAGE_PLAIN(COMMITTED)
+				 : b->outcome == OUTCOME_REJECTED
+					 ? MESSAGE_PLAIN(ABORTED)
+					 : MESSAGE_PLAIN(IN_DOUBT);
+
+	return MESSAGE(TRANSACTION_BROKEN, outcome, message_number(b->found),
+		       message_number(b->records), message_number(b->first),
+		       message_number(b->next - 1), message_at(b->begin_ns - f->begin_ns),
+		       message_at(b->done_ns - f->begin_ns));
+}
+
+struct sentences story_other_records(const struct findings *f)
+{
+	struct sentences all = {0};
+
+	for (size_t i = 0; i < f->n_transactions; i++) {
+		const struct transactions_finding *x = &f->transactions[i];
+
+		sentences_add(&all, x->torn || x->aborted_visible ? SENTENCE_BAD : 0,
+			      sentence_transactions(f, x));
+		if (x->commit_max_ns >= 0)
+			sentences_add(&all, SENTENCE_DETAIL,
+				      MESSAGE(COMMIT_TOOK,
+					      message_duration(x->commit_p50_ns),
+					      message_duration(x->commit_max_ns)));
+		for (size_t k = 0; k < x->n_first_broken; k++)
+			sentences_add(
+				&all, SENTENCE_DETAIL,
+				sentence_broken_transaction(f, &x->first_broken[k]));
+	}
+	if (f->foreign)
+		sentences_add(&all, 0, MESSAGE(FOREIGN, message_number(f->foreign)));
+	return all;
+}
+
+/* ---- replicas and disks ---- */
+
+enum { REPLICAS_SHOWN = 20 /* that differ; as many that were not compared */ };
+
+static struct message sentence_odd_replica(const struct findings *f,
+					   const struct event *ev)
+{
+	struct message which = sentence_node(f, ev->node),
+		       why = message_text(ev->text ? ev->text : "?");
+
+	message_append(&which, ", ", message_textf("%s/%d", ev->topic, ev->partition));
+	if (!ev->complete)
+		return MESSAGE(REPLICA_NOT_COMPARED, which, why);
+	if (ev->leader >= 0)
+		message_append(&why, ", ",
+			       MESSAGE(REPLICA_AGAINST, sentence_node(f, ev->leader)));
+	return MESSAGE(REPLICA_DIFFERS, which, message_textf("%" PRId64, ev->offset),
+		       why);
+}
+
+static void story_add_odd_replicas(struct sentences *all, const struct findings *f,
+				   bool compared)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < f->replicas.len; i++) {
+		const struct event *ev = f->replicas.all[i];
+
+		if (ev->complete == compared && !(compared && ev->up) &&
+		    n++ < REPLICAS_SHOWN)
+			sentences_add(all, SENTENCE_DETAIL, sentence_odd_replica(f, ev));
+	}
+	if (n > REPLICAS_SHOWN)
+		sentences_add(all, SENTENCE_DETAIL,
+			      MESSAGE(REPLICAS_MORE, message_number(n - REPLICAS_SHOWN)));
+}
+
+struct sentences story_replicas(const struct findings *f)
+{
+	const struct replicas_finding *r = &f->replicas;
+	struct sentences all = {0};
+
+	if (r->len == 0)
+		return sentences_of(MESSAGE_PLAIN(REPLICAS_NONE));
+	if (r->same == r->len)
+		return sentences_of(MESSAGE(REPLICAS_SAME, message_number(r->len)));
+	sentences_add(&all, r->differ ? SENTENCE_BAD : 0,
+		      MESSAGE(REPLICAS_DIFFER, message_number(r->len),
+			      message_number(r->differ), message_number(r->same),
+			      message_number(r->unread)));
+	story_add_odd_replicas(&all, f, true);
+	story_add_odd_replicas(&all, f, false);
+	return all;
+}
+
+struct message sentence_disk(const struct findings *f, int32_t node, int64_t bytes)
+{
+	return MESSAGE(DISK, sentence_node(f, node),
+		       bytes < 0 ? MESSAGE_PLAIN(NO_VALUE)
+				 : message_units("%s", BYTES_TEXT(bytes)));
+}
+
+struct message sentence_disks(const struct findings *f)
+{
+	struct message all = MESSAGE_NONE;
+
+	for (size_t i = 0; i < f->n_disks; i++)
+		message_append(&all, ", ",
+			       sentence_disk(f, f->disks[i].node, f->disks[i].bytes));
+	return all.en ? MESSAGE(DISKS, all) : all;
+}

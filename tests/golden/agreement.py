@@ -1,0 +1,164 @@
+"""agreement.py KCHAOS RUN... : the reports of each run, read as printed, agree with each other.
+
+The run `homework` gets a question, and has to be reported with the values that its data gives.
+"""
+import html
+import json
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+# The states of a workload as the page names them, from good to bad, with their signs.
+SIGNS = {"idle": "·", "nothing to read": "·", "served": "█", "late": "▓", "some brokers silent": "▄",
+         "partly unavailable": "▒", "unavailable": "░", "not measured": "?"}
+EVENTS = ("nothing to read", "some brokers silent", "partly unavailable", "unavailable")
+ROW = "[" + "".join(set(SIGNS.values())) + "]+"
+ROUNDING = 0.001  # of the page's seconds
+
+
+class Bar(NamedTuple):
+    start: float
+    end: float
+    state: str
+
+
+class Reports(NamedTuple):
+    short: str
+    text: str
+    page: str
+    writeup: str
+
+
+def read(kchaos: str, run: str) -> Reports:
+    short, text, page, writeup = (
+        subprocess.run([kchaos, "report", "--format", name, run], check=True, capture_output=True,
+                       encoding="utf-8").stdout
+        for name in ("short", "text", "html", "md"))
+    return Reports(short, text, html.unescape(page), writeup.replace("\\", ""))
+
+
+def lanes(page: str) -> Iterator[tuple[str, list[Bar]]]:
+    """The workloads that have a schedule."""
+    for name, lane in re.findall(r'<div class="lane served"><div class="name"><span>(.*?)</span>(.*)', page):
+        bars = re.findall(rf'--a:([\d.]+);--b:([\d.]+)"[^>]*>({"|".join(SIGNS)})', lane)
+        if "as fast as possible" not in lane:
+            yield name, [Bar(float(a), float(b), state) for a, b, state in bars]
+
+
+def worst_sign(bars: list[Bar], start: float, end: float) -> str:
+    states = [bar.state for bar in bars if bar.start < end and bar.end > start]
+    return SIGNS[max(states, key=list(SIGNS).index)] if states else ""
+
+
+def compare_row(bars: list[Bar], row: str, column: float) -> Iterator[str]:
+    for i, sign in enumerate(row):
+        start, end = i * column, (i + 1) * column
+        if sign not in {worst_sign(bars, start + a, end + b)
+                        for a in (-ROUNDING, ROUNDING) for b in (-ROUNDING, ROUNDING)}:
+            yield f"{sign} at {start:g} s, where the page has {worst_sign(bars, start, end)}"
+            return
+
+
+def compare_rows(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
+    for where, report, label, scale in (
+            ("the screen", r.short, rf"{name} \S*", r"([\d.]+) (s) a column"),
+            ("the text", r.text, rf"  \S+ {name}", r"one column is ([\d.]+) (s)"),
+            ("the write-up", r.writeup, rf"\S+ {name}", r"A column is ([\d.]+) (m?s)")):
+        row, column = re.search(rf"^{label} +({ROW})", report, re.M), re.search(scale, report)
+        if not row or not column:
+            yield f"{where} has no row of {name}"
+            continue
+        seconds = float(column[1]) / (1000 if column[2] == "ms" else 1)
+        yield from (f"{name} in {where}: {text}" for text in compare_row(bars, row[1], seconds))
+
+
+def compare_chronology(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
+    listed = re.findall(rf"^\| \+([\d.]+) s \| {name}: ({'|'.join(EVENTS)}) \|$", r.writeup, re.M)
+    drawn = [bar for bar in bars if bar.state in EVENTS]
+    if len(listed) != len(drawn) or any(
+            state != bar.state or abs(float(at) - bar.start) > 0.006 for (at, state), bar in zip(listed, drawn)):
+        yield f"{name}: the chronology has {listed}, the page {drawn}"
+
+
+def compare_longest(r: Reports, name: str) -> Iterator[str]:
+    conclusions = r.writeup[r.writeup.index("## Conclusions"):]
+    sentence = re.search(rf"^- ({name} \(.*)\.$", conclusions, re.M)
+    if not sentence:
+        return  # acks=0
+    if f"<p>{sentence[1]}</p>" not in r.page:
+        yield f"the page lacks the write-up's conclusion: {sentence[1]}"
+    longest = re.search(r"longest outage (.*?)( ±| \()", sentence[1])
+    shown = re.search(rf"^{name} \S* +{ROW}  (≤?)(.*?) out", r.short, re.M)
+    if bool(longest) != bool(shown) or (longest and shown and not shown[1] and shown[2] != longest[1]):
+        yield f"{name}: the screen has {shown and shown[2]} out, the write-up: {sentence[1]}"
+
+
+def compare(r: Reports) -> Iterator[str]:
+    for name, bars in lanes(r.page):
+        yield from compare_rows(r, name, bars)
+        yield from compare_chronology(r, name, bars)
+        yield from compare_longest(r, name)
+    screen = " ".join(r.short.split())
+    for line in re.findall(r"<li><b>[^<]*</b> <span>([^<]*)", r.page):
+        if " ".join(line.split()) not in screen:
+            yield f"the screen lacks the page's line: {line}"
+    headline = re.search(r"<dt>longest outage</dt><dd><strong>(\d[^<]*)", r.page)
+    if headline and f"; longest outage {headline[1]} (" not in r.writeup:
+        yield f"no workload of the write-up has the page's longest outage, {headline[1]}"
+
+
+def add_question(run: str) -> None:
+    """The kept run is older than its scenario's questions."""
+    path = Path(run, "run.json")
+    header = json.loads(path.read_text(encoding="utf-8"))
+    names = [phase["name"] for phase in header["plan"]["phases"]]
+    header["plan"]["questions"] = [{
+        "id": "5b", "ask": "What still works?", "line": 1,
+        "answers": [{"kind": "outage"}],
+        "phases": [i for i, name in enumerate(names) if name.startswith("5b")]}]
+    path.write_text(json.dumps(header), encoding="utf-8")
+
+
+def check_homework(r: Reports) -> Iterator[str]:
+    """Two of three nodes are stopped. `events` has one partition; `lister` asks each broker."""
+    for report, words, wanted in (
+            (r.writeup, "reader (consume): nothing to read from +59.50 s to +95.75 s.", True),
+            (r.short, "· nothing to read", True),
+            (r.page, ">nothing to read<", True),
+            (r.writeup, "| +59.74 s | events: unavailable |", True),
+            (r.writeup, "events: partly unavailable", False),
+            (r.page, ">partly unavailable 35.46 s<", False),
+            (r.short, "lister unavailable", False),
+            (r.short, "lister: no answer from kafka1 for ", True),
+            (r.page, "<dt>longest outage</dt><dd><strong>35.46 s", True),
+            (r.writeup, "That is a part of an outage of 35.46 s, from +59.74 s to +95.20 s.", True),
+            (r.writeup, "At least one partition was available", False),
+            (r.writeup, " 9 of 9 ", False),
+            (r.writeup, "`__consumer_offsets`", True)):
+        if (words in report) != wanted:
+            yield f"{'missing' if wanted else 'wrong'}: {words}"
+
+
+def main(kchaos: str, runs: list[str]) -> int:
+    failed = False
+    n_lanes = 0
+    for run in runs:
+        name = Path(run).name
+        if name == "homework":
+            add_question(run)
+        reports = read(kchaos, run)
+        problems = [*compare(reports), *(check_homework(reports) if name == "homework" else ())]
+        n_lanes += len(list(lanes(reports.page)))
+        for problem in problems:
+            print(f"# {problem}")
+        print(f"{'not ok' if problems else 'ok'} - the reports of {name} agree")
+        failed |= bool(problems)
+    print(f"{'ok' if n_lanes else 'not ok'} - {n_lanes} workloads were compared")
+    return int(failed or not n_lanes)
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1], sys.argv[2:]))

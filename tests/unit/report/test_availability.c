@@ -1,0 +1,184 @@
+/* What a workload went through, and the sentences that all reports have for it. */
+#include "report/availability.h"
+
+#include "base/mem.h"
+#include "fake_run.h"
+#include "report/cluster_story.h"
+#include "report/timeline_rows.h"
+#include "report/workload_story.h"
+#include "unit.h"
+
+static struct fake k;
+
+static void setup(void)
+{
+	fake_init(&k);
+	fake_topic(&k, "t", 3);
+	(void)fake_phase(&k, "a", 0, 40000);
+	fake_healthy(&k, 3, -1000);
+}
+
+static void teardown(void)
+{
+	fake_release(&k);
+}
+
+/* A partition or broker that does not serve from `from_ms` to `to_ms`. */
+static void out(size_t workload, int target, int64_t from_ms, int64_t to_ms)
+{
+	fake_load(&k, workload, target, 0, from_ms, 50, 5);
+	fake_stalled(&k, workload, target, from_ms, to_ms, 50, to_ms);
+	fake_load(&k, workload, target, to_ms, 40000, 50, 5);
+}
+
+/* The state in the middle of every fifth second, a letter each. */
+static void assert_states(const struct findings *f, size_t workload, const char *want)
+{
+	struct period *p;
+	size_t n = availability_periods(f, workload, &p), i = 0;
+	char got[9] = "";
+
+	ck_assert_int_eq(p[0].from_ns, f->begin_ns);
+	ck_assert_int_eq(p[n - 1].to_ns, f->end_ns);
+	for (size_t at = 0; at < 8; at++) {
+		while (p[i].to_ns <= f->begin_ns + MS(2500 + 5000 * (int64_t)at))
+			i++;
+		got[at] = "inSuLbPU?"[p[i].state];
+	}
+	for (i = 1; i < n; i++) {
+		ck_assert_int_eq(p[i].from_ns, p[i - 1].to_ns);
+		ck_assert_int_ne(p[i].state, p[i - 1].state);
+	}
+	ck_assert_str_eq(got, want);
+	free(p);
+}
+
+static void assert_contains(struct message m, const char *words)
+{
+	ck_assert_msg(strstr(m.en, words) != NULL, "no '%s' in '%s'", words, m.en);
+	message_release(&m);
+}
+
+START_TEST(the_outage_of_the_only_partition_is_total)
+{
+	size_t w = fake_producer(&k, "events", "t", ACKS_ALL);
+
+	out(w, 0, 10000, 20000);
+	assert_states(fake_analyse(&k), w, "SSUUSSSS");
+}
+END_TEST
+
+START_TEST(an_outage_is_partial_while_another_partition_serves)
+{
+	size_t w = fake_producer(&k, "events", "t", ACKS_ALL);
+
+	out(w, 0, 10000, 25000);
+	out(w, 1, 15000, 20000);
+	assert_states(fake_analyse(&k), w, "SSPUPSSS");
+}
+END_TEST
+
+START_TEST(a_silent_broker_is_no_outage_while_another_answers)
+{
+	size_t w = fake_asker(&k, "lister", OPERATION_METADATA, "t");
+	const struct findings *f;
+
+	out(w, 0, 10000, 30000);
+	fake_load(&k, w, 1, 0, 40000, 50, 5);
+	f = fake_analyse(&k);
+	assert_states(f, w, "SSbbbbSS");
+	ck_assert_ptr_null(setbacks_of_run(f, w).outage.window);
+	assert_contains(sentence_availability(f, w, -1),
+			"in time; no answer from kafka1 for ");
+	assert_contains(sentence_availability(f, w, -1),
+			", while other brokers answered");
+}
+END_TEST
+
+START_TEST(requests_to_brokers_are_out_only_while_none_answers)
+{
+	size_t w = fake_asker(&k, "lister", OPERATION_METADATA, "t");
+	const struct findings *f;
+	struct setbacks s;
+
+	out(w, 0, 10000, 30000);
+	out(w, 1, 15000, 20000);
+	f = fake_analyse(&k);
+	assert_states(f, w, "SSbUbbSS");
+	s = setbacks_of_run(f, w);
+	ck_assert_double_eq_tol(ns_to_s(s.outage.ns), 5, 0.6);
+	ck_assert_int_eq(s.outage.window->partition, 1);
+	ck_assert_double_eq_tol(ns_to_s(s.silence.ns), 20, 0.6);
+	ck_assert_int_eq(s.all_silent_ns, s.outage.ns);
+}
+END_TEST
+
+START_TEST(a_consumer_without_acknowledged_records_has_nothing_to_read)
+{
+	size_t producer = fake_producer(&k, "events", "t", ACKS_ALL);
+	size_t reader = fake_consumer(&k, "reader", "t");
+	const struct findings *f;
+
+	for (int64_t at = 0; at < 40000; at += 100)
+		if (at < 10000 || at >= 25000)
+			fake_received(&k, reader, producer,
+				      fake_acked(&k, producer, 0, at, at + 5), 0,
+				      at + 10);
+	f = fake_analyse(&k);
+	assert_states(f, producer, "SSiiiSSS");
+	assert_states(f, reader, "SSnnnSSS");
+	assert_contains(sentence_availability(f, reader, 0),
+			"; nothing to read from +10.00 s to +25.00 s");
+}
+END_TEST
+
+START_TEST(an_outage_without_an_end_is_never_followed_by_service)
+{
+	size_t w = fake_producer(&k, "events", "t", ACKS_ALL);
+
+	fake_load(&k, w, 0, 0, 10000, 50, 5);
+	for (int64_t at = 10000; at < 20000; at += 50)
+		(void)fake_failed(&k, w, 0, at, at + 20, OUTCOME_UNKNOWN, -192);
+	assert_states(fake_analyse(&k), w, "SSUUUUUU");
+}
+END_TEST
+
+START_TEST(the_minimum_isr_of_the_brokers_counts_where_the_topic_has_none)
+{
+	size_t w = fake_producer(&k, "events", "t", ACKS_ALL);
+	const struct findings *f;
+	struct timeline_row row;
+
+	params_release(&k.run.header.plan.topics[0].config);
+	fake_brokers_min_isr(&k, 3);
+	fake_load(&k, w, 0, 0, 40000, 50, 5);
+	fake_metadata(&k, 1, 5000, 20000);
+	fake_partition(&k, 1, "t", 0, 1, "12", 20000);
+	f = fake_analyse(&k);
+	assert_contains(sentence_tolerance(f, w), "min.insync.replicas 3): 0 of ");
+	row = timeline_row_make(f, ROW_ISR, 0);
+	ck_assert_int_eq(row.bars[row.len - 1].value, 2);
+	ck_assert_int_eq(row.bars[row.len - 1].look, LOOK_DOWN);
+	timeline_row_release(&row);
+}
+END_TEST
+
+static Suite *availability_suite(void)
+{
+	Suite *s = suite_create("report/availability");
+	TCase *tc = tcase_create("core");
+
+	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_add_test(tc, the_outage_of_the_only_partition_is_total);
+	tcase_add_test(tc, an_outage_is_partial_while_another_partition_serves);
+	tcase_add_test(tc, a_silent_broker_is_no_outage_while_another_answers);
+	tcase_add_test(tc, requests_to_brokers_are_out_only_while_none_answers);
+	tcase_add_test(tc, a_consumer_without_acknowledged_records_has_nothing_to_read);
+	tcase_add_test(tc, an_outage_without_an_end_is_never_followed_by_service);
+	tcase_add_test(tc,
+		       the_minimum_isr_of_the_brokers_counts_where_the_topic_has_none);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(availability_suite)
