@@ -67,7 +67,7 @@ def compare_rows(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
             ("the screen", r.short, rf"{name} \S*", r"([\d.]+) (s) a column"),
             ("the text", r.text, rf"  \S+ {name}", r"one column is ([\d.]+) (s)"),
             ("the write-up", r.writeup, rf"\S+ {name}", r"A column is ([\d.]+) (m?s)")):
-        row, column = re.search(rf"^{label} +({ROW})", report, re.M), re.search(scale, report)
+        row, column = re.search(rf"^{label} +({ROW})", report, re.MULTILINE), re.search(scale, report)
         if not row or not column:
             yield f"{where} has no row of {name}"
             continue
@@ -76,7 +76,7 @@ def compare_rows(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
 
 
 def compare_chronology(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
-    listed = re.findall(rf"^\| \+([\d.]+) s \| {name}: ({'|'.join(EVENTS)}) \|$", r.writeup, re.M)
+    listed = re.findall(rf"^\| \+([\d.]+) s \| {name}: ({'|'.join(EVENTS)}) \|$", r.writeup, re.MULTILINE)
     drawn = [bar for bar in bars if bar.state in EVENTS]
     if len(listed) != len(drawn) or any(
             state != bar.state or abs(float(at) - bar.start) > 0.006 for (at, state), bar in zip(listed, drawn)):
@@ -85,13 +85,13 @@ def compare_chronology(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
 
 def compare_longest(r: Reports, name: str) -> Iterator[str]:
     conclusions = r.writeup[r.writeup.index("## Conclusions"):]
-    sentence = re.search(rf"^- ({name} \(.*)\.$", conclusions, re.M)
+    sentence = re.search(rf"^- ({name} \(.*)\.$", conclusions, re.MULTILINE)
     if not sentence:
         return  # acks=0
     if f"<p>{sentence[1]}</p>" not in r.page:
         yield f"the page lacks the write-up's conclusion: {sentence[1]}"
     longest = re.search(r"longest outage (.*?)( ±| \()", sentence[1])
-    shown = re.search(rf"^{name} \S* +{ROW}  (≤?)(.*?) out", r.short, re.M)
+    shown = re.search(rf"^{name} \S* +{ROW}  (≤?)(.*?) out", r.short, re.MULTILINE)
     if bool(longest) != bool(shown) or (longest and shown and not shown[1] and shown[2] != longest[1]):
         yield f"{name}: the screen has {shown and shown[2]} out, the write-up: {sentence[1]}"
 
