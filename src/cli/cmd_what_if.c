@@ -39,10 +39,10 @@ static char *what_if_assumed(const struct what_if_source *s)
 
 	for (size_t i = 0; i < s->now.n_topics; i++)
 		if (!described_topic_setting(&s->now.topics[i], SETTING_MIN_ISR).source)
-			return xasprintf(
-				"min.insync.replicas is unknown for some topics and taken as %lld%s%s",
-				(long long)s->settings.min_insync, timeouts ? "; " : "",
-				timeouts ? timeouts : "");
+			return xasprintf("min.insync.replicas is unknown for some topics "
+					 "and taken as %lld%s%s",
+					 (long long)s->settings.min_insync,
+					 timeouts ? "; " : "", timeouts ? timeouts : "");
 	return xstrdup_or_null(timeouts);
 }
 

@@ -8,8 +8,7 @@ static const struct setting_value unknown_value = {0, SOURCE_UNKNOWN};
 
 void effective_settings_release(struct effective_settings *s)
 {
-	for (size_t i = 0; i < s->len; i++)
-		free((void *)(uintptr_t)s->changes[i].topic);
+	text_list_release(&s->topics);
 	free(s->changes);
 	*s = (struct effective_settings){0};
 }
@@ -80,7 +79,8 @@ void effective_settings_add(struct effective_settings *s, struct setting_change 
 	size_t at;
 
 	if (c.topic) {
-		c.topic = xstrdup(c.topic);
+		text_list_add(&s->topics, c.topic);
+		c.topic = s->topics.items[s->topics.len - 1];
 		c.node = NO_NODE;
 	}
 	at = setting_changes_after(s, &c);
@@ -109,9 +109,12 @@ static struct setting_value role_setting_at(const struct effective_settings *s,
 	for (size_t i = setting_changes_after(s, &first);
 	     i < s->len && !s->changes[i].topic && s->changes[i].id == id; i++) {
 		const struct setting_change *c = &s->changes[i];
+		bool is_replaced = i + 1 < s->len &&
+				   setting_owner_compare(c, c + 1) == 0 &&
+				   c[1].from_ns <= at_ns;
 
-		if (!(c->roles & roles) || !c->to.source ||
-		    c != last_setting_change(s, NULL, c->node, id, at_ns))
+		if (c->from_ns > at_ns || is_replaced || !(c->roles & roles) ||
+		    !c->to.source)
 			continue;
 		if (!best.source || (id == SETTING_VERSION ? c->to.value < best.value
 							   : c->to.value > best.value))

@@ -1,17 +1,18 @@
 /*
- * effective_settings.h - which value a setting of Kafka has for a topic or node at a time, and where
- * that is known from. Analysis, predictions and reports ask here.
+ * effective_settings.h - which value a setting of Kafka has for a topic or node at a time, and
+ * where that is known from. Analysis, predictions and reports ask here.
  *
- * Files give the values at the start. What the cluster reports replaces them, and actions change them
- * from then on. What none of these tells is unknown; a caller that needs a value anyway asks for
- * Kafka's default by name, with setting_or_default().
+ * Files give the values at the start. What the cluster reports replaces them, and actions change
+ * them from then on. What none of these tells is unknown; a caller that needs a value anyway asks
+ * for Kafka's default by name, with setting_or_default().
  *
  * A run has its settings in `struct run` (record/reader.h).
- * Owner: effective_settings_release(); zeroed memory knows nothing. Threads: plain data. Fails: never.
+ * Owner: effective_settings_release(); zeroed memory is empty. Threads: plain data. Fails: never.
  */
 #ifndef MODEL_EFFECTIVE_SETTINGS_H
 #define MODEL_EFFECTIVE_SETTINGS_H
 
+#include "base/lists.h"
 #include "model/description.h"
 #include "model/event.h"
 #include "model/kafka_setting.h"
@@ -36,9 +37,11 @@ struct setting_change {
 };
 
 struct effective_settings {
-	/* sorted by topic, setting, node, time and source; the names are copies */
+	/* sorted by topic, setting, node, time and source */
 	struct setting_change *changes;
 	size_t len;
+	/* owns the names in `changes` */
+	struct text_list topics;
 };
 
 void effective_settings_release(struct effective_settings *s);

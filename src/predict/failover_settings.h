@@ -1,6 +1,7 @@
 /*
- * failover_settings.h - the effective settings of a cluster (model/effective_settings.h) as predictions use
- * them: one value each, Kafka's default where it is unknown; and what differs between Kafka's versions.
+ * failover_settings.h - the effective settings of a cluster (model/effective_settings.h) as
+ * predictions use them: one value each, Kafka's default where it is unknown; and what differs
+ * between Kafka's versions.
  *
  * Owner: plain data, nothing to release. Threads: any. Fails: never; an unknown key or value changes nothing.
  */

@@ -150,8 +150,8 @@ static void model_add_states(struct cluster_model *m, const struct description *
 	}
 }
 
-/* A broker that is out of sync everywhere is down or starting. If it is also a controller, it is the one that does
- * not follow. */
+/* A broker that is out of sync everywhere is down or starting. If it is also a controller, it is
+ * the one that does not follow. */
 static void model_find_down(struct cluster_model *m)
 {
 	for (size_t i = 0; i < m->n_nodes; i++) {

@@ -39,7 +39,8 @@ struct cluster_model {
 	size_t n_partitions;
 	uint32_t *isr;
 	size_t isr_len;
-	/* The partitions with node i in the ISR: node_parts[node_from[i]] up to node_from[i + 1]. */
+	/* The partitions with node i in the ISR: node_parts[node_from[i]] up to
+	 * node_from[i + 1]. */
 	uint32_t *node_parts, *node_from;
 	size_t missing_voters; /* down, but unknown which */
 	size_t not_in_sync;    /* replicas */

@@ -30,9 +30,11 @@ for name in acks-compare split-brain; do
 	mv "$run/compose.yaml" "$work"
 	check "$name: the snapshots have the value" [ "$(outages "$name")" = "$before" ]
 	rm "$run/snapshots.jsonl"
-	check "$name: without a source it is unknown" grep -q 'min.insync.replicas is unknown' <<<"$(outages "$name")"
+	check "$name: without a source it is unknown" \
+		grep -q 'min.insync.replicas is unknown' <<<"$(outages "$name")"
 	mv "$work/compose.yaml" "$run"
 	check "$name: the Compose file has the value" [ "$(outages "$name")" = "$before" ]
 done
-check "acks-compare is below min ISR" grep -q 'below min ISR' <<<"$("$KCHAOS" report --format short "$work/acks-compare")"
+check "acks-compare is below min ISR" \
+	grep -q 'below min ISR' <<<"$("$KCHAOS" report --format short "$work/acks-compare")"
 exit $bad

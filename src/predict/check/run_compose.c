@@ -5,7 +5,8 @@
 #include "nodes/load.h"
 #include "predict/input/compose_settings.h"
 
-/* The variables that the run used, so that the result does not depend on the environment of this process. */
+/* The variables that the run used, so that the result does not depend on the environment of
+ * this process. */
 static struct params recorded_variables(const struct run_header *h)
 {
 	const struct params *given = &h->plan.variables, *env = &h->environment;

@@ -1,4 +1,4 @@
-/* The settings of a run follow its actions. Those of `configure` are the real ones, on a fake cluster. */
+/* The settings of a run follow its actions. `configure` and `heal` run on a fake cluster. */
 #include "base/mem.h"
 #include "fake_admin.h"
 #include "fault_world.h"
