@@ -106,6 +106,8 @@ static struct setting_value role_setting_at(const struct effective_settings *s,
 	struct setting_change first = {.node = INT32_MIN, .id = id, .from_ns = AT_START};
 	struct setting_value best = unknown_value;
 
+	if (!s->changes)
+		return best;
 	for (size_t i = setting_changes_after(s, &first);
 	     i < s->len && !s->changes[i].topic && s->changes[i].id == id; i++) {
 		const struct setting_change *c = &s->changes[i];
