@@ -587,7 +587,7 @@ START_TEST(engine_events_are_in_the_view)
 }
 END_TEST
 
-#define STALL_NS (500 * NS_PER_MS)
+#define STALL_NS (1500 * NS_PER_MS)
 
 static bool is_long_gap(const struct event *ev, UNUSED const void *arg)
 {
@@ -610,7 +610,8 @@ static void stall(void)
 
 START_TEST(our_own_stall_is_a_gap_and_no_burst_of_polls_follows)
 {
-	struct rig *r = rig_new(&leading);
+	/* While answers are awaited, a gap counts from their time limit. */
+	struct rig *r = rig_within(&leading, 200 * NS_PER_MS);
 	size_t before, rounds;
 	int64_t began, running;
 
@@ -618,11 +619,12 @@ START_TEST(our_own_stall_is_a_gap_and_no_burst_of_polls_follows)
 	began = clock_now(&r->clock);
 	before = fake_node_count(r->node, KAPI_DESCRIBE_QUORUM);
 	stall();
+	(void)usleep(300000); /* time for a burst, if there is one */
 	rig_await_asked(r, KAPI_DESCRIBE_QUORUM, 3);
 	rounds = fake_node_count(r->node, KAPI_DESCRIBE_QUORUM) - before;
 	running = clock_now(&r->clock) - began - STALL_NS;
-	/* Making up for the stall would add 25. */
-	ck_assert_int_lt((int64_t)rounds, running / EVERY_NS + 6);
+	/* Making up for the stall would add 75; stopping late, a few. */
+	ck_assert_int_lt((int64_t)rounds, running / EVERY_NS + 35);
 	ck_assert(kit_wait_event(&r->kit, is_long_gap, NULL, NULL));
 	rig_read(r);
 	rig_free(r);

@@ -10,6 +10,8 @@
 #include <unistd.h>
 
 enum { PER_S = 200, STALL_MS = 1000, FROM_MS = 300 };
+/* A process stops only when the thread that got the signal has had its turn. */
+enum { TO_STOP_MS = 500 };
 
 static struct bench bench;
 
@@ -41,7 +43,7 @@ static pid_t stall_me(void)
 		return pid;
 	sleep_ms(FROM_MS);
 	(void)kill(me, SIGSTOP);
-	sleep_ms(STALL_MS);
+	sleep_ms(TO_STOP_MS + STALL_MS);
 	(void)kill(me, SIGCONT);
 	_exit(0);
 }
@@ -77,7 +79,7 @@ static void run_stalled(void)
 	bench_start(&bench);
 	bench_begin(&bench);
 	staller = stall_me();
-	bench_sleep(&bench, FROM_MS + STALL_MS + 700);
+	bench_sleep(&bench, FROM_MS + TO_STOP_MS + STALL_MS + 700);
 	ck_assert_int_eq(waitpid(staller, NULL, 0), staller);
 	phase(events, bench.begin_ns, true);
 	phase(events, clock_now(&bench.clock), false);
