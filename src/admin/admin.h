@@ -37,12 +37,12 @@ enum admin_election { ADMIN_ELECT_PREFERRED, ADMIN_ELECT_UNCLEAN };
 
 /*
  * `topic` NULL: all; `partition` -1: all of the topic. *out_elected: number of partitions that got a leader. Elections that
- * were not needed do not count. A refused election is no failure, but is appended to `said`:
+ * were not needed do not count. A refused election is no failure, but is appended to `failures`:
  * "payments/0: PREFERRED_LEADER_NOT_AVAILABLE; ...".
  */
 int admin_elect(struct cluster *c, enum admin_election how,
 		const char *topic /* or NULL */, int32_t partition, int64_t timeout_ns,
-		size_t *out_elected, struct strbuf *said, struct err *e);
+		size_t *out_elected, struct strbuf *failures, struct err *e);
 
 /* The partition's replicas, the preferred leader first. During a reassignment, both the added and the removed ones are
  * included. `out` is overwritten, and the caller releases it. */

@@ -81,10 +81,10 @@ int admin_replicas(struct cluster *c, const char *topic, int32_t partition,
 
 struct election_question {
 	enum admin_election how;
-	const char *topic;     /* NULL: all */
-	struct ids partitions; /* of it */
-	size_t elected;        /* out */
-	struct strbuf said;    /* out */
+	const char *topic;      /* NULL: all */
+	struct ids partitions;  /* of it */
+	size_t elected;         /* out */
+	struct strbuf failures; /* out */
 };
 
 static enum query_result read_row(struct election_question *q, struct queried_node *n,
@@ -99,8 +99,8 @@ static enum query_result read_row(struct election_question *q, struct queried_no
 	if (row->error == KERR_NONE)
 		q->elected++;
 	else
-		strbuf_addf(&q->said, "%s%s/%d: %s", q->said.len ? "; " : "", topic,
-			    row->partition, KERR_TEXT(row->error));
+		strbuf_addf(&q->failures, "%s%s/%d: %s", q->failures.len ? "; " : "",
+			    topic, row->partition, KERR_TEXT(row->error));
 	return QUERY_ANSWERED;
 }
 
@@ -111,7 +111,7 @@ static enum query_result read_election(struct election_question *q,
 	enum query_result got = admin_check_error(n, v->error, NULL, e);
 
 	q->elected = 0;
-	strbuf_clear(&q->said);
+	strbuf_clear(&q->failures);
 	for (size_t i = 0; i < v->n_topics; i++)
 		for (size_t k = 0; k < v->topics[i].n_rows && got == QUERY_ANSWERED; k++)
 			got = read_row(q, n, v->topics[i].topic, &v->topics[i].rows[k],
@@ -168,11 +168,11 @@ static int election_list_partitions(struct cluster *c, const char *topic,
 
 int admin_elect(struct cluster *c, enum admin_election how, const char *topic,
 		int32_t partition, int64_t timeout_ns, size_t *out_elected,
-		struct strbuf *said, struct err *e)
+		struct strbuf *failures, struct err *e)
 {
 	if (c->admin)
 		return c->admin->elect(c, how, topic, partition, timeout_ns, out_elected,
-				       said, e);
+				       failures, e);
 
 	struct election_question q = {.how = how, .topic = topic};
 	struct clock clock;
@@ -187,9 +187,9 @@ int admin_elect(struct cluster *c, enum admin_election how, const char *topic,
 		fail_election(how, topic, partition, e);
 	} else {
 		*out_elected = q.elected;
-		strbuf_addstr(said, strbuf_text(&q.said));
+		strbuf_addstr(failures, strbuf_text(&q.failures));
 	}
-	strbuf_release(&q.said);
+	strbuf_release(&q.failures);
 	ids_release(&q.partitions);
 	return rc;
 }
@@ -208,16 +208,16 @@ static enum query_result reassignment_alter_once(struct node_query *a,
 						 const struct ids *to, struct err *e)
 {
 	struct strbuf body = STRBUF_INIT;
-	struct reassign_result said;
+	struct reassign_result reply;
 	enum query_result got = QUERY_ANSWERED;
 
 	alter_reassignments_request(&body, q->topic, q->partition, to,
 				    node_query_node_timeout_ms(a));
-	if (node_query_read(a, n, &alter_reassignments_response, &body, &said) < 0)
+	if (node_query_read(a, n, &alter_reassignments_response, &body, &reply) < 0)
 		return QUERY_TRY_NEXT;
-	if (to || said.result.error != KERR_NO_REASSIGNMENT_IN_PROGRESS)
-		got = admin_check_error(n, said.result.error, said.result.message, e);
-	response_release(&alter_reassignments_response, &said);
+	if (to || reply.result.error != KERR_NO_REASSIGNMENT_IN_PROGRESS)
+		got = admin_check_error(n, reply.result.error, reply.result.message, e);
+	response_release(&alter_reassignments_response, &reply);
 	return got;
 }
 

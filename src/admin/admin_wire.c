@@ -215,14 +215,14 @@ static int64_t read_log_end(struct queried_node *n, const char *topic, int32_t p
 static int no_log_end(const struct node_query *a, const char *topic, int32_t partition,
 		      struct err *e)
 {
-	struct strbuf said = STRBUF_INIT;
+	struct strbuf failures = STRBUF_INIT;
 
-	node_query_reasons(a, "no answer", &said);
+	node_query_reasons(a, "no answer", &failures);
 	(void)err_set(e, CODE_NOT_READ,
 		      "no broker reports the log end offset of its replica of %s/%d (%s)",
 		      topic, partition,
-		      a->len ? strbuf_text(&said) : "none can be reached");
-	strbuf_release(&said);
+		      a->len ? strbuf_text(&failures) : "none can be reached");
+	strbuf_release(&failures);
 	return -1;
 }
 

@@ -148,21 +148,6 @@ struct config_owner_list {
 	size_t len;
 };
 
-static const struct response_field config_synonym_fields[] = {
-	FIELD_SKIP(TEXT), /* name */
-	FIELD_SKIP(TEXT), /* value */
-	FIELD_SKIP(INT8), /* source */
-	FIELD_END};
-static const struct response_field config_row_fields[] = {
-	FIELD(config_row, name),
-	FIELD_OR_NULL(config_row, value),
-	FIELD_SKIP(BOOL), /* read-only */
-	FIELD(config_row, source),
-	FIELD_SKIP(BOOL), /* sensitive */
-	FIELD_SKIP_LIST(0, config_synonym_fields),
-	FIELD_SKIP(INT8), /* type */
-	FIELD_SKIP(TEXT), /* documentation */
-	FIELD_END};
 static const struct response_field config_owner_fields[] = {
 	FIELD(config_owner, error),
 	FIELD_SKIP(TEXT), /* message */

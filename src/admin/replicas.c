@@ -18,18 +18,18 @@ struct broker_replica_info {
 	char why[160];            /* why there is no report; "" */
 };
 
-struct comparing {
+struct replica_comparison {
 	struct cluster *cluster;
 	const struct replicas_job *job;
 	struct clock clock;
 	struct description tables;
-	struct broker_replica_info *told; /* as asking.nodes */
-	size_t n_told;
+	struct broker_replica_info *brokers; /* in the order of the queried nodes */
+	size_t n_brokers;
 	struct batch_index *batch_index;
 };
 
 /* One partition's replicas, the leader first. */
-struct one {
+struct compared_partition {
 	const struct described_topic *topic;
 	const struct described_partition *p;
 	struct log_span span;
@@ -38,13 +38,14 @@ struct one {
 
 static bool replica_comparison_is_over(void *arg)
 {
-	const struct comparing *k = arg;
+	const struct replica_comparison *k = arg;
 
 	return clock_now(&k->clock) >= k->job->timeout_ns ||
 	       (k->job->stop && k->job->stop(k->job->arg));
 }
 
-static bool replicas_topic_is_selected(const struct comparing *k, const char *topic)
+static bool replicas_topic_is_selected(const struct replica_comparison *k,
+				       const char *topic)
 {
 	for (size_t i = 0; i < k->job->n_topics; i++)
 		if (strcmp(k->job->topics[i], topic) == 0)
@@ -57,7 +58,7 @@ static bool replicas_topic_is_selected(const struct comparing *k, const char *to
 /* Which partitions a question to one node is about. */
 enum about { ABOUT_COPIES, ABOUT_LED };
 
-static void broker_query_offsets(const struct comparing *k, struct node_query *a,
+static void broker_query_offsets(const struct replica_comparison *k, struct node_query *a,
 				 struct queried_node *n, enum about about,
 				 int64_t timestamp, struct offset_view *out)
 {
@@ -86,17 +87,17 @@ static void broker_query_offsets(const struct comparing *k, struct node_query *a
 	free(q);
 }
 
-static void replicas_query_brokers(struct comparing *k)
+static void replicas_query_brokers(struct replica_comparison *k)
 {
 	struct node_query a;
 
 	node_query_init(&a, k->cluster, SIDE_BROKER, NULL, ASK_NS);
 	node_query_open(&a);
-	k->told = xcalloc(a.len + 1, sizeof(*k->told));
-	k->n_told = a.len;
+	k->brokers = xcalloc(a.len + 1, sizeof(*k->brokers));
+	k->n_brokers = a.len;
 	for (size_t i = 0; i < a.len; i++) {
 		struct queried_node *n = &a.nodes[i];
-		struct broker_replica_info *t = &k->told[i];
+		struct broker_replica_info *t = &k->brokers[i];
 		struct strbuf body = STRBUF_INIT;
 
 		t->node = n->node->id;
@@ -113,59 +114,63 @@ static void replicas_query_brokers(struct comparing *k)
 	node_query_release(&a);
 }
 
-static const struct broker_replica_info *replicas_find_broker(const struct comparing *k,
-							      int32_t node)
+static const struct broker_replica_info *replicas_find_broker(
+	const struct replica_comparison *k, int32_t node)
 {
-	for (size_t i = 0; i < k->n_told; i++)
-		if (k->told[i].node == node)
-			return &k->told[i];
+	for (size_t i = 0; i < k->n_brokers; i++)
+		if (k->brokers[i].node == node)
+			return &k->brokers[i];
 	return NULL;
 }
 
 /* -1: unknown. */
-static int64_t offset_in(const struct offset_view *v, const struct one *one)
+static int64_t offset_in(const struct offset_view *v,
+			 const struct compared_partition *part)
 {
-	const struct offset_row *row = offset_view_find(v, one->topic->name,
-							one->p->partition);
+	const struct offset_row *row = offset_view_find(v, part->topic->name,
+							part->p->partition);
 
 	return row && row->error == KERR_NONE ? row->offset : -1;
 }
 
 /* "/data/t-0"; NULL: unknown. Caller frees. */
-static char *dir_of(const struct broker_replica_info *told, const struct one *one)
+static char *dir_of(const struct broker_replica_info *broker,
+		    const struct compared_partition *part)
 {
-	for (size_t i = 0; told && i < told->dirs.len; i++) {
-		const struct log_dir *d = &told->dirs.dirs[i];
+	for (size_t i = 0; broker && i < broker->dirs.len; i++) {
+		const struct log_dir *d = &broker->dirs.dirs[i];
 
 		for (size_t t = 0; t < d->n_topics; t++)
 			for (size_t n = 0;
-			     strcmp(d->topics[t].name, one->topic->name) == 0 &&
+			     strcmp(d->topics[t].name, part->topic->name) == 0 &&
 			     n < d->topics[t].n_rows;
 			     n++)
-				if (d->topics[t].rows[n].partition == one->p->partition &&
+				if (d->topics[t].rows[n].partition ==
+					    part->p->partition &&
 				    !d->topics[t].rows[n].is_future)
 					return xasprintf("%s/%s-%d", d->path,
-							 one->topic->name,
-							 one->p->partition);
+							 part->topic->name,
+							 part->p->partition);
 	}
 	return NULL;
 }
 
 /* ---- one replica ---- */
 
-static void replica_report_result(struct comparing *k, const struct one *one,
-				  int32_t node, const struct replica_result *found)
+static void replica_report_result(struct replica_comparison *k,
+				  const struct compared_partition *part, int32_t node,
+				  const struct replica_result *found)
 {
-	const struct broker_replica_info *told = replicas_find_broker(k, node);
+	const struct broker_replica_info *broker = replicas_find_broker(k, node);
 	struct event ev = EVENT(REPLICA, 0);
 
 	ev.node = node;
-	ev.topic = one->topic->name;
-	ev.partition = one->p->partition;
-	ev.leader = found->is_broken || one->against == node ? NO_NODE : one->against;
-	ev.begin_offset = one->span.from;
-	ev.end_offset = told ? offset_in(&told->ends, one) : -1;
-	ev.high_watermark = one->span.to;
+	ev.topic = part->topic->name;
+	ev.partition = part->p->partition;
+	ev.leader = found->is_broken || part->against == node ? NO_NODE : part->against;
+	ev.begin_offset = part->span.from;
+	ev.end_offset = broker ? offset_in(&broker->ends, part) : -1;
+	ev.high_watermark = part->span.to;
 	ev.read = found->records;
 	ev.complete = found->state != REPLICA_UNREAD;
 	ev.up = found->state == REPLICA_SAME;
@@ -174,39 +179,42 @@ static void replica_report_result(struct comparing *k, const struct one *one,
 	k->job->publish(k->job->arg, &ev);
 }
 
-static void replica_report_unread(struct comparing *k, const struct one *one,
-				  int32_t node, const char *why)
+static void replica_report_unread(struct replica_comparison *k,
+				  const struct compared_partition *part, int32_t node,
+				  const char *why)
 {
 	struct replica_result found = {.state = REPLICA_UNREAD, .at_offset = -1};
 
 	found.what = xstrdup(why);
-	replica_report_result(k, one, node, &found);
+	replica_report_result(k, part, node, &found);
 	free(found.what);
 }
 
 /* The first replica that is well becomes what the others are held against. */
-static void compare_one(struct comparing *k, struct one *one, int32_t id)
+static void compare_replica(struct replica_comparison *k, struct compared_partition *part,
+			    int32_t id)
 {
 	const struct node *node = topology_by_id(cluster_topology(k->cluster), id);
-	const struct broker_replica_info *told = replicas_find_broker(k, id);
-	char *dir = dir_of(told, one);
+	const struct broker_replica_info *broker = replicas_find_broker(k, id);
+	char *dir = dir_of(broker, part);
 	struct replica_result found;
 
-	if (!node || !told || !dir) {
+	if (!node || !broker || !dir) {
 		replica_report_unread(
-			k, one, id,
-			told && *told->why
-				? told->why
+			k, part, id,
+			broker && *broker->why
+				? broker->why
 				: "its broker did not report its log directory");
 	} else if (replica_comparison_is_over(k)) {
-		replica_report_unread(k, one, id, "there was no time left for it");
+		replica_report_unread(k, part, id, "there was no time left for it");
 	} else {
-		one->span.begin = offset_in(&told->begins, one);
-		replica_log_read(k->cluster, node, dir, &one->span, k->batch_index,
-				 one->against < 0, replica_comparison_is_over, k, &found);
-		if (found.state == REPLICA_SAME && one->against < 0)
-			one->against = id;
-		replica_report_result(k, one, id, &found);
+		part->span.begin = offset_in(&broker->begins, part);
+		replica_log_read(k->cluster, node, dir, &part->span, k->batch_index,
+				 part->against < 0, replica_comparison_is_over, k,
+				 &found);
+		if (found.state == REPLICA_SAME && part->against < 0)
+			part->against = id;
+		replica_report_result(k, part, id, &found);
 		free(found.what);
 	}
 	free(dir);
@@ -215,51 +223,54 @@ static void compare_one(struct comparing *k, struct one *one, int32_t id)
 /* ---- one partition ---- */
 
 /* Why it is not to be compared at all, or NULL. */
-static const char *partition_skip_reason(const struct comparing *k, struct one *one)
+static const char *partition_skip_reason(const struct replica_comparison *k,
+					 struct compared_partition *part)
 {
-	const char *policy = described_config(one->topic, "cleanup.policy");
+	const char *policy = described_config(part->topic, "cleanup.policy");
 	const struct broker_replica_info *leader = replicas_find_broker(k,
-									one->p->leader);
+									part->p->leader);
 
-	if (!one->topic->configs_told)
+	if (!part->topic->configs_told)
 		return "the configuration of the topic is unknown";
 	if (policy && strstr(policy, "compact"))
 		return "the topic is compacted, by each replica for itself";
-	one->span.to = leader ? offset_in(&leader->marks, one) : -1;
-	if (one->span.to < 0)
+	part->span.to = leader ? offset_in(&leader->marks, part) : -1;
+	if (part->span.to < 0)
 		return "no leader reported the high watermark";
-	for (size_t i = 0; i < one->p->replicas.len; i++) {
-		const struct broker_replica_info *told = replicas_find_broker(
-			k, one->p->replicas.id[i]);
-		int64_t begin = told ? offset_in(&told->begins, one) : -1;
+	for (size_t i = 0; i < part->p->replicas.len; i++) {
+		const struct broker_replica_info *broker = replicas_find_broker(
+			k, part->p->replicas.id[i]);
+		int64_t begin = broker ? offset_in(&broker->begins, part) : -1;
 
-		if (begin > one->span.from)
-			one->span.from = begin;
+		if (begin > part->span.from)
+			part->span.from = begin;
 	}
 	return NULL;
 }
 
-static void compare_partition(struct comparing *k, const struct described_topic *t,
+static void compare_partition(struct replica_comparison *k,
+			      const struct described_topic *t,
 			      const struct described_partition *p)
 {
-	struct one one = {.topic = t, .p = p, .span = {.to = -1}, .against = NO_NODE};
-	const char *why = partition_skip_reason(k, &one);
+	struct compared_partition part = {
+		.topic = t, .p = p, .span = {.to = -1}, .against = NO_NODE};
+	const char *why = partition_skip_reason(k, &part);
 
 	if (!why && ids_has(&p->replicas, p->leader))
-		compare_one(k, &one, p->leader);
+		compare_replica(k, &part, p->leader);
 	for (size_t i = 0; i < p->replicas.len; i++) {
 		int32_t id = p->replicas.id[i];
 
 		if (why)
-			replica_report_unread(k, &one, id, why);
+			replica_report_unread(k, &part, id, why);
 		else if (id != p->leader)
-			compare_one(k, &one, id);
+			compare_replica(k, &part, id);
 	}
 }
 
 /* ---- the whole ---- */
 
-static void compare_all(struct comparing *k)
+static void compare_all(struct replica_comparison *k)
 {
 	replicas_query_brokers(k);
 	for (size_t i = 0; i < k->tables.n_topics; i++) {
@@ -271,22 +282,22 @@ static void compare_all(struct comparing *k)
 	}
 }
 
-static void replica_comparison_release(struct comparing *k)
+static void replica_comparison_release(struct replica_comparison *k)
 {
-	for (size_t i = 0; i < k->n_told; i++) {
-		response_release(&describe_log_dirs_response, &k->told[i].dirs);
-		response_release(&list_offsets_response, &k->told[i].begins);
-		response_release(&list_offsets_response, &k->told[i].ends);
-		response_release(&list_offsets_response, &k->told[i].marks);
+	for (size_t i = 0; i < k->n_brokers; i++) {
+		response_release(&describe_log_dirs_response, &k->brokers[i].dirs);
+		response_release(&list_offsets_response, &k->brokers[i].begins);
+		response_release(&list_offsets_response, &k->brokers[i].ends);
+		response_release(&list_offsets_response, &k->brokers[i].marks);
 	}
-	free(k->told);
+	free(k->brokers);
 	batch_index_free(k->batch_index);
 	description_release(&k->tables);
 }
 
 int replicas_compare(struct cluster *c, const struct replicas_job *job, struct err *e)
 {
-	struct comparing k = {.cluster = c, .job = job};
+	struct replica_comparison k = {.cluster = c, .job = job};
 	int rc = -1;
 
 	clock_start(&k.clock);

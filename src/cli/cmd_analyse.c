@@ -14,8 +14,7 @@ static void print_line(const struct loaded_run *run)
 	strbuf_addf(&out, "%s: %s: %s (%s)\n", run->f.run->header.plan.name,
 		    verdict_name(run->v.overall), run->v.sentence.en, run->dir);
 	layout_clean(&out, 0);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 }
 
 /* Indented JSON without its lines: a newline in it is one between values, for those in texts are escaped. */

@@ -28,14 +28,14 @@ static bool cmd_cluster_print_progress(void *arg, const char *text)
 }
 
 /* A start that Ctrl-C ends takes back what it made, on whatever host that is. */
-struct starting {
+struct up_progress {
 	struct signals signals;
 	bool quiet;
 };
 
 static bool cmd_up_print_progress(void *arg, const char *text)
 {
-	struct starting *s = arg;
+	struct up_progress *s = arg;
 
 	return cmd_cluster_print_progress(&s->quiet, text) && !signals_seen(&s->signals);
 }
@@ -45,7 +45,7 @@ static void cmd_up_on_signal(UNUSED void *arg)
 	/* The start looks by itself, several times a second. */
 }
 
-static int cmd_up_await_ready(struct cluster *c, struct starting *s, struct err *e)
+static int cmd_up_await_ready(struct cluster *c, struct up_progress *s, struct err *e)
 {
 	char *line = NULL;
 	int rc = node_access_join(c, &line, e);
@@ -56,7 +56,7 @@ static int cmd_up_await_ready(struct cluster *c, struct starting *s, struct err 
 	return rc;
 }
 
-static int cmd_up_start_cluster(struct opened *o, struct starting *s, struct err *e)
+static int cmd_up_start_cluster(struct opened *o, struct up_progress *s, struct err *e)
 {
 	const char *project = cluster_topology(o->cluster)->project;
 	char *leftover = xasprintf(
@@ -77,7 +77,7 @@ static int cmd_up_start_cluster(struct opened *o, struct starting *s, struct err
 
 int command_up(const struct cli *cli, struct err *e)
 {
-	struct starting s = {.quiet = cli->count[OPTION_QUIET] > 0};
+	struct up_progress s = {.quiet = cli->count[OPTION_QUIET] > 0};
 	struct opened o;
 	int rc = open_compose(&o, cli, e);
 
@@ -100,18 +100,6 @@ int command_up(const struct cli *cli, struct err *e)
 	return rc;
 }
 
-/* The id of the engine; NULL when it does not answer. Caller frees. */
-static char *engine_of(const struct cli *cli, const char *project)
-{
-	struct cluster_opts opts = {.may_be_gone = true, .allow_missing_hosts = true};
-	struct err ignored = {0};
-	struct cluster *c = attach_project(cli, project, &opts, &ignored);
-	char *id = c ? xstrdup(cluster_engine_id(c)) : NULL;
-
-	cluster_free(c);
-	return id;
-}
-
 static void cmd_heal_print_progress(void *arg, int32_t node, bool is_error,
 				    const char *text)
 {
@@ -125,20 +113,17 @@ static void cmd_heal_print_progress(void *arg, int32_t node, bool is_error,
 }
 
 /* Reverts what commands changed on this machine, while the cluster still exists. What cannot be reverted is
- * reported and left to the user, because the journal is removed with the project. */
+ * reported and left to the user, because the journal is removed with the project. *out_engine: the id of the
+ * engine, the caller's; NULL when it does not answer. */
 static int undo_on_machine(const struct cli *cli, const char *project, bool *quiet,
-			   struct err *e)
+			   char **out_engine, struct err *e)
 {
-	struct cluster_opts opts = {.may_be_gone = true, .allow_missing_hosts = true};
 	struct err ignored = {0}; /* no engine; or a run has the journal, and will undo */
-	struct cluster *c = attach_project(cli, project, &opts, &ignored);
-	struct journal *j = NULL;
-	int rc = 0;
+	struct cluster *c;
+	struct journal *j = attach_with_journal(cli, project, &c, &ignored);
+	int rc = j ? heal_machine(c, j, cmd_heal_print_progress, quiet, e) : 0;
 
-	if (c && has_journal(cluster_engine_id(c), project))
-		j = project_journal(cluster_engine_id(c), project, &ignored);
-	if (j)
-		rc = heal_machine(c, j, cmd_heal_print_progress, quiet, e);
+	*out_engine = c ? xstrdup(cluster_engine_id(c)) : NULL;
 	journal_close(j);
 	cluster_free(c);
 	return rc;
@@ -150,10 +135,8 @@ static int cmd_down_check_not_adopted(const struct cli *cli, const char *project
 {
 	struct err ignored = {
 		0}; /* no engine: the removal meets it again. Held: a run has it */
-	char *engine = engine_of(cli, project);
-	struct journal *j = engine && has_journal(engine, project)
-				    ? project_journal(engine, project, &ignored)
-				    : NULL;
+	struct cluster *c;
+	struct journal *j = attach_with_journal(cli, project, &c, &ignored);
 	struct undo_entries found = {0};
 	bool is_adopted;
 
@@ -162,7 +145,7 @@ static int cmd_down_check_not_adopted(const struct cli *cli, const char *project
 	is_adopted = found.len > 0;
 	undo_entries_release(&found);
 	journal_close(j);
-	free(engine);
+	cluster_free(c);
 	if (!is_adopted)
 		return 0;
 	return err_set(
@@ -176,11 +159,11 @@ static int cmd_down_remove_project(const struct cli *cli, const char *project,
 {
 	bool quiet = cli->count[OPTION_QUIET] > 0;
 	struct project_removed removed = {0};
-	char *engine = engine_of(cli, project);
+	char *engine;
 	struct err left = {0};
 	struct hosts hosts;
 	size_t locks;
-	int undone = undo_on_machine(cli, project, &quiet, &left);
+	int undone = undo_on_machine(cli, project, &quiet, &engine, &left);
 	int rc = hosts_of_project(cli, project, &hosts, e);
 
 	if (rc == 0)

@@ -21,8 +21,7 @@ static int cmd_compare_print(const struct cli *cli, const struct loaded_run *run
 	else
 		compare_text(&c, live_columns(), live_may_colour(stdout), &out);
 	worse = compare_is_worse(&c);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 	compare_release(&c);
 	return worse && cli->count[OPTION_REGRESSION] ? EXIT_WORSE : 0;
 }

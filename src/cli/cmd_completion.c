@@ -123,7 +123,6 @@ int command_completion(const struct cli *cli, struct err *e)
 			       "there is no completion for '%s': bash, zsh or fish",
 			       cli->args[0]);
 	kinds[i].write(&out);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 	return 0;
 }

@@ -28,14 +28,13 @@ static void cmd_describe_print(const struct cli *cli, const struct description *
 		strbuf_addstr(&out, heading);
 		report_description(d, live_columns(), &out);
 	}
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 }
 
 /* ---- a cluster ---- */
 
 static int cmd_describe_print_current(const struct cli *cli, struct cluster *c,
-				      struct err *e)
+				      UNUSED void *arg, struct err *e)
 {
 	const struct topology *t = cluster_topology(c);
 	struct description d = {0};
@@ -53,19 +52,6 @@ static int cmd_describe_print_current(const struct cli *cli, struct cluster *c,
 	cmd_describe_print(cli, &d, "");
 	description_release(&d);
 	return 0;
-}
-
-static int cmd_describe_cluster(const struct cli *cli, struct err *e)
-{
-	char *project = choose_project(cli, e);
-	struct cluster *c = project ? attach_to_see(cli, project, e) : NULL;
-	int rc = c ? cmd_describe_print_current(cli, c, e) : -1;
-
-	if (rc == 0)
-		rc = check_all_seen(c, e);
-	cluster_free(c);
-	free(project);
-	return rc;
 }
 
 /* ---- a run ---- */
@@ -165,5 +151,5 @@ int command_describe(const struct cli *cli, struct err *e)
 		return err_set(e, CODE_NOT_A_RUN,
 			       "'%s' is not a run directory: it has no run.json",
 			       cli->args[0]);
-	return cmd_describe_cluster(cli, e);
+	return inspect_project(cli, cmd_describe_print_current, NULL, e);
 }

@@ -200,11 +200,10 @@ int command_doctor(const struct cli *cli, struct err *e)
 		checks_json(&c, &out);
 	else
 		checks_text(&c, live_columns(), &out);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
+	cli_print(&out);
 	for (size_t i = 0; i < c.len; i++)
 		if (c.at[i].state == CHECK_MISSING)
 			rc = 3; /* as a run would end */
-	strbuf_release(&out);
 	checkup_release(&c);
 	return rc;
 }

@@ -11,8 +11,7 @@ int command_manual(const struct cli *cli, struct err *e)
 		if (strcmp(p->name, name) != 0)
 			continue;
 		p->write(&out);
-		(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-		strbuf_release(&out);
+		cli_print(&out);
 		return 0;
 	}
 	return err_set(

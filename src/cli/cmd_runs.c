@@ -5,12 +5,6 @@
 #include "report/layout.h"
 #include "report/run_summary.h"
 
-static void cmd_runs_print(struct strbuf *out)
-{
-	(void)fputs(strbuf_text(out), stdout); /* main() checks stdout */
-	strbuf_release(out);
-}
-
 int command_runs(const struct cli *cli, struct err *e)
 {
 	const char *dir = cli->n_args ? cli->args[0] : "runs";
@@ -25,7 +19,7 @@ int command_runs(const struct cli *cli, struct err *e)
 		run_summaries_text(&all, live_may_colour(stdout), &out);
 	else
 		strbuf_addf(&out, "no runs in '%s'\n", dir);
-	cmd_runs_print(&out);
+	cli_print(&out);
 	run_summaries_release(&all);
 	return 0;
 }
@@ -55,7 +49,7 @@ int command_show(const struct cli *cli, struct err *e)
 	} else {
 		run_summary_text(&b, live_columns(), &out);
 		cmd_show_append_formats(b.dir, &out);
-		cmd_runs_print(&out);
+		cli_print(&out);
 	}
 	run_summary_release(&b);
 	return rc;

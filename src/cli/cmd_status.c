@@ -115,8 +115,7 @@ static void print_json(struct cluster *c, const struct view *v, int64_t now_ns)
 	for (size_t i = 0; i < t->len; i++)
 		s.process[i] = node_process(c, &t->nodes[i]);
 	status_json(&s, &out);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 	free(s.process);
 }
 
@@ -141,7 +140,8 @@ static int cmd_status_observe(struct cluster *c, struct clock *clock, struct vie
 	return o ? rc : -1;
 }
 
-static int cmd_status_poll(const struct cli *cli, struct cluster *c, struct err *e)
+static int cmd_status_poll(const struct cli *cli, struct cluster *c, UNUSED void *arg,
+			   struct err *e)
 {
 	struct clock clock;
 	struct view view;
@@ -159,13 +159,5 @@ static int cmd_status_poll(const struct cli *cli, struct cluster *c, struct err 
 
 int command_status(const struct cli *cli, struct err *e)
 {
-	char *project = choose_project(cli, e);
-	struct cluster *c = project ? attach_to_see(cli, project, e) : NULL;
-	int rc = c ? cmd_status_poll(cli, c, e) : -1;
-
-	if (rc == 0)
-		rc = check_all_seen(c, e);
-	cluster_free(c);
-	free(project);
-	return rc;
+	return inspect_project(cli, cmd_status_poll, NULL, e);
 }

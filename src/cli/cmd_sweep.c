@@ -20,15 +20,12 @@ static struct compose *sweep_open_compose(const char *path, struct err *e)
 {
 	struct compose_opts opts = {0};
 	struct diags d = {0};
-	struct strbuf text = STRBUF_INIT;
 	struct compose *c = compose_load(path, &opts, &d);
 
 	if (!c) {
-		diags_text(&d, &text);
-		(void)fputs(strbuf_text(&text), stderr);
+		diags_print(&d);
 		(void)err_set(e, CODE_FILE_INVALID, "'%s' has errors", path);
 	}
-	strbuf_release(&text);
 	diags_release(&d);
 	return c;
 }
@@ -122,8 +119,7 @@ static void sweep_print(const struct cli *cli, const struct sweep_table *t)
 		sweep_page(t, &out);
 	else
 		sweep_text(t, &out);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 }
 
 int command_sweep(const struct cli *cli, struct err *e)

@@ -5,9 +5,9 @@
 #include "help/validated.h"
 
 /* The errors were printed already. Keeps only what determines the exit code. */
-static int cmd_validate_set_exit_code(const struct err *one, struct err *e)
+static int cmd_validate_set_exit_code(const struct err *why, struct err *e)
 {
-	*e = (struct err){.kind = one->kind, .code = one->code};
+	*e = (struct err){.kind = why->kind, .code = why->code};
 	return -1;
 }
 
@@ -16,15 +16,16 @@ static int cmd_validate_print_text(const struct cli *cli, struct err *e)
 	int rc = 0;
 
 	for (size_t i = 0; i < cli->n_args; i++) {
-		struct err one = {0};
+		struct err why = {0};
+		struct opened o;
 
-		if (check_scenario(cli, cli->args[i], &one) == 0) {
-			if (!cli->count[OPTION_QUIET])
-				(void)printf("%s: ok\n", cli->args[i]);
-			continue;
+		if (check_scenario(&o, cli, cli->args[i], &why) < 0) {
+			cli_print_error(&why);
+			rc = cmd_validate_set_exit_code(&why, e);
+		} else if (!cli->count[OPTION_QUIET]) {
+			(void)printf("%s: ok\n", cli->args[i]);
 		}
-		cli_print_error(&one);
-		rc = cmd_validate_set_exit_code(&one, e);
+		opened_release(&o);
 	}
 	return rc;
 }
@@ -36,15 +37,14 @@ static int cmd_validate_print_json(const struct cli *cli, struct err *e)
 	int rc = 0;
 
 	for (size_t i = 0; i < cli->n_args; i++) {
-		struct err one = {0};
+		struct err why = {0};
 
 		files[i].file = cli->args[i];
-		if (diagnose_scenario(cli, cli->args[i], &files[i].found, &one) < 0)
-			rc = cmd_validate_set_exit_code(&one, e);
+		if (diagnose_scenario(cli, cli->args[i], &files[i].found, &why) < 0)
+			rc = cmd_validate_set_exit_code(&why, e);
 	}
 	validated_json(files, cli->n_args, &out);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 	for (size_t i = 0; i < cli->n_args; i++)
 		diags_release(&files[i].found);
 	free(files);

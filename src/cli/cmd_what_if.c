@@ -112,9 +112,10 @@ static int what_if_read_servers(const struct cli *cli, const char *servers,
 
 /* ---- a project ---- */
 
-static int what_if_read_cluster(struct cluster *c, struct what_if_source *out,
-				struct err *e)
+static int what_if_read_cluster(UNUSED const struct cli *cli, struct cluster *c,
+				void *arg, struct err *e)
 {
+	struct what_if_source *out = arg;
 	const struct topology *t = cluster_topology(c);
 	struct node_access access;
 
@@ -135,20 +136,6 @@ static int what_if_read_cluster(struct cluster *c, struct what_if_source *out,
 	return 0;
 }
 
-static int what_if_read_project(const struct cli *cli, struct what_if_source *out,
-				struct err *e)
-{
-	char *project = choose_project(cli, e);
-	struct cluster *c = project ? attach_to_see(cli, project, e) : NULL;
-	int rc = c ? what_if_read_cluster(c, out, e) : -1;
-
-	if (rc == 0)
-		rc = check_all_seen(c, e);
-	cluster_free(c);
-	free(project);
-	return rc;
-}
-
 static int what_if_read(const struct cli *cli, struct what_if_source *out, struct err *e)
 {
 	const char *where = cli->n_args ? cli->args[0] : NULL;
@@ -159,7 +146,7 @@ static int what_if_read(const struct cli *cli, struct what_if_source *out, struc
 		return what_if_read_servers(cli, where, out, e);
 	if (where && strchr(where, '/')) /* no project is called that */
 		return err_set(e, CODE_FILE_READ, "'%s' is not a file", where);
-	return what_if_read_project(cli, out, e);
+	return inspect_project(cli, what_if_read_cluster, out, e);
 }
 
 /* ---- which nodes ---- */
@@ -227,8 +214,7 @@ static void what_if_print(const struct what_if_answer *a, bool as_json)
 		what_if_text(a->all, &out);
 	if (a->assumed && !as_json)
 		strbuf_addf(&out, "Not read: %s\n", a->assumed);
-	(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
+	cli_print(&out);
 }
 
 /* ---- the command ---- */

@@ -292,3 +292,9 @@ void cli_print_error(const struct err *e)
 		(void)fprintf(stderr, "kchaos: error: %s [%s]\n", e->msg,
 			      code_text(e->code));
 }
+
+void cli_print(struct strbuf *text)
+{
+	(void)fputs(strbuf_text(text), stdout); /* main() checks stdout */
+	strbuf_release(text);
+}

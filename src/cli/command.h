@@ -9,6 +9,7 @@
 #define CLI_COMMAND_H
 
 #include "base/err.h"
+#include "base/strbuf.h"
 
 #define OPTIONS(X)                                                                    \
 	X(HELP, "help", 'h', NULL,                                                    \
@@ -101,6 +102,9 @@ int cli_parse(struct cli *cli, int argc, char **argv, struct err *e);
 
 /* Does the command take the option? NULL: kchaos without a command. */
 bool cli_allows(const struct command *c, size_t option);
+
+/* Writes the text to stdout and releases it. */
+void cli_print(struct strbuf *text);
 
 /* "kchaos: error: TEXT [K101]"; nothing, if all was told already (`msg` is empty). */
 void cli_print_error(const struct err *e);

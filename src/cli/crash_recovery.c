@@ -119,11 +119,6 @@ static int recovery_heal_machine(struct crash_recovery *r, struct err *e)
 	return heal_machine(r->cluster, r->journal, recovery_log_progress, r, e);
 }
 
-static bool recovery_removed_nothing(const struct project_removed *n)
-{
-	return n->containers + n->networks + n->volumes == 0;
-}
-
 /* Docker may still execute requests of the dead process. So two passes in a row must find nothing. */
 static int recovery_remove_project(struct crash_recovery *r, struct err *e)
 {
@@ -133,7 +128,7 @@ static int recovery_remove_project(struct crash_recovery *r, struct err *e)
 		if (project_remove(NULL, &r->hosts, r->w->project, false, NULL, NULL, &n,
 				   e) < 0)
 			return -1;
-		in_vain = recovery_removed_nothing(&n) ? in_vain + 1 : 0;
+		in_vain = project_removed_total(&n) ? 0 : in_vain + 1;
 		r->removed.containers += n.containers;
 		r->removed.networks += n.networks;
 		r->removed.volumes += n.volumes;

@@ -16,14 +16,11 @@
 static int hosts_load_and_print(const char *path, struct hosts *out, struct err *e)
 {
 	struct diags d = DIAGS_INIT;
-	struct strbuf text = STRBUF_INIT;
 	size_t errors;
 
 	(void)hosts_load(out, path, &d); /* its errors are counted */
 	errors = diags_count_errors(&d);
-	diags_text(&d, &text);
-	(void)fputs(strbuf_text(&text), stderr);
-	strbuf_release(&text);
+	diags_print(&d);
 	diags_release(&d);
 	if (errors == 0)
 		return 0;

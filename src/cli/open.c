@@ -15,16 +15,6 @@
 
 #include <inttypes.h>
 
-/* Everything that is wrong or worth a note goes to stderr with its place. */
-static void diags_print(const struct diags *d)
-{
-	struct strbuf text = STRBUF_INIT;
-
-	diags_text(d, &text);
-	(void)fputs(strbuf_text(&text), stderr);
-	strbuf_release(&text);
-}
-
 static int diags_check_errors(const struct diags *d, const char *what, struct err *e)
 {
 	size_t errors = diags_count_errors(d);
@@ -175,28 +165,6 @@ static int cli_apply_options(const struct cli *cli, struct plan *plan, struct er
 						 : cli_apply_client_config(cli, plan, e);
 }
 
-/* `docker compose` lays such a file over the one in a folder; over one that is named itself it does not. */
-static void warn_of_override(const char *given, const char *path, struct diags *d)
-{
-	static const char *const names[] = {
-		"compose.override.yaml", "compose.override.yml",
-		"docker-compose.override.yml", "docker-compose.override.yaml"};
-	char *dir = path_dir(path), *folder = path_trimmed(given);
-
-	for (size_t i = 0; strcmp(dir, folder) == 0 && i < ARRAY_LEN(names); i++) {
-		char *other = path_join(dir, names[i]);
-
-		if (file_exists(other))
-			diags_report(
-				d, CODE_COMPOSE_IGNORED, NULL,
-				"'%s' is ignored: use 'docker compose config' to merge both files",
-				other);
-		free(other);
-	}
-	free(folder);
-	free(dir);
-}
-
 /* The cluster that the scenario was written for, if its Compose file is there. */
 static struct compose *scenario_load_own_compose(const struct scenario *s)
 {
@@ -245,8 +213,6 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	int rc = path && (compose || !other) ? 0 : -1;
 
 	*out = NULL;
-	if (compose)
-		warn_of_override(other, compose, d);
 	if (rc == 0 && scenario_load_for(s, path, compose, d) == 0) {
 		rc = cli_apply_options(cli, &s->plan, e);
 		if (rc == 0)
@@ -263,20 +229,31 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	return rc;
 }
 
-int check_scenario(const struct cli *cli, const char *name, struct err *e)
+static int open_checked(struct opened *o, const struct cli *cli, const char *name,
+			bool choose_ports, struct err *e)
 {
 	struct scenario s = {0};
-	struct compose *compose;
 	struct diags d = {0};
-	int rc = scenario_load_with_compose(cli, name, false, &s, &compose, &d, e);
+	int rc;
 
+	*o = (struct opened){0};
+	rc = scenario_load_with_compose(cli, name, choose_ports, &s, &o->compose, &d, e);
 	diags_print(&d);
-	if (rc == 0 && cli->count[OPTION_VERBOSE] && compose)
-		print_hosts(stdout, compose_topology(compose));
 	diags_release(&d);
-	compose_free(compose);
+	if (rc == 0)
+		scenario_take_plan(&s, &o->plan);
 	scenario_release(&s);
 	return rc;
+}
+
+int check_scenario(struct opened *o, const struct cli *cli, const char *name,
+		   struct err *e)
+{
+	if (open_checked(o, cli, name, false, e) < 0)
+		return -1;
+	if (cli->count[OPTION_VERBOSE])
+		print_hosts(stdout, compose_topology(o->compose));
+	return 0;
 }
 
 int diagnose_scenario(const struct cli *cli, const char *name, struct diags *out,
@@ -295,22 +272,12 @@ int diagnose_scenario(const struct cli *cli, const char *name, struct diags *out
 
 int open_scenario(struct opened *o, const struct cli *cli, struct err *e)
 {
-	struct scenario s = {0};
 	struct cluster_opts opts = {0};
-	struct diags d = {0};
-	int rc;
 
-	*o = (struct opened){0};
-	rc = scenario_load_with_compose(cli, cli->args[0], true, &s, &o->compose, &d, e);
-	diags_print(&d);
-	diags_release(&d);
-	if (rc == 0) {
-		scenario_take_plan(&s, &o->plan);
-		o->cluster = cluster_open(o->compose, &opts, e);
-		rc = o->cluster ? 0 : -1;
-	}
-	scenario_release(&s);
-	return rc;
+	if (open_checked(o, cli, cli->args[0], true, e) < 0)
+		return -1;
+	o->cluster = cluster_open(o->compose, &opts, e);
+	return o->cluster ? 0 : -1;
 }
 
 /* The scenario's Compose file is not read: whatever the cluster was started from, it is there. */
@@ -397,7 +364,6 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 		how.ports_on_other_machine = !hosts.len &&
 					     cluster_ports_on_other_machine();
 		how.client = client_of(&o->plan);
-		warn_of_override(cli->args[0], path, &d);
 		o->compose = compose_load(path, &how, &d);
 		diags_print(&d);
 		rc = diags_check_errors(&d, path, e);

@@ -23,40 +23,8 @@ static int list_projects(const struct cli *cli, struct project_list *out, struct
 	return rc;
 }
 
-char *only_project(const struct cli *cli, const char *given, struct err *e)
-{
-	struct project_list l = {0};
-	struct strbuf names = STRBUF_INIT;
-	char *name = NULL;
-
-	if (given)
-		return xstrdup(given);
-	if (list_projects(cli, &l, e) < 0)
-		return NULL;
-	for (size_t i = 0; i < l.len; i++)
-		strbuf_addf(&names, "%s%s", i ? ", " : "", l.items[i].name);
-	if (l.len == 1)
-		name = xstrdup(l.items[0].name);
-	else if (l.len == 0)
-		err_set(e, CODE_WHICH_CLUSTER,
-			"no cluster of kchaos is running; 'kchaos up COMPOSE' starts one");
-	else
-		err_set(e, CODE_WHICH_CLUSTER,
-			"several clusters are running; name one of: %s",
-			strbuf_text(&names));
-	strbuf_release(&names);
-	project_list_release(&l);
-	return name;
-}
-
-char *choose_project(const struct cli *cli, struct err *e)
-{
-	return only_project(cli, cli->n_args ? cli->args[0] : cli->value[OPTION_PROJECT],
-			    e);
-}
-
-/* Lists the projects that this user started, and the others with their owners. Returns the number of the
- * former. */
+/* Lists the projects that `owner` started (NULL: anyone), and the others with their owners. Returns the
+ * number of the former. */
 static size_t sort_by_owner(const struct project_list *l, const char *owner,
 			    struct strbuf *mine, struct strbuf *others)
 {
@@ -65,7 +33,7 @@ static size_t sort_by_owner(const struct project_list *l, const char *owner,
 	for (size_t i = 0; i < l->len; i++) {
 		const struct project *p = &l->items[i];
 
-		if (strcmp(p->owner, owner) == 0)
+		if (!owner || strcmp(p->owner, owner) == 0)
 			strbuf_addf(mine, "%s%s", n++ ? ", " : "", p->name);
 		else
 			strbuf_addf(others, "%s%s (of %s)", others->len ? ", " : "",
@@ -74,17 +42,15 @@ static size_t sort_by_owner(const struct project_list *l, const char *owner,
 	return n;
 }
 
-static char *own_project(const struct cli *cli, struct err *e)
+static char *only_project_of(const struct cli *cli, const char *owner, struct err *e)
 {
 	struct strbuf mine = STRBUF_INIT, others = STRBUF_INIT;
-	char *owner = project_owner_here(), *name = NULL;
+	char *name = NULL;
 	struct project_list l = {0};
 	size_t n;
 
-	if (list_projects(cli, &l, e) < 0) {
-		free(owner);
+	if (list_projects(cli, &l, e) < 0)
 		return NULL;
-	}
 	n = sort_by_owner(&l, owner, &mine, &others);
 	if (n == 1)
 		name = xstrdup(strbuf_text(&mine));
@@ -102,15 +68,38 @@ static char *own_project(const struct cli *cli, struct err *e)
 	project_list_release(&l);
 	strbuf_release(&mine);
 	strbuf_release(&others);
-	free(owner);
 	return name;
+}
+
+char *only_project(const struct cli *cli, const char *given, struct err *e)
+{
+	return given ? xstrdup(given) : only_project_of(cli, NULL, e);
+}
+
+static const char *given_project(const struct cli *cli)
+{
+	return cli->n_args ? cli->args[0] : cli->value[OPTION_PROJECT];
 }
 
 char *choose_own_project(const struct cli *cli, struct err *e)
 {
-	const char *given = cli->n_args ? cli->args[0] : cli->value[OPTION_PROJECT];
+	const char *given = given_project(cli);
+	char *owner = project_owner_here();
+	char *name = given ? xstrdup(given) : only_project_of(cli, owner, e);
 
-	return given ? xstrdup(given) : own_project(cli, e);
+	free(owner);
+	return name;
+}
+
+struct journal *attach_with_journal(const struct cli *cli, const char *project,
+				    struct cluster **out, struct err *e)
+{
+	struct cluster_opts opts = {.may_be_gone = true, .allow_missing_hosts = true};
+
+	*out = attach_project(cli, project, &opts, e);
+	if (!*out || !has_journal(cluster_engine_id(*out), project))
+		return NULL;
+	return project_journal(cluster_engine_id(*out), project, e);
 }
 
 /* ---- is it in use? ---- */
@@ -118,14 +107,10 @@ char *choose_own_project(const struct cli *cli, struct err *e)
 /* -1 if it is in use; the error names the owner. */
 static int check_journal(const struct cli *cli, const char *project, struct err *e)
 {
-	struct cluster_opts opts = {.may_be_gone = true, .allow_missing_hosts = true};
-	struct err unseen = {0}, why = {0};
-	struct cluster *c = attach_project(cli, project, &opts, &unseen);
-	struct journal *j = NULL;
+	struct err why = {0};
+	struct cluster *c;
 
-	if (c && has_journal(cluster_engine_id(c), project))
-		j = project_journal(cluster_engine_id(c), project, &why);
-	journal_close(j);
+	journal_close(attach_with_journal(cli, project, &c, &why));
 	cluster_free(c);
 	if (why.code != CODE_JOURNAL_HELD) /* other troubles are met when it is used */
 		return 0;
@@ -185,13 +170,26 @@ struct cluster *attach_to_see(const struct cli *cli, const char *project, struct
 	return attach_project(cli, project, &opts, e);
 }
 
-int check_all_seen(const struct cluster *c, struct err *e)
+static int check_all_seen(const struct cluster *c, struct err *e)
 {
 	if (!cluster_missing(c))
 		return 0;
 	return err_set(e, CODE_HOST_UNSEEN,
 		       "the list is incomplete, because these hosts do not respond: %s",
 		       cluster_missing(c));
+}
+
+int inspect_project(const struct cli *cli, inspect_fn *fn, void *arg, struct err *e)
+{
+	char *project = only_project(cli, given_project(cli), e);
+	struct cluster *c = project ? attach_to_see(cli, project, e) : NULL;
+	int rc = c ? fn(cli, c, arg, e) : -1;
+
+	if (rc == 0)
+		rc = check_all_seen(c, e);
+	cluster_free(c);
+	free(project);
+	return rc;
 }
 
 struct journal *project_journal(const char *engine_id, const char *project, struct err *e)

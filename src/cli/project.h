@@ -9,9 +9,6 @@
 #include "fault/heal.h"
 #include "fault/journal.h"
 
-/* The name given as argument or by --project, else only_project(). Caller frees. */
-char *choose_project(const struct cli *cli, struct err *e);
-
 /* `given`, or when NULL the only project of ours on the engine (those of --hosts); an error that lists them when
  * there are none or several. Caller frees. */
 char *only_project(const struct cli *cli /* or NULL */, const char *given, struct err *e);
@@ -27,13 +24,22 @@ int check_unused(const struct cli *cli, const char *project, const char *verb,
 /* Attached to look at: hosts that do not answer are left out. NULL: none answers, or no node is there. */
 struct cluster *attach_to_see(const struct cli *cli, const char *project, struct err *e);
 
-/* To be called at the end: -1 names the hosts whose nodes are unknown. */
-int check_all_seen(const struct cluster *c, struct err *e);
+typedef int inspect_fn(const struct cli *cli, struct cluster *c, void *arg,
+		       struct err *e);
+
+/* Calls `fn` with the cluster of the project given as argument or by --project, else of only_project(). Hosts
+ * that do not answer are an error only afterwards. */
+int inspect_project(const struct cli *cli, inspect_fn *fn, void *arg, struct err *e);
 
 struct journal *project_journal(const char *engine_id, const char *project,
 				struct err *e);
 
 bool has_journal(const char *engine_id, const char *project);
+
+/* Attaches to what is left of the project (*out; NULL: no engine answers) and opens its journal. NULL: there
+ * is none, or an error. */
+struct journal *attach_with_journal(const struct cli *cli, const char *project,
+				    struct cluster **out, struct err *e);
 
 /* Engines that a run has ended, and that do not answer, are started (by the project's hosts and its journal): which
  * nodes there are is known only then. To be called before the project is attached to; what does not work is

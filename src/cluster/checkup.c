@@ -269,7 +269,7 @@ void checkup_engine(struct checkup *c, const char *image)
 
 /* ---- several hosts ---- */
 
-struct looking {
+struct hosts_checkup {
 	struct engines *engines;
 	const char *image;
 	struct checkup *lines;     /* of each */
@@ -297,7 +297,7 @@ static void checkup_clock(struct checkup *c, struct engine *en)
 /* Never fails: what is wrong is a line. */
 static int checkup_inspect_host(void *arg, size_t i, UNUSED struct err *e)
 {
-	struct looking *l = arg;
+	struct hosts_checkup *l = arg;
 	struct engine_pool *pool = &l->engines->pools[i];
 	struct err why = {0};
 	struct engine *en = pool_take(pool, NULL, &why);
@@ -320,7 +320,7 @@ static void checkup_append_host(struct checkup *c, struct checkup *of_host,
 }
 
 /* Two names for one engine, or machines copied with their engine's key: docs/hosts.md. */
-static void same_engine(struct checkup *c, const struct looking *l, size_t i)
+static void same_engine(struct checkup *c, const struct hosts_checkup *l, size_t i)
 {
 	const struct host *h = l->engines->hosts.at;
 
@@ -336,7 +336,7 @@ static void same_engine(struct checkup *c, const struct looking *l, size_t i)
 }
 
 /* What an overlay network needs; without it the nodes use the hosts' own. */
-static void swarm(struct checkup *c, const struct looking *l)
+static void swarm(struct checkup *c, const struct hosts_checkup *l)
 {
 	const struct engines *s = l->engines;
 	int managers = 0;
@@ -371,7 +371,7 @@ void checkup_hosts(struct checkup *c, const struct hosts *hosts, const char *ima
 {
 	struct engines s;
 	struct err e = {0};
-	struct looking l = {.engines = &s, .image = image};
+	struct hosts_checkup l = {.engines = &s, .image = image};
 
 	if (engines_init(&s, NULL, hosts, &e) < 0) {
 		no_engine(c, &e);

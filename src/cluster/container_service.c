@@ -22,12 +22,9 @@ static void service_copy_env(struct service *s, const struct text_list *env)
 static void service_copy_ports(struct service *s, const struct container_state *state)
 {
 	for (size_t i = 0; i < state->n_ports; i++) {
-		struct port_map *p = GROW(s->spec.ports, s->spec.n_ports);
+		const char *ip = state->ports[i].host_ip;
 
-		*p = state->ports[i];
-		p->host_ip = xstrdup(state->ports[i].host_ip ? state->ports[i].host_ip
-							     : "");
-		(void)GROW(s->port_origins, s->n_port_origins);
+		service_add_port(s, state->ports[i], ip ? ip : "", NULL);
 	}
 }
 

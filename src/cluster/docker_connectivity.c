@@ -20,19 +20,19 @@ struct connectivity_probe {
 	char *address; /* where the others try it */
 };
 
-struct reaching {
+struct connectivity_check {
 	struct startup *up;
 	const struct resource *network; /* NULL: the hosts' own */
 	struct connectivity_probe *at;  /* as the engines */
 };
 
-static const struct hosts *hosts_of(const struct reaching *r)
+static const struct hosts *hosts_of(const struct connectivity_check *r)
 {
 	return &r->up->cluster->engines.hosts;
 }
 
-static void connectivity_probe_fill_spec(const struct reaching *r, char *take_image,
-					 struct container_spec *s)
+static void connectivity_probe_fill_spec(const struct connectivity_check *r,
+					 char *take_image, struct container_spec *s)
 {
 	const char *project = r->up->compose->project;
 
@@ -53,8 +53,8 @@ static void connectivity_probe_fill_spec(const struct reaching *r, char *take_im
 		      &s->labels);
 }
 
-static int connectivity_probe_read_address(const struct reaching *r, struct engine *en,
-					   size_t i, struct err *e)
+static int connectivity_probe_read_address(const struct connectivity_check *r,
+					   struct engine *en, size_t i, struct err *e)
 {
 	struct container_state s = {0};
 	enum engine_result result;
@@ -95,8 +95,8 @@ static int connectivity_probe_image(const struct startup *u, struct engine *en,
 	return found;
 }
 
-static int connectivity_probe_create(struct reaching *r, struct engine *en, size_t i,
-				     char *take_image, struct err *e)
+static int connectivity_probe_create(struct connectivity_check *r, struct engine *en,
+				     size_t i, char *take_image, struct err *e)
 {
 	struct container_spec spec = {0};
 	int rc;
@@ -111,7 +111,7 @@ static int connectivity_probe_create(struct reaching *r, struct engine *en, size
 
 static int connectivity_probe_start(void *arg, size_t i, struct err *e)
 {
-	struct reaching *r = arg;
+	struct connectivity_check *r = arg;
 	struct engine_pool *pool = &r->up->cluster->engines.pools[i];
 	struct engine *en = pool_take(pool, &r->up->cluster->stop, e);
 	char *image = NULL;
@@ -143,7 +143,7 @@ const char startup_connectivity_script[] =
 	"  [ $? != 124 ] || { echo silent; exit; }\n"
 	"fi; echo ok; done\n";
 
-static int connectivity_fail(const struct reaching *r, size_t from, size_t to,
+static int connectivity_fail(const struct connectivity_check *r, size_t from, size_t to,
 			     const char *word, struct err *e)
 {
 	const struct host *a = &hosts_of(r)->at[from], *b = &hosts_of(r)->at[to];
@@ -170,8 +170,8 @@ static int connectivity_fail(const struct reaching *r, size_t from, size_t to,
 				 a->name, b->name, b->address);
 }
 
-static int connectivity_check_output(const struct reaching *r, size_t from, char *lines,
-				     struct err *e)
+static int connectivity_check_output(const struct connectivity_check *r, size_t from,
+				     char *lines, struct err *e)
 {
 	for (size_t to = 0; to < r->up->n_engines; to++) {
 		size_t n = strcspn(lines, "\n");
@@ -190,8 +190,8 @@ static int connectivity_check_output(const struct reaching *r, size_t from, char
 	return 0;
 }
 
-static int connectivity_probe_run(const struct reaching *r, struct engine *en, size_t i,
-				  struct exec_result *out, struct err *e)
+static int connectivity_probe_run(const struct connectivity_check *r, struct engine *en,
+				  size_t i, struct exec_result *out, struct err *e)
 {
 	struct exec_spec spec = {.called = "the reach check", .timeout_ms = ASK_MS};
 	enum engine_result result;
@@ -213,7 +213,7 @@ static int connectivity_probe_run(const struct reaching *r, struct engine *en, s
 
 static int connectivity_check_host(void *arg, size_t i, struct err *e)
 {
-	struct reaching *r = arg;
+	struct connectivity_check *r = arg;
 	struct engine_pool *pool = &r->up->cluster->engines.pools[i];
 	struct exec_result result = {0};
 	struct engine *en;
@@ -238,7 +238,7 @@ static int connectivity_check_host(void *arg, size_t i, struct err *e)
 
 static void connectivity_tick(void *arg)
 {
-	const struct reaching *r = arg;
+	const struct connectivity_check *r = arg;
 
 	startup_tick(r->up);
 }
@@ -246,7 +246,7 @@ static void connectivity_tick(void *arg)
 /* What cannot be removed now goes with the project. */
 static int connectivity_probe_remove(void *arg, size_t i, UNUSED struct err *e)
 {
-	struct reaching *r = arg;
+	struct connectivity_check *r = arg;
 	struct engine_pool *pool = &r->up->cluster->engines.pools[i];
 	struct err ignored = {0};
 	struct engine *en = pool_take(pool, NULL, &ignored);
@@ -267,7 +267,7 @@ static const struct resource *network_of(const struct compose *c)
 
 int startup_check_connectivity(struct startup *u, struct err *e)
 {
-	struct reaching r = {.up = u, .network = network_of(u->compose)};
+	struct connectivity_check r = {.up = u, .network = network_of(u->compose)};
 	struct err ignored = {0};
 	int rc;
 

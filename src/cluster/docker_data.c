@@ -265,3 +265,19 @@ int data_hand_over(struct docker_cluster *d, struct engine *en,
 	container_state_release(&to);
 	return rc;
 }
+
+int data_copy_files(struct engine *en, const char *id, const struct service *s,
+		    struct err *e)
+{
+	for (size_t i = 0; i < s->n_copies; i++) {
+		enum engine_result result = container_copy_file(en, id, &s->copies[i], e);
+
+		if (result == ENGINE_GONE)
+			(void)err_set(e, CODE_CONTAINER_GONE,
+				      "container '%.12s' vanished while it was made", id);
+		if (result != ENGINE_DONE)
+			return err_wrap(e, "cannot copy '%s' into the container",
+					s->copies[i].path);
+	}
+	return 0;
+}

@@ -27,4 +27,8 @@ int data_check_durable(struct cluster *c, const struct node *n, struct err *e);
 /* For CAN_STOP: the same for an adopted node; only a warning for another. */
 int data_check_stop(struct cluster *c, const struct node *n, struct err *e);
 
+/* Secrets and configs that are no files of this machine: before the first start, as Compose does. */
+int data_copy_files(struct engine *en, const char *id, const struct service *s,
+		    struct err *e);
+
 #endif

@@ -174,13 +174,13 @@ static int memory_change(struct engine *en, int64_t bytes, const struct node_lim
 /* The kernel's error has no advice. */
 static int memory_limit_add_advice(struct err *e)
 {
-	struct err said = *e;
+	struct err cause = *e;
 
 	*e = (struct err){0};
-	return err_set(e, (int)said.code,
+	return err_set(e, (int)cause.code,
 		       "%.400s; what it uses now may be more: set it while the node is "
 		       "stopped",
-		       said.msg);
+		       cause.msg);
 }
 
 static int change_memory(struct engine *en, const struct node *n, int64_t bytes,

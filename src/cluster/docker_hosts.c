@@ -59,14 +59,12 @@ static int check_addresses(const struct hosts *h, struct err *e)
 static int service_read_listeners(const struct service *s, struct listeners *out,
 				  struct err *e)
 {
-	struct diags d = DIAGS_INIT;
 	struct kafka_node n = {0};
-	int rc = kafka_node_read(s, true, &n, &d);
+	int rc = kafka_node_read(s, true, &n, NULL);
 
 	*out = n.listeners;
 	n.listeners = (struct listeners){0};
 	kafka_node_release(&n);
-	diags_release(&d);
 	return rc > 0 ? 0
 		      : err_set(e, CODE_HOST_NETWORK,
 				"the listeners of service '%s' cannot be read", s->name);

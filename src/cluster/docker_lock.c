@@ -77,16 +77,16 @@ int project_locked(const char *engine, const struct hosts *hosts, const char *na
 		struct container_list list = {0};
 		struct err away = {0}; /* of several hosts one may be */
 		struct engine *en = engines_take(&engines, i, &away);
-		int one = en ? containers_labelled(en, LABEL_PROJECT, name, "lock", &list,
-						   &away)
-			     : -1;
+		int listed = en ? containers_labelled(en, LABEL_PROJECT, name, "lock",
+						      &list, &away)
+				: -1;
 
 		for (size_t k = 0; k < list.len && !found; k++)
 			if (list.items[k].status == CONTAINER_RUNNING) {
 				holder_of(&list.items[k], out);
 				found = 1;
 			}
-		if (one < 0 && engines.len == 1) {
+		if (listed < 0 && engines.len == 1) {
 			*e = away;
 			rc = -1;
 		}

@@ -20,11 +20,10 @@ static int changed_service_name_settings(struct changed_service *s,
 					 const struct service *from,
 					 const struct pair_list *settings, struct err *e)
 {
-	struct diags ignored = DIAGS_INIT; /* they were reported when the file was read */
 	struct settings all = {0};
 	int rc = 0;
 
-	settings_read(from, &all, &ignored);
+	settings_read(from, &all, NULL);
 	for (size_t i = 0; rc == 0 && i < settings->len; i++) {
 		char *name = settings_name(&all, settings->items[i].key);
 
@@ -39,7 +38,6 @@ static int changed_service_name_settings(struct changed_service *s,
 		free(name);
 	}
 	settings_release(&all);
-	diags_release(&ignored);
 	return rc;
 }
 
@@ -222,28 +220,27 @@ static int docker_create_successor(struct docker_cluster *d, struct engine *en,
 	const char *up = pair_list_get(&old->labels, LABEL_UP);
 	struct label_set labels = {d->compose, d->opts.run_id, up ? up : ""};
 	struct image_choice image = {0};
-	struct container_spec made;
+	struct container_spec spec;
 	struct text_list dirs = {0};
 	char *id = NULL;
 	int rc = docker_choose_image(d, en, s, change->image, &image, e);
 
 	if (rc < 0)
 		return -1;
-	service_spec_init(&made, &labels, s, image.use, image.id,
+	service_spec_init(&spec, &labels, s, image.use, image.id,
 			  topology_by_name(&d->base.topology, s->name) != NULL);
-	free(made.name);
-	made.name = xasprintf("%s" SUCCESSOR_SUFFIX, s->container);
-	docker_set_addresses(&made, change->new_address ? NULL : old);
+	free(spec.name);
+	spec.name = xasprintf("%s" SUCCESSOR_SUFFIX, s->container);
+	docker_set_addresses(&spec, change->new_address ? NULL : old);
 	log_dirs_all(&next->dirs, &dirs);
-	rc = data_create_container(en, &made, &dirs, old, &id, e);
+	rc = data_create_container(en, &spec, &dirs, old, &id, e);
 	if (rc == 0)
 		rc = data_hand_over(d, en, old, id, &dirs, e);
 	text_list_release(&dirs);
-	service_spec_release(&made);
+	service_spec_release(&spec);
 	image_choice_release(&image);
-	for (size_t i = 0; rc == 0 && i < s->n_copies; i++)
-		if (container_copy_file(en, id, &s->copies[i], e) != ENGINE_DONE)
-			rc = -1;
+	if (rc == 0)
+		rc = data_copy_files(en, id, s, e);
 	*out_id = id;
 	return rc;
 }

@@ -234,9 +234,9 @@ static struct port_map *service_tcp_port(struct service *s, int port)
 		if (s->spec.ports[i].container_port == port &&
 		    strcmp(s->spec.ports[i].protocol, "tcp") == 0)
 			return &s->spec.ports[i];
-	GROW(s->port_origins, s->n_port_origins)->at = s->at;
-	*GROW(s->spec.ports, s->spec.n_ports) = (struct port_map){
-		.container_port = (uint16_t)port, .protocol = "tcp"};
+	service_add_port(
+		s, (struct port_map){.container_port = (uint16_t)port, .protocol = "tcp"},
+		NULL, s->at);
 	return &s->spec.ports[s->spec.n_ports - 1];
 }
 

@@ -159,41 +159,24 @@ static void startup_tick_services(void *arg)
 	startup_tick(arg);
 }
 
-/* Secrets and configs that are no files of this machine: before the first start, as Compose does. */
-static int copy_files(struct engine *en, const char *id, const struct service *s,
-		      struct err *e)
-{
-	for (size_t i = 0; i < s->n_copies; i++) {
-		enum engine_result result = container_copy_file(en, id, &s->copies[i], e);
-
-		if (result == ENGINE_GONE)
-			(void)err_set(e, CODE_CONTAINER_GONE,
-				      "container '%.12s' vanished while it was made", id);
-		if (result != ENGINE_DONE)
-			return err_wrap(e, "cannot copy '%s' into the container",
-					s->copies[i].path);
-	}
-	return 0;
-}
-
 static int make_and_start(struct startup *u, struct engine *en, const struct service *s,
 			  struct err *e)
 {
 	const struct image_choice *image = startup_image(u, s);
 	bool is_node = topology_by_name(&u->cluster->base.topology, s->name) != NULL;
 	struct text_list dirs = {0};
-	struct container_spec made;
+	struct container_spec spec;
 	char *id = NULL;
 	int rc;
 
-	service_spec_init(&made, &u->labels, s, image->use, image->id, is_node);
+	service_spec_init(&spec, &u->labels, s, image->use, image->id, is_node);
 	if (is_node && u->cluster->base.uses_log_volumes)
 		log_dirs_expected(s, &dirs);
-	rc = data_create_container(en, &made, &dirs, NULL, &id, e);
+	rc = data_create_container(en, &spec, &dirs, NULL, &id, e);
 	text_list_release(&dirs);
-	service_spec_release(&made);
+	service_spec_release(&spec);
 	if (rc == 0)
-		rc = copy_files(en, id, s, e);
+		rc = data_copy_files(en, id, s, e);
 	if (rc == 0 && container_start(en, id, e) == ENGINE_FAILED)
 		rc = -1;
 	free(id);

@@ -235,7 +235,7 @@ static int make_resources(struct startup *u, struct err *e)
 }
 
 /* Calls that were cut off may still be executed: then two passes in a row must find nothing. */
-static int remove_made(struct startup *u, const char *label, struct err *e)
+static int remove_created(struct startup *u, const char *label, struct err *e)
 {
 	const struct timespec pause = {.tv_sec = 1};
 	bool was_cut_off = atomic_load(&u->cluster->stop);
@@ -248,9 +248,7 @@ static int remove_made(struct startup *u, const char *label, struct err *e)
 		if (remove_labelled(&u->cluster->engines, label, false, &quiet, &removed,
 				    e) < 0)
 			return -1;
-		in_vain = removed.containers + removed.networks + removed.volumes
-				  ? 0
-				  : in_vain + 1;
+		in_vain = project_removed_total(&removed) ? 0 : in_vain + 1;
 		if (!was_cut_off || in_vain == 2)
 			return 0;
 		(void)nanosleep(&pause, NULL); /* shorter is fine */
@@ -263,7 +261,7 @@ static void roll_back(struct startup *u)
 	struct err e = {0};
 	char *label = label_filter(LABEL_UP, u->up);
 
-	if (remove_made(u, label, &e) < 0)
+	if (remove_created(u, label, &e) < 0)
 		log_warning(CODE_CLUSTER_MAY_STAY, "cluster",
 			    "%s; 'kchaos down %s' tries again", e.msg,
 			    u->compose->project);

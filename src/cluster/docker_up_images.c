@@ -18,7 +18,7 @@ struct image_list_of_host {
 	size_t len;
 };
 
-struct bringing {
+struct image_supply {
 	struct startup *up;
 	struct image_list_of_host *hosts; /* as the engines */
 	atomic_int_fast64_t copied;       /* bytes, all hosts together */
@@ -48,7 +48,7 @@ const struct image_choice *startup_image(const struct startup *u, const struct s
 /* ---- from another engine ---- */
 
 struct copying {
-	struct bringing *b;
+	struct image_supply *b;
 	int64_t bytes; /* of this copy, so far */
 };
 
@@ -61,7 +61,7 @@ static void on_copied(void *arg, int64_t bytes)
 }
 
 /* 1: copied; 0: `from` has it not. */
-static int copy_from(struct bringing *b, struct engine *from, struct engine *to,
+static int copy_from(struct image_supply *b, struct engine *from, struct engine *to,
 		     const char *named, struct err *e)
 {
 	struct copying c = {.b = b};
@@ -76,7 +76,7 @@ static int copy_from(struct bringing *b, struct engine *from, struct engine *to,
 	return found;
 }
 
-static int copy_from_hosts(struct bringing *b, size_t host, struct engine *to,
+static int copy_from_hosts(struct image_supply *b, size_t host, struct engine *to,
 			   const char *named, struct err *e)
 {
 	struct docker_cluster *d = b->up->cluster;
@@ -95,7 +95,7 @@ static int copy_from_hosts(struct bringing *b, size_t host, struct engine *to,
 }
 
 /* The engine where kchaos runs need not be one of the hosts', nor be there at all. */
-static int copy_from_home(struct bringing *b, struct engine *to, const char *named,
+static int copy_from_home(struct image_supply *b, struct engine *to, const char *named,
 			  struct err *e)
 {
 	struct err ignored = {0};
@@ -112,7 +112,7 @@ static int copy_from_home(struct bringing *b, struct engine *to, const char *nam
 
 /* ---- one host ---- */
 
-static int image_provide(struct bringing *b, size_t host, struct engine *en,
+static int image_provide(struct image_supply *b, size_t host, struct engine *en,
 			 const struct image_request *request, struct image_choice *out,
 			 struct err *e)
 {
@@ -136,7 +136,7 @@ static int image_provide(struct bringing *b, size_t host, struct engine *en,
 	return image_choose(en, request, &quiet, &d->stop, out, e);
 }
 
-static int image_provide_for_service(struct bringing *b, struct engine *en,
+static int image_provide_for_service(struct image_supply *b, struct engine *en,
 				     const struct service *s, struct err *e)
 {
 	struct docker_cluster *d = b->up->cluster;
@@ -161,7 +161,7 @@ static int image_provide_for_service(struct bringing *b, struct engine *en,
 
 static int image_provide_for_host(void *arg, size_t host, struct err *e)
 {
-	struct bringing *b = arg;
+	struct image_supply *b = arg;
 	const struct compose *c = b->up->compose;
 	struct engine_pool *pool = &b->up->cluster->engines.pools[host];
 	struct engine *en = pool_take(pool, &b->up->cluster->stop, e);
@@ -178,7 +178,7 @@ static int image_provide_for_host(void *arg, size_t host, struct err *e)
 
 static void startup_tick_images(void *arg)
 {
-	struct bringing *b = arg;
+	struct image_supply *b = arg;
 	int64_t mib = atomic_load(&b->copied) / MIB;
 
 	if (mib >= b->reported_mib + 50) {
@@ -264,7 +264,7 @@ static void note_used(struct startup *u)
 
 int startup_choose_images(struct startup *u, struct err *e)
 {
-	struct bringing b = {.up = u};
+	struct image_supply b = {.up = u};
 	int rc;
 
 	b.hosts = xcalloc(u->n_engines, sizeof(*b.hosts));

@@ -82,13 +82,12 @@ void log_dirs_apply(struct log_dirs *l, const struct pair_list *settings)
 /* Returns whether the service is configured by variables. */
 static bool log_dirs_of_service(const struct service *s, struct log_dirs *out)
 {
-	struct diags ignored = DIAGS_INIT; /* they were reported when the file was read */
 	const struct kafka_setting *roles;
 	struct pair_list found = {0};
 	struct settings all = {0};
 	bool has_variables;
 
-	settings_read(s, &all, &ignored);
+	settings_read(s, &all, NULL);
 	for (size_t i = 0; i < ARRAY_LEN(keys); i++) {
 		const char *value = settings_get(&all, keys[i], NULL);
 
@@ -100,7 +99,6 @@ static bool log_dirs_of_service(const struct service *s, struct log_dirs *out)
 	has_variables = roles && roles->form != SETTING_PROPERTY;
 	pair_list_release(&found);
 	settings_release(&all);
-	diags_release(&ignored);
 	return has_variables;
 }
 

@@ -132,7 +132,7 @@ int project_list(const char *engine, const struct hosts *hosts, struct project_l
 enum { PATIENCE_MS = 20 * 1000, PAUSE_MS = 50, GREETING_MS = 5000 };
 
 /* A container to be removed. */
-struct doomed {
+struct container_ref {
 	size_t engine;
 	char *id;
 	char *name;
@@ -143,7 +143,7 @@ struct removal {
 	struct text_list labels; /* all of them */
 	bool takes_locks; /* else they stay until everything else is removed: another process is working on it */
 	const char *only_name; /* NULL: containers of any name */
-	struct doomed *containers;
+	struct container_ref *containers;
 	size_t n_containers;
 	const struct progress *progress;
 	struct err *gone; /* of each engine: why it is not asked any more */
@@ -174,7 +174,7 @@ static int remove_until_gone(struct engine *en, const char *id, struct err *e)
 static int remove_container(void *arg, size_t i, struct err *e)
 {
 	struct removal *r = arg;
-	const struct doomed *c = &r->containers[i];
+	const struct container_ref *c = &r->containers[i];
 	struct engine_pool *pool = &r->engines->pools[c->engine];
 	struct engine *en = pool_take(pool, NULL, e);
 	int rc = en ? remove_until_gone(en, c->id, e) : -1;
@@ -194,11 +194,11 @@ static void removal_tick(void *arg)
 }
 
 /* The first failure is reported; the remaining steps are executed all the same. */
-static int keep_first(int rc, struct err *e, int one, const struct err *why)
+static int keep_first(int rc, struct err *e, int step, const struct err *why)
 {
-	if (one < 0 && rc == 0)
+	if (step < 0 && rc == 0)
 		*e = *why;
-	return one < 0 ? -1 : rc;
+	return step < 0 ? -1 : rc;
 }
 
 typedef int engine_fn(struct removal *r, struct engine *en, size_t i, void *out,
@@ -214,7 +214,8 @@ static bool engine_pool_is_reachable(const struct engine_pool *pool)
 }
 
 /* An engine that did not respond at first is not waited for again. */
-static int with_one(struct removal *r, size_t i, engine_fn *fn, void *out, struct err *e)
+static int with_engine(struct removal *r, size_t i, engine_fn *fn, void *out,
+		       struct err *e)
 {
 	struct engine_pool *pool = &r->engines->pools[i];
 	struct engine *en;
@@ -235,15 +236,15 @@ static int with_one(struct removal *r, size_t i, engine_fn *fn, void *out, struc
 }
 
 /* With each engine, one after the other; one that fails does not keep the others from it. */
-static int with_each(struct removal *r, engine_fn *fn, void *out, struct err *e)
+static int with_each_engine(struct removal *r, engine_fn *fn, void *out, struct err *e)
 {
 	int rc = 0;
 
 	for (size_t i = 0; i < r->engines->len; i++) {
 		struct err why = {0};
-		int one = with_one(r, i, fn, out, &why);
+		int step = with_engine(r, i, fn, out, &why);
 
-		rc = keep_first(rc, e, one, &why);
+		rc = keep_first(rc, e, step, &why);
 	}
 	return rc;
 }
@@ -261,7 +262,7 @@ static int list_containers(struct removal *r, struct engine *en, size_t engine,
 			continue;
 		if (r->only_name && strcmp(list.items[i].name, r->only_name) != 0)
 			continue;
-		*GROW(r->containers, r->n_containers) = (struct doomed){
+		*GROW(r->containers, r->n_containers) = (struct container_ref){
 			.engine = engine,
 			.id = xstrdup(list.items[i].id),
 			.name = xstrdup(list.items[i].name)};
@@ -273,7 +274,7 @@ static int list_containers(struct removal *r, struct engine *en, size_t engine,
 static int remove_containers(struct removal *r, size_t *out_n, struct err *e)
 {
 	struct err why = {0};
-	int rc = with_each(r, list_containers, NULL, e);
+	int rc = with_each_engine(r, list_containers, NULL, e);
 	size_t n = r->n_containers;
 	int removed;
 
@@ -308,7 +309,7 @@ static enum engine_result remove_network(struct engine *en, const struct network
 }
 
 /* Networks or volumes. Networks of a swarm are shown by several engines, and removed by its managers only. */
-struct parts_gone {
+struct removal_count {
 	const char *label;
 	size_t removed, left;
 };
@@ -316,17 +317,17 @@ struct parts_gone {
 static int remove_networks(UNUSED struct removal *r, struct engine *en,
 			   UNUSED size_t engine, void *out, struct err *e)
 {
-	struct parts_gone *g = out;
+	struct removal_count *g = out;
 	struct network_list list = {0};
 	int rc = network_list(en, g->label, &list, e);
 
 	for (size_t i = 0; i < list.len; i++) {
 		struct err why = {0};
-		enum engine_result one = remove_network(en, &list.items[i], &why);
+		enum engine_result step = remove_network(en, &list.items[i], &why);
 
-		g->removed += one == ENGINE_DONE;
-		g->left += one == ENGINE_FAILED;
-		rc = keep_first(rc, e, one == ENGINE_FAILED ? -1 : 0, &why);
+		g->removed += step == ENGINE_DONE;
+		g->left += step == ENGINE_FAILED;
+		rc = keep_first(rc, e, step == ENGINE_FAILED ? -1 : 0, &why);
 	}
 	network_list_release(&list);
 	return rc;
@@ -335,15 +336,15 @@ static int remove_networks(UNUSED struct removal *r, struct engine *en,
 static int remove_all_networks(struct removal *r, const char *label, size_t *out_n,
 			       struct err *e)
 {
-	struct parts_gone g = {.label = label};
+	struct removal_count g = {.label = label};
 	struct err first = {0};
-	int rc = with_each(r, remove_networks, &g, &first);
+	int rc = with_each_engine(r, remove_networks, &g, &first);
 
 	/* A manager may have removed by now what a worker could not. */
 	if (rc < 0 && g.left > 0 && r->engines->len > 1) {
 		g.left = 0;
 		first = (struct err){0};
-		rc = with_each(r, remove_networks, &g, &first);
+		rc = with_each_engine(r, remove_networks, &g, &first);
 	}
 	*out_n += g.removed;
 	if (rc < 0)
@@ -354,7 +355,7 @@ static int remove_all_networks(struct removal *r, const char *label, size_t *out
 static int remove_volumes(UNUSED struct removal *r, struct engine *en,
 			  UNUSED size_t engine, void *out, struct err *e)
 {
-	struct parts_gone *g = out;
+	struct removal_count *g = out;
 	struct volume_list list = {0};
 	int rc = volume_list(en, g->label, &list, e);
 
@@ -383,18 +384,18 @@ int remove_labelled(struct engines *engines, const char *label, bool keep_volume
 		    const struct progress *p, struct project_removed *out, struct err *e)
 {
 	struct removal r = {.engines = engines, .progress = p};
-	struct parts_gone v = {.label = label};
+	struct removal_count v = {.label = label};
 	struct err why = {0};
-	int rc, one;
+	int rc, step;
 
 	r.gone = xcalloc(engines->len, sizeof(*r.gone));
 	text_list_add(&r.labels, label);
 	rc = remove_containers(&r, &out->containers, e);
-	one = remove_all_networks(&r, label, &out->networks, &why);
-	rc = keep_first(rc, e, one, &why);
+	step = remove_all_networks(&r, label, &out->networks, &why);
+	rc = keep_first(rc, e, step, &why);
 	why = (struct err){0};
-	one = keep_volumes ? 0 : with_each(&r, remove_volumes, &v, &why);
-	rc = keep_first(rc, e, one, &why);
+	step = keep_volumes ? 0 : with_each_engine(&r, remove_volumes, &v, &why);
+	rc = keep_first(rc, e, step, &why);
 	out->volumes += v.removed;
 	removal_release(&r);
 	return rc;
@@ -460,10 +461,15 @@ int project_sweep(const char *engine, const struct hosts *hosts, const char *nam
 		      : 0;
 }
 
+size_t project_removed_total(const struct project_removed *n)
+{
+	return n->containers + n->networks + n->volumes;
+}
+
 static void removal_report(const struct progress *p, const char *name,
 			   const struct project_removed *n)
 {
-	if (n->containers + n->networks + n->volumes == 0)
+	if (project_removed_total(n) == 0)
 		(void)progress_reportf(p, "project '%s' does not exist", name);
 	else
 		(void)progress_reportf(

@@ -58,6 +58,7 @@ struct project_removed {
 	size_t networks;
 	size_t volumes;
 };
+size_t project_removed_total(const struct project_removed *n);
 
 /* Removes only the helper containers and the lock that a process left beside a project when it was killed. The caller
  * holds the project's journal, so no other process uses them. *out_n: the number of removed containers. */

@@ -27,7 +27,8 @@ static void compose_read_command_line(struct compose_reader *r, const char *key,
 	if (ynode_is_null(v))
 		return;
 	if (ynode_is_list(v))
-		(void)read_texts(v, key, words, r->diags); /* reports errors itself */
+		(void)compose_read_texts(v, key, words,
+					 r->diags); /* reports errors itself */
 	else if (compose_check_scalar(v, key, r->diags) &&
 		 !value_command_line(v->text, words, &rest))
 		diags_report(r->diags, CODE_WRONG_VALUE, v,
@@ -169,7 +170,7 @@ void read_logging(struct compose_reader *r, struct service *s, const struct ynod
 	}
 	s->spec.log_driver = driver && !ynode_is_null(driver) ? xstrdup(driver->text)
 							      : NULL;
-	read_string_map(r, v, "options", &s->spec.log_options);
+	compose_read_map(r, v, "options", &s->spec.log_options);
 }
 
 static const char *label_file_find_variable(void *arg, const char *name)
@@ -181,18 +182,17 @@ void read_label_file(struct compose_reader *r, struct service *s, const struct y
 {
 	struct text_list names = {0};
 
-	(void)read_texts(v, "label_file", &names, r->diags); /* reports errors itself */
+	(void)compose_read_texts(v, "label_file", &names,
+				 r->diags); /* reports errors itself */
 	for (size_t i = 0; i < names.len; i++) {
 		char *path = path_join(r->compose->dir, names.items[i]);
 		struct dotenv_file file = {.path = path,
 					   .outside = label_file_find_variable,
 					   .arg = r->compose,
-					   .warnings = r->diags,
+					   .diags = r->diags,
 					   .at = v};
-		struct err e = {0};
 
-		if (dotenv_read(&file, &s->spec.labels, &e) < 0)
-			diags_report(r->diags, e.code, v, "%s", e.msg);
+		dotenv_read(&file, &s->spec.labels);
 		free(path);
 	}
 	text_list_release(&names);

@@ -67,16 +67,6 @@ bool env_is_padded(const char *name)
 	return env_is_white(env_char(name, &n)) || env_trimmed(name, len) < len;
 }
 
-static bool env_is_utf8(const char *text)
-{
-	size_t n;
-
-	for (; *text; text += n)
-		if (env_char(text, &n) == UTF8_BAD)
-			return false;
-	return true;
-}
-
 enum {
 	DOTENV_MAX = 1024 * 1024,
 	WARNINGS_MAX = DIAGS_SHOWN, /* of one file; more would not be shown */
@@ -126,7 +116,7 @@ static int dotenv_set(struct dotenv *d, size_t line, char *name, char *value)
 {
 	ptrdiff_t at = name_index_find(&d->names, name);
 
-	if (!env_is_utf8(value)) {
+	if (!utf8_is_valid(value, strlen(value))) {
 		(void)err_set(
 			d->e, CODE_NO_TEXT,
 			"%s:%zu: the value of '%s' is not UTF-8 text: save the file as UTF-8",
@@ -157,36 +147,34 @@ static int dotenv_inherit(struct dotenv *d, char *name)
 	return 0;
 }
 
-static void dotenv_warn(struct dotenv *d, size_t line, const struct diags *said)
+static void dotenv_warn(struct dotenv *d, size_t line, const struct diags *found)
 {
-	if (!d->file->warnings)
-		return;
-	for (size_t i = 0; i < said->len && d->warnings < WARNINGS_MAX;
+	for (size_t i = 0; i < found->len && d->warnings < WARNINGS_MAX;
 	     i++, d->warnings++)
-		diags_report(d->file->warnings, said->list[i].code, d->file->at,
-			     "%s:%zu: %s", d->file->path, line, said->list[i].message);
+		diags_report(d->file->diags, found->list[i].code, d->file->at,
+			     "%s:%zu: %s", d->file->path, line, found->list[i].message);
 }
 
 /* Replaces the variables in `text`. */
 static int dotenv_expand(struct dotenv *d, size_t line, struct strbuf *text)
 {
-	struct diags said = DIAGS_INIT;
+	struct diags found = DIAGS_INIT;
 	struct strbuf out = STRBUF_INIT;
 	int rc;
 
 	if (!strchr(strbuf_text(text), '$'))
 		return 0;
 	rc = yaml_interpolate_text(strbuf_text(text), dotenv_find_variable, d, NULL, &out,
-				   &said);
+				   &found);
 	if (rc < 0)
 		(void)FAIL(d, line, "%s",
-			   said.len > 0 ? said.list[said.len - 1].message
-					: "bad variable");
+			   found.len > 0 ? found.list[found.len - 1].message
+					 : "bad variable");
 	else
-		dotenv_warn(d, line, &said);
+		dotenv_warn(d, line, &found);
 	strbuf_release(text);
 	*text = out;
-	diags_release(&said);
+	diags_release(&found);
 	return rc;
 }
 
@@ -408,30 +396,29 @@ int dotenv_read_text(const struct dotenv_file *file, const char *text,
 		return err_set(e, CODE_ENV_FILE,
 			       "%s: its lines end in CR alone: save it with LF or CRLF",
 			       file->path);
-	if (strncmp(d.p, "\xEF\xBB\xBF", 3) == 0) /* a byte-order mark */
-		d.p += 3;
+	d.p += utf8_mark_length(d.p, strlen(d.p));
 	name_index_add_pairs(&d.names, out);
 	rc = dotenv_read_lines(&d);
 	name_index_release(&d.names);
 	return rc;
 }
 
-int dotenv_read(const struct dotenv_file *file, struct pair_list *out, struct err *e)
+void dotenv_read(const struct dotenv_file *file, struct pair_list *out)
 {
 	struct strbuf text = STRBUF_INIT;
-	int rc = 0;
+	struct err e = {0};
+	int rc;
 
 	/* A folder can be called .env: Python's environments have this name. */
 	if (file->may_lack && !path_is_file(file->path))
-		return 0;
-	rc = file_read(file->path, DOTENV_MAX, &text, e);
+		return;
+	rc = file_read(file->path, DOTENV_MAX, &text, &e);
 	if (rc == 0 && strlen(strbuf_text(&text)) != text.len)
 		rc = err_set(
-			e, CODE_NO_TEXT,
+			&e, CODE_NO_TEXT,
 			"%s: the file is not UTF-8 but looks like UTF-16: save it as UTF-8",
 			file->path);
-	if (rc == 0)
-		rc = dotenv_read_text(file, strbuf_text(&text), out, e);
+	if (rc < 0 || dotenv_read_text(file, strbuf_text(&text), out, &e) < 0)
+		diags_report(file->diags, e.code, file->at, "%s", e.msg);
 	strbuf_release(&text);
-	return rc;
 }

@@ -25,14 +25,15 @@ struct dotenv_file {
 	/* Both may be NULL. Variables from outside beat those of the file; those of earlier files do not. */
 	yaml_lookup_fn *outside, *earlier;
 	void *arg;
-	struct diags *warnings; /* variables that are not set; NULL: not reported */
-	const struct ynode *at; /* where the warnings belong; may be NULL */
+	struct diags *
+		diags; /* for variables that are not set, and the error of dotenv_read(); or NULL */
+	const struct ynode *at; /* where these belong; may be NULL */
 };
 
 /* Adds the variables to `out`, which is empty or holds what an earlier call made. */
-int dotenv_read(const struct dotenv_file *file, struct pair_list *out, struct err *e);
+void dotenv_read(const struct dotenv_file *file, struct pair_list *out);
 
-/* The same from a text. */
+/* The same from a text; an error is returned, not reported. */
 int dotenv_read_text(const struct dotenv_file *file, const char *text,
 		     struct pair_list *out, struct err *e);
 

@@ -176,16 +176,14 @@ static void read_one_file(struct env_files *f, const struct ynode *at,
 {
 	struct compose_reader *r = f->reader.r;
 	struct pair_list vars = {0};
-	struct err e = {0};
 
 	file.path = take_path;
 	file.outside = env_files_find_outside;
 	file.earlier = env_files_find_earlier;
 	file.arg = f;
-	file.warnings = r->diags;
+	file.diags = r->diags;
 	file.at = at;
-	if (dotenv_read(&file, &vars, &e) < 0)
-		diags_report(r->diags, e.code, at, "%s", e.msg);
+	dotenv_read(&file, &vars);
 	for (size_t i = 0; i < vars.len; i++)
 		env_set(&f->reader, vars.items[i].key, vars.items[i].value, at);
 	pair_list_release(&vars);
@@ -241,15 +239,13 @@ void read_env_file(struct compose_reader *r, struct service *s, const struct yno
 {
 	struct env_files files = {0};
 	const struct ynode *environment = ynode_get(s->map, "environment");
-	struct diags ignored = DIAGS_INIT;
-	struct compose_reader quiet = {.compose = r->compose, .diags = &ignored};
+	struct compose_reader quiet = {.compose = r->compose};
 
 	env_begin(&files.reader, r, s);
 	if (environment)
 		read_environment(&quiet, &files.own, environment);
 	for (size_t i = 0; i < files.own.n_env; i++)
 		name_index_add(&files.own_names, files.own.env[i].key, i);
-	diags_release(&ignored);
 	if (ynode_is_list(v))
 		yaml_foreach (e, v)
 			read_file_item(&files, e->value);
@@ -280,7 +276,7 @@ void read_profiles(struct compose_reader *r, struct service *s, const struct yno
 {
 	struct text_list profiles = {0};
 
-	if (read_texts(v, "profiles", &profiles, r->diags)) {
+	if (compose_read_texts(v, "profiles", &profiles, r->diags)) {
 		s->is_off = profiles.len > 0;
 		for (size_t i = 0; i < profiles.len; i++)
 			if (is_profile_active(r, profiles.items[i]))

@@ -154,12 +154,10 @@ static void load_env_file(struct file_scope *s, const char *path, bool must,
 				   .may_lack = !must,
 				   .outside = look_up_parent,
 				   .arg = s,
-				   .warnings = d,
+				   .diags = d,
 				   .at = at};
-	struct err e = {0};
 
-	if (dotenv_read(&file, &s->dotenv, &e) < 0)
-		diags_report(d, e.code, at, "%s", e.msg);
+	dotenv_read(&file, &s->dotenv);
 	name_index_add_pairs(&s->dotenv_names, &s->dotenv);
 }
 
@@ -177,8 +175,8 @@ static void load_variables(struct file_reader *r, struct file_scope *s,
 		free(path);
 		return;
 	}
-	(void)read_texts(env_file, "env_file", &names,
-			 r->diags); /* reports errors itself */
+	(void)compose_read_texts(env_file, "env_file", &names,
+				 r->diags); /* reports errors itself */
 	for (size_t i = 0; i < names.len; i++) {
 		path = file_scope_path(s->parent, names.items[i]);
 		if (strcmp(path, "/dev/null") != 0)
@@ -199,8 +197,8 @@ static bool read_paths(struct file_reader *r, const struct file_scope *s,
 		diags_report(r->diags, CODE_KEY_MISSING, entry,
 			     "an entry of 'include' needs a 'path'");
 	else
-		(void)read_texts(path, "include", &names,
-				 r->diags); /* reports errors itself */
+		(void)compose_read_texts(path, "include", &names,
+					 r->diags); /* reports errors itself */
 	for (size_t i = 0; i < names.len; i++) {
 		if (is_remote(names.items[i]))
 			diags_report(r->diags, CODE_COMPOSE_UNSUPPORTED, path,

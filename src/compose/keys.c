@@ -52,12 +52,12 @@ static void key_read_value(struct compose_reader *r, const struct key *key, void
 			(void)compose_read_int(v, key->name, INT32_MIN, INT32_MAX, member,
 					       r->diags);
 		return;
-	case KEY_PAIRS: (void)read_pairs(v, key->name, member, r->diags); return;
-	case KEY_LIST: (void)read_texts(v, key->name, member, r->diags); return;
+	case KEY_PAIRS: (void)compose_read_pairs(v, key->name, member, r->diags); return;
+	case KEY_LIST: (void)compose_read_texts(v, key->name, member, r->diags); return;
 	case KEY_SERVERS: break;
 	}
 	/* A name server that is a variable without a value is none. */
-	(void)read_texts(v, key->name, &texts, r->diags);
+	(void)compose_read_texts(v, key->name, &texts, r->diags);
 	for (size_t i = 0; i < texts.len; i++)
 		if (*texts.items[i])
 			text_list_add(member, texts.items[i]);

@@ -23,7 +23,7 @@ static void read_test(struct compose_reader *r, struct health_check *h,
 		text_list_add(&h->test, v->text);
 		return;
 	}
-	if (!read_texts(v, "test", &h->test, r->diags) || h->test.len == 0)
+	if (!compose_read_texts(v, "test", &h->test, r->diags) || h->test.len == 0)
 		return; /* an empty list: as the image has it */
 	first = h->test.items[0];
 	if (strcmp(first, "NONE") != 0 && strcmp(first, "CMD") != 0 &&
@@ -44,7 +44,7 @@ void read_healthcheck(struct compose_reader *r, struct service *s, const struct 
 
 	if (!compose_check_map(v, "'healthcheck'", r->diags))
 		return;
-	read_flag(r, v, "disable", &is_off);
+	compose_read_flag(r, v, "disable", &is_off);
 	if (is_off)
 		text_list_add(&h->test, "NONE");
 	else if (test)

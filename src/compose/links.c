@@ -20,15 +20,15 @@ static void read_network(struct compose_reader *r, struct service *s,
 
 	if (!ynode_is_null(e->value))
 		(void)compose_check_map(e->value, "a service's network", r->diags);
-	read_list(r, e->value, "aliases", &n->aliases);
-	read_list(r, e->value, "link_local_ips", &n->link_local_ips);
-	read_string_map(r, e->value, "driver_opts", &n->driver_options);
+	compose_read_list(r, e->value, "aliases", &n->aliases);
+	compose_read_list(r, e->value, "link_local_ips", &n->link_local_ips);
+	compose_read_map(r, e->value, "driver_opts", &n->driver_options);
 	if (interface)
 		pair_list_set(&n->driver_options, "com.docker.network.endpoint.ifname",
 			      interface->text);
-	n->ipv4 = read_text_or_null(r, e->value, "ipv4_address");
-	n->ipv6 = read_text_or_null(r, e->value, "ipv6_address");
-	n->mac = read_text_or_null(r, e->value, "mac_address");
+	n->ipv4 = compose_read_text(r, e->value, "ipv4_address");
+	n->ipv6 = compose_read_text(r, e->value, "ipv6_address");
+	n->mac = compose_read_text(r, e->value, "mac_address");
 	read_priority(r, e->value, "priority", &n->priority);
 	read_priority(r, e->value, "gw_priority", &n->gateway_priority);
 }
@@ -104,13 +104,13 @@ void read_links(struct compose_reader *r, struct service *s, const struct ynode 
 void read_external_links(struct compose_reader *r, struct service *s,
 			 const struct ynode *v)
 {
-	(void)read_texts(v, "external_links", &s->external_links, r->diags);
+	(void)compose_read_texts(v, "external_links", &s->external_links, r->diags);
 }
 
 /* "service[:ro]" or "container:name[:ro]" */
 void read_volumes_from(struct compose_reader *r, struct service *s, const struct ynode *v)
 {
-	(void)read_texts(v, "volumes_from", &s->spec.volumes_from, r->diags);
+	(void)compose_read_texts(v, "volumes_from", &s->spec.volumes_from, r->diags);
 	for (size_t i = 0; i < s->spec.volumes_from.len; i++) {
 		const char *text = s->spec.volumes_from.items[i];
 		char *name = xstrndup(text, strcspn(text, ":"));

@@ -129,7 +129,7 @@ static void read_bind(struct compose_reader *r, struct mount_map *m,
 	}
 	m->source = compose_absolute_path(r->compose, source->text);
 	m->makes_source = true;
-	read_flag(r, bind, "create_host_path", &m->makes_source);
+	compose_read_flag(r, bind, "create_host_path", &m->makes_source);
 	if (propagation && !ynode_is_null(propagation))
 		set_propagation(m, propagation->text);
 	if (selinux)
@@ -141,7 +141,7 @@ static void read_volume_options(struct compose_reader *r, struct mount_map *m,
 {
 	const struct ynode *subpath = ynode_get(map, "subpath");
 
-	read_flag(r, map, "nocopy", &m->no_copy);
+	compose_read_flag(r, map, "nocopy", &m->no_copy);
 	if (subpath && compose_check_scalar(subpath, "subpath", r->diags) &&
 	    *subpath->text)
 		m->subpath = xstrdup(subpath->text);
@@ -182,7 +182,7 @@ static void mount_read_long(struct compose_reader *r, struct service *s,
 		return;
 	}
 	m = service_add_mount(s, MOUNT_VOLUME, target->text);
-	read_flag(r, map, "read_only", &m->is_read_only);
+	compose_read_flag(r, map, "read_only", &m->is_read_only);
 	if (strcmp(kind, "bind") == 0) {
 		m->kind = MOUNT_BIND;
 		read_bind(r, m, map);
@@ -217,7 +217,7 @@ void read_tmpfs(struct compose_reader *r, struct service *s, const struct ynode 
 {
 	struct text_list paths = {0};
 
-	if (read_texts(v, "tmpfs", &paths, r->diags)) {
+	if (compose_read_texts(v, "tmpfs", &paths, r->diags)) {
 		for (size_t i = 0; i < paths.len; i++) {
 			char *path = paths.items[i], *colon = strchr(path, ':');
 			struct mount_map *m;

@@ -46,18 +46,17 @@ char *port_variable(const char *text, size_t len, uint16_t *out_default)
 {
 	struct variables_seen with = {.value = "\x01"}, without = {0};
 	struct strbuf all = STRBUF_INIT, otherwise = STRBUF_INIT;
-	struct diags ignored = DIAGS_INIT; /* reported when the file is read */
 	char *copy = xstrndup(text, len);
 	int64_t port = 0;
 
 	*out_default = 0;
-	if (yaml_interpolate_text(copy, variables_seen_add, &with, NULL, &all, &ignored) <
+	if (yaml_interpolate_text(copy, variables_seen_add, &with, NULL, &all, NULL) <
 		    0 ||
 	    strcmp(strbuf_text(&all), with.value) != 0) {
 		free(with.first);
 		with.first = NULL;
 	} else if (yaml_interpolate_text(copy, variables_seen_add, &without, NULL,
-					 &otherwise, &ignored) == 0 &&
+					 &otherwise, NULL) == 0 &&
 		   without.len == 1 &&
 		   value_int(strbuf_text(&otherwise), 1, UINT16_MAX, &port)) {
 		*out_default = (uint16_t)port;
@@ -66,7 +65,6 @@ char *port_variable(const char *text, size_t len, uint16_t *out_default)
 	free(copy);
 	strbuf_release(&all);
 	strbuf_release(&otherwise);
-	diags_release(&ignored);
 	return with.first;
 }
 

@@ -78,18 +78,13 @@ static bool is_same_port(const struct port_map *a, const struct port_map *b)
 }
 
 /* Written twice it is one port. */
-static void service_add_port(struct service *s, const struct ynode *at,
-			     const struct port_map *port)
+static void service_add_port_once(struct service *s, const struct ynode *at,
+				  const struct port_map *port)
 {
-	struct port_map *p;
-
 	for (size_t i = 0; i < s->spec.n_ports; i++)
 		if (is_same_port(&s->spec.ports[i], port))
 			return;
-	p = GROW(s->spec.ports, s->spec.n_ports);
-	*p = *port;
-	p->host_ip = xstrdup_or_null(port->host_ip);
-	GROW(s->port_origins, s->n_port_origins)->at = at;
+	service_add_port(s, *port, port->host_ip, at);
 }
 
 /* "TCP" is tcp; false: it is none of the three. */
@@ -176,7 +171,7 @@ static void service_add_port_range(struct compose_reader *r, struct service *s,
 		if (is_choice && p.host_port == 0)
 			diags_report(r->diags, CODE_NO_FREE_PORT, at,
 				     "no port of '%s' is free on this machine", t->host);
-		service_add_port(s, at, &p);
+		service_add_port_once(s, at, &p);
 	}
 }
 
@@ -278,7 +273,7 @@ static void add_exposed(struct compose_reader *r, struct service *s,
 	}
 	for (int64_t port = range.first; port <= range.last; port++) {
 		p.container_port = (uint16_t)port;
-		service_add_port(s, at, &p);
+		service_add_port_once(s, at, &p);
 	}
 }
 
@@ -287,7 +282,7 @@ void read_expose(struct compose_reader *r, struct service *s, const struct ynode
 {
 	struct text_list ports = {0};
 
-	if (read_texts(v, "expose", &ports, r->diags))
+	if (compose_read_texts(v, "expose", &ports, r->diags))
 		for (size_t i = 0; i < ports.len; i++)
 			add_exposed(r, s, v, ports.items[i]);
 	text_list_release(&ports);

@@ -18,14 +18,10 @@ static const char *look_up_outside(UNUSED void *arg, const char *name)
 static void load_dotenv(struct compose *c, struct diags *d)
 {
 	char *path = path_join(c->dir, ".env");
-	struct dotenv_file file = {.path = path,
-				   .may_lack = true,
-				   .outside = look_up_outside,
-				   .warnings = d};
-	struct err e = {0};
+	struct dotenv_file file = {
+		.path = path, .may_lack = true, .outside = look_up_outside, .diags = d};
 
-	if (dotenv_read(&file, &c->dotenv, &e) < 0)
-		diags_report_at(d, e.code, NULL, "%s", e.msg);
+	dotenv_read(&file, &c->dotenv);
 	name_index_add_pairs(&c->dotenv_names, &c->dotenv);
 	free(path);
 }

@@ -15,10 +15,10 @@ static void read_pool(struct compose_reader *r, struct resource *res,
 {
 	struct address_pool *p = GROW(res->pools, res->n_pools);
 
-	p->subnet = read_text_or_null(r, v, "subnet");
-	p->gateway = read_text_or_null(r, v, "gateway");
-	p->range = read_text_or_null(r, v, "ip_range");
-	read_string_map(r, v, "aux_addresses", &p->taken);
+	p->subnet = compose_read_text(r, v, "subnet");
+	p->gateway = compose_read_text(r, v, "gateway");
+	p->range = compose_read_text(r, v, "ip_range");
+	compose_read_map(r, v, "aux_addresses", &p->taken);
 	if (!res->subnet && p->subnet && !strchr(p->subnet, ':'))
 		res->subnet = xstrdup(p->subnet);
 }
@@ -28,8 +28,8 @@ static void read_addresses(struct compose_reader *r, struct resource *res,
 {
 	const struct ynode *pools = ynode_get(v, "config");
 
-	res->address_driver = read_text_or_null(r, v, "driver");
-	read_string_map(r, v, "options", &res->address_options);
+	res->address_driver = compose_read_text(r, v, "driver");
+	compose_read_map(r, v, "options", &res->address_options);
 	yaml_foreach (e, ynode_is_list(pools) ? pools : NULL)
 		read_pool(r, res, e->value);
 }
@@ -74,7 +74,7 @@ static void read_external(struct compose_reader *r, struct resource *res,
 					r->diags);
 	name_resource(
 		r, res,
-		read_text_or_null(r, ynode_get(external, "name") ? external : v, "name"));
+		compose_read_text(r, ynode_get(external, "name") ? external : v, "name"));
 }
 
 /* Faults and measuring are for IPv4. */
@@ -83,8 +83,8 @@ static void read_families(struct compose_reader *r, struct resource *res,
 {
 	bool has_ipv4 = true;
 
-	read_flag(r, v, "enable_ipv6", &res->has_ipv6);
-	read_flag(r, v, "enable_ipv4", &has_ipv4);
+	compose_read_flag(r, v, "enable_ipv6", &res->has_ipv6);
+	compose_read_flag(r, v, "enable_ipv4", &has_ipv4);
 	if (!has_ipv4)
 		diags_report(
 			r->diags, CODE_COMPOSE_IGNORED, ynode_get(v, "enable_ipv4"),
@@ -101,13 +101,13 @@ static void read_resource(struct compose_reader *r, struct resource *res,
 	compose_check_keys(r, v, known, what);
 	read_external(r, res, v);
 	read_families(r, res, v);
-	res->driver = read_text_or_null(r, v, "driver");
+	res->driver = compose_read_text(r, v, "driver");
 	read_addresses(r, res, ynode_get(v, "ipam"));
-	read_string_map(r, v, "labels", &res->labels);
-	read_string_map(r, v, "driver_opts", &res->options);
+	compose_read_map(r, v, "labels", &res->labels);
+	compose_read_map(r, v, "driver_opts", &res->options);
 	resolve_device(r->compose, res);
-	read_flag(r, v, "internal", &res->is_internal);
-	read_flag(r, v, "attachable", &res->is_attachable);
+	compose_read_flag(r, v, "internal", &res->is_internal);
+	compose_read_flag(r, v, "attachable", &res->is_attachable);
 }
 
 static void read_section(struct compose_reader *r, const struct ynode *section,

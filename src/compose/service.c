@@ -198,3 +198,11 @@ int64_t volume_size(const struct pair_list *options)
 	}
 	return size;
 }
+
+void service_add_port(struct service *s, struct port_map port, const char *host_ip,
+		      const struct ynode *at)
+{
+	port.host_ip = xstrdup_or_null(host_ip);
+	*GROW(s->spec.ports, s->spec.n_ports) = port;
+	GROW(s->port_origins, s->n_port_origins)->at = at;
+}

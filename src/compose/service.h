@@ -182,6 +182,10 @@ bool service_has_command(const struct service *s);
 /* Waits for the start of another service, as `depends_on` does. */
 void service_add_dependency(struct service *s, const char *name, const struct ynode *at);
 
+/* Adds it as the last one, with a copy of `host_ip`; `at` is where it was written. Both may be NULL. */
+void service_add_port(struct service *s, struct port_map port, const char *host_ip,
+		      const struct ynode *at);
+
 struct service_network *service_add_network(struct service *s, const char *key,
 					    const struct ynode *at);
 void service_leave_networks(struct service *s);

@@ -10,15 +10,6 @@
 
 enum { FOLDERS_DEEP = 2 };
 
-static size_t length_without_slash(const char *path)
-{
-	size_t n = strlen(path);
-
-	while (n > 0 && path[n - 1] == '/')
-		n--;
-	return n;
-}
-
 const char *path_below(const char *path, const char *folder)
 {
 	size_t n = strlen(folder);
@@ -33,15 +24,14 @@ const struct mount_map *mounts_find(const struct mount_map *mounts, size_t len,
 				    const char *path)
 {
 	const struct mount_map *best = NULL;
-	size_t best_len = 0;
+	const char *best_rest = path;
 
 	for (size_t i = 0; i < len; i++) {
-		size_t n = length_without_slash(mounts[i].target);
+		const char *rest = path_below(path, mounts[i].target);
 
-		if (n >= best_len && n > 0 && strncmp(path, mounts[i].target, n) == 0 &&
-		    (path[n] == '/' || !path[n])) {
+		if (rest && rest > path && rest >= best_rest) {
 			best = &mounts[i];
-			best_len = n;
+			best_rest = rest;
 		}
 	}
 	return best;
@@ -59,7 +49,7 @@ char *service_file_source(const struct service *s, const char *path)
 
 	if (!m || m->kind != MOUNT_BIND || !m->source)
 		return NULL;
-	return xasprintf("%s%s", m->source, path + length_without_slash(m->target));
+	return xasprintf("%s%s", m->source, path_below(path, m->target));
 }
 
 static bool is_regular(const char *path)

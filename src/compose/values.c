@@ -396,8 +396,8 @@ bool compose_read_number(const struct ynode *n, const char *what, int64_t min,
 	return ok || compose_report_value(n, what, "a number", d);
 }
 
-bool read_texts(const struct ynode *n, const char *what, struct text_list *out,
-		struct diags *d)
+bool compose_read_texts(const struct ynode *n, const char *what, struct text_list *out,
+			struct diags *d)
 {
 	bool ok = true;
 
@@ -431,8 +431,8 @@ static bool read_pair_item(const struct ynode *n, const char *what, struct pair_
 	return true;
 }
 
-bool read_pairs(const struct ynode *n, const char *what, struct pair_list *out,
-		struct diags *d)
+bool compose_read_pairs(const struct ynode *n, const char *what, struct pair_list *out,
+			struct diags *d)
 {
 	bool ok = true;
 
@@ -462,7 +462,7 @@ bool read_pairs(const struct ynode *n, const char *what, struct pair_list *out,
 
 /* ---- the value of a key, if it is there ---- */
 
-char *read_text_or_null(struct compose_reader *r, const struct ynode *map,
+char *compose_read_text(struct compose_reader *r, const struct ynode *map,
 			const char *key)
 {
 	const struct ynode *v = ynode_get(map, key);
@@ -470,8 +470,8 @@ char *read_text_or_null(struct compose_reader *r, const struct ynode *map,
 	return v && compose_check_scalar(v, key, r->diags) ? xstrdup(v->text) : NULL;
 }
 
-void read_flag(struct compose_reader *r, const struct ynode *map, const char *key,
-	       bool *out)
+void compose_read_flag(struct compose_reader *r, const struct ynode *map, const char *key,
+		       bool *out)
 {
 	const struct ynode *v = ynode_get(map, key);
 
@@ -479,20 +479,20 @@ void read_flag(struct compose_reader *r, const struct ynode *map, const char *ke
 		(void)compose_read_bool(v, key, out, r->diags);
 }
 
-void read_list(struct compose_reader *r, const struct ynode *map, const char *key,
-	       struct text_list *out)
+void compose_read_list(struct compose_reader *r, const struct ynode *map, const char *key,
+		       struct text_list *out)
 {
 	const struct ynode *v = ynode_get(map, key);
 
 	if (v)
-		(void)read_texts(v, key, out, r->diags);
+		(void)compose_read_texts(v, key, out, r->diags);
 }
 
-void read_string_map(struct compose_reader *r, const struct ynode *map, const char *key,
-		     struct pair_list *out)
+void compose_read_map(struct compose_reader *r, const struct ynode *map, const char *key,
+		      struct pair_list *out)
 {
 	const struct ynode *v = ynode_get(map, key);
 
 	if (!ynode_is_null(v))
-		(void)read_pairs(v, key, out, r->diags);
+		(void)compose_read_pairs(v, key, out, r->diags);
 }

@@ -49,22 +49,22 @@ bool compose_read_number(const struct ynode *n, const char *what, int64_t min,
 			 int64_t *out, struct diags *d);
 
 /* A text or a list of texts. */
-bool read_texts(const struct ynode *n, const char *what, struct text_list *out,
-		struct diags *d);
+bool compose_read_texts(const struct ynode *n, const char *what, struct text_list *out,
+			struct diags *d);
 
 /* "k: v" as a mapping or "k=v" in a list; a missing value is "". */
-bool read_pairs(const struct ynode *n, const char *what, struct pair_list *out,
-		struct diags *d);
+bool compose_read_pairs(const struct ynode *n, const char *what, struct pair_list *out,
+			struct diags *d);
 
 /* ---- the value of a key of `map`, if it is there; errors are reported ---- */
 
-char *read_text_or_null(struct compose_reader *r, const struct ynode *map,
+char *compose_read_text(struct compose_reader *r, const struct ynode *map,
 			const char *key); /* caller frees */
-void read_flag(struct compose_reader *r, const struct ynode *map, const char *key,
-	       bool *out);
-void read_list(struct compose_reader *r, const struct ynode *map, const char *key,
-	       struct text_list *out);
-void read_string_map(struct compose_reader *r, const struct ynode *map, const char *key,
-		     struct pair_list *out);
+void compose_read_flag(struct compose_reader *r, const struct ynode *map, const char *key,
+		       bool *out);
+void compose_read_list(struct compose_reader *r, const struct ynode *map, const char *key,
+		       struct text_list *out);
+void compose_read_map(struct compose_reader *r, const struct ynode *map, const char *key,
+		      struct pair_list *out);
 
 #endif

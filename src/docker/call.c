@@ -102,8 +102,8 @@ static void join_lines(char *text)
 char *call_message(const struct strbuf *body)
 {
 	json_t *o = json_loadb(strbuf_text(body), body->len, 0, NULL);
-	const char *said = js_text(o, "message");
-	char *text = xstrdup(*said ? said : strbuf_text(body));
+	const char *message = js_text(o, "message");
+	char *text = xstrdup(*message ? message : strbuf_text(body));
 	size_t n = strlen(text);
 
 	while (n > 0 && (text[n - 1] == '\n' || text[n - 1] == ' '))
@@ -256,4 +256,18 @@ void transfer_end(struct transfer *t)
 	(void)curl_multi_cleanup(
 		t->multi); /* has the connection, which http's tunnel is */
 	http_free(t->http);
+}
+
+void call_logs(struct call *c, const char *container, int64_t tail, int64_t since_wall_ns)
+{
+	char since[INSTANT_MAX];
+
+	call_path(c, "/containers/", container, "/logs");
+	call_query(c, "stdout", "1");
+	call_query(c, "stderr", "1");
+	call_query(c, "timestamps", "1");
+	if (tail > 0)
+		call_query_int(c, "tail", tail);
+	if (since_wall_ns > 0)
+		call_query(c, "since", instant_query(since, since_wall_ns));
 }

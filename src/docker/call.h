@@ -39,6 +39,11 @@ void call_path(struct call *c, const char *before, const char *escaped,
 void call_query(struct call *c, const char *key, const char *value);
 void call_query_int(struct call *c, const char *key, int64_t value);
 
+/* Path and query for the log of a container: both streams, with timestamps; `tail` 0: all lines;
+ * `since_wall_ns` 0: from the start. */
+void call_logs(struct call *c, const char *container, int64_t tail,
+	       int64_t since_wall_ns);
+
 /* Only objects with all these labels. `labels` NULL or empty: no filter. */
 void call_filter_labels(struct call *c, const struct text_list *labels);
 
@@ -138,7 +143,7 @@ void endpoint_write(json_t *o, const struct endpoint *p,
  * Caller decrefs. */
 json_t *spec_to_json(const struct container_spec *s, const struct engine *en);
 
-/* Texts are borrowed from `o`; the attributes are to be released. */
+/* Texts are borrowed from `o`. */
 void event_read(const json_t *o, struct engine_event *out);
 
 void port_maps_free(struct port_map *p, size_t n);

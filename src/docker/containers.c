@@ -281,7 +281,6 @@ static void item_read(const json_t *o, struct container_item *out)
 		.id = js_dup(o, "Id"),
 		.name = xstrdup(name && *name == '/' ? name + 1 : ""),
 		.status = container_status_parse(js_text(o, "State")),
-		.created_at_ns = js_seconds(o, "Created"),
 	};
 	js_pairs(o, "Labels", &out->labels);
 	read_published(js_at(o, "Ports"), out);
@@ -350,9 +349,6 @@ enum engine_result container_update(struct engine *en, const char *id,
 	js_put_int(o, "MemorySwap", limits->memory_swap_bytes);
 	js_put_int(o, "NanoCpus", limits->nano_cpus);
 	js_put_int(o, "CpuQuota", limits->cpu_quota_us);
-	if (limits->restart_policy)
-		js_put_text(js_put_object(o, "RestartPolicy"), "Name",
-			    limits->restart_policy);
 	return call_act(en, &c, NO_CONTAINER, e);
 }
 

@@ -54,7 +54,6 @@ struct container_item {
 	char *id;
 	char *name;
 	enum container_status status;
-	int64_t created_at_ns; /* to the second */
 	struct pair_list labels;
 	uint16_t *published; /* TCP ports of the engine's machine */
 	size_t n_published;
@@ -76,7 +75,6 @@ struct container_limits {
 	int64_t memory_swap_bytes;
 	int64_t nano_cpus;
 	int64_t cpu_quota_us;
-	const char *restart_policy; /* NULL: leave */
 };
 enum engine_result container_update(struct engine *en, const char *id,
 				    const struct container_limits *limits, struct err *e);

@@ -54,10 +54,7 @@ static enum engine_result exec_create(struct engine *en, const char *id,
 	js_put_true(o, "AttachStdout", true);
 	js_put_true(o, "AttachStderr", true);
 	js_put_texts(o, "Cmd", &spec->cmd);
-	js_put_texts(o, "Env", &spec->env);
 	js_put_text(o, "User", spec->user);
-	js_put_text(o, "WorkingDir", spec->working_dir);
-	js_put_true(o, "Privileged", spec->privileged);
 	result = call_json(en, &c, NO_CONTAINER, &reply, e);
 	if (result == ENGINE_DONE)
 		*out_exec = js_dup(reply, "Id");
@@ -247,17 +244,9 @@ enum engine_result container_logs(struct engine *en, const char *id,
 	struct call c = CALL("GET");
 	enum engine_result result;
 	struct log_lines lines;
-	char since[INSTANT_MAX];
 
 	log_lines_init(&lines, q->since_wall_ns, on_line, arg);
-	call_path(&c, "/containers/", id, "/logs");
-	call_query(&c, "stdout", "1");
-	call_query(&c, "stderr", "1");
-	call_query(&c, "timestamps", "1");
-	if (q->tail > 0)
-		call_query_int(&c, "tail", q->tail);
-	if (q->since_wall_ns > 0)
-		call_query(&c, "since", instant_query(since, q->since_wall_ns));
+	call_logs(&c, id, q->tail, q->since_wall_ns);
 	c.req.is_endless = true;
 	c.req.on_bytes = on_log_bytes;
 	c.req.arg = &lines;

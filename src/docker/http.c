@@ -101,12 +101,12 @@ void http_reply_release(struct http_reply *r)
 	strbuf_release(&r->body);
 }
 
-static size_t http_on_body(char *bytes, size_t one, size_t n, void *arg)
+static size_t http_on_body(char *bytes, size_t size, size_t n, void *arg)
 {
 	struct http *h = arg;
 	long status = 0;
 
-	(void)one; /* always 1 */
+	(void)size; /* always 1 */
 	(void)curl_easy_getinfo(h->curl, CURLINFO_RESPONSE_CODE, &status);
 	if (h->q->on_bytes && status == 200) {
 		h->out->given_up = !h->q->on_bytes(h->q->arg, bytes, n);
@@ -117,13 +117,13 @@ static size_t http_on_body(char *bytes, size_t one, size_t n, void *arg)
 }
 
 // NOLINTNEXTLINE(readability-non-const-parameter): curl's signature
-static size_t http_on_header(char *line, size_t one, size_t n, void *arg)
+static size_t http_on_header(char *line, size_t size, size_t n, void *arg)
 {
 	static const char date[] = "Date:";
 	struct http *h = arg;
 	char *text;
 
-	(void)one; /* always 1 */
+	(void)size; /* always 1 */
 	if (n > sizeof(date) && strncasecmp(line, date, sizeof(date) - 1) == 0) {
 		text = xstrndup(line + sizeof(date) - 1, n - sizeof(date) + 1);
 		h->out->date_s = curl_getdate(text, NULL);
@@ -162,10 +162,10 @@ static void set_timeout(CURL *curl, const struct http_request *q)
 			       (long)((q->timeout_ms + 999) / 1000));
 }
 
-static size_t http_on_read(char *buf, size_t one, size_t n, void *arg)
+static size_t http_on_read(char *buf, size_t size, size_t n, void *arg)
 {
 	struct http *h = arg;
-	ssize_t got = h->q->read_body(h->q->read_arg, buf, one * n);
+	ssize_t got = h->q->read_body(h->q->read_arg, buf, size * n);
 
 	h->out->given_up = got < 0;
 	return got < 0 ? CURL_READFUNC_ABORT : (size_t)got;

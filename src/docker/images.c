@@ -15,7 +15,7 @@
 
 void image_release(struct image *i)
 {
-	FREE_TEXTS(i->id, i->arch, i->os);
+	FREE_TEXTS(i->id, i->arch);
 	text_list_release(&i->tags);
 	text_list_release(&i->env);
 	text_list_release(&i->cmd);
@@ -40,7 +40,6 @@ static void image_read(const json_t *o, struct image *out)
 
 	*out = (struct image){.id = js_dup(o, "Id"),
 			      .arch = js_dup(o, "Architecture"),
-			      .os = js_dup(o, "Os"),
 			      /* A text in the one, seconds in the other. */
 			      .created_at_ns = json_is_string(js_at(o, "Created"))
 						       ? js_instant(o, "Created")
@@ -250,7 +249,7 @@ struct download {
 };
 
 /* curl keeps a piece that is refused and offers it again. */
-static size_t on_piece(char *bytes, size_t one, size_t n, void *arg)
+static size_t on_piece(char *bytes, size_t size, size_t n, void *arg)
 {
 	struct download *d = arg;
 
@@ -258,8 +257,8 @@ static size_t on_piece(char *bytes, size_t one, size_t n, void *arg)
 		d->is_paused = true;
 		return CURL_WRITEFUNC_PAUSE;
 	}
-	strbuf_add(&d->waiting, bytes, one * n);
-	return one * n;
+	strbuf_add(&d->waiting, bytes, size * n);
+	return size * n;
 }
 
 /* Until there is something to be read, or it is over. */

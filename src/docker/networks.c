@@ -17,9 +17,7 @@ void endpoint_read(const char *network, const json_t *o, struct endpoint *out)
 				 .gateway_priority = js_int(o, "GwPriority"),
 				 .network_id = js_dup(o, "NetworkID"),
 				 .ipv4 = js_dup(o, "IPAddress"),
-				 .gateway = js_dup(o, "Gateway"),
-				 .ipv6 = js_dup(o, "GlobalIPv6Address"),
-				 .mac = js_dup(o, "MacAddress")};
+				 .gateway = js_dup(o, "Gateway")};
 	js_texts(o, "Aliases", &out->aliases);
 	js_texts(o, "Links", &out->links);
 	js_texts(fixed, "LinkLocalIPs", &out->link_local_ips);
@@ -55,9 +53,7 @@ void endpoint_copy(struct endpoint *to, const struct endpoint *from)
 				.gateway_priority = from->gateway_priority,
 				.network_id = xstrdup_or_null(from->network_id),
 				.ipv4 = xstrdup_or_null(from->ipv4),
-				.gateway = xstrdup_or_null(from->gateway),
-				.ipv6 = xstrdup_or_null(from->ipv6),
-				.mac = xstrdup_or_null(from->mac)};
+				.gateway = xstrdup_or_null(from->gateway)};
 	text_list_copy(&to->aliases, &from->aliases);
 	text_list_copy(&to->links, &from->links);
 	text_list_copy(&to->link_local_ips, &from->link_local_ips);
@@ -67,7 +63,7 @@ void endpoint_copy(struct endpoint *to, const struct endpoint *from)
 void endpoint_release(struct endpoint *p)
 {
 	FREE_TEXTS(p->network, p->fixed_ipv4, p->fixed_ipv6, p->fixed_mac, p->network_id,
-		   p->ipv4, p->gateway, p->ipv6, p->mac);
+		   p->ipv4, p->gateway);
 	text_list_release(&p->aliases);
 	text_list_release(&p->links);
 	text_list_release(&p->link_local_ips);

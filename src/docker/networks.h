@@ -28,8 +28,6 @@ struct endpoint {
 	char *network_id;
 	char *ipv4;
 	char *gateway;
-	char *ipv6;
-	char *mac;
 };
 void endpoint_copy(struct endpoint *to, const struct endpoint *from);
 void endpoint_release(struct endpoint *p);

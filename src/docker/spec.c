@@ -141,15 +141,15 @@ static void put_bindings(json_t *host, const struct container_spec *s)
 	for (size_t i = 0; i < s->n_ports; i++) {
 		const struct port_map *p = &s->ports[i];
 		char *key = port_key_format(p), port[8];
-		json_t *list = js_at(all, key), *one;
+		json_t *list = js_at(all, key), *binding;
 
 		if (p->is_published) {
 			if (!list)
 				list = js_put_array(all, key);
-			one = js_add_object(list);
+			binding = js_add_object(list);
 			(void)snprintf(port, sizeof(port), "%u", (unsigned)p->host_port);
-			js_put_text(one, "HostIp", p->host_ip);
-			js_put_text(one, "HostPort", p->host_port ? port : NULL);
+			js_put_text(binding, "HostIp", p->host_ip);
+			js_put_text(binding, "HostPort", p->host_port ? port : NULL);
 		}
 		free(key);
 	}

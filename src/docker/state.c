@@ -128,12 +128,12 @@ static void container_state_add_mount(struct container_state *s, const json_t *o
 static void container_state_read_mounts(const json_t *o, struct container_state *s)
 {
 	json_t *tmpfs = js_at(js_at(o, "HostConfig"), "Tmpfs"), *options;
-	const json_t *all = js_at(o, "Mounts"), *one;
+	const json_t *all = js_at(o, "Mounts"), *mount;
 	const char *target;
 	size_t i;
 
-	json_array_foreach (all, i, one) {
-		container_state_add_mount(s, one);
+	json_array_foreach (all, i, mount) {
+		container_state_add_mount(s, mount);
 	}
 	json_object_foreach (tmpfs, target, options) {
 		struct mount_map *m = GROW(s->mounts, s->n_mounts);

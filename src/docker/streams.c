@@ -92,11 +92,11 @@ void streams_free(struct streams *s)
 }
 
 /* Only keeps the bytes: callbacks that may open and stop streams must not run inside curl. */
-static size_t engine_stream_on_bytes(char *bytes, size_t one, size_t n, void *arg)
+static size_t engine_stream_on_bytes(char *bytes, size_t size, size_t n, void *arg)
 {
 	struct engine_stream *st = arg;
 
-	(void)one; /* always 1 */
+	(void)size; /* always 1 */
 	strbuf_add(&st->pending, bytes, n);
 	if (st->pending.overflow)
 		st->broken = "it sends faster than it can be read";
@@ -104,11 +104,11 @@ static size_t engine_stream_on_bytes(char *bytes, size_t one, size_t n, void *ar
 }
 
 // NOLINTNEXTLINE(readability-non-const-parameter): curl's signature
-static size_t engine_stream_on_header(char *line, size_t one, size_t n, void *arg)
+static size_t engine_stream_on_header(char *line, size_t size, size_t n, void *arg)
 {
 	struct engine_stream *st = arg;
 
-	(void)one; /* always 1 */
+	(void)size; /* always 1 */
 	if (n <= 2 && line[0] == '\r') {
 		(void)curl_easy_getinfo(st->curl, CURLINFO_RESPONSE_CODE, &st->status);
 		st->has_headers = true;
@@ -198,7 +198,6 @@ void event_read(const json_t *o, struct engine_event *out)
 				     .time_ns = read_time(o),
 				     .exit_code = -1,
 				     .signal = js_text(with, "signal")};
-	js_pairs(actor, "Attributes", &out->attributes);
 	if (strcmp(out->type, "container") == 0)
 		out->container = out->id;
 	if (strcmp(out->action, "die") == 0 &&
@@ -220,7 +219,6 @@ static void on_event_text(void *arg, const char *text, size_t n)
 	if (!seen_before(st->owner, fingerprint(st, &ev)))
 		st->on_events(st->arg,
 			      &(struct events_news){.news = STREAM_ITEM, .event = &ev});
-	pair_list_release(&ev.attributes);
 	json_decref(o);
 }
 
@@ -235,8 +233,6 @@ int streams_events(struct streams *s, const struct events_filter *f, events_fn *
 	call_path(&c, "/events", "", "");
 	if (f) {
 		js_put_texts(filters, "type", &f->types);
-		js_put_texts(filters, "label", &f->labels);
-		js_put_texts(filters, "event", &f->actions);
 		if (f->since_wall_ns > 0)
 			call_query(&c, "since", instant_query(since, f->since_wall_ns));
 	}
@@ -261,16 +257,10 @@ int streams_logs(struct streams *s, const char *container, int64_t tag,
 		 int64_t since_wall_ns, logs_fn *fn, void *arg)
 {
 	struct call c = CALL("GET");
-	char since[INSTANT_MAX];
 	struct engine_stream *st;
 
-	call_path(&c, "/containers/", container, "/logs");
+	call_logs(&c, container, 0, since_wall_ns);
 	call_query(&c, "follow", "1");
-	call_query(&c, "stdout", "1");
-	call_query(&c, "stderr", "1");
-	call_query(&c, "timestamps", "1");
-	if (since_wall_ns > 0)
-		call_query(&c, "since", instant_query(since, since_wall_ns));
 	st = engine_stream_start(s, &c, arg);
 	st->on_logs = fn;
 	st->tag = tag;

@@ -43,7 +43,6 @@ struct engine_event {
 	int exit_code;   /* die; -1 otherwise */
 	const char
 		*signal; /* kill: "9" or "SIGKILL" as the engine sends it; "" otherwise */
-	struct pair_list attributes; /* labels are among them, on container events */
 };
 
 /* Everything is borrowed for the call. */
@@ -65,9 +64,6 @@ typedef void logs_fn(void *arg, const struct logs_news *n);
 struct events_filter {
 	int64_t since_wall_ns;  /* 0: from now on */
 	struct text_list types; /* "container"; empty: all */
-	struct text_list
-		labels; /* hides network and volume events: they carry no labels */
-	struct text_list actions; /* "die"; empty: all */
 };
 
 /* Each returns a number for streams_stop(), never 0. */

@@ -195,19 +195,19 @@ static curl_socket_t on_open(void *arg, UNUSED curlsocktype purpose,
 			     struct curl_sockaddr *address)
 {
 	struct tunnels *t = arg;
-	struct tunnel one = {.words = {-1, -1},
-			     .listener = listen_somewhere(address),
-			     .fd = os_socket(AF_INET, SOCK_STREAM)};
+	struct tunnel tunnel = {.words = {-1, -1},
+				.listener = listen_somewhere(address),
+				.fd = os_socket(AF_INET, SOCK_STREAM)};
 
 	t->words[0] = '\0';
-	if (!open_words(one.words) || one.listener < 0 || one.fd < 0) {
-		tunnel_close_words(one.words);
-		close_if(one.listener);
-		close_if(one.fd);
+	if (!open_words(tunnel.words) || tunnel.listener < 0 || tunnel.fd < 0) {
+		tunnel_close_words(tunnel.words);
+		close_if(tunnel.listener);
+		close_if(tunnel.fd);
 		return CURL_SOCKET_BAD;
 	}
-	*GROW(t->items, t->len) = one;
-	return one.fd;
+	*GROW(t->items, t->len) = tunnel;
+	return tunnel.fd;
 }
 
 /* Are these the two ends of one connection? */
@@ -223,17 +223,17 @@ static bool are_ends(int far_end, int near_end)
 }
 
 /* The other end of our own connection: any process of this machine may connect to a port. -1: not yet. */
-static int accept_own(const struct tunnel *one)
+static int accept_own(const struct tunnel *tunnel)
 {
-	struct pollfd p = {.fd = one->listener, .events = POLLIN};
+	struct pollfd p = {.fd = tunnel->listener, .events = POLLIN};
 	const int yes = 1;
 
 	while (poll(&p, 1, 0) > 0) {
-		int fd = os_accept(one->listener);
+		int fd = os_accept(tunnel->listener);
 
 		if (fd < 0)
 			return -1;
-		if (are_ends(fd, one->fd)) {
+		if (are_ends(fd, tunnel->fd)) {
 			/* What it writes goes at once; else it would only be slower. */
 			(void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof(yes));
 			return fd;
@@ -251,14 +251,14 @@ static int on_connected(void *arg, UNUSED char *ip, UNUSED char *local_ip,
 	struct tunnels *t = arg;
 
 	for (size_t i = 0; i < t->len; i++) {
-		struct tunnel *one = &t->items[i];
-		int far_end = one->listener >= 0 ? accept_own(one) : -1;
+		struct tunnel *tunnel = &t->items[i];
+		int far_end = tunnel->listener >= 0 ? accept_own(tunnel) : -1;
 
 		if (far_end < 0)
 			continue;
-		(void)close(one->listener);
-		one->listener = -1;
-		tunnel_start(t, far_end, one);
+		(void)close(tunnel->listener);
+		tunnel->listener = -1;
+		tunnel_start(t, far_end, tunnel);
 		(void)close(far_end);
 	}
 	return CURL_PREREQFUNC_OK;
@@ -278,17 +278,17 @@ static bool has_hung_up(int fd)
 	return false;
 }
 
-static void end_tunnel(struct tunnels *t, const struct tunnel *one)
+static void end_tunnel(struct tunnels *t, const struct tunnel *tunnel)
 {
-	bool hung_up = has_hung_up(one->fd);
+	bool hung_up = has_hung_up(tunnel->fd);
 
-	(void)close(one->fd);
-	close_if(one->listener);
-	if (one->pid > 0) {
-		(void)spawn_end(one->pid, hung_up ? GRACE_MS : 0);
-		tunnel_read_stderr(t, one->words[0]);
+	(void)close(tunnel->fd);
+	close_if(tunnel->listener);
+	if (tunnel->pid > 0) {
+		(void)spawn_end(tunnel->pid, hung_up ? GRACE_MS : 0);
+		tunnel_read_stderr(t, tunnel->words[0]);
 	}
-	tunnel_close_words(one->words);
+	tunnel_close_words(tunnel->words);
 }
 
 static int on_close(void *arg, curl_socket_t fd)
@@ -296,13 +296,13 @@ static int on_close(void *arg, curl_socket_t fd)
 	struct tunnels *t = arg;
 
 	for (size_t i = 0; i < t->len; i++) {
-		struct tunnel one = t->items[i];
+		struct tunnel tunnel = t->items[i];
 
-		if (one.fd != fd)
+		if (tunnel.fd != fd)
 			continue;
 		t->items[i] = t->items[t->len - 1];
 		t->items[--t->len] = (struct tunnel){0}; /* as GROW() left it */
-		end_tunnel(t, &one);
+		end_tunnel(t, &tunnel);
 		return 0;
 	}
 	return close(fd);

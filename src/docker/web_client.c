@@ -34,12 +34,12 @@ void web_client_free(struct web_client *c)
 	free(c);
 }
 
-static size_t web_client_on_content(char *bytes, size_t one, size_t n, void *arg)
+static size_t web_client_on_content(char *bytes, size_t size, size_t n, void *arg)
 {
 	struct web_client *c = arg;
 	size_t room = WEB_CONTENT_MAX - c->content.len;
 
-	(void)one; /* always 1 */
+	(void)size; /* always 1 */
 	c->is_cut = n > room;
 	strbuf_add(&c->content, bytes, c->is_cut ? room : n);
 	return c->is_cut ? 0 : n;

@@ -221,11 +221,11 @@ static const struct port_map *node_set_publish_port(struct node_set *set,
 	if (p) {
 		row = &s->spec.ports[p - s->spec.ports];
 	} else {
-		row = GROW(s->spec.ports, s->spec.n_ports);
-		*row = (struct port_map){.container_port = (uint16_t)port,
-					 .protocol = "tcp",
-					 .host_ip = xstrdup("127.0.0.1")};
-		GROW(s->port_origins, s->n_port_origins)->at = s->at;
+		struct port_map new = {.container_port = (uint16_t)port,
+				       .protocol = "tcp"};
+
+		service_add_port(s, new, "127.0.0.1", s->at);
+		row = &s->spec.ports[s->spec.n_ports - 1];
 		diags_report(set->diags, CODE_COMPOSE_PUBLISHED, s->at,
 			     "port %d of service '%s' (listener %s) is published on "
 			     "127.0.0.1, so that kchaos can reach it",

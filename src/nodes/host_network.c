@@ -22,31 +22,26 @@ static void add_host_names(struct service *s)
 /* A port that is listened on there is reached as if it were published under its own number. */
 static void host_network_add_port(struct service *s, uint16_t port)
 {
-	struct port_map *p = GROW(s->spec.ports, s->spec.n_ports);
+	struct port_map p = {.container_port = port,
+			     .protocol = "tcp",
+			     .is_published = true,
+			     .host_port = port};
 
-	*p = (struct port_map){.container_port = port,
-			       .protocol = "tcp",
-			       .is_published = true,
-			       .host_ip = xstrdup("127.0.0.1"),
-			       .host_port = port};
-	GROW(s->port_origins, s->n_port_origins)->at = s->at;
+	service_add_port(s, p, "127.0.0.1", s->at);
 }
 
 void service_join_host(struct service *s)
 {
-	struct diags ignored =
-		DIAGS_INIT; /* they are reported when the topology is made */
 	struct kafka_node n = {0};
 
 	container_spec_drop_ports(&s->spec);
 	free(s->port_origins);
 	s->port_origins = NULL;
 	s->n_port_origins = 0;
-	if (kafka_node_read(s, true, &n, &ignored) > 0)
+	if (kafka_node_read(s, true, &n, NULL) > 0)
 		for (size_t i = 0; i < n.listeners.len; i++)
 			host_network_add_port(s, (uint16_t)n.listeners.items[i].port);
 	kafka_node_release(&n);
-	diags_release(&ignored);
 	service_leave_networks(s);
 	add_host_names(s);
 }

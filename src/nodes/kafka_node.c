@@ -303,17 +303,15 @@ bool kafka_node_is(const struct service *s)
 {
 	static const char *const kafka_keys[] = {"process.roles", "node.id", "broker.id",
 						 "zookeeper.connect"};
-	struct diags ignored = DIAGS_INIT; /* reported when the node is read */
 	struct settings settings = {0};
 	bool found = false;
 
 	if (start_command_is_client(s))
 		return false;
-	settings_read(s, &settings, &ignored);
+	settings_read(s, &settings, NULL);
 	for (size_t i = 0; i < ARRAY_LEN(kafka_keys); i++)
 		found |= settings_find(&settings, kafka_keys[i]) != NULL;
 	settings_release(&settings);
-	diags_release(&ignored);
 	return found;
 }
 

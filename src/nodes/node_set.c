@@ -134,8 +134,7 @@ void node_set_read(struct node_set *set, bool alone)
 
 void kafka_find_helpers(struct compose *c, struct text_list *out)
 {
-	struct diags ignored = DIAGS_INIT; /* reported when the topology is made */
-	struct node_set set = {.compose = c, .diags = &ignored};
+	struct node_set set = {.compose = c};
 
 	node_set_read(&set, false);
 	for (size_t i = 0; i < set.len; i++)
@@ -145,5 +144,4 @@ void kafka_find_helpers(struct compose *c, struct text_list *out)
 		if (service_is_awaited(c, &c->services[i]))
 			text_list_add(out, c->services[i].name);
 	node_set_release(&set);
-	diags_release(&ignored);
 }

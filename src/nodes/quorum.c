@@ -31,21 +31,13 @@ static bool is_own_machine(const char *host)
 	       strcmp(host, "host.docker.internal") == 0;
 }
 
-/* Nodes in the host's network find each other there. Another check reports that this is not supported. */
-static bool shares_host_network(const struct service *s)
-{
-	const struct ynode *mode = ynode_get(s->map, "network_mode");
-
-	return mode && strcmp(mode->text, "host") == 0;
-}
-
 static bool is_found_at(const struct node_set *set, const struct kafka_node *n,
 			const char *host)
 {
 	return service_has_name(n->service, host) ||
 	       is_linked_as(set, n->service, host) ||
 	       (is_own_machine(host) &&
-		(set->len == 1 || shares_host_network(n->service)));
+		(set->len == 1 || service_is_on_host(n->service)));
 }
 
 static void check_voter(struct node_set *set, const struct ynode *at,

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/properties.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "compose/service_files.h"
 #include "compose/words.h"
 #include "model/image_maker.h"
@@ -235,11 +236,10 @@ void settings_file_release(struct settings_file *f)
 
 enum text_encoding text_make_plain(struct strbuf *text)
 {
-	static const char mark[] = "\xEF\xBB\xBF";
-	size_t kept = 0;
+	size_t mark = utf8_mark_length(text->buf, text->len), kept = 0;
 
-	if (text->len >= 3 && memcmp(text->buf, mark, 3) == 0) {
-		strbuf_drop_front(text, 3);
+	if (mark > 0) {
+		strbuf_drop_front(text, mark);
 		return TEXT_WITH_MARK;
 	}
 	if (text->len < 2 || !memchr(text->buf, '\0', text->len))

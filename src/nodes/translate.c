@@ -200,16 +200,14 @@ int service_check_next_image(const struct service *s, const char *image, struct 
 {
 	const struct image_maker *from = image_maker_of(s->spec.image),
 				 *to = image_maker_of(image);
-	struct diags ignored = DIAGS_INIT; /* they were reported when the file was read */
 	struct settings all = {0};
 	const char *why;
 
 	if (!from || !to || from == to)
 		return 0;
-	settings_read(s, &all, &ignored);
+	settings_read(s, &all, NULL);
 	why = next_image_obstacle(s, &all, from, to);
 	settings_release(&all);
-	diags_release(&ignored);
 	if (!why)
 		return 0;
 	return err_set(

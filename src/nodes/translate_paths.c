@@ -137,12 +137,11 @@ static const char *default_data_dir(const struct translation *t,
 static void translate_data(struct translation *t)
 {
 	struct container_spec *spec = &t->service->spec;
-	struct diags ignored = DIAGS_INIT; /* reported when the node is read */
 	const struct mount_map *moved = NULL;
 	const char *set, *dirs, *metadata;
 	struct settings all = {0};
 
-	settings_read(t->service, &all, &ignored);
+	settings_read(t->service, &all, NULL);
 	set = settings_get(&all, "log.dirs", NULL);
 	dirs = set ? set : default_data_dir(t, &all);
 	metadata = settings_get(&all, "metadata.log.dir", NULL);
@@ -162,7 +161,6 @@ static void translate_data(struct translation *t)
 		translation_note(t, "volume at %s", t->to->volume);
 	}
 	settings_release(&all);
-	diags_release(&ignored);
 }
 
 /* ---- other files ---- */

@@ -403,16 +403,14 @@ static void refuse_secured_in(struct translation *t, const struct kafka_node *n,
 
 static void refuse_secured(struct translation *t)
 {
-	struct diags ignored = DIAGS_INIT; /* reported when the topology is made */
 	struct kafka_node n = {0};
 
-	if (kafka_node_read(t->service, false, &n, &ignored) > 0) {
+	if (kafka_node_read(t->service, false, &n, NULL) > 0) {
 		refuse_secured_in(t, &n, "listeners");
 		refuse_secured_in(t, &n, "advertised.listeners");
 		refuse_secured_in(t, &n, "controller.listener.names");
 	}
 	kafka_node_release(&n);
-	diags_release(&ignored);
 }
 
 static void refuse_quorum(struct translation *t)

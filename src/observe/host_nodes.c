@@ -4,17 +4,8 @@
 #include "base/str.h"
 #include "docker/containers.h"
 
+/* STANDS_UNKNOWN: the container does not exist, or never ran. */
 enum standing { STANDS_UNKNOWN, STANDS_RUNNING, STANDS_PAUSED, STANDS_EXITED };
-
-/* The state of a container according to Docker. */
-struct inspected {
-	enum standing standing;   /* STANDS_UNKNOWN: it does not exist, or never ran */
-	char *id;                 /* NULL: it does not exist */
-	int64_t started_wall_ns;  /* NEVER: it never started */
-	int64_t finished_wall_ns; /* NEVER: it has not ended */
-	int exit_code;
-	bool oom_killed;
-};
 
 /* The last known state of a node's container. */
 struct watched_node {
@@ -206,36 +197,19 @@ static enum standing standing_of(const struct container_state *s)
 		       : STANDS_UNKNOWN;
 }
 
-static int inspect_container(struct engine *en, const char *name, struct inspected *out,
-			     struct err *e)
+/* A container that does not exist has no id. */
+static int inspect_container(struct engine *en, const char *name,
+			     struct container_state *out, struct err *e)
 {
-	struct container_state s;
-	enum engine_result got = container_inspect(en, name, &s, e);
-
-	*out = (struct inspected){.started_wall_ns = NEVER, .finished_wall_ns = NEVER};
-	if (got != ENGINE_DONE)
-		return got == ENGINE_GONE ? 0 : -1;
-	out->standing = standing_of(&s);
-	out->id = xstrdup(s.id);
-	out->started_wall_ns = s.started_at_ns;
-	out->finished_wall_ns = s.finished_at_ns;
-	out->exit_code = s.exit_code;
-	out->oom_killed = s.oom_killed;
-	container_state_release(&s);
-	return 0;
-}
-
-static void inspected_release(struct inspected *i)
-{
-	free(i->id);
-	*i = (struct inspected){0};
+	*out = (struct container_state){0};
+	return container_inspect(en, name, out, e) == ENGINE_FAILED ? -1 : 0;
 }
 
 /* As events do: why before what. */
 static void host_nodes_report_exit(struct host_nodes *h, struct watched_node *n,
-				   const struct inspected *is, int64_t now)
+				   const struct container_state *is, int64_t now)
 {
-	int64_t at = is->finished_wall_ns == NEVER ? now : is->finished_wall_ns;
+	int64_t at = is->finished_at_ns == NEVER ? now : is->finished_at_ns;
 
 	if (is->oom_killed)
 		h->publish(h->arg, n->node, "oom", at, -1, "inspected");
@@ -243,42 +217,42 @@ static void host_nodes_report_exit(struct host_nodes *h, struct watched_node *n,
 }
 
 static void host_nodes_report_state(struct host_nodes *h, struct watched_node *n,
-				    const struct inspected *is, int64_t now)
+				    const struct container_state *is, int64_t now)
 {
+	enum standing standing = standing_of(is);
 	bool ran = n->standing == STANDS_RUNNING || n->standing == STANDS_PAUSED;
 
-	switch (is->standing) {
+	switch (standing) {
 	case STANDS_UNKNOWN: return;
 	case STANDS_EXITED: host_nodes_report_exit(h, n, is, now); break;
 	case STANDS_PAUSED:
 	case STANDS_RUNNING:
 		if (!ran)
 			h->publish(h->arg, n->node, "start",
-				   is->started_wall_ns == NEVER ? now
-								: is->started_wall_ns,
+				   is->started_at_ns == NEVER ? now : is->started_at_ns,
 				   -1, "inspected");
-		if (is->standing == STANDS_PAUSED)
+		if (standing == STANDS_PAUSED)
 			h->publish(h->arg, n->node, "pause", now, -1, "inspected");
 		else if (n->standing == STANDS_PAUSED)
 			h->publish(h->arg, n->node, "unpause", now, -1, "inspected");
 		break;
 	}
-	n->standing = is->standing;
+	n->standing = standing;
 }
 
 static int host_nodes_inspect_one(struct host_nodes *h, struct engine *en,
 				  struct watched_node *n, int64_t now, struct err *e)
 {
-	struct inspected is;
+	struct container_state is;
 
 	if (inspect_container(en, n->node->container, &is, e) < 0)
 		return -1;
 	n->is_removed = !is.id;
 	if (is.id)
 		watched_node_set_id(n, is.id);
-	if (is.standing != n->standing)
+	if (standing_of(&is) != n->standing)
 		host_nodes_report_state(h, n, &is, now);
-	inspected_release(&is);
+	container_state_release(&is);
 	return 0;
 }
 
@@ -296,12 +270,12 @@ int host_nodes_learn(struct host_nodes *h, struct engine *en, struct err *e)
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < h->len; i++) {
-		struct inspected is;
+		struct container_state is;
 
 		rc = inspect_container(en, h->at[i].node->container, &is, e);
 		if (rc == 0 && is.id)
 			watched_node_set_id(&h->at[i], is.id);
-		inspected_release(&is);
+		container_state_release(&is);
 	}
 	return rc;
 }

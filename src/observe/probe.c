@@ -6,7 +6,7 @@
 void probe_init(struct probe *p, const struct topology *t, const struct node *n)
 {
 	p->ops = p->side == SIDE_BROKER ? &broker_probe_ops : &controller_probe_ops;
-	p->reported = p->ops->made();
+	p->reported = p->ops->new_state();
 	p->ask = p->ops->n_probe_requests;
 	node_conn_init(&p->conn, t, n,
 		       p->side == SIDE_BROKER ? ROLE_BROKER : ROLE_CONTROLLER,
@@ -21,7 +21,7 @@ void probe_first(struct probe *p, int64_t first_ns)
 void probe_release(struct probe *p)
 {
 	kconn_release(&p->conn);
-	p->ops->freed(p->reported);
+	p->ops->free_state(p->reported);
 	p->reported = NULL;
 }
 

@@ -86,8 +86,8 @@ struct probe_request {
 struct probe_ops {
 	const struct probe_request *probe_requests;
 	size_t n_probe_requests;
-	void *(*made)(void);
-	void (*freed)(void *reported);
+	void *(*new_state)(void);
+	void (*free_state)(void *reported);
 	void (*forget)(void *reported); /* as if nothing had been reported yet */
 };
 

@@ -453,7 +453,7 @@ static const struct probe_request probe_requests[] = {
 const struct probe_ops broker_probe_ops = {
 	.probe_requests = probe_requests,
 	.n_probe_requests = ARRAY_LEN(probe_requests),
-	.made = broker_probe_new,
-	.freed = broker_probe_free,
+	.new_state = broker_probe_new,
+	.free_state = broker_probe_free,
 	.forget = broker_probe_reset,
 };

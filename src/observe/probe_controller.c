@@ -121,7 +121,7 @@ static const struct probe_request probe_requests[] = {
 const struct probe_ops controller_probe_ops = {
 	.probe_requests = probe_requests,
 	.n_probe_requests = ARRAY_LEN(probe_requests),
-	.made = controller_probe_new,
-	.freed = free,
+	.new_state = controller_probe_new,
+	.free_state = free,
 	.forget = controller_probe_reset,
 };

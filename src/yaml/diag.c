@@ -277,8 +277,11 @@ static void diags_append(struct diags *d, enum code code, const struct ypos *at,
 	struct strbuf excerpt = STRBUF_INIT;
 	struct diag new = {
 		.kind = kind, .code = code, .path = source ? source->path : NULL};
-	size_t n = d->len;
+	size_t n;
 
+	if (!d)
+		return;
+	n = d->len;
 	new.line = source ? at->line : 0;
 	new.col = new.line ? at->col : 0;
 	new.message = render_message(fmt, ap);
@@ -325,9 +328,12 @@ void diags_note(struct diags *d, const struct ynode *at, const char *fmt, ...)
 
 void diags_remark(struct diags *d, const struct ypos *at, const char *fmt, ...)
 {
-	size_t n = d->len;
 	va_list ap;
+	size_t n;
 
+	if (!d)
+		return;
+	n = d->len;
 	d->skip_notes = d->len >= KEPT;
 	va_start(ap, fmt);
 	diags_append(d, CODE_NONE, at, fmt, ap);
@@ -518,4 +524,13 @@ void diags_text(const struct diags *d, struct strbuf *out)
 							    : 0),
 			 out);
 	free(order);
+}
+
+void diags_print(const struct diags *d)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	diags_text(d, &text);
+	(void)fputs(strbuf_text(&text), stderr);
+	strbuf_release(&text);
 }

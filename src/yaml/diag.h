@@ -9,6 +9,7 @@
  * messages are cut with an ellipsis. A repeated message about one place is kept once, so
  * a shared (aliased) value may be checked at each use. Warnings of one kind about several subjects
  * are one line that names them.
+ * What is reported to NULL is dropped: for a second reading of what has been checked.
  * Owner: the caller; everything is rendered when added, nothing is borrowed, so the tree may go
  * first. Threads: one. Fails: never.
  */
@@ -76,6 +77,9 @@ void diags_find_subjects(struct diags *d, diag_subject_fn *fn, void *arg);
 
 size_t diags_count_errors(const struct diags *d);
 size_t diags_count_warnings(const struct diags *d);
+
+/* Writes diags_text() to stderr. */
+void diags_print(const struct diags *d);
 
 const char *diag_kind_name(enum diag_kind k); /* "error" */
 

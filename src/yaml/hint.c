@@ -38,21 +38,21 @@ static const struct {
 };
 
 /* "10s", or "16KiB' or '16kB" where one of two is meant; what fits the row. */
-static char *one_or_both(const struct field *row, char *one, char *other)
+static char *one_or_both(const struct field *row, char *first, char *other)
 {
 	int64_t ignored;
-	bool has_one = field_parse(row, one, &ignored);
+	bool has_first = field_parse(row, first, &ignored);
 	char *both = NULL;
 
-	if (!has_one || !other || !field_parse(row, other, &ignored)) {
+	if (!has_first || !other || !field_parse(row, other, &ignored)) {
 		free(other);
-		if (has_one)
-			return one;
+		if (has_first)
+			return first;
 	} else {
-		both = xasprintf("%s' or '%s", one, other);
+		both = xasprintf("%s' or '%s", first, other);
 		free(other);
 	}
-	free(one);
+	free(first);
 	return both;
 }
 

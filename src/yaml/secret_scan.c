@@ -10,11 +10,9 @@
 /* NULL: it has an error. Caller frees. */
 static char *expand_quietly(const char *written, yaml_lookup_fn *lookup, void *arg)
 {
-	struct diags ignored = DIAGS_INIT;
 	struct strbuf out = STRBUF_INIT;
-	int rc = yaml_interpolate_text(written, lookup, arg, NULL, &out, &ignored);
+	int rc = yaml_interpolate_text(written, lookup, arg, NULL, &out, NULL);
 
-	diags_release(&ignored);
 	return rc == 0 ? strbuf_detach(&out) : NULL;
 }
 

@@ -85,7 +85,6 @@ static void on_object(void *arg, const char *text, size_t n)
 	event_read(o, &ev);
 	MUST(ev.type && ev.action && ev.id && ev.name && ev.container && ev.signal);
 	MUST(ev.time_ns >= 0 && ev.time_ns <= 2 * SPAN_MOST);
-	pair_list_release(&ev.attributes);
 	json_decref(o);
 }
 

@@ -211,22 +211,21 @@ static const struct response_field synonym_fields[] = {FIELD_SKIP(TEXT), /* name
 						       FIELD_SKIP(TEXT), /* value */
 						       FIELD_SKIP(INT8), /* source */
 						       FIELD_END};
-static const struct response_field config_fields[] = {
-	FIELD(config_row, name),
-	FIELD_OR_NULL(config_row, value),
-	FIELD_SKIP(BOOL), /* read-only */
-	FIELD(config_row, source),
-	FIELD_SKIP(BOOL), /* sensitive */
-	FIELD_SKIP_LIST(0, synonym_fields),
-	FIELD_SKIP(INT8), /* type */
-	FIELD_SKIP(TEXT), /* documentation */
-	FIELD_END};
+const struct response_field config_row_fields[] = {FIELD(config_row, name),
+						   FIELD_OR_NULL(config_row, value),
+						   FIELD_SKIP(BOOL), /* read-only */
+						   FIELD(config_row, source),
+						   FIELD_SKIP(BOOL), /* sensitive */
+						   FIELD_SKIP_LIST(0, synonym_fields),
+						   FIELD_SKIP(INT8), /* type */
+						   FIELD_SKIP(TEXT), /* documentation */
+						   FIELD_END};
 static const struct response_field configs_of_topic_fields[] = {
 	FIELD(config_view, error),
 	FIELD_OR_NULL(config_view, message),
 	FIELD_SKIP(INT8), /* resource type */
 	FIELD_SKIP(TEXT), /* its name */
-	FIELD_LIST(config_view, rows, len, config_fields),
+	FIELD_LIST(config_view, rows, len, config_row_fields),
 	FIELD_END};
 static const struct response_field describe_configs_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */

@@ -108,6 +108,7 @@ struct config_row {
 	char *value; /* NULL: a secret, or none */
 	int8_t source;
 };
+extern const struct response_field config_row_fields[];
 
 struct config_view {
 	int16_t error;

@@ -120,7 +120,6 @@ START_TEST(an_event_time_that_cannot_be_meant_is_none)
 
 	event_read(o, &ev);
 	ck_assert_int_eq(ev.time_ns, event_times[_i].want);
-	pair_list_release(&ev.attributes);
 	json_decref(o);
 }
 END_TEST
