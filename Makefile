@@ -212,9 +212,10 @@ test-files:                             ## each C file under tests/ is built, an
 codes:                                  ## each code of a message is used, and hardly any message has none
 	$(Q)tests/tools/check-codes
 
-layers:                                 ## the include arrows point downwards only, and names are there once
+layers:                                 ## includes point downwards only, names are there once, tests are named after sources
 	$(Q)tests/tools/check-layers
 	$(Q)tests/tools/check_names.py
+	$(Q)tests/tools/check_test_names.py
 
 compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 	$(Q)tests/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/kit)' $(filter %.c,$(CFILES)) > $@

@@ -101,7 +101,7 @@ END_TEST
 
 static Suite *hostnet_suite(void)
 {
-	Suite *s = suite_create("hostnet");
+	Suite *s = suite_create("cluster/docker_hosts_network");
 	TCase *tc = tcase_create("hostnet");
 
 	tcase_add_checked_fixture(tc, setup, teardown);
