@@ -10,7 +10,7 @@ struct rng dice;
 
 static void look_at_told(void *arg UNUSED, struct view *out)
 {
-	view_copy(out, &told);
+	view_copy(out, &kit_view);
 }
 
 void chain_enter(void)

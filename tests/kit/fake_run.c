@@ -167,11 +167,10 @@ void fake_row(struct fake *k, size_t workload, const struct produced *row)
 {
 	uint8_t bytes[PRODUCED_BYTES];
 
-	bool probe_requests = k->run.header.plan.workloads[workload].kind ==
-			      WORKLOAD_REQUEST;
+	bool is_request = k->run.header.plan.workloads[workload].kind == WORKLOAD_REQUEST;
 
 	produced_pack(bytes, row);
-	append(ledger_of(k, probe_requests ? LEDGER_REQUESTS : LEDGER_PRODUCED, workload,
+	append(ledger_of(k, is_request ? LEDGER_REQUESTS : LEDGER_PRODUCED, workload,
 			 PRODUCED_BYTES),
 	       bytes);
 }

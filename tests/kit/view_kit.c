@@ -11,16 +11,16 @@ static struct node nodes[] = {
 };
 static const struct topology topology = {.nodes = nodes, .len = 4};
 
-struct view told;
+struct view kit_view;
 
 void view_kit_begin(void)
 {
-	view_init(&told, &topology);
+	view_init(&kit_view, &topology);
 }
 
 void view_kit_end(void)
 {
-	view_release(&told);
+	view_release(&kit_view);
 }
 
 int64_t at_ms(int64_t n)
@@ -35,7 +35,7 @@ void tell_reach(int64_t at, int32_t node, enum side side, bool up)
 	ev.node = node;
 	ev.side = side;
 	ev.up = up;
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 }
 
 void tell_claim(int64_t at, int32_t node, int32_t epoch, int64_t high_watermark)
@@ -46,7 +46,7 @@ void tell_claim(int64_t at, int32_t node, int32_t epoch, int64_t high_watermark)
 	ev.up = true;
 	ev.epoch = epoch;
 	ev.offset = high_watermark;
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 }
 
 void tell_no_claim(int64_t at, int32_t node)
@@ -54,7 +54,7 @@ void tell_no_claim(int64_t at, int32_t node)
 	struct event ev = EVENT(CLAIM, at_ms(at));
 
 	ev.node = node;
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 }
 
 void tell_belief(int64_t at, int32_t node, int32_t leader, int32_t epoch)
@@ -64,7 +64,7 @@ void tell_belief(int64_t at, int32_t node, int32_t leader, int32_t epoch)
 	ev.node = node;
 	ev.leader = leader;
 	ev.epoch = epoch;
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 }
 
 void tell_metadata(int64_t at, int32_t node, int64_t offset)
@@ -73,7 +73,7 @@ void tell_metadata(int64_t at, int32_t node, int64_t offset)
 
 	ev.node = node;
 	ev.offset = offset;
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 }
 
 void ids_of(struct ids *s, const char *digits)
@@ -93,7 +93,7 @@ void tell_partition(int64_t at, int32_t node, int32_t p, int32_t leader, const c
 	ev.leader = leader;
 	ids_of(&ev.replicas, "123");
 	ids_of(&ev.isr, isr);
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 	ids_release(&ev.replicas);
 	ids_release(&ev.isr);
 }
@@ -105,13 +105,13 @@ void tell_engine(int64_t at, int32_t node, const char *word)
 
 	ev.node = node;
 	ev.name = copy;
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 	free(copy);
 }
 
 int32_t controller_at(int64_t at)
 {
-	return view_controller(&told, at_ms(at), NULL);
+	return view_controller(&kit_view, at_ms(at), NULL);
 }
 
 void tell_broker(int32_t node, int64_t offset, int32_t leader)
@@ -130,6 +130,6 @@ void tell_voters(int32_t node, int64_t own, int64_t other)
 	ev.up = true;
 	ev.voters = voters;
 	ev.n_voters = 2;
-	view_apply(&told, &ev);
+	view_apply(&kit_view, &ev);
 	voters[0].log_end_offset = -99; /* the view has its own */
 }

@@ -8,7 +8,7 @@
 
 #include "model/view.h"
 
-extern struct view told; /* the one that is told */
+extern struct view kit_view;
 
 void view_kit_begin(void);
 void view_kit_end(void);

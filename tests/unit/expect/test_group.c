@@ -5,20 +5,20 @@ static size_t reader;
 /* Twenty records a second received 10 ms after they were acknowledged; one of them twice more. */
 static void group_story(const char *group)
 {
-	reader = fake_consumer(&judged_told, "ledger", "t");
+	reader = fake_consumer(&judged_run, "ledger", "t");
 	if (group)
-		judged_told.run.header.plan.workloads[reader].group = xstrdup(group);
+		judged_run.run.header.plan.workloads[reader].group = xstrdup(group);
 	for (uint32_t i = 0; i < 600; i++) {
-		(void)fake_acked(&judged_told, checkout, 0, i * 50, i * 50 + 5);
-		fake_received(&judged_told, reader, checkout, i, 0, i * 50 + 15);
+		(void)fake_acked(&judged_run, checkout, 0, i * 50, i * 50 + 5);
+		fake_received(&judged_run, reader, checkout, i, 0, i * 50 + 15);
 	}
-	fake_received(&judged_told, reader, checkout, 7, 0, 12000);
-	fake_received(&judged_told, reader, checkout, 7, 0, 13000);
+	fake_received(&judged_run, reader, checkout, 7, 0, 12000);
+	fake_received(&judged_run, reader, checkout, 7, 0, 13000);
 }
 
 static struct params *about_group(const char *kind, const char *limit, int64_t n)
 {
-	struct params *p = fake_expect(&judged_told, kind, FAULT);
+	struct params *p = fake_expect(&judged_run, kind, FAULT);
 
 	params_set(p, "workload", "ledger", 0);
 	verdict_number(p, limit, n);

@@ -6,19 +6,19 @@ static size_t reader;
  * 10 ms. */
 static void lag_story(void)
 {
-	reader = fake_consumer(&judged_told, "ledger", "t");
+	reader = fake_consumer(&judged_run, "ledger", "t");
 	for (uint32_t i = 0; i < 600; i++) {
 		int64_t at = i * 50;
 
-		(void)fake_acked(&judged_told, checkout, 0, at, at + 1);
-		fake_received(&judged_told, reader, checkout, i, 0,
+		(void)fake_acked(&judged_run, checkout, 0, at, at + 1);
+		fake_received(&judged_run, reader, checkout, i, 0,
 			      at >= 12000 && at < 14000 ? 14000 : at + 11);
 	}
 }
 
 static struct params *about_lag(const char *field, int64_t n, const char *at)
 {
-	struct params *p = fake_expect(&judged_told, "lag", FAULT);
+	struct params *p = fake_expect(&judged_run, "lag", FAULT);
 
 	params_set(p, "workload", "ledger", 0);
 	params_set(p, field, "x", n);
@@ -65,7 +65,7 @@ END_TEST
 START_TEST(records_never_received_still_lag_at_the_end)
 {
 	lag_story();
-	(void)fake_acked(&judged_told, checkout, 0, 20000, 20001);
+	(void)fake_acked(&judged_run, checkout, 0, 20000, 20001);
 	(void)about_lag("time", MS(5000), "end");
 	verdict_expect(VERDICT_FAIL);
 	ck_assert_str_eq(said.expect_result[0].observed.en, "10.00 s behind (ledger)");
@@ -74,7 +74,7 @@ END_TEST
 
 START_TEST(without_records_a_lag_of_none_proves_nothing)
 {
-	reader = fake_consumer(&judged_told, "ledger", "t");
+	reader = fake_consumer(&judged_run, "ledger", "t");
 	(void)about_lag("records", 0, "any");
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
@@ -84,14 +84,14 @@ END_TEST
 static void rejected_story(void)
 {
 	verdict_load(30000, 30000);
-	(void)fake_failed(&judged_told, checkout, 0, 5000, 5010, OUTCOME_REJECTED, 10);
-	(void)fake_failed(&judged_told, checkout, 0, 15000, 15010, OUTCOME_REJECTED, 10);
+	(void)fake_failed(&judged_run, checkout, 0, 5000, 5010, OUTCOME_REJECTED, 10);
+	(void)fake_failed(&judged_run, checkout, 0, 15000, 15010, OUTCOME_REJECTED, 10);
 }
 
 START_TEST(rejected_records_are_counted_in_their_phase)
 {
 	rejected_story();
-	verdict_number(fake_expect(&judged_told, "rejected", FAULT), "at_most", 1);
+	verdict_number(fake_expect(&judged_run, "rejected", FAULT), "at_most", 1);
 	verdict_expect(VERDICT_PASS);
 	ck_assert_str_eq(said.expect_result[0].expected.en, "at most 1 records rejected");
 	ck_assert_str_eq(said.expect_result[0].observed.en, "1 records rejected, of 401");
@@ -101,7 +101,7 @@ END_TEST
 START_TEST(more_rejected_records_than_allowed_fail)
 {
 	rejected_story();
-	verdict_number(fake_expect(&judged_told, "rejected", RUN), "at_most", 1);
+	verdict_number(fake_expect(&judged_run, "rejected", RUN), "at_most", 1);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST

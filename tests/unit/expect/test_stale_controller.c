@@ -12,7 +12,7 @@ static struct event told_of(enum event_kind kind, int32_t node, int64_t at_ms)
 
 static void no_claim(int32_t node, int64_t at_ms)
 {
-	fake_event(&judged_told, told_of(EVENT_CLAIM, node, at_ms));
+	fake_event(&judged_run, told_of(EVENT_CLAIM, node, at_ms));
 }
 
 static void belief(int32_t node, int32_t leader, int32_t epoch, int64_t at_ms)
@@ -21,7 +21,7 @@ static void belief(int32_t node, int32_t leader, int32_t epoch, int64_t at_ms)
 
 	ev.leader = leader;
 	ev.epoch = epoch;
-	fake_event(&judged_told, ev);
+	fake_event(&judged_run, ev);
 }
 
 static void died(int32_t node, int64_t at_ms)
@@ -29,23 +29,23 @@ static void died(int32_t node, int64_t at_ms)
 	struct event ev = told_of(EVENT_ENGINE, node, at_ms);
 
 	ev.name = xstrdup("die");
-	fake_event(&judged_told, ev);
+	fake_event(&judged_run, ev);
 }
 
 /* Frozen from 10 s on, silent for the observer, while node 2 leads from 12 s on. */
 static void frozen(void)
 {
 	for (int32_t i = 1; i <= 3; i++)
-		fake_reach(&judged_told, i, true, -1000);
-	fake_claim(&judged_told, 1, 1, 5, -1000);
+		fake_reach(&judged_run, i, true, -1000);
+	fake_claim(&judged_run, 1, 1, 5, -1000);
 	belief(1, 1, 1, -1000);
-	fake_reach(&judged_told, 1, false, 10500);
-	fake_claim(&judged_told, 2, 2, 8, 12000);
+	fake_reach(&judged_run, 1, false, 10500);
+	fake_claim(&judged_run, 2, 2, 8, 12000);
 }
 
 static void thawed(int64_t at_ms)
 {
-	fake_reach(&judged_told, 1, true, at_ms);
+	fake_reach(&judged_run, 1, true, at_ms);
 	no_claim(1, at_ms);
 	belief(1, 2, 2, at_ms);
 }
@@ -67,16 +67,16 @@ START_TEST(a_frozen_controller_is_stale_until_it_says_otherwise)
 {
 	frozen();
 	thawed(16000);
-	check_stale(fake_analyse(&judged_told), 12000, 16000, false);
+	check_stale(fake_analyse(&judged_run), 12000, 16000, false);
 }
 END_TEST
 
 START_TEST(a_claim_after_the_takeover_confirms_staleness)
 {
 	frozen();
-	fake_claim(&judged_told, 1, 1, 6, 15000);
+	fake_claim(&judged_run, 1, 1, 6, 15000);
 	thawed(16000);
-	check_stale(fake_analyse(&judged_told), 12000, 16000, true);
+	check_stale(fake_analyse(&judged_run), 12000, 16000, true);
 }
 END_TEST
 
@@ -86,7 +86,7 @@ START_TEST(naming_itself_is_holding_itself_for_the_leader)
 	no_claim(1, 15000);
 	belief(1, 1, 1, 15001);
 	belief(1, 2, 2, 16000);
-	check_stale(fake_analyse(&judged_told), 12000, 16000, true);
+	check_stale(fake_analyse(&judged_run), 12000, 16000, true);
 }
 END_TEST
 
@@ -95,7 +95,7 @@ START_TEST(a_dead_controller_is_not_stale)
 	frozen();
 	died(1, 10000);
 	thawed(16000);
-	ck_assert_uint_eq(fake_analyse(&judged_told)->n_stale_controllers, 0);
+	ck_assert_uint_eq(fake_analyse(&judged_run)->n_stale_controllers, 0);
 }
 END_TEST
 
@@ -106,9 +106,9 @@ START_TEST(a_process_that_is_gone_without_word_from_the_engine_is_not_stale)
 	frozen();
 	ev.side = SIDE_CONTROLLER;
 	ev.text = xstrdup("refused: connection refused");
-	fake_event(&judged_told, ev);
+	fake_event(&judged_run, ev);
 	thawed(16000);
-	ck_assert_uint_eq(fake_analyse(&judged_told)->n_stale_controllers, 0);
+	ck_assert_uint_eq(fake_analyse(&judged_run)->n_stale_controllers, 0);
 }
 END_TEST
 
@@ -116,14 +116,14 @@ START_TEST(being_asked_a_moment_before_the_other_is_not_being_stale)
 {
 	frozen();
 	thawed(12200);
-	ck_assert_uint_eq(fake_analyse(&judged_told)->n_stale_controllers, 0);
+	ck_assert_uint_eq(fake_analyse(&judged_run)->n_stale_controllers, 0);
 }
 END_TEST
 
 START_TEST(one_that_never_takes_it_back_is_stale_to_the_end)
 {
 	frozen();
-	check_stale(fake_analyse(&judged_told), 12000, 30000, false);
+	check_stale(fake_analyse(&judged_run), 12000, 30000, false);
 }
 END_TEST
 
@@ -131,7 +131,7 @@ END_TEST
 
 static void expect_stale(const char *limit, int64_t ms, int phase)
 {
-	verdict_duration(fake_expect(&judged_told, "stale_controller", phase), limit, ms);
+	verdict_duration(fake_expect(&judged_run, "stale_controller", phase), limit, ms);
 }
 
 START_TEST(a_stale_controller_that_is_expected_passes)

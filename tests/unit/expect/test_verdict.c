@@ -5,8 +5,8 @@
 
 START_TEST(no_demand_is_never_a_pass)
 {
-	fake_load(&judged_told, checkout, 0, 0, 10000, 50, 5);
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	fake_load(&judged_run, checkout, 0, 0, 10000, 50, 5);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_ptr_nonnull(
 		strstr(said.expect_result[0].why.en, "no requests were scheduled"));
@@ -19,14 +19,14 @@ START_TEST(a_failed_action_makes_its_phase_inconclusive)
 	struct event failed = EVENT(ACTION, MS(12000));
 
 	verdict_load(12000, 15000);
-	fake_action(&judged_told, "kill", 3, 10000, 10010);
+	fake_action(&judged_run, "kill", 3, 10000, 10010);
 	failed.phase = 1;
 	failed.action = 0;
 	failed.step = STEP_FAILED;
 	failed.text = xstrdup("it lived on");
 	failed.code = xstrdup("K607");
-	fake_event(&judged_told, failed);
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	fake_event(&judged_run, failed);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_ptr_nonnull(strstr(said.expect_result[0].why.en, "it lived on [K607]"));
 	ck_assert_int_eq(said.expect_result[0].code, CODE_ACTION_UNPROVEN);
@@ -35,12 +35,12 @@ END_TEST
 
 START_TEST(a_failed_action_does_not_touch_other_phases)
 {
-	struct phase_plan *ph = &judged_told.run.header.plan.phases[1];
+	struct phase_plan *ph = &judged_run.run.header.plan.phases[1];
 
 	verdict_load(12000, 15000);
 	GROW(ph->actions, ph->n_actions)->kind = xstrdup("kill"); /* never took place */
-	verdict_duration(fake_expect(&judged_told, "outage", STEADY), "at_most", 5000);
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	verdict_duration(fake_expect(&judged_run, "outage", STEADY), "at_most", 5000);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	ck_assert_int_eq(verdict_judge(false)->verdict, VERDICT_PASS);
 	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
 }
@@ -48,11 +48,11 @@ END_TEST
 
 START_TEST(a_run_does_not_pass_without_a_fault_of_a_phase_that_expects_nothing)
 {
-	struct phase_plan *ph = &judged_told.run.header.plan.phases[_i];
+	struct phase_plan *ph = &judged_run.run.header.plan.phases[_i];
 
 	verdict_load(12000, 15000);
 	GROW(ph->actions, ph->n_actions)->kind = xstrdup("kill"); /* never took place */
-	verdict_duration(fake_expect(&judged_told, "outage", 1 - _i), "at_most", 5000);
+	verdict_duration(fake_expect(&judged_run, "outage", 1 - _i), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(said.expect_result[0].code, CODE_ACTION_UNPROVEN);
@@ -61,18 +61,18 @@ END_TEST
 
 START_TEST(an_action_that_never_took_place_makes_its_phase_inconclusive)
 {
-	struct phase_plan *ph = &judged_told.run.header.plan.phases[1];
+	struct phase_plan *ph = &judged_run.run.header.plan.phases[1];
 
 	verdict_load(12000, 15000);
 	GROW(ph->actions, ph->n_actions)->kind = xstrdup("kill");
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
 END_TEST
 
 START_TEST(an_action_not_seen_to_take_effect_makes_its_phase_inconclusive)
 {
-	struct phase_plan *ph = &judged_told.run.header.plan.phases[FAULT];
+	struct phase_plan *ph = &judged_run.run.header.plan.phases[FAULT];
 	struct event asked = EVENT(ACTION, MS(10100));
 
 	verdict_load(12000, 15000);
@@ -80,8 +80,8 @@ START_TEST(an_action_not_seen_to_take_effect_makes_its_phase_inconclusive)
 	asked.phase = FAULT;
 	asked.action = 0;
 	asked.step = STEP_REQUESTED;
-	fake_event(&judged_told, asked);
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	fake_event(&judged_run, asked);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_ptr_nonnull(
 		strstr(said.expect_result[0].why.en, "no confirmed effect"));
@@ -91,17 +91,17 @@ END_TEST
 
 START_TEST(a_phase_that_was_cut_off_is_inconclusive)
 {
-	struct plan *p = &judged_told.run.header.plan;
+	struct plan *p = &judged_run.run.header.plan;
 	struct event begin = EVENT(PHASE, MS(30000));
 
 	verdict_load(12000, 15000);
-	fake_load(&judged_told, checkout, 0, 30000, 40000, 50, 5);
+	fake_load(&judged_run, checkout, 0, 30000, 40000, 50, 5);
 	GROW(p->phases, p->n_phases)->name = xstrdup("last");
 	begin.phase = 2;
 	begin.up = true;
-	fake_event(&judged_told, begin);
-	fake_stall(&judged_told, 1, 40000);
-	verdict_duration(fake_expect(&judged_told, "outage", 2), "at_most", 5000);
+	fake_event(&judged_run, begin);
+	fake_stall(&judged_run, 1, 40000);
+	verdict_duration(fake_expect(&judged_run, "outage", 2), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_ptr_nonnull(strstr(said.expect_result[0].why.en, "not completed"));
 	ck_assert_int_eq(said.expect_result[0].code, CODE_PHASE_UNFINISHED);
@@ -111,7 +111,7 @@ END_TEST
 /* Others removed the cluster: that is said, not what it led to. */
 START_TEST(a_cluster_that_was_removed_is_the_reason)
 {
-	struct plan *p = &judged_told.run.header.plan;
+	struct plan *p = &judged_run.run.header.plan;
 	struct event begin = EVENT(PHASE, MS(30000)), end = EVENT(PHASE, MS(31000));
 
 	verdict_load(0, 0);
@@ -119,9 +119,9 @@ START_TEST(a_cluster_that_was_removed_is_the_reason)
 	begin.phase = end.phase = 2;
 	begin.up = true;
 	end.text = xstrdup("interrupted: the cluster was removed from outside");
-	fake_event(&judged_told, begin);
-	fake_event(&judged_told, end);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
+	fake_event(&judged_run, begin);
+	fake_event(&judged_run, end);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_str_eq(
 		said.expect_result[0].why.en,
@@ -132,11 +132,11 @@ END_TEST
 
 START_TEST(a_phase_that_did_not_begin_is_inconclusive)
 {
-	struct plan *p = &judged_told.run.header.plan;
+	struct plan *p = &judged_run.run.header.plan;
 
 	verdict_load(12000, 15000);
 	GROW(p->phases, p->n_phases)->name = xstrdup("later");
-	verdict_duration(fake_expect(&judged_told, "outage", 2), "at_most", 5000);
+	verdict_duration(fake_expect(&judged_run, "outage", 2), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
 END_TEST
@@ -148,15 +148,15 @@ static void add_late_record(void)
 			       .done_ns = MS(20405),
 			       .outcome = OUTCOME_ACKED};
 
-	row.seq = judged_told.next_seq[checkout]++;
-	fake_row(&judged_told, checkout, &row);
+	row.seq = judged_run.next_seq[checkout]++;
+	fake_row(&judged_run, checkout, &row);
 }
 
 START_TEST(an_outage_that_no_lag_explains_fails)
 {
 	verdict_load(12000, 15000);
 	add_late_record();
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 2000);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 2000);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST
@@ -165,7 +165,7 @@ START_TEST(an_outage_that_lag_may_explain_is_inconclusive)
 {
 	verdict_load(12000, 15000);
 	add_late_record();
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 2800);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 2800);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
 END_TEST
@@ -174,7 +174,7 @@ START_TEST(a_generator_that_lagged_is_inconclusive)
 {
 	verdict_load(12000, 12050);
 	add_late_record();
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_ptr_nonnull(strstr(said.expect_result[0].why.en, "too slow"));
 	ck_assert_int_eq(said.expect_result[0].code, CODE_GENERATOR_LAGGED);
@@ -183,10 +183,10 @@ END_TEST
 
 START_TEST(acks_0_cannot_be_judged)
 {
-	size_t z = fake_producer(&judged_told, "fire", "t", ACKS_NONE);
-	struct params *p = fake_expect(&judged_told, "outage", FAULT);
+	size_t z = fake_producer(&judged_run, "fire", "t", ACKS_NONE);
+	struct params *p = fake_expect(&judged_run, "outage", FAULT);
 
-	fake_load(&judged_told, z, 0, 0, 30000, 50, 1);
+	fake_load(&judged_run, z, 0, 0, 30000, 50, 1);
 	params_set(p, "workload", "fire", 0);
 	verdict_duration(p, "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
@@ -195,7 +195,7 @@ END_TEST
 
 START_TEST(a_plane_without_workloads_cannot_be_judged)
 {
-	struct params *p = fake_expect(&judged_told, "outage", FAULT);
+	struct params *p = fake_expect(&judged_run, "outage", FAULT);
 
 	verdict_load(12000, 15000);
 	params_set(p, "plane", "consume", 0);
@@ -207,7 +207,7 @@ END_TEST
 START_TEST(an_expectation_of_a_later_version_cannot_be_judged)
 {
 	verdict_load(12000, 15000);
-	(void)fake_expect(&judged_told, "telepathy", FAULT);
+	(void)fake_expect(&judged_run, "telepathy", FAULT);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
 END_TEST
@@ -216,15 +216,15 @@ END_TEST
 
 static void settled(bool complete)
 {
-	fake_settled(&judged_told, "t", 0, complete);
-	fake_settled(&judged_told, "t", 1, true);
+	fake_settled(&judged_run, "t", 0, complete);
+	fake_settled(&judged_run, "t", 1, true);
 }
 
 static void find_all(uint32_t but)
 {
-	for (uint32_t seq = 0; seq < judged_told.next_seq[checkout]; seq++)
+	for (uint32_t seq = 0; seq < judged_run.next_seq[checkout]; seq++)
 		if (seq != but)
-			fake_found(&judged_told, checkout, seq, 0, seq);
+			fake_found(&judged_run, checkout, seq, 0, seq);
 }
 enum { NOTHING = 999999 };
 
@@ -233,7 +233,7 @@ START_TEST(nothing_lost_passes_after_a_complete_reading)
 	verdict_load(12000, 15000);
 	find_all(NOTHING);
 	settled(true);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
 	verdict_expect(VERDICT_PASS);
 	ck_assert_str_eq(said.expect_result[0].expected.en,
 			 "at most 0 acknowledged records lost");
@@ -247,7 +247,7 @@ START_TEST(a_lost_record_fails)
 	verdict_load(12000, 15000);
 	find_all(17);
 	settled(true);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST
@@ -257,7 +257,7 @@ START_TEST(nothing_lost_is_not_known_after_an_incomplete_reading)
 	verdict_load(12000, 15000);
 	find_all(17);
 	settled(false);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_ptr_nonnull(strstr(said.expect_result[0].why.en,
 				     "1 acknowledged records are unverified"));
@@ -266,26 +266,26 @@ END_TEST
 
 START_TEST(an_observed_loss_fails_even_if_an_action_failed)
 {
-	struct phase_plan *ph = &judged_told.run.header.plan.phases[1];
+	struct phase_plan *ph = &judged_run.run.header.plan.phases[1];
 
 	verdict_load(12000, 15000);
 	find_all(17);
 	settled(true);
 	GROW(ph->actions, ph->n_actions)->kind = xstrdup("kill");
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST
 
 START_TEST(no_loss_is_inconclusive_if_the_action_failed)
 {
-	struct phase_plan *ph = &judged_told.run.header.plan.phases[1];
+	struct phase_plan *ph = &judged_run.run.header.plan.phases[1];
 
 	verdict_load(12000, 15000);
 	find_all(NOTHING);
 	settled(true);
 	GROW(ph->actions, ph->n_actions)->kind = xstrdup("kill");
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
 END_TEST
@@ -294,7 +294,7 @@ START_TEST(a_demanded_loss_that_came_passes)
 {
 	verdict_load(12000, 15000);
 	settled(true);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_least", 1);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_least", 1);
 	verdict_expect(VERDICT_PASS);
 }
 END_TEST
@@ -302,7 +302,7 @@ END_TEST
 START_TEST(without_records_nothing_was_lost_for_certain)
 {
 	settled(true);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
 END_TEST
@@ -311,10 +311,10 @@ START_TEST(duplicates_are_counted_apart_from_losses)
 {
 	verdict_load(12000, 15000);
 	find_all(NOTHING);
-	fake_found(&judged_told, checkout, 5, 0, 1000);
+	fake_found(&judged_run, checkout, 5, 0, 1000);
 	settled(true);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
-	verdict_number(fake_expect(&judged_told, "duplicated", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "duplicated", RUN), "at_most", 0);
 	(void)verdict_judge(false);
 	ck_assert_int_eq(said.expect_result[0].verdict, VERDICT_PASS);
 	ck_assert_int_eq(said.expect_result[1].verdict, VERDICT_FAIL);
@@ -324,10 +324,10 @@ END_TEST
 START_TEST(reordered_records_fail)
 {
 	verdict_load(12000, 15000);
-	fake_found(&judged_told, checkout, 5, 0, 0);
+	fake_found(&judged_run, checkout, 5, 0, 0);
 	find_all(5);
 	settled(true);
-	verdict_number(fake_expect(&judged_told, "reordered", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "reordered", RUN), "at_most", 0);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST
@@ -335,12 +335,12 @@ END_TEST
 /* One that was cut off (the second time) had not written everything down. */
 START_TEST(records_of_unknown_fate_fail_a_whole_run)
 {
-	judged_told.run.ended = _i == 0;
+	judged_run.run.ended = _i == 0;
 	verdict_load(12000, 15000);
 	find_all(NOTHING);
-	fake_found(&judged_told, checkout, 100000, 0, 2000);
+	fake_found(&judged_run, checkout, 100000, 0, 2000);
 	settled(true);
-	verdict_number(fake_expect(&judged_told, "unaccounted", RUN), "at_most", 0);
+	verdict_number(fake_expect(&judged_run, "unaccounted", RUN), "at_most", 0);
 	verdict_expect(_i == 0 ? VERDICT_FAIL : VERDICT_INCONCLUSIVE);
 }
 END_TEST
@@ -350,10 +350,10 @@ END_TEST
 START_TEST(fail_beats_inconclusive)
 {
 	verdict_load(12000, 15000);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most",
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most",
 		       0); /* nothing was read back */
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 1000);
-	verdict_duration(fake_expect(&judged_told, "outage", STEADY), "at_most", 1000);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 1000);
+	verdict_duration(fake_expect(&judged_run, "outage", STEADY), "at_most", 1000);
 	(void)verdict_judge(false);
 	ck_assert_int_eq(said.overall, VERDICT_FAIL);
 	ck_assert_ptr_nonnull(
@@ -364,8 +364,8 @@ END_TEST
 START_TEST(inconclusive_beats_pass)
 {
 	verdict_load(12000, 15000);
-	verdict_number(fake_expect(&judged_told, "lost", RUN), "at_most", 0);
-	verdict_duration(fake_expect(&judged_told, "outage", FAULT), "at_most", 5000);
+	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	(void)verdict_judge(false);
 	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
 	ck_assert_ptr_nonnull(strstr(said.sentence.en,
@@ -376,7 +376,7 @@ END_TEST
 START_TEST(nothing_stated_is_nothing_judged)
 {
 	verdict_load(12000, 15000);
-	verdicts_make(&said, fake_analyse(&judged_told), false);
+	verdicts_make(&said, fake_analyse(&judged_run), false);
 	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
 	ck_assert_uint_eq(said.len, 0);
 }
@@ -394,7 +394,7 @@ START_TEST(every_expectation_that_can_be_stated_can_be_judged)
 {
 	verdict_load(12000, 15000);
 	for (const struct expect_row *row = expect_rows; row->name; row++)
-		params_set(fake_expect(&judged_told, row->name,
+		params_set(fake_expect(&judged_run, row->name,
 				       row->scope & EXPECT_IN_RUN ? RUN : FAULT),
 			   "topic", "t", 0);
 	(void)verdict_judge(false);

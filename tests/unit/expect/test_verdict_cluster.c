@@ -6,16 +6,16 @@
 static void controller_killed(int64_t back_ms)
 {
 	for (int32_t i = 1; i <= 3; i++)
-		fake_reach(&judged_told, i, true, -1000);
+		fake_reach(&judged_run, i, true, -1000);
 	verdict_claims(1, 1, -1000, 9500);
-	fake_action(&judged_told, "kill", 1, 9990, 10010);
-	fake_reach(&judged_told, 1, false, 10100);
+	fake_action(&judged_run, "kill", 1, 9990, 10010);
+	fake_reach(&judged_run, 1, false, 10100);
 	verdict_claims(2, 2, back_ms, 30000);
 }
 
 static struct params *quorum(const char *leader, int64_t within_ms)
 {
-	struct params *p = fake_expect(&judged_told, "quorum", FAULT);
+	struct params *p = fake_expect(&judged_run, "quorum", FAULT);
 
 	params_set(p, "leader", leader, 0);
 	if (within_ms >= 0)
@@ -56,7 +56,7 @@ END_TEST
 START_TEST(within_counts_from_the_last_action)
 {
 	controller_killed(16000);
-	fake_action(&judged_told, "kill", 3, 13000, 13000);
+	fake_action(&judged_run, "kill", 3, 13000, 13000);
 	(void)quorum("present", 5000);
 	verdict_expect(VERDICT_PASS);
 }
@@ -65,7 +65,7 @@ END_TEST
 START_TEST(an_observer_gap_at_the_phases_end_is_inconclusive)
 {
 	controller_killed(12000);
-	fake_gap(&judged_told, 1000, 30500);
+	fake_gap(&judged_run, 1000, 30500);
 	(void)quorum("present", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
@@ -114,7 +114,7 @@ END_TEST
 START_TEST(an_observer_gap_longer_than_the_time_judged_is_inconclusive)
 {
 	controller_killed(12000);
-	fake_gap(&judged_told, 3000, 13500);
+	fake_gap(&judged_run, 3000, 13500);
 	(void)quorum("present", 2500);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
@@ -131,7 +131,7 @@ END_TEST
 START_TEST(changes_of_the_controller_are_counted)
 {
 	controller_killed(12000);
-	verdict_number(fake_expect(&judged_told, "controller_changes", FAULT), "at_least",
+	verdict_number(fake_expect(&judged_run, "controller_changes", FAULT), "at_least",
 		       1);
 	verdict_expect(VERDICT_PASS);
 	ck_assert_str_eq(said.expect_result[0].observed.en,
@@ -142,8 +142,7 @@ END_TEST
 START_TEST(too_many_changes_of_the_controller_fail)
 {
 	controller_killed(12000);
-	verdict_number(fake_expect(&judged_told, "controller_changes", RUN), "at_most",
-		       0);
+	verdict_number(fake_expect(&judged_run, "controller_changes", RUN), "at_most", 0);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST
@@ -153,17 +152,17 @@ END_TEST
 /* Full; node 3 leaves at 19 s and is back at `back_ms`. */
 static void isr_story(int64_t back_ms)
 {
-	fake_healthy(&judged_told, 2, -1000);
-	fake_metadata(&judged_told, 1, 200, 19000);
-	fake_partition(&judged_told, 1, "t", 0, 1, "12", 19000);
-	fake_metadata(&judged_told, 1, 300, back_ms);
-	fake_partition(&judged_told, 1, "t", 0, 1, "123", back_ms);
-	fake_action(&judged_told, "kill", 3, 10000, 10000);
+	fake_healthy(&judged_run, 2, -1000);
+	fake_metadata(&judged_run, 1, 200, 19000);
+	fake_partition(&judged_run, 1, "t", 0, 1, "12", 19000);
+	fake_metadata(&judged_run, 1, 300, back_ms);
+	fake_partition(&judged_run, 1, "t", 0, 1, "123", back_ms);
+	fake_action(&judged_run, "kill", 3, 10000, 10000);
 }
 
 static struct params *isr(const char *name, int64_t n, int64_t within_ms)
 {
-	struct params *p = fake_expect(&judged_told, "isr", FAULT);
+	struct params *p = fake_expect(&judged_run, "isr", FAULT);
 
 	params_set(p, "topic", "t", 0);
 	verdict_number(p, name, n);
@@ -222,7 +221,7 @@ START_TEST(an_isr_that_is_no_longer_reported_is_unknown)
 {
 	isr_story(25000);
 	for (int32_t i = 1; i <= 3; i++)
-		fake_reach(&judged_told, i, false, 28000);
+		fake_reach(&judged_run, i, false, 28000);
 	(void)isr("full", 1, -1);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
@@ -231,13 +230,13 @@ END_TEST
 /* Node 1 is partition 0's first replica; at 12 s node 2 leads, from `back_ms` on node 1 again. */
 static void leader_story(int64_t back_ms, const char *are, int64_t within_ms)
 {
-	struct params *p = fake_expect(&judged_told, "leaders", FAULT);
+	struct params *p = fake_expect(&judged_run, "leaders", FAULT);
 
 	isr_story(25000);
-	fake_metadata(&judged_told, 1, 150, 12000);
-	fake_partition(&judged_told, 1, "t", 0, 2, "23", 12000);
-	fake_metadata(&judged_told, 1, 400, back_ms);
-	fake_partition(&judged_told, 1, "t", 0, 1, "123", back_ms);
+	fake_metadata(&judged_run, 1, 150, 12000);
+	fake_partition(&judged_run, 1, "t", 0, 2, "23", 12000);
+	fake_metadata(&judged_run, 1, 400, back_ms);
+	fake_partition(&judged_run, 1, "t", 0, 1, "123", back_ms);
 	params_set(p, "topic", "t", 0);
 	params_set(p, "are", are, 0);
 	if (within_ms >= 0)
@@ -265,11 +264,11 @@ static const struct {
 
 START_TEST(one_leader_that_stays_elsewhere_is_seen)
 {
-	struct params *p = fake_expect(&judged_told, "leaders", FAULT);
+	struct params *p = fake_expect(&judged_run, "leaders", FAULT);
 
-	fake_healthy(&judged_told, 2, -1000);
-	fake_metadata(&judged_told, 1, 200, 19000);
-	fake_partition(&judged_told, 1, "t", 0, 2, "23", 19000);
+	fake_healthy(&judged_run, 2, -1000);
+	fake_metadata(&judged_run, 1, 200, 19000);
+	fake_partition(&judged_run, 1, "t", 0, 2, "23", 19000);
 	params_set(p, "topic", "t", 0);
 	params_set(p, "are", elsewhere[_i].are, 0);
 	verdict_expect(elsewhere[_i].want);

@@ -4,7 +4,7 @@
 /* Hosts a, b and c with a node each. */
 static void spread(void)
 {
-	struct topology *t = &judged_told.run.header.topology;
+	struct topology *t = &judged_run.run.header.topology;
 
 	for (int32_t i = 0; i < 3; i++) {
 		struct host *h = GROW(t->hosts.at, t->hosts.len);
@@ -23,7 +23,7 @@ static void clock_of(const char *host, int64_t at_ms, int64_t offset_ns,
 	ev.name = xstrdup(host);
 	ev.offset = offset_ns;
 	ev.unsure_ns = unsure_ns;
-	fake_event(&judged_told, ev);
+	fake_event(&judged_run, ev);
 }
 
 static void answers(const char *host, int32_t node, bool up, int64_t at_ms)
@@ -34,7 +34,7 @@ static void answers(const char *host, int32_t node, bool up, int64_t at_ms)
 	ev.up = up;
 	ev.text = up ? NULL : xstrdup("nobody listens");
 	ids_add(&ev.ids, node);
-	fake_event(&judged_told, ev);
+	fake_event(&judged_run, ev);
 }
 
 /* Node 1 leads and is killed, seen at 10.01 s; node 2 leads `late_ms` after the 5 s that it may take. */
@@ -43,12 +43,12 @@ static void back_late_by(int64_t late_ms)
 	struct params *p;
 
 	for (int32_t i = 1; i <= 3; i++)
-		fake_reach(&judged_told, i, true, -1000);
+		fake_reach(&judged_run, i, true, -1000);
 	verdict_claims(1, 1, -1000, 9500);
-	fake_action(&judged_told, "kill", 1, 9990, 10010);
-	fake_reach(&judged_told, 1, false, 10100);
+	fake_action(&judged_run, "kill", 1, 9990, 10010);
+	fake_reach(&judged_run, 1, false, 10100);
 	verdict_claims(2, 2, 15010 + late_ms, 30000);
-	p = fake_expect(&judged_told, "quorum", FAULT);
+	p = fake_expect(&judged_run, "quorum", FAULT);
 	params_set(p, "leader", "present", 0);
 	verdict_duration(p, "within", 5000);
 }
@@ -60,7 +60,7 @@ START_TEST(without_hosts_a_clock_that_is_ours_changes_nothing)
 	back_late_by(230);
 	verdict_expect(VERDICT_FAIL);
 	ck_assert(!said.expect_result[0].close); /* the observer's bar is 200 ms */
-	ck_assert_uint_eq(judged_told.findings.n_clocks, 0);
+	ck_assert_uint_eq(judged_run.findings.n_clocks, 0);
 }
 END_TEST
 
@@ -83,9 +83,9 @@ START_TEST(the_drift_of_a_clock_widens_the_bar)
 	back_late_by(230);
 	verdict_expect(VERDICT_FAIL);
 	ck_assert(said.expect_result[0].close);
-	ck_assert_uint_eq(judged_told.findings.n_clocks, 1);
-	ck_assert_int_eq(judged_told.findings.clocks[0].moved_ns, MS(30));
-	ck_assert_int_eq(judged_told.findings.clocks[0].unsure_ns, MS(30) + 200000);
+	ck_assert_uint_eq(judged_run.findings.n_clocks, 1);
+	ck_assert_int_eq(judged_run.findings.clocks[0].moved_ns, MS(30));
+	ck_assert_int_eq(judged_run.findings.clocks[0].unsure_ns, MS(30) + 200000);
 }
 END_TEST
 
@@ -178,15 +178,15 @@ START_TEST(a_node_is_unknown_while_neither_it_nor_its_host_answers)
 	const struct findings *f;
 
 	spread();
-	fake_healthy(&judged_told, 2, -1000);
-	fake_reach(&judged_told, 2, false, 12000);
+	fake_healthy(&judged_run, 2, -1000);
+	fake_reach(&judged_run, 2, false, 12000);
 	answers("b", 2, false, 14000);
 	die.node = 2;
 	die.name = xstrdup("die");
-	fake_event(&judged_told, die);
+	fake_event(&judged_run, die);
 	answers("b", 2, true, 20000);
 	answers("c", 3, false, 14000);
-	f = fake_analyse(&judged_told);
+	f = fake_analyse(&judged_run);
 	ck_assert_int_eq(span_at(f, 1, 12500)->state, NODE_UNRESPONSIVE);
 	ck_assert_int_eq(span_at(f, 1, 13500)->state, NODE_STOPPED);
 	ck_assert_int_eq(span_at(f, 1, 15000)->state, NODE_UNKNOWN);

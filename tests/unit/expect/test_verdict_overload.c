@@ -7,14 +7,13 @@ static void end_early(void)
 	struct event gave_up = EVENT(RUN, MS(10000));
 
 	gave_up.text = xstrdup(OVERLOAD_MARK "responses to 'checkout' took up to 9 s");
-	fake_event(&judged_told, gave_up);
+	fake_event(&judged_run, gave_up);
 }
 
 START_TEST(a_miss_before_the_first_action_is_no_failure)
 {
 	verdict_load(2000, 9000);
-	verdict_number(fake_expect(&judged_told, "available", STEADY), "at_least",
-		       900000);
+	verdict_number(fake_expect(&judged_run, "available", STEADY), "at_least", 900000);
 	end_early();
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(said.expect_result[0].code, CODE_OVERLOADED);
@@ -29,8 +28,7 @@ END_TEST
 START_TEST(a_run_that_ended_early_never_passes)
 {
 	verdict_load(30000, 30000);
-	verdict_number(fake_expect(&judged_told, "available", STEADY), "at_least",
-		       900000);
+	verdict_number(fake_expect(&judged_run, "available", STEADY), "at_least", 900000);
 	end_early();
 	ck_assert_int_eq(verdict_judge(false)->verdict, VERDICT_PASS);
 	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
@@ -41,8 +39,7 @@ END_TEST
 START_TEST(a_run_that_went_on_fails_as_ever)
 {
 	verdict_load(2000, 9000);
-	verdict_number(fake_expect(&judged_told, "available", STEADY), "at_least",
-		       900000);
+	verdict_number(fake_expect(&judged_run, "available", STEADY), "at_least", 900000);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST
@@ -51,10 +48,9 @@ END_TEST
 START_TEST(a_miss_after_an_unserved_start_is_no_finding)
 {
 	verdict_load(2000, 29000);
-	fake_action(&judged_told, "kill", 1, 12000, 12100);
-	verdict_number(fake_expect(&judged_told, "available", STEADY), "at_least",
-		       900000);
-	verdict_number(fake_expect(&judged_told, "available", FAULT), "at_least", 900000);
+	fake_action(&judged_run, "kill", 1, 12000, 12100);
+	verdict_number(fake_expect(&judged_run, "available", STEADY), "at_least", 900000);
+	verdict_number(fake_expect(&judged_run, "available", FAULT), "at_least", 900000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(said.expect_result[0].code, CODE_OVERLOADED);
 	ck_assert_int_eq(said.expect_result[1].code, CODE_OVERLOADED);
@@ -66,10 +62,9 @@ END_TEST
 START_TEST(a_miss_after_a_served_start_is_a_failure)
 {
 	verdict_load(12000, 29000);
-	fake_action(&judged_told, "kill", 1, 12000, 12100);
-	verdict_number(fake_expect(&judged_told, "available", FAULT), "at_least", 900000);
-	verdict_number(fake_expect(&judged_told, "available", STEADY), "at_least",
-		       900000);
+	fake_action(&judged_run, "kill", 1, 12000, 12100);
+	verdict_number(fake_expect(&judged_run, "available", FAULT), "at_least", 900000);
+	verdict_number(fake_expect(&judged_run, "available", STEADY), "at_least", 900000);
 	verdict_expect(VERDICT_FAIL);
 }
 END_TEST
@@ -93,7 +88,7 @@ static const struct {
 START_TEST(only_a_load_that_is_not_served_ends_a_run)
 {
 	verdict_load(2000, 9000);
-	verdict_number(fake_expect(&judged_told, wants[_i].kind, wants[_i].phase),
+	verdict_number(fake_expect(&judged_run, wants[_i].kind, wants[_i].phase),
 		       wants[_i].limit, wants[_i].value);
 	(void)verdict_judge(false);
 	ck_assert_int_eq(verdicts_unserved(&said, STEADY) != NULL, wants[_i].is_unserved);

@@ -6,21 +6,21 @@ static size_t watchman;
 /* Every broker is asked about metadata every 0.1 s; the third is silent from 12 s to `back_ms`. */
 static void ask(int64_t back_ms)
 {
-	watchman = fake_asker(&judged_told, "watchman", OPERATION_METADATA, "t");
+	watchman = fake_asker(&judged_run, "watchman", OPERATION_METADATA, "t");
 	for (int place = 0; place < 3; place++) {
 		int64_t back = place == 2 ? back_ms : 12000;
 
-		fake_load(&judged_told, watchman, place, 0, 12000, 100, 5);
+		fake_load(&judged_run, watchman, place, 0, 12000, 100, 5);
 		for (int64_t at = 12000; at < back; at += 100)
-			(void)fake_failed(&judged_told, watchman, place, at, at + 1,
+			(void)fake_failed(&judged_run, watchman, place, at, at + 1,
 					  OUTCOME_UNKNOWN, -195);
-		fake_load(&judged_told, watchman, place, back, 30000, 100, 5);
+		fake_load(&judged_run, watchman, place, back, 30000, 100, 5);
 	}
 }
 
 static struct params *expect_outage(const char *operation, int64_t at_most_ms)
 {
-	struct params *p = fake_expect(&judged_told, "outage", FAULT);
+	struct params *p = fake_expect(&judged_run, "outage", FAULT);
 
 	params_set(p, "plane", operation, 0);
 	verdict_duration(p, "at_most", at_most_ms);
@@ -65,7 +65,7 @@ START_TEST(the_share_of_a_single_broker_is_its_own)
 	struct params *p;
 
 	ask(17000);
-	p = fake_expect(&judged_told, "available", FAULT);
+	p = fake_expect(&judged_run, "available", FAULT);
 	params_set(p, "plane", "metadata", 0);
 	params_set(p, "node", "kafka3", 0);
 	params_set(p, "at_most", "75%", 750000);

@@ -53,7 +53,7 @@ static void check_is(const char *name, const char *missing)
 {
 	struct status s = {.topology = &topology,
 			   .missing = missing,
-			   .view = &told,
+			   .view = &kit_view,
 			   .process = process};
 	char *path = xasprintf("tests/golden/answers/%s.json", name);
 	struct strbuf want = STRBUF_INIT;

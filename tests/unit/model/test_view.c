@@ -7,7 +7,7 @@ START_TEST(nobody_is_controller_before_anybody_claims)
 {
 	int32_t epoch = 7;
 
-	ck_assert_int_eq(view_controller(&told, 0, &epoch), -1);
+	ck_assert_int_eq(view_controller(&kit_view, 0, &epoch), -1);
 	ck_assert_int_eq(epoch, -1);
 }
 END_TEST
@@ -18,7 +18,7 @@ START_TEST(who_answers_and_claims_is_controller_with_its_epoch)
 
 	tell_reach(0, 2, SIDE_CONTROLLER, true);
 	tell_claim(10, 2, 5, 100);
-	ck_assert_int_eq(view_controller(&told, at_ms(20), &epoch), 2);
+	ck_assert_int_eq(view_controller(&kit_view, at_ms(20), &epoch), 2);
 	ck_assert_int_eq(epoch, 5);
 }
 END_TEST
@@ -70,7 +70,7 @@ START_TEST(a_new_epoch_of_the_same_node_is_a_new_claim)
 	tell_claim(0, 1, 5, 100);
 	tell_claim(5000, 1, 7, 100);
 	ck_assert_int_eq(controller_at(5001), 1);
-	ck_assert_int_eq(view_node(&told, 1)->claim_since_ns, at_ms(5000));
+	ck_assert_int_eq(view_node(&kit_view, 1)->claim_since_ns, at_ms(5000));
 }
 END_TEST
 
@@ -79,7 +79,7 @@ START_TEST(a_claim_said_again_is_as_old_as_it_was)
 	tell_reach(0, 1, SIDE_CONTROLLER, true);
 	tell_claim(0, 1, 5, 100);
 	tell_claim(1000, 1, 5, 200);
-	ck_assert_int_eq(view_node(&told, 1)->claim_since_ns, 0);
+	ck_assert_int_eq(view_node(&kit_view, 1)->claim_since_ns, 0);
 }
 END_TEST
 
@@ -150,26 +150,28 @@ END_TEST
 START_TEST(a_controller_reports_which_node_leads)
 {
 	tell_belief(10, 3, 2, 8);
-	ck_assert_int_eq(view_node(&told, 3)->reported_leader, 2);
+	ck_assert_int_eq(view_node(&kit_view, 3)->reported_leader, 2);
 }
 END_TEST
 
 START_TEST(a_voters_lag_is_counted_from_the_leaders_log_end)
 {
 	tell_voters(1, 100, 93);
-	ck_assert_int_eq(view_voter_lag(&told, 1, 2), 7);
-	ck_assert_int_eq(view_voter_lag(&told, 1, 1), 0);
+	ck_assert_int_eq(view_voter_lag(&kit_view, 1, 2), 7);
+	ck_assert_int_eq(view_voter_lag(&kit_view, 1, 1), 0);
 }
 END_TEST
 
 START_TEST(a_lag_nobody_can_tell_is_unknown)
 {
 	tell_voters(1, 100, -1);
-	ck_assert_int_eq(view_voter_lag(&told, 1, 2), -1); /* its log end is unknown */
-	ck_assert_int_eq(view_voter_lag(&told, 1, 3), -1); /* not among the voters told */
-	ck_assert_int_eq(view_voter_lag(&told, 2, 1),
+	ck_assert_int_eq(view_voter_lag(&kit_view, 1, 2),
+			 -1); /* its log end is unknown */
+	ck_assert_int_eq(view_voter_lag(&kit_view, 1, 3),
+			 -1); /* not among the voters told */
+	ck_assert_int_eq(view_voter_lag(&kit_view, 2, 1),
 			 -1); /* who is asked leads nothing */
-	ck_assert_int_eq(view_voter_lag(&told, -1, 1), -1);
+	ck_assert_int_eq(view_voter_lag(&kit_view, -1, 1), -1);
 }
 END_TEST
 
@@ -177,7 +179,7 @@ START_TEST(a_newer_claim_replaces_the_voters)
 {
 	tell_voters(1, 100, 93);
 	tell_voters(1, 200, 199);
-	ck_assert_int_eq(view_voter_lag(&told, 1, 2), 1);
+	ck_assert_int_eq(view_voter_lag(&kit_view, 1, 2), 1);
 }
 END_TEST
 

@@ -28,14 +28,14 @@ static struct event replica(int32_t node, bool complete, bool same, const char *
 static void expect_identical(void)
 {
 	verdict_load(12000, 12050);
-	params_set(fake_expect(&judged_told, "replicas", RUN), "are", "identical", 0);
+	params_set(fake_expect(&judged_run, "replicas", RUN), "are", "identical", 0);
 }
 
 START_TEST(replicas_that_are_all_the_same_pass)
 {
 	expect_identical();
 	for (int32_t id = 1; id <= 3; id++)
-		fake_event(&judged_told, replica(id, true, true, NULL));
+		fake_event(&judged_run, replica(id, true, true, NULL));
 	verdict_expect(VERDICT_PASS);
 	ck_assert_str_eq(said.expect_result[0].observed.en, "3 of 3 replicas identical");
 	ck_assert_str_eq(said.expect_result[0].expected.en, "identical replicas");
@@ -46,9 +46,9 @@ END_TEST
 START_TEST(one_that_differs_fails)
 {
 	expect_identical();
-	fake_event(&judged_told, replica(1, true, true, NULL));
-	fake_event(&judged_told, replica(2, true, false, "other bytes"));
-	fake_event(&judged_told, replica(3, false, false, "it is gone"));
+	fake_event(&judged_run, replica(1, true, true, NULL));
+	fake_event(&judged_run, replica(2, true, false, "other bytes"));
+	fake_event(&judged_run, replica(3, false, false, "it is gone"));
 	verdict_expect(VERDICT_FAIL);
 	ck_assert_str_eq(said.expect_result[0].observed.en, "1 of 3 replicas identical");
 	ck_assert(!said.expect_result[0].close);
@@ -58,8 +58,8 @@ END_TEST
 START_TEST(one_that_could_not_be_compared_is_inconclusive)
 {
 	expect_identical();
-	fake_event(&judged_told, replica(1, true, true, NULL));
-	fake_event(&judged_told, replica(3, false, false, "it is gone"));
+	fake_event(&judged_run, replica(1, true, true, NULL));
+	fake_event(&judged_run, replica(3, false, false, "it is gone"));
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_str_eq(said.expect_result[0].why.en,
 			 "1 of 2 replicas could not be compared, node 3's of t/1 among "
