@@ -21,9 +21,9 @@ expect() {
 	fi
 }
 
-expect "a suite runs by its name" 0 '^unit: [1-9][0-9]* passed, 0 failed$' env CK_RUN_SUITE=rng "$unit"
+expect "a suite runs by its name" 0 '^unit: [1-9][0-9]* passed, 0 failed$' env CK_RUN_SUITE=base/rng "$unit"
 expect "an unknown suite is an error" 1 "no test matches CK_RUN_SUITE='rgn'" env CK_RUN_SUITE=rgn "$unit"
-expect "an unknown case is an error" 1 "no test matches .*CK_RUN_CASE='none'" env CK_RUN_SUITE=rng CK_RUN_CASE=none "$unit"
+expect "an unknown case is an error" 1 "no test matches .*CK_RUN_CASE='none'" env CK_RUN_SUITE=base/rng CK_RUN_CASE=none "$unit"
 
 cd "$work" || exit 3
 check=$top/tests/tools/check-test-files
