@@ -72,7 +72,7 @@ CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/tools/*) $(call below,src compose tests,*.sh)))
 obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
-.PHONY: all setup image system-librdkafka run test test-all test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
+.PHONY: all setup image system-librdkafka run test test-all test-slice test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         tidy-tests cppcheck shellcheck lint-python lint-javascript actionlint \
         page install uninstall deb dist container clean help FORCE
 .DELETE_ON_ERROR:
@@ -166,6 +166,12 @@ test-all:                               ## every test: also shipped scenarios fi
 	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
 	$(Q)compose/image/helper.sh
 	$(Q)BUILD=$(BUILD) tests/run.sh unit golden e2e long faults scenarios torture packages
+
+test-slice:                             ## ten minutes of the slow tests, chosen by the commit or by KEY; root
+	$(call prepare,test package witness hosts)
+	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
+	$(Q)compose/image/helper.sh
+	$(Q)BUILD=$(BUILD) tests/slice.sh $(KEY)
 
 test-unit: $(BUILD)/unit                ## unit tests only; no Docker, no network
 	$(Q)TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tsan.supp $(TSAN_OPTIONS)" ./$<
