@@ -273,7 +273,7 @@ static int restore_plug(struct restoring *r, const struct endpoint *p,
 	const char *address = adopted_state_address(r->found, p->network);
 
 	if (!is) {
-		adopted_node_append_change(r, "plugged in again");
+		adopted_node_append_change(r, "connected again");
 		return docker_result_to_rc(
 			ip_reservation_connect(r->d, r->en, r->node, p, e), r->node, e);
 	}

@@ -127,7 +127,7 @@ check "unplugged: node 3 is" seen 5 0 "done"
 check "unplugged: the engine shows no network" test -z "$(endpoint 3)"
 check "unplugged: no interface but lo is left" test "$(inside 3 ip -o -4 addr show scope global | wc -l)" = 0
 looked unplugged
-check "unplugged: plugged in again" seen 5 2 "done"
+check "disconnected: connected again" seen 5 2 "done"
 check "unplugged: the same address and aliases" diff <(endpoint 3) <(echo "$as_before")
 check "unplugged: node 1 gets through" test "$(from 1 3 19092)" = open
 check "unplugged: its published port answers" test "$(probe connect 1 127.0.0.1 "$(port 3)")" = open

@@ -197,7 +197,7 @@ START_TEST(a_node_that_was_unplugged_is_plugged_in_with_its_names)
 		  NETWORK(TAKEN("a", "10.1.0.2") "," TAKEN("b", "10.1.0.3")));
 	canned_on("POST", "/networks/net/connect", 200, NULL);
 	did = restored(0);
-	ck_assert_str_eq(did, "plugged in again");
+	ck_assert_str_eq(did, "connected again");
 	ck_assert(canned_was_asked(CONNECT));
 	free(did);
 }
