@@ -131,7 +131,7 @@ static void layer_add_outages(struct period_layer *l, const struct findings *f,
 			  outage_is_open(w, s[i].to_ns, of_all) ? f->end_ns : s[i].to_ns);
 }
 
-/* Gives the period the layer's state if that applies at its start, and ends it where that changes. */
+/* The period gets the layer's state if that applies at its start, and ends where that changes. */
 static void layer_apply(struct period_layer *l, struct period *p)
 {
 	const struct span *s;

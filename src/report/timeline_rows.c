@@ -4,8 +4,8 @@
 #include "report/availability.h"
 #include "report/sentences.h"
 
-/* Takes the text. Only phases and actions can be moments. An ISR that looks as before stays one bar.
- * Returns the bar; NULL: it is outside. */
+/* Takes the text. Only phases and actions can be moments. An ISR that looks as before stays
+ * one bar. Returns the bar; NULL: it is outside. */
 static struct row_bar *row_add(struct timeline_row *r, const struct findings *f,
 			       struct span s, enum bar_look look, int32_t value,
 			       struct message text)
@@ -342,7 +342,7 @@ void legend_add(struct legend *l, const struct findings *f, enum row_kind kind)
 	for (size_t i = 0; i < timeline_rows_count(f, kind); i++) {
 		struct timeline_row r = timeline_row_make(f, kind, i);
 
-		/* Only a page or a picture has the row of a workload without a schedule, with its text. */
+		/* The bars of a workload without a schedule explain themselves. */
 		for (size_t k = 0;
 		     k < r.len && !(kind == ROW_WORKLOAD && f->workloads[i].perf); k++)
 			if (r.bars[k].state != MSG_COUNT)

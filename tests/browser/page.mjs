@@ -146,13 +146,19 @@ async function keys(page, good) {
 	await axis.blur();
 }
 
+/* An outage is several bars if it is partial at first; a sliver lies under its neighbour. */
+async function widestOutage(page) {
+	const widths = await page.locator("a.bar").evaluateAll((all) => all.map((b) => b.offsetWidth));
+	return page.locator("a.bar").nth(Math.max(0, widths.indexOf(Math.max(...widths))));
+}
+
 async function evidence(page, good) {
-	const bar = page.locator("a.bar").first(), slot = page.locator(".slot").first();
+	const bar = await widestOutage(page), slot = page.locator(".slot").first();
 	if (await bar.count() === 0) {
 		good(await page.locator(".evidence").count() === 0, "there is evidence to which nothing leads");
 		return;
 	}
-	await bar.click({ position: { x: 1, y: 4 } });
+	await bar.click();
 	good(await slot.isVisible(), "a click opens nothing");
 	good(await bar.getAttribute("aria-current") === "true", "the window is not marked");
 	const id = (await bar.getAttribute("href")).slice(1);
@@ -196,7 +202,7 @@ async function accessible(browser, file, scheme, good, searched) {
 	const page = await open(browser, file, { colorScheme: scheme });
 	await page.evaluate(() => document.querySelectorAll("details.group").forEach((d) => { d.open = true; }));
 	if (await page.locator("a.bar").count())
-		await page.locator("a.bar").first().click({ position: { x: 1, y: 4 } });
+		await (await widestOutage(page)).click();
 	await page.evaluate(() => document.querySelectorAll("details").forEach((d) => { d.open = true; }));
 	if (searched)
 		await typed(page, searched);

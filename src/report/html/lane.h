@@ -69,7 +69,8 @@ struct lane_group {
 };
 
 void group_begin(struct lane_group *g, const struct page *p);
-/* Writes the next lane, into the group unless it is NULL, and counts what of it is neither "ok" nor "idle"; empties it. */
+/* Writes the next lane, into the group unless it is NULL, and counts
+ * what of it is neither "ok" nor "idle"; empties it. */
 void group_lane(struct lane_group *g, const struct page *p, struct lane *l,
 		const char *kind, const char *name, const char *sub);
 /* Where lanes of other kinds that belong to it are written. */
