@@ -1,6 +1,9 @@
 /* Clients that are ended, paused and started again while the load runs; against the mock cluster. */
 #include "base/mem.h"
+#include "base/str.h"
+#include "kafka/protocol/api_key.h"
 #include "load_kit.h"
+#include "mock_requests.h"
 #include "unit.h"
 
 enum { PER_S = 200 };
@@ -174,42 +177,52 @@ START_TEST(without_a_group_a_killed_consumer_goes_on_where_it_was)
 }
 END_TEST
 
-/* Ends one of two members; how long its partition was unread. */
-static int64_t unread_ns(enum client_state how)
+/* When r-0 first received a record of this partition after the last change; NEVER: not yet. */
+static int64_t taken_over_ns(long partition)
 {
-	int64_t dead_ns, first_ns = INT64_MAX;
+	int64_t first_ns = NEVER;
 	struct consumed *rows;
 	size_t n;
+
+	record_flush(bench.record);
+	rows = bench_consumed(&bench, "r-0", &n);
+	for (size_t i = 0; i < n && first_ns == NEVER; i++)
+		if (rows[i].received_ns > changed_ns && rows[i].partition == partition)
+			first_ns = rows[i].received_ns;
+	free(rows);
+	return first_ns;
+}
+
+/* Ends one of two members, and waits until the other one reads its partition. Returns how long it
+ * was unread. */
+static int64_t end_member(enum client_state how)
+{
+	static const char had[] = "r-1 had t/";
+	long partition;
 
 	bench_producer(&bench, "w", PER_S);
 	add_group(2);
 	begin();
+	rd_kafka_mock_start_request_tracking(bench.mock.cluster);
 	set("r", 1, how);
-	ck_assert_msg(strstr(strbuf_text(&done), "r-1 had t/") != NULL, "%s",
-		      strbuf_text(&done));
-	dead_ns = changed_ns;
-	bench_sleep(&bench, 2 * SESSION_MS);
-	(void)bench_end(&bench, 8000);
-	rows = bench_consumed(&bench, "r-0", &n);
-	for (size_t i = 0; i < n; i++)
-		if (rows[i].received_ns > dead_ns &&
-		    rows[i].partition != rows[0].partition &&
-		    rows[i].received_ns < first_ns)
-			first_ns = rows[i].received_ns;
-	free(rows);
-	ck_assert_int_ne(first_ns, INT64_MAX);
-	return first_ns - dead_ns;
+	ck_assert_msg(str_starts(strbuf_text(&done), had), "%s", strbuf_text(&done));
+	partition = strtol(strbuf_text(&done) + strlen(had), NULL, 10);
+	AWAIT(taken_over_ns(partition) != NEVER);
+	return taken_over_ns(partition) - changed_ns;
 }
 
 START_TEST(a_killed_member_keeps_its_partition_until_its_session_ends)
 {
-	ck_assert_int_gt(unread_ns(CLIENT_KILLED), (SESSION_MS - 200) * NS_PER_MS);
+	ck_assert_int_gt(end_member(CLIENT_KILLED), (SESSION_MS - 200) * NS_PER_MS);
+	ck_assert_uint_eq(mock_requests(&bench.mock, KAPI_LEAVE_GROUP), 0);
 }
 END_TEST
 
+/* It tells the coordinator, which then need not wait for the end of the session. */
 START_TEST(a_stopped_member_hands_its_partition_over)
 {
-	ck_assert_int_lt(unread_ns(CLIENT_STOPPED), (SESSION_MS - 200) * NS_PER_MS);
+	(void)end_member(CLIENT_STOPPED);
+	ck_assert_uint_ge(mock_requests(&bench.mock, KAPI_LEAVE_GROUP), 1);
 }
 END_TEST
 

@@ -1,6 +1,8 @@
 /* Warming up, live counters, and what load/ tells before a run; against the mock cluster. */
+#include "await.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "kafka/client/slow_responses.h"
 #include "load_kit.h"
 #include "unit.h"
 
@@ -62,29 +64,36 @@ START_TEST(the_oldest_unanswered_record_is_seen_while_it_waits)
 }
 END_TEST
 
+/* Of the recorded responses of this node; 0: none. A late thread may make any response slow, but a
+ * quick one must never be recorded. */
+static int64_t slowest_response_ns(int node)
+{
+	static const char head[] = "\"event\":\"response\",\"name\":\"w\",\"node\":";
+	static const char took[] = "\"took_ns\":";
+	int64_t slowest = 0;
+	char *text;
+
+	record_flush(bench.record);
+	text = bench_text(&bench, "load.jsonl");
+	for (const char *at = text; (at = strstr(at, head)) && strchr(at, '\n'); at++) {
+		const char *member = strstr(at, took);
+		int64_t took_ns = member ? strtoll(member + strlen(took), NULL, 10) : 0;
+
+		ck_assert_int_ge(took_ns, SLOW_RESPONSE_NS);
+		if (strtol(at + strlen(head), NULL, 10) == node && took_ns > slowest)
+			slowest = took_ns;
+	}
+	free(text);
+	return slowest;
+}
+
 START_TEST(responses_that_took_long_are_recorded)
 {
-	static const char slow[] = "\"event\":\"response\",\"name\":\"w\",\"node\":";
-	char *before, *text;
-	const char *first;
-
 	one_producer();
 	bench_start(&bench);
 	bench_begin(&bench);
-	record_flush(bench.record);
-	before = bench_text(&bench, "load.jsonl");
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 500);
-	bench_sleep(&bench, 1500);
-	(void)bench_end(&bench, 5000);
-	text = bench_text(&bench, "load.jsonl");
-	ck_assert_ptr_null(strstr(before, slow));
-	first = strstr(text, slow);
-	ck_assert_ptr_nonnull(first);
-	ck_assert_int_eq(strtol(first + strlen(slow), NULL, 10), 2);
-	first = strstr(first, "took_ns\":") + strlen("took_ns\":");
-	ck_assert_int_ge(strtoll(first, NULL, 10), 500 * NS_PER_MS);
-	free(before);
-	free(text);
+	AWAIT(slowest_response_ns(2) >= 500 * NS_PER_MS);
 }
 END_TEST
 

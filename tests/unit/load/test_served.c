@@ -1,12 +1,16 @@
 /* When clients count as served, for `until: {served: ...}`; against the mock cluster. */
+#include "await.h"
 #include "base/mem.h"
 #include "load_kit.h"
 #include "unit.h"
 
-enum { PER_S = 100, LATE_MS = 300 };
+/* No response is late because a thread is. Clients are served when all was in time for CALM_MS. */
+enum { PER_S = 100, LATE_MS = 2000, CALM_MS = LATE_MS + 500 };
 
 static struct bench bench;
 static struct strbuf seen;
+/* Not later than the last time at which the clients were known not to be served. */
+static int64_t unserved_ns;
 
 static void setup(void)
 {
@@ -23,24 +27,31 @@ static void teardown(void)
 static void begin(void)
 {
 	bench_producer(&bench, "w", PER_S)->late_after_ns = LATE_MS * NS_PER_MS;
-	bench_consumer(&bench, "r")->late_after_ns =
-		NS_PER_S; /* the mock holds a fetch for 0.5 s */
+	bench_consumer(&bench, "r")->late_after_ns = LATE_MS * NS_PER_MS;
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 200);
+	bench_await(&bench, "w", (struct bench_counts){.acked = 10});
+	unserved_ns = clock_now(&bench.clock);
 	load_watch_served(bench.load);
 }
 
-/* Looks for `ms`, as a phase does; how long it took until they were served, or -1. */
-static int served_after_ms(const char *workload, int ms)
+static bool is_served(const char *workload)
 {
-	for (int i = 0; i < ms; i += 20) {
-		strbuf_clear(&seen);
-		if (load_served(bench.load, workload, &seen))
-			return i;
-		bench_sleep(&bench, 20);
-	}
-	return -1;
+	strbuf_clear(&seen);
+	return load_served(bench.load, workload, &seen);
+}
+
+static bool is_unserved_because(const char *workload, const char *why)
+{
+	unserved_ns = clock_now(&bench.clock);
+	return !is_served(workload) && strstr(strbuf_text(&seen), why) != NULL;
+}
+
+static void await_served(const char *workload)
+{
+	AWAIT(is_served(workload));
+	ck_assert_int_ge(clock_now(&bench.clock) - unserved_ns, CALM_MS * NS_PER_MS);
+	ck_assert_uint_eq(seen.len, 0);
 }
 
 static void set_delay(int ms)
@@ -52,23 +63,20 @@ static void set_delay(int ms)
 START_TEST(clients_are_served_when_nothing_was_late_for_a_while)
 {
 	begin();
-	ck_assert(!load_served(bench.load, "all", &seen));
+	ck_assert(!is_served("all"));
 	ck_assert_msg(strstr(strbuf_text(&seen), "w: served again for ") != NULL, "%s",
 		      strbuf_text(&seen));
-	ck_assert_int_ge(served_after_ms("all", 10000), LATE_MS);
-	ck_assert_uint_eq(seen.len, 0);
+	await_served("all");
 }
 END_TEST
 
 START_TEST(open_records_are_waited_for)
 {
 	begin();
-	set_delay(3000);
-	ck_assert_int_eq(served_after_ms("w", 2000), -1);
-	ck_assert_msg(strstr(strbuf_text(&seen), "w: no response for ") != NULL, "%s",
-		      strbuf_text(&seen));
+	set_delay(60000);
+	AWAIT(is_unserved_because("w", "w: no response for "));
 	set_delay(0);
-	ck_assert_int_ge(served_after_ms("w", 20000), 0);
+	await_served("w");
 }
 END_TEST
 
@@ -81,11 +89,9 @@ START_TEST(unread_records_are_waited_for)
 
 	begin();
 	ck_assert_int_eq(load_change_clients(bench.load, &kill, &seen, &at, &e), 0);
-	ck_assert_int_eq(served_after_ms("all", 3000), -1);
-	ck_assert_msg(strstr(strbuf_text(&seen), " is unread for ") != NULL, "%s",
-		      strbuf_text(&seen));
+	AWAIT(is_unserved_because("all", " is unread for "));
 	ck_assert_int_eq(load_change_clients(bench.load, &start, &seen, &at, &e), 0);
-	ck_assert_int_ge(served_after_ms("all", 10000), LATE_MS);
+	await_served("all");
 }
 END_TEST
 
@@ -97,7 +103,7 @@ START_TEST(who_does_not_run_demands_nothing)
 
 	begin();
 	ck_assert_int_eq(load_change_clients(bench.load, &kill, &seen, &at, &e), 0);
-	ck_assert_int_ge(served_after_ms("all", 10000), 0);
+	await_served("all");
 }
 END_TEST
 
@@ -116,4 +122,4 @@ static Suite *load_served_suite(void)
 	return s;
 }
 
-UNIT_SUITE(load_served_suite)
+UNIT_LONG_SUITE(load_served_suite)

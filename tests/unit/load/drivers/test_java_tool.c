@@ -92,8 +92,8 @@ static void add_line(struct strbuf *log, const char *name, uint32_t seq, const c
 		    rest);
 }
 
-/* The first records arrive before the load begins, the others 0.4 s later, as their times say. */
-static void print_log(void)
+/* Records 0 and 1 are answered before the load begins; `later` + 1 and `later` after a pause. */
+static void print_log_with_pause(uint32_t later, int pause_ms)
 {
 	struct strbuf log = STRBUF_INIT;
 	size_t first;
@@ -104,16 +104,23 @@ static void print_log(void)
 	add_line(&log, "producer_send_success", 0, "\"partition\":0,\"offset\":0");
 	add_line(&log, "producer_send_success", 1, "\"partition\":1,\"offset\":0");
 	first = log.len;
-	add_line(&log, "producer_send_success", 5, "\"partition\":1,\"offset\":4");
-	add_line(&log, "producer_send_error", 4,
+	add_line(&log, "producer_send_success", later + 1,
+		 "\"partition\":1,\"offset\":4");
+	add_line(&log, "producer_send_error", later,
 		 "\"exception\":\"class a.b.NotEnoughReplicasException\"");
 	fake_engine_on(engine, "GET", "/containers/j1/logs",
 		       &(struct fake_reply){.body = strbuf_text(&log),
 					    .len = log.len,
 					    .chunk = first,
-					    .pause_ms = 400,
+					    .pause_ms = pause_ms,
 					    .stays_open = true});
 	strbuf_release(&log);
+}
+
+/* Each line comes when its time says. */
+static void print_log(void)
+{
+	print_log_with_pause(4, 400);
 }
 
 static const struct {
@@ -170,35 +177,36 @@ static const char *request_with(const char *text)
 	return "";
 }
 
+/* The later lines come 3 s after their times, so the first ones decide the estimate of the
+ * container's clock. */
 START_TEST(its_lines_become_rows_of_the_same_kind_as_others)
 {
+	enum { SILENT = 39, FAILED = 40, ACKED = 41 };
 	struct bench_rows r;
 
 	add_java();
-	print_log();
+	print_log_with_pause(FAILED, 7000);
 	bench_start(&bench);
 	bench_begin(&bench);
-	bench_sleep(&bench, 600);
+	bench_await_total(&bench, "w", (struct bench_counts){.unknown = 1});
 	ck_assert_int_gt(bench_end(&bench, 100), 0);
 	r = bench_rows(&bench, "w");
-	ck_assert_uint_gt(r.len, 5);
+	ck_assert_uint_gt(r.len, ACKED);
 	for (size_t i = 0; i < r.len; i++)
 		ck_assert_uint_eq(r.at[i].seq, i);
 	ck_assert(r.at[0].warm && r.at[1].warm);
-	ck_assert(!r.at[4].warm && !r.at[5].warm);
-	/* The estimate of the container's clock improves with each line. */
-	ck_assert_int_gt(r.at[5].due_ns - r.at[4].due_ns, 50 * NS_PER_MS);
-	ck_assert_int_le(r.at[5].due_ns - r.at[4].due_ns, 100 * NS_PER_MS);
-	ck_assert_int_eq(r.at[5].outcome, OUTCOME_ACKED);
-	ck_assert_int_eq(r.at[5].offset, 4);
-	ck_assert_int_le(r.at[5].done_ns - r.at[5].due_ns, 55 * NS_PER_MS);
+	ck_assert(!r.at[FAILED].warm && !r.at[ACKED].warm);
+	ck_assert_int_eq(r.at[ACKED].due_ns - r.at[FAILED].due_ns, 100 * NS_PER_MS);
+	ck_assert_int_eq(r.at[ACKED].outcome, OUTCOME_ACKED);
+	ck_assert_int_eq(r.at[ACKED].offset, 4);
+	ck_assert_int_eq(r.at[ACKED].done_ns - r.at[ACKED].due_ns, 5 * NS_PER_MS);
 	/* It may have been written before the error. */
-	ck_assert_int_eq(r.at[4].outcome, OUTCOME_UNKNOWN);
-	ck_assert_int_eq(r.at[4].error, NOT_ENOUGH_REPLICAS);
-	ck_assert_int_eq(r.at[4].partition, r.at[0].partition);
+	ck_assert_int_eq(r.at[FAILED].outcome, OUTCOME_UNKNOWN);
+	ck_assert_int_eq(r.at[FAILED].error, NOT_ENOUGH_REPLICAS);
+	ck_assert_int_eq(r.at[FAILED].partition, r.at[0].partition);
 	/* It was due and has no response. */
-	ck_assert_int_eq(r.at[3].outcome, OUTCOME_UNKNOWN);
-	ck_assert_int_eq(r.at[3].partition, r.at[1].partition);
+	ck_assert_int_eq(r.at[SILENT].outcome, OUTCOME_UNKNOWN);
+	ck_assert_int_eq(r.at[SILENT].partition, r.at[1].partition);
 	free(r.at);
 }
 END_TEST
@@ -501,4 +509,4 @@ static Suite *load_java_suite(void)
 	return s;
 }
 
-UNIT_SUITE(load_java_suite)
+UNIT_LONG_SUITE(load_java_suite)

@@ -1,4 +1,5 @@
 /* Producing workloads against the mock cluster: rows are exact whatever the brokers do. */
+#include "../mock_requests.h"
 #include "base/mem.h"
 #include "kafka/client/client.h"
 #include "load_kit.h"
@@ -175,13 +176,14 @@ START_TEST(refusals_until_the_time_is_over_are_rejections)
 {
 	struct workload_plan *w = one_producer();
 
-	params_set(&w->config, "message.timeout.ms", "1000", 0);
+	params_set(&w->config, "message.timeout.ms", "8000", 0);
 	bench_start(&bench);
 	bench_begin(&bench);
-	mock_errors(&bench.mock, MOCK_PRODUCE, 1000,
-		    RD_KAFKA_RESP_ERR_NOT_ENOUGH_REPLICAS);
-	bench_sleep(&bench, 500);
-	end_and_check(5000);
+	mock_refuse_records(&bench.mock);
+	bench_await(&bench, "w", (struct bench_counts){.sent = 60});
+	load_stop_producing(bench.load);
+	mock_end_retries(&bench.mock);
+	end_and_check(30000);
 	ck_assert_uint_gt(bench_count(&rows, OUTCOME_REJECTED), 50);
 	ck_assert_uint_eq(bench_count(&rows, OUTCOME_UNKNOWN), 0);
 	ck_assert_str_eq(client_error_name(rows.at[rows.len - 1].error),

@@ -1,4 +1,5 @@
 /* Bulk workloads against a mock cluster: each record has its outcome, and is found again. */
+#include "../mock_requests.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "load/drivers/delivery_outcomes.h"
@@ -41,9 +42,7 @@ static bool is_written(void)
 
 static void wait_until_written(void)
 {
-	for (int i = 0; i < 1000 && !is_written(); i++)
-		bench_sleep(&bench, 20);
-	ck_assert(is_written());
+	AWAIT(is_written());
 }
 
 struct sums {
@@ -164,12 +163,12 @@ START_TEST(refusals_until_the_time_is_over_are_rejections)
 	struct workload_plan *w = one_bulk(RECORDS);
 	struct sums s;
 
-	params_set(&w->config, "message.timeout.ms", "1000", 0);
+	params_set(&w->config, "message.timeout.ms", "8000", 0);
 	bench_start(&bench);
 	bench_begin(&bench);
-	mock_errors(&bench.mock, MOCK_PRODUCE, 1000,
-		    RD_KAFKA_RESP_ERR_NOT_ENOUGH_REPLICAS);
+	mock_refuse_records(&bench.mock);
 	load_enter_phase(bench.load, 0);
+	mock_end_retries(&bench.mock);
 	wait_until_written();
 	(void)bench_end(&bench, 5000);
 	s = sum_up(count_warm());
@@ -420,4 +419,4 @@ static Suite *suite(void)
 	suite_add_tcase(s, parts);
 	return s;
 }
-UNIT_SUITE(suite)
+UNIT_LONG_SUITE(suite)

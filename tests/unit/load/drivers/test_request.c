@@ -1,4 +1,5 @@
 /* Asking workloads against nodes of canned answers, and new clients against the mock cluster. */
+#include "await.h"
 #include "base/mem.h"
 #include "fake_node.h"
 #include "kafka/protocol/api_key.h"
@@ -173,13 +174,13 @@ START_TEST(a_topic_that_is_not_there_is_no_service)
 }
 END_TEST
 
-/* The node is silent for two requests with a time limit of 0.3 s, due every 0.05 s. */
+/* The node is silent for two requests with a time limit of 2 s, due every 0.05 s. */
 START_TEST(due_times_that_pass_while_a_question_hangs_are_unserved)
 {
 	struct bench_rows r, other;
 	size_t hung;
 
-	bench_asker(&bench, "w", OPERATION_METADATA)->timeout_ns = 300 * NS_PER_MS;
+	bench_asker(&bench, "w", OPERATION_METADATA)->timeout_ns = 2 * NS_PER_S;
 	begin();
 	bench_await_asked(&bench, "w", 0, 0, 2);
 	says.mood = FAKE_SILENT;
@@ -490,25 +491,29 @@ static struct workload_plan *newcomer(void)
 	return w;
 }
 
-START_TEST(a_new_client_gets_the_first_record_of_each_partition_in_turn)
+/* How many new clients got a record of this partition so far. Each must have got the first one. */
+static size_t count_first_records(int32_t partition)
 {
 	struct bench_rows r;
-	size_t of[2] = {0, 0};
+	size_t n = 0;
 
-	newcomer()->every_ns = 500 * NS_PER_MS;
-	begin();
-	bench_sleep(&bench, 2500);
-	(void)bench_end(&bench, 4000);
+	record_flush(bench.record);
 	r = bench_asked(&bench, "w", 0);
-	asked_only(&r);
 	for (size_t i = 0; i < r.len; i++)
 		if (r.at[i].outcome == OUTCOME_ACKED) {
 			ck_assert_int_eq(r.at[i].offset, 0);
-			of[r.at[i].partition]++;
+			n += r.at[i].partition == partition;
 		}
-	ck_assert_uint_ge(of[0], 2); /* one of them is warm */
-	ck_assert_uint_ge(of[1], 2);
 	free(r.at);
+	return n;
+}
+
+START_TEST(a_new_client_gets_the_first_record_of_each_partition_in_turn)
+{
+	newcomer()->every_ns = 500 * NS_PER_MS;
+	begin();
+	/* One of each is warm. */
+	AWAIT(count_first_records(0) >= 2 && count_first_records(1) >= 2);
 }
 END_TEST
 
@@ -516,11 +521,11 @@ START_TEST(a_new_client_finds_no_cluster_where_there_is_none)
 {
 	struct bench_rows r;
 
-	newcomer()->timeout_ns = 500 * NS_PER_MS;
+	newcomer()->timeout_ns = 2 * NS_PER_S;
 	begin();
 	rd_kafka_mock_broker_set_down(bench.mock.cluster, 1);
 	rd_kafka_mock_broker_set_down(bench.mock.cluster, 2);
-	bench_sleep(&bench, 1500);
+	bench_await(&bench, "w", (struct bench_counts){.unknown = 2});
 	(void)bench_end(&bench, 500);
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);

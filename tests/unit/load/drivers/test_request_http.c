@@ -113,8 +113,9 @@ START_TEST(a_response_of_the_expected_status_is_served)
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_ACKED, 0), 2);
 	ck_assert_uint_ge(count(&r, OUTCOME_REJECTED, 503), 2);
-	ck_assert_int_eq(r.at[0].offset, 200);
-	ck_assert_int_eq(r.at[r.len - 1].offset, 503);
+	for (size_t i = 0; i < r.len; i++) /* a late client may change the order */
+		ck_assert_int_eq(r.at[i].offset,
+				 r.at[i].outcome == OUTCOME_ACKED ? 200 : 503);
 	free(r.at);
 }
 END_TEST
@@ -139,6 +140,8 @@ END_TEST
 START_TEST(an_application_that_is_away_or_silent_is_unknown)
 {
 	struct bench_rows r;
+	size_t served_again = 0;
+	int64_t back_ns;
 
 	add_web()->timeout_ns = 200 * NS_PER_MS;
 	begin();
@@ -147,12 +150,17 @@ START_TEST(an_application_that_is_away_or_silent_is_unknown)
 	fake_web_say(web, &(struct fake_web_reply){.mood = FAKE_WEB_SILENT});
 	fake_web_start(web);
 	bench_await_asked(&bench, "w", ALL_MEMBERS, TIMED_OUT, 1);
+	back_ns = clock_now(&bench.clock);
 	fake_web_say(web, &(struct fake_web_reply){0});
-	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 4);
+	/* Each client may still write one row of the time before. */
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 4 + (size_t)count_clients());
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TRANSPORT), 2);
 	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TIMED_OUT), 1);
-	ck_assert_int_eq(r.at[r.len - 1].outcome, OUTCOME_ACKED);
+	for (size_t i = 0; i < r.len; i++)
+		served_again += r.at[i].outcome == OUTCOME_ACKED &&
+				r.at[i].done_ns > back_ns;
+	ck_assert_uint_ge(served_again, 4);
 	free(r.at);
 }
 END_TEST
@@ -271,7 +279,7 @@ START_TEST(a_service_that_comes_back_at_another_address_is_found)
 	struct bench_rows r;
 
 	begin_with_service();
-	bench.plan.workloads[0].timeout_ns = 200 * NS_PER_MS;
+	bench.plan.workloads[0].every_ns = 10 * NS_PER_MS;
 	add_service("true", 1 + (size_t)count_clients());
 	begin();
 	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 1);
@@ -281,7 +289,9 @@ START_TEST(a_service_that_comes_back_at_another_address_is_found)
 	fake_web_free(web);
 	web = fake_web_new(); /* on another port */
 	add_service("true", 0);
-	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 8);
+	/* Each client must find it. The first response may still be from the old address. */
+	for (int m = 0; m < count_clients(); m++)
+		bench_await_asked(&bench, "w", m, 0, 2);
 	r = finish();
 	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TRANSPORT), 2);
 	ck_assert_int_eq(r.at[r.len - 1].outcome, OUTCOME_ACKED);
@@ -549,4 +559,4 @@ static Suite *load_application_suite(void)
 	return s;
 }
 
-UNIT_SUITE(load_application_suite)
+UNIT_LONG_SUITE(load_application_suite)
