@@ -1,6 +1,7 @@
 #!/bin/bash
-# Records the kept runs anew: each shipped scenario, or those named, on a real cluster, with a quarter of the load where
-# it is 100 records a second or more, so that what is kept is small. NAME.tar.xz is written beside this script.
+# Adds kept runs: of the shipped scenarios that are named, or of those that have none yet. They run on a real cluster,
+# with a quarter of the load where it is 100 records a second or more, so that what is kept is small. NAME.tar.xz is
+# written beside this script. Runs are kept for good: if a name is taken, nothing is recorded, and the exit code is 2.
 #
 #	record.sh [NAME...]
 #
@@ -45,9 +46,20 @@ pack() { # DIR NAME
 	tests/runs/counts.py "$1/$2/results.json" >"tests/runs/$2.counts"
 }
 
+is_kept() { [ -e "tests/runs/$1.tar.xz" ] || [ -e "tests/runs/$1.counts" ]; }
+
 export XZ_OPT=-9e
 names=("$@")
-[ $# -gt 0 ] || for file in scenarios/*.yaml; do names+=("$(basename "$file" .yaml)"); done
+[ $# -gt 0 ] || for file in scenarios/*.yaml; do
+	name=$(basename "$file" .yaml)
+	is_kept "$name" || names+=("$name")
+done
+[ ${#names[@]} -gt 0 ] || echo "each shipped scenario has a kept run" >&2
+for name in "${names[@]}"; do
+	is_kept "$name" || continue
+	echo "$name is a kept run, which is never replaced: give the new run another name, and pack it with RUNS=DIR" >&2
+	exit 2
+done
 for name in "${names[@]}"; do
 	if [ "${RUNS:-}" ]; then
 		pack "$RUNS" "$name"
