@@ -108,6 +108,18 @@ static void play_seen_action(struct simulation *s, const struct seen_action *a)
 	schedule_step_release(&step);
 }
 
+/* The real rolling restart went on when its replicas were in sync; simulated ones may take longer. */
+static void await_seen_restart(struct simulation *s, const struct seen_action *before,
+			       const struct seen_action *a, int64_t end_ns)
+{
+	if (before->plan != a->plan || !a->step || strcmp(a->step, "restart") != 0 ||
+	    !action_text_is(a->plan, "wait", "isr"))
+		return;
+	while (s->now_ns < end_ns &&
+	       (sim_is_restarting(s) || !sim_condition(s, "isr", "full")))
+		sim_step(s);
+}
+
 static int64_t play_seen(struct simulation *s, const struct seen_phase *p,
 			 const struct until_plan *u, int64_t begin_ns)
 {
@@ -117,6 +129,8 @@ static int64_t play_seen(struct simulation *s, const struct seen_phase *p,
 		int64_t at_ns = begin_ns + p->actions[i].at_ns;
 
 		sim_run_until(s, at_ns < end_ns ? at_ns : end_ns);
+		if (i > 0)
+			await_seen_restart(s, &p->actions[i - 1], &p->actions[i], end_ns);
 		if (p->actions[i].plan->label)
 			label_seen_action(s, p, p->actions[i].plan);
 		play_seen_action(s, &p->actions[i]);

@@ -129,6 +129,26 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 }
 END_TEST
 
+START_TEST(a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum)
+{
+	char *dir = scratch_dir(), *path = path_join(dir, "rolling-upgrade");
+	const struct expected_outage *checkout;
+	struct loaded_run run;
+	struct err e = {0};
+
+	unpack("tests/runs/rolling-upgrade.tar.xz", dir);
+	ck_assert_msg(loaded_run_open(&run, path, false, &e) == 0, "%s", e.msg);
+	ck_assert_str_eq(run.forecast.forecast.phases[1].name, "upgrade");
+	checkout = &run.forecast.forecast.phases[1].workloads[0];
+	ck_assert_str_eq(checkout->workload, "checkout");
+	ck_assert_int_ne(checkout->why, RULE_BELOW_MIN_ISR);
+	ck_assert_int_eq(checkout->ns.least, 0);
+	loaded_run_close(&run);
+	free(path);
+	free(dir);
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *suite = suite_create("predict/module_kept_runs");
@@ -136,6 +156,9 @@ static Suite *suite(void)
 
 	tcase_set_timeout(c, 300);
 	tcase_add_test(c, the_rules_are_right_about_the_kept_runs);
+	tcase_add_test(
+		c,
+		a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum);
 	suite_add_tcase(suite, c);
 	return suite;
 }
