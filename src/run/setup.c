@@ -243,6 +243,12 @@ static int setup_warm_up(struct running_scenario *r, struct service_watch *servi
 	}
 }
 
+static int setup_failed(struct running_scenario *r, struct err *e)
+{
+	(void)running_may_continue(r); /* a signal may be the reason */
+	return running_reason(r, -1, e);
+}
+
 static int setup_load(struct running_scenario *r, struct service_watch *services,
 		      struct err *e)
 {
@@ -251,7 +257,7 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 	if ((cluster_is_adopted(r->cluster)
 		     ? running_make_topics(r, TOPICS_NS, e)
 		     : admin_create_topics(r->cluster, r->plan, TOPICS_NS, NULL, e)) < 0)
-		return -1;
+		return setup_failed(r, e);
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);
 	if (!r->load)
@@ -261,10 +267,7 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 	(void)pthread_mutex_lock(&r->interruptible_lock); /* fails on misuse only */
 	r->interruptible = r->load;
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
-	if (setup_warm_up(r, services, e) == 0)
-		return 0;
-	(void)running_may_continue(r); /* a signal may be the reason */
-	return running_reason(r, -1, e);
+	return setup_warm_up(r, services, e) < 0 ? setup_failed(r, e) : 0;
 }
 
 static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
