@@ -8,15 +8,14 @@
 /* No fault is under way, so a broker that is slow to connect is far away or has just started. */
 static const int64_t CONNECT_NS = 5 * NS_PER_S;
 
-/* `only`: NULL, or the brokers to ask. */
-static int ask_brokers(struct cluster *c, const struct ids *only, int64_t timeout_ns,
-		       node_query_fn *question, void *arg, struct err *e)
+static int ask_brokers(struct cluster *c, int64_t timeout_ns, node_query_fn *question,
+		       void *arg, struct err *e)
 {
 	struct node_query a;
 	struct err why = {0};
 	int rc;
 
-	node_query_init(&a, c, SIDE_BROKER, only, timeout_ns);
+	node_query_init(&a, c, SIDE_BROKER, NULL, timeout_ns);
 	a.open_ns = CONNECT_NS;
 	rc = node_query_in_turn(&a, question, arg, &why);
 	node_query_release(&a);
@@ -36,7 +35,6 @@ struct topic_lookup {
 	/* the answer */
 	bool exists;
 	size_t partitions;
-	struct ids *brokers; /* or NULL */
 };
 
 static enum query_result lookup_read_topic(struct topic_lookup *q, struct queried_node *n,
@@ -72,8 +70,6 @@ static enum query_result lookup_topic(struct node_query *a, struct queried_node 
 	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
 		return QUERY_TRY_NEXT;
 	got = lookup_read_topic(q, n, topic_list_find(&v.topics, q->name));
-	for (size_t i = 0; q->brokers && i < v.brokers.len; i++)
-		ids_add(q->brokers, v.brokers.rows[i].id);
 	response_release(&metadata_response, &v);
 	return got;
 }
@@ -83,7 +79,7 @@ int admin_has_topic(struct cluster *c, const char *name, int64_t timeout_ns, boo
 {
 	struct topic_lookup q = {.name = name};
 
-	if (ask_brokers(c, NULL, timeout_ns, lookup_topic, &q, e) < 0)
+	if (ask_brokers(c, timeout_ns, lookup_topic, &q, e) < 0)
 		return err_wrap(e, "cannot find out whether there is a '%s'", name);
 	*out = q.exists;
 	return 0;
@@ -112,26 +108,67 @@ static enum query_result lookup_group(struct node_query *a, struct queried_node 
 	return got;
 }
 
+/* A broker that is no node of the topology is asked at the address that it advertises. */
+static int lookup_group_at(struct node_query *all, const struct queried_node *lister,
+			   const struct node_row *b, struct group_lookup *q,
+			   struct err *e)
+{
+	int64_t left_ns = all->timeout_ns - clock_now(&all->clock);
+	struct node other = {.id = b->id,
+			     .broker = {.host = b->host,
+					.port = b->port,
+					.advertised_host = b->host,
+					.protocol = lister->node->broker.protocol}};
+	struct ids one = {.id = &other.id, .len = 1};
+	struct node_query a;
+	int rc;
+
+	node_query_init(&a, all->cluster, SIDE_BROKER, &one,
+			left_ns < 2 * CONNECT_NS ? left_ns : 2 * CONNECT_NS);
+	a.open_ns = CONNECT_NS;
+	if (!a.len)
+		node_query_add(&a, &other);
+	rc = node_query_in_turn(&a, lookup_group, q, e);
+	node_query_release(&a);
+	return rc;
+}
+
+/* If a broker does not answer, the list is read again: one that has just died leaves it. */
+static enum query_result lookup_group_everywhere(struct node_query *a,
+						 struct queried_node *n, void *arg,
+						 struct err *e)
+{
+	struct group_lookup *q = arg;
+	struct strbuf body = STRBUF_INIT;
+	struct metadata_view v = {0};
+	struct err why = {0};
+	int rc = 0;
+
+	metadata_request(&body, GROUPS_TOPIC);
+	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
+		return QUERY_TRY_NEXT;
+	if (v.brokers.len == 0)
+		rc = err_set(&why, CODE_TOPIC_NOT_MADE, "the cluster reports no broker");
+	for (size_t i = 0; rc == 0 && !q->exists && i < v.brokers.len; i++)
+		rc = lookup_group_at(a, n, &v.brokers.rows[i], q, &why);
+	response_release(&metadata_response, &v);
+	if (rc == 0)
+		return QUERY_ANSWERED;
+	if (why.code != CODE_KAFKA_NO_ANSWER) {
+		*e = why;
+		return QUERY_REFUSED;
+	}
+	(void)snprintf(n->why, sizeof(n->why), "%.*s", (int)sizeof(n->why) - 1, why.msg);
+	return QUERY_TRY_NEXT;
+}
+
 /* A query for the group's coordinator would make the cluster create the topic of offsets. */
 int admin_has_group(struct cluster *c, const char *name, int64_t timeout_ns, bool *out,
 		    struct err *e)
 {
-	struct ids brokers = {0};
-	struct topic_lookup any = {.name = GROUPS_TOPIC, .brokers = &brokers};
 	struct group_lookup q = {.name = name};
-	int rc = ask_brokers(c, NULL, timeout_ns, lookup_topic, &any, e);
 
-	if (rc == 0 && brokers.len == 0)
-		rc = err_set(e, CODE_TOPIC_NOT_MADE, "the cluster reports no broker");
-	for (size_t i = 0; rc == 0 && !q.exists && i < brokers.len; i++) {
-		struct ids one = {0};
-
-		ids_add(&one, brokers.id[i]);
-		rc = ask_brokers(c, &one, timeout_ns, lookup_group, &q, e);
-		ids_release(&one);
-	}
-	ids_release(&brokers);
-	if (rc < 0)
+	if (ask_brokers(c, timeout_ns, lookup_group_everywhere, &q, e) < 0)
 		return err_wrap(e, "cannot find out whether there is a '%s'", name);
 	*out = q.exists;
 	return 0;
@@ -178,7 +215,7 @@ static int await_leaders(struct cluster *c, const struct topic_plan *t,
 {
 	struct topic_lookup q = {.name = t->name, .needs_leaders = true};
 
-	if (ask_brokers(c, NULL, timeout_ns, lookup_topic, &q, e) < 0)
+	if (ask_brokers(c, timeout_ns, lookup_topic, &q, e) < 0)
 		return err_wrap(e, "topic '%s' was created, but lacks leaders", t->name);
 	if (q.partitions == (size_t)t->partitions)
 		return 0;
@@ -194,7 +231,7 @@ int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t time
 		const struct topic_plan *t = &plan->topics[i];
 		struct topic_creation q = {.topic = t};
 
-		if (ask_brokers(c, NULL, timeout_ns, create_topic_at, &q, e) < 0)
+		if (ask_brokers(c, timeout_ns, create_topic_at, &q, e) < 0)
 			return err_wrap(e, "cannot create topic '%s'", t->name);
 		if (q.existed && out_foreign) {
 			*out_foreign = t->name;

@@ -31,14 +31,20 @@ void node_query_init(struct node_query *a, struct cluster *c, enum side side,
 		const struct node *n = &t->nodes[i];
 		const struct address *at = side == SIDE_BROKER ? &n->broker
 							       : &n->controller;
-		struct queried_node *asked;
 
-		if (!(n->roles & role) || !at->host || (only && !ids_has(only, n->id)))
-			continue;
-		asked = GROW(a->nodes, a->len);
-		asked->node = n;
-		node_conn_init(&asked->conn, t, n, role, "kchaos-admin");
+		if ((n->roles & role) && at->host && (!only || ids_has(only, n->id)))
+			node_query_add(a, n);
 	}
+}
+
+void node_query_add(struct node_query *a, const struct node *n)
+{
+	struct queried_node *asked = GROW(a->nodes, a->len);
+
+	asked->node = n;
+	node_conn_init(&asked->conn, cluster_topology(a->cluster), n,
+		       a->side == SIDE_BROKER ? ROLE_BROKER : ROLE_CONTROLLER,
+		       "kchaos-admin");
 }
 
 void node_query_init_address(struct node_query *a, const char *host, int port,
@@ -255,6 +261,7 @@ bool kafka_error_is_transient(int16_t error)
 	case KERR_BROKER_NOT_AVAILABLE:
 	case KERR_COORDINATOR_LOAD_IN_PROGRESS:
 	case KERR_COORDINATOR_NOT_AVAILABLE:
+	case KERR_THROTTLING_QUOTA_EXCEEDED:
 	case KERR_NOT_CONTROLLER: return true;
 	default: return false;
 	}

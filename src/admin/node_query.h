@@ -37,6 +37,8 @@ struct node_query {
 /* The nodes with that side whose address is known, or of them only those in `only`. */
 void node_query_init(struct node_query *a, struct cluster *c, enum side side,
 		     const struct ids *only /* or NULL */, int64_t timeout_ns);
+/* Also asks `n`, which is borrowed and need not be of the topology, with the cluster's login. */
+void node_query_add(struct node_query *a, const struct node *n);
 /* One node by its address, whose connection the caller may still secure; each step may last for `step_ns`. */
 void node_query_init_address(struct node_query *a, const char *host, int port,
 			     int64_t step_ns);

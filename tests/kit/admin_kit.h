@@ -37,6 +37,7 @@ struct says {
 	bool moves;           /* t/0 */
 	const char *topic;    /* what its topic is called; NULL: "t" */
 	const char *brokers;  /* in its metadata: "123"; NULL: none */
+	int advertised_port;  /* of these brokers, on 127.0.0.1; 0: an unknown host */
 	const char *group;    /* that it coordinates; NULL: none */
 	int16_t uncreated;    /* what becomes of a topic that is to be created */
 	int16_t undeleted;    /* what becomes of a group that is to be deleted */

@@ -89,8 +89,8 @@ static void put_topic(struct strbuf *b, const struct says *s, int16_t error)
 	wire_put_count(b, s->brokers ? strlen(s->brokers) : 0);
 	for (const char *id = s->brokers; id && *id; id++) {
 		wire_put_i32(b, *id - '0');
-		wire_put_str(b, "kafka");
-		wire_put_i32(b, 9092);
+		wire_put_str(b, s->advertised_port ? "127.0.0.1" : "kafka");
+		wire_put_i32(b, s->advertised_port ? s->advertised_port : 9092);
 		wire_put_str(b, NULL); /* rack */
 		wire_put_no_tags(b);
 	}

@@ -150,11 +150,48 @@ START_TEST(without_the_answer_of_every_broker_no_group_is_free)
 	static const char *const listed[] = {"12", "13", ""};
 	bool exists = false;
 
-	broker(1)->brokers = listed[_i];
+	broker(1)->brokers = broker(2)->brokers = listed[_i];
 	broker(2)->error = KERR_COORDINATOR_NOT_AVAILABLE;
 	ck_assert_int_eq(
 		admin_has_group(admin_kit_cluster(kit), "g", SHORT, &exists, &why), -1);
 	check_failure(CODE_TOPIC_NOT_MADE, "cannot find out whether there is a 'g'");
+}
+END_TEST
+
+START_TEST(a_broker_outside_the_topology_is_asked_at_its_advertised_address)
+{
+	const struct topology *t = cluster_topology(admin_kit_cluster(kit));
+	bool exists = false;
+
+	broker(1)->brokers = "13";
+	broker(1)->advertised_port = t->nodes[1].broker.port;
+	broker(2)->brokers = "";
+	broker(2)->group = "g";
+	ck_assert_msg(admin_has_group(admin_kit_cluster(kit), "g", PATIENCE, &exists,
+				      &why) == 0,
+		      "%s", why.msg);
+	ck_assert(exists);
+}
+END_TEST
+
+START_TEST(the_brokers_are_listed_again_when_one_does_not_answer)
+{
+	bool exists = true;
+
+	broker(1)->brokers = "13";
+	ck_assert_msg(admin_has_group(admin_kit_cluster(kit), "g", 3 * PATIENCE, &exists,
+				      &why) == 0,
+		      "%s", why.msg);
+	ck_assert(!exists);
+	ck_assert_uint_eq(admin_kit_asked(kit, 2, SIDE_BROKER, KAPI_METADATA), 1);
+}
+END_TEST
+
+START_TEST(a_quota_of_the_controller_is_waited_for)
+{
+	broker(1)->error = broker(2)->error = KERR_THROTTLING_QUOTA_EXCEEDED;
+	broker(1)->error_times = broker(2)->error_times = 1;
+	ck_assert_msg(create(PATIENCE) == 0, "%s", why.msg);
 }
 END_TEST
 
@@ -176,8 +213,12 @@ static Suite *suite(void)
 	tcase_add_test(tc, a_group_is_found_at_any_broker_once_it_has_loaded);
 	tcase_add_loop_test(tc, without_the_answer_of_every_broker_no_group_is_free, 0,
 			    3);
+	tcase_add_test(tc,
+		       a_broker_outside_the_topology_is_asked_at_its_advertised_address);
+	tcase_add_test(tc, the_brokers_are_listed_again_when_one_does_not_answer);
+	tcase_add_test(tc, a_quota_of_the_controller_is_waited_for);
 	suite_add_tcase(s, tc);
 	return s;
 }
 
-UNIT_SUITE(suite)
+UNIT_LONG_SUITE(suite)
