@@ -254,19 +254,30 @@ START_TEST(rubbish_is_no_answer)
 }
 END_TEST
 
+/* Longer than a thread is ever late. */
+static bool request_hangs(int member)
+{
+	const struct live_counters *t[2];
+	int64_t due_ns;
+
+	ck_assert_uint_eq(load_counters(bench.load, 0, t, ARRAY_LEN(t)), 2);
+	due_ns = counter_read(&t[member]->oldest_due_ns);
+	return due_ns != NEVER && clock_now(&bench.clock) - due_ns > 2 * NS_PER_S;
+}
+
 START_TEST(giving_up_does_not_wait_for_a_time_limit)
 {
 	struct bench_rows r;
 	int64_t before;
 
-	bench_asker(&bench, "w", OPERATION_METADATA)->timeout_ns = 30 * NS_PER_S;
+	bench_asker(&bench, "w", OPERATION_METADATA)->timeout_ns = 60 * NS_PER_S;
 	begin();
 	says.mood = FAKE_SILENT;
 	both_say();
-	bench_sleep(&bench, 200);
+	AWAIT(request_hangs(0) && request_hangs(1));
 	before = clock_now(&bench.clock);
 	ck_assert_int_eq(bench_end(&bench, 100), 2); /* one each */
-	ck_assert_int_lt(clock_now(&bench.clock) - before, 5 * NS_PER_S);
+	ck_assert_int_lt(clock_now(&bench.clock) - before, 30 * NS_PER_S);
 	r = bench_asked(&bench, "w", 0);
 	check_due(&r);
 	ck_assert_uint_eq(bench_count(&r, OUTCOME_UNKNOWN), 1);

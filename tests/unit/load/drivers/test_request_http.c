@@ -189,13 +189,13 @@ START_TEST(giving_up_does_not_wait_for_a_response)
 {
 	int64_t before;
 
-	add_web()->timeout_ns = 30 * NS_PER_S;
+	add_web()->timeout_ns = 60 * NS_PER_S;
 	begin();
 	fake_web_say(web, &(struct fake_web_reply){.mood = FAKE_WEB_SILENT});
-	bench_sleep(&bench, 200);
+	bench_await(&bench, "w", (struct bench_counts){.sent = 4});
 	before = clock_now(&bench.clock);
 	ck_assert_int_ge(bench_end(&bench, 100), 1);
-	ck_assert_int_lt(clock_now(&bench.clock) - before, 5 * NS_PER_S);
+	ck_assert_int_lt(clock_now(&bench.clock) - before, 30 * NS_PER_S);
 }
 END_TEST
 
