@@ -541,7 +541,9 @@ START_TEST(a_new_client_finds_no_cluster_where_there_is_none)
 	r = bench_asked(&bench, "w", 0);
 	asked_only(&r);
 	ck_assert_uint_ge(bench_count(&r, OUTCOME_UNKNOWN), 1);
-	ck_assert_int_ne(r.at[r.len - 1].error, 0);
+	/* The end of the load may cut off the last request before it has an error. */
+	ck_assert_uint_ge(r.len, 2);
+	ck_assert(r.at[r.len - 1].error != 0 || r.at[r.len - 2].error != 0);
 	ck_assert_int_ne(r.at[r.len - 1].outcome, OUTCOME_ACKED);
 	free(r.at);
 }
