@@ -57,7 +57,7 @@ LDFLAGS_ALL := $(FLAGS_$(MODE)) $(LINK_$(MODE)) -pthread $(LDFLAGS)
 LIBS        := $(RDKAFKA_LIBS) $(shell pkg-config --libs $(PKGS) 2>/dev/null) -lm
 
 # below FOLDERS,PATTERN : the files at any depth
-below    = $(sort $(shell find $(1) -name node_modules -prune -o -type f -name '$(2)' -print))
+below    = $(sort $(foreach d,$(wildcard $(1)),$(shell find $(d) -name node_modules -prune -o -type f -name '$(2)' -print)))
 ALLSRC  := $(call below,src,*.c)
 SRC     := $(filter-out src/base/os_$(OTHEROS).c,$(ALLSRC))
 ASSETS  := build/page/assets.c
