@@ -1,6 +1,7 @@
 #!/bin/bash
 # Clusters whose listeners were not made for this machine: brokers advertise their own names, nothing is published, and
 # every listener wants TLS and a login.
+# Slice: 60 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
