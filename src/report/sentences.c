@@ -94,8 +94,29 @@ struct message sentence_cause(const struct findings *f, const struct window *w)
 		       message_duration(s->client_share_ns));
 }
 
-#define INSTANT_TEXT(f, at_ns) \
-	((at_ns) == NEVER ? "-" : ELAPSED_TEXT(at_ns, (f)->begin_ns))
+static void table_add_instant(struct table *t, const struct findings *f, int64_t at_ns,
+			      const char *never)
+{
+	table_add(t, "%s", at_ns == NEVER ? never : ELAPSED_TEXT(at_ns, f->begin_ns));
+}
+
+static void table_add_action(struct table *t, const struct findings *f,
+			     const struct action_finding *a, enum lang lang)
+{
+	struct message what = a->failed ? sentence_action_effect(f, a)
+					: sentence_action(f, a);
+	char *proof = action_outcome_text(a);
+
+	table_add(t, "%s%s", a->is_inner ? "– " : "", message_in(&what, lang));
+	table_add_instant(t, f, a->requested_ns, "-");
+	table_add_instant(t, f, a->effective_ns,
+			  phrase_template(MSG_PAGE_NO_EFFECT, lang));
+	table_add_instant(t, f, a->done_ns, "-");
+	table_add_instant(t, f, a->undone_ns, "-");
+	table_add(t, "%s", *proof ? proof : "-");
+	message_release(&what);
+	free(proof);
+}
 
 struct table actions_table(const struct findings *f, int phase, size_t most,
 			   enum lang lang)
@@ -107,25 +128,9 @@ struct table actions_table(const struct findings *f, int phase, size_t most,
 
 	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
 		TABLE_ADD(&t, phrase_template(titles[i], lang));
-	for (size_t i = 0, n = 0; i < f->n_actions; i++) {
-		const struct action_finding *a = &f->actions[i];
-		struct message what;
-		char *proof;
-
-		if ((phase >= 0 && a->phase != phase) || n++ >= most)
-			continue;
-		what = a->failed ? sentence_action_effect(f, a) : sentence_action(f, a);
-		proof = action_outcome_text(a);
-		table_add(&t, "%s%s", a->is_inner ? "– " : "", message_in(&what, lang));
-		TABLE_ADD(&t, INSTANT_TEXT(f, a->requested_ns),
-			  a->effective_ns == NEVER
-				  ? phrase_template(MSG_PAGE_NO_EFFECT, lang)
-				  : INSTANT_TEXT(f, a->effective_ns),
-			  INSTANT_TEXT(f, a->done_ns), INSTANT_TEXT(f, a->undone_ns),
-			  *proof ? proof : "-");
-		message_release(&what);
-		free(proof);
-	}
+	for (size_t i = 0, n = 0; i < f->n_actions; i++)
+		if ((phase < 0 || f->actions[i].phase == phase) && n++ < most)
+			table_add_action(&t, f, &f->actions[i], lang);
 	return t;
 }
 
