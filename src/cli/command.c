@@ -3,12 +3,6 @@
 #include "base/mem.h"
 #include "base/str.h"
 
-const struct option_row cli_options[OPTION_COUNT] = {
-#define OPTION_ROW(id, name, letter, arg, help) [OPTION_##id] = {name, letter, arg, help},
-	OPTIONS(OPTION_ROW)
-#undef OPTION_ROW
-};
-
 const struct command commands[] = {
 	{"run", "SCENARIO", "run a scenario on a Kafka cluster and print the verdict", 1,
 	 1,
@@ -76,17 +70,6 @@ const struct command commands[] = {
 	 OPT(PROJECT) | OPT(HOSTS) | OPT(VOLUMES) | OPT(FORCE), command_down},
 	{0},
 };
-
-enum { ALWAYS = OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE) };
-
-_Static_assert(OPTION_COUNT <= 32, "a command's options are bits of an unsigned");
-
-bool cli_allows(const struct command *c, size_t option)
-{
-	unsigned may = ALWAYS | (c ? c->options : 0);
-
-	return (may >> option & 1U) != 0;
-}
 
 static size_t find_option(const char *name, size_t len)
 {
@@ -284,17 +267,4 @@ void cli_help(FILE *out, const struct command *command)
 	(void)fprintf(
 		out,
 		"\nexit codes: 0 every expectation holds, 1 an expectation failed, 2 incorrect usage or\nscenario, 3 problem of the environment, 4 inconclusive, 130 interrupted (faults are\nreverted)\nmessage codes such as [K414]: kchaos explain K414\n");
-}
-
-void cli_print_error(const struct err *e)
-{
-	if (e->kind != ERR_NONE && e->msg[0])
-		(void)fprintf(stderr, "kchaos: error: %s [%s]\n", e->msg,
-			      code_text(e->code));
-}
-
-void cli_print(struct strbuf *text)
-{
-	(void)fputs(strbuf_text(text), stdout); /* main() checks stdout */
-	strbuf_release(text);
 }

@@ -5,49 +5,7 @@
 
 #include <string.h>
 
-/* ---- chance ---- */
-
-/* From 0 to 1. */
-static double sim_random(struct simulation *s)
-{
-	return (double)(rng_next(&s->rng) >> 11) / (double)(UINT64_C(1) << 53);
-}
-
-int64_t sim_between(struct simulation *s, int64_t least_ns, int64_t most_ns)
-{
-	return most_ns <= least_ns ? least_ns
-				   : least_ns + (int64_t)((double)(most_ns - least_ns) *
-							  sim_random(s));
-}
-
-int64_t sim_delay(struct simulation *s, enum rule_id id)
-{
-	struct delay d = rule_delay(id, s->settings);
-
-	return sim_between(s, d.least_ns, d.most_ns);
-}
-
-int64_t sim_short_delay(struct simulation *s, enum rule_id id)
-{
-	struct delay d = rule_delay(id, s->settings);
-	double u = sim_random(s);
-
-	return d.least_ns + (int64_t)((double)(d.most_ns - d.least_ns) * u * u * u);
-}
-
-bool sim_ticked(const struct simulation *s, int64_t offset_ns, int64_t interval_ns)
-{
-	int64_t now = s->now_ns + offset_ns;
-
-	return interval_ns <= 0 || now / interval_ns != (now - s->step_ns) / interval_ns;
-}
-
 /* ---- time ---- */
-
-void sim_at(struct simulation *s, int64_t at_ns, enum sim_event_kind kind, int what)
-{
-	*GROW(s->events, s->n_events) = (struct sim_event){at_ns, kind, what};
-}
 
 static void sim_event(struct simulation *s, const struct sim_event *e)
 {
