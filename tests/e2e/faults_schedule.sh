@@ -9,25 +9,14 @@ docker events --filter "label=com.docker.compose.project=$project" --filter type
 	--format '{{.TimeNano}} {{.Action}} {{index .Actor.Attributes "com.docker.compose.service"}}' >"$work/engine" &
 witness=$!
 
-# effective KIND : waits until an action of this kind took effect
-effective() {
-	for _ in $(seq 600); do
-		grep -q "\"kind\":\"$1\",\"step\":\"effective\"" "$work/run/events.jsonl" 2>/dev/null && return 0
-		kill -0 "$pid" 2>/dev/null || return 1
-		sleep 0.1
-	done
-	return 1
-}
-
 paused() { docker inspect -f '{{.State.Paused}}' "$(docker ps -aq \
 	--filter "label=com.docker.compose.project=$project" --filter "label=com.docker.compose.service=$1")"; }
 
 # of SERVICE ACTION : how often the engine saw it
 of() { grep -c " $2 $1\$" "$work/engine"; }
 
-"$KCHAOS" run --project "$project" -o "$work/run" "$here/schedule.yaml" >"$work/run.out" 2>"$work/run.err" &
-pid=$!
-check "the pause takes effect" effective pause
+begin run schedule.yaml
+check "the pause takes effect" await pause 1 effective
 check "the engine holds kafka1 for paused" test "$(paused kafka1)" = true
 sleep 4
 check "it is not paused any more, in the middle of its phase" test "$(paused kafka1)" = false
