@@ -1,6 +1,6 @@
 # Runs scenarios against a real cluster on GitHub Actions. Copy it to .github/workflows/, and say where kchaos is: a
-# repository variable KCHAOS_REPOSITORY (owner/name). In the matrix, name shipped scenarios, or files of your own by
-# their path in your repository, such as chaos/outage.yaml.
+# repository variable KCHAOS_REPOSITORY (owner/name). In the matrix, a path such as chaos/outage.yaml is a
+# file of your repository. A plain name is a shipped scenario, which tests a shipped cluster, not yours.
 #
 # A job with a `container:` of Debian or Ubuntu works, too: GitHub gives it the engine's socket, and kchaos joins the
 # nodes' network from there.
@@ -25,9 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        scenario:
-          - minority-outage
-          - controller-outage
+        scenario: [minority-outage, controller-outage]
     steps:
       - name: Get what is tested
         uses: actions/checkout@v4
@@ -36,14 +34,14 @@ jobs:
         uses: actions/checkout@v4
         with:
           repository: ${{ vars.KCHAOS_REPOSITORY || github.repository }}
-          path: kchaos
+          path: kchaos-source
 
       - name: Install what is missing, build
         run: |
           as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
-          as_root kchaos/compose/host/packages.sh build
-          make -C kchaos -j"$(nproc)"
-          as_root make -C kchaos install
+          as_root kchaos-source/compose/host/packages.sh build
+          make -C kchaos-source -j"$(nproc)"
+          as_root make -C kchaos-source install
 
       - name: Run the scenario
         env:

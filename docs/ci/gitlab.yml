@@ -1,6 +1,6 @@
 # Runs scenarios against a real cluster on GitLab CI. Copy it to .gitlab-ci.yml, and say where kchaos is: a CI/CD
-# variable KCHAOS_REPOSITORY (an address that git clones). In the matrix, name shipped scenarios, or files of your own by
-# their path in your repository, such as chaos/outage.yaml.
+# variable KCHAOS_REPOSITORY (an address that git clones). In the matrix, a path such as chaos/outage.yaml is a
+# file of your repository. A plain name is a shipped scenario, which tests a shipped cluster, not yours.
 #
 # It needs a runner tagged "kchaos" on a machine with a Docker engine. With the shell executor that is all; with the docker
 # executor its jobs need the engine's socket (config.toml: volumes = ["/var/run/docker.sock:/var/run/docker.sock", "/cache"]) and an
@@ -16,12 +16,12 @@ kafka-outages:
     matrix:
       - SCENARIO: [minority-outage, controller-outage]
   before_script:
-    - rm -rf kchaos
-    - git clone --depth 1 "$KCHAOS_REPOSITORY" kchaos
-    - kchaos/compose/host/packages.sh build
-    - make -C kchaos install -j"$(nproc)" PREFIX="$PWD/kchaos/installed"
+    - rm -rf kchaos-source
+    - git clone --depth 1 "$KCHAOS_REPOSITORY" kchaos-source
+    - kchaos-source/compose/host/packages.sh build
+    - make -C kchaos-source install -j"$(nproc)" PREFIX="$PWD/kchaos-source/installed"
   script:
-    - kchaos/installed/bin/kchaos run "$SCENARIO" -o "runs/$(basename "$SCENARIO" .yaml)"
+    - kchaos-source/installed/bin/kchaos run "$SCENARIO" -o "runs/$(basename "$SCENARIO" .yaml)"
   artifacts:
     when: always
     expire_in: 4 weeks

@@ -1,8 +1,10 @@
-/* cmd_init.c - `kchaos init`: a scenario and its Compose file to begin with. Nothing is overwritten. */
+/* cmd_init.c - `kchaos init`: a scenario to begin with, and a Compose file unless the user has
+ * one. Nothing is overwritten or hidden. */
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/command.h"
+#include "cli/project_folder.h"
 #include "help/template.h"
 #include "scenario/scenario.h"
 
@@ -13,8 +15,34 @@ struct beginning {
 	const char *dir;
 	int nodes;
 	bool dedicated;
+	/* an option asks for a cluster of a certain shape */
+	bool wants_cluster;
 	bool is_quiet;
 };
+
+struct written {
+	char *path;
+	struct strbuf text;
+};
+
+/* What is written, in this order: a file after those that it names. */
+struct written_files {
+	struct written at[4];
+	size_t len;
+	/* one of their paths */
+	const char *scenario;
+	/* the user's Compose file, as a path from the scenario's folder; NULL: none */
+	char *found;
+};
+
+static struct written *written_add(struct written_files *files, const struct beginning *b,
+				   const char *name)
+{
+	struct written *w = &files->at[files->len++];
+
+	w->path = path_join(b->dir, name);
+	return w;
+}
 
 static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 				  struct err *e)
@@ -27,6 +55,7 @@ static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 	b->dir = cli->n_args ? cli->args[0] : ".";
 	b->is_quiet = cli->count[OPTION_QUIET] > 0;
 	b->dedicated = controllers && strcmp(controllers, "dedicated") == 0;
+	b->wants_cluster = nodes || controllers;
 	if (!b->row)
 		return err_set(
 			e, CODE_WORD_UNKNOWN,
@@ -79,37 +108,99 @@ static char *compose_of(const struct beginning *b, const char *text)
 	return xstrndup(at, strcspn(at, " \n"));
 }
 
-static int cmd_init_generate_texts(const struct beginning *b, struct strbuf *scenario,
-				   struct strbuf *compose, struct err *e)
+static int cmd_init_generate_compose(const struct beginning *b, const char *shipped_path,
+				     const char *shipped_text, struct strbuf *out,
+				     struct err *e)
 {
-	struct strbuf text = STRBUF_INIT, old = STRBUF_INIT;
-	char *path = scenario_find(b->row->scenario, e), *file;
+	struct strbuf old = STRBUF_INIT;
+	char *file = compose_of(b, shipped_text);
+	int rc = read_beside(shipped_path, file, &old, e);
+
+	if (rc == 0 && b->dedicated)
+		strbuf_addstr(out, strbuf_text(&old));
+	else if (rc == 0)
+		rc = template_compose(strbuf_text(&old), b->nodes, out, e);
+	strbuf_release(&old);
+	free(file);
+	return rc;
+}
+
+/* A compose.yaml would take the place of the user's file, so a second cluster has another name. */
+static const char *cmd_init_compose_name(const struct beginning *b, const char *found)
+{
+	if (!found)
+		return "compose.yaml";
+	return b->wants_cluster ? "kafka-cluster.yaml" : found;
+}
+
+static int cmd_init_add_scenario(const struct beginning *b, struct written_files *files,
+				 struct err *e)
+{
+	const char *compose = cmd_init_compose_name(b, files->found);
+	char *path = scenario_find(b->row->scenario, e);
+	char *name = xasprintf("%s.yaml", b->row->scenario);
+	struct strbuf text = STRBUF_INIT;
 	int rc = path ? file_read(path, FILE_MAX, &text, e) : -1;
 
+	if (rc == 0 && compose != files->found)
+		rc = cmd_init_generate_compose(b, path, strbuf_text(&text),
+					       &written_add(files, b, compose)->text, e);
 	if (rc == 0) {
-		file = compose_of(b, strbuf_text(&text));
-		rc = read_beside(path, file, &old, e);
-		free(file);
+		struct written *w = written_add(files, b, name);
+
+		template_scenario(strbuf_text(&text), b->nodes, compose, &w->text);
+		files->scenario = w->path;
 	}
-	if (rc == 0)
-		template_scenario(strbuf_text(&text), b->nodes, scenario);
-	if (rc == 0 && b->dedicated)
-		strbuf_addstr(compose, strbuf_text(&old));
-	else if (rc == 0)
-		rc = template_compose(strbuf_text(&old), b->nodes, compose, e);
 	strbuf_release(&text);
-	strbuf_release(&old);
+	free(name);
 	free(path);
 	return rc;
 }
 
-/* The workflow for GitHub Actions, of a clone or as it was installed. */
-static int read_workflow(struct strbuf *out, struct err *e)
+/* `shipped`: a file of docs/ci, of a clone or as it was installed. */
+static int cmd_init_generate_workflow(const char *shipped, const char *scenario,
+				      struct strbuf *out, struct err *e)
 {
-	const char *clone = "docs/ci/github.yml",
-		   *installed = KCHAOS_DATADIR "/ci/github.yml";
+	char *clone = path_join("docs/ci", shipped);
+	char *installed = path_join(KCHAOS_DATADIR "/ci", shipped);
+	struct strbuf text = STRBUF_INIT;
+	int rc = file_read(file_exists(clone) ? clone : installed, FILE_MAX, &text, e);
 
-	return file_read(file_exists(clone) ? clone : installed, FILE_MAX, out, e);
+	if (rc == 0)
+		rc = template_workflow(strbuf_text(&text), scenario, out, e);
+	strbuf_release(&text);
+	free(installed);
+	free(clone);
+	return rc;
+}
+
+/* GitHub and GitLab replace what begins with '$', and have no escape in common. */
+static bool is_plain_in_workflows(const char *path)
+{
+	for (const char *c = path; *c; c++)
+		if (*c == '$' || (unsigned char)*c < ' ')
+			return false;
+	return true;
+}
+
+static int cmd_init_add_workflows(const struct beginning *b, struct written_files *files,
+				  struct err *e)
+{
+	static const char *const names[][2] = {{"github.yml", "github-workflow.yml"},
+					       {"gitlab.yml", "gitlab-ci.yml"}};
+	char *path = project_path_from_root(b->dir, path_last(files->scenario));
+	int rc = 0;
+
+	if (!is_plain_in_workflows(path))
+		rc = err_set(
+			e, CODE_OPTION_VALUE,
+			"a CI job cannot name '%s', which has a '$' or a control character: choose another directory",
+			path);
+	for (size_t i = 0; rc == 0 && i < ARRAY_LEN(names); i++)
+		rc = cmd_init_generate_workflow(
+			names[i][0], path, &written_add(files, b, names[i][1])->text, e);
+	free(path);
+	return rc;
 }
 
 /* A file that is there is the user's. */
@@ -122,65 +213,72 @@ static int cmd_init_check_absent(const char *path, struct err *e)
 		       : 0;
 }
 
-/* What is written, in this order: the scenario last, as it names the other. */
-struct written {
-	char *path;
-	struct strbuf text;
-};
-
-static int cmd_init_write_files(const struct beginning *b, struct written *files,
-				size_t n, struct err *e)
+static int cmd_init_write_files(const struct beginning *b,
+				const struct written_files *files, struct err *e)
 {
 	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && i < n; i++)
-		rc = cmd_init_check_absent(files[i].path, e);
-	if (rc == 0)
-		rc = file_make_dirs(b->dir, e);
-	for (size_t i = 0; rc == 0 && i < n; i++) {
-		rc = file_write_atomic(files[i].path, strbuf_text(&files[i].text),
-				       files[i].text.len, e);
+	for (size_t i = 0; rc == 0 && i < files->len; i++)
+		rc = cmd_init_check_absent(files->at[i].path, e);
+	for (size_t i = 0; rc == 0 && i < files->len; i++) {
+		const struct written *w = &files->at[i];
+
+		rc = file_write_atomic(w->path, strbuf_text(&w->text), w->text.len, e);
 		if (rc == 0 && !b->is_quiet)
-			(void)printf("wrote %s\n", files[i].path);
+			(void)printf("wrote %s\n", w->path);
 	}
 	return rc;
 }
 
-static void cmd_init_print_next_steps(const struct beginning *b, const char *scenario)
+static void cmd_init_print_cluster(const struct beginning *b, const char *found)
+{
+	char *path = path_join(b->dir, found);
+
+	if (b->wants_cluster)
+		(void)printf(
+			"the scenario does not test your %s; without --nodes and --controllers it would\n",
+			path);
+	else
+		(void)printf(
+			"the scenario tests your %s; --nodes 3 would write a separate cluster\n",
+			path);
+	free(path);
+}
+
+static void cmd_init_print_next_steps(const char *scenario, bool is_ci)
 {
 	(void)printf(
 		"next: kchaos validate %s\n      kchaos explain %s\n      kchaos run %s\n",
 		scenario, scenario, scenario);
-	if (strcmp(b->row->name, "ci") == 0)
+	if (is_ci)
 		(void)printf(
-			"      copy the workflow to .github/workflows/ of your repository\n");
+			"      move github-workflow.yml to .github/workflows/, or gitlab-ci.yml to .gitlab-ci.yml\n");
 }
 
 int command_init(const struct cli *cli, struct err *e)
 {
-	struct written files[3] = {0};
+	struct written_files files = {0};
 	struct beginning b = {0};
-	char *name;
-	int rc = cmd_init_parse_options(cli, &b, e);
-	bool ci = rc == 0 && strcmp(b.row->name, "ci") == 0;
+	bool is_ci;
+	int rc;
 
-	if (rc < 0)
-		return rc;
-	name = xasprintf("%s.yaml", b.row->scenario);
-	files[0].path = path_join(b.dir, "compose.yaml");
-	files[1].path = path_join(b.dir, name);
-	files[2].path = path_join(b.dir, "github-workflow.yml");
-	rc = cmd_init_generate_texts(&b, &files[1].text, &files[0].text, e);
-	if (rc == 0 && ci)
-		rc = read_workflow(&files[2].text, e);
+	if (cmd_init_parse_options(cli, &b, e) < 0 || file_make_dirs(b.dir, e) < 0)
+		return -1;
+	is_ci = strcmp(b.row->name, "ci") == 0;
+	files.found = project_find_compose(b.dir);
+	rc = cmd_init_add_scenario(&b, &files, e);
+	if (rc == 0 && is_ci)
+		rc = cmd_init_add_workflows(&b, &files, e);
 	if (rc == 0)
-		rc = cmd_init_write_files(&b, files, ci ? 3 : 2, e);
+		rc = cmd_init_write_files(&b, &files, e);
+	if (rc == 0 && !b.is_quiet && files.found)
+		cmd_init_print_cluster(&b, files.found);
 	if (rc == 0 && !b.is_quiet)
-		cmd_init_print_next_steps(&b, files[1].path);
-	for (size_t i = 0; i < ARRAY_LEN(files); i++) {
-		free(files[i].path);
-		strbuf_release(&files[i].text);
+		cmd_init_print_next_steps(files.scenario, is_ci);
+	for (size_t i = 0; i < files.len; i++) {
+		free(files.at[i].path);
+		strbuf_release(&files.at[i].text);
 	}
-	free(name);
+	free(files.found);
 	return rc;
 }

@@ -9,7 +9,8 @@ const struct command commands[] = {
 	 OPT(JSON) | OPT(KEEP) | OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) |
 		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) | OPT(HOSTS),
 	 command_run},
-	{"init", "[DIR]", "create a scenario and its Compose file from a template", 0, 1,
+	{"init", "[DIR]",
+	 "create a scenario from a template, and a Compose file if there is none", 0, 1,
 	 OPT(TEMPLATE) | OPT(NODES) | OPT(CONTROLLERS), command_init},
 	{"validate", "FILE...", "check scenario files; does not require Docker", 1,
 	 SIZE_MAX,

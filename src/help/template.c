@@ -10,8 +10,8 @@ const struct template_row template_rows[] = {
 	{"load", "load-test", "throughput, latency and a check of every record", true,
 	 true},
 	{"homework", "homework", "a course assignment, step by step", false, false},
-	{"ci", "minority-outage", "as minority, with a workflow for GitHub Actions", true,
-	 true},
+	{"ci", "minority-outage", "as minority, with jobs for GitHub Actions and GitLab",
+	 true, true},
 	{0},
 };
 
@@ -70,6 +70,7 @@ static void generalise(struct strbuf *s)
 		{"Two of three nodes are killed at once",
 		 "A majority of the nodes is killed at once"},
 		{"one node down", "a minority down"},
+		{"served without it", "served without them"},
 		{"two nodes down", "a majority down"},
 		{"Three combined nodes", "Combined nodes"},
 		{"three nodes", "the nodes"},
@@ -80,7 +81,7 @@ static void generalise(struct strbuf *s)
 }
 
 /* "compose: ../compose/combined-3.yaml" */
-static void move_compose(struct strbuf *s)
+static void move_compose(struct strbuf *s, const char *compose)
 {
 	const char *key = strstr(strbuf_text(s), "../compose/");
 	char *path;
@@ -88,16 +89,17 @@ static void move_compose(struct strbuf *s)
 	if (!key)
 		return;
 	path = xstrndup(key, strcspn(key, " \n"));
-	template_replace(s, path, "compose.yaml");
+	template_replace(s, path, compose);
 	free(path);
 }
 
-void template_scenario(const char *text, int nodes, struct strbuf *out)
+void template_scenario(const char *text, int nodes, const char *compose,
+		       struct strbuf *out)
 {
 	struct strbuf s = STRBUF_INIT;
 
 	strbuf_addstr(&s, text);
-	move_compose(&s);
+	move_compose(&s, compose);
 	/* That file is not in the user's folder. */
 	template_replace(&s, "\n# yaml-language-server: $schema=scenario.schema.json\n",
 			 "");
@@ -105,18 +107,35 @@ void template_scenario(const char *text, int nodes, struct strbuf *out)
 		template_replace_number(&s, "replication: ", 3, nodes, "");
 		template_replace_number(&s, "min.insync.replicas: ", 2,
 					template_nodes_left(nodes), "");
-		template_replace_number(&s, "at_least: ", 2, template_nodes_left(nodes),
-					", within");
-		/* Each record goes to so many nodes more, and they share one machine. */
-		template_replace(&s, "rate: 50/s", "rate: 20/s");
-		template_replace_number(&s, "isr: {topic: critical_data, at_least: ", 2,
-					template_nodes_left(nodes), "}");
-		template_replace_number(&s, "until: {isr: ", 2,
-					template_nodes_left(nodes), ",");
+		template_replace_number(&s, "payments, at_least: ", 2,
+					template_nodes_left(nodes), "");
+		template_replace(&s, "stop: broker-and-voter ",
+				 "stop: minority         ");
 		generalise(&s);
 	}
 	strbuf_add(out, s.buf, s.len);
 	strbuf_release(&s);
+}
+
+/* ---- workflows ---- */
+
+int template_workflow(const char *text, const char *path, struct strbuf *out,
+		      struct err *e)
+{
+	static const char shipped[] = "[minority-outage, controller-outage]";
+	struct strbuf list = STRBUF_INIT;
+
+	if (!strstr(text, shipped))
+		return err_set(
+			e, CODE_WRONG_SHAPE,
+			"the shipped workflow has no list %s: install kchaos again",
+			shipped);
+	strbuf_addstr(&list, "['");
+	template_append_replaced(path, "'", "''", &list);
+	strbuf_addstr(&list, "']");
+	template_append_replaced(text, shipped, strbuf_text(&list), out);
+	strbuf_release(&list);
+	return 0;
 }
 
 /* ---- Compose files ---- */

@@ -23,8 +23,13 @@ struct template_row {
 extern const struct template_row template_rows[];           /* ends with name NULL */
 const struct template_row *template_find(const char *name); /* or NULL */
 
-/* The scenario's text for `nodes`, its Compose file beside it as "compose.yaml". Appends. */
-void template_scenario(const char *text, int nodes, struct strbuf *out);
+/* The scenario's text for `nodes`, with `compose` as the path of its Compose file. Appends. */
+void template_scenario(const char *text, int nodes, const char *compose,
+		       struct strbuf *out);
+
+/* A workflow of docs/ci that runs the scenario at `path` instead of shipped ones. Appends. */
+int template_workflow(const char *text, const char *path, struct strbuf *out,
+		      struct err *e);
 
 /* A Compose file of three combined nodes kafka1 to kafka3, for `nodes`. Appends. */
 int template_compose(const char *text, int nodes, struct strbuf *out, struct err *e);

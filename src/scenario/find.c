@@ -95,21 +95,28 @@ char *scenario_find(const char *name, struct err *e)
 	return found;
 }
 
-/* The names that `docker compose` looks for, in its order. */
-static char *find_in_project(const char *folder, struct err *e)
+char *compose_find_in_folder(const char *folder)
 {
+	/* The names that `docker compose` looks for, in its order. */
 	static const char *const names[] = {"compose.yaml", "compose.yml",
 					    "docker-compose.yml", "docker-compose.yaml"};
 	char *dir = path_trimmed(folder), *found = NULL;
 
 	for (size_t i = 0; i < ARRAY_LEN(names) && !found; i++)
 		found = try_path(path_join(dir, names[i]));
+	free(dir);
+	return found;
+}
+
+static char *find_in_project(const char *folder, struct err *e)
+{
+	char *found = compose_find_in_folder(folder);
+
 	if (!found)
 		err_set(e, CODE_COMPOSE_MISSING,
 			"folder '%s' has no Compose file: neither compose.yaml, compose.yml, "
 			"docker-compose.yml nor docker-compose.yaml",
 			folder);
-	free(dir);
 	return found;
 }
 

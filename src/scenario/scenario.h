@@ -95,6 +95,9 @@ char *scenario_find(const char *name, struct err *e);
  */
 char *compose_find(const char *name, struct err *e);
 
+/* The file that `docker compose` would take in this folder. Caller frees; NULL: none. */
+char *compose_find_in_folder(const char *folder);
+
 /* The tables the file is read by: for the schema and the reference. */
 struct scenario_table {
 	const char *name; /* "topics.NAME" */

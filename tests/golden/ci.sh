@@ -130,8 +130,9 @@ for script in scripts:
 shipped = {os.path.basename(f)[:-5] for f in glob.glob(os.path.join(top, "scenarios/*.yaml"))}
 assert matrix and set(matrix) <= shipped, matrix
 targets = set(re.findall(r"^([\w-]+):", open(os.path.join(top, "Makefile")).read(), re.M))
-for target in re.findall(r"make -C kchaos ([a-z]\S*)", "\n".join(scripts)):
+for target in re.findall(r"make -C kchaos-source ([a-z]\S*)", "\n".join(scripts)):
     assert target in targets, target
+assert "make -C kchaos-source install" in "\n".join(scripts)  # not kchaos/, a likely folder for the user's scenarios
 (words,) = re.findall(r"kchaos run (.*)", "\n".join(scripts))
 for scenario in ("outage", "chaos/outage.yaml"):
     given = subprocess.check_output(["sh", "-c", f"SCENARIO={scenario}; echo {words}"], text=True)

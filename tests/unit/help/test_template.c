@@ -35,7 +35,7 @@ static const char *scenario_for(const char *name, int nodes)
 	char *path = xasprintf("scenarios/%s.yaml", template_find(name)->scenario);
 
 	ck_assert_int_eq(file_read(path, FILE_MAX, &text, &e), 0);
-	template_scenario(strbuf_text(&text), nodes, &out);
+	template_scenario(strbuf_text(&text), nodes, "compose.yaml", &out);
 	free(path);
 	return strbuf_text(&out);
 }
@@ -94,8 +94,8 @@ START_TEST(replicas_and_their_minimum_follow_the_number_of_nodes)
 	made = scenario_for("minority", 5);
 	ck_assert_ptr_nonnull(
 		strstr(made, "replication: 5, config: {min.insync.replicas: 3}"));
-	ck_assert_ptr_nonnull(
-		strstr(made, "isr: {topic: payments, at_least: 3, within: 10s}"));
+	ck_assert_ptr_nonnull(strstr(made, "isr: {topic: payments, at_least: 3}"));
+	ck_assert_ptr_nonnull(strstr(made, "stop: minority "));
 	ck_assert_ptr_nonnull(strstr(made, "A minority of the nodes is stopped"));
 }
 END_TEST
