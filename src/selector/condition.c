@@ -22,7 +22,7 @@ static bool leaders_is_valid(const char *want)
 
 static bool nodes_is_valid(const char *want)
 {
-	return strcmp(want, "up") == 0;
+	return strcmp(want, "up") == 0 || strcmp(want, "in-sync") == 0;
 }
 
 const struct condition_row condition_rows[] = {
@@ -33,7 +33,8 @@ const struct condition_row condition_rows[] = {
 	{"leaders", "preferred or present",
 	 "whether every partition of the scenario's topics is led by its preferred replica, or has any leader",
 	 leaders_is_valid},
-	{"nodes", "up", "whether every node responds", nodes_is_valid},
+	{"nodes", "up or in-sync", "whether every node responds, and has caught up",
+	 nodes_is_valid},
 	{0},
 };
 
@@ -80,6 +81,26 @@ static bool quorum_holds(const char *want, const struct condition_state *s,
 	return (s->controller >= 0) == (strcmp(want, "present") == 0);
 }
 
+static bool nodes_hold(const char *want, const struct condition_state *s,
+		       struct strbuf *seen)
+{
+	bool are_up = s->nodes_up == s->nodes;
+
+	if (!are_up || strcmp(want, "up") == 0) {
+		if (seen)
+			strbuf_addf(seen, "nodes: %zu of %zu respond", s->nodes_up,
+				    s->nodes);
+		return are_up;
+	}
+	if (s->controller < 0)
+		return quorum_holds("present", s, seen);
+	if (s->voters_behind && seen)
+		strbuf_addf(seen, "nodes: %zu %s behind the active controller",
+			    s->voters_behind,
+			    s->voters_behind == 1 ? "voter is" : "voters are");
+	return !s->voters_behind && partitions_hold("isr", "full", s, seen);
+}
+
 bool condition_holds_in(const char *kind, const char *want,
 			const struct condition_state *state, struct strbuf *seen)
 {
@@ -87,12 +108,7 @@ bool condition_holds_in(const char *kind, const char *want,
 		return partitions_hold(kind, want, state, seen);
 	if (strcmp(kind, "quorum") == 0)
 		return quorum_holds(want, state, seen);
-	if (strcmp(kind, "nodes") != 0)
-		return false;
-	if (seen)
-		strbuf_addf(seen, "nodes: %zu of %zu respond", state->nodes_up,
-			    state->nodes);
-	return state->nodes_up == state->nodes;
+	return strcmp(kind, "nodes") == 0 && nodes_hold(want, state, seen);
 }
 
 /* ---- the state by a view ---- */
@@ -110,6 +126,17 @@ static bool node_is_up(const struct view *v, const struct node *n)
 		return false;
 	return !(n->roles & ROLE_CONTROLLER) ||
 	       condition_node_responds(v, n->id, SIDE_CONTROLLER);
+}
+
+/* In a dynamic quorum a controller need not be a voter: the active one says which are. */
+static bool voter_is_behind(const struct view *v, int32_t controller, int32_t id)
+{
+	const struct node_view *active = view_node(v, controller);
+
+	for (size_t i = 0; active && i < active->n_voters; i++)
+		if (active->voters[i].id == id)
+			return view_voter_lag(v, controller, id) != 0;
+	return false;
 }
 
 static struct condition_partition condition_partition_of(const struct view *v,
@@ -138,8 +165,12 @@ bool condition_holds(const char *kind, const char *want, const struct condition_
 	bool holds;
 
 	s.controller = view_controller(w->view, w->now_ns, &s.epoch);
-	for (size_t i = 0; i < s.nodes; i++)
-		s.nodes_up += node_is_up(w->view, &w->topology->nodes[i]);
+	for (size_t i = 0; i < s.nodes; i++) {
+		const struct node *n = &w->topology->nodes[i];
+
+		s.nodes_up += node_is_up(w->view, n);
+		s.voters_behind += voter_is_behind(w->view, s.controller, n->id);
+	}
 	for (size_t i = 0; w->plan && i < w->plan->n_topics; i++)
 		s.planned += (size_t)w->plan->topics[i].partitions;
 	s.partitions = xcalloc(len + 1, sizeof(*s.partitions));

@@ -2,7 +2,7 @@
  * condition.h - conditions that a phase (`until`) or the action `wait` can wait for.
  *
  * A condition is a name and a value: isr: full or a number, quorum: present or absent, leaders:
- * preferred or present, nodes: up. It is checked with a copy of the view, without requests.
+ * preferred or present, nodes: up or in-sync. It is checked with a copy of the view, without requests.
  * Threads: plain data. Fails: never; unknown conditions are false.
  */
 #ifndef SELECTOR_CONDITION_H
@@ -33,7 +33,8 @@ extern const struct condition_row condition_rows[]; /* ends with name NULL */
 	 "present: there is an active controller; absent: there is none"}, \
 	{"leaders", FIELD_CHOICE, 0, NULL, "preferred|present", \
 	 "preferred: every partition of the scenario's topics is led by its preferred replica; present: every partition has a leader"}, \
-	{"nodes", FIELD_CHOICE, 0, NULL, "up", "up: every node responds"}
+	{"nodes", FIELD_CHOICE, 0, NULL, "up|in-sync", \
+	 "up: every node responds; in-sync: also, every voter has the whole metadata log, and the ISR is full"}
 /* clang-format on */
 
 struct condition_partition {
@@ -53,6 +54,8 @@ struct condition_state {
 	/* The id of the active controller; -1: none. */
 	int32_t controller, epoch;
 	size_t nodes, nodes_up;
+	/* Voters that are not known to have the whole log of the active controller. */
+	size_t voters_behind;
 };
 
 /* Is the condition true? Appends its state to `seen` (or NULL): "isr full: 47 of 48 partitions". */

@@ -368,6 +368,54 @@ static int select_voters(const struct selector_world *w, const struct selector_t
 	return 0;
 }
 
+static unsigned selected_roles(const struct selector_world *w, const struct ids *ids)
+{
+	unsigned roles = 0;
+
+	for (size_t i = 0; i < ids->len; i++) {
+		const struct node *n = topology_by_id(w->topology, ids->id[i]);
+
+		roles |= n ? n->roles : 0;
+	}
+	return roles;
+}
+
+/* Adds a running node with exactly these roles, unless `out` has one of them already. So no second
+ * broker or voter is added, even if a role remains lacking. */
+static void select_lacking_roles(const struct selector_world *w, unsigned roles,
+				 struct ids *out)
+{
+	struct ids from = {0};
+
+	if (selected_roles(w, out) & roles)
+		return;
+	for (size_t i = 0; i < w->topology->len; i++) {
+		const struct node *n = &w->topology->nodes[i];
+
+		if (n->roles == roles && !selector_node_is_down(w, n->id))
+			ids_add(&from, n->id);
+	}
+	ids_shuffle(&from, w->rng);
+	ids_move_to_back(&from, view_controller(w->view, w->now_ns, NULL));
+	if (from.len)
+		ids_add(out, from.id[0]);
+	ids_release(&from);
+}
+
+static int select_broker_and_voter(const struct selector_world *w,
+				   const struct selector_term *t, struct selection *out,
+				   struct err *e)
+{
+	if (t->of && select_term(w, t->of, out, e) < 0)
+		return -1;
+	select_lacking_roles(w, ROLE_BROKER | ROLE_CONTROLLER, &out->ids);
+	select_lacking_roles(w, ROLE_BROKER, &out->ids);
+	select_lacking_roles(w, ROLE_CONTROLLER, &out->ids);
+	return out->ids.len
+		       ? 0
+		       : err_set(e, CODE_PICKED_NOBODY, "every node is down already");
+}
+
 /* ---- terms ---- */
 
 static bool selector_is_by_state(const struct selector_term *t)
@@ -420,6 +468,7 @@ static int select_operand(const struct selector_world *w, const struct selector_
 	case SELECT_MINORITY:
 	case SELECT_MAJORITY:
 	case SELECT_QUORUM_BREAKING: return select_voters(w, t, out, e);
+	case SELECT_BROKER_AND_VOTER: return select_broker_and_voter(w, t, out, e);
 	case SELECT_BROKERS:
 	case SELECT_CONTROLLERS:
 	case SELECT_VOTERS:

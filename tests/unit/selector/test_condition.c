@@ -172,6 +172,40 @@ START_TEST(nodes_are_up_when_they_answer_on_every_side)
 }
 END_TEST
 
+/* Node 1 leads the quorum, and its log ends at 50. */
+static void tell_log_end_of_voter_3(int64_t offset)
+{
+	struct voter_lag voters[] = {{1, 50}, {2, 50}, {3, offset}};
+	struct event ev = EVENT(CLAIM, NS_PER_S);
+
+	ev.node = 1;
+	ev.up = true;
+	ev.epoch = 1;
+	ev.offset = 50;
+	ev.voters = voters;
+	ev.n_voters = ARRAY_LEN(voters);
+	view_apply(&view, &ev);
+}
+
+START_TEST(nodes_are_in_sync_when_voters_and_replicas_have_caught_up)
+{
+	tell_all_up();
+	tell_partition(0, 1, 3);
+	ck_assert(!holds("nodes", "in-sync"));
+	tell_log_end_of_voter_3(-1);
+	ck_assert(!holds("nodes", "in-sync"));
+	tell_log_end_of_voter_3(20);
+	ck_assert(!holds("nodes", "in-sync"));
+	tell_log_end_of_voter_3(50);
+	ck_assert(holds("nodes", "in-sync"));
+	tell_reach(3, SIDE_CONTROLLER, false);
+	ck_assert(!holds("nodes", "in-sync"));
+	tell_reach(3, SIDE_CONTROLLER, true);
+	tell_partition(0, 1, 2);
+	ck_assert(!holds("nodes", "in-sync"));
+}
+END_TEST
+
 START_TEST(the_progress_of_a_condition_is_described)
 {
 	struct strbuf seen = STRBUF_INIT;
@@ -215,6 +249,7 @@ static Suite *condition_suite(void)
 	tcase_add_test(tc, an_isr_that_is_no_longer_reported_does_not_count);
 	tcase_add_test(tc, the_quorum_is_present_while_it_has_a_leader);
 	tcase_add_test(tc, nodes_are_up_when_they_answer_on_every_side);
+	tcase_add_test(tc, nodes_are_in_sync_when_voters_and_replicas_have_caught_up);
 	tcase_add_test(tc, the_progress_of_a_condition_is_described);
 	tcase_add_test(tc, a_node_of_one_role_answers_by_that_one);
 	suite_add_tcase(s, tc);

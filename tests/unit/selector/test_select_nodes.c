@@ -85,6 +85,39 @@ START_TEST(a_minority_leaves_the_active_controller_alone)
 }
 END_TEST
 
+/* Node 2 is the active controller. */
+START_TEST(a_combined_node_is_broker_and_voter_at_once)
+{
+	struct kit k;
+
+	kit_init(&k, 3);
+	rng_init(&k.rng, (uint64_t)_i, "test");
+	ids_add(&k.stopped, 1);
+	kit_check_pick(&k, "broker-and-voter", "3");
+	kit_check_pick(&k, "broker-and-voter of controller", "2");
+	ids_add(&k.paused, 3);
+	kit_check_pick(&k, "broker-and-voter", "2");
+	ids_add(&k.paused, 2);
+	kit_check_pick(&k, "broker-and-voter", "! every node is down already");
+	kit_release(&k);
+}
+END_TEST
+
+START_TEST(with_dedicated_controllers_a_broker_and_a_voter_are_two_nodes)
+{
+	struct kit k;
+
+	kit_init_apart(&k, 3, 2);
+	rng_init(&k.rng, (uint64_t)_i, "test");
+	ids_add(&k.stopped, 1);
+	ids_add(&k.stopped, 4);
+	kit_check_pick(&k, "broker-and-voter", "5,3");
+	kit_check_pick(&k, "broker-and-voter of controller", "2,5");
+	kit_check_pick(&k, "broker-and-voter of node 5", "5,3");
+	kit_release(&k);
+}
+END_TEST
+
 START_TEST(a_majority_begins_with_the_active_controller)
 {
 	struct kit k;
@@ -393,6 +426,9 @@ static Suite *selector_pick_suite(void)
 	tcase_add_test(tc, quorum_breaking_is_fewer_than_a_majority_of_an_even_number);
 	tcase_add_test(tc, the_same_seed_picks_the_same_nodes);
 	tcase_add_test(tc, another_seed_picks_other_nodes_some_time);
+	tcase_add_loop_test(tc, a_combined_node_is_broker_and_voter_at_once, 0, 8);
+	tcase_add_loop_test(
+		tc, with_dedicated_controllers_a_broker_and_a_voter_are_two_nodes, 0, 8);
 	tcase_add_test(tc, a_minority_counts_nodes_that_are_down);
 	tcase_add_test(tc, a_majority_counts_nodes_that_are_down);
 	tcase_add_test(tc, random_picks_no_node_that_is_down);
