@@ -36,6 +36,8 @@ void request_client_close(struct request_client *a)
 {
 	if (a->leftover)
 		request_admin_clean_up(a);
+	a->is_final = true;
+	request_group_leave(a);
 	for (size_t i = 0; i < a->n_conns; i++)
 		kconn_release(&a->conns[i]);
 	request_http_close(a);

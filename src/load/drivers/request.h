@@ -54,6 +54,11 @@ struct request_client {
 	bool is_final;                   /* it does not end early any more */
 	struct request_http *http;       /* NULL: another kind */
 	struct request_command *command; /* NULL: another kind */
+	/* group: the member that has not left, or NULL; and one of `conns`, to its coordinator */
+	char *member;
+	struct kconn *coordinator;
+	/* group: a member does not leave, so that the next one does not join an empty group */
+	bool member_stays;
 };
 
 /* `place`: index in the topology of the broker that gets the requests; REQUEST_ANY_BROKER: any that can be
@@ -61,7 +66,7 @@ struct request_client {
 enum { REQUEST_ANY_BROKER = -1 };
 void request_client_open(struct request_client *a, struct control *control,
 			 const struct workload_plan *plan, int place);
-/* Also deletes a topic that may be left, in at most REQUEST_CLEAN_UP_NS. */
+/* Also removes a topic or member that may be left, in at most REQUEST_CLEAN_UP_NS. */
 #define REQUEST_CLEAN_UP_NS (1 * NS_PER_S)
 void request_client_close(struct request_client *a);
 
@@ -102,6 +107,7 @@ void request_admin(struct request_client *a, int64_t until_ns,
 void request_admin_clean_up(struct request_client *a);
 void request_group(struct request_client *a, int64_t until_ns,
 		   struct request_result *out);
+void request_group_leave(struct request_client *a);
 void request_new_client(struct request_client *a, int32_t partition, int64_t until_ns,
 			struct request_result *out);
 

@@ -2,8 +2,11 @@
  * request_group.c - requests to the coordinator of a group: find it, join, commit an offset and fetch it.
  *
  * The group has one member at a time. If one could not leave, the next join waits for it for REBALANCE_MS at
- * most, and the coordinator removes it after SESSION_MS.
+ * most, and the coordinator removes it after SESSION_MS. Where joining an empty group takes longer
+ * than that (group.initial.rebalance.delay.ms), each member stays until the next one replaces it.
  */
+#include "base/mem.h"
+#include "base/str.h"
 #include "kafka/protocol/api_groups.h"
 #include "load/drivers/request.h"
 
@@ -165,19 +168,63 @@ static void group_member_fetch(struct group_member *m, int64_t offset)
 				     got.offset);
 }
 
-/* The result of this request is not part of the response. */
-static void group_member_leave(struct group_member *m)
+/* ---- after the response; nothing of this is part of it ---- */
+
+/* The coordinator's group.initial.rebalance.delay.ms; -1: unknown. */
+static int64_t group_initial_delay_ms(struct request_client *a, struct kconn *c,
+				      int32_t node)
+{
+	struct request_result none = {.offset = -1};
+	struct strbuf body = STRBUF_INIT;
+	const struct config_row *row;
+	struct config_view v = {0};
+	struct wire_reader r;
+	struct err e = {0};
+	int64_t ms;
+
+	describe_node_configs_request(&body, node);
+	if (!request_exchange(a, c, KAPI_DESCRIBE_CONFIGS, &body,
+			      control_now(a->control) + REQUEST_CLEAN_UP_NS, &r, &none) ||
+	    response_read(&describe_configs_response, &r, &v, &e) < 0)
+		return -1;
+	row = config_view_find(&v, "group.initial.rebalance.delay.ms");
+	if (!row || !row->value || !str_to_int(row->value, &ms))
+		ms = -1;
+	response_release(&describe_configs_response, &v);
+	return ms;
+}
+
+void request_group_leave(struct request_client *a)
 {
 	struct request_result none = {.offset = -1};
 	struct strbuf body = STRBUF_INIT;
 	struct wire_reader r;
 
-	m->out->done_ns = control_now(m->ask->control);
-	if (!m->joined.member || !m->joined.member[0] || m->conn->state != KCONN_READY)
+	if (a->member && a->coordinator->state == KCONN_READY) {
+		leave_group_request(&body, a->own, a->member);
+		(void)request_exchange(a, a->coordinator, KAPI_LEAVE_GROUP, &body,
+				       control_now(a->control) + REQUEST_CLEAN_UP_NS, &r,
+				       &none);
+	}
+	free(a->member);
+	a->member = NULL;
+}
+
+static void group_member_end(struct group_member *m, int32_t node, int64_t begin_ns)
+{
+	struct request_client *a = m->ask;
+
+	m->out->done_ns = control_now(a->control);
+	if (!m->joined.member || !m->joined.member[0])
 		return;
-	leave_group_request(&body, m->ask->own, m->joined.member);
-	(void)request_exchange(m->ask, m->conn, KAPI_LEAVE_GROUP, &body,
-			       m->out->done_ns + REQUEST_CLEAN_UP_NS, &r, &none);
+	free(a->member);
+	a->member = xstrdup(m->joined.member);
+	a->coordinator = m->conn;
+	if (!a->member_stays && m->out->outcome == OUTCOME_ACKED &&
+	    m->out->done_ns - begin_ns > 2 * REBALANCE_MS * NS_PER_MS)
+		a->member_stays = group_initial_delay_ms(a, m->conn, node) > REBALANCE_MS;
+	if (!a->member_stays)
+		request_group_leave(a);
 }
 
 void request_group(struct request_client *a, int64_t until_ns, struct request_result *out)
@@ -185,7 +232,7 @@ void request_group(struct request_client *a, int64_t until_ns, struct request_re
 	int32_t node = request_find_coordinator(a, until_ns, out);
 	struct group_member m = {
 		.ask = a, .conn = conn_to(a, node), .until_ns = until_ns, .out = out};
-	int64_t offset = a->count++;
+	int64_t offset = a->count++, begin_ns = control_now(a->control);
 
 	if (node < 0)
 		return;
@@ -198,6 +245,6 @@ void request_group(struct request_client *a, int64_t until_ns, struct request_re
 	if (group_member_join(&m) && group_member_sync(&m) &&
 	    group_member_commit(&m, offset))
 		group_member_fetch(&m, offset);
-	group_member_leave(&m);
+	group_member_end(&m, node, begin_ns);
 	response_release(&join_group_response, &m.joined);
 }
