@@ -26,6 +26,7 @@ HEAD = """\
 single run: another one gives other times, and other nodes where a scenario chooses at random.
 
 Machine: {machine}. All nodes and kchaos run on it.
+The image is the one that ran, which may [stand for](install.md#what-make-sets-up) that of the Compose file.
 
 - **Longest outage**: the longest time in which one partition acknowledged nothing in time, for
   producers with `acks=all` and with `acks=1`.
@@ -86,7 +87,7 @@ class Run:
 
     def machine(self):
         env = self.results["environment"]
-        return (f"{env['cpus']} cores, {int(env['memory_mib']) / 1024:.0f} GiB; {env['image']}, "
+        return (f"{env['cpus']} cores, {int(env['memory_mib']) / 1024:.0f} GiB; {env.get('image used', env['image'])}, "
                 f"librdkafka {env['librdkafka']}")
 
 

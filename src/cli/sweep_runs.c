@@ -94,12 +94,13 @@ static char *sweep_read_environment(const struct run_header *h)
 {
 	const struct params *p = &h->environment;
 
-	return xasprintf("kchaos %s, %s, librdkafka %s, %s; %s, %s CPUs, %s MiB",
-			 h->kchaos, params_text(p, "image", "unknown image"),
-			 params_text(p, "librdkafka", "unknown"),
-			 params_text(p, "engine", "unknown Docker daemon"),
-			 params_text(p, "kernel", "unknown kernel"),
-			 params_text(p, "cpus", "?"), params_text(p, "memory_mib", "?"));
+	return xasprintf(
+		"kchaos %s, %s, librdkafka %s, %s; %s, %s CPUs, %s MiB", h->kchaos,
+		params_text(p, "image used", params_text(p, "image", "unknown image")),
+		params_text(p, "librdkafka", "unknown"),
+		params_text(p, "engine", "unknown Docker daemon"),
+		params_text(p, "kernel", "unknown kernel"), params_text(p, "cpus", "?"),
+		params_text(p, "memory_mib", "?"));
 }
 
 /* A run that this function cannot have made, with other workloads, is of no use either. */
