@@ -13,17 +13,16 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # Late is what a fail-over makes late, not a busy machine.
   none:   {produce: payments, rate: 50/s, acks: 0}
-  leader: {produce: payments, rate: 50/s, acks: 1, late_after: 1s, config: {max.in.flight: 5}}
-  all:    {produce: payments, rate: 50/s, acks: all, late_after: 1s, config: {max.in.flight: 5}}
-  ledger: {consume: payments, late_after: 1s}
+  leader: {produce: payments, rate: 50/s, acks: 1, config: {max.in.flight: 5}}
+  all:    {produce: payments, rate: 50/s, acks: all, config: {max.in.flight: 5}}
+  ledger: {consume: payments}
 
 phases:
   - name: three brokers
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one killed
     do:
@@ -31,13 +30,13 @@ phases:
     for: 14s                             # its session ends after 9 s
     expect:
       # Who waits for all replicas waits for the dead one, whoever leads.
-      - outage: {workload: all, at_least: 5s, at_most: 14s}
+      - outage: {workload: all, at_most: 13s}
 
   - name: two brokers
     for: 8s
     expect:
-      - available: {workload: leader, at_least: 80%}
-      - available: {workload: all, at_least: 80%}
+      - available: {workload: leader, at_least: 99%}
+      - available: {workload: all, at_least: 99%}
       - isr: {topic: payments, at_least: 2}
 
   - name: another killed
@@ -48,7 +47,7 @@ phases:
   - name: one broker
     for: 8s
     expect:
-      - available: {workload: leader, at_least: 80%}
+      - available: {workload: leader, at_least: 99%}
       - available: {workload: all, at_most: 1%}
       # What one broker alone has, nobody may read.
       - available: {plane: consume, at_most: 20%}
@@ -56,12 +55,14 @@ phases:
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: three brokers again
-    for: 6s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 75%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: {workload: all, at_most: 0}

@@ -10,14 +10,14 @@ topics:
   payments: {partitions: 1, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  hasty:   {produce: payments, rate: 100/s, acks: 1, late_after: 500ms}
-  careful: {produce: payments, rate: 20/s, acks: all, late_after: 500ms}
+  hasty:   {produce: payments, rate: 100/s, acks: 1}
+  careful: {produce: payments, rate: 50/s, acks: all}
 
 phases:
   - name: steady
-    for: 6s
+    for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   # Shorter than a session (9 s): the followers stay in the ISR, and one of them will lead.
   - name: only the leader has them
@@ -25,7 +25,8 @@ phases:
       - pause: followers of payments/0
     for: 4s
     expect:
-      - available: {workload: hasty, at_least: 75%}
+      # Not 99 %: its last records are on their way when the leader dies.
+      - available: {workload: hasty, at_least: 95%}
       - available: {workload: careful, at_most: 30%}
 
   - name: the leader dies
@@ -39,7 +40,13 @@ phases:
   - name: the old leader returns
     do:
       - start: same as old-leader
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 4s
+    expect:
+      - available: {plane: produce, at_least: 99%}
 
 expect:
   # Some 400 were acknowledged while nobody else took them.

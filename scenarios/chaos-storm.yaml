@@ -12,14 +12,16 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  ledger:   {consume: payments, group: ledger}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 5s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: storm
     do:
@@ -37,9 +39,18 @@ phases:
     for: 27s
 
   - name: calm again
-    until: {isr: full, timeout: 90s}
+    do:
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
     expect:
       - quorum: {leader: present}
+
+  - name: as before
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: 0

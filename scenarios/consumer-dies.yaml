@@ -13,14 +13,15 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 60/s, acks: 1, late_after: 1s}
-  classic:  {consume: payments, group: classic, members: 3, late_after: 2s}
-  newer:    {consume: payments, group: newer, members: 3, late_after: 2s, config: {group.protocol: consumer}}
+  checkout: {produce: payments, rate: 60/s, acks: 1}
+  classic:  {consume: payments, group: classic, members: 3}
+  newer:    {consume: payments, group: newer, members: 3, config: {group.protocol: consumer}}
 
 phases:
   - name: steady
     for: 8s
     expect:
+      - available: {plane: produce, at_least: 99%}
       - rebalances: {workload: classic, at_most: 0}
       - rebalances: {workload: newer, at_most: 0}
 
@@ -40,9 +41,16 @@ phases:
     do:
       - start-client: classic
       - start-client: newer
-    for: 20s
+      - wait: 12s                        # members learn of a rebalance with their heartbeats
+    until: {served: all, timeout: 60s}
     expect:
       - outage: {plane: consume, at_most: 15s}
+
+  - name: as before
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   # Members commit every 5 s; what the dead one had read since comes again.

@@ -14,10 +14,10 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # Late is what a fail-over makes late, not a busy machine.
-  checkout:  {produce: payments, rate: 50/s, acks: all, late_after: 2s, config: {max.in.flight: 5}}
-  fire-hose: {produce: payments, rate: 50/s, acks: 1, late_after: 2s, config: {max.in.flight: 5}}
-  ledger:    {consume: payments, late_after: 2s}
+  # Without a controller the brokers answer more slowly, in up to 0.6 s.
+  checkout:  {produce: payments, rate: 50/s, acks: all, late_after: 1s, config: {max.in.flight: 5}}
+  fire-hose: {produce: payments, rate: 50/s, acks: 1, late_after: 1s, config: {max.in.flight: 5}}
+  ledger:    {consume: payments, late_after: 1s}
   tools:     {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
   office:    {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
   newcomer:  {ask: new-client, topic: payments, partition: 0, every: 800ms, timeout: 6s, late_after: 3s}
@@ -26,7 +26,7 @@ phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
       - quorum: {leader: present}
 
   - name: controller stopped
@@ -40,8 +40,8 @@ phases:
     for: 12s                             # broker sessions last 9 s: nobody is there to end them
     expect:
       - quorum: {leader: absent}
-      - available: {plane: produce, at_least: 80%}
-      - available: {plane: consume, at_least: 80%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
       - available: {plane: describe, at_most: 0%}
       - available: {plane: admin, at_most: 0%}
       - isr: {topic: payments, full: true}
@@ -63,25 +63,29 @@ phases:
   - name: controller back
     do:
       - start: controllers
-    for: 15s                             # the dead broker's session ends 9 s after
+      - wait: {quorum: present, timeout: 30s}
+    until: {served: checkout, timeout: 60s}      # the dead broker's session ends 9 s after
     expect:
-      - quorum: {leader: present, within: 12s}
+      - outage: {workload: checkout, at_most: 20s}
 
   - name: two brokers and a controller
     for: 6s
     expect:
-      - available: {plane: produce, at_least: 50%}
-      - available: {plane: describe, at_least: 30%}
+      - available: {workload: checkout, at_least: 99%}
+      - available: {plane: describe, at_least: 60%}       # one of the three is still down
 
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: as before
-    for: 6s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: describe, at_least: 99%}
       - leaders: {topic: payments, are: present}
 
 expect:

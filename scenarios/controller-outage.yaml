@@ -1,7 +1,8 @@
 name: controller-outage
 about: >-
   The active controller, which is also a broker, is killed. The other nodes elect a new one within
-  seconds. Producers with acks=all wait until the new controller fences the dead broker.
+  seconds. Producers with acks=all wait until the new controller fences the dead broker. Where
+  controllers are nodes of their own, a broker is killed with it.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -10,33 +11,48 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  ledger:   {consume: payments, group: ledger}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
       - controller_changes: {at_most: 0}
 
   - name: without its controller
     do:
-      - kill: controller
-    for: 28s
+      - kill: broker-and-voter of controller
+    until: {served: all, timeout: 40s}
     expect:
       - controller_changes: {at_least: 1}
-      - quorum: {leader: present, within: 10s}
       - outage: {plane: produce, at_most: 20s}
-      - isr: {topic: payments, at_least: 2, within: 20s}
+      - outage: {plane: group, at_most: 24s}
+
+  - name: served without it
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
+      - quorum: {leader: present}
+      - isr: {topic: payments, at_least: 2}
 
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 5s
     expect:
-      - quorum: {leader: present}
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: 0

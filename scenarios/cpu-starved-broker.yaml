@@ -10,30 +10,32 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  ledger:   {consume: payments, group: ledger, members: 2}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: starved
     do:
-      - cpu: {node: minority, limit: 0.1, for: 12s}
+      - cpu: {node: random 1 of brokers except controller, limit: 0.1, for: 12s}
     for: 14s
     expect:
-      - available: {plane: produce, at_most: 90%}
       - quorum: {leader: present}
 
   - name: catching up
-    for: 8s
+    do:
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: as before
-    for: 6s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
       - isr: {topic: payments, full: true}
 
 expect:

@@ -11,31 +11,39 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, value: {size: 8KiB}, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all, value: {size: 8KiB}}
+  ledger:   {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: no room left
     do:
-      - fill-disk: {node: minority, leave: 1MiB, for: 22s}
+      - fill-disk: {node: random 1 of brokers except controller, leave: 1MiB, for: 22s}
     for: 20s
     expect:
-      - outage: {plane: produce, at_least: 4s}
-      - outage: {plane: produce, at_most: 20s}
+      - outage: {plane: produce, at_most: 18s}
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
       - isr: {topic: payments, full: false}
 
   # Two seconds into it the file that took the room goes, and what ended of it is started.
   - name: room again
-    until: {isr: full, timeout: 90s}
+    do:
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 70%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: 0

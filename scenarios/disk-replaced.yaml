@@ -11,35 +11,43 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  ledger:   {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 10s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: a new disk
     do:
       - wipe-disk: {node: leader of payments/0, as: replaced}
-    until: {isr: full, timeout: 90s}
+    until: {nodes: in-sync, timeout: 90s}
     expect:
       - outage: {plane: produce, at_most: 24s}
       - quorum: {leader: present}
 
   # With another one gone, every partition needs what is on the new disk.
-  - name: served from the new disk
+  - name: another node down
     do:
-      - stop: random 1 of all but same as replaced
-    for: 10s
+      - stop: random 1 of brokers except same as replaced
+    until: {served: all, timeout: 40s}
+
+  - name: served from the new disk
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
   - name: recovery
     do:
       - heal
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
 expect:
   - lost: 0

@@ -13,16 +13,15 @@ topics:
   payments: {partitions: 8, replication: 4, config: {min.insync.replicas: 2}}
 
 workloads:
-  # Late is what a fail-over makes late, not a busy machine.
-  checkout:  {produce: payments, rate: 50/s, acks: all, late_after: 2s, config: {max.in.flight: 5}}
-  fire-hose: {produce: payments, rate: 50/s, acks: 1, late_after: 2s, config: {max.in.flight: 5}}
-  ledger:    {consume: payments, late_after: 2s}
+  checkout:  {produce: payments, rate: 50/s, acks: all, config: {max.in.flight: 5}}
+  fire-hose: {produce: payments, rate: 50/s, acks: 1, config: {max.in.flight: 5}}
+  ledger:    {consume: payments}
 
 phases:
   - name: steady
     for: 5s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one of four down
     do:
@@ -40,12 +39,12 @@ phases:
       - quorum: {leader: absent, within: 8s}
 
   - name: without a quorum
-    for: 6s
+    for: 8s
     expect:
       - quorum: {leader: absent}
-      - available: {workload: checkout, at_least: 80%}
-      - available: {workload: fire-hose, at_least: 80%}
-      - available: {plane: consume, at_least: 70%}
+      - available: {workload: checkout, at_least: 99%}
+      - available: {workload: fire-hose, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
   - name: three of four down
     do:
@@ -71,14 +70,16 @@ phases:
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
     expect:
       - quorum: {leader: present}
 
   - name: as before
-    for: 4s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 75%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

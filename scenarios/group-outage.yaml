@@ -13,38 +13,48 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # Late is what a fail-over makes late, not a busy machine.
-  checkout: {produce: payments, rate: 50/s, acks: 1, late_after: 1s, config: {max.in.flight: 5}}
-  ledger:   {consume: payments, group: ledger, members: 2, late_after: 2s}
-  desk:     {ask: group, topic: payments, every: 500ms, timeout: 5s, late_after: 2s}
+  checkout: {produce: payments, rate: 50/s, acks: 1, config: {max.in.flight: 5}}
+  ledger:   {consume: payments, group: ledger, members: 2}
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
-      - available: {plane: group, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
       - rebalances: {workload: ledger, at_most: 0}
       - redelivered: {workload: ledger, at_most: 0}
 
   - name: coordinator killed
     do:
-      - kill: coordinator of ledger
-    for: 25s
+      - kill: {node: coordinator of ledger, at: 1s}    # the last request of "steady" is answered
+    until: {served: all, timeout: 40s}
     expect:
-      - quorum: {leader: present, within: 10s}
       - outage: {plane: consume, at_most: 24s}
+      - outage: {plane: group, at_most: 24s}
+
+  - name: served without it
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
+      - quorum: {leader: present}
+      - isr: {topic: payments, at_least: 2}
 
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: as before
-    for: 8s
+    for: 5s
     expect:
-      - available: {plane: group, at_least: 50%}
-      - available: {plane: consume, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   # Each member is given its partitions anew a few times at most, ...

@@ -16,13 +16,13 @@ topics:
   payments: {partitions: 1, replication: 3, config: {min.insync.replicas: 1}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s, config: {max.in.flight: 5}}
+  checkout: {produce: payments, rate: 50/s, acks: all, config: {max.in.flight: 5}}
 
 phases:
   - name: steady
     for: 5s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one replica down
     do:
@@ -54,18 +54,19 @@ phases:
   - name: unclean election
     do:
       - configure: {topic: payments, config: {unclean.leader.election.enable: true}}
-    until: {leaders: present, timeout: 60s}
+    until: {served: all, timeout: 60s}
 
   - name: it leads
-    for: 8s
+    for: 5s
     expect:
       - leaders: {topic: payments, are: present}
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: the others return
     do:
       - heal                             # and throw away what it does not have
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
 expect:
   # It had missed more than 20 s of 50 records a second.

@@ -16,9 +16,9 @@ topics:
   critical_data: {partitions: 1, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # The assignment's script: an event every half second. Late is what a fail-over makes late.
+  # The assignment's script: an event every half second, also beside the load test.
   events:  {produce: critical_data, rate: 2/s, acks: all, late_after: 1s, value: payment}
-  reader:  {consume: critical_data, group: reader, late_after: 2s}
+  reader:  {consume: critical_data, group: reader, late_after: 1s}
   # What one looks at besides: can somebody still list the topic, describe the quorum, create a topic?
   lister:  {ask: metadata, topic: critical_data, every: 500ms, late_after: 1s}
   tools:   {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
@@ -36,7 +36,7 @@ phases:
   - name: "2: all is well"
     for: 8s
     expect:
-      - available: {workload: events, at_least: 75%}
+      - available: {workload: events, at_least: 99%}
       - leaders: {topic: test_topic, are: preferred}
       - isr: {topic: test_topic, full: true}
 
@@ -76,25 +76,31 @@ phases:
       - start: same as first
     until: {quorum: present, timeout: 60s}
 
-  - name: "5c: it catches up"            # min.insync.replicas is 2: until then nothing is written
-    until: {isr: 2, timeout: 60s}
+  # min.insync.replicas is 2, and a node that ended without a controller stays in the ISR until its
+  # session expires. Until then nothing is written.
+  - name: "5c: it catches up"
+    do:
+      - wait: {isr: 2}
+    until: {served: events, timeout: 90s}
 
-  # A node that died while there was no controller stays in the ISR until its session expires: some 10 s more.
   - name: "5c: two nodes of three"
-    for: 30s
+    for: 10s
     expect:
-      - available: {workload: events, at_least: 30%}
+      - available: {workload: events, at_least: 99%}
       - quorum: {leader: present}
 
+  # If the reader joined its group as a new member, the group waits up to 45 s for the old one.
   - name: "5d: all back"
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: "5d: as before"
     for: 8s
     expect:
-      - available: {workload: events, at_least: 75%}
+      - available: {workload: events, at_least: 99%}
+      - available: {workload: reader, at_least: 99%}
       - isr: {topic: test_topic, full: true}
 
 expect:

@@ -12,29 +12,30 @@ topics:
   orders: {partitions: 3, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  java:              {produce: orders, client: java, rate: 20/s, acks: all, late_after: 1s}
-  librdkafka:        {produce: orders, rate: 20/s, acks: all, late_after: 1s}
-  java-reader:       {consume: orders, group: java, client: java, late_after: 1s}
-  librdkafka-reader: {consume: orders, group: librdkafka, late_after: 1s}
+  java:              {produce: orders, client: java, rate: 50/s, acks: all}
+  librdkafka:        {produce: orders, rate: 50/s, acks: all}
+  java-reader:       {consume: orders, group: java, client: java}
+  librdkafka-reader: {consume: orders, group: librdkafka}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: killed
     do:
-      - kill: leader of orders/0
-    # Java's client waits 10 s for a dead broker to answer, and 20 s the next time: its outage may last for 30 s.
-    for: 40s
+      - kill: {node: leader of orders/0, at: 500ms}    # the last records of "steady" are answered
+    until: {served: all, timeout: 60s}
     expect:
-      - available: {plane: produce, at_least: 10%}
+      # Java's client waits 10 s for a dead broker to answer, and 20 s the next time.
+      - outage: {plane: produce, at_most: 40s}
 
   - name: back
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: stopped in order
     do:
@@ -46,7 +47,14 @@ phases:
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: 0

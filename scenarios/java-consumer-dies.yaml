@@ -13,14 +13,15 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout:   {produce: payments, rate: 60/s, acks: 1, late_after: 1s}
-  java:       {consume: payments, group: java, members: 3, client: java, late_after: 2s}
-  librdkafka: {consume: payments, group: librdkafka, members: 3, late_after: 2s}
+  checkout:   {produce: payments, rate: 60/s, acks: 1}
+  java:       {consume: payments, group: java, members: 3, client: java}
+  librdkafka: {consume: payments, group: librdkafka, members: 3}
 
 phases:
   - name: steady
     for: 8s
     expect:
+      - available: {plane: produce, at_least: 99%}
       - rebalances: {workload: java, at_most: 0}
       - rebalances: {workload: librdkafka, at_most: 0}
 
@@ -43,9 +44,16 @@ phases:
     do:
       - stop-client: {workload: java, member: 1}
       - stop-client: {workload: librdkafka, member: 1}
-    for: 15s
+      - wait: 8s                         # members learn of a rebalance with their heartbeats
+    until: {served: all, timeout: 60s}
     expect:
       - outage: {plane: consume, at_most: 10s}
+
+  - name: two members each
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   # Members commit every 5 s; what the dead one had read since comes again.

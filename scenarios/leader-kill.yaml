@@ -10,33 +10,47 @@ topics:
   payments: {partitions: 3, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  till:     {produce: payments, partition: 0, rate: 20/s, acks: all, late_after: 1s}
-  ledger:   {consume: payments, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  till:     {produce: payments, partition: 0, rate: 50/s, acks: all}
+  ledger:   {consume: payments}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: leader killed
     do:
       - kill: {node: leader of payments/0, as: old-leader}
-    for: 28s
+    until: {served: all, timeout: 40s}
     expect:
       # The broker's session (9 s) must end first; longer when the node was the active controller too.
-      - outage: {workload: till, at_least: 4s}
       - outage: {workload: till, at_most: 20s}
-      - quorum: {leader: present, within: 10s}
-      - isr: {topic: payments, at_least: 2, within: 20s}
+
+  - name: served without it
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
+      - quorum: {leader: present}
+      - isr: {topic: payments, at_least: 2}
 
   - name: recovery
     do:
       - start: same as old-leader
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: 0

@@ -14,20 +14,19 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # Late is what a change of leaders makes late, not a busy machine.
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s, config: {max.in.flight: 5}}
-  ledger:   {consume: payments, group: ledger, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all, config: {max.in.flight: 5}}
+  ledger:   {consume: payments, group: ledger}
 
 phases:
   - name: steady
     for: 6s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
       - leaders: {topic: payments, are: preferred}
 
   - name: one broker down
     do:
-      - stop: minority
+      - stop: broker-and-voter
     for: 8s
     expect:
       - leaders: {topic: payments, are: elsewhere, within: 6s}
@@ -35,19 +34,22 @@ phases:
   - name: it is back
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}
+    until: {nodes: in-sync, timeout: 60s}
 
   - name: leaders return
-    until: {leaders: preferred, timeout: 60s}
+    do:
+      - wait: {leaders: preferred}
+    until: {served: all, timeout: 90s}
     expect:
-      - leaders: {topic: payments, are: preferred}
+      # Leaders that move in order cost a client about a second.
+      - outage: {plane: produce, at_most: 3s}
 
   - name: as before
     for: 5s
     expect:
       - leaders: {topic: payments, are: preferred}
-      # Leaders that move in order cost a client a second at most.
-      - outage: {plane: produce, at_most: 3s}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: 0

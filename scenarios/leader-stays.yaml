@@ -13,20 +13,19 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # Late is what a change of leaders makes late, not a busy machine.
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s, config: {max.in.flight: 5}}
-  ledger:   {consume: payments, group: ledger, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all, config: {max.in.flight: 5}}
+  ledger:   {consume: payments, group: ledger}
 
 phases:
   - name: steady
     for: 6s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
       - leaders: {topic: payments, are: preferred}
 
   - name: one broker down
     do:
-      - stop: minority
+      - stop: broker-and-voter
     for: 8s
     expect:
       - leaders: {topic: payments, are: elsewhere, within: 6s}
@@ -34,11 +33,13 @@ phases:
   - name: it is back
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync}
+    until: {served: all, timeout: 90s}
 
   - name: it leads nothing
     for: 12s                             # two checks would have come
     expect:
+      - available: {plane: produce, at_least: 99%}
       - leaders: {topic: payments, are: elsewhere}
 
   - name: preferred leaders are elected

@@ -10,14 +10,14 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  ledger:   {consume: payments, group: ledger}
 
 phases:
   - name: steady
-    for: 6s
+    for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: two nodes down
     do:
@@ -36,14 +36,16 @@ phases:
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}     # brokers first wait for their old registration to end
+      - wait: {nodes: in-sync, timeout: 90s}    # brokers first wait for their old registration to end
+    until: {served: all, timeout: 2m}
     expect:
       - quorum: {leader: present}
 
   - name: as before
-    for: 6s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: 0

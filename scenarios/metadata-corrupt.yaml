@@ -10,14 +10,16 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  ledger:   {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: damaged while down
     do:
@@ -30,18 +32,27 @@ phases:
   - name: back with a damaged log
     do:
       - start: same as damaged
-    until: {isr: full, timeout: 90s}
-    expect:
-      - available: {plane: produce, at_least: 50%}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   # With two left no controller is elected without the damaged one's vote.
   - name: its vote counts
     do:
       - stop: controller
-    for: 8s
+    for: 7s
     expect:
       - quorum: {leader: present, within: 6s}
       - controller_changes: {at_least: 1}
+
+  - name: clients recover
+    until: {served: all, timeout: 40s}
+
+  - name: served by two
+    for: 4s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: 0

@@ -10,36 +10,49 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout:  {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  fire-hose: {produce: payments, rate: 50/s, acks: 1, late_after: 1s}
-  ledger:    {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout:  {produce: payments, rate: 50/s, acks: all}
+  fire-hose: {produce: payments, rate: 50/s, acks: 1}
+  ledger:    {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one node killed
     do:
-      - kill: minority
-    for: 25s
+      - kill: broker-and-voter
+    until: {served: all, timeout: 40s}
     expect:
-      # All partitions refuse acks all, for about a session's length.
-      - outage: {workload: checkout, at_least: 4s}
-      - outage: {workload: checkout, at_most: 16s}
-      - available: {workload: checkout, at_most: 85%}
-      # Two partitions of three never stop taking acks 1.
-      - available: {workload: fire-hose, at_least: 70%}
-      - quorum: {leader: present, within: 5s}
-      - isr: {topic: payments, at_least: 2, within: 16s}
+      # The broker's session, and the time that clients need to find the new leaders.
+      - outage: {plane: produce, at_most: 16s}
+      - outage: {plane: consume, at_most: 16s}
+      - outage: {plane: group, at_most: 20s}
+
+  - name: served without it
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
+      - quorum: {leader: present}
+      - isr: {topic: payments, at_least: 2}
 
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

@@ -1,7 +1,7 @@
 name: minority-outage
 about: >-
   One of three nodes is stopped in an orderly way: it hands over its partitions first, so the outage
-  is short.
+  is short. Where controllers are nodes of their own, a broker and a controller are stopped.
 
 cluster:
   compose: ../compose/combined-3.yaml    # an ordinary Compose file: docker compose up starts it too
@@ -10,32 +10,48 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout:  {produce: payments, rate: 50/s, acks: all, value: payment, late_after: 1s}
-  fire-hose: {produce: payments, rate: 50/s, acks: 1, value: {size: 1KiB}, late_after: 1s}
-  ledger:    {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout:  {produce: payments, rate: 50/s, acks: all, value: payment}
+  fire-hose: {produce: payments, rate: 50/s, acks: 1, value: {size: 1KiB}}
+  ledger:    {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one node down
     do:
-      - stop: minority                   # SIGTERM, as docker stop; kill: is SIGKILL
-    for: 15s
+      - stop: broker-and-voter           # SIGTERM, as docker stop; kill: is SIGKILL
+    until: {served: all, timeout: 20s}   # a phase lasts a time, or until something is true
     expect:
       - outage: {plane: produce, at_most: 5s}    # the longest window of any workload and partition
       - outage: {plane: consume, at_most: 10s}
-      - quorum: {leader: present, within: 5s}
-      - isr: {topic: payments, at_least: 2, within: 10s}
+      - outage: {plane: group, at_most: 10s}
+
+  - name: served without it
+    for: 8s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
+      - quorum: {leader: present}
+      - isr: {topic: payments, at_least: 2}
 
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 60s}     # a phase lasts a time, or until something is true
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 50%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:                                  # about the whole run
   - lost: {workload: checkout, at_most: 0}
@@ -48,10 +64,10 @@ expect:                                  # about the whole run
 
 questions:                               # what the write-up answers (kchaos report RUN --format md)
   - ask: {en: "Do writes and reads go on?", ru: "Продолжаются ли запись и чтение?"}
-    phase: one node down
+    phases: [one node down, served without it]
     answer: [outage: produce, outage: consume, errors: produce]
   - ask: {en: "Who leads now?", ru: "Кто теперь ведёт?"}
-    phase: one node down
+    phases: [one node down, served without it]
     answer: [controller, leaders, isr]
   - ask: {en: "Was anything lost, doubled or out of order?", ru: "Потерялось ли что-нибудь, есть ли дубликаты, нарушен ли порядок?"}
     answer: [settlement, replicas]

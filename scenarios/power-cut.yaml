@@ -10,11 +10,13 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, value: payment, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all, value: payment}
 
 phases:
   - name: steady
     for: 6s
+    expect:
+      - available: {plane: produce, at_least: 99%}
 
   - name: without power
     do:
@@ -26,7 +28,13 @@ phases:
   - name: power is back
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 4s
+    expect:
+      - available: {plane: produce, at_least: 99%}
 
 expect:
   # 5 s of 50 records a second. A cluster whose machines fail one by one loses none of them.

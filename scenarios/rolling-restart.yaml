@@ -10,25 +10,35 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  books:    {produce: payments, rate: 20/s, acks: all, idempotent: true, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
+  books:    {produce: payments, rate: 20/s, acks: all, idempotent: true}
+  ledger:   {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one after the other
     do:
-      - rolling-restart: {node: brokers, timeout: 90s}
-    until: {isr: full, timeout: 300s}    # counted from the phase's beginning
+      - rolling-restart: {node: all, timeout: 90s}
+      - wait: {nodes: in-sync}
+    until: {served: all, timeout: 300s}  # counted from the phase's beginning
     expect:
-      - available: {plane: produce, at_least: 70%}
       - outage: {plane: produce, at_most: 6s}
       - outage: {plane: consume, at_most: 12s}
+      - outage: {plane: group, at_most: 12s}
       - controller_changes: {at_least: 1}
+
+  - name: as before
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
       - quorum: {leader: present}
 
 expect:

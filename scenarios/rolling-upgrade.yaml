@@ -12,22 +12,31 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, value: payment, late_after: 1s}
-  ledger:   {consume: payments, group: ledger, members: 2, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all, value: payment}
+  ledger:   {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: old version
     for: 8s
+    expect:
+      - available: {plane: produce, at_least: 99%}
 
   - name: upgrade
     do:
       - rolling-restart: {node: all, image: "apache/kafka:4.3.1"}
-    for: 10s
+      - wait: {nodes: in-sync}
+    until: {served: all, timeout: 300s}
     expect:
       - outage: {plane: produce, at_most: 10s}
 
   - name: new version
-    until: {isr: full, timeout: 90s}
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

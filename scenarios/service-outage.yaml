@@ -22,20 +22,19 @@ workloads:
     contains: saved
     every: 200ms
     timeout: 5s
-    late_after: 1s
   # The same outage, seen by a client of Kafka.
-  checkout: {produce: payments, rate: 20/s, acks: all, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: http, at_least: 90%}
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: http, at_least: 99%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one node down
     do:
-      - kill: minority
+      - kill: {node: broker-and-voter, at: 500ms}    # the last request of "steady" is answered
     for: 20s
     expect:
       - outage: {plane: http, at_most: 18s}
@@ -53,12 +52,14 @@ phases:
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: as before
-    for: 10s
+    for: 5s
     expect:
-      - available: {plane: http, at_least: 50%}
+      - available: {plane: http, at_least: 99%}
+      - available: {plane: produce, at_least: 99%}
 
 expect:
   - lost: 0

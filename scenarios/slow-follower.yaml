@@ -12,15 +12,15 @@ topics:
   payments: {partitions: 1, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout:  {produce: payments, rate: 50/s, acks: all, value: {size: 2KiB}, late_after: 1s, config: {max.in.flight: 5}}
-  fire-hose: {produce: payments, rate: 50/s, acks: 1, value: {size: 2KiB}, late_after: 1s}
-  ledger:    {consume: payments, late_after: 1s}
+  checkout:  {produce: payments, rate: 50/s, acks: all, value: {size: 2KiB}, config: {max.in.flight: 5}}
+  fire-hose: {produce: payments, rate: 50/s, acks: 1, value: {size: 2KiB}}
+  ledger:    {consume: payments}
 
 phases:
   - name: steady
     for: 6s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
       - isr: {topic: payments, at_least: 3}
 
   - name: slow link
@@ -33,15 +33,22 @@ phases:
     expect:
       - isr: {topic: payments, full: false, within: 25s}
       - isr: {topic: payments, at_least: 2}
-      - outage: {workload: checkout, at_least: 5s, at_most: 28s}
+      - outage: {workload: checkout, at_most: 25s}
       # The leader alone is as quick as before.
-      - available: {workload: fire-hose, at_least: 75%}
+      - available: {workload: fire-hose, at_least: 99%}
       - controller_changes: {at_most: 0}
 
   - name: recovery
     do:
       - heal
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 4s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: 0

@@ -16,14 +16,14 @@ topics:
 
 workloads:
   checkout:  &load
-    {produce: payments, rate: 50/s, acks: all, value: {size: 2KiB}, late_after: 1s, config: {max.in.flight: 5}}
+    {produce: payments, rate: 50/s, acks: all, value: {size: 2KiB}, config: {max.in.flight: 5}}
   fire-hose: {<<: *load, acks: 1}
 
 phases:
   - name: steady
     for: 6s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
       - isr: {topic: payments, at_least: 3}
 
   - name: lossy link
@@ -37,7 +37,7 @@ phases:
     expect:
       - isr: {topic: payments, at_least: 2}
       # The leader alone is as quick as before.
-      - available: {workload: fire-hose, at_least: 75%}
+      - available: {workload: fire-hose, at_least: 99%}
 
   - name: the link is good
     do:
@@ -51,13 +51,19 @@ phases:
     expect:
       - isr: {topic: payments, full: false, within: 25s}
       - isr: {topic: payments, at_least: 2}
-      - outage: {workload: checkout, at_least: 5s, at_most: 28s}
-      - available: {workload: fire-hose, at_least: 75%}
+      - outage: {workload: checkout, at_most: 25s}
+      - available: {workload: fire-hose, at_least: 99%}
 
   - name: recovery
     do:
       - heal
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 4s
+    expect:
+      - available: {plane: produce, at_least: 99%}
 
 expect:
   - lost: 0

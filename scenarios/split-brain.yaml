@@ -10,15 +10,15 @@ topics:
   payments: {partitions: 10, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout:  {produce: payments, rate: 50/s, acks: all, late_after: 1s}
-  fire-hose: {produce: payments, rate: 50/s, acks: 1, late_after: 1s}
-  ledger:    {consume: payments, late_after: 1s}
+  checkout:  {produce: payments, rate: 50/s, acks: all}
+  fire-hose: {produce: payments, rate: 50/s, acks: 1}
+  ledger:    {consume: payments}
 
 phases:
   - name: steady
     for: 6s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: two and three
     do:
@@ -27,13 +27,19 @@ phases:
     expect:
       - controller_changes: {at_least: 1}
       - quorum: {leader: present, within: 10s}
-      # The three wait until the sessions of the two (9 s) have ended, then serve what they have.
-      - outage: {workload: checkout, at_least: 4s}
 
   - name: recovery
-    until: {isr: full, timeout: 60s}
+    do:
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
     expect:
       - quorum: {leader: present}
+
+  - name: as before
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

@@ -14,7 +14,7 @@ topics:
   copies: {partitions: 3, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # Late is what a fail-over makes late, not a busy machine.
+  # Records wait for commits, which are a second apart.
   checkout: {produce: orders, rate: 50/s, transactional: {commit_every: 1s}, late_after: 1s}
   copier:   {produce: copies, from: orders, late_after: 1s}
   ledger:   {consume: copies, isolation: read_committed, late_after: 3s}
@@ -23,39 +23,47 @@ phases:
   - name: steady
     for: 8s
     expect:
-      - available: {workload: checkout, at_least: 90%}
+      - available: {workload: checkout, at_least: 99%}
 
   - name: first broker killed
     do:
-      - kill: {node: leader of orders/0, as: first}
-    for: 15s
+      - kill: {node: leader of orders/0, as: first, at: 1s}    # the last commit of "steady" is done
+    until: {served: all, timeout: 60s}
+    expect:
+      - outage: {workload: checkout, at_most: 30s}
   - name: it returns
     do:
       - start: same as first
-    until: {isr: full, timeout: 90s}
+    until: {nodes: in-sync, timeout: 90s}
 
   - name: second broker killed
     do:
       - kill: {node: random 1 of all but same as first, as: second}
-    for: 15s
+    until: {served: all, timeout: 60s}
+    expect:
+      - outage: {workload: checkout, at_most: 30s}
   - name: it returns as well
     do:
       - start: same as second
-    until: {isr: full, timeout: 90s}
+    until: {nodes: in-sync, timeout: 90s}
 
   - name: last broker killed
     do:
       - kill: {node: all but same as first except same as second, as: last}
-    for: 15s
+    until: {served: all, timeout: 60s}
+    expect:
+      - outage: {workload: checkout, at_most: 30s}
   - name: all are back
     do:
       - start: same as last
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: as before
-    for: 8s
+    for: 6s
     expect:
-      - available: {workload: checkout, at_least: 90%}
+      - available: {workload: checkout, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - torn_transactions: 0

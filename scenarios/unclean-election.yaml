@@ -11,13 +11,13 @@ topics:
   payments: {partitions: 1, replication: 2, config: {min.insync.replicas: 1}}
 
 workloads:
-  checkout: {produce: payments, rate: 50/s, acks: all, late_after: 1s}
+  checkout: {produce: payments, rate: 50/s, acks: all}
 
 phases:
   - name: steady
-    for: 5s
+    for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   # The follower hangs. When its session (9 s) ends it leaves the ISR, and the leader goes on alone.
   - name: one replica is left
@@ -32,15 +32,18 @@ phases:
       - kill: {node: leader of payments/0, as: ahead}
       - unpause: same as behind
       - elect: {type: unclean, topic: payments, timeout: 40s}
-      - wait: 3s                         # and is written to again
-    until: {isr: 1, timeout: 60s}
+    until: {served: all, timeout: 60s}   # and it is written to again
 
   - name: the one that was ahead returns
     do:
       - start: same as ahead             # and throws away what nobody else has
-    until: {isr: full, timeout: 60s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
+
+  - name: as before
+    for: 4s
     expect:
-      - available: {plane: produce, at_least: 80%}
+      - available: {plane: produce, at_least: 99%}
 
 expect:
   - lost: {at_least: 100}

@@ -18,7 +18,7 @@ phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: engine gone
     do:
@@ -26,15 +26,22 @@ phases:
     for: 15s
     expect:
       # The nodes are unknown, not down: clients notice nothing.
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
       - quorum: {leader: present, within: 2s}
 
   - name: engine back
     do:
       - heal
-    until: {isr: full, timeout: 120s}
+      - wait: {nodes: in-sync, timeout: 120s}
+    until: {served: all, timeout: 150s}
     expect:
       - outage: {workload: checkout, at_most: 20s}
+
+  - name: afterwards
+    for: 5s
+    expect:
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

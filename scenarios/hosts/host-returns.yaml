@@ -13,12 +13,14 @@ topics:
 workloads:
   checkout:  {produce: payments, rate: 100/s, acks: all}
   ledger:    {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: host gone
     do:
@@ -29,18 +31,20 @@ phases:
       - quorum: {leader: present, within: 10s}
       - isr: {topic: payments, at_least: 2, within: 20s}
       - outage: {workload: checkout, at_most: 18s}
+      - outage: {plane: group, at_most: 24s}
 
   - name: host back
     do:
       - heal
-    until: {isr: full, timeout: 120s}
-    expect:
-      - available: {plane: produce, at_least: 50%}
+      - wait: {nodes: in-sync, timeout: 120s}
+    until: {served: all, timeout: 150s}
 
   - name: afterwards
-    for: 8s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

@@ -18,7 +18,7 @@ phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: link cut
     do:
@@ -33,16 +33,14 @@ phases:
   - name: recovery
     do:
       - heal
-    until: {isr: full, timeout: 90s}
-
-  # What half a minute has held up is written first, and what is due meanwhile comes after it.
-  - name: settling
-    for: 6s
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
   - name: afterwards
-    for: 8s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

@@ -15,12 +15,14 @@ topics:
 workloads:
   checkout:  {produce: payments, rate: 100/s, acks: all}
   ledger:    {consume: payments, group: ledger, members: 2}
+  # Each second a new member joins a group and commits an offset.
+  desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
   - name: steady
     for: 8s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
 
   - name: one rack gone
     do:
@@ -31,17 +33,20 @@ phases:
       - outage: {workload: checkout, at_most: 18s}
       - quorum: {leader: present, within: 8s}
       - isr: {topic: payments, at_least: 2, within: 20s}
+      - outage: {plane: group, at_most: 24s}
 
   - name: recovery
     do:
       - start: stopped
-    until: {isr: full, timeout: 90s}
+      - wait: {nodes: in-sync, timeout: 90s}
+    until: {served: all, timeout: 2m}
 
-  # Not sooner: what is due while replicas come back is served late, and that may be all of a short phase.
   - name: afterwards
-    for: 8s
+    for: 5s
     expect:
-      - available: {plane: produce, at_least: 90%}
+      - available: {plane: produce, at_least: 99%}
+      - available: {plane: consume, at_least: 99%}
+      - available: {plane: group, at_least: 99%}
 
 expect:
   - lost: {workload: checkout, at_most: 0}

@@ -217,12 +217,12 @@ START_TEST(a_scenario_is_explained_in_its_order)
 
 	tell("scenarios/minority-outage.yaml", &plan);
 	text = strbuf_text(&out);
-	stop = strstr(text, "- stop minority");
+	stop = strstr(text, "- stop broker-and-voter");
 	start = strstr(text, "- start stopped");
 	ck_assert(stop != NULL && start != NULL && stop < start);
 	ck_assert_ptr_nonnull(
-		strstr(text, "minority: the largest set of voters whose failure"));
-	ck_assert_ptr_nonnull(strstr(text, "2. \"one node down\", for 15.00 s:"));
+		strstr(text, "broker-and-voter [of SELECTOR]: one broker and one voter"));
+	ck_assert_ptr_nonnull(strstr(text, "1. \"steady\", for 8.00 s:"));
 	ck_assert_ptr_nonnull(
 		strstr(text, "writes 50 records a second to payments, acks=all"));
 	plan_release(&plan);
