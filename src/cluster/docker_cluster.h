@@ -240,11 +240,4 @@ void docker_lock_free(struct docker_lock *l); /* removes it, too; NULL is fine *
 /* -1 when the node cannot resolve the name of another one that runs. */
 int docker_check_names(struct docker_cluster *d, const struct node *n, struct err *e);
 
-/* The line of a node's log that most likely has the cause of its end: an exception of Kafka's, a line at FATAL or ERROR, a
- * message of the entrypoint; else the last line. "" when the log is empty; what does not fit is cut off between words. */
-void log_cause(const char *log, char *out, size_t cap);
-
-/* The name that the node could not resolve most recently; false: the log has none. */
-bool log_unknown_host(const char *log, char *out, size_t cap);
-
 #endif

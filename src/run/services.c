@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "model/http_target.h"
+#include "model/log_cause.h"
 
 enum { SERVICE_LOG_LINES = 100, SERVICE_LINE_MAX = 250 };
 
@@ -53,17 +54,6 @@ static const char *service_first_workload(const struct service_watch *w,
 	return NULL;
 }
 
-/* Indented lines are passed over: they are the frames of a stack trace. */
-static const char *service_last_message(const char *log)
-{
-	const char *last = log;
-
-	for (const char *at = strchr(log, '\n'); at; at = strchr(at + 1, '\n'))
-		if (at[1] && !strchr(" \t\r\n", at[1]))
-			last = at + 1;
-	return last;
-}
-
 /* "ended with exit code 1; its log ends with: ..." Caller frees. */
 static char *service_describe_end(const struct service_watch *w, const struct node *n,
 				  const struct node_state *s)
@@ -72,7 +62,7 @@ static char *service_describe_end(const struct service_watch *w, const struct no
 	struct err unread = {0};
 	int rc = cluster_log_tail(w->cluster, n, SERVICE_LOG_LINES, &log, &unread);
 	char *masked = secret_mask_output(strbuf_text(&log)); /* before it is cut */
-	const char *line = service_last_message(masked);
+	const char *line = log_last_message(masked);
 	size_t len = strcspn(line, "\r\n");
 
 	strbuf_addf(&out, "ended with exit code %d%s; ", s->exit_code,

@@ -20,6 +20,7 @@
 #include "load/drivers/value.h"
 #include "model/client_config.h"
 #include "model/ledger.h"
+#include "model/log_cause.h"
 #include "nodes/listeners.h"
 #include "nodes/settings.h"
 

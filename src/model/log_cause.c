@@ -1,6 +1,6 @@
-/* log_cause.c - finds in the last lines of a log why a node does not start. */
+#include "model/log_cause.h"
+
 #include "base/mem.h"
-#include "cluster/docker_cluster.h"
 
 #include <stdio.h>
 
@@ -93,6 +93,16 @@ void log_cause(const char *log, char *out, size_t cap)
 		n = length_in_words(at, cap - 1);
 	memcpy(out, at, n);
 	out[n] = '\0';
+}
+
+const char *log_last_message(const char *log)
+{
+	const char *last = log;
+
+	for (const char *at = strchr(log, '\n'); at; at = strchr(at + 1, '\n'))
+		if (at[1] && !strchr(" \t\r\n", at[1]))
+			last = at + 1;
+	return last;
 }
 
 bool log_unknown_host(const char *log, char *out, size_t cap)
