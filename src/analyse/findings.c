@@ -36,6 +36,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 				run->dir ? run->dir : "the run");
 	find_phases(f);
 	find_actions(f);
+	find_exits(f);
 	find_instrument(f);
 	find_clocks(f);
 	find_stale_answers(f, records);
@@ -148,6 +149,7 @@ void findings_release(struct findings *f)
 	for (size_t i = 0; i < f->n_notes; i++)
 		message_release(&f->notes[i]);
 	release_actions(f);
+	release_exits(f);
 	free(f->phases);
 	free(f->workloads);
 	free(f->topics);

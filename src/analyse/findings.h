@@ -11,6 +11,7 @@
 #include "analyse/clocks.h"
 #include "analyse/reason.h"
 #include "base/err.h"
+#include "base/lists.h"
 #include "messages/message.h"
 #include "model/hist.h"
 #include "model/operation.h"
@@ -346,6 +347,23 @@ struct log_pattern_row {
 	int64_t first_ns, last_ns;
 };
 
+/* A node or another service ended, and no action had stopped it (exits.c). */
+struct exit_finding {
+	int32_t node;
+	int64_t at_ns;
+	/* -1: unknown */
+	int exit_code;
+	bool out_of_memory;
+	/* Somebody else sent it a signal through Docker. */
+	bool from_outside;
+	/* When it was started again, by whomever; NEVER: it stayed down. */
+	int64_t started_ns;
+	/* The line of its log that most likely has the cause; NULL: the record has no line. */
+	char *cause;
+	/* The last lines of its log. */
+	struct text_list log;
+};
+
 struct instrument_finding {
 	int64_t worst_late_ns; /* longest delay of the ticker */
 	int64_t worst_late_at_ns;
@@ -373,6 +391,11 @@ struct findings {
 	size_t n_buckets;
 	struct node_span *node_spans; /* covering begin..end, node by node, by time */
 	size_t n_node_spans;
+	/* by time; also those before the first phase and after the last one */
+	struct exit_finding *exits;
+	size_t n_exits;
+	/* The Docker daemon of every node was watched to the end, so no exit is missing. */
+	bool exits_observed;
 	struct controller_span *controllers; /* covering begin..end */
 	size_t n_controllers;
 	size_t controller_changes;                  /* to another node or epoch */

@@ -12,6 +12,10 @@
 void find_phases(struct findings *f);
 void find_actions(struct findings *f);
 
+/* Nodes and other services that ended by themselves (exits.c). */
+void find_exits(struct findings *f);
+void release_exits(struct findings *f);
+
 /* Ticker, observer, CPU (instrument.c). */
 void find_instrument(struct findings *f);
 

@@ -141,8 +141,8 @@ struct caveat *evaluation_gap_caveat(const struct evaluation *j);
 /* The families: each sets `expected` (caller releases) and adds its readings. */
 typedef void family_fn(struct evaluation *j, struct message *expected);
 family_fn evaluate_availability, evaluate_outage, evaluate_latency, evaluate_throughput,
-	evaluate_quorum, evaluate_controller_changes, evaluate_stale_controller,
-	evaluate_isr, evaluate_leaders, evaluate_count, evaluate_replicas, evaluate_group,
-	evaluate_lag, evaluate_rejected;
+	evaluate_exited, evaluate_quorum, evaluate_controller_changes,
+	evaluate_stale_controller, evaluate_isr, evaluate_leaders, evaluate_count,
+	evaluate_replicas, evaluate_group, evaluate_lag, evaluate_rejected;
 
 #endif

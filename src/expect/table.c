@@ -88,6 +88,12 @@ static const struct field stale_controller[] = {
 	FIELD_END,
 };
 
+static const struct field exited[] = {
+	{"at_least", FIELD_INT, 0, NULL, NULL, "minimum number of exits"},
+	{"at_most", FIELD_INT, 0, NULL, NULL, "maximum number of exits"},
+	FIELD_END,
+};
+
 static const struct field isr[] = {
 	{"topic", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
 	 "name of the topic; the expectation applies to each of its partitions"},
@@ -206,6 +212,13 @@ const struct expect_row expect_rows[] = {
 	 .fields = stale_controller,
 	 .some_of = LIMITS,
 	 .example = "stale_controller: {at_least: 1s}"},
+	{.name = "exited",
+	 .help = "how often a node or another service ended although no action stopped it",
+	 .scope = ANYWHERE,
+	 .fields = exited,
+	 .shorthand = "at_most",
+	 .some_of = LIMITS,
+	 .example = "exited: 0"},
 	{.name = "isr",
 	 .help = "number of in-sync replicas",
 	 .scope = EXPECT_IN_PHASE,

@@ -37,6 +37,7 @@ static const struct family {
 	{"quorum", evaluate_quorum, false},
 	{"controller_changes", evaluate_controller_changes, false},
 	{"stale_controller", evaluate_stale_controller, false},
+	{"exited", evaluate_exited, true},
 	{"isr", evaluate_isr, false},
 	{"leaders", evaluate_leaders, false},
 	{"lost", evaluate_count, true},

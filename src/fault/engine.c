@@ -456,6 +456,7 @@ int undo_engine(struct undo_job *job, struct err *e)
 
 static const struct action_row stop_engine_row = {
 	.type.name = "stop-engine",
+	.type.stops = true,
 	.type.order = 250,
 	.type.sentence = {"Docker daemon of {0} stopped", "{0}: демон Docker остановлен"},
 	.help = "stop the Docker daemon of a host and all its containers (except with live-restore)",
@@ -467,6 +468,7 @@ ACTION_REGISTER(stop_engine_row)
 
 static const struct action_row kill_engine_row = {
 	.type.name = "kill-engine",
+	.type.stops = true,
 	.type.order = 260,
 	.type.sentence = {"Docker daemon of {0} killed",
 			  "{0}: демон Docker принудительно завершён"},

@@ -124,6 +124,7 @@ int undo_readonly(struct undo_job *job, struct err *e)
 
 static const struct action_row read_only_row = {
 	.type.name = "read-only",
+	.type.stops = true,
 	.type.order = 210,
 	.type.fields = read_only_fields,
 	.type.lasts = true,

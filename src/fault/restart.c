@@ -178,6 +178,7 @@ static int rolling_action(struct action_ctx *ctx, const struct action_plan *a,
 
 static const struct action_row restart_row = {
 	.type.name = "restart",
+	.type.stops = true,
 	.type.order = 50,
 	.type.fields = restart_fields,
 	.type.effect = ACTION_TAKES_DOWN,

@@ -50,6 +50,7 @@ int undo_start(struct undo_job *job, struct err *e)
 
 static const struct action_row stop_row = {
 	.type.name = "stop",
+	.type.stops = true,
 	.type.order = 10,
 	.type.fields = stop_fields,
 	.type.lasts = true,
@@ -113,6 +114,7 @@ static int kill_node(struct node_job *job, struct err *e)
 
 static const struct action_row kill_row = {
 	.type.name = "kill",
+	.type.stops = true,
 	.type.order = 20,
 	.type.fields = kill_fields,
 	.type.lasts = true,

@@ -15,6 +15,7 @@
 #include "messages/document_answer.h"
 #include "messages/document_frame.h"
 #include "messages/document_observations.h"
+#include "messages/exits.h"
 #include "messages/expected.h"
 #include "messages/findings.h"
 #include "messages/page.h"
@@ -29,6 +30,7 @@
 	SEEN_PHRASES(X)     \
 	ANSWER_PHRASES(X)   \
 	STORY_PHRASES(X)    \
+	EXIT_PHRASES(X)     \
 	TIMELINE_PHRASES(X) \
 	PAGE_PHRASES(X)     \
 	EXPECTED_PHRASES(X) \

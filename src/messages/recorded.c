@@ -17,6 +17,7 @@ static const struct recorded_row {
 	{"the first phase started although not all replicas were in sync: *", "первая фаза началась, хотя синхронны были не все реплики: {0}"},
 	{"the log lines of the controllers are missing: they are neither in the containers' logs nor in *; with apache/kafka 3.x, take * out of *",
 	 "строк журнала контроллеров нет ни в журналах контейнеров, ни в {0}; для apache/kafka 3.x уберите {1} из {2}"},
+	{"all brokers have exited, so no record is read back", "все брокеры завершились, поэтому записи не перечитываются"},
 	{"the replicas were not compared: *", "реплики не сравнивались: {0}"},
 	{"the latency of the load was not stable after * s; the first phase starts nevertheless",
 	 "задержка нагрузки не стала ровной за {0} с; первая фаза всё равно начинается"},

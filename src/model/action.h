@@ -29,6 +29,8 @@ struct action_type {
 	struct {
 		const char *en, *ru;
 	} sentence;
+	/* Its first step is to stop or kill the process. */
+	bool stops;
 	/* It is reverted at the end of its duration `for`. */
 	bool lasts;
 	/* It is made of other actions, which are recorded, too. Not allowed in a storm. */

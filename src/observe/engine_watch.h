@@ -1,6 +1,6 @@
 /*
  * engine_watch.h - follows the Docker daemons ("engines") of the cluster during a run: starts and ends of the
- * containers, whether a daemon responds, its clock (engine.jsonl), and the nodes' logs (logs/NODE.log).
+ * containers, whether a daemon responds, its clock (engine.jsonl), and their logs (logs/NAME.log).
  *
  * Docker stamps its events with its own wall-clock time. This is converted to run time with the measured
  * offset of its clock (docs/measuring.md). If a stream breaks, it is opened again from the last event on.

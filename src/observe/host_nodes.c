@@ -29,6 +29,10 @@ static void node_log_on_line(struct node_log *l, const struct container_log_line
 
 	if (line->wall_ns > l->last_wall_ns)
 		l->last_wall_ns = line->wall_ns;
+	if (l->service) {
+		service_log_add(l->service, at, line->is_stderr, line->text);
+		return;
+	}
 	log_style_learn(&l->style, line);
 	stream_log_line(l->to, at, line->is_stderr, line->text);
 }
@@ -41,6 +45,7 @@ static void node_log_on_news(void *arg, const struct logs_news *news)
 	case STREAM_OPENED: break;
 	case STREAM_ITEM: node_log_on_line(l, news->line); break;
 	case STREAM_ENDED:
+		service_log_flush(l->service);
 		l->stream = 0;
 		l->retry_ns = clock_now(l->clock) + ENDED_RETRY_NS;
 		break;
@@ -70,15 +75,19 @@ static void node_log_break(struct node_log *l, struct streams *s)
 	l->retry_ns = clock_now(l->clock) + FAILED_RETRY_NS;
 }
 
+/* The container may have ended again before the next turn. */
 static void node_log_started(struct node_log *l)
 {
+	l->was_asked = false;
 	l->retry_ns = INT64_MIN;
 }
 
 void host_nodes_release(struct host_nodes *h)
 {
-	for (size_t i = 0; i < h->len; i++)
+	for (size_t i = 0; i < h->len; i++) {
+		service_log_free(h->at[i].log.service);
 		free(h->at[i].container_id);
+	}
 	free(h->at);
 	*h = (struct host_nodes){0};
 }

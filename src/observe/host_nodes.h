@@ -13,6 +13,7 @@
 #include "docker/streams.h"
 #include "model/topology.h"
 #include "observe/controller_log.h"
+#include "observe/service_log.h"
 #include "record/writer.h"
 
 /* Where the log of a container is written to (logs/NODE.log), also after restarts of the container or of Docker. */
@@ -28,6 +29,8 @@ struct node_log {
 	bool was_asked;
 	int64_t retry_ns;
 	struct log_style style;
+	/* Of a service that is no node; NULL: all lines are written. Owned by the host_nodes. */
+	struct service_log *service;
 };
 
 /* Receives the events of a node: `word` ("die") and `detail` ("": none) are borrowed for the call. */
@@ -45,7 +48,7 @@ struct host_nodes {
 
 void host_nodes_release(struct host_nodes *h);
 
-/* `log` (copied): where its log is written and how it is read. NULL: not read, for other services. */
+/* `log` (copied): where its log is written and how it is read. NULL: not read. */
 void host_nodes_add(struct host_nodes *h, const struct node *node,
 		    const struct node_log *log /* or NULL */);
 bool host_nodes_has(const struct host_nodes *h, int32_t node);

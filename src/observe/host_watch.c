@@ -367,23 +367,25 @@ static void *host_watch_run(void *arg)
 
 /* ---- a host's watch ---- */
 
-/* Without `log_name`: another service, whose log is not read. */
 static int host_watch_add_node(struct host_watch *w, const struct node *node,
-			       const char *log_name /* or NULL */, struct err *e)
+			       struct err *e)
 {
+	char *name = xasprintf("logs/%s.log", node->name);
 	struct node_log log = {.container = node->container,
 			       .clock = w->all->clock,
 			       .place = host_watch_place,
 			       .arg = w,
+			       .to = record_stream(w->all->record, name, e),
 			       .retry_ns = INT64_MIN};
 
-	if (log_name) {
+	free(name);
+	if (!log.to)
+		return -1;
+	if (is_aux_service(node->id))
+		log.service = service_log_new(log.to);
+	else
 		ids_add(&w->ids, node->id);
-		log.to = record_stream(w->all->record, log_name, e);
-		if (!log.to)
-			return -1;
-	}
-	host_nodes_add(&w->nodes, node, log_name ? &log : NULL);
+	host_nodes_add(&w->nodes, node, &log);
 	return 0;
 }
 
@@ -393,15 +395,9 @@ static int host_watch_add_nodes(struct host_watch *w, int32_t host, struct err *
 	const struct node *node;
 	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && (node = topology_each(t, i)); i++) {
-		char *name = is_aux_service(node->id)
-				     ? NULL
-				     : xasprintf("logs/%s.log", node->name);
-
+	for (size_t i = 0; rc == 0 && (node = topology_each(t, i)); i++)
 		if (!node->left_out && (!w->host || node->host == host))
-			rc = host_watch_add_node(w, node, name, e);
-		free(name);
-	}
+			rc = host_watch_add_node(w, node, e);
 	return rc;
 }
 

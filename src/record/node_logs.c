@@ -140,6 +140,23 @@ int run_log_lines(const struct run *run, int64_t from_ns, int64_t to_ns,
 	return 0;
 }
 
+int run_container_log(const struct run *run, const struct node *n,
+		      struct node_log_line **out, size_t *out_len, struct err *e)
+{
+	struct span_lines s = {.from_ns = INT64_MIN, .to_ns = INT64_MAX};
+	char *path = xasprintf("%s/logs/%s.log", run->dir, n->name);
+	int rc = read_log(&s, path, n->id, e);
+
+	free(path);
+	if (rc < 0) {
+		run_log_lines_free(s.line, s.len);
+		return -1;
+	}
+	*out = s.line;
+	*out_len = s.len;
+	return 0;
+}
+
 void run_log_lines_free(struct node_log_line *lines, size_t len)
 {
 	for (size_t i = 0; i < len; i++)

@@ -79,6 +79,9 @@ void run_close(struct run *run);
  * run_log_lines_free(). A missing log is not an error. */
 int run_log_lines(const struct run *run, int64_t from_ns, int64_t to_ns,
 		  struct node_log_line **out, size_t *out_len, struct err *e);
+/* The same for the container's log of one node or other service, in its own order. */
+int run_container_log(const struct run *run, const struct node *n,
+		      struct node_log_line **out, size_t *out_len, struct err *e);
 void run_log_lines_free(struct node_log_line *lines, size_t len);
 
 /* A step of run_open(), also for a run that is made in memory: fills `settings` from header,

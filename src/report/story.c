@@ -4,6 +4,7 @@
 #include "base/utf8.h"
 #include "model/action.h"
 #include "report/cluster_story.h"
+#include "report/exit_story.h"
 #include "report/sentences.h"
 #include "report/workload_story.h"
 
@@ -448,6 +449,9 @@ void story_make(struct story *s, const struct findings *f)
 
 	*s = (struct story){0};
 	story_add_actions(s, f);
+	for (const struct exit_finding *x = NULL; (x = exit_next_first(f, x));)
+		story_add(s, x->at_ns, sentence_exit(f, x, false))->why =
+			sentence_exit_cause(x);
 	story_add_outages(s, f);
 	if (f->observed)
 		story_add_controllers(s, f);

@@ -12,14 +12,64 @@
 /* A gigabyte of log on three nodes is read in well under a minute. */
 #define COMPARE_NS (120 * NS_PER_S)
 
+/* Longer than a restart policy takes at first, and than Docker needs to report a start. */
+#define STAYS_DOWN_NS (3 * NS_PER_S)
+
+static bool broker_has_exited(const struct view *v, int32_t id)
+{
+	const struct node_view *n = view_node(v, id);
+
+	return n && n->process == PROCESS_EXITED;
+}
+
+static size_t brokers_exited(const struct view *v)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < v->len; i++)
+		n += v->nodes[i].roles & ROLE_BROKER &&
+		     v->nodes[i].process == PROCESS_EXITED;
+	return n;
+}
+
+bool replicas_wait_is_futile(const struct view *v)
+{
+	size_t len;
+	const struct partition_view **all = view_partitions(v, &len);
+	bool may_catch_up = false;
+
+	for (size_t i = 0; i < len; i++)
+		for (size_t k = 0; k < all[i]->replicas.len; k++)
+			may_catch_up |= !broker_has_exited(v, all[i]->replicas.id[k]) &&
+					!ids_has(&all[i]->isr, all[i]->replicas.id[k]);
+	free(all);
+	return brokers_exited(v) > 0 && !may_catch_up;
+}
+
+static bool running_wait_is_futile(struct running_scenario *r)
+{
+	struct view view;
+	bool is;
+
+	observer_view(r->observer, &view);
+	is = replicas_wait_is_futile(&view);
+	view_release(&view);
+	return is;
+}
+
 /* Appends to `missing` which replicas were not in sync at the end of the time; nothing: all are. */
 static int replicas_wait_in_sync(struct running_scenario *r, int64_t at_most_ns,
 				 struct strbuf *missing, struct err *e)
 {
 	int64_t deadline = clock_now(&r->clock) + at_most_ns;
+	int64_t hopeful_ns = clock_now(&r->clock);
 
 	while (!running_holds(r, "isr", "full", NULL)) {
-		if (clock_now(&r->clock) >= deadline &&
+		int64_t now = clock_now(&r->clock);
+
+		if (!running_wait_is_futile(r))
+			hopeful_ns = now;
+		if ((now >= deadline || now - hopeful_ns >= STAYS_DOWN_NS) &&
 		    !running_holds(r, "isr", "full", missing))
 			return 0;
 		if (running_wait_until(r, clock_now(&r->clock) + POLL_NS, e) < 0)
@@ -55,7 +105,11 @@ int running_end_in_sync(struct running_scenario *r, struct err *e)
 
 	running_stage(r, "waiting for all replicas to be in sync");
 	rc = replicas_wait_in_sync(r, AFTER_NS, &missing, e);
-	if (rc == 0 && missing.len > 0)
+	if (rc == 0 && missing.len > 0 && running_wait_is_futile(r))
+		log_warning(
+			CODE_ISR_INCOMPLETE, "run",
+			"not all replicas can be in sync, because brokers have exited");
+	else if (rc == 0 && missing.len > 0)
 		log_warning(
 			CODE_ISR_INCOMPLETE, "run",
 			"not all replicas were in sync within %g s; the read-back starts nevertheless",

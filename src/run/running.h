@@ -124,6 +124,8 @@ void running_check_served(struct running_scenario *r, int phase); /* it has ende
 /* Waits until every replica is in sync. After a time limit it logs a warning, and the run continues. */
 int running_begin_in_sync(struct running_scenario *r, struct err *e);
 int running_end_in_sync(struct running_scenario *r, struct err *e);
+/* Have brokers exited, and are the replicas of all others in sync? Then the wait ends early. */
+bool replicas_wait_is_futile(const struct view *v);
 /* Compares the replicas of each partition. -1 only if the run must stop now. */
 int running_compare_replicas(struct running_scenario *r, struct err *e);
 

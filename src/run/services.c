@@ -63,12 +63,23 @@ static char *service_describe_end(const struct service_watch *w, const struct no
 	int rc = cluster_log_tail(w->cluster, n, SERVICE_LOG_LINES, &log, &unread);
 	char *masked = secret_mask_output(strbuf_text(&log)); /* before it is cut */
 	const char *line = log_last_message(masked);
-	size_t len = strcspn(line, "\r\n");
+	char cause[SERVICE_LINE_MAX];
+	size_t len;
 
-	strbuf_addf(&out, "ended with exit code %d%s; ", s->exit_code,
-		    s->oom_killed ? " (out of memory)" : "");
+	if (!is_aux_service(n->id)) {
+		log_cause(masked, cause, sizeof(cause));
+		line = cause;
+	}
+	len = strcspn(line, "\r\n");
+	if (s->state == PROCESS_EXITED)
+		strbuf_addf(&out, "ended with exit code %d%s; ", s->exit_code,
+			    s->oom_killed ? " (out of memory)" : "");
+	else
+		strbuf_addf(&out, "ended and was started again %d time%s; ",
+			    s->restart_count, s->restart_count == 1 ? "" : "s");
 	if (len > 0)
-		strbuf_addf(&out, "its log ends with: %.*s",
+		strbuf_addf(&out, "its log %s: %.*s",
+			    line == cause ? "says" : "ends with",
 			    len < SERVICE_LINE_MAX ? (int)len : SERVICE_LINE_MAX, line);
 	else
 		strbuf_addstr(&out,
@@ -121,4 +132,45 @@ int service_watch_check(struct service_watch *w, bool is_final, struct err *e)
 		if (service_check_end(w, &t->aux_services[i], is_final, e) < 0)
 			return -1;
 	return 0;
+}
+
+int service_watch_check_nodes(const struct service_watch *w, struct err *e)
+{
+	const struct topology *t = cluster_topology(w->cluster);
+
+	for (size_t i = 0; i < t->len; i++) {
+		const struct node *n = &t->nodes[i];
+		struct node_state s;
+		char *end;
+
+		if (cluster_is_absent(w->cluster, n) ||
+		    !service_has_ended(w, n, false, &s))
+			continue;
+		end = service_describe_end(w, n, &s);
+		(void)err_set(e, CODE_NODE_ENDED, "before the first phase, %s %s",
+			      node_title(n).text, end);
+		free(end);
+		return -1;
+	}
+	return 0;
+}
+
+void service_watch_add_restarts(const struct service_watch *w, struct err *e)
+{
+	const struct node *n;
+
+	for (size_t i = 0; (n = topology_each(cluster_topology(w->cluster), i)); i++) {
+		struct err ignored = {0};
+		struct node_state s;
+		char *end;
+
+		if (n->left_out ||
+		    (is_aux_service(n->id) && !service_first_workload(w, n)) ||
+		    cluster_inspect(w->cluster, n, &s, &ignored) < 0 || !s.restart_count)
+			continue;
+		end = service_describe_end(w, n, &s);
+		(void)err_wrap(e, "'%s' %s; then", n->name, end);
+		free(end);
+		return;
+	}
 }

@@ -22,4 +22,10 @@ int service_watch_require(const struct service_watch *w, struct err *e);
  * waiting for Kafka, so it counts only with `is_final`. */
 int service_watch_check(struct service_watch *w, bool is_final, struct err *e);
 
+/* Fails if a node has ended, and Docker does not restart it. */
+int service_watch_check_nodes(const struct service_watch *w, struct err *e);
+
+/* Adds to the error of a warm-up the first node or needed service that Docker has restarted. */
+void service_watch_add_restarts(const struct service_watch *w, struct err *e);
+
 #endif

@@ -234,10 +234,13 @@ static int setup_warm_up(struct running_scenario *r, struct service_watch *servi
 				  (cold.code != CODE_NOT_WARM || step_ns >= until_ns ||
 				   clock_now(&r->clock) < step_ns);
 
-		if (service_watch_check(services, has_failed, e) < 0)
+		if (service_watch_check(services, has_failed, e) < 0 ||
+		    service_watch_check_nodes(services, e) < 0)
 			return -1;
-		if (has_failed)
+		if (has_failed) {
 			*e = cold;
+			service_watch_add_restarts(services, e);
+		}
 		if (has_failed || rc == 0)
 			return rc;
 	}
@@ -256,8 +259,14 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 		      r->plan->n_topics == 1 ? "" : "s");
 	if ((cluster_is_adopted(r->cluster)
 		     ? running_make_topics(r, TOPICS_NS, e)
-		     : admin_create_topics(r->cluster, r->plan, TOPICS_NS, NULL, e)) < 0)
+		     : admin_create_topics(r->cluster, r->plan, TOPICS_NS, NULL, e)) <
+	    0) {
+		struct err ended = {0};
+
+		if (service_watch_check_nodes(services, &ended) < 0)
+			*e = ended;
 		return setup_failed(r, e);
+	}
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);
 	if (!r->load)

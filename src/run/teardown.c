@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "fault/heal.h"
+#include "fault/undo.h"
 #include "load/readback.h"
 
 #define DRAIN_NS        (30 * NS_PER_S)
@@ -151,6 +152,33 @@ static void start_clients(struct running_scenario *r)
 	strbuf_release(&done);
 }
 
+/* Asks Docker, because the event of a start that has just been made may be outstanding. */
+static bool teardown_has_no_broker(struct running_scenario *r)
+{
+	for (size_t i = 0; i < r->topology->len; i++) {
+		const struct node *n = &r->topology->nodes[i];
+		struct err unknown = {0};
+		bool runs = true;
+
+		if (n->roles & ROLE_BROKER &&
+		    (node_process_runs(r->cluster, n, &runs, &unknown) < 0 || runs))
+			return false;
+	}
+	return true;
+}
+
+/* No response can come, and nothing can be read. */
+static int teardown_without_brokers(struct running_scenario *r)
+{
+	static const char why[] = "all brokers have exited, so no record is read back";
+
+	running_stage(r, "%s", why);
+	running_note(r, "%s", why);
+	(void)load_drain(r->load, clock_now(&r->clock));
+	running_milestone(r, "not settled");
+	return 0;
+}
+
 /* After the last phase: reverts the faults, waits for outstanding responses and reads all records back. */
 static int teardown_complete_run(struct running_scenario *r, struct err *e)
 {
@@ -162,6 +190,8 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 	teardown_await_hosts(r);
 	if (wait_for_replicas(r, undo_everything(r, &left) == 0, e) < 0)
 		return -1;
+	if (teardown_has_no_broker(r))
+		return teardown_without_brokers(r);
 	start_clients(r);
 	running_stage(r, "waiting for the last responses");
 	given_up = load_drain(r->load, clock_now(&r->clock) + DRAIN_NS);

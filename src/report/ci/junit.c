@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "report/ci/ci.h"
 #include "report/escape.h"
+#include "report/exit_story.h"
 #include "report/sentences.h"
 
 #include <inttypes.h>
@@ -210,6 +211,15 @@ static void cases(struct junit *j, const struct suite *s)
 		junit_append_empty_case(j, s);
 }
 
+static void junit_append_exits(struct junit *j, const struct findings *f)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	exits_append_text(f, &text);
+	xml_text(j->out, strbuf_text(&text));
+	strbuf_release(&text);
+}
+
 static void suite(struct junit *j, const struct suite *s)
 {
 	const struct run_header *h = &s->run->run.header;
@@ -235,6 +245,7 @@ static void suite(struct junit *j, const struct suite *s)
 	if (s->phase == WHOLE_RUN) {
 		strbuf_addstr(j->out, "    <system-out>");
 		xml_text(j->out, s->run->v.sentence.en);
+		junit_append_exits(j, f);
 		strbuf_addstr(j->out, "</system-out>\n");
 	}
 	strbuf_addstr(j->out, "  </testsuite>\n");

@@ -3,6 +3,7 @@
 #include "report/cluster_story.h"
 #include "report/cluster_tables.h"
 #include "report/escape.h"
+#include "report/exit_story.h"
 #include "report/records_story.h"
 #include "report/workload_story.h"
 
@@ -99,6 +100,7 @@ void report_run_paragraph(const struct findings *f, struct strbuf *out)
 					    NOT_MEASURABLE,
 					    message_text(a.plan->workloads[w].name))));
 	}
+	paragraph_append(&a, story_exits(f));
 	strbuf_addstr(out, " **Records**:");
 	for (size_t i = 0; i < f->n_reconciliations; i++)
 		paragraph_append(&a, story_record_counts(f, &f->reconciliations[i]));

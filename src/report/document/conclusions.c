@@ -1,6 +1,7 @@
 /* conclusions.c - expectations, conclusions, and how to repeat the run. */
 #include "report/cluster_story.h"
 #include "report/document/sections.h"
+#include "report/exit_story.h"
 #include "report/records_story.h"
 #include "report/workload_story.h"
 
@@ -70,6 +71,20 @@ static void replicas_in_sync(struct writer *w)
 		       VALUES(w_number(w, c->in_sync), w_number(w, c->replicas)));
 }
 
+static void conclusion_write_exit_logs(struct writer *w)
+{
+	for (const struct exit_finding *x = NULL; (x = exit_next_first(w->f, x));) {
+		char *log = exit_log_text(x, "");
+
+		if (*log) {
+			w_paragraph(w, MSG_EXIT_LAST_LINES,
+				    VALUES(w_take(w, sentence_node(w->f, x->node))));
+			w_fence(w, log);
+		}
+		free(log);
+	}
+}
+
 void write_conclusions(struct writer *w)
 {
 	w_block_begin(w, "conclusions");
@@ -89,7 +104,9 @@ void write_conclusions(struct writer *w)
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)
 		write_reconciliation(w, &w->f->reconciliations[i]);
 	w_sentences(w, story_replicas(w->f));
+	w_sentences(w, story_exits(w->f));
 	strbuf_addch(w->out, '\n');
+	conclusion_write_exit_logs(w);
 	w_block_end(w, "conclusions");
 	w_notes_placeholder(w);
 	w_notes_placeholder(w);

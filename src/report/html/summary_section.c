@@ -1,4 +1,5 @@
 /* summary_section.c - the first screen: verdict, summary, figures, expected and observed values. */
+#include "report/exit_story.h"
 #include "report/html/html.h"
 #include "report/sentences.h"
 #include "report/story.h"
@@ -200,6 +201,23 @@ static void summary_write_story(const struct page *p)
 	story_release(&s);
 }
 
+static void summary_write_exit_logs(const struct page *p)
+{
+	for (const struct exit_finding *x = NULL; (x = exit_next_first(p->f, x));) {
+		struct message title = MESSAGE(EXIT_LAST_LINES,
+					       sentence_node(p->f, x->node));
+		char *log = exit_log_text(x, "");
+
+		if (*log)
+			html_write(
+				p,
+				"<details><summary>%s</summary><pre tabindex=\"0\">%s</pre></details>\n",
+				page_message(p, &title), log);
+		message_release(&title);
+		free(log);
+	}
+}
+
 static void summary_write_remarks(const struct page *p)
 {
 	struct message *remarks;
@@ -231,6 +249,7 @@ void section_summary(const struct page *p)
 {
 	summary_write_banner(p);
 	summary_write_story(p);
+	summary_write_exit_logs(p);
 	if (!p->f->run->ended)
 		element(p, "p", "warn", W(p, RUN_CUT_OFF));
 	if (!p->f->observed)

@@ -32,7 +32,7 @@ extern const struct json_table workload_table, perf_table, transactions_table,
 	cause_table, reason_table;
 
 /* results_cluster.c */
-extern const struct json_table node_table, state_table, controller_table,
+extern const struct json_table node_table, state_table, exit_table, controller_table,
 	stale_controller_table, topic_table, isr_step_table, leader_step_table,
 	reconciliation_table, lost_table, replicas_table, replica_table, disk_table;
 

@@ -59,6 +59,41 @@ static const struct json_row node_rows[] = {
 };
 const struct json_table node_table = {.name = "node", .rows = node_rows};
 
+static json_t *exit_name_json(const void *context, const void *node)
+{
+	const struct results *r = context;
+
+	return value_text(topology_name(&r->header.topology, *(const int32_t *)node));
+}
+
+static json_t *exit_node_json(UNUSED const void *context, const void *node)
+{
+	int32_t id = *(const int32_t *)node;
+
+	return is_aux_service(id) ? json_null() : json_integer(id);
+}
+
+#define EXITED(member) VALUE_AT(struct exit_finding, member)
+static const struct json_row exit_rows[] = {
+	{"name", VALUE_BY(struct exit_finding, node, "s?", exit_name_json),
+	 "of the Compose service"},
+	{"node", VALUE_BY(struct exit_finding, node, "i?", exit_node_json),
+	 "null: not a Kafka node"},
+	{"at_ns", EXITED(at_ns), NULL},
+	{"exit_code", VALUE_KNOWN(struct exit_finding, exit_code), NULL},
+	{"out_of_memory", EXITED(out_of_memory), NULL},
+	{"from_outside", EXITED(from_outside),
+	 "somebody else sent it a signal through Docker"},
+	{"started_again_ns", VALUE_INSTANT(struct exit_finding, started_ns),
+	 "null: it stayed down"},
+	{"cause", VALUE_OR_NULL(struct exit_finding, cause),
+	 "the line of its log that most likely has the cause"},
+	{"log", VALUE_PLAIN_LIST(struct exit_finding, log.items, log.len),
+	 "its last lines"},
+	JSON_ROW_END,
+};
+const struct json_table exit_table = {.name = "exit", .rows = exit_rows};
+
 static json_t *controller_epoch_json(UNUSED const void *context, const void *span)
 {
 	const struct controller_span *c = span;

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "report/char_timeline.h"
 #include "report/cluster_story.h"
+#include "report/exit_story.h"
 
 #include <inttypes.h>
 
@@ -243,6 +244,21 @@ static void text_print_log_patterns(const struct text *t)
 		text_print_phase_logs(t, i);
 }
 
+static void text_print_exits(const struct text *t)
+{
+	if (t->f->n_exits)
+		text_heading(t, "exits", NULL);
+	for (const struct exit_finding *x = NULL; (x = exit_next_first(t->f, x));) {
+		struct sentences all = {0};
+
+		sentences_add(&all, SENTENCE_BAD, sentence_exit(t->f, x, true));
+		sentences_add(&all, SENTENCE_DETAIL, sentence_exit_cause(x));
+		text_sentences(t, INDENT, all);
+		for (size_t i = 0; i < x->log.len; i++)
+			text_paragraph(t, INDENT + 2, "| %s", x->log.items[i]);
+	}
+}
+
 /* ---- measurement and expectations ---- */
 
 static void measurement(const struct text *t)
@@ -319,6 +335,7 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	text_sentences(&t, INDENT, story_stale_controllers(f));
 	text_print_leaders(&t);
 	text_print_log_patterns(&t);
+	text_print_exits(&t);
 	text_reconciliation(&t);
 	measurement(&t);
 	text_print_expectations(&t, v);

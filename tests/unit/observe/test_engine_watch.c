@@ -358,11 +358,12 @@ START_TEST(a_container_made_anew_is_there_again)
 }
 END_TEST
 
-/* Its starts and ends are reported like a node's; its log is not followed. */
+/* Its starts and ends are reported like a node's; its log is followed, too. */
 START_TEST(a_companion_is_reported_with_its_own_id)
 {
 	struct rig *r = rig_new();
 	struct strbuf b = STRBUF_INIT;
+	size_t logs = 0;
 
 	topology_add_aux_service(&r->topology, "ui")->container = xstrdup("kc-ui-1");
 	topology_add_aux_service(&r->topology, "gone")->left_out = xstrdup("no image");
@@ -382,8 +383,8 @@ START_TEST(a_companion_is_reported_with_its_own_id)
 			 topology_any_by_name(&r->topology, "ui")->id);
 	ck_assert_int_eq(r->run.timeline.at[1].node, 1);
 	for (size_t i = 0; i < fake_engine_count(r->engine); i++)
-		ck_assert_ptr_null(
-			strstr(fake_engine_request(r->engine, i), "kc-ui-1/logs"));
+		logs += strstr(fake_engine_request(r->engine, i), "kc-ui-1/logs") != NULL;
+	ck_assert_uint_gt(logs, 0);
 	rig_free(r);
 }
 END_TEST

@@ -1,0 +1,53 @@
+/* exited - how often a node or another service ended although no action stopped it. */
+#include "analyse/exits.h"
+#include "expect/evaluation.h"
+
+enum { EXITS_NAMED = 3 };
+
+/* The whole run includes the time before the first phase and after the last one. */
+static size_t exited_count(const struct evaluation *j, struct message *observed)
+{
+	struct message named = MESSAGE_NONE;
+	size_t n = 0;
+
+	for (size_t i = 0; i < j->f->n_exits; i++) {
+		const struct exit_finding *x = &j->f->exits[i];
+
+		if (j->x->phase >= 0 && (x->at_ns < j->from_ns || x->at_ns >= j->to_ns))
+			continue;
+		if (n++ < EXITS_NAMED)
+			message_append(&named, ", ",
+				       MESSAGE(EXIT_AT, exit_message(j->f, x),
+					       evaluation_when(j, x->at_ns)));
+	}
+	if (n > EXITS_NAMED)
+		named = MESSAGE(STORY_MORE, named, message_number(n - EXITS_NAMED));
+	*observed = n > 1 ? MESSAGE(EXITS_FIRST, message_number(n), named)
+		    : n   ? named
+			  : MESSAGE_PLAIN(EXITS_NONE);
+	return n;
+}
+
+/* Too many exits are a failure even if the run was cut off or an action failed, perhaps because of them. */
+static void exited_check_limit(struct evaluation *j, const char *limit, bool at_most)
+{
+	struct measured_value r = {.limit = (double)evaluation_num(j, limit),
+				   .at_most = at_most};
+
+	r.value = (double)exited_count(j, &r.observed);
+	if (!at_most || r.value <= r.limit)
+		r.caveat = j->f->exits_observed
+				   ? evaluation_scope_caveat(j)
+				   : caveat_new(CODE_NOT_OBSERVED,
+						MESSAGE_PLAIN(EXITS_NOT_OBSERVED));
+	evaluation_add(j, &r);
+}
+
+void evaluate_exited(struct evaluation *j, struct message *expected)
+{
+	*expected = MESSAGE(EXPECT_EXITS, evaluation_limits(j, evaluation_count));
+	if (evaluation_has(j, "at_least"))
+		exited_check_limit(j, "at_least", false);
+	if (evaluation_has(j, "at_most"))
+		exited_check_limit(j, "at_most", true);
+}

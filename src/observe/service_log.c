@@ -1,0 +1,91 @@
+#include "observe/service_log.h"
+
+#include "base/mem.h"
+#include "base/secret.h"
+#include "base/utf8.h"
+
+/* The time and the name of the stream before each line. */
+enum { STAMP_BYTES = 20 };
+
+struct held_line {
+	int64_t at_ns;
+	bool is_stderr;
+	char *text;
+};
+
+struct service_log {
+	struct stream *to;
+	size_t bytes;
+	/* A ring. */
+	struct held_line held[SERVICE_LOG_LAST_LINES];
+	/* Lines since the last flush, including those that were overwritten. */
+	size_t n_held;
+};
+
+struct service_log *service_log_new(struct stream *to)
+{
+	struct service_log *l = xcalloc(1, sizeof(*l));
+
+	l->to = to;
+	return l;
+}
+
+/* Masked before it is cut, because a part of a secret is not recognised. */
+static void service_log_write(struct service_log *l, int64_t at_ns, bool is_stderr,
+			      const char *text)
+{
+	char *masked = secret_mask_output(text);
+
+	masked[utf8_skip(masked, strlen(masked), SERVICE_LOG_LINE_CHARS)] = '\0';
+	stream_log_line(l->to, at_ns, is_stderr, masked);
+	l->bytes += STAMP_BYTES + strlen(masked);
+	free(masked);
+}
+
+void service_log_add(struct service_log *l, int64_t at_ns, bool is_stderr,
+		     const char *text)
+{
+	struct held_line *slot = &l->held[l->n_held % SERVICE_LOG_LAST_LINES];
+
+	if (l->bytes < SERVICE_LOG_BYTES) {
+		service_log_write(l, at_ns, is_stderr, text);
+		return;
+	}
+	free(slot->text);
+	*slot = (struct held_line){at_ns, is_stderr, xstrdup(text)};
+	l->n_held++;
+}
+
+static void service_log_note_gap(struct service_log *l, size_t lines)
+{
+	char *note = xasprintf("[kchaos: %zu lines left out]", lines);
+
+	stream_log_line(l->to, l->held[lines % SERVICE_LOG_LAST_LINES].at_ns, true, note);
+	free(note);
+}
+
+void service_log_flush(struct service_log *l)
+{
+	size_t first;
+
+	if (!l)
+		return;
+	first = l->n_held > SERVICE_LOG_LAST_LINES ? l->n_held - SERVICE_LOG_LAST_LINES
+						   : 0;
+	if (first)
+		service_log_note_gap(l, first);
+	for (size_t i = first; i < l->n_held; i++) {
+		struct held_line *line = &l->held[i % SERVICE_LOG_LAST_LINES];
+
+		service_log_write(l, line->at_ns, line->is_stderr, line->text);
+		free(line->text);
+		line->text = NULL;
+	}
+	l->n_held = 0;
+}
+
+void service_log_free(struct service_log *l)
+{
+	service_log_flush(l);
+	free(l);
+}
