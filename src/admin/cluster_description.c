@@ -223,6 +223,7 @@ static void broker_side(struct description_query *l)
 	description_query_first(l, &a, description_query_topics);
 	description_query_first(l, &a, description_query_brokers);
 	description_query_first(l, &a, description_query_configs);
+	description_query_first(l, &a, description_query_access);
 	begin_step(l, &a, 1); /* late: a disk that hangs holds up little else */
 	description_query_log_dirs(l, &a);
 	description_query_settings(l, &a);

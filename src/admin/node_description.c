@@ -100,6 +100,24 @@ bool description_query_topics(struct description *d, struct node_query *a,
 	return answered;
 }
 
+/* Lists of topics leave out what the login may not describe. A name that is not in use shows it:
+ * only a login that may describe any topic is told that there is none. */
+bool description_query_access(struct description *d, struct node_query *a,
+			      struct queried_node *n)
+{
+	struct strbuf body = STRBUF_INIT;
+	struct metadata_view v = {0};
+
+	metadata_request(&body, "any-topic.kchaos");
+	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
+		return false;
+	for (size_t i = 0; i < v.topics.len; i++)
+		d->topics_hidden |= v.topics.rows[i].error ==
+				    KERR_TOPIC_AUTHORIZATION_FAILED;
+	response_release(&metadata_response, &v);
+	return true;
+}
+
 /* ---- the quorum ---- */
 
 static void description_add_replicas(struct description *d,
@@ -230,21 +248,17 @@ bool described_node_query_configs(struct described_node *to, struct node_query *
 	if (read.len == 1 && strcmp(read.owners->name, id) == 0)
 		to->configs_told = copy_configs(read.owners, &to->configs,
 						&to->n_configs);
+	to->default_replicas_told = to->configs_told;
 	response_release(&config_owners_response, &read);
 	free(id);
 	return rc == 0;
 }
 
-static int topic_name_compare(const void *name, const void *topic)
-{
-	return strcmp(name, ((const struct described_topic *)topic)->name);
-}
-
 static void description_set_configs(struct description *d,
 				    const struct config_owner *from)
 {
-	struct described_topic *t = bsearch(from->name, d->topics, d->n_topics,
-					    sizeof(*d->topics), topic_name_compare);
+	const struct described_topic *found = description_topic(d, from->name);
+	struct described_topic *t = found ? &d->topics[found - d->topics] : NULL;
 
 	if (t && !t->configs_told)
 		t->configs_told = copy_configs(from, &t->configs, &t->n_configs);

@@ -3,6 +3,7 @@
 #include "analyse/findings_steps.h"
 #include "base/mem.h"
 #include "model/http_target.h"
+#include "model/survival.h"
 
 static void release_records(struct records *records, size_t n)
 {
@@ -37,6 +38,9 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_phases(f);
 	find_actions(f);
 	find_exits(f);
+	cluster_design_make(&f->design, run);
+	f->cluster_too_small = plan_outgrows_cluster(&run->header.plan,
+						     &run->header.topology);
 	find_instrument(f);
 	find_clocks(f);
 	find_stale_answers(f, records);
@@ -150,6 +154,8 @@ void findings_release(struct findings *f)
 		message_release(&f->notes[i]);
 	release_actions(f);
 	release_exits(f);
+	partition_outages_release(&f->partition_outages);
+	cluster_design_release(&f->design);
 	free(f->phases);
 	free(f->workloads);
 	free(f->topics);

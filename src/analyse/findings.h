@@ -9,6 +9,8 @@
 #define ANALYSE_FINDINGS_H
 
 #include "analyse/clocks.h"
+#include "analyse/design.h"
+#include "analyse/partition_outages.h"
 #include "analyse/reason.h"
 #include "base/err.h"
 #include "base/lists.h"
@@ -405,6 +407,11 @@ struct findings {
 		overloaded; /* what was observed, if the run ended because its load was not served; else NULL */
 	bool observed; /* the observer has recorded something, so missing events have a meaning */
 	struct topic_finding *topics; /* as the plan's */
+	/* of all topics of the cluster */
+	struct partition_outages partition_outages;
+	struct cluster_design design;
+	/* no load ran and no fault was injected (model/survival.h) */
+	bool cluster_too_small;
 	struct reconciliation
 		*reconciliations; /* one per producing workload, plan order */
 	size_t n_reconciliations;

@@ -87,6 +87,7 @@ void find_cluster(struct findings *f, const struct records *records)
 	const struct timeline *t = &f->run->timeline;
 	struct replay r = {.f = f, .records = records, .now_ns = NEVER, .last_ns = NEVER};
 	struct controllers *c = controllers_new();
+	struct outage_watch *partitions = outage_watch_new(&r);
 	struct stales *stale;
 	struct leaders *leaders;
 	struct node_states *states;
@@ -118,6 +119,7 @@ void find_cluster(struct findings *f, const struct records *records)
 			continue;
 		node_uptime_update(&r.node_uptime, &r);
 		node_states_after(states, &r);
+		outage_watch_after(partitions, &r, news);
 		if (news) {
 			topics_after(&r);
 			leaders_after(leaders, &r);
@@ -131,6 +133,7 @@ void find_cluster(struct findings *f, const struct records *records)
 	attributions_finish(s, &r);
 	leaders_finish(leaders);
 	node_states_finish(states);
+	outage_watch_finish(partitions);
 	outage_reasons_finish(why, &r);
 	node_uptime_release(&r.node_uptime);
 	assigned_release(&r.assigned);

@@ -65,6 +65,12 @@ struct leaders *leaders_new(const struct replay *r);
 void leaders_after(struct leaders *l, const struct replay *r);
 void leaders_finish(struct leaders *l); /* takes `l` */
 
+/* Outages of the partitions of all topics (partition_outages.c). `news`: they have changed. */
+struct outage_watch;
+struct outage_watch *outage_watch_new(const struct replay *r);
+void outage_watch_after(struct outage_watch *w, const struct replay *r, bool news);
+void outage_watch_finish(struct outage_watch *w); /* takes `w` */
+
 /* The shares of cluster and client in each outage (attribution.c). */
 struct attributions;
 struct attributions *attributions_new(const struct replay *r);

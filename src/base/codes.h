@@ -105,6 +105,8 @@ enum code_kind {
 	  "the Compose file does not use a variable of the scenario")                        \
 	X(ROLES_TOGETHER, 241, MISTAKE,                                                      \
 	  "the scenario requires dedicated controllers, but the cluster has combined nodes") \
+	X(TOO_SMALL, 248, WARNING,                                                           \
+	  "the cluster has too few nodes to survive the loss of one")                        \
 	/* Compose file */                                                                   \
 	X(COMPOSE_MISSING, 301, MISTAKE, "the Compose file cannot be found or read")         \
 	X(COMPOSE_UNSUPPORTED, 302, MISTAKE,                                                 \
@@ -298,7 +300,8 @@ enum code_kind {
 	X(NOT_COMPARED, 911, CAVEAT, "not all replicas were compared")                       \
 	X(CLOCK_UNSURE, 912, CAVEAT, "a host's clock moved, or could not be compared")       \
 	X(OVERLOADED, 913, CAVEAT,                                                           \
-	  "the cluster did not serve the load even before the first fault")
+	  "the cluster did not serve the load even before the first fault")                  \
+	X(NOT_RUN, 918, CAVEAT, "the cluster is too small, so the phases did not run")
 
 enum code {
 	CODE_NONE = 0,

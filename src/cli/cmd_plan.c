@@ -3,6 +3,7 @@
 #include "cli/open.h"
 #include "compose/compose.h"
 #include "load/load.h"
+#include "model/survival.h"
 #include "predict/forecast.h"
 #include "predict/input/compose_settings.h"
 #include "record/reader.h"
@@ -51,6 +52,10 @@ static int plan_scenario(const struct cli *cli, struct err *e)
 	struct opened o;
 	int rc = check_scenario(&o, cli, cli->args[0], e);
 
+	if (rc == 0 && plan_outgrows_cluster(&o.plan, compose_topology(o.compose)))
+		rc = err_set(
+			e, CODE_FILE_INVALID,
+			"there is nothing to predict, because the cluster is too small for the scenario; add the missing nodes");
 	if (rc == 0)
 		plan_print_forecast(cli, &o.plan, o.compose);
 	opened_release(&o);

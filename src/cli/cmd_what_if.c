@@ -237,7 +237,9 @@ static int what_if_parse_steps(const struct cli *cli, const struct description *
 static int what_if_answer(const struct cli *cli, const struct what_if_source *s,
 			  const struct ids *steps, size_t n)
 {
-	struct what_if_input in = {&s->now, &s->settings, s->missing_voters};
+	struct what_if_input in = {.now = &s->now,
+				   .settings = &s->settings,
+				   .missing_voters = s->missing_voters};
 	struct node_loss *losses = xcalloc(n + 1, sizeof(*losses));
 	struct what_if all;
 	struct what_if_answer a = {.all = &all, .n_steps = n, .assumed = s->assumed};

@@ -115,6 +115,22 @@ static const struct field leaders[] = {
 	FIELD_END,
 };
 
+static const struct field partitions[] = {
+	{"offline", FIELD_INT, 0, NULL, NULL,
+	 "maximum number of partitions that stay without a running leader"},
+	{"refusing", FIELD_INT, 0, NULL, NULL,
+	 "maximum number of partitions that keep refusing writes with acks=all, offline ones included"},
+	{"within", FIELD_DURATION, 0, "15s", NULL,
+	 "time for a failover: a partition counts if it is out for longer at a stretch"},
+	FIELD_END,
+};
+
+static const struct field survives[] = {
+	{"loss_of", FIELD_CHOICE, FIELD_REQUIRED, NULL, "any-node",
+	 "any-node: each broker and each controller, one at a time"},
+	FIELD_END,
+};
+
 /* lost, duplicated, reordered, unaccounted */
 static const struct field count[] = {
 	{"at_most", FIELD_INT, 0, NULL, NULL, "maximum number of records"},
@@ -230,6 +246,18 @@ const struct expect_row expect_rows[] = {
 	 .scope = EXPECT_IN_PHASE,
 	 .fields = leaders,
 	 .example = "leaders: {topic: payments, are: preferred, within: 30s}"},
+	{.name = "partitions",
+	 .help = "partitions of any topic, Kafka's own included, that stay offline or refuse writes",
+	 .scope = ANYWHERE,
+	 .fields = partitions,
+	 .some_of = "offline|refusing",
+	 .example = "partitions: {offline: 0, refusing: 0, within: 15s}"},
+	{.name = "survives",
+	 .help = "whether voters, replicas, minimums and defaults let the cluster lose a node without an outage",
+	 .scope = EXPECT_IN_RUN,
+	 .fields = survives,
+	 .shorthand = "loss_of",
+	 .example = "survives: any-node"},
 	{.name = "lost",
 	 .help = "acknowledged records that are missing in the cluster",
 	 .scope = EXPECT_IN_RUN,

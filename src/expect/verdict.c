@@ -40,6 +40,8 @@ static const struct family {
 	{"exited", evaluate_exited, true},
 	{"isr", evaluate_isr, false},
 	{"leaders", evaluate_leaders, false},
+	{"partitions", evaluate_partitions, false},
+	{"survives", evaluate_survives, true},
 	{"lost", evaluate_count, true},
 	{"duplicated", evaluate_count, true},
 	{"reordered", evaluate_count, true},
@@ -91,6 +93,12 @@ static void evaluate_family(struct evaluation *j, struct expect_result *out)
 		verdict_set_inconclusive(j, caveat);
 }
 
+/* It stands however the load was served, and it explains other failures. */
+static bool is_design_failure(const struct expect_plan *x, enum verdict v)
+{
+	return v == VERDICT_FAIL && strcmp(x->kind, "survives") == 0;
+}
+
 static void evaluate_expectation(struct expect_result *out, const struct findings *f,
 				 const struct expect_plan *x, bool strict)
 {
@@ -107,7 +115,11 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 	}
 	out->expect = x;
 	evaluate_family(&j, out);
-	if (f->overloaded && j.verdict != VERDICT_PASS)
+	if (f->cluster_too_small && !is_design_failure(x, j.verdict))
+		verdict_set_inconclusive(
+			&j, caveat_new(CODE_NOT_RUN, MESSAGE_PLAIN(CLUSTER_TOO_SMALL)));
+	if (f->overloaded && j.verdict != VERDICT_PASS &&
+	    !is_design_failure(x, j.verdict))
 		verdict_set_inconclusive(
 			&j,
 			caveat_new(CODE_OVERLOADED, MESSAGE_PLAIN(NOT_SERVED_BEFORE)));
@@ -135,6 +147,15 @@ static const struct expect_result *verdicts_find_first(const struct verdicts *v,
 {
 	for (size_t i = 0; i < v->len; i++)
 		if (v->expect_result[i].verdict == which)
+			return &v->expect_result[i];
+	return NULL;
+}
+
+const struct expect_result *verdicts_design_failure(const struct verdicts *v)
+{
+	for (size_t i = 0; i < v->len; i++)
+		if (is_design_failure(v->expect_result[i].expect,
+				      v->expect_result[i].verdict))
 			return &v->expect_result[i];
 	return NULL;
 }
@@ -184,7 +205,9 @@ static struct message sentence_of(const struct verdicts *v, const struct finding
 	       open = verdicts_count(v, VERDICT_INCONCLUSIVE);
 	const struct expect_result *j = verdicts_find_first(v, v->overall);
 
-	if (f->overloaded)
+	if (verdicts_design_failure(v))
+		j = verdicts_design_failure(v);
+	if (f->overloaded && v->overall != VERDICT_FAIL)
 		return MESSAGE(SENTENCE_OVERLOADED, overload_message(v, f),
 			       message_text(code_text(CODE_OVERLOADED)));
 	if (v->len == 0)

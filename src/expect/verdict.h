@@ -36,6 +36,9 @@ struct verdicts {
 void verdicts_make(struct verdicts *v, const struct findings *f, bool strict);
 void verdicts_release(struct verdicts *v);
 
+/* `survives`, if it has failed; else NULL. */
+const struct expect_result *verdicts_design_failure(const struct verdicts *v);
+
 /* Of a phase in which nothing is done to the cluster: an expectation that the load is served which does not
  * hold, or which the machine was too slow to judge. NULL: none. */
 const struct expect_result *verdicts_unserved(const struct verdicts *v, int phase);

@@ -170,6 +170,9 @@ const struct code_advice advice_files[] = {
 	{CODE_ROLES_TOGETHER,
 	 "The scenario injects faults only into controllers or only into brokers. A fault on a combined node affects both roles, so the result would be different.",
 	 "Run it on a cluster with dedicated controllers: `--compose dedicated-1c3b`, or your own."},
+	{CODE_TOO_SMALL,
+	 "The scenario expects `survives`, and the cluster has one or two voters, one broker, or fewer brokers than a topic of the scenario has replicas. `kchaos run` starts the cluster, describes it and fails, without load or faults.",
+	 "Give the cluster three voters and three brokers. To measure a failure of the small cluster, use a scenario without `survives`."},
 	{CODE_CLIENT_SECRET,
 	 "Everyone who reads the scenario file can read the password. The copy in the run directory contains `***` instead.",
 	 "Write `${NAME}` and set the variable in the environment, or use a properties file: `--client-config FILE`."},
@@ -302,5 +305,8 @@ const struct code_advice advice_files[] = {
 	{CODE_OVERLOADED,
 	 "Before the first action, responses were late or missing. Later results would not show the consequences of faults, so kchaos ended the run. In most cases, other programs use the CPUs, or the rates are too high for this machine.",
 	 "Close other programs, lower the `rate` of the workloads, use fewer nodes, or raise `late_after`. A scenario without actions continues and gets a verdict."},
+	{CODE_NOT_RUN,
+	 "The scenario expects `survives`, and the cluster has too few voters or brokers for that. This alone decides the verdict, so kchaos ran no load and injected no fault.",
+	 "Add the nodes that the failure of `survives` names, and run the scenario again."},
 	{0},
 };

@@ -22,10 +22,12 @@
 #include "messages/story.h"
 #include "messages/timeline.h"
 #include "messages/verdict.h"
+#include "messages/whole_cluster.h"
 
 #define PHRASES(X)          \
 	FINDING_PHRASES(X)  \
 	VERDICT_PHRASES(X)  \
+	DESIGN_PHRASES(X)   \
 	FRAME_PHRASES(X)    \
 	SEEN_PHRASES(X)     \
 	ANSWER_PHRASES(X)   \

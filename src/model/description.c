@@ -64,6 +64,29 @@ static const char *config_value(const struct described_config *configs, size_t n
 	return NULL;
 }
 
+static int topic_name_compare(const void *name, const void *topic)
+{
+	return strcmp(name, ((const struct described_topic *)topic)->name);
+}
+
+const struct described_topic *description_topic(const struct description *d,
+						const char *name)
+{
+	return d->n_topics ? bsearch(name, d->topics, d->n_topics, sizeof(*d->topics),
+				     topic_name_compare)
+			   : NULL;
+}
+
+bool described_topic_is_of_kafka(const struct described_topic *t)
+{
+	return t->is_internal || strncmp(t->name, "__", 2) == 0;
+}
+
+bool described_node_sets(const struct described_node *n, enum setting_id id)
+{
+	return config_value(n->configs, n->n_configs, kafka_setting_rows[id].key) != NULL;
+}
+
 const char *described_config(const struct described_topic *t, const char *name)
 {
 	return config_value(t->configs, t->n_configs, name);
@@ -88,8 +111,11 @@ struct setting_value described_topic_setting(const struct described_topic *t,
 struct setting_value described_node_setting(const struct described_node *n,
 					    enum setting_id id)
 {
+	bool is_told = id == SETTING_DEFAULT_REPLICAS ? n->default_replicas_told
+						      : n->configs_told;
+
 	if (id < SETTINGS_WITH_KEY)
-		return reported_setting(n->configs, n->n_configs, n->configs_told, id);
+		return reported_setting(n->configs, n->n_configs, is_told, id);
 	if (n->kafka_version <= 0)
 		return (struct setting_value){0, SOURCE_UNKNOWN};
 	return (struct setting_value){id == SETTING_ELR ? n->has_elr : n->kafka_version,

@@ -66,6 +66,8 @@ struct described_node {
 	bool configs_told;
 	struct described_config *configs;
 	size_t n_configs;
+	/* false in runs of versions that did not ask for default.replication.factor */
+	bool default_replicas_told;
 	char *why; /* why some values are unknown; NULL: all are known */
 };
 
@@ -84,11 +86,22 @@ struct description {
 	struct described_topic *topics; /* by name */
 	size_t n_topics;
 	bool topics_told;
+	/* the login may not describe every topic, so some may be missing */
+	bool topics_hidden;
 	struct described_node *nodes; /* in the order of the topology */
 	size_t n_nodes;
 };
 
 void description_release(struct description *d);
+
+/* NULL: it has none of this name. */
+const struct described_topic *description_topic(const struct description *d,
+						const char *name);
+
+bool described_topic_is_of_kafka(const struct described_topic *t);
+
+/* Has the node reported a value that is set, and not merely Kafka's default? */
+bool described_node_sets(const struct described_node *n, enum setting_id id);
 
 /* The value of a topic's configuration. NULL: unknown, or Kafka's default. */
 const char *described_config(const struct described_topic *t, const char *name);

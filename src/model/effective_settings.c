@@ -227,15 +227,8 @@ static void add_reported_setting(struct effective_settings *s, struct setting_ch
 	effective_settings_add(s, c);
 }
 
-static bool plan_depends_on_topic(const struct plan *plan, const char *topic)
-{
-	return plan_topic(plan, topic) || strcmp(topic, OFFSETS_TOPIC) == 0 ||
-	       strcmp(topic, TRANSACTIONS_TOPIC) == 0;
-}
-
 void effective_settings_add_description(struct effective_settings *s,
-					const struct description *d,
-					const struct plan *plan)
+					const struct description *d, bool with_topics)
 {
 	struct setting_change c = {.from_ns = d->at_ns};
 
@@ -251,10 +244,8 @@ void effective_settings_add_description(struct effective_settings *s,
 		}
 	}
 	c.node = NO_NODE;
-	for (size_t i = 0; plan && i < d->n_topics; i++) {
+	for (size_t i = 0; with_topics && i < d->n_topics; i++) {
 		c.topic = d->topics[i].name;
-		if (!plan_depends_on_topic(plan, c.topic))
-			continue;
 		for (c.id = 0; c.id < SETTINGS_OF_TOPICS; c.id++) {
 			c.to = described_topic_setting(&d->topics[i], c.id);
 			add_reported_setting(s, c);

@@ -81,10 +81,8 @@ void effective_settings_add_plan(struct effective_settings *s, const struct plan
 void effective_settings_add_image(struct effective_settings *s, const struct topology *t);
 
 /* What the cluster reported. The first report of a value counts from the start, unless an action
- * changed it before: add actions first, then descriptions in the order of time. `plan`: only its
- * topics and those of the coordinators are kept; NULL: no topic. */
+ * changed it before: add actions first, then descriptions in the order of time. */
 void effective_settings_add_description(struct effective_settings *s,
-					const struct description *d,
-					const struct plan *plan);
+					const struct description *d, bool with_topics);
 
 #endif

@@ -33,6 +33,8 @@ const struct kafka_setting_row kafka_setting_rows[SETTING_COUNT] = {
 		{"leader.imbalance.check.interval.seconds", ROLE_CONTROLLER, NS_PER_S, 300, DAY_S},
 	[SETTING_UNCLEAN_ELECTION_INTERVAL] =
 		{"unclean.leader.election.interval.ms", ROLE_CONTROLLER, NS_PER_MS, 300000, DAY_MS},
+	[SETTING_DEFAULT_REPLICAS] =
+		{"default.replication.factor", ROLE_BROKER | ROLE_CONTROLLER, 1, 1, 100},
 	[SETTING_OFFSETS_PARTITIONS] =
 		{"offsets.topic.num.partitions", ROLE_BROKER, 1, 50, 10000},
 	[SETTING_OFFSETS_REPLICAS] =

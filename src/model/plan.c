@@ -117,6 +117,27 @@ char *workload_resource_name(const struct workload_plan *w)
 	return xasprintf("kchaos-%s-%s", operation_name(workload_operation(w)), w->name);
 }
 
+bool plan_creates_topic(const struct plan *p, const char *name)
+{
+	return plan_topic(p, name) != NULL;
+}
+
+bool plan_topic_is_probe(const struct plan *p, const char *name)
+{
+	bool is = false;
+
+	for (size_t i = 0; i < p->n_workloads && !is; i++) {
+		char *own;
+
+		if (workload_operation(&p->workloads[i]) != OPERATION_ADMIN)
+			continue;
+		own = workload_resource_name(&p->workloads[i]);
+		is = strcmp(own, name) == 0;
+		free(own);
+	}
+	return is;
+}
+
 char *workload_transactional_id(const struct plan *p, const struct workload_plan *w)
 {
 	return xasprintf("kchaos-%08x-%s", (unsigned)(p->seed ^ p->seed >> 32), w->name);

@@ -178,6 +178,10 @@ struct plan {
 
 void plan_release(struct plan *p);
 const struct topic_plan *plan_topic(const struct plan *p, const char *name); /* or NULL */
+/* Does the run create the topic, as the scenario declares it? */
+bool plan_creates_topic(const struct plan *p, const char *name);
+/* Is it the topic that a request workload creates and deletes all the time? */
+bool plan_topic_is_probe(const struct plan *p, const char *name);
 const struct workload_plan *plan_workload(const struct plan *p,
 					  const char *name); /* or NULL */
 /* The name of the group or topic that a request workload creates: "kchaos-group-NAME". Caller

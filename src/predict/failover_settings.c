@@ -26,6 +26,7 @@ static const size_t failover_members[SETTINGS_WITH_KEY] = {
 	[SETTING_LEADER_REBALANCE] = AT(balances_leaders),
 	[SETTING_LEADER_REBALANCE_INTERVAL] = AT(balance_check_ns),
 	[SETTING_UNCLEAN_ELECTION_INTERVAL] = AT(unclean_check_ns),
+	[SETTING_DEFAULT_REPLICAS] = AT(default_replicas),
 	[SETTING_OFFSETS_PARTITIONS] = AT(offsets_partitions),
 	[SETTING_OFFSETS_REPLICAS] = AT(offsets_replicas),
 	[SETTING_TRANSACTIONS_PARTITIONS] = AT(transactions_partitions),
@@ -71,7 +72,7 @@ struct failover_settings failover_settings_described(const struct description *d
 
 	if (t)
 		effective_settings_add_image(&all, t);
-	effective_settings_add_description(&all, d, NULL);
+	effective_settings_add_description(&all, d, false);
 	s = failover_settings_from(&all);
 	s.from = NULL;
 	effective_settings_release(&all);

@@ -42,6 +42,7 @@ struct failover_settings {
 	int64_t unclean_check_ns;
 	int64_t min_insync;
 	int64_t unclean_election;
+	int64_t default_replicas;
 	int64_t offsets_partitions;
 	int64_t offsets_replicas;
 	int64_t transactions_partitions, transactions_replicas, transactions_min_insync;

@@ -239,11 +239,6 @@ static void what_if_rolling(struct what_if *w, struct cluster_model *m)
 	}
 }
 
-static bool topic_is_of_kafka(const struct described_topic *t)
-{
-	return t->is_internal || strncmp(t->name, "__", 2) == 0;
-}
-
 /* Topics for which any restart of a broker is an outage: Kafka's own first, for others depend on them. */
 static void what_if_fragile(struct what_if *w, const struct cluster_model *m)
 {
@@ -257,7 +252,8 @@ static void what_if_fragile(struct what_if *w, const struct cluster_model *m)
 			const struct described_topic *t = &d->topics[p->topic];
 			size_t replicas = t->partitions[0].replicas.len;
 
-			if (topic_is_of_kafka(t) != own || (int32_t)p->topic == last)
+			if (described_topic_is_of_kafka(t) != own ||
+			    (int32_t)p->topic == last)
 				continue;
 			last = (int32_t)p->topic;
 			if (replicas == 1)
@@ -298,7 +294,8 @@ void what_if_make(struct what_if *w, const struct what_if_input *in)
 	what_if_counts(w, &m);
 	what_if_nodes(w, &m);
 	what_if_racks(w, &m);
-	what_if_pairs(w, &m);
+	if (!in->by_design)
+		what_if_pairs(w, &m);
 	what_if_rolling(w, &m);
 	what_if_fragile(w, &m);
 	w->worst = w->n_nodes;

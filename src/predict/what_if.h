@@ -37,6 +37,8 @@ struct what_if_input {
 	const struct description *now;
 	const struct failover_settings *settings;
 	size_t missing_voters; /* that are known to be down, but not which ones */
+	/* As if all nodes were up and all replicas in sync. The result has no pairs. */
+	bool by_design;
 };
 
 struct what_if {

@@ -50,6 +50,12 @@ static void model_find_nodes(struct cluster_model *m, const struct description *
 	m->n_nodes = n;
 }
 
+static const struct ids *model_isr_of(const struct cluster_model *m,
+				      const struct described_partition *p)
+{
+	return m->in->by_design ? &p->replicas : &p->isr;
+}
+
 static void model_add_partition(struct cluster_model *m, size_t topic,
 				const struct described_partition *from)
 {
@@ -59,13 +65,15 @@ static void model_add_partition(struct cluster_model *m, size_t topic,
 							   SETTING_MIN_ISR);
 	int min = kafka_min_isr(own.source ? own.value : m->in->settings->min_insync,
 				from->replicas.len, m->in->settings->version);
+	const struct ids *isr = model_isr_of(m, from);
+	int32_t leader = m->in->by_design && isr->len ? isr->id[0] : from->leader;
 
 	*p = (struct model_partition){.topic = (uint32_t)topic,
 				      .isr_from = (uint32_t)m->isr_len,
-				      .leader = model_index(m, from->leader),
+				      .leader = model_index(m, leader),
 				      .min_insync = (uint32_t)min};
-	for (size_t i = 0; i < from->isr.len; i++) {
-		uint32_t at = model_index(m, from->isr.id[i]);
+	for (size_t i = 0; i < isr->len; i++) {
+		uint32_t at = model_index(m, isr->id[i]);
 
 		if (at != NOBODY)
 			m->isr[m->isr_len++] = at;
@@ -73,8 +81,8 @@ static void model_add_partition(struct cluster_model *m, size_t topic,
 	p->isr_len = (uint32_t)m->isr_len - p->isr_from;
 	for (size_t i = 0; i < from->replicas.len; i++)
 		m->nodes[model_index(m, from->replicas.id[i])].has_replica = true;
-	if (from->replicas.len > from->isr.len)
-		m->not_in_sync += from->replicas.len - from->isr.len;
+	if (from->replicas.len > isr->len)
+		m->not_in_sync += from->replicas.len - isr->len;
 }
 
 static void model_add_partitions(struct cluster_model *m, const struct description *d)
@@ -84,7 +92,7 @@ static void model_add_partitions(struct cluster_model *m, const struct descripti
 	for (size_t t = 0; t < d->n_topics; t++)
 		for (size_t i = 0; i < d->topics[t].n_partitions; i++) {
 			partitions++;
-			isr += d->topics[t].partitions[i].isr.len;
+			isr += model_isr_of(m, &d->topics[t].partitions[i])->len;
 		}
 	m->partitions = xcalloc(partitions + 1, sizeof(*m->partitions));
 	m->isr = xcalloc(isr + 1, sizeof(*m->isr));
@@ -201,6 +209,8 @@ void cluster_model_make(struct cluster_model *m, const struct what_if_input *in)
 	model_add_partitions(m, in->now);
 	model_index_partitions(m);
 	model_find_down(m);
+	for (size_t i = 0; in->by_design && i < m->n_nodes; i++)
+		m->nodes[i].is_down = false;
 	model_find_service(m);
 	for (size_t i = 0; i < ARRAY_LEN(m->topic_visit); i++)
 		m->topic_visit[i] = xcalloc(in->now->n_topics + 1,

@@ -64,6 +64,7 @@ static const struct json_member node_rows[] = {
 	MEMBER_OPTIONAL(INT32, struct described_node, kafka_version),
 	MEMBER_OPTIONAL(BOOL, struct described_node, has_elr),
 	MEMBER_OPTIONAL(BOOL, struct described_node, configs_told),
+	MEMBER_OPTIONAL(BOOL, struct described_node, default_replicas_told),
 	LIST_OPTIONAL("configs", struct described_node, configs, n_configs, &config),
 	MEMBER_END};
 static const struct json_layout node = {sizeof(struct described_node), node_rows};
@@ -78,6 +79,7 @@ static const struct json_member rows[] = {
 	OF(description, INT64, high_watermark),
 	LIST_OF("replicas", struct description, replicas, n_replicas, &replica),
 	OF(description, BOOL, topics_told),
+	MEMBER_OPTIONAL(BOOL, struct description, topics_hidden),
 	LIST_OF("topics", struct description, topics, n_topics, &topic),
 	LIST_OF("nodes", struct description, nodes, n_nodes, &node),
 	MEMBER_END};

@@ -84,6 +84,9 @@ int run_container_log(const struct run *run, const struct node *n,
 		      struct node_log_line **out, size_t *out_len, struct err *e);
 void run_log_lines_free(struct node_log_line *lines, size_t len);
 
+/* May the cluster have had topics that the login of the run could not see? */
+bool run_has_hidden_topics(const struct run *run);
+
 /* A step of run_open(), also for a run that is made in memory: fills `settings` from header,
  * timeline and snapshots. */
 void run_find_settings(struct run *run);

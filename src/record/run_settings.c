@@ -124,6 +124,14 @@ static void add_action_changes(struct run *run, const struct event *ev)
 		add_reverted(run, ev);
 }
 
+bool run_has_hidden_topics(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_snapshots; i++)
+		if (run->snapshots[i].topics_hidden)
+			return true;
+	return false;
+}
+
 void run_find_settings(struct run *run)
 {
 	effective_settings_add_plan(&run->settings, &run->header.plan);
@@ -136,5 +144,5 @@ void run_find_settings(struct run *run)
 	}
 	for (size_t i = 0; i < run->n_snapshots; i++)
 		effective_settings_add_description(&run->settings, &run->snapshots[i],
-						   &run->header.plan);
+						   true);
 }

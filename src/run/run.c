@@ -62,7 +62,7 @@ int run_scenario(const struct plan *plan, struct cluster *cluster,
 	rc = signals_begin(&r.signals, run_cancel_waits, &r, e);
 	if (rc == 0) {
 		rc = running_setup(&r, e);
-		if (rc == 0 && !r.is_overloaded)
+		if (rc == 0 && !r.is_overloaded && !r.is_too_small)
 			rc = running_phases(&r, e);
 		rc = running_teardown(&r, rc < 0, out_recorded, e);
 		signals_end(&r.signals);

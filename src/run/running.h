@@ -57,6 +57,8 @@ struct running_scenario {
 	bool was_started;        /* the cluster was started and has to be removed */
 	bool was_adopted; /* the cluster is adopted: its original state is in the journal */
 	bool is_overloaded; /* overload.c: the run ends before the first action */
+	/* model/survival.h: the run ends when the cluster is described */
+	bool is_too_small;
 	int64_t contended_ns,
 		contended_since_ns; /* overload.c: at the start of a phase */
 	atomic_bool cancel; /* ends waiting in actions; also set by the signal thread */

@@ -10,6 +10,7 @@
 #include "compose/redact.h"
 #include "fault/heal.h"
 #include "model/coordinator.h"
+#include "model/survival.h"
 #include "run/services.h"
 
 #include <inttypes.h>
@@ -284,8 +285,8 @@ static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
 	struct service_watch services = {.cluster = r->cluster, .plan = r->plan};
 	bool has_failed = service_watch_require(&services, e) < 0 ||
 			  setup_cluster(r, &services, e) < 0 ||
-			  setup_check_actions(r, e) < 0 ||
-			  setup_load(r, &services, e) < 0;
+			  (!r->is_too_small && (setup_check_actions(r, e) < 0 ||
+						setup_load(r, &services, e) < 0));
 
 	service_watch_release(&services);
 	return has_failed ? -1 : 0;
@@ -336,8 +337,16 @@ int running_setup(struct running_scenario *r, struct err *e)
 	load_describe(r->plan, &r->header.environment, &r->header.client_defaults);
 	if (open_record(r, e) < 0 || open_journal(r, e) < 0 || write_header(r, e) < 0)
 		return -1;
+	r->is_too_small = plan_outgrows_cluster(r->plan, r->topology);
 	if (load_check(r->plan, e) < 0 || setup_cluster_and_load(r, e) < 0)
 		return -1;
+	if (r->is_too_small) {
+		running_stage(
+			r,
+			"the cluster is too small to survive the loss of a node; no load, no faults");
+		snapshots_take(r->snapshots, 0);
+		return 0;
+	}
 	load_begin(r->load, clock_now(&r->clock) + 50 * NS_PER_MS);
 	running_milestone(r, "loaded");
 	if (running_await_settling(r, e) < 0)

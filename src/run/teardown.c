@@ -319,7 +319,8 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 	atomic_store(&r->cancel, true);
 	/* from here on, calls are not interrupted */
 	cluster_set_cancel(r->cluster, NULL);
-	if (!failed && !r->is_overloaded && teardown_complete_run(r, e) < 0)
+	if (!failed && !r->is_overloaded && !r->is_too_small &&
+	    teardown_complete_run(r, e) < 0)
 		rc = -1;
 	if (failed && (r->opts->keep || r->was_adopted))
 		teardown_await_hosts(r);

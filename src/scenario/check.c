@@ -2,6 +2,7 @@
 #include "scenario/scenario.h"
 
 #include "fault/action.h"
+#include "model/survival.h"
 #include "scenario/build.h"
 
 #include <limits.h>
@@ -89,10 +90,30 @@ static void check_expects(const struct ynode *list, const struct topology *t,
 	}
 }
 
+static void scenario_warn_too_small(const struct scenario *s, const struct topology *t,
+				    struct diags *d)
+{
+	const struct ynode *at = NULL;
+	size_t voters = topology_voters(t), brokers = topology_brokers(t);
+
+	yaml_foreach (item, ynode_get(s->doc.root, "expect"))
+		at = at ? at : ynode_key(item->value, "survives");
+	diags_report(
+		d, CODE_TOO_SMALL, at,
+		"the cluster has %zu voter%s and %zu broker%s, but needs at least 3 voters and %zu brokers: "
+		"a run describes the cluster and fails, without load or faults",
+		voters, voters == 1 ? "" : "s", brokers, brokers == 1 ? "" : "s",
+		plan_least_brokers(&s->plan));
+}
+
 int scenario_check(const struct scenario *s, const struct topology *t, struct diags *d)
 {
 	size_t before = diags_count_errors(d);
 
+	if (plan_outgrows_cluster(&s->plan, t)) {
+		scenario_warn_too_small(s, t, d);
+		return 0; /* neither topics nor actions will be used */
+	}
 	scenario_check_topics(s, t, d);
 	scenario_check_java(s, t, d);
 	yaml_foreach (phase, ynode_get(s->doc.root, "phases")) {

@@ -43,7 +43,9 @@ static void must_be_possible(const struct what_if *w, const struct node_loss *l)
 
 static void analyse(const struct tool_output *t)
 {
-	struct what_if_input in = {&t->now, &t->settings, t->missing_voters};
+	struct what_if_input in = {.now = &t->now,
+				   .settings = &t->settings,
+				   .missing_voters = t->missing_voters};
 	struct strbuf text = STRBUF_INIT;
 	struct node_loss first = {0};
 	struct what_if w;

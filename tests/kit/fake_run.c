@@ -23,6 +23,9 @@ void fake_release(struct fake *k)
 	for (size_t i = 0; i < k->run.n_ledgers; i++)
 		free((void *)(uintptr_t)k->run.ledgers[i].rows);
 	free(k->run.ledgers);
+	for (size_t i = 0; i < k->run.n_snapshots; i++)
+		description_release(&k->run.snapshots[i]);
+	free(k->run.snapshots);
 	free(k->run.dir);
 	free(k->next_seq);
 	effective_settings_release(&k->run.settings);

@@ -248,7 +248,7 @@ static void short_print_transactions(const struct text *t)
 /* If the run ended before the first fault, the verdict's sentence has the reason for all expectations. */
 static bool short_shows_expectation(const struct text *t, const struct expect_result *j)
 {
-	return j->verdict == VERDICT_PASS ||
+	return j->verdict == VERDICT_PASS || j->code == CODE_NOT_RUN ||
 	       (t->f->overloaded && j->code == CODE_OVERLOADED);
 }
 

@@ -39,7 +39,7 @@ static void report_min_isr(const char *value, bool is_told, int64_t at_ns)
 	if (value)
 		*GROW(t->configs, t->n_configs) = (struct described_config){
 			xstrdup("min.insync.replicas"), xstrdup(value)};
-	effective_settings_add_description(&s, &d, &plan);
+	effective_settings_add_description(&s, &d, true);
 	description_release(&d);
 }
 

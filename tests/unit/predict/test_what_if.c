@@ -72,7 +72,7 @@ static void rack(int32_t id, const char *name)
 
 static void ask(void)
 {
-	struct what_if_input in = {&d, &s, 0};
+	struct what_if_input in = {.now = &d, .settings = &s, .missing_voters = 0};
 
 	what_if_make(&w, &in);
 }
@@ -144,7 +144,10 @@ END_TEST
 
 START_TEST(while_one_is_down_no_other_may_be_restarted)
 {
-	struct what_if_input in = {&d, &s, 1}; /* a controller does not follow */
+	struct what_if_input in = {
+		.now = &d,
+		.settings = &s,
+		.missing_voters = 1}; /* a controller does not follow */
 
 	partition(topic("pay", "2"), "123", "12");
 	voters("123");
@@ -199,7 +202,7 @@ END_TEST
 
 START_TEST(in_a_sequence_the_first_has_left_the_isr)
 {
-	struct what_if_input in = {&d, &s, 0};
+	struct what_if_input in = {.now = &d, .settings = &s, .missing_voters = 0};
 	struct ids steps[2] = {{0}, {0}};
 	struct node_loss l[2];
 
@@ -221,7 +224,7 @@ END_TEST
 
 START_TEST(without_a_quorum_a_dead_replica_stays_in_the_isr)
 {
-	struct what_if_input in = {&d, &s, 0};
+	struct what_if_input in = {.now = &d, .settings = &s, .missing_voters = 0};
 	struct ids steps[2] = {{0}, {0}};
 	struct node_loss l[2];
 

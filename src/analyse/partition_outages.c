@@ -1,0 +1,321 @@
+#include "analyse/partition_outages.h"
+
+#include "analyse/prerequisites.h"
+#include "analyse/replay.h"
+#include "base/mem.h"
+#include "predict/rules.h"
+
+/* A failover may take this long, or longer if the cluster's timeouts say so. */
+#define FAILOVER_NS (15 * NS_PER_S)
+
+/* Metadata may show an election or a new topic without a leader for so long. */
+#define ELECTION_NS (2 * NS_PER_S)
+
+enum {
+	IS_MAYBE_REFUSING = 1 << PARTITION_MAYBE_REFUSING,
+	IS_MAYBE_OFFLINE = 1 << PARTITION_MAYBE_OFFLINE | IS_MAYBE_REFUSING,
+	IS_REFUSING = 1 << PARTITION_REFUSING | IS_MAYBE_REFUSING,
+	IS_OFFLINE = 1 << PARTITION_OFFLINE | IS_REFUSING | IS_MAYBE_OFFLINE,
+};
+
+/* Bits 1 << enum partition_state. */
+struct partition_states {
+	unsigned all;
+	/* those that the metadata itself shows, so that no failover will end them */
+	unsigned in_metadata;
+};
+
+/* A partition that is in some state now. Times are NEVER for the other states. */
+struct open_outage {
+	char *topic;
+	int32_t partition;
+	int64_t since_ns[PARTITION_STATES];
+	int64_t in_metadata_since_ns[PARTITION_STATES];
+	bool is_lasting[PARTITION_STATES];
+};
+
+struct outage_watch {
+	struct findings *f;
+	int64_t failover_ns;
+	/* nodes that are known to be down; nodes that may or may not take part in the cluster */
+	struct ids down, doubtful;
+	/* in the order of the metadata */
+	struct open_outage *open;
+	size_t n_open;
+};
+
+struct outage_watch *outage_watch_new(const struct replay *r)
+{
+	struct failover_settings s = failover_settings_from(&r->f->run->settings);
+	int64_t by_rules_ns = rule_crash_delay(&s, true).most_ns;
+	struct outage_watch *w = xcalloc(1, sizeof(*w));
+
+	w->f = r->f;
+	w->failover_ns = by_rules_ns > FAILOVER_NS ? by_rules_ns : FAILOVER_NS;
+	r->f->partition_outages.observed_from_ns = NEVER;
+	return w;
+}
+
+/* ---- the state of nodes and partitions ---- */
+
+/* Silence alone proves nothing on a busy machine, and a node that is cut off from some nodes may
+ * still serve. True if the lists have changed. */
+static bool outage_watch_update_nodes(struct outage_watch *w, const struct replay *r)
+{
+	struct ids down = {0}, doubtful = {0};
+	bool has_changed;
+
+	for (size_t i = 0; i < r->view.len; i++) {
+		const struct node_view *n = &r->view.nodes[i];
+
+		if (n->process == PROCESS_EXITED || n->process == PROCESS_PAUSED ||
+		    (r->node_uptime.nodes[i].hit && !n->answers[SIDE_BROKER]))
+			ids_add(&down, n->id);
+		else if (!node_uptime_is_up(&r->node_uptime, &r->view, n->id) ||
+			 node_uptime_is_cut_off(&r->node_uptime, &r->view, n->id))
+			ids_add(&doubtful, n->id);
+	}
+	has_changed = !ids_same(&down, &w->down) || !ids_same(&doubtful, &w->doubtful);
+	ids_release(&w->down);
+	ids_release(&w->doubtful);
+	w->down = down;
+	w->doubtful = doubtful;
+	return has_changed;
+}
+
+static enum isr_size outage_isr_size(const struct run *run,
+				     const struct partition_view *p, int64_t at_ns)
+{
+	int min;
+
+	/* It may have a minimum of its own. */
+	if (!plan_creates_topic(&run->header.plan, p->topic) &&
+	    !run_has_topic_settings(run, p->topic))
+		return p->isr.len < p->replicas.len ? ISR_MAYBE_TOO_SMALL : ISR_ENOUGH;
+	return partition_isr_size(run, p, at_ns, &min);
+}
+
+static struct partition_states partition_states_of(const struct outage_watch *w,
+						   const struct partition_view *p,
+						   enum isr_size size)
+{
+	struct partition_states s = {0};
+
+	if (p->leader < 0)
+		s.in_metadata = IS_OFFLINE;
+	else if (size == ISR_TOO_SMALL)
+		s.in_metadata = IS_REFUSING;
+	s.all = s.in_metadata | (size == ISR_MAYBE_TOO_SMALL ? IS_MAYBE_REFUSING : 0U);
+	for (size_t i = 0; i < p->isr.len; i++) {
+		int32_t id = p->isr.id[i];
+
+		if (ids_has(&w->down, id))
+			s.all |= id == p->leader ? IS_OFFLINE : IS_REFUSING;
+		else if (ids_has(&w->doubtful, id))
+			s.all |= id == p->leader ? IS_MAYBE_OFFLINE : IS_MAYBE_REFUSING;
+	}
+	return s;
+}
+
+/* ---- intervals ---- */
+
+static void open_outage_end(struct outage_watch *w, struct open_outage *o,
+			    enum partition_state state, int64_t now_ns)
+{
+	struct findings *f = w->f;
+	struct partition_outage done = {.partition = o->partition,
+					.state = state,
+					.from_ns = o->since_ns[state] > f->begin_ns
+							   ? o->since_ns[state]
+							   : f->begin_ns,
+					.to_ns = now_ns < f->end_ns ? now_ns : f->end_ns};
+
+	done.is_lasting =
+		o->is_lasting[state] || done.to_ns - done.from_ns > w->failover_ns ||
+		(now_ns >= f->end_ns && done.to_ns - done.from_ns > ELECTION_NS);
+	if (done.to_ns > done.from_ns) {
+		done.topic = xstrdup(o->topic);
+		*GROW(f->partition_outages.at, f->partition_outages.len) = done;
+	}
+	o->since_ns[state] = NEVER;
+	o->is_lasting[state] = false;
+}
+
+static void open_outage_update(struct outage_watch *w, struct open_outage *o,
+			       struct partition_states s, int64_t now_ns)
+{
+	for (enum partition_state k = 0; k < PARTITION_STATES; k++) {
+		int64_t *shown_ns = &o->in_metadata_since_ns[k];
+
+		if (*shown_ns != NEVER && now_ns - *shown_ns > ELECTION_NS &&
+		    now_ns - w->f->begin_ns > ELECTION_NS)
+			o->is_lasting[k] = true;
+		if (!(s.in_metadata & 1U << k))
+			*shown_ns = NEVER;
+		else if (*shown_ns == NEVER)
+			*shown_ns = now_ns;
+		if (s.all & 1U << k && o->since_ns[k] == NEVER)
+			o->since_ns[k] = now_ns;
+		else if (!(s.all & 1U << k) && o->since_ns[k] != NEVER)
+			open_outage_end(w, o, k, now_ns);
+	}
+}
+
+static struct open_outage open_outage_new(const struct partition_view *p)
+{
+	struct open_outage o = {.topic = xstrdup(p->topic), .partition = p->partition};
+
+	for (size_t k = 0; k < PARTITION_STATES; k++)
+		o.since_ns[k] = o.in_metadata_since_ns[k] = NEVER;
+	return o;
+}
+
+static void open_outage_close(struct outage_watch *w, struct open_outage *o,
+			      int64_t now_ns)
+{
+	open_outage_update(w, o, (struct partition_states){0}, now_ns);
+	free(o->topic);
+}
+
+static int open_outage_order(const struct open_outage *o, const struct partition_view *p)
+{
+	int by_topic = strcmp(o->topic, p->topic);
+
+	return by_topic ? by_topic
+			: (o->partition > p->partition) - (o->partition < p->partition);
+}
+
+/* Neighbours mostly have the same answer, which costs several searches. */
+static bool partitions_have_same_isr_size(const struct partition_view *a,
+					  const struct partition_view *b)
+{
+	return a->isr.len == b->isr.len && a->replicas.len == b->replicas.len &&
+	       strcmp(a->topic, b->topic) == 0;
+}
+
+/* One pass through two sorted lists: all partitions, and those that were in a state before. */
+static void outage_watch_compare(struct outage_watch *w,
+				 const struct partition_views *all, int64_t now_ns)
+{
+	struct open_outage *before = w->open;
+	size_t n_before = w->n_open, k = 0;
+	enum isr_size size = ISR_ENOUGH;
+
+	w->open = NULL;
+	w->n_open = 0;
+	for (size_t i = 0; i < all->len; i++) {
+		const struct partition_view *p = all->at[i];
+		struct partition_states s;
+		struct open_outage *o;
+
+		if (i == 0 || !partitions_have_same_isr_size(p, all->at[i - 1]))
+			size = outage_isr_size(w->f->run, p, now_ns);
+		s = partition_states_of(w, p, size);
+		if (!s.all || plan_topic_is_probe(&w->f->run->header.plan, p->topic))
+			continue;
+		while (k < n_before && open_outage_order(&before[k], p) < 0)
+			open_outage_close(w, &before[k++], now_ns);
+		o = GROW(w->open, w->n_open);
+		*o = k < n_before && open_outage_order(&before[k], p) == 0
+			     ? before[k++]
+			     : open_outage_new(p);
+		open_outage_update(w, o, s, now_ns);
+	}
+	while (k < n_before)
+		open_outage_close(w, &before[k++], now_ns);
+	free(before);
+}
+
+/* It may have changed min.insync.replicas. */
+static bool replay_has_action(const struct replay *r)
+{
+	for (size_t i = 0; i < r->n_events; i++)
+		if (r->events[i].kind == EVENT_ACTION)
+			return true;
+	return false;
+}
+
+void outage_watch_after(struct outage_watch *w, const struct replay *r, bool news)
+{
+	struct partition_outages *all = &w->f->partition_outages;
+
+	if (r->now_ns >= w->f->end_ns)
+		return;
+	news |= outage_watch_update_nodes(w, r) || replay_has_action(r);
+	if (!news || !r->shown.by)
+		return;
+	if (all->observed_from_ns == NEVER)
+		all->observed_from_ns = r->now_ns;
+	outage_watch_compare(w, &r->shown.by->partitions, r->now_ns);
+}
+
+static int partition_outage_compare(const void *x, const void *y)
+{
+	const struct partition_outage *a = x, *b = y;
+	int by_topic = strcmp(a->topic, b->topic);
+
+	if (by_topic)
+		return by_topic;
+	if (a->partition != b->partition)
+		return a->partition < b->partition ? -1 : 1;
+	if (a->state != b->state)
+		return a->state < b->state ? -1 : 1;
+	return (a->from_ns > b->from_ns) - (a->from_ns < b->from_ns);
+}
+
+void outage_watch_finish(struct outage_watch *w)
+{
+	struct partition_outages *all = &w->f->partition_outages;
+
+	for (size_t i = 0; i < w->n_open; i++)
+		open_outage_close(w, &w->open[i], w->f->end_ns);
+	if (all->len)
+		qsort(all->at, all->len, sizeof(*all->at), partition_outage_compare);
+	ids_release(&w->down);
+	ids_release(&w->doubtful);
+	free(w->open);
+	free(w);
+}
+
+void partition_outages_release(struct partition_outages *all)
+{
+	for (size_t i = 0; i < all->len; i++)
+		free(all->at[i].topic);
+	free(all->at);
+	*all = (struct partition_outages){0};
+}
+
+/* ---- sums ---- */
+
+bool partition_outages_share_partition(const struct partition_outage *a,
+				       const struct partition_outage *b)
+{
+	return a && b && a->partition == b->partition && strcmp(a->topic, b->topic) == 0;
+}
+
+void partition_sum_add(struct partition_sum *s, const struct partition_outage *o,
+		       const struct partition_outage *before, int64_t from_ns,
+		       int64_t to_ns)
+{
+	if (!before || strcmp(before->topic, o->topic) != 0)
+		text_list_add(&s->topics, o->topic);
+	if (!before || from_ns < s->from_ns)
+		s->from_ns = from_ns;
+	if (!before || to_ns > s->to_ns)
+		s->to_ns = to_ns;
+	if (to_ns - from_ns > s->longest_ns)
+		s->longest_ns = to_ns - from_ns;
+	s->partitions += !partition_outages_share_partition(before, o);
+}
+
+struct message partition_sum_text(const struct partition_sum *s,
+				  enum partition_state state, int64_t begin_ns)
+{
+	struct message how = state == PARTITION_OFFLINE    ? MESSAGE_PLAIN(ARE_OFFLINE)
+			     : state == PARTITION_REFUSING ? MESSAGE_PLAIN(ARE_REFUSING)
+							   : MESSAGE_PLAIN(ARE_UNKNOWN);
+
+	return MESSAGE(PARTITIONS_OUT, message_number(s->partitions), how,
+		       message_duration(s->longest_ns), message_at(s->from_ns - begin_ns),
+		       message_of_names(&s->topics));
+}

@@ -1,0 +1,33 @@
+/* survives - by the design of the cluster, the loss of any one node is no outage. */
+#include "expect/evaluation.h"
+
+static struct caveat *survives_caveat(const struct cluster_design *d)
+{
+	struct message all = MESSAGE_NONE;
+
+	for (size_t i = 0; i < d->n_unknown; i++)
+		message_append(&all, "; ", message_copy(&d->unknown[i]));
+	return caveat_new(CODE_NOT_OBSERVED, MESSAGE(NOT_CHECKED, all));
+}
+
+/* A weakness is a fact, whatever else is unknown and however the run went. */
+void evaluate_survives(struct evaluation *j, struct message *expected)
+{
+	const struct cluster_design *d = &j->f->design;
+	struct measured_value r = {.value = (double)d->n_weaknesses, .at_most = true};
+
+	*expected = MESSAGE_PLAIN(EXPECT_SURVIVES);
+	if (d->n_weaknesses) {
+		r.observed = MESSAGE(DOES_NOT_SURVIVE, cluster_design_mistakes(d));
+	} else if (d->n_unknown) {
+		evaluation_add_caveat(j, survives_caveat(d));
+		return;
+	} else {
+		r.observed = MESSAGE(SURVIVES, message_number(d->n_voters),
+				     message_number(d->n_brokers),
+				     message_number(d->n_topics));
+		/* The claim is that of a run that took place. */
+		r.caveat = evaluation_scope_caveat(j);
+	}
+	evaluation_add(j, &r);
+}
