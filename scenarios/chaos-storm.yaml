@@ -51,8 +51,11 @@ phases:
       - available: {plane: produce, at_least: 99%}
       - available: {plane: consume, at_least: 99%}
       - available: {plane: group, at_least: 99%}
+      - partitions: {offline: 0, refusing: 0, within: 1s}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - lost: 0
   - unaccounted: 0
 

@@ -31,6 +31,7 @@ phases:
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
       - isr: {topic: payments, full: false}
+      - partitions: {offline: 0, refusing: 0, within: 15s}
 
   # Two seconds into it the file that took the room goes, and what ended of it is started.
   - name: room again
@@ -46,6 +47,7 @@ phases:
       - available: {plane: group, at_least: 99%}
 
 expect:
+  - survives: any-node
   - lost: 0
   # Without idempotence a repeat after a lost connection may be written twice, or behind a later one.
   - duplicated: {at_most: 50}

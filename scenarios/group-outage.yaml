@@ -40,6 +40,7 @@ phases:
       - available: {plane: produce, at_least: 99%}
       - available: {plane: consume, at_least: 99%}
       - available: {plane: group, at_least: 99%}
+      - partitions: {offline: 0, refusing: 0, within: 1s}
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
@@ -57,6 +58,8 @@ phases:
       - available: {plane: group, at_least: 99%}
 
 expect:
+  - survives: any-node
+  - exited: 0
   # Each member is given its partitions anew a few times at most, ...
   - rebalances: {workload: ledger, at_most: 5}
   # ... and what it had read since its last commit (every 5 s) may come again.

@@ -36,6 +36,7 @@ phases:
       - available: {plane: produce, at_least: 99%}
       - available: {plane: consume, at_least: 99%}
       - available: {plane: group, at_least: 99%}
+      - partitions: {offline: 0, refusing: 0, within: 1s}
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
@@ -53,6 +54,8 @@ phases:
       - available: {plane: group, at_least: 99%}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - lost: 0
   # Without idempotence a repeat after a lost connection may be written twice, or behind a later one.
   - duplicated: {at_most: 50}

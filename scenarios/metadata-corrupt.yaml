@@ -53,8 +53,11 @@ phases:
       - available: {plane: produce, at_least: 99%}
       - available: {plane: consume, at_least: 99%}
       - available: {plane: group, at_least: 99%}
+      - partitions: {offline: 0, refusing: 0, within: 1s}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - lost: 0
   - duplicated: {at_most: 50}
   - reordered: {at_most: 100}

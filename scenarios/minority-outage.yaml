@@ -37,6 +37,7 @@ phases:
       - available: {plane: produce, at_least: 99%}
       - available: {plane: consume, at_least: 99%}
       - available: {plane: group, at_least: 99%}
+      - partitions: {offline: 0, refusing: 0, within: 1s}    # of all topics, also Kafka's own
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
@@ -54,6 +55,8 @@ phases:
       - available: {plane: group, at_least: 99%}
 
 expect:                                  # about the whole run
+  - survives: any-node                   # by its settings, whichever node had been stopped
+  - exited: 0                            # no node or service ended by itself
   - lost: {workload: checkout, at_most: 0}
   # Without idempotence a repeat after a lost connection may be written twice, or behind a later one.
   - duplicated: {workload: checkout, at_most: 50}

@@ -31,6 +31,7 @@ phases:
       - outage: {plane: produce, at_most: 6s}
       - outage: {plane: consume, at_most: 12s}
       - outage: {plane: group, at_most: 12s}
+      - partitions: {offline: 0, refusing: 0, within: 6s}
       - controller_changes: {at_least: 1}
 
   - name: as before
@@ -42,6 +43,8 @@ phases:
       - quorum: {leader: present}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - lost: 0
   # Only the idempotent producer may promise this.
   - duplicated: {workload: books, at_most: 0}

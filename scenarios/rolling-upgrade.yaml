@@ -30,6 +30,7 @@ phases:
     until: {served: all, timeout: 300s}
     expect:
       - outage: {plane: produce, at_most: 10s}
+      - partitions: {offline: 0, refusing: 0, within: 10s}
 
   - name: new version
     for: 5s
@@ -39,6 +40,8 @@ phases:
       - available: {plane: group, at_least: 99%}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - lost: {workload: checkout, at_most: 0}
   - unaccounted: 0
 

@@ -31,6 +31,7 @@ phases:
     until: {served: all, timeout: 60s}
     expect:
       - outage: {workload: checkout, at_most: 30s}
+      - partitions: {offline: 0, refusing: 0, within: 20s}
   - name: it returns
     do:
       - start: same as first
@@ -42,6 +43,7 @@ phases:
     until: {served: all, timeout: 60s}
     expect:
       - outage: {workload: checkout, at_most: 30s}
+      - partitions: {offline: 0, refusing: 0, within: 20s}
   - name: it returns as well
     do:
       - start: same as second
@@ -53,6 +55,7 @@ phases:
     until: {served: all, timeout: 60s}
     expect:
       - outage: {workload: checkout, at_most: 30s}
+      - partitions: {offline: 0, refusing: 0, within: 20s}
   - name: all are back
     do:
       - start: same as last
@@ -66,6 +69,8 @@ phases:
       - available: {plane: consume, at_least: 99%}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - torn_transactions: 0
   - aborted_visible: 0
   - not_exactly_once: 0

@@ -32,6 +32,7 @@ phases:
       - isr: {topic: payments, at_least: 2, within: 20s}
       - outage: {workload: checkout, at_most: 18s}
       - outage: {plane: group, at_most: 24s}
+      - partitions: {offline: 0, refusing: 0, within: 20s}
 
   - name: host back
     do:
@@ -47,6 +48,8 @@ phases:
       - available: {plane: group, at_least: 99%}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - lost: {workload: checkout, at_most: 0}
   - unaccounted: 0
   - replicas: identical

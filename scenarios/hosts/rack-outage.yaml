@@ -34,6 +34,7 @@ phases:
       - quorum: {leader: present, within: 8s}
       - isr: {topic: payments, at_least: 2, within: 20s}
       - outage: {plane: group, at_most: 24s}
+      - partitions: {offline: 0, refusing: 0, within: 20s}
 
   - name: recovery
     do:
@@ -49,6 +50,8 @@ phases:
       - available: {plane: group, at_least: 99%}
 
 expect:
+  - survives: any-node
+  - exited: 0
   - lost: {workload: checkout, at_most: 0}
   - duplicated: {workload: checkout, at_most: 50}
   - unaccounted: 0
