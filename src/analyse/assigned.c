@@ -62,16 +62,16 @@ void assigned_apply(struct assigned *a, const struct plan *plan, const struct ev
 			      news == CLIENT_ASSIGNED);
 }
 
-bool assigned_to_no_member(const struct assigned *a, size_t workload, int32_t partition)
+int assigned_member(const struct assigned *a, size_t workload, int32_t partition)
 {
-	bool has_members = false;
+	int member = MEMBER_UNKNOWN;
 
 	for (size_t i = 0; i < a->len; i++) {
 		if (a->at[i].workload != workload)
 			continue;
-		has_members = true;
 		if (ids_has(&a->at[i].partitions, partition))
-			return false;
+			return a->at[i].member;
+		member = MEMBER_NONE;
 	}
-	return has_members;
+	return member;
 }

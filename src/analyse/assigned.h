@@ -23,7 +23,8 @@ struct assigned {
 void assigned_release(struct assigned *a);
 void assigned_apply(struct assigned *a, const struct plan *plan, const struct event *ev);
 
-/* True if the workload's members have reported assignments, and none of them has the partition now. */
-bool assigned_to_no_member(const struct assigned *a, size_t workload, int32_t partition);
+/* The member that has the partition now. MEMBER_UNKNOWN: no member has reported an assignment. */
+enum { MEMBER_NONE = -1, MEMBER_UNKNOWN = -2 };
+int assigned_member(const struct assigned *a, size_t workload, int32_t partition);
 
 #endif

@@ -1,6 +1,6 @@
 /*
- * attribution.c - divides the time of an outage: the cluster's share, until it could serve again, and then the
- * client's share.
+ * attribution.c - finds the action that caused an outage, and when its partition had a leader and an ISR without dead
+ * nodes again. The shares of cluster and client follow from the reasons (outage_reasons.c).
  *
  * The cause is the last action that began before the outage and had not ended more than a second before it. A
  * fault with a duration ends when it is reverted. What must be up to serve: prerequisites.h; which nodes were up:
@@ -11,9 +11,6 @@
 #include "analyse/replay.h"
 #include "base/mem.h"
 
-/* Effects show within this time after an action took effect. */
-#define SHOWS_WITHIN_NS NS_PER_S
-
 /* A record is not longer on its way than this when all is well. */
 #define ON_ITS_WAY_NS (100 * NS_PER_MS)
 
@@ -21,11 +18,7 @@
 struct watch {
 	struct window *window;
 	struct prerequisites prerequisites;
-	int64_t since_ns;  /* cause requested */
-	int64_t serves_ns; /* since when the cluster can serve again; NEVER: it cannot */
-	bool seen;         /* the observer knew what it takes at all */
-	/* for a time, it depended on an unknown min.insync.replicas */
-	bool is_unsure;
+	int64_t since_ns; /* cause requested */
 };
 
 struct attributions {
@@ -96,8 +89,7 @@ static void watch_window(struct attributions *s, const struct findings *f,
 			 struct window *w)
 {
 	struct watch watch = {.window = w,
-			      .prerequisites = prerequisites_of_window(f, w),
-			      .serves_ns = NEVER};
+			      .prerequisites = prerequisites_of_window(f, w)};
 	int cause = cause_of(f, w);
 
 	w->attribution = (struct attribution){.fault_ns = NEVER,
@@ -133,44 +125,22 @@ static void holds_since(int64_t *since_ns, bool holds, int64_t now_ns)
 		*since_ns = now_ns;
 }
 
-static void attribution_update_partition(struct watch *w, const struct replay *r)
+static void attribution_update(struct watch *w, const struct replay *r)
 {
 	struct attribution *attribution = &w->window->attribution;
 	const struct partition_view *p = prerequisites_partition(&w->prerequisites,
 								 &r->view);
-	enum isr_size size;
 	bool fenced, leader;
-	int min;
 
 	if (!p)
 		return;
-	w->seen = true;
-	size = partition_isr_size(r->f->run, p, r->now_ns, &min);
-	fenced = p->isr.len > 0 &&
-		 isr_find_dead_node(&r->node_uptime, &r->view, p) == NO_NODE;
+	fenced = p->isr.len > 0;
+	for (size_t i = 0; i < p->isr.len; i++)
+		fenced &= node_uptime_is_up(&r->node_uptime, &r->view, p->isr.id[i]);
 	leader = p->leader >= 0 &&
 		 node_uptime_is_up(&r->node_uptime, &r->view, p->leader);
 	holds_since(&attribution->fenced_ns, fenced, r->now_ns);
 	holds_since(&attribution->leader_ns, leader, r->now_ns);
-	holds_since(&w->serves_ns,
-		    leader && (!w->prerequisites.all_replicas ||
-			       (fenced && size == ISR_ENOUGH)),
-		    r->now_ns);
-	w->is_unsure |= w->prerequisites.all_replicas && leader && fenced &&
-			size == ISR_MAYBE_TOO_SMALL;
-}
-
-static void attribution_update(struct watch *w, const struct replay *r)
-{
-	if (w->prerequisites.topic) {
-		attribution_update_partition(w, r);
-	} else if (w->prerequisites.node != NO_NODE) {
-		w->seen = true;
-		holds_since(&w->serves_ns,
-			    node_uptime_is_up(&r->node_uptime, &r->view,
-					      w->prerequisites.node),
-			    r->now_ns);
-	}
 }
 
 void attributions_after(struct attributions *s, const struct replay *r)
@@ -183,53 +153,8 @@ void attributions_after(struct attributions *s, const struct replay *r)
 	}
 }
 
-/* Since when the controller of `at_ns` was the active one; NEVER: there was none. */
-static int64_t controller_since_ns(const struct findings *f, int64_t at_ns)
+void attributions_free(struct attributions *s)
 {
-	int64_t since = NEVER;
-
-	for (size_t i = 0; i < f->n_controllers; i++)
-		if (f->controllers[i].from_ns <= at_ns)
-			since = f->controllers[i].node >= 0 ? f->controllers[i].from_ns
-							    : NEVER;
-	return since;
-}
-
-/* A controller is seen a moment after it serves: what was answered proves that there was one. */
-static void need_controller(const struct findings *f, struct watch *w, int64_t end_ns)
-{
-	int64_t since = controller_since_ns(f, end_ns);
-
-	w->seen = f->n_controllers > 0;
-	/* A node that is down serves nothing, even with an active controller. */
-	if (w->prerequisites.node == NO_NODE || since == NEVER ||
-	    (w->serves_ns != NEVER && since > w->serves_ns))
-		w->serves_ns = since;
-}
-
-static void attribution_set_shares(const struct findings *f, struct watch *w)
-{
-	int64_t start = window_start_ns(w->window), end = window_end_ns(w->window);
-	int64_t served;
-
-	if (w->prerequisites.controller)
-		need_controller(f, w, end);
-	served = w->serves_ns;
-
-	if (!w->seen || w->is_unsure)
-		return;
-	if (served == NEVER || served > end)
-		served = end; /* the client's success is the proof that it could serve */
-	if (served < start || served <= w->since_ns) /* it never ceased to serve */
-		served = start;
-	w->window->attribution.cluster_share_ns = served - start;
-	w->window->attribution.client_share_ns = end - served;
-}
-
-void attributions_finish(struct attributions *s, const struct replay *r)
-{
-	for (size_t i = 0; i < s->len; i++)
-		attribution_set_shares(r->f, &s->at[i]);
 	free(s->at);
 	free(s);
 }

@@ -1,6 +1,6 @@
 /*
- * client.c - decides the reason of the times in which the cluster could serve, as far as the observer saw: by the
- * errors of the client, and without a meaningful error by its own rules.
+ * client.c - decides the intervals of an outage for which no reason was observed in the cluster: it counts the errors
+ * of the client in them, and asks the rules again.
  */
 #include "analyse/errors.h"
 #include "analyse/outage_reasons.h"
@@ -11,7 +11,7 @@ enum { TIMED_OUT = -185, TIMED_OUT_QUEUE = -166, REQUEST_TIMED_OUT = 7 };
 /* The errors in all undecided intervals of one kind. */
 struct mix {
 	uint64_t of[REASON_COUNT]; /* by the reason that their code indicates */
-	uint64_t timed_out, all;
+	struct error_mix sum;
 };
 
 /* Three kinds of intervals are still undecided: no broker reported the state (UNREPORTED), the cluster could
@@ -20,10 +20,10 @@ enum kind { KIND_UNREPORTED, KIND_SO_FAR, KIND_AGAIN, KINDS, KIND_DECIDED = KIND
 
 static enum kind reason_interval_kind(const struct reason_interval *p, bool was_bad)
 {
-	if (p->reason == REASON_UNKNOWN)
-		return KIND_UNREPORTED;
-	if (p->reason != REASON_CLIENT_ARTEFACT)
+	if (p->reason != REASON_UNKNOWN)
 		return KIND_DECIDED;
+	if (!p->moment || p->moment->state == STATE_UNREPORTED)
+		return KIND_UNREPORTED;
 	return was_bad ? KIND_AGAIN : KIND_SO_FAR;
 }
 
@@ -31,10 +31,10 @@ static void error_mix_add(struct mix *m, int code)
 {
 	if (!code)
 		return;
-	m->all++;
+	m->sum.all++;
 	m->of[reason_of_error(code)]++;
-	m->timed_out += code == TIMED_OUT || code == TIMED_OUT_QUEUE ||
-			code == REQUEST_TIMED_OUT;
+	m->sum.timed_out += code == TIMED_OUT || code == TIMED_OUT_QUEUE ||
+			    code == REQUEST_TIMED_OUT;
 }
 
 static const struct reason_interval *reason_interval_at(
@@ -92,19 +92,16 @@ static enum reason error_mix_main_reason(const struct mix *m)
 	return best;
 }
 
-static enum reason reason_decide_by_errors(const struct state_history *c,
-					   const struct mix *m, enum kind kind)
+/* Does the client have to react to what interval `i` and the one before it show? A backlog that a slow node leaves
+ * is not the client's. */
+static bool reason_interval_is_change(const struct reason_intervals *all, size_t i)
 {
-	enum reason by_errors = error_mix_main_reason(m);
+	const struct reason_interval *p = &all->at[i];
 
-	if (by_errors != REASON_UNKNOWN || kind == KIND_UNREPORTED)
-		return by_errors;
-	if (c->prerequisites.controller && 2 * m->timed_out >= m->all &&
-	    (m->all || kind == KIND_AGAIN))
-		return REASON_CONTROLLER_NOT_REACHED;
-	if (kind == KIND_AGAIN)
-		return REASON_CLIENT_ARTEFACT;
-	return c->window->unserved ? REASON_UNKNOWN : REASON_ANSWERS_LATE;
+	if (i > 0 && p[-1].moment && p->moment && p[-1].moment->leader != NO_NODE &&
+	    p[-1].moment->leader != p->moment->leader)
+		return true;
+	return p->reason != REASON_UNKNOWN && p->reason != REASON_SLOWED;
 }
 
 void decide_open_intervals(const struct reason_ctx *reason_ctx,
@@ -116,13 +113,20 @@ void decide_open_intervals(const struct reason_ctx *reason_ctx,
 	bool was_bad = state_history_changed_ns(reason_ctx, c) != NEVER;
 
 	for (size_t i = 0; i < reason_intervals->len; i++) {
+		was_bad |= reason_interval_is_change(reason_intervals, i);
 		kinds[i] = reason_interval_kind(&reason_intervals->at[i], was_bad);
-		was_bad |= kinds[i] == KIND_DECIDED;
 	}
 	count_errors(reason_ctx, c, reason_intervals, kinds, mixes);
+	for (size_t k = 0; k < KINDS; k++)
+		mixes[k].sum.reason = error_mix_main_reason(&mixes[k]);
 	for (size_t i = 0; i < reason_intervals->len; i++)
 		if (kinds[i] != KIND_DECIDED)
-			reason_intervals->at[i].reason = reason_decide_by_errors(
-				c, &mixes[kinds[i]], kinds[i]);
+			reason_interval_decide(
+				&reason_intervals->at[i],
+				(struct moment){.ctx = reason_ctx,
+						.history = c,
+						.errors = &mixes[kinds[i]].sum,
+						.is_after_change = kinds[i] ==
+								   KIND_AGAIN});
 	free(kinds);
 }

@@ -45,6 +45,9 @@ void find_perf_workloads(struct findings *f);
 /* Responses within this time count as prompt: the steady p99, at most `late_after` (workload.c). */
 int64_t prompt_ns(const struct workload_finding *w, int64_t late_after_ns);
 
+/* Effects show within this time after an action took effect. */
+#define SHOWS_WITHIN_NS NS_PER_S
+
 /* The latest instant at which the cause of the outage can have happened (attribution.c). */
 int64_t begun_by_ns(const struct findings *f, const struct window *w);
 

@@ -2,12 +2,13 @@
  * log_patterns.c - explains lines of the nodes' logs in plain words, and counts them by phase.
  *
  * The texts are those of Kafka 3.3 to 4.4. Lines that are not in the table are ignored, because most lines of
- * a log do not report a problem. The logs only explain: no number and no verdict depends on them.
+ * a log do not report a problem. These rows only explain: no number and no verdict depends on them.
  */
 #include "analyse/findings_steps.h"
 #include "base/mem.h"
 
-/* The first that fits counts. '#' in the words: the number or name right behind the needle. */
+/* The words say no more than the line does, also when it is written at a start or at each retry.
+ * The first that fits counts. '#' in the words: the number or name right behind the needle. */
 /* clang-format off */
 static const struct log_pattern {
 	const char *needle, *words, *russian;
@@ -18,8 +19,8 @@ static const struct log_pattern {
 	 "кончилась память"},
 	{"Stopping serving logs in", "stopped using a log directory",
 	 "отказался от каталога журналов"},
-	{"CorruptRecordException", "found corrupt records in a log",
-	 "нашёл повреждённые записи в журнале"},
+	{"CorruptRecordException", "found corrupt records",
+	 "нашёл повреждённые записи"},
 	{"Found invalid messages in log segment", "found corrupt records in a log",
 	 "нашёл повреждённые записи в журнале"},
 	{"Encountered fatal fault", "had a fatal error",
@@ -34,8 +35,8 @@ static const struct log_pattern {
 	 "больше не активный контроллер"},
 	{"Did not receive fetch request from the majority of the voters", "was the quorum leader, but received no requests from a majority",
 	 "был лидером кворума, но не получал запросов от большинства"},
-	{"Completed transition to ResignedState", "resigned as leader of the quorum",
-	 "сложил полномочия лидера кворума"},
+	{"Completed transition to ResignedState", "was no longer the leader of the quorum (resigned)",
+	 "больше не был лидером кворума (resigned)"},
 	{"to Prospective state due to fetch timeout", "had no contact with the quorum leader and started a pre-vote",
 	 "потерял связь с лидером кворума и начал предварительное голосование"},
 	{"Become candidate due to fetch timeout", "had no contact with the quorum leader and became a candidate",
@@ -50,22 +51,22 @@ static const struct log_pattern {
 	 "сделал лидером несинхронную реплику (unclean election)"},
 	{"Unable to send a heartbeat because", "could not send a heartbeat to the controller",
 	 "не смог отправить контроллеру heartbeat"},
-	{"DUPLICATE_BROKER_REGISTRATION", "had to wait, because its previous registration was still valid",
-	 "был вынужден ждать: его прежняя регистрация ещё действовала"},
+	{"DUPLICATE_BROKER_REGISTRATION", "logged a registration that was refused, because an earlier one was still valid",
+	 "сообщил об отказе в регистрации: прежняя ещё действовала"},
 	{"The broker has been unfenced", "was unfenced",
 	 "снова допущен к работе (unfenced)"},
 	{"Shrinking ISR from", "requested to shrink an ISR",
 	 "попросил сократить ISR"},
-	{"Timed out waiting for the controller to approve controlled shutdown", "exited without approval of the controller",
-	 "завершился без согласия контроллера"},
+	{"Timed out waiting for the controller to approve controlled shutdown", "stopped waiting for the controller to approve its shutdown",
+	 "перестал ждать согласия контроллера на остановку"},
 	{"Beginning controlled shutdown", "started a controlled shutdown",
 	 "начал плановую остановку"},
-	{"since no clean shutdown file was found", "started after a crash and checks its logs",
-	 "запустился после сбоя и проверяет журналы"},
+	{"since no clean shutdown file was found", "found no sign of a clean shutdown, and checked its logs",
+	 "не нашёл признака штатной остановки и проверил журналы"},
 	{"Kafka Server started", "had started",
 	 "запустился"},
-	{"from now on will use node ", "follows the new controller #",
-	 "следует за новым контроллером #"},
+	{"from now on will use node ", "tried # as the controller",
+	 "обращался к # как к контроллеру"},
 };
 /* clang-format on */
 

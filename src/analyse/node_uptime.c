@@ -6,7 +6,8 @@
 
 void node_uptime_init(struct node_uptime *a, const struct view *v)
 {
-	*a = (struct node_uptime){.nodes = xcalloc(v->len + 1, sizeof(*a->nodes))};
+	*a = (struct node_uptime){.nodes = xcalloc(v->len + 1, sizeof(*a->nodes)),
+				  .n_nodes = v->len};
 	for (size_t i = 0; i < v->len; i++)
 		a->nodes[i].node = v->nodes[i].id;
 }
@@ -62,25 +63,51 @@ static bool cuts_off_clients(const struct plan *plan, const struct event *ev)
 	return false;
 }
 
+static struct downtime *current_downtime(const struct node_uptime *a,
+					 const struct liveness *l)
+{
+	return l->downtime ? &a->downtimes[l->downtime - 1] : NULL;
+}
+
+static bool action_is_sudden(const char *kind)
+{
+	return kind && (strcmp(kind, "kill") == 0 || strcmp(kind, "pause") == 0 ||
+			strcmp(kind, "disconnect") == 0);
+}
+
 static void begin_absence(struct node_uptime *a, struct liveness *l, int64_t at_ns,
 			  const char *by)
 {
-	*GROW(a->downtimes, a->len) = (struct downtime){l->node, at_ns, NEVER, by};
+	bool is_sudden = action_is_sudden(by);
+
+	if (l->downtime)
+		current_downtime(a, l)->to_ns = at_ns;
+	*GROW(a->downtimes,
+	      a->len) = (struct downtime){.node = l->node,
+					  .from_ns = at_ns,
+					  .to_ns = NEVER,
+					  .by = by,
+					  .seen_ns = is_sudden ? at_ns : NEVER,
+					  .is_sudden = is_sudden};
 	l->downtime = a->len;
 }
 
+/* A node that was seen down stays so because of what took it down, unless it is starting and is taken down again. */
 static void hit_node(struct node_uptime *a, struct liveness *l, const struct node_view *n,
 		     const struct event *ev)
 {
+	const struct downtime *x = current_downtime(a, l);
+	enum action_effect effect = action_effect(ev->name);
 	bool is_over = ends_a_hit(ev);
 
-	if (ev->step != STEP_REQUESTED && !is_over)
+	if ((ev->step != STEP_REQUESTED && !is_over) ||
+	    (ev->name && effect == ACTION_LEAVES_UP))
 		return;
-	/* Asked for again: this time it is to come back. */
-	l->hit = !l->hit && looks_up(l, n) && !is_over &&
-		 action_effect(ev->name) == ACTION_TAKES_DOWN;
+	l->hit = !is_over && effect == ACTION_TAKES_DOWN &&
+		 (!x || x->seen_ns == NEVER ||
+		  (n->process == PROCESS_RUNNING && action_is_sudden(ev->name)));
 	l->seen_down = false;
-	if (l->hit && !l->downtime)
+	if (l->hit)
 		begin_absence(a, l, ev->at_ns, ev->name);
 }
 
@@ -108,6 +135,32 @@ static void hit_nodes(struct node_uptime *a, const struct replay *r,
 	}
 }
 
+/* A timeout may be a matter of the network or of a busy machine. */
+static bool refuses_connections(const struct replay *r, const struct node_view *n)
+{
+	for (size_t i = 0; i < r->n_events; i++) {
+		const struct event *ev = &r->events[i];
+
+		if (ev->kind == EVENT_REACH && ev->node == n->id && !ev->up &&
+		    !n->answers[ev->side] && !event_is_timeout(ev))
+			return !n->host_is_unresponsive;
+	}
+	return false;
+}
+
+static void note_seen_down(struct node_uptime *a, struct liveness *l,
+			   const struct replay *r, const struct node_view *n)
+{
+	struct downtime *x = current_downtime(a, l);
+
+	l->has_served |= answers(n);
+	if (!x || x->seen_ns != NEVER || looks_up(l, n))
+		return;
+	if (n->process == PROCESS_EXITED || n->process == PROCESS_PAUSED ||
+	    (l->has_served && refuses_connections(r, n)))
+		x->seen_ns = r->now_ns;
+}
+
 static void follow_node(struct node_uptime *a, struct liveness *l,
 			const struct node_view *n, int64_t now_ns)
 {
@@ -120,7 +173,7 @@ static void follow_node(struct node_uptime *a, struct liveness *l,
 	if (l->seen_down && up)
 		l->hit = l->seen_down = false;
 	if (up && !l->hit && l->downtime) {
-		a->downtimes[l->downtime - 1].to_ns = now_ns;
+		current_downtime(a, l)->to_ns = now_ns;
 		l->downtime = 0;
 	} else if (!up && !l->downtime) {
 		begin_absence(a, l, now_ns, NULL);
@@ -132,8 +185,10 @@ void node_uptime_update(struct node_uptime *a, const struct replay *r)
 	for (size_t i = 0; i < r->n_events; i++)
 		if (r->events[i].kind == EVENT_ACTION)
 			hit_nodes(a, r, &r->events[i]);
-	for (size_t i = 0; i < r->view.len; i++)
+	for (size_t i = 0; i < r->view.len; i++) {
 		follow_node(a, &a->nodes[i], &r->view.nodes[i], r->now_ns);
+		note_seen_down(a, &a->nodes[i], r, &r->view.nodes[i]);
+	}
 }
 
 bool node_uptime_is_up(const struct node_uptime *a, const struct view *v, int32_t node)
@@ -153,27 +208,33 @@ bool node_uptime_is_cut_off(const struct node_uptime *a, const struct view *v,
 	return false;
 }
 
-bool node_uptime_is_isolated(const struct node_uptime *a, const struct view *v,
-			     int32_t node)
+const struct downtime *node_uptime_seen_down(const struct node_uptime *a, int32_t node)
 {
-	for (size_t i = 0; i < v->len; i++) {
-		const struct liveness *l = &a->nodes[i];
-		const char *by = l->downtime ? a->downtimes[l->downtime - 1].by : NULL;
+	for (size_t i = 0; i < a->n_nodes; i++) {
+		const struct downtime *x = current_downtime(a, &a->nodes[i]);
 
-		if (v->nodes[i].id == node)
-			return l->hit && by && strcmp(by, "partition") == 0 &&
-			       !l->cut_off && looks_up(l, &v->nodes[i]);
+		if (a->nodes[i].node == node)
+			return x && x->seen_ns != NEVER ? x : NULL;
 	}
-	return false;
+	return NULL;
 }
 
-const struct downtime *node_uptime_last_downtime(const struct node_uptime *a,
-						 int32_t node, int64_t at_ns)
+bool node_uptime_is_silent(const struct node_uptime *a, const struct view *v,
+			   int32_t node)
+{
+	for (size_t i = 0; i < v->len; i++)
+		if (v->nodes[i].id == node)
+			return !looks_up(&a->nodes[i], &v->nodes[i]) &&
+			       !node_uptime_seen_down(a, node);
+	return true;
+}
+
+int64_t node_uptime_last_seen_down_ns(const struct node_uptime *a, int32_t node)
 {
 	for (size_t i = a->len; i-- > 0;)
-		if (a->downtimes[i].node == node && a->downtimes[i].from_ns <= at_ns)
-			return &a->downtimes[i];
-	return NULL;
+		if (a->downtimes[i].node == node && a->downtimes[i].seen_ns != NEVER)
+			return a->downtimes[i].seen_ns;
+	return NEVER;
 }
 
 const struct downtime *node_uptime_find_downtime(const struct node_uptime *a,

@@ -6,6 +6,9 @@
  * down, even while it still responds. (An orderly stop moves the partitions away first, and a node that is cut
  * off from others still responds.) This ends when the node was seen down and up again, or when another action
  * requested its return.
+ *
+ * Reasons of outages need more: a node is "seen down" only once its process has ended or is paused, it refuses
+ * connections, or an action kills, pauses or disconnects it. A node that is merely silent is not.
  * Owner: find_cluster(). Threads: one. Fails: never.
  */
 #ifndef ANALYSE_NODE_UPTIME_H
@@ -22,6 +25,10 @@ struct downtime {
 	int64_t to_ns; /* NEVER: to the timeline's end */
 	const char *
 		by; /* the action that caused it (text of the timeline); NULL: none known */
+	/* since when it was seen down; NEVER: it was only hit, or silent */
+	int64_t seen_ns;
+	/* the action leaves the node no time to stop in order */
+	bool is_sudden;
 };
 
 struct liveness {
@@ -29,12 +36,15 @@ struct liveness {
 	bool hit;     /* an action made it unavailable */
 	bool cut_off; /* from clients and so from the observer, but not from other nodes */
 	bool healed;  /* no longer cut off, but it has not responded since */
+	/* it has responded once: before that it is starting, not down */
+	bool has_served;
 	bool seen_down;  /* since it was hit */
 	size_t downtime; /* index + 1 of the current downtime; 0: it is up */
 };
 
 struct node_uptime {
 	struct liveness *nodes; /* as in the view */
+	size_t n_nodes;
 	struct downtime *downtimes;
 	size_t len; /* number of downtimes, by their start */
 };
@@ -51,13 +61,15 @@ bool node_uptime_is_up(const struct node_uptime *a, const struct view *v, int32_
 bool node_uptime_is_cut_off(const struct node_uptime *a, const struct view *v,
 			    int32_t node);
 
-/* True if a network partition separates the node from other nodes, while it still responds to clients. */
-bool node_uptime_is_isolated(const struct node_uptime *a, const struct view *v,
-			     int32_t node);
+/* The current downtime of a node that was seen down in it; NULL: it is not known to be down. */
+const struct downtime *node_uptime_seen_down(const struct node_uptime *a, int32_t node);
 
-/* The last downtime of `node` that began before `at_ns`; NULL: none. */
-const struct downtime *node_uptime_last_downtime(const struct node_uptime *a,
-						 int32_t node, int64_t at_ns);
+/* True if the node does not respond, for no known reason. */
+bool node_uptime_is_silent(const struct node_uptime *a, const struct view *v,
+			   int32_t node);
+
+/* When the node was last seen to go down; NEVER: it was not. */
+int64_t node_uptime_last_seen_down_ns(const struct node_uptime *a, int32_t node);
 
 /* The downtime of `node` at `at_ns`; NULL: the node was up, as far as is known. */
 const struct downtime *node_uptime_find_downtime(const struct node_uptime *a,

@@ -24,11 +24,6 @@ static const struct workload_plan *application_plan(const struct reason_ctx *rea
 
 /* ---- the partition ---- */
 
-static bool is_obstacle(enum outage_state s)
-{
-	return s != STATE_SERVES && s != STATE_STALE && s != STATE_UNREPORTED;
-}
-
 /* What began after the outage is not its cause. */
 static struct application_obstacle application_obstacle_of(
 	const struct reason_ctx *reason_ctx, const struct state_history *c)
@@ -41,13 +36,12 @@ static struct application_obstacle application_obstacle_of(
 		const struct state_interval *m = &c->state_intervals[i];
 		int64_t to = state_interval_end_ns(c, m);
 
-		if (!is_obstacle(m->state) || m->from_ns >= end ||
-		    (o.ns == 0 && m->from_ns > begun_by))
+		if ((!state_is_obstacle(m->state) && m->silent == NO_NODE) ||
+		    m->from_ns >= end || (o.ns == 0 && m->from_ns > begun_by))
 			continue;
 		if (o.ns == 0)
 			o.state = m->state;
-		o.end_ns = to == NEVER || to > end ? end : to;
-		o.ns += o.end_ns - m->from_ns;
+		o.ns += (to == NEVER || to > end ? end : to) - m->from_ns;
 	}
 	return o;
 }
@@ -59,18 +53,6 @@ static bool application_obstacle_is_worse(const struct application_obstacle *a,
 	if (a->ns > b->ns + SHARP_NS || b->ns > a->ns + SHARP_NS)
 		return a->ns > b->ns;
 	return a->state < b->state;
-}
-
-/* The client's share is the time that the application needed after Kafka could serve again. */
-void application_set_shares(struct window *w, const struct application_obstacle *o)
-{
-	int64_t start = window_start_ns(w);
-
-	if (o->ns == 0 || w->attribution.cause < 0)
-		return;
-	w->attribution.cluster_share_ns = o->end_ns > start ? o->end_ns - start : 0;
-	w->attribution.client_share_ns = window_end_ns(w) - start -
-					 w->attribution.cluster_share_ns;
 }
 
 struct state_history *application_choose_history(const struct reason_ctx *reason_ctx,
@@ -93,9 +75,6 @@ struct state_history *application_choose_history(const struct reason_ctx *reason
 			best = c;
 		}
 	}
-	/* Without an obstacle in time, what came later explains nothing. */
-	if (most.ns == 0 && best->len > 1)
-		best->len = 1;
 	*out = most;
 	return best;
 }
@@ -299,7 +278,7 @@ static bool application_append_error(struct outage_reason *why,
 	return false;
 }
 
-/* Removes the evidence about Kafka's errors and about a partition, which the application may not use. */
+/* Removes the evidence about Kafka's errors. */
 static void application_drop_kafka(struct outage_reason *why)
 {
 	size_t n = 0;
@@ -307,8 +286,7 @@ static void application_drop_kafka(struct outage_reason *why)
 	for (size_t i = 0; i < why->n_evidence; i++) {
 		struct message *m = &why->evidence[i];
 
-		if (m->id == MSG_ERRORS_SEEN || m->id == MSG_OTHER_ERRORS ||
-		    m->id == MSG_STATE_NOT_REPORTED)
+		if (m->id == MSG_ERRORS_SEEN || m->id == MSG_OTHER_ERRORS)
 			message_release(m);
 		else
 			why->evidence[n++] = *m;
@@ -323,10 +301,6 @@ void application_write_errors(const struct reason_ctx *reason_ctx, struct window
 	uint64_t others = w->other_errors;
 
 	application_drop_kafka(&w->why);
-	if (w->why.reason == REASON_UNKNOWN && w->why.n_evidence == 0)
-		application_append(&w->why,
-				   MESSAGE(NO_CAUSE_OBSERVED, message_number(w->unserved),
-					   message_number(w->records)));
 	for (size_t i = 0; i < WINDOW_ERRORS && w->errors[i].count; i++)
 		if (w->errors[i].code == NEVER_ASKED)
 			unsent = &w->errors[i];

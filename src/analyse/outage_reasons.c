@@ -1,9 +1,8 @@
 /*
- * outage_reasons.c - decides the reason of each outage, such as "no quorum": outage_reason_at().
+ * outage_reasons.c - divides each outage into intervals, and derives its reason, its cause and the shares of cluster
+ * and client from the reasons that reason_rules.c gives them.
  *
- * Every moment of an outage gets one reason, so the shares add up to its length. The reason with the largest
- * share is the reason of the outage. Rules: docs/internals/analysis.md "How a reason is chosen";
- * their limits: docs/measuring.md "Why".
+ * Every moment of an outage gets one reason, so their times add up to its length.
  */
 #include "analyse/outage_reasons.h"
 
@@ -15,13 +14,6 @@
 
 /* For this long after the end of an outage, the end of its obstacle is searched. */
 #define AFTERMATH_NS NS_PER_S
-
-/* Brokers learn of a change one after the other, and are queried one after the other. An outdated view that lasts
- * less than this is ignored. */
-#define STALE_SHOWS_NS (500 * NS_PER_MS)
-
-/* The claim of a controller that an action took away expires within this time. */
-#define MISSED_WITHIN_NS (3 * NS_PER_S)
 
 struct outage_reasons {
 	struct state_history *at; /* by their window's begin */
@@ -110,89 +102,17 @@ void outage_reasons_after(struct outage_reasons *y, const struct replay *r)
 	}
 }
 
-/* ---- pieces ---- */
-
-int64_t state_interval_end_ns(const struct state_history *c,
-			      const struct state_interval *m)
-{
-	return m + 1 < c->state_intervals + c->len ? m[1].from_ns : NEVER;
-}
-
-static bool is_served(enum outage_state s)
-{
-	return s == STATE_SERVES || s == STATE_STALE;
-}
-
-/* Obstacles that ended within the start interval, but before its middle, are not part of the outage. */
-static int64_t freed_within_bar_ns(const struct state_history *c)
-{
-	int64_t start = window_start_ns(c->window), freed = NEVER;
-
-	for (size_t i = 1; i < c->len && c->state_intervals[i].from_ns <= start; i++)
-		if (!is_served(c->state_intervals[i - 1].state) &&
-		    c->state_intervals[i - 1].state != STATE_UNREPORTED)
-			freed = c->state_intervals[i].from_ns;
-	return freed;
-}
-
-int64_t state_history_changed_ns(const struct reason_ctx *reason_ctx,
-				 const struct state_history *c)
-{
-	const struct state_interval *m = c->state_intervals;
-	const struct window *w = c->window;
-	int64_t freed = freed_within_bar_ns(c);
-
-	if (freed != NEVER || c->len == 0 || !is_served(m->state) ||
-	    w->attribution.cause < 0)
-		return freed;
-	/* Answers after the change show that it did no harm. */
-	return m->since_ns >= reason_ctx->f->actions[w->attribution.cause].requested_ns &&
-			       m->since_ns >= w->from_ns - SHARP_NS
-		       ? m->since_ns
-		       : NEVER;
-}
+/* ---- intervals ---- */
 
 const struct controller_span *reason_ctx_controller(const struct reason_ctx *c,
 						    int64_t at_ns)
 {
-	for (size_t i = 0; i < c->n_controllers; i++)
-		if (c->controllers[i].from_ns <= at_ns && c->controllers[i].to_ns > at_ns)
-			return &c->controllers[i];
-	return NULL;
-}
-
-/* A controller that an action took away counts as absent from then on, although its claim has not expired yet. */
-static int64_t controller_span_end_ns(const struct reason_ctx *c,
-				      const struct controller_span *s)
-{
-	for (size_t i = 0; i < c->node_uptime->len; i++) {
-		const struct downtime *x = &c->node_uptime->downtimes[i];
-
-		if (x->node == s->node && x->by && x->from_ns > s->from_ns &&
-		    x->from_ns < s->to_ns && s->to_ns - x->from_ns <= MISSED_WITHIN_NS)
-			return x->from_ns;
-	}
-	return s->to_ns;
-}
-
-static void find_controllers(struct reason_ctx *c)
-{
 	for (size_t i = 0; i < c->f->n_controllers; i++) {
-		struct controller_span s = c->f->controllers[i];
+		const struct controller_span *s = &c->f->controllers[i];
 
-		if (s.node < 0)
-			continue;
-		if (i + 1 < c->f->n_controllers)
-			s.to_ns = controller_span_end_ns(c, &s);
-		*GROW(c->controllers, c->n_controllers) = s;
+		if (s->node >= 0 && s->from_ns <= at_ns && s->to_ns > at_ns)
+			return s;
 	}
-}
-
-static const struct span *gap_at(const struct findings *f, int64_t at_ns)
-{
-	for (size_t i = 0; i < f->n_gaps; i++)
-		if (f->gaps[i].from_ns <= at_ns && f->gaps[i].to_ns > at_ns)
-			return &f->gaps[i];
 	return NULL;
 }
 
@@ -204,18 +124,6 @@ static const struct state_interval *state_interval_at(const struct state_history
 	while (i > 0 && c->state_intervals[i - 1].from_ns > at_ns)
 		i--;
 	return i ? &c->state_intervals[i - 1] : NULL;
-}
-
-/* True if outdated metadata can have misled the client: it lasted long enough, and the client was looking for
- * the leader, because it was new or the leader had just changed. */
-static bool stale_metadata_misleads(const struct state_history *c,
-				    const struct state_interval *m)
-{
-	int64_t end = state_interval_end_ns(c, m);
-	bool looks = c->window->operation == OPERATION_NEW_CLIENT ||
-		     m->since_ns >= c->window->from_ns - SHARP_NS;
-
-	return looks && (end == NEVER || end - m->from_ns >= STALE_SHOWS_NS);
 }
 
 const struct reason_interval *longest_reason_interval(
@@ -233,55 +141,6 @@ const struct reason_interval *longest_reason_interval(
 	return best;
 }
 
-const struct held_write *reason_ctx_held_write(const struct reason_ctx *reason_ctx,
-					       const struct state_history *c,
-					       const struct state_interval *m,
-					       int64_t at_ns)
-{
-	if (m->state != STATE_SERVES || !c->prerequisites.topic ||
-	    !c->prerequisites.all_replicas)
-		return NULL;
-	return held_writes_at(&reason_ctx->held_writes, c->prerequisites.topic, m->node,
-			      at_ns);
-}
-
-/* The reason at one moment. CLIENT_ARTEFACT and UNKNOWN are preliminary: client.c decides them by the errors. */
-static enum reason outage_reason_at(const struct reason_ctx *reason_ctx,
-				    const struct state_history *c,
-				    const struct state_interval *m, int64_t at_ns)
-{
-	bool no_quorum = reason_ctx->n_controllers > 0 &&
-			 !reason_ctx_controller(reason_ctx, at_ns);
-
-	switch (m->state) {
-	case STATE_UNREPORTED: return REASON_UNKNOWN;
-	case STATE_NODE_DOWN: return REASON_NODE_DOWN;
-	case STATE_CUT_OFF: return REASON_UNREACHABLE;
-	case STATE_REPLICA_RETURNING: return REASON_REPLICA_RETURNING;
-	case STATE_LEADERLESS:
-	case STATE_LEADER_DEAD:
-		if (reason_ctx->f->run->header.topology.len == 1)
-			return REASON_NODE_DOWN; /* the quorum is that node */
-		if (no_quorum)
-			return REASON_NO_QUORUM;
-		return c->prerequisites.by_hash ? REASON_COORDINATOR_GONE
-						: REASON_NO_LEADER;
-	case STATE_DEAD_IN_ISR: return no_quorum ? REASON_NO_QUORUM : REASON_DEAD_IN_ISR;
-	case STATE_SMALL_ISR: return REASON_BELOW_MIN_ISR;
-	case STATE_NO_COORDINATOR:
-		return no_quorum ? REASON_NO_QUORUM : REASON_COORDINATOR_GONE;
-	case STATE_UNASSIGNED: return REASON_REBALANCE;
-	case STATE_STALE:
-		return stale_metadata_misleads(c, m) ? REASON_STALE_METADATA
-						     : REASON_CLIENT_ARTEFACT;
-	case STATE_SERVES: break;
-	}
-	if (reason_ctx_held_write(reason_ctx, c, m, at_ns))
-		return REASON_REPLICA_BACKOFF;
-	return c->prerequisites.controller && no_quorum ? REASON_NO_QUORUM
-							: REASON_CLIENT_ARTEFACT;
-}
-
 static int64_t outage_earlier_edge_ns(int64_t a_ns, int64_t b_ns, int64_t after_ns)
 {
 	return b_ns != NEVER && b_ns > after_ns && b_ns < a_ns ? b_ns : a_ns;
@@ -295,48 +154,49 @@ static int64_t next_edge(const struct reason_ctx *reason_ctx,
 
 	for (size_t i = 0; i < c->len; i++)
 		next = outage_earlier_edge_ns(next, c->state_intervals[i].from_ns, at_ns);
-	for (size_t i = 0; i < reason_ctx->n_controllers; i++) {
-		next = outage_earlier_edge_ns(next, reason_ctx->controllers[i].from_ns,
+	for (size_t i = 0;
+	     c->prerequisites.controller && i < reason_ctx->f->n_controllers; i++)
+		next = outage_earlier_edge_ns(next, reason_ctx->f->controllers[i].to_ns,
 					      at_ns);
-		next = outage_earlier_edge_ns(next, reason_ctx->controllers[i].to_ns,
-					      at_ns);
-	}
-	for (size_t i = 0; i < reason_ctx->f->n_gaps; i++) {
-		next = outage_earlier_edge_ns(next, reason_ctx->f->gaps[i].from_ns,
-					      at_ns);
-		next = outage_earlier_edge_ns(next, reason_ctx->f->gaps[i].to_ns, at_ns);
-	}
-	for (size_t i = 0; i < reason_ctx->held_writes.len; i++) {
-		const struct held_write *h = &reason_ctx->held_writes.at[i];
-
-		next = outage_earlier_edge_ns(next, h->from_ns, at_ns);
-		next = outage_earlier_edge_ns(next, h->to_ns, at_ns);
-	}
+	for (unsigned kind = 0; kind < OBSERVATION_KINDS; kind++)
+		FOR_EACH_OBSERVATION (x, &c->seen, kind) {
+			next = outage_earlier_edge_ns(next, x->from_ns, at_ns);
+			next = outage_earlier_edge_ns(next, x->to_ns, at_ns);
+		}
 	return next;
 }
 
-static void outage_split_by_reason(const struct reason_ctx *reason_ctx,
-				   const struct state_history *c,
-				   struct reason_intervals *reason_intervals)
+void reason_interval_decide(struct reason_interval *p, struct moment m)
 {
-	int64_t end = window_end_ns(c->window), next;
-
-	for (int64_t at = window_start_ns(c->window); at < end; at = next) {
-		const struct state_interval *m = gap_at(reason_ctx->f, at)
-							 ? NULL
-							 : state_interval_at(c, at);
-
-		next = next_edge(reason_ctx, c, at, end);
-		*GROW(reason_intervals->at,
-		      reason_intervals->len) = (struct reason_interval){
-			at, next,
-			m ? outage_reason_at(reason_ctx, c, m, at) : REASON_UNKNOWN, m};
-	}
+	m.at_ns = p->from_ns;
+	m.state = p->moment;
+	p->reason = reason_at(&m);
+	p->seen = m.seen;
+	p->is_by_errors = m.is_by_errors;
 }
 
-static bool is_open(const struct reason_interval *p)
+/* The caller releases c->seen, into which the intervals point. */
+static void outage_split_by_reason(const struct reason_ctx *reason_ctx,
+				   struct state_history *c,
+				   struct reason_intervals *reason_intervals)
 {
-	return p->reason == REASON_CLIENT_ARTEFACT || p->reason == REASON_UNKNOWN;
+	int64_t end = window_end_ns(c->window);
+
+	observations_copy_within(
+		&c->seen, reason_ctx->seen,
+		(struct span){c->window->from_ns - SHOWS_WITHIN_NS, c->window->to_ns});
+	for (int64_t at = window_start_ns(c->window); at < end;) {
+		struct reason_interval *p = GROW(reason_intervals->at,
+						 reason_intervals->len);
+
+		*p = (struct reason_interval){.from_ns = at,
+					      .to_ns = next_edge(reason_ctx, c, at, end)};
+		if (!observations_at(&c->seen, SEEN_GAP, at))
+			p->moment = state_interval_at(c, at);
+		reason_interval_decide(p,
+				       (struct moment){.ctx = reason_ctx, .history = c});
+		at = p->to_ns;
+	}
 }
 
 /* The exact moment of a failure is unknown: the start interval of an outage belongs to its first reason. */
@@ -346,7 +206,8 @@ static void reason_intervals_extend_first(const struct reason_ctx *reason_ctx,
 {
 	size_t first = 0;
 
-	while (first < reason_intervals->len && is_open(&reason_intervals->at[first]))
+	while (first < reason_intervals->len &&
+	       reason_intervals->at[first].reason == REASON_UNKNOWN)
 		first++;
 	if (first == reason_intervals->len ||
 	    reason_intervals->at[first].from_ns >
@@ -355,6 +216,7 @@ static void reason_intervals_extend_first(const struct reason_ctx *reason_ctx,
 	for (size_t i = 0; i < first; i++) {
 		reason_intervals->at[i].reason = reason_intervals->at[first].reason;
 		reason_intervals->at[i].moment = reason_intervals->at[first].moment;
+		reason_intervals->at[i].seen = reason_intervals->at[first].seen;
 	}
 }
 
@@ -416,18 +278,31 @@ static int find_last_action(const struct findings *f, int32_t node, int64_t unti
 	return best;
 }
 
+/* The action that the evidence of the interval names; -1: none. */
+static int reason_interval_action(const struct state_history *c,
+				  const struct reason_interval *p)
+{
+	if (p->reason == REASON_OPEN_TRANSACTION) {
+		FOR_EACH_OBSERVATION (x, &c->seen, SEEN_CLIENT_STOPPED)
+			if (x->workload == p->seen->workload &&
+			    x->from_ns < p->seen->to_ns && x->to_ns > p->seen->from_ns)
+				return x->action;
+	}
+	if (p->seen)
+		return p->seen->action;
+	return p->moment && reason_side(p->reason) == SIDE_OF_CLUSTER ? p->moment->action
+								      : -1;
+}
+
 /* What is down stays a cause until it is back, and what brought a replica back is the cause of waiting for it. */
 static void outage_find_lasting_cause(const struct reason_ctx *c, struct window *w,
-				      const struct reason_intervals *intervals)
+				      const struct reason_interval *p)
 {
-	const struct reason_interval *p = longest_reason_interval(intervals,
-								  w->why.reason);
-	const struct state_interval *m = p ? p->moment : NULL;
+	const struct state_interval *m = p->moment;
 
-	if (!m || m->state == STATE_SERVES || m->state == STATE_STALE ||
-	    m->state == STATE_UNREPORTED)
+	if (!m || !state_is_obstacle(m->state))
 		return;
-	if (m->state == STATE_REPLICA_RETURNING)
+	if (w->why.reason == REASON_REPLICA_RETURNING && m->action < 0)
 		w->attribution.cause = find_last_action(c->f, m->node, p->from_ns);
 	else if (w->attribution.cause < 0)
 		w->attribution.cause = find_downtime_action(
@@ -437,36 +312,66 @@ static void outage_find_lasting_cause(const struct reason_ctx *c, struct window 
 								  p->from_ns));
 }
 
-/* The observer sees no replica that waits. So attribution.c counts this time as the client's. */
-static void outage_correct_shares(struct window *w,
-				  const struct reason_intervals *intervals)
+/* The time after `from_ns` that belongs to neither side. */
+static int64_t outage_unowned_ns(const struct reason_intervals *intervals,
+				 int64_t from_ns)
 {
-	const struct reason_interval *last = NULL;
-	struct attribution *a = &w->attribution;
+	int64_t ns = 0;
+
+	for (const struct reason_interval *p = intervals->at;
+	     p < intervals->at + intervals->len; p++)
+		if (p->from_ns >= from_ns && reason_side(p->reason) == SIDE_UNKNOWN)
+			ns += p->to_ns - p->from_ns;
+	return ns;
+}
+
+/* The cluster's share ends with the last of its reasons, or with the change of leader that began it. The rest is the client's
+ * only if its reasons say so. */
+static void outage_set_shares(const struct reason_ctx *reason_ctx,
+			      const struct state_history *c,
+			      const struct reason_intervals *intervals)
+{
+	struct window *w = c->window;
+	int64_t start = window_start_ns(w), end = window_end_ns(w), served = start,
+		unowned;
+	const struct leader_step *moved = state_history_leader_change(
+		reason_ctx, c,
+		(struct span){start, begun_by_ns(reason_ctx->f, w) + SHARP_NS});
 
 	for (size_t i = 0; i < intervals->len; i++)
-		if (intervals->at[i].reason == REASON_REPLICA_BACKOFF)
-			last = &intervals->at[i];
-	if (!last || a->cluster_share_ns == NEVER ||
-	    a->cluster_share_ns >= last->to_ns - window_start_ns(w))
+		if (reason_side(intervals->at[i].reason) == SIDE_OF_CLUSTER)
+			served = intervals->at[i].to_ns;
+	if (moved && moved->at_ns > served && moved->at_ns <= end)
+		served = moved->at_ns;
+	unowned = outage_unowned_ns(intervals, served);
+	if (reason_side(w->why.reason) == SIDE_UNKNOWN ||
+	    (unowned > SHARP_NS && 2 * unowned > end - served))
 		return;
-	a->cluster_share_ns = last->to_ns - window_start_ns(w);
-	a->client_share_ns = window_end_ns(w) - last->to_ns;
+	w->attribution.cluster_share_ns = served - start;
+	w->attribution.client_share_ns = end - served;
 }
 
 static void outage_decide_reason(const struct reason_ctx *reason_ctx,
-				 struct state_history *c)
+				 struct state_history *c, bool has_shares)
 {
-	struct reason_intervals reason_intervals = {0};
+	struct reason_intervals intervals = {0};
+	const struct reason_interval *longest;
+	struct window *w = c->window;
 
-	outage_split_by_reason(reason_ctx, c, &reason_intervals);
-	reason_intervals_extend_first(reason_ctx, c, &reason_intervals);
-	decide_open_intervals(reason_ctx, c, &reason_intervals);
-	outage_reason_sum(&c->window->why, &reason_intervals);
-	outage_correct_shares(c->window, &reason_intervals);
-	outage_find_lasting_cause(reason_ctx, c->window, &reason_intervals);
-	write_evidence(reason_ctx, c, &reason_intervals);
-	free(reason_intervals.at);
+	outage_split_by_reason(reason_ctx, c, &intervals);
+	reason_intervals_extend_first(reason_ctx, c, &intervals);
+	decide_open_intervals(reason_ctx, c, &intervals);
+	outage_reason_sum(&w->why, &intervals);
+	longest = longest_reason_interval(&intervals, w->why.reason);
+	if (longest && reason_interval_action(c, longest) >= 0)
+		w->attribution.cause = reason_interval_action(c, longest);
+	if (has_shares && w->attribution.cause >= 0)
+		outage_set_shares(reason_ctx, c, &intervals);
+	if (longest)
+		outage_find_lasting_cause(reason_ctx, w, longest);
+	write_evidence(reason_ctx, c, &intervals);
+	observations_release_copy(&c->seen);
+	free(intervals.at);
 }
 
 static void outage_decide_application(const struct reason_ctx *reason_ctx,
@@ -476,32 +381,112 @@ static void outage_decide_application(const struct reason_ctx *reason_ctx,
 	struct application_obstacle o;
 	struct state_history *c = application_choose_history(reason_ctx, first, end, &o);
 
-	if (!application_decide_by_service(reason_ctx, c->window)) {
-		outage_decide_reason(reason_ctx, c);
-		application_set_shares(c->window, &o);
-	}
+	/* Without an obstacle in time, what came later explains nothing. */
+	if (o.ns == 0)
+		state_history_truncate(c, 1);
+	if (!application_decide_by_service(reason_ctx, c->window))
+		outage_decide_reason(reason_ctx, c, o.ns > 0);
 	application_write_errors(reason_ctx, c->window);
 }
 
-void outage_reasons_finish(struct outage_reasons *y, const struct replay *r)
+/* ---- writes that others wait behind ---- */
+
+/* With these reasons the leader has the write, and does not respond until its replicas have it. */
+static bool leader_holds_write(const struct reason_interval *p)
 {
-	struct reason_ctx reason_ctx = {
-		.f = r->f, .node_uptime = &r->node_uptime, .records = r->records};
+	enum outage_state state = p->moment->state;
+
+	return state == STATE_DEAD_IN_ISR || state == STATE_LEADER_CUT_OFF ||
+	       state == STATE_FOLLOWER_CUT_OFF || state == STATE_REPLICA_RETURNING ||
+	       p->reason == REASON_DEAD_IN_ISR || p->reason == REASON_REPLICA_BACKOFF ||
+	       p->reason == REASON_FAILED_LOG_DIR || p->reason == REASON_SLOWED;
+}
+
+static void waiting_write_add(struct observations *all, const struct state_history *c,
+			      const struct reason_interval *p, int32_t node)
+{
+	struct observation_list *list = &all->of[SEEN_WAITING_WRITE];
+	struct observation *x = list->len ? &list->at[list->len - 1] : NULL;
+
+	if (!x || x->workload != c->window->workload || x->number != c->partition ||
+	    x->node != node || x->to_ns != p->from_ns)
+		x = observations_add(all, SEEN_WAITING_WRITE, p->from_ns, p->to_ns);
+	x->to_ns = p->to_ns;
+	x->workload = c->window->workload;
+	x->topic = c->prerequisites.topic;
+	x->number = c->partition;
+	x->node = node;
+}
+
+static void observe_waiting_writes(const struct reason_ctx *reason_ctx,
+				   struct state_history *c, struct observations *out)
+{
+	bool is_transactional = c->coordinator.topic != NULL;
+	struct reason_intervals intervals = {0};
+
+	outage_split_by_reason(reason_ctx, c, &intervals);
+	for (size_t i = 0; i < intervals.len; i++) {
+		const struct reason_interval *p = &intervals.at[i];
+
+		if (!p->moment || reason_side(p->reason) != SIDE_OF_CLUSTER)
+			continue;
+		if (is_transactional)
+			waiting_write_add(out, c, p, NO_NODE);
+		else if (leader_holds_write(p))
+			waiting_write_add(out, c, p, p->moment->leader);
+	}
+	observations_release_copy(&c->seen);
+	free(intervals.at);
+}
+
+static int by_observation_begin(const void *a, const void *b)
+{
+	const struct observation *x = a, *y = b;
+
+	return (x->from_ns > y->from_ns) - (x->from_ns < y->from_ns);
+}
+
+/* Of a thousand partitions that wait at one leader, only those are kept that wait for longer than the earlier ones. */
+static void keep_waiting_writes(struct observations *all, struct observation_list *found)
+{
+	struct observation_list *kept = &all->of[SEEN_WAITING_WRITE];
+
+	sort_nearly(found->at, found->len, sizeof(*found->at), by_observation_begin);
+	for (size_t i = 0; i < found->len; i++) {
+		const struct observation *x = &found->at[i];
+		size_t k = kept->len;
+
+		while (k > 0 && (kept->at[k - 1].workload != x->workload ||
+				 kept->at[k - 1].node != x->node))
+			k--;
+		if (k == 0 || kept->at[k - 1].to_ns < x->to_ns)
+			*GROW(kept->at, kept->len) = *x;
+	}
+}
+
+void outage_reasons_finish(struct outage_reasons *y, struct replay *r)
+{
+	struct reason_ctx reason_ctx = {.f = r->f,
+					.node_uptime = &r->node_uptime,
+					.records = r->records,
+					.seen = &r->seen};
+	struct observations waiting = {0};
 
 	begin_until(y, r, INT64_MAX); /* after the last event */
-	find_controllers(&reason_ctx);
-	held_writes_find(&reason_ctx.held_writes, r->f);
+	for (size_t i = 0; i < y->len; i++)
+		if (y->at[i].window->operation == OPERATION_PRODUCE)
+			observe_waiting_writes(&reason_ctx, &y->at[i], &waiting);
+	keep_waiting_writes(&r->seen, &waiting.of[SEEN_WAITING_WRITE]);
+	observations_release(&waiting);
 	for (size_t i = 0; i < y->len; i++) {
 		if (operation_is_of_application(y->at[i].window->operation) &&
 		    !y->at[i].is_left_out)
 			outage_decide_application(&reason_ctx, &y->at[i], y->at + y->len);
 		else if (!y->at[i].is_left_out)
-			outage_decide_reason(&reason_ctx, &y->at[i]);
+			outage_decide_reason(&reason_ctx, &y->at[i], true);
 	}
 	for (size_t i = 0; i < y->len; i++)
-		free(y->at[i].state_intervals);
-	free(reason_ctx.controllers);
-	free(reason_ctx.held_writes.at);
+		state_history_release(&y->at[i]);
 	free(y->at);
 	free(y);
 }

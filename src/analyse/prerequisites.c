@@ -105,12 +105,3 @@ enum isr_size partition_isr_size(const struct run *run, const struct partition_v
 		return (int64_t)p->isr.len < min.value ? ISR_TOO_SMALL : ISR_ENOUGH;
 	return p->isr.len < p->replicas.len ? ISR_MAYBE_TOO_SMALL : ISR_ENOUGH;
 }
-
-int32_t isr_find_dead_node(const struct node_uptime *a, const struct view *v,
-			   const struct partition_view *p)
-{
-	for (size_t i = 0; i < p->isr.len; i++)
-		if (!node_uptime_is_up(a, v, p->isr.id[i]))
-			return p->isr.id[i];
-	return NO_NODE;
-}

@@ -43,8 +43,4 @@ enum isr_size { ISR_ENOUGH, ISR_TOO_SMALL, ISR_MAYBE_TOO_SMALL };
 enum isr_size partition_isr_size(const struct run *run, const struct partition_view *p,
 				 int64_t at_ns, int *out_min);
 
-/* The first node of the ISR that is down; NO_NODE: all are up. */
-int32_t isr_find_dead_node(const struct node_uptime *a, const struct view *v,
-			   const struct partition_view *p);
-
 #endif

@@ -1,8 +1,8 @@
 /*
  * reason.h - the reasons that an outage can have, with their names and meanings in English and Russian.
  *
- * If two reasons have the same total time, the first in this list is named. When each applies:
- * docs/internals/analysis.md "How a reason is chosen".
+ * If two reasons have the same total time, the first in this list is named. What must have been observed for
+ * each: reason_rules.c.
  * Threads: const. Fails: never.
  */
 #ifndef ANALYSE_REASON_H
@@ -12,6 +12,10 @@
 
 /* clang-format off */
 #define REASONS(X) \
+	X(BROKER_EXITED, "broker exited", "брокер завершился сам", \
+	  "a broker that was needed had ended by itself", "нужный брокер завершился сам") \
+	X(FAILED_LOG_DIR, "failed log directory", "отказ каталога журналов", \
+	  "a replica that was needed was in a log directory that had failed", "нужная реплика находилась в отказавшем каталоге журналов") \
 	X(NO_QUORUM, "no quorum", "нет кворума", \
 	  "there was no active controller, so no new leader could be elected", "активного контроллера не было, и новых лидеров некому было выбрать") \
 	X(NO_LEADER, "no leader", "нет лидера", \
@@ -20,9 +24,15 @@
 	  "the broker was running, but the clients could not reach it", "брокер работал, но клиенты не могли с ним связаться") \
 	X(DEAD_IN_ISR, "dead node in the ISR", "мёртвый узел в ISR", \
 	  "a node that was down was still in the ISR, so every write waited for it", "неработающий узел ещё числился в ISR, и каждая запись ждала его") \
+	X(LEADER_CUT_OFF, "leader cut off", "лидер отрезан от реплик", \
+	  "the leader was running, but was cut off from replicas in its ISR, so every write waited for them", \
+	  "лидер работал, но был отрезан от реплик из своего ISR, и каждая запись ждала их") \
+	X(FOLLOWER_CUT_OFF, "follower cut off", "реплика отрезана от лидера", \
+	  "a replica in the ISR was running, but was cut off from the leader, so every write waited for it", \
+	  "реплика из ISR работала, но была отрезана от лидера, и каждая запись ждала её") \
 	X(REPLICA_RETURNING, "replica returning", "возвращение реплики", \
-	  "the leader confirmed no write until a replica that was running again had caught up", \
-	  "лидер не подтверждал записи, пока снова работающая реплика не догнала его") \
+	  "the leader confirmed no write until a replica that was back had caught up", \
+	  "лидер не подтверждал записи, пока вернувшаяся реплика не догнала его") \
 	X(REPLICA_BACKOFF, "replica backoff", "пауза реплики", \
 	  "the new leader had the writes, but a replica in the ISR waited replica.fetch.backoff.ms before it copied them", \
 	  "новый лидер получил записи, но реплика из ISR ждала replica.fetch.backoff.ms, прежде чем скопировать их") \
@@ -39,15 +49,25 @@
 	  "a controller was active, but the queried broker could not reach it", "активный контроллер был, но опрошенный брокер не мог с ним связаться") \
 	X(STALE_METADATA, "stale metadata", "устаревшие метаданные", \
 	  "the partition had a leader, but the client was sent to a former one", "лидер у раздела был, но клиента направляли к прежнему") \
+	X(OPEN_TRANSACTION, "open transaction", "открытая транзакция", \
+	  "a consumer with read_committed gets no record behind the first one of an open transaction", \
+	  "потребитель с read_committed не получает записей после первой записи открытой транзакции") \
+	X(SLOWED, "slowed by the fault", "замедление из-за сбоя", \
+	  "a fault slowed the network, the CPU or the disk of a node that was needed", "сбой замедлял сеть, процессор или диск нужного узла") \
+	X(OTHER_PARTITION, "behind another partition", "ожидание другого раздела", \
+	  "the writes waited behind those to another partition: a broker answers the requests of a connection in order, and a transaction needs all its partitions", \
+	  "записи ждали записей в другой раздел: брокер отвечает на запросы соединения по порядку, а транзакции нужны все её разделы") \
+	X(CLIENT_STOPPED, "client stopped", "клиент остановлен", \
+	  "an action had paused or ended the client", "действие приостановило или завершило клиента") \
 	X(APPLICATION, "application error", "ошибка приложения", \
 	  "the application responded, but not as expected", "приложение отвечало, но не так, как ожидалось") \
 	X(CLIENT_ARTEFACT, "client artefact", "задержка на стороне клиента", \
 	  "the cluster was available again; the rest is the time the client needed to detect this, reconnect and retry", \
 	  "кластер уже работал; остальное — время, за которое клиент заметил это, соединился и повторил запрос") \
 	X(ANSWERS_LATE, "answers late", "ответы с опозданием", \
-	  "no cause was observed; all responses arrived, but late", "причина не видна; ответы пришли на всё, но поздно") \
+	  "the cause was not found; all responses arrived, but late", "причина не найдена; ответы пришли на всё, но поздно") \
 	X(UNKNOWN, "unknown", "неизвестно", \
-	  "neither monitoring nor the errors show a cause", "ни наблюдение, ни ошибки не показывают причины")
+	  "the cause was not found: neither monitoring nor the errors show one", "причина не найдена: её не показывают ни наблюдение, ни ошибки")
 /* clang-format on */
 
 enum reason {
@@ -60,6 +80,9 @@ const char *reason_name(enum reason r);
 const char *reason_meaning(enum reason r);
 const char *reason_name_in(enum reason r, enum lang lang);
 const char *reason_meaning_in(enum reason r, enum lang lang);
+
+/* What must have been observed for it, in words (reason_rules.c). */
+const char *reason_needs(enum reason r);
 
 /* The reason that an error code indicates; REASON_UNKNOWN: none (a timeout can have any reason). */
 enum reason reason_of_error(int code);

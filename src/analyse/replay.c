@@ -93,11 +93,12 @@ void find_cluster(struct findings *f, const struct records *records)
 	struct node_states *states;
 	struct attributions *s;
 	struct outage_reasons *why;
-	bool moved, news;
+	bool moved, news, changed;
 
 	view_init(&r.view, &f->run->header.topology);
 	node_uptime_init(&r.node_uptime, &r.view);
 	f->topics = xcalloc(f->run->header.plan.n_topics + 1, sizeof(*f->topics));
+	observations_find(&r.seen, f, records);
 	s = attributions_new(&r);
 	why = outage_reasons_new(&r);
 	stale = stales_new(&r);
@@ -115,9 +116,12 @@ void find_cluster(struct findings *f, const struct records *records)
 		stales_after(stale, &r);
 		note_boundaries(&r);
 		news = replay_partitions_changed(&r);
-		if (!news && !cluster_changed(&r) && !moved)
+		changed = news || cluster_changed(&r) || moved;
+		if (changed)
+			node_uptime_update(&r.node_uptime, &r);
+		observe_quorum(&r);
+		if (!changed)
 			continue;
-		node_uptime_update(&r.node_uptime, &r);
 		node_states_after(states, &r);
 		outage_watch_after(partitions, &r, news);
 		if (news) {
@@ -130,12 +134,13 @@ void find_cluster(struct findings *f, const struct records *records)
 	note_cut_off(&r);
 	controllers_finish(c, &r);
 	stales_finish(stale, &r);
-	attributions_finish(s, &r);
+	attributions_free(s);
 	leaders_finish(leaders);
 	node_states_finish(states);
 	outage_watch_finish(partitions);
 	outage_reasons_finish(why, &r);
 	node_uptime_release(&r.node_uptime);
+	observations_release(&r.seen);
 	assigned_release(&r.assigned);
 	view_release(&r.view);
 }

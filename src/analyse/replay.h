@@ -10,6 +10,7 @@
 
 #include "analyse/assigned.h"
 #include "analyse/node_uptime.h"
+#include "analyse/observations.h"
 
 /* Whose metadata the view shows. If nothing in here has changed, the partitions have not either. */
 struct shown {
@@ -27,6 +28,9 @@ struct replay {
 		node_uptime; /* which nodes are up, by the view and the actions */
 	struct assigned
 		assigned; /* which member has which partition, as reported by the clients */
+	struct observations seen;
+	/* the node that last claimed to lead the quorum has denied it since, or has ended */
+	bool has_claimant_left;
 	int64_t now_ns, last_ns;    /* of this instant and the one before; NEVER: none */
 	const struct event *events; /* of this instant */
 	size_t n_events;
@@ -41,6 +45,9 @@ void controllers_before(struct controllers *c, const struct replay *r);
 void controllers_after(struct controllers *c, const struct replay *r);
 /* Takes `c`; the view is at the timeline's end. */
 void controllers_finish(struct controllers *c, const struct replay *r);
+
+/* Follows whether the quorum is seen without a leader, in r->seen (observed_quorum.c). */
+void observe_quorum(struct replay *r);
 
 /* Stale controllers: those that considered themselves active after another one took over (stale.c). */
 struct stales;
@@ -71,12 +78,11 @@ struct outage_watch *outage_watch_new(const struct replay *r);
 void outage_watch_after(struct outage_watch *w, const struct replay *r, bool news);
 void outage_watch_finish(struct outage_watch *w); /* takes `w` */
 
-/* The shares of cluster and client in each outage (attribution.c). */
+/* The action that caused each outage, and when its partition recovered (attribution.c). */
 struct attributions;
 struct attributions *attributions_new(const struct replay *r);
 void attributions_after(struct attributions *s, const struct replay *r);
-/* Takes `s`; after controllers_finish(). */
-void attributions_finish(struct attributions *s, const struct replay *r);
+void attributions_free(struct attributions *s);
 
 /* The reason of each outage (outage_reasons.c). */
 struct outage_reasons;
@@ -85,6 +91,6 @@ struct outage_reasons *outage_reasons_new(const struct replay *r);
 void outage_reasons_before(struct outage_reasons *y, const struct replay *r);
 void outage_reasons_after(struct outage_reasons *y, const struct replay *r);
 /* Takes `y`; after controllers_finish(). */
-void outage_reasons_finish(struct outage_reasons *y, const struct replay *r);
+void outage_reasons_finish(struct outage_reasons *y, struct replay *r);
 
 #endif

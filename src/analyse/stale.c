@@ -3,8 +3,8 @@
  *
  * A controller claims to be active in an epoch. When another one claims a higher epoch, the first is stale
  * until it reports otherwise or its process ends. (A frozen controller cannot update its state, and one that
- * is cut off does not learn of the new one.) Its own claim counts, and the leader that it names; of each the
- * latest report.
+ * is cut off does not learn of the new one.) Only its own claim counts, not the leader that it names: a
+ * controller that has resigned, as every former leader has after a restart, still names itself for its epoch.
  */
 #include "analyse/replay.h"
 #include "base/mem.h"
@@ -13,7 +13,7 @@
 #define ASKED_APART_NS (250 * NS_PER_MS)
 
 struct holder {
-	bool claims, names_itself;
+	bool claims;
 	int32_t epoch; /* in which it does */
 	bool is_stale;
 	struct stale_controller now; /* while it is */
@@ -33,11 +33,6 @@ struct stales *stales_new(const struct replay *r)
 	return s;
 }
 
-static bool controller_claims_leadership(const struct holder *h)
-{
-	return h->claims || h->names_itself;
-}
-
 static void on_claim(struct stales *s, struct holder *h, const struct event *ev)
 {
 	h->claims = ev->up;
@@ -49,16 +44,6 @@ static void on_claim(struct stales *s, struct holder *h, const struct event *ev)
 		s->epoch = ev->epoch;
 		s->leader = ev->node;
 	}
-}
-
-static void on_belief(struct holder *h, const struct event *ev)
-{
-	h->names_itself = ev->leader == ev->node;
-	if (!h->names_itself)
-		return;
-	h->now.said_so = true;
-	if (ev->epoch > h->epoch)
-		h->epoch = ev->epoch;
 }
 
 /* A timeout may mean a frozen or disconnected node. A refused connection means that it is stopping or has
@@ -77,10 +62,8 @@ static void stale_controllers_apply_event(struct stales *s, struct holder *h,
 {
 	if (ev->kind == EVENT_CLAIM)
 		on_claim(s, h, ev);
-	else if (ev->kind == EVENT_BELIEF)
-		on_belief(h, ev);
 	else if (event_ends_controller(ev))
-		h->claims = h->names_itself = false;
+		h->claims = false;
 }
 
 static void stale_controller_finish(struct findings *f, struct holder *h, int64_t now_ns)
@@ -99,7 +82,7 @@ static void stale_controllers_update(struct stales *s, const struct replay *r)
 {
 	for (size_t i = 0; i < r->view.len; i++) {
 		struct holder *h = &s->nodes[i];
-		bool is_stale = controller_claims_leadership(h) && h->epoch < s->epoch;
+		bool is_stale = h->claims && h->epoch < s->epoch;
 
 		if (h->is_stale && !is_stale)
 			stale_controller_finish(r->f, h, r->now_ns);

@@ -124,6 +124,8 @@ void explain_term(const struct term *t, int width, struct strbuf *out)
 		term_print_action(t->row, width, out);
 	else if (t->kind == TERM_EXPECTATION)
 		term_print_expectation(t->row, width, out);
+	else if (t->kind == TERM_REASON)
+		term_print_line("Given only if:", t->row, width, out);
 	else if (t->kind == TERM_ERROR)
 		term_print_error(t->row, width, out);
 	else if (t->kind == TERM_MESSAGE)

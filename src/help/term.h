@@ -43,7 +43,8 @@ struct term {
 	const char *usage; /* how it is written; NULL: as `name` */
 	const char *help;
 	const struct field *fields; /* its keys; NULL: none */
-	const void *row;            /* of the kind's own table; NULL: guide_words.c */
+	const void *
+		row; /* of the kind's own table (a reason: its evidence in words); NULL: guide_words.c */
 };
 
 struct terms {

@@ -70,7 +70,7 @@ static void add_reasons(struct terms *t)
 {
 	for (enum reason r = 0; r < REASON_COUNT; r++)
 		terms_add(t, (struct term){reason_name(r), TERM_REASON, NULL,
-					   reason_meaning(r), NULL, NULL});
+					   reason_meaning(r), NULL, reason_needs(r)});
 }
 
 static void terms_add_words(struct terms *t, enum term_kind kind)

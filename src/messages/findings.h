@@ -50,9 +50,33 @@
 	X(NO_MONITORING_AT, "monitoring has no data at {0}", "наблюдатель ничего не видел в момент {0}") \
 	X(STATE_NOT_REPORTED, "no broker reported the state of this partition", "ни один брокер не сообщил о состоянии этого раздела") \
 	X(NO_CAUSE_OBSERVED, "no cause was observed, yet {0} of {1} failed", "причина не видна, но не обслужено {0} из {1}") \
-	X(ALL_ANSWERED_LATE, "the cluster was available the whole time, and all {0} received a response", "кластер работал всё время, и ответы пришли на все запросы ({0})") \
-	X(ANSWERED_LATER, "the cluster was available until {0}, and requests scheduled then were answered later", \
-	  "кластер работал до {0}; на запросы, назначенные на это время, ответы пришли позже") \
+	X(ALL_ANSWERED_LATE, "the cause was not found; all {0} received a response", "причина не найдена; ответы пришли на все запросы ({0})") \
+	X(NO_CAUSE_BETWEEN, "no cause was found for the time from {0} to {1}", "для времени с {0} до {1} причина не найдена") \
+	X(ACTIVE_FAULTS, "active: {0}", "действовали: {0}") \
+	X(FAULT_AT, "{0} at {1}", "{0} в {1}") \
+	X(NODE_SILENT_AT, "{0} did not respond to the observer at {1}", "{0} не отвечал наблюдателю в {1}") \
+	X(RESPONSE_TOOK, "{0} took {1} to respond to the write of {2}", "{0} отвечал {1} на запись, отправленную в {2}") \
+	X(ENDED_BY_ITSELF, "{0} ended by itself at {1}", "{0} завершился сам в {1}") \
+	X(WITH_EXIT_CODE, "{0}, with exit code {1}", "{0}, с кодом {1}") \
+	X(NODE_LOGGED, "the log of {0} says: {1}", "в журнале {0}: {1}") \
+	X(LOG_DIR_FAILED, "{0} had its replica of {1} in {2}, which failed at {3}", "у {0} реплика {1} находилась в каталоге {2}, который отказал в {3}") \
+	X(LEADER_WAS_CUT_OFF, "{0} led {1}, but could not reach {2} in its ISR {3}", "{0} вёл {1}, но не мог связаться с {2} из своего ISR {3}") \
+	X(LEADER_DISCONNECTED, "{0} led {1}, but was in no network {2}", "{0} вёл {1}, но был отключён от сети {2}") \
+	X(FOLLOWER_WAS_CUT_OFF, "{0} was in the ISR of {1}, but could not reach its leader {2}", "{0} числился в ISR {1}, но не мог связаться с лидером {2}") \
+	X(REPLICA_REGISTERED_AGAIN, "{0} was registered, but not yet in the ISR of {1} again {2}", "{0} был зарегистрирован, но ещё не вернулся в ISR {1} {2}") \
+	X(NODE_SLOWED, "{0} was slowed {1}", "{0} был замедлен {1}") \
+	X(LEADER_SLOWED, "{0}, the leader of {1}, was slowed {2}", "{0}, лидер {1}, был замедлен {2}") \
+	X(REPLICA_SLOWED, "{0}, in the ISR of {1}, was slowed {2}", "{0} из ISR {1} был замедлен {2}") \
+	X(TRANSACTION_OPEN, "a transaction of '{0}' with records in {1} was open from {2} {3}", "транзакция {0} с записями в {1} была открыта с {2} {3}") \
+	X(TRANSACTION_WAITED, "the transactions waited for {0} {1}", "транзакции ждали {0} {1}") \
+	X(CONNECTION_WAITED, "writes to {0} waited at {1}, which also led {2}, {3}", "записи в {0} ждали на {1}, который вёл и {2}, {3}") \
+	X(CLIENT_DID_NOT_RUN, "the client of {0} did not run {1}", "клиент {0} не работал {1}") \
+	X(APPLICATION_FAILED, "the application responded with errors from {0} on", "приложение отвечало ошибками с {0}") \
+	X(OUT_WHILE_NODE_DOWN, "the outage lasted as long as {0} was down, so the client may depend on this node, for example as its only bootstrap server", \
+	  "простой длился, пока не работал {0}: возможно, клиент зависит от этого узла, например как от единственного bootstrap-сервера") \
+	X(USED_STOPPED_LEADER, "the client had been using {0}", "до этого клиент обращался к {0}") \
+	X(MAY_USE_STOPPED_FOLLOWER, "with client.rack the client may have been reading from {0}, which was down", \
+	  "с client.rack клиент мог читать с {0}, который не работал") \
 	X(NOT_SENT_YET, "not sent, because the previous request had no response yet", "не отправлено: на предыдущий запрос ещё не было ответа") \
 	X(ERRORS_SEEN, "{0} x {1}: {2}", "{0} × {1}: {2}") \
 	X(OTHER_ERRORS, "{0} other errors", "{0} {0:другая ошибка|другие ошибки|других ошибок}") \

@@ -111,8 +111,10 @@ START_TEST(acks_1_needs_a_leader_and_not_the_whole_isr)
 
 	kill_3(19000);
 	s = only_split(w);
-	ck_assert_int_eq(s->cluster_share_ns, 0); /* node 1 led it and lived */
-	ck_assert_int_gt(s->client_share_ns, 0);
+	ck_assert_int_eq(s->leader_ns, MS(9990)); /* node 1 led it and lived */
+	/* Nothing was observed that makes the time the cluster's, or the client's. */
+	ck_assert_int_eq(s->cluster_share_ns, NEVER);
+	ck_assert_int_eq(s->client_share_ns, NEVER);
 }
 END_TEST
 

@@ -105,7 +105,7 @@ START_TEST(a_name_that_is_missing_or_endless_is_no_trouble)
 	check(1, 1, 1,
 	      "fenced broker 1234567890123456789012345678901234567890, because its session expired",
 	      1);
-	check(2, 1, 1, "follows the new controller kafka-1", 1);
+	check(2, 1, 1, "tried kafka-1 as the controller", 1);
 }
 END_TEST
 

@@ -1,7 +1,9 @@
 /* Why windows were ones: a stream of events made by hand for each reason. */
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "fake_run.h"
+#include "model/kafka_error.h"
 #include "unit.h"
 
 enum {
@@ -230,7 +232,7 @@ START_TEST(with_an_unknown_minimum_the_client_is_not_blamed)
 	assert_reason(why, REASON_UNKNOWN);
 	assert_evidence(
 		why, 0,
-		"the ISR of t/0 had 2 members, and min.insync.replicas is unknown");
+		"the ISR of t/0 had 2 members, and min.insync.replicas is unknown; active: kill kafka3 at +10.00 s");
 	ck_assert_int_eq(k.findings.workloads[0].windows[0].attribution.client_share_ns,
 			 NEVER);
 }
@@ -368,7 +370,7 @@ START_TEST(writes_with_acks_1_wait_for_no_replica)
 	stop_3();
 	responded(1, 12000, 1700);
 	why = only_why(w);
-	assert_reason(why, REASON_CLIENT_ARTEFACT);
+	assert_reason(why, REASON_ANSWERS_LATE); /* the leader had them, not the client */
 	assert_share(why, REASON_REPLICA_BACKOFF, 0);
 }
 END_TEST
@@ -452,7 +454,7 @@ END_TEST
 START_TEST(a_leader_that_only_nodes_cannot_reach_serves_acks_1)
 {
 	static const enum acks asked[] = {ACKS_LEADER, ACKS_ALL};
-	static const enum reason want[] = {REASON_ANSWERS_LATE, REASON_NO_LEADER};
+	static const enum reason want[] = {REASON_ANSWERS_LATE, REASON_LEADER_CUT_OFF};
 	size_t w = outage(2, asked[_i], 14000);
 
 	fake_healthy(&k, 3, -1000);
@@ -502,15 +504,21 @@ END_TEST
 
 /* ---- the quorum ---- */
 
-static void dies(int32_t node, int64_t at_ms)
+static void docker_tells(const char *what, int32_t node, int64_t at_ms)
 {
 	struct event ev = EVENT(ENGINE, MS(at_ms));
 
+	ev.node = node;
+	ev.name = xstrdup(what);
+	ev.exit_code = 1;
+	fake_event(&k, ev);
+}
+
+static void dies(int32_t node, int64_t at_ms)
+{
 	fake_action(&k, "kill", node, at_ms, at_ms + 50);
 	fake_reach(&k, node, false, at_ms + 100);
-	ev.node = node;
-	ev.name = xstrdup("die");
-	fake_event(&k, ev);
+	docker_tells("die", node, at_ms);
 }
 
 START_TEST(too_few_voters_are_counted)
@@ -521,9 +529,11 @@ START_TEST(too_few_voters_are_counted)
 	leads(2, 2, -500, 9900);
 	dies(2, 10000);
 	dies(3, 10000);
+	docker_tells("start", 3, 19000);
+	fake_reach(&k, 3, true, 19900);
 	leads(1, 3, 20000, 40000);
 	assert_evidence(only_why(w), 0,
-			"the quorum had no leader from +10.10 s until +20.00 s; 1 of 3 "
+			"the quorum had no leader from +10.00 s until +20.00 s; 1 of 3 "
 			"voters was running, and a majority is 2");
 }
 END_TEST
@@ -934,8 +944,9 @@ START_TEST(what_remains_when_the_cluster_serves_again_is_the_clients)
 	assert_reason(why, REASON_CLIENT_ARTEFACT);
 	assert_share(why, REASON_NO_LEADER, 2000);
 	assert_share(why, REASON_CLIENT_ARTEFACT, 8000);
-	assert_evidence(why, 0,
-			"kafka1 was the leader of t/2 and available from +12.00 s on");
+	assert_evidence(
+		why, 0,
+		"kafka1 was the leader of t/2 and available from +12.00 s on; the client had been using kafka3 (kill at +10.00 s)");
 	assert_evidence(why, 1, "the next successful response came 7.97 s later");
 }
 END_TEST
@@ -1035,7 +1046,278 @@ START_TEST(while_the_observer_did_not_look_nothing_is_known)
 	assert_share(why, REASON_UNKNOWN, 5000);
 	assert_share(why, REASON_DEAD_IN_ISR, 4000);
 	assert_reason(why, REASON_UNKNOWN);
-	assert_evidence(why, 0, "monitoring has no data at +12.00 s");
+	assert_evidence(
+		why, 0,
+		"monitoring has no data at +12.00 s; active: kill kafka3 at +10.00 s");
+}
+END_TEST
+
+/* ---- each reason needs its evidence ---- */
+
+static void all_is_well(void)
+{
+	fake_healthy(&k, 3, -1000);
+	leads(2, 2, -500, 40000);
+}
+
+/* An action at 10 s whose effect on `node` has this proof. */
+static void fault(const char *kind, int32_t node, const char *proof)
+{
+	fake_action(&k, kind, node, 10000, 10050);
+	for (size_t i = k.run.timeline.len; i-- > 0;) {
+		struct event *ev = &k.run.timeline.at[i];
+
+		if (ev->step == STEP_EFFECTIVE) {
+			free(ev->text);
+			ev->text = xstrdup(proof);
+			return;
+		}
+	}
+}
+
+static const struct attribution *shares_of(size_t w)
+{
+	return &k.findings.workloads[w].windows[0].attribution;
+}
+
+START_TEST(the_end_of_the_last_phase_is_no_loss_of_the_quorum)
+{
+	size_t w = fake_producer(&k, "p", "t", ACKS_ALL);
+	const struct outage_reason *why;
+
+	fake_load(&k, w, 0, 0, 39000, 50, 5);
+	fake_stalled(&k, w, 0, 39000, 40000, 50, 48000);
+	fake_healthy(&k, 3, -1000);
+	leads(2, 2, -500, 50000);
+	dies(3, 39000);
+	told(0, 1, "12", 47900);
+	why = only_why(w);
+	assert_reason(why, REASON_DEAD_IN_ISR);
+	assert_share(why, REASON_NO_QUORUM, 0);
+}
+END_TEST
+
+START_TEST(a_controller_that_only_the_observer_misses_is_no_loss_of_the_quorum)
+{
+	size_t w = outage(2, ACKS_LEADER, 19300);
+	const struct outage_reason *why;
+
+	kill(3);
+	fake_reach(&k, 2, false, 10000);
+	told(2, 1, "12", 19000);
+	why = only_why(w);
+	assert_reason(why, REASON_NO_LEADER);
+	assert_share(why, REASON_NO_QUORUM, 0);
+}
+END_TEST
+
+START_TEST(a_leader_that_is_only_silent_is_not_dead)
+{
+	size_t w = outage(2, ACKS_ALL, 14000);
+	const struct outage_reason *why;
+
+	all_is_well();
+	fake_reach(&k, 3, false, 10020);
+	fake_reach(&k, 3, true, 13990);
+	why = only_why(w);
+	assert_reason(why, REASON_ANSWERS_LATE);
+	assert_evidence(why, 1, "kafka3 did not respond to the observer at +10.02 s");
+}
+END_TEST
+
+START_TEST(a_full_disk_is_no_dead_node_while_the_node_runs)
+{
+	size_t w = outage(0, ACKS_ALL, 12000);
+	const struct outage_reason *why;
+
+	all_is_well();
+	fault("fill-disk", 3, "disk filled");
+	why = only_why(w);
+	assert_reason(why, REASON_ANSWERS_LATE);
+	assert_evidence(
+		why, 0,
+		"the cause was not found; all 40 received a response; active: fill-disk kafka3 at +10.00 s");
+	ck_assert_int_eq(shares_of(w)->client_share_ns, NEVER);
+}
+END_TEST
+
+/* t/0 is led by node 1. */
+static const struct {
+	const char *kind;
+	int32_t node;
+	const char *proof;
+	enum acks acks;
+	enum reason reason;
+} link_faults[] = {
+	{"partition", 1, "cut off from nodes 2,3: 2 rules", ACKS_ALL,
+	 REASON_LEADER_CUT_OFF},
+	{"partition", 3, "cut off from node 1: 1 rule", ACKS_ALL,
+	 REASON_FOLLOWER_CUT_OFF},
+	{"partition", 3, "cut off from node 2: 1 rule", ACKS_ALL, REASON_ANSWERS_LATE},
+	{"partition", 1, "cut off from node 3 (controller listener): 1 rule", ACKS_ALL,
+	 REASON_ANSWERS_LATE},
+	{"disconnect", 1, "in no network", ACKS_LEADER, REASON_LEADER_CUT_OFF},
+	{"rate", 3, "limited to 50 KiB/s in", ACKS_ALL, REASON_SLOWED},
+	{"rate", 3, "limited to 50 KiB/s in", ACKS_LEADER, REASON_ANSWERS_LATE},
+	{"cpu", 1, "limited to 0.10 CPUs", ACKS_LEADER, REASON_SLOWED},
+	{"loss", 3, "losing 50% of what comes from node 1: 1 rule", ACKS_ALL,
+	 REASON_SLOWED},
+	{"loss", 3, "losing 50% of what comes from node 2: 1 rule", ACKS_ALL,
+	 REASON_ANSWERS_LATE},
+	{"delay", 3, "delaying by 1 s what it sends to clients", ACKS_ALL,
+	 REASON_ANSWERS_LATE},
+	{"delay", 1, "delaying by 1 s what it sends to clients", ACKS_ALL, REASON_SLOWED},
+};
+
+START_TEST(a_fault_explains_an_outage_only_on_what_the_request_needs)
+{
+	size_t w = outage(0, link_faults[_i].acks, 14000);
+
+	all_is_well();
+	fault(link_faults[_i].kind, link_faults[_i].node, link_faults[_i].proof);
+	assert_reason(only_why(w), link_faults[_i].reason);
+	ck_assert_int_eq(shares_of(w)->client_share_ns,
+			 link_faults[_i].reason == REASON_ANSWERS_LATE ? NEVER : 0);
+}
+END_TEST
+
+START_TEST(a_fault_that_was_healed_slows_nothing)
+{
+	size_t w = outage(0, ACKS_ALL, 20000);
+
+	all_is_well();
+	fault("rate", 3, "limited to 50 KiB/s in");
+	fake_action(&k, "heal", 3, 11900, 12000);
+	assert_share(only_why(w), REASON_SLOWED, 2000);
+}
+END_TEST
+
+START_TEST(a_broker_that_ends_by_itself_has_exited)
+{
+	size_t w = outage(2, ACKS_ALL, 19300);
+	const struct outage_reason *why;
+
+	all_is_well();
+	docker_tells("start", 3, -5000);
+	docker_tells("die", 3, 10020);
+	fake_reach(&k, 3, false, 10030);
+	told(2, 1, "12", 19000);
+	why = only_why(w);
+	assert_reason(why, REASON_BROKER_EXITED);
+	assert_evidence(why, 0, "kafka3 ended by itself at +10.02 s, with exit code 1");
+}
+END_TEST
+
+START_TEST(nothing_is_the_clients_while_all_brokers_are_dead)
+{
+	size_t w = probe_requests(OPERATION_ADMIN, 0, TRANSPORT, 20000);
+
+	k.run.header.topology.nodes[1].roles = ROLE_CONTROLLER;
+	all_is_well();
+	dies(1, 9990);
+	dies(3, 9990);
+	assert_reason(only_why(w), REASON_NODE_DOWN);
+	ck_assert_int_eq(shares_of(w)->client_share_ns, 0);
+}
+END_TEST
+
+START_TEST(a_replica_that_was_never_away_is_not_returning)
+{
+	size_t w = outage(0, ACKS_ALL, 14000);
+
+	fake_reach(&k, 3, false, -5000); /* the cluster starts */
+	all_is_well();
+	unfenced("123", -900);
+	told(0, 1, "12", 10000);
+	assert_share(only_why(w), REASON_REPLICA_RETURNING, 0);
+}
+END_TEST
+
+START_TEST(a_write_that_is_held_for_long_is_no_backoff_and_not_the_clients)
+{
+	size_t w = outage(0, ACKS_ALL, 32000);
+	const struct outage_reason *why;
+
+	stop_3();
+	responded(1, 32000, 21700);
+	why = only_why(w);
+	assert_reason(why, REASON_ANSWERS_LATE);
+	assert_share(why, REASON_REPLICA_BACKOFF, 0);
+	assert_evidence(why, 1,
+			"kafka1 took 21.70 s to respond to the write of +10.30 s");
+}
+END_TEST
+
+START_TEST(a_partition_that_kept_its_leader_waits_behind_the_one_that_moved)
+{
+	size_t w = outage(0, ACKS_ALL, 12000);
+	const struct window *x;
+
+	fake_load(&k, w, 1, 0, 10400, 50, 5);
+	fake_stalled(&k, w, 1, 10400, 12000, 50, 12000);
+	fake_load(&k, w, 1, 12000, 40000, 50, 5);
+	stop_3();
+	told(1, 1, "12", 100);
+	responded(1, 12000, 1700);
+	x = fake_analyse(&k)->workloads[w].windows;
+	assert_reason(&x[0].why, REASON_REPLICA_BACKOFF);
+	assert_reason(&x[1].why, REASON_OTHER_PARTITION);
+	assert_evidence(
+		&x[1].why, 0,
+		"writes to t/0 waited at kafka1, which also led t/1, until +11.97 s");
+}
+END_TEST
+
+START_TEST(a_group_that_waits_for_a_dead_members_session_is_not_the_clients_share)
+{
+	size_t w = reads(30000);
+	const struct outage_reason *why;
+
+	all_is_well();
+	member("assigned t/0,1,2", -500);
+	fault("kill-client", 1, "c-0 had t/0, t/1, t/2");
+	member("revoked t/0,1,2", 10020);
+	fake_action(&k, "heal", 1, 10990, 11000);
+	member("assigned t/0,1,2", 29990);
+	why = only_why(w);
+	assert_reason(why, REASON_REBALANCE);
+	assert_share(why, REASON_CLIENT_STOPPED, 1000);
+	ck_assert_int_eq(shares_of(w)->client_share_ns, 0);
+}
+END_TEST
+
+START_TEST(an_application_that_is_out_as_long_as_one_broker_is_told_so)
+{
+	size_t w = probe_requests(OPERATION_COMMAND, 0, ERROR_EXIT_CODES + 1, 34500);
+	const struct outage_reason *why;
+
+	kill_3();
+	for (int p = 0; p < 3; p++)
+		told(p, 1, "12", 19000);
+	fake_action(&k, "start", 3, 32000, 32100);
+	fake_reach(&k, 3, true, 34000);
+	why = only_why(w);
+	assert_reason(why, REASON_APPLICATION);
+	assert_evidence(
+		why, 0,
+		"the application responded with errors from +19.00 s on; the outage lasted as long as kafka3 "
+		"(kill at +10.00 s) was down, so the client may depend on this node, for example as its only bootstrap server");
+}
+END_TEST
+
+/* For each reason: its number is _i. */
+START_TEST(the_manual_says_what_each_reason_needs)
+{
+	char *row = xasprintf("| %s | %s | %s |\n", reason_name((enum reason)_i),
+			      reason_meaning((enum reason)_i),
+			      reason_needs((enum reason)_i));
+	struct strbuf page = STRBUF_INIT;
+	struct err e = {0};
+
+	ck_assert_msg(file_read("docs/reasons.md", 1 << 20, &page, &e) == 0, "%s", e.msg);
+	ck_assert_msg(strstr(strbuf_text(&page), row), "docs/reasons.md lacks: %s", row);
+	strbuf_release(&page);
+	free(row);
 }
 END_TEST
 
@@ -1084,6 +1366,34 @@ START_TEST(each_reason_has_a_name_of_its_own_and_says_what_it_means)
 	ck_assert(!has_an_earlier_namesake(_i));
 }
 END_TEST
+
+static TCase *evidence_case(void)
+{
+	TCase *c = tcase_create("evidence");
+
+	tcase_add_checked_fixture(c, setup, teardown);
+	tcase_add_test(c, the_end_of_the_last_phase_is_no_loss_of_the_quorum);
+	tcase_add_test(
+		c, a_controller_that_only_the_observer_misses_is_no_loss_of_the_quorum);
+	tcase_add_test(c, a_leader_that_is_only_silent_is_not_dead);
+	tcase_add_test(c, a_full_disk_is_no_dead_node_while_the_node_runs);
+	tcase_add_loop_test(c, a_fault_explains_an_outage_only_on_what_the_request_needs,
+			    0, ARRAY_LEN(link_faults));
+	tcase_add_test(c, a_fault_that_was_healed_slows_nothing);
+	tcase_add_test(c, a_broker_that_ends_by_itself_has_exited);
+	tcase_add_test(c, nothing_is_the_clients_while_all_brokers_are_dead);
+	tcase_add_test(c, a_replica_that_was_never_away_is_not_returning);
+	tcase_add_test(c,
+		       a_write_that_is_held_for_long_is_no_backoff_and_not_the_clients);
+	tcase_add_test(c,
+		       a_partition_that_kept_its_leader_waits_behind_the_one_that_moved);
+	tcase_add_test(
+		c,
+		a_group_that_waits_for_a_dead_members_session_is_not_the_clients_share);
+	tcase_add_test(c, an_application_that_is_out_as_long_as_one_broker_is_told_so);
+	tcase_add_loop_test(c, the_manual_says_what_each_reason_needs, 0, REASON_COUNT);
+	return c;
+}
 
 static Suite *analyse_why_suite(void)
 {
@@ -1155,6 +1465,7 @@ static Suite *analyse_why_suite(void)
 	tcase_add_loop_test(o, each_reason_has_a_name_of_its_own_and_says_what_it_means,
 			    0, REASON_COUNT);
 	suite_add_tcase(s, o);
+	suite_add_tcase(s, evidence_case());
 	return s;
 }
 

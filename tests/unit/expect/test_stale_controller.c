@@ -80,13 +80,25 @@ START_TEST(a_claim_after_the_takeover_confirms_staleness)
 }
 END_TEST
 
-START_TEST(naming_itself_is_holding_itself_for_the_leader)
+START_TEST(a_controller_that_resigned_is_not_stale_although_it_names_itself)
 {
 	frozen();
 	no_claim(1, 15000);
 	belief(1, 1, 1, 15001);
 	belief(1, 2, 2, 16000);
-	check_stale(fake_analyse(&judged_run), 12000, 16000, true);
+	check_stale(fake_analyse(&judged_run), 12000, 15000, false);
+}
+END_TEST
+
+START_TEST(a_restarted_controller_is_not_stale_although_it_names_itself)
+{
+	frozen();
+	died(1, 10000);
+	fake_reach(&judged_run, 1, true, 11500);
+	no_claim(1, 11510);
+	belief(1, 1, 1, 11520);
+	belief(1, 2, 2, 12990);
+	ck_assert_uint_eq(fake_analyse(&judged_run)->n_stale_controllers, 0);
 }
 END_TEST
 
@@ -192,8 +204,10 @@ static Suite *stale_controller_suite(void)
 
 	tcase_add_test(tc, a_frozen_controller_is_stale_until_it_says_otherwise);
 	tcase_add_test(tc, a_claim_after_the_takeover_confirms_staleness);
-	tcase_add_test(tc, naming_itself_is_holding_itself_for_the_leader);
+	tcase_add_test(tc,
+		       a_controller_that_resigned_is_not_stale_although_it_names_itself);
 	tcase_add_test(tc, a_dead_controller_is_not_stale);
+	tcase_add_test(tc, a_restarted_controller_is_not_stale_although_it_names_itself);
 	tcase_add_test(tc,
 		       a_process_that_is_gone_without_word_from_the_engine_is_not_stale);
 	tcase_add_test(tc, being_asked_a_moment_before_the_other_is_not_being_stale);

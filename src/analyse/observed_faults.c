@@ -1,0 +1,212 @@
+/*
+ * observed_faults.c - which faults were in effect when, and on which nodes, links and clients: by what the actions
+ * recorded as the proof of their effect.
+ */
+#include "analyse/observations.h"
+
+#include "base/mem.h"
+#include "model/action.h"
+
+static bool action_is(const struct action_finding *a, const char *kind)
+{
+	return strcmp(a->kind, kind) == 0;
+}
+
+static bool action_slows_nodes(const struct action_finding *a)
+{
+	static const char *const kinds[] = {
+		"delay",           "rate", "loss",     "reorder-packets",
+		"corrupt-packets", "cpu",  "slow-disk"};
+
+	for (size_t i = 0; i < ARRAY_LEN(kinds); i++)
+		if (action_is(a, kinds[i]))
+			return true;
+	return false;
+}
+
+static bool action_stops_clients(const struct action_finding *a)
+{
+	return action_is(a, "stop-client") || action_is(a, "kill-client") ||
+	       action_is(a, "pause-client");
+}
+
+static const struct action_plan *action_as_planned(const struct findings *f,
+						   const struct action_finding *a)
+{
+	return plan_action(&f->run->header.plan, a->phase, a->action);
+}
+
+/* Does its effect last until something reverts it? */
+static bool action_needs_reverting(const struct findings *f,
+				   const struct action_finding *a)
+{
+	const struct action_type *type = action_type_find(a->kind);
+	const struct action_plan *planned = action_as_planned(f, a);
+
+	if (action_is(a, "command"))
+		return planned && params_text(&planned->params, "undo", NULL);
+	return type && type->lasts;
+}
+
+/* Does the action `later` end what `a` did? */
+static bool action_reverts(const struct action_finding *later,
+			   const struct action_finding *a)
+{
+	static const char *const pairs[][2] = {{"stop", "start"},
+					       {"kill", "start"},
+					       {"power-cut", "start"},
+					       {"pause", "unpause"},
+					       {"disconnect", "connect"}};
+
+	if (action_is(later, "heal"))
+		return true;
+	if (action_is(later, "start-client") && action_stops_clients(a))
+		return a->proof && later->proof &&
+		       strncmp(a->proof, later->proof, strcspn(a->proof, " ;")) == 0;
+	for (size_t i = 0; i < ARRAY_LEN(pairs); i++)
+		if (action_is(a, pairs[i][0]) && action_is(later, pairs[i][1]))
+			return a->nodes.len && ids_has(&later->nodes, a->nodes.id[0]);
+	return false;
+}
+
+static int64_t fault_end_ns(const struct findings *f, const struct action_finding *a)
+{
+	int64_t end_ns = a->undone_ns == NEVER ? NOT_ENDED : a->undone_ns;
+
+	if (a->undone_ns == NEVER && (a->failed || !action_needs_reverting(f, a)))
+		return a->done_ns == NEVER ? NOT_ENDED : a->done_ns;
+	for (const struct action_finding *b = a + 1; b < f->actions + f->n_actions; b++) {
+		int64_t at_ns = b->effective_ns == NEVER ? b->done_ns : b->effective_ns;
+
+		if (at_ns != NEVER && at_ns < end_ns && !b->failed &&
+		    action_reverts(b, a))
+			end_ns = at_ns;
+	}
+	return end_ns;
+}
+
+static bool action_is_fault(const struct action_finding *a)
+{
+	const struct action_type *type = action_type_find(a->kind);
+
+	return a->action >= 0 && a->requested_ns != NEVER && !action_is(a, "note") &&
+	       !action_is(a, "wait") && !action_is(a, "start-client") &&
+	       !(type && (type->is_chain || type->effect == ACTION_BRINGS_BACK));
+}
+
+/* The other side in "cut off from nodes 2,3: 2 rules" or "... what it sends to node 1"; none: all. */
+static void proof_read_peers(const char *proof, struct ids *out)
+{
+	const char *at = strstr(proof, " from node");
+
+	at = at ? at : strstr(proof, " to node");
+	if (!at)
+		return;
+	at += strcspn(at, "0123456789");
+	(void)ids_from_text(at, strspn(at, "0123456789,"), 0, out);
+}
+
+/* One for each link of `ev`'s node that its proof names. */
+static void observe_links(struct observations *all, enum observation_kind kind,
+			  const struct observation *fault, const struct event *ev)
+{
+	const char *proof = ev->text ? ev->text : "";
+	struct ids peers = {0};
+
+	proof_read_peers(proof, &peers);
+	for (size_t i = 0; i == 0 || i < peers.len; i++) {
+		struct observation *x = observations_add(all, kind, fault->from_ns,
+							 fault->to_ns);
+
+		x->action = fault->action;
+		x->node = ev->node;
+		x->other = peers.len ? peers.id[i] : NO_NODE;
+		x->is_to_clients = strstr(proof, " from clients") ||
+				   strstr(proof, " to clients");
+	}
+	ids_release(&peers);
+}
+
+/* node_uptime.c follows partitions from clients. */
+static void observe_partition(struct observations *all, const struct findings *f,
+			      const struct observation *fault, const struct event *ev)
+{
+	const struct action_plan *planned = action_as_planned(f,
+							      &f->actions[fault->action]);
+	const char *proof = ev->text ? ev->text : "";
+	bool is_of_all = !strstr(proof, " listener)");
+
+	if (strstr(proof, " from clients") ||
+	    (planned && action_text_is(planned, "from", "clients")))
+		return;
+	if (is_of_all || strstr(proof, "(replication listener)"))
+		observe_links(all, SEEN_REPLICATION_CUT, fault, ev);
+	if (is_of_all || strstr(proof, "(controller listener)"))
+		observe_links(all, SEEN_QUORUM_CUT, fault, ev);
+}
+
+/* `client` begins with "reader-1", which a blank, a semicolon or nothing follows. */
+static void observe_client(struct observations *all, const struct plan *plan,
+			   const struct observation *fault, const char *client)
+{
+	char *name = xstrndup(client, strcspn(client, " ;:,"));
+	char *dash = strrchr(name, '-');
+	const struct workload_plan *w;
+
+	if (dash)
+		*dash = '\0';
+	w = dash ? plan_workload(plan, name) : NULL;
+	if (w) {
+		struct observation *x = observations_add(all, SEEN_CLIENT_STOPPED,
+							 fault->from_ns, fault->to_ns);
+
+		x->action = fault->action;
+		x->workload = (size_t)(w - plan->workloads);
+		x->number = (int32_t)strtol(dash + 1, NULL, 10);
+	}
+	free(name);
+}
+
+static void observe_clients(struct observations *all, const struct plan *plan,
+			    const struct observation *fault, const char *proof)
+{
+	while (proof) {
+		observe_client(all, plan, fault, proof);
+		proof = strstr(proof, "; ");
+		proof = proof ? proof + 2 : NULL;
+	}
+}
+
+static void observe_effect(struct observations *all, const struct findings *f,
+			   const struct event *ev)
+{
+	FOR_EACH_OBSERVATION (fault, all, SEEN_FAULT) {
+		const struct action_finding *a = &f->actions[fault->action];
+
+		if (a->phase != ev->phase || a->action != ev->action)
+			continue;
+		if (action_stops_clients(a))
+			observe_clients(all, &f->run->header.plan, fault, ev->text);
+		else if (ev->node != NO_NODE && action_is(a, "partition"))
+			observe_partition(all, f, fault, ev);
+		else if (ev->node != NO_NODE && action_slows_nodes(a))
+			observe_links(all, SEEN_SLOW_FAULT, fault, ev);
+	}
+}
+
+void observations_find_faults(struct observations *all, const struct findings *f)
+{
+	const struct timeline *t = &f->run->timeline;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (action_is_fault(a))
+			observations_add(all, SEEN_FAULT, a->requested_ns,
+					 fault_end_ns(f, a))
+				->action = (int)i;
+	}
+	for (size_t i = 0; i < t->len; i++)
+		if (t->at[i].kind == EVENT_ACTION && t->at[i].step == STEP_EFFECTIVE)
+			observe_effect(all, f, &t->at[i]);
+}
