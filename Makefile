@@ -72,7 +72,7 @@ CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/tools/*) $(call below,src compose tests,*.sh)))
 obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
-.PHONY: all setup image system-librdkafka run test test-all test-slice test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
+.PHONY: all setup image system-librdkafka run test test-all test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         tidy-tests cppcheck shellcheck lint-python lint-javascript actionlint \
         page install uninstall deb dist container clean help FORCE
 .DELETE_ON_ERROR:
@@ -172,6 +172,12 @@ test-slice:                             ## ten minutes of the slow tests, chosen
 	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
 	$(Q)compose/image/helper.sh
 	$(Q)BUILD=$(BUILD) tests/slice.sh $(KEY)
+
+test-random:                            ## RUNS (10) generated scenarios from SEED on; results are held against the recordings
+	$(call prepare,test)
+	$(Q)$(MAKE) $(WITH_IMAGE) all
+	$(Q)compose/image/helper.sh
+	$(Q)python3 -B tests/random/run.py $(BUILD)/kchaos runs/random $(SEED:%=--seed %) $(RUNS:%=--runs %)
 
 test-unit: $(BUILD)/unit                ## unit tests only; no Docker, no network
 	$(Q)TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tsan.supp $(TSAN_OPTIONS)" ./$<

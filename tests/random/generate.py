@@ -1,0 +1,321 @@
+#!/usr/bin/env python3
+"""generate.py SEED FOLDER : writes a random scenario, and the Compose file of its cluster.
+
+The same seed gives the same files. The limits of the expectations are random, too, so that runs
+pass and fail. A run is short: sessions expire early, and the faults have one phase of 8 s.
+"""
+
+import json
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+from random import Random
+from typing import Any
+
+Mapping = dict[str, Any]
+
+TOPIC = "orders"
+DATA = "/var/lib/kafka/data"
+
+
+@dataclass
+class Cluster:
+    """Names of the nodes by role, and what all of them have."""
+
+    brokers: list[str]
+    controllers: list[str]
+    settings: Mapping
+    has_small_disks: bool
+    # The kernel has sch_netem.
+    can_delay: bool
+
+    @property
+    def nodes(self) -> list[str]:
+        return list(dict.fromkeys(self.brokers + self.controllers))
+
+    def id_of(self, node: str) -> int:
+        return self.nodes.index(node) + 1
+
+
+def chance(dice: Random, share: float) -> bool:
+    return dice.random() < share
+
+
+def choose_cluster(dice: Random, can_delay: bool) -> Cluster:
+    n_brokers, n_controllers = dice.choice([(3, 0)] * 6 + [(4, 0), (3, 1), (3, 1), (2, 1), (2, 3)])
+    brokers = [f"kafka{n + 1}" for n in range(n_brokers)]
+    controllers = [f"controller{n + 1}" for n in range(n_controllers)] or brokers
+    replicas = min(n_brokers, 3)
+    settings = {
+        "broker.session.timeout.ms": dice.choice([3000, 3000, 4000, 6000]),
+        "broker.heartbeat.interval.ms": 500,
+        "replica.lag.time.max.ms": dice.choice([3000, 5000, 30000]),
+        "replica.fetch.backoff.ms": dice.choice([200, 1000]),
+        "min.insync.replicas": dice.choice([1, replicas - 1]),
+        "default.replication.factor": dice.choice([1, replicas, replicas]),
+        "offsets.topic.replication.factor": dice.choice([1, replicas, replicas, replicas]),
+        "offsets.topic.num.partitions": 2,
+        "transaction.state.log.replication.factor": replicas,
+        "transaction.state.log.min.isr": dice.choice([replicas - 1, replicas - 1, replicas]),
+        "transaction.state.log.num.partitions": 2,
+        "group.initial.rebalance.delay.ms": 0,
+        "group.min.session.timeout.ms": 2000,
+        "auto.create.topics.enable": "false",
+    }
+    if settings["offsets.topic.replication.factor"] == 1:
+        settings["min.insync.replicas"] = 1
+    return Cluster(brokers, controllers, settings, chance(dice, 0.2), can_delay)
+
+
+def service(cluster: Cluster, node: str) -> Mapping:
+    n = cluster.id_of(node)
+    voters = ",".join(f"{cluster.id_of(name)}@{name}:9093" for name in cluster.controllers)
+    roles, listeners, ports = [], [], []
+    settings = cluster.settings | {
+        "node.id": n,
+        "controller.quorum.voters": voters,
+        "controller.listener.names": "CONTROLLER",
+        "inter.broker.listener.name": "INSIDE",
+        "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,INSIDE:PLAINTEXT,HOST:PLAINTEXT",
+        "log.dirs": DATA,
+        "log.segment.bytes": 16 << 20,
+        "log.index.size.max.bytes": 1 << 20,
+        "metadata.log.segment.bytes": 16 << 20,
+        "heap.opts": "-Xms256m -Xmx256m",
+        "jvm.performance.opts": "-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+        "log4j.loggers": "state.change.logger=INFO",
+    }
+    if node in cluster.brokers:
+        address = f"127.0.0.1:${{KAFKA{n}_PORT:-{29090 + n}}}"
+        roles.append("broker")
+        listeners += ["INSIDE://:19092", "HOST://:9092"]
+        ports.append(f"{address}:9092")
+        settings["advertised.listeners"] = f"INSIDE://{node}:19092,HOST://{address}"
+    if node in cluster.controllers:
+        roles.append("controller")
+        listeners.append("CONTROLLER://:9093")
+        ports.append(f"127.0.0.1:${{CONTROLLER{n}_PORT:-{29190 + n}}}:9093")
+    settings |= {"process.roles": ",".join(roles), "listeners": ",".join(listeners)}
+    variables = {"KAFKA_" + key.upper().replace(".", "_"): value for key, value in settings.items()}
+    return {
+        "image": "${KAFKA_IMAGE:-apache/kafka:4.3.1}",
+        "hostname": node,
+        "stop_grace_period": "5s",
+        "ports": ports,
+        "environment": variables | {"CLUSTER_ID": "kchaosAAAAAAAAAAAAAAAA", "TZ": "UTC"},
+    } | ({"volumes": [f"{node}:{DATA}"]} if cluster.has_small_disks else {})
+
+
+def compose_file(cluster: Cluster) -> Mapping:
+    disk = {
+        "driver": "local",
+        "driver_opts": {"type": "tmpfs", "device": "tmpfs", "o": "size=100m"},
+    }
+    volumes = {"volumes": dict.fromkeys(cluster.nodes, disk)} if cluster.has_small_disks else {}
+    return {"services": {node: service(cluster, node) for node in cluster.nodes}} | volumes
+
+
+def choose_topic(dice: Random, cluster: Cluster) -> Mapping:
+    replicas = min(len(cluster.brokers), dice.choice([1, 2, 2, 3, 3, 3, 3]))
+    config: Mapping = {"min.insync.replicas": min(replicas, dice.choice([1, 2, 2, 3]))}
+    if chance(dice, 0.2):
+        config["unclean.leader.election.enable"] = "true"
+    return {"partitions": dice.randint(1, 4), "replication": replicas, "config": config}
+
+
+def choose_producer(dice: Random, may_go_unanswered: bool) -> Mapping:
+    kinds: list[Mapping] = [
+        {"acks": "all"},
+        {"acks": "all", "config": {"message.timeout.ms": 3000}},
+        {"acks": "all", "config": {"retries": 0}},
+        {"acks": "all", "idempotent": True},
+        {"acks": 1},
+        {"acks": 1, "config": {"request.timeout.ms": 1000, "message.timeout.ms": 4000}},
+        {"transactional": {"commit_every": dice.choice(["200ms", "500ms"])}},
+    ]
+    kind = dice.choice(kinds + [{"acks": 0}] * may_go_unanswered)
+    rate, late = dice.choice([40, 60, 100]), dice.choice(["500ms", "1s"])
+    return {"produce": TOPIC, "rate": f"{rate}/s", "late_after": late} | kind
+
+
+def choose_workloads(dice: Random, n_partitions: int) -> Mapping:
+    workloads = {"writer": choose_producer(dice, may_go_unanswered=False)}
+    if chance(dice, 0.5):
+        workloads["second"] = choose_producer(dice, may_go_unanswered=True)
+    if chance(dice, 0.8):
+        session = {"session.timeout.ms": 4000, "heartbeat.interval.ms": 500}
+        members = min(dice.randint(1, 2), n_partitions)
+        group = {"group": "readers", "members": members, "config": session}
+        workloads["reader"] = {"consume": TOPIC, "late_after": "1500ms"} | dice.choice(
+            [group, group, {}, {"isolation": "read_uncommitted"}]
+        )
+    if chance(dice, 0.6):
+        ask = dice.choice(["metadata", "describe", "admin", "group", "new-client"])
+        topic = {} if ask in ("describe", "admin") else {"topic": TOPIC}
+        workloads["asker"] = {"ask": ask, "every": "500ms", "late_after": "1s"} | topic
+    return workloads
+
+
+def choose_nodes(dice: Random, cluster: Cluster) -> str:
+    selectors = [f"leader of {TOPIC}/0"] * 3 + ["controller"] * 2 + ["majority", "random 2"]
+    return dice.choice(selectors + cluster.brokers)
+
+
+def node_faults(dice: Random, cluster: Cluster, node: str) -> list[tuple[str, Mapping]]:
+    """What can be done to `node`; a fault that is listed twice is twice as likely."""
+    side = dice.choice(
+        [{}, {}, {"from": "clients"}, {"direction": "in"}, {"listener": "replication"}]
+    )
+    if node not in cluster.brokers and not node.startswith("leader") and "listener" in side:
+        side = {}
+    delay = ("delay", {"time": dice.choice(["100ms", "400ms", "900ms"])})
+    faults: list[tuple[str, Mapping]] = [
+        *[("stop", {}), ("kill", {}), ("kill", {}), ("pause", {})] * 2,
+        *[("partition", side)] * 3,
+        ("disconnect", {}),
+        delay if cluster.can_delay else ("rate", {"per_second": "4KiB"}),
+        ("loss", {"percent": dice.choice(["10%", "40%"])}),
+        ("rate", {"per_second": dice.choice(["8KiB", "32KiB"])}),
+        ("cpu", {"limit": dice.choice([0.02, 0.1])}),
+    ]
+    return (
+        faults + [("fill-disk", {"leave": "0B"}), ("read-only", {})] * 5 * cluster.has_small_disks
+    )
+
+
+def choose_fault(
+    dice: Random, cluster: Cluster, workloads: Mapping, node: str
+) -> tuple[str, Mapping]:
+    if chance(dice, 0.12):
+        name = dice.choice([name for name in workloads if name != "asker"])
+        return dice.choice(["stop-client", "kill-client", "pause-client"]), {"workload": name}
+    if chance(dice, 0.05):
+        return "configure", {"topic": TOPIC, "config": {"min.insync.replicas": 4}}
+    kind, keys = dice.choice(node_faults(dice, cluster, node))
+    return kind, {"node": node} | keys
+
+
+def choose_actions(dice: Random, cluster: Cluster, workloads: Mapping) -> list[Mapping]:
+    """One fault, or two that overlap. Without `for`, it lasts until `heal` or the end."""
+    actions = []
+    for n in range(dice.choice([1, 1, 2])):
+        node = "random 1" if n else choose_nodes(dice, cluster)
+        kind, keys = choose_fault(dice, cluster, workloads, node)
+        if n:
+            keys["at"] = f"{dice.randint(1, 3)}s"
+        if chance(dice, 0.5):
+            keys["for"] = f"{dice.randint(2, 4)}s"
+        actions.append({kind: keys})
+    return actions
+
+
+def bound(dice: Random, most: list[Any], least: list[Any]) -> Mapping:
+    return (
+        {"at_most": dice.choice(most)} if chance(dice, 0.75) else {"at_least": dice.choice(least)}
+    )
+
+
+def service_expectations(dice: Random, workloads: Mapping) -> list[Mapping]:
+    """Those that a phase and the whole run can have."""
+    name = dice.choice([name for name, keys in workloads.items() if keys.get("acks") != 0])
+    rate = int(workloads["writer"]["rate"].removesuffix("/s")) * dice.choice([0.2, 0.5, 0.9])
+    share = {dice.choice(["at_least", "at_least", "at_most"]): f"{dice.choice([10, 50, 80, 99])}%"}
+    latency = {dice.choice(["p50", "p99", "max"]): dice.choice(["300ms", "3s", "20s"])}
+    expectations: list[Mapping] = [
+        {"available": {"workload": name} | share},
+        {"outage": {"workload": name} | bound(dice, ["2s", "5s", "20s"], ["1s", "3s"])},
+        {"outage": {"plane": "produce", "at_most": dice.choice(["3s", "8s", "20s"])}},
+        {"latency": {"workload": "writer"} | latency},
+        {"throughput": {"workload": "writer", "at_least": f"{rate:.0f}/s"}},
+        {"controller_changes": bound(dice, [0, 1, 3], [1])},
+        {"rejected": dice.choice([0, 100])},
+    ]
+    if "reader" in workloads:
+        expectations.append(
+            {"redelivered": {"workload": "reader", "at_most": dice.choice([0, 100])}}
+        )
+        expectations.append({"lag": {"workload": "reader", "records": dice.choice([100, 1000])}})
+    return expectations
+
+
+def state_expectations(dice: Random) -> list[Mapping]:
+    within: Mapping = dice.choice([{}, {"within": "5s"}])
+    sizes: list[Mapping] = [{"at_least": 1}, {"full": True}]
+    return [
+        {"quorum": {"leader": dice.choice(["present", "present", "absent"])} | within},
+        {"isr": {"topic": TOPIC} | dice.choice(sizes) | within},
+        {"leaders": {"topic": TOPIC, "are": dice.choice(["present", "preferred"])} | within},
+    ]
+
+
+def record_expectations(dice: Random, workloads: Mapping) -> list[Mapping]:
+    kinds = ["lost", "duplicated", "reordered", "unaccounted"]
+    if any("transactional" in keys for keys in workloads.values()):
+        kinds += ["torn_transactions", "aborted_visible"]
+    return [{kind: 0} for kind in dice.sample(kinds, 3)]
+
+
+def cluster_expectations(dice: Random) -> list[Mapping]:
+    within = dice.choice(["2s", "7s", "15s"])
+    partitions = {dice.choice(["offline", "refusing"]): dice.choice([0, 0, 2]), "within": within}
+    expectations: list[Mapping] = [{"partitions": partitions}, {"exited": 0}]
+    return dice.sample(expectations, dice.randint(0, 2))
+
+
+def choose_phases(dice: Random, cluster: Cluster, workloads: Mapping) -> list[Mapping]:
+    actions = choose_actions(dice, cluster, workloads)
+    expect = dice.sample(service_expectations(dice, workloads) + state_expectations(dice), 2)
+    phases: list[Mapping] = [
+        {"name": "steady", "for": "2s"},
+        {"name": "fault", "do": actions, "for": "8s", "expect": expect},
+    ]
+    is_lasting = any("for" not in keys for action in actions for keys in action.values())
+    if chance(dice, 0.6):
+        served: Mapping = {"until": {"served": "all", "timeout": "20s"}}
+        length: Mapping = dice.choice([{"for": "4s"}, served])
+        phases.append({"name": "recovery"} | ({"do": ["heal"]} if is_lasting else {}) | length)
+    return phases
+
+
+def files(seed: int, can_delay: bool) -> dict[str, Mapping]:
+    """The content of each file, by its name."""
+    dice = Random(seed)
+    cluster = choose_cluster(dice, can_delay)
+    topic = choose_topic(dice, cluster)
+    workloads = choose_workloads(dice, topic["partitions"])
+    scenario: Mapping = {
+        "name": f"random-{seed}",
+        "seed": seed,
+        "cluster": {"compose": "compose.yaml"},
+        "topics": {TOPIC: topic},
+        "workloads": workloads,
+        "phases": choose_phases(dice, cluster, workloads),
+        "expect": record_expectations(dice, workloads)
+        + dice.sample(service_expectations(dice, workloads), 1),
+    }
+    scenario["expect"] += cluster_expectations(dice)
+    return {"scenario.yaml": scenario, "compose.yaml": compose_file(cluster)}
+
+
+def as_yaml(value: object, indent: str = "") -> str:
+    """What follows a key or a dash: on the same line if it is short, else as a block."""
+    flow = json.dumps(value)
+    if len(indent + flow) <= 90 or not isinstance(value, (dict, list)):
+        return f" {flow}\n"
+    heads = [f"{key}:" for key in value] if isinstance(value, dict) else ["-"] * len(value)
+    items = value.values() if isinstance(value, dict) else value
+    return "\n" + "".join(
+        indent + h + as_yaml(item, indent + "  ") for h, item in zip(heads, items)
+    )
+
+
+def write(seed: int, folder: Path, can_delay: bool) -> None:
+    folder.mkdir(parents=True, exist_ok=True)
+    for name, content in files(seed, can_delay).items():
+        (folder / name).write_text(as_yaml(content).lstrip(), encoding="utf-8")
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 3 or not sys.argv[1].isdigit():
+        sys.exit(__doc__)
+    write(int(sys.argv[1]), Path(sys.argv[2]), can_delay=True)
