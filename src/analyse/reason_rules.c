@@ -10,8 +10,8 @@
  * less than this is ignored. */
 #define STALE_SHOWS_NS (500 * NS_PER_MS)
 
-/* Replicas notice a change of leader, and are refused, within this time. */
-#define REFUSED_WITHIN_NS NS_PER_S
+/* Replicas and leaders notice a change, such as a new leader, within this time. */
+#define NOTICED_WITHIN_NS NS_PER_S
 
 /* A replica may be refused once by the former leader and once by the new one. */
 enum { MOST_BACKOFFS = 2 };
@@ -58,6 +58,11 @@ static bool is_own_partition(const struct moment *m, const struct observation *x
 	       x->number == m->history->partition;
 }
 
+static bool is_own_write_at_leader(const struct moment *m, const struct observation *x)
+{
+	return x->workload == moment_window(m)->workload && x->node == m->state->leader;
+}
+
 /* Every node that is needed responded, and nothing was in the way. */
 static bool can_serve(const struct moment *m)
 {
@@ -94,14 +99,32 @@ static bool shows_slow_fault(struct moment *m)
 	return m->state && was_observed(m, SEEN_SLOW_FAULT, slows_the_request);
 }
 
-/* The leader also waits for a registered replica outside the ISR, for replica.lag.time.max.ms. */
+/* Does the leader still hold a write of the client that it received before `before_ns`? */
+static bool leader_holds_write_of(const struct moment *m, int64_t before_ns)
+{
+	FOR_EACH_OBSERVATION (x, &m->history->seen, SEEN_SLOW_RESPONSE)
+		if (x->from_ns < before_ns && observation_holds(x, m->at_ns) &&
+		    is_own_write_at_leader(m, x))
+			return true;
+	return false;
+}
+
+/* The leader also waits for a registered replica outside the ISR, for replica.lag.time.max.ms. A write that it
+ * received around the failure may stay there until the request's timeout. */
 static bool is_needed_replica(const struct moment *m, const struct observation *x)
 {
+	int64_t waited_until_ns;
+
 	if (!is_own_partition(m, x))
 		return false;
-	return ids_has(&m->state->needed, x->node) ||
-	       (can_serve(m) && ids_has(&m->state->outside_isr, x->node) &&
-		m->at_ns - x->from_ns < leader_setting(m, SETTING_REPLICA_LAG));
+	if (ids_has(&m->state->needed, x->node))
+		return true;
+	if (!can_serve(m) || !m->history->prerequisites.all_replicas)
+		return false;
+	waited_until_ns = x->from_ns + leader_setting(m, SETTING_REPLICA_LAG);
+	return (ids_has(&m->state->outside_isr, x->node) && m->at_ns < waited_until_ns) ||
+	       (moment_window(m)->from_ns < waited_until_ns &&
+		leader_holds_write_of(m, x->from_ns + NOTICED_WITHIN_NS));
 }
 
 static bool shows_failed_log_dir(struct moment *m)
@@ -235,13 +258,13 @@ static bool is_held_by_new_leader(const struct moment *m, const struct observati
 	const struct workload_plan *w = moment_workload(m, x->workload);
 	const struct leader_step *step = state_history_leader_change(
 		m->ctx, m->history,
-		(struct span){x->from_ns - REFUSED_WITHIN_NS, m->at_ns});
+		(struct span){x->from_ns - NOTICED_WITHIN_NS, m->at_ns});
 
 	return step && step->node == x->node && x->node == m->state->leader &&
 	       w->acks == ACKS_ALL &&
 	       strcmp(w->topic, m->history->prerequisites.topic) == 0 &&
 	       x->to_ns - step->at_ns <=
-		       REFUSED_WITHIN_NS +
+		       NOTICED_WITHIN_NS +
 			       MOST_BACKOFFS * leader_setting(m, SETTING_FETCH_BACKOFF);
 }
 
@@ -319,11 +342,6 @@ static bool shows_application_error(struct moment *m)
 	return m->errors && m->errors->reason == REASON_APPLICATION;
 }
 
-static bool is_own_write_at_leader(const struct moment *m, const struct observation *x)
-{
-	return x->workload == moment_window(m)->workload && x->node == m->state->leader;
-}
-
 static bool waits_for_response(struct moment *m)
 {
 	return m->state && was_observed(m, SEEN_SLOW_RESPONSE, is_own_write_at_leader);
@@ -361,7 +379,7 @@ static const struct reason_rule {
 	 "the request needed a controller, an election or a smaller ISR; and too many voters were seen down, or "
 	 "the last leader of the quorum was seen down, was cut off from the majority or said that it did not lead"},
 	{REASON_FAILED_LOG_DIR, SIDE_OF_CLUSTER, shows_failed_log_dir,
-	 "the leader, or a replica that it waits for, logged that this partition is in a failed log directory"},
+	 "the leader, or a replica that it waits for or holds a write for, logged that this partition is in a failed log directory"},
 	{REASON_NO_LEADER, SIDE_OF_CLUSTER, shows_no_leader,
 	 "a broker reported no leader, or the leader was seen down"},
 	{REASON_COORDINATOR_GONE, SIDE_OF_CLUSTER, shows_no_coordinator,

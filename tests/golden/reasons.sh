@@ -42,6 +42,8 @@ check "a reader waits for the transaction of a paused producer" has paused-trans
 	"^reader queue/0 \| pause-client \| - \| open transaction \|.* a transaction of 'txn' "
 check "a failed disk is named" has jbod \
 	'^writer orders/1 \|.*\| failed log directory \|.* in /var/lib/kafka/data/d1, which failed at \+3.98 s'
+check "also while the leader holds the write that met the failure" has jbod \
+	'^writer orders/1 \| command \| 0 \| failed log directory \|'
 check "a broker that was never down is not returning" lacks jbod 'replica returning'
 check "a partition that kept its leader has no backoff" lacks jbod '^writer orders/[0145] .*replica backoff'
 check "the wait for a dead member's session is not the client's" has killed-member \
