@@ -13,6 +13,9 @@
 /* Replicas and leaders notice a change, such as a new leader, within this time. */
 #define NOTICED_WITHIN_NS NS_PER_S
 
+/* A broker tries to connect to a former controller for at most this long. */
+#define CONNECTS_WITHIN_NS (30 * NS_PER_S)
+
 /* A replica may be refused once by the former leader and once by the new one. */
 enum { MOST_BACKOFFS = 2 };
 
@@ -326,6 +329,16 @@ static bool shows_other_partition(struct moment *m)
 	       was_observed(m, SEEN_WAITING_WRITE, is_ahead_of_own_writes);
 }
 
+/* Timeouts alone may be those of a slow controller. */
+static bool controller_was_hard_to_find(const struct moment *m)
+{
+	return m->is_after_change ||
+	       observations_at(&m->history->seen, SEEN_QUORUM_CUT, m->at_ns) ||
+	       findings_controller_changes(m->ctx->f,
+					   moment_window(m)->from_ns - CONNECTS_WITHIN_NS,
+					   m->at_ns + 1) > 0;
+}
+
 static bool shows_controller_not_reached(struct moment *m)
 {
 	if (!m->errors || !m->history->prerequisites.controller || !can_serve(m) ||
@@ -334,7 +347,7 @@ static bool shows_controller_not_reached(struct moment *m)
 	if (m->errors->reason != REASON_UNKNOWN)
 		return m->errors->reason == REASON_CONTROLLER_NOT_REACHED;
 	return 2 * m->errors->timed_out >= m->errors->all &&
-	       (m->errors->all || m->is_after_change);
+	       (m->errors->all || m->is_after_change) && controller_was_hard_to_find(m);
 }
 
 static bool shows_application_error(struct moment *m)
@@ -412,7 +425,7 @@ static const struct reason_rule {
 	{REASON_OTHER_PARTITION, SIDE_OF_CLUSTER, shows_other_partition,
 	 "writes of the same producer to another partition waited for one of these reasons, at the same leader or in the same transaction"},
 	{REASON_CONTROLLER_NOT_REACHED, SIDE_OF_CLIENT, shows_controller_not_reached,
-	 "a controller was active, and requests for it timed out or waited since its election; or they got NOT_CONTROLLER"},
+	 "a controller was active, and requests for it timed out or waited after an election, another reason or a partition; or they got NOT_CONTROLLER"},
 	{REASON_APPLICATION, SIDE_OF_CLIENT, shows_application_error,
 	 "the application responded with an unexpected status, exit code or text"},
 	{REASON_CLIENT_ARTEFACT, SIDE_OF_CLIENT, shows_client_delay,

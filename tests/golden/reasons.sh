@@ -60,6 +60,7 @@ check "a healthy partition waits behind another one" has split-brain \
 check "a controller is stale until its log says that it resigned" has split-brain '^stale for 1.3$'
 check "and not at all if it resigned before the election" lacks one-way-partition '^stale'
 check "a busy controller is no loss of the quorum" lacks homework 'quorum had no leader from \+2[0-9]\.'
+check "nor is it out of reach" has homework '^office any broker \| - \| - \| unknown \| unknown \|'
 check "a controller that stops in order leads until it ends" has homework \
 	'^office .* the quorum had no leader from \+62.24 s'
 check "a retry is not a new controller" lacks homework 'follows the new controller'
