@@ -65,9 +65,9 @@ struct observations {
 	struct observation_list of[OBSERVATION_KINDS];
 };
 
-#define FOR_EACH_OBSERVATION(x, all, kind)                     \
-	for (const struct observation *x = (all)->of[kind].at; \
-	     x && x < (all)->of[kind].at + (all)->of[kind].len; x++)
+#define FOR_EACH_OBSERVATION(x, all, kind)                       \
+	for (const struct observation *(x) = (all)->of[kind].at; \
+	     (x) && (x) < (all)->of[kind].at + (all)->of[kind].len; (x)++)
 
 /* All that is known before the replay, which adds SEEN_NO_QUORUM and SEEN_WAITING_WRITE. */
 void observations_find(struct observations *all, const struct findings *f,

@@ -35,6 +35,10 @@ static void voter_count_add(struct voter_count *c, const struct replay *r,
 	if (!n->answers[SIDE_CONTROLLER])
 		return;
 	c->responding++;
+	/* After disks were replaced, a successor may have a lower epoch. */
+	c->names_a_successor |=
+		n->claims &&
+		n->claim_since_ns > view_node(&r->view, r->view.claimant)->claim_since_ns;
 	c->naming_no_leader += n->reported_leader < 0 &&
 			       n->reported_epoch >= r->view.claimant_epoch;
 	c->names_a_successor |= n->reported_leader >= 0 && n->reported_leader != n->id &&
