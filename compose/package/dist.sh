@@ -10,7 +10,7 @@ name=dist
 # shellcheck source=compose/package/stage.sh
 . "$(dirname "${BASH_SOURCE[0]}")/stage.sh"
 
-# The settings of whoever packs have no say, such as tar.umask.
+# Overrides the user's Git settings for file modes and line ends, so that everyone gets the same archive.
 archive() {
 	git -C "$top" -c tar.umask=0022 -c core.autocrlf=false archive --format=tar \
 		--prefix="kchaos-$version/" "$@"

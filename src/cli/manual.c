@@ -171,6 +171,8 @@ static void manual_append_environment(struct strbuf *out)
 		 "image of the helper containers for network and disk faults"},
 		{"KCHAOS_HELPER_BASE",
 		 "Debian image from which kchaos builds the helper image when a fault needs it"},
+		{"KCHAOS_SSH",
+		 "program that is called in place of ssh to reach a Docker daemon"},
 		{"DOCKER_AUTH_CONFIG",
 		 "registry logins as in config.json of Docker, used before those of that file"},
 		{"NO_COLOR", "disables colours in the terminal"},
