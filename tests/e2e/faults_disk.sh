@@ -51,7 +51,7 @@ has_quota() { [ "$(cpu_quota "$1")" = "$2" ]; }
 has_limit() { test "$(memory_limit "$1")" "$2" "$3"; }
 garbled_bytes() { tail -c 1024 "$1" | tr -d '\245' | wc -c; }
 
-"$KCHAOS" run --project "$project" -o "$work/faults" "$here/faults_disk.yaml" >"$work/faults.out" 2>"$work/faults.err" &
+SEEN_FILE=$work/seen "$KCHAOS" run --project "$project" -o "$work/faults" "$here/faults_disk.yaml" >"$work/faults.out" 2>"$work/faults.err" &
 pid=$!
 
 # ---- limits ----
@@ -82,9 +82,11 @@ check "the space is there again" test "$(free_kib kafka2)" -gt 98304
 # ---- read-only ----
 check "read-only takes effect" seen 2 0 effective
 check "the kernel has the disk read-only, and a write fails" is_readonly kafka2
-check "the node ends of it" eventually is_state kafka2 exited
+check "the node is started on it" seen 2 0 "done"
+check "the node ends of it" test "$(timeout 60 docker wait "$(container kafka2)")" = 1
 check "other disks are writable" is_writable kafka1
-check "read-only is undone in time" seen 2 0 undone
+touch "$work/seen"
+check "read-only is undone" seen 2 2 "done"
 check "the disk can be written" is_writable kafka2
 check "the node runs again" is_state kafka2 running
 

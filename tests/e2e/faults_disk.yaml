@@ -24,7 +24,10 @@ phases:
 
   - name: read-only
     do:
-      - read-only: {node: kafka2, for: 5s}
+      - read-only: kafka2
+      # The script creates this file when it has seen the node end.
+      - command: {run: "until [ -e $$SEEN_FILE ]; do sleep 0.1; done", timeout: 120s}
+      - heal
     until: {isr: full, timeout: 60s}
 
   - name: corrupt
