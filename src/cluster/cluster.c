@@ -43,6 +43,7 @@ static struct node topology_copy_node(const struct node *n)
 			     .controller = topology_copy_address(&n->controller),
 			     .listens = n->listens,
 			     .left_out = xstrdup_or_null(n->left_out),
+			     .rack = xstrdup_or_null(n->rack),
 			     .host = n->host};
 }
 

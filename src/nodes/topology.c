@@ -154,6 +154,7 @@ static void node_set_add_nodes(struct node_set *set, struct topology *out)
 		node->roles = n->roles;
 		node->name = xstrdup(n->service->name);
 		node->container = xstrdup(n->service->container);
+		node->rack = xstrdup_or_null(kafka_node_setting(n, "broker.rack", NULL));
 		check_duplicate(set, n);
 		check_cluster_id(set, n);
 		check_same_voters(set, n);

@@ -164,6 +164,7 @@ static const struct json_member node_rows[] = {
 	PART_OF("broker", struct node, broker, &endpoint_layout),
 	PART_OF("controller", struct node, controller, &endpoint_layout),
 	MEMBER_OPTIONAL(INT32, struct node, host),
+	MEMBER(TEXT, struct node, rack),
 	MEMBER_END,
 };
 static const struct json_layout node_layout = {sizeof(struct node), node_rows};

@@ -1,6 +1,7 @@
-/* place.c - selectors by location: hosts and racks of a cluster on several hosts. */
+/* place.c - selectors by location: hosts, and racks of hosts or by broker.rack. */
 #include "selector/select_nodes.h"
 
+#include "base/lists.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -15,14 +16,14 @@ static bool selector_is_by_rack(const struct selector_term *t)
 	return t->kind == SELECT_RACK || t->kind == SELECT_RACKS;
 }
 
-/* The name of the node's host or rack; "" in a cluster without hosts. */
+/* The name of the node's host or rack; "": it has none. */
 static const char *node_place_name(const struct selector_term *t,
 				   const struct topology *topo, const struct node *n)
 {
 	const struct host *h = topology_host(topo, n);
 
 	if (!h)
-		return "";
+		return selector_is_by_rack(t) && n->rack ? n->rack : "";
 	return selector_is_by_rack(t) ? h->rack : h->name;
 }
 
@@ -35,16 +36,21 @@ static void selector_append_by_place(const struct selector_term *t,
 			ids_add_once(out, topo->nodes[i].id);
 }
 
-static void place_around(const struct selector_term *t, const struct topology *topo,
-			 const struct ids *from, struct ids *out)
+static int place_around(const struct selector_term *t, const struct topology *topo,
+			const struct ids *from, struct ids *out, struct err *e)
 {
 	for (size_t i = 0; i < from->len; i++) {
 		const struct node *n = topology_any_by_id(topo, from->id[i]);
 
-		if (n)
-			selector_append_by_place(t, topo, node_place_name(t, topo, n),
-						 out);
+		if (!n)
+			continue;
+		if (!*node_place_name(t, topo, n))
+			return err_set(e, CODE_PICKED_NOBODY,
+				       "%s is in no rack: set its broker.rack",
+				       node_title(n).text);
+		selector_append_by_place(t, topo, node_place_name(t, topo, n), out);
 	}
+	return 0;
 }
 
 /* ---- before the run ---- */
@@ -67,12 +73,42 @@ static int no_such_place(const struct selector_term *t, const struct hosts *h,
 	return -1;
 }
 
+/* On one machine, the racks are those of the nodes' settings. */
+static int place_check_broker_rack(const struct selector_term *t,
+				   const struct topology *topo, struct err *e)
+{
+	struct text_list racks = {0};
+	struct strbuf names = STRBUF_INIT;
+	int rc = 0;
+
+	for (size_t i = 0; i < topo->len; i++)
+		if (*node_place_name(t, topo, &topo->nodes[i]) &&
+		    !text_list_has(&racks, topo->nodes[i].rack))
+			text_list_add(&racks, topo->nodes[i].rack);
+	for (size_t i = 0; i < racks.len; i++)
+		strbuf_addf(&names, "%s%s", i ? ", " : "", racks.items[i]);
+	if (racks.len == 0)
+		rc = err_set(
+			e, CODE_SELECTOR_NOBODY,
+			"'%s' requires racks: set broker.rack of the nodes (KAFKA_BROKER_RACK), or use several hosts",
+			selector_title(t->kind));
+	else if (t->name && !text_list_has(&racks, t->name))
+		rc = err_set(e, CODE_NODE_UNKNOWN,
+			     "no rack is called '%s'; broker.rack of the nodes is %s",
+			     t->name, strbuf_text(&names));
+	text_list_release(&racks);
+	strbuf_release(&names);
+	return rc;
+}
+
 int place_check(const struct selector_term *t, const struct topology *topo, struct err *e)
 {
 	const struct hosts *h = &topo->hosts;
 	struct ids there = {0};
 	bool is_empty;
 
+	if (h->len == 0 && selector_is_by_rack(t))
+		return place_check_broker_rack(t, topo, e);
 	if (h->len == 0)
 		return err_set(
 			e, CODE_SELECTOR_NOBODY,
@@ -129,8 +165,9 @@ int select_by_places(const struct selector_world *w, const struct selector_term 
 
 	if (rc == 0)
 		rc = select_term(w, t->of, &from, e);
+	if (rc == 0)
+		rc = place_around(t, w->topology, &from.ids, &out->ids, e);
 	if (rc == 0) {
-		place_around(t, w->topology, &from.ids, &out->ids);
 		strbuf_addf(&out->note, ", %s ", selector_is_by_rack(t) ? "in" : "on");
 		add_places(t, w->topology, &out->ids, &out->note);
 		strbuf_addstr(&out->note, ", of ");

@@ -1,4 +1,5 @@
 /* Selectors by host and rack. */
+#include "base/mem.h"
 #include "selector_kit.h"
 #include "unit.h"
 
@@ -34,6 +35,26 @@ START_TEST(nodes_are_picked_by_where_they_are)
 
 	kit_init_hosts(&k, 6);
 	kit_check_pick(&k, picked[_i].text, picked[_i].want);
+	kit_release(&k);
+}
+END_TEST
+
+START_TEST(on_one_machine_racks_are_those_of_broker_rack)
+{
+	struct kit k;
+
+	kit_init(&k, 4);
+	kit_check_pick(
+		&k, "rack b",
+		"! 'rack' requires racks: set broker.rack of the nodes (KAFKA_BROKER_RACK), or use several hosts");
+	for (size_t i = 0; i < 3; i++)
+		k.topology.nodes[i].rack = xstrdup(i ? "b" : "a");
+	kit_check_pick(&k, "rack b", "2,3");
+	kit_check_pick(&k, "racks of kafka3", "2,3");
+	kit_check_pick(&k, "rack c",
+		       "! no rack is called 'c'; broker.rack of the nodes is a, b");
+	kit_check_pick(&k, "racks of kafka4",
+		       "! node 4 (kafka4) is in no rack: set its broker.rack");
 	kit_release(&k);
 }
 END_TEST
@@ -169,6 +190,7 @@ static Suite *selector_place_suite(void)
 	TCase *tc = tcase_create("places");
 
 	tcase_add_loop_test(tc, nodes_are_picked_by_where_they_are, 0, ARRAY_LEN(picked));
+	tcase_add_test(tc, on_one_machine_racks_are_those_of_broker_rack);
 	tcase_add_test(tc, a_role_of_a_host_is_those_of_both);
 	tcase_add_test(tc, the_explanation_names_hosts_and_racks);
 	tcase_add_test(tc, the_hosts_of_a_minority_are_whole);
