@@ -24,6 +24,10 @@
 int admin_topic_config(struct cluster *c, const char *topic, const char *key,
 		       int64_t timeout_ns, char **out, struct err *e);
 
+/* The same, wherever it is set, or Kafka's default. */
+int admin_topic_value(struct cluster *c, const char *topic, const char *key,
+		      int64_t timeout_ns, char **out, struct err *e);
+
 /* Sets it; `value` NULL: unsets it. */
 int admin_set_topic_config(struct cluster *c, const char *topic, const char *key,
 			   const char *value /* or NULL */, int64_t timeout_ns,
@@ -73,6 +77,10 @@ int admin_replica_lags(struct cluster *c, const char *topic, int32_t partition,
 		       const struct ids *of, int64_t timeout_ns, int64_t *out,
 		       struct err *e);
 
+/* Does this broker report its log directory `dir` as offline? */
+int admin_log_dir_is_offline(struct cluster *c, int32_t broker, const char *dir,
+			     int64_t timeout_ns, bool *out, struct err *e);
+
 /* Something that does not exist counts as deleted. Waits until a group has no members: those of a dead process are removed
  * when their sessions have expired. */
 int admin_delete_topic(struct cluster *c, const char *topic, int64_t timeout_ns,
@@ -91,6 +99,7 @@ struct admin_ops {
 	__typeof__(admin_is_reassigning) *is_reassigning;
 	__typeof__(admin_coordinator) *coordinator;
 	__typeof__(admin_replica_lags) *replica_lags;
+	__typeof__(admin_log_dir_is_offline) *log_dir_is_offline;
 	__typeof__(admin_delete_topic) *delete_topic;
 	__typeof__(admin_delete_group) *delete_group;
 };

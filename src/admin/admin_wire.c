@@ -127,6 +127,16 @@ int admin_topic_config(struct cluster *c, const char *topic, const char *key,
 	return 0;
 }
 
+int admin_topic_value(struct cluster *c, const char *topic, const char *key,
+		      int64_t timeout_ns, char **out, struct err *e)
+{
+	int8_t source = 0;
+
+	if (c->admin)
+		return c->admin->topic_config(c, topic, key, timeout_ns, out, e);
+	return topic_config_read(c, topic, key, timeout_ns, out, &source, e);
+}
+
 int admin_min_insync(struct cluster *c, const char *topic, int64_t timeout_ns, int *out,
 		     struct err *e)
 {

@@ -182,6 +182,8 @@ struct helper_job {
 	const char *caps;   /* "NET_ADMIN NET_RAW", or NULL: none */
 	bool in_network;    /* in the node's network namespace; the node must run */
 	bool with_volumes;  /* sees the node's volumes at the node's own paths */
+	/* Sees the host's cgroups at $CGROUPS; $CONTAINER is the id of the node's container. */
+	bool with_cgroups;
 	int64_t timeout_ns; /* 0: 30 s */
 };
 

@@ -181,6 +181,23 @@ static void helper_fill_spec(struct helper *h, char *take_image)
 	labels_beside(project, "helper", h->cluster->opts.run_id, NULL, &s->labels);
 }
 
+static int helper_mount_cgroups(struct helper *h, struct err *e)
+{
+	struct container_spec *s = &h->spec;
+	struct container_state node = {0};
+
+	if (docker_inspect_container(h->en, h->node, &node, e) < 0)
+		return -1;
+	*GROW(s->mounts,
+	      s->n_mounts) = (struct mount_map){.kind = MOUNT_BIND,
+						.source = xstrdup("/sys/fs/cgroup"),
+						.target = xstrdup("/cgroups")};
+	text_list_add(&s->env, "CGROUPS=/cgroups");
+	text_list_take(&s->env, xasprintf("CONTAINER=%s", node.id));
+	container_state_release(&node);
+	return 0;
+}
+
 static int helper_wait(struct helper *h, const char *id, int *out_exit_code,
 		       struct err *e)
 {
@@ -245,6 +262,8 @@ static int helper_run(struct helper *h, int *out_exit_code, struct strbuf *out,
 	if (!image)
 		return -1;
 	helper_fill_spec(h, image);
+	if (h->job->with_cgroups && helper_mount_cgroups(h, e) < 0)
+		return -1;
 	rc = container_create(h->en, &h->spec, &id, e);
 	if (rc == 0)
 		rc = helper_run_container(h, id, out_exit_code, out, e);

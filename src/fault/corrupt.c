@@ -8,11 +8,6 @@
 
 #include <inttypes.h>
 
-/* Kafka's rules for the name of a topic. */
-enum { TOPIC_MAX = 249 };
-#define TOPIC_CHARACTERS \
-	"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-"
-
 static const struct field corrupt_fields[] = {
 	ACTION_NODE,
 	{"what", FIELD_TEXT, 0, "metadata", NULL,
@@ -50,21 +45,11 @@ static const char corrupt_script[] =
 	"echo at $(date +%s%N)\n"
 	"echo bytes $bytes\necho after $(wc -c <\"$f\")\necho sum_after $(cksum <\"$f\")\n";
 
-/* The log's directory "payments-0" of "payments/0" becomes part of a script. NULL: invalid text. Caller frees. */
+/* NULL: invalid text. Caller frees. */
 static char *corrupt_log_directory(const char *what)
 {
-	char *topic, *dir = NULL;
-	int32_t partition;
-
-	if (strcmp(what, "metadata") == 0)
-		return xstrdup("__cluster_metadata-0");
-	if (!partition_from_text(what, &topic, &partition))
-		return NULL;
-	if (*topic != '.' && strlen(topic) <= TOPIC_MAX &&
-	    topic[strspn(topic, TOPIC_CHARACTERS)] == '\0')
-		dir = xasprintf("%s-%d", topic, partition);
-	free(topic);
-	return dir;
+	return strcmp(what, "metadata") == 0 ? xstrdup("__cluster_metadata-0")
+					     : disk_partition_folder(what);
 }
 
 static int corrupt_fits(const struct plan *plan, const struct action_plan *a,

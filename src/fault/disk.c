@@ -8,6 +8,25 @@
 
 enum { NAME_MAX_LEN = 40, REASON_MAX = 300 };
 
+/* Kafka's rules for the name of a topic. */
+enum { TOPIC_MAX = 249 };
+#define TOPIC_CHARACTERS \
+	"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-"
+
+char *disk_partition_folder(const char *text)
+{
+	char *topic, *dir = NULL;
+	int32_t partition;
+
+	if (!partition_from_text(text, &topic, &partition))
+		return NULL;
+	if (*topic != '.' && strlen(topic) <= TOPIC_MAX &&
+	    topic[strspn(topic, TOPIC_CHARACTERS)] == '\0')
+		dir = xasprintf("%s-%d", topic, partition);
+	free(topic);
+	return dir;
+}
+
 static const char *disk_advice(const struct node_disk *d, enum disk_need need)
 {
 	if (d->is_bound)
@@ -108,11 +127,11 @@ static const char disk_functions[] =
 	"need() { for t; do command -v $t >/dev/null ||\n"
 	"	fail \"the helper image has no $t: add it, or unset KCHAOS_HELPER_IMAGE\"; done; }\n";
 
-int disk_script(struct cluster *c, const struct node *node, const struct node_disk *disk,
-		const struct disk_task *task, struct params *said, struct err *e)
+static int disk_run_helper(struct cluster *c, const struct node *node,
+			   const struct node_disk *disk, const struct disk_task *task,
+			   struct helper_job job, struct params *said, struct err *e)
 {
 	struct strbuf script = STRBUF_INIT, out = STRBUF_INIT, caps = STRBUF_INIT;
-	struct helper_job job = {.with_volumes = true};
 	int exit_code = 0, rc;
 
 	strbuf_addf(&script, "# %s\n%s", task->name, disk_functions);
@@ -135,6 +154,22 @@ int disk_script(struct cluster *c, const struct node *node, const struct node_di
 	strbuf_release(&out);
 	strbuf_release(&caps);
 	return rc;
+}
+
+int disk_script(struct cluster *c, const struct node *node, const struct node_disk *disk,
+		const struct disk_task *task, struct params *said, struct err *e)
+{
+	return disk_run_helper(c, node, disk, task,
+			       (struct helper_job){.with_volumes = true}, said, e);
+}
+
+int disk_cgroup_script(struct cluster *c, const struct node *node,
+		       const struct node_disk *disk, const struct disk_task *task,
+		       struct params *said, struct err *e)
+{
+	return disk_run_helper(
+		c, node, disk, task,
+		(struct helper_job){.with_volumes = true, .with_cgroups = true}, said, e);
 }
 
 int64_t disk_at(const struct params *said)

@@ -36,6 +36,11 @@ struct disk_task {
 int disk_script(struct cluster *c, const struct node *node, const struct node_disk *disk,
 		const struct disk_task *task, struct params *said, struct err *e);
 
+/* The same for a script that also needs the node's cgroup: see helper_job.with_cgroups. */
+int disk_cgroup_script(struct cluster *c, const struct node *node,
+		       const struct node_disk *disk, const struct disk_task *task,
+		       struct params *said, struct err *e);
+
 /* disk_find() and disk_script() in one. */
 int disk_run(struct cluster *c, const struct node *node, enum disk_need need,
 	     const struct disk_task *task, struct params *said, struct err *e);
@@ -50,5 +55,12 @@ int disk_possible_writable(const struct action_ctx *ctx, const struct action_pla
 
 /* The time of the change, as printed by the script: "at" in wall-clock ns. NEVER: not printed. */
 int64_t disk_at(const struct params *said);
+
+/* The folder "payments-0" of "payments/0", which is safe in a script. NULL: invalid text. Caller frees. */
+char *disk_partition_folder(const char *text);
+
+/* Gives a node that was started the limit of its pending `slow-disk` faults (slow_disk.c). */
+int slow_disk_restore(struct cluster *c, struct journal *j, const struct node *node,
+		      struct err *e);
 
 #endif

@@ -2,7 +2,6 @@
 #include "fault/stop.h"
 
 #include "fault/job.h"
-#include "fault/net.h"
 #include "fault/undo.h"
 
 /* ---- stop, start. Kafka responds some seconds after the start ---- */
@@ -32,8 +31,7 @@ int start_node(struct node_job *job, struct err *e)
 	if (job_call(job, cluster_start, PROCESS_RUNNING, &s, e) < 0)
 		return -1;
 	job_effect(job, s.started_wall_ns, "running");
-	return net_restore_after_start(job->ctx->cluster, job->ctx->journal, job->node,
-				       e);
+	return node_restore_faults(job->ctx->cluster, job->ctx->journal, job->node, e);
 }
 
 int undo_start(struct undo_job *job, struct err *e)
@@ -44,7 +42,7 @@ int undo_start(struct undo_job *job, struct err *e)
 	if (undo_by_call(job, &r, e) < 0)
 		return -1;
 	return job->text.len
-		       ? net_restore_after_start(job->cluster, job->journal, job->node, e)
+		       ? node_restore_faults(job->cluster, job->journal, job->node, e)
 		       : 0;
 }
 

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "fault/disk.h"
 #include "fault/net.h"
 
 #include <pthread.h>
@@ -148,12 +149,19 @@ static int node_start_container(struct cluster *c, const struct node *node, stru
 	return -1;
 }
 
+int node_restore_faults(struct cluster *c, struct journal *j, const struct node *node,
+			struct err *e)
+{
+	return net_restore_after_start(c, j, node, e) < 0
+		       ? -1
+		       : slow_disk_restore(c, j, node, e);
+}
+
 int node_start_with_fault(struct cluster *c, struct journal *j, const struct node *node,
 			  struct err *e)
 {
-	return node_start_container(c, node, e) < 0
-		       ? -1
-		       : net_restore_after_start(c, j, node, e);
+	return node_start_container(c, node, e) < 0 ? -1
+						    : node_restore_faults(c, j, node, e);
 }
 
 int undo_await_exit(struct undo_job *job, int64_t limit_ns, struct err *e)

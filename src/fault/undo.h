@@ -69,6 +69,10 @@ int64_t undo_detail_num(const char *detail, const char *key, int64_t fallback);
 int node_process_runs(struct cluster *c, const struct node *node, bool *out,
 		      struct err *e);
 
+/* To be called after a node was started: its network and its cgroup are new, and lack the pending faults. */
+int node_restore_faults(struct cluster *c, struct journal *j, const struct node *node,
+			struct err *e);
+
 /* Starts a node whose process may end again at once because of its fault. */
 int node_start_with_fault(struct cluster *c, struct journal *j, const struct node *node,
 			  struct err *e);

@@ -15,6 +15,8 @@
 	X(MEMORY, "memory", undo_memory)            \
 	X(DISK_FILLER, "ballast", undo_disk_filler) \
 	X(READONLY, "readonly", undo_readonly)      \
+	X(SLOW_DISK, "slow-disk", undo_slow_disk)   \
+	X(LOG_DIR, "log-dir", undo_log_dir)         \
 	X(START, "start", undo_start)               \
 	X(CONFIG, "config", undo_config)            \
 	X(REPLICAS, "replicas", undo_replicas)      \

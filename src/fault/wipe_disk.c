@@ -5,7 +5,6 @@
 #include "base/format.h"
 #include "fault/disk.h"
 #include "fault/job.h"
-#include "fault/net.h"
 
 #include <inttypes.h>
 
@@ -48,8 +47,7 @@ static int start_again(struct node_job *job, const struct params *said, struct e
 		   params_num(said, "files", 0), BYTES_TEXT(params_num(said, "bytes", 0)),
 		   ns_to_s(job->effective_ns - down_ns));
 	job->effective_ns = down_ns;
-	return net_restore_after_start(job->ctx->cluster, job->ctx->journal, job->node,
-				       e);
+	return node_restore_faults(job->ctx->cluster, job->ctx->journal, job->node, e);
 }
 
 static int wipe_disk_node(struct node_job *job, struct err *e)

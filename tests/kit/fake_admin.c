@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "cluster/cluster_ops.h"
+#include "fake_disks.h"
 #include "fault_world.h"
 #include "unit.h"
 
@@ -185,7 +186,20 @@ static int is_reassigning(struct cluster *c, const char *topic UNUSED,
 	return end(rc);
 }
 
+static int log_dir_is_offline(struct cluster *c, int32_t broker, const char *dir UNUSED,
+			      int64_t timeout_ns UNUSED, bool *out, struct err *e)
+{
+	bool acts;
+	int rc;
+
+	(void)begin(c, &acts, &rc, e);
+	if (rc == 0)
+		*out = fake_disks_link_is_noticed(broker);
+	return end(rc);
+}
+
 static const struct admin_ops ops = {
+	.log_dir_is_offline = log_dir_is_offline,
 	.topic_config = topic_config,
 	.set_topic_config = set_topic_config,
 	.delete_topic = delete_topic,
@@ -249,7 +263,7 @@ int act(const char *kind, const struct given *values)
 	why = (struct err){0};
 	for (; values->name; values++)
 		params_set(&a.params, values->name, values->text, values->num);
-	rc = row->fits(ctx.plan, &a, &why);
+	rc = row->fits ? row->fits(ctx.plan, &a, &why) : 0;
 	if (rc == 0)
 		rc = action_run(row, &ctx, &a, &result, &why);
 	params_release(&a.params);

@@ -101,15 +101,65 @@ static int corrupt(struct fake_disk *d, const char *script, struct strbuf *out)
 	return 0;
 }
 
+static bool answer_log_dir(struct fake_disk *d, const char *script, struct strbuf *out)
+{
+	if (str_starts(script, "# which"))
+		strbuf_addstr(out, "number 1\npartitions 3\n");
+	else if (str_starts(script, "# linked"))
+		strbuf_addf(out, "linked %d\n", d->is_linked);
+	else if (str_starts(script, "# link") || str_starts(script, "# unlink"))
+		d->is_linked = str_starts(script, "# link");
+	else
+		return false;
+	return true;
+}
+
+static bool answer_cgroup(struct fake_disk *d, const char *script, struct strbuf *out)
+{
+	if (str_starts(script, "# throttle")) {
+		strbuf_addf(out, "changed %d\n", d->bps != number(script, "bps="));
+		d->bps = number(script, "bps=");
+	} else if (!str_starts(script, "# cgroup")) {
+		return false;
+	}
+	strbuf_addf(out, "version %d\n", d->cgroup_version);
+	return true;
+}
+
+bool fake_disks_link_is_noticed(int32_t node)
+{
+	const struct fake_disk *d = &fake_disk[node % FAKE_DISKS];
+	bool is;
+
+	(void)pthread_mutex_lock(&lock);
+	is = d->is_linked && !d->ignores_link;
+	(void)pthread_mutex_unlock(&lock);
+	return is;
+}
+
+static void on_probe(UNUSED void *arg, const struct node *node, const char *const *argv,
+		     UNUSED int *out_exit_code, struct strbuf *out)
+{
+	const struct fake_disk *d = &fake_disk[node->id % FAKE_DISKS];
+
+	(void)pthread_mutex_lock(&lock);
+	if (argv[1] && argv[2] && strstr(argv[2], ".kchaos-probe"))
+		strbuf_addstr(out, d->bps && !d->ignores_limit ? "52\n" : "1\n");
+	(void)pthread_mutex_unlock(&lock);
+}
+
 bool fake_disks_answer(struct fake_cluster *f, const struct node *node,
 		       const struct helper_job *job, int *out_exit_code,
 		       struct strbuf *out)
 {
 	struct fake_disk *d = &fake_disk[node->id % FAKE_DISKS];
 	const char *s = job->script;
+	int64_t started_ns = fake_cluster_state(f, node->id).started_wall_ns;
 	bool is_ours = true;
 
 	(void)pthread_mutex_lock(&lock);
+	if (str_starts(s, "# throttle"))
+		d->limited_start_ns = started_ns;
 	if (str_starts(s, "# ballast"))
 		*out_exit_code = ballast(d, s, out);
 	else if (str_starts(s, "# remount"))
@@ -123,7 +173,9 @@ bool fake_disks_answer(struct fake_cluster *f, const struct node *node,
 	else if (str_starts(s, "# cut"))
 		*out_exit_code = cut(d, out);
 	else
-		is_ours = str_starts(s, "# look");
+		is_ours = str_starts(s, "# look") || answer_log_dir(d, s, out) ||
+			  answer_cgroup(d, s, out);
+	mark(f, node, "failed directory", d->is_linked);
 	mark(f, node, "ballast", d->ballast > 0);
 	mark(f, node, "read-only", d->is_readonly);
 	(void)pthread_mutex_unlock(&lock);
@@ -142,6 +194,8 @@ void fake_disks_begin(struct fake_cluster *f)
 	for (size_t i = 0; i < FAKE_DISKS; i++)
 		fake_disk[i] = (struct fake_disk){.used = INT64_C(10) << 20,
 						  .files = 7,
+						  .cgroup_version = 2,
 						  .segment = "00000000000000000000.log"};
 	fake_cluster_on_help(f, on_help, f);
+	fake_cluster_on_exec(f, on_probe, NULL);
 }

@@ -18,6 +18,14 @@ struct fake_disk {
 	int64_t ballast;
 	int64_t unflushed;         /* part of `used` that a power cut takes away */
 	bool is_readonly, refuses; /* to be remounted, to be changed */
+	/* fail-log-dir: the link is there; the broker does not notice it */
+	bool is_linked, ignores_link;
+	/* slow-disk: its limit, 0: none; the kernel does not apply it */
+	int64_t bps;
+	bool ignores_limit;
+	/* The limit ends with the process that was started then. */
+	int64_t limited_start_ns;
+	int cgroup_version;
 	int files;
 	char garbled[64]; /* "garble __cluster_metadata-0 1024" of the last one */
 	char segment[64]; /* what there is to garble; "": nothing */
@@ -33,5 +41,8 @@ void fake_disks_begin(struct fake_cluster *f);
 bool fake_disks_answer(struct fake_cluster *f, const struct node *node,
 		       const struct helper_job *job, int *out_exit_code,
 		       struct strbuf *out);
+
+/* Would the broker report its log directory as offline? */
+bool fake_disks_link_is_noticed(int32_t node);
 
 #endif

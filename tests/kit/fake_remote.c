@@ -373,7 +373,17 @@ static int remote_moving(struct cluster *c, const char *topic, int32_t partition
 	return rc;
 }
 
+/* The disks are in the other process, and this question changes nothing there. */
+static int remote_log_dir_is_offline(UNUSED struct cluster *c, UNUSED int32_t broker,
+				     UNUSED const char *dir, UNUSED int64_t timeout_ns,
+				     bool *out, UNUSED struct err *e)
+{
+	*out = true;
+	return 0;
+}
+
 static const struct admin_ops remote_admin = {
+	.log_dir_is_offline = remote_log_dir_is_offline,
 	.topic_config = remote_config,
 	.set_topic_config = remote_set_config,
 	.elect = remote_elect,

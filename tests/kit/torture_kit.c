@@ -308,6 +308,11 @@ char *torture_leftovers(struct torture *t)
 		if (t->kafka.settings[i].value)
 			strbuf_addf(&out, "%s=%s\n", t->kafka.settings[i].name,
 				    t->kafka.settings[i].value);
+	for (int32_t id = 1; id <= 3; id++)
+		if (fake_disk[id].bps &&
+		    fake_disk[id].limited_start_ns ==
+			    fake_cluster_state(t->fake, id).started_wall_ns)
+			strbuf_addf(&out, "node %d has a slow disk\n", id);
 	ids_text(&t->kafka.replicas, &replicas);
 	if (t->kafka.replicas.len != 3)
 		strbuf_addf(&out, "replicas %s\n", strbuf_text(&replicas));

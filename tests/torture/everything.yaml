@@ -60,6 +60,7 @@ phases:
     do:
       - fill-disk: {node: node 1, leave: 2MiB}
       - fill-disk: {node: node 1, leave: 1MiB, for: 20ms}
+      - fail-log-dir: {node: node 2, holding: payments/0}
       - read-only: {node: node 2, timeout: 1s}
       - stop: {node: node 3, timeout: 1s}
       - corrupt: {node: node 3}
@@ -86,6 +87,9 @@ phases:
             - pause: {node: node 1}
             - unpause: {node: node 1}
       - stop-engine: {node: host a, timeout: 30s, for: 20ms}
+      - heal: {}
+      - slow-disk: {node: node 1, per_second: 1MiB}
+      - slow-disk: {node: node 1, per_second: 100KiB, for: 20ms}
       - heal: {}
       - storm:
           for: 400ms
