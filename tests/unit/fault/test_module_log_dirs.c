@@ -118,7 +118,7 @@ END_TEST
 
 static Suite *log_dir_faults_suite(void)
 {
-	Suite *s = suite_create("fault/log_dir_faults");
+	Suite *s = suite_create("fault/module_log_dirs");
 	TCase *tc = tcase_create("faults");
 
 	tcase_add_checked_fixture(tc, set_up, topic_tear_down);

@@ -53,7 +53,7 @@ END_TEST
 
 static Suite *exited_nodes_suite(void)
 {
-	Suite *s = suite_create("run/exited_nodes");
+	Suite *s = suite_create("run/module_exited_nodes");
 	TCase *tc = tcase_create("exited");
 
 	tcase_add_test(tc, the_error_of_a_warm_up_names_the_node);
