@@ -81,14 +81,42 @@ static void controller_span_append(struct findings *f, struct controller_span s)
 		*GROW(f->controllers, f->n_controllers) = s;
 }
 
-/* True if the absence was during a gap of the observer, and the same controller was active before and after it. */
-static bool controller_absence_is_unproven(const struct findings *f,
+static bool controller_span_overlaps(const struct controller_span *s,
+				     const struct observation *x)
+{
+	return x->from_ns < s->to_ns && x->to_ns > s->from_ns;
+}
+
+/* A partition from clients also keeps the observer from the controller, which goes on leading. */
+static bool controller_was_only_hidden(const struct replay *r, int32_t node,
+				       const struct controller_span *absence)
+{
+	bool is_hidden = false;
+
+	FOR_EACH_OBSERVATION (x, &r->seen, SEEN_NO_QUORUM)
+		if (controller_span_overlaps(absence, x))
+			return false;
+	FOR_EACH_OBSERVATION (x, &r->seen, SEEN_FAULT) {
+		const struct action_finding *a = &r->f->actions[x->action];
+
+		is_hidden |= controller_span_overlaps(absence, x) &&
+			     strcmp(a->kind, "partition") == 0 &&
+			     ids_has(&a->nodes, node) && a->proof &&
+			     strstr(a->proof, " from clients");
+	}
+	return is_hidden;
+}
+
+/* True if the observer could not see during the absence, and the same controller was active before and after it. */
+static bool controller_absence_is_unproven(const struct replay *r,
 					   const struct controllers *c, size_t i)
 {
 	const struct controller_span *s = &c->at[i];
 
 	return s->node < 0 && i > 0 && i + 1 < c->len && s[-1].node == s[1].node &&
-	       s[-1].epoch == s[1].epoch && in_gap(f, s->from_ns, s->to_ns);
+	       s[-1].epoch == s[1].epoch &&
+	       (in_gap(r->f, s->from_ns, s->to_ns) ||
+		controller_was_only_hidden(r, s[-1].node, s));
 }
 
 static struct controller_span clip(const struct findings *f, struct controller_span s)
@@ -129,7 +157,7 @@ void controllers_finish(struct controllers *c, const struct replay *r)
 	for (size_t i = 0; i < c->len; i++) {
 		struct controller_span s = c->at[i];
 
-		if (controller_absence_is_unproven(f, c, i)) {
+		if (controller_absence_is_unproven(r, c, i)) {
 			s.node = c->at[i - 1].node;
 			s.epoch = c->at[i - 1].epoch;
 		}

@@ -169,12 +169,13 @@ class Cluster:
     @cached_property
     def terms(self) -> dict[tuple[int, int], Spans]:
         """When a node took itself for the leader of the quorum, by node and epoch."""
-        return {
-            (node, epoch): spans
-            for node, steps in self.roles.items()
-            for spans, (role, epoch) in lasting(steps)
-            if role == "Leader"
-        }
+        terms: dict[tuple[int, int], Spans] = {}
+        for node, steps in self.roles.items():
+            for spans, (role, epoch) in lasting(steps):
+                if role == "Leader":
+                    # Epochs begin anew on a replaced disk.
+                    terms[node, epoch] = terms.get((node, epoch), Spans()) | spans
+        return terms
 
     def with_majority(self, node: int, epoch: int) -> Spans:
         """The leader ran, and so did enough voters that followed it."""
@@ -191,12 +192,13 @@ class Cluster:
     @cached_property
     def quorum(self) -> Spans:
         """The leader answered and no fault was between the voters, or its log was committed."""
-        disturbed = union(self.under(CUTS + SLOWS, voter) for voter in self.roles).grown(
-            0, 2 * SECOND
-        )
+        faults = [f for f in self.faults if f.kind in CUTS + SLOWS and self.roles.keys() & f.nodes]
+        hiding = [f for f in faults if f.kind == "partition" and f.is_from_clients()]
+        disturbed = union(f.at_most for f in faults if f not in hiding).grown(0, 2 * SECOND)
         advances = []
         for (node, epoch), term in self.terms.items():
-            disturbed |= term & self.silent(node, "controller")
+            hidden = union(f.at_most for f in hiding if node in f.nodes).grown(0, 2 * SECOND)
+            disturbed |= (term & self.silent(node, "controller")) - hidden
             claims = self.run.events("claim", node=node, epoch=epoch)
             steps = [
                 b["t"] for a, b in pairwise(claims) if b["high_watermark"] > a["high_watermark"]
