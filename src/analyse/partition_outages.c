@@ -58,6 +58,15 @@ struct outage_watch *outage_watch_new(const struct replay *r)
 
 /* ---- the state of nodes and partitions ---- */
 
+static bool node_is_partitioned(const struct replay *r, size_t index)
+{
+	const struct liveness *l = &r->node_uptime.nodes[index];
+	const char *by = l->downtime ? r->node_uptime.downtimes[l->downtime - 1].by
+				     : NULL;
+
+	return l->hit && by && strcmp(by, "partition") == 0;
+}
+
 /* Silence alone proves nothing on a busy machine, and a node that is cut off from some nodes may
  * still serve. True if the lists have changed. */
 static bool outage_watch_update_nodes(struct outage_watch *w, const struct replay *r)
@@ -67,12 +76,13 @@ static bool outage_watch_update_nodes(struct outage_watch *w, const struct repla
 
 	for (size_t i = 0; i < r->view.len; i++) {
 		const struct node_view *n = &r->view.nodes[i];
+		bool is_silent = !n->answers[SIDE_BROKER];
 
 		if (n->process == PROCESS_EXITED || n->process == PROCESS_PAUSED ||
-		    (r->node_uptime.nodes[i].hit && !n->answers[SIDE_BROKER]))
+		    (is_silent &&
+		     (r->node_uptime.nodes[i].hit || ids_has(&w->down, n->id))))
 			ids_add(&down, n->id);
-		else if (!node_uptime_is_up(&r->node_uptime, &r->view, n->id) ||
-			 node_uptime_is_cut_off(&r->node_uptime, &r->view, n->id))
+		else if (is_silent || node_is_partitioned(r, i))
 			ids_add(&doubtful, n->id);
 	}
 	has_changed = !ids_same(&down, &w->down) || !ids_same(&doubtful, &w->doubtful);

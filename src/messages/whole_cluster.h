@@ -10,8 +10,8 @@
 	X(ARE_OFFLINE, "offline", "без лидера") \
 	X(ARE_REFUSING, "refusing acks=all", "без записи с acks=all") \
 	X(ARE_UNKNOWN, "in an unknown state", "в неизвестном состоянии") \
-	X(NONE_STAYED_OUT, "no partition of any topic stayed out", \
-	  "ни один раздел ни одного топика не остался недоступным") \
+	X(NONE_STAYED_OUT, "by Kafka's metadata no partition stayed out", \
+	  "по метаданным Kafka ни один раздел не остался недоступным") \
 	X(FAILOVER_TOOK, "failovers took up to {0}", "переключения занимали до {0}") \
 	X(LIMIT_OFFLINE, "{0} offline", "{0} без лидера") \
 	X(LIMIT_REFUSING, "{0} refusing acks=all", "{0} без записи с acks=all") \

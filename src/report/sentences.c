@@ -1,4 +1,5 @@
 #include "report/sentences.h"
+#include "report/whole_cluster.h"
 
 #include "base/format.h"
 #include "base/mem.h"
@@ -484,6 +485,8 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 				verdict_print_load(&p, i);
 		verdict_print_windows(&p);
 	}
+	if (strcmp(x->kind, "survives") == 0 || strcmp(x->kind, "partitions") == 0)
+		whole_cluster_append_lines(&t->f, out);
 	if (strcmp(x->kind, "lost") == 0)
 		for (size_t i = 0; i < t->f.n_reconciliations; i++)
 			verdict_print_lost(&p, &t->f.reconciliations[i]);

@@ -200,6 +200,8 @@ def machine(kchaos, runs):
                 report(False, f"results of {os.path.basename(run)}: {e.json_path}: {e.message[:150]}")
             told += 1
             for name in ("events", "observer", "engine", "load", "instrument"):
+                if name == "load" and not made["phases"][0]["begun"] and not os.path.exists(os.path.join(run, "load.jsonl")):
+                    continue  # the cluster was too small, so no load was started
                 with open(os.path.join(run, name + ".jsonl"), encoding="utf-8") as f:
                     for number, text in enumerate(f, 1):
                         line = json.loads(text)

@@ -10,6 +10,7 @@
 #include "report/escape.h"
 #include "report/exit_story.h"
 #include "report/sentences.h"
+#include "report/whole_cluster.h"
 
 #include <inttypes.h>
 
@@ -220,6 +221,16 @@ static void junit_append_exits(struct junit *j, const struct findings *f)
 	strbuf_release(&text);
 }
 
+static void junit_append_cluster(struct junit *j, const struct findings *f)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	whole_cluster_append_lines(f, &text);
+	strbuf_addch(j->out, '\n');
+	xml_text(j->out, strbuf_text(&text));
+	strbuf_release(&text);
+}
+
 static void suite(struct junit *j, const struct suite *s)
 {
 	const struct run_header *h = &s->run->run.header;
@@ -246,6 +257,7 @@ static void suite(struct junit *j, const struct suite *s)
 		strbuf_addstr(j->out, "    <system-out>");
 		xml_text(j->out, s->run->v.sentence.en);
 		junit_append_exits(j, f);
+		junit_append_cluster(j, f);
 		strbuf_addstr(j->out, "</system-out>\n");
 	}
 	strbuf_addstr(j->out, "  </testsuite>\n");

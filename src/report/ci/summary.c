@@ -5,6 +5,7 @@
 #include "report/escape.h"
 #include "report/exit_story.h"
 #include "report/records_story.h"
+#include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
 struct report_paragraph {
@@ -183,6 +184,15 @@ static void markdown_append_paragraph(struct strbuf *out, const char *title,
 		markdown_addf(out, "**%s** %s\n\n", title, text);
 }
 
+static void markdown_append_cluster(const struct findings *f, struct strbuf *out)
+{
+	struct report_paragraph a = {f, &f->run->header.plan, out};
+
+	strbuf_addstr(out, "**The whole cluster.**");
+	paragraph_append(&a, story_whole_cluster(f));
+	strbuf_addstr(out, "\n\n");
+}
+
 enum { TABLE_WIDTH = 140 };
 
 static void nodes_at(const struct description *d, const char *when, struct strbuf *out)
@@ -207,6 +217,7 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	report_run_paragraph(f, out);
 	markdown_addf(out, "\n**Verdict: %s.** %s\n\n", verdict.en, v->sentence.en);
 	message_release(&verdict);
+	markdown_append_cluster(f, out);
 	if (tables->len)
 		nodes_at(&tables->at[0], "when the first phase began", out);
 	if (tables->len > 1)

@@ -3,6 +3,7 @@
 #include "report/document/sections.h"
 #include "report/exit_story.h"
 #include "report/records_story.h"
+#include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
 #include "base/clock.h"
@@ -104,6 +105,7 @@ void write_conclusions(struct writer *w)
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)
 		write_reconciliation(w, &w->f->reconciliations[i]);
 	w_sentences(w, story_replicas(w->f));
+	w_sentences(w, story_whole_cluster(w->f));
 	w_sentences(w, story_exits(w->f));
 	strbuf_addch(w->out, '\n');
 	conclusion_write_exit_logs(w);

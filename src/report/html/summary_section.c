@@ -3,6 +3,7 @@
 #include "report/html/html.h"
 #include "report/sentences.h"
 #include "report/story.h"
+#include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
 #include "base/clock.h"
@@ -256,6 +257,7 @@ void section_summary(const struct page *p)
 		element(p, "p", "warn", W(p, NOT_OBSERVED_LONG));
 	if (!p->f->settled && p->f->n_reconciliations)
 		element(p, "p", "warn", W(p, READ_BACK_MISSING));
+	html_write_sentences(p, story_whole_cluster(p->f));
 	summary_write_remarks(p);
 	if (p->plan->question && *p->plan->question)
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n", W(p, QUESTION),

@@ -6,6 +6,7 @@
 #include "report/char_timeline.h"
 #include "report/records_story.h"
 #include "report/story.h"
+#include "report/whole_cluster.h"
 
 #include <inttypes.h>
 
@@ -210,7 +211,7 @@ static void short_print_records(const struct text *t)
 	const struct replicas_finding *r = &t->f->replicas;
 	struct reconciliation sum = reconciliations_sum(t->f);
 	struct strbuf b = STRBUF_INIT;
-	if (!t->f->n_reconciliations)
+	if (!t->f->n_reconciliations || t->f->cluster_too_small)
 		return;
 	strbuf_addf(&b, "%" PRIu64 " acknowledged, %s%" PRIu64 " lost%s", sum.acked,
 		    text_paint(t, sum.lost ? RED : ""), sum.lost,
@@ -241,6 +242,27 @@ static void short_print_transactions(const struct text *t)
 		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
 		message_release(&line);
 	}
+}
+
+/* ---- the whole cluster ---- */
+
+static void short_print_cluster(const struct text *t, const struct verdicts *v)
+{
+	struct sentences all = story_whole_cluster_short(t->f, v);
+	struct message unchecked = sentences_join(story_not_checked(t->f));
+
+	if (unchecked.en)
+		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
+	for (size_t i = 0; i < all.len; i++) {
+		bool is_bad = all.at[i].flags & SENTENCE_BAD;
+
+		strbuf_addf(t->out, "%-*s%s", WHEN_WIDTH + 2, i ? "" : "cluster",
+			    text_paint(t, is_bad ? YELLOW : ""));
+		layout_wrap(t->out, all.at[i].text.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2,
+			    t->width);
+		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
+	}
+	sentences_release(&all);
 }
 
 /* ---- verdict ---- */
@@ -311,6 +333,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_failures(&t, v);
 	short_print_records(&t);
 	short_print_transactions(&t);
+	short_print_cluster(&t, v);
 	short_print_remarks(&t, v);
 	layout_clean(out, begin);
 }

@@ -5,6 +5,7 @@
 #include "report/char_timeline.h"
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
+#include "report/whole_cluster.h"
 
 #include <inttypes.h>
 
@@ -338,6 +339,8 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	text_print_exits(&t);
 	text_reconciliation(&t);
 	measurement(&t);
+	text_heading(&t, "the whole cluster", NULL);
+	text_sentences(&t, INDENT, story_whole_cluster(f));
 	text_print_expectations(&t, v);
 	strbuf_addch(out, '\n');
 	text_verdict(&t, v);

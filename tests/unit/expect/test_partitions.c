@@ -90,6 +90,17 @@ START_TEST(a_dead_leader_that_no_controller_replaces_is_offline)
 }
 END_TEST
 
+START_TEST(a_leader_that_is_started_again_is_down_until_it_responds)
+{
+	orders_with_min_isr("2");
+	killed_at_11_s(1);
+	fake_action(&judged_run, "start", 1, 13000, 13010);
+	fake_reach(&judged_run, 1, true, 28000);
+	(void)expect_none("offline", FAULT);
+	verdict_expect(VERDICT_FAIL);
+}
+END_TEST
+
 START_TEST(an_isr_below_the_topics_minimum_refuses_but_is_not_offline)
 {
 	orders_with_min_isr("3");
@@ -167,6 +178,7 @@ static Suite *partitions_suite(void)
 	TCase *tc = verdict_case(s, "partitions");
 
 	tcase_add_test(tc, a_failover_passes);
+	tcase_add_test(tc, a_leader_that_is_started_again_is_down_until_it_responds);
 	tcase_add_test(tc, a_failover_longer_than_within_fails);
 	tcase_add_test(tc, a_partition_without_a_leader_also_refuses);
 	tcase_add_test(tc, a_dead_leader_that_no_controller_replaces_is_offline);
