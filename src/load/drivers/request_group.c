@@ -221,7 +221,7 @@ static void group_member_end(struct group_member *m, int32_t node, int64_t begin
 	a->member = xstrdup(m->joined.member);
 	a->coordinator = m->conn;
 	if (!a->member_stays && m->out->outcome == OUTCOME_ACKED &&
-	    m->out->done_ns - begin_ns > 2 * REBALANCE_MS * NS_PER_MS)
+	    m->out->done_ns - begin_ns > 2 * (REBALANCE_MS * NS_PER_MS))
 		a->member_stays = group_initial_delay_ms(a, m->conn, node) > REBALANCE_MS;
 	if (!a->member_stays)
 		request_group_leave(a);
