@@ -1,6 +1,7 @@
 #!/bin/bash
 # Kept runs of clusters that survive no failure: `partitions` and `survives` fail, every report names the mistakes,
 # and a scenario without these expectations keeps its verdict and gets the warnings.
+# shellcheck disable=SC2317 # check() calls the functions
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
 KCHAOS=${KCHAOS:-$PWD/build/release/kchaos}
