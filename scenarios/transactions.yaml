@@ -27,7 +27,7 @@ phases:
 
   - name: first broker killed
     do:
-      - kill: {node: leader of orders/0, as: first, at: 1s}    # the last commit of "steady" is done
+      - kill: {node: leader of orders/0, as: first, at: 2s}    # the last commit of "steady" is done
     until: {served: all, timeout: 60s}
     expect:
       - outage: {workload: checkout, at_most: 30s}
