@@ -231,6 +231,8 @@ int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t time
 		const struct topic_plan *t = &plan->topics[i];
 		struct topic_creation q = {.topic = t};
 
+		if (t->existing)
+			continue;
 		if (ask_brokers(c, timeout_ns, create_topic_at, &q, e) < 0)
 			return err_wrap(e, "cannot create topic '%s'", t->name);
 		if (q.existed && out_foreign) {

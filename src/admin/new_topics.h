@@ -11,7 +11,7 @@
 #include "cluster/cluster.h"
 #include "model/plan.h"
 
-/* Creates the plan's topics and waits for their leaders, each step for at most `timeout_ns`. A
+/* Creates the plan's new topics and waits for their leaders, each step for at most `timeout_ns`. A
  * topic that exists already causes a warning, or with `out_foreign` an error, and *out_foreign is
  * its name. One with another number of partitions is always an error. */
 int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t timeout_ns,

@@ -53,6 +53,15 @@ static bool replicas_topic_is_selected(const struct replica_comparison *k,
 	return false;
 }
 
+static bool replicas_topic_has_long_history(const struct replicas_job *job,
+					    const char *topic)
+{
+	for (size_t i = 0; job->has_long_history && i < job->n_topics; i++)
+		if (strcmp(job->topics[i], topic) == 0)
+			return job->has_long_history[i];
+	return false;
+}
+
 /* ---- reports of the brokers about their replicas ---- */
 
 /* Which partitions a question to one node is about. */
@@ -230,6 +239,8 @@ static const char *partition_skip_reason(const struct replica_comparison *k,
 	const struct broker_replica_info *leader = replicas_find_broker(k,
 									part->p->leader);
 
+	if (replicas_topic_has_long_history(k->job, part->topic->name))
+		return "the topic has many records from before the run";
 	if (!part->topic->configs_told)
 		return "the configuration of the topic is unknown";
 	if (policy && strstr(policy, "compact"))

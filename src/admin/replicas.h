@@ -20,6 +20,8 @@ typedef bool replica_stop_fn(void *arg);
 struct replicas_job {
 	const char *const *topics;
 	size_t n_topics;
+	/* for each of them: its replicas are reported as not compared; or NULL */
+	const bool *has_long_history;
 	int64_t timeout_ns; /* for everything; replicas that were not reached are reported as not compared */
 	replica_stop_fn *stop; /* or NULL */
 	void (*publish)(void *arg,

@@ -115,8 +115,11 @@ static void release_workload(struct workload_finding *w, size_t n_phases)
 	free(w->perf);
 	free(w->rates);
 	free(w->run.latency);
-	for (size_t i = 0; w->phases && i < n_phases; i++)
+	free(w->run.end_to_end);
+	for (size_t i = 0; w->phases && i < n_phases; i++) {
 		free(w->phases[i].latency);
+		free(w->phases[i].end_to_end);
+	}
 	free(w->phases);
 	free(w->shares);
 	release_windows(w);

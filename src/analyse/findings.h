@@ -139,6 +139,9 @@ struct scheduled_load {
 	int64_t any_ns; /* time in which at least one partition was unavailable */
 	int64_t all_ns; /* time in which all partitions with load were unavailable */
 	struct hist *latency; /* from due time to response, of served and late records */
+	/* consumers: from a record's due time at its producer to its first receipt, by that due
+	 * time; else NULL */
+	struct hist *end_to_end;
 	int64_t worst_lag_ns; /* schedule lag: sent - due */
 	uint64_t
 		redelivered; /* consumers: repeated receipts of a record, by the time of the receipt */
@@ -308,6 +311,8 @@ struct broken_transaction {
 struct transactions_finding {
 	size_t workload;
 	uint64_t committed, aborted;
+	/* Of the aborted ones. Their records are in no struct reconciliation. */
+	uint64_t aborted_on_purpose, records_aborted_on_purpose;
 	/* The producer was lost while it waited for the commit. */
 	uint64_t in_doubt;
 	/* Committed or in doubt, and only a part of the records is there. */

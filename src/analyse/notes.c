@@ -74,6 +74,11 @@ static void notes_append_workload(struct findings *f, size_t i, const struct rec
 		notes_append(f, MESSAGE(NOTE_LATE_AFTER, message_text(p->name),
 					message_duration(p->late_after_ns),
 					message_duration(w->steady_p99_ns)));
+	for (size_t k = 0; k < p->n_config_warnings; k++)
+		if (p->config_warnings[k].text)
+			notes_append(
+				f, MESSAGE(NOTE_CONFIG, message_text(p->name),
+					   message_recorded(p->config_warnings[k].text)));
 	if (w->run.missing)
 		notes_append(f, MESSAGE(NOTE_MISSING_ROWS, message_text(p->name),
 					message_number(w->run.missing)));

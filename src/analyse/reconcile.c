@@ -42,8 +42,8 @@ static void note_settled(struct reconciler *s, const struct event *ev)
 	if (topic == reconcile_get_plan(s)->n_topics || ev->partition < 0 ||
 	    (size_t)ev->partition >= reconcile_count_partitions(s, topic))
 		return;
-	/* Without its first records (expired or deleted), a partition was not read completely. */
-	s->verified[topic][ev->partition] = ev->complete && ev->begin_offset == 0;
+	s->verified[topic][ev->partition] = topic_was_read_back(
+		&reconcile_get_plan(s)->topics[topic], ev);
 	s->any_row_read_back = true;
 }
 
@@ -154,6 +154,8 @@ static void reconcile_record(struct reconciler *s, size_t workload,
 	struct reconciliation *to = &s->of[workload];
 	bool found = it->flags & RECORD_READ_BACK;
 
+	if (it->flags & RECORD_ABORTED)
+		return; /* transactions.c accounts for it */
 	to->produced++;
 	switch (it->outcome) {
 	case OUTCOME_ACKED:

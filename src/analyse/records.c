@@ -11,6 +11,8 @@ enum {
 	/* More sequence numbers than this to a row: not gaps, but damage. */
 	SEQS_PER_ROW = 64,
 	SEQS_AT_LEAST = 1 << 20,
+	/* librdkafka's code after message.timeout.ms */
+	RECORD_TIMED_OUT = -192,
 };
 
 /* The kind of ledger that has the rows of this workload. */
@@ -34,15 +36,36 @@ const uint8_t *ledger_next_row(const struct run *run, enum ledger_kind kind,
 	return NULL;
 }
 
+/* Those of a producer's last records. */
+struct recent_partitions {
+	int32_t at[64];
+	size_t n;
+};
+
+/* A client that reaches no broker chooses no partition. Its records still make an outage: of the
+ * partitions that it used last. */
+static void row_assign_partition(struct produced *row, struct recent_partitions *recent)
+{
+	size_t n = recent->n < ARRAY_LEN(recent->at) ? recent->n : ARRAY_LEN(recent->at);
+
+	if (row->partition >= 0 && !row->warm)
+		recent->at[recent->n++ % ARRAY_LEN(recent->at)] = row->partition;
+	else if (row->partition < 0 && row->error == RECORD_TIMED_OUT && n > 0)
+		row->partition = recent->at[row->seq % n];
+}
+
 static void each_row(struct records *r, const struct run *run, size_t workload,
 		     row_fn *fn)
 {
 	enum ledger_kind kind = records_kind(&run->header.plan.workloads[workload]);
 	struct ledger_cursor at = {0};
 	struct produced row;
+	struct recent_partitions recent = {0};
 
 	for (const uint8_t *p; (p = ledger_next_row(run, kind, workload, &at));) {
 		produced_unpack(&row, p);
+		if (kind == LEDGER_PRODUCED)
+			row_assign_partition(&row, &recent);
 		fn(r, &row);
 	}
 }
@@ -81,6 +104,8 @@ static void count_row(struct records *r, const struct produced *row)
 /* first[b] is where the next row of bucket b goes; afterwards it is the bucket's end. */
 static void place_row(struct records *r, const struct produced *row)
 {
+	bool is_aborted = r->has_aborts && produced_is_aborted_on_purpose(row);
+
 	r->items[r->first[bucket(r, row->partition)]++] = (struct scheduled_record){
 		.due_ns = row->due_ns,
 		.sent_ns = row->sent_ns,
@@ -88,8 +113,9 @@ static void place_row(struct records *r, const struct produced *row)
 		.seq = row->seq,
 		.partition = row->partition,
 		.error = row->error,
-		.outcome = row->outcome,
-		.flags = row->warm ? RECORD_WARM : 0};
+		.outcome = is_aborted ? OUTCOME_ACKED : row->outcome,
+		.flags = (uint8_t)((row->warm ? RECORD_WARM : 0) |
+				   (is_aborted ? RECORD_ABORTED : 0))};
 }
 
 static int by_due(const void *a, const void *b)
@@ -198,7 +224,8 @@ int records_load(struct records *r, const struct run *run, size_t workload, stru
 	const struct plan *plan = &run->header.plan;
 	const struct workload_plan *w = &plan->workloads[workload];
 
-	*r = (struct records){.n_partitions = workload_count_targets(&run->header, w)};
+	*r = (struct records){.n_partitions = workload_count_targets(&run->header, w),
+			      .has_aborts = workload_aborts_on_purpose(w)};
 	r->first = xcalloc(r->n_partitions + 2, sizeof(*r->first));
 	each_row(r, run, workload, count_row);
 	if (check_size(r, e) < 0) {

@@ -22,6 +22,8 @@ enum record_flag {
 		1 << 2, /* due within the measurement, and its outcome can be judged */
 	RECORD_READ_BACK = 1 << 3, /* read back */
 	RECORD_STALE = 1 << 4,     /* the response was outdated */
+	/* acknowledged, and then aborted on purpose: served, but neither to be read nor to be kept */
+	RECORD_ABORTED = 1 << 5,
 };
 
 /* One record that was due; for consumers: one that was acknowledged to its producer. */
@@ -45,6 +47,8 @@ struct records {
 	uint32_t *by_seq;    /* index in items + 1; 0: no row has this sequence number */
 	size_t n_seqs;       /* highest sequence number + 1 */
 	uint64_t twice;      /* rows whose sequence number already had one */
+	/* the workload aborts transactions on purpose */
+	bool has_aborts;
 };
 
 int records_load(struct records *r, const struct run *run, size_t workload,
@@ -61,6 +65,13 @@ struct ledger_cursor {
 #define ANY_WORKLOAD SIZE_MAX
 const uint8_t *ledger_next_row(const struct run *run, enum ledger_kind kind,
 			       size_t workload, struct ledger_cursor *at);
+
+/* By its event SETTLED: was all that the run wrote to a partition of this topic read back? */
+static inline bool topic_was_read_back(const struct topic_plan *t, const struct event *ev)
+{
+	/* Without its first records (expired or deleted), a partition was not read completely. */
+	return ev->complete && (ev->begin_offset == 0 || (t && t->existing));
+}
 
 /* The record with this sequence number, or NULL. */
 struct scheduled_record *records_find(const struct records *r, uint32_t seq);

@@ -110,6 +110,7 @@ struct consumer_series_builder {
 	size_t workload;
 	int64_t **received; /* [producer][seq]: first receipt; NULL: does not feed */
 	int64_t last_ns;    /* last receipt */
+	bool starts_at_end;
 };
 
 static bool workload_feeds_consumer(const struct consumer_series_builder *c,
@@ -178,6 +179,16 @@ static void place_receipt(struct consumer_series_builder *c, const struct consum
 typedef void feed_fn(struct consumer_series_builder *c, size_t producer,
 		     const struct scheduled_record *it);
 
+/* A group that begins at the end of the log skips the warm-up before it joined. */
+static bool consumer_is_to_receive(const struct consumer_series_builder *c,
+				   size_t producer, const struct scheduled_record *it)
+{
+	if (!acked(it) || it->flags & RECORD_ABORTED)
+		return false;
+	return !(c->starts_at_end && it->flags & RECORD_WARM &&
+		 c->received[producer][it->seq] == NEVER);
+}
+
 /* Every acknowledged record of the measurable producers of the topic. */
 static void each_feed(struct consumer_series_builder *c, feed_fn *fn)
 {
@@ -187,7 +198,7 @@ static void each_feed(struct consumer_series_builder *c, feed_fn *fn)
 		if (!workload_feeds_consumer(c, w))
 			continue;
 		for (size_t i = 0; i < r->first[r->n_partitions]; i++)
-			if (acked(&r->items[i]))
+			if (consumer_is_to_receive(c, w, &r->items[i]))
 				fn(c, w, &r->items[i]);
 	}
 }
@@ -203,6 +214,9 @@ static void place_feed(struct consumer_series_builder *c, size_t producer,
 {
 	int64_t received = c->received[producer][it->seq];
 
+	if (received != NEVER && !(it->flags & RECORD_WARM))
+		c->s->transits[c->s->n_transits++] = (struct transit){it->due_ns,
+								      received};
 	c->s->own_items[c->s->own_first[it->partition]++] = (struct scheduled_record){
 		.due_ns = it->done_ns,
 		.sent_ns = it->done_ns,
@@ -255,6 +269,7 @@ static void place_feeds(struct consumer_series_builder *c)
 	each_feed(c, count_feed);
 	series_counts_to_starts(s->own_first, s->n_partitions);
 	s->own_items = xcalloc(s->own_first[s->n_partitions] + 1, sizeof(*s->items));
+	s->transits = xcalloc(s->own_first[s->n_partitions] + 1, sizeof(*s->transits));
 	each_feed(c, place_feed);
 	series_restore_starts(s->own_first, s->n_partitions);
 	s->own_first[s->n_partitions + 1] = s->own_first[s->n_partitions];
@@ -287,6 +302,8 @@ void series_of_consumer(struct workload_series *s, const struct run *run, size_t
 					    .last_ns = NEVER};
 
 	*s = (struct workload_series){0};
+	c.starts_at_end = workload_group_start(&plan->workloads[workload]) ==
+			  GROUP_START_LATEST;
 	consumer_series_init(&c);
 	place_receipts(&c);
 	place_feeds(&c);
@@ -303,5 +320,6 @@ void series_release(struct workload_series *s)
 	free(s->first_good);
 	free(s->own_items);
 	free(s->own_first);
+	free(s->transits);
 	*s = (struct workload_series){0};
 }

@@ -20,6 +20,11 @@ struct instant {
 	bool prompt; /* the record was served in time */
 };
 
+/* A record of the load on its way from the producer to a consumer. */
+struct transit {
+	int64_t due_ns, received_ns;
+};
+
 struct workload_series {
 	struct scheduled_record
 		*items; /* partition p: [first[p], first[p + 1]), by due time */
@@ -30,6 +35,9 @@ struct workload_series {
 	size_t *first_good;
 	struct scheduled_record *own_items; /* what series_release() frees */
 	size_t *own_first;
+	/* consumers only */
+	struct transit *transits;
+	size_t n_transits;
 };
 
 struct measurement {

@@ -35,7 +35,8 @@ static void transactions_note_partition(struct transaction_reader *r,
 	if (!ev->topic || strcmp(ev->topic, transactions_plan(r)->topic) != 0 ||
 	    ev->partition < 0 || (size_t)ev->partition >= r->records->n_partitions)
 		return;
-	r->verified[ev->partition] = ev->complete && ev->begin_offset == 0;
+	r->verified[ev->partition] = topic_was_read_back(
+		plan_topic(&r->f->run->header.plan, ev->topic), ev);
 	if (ev->end_offset >= 0 && ev->high_watermark > ev->end_offset)
 		r->to->held_back += (uint64_t)(ev->high_watermark - ev->end_offset);
 }
@@ -232,6 +233,10 @@ static void read_transactions(struct transaction_reader *r)
 
 		end = t->offset > end ? t->offset : end;
 		r->to->fenced += is_fenced(t);
+		if (r->records->has_aborts && produced_is_aborted_on_purpose(t)) {
+			r->to->aborted_on_purpose++;
+			r->to->records_aborted_on_purpose += c.records;
+		}
 		if (t->outcome == OUTCOME_REJECTED)
 			check_aborted(r->to, t, &c);
 		else

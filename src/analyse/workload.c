@@ -162,6 +162,27 @@ static void find_spans(const struct findings *f, struct workload_finding *w)
 	w->n_all = all.len;
 }
 
+static void find_end_to_end(const struct findings *f, struct workload_finding *w,
+			    const struct workload_series *s)
+{
+	size_t n_phases = f->run->header.plan.n_phases;
+
+	w->run.end_to_end = xcalloc(1, sizeof(struct hist));
+	for (size_t i = 0; i < n_phases; i++)
+		w->phases[i].end_to_end = xcalloc(1, sizeof(struct hist));
+	for (size_t i = 0; i < s->n_transits; i++) {
+		const struct transit *t = &s->transits[i];
+		size_t phase = findings_phase_at(f, t->due_ns);
+		/* The due times of Java's producer are estimates. */
+		int64_t ns = t->received_ns > t->due_ns ? t->received_ns - t->due_ns : 0;
+
+		if (t->due_ns >= f->begin_ns && t->due_ns < f->end_ns)
+			hist_add(w->run.end_to_end, ns);
+		if (phase < n_phases)
+			hist_add(w->phases[phase].end_to_end, ns);
+	}
+}
+
 static void workload_analyse(struct findings *f, size_t workload, struct records *records,
 			     const struct stalls *stalls)
 {
@@ -179,6 +200,8 @@ static void workload_analyse(struct findings *f, size_t workload, struct records
 		series_of_consumer(&s, f->run, workload, records, &m);
 	}
 	scheduled_load_count(w, &in);
+	if (p->kind == WORKLOAD_CONSUME)
+		find_end_to_end(f, w, &s);
 	w->rates = workload_has_due_times(p) ? rates_of(f, &s, p->late_after_ns)
 					     : rates_new(f);
 	if (w->measurable)

@@ -105,6 +105,8 @@ enum code_kind {
 	  "the Compose file does not use a variable of the scenario")                        \
 	X(ROLES_TOGETHER, 241, MISTAKE,                                                      \
 	  "the scenario requires dedicated controllers, but the cluster has combined nodes") \
+	X(CLIENT_PROPERTY_VOID, 245, WARNING,                                                \
+	  "a property of a client does not act as it is written")                            \
 	X(TOO_SMALL, 248, WARNING,                                                           \
 	  "the cluster has too few nodes to survive the loss of one")                        \
 	/* Compose file */                                                                   \
@@ -265,6 +267,8 @@ enum code_kind {
 	X(ISR_INCOMPLETE, 712, WARNING, "not all replicas are in sync")                      \
 	X(UNANSWERED, 713, WARNING, "records without a response")                            \
 	X(TOPIC_LEFT, 714, WARNING, "a topic contains records of an earlier run")            \
+	X(EXISTING_TOPIC, 715, USAGE,                                                        \
+	  "a topic with 'existing: true' is missing or cannot be used")                      \
 	X(CLIENT_SECURITY, 720, USAGE,                                                       \
 	  "the client properties for a secured cluster are invalid")                         \
 	X(KEYSTORE, 721, USAGE, "certificates or keys cannot be read from the keystore")     \

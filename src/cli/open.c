@@ -200,6 +200,15 @@ static void scenario_check_with_compose(const struct scenario *s, const struct c
 	compose_free(own);
 }
 
+static int scenario_check_clients(struct scenario *s, struct diags *d, struct err *e)
+{
+	if (load_check(&s->plan, e) < 0)
+		return -1;
+	load_review_config(&s->plan);
+	scenario_report_config_warnings(s, d);
+	return 0;
+}
+
 /* Reads both files and checks the scenario against the Compose file. The caller prints the diagnostics. */
 static int scenario_load_with_compose(const struct cli *cli, const char *name,
 				      bool choose_ports, struct scenario *s,
@@ -223,7 +232,7 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	if (rc == 0)
 		rc = diags_check_errors(d, path, e);
 	if (rc == 0)
-		rc = load_check(&s->plan, e);
+		rc = scenario_check_clients(s, d, e);
 	free(path);
 	free(compose);
 	return rc;
@@ -294,7 +303,7 @@ static int load_adopted(const struct cli *cli, struct scenario *s, const char *p
 	return rc < 0 ? -1 : cli_apply_client_config(cli, &s->plan, e);
 }
 
-static int scenario_check_adopted(const struct scenario *s, const char *path,
+static int scenario_check_adopted(struct scenario *s, const char *path,
 				  const struct topology *t, struct err *e)
 {
 	struct diags d = {0};
@@ -302,10 +311,12 @@ static int scenario_check_adopted(const struct scenario *s, const char *path,
 
 	(void)scenario_check(s, t, &d);      /* counted below */
 	(void)scenario_check_urls(s, t, &d); /* likewise */
-	diags_print(&d);
 	rc = diags_check_errors(&d, path, e);
+	if (rc == 0)
+		rc = scenario_check_clients(s, &d, e);
+	diags_print(&d);
 	diags_release(&d);
-	return rc < 0 ? -1 : load_check(&s->plan, e);
+	return rc;
 }
 
 int open_adopted(struct opened *o, const struct cli *cli, struct err *e)

@@ -1,4 +1,4 @@
-/* latency - the time from a record's due time to its response. */
+/* latency - the time from a record's due time to its response, or to its receipt (end_to_end). */
 #include "expect/evaluation.h"
 
 static const struct {
@@ -17,7 +17,9 @@ static void latency_check_limit(struct evaluation *j, const struct target *t,
 				size_t point)
 {
 	const struct scheduled_load *d = t->scheduled_load;
-	int64_t ns = hist_percentile(d->latency, points[point].permyriad);
+	const struct hist *h = evaluation_num(j, "end_to_end") ? d->end_to_end
+							       : d->latency;
+	int64_t ns = h ? hist_percentile(h, points[point].permyriad) : -1;
 	uint64_t never = d->rejected + d->unknown;
 	struct measured_value r = {.value = (double)ns,
 				   .limit = (double)evaluation_num(j, points[point].name),
@@ -58,6 +60,8 @@ void evaluate_latency(struct evaluation *j, struct message *expected)
 		for (size_t i = 0; i < n; i++)
 			latency_check_limit(j, &t[i], p);
 	}
+	if (evaluation_num(j, "end_to_end"))
+		message_append(&limits, " ", MESSAGE_PLAIN(END_TO_END_LIMITS));
 	message_append(&limits, "", evaluation_subject(j));
 	*expected = limits;
 }

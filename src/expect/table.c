@@ -56,6 +56,8 @@ static const struct field latency[] = {
 	{"p99.9", FIELD_DURATION, 0, NULL, NULL,
 	 "upper limit for 99.9% of the served records"},
 	{"max", FIELD_DURATION, 0, NULL, NULL, "upper limit for every served record"},
+	{"end_to_end", FIELD_BOOL, 0, NULL, NULL,
+	 "true: of consumers, from a record's scheduled time at its producer to its receipt; default: from its acknowledgement"},
 	FIELD_END,
 };
 

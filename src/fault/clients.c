@@ -77,7 +77,9 @@ static int client_most_members(const struct plan *plan, const struct workload_pl
 
 	if (w->kind == WORKLOAD_PRODUCE)
 		return 1;
-	return w->group && topic ? topic->partitions : w->members;
+	if (!w->group || !topic)
+		return w->members;
+	return topic_is_known(topic) ? topic->partitions : INT32_MAX;
 }
 
 static int client_fits(const struct plan *plan, const struct action_plan *a,

@@ -146,7 +146,7 @@ static int configure_fits(const struct plan *plan, const struct action_plan *a,
 	}
 	if (keys == 0)
 		return err_set(e, CODE_ACTION_VALUE, "'config' names nothing to change");
-	return action_check_topic(plan, action_text(a, "topic"), ANY_PARTITION_OF, e);
+	return action_check_own_topic(plan, action_text(a, "topic"), ANY_PARTITION_OF, e);
 }
 
 static int configure_action(struct action_ctx *ctx, const struct action_plan *a,

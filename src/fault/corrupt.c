@@ -69,7 +69,7 @@ static int corrupt_fits(const struct plan *plan, const struct action_plan *a,
 	free(folder);
 	if (!partition_from_text(what, &topic, &partition))
 		return 0; /* metadata */
-	rc = action_check_topic(plan, topic, partition, e);
+	rc = action_check_own_topic(plan, topic, partition, e);
 	free(topic);
 	return rc;
 }

@@ -43,9 +43,10 @@ static int elect_possible(struct action_ctx *ctx, const struct action_plan *a,
 			  struct err *e)
 {
 	const char *topic = action_text(a, "topic");
+	const struct topic_plan *planned = topic ? plan_topic(ctx->plan, topic) : NULL;
 
 	if (!cluster_is_adopted(ctx->cluster) || !action_text_is(a, "type", "unclean") ||
-	    (topic && plan_topic(ctx->plan, topic)))
+	    (planned && !planned->existing))
 		return 0;
 	return err_set(
 		e, CODE_NOT_ADOPTED,

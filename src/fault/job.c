@@ -175,8 +175,21 @@ int action_check_topic(const struct plan *plan, const char *topic, int64_t parti
 			       "the scenario has no topic '%s'%s%s%s", topic,
 			       near ? " (did you mean '" : "", near ? near : "",
 			       near ? "'?)" : "");
-	if (partition < ANY_PARTITION_OF || (t && partition >= t->partitions))
+	if (partition < ANY_PARTITION_OF || topic_lacks_partition(t, partition))
 		return err_set(e, CODE_NO_PARTITION, "topic '%s' has no partition %lld",
 			       topic, (long long)partition);
 	return 0;
+}
+
+int action_check_own_topic(const struct plan *plan, const char *topic, int64_t partition,
+			   struct err *e)
+{
+	const struct topic_plan *t = plan_topic(plan, topic);
+
+	if (t && t->existing)
+		return err_set(
+			e, CODE_ACTION_VALUE,
+			"topic '%s' has 'existing: true', so the run does not change it: use a topic that the run creates",
+			topic);
+	return action_check_topic(plan, topic, partition, e);
 }

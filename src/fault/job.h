@@ -49,6 +49,9 @@ bool action_always(const struct action_plan *a);
 enum { ANY_PARTITION_OF = -1 };
 int action_check_topic(const struct plan *plan, const char *topic, int64_t partition,
 		       struct err *e);
+/* The same for an action that changes the topic: refuses one that exists before the run. */
+int action_check_own_topic(const struct plan *plan, const char *topic, int64_t partition,
+			   struct err *e);
 
 /*
  * After a call to Docker that returned `rc` and the error `said`: is the node in the state `want`? Docker may

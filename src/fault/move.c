@@ -143,7 +143,7 @@ static int move_fits(const struct plan *plan, const struct action_plan *a, struc
 			e, CODE_ACTION_VALUE,
 			"'partition' must be TOPIC/PARTITION such as payments/0, not '%s'",
 			text);
-	rc = action_check_topic(plan, topic, partition, e);
+	rc = action_check_own_topic(plan, topic, partition, e);
 	free(topic);
 	return rc;
 }

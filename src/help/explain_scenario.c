@@ -33,6 +33,13 @@ static void explain_topic(const struct plan_printer *t, const struct topic_plan 
 {
 	struct strbuf more = STRBUF_INIT;
 
+	if (p->existing) {
+		explain_print(
+			t, 2,
+			"- topic %s: it exists and is not changed; test records that are written into it stay there",
+			p->name);
+		return;
+	}
 	for (size_t i = 0; i < p->config.len; i++) {
 		const struct param *setting = &p->config.item[i];
 		char *shown = secret_shown_setting(setting->name, setting->text);

@@ -65,5 +65,6 @@ void created_resources_of_plan(const struct plan *plan, struct created_resources
 		    plan->workloads[i].ask == OPERATION_ADMIN)
 			created_resources_add_own(out, &plan->workloads[i]);
 	for (size_t i = 0; i < plan->n_topics; i++)
-		created_resources_add(out, false, plan->topics[i].name);
+		if (!plan->topics[i].existing)
+			created_resources_add(out, false, plan->topics[i].name);
 }

@@ -40,6 +40,19 @@ struct load;
 /* Checks whether load_start() would accept the plan's workloads, without any connection. Kind ERR_USAGE. */
 int load_check(const struct plan *plan, struct err *e);
 
+/* Adds to the config_warnings of each workload what its client says about its properties. */
+void load_review_config(struct plan *plan);
+
+/* Asks where the partitions of an existing topic end, and sets its start_offsets. To be called
+ * before load_start(). -1: not all leaders have answered within `timeout_ms`. */
+int load_find_start_offsets(struct topic_plan *topic, const struct topology *topology,
+			    int64_t wall_ms, int timeout_ms, struct err *e);
+
+/* Commits where the group of a workload begins, if it would not find the first records of the run
+ * by itself. To be called before load_start(). -1: it may be called again. */
+int load_position_group(const struct plan *plan, const struct workload_plan *w,
+			const struct topology *topology, int timeout_ms, struct err *e);
+
 /* Data for run.json: `environment` gets "librdkafka" (its version) and, if there are any, "librdkafka
  * artefact": its known defects that can affect the plan's workloads (NULL: any without idempotence), in one
  * line. `defaults` gets one row per property that kchaos sets, with the text "VALUE: REASON". */

@@ -1,9 +1,10 @@
-/* prepare.c - the functions of load.h for the time before a run: checking and describing. */
+/* prepare.c - the functions of load.h for the time before the load starts: checking, describing,
+ * and finding where clients begin. */
 #include "load/load.h"
 
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "kafka/client/client.h"
+#include "kafka/client/consumer.h"
 #include "load/driver_table.h"
 
 int load_check(const struct plan *plan, struct err *e)
@@ -23,6 +24,47 @@ static unsigned librdkafka_clients(const struct workload_plan *w)
 	const struct client_ops *ops = driver_of(w).ops;
 
 	return ops->librdkafka_clients ? ops->librdkafka_clients(w) : 0;
+}
+
+void load_review_config(struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		struct workload_plan *w = &plan->workloads[i];
+
+		if (w->config.len && librdkafka_clients(w))
+			client_review_config(w);
+	}
+}
+
+int load_find_start_offsets(struct topic_plan *topic, const struct topology *topology,
+			    int64_t wall_ms, int timeout_ms, struct err *e)
+{
+	int64_t *ends = xcalloc((size_t)topic->partitions, sizeof(*ends));
+
+	if (!client_ask_offsets(topology, topic, KTIME_END, timeout_ms, ends)) {
+		free(ends);
+		return err_set(
+			e, CODE_NOT_READ,
+			"not all partitions of topic '%s' have a leader that reports where they end; 'kchaos describe' shows them",
+			topic->name);
+	}
+	free(topic->start_offsets);
+	topic->start_offsets = ends;
+	topic->start_wall_ms = wall_ms;
+	return 0;
+}
+
+/* With `latest` nothing is committed for it: what such a group skips is part of the result. */
+int load_position_group(const struct plan *plan, const struct workload_plan *w,
+			const struct topology *topology, int timeout_ms, struct err *e)
+{
+	const struct topic_plan *topic = plan_topic(plan, w->topic);
+	enum group_start start = workload_group_start(w);
+
+	if (!w->group || start == GROUP_START_LATEST ||
+	    (start == GROUP_START_EARLIEST && !topic->existing))
+		return 0;
+	return client_commit_start_offsets(topology, w->group, topic, timeout_ms, e);
 }
 
 static void describe_artefacts(const struct plan *plan, struct params *environment)

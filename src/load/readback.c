@@ -6,10 +6,14 @@
 #include "load/readback_bitmap.h"
 #include "model/client_kind.h"
 
-enum { POLL_MS = 100, PROGRESS_MS = 250, ASK_MS = 1000 };
+enum { POLL_MS = 100, PROGRESS_MS = 250, ASK_MS = 1000, ASK_NEW_CLIENT_MS = 5000 };
 
 /* A coordinator looks for transactions that have timed out every 10 s. */
 #define TIMED_OUT_AFTER_NS (15 * NS_PER_S)
+/* the default of transaction.timeout.ms, for other producers of an existing topic */
+#define FOREIGN_TRANSACTION_NS (60 * NS_PER_S)
+/* for the leaders of an existing topic to report their ends */
+#define ENDS_NS (30 * NS_PER_S)
 
 /* A partition that is being read. */
 struct partition_reader {
@@ -19,7 +23,9 @@ struct partition_reader {
 	int64_t read;
 	int64_t foreign;
 	int64_t ended_ns; /* when the end was reached */
-	bool has_gap;     /* an offset was missing or repeated */
+	/* existing topics: the high watermark, up to which it is read; -1: unknown */
+	int64_t until;
+	bool has_gap; /* an offset was missing or repeated */
 };
 
 struct topic_reader {
@@ -31,7 +37,7 @@ struct topic_reader {
 	struct readback_bitmap *copies;
 	struct partition_reader *at; /* per partition */
 	int partitions;
-	/* topics with transactions: time by which none is open any more; 0: no transactions */
+	/* topics that may have transactions: time by which none is open any more; else 0 */
 	int64_t open_until_ns;
 	bool has_moved;   /* data has arrived in the current poll */
 	int64_t moved_ns; /* when data last arrived, or an end was reached */
@@ -45,6 +51,11 @@ struct topic_reader {
 static int64_t readback_now(const struct topic_reader *t)
 {
 	return clock_now(t->s->clock);
+}
+
+static const struct topic_plan *readback_topic_plan(const struct topic_reader *t)
+{
+	return &t->s->plan->topics[t->topic];
 }
 
 static bool readback_has_partition(const struct topic_reader *t, int32_t partition)
@@ -191,11 +202,17 @@ static bool ends_are_confirmed(struct topic_reader *t)
 		return false;
 	t->has_asked = true;
 	ends = xcalloc((size_t)t->partitions, sizeof(*ends));
-	kconsumer_ask_high_watermarks(t->client, t->partitions, ASK_MS, ends);
+	kconsumer_ask_offsets(t->client, t->partitions, KTIME_END, ASK_MS, ends);
 	for (int p = 0; p < t->partitions; p++)
 		are_equal = are_equal && ends[p] == t->at[p].end;
 	free(ends);
 	return are_equal;
+}
+
+/* Of an existing topic: others may go on writing, so its end may never be reached. */
+static bool has_passed_until(const struct partition_reader *r)
+{
+	return r->until >= 0 && (r->next >= r->until || r->end >= r->until);
 }
 
 /* Does an open transaction prevent reading up to the high watermark? */
@@ -203,7 +220,7 @@ static bool readback_is_held_back(const struct topic_reader *t, int32_t partitio
 {
 	const struct partition_reader *r = &t->at[partition];
 
-	return t->open_until_ns && r->end >= 0 &&
+	return t->open_until_ns && r->end >= 0 && !has_passed_until(r) &&
 	       r->end < kconsumer_high_watermark(t->client, partition);
 }
 
@@ -215,8 +232,22 @@ static bool any_is_held_back(const struct topic_reader *t)
 	return false;
 }
 
+static bool existing_is_settled(const struct topic_reader *t)
+{
+	for (int p = 0; p < t->partitions; p++) {
+		const struct partition_reader *r = &t->at[p];
+		bool is_given_up = r->end >= 0 && readback_now(t) >= t->open_until_ns;
+
+		if (r->until >= 0 && !has_passed_until(r) && !is_given_up)
+			return false;
+	}
+	return true;
+}
+
 static bool is_settled(struct topic_reader *t)
 {
+	if (readback_topic_plan(t)->existing)
+		return existing_is_settled(t);
 	if (any_is_held_back(t) && readback_now(t) < t->open_until_ns)
 		return false;
 	return count_ended(t) == (size_t)t->partitions &&
@@ -236,6 +267,8 @@ static void readback_read_topic(struct topic_reader *t, size_t ended_before)
 static bool is_complete(const struct topic_reader *t, const struct partition_reader *r,
 			int64_t high)
 {
+	if (readback_topic_plan(t)->existing)
+		return !r->has_gap && has_passed_until(r);
 	if (t->open_until_ns)
 		return !r->has_gap && r->end >= 0 && r->next <= r->end && high == r->end;
 	return !r->has_gap && r->begin == 0 && r->end >= 0 && r->next == r->end &&
@@ -260,7 +293,10 @@ static bool readback_write_results(struct topic_reader *t)
 		ev.read = r->read;
 		ev.foreign = r->foreign;
 		ev.complete = is_complete(t, r, high);
-		if (t->open_until_ns && !r->has_gap && r->end >= 0)
+		if (has_passed_until(r))
+			ev.end_offset = ev.high_watermark = r->until;
+		if (t->open_until_ns && !r->has_gap && r->end >= 0 &&
+		    !readback_topic_plan(t)->existing)
 			ev.begin_offset = 0; /* these records were aborted */
 		if (readback_is_held_back(t, p))
 			ev.text = held_back;
@@ -280,7 +316,9 @@ static int64_t transactions_end_ns(const struct topic_reader *t)
 	const char *topic = plan->topics[t->topic].name;
 	int64_t longest = 0;
 
-	if (!plan_topic_has_transactions(plan, topic))
+	if (plan->topics[t->topic].existing)
+		longest = FOREIGN_TRANSACTION_NS;
+	else if (!plan_topic_has_transactions(plan, topic))
 		return 0;
 	for (size_t i = 0; i < plan->n_workloads; i++) {
 		const struct workload_plan *w = &plan->workloads[i];
@@ -291,6 +329,46 @@ static int64_t transactions_end_ns(const struct topic_reader *t)
 			longest = ns;
 	}
 	return readback_now(t) + longest + TIMED_OUT_AFTER_NS;
+}
+
+static void existing_find_ends(struct topic_reader *t, int64_t *out)
+{
+	int64_t until_ns = readback_now(t) + ENDS_NS;
+
+	clock_sleep_until(t->s->clock, t->began_ns + READBACK_QUIET_NS);
+	while (!client_ask_offsets(t->s->cluster, readback_topic_plan(t), KTIME_END,
+				   ASK_NEW_CLIENT_MS, out) &&
+	       !t->is_stopped && readback_now(t) < until_ns &&
+	       readback_now(t) < t->s->until_ns) {
+		clock_sleep_until(t->s->clock, readback_now(t) + POLL_MS * NS_PER_MS);
+		readback_report_progress(t, t->progress->at_end);
+	}
+}
+
+/* A log that has lost its end may have records of this run before the offset at which the run
+ * began, or may end before it. Their timestamps tell. */
+static void existing_find_spans(struct topic_reader *t)
+{
+	const struct topic_plan *topic = readback_topic_plan(t);
+	int64_t *ends = xcalloc((size_t)t->partitions, sizeof(*ends));
+	int64_t *by_time = xcalloc((size_t)t->partitions, sizeof(*by_time));
+
+	existing_find_ends(t, ends);
+	(void)client_ask_offsets(t->s->cluster, topic, topic->start_wall_ms,
+				 ASK_NEW_CLIENT_MS,
+				 by_time); /* a partition may have no such record */
+	for (int p = 0; p < t->partitions; p++) {
+		struct partition_reader *r = &t->at[p];
+
+		r->until = ends[p];
+		r->next = topic_start_offset(topic, p);
+		if (ends[p] >= 0 && ends[p] < r->next)
+			r->next = ends[p];
+		if (by_time[p] >= 0 && by_time[p] < r->next)
+			r->next = by_time[p];
+	}
+	free(by_time);
+	free(ends);
 }
 
 static int open_reader(struct topic_reader *t, struct err *e)
@@ -305,11 +383,13 @@ static int open_reader(struct topic_reader *t, struct err *e)
 	t->partitions = topic->partitions;
 	t->open_until_ns = transactions_end_ns(t);
 	t->at = xcalloc((size_t)t->partitions, sizeof(*t->at));
-	for (int i = 0; i < t->partitions; i++) {
-		t->at[i] = (struct partition_reader){.begin = -1, .end = -1};
-		if (kconsumer_assign(t->client, i, 0, e) < 0)
+	for (int i = 0; i < t->partitions; i++)
+		t->at[i] = (struct partition_reader){.begin = -1, .end = -1, .until = -1};
+	if (topic->existing)
+		existing_find_spans(t);
+	for (int i = 0; i < t->partitions; i++)
+		if (kconsumer_assign(t->client, i, t->at[i].next, e) < 0)
 			return -1;
-	}
 	return 0;
 }
 

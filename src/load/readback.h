@@ -18,6 +18,9 @@
  * coordinator must have ended the transaction (transaction.timeout.ms). After that it is not complete, and the
  * event's text says why.
  *
+ * An existing topic is read in the same way, but only from where the run began to the high watermark that its leaders
+ * report after READBACK_QUIET_NS. It is complete when that is reached.
+ *
  * The caller first waits until all faults are reverted and all replicas are in sync, because records beyond the
  * high watermark cannot be read.
  * Threads: the caller's, which must also be the one that writes `events`. Fails: -1 only if the

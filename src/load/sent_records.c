@@ -56,7 +56,11 @@ static void sent_records_write(struct sent_records *s, const struct sent_record 
 	if (row->partition < 0)
 		row->partition = sent->partition;
 	stream_produced(s->client->rows, row);
-	client_count_outcome(t, (enum outcome)row->outcome, row->error, row->done_ns);
+	client_count_outcome(t,
+			     produced_is_aborted_on_purpose(row)
+				     ? OUTCOME_ACKED
+				     : (enum outcome)row->outcome,
+			     row->error, row->done_ns);
 	counter_set(&t->oldest_due_ns, inflight_oldest_due(&s->inflight));
 	if (row->outcome == OUTCOME_ACKED)
 		marks_raise(s->acked, row->partition, row->offset + 1);

@@ -5,6 +5,15 @@
 /* clang-format off */
 #define CLIENT_PHRASES(X) \
 	X(TRANSACTIONS, "{0}: {1} transactions committed, {2} aborted", "{0}: транзакций зафиксировано {1}, отменено {2}") \
+	X(TRANSACTIONS_ON_PURPOSE, "({0} on purpose, with {1} {1:record|records})", "(намеренно {0}, записей в них: {1})") \
+	X(END_TO_END, "from sending to receiving: p50 {0}, p99 {1}, at most {2}", "от отправки до получения: p50 {0}, p99 {1}, не больше {2}") \
+	X(END_TO_END_PHASE, "{0}: p50 {1}, p99 {2}, at most {3}", "{0}: p50 {1}, p99 {2}, не больше {3}") \
+	X(END_TO_END_LIMITS, "from sending to receiving", "от отправки до получения") \
+	X(WORKLOAD_BOOTSTRAP, "bootstrap {0}", "начальное подключение: {0}") \
+	X(SETTING_IGNORED, "{0} (no effect)", "{0} (не действует)") \
+	X(SETTING_LIMITED, "{0} (set to {1})", "{0} (задано {1})") \
+	X(ORIGIN_EXISTING, "existing topic", "существующий топик") \
+	X(NOTE_CONFIG, "{0}: {1}", "{0}: {1}") \
 	X(TRANSACTIONS_IN_DOUBT, "{0} in doubt", "с неизвестным исходом {0}") \
 	X(TRANSACTIONS_TORN, "{0} torn", "неполных {0}") \
 	X(TRANSACTIONS_VISIBLE, "{0} aborted records visible", "видно отменённых записей: {0}") \

@@ -41,6 +41,13 @@ struct produced {
 	uint8_t warm;
 };
 
+/* Of a workload that aborts transactions on purpose: is this such a transaction, or one of its
+ * records? They were acknowledged; all others that are rejected have an error. */
+static inline bool produced_is_aborted_on_purpose(const struct produced *r)
+{
+	return r->outcome == OUTCOME_REJECTED && r->error == 0;
+}
+
 struct consumed {
 	int64_t received_ns;
 	int64_t offset;

@@ -20,6 +20,14 @@ static void workload_release(struct workload_plan *w)
 	free(w->topic);
 	params_release(&w->config);
 	free(w->client);
+	for (size_t i = 0; i < w->n_config_warnings; i++) {
+		free(w->config_warnings[i].property);
+		free(w->config_warnings[i].text);
+		free(w->config_warnings[i].effective);
+	}
+	free(w->config_warnings);
+	free(w->bootstrap);
+	ids_release(&w->bootstrap_nodes);
 	free(w->value_file);
 	free(w->source);
 	free(w->target);
@@ -75,6 +83,7 @@ void plan_release(struct plan *p)
 	for (size_t i = 0; i < p->n_topics; i++) {
 		free(p->topics[i].name);
 		params_release(&p->topics[i].config);
+		free(p->topics[i].start_offsets);
 	}
 	for (size_t i = 0; i < p->n_workloads; i++)
 		workload_release(&p->workloads[i]);
@@ -119,7 +128,9 @@ char *workload_resource_name(const struct workload_plan *w)
 
 bool plan_creates_topic(const struct plan *p, const char *name)
 {
-	return plan_topic(p, name) != NULL;
+	const struct topic_plan *t = plan_topic(p, name);
+
+	return t && !t->existing;
 }
 
 bool plan_topic_is_probe(const struct plan *p, const char *name)
@@ -145,11 +156,67 @@ char *workload_transactional_id(const struct plan *p, const struct workload_plan
 
 int64_t workload_linger_ns(const struct workload_plan *w, const char *otherwise)
 {
-	const char *own = params_text(&w->config, "queue.buffering.max.ms", otherwise);
-	const char *text = params_text(&w->config, "linger.ms", own);
+	const char *text = otherwise;
 
+	/* It has two names, and the last one counts. */
+	for (size_t i = 0; i < w->config.len; i++)
+		if (strcmp(w->config.item[i].name, "linger.ms") == 0 ||
+		    strcmp(w->config.item[i].name, "queue.buffering.max.ms") == 0)
+			text = w->config.item[i].text;
 	/* librdkafka has checked that it is a number */
 	return text ? (int64_t)(strtod(text, NULL) * (double)NS_PER_MS) : 0;
+}
+
+bool workload_aborts_transaction(const struct workload_plan *w, int64_t n)
+{
+	enum { MILLION = 1000000 };
+
+	if (w->abort_every > 0)
+		return n % w->abort_every == 0;
+	return n * w->abort_ppm / MILLION > (n - 1) * w->abort_ppm / MILLION;
+}
+
+enum group_start workload_group_start(const struct workload_plan *w)
+{
+	/* the words of librdkafka, which takes them in any case, and of Java's client */
+	static const struct {
+		const char *word;
+		enum group_start start;
+	} policies[] = {
+		{"latest", GROUP_START_LATEST}, {"largest", GROUP_START_LATEST},
+		{"end", GROUP_START_LATEST},    {"error", GROUP_START_NOWHERE},
+		{"none", GROUP_START_NOWHERE},
+	};
+	const char *policy = params_text(&w->config, "auto.offset.reset", "");
+
+	for (size_t i = 0; w->group && i < ARRAY_LEN(policies); i++)
+		if (strcasecmp(policy, policies[i].word) == 0)
+			return policies[i].start;
+	return GROUP_START_EARLIEST;
+}
+
+void workload_add_config_warning(struct workload_plan *w, const char *property,
+				 char *text, char *effective, bool is_ignored)
+{
+	struct config_warning *to = GROW(w->config_warnings, w->n_config_warnings);
+
+	to->property = xstrdup(property);
+	to->text = text;
+	to->effective = effective;
+	to->is_ignored = is_ignored;
+}
+
+const struct config_warning *workload_config_change(const struct workload_plan *w,
+						    const char *property)
+{
+	for (size_t i = 0; i < w->n_config_warnings; i++) {
+		const struct config_warning *x = &w->config_warnings[i];
+
+		if (x->property && strcmp(x->property, property) == 0 &&
+		    (x->is_ignored || x->effective))
+			return x;
+	}
+	return NULL;
 }
 
 int64_t workload_transaction_timeout_ns(const struct workload_plan *w)

@@ -16,10 +16,34 @@
 
 struct topic_plan {
 	char *name;
+	/* Of an existing topic both are 0 until the run has asked the cluster. */
 	int partitions;
 	int replication;
-	struct params config; /* configuration of the topic, as the user wrote it */
+	/* configuration of the topic, as the user wrote it */
+	struct params config;
+	/* It is the user's: the run does not create, change or delete it. */
+	bool existing;
+	/* Of an existing topic: for each partition, its end before the run wrote to it; and the
+	 * wall-clock time of this. Not recorded. NULL: all are 0. */
+	int64_t *start_offsets;
+	int64_t start_wall_ms;
 };
+
+/* Are its partitions and replicas known? */
+static inline bool topic_is_known(const struct topic_plan *t)
+{
+	return t && t->partitions > 0;
+}
+/* False if this is not known. */
+static inline bool topic_lacks_partition(const struct topic_plan *t, int64_t partition)
+{
+	return topic_is_known(t) && partition >= t->partitions;
+}
+/* Where the records of this run begin. */
+static inline int64_t topic_start_offset(const struct topic_plan *t, int32_t partition)
+{
+	return t && t->start_offsets ? t->start_offsets[partition] : 0;
+}
 
 #define ACKS(X)           \
 	X(NONE, "0", 0)   \
@@ -37,7 +61,18 @@ enum workload_kind { WORKLOAD_PRODUCE, WORKLOAD_CONSUME, WORKLOAD_REQUEST };
 
 enum value_kind { VALUE_PAYMENT, VALUE_CLICK, VALUE_LOG, VALUE_SIZE, VALUE_FILE };
 
+/* SPREAD_KEY: the client chooses the partition, by the key if there is one. */
 enum spread { SPREAD_ROUND_ROBIN, SPREAD_KEY, SPREAD_PARTITION };
+
+/* A property of `config` that does not act as it is written. */
+struct config_warning {
+	char *property;
+	/* a sentence that names the property; NULL: another check has said it */
+	char *text;
+	/* the value that applies instead; NULL: none */
+	char *effective;
+	bool is_ignored;
+};
 
 struct workload_plan {
 	char *name;
@@ -48,6 +83,12 @@ struct workload_plan {
 	char *client;
 	/* `client` is "java"; runs of earlier versions have recorded only this */
 	bool is_java;
+	struct config_warning *config_warnings;
+	size_t n_config_warnings;
+	/* selector of the brokers that a new client connects to first; NULL: all */
+	char *bootstrap;
+	/* what the run has resolved it to; empty: all */
+	struct ids bootstrap_nodes;
 
 	/* produce */
 	int64_t rate_mps; /* thousandths of a record per second, for the whole workload */
@@ -59,7 +100,7 @@ struct workload_plan {
 	enum acks acks;
 	bool idempotent;
 	enum spread spread; /* how records are distributed over the partitions */
-	int64_t keys;       /* SPREAD_KEY: number of distinct keys */
+	int64_t keys;       /* SPREAD_KEY: number of distinct keys; 0: none */
 	int partition;
 	enum value_kind value;
 	int64_t value_bytes;   /* VALUE_SIZE: size; otherwise the minimum size, 0: none */
@@ -70,6 +111,9 @@ struct workload_plan {
 	/* A transaction is committed when one of these is reached. Both 0: no transactions. */
 	int64_t commit_every_ns;
 	int64_t commit_records;
+	/* Transactions that are aborted on purpose: each n-th, or parts per million; 0: none. */
+	int64_t abort_every;
+	int64_t abort_ppm;
 
 	/* consume */
 	char *group; /* NULL: no group, partitions are assigned manually */
@@ -200,6 +244,22 @@ static inline bool workload_is_transactional(const struct workload_plan *w)
 	return w->kind == WORKLOAD_PRODUCE &&
 	       (w->commit_every_ns > 0 || w->commit_records > 0);
 }
+static inline bool workload_aborts_on_purpose(const struct workload_plan *w)
+{
+	return w->abort_every > 0 || w->abort_ppm > 0;
+}
+/* Does it abort its transaction number `n`, counted from 1 after the warm-up? */
+bool workload_aborts_transaction(const struct workload_plan *w, int64_t n);
+/* Where a group begins to read that has no committed offsets (auto.offset.reset). Consumers
+ * without a group are told where to begin: GROUP_START_EARLIEST. */
+enum group_start { GROUP_START_EARLIEST, GROUP_START_LATEST, GROUP_START_NOWHERE };
+enum group_start workload_group_start(const struct workload_plan *w);
+/* Takes `text` and `effective`. */
+void workload_add_config_warning(struct workload_plan *w, const char *property,
+				 char *text, char *effective, bool is_ignored);
+/* The one that says that the property is ignored or has another value; or NULL. */
+const struct config_warning *workload_config_change(const struct workload_plan *w,
+						    const char *property);
 /* The coordinator aborts a transaction that is open for longer than this: the value of the user,
  * or librdkafka's default. */
 int64_t workload_transaction_timeout_ns(const struct workload_plan *w);

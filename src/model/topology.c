@@ -3,6 +3,7 @@
 #include "base/crc32c.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
+#include "model/ids.h"
 
 #include <strings.h>
 
@@ -230,13 +231,15 @@ static int address_advertised_port(const struct address *a)
 	return a->advertised_host ? a->advertised_port : a->port;
 }
 
-char *topology_advertised_bootstrap(const struct topology *t)
+char *topology_advertised_bootstrap(const struct topology *t, const struct ids *only)
 {
 	struct strbuf b = STRBUF_INIT;
 
 	for (size_t i = 0; i < t->len; i++) {
 		const struct address *at = &t->nodes[i].broker;
 
+		if (only && only->len && !ids_has(only, t->nodes[i].id))
+			continue;
 		if ((t->nodes[i].roles & ROLE_BROKER) && at->host)
 			add_server(&b, address_advertised_host(at),
 				   address_advertised_port(at));

@@ -117,8 +117,9 @@ size_t quorum_minority(size_t voters);
 /* Addresses of the brokers for connections of kchaos: "host:port,host:port". Caller frees. */
 char *topology_bootstrap(const struct topology *t);
 
-/* The same with the addresses that the brokers advertise. */
-char *topology_advertised_bootstrap(const struct topology *t);
+/* The same with the addresses that the brokers advertise. `only`: their ids; NULL or empty: all. */
+struct ids;
+char *topology_advertised_bootstrap(const struct topology *t, const struct ids *only);
 
 /* The broker that advertises host:port. NULL: none does. */
 const struct address *topology_advertised_at(const struct topology *t, const char *host,

@@ -400,6 +400,16 @@ static void missing_rules_release(struct missing_rules *m)
 	free(m->for_good);
 }
 
+/* The rules know clients that have all brokers' addresses, and write to each partition whatever
+ * its state. */
+static bool rules_know_client(const struct workload_plan *w)
+{
+	bool is_random = strcmp(params_text(&w->config, "partitioner", ""), "random") ==
+			 0;
+
+	return !w->bootstrap && !(w->spread == SPREAD_KEY && (is_random || !w->keys));
+}
+
 static void mark_unknown(struct forecast *f)
 {
 	const struct plan *plan = f->in.plan;
@@ -407,6 +417,11 @@ static void mark_unknown(struct forecast *f)
 
 	if (f->in.topology->len > SIM_NODES_MAX)
 		all.for_good = xstrdup("a cluster of more than 64 nodes");
+	for (size_t i = 0; i < plan->n_topics; i++)
+		if (!topic_is_known(&plan->topics[i]))
+			missing_rule_replace(
+				&all.for_good,
+				"an existing topic, whose replicas and settings only the running cluster tells");
 	for (size_t p = 0; p < plan->n_phases; p++) {
 		bool is_known_java = !missing_in_phase(f, p, true, &java);
 		struct expected_phase *phase = &f->phases[p];
@@ -421,6 +436,7 @@ static void mark_unknown(struct forecast *f)
 			phase->workloads[i].is_short = phase->length_ns.most <
 						       300 * NS_PER_MS;
 			phase->workloads[i].has_claim = !phase->no_claim && is_known &&
+							rules_know_client(w) &&
 							phase->workloads[i].is_measured;
 		}
 	}

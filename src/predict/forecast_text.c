@@ -106,9 +106,12 @@ static void forecast_cluster_text(const struct forecast *f, struct strbuf *out)
 	for (size_t i = 0; i < f->in.plan->n_topics; i++) {
 		const struct topic_plan *p = &f->in.plan->topics[i];
 
-		strbuf_addf(out, "; %s: %s, %s", p->name,
-			    COUNTED((size_t)p->partitions, "partition"),
-			    COUNTED((size_t)p->replication, "replica"));
+		if (!topic_is_known(p))
+			strbuf_addf(out, "; %s: exists", p->name);
+		else
+			strbuf_addf(out, "; %s: %s, %s", p->name,
+				    COUNTED((size_t)p->partitions, "partition"),
+				    COUNTED((size_t)p->replication, "replica"));
 	}
 	strbuf_addch(out, '\n');
 }
@@ -173,6 +176,11 @@ static void phase_text(const struct forecast *f, size_t phase, const size_t *wor
 		strbuf_addf(out, "%-*s ", CELL_WIDTH, strbuf_text(&cell));
 		strbuf_release(&cell);
 	}
+	for (size_t i = 0; i < f->in.plan->n_topics; i++)
+		if (!topic_is_known(&f->in.plan->topics[i])) {
+			strbuf_addstr(out, "no claim   no claim\n");
+			return;
+		}
 	controller_text(p, out);
 	if (p->in_sync.least == p->in_sync.most)
 		strbuf_addf(out, "%lld of %d\n", (long long)p->in_sync.most, p->replicas);

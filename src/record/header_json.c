@@ -34,9 +34,20 @@ _Static_assert(ROLE_BROKER == 1 && ROLE_CONTROLLER == 2, "in the order of role_w
 
 #define TOPIC(kind, member) MEMBER(kind, struct topic_plan, member)
 static const struct json_member topic_rows[] = {
-	TOPIC(TEXT, name), TOPIC(INT32, partitions), TOPIC(INT32, replication),
-	PARAMS_SHOWN(false, struct topic_plan, config, secret_shown_setting), MEMBER_END};
+	TOPIC(TEXT, name),
+	TOPIC(INT32, partitions),
+	TOPIC(INT32, replication),
+	PARAMS_SHOWN(false, struct topic_plan, config, secret_shown_setting),
+	MEMBER_OPTIONAL(BOOL, struct topic_plan, existing),
+	MEMBER_END};
 static const struct json_layout topic_layout = {sizeof(struct topic_plan), topic_rows};
+
+#define WARNING(kind, member) MEMBER(kind, struct config_warning, member)
+static const struct json_member config_warning_rows[] = {
+	WARNING(TEXT, property), WARNING(TEXT, text), WARNING(TEXT, effective),
+	WARNING(BOOL, is_ignored), MEMBER_END};
+static const struct json_layout config_warning_layout = {sizeof(struct config_warning),
+							 config_warning_rows};
 
 #define LOAD(kind, member)          MEMBER(kind, struct workload_plan, member)
 #define LOAD_OPTIONAL(kind, member) MEMBER_OPTIONAL(kind, struct workload_plan, member)
@@ -76,6 +87,12 @@ static const struct json_member workload_rows[] = {
 	LOAD_OPTIONAL(INT64, commit_records),
 	LOAD_OPTIONAL(BOOL, is_java),
 	LOAD_OPTIONAL(TEXT, client),
+	LOAD_OPTIONAL(SOME64, abort_every),
+	LOAD_OPTIONAL(SOME64, abort_ppm),
+	LOAD_OPTIONAL(TEXT, bootstrap),
+	LOAD_OPTIONAL(IDS, bootstrap_nodes),
+	LIST_OPTIONAL("config_warnings", struct workload_plan, config_warnings,
+		      n_config_warnings, &config_warning_layout),
 	MEMBER_END,
 };
 static const struct json_layout workload_layout = {sizeof(struct workload_plan),
@@ -243,9 +260,11 @@ static int header_check_topics(const struct plan *p, struct err *e)
 {
 	for (size_t i = 0; i < p->n_topics; i++) {
 		const struct topic_plan *t = &p->topics[i];
+		/* The run may have ended before it found an existing topic. */
+		int least = t->existing ? 0 : 1;
 
-		if (t->partitions < 1 || t->partitions > MOST_PARTITIONS ||
-		    t->replication < 1)
+		if (t->partitions < least || t->partitions > MOST_PARTITIONS ||
+		    t->replication < least)
 			return err_set(e, CODE_RUN_DAMAGED,
 				       "plan: topic '%s': %d partitions with %d replicas",
 				       t->name, t->partitions, t->replication);

@@ -79,6 +79,11 @@ struct message sentence_transactions(const struct findings *f,
 				   message_number(x->committed),
 				   message_number(x->aborted));
 
+	if (x->aborted_on_purpose)
+		message_append(&m, " ",
+			       MESSAGE(TRANSACTIONS_ON_PURPOSE,
+				       message_number(x->aborted_on_purpose),
+				       message_number(x->records_aborted_on_purpose)));
 	if (x->in_doubt)
 		message_append(
 			&m, ", ",

@@ -140,6 +140,12 @@ struct message sentence_workload(const struct findings *f, size_t workload)
 	if (workload_client_name(w))
 		message_append(&about, ", ",
 			       message_textf("client: %s", workload_client_name(w)));
+	for (size_t i = 0; i < w->bootstrap_nodes.len; i++) {
+		struct message node = sentence_node(f, w->bootstrap_nodes.id[i]);
+
+		message_append(&about, i ? " " : ", ",
+			       i ? node : MESSAGE(WORKLOAD_BOOTSTRAP, node));
+	}
 	if (w->kind == WORKLOAD_REQUEST)
 		message_append(&about, ", ",
 			       MESSAGE(WORKLOAD_EVERY, message_duration(w->every_ns),
@@ -248,6 +254,32 @@ struct sentences story_clients(const struct findings *f, size_t workload)
 }
 
 /* ---- latency and throughput ---- */
+
+struct sentences story_end_to_end(const struct findings *f, size_t workload)
+{
+	const struct plan *plan = &f->run->header.plan;
+	const struct workload_finding *w = &f->workloads[workload];
+	const struct hist *h = w->run.end_to_end;
+	struct sentences all = {0};
+
+	if (!h || !h->count)
+		return all;
+	sentences_add(&all, 0,
+		      MESSAGE(END_TO_END, message_duration(hist_percentile(h, 5000)),
+			      message_duration(hist_percentile(h, 9900)),
+			      message_duration(h->max_ns)));
+	for (size_t i = 0; plan->n_phases > 1 && i < plan->n_phases; i++) {
+		h = w->phases[i].end_to_end;
+		if (h->count)
+			sentences_add(&all, SENTENCE_DETAIL,
+				      MESSAGE(END_TO_END_PHASE,
+					      message_text(plan->phases[i].name),
+					      message_duration(hist_percentile(h, 5000)),
+					      message_duration(hist_percentile(h, 9900)),
+					      message_duration(h->max_ns)));
+	}
+	return all;
+}
 
 struct message sentence_latency(enum msg_id id, struct message first,
 				const struct hist *h)

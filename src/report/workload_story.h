@@ -54,6 +54,9 @@ struct message sentence_stale_responses(const struct workload_plan *w,
 /* Of the run: stale responses, the consumer group, clients that were ended or paused. */
 struct sentences story_clients(const struct findings *f, size_t workload);
 
+/* Of a consumer: the time from sending to receiving, in the run and in each phase. */
+struct sentences story_end_to_end(const struct findings *f, size_t workload);
+
 /* Rate and bottleneck of a workload without a schedule; `with_latency`: that as well. */
 struct sentences story_throughput(const struct findings *f, size_t workload,
 				  bool with_latency);

@@ -57,9 +57,12 @@ static int adopt_check_name(struct running_scenario *r, const struct created_res
 		return rc;
 	return err_set(
 		e, CODE_NAME_TAKEN,
-		"%s '%s' exists already in project '%s'. A run on an adopted cluster creates and deletes %s of its own: choose another name in the scenario",
+		"%s '%s' exists already in project '%s'. A run on an adopted cluster creates and deletes %s of its own: choose another name in the scenario%s",
 		m->is_group ? "consumer group" : "topic", m->name, r->topology->project,
-		m->is_group ? "groups" : "topics");
+		m->is_group ? "groups" : "topics",
+		m->is_group
+			? ""
+			: ", or write test records into this one with 'existing: true'");
 }
 
 static int adopt_write_undo(struct running_scenario *r, struct err *e)

@@ -151,25 +151,41 @@ static void replica_check_thread(void *arg)
 	k->rc = replicas_compare(k->r->cluster, &k->job, &k->err);
 }
 
+/* Logs are compared from their beginning. */
+static bool topic_has_long_history(const struct topic_plan *t)
+{
+	enum { HISTORY_RECORDS_MAX = 100000 };
+	int64_t records = 0;
+
+	for (int p = 0; p < t->partitions; p++)
+		records += topic_start_offset(t, p);
+	return records > HISTORY_RECORDS_MAX;
+}
+
 int running_compare_replicas(struct running_scenario *r, struct err *e)
 {
 	const char **topics = xcalloc(r->plan->n_topics + 1, sizeof(*topics));
+	bool *is_long = xcalloc(r->plan->n_topics + 1, sizeof(*is_long));
 	struct replica_check k = {.r = r,
 				  .job = {.topics = topics,
 					  .n_topics = r->plan->n_topics,
+					  .has_long_history = is_long,
 					  .timeout_ns = COMPARE_NS,
 					  .stop = replica_check_must_stop,
 					  .publish = replica_check_post_event,
 					  .arg = &k}};
 	int rc;
 
-	for (size_t i = 0; i < r->plan->n_topics; i++)
+	for (size_t i = 0; i < r->plan->n_topics; i++) {
 		topics[i] = r->plan->topics[i].name;
+		is_long[i] = topic_has_long_history(&r->plan->topics[i]);
+	}
 	running_stage(r, "comparing the replicas on the nodes' disks");
 	r->stage = "comparing replicas";
 	rc = running_call(r, replica_check_thread, &k, &k.stop, e);
 	if (k.rc < 0)
 		running_note(r, "the replicas were not compared: %s", k.err.msg);
+	free(is_long);
 	free(topics);
 	return rc;
 }

@@ -32,8 +32,8 @@ static void running_release(struct running_scenario *r)
 	run_header_release(&r->header);
 }
 
-int run_scenario(const struct plan *plan, struct cluster *cluster,
-		 const struct run_opts *opts, bool *out_recorded, struct err *e)
+int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_opts *opts,
+		 bool *out_recorded, struct err *e)
 {
 	struct running_scenario r = {.plan = plan,
 				     .opts = opts,

@@ -3,7 +3,8 @@
  * Private to run/.
  *
  * run.c calls setup.c, phases.c and teardown.c in this order. They call the parts adopt.c,
- * overload.c and replicas.c, and all of them call running.c, which calls none of them.
+ * overload.c, replicas.c and workload_setup.c, and all of them call running.c, which calls none of
+ * them.
  *
  * There is one running scenario. run_scenario() owns it, and the main thread uses it. Other threads
  * use only the members for which a comment says so.
@@ -30,7 +31,8 @@
 #include "run/watchdog.h"
 
 struct running_scenario {
-	const struct plan *plan;
+	/* changed by workload_setup.c only, before the load starts */
+	struct plan *plan;
 	const struct run_opts *opts;
 	struct cluster *cluster;
 	const struct topology *topology;
@@ -136,6 +138,13 @@ int running_compare_replicas(struct running_scenario *r, struct err *e);
 int running_adopt(struct running_scenario *r, struct err *e);
 int running_make_topics(struct running_scenario *r, int64_t timeout_ns, struct err *e);
 int running_restore_adopted(struct running_scenario *r, struct err *e);
+
+/* ---- workload_setup.c: what the workloads need from the running cluster ---- */
+
+/* Before the run creates anything: finds the topics with `existing: true`. */
+int running_find_existing_topics(struct running_scenario *r, struct err *e);
+/* When all topics are there: finds bootstrap servers, and the offsets at which clients begin. */
+int running_prepare_workloads(struct running_scenario *r, struct err *e);
 
 /* ---- the steps of a run ---- */
 

@@ -253,21 +253,32 @@ static int setup_failed(struct running_scenario *r, struct err *e)
 	return running_reason(r, -1, e);
 }
 
+static int setup_create_topics(struct running_scenario *r, struct err *e)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < r->plan->n_topics; i++)
+		n += !r->plan->topics[i].existing;
+	if (n)
+		running_stage(r, "creating %zu topic%s", n, n == 1 ? "" : "s");
+	return cluster_is_adopted(r->cluster)
+		       ? running_make_topics(r, TOPICS_NS, e)
+		       : admin_create_topics(r->cluster, r->plan, TOPICS_NS, NULL, e);
+}
+
 static int setup_load(struct running_scenario *r, struct service_watch *services,
 		      struct err *e)
 {
-	running_stage(r, "creating %zu topic%s", r->plan->n_topics,
-		      r->plan->n_topics == 1 ? "" : "s");
-	if ((cluster_is_adopted(r->cluster)
-		     ? running_make_topics(r, TOPICS_NS, e)
-		     : admin_create_topics(r->cluster, r->plan, TOPICS_NS, NULL, e)) <
-	    0) {
+	if (running_find_existing_topics(r, e) < 0 || setup_create_topics(r, e) < 0 ||
+	    running_prepare_workloads(r, e) < 0) {
 		struct err ended = {0};
 
 		if (service_watch_check_nodes(services, &ended) < 0)
 			*e = ended;
 		return setup_failed(r, e);
 	}
+	if (write_header(r, e) < 0) /* the plan is complete now */
+		return -1;
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);
 	if (!r->load)

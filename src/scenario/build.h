@@ -129,6 +129,13 @@ void check_transactions(struct build *b, const struct ynode *workloads);
 /* workload_java.c: what does not go with `client: java`. */
 void read_java_workload(struct build *b, const struct ynode *map,
 			struct workload_plan *w);
+/* workload_bootstrap.c: `bootstrap`; the second function checks it against the cluster. */
+void read_bootstrap(struct build *b, const struct ynode *map, const struct params *p,
+		    struct workload_plan *w);
+void check_bootstraps(const struct scenario *s, const struct topology *t,
+		      struct diags *d);
+/* workload_config.c: what follows from `config`, when all other keys have been read. */
+void apply_workload_config(struct workload_plan *w);
 /* What only the whole list of workloads can tell. */
 void check_request_workloads(struct build *b, const struct ynode *workloads);
 /* Reports a topic that the plan does not have. */
@@ -169,5 +176,9 @@ void read_questions(struct build *b, const struct ynode *list);
 void check_selectors(struct diags *d, const struct action_row *row,
 		     const struct ynode *value, const struct topology *t,
 		     const struct plan *plan, const struct text_list *labels);
+/* The same for a value that is no action's. */
+void check_selector_value(struct diags *d, const struct field *row,
+			  const struct ynode *value, const struct topology *t,
+			  const struct plan *plan);
 
 #endif

@@ -137,7 +137,7 @@ static bool expect_check_partition(const struct expect_parser *r,
 			"partitions",
 			w->name, workload_operation_name(w));
 	t = plan_topic(r->b->plan, w->topic);
-	if (t && part->num >= t->partitions)
+	if (topic_lacks_partition(t, part->num))
 		return expect_report_error(
 			r, "partition", "'%s' has no partition %lld; it has 0 to %d",
 			t->name, (long long)part->num, t->partitions - 1);
@@ -206,11 +206,29 @@ static bool expect_check_consumer(const struct expect_parser *r,
 	if (w->kind != WORKLOAD_CONSUME)
 		return expect_report_error(r, "workload", "workload '%s' reads nothing",
 					   w->name);
-	if (rebalances && !w->group)
+	if (rebalances && !w->group && !r->b->has_unread_workload)
 		return expect_report_error(
 			r, "workload",
 			"workload '%s' has no 'group': nothing is rebalanced", w->name);
 	return true;
+}
+
+/* `end_to_end` is about workloads that read. */
+static bool expect_check_end_to_end(struct expect_parser *r,
+				    const struct workload_plan *w)
+{
+	const char *consume = operation_name(OPERATION_CONSUME);
+
+	if (!params_num(&r->p, "end_to_end", 0))
+		return true;
+	if (!ynode_get(r->value, "plane"))
+		params_set(&r->p, "plane", consume, 0);
+	if ((!w || w->kind == WORKLOAD_CONSUME) &&
+	    strcmp(params_text(&r->p, "plane", ""), consume) == 0)
+		return true;
+	return expect_report_error(
+		r, "end_to_end",
+		"'end_to_end' ends when a record is received: name a workload that reads");
 }
 
 static bool expect_is_about_copies(const struct expect_parser *r)
@@ -261,7 +279,8 @@ static bool expect_check_workload(struct expect_parser *r)
 	const struct workload_plan *w = named_workload(r, &ok);
 	bool is_count = r->row->scope == EXPECT_IN_RUN;
 
-	if (!ok || !expect_check_consumer(r, w) || !expect_check_transactions(r, w))
+	if (!ok || !expect_check_consumer(r, w) || !expect_check_transactions(r, w) ||
+	    !expect_check_end_to_end(r, w))
 		return false;
 	if (field_find(r->row->fields, "plane"))
 		return expect_set_operation(r, w) && expect_check_partition(r, w) &&
@@ -297,7 +316,7 @@ static bool expect_check_topic(const struct expect_parser *r)
 	strbuf_release(&hint);
 	if (!t)
 		return !name;
-	if (params_num(&r->p, "at_least", 0) > t->replication)
+	if (topic_is_known(t) && params_num(&r->p, "at_least", 0) > t->replication)
 		return expect_report_error(
 			r, "at_least",
 			"'%s' has replication %d: there cannot be %s in sync", name,

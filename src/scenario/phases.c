@@ -22,10 +22,10 @@ static const struct bound until_bounds[] = {
 /* The largest number of replicas that "isr: N" could wait for. */
 static int least_replication(const struct plan *p)
 {
-	int least = 0;
+	int least = INT32_MAX;
 
 	for (size_t i = 0; i < p->n_topics; i++)
-		if (i == 0 || p->topics[i].replication < least)
+		if (topic_is_known(&p->topics[i]) && p->topics[i].replication < least)
 			least = p->topics[i].replication;
 	return least;
 }

@@ -59,6 +59,9 @@ int scenario_check(const struct scenario *s, const struct topology *t, struct di
 void scenario_check_java(const struct scenario *s, const struct topology *t,
 			 struct diags *d);
 
+/* Reports the config_warnings of the plan's workloads, each at its property. */
+void scenario_report_config_warnings(const struct scenario *s, struct diags *d);
+
 /* Calls `fn` with the `image` of each action that has one. */
 typedef void scenario_image_fn(const void *arg, const struct ynode *image,
 			       struct diags *d);

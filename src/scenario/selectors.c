@@ -146,7 +146,7 @@ static bool selector_check_text(struct diags *d, const struct ynode *n, const ch
 	if (ok && a->topology &&
 	    selector_check(&s, a->topology, a->plan, &place, &why) < 0)
 		ok = selector_report_error(d, n, place, why.code, why.msg);
-	if (ok && a->topology)
+	if (ok && a->topology && a->row)
 		ok = check_aux_services(d, n, &s, a->topology, a->row) &&
 		     check_suits(d, n, &s, a->topology, a->row);
 	selector_release(&s);
@@ -195,4 +195,14 @@ void check_selectors(struct diags *d, const struct action_row *row,
 		else if (is_short)
 			selector_check_value(d, f, value, &a);
 	}
+}
+
+void check_selector_value(struct diags *d, const struct field *row,
+			  const struct ynode *value, const struct topology *t,
+			  const struct plan *plan)
+{
+	const struct text_list no_labels = {0};
+
+	selector_check_value(d, row, value,
+			     &(struct against){NULL, t, plan, t ? NULL : &no_labels});
 }

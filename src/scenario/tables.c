@@ -13,7 +13,8 @@ const struct field scenario_fields[] = {
 	{"cluster", FIELD_MAP, FIELD_REQUIRED, NULL, NULL, "the cluster under test"},
 	{"seed", FIELD_INT, 0, NULL, NULL,
 	 "seed of all random choices; default: a new one, which is printed and recorded"},
-	{"topics", FIELD_MAP, FIELD_REQUIRED, NULL, NULL, "topics to create, by name"},
+	{"topics", FIELD_MAP, FIELD_REQUIRED, NULL, NULL,
+	 "topics of the workloads, by name"},
 	{"workloads", FIELD_MAP, FIELD_REQUIRED, NULL, NULL,
 	 "clients that use the cluster during the whole run, by name"},
 	{"phases", FIELD_LIST, FIELD_REQUIRED, NULL, NULL, "phases of the run, in order"},
@@ -98,8 +99,17 @@ const struct field topic_fields[] = {
 	 "replication factor; at most the number of brokers"},
 	{"config", FIELD_MAP, 0, NULL, NULL,
 	 "Kafka topic configuration, such as min.insync.replicas: 2"},
+	{"existing", FIELD_BOOL, 0, "false", NULL,
+	 "true: the cluster has the topic, and the run does not create, change or delete it; test records are written into it and stay there"},
 	FIELD_END,
 };
+
+#define FIELD_BOOTSTRAP(about)                                                                                                                 \
+	{                                                                                                                                      \
+		"bootstrap", FIELD_SELECTOR, 0, NULL, NULL,                                                                                    \
+			about                                                                                                                  \
+			"brokers that a new client connects to first: names or a selector, resolved once before the load starts; default: all" \
+	}
 
 const struct field produce_fields[] = {
 	{"produce", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL, "topic to write to"},
@@ -111,14 +121,14 @@ const struct field produce_fields[] = {
 	 "instead of a rate: number of records to send, as fast as the client accepts them"},
 	{"phase", FIELD_TEXT, 0, NULL, NULL,
 	 "with `records`: phase in which the workload starts; default: the first phase"},
-	{"acks", FIELD_CHOICE, 0, "all", "all|1|0",
-	 "required acknowledgements: all (every in-sync replica), 1 (the leader) or 0 (none)"},
+	{"acks", FIELD_CHOICE, 0, "all", "all|-1|1|0",
+	 "required acknowledgements: all or -1 (every in-sync replica), 1 (the leader) or 0 (none)"},
 	{"idempotent", FIELD_BOOL, 0, "false", NULL,
 	 "true: the idempotent producer, whose retries cause no duplicates; requires acks all"},
 	{"transactional", FIELD_ANY, 0, NULL, NULL,
 	 "true: records are written in transactions, committed every second; {commit_every: 500ms} or {commit_records: 100}: committed as stated"},
 	{"keys", FIELD_INT, 0, NULL, NULL,
-	 "number of distinct record keys; without keys, records go to the partitions in turn"},
+	 "number of distinct record keys; without keys, records go to the partitions in turn, or where a `partitioner` in `config` sends them"},
 	{"partition", FIELD_INT, 0, NULL, NULL, "write only to this partition"},
 	{"value", FIELD_ANY, 0, "payment", NULL,
 	 "content of the records: payment, click, log, {size: 1KiB} or {file: PATH}"},
@@ -126,6 +136,7 @@ const struct field produce_fields[] = {
 	 "a response that arrives later than this after its scheduled time counts as late"},
 	{"client", FIELD_CHOICE, 0, DEFAULT_CLIENT, CLIENT_CHOICES(PRODUCER_KINDS),
 	 "client library; java: Kafka's Java client, which runs in a container beside the brokers"},
+	FIELD_BOOTSTRAP(""),
 	{"config", FIELD_MAP, 0, NULL, NULL,
 	 "properties of the client, such as linger.ms: 5"},
 	FIELD_END,
@@ -143,6 +154,7 @@ const struct field consume_fields[] = {
 	 "a record that is received later than this after its acknowledgement counts as late; with read_committed the default is longer by the time between two commits"},
 	{"client", FIELD_CHOICE, 0, DEFAULT_CLIENT, CLIENT_CHOICES(CONSUMER_KINDS),
 	 "client library; java: Kafka's Java client, which needs `group` and runs in containers beside the brokers"},
+	FIELD_BOOTSTRAP(""),
 	{"config", FIELD_MAP, 0, NULL, NULL,
 	 "properties of the client, such as fetch.max.bytes: 1MiB"},
 	FIELD_END,
@@ -164,6 +176,7 @@ const struct field request_fields[] = {
 	 "a response that arrives later than this after its scheduled time counts as late"},
 	{"fresh", FIELD_BOOL, 0, "false", NULL,
 	 "for metadata: true counts a stale response as a failed request"},
+	FIELD_BOOTSTRAP("for new-client: "),
 	{"url", FIELD_TEXT, 0, NULL, NULL,
 	 "for http: address of the request; its host may be a service of the Compose file, such as http://orders:8080/new"},
 	{"method", FIELD_CHOICE, 0, "GET", "GET|HEAD|POST|PUT|PATCH|DELETE",
@@ -190,6 +203,10 @@ const struct field transactional_fields[] = {
 	 "length of a transaction, 10ms to 10m"},
 	{"commit_records", FIELD_INT, 0, NULL, NULL,
 	 "number of records of a transaction, 1 to 1000000; with commit_every, the first limit reached counts"},
+	{"abort_every", FIELD_INT, 0, NULL, NULL,
+	 "every n-th transaction is aborted on purpose after its records were written, 2 to 1000000"},
+	{"abort_share", FIELD_PERCENT, 0, NULL, NULL,
+	 "instead of abort_every: this share of the transactions, evenly spread, at most 90%"},
 	FIELD_END,
 };
 
@@ -230,12 +247,12 @@ const struct scenario_table scenario_tables[] = {
 	{"HOSTS FILE",
 	 "the same keys in a separate file, for --hosts FILE or cluster.hosts",
 	 hosts_fields},
-	{"topics.NAME", "a topic to create", topic_fields},
+	{"topics.NAME", "a topic to create, or one that exists", topic_fields},
 	{"workloads.NAME (produce)", "a workload that produces records", produce_fields},
 	{"workloads.NAME (consume)", "a workload that consumes records", consume_fields},
 	{"workloads.NAME (ask)", "a workload that sends requests", request_fields},
 	{"workloads.NAME.value", "content of the records", value_fields},
-	{"workloads.NAME.transactional", "when transactions are committed",
+	{"workloads.NAME.transactional", "when transactions are committed or aborted",
 	 transactional_fields},
 	{"phases[]", "a phase of the run", phase_fields},
 	{"phases[].until",

@@ -37,6 +37,27 @@ static void check_min_insync(struct build *b, const struct ynode *map,
 			(long long)min, t->replication);
 }
 
+static void refuse_keys_of_new_topic(struct build *b, const struct ynode *map)
+{
+	for (const struct field *f = topic_fields; f->name; f++)
+		if (strcmp(f->name, "existing") != 0 && ynode_key(map, f->name))
+			diags_report(
+				b->diags, CODE_KEYS_TOGETHER, ynode_key(map, f->name),
+				"'%s' does not go with 'existing: true': the topic stays as the cluster has it",
+				f->name);
+}
+
+static void read_new_topic(struct build *b, const struct ynode *map,
+			   const struct params *p, const char *what, struct topic_plan *t)
+{
+	/* If the number was refused, there is nothing to compare with. */
+	t->partitions = (int)params_num(p, "partitions", INT_MAX);
+	t->replication = (int)params_num(p, "replication", INT_MAX);
+	read_kafka_config(b, ynode_get(map, "config"), what, &t->config);
+	if (params_get(p, "replication"))
+		check_min_insync(b, map, t);
+}
+
 static void scenario_read_topic(struct build *b, const struct yentry *e)
 {
 	const char *name = e->key->text;
@@ -47,12 +68,11 @@ static void scenario_read_topic(struct build *b, const struct yentry *e)
 	t->name = xstrdup(name);
 	scenario_check_name(b, e->key, name, "a topic's name", TOPIC_NAME_MAX);
 	read_fields(b, e->value, topic_fields, bounds, what, &p);
-	/* If the number was refused, there is nothing to compare with. */
-	t->partitions = (int)params_num(&p, "partitions", INT_MAX);
-	t->replication = (int)params_num(&p, "replication", INT_MAX);
-	read_kafka_config(b, ynode_get(e->value, "config"), what, &t->config);
-	if (params_get(&p, "replication"))
-		check_min_insync(b, e->value, t);
+	t->existing = params_num(&p, "existing", 0);
+	if (t->existing)
+		refuse_keys_of_new_topic(b, e->value);
+	else
+		read_new_topic(b, e->value, &p, what, t);
 	params_release(&p);
 	free(what);
 }

@@ -67,7 +67,7 @@ static void java_check_properties(struct build *b, const struct ynode *config)
 }
 
 /* Without keys, Java's client writes many records to one partition before it changes to another, and avoids partitions
- * without a leader. So each record gets one of a few keys. */
+ * without a leader. So each record gets one of a few keys; for an existing topic, the run chooses them. */
 static void java_choose_keys(struct build *b, struct workload_plan *w)
 {
 	const struct topic_plan *t = plan_topic(b->plan, w->topic);
@@ -83,7 +83,7 @@ void read_java_workload(struct build *b, const struct ynode *map, struct workloa
 	if (!w->is_java)
 		return;
 	java_check_properties(b, ynode_get(map, "config"));
-	if (w->kind == WORKLOAD_CONSUME && !w->group)
+	if (w->kind == WORKLOAD_CONSUME && !w->group && !b->has_unread_workload)
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "client"),
 			     "'client: java' reads in a group: set 'group'");
 	if (w->kind == WORKLOAD_CONSUME)

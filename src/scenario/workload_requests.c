@@ -46,7 +46,7 @@ static void request_check_partition(struct build *b, const struct ynode *map,
 		diags_report(b->diags, CODE_QUESTION_UNFIT, ynode_key(map, "partition"),
 			     "'ask: %s' is not about one partition",
 			     operation_name(w->ask));
-	else if (t && w->partition >= t->partitions)
+	else if (topic_lacks_partition(t, w->partition))
 		diags_report(b->diags, CODE_NO_PARTITION, ynode_get(map, "partition"),
 			     "'%s' has no partition %d; it has 0 to %d", t->name,
 			     w->partition, t->partitions - 1);
@@ -187,6 +187,7 @@ void read_request_workload(struct build *b, const struct ynode *map, const char 
 		request_read_topic(b, map, &p, w);
 		request_check_partition(b, map, w);
 		check_times(b, map, w);
+		read_bootstrap(b, map, &p, w);
 		request_read_application(b, map, &p, w);
 		if (w->fresh && w->ask != OPERATION_METADATA)
 			diags_report(b->diags, CODE_QUESTION_UNFIT,

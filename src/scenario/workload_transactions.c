@@ -11,6 +11,8 @@
 static const struct bound transactional_bounds[] = {
 	{"commit_every", 10 * NS_PER_MS, 600 * NS_PER_S, "10ms to 10m"},
 	{"commit_records", 1, 1000000, "1 to 1000000"},
+	{"abort_every", 2, 1000000, "2 to 1000000"},
+	{"abort_share", 1, 900000, "more than 0% and at most 90%"},
 	{0},
 };
 
@@ -19,11 +21,36 @@ static bool is_transactional(struct build *b, const struct ynode *value)
 	static const struct field whether[] = {
 		{"transactional", FIELD_BOOL, 0, NULL, NULL, NULL}, FIELD_END};
 	struct params p = {0};
-	bool is_so = read_shorthand(b, value, whether, NULL, "transactional", &p) &&
-		     params_num(&p, "transactional", 0);
+	bool is_so;
 
+	b->has_unread_workload |= !read_shorthand(b, value, whether, NULL,
+						  "transactional", &p);
+	is_so = params_num(&p, "transactional", 0);
 	params_release(&p);
 	return is_so;
+}
+
+static void read_transaction_limits(struct build *b, const struct ynode *map,
+				    struct workload_plan *w)
+{
+	struct params p = {0};
+
+	if (read_fields(b, map, transactional_fields, transactional_bounds,
+			"'transactional'", &p) &&
+	    (map->len > 0 || read_some_of(b, map, map, "commit_every|commit_records",
+					  "'transactional'"))) {
+		w->commit_records = params_num(&p, "commit_records", 0);
+		w->commit_every_ns = params_num(&p, "commit_every",
+						w->commit_records ? 0 : COMMIT_EVERY_NS);
+		w->abort_every = params_num(&p, "abort_every", 0);
+		w->abort_ppm = params_num(&p, "abort_share", 0);
+	} else {
+		b->has_unread_workload = true;
+	}
+	if (w->abort_every && w->abort_ppm)
+		(void)read_one_of(b, map, map, "abort_every|abort_share",
+				  "'transactional'");
+	params_release(&p);
 }
 
 /* Refuses keys that transactions cannot be combined with. */
@@ -49,20 +76,13 @@ static void check_transactional(struct build *b, const struct ynode *map,
 void read_transactional(struct build *b, const struct ynode *map, struct workload_plan *w)
 {
 	const struct ynode *value = ynode_get(map, "transactional");
-	struct params p = {0};
 
 	if (!value || ynode_is_list(value))
 		return; /* a list was refused by its type */
-	if (!ynode_is_map(value)) {
+	if (ynode_is_map(value))
+		read_transaction_limits(b, value, w);
+	else
 		w->commit_every_ns = is_transactional(b, value) ? COMMIT_EVERY_NS : 0;
-	} else if (read_fields(b, value, transactional_fields, transactional_bounds,
-			       "'transactional'", &p) &&
-		   read_some_of(b, value, value, "commit_every|commit_records",
-				"'transactional'")) {
-		w->commit_every_ns = params_num(&p, "commit_every", 0);
-		w->commit_records = params_num(&p, "commit_records", 0);
-	}
-	params_release(&p);
 	if (!workload_is_transactional(w))
 		return;
 	check_transactional(b, map, w);
@@ -89,7 +109,7 @@ void read_source(struct build *b, const struct ynode *map, const struct params *
 	if (!ynode_key(map, "transactional")) {
 		check_transactional(b, map, w);
 		w->idempotent = true;
-	} else if (!workload_is_transactional(w)) {
+	} else if (!workload_is_transactional(w) && !b->has_unread_workload) {
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "from"),
 			     "'from' copies in transactions: leave out "
 			     "'transactional: false'");

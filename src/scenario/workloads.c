@@ -33,8 +33,8 @@ static const struct {
 	{"request.required.acks", "say it with 'acks'"},
 	{"enable.idempotence", "say it with 'idempotent'"},
 	{"group.id", "say it with 'group'"},
-	{"bootstrap.servers", "the cluster under test decides"},
-	{"metadata.broker.list", "the cluster under test decides"},
+	{"bootstrap.servers", "say it with 'bootstrap', by the names of nodes"},
+	{"metadata.broker.list", "say it with 'bootstrap', by the names of nodes"},
 	{"client.id", "it is how kchaos knows its clients in the logs"},
 	{"plugin.library.paths", "a scenario must not load code"},
 	{"ssl.engine.location", "a scenario must not load code"},
@@ -60,11 +60,14 @@ void check_plan_topic(struct build *b, const struct ynode *at, const char *topic
 	const struct plan *p = b->plan;
 	struct strbuf hint = STRBUF_INIT;
 
-	if (!plan_topic(p, topic))
-		diags_report(b->diags, CODE_NAME_UNKNOWN, at,
-			     "no topic is called '%.80s'%s", topic,
-			     did_you_mean(topic, p->topics, p->n_topics,
-					  sizeof(*p->topics), &hint));
+	if (plan_topic(p, topic))
+		return;
+	if (!*did_you_mean(topic, p->topics, p->n_topics, sizeof(*p->topics), &hint))
+		strbuf_addstr(
+			&hint,
+			": add it to 'topics', with 'existing: true' if the cluster has it");
+	diags_report(b->diags, CODE_NAME_UNKNOWN, at, "no topic is called '%.80s'%s",
+		     topic, strbuf_text(&hint));
 	strbuf_release(&hint);
 }
 
@@ -75,6 +78,7 @@ static void read_workload_client(struct build *b, const struct ynode *map,
 
 	if (strcmp(client, DEFAULT_CLIENT) != 0)
 		w->client = xstrdup(client);
+	read_bootstrap(b, map, p, w);
 	if (client_kind_of(w)->in_container && b->plan->hosts.len > 0)
 		diags_report(
 			b->diags, CODE_WORKLOAD_UNFIT, ynode_key(map, "client"),
@@ -120,7 +124,7 @@ static void read_spread(struct build *b, const struct ynode *map, const struct p
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "partition"),
 			     "workload '%s' takes 'keys' or 'partition', not both",
 			     w->name);
-	if (has_partition && t && w->partition >= t->partitions)
+	if (has_partition && topic_lacks_partition(t, w->partition))
 		diags_report(b->diags, CODE_NO_PARTITION, ynode_get(map, "partition"),
 			     "'%s' has no partition %d; it has 0 to %d", t->name,
 			     w->partition, t->partitions - 1);
@@ -132,7 +136,8 @@ static void read_produce(struct build *b, const struct ynode *map, const char *w
 	struct params p = {0};
 
 	w->kind = WORKLOAD_PRODUCE;
-	read_fields(b, map, produce_fields, produce_bounds, what, &p);
+	b->has_unread_workload |= !read_fields(b, map, produce_fields, produce_bounds,
+					       what, &p);
 	w->topic = xstrdup(params_text(&p, "produce", ""));
 	if (params_get(&p, "produce"))
 		check_plan_topic(b, ynode_get(map, "produce"), w->topic);
@@ -170,7 +175,7 @@ static void check_members(struct build *b, const struct ynode *map,
 {
 	const struct topic_plan *t = plan_topic(b->plan, w->topic);
 
-	if (t && w->members > t->partitions)
+	if (topic_lacks_partition(t, w->members - 1))
 		diags_report(b->diags, CODE_WORKLOAD_UNFIT, ynode_get(map, "members"),
 			     "%d members cannot share the %d partition%s of '%s'",
 			     w->members, t->partitions, t->partitions == 1 ? "" : "s",
@@ -183,7 +188,8 @@ static void read_consume(struct build *b, const struct ynode *map, const char *w
 	struct params p = {0};
 
 	w->kind = WORKLOAD_CONSUME;
-	read_fields(b, map, consume_fields, consume_bounds, what, &p);
+	b->has_unread_workload |= !read_fields(b, map, consume_fields, consume_bounds,
+					       what, &p);
 	w->topic = xstrdup(params_text(&p, "consume", ""));
 	if (params_get(&p, "consume"))
 		check_plan_topic(b, ynode_get(map, "consume"), w->topic);
@@ -266,6 +272,7 @@ static void read_workload(struct build *b, const struct yentry *e)
 		read_kafka_config(b, ynode_get(e->value, "config"), what, &w->config);
 		check_config(b, ynode_get(e->value, "config"));
 		read_isolation(b, e->value, w);
+		apply_workload_config(w);
 	} else if (!ynode_is_map(e->value)) {
 		diags_report(
 			b->diags, CODE_WRONG_SHAPE, e->value ? e->value : e->key,

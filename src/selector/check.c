@@ -107,12 +107,12 @@ static int selector_check_partition(const struct selector_term *t,
 	topic = find_topic(plan, t->name, e);
 	if (!topic)
 		return -1;
-	if (t->number >= topic->partitions)
+	if (topic_lacks_partition(topic, t->number))
 		return err_set(e, CODE_NO_PARTITION,
 			       "'%s' has no partition %d; it has 0 to %d", topic->name,
 			       t->number, topic->partitions - 1);
 	if ((t->kind == SELECT_FOLLOWERS || t->kind == SELECT_LAGGARD) &&
-	    topic->replication < 2)
+	    topic->replication == 1)
 		return err_set(e, CODE_SELECTOR_NOBODY,
 			       "'%s' has no followers, as its replication is 1",
 			       topic->name);
@@ -204,7 +204,7 @@ static size_t selector_kind_max_nodes(const struct selector_term *t,
 	const struct topic_plan *topic = plan && t->name ? plan_topic(plan, t->name)
 							 : NULL;
 	size_t voters = topology_voters(topo);
-	size_t replicas = topic ? (size_t)topic->replication : topo->len;
+	size_t replicas = topic_is_known(topic) ? (size_t)topic->replication : topo->len;
 
 	switch ((unsigned)t->kind) {
 	case SELECT_CONTROLLER:

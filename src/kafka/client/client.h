@@ -15,6 +15,7 @@
 #include "base/err.h"
 #include "kafka/protocol/api_cluster.h"
 #include "model/params.h"
+#include "model/plan.h"
 #include "model/security.h"
 #include "model/topology.h"
 
@@ -50,6 +51,10 @@ struct client_artefact {
  * that cannot be read counts as the oldest. Fills up to `cap` pointers and returns how many there are. */
 size_t client_artefacts(const char *version, unsigned kinds,
 			const struct client_artefact **out, size_t cap);
+
+/* Adds to the workload's config_warnings what librdkafka says about its `config`. Contacts no
+ * broker. */
+void client_review_config(struct workload_plan *w);
 
 /* The version of the library in use, "2.0.2". */
 const char *client_version(void);

@@ -18,8 +18,8 @@ static const struct reserved {
 	const char *property;
 	const char *instead;
 } reserved[] = {
-	{"bootstrap.servers", "the Compose file says where the brokers are"},
-	{"metadata.broker.list", "the Compose file says where the brokers are"},
+	{"bootstrap.servers", "use the workload's own key 'bootstrap'"},
+	{"metadata.broker.list", "use the workload's own key 'bootstrap'"},
 	{"acks", "use the workload's own key 'acks'"},
 	{"request.required.acks", "use the workload's own key 'acks'"},
 	{"enable.idempotence", "use the workload's own key 'idempotent'"},
@@ -39,15 +39,25 @@ static int refuse_reserved(const char *name, struct err *e)
 }
 
 /* Names people use that librdkafka lists under another one. */
-static const char *const aliases[] = {
-	"linger.ms",
-	"retries",
-	"compression.type",
-	"max.in.flight",
-	"delivery.timeout.ms",
-	"sasl.mechanism",
-	"max.partition.fetch.bytes",
+static const struct {
+	const char *alias, *name;
+} aliases[] = {
+	{"linger.ms", "queue.buffering.max.ms"},
+	{"retries", "message.send.max.retries"},
+	{"compression.type", "compression.codec"},
+	{"max.in.flight", "max.in.flight.requests.per.connection"},
+	{"delivery.timeout.ms", "message.timeout.ms"},
+	{"sasl.mechanism", "sasl.mechanisms"},
+	{"max.partition.fetch.bytes", "fetch.message.max.bytes"},
 };
+
+const char *client_property_name(const char *name)
+{
+	for (size_t i = 0; i < ARRAY_LEN(aliases); i++)
+		if (strcmp(aliases[i].alias, name) == 0)
+			return aliases[i].name;
+	return name;
+}
 
 /* The dump is name, value, name, value: a table whose rows start with the name. */
 static const char *nearest_in(const char **dump, size_t n, const char *name)
@@ -236,7 +246,7 @@ static int set_cluster(rd_kafka_conf_t *conf, struct client_handle *self, struct
 	rd_kafka_conf_set_opaque(conf, self);
 	if (!self->cluster)
 		return 0;
-	bootstrap = topology_advertised_bootstrap(self->cluster);
+	bootstrap = topology_advertised_bootstrap(self->cluster, self->bootstrap);
 	client_conf_set(conf, "bootstrap.servers", bootstrap);
 	rd_kafka_conf_set_resolve_cb(conf, client_resolve);
 	free(bootstrap);

@@ -14,6 +14,8 @@
 /* The first member of whatever a client gives to librdkafka as its opaque pointer. */
 struct client_handle {
 	const struct topology *cluster; /* NULL: contacts no broker, for checking only */
+	/* the brokers that it knows at first, read by client_conf_new(); NULL or empty: all */
+	const struct ids *bootstrap;
 };
 
 /* The cluster may be released from now on; the client resolves no more names. */
@@ -34,6 +36,9 @@ rd_kafka_conf_t *client_conf_new(enum client_purpose kind, struct client_handle 
  */
 int client_conf_secure(rd_kafka_conf_t *conf, enum security_protocol protocol,
 		       const struct client_security *s, struct err *e);
+
+/* The name under which librdkafka lists a property that may have two. */
+const char *client_property_name(const char *name);
 
 /* Sets a property of kchaos itself; an unknown one is a defect. */
 void client_conf_set(rd_kafka_conf_t *conf, const char *name, const char *value);

@@ -126,6 +126,7 @@ struct kconsumer *kconsumer_new(const struct kconsumer_params *p, struct err *e)
 	int rc;
 
 	self->client.cluster = p->cluster;
+	self->client.bootstrap = p->bootstrap;
 	self->is_group = p->group != NULL;
 	self->on_rebalance = p->on_rebalance;
 	self->on_error = p->on_error;
@@ -302,15 +303,17 @@ int64_t kconsumer_high_watermark(struct kconsumer *c, int32_t partition)
 	return high < 0 ? -1 : high;
 }
 
-void kconsumer_ask_high_watermarks(struct kconsumer *c, int n, int timeout_ms,
-				   int64_t *out)
+_Static_assert(KTIME_END == RD_KAFKA_OFFSET_END, "same value");
+
+void kconsumer_ask_offsets(struct kconsumer *c, int n, int64_t wall_ms, int timeout_ms,
+			   int64_t *out)
 {
 	rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new(n);
 	bool is_answered;
 
-	for (int i = 0; i < n; i++) /* the offset is a time: that of the last one */
+	for (int i = 0; i < n; i++) /* the offset is a time */
 		rd_kafka_topic_partition_list_add(list, rd_kafka_topic_name(c->topic), i)
-			->offset = RD_KAFKA_OFFSET_END;
+			->offset = wall_ms;
 	is_answered = rd_kafka_offsets_for_times(c->rk, list, timeout_ms) ==
 		      RD_KAFKA_RESP_ERR_NO_ERROR;
 	for (int i = 0; i < n; i++) {
@@ -321,34 +324,105 @@ void kconsumer_ask_high_watermarks(struct kconsumer *c, int n, int timeout_ms,
 	rd_kafka_topic_partition_list_destroy(list);
 }
 
+bool client_ask_offsets(const struct topology *cluster, const struct topic_plan *topic,
+			int64_t wall_ms, int timeout_ms, int64_t *out)
+{
+	struct params config = {0};
+	struct kconsumer_params p = {
+		.cluster = cluster, .topic = topic->name, .config = &config};
+	/* then the offsets are unknown */
+	struct err ignored = {0};
+	struct kconsumer *c;
+	bool has_all = true;
+
+	params_set(&config, "isolation.level", "read_uncommitted", 0);
+	c = kconsumer_new(&p, &ignored);
+	params_release(&config);
+	for (int i = 0; i < topic->partitions; i++)
+		out[i] = -1;
+	if (c)
+		kconsumer_ask_offsets(c, topic->partitions, wall_ms, timeout_ms, out);
+	kconsumer_free(c);
+	for (int i = 0; i < topic->partitions; i++)
+		has_all = has_all && out[i] >= 0;
+	return has_all;
+}
+
 /* ---- committed offsets ---- */
 
-static rd_kafka_t *offsets_client_new(struct client_handle *self, const char *group,
+/* Its opaque pointer is for client_close(). */
+static rd_kafka_t *offsets_client_new(const struct topology *cluster, const char *group,
 				      struct err *e)
 {
-	rd_kafka_conf_t *conf = client_conf_new(CLIENT_GROUP, self, NULL, e);
+	struct client_handle *self = xcalloc(1, sizeof(*self));
+	rd_kafka_conf_t *conf;
+	rd_kafka_t *rk = NULL;
 
-	if (!conf)
-		return NULL;
-	client_conf_set(conf, "group.id", group);
-	return client_new(RD_KAFKA_CONSUMER, conf, e);
+	self->cluster = cluster;
+	conf = client_conf_new(CLIENT_GROUP, self, NULL, e);
+	if (conf) {
+		client_conf_set(conf, "group.id", group);
+		rk = client_new(RD_KAFKA_CONSUMER, conf, e);
+	}
+	if (!rk)
+		free(self);
+	return rk;
+}
+
+static rd_kafka_resp_err_t commit_await_result(rd_kafka_queue_t *queue, int timeout_ms)
+{
+	rd_kafka_event_t *ev = rd_kafka_queue_poll(queue, timeout_ms);
+	const rd_kafka_topic_partition_list_t *list;
+	rd_kafka_resp_err_t why;
+
+	if (!ev)
+		return RD_KAFKA_RESP_ERR__TIMED_OUT;
+	why = rd_kafka_event_error(ev);
+	list = rd_kafka_event_topic_partition_list(ev);
+	for (int i = 0; list && i < list->cnt && !why; i++)
+		why = list->elems[i].err;
+	rd_kafka_event_destroy(ev);
+	return why;
+}
+
+int client_commit_start_offsets(const struct topology *cluster, const char *group,
+				const struct topic_plan *topic, int timeout_ms,
+				struct err *e)
+{
+	rd_kafka_t *rk = offsets_client_new(cluster, group, e);
+	rd_kafka_topic_partition_list_t *list;
+	rd_kafka_queue_t *queue;
+	rd_kafka_resp_err_t why;
+
+	if (!rk)
+		return -1;
+	list = rd_kafka_topic_partition_list_new(topic->partitions);
+	for (int i = 0; i < topic->partitions; i++)
+		rd_kafka_topic_partition_list_add(list, topic->name, i)->offset =
+			topic_start_offset(topic, i);
+	queue = rd_kafka_queue_new(rk);
+	why = rd_kafka_commit_queue(rk, list, queue, NULL, NULL);
+	if (!why)
+		why = commit_await_result(queue, timeout_ms);
+	rd_kafka_queue_destroy(queue);
+	rd_kafka_topic_partition_list_destroy(list);
+	client_close(rk, rd_kafka_opaque(rk));
+	return why ? err_set(e, CODE_KAFKA_REFUSED,
+			     "cannot commit where group '%s' begins to read: %s", group,
+			     rd_kafka_err2str(why))
+		   : 0;
 }
 
 int client_committed_offsets(const struct topology *cluster, const char *group,
 			     const char *topic, int partitions, int timeout_ms,
 			     int64_t *out, struct err *e)
 {
-	struct client_handle *self = xcalloc(1, sizeof(*self));
+	rd_kafka_t *rk = offsets_client_new(cluster, group, e);
 	rd_kafka_topic_partition_list_t *list;
 	rd_kafka_resp_err_t why;
-	rd_kafka_t *rk;
 
-	self->cluster = cluster;
-	rk = offsets_client_new(self, group, e);
-	if (!rk) {
-		free(self);
+	if (!rk)
 		return -1;
-	}
 	list = rd_kafka_topic_partition_list_new(partitions);
 	for (int i = 0; i < partitions; i++)
 		(void)rd_kafka_topic_partition_list_add(list, topic, i);
@@ -356,7 +430,7 @@ int client_committed_offsets(const struct topology *cluster, const char *group,
 	for (int i = 0; i < list->cnt; i++)
 		out[i] = list->elems[i].offset < 0 ? -1 : list->elems[i].offset;
 	rd_kafka_topic_partition_list_destroy(list);
-	client_close(rk, self);
+	client_close(rk, rd_kafka_opaque(rk));
 	return why ? err_set(e, CODE_CLIENT_REFUSED,
 			     "cannot get the committed offsets of group '%s': %s", group,
 			     rd_kafka_err2str(why))

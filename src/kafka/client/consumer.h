@@ -19,6 +19,8 @@ typedef void rebalance_fn(void *arg, bool assigned, int n, const char *text);
 
 struct kconsumer_params {
 	const struct topology *cluster; /* borrowed; NULL: contacts no broker, to check */
+	/* the brokers that it knows at first; NULL or empty: all */
+	const struct ids *bootstrap;
 	const char *topic;
 	const char *group; /* NULL: partitions are assigned by kconsumer_assign */
 	bool is_reader;    /* reports the end of a partition: KPOLL_END */
@@ -74,10 +76,22 @@ size_t kconsumer_read(struct kconsumer *c, int timeout_ms, kread_fn *fn, void *a
 /* The high watermark in the last response for the partition; -1: none yet. */
 int64_t kconsumer_high_watermark(struct kconsumer *c, int32_t partition);
 
-/* Asks the leaders for the high watermarks of the first `n` partitions; out[i]: -1: unknown, also while a new leader does
- * not know it yet. Waits up to `timeout_ms`. */
-void kconsumer_ask_high_watermarks(struct kconsumer *c, int n, int timeout_ms,
-				   int64_t *out);
+/* Asks the leaders of the first `n` partitions for the offset of the first record from `wall_ms` on, or with KTIME_END
+ * for the end. out[i]: -1: there is none, or it is unknown, also while a new leader does not know its end yet. Waits up
+ * to `timeout_ms`. With read_committed, the end is before the first open transaction. */
+enum { KTIME_END = -1 };
+void kconsumer_ask_offsets(struct kconsumer *c, int n, int64_t wall_ms, int timeout_ms,
+			   int64_t *out);
+
+/* The same with a client of its own, whose ends are the high watermarks. False: some out[i] is -1. */
+bool client_ask_offsets(const struct topology *cluster, const struct topic_plan *topic,
+			int64_t wall_ms, int timeout_ms, int64_t *out);
+
+/* Commits the offsets at which the run begins in the topic, for a group without members. Uses a client of its own.
+ * Fails: as the next function. */
+int client_commit_start_offsets(const struct topology *cluster, const char *group,
+				const struct topic_plan *topic, int timeout_ms,
+				struct err *e);
 
 /*
  * The offsets that a group has committed; out[i]: of partition i, -1: none. Waits for transactions that are being

@@ -85,6 +85,7 @@ struct kproducer *kproducer_new(const struct kproducer_params *p, struct err *e)
 	rd_kafka_conf_t *conf;
 
 	self->client.cluster = p->cluster;
+	self->client.bootstrap = p->bootstrap;
 	self->on_delivery = p->on_delivery;
 	self->on_error = p->on_error;
 	self->on_slow_response = p->on_slow_response;
@@ -160,6 +161,7 @@ static rd_kafka_error_t *kproducer_call(struct kproducer *p, enum transact_call 
 	case TRANSACT_INIT: return rd_kafka_init_transactions(p->rk, timeout_ms);
 	case TRANSACT_BEGIN: return rd_kafka_begin_transaction(p->rk);
 	case TRANSACT_COMMIT: return rd_kafka_commit_transaction(p->rk, timeout_ms);
+	case TRANSACT_FLUSH:
 	case TRANSACT_ABORT: break;
 	}
 	return rd_kafka_abort_transaction(p->rk, timeout_ms);
@@ -184,8 +186,13 @@ static enum transact_result transact_result_of(rd_kafka_error_t *why, int *out_e
 enum transact_result kproducer_transact(struct kproducer *p, enum transact_call call,
 					int timeout_ms, int *out_error)
 {
-	rd_kafka_error_t *why = kproducer_call(p, call, timeout_ms);
+	rd_kafka_error_t *why;
 
+	if (call == TRANSACT_FLUSH) {
+		*out_error = (int)rd_kafka_flush(p->rk, timeout_ms);
+		return *out_error ? TRANSACT_PENDING : TRANSACT_DONE;
+	}
+	why = kproducer_call(p, call, timeout_ms);
 	(void)kproducer_poll(p, 0);
 	return transact_result_of(why, out_error);
 }

@@ -38,6 +38,8 @@ typedef void slow_response_fn(void *arg, const struct slow_response *r);
 
 struct kproducer_params {
 	const struct topology *cluster; /* borrowed; NULL: contacts no broker, to check */
+	/* the brokers that it knows at first; NULL or empty: all */
+	const struct ids *bootstrap;
 	const char *topic;
 	enum acks acks;
 	bool idempotent;
@@ -57,7 +59,7 @@ struct kproducer *kproducer_new(const struct kproducer_params *p, struct err *e)
 void kproducer_free(struct kproducer *p);
 
 struct krecord {
-	int32_t partition; /* -1: by the key's hash */
+	int32_t partition; /* -1: the partitioner chooses */
 	const void *key;   /* or NULL */
 	size_t key_len;
 	const void *value;
@@ -82,6 +84,7 @@ int kproducer_poll(struct kproducer *p, int timeout_ms);
 enum transact_call {
 	TRANSACT_INIT, /* once, before the first one: ends what an earlier client with this id left open */
 	TRANSACT_BEGIN,
+	TRANSACT_FLUSH,  /* waits until all records have their responses */
 	TRANSACT_COMMIT, /* first waits until all records have their responses */
 	TRANSACT_ABORT,  /* first gives up those without */
 };

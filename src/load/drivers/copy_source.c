@@ -41,7 +41,9 @@ void copy_source_release(struct copy_source *s)
 static int copy_source_open(struct copy_source *s, struct err *e)
 {
 	struct kconsumer_params p = {.cluster = s->control->topology,
+				     .bootstrap = &s->plan->bootstrap_nodes,
 				     .topic = s->plan->source};
+	const struct topic_plan *topic = plan_topic(s->control->plan, s->plan->source);
 
 	if (s->is_unsure &&
 	    client_committed_offsets(s->control->topology, s->group, s->plan->source,
@@ -52,9 +54,11 @@ static int copy_source_open(struct copy_source *s, struct err *e)
 	if (!s->client)
 		return -1;
 	for (int i = 0; i < s->partitions; i++) {
+		int64_t from = s->committed[i] < 0 ? topic_start_offset(topic, i)
+						   : s->committed[i];
+
 		s->next[i] = s->committed[i];
-		if (kconsumer_assign(s->client, i,
-				     s->next[i] < 0 ? KOFFSET_BEGIN : s->next[i], e) < 0)
+		if (kconsumer_assign(s->client, i, from ? from : KOFFSET_BEGIN, e) < 0)
 			return -1;
 	}
 	return 0;

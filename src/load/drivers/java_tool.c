@@ -54,12 +54,13 @@ void java_add_option(struct text_list *to, const char *option, const char *value
 }
 
 /* The brokers by the names that they have in their own network. */
-static char *java_bootstrap(const struct topology *t)
+static char *java_bootstrap(const struct topology *t, const struct ids *only)
 {
 	struct strbuf text = STRBUF_INIT;
 
 	for (size_t i = 0; i < t->len; i++)
-		if (t->nodes[i].listens.replication)
+		if (t->nodes[i].listens.replication &&
+		    (!only->len || ids_has(only, t->nodes[i].id)))
 			strbuf_addf(&text, "%s%s:%d", text.len ? "," : "",
 				    t->nodes[i].name, t->nodes[i].listens.replication);
 	return strbuf_detach(&text);
@@ -159,7 +160,8 @@ static int java_create(struct java_tool *t, const struct java_tool_spec *spec,
 static int java_launch(struct java_tool *t, const struct java_tool_spec *spec,
 		       struct err *e)
 {
-	char *bootstrap = java_bootstrap(spec->client->control->topology);
+	char *bootstrap = java_bootstrap(spec->client->control->topology,
+					 &spec->client->plan->bootstrap_nodes);
 	int rc = -1;
 
 	if (spec->client->control->topology->hosts.len > 0)

@@ -2,7 +2,7 @@
  * librdkafka_consumer.c - the driver of a workload that librdkafka reads.
  *
  * The members of a workload share the topic. In a group, the coordinator assigns the partitions.
- * Without a group, partition p belongs to member p % members and is read from its beginning; a
+ * Without a group, partition p belongs to member p % members and is read from where the run began; a
  * client that is started again continues after the last record received, because no coordinator
  * stores its position.
  */
@@ -60,10 +60,13 @@ static void consumer_on_error(void *arg, int code, const char *text)
 static int assign_share(struct client *c, struct kconsumer *handle, struct err *e)
 {
 	const struct marks *received = &c->team->received;
+	const struct topic_plan *topic = &c->control->plan->topics[c->team->topic];
 
 	for (int p = c->member; p < received->len; p += c->plan->members) {
 		int64_t next = marks_get(received, p);
 
+		if (!next)
+			next = topic_start_offset(topic, p);
 		if (kconsumer_assign(handle, p, next ? next : KOFFSET_BEGIN, e) < 0)
 			return -1;
 		atomic_fetch_add(&c->assigned, 1);
@@ -77,6 +80,7 @@ static int consumer_start(struct client *c, struct err *e)
 	struct params config = group_member_config(c);
 	struct kconsumer_params p = {
 		.cluster = c->control->topology,
+		.bootstrap = &c->plan->bootstrap_nodes,
 		.topic = c->plan->topic,
 		.group = c->plan->group,
 		.config = &config,

@@ -33,17 +33,20 @@ void request_new_client(struct request_client *a, int32_t partition, int64_t unt
 			struct request_result *out)
 {
 	struct kconsumer_params p = {.cluster = a->control->topology,
+				     .bootstrap = &a->plan->bootstrap_nodes,
 				     .topic = a->plan->topic,
 				     .config = &a->plan->config,
 				     .on_error = new_client_on_error,
 				     .arg = out};
 	struct err e = {0};
 	struct kconsumer *client = kconsumer_new(&p, &e);
+	int64_t start = topic_start_offset(plan_topic(a->control->plan, a->plan->topic),
+					   partition);
 
-	/* Starts at offset 0, where new topics begin, because librdkafka takes another 0.5 s to
+	/* Starts where the run began, because librdkafka takes another 0.5 s to
 	 * request the first offset. If the log begins later, the client finds its beginning by
 	 * itself. */
-	if (!client || kconsumer_assign(client, partition, 0, &e) < 0) {
+	if (!client || kconsumer_assign(client, partition, start, &e) < 0) {
 		out->outcome = OUTCOME_REJECTED; /* no request was sent */
 		out->error = CLIENT_FAILS;
 	} else if (!new_client_receive(a, client, until_ns, out) && !out->error) {

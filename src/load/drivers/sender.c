@@ -4,6 +4,7 @@
 #include "base/mem.h"
 
 static const int64_t REPLACE_AGAIN_NS = 1 * NS_PER_S;
+static const int64_t WARM_REPEAT_NS = 500 * NS_PER_MS;
 static const int64_t COPY_ROOM_NS = 2 * NS_PER_S;
 /* librdkafka's code for a record that was never sent */
 enum { PURGED_FROM_QUEUE = -152 };
@@ -98,6 +99,7 @@ static struct kproducer *new_client(struct sender *s, struct err *e)
 	struct kproducer *client;
 	struct kproducer_params p = {
 		.cluster = s->control->topology,
+		.bootstrap = &s->plan->bootstrap_nodes,
 		.topic = s->plan->topic,
 		.acks = s->plan->acks,
 		.idempotent = s->plan->idempotent,
@@ -157,6 +159,11 @@ unsigned sender_librdkafka_clients(const struct workload_plan *w)
 	return w->idempotent ? CLIENT_PRODUCER | CLIENT_IDEMPOTENT : CLIENT_PRODUCER;
 }
 
+static bool sender_writes_to(const struct sender *s, int partition)
+{
+	return s->plan->spread != SPREAD_PARTITION || s->plan->partition == partition;
+}
+
 int sender_init(struct sender *s, struct client *client, struct err *e)
 {
 	const struct workload_plan *w = client->plan;
@@ -167,7 +174,7 @@ int sender_init(struct sender *s, struct client *client, struct err *e)
 			     .index = (uint16_t)client->team->workload};
 	sent_records_init(&s->sent, client);
 	for (int i = 0; i < s->sent.partitions; i++)
-		if (w->spread != SPREAD_PARTITION || w->partition == i)
+		if (sender_writes_to(s, i))
 			sent_records_set_cold(&s->sent, i);
 	value_maker_init(&s->values, w, s->control->plan->seed);
 	if (sender_init_transactions(s, e) < 0)
@@ -216,7 +223,7 @@ static enum send_result sender_hand_to_client(struct sender *s, uint32_t seq,
 					      const struct sent_record *sent,
 					      int *out_error)
 {
-	bool by_key = sent->partition < 0;
+	bool by_key = sent->partition < 0 && s->plan->keys > 0;
 	char key_text[KEY_MAX];
 	const char *key = by_key ? value_key(&s->values, s->index, seq, key_text) : NULL;
 	const struct strbuf *value = make_value(s, seq, sent, key);
@@ -395,7 +402,8 @@ int64_t sender_give_up(struct sender *s)
 	if (n == 0)
 		return 0;
 	/* Otherwise the coordinator ends it, only after transaction.timeout.ms. */
-	if (s->is_transactional && s->transaction.state == TRANSACTION_OPEN)
+	if (s->is_transactional && (s->transaction.state == TRANSACTION_OPEN ||
+				    s->transaction.state == TRANSACTION_FLUSHING))
 		(void)kproducer_transact(s->producer, TRANSACT_ABORT, SENDER_PURGE_MS,
 					 &error);
 	sender_drop_records(s);
@@ -491,10 +499,38 @@ static void sender_send_warm(struct sender *s)
 	}
 }
 
+static bool topic_has_group_from_latest(const struct plan *plan, const char *topic)
+{
+	for (size_t i = 0; i < plan->n_workloads; i++)
+		if (workload_group_start(&plan->workloads[i]) == GROUP_START_LATEST &&
+		    strcmp(plan->workloads[i].topic, topic) == 0)
+			return true;
+	return false;
+}
+
+/* A group that begins at the end of the log receives only what is written after it has joined. */
+static void sender_send_warm_again(struct sender *s, int64_t *io_next_ns)
+{
+	int64_t now = control_now(s->control);
+
+	if (now < *io_next_ns || s->sent.inflight.n_open > 0)
+		return;
+	*io_next_ns = now + WARM_REPEAT_NS;
+	for (int i = 0; i < s->sent.partitions; i++)
+		if (sender_writes_to(s, i) && s->sent.warmth[i] == WARM)
+			(void)sender_send(s, i, now,
+					  true); /* if not now, then next time */
+}
+
 void sender_warm_up(struct sender *s)
 {
+	int64_t again_ns = topic_has_group_from_latest(s->control->plan, s->plan->topic)
+				   ? 0
+				   : INT64_MAX;
+
 	while (!control_warmup_is_over(s->control)) {
 		sender_send_warm(s);
+		sender_send_warm_again(s, &again_ns);
 		sender_poll(s, LOAD_GLANCE_MS);
 	}
 }

@@ -7,8 +7,9 @@
  *   unknown   all others; also every record with acks=0 that was sent without an error,
  *             because its delivery report only proves that the bytes were sent
  *
- * During the warm-up, each partition gets records until one is acknowledged. These rows do not
- * count as load. The sequence numbers continue from there.
+ * During the warm-up, each partition gets records until one is acknowledged; for a group that
+ * begins at the end of the log, until the warm-up is over. These rows do not count as load. The
+ * sequence numbers continue from there.
  *
  * A producer that librdkafka declares unusable (fatal error, idempotence) is replaced by a new one.
  * Its outstanding records get the outcome that librdkafka reports, or unknown.

@@ -249,16 +249,36 @@ static void transaction_poll_open(struct transaction *t, struct kproducer *clien
 	(void)kproducer_poll(client, timeout_ms);
 }
 
+static enum transaction_state transaction_choose_end(struct transaction *t)
+{
+	if (t->error)
+		return TRANSACTION_ABORTING;
+	return !t->is_warm && workload_aborts_transaction(t->plan, ++t->n_due)
+		       ? TRANSACTION_FLUSHING
+		       : TRANSACTION_COMMITTING;
+}
+
+/* An abort would drop the records that the client still has. */
+static void transaction_flush(struct transaction *t, struct kproducer *client)
+{
+	int error = 0;
+
+	if (transaction_call(t, client, TRANSACT_FLUSH, &error) == TRANSACT_DONE ||
+	    t->error)
+		t->state = TRANSACTION_ABORTING;
+}
+
 bool transaction_step(struct transaction *t, struct kproducer *client, int timeout_ms,
 		      enum outcome *out)
 {
 	if (t->state == TRANSACTION_OPEN && transaction_is_due(t)) {
-		t->state = t->error ? TRANSACTION_ABORTING : TRANSACTION_COMMITTING;
+		t->state = transaction_choose_end(t);
 		t->end_asked_ns = control_now(t->control);
 	}
 	switch (t->state) {
 	case TRANSACTION_STARTING: transaction_start(t, client); break;
 	case TRANSACTION_OPEN: transaction_poll_open(t, client, timeout_ms); break;
+	case TRANSACTION_FLUSHING: transaction_flush(t, client); break;
 	case TRANSACTION_COMMITTING: return transaction_commit(t, client, out);
 	case TRANSACTION_ABORTING: return transaction_abort(t, client, out);
 	case TRANSACTION_NONE:

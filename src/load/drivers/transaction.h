@@ -11,7 +11,8 @@
  * Each transaction has a row in "load/NAME-0.asked" (docs/transactions.md), written when it has
  * ended. Its outcome:
  *   acked     committed
- *   rejected  aborted, or left open by a client that was lost before it requested the commit
+ *   rejected  aborted, or left open by a client that was lost before it requested the commit;
+ *             without an error: aborted on purpose (abort_every, abort_share)
  *   unknown   the client was lost while it waited for the result of the commit
  *
  * Owner and thread: one producer thread, through its sender. Fails: never; errors change the state
@@ -29,6 +30,8 @@ enum transaction_state {
 	TRANSACTION_STARTING,
 	TRANSACTION_NONE,
 	TRANSACTION_OPEN,
+	/* it is to be aborted on purpose, but its records must be in the log first */
+	TRANSACTION_FLUSHING,
 	TRANSACTION_COMMITTING,
 	TRANSACTION_ABORTING,
 	TRANSACTION_LOST, /* its client is unusable: transaction_lose(), then transaction_restart() */
@@ -44,6 +47,8 @@ struct transaction {
 	int32_t client;       /* number of the client, from 0 */
 	uint32_t first, next; /* sequence numbers of its records */
 	uint32_t answered;    /* number of these records that have a response */
+	/* number of transactions that were due for their end, without those of the warm-up */
+	int64_t n_due;
 	bool is_open;
 	bool has_offsets; /* of `source` */
 	bool was_asked_to_commit;

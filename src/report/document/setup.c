@@ -87,10 +87,14 @@ static const char *why_min_isr(struct writer *w, const struct topic_plan *t,
 
 static void document_write_topic(struct writer *w, const struct topic_plan *t)
 {
-	setup_add(w, MSG_P_PARTITIONS, t->name, w_number(w, (uint64_t)t->partitions),
-		  MSG_WHY_PARTITIONS);
-	setup_add(w, MSG_P_REPLICATION, t->name, w_number(w, (uint64_t)t->replication),
-		  MSG_WHY_REPLICATION);
+	enum msg_id origin = t->existing ? MSG_ORIGIN_EXISTING : MSG_ORIGIN_SCENARIO;
+
+	setup_add_row(w, w_text(w, MSG_P_PARTITIONS, VALUES(w_name(w, t->name))),
+		      w_number(w, (uint64_t)t->partitions), origin,
+		      w_text(w, MSG_WHY_PARTITIONS, NULL));
+	setup_add_row(w, w_text(w, MSG_P_REPLICATION, VALUES(w_name(w, t->name))),
+		      w_number(w, (uint64_t)t->replication), origin,
+		      w_text(w, MSG_WHY_REPLICATION, NULL));
 	for (size_t i = 0; i < t->config.len; i++) {
 		const struct param *p = &t->config.item[i];
 		bool is_min = strcmp(p->name, "min.insync.replicas") == 0;
@@ -120,6 +124,20 @@ static void document_write_producer(struct writer *w, const struct workload_plan
 			  MSG_WHY_RATE);
 }
 
+/* The value that applied. */
+static const char *setup_property_value(struct writer *w, const struct workload_plan *p,
+					const struct param *property)
+{
+	const struct config_warning *x = workload_config_change(p, property->name);
+	const char *written = w_quote(w, property->text);
+
+	if (!x)
+		return written;
+	return x->is_ignored ? w_text(w, MSG_SETTING_IGNORED, VALUES(written))
+			     : w_text(w, MSG_SETTING_LIMITED,
+				      VALUES(w_quote(w, x->effective), written));
+}
+
 static void document_write_workload(struct writer *w, const struct workload_plan *p)
 {
 	if (p->kind == WORKLOAD_PRODUCE)
@@ -139,8 +157,8 @@ static void document_write_workload(struct writer *w, const struct workload_plan
 			  MSG_WHY_LATE);
 	for (size_t i = 0; i < p->config.len; i++)
 		setup_add_setting(w, p->name, p->config.item[i].name,
-				  w_quote(w, p->config.item[i].text), MSG_ORIGIN_SCENARIO,
-				  w_text(w, MSG_WHY_OTHER, NULL));
+				  setup_property_value(w, p, &p->config.item[i]),
+				  MSG_ORIGIN_SCENARIO, w_text(w, MSG_WHY_OTHER, NULL));
 }
 
 static void document_write_cluster(struct writer *w)

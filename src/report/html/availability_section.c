@@ -33,6 +33,7 @@ void section_availability(const struct page *p)
 						 : W(p, NOT_MEASURED));
 		if (w->perf)
 			html_write_sentences(p, story_throughput(p->f, i, true));
+		html_write_sentences(p, story_end_to_end(p->f, i));
 		html_write_sentences(p, story_clients(p->f, i));
 		message_release(&title);
 	}

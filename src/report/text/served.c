@@ -40,6 +40,7 @@ void text_availability(const struct text *t)
 			if (w->phases[k].expected && w->phases[k].expected->difference.en)
 				text_paragraph(t, INDENT + 2, "%s",
 					       w->phases[k].expected->difference.en);
+		text_sentences(t, INDENT + 2, story_end_to_end(t->f, i));
 		text_sentences(t, INDENT + 2, story_clients(t->f, i));
 	}
 }

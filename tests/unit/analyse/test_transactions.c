@@ -84,6 +84,31 @@ START_TEST(a_committed_transaction_is_whole_and_an_aborted_one_unseen)
 }
 END_TEST
 
+START_TEST(an_abort_on_purpose_is_no_failure_and_no_loss)
+{
+	size_t reader = fake_consumer(&k, "r", "t");
+	const struct transactions_finding *x;
+	uint32_t aborted;
+
+	k.run.header.plan.workloads[w].abort_every = 2;
+	found(transaction(0, OUTCOME_ACKED, 20, 0, 0), EACH);
+	aborted = transaction(1, OUTCOME_REJECTED, 20, 0, 0);
+	found(aborted, _i);
+	x = settle(true);
+	ck_assert_uint_eq(x->aborted, 1);
+	ck_assert_uint_eq(x->aborted_on_purpose, 1);
+	ck_assert_uint_eq(x->records_aborted_on_purpose, EACH);
+	ck_assert_uint_eq(x->aborted_visible, (uint64_t)_i);
+	ck_assert_uint_eq(k.findings.workloads[w].run.served, EACH + EACH);
+	ck_assert_uint_eq(k.findings.workloads[w].n_windows, 0);
+	ck_assert_uint_eq(k.findings.workloads[reader].run.due, EACH);
+	ck_assert_uint_eq(k.findings.reconciliations[0].produced, EACH);
+	ck_assert_uint_eq(k.findings.reconciliations[0].lost +
+				  k.findings.reconciliations[0].rejected,
+			  0);
+}
+END_TEST
+
 START_TEST(a_committed_transaction_without_one_of_its_records_is_torn)
 {
 	const struct transactions_finding *x;
@@ -331,6 +356,7 @@ static Suite *analyse_transactions_suite(void)
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, a_committed_transaction_is_whole_and_an_aborted_one_unseen);
 	tcase_add_test(tc, a_committed_transaction_without_one_of_its_records_is_torn);
+	tcase_add_loop_test(tc, an_abort_on_purpose_is_no_failure_and_no_loss, 0, 2);
 	tcase_add_test(tc, what_was_not_read_completely_is_not_called_torn);
 	tcase_add_test(tc, one_in_doubt_may_be_whole_or_absent_but_not_a_part);
 	tcase_add_test(tc, aborted_records_that_readers_get_are_visible);
