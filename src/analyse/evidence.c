@@ -206,6 +206,19 @@ static struct message evidence_stopped_client(const struct evidence_writer *w,
 		       evidence_seen_end(w, x));
 }
 
+static struct message evidence_bootstrap_down(const struct evidence_writer *w,
+					      const struct observation *x)
+{
+	const struct plan *plan = &w->reason_ctx->f->run->header.plan;
+	const struct ids *nodes = &plan->workloads[x->workload].bootstrap_nodes;
+	struct message names = MESSAGE_NONE;
+
+	for (size_t i = 0; i < nodes->len; i++)
+		message_append(&names, ", ", evidence_node(w, nodes->id[i]));
+	return MESSAGE(BOOTSTRAP_WAS_DOWN, evidence_workload(w, x->workload), names,
+		       evidence_seen_end(w, x));
+}
+
 /* Requests of one client follow each other: what is due while the previous one hangs is never sent. */
 struct message error_meaning(const struct workload_plan *w, int code)
 {
@@ -257,6 +270,9 @@ static void evidence_append_interval(const struct evidence_writer *w,
 		break;
 	case REASON_OTHER_PARTITION:
 		evidence_append(w, evidence_waiting_write(w, p->seen));
+		break;
+	case REASON_BOOTSTRAP_DOWN:
+		evidence_append(w, evidence_bootstrap_down(w, p->seen));
 		break;
 	case REASON_CLIENT_STOPPED:
 		evidence_append(w, evidence_stopped_client(w, p->seen));

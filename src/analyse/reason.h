@@ -59,6 +59,8 @@
 	  "записи ждали записей в другой раздел: брокер отвечает на запросы соединения по порядку, а транзакции нужны все её разделы") \
 	X(CLIENT_STOPPED, "client stopped", "клиент остановлен", \
 	  "an action had paused or ended the client", "действие приостановило или завершило клиента") \
+	X(BOOTSTRAP_DOWN, "bootstrap servers down", "bootstrap-серверы не работали", \
+	  "a new client knew only brokers that were down", "новый клиент знал только брокеры, которые не работали") \
 	X(APPLICATION, "application error", "ошибка приложения", \
 	  "the application responded, but not as expected", "приложение отвечало, но не так, как ожидалось") \
 	X(CLIENT_ARTEFACT, "client artefact", "задержка на стороне клиента", \

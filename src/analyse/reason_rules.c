@@ -299,6 +299,16 @@ static bool shows_stopped_client(struct moment *m)
 	return was_observed(m, SEEN_CLIENT_STOPPED, is_client_of_window);
 }
 
+static bool is_own_workload(const struct moment *m, const struct observation *x)
+{
+	return x->workload == moment_window(m)->workload;
+}
+
+static bool shows_bootstrap_down(struct moment *m)
+{
+	return was_observed(m, SEEN_BOOTSTRAP_DOWN, is_own_workload);
+}
+
 static bool shows_rebalance(struct moment *m)
 {
 	return state_is(m, STATE_UNASSIGNED);
@@ -411,6 +421,8 @@ static const struct reason_rule {
 	 "a replica that was seen down or cut off less than replica.lag.time.max.ms before was registered, but not in the ISR"},
 	{REASON_CLIENT_STOPPED, SIDE_OF_CLIENT, shows_stopped_client,
 	 "an action had paused or ended the producer, the consumer that had the partition, or all consumers"},
+	{REASON_BOOTSTRAP_DOWN, SIDE_OF_CLIENT, shows_bootstrap_down,
+	 "the workload has `bootstrap`; its only client was started while all these brokers were seen down, and none had come back"},
 	{REASON_REBALANCE, SIDE_OF_CLUSTER, shows_rebalance,
 	 "the members of the group reported their partitions, and none had this one"},
 	{REASON_OPEN_TRANSACTION, SIDE_UNKNOWN, shows_open_transaction,

@@ -2,6 +2,7 @@
 
 #include "analyse/findings_steps.h"
 #include "base/mem.h"
+#include "base/str.h"
 
 /* Has the metadata in use changed since the last instant? With thirty brokers the metadata offset changes 60 times a second, so a thousand partitions must not be compared each time. */
 static bool replay_partitions_changed(struct replay *r)
@@ -69,6 +70,46 @@ static bool replay_apply_events(struct replay *r)
 	return may_differ;
 }
 
+static bool bootstrap_is_down(const struct replay *r, const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->bootstrap_nodes.len; i++)
+		if (!node_uptime_seen_down(&r->node_uptime, w->bootstrap_nodes.id[i]))
+			return false;
+	return w->bootstrap_nodes.len > 0;
+}
+
+/* Does the workload have no client now but a new one? A running one knows all brokers. */
+static bool client_is_new(const struct replay *r, const struct workload_plan *w)
+{
+	for (size_t k = 0; w->members <= 1 && k < r->n_events; k++) {
+		const struct event *ev = &r->events[k];
+
+		if (ev->kind == EVENT_WORKLOAD && ev->name && ev->text &&
+		    strcmp(ev->name, w->name) == 0 &&
+		    str_starts(ev->text, "started again"))
+			return true;
+	}
+	return workload_operation(w) == OPERATION_NEW_CLIENT;
+}
+
+static void observe_bootstrap(struct replay *r, size_t workload)
+{
+	const struct workload_plan *w = &r->f->run->header.plan.workloads[workload];
+	struct observation_list *seen = &r->seen.of[SEEN_BOOTSTRAP_DOWN];
+	bool is_down = bootstrap_is_down(r, w);
+
+	for (size_t i = 0; i < seen->len; i++) {
+		if (seen->at[i].workload != workload || seen->at[i].to_ns != NOT_ENDED)
+			continue;
+		if (!is_down)
+			seen->at[i].to_ns = r->now_ns;
+		return;
+	}
+	if (is_down && client_is_new(r, w))
+		observations_add(&r->seen, SEEN_BOOTSTRAP_DOWN, r->now_ns, NOT_ENDED)
+			->workload = workload;
+}
+
 /* A phase that was cut off has the state after the last event as its end. */
 static void note_cut_off(const struct replay *r)
 {
@@ -122,6 +163,8 @@ void find_cluster(struct findings *f, const struct records *records)
 		observe_quorum(&r);
 		if (!changed)
 			continue;
+		for (size_t w = 0; w < f->run->header.plan.n_workloads; w++)
+			observe_bootstrap(&r, w);
 		node_states_after(states, &r);
 		outage_watch_after(partitions, &r, news);
 		if (news) {

@@ -9,6 +9,7 @@
 	X(END_TO_END, "from sending to receiving: p50 {0}, p99 {1}, at most {2}", "от отправки до получения: p50 {0}, p99 {1}, не больше {2}") \
 	X(END_TO_END_PHASE, "{0}: p50 {1}, p99 {2}, at most {3}", "{0}: p50 {1}, p99 {2}, не больше {3}") \
 	X(END_TO_END_LIMITS, "from sending to receiving", "от отправки до получения") \
+	X(BOOTSTRAP_WAS_DOWN, "{0} started anew, and its bootstrap servers ({1}) were down {2}", "{0}: клиент запущен заново, а его bootstrap-серверы ({1}) не работали {2}") \
 	X(WORKLOAD_BOOTSTRAP, "bootstrap {0}", "начальное подключение: {0}") \
 	X(SETTING_IGNORED, "{0} (no effect)", "{0} (не действует)") \
 	X(SETTING_LIMITED, "{0} (set to {1})", "{0} (задано {1})") \

@@ -23,6 +23,7 @@ check "the partitioner mostly avoids it" holds "w['chooses']['run']['rejected'] 
 check "a running client does not need its bootstrap server" holds "w['running']['run']['rejected'] + w['running']['run']['unknown'] == 0"
 check "a new one does, and has an outage" \
 	holds "w['fresh']['phases'][2]['rejected'] > 0 and w['fresh']['phases'][2]['longest_outage_ns'] > 5e9"
+check "whose reason is its bootstrap server" holds "'bootstrap servers down' in [x['reason'] for x in w['fresh']['windows']]"
 check "a new one with other bootstrap servers is served" holds "w['other']['phases'][2]['due'] > 100 and w['other']['run']['rejected'] == 0"
 check "a third of the transactions are aborted on purpose" \
 	holds "0.2 < w['aborts']['transactions']['aborted_on_purpose'] / w['aborts']['transactions']['committed'] <= 0.6"

@@ -1268,6 +1268,26 @@ START_TEST(a_partition_that_kept_its_leader_waits_behind_the_one_that_moved)
 }
 END_TEST
 
+START_TEST(only_a_new_client_needs_its_bootstrap_server)
+{
+	size_t w = outage(0, ACKS_LEADER, 25000);
+	struct workload_plan *p = &k.run.header.plan.workloads[w];
+	struct event ev = EVENT(WORKLOAD, MS(10500));
+	const struct outage_reason *why;
+
+	ids_add(&p->bootstrap_nodes, 3);
+	kill_3();
+	ev.name = xstrdup(p->name);
+	ev.text = xstrdup(_i ? "started again" : "resumed");
+	fake_event(&k, ev);
+	why = only_why(w);
+	ck_assert_int_eq(why->reason == REASON_BOOTSTRAP_DOWN, _i);
+	if (_i)
+		ck_assert_ptr_nonnull(
+			strstr(why->evidence[0].en, "servers (kafka3) were down"));
+}
+END_TEST
+
 START_TEST(a_group_that_waits_for_a_dead_members_session_is_not_the_clients_share)
 {
 	size_t w = reads(30000);
@@ -1387,6 +1407,7 @@ static TCase *evidence_case(void)
 		       a_write_that_is_held_for_long_is_no_backoff_and_not_the_clients);
 	tcase_add_test(c,
 		       a_partition_that_kept_its_leader_waits_behind_the_one_that_moved);
+	tcase_add_loop_test(c, only_a_new_client_needs_its_bootstrap_server, 0, 2);
 	tcase_add_test(
 		c,
 		a_group_that_waits_for_a_dead_members_session_is_not_the_clients_share);
