@@ -1,22 +1,18 @@
 #include "report/story.h"
 
 #include "base/mem.h"
-#include "base/utf8.h"
-#include "model/action.h"
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
 #include "report/sentences.h"
+#include "report/story_lines.h"
 #include "report/workload_story.h"
 
 #include <stdlib.h>
 
 enum {
 	OUTAGES_SHOWN = 5,
-	ACTIONS_SHOWN = 8,
 	CONTROLLERS_SHOWN = 3,
-	NAMES_SHOWN = 3,
 	REDELIVERED_SHOWN = 10, /* records; fewer are no surprise after an outage */
-	COMMAND_SHOWN = 48,     /* characters */
 };
 
 /* Outages that begin this close to each other, for the same reason, are one. */
@@ -29,8 +25,7 @@ enum {
 /* After this long without one, the same controller is reported again. */
 #define WITHOUT_SHOWN_NS NS_PER_S
 
-/* In order of time; lines of one instant stay as they were added: what was done comes first. */
-static struct story_line *story_add(struct story *s, int64_t at_ns, struct message what)
+struct story_line *story_add(struct story *s, int64_t at_ns, struct message what)
 {
 	struct story_line *line = GROW(s->lines, s->len);
 
@@ -40,7 +35,7 @@ static struct story_line *story_add(struct story *s, int64_t at_ns, struct messa
 	return line;
 }
 
-static struct message story_nodes(const struct findings *f, const struct ids *nodes)
+struct message story_nodes(const struct findings *f, const struct ids *nodes)
 {
 	struct message all = {NULL, NULL, MSG_COUNT};
 
@@ -49,156 +44,6 @@ static struct message story_nodes(const struct findings *f, const struct ids *no
 	if (nodes->len > NAMES_SHOWN)
 		return MESSAGE(STORY_MORE, all, message_number(nodes->len - NAMES_SHOWN));
 	return all.en ? all : message_text("");
-}
-
-/* ---- what was done ---- */
-
-/* "kafka1 killed". Takes `subject`. */
-static struct message story_action_sentence(const char *name, struct message subject)
-{
-	struct message did = {action_sentence(name, false, subject.en),
-			      action_sentence(name, true, subject.ru), MSG_COUNT};
-
-	if (!did.en)
-		return MESSAGE(DID_OTHER, message_text(name), subject);
-	message_release(&subject);
-	return did;
-}
-
-/* Who led each partition of a topic at `at_ns`; caller frees. */
-static int32_t *story_leaders_at(const struct topic_finding *t, int64_t at_ns,
-				 size_t *out_len)
-{
-	size_t len = 0;
-	int32_t *leaders;
-
-	for (size_t i = 0; i < t->n_leaders; i++)
-		if ((size_t)t->leaders[i].partition >= len)
-			len = (size_t)t->leaders[i].partition + 1;
-	leaders = xcalloc(len + 1, sizeof(*leaders));
-	for (size_t i = 0; i < len; i++)
-		leaders[i] = -1;
-	for (size_t i = 0; i < t->n_leaders && t->leaders[i].at_ns <= at_ns; i++)
-		leaders[t->leaders[i].partition] = t->leaders[i].node;
-	*out_len = len;
-	return leaders;
-}
-
-/* How many partitions these nodes led at `at_ns`; the first ones are named in `names`. */
-static size_t story_led_partitions(const struct findings *f, const struct ids *nodes,
-				   int64_t at_ns, struct message *names)
-{
-	size_t n = 0, len;
-
-	for (size_t t = 0; t < f->run->header.plan.n_topics; t++) {
-		int32_t *leaders = story_leaders_at(&f->topics[t], at_ns, &len);
-
-		for (size_t i = 0; i < len; i++)
-			if (leaders[i] >= 0 && ids_has(nodes, leaders[i]) &&
-			    n++ < NAMES_SHOWN)
-				message_append(
-					names, ", ",
-					message_textf("%s/%zu",
-						      f->run->header.plan.topics[t].name,
-						      i));
-		free(leaders);
-	}
-	return n;
-}
-
-/* "the active controller, leader of payments/2, payments/5": what the nodes did until then. */
-static struct message story_duties(const struct findings *f,
-				   const struct action_finding *a)
-{
-	const struct controller_span *active = controller_span_at(f, a->requested_ns);
-	struct message duties = {NULL, NULL, MSG_COUNT}, names = duties;
-	size_t led = story_led_partitions(f, &a->nodes, a->requested_ns, &names);
-
-	if (active && active->node >= 0 && ids_has(&a->nodes, active->node))
-		duties = MESSAGE_PLAIN(WAS_CONTROLLER);
-	if (led > NAMES_SHOWN)
-		message_append(&duties, ", ",
-			       MESSAGE(LED_PARTITIONS, message_number(led)));
-	else if (led)
-		message_append(&duties, ", ", MESSAGE(LED_NAMED, message_copy(&names)));
-	message_release(&names);
-	return duties;
-}
-
-/* Where a `command` ran, and how it begins. Takes `where`. */
-static struct message story_command(const struct action_plan *p, struct message where)
-{
-	struct strbuf run = STRBUF_INIT;
-	struct message text;
-
-	utf8_add_escaped(&run, params_text(&p->params, "run", ""), COMMAND_SHOWN);
-	text = message_text(strbuf_text(&run));
-	strbuf_release(&run);
-	if (!where.en || !*where.en) {
-		message_release(&where);
-		where = MESSAGE_PLAIN(THIS_MACHINE);
-	}
-	return MESSAGE(DID_COMMAND, where, text);
-}
-
-static void story_add_action(struct story *s, const struct findings *f,
-			     const struct action_finding *a)
-{
-	const struct action_plan *planned = plan_action(&f->run->header.plan, a->phase,
-							a->action);
-	const char *workload = planned ? params_text(&planned->params, "workload", NULL)
-				       : NULL;
-	const char *note = planned ? params_text(&planned->params, "text", NULL) : NULL;
-	struct message nodes = workload ? message_text(workload)
-			       : note   ? message_text(note)
-					: story_nodes(f, &a->nodes);
-	struct message what, details;
-
-	if (a->failed) {
-		char *why = action_outcome_text(a);
-
-		(void)story_add(s, a->requested_ns,
-				MESSAGE(DID_FAILED, message_text(a->kind), nodes,
-					message_recorded(why)));
-		free(why);
-		return;
-	}
-	if (planned && strcmp(a->kind, "command") == 0)
-		what = story_command(planned, nodes);
-	else
-		what = story_action_sentence(a->kind, nodes);
-	details = action_effect(a->kind) == ACTION_TAKES_DOWN ? story_duties(f, a)
-							      : MESSAGE_NONE;
-	if (workload && a->proof) /* the partitions that the client had */
-		details = message_recorded(a->proof);
-	if (planned && params_get(&planned->params, "image"))
-		message_append(
-			&details, "; ",
-			MESSAGE(WITH_IMAGE, message_text(params_text(&planned->params,
-								     "image", ""))));
-	if (a->undone_ns != NEVER)
-		message_append(
-			&details, "; ",
-			MESSAGE(UNDONE_AT, message_at(a->undone_ns - f->begin_ns)));
-	if (details.en)
-		message_append(&what, "", MESSAGE(ABOUT, details));
-	(void)story_add(s, a->requested_ns, what);
-}
-
-/* Of many actions the first ones; the timeline has them all. */
-static void story_add_actions(struct story *s, const struct findings *f)
-{
-	size_t n_shown = 0;
-
-	for (size_t i = 0; i < f->n_actions && n_shown < ACTIONS_SHOWN; i++) {
-		const struct action_finding *a = &f->actions[i];
-
-		if (a->is_inner || a->requested_ns == NEVER ||
-		    a->requested_ns >= f->end_ns || strcmp(a->kind, "wait") == 0)
-			continue;
-		story_add_action(s, f, a);
-		n_shown++;
-	}
 }
 
 /* ---- outages ---- */
