@@ -92,6 +92,7 @@ static void watch_window(struct attributions *s, const struct findings *f,
 			      .prerequisites = prerequisites_of_window(f, w)};
 	int cause = cause_of(f, w);
 
+	w->why.first_action = cause;
 	w->attribution = (struct attribution){.fault_ns = NEVER,
 					      .fenced_ns = NEVER,
 					      .leader_ns = NEVER,

@@ -4,9 +4,8 @@
  */
 #include "analyse/evidence.h"
 
+#include "analyse/active_faults.h"
 #include "analyse/findings_steps.h"
-
-enum { FAULTS_LISTED = 4 };
 
 /* A client that depends on a node works again within this time after the node's return. */
 #define RECONNECTS_WITHIN_NS (5 * NS_PER_S)
@@ -171,40 +170,13 @@ void evidence_append_client(const struct evidence_writer *w,
 
 /* ---- the cause was not found ---- */
 
-/* "delay kafka2 at +8.00 s". */
-static struct message evidence_fault(const struct evidence_writer *w,
-				     const struct action_finding *a)
-{
-	struct message what = message_text(a->kind);
-
-	for (size_t i = 0; i < a->nodes.len; i++) {
-		const struct node *n = topology_any_by_id(
-			&w->reason_ctx->f->run->header.topology, a->nodes.id[i]);
-
-		if (n)
-			message_append(&what, i ? "+" : " ", message_text(n->name));
-	}
-	return MESSAGE(FAULT_AT, what, evidence_time(w, a->requested_ns));
-}
-
-/* The latest ones first. */
 static void evidence_list_faults(const struct evidence_writer *w, struct message *fact)
 {
-	const struct observation_list *faults = &w->c->seen.of[SEEN_FAULT];
-	struct message list = MESSAGE_NONE;
+	struct message list = active_faults_text(w->reason_ctx->f,
+						 &w->c->seen.of[SEEN_FAULT]);
 
-	for (size_t i = 0; i < faults->len && i < FAULTS_LISTED; i++)
-		message_append(
-			&list, ", ",
-			evidence_fault(
-				w,
-				&w->reason_ctx->f->actions[faults->at[faults->len - 1 - i]
-								   .action]));
-	if (faults->len > FAULTS_LISTED)
-		list = MESSAGE(STORY_MORE, list,
-			       message_number(faults->len - FAULTS_LISTED));
-	if (faults->len)
-		message_append(fact, "; ", MESSAGE(ACTIVE_FAULTS, list));
+	if (list.en)
+		message_append(fact, "; ", list);
 }
 
 static struct message evidence_of_nothing(const struct evidence_writer *w,

@@ -1,6 +1,8 @@
 #include "analyse/findings.h"
 
 #include "analyse/findings_steps.h"
+#include "analyse/losses.h"
+#include "analyse/partition_history.h"
 #include "base/mem.h"
 #include "model/http_target.h"
 #include "model/survival.h"
@@ -50,6 +52,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_perf_workloads(f);
 	find_cluster(f, records);
 	find_reconciliations(f, records);
+	find_losses(f, records);
 	find_transactions(f, records);
 	find_read_back(f);
 	find_replicas(f);
@@ -155,6 +158,9 @@ void findings_release(struct findings *f)
 		message_release(&f->log_patterns[i].words);
 	for (size_t i = 0; i < f->n_notes; i++)
 		message_release(&f->notes[i]);
+	if (plan)
+		partition_histories_release(f);
+	losses_release(f);
 	release_actions(f);
 	release_exits(f);
 	partition_outages_release(&f->partition_outages);

@@ -74,7 +74,10 @@ struct attribution {
 
 /* The reasons of an outage, by the observer's data and the errors. */
 struct outage_reason {
-	enum reason reason;       /* the one with the largest share */
+	enum reason reason; /* the one with the largest share */
+	enum reason first;  /* the one that it began with */
+	int64_t first_ns;   /* how long that lasted */
+	int first_action;   /* what it began with: index in findings.actions; -1: none */
 	int64_t ns[REASON_COUNT]; /* together window_end_ns() - window_start_ns() */
 	struct message *evidence; /* of the first reason first */
 	size_t n_evidence;
@@ -261,6 +264,8 @@ struct topic_finding {
 	size_t n_steps;
 	struct leader_step *leaders; /* by time; first ones: the first snapshot */
 	size_t n_leaders;
+	/* As many as the plan has; NULL: not observed. Read by partition_history_of(). */
+	struct partition_history *partitions;
 };
 
 enum { LOST_SHOWN = 20 };
@@ -420,6 +425,9 @@ struct findings {
 	struct reconciliation
 		*reconciliations; /* one per producing workload, plan order */
 	size_t n_reconciliations;
+	/* The lost records by their cause (losses.h). */
+	struct loss *losses;
+	size_t n_losses;
 	struct transactions_finding
 		*transactions; /* one per transactional workload, plan order */
 	size_t n_transactions;

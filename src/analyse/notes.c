@@ -156,14 +156,23 @@ static bool event_is_clock_drift(const struct event *ev)
 		ev->late_ns < -DRIFT_WORTH_A_NOTE_NS);
 }
 
+/* Earlier versions recorded each one as an artefact of the client, also if a broker had lost records. */
+static struct message notes_fatal_error(const struct event *ev)
+{
+	const char *claim = strstr(ev->text, " (an artefact of the client)");
+
+	return message_textf("%s: %.*s", ev->name,
+			     (int)(claim ? (size_t)(claim - ev->text) : strlen(ev->text)),
+			     ev->text);
+}
+
 static void notes_append_event(struct findings *f, const struct event *ev)
 {
 	if (ev->kind == EVENT_NOTE && ev->text)
 		notes_append(f, MESSAGE(RECORDED_AT, message_recorded(ev->text),
 					notes_time(f, ev->at_ns)));
 	else if (client_event_kind_of(ev, NULL) == CLIENT_FATAL)
-		notes_append(f, MESSAGE(RECORDED_AT,
-					message_textf("%s: %s", ev->name, ev->text),
+		notes_append(f, MESSAGE(RECORDED_AT, notes_fatal_error(ev),
 					notes_time(f, ev->at_ns)));
 	else if (event_is_clock_drift(ev))
 		notes_append(f, MESSAGE(NOTE_WALL_CLOCK,

@@ -188,7 +188,8 @@ bool application_decide_by_service(const struct reason_ctx *reason_ctx, struct w
 			       application_time(reason_ctx, a->requested_ns));
 	}
 	w->attribution.cause = cause;
-	w->why.reason = REASON_NODE_DOWN;
+	w->why.first_action = cause;
+	w->why.reason = w->why.first = REASON_NODE_DOWN;
 	w->why.ns[REASON_NODE_DOWN] = window_end_ns(w) - window_start_ns(w);
 	application_append(&w->why,
 			   MESSAGE(NODE_DOWN, name, service_end(reason_ctx, w, &x)));

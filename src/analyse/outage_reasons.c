@@ -224,9 +224,16 @@ static void outage_reason_sum(struct outage_reason *why,
 			      const struct reason_intervals *reason_intervals)
 {
 	why->reason = REASON_UNKNOWN;
+	why->first = reason_intervals->len ? reason_intervals->at[0].reason
+					   : REASON_UNKNOWN;
 	for (size_t i = 0; i < reason_intervals->len; i++)
 		why->ns[reason_intervals->at[i].reason] +=
 			reason_intervals->at[i].to_ns - reason_intervals->at[i].from_ns;
+	for (size_t i = 0;
+	     i < reason_intervals->len && reason_intervals->at[i].reason == why->first;
+	     i++)
+		why->first_ns = reason_intervals->at[i].to_ns -
+				reason_intervals->at[0].from_ns;
 	for (unsigned r = 0; r < REASON_COUNT; r++)
 		if (why->ns[r] > why->ns[why->reason])
 			why->reason = (enum reason)r;
@@ -362,6 +369,8 @@ static void outage_decide_reason(const struct reason_ctx *reason_ctx,
 	reason_intervals_extend_first(reason_ctx, c, &intervals);
 	decide_open_intervals(reason_ctx, c, &intervals);
 	outage_reason_sum(&w->why, &intervals);
+	if (intervals.len && reason_interval_action(c, intervals.at) >= 0)
+		w->why.first_action = reason_interval_action(c, intervals.at);
 	longest = longest_reason_interval(&intervals, w->why.reason);
 	if (longest && reason_interval_action(c, longest) >= 0)
 		w->attribution.cause = reason_interval_action(c, longest);

@@ -135,9 +135,9 @@ static void read_found(struct reconciler *s)
 
 /* ---- outcome x found ---- */
 
-static void reconcile_add_lost(struct reconciliation *to,
-			       const struct scheduled_record *it)
+static void reconcile_add_lost(struct reconciliation *to, struct scheduled_record *it)
 {
+	it->flags |= RECORD_LOST;
 	to->lost++;
 	if (to->n_first_lost < LOST_SHOWN)
 		to->first_lost[to->n_first_lost++] = (struct lost_record){
@@ -149,7 +149,7 @@ static void reconcile_add_lost(struct reconciliation *to,
 }
 
 static void reconcile_record(struct reconciler *s, size_t workload,
-			     const struct scheduled_record *it)
+			     struct scheduled_record *it)
 {
 	struct reconciliation *to = &s->of[workload];
 	bool found = it->flags & RECORD_READ_BACK;
@@ -184,7 +184,7 @@ static void reconcile_workload(struct reconciler *s, size_t workload)
 	const struct records *r = &s->records[workload];
 
 	for (size_t seq = 0; seq < r->n_seqs; seq++) {
-		const struct scheduled_record *it = records_find(r, (uint32_t)seq);
+		struct scheduled_record *it = records_find(r, (uint32_t)seq);
 
 		if (it)
 			reconcile_record(s, workload, it);

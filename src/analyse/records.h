@@ -24,6 +24,8 @@ enum record_flag {
 	RECORD_STALE = 1 << 4,     /* the response was outdated */
 	/* acknowledged, and then aborted on purpose: served, but neither to be read nor to be kept */
 	RECORD_ABORTED = 1 << 5,
+	/* acknowledged, but not stored */
+	RECORD_LOST = 1 << 6,
 };
 
 /* One record that was due; for consumers: one that was acknowledged to its producer. */

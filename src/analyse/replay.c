@@ -1,6 +1,7 @@
 #include "analyse/replay.h"
 
 #include "analyse/findings_steps.h"
+#include "analyse/partition_history.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -170,6 +171,7 @@ void find_cluster(struct findings *f, const struct records *records)
 		if (news) {
 			topics_after(&r);
 			leaders_after(leaders, &r);
+			partition_histories_update(f, &r.view, r.now_ns);
 		}
 		attributions_after(s, &r);
 		outage_reasons_after(why, &r);

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 
+#include "advice/advice.h"
 #include "expect/table.h"
 #include "fault/action.h"
 #include "help/codes.h"
@@ -111,6 +112,14 @@ static void term_print_message(const struct code_row *r, int width, struct strbu
 	free(kind);
 }
 
+static void term_print_settings(const struct term *t, int width, struct strbuf *out)
+{
+	char *settings = advice_for_term(t->name);
+
+	term_print_line("Decided by:", settings, width, out);
+	free(settings);
+}
+
 void explain_term(const struct term *t, int width, struct strbuf *out)
 {
 	char *head = xasprintf("%s (%s): %s",
@@ -130,6 +139,8 @@ void explain_term(const struct term *t, int width, struct strbuf *out)
 		term_print_error(t->row, width, out);
 	else if (t->kind == TERM_MESSAGE)
 		term_print_message(t->row, width, out);
+	if (t->kind == TERM_REASON || t->kind == TERM_EXPECTATION)
+		term_print_settings(t, width, out);
 	term_print_fields(t->fields, width, out);
 }
 

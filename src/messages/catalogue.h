@@ -11,6 +11,7 @@
 #define MESSAGES_CATALOGUE_H
 
 #include "base/strbuf.h"
+#include "messages/advice.h"
 #include "messages/clients.h"
 #include "messages/document_answer.h"
 #include "messages/document_frame.h"
@@ -33,6 +34,7 @@
 	ANSWER_PHRASES(X)   \
 	STORY_PHRASES(X)    \
 	EXIT_PHRASES(X)     \
+	ADVICE_PHRASES(X)   \
 	TIMELINE_PHRASES(X) \
 	PAGE_PHRASES(X)     \
 	EXPECTED_PHRASES(X) \

@@ -14,7 +14,46 @@
 	X(LED_NAMED, "leader of {0}", "лидер {0}") \
 	X(WITH_IMAGE, "with {0}", "с образом {0}") \
 	X(UNDONE_AT, "reverted at {0}", "отменено в {0}") \
+	X(DOWN_FROM, "down from {0}", "не работает с {0}") \
+	X(CUT_FROM, "from {0}", "от {0}") \
+	X(WAS_COORDINATOR, "coordinator of {0}", "координатор {0}") \
+	X(NOT_CONFIRMED, "its effect was not confirmed", "результат не подтверждён") \
+	X(MORE_ACTIONS, "{0} more {0:action|actions} from here on", "далее ещё {0} {0:действие|действия|действий}") \
 	/* what happened */ \
+	X(STORY_OUTAGE_TOO, "{0} for {1}{2}", "{0}: {1}{2}") \
+	X(STORY_OTHER_WORKLOADS, "{0}; {1} more for a shorter time", "{0}; ещё {1} — меньшее время") \
+	X(STORY_BEGAN_WITH, "began with {0}; {1}", "началось с {0}; {1}") \
+	X(STORY_FIRST, "first {0} for {1}{2}; then {3}", "сначала {0} — {1}{2}; затем {3}") \
+	X(STORY_LATE, "{0}: most records were served late for {1}, after up to {2}", \
+	  "{0}: в течение {1} большинство записей обслуживалось с опозданием, до {2}") \
+	X(STORY_PERF, "{0}: {1} {1:record|records} acknowledged in {2}, {3}/s", "{0}: подтверждено записей: {1} за {2}, {3}/с") \
+	X(STORY_STALL, "{0}: no record was acknowledged for {1}", "{0}: ни одна запись не подтверждена в течение {1}") \
+	X(STORY_FATAL, "the client of {0} had {1} fatal {1:error|errors}", "у клиента {0} {1} {1:фатальная ошибка|фатальные ошибки|фатальных ошибок}") \
+	X(STORY_REPLACED, "{0}; kchaos replaced the producer, which a program must do itself", \
+	  "{0}; kchaos заменил продюсера, а программа должна делать это сама") \
+	X(STORY_UNCLEAN, "unclean election: {0} took over {1} without being in sync", \
+	  "нечистые выборы: лидерство в {1} перешло к несинхронным репликам на {0}") \
+	X(STORY_PREFERRED, "preferred election: {0} took over {1}", "выборы предпочтительных лидеров: лидерство в {1} перешло к {0}") \
+	X(STORY_TOPICS_IN_SYNC, "the replicas of the scenario's topics in sync again; not those of {0}", \
+	  "реплики топиков сценария снова синхронны, а реплики {0} — нет") \
+	X(STORY_STALE_SILENT, "{0}, the former controller, did not respond for {1}", \
+	  "{0}, прежний контроллер, не отвечал {1}") \
+	/* losses */ \
+	X(LOSS, "{0} (acks={1}) lost {2} {2:record|records} of {3}, acknowledged {4}", \
+	  "{0} (acks={1}): потеряно записей: {2} в {3}, подтверждённых {4}") \
+	X(LOSS_AT, "at {0}", "в {0}") \
+	X(LOSS_BETWEEN, "between {0} and {1}", "между {0} и {1}") \
+	X(LOSS_DAMAGED, "damaged log: after {0}, {1} led {2} with what was left of its log", \
+	  "повреждённый журнал: после {0} {1} вёл {2} с тем, что осталось от его журнала") \
+	X(LOSS_UNCLEAN, "unclean election: {0} was not in the ISR of {1}, and replaced {2} at {3}", \
+	  "нечистые выборы: {0} не входил в ISR {1} и сменил {2} в {3}") \
+	X(LOSS_ALONE, "ISR of one: only {0} was in sync from {1} on; {2}", "ISR из одной реплики: с {1} синхронным был только {0}; {2}") \
+	X(LOSS_NOT_COPIED, "not yet copied when the leader changed: {0} replaced {2} as the leader of {1} at {3}", \
+	  "не скопированы до смены лидера: {0} сменил {2} как лидер {1} в {3}") \
+	X(LOSS_UNEXPLAINED, "cause not found", "причина не найдена") \
+	X(STORY_OTHER_LOSSES, "{0} more {0:record|records} lost from here on; `kchaos report` has the causes", \
+	  "далее потеряно ещё записей: {0}; причины — в `kchaos report`") \
+	/* outages and the cluster */ \
 	X(STORY_OUTAGE, "{0} unavailable for {1}{2}", "{0}: недоступно {1}{2}") \
 	X(STORY_SILENT, "no answer from {0} for {1}", "нет ответа от {0} в течение {1}") \
 	X(STORY_OTHERS_ANSWERED, "{0}, while other brokers answered", "{0}, другие брокеры отвечали") \
@@ -43,8 +82,9 @@
 	X(REMARK_LOST, "{0} acknowledged {0:record|records} of {1} {0:was|were} lost; no expectation is about that", \
 	  "потеряно подтверждённых записей {1}: {0}; ни одно ожидание этого не касается") \
 	X(REMARK_REDELIVERED, "{0} received {1} {1:record|records} again", "{0}: повторно получено записей: {1}") \
-	X(REMARK_REBALANCED, "{0}, in {1} {1:rebalance|rebalances}", "{0}, ребалансировок: {1}") \
+	X(REMARK_REBALANCED, "{0}; its group had {1} {1:rebalance|rebalances}", "{0}, ребалансировок: {1}") \
 	X(REMARK_OUT_AT_END, "{0} was still unavailable when the run ended", "{0}: в конце прогона ещё недоступно") \
+	X(REMARK_SILENT_AT_END, "{1} still did not answer {0} when the run ended", "в конце прогона {1} ещё не отвечал {0}") \
 	X(REMARK_POWER, "killing all nodes is no power failure, because the operating system still writes what it had accepted; see `power-cut`", \
 	  "завершение всех узлов — не отключение питания: принятое операционной системой не теряется; см. `power-cut`") \
 	X(REMARK_BUSY, "programs of this machine waited for a CPU {0} % of the time; latencies and shares may be worse than the cluster's own", \

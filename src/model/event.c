@@ -151,6 +151,18 @@ enum client_event_kind client_event_kind_of(const struct event *ev, const char *
 	return CLIENT_OTHER;
 }
 
+/* "fatal: ERROR; replaced the producer ..." (load/drivers/sender.c) */
+char *client_fatal_error(const struct event *ev, bool *is_replaced)
+{
+	const char *error = ev->text + strlen("fatal");
+	const char *end = strstr(error, "; replaced the producer");
+
+	error += strspn(error, ": ");
+	*is_replaced = end != NULL;
+	return end && end >= error ? xasprintf("%.*s", (int)(end - error), error)
+				   : xstrdup(error);
+}
+
 bool event_is_timeout(const struct event *ev)
 {
 	return ev->kind == EVENT_REACH && !ev->up &&

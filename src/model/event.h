@@ -179,6 +179,9 @@ enum client_event_kind {
 /* *list (or NULL): the text after the first word. */
 enum client_event_kind client_event_kind_of(const struct event *ev, const char **list);
 
+/* Of CLIENT_FATAL: the error alone, and whether kchaos made a new client. Caller frees. */
+char *client_fatal_error(const struct event *ev, bool *is_replaced);
+
 /* True if a node stopped responding without refusing connections: it may be paused or
  * disconnected. */
 bool event_is_timeout(const struct event *ev);

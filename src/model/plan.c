@@ -3,6 +3,8 @@
 #include "base/mem.h"
 #include "model/header.h"
 
+#include <strings.h>
+
 const char *acks_name(enum acks a)
 {
 	static const char *const names[] = {
@@ -225,6 +227,11 @@ int64_t workload_transaction_timeout_ns(const struct workload_plan *w)
 
 	/* librdkafka has checked that it is a number */
 	return (int64_t)(strtod(text, NULL) * (double)NS_PER_MS);
+}
+
+bool workload_has_new_group_protocol(const struct workload_plan *w)
+{
+	return strcasecmp(params_text(&w->config, "group.protocol", ""), "consumer") == 0;
 }
 
 bool workload_reads_committed(const struct workload_plan *w)

@@ -265,6 +265,8 @@ const struct config_warning *workload_config_change(const struct workload_plan *
 int64_t workload_transaction_timeout_ns(const struct workload_plan *w);
 /* Does a consuming workload receive only records of committed transactions? */
 bool workload_reads_committed(const struct workload_plan *w);
+/* Has its group `group.protocol: consumer`, whose timeouts are settings of the brokers? */
+bool workload_has_new_group_protocol(const struct workload_plan *w);
 /* Does a workload write to the topic within transactions? */
 bool plan_topic_has_transactions(const struct plan *p, const char *topic);
 /* Data rate of `per_s` records per second. */

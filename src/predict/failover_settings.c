@@ -2,6 +2,7 @@
 
 #include "model/coordinator.h"
 #include "model/image_maker.h"
+#include "predict/simulation.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -55,13 +56,22 @@ static void failover_put(struct failover_settings *s, enum setting_id id,
 	}
 }
 
-struct failover_settings failover_settings_from(const struct effective_settings *from)
+struct failover_settings failover_settings_at(const struct effective_settings *from,
+					      int64_t at_ns)
 {
-	struct failover_settings s = {.from = from, .slowness = 1};
+	struct failover_settings s = {.from = from,
+				      .transaction_ns = workload_transaction_timeout_ns(
+					      &(struct workload_plan){0}),
+				      .slowness = 1};
 
 	for (enum setting_id id = 0; id < SETTING_COUNT; id++)
-		failover_put(&s, id, cluster_setting_at(from, id, AT_START));
+		failover_put(&s, id, cluster_setting_at(from, id, at_ns));
 	return s;
+}
+
+struct failover_settings failover_settings_from(const struct effective_settings *from)
+{
+	return failover_settings_at(from, AT_START);
 }
 
 struct failover_settings failover_settings_described(const struct description *d,
@@ -118,6 +128,16 @@ void failover_settings_set_client(struct failover_settings *s, const char *librd
 	long minor = end && *end == '.' ? strtol(end + 1, NULL, 10) : 0;
 
 	s->has_slow_consumers = major > 0 && (major < 2 || (major == 2 && minor < 10));
+}
+
+void failover_settings_set_workload(struct failover_settings *s,
+				    const struct workload_plan *w)
+{
+	s->transaction_ns = workload_transaction_timeout_ns(w);
+	if (workload_has_new_group_protocol(w))
+		return;
+	s->group_session_ns = sim_client_setting_ns(w, "session.timeout.ms", 45000);
+	s->group_heartbeat_ns = sim_client_setting_ns(w, "heartbeat.interval.ms", 3000);
 }
 
 void failover_settings_set_image(struct failover_settings *s, const char *image)

@@ -48,6 +48,8 @@ struct failover_settings {
 	int64_t transactions_partitions, transactions_replicas, transactions_min_insync;
 	int64_t group_session_ns,
 		group_heartbeat_ns; /* of groups with the new protocol */
+	/* transaction.timeout.ms of a producer */
+	int64_t transaction_ns;
 	bool has_slow_consumers; /* librdkafka before 2.10 waits after a change of leader */
 	/* How much slower the machine is than one with free processors: 1 or more. */
 	double slowness;
@@ -65,6 +67,10 @@ struct failover_settings failover_settings_of(enum kafka_series series);
 /* Those at the start. The result borrows `from`. */
 struct failover_settings failover_settings_from(const struct effective_settings *from);
 
+/* Those in effect at a time of the run. */
+struct failover_settings failover_settings_at(const struct effective_settings *from,
+					      int64_t at_ns);
+
 /* Those that the nodes reported. `t` (or NULL): for the version, if they did not. */
 struct failover_settings failover_settings_described(const struct description *d,
 						     const struct topology *t);
@@ -78,6 +84,10 @@ bool failover_timeouts_are_known(const struct failover_settings *s);
 
 /* "2.16.0": the version of librdkafka that clients use; NULL: unknown. */
 void failover_settings_set_client(struct failover_settings *s, const char *librdkafka);
+
+/* The timeouts that are properties of its clients: of transactions, and of a classic group. */
+void failover_settings_set_workload(struct failover_settings *s,
+				    const struct workload_plan *w);
 
 /* A node gets this image. The features of the cluster stay. NULL, or no version: no change. */
 void failover_settings_set_image(struct failover_settings *s, const char *image);

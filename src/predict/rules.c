@@ -93,6 +93,13 @@ static struct delay after_member_joins(const struct failover_settings *s)
 	return (struct delay){0, s->group_heartbeat_ns};
 }
 
+/* The coordinator looks for them every transaction.abort.timed.out.transaction.cleanup.interval.ms,
+ * which is 10 s by default. */
+static struct delay after_transaction_hangs(const struct failover_settings *s)
+{
+	return (struct delay){s->transaction_ns, s->transaction_ns + MS(10000)};
+}
+
 /* ---- the table ---- */
 
 /* clang-format off */
@@ -213,6 +220,9 @@ const struct rule rules[RULE_COUNT] = {
 	[RULE_WHOLE_TRANSACTION] = {"whole-transaction", AT_ONCE, "librdkafka", RULE_SEEN,
 		"a record of a transaction waits", "",
 		"the commit and all later records of this producer wait"},
+	[RULE_TRANSACTION_EXPIRES] = {"transaction-expires", FOLLOWS(after_transaction_hangs), "TransactionCoordinator", RULE_SEEN,
+		"a producer hangs or dies within a transaction", "it does not return",
+		"the coordinator aborts the transaction; until then read_committed gets no later record"},
 	[RULE_STALE_LEADER] = {"stale-leader", AT_ONCE, "Partition", RULE_KNOWN,
 		"a leader is cut off from the controller, not from clients", "",
 		"it still accepts acks=1, and these records are lost; consumers get nothing new; acks=all waits until the request times out"},

@@ -29,20 +29,16 @@ int64_t sim_client_setting_ns(const struct workload_plan *w, const char *key,
 static struct group_kind group_kind_of(const struct simulation *s,
 				       const struct workload_plan *w)
 {
-	const char *protocol = params_text(&w->config, "group.protocol", "classic");
-	struct group_kind g = {
-		.is_group = w->group != NULL,
-		.is_new = strcasecmp(protocol, "consumer") == 0,
-		.is_static = params_text(&w->config, "group.instance.id", NULL) != NULL,
-		.session_ns = sim_client_setting_ns(w, "session.timeout.ms", 45000),
-		.heartbeat_ns = sim_client_setting_ns(w, "heartbeat.interval.ms", 3000),
-		.poll_ns = sim_client_setting_ns(w, "max.poll.interval.ms", 300000)};
+	struct failover_settings own = *s->settings;
 
-	if (g.is_new) {
-		g.session_ns = s->settings->group_session_ns;
-		g.heartbeat_ns = s->settings->group_heartbeat_ns;
-	}
-	return g;
+	failover_settings_set_workload(&own, w);
+	return (struct group_kind){
+		.is_group = w->group != NULL,
+		.is_new = workload_has_new_group_protocol(w),
+		.is_static = params_text(&w->config, "group.instance.id", NULL) != NULL,
+		.session_ns = own.group_session_ns,
+		.heartbeat_ns = own.group_heartbeat_ns,
+		.poll_ns = sim_client_setting_ns(w, "max.poll.interval.ms", 300000)};
 }
 
 /* Any share of the same size will do. */

@@ -2,6 +2,7 @@
 
 #include "analyse/spans.h"
 #include "base/mem.h"
+#include "model/action.h"
 
 /* ---- windows ---- */
 
@@ -24,6 +25,25 @@ bool windows_share_reason(const struct window *a, const struct window *b)
 {
 	return a->why.reason == b->why.reason &&
 	       a->attribution.cause == b->attribution.cause;
+}
+
+const struct action_finding *window_earlier_cause(const struct findings *f,
+						  const struct window *w)
+{
+	int first = w->why.first_action;
+
+	for (size_t i = (size_t)first + 1; first >= 0 && i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		bool is_cause = (int)i == w->attribution.cause;
+		/* The evidence names what took a node away, also if the cause is the first action. */
+		bool may_be_named = action_effect(a->kind) == ACTION_TAKES_DOWN &&
+				    w->why.first != w->why.reason;
+
+		if ((is_cause || may_be_named) && a->requested_ns > w->from_latest_ns &&
+		    a->requested_ns < window_end_ns(w))
+			return &f->actions[first];
+	}
+	return NULL;
 }
 
 static struct span span_clipped(struct span s, struct span within)

@@ -72,6 +72,10 @@ bool length_is_vague(int64_t ns, int64_t bar_ns);
 /* The same reason, and the same action caused them. */
 bool windows_share_reason(const struct window *a, const struct window *b);
 
+/* The action that it began with, if its main reason is from a later one; else NULL. */
+const struct action_finding *window_earlier_cause(const struct findings *f,
+						  const struct window *w);
+
 /* Is it the silence of one broker while others answered, at least for a part of it? */
 bool window_is_silent_broker(const struct findings *f, const struct window *w);
 

@@ -1,5 +1,6 @@
 #include "report/cluster_story.h"
 
+#include "analyse/spans.h"
 #include "base/mem.h"
 
 /* ---- controllers ---- */
@@ -12,6 +13,9 @@ static struct message sentence_controller_span(const struct findings *f,
 	int64_t to_ns = c->to_ns < s.to_ns ? c->to_ns : s.to_ns;
 	struct message m;
 
+	if (c->node < 0 && spans_covered(f->gaps, f->n_gaps, from_ns, to_ns))
+		return MESSAGE(CONTROLLER_FROM, MESSAGE_PLAIN(STATE_NOT_OBSERVED),
+			       message_at(from_ns - f->begin_ns));
 	if (c->node < 0 && to_ns >= f->end_ns)
 		return MESSAGE(CONTROLLER_OPEN_GAP, message_at(from_ns - f->begin_ns));
 	m = c->node < 0 ? MESSAGE(CONTROLLER_GAP, message_duration(to_ns - from_ns))
@@ -37,7 +41,7 @@ struct message sentence_controllers(const struct findings *f, struct span s)
 			message_append(&all, "", MESSAGE_PLAIN(THEN));
 		message_append(&all, "", sentence_controller_span(f, c, s));
 	}
-	if (n != 1)
+	if (n != 1 || spans_covered(f->gaps, f->n_gaps, s.from_ns, s.to_ns))
 		return n ? MESSAGE(CONTROLLER_WAS, all) : all;
 	if (last->node >= 0)
 		return MESSAGE(CONTROLLER_SAME, all);

@@ -1,5 +1,7 @@
 #include "report/records_story.h"
 
+#include "analyse/active_faults.h"
+#include "analyse/losses.h"
 #include "base/format.h"
 
 #include <inttypes.h>
@@ -49,10 +51,93 @@ struct sentences story_record_counts(const struct findings *f,
 	return all;
 }
 
+struct message sentence_loss(const struct findings *f, const struct loss *l)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[l->workload];
+	struct message from = message_at(l->from_ns - f->begin_ns);
+	struct message to = message_at(l->to_ns - f->begin_ns), when,
+		       where = MESSAGE_NONE;
+
+	if (strcmp(from.en, to.en) == 0) {
+		when = MESSAGE(LOSS_AT, from);
+		message_release(&to);
+	} else {
+		when = MESSAGE(LOSS_BETWEEN, from, to);
+	}
+	for (size_t i = 0; i < l->partitions.len && i < NAMES_SHOWN; i++)
+		message_append(&where, ", ",
+			       findings_target(f, l->workload, l->partitions.id[i]));
+	if (l->partitions.len > NAMES_SHOWN)
+		where = MESSAGE(STORY_MORE, where,
+				message_number(l->partitions.len - NAMES_SHOWN));
+	/* Its partitions are known only of the first lost records. */
+	if (f->workloads[l->workload].perf) {
+		message_release(&where);
+		where = message_text(w->topic);
+	}
+	return MESSAGE(LOSS, message_text(w->name), message_text(acks_name(w->acks)),
+		       message_number(l->records), where, when);
+}
+
+static struct message sentence_new_leader(const struct findings *f, const struct loss *l,
+					  enum msg_id id)
+{
+	struct message old = sentence_node(f, l->old_leader);
+
+	if (l->action >= 0)
+		old = MESSAGE(
+			NODE_AFTER_ACTION, old, message_text(f->actions[l->action].kind),
+			message_at(f->actions[l->action].requested_ns - f->begin_ns));
+	return message_make(
+		id, (struct message[]){
+			    sentence_node(f, l->new_leader),
+			    findings_target(f, l->workload, l->partitions.id[0]), old,
+			    message_at(l->cause_ns - f->begin_ns), MESSAGE_NONE});
+}
+
+struct message sentence_loss_cause(const struct findings *f, const struct loss *l)
+{
+	struct message m, active;
+
+	switch (l->cause) {
+	case LOSS_DAMAGED_LOG:
+		return MESSAGE(LOSS_DAMAGED,
+			       sentence_action_at(f, &f->actions[l->action]),
+			       sentence_node(f, l->new_leader),
+			       findings_target(f, l->workload, l->partitions.id[0]));
+	case LOSS_NOT_COPIED: return sentence_new_leader(f, l, MSG_LOSS_NOT_COPIED);
+	case LOSS_UNCLEAN_ELECTION:
+		m = sentence_new_leader(f, l, MSG_LOSS_UNCLEAN);
+		return l->alone_since_ns == NEVER
+			       ? m
+			       : MESSAGE(LOSS_ALONE, sentence_node(f, l->old_leader),
+					 message_at(l->alone_since_ns - f->begin_ns), m);
+	case LOSS_UNEXPLAINED: break;
+	}
+	m = MESSAGE_PLAIN(LOSS_UNEXPLAINED);
+	/* What happened later may have removed them. */
+	active = active_faults_within(f, (struct span){l->from_ns, INT64_MAX});
+	if (active.en)
+		message_append(&m, "; ", active);
+	return m;
+}
+
+static struct sentences story_losses(const struct findings *f, size_t workload)
+{
+	struct sentences all = {0};
+
+	for (size_t i = 0; i < f->n_losses && all.len < LOST_SHOWN; i++)
+		if (f->losses[i].workload == workload)
+			sentences_add(&all, SENTENCE_DETAIL,
+				      MESSAGE(STORY_WHY, sentence_loss(f, &f->losses[i]),
+					      sentence_loss_cause(f, &f->losses[i])));
+	return all;
+}
+
 struct sentences story_wrong_records(const struct findings *f,
 				     const struct reconciliation *s)
 {
-	struct sentences all = {0};
+	struct sentences all = story_losses(f, s->workload);
 
 	if (s->rejected_found)
 		sentences_add(&all, SENTENCE_DETAIL,

@@ -16,7 +16,12 @@ struct table records_table(const struct findings *f, enum lang lang);
 struct sentences story_record_counts(const struct findings *f,
 				     const struct reconciliation *s);
 
-/* Details: its first lost records, and rejected ones that were stored. */
+/* "hasty (acks=1) lost 400 records of payments/0, acknowledged between +6.01 s and +10.00 s" */
+struct message sentence_loss(const struct findings *f, const struct loss *l);
+/* "unclean election: ..."; "cause not found", with the faults of that time. */
+struct message sentence_loss_cause(const struct findings *f, const struct loss *l);
+
+/* Details: its losses with their causes, its first lost records, and rejected ones that were stored. */
 struct sentences story_wrong_records(const struct findings *f,
 				     const struct reconciliation *s);
 

@@ -1,10 +1,13 @@
 #include "report/sentences.h"
 #include "report/whole_cluster.h"
 
+#include "advice/advice.h"
+#include "analyse/losses.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "expect/table.h"
 #include "model/kafka_error.h"
+#include "report/records_story.h"
 
 #include <inttypes.h>
 
@@ -59,6 +62,17 @@ struct message sentence_observed(const struct expect_result *j)
 			 : m;
 }
 
+struct sentences story_next_steps(const struct findings *f, const struct verdicts *v)
+{
+	struct next_steps steps = next_steps_of_run(f, v);
+	struct sentences all = {0};
+
+	for (size_t i = 0; i < steps.len; i++)
+		sentences_add(&all, 0, message_copy(&steps.at[i].text));
+	next_steps_release(&steps);
+	return all;
+}
+
 struct message sentence_action(const struct findings *f, const struct action_finding *a)
 {
 	struct message m = message_text(a->kind);
@@ -66,6 +80,13 @@ struct message sentence_action(const struct findings *f, const struct action_fin
 	for (size_t i = 0; i < a->nodes.len; i++)
 		message_append(&m, i ? ", " : " ", sentence_node(f, a->nodes.id[i]));
 	return m;
+}
+
+struct message sentence_action_at(const struct findings *f,
+				  const struct action_finding *a)
+{
+	return MESSAGE(FAULT_AT, sentence_action(f, a),
+		       message_at(a->requested_ns - f->begin_ns));
 }
 
 struct message sentence_action_effect(const struct findings *f,
@@ -88,6 +109,10 @@ struct message sentence_cause(const struct findings *f, const struct window *w)
 
 	if (s->cause >= 0 && s->fault_ns != NEVER)
 		m = MESSAGE(WHY_ACTION, m, message_at(s->fault_ns - f->begin_ns));
+	if (s->cause >= 0 && s->cause != w->why.first_action &&
+	    window_earlier_cause(f, w))
+		m = MESSAGE(STORY_BEGAN_WITH,
+			    sentence_action_at(f, window_earlier_cause(f, w)), m);
 	if (s->cluster_share_ns == NEVER || s->client_share_ns == NEVER ||
 	    (!s->cluster_share_ns && !s->client_share_ns))
 		return m;
@@ -213,6 +238,8 @@ struct reconciliation reconciliations_sum(const struct findings *f)
 
 	for (size_t i = 0; i < f->n_reconciliations; i++) {
 		sum.acked += f->reconciliations[i].acked;
+		sum.rejected += f->reconciliations[i].rejected;
+		sum.unknown += f->reconciliations[i].unknown;
 		sum.lost += f->reconciliations[i].lost;
 		sum.duplicated += f->reconciliations[i].duplicated;
 		sum.unverified += f->reconciliations[i].unverified;
@@ -431,6 +458,16 @@ static void verdict_print_load(const struct verdict_evidence *p, size_t workload
 	strbuf_addch(p->out, '\n');
 }
 
+static void verdict_print_loss(const struct verdict_evidence *p, const struct loss *l)
+{
+	struct message what = sentence_loss(&p->t->f, l),
+		       why = sentence_loss_cause(&p->t->f, l);
+
+	strbuf_addf(p->out, "loss: %s; %s\n", what.en, why.en);
+	message_release(&what);
+	message_release(&why);
+}
+
 static void verdict_print_lost(const struct verdict_evidence *p,
 			       const struct reconciliation *s)
 {
@@ -440,6 +477,11 @@ static void verdict_print_lost(const struct verdict_evidence *p,
 
 	if (only && strcmp(only, name) != 0)
 		return;
+	for (size_t i = 0, shown = 0; i < p->t->f.n_losses && shown < LOST_LISTED; i++)
+		if (p->t->f.losses[i].workload == s->workload) {
+			verdict_print_loss(p, &p->t->f.losses[i]);
+			shown++;
+		}
 	for (size_t i = 0; i < n; i++) {
 		struct message m = sentence_lost_record(&p->t->f, &s->first_lost[i]);
 
@@ -462,6 +504,16 @@ static void verdict_print_failed_actions(const struct verdict_evidence *p)
 		strbuf_addf(p->out, "action: %s failed: %s\n", a->kind, why);
 		free(why);
 	}
+}
+
+static void verdict_print_next_steps(const struct verdict_evidence *p,
+				     const struct expect_result *j)
+{
+	struct next_steps steps = next_steps_of(&p->t->f, j);
+
+	for (size_t i = 0; i < steps.len; i++)
+		strbuf_addf(p->out, "next step: %s\n", steps.at[i].text.en);
+	next_steps_release(&steps);
 }
 
 void verdict_append_evidence(const struct loaded_run *t, const struct expect_result *j,
@@ -491,6 +543,7 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 		for (size_t i = 0; i < t->f.n_reconciliations; i++)
 			verdict_print_lost(&p, &t->f.reconciliations[i]);
 	verdict_print_failed_actions(&p);
+	verdict_print_next_steps(&p, j);
 }
 
 void verdict_append_lines(const struct loaded_run *t, const struct expect_result *j,

@@ -11,6 +11,9 @@
 #include "report/layout.h"
 #include "report/loaded_run.h"
 
+/* Of a list within a sentence. */
+enum { NAMES_SHOWN = 3 };
+
 enum sentence_flag {
 	/* It belongs to the sentence before it. */
 	SENTENCE_DETAIL = 1,
@@ -41,8 +44,14 @@ struct message sentence_verdict(enum verdict v);
 /* What was observed, whether that was close to the limit, and why it is inconclusive. */
 struct message sentence_observed(const struct expect_result *j);
 
+/* What to change after the expectations that failed, or where to look (advice/advice.h). */
+struct sentences story_next_steps(const struct findings *f, const struct verdicts *v);
+
 /* "kill kafka1, kafka2" */
 struct message sentence_action(const struct findings *f, const struct action_finding *a);
+/* "kill kafka1 at +20.00 s" */
+struct message sentence_action_at(const struct findings *f,
+				  const struct action_finding *a);
 /* "kill kafka1 took effect at +20.25 s" */
 struct message sentence_action_effect(const struct findings *f,
 				      const struct action_finding *a);
@@ -117,7 +126,7 @@ void window_errors(const char *before, const struct error_share errors[WINDOW_ER
 /* "observed 97.41 % ..., expected at least 99 % ...": one line without its end. */
 void verdict_append_line(const struct expect_result *j, struct strbuf *out);
 
-/* Of what does not hold: windows, errors, lost records, failed actions; each line ended. */
+/* Of what does not hold: windows, errors, lost records, failed actions, next steps; each line ended. */
 void verdict_append_evidence(const struct loaded_run *t, const struct expect_result *j,
 			     struct strbuf *out);
 

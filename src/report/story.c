@@ -1,5 +1,6 @@
 #include "report/story.h"
 
+#include "analyse/spans.h"
 #include "base/mem.h"
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
@@ -17,6 +18,9 @@ enum {
 
 /* Outages that begin this close to each other, for the same reason, are one. */
 #define SAME_TIME_NS (2 * NS_PER_S)
+
+/* Lengths that differ by less than this share are told as one. */
+#define SAME_LENGTH 0.05
 
 /* What is shorter than this share of the longest outage, or than this, explains nothing. */
 #define WORTH_SHOWING    0.05
@@ -82,32 +86,56 @@ static struct story_outage *story_outages(const struct findings *f, size_t *len)
 	return all;
 }
 
+/* Is one figure true of both? */
+static bool story_lengths_agree(const struct window *a, const struct window *b)
+{
+	int64_t m = window_length_ns(a), n = window_length_ns(b);
+
+	return (double)llabs(m - n) <= SAME_LENGTH * (double)(m > n ? m : n);
+}
+
 static bool story_outages_are_alike(const struct findings *f, const struct window *a,
 				    const struct window *b)
 {
 	int64_t apart = window_start_ns(a) - window_start_ns(b);
+	bool is_silent = window_is_silent_broker(f, a);
 
 	return windows_share_reason(a, b) && apart <= SAME_TIME_NS &&
-	       apart >= -SAME_TIME_NS &&
-	       window_is_silent_broker(f, a) == window_is_silent_broker(f, b);
+	       apart >= -SAME_TIME_NS && is_silent == window_is_silent_broker(f, b) &&
+	       (!is_silent || story_lengths_agree(a, b));
 }
 
-/* Who was affected, and the windows of the workload with the longest outage. */
-struct story_affected {
-	struct message names;
+/* The windows of one workload in a line. */
+struct story_share {
 	struct outage_sum sum;
+	/* Its name is in the sentence of another one. */
+	bool is_told;
+};
+
+/* Who was affected: the workload with the longest outage first. */
+struct story_affected {
+	struct story_share *shares;
+	size_t len;
 	/* The longest time within one of the windows in which its whole workload was unavailable. */
 	int64_t total_ns;
 	size_t total_of;
 };
 
+static struct story_share *story_share_of(struct story_affected *who, size_t workload)
+{
+	for (size_t i = 0; i < who->len; i++)
+		if (who->shares[i].sum.longest->workload == workload)
+			return &who->shares[i];
+	*GROW(who->shares, who->len) = (struct story_share){0};
+	return &who->shares[who->len - 1];
+}
+
 static struct story_affected story_collect_alike(const struct findings *f,
 						 struct story_outage *all, size_t len,
 						 const struct window *longest)
 {
-	struct story_affected out = {.names = MESSAGE_NONE};
+	struct story_affected out = {0};
 	const struct span run = {f->begin_ns, f->end_ns};
-	struct ids seen = {0};
 
 	for (size_t i = 0; i < len; i++) {
 		const struct window *w = all[i].w;
@@ -119,21 +147,8 @@ static struct story_affected story_collect_alike(const struct findings *f,
 			out.total_ns = window_total_ns(f, w, run);
 			out.total_of = w->workload;
 		}
-		if (w->workload == longest->workload)
-			outage_sum_add(&out.sum, w);
-		if (ids_has(&seen, (int32_t)w->workload))
-			continue;
-		ids_add(&seen, (int32_t)w->workload);
-		if (seen.len <= NAMES_SHOWN)
-			message_append(
-				&out.names, ", ",
-				message_text(
-					f->run->header.plan.workloads[w->workload].name));
+		outage_sum_add(&story_share_of(&out, w->workload)->sum, w);
 	}
-	if (seen.len > NAMES_SHOWN)
-		out.names = MESSAGE(STORY_MORE, out.names,
-				    message_number(seen.len - NAMES_SHOWN));
-	ids_release(&seen);
 	return out;
 }
 
@@ -148,9 +163,11 @@ static int64_t story_outage_begin_ns(const struct findings *f, const struct wind
 {
 	bool vague = story_outage_is_vague(w);
 	int64_t start = vague ? w->from_ns : window_start_ns(w), asked = start;
-	int64_t latest = vague ? start + SAME_TIME_NS : window_end_ns(w);
+	int64_t latest = vague ? start + SAME_TIME_NS : w->from_latest_ns + NS_PER_S / 5;
 
-	if (w->attribution.cause >= 0)
+	if (window_earlier_cause(f, w))
+		asked = window_earlier_cause(f, w)->requested_ns;
+	else if (w->attribution.cause >= 0)
 		asked = f->actions[w->attribution.cause].requested_ns;
 	return asked > start && asked < latest ? asked : start;
 }
@@ -166,9 +183,32 @@ static struct message story_outage_length(const struct findings *f,
 	return message_duration(window_length_ns(w) - (past_ns > 0 ? past_ns : 0));
 }
 
-/* The main reason with its first fact, and what else took a good part of the outage, such as clients that came back
- * late. How long there was no controller has lines of its own. */
-static struct message story_outage_why(const struct window *w)
+/* How long there was no controller has lines of its own. */
+static bool story_tells_first_reason(const struct findings *f, const struct window *w)
+{
+	return w->why.first != w->why.reason && !story_outage_is_vague(w) &&
+	       w->why.first_ns >= NS_PER_S &&
+	       (w->why.first != REASON_NO_QUORUM || window_earlier_cause(f, w));
+}
+
+/* Takes `why`, which may be about a later fault, and puts before it how the outage began. */
+static struct message story_outage_first_cause(const struct findings *f,
+					       const struct window *w, struct message why)
+{
+	const struct action_finding *a = window_earlier_cause(f, w);
+
+	if (story_tells_first_reason(f, w))
+		return MESSAGE(STORY_FIRST, sentence_reason(w->why.first),
+			       message_duration(w->why.first_ns),
+			       a ? MESSAGE(ABOUT, sentence_action_at(f, a))
+				 : message_text(""),
+			       why);
+	return a ? MESSAGE(STORY_BEGAN_WITH, sentence_action_at(f, a), why) : why;
+}
+
+/* The first reason, the main one with its first fact, and what else took a good part of the outage, such as clients
+ * that came back late. How long there was no controller has lines of its own. */
+static struct message story_outage_why(const struct findings *f, const struct window *w)
 {
 	struct message why = sentence_reason(w->why.reason);
 	int64_t least = window_length_ns(w) / 5;
@@ -177,37 +217,112 @@ static struct message story_outage_why(const struct window *w)
 	if (w->why.n_evidence)
 		why = MESSAGE(STORY_WHY, why, message_copy(&w->why.evidence[0]));
 	for (unsigned r = 0; r < REASON_COUNT && !story_outage_is_vague(w); r++)
-		if (r != w->why.reason && r != REASON_NO_QUORUM && w->why.ns[r] >= least)
+		if (r != w->why.reason && r != REASON_NO_QUORUM &&
+		    w->why.ns[r] >= least &&
+		    (r != w->why.first || !story_tells_first_reason(f, w)))
 			why = MESSAGE(STORY_ALSO, why, sentence_reason((enum reason)r),
 				      message_duration(w->why.ns[r]));
-	return why;
+	return story_outage_first_cause(f, w, why);
+}
+
+static bool story_lasts_to_the_end(const struct findings *f, const struct window *w)
+{
+	return w->open || window_end_ns(w) > f->end_ns;
+}
+
+/* " (2 of 6 partitions)"; "" if all were unavailable, or it is not about partitions. */
+static struct message story_parts(const struct findings *f, const struct outage_sum *sum)
+{
+	size_t n_all = f->workloads[sum->longest->workload].n_partitions;
+
+	return operation_targets(sum->longest->operation) == TARGETS_PARTITIONS &&
+			       sum->targets.len < n_all
+		       ? MESSAGE(STORY_PARTS, message_number(sum->targets.len),
+				 message_number(n_all))
+		       : message_text("");
+}
+
+static bool story_shares_agree(const struct findings *f, const struct outage_sum *a,
+			       const struct outage_sum *b)
+{
+	struct message x = story_parts(f, a), y = story_parts(f, b);
+	bool agree = strcmp(x.en, y.en) == 0 &&
+		     story_lengths_agree(a->longest, b->longest) &&
+		     story_outage_is_vague(a->longest) ==
+			     story_outage_is_vague(b->longest) &&
+		     story_lasts_to_the_end(f, a->longest) ==
+			     story_lasts_to_the_end(f, b->longest);
+
+	message_release(&x);
+	message_release(&y);
+	if (agree && window_is_silent_broker(f, a->longest))
+		return ids_same(&a->targets, &b->targets);
+	return agree;
+}
+
+/* The workloads of which the same is true as of `first`. */
+static struct message story_names(const struct findings *f, struct story_affected *who,
+				  const struct outage_sum *first)
+{
+	struct message names = MESSAGE_NONE;
+	size_t n = 0;
+
+	for (struct story_share *x = who->shares; x < who->shares + who->len; x++) {
+		if (x->is_told || !story_shares_agree(f, first, &x->sum))
+			continue;
+		x->is_told = true;
+		if (n++ < NAMES_SHOWN)
+			message_append(
+				&names, ", ",
+				message_text(f->run->header.plan
+						     .workloads[x->sum.longest->workload]
+						     .name));
+	}
+	return n > NAMES_SHOWN
+		       ? MESSAGE(STORY_MORE, names, message_number(n - NAMES_SHOWN))
+		       : names;
+}
+
+static struct message story_outage_what(const struct findings *f,
+					struct story_affected *who,
+					const struct outage_sum *sum)
+{
+	struct message names = story_names(f, who, sum), what;
+	struct message length = story_outage_length(f, sum->longest);
+
+	if (window_is_silent_broker(f, sum->longest))
+		what = MESSAGE(
+			STORY_WHY, names,
+			sentence_silence(
+				sentence_targets(f, sum, NAMES_SHOWN), length,
+				who->total_ns,
+				f->run->header.plan.workloads[who->total_of].name));
+	else if (sum == &who->shares->sum)
+		what = MESSAGE(STORY_OUTAGE, names, length, story_parts(f, sum));
+	else
+		what = MESSAGE(STORY_OUTAGE_TOO, names, length, story_parts(f, sum));
+	return story_lasts_to_the_end(f, sum->longest) ? MESSAGE(STORY_TO_THE_END, what)
+						       : what;
 }
 
 /* Takes what `who` has. */
 static void story_add_outage(struct story *s, const struct findings *f,
 			     const struct window *w, struct story_affected *who)
 {
-	size_t n_out = who->sum.targets.len,
-	       n_all = f->workloads[w->workload].n_partitions;
-	struct message length = story_outage_length(f, w), what;
+	struct message what = MESSAGE_NONE;
+	size_t n_told = 0, n_others = 0;
 
-	if (window_is_silent_broker(f, w))
-		what = MESSAGE(
-			STORY_WHY, who->names,
-			sentence_silence(
-				sentence_targets(f, &who->sum, NAMES_SHOWN), length,
-				who->total_ns,
-				f->run->header.plan.workloads[who->total_of].name));
-	else if (operation_targets(w->operation) == TARGETS_PARTITIONS && n_out < n_all)
-		what = MESSAGE(STORY_OUTAGE, who->names, length,
-			       MESSAGE(STORY_PARTS, message_number(n_out),
-				       message_number(n_all)));
-	else
-		what = MESSAGE(STORY_OUTAGE, who->names, length, message_text(""));
-	if (w->open || window_end_ns(w) > f->end_ns)
-		what = MESSAGE(STORY_TO_THE_END, what);
-	story_add(s, story_outage_begin_ns(f, w), what)->why = story_outage_why(w);
-	ids_release(&who->sum.targets);
+	for (struct story_share *x = who->shares; x < who->shares + who->len; x++)
+		if (!x->is_told && n_told++ < NAMES_SHOWN)
+			message_append(&what, "; ", story_outage_what(f, who, &x->sum));
+		else
+			n_others += !x->is_told;
+	if (n_others)
+		what = MESSAGE(STORY_OTHER_WORKLOADS, what, message_number(n_others));
+	story_add(s, story_outage_begin_ns(f, w), what)->why = story_outage_why(f, w);
+	for (size_t i = 0; i < who->len; i++)
+		ids_release(&who->shares[i].sum.targets);
+	free(who->shares);
 }
 
 static void story_add_outages(struct story *s, const struct findings *f)
@@ -223,7 +338,8 @@ static void story_add_outages(struct story *s, const struct findings *f)
 
 		if (all[i].is_shown)
 			continue;
-		if (n_shown++ >= OUTAGES_SHOWN) {
+		/* A loss takes the room of an outage on the screen. */
+		if (n_shown++ + (f->n_losses > 0) >= OUTAGES_SHOWN) {
 			s->left_out++;
 			continue;
 		}
@@ -245,7 +361,11 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 		const struct controller_span *c = &f->controllers[i];
 
 		if (c->node < 0) {
-			without_ns = c->to_ns - c->from_ns;
+			/* Without monitoring, there may have been one. */
+			without_ns = spans_covered(f->gaps, f->n_gaps, c->from_ns,
+						   c->to_ns)
+					     ? 0
+					     : c->to_ns - c->from_ns;
 			continue;
 		}
 		if (c->node != last || without_ns >= WITHOUT_SHOWN_NS) {
@@ -264,9 +384,14 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 	     i++, n_shown++) {
 		const struct stale_controller *c = &f->stale_controllers[i];
 
-		(void)story_add(s, c->from_ns,
-				MESSAGE(STORY_STALE, sentence_node(f, c->node),
-					message_duration(c->to_ns - c->from_ns)));
+		(void)story_add(
+			s, c->from_ns,
+			message_make(c->said_so ? MSG_STORY_STALE
+						: MSG_STORY_STALE_SILENT,
+				     (struct message[]){
+					     sentence_node(f, c->node),
+					     message_duration(c->to_ns - c->from_ns),
+					     MESSAGE_NONE}));
 	}
 }
 
@@ -280,12 +405,32 @@ static int64_t story_in_sync_ns(const struct findings *f)
 		int64_t since = topic_in_sync_since_ns(&f->topics[t], INT64_MAX,
 						       &is_full);
 
-		if (!is_full)
+		if (!is_full || f->topics[t].n_steps == 0)
 			return NEVER;
 		if (since != NEVER && (last == NEVER || since > last))
 			last = since;
 	}
 	return last;
+}
+
+/* Only the scenario's topics are followed over time. The others are known from the last snapshot. */
+static struct message story_in_sync(const struct findings *f)
+{
+	const struct description *d =
+		f->run->n_snapshots ? &f->run->snapshots[f->run->n_snapshots - 1] : NULL;
+
+	for (size_t t = 0; d && t < d->n_topics; t++) {
+		const struct described_topic *topic = &d->topics[t];
+
+		for (size_t p = 0; !plan_topic(&f->run->header.plan, topic->name) &&
+				   p < topic->n_partitions;
+		     p++)
+			if (topic->partitions[p].isr.len <
+			    topic->partitions[p].replicas.len)
+				return MESSAGE(STORY_TOPICS_IN_SYNC,
+					       message_text(topic->name));
+	}
+	return MESSAGE_PLAIN(STORY_IN_SYNC);
 }
 
 void story_make(struct story *s, const struct findings *f)
@@ -298,10 +443,14 @@ void story_make(struct story *s, const struct findings *f)
 		story_add(s, x->at_ns, sentence_exit(f, x, false))->why =
 			sentence_exit_cause(x);
 	story_add_outages(s, f);
+	story_add_slow_loads(s, f);
+	story_add_elections(s, f);
+	story_add_losses(s, f);
+	story_add_fatal_errors(s, f);
 	if (f->observed)
 		story_add_controllers(s, f);
 	if (in_sync_ns != NEVER && in_sync_ns < f->end_ns)
-		(void)story_add(s, in_sync_ns, MESSAGE_PLAIN(STORY_IN_SYNC));
+		(void)story_add(s, in_sync_ns, story_in_sync(f));
 }
 
 void story_release(struct story *s)
@@ -356,21 +505,34 @@ static struct message remark_redelivered(const char *workload,
 				: again;
 }
 
+/* Of requests to each broker, others may have answered. */
+static struct message remark_open(const struct findings *f, const struct window *w)
+{
+	struct message name = message_text(
+		f->run->header.plan.workloads[w->workload].name);
+	struct period *periods;
+	size_t n = availability_periods(f, w->workload, &periods);
+	bool is_silent = n && periods[n - 1].state == AVAILABILITY_BROKER_SILENT;
+
+	free(periods);
+	return is_silent ? MESSAGE(REMARK_SILENT_AT_END, name,
+				   findings_target(f, w->workload, w->partition))
+			 : MESSAGE(REMARK_OUT_AT_END, name);
+}
+
 static void remark_workloads(const struct findings *f, struct message **out, size_t *len)
 {
 	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++) {
 		const struct workload_finding *w = &f->workloads[i];
-		bool open = false;
+		const struct window *open = NULL;
 
 		for (size_t k = 0; k < w->n_windows && !open; k++)
-			open = w->windows[k].open;
+			open = w->windows[k].open ? &w->windows[k] : NULL;
 		if (w->run.redelivered >= REDELIVERED_SHOWN)
 			*GROW(*out, *len) = remark_redelivered(
 				f->run->header.plan.workloads[i].name, &w->run);
 		if (open)
-			*GROW(*out, *len) = MESSAGE(
-				REMARK_OUT_AT_END,
-				message_text(f->run->header.plan.workloads[i].name));
+			*GROW(*out, *len) = remark_open(f, open);
 	}
 }
 

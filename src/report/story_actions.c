@@ -2,6 +2,7 @@
 #include "report/story_lines.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "base/utf8.h"
 #include "model/action.h"
 #include "report/sentences.h"
@@ -10,6 +11,9 @@ enum {
 	ACTIONS_SHOWN = 8,
 	COMMAND_SHOWN = 48, /* characters */
 };
+
+/* An orderly stop takes less. */
+#define LATE_STOP_NS (4500 * NS_PER_MS)
 
 /* "kafka1 killed". Takes `subject`. */
 static struct message story_action_sentence(const char *name, struct message subject)
@@ -99,6 +103,64 @@ static struct message story_command(const struct action_plan *p, struct message 
 	return MESSAGE(DID_COMMAND, where, text);
 }
 
+/* When the first of its nodes stopped, if that was long after the request; else NEVER. */
+static int64_t story_late_stop_ns(const struct findings *f,
+				  const struct action_finding *a)
+{
+	int64_t first_ns = NEVER;
+
+	if (action_effect(a->kind) != ACTION_TAKES_DOWN || a->effective_ns == NEVER ||
+	    action_type_find(a->kind)->is_chain)
+		return NEVER;
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		if (s->state == NODE_STOPPED && s->to_ns > a->requested_ns &&
+		    s->from_ns <= a->effective_ns &&
+		    ids_has(&a->nodes, f->run->header.topology.nodes[s->node].id) &&
+		    (first_ns == NEVER || s->from_ns < first_ns))
+			first_ns = s->from_ns;
+	}
+	return first_ns != NEVER && first_ns - a->requested_ns >= LATE_STOP_NS ? first_ns
+									       : NEVER;
+}
+
+/* What the nodes were chosen for, and what they did until then. */
+static struct message story_roles(const struct findings *f,
+				  const struct action_finding *a,
+				  const struct action_plan *planned)
+{
+	static const char coordinator[] = "coordinator of ";
+	const char *target = planned ? params_text(&planned->params, "target", "") : "";
+	struct message roles = MESSAGE_NONE, duties;
+
+	if (action_effect(a->kind) != ACTION_TAKES_DOWN)
+		return roles;
+	if (str_starts(target, coordinator) && !strchr(target + strlen(coordinator), ' '))
+		roles = MESSAGE(WAS_COORDINATOR,
+				message_text(target + strlen(coordinator)));
+	duties = story_duties(f, a);
+	if (duties.en)
+		message_append(&roles, ", ", duties);
+	return roles;
+}
+
+static void story_append_course(struct message *details, const struct findings *f,
+				const struct action_finding *a)
+{
+	int64_t stop_ns = story_late_stop_ns(f, a);
+
+	if (stop_ns != NEVER)
+		message_append(details, "; ",
+			       MESSAGE(DOWN_FROM, message_at(stop_ns - f->begin_ns)));
+	if (a->effective_ns == NEVER && a->done_ns == NEVER)
+		message_append(details, "; ", MESSAGE_PLAIN(NOT_CONFIRMED));
+	if (a->undone_ns != NEVER)
+		message_append(
+			details, "; ",
+			MESSAGE(UNDONE_AT, message_at(a->undone_ns - f->begin_ns)));
+}
+
 static void story_add_action(struct story *s, const struct findings *f,
 			     const struct action_finding *a)
 {
@@ -125,8 +187,12 @@ static void story_add_action(struct story *s, const struct findings *f,
 		what = story_command(planned, nodes);
 	else
 		what = story_action_sentence(a->kind, nodes);
-	details = action_effect(a->kind) == ACTION_TAKES_DOWN ? story_duties(f, a)
-							      : MESSAGE_NONE;
+	if (planned && params_get(&planned->params, "from") &&
+	    strcmp(a->kind, "partition") == 0)
+		message_append(&what, " ",
+			       MESSAGE(CUT_FROM, message_text(params_text(
+							 &planned->params, "from", ""))));
+	details = story_roles(f, a, planned);
 	if (workload && a->proof) /* the partitions that the client had */
 		details = message_recorded(a->proof);
 	if (planned && params_get(&planned->params, "image"))
@@ -134,27 +200,58 @@ static void story_add_action(struct story *s, const struct findings *f,
 			&details, "; ",
 			MESSAGE(WITH_IMAGE, message_text(params_text(&planned->params,
 								     "image", ""))));
-	if (a->undone_ns != NEVER)
-		message_append(
-			&details, "; ",
-			MESSAGE(UNDONE_AT, message_at(a->undone_ns - f->begin_ns)));
+	story_append_course(&details, f, a);
 	if (details.en)
 		message_append(&what, "", MESSAGE(ABOUT, details));
 	(void)story_add(s, a->requested_ns, what);
 }
 
-/* Of many actions the first ones; the timeline has them all. */
+static bool story_has_list(const struct action_finding *a)
+{
+	const struct action_type *type = action_type_find(a->kind);
+
+	return type && type->inner;
+}
+
+/* A repetition or a storm is told by its actions; the steps of a rolling restart are not. */
+static bool story_tells_action(const struct findings *f, size_t index)
+{
+	const struct action_finding *a = &f->actions[index], *outer = a;
+
+	if (a->requested_ns == NEVER || a->requested_ns >= f->end_ns ||
+	    strcmp(a->kind, "wait") == 0)
+		return false;
+	if (!a->is_inner)
+		return a->failed || !story_has_list(a);
+	while (outer > f->actions &&
+	       (outer->is_inner ||
+		(outer->done_ns != NEVER && outer->done_ns < a->requested_ns)))
+		outer--;
+	return story_has_list(outer);
+}
+
+/* Of many actions the first ones, those of the phases before those of a list; the timeline has them
+ * all. */
 void story_add_actions(struct story *s, const struct findings *f)
 {
-	size_t n_shown = 0;
+	size_t n_shown = 0, n_others = 0;
+	int64_t others_ns = INT64_MAX;
 
-	for (size_t i = 0; i < f->n_actions && n_shown < ACTIONS_SHOWN; i++) {
-		const struct action_finding *a = &f->actions[i];
+	for (int is_inner = 0; is_inner <= 1; is_inner++)
+		for (size_t i = 0; i < f->n_actions; i++) {
+			const struct action_finding *a = &f->actions[i];
 
-		if (a->is_inner || a->requested_ns == NEVER ||
-		    a->requested_ns >= f->end_ns || strcmp(a->kind, "wait") == 0)
-			continue;
-		story_add_action(s, f, a);
-		n_shown++;
-	}
+			if (a->is_inner != is_inner || !story_tells_action(f, i))
+				continue;
+			if (n_shown++ < ACTIONS_SHOWN) {
+				story_add_action(s, f, a);
+				continue;
+			}
+			n_others++;
+			others_ns = a->requested_ns < others_ns ? a->requested_ns
+								: others_ns;
+		}
+	if (n_others)
+		(void)story_add(s, others_ns,
+				MESSAGE(MORE_ACTIONS, message_number(n_others)));
 }

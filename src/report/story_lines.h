@@ -6,9 +6,8 @@
 #ifndef REPORT_STORY_LINES_H
 #define REPORT_STORY_LINES_H
 
+#include "report/sentences.h"
 #include "report/story.h"
-
-enum { NAMES_SHOWN = 3 };
 
 /* Takes `what`. In order of time; lines of one instant stay as they were added: what was done comes
  * first. The result is valid until the next call. */
@@ -19,5 +18,13 @@ struct message story_nodes(const struct findings *f, const struct ids *nodes);
 
 /* story_actions.c */
 void story_add_actions(struct story *s, const struct findings *f);
+
+/* story_elections.c */
+void story_add_elections(struct story *s, const struct findings *f);
+
+/* story_records.c */
+void story_add_losses(struct story *s, const struct findings *f);
+void story_add_fatal_errors(struct story *s, const struct findings *f);
+void story_add_slow_loads(struct story *s, const struct findings *f);
 
 #endif

@@ -460,8 +460,7 @@ static void sender_replace_client(struct sender *s)
 	s->producer = fresh;
 	s->is_fatal = false;
 	client_event(s->client, "fatal: %s; replaced the producer%s", why,
-		     s->is_transactional ? " by one with the same transactional id"
-					 : " (an artefact of the client)");
+		     s->is_transactional ? " by one with the same transactional id" : "");
 }
 
 static void sender_poll_transaction(struct sender *s, int timeout_ms)

@@ -193,6 +193,16 @@ static void markdown_append_cluster(const struct findings *f, struct strbuf *out
 	strbuf_addstr(out, "\n\n");
 }
 
+static void markdown_append_next_steps(const struct findings *f, const struct verdicts *v,
+				       struct strbuf *out)
+{
+	struct sentences steps = story_next_steps(f, v);
+
+	for (size_t i = 0; i < steps.len; i++)
+		markdown_append_paragraph(out, "Next step.", steps.at[i].text.en);
+	sentences_release(&steps);
+}
+
 enum { TABLE_WIDTH = 140 };
 
 static void nodes_at(const struct description *d, const char *when, struct strbuf *out)
@@ -218,6 +228,7 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	markdown_addf(out, "\n**Verdict: %s.** %s\n\n", verdict.en, v->sentence.en);
 	message_release(&verdict);
 	markdown_append_cluster(f, out);
+	markdown_append_next_steps(f, v, out);
 	if (tables->len)
 		nodes_at(&tables->at[0], "when the first phase began", out);
 	if (tables->len > 1)

@@ -231,6 +231,17 @@ static void summary_write_remarks(const struct page *p)
 	free(remarks);
 }
 
+static void summary_write_next_steps(const struct page *p)
+{
+	struct sentences steps = story_next_steps(p->f, &p->r->v);
+
+	for (size_t i = 0; i < steps.len; i++)
+		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n",
+			   page_phrase(p, MSG_NEXT_STEP),
+			   page_message(p, &steps.at[i].text));
+	sentences_release(&steps);
+}
+
 static void summary_write_banner(const struct page *p)
 {
 	enum verdict v = p->r->v.overall;
@@ -259,6 +270,7 @@ void section_summary(const struct page *p)
 		element(p, "p", "warn", W(p, READ_BACK_MISSING));
 	html_write_sentences(p, story_whole_cluster(p->f));
 	summary_write_remarks(p);
+	summary_write_next_steps(p);
 	if (p->plan->question && *p->plan->question)
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n", W(p, QUESTION),
 			   p->plan->question);

@@ -5,6 +5,8 @@
  */
 #include "report/json/results.h"
 
+#include "analyse/losses.h"
+
 enum { RESULTS_FORMAT = 1 };
 
 /* ---- expectations ---- */
@@ -48,6 +50,8 @@ static const struct json_row expectation_rows[] = {
 	 "reason for an inconclusive result"},
 	{"code", VALUE_CODE(struct expect_result, code),
 	 "code of this reason, for `kchaos explain CODE`"},
+	{"next_steps", VALUE_MADE("[next_step]", next_steps_json),
+	 "if it failed: what to change, or where to look"},
 	JSON_ROW_END,
 };
 static const struct json_table expectation_table = {.name = "expectation",
@@ -237,6 +241,7 @@ static const struct json_row results_rows[] = {
 	{"settled", FOUND(settled), "the read-back was complete"},
 	{"settlement", FOUND_LIST(reconciliations, &reconciliation_table),
 	 "comparison of sent and stored records, for each producer"},
+	{"losses", FOUND_LIST(losses, &loss_table), "the lost records by their cause"},
 	{"foreign_records", FOUND(foreign),
 	 "records in the topics that kchaos did not write"},
 	{"replicas", VALUE_BY(struct results, f.replicas, "replicas?", replicas_json),
@@ -257,6 +262,8 @@ static const struct json_row results_rows[] = {
 	JSON_ROW_END,
 };
 static const struct json_table *const results_objects[] = {&expectation_table,
+							   &next_step_table,
+							   &advised_setting_table,
 							   &phase_table,
 							   &isr_table,
 							   &action_table,
@@ -286,6 +293,7 @@ static const struct json_table *const results_objects[] = {&expectation_table,
 							   &weakness_table,
 							   &reconciliation_table,
 							   &lost_table,
+							   &loss_table,
 							   &replicas_table,
 							   &replica_table,
 							   &read_back_table,

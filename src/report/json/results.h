@@ -40,6 +40,10 @@ extern const struct json_table node_table, state_table, exit_table, controller_t
 extern const struct json_table whole_cluster_table, partition_outage_table,
 	weakness_table;
 
+/* results_advice.c */
+extern const struct json_table loss_table, next_step_table, advised_setting_table;
+json_make_fn next_steps_json; /* of a struct expect_result */
+
 json_make_fn verdict_json; /* of an enum verdict */
 
 #endif

@@ -16,6 +16,7 @@ enum {
 	AFTER_ROW = 14, /* "  9.6 s out" */
 	ROWS_SHOWN = 8, /* workloads */
 	RESULTS_SHOWN = 4,
+	STEPS_SHOWN = 5,
 	WHEN_WIDTH = 9, /* "+123.4 s " */
 };
 
@@ -206,6 +207,16 @@ static void short_add_lost(const struct text *t, struct strbuf *b)
 	strbuf_addstr(b, ")");
 }
 
+static void short_add_defects(const struct text *t, const struct reconciliation *sum,
+			      struct strbuf *b)
+{
+	strbuf_addf(b, ", %s%" PRIu64 " lost%s", text_paint(t, sum->lost ? RED : ""),
+		    sum->lost, text_paint(t, sum->lost ? PLAIN : ""));
+	if (sum->lost)
+		short_add_lost(t, b);
+	strbuf_addf(b, ", %" PRIu64 " duplicated", sum->duplicated);
+}
+
 static void short_print_records(const struct text *t)
 {
 	const struct replicas_finding *r = &t->f->replicas;
@@ -213,12 +224,14 @@ static void short_print_records(const struct text *t)
 	struct strbuf b = STRBUF_INIT;
 	if (!t->f->n_reconciliations || t->f->cluster_too_small)
 		return;
-	strbuf_addf(&b, "%" PRIu64 " acknowledged, %s%" PRIu64 " lost%s", sum.acked,
-		    text_paint(t, sum.lost ? RED : ""), sum.lost,
-		    text_paint(t, sum.lost ? PLAIN : ""));
-	if (sum.lost)
-		short_add_lost(t, &b);
-	strbuf_addf(&b, ", %" PRIu64 " duplicated", sum.duplicated);
+	strbuf_addf(&b, "%" PRIu64 " acknowledged", sum.acked);
+	/* Without the read-back, no loss would have been found. */
+	if (sum.unverified < sum.acked || sum.duplicated || t->f->settled)
+		short_add_defects(t, &sum, &b);
+	if (sum.rejected)
+		strbuf_addf(&b, ", %" PRIu64 " rejected", sum.rejected);
+	if (sum.unknown)
+		strbuf_addf(&b, ", %" PRIu64 " without a response", sum.unknown);
 	if (sum.unverified)
 		strbuf_addf(&b, ", %" PRIu64 " not verified", sum.unverified);
 	if (r->len)
@@ -321,6 +334,22 @@ static void short_print_remarks(const struct text *t, const struct verdicts *v)
 	free(remarks);
 }
 
+static void short_print_next_steps(const struct text *t, const struct verdicts *v)
+{
+	struct sentences steps = story_next_steps(t->f, v);
+
+	for (size_t i = 0; i < steps.len && i < STEPS_SHOWN; i++) {
+		strbuf_addf(t->out, "%snext step%s  ", text_paint(t, BOLD),
+			    text_paint(t, PLAIN));
+		layout_wrap(t->out, steps.at[i].text.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2,
+			    t->width);
+	}
+	if (steps.len > STEPS_SHOWN)
+		strbuf_addf(t->out, "%*sand %zu more in `kchaos report`\n",
+			    WHEN_WIDTH + 2, "", steps.len - STEPS_SHOWN);
+	sentences_release(&steps);
+}
+
 void report_text_short(const struct findings *f, const struct verdicts *v,
 		       const struct text_style *style, struct strbuf *out)
 {
@@ -335,5 +364,6 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_transactions(&t);
 	short_print_cluster(&t, v);
 	short_print_remarks(&t, v);
+	short_print_next_steps(&t, v);
 	layout_clean(out, begin);
 }

@@ -301,6 +301,15 @@ static void text_print_expectations(const struct text *t, const struct verdicts 
 		strbuf_addstr(t->out, "  the scenario has none\n");
 }
 
+static void text_print_next_steps(const struct text *t, const struct verdicts *v)
+{
+	struct sentences steps = story_next_steps(t->f, v);
+
+	if (steps.len)
+		text_heading(t, "next steps", NULL);
+	text_sentences(t, INDENT, steps);
+}
+
 void text_verdict(const struct text *t, const struct verdicts *v)
 {
 	static const char *const words[] = {[VERDICT_PASS] = "PASS",
@@ -342,6 +351,7 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	text_heading(&t, "the whole cluster", NULL);
 	text_sentences(&t, INDENT, story_whole_cluster(f));
 	text_print_expectations(&t, v);
+	text_print_next_steps(&t, v);
 	strbuf_addch(out, '\n');
 	text_verdict(&t, v);
 	layout_clean(out, begin);

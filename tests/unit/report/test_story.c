@@ -160,6 +160,80 @@ START_TEST(a_run_without_anything_has_no_story)
 }
 END_TEST
 
+START_TEST(workloads_with_other_outages_get_their_own_figures)
+{
+	(void)outage("checkout", 2, 10000, 19000);
+	(void)outage("orders", 2, 10000, 21000);
+	kill_3(18900);
+	story_make(&story, fake_analyse(&k));
+	ck_assert_msg(str_starts(line(1)->what.en, "orders unavailable for 1") &&
+			      strstr(line(1)->what.en, "; checkout for "),
+		      "%s", line(1)->what.en);
+}
+END_TEST
+
+START_TEST(a_loss_without_evidence_has_a_time_and_no_cause)
+{
+	size_t w = fake_producer(&k, "hasty", "t", ACKS_LEADER);
+
+	for (uint32_t i = 0; i < 800; i++) {
+		uint32_t seq = fake_acked(&k, w, 2, 50 * i, 50 * i + 10);
+
+		if (i != 100 && i != 101)
+			fake_found(&k, w, seq, 2, i);
+	}
+	for (int p = 0; p < 3; p++)
+		fake_settled(&k, "t", p, true);
+	/* The leader changes, but records that were acknowledged before that have survived. */
+	kill_3(18900);
+	story_make(&story, fake_analyse(&k));
+	ck_assert_str_eq(line(0)->what.en, "hasty (acks=1) lost 2 records of t/2, "
+					   "acknowledged between +5.01 s and +5.06 s");
+	ck_assert_str_eq(line(0)->why.en,
+			 "cause not found; active: kill kafka3 at +10.00 s");
+}
+END_TEST
+
+START_TEST(a_fatal_error_is_told_and_is_no_artefact)
+{
+	size_t w = fake_producer(&k, "checkout", "t", ACKS_ALL);
+	struct event ev = EVENT(WORKLOAD, MS(20000));
+	const struct findings *f;
+
+	fake_load(&k, w, 0, 0, 40000, 50, 5);
+	fake_healthy(&k, 3, -1000);
+	ev.name = xstrdup("checkout");
+	ev.text = xstrdup(
+		"fatal: a gap; replaced the producer (an artefact of the client)");
+	fake_event(&k, ev);
+	f = fake_analyse(&k);
+	story_make(&story, f);
+	ck_assert_str_eq(line(0)->what.en,
+			 "the client of checkout had 1 fatal error; kchaos replaced the "
+			 "producer, which a program must do itself");
+	ck_assert_str_eq(line(0)->why.en, "a gap");
+	for (size_t i = 0; i < f->n_notes; i++)
+		ck_assert_ptr_null(strstr(f->notes[i].en, "artefact"));
+}
+END_TEST
+
+START_TEST(late_records_are_told_with_the_active_faults)
+{
+	size_t w = fake_producer(&k, "checkout", "t", ACKS_ALL);
+
+	fake_load(&k, w, 0, 0, 10000, 50, 5);
+	fake_load(&k, w, 0, 10000, 30000, 50, 400);
+	fake_load(&k, w, 0, 30400, 40000, 50, 5);
+	fake_healthy(&k, 3, -1000);
+	fake_action(&k, "delay", 1, 9900, 9950);
+	story_make(&story, fake_analyse(&k));
+	ck_assert_msg(
+		str_starts(line(1)->what.en, "checkout: most records were served late"),
+		"%s", line(1)->what.en);
+	ck_assert_str_eq(line(1)->why.en, "active: delay kafka1 at +9.90 s");
+}
+END_TEST
+
 /* The remarks on one line each. Caller frees. */
 static char *remarks(void)
 {
@@ -250,6 +324,10 @@ static Suite *story_suite(void)
 	tcase_add_test(tc, a_controller_that_is_back_is_told);
 	tcase_add_test(tc, an_outage_of_uncertain_length_is_told_at_most);
 	tcase_add_test(tc, a_run_without_anything_has_no_story);
+	tcase_add_test(tc, workloads_with_other_outages_get_their_own_figures);
+	tcase_add_test(tc, a_loss_without_evidence_has_a_time_and_no_cause);
+	tcase_add_test(tc, a_fatal_error_is_told_and_is_no_artefact);
+	tcase_add_test(tc, late_records_are_told_with_the_active_faults);
 	tcase_add_test(tc, who_is_out_at_the_end_is_remarked);
 	tcase_add_test(tc, all_nodes_killed_are_no_power_failure);
 	tcase_add_loop_test(tc, what_is_lost_is_remarked_unless_it_was_expected, 0, 2);

@@ -131,7 +131,9 @@ START_TEST(a_failure_says_what_was_expected_observed_and_why)
 	HAS(strbuf_text(&text),
 	    "window: checkout, payments/0, from +20.20 s to +24.20 s: 3.80 s ± 200 ms, no "
 	    "leader; kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s; "
-	    "errors: _MSG_TIMED_OUT x12\n</failure>");
+	    "errors: _MSG_TIMED_OUT x12\nnext step: `outage`: the run shows no setting that "
+	    "decides this; `kchaos report` lists each outage with its evidence and errors\n"
+	    "</failure>");
 }
 END_TEST
 

@@ -1,0 +1,239 @@
+/* advice.c - the kinds of advice, and which ones are looked for after which expectation. */
+#include "advice/evidence.h"
+
+#include "base/mem.h"
+
+/* clang-format off */
+const struct advice_row advice_rows[ADVICE_KINDS] = {
+	[ADVICE_BROKER_SESSION] = {"broker-session", ADVICE_OF_NODES, "broker.session.timeout.ms",
+		"no leader|dead node in the ISR|coordinator gone|broker exited|outage",
+		"a broker crashed, froze or was cut off from the controller"},
+	[ADVICE_CONTROLLER_ELECTION] = {"controller-election", ADVICE_OF_NODES, "controller.quorum.fetch.timeout.ms",
+		"no quorum|quorum",
+		"the active controller failed and a majority of the voters is left"},
+	[ADVICE_REPLICA_LAG] = {"replica-lag", ADVICE_OF_NODES, "replica.lag.time.max.ms",
+		"follower cut off|leader cut off|slowed by the fault|outage",
+		"a replica stops copying, but its broker still reaches the controller"},
+	[ADVICE_MEMBER_SESSION] = {"member-session", ADVICE_OF_WORKLOAD, "session.timeout.ms",
+		"rebalance",
+		"a member of the consumer group was killed"},
+	[ADVICE_TRANSACTION_TIMEOUT] = {"transaction-timeout", ADVICE_OF_WORKLOAD, "transaction.timeout.ms",
+		"open transaction",
+		"a producer hangs or dies within a transaction"},
+	[ADVICE_LOWER_MIN_ISR] = {"lower-min-isr", ADVICE_OF_TOPIC, "min.insync.replicas",
+		"below min ISR",
+		"a leader is left"},
+	[ADVICE_REPLICAS_TO_SERVE] = {"replicas-to-serve", ADVICE_OF_TOPIC, "replication.factor",
+		"no leader",
+		"the partition has only one replica"},
+	[ADVICE_REPLICAS_TO_KEEP] = {"replicas-to-keep", ADVICE_OF_TOPIC, "replication.factor",
+		"lost",
+		"the log of the only replica was damaged"},
+	[ADVICE_ACKS] = {"acks", ADVICE_OF_WORKLOAD, "acks",
+		"lost",
+		"the leader changed before the records were copied"},
+	[ADVICE_RAISE_MIN_ISR] = {"raise-min-isr", ADVICE_OF_TOPIC, "min.insync.replicas",
+		"lost",
+		"the leader was alone in the ISR"},
+	[ADVICE_CLEAN_ELECTIONS] = {"clean-elections", ADVICE_OF_TOPIC, "unclean.leader.election.enable",
+		"lost",
+		"a replica became the leader that was not in sync"},
+	[ADVICE_IDEMPOTENCE] = {"idempotence", ADVICE_OF_WORKLOAD, "enable.idempotence",
+		"duplicated|reordered",
+		"the producer sent records again"},
+};
+
+/* What is looked for after an expectation failed, and where to look if nothing is found. */
+static const struct advice_lookup {
+	const char *expectation;
+	void (*search)(struct advice_search *s);
+	/* MSG_COUNT: the result of the expectation has the next step. */
+	enum msg_id where;
+} advice_lookups[] = {
+	{"outage", advise_on_outages, MSG_LOOK_AT_OUTAGES},
+	{"available", advise_on_outages, MSG_LOOK_AT_OUTAGES},
+	{"rejected", advise_on_outages, MSG_LOOK_AT_OUTAGES},
+	{"latency", NULL, MSG_LOOK_AT_LOAD},
+	{"throughput", NULL, MSG_LOOK_AT_LOAD},
+	{"lag", NULL, MSG_LOOK_AT_LOAD},
+	{"quorum", advise_on_quorum, MSG_LOOK_AT_CONTROLLERS},
+	{"controller_changes", NULL, MSG_LOOK_AT_CONTROLLERS},
+	{"stale_controller", NULL, MSG_LOOK_AT_CONTROLLERS},
+	{"isr", NULL, MSG_LOOK_AT_PARTITIONS},
+	{"leaders", NULL, MSG_LOOK_AT_PARTITIONS},
+	{"partitions", NULL, MSG_LOOK_AT_PARTITIONS},
+	{"lost", advise_on_losses, MSG_LOOK_AT_RECORDS},
+	{"duplicated", advise_on_retries, MSG_LOOK_AT_RECORDS},
+	{"reordered", advise_on_retries, MSG_LOOK_AT_RECORDS},
+	{"survives", NULL, MSG_COUNT},
+	{"command", NULL, MSG_LOOK_AT_COMMAND},
+	{"exited", NULL, MSG_LOOK_AT_LOGS},
+	/* all others */
+	{NULL, NULL, MSG_LOOK_AT_REPORT},
+};
+/* clang-format on */
+
+const char *advice_scope_name(enum advice_scope s)
+{
+	return s == ADVICE_OF_NODES   ? "nodes"
+	       : s == ADVICE_OF_TOPIC ? "topic"
+				      : "workload";
+}
+
+static bool advice_has_term(const struct advice_row *row, const char *term)
+{
+	for (const char *at = row->terms; *at; at += *at == '|') {
+		size_t len = strcspn(at, "|");
+
+		if (len == strlen(term) && strncmp(at, term, len) == 0)
+			return true;
+		at += len;
+	}
+	return false;
+}
+
+char *advice_for_term(const char *term)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	for (const struct advice_row *r = advice_rows; r < advice_rows + ADVICE_KINDS;
+	     r++)
+		if (advice_has_term(r, term))
+			strbuf_addf(&text, "%s%s of the %s, if %s", text.len ? "; " : "",
+				    r->setting, advice_scope_name(r->scope), r->when);
+	return text.len ? strbuf_detach(&text) : NULL;
+}
+
+/* ---- a step ---- */
+
+struct next_step next_step_new(enum advice_kind kind, const char *of, char *value,
+			       char *advised)
+{
+	return (struct next_step){
+		.kind = kind,
+		.of = of,
+		.changes = {{advice_rows[kind].setting, value, advised}},
+		.n_changes = 1,
+		.least_ns = -1,
+		.most_ns = -1};
+}
+
+struct message next_step_sentence(const struct next_step *step, struct message effect,
+				  struct message price)
+{
+	const struct advised_setting *c = step->changes;
+	struct message name = message_text(c->setting),
+		       advised = message_text(c->advised);
+
+	if (step->of)
+		name = MESSAGE(ADVICE_SETTING_OF, name, message_text(step->of));
+	if (step->n_changes > 1)
+		advised = MESSAGE(ADVICE_AND, advised, message_text(c[1].setting),
+				  message_text(c[1].advised));
+	return MESSAGE(ADVICE, name, message_text(c->value), advised, effect, price);
+}
+
+static void next_step_release(struct next_step *step)
+{
+	for (size_t i = 0; i < step->n_changes; i++) {
+		free(step->changes[i].value);
+		free(step->changes[i].advised);
+	}
+	message_release(&step->text);
+}
+
+static bool next_steps_are_alike(const struct next_step *a, const struct next_step *b)
+{
+	if (a->kind != b->kind)
+		return false;
+	if (a->kind == ADVICE_NONE)
+		return strcmp(a->text.en, b->text.en) == 0;
+	return !a->of || strcmp(a->of, b->of) == 0;
+}
+
+void next_steps_add(struct next_steps *all, struct next_step step)
+{
+	for (size_t i = 0; i < all->len; i++)
+		if (next_steps_are_alike(&all->at[i], &step)) {
+			next_step_release(&step);
+			return;
+		}
+	*GROW(all->at, all->len) = step;
+}
+
+void next_steps_release(struct next_steps *all)
+{
+	for (size_t i = 0; i < all->len; i++)
+		next_step_release(&all->at[i]);
+	free(all->at);
+	*all = (struct next_steps){0};
+}
+
+/* ---- of an expectation, and of a run ---- */
+
+static const struct advice_lookup *advice_lookup_of(const struct expect_plan *x)
+{
+	const struct advice_lookup *l = advice_lookups;
+
+	while (l->expectation && strcmp(l->expectation, x->kind) != 0)
+		l++;
+	return l;
+}
+
+struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)
+{
+	const struct expect_plan *x = j->expect;
+	const struct advice_lookup *lookup = advice_lookup_of(x);
+	struct advice_search s = {
+		f, &f->run->header.plan, x, {f->begin_ns, f->end_ns}, {0}};
+
+	if (j->verdict != VERDICT_FAIL)
+		return s.found;
+	if (x->phase >= 0)
+		s.scope = (struct span){f->phases[x->phase].begin_ns,
+					f->phases[x->phase].end_ns};
+	if (lookup->search)
+		lookup->search(&s);
+	if (s.found.len == 0 && lookup->where != MSG_COUNT)
+		next_steps_add(
+			&s.found,
+			(struct next_step){
+				.kind = ADVICE_NONE,
+				.least_ns = -1,
+				.most_ns = -1,
+				.text = MESSAGE(ADVICE_UNKNOWN, message_text(x->kind),
+						message_make(lookup->where, NULL))});
+	return s.found;
+}
+
+enum { RANK_NEW_KIND, RANK_SAME_KIND, RANK_WHERE_TO_LOOK, RANKS };
+
+static int next_step_rank(const struct next_steps *firsts, const struct next_step *step)
+{
+	if (step->kind == ADVICE_NONE)
+		return RANK_WHERE_TO_LOOK;
+	for (size_t i = 0; i < firsts->len; i++)
+		if (firsts->at[i].kind == step->kind)
+			return RANK_SAME_KIND;
+	return RANK_NEW_KIND;
+}
+
+struct next_steps next_steps_of_run(const struct findings *f, const struct verdicts *v)
+{
+	struct next_steps by_rank[RANKS] = {0};
+
+	for (size_t i = 0; i < v->len; i++) {
+		struct next_steps own = next_steps_of(f, &v->expect_result[i]);
+
+		for (size_t k = 0; k < own.len; k++)
+			next_steps_add(&by_rank[next_step_rank(by_rank, &own.at[k])],
+				       own.at[k]);
+		free(own.at);
+	}
+	for (size_t rank = 1; rank < RANKS; rank++) {
+		for (size_t i = 0; i < by_rank[rank].len; i++)
+			next_steps_add(by_rank, by_rank[rank].at[i]);
+		free(by_rank[rank].at);
+	}
+	return by_rank[RANK_NEW_KIND];
+}

@@ -1,0 +1,83 @@
+/*
+ * advice.h - the next step after an expectation failed: the setting that decides, its value in
+ * the run, what another value would give by the rules of predict/, and the price.
+ *
+ * Advice is given only if the run shows that the setting decided; otherwise the step says where to
+ * look. Each kind is applied to a real cluster by tests/e2e/long_advice.sh.
+ * Pure. Owner: the caller, next_steps_release(). Threads: any. Fails: never.
+ */
+#ifndef ADVICE_ADVICE_H
+#define ADVICE_ADVICE_H
+
+#include "expect/verdict.h"
+
+enum advice_kind {
+	ADVICE_BROKER_SESSION,
+	ADVICE_CONTROLLER_ELECTION,
+	ADVICE_REPLICA_LAG,
+	ADVICE_MEMBER_SESSION,
+	ADVICE_TRANSACTION_TIMEOUT,
+	ADVICE_LOWER_MIN_ISR,
+	ADVICE_REPLICAS_TO_SERVE,
+	ADVICE_REPLICAS_TO_KEEP,
+	ADVICE_ACKS,
+	ADVICE_RAISE_MIN_ISR,
+	ADVICE_CLEAN_ELECTIONS,
+	ADVICE_IDEMPOTENCE,
+	ADVICE_KINDS,
+	/* No setting is known to decide. */
+	ADVICE_NONE = ADVICE_KINDS,
+};
+
+/* Whose setting it is. */
+enum advice_scope { ADVICE_OF_NODES, ADVICE_OF_TOPIC, ADVICE_OF_WORKLOAD };
+const char *advice_scope_name(enum advice_scope s);
+
+struct advice_row {
+	/* in results.json */
+	const char *name;
+	enum advice_scope scope;
+	const char *setting;
+	/* For `kchaos explain`: the words that it belongs to, such as reasons of outages, with '|'
+	 * between them, and when it applies. */
+	const char *terms;
+	const char *when;
+};
+extern const struct advice_row advice_rows[ADVICE_KINDS];
+
+/* Values are written as in Kafka's configuration. */
+struct advised_setting {
+	const char *setting;
+	char *value, *advised;
+};
+
+struct next_step {
+	enum advice_kind kind;
+	/* The topic or the workload, borrowed from the plan; NULL: the nodes, or no advice. */
+	const char *of;
+	/* The setting that decides, and one that must change with it. */
+	struct advised_setting changes[2];
+	size_t n_changes;
+	/* How long the wait would be by the rules; -1: it is not about a time. */
+	int64_t least_ns, most_ns;
+	struct message text;
+};
+
+struct next_steps {
+	struct next_step *at;
+	size_t len;
+};
+
+/* For one expectation; none unless it failed. */
+struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j);
+
+/* For all expectations, each setting once: one of each kind first, and last where to look. */
+struct next_steps next_steps_of_run(const struct findings *f, const struct verdicts *v);
+
+void next_steps_release(struct next_steps *all);
+
+/* "broker.session.timeout.ms, if ...; replica.lag.time.max.ms, if ...": the settings that belong
+ * to a word of `kchaos explain`. NULL: none. Caller frees. */
+char *advice_for_term(const char *term);
+
+#endif

@@ -1,0 +1,57 @@
+/*
+ * evidence.h - what the files of advice/ share: each looks for the evidence of some kinds of advice.
+ *
+ * Owner: next_steps_of(). Threads: one. Fails: never.
+ */
+#ifndef ADVICE_EVIDENCE_H
+#define ADVICE_EVIDENCE_H
+
+#include "advice/advice.h"
+
+/* The search for the next steps after one expectation. */
+struct advice_search {
+	const struct findings *f;
+	const struct plan *plan;
+	const struct expect_plan *x;
+	/* Its phase, or the measurement. */
+	struct span scope;
+	struct next_steps found;
+};
+
+/* A step that changes the setting of its kind. Takes the values; the caller adds the text. */
+struct next_step next_step_new(enum advice_kind kind, const char *of, char *value,
+			       char *advised);
+
+/* Takes the step, and drops it if the list has one about the same setting. */
+void next_steps_add(struct next_steps *all, struct next_step step);
+
+/* "min.insync.replicas of orders is 3; with 2 ...; the price is ...". Takes the messages. */
+struct message next_step_sentence(const struct next_step *step, struct message effect,
+				  struct message price);
+
+/* A wait that a timeout ends (timeouts.c). */
+struct timed_wait {
+	enum advice_kind kind;
+	/* Whose timeout it is; NULL: that of the nodes. */
+	const struct workload_plan *workload;
+	/* As observed. */
+	struct span span;
+	/* The outage that it is a part of, and its limit; -1: there is no limit. */
+	int64_t outage_ns, limit_ns;
+};
+
+/* Adds the step if the wait was as long as the timeout makes it, and a shorter one would help. */
+void advise_timeout(struct advice_search *s, const struct timed_wait *wait);
+
+/* outages.c */
+void advise_on_outages(struct advice_search *s);
+void advise_on_quorum(struct advice_search *s);
+
+/* records.c */
+void advise_on_losses(struct advice_search *s);
+void advise_on_retries(struct advice_search *s);
+
+/* More replicas for a topic that has one, if there are brokers for them. */
+void advise_replicas(struct advice_search *s, enum advice_kind kind, const char *topic);
+
+#endif

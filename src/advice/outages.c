@@ -1,0 +1,421 @@
+/* outages.c - what an outage waited for, and which setting ended the wait or made it necessary. */
+#include "advice/evidence.h"
+
+#include "analyse/group.h"
+#include "analyse/observations.h"
+#include "analyse/partition_history.h"
+#include "base/mem.h"
+#include "model/action.h"
+
+#include <stdlib.h>
+
+/* What follows from one change of the cluster is observed within this time. */
+#define SAME_CHANGE_NS NS_PER_S
+
+/* Of a run with many partitions, the longest outages are examined. */
+enum { OUTAGES_EXAMINED = 64 };
+
+/* An outage that made the expectation fail. */
+struct failed_outage {
+	const struct window *w;
+	const struct workload_plan *workload;
+	struct span span;
+	/* Its part in the scope of the expectation, and the limit; -1: there is no limit. */
+	int64_t ns, limit_ns;
+	/* Without steps if it is not about a partition. */
+	struct partition_history history;
+};
+
+static void advise_wait(struct advice_search *s, const struct failed_outage *o,
+			enum advice_kind kind, const struct workload_plan *whose,
+			struct span span)
+{
+	advise_timeout(s, &(struct timed_wait){kind, whose, span, o->ns, o->limit_ns});
+}
+
+static bool outage_is_much_of(const struct failed_outage *o, enum reason r)
+{
+	return 4 * o->w->why.ns[r] >= o->span.to_ns - o->span.from_ns;
+}
+
+static struct setting_value outage_min_isr(const struct advice_search *s,
+					   const struct failed_outage *o,
+					   const struct partition_step *step)
+{
+	return topic_min_isr_at(&s->f->run->settings, o->workload->topic,
+				step->replicas.len, step->at_ns);
+}
+
+/* Could the partition serve the workload in this state? */
+static bool outage_ends_with(const struct advice_search *s, const struct failed_outage *o,
+			     const struct partition_step *step)
+{
+	bool leader_is_enough = o->workload->kind == WORKLOAD_PRODUCE &&
+				o->workload->acks != ACKS_ALL;
+
+	return step->leader >= 0 &&
+	       (leader_is_enough ||
+		(int64_t)step->isr.len >= outage_min_isr(s, o, step).value);
+}
+
+/* ---- a controller fails ---- */
+
+/* When an action took the controller away without notice, with a majority left; NEVER: none did. */
+static int64_t advice_controller_failed_ns(const struct findings *f,
+					   const struct controller_span *old,
+					   const struct controller_span *next)
+{
+	int64_t failed_ns = NEVER;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		enum action_effect effect = action_effect(a->kind);
+		int64_t back_ns = effect == ACTION_BRINGS_BACK ? a->requested_ns
+							       : a->undone_ns;
+
+		/* The election may have waited for a voter that came back. */
+		if (back_ns != NEVER && back_ns >= old->to_ns && back_ns <= next->from_ns)
+			return NEVER;
+		if (effect == ACTION_TAKES_DOWN && ids_has(&a->nodes, old->node) &&
+		    a->first_effective_ns != NEVER &&
+		    a->first_effective_ns >=
+			    old->to_ns - CLAIM_HOLDS_NS - SAME_CHANGE_NS &&
+		    a->first_effective_ns < next->from_ns)
+			failed_ns = a->first_effective_ns;
+	}
+	return failed_ns;
+}
+
+/* The election that the span of no controller at index `i` is; empty: it is none. */
+static struct span advice_election(const struct findings *f, size_t i)
+{
+	const struct controller_span *c = &f->controllers[i];
+	int64_t failed_ns;
+
+	if (c->node >= 0 || i == 0 || i + 1 == f->n_controllers ||
+	    c[-1].node == c[1].node)
+		return (struct span){0, 0};
+	failed_ns = advice_controller_failed_ns(f, c - 1, c + 1);
+	return failed_ns == NEVER ? (struct span){0, 0}
+				  : (struct span){failed_ns, c->to_ns};
+}
+
+static void advise_on_election(struct advice_search *s, const struct failed_outage *o)
+{
+	for (size_t i = 0; o->w->why.ns[REASON_NO_QUORUM] && i < s->f->n_controllers;
+	     i++) {
+		struct span e = advice_election(s->f, i);
+
+		if (e.to_ns > o->span.from_ns && e.from_ns < o->span.to_ns)
+			advise_wait(s, o, ADVICE_CONTROLLER_ELECTION, NULL, e);
+	}
+}
+
+void advise_on_quorum(struct advice_search *s)
+{
+	int64_t limit_ns = params_num(&s->x->params, "within", -1);
+
+	if (strcmp(params_text(&s->x->params, "leader", ""), "present") != 0)
+		return;
+	for (size_t i = 0; i < s->f->n_controllers; i++) {
+		struct span e = advice_election(s->f, i);
+		int64_t late_ns = e.to_ns - s->scope.from_ns;
+
+		if (e.to_ns > e.from_ns &&
+		    (limit_ns < 0 ? e.to_ns > s->scope.to_ns : late_ns > limit_ns))
+			advise_timeout(s,
+				       &(struct timed_wait){ADVICE_CONTROLLER_ELECTION,
+							    NULL, e, late_ns, limit_ns});
+	}
+}
+
+/* ---- a broker fails, or falls behind ---- */
+
+/* When a broker was first reported as fenced within `within`; NEVER: it was not. */
+static int64_t advice_fenced_ns(const struct findings *f, int32_t node,
+				struct span within)
+{
+	const struct timeline *t = &f->run->timeline;
+	bool was_unfenced = false;
+
+	for (size_t i = 0; i < t->len && t->at[i].at_ns <= within.to_ns; i++) {
+		const struct event *ev = &t->at[i];
+
+		if (ev->kind != EVENT_REGISTERED)
+			continue;
+		if (was_unfenced && !ids_has(&ev->ids, node) &&
+		    ev->at_ns >= within.from_ns)
+			return ev->at_ns;
+		was_unfenced = ids_has(&ev->ids, node);
+	}
+	return NEVER;
+}
+
+/* The sessions of all brokers start again when another controller becomes active. */
+static struct span advice_session(const struct findings *f, struct span wait)
+{
+	for (size_t i = 0; i < f->n_controllers; i++) {
+		const struct controller_span *c = &f->controllers[i];
+
+		if (c->node >= 0 && c->from_ns > wait.from_ns && c->from_ns < wait.to_ns)
+			wait.from_ns = c->from_ns;
+	}
+	return wait;
+}
+
+/* A replica left the ISR: because its broker was fenced, or else because it lagged. */
+static void advise_on_isr_change(struct advice_search *s, const struct failed_outage *o,
+				 const struct partition_step *step, int32_t node)
+{
+	struct span wait = {o->span.from_ns, step->at_ns};
+	struct span around = {step->at_ns - SAME_CHANGE_NS, step->at_ns + SAME_CHANGE_NS};
+
+	if (advice_fenced_ns(s->f, node, around) != NEVER)
+		advise_wait(s, o, ADVICE_BROKER_SESSION, NULL,
+			    advice_session(s->f, wait));
+	else if (step->leader == step[-1].leader && ids_has(&step->replicas, node) &&
+		 !o->w->why.ns[REASON_NO_QUORUM])
+		advise_wait(s, o, ADVICE_REPLICA_LAG, NULL, wait);
+}
+
+static void advise_on_isr_changes(struct advice_search *s, const struct failed_outage *o)
+{
+	for (size_t i = 1; i < o->history.len; i++) {
+		const struct partition_step *step = &o->history.steps[i];
+
+		if (step->at_ns <= o->span.from_ns ||
+		    step->at_ns > o->w->to_ns + SAME_CHANGE_NS ||
+		    !outage_ends_with(s, o, step))
+			continue;
+		for (size_t k = 0; k < step[-1].isr.len; k++)
+			if (!ids_has(&step->isr, step[-1].isr.id[k]))
+				advise_on_isr_change(s, o, step, step[-1].isr.id[k]);
+	}
+}
+
+/* The partitions of coordinators have no history: the outage must end soon after the fencing. */
+static void advise_on_coordinator(struct advice_search *s, const struct failed_outage *o)
+{
+	int cause = o->w->attribution.cause;
+	const struct ids *nodes = cause >= 0 ? &s->f->actions[cause].nodes : NULL;
+
+	if (!nodes || o->w->open || !outage_is_much_of(o, REASON_COORDINATOR_GONE))
+		return;
+	for (size_t i = 0; i < nodes->len; i++) {
+		struct span wait = {o->span.from_ns,
+				    advice_fenced_ns(s->f, nodes->id[i], o->span)};
+
+		if (wait.to_ns != NEVER &&
+		    o->w->why.ns[REASON_COORDINATOR_GONE] <=
+			    wait.to_ns - wait.from_ns + SAME_CHANGE_NS)
+			advise_wait(s, o, ADVICE_BROKER_SESSION, NULL,
+				    advice_session(s->f, wait));
+	}
+}
+
+/* ---- too few replicas ---- */
+
+void advise_replicas(struct advice_search *s, enum advice_kind kind, const char *topic)
+{
+	size_t brokers = topology_brokers(&s->f->run->header.topology);
+	size_t replicas = brokers < 3 ? brokers : 3;
+	struct next_step step;
+
+	if (replicas < 2)
+		return;
+	step = next_step_new(kind, topic, xstrdup("1"), xasprintf("%zu", replicas));
+	step.text = next_step_sentence(&step,
+				       kind == ADVICE_REPLICAS_TO_SERVE
+					       ? MESSAGE_PLAIN(EFFECT_OTHER_LEADS)
+					       : MESSAGE_PLAIN(EFFECT_OTHER_KEEPS),
+				       MESSAGE(PRICE_REPLICAS, message_number(replicas)));
+	next_steps_add(&s->found, step);
+}
+
+/* The state with a leader and the smallest ISR during the outage; NULL: there was no leader. */
+static const struct partition_step *outage_smallest_isr(const struct failed_outage *o)
+{
+	const struct partition_step *first = partition_step_at(o->history,
+							       o->span.from_ns);
+	const struct partition_step *least = NULL;
+
+	for (const struct partition_step *p = first;
+	     p && p < o->history.steps + o->history.len && p->at_ns < o->span.to_ns; p++)
+		if (p->leader >= 0 && p->isr.len &&
+		    (!least || p->isr.len < least->isr.len))
+			least = p;
+	return least;
+}
+
+static void advise_on_single_replica(struct advice_search *s,
+				     const struct failed_outage *o)
+{
+	const struct partition_step *then = partition_step_at(o->history,
+							      o->span.from_ns);
+
+	if (then && then->replicas.len == 1 &&
+	    (outage_is_much_of(o, REASON_NO_LEADER) ||
+	     outage_is_much_of(o, REASON_BROKER_EXITED)))
+		advise_replicas(s, ADVICE_REPLICAS_TO_SERVE, o->workload->topic);
+}
+
+static void advise_on_min_isr(struct advice_search *s, const struct failed_outage *o)
+{
+	const struct partition_step *least = outage_smallest_isr(o);
+	struct setting_value min;
+	struct next_step step;
+
+	if (!least)
+		return;
+	min = topic_setting_at(&s->f->run->settings, o->workload->topic, SETTING_MIN_ISR,
+			       least->at_ns);
+	if (!outage_is_much_of(o, REASON_BELOW_MIN_ISR) ||
+	    min.value <= (int64_t)least->isr.len)
+		return;
+	step = next_step_new(ADVICE_LOWER_MIN_ISR, o->workload->topic,
+			     xasprintf("%d", (int)min.value),
+			     xasprintf("%zu", least->isr.len));
+	step.text = next_step_sentence(
+		&step,
+		MESSAGE(EFFECT_SMALLER_ISR, message_number(least->isr.len),
+			message_number(least->replicas.len)),
+		least->isr.len == 1
+			? MESSAGE_PLAIN(PRICE_ONE_COPY)
+			: MESSAGE(PRICE_FEWER_COPIES, message_number(least->isr.len)));
+	next_steps_add(&s->found, step);
+}
+
+/* ---- a client fails ---- */
+
+/* With group.protocol=consumer the timeout is not the client's. */
+static void advise_on_members(struct advice_search *s, const struct failed_outage *o)
+{
+	struct client_losses losses;
+
+	if (!o->workload->group || workload_has_new_group_protocol(o->workload))
+		return;
+	losses = client_losses_find(s->f, o->w->workload);
+	for (const struct client_loss *l = losses.at; l < losses.at + losses.len; l++)
+		if (strcmp(l->how, "killed") == 0 &&
+		    ids_has(&l->partitions, o->w->partition) &&
+		    l->at_ns >= o->w->from_ns - SAME_CHANGE_NS &&
+		    l->at_ns <= o->w->from_latest_ns + SAME_CHANGE_NS &&
+		    (outage_is_much_of(o, REASON_REBALANCE) ||
+		     outage_is_much_of(o, REASON_CLIENT_STOPPED)))
+			advise_wait(s, o, ADVICE_MEMBER_SESSION, o->workload, o->span);
+	client_losses_free(&losses);
+}
+
+/* The producer that an action ended or paused in the outage, if it writes to the topic in transactions. */
+static const struct workload_plan *advice_hung_producer(const struct advice_search *s,
+							const struct failed_outage *o)
+{
+	struct observations seen = {0};
+	const struct workload_plan *hung = NULL;
+
+	observations_find_faults(&seen, s->f);
+	FOR_EACH_OBSERVATION (x, &seen, SEEN_CLIENT_STOPPED) {
+		const struct workload_plan *w = &s->plan->workloads[x->workload];
+
+		if (workload_is_transactional(w) &&
+		    strcmp(w->topic, o->workload->topic) == 0 &&
+		    observation_holds(x, (o->span.from_ns + o->span.to_ns) / 2))
+			hung = w;
+	}
+	observations_release(&seen);
+	return hung;
+}
+
+static void advise_on_transaction(struct advice_search *s, const struct failed_outage *o)
+{
+	const struct workload_plan *producer =
+		outage_is_much_of(o, REASON_OPEN_TRANSACTION) ? advice_hung_producer(s, o)
+							      : NULL;
+	int64_t end_ns = o->span.from_ns + o->w->why.ns[REASON_OPEN_TRANSACTION];
+
+	if (producer)
+		advise_wait(s, o, ADVICE_TRANSACTION_TIMEOUT, producer,
+			    (struct span){o->span.from_ns, end_ns});
+}
+
+/* ---- the outages of an expectation ---- */
+
+/* Was too little served, or too much rejected? An expectation may also fail by the opposite. */
+static bool advice_load_fails(const struct advice_search *s, size_t workload)
+{
+	const struct workload_finding *w = &s->f->workloads[workload];
+	const struct scheduled_load *d = s->x->phase < 0 ? &w->run
+							 : &w->phases[s->x->phase];
+	const struct params *p = &s->x->params;
+
+	if (strcmp(s->x->kind, "outage") == 0)
+		return params_get(p, "at_most") != NULL;
+	if (strcmp(s->x->kind, "rejected") == 0)
+		return d->rejected && !params_get(p, "at_least");
+	if (expectation_target(s->f, s->x) != ANY_PARTITION)
+		return !params_get(p, "at_most");
+	return (double)d->served * 1e6 <
+	       (double)params_num(p, "at_least", 0) * (double)d->due;
+}
+
+static void advice_add_outages(const struct advice_search *s, size_t workload,
+			       struct failed_outage **all, size_t *len)
+{
+	const struct workload_finding *load = &s->f->workloads[workload];
+	int32_t target = expectation_target(s->f, s->x);
+	bool has_limit = strcmp(s->x->kind, "outage") == 0;
+
+	for (size_t i = 0; i < load->n_windows; i++) {
+		const struct workload_finding alone = {.windows = &load->windows[i],
+						       .n_windows = 1};
+		struct failed_outage o = {
+			.w = alone.windows,
+			.workload = &s->plan->workloads[workload],
+			.span = {window_start_ns(alone.windows),
+				 window_end_ns(alone.windows)},
+			.ns = findings_longest(&alone, target, s->scope.from_ns,
+					       s->scope.to_ns)
+				      .ns,
+			.limit_ns = has_limit ? params_num(&s->x->params, "at_most", 0)
+					      : -1};
+
+		if (operation_targets(load->operation) == TARGETS_PARTITIONS)
+			o.history = partition_history_of(s->f, load->topic,
+							 o.w->partition);
+		if (o.ns > 0 && o.ns > o.limit_ns)
+			*GROW(*all, *len) = o;
+	}
+}
+
+static int advice_longest_first(const void *a, const void *b)
+{
+	const struct failed_outage *x = a, *y = b;
+
+	if (x->ns != y->ns)
+		return x->ns < y->ns ? 1 : -1;
+	if (x->w->workload != y->w->workload)
+		return x->w->workload > y->w->workload ? 1 : -1;
+	return (x->w > y->w) - (x->w < y->w);
+}
+
+void advise_on_outages(struct advice_search *s)
+{
+	struct failed_outage *all = NULL;
+	size_t len = 0;
+
+	for (size_t i = 0; i < s->plan->n_workloads; i++)
+		if (expectation_is_about(s->f, s->x, i) && advice_load_fails(s, i))
+			advice_add_outages(s, i, &all, &len);
+	if (len)
+		qsort(all, len, sizeof(*all), advice_longest_first);
+	for (size_t i = 0; i < len && i < OUTAGES_EXAMINED; i++) {
+		advise_on_single_replica(s, &all[i]);
+		advise_on_min_isr(s, &all[i]);
+		advise_on_isr_changes(s, &all[i]);
+		advise_on_coordinator(s, &all[i]);
+		advise_on_election(s, &all[i]);
+		advise_on_members(s, &all[i]);
+		advise_on_transaction(s, &all[i]);
+	}
+	free(all);
+}

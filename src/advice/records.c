@@ -1,0 +1,134 @@
+/* records.c - advice after records were lost, duplicated or reordered. */
+#include "advice/evidence.h"
+
+#include "analyse/losses.h"
+#include "analyse/partition_history.h"
+#include "base/mem.h"
+
+static bool advice_is_about(const struct advice_search *s, size_t workload)
+{
+	const char *name = params_text(&s->x->params, "workload", NULL);
+
+	return !name || strcmp(name, s->plan->workloads[workload].name) == 0;
+}
+
+static uint64_t advice_count(const struct advice_search *s,
+			     const struct reconciliation *r)
+{
+	if (!advice_is_about(s, r->workload))
+		return 0;
+	if (strcmp(s->x->kind, "lost") == 0)
+		return r->lost;
+	return strcmp(s->x->kind, "duplicated") == 0 ? r->duplicated : r->reordered;
+}
+
+/* An expectation also fails if there are fewer than it asks for. */
+static bool advice_count_is_too_high(const struct advice_search *s)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < s->f->n_reconciliations; i++)
+		n += advice_count(s, &s->f->reconciliations[i]);
+	return n > (uint64_t)params_num(&s->x->params, "at_most", INT64_MAX);
+}
+
+static void advise_value(struct advice_search *s, struct next_step step,
+			 enum msg_id effect, enum msg_id price)
+{
+	step.text = next_step_sentence(&step, message_make(effect, NULL),
+				       message_make(price, NULL));
+	next_steps_add(&s->found, step);
+}
+
+/* ---- lost ---- */
+
+static void advise_on_unclean_election(struct advice_search *s, const struct loss *l)
+{
+	const struct workload_plan *w = &s->plan->workloads[l->workload];
+	const struct effective_settings *settings = &s->f->run->settings;
+	struct setting_value min = topic_setting_at(settings, w->topic, SETTING_MIN_ISR,
+						    l->to_ns);
+
+	if (w->acks == ACKS_ALL && l->alone_since_ns != NEVER && min.value == 1)
+		advise_value(s,
+			     next_step_new(ADVICE_RAISE_MIN_ISR, w->topic, xstrdup("1"),
+					   xstrdup("2")),
+			     MSG_EFFECT_TWO_COPIES, MSG_PRICE_TWO_COPIES);
+	if (topic_setting_at(settings, w->topic, SETTING_UNCLEAN_ELECTION, l->cause_ns)
+		    .value)
+		advise_value(s,
+			     next_step_new(ADVICE_CLEAN_ELECTIONS, w->topic,
+					   xstrdup("true"), xstrdup("false")),
+			     MSG_EFFECT_CLEAN, MSG_PRICE_CLEAN);
+}
+
+static void advise_on_loss(struct advice_search *s, const struct loss *l)
+{
+	const struct workload_plan *w = &s->plan->workloads[l->workload];
+	const struct partition_step *then = partition_step_at(
+		partition_history_of(s->f, s->f->workloads[l->workload].topic,
+				     l->partitions.id[0]),
+		l->cause_ns);
+
+	if (l->cause == LOSS_UNCLEAN_ELECTION)
+		advise_on_unclean_election(s, l);
+	else if (l->cause == LOSS_NOT_COPIED)
+		advise_value(
+			s,
+			next_step_new(ADVICE_ACKS, w->name, xstrdup("1"), xstrdup("all")),
+			MSG_EFFECT_ACKS, MSG_PRICE_ACKS);
+	/* More replicas do not help if all brokers were damaged. */
+	else if (l->cause == LOSS_DAMAGED_LOG && then && then->replicas.len == 1 &&
+		 s->f->actions[l->action].nodes.len == 1 && w->acks == ACKS_ALL)
+		advise_replicas(s, ADVICE_REPLICAS_TO_KEEP, w->topic);
+}
+
+void advise_on_losses(struct advice_search *s)
+{
+	for (size_t i = 0; advice_count_is_too_high(s) && i < s->f->n_losses; i++)
+		if (advice_is_about(s, s->f->losses[i].workload))
+			advise_on_loss(s, &s->f->losses[i]);
+}
+
+/* ---- duplicated, reordered ---- */
+
+/* A client sends records again after it got an error or no response, which shows in their latency
+ * or in a change of the leader. */
+static bool advice_shows_retries(const struct advice_search *s, size_t workload)
+{
+	const struct workload_plan *w = &s->plan->workloads[workload];
+	const struct workload_finding *load = &s->f->workloads[workload];
+	const char *retries = params_text(
+		&w->config, "retries",
+		params_text(&w->config, "message.send.max.retries", ""));
+	bool has_other_leader = false;
+
+	if (w->idempotent || workload_is_transactional(w) || w->acks == ACKS_NONE ||
+	    strcmp(retries, "0") == 0 || load->topic >= s->plan->n_topics)
+		return false;
+	for (size_t i = 0; i < s->f->topics[load->topic].n_leaders; i++) {
+		const struct leader_step *step = &s->f->topics[load->topic].leaders[i];
+
+		has_other_leader |= !step->first && step->from != step->node;
+	}
+	return has_other_leader || load->run.late > 0;
+}
+
+void advise_on_retries(struct advice_search *s)
+{
+	for (size_t i = 0; advice_count_is_too_high(s) && i < s->f->n_reconciliations;
+	     i++) {
+		const struct reconciliation *r = &s->f->reconciliations[i];
+		const struct workload_plan *w = &s->plan->workloads[r->workload];
+		struct next_step step;
+
+		if (!advice_count(s, r) || !advice_shows_retries(s, r->workload))
+			continue;
+		step = next_step_new(ADVICE_IDEMPOTENCE, w->name, xstrdup("false"),
+				     xstrdup("true"));
+		if (w->acks != ACKS_ALL)
+			step.changes[step.n_changes++] = (struct advised_setting){
+				"acks", xstrdup(acks_name(w->acks)), xstrdup("all")};
+		advise_value(s, step, MSG_EFFECT_IDEMPOTENT, MSG_PRICE_IDEMPOTENT);
+	}
+}

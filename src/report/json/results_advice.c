@@ -1,0 +1,91 @@
+/* results_advice.c - the tables of results.json for losses and for the next steps after a failure. */
+#include "report/json/results.h"
+
+#include "advice/advice.h"
+#include "analyse/losses.h"
+
+static json_t *loss_workload_json(const void *context, const void *workload)
+{
+	const struct results *r = context;
+
+	return value_text(r->header.plan.workloads[*(const size_t *)workload].name);
+}
+
+static json_t *loss_cause_json(UNUSED const void *context, const void *cause)
+{
+	return value_text(loss_cause_name(*(const enum loss_cause *)cause));
+}
+
+static const struct json_row loss_rows[] = {
+	{"workload", VALUE_BY(struct loss, workload, "s", loss_workload_json), NULL},
+	{"records", VALUE_AT(struct loss, records), "number"},
+	{"from_ns", VALUE_AT(struct loss, from_ns),
+	 "when the first one was acknowledged; bulk: the start of the load"},
+	{"to_ns", VALUE_AT(struct loss, to_ns), "the same for the last one"},
+	{"partitions", VALUE_PLAIN_LIST(struct loss, partitions.id, partitions.len),
+	 "the members below are about the first one"},
+	{"cause", VALUE_BY(struct loss, cause, "s", loss_cause_json),
+	 "damaged log, unclean election, not copied (acks=1) or unknown"},
+	{"cause_ns", VALUE_INSTANT(struct loss, cause_ns),
+	 "when the log was damaged, or the leader changed"},
+	{"old_leader", VALUE_KNOWN(struct loss, old_leader), NULL},
+	{"new_leader", VALUE_KNOWN(struct loss, new_leader), NULL},
+	{"action", VALUE_KNOWN(struct loss, action),
+	 "index in actions: what damaged the log, or took the old leader away"},
+	{"alone_since_ns", VALUE_INSTANT(struct loss, alone_since_ns),
+	 "since when the old leader was alone in the ISR"},
+	JSON_ROW_END,
+};
+const struct json_table loss_table = {.name = "loss", .rows = loss_rows};
+
+static const struct json_row advised_setting_rows[] = {
+	{"setting", VALUE_AT(struct advised_setting, setting), "Kafka's name"},
+	{"value", VALUE_AT(struct advised_setting, value), "in this run"},
+	{"advised", VALUE_AT(struct advised_setting, advised), NULL},
+	JSON_ROW_END,
+};
+const struct json_table advised_setting_table = {.name = "change",
+						 .rows = advised_setting_rows};
+
+static json_t *advice_kind_json(UNUSED const void *context, const void *kind)
+{
+	enum advice_kind k = *(const enum advice_kind *)kind;
+
+	return value_text(k == ADVICE_NONE ? NULL : advice_rows[k].name);
+}
+
+static json_t *advice_scope_json(UNUSED const void *context, const void *kind)
+{
+	enum advice_kind k = *(const enum advice_kind *)kind;
+
+	return value_text(k == ADVICE_NONE ? NULL
+					   : advice_scope_name(advice_rows[k].scope));
+}
+
+static const struct json_row next_step_rows[] = {
+	{"kind", VALUE_BY(struct next_step, kind, "s?", advice_kind_json),
+	 "the kind of advice; null: the text only says where to look"},
+	{"scope", VALUE_BY(struct next_step, kind, "s?", advice_scope_json),
+	 "whose settings they are: nodes, topic or workload"},
+	{"of", VALUE_OR_NULL(struct next_step, of), "the name of the topic or workload"},
+	{"changes",
+	 VALUE_ARRAY(struct next_step, changes, n_changes, &advised_setting_table),
+	 "the setting that decides, and one that must change with it"},
+	{"least_ns", VALUE_KNOWN(struct next_step, least_ns),
+	 "the shortest wait with the advised values, by the rules"},
+	{"most_ns", VALUE_KNOWN(struct next_step, most_ns), "the longest one"},
+	{"text", VALUE_AT(struct next_step, text.en), NULL},
+	JSON_ROW_END,
+};
+const struct json_table next_step_table = {.name = "next_step", .rows = next_step_rows};
+
+json_t *next_steps_json(const void *context, const void *expect_result)
+{
+	const struct results *r = context;
+	struct next_steps steps = next_steps_of(&r->f, expect_result);
+	json_t *list = json_table_list(&next_step_table, steps.at, steps.len,
+				       sizeof(*steps.at), context);
+
+	next_steps_release(&steps);
+	return list;
+}
