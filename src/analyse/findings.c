@@ -176,6 +176,7 @@ void findings_release(struct findings *f)
 	free(f->replicas.all);
 	free(f->log_patterns);
 	free(f->gaps);
+	free(f->instrument.cpu);
 	free(f->clocks);
 	free(f->disks);
 	free(f->notes);

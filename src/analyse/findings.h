@@ -131,6 +131,12 @@ struct scheduled_load {
 	uint64_t served;            /* within late_after */
 	uint64_t late;              /* served, but later */
 	uint64_t rejected, unknown; /* consumers: unknown = never received */
+	/* Acknowledged or received in this time, whenever they were due. */
+	uint64_t answered;
+	/* Of a phase before the first action: not served, but their outcome was still open when it began. */
+	uint64_t hit_by_action;
+	/* when the first of them was due */
+	int64_t first_hit_ns;
 	uint64_t
 		missing; /* unknown records without a row, found by a gap in the sequence numbers */
 	uint64_t stale; /* outdated responses (metadata) */
@@ -158,6 +164,8 @@ struct scheduled_load {
 /* One partition within a phase, or within the whole run. */
 struct share {
 	uint64_t due, served;
+	/* as in struct scheduled_load */
+	uint64_t hit_by_action;
 };
 
 /* A workload that sends a fixed number of records as fast as possible (model/ledger.h). */
@@ -383,6 +391,9 @@ struct instrument_finding {
 	double cpu_share;        /* CPU time of kchaos, as a share of one core */
 	double contended; /* as phase_finding.contended, for the whole measurement */
 	int64_t peak_rss_kib;
+	/* EVENT_CPU, by time; borrowed from the run */
+	const struct event **cpu;
+	size_t n_cpu;
 };
 
 /* Disk space of a node's partitions, as it reported after the last phase. */

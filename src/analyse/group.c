@@ -94,11 +94,15 @@ static void find_redelivered(struct findings *f, const struct records *records,
 	free(r.first);
 }
 
-/* The assignments of one member. The first one after its start is none of the group's rebalances: a static member
- * that returns gets its partitions back, and the others keep theirs. */
+/* Kafka's default of session.timeout.ms. */
+#define SESSION_NS (45 * NS_PER_S)
+
 struct member_assignments {
 	uint64_t count;
+	/* it has had an assignment since its last start */
 	bool has_joined;
+	/* when it was killed or stopped; NEVER: it was not */
+	int64_t left_ns;
 };
 
 static bool is_client_start(const struct event *ev)
@@ -106,17 +110,33 @@ static bool is_client_start(const struct event *ev)
 	return ev->kind == EVENT_WORKLOAD && ev->text && str_starts(ev->text, "start");
 }
 
-/* Whether the event is a rebalance that the member took part in. */
-static bool member_is_rebalanced(struct member_assignments *m, const struct event *ev)
+/* A static member that returns within its session gets its partitions back, and the others keep theirs. */
+static bool member_keeps_its_place(const struct workload_plan *w, int64_t away_ns)
 {
-	bool is_first = !m->has_joined;
+	const char *session = params_text(&w->config, "session.timeout.ms", NULL);
 
+	return params_get(&w->config, "group.instance.id") &&
+	       (double)away_ns < (session ? strtod(session, NULL) * (double)NS_PER_MS
+					  : (double)SESSION_NS);
+}
+
+/* Whether the event is a rebalance that the member took part in. The very first assignment of a member is none: the
+ * group forms, or the other members have this rebalance. */
+static bool member_is_rebalanced(struct member_assignments *m,
+				 const struct workload_plan *w, const struct event *ev)
+{
+	bool had_joined = m->has_joined;
+
+	if (ev->text &&
+	    (str_starts(ev->text, "killed") || str_starts(ev->text, "stopped")))
+		m->left_ns = ev->at_ns;
 	if (is_client_start(ev))
 		m->has_joined = false;
 	if (client_event_kind_of(ev, NULL) != CLIENT_ASSIGNED)
 		return false;
 	m->has_joined = true;
-	return !is_first;
+	return had_joined || (m->left_ns != NEVER &&
+			      !member_keeps_its_place(w, ev->at_ns - m->left_ns));
 }
 
 /* `scale-group` adds members: at most one per partition. */
@@ -139,15 +159,16 @@ static uint64_t most_assignments(const struct findings *f, size_t workload,
 	uint64_t most = 0;
 
 	for (size_t m = 0; m < members; m++)
-		of[m].has_joined = true; /* unless its start is recorded */
+		/* joined, unless its start is recorded */
+		of[m] = (struct member_assignments){.has_joined = true, .left_ns = NEVER};
 	for (size_t i = 0; i < t->len; i++) {
 		const struct event *ev = &t->at[i];
 
 		if (ev->kind != EVENT_WORKLOAD || !ev->name ||
 		    strcmp(ev->name, w->name) != 0 || ev->member < 0 ||
 		    (size_t)ev->member >= members ||
-		    !member_is_rebalanced(&of[ev->member], ev) || ev->at_ns < from_ns ||
-		    ev->at_ns >= to_ns)
+		    !member_is_rebalanced(&of[ev->member], w, ev) ||
+		    ev->at_ns < from_ns || ev->at_ns >= to_ns)
 			continue;
 		if (++of[ev->member].count > most)
 			most = of[ev->member].count;

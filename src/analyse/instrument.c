@@ -104,6 +104,8 @@ void find_instrument(struct findings *f)
 			f->observed = true;
 		if (ev->kind == EVENT_INSTRUMENT)
 			note_second(f, ev);
+		if (ev->kind == EVENT_CPU)
+			*GROW(f->instrument.cpu, f->instrument.n_cpu) = ev;
 	}
 	find_shares(f);
 }

@@ -72,6 +72,7 @@ static void add_demand(struct scheduled_load *d, const struct paces *p,
 {
 	d->due += (uint64_t)r->acked + r->rejected + r->unknown;
 	d->served += r->acked;
+	d->answered += r->acked;
 	d->rejected += r->rejected;
 	d->unknown += r->unknown;
 	d->bytes_served += (uint64_t)r->acked * (uint64_t)p->plan->value_bytes;

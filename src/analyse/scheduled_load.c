@@ -16,6 +16,8 @@ struct counter {
 	struct error_count *errors;
 	struct hist steady;
 	int64_t steady_until_ns;
+	/* sequence numbers of the transaction that was open then; none: next is 0 */
+	uint32_t open_first, open_next;
 	size_t n_phases;
 };
 
@@ -83,6 +85,61 @@ static void count_outcome(struct counter *c, struct scheduled_load *d,
 	}
 }
 
+static void find_open_transaction(struct counter *c)
+{
+	const struct run *run = c->in->f->run;
+	size_t workload = (size_t)(c->in->plan - run->header.plan.workloads);
+	struct ledger_cursor at = {0};
+	struct produced row;
+
+	for (const uint8_t *p;
+	     workload_is_transactional(c->in->plan) &&
+	     (p = ledger_next_row(run, LEDGER_REQUESTS, workload, &at));) {
+		produced_unpack(&row, p);
+		if (row.due_ns <= c->steady_until_ns &&
+		    (row.done_ns == NEVER || row.done_ns > c->steady_until_ns)) {
+			c->open_first = row.seq;
+			c->open_next = (uint32_t)row.offset;
+		}
+	}
+}
+
+/* Of a record that was not served: when the first action began, after its phase, it still could have been. */
+static bool is_hit_by_action(const struct counter *c, size_t phase,
+			     const struct scheduled_record *it)
+{
+	const struct findings *f = c->in->f;
+	int64_t action_ns = c->steady_until_ns,
+		late_ns = it->due_ns + c->in->plan->late_after_ns;
+
+	if (phase == c->n_phases || f->phases[phase].end_ns > action_ns ||
+	    action_ns >= f->end_ns)
+		return false;
+	if (it->done_ns == NEVER || it->done_ns > action_ns)
+		return late_ns > action_ns;
+	return it->done_ns <= late_ns && it->seq >= c->open_first &&
+	       it->seq < c->open_next;
+}
+
+static void count_hit(struct counter *c, size_t phase, const struct scheduled_record *it)
+{
+	struct scheduled_load *d = &c->scheduled_loads[phase];
+
+	if (d->hit_by_action++ == 0 || it->due_ns < d->first_hit_ns)
+		d->first_hit_ns = it->due_ns;
+	if (it->partition >= 0 && (size_t)it->partition < c->w->n_partitions)
+		scheduled_load_share_at(c, phase, (size_t)it->partition)->hit_by_action++;
+}
+
+static void count_answered(struct counter *c, const struct scheduled_record *it)
+{
+	const struct findings *f = c->in->f;
+
+	if (it->outcome == OUTCOME_ACKED && !(it->flags & RECORD_DUPLICATE) &&
+	    it->done_ns >= f->begin_ns && it->done_ns < f->end_ns)
+		c->scheduled_loads[findings_phase_at(f, it->done_ns)].answered++;
+}
+
 static void scheduled_load_add_record(struct counter *c, size_t phase,
 				      const struct scheduled_record *it)
 {
@@ -93,6 +150,8 @@ static void scheduled_load_add_record(struct counter *c, size_t phase,
 	d->due++;
 	count_outcome(c, d, it, served);
 	count_share(c, phase, it, served);
+	if (!served && is_hit_by_action(c, phase, it))
+		count_hit(c, phase, it);
 	errors_add(&c->errors[phase], it->error, 1);
 	if (lag > d->worst_lag_ns)
 		d->worst_lag_ns = lag;
@@ -109,6 +168,7 @@ static void count_partition(struct counter *c, size_t first, size_t end)
 	for (size_t i = first; i < end; i++) {
 		const struct scheduled_record *it = &c->in->series->items[i];
 
+		count_answered(c, it);
 		if (!(it->flags & RECORD_SCHEDULED))
 			continue;
 		if (phase == c->n_phases || it->due_ns >= f->phases[phase].end_ns)
@@ -166,6 +226,7 @@ static void scheduled_load_merge(struct scheduled_load *to,
 	to->due += from->due;
 	to->served += from->served;
 	to->late += from->late;
+	to->answered += from->answered;
 	to->rejected += from->rejected;
 	to->unknown += from->unknown;
 	to->missing += from->missing;
@@ -224,6 +285,7 @@ void scheduled_load_count(struct workload_finding *w,
 			    .n_phases = in->f->run->header.plan.n_phases};
 
 	scheduled_load_init(&c);
+	find_open_transaction(&c);
 	for (size_t p = 0; p <= in->series->n_partitions; p++)
 		count_partition(&c, in->series->first[p], in->series->first[p + 1]);
 	count_gaps(&c);

@@ -305,7 +305,10 @@ enum code_kind {
 	X(CLOCK_UNSURE, 912, CAVEAT, "a host's clock moved, or could not be compared")       \
 	X(OVERLOADED, 913, CAVEAT,                                                           \
 	  "the cluster did not serve the load even before the first fault")                  \
-	X(NOT_RUN, 918, CAVEAT, "the cluster is too small, so the phases did not run")
+	X(MACHINE_BUSY, 914, CAVEAT,                                                         \
+	  "other programs used the CPUs, which can explain the delay")                       \
+	X(NOT_RUN, 918, CAVEAT, "the cluster is too small, so the phases did not run")       \
+	X(CHECK_NOT_RUN, 922, CAVEAT, "the command of an expectation could not be run")
 
 enum code {
 	CODE_NONE = 0,

@@ -57,6 +57,12 @@ char *os_process_info(pid_t pid, const char *name);
 /* How long, since its start, some program has waited for a processor. 0: unknown. */
 int64_t os_contended_ns(void);
 
+/* Time of all CPUs since the machine started; what the host of a virtual machine took counts as used. False: unknown. */
+bool os_cpu_time(int64_t *out_used_ns, int64_t *out_idle_ns);
+
+/* CPU time of a container since it started, by its control group. -1: the group is not visible from here. */
+int64_t os_container_cpu_ns(const char *id);
+
 /* Do containers run on this machine's kernel, at addresses that are reached from here? Else in a virtual machine. */
 bool os_has_containers(void);
 

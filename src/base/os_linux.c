@@ -149,6 +149,53 @@ int64_t os_contended_ns(void)
 	return total ? strtoll(total + strlen("total="), NULL, 10) * NS_PER_US : 0;
 }
 
+/* "cpu user nice system idle iowait irq softirq steal", in ticks. */
+bool os_cpu_time(int64_t *out_used_ns, int64_t *out_idle_ns)
+{
+	enum { IDLE = 3, IOWAIT = 4, COLUMNS = 8 };
+	const char *at = strchr(SMALL_FILE_TEXT("/proc/stat"), ' ');
+	int64_t tick_ns = NS_PER_S / sysconf(_SC_CLK_TCK);
+
+	*out_used_ns = *out_idle_ns = 0;
+	for (int i = 0; at && i < COLUMNS; i++) {
+		char *end;
+
+		*(i == IDLE || i == IOWAIT ? out_idle_ns : out_used_ns) +=
+			strtoll(at, &end, 10) * tick_ns;
+		at = end;
+	}
+	return *out_used_ns > 0;
+}
+
+/* Version 2 of control groups has "usage_usec N" in cpu.stat, version 1 has ns in cpuacct.usage. */
+static int64_t cgroup_cpu_ns(const char *group)
+{
+	char *v2 = xasprintf("/sys/fs/cgroup/%s/cpu.stat", group);
+	char *v1 = xasprintf("/sys/fs/cgroup/cpuacct/%s/cpuacct.usage", group);
+	const char *usec = strstr(SMALL_FILE_TEXT(v2), "usage_usec ");
+	const char *ns = SMALL_FILE_TEXT(v1);
+
+	free(v2);
+	free(v1);
+	if (usec)
+		return strtoll(usec + strlen("usage_usec "), NULL, 10) * NS_PER_US;
+	return *ns ? strtoll(ns, NULL, 10) : -1;
+}
+
+/* Docker's drivers: systemd, cgroupfs. */
+int64_t os_container_cpu_ns(const char *id)
+{
+	char *scope = xasprintf("system.slice/docker-%s.scope", id);
+	char *plain = xasprintf("docker/%s", id);
+	int64_t ns = cgroup_cpu_ns(scope);
+
+	if (ns < 0)
+		ns = cgroup_cpu_ns(plain);
+	free(scope);
+	free(plain);
+	return ns;
+}
+
 enum { PROCESS_INFO_MAX = 4 * 1024 * 1024 };
 
 char *os_process_info(pid_t pid, const char *name)

@@ -193,6 +193,17 @@ int64_t os_contended_ns(void)
 	return 0;
 }
 
+bool os_cpu_time(int64_t *out_used_ns, int64_t *out_idle_ns)
+{
+	*out_used_ns = *out_idle_ns = 0;
+	return false;
+}
+
+int64_t os_container_cpu_ns(UNUSED const char *id)
+{
+	return -1;
+}
+
 char *os_process_info(UNUSED pid_t pid, UNUSED const char *name)
 {
 	return xstrdup("");

@@ -25,7 +25,6 @@
 /* On an image: it has what helpers need (cluster.h), whatever the value. */
 #define LABEL_HELPER "io.kchaos.helper"
 
-#define LABEL_COMPOSE_PROJECT "com.docker.compose.project"
 #define LABEL_COMPOSE_SERVICE "com.docker.compose.service"
 #define LABEL_COMPOSE_ONEOFF  "com.docker.compose.oneoff"
 #define LABEL_COMPOSE_FILES   "com.docker.compose.project.config_files"

@@ -339,6 +339,22 @@ void container_list_release(struct container_list *l)
 	*l = (struct container_list){0};
 }
 
+enum engine_result container_cpu_ns(struct engine *en, const char *id, int64_t *out_ns,
+				    struct err *e)
+{
+	struct call c = CALL("GET");
+	enum engine_result result;
+	json_t *o;
+
+	call_path(&c, "/containers/", id, "/stats");
+	call_query(&c, "stream", "false");
+	call_query(&c, "one-shot", "true");
+	result = call_json(en, &c, NO_CONTAINER, &o, e);
+	*out_ns = js_int(js_at(js_at(o, "cpu_stats"), "cpu_usage"), "total_usage");
+	json_decref(o);
+	return result;
+}
+
 enum engine_result container_update(struct engine *en, const char *id,
 				    const struct container_limits *limits, struct err *e)
 {

@@ -49,6 +49,10 @@ enum engine_result container_inspect(struct engine *en, const char *id,
 enum engine_result container_wait(struct engine *en, const char *id, int64_t timeout_ms,
 				  int *out_exit_code, struct err *e);
 
+/* CPU time since it started. Engines before version 25 take up to a second to respond. */
+enum engine_result container_cpu_ns(struct engine *en, const char *id, int64_t *out_ns,
+				    struct err *e);
+
 /* One row of the list; for everything else inspect. */
 struct container_item {
 	char *id;

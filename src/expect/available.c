@@ -1,5 +1,5 @@
 /* available - the share of due records that were served in time. */
-#include "expect/evaluation.h"
+#include "expect/busy.h"
 
 static struct message availability_format(const struct evaluation *j,
 					  const struct target *t, const struct share *s)
@@ -16,21 +16,41 @@ static struct message availability_format(const struct evaluation *j,
 		       who, message_number(s->served), message_number(s->due));
 }
 
+/* What the first fault did to the last records of the phase before it says nothing about that phase. */
+static struct share availability_share(const struct evaluation *j, const struct target *t,
+				       uint64_t *out_hit)
+{
+	struct share s = evaluation_share(j, t);
+
+	*out_hit = s.hit_by_action < s.due ? s.hit_by_action : 0;
+	s.due -= *out_hit;
+	return s;
+}
+
 static void availability_check_limit(struct evaluation *j, const struct target *t,
 				     const char *limit, bool at_most)
 {
-	struct share s = evaluation_share(j, t);
+	uint64_t hit;
+	struct share s = availability_share(j, t, &hit);
 	struct measured_value r = {.at_most = at_most,
 				   .limit = (double)evaluation_num(j, limit),
 				   .observed = availability_format(j, t, &s),
 				   .caveat = evaluation_target_caveat(j, t)};
 
+	if (hit)
+		message_append(&r.observed, ", ",
+			       MESSAGE(HIT_BY_ACTION, message_number(hit)));
 	if (s.due)
 		r.value = (double)s.served * 1e6 / (double)s.due;
 	if (s.served > 0 && s.served < s.due) /* one record more or less */
 		r.bar = 1e6 / (double)s.due;
 	if (at_most && !r.caveat)
 		r.caveat = evaluation_sparse_load(j, t, DENSE_NS);
+	if (measured_value_passes(&r))
+		r.caveat = evaluation_dead_client_caveat(j, t);
+	if (!at_most && measured_value_fails(&r))
+		r.caveat = busy_unserved_caveat(
+			j, t, (1 - r.limit / 1e6) * (double)s.due + (double)hit);
 	evaluation_add(j, &r);
 }
 

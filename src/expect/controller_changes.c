@@ -1,5 +1,5 @@
 /* controller_changes - how often the active controller changed. */
-#include "expect/evaluation.h"
+#include "expect/busy.h"
 
 static void controller_changes_check_limit(struct evaluation *j, size_t changes,
 					   const char *limit, bool at_most)
@@ -9,8 +9,9 @@ static void controller_changes_check_limit(struct evaluation *j, size_t changes,
 				   .at_most = at_most,
 				   .observed = MESSAGE(CHANGES, message_number(changes))};
 
-	if (!j->f->observed)
-		r.caveat = caveat_new(CODE_NOT_OBSERVED, MESSAGE_PLAIN(NO_MONITORING));
+	r.caveat = evaluation_controller_caveat(j);
+	if (at_most && measured_value_fails(&r))
+		r.caveat = busy_elections_caveat(j, (size_t)r.limit);
 	evaluation_add(j, &r);
 }
 

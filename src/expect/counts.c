@@ -30,7 +30,7 @@ static const struct count_row {
 };
 
 struct count_totals {
-	uint64_t value, all, unverified;
+	uint64_t value, all, unverified, acked;
 };
 
 static const struct count_row *count_row_of(const struct evaluation *j)
@@ -71,6 +71,7 @@ static struct count_totals count_sum(const struct evaluation *j,
 			continue;
 		sum.value += count_at(s, row->at);
 		sum.all += s->produced;
+		sum.acked += s->acked;
 		sum.unverified += s->unverified;
 	}
 	for (size_t i = 0; row->is_of_transactions && i < j->f->n_transactions; i++) {
@@ -117,6 +118,8 @@ static struct caveat *count_find_caveat(const struct evaluation *j,
 				  row->is_of_transactions
 					  ? MESSAGE_PLAIN(NO_TRANSACTION)
 					  : MESSAGE_PLAIN(NO_RECORD_PRODUCED));
+	if (row->texts.observed == MSG_LOST && s->acked == 0)
+		return caveat_new(CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED));
 	n = message_number(s->unverified);
 	if (s->unverified)
 		return caveat_new(CODE_READ_BACK,

@@ -1,5 +1,5 @@
 /* deadline.c - expectations that a state is reached at most T after the last action of the phase took effect. */
-#include "expect/evaluation.h"
+#include "expect/busy.h"
 
 /* Docker reports the effect, so the most uncertain clock of the nodes' daemons counts. */
 static void set_base(const struct evaluation *j, const struct action_finding *a,
@@ -49,8 +49,8 @@ static double reached_after(const struct evaluation *j, const struct deadline *d
 	return since_ns > d->base_ns ? (double)(since_ns - d->base_ns) : 0;
 }
 
-static void add_within(struct evaluation *j, const struct deadline *d, int64_t since_ns,
-		       struct measured_value *r)
+static void measure_within(const struct evaluation *j, const struct deadline *d,
+			   int64_t since_ns, struct measured_value *r)
 {
 	r->limit = (double)d->within_ns;
 	r->bar += (double)d->unsure_ns;
@@ -63,7 +63,6 @@ static void add_within(struct evaluation *j, const struct deadline *d, int64_t s
 		r->caveat = caveat_new(
 			CODE_PHASE_UNFINISHED,
 			MESSAGE(PHASE_TOO_SHORT, message_duration(d->within_ns)));
-	evaluation_add(j, r);
 }
 
 void evaluation_since(struct evaluation *j, int64_t since_ns,
@@ -74,12 +73,14 @@ void evaluation_since(struct evaluation *j, int64_t since_ns,
 
 	r.at_most = true;
 	if (d.given) {
-		add_within(j, &d, since_ns, &r);
+		measure_within(j, &d, since_ns, &r);
 	} else {
 		r.bar = 0;
 		r.value = since_ns == NEVER ? 1 : 0;
-		evaluation_add(j, &r);
 	}
+	if (r.needs && measured_value_fails(&r))
+		r.caveat = busy_deadline_caveat(j, &d, since_ns, r.needs);
+	evaluation_add(j, &r);
 	deadline_release(&d);
 }
 

@@ -62,9 +62,24 @@ static void evaluation_keep_worst(struct evaluation *j, enum verdict v, bool clo
 	j->caveat = caveat;
 }
 
+static double measured_value_excess(const struct measured_value *r)
+{
+	return r->at_most ? r->value - r->limit : r->limit - r->value;
+}
+
+bool measured_value_fails(const struct measured_value *r)
+{
+	return !r->caveat && measured_value_excess(r) > 0;
+}
+
+bool measured_value_passes(const struct measured_value *r)
+{
+	return !r->caveat && measured_value_excess(r) <= 0;
+}
+
 void evaluation_add(struct evaluation *j, const struct measured_value *r)
 {
-	double over = r->at_most ? r->value - r->limit : r->limit - r->value;
+	double over = measured_value_excess(r);
 	bool close = r->bar > 0 && (over < 0 ? -over : over) <= r->bar;
 	enum verdict v = over <= 0 ? VERDICT_PASS : VERDICT_FAIL;
 	struct caveat *caveat = r->caveat;
@@ -261,7 +276,8 @@ struct share evaluation_share(const struct evaluation *j, const struct target *t
 	int32_t p = evaluation_partition(j);
 
 	if (p == ANY_PARTITION)
-		return (struct share){t->scheduled_load->due, t->scheduled_load->served};
+		return (struct share){t->scheduled_load->due, t->scheduled_load->served,
+				      t->scheduled_load->hit_by_action};
 	if (p < 0 || (size_t)p >= t->finding->n_partitions)
 		return (struct share){0};
 	return shares_of(j, t)[p];
@@ -308,6 +324,40 @@ struct caveat *evaluation_target_caveat(const struct evaluation *j,
 	return NULL;
 }
 
+/* When the last bucket in which a record was due ends. */
+static int64_t target_last_due_ns(const struct findings *f, const struct target *t)
+{
+	size_t n = f->n_buckets;
+
+	while (n > 0 && t->finding->rates[n - 1].due == 0)
+		n--;
+	return f->begin_ns + (int64_t)n * f->bucket_ns;
+}
+
+struct caveat *evaluation_dead_client_caveat(const struct evaluation *j,
+					     const struct target *t)
+{
+	const struct timeline *all = &j->f->run->timeline;
+	int64_t last_ns = target_last_due_ns(j->f, t);
+
+	if (t->plan->kind == WORKLOAD_CONSUME ||
+	    j->to_ns - last_ns <= t->plan->late_after_ns)
+		return NULL;
+	for (size_t i = 0; i < all->len && all->at[i].at_ns < j->to_ns; i++) {
+		const struct event *ev = &all->at[i];
+
+		if (ev->kind == EVENT_WORKLOAD &&
+		    ev->at_ns >= last_ns - j->f->bucket_ns &&
+		    strcmp(ev->name, t->plan->name) == 0 &&
+		    client_event_kind_of(ev, NULL) == CLIENT_FATAL)
+			return caveat_new(CODE_NO_DEMAND,
+					  MESSAGE(WORKLOAD_DIED,
+						  message_text(t->plan->name),
+						  evaluation_when(j, ev->at_ns)));
+	}
+	return NULL;
+}
+
 struct caveat *evaluation_sparse_load(const struct evaluation *j, const struct target *t,
 				      int64_t most_ns)
 {
@@ -323,6 +373,32 @@ struct caveat *evaluation_sparse_load(const struct evaluation *j, const struct t
 				  MESSAGE(SPARSE_LOAD, message_text(t->plan->name),
 					  message_duration(spacing)));
 	return NULL;
+}
+
+/* ---- the cluster ---- */
+
+struct caveat *evaluation_controller_caveat(const struct evaluation *j)
+{
+	if (!j->f->observed)
+		return caveat_new(CODE_NOT_OBSERVED, MESSAGE_PLAIN(NO_MONITORING));
+	for (size_t i = 0; i < j->f->n_controllers; i++)
+		if (j->f->controllers[i].node >= 0)
+			return NULL;
+	return caveat_new(CODE_NOT_OBSERVED, MESSAGE_PLAIN(NO_CONTROLLER_SEEN));
+}
+
+int64_t evaluation_nodes_down(const struct evaluation *j, unsigned roles, int64_t at_ns)
+{
+	int64_t n = 0;
+
+	for (size_t i = 0; i < j->f->n_node_spans; i++) {
+		const struct node_span *s = &j->f->node_spans[i];
+
+		n += s->from_ns < at_ns && at_ns <= s->to_ns && s->state != NODE_UP &&
+		     s->state != NODE_UNRESPONSIVE &&
+		     (j->f->run->header.topology.nodes[s->node].roles & roles);
+	}
+	return n;
 }
 
 /* ---- texts ---- */

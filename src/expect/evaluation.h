@@ -27,6 +27,8 @@ struct evaluation {
 	double excess;
 	struct message observed;
 	struct caveat *caveat; /* inconclusive: why; else NULL */
+	/* as expect_result.output */
+	const char *output;
 };
 
 /* Why a value is inconclusive, with its code. Owner: the receiver. */
@@ -37,13 +39,19 @@ struct caveat {
 struct caveat *caveat_new(enum code code, struct message text); /* takes `text` */
 void caveat_free(struct caveat *d);                             /* takes NULL */
 
+struct state_needs;
 struct measured_value {
 	double value, bar, limit;
 	bool at_most;            /* the limit's direction */
 	struct message observed; /* taken */
 	struct caveat *caveat;   /* taken; NULL: none */
+	/* for evaluation_since(); NULL: a busy machine explains nothing */
+	const struct state_needs *needs;
 };
 void evaluation_add(struct evaluation *j, const struct measured_value *r);
+/* Would it be added as a failure, or as a pass? Neither if it has a caveat. */
+bool measured_value_fails(const struct measured_value *r);
+bool measured_value_passes(const struct measured_value *r);
 
 /* The expectation is inconclusive. Takes the caveat. */
 void evaluation_add_caveat(struct evaluation *j, struct caveat *d);
@@ -86,6 +94,11 @@ int64_t evaluation_spacing_ns(const struct evaluation *j, const struct target *t
 struct caveat *evaluation_target_caveat(const struct evaluation *j,
 					const struct target *t);
 
+/* A client that failed for good sends no record that could be late or rejected: why a limit that holds proves
+ * nothing, or NULL. Caller frees. */
+struct caveat *evaluation_dead_client_caveat(const struct evaluation *j,
+					     const struct target *t);
+
 /* Unavailability needs enough demand to be seen: a doubt, or NULL. `most_ns`: the widest spacing
  * of records that will do. */
 struct caveat *evaluation_sparse_load(const struct evaluation *j, const struct target *t,
@@ -116,6 +129,16 @@ struct deadline {
 struct deadline evaluation_deadline(
 	const struct evaluation *j); /* caller: deadline_release() */
 void deadline_release(struct deadline *d);
+
+/* What it takes to reach a state, which tells whether a busy machine can explain a delay (busy.h). */
+struct state_needs {
+	/* Kafka waits this long for a node that is gone without notice. */
+	enum setting_id timer;
+	/* With so many nodes of this role down, the state still comes by itself. Role 0: it need not come. */
+	unsigned role;
+	int64_t may_be_down;
+};
+
 /*
  * Adds the reading: `since_ns` is from when it has been so up to the end, NEVER: it is not so at
  * the end. Of `seen` its texts (taken) and its bar count: how late it may have been seen, in ns.
@@ -127,6 +150,8 @@ void evaluation_since(struct evaluation *j, int64_t since_ns,
 struct steps_rule {
 	bool (*so)(const struct evaluation *j, const struct isr_step *s);
 	struct message (*words)(const struct isr_step *s);
+	/* The running replicas with which the state comes by itself, of so many; 0: it need not come. */
+	int64_t (*replicas_needed)(const struct evaluation *j, int replication);
 };
 /* Evaluates the topic of the expectation; returns the text of the expected state, completed from `wanted`. */
 struct message evaluation_steps(struct evaluation *j, const struct steps_rule *rule,
@@ -134,6 +159,13 @@ struct message evaluation_steps(struct evaluation *j, const struct steps_rule *r
 
 /* The observer queries every 100 ms, and waits for the response. */
 #define SEEN_WITHIN_NS (200 * NS_PER_MS)
+
+/* Why a controller that was not seen proves nothing, or NULL. */
+struct caveat *evaluation_controller_caveat(const struct evaluation *j);
+
+/* Nodes of these roles (enum role) that are stopped, paused or cut off at an instant of the measurement. */
+int64_t evaluation_nodes_down(const struct evaluation *j, unsigned roles, int64_t at_ns);
+#define ANY_ROLE (ROLE_BROKER | ROLE_CONTROLLER)
 
 /* An observer's gap that could hide what is judged here, as a doubt, or NULL. */
 struct caveat *evaluation_gap_caveat(const struct evaluation *j);

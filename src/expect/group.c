@@ -33,6 +33,10 @@ static void group_check_limit(struct evaluation *j, const struct target *t,
 						       message_text(t->plan->name)),
 		.caveat = group_find_caveat(j, t)};
 
+	if (at_most && measured_value_passes(&r) && t->scheduled_load->answered == 0)
+		r.caveat = caveat_new(
+			CODE_NO_DEMAND,
+			MESSAGE(NONE_RECEIVED, message_text(t->plan->name)));
 	evaluation_add(j, &r);
 }
 

@@ -15,9 +15,17 @@ static struct message isr_format_state(const struct isr_step *s)
 		       message_number(s->replicas));
 }
 
+static int64_t isr_replicas_needed(const struct evaluation *j, int replication)
+{
+	if (evaluation_has(j, "full"))
+		return evaluation_num(j, "full") ? replication : 0;
+	return evaluation_num(j, "at_least");
+}
+
 void evaluate_isr(struct evaluation *j, struct message *expected)
 {
-	static const struct steps_rule rule = {isr_is_as_expected, isr_format_state};
+	static const struct steps_rule rule = {isr_is_as_expected, isr_format_state,
+					       isr_replicas_needed};
 	struct message wanted;
 
 	if (!evaluation_has(j, "full"))

@@ -1,7 +1,7 @@
 /* lag - how far a consuming workload was behind. */
 #include "analyse/lag.h"
 #include "base/mem.h"
-#include "expect/evaluation.h"
+#include "expect/busy.h"
 
 static bool lag_is_at_end(const struct evaluation *j)
 {
@@ -19,8 +19,8 @@ static struct message lag_message(const struct evaluation *j, struct message amo
 	return amount;
 }
 
-static void lag_check_limit(struct evaluation *j, const struct consumer_lag *lag,
-			    bool is_records)
+static void lag_check_limit(struct evaluation *j, const struct target *t,
+			    const struct consumer_lag *lag, bool is_records)
 {
 	bool at_end = lag_is_at_end(j);
 	uint64_t records = at_end ? lag->end_records : lag->records;
@@ -33,11 +33,15 @@ static void lag_check_limit(struct evaluation *j, const struct consumer_lag *lag
 			j, is_records ? message_number(records) : message_duration(ns),
 			is_records)};
 
-	if (lag->due == 0)
+	/* Of producers with `records` or acks=0, only those of the warm-up are known. */
+	if (lag->due == 0 || t->finding->run.due == 0)
 		r.caveat = caveat_new(CODE_NO_DEMAND,
 				      MESSAGE(NO_RECORDS_SCHEDULED,
 					      message_text(params_text(&j->x->params,
 								       "workload", ""))));
+	if (measured_value_fails(&r)) /* the share of the wait that the limit allows */
+		r.caveat = busy_backlog_caveat(j, t,
+					       (int64_t)((double)ns * r.limit / r.value));
 	evaluation_add(j, &r);
 }
 
@@ -67,7 +71,7 @@ void evaluate_lag(struct evaluation *j, struct message *expected)
 		return; /* a garbled plan */
 	lag = findings_lag(j->f, t.workload, j->from_ns, j->to_ns);
 	if (evaluation_has(j, "records"))
-		lag_check_limit(j, &lag, true);
+		lag_check_limit(j, &t, &lag, true);
 	if (evaluation_has(j, "time"))
-		lag_check_limit(j, &lag, false);
+		lag_check_limit(j, &t, &lag, false);
 }

@@ -1,5 +1,5 @@
 /* latency - the time from a record's due time to its response, or to its receipt (end_to_end). */
-#include "expect/evaluation.h"
+#include "expect/busy.h"
 
 static const struct {
 	const char *name;
@@ -11,6 +11,22 @@ static const struct {
 static double latency_error_bar(size_t point, int64_t ns)
 {
 	return points[point].permyriad == 10000 ? 0 : (double)ns / 32;
+}
+
+/* Records without a response may have any latency, so they must be too few to move the percentile. Rejected ones
+ * have none, and the others must be the majority. */
+static struct caveat *latency_find_unserved(const struct target *t, size_t point)
+{
+	const struct scheduled_load *d = t->scheduled_load;
+	uint64_t never = d->rejected + d->unknown;
+
+	if (d->unknown * 10000 <= d->hit_by_action * 10000 +
+					  d->due * (10000 - points[point].permyriad) &&
+	    never <= d->hit_by_action + d->due / 2)
+		return NULL;
+	return caveat_new(CODE_THIN_DEMAND,
+			  MESSAGE(MANY_UNSERVED, message_text(t->plan->name),
+				  message_number(never), message_number(d->due)));
 }
 
 static void latency_check_limit(struct evaluation *j, const struct target *t,
@@ -41,6 +57,13 @@ static void latency_check_limit(struct evaluation *j, const struct target *t,
 				     message_number(never))
 			   : MESSAGE(LATENCY_SEEN, message_text(points[point].name),
 				     message_duration(ns), message_text(t->plan->name));
+	if (measured_value_passes(&r))
+		r.caveat = evaluation_dead_client_caveat(j, t);
+	if (measured_value_passes(&r))
+		r.caveat = latency_find_unserved(t, point);
+	if (measured_value_fails(&r))
+		r.caveat = busy_latency_caveat(j, t, points[point].permyriad,
+					       (int64_t)r.limit);
 	evaluation_add(j, &r);
 }
 

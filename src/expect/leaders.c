@@ -55,10 +55,15 @@ static struct message leaders_format_state(const struct isr_step *s)
 		       message_number(s->partitions), message_number(s->leaderless));
 }
 
+static int64_t leaders_replicas_needed(const struct evaluation *j, UNUSED int replication)
+{
+	return leaders_expected_state(j)->so == present;
+}
+
 void evaluate_leaders(struct evaluation *j, struct message *expected)
 {
-	static const struct steps_rule rule = {leaders_are_as_expected,
-					       leaders_format_state};
+	static const struct steps_rule rule = {
+		leaders_are_as_expected, leaders_format_state, leaders_replicas_needed};
 
 	*expected = evaluation_steps(
 		j, &rule, message_make(leaders_expected_state(j)->words, NULL));

@@ -1,5 +1,5 @@
 /* outage - the longest outage of a single partition. */
-#include "expect/evaluation.h"
+#include "expect/busy.h"
 
 static struct message outage_format_longest(const struct evaluation *j,
 					    const struct target *t,
@@ -48,11 +48,44 @@ static void outage_widen_by_lag(struct measured_value *r, const struct target *t
 	r->bar = bar;
 }
 
+/* How long an outage is that was going on at the end, nobody knows: the next phase or the healing may have ended it. */
+static struct caveat *outage_find_unfinished(const struct evaluation *j,
+					     const struct target *t, int64_t to_ns,
+					     int64_t limit_ns)
+{
+	int32_t only = evaluation_partition(j);
+
+	for (size_t i = 0; i < t->finding->n_windows; i++) {
+		const struct window *w = &t->finding->windows[i];
+		int64_t start = window_start_ns(w), end = window_end_ns(w);
+
+		if ((only != ANY_PARTITION && only != w->partition) ||
+		    start < j->from_ns || to_ns - start <= t->plan->late_after_ns ||
+		    w->to_ns < to_ns)
+			continue;
+		if (w->open || end - start > limit_ns ||
+		    (to_ns == j->f->end_ns && evaluation_nodes_down(j, ANY_ROLE, to_ns)))
+			return caveat_new(CODE_PHASE_UNFINISHED,
+					  MESSAGE(OUTAGE_OUTLASTS,
+						  message_text(t->plan->name),
+						  evaluation_when(j, start)));
+	}
+	return NULL;
+}
+
+/* An outage that the first fault caused is not one of the phase before it. */
+static int64_t outage_scope_end_ns(const struct evaluation *j, const struct target *t)
+{
+	return t->scheduled_load->hit_by_action ? t->scheduled_load->first_hit_ns
+						: j->to_ns;
+}
+
 static void outage_check_limit(struct evaluation *j, const struct target *t,
 			       const char *limit, bool at_most)
 {
+	int64_t to_ns = outage_scope_end_ns(j, t);
 	struct longest l = findings_longest(t->finding, evaluation_partition(j),
-					    j->from_ns, j->to_ns);
+					    j->from_ns, to_ns);
 	int64_t limit_ns = evaluation_num(j, limit);
 	struct measured_value r = {.value = (double)l.ns,
 				   .bar = (double)l.bar_ns,
@@ -64,6 +97,12 @@ static void outage_check_limit(struct evaluation *j, const struct target *t,
 	outage_widen_by_lag(&r, t);
 	if (!r.caveat && !(at_most && r.value > r.limit))
 		r.caveat = outage_find_sparse_load(j, t, limit_ns, at_most);
+	if (at_most && measured_value_passes(&r))
+		r.caveat = evaluation_dead_client_caveat(j, t);
+	if (at_most && measured_value_passes(&r))
+		r.caveat = outage_find_unfinished(j, t, to_ns, limit_ns);
+	if (at_most && measured_value_fails(&r))
+		r.caveat = busy_outage_caveat(j, t, limit_ns);
 	evaluation_add(j, &r);
 }
 

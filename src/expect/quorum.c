@@ -53,11 +53,16 @@ void evaluate_quorum(struct evaluation *j, struct message *expected)
 	int64_t since = quorum_expected_since(j, present);
 	struct measured_value seen = {.bar = quorum_error_bar_ns(present),
 				      .observed = quorum_format_state(j, since, present)};
+	const struct state_needs needs = {
+		SETTING_QUORUM_FETCH_TIMEOUT, present ? ROLE_CONTROLLER : 0,
+		(int64_t)quorum_minority(topology_voters(&j->f->run->header.topology))};
 	struct message by;
 
-	seen.caveat = j->f->observed ? evaluation_gap_caveat(j)
-				     : caveat_new(CODE_NOT_OBSERVED,
-						  MESSAGE_PLAIN(NO_MONITORING));
+	seen.needs = &needs;
+	if (!present || !j->f->observed)
+		seen.caveat = evaluation_controller_caveat(j);
+	if (!seen.caveat)
+		seen.caveat = evaluation_gap_caveat(j);
 	by = d.given ? MESSAGE(WITHIN, message_duration(d.within_ns))
 		     : MESSAGE_PLAIN(AT_PHASE_END);
 	*expected = present ? MESSAGE(QUORUM_PRESENT, by) : MESSAGE(QUORUM_ABSENT, by);

@@ -12,11 +12,15 @@ static struct rejected_totals rejected_sum(const struct evaluation *j)
 	struct rejected_totals sum = {0};
 
 	for (size_t i = 0; i < n; i++) {
-		const struct workload_finding *w = targets[i].finding;
+		const struct perf_finding *whole = j->x->phase < 0
+							   ? targets[i].finding->perf
+							   : NULL;
 
-		sum.rejected += w->perf ? w->perf->rejected
-					: targets[i].scheduled_load->rejected;
-		sum.due += w->perf ? w->perf->sent : targets[i].scheduled_load->due;
+		if (targets[i].plan->kind == WORKLOAD_CONSUME) /* it sends nothing */
+			continue;
+		sum.rejected += whole ? whole->rejected
+				      : targets[i].scheduled_load->rejected;
+		sum.due += whole ? whole->sent : targets[i].scheduled_load->due;
 	}
 	return sum;
 }

@@ -40,9 +40,8 @@ static void stale_controller_check_limit(struct evaluation *j, const char *limit
 				   .at_most = at_most,
 				   .observed = stale_controller_format(j, s, ns)};
 
-	if (!j->f->observed)
-		r.caveat = caveat_new(CODE_NOT_OBSERVED, MESSAGE_PLAIN(NO_MONITORING));
-	else if (s)
+	r.caveat = evaluation_controller_caveat(j);
+	if (!r.caveat && s)
 		add_clock(j, s, &r);
 	evaluation_add(j, &r);
 }

@@ -68,8 +68,10 @@ struct message evaluation_steps(struct evaluation *j, const struct steps_rule *r
 	const char *topic = params_text(&j->x->params, "topic", "");
 	size_t index = plan_topic_index(j->plan, topic);
 	struct message expected = topic_state_expected(j, topic, wanted);
+	struct state_needs needs = {.timer = SETTING_SESSION_TIMEOUT};
 	struct seen seen;
 	struct measured_value r;
+	int replication;
 
 	if (index == j->plan->n_topics) {
 		evaluation_add_caveat(j,
@@ -81,6 +83,12 @@ struct message evaluation_steps(struct evaluation *j, const struct steps_rule *r
 	r = (struct measured_value){.bar = (double)SEEN_WITHIN_NS,
 				    .observed = topic_state_format(j, &seen, rule, topic),
 				    .caveat = topic_state_find_caveat(j, &seen)};
+	replication = j->plan->topics[index].replication;
+	if (rule->replicas_needed(j, replication)) {
+		needs.role = ROLE_BROKER;
+		needs.may_be_down = replication - rule->replicas_needed(j, replication);
+	}
+	r.needs = &needs;
 	evaluation_since(j, seen.since_ns, &r);
 	return expected;
 }

@@ -1,5 +1,5 @@
-/* throughput - records served per second, in time or late, by their due time. */
-#include "expect/evaluation.h"
+/* throughput - records served per second, in time or late, by the time of their acknowledgement or receipt. */
+#include "expect/busy.h"
 
 /* A bulk workload is judged by the time it took, not by what of the phase it did not need. */
 static double seconds_of(const struct evaluation *j, const struct target *t)
@@ -9,18 +9,33 @@ static double seconds_of(const struct evaluation *j, const struct target *t)
 
 	if (b && b->from_ns != NEVER) {
 		from = b->from_ns > from ? b->from_ns : from;
-		to = b->to_ns < to ? b->to_ns : to;
+		to = b->all_sent && b->to_ns < to ? b->to_ns : to;
 	}
 	return ns_to_s(to - from);
+}
+
+/* For how long the workload may be out, and still reach the limit with the records that were due. */
+static int64_t throughput_slack_ns(const struct evaluation *j, const struct target *t,
+				   double limit)
+{
+	double seconds = ns_to_s(j->to_ns - j->from_ns),
+	       due = (double)t->scheduled_load->due;
+
+	return due > limit * seconds ? (int64_t)((1 - limit * seconds / due) * seconds *
+						 (double)NS_PER_S)
+				     : 0;
 }
 
 static void throughput_check_limit(struct evaluation *j, const struct target *t)
 {
 	double seconds = seconds_of(j, t);
-	double served = (double)(t->scheduled_load->served + t->scheduled_load->late);
+	double served = (double)t->scheduled_load->answered;
 	struct measured_value r = {.limit = (double)evaluation_num(j, "at_least") / 1000,
 				   .caveat = evaluation_target_caveat(j, t)};
 
+	if (t->scheduled_load
+		    ->hit_by_action) /* the time from then on is the first fault's */
+		seconds = ns_to_s(t->scheduled_load->first_hit_ns - j->from_ns);
 	if (seconds > 0) {
 		r.value = served / seconds;
 		r.bar = 1 / seconds; /* one record more or less */
@@ -28,6 +43,8 @@ static void throughput_check_limit(struct evaluation *j, const struct target *t)
 	r.observed = MESSAGE(RATE, message_units("%.1f", r.value),
 			     message_text(t->plan->name), message_textf("%.0f", served),
 			     message_units("%.1f", seconds));
+	if (measured_value_fails(&r))
+		r.caveat = busy_backlog_caveat(j, t, throughput_slack_ns(j, t, r.limit));
 	evaluation_add(j, &r);
 }
 

@@ -126,6 +126,7 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 	out->verdict = j.verdict;
 	out->close = j.close;
 	out->observed = j.observed;
+	out->output = j.output;
 	if (j.caveat) {
 		out->why = message_copy(&j.caveat->text);
 		out->code = j.caveat->code;

@@ -22,6 +22,8 @@ struct expect_result {
 	struct message observed; /* "0.41 s ±0.02 (checkout, payments/3, at +10.31 s)" */
 	struct message why;      /* inconclusive: the reason; else none */
 	enum code code;          /* of that reason; else CODE_NONE */
+	/* The last lines of the user's command, if it did not pass; else NULL. Borrowed from the run. */
+	const char *output;
 };
 
 struct verdicts {

@@ -113,6 +113,25 @@
 	X(REPLICAS_NOT_COMPARED, "the replicas were not compared", "реплики не сравнивались") \
 	X(REPLICAS_UNREAD, "{0} of {1} replicas could not be compared, node {2}'s of {3} among them: {4}", \
 	  "не удалось сравнить {0} из {1} реплик, среди них {3} на узле {2}: {4}") \
+	X(BUSY_MACHINE, "the machine was busy: other programs took {0} % of the CPU time in use", \
+	  "машина была занята: на другие программы ушло {0} % использованного процессорного времени") \
+	X(BUSY_UNTIL, "the condition of phase '{0}' was not met in time, and {1}", "условие фазы «{0}» не выполнилось вовремя, а {1}") \
+	X(OUTAGE_OUTLASTS, "{0}: an outage that began at {1} was not over when the measured time ended", \
+	  "{0}: простой, начавшийся в {1}, не закончился к концу измеряемого времени") \
+	X(WORKLOAD_DIED, "{0}: the client failed at {1} and sent nothing more", "{0}: клиент отказал в {1} и больше ничего не отправлял") \
+	X(MANY_UNSERVED, "{0}: {1} of {2} records were never served, so their latency is unknown", \
+	  "{0}: не обслужено записей: {1} из {2}, их задержка неизвестна") \
+	X(NONE_RECEIVED, "{0}: no record was received", "{0}: не получено ни одной записи") \
+	X(NONE_ACKNOWLEDGED, "no record was acknowledged", "не подтверждено ни одной записи") \
+	X(NO_CONTROLLER_SEEN, "no active controller was seen at any time of the run", "за весь прогон активный контроллер не наблюдался") \
+	X(HIT_BY_ACTION, "without {0} that the first fault hit", "не считая {0}, задетых первым отказом") \
+	/* the user's command */ \
+	X(EXPECT_COMMAND, "exit code 0 of '{0}'", "код выхода 0 у «{0}»") \
+	X(CHECK_EXITED, "exit code {0} after {1}", "код выхода {0} через {1}") \
+	X(CHECK_TIMED_OUT, "no end within {0}, so it was killed", "команда не завершилась за {0} и была убита") \
+	X(CHECK_NOT_STARTED, "the command could not be run: {0}", "команду не удалось выполнить: {0}") \
+	X(CHECK_NOT_FOUND, "the shell did not find a program, or could not execute it", "оболочка не нашла программу или не смогла её запустить") \
+	X(CHECK_MISSING, "the run ended before the command", "прогон закончился раньше команды") \
 	/* the verdict */ \
 	X(UNSERVED_IN, "in '{0}' it expected {1}, and observed {2}", "в фазе «{0}» ожидалось: {1}; наблюдалось: {2}") \
 	X(SENTENCE_OVERLOADED, "the run ended before the first fault, because the cluster did not serve the load: {0}; close other programs, lower the rates or use fewer nodes [{1}]", \

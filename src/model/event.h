@@ -29,6 +29,8 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(WORKLOAD, "workload") /* name, member, text: "start", "warm", "stop", "fatal: ..." */ \
 	X(RESPONSE, "response") /* name, node, late_ns: the node responded late to a producer */ \
 	X(INSTRUMENT, "instrument") /* each second: late_ns, cpu_ns, rss_kib, contended_ns */ \
+	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine */ \
+	X(CHECK, "check") /* an expectation `command`: action: its index, late_ns, exit_code, text: output, name: error */ \
 	X(SETTLED, "settled") /* topic, partition, begin..: a partition that was read back */ \
 	X(REPLICA, "replica") /* node, topic, partition, leader.., up: equal to the other replicas */ \
 	X(NOTE, "note") /* text */ \
@@ -121,7 +123,9 @@ struct event {
 	int64_t rss_kib; /* INSTRUMENT: memory of kchaos */
 	/* INSTRUMENT: time so far in which a program waited for a CPU; 0: unknown */
 	int64_t contended_ns;
-	int exit_code; /* ENGINE */
+	/* CPU: time so far in which the CPUs of the machine were in use, and idle */
+	int64_t used_ns, idle_ns;
+	int exit_code; /* ENGINE, CHECK */
 
 	/* SETTLED, REPLICA: offsets of the partition, number of records read, and whether these
 	 * are all records */

@@ -1,5 +1,5 @@
 /*
- * label_names.h - the two labels that each container of kchaos has. cluster/labels.h has all others.
+ * label_names.h - the labels by which the containers of a project are found. cluster/labels.h has all others.
  */
 #ifndef MODEL_LABEL_NAMES_H
 #define MODEL_LABEL_NAMES_H
@@ -7,6 +7,7 @@
 /* `kchaos down` removes only what has this label */
 #define LABEL_PROJECT "io.kchaos.project"
 /* "node", "service", "network", "volume", "helper", "holder", "outpost", "lock" */
-#define LABEL_ROLE "io.kchaos.role"
+#define LABEL_ROLE            "io.kchaos.role"
+#define LABEL_COMPOSE_PROJECT "com.docker.compose.project"
 
 #endif

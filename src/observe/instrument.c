@@ -2,11 +2,11 @@
 
 #include "base/mem.h"
 #include "base/os.h"
+#include "observe/cpu_use.h"
 
 #include <errno.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <sys/resource.h>
 
 #define TICK_NS  (10 * NS_PER_MS)
 #define WRITE_NS NS_PER_S
@@ -16,25 +16,16 @@ struct instrument {
 	struct stream *stream;
 	pthread_t thread;
 	atomic_bool stop;
+	struct cpu_use *cpu_use;
 	int64_t worst_ns; /* lateness since the last line */
 };
-
-static int64_t cpu_ns(void)
-{
-	struct rusage u;
-
-	if (getrusage(RUSAGE_SELF, &u) != 0)
-		return 0; /* cannot happen with RUSAGE_SELF */
-	return (u.ru_utime.tv_sec + u.ru_stime.tv_sec) * NS_PER_S +
-	       (u.ru_utime.tv_usec + u.ru_stime.tv_usec) * NS_PER_US;
-}
 
 static void instrument_write_line(struct instrument *i, int64_t now_ns)
 {
 	struct event ev = EVENT(INSTRUMENT, now_ns);
 
 	ev.late_ns = i->worst_ns;
-	ev.cpu_ns = cpu_ns();
+	ev.cpu_ns = process_cpu_ns(RUSAGE_SELF);
 	ev.rss_kib = os_memory_kib();
 	ev.contended_ns = os_contended_ns();
 	stream_event(i->stream, &ev);
@@ -81,10 +72,16 @@ fail:
 	return NULL;
 }
 
+void instrument_follow_cpu_use(struct instrument *i, const struct topology *t)
+{
+	i->cpu_use = cpu_use_start(t, i->clock, i->stream);
+}
+
 void instrument_stop(struct instrument *i)
 {
 	if (!i)
 		return;
+	cpu_use_stop(i->cpu_use);
 	atomic_store(&i->stop, true);
 	(void)pthread_join(i->thread, NULL); /* it looks every TICK_NS */
 	free(i);

@@ -42,6 +42,13 @@ static const struct json_member response_rows[] = {
 static const struct json_member instrument_rows[] = {
 	MINE(INT64, late_ns), MINE(INT64, cpu_ns), MINE(INT64, rss_kib),
 	MEMBER_OPTIONAL(INT64, struct event, contended_ns), MEMBER_END};
+static const struct json_member cpu_rows[] = {AS("own_ns", INT64, cpu_ns),
+					      MINE(INT64, used_ns), MINE(INT64, idle_ns),
+					      MINE(INT64, contended_ns), MEMBER_END};
+static const struct json_member check_rows[] = {
+	AS("expectation", INT32, action), AS("took_ns", INT64, late_ns),
+	MINE(INT32, exit_code),           MASKED("output"),
+	AS("error", TEXT, name),          MEMBER_END};
 static const struct json_member settled_rows[] = {MINE(TEXT, topic),
 						  MINE(INT32, partition),
 						  AS("begin", INT64, begin_offset),
@@ -106,6 +113,8 @@ static const struct json_layout kinds[] = {
 	[EVENT_WORKLOAD] = {sizeof(struct event), workload_rows},
 	[EVENT_RESPONSE] = {sizeof(struct event), response_rows},
 	[EVENT_INSTRUMENT] = {sizeof(struct event), instrument_rows},
+	[EVENT_CPU] = {sizeof(struct event), cpu_rows},
+	[EVENT_CHECK] = {sizeof(struct event), check_rows},
 	[EVENT_SETTLED] = {sizeof(struct event), settled_rows},
 	[EVENT_REPLICA] = {sizeof(struct event), replica_rows},
 	[EVENT_NOTE] = {sizeof(struct event), text_rows},

@@ -190,6 +190,7 @@ static int setup_cluster(struct running_scenario *r, struct service_watch *servi
 	r->instrument = instrument_start(&r->clock, r->record, e);
 	if (!r->instrument)
 		return -1;
+	instrument_follow_cpu_use(r->instrument, r->topology);
 	r->observer = observer_start(r->topology, &r->clock, r->record, NULL, e);
 	if (!r->observer)
 		return -1;

@@ -174,6 +174,17 @@ static void fill(struct event *ev, struct bytes *in)
 		ev->cpu_ns = step(in, take_byte(in));
 		ev->rss_kib = offset(in);
 		break;
+	case EVENT_CPU:
+		ev->cpu_ns = step(in, take_byte(in));
+		ev->used_ns = step(in, take_byte(in));
+		ev->idle_ns = step(in, take_byte(in));
+		ev->contended_ns = step(in, take_byte(in));
+		break;
+	case EVENT_CHECK:
+		ev->action = small(in, 8);
+		ev->exit_code = take_byte(in);
+		ev->late_ns = step(in, take_byte(in));
+		break;
 	case EVENT_SETTLED: settled(ev, in); return;
 	case EVENT_REPLICA:
 		settled(ev, in);

@@ -170,7 +170,7 @@ static void begin_demand(struct report_kit *k)
 		f->measurable = w != 2;
 		f->steady_p99_ns = w == 0 ? 20 * NS_PER_MS : -1;
 	}
-	k->shares[0][0] = (struct share){2000, 2000};
+	k->shares[0][0] = (struct share){.due = 2000, .served = 2000};
 }
 
 static void begin_cluster(struct report_kit *k)

@@ -92,8 +92,27 @@ static uint64_t count_rebalances(void)
 	return fake_analyse(&k)->workloads[consumer].run.rebalances;
 }
 
+START_TEST(a_member_that_returns_is_a_rebalance)
+{
+	tell("c", 0, "start", -1000);
+	tell("c", 0, "assigned t/0,1,2", -500);
+	tell("c", 0, "killed; had t/0,1,2", 1000);
+	tell("c", 0, "started again", 2000);
+	tell("c", 0, "assigned t/0,1,2", 7000);
+	if (_i == 1) { /* static, but its session was over */
+		params_set(&k.run.header.plan.workloads[consumer].config,
+			   "group.instance.id", "a", 0);
+		params_set(&k.run.header.plan.workloads[consumer].config,
+			   "session.timeout.ms", "3000", 0);
+	}
+	ck_assert_uint_eq(count_rebalances(), 1);
+}
+END_TEST
+
 START_TEST(a_static_member_that_returns_is_no_rebalance)
 {
+	params_set(&k.run.header.plan.workloads[consumer].config, "group.instance.id",
+		   "a", 0);
 	tell("c", 0, "start", -1000);
 	tell("c", 0, "assigned t/0,1", -500);
 	tell("c", 1, "start", -1000);
@@ -124,6 +143,7 @@ static Suite *analyse_group_suite(void)
 	tcase_add_test(tc, a_killed_client_leaves_its_partitions_unread);
 	tcase_add_test(tc, what_nobody_reads_again_stays_unread);
 	tcase_add_test(tc, other_events_are_no_losses);
+	tcase_add_loop_test(tc, a_member_that_returns_is_a_rebalance, 0, 2);
 	tcase_add_test(tc, a_static_member_that_returns_is_no_rebalance);
 	tcase_add_test(tc, members_that_were_added_count_too);
 	suite_add_tcase(s, tc);

@@ -1,0 +1,94 @@
+#include "analyse/machine.h"
+
+/* CPUs are scarce if programs wait for one this much of the time, or if they are idle this little. */
+#define SCARCE_PRESSURE 0.5
+#define SCARCE_IDLE     0.1
+/* Other programs matter from this share of the used time on, and from this many CPUs on. Docker's own daemons are among them. */
+#define OTHERS_SHARE (1.0 / 3)
+#define OTHERS_CPUS  0.5
+/* A delay shows a little before and after its cause, and samples are not exact. */
+#define MARGIN_NS NS_PER_S
+
+/* Between two samples; in CPUs. */
+struct cpu_rates {
+	double used, idle, others, pressure;
+};
+
+static double cpu_rate(int64_t first, int64_t last, double ns)
+{
+	return ((double)last - (double)first) / ns;
+}
+
+/* Between the nearest samples around the time; all 0 if there are not two. */
+static struct cpu_rates cpu_rates_in(const struct instrument_finding *m, int64_t from_ns,
+				     int64_t to_ns)
+{
+	const struct event *first = NULL, *last = NULL;
+	struct cpu_rates r = {0};
+	double ns;
+
+	for (size_t i = 0; i < m->n_cpu && (!last || last->at_ns < to_ns); i++) {
+		last = m->cpu[i];
+		if (!first || last->at_ns <= from_ns)
+			first = last;
+	}
+	if (!first || last->at_ns <= first->at_ns)
+		return r;
+	ns = (double)(last->at_ns - first->at_ns);
+	r.used = cpu_rate(first->used_ns, last->used_ns, ns);
+	r.idle = cpu_rate(first->idle_ns, last->idle_ns, ns);
+	r.others = r.used - cpu_rate(first->cpu_ns, last->cpu_ns, ns);
+	r.pressure = cpu_rate(first->contended_ns, last->contended_ns, ns);
+	return r;
+}
+
+/* What a command of the scenario leaves running looks like another program. So from the first command on, others
+ * count for no more than before it. */
+static void cpu_rates_limit_after_command(const struct findings *f, int64_t to_ns,
+					  struct cpu_rates *r)
+{
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		struct cpu_rates before;
+
+		if (strcmp(a->kind, "command") != 0 || a->requested_ns == NEVER ||
+		    a->requested_ns >= to_ns)
+			continue;
+		before = cpu_rates_in(&f->instrument, INT64_MIN,
+				      a->requested_ns - 2 * MARGIN_NS);
+		if (before.others < r->others)
+			r->others = before.others;
+		return;
+	}
+}
+
+struct machine_load machine_load_in(const struct findings *f, int64_t from_ns,
+				    int64_t to_ns)
+{
+	struct cpu_rates r = cpu_rates_in(&f->instrument, from_ns - MARGIN_NS,
+					  to_ns + MARGIN_NS);
+	bool is_scarce = r.pressure >= SCARCE_PRESSURE ||
+			 r.idle < SCARCE_IDLE * (r.used + r.idle);
+
+	cpu_rates_limit_after_command(f, to_ns, &r);
+	if (r.used <= 0)
+		return (struct machine_load){0};
+	return (struct machine_load){.is_busy = is_scarce && r.others >= OTHERS_CPUS &&
+						r.others >= OTHERS_SHARE * r.used,
+				     .others_share = r.others / r.used};
+}
+
+int64_t machine_stalled_ns(const struct findings *f, int64_t from_ns, int64_t to_ns)
+{
+	const struct timeline *t = &f->run->timeline;
+	int64_t ns = 0;
+
+	for (size_t i = 0; i < t->len && ns < to_ns - from_ns; i++) {
+		const struct event *ev = &t->at[i];
+
+		if (ev->kind == EVENT_INSTRUMENT && ev->late_ns > 0 &&
+		    ev->at_ns > from_ns && ev->at_ns - NS_PER_S - ev->late_ns < to_ns)
+			ns += ev->late_ns;
+	}
+	return ns;
+}

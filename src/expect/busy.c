@@ -1,0 +1,427 @@
+#include "expect/busy.h"
+
+#include "analyse/machine.h"
+#include "model/action.h"
+#include "model/kafka_error.h"
+
+/* Under a fault that slows a node, latencies of this many times those before it are the fault's. */
+enum { FAULT_LATENCY_FACTOR = 10 };
+
+static struct message busy_message(struct machine_load load)
+{
+	return MESSAGE(BUSY_MACHINE, message_textf("%.0f", 100 * load.others_share));
+}
+
+struct caveat *busy_caveat(const struct evaluation *j, int64_t from_ns, int64_t to_ns)
+{
+	struct machine_load load = machine_load_in(j->f, from_ns, to_ns);
+
+	return load.is_busy ? caveat_new(CODE_MACHINE_BUSY, busy_message(load)) : NULL;
+}
+
+/* ---- actions ---- */
+
+/* After these the cluster waits for no timeout: how long they take depends on the CPUs. */
+static bool action_is_orderly(const struct action_finding *a)
+{
+	static const char *const kinds[] = {
+		"stop", "restart",     "rolling-restart", "elect",
+		"move", "stop-client", "start-client",    "scale-group"};
+
+	for (size_t i = 0; i < ARRAY_LEN(kinds); i++)
+		if (strcmp(a->kind, kinds[i]) == 0)
+			return true;
+	return action_effect(a->kind) == ACTION_BRINGS_BACK;
+}
+
+static bool span_has(struct span s, int64_t at_ns)
+{
+	return at_ns != NEVER && at_ns >= s.from_ns && at_ns < s.to_ns;
+}
+
+static bool fault_ends_in(const struct findings *f, struct span s)
+{
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (span_has(s, a->undone_ns) ||
+		    (action_effect(a->kind) == ACTION_BRINGS_BACK &&
+		     span_has(s, a->requested_ns)))
+			return true;
+	}
+	return false;
+}
+
+/* The delay is that of a fault which leaves its nodes up, such as `delay` or `cpu`. */
+static bool fault_explains_latency(const struct evaluation *j, const struct target *t)
+{
+	int64_t ns = hist_percentile(t->scheduled_load->latency, 9500);
+
+	if (ns <= t->plan->late_after_ns ||
+	    ns <= FAULT_LATENCY_FACTOR * t->finding->steady_p99_ns)
+		return false;
+	for (size_t i = 0; i < j->f->n_actions; i++) {
+		const struct action_finding *a = &j->f->actions[i];
+		const struct action_type *type = action_type_find(a->kind);
+
+		if (type && type->lasts && type->effect == ACTION_LEAVES_UP &&
+		    !action_is_orderly(a) && a->nodes.len && a->effective_ns != NEVER &&
+		    a->effective_ns < j->to_ns &&
+		    (a->undone_ns == NEVER || a->undone_ns > j->from_ns))
+			return true;
+	}
+	return false;
+}
+
+/* ---- outages ---- */
+
+static struct span span_cut(struct span s, int64_t from_ns, int64_t to_ns)
+{
+	s.from_ns = s.from_ns > from_ns ? s.from_ns : from_ns;
+	s.to_ns = s.to_ns < to_ns ? s.to_ns : to_ns;
+	s.to_ns = s.to_ns > s.from_ns ? s.to_ns : s.from_ns;
+	return s;
+}
+
+static int64_t span_ns(struct span s)
+{
+	return s.to_ns - s.from_ns;
+}
+
+static struct span window_span(const struct window *w)
+{
+	return (struct span){window_start_ns(w), window_end_ns(w)};
+}
+
+/* The time with reasons that say only that a node or the client took long. */
+static int64_t window_slow_reasons_ns(const struct window *w)
+{
+	static const enum reason slow[] = {
+		REASON_REPLICA_RETURNING, REASON_REPLICA_BACKOFF, REASON_STALE_METADATA,
+		REASON_CLIENT_ARTEFACT,   REASON_ANSWERS_LATE,    REASON_UNKNOWN};
+	int64_t ns = 0;
+
+	for (size_t i = 0; i < ARRAY_LEN(slow); i++)
+		ns += w->why.ns[slow[i]];
+	return ns;
+}
+
+/* The longest time for which a node ran, but did not respond: it was starting. */
+static int64_t node_starting_ns(const struct findings *f, struct span in)
+{
+	int64_t longest = 0;
+
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+		int64_t ns = span_ns(span_cut(in, s->from_ns, s->to_ns));
+
+		if (s->state == NODE_UNRESPONSIVE && ns > longest)
+			longest = ns;
+	}
+	return longest;
+}
+
+/* It followed no abrupt fault, and the cluster got over it without help. */
+static bool window_passed_by_itself(const struct findings *f, const struct window *w)
+{
+	int cause = w->attribution.cause;
+
+	return (cause < 0 || action_is_orderly(&f->actions[cause])) && !w->open &&
+	       w->to_ns < f->end_ns && !fault_ends_in(f, window_span(w));
+}
+
+/* The time of a part of an outage that no slowness explains. */
+static int64_t window_unexplained_ns(const struct findings *f, const struct window *w,
+				     struct span part)
+{
+	int64_t ns;
+
+	if (window_passed_by_itself(f, w))
+		return 0;
+	ns = span_ns(part) - window_slow_reasons_ns(w) - node_starting_ns(f, part) -
+	     machine_stalled_ns(f, part.from_ns, part.to_ns);
+	return ns > 0 ? ns : 0;
+}
+
+/* Is a workload out at this instant, mostly for reasons that are not slowness? */
+static bool busy_has_certain_outage(const struct evaluation *j, int64_t at_ns)
+{
+	for (size_t i = 0; i < j->plan->n_workloads; i++)
+		for (size_t k = 0; k < j->f->workloads[i].n_windows; k++) {
+			const struct window *w = &j->f->workloads[i].windows[k];
+			struct span all = window_span(w);
+
+			if (span_has(all, at_ns) &&
+			    window_unexplained_ns(j->f, w, all) > span_ns(all) / 2)
+				return true;
+		}
+	return false;
+}
+
+/* After an `until` that timed out on a busy machine, with all nodes running, the cluster is not in the state that
+ * the later phases count on. */
+static struct caveat *busy_until_caveat(const struct evaluation *j, int64_t at_ns)
+{
+	for (size_t i = 0; i < j->plan->n_phases; i++) {
+		const struct phase_finding *p = &j->f->phases[i];
+		struct machine_load load;
+
+		if (!p->ended || p->ended_by != PHASE_END_TIMEOUT || p->end_ns > at_ns ||
+		    evaluation_nodes_down(j, ANY_ROLE, p->end_ns) ||
+		    busy_has_certain_outage(j, p->end_ns))
+			continue;
+		load = machine_load_in(j->f, p->begin_ns, p->end_ns);
+		if (load.is_busy)
+			return caveat_new(CODE_MACHINE_BUSY,
+					  MESSAGE(BUSY_UNTIL,
+						  message_text(j->plan->phases[i].name),
+						  busy_message(load)));
+	}
+	return NULL;
+}
+
+/* The part of an outage that the expectation is about; it may be empty. */
+static struct span window_in_scope(const struct evaluation *j, const struct window *w)
+{
+	int32_t only = evaluation_partition(j);
+
+	if (only != ANY_PARTITION && only != w->partition)
+		return (struct span){0};
+	return span_cut(window_span(w), j->from_ns, j->to_ns);
+}
+
+/* What would be left of that part on a quiet machine. */
+static int64_t window_certain_ns(const struct evaluation *j, const struct window *w)
+{
+	struct span part = window_in_scope(j, w);
+
+	if (span_ns(part) == 0 ||
+	    !machine_load_in(j->f, part.from_ns, part.to_ns).is_busy)
+		return span_ns(part);
+	return window_unexplained_ns(j->f, w, part);
+}
+
+struct certain_outages {
+	int64_t longest_ns;
+	/* the records that they made late */
+	double records;
+};
+
+static struct certain_outages certain_outages_of(const struct evaluation *j,
+						 const struct workload_finding *of,
+						 int64_t late_after_ns)
+{
+	struct certain_outages c = {0};
+
+	for (size_t i = 0; i < of->n_windows; i++) {
+		const struct window *w = &of->windows[i];
+		int64_t ns = window_certain_ns(j, w);
+
+		if (ns > c.longest_ns)
+			c.longest_ns = ns;
+		if (ns > late_after_ns)
+			c.records += (double)w->records * (double)(ns - late_after_ns) /
+				     (double)(w->to_ns - w->from_ns);
+	}
+	return c;
+}
+
+struct caveat *busy_outage_caveat(const struct evaluation *j, const struct target *t,
+				  int64_t limit_ns)
+{
+	struct caveat *until = busy_until_caveat(j, j->from_ns);
+	struct longest l = findings_longest(t->finding, evaluation_partition(j),
+					    j->from_ns, j->to_ns);
+	struct span part;
+
+	if (until || !l.window ||
+	    certain_outages_of(j, t->finding, 0).longest_ns > limit_ns)
+		return until;
+	part = window_in_scope(j, l.window);
+	return busy_caveat(j, part.from_ns, part.to_ns);
+}
+
+/* ---- late records ---- */
+
+/* What was over the limit in the buckets of the scope, by the state of the machine. */
+struct bucket_misses {
+	double quiet, busy;
+	/* in the last busy one */
+	struct machine_load load;
+};
+
+static void bucket_misses_add(struct bucket_misses *m, const struct evaluation *j,
+			      size_t bucket, double n)
+{
+	int64_t from = j->f->begin_ns + (int64_t)bucket * j->f->bucket_ns,
+		to = from + j->f->bucket_ns;
+	struct machine_load load;
+
+	if (n == 0 || to <= j->from_ns || from >= j->to_ns)
+		return;
+	load = machine_load_in(j->f, from, to);
+	*(load.is_busy ? &m->busy : &m->quiet) += n;
+	if (load.is_busy)
+		m->load = load;
+}
+
+/* Rejected by the cluster, not given up by the client after a time. */
+static double records_refused(const struct target *t)
+{
+	const struct scheduled_load *d = t->scheduled_load;
+	double n = t->plan->kind == WORKLOAD_PRODUCE ? (double)d->rejected : 0;
+
+	for (size_t i = 0; i < WINDOW_ERRORS; i++)
+		if (strstr(kafka_error_name(d->errors[i].code), "TIMED_OUT"))
+			n -= (double)d->errors[i].count;
+	return n;
+}
+
+/* Less than half of the load was served without any fault: it is too high for this machine (run/overload.c). */
+static bool load_is_too_high(const struct evaluation *j, const struct target *t)
+{
+	return j->x->phase >= 0 && plan_acts_after(j->plan, j->x->phase) &&
+	       t->scheduled_load->served < t->scheduled_load->due / 2;
+}
+
+struct caveat *busy_unserved_caveat(const struct evaluation *j, const struct target *t,
+				    double allowed)
+{
+	struct caveat *until = busy_until_caveat(j, j->from_ns);
+	struct bucket_misses m = {0};
+
+	if (until)
+		return until;
+	for (size_t i = 0; i < j->f->n_buckets; i++)
+		bucket_misses_add(&m, j, i,
+				  t->finding->rates[i].due - t->finding->rates[i].served);
+	if (m.busy == 0 || m.quiet > allowed || records_refused(t) > allowed ||
+	    certain_outages_of(j, t->finding, t->plan->late_after_ns).records > allowed ||
+	    fault_explains_latency(j, t) || load_is_too_high(j, t))
+		return NULL;
+	return caveat_new(CODE_MACHINE_BUSY, busy_message(m.load));
+}
+
+struct caveat *busy_latency_caveat(const struct evaluation *j, const struct target *t,
+				   unsigned permyriad, int64_t limit_ns)
+{
+	struct caveat *until = busy_until_caveat(j, j->from_ns);
+	double allowed = (1 - permyriad / 1e4) * (double)t->scheduled_load->due;
+	struct bucket_misses m = {0};
+
+	if (until)
+		return until;
+	for (size_t i = 0; i < j->f->n_buckets; i++) {
+		const struct rate *r = &t->finding->rates[i];
+
+		/* at least half of the bucket's records, or one of them */
+		bucket_misses_add(&m, j, i,
+				  r->p50_ns > limit_ns ? (r->served + r->late) / 2.0
+						       : r->max_ns > limit_ns);
+	}
+	if (m.busy == 0 || m.quiet > allowed || m.quiet > m.busy ||
+	    certain_outages_of(j, t->finding, limit_ns).records > allowed ||
+	    fault_explains_latency(j, t) || load_is_too_high(j, t))
+		return NULL;
+	return caveat_new(CODE_MACHINE_BUSY, busy_message(m.load));
+}
+
+/* An outage of a producer is one of the consumers of its topic, too. */
+struct caveat *busy_backlog_caveat(const struct evaluation *j, const struct target *t,
+				   int64_t allowed_ns)
+{
+	struct caveat *until = busy_until_caveat(j, j->from_ns);
+
+	if (until || fault_explains_latency(j, t) || load_is_too_high(j, t))
+		return until;
+	for (size_t i = 0; i < j->plan->n_workloads; i++) {
+		const struct workload_finding *w = &j->f->workloads[i];
+
+		if (w->topic == t->finding->topic &&
+		    certain_outages_of(j, w, 0).longest_ns > allowed_ns)
+			return NULL;
+	}
+	return busy_caveat(j, j->from_ns, j->to_ns);
+}
+
+/* ---- states of the cluster ---- */
+
+/* The limit ends before Kafka can notice a node that went away without notice. */
+static bool deadline_is_before_timer(const struct evaluation *j, const struct deadline *d,
+				     enum setting_id timer)
+{
+	int64_t timer_ns = NS_PER_MS *
+			   setting_or_default(cluster_setting_at(&j->f->run->settings,
+								 timer, d->base_ns),
+					      timer);
+	int64_t limit_ns = d->given ? d->within_ns : j->to_ns - d->base_ns;
+
+	for (size_t i = 0; i < j->f->n_actions; i++) {
+		const struct action_finding *a = &j->f->actions[i];
+
+		if (a->effective_ns == d->base_ns &&
+		    action_effect(a->kind) == ACTION_TAKES_DOWN && !action_is_orderly(a))
+			return limit_ns < timer_ns;
+	}
+	return false;
+}
+
+struct caveat *busy_deadline_caveat(const struct evaluation *j, const struct deadline *d,
+				    int64_t since_ns, const struct state_needs *needs)
+{
+	struct caveat *until = busy_until_caveat(j, j->from_ns);
+
+	if (until || deadline_is_before_timer(j, d, needs->timer))
+		return until;
+	if (since_ns == NEVER &&
+	    (!needs->role ||
+	     evaluation_nodes_down(j, needs->role, j->to_ns) > needs->may_be_down))
+		return NULL;
+	return busy_caveat(j, d->base_ns, since_ns == NEVER ? j->to_ns : since_ns);
+}
+
+/* A controller that was taken down during its term had to be replaced. */
+static bool controller_was_taken_down(const struct findings *f,
+				      const struct controller_span *term, int64_t next_ns)
+{
+	size_t node = topology_index(&f->run->header.topology, term->node);
+
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		if (s->node == node && s->state != NODE_UP &&
+		    s->state != NODE_UNRESPONSIVE && s->from_ns <= next_ns &&
+		    s->to_ns > term->from_ns)
+			return true;
+	}
+	return false;
+}
+
+struct caveat *busy_elections_caveat(const struct evaluation *j, size_t allowed)
+{
+	const struct controller_span *before = NULL;
+	struct machine_load load = {0};
+	size_t certain = 0;
+
+	for (size_t i = 0; i < j->f->n_controllers; i++) {
+		const struct controller_span *s = &j->f->controllers[i];
+
+		if (s->node < 0)
+			continue;
+		if (before && before->epoch != s->epoch &&
+		    span_has((struct span){j->from_ns, j->to_ns}, s->from_ns)) {
+			struct machine_load then = machine_load_in(j->f, before->to_ns,
+								   s->from_ns);
+
+			if (then.is_busy &&
+			    !controller_was_taken_down(j->f, before, s->from_ns))
+				load = then;
+			else
+				certain++;
+		}
+		before = s;
+	}
+	return load.is_busy && certain <= allowed
+		       ? caveat_new(CODE_MACHINE_BUSY, busy_message(load))
+		       : NULL;
+}
