@@ -157,6 +157,14 @@ static const struct field replicas[] = {
 	FIELD_END,
 };
 
+static const struct field command[] = {
+	{"run", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
+	 "command for /bin/sh -c on this machine (write $ as $$), with the environment of the action `command`"},
+	{"timeout", FIELD_DURATION, 0, "30s", NULL,
+	 "time limit; a command that takes longer is killed, and fails"},
+	FIELD_END,
+};
+
 /* redelivered, rebalances */
 static const struct field group_count[] = {
 	{"workload", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
@@ -315,6 +323,12 @@ const struct expect_row expect_rows[] = {
 	 .fields = replicas,
 	 .shorthand = "are",
 	 .example = "replicas: identical"},
+	{.name = "command",
+	 .help = "your own check, which must end with exit code 0; it runs at the end of the phase, or after recovery",
+	 .scope = ANYWHERE,
+	 .fields = command,
+	 .shorthand = "run",
+	 .example = "command: python3 check.py"},
 	{.name = "redelivered",
 	 .help = "records that the workload's consumers received more than once",
 	 .scope = ANYWHERE,

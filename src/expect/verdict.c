@@ -50,6 +50,7 @@ static const struct family {
 	{"aborted_visible", evaluate_count, true},
 	{"not_exactly_once", evaluate_count, true},
 	{"replicas", evaluate_replicas, true},
+	{"command", evaluate_command, true},
 	{"redelivered", evaluate_group, false},
 	{"rebalances", evaluate_group, false},
 	{"lag", evaluate_lag, false},

@@ -17,6 +17,8 @@
 #include <unistd.h>
 
 enum { OUTPUT_MAX = 64 * 1024, POLL_MS = 20, TAIL_SHOWN = 200 };
+enum { CHUNK = 4096, CHUNKS_AT_ONCE = 256 };
+enum { LINES_SHOWN = 10, LINES_BYTES = 2000 };
 
 static bool host_command_has_ended(pid_t pid, int *status)
 {
@@ -42,6 +44,27 @@ static int host_abort_command(const struct host_job *job, pid_t pid, struct err 
 		       DURATION_TEXT(job->timeout_ns));
 }
 
+/* Appends what the pipe has now, up to a limit, and drops the oldest output. False: the output has ended. */
+static bool host_read_output(int fd, struct strbuf *out)
+{
+	char chunk[CHUNK];
+	ssize_t n = 1;
+	bool is_open;
+
+	for (int i = 0; i < CHUNKS_AT_ONCE && (n = read(fd, chunk, sizeof(chunk))) > 0;
+	     i++)
+		strbuf_add(out, chunk, (size_t)n);
+	is_open = n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR));
+	if (out->len > OUTPUT_MAX) {
+		struct strbuf end = STRBUF_INIT;
+
+		strbuf_add(&end, strbuf_text(out) + out->len - OUTPUT_MAX, OUTPUT_MAX);
+		strbuf_release(out);
+		*out = end;
+	}
+	return is_open;
+}
+
 static int host_wait_command(const struct host_job *job, pid_t pid, int fd, int *status,
 			     struct strbuf *out, struct err *e)
 {
@@ -59,10 +82,10 @@ static int host_wait_command(const struct host_job *job, pid_t pid, int fd, int 
 		if (job->on_wait)
 			job->on_wait(job->arg);
 		if (is_open)
-			is_open = spawn_read_output(fd, OUTPUT_MAX, out);
+			is_open = host_read_output(fd, out);
 	}
 	if (is_open)
-		(void)spawn_read_output(fd, OUTPUT_MAX, out);
+		(void)host_read_output(fd, out);
 	return 0;
 }
 
@@ -112,4 +135,27 @@ void host_tail(struct strbuf *to, const char *output)
 		strbuf_addch(to, c);
 	}
 	free(text);
+}
+
+char *host_last_lines(const char *output)
+{
+	char *text = secret_mask_output(output);
+	size_t end = strlen(text), from, lines = 1;
+	struct strbuf last = STRBUF_INIT;
+
+	while (end > 0 && isspace((unsigned char)text[end - 1]))
+		end--;
+	for (from = end; from > 0 && end - from < LINES_BYTES; from--)
+		if (text[from - 1] == '\n' && ++lines > LINES_SHOWN)
+			break;
+	while (from < end &&
+	       ((unsigned char)text[from] & 0xc0) == 0x80) /* within a character */
+		from++;
+	for (size_t i = from; i < end; i++)
+		if (text[i] == '\n' || !iscntrl((unsigned char)text[i]))
+			strbuf_addch(&last, text[i]);
+		else if (text[i] != '\r')
+			strbuf_addch(&last, ' ');
+	free(text);
+	return strbuf_detach(&last);
 }

@@ -1,7 +1,7 @@
 /*
- * host.h - runs a command of the user on the machine of kchaos: /bin/sh -c, in its own process group. Private to fault/.
+ * host.h - runs a command of the user on the machine of kchaos: /bin/sh -c, in its own process group.
  *
- * Its input is empty. The first 64 KiB of its output are kept. At the end of the time limit, or when `cancel` becomes
+ * Its input is empty. The last 64 KiB of its output are kept. At the end of the time limit, or when `cancel` becomes
  * true, the whole group is killed. Background processes of a command that ends by itself keep running.
  * Owner: the caller. Threads: any. Fails: if the command could not be started, took too long, or was interrupted. Its
  * exit code is no failure here.
@@ -33,5 +33,8 @@ int host_run(const struct host_job *job, int *out_exit_code, struct strbuf *out,
 
 /* Appends the end of a command's output, on one line. */
 void host_tail(struct strbuf *to, const char *output);
+
+/* The last ten lines of a command's output, without secrets and control characters. Caller frees. */
+char *host_last_lines(const char *output);
 
 #endif

@@ -113,8 +113,12 @@ static const struct json_layout action_layout = {sizeof(struct action_plan), act
 
 #define EXPECT(kind, member) MEMBER(kind, struct expect_plan, member)
 static const struct json_member expect_rows[] = {
-	EXPECT(TEXT, kind),   EXPECT(PARAMS, params), EXPECT(TEXT, text),
-	EXPECT(INT32, phase), EXPECT(INT32, line),    MEMBER_END};
+	EXPECT(TEXT, kind),
+	PARAMS_SHOWN(false, struct expect_plan, params, action_param_shown),
+	EXPECT(TEXT, text),
+	EXPECT(INT32, phase),
+	EXPECT(INT32, line),
+	MEMBER_END};
 static const struct json_layout expect_layout = {sizeof(struct expect_plan), expect_rows};
 
 #define UNTIL(kind, member) MEMBER(kind, struct until_plan, member)

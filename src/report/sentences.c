@@ -554,5 +554,7 @@ void verdict_append_lines(const struct loaded_run *t, const struct expect_result
 	if (j->why.en)
 		strbuf_addf(out, "inconclusive: %s [%s]\n", j->why.en,
 			    code_text(j->code));
+	if (j->output)
+		strbuf_addf(out, "%s\n", j->output);
 	verdict_append_evidence(t, j, out);
 }

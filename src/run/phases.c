@@ -273,6 +273,8 @@ int running_phases(struct running_scenario *r, struct err *e)
 	for (int i = 0; rc == 0 && !r->is_overloaded && i < (int)r->plan->n_phases; i++) {
 		rc = phase_run(r, i, e);
 		if (rc == 0)
+			rc = running_checks(r, i, e);
+		if (rc == 0)
 			running_check_served(r, i);
 	}
 	observer_snapshot(r->observer);

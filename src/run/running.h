@@ -2,7 +2,7 @@
  * running.h - a running scenario: its state, and the functions of the files in run/ that share it.
  * Private to run/.
  *
- * run.c calls setup.c, phases.c and teardown.c in this order. They call the parts adopt.c,
+ * run.c calls setup.c, phases.c and teardown.c in this order. They call the parts adopt.c, checks.c,
  * overload.c, replicas.c and workload_setup.c, and all of them call running.c, which calls none of
  * them.
  *
@@ -122,6 +122,11 @@ bool running_holds(struct running_scenario *r, const char *kind, const char *wan
 int running_await_settling(struct running_scenario *r, struct err *e);
 void running_measure_contention(struct running_scenario *r);      /* from now on */
 void running_check_served(struct running_scenario *r, int phase); /* it has ended */
+
+/* ---- checks.c ---- */
+
+/* Runs the user's commands under `expect` of a phase, or of the run (NO_PHASE). -1 only if the run must stop now. */
+int running_checks(struct running_scenario *r, int phase, struct err *e);
 
 /* ---- replicas.c ---- */
 

@@ -12,6 +12,7 @@ enum { TEXT_MAX = 1024 };
 
 static const struct bound bounds[] = {
 	{"within", 0, INT64_C(24) * 3600 * NS_PER_S, "at most 24h"},
+	{"timeout", NS_PER_MS, INT64_C(24) * 3600 * NS_PER_S, "1ms to 24h"},
 	{"partition", 0, 9999, "0 to 9999"},
 	{"offline", 0, INT32_MAX, "0 or more"},
 	{"refusing", 0, INT32_MAX, "0 or more"},

@@ -2,6 +2,7 @@
 #include "scenario/build.h"
 
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/str.h"
 
 #include <ctype.h>
@@ -207,7 +208,10 @@ void flow_text(const struct ynode *n, struct strbuf *out)
 	if (!n)
 		return;
 	if (n->kind == YNODE_SCALAR) {
-		strbuf_addstr(out, n->text);
+		char *written = secret_as_written(n->text);
+
+		strbuf_addstr(out, written);
+		free(written);
 		return;
 	}
 	strbuf_addch(out, is_map ? '{' : '[');

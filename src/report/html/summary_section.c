@@ -150,6 +150,8 @@ static void summary_write_expectation(const struct page *p, const struct expect_
 	if (j->why.en)
 		html_write(p, "<br><em>%s [%s]</em>", page_message(p, &j->why),
 			   code_text(j->code));
+	if (j->output)
+		html_write(p, "<pre>%s</pre>", j->output);
 	html_write(p, "</td></tr>\n");
 }
 

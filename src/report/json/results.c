@@ -52,6 +52,8 @@ static const struct json_row expectation_rows[] = {
 	 "code of this reason, for `kchaos explain CODE`"},
 	{"next_steps", VALUE_MADE("[next_step]", next_steps_json),
 	 "if it failed: what to change, or where to look"},
+	{"output", VALUE_OR_NULL(struct expect_result, output),
+	 "the last lines of a `command` that did not succeed"},
 	JSON_ROW_END,
 };
 static const struct json_table expectation_table = {.name = "expectation",

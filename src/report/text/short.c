@@ -313,6 +313,20 @@ static void short_print_failures(const struct text *t, const struct verdicts *v)
 		strbuf_addf(t->out, "   and %zu more that do not hold\n", all - shown);
 }
 
+/* The last lines of the user's commands that did not succeed. */
+static void short_print_outputs(const struct text *t, const struct verdicts *v)
+{
+	for (size_t i = 0; i < v->len; i++) {
+		const struct expect_result *j = &v->expect_result[i];
+
+		if (!j->output)
+			continue;
+		strbuf_addf(t->out, "\noutput of the command in line %d:\n  ",
+			    j->expect->line);
+		layout_wrap(t->out, j->output, 2, 2, t->width);
+	}
+}
+
 static void short_print_note(const struct text *t, const char *text)
 {
 	strbuf_addf(t->out, "%snote%s       ", text_paint(t, YELLOW),
@@ -360,6 +374,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_timeline(&t);
 	short_print_story(&t);
 	short_print_failures(&t, v);
+	short_print_outputs(&t, v);
 	short_print_records(&t);
 	short_print_transactions(&t);
 	short_print_cluster(&t, v);

@@ -289,6 +289,8 @@ static void text_print_expectations(const struct text *t, const struct verdicts 
 		if (j->why.en)
 			strbuf_addf(&text, "\ninconclusive: %s [%s]", j->why.en,
 				    code_text(j->code));
+		if (j->output)
+			strbuf_addf(&text, "\n%s", j->output);
 		table_add(&table, "%s%s%s",
 			  text_paint(t, text_verdict_colour(j->verdict)),
 			  verdict_mark(j->verdict), text_paint(t, PLAIN));

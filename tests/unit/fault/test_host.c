@@ -92,13 +92,24 @@ START_TEST(it_is_told_about_the_cluster)
 END_TEST
 
 /* Reading goes on after that, or it would wait for ever. */
-START_TEST(of_much_output_the_beginning_is_kept)
+START_TEST(of_much_output_the_end_is_kept)
 {
 	ck_assert_int_eq(
-		run_it("i=0; while [ $i -lt 3000 ]; do echo 0123456789012345678901234567890123456789; i=$((i+1)); done; exit 3"),
+		run_it("i=0; while [ $i -lt 3000 ]; do echo 0123456789012345678901234567890123456789; i=$((i+1)); done; echo last; exit 3"),
 		0);
 	ck_assert_int_eq(code, 3);
 	ck_assert_uint_eq(out.len, 64 * 1024);
+	ck_assert_str_eq(strbuf_text(&out) + out.len - 5, "last\n");
+}
+END_TEST
+
+START_TEST(the_last_lines_stay_lines)
+{
+	char *last = host_last_lines(
+		"1\n2\n3\n4\n5\n6\n7\n8\n9\n10\r\n11\t\033x\n12\n\n");
+
+	ck_assert_str_eq(last, "3\n4\n5\n6\n7\n8\n9\n10\n11  x\n12");
+	free(last);
 }
 END_TEST
 
@@ -209,7 +220,8 @@ static Suite *host_suite(void)
 	tcase_add_test(tc, how_it_ends_is_told);
 	tcase_add_test(tc, its_input_is_empty);
 	tcase_add_test(tc, it_is_told_about_the_cluster);
-	tcase_add_test(tc, of_much_output_the_beginning_is_kept);
+	tcase_add_test(tc, the_last_lines_stay_lines);
+	tcase_add_test(tc, of_much_output_the_end_is_kept);
 	tcase_add_test(tc, what_takes_too_long_is_killed_with_all_its_children);
 	tcase_add_test(tc, an_interrupted_run_kills_it_at_once);
 	tcase_add_test(tc, what_is_left_in_the_background_goes_on);

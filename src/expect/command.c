@@ -1,0 +1,70 @@
+/* command - the user's own check, by the result that the run has recorded (run/checks.c). */
+#include "expect/busy.h"
+
+/* Exit codes of the shell. */
+enum { NOT_EXECUTABLE = 126, NOT_FOUND = 127 };
+/* Of a long command, the beginning is shown. */
+enum { COMMAND_SHOWN = 60 };
+
+static const struct event *check_find(const struct evaluation *j)
+{
+	const struct timeline *t = &j->f->run->timeline;
+
+	for (size_t i = 0; i < t->len; i++)
+		if (t->at[i].kind == EVENT_CHECK &&
+		    t->at[i].action == j->x - j->plan->expects)
+			return &t->at[i];
+	return NULL;
+}
+
+static struct message check_name(const char *command)
+{
+	size_t len = strcspn(command, "\n");
+
+	if (len > COMMAND_SHOWN)
+		len = COMMAND_SHOWN;
+	while (len > 0 &&
+	       ((unsigned char)command[len] & 0xc0) == 0x80) /* within a character */
+		len--;
+	return message_textf("%.*s%s", (int)len, command,
+			     command[len + strspn(command + len, "\n")] ? " ..." : "");
+}
+
+/* A failure is certain, even if the faults did not all take place. */
+static void check_add(struct evaluation *j, const struct event *ev)
+{
+	struct measured_value r = {.value = ev->exit_code != 0, .at_most = true};
+
+	if (ev->exit_code < 0) {
+		r.observed = MESSAGE(CHECK_TIMED_OUT,
+				     message_duration(evaluation_num(j, "timeout")));
+		r.caveat = busy_caveat(j, ev->at_ns - ev->late_ns, ev->at_ns);
+	} else {
+		r.observed = MESSAGE(CHECK_EXITED, evaluation_count(ev->exit_code),
+				     message_duration(ev->late_ns));
+	}
+	if (ev->exit_code == NOT_EXECUTABLE || ev->exit_code == NOT_FOUND)
+		r.caveat = caveat_new(CODE_CHECK_NOT_RUN, MESSAGE_PLAIN(CHECK_NOT_FOUND));
+	if (ev->exit_code == 0)
+		r.caveat = evaluation_scope_caveat(j);
+	else if (ev->text && *ev->text)
+		j->output = ev->text;
+	evaluation_add(j, &r);
+}
+
+void evaluate_command(struct evaluation *j, struct message *expected)
+{
+	const struct event *ev = check_find(j);
+
+	*expected = MESSAGE(EXPECT_COMMAND,
+			    check_name(params_text(&j->x->params, "run", "")));
+	if (!ev)
+		evaluation_add_caveat(
+			j, caveat_new(CODE_CHECK_NOT_RUN, MESSAGE_PLAIN(CHECK_MISSING)));
+	else if (ev->name)
+		evaluation_add_caveat(j, caveat_new(CODE_CHECK_NOT_RUN,
+						    MESSAGE(CHECK_NOT_STARTED,
+							    message_recorded(ev->name))));
+	else
+		check_add(j, ev);
+}
