@@ -185,6 +185,10 @@ static void count_missing(struct counter *c, int64_t due_ns)
 
 	if (due_ns < c->in->f->begin_ns || due_ns >= c->in->f->end_ns)
 		return;
+	/* While the run goes on, such a record may still be on its way, and in time. */
+	if (!c->in->f->run->ended &&
+	    c->in->f->end_ns - due_ns <= c->in->plan->late_after_ns)
+		return;
 	d->due++;
 	d->unknown++;
 	d->missing++;

@@ -250,19 +250,21 @@ struct bucket_misses {
 	struct machine_load load;
 };
 
+static void misses_add(struct bucket_misses *m, struct machine_load load, double n)
+{
+	*(load.is_busy ? &m->busy : &m->quiet) += n;
+	if (load.is_busy)
+		m->load = load;
+}
+
 static void bucket_misses_add(struct bucket_misses *m, const struct evaluation *j,
 			      size_t bucket, double n)
 {
 	int64_t from = j->f->begin_ns + (int64_t)bucket * j->f->bucket_ns,
 		to = from + j->f->bucket_ns;
-	struct machine_load load;
 
-	if (n == 0 || to <= j->from_ns || from >= j->to_ns)
-		return;
-	load = machine_load_in(j->f, from, to);
-	*(load.is_busy ? &m->busy : &m->quiet) += n;
-	if (load.is_busy)
-		m->load = load;
+	if (n > 0 && to > j->from_ns && from < j->to_ns)
+		misses_add(m, machine_load_in(j->f, from, to), n);
 }
 
 /* Rejected by the cluster, not given up by the client after a time. */
@@ -295,6 +297,9 @@ struct caveat *busy_unserved_caveat(const struct evaluation *j, const struct tar
 	for (size_t i = 0; i < j->f->n_buckets; i++)
 		bucket_misses_add(&m, j, i,
 				  t->finding->rates[i].due - t->finding->rates[i].served);
+	/* records without a row are in no bucket */
+	misses_add(&m, machine_load_in(j->f, j->from_ns, j->to_ns),
+		   (double)t->scheduled_load->missing);
 	if (m.busy == 0 || m.quiet > allowed || records_refused(t) > allowed ||
 	    certain_outages_of(j, t->finding, t->plan->late_after_ns).records > allowed ||
 	    fault_explains_latency(j, t) || load_is_too_high(j, t))
@@ -350,10 +355,8 @@ struct caveat *busy_backlog_caveat(const struct evaluation *j, const struct targ
 static bool deadline_is_before_timer(const struct evaluation *j, const struct deadline *d,
 				     enum setting_id timer)
 {
-	int64_t timer_ns = NS_PER_MS *
-			   setting_or_default(cluster_setting_at(&j->f->run->settings,
-								 timer, d->base_ns),
-					      timer);
+	int64_t timer_ns = setting_or_default(
+		cluster_setting_at(&j->f->run->settings, timer, d->base_ns), timer);
 	int64_t limit_ns = d->given ? d->within_ns : j->to_ns - d->base_ns;
 
 	for (size_t i = 0; i < j->f->n_actions; i++) {

@@ -117,6 +117,18 @@ START_TEST(records_that_the_first_fault_hit_are_not_the_steady_phase)
 }
 END_TEST
 
+/* As the run sees it at the end of the phase: a later record has its row already. */
+START_TEST(a_record_on_its_way_is_not_unserved)
+{
+	fake_load(&judged_run, checkout, 0, 0, 29900, 50, 5);
+	judged_run.next_seq[checkout]++;
+	(void)fake_acked(&judged_run, checkout, 1, 29950, 29955);
+	verdict_number(fake_expect(&judged_run, "available", FAULT), "at_least", 1000000);
+	judged_run.run.ended = _i;
+	verdict_expect(_i ? VERDICT_FAIL : VERDICT_PASS);
+}
+END_TEST
+
 static Suite *unmeasured_suite(void)
 {
 	Suite *s = suite_create("expect/verdict_unmeasured");
@@ -133,6 +145,7 @@ static Suite *unmeasured_suite(void)
 	tcase_add_loop_test(tc, controllers_that_never_responded_prove_nothing, 0,
 			    (int)ARRAY_LEN(of_controllers));
 	tcase_add_test(tc, records_that_the_first_fault_hit_are_not_the_steady_phase);
+	tcase_add_loop_test(tc, a_record_on_its_way_is_not_unserved, 0, 2);
 	return s;
 }
 
