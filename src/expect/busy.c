@@ -351,12 +351,17 @@ struct caveat *busy_backlog_caveat(const struct evaluation *j, const struct targ
 
 /* ---- states of the cluster ---- */
 
+static int64_t timer_at_ns(const struct evaluation *j, enum setting_id timer,
+			   int64_t at_ns)
+{
+	return setting_or_default(cluster_setting_at(&j->f->run->settings, timer, at_ns),
+				  timer);
+}
+
 /* The limit ends before Kafka can notice a node that went away without notice. */
 static bool deadline_is_before_timer(const struct evaluation *j, const struct deadline *d,
 				     enum setting_id timer)
 {
-	int64_t timer_ns = setting_or_default(
-		cluster_setting_at(&j->f->run->settings, timer, d->base_ns), timer);
 	int64_t limit_ns = d->given ? d->within_ns : j->to_ns - d->base_ns;
 
 	for (size_t i = 0; i < j->f->n_actions; i++) {
@@ -364,7 +369,7 @@ static bool deadline_is_before_timer(const struct evaluation *j, const struct de
 
 		if (a->effective_ns == d->base_ns &&
 		    action_effect(a->kind) == ACTION_TAKES_DOWN && !action_is_orderly(a))
-			return limit_ns < timer_ns;
+			return limit_ns < timer_at_ns(j, timer, d->base_ns);
 	}
 	return false;
 }
@@ -381,6 +386,29 @@ struct caveat *busy_deadline_caveat(const struct evaluation *j, const struct dea
 	     evaluation_nodes_down(j, needs->role, j->to_ns) > needs->may_be_down))
 		return NULL;
 	return busy_caveat(j, d->base_ns, since_ns == NEVER ? j->to_ns : since_ns);
+}
+
+/* Each of them came back without help, and the limit leaves time for the session of a killed node. */
+struct caveat *busy_partitions_caveat(const struct evaluation *j,
+				      enum partition_state state, int64_t within_ns)
+{
+	const struct partition_outages *all = &j->f->partition_outages;
+	struct machine_load load = {0};
+
+	if (within_ns < timer_at_ns(j, SETTING_SESSION_TIMEOUT, j->from_ns))
+		return NULL;
+	for (size_t i = 0; i < all->len; i++) {
+		struct span out = {all->at[i].from_ns, all->at[i].to_ns};
+
+		if (all->at[i].state != state ||
+		    span_ns(span_cut(out, j->from_ns, j->to_ns)) <= within_ns)
+			continue;
+		load = machine_load_in(j->f, out.from_ns, out.to_ns);
+		if (!load.is_busy || out.to_ns >= j->f->end_ns ||
+		    fault_ends_in(j->f, out) || node_starting_ns(j->f, out) > 0)
+			return NULL;
+	}
+	return load.is_busy ? caveat_new(CODE_MACHINE_BUSY, busy_message(load)) : NULL;
 }
 
 /* A controller that was taken down during its term had to be replaced. */

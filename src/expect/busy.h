@@ -29,6 +29,10 @@ struct caveat *busy_backlog_caveat(const struct evaluation *j, const struct targ
 struct caveat *busy_deadline_caveat(const struct evaluation *j, const struct deadline *d,
 				    int64_t since_ns, const struct state_needs *needs);
 
+/* Partitions were in `state` for longer than `within_ns`. */
+struct caveat *busy_partitions_caveat(const struct evaluation *j,
+				      enum partition_state state, int64_t within_ns);
+
 /* `allowed`: the number of changes of the active controller. */
 struct caveat *busy_elections_caveat(const struct evaluation *j, size_t allowed);
 

@@ -1,5 +1,5 @@
 /* partitions - partitions of any topic that stay offline, or keep refusing writes with acks=all. */
-#include "expect/evaluation.h"
+#include "expect/busy.h"
 
 #define DEFAULT_WITHIN_NS (15 * NS_PER_S)
 
@@ -75,6 +75,8 @@ static void partitions_add_limit(struct evaluation *j, const char *key,
 
 	if (!r.caveat && sum.partitions <= limit)
 		r.caveat = partitions_caveat(j, state, maybe, limit);
+	if (measured_value_fails(&r))
+		r.caveat = busy_partitions_caveat(j, state, partitions_within_ns(j));
 	evaluation_add(j, &r);
 	text_list_release(&sum.topics);
 }

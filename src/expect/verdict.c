@@ -100,6 +100,14 @@ static bool is_design_failure(const struct expect_plan *x, enum verdict v)
 	return v == VERDICT_FAIL && strcmp(x->kind, "survives") == 0;
 }
 
+/* No slowness explains it, so it stands also if the load was not served. */
+static bool is_failure_under_any_load(const struct expect_plan *x, enum verdict v)
+{
+	return is_design_failure(x, v) ||
+	       (v == VERDICT_FAIL &&
+		(strcmp(x->kind, "exited") == 0 || strcmp(x->kind, "command") == 0));
+}
+
 static void evaluate_expectation(struct expect_result *out, const struct findings *f,
 				 const struct expect_plan *x, bool strict)
 {
@@ -120,7 +128,7 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 		verdict_set_inconclusive(
 			&j, caveat_new(CODE_NOT_RUN, MESSAGE_PLAIN(CLUSTER_TOO_SMALL)));
 	if (f->overloaded && j.verdict != VERDICT_PASS &&
-	    !is_design_failure(x, j.verdict))
+	    !is_failure_under_any_load(x, j.verdict))
 		verdict_set_inconclusive(
 			&j,
 			caveat_new(CODE_OVERLOADED, MESSAGE_PLAIN(NOT_SERVED_BEFORE)));
