@@ -88,7 +88,7 @@ static int64_t span_ns(struct span s)
 	return s.to_ns - s.from_ns;
 }
 
-static struct span window_span(const struct window *w)
+static struct span window_middles(const struct window *w)
 {
 	return (struct span){window_start_ns(w), window_end_ns(w)};
 }
@@ -127,7 +127,7 @@ static bool window_passed_by_itself(const struct findings *f, const struct windo
 	int cause = w->attribution.cause;
 
 	return (cause < 0 || action_is_orderly(&f->actions[cause])) && !w->open &&
-	       w->to_ns < f->end_ns && !fault_ends_in(f, window_span(w));
+	       w->to_ns < f->end_ns && !fault_ends_in(f, window_middles(w));
 }
 
 /* The time of a part of an outage that no slowness explains. */
@@ -149,7 +149,7 @@ static bool busy_has_certain_outage(const struct evaluation *j, int64_t at_ns)
 	for (size_t i = 0; i < j->plan->n_workloads; i++)
 		for (size_t k = 0; k < j->f->workloads[i].n_windows; k++) {
 			const struct window *w = &j->f->workloads[i].windows[k];
-			struct span all = window_span(w);
+			struct span all = window_middles(w);
 
 			if (span_has(all, at_ns) &&
 			    window_unexplained_ns(j->f, w, all) > span_ns(all) / 2)
@@ -187,7 +187,7 @@ static struct span window_in_scope(const struct evaluation *j, const struct wind
 
 	if (only != ANY_PARTITION && only != w->partition)
 		return (struct span){0};
-	return span_cut(window_span(w), j->from_ns, j->to_ns);
+	return span_cut(window_middles(w), j->from_ns, j->to_ns);
 }
 
 /* What would be left of that part on a quiet machine. */
