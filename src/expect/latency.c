@@ -62,8 +62,10 @@ static void latency_check_limit(struct evaluation *j, const struct target *t,
 	if (measured_value_passes(&r))
 		r.caveat = latency_find_unserved(t, point);
 	if (measured_value_fails(&r))
-		r.caveat = busy_latency_caveat(j, t, points[point].permyriad,
-					       (int64_t)r.limit);
+		r.caveat = h == d->end_to_end
+				   ? busy_backlog_caveat(j, t, (int64_t)r.limit)
+				   : busy_latency_caveat(j, t, points[point].permyriad,
+							 (int64_t)r.limit);
 	evaluation_add(j, &r);
 }
 
