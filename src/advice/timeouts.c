@@ -28,29 +28,29 @@ static const struct timeout_row {
 	/* Values that are in use, in ms, descending; 0 ends them. */
 	int values[VALUES_MOST + 1];
 	enum msg_id effect, price;
+	/* The wait also counts if something else ended it before the timeout. */
+	bool may_end_early;
 	/* Heartbeats must be sent this often within the timeout; 0: there are none. */
 	int heartbeats;
 	const char *heartbeat;
 	size_t heartbeat_at;
-	/* The wait also counts if something else ended it before the timeout. */
-	bool may_end_early;
 } timeout_rows[ADVICE_KINDS] = {
 	[ADVICE_BROKER_SESSION] = {RULE_BROKER_FENCED, SETTING_SESSION_TIMEOUT, AT(session_ns),
 		{18000, 9000, 6000, 4000, 3000}, MSG_EFFECT_FENCED, MSG_PRICE_FENCED,
-		4, "broker.heartbeat.interval.ms", AT(heartbeat_ns), false},
+		false, 4, "broker.heartbeat.interval.ms", AT(heartbeat_ns)},
 	[ADVICE_CONTROLLER_ELECTION] = {RULE_CONTROLLER_FAILS, SETTING_QUORUM_FETCH_TIMEOUT, AT(quorum_fetch_ns),
 		{2000, 1000}, MSG_EFFECT_ELECTED, MSG_PRICE_ELECTED,
-		0, NULL, 0, false},
+		false, 0, NULL, 0},
 	[ADVICE_REPLICA_LAG] = {RULE_REPLICA_LAGS, SETTING_REPLICA_LAG, AT(replica_lag_ns),
 		{30000, 10000, 5000, 3000}, MSG_EFFECT_OUT_OF_SYNC, MSG_PRICE_OUT_OF_SYNC,
-		0, NULL, 0, false},
+		false, 0, NULL, 0},
 	/* Brokers refuse less than group.min.session.timeout.ms, which is 6000 by default. */
 	[ADVICE_MEMBER_SESSION] = {RULE_MEMBER_KILLED, SETTING_COUNT, AT(group_session_ns),
 		{10000, 6000}, MSG_EFFECT_REBALANCED, MSG_PRICE_REBALANCED,
-		3, "heartbeat.interval.ms", AT(group_heartbeat_ns), false},
+		false, 3, "heartbeat.interval.ms", AT(group_heartbeat_ns)},
 	[ADVICE_TRANSACTION_TIMEOUT] = {RULE_TRANSACTION_EXPIRES, SETTING_COUNT, AT(transaction_ns),
 		{30000, 10000, 5000}, MSG_EFFECT_ABORTED, MSG_PRICE_ABORTED,
-		0, NULL, 0, true},
+		true, 0, NULL, 0},
 };
 /* clang-format on */
 
