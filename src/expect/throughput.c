@@ -33,9 +33,6 @@ static void throughput_check_limit(struct evaluation *j, const struct target *t)
 	struct measured_value r = {.limit = (double)evaluation_num(j, "at_least") / 1000,
 				   .caveat = evaluation_target_caveat(j, t)};
 
-	if (t->scheduled_load
-		    ->hit_by_action) /* the time from then on is the first fault's */
-		seconds = ns_to_s(t->scheduled_load->first_hit_ns - j->from_ns);
 	if (seconds > 0) {
 		r.value = served / seconds;
 		r.bar = 1 / seconds; /* one record more or less */
