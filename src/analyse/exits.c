@@ -69,6 +69,11 @@ static bool host_was_silent(const struct timeline *t, int64_t from_ns, int64_t t
 	return false;
 }
 
+static bool action_lasted_until(const struct action_finding *a, int64_t at_ns)
+{
+	return a->undone_ns != NEVER && at_ns <= a->undone_ns + REPORTED_WITHIN_NS;
+}
+
 /* Not every engine reports the signals that it sends, so the time of the action counts, too. */
 static bool action_ended_life(const struct findings *f, const struct action_finding *a,
 			      const struct process_life *life)
@@ -82,12 +87,13 @@ static bool action_ended_life(const struct findings *f, const struct action_find
 	if (a->requested_ns == NEVER || end->at_ns < a->requested_ns - end->unsure_ns)
 		return false;
 	if (strcmp(a->kind, "command") == 0 && (has_node || !a->nodes.len))
-		return life->was_signalled ||
-		       (is_during && end->exit_code > EXIT_BY_SIGNAL &&
-			!life->out_of_memory);
-	/* Reverting an action may restart its node. */
-	if (!has_node || life->was_signalled)
-		return has_node;
+		return (is_during || action_lasted_until(a, end->at_ns)) &&
+		       (life->was_signalled ||
+			(end->exit_code > EXIT_BY_SIGNAL && !life->out_of_memory));
+	if (!has_node)
+		return false;
+	if (life->was_signalled)
+		return is_during || !type || type->stops || type->revert_restarts;
 	return type && type->stops && life->from_ns <= a->requested_ns &&
 	       (is_during ||
 		host_was_silent(&f->run->timeline, a->requested_ns, end->at_ns));

@@ -278,6 +278,7 @@ static const struct action_row fail_log_dir_row = {
 	.type.order = 214,
 	.type.fields = fail_log_dir_fields,
 	.type.lasts = true,
+	.type.revert_restarts = true,
 	.type.sentence = {"a log directory of {0} failed",
 			  "{0}: отказ каталога журналов"},
 	.help = "let one log directory of a broker fail, as one disk of several does (JBOD)",

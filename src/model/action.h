@@ -33,6 +33,8 @@ struct action_type {
 	bool stops;
 	/* It is reverted at the end of its duration `for`. */
 	bool lasts;
+	/* Reverting it stops the process and starts it again. */
+	bool revert_restarts;
 	/* It is made of other actions, which are recorded, too. Not allowed in a storm. */
 	bool is_chain;
 	/* The key with a list of actions: "do", or "of" (with weights). NULL: none. Such an

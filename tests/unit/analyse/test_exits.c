@@ -196,6 +196,17 @@ START_TEST(a_signal_from_others_is_named)
 }
 END_TEST
 
+START_TEST(an_earlier_action_does_not_hide_a_signal_from_others)
+{
+	action_event(21, 22, _i ? "delay" : "command", _i ? 2 : NO_NODE);
+	engine_event(30, 2, "kill", -1);
+	engine_event(30.1, 2, "die", 137);
+	analyse();
+	ck_assert_uint_eq(f.n_exits, 1);
+	ck_assert(f.exits[0].from_outside);
+}
+END_TEST
+
 static const struct {
 	double at_s;
 	int exit_code;
@@ -305,6 +316,8 @@ static Suite *exits_suite(void)
 	tcase_add_test(tc, ends_by_actions_do_not_count);
 	tcase_add_test(tc, the_end_after_a_fault_counts);
 	tcase_add_test(tc, a_signal_from_others_is_named);
+	tcase_add_loop_test(tc, an_earlier_action_does_not_hide_a_signal_from_others, 0,
+			    2);
 	tcase_add_loop_test(tc, the_setup_does_not_count, 0, ARRAY_LEN(setups));
 	tcase_add_test(tc, exited_fails_in_the_phase_of_the_exit);
 	tcase_add_test(tc, exited_does_not_pass_while_docker_is_silent);
