@@ -41,6 +41,14 @@ static bool span_has(struct span s, int64_t at_ns)
 
 static bool fault_ends_in(const struct findings *f, struct span s)
 {
+	/* A restart is one action, so only Docker tells when its node came back. */
+	for (size_t i = 0; i < f->run->timeline.len; i++) {
+		const struct event *ev = &f->run->timeline.at[i];
+
+		if (ev->kind == EVENT_ENGINE && span_has(s, ev->at_ns) && ev->name &&
+		    strcmp(ev->name, "start") == 0 && !is_aux_service(ev->node))
+			return true;
+	}
 	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
 
@@ -127,7 +135,8 @@ static bool window_passed_by_itself(const struct findings *f, const struct windo
 	int cause = w->attribution.cause;
 
 	return (cause < 0 || action_is_orderly(&f->actions[cause])) && !w->open &&
-	       w->to_ns < f->end_ns && !fault_ends_in(f, window_middles(w));
+	       w->to_ns < f->end_ns && !fault_ends_in(f, window_middles(w)) &&
+	       w->why.ns[REASON_BROKER_EXITED] == 0;
 }
 
 /* The time of a part of an outage that no slowness explains. */
@@ -159,13 +168,15 @@ static bool busy_has_certain_outage(const struct evaluation *j, int64_t at_ns)
 }
 
 /* After an `until` that timed out on a busy machine, with all nodes running, the cluster is not in the state that
- * the later phases count on. */
+ * the later phases count on, until another `until` is met. */
 static struct caveat *busy_until_caveat(const struct evaluation *j, int64_t at_ns)
 {
-	for (size_t i = 0; i < j->plan->n_phases; i++) {
+	for (size_t i = j->plan->n_phases; i-- > 0;) {
 		const struct phase_finding *p = &j->f->phases[i];
 		struct machine_load load;
 
+		if (p->ended && p->ended_by == PHASE_END_UNTIL && p->end_ns <= at_ns)
+			break;
 		if (!p->ended || p->ended_by != PHASE_END_TIMEOUT || p->end_ns > at_ns ||
 		    evaluation_nodes_down(j, ANY_ROLE, p->end_ns) ||
 		    busy_has_certain_outage(j, p->end_ns))

@@ -36,9 +36,13 @@ static void check_add(struct evaluation *j, const struct event *ev)
 	struct measured_value r = {.value = ev->exit_code != 0, .at_most = true};
 
 	if (ev->exit_code < 0) {
+		int64_t began_ns = ev->at_ns - ev->late_ns;
+
 		r.observed = MESSAGE(CHECK_TIMED_OUT,
 				     message_duration(evaluation_num(j, "timeout")));
-		r.caveat = busy_caveat(j, ev->at_ns - ev->late_ns, ev->at_ns);
+		/* While it runs, the check itself looks like another program. */
+		r.caveat = busy_caveat(j, began_ns - 6 * NS_PER_S,
+				       began_ns - 3 * NS_PER_S);
 	} else {
 		r.observed = MESSAGE(CHECK_EXITED, evaluation_count(ev->exit_code),
 				     message_duration(ev->late_ns));

@@ -135,6 +135,17 @@ START_TEST(a_slow_orderly_handover_is_slowness)
 }
 END_TEST
 
+START_TEST(an_outage_until_the_restarted_node_is_back_is_no_slowness)
+{
+	lose_node_1("restart");
+	tell_engine(1, "start", 20900);
+	fake_reach(&judged_run, 1, true, 21000);
+	verdict_load(12000, 21100);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
+	verdict_expect(VERDICT_FAIL);
+}
+END_TEST
+
 START_TEST(a_partition_that_stays_offline_is_no_slowness)
 {
 	lose_node_1("stop");
@@ -244,6 +255,7 @@ static Suite *busy_suite(void)
 	tcase_add_loop_test(tc, the_session_of_a_killed_node_is_no_slowness, 0, n);
 	tcase_add_test(tc, a_slow_client_after_a_quick_failover_is_slowness);
 	tcase_add_test(tc, a_slow_orderly_handover_is_slowness);
+	tcase_add_test(tc, an_outage_until_the_restarted_node_is_back_is_no_slowness);
 	tcase_add_loop_test(tc, a_partition_that_stays_offline_is_no_slowness, 0, n);
 	tcase_add_loop_test(tc, a_limit_below_the_session_timeout_fails, 0, 2);
 	tcase_add_loop_test(tc, a_state_that_needs_the_stopped_node_fails, 0, 2);
