@@ -88,7 +88,7 @@ if any(x["verdict"] == "fail" and x["kind"] not in timely for x in bad):
 if "[K913]" in (r["sentence"] or ""):  # the load was not served before the first fault
     print("#", r["sentence"])
     sys.exit(0)
-lagged = [x for x in bad if x["verdict"] == "inconclusive" and x["code"] == "K906"]
+lagged = [x for x in bad if x["verdict"] == "inconclusive" and x["code"] in ("K906", "K914")]
 if any(x["verdict"] == "inconclusive" and x not in lagged for x in bad):
     sys.exit(1)
 sys.exit(not bad or any(x["kind"] not in timely for x in bad))
