@@ -173,10 +173,12 @@ static int producer_change(struct client *c, struct client_effect *effect, struc
 static void producer_idle(struct producer *p)
 {
 	producer_drop_due(p, producer_now(p));
-	if (p->sender.producer)
-		sender_poll(&p->sender, LOAD_GLANCE_MS);
-	else
+	if (!p->sender.producer)
 		control_sleep(p->sender.control, INT64_MAX);
+	else if (producer_now(p) < producer_end_ns(p))
+		sender_poll_paused(&p->sender, LOAD_GLANCE_MS);
+	else
+		sender_poll(&p->sender, LOAD_GLANCE_MS);
 }
 
 /* ---- its thread ---- */

@@ -484,6 +484,14 @@ void sender_poll(struct sender *s, int timeout_ms)
 		sender_replace_client(s);
 }
 
+void sender_poll_paused(struct sender *s, int timeout_ms)
+{
+	if (s->is_transactional && s->transaction.state == TRANSACTION_OPEN)
+		(void)kproducer_poll(s->producer, timeout_ms);
+	else
+		sender_poll(s, timeout_ms);
+}
+
 static void sender_send_warm(struct sender *s)
 {
 	int64_t now = control_now(s->control);

@@ -83,6 +83,8 @@ void sender_skip(struct sender *s, int32_t partition, int64_t due_ns);
 /* Handles delivery reports, and waits up to `timeout_ms` for the first one. Replaces the client
  * after a fatal error. */
 void sender_poll(struct sender *s, int timeout_ms);
+/* The same, but an open transaction stays open. */
+void sender_poll_paused(struct sender *s, int timeout_ms);
 
 /* Ends the client as in a crash: records that it has not sent are dropped. Until
  * sender_start_client(), only these two functions may be called. The sequence numbers continue. */

@@ -237,6 +237,31 @@ static void alone_wait_for(struct alone *a, int64_t open)
 	ck_assert_int_eq(a->sender.sent.inflight.n_open, open);
 }
 
+START_TEST(a_paused_client_commits_only_after_it_is_resumed)
+{
+	struct alone a;
+
+	writer->commit_every_ns = 0;
+	writer->commit_records = 10;
+	alone_open(&a);
+	alone_send(&a, 10);
+	alone_wait_for(&a, 0);
+	writer->commit_records = 0;
+	writer->commit_every_ns = 100 * NS_PER_MS;
+	alone_send(&a, 1);
+	for (int64_t until_ns = control_now(&a.control) + 400 * NS_PER_MS;
+	     control_now(&a.control) < until_ns;)
+		sender_poll_paused(&a.sender, 10);
+	ck_assert_int_eq(a.sender.transaction.state, TRANSACTION_OPEN);
+	alone_wait_for(&a, 0);
+	ck_assert_int_eq(sender_give_up(&a.sender), 0);
+	sender_release(&a.sender);
+	client_release(&a.client);
+	control_release(&a.control);
+	bench_finish(&bench);
+}
+END_TEST
+
 START_TEST(a_crashed_client_leaves_no_record_without_a_row_and_the_next_goes_on)
 {
 	struct alone a;
@@ -503,6 +528,7 @@ static Suite *load_transactions_suite(void)
 		tc,
 		after_a_failed_record_the_transaction_is_aborted_and_the_next_one_works);
 	tcase_add_test(tc, a_fenced_producer_is_replaced_and_said_to_be);
+	tcase_add_test(tc, a_paused_client_commits_only_after_it_is_resumed);
 	tcase_add_test(
 		tc, a_crashed_client_leaves_no_record_without_a_row_and_the_next_goes_on);
 	tcase_add_test(tc, a_commit_that_nobody_waits_for_any_more_is_in_doubt);
