@@ -22,7 +22,7 @@ uint32_t model_index(const struct cluster_model *m, int32_t id)
 							   model_node_compare)
 						 : NULL;
 
-	return at ? (uint32_t)(at - m->nodes) : NOBODY;
+	return at ? (uint32_t)(at - m->nodes) : NO_MODEL_NODE;
 }
 
 /* Every node that is named anywhere. */
@@ -75,7 +75,7 @@ static void model_add_partition(struct cluster_model *m, size_t topic,
 	for (size_t i = 0; i < isr->len; i++) {
 		uint32_t at = model_index(m, isr->id[i]);
 
-		if (at != NOBODY)
+		if (at != NO_MODEL_NODE)
 			m->isr[m->isr_len++] = at;
 	}
 	p->isr_len = (uint32_t)m->isr_len - p->isr_from;
@@ -120,7 +120,7 @@ static void model_index_partitions(struct cluster_model *m)
 	free(next);
 }
 
-/* A voter that has not fetched for so long has no vote to give. */
+/* A voter that has not fetched for so long does not count towards the majority. */
 #define VOTER_SILENT_MS 10000
 
 static bool described_voter_is_up(const struct description *d,
@@ -189,7 +189,7 @@ enum service partition_service(const struct cluster_model *m,
 		is_silent |= n->is_silent || (isr_is_frozen && n->is_lost);
 		alive += !n->is_lost && !n->is_down && !n->is_silent;
 	}
-	if (p->leader == NOBODY || alive == 0 || m->nodes[p->leader].is_silent ||
+	if (p->leader == NO_MODEL_NODE || alive == 0 || m->nodes[p->leader].is_silent ||
 	    (isr_is_frozen && m->nodes[p->leader].is_lost))
 		return SERVICE_OFFLINE;
 	return alive < p->min_insync || is_silent ? SERVICE_REFUSES : SERVICE_FULL;
@@ -267,8 +267,8 @@ void model_keep_down(struct cluster_model *m, const struct node_loss *l)
 	for (size_t i = 0; l->has_quorum && i < m->n_partitions; i++) {
 		struct model_partition *p = &m->partitions[i];
 
-		for (uint32_t k = 0;
-		     k < p->isr_len && p->leader != NOBODY && m->nodes[p->leader].is_down;
+		for (uint32_t k = 0; k < p->isr_len && p->leader != NO_MODEL_NODE &&
+				     m->nodes[p->leader].is_down;
 		     k++)
 			if (!m->nodes[m->isr[p->isr_from + k]].is_down)
 				p->leader = m->isr[p->isr_from + k];

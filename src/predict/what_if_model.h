@@ -15,13 +15,13 @@ enum service { SERVICE_FULL, SERVICE_REFUSES, SERVICE_OFFLINE };
 struct model_partition {
 	uint32_t topic;
 	uint32_t isr_from, isr_len; /* in cluster_model.isr */
-	uint32_t leader;            /* NOBODY: none */
+	uint32_t leader;            /* NO_MODEL_NODE: none */
 	uint32_t min_insync;
 	uint32_t visit;   /* number of the last loss that looked at it */
 	enum service now; /* before the loss */
 };
 
-#define NOBODY UINT32_MAX
+#define NO_MODEL_NODE UINT32_MAX
 
 struct model_node {
 	int32_t id;
@@ -51,7 +51,7 @@ struct cluster_model {
 void cluster_model_make(struct cluster_model *m, const struct what_if_input *in);
 void cluster_model_release(struct cluster_model *m);
 
-/* NOBODY: the description does not name it. */
+/* NO_MODEL_NODE: the description does not name it. */
 uint32_t model_index(const struct cluster_model *m, int32_t id);
 
 /* What clients get from it without the lost nodes. `isr_is_frozen`: no controller can change its
