@@ -178,9 +178,13 @@ static void short_print_story(const struct text *t)
 		layout_wrap(t->out, line->what.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2,
 			    t->width);
 		if (line->why.en) {
+			const char *before = i > 0 ? s.lines[i - 1].why.en : NULL;
+			bool is_same = before && strcmp(before, line->why.en) == 0;
+
 			strbuf_addf(t->out, "%*s", WHEN_WIDTH + 4, "");
-			layout_wrap(t->out, line->why.en, WHEN_WIDTH + 4, WHEN_WIDTH + 4,
-				    t->width);
+			layout_wrap(t->out,
+				    is_same ? "for the same reason" : line->why.en,
+				    WHEN_WIDTH + 4, WHEN_WIDTH + 4, t->width);
 		}
 	}
 	if (s.left_out)
