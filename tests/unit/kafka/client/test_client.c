@@ -42,7 +42,7 @@ static const struct {
 	{"retries", "010", "would take 8"},
 	{"batch.size", "16_384", "would take 16"},
 	{"acks", "1", "the workload's own key 'acks'"},
-	{"bootstrap.servers", "localhost:1", "the Compose file says"},
+	{"bootstrap.servers", "localhost:1", "own key 'bootstrap'"},
 	{"delivery.report.only.error", "true", "every record's outcome"},
 };
 
