@@ -351,11 +351,22 @@ START_TEST(partitions_of_a_waiting_connection_wait_too)
 }
 END_TEST
 
+START_TEST(a_hanging_transaction_ends_at_the_first_check_after_its_timeout)
+{
+	struct failover_settings s = {.transaction_ns = 5 * NS_PER_S};
+	struct delay d = rule_delay(RULE_TRANSACTION_EXPIRES, &s);
+
+	ck_assert_int_eq(d.least_ns, 5 * NS_PER_S);
+	ck_assert_int_eq(d.most_ns, 15 * NS_PER_S);
+}
+END_TEST
+
 START_TEST(every_rule_has_a_test)
 {
 	static const enum rule_id others[] = {
-		RULE_ELIGIBLE_REPLICAS, RULE_UNCLEAN_LEADER,   RULE_UNCOPIED_RECORDS,
-		RULE_DAMAGED_LOGS,      RULE_CLIENT_BACKS_OFF, RULE_SHARED_CONNECTION};
+		RULE_ELIGIBLE_REPLICAS,  RULE_UNCLEAN_LEADER,   RULE_UNCOPIED_RECORDS,
+		RULE_DAMAGED_LOGS,       RULE_CLIENT_BACKS_OFF, RULE_SHARED_CONNECTION,
+		RULE_TRANSACTION_EXPIRES};
 	bool tested[RULE_COUNT] = {false};
 
 	for (size_t i = 0; i < ARRAY_LEN(cases); i++)
@@ -448,6 +459,8 @@ static Suite *suite(void)
 	tcase_add_test(c, a_power_cut_of_all_nodes_loses_records_of_all_producers);
 	tcase_add_test(c, a_power_cut_of_one_node_loses_nothing_that_others_have);
 	tcase_add_test(c, partitions_of_a_waiting_connection_wait_too);
+	tcase_add_test(c,
+		       a_hanging_transaction_ends_at_the_first_check_after_its_timeout);
 	tcase_add_test(c, every_rule_has_a_test);
 	tcase_add_test(c, an_action_without_a_rule_has_no_claim_while_it_lasts);
 	tcase_add_test(c, java_consumers_have_a_claim_only_for_failures_that_are_known);
