@@ -189,6 +189,9 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 
 	if (j->verdict != VERDICT_FAIL)
 		return s.found;
+	/* The lines about the whole cluster name the setting and its remedy. */
+	if (strcmp(x->kind, "partitions") == 0 && f->design.n_weaknesses)
+		return s.found;
 	if (x->phase >= 0)
 		s.scope = (struct span){f->phases[x->phase].begin_ns,
 					f->phases[x->phase].end_ns};

@@ -51,6 +51,7 @@ done
 check "results.json has the partitions and the settings" results one-replica \
 	"sorted(o['topic'] for o in c['outages'] if o['state'] == 'offline') == 3 * ['__consumer_offsets'] + 2 * ['orders']
 	and c['survives'] is False and [(w['value'], w['needed']) for w in c['weaknesses']] == 4 * [(1, 3)]"
+check "no next step denies that a setting decides" results one-replica "'no setting that decides' not in json.dumps(r)"
 
 python3 - "$work/one-replica/run.json" <<'PY'
 import json, sys
