@@ -171,7 +171,7 @@ static void notes_append_event(struct findings *f, const struct event *ev)
 	if (ev->kind == EVENT_NOTE && ev->text)
 		notes_append(f, MESSAGE(RECORDED_AT, message_recorded(ev->text),
 					notes_time(f, ev->at_ns)));
-	else if (client_event_kind_of(ev, NULL) == CLIENT_FATAL)
+	else if (ev->text && client_event_kind_of(ev, NULL) == CLIENT_FATAL)
 		notes_append(f, MESSAGE(RECORDED_AT, notes_fatal_error(ev),
 					notes_time(f, ev->at_ns)));
 	else if (event_is_clock_drift(ev))
