@@ -204,7 +204,8 @@ static size_t selector_kind_max_nodes(const struct selector_term *t,
 	const struct topic_plan *topic = plan && t->name ? plan_topic(plan, t->name)
 							 : NULL;
 	size_t voters = topology_voters(topo);
-	size_t replicas = topic_is_known(topic) ? (size_t)topic->replication : topo->len;
+	size_t replicas = topic && topic_is_known(topic) ? (size_t)topic->replication
+							 : topo->len;
 
 	switch ((unsigned)t->kind) {
 	case SELECT_CONTROLLER:
