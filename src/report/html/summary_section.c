@@ -273,9 +273,9 @@ void section_summary(const struct page *p)
 	html_write_sentences(p, story_whole_cluster(p->f));
 	summary_write_remarks(p);
 	summary_write_next_steps(p);
+	summary_write_all_figures(p);
+	summary_write_all_expectations(p);
 	if (p->plan->question && *p->plan->question)
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n", W(p, QUESTION),
 			   p->plan->question);
-	summary_write_all_figures(p);
-	summary_write_all_expectations(p);
 }
