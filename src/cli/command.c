@@ -118,9 +118,7 @@ static int set_option(struct cli *cli, size_t o, const char *value, char **argv,
 	if (!cli_options[o].arg && value)
 		return err_set(e, CODE_OPTION_VALUE, "option '--%s' takes no value",
 			       cli_options[o].name);
-	cli->count[o]++;
-	cli->value[o] = value;
-	return 0;
+	return cli_add_option(cli, o, value, e);
 }
 
 /* "--out DIR", "--out=DIR" */
@@ -185,6 +183,20 @@ static int find_command(struct cli *cli, const char *name, struct err *e)
 		       "unknown command '%s'; see 'kchaos --help'", name);
 }
 
+/* Some commands take the cluster as their argument or by --project. */
+static int cli_check_one_cluster(const struct cli *cli, struct err *e)
+{
+	const char *args = cli->command->args, *project = cli->value[OPTION_PROJECT];
+
+	if (!project || !cli->n_args || strcmp(project, cli->args[0]) == 0 ||
+	    !(strstr(args, "PROJECT") || strstr(args, "CLUSTER")))
+		return 0;
+	return err_set(
+		e, CODE_OPTIONS_TOGETHER,
+		"the cluster is given twice, as '%.100s' and by '--project %.100s'; omit one of them",
+		cli->args[0], project);
+}
+
 static int cli_check_usage(const struct cli *cli, struct err *e)
 {
 	const struct command *c = cli->command;
@@ -205,7 +217,7 @@ static int cli_check_usage(const struct cli *cli, struct err *e)
 		return err_set(e, CODE_ARGUMENTS,
 			       "'kchaos %s' does not accept the extra argument '%s'",
 			       c->name, cli->args[c->max_args]);
-	return 0;
+	return cli_check_one_cluster(cli, e);
 }
 
 int cli_parse(struct cli *cli, int argc, char **argv, struct err *e)

@@ -82,6 +82,8 @@ struct cli {
 	const char *value[OPTION_COUNT]; /* of those that take one */
 	const char *const *args;         /* what is not an option */
 	size_t n_args;
+	/* `value` of a list that was given in several parts */
+	char *joined[OPTION_COUNT];
 };
 
 struct command {
@@ -89,16 +91,20 @@ struct command {
 	const char *args;    /* "SCENARIO" */
 	const char *summary; /* one line */
 	size_t min_args, max_args;
-	unsigned options; /* bits of enum option, besides help, quiet, verbose */
+	uint64_t options; /* bits of enum option, besides help, quiet, verbose */
 	int (*run)(const struct cli *cli, struct err *e);
 };
 
-#define OPT(id) (1U << OPTION_##id)
+#define OPT(id) (UINT64_C(1) << OPTION_##id)
 
 extern const struct command commands[]; /* ends with a NULL name */
 
 /* Reads argv into `cli`; -1: usage error. Borrowed from argv, which is reordered. */
 int cli_parse(struct cli *cli, int argc, char **argv, struct err *e);
+void cli_release(struct cli *cli); /* also after an error */
+
+/* Notes an option. If it was given before, lists are joined, and another single value is refused. */
+int cli_add_option(struct cli *cli, size_t option, const char *value, struct err *e);
 
 /* Does the command take the option? NULL: kchaos without a command. */
 bool cli_allows(const struct command *c, size_t option);

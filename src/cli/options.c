@@ -1,5 +1,7 @@
-/* options.c - the table of options, and which of them a command allows. */
+/* options.c - the table of options, which of them a command allows, and what it means to repeat one. */
 #include "cli/command.h"
+
+#include "base/mem.h"
 
 const struct option_row cli_options[OPTION_COUNT] = {
 #define OPTION_ROW(id, name, letter, arg, help) [OPTION_##id] = {name, letter, arg, help},
@@ -7,13 +9,47 @@ const struct option_row cli_options[OPTION_COUNT] = {
 #undef OPTION_ROW
 };
 
-enum { ALWAYS = OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE) };
+#define ALWAYS (OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE))
 
-_Static_assert(OPTION_COUNT <= 32, "a command's options are bits of an unsigned");
+/* Their values are lists with commas. */
+#define LISTS (OPT(STOP) | OPT(THEN) | OPT(FAULTS))
+
+_Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
 
 bool cli_allows(const struct command *c, size_t option)
 {
-	unsigned may = ALWAYS | (c ? c->options : 0);
+	uint64_t may = ALWAYS | (c ? c->options : 0);
 
 	return (may >> option & 1U) != 0;
+}
+
+static const char *cli_join_option(struct cli *cli, size_t option, const char *value)
+{
+	char *both = xasprintf("%s,%s", cli->value[option], value);
+
+	free(cli->joined[option]);
+	return cli->joined[option] = both;
+}
+
+int cli_add_option(struct cli *cli, size_t option, const char *value, struct err *e)
+{
+	const char *before = cli->value[option];
+
+	if (before && (LISTS >> option & 1U))
+		value = cli_join_option(cli, option, value);
+	else if (before && strcmp(before, value) != 0)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"option '--%s' is given twice, as '%.100s' and as '%.100s'; it takes one value, so omit one of them",
+			cli_options[option].name, before, value);
+	cli->count[option]++;
+	cli->value[option] = value;
+	return 0;
+}
+
+void cli_release(struct cli *cli)
+{
+	for (size_t o = 0; o < OPTION_COUNT; o++)
+		free(cli->joined[o]);
+	*cli = (struct cli){0};
 }

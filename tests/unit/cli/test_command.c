@@ -56,7 +56,11 @@ static const struct {
 	{"run -od a.yaml", "run", "a.yaml", OPTION_OUT, 1, "d"},
 	{"run -o -d a.yaml", "run", "a.yaml", OPTION_OUT, 1, "-d"},
 	{"run --seed -1 a.yaml", "run", "a.yaml", OPTION_SEED, 1, "-1"},
-	{"run --seed 1 --seed 2 a.yaml", "run", "a.yaml", OPTION_SEED, 2, "2"},
+	{"run --seed 2 --seed 2 a.yaml", "run", "a.yaml", OPTION_SEED, 2, "2"},
+	{"what-if --stop 1 --stop 2,3 --stop=4", "what-if", "", OPTION_STOP, 3,
+	 "1,2,3,4"},
+	{"down a -p a", "down", "a", OPTION_PROJECT, 1, "a"},
+	{"up a.yaml -p b", "up", "a.yaml", OPTION_PROJECT, 1, "b"},
 	{"logs -n 5 kafka1", "logs", "kafka1", OPTION_TAIL, 1, "5"},
 	{"run --adopt kc a.yaml", "run", "a.yaml", OPTION_ADOPT, 1, "kc"},
 	{"run -v -v a.yaml", "run", "a.yaml", OPTION_VERBOSE, 2, NULL},
@@ -98,6 +102,7 @@ START_TEST(a_command_line_is_understood)
 	ck_assert_int_eq(cli.count[good[_i].option], good[_i].count);
 	ck_assert_pstr_eq(cli.value[good[_i].option], good[_i].value);
 	strbuf_release(&args);
+	cli_release(&cli);
 }
 END_TEST
 
@@ -132,6 +137,12 @@ static const struct {
 	{"heal --json", "'kchaos heal' has no option '--json'; see 'kchaos heal --help'"},
 	{"run a --keep-volumes",
 	 "'kchaos run' has no option '--keep-volumes'; see 'kchaos run --help'"},
+	{"run a -o x --out=y",
+	 "option '--out' is given twice, as 'x' and as 'y'; it takes one value, so omit one of them"},
+	{"down a -p b",
+	 "the cluster is given twice, as 'a' and by '--project b'; omit one of them"},
+	{"what-if a:9092 -p b",
+	 "the cluster is given twice, as 'a:9092' and by '--project b'; omit one of them"},
 	{"run a -n5", "'kchaos run' has no option '--tail'; see 'kchaos run --help'"},
 };
 
@@ -145,6 +156,48 @@ START_TEST(a_mistake_is_reported_with_a_suggestion)
 	ck_assert_msg(cli_parse(&cli, l.argc, l.argv, &e) == -1, "%s", bad[_i].line);
 	ck_assert_str_eq(e.msg, bad[_i].want);
 	ck_assert_int_eq(e.kind, ERR_USAGE);
+}
+END_TEST
+
+static int parse_twice(const struct command *c, const struct option_row *o,
+		       struct line *l, struct cli *cli, struct err *e)
+{
+	char words[200];
+
+	(void)snprintf(words, sizeof(words), "%s --help --%s%s --%s%s", c->name, o->name,
+		       o->arg ? " a" : "", o->name, o->arg ? " b" : "");
+	split(l, words);
+	return cli_parse(cli, l->argc, l->argv, e);
+}
+
+/* The loop index is the option. Its help says whether it is a list. */
+START_TEST(an_option_given_twice_is_combined_or_refused_by_every_command)
+{
+	const struct option_row *o = &cli_options[_i];
+	bool is_list = strstr(o->help, "with commas") || _i == OPTION_THEN;
+	size_t tried = 0;
+
+	for (const struct command *c = commands; c->name; c++) {
+		struct err e = {0};
+		struct line l;
+		struct cli cli;
+		int rc;
+
+		if (!cli_allows(c, (size_t)_i))
+			continue;
+		rc = parse_twice(c, o, &l, &cli, &e);
+		if (o->arg && !is_list) {
+			ck_assert_msg(rc < 0, "%s --%s", c->name, o->name);
+			ck_assert_int_eq(e.code, CODE_OPTIONS_TOGETHER);
+		} else {
+			ck_assert_msg(rc == 0, "%s", e.msg);
+			ck_assert_int_ge(cli.count[_i], 2);
+			ck_assert_pstr_eq(cli.value[_i], is_list ? "a,b" : NULL);
+		}
+		cli_release(&cli);
+		tried++;
+	}
+	ck_assert_uint_gt(tried, 0);
 }
 END_TEST
 
@@ -228,6 +281,9 @@ static Suite *cli_suite(void)
 	tcase_add_loop_test(tc, a_command_line_is_understood, 0, (int)ARRAY_LEN(good));
 	tcase_add_loop_test(tc, a_mistake_is_reported_with_a_suggestion, 0,
 			    (int)ARRAY_LEN(bad));
+	tcase_add_loop_test(tc,
+			    an_option_given_twice_is_combined_or_refused_by_every_command,
+			    0, OPTION_COUNT);
 	tcase_add_test(tc, a_program_without_even_a_name_is_no_crash);
 	tcase_add_loop_test(tc, help_of_a_command_lists_its_own_options_and_no_others, 0,
 			    n_commands());
