@@ -273,6 +273,9 @@ enum code_kind {
 	  "the client properties for a secured cluster are invalid")                         \
 	X(KEYSTORE, 721, USAGE, "certificates or keys cannot be read from the keystore")     \
 	X(KAFKA_LOGIN, 722, ENVIRONMENT, "the login to a node failed")                       \
+	X(TOKEN_UNAVAILABLE, 726, ENVIRONMENT, "the token endpoint is not available")        \
+	X(TOKEN_REFUSED, 727, ENVIRONMENT,                                                   \
+	  "the endpoint, command or file gave no token")                                     \
 	/* files and run directories */                                                      \
 	X(FILE_READ, 801, USAGE, "a file cannot be read")                                    \
 	X(FILE_SIZE, 802, USAGE, "a file exceeds its size limit")                            \

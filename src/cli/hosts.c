@@ -4,10 +4,12 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "cli/project.h"
 #include "cluster/project.h"
 #include "fault/journal.h"
 #include "fault/saved_command.h"
+#include "kafka/oauth/token.h"
 #include "scenario/scenario.h"
 
 #include <inttypes.h>
@@ -37,13 +39,28 @@ int hosts_of_option(const struct cli *cli, struct hosts *out, struct err *e)
 	return path ? hosts_load_and_print(path, out, e) : 0;
 }
 
+/* Those that use only kchaos's own connections, and these for a moment. */
+static bool command_takes_tokens(const struct command *c)
+{
+	return c && word_list_has("what-if status describe", c->name);
+}
+
 int client_config_of_option(const struct cli *cli, struct client_config *out,
 			    struct err *e)
 {
+	/* A command that waits reads the configuration again and again. */
+	static struct oauth_token token;
 	const char *path = cli ? cli->value[OPTION_CLIENT_CONFIG] : NULL;
 
 	*out = (struct client_config){0};
-	return path ? client_config_load(out, path, e) : 0;
+	if (!path)
+		return 0;
+	if (client_config_load(out, path, e) < 0)
+		return -1;
+	if (!command_takes_tokens(cli->command) || oauth_log_in(out, &token, e) == 0)
+		return 0;
+	client_config_release(out);
+	return err_wrap(e, "%s", path);
 }
 
 /* Caller frees; NULL: there is no place. */

@@ -19,7 +19,8 @@ int hosts_of_option(const struct cli *cli, struct hosts *out, struct err *e);
 int hosts_of_project(const struct cli *cli, const char *project, struct hosts *out,
 		     struct err *e);
 
-/* The properties file of --client-config; none given: no configuration. `out` is overwritten. */
+/* The properties file of --client-config; none given: no configuration. `out` is overwritten.
+ * For commands that can log in with OAUTHBEARER, it has a current token. */
 int client_config_of_option(const struct cli *cli, struct client_config *out,
 			    struct err *e);
 

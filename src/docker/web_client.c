@@ -78,6 +78,8 @@ static struct curl_slist *web_client_set_headers(CURL *curl, const struct web_re
 
 	headers = curl_slist_append(headers, q->body ? web_content_type(q->body)
 						     : "Content-Type:");
+	if (q->header)
+		headers = curl_slist_append(headers, q->header);
 	(void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
 	return headers;
 }
@@ -93,6 +95,20 @@ static struct curl_slist *web_client_set_route(CURL *curl, const struct web_requ
 	return routes;
 }
 
+/* A libcurl before 7.77 takes no certificates from memory, and trusts those of this machine. */
+static void web_client_set_trust(UNUSED CURL *curl, UNUSED const char *ca_pem)
+{
+#if LIBCURL_VERSION_NUM >= 0x074d00
+	char *copy = xstrdup(ca_pem);
+	struct curl_blob blob = {
+		.data = copy, .len = strlen(copy), .flags = CURL_BLOB_COPY};
+
+	(void)curl_easy_setopt(curl, CURLOPT_CAINFO_BLOB, &blob);
+	(void)curl_easy_setopt(curl, CURLOPT_CAPATH, NULL);
+	free(copy);
+#endif
+}
+
 static void web_client_set_options(struct web_client *c, const struct web_request *q)
 {
 	long ms = (long)(q->timeout_ns / NS_PER_MS);
@@ -106,6 +122,8 @@ static void web_client_set_options(struct web_client *c, const struct web_reques
 	(void)curl_easy_setopt(c->curl, CURLOPT_TIMEOUT_MS, ms > 0 ? ms : 1L);
 	(void)curl_easy_setopt(c->curl, CURLOPT_WRITEFUNCTION, web_client_on_content);
 	(void)curl_easy_setopt(c->curl, CURLOPT_WRITEDATA, c);
+	if (q->ca_pem)
+		web_client_set_trust(c->curl, q->ca_pem);
 }
 
 static enum web_outcome web_outcome_of(CURLcode code)
@@ -138,7 +156,7 @@ static enum web_outcome web_client_wait(struct web_client *c, const struct web_r
 			if (m->msg == CURLMSG_DONE)
 				return c->is_cut ? WEB_ANSWERED
 						 : web_outcome_of(m->data.result);
-		if (q->must_end(q->arg))
+		if (q->must_end && q->must_end(q->arg))
 			return WEB_ENDED;
 		(void)curl_multi_poll(c->multi, NULL, 0, WEB_GLANCE_MS, NULL);
 	}

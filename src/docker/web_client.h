@@ -29,9 +29,11 @@ struct web_request {
 	const char *url;
 	const char *
 		via; /* "172.18.0.5:8080": connects to it, not to the URL's host; or NULL */
-	const char *body; /* NULL: none */
+	const char *body;   /* NULL: none */
+	const char *header; /* one more, "Name: value"; or NULL */
+	const char *ca_pem; /* trusted certificates; NULL: those of this machine */
 	int64_t timeout_ns;
-	bool (*must_end)(const void *arg); /* asked each WEB_GLANCE_MS */
+	bool (*must_end)(const void *arg); /* asked each WEB_GLANCE_MS; or NULL */
 	const void *arg;
 };
 enum { WEB_GLANCE_MS = 20 };

@@ -139,7 +139,9 @@ int client_config_load(struct client_config *out, const char *path, struct err *
 
 void client_config_copy(struct client_config *to, const struct client_config *from)
 {
-	*to = (struct client_config){.dir = xstrdup_or_null(from->dir)};
+	*to = (struct client_config){
+		.dir = xstrdup_or_null(from->dir),
+		.oauth_message = xstrdup_or_null(from->oauth_message)};
 	pair_list_copy(&to->properties, &from->properties);
 }
 
@@ -147,6 +149,7 @@ void client_config_release(struct client_config *c)
 {
 	pair_list_release(&c->properties);
 	free(c->dir);
+	security_free_secret(c->oauth_message);
 	*c = (struct client_config){0};
 }
 

@@ -16,6 +16,8 @@
 struct client_config {
 	struct pair_list properties; /* security.protocol, sasl.jaas.config, ... */
 	char *dir; /* relative paths in the values start here; NULL: no configuration */
+	/* of OAUTHBEARER, with the token (kafka/oauth/token.h); NULL: none was fetched */
+	char *oauth_message;
 };
 
 /* Reads a properties file and prepares it; `out` is overwritten. */

@@ -57,7 +57,7 @@ bool security_is_weaker(enum security_protocol p, enum security_protocol wanted)
 	       (security_has_sasl(wanted) && !security_has_sasl(p));
 }
 
-static void security_free_secret(char *secret)
+void security_free_secret(char *secret)
 {
 	if (secret)
 		mem_wipe(secret, strlen(secret));
@@ -99,6 +99,7 @@ void client_security_release(struct client_security *s)
 	free(s->mechanism);
 	free(s->username);
 	security_free_secret(s->password);
+	security_free_secret(s->oauth_message);
 	free(s->ca_pem);
 	client_keys_release(&s->keys);
 	free(s->tls12_ciphers);
@@ -112,6 +113,7 @@ void client_security_copy(struct client_security *to, const struct client_securi
 		.mechanism = xstrdup_or_null(from->mechanism),
 		.username = xstrdup_or_null(from->username),
 		.password = xstrdup_or_null(from->password),
+		.oauth_message = xstrdup_or_null(from->oauth_message),
 		.ca_pem = xstrdup_or_null(from->ca_pem),
 		.is_token = from->is_token,
 		.tls12_ciphers = xstrdup_or_null(from->tls12_ciphers),

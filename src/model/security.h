@@ -40,6 +40,9 @@ bool security_has_sasl(enum security_protocol p);
 /* Does `p` lack TLS or a login that `wanted` has? */
 bool security_is_weaker(enum security_protocol p, enum security_protocol wanted);
 
+/* Wipes and frees it. NULL is fine. */
+void security_free_secret(char *secret);
+
 struct client_key {
 	char *chain_pem; /* its certificate, then those that signed it; NULL: none */
 	char *key_pem;   /* not encrypted */
@@ -56,9 +59,12 @@ const struct client_key *client_keys_best(const struct client_keys *keys);
 void client_keys_release(struct client_keys *keys);
 
 struct client_security {
-	char *mechanism; /* "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"; NULL: no SASL */
+	/* "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"; NULL: no SASL */
+	char *mechanism;
 	char *username;
 	char *password;
+	/* of OAUTHBEARER, instead of user name and password: its message with the token */
+	char *oauth_message;
 	bool is_token; /* user name and password are id and HMAC of a delegation token */
 	char *ca_pem;  /* trusted certificates; NULL: those of this machine */
 	struct client_keys keys;

@@ -1,10 +1,11 @@
 /*
  * What users and nodes say about security, each input as all of it: a store of certificates and keys
- * (with the passwords of tests/golden/security, whose files are the seeds), a JAAS text, and the first
- * message of a SCRAM server.
+ * (with the passwords of tests/golden/security, whose files are the seeds), a JAAS text, the first
+ * message of a SCRAM server, and the answer of a token endpoint.
  */
 #include "kit.h"
 
+#include "kafka/oauth/token.h"
 #include "kafka/security/jaas.h"
 #include "kafka/security/keystore.h"
 #include "kafka/security/scram.h"
@@ -56,6 +57,16 @@ static void answer_scram(const uint8_t *data, size_t size)
 	scram_release(&s);
 }
 
+static void read_token(const char *text)
+{
+	struct oauth_token t = {0};
+
+	MUST(oauth_token_parse(&t, text, strlen(text)) == (t.value != NULL));
+	MUST(!t.value || (*t.value && !strpbrk(t.value, "\001 \r\n")));
+	MUST(t.lifetime_ns >= 0);
+	oauth_token_release(&t);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct bytes all = {data, size};
@@ -64,6 +75,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	read_store(data, size, true);
 	read_store(data, size, false);
 	read_jaas(text);
+	read_token(text);
 	answer_scram(data, size);
 	free(text);
 	return 0;

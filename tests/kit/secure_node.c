@@ -149,6 +149,16 @@ static bool answer_plain(const struct peer *p, const struct wire_request *q,
 	return fits;
 }
 
+/* As Kafka does it, a refusal is a challenge without an error code. */
+static bool answer_oauth(const struct peer *p, const struct wire_request *q,
+			 const struct strbuf *message)
+{
+	bool fits = strcmp(strbuf_text(message), p->node->password) == 0;
+
+	answer_login(p, q, 0, fits ? "" : "{\"status\":\"invalid_token\"}");
+	return fits;
+}
+
 static void sign(const EVP_MD *md, const char *password, const char *key_name,
 		 bool hashes_key, const struct strbuf *text, unsigned char *out,
 		 unsigned char *out_key)
@@ -218,9 +228,10 @@ static bool log_in(struct peer *p)
 	struct wire_request q;
 	struct strbuf body = STRBUF_INIT, message = STRBUF_INIT;
 	bool is_plain = strcmp(p->node->mechanism, "PLAIN") == 0;
+	bool is_oauth = strcmp(p->node->mechanism, "OAUTHBEARER") == 0;
 	bool ok = true;
 
-	for (int round = 0; ok && round < (is_plain ? 1 : 2); round++) {
+	for (int round = 0; ok && round < (is_plain || is_oauth ? 1 : 2); round++) {
 		struct wire_reader r;
 		size_t n;
 
@@ -231,6 +242,8 @@ static bool log_in(struct peer *p)
 		strbuf_add(&message, r.bytes + r.at, n);
 		if (ok && is_plain)
 			ok = answer_plain(p, &q, &message);
+		else if (ok && is_oauth)
+			ok = answer_oauth(p, &q, &message);
 		else if (ok && round == 0)
 			answer_scram_first(p, &q, &message);
 		else if (ok)

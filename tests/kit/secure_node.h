@@ -14,10 +14,10 @@
 
 struct secure_node {
 	/* Set before the start. */
-	const char *certificate; /* file of tests/golden/security; NULL: no TLS */
-	bool wants_certificate;  /* of the client, signed by "ca" */
-	const char *mechanism;   /* NULL: no login */
-	const char *username, *password;
+	const char *certificate;         /* file of tests/golden/security; NULL: no TLS */
+	bool wants_certificate;          /* of the client, signed by "ca" */
+	const char *mechanism;           /* NULL: no login */
+	const char *username, *password; /* of OAUTHBEARER: the whole message */
 	bool forgets_password; /* signs its last SCRAM message with another one */
 	bool ends_early;       /* closes when the first bytes have come */
 	int session_ms; /* closes a connection that is used longer after its login; 0: never */

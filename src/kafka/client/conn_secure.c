@@ -13,7 +13,7 @@
 #include <assert.h>
 #include <errno.h>
 
-/* Where the messages of a mechanism are; PLAIN has one, SCRAM two. */
+/* Where the messages of a mechanism are; PLAIN and OAUTHBEARER have one, SCRAM two. */
 struct kconn_login {
 	int round; /* messages sent */
 	struct scram scram;
@@ -88,7 +88,7 @@ void kconn_secure_release(struct kconn *c)
 
 /* ---- the login ---------------------------------------------------------------------------- */
 
-/* 0: PLAIN. */
+/* 0: it is not SCRAM. */
 static int scram_bits(const struct client_security *s)
 {
 	if (strcmp(s->mechanism, "SCRAM-SHA-256") == 0)
@@ -119,6 +119,10 @@ static enum kconn_event send_first_message(struct kconn *c)
 	const struct client_security *s = c->security;
 	struct strbuf message = STRBUF_INIT;
 
+	if (s->oauth_message) {
+		strbuf_addstr(&message, s->oauth_message);
+		return send_message(c, &message);
+	}
 	if (scram_bits(s)) {
 		scram_begin(&c->login->scram, scram_bits(s), s->username, s->password,
 			    NULL, &message);
@@ -133,6 +137,11 @@ static enum kconn_event send_first_message(struct kconn *c)
 	return send_message(c, &message);
 }
 
+static bool has_credentials(const struct client_security *s)
+{
+	return s && s->mechanism && (s->oauth_message || (s->username && s->password));
+}
+
 static enum kconn_event start_login(struct kconn *c)
 {
 	struct strbuf body = STRBUF_INIT;
@@ -141,8 +150,7 @@ static enum kconn_event start_login(struct kconn *c)
 	if (!security_has_sasl(c->protocol))
 		return kconn_request_versions(c,
 					      kapi_row(KAPI_API_VERSIONS)->max_version);
-	if (!c->security || !c->security->mechanism || !c->security->username ||
-	    !c->security->password)
+	if (!has_credentials(c->security))
 		return kconn_fail(c, KCONN_LOGIN_REFUSED,
 				  "the listener requires a user name, and none is set "
 				  "(sasl.jaas.config)");
@@ -229,13 +237,23 @@ static enum kconn_event after_login(struct kconn *c, int64_t session_ms)
 	return kconn_start_request(c, l->api, l->version, &l->body);
 }
 
+static enum kconn_event fail_oauth(struct kconn *c)
+{
+	return kconn_fail(
+		c, KCONN_LOGIN_REFUSED,
+		"the node refuses the token (OAUTHBEARER); its log says why: check issuer, audience, scope, expiry and extensions");
+}
+
 /* The mechanism's answer to message `round`. */
 static enum kconn_event after_message(struct kconn *c, const struct sasl_answer *a)
 {
 	struct strbuf message = STRBUF_INIT;
 	struct kconn_login *l = c->login;
 
-	if (!scram_bits(c->security)) /* PLAIN has one message only */
+	/* RFC 7628: a refusal comes as a challenge, without an error code. */
+	if (c->security->oauth_message && a->len > 0)
+		return fail_oauth(c);
+	if (!scram_bits(c->security)) /* the others have one message only */
 		return after_login(c, a->session_ms);
 	if (l->round == 1) {
 		if (scram_answer(&l->scram, a->bytes, a->len, &message))
@@ -262,6 +280,8 @@ static enum kconn_event after_authenticate(struct kconn *c, struct wire_reader *
 		return kconn_fail(c, KCONN_GARBAGE, "%s", e.msg);
 	if (a.error == KERR_NONE)
 		got = after_message(c, &a);
+	else if (a.error == KERR_SASL_AUTHENTICATION_FAILED && c->security->oauth_message)
+		got = fail_oauth(c);
 	else if (a.error == KERR_SASL_AUTHENTICATION_FAILED && c->security->is_token)
 		got = kconn_fail(c, KCONN_LOGIN_REFUSED,
 				 "the delegation token is wrong or has expired (%s)",

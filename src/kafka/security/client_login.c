@@ -53,17 +53,20 @@ static const char *mechanism_in_key(const char *key)
 
 static int refuse_mechanism(const char *property, const char *name, struct err *e)
 {
-	return err_set(e, CODE_CLIENT_SECURITY,
-		       "%s: kchaos cannot log in with %.64s, only with " MECHANISMS,
-		       property, name);
+	return err_set(
+		e, CODE_CLIENT_SECURITY,
+		"%s: kchaos cannot log in with %.64s, only with " MECHANISMS
+		"; what-if, status and describe also with OAUTHBEARER. " CLIENT_PIPE_ADVICE,
+		property, name);
 }
+
+static const char *const mechanism_keys[] = {"sasl.mechanism", "sasl.mechanisms", NULL};
 
 /* NULL in *out: not set. A broker's own mechanism is only a hint: it may have others as well. */
 static int read_mechanism(const struct property_reader *r, const char **out,
 			  struct err *e)
 {
-	static const char *const names[] = {"sasl.mechanism", "sasl.mechanisms", NULL};
-	const char *name = property_first(r, names);
+	const char *name = property_first(r, mechanism_keys);
 
 	*out = name ? find_mechanism(name) : NULL;
 	if (name && !*out)
@@ -175,6 +178,30 @@ static int check_login(const struct property_reader *r, struct err *e)
 		       security_protocol_name(r->protocol));
 }
 
+bool client_login_is_oauth(const struct property_reader *r)
+{
+	const char *name = property_first(r, mechanism_keys);
+	const char *jaas = property_value(r, "sasl.jaas.config");
+
+	if (!name && jaas)
+		name = mechanism_of(jaas);
+	return name && strcasecmp(name, "OAUTHBEARER") == 0;
+}
+
+int client_login_read_module(const struct property_reader *r, struct jaas_login *out,
+			     struct err *e)
+{
+	const struct text_pair *p = property_find(r, "sasl.jaas.config");
+	enum jaas_result result;
+
+	*out = (struct jaas_login){0};
+	if (!p || !p->value[0])
+		return 0;
+	result = jaas_read(p->value, NULL, out);
+	return result == JAAS_READ || result == JAAS_NO_USER ? 0
+							     : refuse_jaas(p, result, e);
+}
+
 int client_login_read(struct property_reader *r, struct err *e)
 {
 	const char *username = property_value(r, "sasl.username");
@@ -183,6 +210,11 @@ int client_login_read(struct property_reader *r, struct err *e)
 
 	if (r->has_protocol && !security_has_sasl(r->protocol))
 		return 0;
+	if (r->oauth_message) {
+		r->out->mechanism = xstrdup("OAUTHBEARER");
+		r->out->oauth_message = xstrdup(r->oauth_message);
+		return 0;
+	}
 	if (read_mechanism(r, &mechanism, e) < 0)
 		return -1;
 	if (username && password) {

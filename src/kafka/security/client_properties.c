@@ -87,17 +87,13 @@ static int property_read_protocol(struct property_reader *r, struct err *e)
 
 /* ---- all of it --------------------------------------------------------------------------- */
 
-int client_security_read(const struct pair_list *properties, client_file_fn *read_file,
-			 void *arg, struct client_security *out,
-			 enum security_protocol *out_protocol, struct err *e)
+static int property_read_all(struct property_reader r, struct client_security *out,
+			     enum security_protocol *out_protocol, struct err *e)
 {
 	struct client_security s = {0};
-	struct property_reader r = {.properties = properties,
-				    .read_file = read_file,
-				    .arg = arg,
-				    .out = &s,
-				    .protocol = SECURITY_PLAINTEXT};
 
+	r.out = &s;
+	r.protocol = SECURITY_PLAINTEXT;
 	if (refuse_providers(&r, e) < 0 || property_read_protocol(&r, e) < 0 ||
 	    client_login_read(&r, e) < 0 || client_certificates_read(&r, e) < 0) {
 		client_security_release(&s);
@@ -108,6 +104,16 @@ int client_security_read(const struct pair_list *properties, client_file_fn *rea
 	*out = s;
 	*out_protocol = r.protocol;
 	return 0;
+}
+
+int client_security_read(const struct pair_list *properties, client_file_fn *read_file,
+			 void *arg, struct client_security *out,
+			 enum security_protocol *out_protocol, struct err *e)
+{
+	struct property_reader r = {
+		.properties = properties, .read_file = read_file, .arg = arg};
+
+	return property_read_all(r, out, out_protocol, e);
 }
 
 /* ---- the user's configuration ------------------------------------------------------------- */
@@ -143,7 +149,7 @@ static int read_certificate_folder(const char *folder, struct strbuf *out, struc
 	return rc;
 }
 
-static int read_user_file(void *arg, const char *path, struct strbuf *out, struct err *e)
+int client_read_user_file(void *arg, const char *path, struct strbuf *out, struct err *e)
 {
 	const struct client_config *client = arg;
 	char *here = path_join(client->dir, path);
@@ -159,13 +165,17 @@ int client_security_of_config(const struct client_config *client,
 			      struct client_security *out, struct err *e)
 {
 	struct client_config copy;
+	struct property_reader r = {.properties = &copy.properties,
+				    .read_file = client_read_user_file,
+				    .arg = &copy,
+				    .oauth_message = client->oauth_message};
 	enum security_protocol same;
 	int rc;
 
 	client_config_copy(&copy, client);
 	pair_list_set(&copy.properties, "security.protocol",
 		      security_protocol_name(protocol));
-	rc = client_security_read(&copy.properties, read_user_file, &copy, out, &same, e);
+	rc = property_read_all(r, out, &same, e);
 	client_config_release(&copy);
 	return rc < 0 ? err_wrap(e, "client configuration") : 0;
 }

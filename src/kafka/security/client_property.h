@@ -1,5 +1,5 @@
 /*
- * client_property.h - inside client_*.c only: how the properties of a secured cluster are looked up,
+ * client_property.h - inside this folder only: how the properties of a secured cluster are looked up,
  * and the parts of client_security_read().
  *
  * Owner: everything is borrowed but what stands in `out`. Threads: one per reader.
@@ -10,10 +10,15 @@
 
 #include "kafka/security/client_properties.h"
 
+/* For logins that kchaos does not have. */
+#define CLIENT_PIPE_ADVICE \
+	"what-if can read the output of Kafka's tools instead: { kafka-topics.sh ... --describe; kafka-metadata-quorum.sh ... describe --replication; } | kchaos what-if -"
+
 struct property_reader {
 	const struct pair_list *properties;
 	client_file_fn *read_file;
 	void *arg;
+	const char *oauth_message; /* NULL: there is no token */
 	struct client_security *out;
 	bool has_protocol; /* security.protocol is set */
 	enum security_protocol protocol;
@@ -37,6 +42,17 @@ bool property_is_of_broker(const struct property_reader *r);
 /* Mechanism, user name and password; certificates and keys. Each only if the protocol needs them. */
 int client_login_read(struct property_reader *r, struct err *e);
 int client_certificates_read(struct property_reader *r, struct err *e);
+
+/* Is the mechanism OAUTHBEARER, by its name or by the login module? */
+bool client_login_is_oauth(const struct property_reader *r);
+
+/* Reads the options of the login module in sasl.jaas.config, if that is set. */
+struct jaas_login;
+int client_login_read_module(const struct property_reader *r, struct jaas_login *out,
+			     struct err *e);
+
+/* Reads a file that the user's configuration names; `arg` is the struct client_config. */
+client_file_fn client_read_user_file;
 
 /* What narrows TLS down: versions and ciphers. Refuses what kchaos cannot obey. */
 int client_ciphers_read(struct property_reader *r, struct err *e);

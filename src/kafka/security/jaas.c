@@ -3,8 +3,11 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/strbuf.h"
+#include "model/security.h"
 
 #include <strings.h>
+
+enum { JAAS_MAX_OPTIONS = 100 };
 
 enum token_type {
 	TOKEN_END,
@@ -94,24 +97,20 @@ static char *jaas_copy_word(const struct jaas_reader *r)
 	return xstrdup(strbuf_text(&r->word));
 }
 
-static void jaas_free_secret(char *secret)
-{
-	if (secret)
-		mem_wipe(secret, strlen(secret));
-	free(secret);
-}
-
 void jaas_login_release(struct jaas_login *l)
 {
 	free(l->module);
 	free(l->username);
-	jaas_free_secret(l->password);
+	security_free_secret(l->password);
+	for (size_t i = 0; i < l->options.len; i++)
+		mem_wipe(l->options.items[i].value, strlen(l->options.items[i].value));
+	pair_list_release(&l->options);
 	*l = (struct jaas_login){0};
 }
 
 static void jaas_replace_text(char **to, const char *text)
 {
-	jaas_free_secret(*to);
+	security_free_secret(*to);
 	*to = xstrdup(text);
 }
 
@@ -133,6 +132,8 @@ static void keep_option(struct jaas_login *l, struct known_user *known, const ch
 	else if (str_starts(key, "user_") && !known->name) {
 		known->name = xstrdup(key + strlen("user_"));
 		known->password = xstrdup(value);
+	} else if (l->options.len < JAAS_MAX_OPTIONS) {
+		pair_list_set(&l->options, key, value);
 	}
 }
 
@@ -173,7 +174,7 @@ static enum jaas_result read_module(struct jaas_reader *r, struct jaas_login *ou
 		jaas_replace_text(&out->password, known.password);
 	}
 	free(known.name);
-	jaas_free_secret(known.password);
+	security_free_secret(known.password);
 	if (result == JAAS_READ && (!out->username || !out->password))
 		return JAAS_NO_USER;
 	return result;

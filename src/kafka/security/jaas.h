@@ -11,7 +11,7 @@
 #ifndef KAFKA_SECURITY_JAAS_H
 #define KAFKA_SECURITY_JAAS_H
 
-#include "base/base.h"
+#include "base/lists.h"
 
 enum jaas_result {
 	JAAS_READ,
@@ -25,7 +25,8 @@ struct jaas_login {
 	char *module;   /* its class: "org.apache....PlainLoginModule" */
 	char *username; /* NULL with JAAS_NO_USER */
 	char *password;
-	bool is_token; /* tokenauth="true" */
+	bool is_token;            /* tokenauth="true" */
+	struct pair_list options; /* the others */
 };
 
 /*

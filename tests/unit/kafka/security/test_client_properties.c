@@ -140,6 +140,7 @@ static const struct {
 	 "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true;",
 	 "cannot log in with GSSAPI"},
 	{"security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER", "with OAUTHBEARER"},
+	{"security.protocol=SASL_SSL\nsasl.mechanism=AWS_MSK_IAM", "| kchaos what-if -"},
 	{"security.protocol=SSL\nssl.truststore.location=/no/such/file", "/no/such/file"},
 	{"security.protocol=SSL\nssl.truststore.location=" SECURITY_FOLDER
 	 "trust.p12\nssl.truststore.password=hidden",
