@@ -1,10 +1,22 @@
 name: acks-compare
-about: >-
-  Three producers with acks 0, 1 and all write side by side to three, two and one broker. The
-  controller is a separate node and stays up. With one broker left, acks=all fails because
-  min.insync.replicas is 2.
-question: >-
-  With acks 0, 1 and all side by side: what goes on with 3, 2 and 1 brokers alive, and what is lost?
+title:
+  en: acks 0, 1 and all on three, two and one broker
+  ru: acks 0, 1 и all на трёх, двух и одном брокере
+about:
+  en: >-
+    Three producers write with acks 0, 1 and all while two of three brokers are killed, one after
+    the other. The controller is a separate node and stays up. With one broker left, acks=all fails
+    because min.insync.replicas is 2.
+  ru: >-
+    Три продюсера пишут с acks 0, 1 и all, а два брокера из трёх по очереди аварийно завершаются.
+    Контроллер работает на отдельном узле и не отключается. Когда остаётся один брокер, запись с
+    acks=all прекращается, потому что min.insync.replicas равно 2.
+question:
+  en: >-
+    Which of acks 0, 1 and all still works with three, two and one broker, and what does each lose?
+  ru: >-
+    Какой из режимов acks (0, 1, all) работает с тремя, двумя и одним брокером и что теряется в
+    каждом?
 
 cluster:
   compose: ../compose/dedicated-1c3b.yaml
@@ -19,12 +31,12 @@ workloads:
   ledger: {consume: payments}
 
 phases:
-  - name: three brokers
+  - name: {en: three brokers, ru: три брокера}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one killed
+  - name: {en: one killed, ru: авария первого брокера}
     do:
       - kill: {node: random 1 of brokers, as: first}
     for: 14s                             # its session ends after 9 s
@@ -32,19 +44,19 @@ phases:
       # Who waits for all replicas waits for the dead one, whoever leads.
       - outage: {workload: all, at_most: 13s}
 
-  - name: two brokers
+  - name: {en: two brokers, ru: два брокера}
     for: 8s
     expect:
       - available: {workload: leader, at_least: 99%}
       - available: {workload: all, at_least: 99%}
       - isr: {topic: payments, at_least: 2}
 
-  - name: another killed
+  - name: {en: another killed, ru: авария второго брокера}
     do:
       - kill: {node: random 1 of brokers, as: second}
     for: 14s
 
-  - name: one broker
+  - name: {en: one broker, ru: один брокер}
     for: 8s
     expect:
       - available: {workload: leader, at_least: 99%}
@@ -52,13 +64,13 @@ phases:
       # What one broker alone has, nobody may read.
       - available: {plane: consume, at_most: 20%}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: three brokers again
+  - name: {en: three brokers again, ru: снова три брокера}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -71,13 +83,17 @@ expect:
   - unaccounted: 0
 
 questions:
-  - ask: {en: "What goes on while one broker of three is dead?", ru: "Что продолжает работать, пока мёртв один брокер из трёх?"}
+  - ask:
+      en: What still works while one of three brokers is down?
+      ru: Что продолжает работать, пока отключён один брокер из трёх?
     phases: [one killed, two brokers]
     answer: [outage: leader, outage: all, outage: ledger, leaders, isr]
-  - ask: {en: "What goes on with one broker alone?", ru: "Что продолжает работать с одним-единственным брокером?"}
+  - ask:
+      en: What still works with only one broker?
+      ru: Что продолжает работать, когда остался один брокер?
     phases: [another killed, one broker]
     answer: [outage: leader, outage: all, outage: ledger, errors, isr]
-  - ask: {en: "What was lost with each acks?", ru: "Что потеряно при каждом acks?"}
+  - ask: {en: "What was lost with each acks?", ru: "Что потеряно при каждом значении acks?"}
     answer: [settlement: leader, settlement: all, replicas]
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -1,7 +1,15 @@
 name: acks1-loss
-about: >-
-  Both followers of a partition are paused, then its leader is killed. Records that only the leader
-  had are lost, although it had acknowledged them with acks=1. With acks=all nothing is lost.
+title:
+  en: acks=1 loses acknowledged records
+  ru: С acks=1 подтверждённые записи теряются
+about:
+  en: >-
+    Both followers of a partition are paused, then its leader is killed. Records that only the
+    leader had are lost, although it had acknowledged them with acks=1. With acks=all nothing is
+    lost.
+  ru: >-
+    Оба фолловера партиции приостанавливаются, затем её лидер аварийно завершается. Записи, которые
+    были только у лидера, теряются, хотя он подтвердил их при acks=1. С acks=all не теряется ничего.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -14,13 +22,13 @@ workloads:
   careful: {produce: payments, rate: 50/s, acks: all}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
   # Shorter than a session (9 s): the followers stay in the ISR, and one of them will lead.
-  - name: only the leader has them
+  - name: {en: only the leader has them, ru: записи есть только у лидера}
     do:
       - pause: followers of payments/0
     for: 4s
@@ -29,7 +37,7 @@ phases:
       - available: {workload: hasty, at_least: 95%}
       - available: {workload: careful, at_most: 30%}
 
-  - name: the leader dies
+  - name: {en: the leader dies, ru: авария лидера}
     do:
       - kill: {node: leader of payments/0, as: old-leader}
       - unpause: paused
@@ -37,13 +45,13 @@ phases:
     expect:
       - quorum: {leader: present, within: 10s}
 
-  - name: the old leader returns
+  - name: {en: the old leader returns, ru: прежний лидер возвращается}
     do:
       - start: same as old-leader
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 4s
     expect:
       - available: {plane: produce, at_least: 99%}

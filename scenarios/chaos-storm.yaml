@@ -1,7 +1,14 @@
 name: chaos-storm
-about: >-
-  Random faults, on at most a minority of the nodes at a time. The seed determines them: --seed N
-  repeats the same faults.
+title:
+  en: Random faults
+  ru: Случайные отказы
+about:
+  en: >-
+    Random faults, on at most a minority of the nodes at a time. The seed determines them: --seed N
+    repeats the same faults.
+  ru: >-
+    Случайные отказы, которые одновременно затрагивают не более чем меньшинство узлов. Их определяет
+    начальное значение генератора: с тем же --seed N отказы повторяются.
 
 seed: 7
 
@@ -18,12 +25,12 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказов}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: storm
+  - name: {en: storm, ru: случайные отказы}
     do:
       # Each fault is over well before the next one, so that the same nodes are there to be picked.
       - storm:
@@ -38,14 +45,14 @@ phases:
             - {kill: {node: random 1, for: 1s}}
     for: 27s
 
-  - name: calm again
+  - name: {en: calm again, ru: отказы закончились}
     do:
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
     expect:
       - quorum: {leader: present}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

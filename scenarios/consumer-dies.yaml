@@ -1,10 +1,19 @@
 name: consumer-dies
-about: >-
-  Two groups read the same topic, one with the classic group protocol and one with the new one of
-  Kafka 4. A member of each is killed. Its coordinator waits for it until its session has ended, 45
-  s by default; then the other members get its partitions.
-question: >-
-  When a consumer is killed, for how long are its partitions unread, and what is read twice?
+title:
+  en: A consumer is killed
+  ru: Авария консьюмера
+about:
+  en: >-
+    One member of each of two consumer groups is killed: one group has the classic protocol, the
+    other the new one of Kafka 4. The coordinator waits until the session of the dead member expires
+    (45 s by default); then the other members get its partitions.
+  ru: >-
+    В каждой из двух групп консьюмеров аварийно завершается один участник: одна группа работает по
+    классическому протоколу, другая — по новому из Kafka 4. Координатор ждёт, пока истечёт сессия
+    этого участника (по умолчанию 45 с), после чего его партиции получают остальные.
+question:
+  en: When a consumer is killed, for how long are its partitions unread, and what is read twice?
+  ru: Сколько времени никто не читает партиции упавшего консьюмера и что будет прочитано дважды?
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -18,14 +27,14 @@ workloads:
   newer:    {consume: payments, group: newer, members: 3, config: {group.protocol: consumer}}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
       - rebalances: {workload: classic, at_most: 0}
       - rebalances: {workload: newer, at_most: 0}
 
-  - name: member killed
+  - name: {en: member killed, ru: авария консьюмера}
     do:
       - kill-client: {workload: classic, member: 1}
       - kill-client: {workload: newer, member: 1}
@@ -37,7 +46,7 @@ phases:
       - rebalances: {workload: classic, at_least: 1}
       - rebalances: {workload: newer, at_least: 1}
 
-  - name: started again
+  - name: {en: started again, ru: повторный запуск}
     do:
       - start-client: classic
       - start-client: newer
@@ -46,7 +55,7 @@ phases:
     expect:
       - outage: {plane: consume, at_most: 15s}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -59,10 +68,14 @@ expect:
   - lost: 0
 
 questions:
-  - ask: {en: "For how long are the partitions of a killed consumer unread?", ru: "Сколько времени никто не читает партиции убитого потребителя?"}
+  - ask:
+      en: For how long are the partitions of a killed consumer unread?
+      ru: Сколько времени никто не читает партиции упавшего консьюмера?
     phase: member killed
     answer: [outage: classic, outage: newer]
-  - ask: {en: "Does the group rebalance, is anything delivered twice?", ru: "Ребалансируется ли группа, доставлено ли что-то дважды?"}
+  - ask:
+      en: Does the group rebalance, is anything delivered twice?
+      ru: Происходит ли ребалансировка группы, приходит ли что-то дважды?
     phase: member killed
     answer: [group: classic, group: newer]
 

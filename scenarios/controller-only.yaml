@@ -1,11 +1,24 @@
 name: controller-only
-about: >-
-  The only controller of three brokers is stopped. Producers and consumers continue, but cluster
-  descriptions, topic creation and the orderly shutdown of a broker wait for a controller. A broker
-  that fails meanwhile stays in the ISR, and its partitions get no new leader.
-question: >-
-  Without any controller, what goes on and what hangs; what does a broker do that is told to stop; what
-  when it is killed?
+title:
+  en: Brokers without a controller
+  ru: Брокеры без контроллера
+about:
+  en: >-
+    The only controller of three brokers is stopped. Producers and consumers continue, but cluster
+    descriptions, topic creation and the orderly shutdown of a broker wait for a controller. A
+    broker that fails meanwhile stays in the ISR, and its partitions get no new leader.
+  ru: >-
+    Останавливается единственный контроллер кластера из трёх брокеров. Продюсеры и консьюмеры
+    продолжают работать, но описание кластера, создание топиков и штатная остановка брокера ждут
+    контроллера. Брокер, отказавший в это время, остаётся в ISR, а его партиции не получают нового
+    лидера.
+question:
+  en: >-
+    What still works without any controller, and what waits? What happens when a broker is stopped
+    or killed in this time?
+  ru: >-
+    Что продолжает работать без контроллера, а что ждёт его? Что будет, если в это время остановить
+    брокер или завершить его аварийно?
 
 cluster:
   compose: ../compose/dedicated-1c3b.yaml    # one node that only votes, three that only serve
@@ -23,20 +36,20 @@ workloads:
   newcomer:  {ask: new-client, topic: payments, partition: 0, every: 800ms, timeout: 6s, late_after: 3s}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
       - quorum: {leader: present}
 
-  - name: controller stopped
+  - name: {en: controller stopped, ru: остановка контроллера}
     do:
       - stop: controllers
     for: 4s
     expect:
       - quorum: {leader: absent, within: 4s}
 
-  - name: without a controller
+  - name: {en: without a controller, ru: без контроллера}
     for: 12s                             # broker sessions last 9 s: nobody is there to end them
     expect:
       - quorum: {leader: absent}
@@ -46,13 +59,13 @@ phases:
       - available: {plane: admin, at_most: 0%}
       - isr: {topic: payments, full: true}
 
-  - name: a broker wants to leave
+  - name: {en: a broker wants to leave, ru: остановка брокера}
     do:
       # It asks the controller first, and waits for its answer until SIGKILL ends it.
       - stop: {node: leader of payments/0, timeout: 8s, as: first}
     for: 10s
 
-  - name: a dead broker nobody replaces
+  - name: {en: a dead broker nobody replaces, ru: брокер некому заменить}
     for: 12s
     expect:
       - leaders: {topic: payments, are: present}          # so says the metadata, and it is wrong
@@ -60,7 +73,7 @@ phases:
       - available: {plane: consume, at_most: 20%}
       - outage: {workload: newcomer, at_least: 8s}        # led to the dead broker
 
-  - name: controller back
+  - name: {en: controller back, ru: контроллер вернулся}
     do:
       - start: controllers
       - wait: {quorum: present, timeout: 30s}
@@ -68,19 +81,19 @@ phases:
     expect:
       - outage: {workload: checkout, at_most: 20s}
 
-  - name: two brokers and a controller
+  - name: {en: two brokers and a controller, ru: два брокера и контроллер}
     for: 6s
     expect:
       - available: {workload: checkout, at_least: 99%}
       - available: {plane: describe, at_least: 60%}       # one of the three is still down
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

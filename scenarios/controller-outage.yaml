@@ -1,8 +1,17 @@
 name: controller-outage
-about: >-
-  The active controller, which is also a broker, is killed. The other nodes elect a new one within
-  seconds. Producers with acks=all wait until the new controller fences the dead broker. Where
-  controllers are nodes of their own, a broker is killed with it.
+title:
+  en: The active controller is killed
+  ru: Авария активного контроллера
+about:
+  en: >-
+    The active controller, which is also a broker, is killed. The other nodes elect a new one within
+    seconds. Producers with acks=all wait until the new controller fences the dead broker. Where
+    controllers are nodes of their own, a broker is killed with it.
+  ru: >-
+    Аварийно завершается активный контроллер, который одновременно служит брокером. Остальные узлы
+    за несколько секунд выбирают новый. Продюсеры с acks=all ждут, пока новый контроллер исключит
+    упавший брокер. Если контроллеры работают на отдельных узлах, вместе с контроллером завершается
+    один брокер.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,13 +26,13 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
       - controller_changes: {at_most: 0}
 
-  - name: without its controller
+  - name: {en: without its controller, ru: авария контроллера}
     do:
       - kill: broker-and-voter of controller
     until: {served: all, timeout: 40s}
@@ -32,7 +41,7 @@ phases:
       - outage: {plane: produce, at_most: 20s}
       - outage: {plane: group, at_most: 24s}
 
-  - name: served without it
+  - name: {en: served without it, ru: работа без него}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -42,13 +51,13 @@ phases:
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -68,10 +77,12 @@ questions:                               # what the write-up answers
   - ask: {en: "Who took over, and when?", ru: "Кто стал контроллером и когда?"}
     phase: without its controller
     answer: [controller, leaders]
-  - ask: {en: "For how long was nothing written, and why?", ru: "Сколько времени не было записи и почему?"}
+  - ask:
+      en: For how long was nothing written, and why?
+      ru: Сколько времени не было записи и почему?
     phase: without its controller
     answer: [outage: produce, errors: produce, isr]
-  - ask: {en: "Is everything still there?", ru: "Всё ли на месте?"}
+  - ask: {en: "Is everything still there?", ru: "Сохранились ли все записи?"}
     answer: [settlement, replicas]
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -1,7 +1,15 @@
 name: cpu-starved-broker
-about: >-
-  One broker is limited to a tenth of a CPU for 12 s. It stays in the cluster but responds slowly,
-  so producers that need it as leader or in-sync replica are delayed.
+title:
+  en: A broker is short of CPU
+  ru: Брокеру не хватает процессора
+about:
+  en: >-
+    One broker is limited to a tenth of a CPU for 12 s. It stays in the cluster but responds slowly,
+    so producers that need it as leader or in-sync replica are delayed.
+  ru: >-
+    Один брокер на 12 с получает только десятую часть ядра процессора. Он остаётся в кластере, но
+    отвечает медленно, поэтому задерживаются продюсеры, которым он нужен как лидер или синхронная
+    реплика.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -14,24 +22,24 @@ workloads:
   ledger:   {consume: payments, group: ledger, members: 2}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: starved
+  - name: {en: starved, ru: процессор ограничен}
     do:
       - cpu: {node: random 1 of brokers except controller, limit: 0.1, for: 12s}
     for: 14s
     expect:
       - quorum: {leader: present}
 
-  - name: catching up
+  - name: {en: catching up, ru: брокер догоняет остальных}
     do:
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

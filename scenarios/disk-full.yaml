@@ -1,8 +1,16 @@
 name: disk-full
-about: >-
-  The disk of one of three nodes fills up. Kafka exits when its only log directory fails. Producers
-  with acks=all wait until the session of this broker expires. When there is free space again,
-  kchaos starts the node, and it catches up.
+title:
+  en: A disk fills up
+  ru: Диск заполнен
+about:
+  en: >-
+    The disk of one of three nodes fills up. Kafka exits when its only log directory fails.
+    Producers with acks=all wait until the session of this broker expires. When there is free space
+    again, kchaos starts the node, and it catches up.
+  ru: >-
+    На одном из трёх узлов заканчивается место на диске. Когда отказывает единственный каталог
+    данных, Kafka завершается. Продюсеры с acks=all ждут, пока истечёт сессия этого брокера. Когда
+    место освобождается, kchaos запускает узел, и тот догоняет остальных.
 
 cluster:
   compose: ../compose/small-disks-3.yaml
@@ -17,12 +25,12 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: no room left
+  - name: {en: no room left, ru: диск заполнен}
     do:
       - fill-disk: {node: random 1 of brokers except controller, leave: 1MiB, for: 22s}
     for: 20s
@@ -34,12 +42,12 @@ phases:
       - partitions: {offline: 0, refusing: 0, within: 15s}
 
   # Two seconds into it the file that took the room goes, and what ended of it is started.
-  - name: room again
+  - name: {en: room again, ru: место освобождено}
     do:
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

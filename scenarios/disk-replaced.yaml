@@ -1,8 +1,16 @@
 name: disk-replaced
-about: >-
-  A node loses its data and restarts with an empty disk, still a voter of the quorum. It copies
-  everything from the other nodes. Then one of the others is stopped, so that clients depend on the
-  new disk.
+title:
+  en: A disk is replaced
+  ru: Замена диска
+about:
+  en: >-
+    A node loses its data and restarts with an empty disk, still a voter of the quorum. It copies
+    everything from the other nodes. Then one of the others is stopped, so that clients depend on
+    the new disk.
+  ru: >-
+    Узел теряет свои данные и запускается с пустым диском, оставаясь голосующим участником кворума.
+    Он копирует все данные с других узлов. Затем один из других узлов останавливается, и работа
+    клиентов зависит от нового диска.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,12 +25,12 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 10s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: a new disk
+  - name: {en: a new disk, ru: замена диска}
     do:
       - wipe-disk: {node: leader of payments/0, as: replaced}
     until: {nodes: in-sync, timeout: 90s}
@@ -31,12 +39,12 @@ phases:
       - quorum: {leader: present}
 
   # With another one gone, every partition needs what is on the new disk.
-  - name: another node down
+  - name: {en: another node down, ru: остановка другого узла}
     do:
       - stop: random 1 of brokers except same as replaced
     until: {served: all, timeout: 40s}
 
-  - name: served from the new disk
+  - name: {en: served from the new disk, ru: работа с новым диском}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -44,7 +52,7 @@ phases:
       - available: {plane: group, at_least: 99%}
       - partitions: {offline: 0, refusing: 0, within: 1s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - heal
       - wait: {nodes: in-sync, timeout: 90s}

@@ -1,9 +1,18 @@
 name: four-nodes
-about: >-
-  One, two and three of four nodes are down in turn. With two down there is no quorum, but clients
-  continue; with three down acks=all fails, and partitions whose leader died get no new one.
-question: >-
-  With 1, 2 and 3 of 4 nodes down in turn, which way of using the cluster dies when?
+title:
+  en: One, two and three of four nodes fail
+  ru: Отказ одного, двух и трёх узлов из четырёх
+about:
+  en: >-
+    One, two and three of four nodes are down in turn. With two down there is no quorum, but clients
+    continue; with three down acks=all fails, and partitions whose leader died get no new one.
+  ru: >-
+    По очереди отключаются один, два и три узла из четырёх. Без двух узлов нет кворума, но клиенты
+    продолжают работать. Без трёх прекращается запись с acks=all, а партиции, оставшиеся без лидера,
+    не получают нового.
+question:
+  en: Which operations stop working when one, two and three of four nodes are down?
+  ru: Какие операции перестают работать, когда отключены один, два и три узла из четырёх?
 
 cluster:
   compose: ../compose/combined-4.yaml
@@ -18,12 +27,12 @@ workloads:
   ledger:    {consume: payments}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказов}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one of four down
+  - name: {en: one of four down, ru: отключён один узел}
     do:
       - stop: {node: minority, as: first}
     for: 8s
@@ -31,14 +40,14 @@ phases:
       - quorum: {leader: present, within: 8s}
       - outage: {plane: produce, at_most: 7s}
 
-  - name: two of four down
+  - name: {en: two of four down, ru: отключены два узла}
     do:
       - stop: {node: quorum-breaking, as: second}    # counting the one that is down: one more
     for: 8s
     expect:
       - quorum: {leader: absent, within: 8s}
 
-  - name: without a quorum
+  - name: {en: without a quorum, ru: без кворума}
     for: 8s
     expect:
       - quorum: {leader: absent}
@@ -46,12 +55,12 @@ phases:
       - available: {workload: fire-hose, at_least: 99%}
       - available: {plane: consume, at_least: 99%}
 
-  - name: three of four down
+  - name: {en: three of four down, ru: отключены три узла}
     do:
       - kill: {node: random 1, as: third}            # no quorum would let it leave in order
     for: 3s
 
-  - name: one left
+  - name: {en: one left, ru: остался один узел}
     for: 6s
     expect:
       - quorum: {leader: absent}
@@ -59,7 +68,7 @@ phases:
       # It takes in what it leads, but shows none of it: nobody is there to have it, too.
       - available: {plane: consume, at_most: 20%}
 
-  - name: two of four again
+  - name: {en: two of four again, ru: снова два узла}
     do:
       - start: same as third
     for: 4s
@@ -67,7 +76,7 @@ phases:
       - quorum: {leader: absent}
       - available: {workload: checkout, at_most: 20%}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
@@ -75,7 +84,7 @@ phases:
     expect:
       - quorum: {leader: present}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -89,9 +98,11 @@ expect:
   - unaccounted: 0
 
 questions:
-  - ask: {en: "Who was controller, and in which epoch?", ru: "Кто был контроллером и в какой эпохе?"}
+  - ask:
+      en: Who was controller, and in which epoch?
+      ru: Кто был контроллером и в какой эпохе?
     answer: [controller, log]
-  - ask: {en: "What was lost or doubled?", ru: "Что потеряно, что продублировано?"}
+  - ask: {en: "Was anything lost or duplicated?", ru: "Есть ли потерянные записи и дубликаты?"}
     answer: [settlement, replicas]
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -1,10 +1,21 @@
 name: group-outage
-about: >-
-  The coordinator of a consumer group is killed. Members keep reading their assigned partitions;
-  joins, commits and offset lookups wait for a new coordinator.
-question: >-
-  When a group's coordinator dies, does the group rebalance, is anything delivered twice, and for how long
-  is nothing read, committed or joined?
+title:
+  en: The coordinator of a consumer group is killed
+  ru: Авария координатора группы консьюмеров
+about:
+  en: >-
+    The coordinator of a consumer group is killed. Members keep reading their assigned partitions;
+    joins, commits and offset lookups wait for a new coordinator.
+  ru: >-
+    Аварийно завершается координатор группы консьюмеров. Участники продолжают читать назначенные им
+    партиции, а вход в группу, фиксация и запрос смещений ждут нового координатора.
+question:
+  en: >-
+    When a group's coordinator dies, does the group rebalance, is anything delivered twice, and for
+    how long is nothing read, committed or joined?
+  ru: >-
+    Будет ли ребалансировка после аварии координатора, придёт ли что-то дважды и как долго нельзя
+    читать, фиксировать смещения и входить в группу?
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -18,7 +29,7 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -26,7 +37,7 @@ phases:
       - rebalances: {workload: ledger, at_most: 0}
       - redelivered: {workload: ledger, at_most: 0}
 
-  - name: coordinator killed
+  - name: {en: coordinator killed, ru: авария координатора}
     do:
       - kill: {node: coordinator of ledger, at: 1s}    # the last request of "steady" is answered
     until: {served: all, timeout: 40s}
@@ -34,7 +45,7 @@ phases:
       - outage: {plane: consume, at_most: 24s}
       - outage: {plane: group, at_most: 24s}
 
-  - name: served without it
+  - name: {en: served without it, ru: работа без него}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -44,13 +55,13 @@ phases:
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -67,10 +78,14 @@ expect:
   - unaccounted: 0
 
 questions:
-  - ask: {en: "Does the group rebalance, is anything delivered twice?", ru: "Ребалансируется ли группа, доставлено ли что-то дважды?"}
+  - ask:
+      en: Does the group rebalance, is anything delivered twice?
+      ru: Происходит ли ребалансировка группы, приходит ли что-то дважды?
     phase: coordinator killed
     answer: [group: ledger]
-  - ask: {en: "For how long is nothing read, committed or joined?", ru: "Сколько времени нельзя читать, фиксировать смещения и входить в группу?"}
+  - ask:
+      en: For how long is nothing read, committed or joined?
+      ru: Сколько времени нельзя читать, фиксировать смещения и входить в группу?
     phase: coordinator killed
     answer: [outage: ledger, outage: desk, errors: desk, controller]
 

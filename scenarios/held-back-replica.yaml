@@ -1,11 +1,23 @@
 name: held-back-replica
-about: >-
-  A replica restarts and is cut off from the other brokers, so it cannot replicate. Then both
-  in-sync replicas are killed. The remaining one may not lead until unclean leader election is
-  enabled. Then the records that it never received are lost.
-question: >-
-  Can a replica that fell behind become leader when it is the only one left: while unclean election is off,
-  and when it is on, and what is lost then?
+title:
+  en: Only a replica that fell behind is left
+  ru: Осталась только отставшая реплика
+about:
+  en: >-
+    A replica restarts and is cut off from the other brokers, so it cannot replicate. Then both
+    in-sync replicas are killed. The remaining one may not lead until unclean leader election is
+    enabled. Then the records that it never received are lost.
+  ru: >-
+    Реплика перезапускается и оказывается отрезана от других брокеров, поэтому не может копировать
+    данные. Затем обе синхронные реплики аварийно завершаются. Оставшаяся не может стать лидером,
+    пока не разрешены «нечистые» выборы лидера. После них теряются записи, которых она не получила.
+question:
+  en: >-
+    Can a replica that fell behind become the leader if it is the only one left, without and with
+    unclean leader election? What is lost then?
+  ru: >-
+    Может ли отставшая реплика стать лидером, если других не осталось, без «нечистых» выборов и с
+    ними? Что при этом теряется?
 
 cluster:
   compose: ../compose/dedicated-1c3b.yaml    # the controller is nobody's replica
@@ -19,19 +31,19 @@ workloads:
   checkout: {produce: payments, rate: 50/s, acks: all, config: {max.in.flight: 5}}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one replica down
+  - name: {en: one replica down, ru: остановка одной реплики}
     do:
       - stop: {node: random 1 of followers of payments/0, as: held}
     for: 6s
     expect:
       - isr: {topic: payments, full: false}
 
-  - name: it is back and held back
+  - name: {en: it is back and held back, ru: "реплика вернулась, но отрезана"}
     do:
       - start: same as held
       - partition: {node: same as held, from: brokers except same as held}
@@ -40,29 +52,29 @@ phases:
       - isr: {topic: payments, full: false}
       - isr: {topic: payments, at_least: 2}
 
-  - name: the others die
+  - name: {en: the others die, ru: авария остальных реплик}
     do:
       - kill: {node: brokers except same as held, as: ahead}
     for: 14s                             # their sessions end after 9 s
 
-  - name: nobody may lead
+  - name: {en: nobody may lead, ru: лидером стать некому}
     for: 8s
     expect:
       - leaders: {topic: payments, are: absent}
       - outage: {plane: produce, at_least: 7s}
 
-  - name: unclean election
+  - name: {en: unclean election, ru: «нечистые» выборы}
     do:
       - configure: {topic: payments, config: {unclean.leader.election.enable: true}}
     until: {served: all, timeout: 60s}
 
-  - name: it leads
+  - name: {en: it leads, ru: отставшая реплика — лидер}
     for: 5s
     expect:
       - leaders: {topic: payments, are: present}
       - available: {plane: produce, at_least: 99%}
 
-  - name: the others return
+  - name: {en: the others return, ru: остальные возвращаются}
     do:
       - heal                             # and throw away what it does not have
       - wait: {nodes: in-sync, timeout: 90s}

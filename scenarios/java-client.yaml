@@ -1,9 +1,18 @@
 name: java-client
-about: >-
-  Kafka's Java client and librdkafka write to the same partitions, and read them, while a broker is
-  killed, and while another one is stopped in order. Both have their default settings.
-question: >-
-  How long does each client take to write again after the partition has a new leader?
+title:
+  en: Java's client and librdkafka in a failover
+  ru: Клиент Java и librdkafka при смене лидера
+about:
+  en: >-
+    Kafka's Java client and librdkafka write to the same partitions, and read them, while a broker
+    is killed, and while another one is stopped in order. Both have their default settings.
+  ru: >-
+    Клиент Kafka для Java и librdkafka пишут в одни и те же партиции и читают их, пока один брокер
+    аварийно завершается, а затем другой останавливается штатно. У обоих клиентов настройки по
+    умолчанию.
+question:
+  en: How long does each client take to write again after the partition has a new leader?
+  ru: Через какое время после выбора нового лидера партиции каждый клиент снова может писать?
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -18,12 +27,12 @@ workloads:
   librdkafka-reader: {consume: orders, group: librdkafka}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: killed
+  - name: {en: killed, ru: авария брокера}
     do:
       - kill: {node: leader of orders/0, at: 500ms}    # the last records of "steady" are answered
     until: {served: all, timeout: 60s}
@@ -31,26 +40,26 @@ phases:
       # Java's client waits 10 s for a dead broker to answer, and 20 s the next time.
       - outage: {plane: produce, at_most: 40s}
 
-  - name: back
+  - name: {en: back, ru: брокер вернулся}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: stopped in order
+  - name: {en: stopped in order, ru: штатная остановка}
     do:
       - stop: leader of orders/0
     for: 15s
     expect:
       - outage: {plane: produce, at_most: 10s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -61,10 +70,12 @@ expect:
   - unaccounted: 0
 
 questions:
-  - ask: {en: "How long is each client out after a kill?", ru: "Сколько каждый клиент не может писать после kill?"}
+  - ask:
+      en: How long is each client out after a kill?
+      ru: Как долго каждый клиент не может писать после аварии брокера?
     phase: killed
     answer: [outage: java, outage: librdkafka, leaders]
-  - ask: {en: "And after an orderly stop?", ru: "А после обычной остановки?"}
+  - ask: {en: "And after an orderly stop?", ru: "А после штатной остановки?"}
     phase: stopped in order
     answer: [outage: java, outage: librdkafka, leaders]
 

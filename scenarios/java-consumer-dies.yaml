@@ -1,10 +1,23 @@
 name: java-consumer-dies
-about: >-
-  Two groups of three members read the same topic, one with Kafka's Java client and one with
-  librdkafka. A member of each is killed, and started again; later one is stopped in order. Both
-  groups have the classic protocol and their default settings.
-question: >-
-  When a Java consumer is killed, for how long are its partitions unread, and is it the same with librdkafka?
+title:
+  en: A Java consumer is killed
+  ru: Авария консьюмера на Java
+about:
+  en: >-
+    Two groups of three members read the same topic, one with Kafka's Java client and one with
+    librdkafka. A member of each is killed, and started again; later one is stopped in order. Both
+    groups have the classic protocol and their default settings.
+  ru: >-
+    Две группы по три участника читают один топик: одна с помощью клиента Kafka для Java, другая с
+    помощью librdkafka. В каждой группе один участник аварийно завершается и запускается снова, а
+    позже один останавливается штатно. Обе группы работают по классическому протоколу с настройками
+    по умолчанию.
+question:
+  en: >-
+    When a Java consumer is killed, for how long are its partitions unread, and is it the same with
+    librdkafka?
+  ru: >-
+    Сколько времени никто не читает партиции упавшего консьюмера на Java и так ли это с librdkafka?
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -18,14 +31,14 @@ workloads:
   librdkafka: {consume: payments, group: librdkafka, members: 3}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
       - rebalances: {workload: java, at_most: 0}
       - rebalances: {workload: librdkafka, at_most: 0}
 
-  - name: killed
+  - name: {en: killed, ru: авария консьюмера}
     do:
       - kill-client: {workload: java, member: 1}
       - kill-client: {workload: librdkafka, member: 1}
@@ -34,13 +47,13 @@ phases:
       # The session, and some seconds until the partitions are given to others.
       - outage: {plane: consume, at_most: 60s}
 
-  - name: started again
+  - name: {en: started again, ru: повторный запуск}
     do:
       - start-client: java
       - start-client: librdkafka
     for: 20s
 
-  - name: stopped in order
+  - name: {en: stopped in order, ru: штатная остановка}
     do:
       - stop-client: {workload: java, member: 1}
       - stop-client: {workload: librdkafka, member: 1}
@@ -49,7 +62,7 @@ phases:
     expect:
       - outage: {plane: consume, at_most: 10s}
 
-  - name: two members each
+  - name: {en: two members each, ru: по два участника в группе}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -62,10 +75,12 @@ expect:
   - lost: 0
 
 questions:
-  - ask: {en: "For how long are the partitions of a killed consumer unread?", ru: "Сколько времени никто не читает партиции убитого потребителя?"}
+  - ask:
+      en: For how long are the partitions of a killed consumer unread?
+      ru: Сколько времени никто не читает партиции упавшего консьюмера?
     phase: killed
     answer: [outage: java, outage: librdkafka]
-  - ask: {en: "And when it is stopped in order?", ru: "А если он остановлен обычным образом?"}
+  - ask: {en: "And when it is stopped in order?", ru: "А если он остановлен штатно?"}
     phase: stopped in order
     answer: [outage: java, outage: librdkafka]
 

@@ -1,7 +1,14 @@
 name: leader-kill
-about: >-
-  The leader of one partition is killed. Producers wait for a new leader, and no acknowledged record
-  is lost.
+title:
+  en: The leader of a partition is killed
+  ru: Авария лидера партиции
+about:
+  en: >-
+    The leader of one partition is killed. Producers wait for a new leader, and no acknowledged
+    record is lost.
+  ru: >-
+    Аварийно завершается лидер одной партиции. Продюсеры ждут нового лидера, и ни одна
+    подтверждённая запись не теряется.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,12 +24,12 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: leader killed
+  - name: {en: leader killed, ru: авария лидера}
     do:
       - kill: {node: leader of payments/0, as: old-leader}
     until: {served: all, timeout: 40s}
@@ -30,7 +37,7 @@ phases:
       # The broker's session (9 s) must end first; longer when the node was the active controller too.
       - outage: {workload: till, at_most: 20s}
 
-  - name: served without it
+  - name: {en: served without it, ru: работа без него}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -40,13 +47,13 @@ phases:
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: same as old-leader
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

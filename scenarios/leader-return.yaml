@@ -1,10 +1,20 @@
 name: leader-return
-about: >-
-  A broker is stopped and restarted. The cluster balances leaders itself
-  (auto.leader.rebalance.enable, here every 5 s instead of every 5 minutes), so the broker leads its
-  preferred partitions again.
-question: >-
-  Which leaders move back to a broker that was restarted, when, and does that cost the clients anything?
+title:
+  en: Leaders return to a restarted broker
+  ru: Лидерство возвращается к перезапущенному брокеру
+about:
+  en: >-
+    A broker is stopped and restarted. The cluster balances leaders itself
+    (auto.leader.rebalance.enable, here every 5 s instead of every 5 minutes), so the broker leads
+    its preferred partitions again.
+  ru: >-
+    Брокер останавливается и запускается снова. Кластер сам балансирует лидеров
+    (auto.leader.rebalance.enable, здесь каждые 5 с вместо 5 минут), поэтому брокер снова становится
+    лидером партиций, для которых он предпочтительный.
+question:
+  en: Which partitions does a restarted broker lead again, when, and do the clients notice it?
+  ru: >-
+    Лидером каких партиций и когда снова становится перезапущенный брокер и замечают ли это клиенты?
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -18,25 +28,25 @@ workloads:
   ledger:   {consume: payments, group: ledger}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 6s
     expect:
       - available: {plane: produce, at_least: 99%}
       - leaders: {topic: payments, are: preferred}
 
-  - name: one broker down
+  - name: {en: one broker down, ru: один брокер остановлен}
     do:
       - stop: broker-and-voter
     for: 8s
     expect:
       - leaders: {topic: payments, are: elsewhere, within: 6s}
 
-  - name: it is back
+  - name: {en: it is back, ru: брокер вернулся}
     do:
       - start: stopped
     until: {nodes: in-sync, timeout: 60s}
 
-  - name: leaders return
+  - name: {en: leaders return, ru: лидерство возвращается}
     do:
       - wait: {leaders: preferred}
     until: {served: all, timeout: 90s}
@@ -44,7 +54,7 @@ phases:
       # Leaders that move in order cost a client about a second.
       - outage: {plane: produce, at_most: 3s}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - leaders: {topic: payments, are: preferred}
@@ -56,9 +66,13 @@ expect:
   - unaccounted: 0
 
 questions:
-  - ask: {en: "Where did the leaders go, and when did they return?", ru: "Куда ушли лидеры и когда вернулись?"}
+  - ask:
+      en: Where did the leaders go, and when did they return?
+      ru: К каким брокерам перешло лидерство и когда оно вернулось?
     answer: [leaders: payments, recovery]
-  - ask: {en: "What did their return cost the clients?", ru: "Чего стоило клиентам их возвращение?"}
+  - ask:
+      en: What did their return cost the clients?
+      ru: Как его возвращение сказалось на клиентах?
     phases: [leaders return, as before]
     answer: [outage: checkout, outage: ledger, latency: checkout]
 

@@ -1,9 +1,21 @@
 name: leader-stays
-about: >-
-  As leader-return, but without automatic balancing: the restarted broker leads nothing until a
-  preferred leader election.
-question: >-
-  Does a broker that was restarted lead again where leaders are not balanced, and what brings them back?
+title:
+  en: A restarted broker leads nothing
+  ru: Перезапущенный брокер остаётся без лидерства
+about:
+  en: >-
+    A broker is stopped and restarted in a cluster that does not balance leaders automatically. It
+    leads no partition until a preferred leader election is started.
+  ru: >-
+    Брокер останавливается и запускается снова в кластере без автоматической балансировки лидеров.
+    Он не становится лидером ни одной партиции, пока не запущены выборы предпочтительных лидеров.
+question:
+  en: >-
+    Does a restarted broker become a leader again without automatic balancing, and what makes it
+    one?
+  ru: >-
+    Становится ли перезапущенный брокер снова лидером без автоматической балансировки и как вернуть
+    ему лидерство?
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,32 +29,32 @@ workloads:
   ledger:   {consume: payments, group: ledger}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 6s
     expect:
       - available: {plane: produce, at_least: 99%}
       - leaders: {topic: payments, are: preferred}
 
-  - name: one broker down
+  - name: {en: one broker down, ru: один брокер остановлен}
     do:
       - stop: broker-and-voter
     for: 8s
     expect:
       - leaders: {topic: payments, are: elsewhere, within: 6s}
 
-  - name: it is back
+  - name: {en: it is back, ru: брокер вернулся}
     do:
       - start: stopped
       - wait: {nodes: in-sync}
     until: {served: all, timeout: 90s}
 
-  - name: it leads nothing
+  - name: {en: it leads nothing, ru: брокер без лидерства}
     for: 12s                             # two checks would have come
     expect:
       - available: {plane: produce, at_least: 99%}
       - leaders: {topic: payments, are: elsewhere}
 
-  - name: preferred leaders are elected
+  - name: {en: preferred leaders are elected, ru: выборы предпочтительных лидеров}
     do:
       - elect: {type: preferred, topic: payments}
     for: 5s

@@ -1,7 +1,14 @@
 name: load-test
-about: >-
-  A million records of 1000 bytes, as fast as three nodes accept them. Afterwards every record is on
-  all three brokers.
+title:
+  en: Load test
+  ru: Нагрузочный тест
+about:
+  en: >-
+    A producer writes a million records of 1000 bytes, as fast as three nodes accept them.
+    Afterwards every record is on all three brokers.
+  ru: >-
+    Продюсер пишет миллион записей по 1000 байт с той скоростью, с какой их принимают три узла.
+    После этого каждая запись есть на всех трёх брокерах.
 
 cluster:
   compose: ../compose/throughput-3.yaml
@@ -19,15 +26,15 @@ workloads:
     config: {linger.ms: 50, batch.size: 16384}
 
 phases:
-  - name: idle
+  - name: {en: idle, ru: без нагрузки}
     for: 3s
 
-  - name: load test
+  - name: {en: load test, ru: нагрузочный тест}
     until: {written: perf, timeout: 5m}
     expect:
       - throughput: {workload: perf, at_least: 5000/s}
 
-  - name: replication
+  - name: {en: replication, ru: репликация}
     until: {isr: full, timeout: 60s}
 
 expect:
@@ -38,10 +45,12 @@ expect:
   - replicas: identical
 
 questions:
-  - ask: {en: "How fast, and how late?", ru: "С какой скоростью и с какой задержкой?"}
+  - ask: {en: "What are throughput and latency?", ru: "Каковы скорость записи и задержка?"}
     phase: load test
     answer: [throughput: perf]
-  - ask: {en: "Are the records on all brokers, and is any missing?", ru: "Есть ли записи на всех брокерах, не пропало ли что-нибудь?"}
+  - ask:
+      en: Are the records on all brokers, and is any missing?
+      ru: Есть ли записи на всех брокерах, не пропало ли что-нибудь?
     answer: [sizes, settlement: perf, replicas]
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -1,7 +1,14 @@
 name: majority-outage
-about: >-
-  Two of three nodes are killed at the same time. Without a quorum nothing can be written with
-  acks=all. When the nodes are back, every acknowledged record is still there.
+title:
+  en: Two of three nodes are killed
+  ru: Авария двух узлов из трёх
+about:
+  en: >-
+    Two of three nodes are killed at the same time. Without a quorum nothing can be written with
+    acks=all. When the nodes are back, every acknowledged record is still there.
+  ru: >-
+    Два узла из трёх аварийно завершаются одновременно. Без кворума запись с acks=all невозможна.
+    Когда узлы возвращаются, все подтверждённые записи на месте.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -14,26 +21,26 @@ workloads:
   ledger:   {consume: payments, group: ledger}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: two nodes down
+  - name: {en: two nodes down, ru: авария двух узлов}
     do:
       - kill: majority                   # with the active controller among them
     for: 5s
     expect:
       - quorum: {leader: absent, within: 4s}
 
-  - name: without a majority
+  - name: {en: without a majority, ru: без большинства узлов}
     for: 10s
     expect:
       - available: {plane: produce, at_most: 1%}
       - outage: {plane: produce, at_least: 9s}
       - quorum: {leader: absent}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}    # brokers first wait for their old registration to end
@@ -41,7 +48,7 @@ phases:
     expect:
       - quorum: {leader: present}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -60,10 +67,14 @@ questions:
       ru: Можно ли что-нибудь записать без большинства, и если нет, то почему?
     phases: [two nodes down, without a majority]
     answer: [outage: produce, errors: produce, controller, isr, log]
-  - ask: {en: "When was it alive again, and in which order?", ru: "Когда кластер снова ожил и в каком порядке?"}
+  - ask:
+      en: When did the cluster work again, and in which order did it recover?
+      ru: Когда кластер снова заработал и в каком порядке он восстанавливался?
     phases: [recovery, as before]
     answer: [recovery, controller, outage: produce]
-  - ask: {en: "Is everything acknowledged still there?", ru: "Всё ли подтверждённое на месте?"}
+  - ask:
+      en: Is everything acknowledged still there?
+      ru: Сохранились ли все подтверждённые записи?
     answer: [settlement, replicas]
 
 # yaml-language-server: $schema=scenario.schema.json

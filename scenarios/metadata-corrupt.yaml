@@ -1,7 +1,14 @@
 name: metadata-corrupt
-about: >-
-  The end of a dead node's metadata log is overwritten with garbage. After its restart the node must
-  detect the damage, truncate the log and fetch the rest from the quorum.
+title:
+  en: A damaged metadata log
+  ru: Повреждённый лог метаданных
+about:
+  en: >-
+    The end of a dead node's metadata log is overwritten with garbage. After its restart the node
+    must detect the damage, truncate the log and fetch the rest from the quorum.
+  ru: >-
+    Конец лога метаданных на отключённом узле затирается случайными байтами. После запуска узел
+    должен обнаружить повреждение, обрезать лог и получить недостающее от кворума.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -16,12 +23,12 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: damaged while down
+  - name: {en: damaged while down, ru: авария и повреждение лога}
     do:
       - kill: {node: minority, as: damaged}
       - corrupt: {node: same as damaged, what: metadata, how: garble, bytes: 2KiB}
@@ -29,14 +36,14 @@ phases:
     expect:
       - quorum: {leader: present, within: 5s}
 
-  - name: back with a damaged log
+  - name: {en: back with a damaged log, ru: запуск с повреждённым логом}
     do:
       - start: same as damaged
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
   # With two left no controller is elected without the damaged one's vote.
-  - name: its vote counts
+  - name: {en: its vote counts, ru: кворум зависит от этого узла}
     do:
       - stop: controller
     for: 7s
@@ -44,10 +51,10 @@ phases:
       - quorum: {leader: present, within: 6s}
       - controller_changes: {at_least: 1}
 
-  - name: clients recover
+  - name: {en: clients recover, ru: клиенты восстанавливаются}
     until: {served: all, timeout: 40s}
 
-  - name: served by two
+  - name: {en: served by two, ru: работа на двух узлах}
     for: 4s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,7 +1,16 @@
 name: minority-kill
-about: >-
-  One of three nodes is killed. It stays in the ISR until its session expires (9 s), so nothing can
-  be written with acks=all until then. With acks=1 only the partitions that it led are affected.
+title:
+  en: One of three nodes is killed
+  ru: Авария одного узла из трёх
+about:
+  en: >-
+    One of three nodes is killed. It stays in the ISR until its session expires (9 s), so nothing
+    can be written with acks=all until then. With acks=1 only the partitions that it led are
+    affected.
+  ru: >-
+    Один узел из трёх аварийно завершается. Он остаётся в ISR, пока не истечёт его сессия (9 с), и
+    до этого запись с acks=all невозможна. При acks=1 затронуты только партиции, лидером которых он
+    был.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,12 +26,12 @@ workloads:
   desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one node killed
+  - name: {en: one node killed, ru: авария одного узла}
     do:
       - kill: broker-and-voter
     until: {served: all, timeout: 40s}
@@ -32,7 +41,7 @@ phases:
       - outage: {plane: consume, at_most: 16s}
       - outage: {plane: group, at_most: 20s}
 
-  - name: served without it
+  - name: {en: served without it, ru: работа без него}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -42,13 +51,13 @@ phases:
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,7 +1,16 @@
 name: minority-outage
-about: >-
-  One of three nodes is stopped in an orderly way: it hands over its partitions first, so the outage
-  is short. Where controllers are nodes of their own, a broker and a controller are stopped.
+title:
+  en: One of three nodes is stopped
+  ru: Остановка одного узла из трёх
+about:
+  en: >-
+    One of three nodes is stopped in an orderly way: it hands over its partitions first, so the
+    outage is short. Where controllers are nodes of their own, a broker and a controller are
+    stopped.
+  ru: >-
+    Один узел из трёх останавливается штатно: сначала он передаёт свои партиции другим, поэтому
+    простой короткий. Если контроллеры работают на отдельных узлах, останавливаются один брокер и
+    один контроллер.
 
 cluster:
   compose: ../compose/combined-3.yaml    # an ordinary Compose file: docker compose up starts it too
@@ -17,12 +26,12 @@ workloads:
   desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до остановки}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one node down
+  - name: {en: one node down, ru: остановка одного узла}
     do:
       - stop: broker-and-voter           # SIGTERM, as docker stop; kill: is SIGKILL
     until: {served: all, timeout: 20s}   # a phase lasts a time, or until something is true
@@ -31,7 +40,7 @@ phases:
       - outage: {plane: consume, at_most: 10s}
       - outage: {plane: group, at_most: 10s}
 
-  - name: served without it
+  - name: {en: served without it, ru: работа без него}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -41,13 +50,13 @@ phases:
       - quorum: {leader: present}
       - isr: {topic: payments, at_least: 2}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -69,10 +78,12 @@ questions:                               # what the write-up answers (kchaos rep
   - ask: {en: "Do writes and reads go on?", ru: "Продолжаются ли запись и чтение?"}
     phases: [one node down, served without it]
     answer: [outage: produce, outage: consume, errors: produce]
-  - ask: {en: "Who leads now?", ru: "Кто теперь ведёт?"}
+  - ask: {en: "Which brokers are the leaders now?", ru: "Какие брокеры стали лидерами партиций?"}
     phases: [one node down, served without it]
     answer: [controller, leaders, isr]
-  - ask: {en: "Was anything lost, doubled or out of order?", ru: "Потерялось ли что-нибудь, есть ли дубликаты, нарушен ли порядок?"}
+  - ask:
+      en: Was anything lost, duplicated or reordered?
+      ru: Есть ли потерянные записи и дубликаты, нарушен ли порядок?
     answer: [settlement, replicas]
 
 # yaml-language-server: $schema=scenario.schema.json

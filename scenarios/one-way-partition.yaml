@@ -1,8 +1,16 @@
 name: one-way-partition
-about: >-
-  The active controller receives nothing from the other nodes, but they receive its messages. They
-  elect a new controller. The old one continues as a broker: records that it acknowledges with
-  acks=1 are lost when the network is back.
+title:
+  en: The controller receives nothing
+  ru: Контроллер не получает пакетов
+about:
+  en: >-
+    The active controller receives nothing from the other nodes, but they receive its messages. They
+    elect a new controller. The old one continues as a broker: records that it acknowledges with
+    acks=1 are lost when the network is back.
+  ru: >-
+    Активный контроллер ничего не получает от других узлов, хотя его сообщения до них доходят. Они
+    выбирают новый контроллер. Прежний продолжает работать как брокер: записи, которые он
+    подтверждает при acks=1, теряются после восстановления сети.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -16,12 +24,12 @@ workloads:
   ledger:    {consume: payments, group: ledger}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 6s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one node is deaf
+  - name: {en: one node is deaf, ru: узел не получает пакетов}
     do:
       - partition: {node: controller, direction: in, for: 18s}
     for: 19s
@@ -29,12 +37,12 @@ phases:
       - controller_changes: {at_least: 1}
       - quorum: {leader: present, within: 10s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

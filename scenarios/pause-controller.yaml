@@ -1,8 +1,16 @@
 name: pause-controller
-about: >-
-  The active controller is paused, as by a long garbage collection. The others elect a new one in a
-  higher epoch. After the pause the old one considers itself the active controller until it learns
-  of the new epoch.
+title:
+  en: The active controller freezes
+  ru: Зависание активного контроллера
+about:
+  en: >-
+    The active controller is paused, as by a long garbage collection. The others elect a new one in
+    a higher epoch. After the pause the old one considers itself the active controller until it
+    learns of the new epoch.
+  ru: >-
+    Активный контроллер приостанавливается, как при долгой сборке мусора. Остальные выбирают новый
+    контроллер в следующей эпохе. После паузы прежний считает себя активным, пока не узнает о новой
+    эпохе.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,13 +25,13 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
       - controller_changes: {at_most: 0}
 
-  - name: frozen and thawed
+  - name: {en: frozen and thawed, ru: пауза контроллера}
     do:
       - pause: {node: controller, for: 6s}
     for: 12s
@@ -35,14 +43,14 @@ phases:
       # It is a broker, too: what it leads waits for it.
       - outage: {plane: produce, at_most: 14s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
     expect:
       - quorum: {leader: present}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,7 +1,16 @@
 # All nodes lose their power at the same time. Kafka confirms records that are only in the memory of the
 # machines, so records confirmed with acks=all can be lost, too.
 name: power-cut
-about: The power of all three nodes fails. What was not on their disks yet is lost, confirmed or not.
+title:
+  en: Power failure of all nodes
+  ru: Отключение питания на всех узлах
+about:
+  en: >-
+    The power of all three nodes fails. Records that were not on their disks yet are lost, even if
+    they were acknowledged.
+  ru: >-
+    На всех трёх узлах отключается питание. Записи, которые ещё не попали на диски, теряются, даже
+    если были подтверждены.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -13,25 +22,25 @@ workloads:
   checkout: {produce: payments, rate: 50/s, acks: all, value: payment}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 6s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: without power
+  - name: {en: without power, ru: без питания}
     do:
       - power-cut: {node: all, unflushed: 5s}
     for: 12s
     expect:
       - quorum: {leader: absent}
 
-  - name: power is back
+  - name: {en: power is back, ru: питание восстановлено}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 4s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -42,7 +51,9 @@ expect:
   - lost: {workload: checkout, at_most: 500}
 
 questions:
-  - ask: {en: "Is acks=all enough against a power failure?", ru: "Достаточно ли acks=all при отключении питания?"}
+  - ask:
+      en: Is acks=all enough against a power failure?
+      ru: Достаточно ли acks=all при отключении питания?
     answer: [settlement, replicas]
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -1,7 +1,14 @@
 name: rolling-restart
-about: >-
-  All nodes are restarted one after the other, as for an upgrade, the active controller last. kchaos
-  waits until all replicas are in sync before it restarts the next node.
+title:
+  en: Rolling restart
+  ru: Поочерёдный перезапуск узлов
+about:
+  en: >-
+    All nodes are restarted one after the other, as for an upgrade, the active controller last.
+    kchaos waits until all replicas are in sync before it restarts the next node.
+  ru: >-
+    Все узлы перезапускаются по очереди, как при обновлении, активный контроллер — последним. Перед
+    перезапуском следующего узла kchaos ждёт, пока все реплики станут синхронными.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,12 +24,12 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до перезапуска}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one after the other
+  - name: {en: one after the other, ru: перезапуск по очереди}
     do:
       - rolling-restart: {node: all, timeout: 90s}
       - wait: {nodes: in-sync}
@@ -34,7 +41,7 @@ phases:
       - partitions: {offline: 0, refusing: 0, within: 6s}
       - controller_changes: {at_least: 1}
 
-  - name: as before
+  - name: {en: as before, ru: после перезапуска}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,8 +1,13 @@
 # A rolling upgrade: each node is stopped and comes back with a newer version of Kafka and its old data.
 name: rolling-upgrade
-about: >-
-  Kafka 3.9 is replaced by the current release, one node after the other, while clients write and
-  read.
+title:
+  en: Rolling upgrade
+  ru: Поочерёдное обновление узлов
+about:
+  en: >-
+    Kafka 3.9 is replaced by the current release, one node after the other, while clients write and
+    read.
+  ru: Kafka 3.9 заменяется текущей версией, узел за узлом, а клиенты в это время пишут и читают.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -18,12 +23,12 @@ workloads:
   desk:     {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: old version
+  - name: {en: old version, ru: старая версия}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: upgrade
+  - name: {en: upgrade, ru: обновление}
     do:
       - rolling-restart: {node: all, image: "apache/kafka:4.3.1"}
       - wait: {nodes: in-sync}
@@ -32,7 +37,7 @@ phases:
       - outage: {plane: produce, at_most: 10s}
       - partitions: {offline: 0, refusing: 0, within: 10s}
 
-  - name: new version
+  - name: {en: new version, ru: новая версия}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,9 +1,20 @@
 name: service-outage
-about: >-
-  A service takes orders by HTTP and writes them to Kafka. One broker is killed, then a second one:
-  first the users wait for a moment, then every order is refused, until Kafka has a majority again.
-question: >-
-  What do the users of a service notice when the Kafka cluster behind it fails, and for how long?
+title:
+  en: A service whose Kafka cluster fails
+  ru: Сервис при отказе кластера Kafka
+about:
+  en: >-
+    A service takes orders by HTTP and writes them to Kafka. One broker is killed, then a second
+    one: first the users wait for a moment, then every order is refused, until Kafka has a majority
+    again.
+  ru: >-
+    Сервис принимает заказы по HTTP и пишет их в Kafka. Аварийно завершается один брокер, затем
+    второй: сначала пользователи недолго ждут, потом отклоняются все заказы, пока в кластере снова
+    не заработает большинство узлов.
+question:
+  en: >-
+    What do the users of a service notice when the Kafka cluster behind it fails, and for how long?
+  ru: Что и как долго замечают пользователи сервиса, когда отказывает его кластер Kafka?
 
 cluster:
   compose: ../compose/service-3.yaml     # three nodes, and the service `orders`
@@ -26,13 +37,13 @@ workloads:
   checkout: {produce: payments, rate: 50/s, acks: all}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказов}
     for: 8s
     expect:
       - available: {plane: http, at_least: 99%}
       - available: {plane: produce, at_least: 99%}
 
-  - name: one node down
+  - name: {en: one node down, ru: авария одного узла}
     do:
       - kill: {node: broker-and-voter, at: 500ms}    # the last request of "steady" is answered
     for: 20s
@@ -40,7 +51,7 @@ phases:
       - outage: {plane: http, at_most: 18s}
       - quorum: {leader: present, within: 10s}
 
-  - name: without a majority
+  - name: {en: without a majority, ru: без большинства узлов}
     do:
       - kill: random 1
       - wait: 1s
@@ -49,13 +60,13 @@ phases:
       - outage: {plane: http, at_least: 8s}
       - outage: {plane: produce, at_least: 8s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: http, at_least: 99%}

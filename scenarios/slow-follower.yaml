@@ -1,7 +1,14 @@
 name: slow-follower
-about: >-
-  One follower receives 50 KiB/s while 200 KiB/s are written. Producers with acks=all wait for it
-  until it leaves the ISR. With a normal link it catches up and joins the ISR again.
+title:
+  en: A follower with a slow link
+  ru: Фолловер с медленной сетью
+about:
+  en: >-
+    One follower receives 50 KiB/s while 200 KiB/s are written. Producers with acks=all wait for it
+    until it leaves the ISR. With a normal link it catches up and joins the ISR again.
+  ru: >-
+    Один фолловер получает 50 КиБ/с, а записывается 200 КиБ/с. Продюсеры с acks=all ждут его, пока
+    он не выйдет из ISR. Когда сеть восстанавливается, он догоняет лидера и возвращается в ISR.
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -17,13 +24,13 @@ workloads:
   ledger:    {consume: payments}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 6s
     expect:
       - available: {plane: produce, at_least: 99%}
       - isr: {topic: payments, at_least: 3}
 
-  - name: slow link
+  - name: {en: slow link, ru: медленная сеть}
     do:
       - rate:
           node: random 1 of followers of payments/0 except controller
@@ -38,13 +45,13 @@ phases:
       - available: {workload: fire-hose, at_least: 99%}
       - controller_changes: {at_most: 0}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - heal
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 4s
     expect:
       - available: {plane: produce, at_least: 99%}

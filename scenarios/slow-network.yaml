@@ -1,10 +1,23 @@
 name: slow-network
-about: >-
-  One follower first loses half of the packets from its leader, then receives only 50 KiB/s while
-  200 KiB/s are written. In both cases acks=all waits as long as the follower is in the ISR, and
-  acks=1 does not.
-question: >-
-  With lossy and slow links between the nodes, who leaves the ISR, when, and for whom does it matter?
+title:
+  en: Packet loss and a slow link
+  ru: Потеря пакетов и медленная сеть
+about:
+  en: >-
+    One follower first loses half of the packets from its leader, then receives only 50 KiB/s while
+    200 KiB/s are written. In both cases acks=all waits as long as the follower is in the ISR, and
+    acks=1 does not.
+  ru: >-
+    Один фолловер сначала теряет половину пакетов от лидера, затем получает только 50 КиБ/с, хотя
+    записывается 200 КиБ/с. В обоих случаях запись с acks=all ждёт, пока фолловер остаётся в ISR, а
+    запись с acks=1 не ждёт.
+question:
+  en: >-
+    With lossy and slow links between the nodes, which replica leaves the ISR, when, and which
+    producers notice it?
+  ru: >-
+    Какая реплика и когда выходит из ISR при потере пакетов и медленной сети между узлами и какие
+    продюсеры это замечают?
 
 cluster:
   compose: ../compose/combined-3.yaml
@@ -20,13 +33,13 @@ workloads:
   fire-hose: {<<: *load, acks: 1}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказов}
     for: 6s
     expect:
       - available: {plane: produce, at_least: 99%}
       - isr: {topic: payments, at_least: 3}
 
-  - name: lossy link
+  - name: {en: lossy link, ru: потеря пакетов}
     do:
       - loss:
           node: random 1 of followers of payments/0 except controller
@@ -39,12 +52,12 @@ phases:
       # The leader alone is as quick as before.
       - available: {workload: fire-hose, at_least: 99%}
 
-  - name: the link is good
+  - name: {en: the link is good, ru: сеть в порядке}
     do:
       - heal
     until: {isr: full, timeout: 60s}
 
-  - name: slow link
+  - name: {en: slow link, ru: медленная сеть}
     do:
       - rate: {node: same as slow, per_second: 50KiB, direction: in}
     for: 28s
@@ -54,13 +67,13 @@ phases:
       - outage: {workload: checkout, at_most: 25s}
       - available: {workload: fire-hose, at_least: 99%}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - heal
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 4s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,7 +1,15 @@
 name: split-brain
-about: >-
-  Five nodes are split into two and three, with the active controller among the two. The three elect
-  a new controller and continue. Records that the two acknowledge with acks=1 are lost.
+title:
+  en: The network splits five nodes
+  ru: Разрыв сети в кластере из пяти узлов
+about:
+  en: >-
+    Five nodes are split into two and three, with the active controller among the two. The three
+    elect a new controller and continue. Records that the two acknowledge with acks=1 are lost.
+  ru: >-
+    Сеть делит пять узлов на два и три, причём активный контроллер оказывается среди двух. Три узла
+    выбирают новый контроллер и продолжают работу. Записи, которые два узла подтверждают при acks=1,
+    теряются.
 
 cluster:
   compose: ../compose/combined-5.yaml
@@ -15,12 +23,12 @@ workloads:
   ledger:    {consume: payments}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 6s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: two and three
+  - name: {en: two and three, ru: "разрыв сети: два и три узла"}
     do:
       - partition: {node: "controller, random 1 of voters except controller", for: 14s}
     for: 15s
@@ -28,14 +36,14 @@ phases:
       - controller_changes: {at_least: 1}
       - quorum: {leader: present, within: 10s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
     expect:
       - quorum: {leader: present}
 
-  - name: as before
+  - name: {en: as before, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,8 +1,19 @@
 name: engine-restart
-about: >-
-  The Docker engine of one host crashes and is started again. Its containers keep running, and so
-  does Kafka, until the engine is back and stops them. No node may be reported as down before that.
-question: What does a cluster notice of an engine that is gone, and what of its return?
+title:
+  en: The Docker daemon of a host crashes
+  ru: Авария демона Docker на хосте
+about:
+  en: >-
+    The Docker engine of one host crashes and is started again. Its containers keep running, and so
+    does Kafka, until the engine is back and stops them. No node may be reported as down before
+    that.
+  ru: >-
+    Демон Docker на одном хосте аварийно завершается и запускается снова. Его контейнеры, а с ними и
+    Kafka, работают, пока демон не вернётся и не остановит их. До этого ни один узел не должен
+    считаться отключённым.
+question:
+  en: What does a cluster notice when a Docker daemon fails, and when it returns?
+  ru: Что замечает кластер, когда демон Docker отказывает и когда он возвращается?
 
 cluster:
   compose: ../../compose/dedicated-3c3b.yaml
@@ -15,12 +26,12 @@ workloads:
   ledger:    {consume: payments, group: ledger, members: 2}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: engine gone
+  - name: {en: engine gone, ru: авария демона Docker}
     do:
       - kill-engine: hosts of leader of payments/0
     for: 15s
@@ -29,7 +40,7 @@ phases:
       - available: {plane: produce, at_least: 99%}
       - quorum: {leader: present, within: 2s}
 
-  - name: engine back
+  - name: {en: engine back, ru: демон Docker вернулся}
     do:
       - heal
       - wait: {nodes: in-sync, timeout: 120s}
@@ -37,7 +48,7 @@ phases:
     expect:
       - outage: {workload: checkout, at_most: 20s}
 
-  - name: afterwards
+  - name: {en: afterwards, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

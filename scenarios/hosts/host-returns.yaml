@@ -1,8 +1,17 @@
 name: host-returns
-about: >-
-  A host fails together with its Docker engine and returns half a minute later: first the engine,
-  then its nodes, which copy the records that they missed.
-question: Does a host that comes back fit in again, with all that it missed?
+title:
+  en: A host fails and returns
+  ru: Отказ и возвращение хоста
+about:
+  en: >-
+    A host fails together with its Docker engine and returns half a minute later: first the engine,
+    then its nodes, which copy the records that they missed.
+  ru: >-
+    Хост отказывает вместе со своим демоном Docker и возвращается через полминуты: сначала демон,
+    затем узлы, которые копируют пропущенные записи.
+question:
+  en: Does a host that returns join the cluster again, and get all records that it missed?
+  ru: Входит ли вернувшийся хост снова в кластер и получает ли все пропущенные записи?
 
 cluster:
   compose: ../../compose/dedicated-3c3b.yaml
@@ -17,12 +26,12 @@ workloads:
   desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: host gone
+  - name: {en: host gone, ru: отказ хоста}
     do:
       - kill: {node: hosts of leader of payments/0, as: gone}
       - stop-engine: same as gone
@@ -34,13 +43,13 @@ phases:
       - outage: {plane: group, at_most: 24s}
       - partitions: {offline: 0, refusing: 0, within: 20s}
 
-  - name: host back
+  - name: {en: host back, ru: хост вернулся}
     do:
       - heal
       - wait: {nodes: in-sync, timeout: 120s}
     until: {served: all, timeout: 150s}
 
-  - name: afterwards
+  - name: {en: afterwards, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,8 +1,18 @@
 name: link-cut
-about: >-
-  The link between two hosts is cut in both directions, while each still reaches the third. No
-  acknowledged record may be lost, and all replicas are in sync again when the link is back.
-question: What does a cut link between two of three hosts do that a dead host does not?
+title:
+  en: The link between two hosts is cut
+  ru: Разрыв связи между двумя хостами
+about:
+  en: >-
+    The link between two hosts is cut in both directions, while each still reaches the third. No
+    acknowledged record may be lost, and all replicas are in sync again when the link is back.
+  ru: >-
+    Связь между двумя хостами разрывается в обе стороны, но каждый из них по-прежнему связан с
+    третьим. Ни одна подтверждённая запись не должна потеряться, а после восстановления связи все
+    реплики снова синхронны.
+question:
+  en: How does a cut link between two of three hosts differ from the failure of a host?
+  ru: Чем разрыв связи между двумя хостами из трёх отличается от отказа хоста?
 
 cluster:
   compose: ../../compose/dedicated-3c3b.yaml
@@ -15,12 +25,12 @@ workloads:
   ledger:    {consume: payments, group: ledger, members: 2}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: link cut
+  - name: {en: link cut, ru: разрыв связи}
     do:
       - partition: {node: hosts of leader of payments/0, from: hosts of leader of payments/1}
     for: 35s
@@ -30,13 +40,13 @@ phases:
       # its partitions wait for it.
       - outage: {workload: checkout, at_most: 45s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - heal
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: afterwards
+  - name: {en: afterwards, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

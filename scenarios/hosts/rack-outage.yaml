@@ -1,9 +1,19 @@
 name: rack-outage
-about: >-
-  Three racks have a controller and a broker each. The rack of a leader loses its power and returns.
-  Records written with acks=all are there afterwards, and no partition lacks a leader for longer
-  than one fail-over.
-question: Does the cluster outlive a whole rack, and for how long does it hold up its clients?
+title:
+  en: A rack fails
+  ru: Отказ стойки
+about:
+  en: >-
+    Three racks have a controller and a broker each. The rack of a leader loses its power and
+    returns. Records written with acks=all are there afterwards, and no partition lacks a leader for
+    longer than one fail-over.
+  ru: >-
+    В каждой из трёх стоек работают контроллер и брокер. Стойка одного из лидеров теряет питание и
+    возвращается. Записи, сделанные с acks=all, сохраняются, и ни одна партиция не остаётся без
+    лидера дольше, чем длится одно переключение.
+question:
+  en: Does the cluster survive the failure of a whole rack, and how long do its clients wait?
+  ru: Переживает ли кластер отказ целой стойки и как долго ждут его клиенты?
 
 cluster:
   # Where the hosts are is yours to say: kchaos run rack-outage.yaml --hosts my-hosts.yaml
@@ -19,12 +29,12 @@ workloads:
   desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
 
 phases:
-  - name: steady
+  - name: {en: steady, ru: до отказа}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: one rack gone
+  - name: {en: one rack gone, ru: отказ стойки}
     do:
       - kill: racks of leader of payments/0
     for: 30s
@@ -36,13 +46,13 @@ phases:
       - outage: {plane: group, at_most: 24s}
       - partitions: {offline: 0, refusing: 0, within: 20s}
 
-  - name: recovery
+  - name: {en: recovery, ru: восстановление}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: afterwards
+  - name: {en: afterwards, ru: после восстановления}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -1,5 +1,6 @@
 /* notes.c - notes for the reports on what limits the meaning of the numbers. */
 #include "analyse/findings_steps.h"
+#include "analyse/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -44,7 +45,7 @@ static void notes_append_phases(struct findings *f)
 	for (size_t i = 0; i < plan->n_phases; i++)
 		if (!f->phases[i].begun)
 			notes_append(f, MESSAGE(PHASE_NOT_STARTED,
-						message_text(plan->phases[i].name)));
+						message_phase_name(&plan->phases[i])));
 }
 
 static void notes_append_actions(struct findings *f)

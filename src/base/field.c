@@ -14,6 +14,7 @@ static const char *const wants[] = {
 	[FIELD_CHOICE] = "one of the known words",
 	[FIELD_SELECTOR] =
 		"a selector such as controller, minority or node 2, or a list of them",
+	[FIELD_PROSE] = "a text, or {en: ..., ru: ...}",
 	[FIELD_LIST] = "a list",
 	[FIELD_MAP] = "a mapping",
 	[FIELD_ANY] = "a text or a mapping",
@@ -83,6 +84,7 @@ bool field_parse(const struct field *f, const char *text, int64_t *out)
 			return false;
 		break;
 	case FIELD_TEXT:
+	case FIELD_PROSE:
 	case FIELD_SELECTOR:
 	case FIELD_LIST:
 	case FIELD_MAP:

@@ -18,9 +18,10 @@ enum field_type {
 	FIELD_CPUS,     /* "0.2"; stored as billionths of a CPU */
 	FIELD_CHOICE,   /* one of `choices`, separated by '|' */
 	FIELD_SELECTOR, /* words that pick nodes; a text or a list of texts (joined by ", ") */
-	FIELD_LIST, /* a list read by its own code */
-	FIELD_MAP,  /* a mapping read by its own code */
-	FIELD_ANY,  /* text or mapping, read by its own code */
+	FIELD_PROSE, /* a text, or a mapping of languages to texts, read by its own code */
+	FIELD_LIST,  /* a list read by its own code */
+	FIELD_MAP,   /* a mapping read by its own code */
+	FIELD_ANY,   /* text or mapping, read by its own code */
 };
 
 enum { FIELD_REQUIRED = 1 << 0 };

@@ -1,6 +1,7 @@
 #include "expect/busy.h"
 
 #include "analyse/machine.h"
+#include "analyse/phase_name.h"
 #include "model/action.h"
 #include "model/kafka_error.h"
 
@@ -185,7 +186,7 @@ static struct caveat *busy_until_caveat(const struct evaluation *j, int64_t at_n
 		if (load.is_busy)
 			return caveat_new(CODE_MACHINE_BUSY,
 					  MESSAGE(BUSY_UNTIL,
-						  message_text(j->plan->phases[i].name),
+						  message_phase_name(&j->plan->phases[i]),
 						  busy_message(load)));
 	}
 	return NULL;

@@ -2,6 +2,7 @@
  * counts.c - expectations about the records sent, compared with those read back, and about transactions, compared with
  * what read_committed shows.
  */
+#include "analyse/phase_name.h"
 #include "expect/evaluation.h"
 
 struct count_texts {
@@ -97,7 +98,7 @@ static struct caveat *removal_caveat(const struct evaluation *j)
 		if (p->ended_by == PHASE_END_INTERRUPTED && strchr(p->why, ':'))
 			return caveat_new(CODE_PHASE_UNFINISHED,
 					  MESSAGE(PHASE_WAS,
-						  message_text(j->plan->phases[i].name),
+						  message_phase_name(&j->plan->phases[i]),
 						  message_recorded(p->why)));
 	}
 	return NULL;

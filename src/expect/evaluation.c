@@ -1,5 +1,6 @@
 #include "expect/evaluation.h"
 
+#include "analyse/phase_name.h"
 #include "base/mem.h"
 
 enum { FEWEST_RECORDS = 10 }; /* for a claim of unavailability */
@@ -103,18 +104,18 @@ void evaluation_add_caveat(struct evaluation *j, struct caveat *d)
 static struct caveat *phase_caveat(const struct evaluation *j, size_t phase)
 {
 	const struct phase_finding *p = &j->f->phases[phase];
-	const char *name = j->plan->phases[phase].name;
+	const struct phase_plan *plan = &j->plan->phases[phase];
 
 	if (!p->begun)
 		return caveat_new(CODE_PHASE_UNFINISHED,
-				  MESSAGE(PHASE_NOT_STARTED, message_text(name)));
+				  MESSAGE(PHASE_NOT_STARTED, message_phase_name(plan)));
 	if (!p->ended)
 		return caveat_new(CODE_PHASE_UNFINISHED,
-				  MESSAGE(PHASE_NOT_COMPLETED, message_text(name)));
+				  MESSAGE(PHASE_NOT_COMPLETED, message_phase_name(plan)));
 	if (p->ended_by == PHASE_END_INTERRUPTED)
-		return caveat_new(
-			CODE_PHASE_UNFINISHED,
-			MESSAGE(PHASE_WAS, message_text(name), message_recorded(p->why)));
+		return caveat_new(CODE_PHASE_UNFINISHED,
+				  MESSAGE(PHASE_WAS, message_phase_name(plan),
+					  message_recorded(p->why)));
 	return NULL;
 }
 
@@ -134,7 +135,7 @@ static struct caveat *failed_caveat(const struct evaluation *j,
 	char *why = action_outcome_text(a);
 	struct caveat *d = caveat_new(CODE_ACTION_UNPROVEN,
 				      MESSAGE(ACTION_FAILED_IN, message_text(a->kind),
-					      message_text(j->plan->phases[phase].name),
+					      message_phase_name(&j->plan->phases[phase]),
 					      message_recorded(why)));
 
 	free(why);

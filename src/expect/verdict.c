@@ -1,5 +1,6 @@
 #include "expect/verdict.h"
 
+#include "analyse/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "expect/evaluation.h"
@@ -183,7 +184,8 @@ static struct message scope_name(const struct findings *f, const struct expect_r
 {
 	return j->expect->phase < 0
 		       ? MESSAGE_PLAIN(THE_WHOLE_RUN)
-		       : message_text(f->run->header.plan.phases[j->expect->phase].name);
+		       : message_phase_name(
+				 &f->run->header.plan.phases[j->expect->phase]);
 }
 
 /* What was seen instead of a load that is served: the run recorded it as text, of which an expectation that did not
@@ -270,7 +272,7 @@ struct message message_unserved(const struct findings *f, int phase,
 				const struct expect_result *j)
 {
 	return MESSAGE(
-		UNSERVED_IN, message_text(f->run->header.plan.phases[phase].name),
+		UNSERVED_IN, message_phase_name(&f->run->header.plan.phases[phase]),
 		message_copy(&j->expected),
 		message_copy(j->code == CODE_GENERATOR_LAGGED ? &j->why : &j->observed));
 }

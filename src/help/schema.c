@@ -56,6 +56,7 @@ static json_t *scalar(const struct field *f)
 	case FIELD_SELECTOR:
 		return schema_any_of(schema_refer("text"),
 				     schema_list(schema_refer("text"), 1));
+	case FIELD_PROSE: return schema_refer("prose");
 	case FIELD_TEXT:
 	case FIELD_LIST:
 	case FIELD_MAP:
@@ -66,7 +67,7 @@ static json_t *scalar(const struct field *f)
 
 static bool schema_field_is_text(enum field_type t)
 {
-	return t == FIELD_TEXT || t == FIELD_SELECTOR;
+	return t == FIELD_TEXT || t == FIELD_PROSE || t == FIELD_SELECTOR;
 }
 
 /* ---- what has its own code ---- */
@@ -231,10 +232,19 @@ static json_t *schema_workloads(void)
 				       mapping(table("workloads.NAME (ask)"))));
 }
 
+static json_t *schema_prose(void)
+{
+	json_t *languages = mapping(table("TEXT IN TWO LANGUAGES"));
+
+	schema_put(languages, "minProperties", json_integer(1));
+	return schema_any_of(schema_refer("text"), languages);
+}
+
 static void schema_define(json_t *d)
 {
 	schema_put(d, "text",
 		   json_pack("{s:[s,s,s]}", "type", "string", "number", "boolean"));
+	schema_put(d, "prose", schema_prose());
 	schema_put(d, "variable", pattern("\\$\\{[^}]+\\}"));
 	schema_put(d, "settings",
 		   json_pack("{s:s,s:o}", "type", "object", "additionalProperties",

@@ -67,13 +67,22 @@ static void generalise(struct strbuf *s)
 {
 	static const char *const words[][2] = {
 		{"One of three nodes is", "A minority of the nodes is"},
-		{"Two of three nodes are killed at once",
-		 "A majority of the nodes is killed at once"},
+		{"Two of three nodes are", "A majority of the nodes is"},
 		{"one node down", "a minority down"},
 		{"served without it", "served without them"},
 		{"two nodes down", "a majority down"},
 		{"Three combined nodes", "Combined nodes"},
 		{"three nodes", "the nodes"},
+		{"одного узла из трёх", "меньшинства узлов"},
+		{"одного узла", "меньшинства узлов"},
+		{"Один узел из трёх останавливается штатно: сначала он передаёт",
+		 "Меньшинство узлов останавливается штатно: сначала каждый передаёт"},
+		{"работа без него", "работа без них"},
+		{"двух узлов из трёх", "большинства узлов"},
+		{"двух узлов", "большинства узлов"},
+		{"Два узла из трёх аварийно завершаются",
+		 "Большинство узлов аварийно завершается"},
+		{"три узла", "узлы"},
 	};
 
 	for (size_t i = 0; i < ARRAY_LEN(words); i++)

@@ -5,11 +5,14 @@
  * forms in English, of three in Russian (one, 2 to 4, 5 and more). Languages share the values, not their order.
  * Sentences that belong to a row of another table stand there in both languages, too: reasons of outages
  * (analyse/reason.h), lines of node logs (analyse/log_patterns.c), errors of Kafka (model/kafka_error.c).
+ * Russian uses the words of those who run Kafka: партиция, брокер, запрос, продюсер, консьюмер,
+ * фолловер, лог, простой. tests/golden/russian.sh finds English and the words to avoid.
  * Threads: const. Fails: never.
  */
 #ifndef MESSAGES_CATALOGUE_H
 #define MESSAGES_CATALOGUE_H
 
+#include "base/lang.h"
 #include "base/strbuf.h"
 #include "messages/advice.h"
 #include "messages/clients.h"
@@ -46,8 +49,6 @@ enum msg_id {
 #undef PHRASE_ENUM
 		MSG_COUNT
 };
-
-enum lang { LANG_EN, LANG_RU, LANG_COUNT };
 
 /* As it stands in the catalogue. */
 const char *phrase_template(enum msg_id id, enum lang lang);

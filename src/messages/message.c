@@ -115,5 +115,5 @@ void message_release(struct message *m)
 
 const char *message_in(const struct message *m, enum lang lang)
 {
-	return lang == LANG_RU && m->ru ? m->ru : m->en;
+	return text_in(m->en, m->ru, lang);
 }

@@ -56,6 +56,9 @@ static void phase_release(struct phase_plan *ph)
 {
 	actions_release(ph->actions, ph->n_actions);
 	free(ph->name);
+	free(ph->name_ru);
+	free(ph->about);
+	free(ph->about_ru);
 	free(ph->until.kind);
 	free(ph->until.want);
 }
@@ -103,8 +106,12 @@ void plan_release(struct plan *p)
 	free(p->expects);
 	free(p->questions);
 	free(p->name);
+	free(p->title);
+	free(p->title_ru);
 	free(p->about);
+	free(p->about_ru);
 	free(p->question);
+	free(p->question_ru);
 	free(p->file);
 	free(p->file_text);
 	free(p->compose);
@@ -113,6 +120,36 @@ void plan_release(struct plan *p)
 	client_config_release(&p->client);
 	free(p->client_names);
 	*p = (struct plan){0};
+}
+
+const char *plan_title_in(const struct plan *p, enum lang lang)
+{
+	return text_in(p->title ? p->title : p->name, p->title_ru, lang);
+}
+
+const char *plan_about_in(const struct plan *p, enum lang lang)
+{
+	return text_in(p->about ? p->about : "", p->about_ru, lang);
+}
+
+const char *plan_question_in(const struct plan *p, enum lang lang)
+{
+	return text_in(p->question ? p->question : "", p->question_ru, lang);
+}
+
+const char *phase_name_in(const struct phase_plan *phase, enum lang lang)
+{
+	return text_in(phase->name ? phase->name : "", phase->name_ru, lang);
+}
+
+const char *phase_about_in(const struct phase_plan *phase, enum lang lang)
+{
+	return text_in(phase->about ? phase->about : "", phase->about_ru, lang);
+}
+
+const char *question_ask_in(const struct question_plan *q, enum lang lang)
+{
+	return text_in(q->ask ? q->ask : "", q->ask_ru, lang);
 }
 
 bool plan_acts_after(const struct plan *p, int phase)

@@ -8,6 +8,7 @@
 #define MODEL_PLAN_H
 
 #include "base/base.h"
+#include "base/lang.h"
 #include "model/client_config.h"
 #include "model/hosts.h"
 #include "model/ids.h"
@@ -162,8 +163,15 @@ struct until_plan {
 	int64_t timeout_ns;
 };
 
+/* Members that end in _ru have the Russian of the member before them; NULL: that one serves both
+ * languages. Reports read such texts with the functions ..._in() below. */
 struct phase_plan {
+	/* by which the scenario, options and JSON refer to the phase */
 	char *name;
+	char *name_ru;
+	/* what happens in the phase; NULL: not said */
+	char *about;
+	char *about_ru;
 	int64_t for_ns;
 	struct until_plan until;
 	struct action_plan *actions;
@@ -189,8 +197,14 @@ struct question_plan {
 
 struct plan {
 	char *name;
+	/* heading of the reports; NULL: the name */
+	char *title;
+	char *title_ru;
 	char *about;
-	char *question;  /* the question that the run answers; NULL or "": none */
+	char *about_ru;
+	/* the question that the run answers; NULL or "": none */
+	char *question;
+	char *question_ru;
 	char *file;      /* the scenario's path as given */
 	char *file_text; /* content of the file, without passwords; NULL: unknown */
 	/* path of the Compose file; a relative path was resolved from the directory of the
@@ -221,6 +235,15 @@ struct plan {
 };
 
 void plan_release(struct plan *p);
+
+/* The user's texts in the language of a report. Never NULL; "": the scenario has none. */
+const char *plan_title_in(const struct plan *p, enum lang lang); /* or its name */
+const char *plan_about_in(const struct plan *p, enum lang lang);
+const char *plan_question_in(const struct plan *p, enum lang lang);
+const char *phase_name_in(const struct phase_plan *phase, enum lang lang);
+const char *phase_about_in(const struct phase_plan *phase, enum lang lang);
+const char *question_ask_in(const struct question_plan *q, enum lang lang);
+
 const struct topic_plan *plan_topic(const struct plan *p, const char *name); /* or NULL */
 /* Does the run create the topic, as the scenario declares it? */
 bool plan_creates_topic(const struct plan *p, const char *name);

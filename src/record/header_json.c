@@ -126,8 +126,13 @@ static const struct json_member until_rows[] = {UNTIL(TEXT, kind), UNTIL(TEXT, w
 						UNTIL(INT64, timeout_ns), MEMBER_END};
 static const struct json_layout until_layout = {sizeof(struct until_plan), until_rows};
 
+#define PHASE(kind, member) MEMBER(kind, struct phase_plan, member)
 static const struct json_member phase_rows[] = {
-	MEMBER(TEXT, struct phase_plan, name), MEMBER(INT64, struct phase_plan, for_ns),
+	PHASE(TEXT, name),
+	PHASE(TEXT, name_ru),
+	PHASE(TEXT, about),
+	PHASE(TEXT, about_ru),
+	PHASE(INT64, for_ns),
 	PART_OF("until", struct phase_plan, until, &until_layout),
 	LIST_OF("actions", struct phase_plan, actions, n_actions, &action_layout),
 	MEMBER_END};
@@ -154,7 +159,10 @@ static const struct json_layout question_layout = {sizeof(struct question_plan),
 #define PLAN_LIST(member, shape) LIST_OF(#member, struct plan, member, n_##member, shape)
 static const struct json_member plan_rows[] = {
 	PLAN(TEXT, name),
+	PLAN(TEXT, title),
+	PLAN(TEXT, title_ru),
 	PLAN(TEXT, about),
+	PLAN(TEXT, about_ru),
 	PLAN(TEXT, file),
 	PLAN(TEXT, compose),
 	PLAN(UINT64, seed),
@@ -164,6 +172,7 @@ static const struct json_member plan_rows[] = {
 	PLAN_LIST(expects, &expect_layout),
 	PARAMS_SHOWN(true, struct plan, variables, secret_shown_setting),
 	MEMBER_OPTIONAL(TEXT, struct plan, question),
+	PLAN(TEXT, question_ru),
 	LIST_OPTIONAL("questions", struct plan, questions, n_questions, &question_layout),
 	MEMBER_OPTIONAL(TEXT, struct plan, image),
 	MEMBER_OPTIONAL(TEXT, struct plan, client_names),

@@ -1,6 +1,7 @@
 #include "report/workload_story.h"
 
 #include "analyse/group.h"
+#include "analyse/phase_name.h"
 #include "base/format.h"
 #include "model/client_kind.h"
 
@@ -273,7 +274,7 @@ struct sentences story_end_to_end(const struct findings *f, size_t workload)
 		if (h->count)
 			sentences_add(&all, SENTENCE_DETAIL,
 				      MESSAGE(END_TO_END_PHASE,
-					      message_text(plan->phases[i].name),
+					      message_phase_name(&plan->phases[i]),
 					      message_duration(hist_percentile(h, 5000)),
 					      message_duration(hist_percentile(h, 9900)),
 					      message_duration(h->max_ns)));

@@ -39,7 +39,7 @@ extern const struct field phase_fields[];
 extern const struct field until_fields[];
 extern const struct field random_fault_fields[];
 extern const struct field question_fields[];
-extern const struct field asked_fields[];
+extern const struct field prose_fields[];
 
 /* The values of `network`, as HOST_NETWORKS has them. */
 #define HOST_NETWORK_CHOICES "auto|overlay|host"
@@ -168,6 +168,15 @@ bool read_condition(struct build *b, const struct ynode *map, const struct param
 		    const char **out_kind, const char **out_want);
 /* `phase` -1: about the whole run. */
 void read_expects(struct build *b, const struct ynode *list, int phase);
+/* prose.c */
+enum { PROSE_ANY_LENGTH = 0 };
+/* Reads a value of type FIELD_PROSE, of 1 to `max` characters. Without one, `out_text` is NULL;
+ * `out_russian` is set only if it has `ru`. */
+void prose_read(struct build *b, const struct ynode *at, const char *what, size_t max,
+		char **out_text, char **out_russian);
+/* The part of such a value that serves a language, or NULL. */
+const struct ynode *prose_node(const struct ynode *at, enum lang lang);
+
 /* questions.c; the workloads and phases they name have been read. */
 void read_questions(struct build *b, const struct ynode *list);
 

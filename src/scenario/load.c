@@ -7,7 +7,7 @@
 #include "scenario/build.h"
 #include "scenario/secrets.h"
 
-enum { NAME_MAX_CHARS = 64 };
+enum { NAME_MAX_CHARS = 64, TITLE_MAX_CHARS = 200 };
 
 static const struct bound scenario_bounds[] = {
 	{"seed", 0, INT64_MAX, "a whole number from 0"},
@@ -65,6 +65,23 @@ static uint64_t fresh_seed(void)
 	return rng_fresh_seed() & (UINT64_MAX >> 1);
 }
 
+static void read_descriptions(struct build *b, const struct ynode *root)
+{
+	struct plan *p = b->plan;
+
+	prose_read(b, ynode_get(root, "title"), "'title'", TITLE_MAX_CHARS, &p->title,
+		   &p->title_ru);
+	prose_read(b, ynode_get(root, "about"), "'about'", PROSE_ANY_LENGTH, &p->about,
+		   &p->about_ru);
+	prose_read(b, ynode_get(root, "question"), "'question'", PROSE_ANY_LENGTH,
+		   &p->question, &p->question_ru);
+	/* run.json always has these two */
+	if (!p->about)
+		p->about = xstrdup("");
+	if (!p->question)
+		p->question = xstrdup("");
+}
+
 static void read_top(struct build *b, struct scenario *s, const struct ynode *root)
 {
 	struct plan *plan = b->plan;
@@ -72,15 +89,12 @@ static void read_top(struct build *b, struct scenario *s, const struct ynode *ro
 
 	read_fields(b, root, scenario_fields, scenario_bounds, "the scenario", &p);
 	plan->name = xstrdup(params_text(&p, "name", ""));
-	plan->about = xstrdup(params_text(&p, "about", ""));
-	plan->question = xstrdup(params_text(&p, "question", ""));
 	s->seed_given = params_get(&p, "seed");
 	plan->seed = s->seed_given ? (uint64_t)params_num(&p, "seed", 0) : fresh_seed();
 	if (params_get(&p, "name"))
 		scenario_check_name(b, ynode_get(root, "name"), plan->name,
 				    "a scenario's name", NAME_MAX_CHARS);
-	(void)names_check_shown(b, ynode_get(root, "about"), "'about'");
-	(void)names_check_shown(b, ynode_get(root, "question"), "'question'");
+	read_descriptions(b, root);
 	params_release(&p);
 	read_cluster(b, ynode_get(root, "cluster"));
 	read_topics(b, ynode_get(root, "topics"));

@@ -96,10 +96,18 @@ static void name_normalize_node(struct ynode *n)
 	free(meant);
 }
 
+/* One text, or one for each language. */
+static void name_normalize_prose(struct ynode *n)
+{
+	name_normalize_node(n);
+	name_normalize_node(ynode_get(n, "en"));
+	name_normalize_node(ynode_get(n, "ru"));
+}
+
 static void name_normalize_items(const struct ynode *items, const char *key)
 {
 	yaml_foreach (e, items)
-		name_normalize_node(ynode_get(e->value, key));
+		name_normalize_prose(ynode_get(e->value, key));
 }
 
 /* `text` without the odd spaces at its ends, or NULL when it has none. Caller frees. */
@@ -155,6 +163,7 @@ void names_mend(struct ynode *root)
 	const struct ynode *questions = ynode_get(root, "questions");
 
 	trim_values(root);
+	name_normalize_prose(ynode_get(root, "title"));
 	name_normalize_items(ynode_get(root, "phases"), "name");
 	name_normalize_items(ynode_get(root, "workloads"), "phase");
 	name_normalize_items(questions, "phase");

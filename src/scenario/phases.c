@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/utf8.h"
 #include "model/client_kind.h"
 #include "selector/condition.h"
 
@@ -133,31 +132,43 @@ void read_until(struct build *b, const struct ynode *map, struct until_plan *u,
 	params_release(&p);
 }
 
-static const struct ynode *name_of_phase(const struct ynode *list, size_t i)
+static const struct ynode *name_of_phase(const struct ynode *list, size_t i,
+					 enum lang lang)
 {
-	return ynode_get(list->items[i].value, "name");
+	return prose_node(ynode_get(list->items[i].value, "name"), lang);
 }
 
-static void phase_check_name(struct build *b, const struct ynode *list, size_t i)
+static bool phase_name_is_unique(struct build *b, const struct ynode *list, size_t i,
+				 enum lang lang)
 {
-	const struct ynode *at = name_of_phase(list, i);
-	size_t n = ynode_is_scalar(at) ? utf8_count(at->text, strlen(at->text)) : 1;
+	const struct ynode *at = name_of_phase(list, i, lang);
 
-	(void)names_check_shown(b, at, "a phase's name");
-	if (n == 0 || n > PHASE_NAME_MAX)
-		diags_report(b->diags, CODE_NAME_FORM, at,
-			     "a phase's name has 1 to %d characters",
-			     (int)PHASE_NAME_MAX);
 	for (size_t k = 0; k < i && ynode_is_scalar(at); k++) {
-		const struct ynode *other = name_of_phase(list, k);
+		const struct ynode *other = name_of_phase(list, k, lang);
 
 		if (!ynode_is_scalar(other) || strcmp(other->text, at->text) != 0)
 			continue;
 		diags_report(b->diags, CODE_NAME_TWICE, at,
 			     "two phases are called '%.80s'", at->text);
 		diags_note(b->diags, other, "this is the other one");
-		return;
+		return false;
 	}
+	return true;
+}
+
+static void phase_read_texts(struct build *b, const struct ynode *list, size_t i,
+			     struct phase_plan *ph)
+{
+	const struct ynode *map = list->items[i].value;
+
+	prose_read(b, ynode_get(map, "name"), "a phase's name", PHASE_NAME_MAX, &ph->name,
+		   &ph->name_ru);
+	if (!ph->name)
+		ph->name = xstrdup("");
+	if (phase_name_is_unique(b, list, i, LANG_EN))
+		(void)phase_name_is_unique(b, list, i, LANG_RU);
+	prose_read(b, ynode_get(map, "about"), "'about'", PROSE_ANY_LENGTH, &ph->about,
+		   &ph->about_ru);
 }
 
 static void check_length(struct build *b, const struct ynode *map, const char *what)
@@ -179,6 +190,7 @@ static void check_length(struct build *b, const struct ynode *map, const char *w
 static void read_phase(struct build *b, const struct ynode *list, size_t i)
 {
 	const struct ynode *map = list->items[i].value;
+	const struct ynode *name = name_of_phase(list, i, LANG_EN);
 	struct phase_plan *ph = GROW(b->plan->phases, b->plan->n_phases);
 	struct params p = {0};
 	char *what;
@@ -191,13 +203,11 @@ static void read_phase(struct build *b, const struct ynode *list, size_t i)
 		ph->name = xstrdup("");
 		return;
 	}
-	what = ynode_is_scalar(ynode_get(map, "name"))
-		       ? xasprintf("phase '%.80s'", ynode_get(map, "name")->text)
-		       : xstrdup("a phase");
+	what = ynode_is_scalar(name) ? xasprintf("phase '%.80s'", name->text)
+				     : xstrdup("a phase");
 	read_fields(b, map, phase_fields, phase_bounds, what, &p);
-	ph->name = xstrdup(params_text(&p, "name", ""));
 	ph->for_ns = params_num(&p, "for", 0);
-	phase_check_name(b, list, i);
+	phase_read_texts(b, list, i, ph);
 	check_length(b, map, what);
 	read_until(b, ynode_get(map, "until"), &ph->until, true);
 	read_actions(b, ynode_get(map, "do"), ph);

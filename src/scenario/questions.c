@@ -1,43 +1,10 @@
 /* questions.c - `questions:` of a scenario: the user's text, and the kind of answer. */
 #include "base/mem.h"
-#include "base/utf8.h"
 #include "model/answer_kind.h"
 #include "model/client_kind.h"
 #include "scenario/build.h"
 
 enum { QUESTION_MAX = 2000, ID_MAX_CHARS = 20 };
-
-static char *question_read_text(struct build *b, const struct ynode *at)
-{
-	size_t n = ynode_is_scalar(at) ? utf8_count(at->text, strlen(at->text)) : 0;
-
-	if (n == 0 || n > QUESTION_MAX)
-		diags_report(b->diags, CODE_NAME_FORM, at,
-			     "a question has 1 to %d characters", (int)QUESTION_MAX);
-	(void)names_check_shown(b, at, "a question");
-	return xstrdup(n ? at->text : "");
-}
-
-/* A text, or one in each of two languages; one alone serves both. */
-static void question_read_texts(struct build *b, const struct ynode *at,
-				struct question_plan *q)
-{
-	struct params p = {0};
-
-	if (ynode_is_scalar(at)) {
-		q->ask = question_read_text(b, at);
-		return;
-	}
-	if (read_fields(b, at, asked_fields, NULL, "'ask'", &p) &&
-	    read_some_of(b, at, at, "en|ru", "'ask'")) {
-		const struct ynode *en = ynode_get(at, "en"), *ru = ynode_get(at, "ru");
-
-		q->ask = question_read_text(b, en ? en : ru);
-		if (ru)
-			q->ask_ru = question_read_text(b, ru);
-	}
-	params_release(&p);
-}
 
 static void read_phase_name(struct build *b, const struct ynode *at,
 			    struct question_plan *q)
@@ -153,7 +120,8 @@ static void read_question(struct build *b, const struct ynode *map)
 	}
 	q->line = (int)map->pos.line;
 	if (read_fields(b, map, question_fields, NULL, "a question", &p)) {
-		question_read_texts(b, ynode_get(map, "ask"), q);
+		prose_read(b, ynode_get(map, "ask"), "a question", QUESTION_MAX, &q->ask,
+			   &q->ask_ru);
 		read_question_phases(b, map, q);
 		if (params_get(&p, "id") &&
 		    scenario_check_name(b, ynode_get(map, "id"),

@@ -40,7 +40,7 @@ static void scenario_store_field(void *arg, const struct field *row,
 	struct taking *t = arg;
 	const struct bound *bound = find_bound(t->bounds, row->name);
 
-	if (row->type == FIELD_MAP || row->type == FIELD_LIST)
+	if (row->type == FIELD_MAP || row->type == FIELD_LIST || row->type == FIELD_PROSE)
 		return; /* read by its own code */
 	if (node && has_bound(row->type) && (value < bound->min || value > bound->max)) {
 		diags_report(t->b->diags, CODE_WRONG_VALUE, node,

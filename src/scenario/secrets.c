@@ -11,7 +11,7 @@
 /* Other keys take names, numbers and paths, which the analysis needs expanded. */
 #define KEYS_OF_NAMES    "topics workloads hosts place"
 #define KEYS_OF_SETTINGS "config client variables"
-#define KEYS_OF_PROSE    "about question note text en ru"
+#define KEYS_OF_PROSE    "title about question note text en ru"
 #define KEYS_OF_COMMANDS \
 	"command run undo url body contains engine_stop engine_kill engine_start"
 

@@ -7,9 +7,11 @@
 const struct field scenario_fields[] = {
 	{"name", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
 	 "name of the run; also part of file names"},
-	{"about", FIELD_TEXT, 0, NULL, NULL,
+	{"title", FIELD_PROSE, 0, NULL, NULL,
+	 "heading of the reports; default: the name"},
+	{"about", FIELD_PROSE, 0, NULL, NULL,
 	 "description of the scenario, in one or two sentences"},
-	{"question", FIELD_TEXT, 0, NULL, NULL, "the question that a run answers"},
+	{"question", FIELD_PROSE, 0, NULL, NULL, "the question that a run answers"},
 	{"cluster", FIELD_MAP, FIELD_REQUIRED, NULL, NULL, "the cluster under test"},
 	{"seed", FIELD_INT, 0, NULL, NULL,
 	 "seed of all random choices; default: a new one, which is printed and recorded"},
@@ -26,8 +28,7 @@ const struct field scenario_fields[] = {
 
 const struct field question_fields[] = {
 	{"id", FIELD_TEXT, 0, NULL, NULL, "name of the question; default: its number"},
-	{"ask", FIELD_ANY, FIELD_REQUIRED, NULL, NULL,
-	 "text of the question, or {en: ..., ru: ...}"},
+	{"ask", FIELD_PROSE, FIELD_REQUIRED, NULL, NULL, "text of the question"},
 	{"phase", FIELD_TEXT, 0, NULL, NULL,
 	 "phase that the question is about; default: the whole run"},
 	{"phases", FIELD_LIST, 0, NULL, NULL,
@@ -37,9 +38,10 @@ const struct field question_fields[] = {
 	FIELD_END,
 };
 
-const struct field asked_fields[] = {
-	{"en", FIELD_TEXT, 0, NULL, NULL, "the question in English"},
-	{"ru", FIELD_TEXT, 0, NULL, NULL, "the question in Russian"},
+const struct field prose_fields[] = {
+	{"en", FIELD_TEXT, 0, NULL, NULL, "the text in English"},
+	{"ru", FIELD_TEXT, 0, NULL, NULL,
+	 "the text in Russian, for reports with --lang ru"},
 	FIELD_END,
 };
 
@@ -211,8 +213,9 @@ const struct field transactional_fields[] = {
 };
 
 const struct field phase_fields[] = {
-	{"name", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
-	 "name of the phase in the reports"},
+	{"name", FIELD_PROSE, FIELD_REQUIRED, NULL, NULL,
+	 "name of the phase in the reports; other keys refer to the English one"},
+	{"about", FIELD_PROSE, 0, NULL, NULL, "description of the phase, in a sentence"},
 	{"do", FIELD_LIST, 0, NULL, NULL,
 	 "actions, in order; default: no action, the phase only measures"},
 	{"for", FIELD_DURATION, 0, NULL, NULL,
@@ -261,7 +264,7 @@ const struct scenario_table scenario_tables[] = {
 	{"phases[].do[].storm.of[]", "additional keys of an action in a storm",
 	 random_fault_fields},
 	{"questions[]", "a question that the written report answers", question_fields},
-	{"questions[].ask", "text of the question, in one or two languages",
-	 asked_fields},
+	{"TEXT IN TWO LANGUAGES",
+	 "a title, a description, the name of a phase or a question", prose_fields},
 	{0},
 };

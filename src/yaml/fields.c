@@ -150,6 +150,7 @@ bool yfield_check(const struct ynode *v, const struct field *row, struct diags *
 	case FIELD_CPUS:
 	case FIELD_CHOICE: return check_scalar(v, row, d);
 	case FIELD_SELECTOR: return yfield_check_selector(v, row, d);
+	case FIELD_PROSE: return v->kind != YNODE_LIST || refuse_kind(v, row, d);
 	case FIELD_LIST: return v->kind == YNODE_LIST || refuse_kind(v, row, d);
 	case FIELD_MAP: return v->kind == YNODE_MAP || refuse_kind(v, row, d);
 	case FIELD_ANY: break; /* dealt with above */

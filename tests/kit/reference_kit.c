@@ -9,12 +9,19 @@ enum { FILE_MAX = 256 * 1024 };
 static const char *type_name(enum field_type type)
 {
 	static const char *const names[] = {
-		[FIELD_TEXT] = "text",          [FIELD_INT] = "number",
-		[FIELD_BOOL] = "true, false",   [FIELD_DURATION] = "duration",
-		[FIELD_SIZE] = "size",          [FIELD_RATE] = "rate",
-		[FIELD_PERCENT] = "percentage", [FIELD_CHOICE] = "",
-		[FIELD_SELECTOR] = "selector",  [FIELD_LIST] = "list",
-		[FIELD_MAP] = "mapping",        [FIELD_ANY] = "text or mapping",
+		[FIELD_TEXT] = "text",
+		[FIELD_INT] = "number",
+		[FIELD_BOOL] = "true, false",
+		[FIELD_DURATION] = "duration",
+		[FIELD_SIZE] = "size",
+		[FIELD_RATE] = "rate",
+		[FIELD_PERCENT] = "percentage",
+		[FIELD_CHOICE] = "",
+		[FIELD_SELECTOR] = "selector",
+		[FIELD_LIST] = "list",
+		[FIELD_MAP] = "mapping",
+		[FIELD_ANY] = "text or mapping",
+		[FIELD_PROSE] = "text or {en, ru}",
 		[FIELD_CPUS] = "CPUs",
 	};
 

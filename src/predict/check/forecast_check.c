@@ -1,5 +1,6 @@
 #include "predict/check/forecast_check.h"
 
+#include "analyse/phase_name.h"
 #include "base/mem.h"
 #include "model/action.h"
 #include "model/header.h"
@@ -234,7 +235,7 @@ static struct message expected_outage_difference(const struct plan *plan, size_t
 						 const struct checked_outage *c)
 {
 	const struct workload_plan *w = &plan->workloads[workload];
-	struct message where = message_text(plan->phases[phase].name),
+	struct message where = message_phase_name(&plan->phases[phase]),
 		       who = message_text(w->name), observed = observed_outage(w, c);
 
 	if (!c->expected.rule)

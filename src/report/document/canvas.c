@@ -28,7 +28,7 @@ bool canvas_phase_fits(const struct canvas *c, size_t phase)
 {
 	const struct phase_finding *p = &c->w->f->phases[phase];
 
-	return (int)layout_width(c->w->plan->phases[phase].name) <=
+	return (int)layout_width(phase_name_in(&c->w->plan->phases[phase], c->w->lang)) <=
 	       canvas_letters(c, canvas_seconds(c, p->begin_ns),
 			      canvas_seconds(c, p->end_ns));
 }

@@ -35,7 +35,8 @@ static int phase_notes(const struct canvas *c, struct strbuf *out)
 
 		if (!c->w->f->phases[i].begun || canvas_phase_fits(c, i))
 			continue;
-		text = w_keepf(c->w, "%zu — %s; ", i + 1, c->w->plan->phases[i].name);
+		text = w_keepf(c->w, "%zu — %s; ", i + 1,
+			       phase_name_in(&c->w->plan->phases[i], c->w->lang));
 		if (lines == 0 || at + note_width(text) > NOTE_LETTERS) {
 			strbuf_addstr(out, lines++ ? "\n" : "");
 			at = 0;

@@ -30,9 +30,11 @@ static void phases_and_actions(struct writer *w, struct chronology_entries *all)
 {
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		if (w->f->phases[i].begun)
-			chronology_append(w, all, w->f->phases[i].begin_ns, MSG_E_PHASE,
-					  VALUES(w_number(w, i + 1),
-						 w_name(w, w->plan->phases[i].name)));
+			chronology_append(
+				w, all, w->f->phases[i].begin_ns, MSG_E_PHASE,
+				VALUES(w_number(w, i + 1),
+				       w_name(w, phase_name_in(&w->plan->phases[i],
+							       w->lang))));
 	for (size_t i = 0; i < w->f->n_actions; i++) {
 		const struct action_finding *a = &w->f->actions[i];
 

@@ -10,8 +10,10 @@
 
 static const char *scope_of(struct writer *w, const struct expect_result *j)
 {
-	return j->expect->phase < 0 ? w_text(w, MSG_WHOLE_RUN, NULL)
-				    : w_name(w, w->plan->phases[j->expect->phase].name);
+	return j->expect->phase < 0
+		       ? w_text(w, MSG_WHOLE_RUN, NULL)
+		       : w_name(w, phase_name_in(&w->plan->phases[j->expect->phase],
+						 w->lang));
 }
 
 void write_expectations(struct writer *w)

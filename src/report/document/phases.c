@@ -269,7 +269,7 @@ static void phase_write_tables(struct writer *w, const struct description *d,
 /* "2. steady", but "4: load test" where the user counts himself. */
 static void phase_write_heading(struct writer *w, size_t i)
 {
-	const char *name = w->plan->phases[i].name;
+	const char *name = phase_name_in(&w->plan->phases[i], w->lang);
 
 	if (*name >= '0' && *name <= '9')
 		w_paragraph(w, MSG_H_PHASE_NUMBERED, VALUES(w_name(w, name)));

@@ -56,7 +56,8 @@ static const char *question_phase_names(struct writer *w, const struct question_
 
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		if (names_phase(q, i))
-			names[n++] = w_name(w, w->plan->phases[i].name);
+			names[n++] = w_name(w,
+					    phase_name_in(&w->plan->phases[i], w->lang));
 	all = w_joined(w, names, n);
 	free(names);
 	return all;
@@ -88,7 +89,7 @@ static void question_write_answers(struct writer *w, const struct question_plan 
 static void question_write_section(struct writer *w, size_t i)
 {
 	const struct question_plan *q = &w->plan->questions[i];
-	const char *ask = w->lang == LANG_RU && q->ask_ru ? q->ask_ru : q->ask;
+	const char *ask = question_ask_in(q, w->lang);
 	const char *id = w_keepf(w, "question-%zu", i + 1);
 	size_t *list = xcalloc(w->plan->n_phases + 1, sizeof(*list));
 	size_t n = phases_of(w, q, list);

@@ -10,7 +10,7 @@
 void write_title(struct writer *w)
 {
 	w_block_begin(w, "title");
-	strbuf_addf(w->out, "# %s\n\n", w_name(w, w->plan->name));
+	strbuf_addf(w->out, "# %s\n\n", w_name(w, plan_title_in(w->plan, w->lang)));
 	w_paragraph(w, MSG_VERDICT,
 		    VALUES(w_take(w, sentence_verdict(w->loaded->v.overall)),
 			   w_message(w, &w->loaded->v.sentence)));
@@ -35,15 +35,16 @@ static void write_about(struct writer *w, const char *about)
 
 void write_goal(struct writer *w)
 {
-	const char *about = w->plan->about, *question = w->plan->question;
+	const char *about = plan_about_in(w->plan, w->lang);
+	const char *question = plan_question_in(w->plan, w->lang);
 
 	w_block_begin(w, "goal");
 	w_paragraph(w, MSG_H_GOAL, NULL);
-	if (about && *about)
+	if (*about)
 		write_about(w, about + strspn(about, "\n"));
-	if (question && *question)
+	if (*question)
 		w_paragraph(w, MSG_GOAL_QUESTION, VALUES(w_name(w, question)));
-	if (!(about && *about) && !(question && *question))
+	if (!*about && !*question)
 		w_paragraph(w, MSG_GOAL_NONE, NULL);
 	w_block_end(w, "goal");
 }

@@ -146,7 +146,7 @@ int page_html(const struct report_request *t, struct strbuf *out, UNUSED struct 
 {
 	struct page p = page_of(t, 0, out);
 
-	page_write_head(&p, t->len == 1 ? p.plan->name : W(&p, RUNS));
+	page_write_head(&p, t->len == 1 ? plan_title_in(p.plan, t->lang) : W(&p, RUNS));
 	if (t->len > 1)
 		page_write_run_list(t, out);
 	for (size_t i = 0; i < t->len; i++) {
