@@ -14,15 +14,15 @@
 #define REASONS(X) \
 	X(BROKER_EXITED, "broker exited", "брокер завершился сам", \
 	  "a broker that was needed had ended by itself", "нужный брокер завершился сам") \
-	X(FAILED_LOG_DIR, "failed log directory", "отказ каталога журналов", \
-	  "a replica that was needed was in a log directory that had failed", "нужная реплика находилась в отказавшем каталоге журналов") \
+	X(FAILED_LOG_DIR, "failed log directory", "отказ каталога данных", \
+	  "a replica that was needed was in a log directory that had failed", "нужная реплика находилась в отказавшем каталоге данных") \
 	X(NO_QUORUM, "no quorum", "нет кворума", \
 	  "there was no active controller, so no new leader could be elected", "активного контроллера не было, и новых лидеров некому было выбрать") \
 	X(NO_LEADER, "no leader", "нет лидера", \
-	  "the partition had no running leader", "у раздела не было работающего лидера") \
+	  "the partition had no running leader", "у партиции не было работающего лидера") \
 	X(UNREACHABLE, "broker unreachable", "брокер недоступен клиентам", \
 	  "the broker was running, but the clients could not reach it", "брокер работал, но клиенты не могли с ним связаться") \
-	X(DEAD_IN_ISR, "dead node in the ISR", "мёртвый узел в ISR", \
+	X(DEAD_IN_ISR, "dead node in the ISR", "неработающий узел в ISR", \
 	  "a node that was down was still in the ISR, so every write waited for it", "неработающий узел ещё числился в ISR, и каждая запись ждала его") \
 	X(LEADER_CUT_OFF, "leader cut off", "лидер отрезан от реплик", \
 	  "the leader was running, but was cut off from replicas in its ISR, so every write waited for them", \
@@ -44,21 +44,21 @@
 	X(COORDINATOR_GONE, "coordinator gone", "нет координатора", \
 	  "the consumer group or the transactions had no available coordinator", "у группы или у транзакций не было работающего координатора") \
 	X(REBALANCE, "rebalance", "ребалансировка", \
-	  "the partition was assigned to no member of the group", "раздел не был назначен ни одному участнику группы") \
-	X(CONTROLLER_NOT_REACHED, "controller not reached", "контроллер недостижим", \
+	  "the partition was assigned to no member of the group", "партиция не была назначена ни одному участнику группы") \
+	X(CONTROLLER_NOT_REACHED, "controller not reached", "нет связи с контроллером", \
 	  "a controller was active, but the queried broker could not reach it", "активный контроллер был, но опрошенный брокер не мог с ним связаться") \
 	X(STALE_METADATA, "stale metadata", "устаревшие метаданные", \
-	  "the partition had a leader, but the client was sent to a former one", "лидер у раздела был, но клиента направляли к прежнему") \
+	  "the partition had a leader, but the client was sent to a former one", "лидер у партиции был, но клиента направляли к прежнему") \
 	X(OPEN_TRANSACTION, "open transaction", "открытая транзакция", \
 	  "a consumer with read_committed gets no record behind the first one of an open transaction", \
-	  "потребитель с read_committed не получает записей после первой записи открытой транзакции") \
-	X(SLOWED, "slowed by the fault", "замедление из-за сбоя", \
-	  "a fault slowed the network, the CPU or the disk of a node that was needed", "сбой замедлял сеть, процессор или диск нужного узла") \
-	X(OTHER_PARTITION, "behind another partition", "ожидание другого раздела", \
+	  "консьюмер с read_committed не получает записей после первой записи открытой транзакции") \
+	X(SLOWED, "slowed by the fault", "замедление из-за отказа", \
+	  "a fault slowed the network, the CPU or the disk of a node that was needed", "отказ замедлял сеть, процессор или диск нужного узла") \
+	X(OTHER_PARTITION, "behind another partition", "ожидание другой партиции", \
 	  "the writes waited behind those to another partition: a broker answers the requests of a connection in order, and a transaction needs all its partitions", \
-	  "записи ждали записей в другой раздел: брокер отвечает на запросы соединения по порядку, а транзакции нужны все её разделы") \
+	  "записи ждали, пока закончится запись в другую партицию: брокер отвечает на запросы соединения по порядку, а транзакции нужны все её партиции") \
 	X(CLIENT_STOPPED, "client stopped", "клиент остановлен", \
-	  "an action had paused or ended the client", "действие приостановило или завершило клиента") \
+	  "an action had paused or ended the client", "действие приостановило или завершило клиент") \
 	X(BOOTSTRAP_DOWN, "bootstrap servers down", "bootstrap-серверы не работали", \
 	  "a new client knew only brokers that were down", "новый клиент знал только брокеры, которые не работали") \
 	X(APPLICATION, "application error", "ошибка приложения", \
@@ -67,7 +67,7 @@
 	  "the cluster was available again; the rest is the time the client needed to detect this, reconnect and retry", \
 	  "кластер уже работал; остальное — время, за которое клиент заметил это, соединился и повторил запрос") \
 	X(ANSWERS_LATE, "answers late", "ответы с опозданием", \
-	  "the cause was not found; all responses arrived, but late", "причина не найдена; ответы пришли на всё, но поздно") \
+	  "the cause was not found; all responses arrived, but late", "причина не найдена; все ответы пришли, но с опозданием") \
 	X(UNKNOWN, "unknown", "неизвестно", \
 	  "the cause was not found: neither monitoring nor the errors show one", "причина не найдена: её не показывают ни наблюдение, ни ошибки")
 /* clang-format on */

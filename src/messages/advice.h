@@ -5,42 +5,46 @@
 /* clang-format off */
 #define ADVICE_PHRASES(X) \
 	X(NEXT_STEP, "Next step", "Следующий шаг") \
-	X(ADVICE, "{0} is {1}; with {2}, {3}; the price is {4}", "{0} — {1}; при значении {2} {3}; цена — {4}") \
+	X(ADVICE, "{0} is {1}; with {2}, {3}; the price is {4}", "{0} равно {1}; при значении {2} {3}; недостаток: {4}") \
 	X(ADVICE_SETTING_OF, "{0} of {1}", "{0} у {1}") \
 	X(ADVICE_AND, "{0} (and {1} {2})", "{0} (и {1} {2})") \
-	X(ADVICE_ABOUT, "about {0} to {1} (here {2})", "{0}–{1} (здесь {2})") \
+	X(ADVICE_ABOUT, "about {0} to {1} (here {2})", "{0}–{1} (в этом прогоне {2})") \
 	X(ADVICE_NOT_ENOUGH, "{0}, which alone may not meet the limit of {1}", \
-	  "{0}, но одного этого может не хватить для предела {1}") \
+	  "{0}, но одного этого может не хватить, чтобы уложиться в {1}") \
 	/* what another value gives, and its price */ \
 	X(EFFECT_FENCED, "a dead broker is fenced after {0}", "неработающий брокер исключается через {0}") \
 	X(PRICE_FENCED, "that a broker that stalls for {0}, as in a long garbage collection, loses its partitions", \
-	  "брокер, замерший на {0}, например при долгой сборке мусора, теряет свои разделы") \
+	  "брокер, зависший на {0}, например при долгой сборке мусора, теряет свои партиции") \
 	X(EFFECT_ELECTED, "another controller is active after {0}", "другой контроллер становится активным через {0}") \
 	X(PRICE_ELECTED, "an election whenever the controller or its network stalls for {0}", \
-	  "выборы всякий раз, когда контроллер или его сеть замирают на {0}") \
-	X(EFFECT_OUT_OF_SYNC, "a replica that falls behind leaves the ISR after {0}", "отставшая реплика покидает ISR через {0}") \
+	  "выборы начинаются всякий раз, когда контроллер или его сеть зависают на {0}") \
+	X(EFFECT_OUT_OF_SYNC, "a replica that falls behind leaves the ISR after {0}", \
+	  "отставшая реплика выходит из ISR через {0}") \
 	X(PRICE_OUT_OF_SYNC, "that the ISR also shrinks when a burst of writes keeps a replica behind for {0}", \
-	  "ISR сокращается и тогда, когда всплеск записи задерживает реплику на {0}") \
+	  "ISR сокращается и тогда, когда из-за всплеска нагрузки реплика отстаёт на {0}") \
 	X(EFFECT_REBALANCED, "others get the partitions of a dead member after {0}", \
-	  "разделы погибшего участника достаются другим через {0}") \
+	  "партиции упавшего участника переходят к другим через {0}") \
 	X(PRICE_REBALANCED, "a rebalance whenever a member or its network stalls for {0}", \
-	  "ребалансировка всякий раз, когда участник или его сеть замирают на {0}") \
+	  "ребалансировка начинается всякий раз, когда участник или его сеть зависают на {0}") \
 	X(EFFECT_ABORTED, "the coordinator aborts an open transaction, and readers go on, after {0}", \
-	  "координатор отменяет открытую транзакцию, и чтение продолжается, через {0}") \
+	  "через {0} координатор отменяет открытую транзакцию, и чтение продолжается") \
 	X(PRICE_ABORTED, "that a transaction that takes longer than {0} fails, also during a failover", \
-	  "транзакция дольше {0} не удаётся, в том числе во время смены лидера") \
+	  "транзакция длиннее {0} завершается ошибкой, в том числе во время смены лидера") \
 	X(EFFECT_SMALLER_ISR, "the partitions are served with {0} of {1} replicas in sync", \
-	  "разделы обслуживаются и с оставшимися синхронными репликами ({0} из {1})") \
-	X(PRICE_FEWER_COPIES, "that an acknowledged record may have only {0} copies", "у подтверждённой записи может быть всего копий: {0}") \
+	  "партиции доступны, даже если {0:синхронна|синхронны|синхронны} только {0} из {1} реплик") \
+	X(PRICE_FEWER_COPIES, "that an acknowledged record may have only {0} copies", \
+	  "у подтверждённой записи может быть всего {0} {0:копия|копии|копий}") \
 	X(PRICE_ONE_COPY, "that an acknowledged record may have one copy, and is lost with it; more replicas on more brokers avoid both", \
-	  "у подтверждённой записи может быть одна копия, и она пропадёт вместе с ней; больше реплик на большем числе брокеров избавляет от того и другого") \
-	X(EFFECT_OTHER_LEADS, "another replica leads while a broker is away", "пока брокера нет, лидером становится другая реплика") \
+	  "у подтверждённой записи может быть одна копия, и тогда запись пропадёт вместе с ней; обеих проблем нет, если реплик и брокеров больше") \
+	X(EFFECT_OTHER_LEADS, "another replica leads while a broker is away", \
+	  "пока брокер не работает, лидером служит другая реплика") \
 	X(EFFECT_OTHER_KEEPS, "the other replicas keep what one broker loses", "другие реплики сохраняют то, что потерял один брокер") \
-	X(PRICE_REPLICAS, "{0} times the disk space, and the traffic of replication", "в {0} раза больше места на дисках и трафик репликации") \
+	X(PRICE_REPLICAS, "{0} times the disk space, and the traffic of replication", \
+	  "нужно в {0} {0:раз|раза|раз} больше места на дисках, и появляется трафик репликации") \
 	X(EFFECT_ACKS, "a record is acknowledged only when all replicas in the ISR have it, so the next leader has it", \
 	  "запись подтверждается, только когда она есть у всех реплик в ISR, а значит, и у следующего лидера") \
 	X(PRICE_ACKS, "more latency, and that writes wait while a dead replica is in the ISR", \
-	  "задержка больше, и записи ждут, пока неработающая реплика числится в ISR") \
+	  "задержка больше, и запись останавливается, пока неработающая реплика числится в ISR") \
 	X(EFFECT_TWO_COPIES, "a leader that is alone in the ISR refuses writes instead of acknowledging them", \
 	  "лидер, оставшийся в ISR один, отклоняет записи, а не подтверждает их") \
 	X(PRICE_TWO_COPIES, "an outage until a second replica is in sync", "простой, пока не станет синхронной вторая реплика") \
@@ -50,25 +54,25 @@
 	X(EFFECT_IDEMPOTENT, "which is `idempotent: true` in the scenario, a record that is sent again is stored once and in order", \
 	  "(в сценарии `idempotent: true`) повторно отправленная запись сохраняется один раз и по порядку") \
 	X(PRICE_IDEMPOTENT, "at most 5 requests in flight, and a fatal error of the producer if a broker loses its records", \
-	  "не больше 5 запросов одновременно и фатальная ошибка продюсера, если брокер потеряет его записи") \
+	  "одновременно отправляется не больше 5 запросов, а если брокер потеряет записи продюсера, тот получит фатальную ошибку") \
 	/* where to look */ \
 	X(ADVICE_UNKNOWN, "`{0}`: the run shows no setting that decides this; {1}", \
-	  "`{0}`: прогон не показывает, какая настройка это определяет; {1}") \
+	  "`{0}`: по прогону не видно, от какой настройки это зависит; {1}") \
 	X(LOOK_AT_OUTAGES, "`kchaos report` lists each outage with its evidence and errors", \
-	  "`kchaos report` перечисляет простои с их признаками и ошибками") \
+	  "`kchaos report` перечисляет все простои с наблюдениями и ошибками") \
 	X(LOOK_AT_LOAD, "report.html shows rate and latency over time, beside the faults", \
-	  "report.html показывает скорость и задержку во времени рядом с отказами") \
+	  "report.html показывает на одной шкале времени скорость, задержку и отказы") \
 	X(LOOK_AT_CONTROLLERS, "`kchaos report` lists the active controllers, and what the nodes logged", \
-	  "`kchaos report` перечисляет активные контроллеры и то, что записали узлы") \
+	  "`kchaos report` перечисляет активные контроллеры и сообщения из логов узлов") \
 	X(LOOK_AT_PARTITIONS, "`kchaos describe` shows leader and ISR of each partition in each phase", \
-	  "`kchaos describe` показывает лидера и ISR каждого раздела в каждой фазе") \
+	  "`kchaos describe` показывает лидера и ISR каждой партиции в каждой фазе") \
 	X(LOOK_AT_RECORDS, "`kchaos report` has the counts of each producer, the first lost records and the changes of leaders", \
 	  "в `kchaos report` есть счётчики каждого продюсера, первые потерянные записи и смены лидеров") \
 	X(LOOK_AT_COMMAND, "see the output of the command", "см. вывод команды") \
 	X(LOOK_AT_LOGS, "see the last lines of its log, and logs/ in the run directory", \
-	  "см. последние строки его журнала и logs/ в каталоге прогона") \
+	  "см. последние строки его лога и logs/ в каталоге прогона") \
 	X(LOOK_AT_REPORT, "`kchaos report` has all results, and what the nodes logged", \
-	  "в `kchaos report` есть все результаты и то, что записали узлы")
+	  "в `kchaos report` есть все результаты и сообщения из логов узлов")
 /* clang-format on */
 
 #endif

@@ -9,31 +9,34 @@
 	X(EXPECTED_TO_END, "to the end", "до конца") \
 	X(EXPECTED_MAYBE_TO_END, "0 s or more", "0 с или больше") \
 	X(EXPECTED_AT_LEAST, "{0} s or more", "{0} с или больше") \
-	X(EXPECTED_RANGE, "{0}-{1} s", "{0}-{1} с") \
+	X(EXPECTED_RANGE, "{0}-{1} s", "{0}–{1} с") \
 	/* a difference */ \
 	X(EXPECTED_NOT, "{0}, {1}: no rule expects an outage here; observed: {2}", "{0}, {1}: по правилам простоя здесь нет; наблюдалось: {2}") \
 	X(EXPECTED_DIFFERS, "{0}, {1}: expected outage {2}, because {3}; observed: {4}", "{0}, {1}: ожидался простой {2}, потому что {3}; наблюдалось: {4}") \
 	X(EXPECTED_OBSERVED, "{0} ({1})", "{0} ({1})") \
 	X(EXPECTED_NO_OUTAGE, "none", "простоя не было") \
 	/* rules by which a client is without service; predict/rules.c has all of them in detail */ \
-	X(RULE_NO_LEADER, "a partition without a running leader can be neither written nor read", "раздел без работающего лидера нельзя ни записать, ни прочитать") \
+	X(RULE_NO_LEADER, "a partition without a running leader can be neither written nor read", \
+	  "в партицию без работающего лидера нельзя писать и из неё нельзя читать") \
 	X(RULE_BELOW_MIN_ISR, "writes with acks=all are refused while the ISR is smaller than min.insync.replicas", \
-	  "записи с acks=all отклоняются, пока ISR меньше min.insync.replicas") \
+	  "запись с acks=all отклоняется, пока в ISR меньше реплик, чем min.insync.replicas") \
 	X(RULE_SILENT_REPLICA, "writes with acks=all wait until a replica that does not fetch leaves the ISR", \
-	  "записи с acks=all ждут, пока отставшая реплика не выйдет из ISR") \
-	X(RULE_SHARED_CONNECTION, "writes wait behind another one on the same connection", "записи ждут предыдущую в том же соединении") \
+	  "запись с acks=all ждёт, пока не отвечающая реплика выйдет из ISR") \
+	X(RULE_SHARED_CONNECTION, "writes wait behind another one on the same connection", \
+	  "запросы на запись ждут предыдущего запроса в том же соединении") \
 	X(RULE_NO_CONTROLLER, "such requests need an active controller", "таким запросам нужен активный контроллер") \
 	X(RULE_OLD_CONTROLLER, "brokers still send such requests to the former controller", "брокеры ещё посылают такие запросы прежнему контроллеру") \
 	X(RULE_BROKER_DOWN, "the broker does not respond before it is unfenced", "брокер не отвечает, пока контроллер не допустит его к работе") \
 	X(RULE_NO_COORDINATOR, "the coordinator of the group is not available", "координатор группы недоступен") \
 	X(RULE_STALE_LEADER, "a leader that is cut off from the controller cannot confirm acks=all", \
-	  "лидер, отрезанный от контроллера, не может подтвердить acks=all") \
+	  "лидер, отрезанный от контроллера, не может подтвердить запись с acks=all") \
 	X(RULE_RETURNING_REPLICA, "acks=all waits until the connections of a returning replica work again", \
-	  "acks=all ждёт, пока не заработают соединения вернувшейся реплики") \
+	  "запись с acks=all ждёт, пока восстановятся соединения вернувшейся реплики") \
 	X(RULE_CLIENT_MOVES, "the client has to find the new leader", "клиент должен найти нового лидера") \
-	X(RULE_CLIENT_BACKS_OFF, "clients retry a killed broker only every 10 s at most", "клиенты обращаются к упавшему брокеру всё реже, не чаще раза в 10 с") \
+	X(RULE_CLIENT_BACKS_OFF, "clients retry a killed broker only every 10 s at most", \
+	  "клиенты обращаются к упавшему брокеру всё реже, вплоть до одного раза в 10 с") \
 	X(RULE_FROZEN_LEADER, "clients wait for a frozen leader until it continues or their request times out", \
-	  "клиенты ждут замерший лидер, пока он не продолжит или не истечёт срок запроса")
+	  "клиенты ждут зависшего лидера, пока он не ответит или не истечёт тайм-аут запроса")
 /* clang-format on */
 
 #endif

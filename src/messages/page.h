@@ -6,13 +6,13 @@
 #define PAGE_PHRASES(X) \
 	X(PAGE_PASS, "Pass", "Пройдено") \
 	X(PAGE_FAIL, "Fail", "Не пройдено") \
-	X(PAGE_INCONCLUSIVE, "Inconclusive", "Не доказано") \
-	X(PAGE_RUNS, "Runs side by side", "Прогоны рядом") \
+	X(PAGE_INCONCLUSIVE, "Inconclusive", "Недостаточно данных") \
+	X(PAGE_RUNS, "Runs side by side", "Сравнение прогонов") \
 	X(PAGE_RUN, "run", "прогон") \
 	X(PAGE_VERDICT, "verdict", "вердикт") \
 	X(PAGE_SKIP, "Skip to the verdict", "К вердикту") \
 	X(PAGE_CONTENTS, "Contents", "Содержание") \
-	X(PAGE_THEME, "Light or dark", "Светлая или тёмная") \
+	X(PAGE_THEME, "Light or dark", "Светлая или тёмная тема") \
 	X(PAGE_QUESTION, "Question", "Вопрос") \
 	X(PAGE_EXPECTATIONS, "Expectations", "Ожидания") \
 	X(PAGE_NO_EXPECTATIONS, "The scenario has none.", "Не заданы.") \
@@ -21,22 +21,20 @@
 	X(PAGE_OBSERVED, "observed", "наблюдалось") \
 	X(PAGE_CLOSE, "close to the limit", "близко к пределу") \
 	X(PAGE_WHOLE_RUN, "whole run", "весь прогон") \
-	X(PAGE_LASTED, "measured for", "измерение") \
+	X(PAGE_LASTED, "measured for", "длительность измерения") \
 	X(PAGE_LONGEST_OUT, "longest outage", "самый долгий простой") \
 	X(PAGE_LOST, "acknowledged records lost", "потеряно подтверждённых записей") \
 	X(PAGE_DUPLICATED, "duplicated", "дубликатов") \
 	X(PAGE_ELECTIONS, "changes of the active controller", "смен активного контроллера") \
-	X(PAGE_NOT_SETTLED, "not read back", "не перечитано") \
+	X(PAGE_NOT_SETTLED, "not read back", "контрольного чтения не было") \
 	X(PAGE_NONE, "none", "нет") \
 	X(PAGE_TIMELINE, "Timeline", "Временная шкала") \
 	X(PAGE_TIMELINE_HELP, \
 	  "All rows share one time axis, in seconds since the start of the first phase. A red bar is an outage: select it to see the evidence.", \
-	  "У всех дорожек одна ось времени: секунды от начала первой фазы. Красная полоса - время, когда " \
-	  "что-то не обслуживалось: по ней открываются доказательства.") \
+	  "У всех строк одна ось времени: секунды от начала первой фазы. Красная полоса означает простой: нажмите на неё, чтобы увидеть подробности.") \
 	X(PAGE_TIMELINE_KEYS, \
 	  "Drag to zoom, Shift and drag or the arrow buttons to pan, point for values. On the time axis: arrow keys move, + and - zoom, 0 resets.", \
-	  "Протяните, чтобы приблизить; Shift и протянуть или кнопки - сдвиг; наведите, чтобы увидеть значения. " \
-	  "На оси времени: стрелки двигают, + и - масштаб, 0 сбрасывает.") \
+	  "Выделите участок, чтобы приблизить его; для сдвига тяните с клавишей Shift или нажимайте кнопки; наведите указатель, чтобы увидеть значения. На оси времени: стрелки сдвигают, + и - меняют масштаб, 0 сбрасывает его.") \
 	X(PAGE_ZOOM_IN, "Zoom in", "Приблизить") \
 	X(PAGE_ZOOM_OUT, "Zoom out", "Отдалить") \
 	X(PAGE_EARLIER, "Earlier", "Раньше") \
@@ -45,10 +43,10 @@
 	X(PAGE_SEARCH, "Find a node, topic, partition, workload", "Найти узел, топик, партицию, нагрузку") \
 	X(PAGE_SEARCH_HELP, \
 	  "Shows only the timeline and table rows that contain all these words. Press / to search and Escape to clear.", \
-	  "Остаются дорожки и строки таблиц, где есть все эти слова. / ведёт сюда, Escape очищает.") \
+	  "Показывает только строки шкалы и таблиц, в которых есть все эти слова. Клавиша / начинает поиск, Escape очищает его.") \
 	X(PAGE_NOTHING_FOUND, "nothing found", "ничего не найдено") \
-	X(PAGE_LANES_FOUND, "lanes", "дорожек") \
-	X(PAGE_ROWS_FOUND, "rows", "строк") \
+	X(PAGE_LANES_FOUND, "lanes", "на шкале") \
+	X(PAGE_ROWS_FOUND, "rows", "в таблицах") \
 	X(PAGE_TOPICS, "topics", "топики") \
 	X(PAGE_WORKLOADS, "workloads", "нагрузки") \
 	X(PAGE_PARTITIONS, "partitions", "партиции") \
@@ -57,87 +55,91 @@
 	X(PAGE_PHASES, "Phases", "Фазы") \
 	X(PAGE_ACTIONS, "Actions", "Действия") \
 	X(PAGE_CONTROLLER, "controller", "контроллер") \
-	X(PAGE_NOBODY, "none", "никто") \
+	X(PAGE_NOBODY, "none", "нет") \
 	X(PAGE_RATE, "per second", "в секунду") \
+	X(PAGE_PER_SECOND, "/s", "/с") \
 	X(PAGE_LATENCY, "latency", "задержка") \
-	X(PAGE_DUE, "scheduled", "положено") \
+	X(PAGE_DUE, "scheduled", "запланировано") \
 	X(PAGE_SERVED, "served", "обслужено") \
-	X(PAGE_LATE, "late", "поздно") \
-	X(PAGE_FAILED, "failed", "отказ") \
-	X(PAGE_NOT_MEASURED, "not measured, because acks=0 has no acknowledgements", "не измеряется: acks=0 ничего не доказывает") \
-	X(PAGE_WINDOWS, "Outages", "Окна недоступности") \
+	X(PAGE_LATE, "late", "с опозданием") \
+	X(PAGE_FAILED, "failed", "с ошибкой") \
+	X(PAGE_NOT_MEASURED, "not measured, because acks=0 has no acknowledgements", \
+	  "не измеряется, так как при acks=0 нет подтверждений") \
+	X(PAGE_WINDOWS, "Outages", "Простои") \
 	X(PAGE_WINDOWS_HELP, \
 	  "An outage is the time in which a partition was unavailable, from the last successful request to the next successful one.", \
-	  "Окно - время, когда часть не обслуживалась: от последнего успешного момента до следующего успешного.") \
-	X(PAGE_ALL_WINDOWS, "all outages by partition", "все окна по частям") \
-	X(PAGE_PART, "part", "часть") \
+	  "Простой — это время, когда партиция была недоступна: от последнего успешного запроса до следующего успешного.") \
+	X(PAGE_ALL_WINDOWS, "all outages by partition", "все простои по партициям") \
+	X(PAGE_PART, "part", "партиция или брокер") \
 	X(PAGE_FROM, "from", "с") \
 	X(PAGE_TO, "to", "до") \
 	X(PAGE_LENGTH, "length", "длительность") \
-	X(PAGE_RECORDS, "scheduled", "положено в нём") \
+	X(PAGE_RECORDS, "scheduled", "запланировано") \
 	X(PAGE_NEVER_SERVED, "never served", "не обслужено") \
 	X(PAGE_REASON, "reason", "причина") \
-	X(PAGE_CAUSE, "cause", "вызвано") \
-	X(PAGE_UNEXPLAINED, "unexplained", "не объяснено") \
-	X(PAGE_BEFORE_BEGIN, "before the measurement", "до измерения") \
-	X(PAGE_OPEN_END, "open at the end", "открыто в конце") \
-	X(PAGE_EVIDENCE, "Evidence", "Доказательства") \
-	X(PAGE_LAST_GOOD, "last success", "последний успех") \
-	X(PAGE_FIRST_GOOD, "next success", "первый успех после") \
+	X(PAGE_CAUSE, "cause", "чем вызван") \
+	X(PAGE_UNEXPLAINED, "unexplained", "не установлено") \
+	X(PAGE_BEFORE_BEGIN, "before the measurement", "до начала измерения") \
+	X(PAGE_OPEN_END, "open at the end", "не закончился") \
+	X(PAGE_EVIDENCE, "Evidence", "Подробности") \
+	X(PAGE_LAST_GOOD, "last success", "последний успешный запрос") \
+	X(PAGE_FIRST_GOOD, "next success", "следующий успешный запрос") \
 	X(PAGE_BETWEEN, "between", "между") \
 	X(PAGE_AND, "and", "и") \
 	X(PAGE_ERRORS, "errors", "ошибки") \
 	X(PAGE_PARTS_OUT, "affected", "затронуто") \
-	X(PAGE_SHARES, "share of the time", "куда ушло время") \
-	X(PAGE_SEEN, "observations", "что наблюдалось") \
-	X(PAGE_CLUSTER_THEN, "state of the cluster", "кластер в это время") \
-	X(PAGE_LOG_LINES, "log lines at that time", "строки журналов рядом") \
-	X(PAGE_MORE_LEFT_OUT, "not shown here; see results.json", "здесь опущено; в results.json есть все") \
-	X(PAGE_LINES_LEFT_OUT, "lines not shown", "строк опущено") \
-	X(PAGE_WIDENED, "the error bar is wider because kchaos itself was delayed", "край шире: сам kchaos задержался") \
+	X(PAGE_SHARES, "share of the time", "доли причин") \
+	X(PAGE_SEEN, "observations", "наблюдения") \
+	X(PAGE_CLUSTER_THEN, "state of the cluster", "состояние кластера") \
+	X(PAGE_LOG_LINES, "log lines at that time", "строки логов за это время") \
+	X(PAGE_MORE_LEFT_OUT, "not shown here; see results.json", "здесь не показано; см. results.json") \
+	X(PAGE_LINES_LEFT_OUT, "lines not shown", "не показано") \
+	X(PAGE_WIDENED, "the error bar is wider because kchaos itself was delayed", \
+	  "погрешность больше из-за задержки самого kchaos") \
 	X(PAGE_AVAILABILITY, "Availability by phase", "Доступность по фазам") \
 	X(PAGE_CLUSTER, "The cluster at each phase boundary", "Кластер на границах фаз") \
 	X(PAGE_CLUSTER_HELP, \
 	  "The state reported by all nodes at the same time. Differences from the previous table are marked with ◆ and the old value.", \
-	  "Что ответили все, когда их спросили разом. Что отличается от прежней таблицы, отмечено ◆ с прежним значением.") \
-	X(PAGE_NO_TABLES, "This run directory has no recorded cluster state.", "В этом прогоне таблиц нет.") \
-	X(PAGE_WHEN_BEGAN, "at the start of:", "когда началось:") \
+	  "Состояние по ответам всех узлов в один и тот же момент. Отличия от предыдущей таблицы отмечены знаком ◆, рядом указано прежнее значение.") \
+	X(PAGE_NO_TABLES, "This run directory has no recorded cluster state.", \
+	  "В каталоге этого прогона состояние кластера не сохранено.") \
+	X(PAGE_WHEN_BEGAN, "at the start of:", "начало фазы:") \
 	X(PAGE_AT_END, "after the last phase", "после последней фазы") \
-	X(PAGE_CHANGES, "changes", "изменений") \
+	X(PAGE_CHANGES, "changes", "изм.") \
 	X(PAGE_WAS, "was", "было") \
 	X(PAGE_NODES, "nodes", "узлы") \
-	X(PAGE_NO_LEADER, "no controller reports that it is active", "никто из контроллеров не называет себя лидером") \
-	X(PAGE_TOPICS_UNREPORTED, "no broker reported the topics", "ни один брокер не сообщил топики") \
-	X(PAGE_OTHER_TOPICS, "further topics, not shown here", "других топиков, здесь не показаны") \
-	X(PAGE_RECONCILIATION, "Comparison of sent and stored records", "Судьба каждой записи") \
+	X(PAGE_NO_LEADER, "no controller reports that it is active", "ни один контроллер не сообщает, что он активен") \
+	X(PAGE_TOPICS_UNREPORTED, "no broker reported the topics", "ни один брокер не сообщил список топиков") \
+	X(PAGE_OTHER_TOPICS, "further topics, not shown here", "(другие топики здесь не показаны)") \
+	X(PAGE_RECONCILIATION, "Comparison of sent and stored records", "Сверка отправленных и сохранённых записей") \
 	X(PAGE_RECONCILIATION_HELP, \
 	  "After recovery, all partitions were read completely and compared with the list of sent records.", \
-	  "Когда всё восстановилось, каждая партиция была прочитана от первого смещения до последнего.") \
+	  "После восстановления все партиции были прочитаны целиком и сверены со списком отправленных записей.") \
 	X(PAGE_READ_BACK_MISSING, \
 	  "The read-back is missing or incomplete: unverified records are not necessarily lost.", \
-	  "Перечитывание не состоялось или неполно: непроверенное не значит потерянное.") \
-	X(PAGE_LOGS, "Logs of the nodes", "Что писали узлы") \
-	X(PAGE_NOTHING_LOGGED, "No known messages were found.", "Значимых строк не найдено.") \
+	  "Контрольного чтения не было, или оно неполное: непроверенные записи не обязательно потеряны.") \
+	X(PAGE_LOGS, "Logs of the nodes", "Логи узлов") \
+	X(PAGE_NOTHING_LOGGED, "No known messages were found.", "Известных сообщений не найдено.") \
 	X(PAGE_NODE, "node", "узел") \
 	X(PAGE_FIRST, "first", "первая") \
 	X(PAGE_LAST, "last", "последняя") \
 	X(PAGE_LINES, "lines", "строк") \
 	X(PAGE_MEANING, "meaning", "значение") \
-	X(PAGE_QUALITY, "Quality of the measurement", "Насколько этому верить") \
+	X(PAGE_QUALITY, "Quality of the measurement", "Качество измерения") \
 	X(PAGE_ENVIRONMENT, "Environment", "Окружение") \
 	X(PAGE_REPRODUCE, "How to reproduce", "Как повторить") \
-	X(PAGE_NO_SCENARIO, "The run directory has no scenario.yaml.", "В прогоне нет scenario.yaml.") \
+	X(PAGE_NO_SCENARIO, "The run directory has no scenario.yaml.", "В каталоге прогона нет файла scenario.yaml.") \
 	X(PAGE_UNDONE, "reverted", "отменено") \
-	X(PAGE_NO_EFFECT, "no confirmed effect", "действия не видно") \
-	X(PAGE_ENDED_BY, "ended by", "закончена") \
-	X(PAGE_IN_SYNC, "in sync", "в синхроне") \
+	X(PAGE_NO_EFFECT, "no confirmed effect", "результат не подтверждён") \
+	X(PAGE_ENDED_BY, "ended by", "чем закончилась") \
+	X(PAGE_IN_SYNC, "in sync", "синхронных реплик") \
 	X(PAGE_DID_NOT_BEGIN, "did not start", "не началась") \
-	X(PAGE_CUT_OFF, "cut off", "оборвана") \
+	X(PAGE_CUT_OFF, "cut off", "прервана") \
 	X(PAGE_RUN_CUT_OFF, "The run was interrupted; there is no data after this point.", \
-	  "Прогон оборван: что было дальше, неизвестно.") \
+	  "Прогон был прерван; данных после этого момента нет.") \
 	X(PAGE_NOT_OBSERVED_LONG, \
 	  "This run has no monitoring data: controller, ISR and cluster state are unknown.", \
-	  "В этом прогоне за кластером не наблюдали: контроллер, ISR и таблицы неизвестны.") \
+	  "В этом прогоне нет данных наблюдения: контроллер, ISR и состояние кластера неизвестны.") \
 	X(PAGE_ABOUT_PAGE, "About this page", "Об этой странице") \
 	X(PAGE_LEGEND, "Legend", "Обозначения")
 /* clang-format on */

@@ -9,34 +9,34 @@
 static const struct recorded_row {
 	const char *english, *russian;
 } recorded_rows[] = {
-	{"* was not running when kchaos attached to the cluster; it is not changed", "{0}: не работал, когда kchaos подключился к кластеру; он не меняется"},
+	{"* was not running when kchaos attached to the cluster; it is not changed", "{0} не работал, когда kchaos подключился к кластеру, и оставлен как есть"},
 	{"cluster.variables of the scenario have no effect, because the cluster is adopted and keeps its settings",
-	 "cluster.variables сценария не действуют: кластер взят как есть, со своими настройками"},
+	 "cluster.variables сценария не действуют: используется уже работающий кластер со своими настройками"},
 	{"the cluster has no topic __consumer_offsets; it creates the topic for the consumer groups of this run and keeps it",
-	 "в кластере нет топика __consumer_offsets; он создаёт его для групп потребителей этого прогона и оставляет"},
+	 "в кластере нет топика __consumer_offsets; он создаёт его для групп консьюмеров этого прогона и оставляет"},
 	{"the first phase started although not all replicas were in sync: *", "первая фаза началась, хотя синхронны были не все реплики: {0}"},
 	{"the log lines of the controllers are missing: they are neither in the containers' logs nor in *; with apache/kafka 3.x, take * out of *",
-	 "строк журнала контроллеров нет ни в журналах контейнеров, ни в {0}; для apache/kafka 3.x уберите {1} из {2}"},
-	{"all brokers have exited, so no record is read back", "все брокеры завершились, поэтому записи не перечитываются"},
+	 "строк лога контроллеров нет ни в логах контейнеров, ни в {0}; для apache/kafka 3.x уберите {1} из {2}"},
+	{"all brokers have exited, so no record is read back", "все брокеры завершились, поэтому контрольного чтения не будет"},
 	{"the replicas were not compared: *", "реплики не сравнивались: {0}"},
 	{"the latency of the load was not stable after * s; the first phase starts nevertheless",
-	 "задержка нагрузки не стала ровной за {0} с; первая фаза всё равно начинается"},
+	 "задержка нагрузки не стабилизировалась за {0} с; первая фаза всё равно начинается"},
 	{"'*' of phase '*' was scheduled at * and starts * late, because the previous action took too long",
 	 "действие {0} фазы «{1}» было назначено на {2} и началось с опозданием на {3}: предыдущее действие затянулось"},
 	{"the wall clock moved by * relative to the monotonic clock; times from Docker can be wrong by this amount",
-	 "системные часы сдвинулись на {0} относительно монотонных; на столько же могут ошибаться времена, которые сообщает Docker"},
+	 "системные часы сдвинулись на {0} относительно монотонных; на столько же может ошибаться время, которое сообщает Docker"},
 	{"* did not respond within *, so its faults are still active; run 'kchaos heal *' when it responds again",
 	 "{0}: нет ответа за {1}, поэтому его отказы ещё действуют; когда он ответит, выполните «kchaos heal {2}»"},
 	{"topic '*' exists: the run writes test records into it, which its consumers receive and which stay there",
-	 "топик {0} уже существует: прогон пишет в него тестовые записи; его потребители их получат, и они в нём останутся"},
+	 "топик {0} уже существует: прогон пишет в него тестовые записи; его консьюмеры их получат, и они в нём останутся"},
 	{"'*' has no effect without '*'", "{0} не действует без {1}"},
 	{"'*' has no effect with '*'", "{0} не действует вместе с {1}"},
 	{"'*' has no effect: '*' is the same property", "{0} не действует: {1} — то же самое свойство"},
-	{"'*' has no effect on a consumer", "{0} не действует на потребителя"},
-	{"'*' has no effect on a producer", "{0} не действует на производителя"},
+	{"'*' has no effect on a consumer", "{0} не действует на консьюмера"},
+	{"'*' has no effect on a producer", "{0} не действует на продюсера"},
 	{"'*' is limited to * by 'retry.backoff.max.ms'", "{0} ограничено значением retry.backoff.max.ms: {1}"},
 	/* Why a run ended before the first fault. */
-	{"*, while programs of this machine waited for a CPU * % of the time", "{0}; программы этой машины {1} % времени ждали процессора"},
+	{"*, while programs of this machine waited for a CPU * % of the time", "{0}; программы на этой машине {1} % времени ждали процессора"},
 	{"responses to '*' took up to *", "ответы на запросы «{0}» занимали до {1}"},
 	{"in '*' it expected *, and observed *", "в фазе «{0}» ожидалось: {1}; наблюдалось: {2}"},
 	/* Why there is no chart. */
@@ -44,7 +44,7 @@ static const struct recorded_row {
 	 "нет программы gnuplot, которая его рисует (установите gnuplot-nox и fonts-dejavu-core)"},
 	/* As earlier versions recorded it. */
 	{"the load had not settled in after * s: the first phase begins all the same",
-	 "задержка нагрузки не стала ровной за {0} с; первая фаза всё равно начинается"},
+	 "задержка нагрузки не стабилизировалась за {0} с; первая фаза всё равно начинается"},
 };
 /* clang-format on */
 

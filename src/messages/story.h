@@ -7,10 +7,10 @@
 	/* what was done */ \
 	X(DID_OTHER, "{0} {1}", "{0} {1}") \
 	X(THIS_MACHINE, "this machine", "эта машина") \
-	X(DID_COMMAND, "{0}: command `{1}`", "{0}: команда «{1}»") \
-	X(DID_FAILED, "{0} {1} failed: {2}", "{0} {1} не удалось: {2}") \
+	X(DID_COMMAND, "{0}: command `{1}`", "{0}: команда `{1}`") \
+	X(DID_FAILED, "{0} {1} failed: {2}", "действие {0} {1} не удалось: {2}") \
 	X(WAS_CONTROLLER, "the active controller", "активный контроллер") \
-	X(LED_PARTITIONS, "leader of {0} {0:partition|partitions}", "лидер {0} {0:раздела|разделов|разделов}") \
+	X(LED_PARTITIONS, "leader of {0} {0:partition|partitions}", "лидер {0} {0:партиции|партиций|партиций}") \
 	X(LED_NAMED, "leader of {0}", "лидер {0}") \
 	X(WITH_IMAGE, "with {0}", "с образом {0}") \
 	X(UNDONE_AT, "reverted at {0}", "отменено в {0}") \
@@ -21,74 +21,82 @@
 	X(MORE_ACTIONS, "{0} more {0:action|actions} from here on", "далее ещё {0} {0:действие|действия|действий}") \
 	/* what happened */ \
 	X(STORY_OUTAGE_TOO, "{0} for {1}{2}", "{0}: {1}{2}") \
-	X(STORY_OTHER_WORKLOADS, "{0}; {1} more for a shorter time", "{0}; ещё {1} — меньшее время") \
+	X(STORY_OTHER_WORKLOADS, "{0}; {1} more for a shorter time", \
+	  "{0}; ещё у {1} {1:нагрузки|нагрузок|нагрузок} простой был короче") \
 	X(STORY_BEGAN_WITH, "began with {0}; {1}", "началось с {0}; {1}") \
 	X(STORY_FIRST, "first {0} for {1}{2}; then {3}", "сначала {0} — {1}{2}; затем {3}") \
 	X(STORY_LATE, "{0}: most records were served late for {1}, after up to {2}", \
 	  "{0}: в течение {1} большинство записей обслуживалось с опозданием, до {2}") \
-	X(STORY_PERF, "{0}: {1} {1:record|records} acknowledged in {2}, {3}/s", "{0}: подтверждено записей: {1} за {2}, {3}/с") \
-	X(STORY_STALL, "{0}: no record was acknowledged for {1}", "{0}: ни одна запись не подтверждена в течение {1}") \
+	X(STORY_PERF, "{0}: {1} {1:record|records} acknowledged in {2}, {3}/s", \
+	  "{0}: {1:подтверждена|подтверждены|подтверждено} {1} {1:запись|записи|записей} за {2}, {3} в секунду") \
+	X(STORY_STALL, "{0}: no record was acknowledged for {1}", "{0}: в течение {1} не подтверждена ни одна запись") \
 	X(STORY_FATAL, "the client of {0} had {1} fatal {1:error|errors}", "у клиента {0} {1} {1:фатальная ошибка|фатальные ошибки|фатальных ошибок}") \
 	X(STORY_REPLACED, "{0}; kchaos replaced the producer, which a program must do itself", \
-	  "{0}; kchaos заменил продюсера, а программа должна делать это сама") \
+	  "{0}; kchaos создал нового продюсера, а ваша программа должна делать это сама") \
 	X(STORY_UNCLEAN, "unclean election: {0} took over {1} without being in sync", \
-	  "нечистые выборы: лидерство в {1} перешло к несинхронным репликам на {0}") \
-	X(STORY_PREFERRED, "preferred election: {0} took over {1}", "выборы предпочтительных лидеров: лидерство в {1} перешло к {0}") \
+	  "«нечистые» выборы: лидерство в {1} перешло к несинхронной реплике на {0}") \
+	X(STORY_PREFERRED, "preferred election: {0} took over {1}", \
+	  "выборы предпочтительных лидеров: лидерство в {1} перешло к {0}") \
 	X(STORY_TOPICS_IN_SYNC, "the replicas of the scenario's topics in sync again; not those of {0}", \
 	  "реплики топиков сценария снова синхронны, а реплики {0} — нет") \
 	X(STORY_STALE_SILENT, "{0}, the former controller, did not respond for {1}", \
-	  "{0}, прежний контроллер, не отвечал {1}") \
+	  "{0}, прежний контроллер, не отвечал в течение {1}") \
 	/* losses */ \
 	X(LOSS, "{0} (acks={1}) lost {2} {2:record|records} of {3}, acknowledged {4}", \
-	  "{0} (acks={1}): потеряно записей: {2} в {3}, подтверждённых {4}") \
+	  "{0} (acks={1}): в {3} {2:потеряна|потеряны|потеряно} {2} {2:запись, подтверждённая|записи, подтверждённые|записей, подтверждённых} {4}") \
 	X(LOSS_AT, "at {0}", "в {0}") \
 	X(LOSS_BETWEEN, "between {0} and {1}", "между {0} и {1}") \
 	X(LOSS_DAMAGED, "damaged log: after {0}, {1} led {2} with what was left of its log", \
-	  "повреждённый журнал: после {0} {1} вёл {2} с тем, что осталось от его журнала") \
+	  "повреждённый лог: после {0} узел {1} стал лидером {2} с тем, что осталось от его лога") \
 	X(LOSS_UNCLEAN, "unclean election: {0} was not in the ISR of {1}, and replaced {2} at {3}", \
-	  "нечистые выборы: {0} не входил в ISR {1} и сменил {2} в {3}") \
+	  "«нечистые» выборы: {0} не входил в ISR партиции {1} и сменил {2} в {3}") \
 	X(LOSS_ALONE, "ISR of one: only {0} was in sync from {1} on; {2}", "ISR из одной реплики: с {1} синхронным был только {0}; {2}") \
 	X(LOSS_NOT_COPIED, "not yet copied when the leader changed: {0} replaced {2} as the leader of {1} at {3}", \
-	  "не скопированы до смены лидера: {0} сменил {2} как лидер {1} в {3}") \
+	  "записи не успели скопироваться до смены лидера: в {3} лидером {1} вместо {2} стал {0}") \
 	X(LOSS_UNEXPLAINED, "cause not found", "причина не найдена") \
 	X(STORY_OTHER_LOSSES, "{0} more {0:record|records} lost from here on; `kchaos report` has the causes", \
-	  "далее потеряно ещё записей: {0}; причины — в `kchaos report`") \
+	  "далее {0:потеряна|потеряны|потеряно} ещё {0} {0:запись|записи|записей}; причины — в `kchaos report`") \
 	/* outages and the cluster */ \
-	X(STORY_OUTAGE, "{0} unavailable for {1}{2}", "{0}: недоступно {1}{2}") \
+	X(STORY_OUTAGE, "{0} unavailable for {1}{2}", "{0}: простой {1}{2}") \
 	X(STORY_SILENT, "no answer from {0} for {1}", "нет ответа от {0} в течение {1}") \
 	X(STORY_OTHERS_ANSWERED, "{0}, while other brokers answered", "{0}, другие брокеры отвечали") \
-	X(STORY_NONE_ANSWERED, "{0}, of which {1} with no broker answering {2}", "{0}, из них {1} ни один брокер не отвечал {2}") \
+	X(STORY_NONE_ANSWERED, "{0}, of which {1} with no broker answering {2}", \
+	  "{0}, из них {1} на запросы {2} не отвечал ни один брокер") \
 	X(STORY_TO_THE_END, "{0}, until the end of the run", "{0}, до конца прогона") \
 	X(STORY_WITH_BAR, "{0} ± {1}", "{0} ± {1}") \
 	X(STORY_NOTHING_TO_READ, "nothing to read from {0} to {1}", "нечего читать с {0} до {1}") \
-	X(STORY_SERVED, "{0} of {1} served in time", "вовремя {0} из {1}") \
-	X(STORY_NOTHING_DUE, "nothing was due", "ничего не требовалось") \
+	X(STORY_SERVED, "{0} of {1} served in time", "вовремя обслужено {0} из {1}") \
+	X(STORY_NOTHING_DUE, "nothing was due", "ничего не было запланировано") \
 	X(STORY_NO_OUTAGE, "no outage", "простоев не было") \
-	X(STORY_LONGEST, "longest outage {0} ({1})", "наибольший простой {0} ({1})") \
+	X(STORY_LONGEST, "longest outage {0} ({1})", "самый долгий простой {0} ({1})") \
 	X(STORY_LONGEST_OPEN, "longest outage {0} ({1}), not over at the end of the measurement", \
-	  "наибольший простой {0} ({1}), до конца измерения не восстановилось") \
+	  "самый долгий простой {0} ({1}), до конца измерения он не закончился") \
 	X(STORY_REASON_SHARES, "Reasons in this time: {0}", "Причины за это время: {0}") \
 	X(ALL_BROKERS, "all brokers", "все брокеры") \
 	X(STORY_AT_MOST, "at most {0}", "не более {0}") \
-	X(STORY_PARTS, " ({0} of {1} partitions)", " (разделов: {0} из {1})") \
+	X(STORY_PARTS, " ({0} of {1} partitions)", " ({0} из {1} {1:партиции|партиций|партиций})") \
 	X(STORY_MORE, "{0} and {1} more", "{0} и ещё {1}") \
 	X(STORY_WHY, "{0}: {1}", "{0}: {1}") \
 	X(STORY_ALSO, "{0}; also {1} for {2}", "{0}; также {1} — {2}") \
 	X(STORY_CONTROLLER, "{0} became the active controller", "{0} стал активным контроллером") \
-	X(STORY_CONTROLLER_AFTER, "{0} became the active controller, after {1} without one", "{0} стал активным контроллером; {1} его не было") \
+	X(STORY_CONTROLLER_AFTER, "{0} became the active controller, after {1} without one", \
+	  "{0} стал активным контроллером после {1} без контроллера") \
 	X(STORY_IN_SYNC, "all replicas in sync again", "все реплики снова синхронны") \
 	X(STORY_STALE, "{0} still considered itself the active controller for {1}", "{0} ещё {1} считал себя активным контроллером") \
 	/* what surprises */ \
 	X(REMARK_LOST, "{0} acknowledged {0:record|records} of {1} {0:was|were} lost; no expectation is about that", \
-	  "потеряно подтверждённых записей {1}: {0}; ни одно ожидание этого не касается") \
-	X(REMARK_REDELIVERED, "{0} received {1} {1:record|records} again", "{0}: повторно получено записей: {1}") \
-	X(REMARK_REBALANCED, "{0}; its group had {1} {1:rebalance|rebalances}", "{0}, ребалансировок: {1}") \
-	X(REMARK_OUT_AT_END, "{0} was still unavailable when the run ended", "{0}: в конце прогона ещё недоступно") \
-	X(REMARK_SILENT_AT_END, "{1} still did not answer {0} when the run ended", "в конце прогона {1} ещё не отвечал {0}") \
+	  "{1}: {0:потеряна|потеряны|потеряно} {0} {0:подтверждённая запись|подтверждённые записи|подтверждённых записей}; ни одно ожидание этого не проверяет") \
+	X(REMARK_REDELIVERED, "{0} received {1} {1:record|records} again", \
+	  "{0}: {1} {1:запись получена|записи получены|записей получено} повторно") \
+	X(REMARK_REBALANCED, "{0}; its group had {1} {1:rebalance|rebalances}", \
+	  "{0}; в группе {1:была|было|было} {1} {1:ребалансировка|ребалансировки|ребалансировок}") \
+	X(REMARK_OUT_AT_END, "{0} was still unavailable when the run ended", "{0}: простой не закончился до конца прогона") \
+	X(REMARK_SILENT_AT_END, "{1} still did not answer {0} when the run ended", \
+	  "в конце прогона {1} ещё не отвечал на запросы {0}") \
 	X(REMARK_POWER, "killing all nodes is no power failure, because the operating system still writes what it had accepted; see `power-cut`", \
-	  "завершение всех узлов — не отключение питания: принятое операционной системой не теряется; см. `power-cut`") \
+	  "аварийное завершение всех узлов — это не отключение питания: операционная система всё равно запишет то, что приняла; см. `power-cut`") \
 	X(REMARK_BUSY, "programs of this machine waited for a CPU {0} % of the time; latencies and shares may be worse than the cluster's own", \
-	  "программы этой машины {0} % времени ждали процессора; задержки и доли могут быть хуже, чем у самого кластера")
+	  "программы на этой машине {0} % времени ждали процессора; задержки и доступность могут быть хуже, чем у самого кластера")
 /* clang-format on */
 
 #endif

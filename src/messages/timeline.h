@@ -9,33 +9,33 @@
 	X(ROW_CONTROLLER, "active controller", "активный контроллер") \
 	X(ROW_ISR, "minimum ISR", "мин. ISR") \
 	X(ROW_NODES_RUNNING, "nodes running", "узлов работает") \
-	X(ROW_MONITORING, "monitoring", "наблюдатель") \
+	X(ROW_MONITORING, "monitoring", "наблюдение") \
 	X(ROWS_MERGED, "+N: N more with the same line", "+N: ещё N таких же строк") \
 	/* of a workload */ \
 	X(STATE_IDLE, "idle", "нет нагрузки") \
 	X(STATE_NOTHING_TO_READ, "nothing to read", "нечего читать") \
 	X(STATE_SERVED, "served", "обслуживается") \
-	X(STATE_UNSCHEDULED, "sent as fast as possible, without a schedule", "с полной скоростью: сроков нет") \
+	X(STATE_UNSCHEDULED, "sent as fast as possible, without a schedule", "с максимальной скоростью, без расписания") \
 	X(STATE_LATE, "late", "с опозданием") \
-	X(STATE_BROKER_SILENT, "some brokers silent", "часть брокеров молчит") \
-	X(STATE_PARTLY, "partly unavailable", "часть недоступна") \
+	X(STATE_BROKER_SILENT, "some brokers silent", "часть брокеров не отвечает") \
+	X(STATE_PARTLY, "partly unavailable", "частично недоступно") \
 	X(STATE_UNAVAILABLE, "unavailable", "недоступно") \
 	X(STATE_NOT_MEASURED, "not measured", "не измеряется") \
 	X(STATE_TO_THE_END, "{0} until the end", "{0} до конца") \
 	/* of a node */ \
 	X(STATE_UP, "up", "работает") \
 	X(STATE_UNRESPONSIVE, "not responding", "не отвечает") \
-	X(STATE_HIT, "under fault", "под воздействием") \
+	X(STATE_HIT, "under fault", "под действием отказа") \
 	X(STATE_PAUSED, "paused", "приостановлен") \
 	X(STATE_STOPPED, "stopped", "остановлен") \
 	X(STATE_HOST_SILENT, "unknown: the host does not respond", "неизвестно: хост не отвечает") \
 	/* of the cluster */ \
 	X(STATE_NO_CONTROLLER, "none", "нет") \
 	X(STATE_LEADERLESS, "{0} without a leader", "без лидера: {0}") \
-	X(STATE_STALE, "last known state, no broker responds", "прежние сведения, никто не отвечает") \
-	X(STATE_FROZEN, "last known state, no controller", "как было, контроллера нет") \
+	X(STATE_STALE, "last known state, no broker responds", "последние данные, брокеры не отвечают") \
+	X(STATE_FROZEN, "last known state, no controller", "последние данные, контроллера нет") \
 	X(STATE_GAP, "gap", "пропуск") \
-	X(STATE_NOT_OBSERVED, "not observed", "не наблюдалось")
+	X(STATE_NOT_OBSERVED, "not observed", "нет данных")
 /* clang-format on */
 
 #endif

@@ -2,7 +2,7 @@
  * kafka_error.h - error codes of Kafka and librdkafka: names, meanings, and what they say about
  * availability.
  *
- * Kafka's codes are -1 and higher, those of librdkafka from -199 to -140. Names are as in their
+ * Kafka's codes are -1 and higher, those of librdkafka from -199 to -137. Names are as in their
  * documentation; librdkafka's begin with an underscore. Threads: const. Fails: never; unknown codes
  * have a row of their own.
  */

@@ -1,5 +1,6 @@
 #include "report/cluster_story.h"
 
+#include "analyse/phase_name.h"
 #include "analyse/spans.h"
 #include "base/mem.h"
 
@@ -204,8 +205,8 @@ static struct message sentence_busiest_phase(const struct findings *f)
 			worst = i;
 	if (plan->n_phases == 0 || f->phases[worst].contended < 0)
 		return message_text("");
-	return message_textf(" (%s: %.0f %%)", plan->phases[worst].name,
-			     100 * f->phases[worst].contended);
+	return MESSAGE(SHARE_IN_PHASE, message_phase_name(&plan->phases[worst]),
+		       message_textf("%.0f", 100 * f->phases[worst].contended));
 }
 
 struct sentences story_measurement(const struct findings *f)

@@ -2,6 +2,8 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "messages/catalogue.h"
+#include "messages/labels.h"
 #include "report/layout.h"
 
 #include <inttypes.h>
@@ -25,7 +27,7 @@ static const char *registration(const struct described_node *n)
 }
 
 static void add_broker(struct table *t, const struct description *d,
-		       const struct described_node *n)
+		       const struct described_node *n, enum lang lang)
 {
 	struct described_share s = described_share(d, n->id);
 
@@ -33,10 +35,13 @@ static void add_broker(struct table *t, const struct description *d,
 		TABLE_ADD(t, "-", "-", "-", "-", "-", "-");
 		return;
 	}
-	table_add(t, "%s%s", registration(n), n->broker_answers ? "" : ", silent");
+	table_add(t, "%s%s%s", label_in(registration(n), lang),
+		  n->broker_answers ? "" : ", ",
+		  n->broker_answers ? "" : label_in("silent", lang));
 	if (d->topics_told) {
 		TABLE_ADD(t, COUNT_TEXT(s.leads));
-		table_add(t, "%zu of %zu", s.in_sync, s.replicas);
+		table_add(t, "%zu %s %zu", s.in_sync, phrase_template(MSG_OUT_OF, lang),
+			  s.replicas);
 		TABLE_ADD(t, COUNT_TEXT(s.under_min), COUNT_TEXT(s.offline));
 	} else {
 		TABLE_ADD(t, "?", "?", "?", "?");
@@ -66,25 +71,29 @@ static bool has_hosts(const struct description *d)
 }
 
 static void add_node(struct table *t, const struct description *d,
-		     const struct described_node *n)
+		     const struct described_node *n, enum lang lang)
 {
 	table_add(t, "%d", n->id);
-	TABLE_ADD(t, n->name ? n->name : "?", described_node_roles(n),
-		  n->process ? n->process : "?", described_controller_state(d, n));
-	add_broker(t, d, n);
+	TABLE_ADD(t, n->name ? n->name : "?", label_in(described_node_roles(n), lang),
+		  label_in(n->process ? n->process : "?", lang),
+		  label_in(described_controller_state(d, n), lang));
+	add_broker(t, d, n, lang);
 	TABLE_ADD(t, n->rack ? n->rack : "-");
 }
 
-struct table report_node_cells(const struct description *d)
+struct table report_node_cells(const struct description *d, enum lang lang)
 {
+	static const char *const titles[] = {
+		"node",   "name",    "roles",   "process",   "controller",
+		"broker", "leaders", "in sync", "under min", "offline",
+		"disk",   "rack",    "host"};
 	bool hosts = has_hosts(d);
 	struct table t = {.align = hosts ? "rlllllrrrrrll" : "rlllllrrrrrl"};
 
-	TABLE_ADD(&t, "node", "name", "roles", "process", "controller", "broker",
-		  "leaders", "in sync", "under min", "offline", "disk", "rack",
-		  hosts ? "host" : NULL);
+	for (size_t i = 0; t.align[i]; i++)
+		TABLE_ADD(&t, label_in(titles[i], lang));
 	for (size_t i = 0; i < d->n_nodes; i++) {
-		add_node(&t, d, &d->nodes[i]);
+		add_node(&t, d, &d->nodes[i], lang);
 		if (hosts)
 			TABLE_ADD(&t, d->nodes[i].host ? d->nodes[i].host : "-");
 	}
@@ -273,7 +282,7 @@ void report_description_of(const struct description *d, const struct description
 
 void report_nodes(const struct description *d, int width, struct strbuf *out)
 {
-	struct table t = report_node_cells(d);
+	struct table t = report_node_cells(d, LANG_EN);
 
 	table_print(&t, 0, (size_t)(width > 0 ? width : WIDTH), out);
 	for (size_t i = 0; i < d->n_nodes; i++)

@@ -7,6 +7,7 @@
 #ifndef REPORT_CLUSTER_TABLES_H
 #define REPORT_CLUSTER_TABLES_H
 
+#include "base/lang.h"
 #include "model/description.h"
 #include "report/layout.h"
 
@@ -21,7 +22,7 @@ void report_description_of(const struct description *d, const struct description
 			   int width, struct strbuf *out);
 
 /* The cells of the tables of nodes and of the quorum's replicas, their heads first. The caller empties them. */
-struct table report_node_cells(const struct description *d);
+struct table report_node_cells(const struct description *d, enum lang lang);
 struct table report_quorum_cells(const struct description *d);
 
 /* The output of kafka-metadata-quorum --status: a label and a value in a row. */

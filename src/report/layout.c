@@ -207,7 +207,7 @@ static void print_row(const struct table *t, size_t first, const size_t *widths,
 	for (size_t c = 0; c < n; c++) {
 		const char *cell = t->cells[first + c];
 		size_t w = layout_width(cell);
-		bool wraps = c + 1 == n && t->align[c] == 'l';
+		bool wraps = c + 1 == n && t->align[c] != 'r';
 
 		if (w) {
 			at = t->align[c] == 'r' ? start + widths[c] - w : start;

@@ -39,7 +39,8 @@ void layout_clean(struct strbuf *text, size_t from);
 
 /* Cells row by row. The last column is never padded; it wraps where it is aligned left. */
 struct table {
-	const char *align; /* a letter per column: 'l' or 'r' */
+	/* a letter per column: 'l', 'r', or 'q': left, and quoted from a node or from Docker */
+	const char *align;
 	size_t hang; /* where further lines of the last column begin; 0: under its first */
 	char **cells;
 	size_t len;

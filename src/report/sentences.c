@@ -6,6 +6,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "expect/table.h"
+#include "messages/labels.h"
 #include "model/kafka_error.h"
 #include "report/records_story.h"
 
@@ -150,7 +151,7 @@ struct table actions_table(const struct findings *f, int phase, size_t most,
 	static const enum msg_id titles[] = {MSG_T_ACTION,    MSG_T_REQUESTED,
 					     MSG_T_EFFECTIVE, MSG_T_OVER,
 					     MSG_PAGE_UNDONE, MSG_T_PROOF};
-	struct table t = {.align = "lrrrrl"};
+	struct table t = {.align = "lrrrrq"};
 
 	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
 		TABLE_ADD(&t, phrase_template(titles[i], lang));
@@ -185,7 +186,7 @@ void phase_cells_add(struct table *t, const struct findings *f, size_t phase,
 	TABLE_ADD(t, ELAPSED_TEXT(p->begin_ns, f->begin_ns),
 		  ELAPSED_TEXT(p->end_ns, f->begin_ns),
 		  !p->ended ? phrase_template(MSG_PAGE_CUT_OFF, lang)
-		  : p->why  ? p->why
+		  : p->why  ? label_in(p->why, lang)
 			    : "?");
 	if (f->observed)
 		table_add_change(t, sentence_node(f, p->controller_begin),
@@ -309,8 +310,8 @@ void load_rows_add(struct table *t, const struct findings *f, size_t workload,
 	for (size_t i = 0; i < plan->n_phases; i++) {
 		const struct expected_finding *x = w->phases[i].expected;
 
-		load_add_row(t, plan->phases[i].name, &w->phases[i], narrow,
-			     x ? message_in(&x->outage, lang) : none);
+		load_add_row(t, phase_name_in(&plan->phases[i], lang), &w->phases[i],
+			     narrow, x ? message_in(&x->outage, lang) : none);
 	}
 	load_add_row(t, phrase_template(MSG_WHOLE_RUN, lang), &w->run, narrow, none);
 }

@@ -1,6 +1,8 @@
 #include "report/timeline_rows.h"
 
+#include "analyse/phase_name.h"
 #include "base/mem.h"
+#include "messages/labels.h"
 #include "report/availability.h"
 #include "report/sentences.h"
 
@@ -51,7 +53,7 @@ static void row_of_phases(struct timeline_row *r, const struct findings *f,
 		if (p->begun)
 			(void)row_add(r, f, (struct span){p->begin_ns, p->end_ns},
 				      LOOK_NAMED, (int32_t)i + 1,
-				      message_text(plan->phases[i].name));
+				      message_phase_name(&plan->phases[i]));
 	}
 }
 
@@ -111,7 +113,7 @@ static void row_of_node(struct timeline_row *r, const struct findings *f, size_t
 	const struct node *n = &f->run->header.topology.nodes[index];
 	const struct host *host = topology_host(&f->run->header.topology, n);
 
-	r->what = message_text(node_roles_text(n));
+	r->what = message_pair(node_roles_text(n), label_in(node_roles_text(n), LANG_RU));
 	r->name = host ? xasprintf("%s (%s)", n->name, host->name) : xstrdup(n->name);
 	for (size_t i = 0; i < f->n_node_spans; i++) {
 		const struct node_span *s = &f->node_spans[i];

@@ -48,7 +48,7 @@ static const struct chart_line rate_lines[] = {
 static const struct chart_line latency_lines[] = {
 	{"p50", "p50", CHART_P50, MSG_COUNT, false, false},
 	{"p99", "p99", CHART_P99, MSG_COUNT, false, false},
-	{"max", "max", CHART_MAX, MSG_COUNT, false, false},
+	{"max", NULL, CHART_MAX, MSG_T_MAX, false, false},
 };
 
 struct chart {
@@ -256,9 +256,11 @@ static const char *chart_line_name(const struct page *p, const struct chart_line
 static void chart_write_number(const struct page *p, const struct chart *c, double v)
 {
 	if (!c->log)
-		html_write(p, "%g/s", v);
+		html_write(p, "%s%s", FIGURE(p, "%g", v), W(p, PER_SECOND));
 	else
-		html_write(p, v < 1000 ? "%g ms" : "%g s", v < 1000 ? v : v / 1000);
+		html_write(
+			p, "%s",
+			FIGURE(p, v < 1000 ? "%g ms" : "%g s", v < 1000 ? v : v / 1000));
 }
 
 static void chart_write_name(const struct page *p, const struct chart *c,

@@ -65,7 +65,7 @@ static struct cluster_snapshot snapshot_make(const struct page *p,
 {
 	struct cluster_snapshot m = {.d = d, .topics = {.align = "lrrllll"}};
 
-	m.nodes = report_node_cells(d);
+	m.nodes = report_node_cells(d, p->t->lang);
 	m.status = report_status_cells(d);
 	m.quorum = report_quorum_cells(d);
 	snapshot_add_topics(p, &m);
@@ -119,8 +119,8 @@ static void snapshot_write_heading(const struct page *p,
 
 	html_write(p, "<summary><b>%s</b> %s%s%s · %s: %s", WHEN(p, now->d->at_ns),
 		   begins ? W(p, WHEN_BEGAN) : W(p, AT_END), begins ? " " : "",
-		   begins ? p->plan->phases[phase].name : "", W(p, CONTROLLER),
-		   page_node(p, now->d->leader));
+		   begins ? phase_name_in(&p->plan->phases[phase], p->t->lang) : "",
+		   W(p, CONTROLLER), page_node(p, now->d->leader));
 	if (before)
 		html_write(p, " · ◆ %zu %s",
 			   table_changes(&now->nodes, &before->nodes, 2) +
@@ -140,7 +140,7 @@ static void snapshot_write(const struct page *p, const struct description *d,
 			    W(p, NODES));
 	for (size_t i = 0; i < d->n_nodes; i++)
 		if (d->nodes[i].why)
-			html_write(p, "<p>%s: %s</p>\n",
+			html_write(p, "<p>%s: <samp>%s</samp></p>\n",
 				   d->nodes[i].name ? d->nodes[i].name : "?",
 				   d->nodes[i].why);
 	snapshot_write_quorum(p, &now, before);

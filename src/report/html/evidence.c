@@ -5,6 +5,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "messages/labels.h"
 #include "model/kafka_error.h"
 
 #include <inttypes.h>
@@ -95,7 +96,8 @@ static void evidence_write_reasons(const struct page *p, const struct window *w)
 				p,
 				"<span class=\"share\"><i style=\"width:%.1f%%\"></i></span> %s: %s<br>",
 				100.0 * (double)w->why.ns[r] / (double)all,
-				reason_name((enum reason)r), DURATION_TEXT(w->why.ns[r]));
+				reason_name_in((enum reason)r, p->t->lang),
+				FIGURE(p, "%s", DURATION_TEXT(w->why.ns[r])));
 	html_write(p, "</dd>\n");
 }
 
@@ -138,8 +140,8 @@ static void evidence_write_nodes(const struct page *p, const struct window *w)
 		if (s->state == NODE_UP || !window_overlaps(s->from_ns, s->to_ns, w))
 			continue;
 		html_write(p, "<br>%s: %s %s .. %s", t->nodes[s->node].name,
-			   node_state_name(s->state), WHEN(p, s->from_ns),
-			   WHEN(p, s->to_ns));
+			   label_in(node_state_name(s->state), p->t->lang),
+			   WHEN(p, s->from_ns), WHEN(p, s->to_ns));
 		if (s->by)
 			html_write(p, " (%s)", s->by);
 	}
@@ -280,7 +282,8 @@ void outage_group_write(const struct page *p, const struct outage_group *x,
 		"<details class=\"evidence\"><summary><b>%s</b> %s .. %s · %s · %s</summary>\n"
 		"<div id=\"%s\"><dl>\n",
 		name, w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, x->from_ns),
-		w->open ? W(p, OPEN_END) : WHEN(p, x->to_ns), WINDOW_LENGTH_TEXT(w),
+		w->open ? W(p, OPEN_END) : WHEN(p, x->to_ns),
+		FIGURE(p, "%s", WINDOW_LENGTH_TEXT(w)),
 		reason_name_in(w->why.reason, p->t->lang), OUTAGE_GROUP_ANCHOR(p, x));
 	free(name);
 	evidence_write_bounds(p, w);

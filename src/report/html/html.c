@@ -164,6 +164,17 @@ size_t table_changes(const struct table *t, const struct table *before, size_t k
 	return marked;
 }
 
+/* Cells on the right are figures. */
+static void body_cell_text(const struct page *p, char align, const char *text)
+{
+	struct message m = align == 'r' ? message_units("%s", text) : message_text(text);
+
+	html_write(p, align == 'q' ? "<samp>" : "");
+	cell_text(p, page_message(p, &m));
+	html_write(p, align == 'q' ? "</samp>" : "");
+	message_release(&m);
+}
+
 static void body_cell(const struct page *p, const struct table *t, size_t c,
 		      const char *text, const char *was)
 {
@@ -173,9 +184,12 @@ static void body_cell(const struct page *p, const struct table *t, size_t c,
 	if (right || was)
 		html_write(p, " class=\"%s\"", !was ? "r" : right ? "r new" : "new");
 	html_write(p, was ? "><span class=\"mark\" aria-hidden=\"true\">◆</span> " : ">");
-	cell_text(p, text);
-	if (was)
-		html_write(p, " <small>%s %s</small>", W(p, WAS), *was ? was : "-");
+	body_cell_text(p, t->align[c], text);
+	if (was) {
+		html_write(p, " <small>%s ", W(p, WAS));
+		body_cell_text(p, t->align[c], *was ? was : "-");
+		html_write(p, "</small>");
+	}
 	html_write(p, c == 0 ? "</th>" : "</td>");
 }
 
@@ -219,12 +233,26 @@ double page_seconds(const struct page *p, int64_t at_ns)
 	return ns_to_s(at_ns - p->f->begin_ns);
 }
 
+char *page_figure(const struct page *p, char *buf, size_t cap, const char *fmt, ...)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct message figure;
+	va_list ap;
+
+	va_start(ap, fmt);
+	strbuf_vaddf(&text, fmt, ap);
+	va_end(ap);
+	figure = message_units("%s", strbuf_text(&text));
+	(void)snprintf(buf, cap, "%s", page_message(p, &figure));
+	message_release(&figure);
+	strbuf_release(&text);
+	return buf;
+}
+
 char *page_when(const struct page *p, char *buf, size_t cap, int64_t at_ns)
 {
-	if (at_ns != NEVER)
-		return format_elapsed(buf, cap, at_ns, p->f->begin_ns);
-	(void)snprintf(buf, cap, "-");
-	return buf;
+	return page_figure(p, buf, cap, "%s",
+			   at_ns == NEVER ? "-" : ELAPSED_TEXT(at_ns, p->f->begin_ns));
 }
 
 const char *page_node(const struct page *p, int32_t id)

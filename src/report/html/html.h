@@ -50,6 +50,11 @@ void table_write_changed(const struct page *p, struct table *t,
 /* How many cells it marks. */
 size_t table_changes(const struct table *t, const struct table *before, size_t keys);
 
+/* A figure with its unit in the page's language: "3.81 s" or "3,81 с". Returns buf. */
+char *page_figure(const struct page *p, char *buf, size_t cap, const char *fmt, ...)
+	PRINTF_LIKE(4, 5);
+#define FIGURE(p, ...) page_figure(p, (char[96]){0}, 96, __VA_ARGS__)
+
 /* "+10.31 s" since the first phase began; "-": never. Returns buf. */
 char *page_when(const struct page *p, char *buf, size_t cap, int64_t at_ns);
 #define WHEN(p, at) page_when(p, (char[32]){0}, 32, at)

@@ -7,8 +7,11 @@
 	const all = (root, what) => Array.from(root.querySelectorAll(what));
 	const charts = new Map(JSON.parse(document.getElementById("data").textContent)
 		.filter((c) => c.id).map((c) => [c.id, c]));
-	const round = (value, unit) => (value === null || value < 0 ? "–" : +value.toPrecision(4) + unit);
-	const seconds = (t, step) => t.toFixed(Math.max(0, Math.min(3, 1 - Math.floor(Math.log10(step))))) + " s";
+	const russian = document.documentElement.lang === "ru";
+	/* A number with " s", " ms" or "/s", as the page's language writes it. */
+	const figure = (text) => (russian ? text.replace(".", ",").replace("ms", "мс").replace("s", "с") : text);
+	const round = (value, unit) => (value === null || value < 0 ? "–" : figure(+value.toPrecision(4) + unit));
+	const seconds = (t, step) => figure(t.toFixed(Math.max(0, Math.min(3, 1 - Math.floor(Math.log10(step))))) + " s");
 
 	/* ---- lanes: what each of them says of an instant ---- */
 
@@ -236,7 +239,7 @@
 				const tick = axis.appendChild(document.createElement("span"));
 				tick.className = "tick";
 				tick.style.setProperty("--a", k * step);
-				tick.textContent = +(k * step).toPrecision(9) + " s";
+				tick.textContent = figure(+(k * step).toPrecision(9) + " s");
 			}
 		}
 
@@ -269,7 +272,7 @@
 			}
 			now.textContent = inside ? seconds(t, state.span / 100) : "";
 			axis.setAttribute("aria-valuenow", (inside ? t : state.from).toFixed(3));
-			axis.setAttribute("aria-valuetext", inside ? now.textContent + ". " + said.join(". ") : state.from + " s");
+			axis.setAttribute("aria-valuetext", inside ? now.textContent + ". " + said.join(". ") : figure(state.from + " s"));
 		}
 
 		const zoom = (by, around) => view(around - (around - state.from) * by, state.span * by);

@@ -40,7 +40,8 @@ static void partition_lane(const struct page *p, struct lane_group *g, size_t wo
 
 		if (x->partition == partition)
 			(void)lane_add(p, &l, window_start_ns(x), window_end_ns(x), 1,
-				       "out", "%s %s", WINDOW_LENGTH_TEXT(x),
+				       "out", "%s %s",
+				       FIGURE(p, "%s", WINDOW_LENGTH_TEXT(x)),
 				       reason_name_in(x->why.reason, p->t->lang));
 	}
 	group_lane(g, p, &l, "part", name, NULL);

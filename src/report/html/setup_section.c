@@ -4,6 +4,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "messages/labels.h"
 
 #include <inttypes.h>
 
@@ -21,7 +22,7 @@ void section_logs(const struct page *p)
 
 		TABLE_ADD(&t,
 			  d->phase >= 0 && (size_t)d->phase < p->plan->n_phases
-				  ? p->plan->phases[d->phase].name
+				  ? phase_name_in(&p->plan->phases[d->phase], p->t->lang)
 				  : "-",
 			  page_node(p, d->node), message_in(&d->words, p->t->lang),
 			  COUNT_TEXT(d->count), WHEN(p, d->first_ns),
@@ -70,7 +71,8 @@ void section_setup(const struct page *p)
 	section_begin(p, "setup", W(p, ENVIRONMENT));
 	html_write(p, "<dl class=\"terms\">\n");
 	for (size_t i = 0; i < env->len; i++)
-		html_write(p, "<div><dt>%s</dt><dd>%s</dd></div>\n", env->item[i].name,
+		html_write(p, "<div><dt>%s</dt><dd><samp>%s</samp></dd></div>\n",
+			   label_in(env->item[i].name, p->t->lang),
 			   env->item[i].text ? env->item[i].text : "-");
 	html_write(p, "</dl>\n");
 	section_end(p);

@@ -58,8 +58,8 @@ static void summary_write_figure(const struct page *p, const char *what,
 static void summary_write_outage(const struct page *p)
 {
 	struct longest l = page_longest_outage(p);
-	struct message length;
-	char *part, *note;
+	struct message length, part;
+	char *note;
 
 	if (!l.window) {
 		if (any_windows_possible(p))
@@ -67,17 +67,16 @@ static void summary_write_outage(const struct page *p)
 		return;
 	}
 	part = operation_targets(l.window->operation) == TARGETS_NODES
-		       ? xstrdup(page_phrase(p, MSG_ALL_BROKERS))
-		       : findings_target_name(p->f, l.window->workload,
-					      l.window->partition);
+		       ? MESSAGE_PLAIN(ALL_BROKERS)
+		       : findings_target(p->f, l.window->workload, l.window->partition);
 	note = xasprintf("%s, %s, %s: %s", p->plan->workloads[l.window->workload].name,
-			 part, WHEN(p, l.window->from_ns),
+			 page_message(p, &part), WHEN(p, l.window->from_ns),
 			 reason_name_in(l.window->why.reason, p->t->lang));
 	length = sentence_length(l.ns, l.bar_ns);
 	summary_write_figure(p, W(p, LONGEST_OUT), page_message(p, &length), note);
 	message_release(&length);
 	free(note);
-	free(part);
+	message_release(&part);
 }
 
 /* "fire-hose (acks=1) " */
@@ -125,7 +124,8 @@ static void summary_write_all_figures(const struct page *p)
 	else
 		summary_write_figure(p, W(p, ELECTIONS), "?",
 				     page_phrase(p, MSG_STATE_NOT_OBSERVED));
-	summary_write_figure(p, W(p, LASTED), LENGTH_TEXT(p->f->end_ns - p->f->begin_ns),
+	summary_write_figure(p, W(p, LASTED),
+			     FIGURE(p, "%s", LENGTH_TEXT(p->f->end_ns - p->f->begin_ns)),
 			     when);
 	html_write(p, "</dl>\n");
 }
@@ -141,10 +141,12 @@ static void summary_write_expectation(const struct page *p, const struct expect_
 		   "<span aria-hidden=\"true\">%s</span> %s</span></th>",
 		   class, class, verdict_mark(j->verdict),
 		   page_phrase(p, page_verdict_text(j->verdict)));
-	html_write(p, "<td>%s</td><td>%s</td><td>%s",
-		   j->expect->phase < 0 ? W(p, WHOLE_RUN)
-					: p->plan->phases[j->expect->phase].name,
-		   page_message(p, &j->expected), page_message(p, &j->observed));
+	html_write(
+		p, "<td>%s</td><td>%s</td><td>%s",
+		j->expect->phase < 0
+			? W(p, WHOLE_RUN)
+			: phase_name_in(&p->plan->phases[j->expect->phase], p->t->lang),
+		page_message(p, &j->expected), page_message(p, &j->observed));
 	if (j->close)
 		html_write(p, " <span class=\"close\">%s</span>", W(p, CLOSE));
 	if (j->why.en)
@@ -254,8 +256,8 @@ static void summary_write_banner(const struct page *p)
 		"<div><p class=\"sentence\">%s</p>\n",
 		page_verdict_class(v), verdict_mark(v),
 		page_phrase(p, page_verdict_text(v)), page_message(p, &p->r->v.sentence));
-	if (p->plan->about && *p->plan->about)
-		element(p, "p", "about", p->plan->about);
+	if (*plan_about_in(p->plan, p->t->lang))
+		element(p, "p", "about", plan_about_in(p->plan, p->t->lang));
 	html_write(p, "</div></div>\n");
 }
 
@@ -275,7 +277,7 @@ void section_summary(const struct page *p)
 	summary_write_next_steps(p);
 	summary_write_all_figures(p);
 	summary_write_all_expectations(p);
-	if (p->plan->question && *p->plan->question)
+	if (*plan_question_in(p->plan, p->t->lang))
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n", W(p, QUESTION),
-			   p->plan->question);
+			   plan_question_in(p->plan, p->t->lang));
 }

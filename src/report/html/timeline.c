@@ -3,6 +3,7 @@
 #include "report/html/lane.h"
 
 #include "base/mem.h"
+#include "messages/labels.h"
 
 #include <math.h>
 
@@ -30,8 +31,8 @@ static void timeline_write_axis(const struct page *p, double span)
 
 	lane_begin(p, "axis", W(p, TIME), NULL);
 	for (int i = 0; step * i <= span; i++)
-		html_write(p, "<span class=\"tick\" style=\"--a:%.3f\">%g s</span>",
-			   step * i, step * i);
+		html_write(p, "<span class=\"tick\" style=\"--a:%.3f\">%s</span>",
+			   step * i, FIGURE(p, "%g s", step * i));
 	lane_end(p);
 }
 
@@ -91,26 +92,27 @@ static void timeline_write_actions(const struct page *p)
 }
 
 /* How nodes are grouped, if there are many. */
-static const char *node_group(const struct topology *t, size_t i)
+static const char *node_group(const struct page *p, size_t i)
 {
+	const struct topology *t = &p->f->run->header.topology;
 	const struct host *host = topology_host(t, &t->nodes[i]);
 
-	return host ? host->rack : node_roles_text(&t->nodes[i]);
+	return host ? host->rack : label_in(node_roles_text(&t->nodes[i]), p->t->lang);
 }
 
 /* Of each group, at its first node. */
 static void timeline_write_node_group(const struct page *p, size_t first)
 {
 	const struct topology *t = &p->f->run->header.topology;
-	const char *what = node_group(t, first);
+	const char *what = node_group(p, first);
 	struct lane_group g;
 
 	for (size_t i = 0; i < first; i++)
-		if (strcmp(node_group(t, i), what) == 0)
+		if (strcmp(node_group(p, i), what) == 0)
 			return;
 	group_begin(&g, p);
 	for (size_t i = first; i < t->len; i++)
-		if (strcmp(node_group(t, i), what) == 0)
+		if (strcmp(node_group(p, i), what) == 0)
 			timeline_write_row(p, &g, ROW_NODE, i);
 	group_end(&g, p, "node", what, page_phrase(p, MSG_STATE_UP), "%s (%zu)",
 		  W(p, NODES), g.members);

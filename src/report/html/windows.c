@@ -14,15 +14,16 @@ enum {
 
 static void window_add_row(const struct page *p, struct table *t, const struct window *w)
 {
-	char *part = findings_target_name(p->f, w->workload, w->partition);
+	struct message part = findings_target(p->f, w->workload, w->partition);
 	struct message cause = sentence_cause(p->f, w);
 
-	TABLE_ADD(t, part, w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, w->from_ns),
+	TABLE_ADD(t, page_message(p, &part),
+		  w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, w->from_ns),
 		  w->open ? W(p, OPEN_END) : WHEN(p, w->to_ns), WINDOW_LENGTH_TEXT(w),
 		  COUNT_TEXT(w->records), COUNT_TEXT(w->unserved),
 		  reason_name_in(w->why.reason, p->t->lang), page_message(p, &cause));
 	message_release(&cause);
-	free(part);
+	message_release(&part);
 }
 
 static void windows_write_table(const struct page *p, size_t i, const char *name)
@@ -86,7 +87,7 @@ static void windows_write_reasons(const struct page *p)
 		if (named[r])
 			html_write(p, "<div><dt>%s</dt><dd>%s</dd></div>",
 				   reason_name_in((enum reason)r, p->t->lang),
-				   reason_meaning((enum reason)r));
+				   reason_meaning_in((enum reason)r, p->t->lang));
 	html_write(p, "</dl>\n");
 }
 

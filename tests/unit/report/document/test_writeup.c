@@ -181,14 +181,14 @@ START_TEST(a_window_that_did_not_end_is_said_to_be_open)
 	k.windows[0].open = true;
 	k.windows[0].to_ns = SEC(85);
 	check_says(LANG_EN, "still active at the end of the measurement");
-	check_says(LANG_RU, "до конца измерения не восстановилось");
+	check_says(LANG_RU, "до конца измерения он не закончился");
 }
 END_TEST
 
 START_TEST(a_window_that_ended_is_not)
 {
 	check_silent(LANG_EN, "still active at the end of the measurement");
-	check_silent(LANG_RU, "не восстановилось");
+	check_silent(LANG_RU, "не закончился");
 	check_says(LANG_EN, "1 outage, the longest 3.80 s ± 200 ms");
 	check_says(LANG_RU, "1 окно, наибольшее 3,80 с ± 200 мс");
 }
@@ -350,9 +350,9 @@ static const struct {
 	const char *english, *russian;
 } recorded[] = {
 	{"the latency of the load was not stable after 20 s; the first phase starts nevertheless",
-	 "задержка нагрузки не стала ровной за 20 с; первая фаза всё равно начинается"},
+	 "задержка нагрузки не стабилизировалась за 20 с; первая фаза всё равно начинается"},
 	{"responses to 'checkout' took up to 4.50 s, while programs of this machine waited for a CPU 98 % of the time",
-	 "ответы на запросы «checkout» занимали до 4,50 с; программы этой машины 98 % времени ждали процессора"},
+	 "ответы на запросы «checkout» занимали до 4,50 с; программы на этой машине 98 % времени ждали процессора"},
 	{"something new, after 1.50 s", "something new, after 1,50 с"},
 	{"kafka-4.3 is 2 MiB", "kafka-4.3 is 2 МиБ"},
 };
@@ -390,14 +390,13 @@ START_TEST(messages_say_the_same_in_both_languages)
 			      message_text("a_b/0"),
 			      MESSAGE(UNTIL, message_at(NS_PER_S))),
 		      "*evil* 1.5 s was in the ISR of a_b/0 until +1.00 s",
-		      "*evil* 1.5 s числился в ISR a_b/0 до +1,00 с");
-	check_message(
-		MESSAGE(EXPECT_SERVED, MESSAGE(AT_LEAST, message_units("%g", 99.5)),
-			MESSAGE(ABOUT, message_text("produce"))),
-		"at least 99.5% of scheduled records served in time (produce)",
-		"вовремя обслужено не менее 99,5 % запланированных записей (produce)");
+		      "*evil* 1.5 s числился в ISR партиции a_b/0 до +1,00 с");
+	check_message(MESSAGE(EXPECT_SERVED, MESSAGE(AT_LEAST, message_units("%g", 99.5)),
+			      MESSAGE(ABOUT, message_text("produce"))),
+		      "at least 99.5% of scheduled records served in time (produce)",
+		      "вовремя обслужено не менее 99,5 % запланированного (produce)");
 	check_message(MESSAGE(SENTENCE_ALL, message_number(21)),
-		      "all 21 expectations hold", "выполнены все 21 ожидание");
+		      "all 21 expectations hold", "выполнены все ожидания (21)");
 }
 END_TEST
 

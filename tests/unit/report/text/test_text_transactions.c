@@ -45,8 +45,10 @@ START_TEST(a_workload_has_one_line)
 		line.en,
 		"checkout: 27 transactions committed, 1 aborted, 1 torn; no commit for "
 		"3.00 s from +12.00 s");
-	ck_assert_msg(strstr(line.ru, "3,00 с без фиксаций, с +12,00 с") != NULL, "%s",
-		      line.ru);
+	ck_assert_msg(strstr(line.ru,
+			     "ни одной фиксации в течение 3,00 с, начиная с +12,00 с") !=
+			      NULL,
+		      "%s", line.ru);
 	message_release(&line);
 }
 END_TEST
