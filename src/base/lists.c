@@ -23,6 +23,17 @@ void text_list_copy(struct text_list *to, const struct text_list *from)
 		text_list_add(to, from->items[i]);
 }
 
+static int compare_texts(const void *a, const void *b)
+{
+	return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+void text_list_sort(struct text_list *l)
+{
+	if (l->len)
+		qsort(l->items, l->len, sizeof(*l->items), compare_texts);
+}
+
 void text_list_release(struct text_list *l)
 {
 	for (size_t i = 0; i < l->len; i++)

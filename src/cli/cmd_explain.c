@@ -30,22 +30,6 @@ static int cmd_explain_scenario(const char *path, struct strbuf *out, struct err
 	return rc;
 }
 
-static bool cmd_explain_terms(const struct terms *all, const char *name,
-			      struct strbuf *out)
-{
-	bool found = false;
-
-	for (size_t i = 0; i < all->len; i++) {
-		if (!term_is(&all->at[i], name))
-			continue;
-		if (found)
-			strbuf_addch(out, '\n');
-		explain_term(&all->at[i], live_columns(), out);
-		found = true;
-	}
-	return explain_key(all, name, live_columns(), out) || found;
-}
-
 static int cmd_explain_fail_unknown(const struct terms *all, const char *name,
 				    struct err *e)
 {
@@ -60,21 +44,25 @@ static int cmd_explain_fail_unknown(const struct terms *all, const char *name,
 		name);
 }
 
-/* A scenario's file, a word, or else a shipped scenario of that name. */
+/* A scenario's file; or a term and a shipped scenario, which may share a name (transactions). */
 static int explain(const struct terms *all, const char *name, struct strbuf *out,
 		   struct err *e)
 {
 	struct err ignored = {0};
 	char *path;
-	int rc;
+	bool found;
+	int rc = 0;
 
 	if (is_a_file(name))
 		return cmd_explain_scenario(name, out, e);
-	if (cmd_explain_terms(all, name, out))
-		return 0;
-	path = scenario_find(name, &ignored);
-	rc = path ? cmd_explain_scenario(path, out, e)
-		  : cmd_explain_fail_unknown(all, name, e);
+	found = explain_name(all, name, live_columns(), out);
+	path = found && file_exists(name) ? NULL : scenario_find(name, &ignored);
+	if (path) {
+		strbuf_addstr(out, found ? "\n" : "");
+		rc = cmd_explain_scenario(path, out, e);
+	} else if (!found) {
+		rc = cmd_explain_fail_unknown(all, name, e);
+	}
 	free(path);
 	return rc;
 }

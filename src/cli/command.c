@@ -27,11 +27,12 @@ const struct command commands[] = {
 	 command_sweep},
 	{"analyse", "RUN", "repeat the analysis of a finished run", 1, 1,
 	 OPT(JSON) | OPT(STRICT), command_analyse},
-	{"report", "RUN...", "print the results of runs; --format selects the format", 1,
+	{"report", "RUN...",
+	 "print the results of runs: as text, a web page, a write-up, JUnit, ...", 1,
 	 SIZE_MAX, OPT(FORMAT) | OPT(LANG) | OPT(OUT) | OPT(STRICT), command_report},
 	{"explain", "[NAME...]",
-	 "explain a term, such as an action or an error, or a scenario", 0, SIZE_MAX, 0,
-	 command_explain},
+	 "explain a term of Kafka or kchaos, an error, an action or a scenario", 0,
+	 SIZE_MAX, 0, command_explain},
 	{"doctor", "", "check the requirements of kchaos", 0, 0, OPT(JSON) | OPT(HOSTS),
 	 command_doctor},
 	{"schema", "[WHAT]", "print a JSON Schema: of scenarios, results, events, ...", 0,
@@ -242,42 +243,4 @@ int cli_parse(struct cli *cli, int argc, char **argv, struct err *e)
 	cli->args = (const char *const *)argv + 1;
 	cli->n_args = (size_t)kept - 1;
 	return cli->command ? cli_check_usage(cli, e) : 0;
-}
-
-static void help_options(FILE *out, const struct command *c)
-{
-	(void)fprintf(out, "\noptions:\n");
-	for (size_t o = 0; o < OPTION_COUNT; o++) {
-		char left[40];
-
-		if (!cli_allows(c, o))
-			continue;
-		(void)snprintf(left, sizeof(left), "--%s%s%s", cli_options[o].name,
-			       cli_options[o].arg ? " " : "",
-			       cli_options[o].arg ? cli_options[o].arg : "");
-		if (cli_options[o].letter)
-			(void)fprintf(out, "  -%c, %-18s %s\n", cli_options[o].letter,
-				      left, cli_options[o].help);
-		else
-			(void)fprintf(out, "      %-18s %s\n", left, cli_options[o].help);
-	}
-}
-
-void cli_help(FILE *out, const struct command *command)
-{
-	if (command) {
-		(void)fprintf(out, "usage: kchaos %s [options] %s\n\n%s\n", command->name,
-			      command->args, command->summary);
-		help_options(out, command);
-		return;
-	}
-	(void)fprintf(
-		out,
-		"usage: kchaos COMMAND [options] ...\n\nkchaos injects faults into a Kafka cluster under load and measures when, for how\nlong and for which clients the cluster was unavailable, and whether records were lost.\n\ncommands:\n");
-	for (const struct command *c = commands; c->name; c++)
-		(void)fprintf(out, "  %-9s %-13s %s\n", c->name, c->args, c->summary);
-	help_options(out, NULL);
-	(void)fprintf(
-		out,
-		"\nexit codes: 0 every expectation holds, 1 an expectation failed, 2 incorrect usage or\nscenario, 3 problem of the environment, 4 inconclusive, 130 interrupted (faults are\nreverted)\nmessage codes such as [K414]: kchaos explain K414\n");
 }

@@ -41,7 +41,7 @@
 	  "attach to the existing cluster of this Compose project")                   \
 	X(PHASE, "phase", 0, "N",                                                     \
 	  "show the state at the start of phase N (number or name), or at the 'end'") \
-	X(FORMAT, "format", 0, "F", "format of the report; see docs/reports.md")      \
+	X(FORMAT, "format", 0, "F", "format of the report")                           \
 	X(LANG, "lang", 0, "L", "language of the report: en or ru")                   \
 	X(TEMPLATE, "template", 0, "T",                                               \
 	  "template: minority, majority, controller, load, homework or ci")           \
@@ -117,6 +117,8 @@ void cli_print_error(const struct err *e);
 
 /* Writes help for one command, or for all when NULL. */
 void cli_help(FILE *out, const struct command *command);
+/* After an error of arguments: prints what the missing one may be, if that is a list. */
+void cli_help_missing_argument(const struct cli *cli);
 
 int command_run(const struct cli *cli, struct err *e);
 int command_validate(const struct cli *cli, struct err *e);

@@ -221,6 +221,8 @@ static void manual_format_program(struct strbuf *out)
 		".Dl kchaos init mine && kchaos run mine/minority-outage.yaml\n"
 		".Dl kchaos explain NOT_ENOUGH_REPLICAS\n"
 		".Dl kchaos report runs/minority-outage-20261122-101500 \\-\\-format md\n");
+	mdoc_append_section("TERMS", out);
+	list_terms(&all, TERM_CONCEPT, "Sy", out);
 	mdoc_append_section("DIAGNOSTICS", out);
 	mdoc_append_text(
 		"Errors, warnings and reasons for an inconclusive verdict end with a code in brackets. For each code, this list has its meaning, the cause and how to fix it. kchaos explain CODE prints the same.",

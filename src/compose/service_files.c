@@ -95,11 +95,6 @@ struct folder_walk {
 	int left; /* entries that may still be looked at */
 };
 
-static int compare_texts(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 /* What is in a folder, sorted, without what is hidden. */
 static void list_folder(struct folder_walk *w, const char *path, struct text_list *out)
 {
@@ -114,8 +109,7 @@ static void list_folder(struct folder_walk *w, const char *path, struct text_lis
 	}
 	if (dir)
 		(void)closedir(dir);
-	if (out->len > 0)
-		qsort(out->items, out->len, sizeof(*out->items), compare_texts);
+	text_list_sort(out);
 }
 
 static void walk_folder(struct folder_walk *w, const char *source, const char *target,

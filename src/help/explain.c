@@ -1,13 +1,17 @@
 #include "help/explain.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 
 #include "advice/advice.h"
 #include "expect/table.h"
 #include "fault/action.h"
 #include "help/codes.h"
 #include "model/kafka_error.h"
+#include "model/kafka_setting.h"
 #include "report/layout.h"
+
+#include <inttypes.h>
 
 enum { CHOICES_ON_A_LINE = 60 };
 
@@ -26,6 +30,14 @@ static void explain_add_choices(struct table *table, const struct field *f)
 	strbuf_release(&text);
 }
 
+static void explain_add_meaning(struct table *table, const struct field *f)
+{
+	if (f->choices && f->type == FIELD_CHOICE)
+		explain_add_choices(table, f);
+	else
+		table_add(table, "%s; %s", f->help, field_wants(f->type));
+}
+
 static void field_row(struct table *table, const struct field *f)
 {
 	const char *fallback = f->fallback ? f->fallback : "";
@@ -33,10 +45,7 @@ static void field_row(struct table *table, const struct field *f)
 	table_add(table, "%s", f->name);
 	table_add(table, "%s%s", f->fallback ? "default " : "",
 		  f->flags & FIELD_REQUIRED ? "required" : fallback);
-	if (f->choices && f->type == FIELD_CHOICE)
-		explain_add_choices(table, f);
-	else
-		table_add(table, "%s; %s", f->help, field_wants(f->type));
+	explain_add_meaning(table, f);
 }
 
 static void term_print_fields(const struct field *rows, int width, struct strbuf *out)
@@ -120,6 +129,21 @@ static void term_print_settings(const struct term *t, int width, struct strbuf *
 	free(settings);
 }
 
+static void term_print_default(const struct term *t, int width, struct strbuf *out)
+{
+	enum setting_id id = kafka_setting_of_key(t->name);
+	const struct kafka_setting_row *row;
+	char *value;
+
+	if (id == SETTING_COUNT)
+		return;
+	row = &kafka_setting_rows[id];
+	value = row->unit ? xasprintf("%" PRId64, row->fallback)
+			  : xstrdup(row->fallback ? "true" : "false");
+	term_print_line("Kafka's default:", value, width, out);
+	free(value);
+}
+
 void explain_term(const struct term *t, int width, struct strbuf *out)
 {
 	char *head = xasprintf("%s (%s): %s",
@@ -135,6 +159,8 @@ void explain_term(const struct term *t, int width, struct strbuf *out)
 		term_print_expectation(t->row, width, out);
 	else if (t->kind == TERM_REASON)
 		term_print_line("Given only if:", t->row, width, out);
+	else if (t->kind == TERM_SETTING)
+		term_print_default(t, width, out);
 	else if (t->kind == TERM_ERROR)
 		term_print_error(t->row, width, out);
 	else if (t->kind == TERM_MESSAGE)
@@ -168,13 +194,78 @@ bool explain_key(const struct terms *t, const char *name, int width, struct strb
 			  f->fallback                 ? f->fallback
 			  : f->flags & FIELD_REQUIRED ? "required"
 						      : "");
-		table_add(&table, "%s; %s", f->help, field_wants(f->type));
+		explain_add_meaning(&table, f);
 		any = true;
 	}
 	if (any)
 		strbuf_addf(out, "%s (key):\n", name);
 	table_print(&table, 2, (size_t)width, out);
 	return any;
+}
+
+/* All terms and keys of this name, with an empty line between two. */
+static bool explain_exactly(const struct terms *t, const char *name, int width,
+			    struct strbuf *out)
+{
+	struct strbuf keys = STRBUF_INIT;
+	size_t begin = out->len;
+
+	for (size_t i = 0; i < t->len; i++) {
+		if (!term_is(&t->at[i], name))
+			continue;
+		strbuf_addstr(out, out->len > begin ? "\n" : "");
+		explain_term(&t->at[i], width, out);
+	}
+	if (explain_key(t, name, width, &keys))
+		strbuf_addf(out, "%s%s", out->len > begin ? "\n" : "",
+			    strbuf_text(&keys));
+	strbuf_release(&keys);
+	return out->len > begin;
+}
+
+static bool explain_first_bytes(const struct terms *t, const char *name, size_t len,
+				int width, struct strbuf *out)
+{
+	char *start = xstrndup(name, len);
+	bool found = explain_exactly(t, start, width, out);
+
+	free(start);
+	return found;
+}
+
+static bool explain_client_error(const struct terms *t, const char *name, int width,
+				 struct strbuf *out)
+{
+	const char *bare = client_error_bare_name(name);
+	const struct kafka_error *error = client_error_find(bare);
+
+	for (size_t i = 0; i < t->len; i++)
+		if (t->at[i].kind == TERM_EXCEPTION && term_is(&t->at[i], bare)) {
+			explain_term(&t->at[i], width, out);
+			return true;
+		}
+	for (size_t i = 0; error && i < t->len; i++)
+		if (t->at[i].row == error) {
+			if (strcmp(bare, error->name) != 0)
+				strbuf_addf(out, "%s is a client's name for\n", bare);
+			explain_term(&t->at[i], width, out);
+		}
+	return error;
+}
+
+bool explain_name(const struct terms *t, const char *name, int width, struct strbuf *out)
+{
+	/* As it was copied: "linger.ms=50", "LeaderEpoch:" */
+	size_t len = strcspn(name, "=:");
+	char *key = xstrndup(name, len);
+	bool found = explain_exactly(t, name, width, out) ||
+		     explain_exactly(t, key, width, out) ||
+		     explain_client_error(t, key, width, out) ||
+		     (str_ends(key, "s") &&
+		      explain_first_bytes(t, key, len - 1, width, out));
+
+	free(key);
+	return found;
 }
 
 void explain_all(const struct terms *t, int width, struct strbuf *out)

@@ -17,10 +17,17 @@ void explain_term(const struct term *t, int width, struct strbuf *out);
 /* The places that have a key `name`, with its default and meaning; false: there are none. */
 bool explain_key(const struct terms *t, const char *name, int width, struct strbuf *out);
 
+/* Everything that is called `name`, a concept first. Also finds a plural, a setting with its value,
+ * and a client's name for an error. False: there is nothing. */
+bool explain_name(const struct terms *t, const char *name, int width, struct strbuf *out);
+
 /* The names of all terms, by kind. */
 void explain_all(const struct terms *t, int width, struct strbuf *out);
 
 /* What a run of the scenario does, in the order in which it does it. */
 void explain_plan(const struct plan *p, int width, struct strbuf *out);
+
+/* Name and `about` of each scenario that can be run by its name. Reads their files. */
+void explain_known_scenarios(int width, struct strbuf *out);
 
 #endif

@@ -190,6 +190,8 @@ static void explain_phase(const struct plan_printer *t, size_t i)
 	explain_print(t, 0, "%zu. \"%s\", %s%s", i + 1, p->name, strbuf_text(&how_long),
 		      p->n_actions ? ":" : ": nothing is done");
 	strbuf_release(&how_long);
+	if (p->about && *p->about)
+		explain_print(t, 2, "%s", p->about);
 	for (size_t k = 0; k < p->n_actions; k++)
 		explain_action(t, &p->actions[k], 2);
 	explain_expectations(t, (int)i);
@@ -224,6 +226,6 @@ void explain_plan(const struct plan *p, int width, struct strbuf *out)
 		explain_phase(&t, i);
 	strbuf_addstr(
 		out,
-		"\nIn the end what was done is undone, every record is read back and settled.\n");
+		"\nAt the end all faults are reverted, and all records are read back and compared.\n");
 	explain_expectations(&t, -1);
 }

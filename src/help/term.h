@@ -11,21 +11,25 @@
 
 #include "base/field.h"
 
-#define TERM_KINDS(X)                                                                   \
-	X(ACTION, "action", "an action of a phase, under `do:`")                        \
-	X(SELECTOR, "selector", "selects nodes when an action runs")                    \
-	X(EXPECTATION, "expectation",                                                   \
-	  "a condition that decides the verdict, under `expect:`")                      \
-	X(SECTION, "section", "a mapping of the scenario file, with its keys")          \
-	X(OPERATION, "plane", "a type of client operation that is measured separately") \
-	X(REASON, "reason", "the cause of an outage")                                   \
-	X(OUTCOME, "outcome", "the result for a record")                                \
-	X(STATE, "state", "the state of a node")                                        \
-	X(VERDICT, "verdict", "the result of an expectation or of a run")               \
-	X(EXIT_CODE, "exit code", "the exit code of kchaos")                            \
-	X(GENERATOR, "generator", "the content of the records of a workload")           \
-	X(UNIT, "unit", "the notation of values")                                       \
-	X(ERROR, "error", "an error of Kafka, or of its client (with an underscore)")   \
+#define TERM_KINDS(X)                                                                    \
+	X(CONCEPT, "term", "a concept of Kafka, or a word of the results")               \
+	X(ACTION, "action", "an action of a phase, under `do:`")                         \
+	X(SELECTOR, "selector", "selects nodes when an action runs")                     \
+	X(EXPECTATION, "expectation",                                                    \
+	  "a condition that decides the verdict, under `expect:`")                       \
+	X(SECTION, "section", "a mapping of the scenario file, with its keys")           \
+	X(OPERATION, "plane", "a type of client operation that is measured separately")  \
+	X(ANSWER, "answer", "what answers a question of the scenario, under `answer:`")  \
+	X(SETTING, "setting", "a setting of Kafka or of its clients")                    \
+	X(REASON, "reason", "the cause of an outage")                                    \
+	X(OUTCOME, "outcome", "the result for a record")                                 \
+	X(STATE, "state", "the state of a node")                                         \
+	X(VERDICT, "verdict", "the result of an expectation or of a run")                \
+	X(EXIT_CODE, "exit code", "the exit code of kchaos")                             \
+	X(GENERATOR, "generator", "the content of the records of a workload")            \
+	X(UNIT, "unit", "the notation of values")                                        \
+	X(ERROR, "error", "an error of Kafka, or of its client (with an underscore)")    \
+	X(EXCEPTION, "exception", "an error that arises in a client for Java or Python") \
 	X(MESSAGE, "message", "the code of a message of kchaos")
 
 enum term_kind {
@@ -45,6 +49,8 @@ struct term {
 	const struct field *fields; /* its keys; NULL: none */
 	const void *
 		row; /* of the kind's own table (a reason: its evidence in words); NULL: guide_words.c */
+	/* other names, and words that its text explains, separated by '|'; or NULL */
+	const char *aliases;
 };
 
 struct terms {
@@ -58,6 +64,23 @@ void terms_release(struct terms *t);
 
 /* Is it what the user means by `name`? Case, '-', '_' and blanks make no difference. */
 bool term_is(const struct term *t, const char *name);
+
+/* The same for names that are separated by '|'; NULL: none. */
+bool term_names_have(const char *names, const char *name);
+
+struct glossary_row {
+	const char *name;
+	const char *aliases;
+	const char *help;
+};
+/* glossary_*.c and client_errors.c; each ends with name NULL */
+extern const struct glossary_row kafka_concepts[], result_concepts[], setting_concepts[],
+	client_exceptions[];
+
+/* client_errors.c: the name without a package ("kafka.errors.") or librdkafka's prefix. */
+const char *client_error_bare_name(const char *name);
+/* The error that Java's client, kafka-python or confluent-kafka calls so; or NULL. */
+const struct kafka_error *client_error_find(const char *name);
 
 /* A row of guide_words.c. */
 struct guide_word {

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "expect/table.h"
 #include "fault/action.h"
+#include "model/answer_kind.h"
 #include "model/kafka_error.h"
 #include "scenario/scenario.h"
 #include "selector/selector.h"
@@ -35,13 +36,29 @@ static void terms_add(struct terms *t, struct term term)
 	*GROW(t->at, t->len) = term;
 }
 
+static void add_glossary(struct terms *t, enum term_kind kind,
+			 const struct glossary_row *r)
+{
+	for (; r->name; r++)
+		terms_add(t, (struct term){r->name, kind, NULL, r->help, NULL, NULL,
+					   r->aliases});
+}
+
+static void add_answers(struct terms *t)
+{
+	for (const struct answer_row *r = answer_rows; r < answer_rows + ANSWER_COUNT;
+	     r++)
+		terms_add(t, (struct term){r->name, TERM_ANSWER, NULL, r->help, NULL, r,
+					   NULL});
+}
+
 static void add_actions(struct terms *t)
 {
 	for (size_t i = 0; i < action_count(); i++) {
 		const struct action_row *r = action_row_at(i);
 
 		terms_add(t, (struct term){r->type.name, TERM_ACTION, NULL, r->help,
-					   r->type.fields, r});
+					   r->type.fields, r, NULL});
 	}
 }
 
@@ -49,28 +66,29 @@ static void add_selectors(struct terms *t)
 {
 	for (const struct selector_row *w = selector_rows; w->name; w++)
 		terms_add(t, (struct term){w->name, TERM_SELECTOR, w->usage, w->help,
-					   NULL, w});
+					   NULL, w, NULL});
 }
 
 static void add_expectations(struct terms *t)
 {
 	for (const struct expect_row *r = expect_rows; r->name; r++)
 		terms_add(t, (struct term){r->name, TERM_EXPECTATION, r->example, r->help,
-					   r->fields, r});
+					   r->fields, r, NULL});
 }
 
 static void add_sections(struct terms *t)
 {
 	for (const struct scenario_table *s = scenario_tables; s->name; s++)
 		terms_add(t, (struct term){*s->name ? s->name : "scenario", TERM_SECTION,
-					   NULL, s->help, s->fields, s});
+					   NULL, s->help, s->fields, s, NULL});
 }
 
 static void add_reasons(struct terms *t)
 {
 	for (enum reason r = 0; r < REASON_COUNT; r++)
-		terms_add(t, (struct term){reason_name(r), TERM_REASON, NULL,
-					   reason_meaning(r), NULL, reason_needs(r)});
+		terms_add(t,
+			  (struct term){reason_name(r), TERM_REASON, NULL,
+					reason_meaning(r), NULL, reason_needs(r), NULL});
 }
 
 static void terms_add_words(struct terms *t, enum term_kind kind)
@@ -78,7 +96,7 @@ static void terms_add_words(struct terms *t, enum term_kind kind)
 	for (const struct guide_word *w = guide_words; w->name; w++)
 		if (w->kind == kind)
 			terms_add(t, (struct term){w->name, kind, w->usage, w->help, NULL,
-						   NULL});
+						   NULL, NULL});
 }
 
 static void add_errors(struct terms *t)
@@ -88,28 +106,33 @@ static void add_errors(struct terms *t)
 
 	for (size_t i = 0; i < n; i++)
 		terms_add(t, (struct term){all[i].name, TERM_ERROR, NULL, all[i].meaning,
-					   NULL, &all[i]});
+					   NULL, &all[i], NULL});
 }
 
 static void add_messages(struct terms *t)
 {
 	for (const struct code_row *r = code_rows; r->text; r++)
 		terms_add(t, (struct term){r->text, TERM_MESSAGE, NULL, r->meaning, NULL,
-					   r});
+					   r, NULL});
 }
 
 void terms_all(struct terms *t)
 {
 	*t = (struct terms){0};
+	add_glossary(t, TERM_CONCEPT, kafka_concepts);
+	add_glossary(t, TERM_CONCEPT, result_concepts);
 	add_actions(t);
 	add_selectors(t);
 	add_expectations(t);
 	add_sections(t);
 	terms_add_words(t, TERM_OPERATION);
+	add_answers(t);
+	add_glossary(t, TERM_SETTING, setting_concepts);
 	add_reasons(t);
 	for (enum term_kind k = TERM_OUTCOME; k < TERM_ERROR; k++)
 		terms_add_words(t, k);
 	add_errors(t);
+	add_glossary(t, TERM_EXCEPTION, client_exceptions);
 	add_messages(t);
 }
 
@@ -119,19 +142,39 @@ void terms_release(struct terms *t)
 	*t = (struct terms){0};
 }
 
-/* Letters as small ones, what parts words as '-'. */
-static char folded(char c)
+/* Not the minus of acks=-1. */
+static bool is_word_gap(const char *at)
 {
-	return (char)(c == '_' || c == ' ' ? '-' : tolower((unsigned char)c));
+	return *at == '_' || *at == ' ' || (*at == '-' && !isdigit((unsigned char)at[1]));
+}
+
+/* `known` ends with '|' or 0. An underscore in front counts: it marks the errors of the client. */
+static bool term_name_matches(const char *known, const char *name)
+{
+	if (is_word_gap(known) != is_word_gap(name))
+		return false;
+	for (;; known++, name++) {
+		while (is_word_gap(known))
+			known++;
+		while (is_word_gap(name))
+			name++;
+		if (!*known || *known == '|')
+			return !*name;
+		if (tolower((unsigned char)*known) != tolower((unsigned char)*name))
+			return false;
+	}
+}
+
+bool term_names_have(const char *names, const char *name)
+{
+	while (names && !term_name_matches(names, name)) {
+		names = strchr(names, '|');
+		names = names ? names + 1 : NULL;
+	}
+	return names;
 }
 
 bool term_is(const struct term *t, const char *name)
 {
-	const char *a = t->name;
-
-	while (*a && folded(*a) == folded(*name)) {
-		a++;
-		name++;
-	}
-	return !*a && !*name;
+	return term_names_have(t->name, name) || term_names_have(t->aliases, name);
 }

@@ -95,6 +95,20 @@ char *scenario_find(const char *name, struct err *e)
 	return found;
 }
 
+struct text_list scenario_names(void)
+{
+	struct text_list all = {0}, names = {0};
+
+	for (size_t i = 0; i < ARRAY_LEN(scenarios.folders); i++)
+		scenario_append_names(&all, scenarios.folders[i]);
+	text_list_sort(&all);
+	for (size_t i = 0; i < all.len; i++)
+		if (i == 0 || strcmp(all.items[i - 1], all.items[i]) != 0)
+			text_list_add(&names, all.items[i]);
+	text_list_release(&all);
+	return names;
+}
+
 char *compose_find_in_folder(const char *folder)
 {
 	/* The names that `docker compose` looks for, in its order. */

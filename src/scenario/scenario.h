@@ -13,6 +13,7 @@
 
 #include "base/err.h"
 #include "base/field.h"
+#include "base/lists.h"
 #include "base/rng.h"
 #include "model/plan.h"
 #include "model/topology.h"
@@ -91,6 +92,8 @@ void scenario_take_plan(struct scenario *s, struct plan *out);
  * installed ones. NULL: err says where it looked and what is near. Caller frees.
  */
 char *scenario_find(const char *name, struct err *e);
+/* The names that it finds in these folders, sorted, each once. The caller releases them. */
+struct text_list scenario_names(void);
 
 /*
  * The same for a Compose file: the path as given, ./compose/NAME[.yaml], then the installed ones; of a folder the

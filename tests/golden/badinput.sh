@@ -33,6 +33,11 @@ scenario() { # NAME COMPOSE : a small valid scenario on a Compose file
 wants 2 "unknown command 'runn' \(did you mean 'run'\?\) \[K101\]$" runn x
 wants 2 "unknown option '--kepe' \(did you mean '--keep'\?\) \[K102\]$" run --kepe x
 wants 2 "requires SCENARIO.*\[K104\]$" run
+(cd "$top" && "$KCHAOS" run >"$work/out" 2>/dev/null)
+for file in "$top"/scenarios/*.yaml; do
+	name=$(basename "$file" .yaml)
+	check "run alone lists $name with its description" grep -qE "^  $name  +[A-Z]([^ ]* ){4}" "$work/out"
+done
 wants 2 "no-such-scenario.*\[K202\]$" run no-such-scenario
 wants 2 "did you mean|minority-outage" run minority-outag
 wants 2 "has no option '--keep'.*\[K102\]$" validate --keep x

@@ -1,5 +1,7 @@
+#include "base/str.h"
 #include "base/strbuf.h"
 #include "cli/command.h"
+#include "cli/formats.h"
 #include "unit.h"
 
 enum { PAGE_TEXTS = 12 };
@@ -254,6 +256,39 @@ START_TEST(the_help_lists_every_command_and_every_exit_code)
 }
 END_TEST
 
+START_TEST(the_help_begins_with_three_examples_and_groups_the_commands)
+{
+	char text[4000] = "";
+	const char *line;
+
+	help_text(NULL, text, sizeof(text));
+	line = strstr(text, "...\n\nexamples:\n");
+	ck_assert_ptr_nonnull(line);
+	line = strstr(line, ":\n");
+	for (int i = 0; i < 3; i++) {
+		line = strchr(line, '\n') + 1;
+		ck_assert_msg(str_starts(line, "  kchaos "), "%s", line);
+	}
+	ck_assert_ptr_nonnull(strstr(text, "\nrun an experiment:\n  run SCENARIO "));
+	ck_assert_ptr_nonnull(strstr(text, "\nread its results:\n  report RUN... "));
+}
+END_TEST
+
+START_TEST(the_help_of_report_names_every_format)
+{
+	const struct command *c = commands;
+	char text[4000] = "", line[40];
+
+	while (c->run != command_report)
+		c++;
+	help_text(c, text, sizeof(text));
+	for (const struct format *f = formats; f->name; f++) {
+		(void)snprintf(line, sizeof(line), "\n  %s  ", f->name);
+		ck_assert_msg(strstr(text, line) != NULL, "%s", f->name);
+	}
+}
+END_TEST
+
 START_TEST(help_fits_a_terminal_of_100_columns)
 {
 	char text[4000] = "";
@@ -288,6 +323,8 @@ static Suite *cli_suite(void)
 	tcase_add_loop_test(tc, help_of_a_command_lists_its_own_options_and_no_others, 0,
 			    n_commands());
 	tcase_add_test(tc, the_help_lists_every_command_and_every_exit_code);
+	tcase_add_test(tc, the_help_begins_with_three_examples_and_groups_the_commands);
+	tcase_add_test(tc, the_help_of_report_names_every_format);
 	tcase_add_loop_test(tc, help_fits_a_terminal_of_100_columns, -1, n_commands());
 	suite_add_tcase(s, tc);
 	return s;

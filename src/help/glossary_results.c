@@ -1,0 +1,145 @@
+/* glossary_results.c - the words of kchaos's own results. */
+#include "help/term.h"
+
+/* clang-format off */
+const struct glossary_row result_concepts[] = {
+	/* a run */
+	{"scenario", NULL,
+	 "a YAML file that names a cluster, topics, workloads, phases with actions, and "
+	 "expectations"},
+	{"run", "run directory",
+	 "one execution of a scenario, and the directory with all that it recorded; verdict and "
+	 "reports are computed from this directory alone"},
+	{"phase", "phase start|ended by",
+	 "a section of a run with its own actions and expectations. It ends after a time, when a "
+	 "condition is met (until), or at its timeout"},
+	{"action", "fault",
+	 "what a phase does to the cluster or its clients; a fault is an action that harms them"},
+	{"effective", "effect|took effect|requested|confirmed by",
+	 "an action is requested at one time, and is effective when kchaos has seen its effect, "
+	 "such as a container that has exited"},
+	{"reverted", "undone",
+	 "a fault was ended, and what it had changed was restored"},
+	{"workload", "load",
+	 "a producer, a consumer, or a client that sends requests, which uses the cluster during "
+	 "a run and is measured"},
+	{"plane", "operation",
+	 "the kind of request that a workload sends, such as produce, consume or admin; each can "
+	 "fail while the others work"},
+	{"selector", NULL,
+	 "words that choose nodes when an action runs, such as `controller` or `leader of "
+	 "payments/0`"},
+	{"seed", NULL,
+	 "the number from which all random choices of a run follow; --seed repeats them"},
+	{"adopted", NULL,
+	 "a cluster that was running before kchaos used it (--adopt); the run restores it and "
+	 "leaves it running"},
+	{"Compose file", "Compose|project",
+	 "the file of `docker compose` that defines the cluster; its containers share the name "
+	 "of a project"},
+	{"engine", "Docker daemon|daemon|host",
+	 "the Docker daemon that runs the containers; a host is a machine that has one"},
+	{"SIGKILL", "SIGTERM",
+	 "SIGTERM asks a process to end in order (stop); SIGKILL ends it at once, as a crash "
+	 "does (kill)"},
+	/* availability */
+	{"due", "scheduled|demand|schedule",
+	 "records and requests are due at fixed times, whatever the cluster does; so an outage "
+	 "cannot hide by slowing down the load"},
+	{"served in time", "in time|availability|available",
+	 "a record or request is served in time if it succeeds within late_after of the time at "
+	 "which it was due; availability is the share of these"},
+	{"outage", "out|window|unavailable|longest outage|longest",
+	 "a time in which a partition (for some requests: a broker, or the cluster) served "
+	 "nothing in time: from the last success to the next one. `kchaos report` lists outages "
+	 "as windows, each with its reason"},
+	{"partly unavailable", "any out|at least partly unavailable",
+	 "some partitions of a workload had an outage; `any out` is the time in which at least "
+	 "one had"},
+	{"all out", "wholly unavailable",
+	 "the time in which all partitions of a workload had an outage"},
+	{"some brokers silent", NULL,
+	 "one broker did not answer requests while another did, so a client that knows several "
+	 "was served"},
+	{"idle", NULL,
+	 "nothing was due for a workload in this time, so it shows neither an outage nor that "
+	 "the cluster worked"},
+	{"nothing to read", NULL,
+	 "no new record was acknowledged, so a consumer got none; whether it could have read is "
+	 "not known"},
+	{"not measured", "not observed",
+	 "kchaos has no data about this, so it is unknown, not fine. With acks=0, for example, "
+	 "there are no acknowledgements to measure"},
+	{"sent as fast as possible, without a schedule", "load test",
+	 "a workload with `records` instead of `rate`. Nothing is due at a fixed time, so it has "
+	 "throughput and latency, but no outages"},
+	{"failed", "never served",
+	 "records or requests that were rejected, or got no response"},
+	{"latency", NULL,
+	 "the time from when a record or request was due until its response. In a load test it "
+	 "includes the wait in the client's own queue"},
+	{"throughput", NULL,
+	 "records or bytes that were acknowledged per second"},
+	{"p50", "p95|p99|p99.9|percentile|median|max",
+	 "percentiles of the latency: half of all records took at most p50 (the median), 99 % at "
+	 "most p99; max is the slowest one"},
+	{"error bar", "bar|close",
+	 "the plus or minus behind a length: a failure is seen only by the requests before and after it, so "
+	 "its exact time is unknown. A value is close if it is nearer to its limit than this"},
+	{"reason", "cause|evidence",
+	 "the reason of an outage is the state of the cluster that explains it, such as `no "
+	 "leader`; the cause is the action that led to this state; the evidence is what was "
+	 "observed"},
+	{"share", NULL,
+	 "the parts of an outage: first the cluster cannot serve, then the client needs time to "
+	 "notice that it can again"},
+	{"unexplained", NULL,
+	 "no action of the scenario accounts for this outage"},
+	{"timeline", "chronology",
+	 "what each node and workload went through, along the seconds since the first phase "
+	 "began"},
+	{"monitoring", "gap",
+	 "kchaos asks each node for its state several times a second; in a gap it got no answers "
+	 "in time, so the state is unknown"},
+	{"last known state", "stale",
+	 "the nodes could not confirm it: no broker responded, or there was no controller to "
+	 "update it"},
+	{"measurement", NULL,
+	 "the time from the start of the first phase to the end of the last one; results cover "
+	 "only this time"},
+	/* records */
+	{"settlement", "settled|reconciliation",
+	 "the comparison of all records that were sent with those that are in the topics at the "
+	 "end. It finds lost, duplicated and reordered records"},
+	{"read-back", NULL,
+	 "after all faults are reverted, kchaos reads each partition from its first to its last "
+	 "record, for the settlement"},
+	{"identical", NULL,
+	 "the log files of a partition's replicas are equal byte for byte, up to the high "
+	 "watermark"},
+	{"torn", NULL,
+	 "a committed transaction of which only some records can be read"},
+	{"in doubt", NULL,
+	 "the producer did not learn whether its transaction was committed"},
+	/* verdicts and predictions */
+	{"expectation", "expected|limit",
+	 "a condition of the scenario (under `expect:`) that decides the verdict; `expected` is "
+	 "its limit"},
+	{"observed", NULL,
+	 "what a run measured, as opposed to what was expected or predicted"},
+	{"verdict", NULL,
+	 "the result of a run or of an expectation: pass, fail or inconclusive"},
+	{"predicted", "prediction|forecast|rule",
+	 "what should happen by Kafka's rules and the cluster's settings, computed without a run "
+	 "(`kchaos plan`). It is shown beside what was observed, and never decides a verdict"},
+	{"no claim", NULL,
+	 "the rules do not cover this action or setting, so kchaos predicts nothing"},
+	{"by design", "design",
+	 "what follows from the cluster's settings alone, whichever node fails: for example, a "
+	 "topic with one replica"},
+	{"next step", NULL,
+	 "advice after a failed expectation: the setting that decides, another value, and its "
+	 "price"},
+	{0},
+};
+/* clang-format on */

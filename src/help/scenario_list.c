@@ -1,0 +1,44 @@
+/* scenario_list.c - the scenarios that can be run by their names. */
+#include "help/explain.h"
+#include "report/layout.h"
+#include "scenario/scenario.h"
+#include "yaml/diag.h"
+
+static void scenario_list_add(struct table *t, const char *name)
+{
+	struct err ignored = {0};
+	char *path = scenario_find(name, &ignored);
+	struct diags d = {0};
+	struct scenario s;
+
+	if (!path)
+		return;
+	TABLE_ADD(t, name);
+	if (scenario_load_adopted(&s, path, &d) < 0)
+		table_add(t, "has errors; `kchaos validate %s` lists them", name);
+	else
+		TABLE_ADD(t,
+			  *s.plan.about ? s.plan.about : plan_title_in(&s.plan, LANG_EN));
+	scenario_release(&s);
+	diags_release(&d);
+	free(path);
+}
+
+void explain_known_scenarios(int width, struct strbuf *out)
+{
+	struct text_list names = scenario_names();
+	struct table t = {.align = "ll"};
+	size_t begin = out->len;
+
+	for (size_t i = 0; i < names.len; i++)
+		scenario_list_add(&t, names.items[i]);
+	if (t.len) {
+		strbuf_addstr(
+			out,
+			"scenarios (`kchaos explain NAME` shows the steps of one):\n");
+		table_print(&t, 2, layout_columns(width), out);
+		strbuf_addch(out, '\n');
+	}
+	layout_clean(out, begin);
+	text_list_release(&names);
+}
