@@ -1,10 +1,10 @@
 #include "admin/cluster_description.h"
 
+#include "admin/hidden_topics.h"
 #include "admin/node_description.h"
 #include "admin/node_query.h"
 #include "base/mem.h"
 #include "cluster/parallel.h"
-#include "kafka/protocol/api_partitions.h"
 
 /* Brokers and controllers are queried by a thread each, which fill different members of the description. */
 struct description_query {
@@ -73,42 +73,12 @@ static bool description_query_brokers(struct description *d, struct node_query *
 
 /* ---- disks ---- */
 
-static int64_t bytes_on(const struct log_dir_view *v)
+static void description_query_disks(struct description_query *l, struct node_query *a)
 {
-	int64_t sum = 0;
-
-	for (size_t i = 0; i < v->len; i++)
-		for (size_t t = 0; t < v->dirs[i].n_topics; t++)
-			for (size_t k = 0; k < v->dirs[i].topics[t].n_rows; k++) {
-				int64_t n = v->dirs[i].topics[t].rows[k].size_bytes;
-
-				sum += n > 0 && n < SPAN_MOST - sum ? n : 0;
-			}
-	return sum;
-}
-
-static void description_query_log_dirs(struct description_query *l, struct node_query *a)
-{
-	struct strbuf body = STRBUF_INIT;
-	bool *asked;
-
-	describe_log_dirs_request(&body, NULL, 0);
-	asked = node_query_all(a, KAPI_DESCRIBE_LOG_DIRS, &body);
-	for (size_t i = 0; i < a->len; i++) {
-		struct queried_node *n = &a->nodes[i];
-		struct described_node *row = description_node(l, n);
-		struct log_dir_view v = {0};
-
-		if (*n->why)
-			row->why = xstrdup(n->why);
-		if (!asked[i])
-			continue;
-		if (node_query_reply(n, &describe_log_dirs_response, &v) == 0 &&
-		    v.error == KERR_NONE)
-			row->bytes = bytes_on(&v);
-		response_release(&describe_log_dirs_response, &v);
-	}
-	free(asked);
+	description_query_log_dirs(l->out, a);
+	for (size_t i = 0; i < a->len; i++)
+		if (*a->nodes[i].why)
+			description_node(l, &a->nodes[i])->why = xstrdup(a->nodes[i].why);
 }
 
 /* ---- settings of the nodes ---- */
@@ -225,7 +195,7 @@ static void broker_side(struct description_query *l)
 	description_query_first(l, &a, description_query_configs);
 	description_query_first(l, &a, description_query_access);
 	begin_step(l, &a, 1); /* late: a disk that hangs holds up little else */
-	description_query_log_dirs(l, &a);
+	description_query_disks(l, &a);
 	description_query_settings(l, &a);
 	node_query_release(&a);
 }

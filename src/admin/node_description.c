@@ -49,9 +49,12 @@ static void description_add_topic(struct description *d, const struct topic_row 
 
 static void description_set_topics(struct description *d, const struct topic_list *topics)
 {
-	for (size_t i = 0; i < topics->len; i++)
+	for (size_t i = 0; i < topics->len; i++) {
+		d->topics_hidden |= topics->rows[i].error ==
+				    KERR_TOPIC_AUTHORIZATION_FAILED;
 		if (topics->rows[i].error == KERR_NONE)
 			description_add_topic(d, &topics->rows[i]);
+	}
 	if (d->n_topics)
 		qsort(d->topics, d->n_topics, sizeof(*d->topics),
 		      described_topic_compare);
@@ -93,29 +96,16 @@ bool description_query_topics(struct description *d, struct node_query *a,
 		page = next;
 		topic_list_append(&all, &page.topics);
 	}
+	if (answered && page.next.topic) {
+		(void)snprintf(n->why, sizeof(n->why),
+			       "lists topics on more than %d pages", PAGES_MOST);
+		answered = false;
+	}
 	if (answered)
 		description_set_topics(d, &all);
 	response_release(&describe_topic_partitions_response, &page);
 	topic_list_release(&all);
 	return answered;
-}
-
-/* Lists of topics leave out what the login may not describe. A name that is not in use shows it:
- * only a login that may describe any topic is told that there is none. */
-bool description_query_access(struct description *d, struct node_query *a,
-			      struct queried_node *n)
-{
-	struct strbuf body = STRBUF_INIT;
-	struct metadata_view v = {0};
-
-	metadata_request(&body, "any-topic.kchaos");
-	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
-		return false;
-	for (size_t i = 0; i < v.topics.len; i++)
-		d->topics_hidden |= v.topics.rows[i].error ==
-				    KERR_TOPIC_AUTHORIZATION_FAILED;
-	response_release(&metadata_response, &v);
-	return true;
 }
 
 /* ---- the quorum ---- */

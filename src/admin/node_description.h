@@ -19,10 +19,6 @@
 bool description_query_topics(struct description *d, struct node_query *a,
 			      struct queried_node *n);
 
-/* Sets `topics_hidden`. */
-bool description_query_access(struct description *d, struct node_query *a,
-			      struct queried_node *n);
-
 /* Settings of the topics that have none yet, without Kafka's defaults. Topics that may not be described still have
  * `configs_told` false. */
 bool description_query_configs(struct description *d, struct node_query *a,

@@ -28,6 +28,7 @@ static const struct response *const messages[] = {
 	&sync_group_response,
 	&delete_groups_response,
 	&list_groups_response,
+	&describe_acls_response,
 };
 
 /* What callers do with a message. */

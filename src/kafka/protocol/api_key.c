@@ -19,6 +19,7 @@ static const struct kapi_row apis[] = {
 	{"ApiVersions", KAPI_API_VERSIONS, 3, 0, 3},
 	{"CreateTopics", KAPI_CREATE_TOPICS, 5, 5, 7},
 	{"DeleteTopics", KAPI_DELETE_TOPICS, 4, 6, 6},
+	{"DescribeAcls", KAPI_DESCRIBE_ACLS, 2, 2, 3},
 	{"DescribeConfigs", KAPI_DESCRIBE_CONFIGS, 4, 4, 4},
 	{"DescribeLogDirs", KAPI_DESCRIBE_LOG_DIRS, 2, 2, 4},
 	{"SaslAuthenticate", KAPI_SASL_AUTHENTICATE, 2, 2, 2},

@@ -298,3 +298,36 @@ void alter_configs_request(struct strbuf *body, const char *topic, const char *k
 	wire_put_bool(body, false); /* validate only */
 	wire_put_no_tags(body);
 }
+
+/* ---- DescribeAcls ---- */
+
+static const struct response_field acl_fields[] = {FIELD_SKIP(TEXT), /* principal */
+						   FIELD_SKIP(TEXT), /* host */
+						   FIELD_SKIP(INT8), /* operation */
+						   FIELD_SKIP(INT8), /* allow or deny */
+						   FIELD_END};
+static const struct response_field acl_resource_fields[] = {
+	FIELD_SKIP(INT8), /* type */
+	FIELD_SKIP(TEXT), /* name */
+	FIELD_SKIP(INT8), /* type of the pattern */
+	FIELD_SKIP_LIST(0, acl_fields), FIELD_END};
+static const struct response_field describe_acls_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD(change_result, error), FIELD_OR_NULL(change_result, message),
+	FIELD_SKIP_LIST(0, acl_resource_fields), FIELD_END};
+const struct response describe_acls_response = RESPONSE(DESCRIBE_ACLS, change_result,
+							describe_acls_fields);
+
+void describe_acls_request(struct strbuf *body, const char *topic)
+{
+	enum { ACL_ANY = 1, ACL_OF_TOPIC = 2, ACL_LITERAL = 3 };
+
+	wire_put_i8(body, ACL_OF_TOPIC);
+	wire_put_str(body, topic);
+	wire_put_i8(body, ACL_LITERAL);
+	wire_put_str(body, NULL);   /* any principal */
+	wire_put_str(body, NULL);   /* any host */
+	wire_put_i8(body, ACL_ANY); /* operation */
+	wire_put_i8(body, ACL_ANY); /* allow or deny */
+	wire_put_no_tags(body);
+}

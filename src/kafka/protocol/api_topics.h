@@ -1,6 +1,6 @@
 /*
  * api_topics.h - topics and their settings: Metadata, DescribeTopicPartitions, CreateTopics, DeleteTopics,
- * DescribeConfigs, IncrementalAlterConfigs.
+ * DescribeConfigs, IncrementalAlterConfigs, DescribeAcls.
  *
  * A broker answers queries from its own image of the metadata, also without a controller or connection to it. So the
  * response may be outdated: query each broker at its own address, and compare features_epoch (api_cluster.h).
@@ -129,5 +129,11 @@ const struct config_row *config_view_find(const struct config_view *v,
 void alter_configs_request(struct strbuf *body, const char *topic, const char *key,
 			   const char *value);
 extern const struct response alter_configs_response; /* struct change_result */
+
+/* ---- DescribeAcls v2-3 ---- */
+
+/* The rules for one topic. Only the error is kept: SECURITY_DISABLED without an authorizer. */
+void describe_acls_request(struct strbuf *body, const char *topic);
+extern const struct response describe_acls_response; /* struct change_result */
 
 #endif
