@@ -47,15 +47,23 @@ void node_query_add(struct node_query *a, const struct node *n)
 		       "kchaos-admin");
 }
 
-void node_query_init_address(struct node_query *a, const char *host, int port,
-			     int64_t step_ns)
+void node_query_init_addresses(struct node_query *a, int64_t step_ns)
 {
 	enum { STEPS = 4 };
 
 	*a = (struct node_query){
 		.timeout_ns = STEPS * step_ns, .open_ns = step_ns, .try_ns = step_ns};
 	clock_start(&a->clock);
-	kconn_init(&GROW(a->nodes, a->len)->conn, host, (uint16_t)port, "kchaos");
+}
+
+struct kconn *node_query_add_address(struct node_query *a, const struct node *n,
+				     const char *host, int port)
+{
+	struct queried_node *asked = GROW(a->nodes, a->len);
+
+	asked->node = n;
+	kconn_init(&asked->conn, host, (uint16_t)port, "kchaos");
+	return &asked->conn;
 }
 
 void node_query_release(struct node_query *a)

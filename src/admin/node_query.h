@@ -39,9 +39,12 @@ void node_query_init(struct node_query *a, struct cluster *c, enum side side,
 		     const struct ids *only /* or NULL */, int64_t timeout_ns);
 /* Also asks `n`, which is borrowed and need not be of the topology, with the cluster's login. */
 void node_query_add(struct node_query *a, const struct node *n);
-/* One node by its address, whose connection the caller may still secure; each step may last for `step_ns`. */
-void node_query_init_address(struct node_query *a, const char *host, int port,
-			     int64_t step_ns);
+/* Without a cluster; each step may last for `step_ns`. */
+void node_query_init_addresses(struct node_query *a, int64_t step_ns);
+/* Returns the connection, which the caller may still secure. `n` is borrowed for its id; it may be
+ * NULL if there is only one node. */
+struct kconn *node_query_add_address(struct node_query *a, const struct node *n,
+				     const char *host, int port);
 void node_query_release(struct node_query *a);
 
 /* Connects to all that are not connected; returns when each is connected or has failed. Afterwards, those with the

@@ -1,595 +1,330 @@
-#include "predict/tool_output.h"
-
+/* tool_output.c - cuts the text into records, and hands them and the rest to their readers. */
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/utf8.h"
+#include "predict/tool_output_reader.h"
 
 #include <string.h>
 
-/* ---- fields: a key, and the words behind it ---- */
-
-/* How much text belongs to a field. */
-enum field_extent {
-	FIELD_OF_WORD, /* the next word */
-	FIELD_OF_IDS,  /* "1,2,3", also with spaces or wrapped */
-	FIELD_OF_LIST, /* "[...]", with anything in it */
-	FIELD_OF_REST, /* up to the next key */
+enum {
+	/* Of a record that goes on; "Configs:" can list thousands of throttled replicas. */
+	RECORD_MAX = 1 << 17,
+	RECORD_LINES_MAX = 1024,
+	/* Only a shorter record goes on behind lines that do not fit, and only behind so many. */
+	INTERRUPTED_RECORD_MAX = 4096,
+	SKIPPED_LINES_MAX = 64,
+	/* more than any text that is looked for in the noise */
+	NOISE_KEPT = 48,
 };
 
-enum tool_field {
-	TOOL_TOPIC,
-	TOOL_COUNT,
-	TOOL_REPLICATION,
-	TOOL_CONFIGS,
-	TOOL_PARTITION,
-	TOOL_LEADER,
-	TOOL_REPLICAS,
-	TOOL_ISR,
-	TOOL_ELR,
-	TOOL_LAST_ELR,
-	TOOL_QUORUM_LEADER,
-	TOOL_LAG_TIME,
-	TOOL_VOTERS,
-	TOOL_NODE_ID,
-	TOOL_RACK,
-	TOOL_IGNORED,
+/* "(id:" has no `fit`, because spaces matter in the name of a rack. */
+static const struct tool_record tool_records[] = {
+	{"Topic:", tool_topic_fit, tool_topic_end},
+	{"(id:", NULL, NULL},
+	{"LeaderId:", tool_number_fit, tool_leader_end},
+	{"LeaderEpoch:", tool_number_fit, NULL},
+	{"HighWatermark:", tool_number_fit, NULL},
+	{"MaxFollowerLag:", tool_number_fit, tool_lag_end},
+	{"MaxFollowerLagTimeMs:", tool_number_fit, tool_lag_time_end},
+	{"CurrentVoters:", tool_list_fit, tool_voters_end},
+	{"CurrentObservers:", tool_list_fit, tool_observers_end},
 };
+#define TOPIC_RECORD  (&tool_records[0])
+#define BROKER_RECORD (&tool_records[1])
 
-static const struct {
-	const char *key;
-	enum tool_field field;
-	enum field_extent extent;
-} tool_fields[] = {
-	{"Topic:", TOOL_TOPIC, FIELD_OF_WORD},
-	{"TopicId:", TOOL_IGNORED, FIELD_OF_WORD},
-	{"PartitionCount:", TOOL_COUNT, FIELD_OF_WORD},
-	{"ReplicationFactor:", TOOL_REPLICATION, FIELD_OF_WORD},
-	{"Configs:", TOOL_CONFIGS, FIELD_OF_REST},
-	{"Partition:", TOOL_PARTITION, FIELD_OF_WORD},
-	{"Leader:", TOOL_LEADER, FIELD_OF_WORD},
-	{"Replicas:", TOOL_REPLICAS, FIELD_OF_IDS},
-	{"Isr:", TOOL_ISR, FIELD_OF_IDS},
-	{"Elr:", TOOL_ELR, FIELD_OF_IDS},
-	{"LastKnownElr:", TOOL_LAST_ELR, FIELD_OF_IDS},
-	{"ClusterId:", TOOL_IGNORED, FIELD_OF_WORD},
-	{"LeaderId:", TOOL_QUORUM_LEADER, FIELD_OF_WORD},
-	{"LeaderEpoch:", TOOL_IGNORED, FIELD_OF_WORD},
-	{"HighWatermark:", TOOL_IGNORED, FIELD_OF_WORD},
-	{"MaxFollowerLag:", TOOL_IGNORED, FIELD_OF_WORD},
-	{"MaxFollowerLagTimeMs:", TOOL_LAG_TIME, FIELD_OF_WORD},
-	{"CurrentVoters:", TOOL_VOTERS, FIELD_OF_LIST},
-	{"CurrentObservers:", TOOL_IGNORED, FIELD_OF_LIST},
-	{"(id:", TOOL_NODE_ID, FIELD_OF_WORD},
-	{"rack:", TOOL_RACK, FIELD_OF_WORD},
-};
-
-struct tool_reader {
-	const char *text, *name;
-	size_t len, at;
-	size_t line;
-	struct tool_output *out;
-	struct err *e;
-	struct strbuf word, value; /* the current word; what the field has so far */
-	enum tool_field field;
-	enum field_extent extent;
-	bool is_open;          /* the field may get more words */
-	size_t opened, closed; /* brackets in `value` */
-	/* The last topic; its header says how many partitions there are. */
-	char *topic_line; /* the name behind the last "Topic:" */
-	size_t topic_line_at;
-	int64_t partitions_due;
-	int32_t node_id; /* of the last "(id:" */
-	struct text_words {
-		char *word[8];
-		size_t len;
-	} row; /* of the table of --replication */
-	bool in_table;
-	bool is_reassigned; /* "Adding Replicas: 4": these are not all replicas */
-};
-
-static int tool_refuse(struct tool_reader *r, size_t line, const char *what)
+int tool_refuse(struct tool_reader *r, size_t line, const char *fmt, ...)
 {
+	char what[400];
+	va_list ap;
+
+	va_start(ap, fmt);
+	(void)vsnprintf(what, sizeof(what), fmt, ap);
+	va_end(ap);
 	return err_set(r->e, CODE_FILE_INVALID, "%s, line %zu: %s", r->name, line, what);
 }
 
-static struct described_topic *tool_last_topic(const struct tool_reader *r)
-{
-	const struct description *d = &r->out->now;
+/* ---- records ---- */
 
-	return d->n_topics ? &d->topics[d->n_topics - 1] : NULL;
+static bool is_letter(char c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-/* ---- values ---- */
-
-/* Commas alone separate; "N/A" and "none" are no nodes. */
-static int tool_ids(struct tool_reader *r, struct ids *out)
+/* The first key in `text`. NULL: there is none. */
+static char *tool_find_key(char *text, const struct tool_record **kind)
 {
-	const char *at = strbuf_text(&r->value);
+	for (char *colon = text; (colon = strchr(colon, ':')); colon++) {
+		char *key = colon;
 
-	ids_release(out);
-	while (*at) {
-		size_t len = strcspn(at, ",");
-		char *one = xstrndup(at, len);
-		int64_t id;
-		bool is_id = str_to_int(one, &id) && id >= 0 && id <= INT32_MAX;
-
-		free(one);
-		if (len && !is_id)
-			return tool_refuse(
-				r, r->line,
-				"a list of replicas has a value that is not a node id");
-		if (out->len == TOOL_OUTPUT_REPLICAS_MAX)
-			return tool_refuse(r, r->line,
-					   "a partition has more than 200 replicas");
-		if (len)
-			ids_add(out, (int32_t)id);
-		at += len + (at[len] == ',');
+		while (key > text && is_letter(key[-1]))
+			key--;
+		key -= key > text && key[-1] == '(' && *key == 'i';
+		for (size_t i = 0; i < ARRAY_LEN(tool_records); i++)
+			if (*key == *tool_records[i].key &&
+			    str_starts(key, tool_records[i].key)) {
+				*kind = &tool_records[i];
+				return key;
+			}
 	}
-	return 0;
+	return NULL;
 }
 
-static bool tool_number(const struct tool_reader *r, int64_t *out)
+static int tool_end_record(struct tool_reader *r)
 {
-	return str_to_int(strbuf_text(&r->value), out) && *out >= -1 && *out <= INT32_MAX;
+	const struct tool_record *kind = r->kind;
+
+	r->kind = NULL;
+	return kind && kind->end ? kind->end(r) : 0;
 }
 
-static void tool_config(struct tool_reader *r, struct described_topic *t, const char *key)
+static void tool_cut_record(struct tool_reader *r, size_t len)
 {
-	const char *at = strbuf_text(&r->value), *found;
-	size_t len = strlen(key);
-
-	for (; (found = strstr(at, key)); at = found + len)
-		if ((found == strbuf_text(&r->value) || found[-1] == ',') &&
-		    found[len] == '=') {
-			const char *value = found + len + 1;
-
-			*GROW(t->configs, t->n_configs) = (struct described_config){
-				.name = xstrdup(key),
-				.value = xstrndup(value, strcspn(value, ","))};
-			return;
-		}
+	r->record.buf[r->record.len = len] = '\0';
 }
 
-/* ---- topics ---- */
-
-static int tool_check_count(struct tool_reader *r)
+/* Returns the words of `text` from the first one that does not fit. */
+static char *tool_begin_record(struct tool_reader *r, const struct tool_record *kind,
+			       char *text)
 {
-	const struct described_topic *t = tool_last_topic(r);
+	size_t fit, kept = strlen(kind->key);
+	char *rest = text + kept;
 
-	if (!t || (int64_t)t->n_partitions == r->partitions_due)
-		return 0;
-	return err_set(r->e, CODE_FILE_INVALID,
-		       "%s: topic '%s' has %lld partitions, but %zu are listed; save the "
-		       "complete output of 'kafka-topics --describe'",
-		       r->name, t->name, (long long)r->partitions_due, t->n_partitions);
+	r->kind = kind;
+	r->record_line = r->text.line_number;
+	r->skipped = 0;
+	r->skipped_min_isr = false;
+	r->mentions_quorum |= kind != TOPIC_RECORD && kind->end;
+	r->record_lines = 1;
+	strbuf_clear(&r->record);
+	strbuf_add_unspaced(&r->record, text);
+	fit = kind->fit(r);
+	if (fit == r->record.len)
+		return text + strlen(text);
+	for (size_t word; *rest && kept + (word = strcspn(rest, " ")) <= fit;
+	     kept += word)
+		rest += word + (rest[word] == ' ');
+	tool_cut_record(r, kept);
+	return rest;
 }
 
-static int tool_begin_topic(struct tool_reader *r)
+/* Settings have no spaces between them. Before a key, text may also be an unknown prefix. */
+static bool text_may_be_configs(const char *text, bool precedes_key)
 {
-	struct description *d = &r->out->now;
+	const char *space = strchr(text, ' ');
 
-	if (!tool_number(r, &r->partitions_due) || !r->topic_line)
-		return tool_refuse(r, r->line,
-				   "PartitionCount without a topic or a number");
-	*GROW(d->topics, d->n_topics) = (struct described_topic){.name = r->topic_line,
-								 .configs_told = true};
-	r->topic_line = NULL;
-	return 0;
+	return (!space || !space[1]) && (!precedes_key || strchr(text, '='));
 }
 
-static int tool_begin_partition(struct tool_reader *r)
+/* Without their spaces, they would look like one. */
+static bool text_has_adjacent_numbers(const char *text)
 {
-	struct described_topic *t = tool_last_topic(r);
-	int64_t number;
-
-	if (!r->topic_line || !tool_number(r, &number))
-		return tool_refuse(r, r->line, "Partition without a topic or a number");
-	if (!t || strcmp(t->name, r->topic_line) != 0)
-		return tool_refuse(
-			r, r->topic_line_at,
-			"a partition without the line of its topic above it; save the complete output of 'kafka-topics --describe'");
-	*GROW(t->partitions, t->n_partitions) = (struct described_partition){
-		.partition = (int32_t)number, .leader = -1, .epoch = -1};
-	return 0;
-}
-
-static struct described_partition *tool_last_partition(const struct tool_reader *r)
-{
-	struct described_topic *t = tool_last_topic(r);
-
-	return t && t->n_partitions ? &t->partitions[t->n_partitions - 1] : NULL;
-}
-
-static int tool_partition_value(struct tool_reader *r)
-{
-	struct described_partition *p = tool_last_partition(r);
-	int64_t leader;
-
-	if (!p)
-		return tool_refuse(r, r->line,
-				   "replicas or a leader without a partition");
-	if (r->field == TOOL_REPLICAS)
-		return tool_ids(r, &p->replicas);
-	if (r->field == TOOL_ISR)
-		return tool_ids(r, &p->isr);
-	if (r->field == TOOL_ELR)
-		return tool_ids(r, &p->elr);
-	if (r->field == TOOL_LAST_ELR)
-		return tool_ids(r, &p->last_known_elr);
-	if (strcmp(strbuf_text(&r->value), "none") == 0)
-		return 0;
-	if (!tool_number(r, &leader))
-		return tool_refuse(r, r->line,
-				   "the leader is neither a node id nor 'none'");
-	p->leader = (int32_t)leader;
-	return 0;
-}
-
-/* ---- quorum and nodes ---- */
-
-static struct described_replica *tool_voter(struct tool_reader *r, int64_t id)
-{
-	struct description *d = &r->out->now;
-
-	for (size_t i = 0; i < d->n_replicas; i++)
-		if (d->replicas[i].id == id)
-			return &d->replicas[i];
-	if (d->n_replicas == TOOL_OUTPUT_NODES_MAX)
-		return NULL;
-	*GROW(d->replicas,
-	      d->n_replicas) = (struct described_replica){.id = (int32_t)id,
-							  .is_voter = true,
-							  .log_end = -1,
-							  .last_fetch_wall_ms = -1,
-							  .last_caught_up_wall_ms = -1};
-	return &d->replicas[d->n_replicas - 1];
-}
-
-/* [1,2,3], or since 3.9 [{"id": 1, "directoryId": ..., "endpoints": [...]}, ...] */
-static int tool_voters(struct tool_reader *r)
-{
-	const char *at = strbuf_text(&r->value);
-	bool is_json = strstr(at, "\"id\":") != NULL;
-
-	while (*at) {
-		char *end;
-		long long id;
-
-		at = is_json ? strstr(at, "\"id\":") : at + strcspn(at, "0123456789");
-		if (!at || !*at)
-			return 0;
-		at += is_json ? strlen("\"id\":") : 0;
-		id = strtoll(at, &end, 10);
-		if (end == at || id < 0 || id > INT32_MAX || !tool_voter(r, id))
-			return tool_refuse(
-				r, r->line,
-				"CurrentVoters has a value that is not a node id");
-		at = end;
-	}
-	return 0;
-}
-
-static struct described_node *tool_node(struct tool_reader *r, int32_t id)
-{
-	struct description *d = &r->out->now;
-
-	for (size_t i = 0; i < d->n_nodes; i++)
-		if (d->nodes[i].id == id)
-			return &d->nodes[i];
-	if (d->n_nodes == TOOL_OUTPUT_NODES_MAX)
-		return NULL;
-	*GROW(d->nodes, d->n_nodes) = (struct described_node){
-		.id = id, .is_broker = true, .bytes = -1};
-	return &d->nodes[d->n_nodes - 1];
-}
-
-/* "a", or "null)" without a rack */
-static void tool_rack(struct tool_reader *r)
-{
-	struct described_node *n = r->node_id >= 0 ? tool_node(r, r->node_id) : NULL;
-	const char *value = strbuf_text(&r->value);
-
-	r->node_id = -1;
-	if (!n || n->rack || str_starts(value, "null"))
-		return;
-	n->rack = xstrndup(value, strcspn(value, ")"));
-}
-
-/* A controller that has not followed for so long is down, or cut off. */
-#define FOLLOWER_SILENT_MS 10000
-
-static int tool_quorum_value(struct tool_reader *r)
-{
-	int64_t n;
-
-	if (r->field == TOOL_VOTERS)
-		return tool_voters(r);
-	if (!str_to_int(strbuf_text(&r->value), &n))
-		return tool_refuse(r, r->line, "a value of the quorum is not a number");
-	if (r->field == TOOL_LAG_TIME)
-		r->out->missing_voters = n >= FOLLOWER_SILENT_MS;
-	else if (n >= 0 && n <= INT32_MAX)
-		r->out->now.leader = (int32_t)n;
-	return 0;
-}
-
-/* ---- fields, as they end ---- */
-
-static int tool_end_field(struct tool_reader *r)
-{
-	int64_t n;
-
-	if (!r->is_open)
-		return 0;
-	r->is_open = false;
-	switch (r->field) {
-	case TOOL_TOPIC:
-		free(r->topic_line);
-		r->topic_line = xstrdup(strbuf_text(&r->value));
-		r->topic_line_at = r->line;
-		return 0;
-	case TOOL_COUNT: return tool_check_count(r) < 0 ? -1 : tool_begin_topic(r);
-	case TOOL_CONFIGS:
-		if (tool_last_topic(r)) {
-			tool_config(r, tool_last_topic(r), "min.insync.replicas");
-			tool_config(r, tool_last_topic(r),
-				    "unclean.leader.election.enable");
-		}
-		return 0;
-	case TOOL_PARTITION: return tool_begin_partition(r);
-	case TOOL_LEADER:
-	case TOOL_REPLICAS:
-	case TOOL_ISR:
-	case TOOL_ELR:
-	case TOOL_LAST_ELR: return tool_partition_value(r);
-	case TOOL_QUORUM_LEADER:
-	case TOOL_LAG_TIME:
-	case TOOL_VOTERS: return tool_quorum_value(r);
-	case TOOL_NODE_ID: r->node_id = tool_number(r, &n) ? (int32_t)n : -1; return 0;
-	case TOOL_RACK: tool_rack(r); return 0;
-	case TOOL_REPLICATION:
-	case TOOL_IGNORED: return 0;
-	}
-	return 0;
-}
-
-/* ---- the table of --replication ---- */
-
-static const char *const table_states[] = {"Leader", "Follower", "Observer"};
-
-static void tool_row_clear(struct tool_reader *r)
-{
-	for (size_t i = 0; i < r->row.len; i++)
-		free(r->row.word[i]);
-	r->row.len = 0;
-}
-
-/* Times are ms since 1970, or "6 ms ago", which is as good for comparing them. */
-static int64_t tool_row_time(const struct tool_reader *r)
-{
-	int64_t n, found = -1;
-
-	for (size_t i = 2; i < r->row.len && found < 0; i++) {
-		if (!str_to_int(r->row.word[i], &n))
-			continue;
-		if (i + 1 < r->row.len && strcmp(r->row.word[i + 1], "ms") == 0)
-			found = (INT64_C(1) << 40) - (n < 0 ? 0 : n);
-		else if (n > INT64_C(100000000000))
-			found = n;
-	}
-	return found;
-}
-
-/* "1 AAAA... 61 0 1795368621681 1795368621681 Leader" */
-static void tool_table_word(struct tool_reader *r, const char *word)
-{
-	size_t state = 0;
-	int64_t id;
-
-	while (state < ARRAY_LEN(table_states) && strcmp(word, table_states[state]) != 0)
-		state++;
-	if (state == ARRAY_LEN(table_states)) {
-		if (r->row.len < ARRAY_LEN(r->row.word))
-			r->row.word[r->row.len++] = xstrdup(word);
-		return;
-	}
-	if (state < 2 && r->row.len && str_to_int(r->row.word[0], &id) && id >= 0 &&
-	    id <= INT32_MAX) {
-		struct described_replica *v = tool_voter(r, id);
-
-		if (v)
-			v->last_fetch_wall_ms = tool_row_time(r);
-		if (state == 0)
-			r->out->now.leader = (int32_t)id;
-	}
-	tool_row_clear(r);
-}
-
-/* ---- words ---- */
-
-/* A word ends at any space, also one that web pages and word processors write. */
-static bool tool_next_word(struct tool_reader *r, bool *out_new_line)
-{
-	strbuf_clear(&r->word);
-	*out_new_line = false;
-	while (r->at < r->len) {
-		uint32_t c;
-		size_t n = utf8_decode(r->text + r->at, r->len - r->at, &c);
-		bool is_space = c <= ' ' || utf8_is_odd_space(c);
-
-		if (is_space && r->word.len)
+	for (const char *at = text; (at = strchr(at, ' ')); at++)
+		if (at > text && at[-1] >= '0' && at[-1] <= '9' && at[1] >= '0' &&
+		    at[1] <= '9')
 			return true;
-		if (c == '\n') {
-			r->line++;
-			*out_new_line = true;
-		}
-		if (!is_space)
-			strbuf_add(&r->word, r->text + r->at, n);
-		r->at += n;
-	}
-	return r->word.len > 0;
+	return false;
 }
 
-static bool is_id_list(const char *word)
+/* True: all of `text` belongs to the open record. */
+static bool tool_continue_record(struct tool_reader *r, const char *text,
+				 bool precedes_key)
 {
-	return word[strspn(word, "0123456789,")] == '\0';
-}
+	size_t before = r->record.len;
+	bool in_configs = r->kind == TOPIC_RECORD && tool_topic_is_in_configs(r);
 
-/* The brackets are counted here, because a list can have millions of words. */
-static void tool_add_value(struct tool_reader *r, const char *word)
-{
-	strbuf_addstr(&r->value, word);
-	for (; *word; word++) {
-		r->opened += *word == '[';
-		r->closed += *word == ']';
-	}
-}
-
-/* Does the word belong to the open field? */
-static bool tool_continues(const struct tool_reader *r, const char *word, bool new_line)
-{
-	bool ends_open = !r->value.len || r->value.buf[r->value.len - 1] == ',';
-
-	if (!r->is_open)
+	if (!r->kind || before > RECORD_MAX || r->record_lines++ > RECORD_LINES_MAX ||
+	    r->skipped > SKIPPED_LINES_MAX ||
+	    (r->skipped && before > INTERRUPTED_RECORD_MAX) ||
+	    text_has_adjacent_numbers(text) ||
+	    (in_configs && !text_may_be_configs(text, precedes_key)))
 		return false;
-	if (r->extent == FIELD_OF_WORD)
-		return !r->value.len;
-	if (r->extent == FIELD_OF_LIST)
-		return r->opened > r->closed || !r->value.len;
-	if (r->extent == FIELD_OF_IDS)
-		return is_id_list(word) && (r->value.len || !new_line) &&
-		       (ends_open || *word == ',');
-	return true;
+	strbuf_add_unspaced(&r->record, text);
+	if (r->kind->fit(r) == r->record.len)
+		return true;
+	tool_cut_record(r, before);
+	return false;
 }
 
-static void tool_setting(struct tool_reader *r, const char *word)
+/* ---- other text ---- */
+
+static bool text_has_any(const char *text, const char *const *parts)
 {
-	const char *equals = strchr(word, '=');
-
-	if (equals) {
-		char *key = xstrndup(word, (size_t)(equals - word));
-
-		(void)failover_settings_set(&r->out->settings, key, equals + 1);
-		free(key);
-	}
+	for (; *parts; parts++)
+		if (strstr(text, *parts))
+			return true;
+	return false;
 }
 
-static int tool_take_word(struct tool_reader *r, bool new_line)
+static int tool_find_errors(struct tool_reader *r, const char *text, bool is_log)
 {
-	const char *word = strbuf_text(&r->word);
+	static const char *const of_quorum[] = {
+		"describeMetadataQuorum", "MetadataQuorumCommand",
+		"ClusterAuthorizationException", "TimeoutException", NULL};
+	size_t line = r->text.line_number;
 
-	for (size_t i = 0; i < ARRAY_LEN(tool_fields); i++) {
-		size_t len = strlen(tool_fields[i].key);
+	if (r->noise.len > NOISE_KEPT)
+		strbuf_drop_front(&r->noise, r->noise.len - NOISE_KEPT);
+	strbuf_add_unspaced(&r->noise, text);
+	if (strstr(strbuf_text(&r->noise), "Errorwhileexecutingtopiccommand"))
+		return tool_refuse(r, line,
+				   "kafka-topics failed here, so topics may be missing; "
+				   "run it again");
+	if (is_log)
+		strbuf_clear(&r->noise);
+	else if (!r->quorum_error_line && text_has_any(strbuf_text(&r->noise), of_quorum))
+		r->quorum_error_line = line;
+	return 0;
+}
 
-		if (!str_starts(word, tool_fields[i].key))
-			continue;
-		if (tool_end_field(r) < 0)
-			return -1;
-		r->in_table = false;
-		r->field = r->is_reassigned ? TOOL_IGNORED : tool_fields[i].field;
-		r->is_reassigned = false;
-		r->extent = tool_fields[i].extent;
-		r->is_open = true;
-		strbuf_clear(&r->value);
-		r->opened = r->closed = 0;
-		tool_add_value(r, word + len); /* "Topic:payments" */
+/* Would the state lack something without it? */
+static bool text_is_rest_of_record(const char *text)
+{
+	return strstr(text, "PartitionCount:") || strstr(text, "Isr:") ||
+	       (strstr(text, "rack:") && !strstr(text, "rack: null"));
+}
+
+static int tool_take_other(struct tool_reader *r, char *text, bool is_log)
+{
+	int is_of_table;
+
+	if (!*text)
 		return 0;
-	}
-	if (tool_continues(r, word, new_line)) {
-		tool_add_value(r, word);
-		return 0;
-	}
-	if (tool_end_field(r) < 0)
+	r->skipped++;
+	r->skipped_min_isr |= text_has_part_of_min_isr(text);
+	if (tool_find_errors(r, text, is_log) < 0)
 		return -1;
-	r->is_reassigned = strcmp(word, "Adding") == 0 || strcmp(word, "Removing") == 0;
-	if (strcmp(word, "LastCaughtUpTimestamp") == 0)
-		r->in_table = true;
-	else if (r->in_table && strcmp(word, "Status") != 0)
-		tool_table_word(r, word);
-	else
-		tool_setting(r, word);
+	if (!is_log && text_is_rest_of_record(text))
+		return tool_refuse(
+			r, r->text.line_number,
+			"the beginning of this line is missing or garbled; save "
+			"the output to a file instead of copying it");
+	if (!is_log)
+		tool_settings_take(r, text);
+	is_of_table = tool_table_take(r, text, is_log);
+	return is_of_table > 0 ? tool_end_record(r) : is_of_table;
+}
+
+/* ---- lines ---- */
+
+/* Text before the first key of a line, or a line without one. 1: it was no continuation. */
+static int tool_take_start(struct tool_reader *r, char *text, bool precedes_key)
+{
+	bool is_log;
+
+	if (!*text)
+		return 0;
+	is_log = line_is_of_log(text);
+	if (!is_log && !precedes_key && r->broker.len)
+		return tool_broker_continue(r, text);
+	if (!is_log && tool_continue_record(r, text, precedes_key))
+		return 0;
+	return tool_take_other(r, text, is_log) < 0 ? -1 : 1;
+}
+
+/* `text` begins with the key, and ends before the next one. */
+static int tool_take_record(struct tool_reader *r, const struct tool_record *kind,
+			    const char *lead, char *text)
+{
+	if (tool_end_record(r) < 0 || tool_table_end(r) < 0 || tool_broker_end(r) < 0)
+		return -1;
+	strbuf_clear(&r->noise);
+	if (kind != BROKER_RECORD)
+		return tool_take_other(r, tool_begin_record(r, kind, text), false);
+	if (tool_broker_begin(r, lead, text) < 0)
+		return -1;
+	text = strstr(text, " ->");
+	return text ? tool_take_other(r, text + 1, false) : 0;
+}
+
+/* Clients name nodes and topics in their logs, too. */
+static bool key_is_of_log(const struct tool_record *kind, const char *line,
+			  const char *key)
+{
+	return (kind == BROKER_RECORD ||
+		(kind == TOPIC_RECORD && !strstr(key, "Partition"))) &&
+	       line_is_of_log(line);
+}
+
+/* What stands before the first key continues a wrapped record, or is the prefix of the lines. */
+static int tool_take_lead(struct tool_reader *r, char *line, char *key,
+			  const struct tool_record *kind)
+{
+	char *lead = key > line ? xstrndup(line, (size_t)(key - line)) : NULL;
+	int rc = lead ? tool_take_start(r, lead, true) : 0;
+
+	free(lead);
+	if (rc > 0 && kind != BROKER_RECORD)
+		pasted_text_learn_prefix(&r->text, key);
+	return rc < 0 ? -1 : 0;
+}
+
+/* A line has several records if a shell or an editor has joined the lines. */
+static int tool_take_line(struct tool_reader *r, char *line)
+{
+	const struct tool_record *kind = NULL, *next_kind = NULL;
+	char *key = tool_find_key(line, &kind), *next;
+
+	if (!key || key_is_of_log(kind, line, key))
+		return tool_take_start(r, line, false) < 0 ? -1 : 0;
+	if (tool_take_lead(r, line, key, kind) < 0)
+		return -1;
+	for (; key; line = key, key = next, kind = next_kind) {
+		char first = '\0';
+		int rc;
+
+		next = tool_find_key(key + strlen(kind->key), &next_kind);
+		if (next) {
+			first = *next;
+			*next = '\0';
+		}
+		rc = tool_take_record(r, kind, line, key);
+		if (next)
+			*next = first;
+		if (rc < 0)
+			return -1;
+	}
 	return 0;
 }
 
 /* ---- the whole ---- */
 
-static int tool_topic_compare(const void *x, const void *y)
+static int tool_finish(struct tool_reader *r)
 {
-	const struct described_topic *a = x, *b = y;
-
-	return strcmp(a->name, b->name);
-}
-
-static int tool_check_partitions(struct tool_reader *r, const struct described_topic *t)
-{
-	for (size_t i = 0; i < t->n_partitions; i++)
-		if (!t->partitions[i].replicas.len)
-			return err_set(
-				r->e, CODE_FILE_INVALID,
-				"%s: partition %d of topic '%s' has no replicas; save "
-				"the complete output of 'kafka-topics --describe'",
-				r->name, t->partitions[i].partition, t->name);
-	return 0;
-}
-
-static int tool_check(struct tool_reader *r)
-{
-	struct description *d = &r->out->now;
-
-	if (tool_end_field(r) < 0 || tool_check_count(r) < 0)
+	if (tool_end_record(r) < 0 || tool_broker_end(r) < 0 ||
+	    tool_topics_finish(r) < 0 || tool_table_finish(r) < 0)
 		return -1;
-	if (!d->n_topics)
-		return err_set(r->e, CODE_FILE_INVALID,
-			       "%s has no topics: it must contain the output of "
-			       "'kafka-topics --describe'",
-			       r->name);
-	qsort(d->topics, d->n_topics, sizeof(*d->topics), tool_topic_compare);
-	for (size_t i = 0; i < d->n_topics; i++) {
-		if (i && strcmp(d->topics[i].name, d->topics[i - 1].name) == 0)
-			return err_set(
-				r->e, CODE_FILE_INVALID,
-				"%s describes topic '%s' twice; save one output of "
-				"'kafka-topics --describe'",
-				r->name, d->topics[i].name);
-		if (tool_check_partitions(r, &d->topics[i]) < 0)
-			return -1;
-	}
-	d->topics_told = true;
+	tool_quorum_finish(r);
+	if (!failover_timeouts_are_known(&r->out->settings))
+		cluster_state_assume(r->out, "timeouts are Kafka's defaults");
+	/* A text cannot show either; the answer is about what it describes. */
+	r->out->evidence.has_all_topics = r->out->evidence.is_current = true;
 	return 0;
 }
 
-int tool_output_read(struct tool_output *out, const char *text, size_t len,
+static void tool_reader_release(struct tool_reader *r)
+{
+	pasted_text_release(&r->text);
+	strbuf_release(&r->record);
+	strbuf_release(&r->noise);
+	tool_table_release(r);
+	strbuf_release(&r->broker);
+	free(r->broker_host);
+}
+
+int tool_output_read(struct cluster_state *out, const char *text, size_t len,
 		     const char *name, struct err *e)
 {
-	struct tool_reader r = {.text = text,
-				.len = len,
-				.at = utf8_mark_length(text, len),
-				.name = name,
-				.line = 1,
-				.out = out,
-				.e = e,
-				.node_id = -1};
-	bool new_line;
+	struct tool_reader r = {.name = name, .out = out, .e = e};
+	char *line;
 	int rc = 0;
 
-	*out = (struct tool_output){
-		.now = {.leader = -1, .epoch = -1, .high_watermark = -1, .phase = -1},
-		.settings = failover_settings_of(KAFKA_4_1)};
-	while (rc == 0 && tool_next_word(&r, &new_line))
-		rc = tool_take_word(&r, new_line);
+	cluster_state_init(out);
+	pasted_text_init(&r.text, text, len);
+	while (rc == 0 && (line = pasted_text_next(&r.text)))
+		rc = tool_take_line(&r, line);
 	if (rc == 0)
-		rc = tool_check(&r);
-	tool_row_clear(&r);
-	free(r.topic_line);
-	strbuf_release(&r.word);
-	strbuf_release(&r.value);
+		rc = tool_finish(&r);
+	tool_reader_release(&r);
 	if (rc < 0)
-		tool_output_release(out);
+		cluster_state_release(out);
 	return rc;
-}
-
-void tool_output_release(struct tool_output *t)
-{
-	description_release(&t->now);
-	t->now = (struct description){0};
 }

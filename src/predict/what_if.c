@@ -1,126 +1,60 @@
 #include "predict/what_if.h"
 
 #include "base/mem.h"
-#include "base/utf8.h"
-#include "predict/what_if_model.h"
+#include "predict/node_names.h"
 
-#include <assert.h>
 #include <string.h>
 
-enum { RACK_CHARS_MAX = 200 }; /* of a rack's name */
+/* The pairs of 200 nodes can name tens of millions of topics. Above this number, each of their
+ * lists has only the first few. */
+enum { PAIR_TOPICS_MOST = 300000, PAIR_TOPICS_KEPT = 3 };
 
-static void affected_add(struct cluster_model *m, struct affected *a, uint32_t topic,
-			 enum service s)
+/* ---- as things stand ---- */
+
+static void what_if_count_brokers(struct what_if *w, const struct cluster_model *m)
 {
-	bool offline = s == SERVICE_OFFLINE;
-	uint32_t *seen = &m->topic_visit[offline][topic];
+	const struct description *d = w->in.now;
 
-	*(offline ? &a->offline : &a->refuse) += 1;
-	if (*seen == m->visits)
-		return;
-	*seen = m->visits;
-	ids_add(offline ? &a->offline_topics : &a->refuse_topics, (int32_t)topic);
+	for (size_t i = 0; i < d->n_nodes; i++)
+		w->n_brokers += d->nodes[i].is_broker &&
+				!m->nodes[model_index(m, d->nodes[i].id)].has_replica;
+	for (size_t i = 0; i < m->n_nodes; i++)
+		w->n_brokers += m->nodes[i].has_replica;
 }
 
-static void affected_release(struct affected *a)
+static void what_if_current(struct what_if *w, struct cluster_model *m)
 {
-	ids_release(&a->refuse_topics);
-	ids_release(&a->offline_topics);
-}
+	what_if_count_brokers(w, m);
+	w->n_partitions = m->n_partitions;
+	w->not_in_sync = m->not_in_sync;
+	w->n_voters = m->n_voters;
+	w->n_voters_up = model_voters_up(m, BEST_CASE);
+	w->has_quorum = model_has_quorum(m, BEST_CASE);
+	w->awaits_fencing = m->awaits_fencing;
+	model_current_outages(m, &w->current);
+	for (size_t i = 0; i < m->n_nodes; i++) {
+		const struct model_node *n = &m->nodes[i];
 
-/* ---- some nodes ---- */
-
-/* What the loss adds to the outages that exist already. */
-static void model_affected(struct cluster_model *m, const struct ids *gone,
-			   bool isr_is_frozen, struct affected *out)
-{
-	m->visits++;
-	for (size_t i = 0; i < gone->len; i++) {
-		uint32_t node = model_index(m, gone->id[i]);
-
-		for (uint32_t k = m->node_from[node]; k < m->node_from[node + 1]; k++) {
-			struct model_partition *p = &m->partitions[m->node_parts[k]];
-			enum service s;
-
-			if (p->visit == m->visits)
-				continue;
-			p->visit = m->visits;
-			s = partition_service(m, p, isr_is_frozen);
-			if (s > p->now)
-				affected_add(m, out, p->topic, s);
-		}
+		if (model_node_is_down(n))
+			ids_add(&w->down, n->id);
+		else if (n->is_behind)
+			ids_add(&w->behind, n->id);
+		else if (n->liveness == LIVENESS_UNKNOWN)
+			ids_add(&w->uncertain, n->id);
 	}
 }
 
-static void model_count_partitions(const struct cluster_model *m, struct node_loss *l)
+void what_if_make_current(struct what_if *w, const struct what_if_input *in)
 {
-	for (size_t i = 0; i < l->nodes.len; i++) {
-		uint32_t node = model_index(m, l->nodes.id[i]);
+	struct cluster_model m;
 
-		for (uint32_t k = m->node_from[node]; k < m->node_from[node + 1]; k++)
-			l->leads += m->partitions[m->node_parts[k]].leader == node;
-		l->in_isr += m->node_from[node + 1] - m->node_from[node];
-	}
+	*w = (struct what_if){.in = *in};
+	cluster_model_make(&m, &w->in);
+	what_if_current(w, &m);
+	cluster_model_release(&m);
 }
 
-/* `l->nodes` are known; fills the rest but the name. */
-static void model_lose(struct cluster_model *m, struct node_loss *l)
-{
-	bool had_quorum = model_has_quorum(m);
-
-	assert(m->nodes || !l->nodes.len); /* each is in the description */
-	for (size_t i = 0; i < l->nodes.len; i++) {
-		m->nodes[model_index(m, l->nodes.id[i])].is_lost = true;
-		l->has_controller |= l->nodes.id[i] == m->in->now->leader;
-	}
-	l->has_quorum = model_has_quorum(m);
-	model_count_partitions(m, l);
-	if (l->in_isr && l->has_quorum)
-		l->waits = rule_crash_delay(m->in->settings, l->has_controller);
-	model_affected(m, &l->nodes, !l->has_quorum, &l->crash);
-	/* One node leaves the ISR before it stops to vote; of several, the last one may not. */
-	model_affected(m, &l->nodes, !had_quorum || (!l->has_quorum && l->nodes.len > 1),
-		       &l->stop);
-	for (size_t i = 0; i < l->nodes.len; i++)
-		m->nodes[model_index(m, l->nodes.id[i])].is_lost = false;
-}
-
-void node_loss_release(struct node_loss *l)
-{
-	free(l->name);
-	ids_release(&l->nodes);
-	affected_release(&l->crash);
-	affected_release(&l->stop);
-	*l = (struct node_loss){0};
-}
-
-bool node_loss_is_outage(const struct node_loss *l)
-{
-	return l->stop.refuse || l->stop.offline || !l->has_quorum;
-}
-
-bool what_if_rolling_is_outage(const struct what_if *w)
-{
-	for (size_t i = 0; i < w->n_nodes; i++)
-		if (!w->nodes[i].has_quorum)
-			return true;
-	return w->rolling.offline || w->rolling.refuse;
-}
-
-static char *titles_joined(const struct description *d, const struct ids *nodes)
-{
-	struct strbuf out = STRBUF_INIT;
-
-	for (size_t i = 0; i < nodes->len; i++) {
-		char *title = described_node_title(d, nodes->id[i]);
-
-		strbuf_addf(&out, "%s%s", i ? " + " : "", title);
-		free(title);
-	}
-	return strbuf_detach(&out);
-}
-
-/* ---- the whole ---- */
+/* ---- the table ---- */
 
 static void what_if_nodes(struct what_if *w, struct cluster_model *m)
 {
@@ -128,43 +62,65 @@ static void what_if_nodes(struct what_if *w, struct cluster_model *m)
 	for (size_t i = 0; i < m->n_nodes; i++) {
 		struct node_loss *l = &w->nodes[w->n_nodes];
 
-		if (m->nodes[i].is_down)
+		if (model_node_is_down(&m->nodes[i]))
 			continue;
 		ids_add(&l->nodes, m->nodes[i].id);
 		l->name = described_node_title(w->in.now, m->nodes[i].id);
-		model_lose(m, l);
+		node_loss_judge(m, l);
 		w->n_nodes++;
 	}
 }
 
-static void what_if_pairs(struct what_if *w, struct cluster_model *m)
+static size_t affected_topics(const struct affected *a)
 {
-	w->pairs = xcalloc(w->n_nodes * (w->n_nodes + 1) / 2 + 1, sizeof(*w->pairs));
+	return a->refuse_topics.len + a->offline_topics.len;
+}
+
+/* False: they list more than `most` topics, and some are not judged. */
+static bool what_if_judge_pairs(struct what_if *w, struct cluster_model *m, size_t most)
+{
+	size_t listed = 0;
+
 	for (size_t i = 0; i < w->n_nodes; i++)
 		for (size_t k = i + 1; k < w->n_nodes; k++) {
 			struct node_loss *l = &w->pairs[w->n_pairs++];
 
 			ids_add(&l->nodes, w->nodes[i].nodes.id[0]);
 			ids_add(&l->nodes, w->nodes[k].nodes.id[0]);
-			l->name = titles_joined(w->in.now, &l->nodes);
-			model_lose(m, l);
+			l->name = xasprintf("%s + %s", w->nodes[i].name,
+					    w->nodes[k].name);
+			node_loss_judge(m, l);
+			listed += affected_topics(&l->crash) + affected_topics(&l->stop);
+			if (listed > most)
+				return false;
 		}
+	return true;
+}
+
+static void what_if_pairs(struct what_if *w, struct cluster_model *m)
+{
+	w->pairs = xcalloc(w->n_nodes * (w->n_nodes + 1) / 2 + 1, sizeof(*w->pairs));
+	if (what_if_judge_pairs(w, m, PAIR_TOPICS_MOST))
+		return;
+	while (w->n_pairs)
+		node_loss_release(&w->pairs[--w->n_pairs]);
+	m->topics_listed_most = PAIR_TOPICS_KEPT;
+	(void)what_if_judge_pairs(w, m, SIZE_MAX);
+	m->topics_listed_most = SIZE_MAX;
 }
 
 static struct node_loss *what_if_rack(struct what_if *w, const char *rack)
 {
-	struct strbuf name = STRBUF_INIT;
+	char *name = rack_title(rack);
 	struct node_loss *l;
 
-	strbuf_addstr(&name, "rack ");
-	utf8_add_escaped(&name, rack, RACK_CHARS_MAX);
 	for (size_t i = 0; i < w->n_racks; i++)
-		if (strcmp(w->racks[i].name, strbuf_text(&name)) == 0) {
-			strbuf_release(&name);
+		if (strcmp(w->racks[i].name, name) == 0) {
+			free(name);
 			return &w->racks[i];
 		}
 	l = GROW(w->racks, w->n_racks);
-	l->name = strbuf_detach(&name);
+	l->name = name;
 	return l;
 }
 
@@ -181,13 +137,13 @@ static void what_if_racks(struct what_if *w, struct cluster_model *m)
 
 	for (size_t i = 0; i < d->n_nodes; i++)
 		if (d->nodes[i].rack && *d->nodes[i].rack &&
-		    !m->nodes[model_index(m, d->nodes[i].id)].is_down)
+		    !model_node_is_down(&m->nodes[model_index(m, d->nodes[i].id)]))
 			ids_add(&what_if_rack(w, d->nodes[i].rack)->nodes,
 				d->nodes[i].id);
 	if (w->n_racks)
 		qsort(w->racks, w->n_racks, sizeof(*w->racks), node_loss_compare);
 	for (size_t i = 0; i < w->n_racks; i++)
-		model_lose(m, &w->racks[i]);
+		node_loss_judge(m, &w->racks[i]);
 }
 
 /* Is `a` worse than `b`? What lasts counts more than what waits. */
@@ -211,11 +167,11 @@ static enum service partition_worst_service(struct cluster_model *m,
 	enum service worst = SERVICE_FULL;
 
 	for (uint32_t k = 0; k < p->isr_len; k++) {
-		uint32_t node = m->isr[p->isr_from + k];
+		uint32_t node = m->members[p->members_from + k];
 		enum service s;
 
 		m->nodes[node].is_lost = true;
-		s = partition_service(m, p, false);
+		s = partition_service(m, p, false, BEST_CASE);
 		m->nodes[node].is_lost = false;
 		worst = s > worst ? s : worst;
 	}
@@ -224,11 +180,6 @@ static enum service partition_worst_service(struct cluster_model *m,
 
 static void what_if_rolling(struct what_if *w, struct cluster_model *m)
 {
-	m->visits++;
-	for (size_t i = 0; i < m->n_partitions; i++)
-		if (m->partitions[i].now != SERVICE_FULL)
-			affected_add(m, &w->current, m->partitions[i].topic,
-				     m->partitions[i].now);
 	m->visits++;
 	for (size_t i = 0; i < m->n_partitions; i++) {
 		const struct model_partition *p = &m->partitions[i];
@@ -239,7 +190,8 @@ static void what_if_rolling(struct what_if *w, struct cluster_model *m)
 	}
 }
 
-/* Topics for which any restart of a broker is an outage: Kafka's own first, for others depend on them. */
+/* Topics for which any restart of a broker is an outage: Kafka's own first, for others depend on
+ * them. */
 static void what_if_fragile(struct what_if *w, const struct cluster_model *m)
 {
 	const struct description *d = w->in.now;
@@ -258,26 +210,10 @@ static void what_if_fragile(struct what_if *w, const struct cluster_model *m)
 			last = (int32_t)p->topic;
 			if (replicas == 1)
 				ids_add(&w->one_replica, last);
-			else if (p->min_insync == replicas)
+			else if (p->min_insync[BEST_CASE] == replicas)
 				ids_add(&w->no_spare, last);
 		}
 	}
-}
-
-static void what_if_counts(struct what_if *w, const struct cluster_model *m)
-{
-	const struct description *d = w->in.now;
-
-	for (size_t i = 0; i < d->n_nodes;
-	     i++) /* those without replicas are brokers, too */
-		w->n_brokers += d->nodes[i].is_broker &&
-				!m->nodes[model_index(m, d->nodes[i].id)].has_replica;
-	for (size_t i = 0; i < m->n_nodes; i++)
-		w->n_brokers += m->nodes[i].has_replica;
-	w->n_partitions = m->n_partitions;
-	w->not_in_sync = m->not_in_sync;
-	w->n_voters = model_voters(m);
-	w->n_voters_up = model_voters_up(m);
 }
 
 static bool node_loss_is_harmful(const struct node_loss *l)
@@ -291,7 +227,7 @@ void what_if_make(struct what_if *w, const struct what_if_input *in)
 
 	*w = (struct what_if){.in = *in};
 	cluster_model_make(&m, &w->in);
-	what_if_counts(w, &m);
+	what_if_current(w, &m);
 	what_if_nodes(w, &m);
 	what_if_racks(w, &m);
 	if (!in->by_design)
@@ -321,23 +257,54 @@ void what_if_release(struct what_if *w)
 	node_losses_release(w->pairs, w->n_pairs);
 	affected_release(&w->current);
 	affected_release(&w->rolling);
+	ids_release(&w->down);
+	ids_release(&w->behind);
+	ids_release(&w->uncertain);
 	ids_release(&w->one_replica);
 	ids_release(&w->no_spare);
 	*w = (struct what_if){0};
 }
+
+/* ---- answers ---- */
 
 void what_if_sequence(const struct what_if_input *in, const struct ids *steps, size_t n,
 		      struct node_loss *out)
 {
 	struct cluster_model m;
 
+	if (!n)
+		return;
 	cluster_model_make(&m, in);
 	for (size_t i = 0; i < n; i++) {
-		out[i] = (struct node_loss){.name = titles_joined(in->now, &steps[i])};
-		ids_copy(&out[i].nodes, &steps[i]);
-		model_lose(&m, &out[i]);
-		model_keep_down(&m, &out[i]);
-		model_find_service(&m);
+		stop_check(&m, &steps[i], &out[i]);
+		if (i + 1 < n)
+			model_keep_down(&m, &out[i].nodes, out[i].has_quorum);
 	}
 	cluster_model_release(&m);
+}
+
+struct what_if_answer what_if_answer_of(const struct what_if *all,
+					const struct node_loss *steps, size_t n)
+{
+	struct what_if_answer a = {.all = all, .steps = steps, .n_steps = n};
+	const struct node_loss *stops = n ? steps : all->nodes;
+	size_t n_stops = n ? n : all->n_nodes;
+
+	a.safety = n_stops ? SAFETY_SAFE : SAFETY_UNKNOWN;
+	a.missing = n_stops ? 0 : 1U << MISSING_NODE_STATES;
+	for (size_t i = 0; i < n_stops; i++) {
+		a.safety = safety_of_both(a.safety, stops[i].safety);
+		a.missing |= stops[i].missing;
+	}
+	/* A rolling restart also reaches the nodes that are down now, which have no row. */
+	if (!n && (all->current.offline || all->current.refuse || !all->has_quorum))
+		a.safety = SAFETY_UNSAFE;
+	if (a.safety != SAFETY_UNKNOWN)
+		a.missing = 0;
+	return a;
+}
+
+bool what_if_rolling_is_outage(const struct what_if *w)
+{
+	return what_if_answer_of(w, NULL, 0).safety == SAFETY_UNSAFE;
 }

@@ -5,7 +5,13 @@
 
 #include <string.h>
 
-/* ---- building it ---- */
+struct what_if_input what_if_input_of(const struct cluster_state *s)
+{
+	return (struct what_if_input){
+		.now = &s->now, .settings = &s->settings, .evidence = s->evidence};
+}
+
+/* ---- nodes ---- */
 
 static int model_node_compare(const void *x, const void *y)
 {
@@ -14,204 +20,298 @@ static int model_node_compare(const void *x, const void *y)
 	return (a->id > b->id) - (a->id < b->id);
 }
 
-uint32_t model_index(const struct cluster_model *m, int32_t id)
+static uint32_t nodes_index(const struct model_node *nodes, size_t n, int32_t id)
 {
 	const struct model_node wanted = {.id = id};
-	const struct model_node *at = m->n_nodes ? bsearch(&wanted, m->nodes, m->n_nodes,
-							   sizeof(wanted),
-							   model_node_compare)
-						 : NULL;
+	const struct model_node *at =
+		n ? bsearch(&wanted, nodes, n, sizeof(wanted), model_node_compare) : NULL;
 
-	return at ? (uint32_t)(at - m->nodes) : NO_MODEL_NODE;
+	return at ? (uint32_t)(at - nodes) : NO_MODEL_NODE;
 }
 
-/* Every node that is named anywhere. */
-static void model_find_nodes(struct cluster_model *m, const struct description *d)
+uint32_t model_index(const struct cluster_model *m, int32_t id)
+{
+	return nodes_index(m->nodes, m->n_nodes, id);
+}
+
+/* Returns their number. */
+static size_t model_sort_nodes(struct cluster_model *m)
 {
 	size_t n = 0;
 
-	for (size_t i = 0; i < d->n_nodes; i++)
-		GROW(m->nodes, m->n_nodes)->id = d->nodes[i].id;
-	for (size_t i = 0; i < d->n_replicas; i++)
-		if (d->replicas[i].is_voter)
-			GROW(m->nodes, m->n_nodes)->id = d->replicas[i].id;
-	for (size_t t = 0; t < d->n_topics; t++)
-		for (size_t i = 0; i < d->topics[t].n_partitions; i++) {
-			const struct ids *r = &d->topics[t].partitions[i].replicas;
-
-			for (size_t k = 0; k < r->len; k++)
-				GROW(m->nodes, m->n_nodes)->id = r->id[k];
-		}
 	if (m->n_nodes)
 		qsort(m->nodes, m->n_nodes, sizeof(*m->nodes), model_node_compare);
 	for (size_t i = 0; i < m->n_nodes; i++)
 		if (i == 0 || m->nodes[i].id != m->nodes[n - 1].id)
 			m->nodes[n++] = m->nodes[i];
 	m->n_nodes = n;
+	return n;
 }
 
-static const struct ids *model_isr_of(const struct cluster_model *m,
-				      const struct described_partition *p)
+/* The first `*sorted` nodes are sorted. Those behind them are sorted in when they are as many. */
+static void model_add_node(struct cluster_model *m, int32_t id, size_t *sorted)
 {
-	return m->in->by_design ? &p->replicas : &p->isr;
+	if (nodes_index(m->nodes, *sorted, id) != NO_MODEL_NODE)
+		return;
+	GROW(m->nodes, m->n_nodes)->id = id;
+	if (m->n_nodes > 2 * *sorted)
+		*sorted = model_sort_nodes(m);
 }
 
-static void model_add_partition(struct cluster_model *m, size_t topic,
-				const struct described_partition *from)
+/* Every node that is named anywhere. */
+static void model_find_nodes(struct cluster_model *m, const struct description *d)
 {
-	const struct description *d = m->in->now;
-	struct model_partition *p = &m->partitions[m->n_partitions++];
-	struct setting_value own = described_topic_setting(&d->topics[topic],
-							   SETTING_MIN_ISR);
-	int min = kafka_min_isr(own.source ? own.value : m->in->settings->min_insync,
-				from->replicas.len, m->in->settings->version);
-	const struct ids *isr = model_isr_of(m, from);
-	int32_t leader = m->in->by_design && isr->len ? isr->id[0] : from->leader;
+	size_t sorted = 0;
 
-	*p = (struct model_partition){.topic = (uint32_t)topic,
-				      .isr_from = (uint32_t)m->isr_len,
-				      .leader = model_index(m, leader),
-				      .min_insync = (uint32_t)min};
-	for (size_t i = 0; i < isr->len; i++) {
-		uint32_t at = model_index(m, isr->id[i]);
+	for (size_t i = 0; i < d->n_nodes; i++)
+		model_add_node(m, d->nodes[i].id, &sorted);
+	for (size_t i = 0; i < d->n_replicas; i++)
+		model_add_node(m, d->replicas[i].id, &sorted);
+	for (size_t t = 0; t < d->n_topics; t++)
+		for (size_t i = 0; i < d->topics[t].n_partitions; i++) {
+			const struct ids *r = &d->topics[t].partitions[i].replicas;
 
-		if (at != NO_MODEL_NODE)
-			m->isr[m->isr_len++] = at;
-	}
-	p->isr_len = (uint32_t)m->isr_len - p->isr_from;
-	for (size_t i = 0; i < from->replicas.len; i++)
-		m->nodes[model_index(m, from->replicas.id[i])].has_replica = true;
-	if (from->replicas.len > isr->len)
-		m->not_in_sync += from->replicas.len - isr->len;
+			for (size_t k = 0; k < r->len; k++)
+				model_add_node(m, r->id[k], &sorted);
+		}
+	(void)model_sort_nodes(m);
+}
+
+bool model_node_is_down(const struct model_node *n)
+{
+	return n->liveness == LIVENESS_DOWN || n->liveness == LIVENESS_STUCK;
+}
+
+static bool model_node_serves(const struct model_node *n, enum outlook outlook)
+{
+	return !n->is_lost && (n->liveness == LIVENESS_UP ||
+			       (n->liveness == LIVENESS_UNKNOWN && outlook == BEST_CASE));
+}
+
+/* ---- partitions ---- */
+
+static const struct described_partition *model_described(const struct cluster_model *m,
+							 const struct model_partition *p)
+{
+	return &m->in->now->topics[p->topic].partitions[p->index];
+}
+
+/* Returns how many of `ids` are replicas of `from`, and were added. */
+static uint32_t model_add_members(struct cluster_model *m, const struct ids *ids,
+				  const struct described_partition *from)
+{
+	size_t before = m->n_members;
+
+	for (size_t i = 0; i < ids->len; i++)
+		if (ids_has(&from->replicas, ids->id[i]))
+			*GROW(m->members, m->n_members) = model_index(m, ids->id[i]);
+	return (uint32_t)(m->n_members - before);
+}
+
+/* Returns their number, which may include some that are in the ISR by now. */
+static size_t model_add_observer_replicas(struct cluster_model *m,
+					  struct model_partition *p)
+{
+	const struct evidence *e = &m->in->evidence;
+	const struct described_partition *from = model_described(m, p);
+	const struct observer_replicas wanted = {
+		.topic = m->in->now->topics[p->topic].name, .partition = from->partition};
+	const struct observer_replicas *o =
+		e->n_observers ? bsearch(&wanted, e->observers, e->n_observers,
+					 sizeof(wanted), observer_replicas_compare)
+			       : NULL;
+	struct ids outside = {0};
+	size_t n;
+
+	for (size_t i = 0; o && i < o->nodes.len; i++)
+		if (!ids_has(&from->isr, o->nodes.id[i]) &&
+		    ids_has(&from->replicas, o->nodes.id[i])) {
+			ids_add(&outside, o->nodes.id[i]);
+			m->nodes[model_index(m, o->nodes.id[i])].observes = true;
+		}
+	/* Below the minimum they would have been promoted already, if they could. */
+	if (o && o->are_promoted && p->isr_len >= p->min_insync[WORST_CASE])
+		p->standby_len = model_add_members(m, &outside, from);
+	n = outside.len;
+	ids_release(&outside);
+	return n;
+}
+
+static void model_add_partition(struct cluster_model *m, struct model_partition p,
+				struct setting_value min_insync)
+{
+	const struct described_partition *from = model_described(m, &p);
+	const struct ids *isr = m->in->by_design ? &from->replicas : &from->isr;
+	size_t replicas = from->replicas.len, expected;
+	int min = kafka_min_isr(min_insync.value, replicas, m->in->settings->version);
+
+	p.min_insync[BEST_CASE] = min_insync.source ? (uint32_t)min : 1;
+	p.min_insync[WORST_CASE] = min_insync.source ? (uint32_t)min : (uint32_t)replicas;
+	p.leader = model_index(m,
+			       m->in->by_design && isr->len ? isr->id[0] : from->leader);
+	p.members_from = (uint32_t)m->n_members;
+	p.isr_len = model_add_members(m, isr, from);
+	expected = replicas - model_add_observer_replicas(m, &p);
+	m->not_in_sync += expected > p.isr_len ? expected - p.isr_len : 0;
+	for (uint32_t i = 0; i < p.isr_len; i++)
+		m->nodes[m->members[p.members_from + i]].in_isr++;
+	m->partitions[m->n_partitions++] = p;
 }
 
 static void model_add_partitions(struct cluster_model *m, const struct description *d)
 {
-	size_t partitions = 0, isr = 0;
+	size_t partitions = 0;
 
 	for (size_t t = 0; t < d->n_topics; t++)
-		for (size_t i = 0; i < d->topics[t].n_partitions; i++) {
-			partitions++;
-			isr += model_isr_of(m, &d->topics[t].partitions[i])->len;
-		}
+		partitions += d->topics[t].n_partitions;
 	m->partitions = xcalloc(partitions + 1, sizeof(*m->partitions));
-	m->isr = xcalloc(isr + 1, sizeof(*m->isr));
-	for (size_t t = 0; t < d->n_topics; t++)
-		for (size_t i = 0; i < d->topics[t].n_partitions; i++)
-			model_add_partition(m, t, &d->topics[t].partitions[i]);
+	m->hits = xcalloc(partitions + 1, sizeof(*m->hits));
+	for (size_t t = 0; t < d->n_topics; t++) {
+		struct setting_value min_insync = described_topic_setting(
+			&d->topics[t], SETTING_MIN_ISR);
+		struct model_partition p = {.topic = (uint32_t)t,
+					    .is_ignored = m->in->ignored &&
+							  m->in->ignored[t]};
+
+		for (; p.index < d->topics[t].n_partitions; p.index++)
+			model_add_partition(m, p, min_insync);
+	}
 }
 
-/* A counting sort of the partitions by the nodes in their ISR. */
-static void model_index_partitions(struct cluster_model *m)
+/* A counting sort of the partitions by the nodes of their replicas. */
+static void model_index_replicas(struct cluster_model *m)
 {
-	uint32_t *next;
+	uint32_t *nodes = NULL, *next;
+	size_t n = 0;
 
 	m->node_from = xcalloc(m->n_nodes + 2, sizeof(*m->node_from));
-	m->node_parts = xcalloc(m->isr_len + 1, sizeof(*m->node_parts));
-	for (size_t i = 0; i < m->isr_len; i++)
-		m->node_from[m->isr[i] + 1]++;
+	for (size_t i = 0; i < m->n_partitions; i++) {
+		const struct ids *r = &model_described(m, &m->partitions[i])->replicas;
+
+		for (size_t k = 0; k < r->len; k++) {
+			uint32_t node = model_index(m, r->id[k]);
+
+			*GROW(nodes, n) = node;
+			m->nodes[node].has_replica = true;
+			m->node_from[node + 1] += !m->partitions[i].is_ignored;
+		}
+	}
 	for (size_t i = 0; i < m->n_nodes; i++)
 		m->node_from[i + 1] += m->node_from[i];
+	m->replicas = xcalloc(n + 1, sizeof(*m->replicas));
 	next = xmemdup(m->node_from, (m->n_nodes + 1) * sizeof(*next));
-	for (size_t p = 0; p < m->n_partitions; p++)
-		for (uint32_t k = 0; k < m->partitions[p].isr_len; k++)
-			m->node_parts[next[m->isr[m->partitions[p].isr_from + k]]++] =
-				(uint32_t)p;
+	for (size_t i = 0, at = 0; at < n; i++) {
+		size_t end = at + model_described(m, &m->partitions[i])->replicas.len;
+
+		for (; at < end && at < n; at++)
+			if (!m->partitions[i].is_ignored)
+				m->replicas[next[nodes[at]]++].partition = (uint32_t)i;
+	}
 	free(next);
+	free(nodes);
 }
 
-/* A voter that has not fetched for so long does not count towards the majority. */
-#define VOTER_SILENT_MS 10000
-
-static bool described_voter_is_up(const struct description *d,
-				  const struct described_replica *voter)
+static uint32_t members_serving(const struct cluster_model *m, uint32_t from, uint32_t n,
+				enum outlook outlook)
 {
-	int64_t leader_ms = -1;
+	uint32_t serving = 0;
 
-	for (size_t i = 0; i < d->n_replicas; i++)
-		if (d->replicas[i].id == d->leader)
-			leader_ms = d->replicas[i].last_fetch_wall_ms;
-	return leader_ms < 0 || voter->last_fetch_wall_ms < 0 ||
-	       leader_ms - voter->last_fetch_wall_ms < VOTER_SILENT_MS;
+	for (uint32_t i = from; i < from + n; i++)
+		serving += model_node_serves(&m->nodes[m->members[i]], outlook);
+	return serving;
 }
 
-static bool described_node_is_down(const struct described_node *n)
+uint32_t partition_in_sync(const struct cluster_model *m, const struct model_partition *p,
+			   enum outlook outlook)
 {
-	return (n->process && strcmp(n->process, "running") != 0 &&
-		strcmp(n->process, "unknown") != 0) ||
-	       (n->is_broker && n->registered && strcmp(n->registered, "unfenced") != 0);
+	return members_serving(m, p->members_from, p->isr_len, outlook);
 }
 
-static void model_add_states(struct cluster_model *m, const struct description *d)
+static bool model_node_is_stuck(const struct model_node *n, bool isr_is_frozen)
 {
-	for (size_t i = 0; i < d->n_nodes; i++)
-		m->nodes[model_index(m, d->nodes[i].id)].is_down = described_node_is_down(
-			&d->nodes[i]);
-	for (size_t i = 0; i < d->n_replicas; i++) {
-		struct model_node *n;
-
-		if (!d->replicas[i].is_voter)
-			continue;
-		n = &m->nodes[model_index(m, d->replicas[i].id)];
-		n->is_voter = true;
-		n->is_down |= !described_voter_is_up(d, &d->replicas[i]);
-	}
+	return n->liveness == LIVENESS_STUCK || (isr_is_frozen && n->is_lost);
 }
-
-/* A broker that is out of sync everywhere is down or starting. If it is also a controller, it is
- * the one that does not follow. */
-static void model_find_down(struct cluster_model *m)
-{
-	for (size_t i = 0; i < m->n_nodes; i++) {
-		struct model_node *n = &m->nodes[i];
-
-		if (!n->has_replica || n->is_down ||
-		    m->node_from[i + 1] > m->node_from[i])
-			continue;
-		if (n->is_voter && !m->missing_voters)
-			continue; /* its replicas are behind, but it votes */
-		m->missing_voters -= n->is_voter;
-		n->is_down = true;
-	}
-}
-
-/* ---- one partition ---- */
 
 enum service partition_service(const struct cluster_model *m,
-			       const struct model_partition *p, bool isr_is_frozen)
+			       const struct model_partition *p, bool isr_is_frozen,
+			       enum outlook outlook)
 {
-	uint32_t alive = 0;
-	bool is_silent = false;
+	uint32_t in_sync = 0;
+	bool waits = false;
 
+	if (p->is_ignored)
+		return SERVICE_FULL;
 	for (uint32_t i = 0; i < p->isr_len; i++) {
-		const struct model_node *n = &m->nodes[m->isr[p->isr_from + i]];
+		const struct model_node *n = &m->nodes[m->members[p->members_from + i]];
 
-		is_silent |= n->is_silent || (isr_is_frozen && n->is_lost);
-		alive += !n->is_lost && !n->is_down && !n->is_silent;
+		waits |= model_node_is_stuck(n, isr_is_frozen);
+		in_sync += model_node_serves(n, outlook);
 	}
-	if (p->leader == NO_MODEL_NODE || alive == 0 || m->nodes[p->leader].is_silent ||
-	    (isr_is_frozen && m->nodes[p->leader].is_lost))
+	if (p->leader == NO_MODEL_NODE || in_sync == 0 ||
+	    model_node_is_stuck(&m->nodes[p->leader], isr_is_frozen))
 		return SERVICE_OFFLINE;
-	return alive < p->min_insync || is_silent ? SERVICE_REFUSES : SERVICE_FULL;
+	in_sync += members_serving(m, p->members_from + p->isr_len, p->standby_len,
+				   outlook);
+	return in_sync < p->min_insync[outlook] || waits ? SERVICE_REFUSES : SERVICE_FULL;
 }
 
-void model_find_service(struct cluster_model *m)
+/* It is below UINT8_MAX, so that `hits` can count beyond it. */
+static uint8_t partition_spare(const struct cluster_model *m,
+			       const struct model_partition *p)
 {
-	for (size_t i = 0; i < m->n_partitions; i++)
-		m->partitions[i].now = partition_service(m, &m->partitions[i], false);
+	uint32_t in_sync = partition_in_sync(m, p, WORST_CASE);
+	uint32_t spare = in_sync - p->min_insync[WORST_CASE];
+
+	if (in_sync < p->min_insync[WORST_CASE] ||
+	    partition_service(m, p, false, WORST_CASE) != SERVICE_FULL)
+		return 0;
+	return spare < UINT8_MAX ? (uint8_t)spare : UINT8_MAX - 1;
 }
+
+/* Sets all that follows from the states of the nodes and from the leaders. */
+static void model_find_service(struct cluster_model *m)
+{
+	uint8_t *spare = xcalloc(m->n_partitions + 1, sizeof(*spare));
+
+	for (size_t i = 0; i < m->n_nodes; i++)
+		m->nodes[i].leads = 0;
+	for (size_t i = 0; i < m->n_partitions; i++) {
+		struct model_partition *p = &m->partitions[i];
+
+		p->now = partition_service(m, p, false, BEST_CASE);
+		spare[i] = partition_spare(m, p);
+		if (p->leader != NO_MODEL_NODE)
+			m->nodes[p->leader].leads++;
+	}
+	for (uint32_t i = 0; i < m->node_from[m->n_nodes]; i++)
+		m->replicas[i].spare = spare[m->replicas[i].partition];
+	free(spare);
+}
+
+/* A partition without a leader keeps its last replica in the ISR for good. */
+static bool model_awaits_fencing(const struct cluster_model *m)
+{
+	for (size_t i = 0; i < m->n_partitions; i++) {
+		const struct model_partition *p = &m->partitions[i];
+
+		if (!p->is_ignored && p->leader != NO_MODEL_NODE &&
+		    partition_in_sync(m, p, BEST_CASE) < p->isr_len)
+			return true;
+	}
+	return false;
+}
+
+/* ---- the whole ---- */
 
 void cluster_model_make(struct cluster_model *m, const struct what_if_input *in)
 {
-	*m = (struct cluster_model){.in = in, .missing_voters = in->missing_voters};
+	*m = (struct cluster_model){.in = in, .topics_listed_most = SIZE_MAX};
 	model_find_nodes(m, in->now);
-	model_add_states(m, in->now);
 	model_add_partitions(m, in->now);
-	model_index_partitions(m);
-	model_find_down(m);
-	for (size_t i = 0; in->by_design && i < m->n_nodes; i++)
-		m->nodes[i].is_down = false;
+	model_index_replicas(m);
+	model_find_liveness(m);
 	model_find_service(m);
+	m->awaits_fencing = model_awaits_fencing(m);
 	for (size_t i = 0; i < ARRAY_LEN(m->topic_visit); i++)
 		m->topic_visit[i] = xcalloc(in->now->n_topics + 1,
 					    sizeof(*m->topic_visit[i]));
@@ -221,56 +321,63 @@ void cluster_model_release(struct cluster_model *m)
 {
 	free(m->nodes);
 	free(m->partitions);
-	free(m->isr);
-	free(m->node_parts);
+	free(m->members);
+	free(m->replicas);
 	free(m->node_from);
+	free(m->hits);
 	for (size_t i = 0; i < ARRAY_LEN(m->topic_visit); i++)
 		free(m->topic_visit[i]);
 }
 
 /* ---- the quorum ---- */
 
-size_t model_voters(const struct cluster_model *m)
+size_t model_voters_up(const struct cluster_model *m, enum outlook outlook)
 {
-	size_t n = 0;
+	size_t up = 0, missing = m->missing_voters;
 
-	for (size_t i = 0; i < m->n_nodes; i++)
-		n += m->nodes[i].is_voter;
-	return n;
-}
+	for (size_t i = 0; i < m->n_nodes; i++) {
+		const struct model_node *n = &m->nodes[i];
 
-size_t model_voters_up(const struct cluster_model *m)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < m->n_nodes; i++)
-		n += m->nodes[i].is_voter && !m->nodes[i].is_down &&
-		     !m->nodes[i].is_silent && !m->nodes[i].is_lost;
-	return n > m->missing_voters ? n - m->missing_voters : 0;
-}
-
-bool model_has_quorum(const struct cluster_model *m)
-{
-	size_t voters = model_voters(m);
-
-	return voters == 0 || model_voters_up(m) >= quorum_majority(voters);
-}
-
-void model_keep_down(struct cluster_model *m, const struct node_loss *l)
-{
-	for (size_t i = 0; i < l->nodes.len; i++) {
-		uint32_t node = model_index(m, l->nodes.id[i]);
-
-		*(l->has_quorum ? &m->nodes[node].is_down
-				: &m->nodes[node].is_silent) = true;
+		if (!n->is_voter || n->is_behind)
+			continue;
+		if (model_node_serves(n, outlook))
+			up++;
+		else if (n->liveness == LIVENESS_UNKNOWN && missing)
+			missing--; /* it is not counted, and may be the missing one */
 	}
-	for (size_t i = 0; l->has_quorum && i < m->n_partitions; i++) {
-		struct model_partition *p = &m->partitions[i];
+	return up > missing ? up - missing : 0;
+}
 
-		for (uint32_t k = 0; k < p->isr_len && p->leader != NO_MODEL_NODE &&
-				     m->nodes[p->leader].is_down;
-		     k++)
-			if (!m->nodes[m->isr[p->isr_from + k]].is_down)
-				p->leader = m->isr[p->isr_from + k];
+bool model_has_quorum(const struct cluster_model *m, enum outlook outlook)
+{
+	if (m->in->evidence.has_no_leader)
+		return false;
+	if (!m->n_voters)
+		return outlook == BEST_CASE;
+	return model_voters_up(m, outlook) >= quorum_majority(m->n_voters);
+}
+
+static void partition_move_leader(const struct cluster_model *m,
+				  struct model_partition *p)
+{
+	for (uint32_t k = 0; k < p->isr_len && p->leader != NO_MODEL_NODE &&
+			     m->nodes[p->leader].liveness == LIVENESS_DOWN;
+	     k++)
+		if (m->nodes[m->members[p->members_from + k]].liveness != LIVENESS_DOWN)
+			p->leader = m->members[p->members_from + k];
+}
+
+void model_keep_down(struct cluster_model *m, const struct ids *nodes, bool has_quorum)
+{
+	for (size_t i = 0; i < nodes->len; i++) {
+		struct model_node *n = &m->nodes[model_index(m, nodes->id[i])];
+
+		if (n->is_voter && n->liveness == LIVENESS_UNKNOWN && m->missing_voters)
+			m->missing_voters--;
+		if (!model_node_is_down(n))
+			n->liveness = has_quorum ? LIVENESS_DOWN : LIVENESS_STUCK;
 	}
+	for (size_t i = 0; has_quorum && i < m->n_partitions; i++)
+		partition_move_leader(m, &m->partitions[i]);
+	model_find_service(m);
 }

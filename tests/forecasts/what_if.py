@@ -59,7 +59,7 @@ def ask(kchaos: str) -> dict[str, Any] | None:
     """The answer for the running cluster; None: it does not respond yet, or not any more."""
     command = [kchaos, "what-if", PROJECT, "--json"]
     result = subprocess.run(command, capture_output=True, text=True, check=False)
-    return json.loads(result.stdout) if result.returncode in (0, 1) and result.stdout else None
+    return json.loads(result.stdout) if result.returncode in (0, 1, 4) and result.stdout else None
 
 
 def run(kchaos: str, folder: Path) -> list[tuple[float, dict[str, Any]]]:

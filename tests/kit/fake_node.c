@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/os.h"
 #include "base/strbuf.h"
+#include "fake_access.h"
 #include "fake_topics.h"
 #include "kafka/protocol/wire.h"
 #include "replies.h"
@@ -19,6 +20,7 @@ struct peer {
 	int fd;
 	struct strbuf in;
 	bool negotiated;
+	int quorum_reports;
 };
 
 struct fake_node {
@@ -79,12 +81,15 @@ static void put_versions(struct strbuf *b, const struct fake_words *w)
 		{KAPI_OFFSET_FETCH, 7},     {KAPI_FIND_COORDINATOR, 4},
 		{KAPI_API_VERSIONS, 4},     {KAPI_CREATE_TOPICS, 7},
 		{KAPI_DELETE_TOPICS, 6},    {KAPI_DESCRIBE_QUORUM, 2},
-		{KAPI_DESCRIBE_CLUSTER, 2}, {KAPI_DESCRIBE_TOPIC_PARTITIONS, 0}};
+		{KAPI_DESCRIBE_CLUSTER, 2}, {KAPI_DESCRIBE_TOPIC_PARTITIONS, 0},
+		{KAPI_DESCRIBE_CONFIGS, 4}, {KAPI_DESCRIBE_ACLS, 3},
+		{KAPI_DESCRIBE_LOG_DIRS, 4}};
+	size_t n = ARRAY_LEN(apis) - (w->access.port ? 0 : 3);
 	struct strbuf tag = STRBUF_INIT;
 
 	wire_put_i16(b, 0);
-	wire_put_count(b, ARRAY_LEN(apis));
-	for (size_t i = 0; i < ARRAY_LEN(apis); i++) {
+	wire_put_count(b, n);
+	for (size_t i = 0; i < n; i++) {
 		wire_put_i16(b, apis[i][0]);
 		wire_put_i16(b, 0);
 		wire_put_i16(b, apis[i][1]);
@@ -99,9 +104,17 @@ static void put_versions(struct strbuf *b, const struct fake_words *w)
 	strbuf_release(&tag);
 }
 
-static void put_quorum(struct strbuf *b, const struct fake_words *w)
+/* Half a second passes with each report of the quorum on a connection. */
+static int64_t fetch_time_ms(const struct fake_words *w, int32_t id, int reports)
 {
-	wire_put_i16(b, 0);
+	if (!w->access.port)
+		return -1;
+	return 1790000000000 + (id == w->access.crashed ? -100 : 500 * (int64_t)reports);
+}
+
+static void put_quorum(struct strbuf *b, const struct fake_words *w, int reports)
+{
+	wire_put_i16(b, w->access.cluster_error);
 	wire_put_str(b, NULL);
 	wire_put_count(b, 1);
 	wire_put_str(b, "__cluster_metadata");
@@ -115,7 +128,8 @@ static void put_quorum(struct strbuf *b, const struct fake_words *w)
 	wire_put_count(b, w->leads ? 3 : 0);
 	for (int32_t id = 1; w->leads && id <= 3; id++)
 		put_replica(b, id, (struct wire_uuid){{0}},
-			    w->high_watermark + (id == w->leader), -1, -1);
+			    w->high_watermark + (id == w->leader),
+			    fetch_time_ms(w, id, reports), fetch_time_ms(w, id, reports));
 	wire_put_count(b, 0);
 	wire_put_no_tags(b);
 	wire_put_no_tags(b);
@@ -162,8 +176,8 @@ static void put_cluster(struct strbuf *b, const struct fake_words *w)
 	wire_put_count(b, (size_t)nodes_of(w));
 	for (int32_t id = 1; id <= nodes_of(w); id++) {
 		wire_put_i32(b, id);
-		wire_put_str(b, "h");
-		wire_put_i32(b, 9092);
+		wire_put_str(b, w->access.port ? "127.0.0.1" : "h");
+		wire_put_i32(b, w->access.port ? w->access.port : 9092);
 		wire_put_str(b, NULL);
 		wire_put_bool(b, id > nodes_of(w) - w->n_fenced);
 		wire_put_no_tags(b);
@@ -260,16 +274,24 @@ static void put_page(struct strbuf *b, const struct fake_words *w, struct wire_r
 	wire_put_no_tags(b);
 }
 
-static void put_answer(struct strbuf *b, int api, const struct fake_words *w,
-		       struct wire_reader *r)
+static void put_answer(struct strbuf *b, struct peer *p, int api,
+		       const struct fake_words *w, struct wire_reader *r)
 {
 	switch (api) {
 	case KAPI_API_VERSIONS: put_versions(b, w); break;
-	case KAPI_DESCRIBE_QUORUM: put_quorum(b, w); break;
+	case KAPI_DESCRIBE_QUORUM: put_quorum(b, w, p->quorum_reports++); break;
 	case KAPI_FETCH: put_opinion(b, w); break;
 	case KAPI_DESCRIBE_CLUSTER: put_cluster(b, w); break;
 	case KAPI_DESCRIBE_TOPIC_PARTITIONS: put_page(b, w, r); break;
-	case KAPI_METADATA: fake_put_metadata(b, w); break;
+	case KAPI_METADATA:
+		if (w->access.port)
+			fake_put_topic_access(b, w, r);
+		else
+			fake_put_metadata(b, w);
+		break;
+	case KAPI_DESCRIBE_CONFIGS: fake_put_configs(b, w, r); break;
+	case KAPI_DESCRIBE_ACLS: fake_put_acls(b, w); break;
+	case KAPI_DESCRIBE_LOG_DIRS: fake_put_log_dirs(b, w); break;
 	case KAPI_CREATE_TOPICS: fake_put_created(b, w); break;
 	case KAPI_DELETE_TOPICS: fake_put_deleted(b, w); break;
 	case KAPI_FIND_COORDINATOR: fake_put_coordinator(b, w); break;
@@ -291,7 +313,7 @@ static void answer(struct peer *p, int api, int32_t correlation,
 	if (w->mood == FAKE_BABBLES && p->negotiated)
 		strbuf_addstr(&body, "\x7f\x7f\x7f\x7f\x7f");
 	else
-		put_answer(&body, api, w, r);
+		put_answer(&body, p, api, w, r);
 	p->negotiated = true;
 	wire_put_i32(&frame, (int32_t)(4 + tags + body.len));
 	wire_put_i32(&frame, correlation);

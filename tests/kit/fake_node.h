@@ -31,6 +31,19 @@ struct fake_partition {
 
 enum { FAKE_MAX_PARTITIONS = 1000 };
 
+/* What the login may see: fake_access.h. */
+struct fake_access {
+	/* The node answers these requests, advertises this port for all brokers, and has the
+	 * times of the voters. 0: it does not. */
+	uint16_t port;
+	bool has_authorizer;
+	/* a topic in the log directories only, and one that may not be described; or NULL */
+	const char *unlisted, *denied;
+	int16_t cluster_error, configs_error;
+	/* a voter that has not fetched since the first DescribeQuorum; 0: none */
+	int32_t crashed;
+};
+
 struct fake_words {
 	enum fake_mood mood;
 	bool leads; /* DescribeQuorum without error */
@@ -46,6 +59,7 @@ struct fake_words {
 	int16_t find_error, join_error, sync_error, commit_error, fetch_error;
 	int32_t coordinator;
 	bool forgets; /* what was committed */
+	struct fake_access access;
 };
 
 struct fake_node;

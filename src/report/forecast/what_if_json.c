@@ -2,16 +2,17 @@
 
 #include "report/forecast/forecast_json.h"
 
-/* The context of all tables here is the description, which has the names of the topics. */
+/* The context of all tables here is an array with the name of each topic. All lists share these
+ * values, because a large cluster has millions of entries. */
 
 static json_t *topic_names_json(const void *context, const void *at)
 {
-	const struct description *d = context;
 	const struct ids *topics = at;
 	json_t *out = json_array();
 
 	for (size_t i = 0; i < topics->len; i++)
-		value_push(out, value_text(d->topics[topics->id[i]].name));
+		value_push(out,
+			   json_incref(json_array_get(context, (size_t)topics->id[i])));
 	return out;
 }
 
@@ -20,11 +21,21 @@ static json_t *topic_names_json(const void *context, const void *at)
 struct affected_json {
 	size_t partitions;
 	struct ids topics;
+	size_t left_out;
 };
+
+static json_t *left_out_json(UNUSED const void *context, const void *at)
+{
+	const size_t *n = at;
+
+	return *n ? value_count(*n) : NULL;
+}
 
 static const struct json_row affected_rows[] = {
 	{"partitions", VALUE_AT(struct affected_json, partitions), NULL},
 	{"topics", VALUE_BY(struct affected_json, topics, "[s]", topic_names_json), NULL},
+	{"topics_left_out", VALUE_BY(struct affected_json, left_out, "~i", left_out_json),
+	 "number of further topics; only in pairs, if these have over 300 000 names together"},
 	JSON_ROW_END,
 };
 static const struct json_table affected_table = {.name = "affected",
@@ -33,7 +44,7 @@ static const struct json_table affected_table = {.name = "affected",
 static json_t *refuse_json(const void *context, const void *at)
 {
 	const struct affected *a = at;
-	struct affected_json j = {a->refuse, a->refuse_topics};
+	struct affected_json j = {a->refuse, a->refuse_topics, a->refuse_left_out};
 
 	return json_table_object(&affected_table, &j, context);
 }
@@ -41,7 +52,7 @@ static json_t *refuse_json(const void *context, const void *at)
 static json_t *offline_json(const void *context, const void *at)
 {
 	const struct affected *a = at;
-	struct affected_json j = {a->offline, a->offline_topics};
+	struct affected_json j = {a->offline, a->offline_topics, a->offline_left_out};
 
 	return json_table_object(&affected_table, &j, context);
 }
@@ -51,9 +62,19 @@ static json_t *offline_json(const void *context, const void *at)
 
 /* ---- some nodes ---- */
 
+/* A program that knows only this member must not take unknown for safe. */
 static json_t *is_outage_json(UNUSED const void *context, const void *at)
 {
-	return json_boolean(node_loss_is_outage(at));
+	const enum safety *s = at;
+
+	return json_boolean(*s != SAFETY_SAFE);
+}
+
+static json_t *safety_json(UNUSED const void *context, const void *at)
+{
+	const enum safety *s = at;
+
+	return value_text(safety_name(*s));
 }
 
 #define LOSS(member) VALUE_AT(struct node_loss, member)
@@ -62,8 +83,12 @@ static const struct json_row loss_rows[] = {
 	{"nodes", VALUE_PLAIN_LIST(struct node_loss, nodes.id, nodes.len), "node ids"},
 	{"controller", LOSS(has_controller), "the active controller is among them"},
 	{"quorum", LOSS(has_quorum), "a majority of the controllers remains"},
-	{"outage", VALUE_MADE("b", is_outage_json),
-	 "an orderly stop would be an outage for some client"},
+	{"outage", VALUE_BY(struct node_loss, safety, "b", is_outage_json),
+	 "an orderly stop would be an outage for some client, or that cannot be ruled out"},
+	{"verdict", VALUE_BY(struct node_loss, safety, "s", safety_json),
+	 "of an orderly stop: safe, unsafe or unknown"},
+	{"prolongs", LOSS(prolonged),
+	 "number of partitions with a replica on them that have an outage already"},
 	{"leads", LOSS(leads), "number of partitions, summed over the nodes"},
 	{"in_isr", LOSS(in_isr), "the same of those with a replica in the ISR"},
 	{"waits_least_s", VALUE_SECONDS(struct node_loss, waits.least_ns),
@@ -79,6 +104,44 @@ static const struct json_row loss_rows[] = {
 };
 static const struct json_table loss_table = {.name = "loss", .rows = loss_rows};
 
+/* ---- what is missing ---- */
+
+struct missing_json {
+	const char *kind, *what, *remedy;
+};
+
+static const struct json_row missing_json_rows[] = {
+	{"kind", VALUE_AT(struct missing_json, kind),
+	 "topics, min-isr, quorum, node-states or current-metadata"},
+	{"what", VALUE_AT(struct missing_json, what), "text for people, with the cause"},
+	{"remedy", VALUE_AT(struct missing_json, remedy),
+	 "text for people: how to get it"},
+	JSON_ROW_END,
+};
+static const struct json_table missing_table = {.name = "missing",
+						.rows = missing_json_rows};
+
+static json_t *missing_list_json(const void *context, const void *at)
+{
+	const struct what_if_answer *a = at;
+	struct strbuf what = STRBUF_INIT;
+	json_t *out = json_array();
+
+	for (enum missing_kind kind = 0; kind < MISSING_KINDS; kind++) {
+		struct missing_json j = {.kind = missing_kind_name(kind),
+					 .remedy = missing_remedy(a->all, kind)};
+
+		if (!(a->missing & 1U << kind))
+			continue;
+		strbuf_clear(&what);
+		missing_text(a->all, kind, &what);
+		j.what = strbuf_text(&what);
+		value_push(out, json_table_object(&missing_table, &j, context));
+	}
+	strbuf_release(&what);
+	return out;
+}
+
 /* ---- the whole ---- */
 
 struct what_if_json {
@@ -93,8 +156,15 @@ struct what_if_json {
 #define WHAT_IF_LOSSES(member, len) \
 	VALUE_LIST(struct what_if_json, member, len, &loss_table)
 static const struct json_row what_if_rows[] = {
-	{"outage", WHAT_IF(answer.is_outage),
-	 "with --stop: stopping these nodes is an outage; else: a rolling restart is one"},
+	{"outage", VALUE_BY(struct what_if_json, answer.safety, "b", is_outage_json),
+	 "with --stop: stopping these nodes is an outage; else: a rolling restart is one. "
+	 "Also true if that cannot be ruled out"},
+	{"verdict", VALUE_BY(struct what_if_json, answer.safety, "s", safety_json),
+	 "safe, unsafe or unknown: exit code 0, 1 or 4"},
+	{"missing", VALUE_BY(struct what_if_json, answer, "[missing]", missing_list_json),
+	 "why the verdict is unknown"},
+	{"down", VALUE_PLAIN_LIST(struct what_if_json, all.down.id, all.down.len),
+	 "ids of the nodes that are down or starting"},
 	{"brokers", WHAT_IF(all.n_brokers), NULL},
 	{"controllers", WHAT_IF(all.n_voters), "0: unknown"},
 	{"controllers_up", WHAT_IF(all.n_voters_up), NULL},
@@ -119,7 +189,7 @@ static const struct json_row what_if_rows[] = {
 	JSON_ROW_END,
 };
 static const struct json_table *const what_if_objects[] = {&affected_table, &loss_table,
-							   NULL};
+							   &missing_table, NULL};
 const struct json_table what_if_table = {
 	.name = "what_if", .rows = what_if_rows, .objects = what_if_objects};
 
@@ -128,6 +198,10 @@ void what_if_json(const struct what_if_answer *a, struct strbuf *out)
 	const struct what_if *w = a->all;
 	struct what_if_json j = {*w, *a,
 				 w->worst < w->n_nodes ? w->nodes[w->worst].name : NULL};
+	json_t *names = json_array();
 
-	value_dump(json_table_object(&what_if_table, &j, w->in.now), out);
+	for (size_t i = 0; i < w->in.now->n_topics; i++)
+		value_push(names, value_text(w->in.now->topics[i].name));
+	value_dump(json_table_object(&what_if_table, &j, names), out);
+	json_decref(names);
 }

@@ -7,14 +7,6 @@
 
 #include "predict/what_if.h"
 
-struct what_if_answer {
-	const struct what_if *all;
-	const struct node_loss *steps;
-	size_t n_steps;
-	const char *assumed;
-	bool is_outage;
-};
-
 /* For its schema. */
 struct json_table;
 extern const struct json_table what_if_table;

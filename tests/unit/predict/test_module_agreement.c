@@ -46,6 +46,8 @@ static void make_cluster(bool is_combined, int replicas, int min_isr)
 	state.leader = is_combined ? 2 : 4;
 	state.topics_told = true;
 	t->name = xstrdup("t");
+	*GROW(t->configs, t->n_configs) = (struct described_config){
+		xstrdup("min.insync.replicas"), xasprintf("%d", min_isr)};
 	p->leader = 1;
 	for (int32_t id = 1; id <= replicas; id++)
 		ids_add(&p->replicas, id);

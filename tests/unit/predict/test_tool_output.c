@@ -5,18 +5,18 @@
 
 #include <string.h>
 
-static struct tool_output t;
+static struct cluster_state t;
 static struct err e;
 
 static void setup(void)
 {
 	e = (struct err){0};
-	t = (struct tool_output){0};
+	t = (struct cluster_state){0};
 }
 
 static void teardown(void)
 {
-	tool_output_release(&t);
+	cluster_state_release(&t);
 }
 
 static void reads(const char *text)
@@ -91,7 +91,7 @@ START_TEST(formats_of_different_versions_are_the_same_cluster)
 		reads(text);
 		is_pay();
 		free(text);
-		tool_output_release(&t);
+		cluster_state_release(&t);
 	}
 }
 END_TEST
@@ -126,8 +126,8 @@ START_TEST(voters_are_read_as_numbers_and_as_objects)
 		ck_assert_uint_eq(t.now.n_replicas, 3);
 		ck_assert_int_eq(t.now.replicas[2].id, 3);
 		ck_assert_int_eq(t.now.leader, 2);
-		ck_assert_uint_eq(t.missing_voters, 0);
-		tool_output_release(&t);
+		ck_assert_uint_eq(t.evidence.missing_voters, 0);
+		cluster_state_release(&t);
 	}
 }
 END_TEST
@@ -136,7 +136,7 @@ START_TEST(a_controller_that_does_not_follow_is_missing)
 {
 	reads(ONE_TOPIC
 	      "LeaderId: 2\nMaxFollowerLagTimeMs: 61234\nCurrentVoters: [1,2,3]\n");
-	ck_assert_uint_eq(t.missing_voters, 1);
+	ck_assert_uint_eq(t.evidence.missing_voters, 1);
 }
 END_TEST
 
@@ -148,7 +148,8 @@ START_TEST(the_table_of_replication_has_the_time_of_each_voter)
 	      "1  AAAAAAAAAAAAAAAAAAAAAA  61  0   1795368602133  1795368602133  Follower\n"
 	      "4  AAAAAAAAAAAAAAAAAAAAAA  61  0   1795368622133  1795368622133  Observer\n");
 	ck_assert_int_eq(t.now.leader, 2);
-	ck_assert_uint_eq(t.now.n_replicas, 2);
+	ck_assert_uint_eq(t.now.n_replicas, 3);
+	ck_assert(t.now.replicas[1].is_voter && !t.now.replicas[2].is_voter);
 	ck_assert_int_eq(t.now.replicas[1].last_fetch_wall_ms, 1795368602133);
 }
 END_TEST
@@ -182,6 +183,47 @@ START_TEST(incomplete_output_is_refused_with_the_next_step)
 }
 END_TEST
 
+START_TEST(a_partition_that_cannot_exist_is_refused_with_its_line)
+{
+	refuses(TOPIC("pay", "1") PARTITION("pay", "0", "3", "1,2", ""),
+		"line 2: partition 0 of topic 'pay' has a leader that is not in its Isr");
+	refuses(TOPIC("pay", "1") PARTITION("pay", "0", "1", "1,4", ""), "is no replica");
+	refuses(TOPIC("pay", "1") PARTITION("pay", "0", "1", "1,2,", ""),
+		"line 2: a list");
+	refuses(TOPIC("pay", "1") PARTITION("pay", "0", "1", "1,1", ""), "twice");
+	refuses(TOPIC("pay", "2") PARTITION("pay", "0", "1", "1", "")
+			PARTITION("pay", "0", "1", "1", ""),
+		"partition 0 of topic 'pay' is listed twice");
+}
+END_TEST
+
+START_TEST(a_part_of_an_output_is_refused_with_its_line)
+{
+	refuses(ONE_TOPIC "Topic: solo\tTopicId: SnKb", "line 3: the line is cut");
+	refuses(ONE_TOPIC "pic: solo\tPartitionCount: 1", "line 3: the beginning");
+	refuses(ONE_TOPIC "LeaderId: 1\nCurrentVoters: [1,2,",
+		"line 4: CurrentVoters is cut");
+	refuses(ONE_TOPIC "2 61 0 9 9 Follower\n",
+		"line 3: the table of the quorum has no row");
+	refuses(ONE_TOPIC "1 61 0 9 9 Leader\n2 61 0 9\n", "line 4: a row");
+	refuses(ONE_TOPIC "1 61 0 9 9 Leader\n1 61 0 9 9 Leader\n", "line 4: the table");
+	refuses(ONE_TOPIC "n1:9092 (id: 1 rack: zo\nne) -> (\n",
+		"line 3: the id or the rack");
+}
+END_TEST
+
+START_TEST(only_the_minimum_of_a_broker_is_inherited)
+{
+	reads("$ kafka-topics --create --topic b --config min.insync.replicas=4\n"
+	      "Topic:a PartitionCount:1 ReplicationFactor:3 Configs: MarkedForDeletion: true\n"
+	      "Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3 <- all in sync\n"
+	      "All configs for broker 1 are:\n  min.insync.replicas=2 sensitive=false\n"
+	      "All configs for broker 2 are:\n  min.insync.replicas=1 sensitive=false\n"
+	      "All configs for topic b are:\n  min.insync.replicas=3 sensitive=false\n");
+	ck_assert_int_eq(described_min_isr(&t.now.topics[0], partition(0, 0), 0), 2);
+}
+END_TEST
+
 START_TEST(any_bytes_are_refused_or_read_but_never_crash)
 {
 	const char *text = TOPIC("pay", "1") PARTITION(
@@ -198,7 +240,7 @@ START_TEST(any_bytes_are_refused_or_read_but_never_crash)
 			ck_assert_uint_ge(t.now.n_topics, 1);
 		else
 			ck_assert_int_eq(e.code, CODE_FILE_INVALID);
-		tool_output_release(&t);
+		cluster_state_release(&t);
 		free(copy);
 	}
 }
@@ -217,6 +259,9 @@ static Suite *suite(void)
 	tcase_add_test(c, the_table_of_replication_has_the_time_of_each_voter);
 	tcase_add_test(c, racks_and_timeouts_are_read_if_they_are_there);
 	tcase_add_test(c, incomplete_output_is_refused_with_the_next_step);
+	tcase_add_test(c, a_partition_that_cannot_exist_is_refused_with_its_line);
+	tcase_add_test(c, a_part_of_an_output_is_refused_with_its_line);
+	tcase_add_test(c, only_the_minimum_of_a_broker_is_inherited);
 	tcase_add_test(c, any_bytes_are_refused_or_read_but_never_crash);
 	suite_add_tcase(suite, c);
 	return suite;

@@ -72,7 +72,7 @@ static void rack(int32_t id, const char *name)
 
 static void ask(void)
 {
-	struct what_if_input in = {.now = &d, .settings = &s, .missing_voters = 0};
+	struct what_if_input in = {.now = &d, .settings = &s};
 
 	what_if_make(&w, &in);
 }
@@ -147,7 +147,7 @@ START_TEST(while_one_is_down_no_other_may_be_restarted)
 	struct what_if_input in = {
 		.now = &d,
 		.settings = &s,
-		.missing_voters = 1}; /* a controller does not follow */
+		.evidence = {.missing_voters = 1}}; /* a controller does not follow */
 
 	partition(topic("pay", "2"), "123", "12");
 	voters("123");
@@ -160,14 +160,18 @@ START_TEST(while_one_is_down_no_other_may_be_restarted)
 }
 END_TEST
 
-START_TEST(outages_that_exist_are_not_blamed_on_a_restart)
+START_TEST(an_outage_that_exists_forbids_only_the_stop_of_its_replicas)
 {
 	partition(topic("gone", "1"), "2", "");
 	partition(topic("pay", "1"), "123", "123");
 	voters("123");
 	ask();
 	ck_assert_uint_eq(w.current.offline, 1);
-	ck_assert(!node_loss_is_outage(NODE("node 2")));
+	ck_assert_uint_eq(NODE("node 2")->stop.offline, 0);
+	ck_assert_uint_eq(NODE("node 2")->prolonged, 1);
+	ck_assert(node_loss_is_outage(NODE("node 2")));
+	ck_assert(!node_loss_is_outage(NODE("node 3")));
+	ck_assert(what_if_rolling_is_outage(&w));
 }
 END_TEST
 
@@ -202,7 +206,7 @@ END_TEST
 
 START_TEST(in_a_sequence_the_first_has_left_the_isr)
 {
-	struct what_if_input in = {.now = &d, .settings = &s, .missing_voters = 0};
+	struct what_if_input in = {.now = &d, .settings = &s};
 	struct ids steps[2] = {{0}, {0}};
 	struct node_loss l[2];
 
@@ -224,7 +228,7 @@ END_TEST
 
 START_TEST(without_a_quorum_a_dead_replica_stays_in_the_isr)
 {
-	struct what_if_input in = {.now = &d, .settings = &s, .missing_voters = 0};
+	struct what_if_input in = {.now = &d, .settings = &s};
 	struct ids steps[2] = {{0}, {0}};
 	struct node_loss l[2];
 
@@ -316,6 +320,26 @@ START_TEST(a_large_cluster_takes_milliseconds_and_a_larger_one_no_more_per_parti
 }
 END_TEST
 
+START_TEST(the_pairs_of_a_large_cluster_count_the_topics_that_they_do_not_list)
+{
+	const struct affected *pair;
+
+	large_cluster(10000);
+	for (size_t i = 0; i < d.n_topics; i++)
+		*GROW(d.topics[i].configs,
+		      d.topics[i].n_configs) = (struct described_config){
+			xstrdup("min.insync.replicas"), xstrdup("3")};
+	ask();
+	pair = &w.pairs[0].crash;
+	ck_assert_uint_eq(pair->refuse_topics.len, 3);
+	ck_assert_uint_ge(pair->refuse_topics.len + pair->refuse_left_out,
+			  w.nodes[0].crash.refuse_topics.len);
+	ck_assert_uint_gt(w.nodes[0].crash.refuse_topics.len, 100);
+	ck_assert_uint_eq(w.nodes[0].crash.refuse_left_out, 0);
+	teardown();
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *suite = suite_create("predict/what_if");
@@ -326,7 +350,7 @@ static Suite *suite(void)
 	tcase_add_test(c, two_of_three_nodes_take_the_quorum_along);
 	tcase_add_test(c, a_topic_with_one_replica_is_offline_and_named_first);
 	tcase_add_test(c, while_one_is_down_no_other_may_be_restarted);
-	tcase_add_test(c, outages_that_exist_are_not_blamed_on_a_restart);
+	tcase_add_test(c, an_outage_that_exists_forbids_only_the_stop_of_its_replicas);
 	tcase_add_test(c, a_rack_is_lost_with_all_of_its_nodes);
 	tcase_add_test(c, a_name_of_a_rack_cannot_command_a_terminal);
 	tcase_add_test(c, in_a_sequence_the_first_has_left_the_isr);
@@ -336,6 +360,9 @@ static Suite *suite(void)
 	tcase_add_test(
 		size,
 		a_large_cluster_takes_milliseconds_and_a_larger_one_no_more_per_partition);
+	tcase_add_test(
+		size,
+		the_pairs_of_a_large_cluster_count_the_topics_that_they_do_not_list);
 	suite_add_tcase(suite, size);
 	return suite;
 }

@@ -1,9 +1,10 @@
-/* The state of a running cluster, read from nodes that the test plays. All brokers are fenced: so none is asked for its
- * timeouts at the address that it advertises. */
+/* The state of a running cluster, read from nodes that the test plays. Brokers are fenced, so
+ * that none is asked at the address that it advertises, unless this is the node's own. */
 #include "base/mem.h"
 #include "fake_node.h"
 #include "kafka/protocol/api_key.h"
 #include "predict/input/live_state.h"
+#include "predict/what_if.h"
 #include "unit.h"
 
 #include <string.h>
@@ -12,7 +13,7 @@ enum { TIMEOUT_MS = 2000 };
 
 static struct fake_words words;
 static struct fake_node *node;
-static struct live_state state;
+static struct cluster_state state;
 static struct client_config client;
 static struct err e;
 
@@ -22,7 +23,7 @@ static void setup(void)
 				    .epoch = 4,
 				    .leader = 2,
 				    .high_watermark = 9,
-				    .image = 5,
+				    .image = 8,
 				    .n_fenced = 3,
 				    .n_partitions = 3};
 	words.partition[0] = (struct fake_partition){"a", 0, 1, 1, 3, 0, 0};
@@ -34,7 +35,7 @@ static void setup(void)
 
 static void teardown(void)
 {
-	live_state_release(&state);
+	cluster_state_release(&state);
 	fake_node_free(node);
 }
 
@@ -118,6 +119,103 @@ START_TEST(a_silent_server_is_an_error_in_time)
 }
 END_TEST
 
+/* ---- the evidence ---- */
+
+/* Three nodes in sync, at the port of the one that the test plays. */
+static void make_healthy(void)
+{
+	words.n_fenced = 0;
+	words.n_partitions = 1;
+	words.access.port = fake_node_port(node);
+}
+
+/* The answer about node 1 has `part` in its text. */
+static void stopping_is(enum safety expected, const char *part)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct what_if_answer a;
+	struct what_if_input in;
+	struct node_loss loss;
+	struct what_if w;
+	int32_t id = 1;
+
+	fake_node_say(node, &words);
+	ck_assert_msg(read_from("127.0.0.1", 0) == 0, "%s", e.msg);
+	in = what_if_input_of(&state);
+	what_if_make_current(&w, &in);
+	what_if_sequence(&in, &(struct ids){&id, 1}, 1, &loss);
+	a = what_if_answer_of(&w, &loss, 1);
+	what_if_answer_text(&a, &text);
+	ck_assert_msg(a.safety == expected && strstr(strbuf_text(&text), part), "%s",
+		      strbuf_text(&text));
+	strbuf_release(&text);
+	node_loss_release(&loss);
+	what_if_release(&w);
+}
+
+START_TEST(without_an_authorizer_no_topic_is_hidden)
+{
+	make_healthy();
+	stopping_is(SAFETY_SAFE, "no outage for 1 topic");
+	ck_assert_uint_eq(fake_node_count(node, KAPI_DESCRIBE_LOG_DIRS), 0);
+}
+END_TEST
+
+START_TEST(with_one_the_log_directories_of_each_broker_prove_it)
+{
+	make_healthy();
+	words.access.has_authorizer = true;
+	words.access.unlisted = "just-deleted";
+	stopping_is(SAFETY_SAFE, "no outage");
+	ck_assert_uint_eq(fake_node_count(node, KAPI_DESCRIBE_LOG_DIRS), 3);
+}
+END_TEST
+
+START_TEST(a_topic_that_a_rule_denies_is_found_on_the_disk)
+{
+	make_healthy();
+	words.access.has_authorizer = true;
+	words.access.unlisted = words.access.denied = "billing";
+	stopping_is(SAFETY_UNKNOWN, "Missing: proof that no topic is hidden");
+	ck_assert(state.now.topics_hidden);
+}
+END_TEST
+
+START_TEST(a_login_without_rights_on_the_cluster_is_told_the_acl)
+{
+	make_healthy();
+	words.access.has_authorizer = true;
+	words.access.cluster_error = KERR_CLUSTER_AUTHORIZATION_FAILED;
+	stopping_is(SAFETY_UNKNOWN, "--operation Describe --cluster");
+	ck_assert(!state.evidence.has_all_topics);
+}
+END_TEST
+
+START_TEST(a_minimum_that_may_not_be_read_is_not_taken_as_one)
+{
+	make_healthy();
+	words.partition[0].n_isr = 2;
+	words.access.configs_error = KERR_TOPIC_AUTHORIZATION_FAILED;
+	stopping_is(SAFETY_UNKNOWN, "--operation DescribeConfigs");
+}
+END_TEST
+
+START_TEST(a_node_that_crashed_a_moment_ago_is_waited_for_until_it_counts_as_down)
+{
+	make_healthy();
+	words.access.crashed = 3;
+	stopping_is(SAFETY_UNSAFE, "now: down or starting: node 3");
+}
+END_TEST
+
+START_TEST(outdated_metadata_proves_nothing)
+{
+	make_healthy();
+	words.image = 5;
+	stopping_is(SAFETY_UNKNOWN, "3 records behind the active controller");
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *suite = suite_create("predict/input/live_state");
@@ -131,6 +229,15 @@ static Suite *suite(void)
 	tcase_add_test(c, the_next_server_is_asked_if_one_refuses);
 	tcase_add_test(c, a_server_needs_a_port);
 	tcase_add_test(c, a_silent_server_is_an_error_in_time);
+	tcase_add_test(c, without_an_authorizer_no_topic_is_hidden);
+	tcase_add_test(c, with_one_the_log_directories_of_each_broker_prove_it);
+	tcase_add_test(c, a_topic_that_a_rule_denies_is_found_on_the_disk);
+	tcase_add_test(c, a_login_without_rights_on_the_cluster_is_told_the_acl);
+	tcase_add_test(c, a_minimum_that_may_not_be_read_is_not_taken_as_one);
+	tcase_add_test(
+		c,
+		a_node_that_crashed_a_moment_ago_is_waited_for_until_it_counts_as_down);
+	tcase_add_test(c, outdated_metadata_proves_nothing);
 	suite_add_tcase(suite, c);
 	return suite;
 }

@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""what_if.py KCHAOS: time and memory of `kchaos what-if` for 200 brokers and 200 000 partitions.
+
+The cluster has 10 000 topics with 3 replicas in 3 racks, and 3 separate controllers. The exit code
+is 1 if a figure is over its limit.
+"""
+
+import os
+import random
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+BROKERS, TOPICS, PARTITIONS = 200, 10_000, 20
+MOST_MB = 300
+# options, and the limit of CPU time in seconds
+QUESTIONS = [(["--stop", "5"], 0.5), ([], 3.0), (["--json"], 6.0)]
+
+
+def lines_of_cluster(tight_every: int) -> Iterator[str]:
+    """Each topic whose number `tight_every` divides has no spare replica; 0: none."""
+    rng = random.Random(1)
+    for topic in range(TOPICS):
+        name = f"team-{topic % 50}.events-{topic}"
+        minimum = 3 if tight_every and topic % tight_every == 0 else 2
+        yield (
+            f"Topic: {name}\tTopicId: SnKb3jKMSL6uSdZ0qjcGVQ\tPartitionCount: {PARTITIONS}"
+            f"\tReplicationFactor: 3\tConfigs: min.insync.replicas={minimum}\n"
+        )
+        for partition in range(PARTITIONS):
+            replicas = [rng.randrange(rack, BROKERS, 3) for rack in range(3)]
+            ids = ",".join(map(str, replicas))
+            yield (
+                f"\tTopic: {name}\tPartition: {partition}\tLeader: {replicas[0]}"
+                f"\tReplicas: {ids}\tIsr: {ids}\tElr: \tLastKnownElr: \n"
+            )
+    yield "LeaderId: 1001\nMaxFollowerLagTimeMs: 0\nCurrentVoters: [1001,1002,1003]\n"
+    for broker in range(BROKERS):
+        yield f"kafka-{broker}:9092 (id: {broker} rack: zone-{broker % 3}) -> (\n)\n"
+
+
+def measure(command: list[str], output: Path) -> tuple[int, float, float]:
+    """Returns the exit code, CPU seconds and peak memory in MB."""
+    with output.open("wb") as out:
+        process = subprocess.Popen(command, stdout=out)
+        _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    peak = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
+    return process.returncode, usage.ru_utime + usage.ru_stime, peak / 1e6
+
+
+def main(kchaos: str, work: Path) -> int:
+    cluster, output = work / "cluster.txt", work / "output"
+    failed = False
+    for tight_every, what in ((0, "no topic"), (10, "a tenth of the topics")):
+        with cluster.open("w") as out:
+            out.writelines(lines_of_cluster(tight_every))
+        print(f"what-if, {cluster.stat().st_size / 1e6:.0f} MB, {what} without a spare replica:")
+        for options, most_s in QUESTIONS:
+            code, seconds, mb = measure([kchaos, "what-if", str(cluster), *options], output)
+            is_good = code == bool(tight_every) and seconds < most_s and mb < MOST_MB
+            print(
+                f"  {' '.join(options) or 'the table':10} {seconds:.2f} s (limit {most_s} s),"
+                f" {mb:.0f} MB (limit {MOST_MB} MB), prints {output.stat().st_size / 1e6:.1f} MB,"
+                f" exit code {code}{'' if is_good else '  NOT OK'}"
+            )
+            failed |= not is_good
+    return failed
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as folder:
+        sys.exit(main(sys.argv[1], Path(folder)))
