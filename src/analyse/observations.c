@@ -128,20 +128,24 @@ static void observe_responses(struct observations *all, const struct findings *f
 #define OFFLINE_PARTITIONS "stopped fetcher for partitions "
 #define FAILED_DIRECTORY   "they are in the failed log directory "
 
-/* The lasting text of a topic's name; NULL: no workload needs this topic. */
-static const char *topic_needed_by_load(const struct plan *plan, const char *name)
+/* The lasting text of a topic's name; NULL: the run knows no such topic. */
+static const char *topic_known_to_run(const struct run *run, const char *name)
 {
-	const struct topic_plan *t = plan_topic(plan, name);
+	const struct topic_plan *t = plan_topic(&run->header.plan, name);
 
 	if (strcmp(name, OFFSETS_TOPIC) == 0)
 		return OFFSETS_TOPIC;
 	if (strcmp(name, TRANSACTIONS_TOPIC) == 0)
 		return TRANSACTIONS_TOPIC;
+	for (size_t i = 0; !t && i < run->n_snapshots; i++)
+		for (size_t k = 0; k < run->snapshots[i].n_topics; k++)
+			if (strcmp(run->snapshots[i].topics[k].name, name) == 0)
+				return run->snapshots[i].topics[k].name;
 	return t ? t->name : NULL;
 }
 
 /* `replica` is "orders-3", and is changed. */
-static void observe_offline_replica(struct observations *all, const struct plan *plan,
+static void observe_offline_replica(struct observations *all, const struct run *run,
 				    const struct observation *dir, char *replica)
 {
 	char *dash = strrchr(replica, '-');
@@ -151,7 +155,7 @@ static void observe_offline_replica(struct observations *all, const struct plan 
 	if (!dash)
 		return;
 	*dash = '\0';
-	topic = topic_needed_by_load(plan, replica);
+	topic = topic_known_to_run(run, replica);
 	if (!topic)
 		return;
 	x = observations_add(all, SEEN_FAILED_LOG_DIR, dir->from_ns, dir->to_ns);
@@ -180,14 +184,29 @@ static void observe_log_line(struct observations *all, const struct run *run,
 	replicas = xstrndup(list, strcspn(list, " "));
 	for (char *one = strtok_r(replicas, ",", &rest); one;
 	     one = strtok_r(NULL, ",", &rest))
-		observe_offline_replica(all, &run->header.plan, &dir, one);
+		observe_offline_replica(all, run, &dir, one);
 	free(replicas);
 	free(dir.text);
+}
+
+static int observation_order_by_partition(const void *x, const void *y)
+{
+	const struct observation *a = x, *b = y;
+	int by_topic = strcmp(a->topic, b->topic);
+
+	if (by_topic)
+		return by_topic;
+	if (a->number != b->number)
+		return a->number < b->number ? -1 : 1;
+	if (a->from_ns != b->from_ns)
+		return a->from_ns < b->from_ns ? -1 : 1;
+	return (a->node > b->node) - (a->node < b->node);
 }
 
 /* find_log_patterns() notes it if the logs cannot be read. */
 static void observe_log_dirs(struct observations *all, const struct findings *f)
 {
+	struct observation_list *found = &all->of[SEEN_FAILED_LOG_DIR];
 	struct err e = {0};
 	struct node_log_line *lines;
 	size_t len;
@@ -198,6 +217,9 @@ static void observe_log_dirs(struct observations *all, const struct findings *f)
 	for (size_t i = 0; i < len; i++)
 		observe_log_line(all, f->run, &lines[i]);
 	run_log_lines_free(lines, len);
+	if (found->len)
+		qsort(found->at, found->len, sizeof(*found->at),
+		      observation_order_by_partition);
 }
 
 /* ---- transactions ---- */

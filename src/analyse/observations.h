@@ -31,7 +31,7 @@ enum observation_kind {
 	SEEN_CLIENT_STOPPED,
 	/* `node` had ended by itself with the exit code `number`; `text`: the cause in its log, or NULL. */
 	SEEN_EXIT,
-	/* The replica of `topic`/`number` on `node` was in the failed directory `text`. */
+	/* The replica of `topic`/`number` on `node` was in the failed directory `text`. Sorted by partition. */
 	SEEN_FAILED_LOG_DIR,
 	/* `node` had a write of `workload` and had not responded yet. */
 	SEEN_SLOW_RESPONSE,

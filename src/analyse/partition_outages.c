@@ -39,6 +39,8 @@ struct outage_watch {
 	int64_t failover_ns;
 	/* nodes that are known to be down; nodes that may or may not take part in the cluster */
 	struct ids down, doubtful;
+	/* when the next replica fails with its log directory, or the leader stops waiting for one */
+	int64_t next_failure_edge_ns;
 	/* in the order of the metadata */
 	struct open_outage *open;
 	size_t n_open;
@@ -54,6 +56,16 @@ struct outage_watch *outage_watch_new(const struct replay *r)
 	w->failover_ns = by_rules_ns > FAILOVER_NS ? by_rules_ns : FAILOVER_NS;
 	r->f->partition_outages.observed_from_ns = NEVER;
 	return w;
+}
+
+/* As the metadata is sorted. */
+static int partition_order(const char *topic, int32_t partition,
+			   const struct partition_view *p)
+{
+	int by_topic = strcmp(topic, p->topic);
+
+	return by_topic ? by_topic
+			: (partition > p->partition) - (partition < p->partition);
 }
 
 /* ---- the state of nodes and partitions ---- */
@@ -127,6 +139,61 @@ static struct partition_states partition_states_of(const struct outage_watch *w,
 	return s;
 }
 
+/* ---- failed log directories ---- */
+
+/* Until then a leader waits for the replica, also outside the ISR: its broker is still registered. */
+static int64_t failed_replica_awaited_until_ns(const struct run *run,
+					       const struct observation *x)
+{
+	struct setting_value lag = node_setting_at(&run->settings, x->node,
+						   SETTING_REPLICA_LAG, x->from_ns);
+
+	return x->from_ns + setting_or_default(lag, SETTING_REPLICA_LAG);
+}
+
+/* What the metadata does not show yet, or never. `next` goes through the failed replicas as `p` goes through the partitions. */
+static unsigned partition_states_by_log_dirs(const struct replay *r,
+					     const struct partition_view *p, size_t *next)
+{
+	const struct observation_list *failed = &r->seen.of[SEEN_FAILED_LOG_DIR];
+	unsigned states = 0;
+
+	for (; *next < failed->len; ++*next) {
+		const struct observation *x = &failed->at[*next];
+		int order = partition_order(x->topic, x->number, p);
+
+		if (order > 0)
+			break;
+		if (order < 0 || !observation_holds(x, r->now_ns))
+			continue;
+		if (x->node == p->leader)
+			states |= IS_OFFLINE;
+		else if (ids_has(&p->isr, x->node))
+			states |= IS_REFUSING;
+		else if (r->now_ns < failed_replica_awaited_until_ns(r->f->run, x))
+			states |= IS_MAYBE_REFUSING;
+	}
+	return states;
+}
+
+/* No event tells of these moments. True if one has passed since the last call. */
+static bool outage_watch_passes_failure_edge(struct outage_watch *w,
+					     const struct replay *r)
+{
+	if (r->now_ns < w->next_failure_edge_ns)
+		return false;
+	w->next_failure_edge_ns = INT64_MAX;
+	FOR_EACH_OBSERVATION (x, &r->seen, SEEN_FAILED_LOG_DIR) {
+		int64_t edge_ns = x->from_ns > r->now_ns
+					  ? x->from_ns
+					  : failed_replica_awaited_until_ns(r->f->run, x);
+
+		if (edge_ns > r->now_ns && edge_ns < w->next_failure_edge_ns)
+			w->next_failure_edge_ns = edge_ns;
+	}
+	return true;
+}
+
 /* ---- intervals ---- */
 
 static void open_outage_end(struct outage_watch *w, struct open_outage *o,
@@ -187,14 +254,6 @@ static void open_outage_close(struct outage_watch *w, struct open_outage *o,
 	free(o->topic);
 }
 
-static int open_outage_order(const struct open_outage *o, const struct partition_view *p)
-{
-	int by_topic = strcmp(o->topic, p->topic);
-
-	return by_topic ? by_topic
-			: (o->partition > p->partition) - (o->partition < p->partition);
-}
-
 /* Neighbours mostly have the same answer, which costs several searches. */
 static bool partitions_have_same_isr_size(const struct partition_view *a,
 					  const struct partition_view *b)
@@ -204,11 +263,12 @@ static bool partitions_have_same_isr_size(const struct partition_view *a,
 }
 
 /* One pass through two sorted lists: all partitions, and those that were in a state before. */
-static void outage_watch_compare(struct outage_watch *w,
-				 const struct partition_views *all, int64_t now_ns)
+static void outage_watch_compare(struct outage_watch *w, const struct replay *r)
 {
+	const struct partition_views *all = &r->shown.by->partitions;
+	int64_t now_ns = r->now_ns;
 	struct open_outage *before = w->open;
-	size_t n_before = w->n_open, k = 0;
+	size_t n_before = w->n_open, k = 0, failed = 0;
 	enum isr_size size = ISR_ENOUGH;
 
 	w->open = NULL;
@@ -221,12 +281,15 @@ static void outage_watch_compare(struct outage_watch *w,
 		if (i == 0 || !partitions_have_same_isr_size(p, all->at[i - 1]))
 			size = outage_isr_size(w->f->run, p, now_ns);
 		s = partition_states_of(w, p, size);
+		s.all |= partition_states_by_log_dirs(r, p, &failed);
 		if (!s.all || plan_topic_is_probe(&w->f->run->header.plan, p->topic))
 			continue;
-		while (k < n_before && open_outage_order(&before[k], p) < 0)
+		while (k < n_before &&
+		       partition_order(before[k].topic, before[k].partition, p) < 0)
 			open_outage_close(w, &before[k++], now_ns);
 		o = GROW(w->open, w->n_open);
-		*o = k < n_before && open_outage_order(&before[k], p) == 0
+		*o = k < n_before && partition_order(before[k].topic, before[k].partition,
+						     p) == 0
 			     ? before[k++]
 			     : open_outage_new(p);
 		open_outage_update(w, o, s, now_ns);
@@ -245,18 +308,23 @@ static bool replay_has_action(const struct replay *r)
 	return false;
 }
 
-void outage_watch_after(struct outage_watch *w, const struct replay *r, bool news)
+void outage_watch_after(struct outage_watch *w, const struct replay *r, bool changed,
+			bool news)
 {
 	struct partition_outages *all = &w->f->partition_outages;
 
 	if (r->now_ns >= w->f->end_ns)
 		return;
-	news |= outage_watch_update_nodes(w, r) || replay_has_action(r);
-	if (!news || !r->shown.by)
+	if (changed)
+		news |= outage_watch_update_nodes(w, r) || replay_has_action(r);
+	if (!r->shown.by)
+		return;
+	news |= outage_watch_passes_failure_edge(w, r);
+	if (!news)
 		return;
 	if (all->observed_from_ns == NEVER)
 		all->observed_from_ns = r->now_ns;
-	outage_watch_compare(w, &r->shown.by->partitions, r->now_ns);
+	outage_watch_compare(w, r);
 }
 
 static int partition_outage_compare(const void *x, const void *y)

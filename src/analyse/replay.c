@@ -162,12 +162,12 @@ void find_cluster(struct findings *f, const struct records *records)
 		if (changed)
 			node_uptime_update(&r.node_uptime, &r);
 		observe_quorum(&r);
+		outage_watch_after(partitions, &r, changed, news);
 		if (!changed)
 			continue;
 		for (size_t w = 0; w < f->run->header.plan.n_workloads; w++)
 			observe_bootstrap(&r, w);
 		node_states_after(states, &r);
-		outage_watch_after(partitions, &r, news);
 		if (news) {
 			topics_after(&r);
 			leaders_after(leaders, &r);

@@ -72,10 +72,11 @@ struct leaders *leaders_new(const struct replay *r);
 void leaders_after(struct leaders *l, const struct replay *r);
 void leaders_finish(struct leaders *l); /* takes `l` */
 
-/* Outages of the partitions of all topics (partition_outages.c). `news`: they have changed. */
+/* Outages of the partitions of all topics (partition_outages.c). `changed`: something has; `news`: they have. */
 struct outage_watch;
 struct outage_watch *outage_watch_new(const struct replay *r);
-void outage_watch_after(struct outage_watch *w, const struct replay *r, bool news);
+void outage_watch_after(struct outage_watch *w, const struct replay *r, bool changed,
+			bool news);
 void outage_watch_finish(struct outage_watch *w); /* takes `w` */
 
 /* The action that caused each outage, and when its partition recovered (attribution.c). */

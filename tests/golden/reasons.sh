@@ -44,6 +44,15 @@ check "a failed disk is named" has jbod \
 	'^writer orders/1 \|.*\| failed log directory \|.* in /var/lib/kafka/data/d1, which failed at \+3.98 s'
 check "also while the leader holds the write that met the failure" has jbod \
 	'^writer orders/1 \| command \| 0 \| failed log directory \|'
+python3 - "$work/jbod/run.json" <<'PY'
+import json, sys
+run = json.load(open(sys.argv[1]))
+limits = {"refusing": {"text": "0", "num": 0}, "within": {"text": "15s", "num": 15 * 10**9}}
+run["plan"]["expects"] = [{"kind": "partitions", "params": limits, "text": "partitions", "phase": -1, "line": 1}]
+json.dump(run, open(sys.argv[1], "w"))
+PY
+"$KCHAOS" analyse "$work/jbod" >"$work/jbod.out"
+check "partitions that wait for it do not pass by their metadata" [ $? = 4 ]
 check "a broker that was never down is not returning" lacks jbod 'replica returning'
 check "a partition that kept its leader has no backoff" lacks jbod '^writer orders/[0145] .*replica backoff'
 check "the wait for a dead member's session is not the client's" has killed-member \
