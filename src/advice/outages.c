@@ -340,6 +340,27 @@ static void advise_on_transaction(struct advice_search *s, const struct failed_o
 
 /* ---- the outages of an expectation ---- */
 
+/* The length from which on one outage makes the expectation fail; -1: there is none. A median or
+ * a number of records may fail for other reasons. */
+static int64_t advice_outage_limit_ns(const struct expect_plan *x)
+{
+	static const struct {
+		const char *expectation, *key;
+	} limits[] = {{"outage", "at_most"},
+		      {"latency", "p99"},
+		      {"latency", "p99.9"},
+		      {"latency", "max"},
+		      {"lag", "time"}};
+
+	if (strcmp(params_text(&x->params, "at", ""), "end") == 0)
+		return -1;
+	for (size_t i = 0; i < ARRAY_LEN(limits); i++)
+		if (strcmp(x->kind, limits[i].expectation) == 0 &&
+		    params_get(&x->params, limits[i].key))
+			return params_num(&x->params, limits[i].key, 0);
+	return -1;
+}
+
 /* Was too little served, or too much rejected? An expectation may also fail by the opposite. */
 static bool advice_load_fails(const struct advice_search *s, size_t workload)
 {
@@ -348,10 +369,10 @@ static bool advice_load_fails(const struct advice_search *s, size_t workload)
 							 : &w->phases[s->x->phase];
 	const struct params *p = &s->x->params;
 
-	if (strcmp(s->x->kind, "outage") == 0)
-		return params_get(p, "at_most") != NULL;
 	if (strcmp(s->x->kind, "rejected") == 0)
 		return d->rejected && !params_get(p, "at_least");
+	if (strcmp(s->x->kind, "available") != 0)
+		return advice_outage_limit_ns(s->x) >= 0;
 	if (expectation_target(s->f, s->x) != ANY_PARTITION)
 		return !params_get(p, "at_most");
 	return (double)d->served * 1e6 <
@@ -363,21 +384,20 @@ static void advice_add_outages(const struct advice_search *s, size_t workload,
 {
 	const struct workload_finding *load = &s->f->workloads[workload];
 	int32_t target = expectation_target(s->f, s->x);
-	bool has_limit = strcmp(s->x->kind, "outage") == 0;
+	int64_t limit_ns = advice_outage_limit_ns(s->x);
 
 	for (size_t i = 0; i < load->n_windows; i++) {
 		const struct workload_finding alone = {.windows = &load->windows[i],
 						       .n_windows = 1};
-		struct failed_outage o = {
-			.w = alone.windows,
-			.workload = &s->plan->workloads[workload],
-			.span = {window_start_ns(alone.windows),
-				 window_end_ns(alone.windows)},
-			.ns = findings_longest(&alone, target, s->scope.from_ns,
-					       s->scope.to_ns)
-				      .ns,
-			.limit_ns = has_limit ? params_num(&s->x->params, "at_most", 0)
-					      : -1};
+		struct failed_outage o = {.w = alone.windows,
+					  .workload = &s->plan->workloads[workload],
+					  .span = {window_start_ns(alone.windows),
+						   window_end_ns(alone.windows)},
+					  .ns = findings_longest(&alone, target,
+								 s->scope.from_ns,
+								 s->scope.to_ns)
+							.ns,
+					  .limit_ns = limit_ns};
 
 		if (operation_targets(load->operation) == TARGETS_PARTITIONS)
 			o.history = partition_history_of(s->f, load->topic,

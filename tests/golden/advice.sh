@@ -65,6 +65,12 @@ expecting minority-kill 1 available workload=checkout at_most=100000
 check "nor is too much service raised" steps minority-kill look
 expecting minority-kill 1 available workload=checkout at_least=990000
 check "too little service gets the advice of its outages" steps minority-kill "$session"
+expecting minority-kill 1 latency workload=checkout max=1$s
+check "so does the longest latency" steps minority-kill "$session"
+expecting minority-kill 1 latency workload=checkout p50=1
+check "but not the median" steps minority-kill look
+expecting minority-kill 1 lag workload=ledger time=1
+check "a lag has a next step" says minority-kill short "next step"
 expecting minority-kill 1 outage workload=checkout at_most=1$s
 rm "$work"/minority-kill/{compose.yaml,snapshots.jsonl}
 check "a value that is unknown is not guessed" steps minority-kill look
