@@ -172,6 +172,16 @@ START_TEST(without_metadata_it_is_inconclusive)
 }
 END_TEST
 
+START_TEST(a_long_gap_of_the_observer_before_the_fault_is_inconclusive)
+{
+	orders_with_min_isr("2");
+	fake_gap(&judged_run, 4000, 15000);
+	fake_action(&judged_run, "cpu", 2, 20000, 20010);
+	verdict_duration(expect_none("offline", FAULT), "within", 3000);
+	verdict_expect(VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
 static Suite *partitions_suite(void)
 {
 	Suite *s = suite_create("expect/partitions");
@@ -189,6 +199,7 @@ static Suite *partitions_suite(void)
 	tcase_add_test(tc, a_phase_that_ends_during_an_outage_is_inconclusive);
 	tcase_add_test(tc, topics_hidden_from_the_login_are_inconclusive);
 	tcase_add_test(tc, without_metadata_it_is_inconclusive);
+	tcase_add_test(tc, a_long_gap_of_the_observer_before_the_fault_is_inconclusive);
 	suite_add_tcase(s, tc);
 	return s;
 }
