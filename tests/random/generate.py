@@ -30,6 +30,10 @@ class Cluster:
     can_delay: bool
 
     @property
+    def has_two_disks(self) -> bool:
+        return "," in self.settings["log.dirs"]
+
+    @property
     def nodes(self) -> list[str]:
         return list(dict.fromkeys(self.brokers + self.controllers))
 
@@ -64,7 +68,12 @@ def choose_cluster(dice: Random, can_delay: bool) -> Cluster:
     }
     if settings["offsets.topic.replication.factor"] == 1:
         settings["min.insync.replicas"] = 1
-    return Cluster(brokers, controllers, settings, chance(dice, 0.2), can_delay)
+    has_small_disks = chance(dice, 0.2)
+    has_two_disks = not has_small_disks and chance(dice, 0.2)
+    settings["log.dirs"] = f"{DATA}/a,{DATA}/b" if has_two_disks else DATA
+    # A failed directory is noticed at the next checkpoint.
+    settings["replica.high.watermark.checkpoint.interval.ms"] = 1000
+    return Cluster(brokers, controllers, settings, has_small_disks, can_delay)
 
 
 def service(cluster: Cluster, node: str) -> Mapping:
@@ -77,7 +86,6 @@ def service(cluster: Cluster, node: str) -> Mapping:
         "controller.listener.names": "CONTROLLER",
         "inter.broker.listener.name": "INSIDE",
         "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,INSIDE:PLAINTEXT,HOST:PLAINTEXT",
-        "log.dirs": DATA,
         "log.segment.bytes": 16 << 20,
         "log.index.size.max.bytes": 1 << 20,
         "metadata.log.segment.bytes": 16 << 20,
@@ -120,6 +128,8 @@ def choose_topic(dice: Random, cluster: Cluster) -> Mapping:
     config: Mapping = {"min.insync.replicas": min(replicas, dice.choice([1, 2, 2, 3]))}
     if chance(dice, 0.2):
         config["unclean.leader.election.enable"] = "true"
+    if not cluster.has_small_disks and chance(dice, 0.15):
+        config["flush.messages"] = 1
     return {"partitions": dice.randint(1, 4), "replication": replicas, "config": config}
 
 
@@ -132,6 +142,7 @@ def choose_producer(dice: Random, may_go_unanswered: bool) -> Mapping:
         {"acks": 1},
         {"acks": 1, "config": {"request.timeout.ms": 1000, "message.timeout.ms": 4000}},
         {"transactional": {"commit_every": dice.choice(["200ms", "500ms"])}},
+        {"transactional": {"commit_every": "200ms", "abort_every": dice.choice([2, 5])}},
     ]
     kind = dice.choice(kinds + [{"acks": 0}] * may_go_unanswered)
     rate, late = dice.choice([40, 60, 100]), dice.choice(["500ms", "1s"])
@@ -142,6 +153,8 @@ def choose_workloads(dice: Random, n_partitions: int) -> Mapping:
     workloads = {"writer": choose_producer(dice, may_go_unanswered=False)}
     if chance(dice, 0.5):
         workloads["second"] = choose_producer(dice, may_go_unanswered=True)
+    if chance(dice, 0.2):
+        workloads["writer"]["bootstrap"] = "kafka1"
     if chance(dice, 0.8):
         session = {"session.timeout.ms": 4000, "heartbeat.interval.ms": 500}
         members = min(dice.randint(1, 2), n_partitions)
@@ -181,6 +194,16 @@ def node_faults(dice: Random, cluster: Cluster, node: str) -> list[tuple[str, Ma
     return (
         faults + [("fill-disk", {"leave": "0B"}), ("read-only", {})] * 5 * cluster.has_small_disks
     )
+
+
+def choose_disk_fault(dice: Random, cluster: Cluster, topic: Mapping) -> Mapping | None:
+    """One that only this cluster or this topic allows."""
+    leader = {"node": f"leader of {TOPIC}/0"}
+    if cluster.has_two_disks and chance(dice, 0.6):
+        return {"fail-log-dir": leader | {"holding": f"{TOPIC}/0"}}
+    if "flush.messages" in topic["config"] and chance(dice, 0.6):
+        return {"slow-disk": leader | {"per_second": dice.choice(["64KiB", "256KiB"]), "for": "4s"}}
+    return None
 
 
 def choose_fault(
@@ -255,15 +278,20 @@ def record_expectations(dice: Random, workloads: Mapping) -> list[Mapping]:
     return [{kind: 0} for kind in dice.sample(kinds, 3)]
 
 
-def cluster_expectations(dice: Random) -> list[Mapping]:
+def cluster_expectations(dice: Random, cluster: Cluster) -> list[Mapping]:
     within = dice.choice(["2s", "7s", "15s"])
     partitions = {dice.choice(["offline", "refusing"]): dice.choice([0, 0, 2]), "within": within}
     expectations: list[Mapping] = [{"partitions": partitions}, {"exited": 0}]
+    if len(cluster.controllers) >= 3:  # with fewer voters it ends the run before its load
+        expectations.append({"survives": "any-node"})
     return dice.sample(expectations, dice.randint(0, 2))
 
 
-def choose_phases(dice: Random, cluster: Cluster, workloads: Mapping) -> list[Mapping]:
-    actions = choose_actions(dice, cluster, workloads)
+def choose_phases(
+    dice: Random, cluster: Cluster, topic: Mapping, workloads: Mapping
+) -> list[Mapping]:
+    disk_fault = choose_disk_fault(dice, cluster, topic)
+    actions = [disk_fault] if disk_fault else choose_actions(dice, cluster, workloads)
     expect = dice.sample(service_expectations(dice, workloads) + state_expectations(dice), 2)
     phases: list[Mapping] = [
         {"name": "steady", "for": "2s"},
@@ -289,11 +317,11 @@ def files(seed: int, can_delay: bool) -> dict[str, Mapping]:
         "cluster": {"compose": "compose.yaml"},
         "topics": {TOPIC: topic},
         "workloads": workloads,
-        "phases": choose_phases(dice, cluster, workloads),
+        "phases": choose_phases(dice, cluster, topic, workloads),
         "expect": record_expectations(dice, workloads)
         + dice.sample(service_expectations(dice, workloads), 1),
     }
-    scenario["expect"] += cluster_expectations(dice)
+    scenario["expect"] += cluster_expectations(dice, cluster)
     return {"scenario.yaml": scenario, "compose.yaml": compose_file(cluster)}
 
 

@@ -286,6 +286,10 @@ class Claims:
                     )
         return union(where(of_member, bool) for of_member in steps.values()).grown(0, SECOND)
 
+    def bootstrap_down(self) -> Spans:
+        nodes = self.workload.get("bootstrap_nodes", [])
+        return only_if(nodes, ~union(~self.cluster.maybe_down[node] for node in nodes))
+
     def behind_another_partition(self) -> Spans:
         """A write to another partition of the topic was waiting."""
         names = [writer["name"] for writer in self.run.producers(self.workload["topic"])]
@@ -365,6 +369,7 @@ CLAIMS: dict[str, Callable[[Claims], Spans]] = {
     "slowed by the fault": Claims.slowed_by_fault,
     "behind another partition": Claims.behind_another_partition,
     "client stopped": Claims.client_stopped,
+    "bootstrap servers down": Claims.bootstrap_down,
     "client artefact": Claims.client_artefact,
     "answers late": Claims.answers_late,
     "unknown": lambda _: ALWAYS,

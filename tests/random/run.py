@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""run.py PROGRAM FOLDER [--seed N] [--runs N] : runs generated scenarios, and checks the results.
+"""run.py PROGRAM FOLDER [--seed N] [--runs N] [--keep] : runs and checks generated scenarios.
 
 The seeds are N, N + 1, ...; without --seed the first one is random. Any verdict is fine if the
-recording supports it. A run that is not fine stays in FOLDER. Exit code 1: there is one.
+recording supports it. A run that is not fine stays in FOLDER; with --keep all do.
+Exit code 1: a run is not fine.
 """
 
 import argparse
@@ -58,6 +59,7 @@ def main() -> int:
     parser.add_argument("folder", type=Path)
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9))
     parser.add_argument("--runs", type=int, default=10)
+    parser.add_argument("--keep", action="store_true")
     arguments = parser.parse_args()
     arguments.folder.mkdir(parents=True, exist_ok=True)
     has_netem = can_delay(arguments.program)
@@ -71,7 +73,7 @@ def main() -> int:
         total += counts
         if counts["wrong"]:
             print(f"#   kept in {folder}; again with: make test-random SEED={seed} RUNS=1")
-        else:
+        elif not arguments.keep:
             shutil.rmtree(folder)
         sys.stdout.flush()
     print(summary(total))

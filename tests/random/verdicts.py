@@ -230,6 +230,12 @@ class Expectation:
         return [max((end - begin for begin, end in s.spans), default=0) for s in all_spans]
 
     def partitions(self) -> Allowed:
+        """Which replicas a failed log directory has is not read: it may have any."""
+        maybe_out = {
+            node: spans | self.cluster.failed_directory(node)
+            for node, spans in self.cluster.maybe_down.items()
+        }
+
         def count(key: str, down: dict[int, Spans], longer_than: int) -> int:
             def out(state: Json) -> Spans:
                 if not state["replicas"]:
@@ -246,13 +252,38 @@ class Expectation:
             [
                 self.within_limits(
                     count(key, self.cluster.down, within + 2 * ACCURACY),
-                    count(key, self.cluster.maybe_down, max(0, within - 2 * ACCURACY)),
+                    count(key, maybe_out, max(0, within - 2 * ACCURACY)),
                     at_most=key,
                 )
                 for key in ("offline", "refusing")
                 if key in self.number
             ]
         )
+
+    def survives(self) -> Allowed:
+        """Each topic, and each that may still be created, has a replica to spare."""
+        first = self.run.snapshots[0]
+        brokers = [node for node in first["nodes"] if node["broker"]]
+        if not all(node["configs_told"] for node in brokers):
+            raise NotCheckedError
+
+        def lowest(holders: list[Json], name: str, default: int) -> int:
+            settings = ({c["name"]: c["value"] for c in holder["configs"]} for holder in holders)
+            return min(int(values.get(name, default)) for values in settings)
+
+        minimum = lowest(brokers, "min.insync.replicas", 1)
+        spare = {
+            "the next topic": lowest(brokers, "default.replication.factor", 1) - minimum,
+            "__consumer_offsets": lowest(brokers, "offsets.topic.replication.factor", 3) - minimum,
+            "__transaction_state": lowest(brokers, "transaction.state.log.replication.factor", 3)
+            - lowest(brokers, "transaction.state.log.min.isr", 2),
+        }
+        for topic in first["topics"]:
+            replicas = min(len(partition["replicas"]) for partition in topic["partitions"])
+            spare[topic["name"]] = replicas - lowest([topic], "min.insync.replicas", minimum)
+        weak = [name for name, count in spare.items() if count < 1]
+        weak += ["the quorum"] * (len(self.run.ids("controller")) < 3)
+        return Allowed(not weak, bool(weak), f"nothing to spare: {weak}")
 
     def controller_changes(self) -> Allowed:
         """A term of less than a second, or one that begins at an edge, need not have been seen."""
@@ -417,7 +448,8 @@ class Expectation:
             "K905": lambda: self.has_unanswered() if self.kind == "latency" else self.is_thin(),
             "K906": self.is_generator_late,
             "K908": lambda: self.run.events("gap"),
-            "K909": lambda: union(self.cluster.maybe_down.values()),
+            "K909": lambda: union(self.cluster.maybe_down.values())
+            | union(map(self.cluster.failed_directory, self.cluster.ids)),
             "K910": lambda: is_open,
             "K911": lambda: is_open,
             "K913": self.is_overloaded,
@@ -449,6 +481,7 @@ KINDS: dict[str, Callable[[Expectation], Allowed]] = {
     "exited": Expectation.exited,
     "command": Expectation.command,
     "partitions": Expectation.partitions,
+    "survives": Expectation.survives,
     "controller_changes": Expectation.controller_changes,
     "stale_controller": Expectation.stale_controller,
     "quorum": Expectation.quorum,
