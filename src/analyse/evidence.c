@@ -192,6 +192,8 @@ static struct message evidence_waiting_write(const struct evidence_writer *w,
 {
 	struct message other = message_textf("%s/%d", x->topic, x->number);
 
+	if (w->c->window->operation == OPERATION_NEW_CLIENT)
+		return MESSAGE(REQUEST_WAITED, other, evidence_seen_end(w, x));
 	if (x->node == NO_NODE)
 		return MESSAGE(TRANSACTION_WAITED, other, evidence_seen_end(w, x));
 	return MESSAGE(CONNECTION_WAITED, other, evidence_node(w, x->node),

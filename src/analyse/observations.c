@@ -306,6 +306,32 @@ static void observe_transactions(struct observations *all, const struct run *run
 	}
 }
 
+/* ---- requests that take turns ---- */
+
+/* No request for another partition is sent meanwhile. */
+static void observe_hanging_requests(struct observations *all, const struct run *run,
+				     size_t workload)
+{
+	const struct workload_plan *w = &run->header.plan.workloads[workload];
+	struct ledger_cursor at = {0};
+	const uint8_t *row;
+
+	while ((row = ledger_next_row(run, LEDGER_REQUESTS, workload, &at))) {
+		struct observation *x;
+		struct produced request;
+
+		produced_unpack(&request, row);
+		if (request.partition < 0 || request.done_ns <= request.sent_ns ||
+		    request.done_ns - w->late_after_ns <= request.sent_ns)
+			continue;
+		x = observations_add(all, SEEN_WAITING_WRITE, request.sent_ns,
+				     request.done_ns);
+		x->workload = workload;
+		x->topic = w->topic;
+		x->number = request.partition;
+	}
+}
+
 void observations_find(struct observations *all, const struct findings *f,
 		       const struct records *records)
 {
@@ -321,4 +347,6 @@ void observations_find(struct observations *all, const struct findings *f,
 	for (size_t i = 0; i < plan->n_workloads; i++)
 		if (workload_is_transactional(&plan->workloads[i]))
 			observe_transactions(all, f->run, &records[i], i);
+		else if (workload_operation(&plan->workloads[i]) == OPERATION_NEW_CLIENT)
+			observe_hanging_requests(all, f->run, i);
 }

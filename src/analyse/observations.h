@@ -37,7 +37,7 @@ enum observation_kind {
 	SEEN_SLOW_RESPONSE,
 	/* A transaction of `workload` with records in `topic`/`number` was open. */
 	SEEN_OPEN_TRANSACTION,
-	/* Writes of `workload` to `topic`/`number` waited at the leader `node`, or in a transaction. */
+	/* Writes of `workload` to `topic`/`number` waited at the leader `node`, or in a transaction; or a request of new-client did. */
 	SEEN_WAITING_WRITE,
 	/* A client of `workload` was new, and all its bootstrap servers were down. */
 	SEEN_BOOTSTRAP_DOWN,
@@ -71,7 +71,7 @@ struct observations {
 	for (const struct observation *(x) = (all)->of[kind].at; \
 	     (x) && (x) < (all)->of[kind].at + (all)->of[kind].len; (x)++)
 
-/* All that is known before the replay, which adds SEEN_NO_QUORUM, SEEN_BOOTSTRAP_DOWN and SEEN_WAITING_WRITE. */
+/* All that is known before the replay, which adds SEEN_NO_QUORUM, SEEN_BOOTSTRAP_DOWN and the writes of SEEN_WAITING_WRITE. */
 void observations_find(struct observations *all, const struct findings *f,
 		       const struct records *records);
 void observations_release(struct observations *all);

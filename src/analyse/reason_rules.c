@@ -135,9 +135,12 @@ static bool shows_failed_log_dir(struct moment *m)
 	return m->state && was_observed(m, SEEN_FAILED_LOG_DIR, is_needed_replica);
 }
 
+/* Of a leader that is in no network, a request that needs no replica misses only the leader. */
 static bool shows_unreachable(struct moment *m)
 {
-	return state_is(m, STATE_CUT_OFF);
+	return state_is(m, STATE_CUT_OFF) || (state_is(m, STATE_LEADER_CUT_OFF) &&
+					      !m->history->prerequisites.all_replicas &&
+					      m->state->coordinator_partition < 0);
 }
 
 static bool shows_leader_cut_off(struct moment *m)
@@ -435,7 +438,7 @@ static const struct reason_rule {
 	{REASON_SLOWED, SIDE_OF_CLUSTER, shows_slow_fault,
 	 "delay, rate, loss, reordered or corrupt packets, cpu or slow-disk was in effect on a node or link that the request needs"},
 	{REASON_OTHER_PARTITION, SIDE_OF_CLUSTER, shows_other_partition,
-	 "writes of the same producer to another partition waited for one of these reasons, at the same leader or in the same transaction"},
+	 "writes of the same producer to another partition waited for one of these reasons, at the same leader or in the same transaction; or a request of new-client for another partition had no response yet"},
 	{REASON_CONTROLLER_NOT_REACHED, SIDE_OF_CLIENT, shows_controller_not_reached,
 	 "a controller was active, and requests for it timed out or waited after an election, another reason or a partition; or they got NOT_CONTROLLER"},
 	{REASON_APPLICATION, SIDE_OF_CLIENT, shows_application_error,

@@ -85,6 +85,7 @@
 	X(TRANSACTION_WAITED, "the transactions waited for {0} {1}", "транзакции ждали {0} {1}") \
 	X(CONNECTION_WAITED, "writes to {0} waited at {1}, which also led {2}, {3}", \
 	  "записи в {0} ждали своей очереди на {1}, который был также лидером {2}, {3}") \
+	X(REQUEST_WAITED, "its previous request, for {0}, had no response {1}", "на его предыдущий запрос, к {0}, не было ответа {1}") \
 	X(CLIENT_DID_NOT_RUN, "the client of {0} did not run {1}", "клиент {0} не работал {1}") \
 	X(APPLICATION_FAILED, "the application responded with errors from {0} on", "приложение отвечало ошибками с {0}") \
 	X(OUT_WHILE_NODE_DOWN, "the outage lasted as long as {0} was down, so the client may depend on this node, for example as its only bootstrap server", \

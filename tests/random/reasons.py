@@ -294,6 +294,7 @@ class Claims:
         """A write to another partition of the topic was waiting."""
         names = [writer["name"] for writer in self.run.producers(self.workload["topic"])]
         names = [name for name in names if self.plane == "consume" or name == self.service.name]
+        names += [self.service.name] * (self.plane == "new-client")
         rows = (
             row for name in names for row in self.services[name].rows if row.partition != self.part
         )
