@@ -80,9 +80,9 @@ class Claims:
             topics = ("__consumer_offsets", "__transaction_state")
             return [(topic, n) for topic in topics for n in self.cluster.partitions(topic)]
         if has_transactions(self.workload):
-            return self.coordinated_by(
-                "__transaction_state", f"kchaos-{self.run.run_id:08x}-{name}"
-            )
+            seed = int(self.run.plan["seed"])
+            tag = (seed ^ seed >> 32) & 0xFFFFFFFF
+            return self.coordinated_by("__transaction_state", f"kchaos-{tag:08x}-{name}")
         group = f"kchaos-group-{name}" if self.plane == "group" else self.workload.get("group")
         return self.coordinated_by("__consumer_offsets", group) if group else []
 

@@ -71,7 +71,6 @@ class Recording:
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         run = json.loads((folder / "run.json").read_text(encoding="utf-8"))
-        self.run_id: int = run["run_id"]
         self.plan: Json = run["plan"]
         self.workloads: list[Json] = self.plan["workloads"]
         self.nodes: list[Json] = run["topology"]["nodes"]
