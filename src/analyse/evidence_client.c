@@ -89,7 +89,7 @@ static int32_t partition_former_leader(const struct evidence_writer *w, int64_t 
 	return moved && moved->from >= 0 ? moved->from : NO_NODE;
 }
 
-/* With client.rack a consumer may read from a follower. NO_NODE: no other broker was down. */
+/* With client.rack a consumer may read from a follower. NO_NODE: no broker was stopping or down. */
 static int32_t follower_that_was_down(const struct evidence_writer *w, int64_t at_ns)
 {
 	const struct run_header *h = &w->reason_ctx->f->run->header;
@@ -100,7 +100,8 @@ static int32_t follower_that_was_down(const struct evidence_writer *w, int64_t a
 		return NO_NODE;
 	for (size_t i = 0; i < h->topology.len; i++)
 		if (h->topology.nodes[i].roles & ROLE_BROKER &&
-		    node_was_seen_down_at(w, h->topology.nodes[i].id, at_ns))
+		    node_uptime_find_downtime(w->reason_ctx->node_uptime,
+					      h->topology.nodes[i].id, at_ns))
 			return h->topology.nodes[i].id;
 	return NO_NODE;
 }
@@ -205,7 +206,12 @@ void evidence_append_not_found(const struct evidence_writer *w,
 			       const struct reason_interval *p)
 {
 	struct message fact = evidence_of_nothing(w, p);
+	int32_t follower = follower_that_was_down(w, p->from_ns);
 
+	if (follower != NO_NODE)
+		message_append(&fact, "; ",
+			       MESSAGE(MAY_USE_STOPPED_FOLLOWER,
+				       evidence_dead_node(w, follower, p->from_ns)));
 	if (p->reason == w->out->reason)
 		evidence_list_faults(w, &fact);
 	evidence_append(w, fact);

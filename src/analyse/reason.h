@@ -55,8 +55,8 @@
 	X(SLOWED, "slowed by the fault", "замедление из-за отказа", \
 	  "a fault slowed the network, the CPU or the disk of a node that was needed", "отказ замедлял сеть, процессор или диск нужного узла") \
 	X(OTHER_PARTITION, "behind another partition", "ожидание другой партиции", \
-	  "the writes waited behind those to another partition: a broker answers the requests of a connection in order, and a transaction needs all its partitions", \
-	  "записи ждали, пока закончится запись в другую партицию: брокер отвечает на запросы соединения по порядку, а транзакции нужны все её партиции") \
+	  "the writes waited behind those to another partition: a broker answers the requests of a connection in order, and a transaction needs all its partitions; new-client sends one request at a time", \
+	  "записи ждали, пока закончится запись в другую партицию: брокер отвечает на запросы соединения по порядку, а транзакции нужны все её партиции; новый клиент отправляет запросы по одному") \
 	X(CLIENT_STOPPED, "client stopped", "клиент остановлен", \
 	  "an action had paused or ended the client", "действие приостановило или завершило клиент") \
 	X(BOOTSTRAP_DOWN, "bootstrap servers down", "bootstrap-серверы не работали", \

@@ -91,8 +91,8 @@
 	X(OUT_WHILE_NODE_DOWN, "the outage lasted as long as {0} was down, so the client may depend on this node, for example as its only bootstrap server", \
 	  "простой длился, пока не работал {0}: возможно, клиент зависит от этого узла, например как от единственного bootstrap-сервера") \
 	X(USED_STOPPED_LEADER, "the client had been using {0}", "до этого клиент обращался к {0}") \
-	X(MAY_USE_STOPPED_FOLLOWER, "with client.rack the client may have been reading from {0}, which was down", \
-	  "с client.rack клиент мог читать с {0}, который не работал") \
+	X(MAY_USE_STOPPED_FOLLOWER, "with client.rack the client may have been reading from {0}, which was stopping or down", \
+	  "с client.rack клиент мог читать с {0}, который останавливался или не работал") \
 	X(NOT_SENT_YET, "not sent, because the previous request had no response yet", "не отправлено: на предыдущий запрос ещё не было ответа") \
 	X(ERRORS_SEEN, "{0} x {1}: {2}", "{0} × {1}: {2}") \
 	X(OTHER_ERRORS, "{0} other errors", "{0} {0:другая ошибка|другие ошибки|других ошибок}") \

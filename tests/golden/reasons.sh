@@ -8,7 +8,7 @@ set -uo pipefail
 # outages ARCHIVE : $work/NAME.outages gets a line for each, "WORKLOAD PART | CAUSE | CLIENT'S SHARE IN S |
 # REASON | ALL ITS REASONS | EVIDENCE"; one for each stale controller, and one for each meaning of a log line
 outages() {
-	local name=${1#*/}
+	local name=${1##*/}
 	tar -C "$work" -xJf "$top/tests/runs/$1.tar.xz" || exit 3
 	"$KCHAOS" report --format json "$work/$name" | python3 -c '
 import json, sys
@@ -30,7 +30,7 @@ for row in results["log_digest"]:
 has() { grep -Eq -- "$2" "$work/$1.outages"; }
 lacks() { ! has "$@"; }
 
-for archive in reasons/{isr-of-one,paused-transactions,jbod,killed-member,kill-at-the-end} \
+for archive in reasons/{isr-of-one,paused-transactions,jbod,killed-member,kill-at-the-end,follower-fetch} \
 	slow-follower disk-full split-brain one-way-partition homework; do
 	outages "$archive"
 done
@@ -60,6 +60,11 @@ check "the wait for a dead member's session is not the client's" has killed-memb
 check "an outage that outlasts the last phase keeps its reason" has kill-at-the-end \
 	'^checkout payments/2 \| kill \|.*\| no leader \|'
 check "and the end of the phase is no loss of the quorum" lacks kill-at-the-end 'no quorum'
+check "a consumer in the rack of a stopped follower gets a hint" has follower-fetch \
+	'^near events/0 \|.*client.rack.* kafka2 '
+outages ../random/runs/random-2023
+check "a request of new-client waits behind the one before" has random-2023 \
+	'^asker orders/1 \|.*\| behind another partition \|.* its previous request, for orders/0,'
 check "a slow follower slows writers and readers" \
 	[ "$(grep -c '| rate | 0 | slowed by the fault |' "$work/slow-follower.outages")" = 4 ]
 check "a broker with a full disk exits" has disk-full \
