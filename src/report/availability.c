@@ -218,6 +218,99 @@ size_t availability_periods(const struct findings *f, size_t workload,
 	return len;
 }
 
+/* ---- in one word ---- */
+
+bool availability_is_out(enum availability state)
+{
+	return state == AVAILABILITY_PARTLY || state == AVAILABILITY_NONE;
+}
+
+bool availability_is_idle(enum availability state)
+{
+	return state == AVAILABILITY_IDLE || state == AVAILABILITY_NOTHING_TO_READ;
+}
+
+enum msg_id availability_name(enum availability state)
+{
+	static const enum msg_id names[AVAILABILITY_COUNT] = {
+		[AVAILABILITY_IDLE] = MSG_STATE_IDLE,
+		[AVAILABILITY_NOTHING_TO_READ] = MSG_STATE_NOTHING_TO_READ,
+		[AVAILABILITY_SERVED] = MSG_STATE_SERVED,
+		[AVAILABILITY_UNSCHEDULED] = MSG_STATE_UNSCHEDULED,
+		[AVAILABILITY_LATE] = MSG_STATE_LATE,
+		[AVAILABILITY_BROKER_SILENT] = MSG_STATE_BROKER_SILENT,
+		[AVAILABILITY_PARTLY] = MSG_STATE_PARTLY,
+		[AVAILABILITY_NONE] = MSG_STATE_UNAVAILABLE,
+		[AVAILABILITY_NOT_MEASURED] = MSG_STATE_NOT_MEASURED,
+	};
+
+	return names[state];
+}
+
+/* Records that are on their way when a fault hits were due before it, so its outage reaches back
+ * into the phase before. Returns the start of such an outage; else the end of `within`. */
+static int64_t periods_next_outage_ns(const struct period *all, size_t len,
+				      struct span within, int64_t reach_ns)
+{
+	int64_t from_ns = within.to_ns;
+
+	for (size_t i = len; i-- > 0;)
+		if (availability_is_out(all[i].state) && all[i].from_ns < from_ns &&
+		    all[i].to_ns >= from_ns &&
+		    (from_ns < within.to_ns || all[i].to_ns > from_ns))
+			from_ns = all[i].from_ns;
+	return within.to_ns - from_ns <= reach_ns &&
+			       2 * (within.to_ns - from_ns) < span_length_ns(within)
+		       ? from_ns
+		       : within.to_ns;
+}
+
+static enum availability availability_of_times(const int64_t ns[AVAILABILITY_COUNT])
+{
+	enum availability most = AVAILABILITY_NOT_MEASURED;
+	int64_t all_ns = 0;
+
+	if (ns[AVAILABILITY_NONE] || ns[AVAILABILITY_PARTLY])
+		return ns[AVAILABILITY_NONE] ? AVAILABILITY_NONE : AVAILABILITY_PARTLY;
+	for (unsigned s = 0; s < AVAILABILITY_COUNT; s++)
+		all_ns += ns[s];
+	for (unsigned s = 0; s < AVAILABILITY_COUNT; s++)
+		if (ns[s] > ns[most] &&
+		    (!availability_is_idle((enum availability)s) || 2 * ns[s] > all_ns))
+			most = (enum availability)s;
+	return most;
+}
+
+struct availability_sum availability_within(const struct findings *f, size_t workload,
+					    struct span within)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[workload];
+	struct availability_sum sum = {0};
+	struct period *all;
+	size_t len = availability_periods(f, workload, &all);
+	int64_t to_ns = periods_next_outage_ns(all, len, within,
+					       w->late_after_ns + w->every_ns / 2);
+
+	sum.ns[AVAILABILITY_SERVED] = within.to_ns - to_ns;
+	within.to_ns = to_ns;
+	for (size_t i = 0; i < len; i++)
+		sum.ns[all[i].state] += span_length_ns(span_clipped(
+			(struct span){all[i].from_ns, all[i].to_ns}, within));
+	free(all);
+	sum.state = availability_of_times(sum.ns);
+	return sum;
+}
+
+struct availability_sum availability_in_phase(const struct findings *f, size_t workload,
+					      size_t phase)
+{
+	const struct phase_finding *p = &f->phases[phase];
+
+	return availability_within(f, workload,
+				   p->begun ? (struct span){p->begin_ns, p->end_ns}
+					    : (struct span){0, 0});
+}
+
 /* ---- the longest ones ---- */
 
 static struct longest window_within(struct window *w, struct span within)

@@ -1,6 +1,7 @@
 /*
  * availability.h - what a workload went through: served, late, nothing to read, a broker silent,
- * partly or wholly unavailable, and from when to when. Every report takes it from here.
+ * partly or wholly unavailable, and from when to when. Every report takes it from here: timelines
+ * draw availability_periods(), and what is said of a phase is availability_within().
  *
  * A workload that asks each broker (metadata, describe) has an outage only while no broker
  * answers it. Pure. Threads: any. Fails: never.
@@ -27,6 +28,7 @@ enum availability {
 	AVAILABILITY_NONE,
 	/* acks=0 */
 	AVAILABILITY_NOT_MEASURED,
+	AVAILABILITY_COUNT
 };
 
 struct period {
@@ -42,6 +44,32 @@ size_t availability_periods(const struct findings *f, size_t workload,
 
 /* Did a partition or a broker fail to serve? */
 bool availability_is_reduced(enum availability state);
+
+/* Was the workload unavailable, in some or all of its partitions? */
+bool availability_is_out(enum availability state);
+/* Was there nothing to send, or nothing to read? Then nothing is known about the cluster. */
+bool availability_is_idle(enum availability state);
+
+/* "served", "nothing to read", "partly unavailable" */
+enum msg_id availability_name(enum availability state);
+
+/* A workload within a phase, or within any other part of the measurement. */
+struct availability_sum {
+	/*
+	 * In one word, the first that applies: unavailable or partly so, for however short a time;
+	 * idle, or nothing to read, for more than half of the time; else the state of most of the
+	 * time. NOT_MEASURED also for a part without a length.
+	 */
+	enum availability state;
+	/* The time in each state. An outage that begins too shortly before the end to make anything
+	 * late there belongs to what follows, and counts as served here. */
+	int64_t ns[AVAILABILITY_COUNT];
+};
+
+struct availability_sum availability_within(const struct findings *f, size_t workload,
+					    struct span within);
+struct availability_sum availability_in_phase(const struct findings *f, size_t workload,
+					      size_t phase);
 
 /* The longest of each kind within a part of the run; time outside does not count. */
 struct setbacks {

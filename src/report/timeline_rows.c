@@ -128,16 +128,16 @@ static void row_of_node(struct timeline_row *r, const struct findings *f, size_t
 static void row_of_workload(struct timeline_row *r, const struct findings *f,
 			    size_t index)
 {
-	static const struct legend_key keys[] = {
-		[AVAILABILITY_IDLE] = {LOOK_IDLE, MSG_STATE_IDLE},
-		[AVAILABILITY_NOTHING_TO_READ] = {LOOK_IDLE, MSG_STATE_NOTHING_TO_READ},
-		[AVAILABILITY_SERVED] = {LOOK_FINE, MSG_STATE_SERVED},
-		[AVAILABILITY_UNSCHEDULED] = {LOOK_NAMED, MSG_STATE_UNSCHEDULED},
-		[AVAILABILITY_LATE] = {LOOK_DEGRADED, MSG_STATE_LATE},
-		[AVAILABILITY_BROKER_SILENT] = {LOOK_SILENT, MSG_STATE_BROKER_SILENT},
-		[AVAILABILITY_PARTLY] = {LOOK_PARTLY, MSG_STATE_PARTLY},
-		[AVAILABILITY_NONE] = {LOOK_DOWN, MSG_STATE_UNAVAILABLE},
-		[AVAILABILITY_NOT_MEASURED] = {LOOK_UNKNOWN, MSG_STATE_NOT_MEASURED},
+	static const enum bar_look looks[AVAILABILITY_COUNT] = {
+		[AVAILABILITY_IDLE] = LOOK_IDLE,
+		[AVAILABILITY_NOTHING_TO_READ] = LOOK_IDLE,
+		[AVAILABILITY_SERVED] = LOOK_FINE,
+		[AVAILABILITY_UNSCHEDULED] = LOOK_NAMED,
+		[AVAILABILITY_LATE] = LOOK_DEGRADED,
+		[AVAILABILITY_BROKER_SILENT] = LOOK_SILENT,
+		[AVAILABILITY_PARTLY] = LOOK_PARTLY,
+		[AVAILABILITY_NONE] = LOOK_DOWN,
+		[AVAILABILITY_NOT_MEASURED] = LOOK_UNKNOWN,
 	};
 	struct period *periods;
 	size_t n = availability_periods(f, index, &periods);
@@ -150,9 +150,10 @@ static void row_of_workload(struct timeline_row *r, const struct findings *f,
 						? message_duration(p->to_ns - p->from_ns)
 						: MESSAGE_NONE;
 
-		row_add_state(r, f, (struct span){p->from_ns, p->to_ns}, keys[p->state],
-			      " ",
-			      p->is_open ? MESSAGE(STATE_TO_THE_END, length) : length);
+		row_add_state(
+			r, f, (struct span){p->from_ns, p->to_ns},
+			(struct legend_key){looks[p->state], availability_name(p->state)},
+			" ", p->is_open ? MESSAGE(STATE_TO_THE_END, length) : length);
 	}
 	free(periods);
 }

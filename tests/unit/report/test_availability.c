@@ -53,6 +53,15 @@ static void assert_states(const struct findings *f, size_t workload, const char 
 	free(p);
 }
 
+static enum availability state_within(const struct findings *f, size_t workload,
+				      int64_t from_ms, int64_t to_ms)
+{
+	return availability_within(
+		       f, workload,
+		       (struct span){f->begin_ns + MS(from_ms), f->begin_ns + MS(to_ms)})
+		.state;
+}
+
 static void assert_contains(struct message m, const char *words)
 {
 	ck_assert_msg(strstr(m.en, words) != NULL, "no '%s' in '%s'", words, m.en);
@@ -127,6 +136,13 @@ START_TEST(a_consumer_without_acknowledged_records_has_nothing_to_read)
 	f = fake_analyse(&k);
 	assert_states(f, producer, "SSiiiSSS");
 	assert_states(f, reader, "SSnnnSSS");
+	ck_assert_int_eq(state_within(f, reader, 9000, 26000),
+			 AVAILABILITY_NOTHING_TO_READ);
+	ck_assert_int_eq(state_within(f, producer, 9000, 26000), AVAILABILITY_IDLE);
+	ck_assert_int_eq(availability_in_phase(f, reader, 0).state, AVAILABILITY_SERVED);
+	ck_assert_int_eq(
+		availability_in_phase(f, reader, 0).ns[AVAILABILITY_NOTHING_TO_READ],
+		MS(15000));
 	assert_contains(sentence_availability(f, reader, 0),
 			"; nothing to read from +10.00 s to +25.00 s");
 }
@@ -140,6 +156,35 @@ START_TEST(an_outage_without_an_end_is_never_followed_by_service)
 	for (int64_t at = 10000; at < 20000; at += 50)
 		(void)fake_failed(&k, w, 0, at, at + 20, OUTCOME_UNKNOWN, -192);
 	assert_states(fake_analyse(&k), w, "SSUUUUUU");
+}
+END_TEST
+
+START_TEST(a_part_of_the_run_is_out_however_short_its_outage_is)
+{
+	size_t w = fake_producer(&k, "events", "t", ACKS_ALL);
+	const struct findings *f;
+
+	out(w, 0, 10000, 25000);
+	out(w, 1, 15000, 20000);
+	f = fake_analyse(&k);
+	ck_assert_int_eq(availability_in_phase(f, w, 0).state, AVAILABILITY_NONE);
+	ck_assert_int_eq(state_within(f, w, 24800, 40000), AVAILABILITY_PARTLY);
+	ck_assert_int_eq(state_within(f, w, 16000, 16001), AVAILABILITY_NONE);
+	ck_assert_int_eq(state_within(f, w, 26000, 40000), AVAILABILITY_SERVED);
+	ck_assert_int_eq(state_within(f, w, 5000, 5000), AVAILABILITY_NOT_MEASURED);
+}
+END_TEST
+
+START_TEST(an_outage_that_begins_at_the_end_belongs_to_what_follows)
+{
+	size_t w = fake_producer(&k, "events", "t", ACKS_ALL);
+	const struct findings *f;
+
+	out(w, 0, 10000, 20000);
+	f = fake_analyse(&k);
+	ck_assert_int_eq(state_within(f, w, 0, 10050), AVAILABILITY_SERVED);
+	ck_assert_int_eq(state_within(f, w, 0, 12000), AVAILABILITY_NONE);
+	ck_assert_int_eq(state_within(f, w, 9950, 10050), AVAILABILITY_NONE);
 }
 END_TEST
 
@@ -175,6 +220,8 @@ static Suite *availability_suite(void)
 	tcase_add_test(tc, requests_to_brokers_are_out_only_while_none_answers);
 	tcase_add_test(tc, a_consumer_without_acknowledged_records_has_nothing_to_read);
 	tcase_add_test(tc, an_outage_without_an_end_is_never_followed_by_service);
+	tcase_add_test(tc, a_part_of_the_run_is_out_however_short_its_outage_is);
+	tcase_add_test(tc, an_outage_that_begins_at_the_end_belongs_to_what_follows);
 	tcase_add_test(tc,
 		       the_minimum_isr_of_the_brokers_counts_where_the_topic_has_none);
 	suite_add_tcase(s, tc);
