@@ -1,19 +1,8 @@
 #!/bin/bash
 # The next step after a failure, on kept runs whose expectations are replaced: advice with evidence, none without, and the
 # same in every format. e2e/long_advice.sh applies it to real clusters.
-set -uo pipefail
-cd "$(dirname "$0")/../.." || exit 3
-KCHAOS=${KCHAOS:-$PWD/build/release/kchaos}
-[ -x "$KCHAOS" ] || { echo "not ok - there is no program $KCHAOS"; exit 1; }
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-bad=0
-
-check() { # WHAT COMMAND...
-	local what=$1
-	shift
-	if "$@"; then echo "ok - $what"; else echo "not ok - $what"; bad=1; fi
-}
+# shellcheck source=tests/golden/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 
 # expecting RUN PHASE KIND KEY=VALUE... : a kept run gets this expectation alone; a VALUE is text, or the canonical number
 expecting() {

@@ -1,24 +1,13 @@
 #!/bin/bash
 # Kept runs, as if min.insync.replicas were set on the brokers only: the outages stay the same,
 # whether the snapshots or only the Compose file have the value. Without both, it is unknown.
-set -uo pipefail
-cd "$(dirname "$0")/../.." || exit 3
-KCHAOS=${KCHAOS:-$PWD/build/release/kchaos}
-[ -x "$KCHAOS" ] || { echo "not ok - there is no program $KCHAOS"; exit 1; }
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-bad=0
+# shellcheck source=tests/golden/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 
 outages() { # RUN
 	"$KCHAOS" report --format json "$work/$1" | python3 -c '
 import json, sys
 print(json.dumps([{**w, "phases": None} for w in json.load(sys.stdin)["workloads"]]))'
-}
-
-check() { # WHAT COMMAND...
-	local what=$1
-	shift
-	if "$@"; then echo "ok - $what"; else echo "not ok - $what"; bad=1; fi
 }
 
 for name in acks-compare split-brain; do

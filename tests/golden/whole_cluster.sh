@@ -2,19 +2,8 @@
 # Kept runs of clusters that survive no failure: `partitions` and `survives` fail, every report names the mistakes,
 # and a scenario without these expectations keeps its verdict and gets the warnings.
 # shellcheck disable=SC2317 # check() calls the functions
-set -uo pipefail
-cd "$(dirname "$0")/../.." || exit 3
-KCHAOS=${KCHAOS:-$PWD/build/release/kchaos}
-[ -x "$KCHAOS" ] || { echo "not ok - there is no program $KCHAOS"; exit 1; }
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-bad=0
-
-check() { # WHAT COMMAND...
-	local what=$1
-	shift
-	if "$@"; then echo "ok - $what"; else echo "not ok - $what"; bad=1; fi
-}
+# shellcheck source=tests/golden/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 
 says() { # RUN FORMAT TEXT...
 	local all text
