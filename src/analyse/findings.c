@@ -138,6 +138,7 @@ static void release_actions(struct findings *f)
 		free(f->actions[i].proof);
 		free(f->actions[i].code);
 		ids_release(&f->actions[i].nodes);
+		ids_release(&f->actions[i].others);
 	}
 	free(f->actions);
 }

@@ -37,6 +37,9 @@ struct action_finding {
 	bool is_aimed;      /* its nodes were resolved before it was requested */
 	char *kind, *label; /* label NULL: none */
 	struct ids nodes;
+	/* As in struct event; runs of earlier versions have neither. */
+	struct ids others;
+	int listed;
 	int64_t requested_ns;
 	int64_t first_effective_ns; /* on the first of its nodes; NEVER: not seen */
 	int64_t effective_ns;       /* on the last of them */

@@ -155,6 +155,8 @@ static void note_action(struct findings *f, const struct event *ev)
 	case STEP_REQUESTED:
 		a->requested_ns = ev->at_ns;
 		a->is_aimed = a->nodes.len > 0;
+		a->listed = ev->listed;
+		ids_merge(&a->others, &ev->others);
 		break;
 	case STEP_EFFECTIVE: note_effect(a, ev); break;
 	case STEP_DONE:

@@ -61,6 +61,12 @@ char *format_elapsed(char *buf, size_t cap, int64_t at_ns, int64_t since_ns)
 	return buf;
 }
 
+char *format_clock(char *buf, size_t cap, int64_t at_ns, int64_t since_ns)
+{
+	(void)snprintf(buf, cap, "%+*.1f s", CLOCK_WIDTH - 2, ns_to_s(at_ns - since_ns));
+	return buf;
+}
+
 char *format_share(char *buf, size_t cap, uint64_t part, uint64_t whole, int decimals)
 {
 	uint64_t one = decimals == 2 ? 100 : 1000;

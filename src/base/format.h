@@ -22,6 +22,11 @@ char *format_elapsed(char *buf, size_t cap, int64_t at_ns, int64_t since_ns);
 #define ELAPSED_TEXT(at_ns, since_ns) \
 	format_elapsed((char[32]){0}, 32, (at_ns), (since_ns))
 
+/* The same with one decimal, in a column of the terminal: "  +10.3 s". */
+enum { CLOCK_WIDTH = 9 };
+char *format_clock(char *buf, size_t cap, int64_t at_ns, int64_t since_ns);
+#define CLOCK_TEXT(at_ns, since_ns) format_clock((char[32]){0}, 32, (at_ns), (since_ns))
+
 /* "99.917 %", with 2 or 3 decimals; "-" of nothing. Cut, not rounded: one lost record of a million is not 100 %. */
 char *format_share(char *buf, size_t cap, uint64_t part, uint64_t whole, int decimals);
 #define SHARE_TEXT(part, whole) format_share((char[32]){0}, 32, (part), (whole), 3)

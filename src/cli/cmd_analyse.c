@@ -37,7 +37,8 @@ static int cmd_analyse_print(const struct loaded_run *run,
 	struct report_request t = {.runs = run,
 				   .len = 1,
 				   .colour = live_may_colour(stdout),
-				   .width = live_columns()};
+				   .width = live_columns(),
+				   .names_files = true};
 
 	if (opts->stream) {
 		print_on_one_line(run);
@@ -53,16 +54,6 @@ static int cmd_analyse_print(const struct loaded_run *run,
 	return 0;
 }
 
-static void cmd_analyse_print_files(const char *dir, const char *files, bool brief)
-{
-	if (brief)
-		(void)printf("page       %s/report.html\n"
-			     "details    kchaos report %s\n",
-			     dir, dir);
-	else
-		(void)printf("%s/: %s\n", dir, files);
-}
-
 static int cmd_analyse_write_reports(const struct loaded_run *run,
 				     const struct verdict_opts *opts, struct err *e)
 {
@@ -71,8 +62,8 @@ static int cmd_analyse_write_reports(const struct loaded_run *run,
 
 	if (rc == 0)
 		rc = cmd_analyse_print(run, opts, e);
-	if (rc == 0 && !opts->quiet && !opts->json && !opts->stream)
-		cmd_analyse_print_files(run->dir, strbuf_text(&files), opts->brief);
+	if (rc == 0 && !opts->quiet && !opts->json && !opts->stream && !opts->brief)
+		(void)printf("%s/: %s\n", run->dir, strbuf_text(&files));
 	strbuf_release(&files);
 	github_write_report_in_ci(run);
 	return rc < 0 ? rc : verdict_exit_code(run->v.overall);

@@ -30,6 +30,7 @@ static int as_short_text(const struct report_request *t, struct strbuf *out,
 	for (size_t i = 0; i < t->len; i++) {
 		if (i)
 			strbuf_addch(out, '\n');
+		style.dir = t->names_files ? t->runs[i].dir : NULL;
 		report_text_short(&t->runs[i].f, &t->runs[i].v, &style, out);
 	}
 	return 0;

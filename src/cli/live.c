@@ -72,7 +72,8 @@ void live_begin(struct live *l, const char *name, bool quiet, bool json)
 	const char *term = environment_get("TERM");
 	bool screen = isatty(STDERR_FILENO) && !(term && strcmp(term, "dumb") == 0);
 
-	*l = (struct live){.name = name, .colour = live_may_colour(stderr)};
+	*l = (struct live){
+		.name = name, .begin_ns = NEVER, .colour = live_may_colour(stderr)};
 	l->mode = json     ? LIVE_JSON
 		  : quiet  ? LIVE_QUIET
 		  : screen ? LIVE_BLOCK
@@ -90,23 +91,30 @@ void live_end(struct live *l)
 	(void)pthread_mutex_destroy(&l->lock);
 }
 
-static void live_print_line(struct live *l, int64_t now_ns, const char *text)
+void live_add_line(const struct live *l, int64_t at_ns, const char *text,
+		   struct strbuf *out)
 {
 	char *masked = secret_mask(text);
 
-	pthread_mutex_lock(&l->lock);
-	erase(l);
-	(void)fprintf(stderr, "%+8.2fs  %s\n", ns_to_s(now_ns), masked);
-	pthread_mutex_unlock(&l->lock);
+	strbuf_addf(out, "%*s  %s\n", CLOCK_WIDTH,
+		    l->begin_ns == NEVER ? "setup" : CLOCK_TEXT(at_ns, l->begin_ns),
+		    masked);
 	free(masked);
 }
 
-static void live_on_stage(void *arg, int64_t now_ns, const char *text)
+static void live_on_stage(void *arg, int64_t at_ns, const char *text)
 {
 	struct live *l = arg;
+	struct strbuf line = STRBUF_INIT;
 
-	if (l->mode == LIVE_PLAIN || l->mode == LIVE_BLOCK)
-		live_print_line(l, now_ns, text);
+	if (l->mode != LIVE_PLAIN && l->mode != LIVE_BLOCK)
+		return;
+	live_add_line(l, at_ns, text, &line);
+	pthread_mutex_lock(&l->lock);
+	erase(l);
+	(void)fputs(strbuf_text(&line), stderr);
+	pthread_mutex_unlock(&l->lock);
+	strbuf_release(&line);
 }
 
 static void live_on_event(void *arg, const struct event *ev)
@@ -114,6 +122,8 @@ static void live_on_event(void *arg, const struct event *ev)
 	struct live *l = arg;
 	char *json;
 
+	if (ev->kind == EVENT_PHASE && l->begin_ns == NEVER)
+		l->begin_ns = ev->at_ns;
 	if (l->mode != LIVE_JSON)
 		return;
 	json = event_to_json(ev);
@@ -128,41 +138,56 @@ static int64_t phase_weight_ns(const struct phase_plan *p)
 	return p->for_ns ? p->for_ns : 10 * NS_PER_S;
 }
 
-static double progress_percent(const struct run_status *s)
+/* Of a phase that ends with `written`: the share of the records that have an outcome; else -1. */
+static double progress_written(const struct run_status *s)
 {
-	int64_t done = 0, all = 0, in = s->now_ns - s->phase_begin_ns;
+	const struct until_plan *until = &s->plan->phases[s->phase].until;
 
-	for (size_t i = 0; i < s->plan->n_phases; i++) {
-		int64_t weight = phase_weight_ns(&s->plan->phases[i]);
-
-		all += weight;
-		if ((int)i < s->phase)
-			done += weight;
-		else if ((int)i == s->phase)
-			done += in < weight ? in : weight;
-	}
-	return all ? 100 * (double)done / (double)all : 0;
+	for (size_t i = 0;
+	     until->kind && strcmp(until->kind, "written") == 0 && i < s->n_workloads;
+	     i++)
+		if (strcmp(until->want, s->workloads[i].name) == 0 &&
+		    s->plan->workloads[i].records > 0)
+			return (double)(s->workloads[i].good + s->workloads[i].bad) /
+			       (double)s->plan->workloads[i].records;
+	return -1;
 }
 
-static void header_line(const struct run_status *s, struct strbuf *b)
+static double progress_percent(const struct run_status *s)
+{
+	double weight = (double)phase_weight_ns(&s->plan->phases[s->phase]);
+	double share = progress_written(s) >= 0
+			       ? progress_written(s)
+			       : (double)(s->now_ns - s->phase_begin_ns) / weight;
+	double done = weight * (share < 1 ? share : 1), all = 0;
+
+	for (size_t i = 0; i < s->plan->n_phases; i++) {
+		all += (double)phase_weight_ns(&s->plan->phases[i]);
+		if ((int)i < s->phase)
+			done += (double)phase_weight_ns(&s->plan->phases[i]);
+	}
+	return 100 * done / all;
+}
+
+static void header_line(const struct live *l, const struct run_status *s,
+			struct strbuf *b)
 {
 	const struct phase_plan *ph = s->phase >= 0 ? &s->plan->phases[s->phase] : NULL;
-	double in = ns_to_s(s->now_ns - s->phase_begin_ns);
+	struct strbuf text = STRBUF_INIT;
 
-	strbuf_addf(b, "%s  ", s->plan->name);
 	if (!ph)
-		strbuf_addstr(b, s->stage);
-	else if (s->phase_end_ns == NEVER)
-		strbuf_addf(b,
-			    "%.0f %%  phase %d/%zu %s  until %s %s, %.1f s (at most %s)",
-			    progress_percent(s), s->phase + 1, s->plan->n_phases,
-			    ph->name, ph->until.kind, ph->until.want, in,
-			    DURATION_TEXT(ph->until.timeout_ns));
+		strbuf_addstr(&text, s->stage);
 	else
-		strbuf_addf(b, "%.0f %%  phase %d/%zu %s  %.1f s to go",
-			    progress_percent(s), s->phase + 1, s->plan->n_phases,
-			    ph->name, ns_to_s(s->phase_end_ns - s->now_ns));
-	strbuf_addch(b, '\n');
+		strbuf_addf(&text, "%.0f %%  phase %d/%zu %s  ", progress_percent(s),
+			    s->phase + 1, s->plan->n_phases, ph->name);
+	if (ph && s->phase_end_ns == NEVER)
+		strbuf_addf(&text, "until %s %s, %.1f s (at most %s)", ph->until.kind,
+			    ph->until.want, ns_to_s(s->now_ns - s->phase_begin_ns),
+			    DURATION_TEXT(ph->until.timeout_ns));
+	else if (ph)
+		strbuf_addf(&text, "%.1f s to go", ns_to_s(s->phase_end_ns - s->now_ns));
+	live_add_line(l, s->now_ns, strbuf_text(&text), b);
+	strbuf_release(&text);
 }
 
 static const char *node_state(const struct node_view *n)
@@ -228,8 +253,9 @@ static void nodes_line(const struct run_status *s, bool colour, struct strbuf *b
 		strbuf_addf(b, " (* active controller, epoch %d)", epoch);
 	else
 		strbuf_addstr(b, " no active controller");
-	strbuf_addf(b, "\n  in sync  %zu of %zu, %zu leaderless\n", isr.in_sync,
-		    isr.replicas, isr.leaderless);
+	strbuf_addf(
+		b, "\n  in sync  %zu of %zu replicas; partitions without a leader: %zu\n",
+		isr.in_sync, isr.replicas, isr.leaderless);
 }
 
 static void workload_line(const struct workload_status *w, bool colour, struct strbuf *b)
@@ -241,11 +267,22 @@ static void workload_line(const struct workload_status *w, bool colour, struct s
 	strbuf_addf(b, "  %-16.16s %-10s %7.0f/s  %8" PRId64 " %s", w->name,
 		    operation_name(w->operation), w->per_s, w->good, what);
 	if (w->bad)
-		strbuf_addf(b, "  %" PRId64 " not", w->bad);
-	if (w->out)
+		strbuf_addf(b, "  %" PRId64 " failed", w->bad);
+	/* Only the analysis knows whether there was something to read. */
+	if (w->out && w->operation == OPERATION_CONSUME)
+		strbuf_addf(b, "  nothing for %s", DURATION_TEXT(w->silent_ns));
+	else if (w->out)
 		strbuf_addf(b, "  %sOUT for %s%s", colour ? "\033[31m" : "",
 			    DURATION_TEXT(w->silent_ns), colour ? "\033[0m" : "");
 	strbuf_addch(b, '\n');
+}
+
+void live_add_block(const struct live *l, const struct run_status *s, struct strbuf *out)
+{
+	header_line(l, s, out);
+	nodes_line(s, l->colour, out);
+	for (size_t i = 0; i < s->n_workloads; i++)
+		workload_line(&s->workloads[i], l->colour, out);
 }
 
 static void live_on_tick(void *arg, const struct run_status *s)
@@ -256,10 +293,7 @@ static void live_on_tick(void *arg, const struct run_status *s)
 
 	if (l->mode != LIVE_BLOCK)
 		return;
-	header_line(s, &b);
-	nodes_line(s, l->colour, &b);
-	for (size_t i = 0; i < s->n_workloads; i++)
-		workload_line(&s->workloads[i], l->colour, &b);
+	live_add_block(l, s, &b);
 	/* The last column stays free: some terminals wrap when it is filled. */
 	live_cut(&cut, strbuf_text(&b), columns_of(STDERR_FILENO) - 1);
 	for (size_t i = 0; i < cut.len; i++)

@@ -19,6 +19,8 @@ struct live {
 	enum live_mode mode;
 	bool colour;
 	const char *name; /* scenario */
+	/* Of the first phase: times count from it, as in the reports. NEVER: it has not begun. */
+	int64_t begin_ns;
 	pthread_mutex_t lock;
 	int drawn_lines; /* of the block on the screen now */
 };
@@ -27,6 +29,11 @@ struct live {
 void live_begin(struct live *l, const char *name, bool quiet, bool json);
 void live_end(struct live *l);
 struct run_watch live_watch(struct live *l);
+
+/* Appends a line of the progress, and the block that is drawn below those lines. */
+void live_add_line(const struct live *l, int64_t at_ns, const char *text,
+		   struct strbuf *out);
+void live_add_block(const struct live *l, const struct run_status *s, struct strbuf *out);
 
 /* May colours go to this stream? */
 bool live_may_colour(FILE *stream);

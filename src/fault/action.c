@@ -8,6 +8,7 @@
 #include "fault/node_data.h"
 #include "fault/undo.h"
 #include "model/action_schedule.h"
+#include "model/action_sentence.h"
 
 #include <assert.h>
 
@@ -37,6 +38,10 @@ static void action_exec_emit(const struct action_exec *exec, enum step step,
 	ev.code = why ? xstrdup(code_text(why->code)) : NULL;
 	if (ids)
 		ids_copy(&ev.ids, ids);
+	if (step == STEP_REQUESTED && action_text(exec->plan, "from"))
+		ids_copy(&ev.others, &exec->others);
+	if (exec->ctx->plan)
+		ev.listed = plan_listed_number(exec->ctx->plan, ev.phase, exec->plan);
 	exec->ctx->emit(exec->ctx->arg, &ev);
 	event_release(&ev);
 }

@@ -83,7 +83,9 @@ static const struct action_row burst_row = {
 	.type.name = "burst",
 	.type.order = 290,
 	.type.fields = burst_fields,
-	.type.sentence = {"additional load", "дополнительная нагрузка"},
+	.type.sentence =
+		{"{rate} additional records/s[workload: of {workload}] for {for}",
+		 "[workload:{workload}: ]дополнительно {rate} записей/с в течение {for}"},
 	.help = "produce additional records for a limited time",
 	.needs = "a producing workload",
 	.proven =

@@ -143,7 +143,11 @@ static const struct action_row corrupt_row = {
 	.type.name = "corrupt",
 	.type.order = 220,
 	.type.fields = corrupt_fields,
-	.type.sentence = {"a log of {0} corrupted", "{0}: журнал повреждён"},
+	.type.sentence =
+		{"last {bytes} of the {what} log of {0} "
+		 "[how=garble:overwritten][how=truncate:cut off]",
+		 "{0}: конец лога[what=metadata: метаданных][what: {what}] ({bytes}) "
+		 "[how=garble:испорчен][how=truncate:отрезан]"},
 	.help = "overwrite or truncate the end of a log of a stopped node",
 	.needs = "a stopped node with its log directory on a volume",
 	.proven = "size or checksum of the log segment have changed",

@@ -46,8 +46,10 @@ static const struct action_row crash_loop_row = {
 	.type.fields = crash_loop_fields,
 	.type.is_chain = true,
 	.type.effect = ACTION_TAKES_DOWN,
-	.type.sentence = {"{0} killed each time after its start",
-			  "{0}: завершение после каждого запуска"},
+	.type.sentence =
+		{"{0}[!0:nodes] killed [after:{after} ]after each start, for {for}",
+		 "{0}[!0:узлы]: завершение [after:через {after} ]после каждого запуска "
+		 "в течение {for}"},
 	.help = "kill the node each time after it is started",
 	.proven = "for each kill, Docker reports the container as exited",
 	.undone = "the node is started and keeps running",

@@ -184,7 +184,11 @@ static const struct action_row elect_row = {
 	.type.name = "elect",
 	.type.order = 360,
 	.type.fields = elect_fields,
-	.type.sentence = {"leader election triggered", "запущены выборы лидеров"},
+	.type.sentence = {"{type} leader election requested[topic: for {topic}]"
+			  "[partition:/{partition}]",
+			  "запрошены [type=unclean:«нечистые» выборы лидеров]"
+			  "[type=preferred:выборы предпочтительных лидеров]"
+			  "[topic: для {topic}][partition:/{partition}]"},
 	.help = "trigger a leader election: preferred, or unclean for partitions without a leader",
 	.needs = "an active controller",
 	.proven = "the controller reports which partitions have a new leader",

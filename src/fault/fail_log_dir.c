@@ -279,8 +279,9 @@ static const struct action_row fail_log_dir_row = {
 	.type.fields = fail_log_dir_fields,
 	.type.lasts = true,
 	.type.revert_restarts = true,
-	.type.sentence = {"a log directory of {0} failed",
-			  "{0}: отказ каталога журналов"},
+	.type.sentence =
+		{"log directory[dir: {dir}][holding: with {holding}] of {0} failed",
+		 "{0}: отказ каталога логов[dir: {dir}][holding: с партицией {holding}]"},
 	.help = "let one log directory of a broker fail, as one disk of several does (JBOD)",
 	.needs = "log directories on volumes",
 	.proven =

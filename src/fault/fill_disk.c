@@ -177,7 +177,8 @@ static const struct action_row fill_disk_row = {
 	.type.fields = fill_disk_fields,
 	.type.lasts = true,
 	.type.effect = ACTION_TAKES_DOWN,
-	.type.sentence = {"disk of {0} filled", "{0}: диск заполнен"},
+	.type.sentence = {"disk of {0} filled[leave: but for {leave}]",
+			  "{0}: диск заполнен[leave:, свободно {leave}]"},
 	.help = "fill the disk of the log directory; the broker shuts down at its next failed write",
 	.needs =
 		"a log directory on a volume of limited size, see compose/small-disks-3.yaml",

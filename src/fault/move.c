@@ -259,7 +259,8 @@ static const struct action_row move_row = {
 	.type.order = 370,
 	.type.fields = move_fields,
 	.type.lasts = true,
-	.type.sentence = {"a partition reassigned to {0}", "партиция перенесена на {0}"},
+	.type.sentence = {"{partition} reassigned[0: to {0}]",
+			  "партиция {partition} перенесена[0: на {0}]"},
 	.help = "reassign the replicas of a partition to other brokers and wait for completion",
 	.needs = "an active controller",
 	.proven =

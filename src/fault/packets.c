@@ -6,6 +6,12 @@
 
 /* ---- partition: blocks the network between two groups of nodes, or between nodes and clients ---- */
 
+/* The ends of the sentences: which packets are affected. */
+#define ONE_WAY_EN "[direction=in:, incoming only][direction=out:, outgoing only]"
+#define ONE_WAY_RU "[direction=in:, только входящие][direction=out:, только исходящие]"
+#define PATH_EN    "[from: on the link with {from}]" ONE_WAY_EN
+#define PATH_RU    "[from: на связи с {from}]" ONE_WAY_RU
+
 static const struct field partition_fields[] = {
 	ACTION_NODE,
 	{"from", FIELD_SELECTOR, 0, NULL, FROM_CLIENTS,
@@ -56,7 +62,11 @@ static const struct action_row partition_row = {
 	.type.order = 100,
 	.type.fields = partition_fields,
 	.type.effect = ACTION_TAKES_DOWN,
-	.type.sentence = {"{0} cut off by a network partition", "{0}: отрезан от сети"},
+	.type.sentence =
+		{"{0} cut off[from: from {from}] by a network partition" ONE_WAY_EN
+		 "[listener:, on the {listener} listener only]",
+		 "{0}: разрыв сети[from: с {from}]" ONE_WAY_RU
+		 "[listener:, только listener {listener}]"},
 	.help = "network partition: drop all packets between two groups of nodes, or between nodes and clients",
 	.needs = "a helper image with iptables",
 	.proven = "the kernel lists the rules in the node's network namespace",
@@ -86,7 +96,8 @@ static const struct action_row loss_row = {
 	.type.name = "loss",
 	.type.order = 110,
 	.type.fields = loss_fields,
-	.type.sentence = {"{0}: packet loss", "{0}: потеря пакетов"},
+	.type.sentence = {"{percent} of the packets of {0} dropped" PATH_EN,
+			  "{0}: теряется {percent} пакетов" PATH_RU},
 	.help = "packet loss: drop a share of the arriving packets",
 	.needs = "a helper image with iptables; kernel: xt_statistic",
 	.proven = "the kernel lists the rules in the node's network namespace",
@@ -129,8 +140,8 @@ static const struct action_row rate_row = {
 	.type.name = "rate",
 	.type.order = 120,
 	.type.fields = rate_fields,
-	.type.sentence = {"{0}: network bandwidth limited",
-			  "{0}: полоса сети ограничена"},
+	.type.sentence = {"network of {0} limited to {per_second}/s" PATH_EN,
+			  "{0}: сеть ограничена до {per_second}/с" PATH_RU},
 	.help = "limit the network bandwidth",
 	.needs =
 		"a helper image with tc; kernel: sch_tbf, ifb, act_mirred; with `from`: sch_htb",
@@ -210,7 +221,9 @@ static const struct action_row delay_row = {
 	.type.name = "delay",
 	.type.order = 130,
 	.type.fields = delay_fields,
-	.type.sentence = {"{0}: packets delayed", "{0}: задержка пакетов"},
+	.type.sentence =
+		{"packets of {0} delayed by {time}[jitter: ± {jitter}]" PATH_EN,
+		 "{0}: пакеты задерживаются на {time}[jitter: ± {jitter}]" PATH_RU},
 	.help = "add latency to the packets that the node sends",
 	NETEM_ROW,
 };
@@ -220,7 +233,8 @@ static const struct action_row reorder_packets_row = {
 	.type.name = "reorder-packets",
 	.type.order = 140,
 	.type.fields = reorder_fields,
-	.type.sentence = {"{0}: packets reordered", "{0}: нарушен порядок пакетов"},
+	.type.sentence = {"{percent} of the packets of {0} reordered" PATH_EN,
+			  "{0}: нарушен порядок {percent} пакетов" PATH_RU},
 	.help = "change the order of the packets that the node sends",
 	NETEM_ROW,
 };
@@ -230,7 +244,8 @@ static const struct action_row duplicate_packets_row = {
 	.type.name = "duplicate-packets",
 	.type.order = 150,
 	.type.fields = duplicate_fields,
-	.type.sentence = {"{0}: packets duplicated", "{0}: дублирование пакетов"},
+	.type.sentence = {"{percent} of the packets of {0} duplicated" PATH_EN,
+			  "{0}: дублируется {percent} пакетов" PATH_RU},
 	.help = "duplicate a share of the packets that the node sends",
 	NETEM_ROW,
 };
@@ -240,7 +255,8 @@ static const struct action_row corrupt_packets_row = {
 	.type.name = "corrupt-packets",
 	.type.order = 160,
 	.type.fields = corrupt_packets_fields,
-	.type.sentence = {"{0}: packets corrupted", "{0}: повреждение пакетов"},
+	.type.sentence = {"{percent} of the packets of {0} corrupted" PATH_EN,
+			  "{0}: повреждается {percent} пакетов" PATH_RU},
 	.help = "corrupt a share of the packets that the node sends",
 	NETEM_ROW,
 };

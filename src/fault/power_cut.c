@@ -152,8 +152,10 @@ static const struct action_row power_cut_row = {
 	.type.fields = power_cut_fields,
 	.type.lasts = true,
 	.type.effect = ACTION_TAKES_DOWN,
-	.type.sentence = {"{0}: power failure; what was not on the disk yet is lost",
-			  "{0}: отключение питания, потеряно всё, что не было на диске"},
+	.type.sentence =
+		{"power of {0} cut: unflushed writes of the last {unflushed} are lost",
+		 "{0}: отключение питания, потеряно не сброшенное на диск "
+		 "за последние {unflushed}"},
 	.help = "kill the node, and lose what it had not flushed to its disk",
 	.needs = "a log directory on a volume",
 	.proven = "Docker reports the container as exited, and its logs are shorter",

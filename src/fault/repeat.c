@@ -47,7 +47,10 @@ static const struct action_row repeat_row = {
 	.type.fields = repeat_fields,
 	.type.is_chain = true,
 	.type.inner = "do",
-	.type.sentence = {"repeated actions", "повторяющиеся действия"},
+	.type.sentence =
+		{"actions repeated every {every}[times:, rounds: {times}][for: for {for}]",
+		 "повтор действий с интервалом {every}[times:, повторов: {times}]"
+		 "[for: в течение {for}]"},
 	.help = "repeat actions: a number of times, for a duration, or until a condition holds",
 	.proven = "as for each of the actions",
 	.undone = "as for each of the actions",

@@ -20,6 +20,13 @@ static const char new_address_help[] =
 		"new_address", FIELD_BOOL, 0, "false", NULL, new_address_help \
 	}
 
+#define RESTART_EN                                                                       \
+	"[down_for:, down for {down_for}][image:, with {image}][config:, with {config}]" \
+	"[new_address:, with a new address]"
+#define RESTART_RU                                                                                        \
+	"[down_for:, простой {down_for}][image:, с образом {image}][config:, с {config}]" \
+	"[new_address:, с новым адресом]"
+
 static const struct field restart_fields[] = {
 	ACTION_NODE,
 	{"timeout", FIELD_DURATION, 0, NULL, NULL,
@@ -182,7 +189,7 @@ static const struct action_row restart_row = {
 	.type.order = 50,
 	.type.fields = restart_fields,
 	.type.effect = ACTION_TAKES_DOWN,
-	.type.sentence = {"{0} restarted", "{0}: перезапуск"},
+	.type.sentence = {"{0} restarted" RESTART_EN, "{0}: перезапуск" RESTART_RU},
 	.help = "stop the node and start it again, also with another image or configuration",
 	.proven = "Docker reports the container as exited, then as running",
 	.undone = "the node is started again if the action was interrupted",
@@ -202,8 +209,8 @@ static const struct action_row rolling_restart_row = {
 	.type.fields = rolling_fields,
 	.type.is_chain = true,
 	.type.effect = ACTION_TAKES_DOWN,
-	.type.sentence = {"{0} restarted, one after the other",
-			  "{0}: перезапуск по очереди"},
+	.type.sentence = {"{0}[!0:nodes] restarted one after the other" RESTART_EN,
+			  "{0}[!0:узлы]: перезапуск по очереди" RESTART_RU},
 	.help = "restart the nodes one after the other, the active controller last; by default, wait for the replicas in between",
 	.proven =
 		"for each restart, Docker reports the container as exited, then as running, and every replica is in sync",

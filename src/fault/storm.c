@@ -53,7 +53,8 @@ static const struct action_row storm_row = {
 	.type.fields = storm_fields,
 	.type.is_chain = true,
 	.type.inner = "of",
-	.type.sentence = {"random faults", "случайные отказы"},
+	.type.sentence = {"a random fault every {every} for {for}",
+			  "случайные отказы с интервалом {every} в течение {for}"},
 	.help = "random faults, repeatable with the same seed; the number of simultaneous faults is limited",
 	.proven =
 		"as for each of the actions; the storm fails if every fault was skipped",

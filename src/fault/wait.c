@@ -29,7 +29,13 @@ static const struct action_row wait_row = {
 	.type.name = "wait",
 	.type.order = 390,
 	.type.fields = wait_fields,
-	.type.sentence = {"wait", "ожидание"},
+	.type.sentence =
+		{"waiting[for: for {for}][isr: until the ISR is {isr}]"
+		 "[quorum: until a quorum is {quorum}][leaders: until the leaders are {leaders}]"
+		 "[nodes: until the nodes are {nodes}]",
+		 "ожидание[for: {for}][isr: условия isr: {isr}]"
+		 "[quorum: условия quorum: {quorum}][leaders: условия leaders: {leaders}]"
+		 "[nodes: условия nodes: {nodes}]"},
 	.help = "wait for a duration or a condition before the next action",
 	.proven = "the condition holds, or the duration has passed",
 	.shorthand = "for",

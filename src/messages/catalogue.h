@@ -23,6 +23,7 @@
 #include "messages/expected.h"
 #include "messages/findings.h"
 #include "messages/page.h"
+#include "messages/screen.h"
 #include "messages/story.h"
 #include "messages/timeline.h"
 #include "messages/verdict.h"
@@ -36,6 +37,7 @@
 	SEEN_PHRASES(X)     \
 	ANSWER_PHRASES(X)   \
 	STORY_PHRASES(X)    \
+	SCREEN_PHRASES(X)   \
 	EXIT_PHRASES(X)     \
 	ADVICE_PHRASES(X)   \
 	TIMELINE_PHRASES(X) \

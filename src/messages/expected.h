@@ -11,8 +11,8 @@
 	X(EXPECTED_AT_LEAST, "{0} s or more", "{0} с или больше") \
 	X(EXPECTED_RANGE, "{0}-{1} s", "{0}–{1} с") \
 	/* a difference */ \
-	X(EXPECTED_NOT, "{0}, {1}: no rule expects an outage here; observed: {2}", "{0}, {1}: по правилам простоя здесь нет; наблюдалось: {2}") \
-	X(EXPECTED_DIFFERS, "{0}, {1}: expected outage {2}, because {3}; observed: {4}", "{0}, {1}: ожидался простой {2}, потому что {3}; наблюдалось: {4}") \
+	X(EXPECTED_NOT, "{0}, {1}: no rule predicts an outage here; observed: {2}", "{0}, {1}: по правилам простоя здесь нет; наблюдалось: {2}") \
+	X(EXPECTED_DIFFERS, "{0}, {1}: predicted outage {2}, because {3}; observed: {4}", "{0}, {1}: ожидался простой {2}, потому что {3}; наблюдалось: {4}") \
 	X(EXPECTED_OBSERVED, "{0} ({1})", "{0} ({1})") \
 	X(EXPECTED_NO_OUTAGE, "none", "простоя не было") \
 	/* rules by which a client is without service; predict/rules.c has all of them in detail */ \

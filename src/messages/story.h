@@ -5,23 +5,18 @@
 /* clang-format off */
 #define STORY_PHRASES(X) \
 	/* what was done */ \
-	X(DID_OTHER, "{0} {1}", "{0} {1}") \
-	X(THIS_MACHINE, "this machine", "эта машина") \
-	X(DID_COMMAND, "{0}: command `{1}`", "{0}: команда `{1}`") \
 	X(DID_FAILED, "{0} {1} failed: {2}", "действие {0} {1} не удалось: {2}") \
 	X(WAS_CONTROLLER, "the active controller", "активный контроллер") \
 	X(LED_PARTITIONS, "leader of {0} {0:partition|partitions}", "лидер {0} {0:партиции|партиций|партиций}") \
 	X(LED_NAMED, "leader of {0}", "лидер {0}") \
-	X(WITH_IMAGE, "with {0}", "с образом {0}") \
 	X(UNDONE_AT, "reverted at {0}", "отменено в {0}") \
 	X(DOWN_FROM, "down from {0}", "не работает с {0}") \
-	X(CUT_FROM, "from {0}", "от {0}") \
 	X(WAS_COORDINATOR, "coordinator of {0}", "координатор {0}") \
 	X(NOT_CONFIRMED, "its effect was not confirmed", "результат не подтверждён") \
 	X(MORE_ACTIONS, "{0} more {0:action|actions} from here on", "далее ещё {0} {0:действие|действия|действий}") \
 	/* what happened */ \
 	X(STORY_OUTAGE_TOO, "{0} for {1}{2}", "{0}: {1}{2}") \
-	X(STORY_OTHER_WORKLOADS, "{0}; {1} more for a shorter time", \
+	X(STORY_OTHER_WORKLOADS, "{0}; {1} more {1:workload|workloads} for a shorter time", \
 	  "{0}; ещё у {1} {1:нагрузки|нагрузок|нагрузок} простой был короче") \
 	X(STORY_BEGAN_WITH, "began with {0}; {1}", "началось с {0}; {1}") \
 	X(STORY_FIRST, "first {0} for {1}{2}; then {3}", "сначала {0} — {1}{2}; затем {3}") \
@@ -60,7 +55,7 @@
 	X(STORY_OUTAGE, "{0} unavailable for {1}{2}", "{0}: простой {1}{2}") \
 	X(STORY_SILENT, "no answer from {0} for {1}", "нет ответа от {0} в течение {1}") \
 	X(STORY_OTHERS_ANSWERED, "{0}, while other brokers answered", "{0}, другие брокеры отвечали") \
-	X(STORY_NONE_ANSWERED, "{0}, of which {1} with no broker answering {2}", \
+	X(STORY_NONE_ANSWERED, "{0}; for {1} of this time no broker answered {2}", \
 	  "{0}, из них {1} на запросы {2} не отвечал ни один брокер") \
 	X(STORY_TO_THE_END, "{0}, until the end of the run", "{0}, до конца прогона") \
 	X(STORY_WITH_BAR, "{0} ± {1}", "{0} ± {1}") \

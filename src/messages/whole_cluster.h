@@ -10,7 +10,7 @@
 	X(ARE_OFFLINE, "offline", "без лидера") \
 	X(ARE_REFUSING, "refusing acks=all", "без записи с acks=all") \
 	X(ARE_UNKNOWN, "in an unknown state", "в неизвестном состоянии") \
-	X(NONE_STAYED_OUT, "by Kafka's metadata no partition stayed out", \
+	X(NONE_STAYED_OUT, "Kafka reported no partition as down for longer than a failover takes", \
 	  "по метаданным Kafka ни одна партиция не осталась недоступной") \
 	X(FAILOVER_TOOK, "failovers took up to {0}", "переключения занимали до {0}") \
 	X(LIMIT_OFFLINE, "{0} offline", "{0} без лидера") \
@@ -25,7 +25,8 @@
 	X(SURVIVES, "no outage by design ({0} {0:voter|voters}, {1} {1:broker|brokers}, {2} {2:topic|topics} and the defaults)", \
 	  "настройки кластера не приводят к простою ({0} {0:голосующий контроллер|голосующих контроллера|голосующих контроллеров}, {1} {1:брокер|брокера|брокеров}, {2} {2:топик|топика|топиков} и значения по умолчанию)") \
 	X(DOES_NOT_SURVIVE, "an outage by design: {0}", "настройки кластера приводят к простою: {0}") \
-	X(ANY_NODE_CAN_FAIL, "any one node can fail", "кластер выдержит отказ любого одного узла") \
+	X(ANY_NODE_CAN_FAIL, "the cluster is set up to survive the loss of any one node", \
+	  "кластер выдержит отказ любого одного узла") \
 	X(ONE_NODE_IS_OUTAGE, "the loss of one node can be an outage: {0}", \
 	  "отказ одного узла может привести к простою: {0}") \
 	X(FEW_VOTERS, "the quorum has {0} {0:voter|voters}, needs {1}", \

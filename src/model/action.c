@@ -51,20 +51,6 @@ enum action_effect action_effect(const char *name)
 	return type ? type->effect : ACTION_LEAVES_UP;
 }
 
-char *action_sentence(const char *name, bool in_russian, const char *subject)
-{
-	const struct action_type *type = action_type_find(name);
-	const char *text, *place;
-
-	if (!type)
-		return NULL;
-	text = in_russian ? type->sentence.ru : type->sentence.en;
-	place = strstr(text, "{0}");
-	return place ? xasprintf("%.*s%s%s", (int)(place - text), text, subject,
-				 place + strlen("{0}"))
-		     : xstrdup(text);
-}
-
 /* ---- values of keys ---- */
 
 /* Plans, and so run directories, have the key `node` under the name "target". */

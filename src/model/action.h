@@ -25,7 +25,7 @@ struct action_type {
 	/* Its keys. This is the only place of their defaults. */
 	const struct field *fields;
 	enum action_effect effect;
-	/* What was done, for reports. "{0}" stands for the nodes, the workload or the text. */
+	/* What was done, with the places of model/action_sentence.h. */
 	struct {
 		const char *en, *ru;
 	} sentence;
@@ -52,8 +52,6 @@ const struct action_type *action_type_find(const char *name);
 
 /* An unknown action leaves its nodes up. */
 enum action_effect action_effect(const char *name);
-/* "kafka1 killed". Caller frees. NULL: an unknown action. */
-char *action_sentence(const char *name, bool in_russian, const char *subject);
 
 /* ---- values of keys: as in the scenario, else the default ---- */
 

@@ -33,6 +33,7 @@ void event_release(struct event *ev)
 	free(ev->voters);
 	ids_release(&ev->ids);
 	ids_release(&ev->fenced);
+	ids_release(&ev->others);
 	ids_release(&ev->replicas);
 	ids_release(&ev->isr);
 	ids_release(&ev->elr);
@@ -51,6 +52,7 @@ void event_copy(struct event *to, const struct event *from)
 				    : NULL;
 	ids_copy(&to->ids, &from->ids);
 	ids_copy(&to->fenced, &from->fenced);
+	ids_copy(&to->others, &from->others);
 	ids_copy(&to->replicas, &from->replicas);
 	ids_copy(&to->isr, &from->isr);
 	ids_copy(&to->elr, &from->elr);

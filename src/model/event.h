@@ -99,6 +99,10 @@ struct event {
 	char *code;
 	struct ids ids;    /* ACTION, HOST: nodes; REGISTERED: unfenced */
 	struct ids fenced; /* REGISTERED */
+	/* requested ACTION: the nodes that `from` selected */
+	struct ids others;
+	/* ACTION: which one of a `repeat` or `storm` it is (plan_listed_action()); 0: none */
+	int listed;
 
 	char *topic; /* PARTITION, SETTLED, REPLICA */
 	int32_t partition;

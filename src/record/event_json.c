@@ -34,6 +34,8 @@ static const struct json_member action_rows[] = {
 	AS("nodes", IDS, ids),
 	MASKED("text"),
 	MINE(TEXT, code),
+	MEMBER_OPTIONAL(IDS, struct event, others),
+	MEMBER_OPTIONAL(INT32, struct event, listed),
 	MEMBER_END};
 static const struct json_member workload_rows[] = {MINE(TEXT, name), MINE(INT32, member),
 						   MASKED("text"), MEMBER_END};

@@ -42,6 +42,8 @@ struct report_request {
 	enum lang lang;
 	bool colour; /* text on a terminal that can */
 	int width;   /* columns of text; 0: 100 */
+	/* The short text names the reports in the run directory, which have just been written. */
+	bool names_files;
 	const char *
 		file; /* the output file; other files of the report are written beside it; NULL: standard output */
 };

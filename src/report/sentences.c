@@ -273,13 +273,13 @@ double hist_percentile_ms(const struct hist *h, unsigned permyriad)
 struct table load_table(enum msg_id first, bool has_expected, enum lang lang)
 {
 	const enum msg_id titles[] = {
-		first,         MSG_T_DUE,     MSG_T_SERVED,   MSG_T_LATE, MSG_T_REJECTED,
-		MSG_T_UNKNOWN, MSG_T_LONGEST, MSG_T_EXPECTED, MSG_T_ANY,  MSG_T_ALL,
+		first,         MSG_T_DUE,     MSG_T_SERVED,    MSG_T_LATE, MSG_T_REJECTED,
+		MSG_T_UNKNOWN, MSG_T_LONGEST, MSG_T_PREDICTED, MSG_T_ANY,  MSG_T_ALL,
 		MSG_T_P50,     MSG_T_P99,     MSG_T_MAX};
 	struct table t = {.align = has_expected ? "lrrrrrrrrrrrr" : "lrrrrrrrrrrr"};
 
 	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
-		if (has_expected || titles[i] != MSG_T_EXPECTED)
+		if (has_expected || titles[i] != MSG_T_PREDICTED)
 			TABLE_ADD(&t, phrase_template(titles[i], lang));
 	return t;
 }

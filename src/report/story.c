@@ -29,6 +29,9 @@ enum {
 /* After this long without one, the same controller is reported again. */
 #define WITHOUT_SHOWN_NS NS_PER_S
 
+/* The loss of a controller is seen within this time. */
+#define BRIEF_CONTROLLER_NS (2 * NS_PER_S)
+
 struct story_line *story_add(struct story *s, int64_t at_ns, struct message what)
 {
 	struct story_line *line = GROW(s->lines, s->len);
@@ -55,6 +58,8 @@ struct message story_nodes(const struct findings *f, const struct ids *nodes)
 struct story_outage {
 	const struct window *w;
 	bool is_shown; /* with a longer one */
+	/* Other brokers answered, so it comes after the outages. */
+	bool is_silence;
 };
 
 static int story_longest_first(const void *a, const void *b)
@@ -62,7 +67,11 @@ static int story_longest_first(const void *a, const void *b)
 	const struct window *x = ((const struct story_outage *)a)->w,
 			    *y = ((const struct story_outage *)b)->w;
 	int64_t m = window_length_ns(x), n = window_length_ns(y);
+	int by_kind = ((const struct story_outage *)a)->is_silence -
+		      ((const struct story_outage *)b)->is_silence;
 
+	if (by_kind)
+		return by_kind;
 	if (m != n)
 		return m < n ? 1 : -1;
 	if (x->from_ns != y->from_ns)
@@ -80,7 +89,9 @@ static struct story_outage *story_outages(const struct findings *f, size_t *len)
 	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++)
 		for (size_t k = 0; k < f->workloads[i].n_windows; k++)
 			*GROW(all, *len) = (struct story_outage){
-				.w = &f->workloads[i].windows[k]};
+				.w = &f->workloads[i].windows[k],
+				.is_silence = window_is_silent_broker(
+					f, &f->workloads[i].windows[k])};
 	if (*len)
 		qsort(all, *len, sizeof(*all), story_longest_first);
 	return all;
@@ -333,10 +344,10 @@ static void story_add_outages(struct story *s, const struct findings *f)
 		len ? (int64_t)(WORTH_SHOWING * (double)window_length_ns(all[0].w)) : 0;
 
 	least = least < WORTH_SHOWING_NS ? WORTH_SHOWING_NS : least;
-	for (size_t i = 0; i < len && window_length_ns(all[i].w) >= least; i++) {
+	for (size_t i = 0; i < len; i++) {
 		struct story_affected who;
 
-		if (all[i].is_shown)
+		if (all[i].is_shown || window_length_ns(all[i].w) < least)
 			continue;
 		/* A loss takes the room of an outage on the screen. */
 		if (n_shown++ + (f->n_losses > 0) >= OUTAGES_SHOWN) {
@@ -350,6 +361,25 @@ static void story_add_outages(struct story *s, const struct findings *f)
 }
 
 /* ---- the cluster ---- */
+
+/* A stopping voter can still elect a controller, which then has no majority. */
+static struct message story_controller(const struct findings *f, size_t index,
+				       int64_t without_ns)
+{
+	const struct controller_span *c = &f->controllers[index];
+	struct message node = sentence_node(f, c->node);
+
+	if (index + 1 < f->n_controllers && c[1].node < 0 &&
+	    c->to_ns - c->from_ns < BRIEF_CONTROLLER_NS &&
+	    c[1].to_ns - c[1].from_ns >= WITHOUT_SHOWN_NS &&
+	    without_ns < WITHOUT_SHOWN_NS &&
+	    !spans_covered(f->gaps, f->n_gaps, c[1].from_ns, c[1].to_ns))
+		return MESSAGE(STORY_CONTROLLER_BRIEFLY, node,
+			       message_duration(c->to_ns - c->from_ns));
+	return without_ns ? MESSAGE(STORY_CONTROLLER_AFTER, node,
+				    message_duration(without_ns))
+			  : MESSAGE(STORY_CONTROLLER, node);
+}
 
 static void story_add_controllers(struct story *s, const struct findings *f)
 {
@@ -370,11 +400,7 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 		}
 		if (c->node != last || without_ns >= WITHOUT_SHOWN_NS) {
 			(void)story_add(s, c->from_ns,
-					without_ns ? MESSAGE(STORY_CONTROLLER_AFTER,
-							     sentence_node(f, c->node),
-							     message_duration(without_ns))
-						   : MESSAGE(STORY_CONTROLLER,
-							     sentence_node(f, c->node)));
+					story_controller(f, i, without_ns));
 			n_shown++;
 		}
 		last = c->node;
@@ -468,19 +494,51 @@ void story_release(struct story *s)
 /* From here on waiting for a processor is more than nodes on one machine cost each other. */
 #define BUSY_SHARE 0.8
 
-static bool is_lost_expected(const struct findings *f, const struct verdicts *v,
-			     size_t workload)
+/* What the expectations `lost` about a workload say. */
+struct loss_limits {
+	bool all_hold;
+	/* One of them asks for a loss. */
+	bool is_meant;
+	/* -1: none */
+	int64_t at_most;
+};
+
+static struct loss_limits loss_limits_of(const struct verdicts *v, const char *workload)
 {
+	struct loss_limits l = {.all_hold = true, .at_most = -1};
+
 	for (size_t i = 0; i < v->len; i++) {
 		const struct expect_plan *x = v->expect_result[i].expect;
-		const char *name = params_text(&x->params, "workload", NULL);
+		int64_t at_most = params_num(&x->params, "at_most", -1);
 
-		if (strcmp(x->kind, "lost") == 0 &&
-		    (!name ||
-		     strcmp(name, f->run->header.plan.workloads[workload].name) == 0))
-			return true;
+		if (strcmp(x->kind, "lost") != 0 ||
+		    strcmp(params_text(&x->params, "workload", workload), workload) != 0)
+			continue;
+		l.all_hold &= v->expect_result[i].verdict == VERDICT_PASS;
+		l.is_meant |= params_num(&x->params, "at_least", 0) > 0;
+		if (at_most >= 0 && (l.at_most < 0 || at_most < l.at_most))
+			l.at_most = at_most;
 	}
-	return false;
+	return l;
+}
+
+struct message story_loss_remark(const struct findings *f, const struct verdicts *v,
+				 const struct reconciliation *r)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[r->workload];
+	struct loss_limits l = loss_limits_of(v, w->name);
+
+	if (!r->lost || !l.all_hold)
+		return MESSAGE_NONE;
+	if (l.is_meant)
+		return MESSAGE(REMARK_LOSS_MEANT, message_number(r->lost),
+			       message_text(w->name));
+	if (l.at_most < 0)
+		return MESSAGE(REMARK_LOST, message_number(r->lost),
+			       message_text(w->name));
+	return MESSAGE(REMARK_LOSS_ALLOWED, message_number(r->lost),
+		       message_text(w->name), message_text(acks_name(w->acks)),
+		       message_number((uint64_t)l.at_most));
 }
 
 /* Every node was killed by one action. */
@@ -543,13 +601,10 @@ size_t story_remarks(const struct findings *f, const struct verdicts *v,
 
 	*out = NULL;
 	for (size_t i = 0; i < f->n_reconciliations; i++) {
-		const struct reconciliation *r = &f->reconciliations[i];
+		struct message loss = story_loss_remark(f, v, &f->reconciliations[i]);
 
-		if (r->lost && !is_lost_expected(f, v, r->workload))
-			*GROW(*out, len) = MESSAGE(
-				REMARK_LOST, message_number(r->lost),
-				message_text(
-					f->run->header.plan.workloads[r->workload].name));
+		if (loss.en)
+			*GROW(*out, len) = loss;
 	}
 	remark_workloads(f, out, &len);
 	if (has_killed_all(f))

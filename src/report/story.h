@@ -27,6 +27,15 @@ struct story {
 void story_make(struct story *s, const struct findings *f);
 void story_release(struct story *s);
 
+/* "network of kafka3 limited to 200 KiB/s" */
+struct message sentence_action_done(const struct findings *f,
+				    const struct action_finding *a);
+
+/* Why a loss is no failure: it is meant, allowed, or not judged. None: there is no loss, or the
+ * verdict is about it. */
+struct message story_loss_remark(const struct findings *f, const struct verdicts *v,
+				 const struct reconciliation *r);
+
 /* Remarks on unexpected results and on what could be misunderstood. The caller owns *out and its messages. */
 size_t story_remarks(const struct findings *f, const struct verdicts *v,
 		     struct message **out);

@@ -3,29 +3,70 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/utf8.h"
-#include "model/action.h"
+#include "messages/recorded.h"
+#include "model/action_sentence.h"
 #include "report/sentences.h"
 
-enum {
-	ACTIONS_SHOWN = 8,
-	COMMAND_SHOWN = 48, /* characters */
-};
+enum { ACTIONS_SHOWN = 8 };
 
 /* An orderly stop takes less. */
 #define LATE_STOP_NS (4500 * NS_PER_MS)
 
-/* "kafka1 killed". Takes `subject`. */
-static struct message story_action_sentence(const char *name, struct message subject)
-{
-	struct message did = {action_sentence(name, false, subject.en),
-			      action_sentence(name, true, subject.ru), MSG_COUNT};
+/* ---- what was done ---- */
 
-	if (!did.en)
-		return MESSAGE(DID_OTHER, message_text(name), subject);
-	message_release(&subject);
+/* NULL: a step of a crash loop or of a rolling restart, or an earlier version recorded it. */
+static const struct action_plan *story_action_plan(const struct findings *f,
+						   const struct action_finding *a)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	return a->is_inner ? plan_listed_action(plan, a->phase, a->listed)
+			   : plan_action(plan, a->phase, a->action);
+}
+
+/* NULL: the lists of its phase have no action of its kind, or several. */
+static const struct action_plan *story_only_listed(const struct findings *f,
+						   const struct action_finding *a)
+{
+	const struct action_plan *only = NULL, *x;
+	size_t n = 0;
+
+	for (int i = 1; (x = plan_listed_action(&f->run->header.plan, a->phase, i)); i++)
+		if (strcmp(x->kind, a->kind) == 0 && n++ == 0)
+			only = x;
+	return n == 1 ? only : NULL;
+}
+
+/* None: a value is unknown. */
+static struct message story_action_sentence(const struct findings *f,
+					    const struct action_finding *a,
+					    const struct action_plan *planned)
+{
+	struct message nodes = story_nodes(f, &a->nodes),
+		       others = story_nodes(f, &a->others);
+	struct action_words en = {a->kind, planned, nodes.en, others.en, NULL};
+	struct action_words ru = {a->kind, planned, nodes.ru, others.ru,
+				  units_in_russian};
+	struct message did = {action_sentence(&en), NULL, MSG_COUNT};
+
+	if (did.en)
+		did.ru = action_sentence(&ru);
+	message_release(&nodes);
+	message_release(&others);
 	return did;
 }
+
+struct message sentence_action_done(const struct findings *f,
+				    const struct action_finding *a)
+{
+	struct message did = story_action_sentence(f, a, story_action_plan(f, a));
+
+	if (!did.en && a->is_inner)
+		did = story_action_sentence(f, a, story_only_listed(f, a));
+	return did.en ? did : sentence_action(f, a);
+}
+
+/* ---- its circumstances ---- */
 
 /* Who led each partition of a topic at `at_ns`; caller frees. */
 static int32_t *story_leaders_at(const struct topic_finding *t, int64_t at_ns,
@@ -87,22 +128,6 @@ static struct message story_duties(const struct findings *f,
 	return duties;
 }
 
-/* Where a `command` ran, and how it begins. Takes `where`. */
-static struct message story_command(const struct action_plan *p, struct message where)
-{
-	struct strbuf run = STRBUF_INIT;
-	struct message text;
-
-	utf8_add_escaped(&run, params_text(&p->params, "run", ""), COMMAND_SHOWN);
-	text = message_text(strbuf_text(&run));
-	strbuf_release(&run);
-	if (!where.en || !*where.en) {
-		message_release(&where);
-		where = MESSAGE_PLAIN(THIS_MACHINE);
-	}
-	return MESSAGE(DID_COMMAND, where, text);
-}
-
 /* When the first of its nodes stopped, if that was long after the request; else NEVER. */
 static int64_t story_late_stop_ns(const struct findings *f,
 				  const struct action_finding *a)
@@ -142,7 +167,7 @@ static struct message story_roles(const struct findings *f,
 	duties = story_duties(f, a);
 	if (duties.en)
 		message_append(&roles, ", ", duties);
-	return roles;
+	return roles.en && a->nodes.len > 1 ? MESSAGE(AMONG_THEM, roles) : roles;
 }
 
 static void story_append_course(struct message *details, const struct findings *f,
@@ -161,45 +186,36 @@ static void story_append_course(struct message *details, const struct findings *
 			MESSAGE(UNDONE_AT, message_at(a->undone_ns - f->begin_ns)));
 }
 
+static struct message story_action_failure(const struct findings *f,
+					   const struct action_finding *a,
+					   const char *workload)
+{
+	char *why = action_outcome_text(a);
+	struct message m = MESSAGE(DID_FAILED, message_text(a->kind),
+				   workload ? message_text(workload)
+					    : story_nodes(f, &a->nodes),
+				   message_recorded(why));
+
+	free(why);
+	return m;
+}
+
 static void story_add_action(struct story *s, const struct findings *f,
 			     const struct action_finding *a)
 {
-	const struct action_plan *planned = plan_action(&f->run->header.plan, a->phase,
-							a->action);
+	const struct action_plan *planned = story_action_plan(f, a);
 	const char *workload = planned ? params_text(&planned->params, "workload", NULL)
 				       : NULL;
-	const char *note = planned ? params_text(&planned->params, "text", NULL) : NULL;
-	struct message nodes = workload ? message_text(workload)
-			       : note   ? message_text(note)
-					: story_nodes(f, &a->nodes);
 	struct message what, details;
 
 	if (a->failed) {
-		char *why = action_outcome_text(a);
-
-		(void)story_add(s, a->requested_ns,
-				MESSAGE(DID_FAILED, message_text(a->kind), nodes,
-					message_recorded(why)));
-		free(why);
+		(void)story_add(s, a->requested_ns, story_action_failure(f, a, workload));
 		return;
 	}
-	if (planned && strcmp(a->kind, "command") == 0)
-		what = story_command(planned, nodes);
-	else
-		what = story_action_sentence(a->kind, nodes);
-	if (planned && params_get(&planned->params, "from") &&
-	    strcmp(a->kind, "partition") == 0)
-		message_append(&what, " ",
-			       MESSAGE(CUT_FROM, message_text(params_text(
-							 &planned->params, "from", ""))));
-	details = story_roles(f, a, planned);
-	if (workload && a->proof) /* the partitions that the client had */
-		details = message_recorded(a->proof);
-	if (planned && params_get(&planned->params, "image"))
-		message_append(
-			&details, "; ",
-			MESSAGE(WITH_IMAGE, message_text(params_text(&planned->params,
-								     "image", ""))));
+	what = sentence_action_done(f, a);
+	/* The proof has the partitions that the client had. */
+	details = workload && a->proof ? message_recorded(a->proof)
+				       : story_roles(f, a, planned);
 	story_append_course(&details, f, a);
 	if (details.en)
 		message_append(&what, "", MESSAGE(ABOUT, details));

@@ -5,6 +5,7 @@
 #include "messages/labels.h"
 #include "report/availability.h"
 #include "report/sentences.h"
+#include "report/story.h"
 
 /* Takes the text. Only phases and actions can be moments. An ISR that looks as before stays
  * one bar. Returns the bar; NULL: it is outside. */
@@ -64,7 +65,8 @@ static void row_of_actions(struct timeline_row *r, const struct findings *f,
 	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
 		int64_t to_ns = i + 1 < f->n_actions ? a[1].requested_ns : f->end_ns;
-		struct message text = sentence_action(f, a);
+		struct message text = a->failed ? sentence_action(f, a)
+						: sentence_action_done(f, a);
 
 		if (a->failed)
 			message_append(&text, " ", message_text("✗"));

@@ -294,6 +294,33 @@ struct message sentence_latency(enum msg_id id, struct message first,
 				       message_number(h->count), MESSAGE_NONE});
 }
 
+struct message sentence_load_rate(const struct findings *f, size_t workload)
+{
+	const struct perf_finding *b = f->workloads[workload].perf;
+
+	if (!b || b->from_ns == NEVER || b->acked == 0 || !b->latency ||
+	    !b->latency->count)
+		return MESSAGE_NONE;
+	return MESSAGE(
+		LOAD_TEST_RATE, message_textf("%.0f", b->per_s),
+		message_units("%.2f",
+			      workload_mib_per_s(&f->run->header.plan.workloads[workload],
+						 b->per_s)));
+}
+
+struct message sentence_load_latency(const struct findings *f, size_t workload)
+{
+	const struct perf_finding *b = f->workloads[workload].perf;
+	struct message m = MESSAGE(LOAD_TEST_LATENCY,
+				   message_duration(hist_percentile(b->latency, 5000)),
+				   message_duration(hist_percentile(b->latency, 9900)),
+				   message_duration(hist_percentile(b->latency, 10000)));
+
+	if (b->generator_bound)
+		return MESSAGE(LOAD_TEST_LIMITED, m);
+	return b->full_ns > 0 ? MESSAGE(LOAD_TEST_QUEUED, m) : m;
+}
+
 struct sentences story_throughput(const struct findings *f, size_t workload,
 				  bool with_latency)
 {

@@ -61,6 +61,11 @@ struct sentences story_end_to_end(const struct findings *f, size_t workload);
 struct sentences story_throughput(const struct findings *f, size_t workload,
 				  bool with_latency);
 
+/* The same in short: "13614 records/s (12.98 MiB/s)"; none: it has a schedule, or nothing was
+ * acknowledged. If it has a rate: "latency: median 2.10 s, 99 % within 6.00 s, at most 7.10 s". */
+struct message sentence_load_rate(const struct findings *f, size_t workload);
+struct message sentence_load_latency(const struct findings *f, size_t workload);
+
 /* A phrase about `first`, which it takes: percentiles 50, 95, 99, 99.9 and 100, and the number of
  * responses, of which there are some. */
 struct message sentence_latency(enum msg_id id, struct message first,

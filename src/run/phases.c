@@ -224,8 +224,8 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	r->stage = ph->name;
 	r->phase_begin_ns = clock_now(&r->clock);
 	r->phase_end_ns = ph->until.kind ? NEVER : r->phase_begin_ns + ph->for_ns;
-	running_stage(r, "phase %d/%zu: %s", phase + 1, r->plan->n_phases, ph->name);
 	phase_event(r, phase, true, ph->name);
+	running_stage(r, "phase %d/%zu: %s", phase + 1, r->plan->n_phases, ph->name);
 	running_measure_contention(r);
 	load_enter_phase(r->load, phase);
 	observer_snapshot(r->observer);

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "fault/heal.h"
+#include "run/action_line.h"
 #include "selector/condition.h"
 
 enum { MAX_CLIENTS = 256 };
@@ -22,6 +23,13 @@ enum { MAX_CLIENTS = 256 };
 
 /* ---- events and stages ---- */
 
+static void running_stage_at(struct running_scenario *r, int64_t at_ns, const char *text)
+{
+	log_at(LOG_DEBUG, "run", "%s", text);
+	if (r->opts->watch.stage)
+		r->opts->watch.stage(r->opts->watch.arg, at_ns, text);
+}
+
 void running_stage(struct running_scenario *r, const char *fmt, ...)
 {
 	struct strbuf text = STRBUF_INIT;
@@ -30,10 +38,7 @@ void running_stage(struct running_scenario *r, const char *fmt, ...)
 	va_start(ap, fmt);
 	strbuf_vaddf(&text, fmt, ap);
 	va_end(ap);
-	log_at(LOG_DEBUG, "run", "%s", strbuf_text(&text));
-	if (r->opts->watch.stage)
-		r->opts->watch.stage(r->opts->watch.arg, clock_now(&r->clock),
-				     strbuf_text(&text));
+	running_stage_at(r, clock_now(&r->clock), strbuf_text(&text));
 	strbuf_release(&text);
 }
 
@@ -119,27 +124,14 @@ void running_cluster_starting(struct running_scenario *r)
 			project, project);
 }
 
-/* Shows an action when it is requested, and later only if it fails or is reverted. */
+/* At the time of its event, as the reports have it. */
 static void running_log_action(struct running_scenario *r, const struct event *ev)
 {
-	struct strbuf line = STRBUF_INIT;
+	char *line = action_line(r->plan, r->topology, ev);
 
-	if (ev->step == STEP_EFFECTIVE || ev->step == STEP_DONE)
-		return;
-	strbuf_addstr(&line, ev->name ? ev->name : "action");
-	for (size_t i = 0; i < ev->ids.len; i++) {
-		const struct node *n = topology_any_by_id(r->topology, ev->ids.id[i]);
-
-		strbuf_addf(&line, "%s%s", i ? ", " : " ", n ? n->name : "?");
-	}
-	if (ev->step == STEP_FAILED || ev->step == STEP_UNDONE)
-		strbuf_addstr(&line, ev->step == STEP_FAILED ? " failed" : " reverted");
-	if (ev->text && ev->text[0])
-		strbuf_addf(&line, ": %s", ev->text);
-	if (ev->code)
-		strbuf_addf(&line, " [%s]", ev->code);
-	running_stage(r, "%s", strbuf_text(&line));
-	strbuf_release(&line);
+	if (line)
+		running_stage_at(r, ev->at_ns, line);
+	free(line);
 }
 
 static void running_write_queued_events(struct running_scenario *r)

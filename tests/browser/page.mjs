@@ -78,12 +78,21 @@ const near = (a, b, by) => Math.abs(a - b) <= by;
 /* ---- what it does ---- */
 
 async function firstScreen(page, good) {
-	for (const what of [".verdict", ".sentence", ".story", ".figures"]) {
+	for (const what of [".verdict", ".sentence", ".lane.phases", ".lane.node"]) {
 		const box = await page.locator(what).first().boundingBox();
 		good(box && box.y + box.height <= 900, what + " is not on the first screen");
 	}
-	const head = await page.locator("table.expect thead").first().boundingBox();
-	good(head && head.y < 900, "expectations do not begin on the first screen");
+	good(await page.locator("tr.pass:visible").count() === 0, "expectations that hold are not folded");
+	if (await page.locator(".banner.fail").count()) {
+		const box = await page.locator("tr.fail").first().boundingBox();
+		good(box && box.y + box.height <= 900, "no failed expectation is on the first screen");
+	}
+	const fold = page.locator("details:has(tr.pass) > summary").first();
+	if (await fold.count() === 0)
+		return;
+	await fold.click();
+	good(await page.locator("tr.pass").first().isVisible(), "expectations that hold cannot be opened");
+	await fold.click();
 }
 
 async function hover(page, good) {
@@ -185,7 +194,7 @@ async function themes(page, good) {
 
 async function withoutScript(browser, file, good) {
 	const page = await open(browser, file, { javaScriptEnabled: false });
-	good(await page.locator("table").first().isVisible(), "no table");
+	good(await page.locator("section table").first().isVisible(), "no table");
 	good(await page.locator(".lane").first().isVisible(), "no lanes");
 	good(!await page.locator(".tools").first().isVisible(), "buttons that do nothing are shown");
 	if (await page.locator("a.bar").count()) {
@@ -388,7 +397,7 @@ for (const pair of process.argv.slice(2)) {
 		continue;
 	}
 	const page = await open(browser, file);
-	await check(name + ": the first screen has the verdict", (good) => firstScreen(page, good));
+	await check(name + ": the first screen has the verdict and the timeline", (good) => firstScreen(page, good));
 	await check(name + ": pointing shows values in every lane", (good) => hover(page, good));
 	await check(name + ": zoom, pan and reset", (good) => zoom(page, good));
 	await check(name + ": the time axis by keys", (good) => keys(page, good));

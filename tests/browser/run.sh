@@ -1,5 +1,5 @@
 #!/bin/bash
-# The HTML report of kept runs in a real browser: run.sh [RUN...], else the directories in RUNS, else three of
+# The HTML report of kept runs in a real browser: run.sh [RUN...], else the directories in RUNS, else four of
 # tests/runs and a large one that SCALE makes (tests/bench/bench_scale.c). KCHAOS is the program. Prints TAP. SHOTS=DIR keeps screenshots; KCHAOS_ACCEPT=1 accepts how it looks.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -10,7 +10,7 @@ read -r -a runs <<<"${RUNS:-}"
 if [ ${#runs[@]} = 0 ]; then
 	kept=$(mktemp -d)
 	trap 'rm -rf "$kept"' EXIT
-	for name in majority-outage homework split-brain; do
+	for name in majority-outage homework split-brain one-replica; do
 		tar -C "$kept" -xJf "$top/tests/runs/$name.tar.xz"
 		runs+=("$kept/$name")
 	done

@@ -53,7 +53,7 @@ def observed(kchaos: str, run: str) -> dict[tuple[str, str], str]:
     """The same from `kchaos plan RUN`."""
     text = subprocess.run([kchaos, "plan", run], check=True, capture_output=True, text=True).stdout
     lines = text.split("\n\n")[0].splitlines()
-    columns = [lines[0].index(word) for word in ("phase", "workload", "expected", "observed")]
+    columns = [lines[0].index(word) for word in ("phase", "workload", "predicted", "observed")]
     cells = {}
     phase = ""
     for line in lines[1:]:

@@ -1,19 +1,8 @@
 #!/bin/bash
 # What the final screens of kept runs say about causes: each loss has a time and a cause, the first cause of an outage is
 # not left out, and elections are told.
-set -uo pipefail
-cd "$(dirname "$0")/../.." || exit 3
-KCHAOS=${KCHAOS:-$PWD/build/release/kchaos}
-[ -x "$KCHAOS" ] || { echo "not ok - there is no program $KCHAOS"; exit 1; }
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-bad=0
-
-check() { # WHAT COMMAND...
-	local what=$1
-	shift
-	if "$@"; then echo "ok - $what"; else echo "not ok - $what"; bad=1; fi
-}
+# shellcheck source=tests/golden/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 
 says() { grep -qE -- "$2" "$work/$1.screen"; } # RUN PATTERN
 
@@ -51,6 +40,7 @@ check "a preferred election is told" says leader-return 'preferred election: kaf
 check "a failover is no election of these kinds" test -z "$(grep -lE '(unclean|preferred) election' \
 	"$work"/{minority-kill,minority-outage,majority-outage,rolling-restart,split-brain,disk-replaced}.screen)"
 check "a shorter outage has its own figure" says four-nodes 'checkout unavailable for 29.90 s; .*ledger for 21.42 s'
+check "a controller without a majority is not told as one that works" says homework 'became the active controller, but only for'
 check "a storm is told by its faults" says chaos-storm 'kafka2 killed'
 check "rejected records are counted" says transactions-kill '0 duplicated, 11 rejected'
 [ "$bad" = 0 ]

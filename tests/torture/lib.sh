@@ -43,7 +43,7 @@ reaches() {
 }
 
 # where NAME : the last thing the run said
-where() { grep -v '^kchaos' "$work/$1.err" 2>/dev/null | tail -n 1 | sed 's/^ *//; s/^+[0-9.]*s *//'; }
+where() { grep -v '^kchaos' "$work/$1.err" 2>/dev/null | tail -n 1 | sed -E 's/^ *(setup|\+[0-9.]+ s)? *//'; }
 
 # leftovers_of : one line for each thing of ours that is still there
 leftovers_of() {

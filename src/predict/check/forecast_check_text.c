@@ -1,4 +1,4 @@
-/* forecast_check_text.c - expected beside observed, as text. */
+/* forecast_check_text.c - predicted beside observed, as text. */
 #include "base/mem.h"
 #include "predict/check/forecast_check.h"
 
@@ -70,7 +70,7 @@ void forecast_check_text(const struct forecast_check *o, struct strbuf *out)
 	size_t claims = o->count[AGREES] + o->count[DIFFERS];
 
 	strbuf_addf(out, "%-*s  %-12s %-20s %s\n", NAME_WIDTH, "phase", "workload",
-		    "expected", "observed");
+		    "predicted", "observed");
 	for (size_t p = 0; p < plan->n_phases; p++)
 		for (size_t w = 0; w < plan->n_workloads; w++)
 			checked_outage_text(o, p, w, w ? "" : plan->phases[p].name, out);

@@ -66,7 +66,8 @@ const char *page_node(const struct page *p, int32_t id);
 
 /* ---- the sections of a run, in their order; each appends itself to p->out ---- */
 
-/* Verdict, what happened, figures, expectations (summary_section.c). */
+/* Verdict, expectations and next steps; below the timeline figures and story (summary_section.c). */
+void section_verdict(const struct page *p);
 void section_summary(const struct page *p);
 enum msg_id page_verdict_text(enum verdict v);
 const char *page_verdict_class(enum verdict v);

@@ -35,11 +35,12 @@ static void page_write_contents(const struct page *p)
 		const char *id;
 		enum msg_id name;
 	} items[] = {
-		{"timeline", MSG_PAGE_TIMELINE}, {"course", MSG_PAGE_PHASES},
-		{"windows", MSG_PAGE_WINDOWS},   {"served", MSG_PAGE_AVAILABILITY},
-		{"cluster", MSG_PAGE_CLUSTER},   {"settled", MSG_PAGE_RECONCILIATION},
-		{"logs", MSG_PAGE_LOGS},         {"quality", MSG_PAGE_QUALITY},
-		{"setup", MSG_PAGE_ENVIRONMENT}, {"again", MSG_PAGE_REPRODUCE}};
+		{"timeline", MSG_PAGE_TIMELINE},      {"story", MSG_PAGE_HAPPENED},
+		{"course", MSG_PAGE_PHASES},          {"windows", MSG_PAGE_WINDOWS},
+		{"served", MSG_PAGE_AVAILABILITY},    {"cluster", MSG_PAGE_CLUSTER},
+		{"settled", MSG_PAGE_RECONCILIATION}, {"logs", MSG_PAGE_LOGS},
+		{"quality", MSG_PAGE_QUALITY},        {"setup", MSG_PAGE_ENVIRONMENT},
+		{"again", MSG_PAGE_REPRODUCE}};
 
 	html_write(p, "<nav class=\"contents\" aria-label=\"%s: %s\">", W(p, CONTENTS),
 		   p->plan->name);
@@ -58,9 +59,10 @@ static void page_write_run(const struct page *p)
 		"<article class=\"run\" id=\"r%zu\">\n<h2 id=\"r%zu-name\">%s%s%s %s</h2>\n",
 		p->number, p->number, is_one ? "" : p->plan->name, is_one ? "" : " · ",
 		W(p, RUN), p->r->dir ? loaded_run_name(p->r) : "?");
-	section_summary(p);
 	page_write_contents(p);
+	section_verdict(p);
 	section_timeline(p);
+	section_summary(p);
 	section_phases(p);
 	section_windows(p);
 	section_availability(p);

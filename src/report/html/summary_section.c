@@ -1,4 +1,4 @@
-/* summary_section.c - the first screen: verdict, summary, figures, expected and observed values. */
+/* summary_section.c - above the timeline: verdict and expectations; below it: figures and story. */
 #include "report/exit_story.h"
 #include "report/html/html.h"
 #include "report/sentences.h"
@@ -11,6 +11,9 @@
 #include "base/mem.h"
 
 #include <inttypes.h>
+
+/* More would push the timeline off the first screen. */
+enum { NOT_HOLDING_SHOWN = 3 };
 
 enum msg_id page_verdict_text(enum verdict v)
 {
@@ -109,6 +112,22 @@ static void summary_write_lost_records(const struct page *p)
 	strbuf_release(&of);
 }
 
+static void summary_write_load_tests(const struct page *p)
+{
+	for (size_t i = 0; i < p->plan->n_workloads; i++) {
+		struct message rate = sentence_load_rate(p->f, i), latency;
+
+		if (!rate.en)
+			continue;
+		latency = MESSAGE(STORY_WHY, message_text(p->plan->workloads[i].name),
+				  sentence_load_latency(p->f, i));
+		summary_write_figure(p, W(p, THROUGHPUT), page_message(p, &rate),
+				     page_message(p, &latency));
+		message_release(&rate);
+		message_release(&latency);
+	}
+}
+
 static void summary_write_all_figures(const struct page *p)
 {
 	char wall[40], when[40];
@@ -117,6 +136,7 @@ static void summary_write_all_figures(const struct page *p)
 	(void)snprintf(when, sizeof(when), "%.10s %.8s UTC", wall, wall + 11);
 	html_write(p, "<dl class=\"figures\">\n");
 	summary_write_outage(p);
+	summary_write_load_tests(p);
 	summary_write_lost_records(p);
 	if (p->f->observed)
 		summary_write_figure(p, W(p, ELECTIONS),
@@ -157,29 +177,62 @@ static void summary_write_expectation(const struct page *p, const struct expect_
 	html_write(p, "</td></tr>\n");
 }
 
-/* What did not hold first: the reader's next question. */
-static void summary_write_all_expectations(const struct page *p)
+/* The results from `first` to before `last`, in the order failed, inconclusive, passed. */
+static void summary_write_expectations(const struct page *p, size_t first, size_t last,
+				       const char *label)
 {
 	static const enum verdict order[] = {VERDICT_FAIL, VERDICT_INCONCLUSIVE,
 					     VERDICT_PASS};
 	const struct verdicts *v = &p->r->v;
 
-	html_write(p, "<h3 id=\"r%zu-expect\">%s</h3>\n", p->number, W(p, EXPECTATIONS));
-	if (v->len == 0) {
-		element(p, "p", NULL, W(p, NO_EXPECTATIONS));
-		return;
-	}
 	html_write(
 		p,
-		"<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-labelledby=\"r%zu-expect\">"
+		"<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"%s\">"
 		"<table class=\"expect\"><thead><tr><th scope=\"col\">%s</th><th scope=\"col\">%s</th>"
 		"<th scope=\"col\">%s</th><th scope=\"col\">%s</th></tr></thead><tbody>\n",
-		p->number, W(p, VERDICT), W(p, PHASE), W(p, EXPECTED), W(p, OBSERVED));
-	for (size_t o = 0; o < ARRAY_LEN(order); o++)
-		for (size_t i = 0; i < v->len; i++)
-			if (v->expect_result[i].verdict == order[o])
+		label, W(p, VERDICT), W(p, PHASE), W(p, EXPECTED), W(p, OBSERVED));
+	for (size_t o = 0, n = 0; o < ARRAY_LEN(order); o++)
+		for (size_t i = 0; i < v->len && n < last; i++)
+			if (v->expect_result[i].verdict == order[o] && n++ >= first)
 				summary_write_expectation(p, &v->expect_result[i]);
 	html_write(p, "</tbody></table></div>\n");
+}
+
+/* `title` is about their number. Nothing if there are none. */
+static void summary_fold_expectations(const struct page *p, size_t first, size_t last,
+				      enum msg_id title)
+{
+	struct message m;
+
+	if (first == last)
+		return;
+	m = message_make(title,
+			 (struct message[]){message_number(last - first), MESSAGE_NONE});
+	html_write(p, "<details class=\"rows\"><summary>%s</summary>\n",
+		   page_message(p, &m));
+	summary_write_expectations(p, first, last, page_message(p, &m));
+	html_write(p, "</details>\n");
+	message_release(&m);
+}
+
+/* What did not hold is the reader's next question; the rest is folded. */
+static void summary_write_all_expectations(const struct page *p)
+{
+	const struct verdicts *v = &p->r->v;
+	size_t n_bad = 0, n_shown;
+
+	for (size_t i = 0; i < v->len; i++)
+		n_bad += v->expect_result[i].verdict != VERDICT_PASS;
+	n_shown = n_bad < NOT_HOLDING_SHOWN ? n_bad : NOT_HOLDING_SHOWN;
+	html_write(p, "<div id=\"r%zu-expect\">\n", p->number);
+	if (v->len == 0)
+		html_write(p, "<p><b>%s.</b> %s</p>\n", W(p, EXPECTATIONS),
+			   W(p, NO_EXPECTATIONS));
+	if (n_shown)
+		summary_write_expectations(p, 0, n_shown, W(p, EXPECTATIONS));
+	summary_fold_expectations(p, n_shown, n_bad, MSG_PAGE_MORE_NOT_HOLDING);
+	summary_fold_expectations(p, n_bad, v->len, MSG_PAGE_HOLDING);
+	html_write(p, "</div>\n");
 }
 
 /* ---- all of it ---- */
@@ -246,6 +299,24 @@ static void summary_write_next_steps(const struct page *p)
 	sentences_release(&steps);
 }
 
+/* What a reader of the verdict alone would miss: losses, faults of the design, what was not checked. */
+static void summary_write_caveats(const struct page *p)
+{
+	struct sentences all = story_whole_cluster_short(p->f, &p->r->v);
+	struct message unchecked = sentences_join(story_not_checked(p->f));
+
+	for (size_t i = 0; i < p->f->n_reconciliations; i++)
+		sentences_add(
+			&all, SENTENCE_BAD,
+			story_loss_remark(p->f, &p->r->v, &p->f->reconciliations[i]));
+	if (unchecked.en)
+		sentences_add(&all, SENTENCE_BAD, MESSAGE(NOT_CHECKED, unchecked));
+	for (size_t i = 0; i < all.len; i++)
+		if (all.at[i].flags & SENTENCE_BAD)
+			element(p, "p", "caveat", page_message(p, &all.at[i].text));
+	sentences_release(&all);
+}
+
 static void summary_write_banner(const struct page *p)
 {
 	enum verdict v = p->r->v.overall;
@@ -258,26 +329,35 @@ static void summary_write_banner(const struct page *p)
 		page_phrase(p, page_verdict_text(v)), page_message(p, &p->r->v.sentence));
 	if (*plan_about_in(p->plan, p->t->lang))
 		element(p, "p", "about", plan_about_in(p->plan, p->t->lang));
+	summary_write_caveats(p);
 	html_write(p, "</div></div>\n");
 }
 
-void section_summary(const struct page *p)
+void section_verdict(const struct page *p)
 {
 	summary_write_banner(p);
-	summary_write_story(p);
-	summary_write_exit_logs(p);
 	if (!p->f->run->ended)
 		element(p, "p", "warn", W(p, RUN_CUT_OFF));
 	if (!p->f->observed)
 		element(p, "p", "warn", W(p, NOT_OBSERVED_LONG));
 	if (!p->f->settled && p->f->n_reconciliations)
 		element(p, "p", "warn", W(p, READ_BACK_MISSING));
-	html_write_sentences(p, story_whole_cluster(p->f));
-	summary_write_remarks(p);
-	summary_write_next_steps(p);
-	summary_write_all_figures(p);
 	summary_write_all_expectations(p);
+	summary_write_next_steps(p);
+}
+
+void section_summary(const struct page *p)
+{
+	section_begin(p, "story", W(p, HAPPENED));
 	if (*plan_question_in(p->plan, p->t->lang))
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n", W(p, QUESTION),
 			   plan_question_in(p->plan, p->t->lang));
+	summary_write_all_figures(p);
+	summary_write_story(p);
+	summary_write_exit_logs(p);
+	summary_write_remarks(p);
+	html_write(p, "<div class=\"whole\"><h4>%s</h4>\n", W(p, WHOLE_CLUSTER));
+	html_write_sentences(p, story_whole_cluster(p->f));
+	html_write(p, "</div>\n");
+	section_end(p);
 }

@@ -216,7 +216,6 @@ void section_timeline(const struct page *p)
 		section_end(p);
 		return;
 	}
-	element(p, "p", "help", W(p, TIMELINE_HELP));
 	html_write(
 		p,
 		"<div class=\"timeline\" data-span=\"%.3f\" style=\"--from:0;--span:%.3f\">\n",
@@ -239,5 +238,6 @@ void section_timeline(const struct page *p)
 		"<div class=\"slot\" hidden role=\"region\" aria-label=\"%s\" data-close=\"%s\" tabindex=\"-1\"></div>\n"
 		"</div>\n",
 		W(p, EVIDENCE), W(p, CLOSE_PANEL));
+	element(p, "p", "help", W(p, TIMELINE_HELP));
 	section_end(p);
 }

@@ -32,7 +32,7 @@ void text_availability(const struct text *t)
 			continue;
 		text_sentences(t, INDENT, sentences_of(sentence_workload(t->f, i)));
 		TABLE_ADD(&table, "", "due", "served in time", "late", "failed",
-			  "longest", has_expected ? "expected" : NULL, "any out",
+			  "longest", has_expected ? "predicted" : NULL, "any out",
 			  "all out", "p50", "p99", "max");
 		load_rows_add(&table, t->f, i, true, LANG_EN);
 		text_table(t, &table, INDENT + 2);

@@ -1,4 +1,4 @@
-/* short.c - the result of a run on one screen: verdict, timeline, what happened, records, remarks. */
+/* short.c - the last screen of a run: what happened, timeline, records, remarks, verdict. */
 #include "report/text/text.h"
 
 #include "base/format.h"
@@ -7,18 +7,33 @@
 #include "report/records_story.h"
 #include "report/story.h"
 #include "report/whole_cluster.h"
+#include "report/workload_story.h"
 
 #include <inttypes.h>
 
 enum {
 	LABEL_LEAST = 8,
 	LABEL_MOST = 22,
-	AFTER_ROW = 14, /* "  9.6 s out" */
+	AFTER_ROW = 14, /* "  ≤19.60 s out" */
 	ROWS_SHOWN = 8, /* workloads */
 	RESULTS_SHOWN = 4,
-	STEPS_SHOWN = 5,
-	WHEN_WIDTH = 9, /* "+123.4 s " */
+	/* Of a terminal of 24, with a prompt below them. */
+	SCREEN_LINES = 23,
+	/* Where the text behind a time or a label begins. */
+	TEXT_COLUMN = CLOCK_WIDTH + 2,
 };
+
+/* "records    2122 acknowledged". Either may have a colour. */
+static void short_print_item(const struct text *t, const char *label,
+			     const char *label_colour, const char *text,
+			     const char *colour)
+{
+	strbuf_addf(t->out, "%s%s%s%*s%s", text_paint(t, label_colour), label,
+		    text_paint(t, *label_colour ? PLAIN : ""),
+		    TEXT_COLUMN - (int)strlen(label), "", text_paint(t, colour));
+	layout_wrap(t->out, text, TEXT_COLUMN, TEXT_COLUMN, t->width);
+	strbuf_addstr(t->out, text_paint(t, *colour ? PLAIN : ""));
+}
 
 /* ---- timeline ---- */
 
@@ -48,11 +63,11 @@ static size_t short_label_width(const struct text *t)
 
 /* "|steady   |one node down": each name from the column its phase begins in, as far as there is room. */
 static void short_print_phases(const struct text *t, const struct char_timeline *s,
-			       size_t indent)
+			       size_t width)
 {
 	size_t at = 0, last = SIZE_MAX;
 
-	strbuf_addf(t->out, "%*s", (int)indent, "");
+	layout_pad(t->out, "phase", width + 2);
 	for (size_t i = 0; i < t->plan->n_phases; i++) {
 		const struct phase_finding *p = &t->f->phases[i];
 		const struct phase_finding *next = i + 1 < t->plan->n_phases && p[1].begun
@@ -77,65 +92,70 @@ static void short_print_phases(const struct text *t, const struct char_timeline 
 	layout_end_line(t->out);
 }
 
-/* The outage that the rules expect in the phase with the longest one, if there is room on the line. */
-static void short_print_expected(const struct text *t, size_t workload, int64_t ns,
-				 size_t used)
+/* "seconds  0    10    20": the clock of the lines above. */
+static void short_print_axis(const struct text *t, const struct char_timeline *s,
+			     size_t width)
 {
-	const struct scheduled_load *phases = t->f->workloads[workload].phases;
-	const struct expected_finding *x = NULL;
-	char *text;
+	struct strbuf axis = STRBUF_INIT;
 
-	for (size_t i = 0; i < t->plan->n_phases && !x; i++)
-		x = phases[i].longest_ns == ns ? phases[i].expected : NULL;
-	if (!x)
-		return;
-	text = x->rule ? xasprintf(", expected %s", x->outage.en)
-		       : xstrdup(", not expected");
-	if (used + layout_width(text) <= t->width)
-		strbuf_addstr(t->out, text);
-	free(text);
+	char_timeline_axis(s, &axis);
+	layout_pad(t->out, "seconds", width + 2);
+	layout_pad(t->out, strbuf_text(&axis), s->cells + 2);
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		if (setbacks_of_run(t->f, i).outage.ns) {
+			strbuf_addstr(t->out, "longest");
+			break;
+		}
+	layout_end_line(t->out);
+	strbuf_release(&axis);
 }
 
 static void short_print_row(const struct text *t, const struct char_timeline *s, size_t i,
 			    size_t width)
 {
-	struct setbacks worst = setbacks_of_run(t->f, i);
-	struct longest l = worst.outage.ns ? worst.outage : worst.silence;
+	struct longest l = setbacks_of_run(t->f, i).outage;
+	bool vague = length_is_vague(l.ns, l.bar_ns);
 	char *label = short_label(t, i);
-	size_t from = t->out->len;
 
 	layout_pad(t->out, label, width);
 	strbuf_addstr(t->out, "  ");
 	char_timeline_row(s, ROW_WORKLOAD, i, t->out);
-	if (l.ns > 0) {
-		bool vague = length_is_vague(l.ns, l.bar_ns);
-
-		strbuf_addf(t->out, "  %s%s%s %s%s",
-			    text_paint(t, worst.outage.ns ? RED : YELLOW),
+	if (l.ns > 0)
+		strbuf_addf(t->out, "  %s%s%s out%s", text_paint(t, RED),
 			    vague ? "≤" : "",
 			    DURATION_TEXT(l.ns + (vague ? l.bar_ns : 0)),
-			    worst.outage.ns ? "out" : "▄", text_paint(t, PLAIN));
-		short_print_expected(t, i, l.ns,
-				     layout_width(strbuf_text(t->out) + from));
-	}
+			    text_paint(t, PLAIN));
 	strbuf_addch(t->out, '\n');
 	free(label);
 }
 
+/* Below the rows, or farther left if one line is enough then. A key is never broken. */
 static void short_print_legend(const struct text *t, const struct char_timeline *s,
 			       size_t indent)
 {
-	struct legend legend = {0};
-	char *keys, *line;
+	struct legend all = {0};
+	char *keys, *scale = xasprintf("%g s a column", ns_to_s(s->cell_ns));
+	size_t width, at;
 
-	legend_add(&legend, t->f, ROW_WORKLOAD);
-	keys = char_timeline_legend(&legend, LANG_EN);
-	line = xasprintf("%g s a column  %s", ns_to_s(s->cell_ns), keys);
-	if (indent + layout_width(line) > t->width)
-		indent = layout_width(line) < t->width ? t->width - layout_width(line)
-						       : 0;
-	strbuf_addf(t->out, "%*s%s\n", (int)indent, "", line);
-	free(line);
+	legend_add(&all, t->f, ROW_WORKLOAD);
+	keys = char_timeline_legend(&all, LANG_EN);
+	width = strlen(scale) + 2 + layout_width(keys);
+	if (indent + width > t->width && width <= t->width)
+		indent = t->width - width;
+	strbuf_addf(t->out, "%*s%s", (int)indent, "", scale);
+	at = indent + strlen(scale);
+	for (size_t i = 0; i < all.len; i++) {
+		free(keys);
+		keys = char_timeline_legend(&(struct legend){{all.key[i]}, 1}, LANG_EN);
+		at += 2 + layout_width(keys);
+		if (at > t->width) {
+			strbuf_addf(t->out, "\n%*s", (int)indent - 2, "");
+			at = indent + layout_width(keys);
+		}
+		strbuf_addf(t->out, "  %s", keys);
+	}
+	strbuf_addch(t->out, '\n');
+	free(scale);
 	free(keys);
 }
 
@@ -149,14 +169,66 @@ static void short_print_timeline(const struct text *t)
 	s = char_timeline_fit(t->f, t->width - width - 2 - AFTER_ROW);
 	if (s.cells == 0)
 		return;
-	strbuf_addch(t->out, '\n');
-	short_print_phases(t, &s, width + 2);
+	short_print_axis(t, &s, width);
+	short_print_phases(t, &s, width);
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
 		if (!t->f->workloads[i].perf && shown++ < ROWS_SHOWN)
 			short_print_row(t, &s, i, width);
 	if (shown > ROWS_SHOWN)
 		strbuf_addf(t->out, "and %zu more workloads\n", shown - ROWS_SHOWN);
 	short_print_legend(t, &s, width + 2);
+	strbuf_addch(t->out, '\n');
+}
+
+/* ---- the forecast ---- */
+
+/* The rules predict by phase, so an outage over several phases has no figure to compare it with. */
+static const struct scheduled_load *short_phase_of_outage(const struct text *t,
+							  size_t workload)
+{
+	struct longest l = setbacks_of_run(t->f, workload).outage;
+	const struct scheduled_load *phases = t->f->workloads[workload].phases;
+
+	for (size_t i = 0; l.ns > 0 && i < t->plan->n_phases; i++)
+		if (phases[i].expected && llabs(phases[i].longest_ns - l.ns) <= l.bar_ns)
+			return &phases[i];
+	return NULL;
+}
+
+static void short_print_predicted(const struct text *t)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	for (size_t i = 0; i < t->plan->n_workloads && i < ROWS_SHOWN; i++) {
+		const struct scheduled_load *d = short_phase_of_outage(t, i);
+
+		if (!d || (!d->expected->rule && !d->expected->difference.en))
+			continue;
+		strbuf_addf(&b, "%s%s %s",
+			    b.len ? ", " : "longest outage: ", t->plan->workloads[i].name,
+			    d->expected->rule ? d->expected->outage.en : "none");
+		if (d->expected->difference.en)
+			strbuf_addf(&b, " (but it was %s)", DURATION_TEXT(d->longest_ns));
+	}
+	if (b.len)
+		short_print_item(t, "predicted", "", strbuf_text(&b), "");
+	strbuf_release(&b);
+}
+
+/* ---- load tests ---- */
+
+static void short_print_load_tests(const struct text *t)
+{
+	for (size_t i = 0, n = 0; i < t->plan->n_workloads && n < ROWS_SHOWN; i++) {
+		struct message line = sentence_load_rate(t->f, i);
+
+		if (!line.en)
+			continue;
+		line = MESSAGE(STORY_WHY, message_text(t->plan->workloads[i].name), line);
+		message_append(&line, "; ", sentence_load_latency(t->f, i));
+		short_print_item(t, n++ ? "" : "load test", "", line.en, "");
+		message_release(&line);
+	}
 }
 
 /* ---- what happened ---- */
@@ -166,30 +238,26 @@ static void short_print_story(const struct text *t)
 	struct story s;
 
 	story_make(&s, t->f);
-	if (s.len)
-		strbuf_addch(t->out, '\n');
 	for (size_t i = 0; i < s.len; i++) {
 		const struct story_line *line = &s.lines[i];
-		char when[32];
 
-		(void)snprintf(when, sizeof(when), "%+.1f s",
-			       ns_to_s(line->at_ns - t->f->begin_ns));
-		strbuf_addf(t->out, "%*s  ", WHEN_WIDTH, when);
-		layout_wrap(t->out, line->what.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2,
-			    t->width);
+		short_print_item(t, CLOCK_TEXT(line->at_ns, t->f->begin_ns), "",
+				 line->what.en, "");
 		if (line->why.en) {
 			const char *before = i > 0 ? s.lines[i - 1].why.en : NULL;
 			bool is_same = before && strcmp(before, line->why.en) == 0;
 
-			strbuf_addf(t->out, "%*s", WHEN_WIDTH + 4, "");
+			strbuf_addf(t->out, "%*s", TEXT_COLUMN + 2, "");
 			layout_wrap(t->out,
 				    is_same ? "for the same reason" : line->why.en,
-				    WHEN_WIDTH + 4, WHEN_WIDTH + 4, t->width);
+				    TEXT_COLUMN + 2, TEXT_COLUMN + 2, t->width);
 		}
 	}
 	if (s.left_out)
-		strbuf_addf(t->out, "%*s%zu shorter outage%s not shown\n", WHEN_WIDTH + 2,
+		strbuf_addf(t->out, "%*s%zu shorter outage%s not shown\n", TEXT_COLUMN,
 			    "", s.left_out, s.left_out == 1 ? "" : "s");
+	if (s.len)
+		strbuf_addch(t->out, '\n');
 	story_release(&s);
 }
 
@@ -221,6 +289,19 @@ static void short_add_defects(const struct text *t, const struct reconciliation 
 	strbuf_addf(b, ", %" PRIu64 " duplicated", sum->duplicated);
 }
 
+static void short_add_unanswered(const struct text *t, uint64_t unknown, struct strbuf *b)
+{
+	uint64_t unasked = 0;
+
+	for (size_t i = 0; i < t->f->n_reconciliations; i++)
+		if (!t->f->workloads[t->f->reconciliations[i].workload].measurable)
+			unasked += t->f->reconciliations[i].unknown;
+	if (unknown > unasked)
+		strbuf_addf(b, ", %" PRIu64 " without a response", unknown - unasked);
+	if (unasked)
+		strbuf_addf(b, ", %" PRIu64 " sent with acks=0", unasked);
+}
+
 static void short_print_records(const struct text *t)
 {
 	const struct replicas_finding *r = &t->f->replicas;
@@ -234,14 +315,12 @@ static void short_print_records(const struct text *t)
 		short_add_defects(t, &sum, &b);
 	if (sum.rejected)
 		strbuf_addf(&b, ", %" PRIu64 " rejected", sum.rejected);
-	if (sum.unknown)
-		strbuf_addf(&b, ", %" PRIu64 " without a response", sum.unknown);
+	short_add_unanswered(t, sum.unknown, &b);
 	if (sum.unverified)
 		strbuf_addf(&b, ", %" PRIu64 " not verified", sum.unverified);
 	if (r->len)
 		strbuf_addf(&b, "; %zu of %zu replicas identical", r->same, r->len);
-	strbuf_addf(t->out, "\nrecords    ");
-	layout_wrap(t->out, strbuf_text(&b), WHEN_WIDTH + 2, WHEN_WIDTH + 2, t->width);
+	short_print_item(t, "records", "", strbuf_text(&b), "");
 	strbuf_release(&b);
 }
 
@@ -251,12 +330,9 @@ static void short_print_transactions(const struct text *t)
 	for (size_t i = 0; i < t->f->n_transactions; i++) {
 		const struct transactions_finding *x = &t->f->transactions[i];
 		struct message line = sentence_transactions(t->f, x);
-		bool is_bad = x->torn || x->aborted_visible;
 
-		strbuf_addf(t->out, "%*s%s", WHEN_WIDTH + 2, "",
-			    text_paint(t, is_bad ? RED : ""));
-		layout_wrap(t->out, line.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2, t->width);
-		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
+		short_print_item(t, "", "", line.en,
+				 x->torn || x->aborted_visible ? RED : "");
 		message_release(&line);
 	}
 }
@@ -270,15 +346,9 @@ static void short_print_cluster(const struct text *t, const struct verdicts *v)
 
 	if (unchecked.en)
 		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
-	for (size_t i = 0; i < all.len; i++) {
-		bool is_bad = all.at[i].flags & SENTENCE_BAD;
-
-		strbuf_addf(t->out, "%-*s%s", WHEN_WIDTH + 2, i ? "" : "cluster",
-			    text_paint(t, is_bad ? YELLOW : ""));
-		layout_wrap(t->out, all.at[i].text.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2,
-			    t->width);
-		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
-	}
+	for (size_t i = 0; i < all.len; i++)
+		short_print_item(t, i ? "" : "cluster", "", all.at[i].text.en,
+				 all.at[i].flags & SENTENCE_BAD ? YELLOW : "");
 	sentences_release(&all);
 }
 
@@ -331,40 +401,64 @@ static void short_print_outputs(const struct text *t, const struct verdicts *v)
 	}
 }
 
-static void short_print_note(const struct text *t, const char *text)
-{
-	strbuf_addf(t->out, "%snote%s       ", text_paint(t, YELLOW),
-		    text_paint(t, PLAIN));
-	layout_wrap(t->out, text, WHEN_WIDTH + 2, WHEN_WIDTH + 2, t->width);
-}
-
 static void short_print_remarks(const struct text *t, const struct verdicts *v)
 {
 	struct message *remarks;
 	size_t len = story_remarks(t->f, v, &remarks);
 
 	if (!t->f->run->ended)
-		short_print_note(t, phrase_template(MSG_PAGE_RUN_CUT_OFF, LANG_EN));
+		short_print_item(t, "note", YELLOW,
+				 phrase_template(MSG_PAGE_RUN_CUT_OFF, LANG_EN), "");
 	for (size_t i = 0; i < len; i++) {
-		short_print_note(t, remarks[i].en);
+		short_print_item(t, "note", YELLOW, remarks[i].en, "");
 		message_release(&remarks[i]);
 	}
 	free(remarks);
 }
 
-static void short_print_next_steps(const struct text *t, const struct verdicts *v)
+/* A path is not wrapped, so that it can be copied. */
+static void short_print_files(const struct text *t)
+{
+	if (t->style->dir)
+		strbuf_addf(t->out, "%-*s%s/report.html\n%-*skchaos report %s\n",
+			    TEXT_COLUMN, "page", t->style->dir, TEXT_COLUMN, "details",
+			    t->style->dir);
+}
+
+static void short_print_last(const struct text *t, const struct verdicts *v,
+			     const struct sentences *steps, size_t n_steps)
+{
+	if (steps->len)
+		strbuf_addch(t->out, '\n');
+	for (size_t i = 0; i < n_steps; i++)
+		short_print_item(t, "next step", BOLD, steps->at[i].text.en, "");
+	if (steps->len > n_steps)
+		strbuf_addf(t->out, "%*sand %zu more in `kchaos report`\n", TEXT_COLUMN,
+			    "", steps->len - n_steps);
+	strbuf_addch(t->out, '\n');
+	text_verdict(t, v);
+}
+
+/* As many next steps as a terminal shows together with the verdict, and at least one. */
+static void short_print_verdict(const struct text *t, const struct verdicts *v)
 {
 	struct sentences steps = story_next_steps(t->f, v);
+	size_t n = steps.len;
 
-	for (size_t i = 0; i < steps.len && i < STEPS_SHOWN; i++) {
-		strbuf_addf(t->out, "%snext step%s  ", text_paint(t, BOLD),
-			    text_paint(t, PLAIN));
-		layout_wrap(t->out, steps.at[i].text.en, WHEN_WIDTH + 2, WHEN_WIDTH + 2,
-			    t->width);
+	for (; n > 1; n--) {
+		struct strbuf trial = STRBUF_INIT;
+		struct text measured = *t;
+		size_t lines = 0;
+
+		measured.out = &trial;
+		short_print_last(&measured, v, &steps, n);
+		for (size_t i = 0; i < trial.len; i++)
+			lines += trial.buf[i] == '\n';
+		strbuf_release(&trial);
+		if (lines <= SCREEN_LINES)
+			break;
 	}
-	if (steps.len > STEPS_SHOWN)
-		strbuf_addf(t->out, "%*sand %zu more in `kchaos report`\n",
-			    WHEN_WIDTH + 2, "", steps.len - STEPS_SHOWN);
+	short_print_last(t, v, &steps, n);
 	sentences_release(&steps);
 }
 
@@ -374,15 +468,21 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	struct text t = text_begin(f, style, out);
 	size_t begin = out->len;
 
-	text_verdict(&t, v);
-	short_print_timeline(&t);
+	/* The progress above has times in the same column. */
+	if (style->dir)
+		strbuf_addf(out, "\n%swhat happened%s\n", text_paint(&t, BOLD),
+			    text_paint(&t, PLAIN));
 	short_print_story(&t);
-	short_print_failures(&t, v);
-	short_print_outputs(&t, v);
+	short_print_timeline(&t);
+	short_print_predicted(&t);
+	short_print_load_tests(&t);
 	short_print_records(&t);
 	short_print_transactions(&t);
 	short_print_cluster(&t, v);
 	short_print_remarks(&t, v);
-	short_print_next_steps(&t, v);
+	short_print_files(&t);
+	short_print_failures(&t, v);
+	short_print_outputs(&t, v);
+	short_print_verdict(&t, v);
 	layout_clean(out, begin);
 }

@@ -13,13 +13,16 @@
 struct text_style {
 	bool colour;
 	int width; /* columns of the terminal; 0: 100 */
+	/* The run directory, if the screen is to name the reports in it; else NULL. */
+	const char *dir;
 };
 
 /* The whole report. Appends. */
 void report_text(const struct findings *f, const struct verdicts *v,
 		 const struct text_style *style, struct strbuf *out);
 
-/* The same on one screen: verdict, timeline, what happened, records. Appends. */
+/* The same in short: what happened, timeline, records. The next step after a failure and the
+ * verdict come last, so that a terminal of 24 lines shows them. Appends. */
 void report_text_short(const struct findings *f, const struct verdicts *v,
 		       const struct text_style *style, struct strbuf *out);
 

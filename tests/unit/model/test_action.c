@@ -55,24 +55,8 @@ START_TEST(given_value_replaces_the_default)
 }
 END_TEST
 
-START_TEST(sentence_has_the_subject_in_both_languages)
+START_TEST(unknown_action_has_no_effect)
 {
-	char *en = action_sentence("fill-disk", false, "kafka1");
-	char *ru = action_sentence("fill-disk", true, "kafka1");
-	char *heal = action_sentence("heal", false, "kafka1");
-
-	ck_assert_str_eq(en, "disk of kafka1 filled");
-	ck_assert_str_eq(ru, "kafka1: диск заполнен");
-	ck_assert_str_eq(heal, "all faults reverted");
-	free(en);
-	free(ru);
-	free(heal);
-}
-END_TEST
-
-START_TEST(unknown_action_has_no_sentence_and_no_effect)
-{
-	ck_assert_ptr_null(action_sentence("of-a-later-version", false, ""));
 	ck_assert_int_eq(action_effect("of-a-later-version"), ACTION_LEAVES_UP);
 	ck_assert_int_eq(action_effect(NULL), ACTION_LEAVES_UP);
 }
@@ -86,8 +70,7 @@ static Suite *suite(void)
 	tcase_add_test(tc, description_is_complete);
 	tcase_add_test(tc, missing_value_is_the_default_of_its_key);
 	tcase_add_test(tc, given_value_replaces_the_default);
-	tcase_add_test(tc, sentence_has_the_subject_in_both_languages);
-	tcase_add_test(tc, unknown_action_has_no_sentence_and_no_effect);
+	tcase_add_test(tc, unknown_action_has_no_effect);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -109,6 +109,7 @@ START_TEST(a_command_is_told_as_it_was_written)
 {
 	(void)outage("checkout", 2, 10000, 25000);
 	fake_action(&k, "command", 3, 10000, 10050);
+	params_set(&k.run.header.plan.phases[0].actions[0].params, "on", "kafka3", 0);
 	params_set(&k.run.header.plan.phases[0].actions[0].params, "run",
 		   "sync\nkafka-reassign-partitions.sh --execute --cancel-everything now",
 		   0);
@@ -116,6 +117,40 @@ START_TEST(a_command_is_told_as_it_was_written)
 	ck_assert_str_eq(
 		line(0)->what.en,
 		"kafka3: command `sync\\nkafka-reassign-partitions.sh --execute --ca…`");
+}
+END_TEST
+
+/* A storm of two limits, of which the second is drawn. Earlier versions did not record which. */
+START_TEST(an_action_of_a_list_is_told_with_its_own_values)
+{
+	struct action_plan *storm;
+	struct event ev = EVENT(ACTION, MS(11000));
+
+	fake_healthy(&k, 3, -1000);
+	fake_action(&k, "storm", 1, 10000, 20000);
+	storm = &k.run.header.plan.phases[0].actions[0];
+	for (int64_t kib = 100; kib <= 200; kib += 100) {
+		struct action_plan *a = GROW(storm->inner, storm->n_inner);
+
+		a->kind = xstrdup("rate");
+		params_set(&a->params, "per_second", "", kib * 1024);
+		params_set(&a->params, "from", "controller", 0);
+	}
+	ev.phase = 0;
+	ev.action = 1;
+	ev.listed = _i ? 2 : 0;
+	ev.step = STEP_REQUESTED;
+	ev.name = xstrdup("rate");
+	ids_add(&ev.ids, 3);
+	ids_add(&ev.others, 1);
+	fake_event(&k, ev);
+	story_make(&story, fake_analyse(&k));
+	ck_assert_msg(
+		str_starts(
+			line(0)->what.en,
+			_i ? "network of kafka3 limited to 200 KiB/s on the link with kafka1 ("
+			   : "rate kafka3 ("),
+		"%s", line(0)->what.en);
 }
 END_TEST
 
@@ -288,7 +323,23 @@ START_TEST(all_nodes_killed_are_no_power_failure)
 }
 END_TEST
 
-START_TEST(what_is_lost_is_remarked_unless_it_was_expected)
+/* Of one lost record. A loss that fails an expectation is in the verdict. */
+static const struct {
+	const char *limit;
+	int64_t records;
+	const char *remark;
+} loss_remarks[] = {
+	{NULL, 0,
+	 "1 acknowledged record of checkout was lost; no expectation is about that\n"},
+	{"at_most", 0, ""},
+	{"at_most", 5,
+	 "checkout (acks=all) lost 1 record; the scenario allows up to 5\n"},
+	{"at_least", 1,
+	 "the loss of 1 record of checkout is what this scenario is meant to show\n"},
+	{"at_least", 2, ""},
+};
+
+START_TEST(a_loss_that_is_no_failure_says_why)
 {
 	size_t w = fake_producer(&k, "checkout", "t", ACKS_ALL);
 	char *all;
@@ -302,11 +353,11 @@ START_TEST(what_is_lost_is_remarked_unless_it_was_expected)
 	for (int p = 0; p < 3; p++)
 		fake_settled(&k, "t", p, true);
 	fake_healthy(&k, 3, -1000);
-	if (_i)
-		params_set(fake_expect(&k, "lost", -1), "at_most", "0", 0);
+	if (loss_remarks[_i].limit)
+		params_set(fake_expect(&k, "lost", -1), loss_remarks[_i].limit, "",
+			   loss_remarks[_i].records);
 	all = remarks();
-	ck_assert_int_eq(
-		strstr(all, "1 acknowledged record of checkout was lost") != NULL, !_i);
+	ck_assert_str_eq(all, loss_remarks[_i].remark);
 	free(all);
 }
 END_TEST
@@ -321,6 +372,7 @@ static Suite *story_suite(void)
 	tcase_add_test(tc, the_longest_outages_are_told_wherever_they_lie);
 	tcase_add_test(tc, clients_that_come_back_late_are_told_beside_the_reason);
 	tcase_add_test(tc, a_command_is_told_as_it_was_written);
+	tcase_add_loop_test(tc, an_action_of_a_list_is_told_with_its_own_values, 0, 2);
 	tcase_add_test(tc, a_controller_that_is_back_is_told);
 	tcase_add_test(tc, an_outage_of_uncertain_length_is_told_at_most);
 	tcase_add_test(tc, a_run_without_anything_has_no_story);
@@ -330,7 +382,8 @@ static Suite *story_suite(void)
 	tcase_add_test(tc, late_records_are_told_with_the_active_faults);
 	tcase_add_test(tc, who_is_out_at_the_end_is_remarked);
 	tcase_add_test(tc, all_nodes_killed_are_no_power_failure);
-	tcase_add_loop_test(tc, what_is_lost_is_remarked_unless_it_was_expected, 0, 2);
+	tcase_add_loop_test(tc, a_loss_that_is_no_failure_says_why, 0,
+			    ARRAY_LEN(loss_remarks));
 	suite_add_tcase(s, tc);
 	return s;
 }

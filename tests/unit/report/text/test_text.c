@@ -40,7 +40,7 @@ static void assert_hides(const char *part)
 		      strbuf_text(&text));
 }
 
-START_TEST(the_expected_outage_stands_beside_the_observed_one)
+START_TEST(the_predicted_outage_stands_beside_the_observed_one)
 {
 	struct expected_finding x = {
 		.rule = "no-leader",
@@ -48,8 +48,8 @@ START_TEST(the_expected_outage_stands_beside_the_observed_one)
 		.difference = message_text("outage, checkout: it was shorter")};
 
 	k.workloads[0].phases[1].expected = &x;
-	assert_shows("longest  expected  any out");
-	assert_shows("3.80 s    8-11 s");
+	assert_shows("longest  predicted  any out");
+	assert_shows("3.80 s     8-11 s");
 	assert_shows("\n    outage, checkout: it was shorter\n");
 	message_release(&x.outage);
 	message_release(&x.difference);
@@ -419,7 +419,7 @@ static Suite *report_suite(void)
 	tcase_add_checked_fixture(tc, begin, end);
 	tcase_add_loop_test(tc, each_section_reads_like_this, 0, (int)ARRAY_LEN(golden));
 	tcase_add_test(tc, a_cluster_that_others_started_is_named_first);
-	tcase_add_test(tc, the_expected_outage_stands_beside_the_observed_one);
+	tcase_add_test(tc, the_predicted_outage_stands_beside_the_observed_one);
 	tcase_add_test(tc, the_same_findings_give_the_same_bytes);
 	tcase_add_test(tc, the_summary_is_appended_to_what_is_there);
 	tcase_add_test(tc, no_line_is_wider_than_100_columns_or_ends_in_a_blank);

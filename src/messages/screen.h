@@ -1,0 +1,34 @@
+/* screen.h - what the last screen and the top of the page say beside the story of a run. */
+#ifndef MESSAGES_SCREEN_H
+#define MESSAGES_SCREEN_H
+
+/* clang-format off */
+#define SCREEN_PHRASES(X) \
+	X(AMONG_THEM, "among them: {0}", "среди них: {0}") \
+	X(STORY_CONTROLLER_BRIEFLY, "{0} became the active controller, but only for {1}", \
+	  "{0} стал активным контроллером, но лишь на {1}") \
+	/* load tests */ \
+	X(LOAD_TEST_RATE, "{0} records/s ({1} MiB/s)", "{0} записей/с ({1} МиБ/с)") \
+	X(LOAD_TEST_LATENCY, "latency: median {0}, 99 % within {1}, at most {2}", \
+	  "задержка: медиана {0}, 99 % не дольше {1}, наибольшая {2}") \
+	X(LOAD_TEST_QUEUED, "{0}, with the wait in the client's full queue", \
+	  "{0}, считая ожидание в полной очереди клиента") \
+	X(LOAD_TEST_LIMITED, "{0}; kchaos could not send faster, the cluster may take more", \
+	  "{0}; быстрее не мог отправлять сам kchaos, кластер может выдержать больше") \
+	/* losses that an expectation asks for, or allows */ \
+	X(REMARK_LOSS_MEANT, "the loss of {0} {0:record|records} of {1} is what this scenario is meant to show", \
+	  "потерю записей {1} ({0}) этот сценарий и должен показать") \
+	X(REMARK_LOSS_ALLOWED, "{1} (acks={2}) lost {0} {0:record|records}; the scenario allows up to {3}", \
+	  "{1} (acks={2}): потеряно записей: {0}; сценарий допускает до {3}") \
+	/* the page */ \
+	X(PAGE_HAPPENED, "What happened", "Что произошло") \
+	X(PAGE_WHOLE_CLUSTER, "The whole cluster", "Кластер в целом") \
+	X(PAGE_THROUGHPUT, "throughput", "пропускная способность") \
+	X(PAGE_STATES, "Each workload in each phase", "Каждая нагрузка в каждой фазе") \
+	X(PAGE_HOLDING, "{0} {0:expectation holds|expectations hold}", \
+	  "{0} {0:ожидание выполнено|ожидания выполнены|ожиданий выполнено}") \
+	X(PAGE_MORE_NOT_HOLDING, "{0} more that {0:does|do} not hold", "ещё не выполнено или не доказано: {0}") \
+	X(T_PREDICTED, "predicted", "прогноз")
+/* clang-format on */
+
+#endif

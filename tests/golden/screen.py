@@ -1,0 +1,113 @@
+"""screen.py KCHAOS RUN... : what a terminal of 80 columns and 24 lines shows of each run's result."""
+import fcntl
+import json
+import os
+import pty
+import re
+import struct
+import subprocess
+import sys
+import termios
+from collections.abc import Iterator
+from pathlib import Path
+
+COLUMNS, LINES = 80, 24
+# The prompt takes a line, and `kchaos run` names the page and the details in two more.
+VISIBLE = LINES - 3
+VERDICT = re.compile(r"(PASS|FAIL|INCONCLUSIVE)  ")
+# An action that is told by its keyword: "+6.0 s  rate kafka3".
+KEYWORD = re.compile(r"^ *\+[\d.]+ s  (rate|loss|cpu|corrupt|configure|elect|repeat|storm|partition|stop|kill)( kafka|$)")
+
+SENTENCES = {
+    "slow-follower": [r"network of kafka\d limited to \d+ KiB/s"],
+    "slow-network": [r"\d+ % of the packets of kafka\d dropped"],
+    "cpu-starved-broker": [r"kafka\d limited to 0\.\d+ CPU"],
+    "metadata-corrupt": [r"of the metadata log of kafka\d overwritten"],
+    "held-back-replica": [r"topic payments set to unclean\.leader\.election\.enable=true"],
+    "unclean-election": [r"unclean leader election requested"],
+}
+# Within the last lines.
+ENDINGS = {
+    "load-test": [r"load test perf: \d+ records/s \([\d.]+ MiB/s\); latency: median [\d.]+ m?s, 99 % within"],
+    "homework": [r"load test perf: \d+ records/s", r"events acks=all █"],
+    "held-back-replica": [r"the loss of 2090 records of checkout is what this scenario is meant to show"],
+    "unclean-election": [r"the loss of 1799 records of checkout is what this scenario is meant to show"],
+    "controller-outage": [r"predicted longest outage: checkout 12-16 s"],
+}
+
+
+def on_terminal(*command: str) -> list[str]:
+    master, slave = pty.openpty()
+    fcntl.ioctl(slave, termios.TIOCSWINSZ, struct.pack("HHHH", LINES, COLUMNS, 0, 0))
+    with subprocess.Popen(command, stdout=slave, env={**os.environ, "TERM": "xterm"}):
+        os.close(slave)
+        output = b""
+        try:
+            while chunk := os.read(master, 65536):
+                output += chunk
+        except OSError:
+            pass  # Linux reports the end of the output as an error
+    os.close(master)
+    return re.sub(r"\033\[\d+m", "", output.decode()).splitlines()
+
+
+def joined(lines: list[str]) -> str:
+    return " ".join(" ".join(lines).split())
+
+
+def fail_all_limits(run: Path) -> None:
+    """Every outage and every loss is too much."""
+    header = json.loads((run / "run.json").read_text(encoding="utf-8"))
+    limit = {"text": "0", "num": 0}
+    header["plan"]["expects"] = [
+        {"kind": "outage", "params": {"workload": {"text": w["name"], "num": 0}, "at_most": limit},
+         "text": "outage", "phase": -1, "line": 1} for w in header["plan"]["workloads"]
+    ] + [{"kind": "lost", "params": {"at_most": limit}, "text": "lost", "phase": -1, "line": 1}]
+    (run / "run.json").write_text(json.dumps(header), encoding="utf-8")
+
+
+def check_end(kchaos: str, run: Path, lines: list[str]) -> Iterator[str]:
+    results = json.loads(subprocess.run([kchaos, "report", "--format", "json", str(run)], check=True,
+                                        capture_output=True).stdout)
+    verdicts = [i for i, line in enumerate(lines) if VERDICT.match(line)]
+    steps = [i for i, line in enumerate(lines) if line.startswith("next step ")]
+    yield from (f"too wide: {line}" for line in lines if len(line) > COLUMNS)
+    if len(verdicts) != 1 or not lines[verdicts[0]].startswith(results["verdict"].upper()):
+        yield f"not one verdict {results['verdict']}"
+    elif verdicts[0] < len(lines) - VISIBLE or not all(line.startswith("  ") for line in lines[verdicts[0] + 1:]):
+        yield "the screen does not end with the verdict"
+    if any(x["next_steps"] for x in results["expectations"]) and (not steps or steps[0] < len(lines) - (LINES - 1)):
+        yield "the next steps are not on the screen"
+
+
+def check_words(name: str, lines: list[str]) -> Iterator[str]:
+    yield from (f"an action as a keyword: {line}" for line in lines if KEYWORD.match(line))
+    if lines and any(line.startswith("PASS") for line in lines) and "expected" in joined(lines):
+        yield "'expected' is no limit here"
+    yield from (f"missing: {x}" for x in SENTENCES.get(name, []) if not re.search(x, joined(lines)))
+    yield from (f"not in the last lines: {x}" for x in ENDINGS.get(name, [])
+                if not re.search(x, joined(lines[-VISIBLE:])))
+
+
+def main(kchaos: str, runs: list[Path]) -> int:
+    failed = False
+    n_steps = 0
+    for run in runs:
+        lines = on_terminal(kchaos, "report", "--format", "short", str(run))
+        problems = [*check_end(kchaos, run, lines), *check_words(run.name, lines)]
+        fail_all_limits(run)
+        lines = on_terminal(kchaos, "report", "--format", "short", str(run))
+        problems += [f"with limits of 0: {x}" for x in check_end(kchaos, run, lines)]
+        n_steps += any(line.startswith("next step ") for line in lines)
+        for problem in problems:
+            print(f"# {problem}")
+        print(f"{'not ok' if problems else 'ok'} - the screen of {run.name} ends with the verdict, also after a failure")
+        failed |= bool(problems)
+    absent = (SENTENCES.keys() | ENDINGS.keys()) - {run.name for run in runs}
+    is_complete = n_steps > 0 and not absent
+    print(f"{'ok' if is_complete else 'not ok'} - {n_steps} screens had next steps, and {len(absent)} runs are missing")
+    return int(failed or not is_complete)
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1], [Path(x) for x in sys.argv[2:]]))
