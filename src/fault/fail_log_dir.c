@@ -281,7 +281,7 @@ static const struct action_row fail_log_dir_row = {
 	.type.revert_restarts = true,
 	.type.sentence =
 		{"log directory[dir: {dir}][holding: with {holding}] of {0} failed",
-		 "{0}: отказ каталога логов[dir: {dir}][holding: с партицией {holding}]"},
+		 "{0}: отказ каталога данных[dir: {dir}][holding: с партицией {holding}]"},
 	.help = "let one log directory of a broker fail, as one disk of several does (JBOD)",
 	.needs = "log directories on volumes",
 	.proven =

@@ -11,8 +11,8 @@
 	X(LOAD_TEST_RATE, "{0} records/s ({1} MiB/s)", "{0} записей/с ({1} МиБ/с)") \
 	X(LOAD_TEST_LATENCY, "latency: median {0}, 99 % within {1}, at most {2}", \
 	  "задержка: медиана {0}, 99 % не дольше {1}, наибольшая {2}") \
-	X(LOAD_TEST_QUEUED, "{0}, with the wait in the client's full queue", \
-	  "{0}, считая ожидание в полной очереди клиента") \
+	X(LOAD_TEST_QUEUED, "{0}, including the wait in the client's queue", \
+	  "{0}, включая ожидание в очереди клиента") \
 	X(LOAD_TEST_LIMITED, "{0}; kchaos could not send faster, the cluster may take more", \
 	  "{0}; быстрее не мог отправлять сам kchaos, кластер может выдержать больше") \
 	/* losses that an expectation asks for, or allows */ \

@@ -2,6 +2,7 @@
 
 #include "analyse/phase_name.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "messages/labels.h"
 #include "report/availability.h"
 #include "report/sentences.h"
@@ -120,10 +121,14 @@ static void row_of_node(struct timeline_row *r, const struct findings *f, size_t
 	for (size_t i = 0; i < f->n_node_spans; i++) {
 		const struct node_span *s = &f->node_spans[i];
 
+		/* Not "stopped: stop". */
 		if (s->node == index)
-			row_add_state(r, f, (struct span){s->from_ns, s->to_ns},
-				      keys[s->state], ": ",
-				      s->by ? message_text(s->by) : MESSAGE_NONE);
+			row_add_state(
+				r, f, (struct span){s->from_ns, s->to_ns}, keys[s->state],
+				": ",
+				s->by && !str_starts(node_state_name(s->state), s->by)
+					? message_text(s->by)
+					: MESSAGE_NONE);
 	}
 }
 

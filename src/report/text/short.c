@@ -377,10 +377,11 @@ static void short_print_failures(const struct text *t, const struct verdicts *v)
 		if (short_shows_expectation(t, j))
 			continue;
 		shown++;
-		text_paragraph(t, 0, "%s%s%s  %s: expected %s; %s",
+		text_paragraph(t, 0, "%s%s%s  %s: expected %s; %s%s",
 			       text_paint(t, text_verdict_colour(j->verdict)),
 			       verdict_mark(j->verdict), text_paint(t, PLAIN),
 			       plan_scope_name(t->plan, j->expect->phase), j->expected.en,
+			       j->why.en ? "" : "observed ",
 			       j->why.en ? j->why.en : j->observed.en);
 	}
 	if (all > shown)
