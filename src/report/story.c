@@ -129,7 +129,8 @@ struct story_affected {
 	size_t len;
 	/* The longest time within one of the windows in which its whole workload was unavailable. */
 	int64_t total_ns;
-	size_t total_of;
+	/* That window; NULL: none. */
+	const struct window *total;
 };
 
 static struct story_share *story_share_of(struct story_affected *who, size_t workload)
@@ -156,7 +157,7 @@ static struct story_affected story_collect_alike(const struct findings *f,
 		all[i].is_shown = true;
 		if (window_total_ns(f, w, run) > out.total_ns) {
 			out.total_ns = window_total_ns(f, w, run);
-			out.total_of = w->workload;
+			out.total = w;
 		}
 		outage_sum_add(&story_share_of(&out, w->workload)->sum, w);
 	}
@@ -294,6 +295,34 @@ static struct message story_names(const struct findings *f, struct story_affecte
 		       : names;
 }
 
+/* Is the time in which no broker answered an outage with a line of its own? */
+static bool story_silence_has_outage(const struct findings *f,
+				     const struct window *silence)
+{
+	const struct workload_finding *w = &f->workloads[silence->workload];
+
+	for (const struct window *x = w->windows; x < w->windows + w->n_windows; x++)
+		if (window_start_ns(x) < window_end_ns(silence) &&
+		    window_end_ns(x) > window_start_ns(silence) &&
+		    !window_is_silent_broker(f, x))
+			return true;
+	return false;
+}
+
+static struct message story_silence(const struct findings *f,
+				    const struct story_affected *who,
+				    const struct outage_sum *sum, struct message length)
+{
+	struct message brokers = sentence_targets(f, sum, NAMES_SHOWN);
+
+	if (who->total && story_silence_has_outage(f, who->total))
+		return MESSAGE(STORY_SILENT, brokers, length);
+	return sentence_silence(
+		brokers, length, who->total_ns,
+		who->total ? f->run->header.plan.workloads[who->total->workload].name
+			   : "");
+}
+
 static struct message story_outage_what(const struct findings *f,
 					struct story_affected *who,
 					const struct outage_sum *sum)
@@ -302,12 +331,7 @@ static struct message story_outage_what(const struct findings *f,
 	struct message length = story_outage_length(f, sum->longest);
 
 	if (window_is_silent_broker(f, sum->longest))
-		what = MESSAGE(
-			STORY_WHY, names,
-			sentence_silence(
-				sentence_targets(f, sum, NAMES_SHOWN), length,
-				who->total_ns,
-				f->run->header.plan.workloads[who->total_of].name));
+		what = MESSAGE(STORY_WHY, names, story_silence(f, who, sum, length));
 	else if (sum == &who->shares->sum)
 		what = MESSAGE(STORY_OUTAGE, names, length, story_parts(f, sum));
 	else
@@ -336,6 +360,17 @@ static void story_add_outage(struct story *s, const struct findings *f,
 	free(who->shares);
 }
 
+/* A broker that was silent little longer than all of them adds nothing to their outage. */
+static bool story_outage_is_redundant(const struct findings *f,
+				      const struct story_outage *x)
+{
+	int64_t total_ns = window_total_ns(f, x->w,
+					   (struct span){f->begin_ns, f->end_ns});
+
+	return x->is_silence && 10 * total_ns >= 9 * window_length_ns(x->w) &&
+	       story_silence_has_outage(f, x->w);
+}
+
 static void story_add_outages(struct story *s, const struct findings *f)
 {
 	size_t len, n_shown = 0;
@@ -347,7 +382,8 @@ static void story_add_outages(struct story *s, const struct findings *f)
 	for (size_t i = 0; i < len; i++) {
 		struct story_affected who;
 
-		if (all[i].is_shown || window_length_ns(all[i].w) < least)
+		if (all[i].is_shown || window_length_ns(all[i].w) < least ||
+		    story_outage_is_redundant(f, &all[i]))
 			continue;
 		/* A loss takes the room of an outage on the screen. */
 		if (n_shown++ + (f->n_losses > 0) >= OUTAGES_SHOWN) {

@@ -263,29 +263,37 @@ static void short_print_story(const struct text *t)
 
 /* ---- records ---- */
 
-static void short_add_lost(const struct text *t, struct strbuf *b)
+/* " (checkout, acks=all)", unless a note names them. */
+static void short_add_lost(const struct text *t, const struct verdicts *v,
+			   struct strbuf *b)
 {
-	const char *between = " (";
+	struct strbuf names = STRBUF_INIT;
+	bool all_noted = true;
 
 	for (size_t i = 0; i < t->f->n_reconciliations; i++) {
 		const struct reconciliation *r = &t->f->reconciliations[i];
 		const struct workload_plan *w = &t->plan->workloads[r->workload];
+		struct message note;
 
 		if (!r->lost)
 			continue;
-		strbuf_addf(b, "%s%s, acks=%s", between, w->name, acks_name(w->acks));
-		between = "; ";
+		note = story_loss_remark(t->f, v, r);
+		all_noted &= note.en != NULL;
+		message_release(&note);
+		strbuf_addf(&names, "%s%s, acks=%s", names.len ? "; " : "", w->name,
+			    acks_name(w->acks));
 	}
-	strbuf_addstr(b, ")");
+	if (!all_noted)
+		strbuf_addf(b, " (%s)", strbuf_text(&names));
+	strbuf_release(&names);
 }
 
-static void short_add_defects(const struct text *t, const struct reconciliation *sum,
-			      struct strbuf *b)
+static void short_add_defects(const struct text *t, const struct verdicts *v,
+			      const struct reconciliation *sum, struct strbuf *b)
 {
 	strbuf_addf(b, ", %s%" PRIu64 " lost%s", text_paint(t, sum->lost ? RED : ""),
 		    sum->lost, text_paint(t, sum->lost ? PLAIN : ""));
-	if (sum->lost)
-		short_add_lost(t, b);
+	short_add_lost(t, v, b);
 	strbuf_addf(b, ", %" PRIu64 " duplicated", sum->duplicated);
 }
 
@@ -302,7 +310,7 @@ static void short_add_unanswered(const struct text *t, uint64_t unknown, struct 
 		strbuf_addf(b, ", %" PRIu64 " sent with acks=0", unasked);
 }
 
-static void short_print_records(const struct text *t)
+static void short_print_records(const struct text *t, const struct verdicts *v)
 {
 	const struct replicas_finding *r = &t->f->replicas;
 	struct reconciliation sum = reconciliations_sum(t->f);
@@ -312,7 +320,7 @@ static void short_print_records(const struct text *t)
 	strbuf_addf(&b, "%" PRIu64 " acknowledged", sum.acked);
 	/* Without the read-back, no loss would have been found. */
 	if (sum.unverified < sum.acked || sum.duplicated || t->f->settled)
-		short_add_defects(t, &sum, &b);
+		short_add_defects(t, v, &sum, &b);
 	if (sum.rejected)
 		strbuf_addf(&b, ", %" PRIu64 " rejected", sum.rejected);
 	short_add_unanswered(t, sum.unknown, &b);
@@ -477,7 +485,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_timeline(&t);
 	short_print_predicted(&t);
 	short_print_load_tests(&t);
-	short_print_records(&t);
+	short_print_records(&t, v);
 	short_print_transactions(&t);
 	short_print_cluster(&t, v);
 	short_print_remarks(&t, v);
