@@ -102,8 +102,8 @@ static void summary_write_lost_records(const struct page *p)
 	if (p->f->n_reconciliations == 0)
 		return;
 	summary_name_losers(p, &of);
-	strbuf_addf(&of, "/ %" PRIu64 " · %s %" PRIu64, sum.acked, W(p, DUPLICATED),
-		    sum.duplicated);
+	strbuf_addf(&of, "%s %" PRIu64 " · %s %" PRIu64, page_phrase(p, MSG_OUT_OF),
+		    sum.acked, W(p, DUPLICATED), sum.duplicated);
 	if (p->f->settled || sum.lost)
 		summary_write_figure(p, W(p, LOST), COUNT_TEXT(sum.lost),
 				     strbuf_text(&of));
