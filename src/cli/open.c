@@ -4,6 +4,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/rng.h"
+#include "base/shell_word.h"
 #include "cli/hosts.h"
 #include "cli/nodes.h"
 #include "compose/variable_names.h"
@@ -120,22 +121,6 @@ static int cli_apply_client_config(const struct cli *cli, struct plan *plan,
 		plan->client_names = client_config_names(&given);
 	}
 	return cli_check_java_logins(plan, e);
-}
-
-/* As a shell takes it back. */
-static void shell_append_quoted(struct strbuf *out, const char *text)
-{
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789-._/:@,+=";
-
-	if (text[strspn(text, plain)] == '\0') {
-		strbuf_addstr(out, text);
-		return;
-	}
-	strbuf_addch(out, '\'');
-	for (; *text; text++)
-		strbuf_addstr(out, *text == '\'' ? "'\\''" : (char[2]){*text, '\0'});
-	strbuf_addch(out, '\'');
 }
 
 /* Reports contain the command that repeats the run. */
