@@ -31,7 +31,7 @@ count() {
 takes_image() {
 	case $1 in
 	tests/golden/*) false ;;
-	*/bulk.sh | */image.sh | */long_listeners.sh | */long_topologies.sh) [[ ${KAFKA_IMAGE:-} != *@(confluentinc|bitnami)* ]] ;;
+	*/bulk.sh | */image.sh | */long_listeners.sh | */long_oauth.sh | */long_restart_*.sh | */long_topologies.sh) [[ ${KAFKA_IMAGE:-} != *@(confluentinc|bitnami)* ]] ;;
 	esac
 }
 

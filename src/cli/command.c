@@ -60,7 +60,8 @@ const struct command commands[] = {
 	{"what-if", "[CLUSTER]",
 	 "predict what the failure or restart of nodes would do to a running cluster", 0,
 	 1,
-	 OPT(STOP) | OPT(THEN) | OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) |
+	 OPT(STOP) | OPT(THEN) | OPT(WAIT) | OPT(IGNORE) | OPT(ORDER) |
+		 OPT(REASSIGNMENT) | OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) |
 		 OPT(JSON),
 	 command_what_if},
 	{"logs", "NODE", "print the last log lines of a node", 1, 1,
@@ -194,7 +195,8 @@ static int cli_check_one_cluster(const struct cli *cli, struct err *e)
 		return 0;
 	return err_set(
 		e, CODE_OPTIONS_TOGETHER,
-		"the cluster is given twice, as '%.100s' and by '--project %.100s'; omit one of them",
+		"the cluster is given twice, as '%.100s' and by '--project %.100s'; "
+		"omit one of them",
 		cli->args[0], project);
 }
 

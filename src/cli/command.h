@@ -57,6 +57,13 @@
 	  "nodes that stop or fail first: names or ids, with commas")                 \
 	X(THEN, "then", 0, "NODES",                                                   \
 	  "nodes that stop or fail afterwards, one after the other")                  \
+	X(WAIT, "wait", 0, "TIME",                                                    \
+	  "ask again until the answer is safe, at most so long: 90s, 10m")            \
+	X(IGNORE, "ignore", 0, "TOPICS",                                              \
+	  "topics that may have an outage: names or patterns, with commas")           \
+	X(ORDER, "order", 0, NULL, "print a rolling restart's order, in batches")     \
+	X(REASSIGNMENT, "reassignment", 0, "FILE",                                    \
+	  "write the remedy's plan for kafka-reassign-partitions")                    \
 	X(RUN, "run", 0, NULL, "try the failures on real clusters, in -o PATH")       \
 	X(FAULTS, "faults", 0, "NAMES",                                               \
 	  "only these failures, by their names in the table, with commas")
@@ -103,7 +110,7 @@ extern const struct command commands[]; /* ends with a NULL name */
 int cli_parse(struct cli *cli, int argc, char **argv, struct err *e);
 void cli_release(struct cli *cli); /* also after an error */
 
-/* Notes an option. If it was given before, lists are joined, and another single value is refused. */
+/* Notes an option. If it was given before, lists are joined, and other values refused. */
 int cli_add_option(struct cli *cli, size_t option, const char *value, struct err *e);
 
 /* Does the command take the option? NULL: kchaos without a command. */

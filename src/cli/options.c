@@ -1,4 +1,5 @@
-/* options.c - the table of options, which of them a command allows, and what it means to repeat one. */
+/* options.c - the table of options, which of them a command allows, and what it means to repeat
+ * one. */
 #include "cli/command.h"
 
 #include "base/mem.h"
@@ -12,7 +13,7 @@ const struct option_row cli_options[OPTION_COUNT] = {
 #define ALWAYS (OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE))
 
 /* Their values are lists with commas. */
-#define LISTS (OPT(STOP) | OPT(THEN) | OPT(FAULTS))
+#define LISTS (OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS))
 
 _Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
 
@@ -40,7 +41,8 @@ int cli_add_option(struct cli *cli, size_t option, const char *value, struct err
 	else if (before && strcmp(before, value) != 0)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
-			"option '--%s' is given twice, as '%.100s' and as '%.100s'; it takes one value, so omit one of them",
+			"option '--%s' is given twice, as '%.100s' and as '%.100s'; "
+			"it takes one value, so omit one of them",
 			cli_options[option].name, before, value);
 	cli->count[option]++;
 	cli->value[option] = value;

@@ -96,6 +96,13 @@ bool what_if_source_is_text(const struct cli *cli)
 	       (strcmp(cli->args[0], "-") == 0 || path_is_file(cli->args[0]));
 }
 
+const char *what_if_source_servers(const struct cli *cli)
+{
+	return cli->n_args && !what_if_source_is_text(cli) && strchr(cli->args[0], ':')
+		       ? cli->args[0]
+		       : NULL;
+}
+
 int what_if_source_read(const struct cli *cli, struct cluster_state *out, struct err *e)
 {
 	const char *where = cli->n_args ? cli->args[0] : "";
@@ -103,7 +110,7 @@ int what_if_source_read(const struct cli *cli, struct cluster_state *out, struct
 	cluster_state_init(out);
 	if (what_if_source_is_text(cli))
 		return what_if_read_file(where, out, e);
-	if (strchr(where, ':'))
+	if (what_if_source_servers(cli))
 		return what_if_read_servers(cli, where, out, e);
 	if (strchr(where, '/')) /* no project is called that */
 		return err_set(e, CODE_FILE_READ, "'%s' is not a file", where);

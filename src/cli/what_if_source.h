@@ -17,4 +17,7 @@ int what_if_source_read(const struct cli *cli, struct cluster_state *out, struct
 /* A file or standard input, as opposed to a cluster that can be asked again. */
 bool what_if_source_is_text(const struct cli *cli);
 
+/* NULL: the argument is not bootstrap servers. */
+const char *what_if_source_servers(const struct cli *cli);
+
 #endif

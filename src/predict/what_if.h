@@ -77,6 +77,11 @@ struct what_if_answer what_if_answer_of(const struct what_if *all,
 void what_if_answer_text(const struct what_if_answer *a, struct strbuf *out);
 /* The verdict on one line, and what is missing. */
 void what_if_verdict_text(const struct what_if_answer *a, struct strbuf *out);
+/* What is wrong now. */
+void what_if_current_text(const struct what_if *w, struct strbuf *out);
+/* "payments, orders and 3 more" */
+void what_if_topics_text(const struct description *d, const struct ids *topics,
+			 size_t most, struct strbuf *out);
 /* The answer about a rolling restart. */
 void what_if_text(const struct what_if *w, struct strbuf *out);
 /* "kafka1, kafka2 and 3 more" */

@@ -21,9 +21,8 @@ static char *number_or_dash(char *buf, size_t cap, size_t n)
 }
 #define NUMBER_OR_DASH(n) number_or_dash((char[24]){0}, 24, (n))
 
-/* "payments, orders and 3 more" */
-static void topics_text(const struct description *d, const struct ids *topics,
-			size_t most, struct strbuf *out)
+void what_if_topics_text(const struct description *d, const struct ids *topics,
+			 size_t most, struct strbuf *out)
 {
 	for (size_t i = 0; i < topics->len && i < most; i++)
 		strbuf_addf(out, "%s%s", i ? ", " : "", d->topics[topics->id[i]].name);
@@ -38,7 +37,7 @@ static void topics_line(const struct what_if *w, const char *title,
 	if (!topics->len)
 		return;
 	strbuf_addstr(out, title);
-	topics_text(w->in.now, topics, TOPICS_SHOWN, out);
+	what_if_topics_text(w->in.now, topics, TOPICS_SHOWN, out);
 	strbuf_addch(out, '\n');
 }
 
@@ -99,7 +98,7 @@ static void current_outages_text(const struct what_if *w, struct strbuf *out)
 			      "in the ISR\n");
 }
 
-static void current_text(const struct what_if *w, struct strbuf *out)
+void what_if_current_text(const struct what_if *w, struct strbuf *out)
 {
 	current_outages_text(w, out);
 	what_if_nodes_line(w, "now: down or starting: ", &w->down, out);
@@ -146,7 +145,7 @@ static void affected_topics_text(const struct description *d, const struct affec
 	for (size_t i = 0; i < a->refuse_topics.len; i++)
 		if (!is_offline[a->refuse_topics.id[i]])
 			ids_add(&all, a->refuse_topics.id[i]);
-	topics_text(d, &all, NAMES_SHOWN, out);
+	what_if_topics_text(d, &all, NAMES_SHOWN, out);
 	ids_release(&all);
 	free(is_offline);
 }
@@ -331,14 +330,14 @@ static void affected_text(const struct description *d, const struct affected *a,
 	if (a->offline) {
 		strbuf_addf(out, "%s offline until a node is back (",
 			    COUNTED(a->offline, "partition"));
-		topics_text(d, &a->offline_topics, TOPICS_SHOWN, out);
+		what_if_topics_text(d, &a->offline_topics, TOPICS_SHOWN, out);
 		strbuf_addstr(out, ")");
 	}
 	if (a->refuse) {
 		strbuf_addstr(out, a->offline ? "; " : "");
 		partitions_refuse_text(a->refuse, out);
 		strbuf_addstr(out, " until a node is back (");
-		topics_text(d, &a->refuse_topics, TOPICS_SHOWN, out);
+		what_if_topics_text(d, &a->refuse_topics, TOPICS_SHOWN, out);
 		strbuf_addstr(out, ")");
 	}
 }
@@ -456,7 +455,7 @@ void what_if_verdict_text(const struct what_if_answer *a, struct strbuf *out)
 
 void what_if_answer_text(const struct what_if_answer *a, struct strbuf *out)
 {
-	current_text(a->all, out);
+	what_if_current_text(a->all, out);
 	if (a->n_steps)
 		sequence_text(&a->all->in, a->steps, a->n_steps, out);
 	else

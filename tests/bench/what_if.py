@@ -16,7 +16,7 @@ from pathlib import Path
 BROKERS, TOPICS, PARTITIONS = 200, 10_000, 20
 MOST_MB = 300
 # options, and the limit of CPU time in seconds
-QUESTIONS = [(["--stop", "5"], 0.5), ([], 3.0), (["--json"], 6.0)]
+QUESTIONS = [(["--stop", "5"], 0.5), ([], 3.0), (["--json"], 6.0), (["--order"], 1.5)]
 
 
 def lines_of_cluster(tight_every: int) -> Iterator[str]:

@@ -88,9 +88,25 @@ static void stop_first_node(struct cluster_state *s, const struct what_if *w,
 	stop_steps_release(&steps);
 }
 
+static void advise(const struct what_if_answer *a, struct restart_advice *advice,
+		   struct strbuf *text)
+{
+	const struct restart_order *order = &advice->order;
+
+	restart_order_make(&advice->order, &a->all->in);
+	remedy_make(&advice->remedy, &a->all->in, order->batches, order->len, false);
+	for (size_t i = 0; i < advice->remedy.n_replica_changes; i++)
+		MUST(advice->remedy.replica_changes[i].replicas.len > 1);
+	restart_order_text(a, order, text);
+	remedy_text(a, advice, text);
+	awaited_text(a, advice, text);
+	strbuf_addch(text, '\n');
+}
+
 static void analyse(struct cluster_state *s, struct strbuf *text)
 {
 	struct what_if_input in = what_if_input_of(s);
+	struct restart_advice advice = {0};
 	struct strbuf json = STRBUF_INIT;
 	struct what_if_answer a;
 	struct what_if w;
@@ -104,11 +120,14 @@ static void analyse(struct cluster_state *s, struct strbuf *text)
 	what_if_text(&w, text);
 	if (w.n_nodes)
 		stop_first_node(s, &w, text);
-	must_be_harmless(text);
 	a = what_if_answer_of(&w, NULL, 0);
-	what_if_json(&a, &json);
+	advise(&a, &advice, text);
+	must_be_harmless(text);
+	what_if_json(&a, &advice, &json);
 	MUST(json.len > 0);
 	strbuf_release(&json);
+	restart_order_release(&advice.order);
+	remedy_release(&advice.remedy);
 	what_if_release(&w);
 }
 

@@ -241,7 +241,8 @@ static enum kconn_event fail_oauth(struct kconn *c)
 {
 	return kconn_fail(
 		c, KCONN_LOGIN_REFUSED,
-		"the node refuses the token (OAUTHBEARER); its log says why: check issuer, audience, scope, expiry and extensions");
+		"the node refuses the token (OAUTHBEARER); its log says why: check "
+		"issuer, audience, scope, expiry and extensions");
 }
 
 /* The mechanism's answer to message `round`. */

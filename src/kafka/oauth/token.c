@@ -146,7 +146,8 @@ static const char *oauth_refusal_advice(const struct strbuf *content)
 		{"invalid_client", ", invalid_client: check the client's id and secret"},
 		{"invalid_scope", ", invalid_scope: check the scope"},
 		{"unauthorized_client",
-		 ", unauthorized_client: check the client's secret, and allow it the grant client_credentials"},
+		 ", unauthorized_client: check the client's secret, and allow it "
+		 "the grant client_credentials"},
 		{"unsupported_grant_type",
 		 ", unsupported_grant_type: get the token with " OAUTH_COMMAND_KEY},
 	};
@@ -180,7 +181,10 @@ static int oauth_check_response(const struct web_response *r, struct err *e)
 	if (r->outcome == WEB_TLS_FAILED)
 		return err_set(
 			e, CODE_TOKEN_REFUSED,
-			"TLS with the token endpoint failed; if its certificate is from a private authority, name that by ssl.truststore.location in sasl.jaas.config, or by https.ca.location");
+			"TLS with the token endpoint failed; if its certificate is "
+			"from a private authority, name that by "
+			"ssl.truststore.location in sasl.jaas.config, or by "
+			"https.ca.location");
 	if (r->outcome != WEB_ANSWERED)
 		return err_set(e, CODE_TOKEN_UNAVAILABLE,
 			       "the token endpoint %s; check " OAUTH_URL_KEY,
@@ -231,7 +235,8 @@ static int oauth_ask_endpoint(const struct oauth_config *c, struct strbuf *answe
 
 /* ---- a command ---- */
 
-/* It runs in the folder of the configuration. Its standard error is ours, so that it can say what is wrong. */
+/* It runs in the folder of the configuration. Its standard error is ours, so that it can say what
+ * is wrong. */
 static int oauth_start_command(char *command, char *dir, int out, pid_t *pid)
 {
 	char shell[] = "/bin/sh", option[] = "-c",
@@ -319,10 +324,10 @@ static int oauth_fetch(const struct oauth_config *c, char *dir, struct oauth_tok
 	else
 		rc = oauth_ask_endpoint(c, &answer, e);
 	if (rc == 0 && !oauth_token_parse(token, strbuf_text(&answer), answer.len))
-		rc = err_set(
-			e, CODE_TOKEN_REFUSED,
-			"%s gives no token: expected are the token alone, or JSON with access_token",
-			c->command ? OAUTH_COMMAND_KEY : OAUTH_URL_KEY);
+		rc = err_set(e, CODE_TOKEN_REFUSED,
+			     "%s gives no token: expected are the token alone, or JSON "
+			     "with access_token",
+			     c->command ? OAUTH_COMMAND_KEY : OAUTH_URL_KEY);
 	if (rc == 0)
 		secret_add(token->value, NULL);
 	oauth_wipe(&answer);

@@ -1,6 +1,6 @@
 /*
- * client_property.h - inside this folder only: how the properties of a secured cluster are looked up,
- * and the parts of client_security_read().
+ * client_property.h - inside this folder only: how the properties of a secured cluster are looked
+ * up, and the parts of client_security_read().
  *
  * Owner: everything is borrowed but what stands in `out`. Threads: one per reader.
  * Fails: as client_properties.h says.
@@ -11,8 +11,10 @@
 #include "kafka/security/client_properties.h"
 
 /* For logins that kchaos does not have. */
-#define CLIENT_PIPE_ADVICE \
-	"what-if can read the output of Kafka's tools instead: { kafka-topics.sh ... --describe; kafka-metadata-quorum.sh ... describe --replication; } | kchaos what-if -"
+#define CLIENT_PIPE_ADVICE                                                \
+	"what-if can read the output of Kafka's tools instead: "          \
+	"{ kafka-topics.sh ... --describe; kafka-metadata-quorum.sh ... " \
+	"describe --replication; } | kchaos what-if -"
 
 struct property_reader {
 	const struct pair_list *properties;

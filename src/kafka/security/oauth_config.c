@@ -64,7 +64,8 @@ static int oauth_add_extension(struct oauth_config *c, const char *name,
 	if (!is_valid)
 		return err_set(
 			e, CODE_CLIENT_SECURITY,
-			"an extension of OAUTHBEARER is invalid: write NAME=VALUE, with only letters in the name, which is not 'auth'");
+			"an extension of OAUTHBEARER is invalid: write NAME=VALUE, "
+			"with only letters in the name, which is not 'auth'");
 	pair_list_set(&c->extensions, name, value);
 	return 0;
 }
@@ -150,7 +151,9 @@ static int oauth_read_endpoint(struct oauth_reader *r, const char *url,
 	if (!c->client_id || !c->client_secret)
 		return err_set(
 			e, CODE_CLIENT_SECURITY,
-			"the token endpoint requires a client's id and secret: set clientId and clientSecret in sasl.jaas.config, or get the token with " OAUTH_COMMAND_KEY);
+			"the token endpoint requires a client's id and secret: set "
+			"clientId and clientSecret in sasl.jaas.config, or get the "
+			"token with " OAUTH_COMMAND_KEY);
 	secret_add(c->client_secret, NULL);
 	return oauth_read_trust(r, c, e);
 }
@@ -166,10 +169,10 @@ static int oauth_read_source(struct oauth_reader *r, struct oauth_config *c,
 	if (c->command)
 		return 0;
 	if (!url)
-		return err_set(
-			e, CODE_CLIENT_SECURITY,
-			"nothing says where the token for OAUTHBEARER comes from: set " OAUTH_URL_KEY
-			" or " OAUTH_COMMAND_KEY ". " CLIENT_PIPE_ADVICE);
+		return err_set(e, CODE_CLIENT_SECURITY,
+			       "nothing says where the token for OAUTHBEARER comes from: "
+			       "set " OAUTH_URL_KEY " or " OAUTH_COMMAND_KEY
+			       ". " CLIENT_PIPE_ADVICE);
 	if (!str_starts(url, "file:"))
 		return oauth_read_endpoint(r, url, c, e);
 	url += strlen(str_starts(url, "file://") ? "file://" : "file:");

@@ -1,20 +1,10 @@
 #include "report/forecast/what_if_json.h"
 
 #include "report/forecast/forecast_json.h"
+#include "report/forecast/remedy_json.h"
 
 /* The context of all tables here is an array with the name of each topic. All lists share these
  * values, because a large cluster has millions of entries. */
-
-static json_t *topic_names_json(const void *context, const void *at)
-{
-	const struct ids *topics = at;
-	json_t *out = json_array();
-
-	for (size_t i = 0; i < topics->len; i++)
-		value_push(out,
-			   json_incref(json_array_get(context, (size_t)topics->id[i])));
-	return out;
-}
 
 /* ---- partitions with an outage ---- */
 
@@ -148,6 +138,7 @@ struct what_if_json {
 	struct what_if all;
 	struct what_if_answer answer;
 	const char *worst;
+	struct restart_advice advice;
 };
 
 #define WHAT_IF(member) VALUE_AT(struct what_if_json, member)
@@ -186,18 +177,31 @@ static const struct json_row what_if_rows[] = {
 	{"racks", WHAT_IF_LOSSES(all.racks, all.n_racks), NULL},
 	{"pairs", WHAT_IF_LOSSES(all.pairs, all.n_pairs), NULL},
 	{"steps", WHAT_IF_LOSSES(answer.steps, answer.n_steps), "of --stop and --then"},
+	{"batches", WHAT_IF_LOSSES(advice.order.batches, advice.order.len),
+	 "of --order: the nodes that are restarted together, in this order"},
+	{"ignored", WHAT_IF_TOPICS(advice.ignored.topics),
+	 "topics that --ignore matches"},
+	{"blocking", VALUE_BY(struct what_if_json, advice, "[blocking]", blocking_json),
+	 "the first 1000 partitions that make the verdict unsafe"},
+	{"remedy", VALUE_BY(struct what_if_json, advice, "remedy", remedy_json), NULL},
 	JSON_ROW_END,
 };
-static const struct json_table *const what_if_objects[] = {&affected_table, &loss_table,
-							   &missing_table, NULL};
+static const struct json_table *const what_if_objects[] = {&affected_table,
+							   &loss_table,
+							   &missing_table,
+							   &blocking_table,
+							   &remedy_table,
+							   &min_isr_change_table,
+							   NULL};
 const struct json_table what_if_table = {
 	.name = "what_if", .rows = what_if_rows, .objects = what_if_objects};
 
-void what_if_json(const struct what_if_answer *a, struct strbuf *out)
+void what_if_json(const struct what_if_answer *a, const struct restart_advice *advice,
+		  struct strbuf *out)
 {
 	const struct what_if *w = a->all;
-	struct what_if_json j = {*w, *a,
-				 w->worst < w->n_nodes ? w->nodes[w->worst].name : NULL};
+	struct what_if_json j = {
+		*w, *a, w->worst < w->n_nodes ? w->nodes[w->worst].name : NULL, *advice};
 	json_t *names = json_array();
 
 	for (size_t i = 0; i < w->in.now->n_topics; i++)

@@ -5,12 +5,13 @@
 #ifndef REPORT_FORECAST_WHAT_IF_JSON_H
 #define REPORT_FORECAST_WHAT_IF_JSON_H
 
-#include "predict/what_if.h"
+#include "predict/restart_advice.h"
 
 /* For its schema. */
 struct json_table;
 extern const struct json_table what_if_table;
 
-void what_if_json(const struct what_if_answer *a, struct strbuf *out);
+void what_if_json(const struct what_if_answer *a, const struct restart_advice *advice,
+		  struct strbuf *out);
 
 #endif
