@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "model/coordinator.h"
+#include "model/partition_service.h"
 
 struct prerequisites prerequisites_of_coordinator(const char *topic, const char *name)
 {
@@ -102,6 +103,8 @@ enum isr_size partition_isr_size(const struct run *run, const struct partition_v
 
 	*out_min = (int)min.value;
 	if (min.source)
-		return (int64_t)p->isr.len < min.value ? ISR_TOO_SMALL : ISR_ENOUGH;
+		return isr_is_below_minimum((int64_t)p->isr.len, min.value)
+			       ? ISR_TOO_SMALL
+			       : ISR_ENOUGH;
 	return p->isr.len < p->replicas.len ? ISR_MAYBE_TOO_SMALL : ISR_ENOUGH;
 }

@@ -1,4 +1,5 @@
 /* cmd_plan.c - `kchaos plan`: what a scenario will do to its cluster, or for a finished run, whether the forecast was right. */
+#include "base/clock.h"
 #include "cli/command.h"
 #include "cli/open.h"
 #include "compose/compose.h"
@@ -10,6 +11,8 @@
 #include "report/forecast/check_json.h"
 #include "report/forecast/forecast_json.h"
 #include "report/loaded_run.h"
+
+#include <unistd.h>
 
 /* ---- a scenario ---- */
 
@@ -24,6 +27,33 @@ static void plan_set_client(const struct plan *plan, struct failover_settings *s
 	params_release(&defaults);
 }
 
+/* A forecast that takes longer says how far it is: on a terminal in one line, else now and then. */
+#define PROGRESS_FIRST_NS NS_PER_S
+#define PROGRESS_LINE_NS  (5 * NS_PER_S)
+
+struct plan_progress {
+	struct clock clock;
+	int64_t next_ns;
+	bool is_terminal, is_shown;
+};
+
+static void plan_show_progress(void *arg, size_t done, size_t all)
+{
+	struct plan_progress *p = arg;
+	int64_t now_ns = clock_now(&p->clock);
+
+	if (p->is_terminal && p->is_shown)
+		(void)fputs("\r\033[K", stderr);
+	if (done == all || now_ns < p->next_ns)
+		return;
+	(void)fprintf(stderr, "simulation %zu of %zu, about %.0f s left%s", done, all,
+		      ns_to_s(now_ns) * (double)(all - done) / (double)done,
+		      p->is_terminal ? "" : "\n");
+	p->is_shown = true;
+	if (!p->is_terminal)
+		p->next_ns = now_ns + PROGRESS_LINE_NS;
+}
+
 static void plan_print_forecast(const struct cli *cli, const struct plan *plan,
 				const struct compose *c)
 {
@@ -31,12 +61,17 @@ static void plan_print_forecast(const struct cli *cli, const struct plan *plan,
 	struct forecast_input in = {.plan = plan, .topology = t};
 	struct strbuf out = STRBUF_INIT;
 	struct compose_settings settings;
+	struct plan_progress progress = {.next_ns = PROGRESS_FIRST_NS,
+					 .is_terminal = isatty(STDERR_FILENO)};
 	struct forecast f;
 
 	compose_settings_read(&settings, c, t);
 	plan_set_client(plan, &settings.failover);
 	in.settings = &settings.failover;
 	in.traits = settings.traits;
+	in.progress = cli->count[OPTION_QUIET] ? NULL : plan_show_progress;
+	in.progress_arg = &progress;
+	clock_start(&progress.clock);
 	forecast_make(&f, &in);
 	if (cli->count[OPTION_JSON])
 		forecast_json(&f, &out);

@@ -258,7 +258,8 @@ static int sweep_write_scenario(const struct sweep_runs *s, size_t cluster, size
 	struct strbuf text = STRBUF_INIT;
 	int rc;
 
-	sweep_scenario(f, name, compose ? compose : s->composes[cluster], &text);
+	sweep_scenario(&s->table->clusters[cluster], f, name,
+		       compose ? compose : s->composes[cluster], &text);
 	rc = file_write_atomic(path, strbuf_text(&text), text.len, e);
 	strbuf_release(&text);
 	free(compose);
@@ -299,8 +300,11 @@ struct sweep_progress {
 
 static bool sweep_is_due(const struct sweep_runs *s, size_t cluster, size_t fault)
 {
+	const struct sweep *c = &s->table->clusters[cluster];
+
 	return sweep_shows(s->table, fault) &&
-	       s->table->clusters[cluster].results[fault].state != SWEEP_MEASURED;
+	       sweep_faults[fault].brokers <= c->brokers &&
+	       c->results[fault].state != SWEEP_MEASURED;
 }
 
 static void sweep_print_begin(const struct sweep_runs *s, const struct sweep_progress *p,

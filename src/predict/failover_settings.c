@@ -89,6 +89,11 @@ struct failover_settings failover_settings_described(const struct description *d
 	return s;
 }
 
+bool failover_version_is_known(const struct failover_settings *s)
+{
+	return !(s->assumed & 1U << SETTING_VERSION);
+}
+
 bool failover_timeouts_are_known(const struct failover_settings *s)
 {
 	return !(s->assumed & 1U << SETTING_SESSION_TIMEOUT);

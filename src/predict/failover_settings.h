@@ -27,6 +27,8 @@ struct failover_settings {
 	const struct effective_settings *from;
 	/* Bits 1 << enum setting_id: unknown, so Kafka's default is assumed. */
 	unsigned assumed;
+	/* The key of a setting whose value in the Compose file is none that it can have; or NULL. */
+	const char *invalid_key;
 	int64_t version;
 	enum kafka_series series;
 	bool has_elr; /* of the cluster; the version's default if it is unknown */
@@ -80,6 +82,7 @@ struct failover_settings failover_settings_described(const struct description *d
 int64_t failover_topic_setting(const struct failover_settings *s, const struct plan *plan,
 			       const char *topic, enum setting_id id);
 
+bool failover_version_is_known(const struct failover_settings *s);
 bool failover_timeouts_are_known(const struct failover_settings *s);
 
 /* "2.16.0": the version of librdkafka that clients use; NULL: unknown. */

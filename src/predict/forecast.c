@@ -21,7 +21,8 @@ struct played_phase {
 	bool has_controller;
 	int64_t controller_changes, in_sync;
 	int replicas;
-	bool is_cut_short; /* see struct simulation */
+	/* as in struct simulation */
+	char *no_rule;
 };
 
 static void played_phase_end(struct simulation *s, struct played_phase *p, size_t changes)
@@ -30,13 +31,13 @@ static void played_phase_end(struct simulation *s, struct played_phase *p, size_
 	p->length_ns = p->end_ns - p->begin_ns;
 	if (p->done_ns == NEVER)
 		p->done_ns = p->end_ns;
-	p->is_cut_short = s->is_cut_short;
+	p->no_rule = xstrdup_or_null(s->no_rule);
 	p->has_controller = s->controller != NO_INDEX;
 	p->controller_changes = (int64_t)(s->controller_changes - changes);
 	for (int i = 0; i < s->n_partitions; i++) {
 		const struct sim_partition *part = &s->partitions[i];
 
-		if (!plan_topic(s->plan, part->topic))
+		if (!part->is_planned)
 			continue;
 		p->in_sync += node_set_count(part->isr);
 		p->replicas += part->n_replicas;
@@ -99,12 +100,23 @@ static void label_seen_action(struct simulation *s, const struct seen_phase *p,
 	ids_release(&nodes);
 }
 
-static void play_seen_action(struct simulation *s, const struct seen_action *a)
+static int64_t seen_time(int64_t begin_ns, int64_t after_ns)
+{
+	return after_ns ? begin_ns + after_ns : NEVER;
+}
+
+static void play_seen_action(struct simulation *s, const struct seen_action *a,
+			     int64_t begin_ns, int64_t end_ns)
 {
 	struct action_plan step = a->step ? schedule_step(a->plan, a->step)
 					  : (struct action_plan){0};
+	struct sim_recorded times = {begin_ns + a->at_ns,
+				     seen_time(begin_ns, a->first_effect_ns),
+				     seen_time(begin_ns, a->last_effect_ns),
+				     seen_time(begin_ns, a->undone_ns)};
 
-	sim_begin_action(s, a->step ? &step : a->plan, sim_node_set(s, &a->nodes));
+	sim_replay_action(s, a->step ? &step : a->plan, sim_node_set(s, &a->nodes), times,
+			  end_ns);
 	schedule_step_release(&step);
 }
 
@@ -133,7 +145,7 @@ static int64_t play_seen(struct simulation *s, const struct seen_phase *p,
 			await_seen_restart(s, &p->actions[i - 1], &p->actions[i], end_ns);
 		if (p->actions[i].plan->label)
 			label_seen_action(s, p, p->actions[i].plan);
-		play_seen_action(s, &p->actions[i]);
+		play_seen_action(s, &p->actions[i], begin_ns, end_ns);
 	}
 	if (u->kind && strcmp(u->kind, "written") != 0)
 		return play_seen_condition(s, u, end_ns);
@@ -199,10 +211,8 @@ static void played_outage_add(struct played_outage *to, const struct sim_outage 
 	to->targets += !is_counted;
 	if (ns > to->longest_ns)
 		to->longest_ns = ns;
+	to->why_ns[o->why] += ns;
 	to->is_to_end |= outage_is_to_end(o, p);
-	for (size_t i = 0; i < RULE_COUNT; i++)
-		to->why_ns[i] += (int64_t)((double)o->why_ns[i] * (double)ns /
-					   (double)(o->to_ns - o->from_ns));
 }
 
 /* [phase * workloads + workload] */
@@ -260,27 +270,25 @@ static struct range draws_range(const struct draws *d, const int64_t *first, siz
 	return range;
 }
 
-static enum rule_id most_frequent_rule(const struct draws *d, size_t phase,
-				       size_t workload)
+/* The rule that explains the most time of outages, in all simulations. A shared connection only
+ * passes on the outage of another partition. */
+static enum rule_id main_rule(const struct draws *d, size_t phase, size_t workload)
 {
-	size_t votes[RULE_COUNT + 1] = {0};
 	enum rule_id best = RULE_NONE;
+	int64_t best_ns = 0;
 
-	for (size_t draw = 0; draw < d->n; draw++) {
-		const struct played_outage *o =
-			&d->outages[(draw * d->n_phases + phase) * d->n_workloads +
-				    workload];
-		size_t top = RULE_NONE;
+	for (enum rule_id id = 0; id < RULE_COUNT; id++) {
+		int64_t ns = 0;
 
-		for (size_t i = 0; i < RULE_COUNT; i++)
-			if (o->why_ns[i] &&
-			    (top == RULE_NONE || o->why_ns[i] > o->why_ns[top]))
-				top = i;
-		votes[top]++;
+		for (size_t draw = 0; draw < d->n; draw++)
+			ns += d->outages[(draw * d->n_phases + phase) * d->n_workloads +
+					 workload]
+				      .why_ns[id];
+		if (ns > best_ns && (id != RULE_SHARED_CONNECTION || best == RULE_NONE)) {
+			best = id;
+			best_ns = ns;
+		}
 	}
-	for (size_t i = 0; i < RULE_COUNT; i++)
-		if (votes[i] && (best == RULE_NONE || votes[i] > votes[best]))
-			best = (enum rule_id)i;
 	return best;
 }
 
@@ -297,12 +305,26 @@ static struct expected_outage expect_outage(const struct draws *d, size_t phase,
 		.n_targets = (int)s->workloads[workload].n_targets,
 		.ns = draws_range(d, &first->longest_ns, step, UNUSUAL),
 		.targets = draws_range(d, &first->targets, step, UNUSUAL),
-		.why = most_frequent_rule(d, phase, workload)};
+		.why = main_rule(d, phase, workload)};
 
 	for (size_t i = 0; i < d->n; i++)
 		e.to_end += first[i * per_draw].is_to_end;
 	e.to_end /= (double)d->n;
 	return e;
+}
+
+/* What there was no rule for, in more simulations than a range leaves out; NULL: nothing. */
+static const char *draws_missing_rule(const struct draws *d, size_t phase)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < d->n; i++) {
+		const char *what = d->phases[i * d->n_phases + phase].no_rule;
+
+		if (what && ++n > (size_t)((double)d->n * UNUSUAL))
+			return what;
+	}
+	return NULL;
 }
 
 static struct expected_phase expect_phase(const struct draws *d, size_t phase,
@@ -324,124 +346,10 @@ static struct expected_phase expect_phase(const struct draws *d, size_t phase,
 	for (size_t i = 0; i < d->n; i++)
 		e.has_controller += first[i * d->n_phases].has_controller;
 	e.has_controller /= (double)d->n;
-	for (size_t i = 0; i < d->n && !e.no_claim; i++)
-		if (first[i * d->n_phases].is_cut_short)
-			e.no_claim = xasprintf("an action made of more than %d others",
-					       SIM_INNER_ACTIONS_MAX);
+	e.no_claim = xstrdup_or_null(draws_missing_rule(d, phase));
 	for (size_t i = 0; i < d->n_workloads; i++)
 		e.workloads[i] = expect_outage(d, phase, i, s);
 	return e;
-}
-
-/* ---- actions without a rule ---- */
-
-/* What has no rule, by how long it is in effect. NULL: nothing. */
-struct missing_rules {
-	char *in_phase, *until_heal, *for_good;
-};
-
-static void missing_rule_replace(char **to, const char *what)
-{
-	free(*to);
-	*to = xstrdup_or_null(what);
-}
-
-/* `left_ns`: from the latest start of the action to the end of its phase. */
-static void missing_rules_add(struct missing_rules *m, const struct action_plan *a,
-			      bool java, int64_t left_ns)
-{
-	const struct action_type *type = action_type_find(a->kind);
-	char *what = sim_missing_rule(a, java);
-	int64_t for_ns = action_num(a, "for");
-
-	if (!what)
-		return;
-	missing_rule_replace(&m->in_phase, what);
-	if (type && !type->lasts &&
-	    sim_has_rule(a->kind)) /* as a restart with a setting */
-		missing_rule_replace(&m->for_good, what);
-	else if (!for_ns || for_ns > left_ns)
-		missing_rule_replace(&m->until_heal, what);
-	free(what);
-}
-
-/* Such an action has a claim again after its duration, or when everything was reverted. Returns
- * what there is no rule for in this phase; valid until the next call. */
-static const char *missing_in_phase(const struct forecast *f, size_t phase, bool java,
-				    struct missing_rules *m)
-{
-	const struct phase_plan *p = &f->in.plan->phases[phase];
-	int64_t begins_ns = 0;
-
-	missing_rule_replace(&m->in_phase, m->for_good ? m->for_good : m->until_heal);
-	for (size_t i = 0; i < p->n_actions; i++) {
-		const struct action_plan *a = &p->actions[i];
-		int64_t takes_ns = sim_is_scheduled(a->kind) ? action_num(a, "for") : 0,
-			left_ns;
-
-		begins_ns = a->at_ns > begins_ns ? a->at_ns : begins_ns;
-		left_ns = f->phases[phase].length_ns.least - begins_ns;
-		begins_ns += takes_ns;
-		if (strcmp(a->kind, "heal") == 0)
-			missing_rule_replace(&m->until_heal, NULL);
-		missing_rules_add(m, a, java, left_ns);
-		/* Without `for`, the last round may be at any time. */
-		for (size_t k = 0; k < a->n_inner; k++)
-			missing_rules_add(m, &a->inner[k], java,
-					  takes_ns ? left_ns - takes_ns : 0);
-	}
-	return m->in_phase;
-}
-
-static void missing_rules_release(struct missing_rules *m)
-{
-	free(m->in_phase);
-	free(m->until_heal);
-	free(m->for_good);
-}
-
-/* The rules know clients that have all brokers' addresses, and write to each partition whatever
- * its state. */
-static bool rules_know_client(const struct workload_plan *w)
-{
-	bool is_random = strcmp(params_text(&w->config, "partitioner", ""), "random") ==
-			 0;
-
-	return !w->bootstrap && !(w->spread == SPREAD_KEY && (is_random || !w->keys));
-}
-
-static void mark_unknown(struct forecast *f)
-{
-	const struct plan *plan = f->in.plan;
-	struct missing_rules all = {0}, java = {0};
-
-	if (f->in.topology->len > SIM_NODES_MAX)
-		all.for_good = xstrdup("a cluster of more than 64 nodes");
-	for (size_t i = 0; i < plan->n_topics; i++)
-		if (!topic_is_known(&plan->topics[i]))
-			missing_rule_replace(
-				&all.for_good,
-				"an existing topic, whose replicas and settings only the running cluster tells");
-	for (size_t p = 0; p < plan->n_phases; p++) {
-		bool is_known_java = !missing_in_phase(f, p, true, &java);
-		struct expected_phase *phase = &f->phases[p];
-
-		if (missing_in_phase(f, p, false, &all))
-			missing_rule_replace(&phase->no_claim, all.in_phase);
-		for (size_t i = 0; i < plan->n_workloads; i++) {
-			const struct workload_plan *w = &plan->workloads[i];
-			bool is_known = is_known_java || !w->is_java ||
-					workload_operation(w) != OPERATION_CONSUME;
-
-			phase->workloads[i].is_short = phase->length_ns.most <
-						       300 * NS_PER_MS;
-			phase->workloads[i].has_claim = !phase->no_claim && is_known &&
-							rules_know_client(w) &&
-							phase->workloads[i].is_measured;
-		}
-	}
-	missing_rules_release(&all);
-	missing_rules_release(&java);
 }
 
 /* ---- the whole ---- */
@@ -470,6 +378,8 @@ void forecast_make(struct forecast *f, const struct forecast_input *in)
 			f->records[i].may_lose += sim_may_lose(&s, &s.workloads[i]);
 			f->records[i].may_repeat += s.workloads[i].may_repeat;
 		}
+		if (in->progress)
+			in->progress(in->progress_arg, draw + 1, d.n);
 	}
 	for (size_t i = 0; i < d.n_phases; i++)
 		f->phases[i] = expect_phase(&d, i, &s);
@@ -478,18 +388,12 @@ void forecast_make(struct forecast *f, const struct forecast_input *in)
 		f->records[i].may_lose /= (double)d.n;
 		f->records[i].may_repeat /= (double)d.n;
 	}
-	mark_unknown(f);
+	forecast_mark_unknown(f);
 	simulation_release(&s);
+	for (size_t i = 0; i < d.n * d.n_phases; i++)
+		free(d.phases[i].no_rule);
 	free(d.phases);
 	free(d.outages);
-}
-
-bool forecast_has_claims(const struct forecast *f)
-{
-	for (size_t i = 0; f->phases && i < f->in.plan->n_phases; i++)
-		if (f->phases[i].no_claim)
-			return false;
-	return f->phases != NULL;
 }
 
 void forecast_release(struct forecast *f)

@@ -24,7 +24,10 @@ struct seen_action {
 	/* "kill", "start" or "restart": a step of `plan`, see schedule_step(). NULL: `plan` itself. */
 	const char *step;
 	struct ids nodes;
-	int64_t at_ns; /* after the start of its phase */
+	/* Its request, after the start of its phase. */
+	int64_t at_ns;
+	/* The same for its effect on the first and on the last node, and the end of its duration. 0: unknown. */
+	int64_t first_effect_ns, last_effect_ns, undone_ns;
 };
 
 struct seen_phase {
@@ -32,6 +35,8 @@ struct seen_phase {
 	int64_t length_ns;
 	struct seen_action *actions; /* by time */
 	size_t n_actions;
+	/* The kind of an action on nodes that has failed; NULL: none has. */
+	const char *failed;
 };
 
 struct forecast_input {
@@ -41,6 +46,9 @@ struct forecast_input {
 	const struct node_traits *traits; /* by node; NULL: 10 s of grace, no racks */
 	const struct seen_phase *seen; /* by phase; NULL: the run has not taken place */
 	int draws;                     /* 0: FORECAST_DRAWS */
+	/* Called after each simulation; may be NULL. */
+	void (*progress)(void *arg, size_t done, size_t all);
+	void *progress_arg;
 };
 
 struct range {
@@ -62,7 +70,8 @@ struct expected_outage {
 
 struct expected_phase {
 	const char *name;
-	char *no_claim; /* the action or key without a rule; NULL: there is a claim */
+	/* What there is no rule for; then the other members mean nothing. NULL: there is a claim. */
+	char *no_claim;
 	struct range length_ns;
 	double has_controller; /* at its end, as a share of the simulations */
 	struct range controller_changes;
@@ -74,7 +83,10 @@ struct expected_phase {
 
 struct expected_records {
 	const char *workload;
-	double may_lose, may_repeat; /* acknowledged ones: share of the simulations */
+	/* Acknowledged ones: share of the simulations. 1 if nothing is known. */
+	double may_lose, may_repeat;
+	/* A phase has no claim, and no simulation has lost or repeated records. */
+	bool loss_is_unknown, repeat_is_unknown;
 };
 
 struct forecast {
@@ -86,8 +98,15 @@ struct forecast {
 void forecast_make(struct forecast *f, const struct forecast_input *in);
 void forecast_release(struct forecast *f);
 
-/* Is there a rule for every action? Without one, nothing is known about lost records. */
-bool forecast_has_claims(const struct forecast *f);
+/* ---- forecast_claims.c ---- */
+
+/* The last step of forecast_make(): takes back the claims that no rule supports. */
+void forecast_mark_unknown(struct forecast *f);
+
+/* Why nothing is said about the outages of this workload, in any phase. NULL: something is. */
+const char *forecast_unknown_workload(const struct workload_plan *w);
+
+/* ---- forecast_text.c ---- */
 
 /* "served", "8-11 s", "out" */
 void expected_outage_text(const struct expected_outage *o, struct strbuf *out);
@@ -101,6 +120,9 @@ void forecast_end_line(struct strbuf *out);
 
 /* Adds a line that is broken before column 100; what follows is indented. */
 void forecast_add_wrapped(struct strbuf *out, const char *text, int indent);
+
+/* A line for each thing without a rule, after an empty one. */
+void forecast_unknown_text(const struct forecast *f, struct strbuf *out);
 
 /* The forecast of a plan on one screen. */
 void forecast_text(const struct forecast *f, struct strbuf *out);

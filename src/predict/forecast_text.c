@@ -98,10 +98,15 @@ void expected_outage_text(const struct expected_outage *o, struct strbuf *out)
 
 static void forecast_cluster_text(const struct forecast *f, struct strbuf *out)
 {
+	const struct failover_settings *s = f->in.settings;
 	size_t voters = topology_voters(f->in.topology);
 
-	strbuf_addf(out, "%s: forecast; nothing was started\n%s, %s (%zu can fail)",
-		    f->in.plan->name, COUNTED(topology_brokers(f->in.topology), "broker"),
+	strbuf_addf(out, "%s: forecast; nothing was started\n", f->in.plan->name);
+	if (failover_version_is_known(s))
+		strbuf_addf(out, "Kafka %d.%d, ", (int)(s->version / 100),
+			    (int)(s->version % 100));
+	strbuf_addf(out, "%s, %s (%zu can fail)",
+		    COUNTED(topology_brokers(f->in.topology), "broker"),
 		    COUNTED(voters, "controller"), quorum_minority(voters));
 	for (size_t i = 0; i < f->in.plan->n_topics; i++) {
 		const struct topic_plan *p = &f->in.plan->topics[i];
@@ -162,7 +167,9 @@ static void phase_text(const struct forecast *f, size_t phase, const size_t *wor
 	int64_t least = p->length_ns.least, most = p->length_ns.most;
 	char length[32];
 
-	if (most - least < NS_PER_S)
+	if (p->no_claim && f->in.plan->phases[phase].until.kind)
+		(void)snprintf(length, sizeof(length), "no claim");
+	else if (most - least < NS_PER_S)
 		(void)snprintf(length, sizeof(length), "%.0f s", ns_to_s(most));
 	else
 		(void)snprintf(length, sizeof(length), "%.0f-%.0f s", ns_to_s(least),
@@ -176,11 +183,10 @@ static void phase_text(const struct forecast *f, size_t phase, const size_t *wor
 		strbuf_addf(out, "%-*s ", CELL_WIDTH, strbuf_text(&cell));
 		strbuf_release(&cell);
 	}
-	for (size_t i = 0; i < f->in.plan->n_topics; i++)
-		if (!topic_is_known(&f->in.plan->topics[i])) {
-			strbuf_addstr(out, "no claim   no claim\n");
-			return;
-		}
+	if (p->no_claim) {
+		strbuf_addstr(out, "no claim   no claim\n");
+		return;
+	}
 	controller_text(p, out);
 	if (p->in_sync.least == p->in_sync.most)
 		strbuf_addf(out, "%lld of %d\n", (long long)p->in_sync.most, p->replicas);
@@ -212,51 +218,112 @@ static void reasons_text(const struct forecast *f, struct strbuf *out)
 		}
 }
 
-static void unknown_text(const struct forecast *f, struct strbuf *out)
+static void no_claim_line(const char *who, const char *why, const char *what, int *lines,
+			  struct strbuf *out)
 {
+	char *line = xasprintf("No claim%s%s: %s%s", *who ? " for " : "", who, why, what);
+
+	if (!(*lines)++)
+		strbuf_addch(out, '\n');
+	forecast_add_wrapped(out, line, 2);
+	free(line);
+}
+
+void forecast_unknown_text(const struct forecast *f, struct strbuf *out)
+{
+	const struct plan *plan = f->in.plan;
 	const char *last = NULL;
+	int lines = 0;
 
-	for (size_t p = 0; p < f->in.plan->n_phases; p++) {
-		const char *kind = f->phases[p].no_claim;
+	for (size_t p = 0; p < plan->n_phases; p++) {
+		const char *what = f->phases[p].no_claim;
 
-		if (kind && (!last || strcmp(last, kind) != 0))
-			strbuf_addf(out, "\nNo claim: there is no rule for %s\n", kind);
-		last = kind ? kind : last;
+		if (what && (!last || strcmp(last, what) != 0))
+			no_claim_line("", "there is no rule for ", what, &lines, out);
+		last = what ? what : last;
 	}
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		const char *why = forecast_unknown_workload(&plan->workloads[i]);
+
+		if (why)
+			no_claim_line(plan->workloads[i].name, why, "", &lines, out);
+	}
+}
+
+/* Whose rules were applied to the producers and consumers. */
+static void clients_text(const struct plan *plan, struct strbuf *out)
+{
+	bool has_java = false, has_default = false;
+
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		const struct workload_plan *w = &plan->workloads[i];
+
+		if (w->kind != WORKLOAD_REQUEST && !forecast_unknown_workload(w))
+			*(w->is_java ? &has_java : &has_default) = true;
+	}
+	if (has_java || has_default)
+		strbuf_addf(out,
+			    "The times are those of %s%s%s; other clients may differ\n",
+			    has_default ? "librdkafka" : "",
+			    has_default && has_java ? " and of " : "",
+			    has_java ? "Kafka's Java client" : "");
 }
 
 static void names_text(const struct forecast *f, bool lose, struct strbuf *out)
 {
+	bool is_unknown = false;
 	int n = 0;
 
 	for (size_t i = 0; i < f->in.plan->n_workloads; i++) {
-		const struct workload_plan *w = &f->in.plan->workloads[i];
-		double share = lose ? f->records[i].may_lose : f->records[i].may_repeat;
+		const struct expected_records *r = &f->records[i];
 
-		if (w->kind == WORKLOAD_PRODUCE && share > 0)
-			strbuf_addf(out, "%s%s", n++ ? ", " : "", w->name);
+		if (f->in.plan->workloads[i].kind != WORKLOAD_PRODUCE)
+			continue;
+		if (lose ? r->loss_is_unknown : r->repeat_is_unknown)
+			is_unknown = true;
+		else if ((lose ? r->may_lose : r->may_repeat) > 0)
+			strbuf_addf(out, "%s%s", n++ ? ", " : "", r->workload);
 	}
-	if (!n)
-		strbuf_addstr(out, forecast_has_claims(f) ? "none" : "no claim");
+	if (is_unknown)
+		strbuf_addstr(out, n ? ", no claim for others" : "no claim");
+	else if (!n)
+		strbuf_addstr(out, "none");
+}
+
+/* Returns the number of workloads in them. Without any, there is one for the cluster. */
+static size_t tables_text(const struct forecast *f, struct strbuf *out)
+{
+	size_t workloads[COLUMNS], from = 0, shown = 0;
+
+	do {
+		size_t n = next_workloads(f, &from, workloads);
+
+		if (!n && shown)
+			break;
+		heading_text(f, workloads, n, out);
+		for (size_t p = 0; p < f->in.plan->n_phases; p++)
+			phase_text(f, p, workloads, n, out);
+		shown += n;
+	} while (shown);
+	return shown;
 }
 
 void forecast_text(const struct forecast *f, struct strbuf *out)
 {
-	size_t workloads[COLUMNS], from = 0, n;
+	size_t shown;
 
 	forecast_cluster_text(f, out);
-	while ((n = f->in.plan->n_phases ? next_workloads(f, &from, workloads) : 0) > 0) {
-		heading_text(f, workloads, n, out);
-		for (size_t p = 0; p < f->in.plan->n_phases; p++)
-			phase_text(f, p, workloads, n, out);
-	}
+	shown = f->in.plan->n_phases ? tables_text(f, out) : 0;
 	reasons_text(f, out);
-	unknown_text(f, out);
+	forecast_unknown_text(f, out);
 	strbuf_addstr(out, "\nAcknowledged records may be lost: ");
 	names_text(f, true, out);
 	strbuf_addstr(out, "; written twice: ");
 	names_text(f, false, out);
-	strbuf_addstr(
-		out,
-		"\nLongest outage of a partition; 2/6: of two of six partitions; out: to the end of the phase\n");
+	strbuf_addch(out, '\n');
+	if (shown)
+		strbuf_addstr(
+			out,
+			"Longest outage of a partition; 2/6: of two of six partitions; out: to the end of the phase\n");
+	clients_text(f->in.plan, out);
 }

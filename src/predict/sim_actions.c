@@ -12,27 +12,13 @@
 /* Without a controller, Kafka gives up its controlled shutdown after this time. */
 #define SHUTDOWN_LIMIT_NS (300 * NS_PER_S)
 
-/* What an action does to one node, or to all that it selects at once. */
-typedef void sim_node_action_fn(struct simulation *s, const struct action_plan *a,
-				int node);
-typedef void sim_action_fn(struct simulation *s, const struct action_plan *a,
-			   node_set nodes);
-
-/* The event that reverts the action, if it has an end. */
-static void sim_revert_later(struct simulation *s, const struct action_plan *a,
-			     int64_t takes_ms, enum sim_event_kind kind, int what)
+void sim_revert_later(struct simulation *s, const struct action_plan *a,
+		      enum sim_event_kind kind, int what)
 {
-	if (schedule_revert_after(a))
-		sim_at(s, s->now_ns + schedule_revert_after(a) + takes_ms * NS_PER_MS,
-		       kind, what);
-}
+	int64_t at_ns = sim_revert_time(s, a);
 
-/* A fault that was reverted otherwise is not reverted again at its time. */
-static void sim_cancel(struct simulation *s, enum sim_event_kind kind, int node)
-{
-	for (size_t i = s->n_events; i-- > 0;)
-		if (s->events[i].kind == kind && s->events[i].what == node)
-			s->events[i] = s->events[--s->n_events];
+	if (at_ns != NEVER)
+		(void)sim_at(s, at_ns, kind, what);
 }
 
 /* ---- processes ---- */
@@ -59,6 +45,7 @@ static void sim_terminate(struct simulation *s, int node, int64_t killed_ns,
 	if (n->is_broker) {
 		n->moves_ns = s->now_ns + sim_delay(s, RULE_BROKER_STOPS);
 		n->ends_ns = s->now_ns + sim_delay(s, RULE_STOP_TAKES);
+		n->closes_before_ns = sim_between(s, 0, 1200 * NS_PER_MS);
 	} else {
 		n->ends_ns = s->now_ns + sim_between(s, 200 * NS_PER_MS, 600 * NS_PER_MS);
 	}
@@ -78,9 +65,34 @@ static int64_t sim_down_time(const struct action_plan *a)
 	return schedule_revert_after(a) ? schedule_revert_after(a) : NEVER;
 }
 
+/* In a finished run, it is known when the node was started again. */
+static void sim_shut_down(struct simulation *s, const struct action_plan *a, int node)
+{
+	int64_t killed_ns = sim_grace_end(s, a, node), starts_ns;
+
+	if (s->recorded.undone_ns == NEVER) {
+		sim_terminate(s, node, killed_ns, sim_down_time(a));
+		return;
+	}
+	starts_ns = sim_revert_time(s, a);
+	sim_terminate(s, node,
+		      killed_ns < starts_ns - NS_PER_S ? killed_ns : starts_ns - NS_PER_S,
+		      NEVER);
+	(void)sim_at(s, starts_ns, SIM_START, node);
+}
+
+/* Its recorded effect is the end of the process. */
 static void sim_stop(struct simulation *s, const struct action_plan *a, int node)
 {
-	sim_terminate(s, node, sim_grace_end(s, a, node), sim_down_time(a));
+	struct sim_node *n = &s->nodes[node];
+
+	sim_shut_down(s, a, node);
+	if (s->recorded.last_effect_ns == NEVER || n->ends_ns == NEVER)
+		return;
+	n->ends_ns = n->killed_ns = sim_between(s, s->recorded.first_effect_ns,
+						s->recorded.last_effect_ns);
+	if (n->moves_ns > n->ends_ns)
+		n->moves_ns = n->ends_ns;
 }
 
 static void sim_restart(struct simulation *s, const struct action_plan *a, int node)
@@ -126,7 +138,7 @@ static void sim_kill(struct simulation *s, const struct action_plan *a, int node
 	} else if (s->nodes[node].process != PROCESS_EXITED) {
 		sim_cancel(s, SIM_UNPAUSE, node);
 		sim_crash(s, node);
-		sim_revert_later(s, a, 0, SIM_START, node);
+		sim_revert_later(s, a, SIM_START, node);
 	}
 }
 
@@ -149,7 +161,7 @@ static void sim_pause(struct simulation *s, const struct action_plan *a, int nod
 		return;
 	s->nodes[node].process = PROCESS_PAUSED;
 	s->nodes[node].frozen_ns = s->now_ns;
-	sim_revert_later(s, a, 0, SIM_UNPAUSE, node);
+	sim_revert_later(s, a, SIM_UNPAUSE, node);
 }
 
 /* ---- network ---- */
@@ -167,48 +179,50 @@ static void sim_partition_network(struct simulation *s, const struct action_plan
 				  node_set nodes)
 {
 	const char *from = action_text(a, "from");
-	struct sim_cut cut = {.these = nodes,
-			      .clients = action_text_is(a, "from", "clients")};
+	struct sim_cut cut = {
+		.these = nodes,
+		.clients = action_text_is(a, "from", "clients"),
+		.spares_quorum = action_text_is(a, "listener", "replication")};
 
 	if (!cut.clients)
 		cut.others = (from ? sim_select(s, from, NULL) : sim_everybody(s)) &
 			     ~nodes;
-	sim_revert_later(s, a, 300, SIM_RECONNECT, sim_cut_links(s, &cut));
+	if (!cut.clients && !cut.others)
+		sim_give_up(s, "partition from '%s', which selects no other node",
+			    from ? from : "all");
+	sim_revert_later(s, a, SIM_RECONNECT, sim_cut_links(s, &cut));
+}
+
+static bool sim_covers_partition(const struct action_plan *a, const struct param *p)
+{
+	return strcmp(p->name, "listener") != 0 ||
+	       (strcmp(p->text, "replication") == 0 &&
+		!action_text_is(a, "from", "clients"));
 }
 
 static void sim_disconnect(struct simulation *s, const struct action_plan *a,
 			   node_set nodes)
 {
-	struct sim_cut cut = {
-		.these = nodes, .others = sim_everybody(s) & ~nodes, .clients = true};
+	struct sim_cut cut = {.these = nodes,
+			      .others = sim_everybody(s) & ~nodes,
+			      .clients = true,
+			      .is_unplugged = true};
 
-	sim_revert_later(s, a, 300, SIM_RECONNECT, sim_cut_links(s, &cut));
+	sim_revert_later(s, a, SIM_RECONNECT, sim_cut_links(s, &cut));
 }
 
 static void sim_connect(struct simulation *s, UNUSED const struct action_plan *a,
 			node_set nodes)
 {
 	for (size_t i = s->n_cuts; i-- > 0;)
-		if ((s->cuts[i].these & nodes) && sim_is_disconnection(&s->cuts[i]))
+		if ((s->cuts[i].these & nodes) && s->cuts[i].is_unplugged)
 			sim_restore_links(s, s->cuts[i].id);
 }
 
-/* A link too slow for what is written makes a replica fall behind. */
 static void sim_limit_rate(struct simulation *s, const struct action_plan *a, int node)
 {
-	double bytes = 0, most = (double)action_num(a, "per_second");
-
-	for (size_t i = 0; i < s->plan->n_workloads; i++) {
-		const struct workload_plan *w = &s->plan->workloads[i];
-
-		if (w->kind == WORKLOAD_PRODUCE)
-			bytes += (double)w->rate_mps / 1000 *
-				 (double)(w->value_bytes ? w->value_bytes : 300);
-	}
-	if (bytes > most)
-		s->nodes[node].too_slow_ns = s->now_ns +
-					     sim_between(s, 0, 500 * NS_PER_MS);
-	sim_revert_later(s, a, 0, SIM_UNLIMIT, node);
+	sim_limit_link(s, node, (double)action_num(a, "per_second"));
+	sim_revert_later(s, a, SIM_UNLIMIT, node);
 }
 
 /* Only what a node receives is limited in the simulation. */
@@ -217,154 +231,20 @@ static bool sim_covers_rate(UNUSED const struct action_plan *a, const struct par
 	return strcmp(p->name, "direction") != 0 || strcmp(p->text, "out") != 0;
 }
 
-/* ---- disks ---- */
-
-static void sim_fill_disk(struct simulation *s, const struct action_plan *a, int node)
-{
-	s->nodes[node].dies_ns = s->now_ns +
-				 sim_between(s, 100 * NS_PER_MS, 2 * NS_PER_S);
-	sim_revert_later(s, a, 300, SIM_START, node);
-}
-
-/* With more free space than the default, the time until the disk is full depends on the load. */
-static bool sim_covers_fill_disk(const struct action_plan *a, const struct param *p)
-{
-	const struct action_plan defaults = {.kind = a->kind};
-
-	return strcmp(p->name, "leave") != 0 || p->num <= action_num(&defaults, "leave");
-}
-
-/* Sizes of logs are recorded first, of several nodes for 3 s; then they run for the time whose records are lost. */
-static void sim_cut_power(struct simulation *s, const struct action_plan *a,
-			  node_set nodes)
-{
-	int64_t recording_ms = node_set_count(nodes) > 1 ? 3000 : 1000;
-	int64_t takes_ns = recording_ms * NS_PER_MS + action_num(a, "unflushed");
-
-	for (int i = 0; i < s->n_nodes; i++) {
-		if (!(nodes & node_bit(i)) || s->nodes[i].process == PROCESS_EXITED)
-			continue;
-		s->nodes[i].dies_ns = s->now_ns + takes_ns;
-		s->nodes[i].loses_tail = true;
-		sim_revert_later(s, a, takes_ns / NS_PER_MS, SIM_START, i);
-	}
-}
-
-static void sim_corrupt(struct simulation *s, const struct action_plan *a, int node)
-{
-	const char *log = action_text(a, "what");
-
-	if (strchr(log, '/'))
-		sim_damage(s, node, log);
-}
-
-static void sim_wipe_disk(struct simulation *s, UNUSED const struct action_plan *a,
-			  int node)
-{
-	sim_crash(s, node);
-	sim_at(s, s->now_ns + 800 * NS_PER_MS, SIM_START_EMPTY, node);
-}
-
-/* ---- topics ---- */
-
-static void sim_elect(struct simulation *s, const struct action_plan *a,
-		      UNUSED node_set nodes)
-{
-	s->election = (struct sim_election){
-		.plan = a, .until_ns = s->now_ns + action_num(a, "timeout")};
-	sim_election_step(s);
-}
-
-/* The value in this `configure`; unknown: it has none. */
-static struct setting_value sim_configured(const struct action_plan *a,
-					   enum setting_id id)
-{
-	char *name = xasprintf(ACTION_CONFIG_PREFIX "%s", kafka_setting_rows[id].key);
-	struct setting_value v = kafka_setting_parse(id, action_text(a, name),
-						     SOURCE_ACTION);
-
-	free(name);
-	return v;
-}
-
-/* That of the latest `configure` that is not reverted, else the one at the start. */
-static int64_t sim_topic_setting(const struct simulation *s, const char *topic,
-				 enum setting_id id)
-{
-	for (size_t i = s->n_configured; i-- > 0;) {
-		const struct action_plan *a = s->configured[i].plan;
-
-		if (a && action_text_is(a, "topic", topic) &&
-		    sim_configured(a, id).source)
-			return sim_configured(a, id).value;
-	}
-	return failover_topic_setting(s->settings, s->plan, topic, id);
-}
-
-/* After `a` took effect, or was reverted. */
-static void sim_update_topic(struct simulation *s, const struct action_plan *a)
-{
-	const char *topic = action_text(a, "topic");
-	int64_t min = sim_topic_setting(s, topic, SETTING_MIN_ISR);
-	bool may_be_unclean = sim_topic_setting(s, topic, SETTING_UNCLEAN_ELECTION);
-	bool changes_min = sim_configured(a, SETTING_MIN_ISR).source;
-
-	for (int i = 0; i < s->n_partitions; i++) {
-		struct sim_partition *p = &s->partitions[i];
-
-		if (strcmp(p->topic, topic) != 0)
-			continue;
-		p->may_be_unclean = may_be_unclean;
-		p->min_insync = kafka_min_isr(min, (size_t)p->n_replicas,
-					      s->settings->version);
-		if (changes_min)
-			p->eligible = 0;
-	}
-	if (sim_configured(a, SETTING_UNCLEAN_ELECTION).source)
-		s->unclean_ns = s->now_ns +
-				sim_between(s, 0, s->settings->unclean_check_ns);
-	s->changed_ns = s->now_ns;
-}
-
-static void sim_configure(struct simulation *s, const struct action_plan *a,
-			  UNUSED node_set nodes)
-{
-	sim_revert_later(s, a, 0, SIM_UNCONFIGURE, (int)s->n_configured);
-	GROW(s->configured, s->n_configured)->plan = a;
-	sim_update_topic(s, a);
-}
-
-void sim_unconfigure(struct simulation *s, size_t number)
-{
-	const struct action_plan *a = s->configured[number].plan;
-
-	s->configured[number].plan = NULL;
-	if (a)
-		sim_update_topic(s, a);
-}
-
-static bool sim_covers_configure(UNUSED const struct action_plan *a,
-				 const struct param *p)
-{
-	const char *key = action_config_key(p);
-
-	return !key ||
-	       (kafka_setting_of_key(key) < SETTINGS_OF_TOPICS &&
-		kafka_setting_parse(kafka_setting_of_key(key), p->text, SOURCE_ACTION)
-			.source);
-}
-
 /* ---- all ---- */
 
 void sim_revert_all(struct simulation *s)
 {
 	s->n_events = 0;
-	for (size_t i = 0; i < s->n_workloads; i++)
+	s->changed_ns = s->now_ns;
+	for (size_t i = 0; i < s->n_workloads; i++) {
 		sim_rescale_group(s, i);
+		sim_resume_client(s, i, ALL_MEMBERS);
+	}
 	for (int i = 0; i < s->n_nodes; i++) {
-		sim_start(s, i, false);
+		sim_free_disk(s, i);
 		sim_unpause(s, NULL, i);
-		s->nodes[i].too_slow_ns = NEVER;
+		sim_unlimit_link(s, i);
 	}
 	sim_restore_all(s);
 	for (size_t i = 0; i < s->n_configured; i++)
@@ -385,38 +265,45 @@ static const struct sim_action {
 	const char *keys;
 	sim_node_action_fn *on_node;
 	sim_action_fn *on_all;
-	/* Is there a claim for this value of a key, which is not its default? NULL: always. */
-	bool (*covers)(const struct action_plan *a, const struct param *p);
+	/* NULL: all values have a claim. */
+	sim_covers_fn *covers;
 	/* It is played by its schedule, see sim_schedule.c. */
 	bool is_scheduled;
+	/* It begins with its request, and its recorded effect is a later step. */
+	bool is_gradual;
+	/* It is applied and reverted in a helper container, which has to start first. */
+	bool uses_helper;
 	/* What consumers of Kafka's Java client see of it was not measured. */
 	bool not_for_java;
 } sim_actions[] = {
-	{"stop", "timeout|for", .on_node = sim_stop},
+	{"stop", "timeout|for", .on_node = sim_stop, .is_gradual = true},
 	{"kill", "signal|timeout|for", .on_node = sim_kill, .covers = sim_covers_kill},
 	{"start", "", .on_node = sim_start_again},
 	{"restart", "timeout|down_for|image|config", .on_node = sim_restart,
-	 .covers = sim_covers_restart},
+	 .is_gradual = true, .covers = sim_covers_restart},
 	{"rolling-restart", "wait|timeout|down_for|image|config", .is_scheduled = true,
 	 .covers = sim_covers_restart},
 	{"crash-loop", "for|after|down_for", .is_scheduled = true},
 	{"pause", "for", .on_node = sim_pause},
 	{"unpause", "", .on_node = sim_unpause},
-	{"partition", "from|for", .on_all = sim_partition_network},
+	{"partition", "from|listener|for", .on_all = sim_partition_network,
+	 .covers = sim_covers_partition, .uses_helper = true},
 	{"rate", "per_second|for", .on_node = sim_limit_rate, .covers = sim_covers_rate,
-	 .not_for_java = true},
+	 .uses_helper = true, .not_for_java = true},
 	{"disconnect", "for", .on_all = sim_disconnect},
 	{"connect", "", .on_all = sim_connect},
-	{"fill-disk", "for", .on_node = sim_fill_disk, .covers = sim_covers_fill_disk},
-	{"wipe-disk", "", .on_node = sim_wipe_disk},
+	{"fill-disk", "leave|for", .on_node = sim_fill_disk,
+	 .covers = sim_covers_fill_disk, .uses_helper = true},
+	{"wipe-disk", "", .on_node = sim_wipe_disk, .is_gradual = true},
 	/* The node is stopped first, and cannot start on such a disk. */
-	{"read-only", "timeout|for", .on_node = sim_stop},
+	{"read-only", "timeout|for", .on_node = sim_shut_down, .is_gradual = true},
 	{"corrupt", "what", .on_node = sim_corrupt},
-	{"power-cut", "unflushed|for", .on_all = sim_cut_power},
+	{"power-cut", "unflushed|for", .on_all = sim_cut_power, .is_gradual = true},
 	{"heal", "", .on_all = sim_heal},
 	{"configure", "topic|config|for", .on_all = sim_configure,
 	 .covers = sim_covers_configure},
-	{"elect", "type|topic|partition|timeout", .on_all = sim_elect},
+	{"elect", "type|topic|partition|timeout", .on_all = sim_elect,
+	 .is_gradual = true},
 	{"kill-client", "workload|member|for", .on_all = sim_change_clients},
 	{"stop-client", "workload|member|for", .on_all = sim_change_clients},
 	{"pause-client", "workload|member|for", .on_all = sim_change_clients},
@@ -434,7 +321,6 @@ static const struct {
 } sim_idle_keys[] = {
 	{"partition", "direction", "TCP needs both directions"},
 	{"rate", "direction", "`in` and `both` limit what a replica can copy alike"},
-	{"fill-disk", "leave", "so little space is used up at once"},
 	{"corrupt", "how", "Kafka cuts a log off where it is damaged"},
 	{"corrupt", "bytes", "a forecast says that records may be lost, not how many"},
 	{"note", "text", "nothing is done to the cluster"},
@@ -515,9 +401,67 @@ void sim_begin_action(struct simulation *s, const struct action_plan *a, node_se
 	const struct sim_action *action = sim_action_find(a->kind);
 
 	s->changed_ns = s->now_ns;
+	s->is_disturbed = true;
 	if (action && action->on_all)
 		action->on_all(s, a, nodes);
 	for (int i = 0; action && action->on_node && i < s->n_nodes; i++)
 		if (nodes & node_bit(i))
 			action->on_node(s, a, i);
+}
+
+/* ---- when actions take effect ---- */
+
+/* An effect is recorded when it was confirmed, up to this much after it began. */
+#define CONFIRMS_NS (400 * NS_PER_MS)
+
+int64_t sim_action_lead_ns(struct simulation *s, const struct action_plan *a)
+{
+	const struct sim_action *action = sim_action_find(a->kind);
+
+	return action && action->uses_helper ? sim_between(s, 200 * NS_PER_MS, NS_PER_S)
+					     : 0;
+}
+
+static int64_t sim_confirmed_at(struct simulation *s, int64_t earliest_ns, int64_t at_ns)
+{
+	return sim_between(
+		s, at_ns - CONFIRMS_NS > earliest_ns ? at_ns - CONFIRMS_NS : earliest_ns,
+		at_ns);
+}
+
+int64_t sim_revert_time(struct simulation *s, const struct action_plan *a)
+{
+	int64_t for_ns = schedule_revert_after(a);
+
+	if (!for_ns)
+		return NEVER;
+	if (s->recorded.undone_ns != NEVER && s->recorded.last_effect_ns != NEVER)
+		return sim_confirmed_at(s, s->recorded.last_effect_ns + for_ns,
+					s->recorded.undone_ns);
+	return s->now_ns + for_ns + sim_action_lead_ns(s, a);
+}
+
+static int64_t sim_recorded_begin(struct simulation *s, const struct action_plan *a,
+				  const struct sim_recorded *t)
+{
+	const struct sim_action *action = sim_action_find(a->kind);
+
+	if (!action || action->is_gradual || t->first_effect_ns == NEVER ||
+	    action_text_is(a, "signal", "SIGTERM"))
+		return t->requested_ns;
+	/* It reverts one fault after the other. */
+	if (action->on_all == sim_heal)
+		return sim_between(s, t->requested_ns, t->first_effect_ns);
+	return sim_confirmed_at(s, t->requested_ns, t->first_effect_ns);
+}
+
+void sim_replay_action(struct simulation *s, const struct action_plan *a, node_set nodes,
+		       struct sim_recorded times, int64_t end_ns)
+{
+	int64_t at_ns = sim_recorded_begin(s, a, &times);
+
+	sim_run_until(s, at_ns < end_ns ? at_ns : end_ns);
+	s->recorded = times;
+	sim_begin_action(s, a, nodes);
+	s->recorded = NOT_RECORDED;
 }

@@ -4,12 +4,6 @@
 
 #include <string.h>
 
-/* So early, the state is that of a cluster that was never disturbed. */
-static bool sim_is_undisturbed(const struct simulation *s)
-{
-	return s->now_ns <= 10 * NS_PER_S;
-}
-
 static int sim_find_node(const struct simulation *s, int32_t id)
 {
 	for (int i = 0; i < s->n_nodes; i++)
@@ -23,13 +17,20 @@ static void sim_adopt_node(struct simulation *s, const struct described_node *d)
 	int at = sim_find_node(s, d->id);
 	struct sim_node *n = at == NO_INDEX ? NULL : &s->nodes[at];
 
-	if (!n || !n->is_broker)
+	if (!n)
+		return;
+	if (d->controller_answers && n->process == PROCESS_RUNNING &&
+	    n->votes_ns > s->now_ns)
+		n->votes_ns = s->now_ns;
+	if (!n->is_broker)
 		return;
 	if (d->registered) {
 		bool is_fenced = strcmp(d->registered, "unfenced") != 0;
 
 		if (is_fenced && !n->is_fenced)
 			sim_fence(s, at, LEADER_FENCED, false);
+		if (!is_fenced && (n->is_fenced || !n->is_registered))
+			n->unfenced_ns = s->now_ns;
 		n->is_fenced = is_fenced;
 	}
 	if (!d->broker_answers || n->process != PROCESS_RUNNING)
@@ -39,23 +40,12 @@ static void sim_adopt_node(struct simulation *s, const struct described_node *d)
 		n->fetches_ns = s->now_ns;
 }
 
-static struct sim_partition *sim_find_partition(struct simulation *s, const char *topic,
-						int32_t number)
-{
-	for (int i = 0; i < s->n_partitions; i++)
-		if (s->partitions[i].number == number &&
-		    strcmp(s->partitions[i].topic, topic) == 0)
-			return &s->partitions[i];
-	return NULL;
-}
-
-static void sim_adopt_partition(struct simulation *s, const char *topic,
+static void sim_adopt_partition(struct simulation *s, struct sim_partition *p,
 				const struct described_partition *d)
 {
-	struct sim_partition *p = sim_find_partition(s, topic, d->partition);
 	int leader = sim_find_node(s, d->leader);
 
-	if (!p || !d->replicas.len || (int)d->replicas.len != p->n_replicas)
+	if (!d->replicas.len || (int)d->replicas.len != p->n_replicas)
 		return;
 	for (int i = 0; i < p->n_replicas; i++) {
 		int node = sim_find_node(s, d->replicas.id[i]);
@@ -70,13 +60,30 @@ static void sim_adopt_partition(struct simulation *s, const char *topic,
 	p->eligible = sim_node_set(s, &d->elr);
 	if (d->last_known_elr.len == 1)
 		p->last_leader = sim_find_node(s, d->last_known_elr.id[0]);
-	if (sim_is_undisturbed(s))
+	if (!s->is_disturbed)
 		p->written_to = leader;
 	if (leader == p->leader)
 		return;
 	if (p->moved_ns != NEVER)
 		p->former_leader = p->leader;
 	p->leader = leader;
+}
+
+/* The partitions of a topic follow each other, by their numbers. */
+static void sim_adopt_topic(struct simulation *s, const struct described_topic *d)
+{
+	int first = 0, n = 0;
+
+	while (first < s->n_partitions &&
+	       strcmp(s->partitions[first].topic, d->name) != 0)
+		first++;
+	while (first + n < s->n_partitions && s->partitions[first + n].number == n)
+		n++;
+	for (size_t i = 0; i < d->n_partitions; i++)
+		if (d->partitions[i].partition >= 0 && d->partitions[i].partition < n)
+			sim_adopt_partition(
+				s, &s->partitions[first + d->partitions[i].partition],
+				&d->partitions[i]);
 }
 
 static void sim_adopt_controller(struct simulation *s, const struct description *d)
@@ -88,13 +95,17 @@ static void sim_adopt_controller(struct simulation *s, const struct description 
 		any_answers |= d->nodes[i].controller_answers;
 	if (leader == s->controller || (leader == NO_INDEX && !any_answers))
 		return;
-	if (s->controller != NO_INDEX)
-		s->former_controller = s->elected_controller = s->controller;
+	if (s->controller == NO_INDEX) { /* the real election was faster */
+		sim_elect_controller(s, leader);
+		s->had_majority = true;
+		return;
+	}
+	s->former_controller = s->elected_controller = s->controller;
 	s->controller = leader;
 	s->elected_ns = NEVER;
 	s->lost_ns = leader == NO_INDEX ? s->now_ns : NEVER;
 	s->had_majority = true;
-	if (!sim_is_undisturbed(s))
+	if (s->is_disturbed)
 		return;
 	for (int i = 0; i < s->n_nodes; i++)
 		s->nodes[i].changes = s->nodes[i].requests = (struct sim_route){
@@ -111,8 +122,9 @@ static void sim_adopt_coordinators(struct simulation *s)
 		if (!workload_is_transactional(w->plan))
 			continue;
 		id = workload_transactional_id(s->plan, w->plan);
-		w->transactions_at = sim_coordinator_of(s, TRANSACTIONS_TOPIC, id);
-		w->offsets_at = sim_coordinator_of(s, OFFSETS_TOPIC, id);
+		w->transaction.transactions_at = sim_coordinator_of(s, TRANSACTIONS_TOPIC,
+								    id);
+		w->transaction.offsets_at = sim_coordinator_of(s, OFFSETS_TOPIC, id);
 		free(id);
 	}
 }
@@ -124,9 +136,7 @@ void sim_adopt_state(struct simulation *s, const struct description *d)
 	for (size_t i = 0; i < d->n_nodes; i++)
 		sim_adopt_node(s, &d->nodes[i]);
 	for (size_t t = 0; t < d->n_topics; t++)
-		for (size_t i = 0; i < d->topics[t].n_partitions; i++)
-			sim_adopt_partition(s, d->topics[t].name,
-					    &d->topics[t].partitions[i]);
+		sim_adopt_topic(s, &d->topics[t]);
 	sim_adopt_controller(s, d);
 	sim_adopt_coordinators(s);
 	s->changed_ns = s->now_ns;

@@ -45,6 +45,20 @@ void sim_end_orderly(struct simulation *s, int node)
 	sim_end(s, node, true);
 }
 
+/* Controller and broker are one process: if one of them starts slowly, so does the other. */
+static void sim_draw_start(struct simulation *s, struct sim_node *n)
+{
+	struct delay voter = rule_delay(RULE_VOTER_STARTS, s->settings);
+	struct delay broker = rule_delay(RULE_BROKER_STARTS, s->settings);
+	int64_t permille = sim_between(s, 0, 200) + sim_mostly_short(s, 0, 800);
+
+	n->votes_ns = s->now_ns + voter.least_ns +
+		      (voter.most_ns - voter.least_ns) * permille / 1000;
+	n->fetches_ns = s->now_ns + broker.least_ns +
+			(broker.most_ns - broker.least_ns) * permille / 1000;
+	n->register_ns = n->fetches_ns;
+}
+
 void sim_start(struct simulation *s, int node, bool new_disk)
 {
 	struct sim_node *n = &s->nodes[node];
@@ -52,8 +66,7 @@ void sim_start(struct simulation *s, int node, bool new_disk)
 	if (n->process != PROCESS_EXITED)
 		return;
 	n->process = PROCESS_RUNNING;
-	n->votes_ns = s->now_ns + sim_delay(s, RULE_VOTER_STARTS);
-	n->fetches_ns = n->register_ns = s->now_ns + sim_delay(s, RULE_BROKER_STARTS);
+	sim_draw_start(s, n);
 	n->serves = n->is_registered = !n->is_broker;
 	n->saw_controller = false;
 	n->moves_ns = NEVER;
@@ -71,6 +84,10 @@ static void sim_stopping_step(struct simulation *s, int node)
 	    s->now_ns >= n->moves_ns && !n->is_fenced) {
 		sim_fence(s, node, LEADER_STOPPED, false);
 		n->contact_ns = s->now_ns;
+	}
+	if (n->is_fenced && n->serves && s->now_ns >= n->ends_ns - n->closes_before_ns) {
+		n->serves = false;
+		s->changed_ns = s->now_ns;
 	}
 	if (s->now_ns >= n->ends_ns && n->is_fenced)
 		sim_end_orderly(s, node);
@@ -138,7 +155,10 @@ static void sim_broker_step(struct simulation *s, int node)
 	is_up = n->process == PROCESS_RUNNING && s->now_ns >= n->fetches_ns;
 	if (s->controller == NO_INDEX)
 		return;
-	n->saw_controller |= is_up;
+	if (is_up && !n->saw_controller) {
+		n->saw_controller = true;
+		s->changed_ns = s->now_ns;
+	}
 	reaches = is_up && sim_linked(s, node, s->controller) &&
 		  s->now_ns >= n->heartbeats_back_ns;
 	if (n->is_registered && reaches && n->ends_ns == NEVER) {

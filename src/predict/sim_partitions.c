@@ -1,8 +1,5 @@
 /* sim_partitions.c - leaders and in-sync replicas. */
-#include "base/mem.h"
 #include "predict/simulation.h"
-
-#include <string.h>
 
 static bool sim_may_lead(const struct simulation *s, int node, node_set excluded)
 {
@@ -25,7 +22,7 @@ static int sim_next_leader(const struct simulation *s, const struct sim_partitio
 	return NO_INDEX;
 }
 
-static node_set sim_all_replicas(const struct sim_partition *p)
+node_set sim_all_replicas(const struct sim_partition *p)
 {
 	node_set all = 0;
 
@@ -53,6 +50,7 @@ static void sim_set_leader(struct simulation *s, struct sim_partition *p, int le
 		p->last_leader = NO_INDEX;
 	if (leader != p->leader) {
 		p->former_leader = p->leader;
+		p->former_isr = p->isr;
 		p->moved_ns = s->changed_ns = s->now_ns;
 		p->change = how;
 		sim_draw_retries(s, p);
@@ -88,8 +86,10 @@ static void sim_change_isr(struct simulation *s, struct sim_partition *p, node_s
 	}
 	sim_set_leader(s, p, leader, how);
 	p->eligible = eligible;
-	if (isr || has_elr)
+	if ((isr || has_elr) && isr != p->isr) {
 		p->isr = isr;
+		s->changed_ns = s->now_ns;
+	}
 }
 
 void sim_leave(struct simulation *s, struct sim_partition *p, node_set left,
@@ -152,28 +152,36 @@ void sim_election_step(struct simulation *s)
 
 /* ---- in time ---- */
 
-static bool sim_is_too_slow(const struct simulation *s, const struct sim_node *n)
+bool sim_is_too_slow(struct simulation *s, int node)
 {
-	return n->too_slow_ns != NEVER && s->now_ns >= n->too_slow_ns;
+	int64_t from_ns = s->nodes[node].too_slow_ns;
+
+	return from_ns != NEVER && !sim_before(s, from_ns);
+}
+
+bool sim_fetches(struct simulation *s, int node, int leader)
+{
+	const struct sim_node *n = &s->nodes[node];
+
+	return n->process == PROCESS_RUNNING && n->saw_controller &&
+	       !sim_before(s, n->fetches_ns) && sim_replicates(s, leader, node);
 }
 
 /* RULE_REPLICA_LAGS */
 static void sim_lag_step(struct simulation *s, struct sim_partition *p,
 			 struct sim_replica *r, bool fetches)
 {
-	const struct sim_node *n = &s->nodes[r->node];
-
-	if (fetches && !sim_is_too_slow(s, n)) {
+	if (fetches && !sim_is_too_slow(s, r->node)) {
 		r->silent_ns = NEVER;
 		return;
 	}
 	if (r->silent_ns == NEVER) {
 		r->silent_ns = s->now_ns;
 		r->patience = 0.95 + (double)sim_between(s, 0, 1000) / 1000 *
-					     (sim_is_too_slow(s, n) ? 1.1 : 0.55);
+					     (sim_is_too_slow(s, r->node) ? 1.1 : 0.55);
 	}
-	if ((double)(s->now_ns - r->silent_ns) <=
-		    (double)s->settings->replica_lag_ns * r->patience ||
+	if (sim_before(s, r->silent_ns + (int64_t)((double)s->settings->replica_lag_ns *
+						   r->patience)) ||
 	    node_set_count(p->isr) < 2 ||
 	    !sim_routed(s, &s->nodes[p->leader].changes)) /* RULE_OLD_CONTROLLER */
 		return;
@@ -189,13 +197,13 @@ static void sim_return_step(struct simulation *s, struct sim_partition *p,
 {
 	const struct sim_node *n = &s->nodes[r->node];
 
-	if (!fetches || !n->is_registered || n->is_fenced || sim_is_too_slow(s, n))
+	if (!fetches || !n->is_registered || n->is_fenced || sim_is_too_slow(s, r->node))
 		return;
 	if (r->lagged) {
 		r->lagged = false;
 		r->back_ns = s->now_ns + sim_delay(s, RULE_REPLICA_RETURNS);
 	}
-	if (s->now_ns < (r->back_ns == NEVER ? n->rejoins_ns : r->back_ns) ||
+	if (sim_before(s, r->back_ns == NEVER ? n->rejoins_ns : r->back_ns) ||
 	    !sim_routed(s, &s->nodes[p->leader].changes)) /* RULE_OLD_CONTROLLER */
 		return;
 	p->isr |= node_bit(r->node);
@@ -206,54 +214,22 @@ static void sim_return_step(struct simulation *s, struct sim_partition *p,
 			      : p->eligible & ~node_bit(r->node);
 }
 
-/* RULE_UNCOPIED_RECORDS: a leader that comes back as a follower drops what the new one does not have. */
-static void sim_note_writes(const struct simulation *s, struct sim_partition *p)
-{
-	if (p->leader == p->written_to || !s->nodes[p->leader].serves)
-		return;
-	p->lost_uncopied |= p->written_to != NO_INDEX;
-	p->written_to = p->leader;
-}
-
-void sim_damage(struct simulation *s, int node, const char *log)
-{
-	for (int i = 0; i < s->n_partitions; i++) {
-		struct sim_partition *p = &s->partitions[i];
-		char *name = log ? xasprintf("%s/%d", p->topic, (int)p->number) : NULL;
-
-		if (!log || strcmp(name, log) == 0)
-			p->damaged |= sim_all_replicas(p) & node_bit(node);
-		free(name);
-	}
-}
-
-/* RULE_DAMAGED_LOGS: other replicas drop what a damaged leader does not have. */
-static void sim_note_damage(const struct simulation *s, struct sim_partition *p)
-{
-	if (!(p->damaged & node_bit(p->leader)) || !s->nodes[p->leader].serves)
-		return;
-	p->lost_records = true;
-	p->damaged = 0;
-}
-
 static void sim_partition_step(struct simulation *s, struct sim_partition *p)
 {
 	int leader = p->leader;
 
-	if (leader == NO_INDEX || s->nodes[leader].process != PROCESS_RUNNING ||
+	sim_note_losses(s, p);
+	if (s->controller == NO_INDEX || leader == NO_INDEX ||
+	    s->nodes[leader].process != PROCESS_RUNNING ||
 	    !sim_linked(s, leader, s->controller))
 		return;
-	sim_note_writes(s, p);
-	sim_note_damage(s, p);
 	for (int i = 0; i < p->n_replicas && p->leader == leader; i++) {
 		struct sim_replica *r = &p->replicas[i];
-		const struct sim_node *n = &s->nodes[r->node];
-		bool fetches = n->process == PROCESS_RUNNING &&
-			       s->now_ns >= n->fetches_ns && n->saw_controller &&
-			       sim_replicates(s, leader, r->node);
+		bool fetches;
 
 		if (r->node == leader)
 			continue;
+		fetches = sim_fetches(s, r->node, leader);
 		if (fetches && s->nodes[leader].serves)
 			p->damaged &= ~node_bit(r->node);
 		if (p->isr & node_bit(r->node))
@@ -263,19 +239,29 @@ static void sim_partition_step(struct simulation *s, struct sim_partition *p)
 	}
 }
 
+/* A periodic check of the controller; sets the time of the next one. */
+static bool sim_check_is_due(struct simulation *s, int64_t *at_ns, int64_t interval_ns)
+{
+	if (sim_before(s, *at_ns))
+		return false;
+	*at_ns = s->now_ns + interval_ns;
+	(void)sim_before(s, *at_ns);
+	return true;
+}
+
 void sim_partitions_step(struct simulation *s)
 {
-	if (s->controller == NO_INDEX)
-		return;
 	for (int i = 0; i < s->n_partitions; i++)
 		sim_partition_step(s, &s->partitions[i]);
-	if (s->settings->balances_leaders && s->now_ns >= s->balance_ns) {
-		s->balance_ns = s->now_ns + s->settings->balance_check_ns;
+	if (s->controller == NO_INDEX)
+		return;
+	if (s->settings->balances_leaders &&
+	    sim_check_is_due(s, &s->balance_ns, s->settings->balance_check_ns)) {
 		for (int i = 0; i < s->n_partitions; i++)
 			(void)sim_elect_preferred(s, &s->partitions[i]);
 	}
-	if (s->unclean_ns != NEVER && s->now_ns >= s->unclean_ns) {
-		s->unclean_ns = s->now_ns + s->settings->unclean_check_ns;
+	if (s->unclean_ns != NEVER &&
+	    sim_check_is_due(s, &s->unclean_ns, s->settings->unclean_check_ns)) {
 		for (int i = 0; i < s->n_partitions; i++)
 			(void)sim_elect_unclean(s, &s->partitions[i], false);
 	}

@@ -62,7 +62,7 @@ static int64_t sim_election_delay(struct simulation *s)
 			 s->left_orderly ? RULE_CONTROLLER_STOPS : RULE_CONTROLLER_FAILS);
 }
 
-static void sim_elect_controller(struct simulation *s, int node)
+void sim_elect_controller(struct simulation *s, int node)
 {
 	int former = s->former_controller;
 	/* The former controller still responds and reports its followers. */
@@ -86,10 +86,31 @@ static void sim_elect_controller(struct simulation *s, int node)
 	}
 }
 
+/* Voters that have lost their log copy it from the controller. If they are a majority, they may
+ * elect one of themselves; brokers then find a log that contradicts their own, and end. */
+static void sim_metadata_step(struct simulation *s)
+{
+	size_t lacking = 0;
+
+	for (int i = 0; i < s->n_nodes; i++) {
+		struct sim_node *n = &s->nodes[i];
+
+		if (n->lacks_metadata && s->controller != NO_INDEX &&
+		    s->controller != i && sim_votes(s, i) &&
+		    sim_linked(s, i, s->controller))
+			n->lacks_metadata = false;
+		lacking += n->is_voter && n->lacks_metadata;
+	}
+	if (lacking && lacking >= quorum_majority(topology_voters(s->topology)))
+		sim_give_up(s,
+			    "a majority of the controllers that has lost its metadata");
+}
+
 void sim_quorum_step(struct simulation *s)
 {
 	int candidates[SIM_NODES_MAX], n;
 
+	sim_metadata_step(s);
 	if (s->controller != NO_INDEX &&
 	    (!sim_votes(s, s->controller) || !sim_has_majority(s, s->controller)))
 		sim_lose_controller(s);
@@ -102,6 +123,7 @@ void sim_quorum_step(struct simulation *s)
 		for (int i = 0; i < n; i++)
 			if (candidates[i] == s->elected_controller) {
 				s->controller = candidates[i];
+				s->changed_ns = s->now_ns;
 				return;
 			}
 	if (n == 0) {
@@ -117,21 +139,20 @@ void sim_quorum_step(struct simulation *s)
 
 bool sim_routed(struct simulation *s, struct sim_route *r)
 {
-	bool is_gone;
-
 	if (s->controller == NO_INDEX)
 		return false;
 	if (r->to == s->controller)
 		return true;
-	if (r->next == s->controller) {
-		if (s->now_ns < r->next_ns)
-			return false;
-		*r = (struct sim_route){s->controller, NO_INDEX, NEVER};
-		return true;
+	if (r->next != s->controller) {
+		bool is_gone = r->to != NO_INDEX &&
+			       s->nodes[r->to].process == PROCESS_EXITED;
+
+		r->next = s->controller;
+		r->next_ns = s->now_ns + (is_gone ? sim_delay(s, RULE_OLD_CONTROLLER)
+						  : 200 * NS_PER_MS);
 	}
-	is_gone = r->to != NO_INDEX && s->nodes[r->to].process == PROCESS_EXITED;
-	r->next = s->controller;
-	r->next_ns = s->now_ns +
-		     (is_gone ? sim_delay(s, RULE_OLD_CONTROLLER) : 200 * NS_PER_MS);
-	return false;
+	if (sim_before(s, r->next_ns))
+		return false;
+	*r = (struct sim_route){s->controller, NO_INDEX, NEVER};
+	return true;
 }

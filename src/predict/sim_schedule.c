@@ -51,7 +51,7 @@ static bool sim_cluster_holds(const struct simulation *s, const char *kind,
 		state.any_broker_responds |= s->nodes[i].is_broker && sim_responds(s, i);
 	}
 	for (int i = 0; i < s->n_partitions; i++)
-		if (plan_topic(s->plan, s->partitions[i].topic))
+		if (s->partitions[i].is_planned)
 			state.partitions[state.n_partitions++] = sim_condition_partition(
 				s, &s->partitions[i]);
 	holds = condition_holds_in(kind, want, &state, NULL);
@@ -131,10 +131,15 @@ static node_set sim_under_fault(const struct simulation *s)
 
 struct sim_chain {
 	struct simulation *s;
-	size_t at_once; /* see schedule_storm_limit() */
+	/* It skips faults that select no node, or more than `at_once`: see schedule_storm_limit(). */
+	bool is_storm;
+	size_t at_once;
+	/* An inner action was played. */
+	bool has_played;
 };
 
-static bool sim_play(struct simulation *s, const struct action_plan *a, size_t at_once);
+static bool sim_play(struct simulation *s, const struct action_plan *a,
+		     const struct sim_chain *outer);
 
 static int64_t sim_chain_now(void *arg)
 {
@@ -155,11 +160,15 @@ static bool sim_chain_holds(void *arg, const char *kind, const char *want,
 
 static int sim_chain_run(void *arg, const struct action_plan *a, struct err *e)
 {
-	const struct sim_chain *c = arg;
+	struct sim_chain *c = arg;
 
-	if (++c->s->inner_actions <= SIM_INNER_ACTIONS_MAX)
-		return !sim_play(c->s, a, c->at_once);
-	c->s->is_cut_short = true;
+	if (++c->s->inner_actions <= SIM_INNER_ACTIONS_MAX) {
+		bool ok = sim_play(c->s, a, c);
+
+		c->has_played |= ok;
+		return !ok;
+	}
+	sim_give_up(c->s, "an action made of more than %d others", SIM_INNER_ACTIONS_MAX);
 	return err_set(e, CODE_INTERRUPTED, "too many actions");
 }
 
@@ -199,8 +208,11 @@ static bool sim_play_schedule(struct simulation *s, const struct action_plan *a,
 	if (a->n_inner)
 		schedule.seed = rng_next(&s->rng);
 	if (strcmp(a->kind, "storm") == 0) {
+		c.is_storm = true;
 		c.at_once = schedule_storm_limit(a, s->topology);
 		rc = schedule_storm(&schedule, a, &e);
+		if (!c.has_played)
+			sim_give_up(s, "a storm that skips all its faults");
 	} else if (strcmp(a->kind, "repeat") == 0) {
 		rc = schedule_repeat(&schedule, a, &seen, &e);
 	} else if (strcmp(a->kind, "crash-loop") == 0) {
@@ -215,18 +227,22 @@ static bool sim_play_schedule(struct simulation *s, const struct action_plan *a,
 }
 
 /* False: the action has failed, or a storm has skipped it. */
-static bool sim_play(struct simulation *s, const struct action_plan *a, size_t at_once)
+static bool sim_play(struct simulation *s, const struct action_plan *a,
+		     const struct sim_chain *outer)
 {
 	const char *selector = action_text(a, "node");
 	struct ids ids = {0};
 	node_set nodes = selector ? sim_select(s, selector, &ids) : 0;
-	bool ok = !selector || nodes;
+	bool ok = !selector || ids.len;
 
-	if (nodes && at_once)
-		ok = (size_t)node_set_count(nodes | sim_under_fault(s)) <= at_once;
+	if (!ok && !outer->is_storm)
+		sim_give_up(s, "%s of '%s', which selects no node", a->kind, selector);
+	if (nodes && outer->at_once)
+		ok = (size_t)node_set_count(nodes | sim_under_fault(s)) <= outer->at_once;
 	if (ok && sim_is_scheduled(a->kind)) {
 		ok = sim_play_schedule(s, a, &ids);
 	} else if (ok) {
+		sim_run_until(s, s->now_ns + sim_action_lead_ns(s, a));
 		sim_begin_action(s, a, nodes);
 		sim_await_action(s, a, nodes);
 	}
@@ -239,5 +255,5 @@ static bool sim_play(struct simulation *s, const struct action_plan *a, size_t a
 void sim_play_action(struct simulation *s, const struct action_plan *a)
 {
 	s->inner_actions = 0;
-	(void)sim_play(s, a, 0);
+	(void)sim_play(s, a, &(struct sim_chain){.s = s});
 }

@@ -1,5 +1,6 @@
 /* sim_targets.c - resolves the selectors of a scenario by the simulated state, with the code of a real run. */
 #include "base/mem.h"
+#include "model/coordinator.h"
 #include "predict/simulation.h"
 
 #include <string.h>
@@ -75,13 +76,11 @@ static int32_t sim_teller(const struct simulation *s, const struct view *v)
 	return id;
 }
 
-static int sim_find_coordinator(void *arg, UNUSED const char *group, int32_t *out,
-				struct err *e)
+static int sim_find_coordinator(void *arg, const char *group, int32_t *out, struct err *e)
 {
-	const struct simulation *s = arg;
-	const struct sim_partition *p = s->group_partition == NO_INDEX
-						? NULL
-						: &s->partitions[s->group_partition];
+	struct simulation *s = arg;
+	int at = sim_coordinator_of(s, OFFSETS_TOPIC, group);
+	const struct sim_partition *p = at == NO_INDEX ? NULL : &s->partitions[at];
 
 	if (!p || p->leader == NO_INDEX)
 		return err_set(e, CODE_NO_LEADER, "the group has no coordinator");
@@ -120,6 +119,24 @@ node_set sim_node_set(const struct simulation *s, const struct ids *ids)
 	return out;
 }
 
+/* To describe thousands of partitions takes longer than a whole simulation. */
+static bool sim_terms_need_partitions(const struct selector_term *terms, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		const struct selector_term *t = &terms[i];
+
+		for (const struct selector_row *row = selector_rows; row->name; row++)
+			if (row->kind == t->kind &&
+			    (row->syntax == SYNTAX_PARTITION ||
+			     row->syntax == SYNTAX_TOPIC || row->syntax == SYNTAX_GROUP))
+				return true;
+		if (sim_terms_need_partitions(t->of, t->of != NULL) ||
+		    sim_terms_need_partitions(t->except, t->n_except))
+			return true;
+	}
+	return false;
+}
+
 node_set sim_select(struct simulation *s, const char *selector, struct ids *out_ids)
 {
 	static const struct selector_queries queries = {
@@ -132,7 +149,7 @@ node_set sim_select(struct simulation *s, const char *selector, struct ids *out_
 	struct selector_place place;
 	struct err e = {0};
 	struct view view;
-	node_set out = 0;
+	node_set out;
 	struct selector_world w = {.topology = s->topology,
 				   .view = &view,
 				   .now_ns = s->now_ns,
@@ -141,6 +158,7 @@ node_set sim_select(struct simulation *s, const char *selector, struct ids *out_
 				   .node_labels = &s->labels,
 				   .rng = &s->rng,
 				   .plan = s->plan,
+				   .aux_services = true,
 				   .ask = &queries,
 				   .ask_arg = s};
 
@@ -153,11 +171,14 @@ node_set sim_select(struct simulation *s, const char *selector, struct ids *out_
 	sim_view_nodes(s, &view);
 	sim_view_claim(s, &view, s->former_controller, 1);
 	sim_view_claim(s, &view, s->controller, 2);
-	sim_view_partitions(s, &view, sim_teller(s, &view));
-	if (selector_parse(selector, &parsed, &place, &e) == 0 &&
-	    selector_resolve(&parsed, &w, &picked, &seen, &e) == 0)
-		out = sim_node_set(s, &picked);
-	if (out && out_ids)
+	if (selector_parse(selector, &parsed, &place, &e) == 0) {
+		if (sim_terms_need_partitions(parsed.terms, parsed.len))
+			sim_view_partitions(s, &view, sim_teller(s, &view));
+		if (selector_resolve(&parsed, &w, &picked, &seen, &e) < 0)
+			ids_release(&picked);
+	}
+	out = sim_node_set(s, &picked);
+	if (out_ids)
 		ids_copy(out_ids, &picked);
 	selector_release(&parsed);
 	view_release(&view);

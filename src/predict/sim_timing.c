@@ -15,6 +15,18 @@ int64_t sim_between(struct simulation *s, int64_t least_ns, int64_t most_ns)
 							  sim_random(s));
 }
 
+bool sim_chance(struct simulation *s, double probability)
+{
+	return sim_random(s) < probability;
+}
+
+int64_t sim_mostly_short(struct simulation *s, int64_t least_ns, int64_t most_ns)
+{
+	double u = sim_random(s);
+
+	return least_ns + (int64_t)((double)(most_ns - least_ns) * u * u * u);
+}
+
 int64_t sim_delay(struct simulation *s, enum rule_id id)
 {
 	struct delay d = rule_delay(id, s->settings);
@@ -25,9 +37,8 @@ int64_t sim_delay(struct simulation *s, enum rule_id id)
 int64_t sim_short_delay(struct simulation *s, enum rule_id id)
 {
 	struct delay d = rule_delay(id, s->settings);
-	double u = sim_random(s);
 
-	return d.least_ns + (int64_t)((double)(d.most_ns - d.least_ns) * u * u * u);
+	return sim_mostly_short(s, d.least_ns, d.most_ns);
 }
 
 bool sim_ticked(const struct simulation *s, int64_t offset_ns, int64_t interval_ns)
@@ -37,7 +48,18 @@ bool sim_ticked(const struct simulation *s, int64_t offset_ns, int64_t interval_
 	return interval_ns <= 0 || now / interval_ns != (now - s->step_ns) / interval_ns;
 }
 
-void sim_at(struct simulation *s, int64_t at_ns, enum sim_event_kind kind, int what)
+struct sim_event *sim_at(struct simulation *s, int64_t at_ns, enum sim_event_kind kind,
+			 int what)
 {
-	*GROW(s->events, s->n_events) = (struct sim_event){at_ns, kind, what};
+	struct sim_event *e = GROW(s->events, s->n_events);
+
+	*e = (struct sim_event){.at_ns = at_ns, .kind = kind, .what = what};
+	return e;
+}
+
+void sim_cancel(struct simulation *s, enum sim_event_kind kind, int what)
+{
+	for (size_t i = s->n_events; i-- > 0;)
+		if (s->events[i].kind == kind && s->events[i].what == what)
+			s->events[i] = s->events[--s->n_events];
 }

@@ -3,24 +3,40 @@
 #include "base/mem.h"
 #include "model/coordinator.h"
 
+#include <stdarg.h>
 #include <string.h>
+
+void sim_give_up(struct simulation *s, const char *fmt, ...)
+{
+	struct strbuf what = STRBUF_INIT;
+	va_list args;
+
+	if (s->no_rule)
+		return;
+	va_start(args, fmt);
+	strbuf_vaddf(&what, fmt, args);
+	va_end(args);
+	s->no_rule = strbuf_detach(&what);
+}
 
 /* ---- time ---- */
 
 static void sim_event(struct simulation *s, const struct sim_event *e)
 {
+	s->changed_ns = s->now_ns;
 	switch (e->kind) {
 	case SIM_START: sim_start(s, e->what, false); return;
 	case SIM_START_EMPTY: sim_start(s, e->what, true); return;
 	case SIM_UNPAUSE:
 		if (s->nodes[e->what].process == PROCESS_PAUSED)
 			s->nodes[e->what].process = PROCESS_RUNNING;
-		s->changed_ns = s->now_ns;
 		return;
 	case SIM_RECONNECT: sim_restore_links(s, e->what); return;
-	case SIM_UNLIMIT: s->nodes[e->what].too_slow_ns = NEVER; return;
+	case SIM_UNLIMIT: sim_unlimit_link(s, e->what); return;
+	case SIM_FREE_DISK: sim_free_disk(s, e->what); return;
 	case SIM_UNCONFIGURE: sim_unconfigure(s, (size_t)e->what); return;
 	case SIM_RESCALE: sim_rescale_group(s, (size_t)e->what); return;
+	case SIM_RESUME_CLIENT: sim_resume_client(s, (size_t)e->what, e->member); return;
 	}
 }
 
@@ -56,7 +72,8 @@ static void sim_settings_step(struct simulation *s)
 	s->settings_node = s->controller;
 }
 
-static void sim_cluster_step(struct simulation *s)
+/* Returns whether the partitions got a look. */
+static bool sim_cluster_step(struct simulation *s)
 {
 	s->step_ns = sim_step_length(s);
 	s->now_ns += s->step_ns;
@@ -64,14 +81,22 @@ static void sim_cluster_step(struct simulation *s)
 	sim_quorum_step(s);
 	sim_settings_step(s);
 	sim_brokers_step(s);
-	sim_partitions_step(s);
 	sim_election_step(s);
+	if (s->changed_ns < s->looked_ns && s->now_ns < s->wakes_ns)
+		return false;
+	s->looked_ns = s->now_ns;
+	s->wakes_ns = INT64_MAX;
+	sim_partitions_step(s);
+	return true;
 }
 
 void sim_step(struct simulation *s)
 {
-	sim_cluster_step(s);
-	sim_clients_step(s);
+	if (sim_cluster_step(s))
+		sim_clients_look(s);
+	for (size_t i = 0; i < s->n_workloads; i++)
+		if (s->workloads[i].is_obstructed)
+			s->workloads[i].obstructed_ns = s->now_ns;
 }
 
 void sim_run_until(struct simulation *s, int64_t at_ns)
@@ -86,9 +111,11 @@ void sim_recover(struct simulation *s)
 {
 	int64_t until_ns = s->now_ns + RECOVERY_MAX_NS;
 
+	sim_end_outages(s);
 	sim_revert_all(s);
-	while (s->now_ns < until_ns && !sim_condition(s, "isr", "full"))
-		sim_cluster_step(s);
+	while (s->now_ns < until_ns)
+		if (sim_cluster_step(s) && sim_condition(s, "isr", "full"))
+			return;
 }
 
 /* ---- partitions, as Kafka places them ---- */
@@ -96,6 +123,7 @@ void sim_recover(struct simulation *s)
 struct topic_shape {
 	const char *name;
 	int partitions, replicas;
+	bool is_planned;
 };
 
 /* Takes the next of `rest` out, if possible one in a rack without a replica. */
@@ -121,21 +149,24 @@ static int sim_other_rack(const struct simulation *s, const struct sim_partition
 	return node;
 }
 
-/* Leaders take turns, from a random broker on; the other replicas follow in any order. */
+static void sim_shuffle(struct simulation *s, int *nodes, int n)
+{
+	for (int i = n; i > 1; i--) {
+		int j = (int)rng_below(&s->rng, (uint64_t)i), swap = nodes[i - 1];
+
+		nodes[i - 1] = nodes[j];
+		nodes[j] = swap;
+	}
+}
+
+/* The replicas follow each other in `brokers`, from `first` on. */
 static void sim_place_replicas(struct simulation *s, struct sim_partition *p,
 			       const int *brokers, int n_brokers, int first)
 {
 	int rest[SIM_NODES_MAX], n = 0;
 
-	for (int i = 0; i < n_brokers; i++)
-		if (i != first)
-			rest[n++] = brokers[i];
-	for (int i = n; i > 1; i--) {
-		int j = (int)rng_below(&s->rng, (uint64_t)i), swap = rest[i - 1];
-
-		rest[i - 1] = rest[j];
-		rest[j] = swap;
-	}
+	for (int i = 1; i < n_brokers; i++)
+		rest[n++] = brokers[(first + i) % n_brokers];
 	for (int i = 0; i < p->n_replicas; i++)
 		p->replicas[i] = (struct sim_replica){
 			.node = i ? sim_other_rack(s, p, i, rest, &n) : brokers[first],
@@ -149,14 +180,13 @@ static void sim_add_topic(struct simulation *s, const struct topic_shape *t)
 					     SETTING_MIN_ISR);
 	bool may_be_unclean = failover_topic_setting(s->settings, s->plan, t->name,
 						     SETTING_UNCLEAN_ELECTION);
-	int brokers[SIM_NODES_MAX], n_brokers = 0, first;
+	int brokers[SIM_NODES_MAX], n_brokers = 0;
 
 	for (int i = 0; i < s->n_nodes; i++)
 		if (s->nodes[i].is_broker)
 			brokers[n_brokers++] = i;
 	if (!n_brokers)
 		return;
-	first = (int)rng_below(&s->rng, (uint64_t)n_brokers);
 	for (int i = 0; i < t->partitions; i++) {
 		size_t len = (size_t)s->n_partitions;
 		struct sim_partition *p = GROW(s->partitions, len);
@@ -164,12 +194,16 @@ static void sim_add_topic(struct simulation *s, const struct topic_shape *t)
 		s->n_partitions = (int)len;
 		p->topic = t->name;
 		p->number = i;
+		p->is_planned = t->is_planned;
 		p->n_replicas = t->replicas < n_brokers ? t->replicas : n_brokers;
 		p->min_insync = kafka_min_isr(min, (size_t)p->n_replicas,
 					      s->settings->version);
 		p->may_be_unclean = may_be_unclean;
 		p->replicas = xcalloc((size_t)p->n_replicas, sizeof(*p->replicas));
-		sim_place_replicas(s, p, brokers, n_brokers, (first + i) % n_brokers);
+		/* As StripedReplicaPlacer: when each broker has led once, their order changes. */
+		if (i % n_brokers == 0)
+			sim_shuffle(s, brokers, n_brokers);
+		sim_place_replicas(s, p, brokers, n_brokers, i % n_brokers);
 		p->leader = p->written_to = p->replicas[0].node;
 		p->last_leader = p->former_leader = NO_INDEX;
 		p->moved_ns = NEVER;
@@ -182,24 +216,18 @@ static void sim_add_topics(struct simulation *s)
 {
 	const struct failover_settings *f = s->settings;
 	struct topic_shape offsets = {OFFSETS_TOPIC, (int)f->offsets_partitions,
-				      (int)f->offsets_replicas};
+				      (int)f->offsets_replicas, false};
 	struct topic_shape transactions = {TRANSACTIONS_TOPIC,
 					   (int)f->transactions_partitions,
-					   (int)f->transactions_replicas};
+					   (int)f->transactions_replicas, false};
 
 	for (size_t i = 0; i < s->plan->n_topics; i++) {
 		const struct topic_plan *t = &s->plan->topics[i];
-		struct topic_shape shape = {t->name, t->partitions, t->replication};
+		struct topic_shape shape = {t->name, t->partitions, t->replication, true};
 
 		sim_add_topic(s, &shape);
 	}
-	s->group_partition = s->n_partitions;
 	sim_add_topic(s, &offsets);
-	s->group_partition =
-		s->n_partitions > s->group_partition
-			? s->group_partition +
-				  (int)rng_below(&s->rng, (uint64_t)f->offsets_partitions)
-			: NO_INDEX;
 	if (sim_has_transactions(s->plan))
 		sim_add_topic(s, &transactions);
 }
@@ -269,6 +297,7 @@ void simulation_make(struct simulation *s, const struct plan *plan,
 				 .elected_ns = NEVER,
 				 .had_majority = true,
 				 .unclean_ns = NEVER,
+				 .recorded = NOT_RECORDED,
 				 .settings_node = NO_INDEX};
 	rng_init(&s->rng, seed, "forecast");
 	for (size_t i = 0; i < n * n; i++)
@@ -295,6 +324,7 @@ void simulation_release(struct simulation *s)
 	free(s->events);
 	free(s->configured);
 	free(s->outages);
+	free(s->no_rule);
 	free(s->link_back_ns);
 	free(s->link_cut_ns);
 	node_labels_release(&s->labels);

@@ -12,14 +12,14 @@ enum { SWEEP_DRAWS = 32 };
 #define A_BROKER "random 1 of brokers except controller"
 
 const struct sweep_fault sweep_faults[] = {
-	{"stop a broker", "stop", A_BROKER, 0},
-	{"kill a broker", "kill", A_BROKER, 0},
-	{"stop the controller", "stop", "controller", 0},
-	{"kill the controller", "kill", "controller", 0},
-	{"kill two brokers", "kill", "random 2 of brokers except controller", 0},
-	{"kill a majority", "kill", "majority", 0},
-	{"freeze a broker for 15 s", "pause", A_BROKER, 15 * NS_PER_S},
-	{"cut off a broker for 15 s", "partition", A_BROKER, 15 * NS_PER_S},
+	{"stop a broker", "stop", A_BROKER, 0, 1},
+	{"kill a broker", "kill", A_BROKER, 0, 1},
+	{"stop the controller", "stop", "controller", 0, 0},
+	{"kill the controller", "kill", "controller", 0, 0},
+	{"kill two brokers", "kill", "random 2 of brokers except controller", 0, 2},
+	{"kill a majority", "kill", "majority", 0, 0},
+	{"freeze a broker for 15 s", "pause", A_BROKER, 15 * NS_PER_S, 1},
+	{"cut off a broker for 15 s", "partition", A_BROKER, 15 * NS_PER_S, 1},
 	{0},
 };
 
@@ -38,17 +38,29 @@ const struct sweep_fault *sweep_fault_find(const char *name)
 
 /* ---- a scenario for one failure ---- */
 
-/* The same as sweep_plan() below. The expectations always hold, unless the run is of no use for a comparison. */
-void sweep_scenario(const struct sweep_fault *f, const char *name, const char *compose,
-		    struct strbuf *out)
+/* The active controller is spared, unless there are too few other brokers. Caller frees. */
+static char *sweep_selector(const struct sweep *s, const struct sweep_fault *f)
 {
+	bool has_combined_nodes = s->brokers + s->controllers > s->nodes;
+
+	if (f->brokers && s->brokers - has_combined_nodes < f->brokers)
+		return xasprintf("random %zu of brokers", f->brokers);
+	return xstrdup(f->target);
+}
+
+/* The same as sweep_plan() below. The expectations always hold, unless the run is of no use for a comparison. */
+void sweep_scenario(const struct sweep *s, const struct sweep_fault *f, const char *name,
+		    const char *compose, struct strbuf *out)
+{
+	char *selector = sweep_selector(s, f);
+
 	strbuf_addf(out, "name: %s\nabout: %s\n\ncluster:\n  compose: '", name, f->name);
 	for (const char *p = compose; *p; p++)
 		strbuf_addf(out, *p == '\'' ? "''" : "%c", *p);
 	strbuf_addf(
 		out,
 		"'\n\ntopics:\n"
-		"  t: {partitions: %d, replication: %d, config: {min.insync.replicas: 2}}\n"
+		"  t: {partitions: %d, replication: %d, config: {min.insync.replicas: %d}}\n"
 		"\nworkloads:\n"
 		"  all: {produce: t, rate: 100/s, acks: all, late_after: %dms}\n"
 		"  leader: {produce: t, rate: 100/s, acks: 1, late_after: %dms}\n"
@@ -56,8 +68,10 @@ void sweep_scenario(const struct sweep_fault *f, const char *name, const char *c
 		"  - name: before\n    for: 5s\n    expect:\n"
 		"      - available: {plane: produce, at_least: 90%%}\n"
 		"  - name: %s\n    do:\n      - %s: {node: %s",
-		SWEEP_PARTITIONS, SWEEP_REPLICAS, (int)(SWEEP_LATE_NS / NS_PER_MS),
-		(int)(SWEEP_LATE_NS / NS_PER_MS), f->name, f->kind, f->target);
+		SWEEP_PARTITIONS, s->replicas, s->min_isr,
+		(int)(SWEEP_LATE_NS / NS_PER_MS), (int)(SWEEP_LATE_NS / NS_PER_MS),
+		f->name, f->kind, selector);
+	free(selector);
 	if (f->for_ns)
 		strbuf_addf(out, ", for: %.0fs", ns_to_s(f->for_ns));
 	strbuf_addf(out,
@@ -69,14 +83,16 @@ void sweep_scenario(const struct sweep_fault *f, const char *name, const char *c
 
 /* ---- a plan for one failure ---- */
 
-static void sweep_add_topic(struct plan *p)
+static void sweep_add_topic(struct plan *p, const struct sweep *s)
 {
 	struct topic_plan *t = GROW(p->topics, p->n_topics);
+	char *min_isr = xasprintf("%d", s->min_isr);
 
 	t->name = xstrdup("t");
 	t->partitions = SWEEP_PARTITIONS;
-	t->replication = SWEEP_REPLICAS;
-	params_set(&t->config, "min.insync.replicas", "2", 2);
+	t->replication = s->replicas;
+	params_set(&t->config, "min.insync.replicas", min_isr, s->min_isr);
+	free(min_isr);
 }
 
 static void sweep_add_workload(struct plan *p, const char *name, enum acks acks)
@@ -92,13 +108,14 @@ static void sweep_add_workload(struct plan *p, const char *name, enum acks acks)
 	w->late_after_ns = SWEEP_LATE_NS;
 }
 
-static void sweep_plan(struct plan *p, const struct sweep_fault *f)
+static void sweep_plan(struct plan *p, const struct sweep *s, const struct sweep_fault *f)
 {
+	char *selector = sweep_selector(s, f);
 	struct phase_plan *phase;
 	struct action_plan *a;
 
 	*p = (struct plan){.name = xstrdup(f->name)};
-	sweep_add_topic(p);
+	sweep_add_topic(p, s);
 	sweep_add_workload(p, "all", ACKS_ALL);
 	sweep_add_workload(p, "leader", ACKS_LEADER);
 	phase = GROW(p->phases, p->n_phases);
@@ -107,7 +124,8 @@ static void sweep_plan(struct plan *p, const struct sweep_fault *f)
 	a = GROW(phase->actions, phase->n_actions);
 	a->kind = xstrdup(f->kind);
 	a->weight = 1;
-	params_set(&a->params, "target", f->target, 0);
+	params_set(&a->params, "target", selector, 0);
+	free(selector);
 	if (f->for_ns)
 		params_set(&a->params, "for", "", f->for_ns);
 }
@@ -122,6 +140,8 @@ void sweep_make(struct sweep *s, const char *name, const struct topology *t,
 			    .nodes = t->len,
 			    .brokers = topology_brokers(t),
 			    .controllers = topology_voters(t)};
+	s->replicas = s->brokers < SWEEP_REPLICAS ? (int)s->brokers : SWEEP_REPLICAS;
+	s->min_isr = s->replicas < SWEEP_MIN_ISR ? s->replicas : SWEEP_MIN_ISR;
 	s->results = xcalloc(sweep_fault_count(), sizeof(*s->results));
 	for (size_t a = 0; a < SWEEP_ACKS; a++)
 		s->cells[a] = xcalloc(sweep_fault_count(), sizeof(*s->cells[a]));
@@ -134,7 +154,7 @@ void sweep_make(struct sweep *s, const char *name, const struct topology *t,
 					    .draws = SWEEP_DRAWS};
 		struct forecast f;
 
-		sweep_plan(&plan, &sweep_faults[i]);
+		sweep_plan(&plan, s, &sweep_faults[i]);
 		forecast_make(&f, &in);
 		for (size_t a = 0; a < SWEEP_ACKS; a++) {
 			struct sweep_cell *c = &s->cells[a][i];
@@ -142,6 +162,7 @@ void sweep_make(struct sweep *s, const char *name, const struct topology *t,
 			c->outage = f.phases[0].workloads[a];
 			c->outage.workload = NULL; /* of the plan */
 			c->may_lose = f.records[a].may_lose > 0;
+			c->no_claim = xstrdup_or_null(f.phases[0].no_claim);
 		}
 		forecast_release(&f);
 		plan_release(&plan);
@@ -150,8 +171,11 @@ void sweep_make(struct sweep *s, const char *name, const struct topology *t,
 
 void sweep_release(struct sweep *s)
 {
-	for (size_t a = 0; a < SWEEP_ACKS; a++)
+	for (size_t a = 0; a < SWEEP_ACKS; a++) {
+		for (size_t i = 0; s->cells[a] && i < sweep_fault_count(); i++)
+			free(s->cells[a][i].no_claim);
 		free(s->cells[a]);
+	}
 	for (size_t i = 0; s->results && i < sweep_fault_count(); i++) {
 		free(s->results[i].run);
 		free(s->results[i].why);
@@ -199,13 +223,16 @@ void sweep_outage_text(const struct sweep_outage *o, struct strbuf *out)
 		strbuf_addf(out, " %d/%d", o->targets, SWEEP_PARTITIONS);
 }
 
+void sweep_cell_text(const struct sweep_cell *c, const char *star, struct strbuf *out)
+{
+	expected_outage_text(&c->outage, out);
+	strbuf_addstr(out, c->may_lose && !c->no_claim ? star : "");
+}
+
 static void sweep_expected_text(const struct sweep *s, size_t acks, size_t fault,
 				struct strbuf *out)
 {
-	const struct sweep_cell *c = &s->cells[acks][fault];
-
-	expected_outage_text(&c->outage, out);
-	strbuf_addstr(out, c->may_lose ? "*" : "");
+	sweep_cell_text(&s->cells[acks][fault], "*", out);
 }
 
 static void sweep_result_text(const struct sweep *s, size_t acks, size_t fault,
@@ -256,6 +283,46 @@ static void sweep_inconclusive_text(const struct sweep_table *t, struct strbuf *
 		}
 }
 
+static void sweep_note(char *line, struct strbuf *out)
+{
+	forecast_add_wrapped(out, line, 2);
+	free(line);
+}
+
+void sweep_notes_text(const struct sweep_table *t, const char *prefix, struct strbuf *out)
+{
+	for (size_t i = 0; i < t->n; i++) {
+		const struct sweep *s = &t->clusters[i];
+		const char *last = "";
+
+		if (s->replicas < SWEEP_REPLICAS)
+			sweep_note(xasprintf("%s%s has %s: %s, min.insync.replicas %d",
+					     prefix, s->name,
+					     COUNTED(s->brokers, "broker"),
+					     COUNTED((size_t)s->replicas, "replica"),
+					     s->min_isr),
+				   out);
+		for (size_t f = 0; f < sweep_fault_count(); f++) {
+			const char *what = s->cells[SWEEP_ALL][f].no_claim;
+
+			if (!sweep_shows(t, f) || !what || strcmp(what, last) == 0)
+				continue;
+			sweep_note(xasprintf("%sNo claim for %s: there is no rule for %s",
+					     prefix, s->name, what),
+				   out);
+			last = what;
+		}
+	}
+}
+
+/* Of a path that is too long for its column, the name of the file. */
+static const char *sweep_title(const struct sweep *s)
+{
+	const char *slash = strrchr(s->name, '/');
+
+	return slash && strlen(s->name) > SWEEP_WIDTH ? slash + 1 : s->name;
+}
+
 void sweep_text(const struct sweep_table *t, struct strbuf *out)
 {
 	static const char *const titles[SWEEP_ACKS] = {"acks=all", "acks=1"};
@@ -264,7 +331,7 @@ void sweep_text(const struct sweep_table *t, struct strbuf *out)
 		strbuf_addf(out, "%s%-*s", a ? "\n" : "", FAULT_WIDTH, titles[a]);
 		for (size_t i = 0; i < t->n; i++)
 			strbuf_addf(out, " %-*.*s", SWEEP_WIDTH, SWEEP_WIDTH,
-				    t->clusters[i].name);
+				    sweep_title(&t->clusters[i]));
 		forecast_end_line(out);
 		for (size_t f = 0; f < sweep_fault_count(); f++) {
 			if (!sweep_shows(t, f))
@@ -278,9 +345,11 @@ void sweep_text(const struct sweep_table *t, struct strbuf *out)
 	strbuf_addf(
 		out,
 		"\nLongest outage of a partition within %.0f s, of %d partitions with %d replicas and "
-		"min.insync.replicas 2;\n2/6: two of six partitions have one; out: to the end; "
-		"*: acknowledged records may be lost%s\n",
-		ns_to_s(SWEEP_PHASE_NS), SWEEP_PARTITIONS, SWEEP_REPLICAS,
+		"min.insync.replicas %d;\n2/6: two of six partitions have one; out: to the end; "
+		"*: acknowledged records may be lost%s\n"
+		"The times are those of librdkafka; other clients may differ\n",
+		ns_to_s(SWEEP_PHASE_NS), SWEEP_PARTITIONS, SWEEP_REPLICAS, SWEEP_MIN_ISR,
 		sweep_has_results(t) ? ", measured: were lost" : "");
+	sweep_notes_text(t, "", out);
 	sweep_inconclusive_text(t, out);
 }

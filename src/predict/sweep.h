@@ -9,8 +9,8 @@
 
 #include "predict/forecast.h"
 
-/* Of the topic, which has min.insync.replicas 2. */
-enum { SWEEP_PARTITIONS = 6, SWEEP_REPLICAS = 3 };
+/* Of the topic. In a smaller cluster, it has a replica on each broker. */
+enum { SWEEP_PARTITIONS = 6, SWEEP_REPLICAS = 3, SWEEP_MIN_ISR = 2 };
 
 enum sweep_acks { SWEEP_ALL, SWEEP_LEADER, SWEEP_ACKS };
 
@@ -18,6 +18,8 @@ struct sweep_fault {
 	const char *name; /* "kill a broker"; NULL ends the table */
 	const char *kind, *target;
 	int64_t for_ns; /* 0: to the end */
+	/* The number of brokers that `target` selects beside the active controller. */
+	size_t brokers;
 };
 extern const struct sweep_fault sweep_faults[];
 size_t sweep_fault_count(void);
@@ -28,13 +30,12 @@ const struct sweep_fault *sweep_fault_find(const char *name);
 /* The phase in which the failure happens. */
 #define SWEEP_PHASE_NS (45 * NS_PER_S)
 
-/* The scenario that tries the failure on a real cluster; `compose` is the path of its Compose file. Appends. */
-void sweep_scenario(const struct sweep_fault *f, const char *name, const char *compose,
-		    struct strbuf *out);
-
 struct sweep_cell {
 	struct expected_outage outage;
-	bool may_lose; /* acknowledged records */
+	/* Acknowledged records; also without a claim. */
+	bool may_lose;
+	/* What there is no rule for; NULL: there is a claim. */
+	char *no_claim;
 };
 
 /* What a producer met in a run. */
@@ -61,6 +62,8 @@ struct sweep_result {
 struct sweep {
 	char *name;
 	size_t nodes, brokers, controllers;
+	/* of the topic */
+	int replicas, min_isr;
 	struct sweep_cell *cells[SWEEP_ACKS]; /* by failure */
 	struct sweep_result *results;         /* by failure */
 };
@@ -74,11 +77,21 @@ struct sweep_table {
 bool sweep_shows(const struct sweep_table *t, size_t fault);
 bool sweep_has_results(const struct sweep_table *t);
 
-/* One topic with 6 partitions, 3 replicas and min.insync.replicas 2. */
 void sweep_make(struct sweep *s, const char *name, const struct topology *t,
 		const struct failover_settings *settings,
 		const struct node_traits *traits);
 void sweep_release(struct sweep *s);
+
+/* The scenario that tries the failure on this cluster; `compose` is the path of its Compose file. Appends. */
+void sweep_scenario(const struct sweep *s, const struct sweep_fault *f, const char *name,
+		    const char *compose, struct strbuf *out);
+
+/* The prediction in a cell; `star` marks a possible loss. */
+void sweep_cell_text(const struct sweep_cell *c, const char *star, struct strbuf *out);
+
+/* A line for each cluster with fewer replicas, and for each thing without a rule. */
+void sweep_notes_text(const struct sweep_table *t, const char *prefix,
+		      struct strbuf *out);
 
 /* The clusters side by side. */
 void sweep_text(const struct sweep_table *t, struct strbuf *out);

@@ -1,100 +1,122 @@
 #!/usr/bin/env python3
-"""Holds forecasts that were written before their runs against what the runs show.
+"""compare.py KCHAOS RUN... : counts how often `kchaos plan` is right about these run directories.
 
-    compare.py KCHAOS DIR...
-
-DIR is a run directory out-NAME, with the forecast NAME.plan beside it; run.sh makes both.
-A case is a phase with a workload. It is right if the longest outage of a partition is within the range of the
-forecast, with a tolerance of 0.5 s, or if both last to the end of the phase.
+It counts twice: for `kchaos plan RUN`, which knows whom the actions hit and when, and for
+`kchaos plan SCENARIO` with the scenario and Compose file of the run, which knows only these.
+docs/predict.md defines a case. Exit code 1: records were lost although a forecast said none.
 """
 
-import re
+import json
+import statistics
 import subprocess
 import sys
+from collections import Counter
+from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Any
 
-TOLERANCE = 0.5
-TO_END = float("inf")
+Mapping = dict[str, Any]
 
-
-def expected_range(text: str) -> tuple[float, float] | None:
-    """Of "8-12 s 4/8", "up to 3 s", "11 s-out", "out", "may be out", "served"; None: no claim."""
-    text = re.sub(r"\s+\S+/\d+$", "", text.strip())
-    if text in ("-", "no claim"):
-        return None
-    if text == "served":
-        return 0, 0
-    if text == "out":
-        return TO_END, TO_END
-    if text == "may be out":
-        return 0, TO_END
-    numbers = [float(n) for n in re.findall(r"[\d.]+", text)]
-    if text.endswith("-out"):
-        return numbers[0], TO_END
-    return (0 if text.startswith("up to") else numbers[0]), numbers[-1]
+TOLERANCE_S = 0.5
+GROUPS = ("with an outage", "without an outage")
 
 
-def forecast(file: Path) -> dict[tuple[str, str], str]:
-    """The cells of the table of `kchaos plan SCENARIO`, by phase and workload."""
-    lines = file.read_text().splitlines()
-    first = next(i for i, line in enumerate(lines) if line.startswith("phase "))
-    columns = [m.start() for m in re.finditer(r"(?<=  )\S|^\S", lines[first])]
-    names = [lines[first][a:b].split("(")[0].strip() for a, b in zip(columns, columns[1:] + [None], strict=True)]
-    cells = {}
-    for line in lines[first + 1 :]:
-        if not line:
-            break
-        for a, b, workload in zip(columns[2:], columns[3:], names[2:], strict=False):
-            cells[line[: columns[1]].strip(), workload] = line[a:b].strip()
-    return cells
+@dataclass
+class Score:
+    """Of one kind of forecast."""
+
+    cases: dict[str, Counter[str]] = field(default_factory=lambda: {g: Counter() for g in GROUPS})
+    # Of the predicted ranges, in cases with an outage.
+    widths: list[float] = field(default_factory=list)
+    # By what was predicted, and whether records were lost.
+    losses: Counter[tuple[str, bool]] = field(default_factory=Counter)
+    wrong: list[str] = field(default_factory=list)
+
+    def add_case(self, run: Path, case: Mapping, expected: Mapping | None, result: str) -> None:
+        has_outage = case["observed_s"] > case["late_after_s"]
+        self.cases[GROUPS[not has_outage]][result] += 1
+        if expected and has_outage:
+            self.widths.append(expected["most_s"] - expected["least_s"])
+        if expected and result == "wrong":
+            self.wrong.append(
+                f"{run.name}, {case['phase']}, {case['workload']}: {expected['least_s']:.1f} to "
+                f"{expected['most_s']:.1f} s ({expected['rule']}), not {case['observed_s']:.1f} s"
+            )
+
+    def add_loss(self, run: Path, records: Mapping, has_claim: bool, may_lose: bool) -> None:
+        claim = "no claim" if not has_claim else "may be lost" if may_lose else "none lost"
+        self.losses[claim, records["lost"] > 0] += 1
+        if claim == "none lost" and records["lost"]:
+            self.wrong.append(f"{run.name}, {records['workload']}: {records['lost']} lost")
 
 
-def observed(kchaos: str, run: str) -> dict[tuple[str, str], str]:
-    """The same from `kchaos plan RUN`."""
-    text = subprocess.run([kchaos, "plan", run], check=True, capture_output=True, text=True).stdout
-    lines = text.split("\n\n")[0].splitlines()
-    columns = [lines[0].index(word) for word in ("phase", "workload", "predicted", "observed")]
-    cells = {}
-    phase = ""
-    for line in lines[1:]:
-        phase = line[: columns[1]].strip() or phase
-        cells[phase, line[columns[1] : columns[2]].strip()] = line[columns[3] :].rsplit("  ", 1)[0].strip()
-    return cells
+def plan(kchaos: str, *arguments: str | Path) -> Mapping:
+    command = [kchaos, "plan", "--json", *map(str, arguments)]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    if done.returncode:
+        sys.exit(f"{' '.join(command)}: {done.stderr.strip()}")
+    return json.loads(done.stdout)
 
 
-def outage(text: str) -> float | None:
-    """Seconds of "3.2 s", "served", "out, 14 s"; None: not measured."""
-    if text in ("-", ""):
-        return None
-    if text == "served":
-        return 0
-    return TO_END if text.startswith("out") else float(text.split()[0])
+def result_of(expected: Mapping | None, case: Mapping) -> str:
+    """As `kchaos plan RUN` decides it."""
+    if not expected:
+        return "no claim"
+    off, late, observed = TOLERANCE_S + case["bar_s"], case["late_after_s"], case["observed_s"]
+    is_right = (
+        expected["least_s"] - off <= observed <= max(expected["most_s"], late) + off
+        or (case["to_end"] and expected["to_end"] > 0.3)
+        or (observed <= late and expected["least_s"] <= late + TOLERANCE_S)
+    )
+    return "right" if is_right else "wrong"
 
 
-def main(kchaos: str, runs: list[str]) -> None:
-    total = right = announced = long = 0
+def add_run(kchaos: str, run: Path, of_run: Score, of_scenario: Score) -> None:
+    checked = plan(kchaos, run)
+    before = plan(kchaos, run / "scenario.yaml", "--compose", run / "compose.yaml")
+    cells = [w["expected"] for phase in before["phases"] for w in phase["workloads"]]
+    for case, expected in zip(checked["cases"], cells, strict=True):
+        if case["result"] != "-" and not case["before_actions"]:
+            of_run.add_case(run, case, case["expected"], case["result"])
+            of_scenario.add_case(run, case, expected, result_of(expected, case))
+    claims = {records["workload"]: records for records in before["records"]}
+    for records in checked["records"]:
+        if records["result"] != "-":
+            claim = claims[records["workload"]]
+            of_run.add_loss(run, records, records["result"] != "no claim", records["may_lose"])
+            of_scenario.add_loss(run, records, not claim["no_claim"], claim["lost"] > 0)
+
+
+def share(part: int, whole: int) -> str:
+    return f"{part} of {whole} ({100 * part / whole:.0f} %)" if whole else "0 of 0"
+
+
+def show(title: str, score: Score) -> None:
+    print(f"\n{title}")
+    for group, n in score.cases.items():
+        right, unknown = share(n["right"], n["right"] + n["wrong"]), share(n["no claim"], n.total())
+        print(f"  cases {group}: right {right}; no claim {unknown}")
+    if score.widths:
+        print(f"  median width of the range, with an outage: {statistics.median(score.widths):.1f} s")
+    for claim in ("none lost", "may be lost", "no claim"):
+        lost, kept = score.losses[claim, True], score.losses[claim, False]
+        print(f"  producers with '{claim}': {lost + kept}, of which {lost} lost records")
+    for line in score.wrong:
+        print(f"  wrong: {line}")
+
+
+def main(kchaos: str, paths: list[Path]) -> int:
+    runs = [path for path in paths if (path / "results.json").exists()]
+    of_run, of_scenario = Score(), Score()
     for run in runs:
-        name = Path(run).name.removeprefix("out-")
-        seen = observed(kchaos, run)
-        count = good = 0
-        for i, (cell, text) in enumerate(forecast(Path(run).with_name(f"{name}.plan")).items()):
-            expected, was = expected_range(text), outage(seen.get(cell, "-"))
-            is_steady = i < len({workload for _, workload in seen})
-            if expected is None or was is None or is_steady:
-                continue
-            low, high = expected
-            fits = low - TOLERANCE <= was <= high + TOLERANCE or was == low == high
-            count += 1
-            good += fits
-            if was > 2:
-                long += 1
-                announced += high > 1
-            if not fits:
-                print(f"{name} {cell[0]}, {cell[1]}: expected {text}; observed {seen[cell]}")
-        print(f"{name}: {good} of {count}")
-        total, right = total + count, right + good
-    print(f"{right} of {total} right ({100 * right // max(total, 1)} %); {announced} of {long} outages over 2 s announced")
+        add_run(kchaos, run, of_run, of_scenario)
+    print(f"{len(runs)} finished runs")
+    show("kchaos plan RUN", of_run)
+    show("kchaos plan SCENARIO", of_scenario)
+    return int(any(score.losses["none lost", True] for score in (of_run, of_scenario)))
 
 
 if __name__ == "__main__":
-    main(sys.argv[1], sys.argv[2:])
+    if len(sys.argv) < 3:
+        sys.exit(__doc__)
+    sys.exit(main(sys.argv[1], [Path(path) for path in sys.argv[2:]]))

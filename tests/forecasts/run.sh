@@ -1,6 +1,6 @@
 #!/bin/bash
-# Does kchaos foresee runs that nobody knows yet? Writes the forecast of each scenario beside this script, or of those
-# named, into DIR with a checksum and the time, then makes the runs and holds them against the forecasts.
+# Runs each scenario beside this script, or those named, in DIR, and counts how often `kchaos plan`
+# is right about them. They have other clusters, settings and orders of failures than the shipped ones.
 #
 #	run.sh DIR [NAME...]
 #
@@ -23,9 +23,7 @@ for name in "${names[@]}"; do
 		sed -i "s/^x-environment: &environment$/&\n  ${setting%%=*}: ${setting#*=}/" "$dir/compose/$name.yaml"
 	done
 	sed "s/^  compose: .*/  compose: compose\/$name.yaml/" "$here/$name.yaml" >"$dir/$name.yaml"
-	"$KCHAOS" plan "$dir/$name.yaml" >"$dir/$name.plan" || exit 1
 done
-(cd "$dir" && { date -u '+# %F %T UTC'; sha256sum -- *.plan; } >SHA256SUMS)
 
 for name in "${names[@]}"; do
 	rm -rf "${dir:?}/out-$name"

@@ -32,6 +32,28 @@ static const struct action_plan *find_action_plan(const struct plan *plan,
 	return ev->name ? find_inner_plan(p, ev->name) : NULL;
 }
 
+static int64_t time_in_phase(const struct phase_finding *p, int64_t at_ns)
+{
+	return at_ns == NEVER ? 0 : at_ns - p->begin_ns;
+}
+
+static void add_seen_times(const struct findings *f, const struct event *request,
+			   struct seen_action *to)
+{
+	const struct phase_finding *p = &f->phases[request->phase];
+
+	to->at_ns = time_in_phase(p, request->at_ns);
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (a->requested_ns != request->at_ns || a->action != request->action)
+			continue;
+		to->first_effect_ns = time_in_phase(p, a->first_effective_ns);
+		to->last_effect_ns = time_in_phase(p, a->effective_ns);
+		to->undone_ns = time_in_phase(p, a->undone_ns);
+	}
+}
+
 /* The inner actions of a chain are recorded, too, and are played instead. `*stepping`: the crash
  * loop or rolling restart that is going on, whose steps are not in the plan. */
 static void add_seen_action(struct forecast_check *o, const struct event *ev,
@@ -53,7 +75,7 @@ static void add_seen_action(struct forecast_check *o, const struct event *ev,
 	to = GROW(p->actions, p->n_actions);
 	to->plan = a;
 	to->step = *stepping ? type->name : NULL;
-	to->at_ns = ev->at_ns - f->phases[ev->phase].begin_ns;
+	add_seen_times(f, ev, to);
 	ids_copy(&to->nodes, &ev->ids);
 }
 
@@ -91,6 +113,25 @@ static void find_seen_actions(struct forecast_check *o)
 	}
 }
 
+/* Such an action has selected no node, or its effect is unknown. */
+static void find_failed_actions(struct forecast_check *o)
+{
+	const struct findings *f = o->findings;
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (!a->failed || a->action < 0 || a->phase < 0 ||
+		    a->phase >= (int)plan->n_phases)
+			continue;
+		if (a->is_inner ? a->nodes.len > 0
+				: action_text(&plan->phases[a->phase].actions[a->action],
+					      "node") != NULL)
+			o->seen[a->phase].failed = a->kind;
+	}
+}
+
 /* ---- the machine ---- */
 
 static int64_t run_event_ns(const struct run *run, const char *text)
@@ -107,7 +148,7 @@ static double machine_slowness(const struct run *run)
 {
 	int64_t start_ns = run_event_ns(run, "start"),
 		ready_ns = run_event_ns(run, "ready");
-	double usual_s = 3.5 + 0.5 * (double)run->header.topology.len, took_s;
+	double usual_s = 5 + 0.5 * (double)run->header.topology.len, took_s;
 
 	if (start_ns == NEVER || ready_ns == NEVER)
 		return 1;
@@ -204,6 +245,7 @@ static struct message expected_rule(const char *name)
 		{RULE_RETURNING_REPLICA, MSG_RULE_RETURNING_REPLICA},
 		{RULE_PRODUCER_MOVES, MSG_RULE_CLIENT_MOVES},
 		{RULE_CONSUMER_MOVES, MSG_RULE_CLIENT_MOVES},
+		{RULE_JAVA_PRODUCER_MOVES, MSG_RULE_CLIENT_MOVES},
 		{RULE_JAVA_CONSUMER_MOVES, MSG_RULE_CLIENT_MOVES},
 		{RULE_JAVA_CONSUMER_WAITS, MSG_RULE_CLIENT_MOVES},
 		{RULE_CLIENT_BACKS_OFF, MSG_RULE_CLIENT_BACKS_OFF},
@@ -221,6 +263,8 @@ static struct message observed_outage(const struct workload_plan *w,
 {
 	struct message length;
 
+	if (checked_outage_is_late(c, w))
+		return MESSAGE(EXPECTED_LATE, message_textf("%.0f", c->late * 100));
 	if (c->observed_ns <= w->late_after_ns || !c->window)
 		return MESSAGE_PLAIN(EXPECTED_NO_OUTAGE);
 	length = message_duration(c->observed_ns);
@@ -249,6 +293,11 @@ static struct message expected_outage_difference(const struct plan *plan, size_t
 /* What is shorter than this may be the machine's. */
 #define TOLERANCE_NS (500 * NS_PER_MS)
 
+bool checked_outage_is_late(const struct checked_outage *c, const struct workload_plan *w)
+{
+	return c->observed_ns == 0 && c->late > 0.5 && w->kind == WORKLOAD_PRODUCE;
+}
+
 static enum agreement compare(const struct expected_outage *e,
 			      const struct checked_outage *c,
 			      const struct workload_plan *w)
@@ -257,6 +306,8 @@ static enum agreement compare(const struct expected_outage *e,
 	/* What is shorter than `late_after` is served. */
 	int64_t most_ns = e->ns.most > w->late_after_ns ? e->ns.most : w->late_after_ns;
 
+	if (checked_outage_is_late(c, w) && e->ns.most == 0)
+		return DIFFERS;
 	if (c->observed_ns >= e->ns.least - off && c->observed_ns <= most_ns + off)
 		return AGREES;
 	if (c->is_to_end && e->to_end > 0.3)
@@ -297,8 +348,10 @@ static struct checked_outage make_cell(const struct forecast_check *o, size_t ph
 	if (c.observed_ns > 0)
 		c.window =
 			findings_longest(w, ANY_PARTITION, p->begin_ns, p->end_ns).window;
-	if (!load->due || !w->measurable || !p->begun || length_ns < 300 * NS_PER_MS)
+	if (!load->due || !w->measurable || w->perf || !p->begun ||
+	    length_ns < 300 * NS_PER_MS)
 		return c;
+	c.late = 1 - (double)load->served / (double)load->due;
 	c.agreement = NO_CLAIM;
 	if (!e || !e->workloads[workload].has_claim ||
 	    (!o->has_settings && needs_settings(&e->workloads[workload])))
@@ -309,6 +362,26 @@ static struct checked_outage make_cell(const struct forecast_check *o, size_t ph
 	if (c.agreement == DIFFERS)
 		c.expected.difference = expected_outage_difference(&f->run->header.plan,
 								   phase, workload, &c);
+	return c;
+}
+
+static struct checked_loss make_loss(const struct forecast_check *o,
+				     const struct reconciliation *r)
+{
+	const struct expected_records *e = o->forecast.records
+						   ? &o->forecast.records[r->workload]
+						   : NULL;
+	struct checked_loss c = {
+		.workload = o->findings->run->header.plan.workloads[r->workload].name,
+		.may_lose = !e || e->may_lose > 0,
+		.lost = r->lost};
+
+	if (!r->lost && (!r->acked || r->acked_found < r->acked))
+		c.agreement = NOT_SHOWN;
+	else if (!e || e->loss_is_unknown)
+		c.agreement = NO_CLAIM;
+	else
+		c.agreement = r->lost && !c.may_lose ? DIFFERS : AGREES;
 	return c;
 }
 
@@ -348,23 +421,23 @@ static void find_seen_phases(struct forecast_check *o, const struct description 
 		if (states[i].phase >= 0 && states[i].phase < (int)n)
 			o->seen[states[i].phase].state = &states[i];
 	find_seen_actions(o);
+	find_failed_actions(o);
 }
 
 static void forecast_check_cells(struct forecast_check *o, struct findings *f)
 {
 	const struct plan *plan = &f->run->header.plan;
-	size_t first = 0;
 
 	o->cells = xcalloc(plan->n_phases * plan->n_workloads + 1, sizeof(*o->cells));
-	while (first < plan->n_phases && !plan->phases[first].n_actions)
-		first++;
+	while (o->first_phase < plan->n_phases && !plan->phases[o->first_phase].n_actions)
+		o->first_phase++;
 	for (size_t p = 0; p < plan->n_phases; p++)
 		for (size_t w = 0; w < plan->n_workloads; w++) {
 			struct checked_outage *c = &o->cells[p * plan->n_workloads + w];
 
 			*c = make_cell(o, p, w);
 			o->count[c->agreement]++;
-			o->count_early[c->agreement] += p < first;
+			o->count_early[c->agreement] += p < o->first_phase;
 			if (c->agreement == AGREES || c->agreement == DIFFERS)
 				f->workloads[w].phases[p].expected = &c->expected;
 		}
@@ -386,6 +459,8 @@ void forecast_check_make(struct forecast_check *o, struct findings *f,
 	if (in.draws && run_knows_min_isr(f->run))
 		forecast_make(&o->forecast, &in);
 	forecast_check_cells(o, f);
+	for (size_t i = 0; i < f->n_reconciliations; i++)
+		*GROW(o->losses, o->n_losses) = make_loss(o, &f->reconciliations[i]);
 }
 
 void forecast_check_release(struct forecast_check *o)
@@ -404,6 +479,7 @@ void forecast_check_release(struct forecast_check *o)
 	}
 	free(o->seen);
 	free(o->cells);
+	free(o->losses);
 	forecast_release(&o->forecast);
 	compose_settings_release(&o->settings);
 	*o = (struct forecast_check){0};

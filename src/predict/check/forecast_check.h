@@ -2,9 +2,10 @@
  * forecast_check.h - compares the forecast for a finished run with what was observed: for each phase and workload, whether the
  * rules are right about it.
  *
- * The forecast gets the state that was recorded when each phase began, the nodes that were really affected, the length of
- * the phases, and the effective settings at the start. Where the timeouts are unknown, there is a claim only if
- * it does not depend on them: no outage, or one to the end of the phase. Without min.insync.replicas there is none.
+ * The forecast gets the state that was recorded when each phase began, the nodes that were really affected, the times at
+ * which actions took effect and were reverted, the length of the phases, and the effective settings at the start.
+ * Where the timeouts are unknown, there is a claim only if it does not depend on them: no outage,
+ * or one to the end of the phase. Without min.insync.replicas there is none.
  *
  * Owner: the caller of forecast_check_make(); the findings are borrowed until forecast_check_release(). Threads: one.
  * Fails: never.
@@ -30,9 +31,23 @@ struct checked_outage {
 	int64_t observed_ns; /* longest outage of one partition; 0: served */
 	int64_t bar_ns;      /* its error bar */
 	bool is_to_end;
+	/* The share of the records that were not served in time. */
+	double late;
 	const struct window *window;      /* NULL: served */
 	struct expected_finding expected; /* empty unless there is a claim */
 };
+
+/* The claim about the loss of a producer's acknowledged records. Only "none" can be wrong. */
+struct checked_loss {
+	const char *workload;
+	enum agreement agreement;
+	bool may_lose;
+	uint64_t lost;
+};
+
+/* There was no outage, but most records were not served in time. */
+bool checked_outage_is_late(const struct checked_outage *c,
+			    const struct workload_plan *w);
 
 /* Did an outage of this length last from about the phase's start to its end? */
 bool phase_ends_in_outage(const struct phase_finding *p, int64_t longest_ns);
@@ -46,6 +61,11 @@ struct forecast_check {
 	struct checked_outage *cells;      /* [phase * workloads + workload] */
 	size_t count[NOT_SHOWN + 1];       /* of cells, by agreement */
 	size_t count_early[NOT_SHOWN + 1]; /* the same, before the first action */
+	/* The phase of the first action. */
+	size_t first_phase;
+	/* by producer */
+	struct checked_loss *losses;
+	size_t n_losses;
 };
 
 /* `states`: recorded at the starts of phases. Sets `expected` in the findings of each phase with a

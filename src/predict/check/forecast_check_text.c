@@ -21,6 +21,8 @@ static void observed_text(const struct checked_outage *c, const struct workload_
 {
 	if (c->agreement == NOT_SHOWN)
 		strbuf_addstr(out, "-");
+	else if (checked_outage_is_late(c, w))
+		strbuf_addf(out, "%.0f %% late", c->late * 100);
 	else if (c->observed_ns <= w->late_after_ns)
 		strbuf_addstr(out, "served");
 	else if (c->is_to_end)
@@ -37,8 +39,6 @@ static void checked_expected_text(const struct forecast_check *o, size_t phase,
 
 	if (!p)
 		strbuf_addstr(out, "no claim (too large)");
-	else if (p->no_claim)
-		strbuf_addf(out, "no claim (%s)", p->no_claim);
 	else if (o->cells[phase * o->findings->run->header.plan.n_workloads + workload]
 			 .agreement == NO_CLAIM)
 		strbuf_addstr(out, "no claim");
@@ -64,6 +64,31 @@ static void checked_outage_text(const struct forecast_check *o, size_t phase,
 	strbuf_release(&observed);
 }
 
+static void checked_loss_text(const struct checked_loss *c, const char *title,
+			      struct strbuf *out)
+{
+	const char *expected = c->agreement == NO_CLAIM ? "no claim"
+			       : c->may_lose            ? "may be lost"
+							: "none lost";
+	char observed[32] = "-";
+
+	if (c->agreement != NOT_SHOWN)
+		(void)snprintf(observed, sizeof(observed), "%llu lost",
+			       (unsigned long long)c->lost);
+	strbuf_addf(out, "%-*s  %-12.12s %-20s %-17s %s\n", NAME_WIDTH, title,
+		    c->workload, c->agreement == NOT_SHOWN ? "-" : expected, observed,
+		    agreement_name(c->agreement));
+}
+
+static void wrong_losses_text(const struct forecast_check *o, struct strbuf *out)
+{
+	for (size_t i = 0; i < o->n_losses; i++)
+		if (o->losses[i].agreement == DIFFERS)
+			strbuf_addf(out, "The rules are wrong about loss: %s lost %s\n",
+				    o->losses[i].workload,
+				    COUNTED(o->losses[i].lost, "acknowledged record"));
+}
+
 void forecast_check_text(const struct forecast_check *o, struct strbuf *out)
 {
 	const struct plan *plan = &o->findings->run->header.plan;
@@ -74,6 +99,10 @@ void forecast_check_text(const struct forecast_check *o, struct strbuf *out)
 	for (size_t p = 0; p < plan->n_phases; p++)
 		for (size_t w = 0; w < plan->n_workloads; w++)
 			checked_outage_text(o, p, w, w ? "" : plan->phases[p].name, out);
+	for (size_t i = 0; i < o->n_losses; i++)
+		checked_loss_text(&o->losses[i], i ? "" : "acknowledged records", out);
+	if (o->forecast.phases)
+		forecast_unknown_text(&o->forecast, out);
 	for (size_t i = 0; i < plan->n_phases * plan->n_workloads; i++)
 		if (o->cells[i].agreement == DIFFERS) {
 			strbuf_addch(out, '\n');
@@ -84,6 +113,7 @@ void forecast_check_text(const struct forecast_check *o, struct strbuf *out)
 		    o->count[AGREES] - o->count_early[AGREES],
 		    claims - o->count_early[AGREES] - o->count_early[DIFFERS],
 		    o->count[NO_CLAIM] - o->count_early[NO_CLAIM]);
+	wrong_losses_text(o, out);
 	strbuf_addf(out, "Before the first action: %zu of %zu\n", o->count_early[AGREES],
 		    o->count_early[AGREES] + o->count_early[DIFFERS]);
 }

@@ -86,6 +86,28 @@ struct node_traits *compose_node_traits(const struct compose *c, const struct to
 	return traits;
 }
 
+/* Of the first setting that a node has with a value that cannot be read; NULL: none. */
+static const char *compose_invalid_key(const struct compose *c, const struct topology *t)
+{
+	const char *invalid = NULL;
+
+	for (size_t i = 0; c && !invalid && i < t->len; i++) {
+		const struct service *service = compose_service(c, t->nodes[i].name);
+		struct settings all = service ? service_read_settings(service)
+					      : (struct settings){0};
+
+		for (enum setting_id id = 0; !invalid && id < SETTINGS_WITH_KEY; id++) {
+			const char *text = settings_get(&all, kafka_setting_rows[id].key,
+							NULL);
+
+			if (text && !kafka_setting_parse(id, text, SOURCE_COMPOSE).source)
+				invalid = kafka_setting_rows[id].key;
+		}
+		settings_release(&all);
+	}
+	return invalid;
+}
+
 void compose_settings_read(struct compose_settings *out, const struct compose *c,
 			   const struct topology *t)
 {
@@ -96,6 +118,7 @@ void compose_settings_read(struct compose_settings *out, const struct compose *c
 	*out = (struct compose_settings){failover_settings_from(&all),
 					 compose_node_traits(c, t)};
 	out->failover.from = NULL;
+	out->failover.invalid_key = compose_invalid_key(c, t);
 	effective_settings_release(&all);
 }
 

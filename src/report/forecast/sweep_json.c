@@ -27,6 +27,8 @@ struct sweep_case_json {
 	const char *cluster, *fault, *acks;
 	struct expected_outage expected;
 	bool may_lose;
+	const char *no_claim;
+	int replicas;
 	const struct sweep_outage *measured; /* NULL: there is no result */
 	const char *run, *why;
 };
@@ -37,7 +39,11 @@ static const struct json_row case_rows[] = {
 	{"fault", CASE(fault), NULL},
 	{"acks", CASE(acks), "all or 1"},
 	{"expected", VALUE_EXPECTED(struct sweep_case_json, expected), NULL},
-	{"may_lose", CASE(may_lose), "acknowledged records may be lost"},
+	{"may_lose", CASE(may_lose),
+	 "acknowledged records may be lost; also true without a claim"},
+	{"no_claim", VALUE_OR_NULL(struct sweep_case_json, no_claim),
+	 "what there is no rule for; null: there is a claim"},
+	{"replicas", CASE(replicas), "of the topic in this cluster"},
 	{"measured",
 	 VALUE_BY(struct sweep_case_json, measured, "measured?", measured_json_make),
 	 "null: there is no result"},
@@ -60,7 +66,8 @@ static const struct json_row sweep_rows[] = {
 	{"length_s", VALUE_AT(struct sweep_json, length_s),
 	 "of the phase with the failure"},
 	{"partitions", VALUE_AT(struct sweep_json, partitions), NULL},
-	{"replicas", VALUE_AT(struct sweep_json, replicas), NULL},
+	{"replicas", VALUE_AT(struct sweep_json, replicas),
+	 "in clusters with enough brokers"},
 	{"cases", VALUE_LIST(struct sweep_json, cases, n_cases, &case_table), NULL},
 	JSON_ROW_END,
 };
@@ -81,6 +88,8 @@ static struct sweep_case_json case_json_of(const struct sweep *s, size_t fault,
 		.acks = acks == SWEEP_ALL ? "all" : "1",
 		.expected = c->outage,
 		.may_lose = c->may_lose,
+		.no_claim = c->no_claim,
+		.replicas = s->replicas,
 		.measured = r->state == SWEEP_MEASURED ? &r->outage[acks] : NULL,
 		.run = r->run,
 		.why = r->why,

@@ -16,6 +16,16 @@ static void page_clusters(const struct sweep_table *t, struct strbuf *out)
 	}
 }
 
+static void page_notes(const struct sweep_table *t, struct strbuf *out)
+{
+	struct strbuf notes = STRBUF_INIT;
+
+	sweep_notes_text(t, "- ", &notes);
+	if (notes.len)
+		strbuf_addf(out, "\n%s", strbuf_text(&notes));
+	strbuf_release(&notes);
+}
+
 static void page_cell(const struct sweep *s, size_t acks, size_t fault,
 		      struct strbuf *out)
 {
@@ -23,8 +33,7 @@ static void page_cell(const struct sweep *s, size_t acks, size_t fault,
 	const struct sweep_result *r = &s->results[fault];
 
 	strbuf_addstr(out, " | ");
-	expected_outage_text(&c->outage, out);
-	strbuf_addstr(out, c->may_lose ? "\\*" : "");
+	sweep_cell_text(c, "\\*", out);
 	if (r->state != SWEEP_MEASURED)
 		return;
 	strbuf_addstr(out, "<br>**");
@@ -41,9 +50,10 @@ static void page_rules(const struct sweep_table *t, size_t acks, size_t fault,
 
 	strbuf_addstr(out, " | ");
 	for (size_t i = 0; i < t->n; i++) {
-		enum rule_id why = t->clusters[i].cells[acks][fault].outage.why;
+		const struct sweep_cell *c = &t->clusters[i].cells[acks][fault];
+		enum rule_id why = c->outage.why;
 
-		if (why == RULE_NONE || shown[why])
+		if (c->no_claim || why == RULE_NONE || shown[why])
 			continue;
 		shown[why] = true;
 		strbuf_addf(out, "%s`%s`", n++ ? ", " : "", rules[why].name);
@@ -112,9 +122,10 @@ void sweep_page(const struct sweep_table *t, struct strbuf *out)
 		"```sh\nkchaos sweep --run -o runs/atlas\n"
 		"kchaos sweep -o runs/atlas --format md >docs/atlas.md\n```\n\n"
 		"The topic has %d partitions, %d replicas and `min.insync.replicas` 2. The clusters are those in\n"
-		"`compose/`, with Kafka's default timeouts.\n\n",
+		"`compose/`, with Kafka's default timeouts. The producers are librdkafka's.\n\n",
 		ns_to_s(SWEEP_PHASE_NS), SWEEP_PARTITIONS, SWEEP_REPLICAS);
 	page_clusters(t, out);
+	page_notes(t, out);
 	strbuf_addstr(
 		out,
 		"\n| text | meaning |\n| --- | --- |\n"

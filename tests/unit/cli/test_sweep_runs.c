@@ -45,7 +45,7 @@ static void check_scenario_of(const struct sweep_fault *f)
 	struct scenario_source src = {.path = "x.yaml", .trust_files = true};
 	const struct action_plan *a;
 
-	sweep_scenario(f, "x", "it's/here.yaml", &text);
+	sweep_scenario(&sweep, f, "x", "it's/here.yaml", &text);
 	src.text = strbuf_text(&text);
 	src.len = text.len;
 	if (scenario_parse(&s, &src, &d) == 0)

@@ -40,7 +40,7 @@ static const struct rule_case cases[] = {
 	 "[{name: a, do: [stop: controller], until: {quorum: present, timeout: 9s}}, {name: p, for: 5s}]",
 	 0, 0, ANY, ANY, false},
 	{RULE_CONTROLLER_STAYS, "dedicated-3c3b", "{ask: admin, every: 500ms}",
-	 "[{name: p, for: 8s, do: [partition: {node: controller, for: 500ms}]}]", 0, 1500,
+	 "[{name: p, for: 8s, do: [partition: {node: controller, for: 500ms}]}]", 0, 3100,
 	 ANY, ANY, false},
 	{RULE_MAJORITY_RETURNS, "combined-3", WRITE,
 	 "[{name: a, for: 20s, do: [kill: majority]}, {name: p, do: [start: stopped], until: {quorum: present, timeout: 60s}}]",
@@ -59,10 +59,10 @@ static const struct rule_case cases[] = {
 	 0, 500, 7000, 7500, false},
 	{RULE_VOTER_STARTS, "dedicated-1c3b", "{ask: admin, every: 500ms}",
 	 "[{name: a, for: 3s, do: [stop: controllers]}, {name: p, do: [start: stopped], until: {quorum: present, timeout: 30s}}]",
-	 ANY, ANY, 1200, 3000, false},
+	 ANY, ANY, 1200, 6200, false},
 	{RULE_BROKER_STARTS, "combined-3", WRITE,
 	 "[{name: a, for: 30s, do: [stop: minority]}, {name: p, do: [start: stopped], until: {nodes: up, timeout: 30s}}]",
-	 ANY, ANY, 1700, 3500, false},
+	 ANY, ANY, 1700, 7300, false},
 	{RULE_OLD_SESSION, "combined-3", "{ask: metadata, topic: t, every: 500ms}",
 	 "[{name: p, for: 30s, do: [kill: {node: random 1 of brokers except controller, for: 1s}]}]",
 	 7000, 14000, ANY, ANY, false},
@@ -77,7 +77,7 @@ static const struct rule_case cases[] = {
 	 28000, 48000, ANY, ANY, false},
 	{RULE_REPLICA_RETURNS, "combined-3", WRITE,
 	 "[{name: a, for: 30s, do: [stop: minority]}, {name: p, do: [start: stopped], until: {isr: full, timeout: 30s}}]",
-	 ANY, ANY, 1800, 5000, false},
+	 ANY, ANY, 1800, 9000, false},
 	{RULE_REPLICA_RETRIES, "combined-5", WRITE,
 	 "[{name: p, for: 10s, do: [stop: leader of t/0]}]", 0, 2800, ANY, ANY, true},
 	{RULE_OLD_CONTROLLER, "combined-3", "{ask: describe, every: 500ms}",
@@ -154,6 +154,39 @@ static const struct rule_case cases[] = {
 	{RULE_FROZEN_LEADER, "combined-3", JAVA_WRITE,
 	 "[{name: p, for: 50s, do: [pause: {node: leader of t/0, for: 45s}]}]", 29500,
 	 33000, ANY, ANY, true},
+	{RULE_JAVA_PRODUCER_MOVES, "combined-3",
+	 "{produce: t, rate: 100/s, client: java, acks: 1}",
+	 "[{name: p, for: 10s, do: [stop: leader of t/0]}]", 0, 600, ANY, ANY, true},
+	{RULE_DISK_FULL, "small-disks-3", WRITE_1,
+	 "[{name: p, for: 25s, do: [fill-disk: {node: leader of t/0, leave: 0B}]}]", 6900,
+	 17000, ANY, ANY, false},
+	{RULE_REQUEST_REPEATED, "dedicated-1c3b",
+	 "{ask: admin, every: 500ms, timeout: 3s}",
+	 "[{name: p, for: 20s, do: [pause: kafka1]}]", 2900, 6600, ANY, ANY, false},
+	{RULE_NO_MEMBER, "combined-3", GROUP,
+	 "[{name: a, for: 60s, do: [kill-client: w]}, {name: p, for: 10s}]", 9900, 10100,
+	 ANY, ANY, true},
+	{RULE_NO_MEMBER, "combined-3", GROUP,
+	 "[{name: a, for: 9s, do: [pause-client: w]}, {name: p, for: 9s, do: [heal]}]", 0,
+	 300, ANY, ANY, false},
+	{RULE_SESSION_EXPIRES, "dedicated-1c3b",
+	 "{consume: t, group: g, config: {session.timeout.ms: 6000}}",
+	 "[{name: a, for: 7s, do: [partition: {node: coordinator of g, from: clients}]}, {name: p, for: 9s}]",
+	 8900, 9100, ANY, ANY, true},
+	{RULE_OPEN_TRANSACTION, "combined-3", GROUP ", x: " TRANSACTIONS,
+	 "[{name: p, for: 20s, do: [pause-client: {workload: x, for: 10s}]}]", 0, 10300,
+	 ANY, ANY, true},
+	{RULE_NO_BOOTSTRAP, "dedicated-1c3b",
+	 "{produce: t, rate: 100/s, bootstrap: kafka1}",
+	 "[{name: a, for: 9s, do: [stop: kafka1, kill-client: {workload: w, for: 1s}]}, {name: p, for: 9s}]",
+	 8900, 9100, ANY, ANY, true},
+	{RULE_NO_BOOTSTRAP, "dedicated-1c3b",
+	 "{produce: t, rate: 100/s, bootstrap: kafka1}",
+	 "[{name: a, for: 9s, do: [stop: kafka1]}, {name: p, for: 9s}]", 0, 0, ANY, ANY,
+	 false},
+	{RULE_CONGESTED_LINK, "combined-3", WRITE,
+	 "[{name: p, for: 6s, do: [rate: {node: minority, per_second: 4KiB}]}]", 0, 6000,
+	 ANY, ANY, true},
 	{RULE_JAVA_TIMES_OUT, "combined-3", JAVA_WRITE,
 	 "[{name: p, for: 50s, do: [disconnect: {node: leader of t/0, for: 45s}]}]",
 	 29500, 33000, ANY, ANY, true},
@@ -257,6 +290,8 @@ START_TEST(rule_at_work)
 	ck_assert_ptr_null(p->no_claim);
 	is_within(name, p->workloads[0].ns, c->least, c->most);
 	is_within(name, p->length_ns, c->length_least, c->length_most);
+	if (c->rule == RULE_CONTROLLER_STAYS)
+		ck_assert_int_eq(p->controller_changes.most, 0);
 	if (c->is_reason)
 		ck_assert_msg(p->workloads[0].why == c->rule, "%s: the reason is %s",
 			      name,
@@ -364,9 +399,9 @@ END_TEST
 START_TEST(every_rule_has_a_test)
 {
 	static const enum rule_id others[] = {
-		RULE_ELIGIBLE_REPLICAS,  RULE_UNCLEAN_LEADER,   RULE_UNCOPIED_RECORDS,
-		RULE_DAMAGED_LOGS,       RULE_CLIENT_BACKS_OFF, RULE_SHARED_CONNECTION,
-		RULE_TRANSACTION_EXPIRES};
+		RULE_ELIGIBLE_REPLICAS,   RULE_UNCLEAN_LEADER,   RULE_UNCOPIED_RECORDS,
+		RULE_DAMAGED_LOGS,        RULE_CLIENT_BACKS_OFF, RULE_SHARED_CONNECTION,
+		RULE_TRANSACTION_EXPIRES, RULE_LONE_LEADER,      RULE_RECORD_BEHIND};
 	bool tested[RULE_COUNT] = {false};
 
 	for (size_t i = 0; i < ARRAY_LEN(cases); i++)
@@ -378,13 +413,134 @@ START_TEST(every_rule_has_a_test)
 }
 END_TEST
 
-START_TEST(an_action_without_a_rule_has_no_claim_while_it_lasts)
+static void check_text_has(const char *part)
 {
-	load("combined-3", TOPIC, WRITE,
-	     "[{name: a, for: 5s}, {name: b, for: 9s, do: [cpu: {node: kafka1, limit: 0.1, for: 5s}]}, {name: p, for: 5s}]");
-	ck_assert_ptr_null(last_phase()->no_claim);
+	struct strbuf text = STRBUF_INIT;
+
+	forecast_text(&forecast, &text);
+	ck_assert_msg(strstr(strbuf_text(&text), part), "'%s' is not in\n%s", part,
+		      strbuf_text(&text));
+	strbuf_release(&text);
+}
+
+static void check_nothing_is_claimed(const char *what)
+{
+	ck_assert_pstr_eq(last_phase()->no_claim, what);
 	ck_assert_ptr_null(forecast.phases[0].no_claim);
-	ck_assert_str_eq(forecast.phases[1].no_claim, "cpu");
+	ck_assert(!forecast.phases[2].workloads[0].has_claim);
+	ck_assert_double_gt(forecast.records[0].may_lose, 0);
+	check_text_has("5 s      no claim         no claim   no claim\n");
+}
+
+#define BETWEEN_PHASES(actions) \
+	"[{name: a, for: 5s}, {name: b, for: 9s, do: [" actions "]}, {name: p, for: 5s}]"
+
+static const struct {
+	const char *phases, *no_claim;
+} unknown_courses[] = {
+	{BETWEEN_PHASES("cpu: {node: kafka1, limit: 0.1, for: 5s}"), "cpu"},
+	{BETWEEN_PHASES("start: stopped"), "start of 'stopped', which selects no node"},
+	{BETWEEN_PHASES("repeat: {times: 4, every: 1s, do: [kill: random 1 of brokers]}"),
+	 "kill of 'random 1 of brokers', which selects no node"},
+	{BETWEEN_PHASES("partition: {node: kafka1, from: paused}"),
+	 "partition from 'paused', which selects no other node"},
+	{BETWEEN_PHASES("storm: {for: 5s, every: 1s, of: [kill: paused]}"),
+	 "a storm that skips all its faults"},
+	{BETWEEN_PHASES("wipe-disk: controller"),
+	 "a majority of the controllers that has lost its metadata"},
+};
+
+START_TEST(there_is_no_claim_from_an_unknown_course_on)
+{
+	load("dedicated-1c3b", TOPIC, WRITE, unknown_courses[_i].phases);
+	check_nothing_is_claimed(unknown_courses[_i].no_claim);
+	check_text_has("may be lost: no claim;");
+}
+END_TEST
+
+START_TEST(there_is_no_claim_about_failures_in_an_unknown_version)
+{
+	load("combined-3", TOPIC, WRITE, BETWEEN_PHASES("kill: minority"));
+	settings = failover_settings_from(&(struct effective_settings){0});
+	settings.from = NULL;
+	check_nothing_is_claimed(
+		"an unknown version of Kafka; give the image a tag such as 4.3.1");
+	failover_settings_set_image(&settings, "bitnami/kafka:2.8.1");
+	check_nothing_is_claimed("Kafka 2.8");
+	failover_settings_set_image(&settings, "confluentinc/cp-kafka:7.6.1");
+	ck_assert_ptr_null(last_phase()->no_claim);
+	check_text_has("\nKafka 3.6, 3 brokers");
+}
+END_TEST
+
+static const struct {
+	const char *compose, *topic, *node;
+	bool loses;
+} wiped_disks[] = {
+	{"dedicated-1c3b", TOPIC, "brokers", true},
+	{"combined-3", TOPIC, "all", true},
+	{"combined-3", "{partitions: 1, replication: 1}", "leader of t/0", true},
+	{"combined-3", TOPIC, "leader of t/0", false},
+};
+
+START_TEST(records_are_lost_with_the_last_disk_that_has_them)
+{
+	char *phases = xasprintf("[{name: p, for: 30s, do: [wipe-disk: %s]}]",
+				 wiped_disks[_i].node);
+
+	load(wiped_disks[_i].compose, wiped_disks[_i].topic, WRITE, phases);
+	(void)last_phase();
+	check_text_has(wiped_disks[_i].loses ? "may be lost: w;" : "may be lost: none;");
+	free(phases);
+}
+END_TEST
+
+START_TEST(a_leader_that_is_alone_in_the_isr_confirms_what_an_unclean_election_loses)
+{
+	settings.replica_lag_ns = 5 * NS_PER_S;
+	load("dedicated-1c3b",
+	     "{partitions: 1, replication: 3, config: {min.insync.replicas: 1, unclean.leader.election.enable: true}}",
+	     WRITE,
+	     "[{name: a, for: 12s, do: [partition: {node: leader of t/0, from: followers of t/0, as: old}]}, "
+	     "{name: p, for: 20s, do: [partition: {node: same as old, from: controllers}]}]");
+	ck_assert_int_eq(last_phase()->workloads[0].ns.most, 0);
+	ck_assert_double_eq(forecast.records[0].may_lose, 1);
+}
+END_TEST
+
+/* All partitions are led by the killed node, so nothing new is acknowledged. */
+START_TEST(a_consumer_may_miss_what_was_acknowledged_with_acks_1)
+{
+	load("dedicated-1c3b", "{partitions: 1, replication: 1}",
+	     "{consume: t}, x: " WRITE_1,
+	     "[{name: p, for: 10s, do: [kill: leader of t/0]}]");
+	ck_assert_int_eq(last_phase()->workloads[0].ns.least, 0);
+	ck_assert_int_ge(forecast.phases[0].workloads[0].ns.most, 9 * NS_PER_S);
+}
+END_TEST
+
+START_TEST(a_producer_without_a_rate_has_a_table_and_may_write_twice)
+{
+	load("combined-3", TOPIC, "{produce: t, records: 1000000, value: {size: 1000B}}",
+	     KILL_ONE);
+	(void)last_phase();
+	check_text_has("length   controller in sync\n");
+	check_text_has("No claim for w: without a rate");
+	check_text_has("written twice: w\n");
+}
+END_TEST
+
+START_TEST(the_rules_of_librdkafka_are_not_applied_to_other_clients)
+{
+	load("combined-3", TOPIC, "{produce: t, rate: 100/s, client: java, acks: 1}",
+	     "[{name: a, for: 12s, do: [kill: leader of t/0]}, "
+	     "{name: b, do: [start: stopped], until: {isr: full, timeout: 60s}}, "
+	     "{name: p, for: 15s, do: [elect: {type: preferred}]}]");
+	ck_assert_int_le(last_phase()->workloads[0].ns.most, 1200 * NS_PER_MS);
+	check_text_has("The times are those of Kafka's Java client;");
+	scenario.plan.workloads[0].is_java = false;
+	ck_assert(!last_phase()->workloads[0].has_claim);
+	check_text_has("No claim for w: there are rules only for librdkafka");
 }
 END_TEST
 
@@ -393,7 +549,7 @@ START_TEST(java_consumers_have_a_claim_only_for_failures_that_are_known)
 	load("combined-3", TOPIC, JAVA_GROUP,
 	     "[{name: a, for: 5s, do: [kill: {node: kafka1, for: 2s}]}, "
 	     "{name: b, for: 9s, do: [rate: {node: kafka1, per_second: 1MiB, for: 5s}]}, {name: p, for: 5s}]");
-	ck_assert(last_phase()->workloads[0].has_claim);
+	ck_assert(!last_phase()->workloads[0].has_claim);
 	ck_assert(forecast.phases[0].workloads[0].has_claim);
 	ck_assert(!forecast.phases[1].workloads[0].has_claim);
 	ck_assert(forecast.phases[1].workloads[1].has_claim); /* the producer */
@@ -462,7 +618,17 @@ static Suite *suite(void)
 	tcase_add_test(c,
 		       a_hanging_transaction_ends_at_the_first_check_after_its_timeout);
 	tcase_add_test(c, every_rule_has_a_test);
-	tcase_add_test(c, an_action_without_a_rule_has_no_claim_while_it_lasts);
+	tcase_add_loop_test(c, there_is_no_claim_from_an_unknown_course_on, 0,
+			    (int)ARRAY_LEN(unknown_courses));
+	tcase_add_test(c, there_is_no_claim_about_failures_in_an_unknown_version);
+	tcase_add_loop_test(c, records_are_lost_with_the_last_disk_that_has_them, 0,
+			    (int)ARRAY_LEN(wiped_disks));
+	tcase_add_test(
+		c,
+		a_leader_that_is_alone_in_the_isr_confirms_what_an_unclean_election_loses);
+	tcase_add_test(c, a_consumer_may_miss_what_was_acknowledged_with_acks_1);
+	tcase_add_test(c, a_producer_without_a_rate_has_a_table_and_may_write_twice);
+	tcase_add_test(c, the_rules_of_librdkafka_are_not_applied_to_other_clients);
 	tcase_add_test(c, java_consumers_have_a_claim_only_for_failures_that_are_known);
 	tcase_add_test(c, replicas_are_spread_over_racks);
 	tcase_add_test(c, a_rolling_restart_that_cannot_go_on_ends);

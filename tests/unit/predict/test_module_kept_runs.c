@@ -39,22 +39,14 @@ static void unpack(const char *archive, const char *dir)
 
 static void add_records(struct totals *all, const struct loaded_run *run)
 {
-	const struct plan *plan = &run->run.header.plan;
+	for (size_t i = 0; i < run->forecast.n_losses; i++) {
+		const struct checked_loss *c = &run->forecast.losses[i];
 
-	for (size_t i = 0; i < run->f.n_reconciliations; i++) {
-		const struct reconciliation *r = &run->f.reconciliations[i];
-		const struct expected_records *expected = run->forecast.forecast.records;
-		bool announced;
-
-		if (!forecast_has_claims(&run->forecast.forecast) ||
-		    plan->workloads[r->workload].acks == ACKS_NONE)
-			continue;
-		announced = expected[r->workload].may_lose > 0;
-		all->records[announced][r->lost > 0]++;
-		if (r->lost && !announced)
+		if (c->agreement == AGREES || c->agreement == DIFFERS)
+			all->records[c->may_lose][c->lost > 0]++;
+		if (c->agreement == DIFFERS)
 			strbuf_addf(&all->missed, "\n%s, %s: lost records\n",
-				    loaded_run_name(run),
-				    plan->workloads[r->workload].name);
+				    loaded_run_name(run), c->workload);
 	}
 }
 
@@ -129,23 +121,69 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 }
 END_TEST
 
-START_TEST(a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum)
+static void open_kept(struct loaded_run *run, const char *folder, const char *name)
 {
-	char *dir = scratch_dir(), *path = path_join(dir, "rolling-upgrade");
-	const struct expected_outage *checkout;
-	struct loaded_run run;
+	char *archive = xasprintf("%s/%s.tar.xz", folder, name);
+	char *dir = scratch_dir(), *path = path_join(dir, name);
 	struct err e = {0};
 
-	unpack("tests/runs/rolling-upgrade.tar.xz", dir);
-	ck_assert_msg(loaded_run_open(&run, path, false, &e) == 0, "%s", e.msg);
+	unpack(archive, dir);
+	ck_assert_msg(loaded_run_open(run, path, false, &e) == 0, "%s", e.msg);
+	free(archive);
+	free(path);
+	free(dir);
+}
+
+START_TEST(a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum)
+{
+	const struct expected_outage *checkout;
+	struct loaded_run run;
+
+	open_kept(&run, "tests/runs", "rolling-upgrade");
 	ck_assert_str_eq(run.forecast.forecast.phases[1].name, "upgrade");
 	checkout = &run.forecast.forecast.phases[1].workloads[0];
 	ck_assert_str_eq(checkout->workload, "checkout");
 	ck_assert_int_ne(checkout->why, RULE_BELOW_MIN_ISR);
-	ck_assert_int_eq(checkout->ns.least, 0);
+	ck_assert_int_lt(checkout->ns.most, 3 * NS_PER_S);
 	loaded_run_close(&run);
-	free(path);
-	free(dir);
+}
+END_TEST
+
+START_TEST(a_claim_returns_only_if_the_cluster_was_whole_again)
+{
+	struct loaded_run run;
+	size_t last;
+
+	open_kept(&run, "tests/runs/reasons", "jbod");
+	ck_assert_pstr_eq(run.forecast.forecast.phases[2].no_claim, "command");
+	ck_assert(run.forecast.forecast.records[0].loss_is_unknown);
+	loaded_run_close(&run);
+	open_kept(&run, "tests/runs", "cpu-starved-broker");
+	last = run.run.header.plan.n_phases - 1;
+	ck_assert_pstr_eq(run.forecast.forecast.phases[1].no_claim, "cpu");
+	ck_assert_ptr_null(run.forecast.forecast.phases[last].no_claim);
+	loaded_run_close(&run);
+}
+END_TEST
+
+START_TEST(a_loss_that_was_called_impossible_is_wrong)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct loaded_run run;
+
+	open_kept(&run, "tests/runs", "minority-kill");
+	ck_assert_str_eq(run.forecast.losses[0].workload, "checkout");
+	ck_assert_int_eq(run.forecast.losses[0].agreement, AGREES);
+	run.f.reconciliations[0].lost = 3;
+	forecast_check_release(&run.forecast);
+	forecast_check_make(&run.forecast, &run.f, run.tables, run.n_tables);
+	ck_assert_int_eq(run.forecast.losses[0].agreement, DIFFERS);
+	forecast_check_text(&run.forecast, &text);
+	ck_assert_ptr_nonnull(
+		strstr(strbuf_text(&text),
+		       "wrong about loss: checkout lost 3 acknowledged records\n"));
+	strbuf_release(&text);
+	loaded_run_close(&run);
 }
 END_TEST
 
@@ -159,6 +197,8 @@ static Suite *suite(void)
 	tcase_add_test(
 		c,
 		a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum);
+	tcase_add_test(c, a_claim_returns_only_if_the_cluster_was_whole_again);
+	tcase_add_test(c, a_loss_that_was_called_impossible_is_wrong);
 	suite_add_tcase(suite, c);
 	return suite;
 }

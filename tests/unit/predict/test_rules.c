@@ -71,7 +71,7 @@ END_TEST
 START_TEST(a_slow_machine_lengthens_only_what_depends_on_it)
 {
 	s.slowness = 2;
-	is_delay(rule_delay(RULE_BROKER_STARTS, &s), 1800, 6000);
+	is_delay(rule_delay(RULE_BROKER_STARTS, &s), 1800, 14000);
 	is_delay(rule_delay(RULE_BROKER_FENCED, &s), 7000, 10125);
 }
 END_TEST

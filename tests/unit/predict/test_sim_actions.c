@@ -81,7 +81,7 @@ static uint64_t course_add(uint64_t sum, int64_t value)
 
 /* A checksum of what happens in a simulation: when each action returns, the state of nodes and
  * partitions in the next minute, and all outages. */
-static uint64_t course_of(const char *actions)
+static uint64_t course_of_steps(const char *actions, uint64_t seed, bool looks_always)
 {
 	const struct phase_plan *p;
 	struct simulation s;
@@ -90,12 +90,14 @@ static uint64_t course_of(const char *actions)
 	load_actions(actions, 60);
 	p = &scenario.plan.phases[1];
 	simulation_make(&s, &scenario.plan, compose_topology(compose), &settings, NULL,
-			1);
+			seed);
 	for (size_t i = 0; i < p->n_actions; i++) {
 		sim_play_action(&s, &p->actions[i]);
 		sum = course_add(sum, s.now_ns);
 	}
 	for (int step = 0; step < 600; step++, sim_step(&s)) {
+		if (looks_always)
+			s.wakes_ns = 0;
 		for (int i = 0; i < s.n_nodes; i++)
 			sum = course_add(course_add(sum, s.nodes[i].process),
 					 s.nodes[i].is_fenced);
@@ -105,12 +107,18 @@ static uint64_t course_of(const char *actions)
 					   (int64_t)s.partitions[i].isr),
 				(int64_t)s.partitions[i].damaged);
 	}
+	sim_end_outages(&s);
 	for (size_t i = 0; i < s.n_outages; i++)
 		sum = course_add(course_add(course_add(sum, (int64_t)s.outages[i].target),
 					    s.outages[i].from_ns),
 				 s.outages[i].to_ns);
 	simulation_release(&s);
 	return sum;
+}
+
+static uint64_t course_of(const char *actions)
+{
+	return course_of_steps(actions, 1, false);
 }
 
 #define NO_QUORUM  "kill: \"kafka2, kafka3\", wait: 5s"
@@ -150,6 +158,7 @@ static const struct key_sample {
 	{"crash-loop", "down_for", "1s", "15s", .more_keys = "node: kafka1, after: 15s"},
 	{"pause", "for", "5s", "20s", .more_keys = "node: kafka1"},
 	{"partition", "from", "kafka2", "clients", .more_keys = "node: kafka1"},
+	{"partition", "listener", "all", "replication", .more_keys = "node: kafka1"},
 	{"partition", "for", "5s", "20s", .more_keys = "node: kafka1"},
 	{"partition", "direction", "both", "in", .more_keys = "node: kafka1"},
 	{"rate", "per_second", "1KiB", "1MiB", .more_keys = "node: kafka1"},
@@ -157,7 +166,7 @@ static const struct key_sample {
 	{"rate", "direction", "both", "in",
 	 .more_keys = "node: kafka1, per_second: 1KiB"},
 	{"disconnect", "for", "5s", "20s", .more_keys = "node: kafka1"},
-	{"fill-disk", "for", "5s", "20s", .more_keys = "node: kafka1"},
+	{"fill-disk", "for", "5s", "20s", .more_keys = "node: kafka1, leave: 0B"},
 	{"fill-disk", "leave", "0B", "1MiB", .more_keys = "node: kafka1"},
 	{"read-only", "timeout", "5s", "20s", "node: kafka1", .before = NO_QUORUM},
 	{"read-only", "for", "5s", "20s", .more_keys = "node: kafka1"},
@@ -297,45 +306,64 @@ START_TEST(node_at_and_as_are_simulated)
 }
 END_TEST
 
+/* ---- steps without a look ---- */
+
+static const char *const lasting_actions[] = {
+	"kill: {node: controller, for: 20s}",
+	"stop: {node: majority, for: 9s}",
+	"pause: {node: kafka1, for: 15s}, kill: {node: kafka2, for: 2s}",
+	"partition: {node: controller, for: 15s}",
+	"partition: {node: kafka1, from: clients, for: 50s}",
+	"partition: {node: kafka1, listener: replication, for: 48s}",
+	"disconnect: {node: kafka1, for: 12s}",
+	"rate: {node: kafka1, per_second: 1KiB, for: 20s}",
+	"kill-client: {workload: g, member: 1, for: 5s}, pause-client: {workload: s, for: 9s}",
+	"wipe-disk: kafka1, fill-disk: {node: kafka2, leave: 0B, for: 20s}",
+};
+
+START_TEST(partitions_and_clients_miss_nothing_between_their_looks)
+{
+	for (uint64_t seed = 1; seed <= 8; seed++)
+		ck_assert_msg(course_of_steps(lasting_actions[_i], seed, false) ==
+				      course_of_steps(lasting_actions[_i], seed, true),
+			      "%s, seed %d", lasting_actions[_i], (int)seed);
+}
+END_TEST
+
 /* ---- no claim ---- */
 
 static const struct {
-	const char *actions, *in_phase, *after;
+	const char *actions, *what;
 } missing_rules[] = {
 	{"partition: {node: kafka1, listener: controller, for: 5s}",
-	 "partition with listener: controller", NULL},
-	{"kill: {node: kafka1, signal: SIGQUIT}, heal", "kill with signal: SIGQUIT",
-	 NULL},
+	 "partition with listener: controller"},
+	{"kill: {node: kafka1, signal: SIGQUIT}, heal", "kill with signal: SIGQUIT"},
 	{"fill-disk: {node: kafka1, leave: 200MiB, for: 5s}",
-	 "fill-disk with leave: 200MiB", NULL},
+	 "fill-disk with leave: 200MiB"},
 	{"rate: {node: kafka1, per_second: 1KiB, direction: out, for: 5s}",
-	 "rate with direction: out", NULL},
+	 "rate with direction: out"},
 	{"configure: {topic: t, config: {max.message.bytes: 1}, for: 5s}",
-	 "configure with max.message.bytes", NULL},
+	 "configure with max.message.bytes"},
 	{"restart: {node: all, config: {num.io.threads: 1}}, heal",
-	 "restart with num.io.threads", "restart with num.io.threads"},
+	 "restart with num.io.threads"},
 	{"restart: {node: kafka1, config: {broker.session.timeout.ms: 30000}}",
-	 "restart with broker.session.timeout.ms",
 	 "restart with broker.session.timeout.ms"},
-	{"restart: {node: kafka1, image: mine}", "restart with image: mine",
-	 "restart with image: mine"},
-	{"storm: {for: 9s, every: 3s, of: [cpu: {node: kafka1, limit: 1}]}", "cpu",
-	 "cpu"},
+	{"restart: {node: kafka1, image: mine}", "restart with image: mine"},
+	{"storm: {for: 9s, every: 3s, of: [cpu: {node: kafka1, limit: 1}]}", "cpu"},
 	{"storm: {for: 9s, every: 3s, of: [cpu: {node: kafka1, limit: 1, for: 1s}]}",
-	 "cpu", NULL},
-	{"wait: 50s, cpu: {node: kafka1, limit: 1, for: 20s}", "cpu", "cpu"},
+	 "cpu"},
+	{"wait: 50s, cpu: {node: kafka1, limit: 1, for: 20s}", "cpu"},
 	{"repeat: {every: 100ms, times: 3000, do: [heal]}",
-	 "an action made of more than 2000 others",
 	 "an action made of more than 2000 others"},
 };
 
-START_TEST(missing_rule_gives_no_claim_while_it_is_in_effect)
+START_TEST(missing_rule_gives_no_claim_from_there_on)
 {
 	forecast_actions(missing_rules[_i].actions, 60, 1);
 	ck_assert_pstr_eq(forecast.phases[0].no_claim, NULL);
-	ck_assert_pstr_eq(forecast.phases[1].no_claim, missing_rules[_i].in_phase);
+	ck_assert_pstr_eq(forecast.phases[1].no_claim, missing_rules[_i].what);
 	ck_assert(!forecast.phases[1].workloads[0].has_claim);
-	ck_assert_pstr_eq(forecast.phases[2].no_claim, missing_rules[_i].after);
+	ck_assert_pstr_eq(forecast.phases[2].no_claim, missing_rules[_i].what);
 }
 END_TEST
 
@@ -401,7 +429,9 @@ static Suite *suite(void)
 	tcase_add_loop_test(tc, key_is_simulated_or_without_bearing_or_has_no_claim, 0,
 			    (int)action_count());
 	tcase_add_test(tc, node_at_and_as_are_simulated);
-	tcase_add_loop_test(tc, missing_rule_gives_no_claim_while_it_is_in_effect, 0,
+	tcase_add_loop_test(tc, partitions_and_clients_miss_nothing_between_their_looks,
+			    0, (int)ARRAY_LEN(lasting_actions));
+	tcase_add_loop_test(tc, missing_rule_gives_no_claim_from_there_on, 0,
 			    (int)ARRAY_LEN(missing_rules));
 	tcase_add_loop_test(tc, outage_follows_keys_and_schedule, 0,
 			    (int)ARRAY_LEN(outages));

@@ -69,6 +69,37 @@ START_TEST(a_dedicated_controller_is_not_missed_by_producers)
 }
 END_TEST
 
+START_TEST(the_only_broker_is_missed)
+{
+	static const char *const lasting[] = {"stop a broker", "kill a broker",
+					      "kill the controller"};
+	struct strbuf out = STRBUF_INIT;
+
+	make(1, true);
+	for (size_t i = 0; i < ARRAY_LEN(lasting); i++)
+		ck_assert_double_gt(cell(SWEEP_LEADER, lasting[i])->outage.to_end, 0.99);
+	ck_assert_int_ge(cell(SWEEP_ALL, "freeze a broker for 15 s")->outage.ns.least,
+			 14 * NS_PER_S);
+	ck_assert(!cell(SWEEP_ALL, "kill two brokers")->outage.has_claim);
+	sweep_text(&(struct sweep_table){&s, 1, SWEEP_ALL_FAULTS}, &out);
+	ck_assert_ptr_null(strstr(strbuf_text(&out), "served"));
+	ck_assert_ptr_nonnull(
+		strstr(strbuf_text(&out), "kill two brokers          no claim\n"));
+	ck_assert_ptr_nonnull(
+		strstr(strbuf_text(&out),
+		       "mine has 1 broker: 1 replica, min.insync.replicas 1\n"));
+	strbuf_release(&out);
+}
+END_TEST
+
+START_TEST(two_brokers_are_killed_although_one_is_the_controller)
+{
+	make(2, true);
+	ck_assert(cell(SWEEP_LEADER, "kill two brokers")->outage.has_claim);
+	ck_assert_double_gt(cell(SWEEP_LEADER, "kill two brokers")->outage.to_end, 0.99);
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *suite = suite_create("predict/sweep");
@@ -78,6 +109,8 @@ static Suite *suite(void)
 	tcase_set_timeout(c, 60);
 	tcase_add_test(c, three_combined_nodes_survive_one);
 	tcase_add_test(c, a_dedicated_controller_is_not_missed_by_producers);
+	tcase_add_test(c, the_only_broker_is_missed);
+	tcase_add_test(c, two_brokers_are_killed_although_one_is_the_controller);
 	suite_add_tcase(suite, c);
 	return suite;
 }
