@@ -205,6 +205,9 @@ static void manual_format_program(struct strbuf *out)
 	list_commands(out);
 	strbuf_addstr(out, ".Pp\nOptions:\n");
 	list_options(out);
+	strbuf_addstr(
+		out, ".Pp\nAn option that takes a list may be repeated, and adds to it.\n"
+		     "Two different values of any other option are an error.\n");
 	manual_append_environment(out);
 	mdoc_append_section("FILES", out);
 	mdoc_begin_list(out);

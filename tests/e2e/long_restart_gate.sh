@@ -1,7 +1,7 @@
 #!/bin/bash
 # The rest of docs/restarts.md on 3 controllers and 3 brokers: the remedies, the hook, the pipe from Kafka's tools, and
 # the loop while other nodes are killed.
-# Slice: 240 s
+# Slice: 150 s
 # shellcheck disable=SC2317 # check calls the functions
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
