@@ -17,7 +17,7 @@ static const int safety_exit_codes[] = {
 /* A node that has just ended looks alive for NODE_SILENT_MS after its last fetch, which may have
  * been under way. A reading through bootstrap servers waits for that by itself; one of a project
  * does not. */
-#define PROJECT_SETTLES_NS ((NODE_SILENT_MS + 600) * NS_PER_MS)
+#define PROJECT_SETTLES_NS ((NODE_SILENT_MS + FETCH_HELD_MS) * NS_PER_MS)
 
 /* One reading of the cluster, and all that follows from it. */
 struct what_if_query {
@@ -196,10 +196,11 @@ static void what_if_quiet_order(const struct what_if_query *q, struct strbuf *ou
 {
 	struct strbuf verdict = STRBUF_INIT;
 
-	if (q->answer.safety == SAFETY_SAFE) {
+	if (q->answer.safety == SAFETY_SAFE)
 		restart_order_lines(&q->advice.order, out);
+	/* Without voters, the verdict has a condition. */
+	if (q->answer.safety == SAFETY_SAFE && q->all.n_voters)
 		return;
-	}
 	what_if_verdict_text(&q->answer, &verdict);
 	(void)fputs(strbuf_text(&verdict), stderr);
 	strbuf_release(&verdict);

@@ -99,9 +99,38 @@ static const char *name_trimmed(char *name)
 	return name + strspn(name, " ");
 }
 
+/* A broker that is in some ISR, and may be in any rack. -1: there is none. */
+static int32_t find_broker_without_rack(const struct description *d)
+{
+	struct ids in_racks = {0};
+	int32_t found = -1;
+
+	for (size_t i = 0; i < d->n_nodes; i++)
+		if (d->nodes[i].rack)
+			ids_add(&in_racks, d->nodes[i].id);
+	for (size_t t = 0; t < d->n_topics && found < 0; t++)
+		for (size_t i = 0; i < d->topics[t].n_partitions; i++) {
+			const struct ids *isr = &d->topics[t].partitions[i].isr;
+
+			for (size_t k = 0; k < isr->len; k++)
+				if (!ids_has(&in_racks, isr->id[k]))
+					found = isr->id[k];
+		}
+	ids_release(&in_racks);
+	return found;
+}
+
 static int add_named_nodes(struct cluster_state *s, const char *name, struct ids *out,
 			   struct err *e)
 {
+	int32_t unplaced = str_starts(name, "rack ") ? find_broker_without_rack(&s->now)
+						     : -1;
+
+	if (unplaced >= 0)
+		return err_set(
+			e, CODE_NODE_UNNAMED,
+			"the rack of node %d is unknown, so '%s' may lack it; name the nodes by their ids",
+			unplaced, name);
 	if (add_nodes_with(&s->now, node_has_name, name, out) ||
 	    add_node_by_id(s, name, out) ||
 	    add_nodes_with(&s->now, node_is_in_rack, name, out) ||

@@ -156,9 +156,13 @@ static bool text_has_any(const char *text, const char *const *parts)
 
 static int tool_find_errors(struct tool_reader *r, const char *text, bool is_log)
 {
-	static const char *const of_quorum[] = {
-		"describeMetadataQuorum", "MetadataQuorumCommand",
-		"ClusterAuthorizationException", "TimeoutException", NULL};
+	static const char *const of_quorum[] = {"describeMetadataQuorum",
+						"MetadataQuorumCommand",
+						"ClusterAuthorizationException",
+						"TimeoutException",
+						"metadata-quorum.sh:",
+						"metadata-quorum:",
+						NULL};
 	size_t line = r->text.line_number;
 
 	if (r->noise.len > NOISE_KEPT)
@@ -168,6 +172,9 @@ static int tool_find_errors(struct tool_reader *r, const char *text, bool is_log
 		return tool_refuse(r, line,
 				   "kafka-topics failed here, so topics may be missing; "
 				   "run it again");
+	if (!r->quorum_error_line && strstr(text, "Exception") &&
+	    strstr(text, "describeMetadataQuorum"))
+		r->quorum_error_line = line;
 	if (is_log)
 		strbuf_clear(&r->noise);
 	else if (!r->quorum_error_line && text_has_any(strbuf_text(&r->noise), of_quorum))

@@ -36,7 +36,7 @@ check "and the broker can be stopped" is "$rc" 0 mended
 # ---- the hook and the pipe ----
 
 documented pod.yaml
-hook=$(sed -n 's/^ *- \(kchaos .*\)/\1/p' pod.yaml)
+hook=$(sed -n 's/^ *- \(sleep .*\)/\1/p' pod.yaml)
 call hook env HOSTNAME=kafka-2 sh -c "$hook"
 check "the hook's command asks about the node of its pod" grep -q '^Stopping node 2 now: no outage' hook.out
 

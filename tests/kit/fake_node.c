@@ -109,7 +109,10 @@ static int64_t fetch_time_ms(const struct fake_words *w, int32_t id, int reports
 {
 	if (!w->access.port)
 		return -1;
-	return 1790000000000 + (id == w->access.crashed ? -100 : 500 * (int64_t)reports);
+	if (id ==
+	    w->access.crashed) /* its last fetch is stamped again when it is answered */
+		return 1790000000000 + (reports ? 400 : -100);
+	return 1790000000000 + 500 * (int64_t)reports;
 }
 
 static void put_quorum(struct strbuf *b, const struct fake_words *w, int reports)

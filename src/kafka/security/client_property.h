@@ -11,10 +11,10 @@
 #include "kafka/security/client_properties.h"
 
 /* For logins that kchaos does not have. */
-#define CLIENT_PIPE_ADVICE                                                \
-	"what-if can read the output of Kafka's tools instead: "          \
-	"{ kafka-topics.sh ... --describe; kafka-metadata-quorum.sh ... " \
-	"describe --replication; } | kchaos what-if -"
+#define CLIENT_PIPE_ADVICE                                                    \
+	"what-if can read the output of Kafka's tools instead: "              \
+	"s=$(kafka-topics.sh ... --describe && kafka-metadata-quorum.sh ... " \
+	"describe --replication) && echo \"$s\" | kchaos what-if -"
 
 struct property_reader {
 	const struct pair_list *properties;

@@ -184,7 +184,7 @@ static int query_quorum(struct node_query *a, struct quorum_view *v, struct err 
 }
 
 /* A node that crashed a moment ago looks like one between two fetches. So this asks until each has
- * fetched since the first report, which takes half a second, or has been silent for too long. */
+ * sent a fetch since the first report, which takes about a second, or has been silent for too long. */
 static int query_settled_quorum(struct node_query *a, struct quorum_view *v,
 				int64_t *high_watermark, struct err *e)
 {
@@ -193,6 +193,8 @@ static int query_settled_quorum(struct node_query *a, struct quorum_view *v,
 	if (query_quorum(a, v, e) < 0)
 		return -1;
 	since_ms = quorum_view_time_ms(v);
+	if (since_ms >= 0 && since_ms < INT64_MAX - FETCH_HELD_MS)
+		since_ms += FETCH_HELD_MS;
 	until_ns = clock_now(&a->clock) + 2 * NS_PER_MS * NODE_SILENT_MS;
 	*high_watermark = v->high_watermark;
 	while (quorum_is_undecided(v, since_ms)) {
