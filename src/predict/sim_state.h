@@ -316,17 +316,16 @@ struct simulation {
 	int64_t looked_ns, wakes_ns;
 
 	struct sim_node *nodes;
-	int n_nodes;
 	struct sim_partition *partitions;
-	int n_partitions;
+	int n_nodes, n_partitions;
 	struct sim_workload *workloads;
 	size_t n_workloads;
 
 	/* quorum */
 	int controller, former_controller; /* NO_INDEX: none */
 	int elected_controller;            /* the one before an absence */
-	int64_t lost_ns, elected_ns;       /* NEVER */
 	bool had_majority, left_orderly;
+	int64_t lost_ns, elected_ns; /* NEVER */
 	size_t controller_changes;
 
 	struct sim_cut *cuts;
@@ -344,8 +343,8 @@ struct simulation {
 	struct sim_topic_change *configured; /* oldest first */
 	size_t n_configured;
 	/* Of the present action. */
-	int inner_actions;
 	struct sim_recorded recorded;
+	int inner_actions;
 	/* An action has begun. */
 	bool is_disturbed;
 	/* What has happened that there is no rule for; NULL: nothing. */
