@@ -78,7 +78,9 @@ static bool row_parse(const char *text, struct quorum_row *out)
 	    !str_to_int(row_take_word(&w), &lag) ||
 	    !str_to_int(row_take_word(&w), &r->log_end))
 		return false;
-	if (!str_to_int(row_take_word(&w), &id) && !str_to_int(row_take_word(&w), &id))
+	if (!str_to_int(row_take_word(&w), &id))
+		(void)row_take_word(&w); /* that was the directory */
+	if (!str_to_int(w.word, &id))
 		return false;
 	r->id = (int32_t)(id & INT32_MAX);
 	r->is_voter = out->status != ROW_OBSERVER;
@@ -150,7 +152,7 @@ static bool tool_join_row(const struct tool_reader *r, struct quorum_row *out)
 	struct strbuf text = STRBUF_INIT;
 	bool is_row = false;
 
-	for (unsigned spaces = 0; !is_row && spaces < 1U << (r->row_len - 1); spaces++) {
+	for (unsigned spaces = 0; !is_row && spaces < (1U << r->row_len) / 2; spaces++) {
 		if (!(spaces & 1) && !strchr(r->row[0], ' '))
 			continue; /* no line is as short as an id; it was cut */
 		strbuf_clear(&text);

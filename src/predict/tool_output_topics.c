@@ -90,7 +90,7 @@ static enum topic_field split_numbers(struct topic_value *v, const char **end)
 			at++;
 	v->len = (size_t)(at - v->at);
 	*end = at;
-	for (enum topic_field f = TOPIC_LEADER; f < TOPIC_FIELDS; f++)
+	for (enum topic_field f = TOPIC_LEADER; *at && f < TOPIC_FIELDS; f++)
 		if (*at == *topic_keys[f] && str_starts(at, topic_keys[f]))
 			return f;
 	return TOPIC_FIELDS;
@@ -183,9 +183,13 @@ static char *configs_value(const char *configs, enum setting_id id)
 
 static void topic_add_config(struct described_topic *t, enum setting_id id, char *value)
 {
-	if (value)
-		*GROW(t->configs, t->n_configs) = (struct described_config){
-			.name = xstrdup(kafka_setting_rows[id].key), .value = value};
+	struct described_config *c;
+
+	if (!value)
+		return;
+	c = GROW(t->configs, t->n_configs);
+	c->name = xstrdup(kafka_setting_rows[id].key);
+	c->value = value;
 }
 
 /* Does it end within a key? Values can be lists, such as "compact,delete". */

@@ -20,18 +20,23 @@ static int model_node_compare(const void *x, const void *y)
 	return (a->id > b->id) - (a->id < b->id);
 }
 
-static uint32_t nodes_index(const struct model_node *nodes, size_t n, int32_t id)
+/* Among the first `n` nodes, which are sorted. */
+static uint32_t nodes_index(const struct cluster_model *m, size_t n, int32_t id)
 {
-	const struct model_node wanted = {.id = id};
-	const struct model_node *at =
-		n ? bsearch(&wanted, nodes, n, sizeof(wanted), model_node_compare) : NULL;
+	const struct model_node wanted = {.id = id}, *at;
+	uint32_t hint = m->node_hints[(uint32_t)id % NODE_HINTS];
 
-	return at ? (uint32_t)(at - nodes) : NO_MODEL_NODE;
+	if (!n)
+		return NO_MODEL_NODE;
+	if (m->nodes[hint].id == id)
+		return hint;
+	at = bsearch(&wanted, m->nodes, n, sizeof(wanted), model_node_compare);
+	return at ? (uint32_t)(at - m->nodes) : NO_MODEL_NODE;
 }
 
 uint32_t model_index(const struct cluster_model *m, int32_t id)
 {
-	return nodes_index(m->nodes, m->n_nodes, id);
+	return nodes_index(m, m->n_nodes, id);
 }
 
 /* Returns their number. */
@@ -45,13 +50,15 @@ static size_t model_sort_nodes(struct cluster_model *m)
 		if (i == 0 || m->nodes[i].id != m->nodes[n - 1].id)
 			m->nodes[n++] = m->nodes[i];
 	m->n_nodes = n;
+	for (size_t i = 0; i < n; i++)
+		m->node_hints[(uint32_t)m->nodes[i].id % NODE_HINTS] = (uint32_t)i;
 	return n;
 }
 
 /* The first `*sorted` nodes are sorted. Those behind them are sorted in when they are as many. */
 static void model_add_node(struct cluster_model *m, int32_t id, size_t *sorted)
 {
-	if (nodes_index(m->nodes, *sorted, id) != NO_MODEL_NODE)
+	if (nodes_index(m, *sorted, id) != NO_MODEL_NODE)
 		return;
 	GROW(m->nodes, m->n_nodes)->id = id;
 	if (m->n_nodes > 2 * *sorted)

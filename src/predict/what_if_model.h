@@ -78,11 +78,15 @@ struct model_replica {
 	uint32_t spare;
 };
 
+enum { NODE_HINTS = 1024 };
+
 struct cluster_model {
 	const struct what_if_input *in;
 	/* by id */
 	struct model_node *nodes;
 	size_t n_nodes;
+	/* by the low bits of an id: the index of a node with such an id, to spare a search */
+	uint32_t node_hints[NODE_HINTS];
 	struct model_partition *partitions;
 	size_t n_partitions;
 	uint32_t *members;

@@ -44,8 +44,8 @@ void fake_put_configs(struct strbuf *b, const struct fake_words *w, struct wire_
 void fake_put_acls(struct strbuf *b, const struct fake_words *w)
 {
 	wire_put_i32(b, 0);
-	wire_put_i16(b, w->access.has_authorizer ? w->access.cluster_error
-						 : (int16_t)KERR_SECURITY_DISABLED);
+	wire_put_i16(b, (int16_t)(w->access.has_authorizer ? w->access.cluster_error
+							   : KERR_SECURITY_DISABLED));
 	wire_put_str(b, NULL);
 	wire_put_count(b, 0);
 	wire_put_no_tags(b);

@@ -239,8 +239,7 @@ static void add_colour(const char *line, int len, UNUSED int number, struct strb
 static void add_noise(const char *line, int len, UNUSED int number, struct strbuf *out)
 {
 	static const char *const noise[] = {
-		"[2026-03-01 10:00:00,000] WARN [AdminClient clientId=adminclient-1] Error connecting "
-		"to node n3:9092 (id: 3 rack: null) (org.apache.kafka.clients.NetworkClient)",
+		"[2026-03-01 10:00:00,000] WARN [AdminClient clientId=adminclient-1] Error connecting to node n3:9092 (id: 3 rack: null) (org.apache.kafka.clients.NetworkClient)",
 		"SLF4J: Class path contains multiple SLF4J bindings.",
 		"Picked up JAVA_TOOL_OPTIONS: -Dfile.encoding=UTF8",
 		"$ kafka-topics.sh --bootstrap-server n1:9092 --describe", ""};
