@@ -178,7 +178,9 @@ bool str_to_int(const char *text, int64_t *out)
 
 bool str_starts(const char *text, const char *prefix)
 {
-	return strncmp(text, prefix, strlen(prefix)) == 0;
+	for (; *prefix && *text == *prefix; prefix++)
+		text++;
+	return !*prefix;
 }
 
 bool str_ends(const char *text, const char *suffix)

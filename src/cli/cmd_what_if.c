@@ -114,7 +114,10 @@ static int what_if_parse_steps(struct what_if_query *q, struct err *e)
 static void what_if_judge_steps(struct what_if_query *q, const struct what_if_input *in)
 {
 	q->losses = xcalloc(q->steps.len, sizeof(*q->losses));
-	what_if_sequence(in, q->steps.nodes, q->steps.len, q->losses);
+	if (q->cli->count[OPTION_JSON])
+		what_if_sequence(in, q->steps.nodes, q->steps.len, q->losses);
+	else
+		what_if_make_steps(&q->all, in, q->steps.nodes, q->steps.len, q->losses);
 	q->answer = what_if_answer_of(&q->all, q->losses, q->steps.len);
 	remedy_make(&q->advice.remedy, in, q->losses, q->steps.len, true);
 }
@@ -147,10 +150,10 @@ static void what_if_judge(struct what_if_query *q)
 		ignored_topics_find(&q->advice.ignored, in.now,
 				    cli->value[OPTION_IGNORE]);
 	in.ignored = q->advice.ignored.flags;
-	if ((q->steps.len || cli->count[OPTION_ORDER]) && !cli->count[OPTION_JSON])
-		what_if_make_current(&q->all, &in);
-	else
+	if (cli->count[OPTION_JSON] || (!q->steps.len && !cli->count[OPTION_ORDER]))
 		what_if_make(&q->all, &in);
+	else if (!q->steps.len)
+		what_if_make_current(&q->all, &in);
 	if (q->steps.len)
 		what_if_judge_steps(q, &in);
 	else if (cli->count[OPTION_ORDER])

@@ -46,12 +46,7 @@ static void what_if_current(struct what_if *w, struct cluster_model *m)
 
 void what_if_make_current(struct what_if *w, const struct what_if_input *in)
 {
-	struct cluster_model m;
-
-	*w = (struct what_if){.in = *in};
-	cluster_model_make(&m, &w->in);
-	what_if_current(w, &m);
-	cluster_model_release(&m);
+	what_if_make_steps(w, in, NULL, 0, NULL);
 }
 
 /* ---- the table ---- */
@@ -267,19 +262,35 @@ void what_if_release(struct what_if *w)
 
 /* ---- answers ---- */
 
+static void model_stop_in_turn(struct cluster_model *m, const struct ids *steps, size_t n,
+			       struct node_loss *out)
+{
+	for (size_t i = 0; i < n; i++) {
+		stop_check(m, &steps[i], &out[i]);
+		if (i + 1 < n)
+			model_keep_down(m, &out[i].nodes, out[i].has_quorum);
+	}
+}
+
 void what_if_sequence(const struct what_if_input *in, const struct ids *steps, size_t n,
 		      struct node_loss *out)
 {
 	struct cluster_model m;
 
-	if (!n)
-		return;
 	cluster_model_make(&m, in);
-	for (size_t i = 0; i < n; i++) {
-		stop_check(&m, &steps[i], &out[i]);
-		if (i + 1 < n)
-			model_keep_down(&m, &out[i].nodes, out[i].has_quorum);
-	}
+	model_stop_in_turn(&m, steps, n, out);
+	cluster_model_release(&m);
+}
+
+void what_if_make_steps(struct what_if *w, const struct what_if_input *in,
+			const struct ids *steps, size_t n, struct node_loss *out)
+{
+	struct cluster_model m;
+
+	*w = (struct what_if){.in = *in};
+	cluster_model_make(&m, &w->in);
+	what_if_current(w, &m);
+	model_stop_in_turn(&m, steps, n, out);
 	cluster_model_release(&m);
 }
 
