@@ -4,22 +4,22 @@
 #include "base/mem.h"
 
 static answer_fn *const answers[ANSWER_COUNT] = {
-	[ANSWER_OUTAGE] = answer_outage,
-	[ANSWER_ERRORS] = answer_errors,
-	[ANSWER_LATENCY] = answer_latency,
-	[ANSWER_THROUGHPUT] = answer_throughput,
-	[ANSWER_CONTROLLER] = answer_controller,
-	[ANSWER_LEADERS] = answer_leaders,
-	[ANSWER_ISR] = answer_isr,
-	[ANSWER_NODES] = answer_nodes,
-	[ANSWER_SIZES] = answer_sizes,
-	[ANSWER_SETTINGS] = answer_settings,
-	[ANSWER_RECONCILIATION] = answer_reconciliation,
-	[ANSWER_REPLICAS] = answer_replicas,
-	[ANSWER_GROUP] = answer_group,
-	[ANSWER_LOG] = answer_log,
-	[ANSWER_RECOVERY] = answer_recovery,
-	[ANSWER_EXPECTATIONS] = answer_expectations,
+	[ANSWER_OUTAGE] = details_outage,
+	[ANSWER_ERRORS] = details_errors,
+	[ANSWER_LATENCY] = details_latency,
+	[ANSWER_THROUGHPUT] = details_throughput,
+	[ANSWER_CONTROLLER] = details_controller,
+	[ANSWER_LEADERS] = details_leaders,
+	[ANSWER_ISR] = details_isr,
+	[ANSWER_NODES] = details_nodes,
+	[ANSWER_SIZES] = details_sizes,
+	[ANSWER_SETTINGS] = details_settings,
+	[ANSWER_RECONCILIATION] = details_reconciliation,
+	[ANSWER_REPLICAS] = details_replicas,
+	[ANSWER_GROUP] = details_group,
+	[ANSWER_LOG] = details_log,
+	[ANSWER_RECOVERY] = details_recovery,
+	[ANSWER_EXPECTATIONS] = details_expectations,
 };
 
 bool answer_means(const struct writer *w, const struct answer_query *q, size_t workload)

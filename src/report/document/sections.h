@@ -72,13 +72,13 @@ struct answer_query {
 
 typedef void answer_fn(struct writer *w, const struct answer_query *q);
 
-/* answer_served.c: an item with the errors of a workload in some phases. */
+/* details_served.c: an item with the errors of a workload in some phases. */
 void write_errors(struct writer *w, const struct answer_query *q, size_t workload);
-answer_fn answer_outage, answer_errors, answer_latency, answer_throughput;
-/* answer_cluster.c */
-answer_fn answer_controller, answer_leaders, answer_isr, answer_nodes, answer_sizes,
-	answer_settings, answer_log, answer_reconciliation, answer_replicas, answer_group,
-	answer_expectations, answer_recovery;
+answer_fn details_outage, details_errors, details_latency, details_throughput;
+/* details_cluster.c */
+answer_fn details_controller, details_leaders, details_isr, details_nodes, details_sizes,
+	details_settings, details_log, details_reconciliation, details_replicas,
+	details_group, details_expectations, details_recovery;
 
 /* Is the answer about this workload: by its name, by its plane, or because the question names neither? */
 bool answer_means(const struct writer *w, const struct answer_query *q, size_t workload);

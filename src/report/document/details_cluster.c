@@ -1,4 +1,4 @@
-/* answer_cluster.c - answers about the cluster, its data, and recovery. */
+/* details_cluster.c - answers about the cluster, its data, and recovery. */
 #include "report/cluster_story.h"
 #include "report/document/sections.h"
 #include "report/records_story.h"
@@ -7,7 +7,7 @@
 
 /* ---- controller, leaders, replicas, nodes, logs ---- */
 
-void answer_controller(struct writer *w, const struct answer_query *q)
+void details_controller(struct writer *w, const struct answer_query *q)
 {
 	w_sentence(w, w->f->observed ? sentence_controllers(w->f, q->s)
 				     : MESSAGE_PLAIN(NOT_OBSERVED));
@@ -19,7 +19,7 @@ static bool answer_covers_topic(const struct writer *w, const struct answer_quer
 	return !q->answer->of || strcmp(q->answer->of, w->plan->topics[i].name) == 0;
 }
 
-void answer_leaders(struct writer *w, const struct answer_query *q)
+void details_leaders(struct writer *w, const struct answer_query *q)
 {
 	if (!w->f->observed)
 		w_item(w, MSG_NOT_OBSERVED, NULL);
@@ -28,7 +28,7 @@ void answer_leaders(struct writer *w, const struct answer_query *q)
 			write_leaders(w, i, q->s);
 }
 
-static void answer_topic_isr(struct writer *w, const struct answer_query *q, size_t i)
+static void details_topic_isr(struct writer *w, const struct answer_query *q, size_t i)
 {
 	const struct topic_finding *t = &w->f->topics[i];
 	const struct isr_step *a = isr_step_at(t, q->s.from_ns + 1);
@@ -46,7 +46,7 @@ static void answer_topic_isr(struct writer *w, const struct answer_query *q, siz
 		w_item(w, MSG_ISR_STALE, VALUES(topic));
 }
 
-void answer_isr(struct writer *w, const struct answer_query *q)
+void details_isr(struct writer *w, const struct answer_query *q)
 {
 	if (!w->f->observed) {
 		w_item(w, MSG_NOT_OBSERVED, NULL);
@@ -54,13 +54,13 @@ void answer_isr(struct writer *w, const struct answer_query *q)
 	}
 	for (size_t i = 0; i < w->plan->n_topics; i++)
 		if (answer_covers_topic(w, q, i))
-			answer_topic_isr(w, q, i);
+			details_topic_isr(w, q, i);
 	if (w->f->phases[q->last].controller_end < 0)
 		w_item(w, MSG_ISR_FROZEN, NULL);
 }
 
 /* Of the user's topics and Kafka's own, as kafka-topics would list them. */
-void answer_nodes(struct writer *w, const struct answer_query *q)
+void details_nodes(struct writer *w, const struct answer_query *q)
 {
 	const struct description *d = tables_at(w, q->last + 1);
 	size_t in_sync = 0, replicas = 0;
@@ -80,7 +80,7 @@ void answer_nodes(struct writer *w, const struct answer_query *q)
 	write_nodes_table(w, d);
 }
 
-void answer_sizes(struct writer *w, const struct answer_query *q)
+void details_sizes(struct writer *w, const struct answer_query *q)
 {
 	const struct description *d = tables_at(w, q->last + 1);
 	struct message all = MESSAGE_NONE;
@@ -95,7 +95,7 @@ void answer_sizes(struct writer *w, const struct answer_query *q)
 			   MESSAGE(A_SIZES, message_at(d->at_ns - w->f->begin_ns), all));
 }
 
-void answer_settings(struct writer *w, UNUSED const struct answer_query *q)
+void details_settings(struct writer *w, UNUSED const struct answer_query *q)
 {
 	w_sentence(w, sentence_quorum(w->f));
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
@@ -116,7 +116,7 @@ static bool ran_all_the_time(const struct writer *w, size_t node, struct span s)
 	return true;
 }
 
-static void answer_node_log(struct writer *w, const struct node *n, struct span s)
+static void details_node_log(struct writer *w, const struct node *n, struct span s)
 {
 	const char *who = w_name(w, n->name);
 	size_t before;
@@ -130,7 +130,7 @@ static void answer_node_log(struct writer *w, const struct node *n, struct span 
 	}
 }
 
-void answer_log(struct writer *w, const struct answer_query *q)
+void details_log(struct writer *w, const struct answer_query *q)
 {
 	const struct topology *t = &w->f->run->header.topology;
 	const char *of = q->answer->of;
@@ -140,7 +140,7 @@ void answer_log(struct writer *w, const struct answer_query *q)
 		if (of ? strcmp(of, t->nodes[i].name) != 0
 		       : !ran_all_the_time(w, i, q->s))
 			continue;
-		answer_node_log(w, &t->nodes[i], q->s);
+		details_node_log(w, &t->nodes[i], q->s);
 		n_written++;
 	}
 	if (!n_written && of)
@@ -151,14 +151,14 @@ void answer_log(struct writer *w, const struct answer_query *q)
 
 /* ---- records, replicas, groups, expectations ---- */
 
-void answer_reconciliation(struct writer *w, const struct answer_query *q)
+void details_reconciliation(struct writer *w, const struct answer_query *q)
 {
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)
 		if (answer_means(w, q, w->f->reconciliations[i].workload))
 			write_reconciliation(w, &w->f->reconciliations[i]);
 }
 
-void answer_replicas(struct writer *w, const struct answer_query *q)
+void details_replicas(struct writer *w, const struct answer_query *q)
 {
 	const struct replicas_finding *r = &w->f->replicas;
 
@@ -170,7 +170,7 @@ void answer_replicas(struct writer *w, const struct answer_query *q)
 			      w_number(w, (uint64_t)w->plan->topics[i].replication)));
 }
 
-void answer_group(struct writer *w, const struct answer_query *q)
+void details_group(struct writer *w, const struct answer_query *q)
 {
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		const struct workload_plan *p = &w->plan->workloads[i];
@@ -196,7 +196,7 @@ static bool is_asked(const struct answer_query *q, int phase)
 	return q->is_whole;
 }
 
-void answer_expectations(struct writer *w, const struct answer_query *q)
+void details_expectations(struct writer *w, const struct answer_query *q)
 {
 	const struct verdicts *v = &w->loaded->v;
 	size_t n = 0, held = 0;
@@ -227,7 +227,7 @@ static bool falls_in(struct span s, int64_t at_ns)
 	return at_ns > s.from_ns && at_ns <= s.to_ns;
 }
 
-static size_t answer_recovered_nodes(struct writer *w, struct span s)
+static size_t details_recovered_nodes(struct writer *w, struct span s)
 {
 	const struct topology *t = &w->f->run->header.topology;
 	const char *back[64];
@@ -246,7 +246,7 @@ static size_t answer_recovered_nodes(struct writer *w, struct span s)
 	return n;
 }
 
-static size_t answer_recovered_controller(struct writer *w, struct span s)
+static size_t details_recovered_controller(struct writer *w, struct span s)
 {
 	for (size_t i = 1; w->f->observed && i < w->f->n_controllers; i++) {
 		const struct controller_span *c = &w->f->controllers[i];
@@ -261,7 +261,7 @@ static size_t answer_recovered_controller(struct writer *w, struct span s)
 }
 
 /* The last time that a topic's replicas became complete, and stayed so to the end of the stretch. */
-static size_t answer_recovered_replicas(struct writer *w, size_t topic, struct span s)
+static size_t details_recovered_replicas(struct writer *w, size_t topic, struct span s)
 {
 	const struct topic_finding *t = &w->f->topics[topic];
 	const char *who = w_name(w, w->plan->topics[topic].name);
@@ -275,7 +275,7 @@ static size_t answer_recovered_replicas(struct writer *w, size_t topic, struct s
 	return !full || (since != NEVER && falls_in(s, since));
 }
 
-static size_t answer_recovered_workload(struct writer *w, size_t workload, struct span s)
+static size_t details_recovered_workload(struct writer *w, size_t workload, struct span s)
 {
 	struct period *p;
 	size_t i = availability_periods(w->f, workload, &p);
@@ -291,15 +291,15 @@ static size_t answer_recovered_workload(struct writer *w, size_t workload, struc
 	return i > 1;
 }
 
-void answer_recovery(struct writer *w, const struct answer_query *q)
+void details_recovery(struct writer *w, const struct answer_query *q)
 {
-	size_t n_written = answer_recovered_nodes(w, q->s) +
-			   answer_recovered_controller(w, q->s);
+	size_t n_written = details_recovered_nodes(w, q->s) +
+			   details_recovered_controller(w, q->s);
 
 	for (size_t i = 0; w->f->observed && i < w->plan->n_topics; i++)
-		n_written += answer_recovered_replicas(w, i, q->s);
+		n_written += details_recovered_replicas(w, i, q->s);
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		n_written += answer_recovered_workload(w, i, q->s);
+		n_written += details_recovered_workload(w, i, q->s);
 	if (!n_written)
 		w_item(w, MSG_A_BACK_NOTHING, NULL);
 }

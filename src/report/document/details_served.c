@@ -1,4 +1,4 @@
-/* answer_served.c - answers about availability: length and reasons of outages, errors, latencies, rates. */
+/* details_served.c - answers about availability: length and reasons of outages, errors, latencies, rates. */
 #include "model/kafka_error.h"
 #include "report/document/sections.h"
 #include "report/workload_story.h"
@@ -10,8 +10,8 @@ struct load_sum {
 
 /* Demand counts in each phase; the longest window is looked for in each, too, for phases need not follow each
  * other. */
-static struct load_sum answer_sum_load(const struct writer *w,
-				       const struct answer_query *q, size_t workload)
+static struct load_sum details_sum_load(const struct writer *w,
+					const struct answer_query *q, size_t workload)
 {
 	const struct workload_finding *f = &w->f->workloads[workload];
 	struct load_sum s = {0};
@@ -37,7 +37,7 @@ static struct load_sum answer_sum_load(const struct writer *w,
 }
 
 /* Only the part of an outage that is in the question's phases has been counted. */
-static void answer_outage_extent(struct writer *w, const struct setbacks *s)
+static void details_outage_extent(struct writer *w, const struct setbacks *s)
 {
 	const char *from = w_when(w, s->extent.from_ns), *to = w_when(w, s->extent.to_ns);
 	int64_t whole_ns = s->extent.to_ns - s->extent.from_ns;
@@ -53,7 +53,7 @@ static void answer_outage_extent(struct writer *w, const struct setbacks *s)
 }
 
 /* The reason, and the evidence for it. */
-static void answer_outage_reasons(struct writer *w, const struct window *x)
+static void details_outage_reasons(struct writer *w, const struct window *x)
 {
 	strbuf_addstr(w->out, "  ");
 	w_item(w, MSG_A_REASON,
@@ -63,8 +63,8 @@ static void answer_outage_reasons(struct writer *w, const struct window *x)
 }
 
 /* Of several partitions: whether there was always one that was served. */
-static void answer_total_outage(struct writer *w, const struct answer_query *q,
-				size_t workload)
+static void details_total_outage(struct writer *w, const struct answer_query *q,
+				 size_t workload)
 {
 	const struct workload_finding *f = &w->f->workloads[workload];
 	int64_t all_ns = 0;
@@ -80,9 +80,9 @@ static void answer_total_outage(struct writer *w, const struct answer_query *q,
 		w_append(w, MSG_A_NEVER_ALL, NULL);
 }
 
-static void answer_longest_outage(struct writer *w, const struct answer_query *q,
-				  const char *who, const char *operation,
-				  const struct load_sum *s)
+static void details_longest_outage(struct writer *w, const struct answer_query *q,
+				   const char *who, const char *operation,
+				   const struct load_sum *s)
 {
 	const struct window *x = s->worst.outage.window;
 	const char *how_long = w_take(
@@ -102,22 +102,22 @@ static void answer_longest_outage(struct writer *w, const struct answer_query *q
 			 VALUES(who, operation, w_number(w, s->served),
 				w_number(w, s->due), how_long));
 	strbuf_addch(w->out, ' ');
-	answer_outage_extent(w, &s->worst);
-	answer_total_outage(w, q, x->workload);
+	details_outage_extent(w, &s->worst);
+	details_total_outage(w, q, x->workload);
 	strbuf_addch(w->out, '\n');
-	answer_outage_reasons(w, x);
+	details_outage_reasons(w, x);
 }
 
-static void answer_workload_outage(struct writer *w, const struct answer_query *q,
-				   size_t i)
+static void details_workload_outage(struct writer *w, const struct answer_query *q,
+				    size_t i)
 {
 	const char *who = w_workload_name(w, i);
 	const char *operation = operation_name(w->f->workloads[i].operation);
-	struct load_sum s = answer_sum_load(w, q, i);
+	struct load_sum s = details_sum_load(w, q, i);
 	struct message lesser = sentence_lesser_setbacks(w->f, &s.worst);
 
 	if (s.worst.outage.window)
-		answer_longest_outage(w, q, who, operation, &s);
+		details_longest_outage(w, q, who, operation, &s);
 	else if (lesser.en && s.due)
 		w_item(w, MSG_A_SERVED_WHEN_DUE,
 		       VALUES(who, operation, w_number(w, s.served), w_number(w, s.due)));
@@ -134,16 +134,16 @@ static void answer_workload_outage(struct writer *w, const struct answer_query *
 					    operation),
 			      lesser));
 	if (s.worst.silence.window)
-		answer_outage_reasons(w, s.worst.silence.window);
+		details_outage_reasons(w, s.worst.silence.window);
 }
 
-void answer_outage(struct writer *w, const struct answer_query *q)
+void details_outage(struct writer *w, const struct answer_query *q)
 {
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		if (!answer_means(w, q, i))
 			continue;
 		if (workload_is_scheduled(&w->f->workloads[i]))
-			answer_workload_outage(w, q, i);
+			details_workload_outage(w, q, i);
 		else if (!w->f->workloads[i].perf)
 			w_item(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
 	}
@@ -152,8 +152,8 @@ void answer_outage(struct writer *w, const struct answer_query *q)
 enum { ERRORS_MOST = 16 };
 
 /* Errors of the question's phases, each code once. */
-static size_t answer_collect_errors(const struct writer *w, const struct answer_query *q,
-				    size_t workload, struct error_share *all)
+static size_t details_collect_errors(const struct writer *w, const struct answer_query *q,
+				     size_t workload, struct error_share *all)
 {
 	size_t n = 0;
 
@@ -190,7 +190,7 @@ void write_errors(struct writer *w, const struct answer_query *q, size_t workloa
 {
 	struct error_share all[ERRORS_MOST];
 	const char *texts[ERRORS_MOST];
-	size_t n = answer_collect_errors(w, q, workload, all);
+	size_t n = details_collect_errors(w, q, workload, all);
 
 	for (size_t i = 0; i < n; i++) {
 		texts[i] = w_text(
@@ -203,18 +203,18 @@ void write_errors(struct writer *w, const struct answer_query *q, size_t workloa
 		w_item(w, MSG_A_ERRORS,
 		       VALUES(w_workload_name(w, workload), w_joined(w, texts, n)));
 	else
-		no_errors(w, workload, answer_sum_load(w, q, workload));
+		no_errors(w, workload, details_sum_load(w, q, workload));
 }
 
-void answer_errors(struct writer *w, const struct answer_query *q)
+void details_errors(struct writer *w, const struct answer_query *q)
 {
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (answer_means(w, q, i) && workload_is_scheduled(&w->f->workloads[i]))
 			write_errors(w, q, i);
 }
 
-static void answer_workload_latency(struct writer *w, size_t workload,
-				    const struct hist *h)
+static void details_workload_latency(struct writer *w, size_t workload,
+				     const struct hist *h)
 {
 	if (!h || h->count == 0)
 		w_item(w, MSG_A_LATENCY_NONE, VALUES(w_workload_name(w, workload)));
@@ -226,7 +226,7 @@ static void answer_workload_latency(struct writer *w, size_t workload,
 }
 
 /* Of the whole run, or of each phase: percentiles of several do not add up. */
-void answer_latency(struct writer *w, const struct answer_query *q)
+void details_latency(struct writer *w, const struct answer_query *q)
 {
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		const struct workload_finding *f = &w->f->workloads[i];
@@ -236,17 +236,18 @@ void answer_latency(struct writer *w, const struct answer_query *q)
 		if (f->perf)
 			w_sentences(w, story_throughput(w->f, i, true));
 		else if (q->is_whole)
-			answer_workload_latency(w, i, f->run.latency);
+			details_workload_latency(w, i, f->run.latency);
 		else
 			for (size_t p = 0; p < q->n_phases; p++)
-				answer_workload_latency(w, i,
-							f->phases[q->phase[p]].latency);
+				details_workload_latency(w, i,
+							 f->phases[q->phase[p]].latency);
 	}
 }
 
-static void answer_workload_rate(struct writer *w, const struct answer_query *q, size_t i)
+static void details_workload_rate(struct writer *w, const struct answer_query *q,
+				  size_t i)
 {
-	struct load_sum s = answer_sum_load(w, q, i);
+	struct load_sum s = details_sum_load(w, q, i);
 	int64_t ns = 0;
 
 	for (size_t k = 0; k < q->n_phases; k++)
@@ -259,7 +260,7 @@ static void answer_workload_rate(struct writer *w, const struct answer_query *q,
 			      w_decimal(w, (double)s.due / ns_to_s(ns), 1)));
 }
 
-void answer_throughput(struct writer *w, const struct answer_query *q)
+void details_throughput(struct writer *w, const struct answer_query *q)
 {
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		if (!answer_means(w, q, i) ||
@@ -268,6 +269,6 @@ void answer_throughput(struct writer *w, const struct answer_query *q)
 		if (w->f->workloads[i].perf)
 			w_sentences(w, story_throughput(w->f, i, true));
 		else if (w->f->workloads[i].measurable)
-			answer_workload_rate(w, q, i);
+			details_workload_rate(w, q, i);
 	}
 }
