@@ -186,6 +186,7 @@ test-browser:                           ## the HTML report in a real browser: of
 	$(Q)compose/host/packages.sh build unit browser
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all $(BUILD)/bench_scale
 	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos SCALE=$(CURDIR)/$(BUILD)/bench_scale tests/browser/run.sh
+	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/browser/print.sh
 
 test-hosts:                             ## clusters over several hosts: three engines on this machine; root
 	$(call prepare,witness hosts)

@@ -83,6 +83,7 @@ questions:                               # what the write-up answers
     phase: without its controller
     answer: [outage: produce, errors: produce, isr]
   - ask: {en: "Is everything still there?", ru: "Сохранились ли все записи?"}
-    answer: [settlement, replicas]
+    answer: [settlement]
+    yes_if: intact
 
 # yaml-language-server: $schema=scenario.schema.json

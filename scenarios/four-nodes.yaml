@@ -99,10 +99,21 @@ expect:
 
 questions:
   - ask:
+      en: Do writes and reads go on with two of four nodes?
+      ru: Продолжаются ли запись и чтение на двух узлах из четырёх?
+    phase: without a quorum
+    answer: [outage, controller]
+    yes_if: served
+  - ask: {en: "And with one node?", ru: "А на одном узле?"}
+    phases: [three of four down, one left]
+    answer: [outage]
+    yes_if: served
+  - ask:
       en: Who was controller, and in which epoch?
       ru: Кто был контроллером и в какой эпохе?
     answer: [controller, log]
   - ask: {en: "Was anything lost or duplicated?", ru: "Есть ли потерянные записи и дубликаты?"}
-    answer: [settlement, replicas]
+    answer: [settlement]
+    yes_if: defects
 
 # yaml-language-server: $schema=scenario.schema.json

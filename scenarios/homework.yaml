@@ -1,12 +1,17 @@
 name: homework
-about: >-
-  A course assignment in steps: a load test, then the active controller is stopped, then the next
-  one, then both return.
-question: >-
-  3: how many nodes may fail for whom? 4: how many records a second, how late, and are they on all brokers?
-  5a: do events go on when the controller is stopped, for how long not, and who is the new one? 5b: do writes
-  go on with one node of three, and what still works? 5c, 5d: when is the cluster alive again, is all well,
-  and is the data the same everywhere?
+title:
+  en: "A Kafka cluster of three nodes: load test and failures"
+  ru: "Кластер Kafka из трёх узлов: нагрузочный тест и отказы"
+about:
+  en: >-
+    A course assignment in steps: a load test, then the active controller is stopped, then the next
+    one, then both return.
+  ru: >-
+    Учебное задание по шагам: нагрузочный тест, остановка активного контроллера, затем следующего,
+    и возвращение обоих узлов.
+question:
+  en: How fast is the cluster, and what happens to writes and data when one and then two nodes stop?
+  ru: Какова скорость кластера и что происходит с записью и данными при остановке одного, а затем двух узлов?
 
 cluster:
   compose: ../compose/throughput-3.yaml
@@ -33,22 +38,22 @@ workloads:
     config: {linger.ms: 50, batch.size: 16384}
 
 phases:
-  - name: "2: all is well"
+  - name: {en: "2: all is well", ru: "2: всё в порядке"}
     for: 8s
     expect:
       - available: {workload: events, at_least: 99%}
       - leaders: {topic: test_topic, are: preferred}
       - isr: {topic: test_topic, full: true}
 
-  - name: "4: load test"
+  - name: {en: "4: load test", ru: "4: нагрузочный тест"}
     until: {written: perf, timeout: 5m}
     expect:
       - throughput: {workload: perf, at_least: 5000/s}
 
-  - name: "4: every replica has it"
+  - name: {en: "4: every replica has it", ru: "4: реплики догоняют"}
     until: {isr: full, timeout: 60s}
 
-  - name: "5a: controller stopped"
+  - name: {en: "5a: controller stopped", ru: "5a: остановка контроллера"}
     do:
       - stop: {node: controller, as: first}
     for: 20s
@@ -58,12 +63,12 @@ phases:
       - outage: {workload: events, at_most: 15s}
       - isr: {topic: critical_data, at_least: 2}
 
-  - name: "5b: the next one stopped"
+  - name: {en: "5b: the next one stopped", ru: "5b: остановка следующего"}
     do:
       - stop: {node: controller, as: second}
     until: {quorum: absent, timeout: 60s}
 
-  - name: "5b: one node of three"
+  - name: {en: "5b: one node of three", ru: "5b: один узел из трёх"}
     for: 15s
     expect:
       - quorum: {leader: absent}
@@ -71,32 +76,32 @@ phases:
       - available: {plane: admin, at_most: 5%}      # a broker may answer once more from what it knows
       - available: {plane: describe, at_most: 5%}
 
-  - name: "5c: the first one back"
+  - name: {en: "5c: the first one back", ru: "5c: возвращение первого"}
     do:
       - start: same as first
     until: {quorum: present, timeout: 60s}
 
   # min.insync.replicas is 2, and a node that ended without a controller stays in the ISR until its
   # session expires. Until then nothing is written.
-  - name: "5c: it catches up"
+  - name: {en: "5c: it catches up", ru: "5c: он догоняет лидера"}
     do:
       - wait: {isr: 2}
     until: {served: events, timeout: 90s}
 
-  - name: "5c: two nodes of three"
+  - name: {en: "5c: two nodes of three", ru: "5c: два узла из трёх"}
     for: 10s
     expect:
       - available: {workload: events, at_least: 99%}
       - quorum: {leader: present}
 
   # If the reader joined its group as a new member, the group waits up to 45 s for the old one.
-  - name: "5d: all back"
+  - name: {en: "5d: all back", ru: "5d: возвращение второго"}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: "5d: as before"
+  - name: {en: "5d: as before", ru: "5d: все три узла"}
     for: 8s
     expect:
       - available: {workload: events, at_least: 99%}
@@ -112,52 +117,118 @@ expect:
 questions:
   - id: "2"
     ask:
-      en: Which node is the active controller, who leads, how many partitions are in sync, and how much is on the disks?
-      ru: Какой узел — активный контроллер, кто ведёт разделы, сколько реплик синхронно и сколько данных на дисках?
+      en: Which node is the active controller, who leads the partitions, and are the replicas in sync?
+      ru: Какой узел — активный контроллер, где лидеры партиций и синхронны ли реплики?
     phase: "2: all is well"
-    answer: [nodes, sizes]
-  - id: "3"
+    answer: [controller, nodes]
+  - id: "3.1"
     ask:
-      en: What do the topic's settings mean, and how many nodes may fail for whom?
-      ru: Что означают настройки топика и сколько узлов для кого может отказать?
+      en: Why so many partitions, and what would change with one?
+      ru: Зачем столько партиций и что изменилось бы с одной?
+    phase: "2: all is well"
+    answer: [partitions: test_topic]
+  - id: "3.2"
+    ask:
+      en: Why three replicas, and what is the ISR?
+      ru: Зачем три реплики и что такое ISR?
+    phase: "2: all is well"
+    answer: [replication: test_topic]
+  - id: "3.3"
+    ask:
+      en: How many nodes may fail?
+      ru: Сколько узлов может отказать?
     answer: [settings]
-  - id: "4"
+  - id: "4.1"
     ask:
-      en: How many records and bytes a second, how late, and are the records on all brokers?
-      ru: Сколько записей и байт в секунду, с какой задержкой, и есть ли записи на всех брокерах?
+      en: How fast does the cluster take records, and what do the figures mean?
+      ru: С какой скоростью кластер принимает записи и что означают эти числа?
     phases: ["4: load test", "4: every replica has it"]
-    answer: [throughput: perf, sizes, settlement: perf, replicas]
-  - id: 5a
+    answer: [throughput: perf]
+  - id: "4.2"
     ask:
-      en: >-
-        The controller is stopped. Do events go on, for how long not, who is the new controller, which partitions
-        moved, and what became of the ISR?
-      ru: >-
-        Контроллер остановлен. Продолжаются ли события, сколько времени нет, кто новый контроллер, какие разделы
-        сменили лидера и что стало с ISR?
+      en: What do the settings of the load test mean?
+      ru: Что означают настройки нагрузочного теста?
+    answer: [settings: perf]
+  - id: "4.3"
+    ask:
+      en: Did every replica get all the records?
+      ru: Дошли ли все записи до каждой реплики?
+    phases: ["4: load test", "4: every replica has it"]
+    answer: [settlement: perf, replicas, sizes]
+    yes_if: intact
+  - id: "5a.1"
+    ask:
+      en: The active controller is stopped. Do writing and reading go on?
+      ru: Активный контроллер остановлен. Продолжаются ли запись и чтение?
     phase: "5a: controller stopped"
-    answer: [outage: events, errors: events, controller, leaders, isr]
-  - id: 5b
+    answer: [outage: events, outage: reader, errors: events]
+    yes_if: served
+  - id: "5a.2"
     ask:
-      en: >-
-        The next controller is stopped, one node of three is left. Do writes go on; if not, why and with which error?
-        What does the last node's log say, and what still works?
-      ru: >-
-        Остановлен и следующий контроллер, остался один узел из трёх. Продолжается ли запись; если нет, то почему и с
-        какой ошибкой? Что говорит журнал последнего узла и что ещё работает?
+      en: Who is the new controller, and what became of the leaders and the ISR?
+      ru: Кто стал новым контроллером и что произошло с лидерами и ISR?
+    phase: "5a: controller stopped"
+    answer: [controller, leaders, isr: critical_data]
+  - id: "5b.1"
+    ask:
+      en: One node of three is left. Does writing go on? If not, why, and with which error?
+      ru: Остался один узел из трёх. Продолжается ли запись? Если нет, то почему и с какой ошибкой?
     phases: ["5b: the next one stopped", "5b: one node of three"]
-    answer: [outage: events, errors, controller, isr, log, outage: metadata, outage: describe, outage: admin, outage: reader]
-  - id: 5c
+    answer: [outage: events, errors: events]
+    yes_if: served
+  - id: "5b.2"
     ask:
-      en: The node that was stopped first is back. Did the program go on, did the error go away, is the cluster alive?
-      ru: Первый остановленный узел вернулся. Продолжила ли работу программа, ушла ли ошибка, жив ли кластер?
+      en: Is there still an active controller?
+      ru: Остался ли активный контроллер?
+    phases: ["5b: the next one stopped", "5b: one node of three"]
+    answer: [controller, isr: critical_data]
+    yes_if: quorum
+  - id: "5b.3"
+    ask:
+      en: What does the last node log?
+      ru: Что пишет в лог последний узел?
+    phases: ["5b: the next one stopped", "5b: one node of three"]
+    answer: [log]
+  - id: "5b.4"
+    ask:
+      en: What still works?
+      ru: Что ещё работает?
+    phases: ["5b: the next one stopped", "5b: one node of three"]
+    answer: [outage: reader, outage: lister, outage: tools, outage: office]
+  - id: "5c.1"
+    ask:
+      en: The first node is back. Does writing go on, and does the error go away?
+      ru: Первый узел вернулся. Возобновилась ли запись и исчезла ли ошибка?
     phases: ["5c: the first one back", "5c: it catches up", "5c: two nodes of three"]
-    answer: [recovery, outage: events, errors: events, outage: reader, controller]
-  - id: 5d
+    answer: [outage: events, errors: events]
+    yes_if: served
+  - id: "5c.2"
     ask:
-      en: The last node is back. Is all well, and is the data the same everywhere?
-      ru: Вернулся последний узел. Всё ли в порядке, и одинаковы ли данные на всех узлах?
+      en: Is the cluster alive again?
+      ru: Ожил ли кластер?
+    phases: ["5c: the first one back", "5c: it catches up", "5c: two nodes of three"]
+    answer: [controller, isr: critical_data]
+    yes_if: quorum
+  - id: "5d.1"
+    ask:
+      en: The second node is back. Is all well?
+      ru: Вернулся и второй узел. Всё ли в порядке?
     phases: ["5d: all back", "5d: as before"]
-    answer: [recovery, nodes, outage: events, outage: reader, isr, settlement: events, replicas]
+    answer: [health]
+    yes_if: healthy
+  - id: "5d.2"
+    ask:
+      en: Do writing and reading go on?
+      ru: Продолжаются ли запись и чтение?
+    phases: ["5d: all back", "5d: as before"]
+    answer: [outage: events, outage: reader]
+    yes_if: served
+  - id: "5d.3"
+    ask:
+      en: Is every event still there, and is the data the same on all nodes?
+      ru: Сохранились ли все события и одинаковы ли данные на всех узлах?
+    phases: ["5d: all back", "5d: as before"]
+    answer: [settlement: events, replicas]
+    yes_if: intact
 
 # yaml-language-server: $schema=scenario.schema.json

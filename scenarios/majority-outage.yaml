@@ -67,6 +67,7 @@ questions:
       ru: Можно ли что-нибудь записать без большинства, и если нет, то почему?
     phases: [two nodes down, without a majority]
     answer: [outage: produce, errors: produce, controller, isr, log]
+    yes_if: served
   - ask:
       en: When did the cluster work again, and in which order did it recover?
       ru: Когда кластер снова заработал и в каком порядке он восстанавливался?
@@ -75,6 +76,7 @@ questions:
   - ask:
       en: Is everything acknowledged still there?
       ru: Сохранились ли все подтверждённые записи?
-    answer: [settlement, replicas]
+    answer: [settlement]
+    yes_if: intact
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -78,12 +78,14 @@ questions:                               # what the write-up answers (kchaos rep
   - ask: {en: "Do writes and reads go on?", ru: "Продолжаются ли запись и чтение?"}
     phases: [one node down, served without it]
     answer: [outage: produce, outage: consume, errors: produce]
+    yes_if: served
   - ask: {en: "Which brokers are the leaders now?", ru: "Какие брокеры стали лидерами партиций?"}
     phases: [one node down, served without it]
     answer: [controller, leaders, isr]
   - ask:
       en: Was anything lost, duplicated or reordered?
       ru: Есть ли потерянные записи и дубликаты, нарушен ли порядок?
-    answer: [settlement, replicas]
+    answer: [settlement]
+    yes_if: defects
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -54,6 +54,7 @@ questions:
   - ask:
       en: Is acks=all enough against a power failure?
       ru: Достаточно ли acks=all при отключении питания?
-    answer: [settlement, replicas]
+    answer: [settlement]
+    yes_if: intact
 
 # yaml-language-server: $schema=scenario.schema.json

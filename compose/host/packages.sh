@@ -24,6 +24,7 @@ docker-cli            docker-cli              docker
 docker.io             moby-engine             -
 dpkg-dev              dpkg-dev                dpkg
 fonts-dejavu-core     dejavu-sans-fonts       font-dejavu
+fonts-liberation      liberation-sans-fonts   font-liberation
 gnuplot-nox           gnuplot                 gnuplot
 iproute2              iproute                 -
 iptables              iptables-nft            -
@@ -33,6 +34,7 @@ libclang-rt-dev       compiler-rt             llvm
 libcurl4-openssl-dev  libcurl-devel           curl
 libjansson-dev        jansson-devel           jansson
 librdkafka-dev        librdkafka-devel        librdkafka
+librsvg2-bin          librsvg2-tools          librsvg
 libssl-dev            openssl-devel           openssl@3
 libxml2-utils         libxml2                 libxml2
 libyaml-dev           libyaml-devel           libyaml
@@ -44,6 +46,7 @@ openssh-client        openssh-clients         openssh
 openssh-server        openssh-server          openssh
 perl                  perl-Test-Harness       perl
 pkg-config            pkgconf-pkg-config      pkgconf
+poppler-utils         poppler-utils           poppler
 procps                procps-ng               -
 python3-jsonschema    python3-jsonschema      -
 python3-yaml          python3-pyyaml          -
@@ -229,6 +232,14 @@ group_writeup() {
 	need libxml2-utils has xmllint
 	need cmark-gfm has cmark-gfm
 	need python3 has python3
+}
+
+# What converts the write-up and counts its pages, in the font that it asks for.
+group_paper() {
+	need pandoc has pandoc
+	need librsvg2-bin has rsvg-convert
+	need poppler-utils has pdfinfo
+	need fonts-liberation compgen -G '/usr/share/fonts/*/liberation*/LiberationSans-Regular.ttf'
 }
 
 # What completions are tried in.

@@ -155,8 +155,11 @@ void findings_release(struct findings *f)
 		free(f->topics[i].steps);
 		free(f->topics[i].leaders);
 	}
-	for (size_t i = 0; i < f->n_log_patterns; i++)
+	for (size_t i = 0; i < f->n_log_patterns; i++) {
 		message_release(&f->log_patterns[i].words);
+		free(f->log_patterns[i].line);
+		free(f->log_patterns[i].topic);
+	}
 	for (size_t i = 0; i < f->n_notes; i++)
 		message_release(&f->notes[i]);
 	if (plan)

@@ -361,6 +361,18 @@ struct replicas_finding {
 	size_t same, differ, unread;
 };
 
+/* What a line of a node's log is about, the most telling first. */
+enum log_subject {
+	LOG_ABOUT_FAILURE,
+	LOG_ABOUT_REFUSED_WRITE,
+	LOG_ABOUT_QUORUM,
+	LOG_ABOUT_CONNECTION,
+	LOG_ABOUT_BROKER,
+	LOG_ABOUT_GROUP,
+	LOG_ABOUT_ROUTINE,
+	LOG_SUBJECTS
+};
+
 /* A meaning that lines of a node's log had in a phase, explained in plain words (log_patterns.c). */
 struct log_pattern_row {
 	int phase;
@@ -368,6 +380,13 @@ struct log_pattern_row {
 	struct message words;
 	uint64_t count; /* lines that mean this */
 	int64_t first_ns, last_ns;
+	enum log_subject subject;
+	/* Within its subject, the lowest tells most. */
+	unsigned rank;
+	/* The first of the lines. */
+	char *line;
+	/* Of refused writes; else NULL. */
+	char *topic;
 };
 
 /* A node or another service ended, and no action had stopped it (exits.c). */

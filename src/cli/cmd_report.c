@@ -11,6 +11,7 @@ static int cmd_report_write(const struct cli *cli, const struct loaded_run *runs
 	const struct format *format = format_find(name ? name : "text", e);
 	struct report_request t = {.runs = runs,
 				   .len = len,
+				   .is_verbose = cli->count[OPTION_VERBOSE] > 0,
 				   .colour = !file && live_may_colour(stdout),
 				   .width = file ? 0 : live_columns(),
 				   .file = file && strcmp(file, "-") != 0 ? file : NULL};

@@ -19,6 +19,7 @@
 #include "messages/document_answer.h"
 #include "messages/document_frame.h"
 #include "messages/document_observations.h"
+#include "messages/document_short.h"
 #include "messages/exits.h"
 #include "messages/expected.h"
 #include "messages/findings.h"
@@ -36,6 +37,7 @@
 	FRAME_PHRASES(X)    \
 	SEEN_PHRASES(X)     \
 	ANSWER_PHRASES(X)   \
+	SHORT_PHRASES(X)    \
 	STORY_PHRASES(X)    \
 	SCREEN_PHRASES(X)   \
 	EXIT_PHRASES(X)     \

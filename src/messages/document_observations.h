@@ -4,16 +4,15 @@
 
 /* clang-format off */
 #define SEEN_PHRASES(X) \
-	X(H_PHASE, "### {0}. {1}", "### {0}. {1}") \
-	X(H_PHASE_NUMBERED, "### {0}", "### {0}") \
 	X(PHASE_NOT_BEGUN, "This phase did not start.", "Эта фаза не началась.") \
 	X(PHASE_TIME, "From {0} to {1} ({2}).", "С {0} до {1} ({2}).") \
-	X(PHASE_TIMEOUT, "Its end condition was not met in time.", "Того, чего она ждала, за отведённое время не произошло.") \
+	X(PHASE_TIMEOUT, "Its end condition was not met in time.", "Условие её окончания не выполнилось за отведённое время.") \
 	X(PHASE_CUT, "It was interrupted by the end of the run.", "Она оборвалась.") \
 	X(PHASE_INTERRUPTED, "It was interrupted.", "Она была прервана.") \
 	X(DONE, "**Actions**", "**Что сделано**") \
 	X(DONE_NOTHING, "**Actions.** None: this phase only measures.", "**Что сделано.** Ничего: за кластером только наблюдали.") \
-	X(DONE_BULK, "**Actions.** The workload {0} started: {1} {1:record|records}, as fast as the client accepts them.", "**Что сделано.** Началась нагрузка {0}: {1} {1:запись|записи|записей} так быстро, как их принимают.") \
+	X(DONE_BULK, "**Actions.** The workload {0} started: {1} {1:record|records}, as fast as the client accepts them.", \
+	  "**Что сделано.** Запущена нагрузка {0}: {1} {1:запись|записи|записей} на максимальной скорости.") \
 	X(DONE_WAITED, "The phase then waited for the condition `{0}: {1}`.", "Затем ждали условия: `{0}: {1}`.") \
 	X(T_ACTION, "action", "действие") \
 	X(T_REQUESTED, "requested", "запрошено") \
@@ -34,11 +33,13 @@
 	X(CONTROLLER_STALE_REPORTED, "reported by the node itself", "по словам самого узла") \
 	X(CONTROLLER_STALE_SILENT, "the node did not respond during this time", "узел в это время не отвечал") \
 	X(THEN, ", then ", ", затем ") \
-	X(LEADERS_MOVED, "Leaders of {0} moved: {1}.", "Лидеры разделов {0} сменились: {1}.") \
-	X(LEADERS_MOVE, "from {0} to {1}: {2:partition|partitions} {3} (first at {4})", "с {0} на {1}: {2:раздел|разделы|разделы} {3} (впервые в {4})") \
-	X(LEADERS_GONE, "from {0} to none: {1:partition|partitions} {2} (first at {3})", "{0} больше не лидер, и никто вместо него: {1:раздел|разделы|разделы} {2} (впервые в {3})") \
-	X(LEADERS_CAME, "from none to {0}: {1:partition|partitions} {2} (first at {3})", "снова есть лидер, {0}: {1:раздел|разделы|разделы} {2} (впервые в {3})") \
-	X(LEADERS_STAYED, "No partition of {0} got another leader.", "Ни у одного раздела {0} лидер не сменился.") \
+	X(LEADERS_MOVED, "Leaders of {0} moved: {1}.", "Лидеры партиций {0} сменились: {1}.") \
+	X(LEADERS_MOVE, "from {0} to {1}: {2:partition|partitions} {3} (first at {4})", "с {0} на {1}: {2:партиция|партиции|партиции} {3} (впервые в {4})") \
+	X(LEADERS_GONE, "from {0} to none: {1:partition|partitions} {2} (first at {3})", \
+	  "{0} больше не лидер, и никто вместо него: {1:партиция|партиции|партиции} {2} (впервые в {3})") \
+	X(LEADERS_CAME, "from none to {0}: {1:partition|partitions} {2} (first at {3})", \
+	  "снова есть лидер, {0}: {1:партиция|партиции|партиции} {2} (впервые в {3})") \
+	X(LEADERS_STAYED, "No partition of {0} got another leader.", "Ни у одной партиции {0} лидер не сменился.") \
 	X(ISR_SAME, "Replicas in sync: {0} of {1} in all topics, at the beginning and at the end.", \
 	  "Синхронных реплик во всех топиках: {0} из {1}, в начале и в конце.") \
 	X(ISR_CHANGED, "Replicas in sync: {0} of {1} in all topics at the beginning, {2} of {3} at the end.", \
@@ -46,8 +47,8 @@
 	X(ISR_TOPIC, "{0}: {1} of {2} replicas in sync at the beginning, {3} of {4} at the end.", "{0}: синхронны {1} из {2} реплик в начале, {3} из {4} в конце.") \
 	X(ISR_STALE, "For {0}, no broker responded at the end; this is the last known state.", "По {0} в конце не отвечал ни один брокер: это то, что сообщили последним.") \
 	X(ISR_FROZEN, "There was no active controller at that time, and only the controller can change an ISR. This is the last state in the metadata; some of these replicas may have been down.", \
-	  "Активного контроллера при этом не было, а больше никто изменить ISR не может: это последнее, что записано в метаданных, а не кто был жив.") \
-	X(LEADERLESS, "At the end {0} {0:partition|partitions} had no leader.", "В конце без лидера {0:был|были|было} {0} {0:раздел|раздела|разделов}.") \
+	  "Активного контроллера в это время не было, а изменить ISR может только он. Это последнее состояние из метаданных; часть этих реплик могла не работать.") \
+	X(LEADERLESS, "At the end {0} {0:partition|partitions} had no leader.", "В конце без лидера {0:была|были|было} {0} {0:партиция|партиции|партиций}.") \
 	X(NODES_UNKNOWN, "State unknown at the end, because their hosts did not respond: {0}.", "В конце неизвестно, их хосты не отвечали: {0}.") \
 	X(NODES_DOWN, "Not up at the end: {0}.", "В конце не работали: {0}.") \
 	X(T_WORKLOAD, "workload", "нагрузка") \
@@ -56,33 +57,39 @@
 	X(T_LATE, "late", "поздно") \
 	X(T_REJECTED, "rejected", "отклонено") \
 	X(T_UNKNOWN, "unknown", "неизвестно") \
-	X(T_LONGEST, "longest outage of a part", "наибольший простой одной части") \
+	X(T_LONGEST, "longest outage of a part", "самый долгий простой партиции или брокера") \
 	X(T_ANY, "at least partly unavailable", "недоступна хотя бы часть") \
 	X(T_ALL, "wholly unavailable", "недоступно всё") \
 	X(T_P50, "p50", "p50") \
 	X(T_P99, "p99", "p99") \
 	X(T_MAX, "max", "макс.") \
-	X(NOT_MEASURABLE, "{0} writes with acks=0: nothing is acknowledged, so its availability is not measurable.", "{0} пишет с acks=0: ничего не подтверждается, поэтому её доступность измерить нельзя.") \
+	X(NOT_MEASURABLE, "{0} writes with acks=0: nothing is acknowledged, so its availability is not measurable.", \
+	  "{0} пишет с acks=0: ничего не подтверждается, поэтому доступность измерить нельзя.") \
 	X(BULK_LINE, "{0} wrote as fast as it could: {1} {1:record|records} acknowledged in {2}, {3} records/s ({4} MiB/s) on average, {5} records/s ({6} MiB/s) in the best second, from {7} on.", \
-	  "{0} писала так быстро, как могла: за {2} {1:подтверждена|подтверждены|подтверждено} {1} {1:запись|записи|записей}, в среднем {3} {3:запись|записи|записей}/с ({4} МиБ/с), в лучшую секунду, с {7}, {5} {5:запись|записи|записей}/с ({6} МиБ/с).") \
+	  "{0}, запись на максимальной скорости: за {2} {1:подтверждена|подтверждены|подтверждено} {1} {1:запись|записи|записей}, в среднем {3} {3:запись|записи|записей}/с ({4} МиБ/с), в лучшую секунду (с {7}) — {5} {5:запись|записи|записей}/с ({6} МиБ/с).") \
 	X(BULK_FAILED, "{0} {0:record was|records were} not acknowledged.", "Не подтверждено записей: {0}.") \
-	X(BULK_NOT_BEGUN, "{0} did not start: none of its records was sent.", "{0} не началась: ни одной записи не передано.") \
-	X(BULK_NO_ACK, "{0} sent {1} {1:record|records}, and none was acknowledged.", "{0} передала {1} {1:запись|записи|записей}, ни одна не подтверждена.") \
+	X(BULK_NOT_BEGUN, "{0} did not start: none of its records was sent.", "Нагрузка {0} не началась: не отправлено ни одной записи.") \
+	X(BULK_NO_ACK, "{0} sent {1} {1:record|records}, and none was acknowledged.", \
+	  "{0}: {1:отправлена|отправлены|отправлено} {1} {1:запись|записи|записей}, ни одна не подтверждена.") \
 	X(BULK_LATENCY, "Latency from sending to the acknowledgement: average {0}, p50 {1}, p95 {2}, p99 {3}, p99.9 {4}, maximum {5}.", \
-	  "Задержка от передачи до ответа: в среднем {0}, p50 {1}, p95 {2}, p99 {3}, p99.9 {4}, не больше {5}.") \
-	X(BULK_GENERATOR, "The load generator was the bottleneck: the cluster may support a higher rate.", "Узким местом был генератор: кластер, возможно, может больше.") \
-	X(BULK_FULL, "The client's queue was full {0} % of the time: the cluster was the bottleneck.", "Очередь клиента была полна {0} % времени: ждали кластер.") \
+	  "Задержка от отправки до подтверждения: в среднем {0}, p50 {1}, p95 {2}, p99 {3}, p99.9 {4}, максимум {5}.") \
+	X(BULK_GENERATOR, "The load generator was the bottleneck: the cluster may support a higher rate.", \
+	  "Узким местом был генератор нагрузки: кластер, возможно, выдержит больше.") \
+	X(BULK_FULL, "The client's queue was full {0} % of the time: the cluster was the bottleneck.", \
+	  "Очередь клиента была заполнена {0} % времени: узким местом был кластер.") \
 	X(STALE_ANSWERS, "{0} {0:response|responses} to {1} {0:was|were} stale: older than the state that the cluster had reported before.", "{0} {0:ответ|ответа|ответов} для {1} {0:устарел|устарели|устарели}: старше того, что кластер уже сообщал.") \
 	X(WHY, "**Causes**", "**Почему**") \
-	X(WHY_NOTHING, "**Causes.** There was no outage: all measured requests were served in time, or none were scheduled.", "**Почему.** Окон недоступности не было: всё измеряемое обслужено в пределах сроков, либо ничего не требовалось.") \
-	X(WHY_NOT_ALL_SERVED, "**Causes.** There was no outage, but not everything was served in time:", \
-	  "**Почему.** Окон недоступности не было, но не всё обслужено вовремя:") \
-	X(WHY_NOTHING_NEW, "**Causes.** Outages that overlap this phase are described in the phase in which they started or in which their cause lies.", "**Почему.** Окна, которые задевают эту фазу, описаны там, где они начались или где их причина.") \
+	X(WHY_NOTHING, "**Causes.** There was no outage: all measured requests were served in time, or none were scheduled.", \
+	  "**Почему.** Простоев не было: все запросы обслужены вовремя или их не было.") \
+	X(WHY_NOT_ALL_SERVED, "**Causes.** There was no outage, but not everything was served in time:", "**Почему.** Простоев не было, но не всё обслужено вовремя:") \
+	X(WHY_NOTHING_NEW, "**Causes.** Outages that overlap this phase are described in the phase in which they started or in which their cause lies.", \
+	  "**Почему.** Простои, которые захватывают эту фазу, описаны в той фазе, где они начались или где их причина.") \
 	X(WHY_GROUP_OF, "**{0}**, {1}: {2}. Meaning: {3}.", "**{0}**, {1}: {2} — {3}.") \
-	X(WHY_LENGTH, "{0} {0:outage|outages}, the longest {1}", "{0} {0:окно|окна|окон}, наибольшее {1}") \
+	X(WHY_LENGTH, "{0} {0:outage|outages}, the longest {1}", "{0} {0:простой|простоя|простоев}, самый долгий — {1}") \
 	X(WHY_LENGTH_SILENT, "no answer from a broker {0} {0:time|times}, at the longest for {1}", \
 	  "брокер не отвечал {0} {0:раз|раза|раз}, дольше всего {1}") \
-	X(WHY_LENGTH_OPEN, "{0} {0:outage|outages}, the longest {1} and still active at the end of the measurement", "{0} {0:окно|окна|окон}, наибольшее {1}; до конца измерения не восстановилось") \
+	X(WHY_LENGTH_OPEN, "{0} {0:outage|outages}, the longest {1} and still active at the end of the measurement", \
+	  "{0} {0:простой|простоя|простоев}, самый долгий — {1}; до конца измерения не восстановилось") \
 	X(WHY_CAUSE, "Cause: {0}.", "Причина: {0}.") \
 	X(WHY_UNEXPLAINED, "No action of the scenario explains it.", "Ни одно действие сценария этого не объясняет.") \
 	X(WHY_SHARES, "{0}: cluster {1}, client {2}", "{0}: на кластер приходится {1}, на клиента {2}") \
@@ -90,8 +97,10 @@
 	X(ACTION_EFFECTIVE, "{0} took effect at {1}", "{0}: подействовало в {1}") \
 	X(WHY_EVIDENCE, "Observed: {0}.", "Наблюдалось: {0}.") \
 	X(WHY_PARTS, "Affected: {0}. {1}", "Затронуто: {0}. {1}") \
-	X(WHY_UNSERVED, "{0} {0:request was|requests were} scheduled during these outages; {1} {1:was|were} never served.", "На эти окна пришлось записей или вопросов: {0}; так и не обслужено: {1}.") \
-	X(LOGS, "**Logs of the nodes** (for explanation only; no measured value depends on them)", "**Что говорят журналы узлов** (они поясняют; числа на них не опираются)") \
+	X(WHY_UNSERVED, "{0} {0:request was|requests were} scheduled during these outages; {1} {1:was|were} never served.", \
+	  "За эти простои записей или запросов по плану: {0}; так и не обслужено: {1}.") \
+	X(LOGS, "**Logs of the nodes** (for explanation only; no measured value depends on them)", \
+	  "**Логи узлов** (только для пояснения: измерения от них не зависят)") \
 	X(T_WHEN, "when", "когда") \
 	X(T_NODE, "node", "узел") \
 	X(T_SAYS, "meaning", "что это значит") \
@@ -99,21 +108,22 @@
 	X(LEFT_OUT, "{0} more {0:row is|rows are} not shown here; `results.json` contains all of them.", "Ещё {0} {0:строка|строки|строк} здесь не {0:показана|показаны|показаны}; все есть в `results.json`.") \
 	X(TABLES_END, "State of the cluster at the end of this phase", "Таблицы кластера в конце фазы") \
 	X(TABLES_BEGIN, "State of the cluster at the start of the first phase", "Таблицы кластера к началу первой фазы") \
-	X(TABLES_LARGE, "Topics are not shown because they have {0} partitions; `kchaos describe {1}` prints them.", "Топики не показаны: у них {0} разделов; их покажет `kchaos describe {1}`.") \
+	X(TABLES_LARGE, "Topics are not shown because they have {0} partitions; `kchaos describe {1}` prints them.", \
+	  "Топики не показаны: партиций в них {0}; их выведет `kchaos describe {1}`.") \
 	/* chronology */ \
 	X(CHRONOLOGY, "All events in seconds since the start of the first phase: actions, nodes, controller, replicas and availability.", \
-	  "Всё на одних часах, в секундах от начала первой фазы: действия, узлы, контроллер, реплики и доступность.") \
-	X(E_PHASE, "**phase {0}: {1}**", "**фаза {0}: {1}**") \
+	  "Все события в секундах от начала первой фазы: действия, узлы, контроллер, реплики и доступность.") \
+	X(E_PHASE, "**phase {0}**", "**фаза {0}**") \
 	X(E_ACTION, "`{0}` {1}: took effect", "`{0}` {1}: подействовало") \
 	X(E_NODE_UP, "{0} responds again", "{0} снова отвечает") \
 	X(E_ISR_SHORT, "{0}: not all replicas in sync any more", "{0}: синхронны уже не все реплики") \
 	X(E_ISR_FULL, "{0}: all {1} replicas in sync", "{0}: синхронны все реплики, {1}") \
 	X(E_READS, "{0}: has records to read again", "{0}: снова есть что читать") \
-	X(E_SERVED, "{0}: fully available again", "{0}: снова обслуживается всё") \
+	X(E_SERVED, "{0}: fully available again", "{0}: снова обслуживается полностью") \
 	X(E_NEVER_SERVED, "{0}: not fully available again before the end of the measurement", "{0}: до конца измерения полностью не восстановилось") \
 	/* data */ \
 	X(DATA_METHOD, "Every record contains its producer and a number. All sent records, including those of the warm-up, were compared with the records found in the final read-back.", \
-	  "У каждой записи есть производитель и номер. Отправленное, вместе с прогревом, сверено с найденным при контрольном чтении.") \
+	  "В каждой записи указаны её продюсер и номер. Все отправленные записи, включая прогрев, сверены с найденными при контрольном чтении.") \
 	X(DATA_UNREAD, "The final read-back was incomplete, so it is unknown whether “unverified” records are lost.", \
 	  "Полного контрольного чтения не было, поэтому нельзя сказать ни что записи потеряны, ни что они сохранены: «не проверено» — ни то ни другое.") \
 	X(T_PRODUCED, "sent", "отправлено") \
@@ -136,20 +146,21 @@
 	X(RECORDS_WRITTEN, "{0} of the unknown were written all the same", "из неизвестных всё же записано: {0}") \
 	X(RECORDS_CONTRADICTION, "contradiction: {0} rejected records are in the topic", "противоречие: в топике есть отклонённые записи ({0})") \
 	X(LOST_LINE, "lost: {0}", "потеряна: {0}") \
-	X(LOST_ACKED, "{0}, acknowledged {1} at offset {2}", "{0}, подтверждена в {1} со смещением {2}") \
+	X(LOST_ACKED, "{0}, acknowledged {1} at offset {2}", "{0}, подтверждена в {1} с офсетом {2}") \
 	X(LOST_MORE, "... and {0} more lost", "... и потеряно ещё {0}") \
-	X(REPLICA_DIFFERS, "{0}, from offset {1} on: {2}", "{0}, со смещения {1}: {2}") \
+	X(REPLICA_DIFFERS, "{0}, from offset {1} on: {2}", "{0}, начиная с офсета {1}: {2}") \
 	X(REPLICA_AGAINST, "compared with {0}", "в сравнении с {0}") \
 	X(REPLICA_NOT_COMPARED, "not compared: {0}: {1}", "не сравнивалась: {0}: {1}") \
 	X(REPLICAS_MORE, "... and {0} more", "... и ещё {0}") \
-	X(LOST_RECORD, "record {0}, partition {1}", "запись {0} раздела {1}") \
+	X(LOST_RECORD, "record {0}, partition {1}", "запись {0} партиции {1}") \
 	X(DOUBLED_NONE, "{0}: no duplicates.", "{0}: ни одна запись не записана дважды.") \
-	X(DOUBLED_SOME, "{1}: {0} {0:duplicate was|duplicates were} found; a client retry after a lost response causes them.", "{1}: {0:найдена|найдены|найдено} {0} {0:лишняя копия|лишние копии|лишних копий}, как от повтора клиента после потерянного ответа.") \
+	X(DOUBLED_SOME, "{1}: {0} {0:duplicate was|duplicates were} found; a client retry after a lost response causes them.", \
+	  "{1}: {0:найден|найдены|найдено} {0} {0:дубликат|дубликата|дубликатов}; они появляются, когда клиент повторяет запрос после потерянного ответа.") \
 	X(REORDERED_NONE, "{0}: all records are in order.", "{0}: все записи идут по порядку.") \
 	X(REORDERED_SOME, "{1}: {0} {0:record is|records are} stored after a later one.", "{1}: {0} {0:запись стоит|записи стоят|записей стоит} после более поздней.") \
 	X(FOREIGN, "{0} {0:record|records} in the topics {0:does|do} not belong to this run and {0:was|were} not counted.", "{0} {0:запись|записи|записей} в топиках не из этого прогона и не {0:учтена|учтены|учтены}.") \
-	X(REPLICAS_SAME, "All {0} replicas of the scenario's topics are identical; their log files were compared byte for byte up to the high watermark.", \
-	  "Сравнены все реплики топиков сценария ({0}) там, где они лежат на дисках, побайтно до high watermark: они одинаковы.") \
+	X(REPLICAS_SAME, "All {0} replicas of the scenario's topics are identical; after the run their records were compared byte for byte.", \
+	  "Все реплики топиков сценария ({0}) одинаковы: после прогона их записи сравнены побайтно.") \
 	X(REPLICAS_DIFFER, "Of {0} replicas {1} {1:differs|differ} from the others, {2} {2:is|are} identical, {3} could not be compared.", \
 	  "Из {0} реплик {1:отличается|отличаются|отличаются} от других {1}, одинаковы {2}, не удалось сравнить {3}.") \
 	X(REPLICAS_NONE, "The replicas were not compared with each other, because the scenario does not require it or the run ended before.", \
@@ -158,7 +169,7 @@
 	X(DISK, "{0} {1}", "{0} — {1}") \
 	X(NO_VALUE, "no data", "нет данных") \
 	X(DATA_LIMITS, "Limits: deleted records (retention) are not compared; records sent with acks=0 count as unknown; a record in a log file may still be lost in a power failure.", \
-	  "Пределы метода: удалённое (retention) не сравнивается; записи с acks=0 считаются неизвестными; наличие записи в файле не значит, что она переживёт отключение питания.")
+	  "Ограничения метода: записи, удалённые по сроку хранения, не сравниваются; исход записей с acks=0 считается неизвестным; наличие записи в файле не значит, что она переживёт отключение питания.")
 /* clang-format on */
 
 #endif

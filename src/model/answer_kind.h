@@ -35,8 +35,12 @@ enum answer_of {
 	X(NODES, "nodes", OF_NOTHING,                                                          \
 	  "table of the nodes: active controller, leaders, in-sync replicas")                  \
 	X(SIZES, "sizes", OF_NOTHING, "disk usage of each broker")                             \
-	X(SETTINGS, "settings", OF_NOTHING,                                                    \
-	  "fault tolerance computed from the settings")                                        \
+	X(PARTITIONS, "partitions", OF_TOPIC,                                                  \
+	  "what its number of partitions is good for")                                         \
+	X(REPLICATION, "replication", OF_TOPIC,                                                \
+	  "what its replicas are good for, and what the ISR is")                               \
+	X(SETTINGS, "settings", OF_WORKLOAD,                                                   \
+	  "meaning of its settings; default: fault tolerance computed from all settings")      \
 	X(RECONCILIATION, "settlement", OF_WRITER,                                             \
 	  "lost, duplicated and reordered records of the whole run")                           \
 	X(REPLICAS, "replicas", OF_NOTHING,                                                    \
@@ -47,6 +51,8 @@ enum answer_of {
 	  "summary of the node's log; default: of all nodes whose process ran the whole time") \
 	X(RECOVERY, "recovery", OF_NOTHING,                                                    \
 	  "times at which nodes, quorum and replicas had recovered")                           \
+	X(HEALTH, "health", OF_NOTHING,                                                        \
+	  "nodes, controller, replicas, leaders and clients at the end")                       \
 	X(EXPECTATIONS, "expectations", OF_NOTHING, "results of the expectations")
 
 enum answer_kind {
@@ -55,6 +61,9 @@ enum answer_kind {
 #undef ANSWER_ENUM
 		ANSWER_COUNT
 };
+
+/* The values of a question's `yes_if`. */
+#define YES_IF_CHOICES "served|quorum|healthy|intact|defects"
 
 struct answer_row {
 	const char *name; /* first member: str_nearest() walks these */

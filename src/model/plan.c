@@ -81,6 +81,7 @@ static void question_release(struct question_plan *q)
 	free(q->id);
 	free(q->ask);
 	free(q->ask_ru);
+	free(q->yes_if);
 }
 
 void plan_release(struct plan *p)

@@ -191,6 +191,8 @@ struct question_plan {
 	char *ask_ru; /* text in Russian; NULL: as above */
 	struct answer_plan *answers;
 	size_t n_answers;
+	/* when its answer is yes (answer_kind.h); NULL: it is not answered by yes or no */
+	char *yes_if;
 	struct ids phases; /* indices; empty: about the whole run */
 	int line;
 };

@@ -149,6 +149,7 @@ static const struct json_member question_rows[] = {
 	QUESTION(TEXT, ask),
 	QUESTION(TEXT, ask_ru),
 	LIST_OF("answers", struct question_plan, answers, n_answers, &answer_layout),
+	MEMBER_OPTIONAL(TEXT, struct question_plan, yes_if),
 	QUESTION(IDS, phases),
 	QUESTION(INT32, line),
 	MEMBER_END};

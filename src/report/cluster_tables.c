@@ -180,6 +180,15 @@ struct table report_quorum_cells(const struct description *d)
 	return t;
 }
 
+void report_quorum_status(const struct description *d, struct strbuf *out)
+{
+	struct table t = report_status_cells(d);
+
+	for (size_t i = 2; i + 2 <= t.len; i += 2)
+		strbuf_addf(out, "%-*s%s\n", LABEL, t.cells[i], t.cells[i + 1]);
+	table_clear(&t);
+}
+
 static void describe_print_quorum(const struct description *d, size_t width,
 				  struct strbuf *out)
 {
@@ -189,10 +198,7 @@ static void describe_print_quorum(const struct description *d, size_t width,
 		strbuf_addstr(out, "quorum: no controller reports that it is active\n");
 		return;
 	}
-	t = report_status_cells(d);
-	for (size_t i = 2; i + 2 <= t.len; i += 2)
-		strbuf_addf(out, "%-*s%s\n", LABEL, t.cells[i], t.cells[i + 1]);
-	table_clear(&t);
+	report_quorum_status(d, out);
 	strbuf_addch(out, '\n');
 	t = report_quorum_cells(d);
 	table_print(&t, 0, width, out);
@@ -245,7 +251,7 @@ static void describe_print_partition(const char *topic,
 	strbuf_addch(out, '\n');
 }
 
-static void describe_print_topic(const struct described_topic *t, struct strbuf *out)
+void report_topic(const struct described_topic *t, size_t most, struct strbuf *out)
 {
 	strbuf_addstr(out, "Topic: ");
 	add_clean(out, t->name);
@@ -255,8 +261,10 @@ static void describe_print_topic(const struct described_topic *t, struct strbuf 
 		    t->n_partitions, t->n_partitions ? t->partitions[0].replicas.len : 0);
 	describe_print_configs(t, out);
 	strbuf_addch(out, '\n');
-	for (size_t i = 0; i < t->n_partitions; i++)
+	for (size_t i = 0; i < t->n_partitions && i < most; i++)
 		describe_print_partition(t->name, &t->partitions[i], out);
+	if (t->n_partitions > most)
+		strbuf_addstr(out, "\t...\n");
 }
 
 void report_description(const struct description *d, int width, struct strbuf *out)
@@ -275,7 +283,7 @@ void report_description_of(const struct description *d, const struct description
 	strbuf_addch(out, '\n');
 	layout_clean(out, begin);
 	for (size_t i = 0; i < listed->n_topics; i++)
-		describe_print_topic(&listed->topics[i], out);
+		report_topic(&listed->topics[i], SIZE_MAX, out);
 	if (!d->topics_told)
 		strbuf_addstr(out, "topics: no broker reported them\n");
 }

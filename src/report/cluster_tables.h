@@ -21,6 +21,12 @@ void report_description(const struct description *d, int width, struct strbuf *o
 void report_description_of(const struct description *d, const struct description *listed,
 			   int width, struct strbuf *out);
 
+/* One topic as kafka-topics --describe prints it, with its first `most` partitions. */
+void report_topic(const struct described_topic *t, size_t most, struct strbuf *out);
+
+/* As kafka-metadata-quorum describe --status prints it; the quorum has a leader. */
+void report_quorum_status(const struct description *d, struct strbuf *out);
+
 /* The cells of the tables of nodes and of the quorum's replicas, their heads first. The caller empties them. */
 struct table report_node_cells(const struct description *d, enum lang lang);
 struct table report_quorum_cells(const struct description *d);

@@ -40,6 +40,8 @@ struct report_request {
 	const struct loaded_run *runs; /* side by side, in the order they were named */
 	size_t len;
 	enum lang lang;
+	/* the document with all details */
+	bool is_verbose;
 	bool colour; /* text on a terminal that can */
 	int width;   /* columns of text; 0: 100 */
 	/* The short text names the reports in the run directory, which have just been written. */

@@ -244,6 +244,9 @@ struct reconciliation reconciliations_sum(const struct findings *f)
 		sum.lost += f->reconciliations[i].lost;
 		sum.duplicated += f->reconciliations[i].duplicated;
 		sum.unverified += f->reconciliations[i].unverified;
+		sum.reordered += f->reconciliations[i].reordered;
+		sum.unaccounted += f->reconciliations[i].unaccounted;
+		sum.rejected_found += f->reconciliations[i].rejected_found;
 	}
 	return sum;
 }

@@ -128,6 +128,7 @@ static void read_question(struct build *b, const struct ynode *map)
 					params_text(&p, "id", ""), "a question's id",
 					ID_MAX_CHARS))
 			q->id = xstrdup(params_text(&p, "id", ""));
+		q->yes_if = xstrdup_or_null(params_text(&p, "yes_if", NULL));
 		if (read_count(b, answers, MAX_ITEMS, "answers"))
 			yaml_foreach (e, answers)
 				read_answer(b, e->value, q);

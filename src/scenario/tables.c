@@ -1,5 +1,6 @@
 /* tables.c - the keys of the scenario file. Those of actions and expectations are in tables of their own
  * (fault/, expect/). */
+#include "model/answer_kind.h"
 #include "model/client_kind.h"
 #include "scenario/build.h"
 #include "selector/condition.h"
@@ -35,6 +36,8 @@ const struct field question_fields[] = {
 	 "the same for several phases: a list of names"},
 	{"answer", FIELD_LIST, FIELD_REQUIRED, NULL, NULL,
 	 "kinds of results that answer the question, in order"},
+	{"yes_if", FIELD_CHOICE, 0, NULL, YES_IF_CHOICES,
+	 "when the answer begins with yes; default: neither yes nor no"},
 	FIELD_END,
 };
 

@@ -13,7 +13,7 @@ run settings "$here/client-settings.yaml"
 check "the run passes" is "$rc" 0 settings
 check "a limited setting is a warning" grep -q "'retry.backoff.ms' is limited to 1000.*K245" "$work/settings.err"
 check "the document has the value that applied" \
-	grep -q "retry.backoff.ms.*1000.*set to.*10000" <("$KCHAOS" report "$work/settings" --format md 2>/dev/null)
+	grep -q "retry.backoff.ms.*1000.*set to.*10000" <("$KCHAOS" report "$work/settings" --format md --verbose 2>/dev/null)
 for reader in latest strict committed; do
 	check "$reader receives every record" holds "w['$reader']['run']['due'] > 0 and w['$reader']['run']['unknown'] == 0"
 done

@@ -156,6 +156,6 @@ check "a command is recorded as written" grep -qF 'echo ${V10} ${WORD}' "$OUT/ru
 check "the undo journal has it as written" grep -rqF '${V16}' "$OUT/state"
 check "the node's log is masked" grep -qF 'FROM_FILE=***' "$OUT/run/logs/kafka1.log"
 check "the error of a command is masked" grep -qF 'exit code 7: *** ***' "$OUT/adopt/events.jsonl"
-check "a harmless variable is reported" grep -q 'variable SESSION.*7000' "$OUT/run/report.md"
+check "a harmless variable is reported" grep -q 'variable SESSION.*7000' <("$KCHAOS" report "$OUT/run" --format md --verbose)
 check "short passwords leave the log readable" grep -q ' controller ' "$OUT/run/logs/kafka1.log"
 check "and leave names alone" grep -qF '"node":1,"topic":"kafka"' "$OUT/run/observer.jsonl"

@@ -34,9 +34,9 @@ class Reports(NamedTuple):
 
 def read(kchaos: str, run: str) -> Reports:
     short, text, page, writeup = (
-        subprocess.run([kchaos, "report", "--format", name, run], check=True, capture_output=True,
+        subprocess.run([kchaos, "report", "--format", *options, run], check=True, capture_output=True,
                        encoding="utf-8").stdout
-        for name in ("short", "text", "html", "md"))
+        for options in (["short"], ["text"], ["html"], ["md", "--verbose"]))
     return Reports(short, text, html.unescape(page), writeup.replace("\\", ""))
 
 

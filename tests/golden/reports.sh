@@ -10,13 +10,15 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # FORMAT LANGUAGE of each report; what gnuplot draws depends on its version, and has tests of its own.
-readonly shapes="text:en short:en summary:en json:en html:en html:ru md:en md:ru junit:en tap:en csv:en"
+readonly shapes="text:en short:en summary:en json:en html:en html:ru md:en md:ru details:en details:ru junit:en tap:en csv:en"
 
 # What a run prints at its end, with the two lines that follow it.
 readonly screen=38
 
 tell() { # RUN FORMAT LANGUAGE
-	(cd "$work" && "$KCHAOS" report --format "$2" --lang "$3" "$1")
+	local options=("$2")
+	[ "$2" != details ] || options=(md --verbose)
+	(cd "$work" && "$KCHAOS" report --format "${options[@]}" --lang "$3" "$1")
 }
 
 # Without what the page carries: style, scripts and the chart library, which a build may have to do without.
@@ -44,7 +46,7 @@ keep() {
 	rm -rf "$kept"
 	mkdir -p "$kept"
 	cp "$sums" "$kept/sums"
-	for name in $whole; do cp "$work/$name".en.{text,short,summary,md,junit,tap} "$work/$name.ru.md" "$kept/" 2>/dev/null; done
+	for name in $whole; do cp "$work/$name".en.{text,short,summary,md,details,junit,tap} "$work/$name.ru.md" "$kept/" 2>/dev/null; done
 	echo "reports: written to $kept: look at what git says has changed"
 }
 

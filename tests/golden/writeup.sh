@@ -8,23 +8,29 @@ set -uo pipefail
 "$top/compose/host/packages.sh" writeup || exit 3
 looks() { python3 "$top/tests/golden/writeup/looks.py" "$@"; }
 
-# told RUN LANG FILE
-told() { "$KCHAOS" report "$1" --format md --lang "$2" -o "$3"; }
+# told RUN LANG FILE [OPTION]
+told() { "$KCHAOS" report "$1" --format md --lang "$2" -o "$3" "${@:4}"; }
 
-# document RUN LANG : written, rendered, looked at; then once more, elsewhere and over itself
+# document RUN LANG [OPTION] : written, rendered, looked at; then once more, elsewhere and over itself
 document() {
 	local run=$1 lang=$2 name
-	name=$(basename "$run").$lang
+	name=$(basename "$run").$lang${3:-}
 	mkdir -p "$work/once" "$work/twice"
-	told "$run" "$lang" "$work/once/$name.md" || return
+	told "$run" "$lang" "$work/once/$name.md" "${@:3}" || return
 	cmark-gfm --unsafe -e table -e strikethrough "$work/once/$name.md" >"$work/$name.html" || return
 	looks document "$work/once/$name.md" "$work/$name.html" "$lang" || return
-	told "$run" "$lang" "$work/twice/$name.md" || return
-	cmp "$work/once/$name.md" "$work/twice/$name.md" || return
+	told "$run" "$lang" "$work/twice/$name.md" "${@:3}" || return
+	cmp "$work/once/$name.md" "$work/twice/$name.md" "${@:3}" || return
 	cmp "$work/once/charts/$name.svg" "$work/twice/charts/$name.svg" || return
-	told "$run" "$lang" "$work/twice/$name.md" || return
-	cmp "$work/once/$name.md" "$work/twice/$name.md" || return
+	told "$run" "$lang" "$work/twice/$name.md" "${@:3}" || return
+	cmp "$work/once/$name.md" "$work/twice/$name.md" "${@:3}" || return
 	xmllint --noout "$work/once/charts/$name.svg" && looks size "$work/once/charts/$name.svg"
+}
+
+# printed RUN LANG [OPTION] : after `document`; the file for paper has what GitHub shows
+printed() {
+	"$KCHAOS" report "$1" --format print --lang "$2" "${@:3}" >"$work/print.html" &&
+		python3 "$top/tests/golden/writeup/hand_in.py" same "$work/$(basename "$1").$2${3:-}.html" "$work/print.html"
 }
 
 # picture RUN : in pixels
@@ -36,8 +42,8 @@ keeps_own_words() {
 	local file=$work/mine.md
 	told "$1" en "$file" || return
 	sed -i '0,/^> \*\*Your conclusion:\*\* _\.\.\._$/s//> Nothing was lost because I looked./' "$file"
-	sed -i 's/^- checkout:.*/- an old sentence/' "$file"
-	cp "$file" "$work/before"
+	sed -i 's/^- \**The longest outage.*/- an old sentence/' "$file"
+	grep -q '^- an old sentence' "$file" || return
 	told "$1" en "$file" || return
 	[ "$(grep -c '^> Nothing was lost because I looked\.$' "$file")" = 1 ] && ! grep -q '^- an old sentence' "$file"
 }
@@ -70,7 +76,12 @@ for run in "$unpacked"/*/ ${RUNS:-}; do
 done
 for run in "${runs[@]}"; do
 	check "write-up of $(basename "$run") in English" document "$run" en
-	check "write-up of $(basename "$run") in Russian" document "$run" ru
+	check "write-up of $(basename "$run") in Russian, with all details" document "$run" ru --verbose
+done
+for run in "$kept" "$work/hostile"; do
+	check "write-up of $(basename "$run") in English, with all details" document "$run" en --verbose
+	check "write-up of $(basename "$run") for paper" printed "$run" en
+	check "write-up of $(basename "$run") for paper, with all details" printed "$run" ru --verbose
 done
 check "a picture in pixels" picture "$kept"
 check "a picture of hostile names" picture "$work/hostile"

@@ -1,5 +1,6 @@
 #include "report/document/blocks.h"
 
+#include "base/str.h"
 #include "base/utf8.h"
 
 #define BEGIN "<!-- kchaos:begin "
@@ -82,11 +83,10 @@ static void add_new_ones(const char *old, const struct block *b, struct strbuf *
 
 static int block_refuse_file(const char *path, const char *why, struct err *e)
 {
-	return err_set(
-		e, CODE_OUTPUT_TAKEN,
-		"'%s' is there and %s, so it cannot be n_written what of it is yours: "
-		"choose another file with -o, or move it away",
-		path, why);
+	return err_set(e, CODE_OUTPUT_TAKEN,
+		       "'%s' is there and %s, so kchaos cannot tell what of it is yours: "
+		       "choose another file with -o, or move it away",
+		       path, why);
 }
 
 /* Editors of Windows end lines with CR LF: then all of them are to. */
@@ -102,6 +102,21 @@ static void add_with_ends_of(const char *old, const char *text, struct strbuf *o
 	}
 }
 
+/* Is there nothing but empty lines, and places for one's own words that nobody has filled in? */
+static bool text_is_untouched(const char *from, const char *to)
+{
+	static const char blank[] = ":** _..._";
+
+	for (; from < to; from = behind_line(from)) {
+		size_t len = strcspn(from, "\r\n");
+
+		if (len && !(str_starts(from, "> **") && len > strlen(blank) &&
+			     str_starts(from + len - strlen(blank), blank)))
+			return false;
+	}
+	return true;
+}
+
 static int merge_blocks(const char *path, const char *old, const char *fresh,
 			struct strbuf *out, struct err *e)
 {
@@ -114,8 +129,10 @@ static int merge_blocks(const char *path, const char *old, const char *fresh,
 	while ((rc = next_block(at, &was)) > 0) {
 		block_append_range(out, at, was.from);
 		at = was.to;
-		if (!find_block(fresh, &was, &now))
+		if (!find_block(fresh, &was, &now)) {
+			at = text_is_untouched(at, was.next) ? was.next : at;
 			continue;
+		}
 		block_append_range(out, now.from, now.to);
 		/* What a person wrote behind the block comes before blocks that are new. */
 		block_append_range(out, at, was.next);

@@ -15,22 +15,40 @@ double canvas_span(const struct canvas *c)
 	return s > 0 ? s : 1;
 }
 
-/* How many letters fit between two instants. */
-static int canvas_letters(const struct canvas *c, double from_s, double to_s)
+size_t canvas_text_width(const char *text)
+{
+	size_t wide = 0;
+
+	for (const char *p = text; *p; p++)
+		wide += (unsigned char)*p >= 0xD0 && (unsigned char)*p <= 0xD3;
+	return layout_width(text) + (wide + 5) / 6;
+}
+
+bool canvas_fits(const struct canvas *c, double from_s, double to_s, const char *text)
 {
 	double px = (to_s - from_s) / canvas_span(c) *
 		    (CHART_WIDTH - CHART_LEFT - CHART_RIGHT);
 
-	return (int)(px / LETTER);
+	return (double)(canvas_text_width(text) * LETTER) <= px;
+}
+
+size_t canvas_last_of_number(const struct canvas *c, size_t phase)
+{
+	const char *number = w_phase_number(c->w, phase);
+
+	while (*number && phase + 1 < c->w->plan->n_phases &&
+	       c->w->f->phases[phase + 1].begun &&
+	       strcmp(number, w_phase_number(c->w, phase + 1)) == 0)
+		phase++;
+	return phase;
 }
 
 bool canvas_phase_fits(const struct canvas *c, size_t phase)
 {
 	const struct phase_finding *p = &c->w->f->phases[phase];
 
-	return (int)layout_width(phase_name_in(&c->w->plan->phases[phase], c->w->lang)) <=
-	       canvas_letters(c, canvas_seconds(c, p->begin_ns),
-			      canvas_seconds(c, p->end_ns));
+	return canvas_fits(c, canvas_seconds(c, p->begin_ns),
+			   canvas_seconds(c, p->end_ns), w_phase_title(c->w, phase));
 }
 
 static void canvas_add_quoted(struct strbuf *out, const char *text)
@@ -101,7 +119,7 @@ bool canvas_label(const struct canvas *c, double from_s, double to_s, double y,
 {
 	from_s = canvas_clamp(c, from_s);
 	to_s = canvas_clamp(c, to_s);
-	if (!text || (int)layout_width(text) > canvas_letters(c, from_s, to_s))
+	if (!text || !canvas_fits(c, from_s, to_s, text))
 		return false;
 
 	canvas_write(
@@ -116,14 +134,18 @@ void canvas_backdrop(const struct canvas *c)
 {
 	const struct findings *f = c->w->f;
 
-	for (size_t i = 0; i < c->w->plan->n_phases; i += 2)
-		if (f->phases[i].begun)
+	for (size_t i = 0, n = 0; i < c->w->plan->n_phases; i++) {
+		double from_s = canvas_seconds(c, f->phases[i].begin_ns);
+
+		i = canvas_last_of_number(c, i);
+		if (f->phases[i].begun && n++ % 2 == 0)
 			canvas_write(
 				c,
 				"set object rect from first %.6f, graph 0 to first %.6f, graph 1 "
 				"behind fc rgb '" INK_PALE "' fs solid 1 noborder\n",
-				canvas_clamp(c, canvas_seconds(c, f->phases[i].begin_ns)),
+				canvas_clamp(c, from_s),
 				canvas_clamp(c, canvas_seconds(c, f->phases[i].end_ns)));
+	}
 	for (size_t i = 0; i < f->n_actions; i++) {
 		double s = canvas_seconds(c, f->actions[i].requested_ns);
 

@@ -25,13 +25,13 @@
 #define INK_PALE         "#eef2f6"
 
 enum {
-	CHART_WIDTH = 1200,
+	CHART_WIDTH = 1000,
 	CHART_LEFT = 200,
 	CHART_RIGHT = 24,
 	LETTER = 7,   /* pixels of one, a little more than its mean width */
-	LANE = 26,    /* height of one */
-	CURVES = 170, /* height of a panel of curves */
-	GAP = 34
+	LANE = 24,    /* height of one */
+	CURVES = 110, /* height of a panel of curves */
+	GAP = 30
 };
 
 struct canvas {
@@ -45,8 +45,14 @@ double canvas_seconds(const struct canvas *c,
 		      int64_t at_ns);       /* since the measurement's begin */
 double canvas_span(const struct canvas *c); /* seconds on the axis */
 
-/* Is there room for a phase's name? */
+/* In Latin letters: Cyrillic ones are a sixth wider. */
+size_t canvas_text_width(const char *text);
+/* Is there room for a text between two instants? */
+bool canvas_fits(const struct canvas *c, double from_s, double to_s, const char *text);
+/* Is there room for a phase's number and name? */
 bool canvas_phase_fits(const struct canvas *c, size_t phase);
+/* The last of the phases from this one on that have its number. */
+size_t canvas_last_of_number(const struct canvas *c, size_t phase);
 
 /* Appends to the script. Texts are put between quotes; their control characters become blanks. */
 void canvas_write(const struct canvas *c, const char *fmt, ...) PRINTF_LIKE(2, 3);
@@ -70,6 +76,7 @@ void canvas_backdrop(const struct canvas *c);
 
 /* chart_lanes.c, chart_curves.c: heights, and the panels themselves. */
 const char *lane_ink(enum bar_look look);
+struct legend isr_legend(const struct findings *f);
 int lanes_height(const struct writer *w);
 void draw_lanes(struct canvas *c);
 int curves_height(const struct writer *w);

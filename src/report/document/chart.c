@@ -12,19 +12,17 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { TITLE = 34, LEGEND = 44, FOOT = 22, NOTE = 18, XLABEL = 16, NOTE_LETTERS = 165 };
+enum {
+	LEGEND_LEFT = 90,
+	TITLE = 34,
+	LEGEND = 66,
+	FOOT = 8,
+	NOTE = 18,
+	XLABEL = 22,
+	NOTE_LETTERS = 135
+};
 
-/* In Latin letters: Cyrillic ones are a sixth wider. */
-static size_t note_width(const char *text)
-{
-	size_t wide = 0;
-
-	for (const char *p = text; *p; p++)
-		wide += (unsigned char)*p >= 0xD0 && (unsigned char)*p <= 0xD3;
-	return layout_width(text) + wide / 6;
-}
-
-/* Phases whose names had no room, as lines: "5 — 5b: the next one stopped; ...". Returns how many lines. */
+/* Phases whose names had no room, as lines: "5b: the next one stopped; ...". Returns how many lines. */
 static int phase_notes(const struct canvas *c, struct strbuf *out)
 {
 	size_t at = 0;
@@ -35,15 +33,16 @@ static int phase_notes(const struct canvas *c, struct strbuf *out)
 
 		if (!c->w->f->phases[i].begun || canvas_phase_fits(c, i))
 			continue;
-		text = w_keepf(c->w, "%zu — %s; ", i + 1,
-			       phase_name_in(&c->w->plan->phases[i], c->w->lang));
-		if (lines == 0 || at + note_width(text) > NOTE_LETTERS) {
+		text = w_keepf(c->w, "%s; ", w_phase_title(c->w, i));
+		if (lines == 0 || at + canvas_text_width(text) > NOTE_LETTERS) {
 			strbuf_addstr(out, lines++ ? "\n" : "");
 			at = 0;
 		}
 		strbuf_addstr(out, text);
-		at += note_width(text);
+		at += canvas_text_width(text);
 	}
+	if (lines)
+		out->buf[out->len -= strlen("; ")] = '\0';
 	return lines;
 }
 
@@ -53,7 +52,7 @@ static int notes_height(const struct canvas *c)
 	int lines = phase_notes(c, &notes);
 
 	strbuf_release(&notes);
-	return lines ? lines * NOTE + XLABEL : 0;
+	return lines * NOTE;
 }
 
 static int run_height(struct writer *w)
@@ -62,15 +61,19 @@ static int run_height(struct writer *w)
 	int curves = curves_height(w);
 
 	return TITLE + LEGEND + lanes_height(w) + GAP + (curves ? curves + GAP : 0) +
-	       notes_height(&c) + FOOT;
+	       XLABEL + notes_height(&c) + FOOT;
 }
 
 static void chart_draw_title(struct canvas *c)
 {
+	const char *title = plan_title_in(c->w->plan, c->w->lang);
+
 	canvas_write(
 		c,
 		"set label %s at screen %.6f, screen %.6f left noenhanced font ',13'\n",
-		w_keepf(c->w, "%s — %s", c->w->plan->name, loaded_run_name(c->w->loaded)),
+		c->w->n_runs > 1
+			? w_keepf(c->w, "%s — %s", title, loaded_run_name(c->w->loaded))
+			: title,
 		16.0 / CHART_WIDTH, canvas_screen_y(c, c->top + 16));
 	c->top += TITLE;
 }
@@ -90,18 +93,34 @@ static int legend_item(const struct canvas *c, int x, const char *ink, enum msg_
 		"set label %s at screen %.6f, screen %.6f left front noenhanced font "
 		"',10'\n",
 		text, (double)(x + 18) / CHART_WIDTH, canvas_screen_y(c, c->top + 9));
-	return x + 18 + ((int)layout_width(text) + 3) * LETTER;
+	return x + 18 + ((int)canvas_text_width(text) + 2) * LETTER;
 }
 
-static void chart_draw_legend(struct canvas *c, enum row_kind kind)
+/* A line of the legend, behind the name of its rows. */
+static void chart_draw_keys(struct canvas *c, enum msg_id rows, const struct legend *l)
 {
-	struct legend l = {0};
-	int x = CHART_LEFT;
+	int x = LEGEND_LEFT;
 
-	legend_add(&l, c->w->f, kind);
-	for (size_t i = 0; i < l.len; i++)
-		x = legend_item(c, x, lane_ink(l.key[i].look), l.key[i].state);
-	c->top += LEGEND / 2;
+	canvas_write(
+		c,
+		"set label %s at screen %.6f, screen %.6f left noenhanced font ',10'\n",
+		w_text(c->w, rows, NULL), 16.0 / CHART_WIDTH,
+		canvas_screen_y(c, c->top + 9));
+	for (size_t i = 0; i < l->len; i++)
+		x = legend_item(c, x, lane_ink(l->key[i].look), l->key[i].state);
+	c->top += LEGEND / 3;
+}
+
+static void chart_draw_legend(struct canvas *c)
+{
+	struct legend nodes = {0}, clients = {0}, isr = isr_legend(c->w->f);
+
+	legend_add(&nodes, c->w->f, ROW_NODE);
+	legend_add(&clients, c->w->f, ROW_WORKLOAD);
+	chart_draw_keys(c, MSG_G_NODES, &nodes);
+	chart_draw_keys(c, MSG_G_CLIENTS, &clients);
+	if (isr.len)
+		chart_draw_keys(c, MSG_G_ISR, &isr);
 }
 
 /* Beneath the panels, a line each. */
@@ -128,9 +147,8 @@ static void draw_run(struct canvas *c)
 	int top = c->top, end = top + run_height(c->w);
 
 	chart_draw_title(c);
-	chart_draw_legend(c, ROW_NODE);
-	chart_draw_legend(c, ROW_WORKLOAD);
-	c->top = end - FOOT - notes_height(c) + XLABEL;
+	chart_draw_legend(c);
+	c->top = end - FOOT - notes_height(c);
 	chart_draw_notes(c);
 	c->top = top + TITLE + LEGEND;
 	draw_lanes(c);
@@ -144,7 +162,7 @@ static void chart_write_preamble(const struct canvas *c, enum picture kind)
 	strbuf_addf(c->script,
 		    kind == PICTURE_SVG
 			    ? "set terminal svg size %d,%d fixed font 'DejaVu "
-			      "Sans,11' background '#ffffff' noenhanced\n"
+			      "Sans,10' fontscale 1.3 background '#ffffff' noenhanced\n"
 			    : "set terminal pngcairo size %d,%d font 'DejaVu Sans,9' "
 			      "background '#ffffff' noenhanced\n",
 		    CHART_WIDTH, c->height);
@@ -159,7 +177,8 @@ static int chart_height(const struct report_request *t)
 
 	for (size_t i = 0; i < t->len; i++) {
 		struct writer w = {.f = &t->runs[i].f,
-				   .plan = &t->runs[i].f.run->header.plan};
+				   .plan = &t->runs[i].f.run->header.plan,
+				   .lang = t->lang};
 
 		height += run_height(&w);
 		writer_end(&w);
@@ -177,7 +196,8 @@ static void chart_write_script(const struct report_request *t, enum picture kind
 		struct writer w = {.loaded = &t->runs[i],
 				   .f = &t->runs[i].f,
 				   .plan = &t->runs[i].f.run->header.plan,
-				   .lang = t->lang};
+				   .lang = t->lang,
+				   .n_runs = t->len};
 
 		c.w = &w;
 		draw_run(&c);

@@ -158,7 +158,7 @@ static void curve_begin_panel(struct canvas *c, bool numbered, enum msg_id y_lab
 	canvas_write(
 		c,
 		"set ylabel %s offset character -1,0 noenhanced\n"
-		"set key at graph 1,1.16 right top horizontal noenhanced samplen 1.5 font "
+		"set key at graph 1,1.22 right top horizontal noenhanced samplen 1.5 font "
 		"',10'\n",
 		w_text(c->w, y_label, NULL));
 }

@@ -1,5 +1,6 @@
 /* chart_lanes.c - the upper panel of the chart: the rows of the timeline. */
 #include "report/document/canvas.h"
+#include "report/story.h"
 
 /* What is well is thin, what is not is high, so that colour is not all there is. */
 #define THIN 0.16
@@ -30,7 +31,8 @@ static const struct {
 	[LOOK_UNKNOWN] = {INK_IDLE, HIGH, INK_TEXT},
 };
 
-enum { HEAD_LANES = 3 /* phases, and actions in two rows by turns */ };
+/* Above the rows: the phases, and the actions. */
+enum { ACTION_LANES = 3, HEAD_LANES = 1 + ACTION_LANES };
 
 static const enum row_kind lane_kinds[] = {ROW_NODE, ROW_CONTROLLER, ROW_WORKLOAD,
 					   ROW_ISR};
@@ -67,49 +69,88 @@ static bool chart_draw_text(const struct canvas *c, const struct row_bar *b, dou
 			    y, text, ink);
 }
 
-/* Its name, or its number, which is explained beneath the picture. */
+/* Their names; else their number, which is explained beneath the picture. */
 static void chart_draw_phases(const struct canvas *c)
 {
-	struct timeline_row r = timeline_row_make(c->w->f, ROW_PHASES, 0);
+	const struct phase_finding *p = c->w->f->phases;
 
-	for (const struct row_bar *b = r.bars; r.len && b < r.bars + r.len; b++)
-		if (!chart_draw_text(c, b, chart_row_y(c, 0), b->text.en, INK_TEXT))
-			(void)chart_draw_text(c, b, chart_row_y(c, 0),
-					      w_keepf(c->w, "%d", b->value), INK_TEXT);
-	timeline_row_release(&r);
+	for (size_t i = 0; i < c->w->plan->n_phases && p[i].begun; i++) {
+		size_t first = i;
+		bool is_named = false;
+
+		i = canvas_last_of_number(c, first);
+		for (size_t k = first; k <= i; k++)
+			is_named |= canvas_label(c, canvas_seconds(c, p[k].begin_ns),
+						 canvas_seconds(c, p[k].end_ns),
+						 chart_row_y(c, 0),
+						 w_phase_title(c->w, k), INK_TEXT);
+		if (!is_named)
+			(void)canvas_label(c, canvas_seconds(c, p[first].begin_ns),
+					   canvas_seconds(c, p[i].end_ns),
+					   chart_row_y(c, 0), w_phase_number(c->w, first),
+					   INK_TEXT);
+	}
 }
 
-/* Those that affected nodes: beside their line, on its left where there is no room on the right. */
+/* The row in which a text from `from_s` on covers none before it; else the one that ends first. */
+static size_t action_row_for(const double ends_s[ACTION_LANES], double from_s)
+{
+	size_t best = 0;
+
+	for (size_t i = 0; i < ACTION_LANES && ends_s[best] > from_s; i++)
+		best = ends_s[i] < ends_s[best] ? i : best;
+	return best;
+}
+
+/* Those that affected nodes: beside their line, or as far right as there is room.
+ * One that would cover another is left to the table of phases. */
 static void chart_draw_actions(const struct canvas *c)
 {
-	struct timeline_row r = timeline_row_make(c->w->f, ROW_ACTIONS, 0);
+	double ends_s[ACTION_LANES] = {0};
+	double letter_s = canvas_span(c) * LETTER /
+			  (CHART_WIDTH - CHART_LEFT - CHART_RIGHT);
+	double right_s = canvas_span(c) + 3 * letter_s;
 
-	for (size_t i = 0, n = 0; i < r.len; i++) {
-		double s = canvas_seconds(c, r.bars[i].from_ns);
+	for (const struct action_finding *a = c->w->f->actions;
+	     c->w->f->n_actions && a < c->w->f->actions + c->w->f->n_actions; a++) {
+		struct message m;
+		const char *text;
+		double from_s, width_s;
+		size_t row;
 
-		if (r.bars[i].look == LOOK_DOWN || r.bars[i].value == 0)
+		if (a->failed || !a->nodes.len || a->requested_ns == NEVER)
 			continue;
-		canvas_write(c, "set label %s at first %.6f, first %.6f ",
-			     r.bars[i].text.en, s, chart_row_y(c, 1 + n++ % 2));
-		strbuf_addf(c->script,
-			    "%s front noenhanced textcolor rgb '" INK_TEXT
-			    "' font ',10'\n",
-			    s < canvas_span(c) * 0.8 ? "left offset char 0.4,0"
-						     : "right offset char -0.4,0");
+		m = sentence_action_done(c->w->f, a);
+		text = w_keepf(c->w, "%s", message_in(&m, c->w->lang));
+		message_release(&m);
+		from_s = canvas_seconds(c, a->requested_ns);
+		width_s = (double)(canvas_text_width(text) + 1) * letter_s;
+		if (from_s + width_s > right_s)
+			from_s = right_s > width_s ? right_s - width_s : 0;
+		row = action_row_for(ends_s, from_s);
+		if (ends_s[row] > from_s)
+			continue;
+		ends_s[row] = from_s + width_s;
+		canvas_write(
+			c,
+			"set label %s at first %.6f, first %.6f left offset char 0.4,0 front "
+			"noenhanced textcolor rgb '" INK_TEXT "' font ',10'\n",
+			text, from_s, chart_row_y(c, 1 + row));
 	}
-	timeline_row_release(&r);
 }
 
-/* Its whole text, or what fits of it. Controllers that follow each other have two colours. */
+/* Its whole text, or what fits of it; what was done to a node stands above the rows.
+ * Controllers that follow each other have two colours. */
 static void chart_draw_bar(const struct canvas *c, const struct row_bar *b, double y,
-			   bool is_second)
+			   bool is_second, bool is_state_only)
 {
 	const char *ink = is_second ? INK_WHITE : looks[b->look].text_ink;
 	double half = looks[b->look].half_height;
 
 	canvas_box(c, canvas_seconds(c, b->from_ns), canvas_seconds(c, b->to_ns),
 		   y - half, y + half, is_second ? INK_UP : looks[b->look].ink);
-	if (!ink || chart_draw_text(c, b, y, message_in(&b->text, c->w->lang), ink))
+	if (!ink || (!is_state_only &&
+		     chart_draw_text(c, b, y, message_in(&b->text, c->w->lang), ink)))
 		return;
 	if (b->state != MSG_COUNT)
 		(void)chart_draw_text(c, b, y, w_text(c->w, b->state, NULL), ink);
@@ -122,18 +163,89 @@ static void chart_draw_bar(const struct canvas *c, const struct row_bar *b, doub
 			ink);
 }
 
+/* ---- ISR: a step for each size ---- */
+
+static enum bar_look isr_look(enum bar_look look)
+{
+	return look == LOOK_FINE ? LOOK_NAMED : look;
+}
+
+struct legend isr_legend(const struct findings *f)
+{
+	static const struct legend_key keys[] = {{LOOK_NAMED, MSG_G_ISR_FULL},
+						 {LOOK_DEGRADED, MSG_G_ISR_SHORT},
+						 {LOOK_DOWN, MSG_G_ISR_TOO_SMALL},
+						 {LOOK_LAST_KNOWN, MSG_G_ISR_FROZEN},
+						 {LOOK_UNKNOWN, MSG_NO_VALUE}};
+	bool is_drawn[LOOK_COUNT] = {false};
+	struct legend l = {0};
+
+	for (size_t i = 0; i < timeline_rows_count(f, ROW_ISR); i++) {
+		struct timeline_row r = timeline_row_make(f, ROW_ISR, i);
+
+		for (size_t k = 0; k < r.len; k++)
+			is_drawn[isr_look(r.bars[k].look)] = true;
+		timeline_row_release(&r);
+	}
+	for (size_t i = 0; i < ARRAY_LEN(keys); i++)
+		if (is_drawn[keys[i].look])
+			l.key[l.len++] = keys[i];
+	return l;
+}
+
+/* The fewer replicas, the higher the bar. Neighbours of one size have one number. */
+static void chart_draw_isr(const struct canvas *c, const struct timeline_row *r,
+			   int replicas, double y)
+{
+	for (size_t i = 0; i < r->len; i++) {
+		struct row_bar b = r->bars[i];
+		enum bar_look look = isr_look(b.look);
+		double missing = b.value >= 0 && b.value < replicas
+					 ? (double)(replicas - b.value) / replicas
+					 : 0;
+		double half = 0.25 + 0.24 * missing;
+
+		while (i + 1 < r->len && r->bars[i + 1].value == b.value &&
+		       r->bars[i + 1].look == b.look)
+			b.to_ns = r->bars[++i].to_ns;
+		canvas_box(c, canvas_seconds(c, b.from_ns), canvas_seconds(c, b.to_ns),
+			   y - half, y + half, looks[look].ink);
+		if (b.value >= 0 && look != LOOK_UNKNOWN &&
+		    !chart_draw_text(c, &b, y, w_keepf(c->w, "ISR %d", b.value),
+				     looks[look].text_ink))
+			(void)chart_draw_text(c, &b, y, w_keepf(c->w, "%d", b.value),
+					      looks[look].text_ink);
+	}
+}
+
+/* Workloads are called as in the document's text. */
+static const char *chart_row_label(const struct canvas *c, const struct timeline_row *r,
+				   size_t index)
+{
+	static const enum msg_id kinds[] = {[WORKLOAD_PRODUCE] = MSG_G_PRODUCER,
+					    [WORKLOAD_CONSUME] = MSG_G_CONSUMER,
+					    [WORKLOAD_REQUEST] = MSG_G_CLIENT};
+
+	if (r->kind == ROW_WORKLOAD)
+		return w_text(c->w, kinds[c->w->plan->workloads[index].kind],
+			      VALUES(r->name));
+	return w_keep(c->w, timeline_row_label(r, c->w->lang));
+}
+
 static void chart_draw_row(const struct canvas *c, enum row_kind kind, size_t index,
 			   size_t lane)
 {
 	struct timeline_row r = timeline_row_make(c->w->f, kind, index);
 	double y = chart_row_y(c, lane);
 
-	canvas_write(c, "set ytics add (%s %.1f)\n",
-		     w_keep(c->w, timeline_row_label(&r, c->w->lang)), y);
-	for (size_t i = 0, n = 0; i < r.len; i++)
+	canvas_write(c, "set ytics add (%s %.1f)\n", chart_row_label(c, &r, index), y);
+	if (kind == ROW_ISR)
+		chart_draw_isr(c, &r, c->w->plan->topics[index].replication, y);
+	for (size_t i = 0, n = 0; kind != ROW_ISR && i < r.len; i++)
 		chart_draw_bar(c, &r.bars[i], y,
 			       kind == ROW_CONTROLLER && r.bars[i].look == LOOK_NAMED &&
-				       n++ % 2);
+				       n++ % 2,
+			       kind == ROW_NODE);
 	timeline_row_release(&r);
 }
 

@@ -7,13 +7,14 @@
 #include "report/workload_story.h"
 
 #include "base/clock.h"
+#include "base/shell_word.h"
 
-static const char *scope_of(struct writer *w, const struct expect_result *j)
+#include <inttypes.h>
+
+const char *expectation_scope(struct writer *w, const struct expect_result *j)
 {
-	return j->expect->phase < 0
-		       ? w_text(w, MSG_WHOLE_RUN, NULL)
-		       : w_name(w, phase_name_in(&w->plan->phases[j->expect->phase],
-						 w->lang));
+	return j->expect->phase < 0 ? w_text(w, MSG_WHOLE_RUN, NULL)
+				    : w_phase_name(w, (size_t)j->expect->phase);
 }
 
 void write_expectations(struct writer *w)
@@ -30,7 +31,7 @@ void write_expectations(struct writer *w)
 			w_table_row(
 				w, VALUES(w_take(w, sentence_verdict(
 							    v->expect_result[i].verdict)),
-					  scope_of(w, &v->expect_result[i]),
+					  expectation_scope(w, &v->expect_result[i]),
 					  w_quote(w, v->expect_result[i].expect->text),
 					  w_take(w, sentence_observed(
 							    &v->expect_result[i]))));
@@ -88,10 +89,9 @@ static void conclusion_write_exit_logs(struct writer *w)
 	}
 }
 
-void write_conclusions(struct writer *w)
+static void conclusion_write_details(struct writer *w)
 {
-	w_block_begin(w, "conclusions");
-	w_paragraph(w, MSG_H_CONCLUSIONS, NULL);
+	w_paragraph(w, MSG_Q_DETAILS, NULL);
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		if (w->f->workloads[i].perf)
 			w_sentences(w, story_throughput(w->f, i, true));
@@ -104,44 +104,69 @@ void write_conclusions(struct writer *w)
 		conclusion_write_controllers(w);
 		replicas_in_sync(w);
 	}
-	for (size_t i = 0; i < w->f->n_reconciliations; i++)
-		write_reconciliation(w, &w->f->reconciliations[i]);
 	w_sentences(w, story_replicas(w->f));
 	w_sentences(w, story_whole_cluster(w->f));
-	w_sentences(w, story_exits(w->f));
 	strbuf_addch(w->out, '\n');
+}
+
+void write_conclusions(struct writer *w)
+{
+	w_block_begin(w, "conclusions");
+	w_paragraph(w, MSG_H_CONCLUSIONS, NULL);
+	write_lessons(w);
+	if (w->is_verbose)
+		conclusion_write_details(w);
 	conclusion_write_exit_logs(w);
 	w_block_end(w, "conclusions");
 	w_notes_placeholder(w);
-	w_notes_placeholder(w);
-	w_notes_placeholder(w);
+}
+
+/* Paths are as they were typed, so the commands work in the folder in which that was done. */
+static void appendix_write_commands(struct writer *w)
+{
+	const char *adopted = params_text(&w->f->run->header.environment, "adopted",
+					  NULL);
+	struct strbuf text = STRBUF_INIT;
+
+	strbuf_addstr(&text, "kchaos run ");
+	shell_append_quoted(&text, w->plan->file ? w->plan->file : "scenario.yaml");
+	strbuf_addf(&text, "%s%s", w->plan->options ? w->plan->options : "",
+		    adopted ? " --adopt " : "");
+	if (adopted)
+		shell_append_quoted(&text, adopted);
+	strbuf_addf(&text, " --seed %" PRIu64 "\nkchaos report ", w->plan->seed);
+	shell_append_quoted(&text, w->loaded->dir);
+	strbuf_addf(&text, " --format md --verbose%s -o details.md\n",
+		    w->lang == LANG_RU ? " --lang ru" : "");
+	w_paragraph(w, MSG_REPEAT_COMMANDS, NULL);
+	w_fence(w, strbuf_text(&text));
+	strbuf_release(&text);
+}
+
+static void appendix_write_environment(struct writer *w)
+{
+	const struct params *all = &w->f->run->header.environment;
+
+	HEAD(w, MSG_T_WHAT, MSG_T_VALUE);
+	for (size_t i = 0; i < all->len; i++)
+		w_table_row(w, VALUES(w_name(w, all->item[i].name),
+				      w_name(w, all->item[i].text)));
+	strbuf_addch(w->out, '\n');
 }
 
 void write_appendix(struct writer *w)
 {
 	const struct run_header *h = &w->f->run->header;
-	const char *dir = loaded_run_name(w->loaded);
 	char wall[40];
 
 	w_block_begin(w, "appendix");
-	w_paragraph(w, MSG_H_APPENDIX, NULL);
-	w_paragraph(w, MSG_REPEAT_COMMAND, NULL);
-	w_fence(w, w_keepf(w, "kchaos run %s%s\n", w->plan->file ? w->plan->file : "?",
-			   w->plan->options ? w->plan->options : ""));
-	w_paragraph(w, MSG_REPEAT_SEED, VALUES(w_number(w, w->plan->seed)));
-	w_paragraph(w, MSG_REPEAT_REPORT, NULL);
-	w_fence(w,
-		w_keepf(w,
-			"kchaos report %s --format md%s -o report.md\nkchaos report %s\n",
-			dir, w->lang == LANG_RU ? " --lang ru" : "", dir));
-	HEAD(w, MSG_T_WHAT, MSG_T_VALUE);
-	for (size_t i = 0; i < h->environment.len; i++)
-		w_table_row(w, VALUES(w_name(w, h->environment.item[i].name),
-				      w_name(w, h->environment.item[i].text)));
-	strbuf_addch(w->out, '\n');
+	w_paragraph(w, MSG_H_REPEAT, NULL);
+	appendix_write_commands(w);
+	if (w->is_verbose)
+		appendix_write_environment(w);
 	(void)clock_format_wall(wall, sizeof(wall), h->wall_start_ns);
-	w_paragraph(w, MSG_MADE_BY,
-		    VALUES(w_name(w, h->kchaos), w_name(w, dir),
-			   w_keepf(w, "%.10s %.8s", wall, wall + 11)));
+	w_paragraph(
+		w, MSG_MADE_BY,
+		VALUES(w_name(w, h->kchaos), w_keepf(w, "%.10s %.8s", wall, wall + 11)));
 	w_block_end(w, "appendix");
 }

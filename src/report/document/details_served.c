@@ -1,4 +1,4 @@
-/* details_served.c - answers about availability: length and reasons of outages, errors, latencies, rates. */
+/* details_served.c - the details of answers about workloads: outages and their reasons, errors, latencies. */
 #include "model/kafka_error.h"
 #include "report/document/sections.h"
 #include "report/workload_story.h"
@@ -13,16 +13,12 @@ struct load_sum {
 static struct load_sum details_sum_load(const struct writer *w,
 					const struct answer_query *q, size_t workload)
 {
-	const struct workload_finding *f = &w->f->workloads[workload];
-	struct load_sum s = {0};
+	struct scheduled_load load = answer_load_sum(w, q, workload);
+	struct load_sum s = {.due = load.due, .served = load.served, .late = load.late};
 
 	for (size_t i = 0; i < q->n_phases; i++) {
 		const struct phase_finding *p = &w->f->phases[q->phase[i]];
-		const struct scheduled_load *d = &f->phases[q->phase[i]];
 
-		s.due += d->due;
-		s.served += d->served;
-		s.late += d->late;
 		if (q->phase[i] == q->first || q->phase[i] != q->phase[i - 1] + 1) {
 			size_t k = i;
 
@@ -144,36 +140,7 @@ void details_outage(struct writer *w, const struct answer_query *q)
 			continue;
 		if (workload_is_scheduled(&w->f->workloads[i]))
 			details_workload_outage(w, q, i);
-		else if (!w->f->workloads[i].perf)
-			w_item(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
 	}
-}
-
-enum { ERRORS_MOST = 16 };
-
-/* Errors of the question's phases, each code once. */
-static size_t details_collect_errors(const struct writer *w, const struct answer_query *q,
-				     size_t workload, struct error_share *all)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < q->n_phases; i++) {
-		const struct scheduled_load *d =
-			&w->f->workloads[workload].phases[q->phase[i]];
-
-		for (size_t k = 0; k < WINDOW_ERRORS && d->errors[k].count; k++) {
-			size_t at = 0;
-
-			while (at < n && all[at].code != d->errors[k].code)
-				at++;
-			if (at == ERRORS_MOST)
-				continue;
-			if (at == n)
-				all[n++] = (struct error_share){d->errors[k].code, 0};
-			all[at].count += d->errors[k].count;
-		}
-	}
-	return n;
 }
 
 static void no_errors(struct writer *w, size_t workload, struct load_sum s)
@@ -190,7 +157,7 @@ void write_errors(struct writer *w, const struct answer_query *q, size_t workloa
 {
 	struct error_share all[ERRORS_MOST];
 	const char *texts[ERRORS_MOST];
-	size_t n = details_collect_errors(w, q, workload, all);
+	size_t n = answer_collect_errors(w, q, workload, all);
 
 	for (size_t i = 0; i < n; i++) {
 		texts[i] = w_text(
@@ -216,12 +183,10 @@ void details_errors(struct writer *w, const struct answer_query *q)
 static void details_workload_latency(struct writer *w, size_t workload,
 				     const struct hist *h)
 {
-	if (!h || h->count == 0)
-		w_item(w, MSG_A_LATENCY_NONE, VALUES(w_workload_name(w, workload)));
-	else
+	if (h && h->count)
 		w_sentence(w,
 			   sentence_latency(
-				   MSG_A_LATENCY,
+				   MSG_A_LATENCY_ALL,
 				   message_text(w->plan->workloads[workload].name), h));
 }
 
@@ -241,34 +206,5 @@ void details_latency(struct writer *w, const struct answer_query *q)
 			for (size_t p = 0; p < q->n_phases; p++)
 				details_workload_latency(w, i,
 							 f->phases[q->phase[p]].latency);
-	}
-}
-
-static void details_workload_rate(struct writer *w, const struct answer_query *q,
-				  size_t i)
-{
-	struct load_sum s = details_sum_load(w, q, i);
-	int64_t ns = 0;
-
-	for (size_t k = 0; k < q->n_phases; k++)
-		ns += w->f->phases[q->phase[k]].end_ns -
-		      w->f->phases[q->phase[k]].begin_ns;
-	if (s.due && ns > 0)
-		w_item(w, MSG_A_RATE,
-		       VALUES(w_workload_name(w, i),
-			      w_decimal(w, (double)s.served / ns_to_s(ns), 1),
-			      w_decimal(w, (double)s.due / ns_to_s(ns), 1)));
-}
-
-void details_throughput(struct writer *w, const struct answer_query *q)
-{
-	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		if (!answer_means(w, q, i) ||
-		    w->plan->workloads[i].kind != WORKLOAD_PRODUCE)
-			continue;
-		if (w->f->workloads[i].perf)
-			w_sentences(w, story_throughput(w->f, i, true));
-		else if (w->f->workloads[i].measurable)
-			details_workload_rate(w, q, i);
 	}
 }

@@ -1,6 +1,7 @@
 /* document.c - puts the document together: sections in order, charts, and the text that users have added. */
 #include "report/document/writeup.h"
 
+#include "base/base64.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "report/document/blocks.h"
@@ -13,12 +14,16 @@ static void write_run(struct writer *w)
 	write_title(w);
 	write_goal(w);
 	write_setup(w);
-	write_method(w);
 	write_course(w);
-	write_chronology(w);
-	write_data(w);
 	write_questions(w);
-	write_expectations(w);
+	if (w->is_verbose) {
+		write_parameters(w);
+		write_method(w);
+		write_phases(w);
+		write_chronology(w);
+		write_data(w);
+		write_expectations(w);
+	}
 	write_conclusions(w);
 	write_appendix(w);
 }
@@ -42,41 +47,58 @@ static char *chart_name(const char *file, size_t run)
 	return xasprintf("charts/%.*s%s.svg", (int)n, base, number);
 }
 
-/* NULL: gnuplot is missing or failed; `why` has the reason. -1: the picture cannot be written. */
-static int document_draw_chart(const struct report_request *t, size_t run,
-			       const char **out, struct writer *w, struct err *e)
+/* Beside the document. */
+static int chart_save(const struct report_request *t, struct writer *w,
+		      const struct strbuf *svg, struct err *e)
 {
-	struct report_request one = {.runs = &t->runs[run], .len = 1, .lang = t->lang};
+	char *dir = path_dir(t->file), *path, *charts;
+	int rc;
+
+	w->chart = w_keep(w, chart_name(t->file, w->run));
+	path = path_join(dir, w->chart);
+	charts = path_dir(path);
+	rc = file_make_dirs(charts, e);
+	if (rc == 0)
+		rc = file_write_atomic(path, strbuf_text(svg), svg->len, e);
+	free(charts);
+	free(path);
+	free(dir);
+	return rc;
+}
+
+/* Within the document. */
+static void chart_embed(struct writer *w, const struct strbuf *svg)
+{
+	struct strbuf address = STRBUF_INIT;
+
+	strbuf_addstr(&address, "data:image/svg+xml;base64,");
+	base64_add(&address, strbuf_text(svg), svg->len);
+	w->chart = w_keep(w, strbuf_detach(&address));
+}
+
+/* Sets w->chart, or w->no_chart if gnuplot is missing or failed. -1: the picture cannot be written. */
+static int document_draw_chart(const struct report_request *t, struct writer *w,
+			       struct err *e)
+{
+	struct report_request one = {.runs = w->loaded, .len = 1, .lang = t->lang};
 	struct strbuf svg = STRBUF_INIT;
 	struct err why = {0};
 	int rc = 0;
 
-	*out = NULL;
-	if (!t->file) {
+	if (!t->file && !w->is_printed)
 		w->no_chart = w_text(w, MSG_NO_FILE, NULL);
-	} else if (chart_draw(&one, PICTURE_SVG, &svg, &why) < 0) {
-		struct message reason = message_recorded(why.msg);
-
-		w->no_chart = w_message(w, &reason);
-		message_release(&reason);
-	} else {
-		char *dir = path_dir(t->file), *path, *charts;
-
-		*out = w_keep(w, chart_name(t->file, run));
-		path = path_join(dir, *out);
-		charts = path_dir(path);
-		rc = file_make_dirs(charts, e);
-		if (rc == 0)
-			rc = file_write_atomic(path, strbuf_text(&svg), svg.len, e);
-		free(charts);
-		free(path);
-		free(dir);
-	}
+	else if (chart_draw(&one, PICTURE_SVG, &svg, &why) < 0)
+		w->no_chart = w_take(w, message_recorded(why.msg));
+	else if (w->is_printed)
+		chart_embed(w, &svg);
+	else
+		rc = chart_save(t, w, &svg, e);
 	strbuf_release(&svg);
 	return rc;
 }
 
-static int write_fresh(const struct report_request *t, struct strbuf *out, struct err *e)
+static int write_fresh(const struct report_request *t, bool is_printed,
+		       struct strbuf *out, struct err *e)
 {
 	int rc = 0;
 
@@ -85,11 +107,13 @@ static int write_fresh(const struct report_request *t, struct strbuf *out, struc
 				   .f = &t->runs[i].f,
 				   .plan = &t->runs[i].f.run->header.plan,
 				   .lang = t->lang,
+				   .is_verbose = t->is_verbose,
+				   .is_printed = is_printed,
 				   .run = i,
 				   .n_runs = t->len,
 				   .out = out};
 
-		rc = document_draw_chart(t, i, &w.chart, &w, e);
+		rc = document_draw_chart(t, &w, e);
 		if (rc == 0)
 			write_run(&w);
 		writer_end(&w);
@@ -100,7 +124,7 @@ static int write_fresh(const struct report_request *t, struct strbuf *out, struc
 int writeup_md(const struct report_request *t, struct strbuf *out, struct err *e)
 {
 	struct strbuf fresh = STRBUF_INIT, old = STRBUF_INIT;
-	int rc = write_fresh(t, &fresh, e);
+	int rc = write_fresh(t, false, &fresh, e);
 
 	if (rc == 0 && t->file && file_exists(t->file)) {
 		rc = file_read(t->file, FILE_MOST, &old, e);
@@ -112,6 +136,17 @@ int writeup_md(const struct report_request *t, struct strbuf *out, struct err *e
 	}
 	strbuf_release(&old);
 	strbuf_release(&fresh);
+	return rc;
+}
+
+int writeup_print(const struct report_request *t, struct strbuf *out, struct err *e)
+{
+	struct strbuf markdown = STRBUF_INIT;
+	int rc = write_fresh(t, true, &markdown, e);
+
+	if (rc == 0)
+		write_printable(t, strbuf_text(&markdown), out);
+	strbuf_release(&markdown);
 	return rc;
 }
 

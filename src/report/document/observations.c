@@ -75,15 +75,6 @@ void write_leaders(struct writer *w, size_t topic, struct span s)
 		w_item(w, MSG_LEFT_OUT, VALUES(w_number(w, all - n)));
 }
 
-const struct isr_step *isr_step_at(const struct topic_finding *t, int64_t at_ns)
-{
-	const struct isr_step *last = NULL;
-
-	for (size_t i = 0; i < t->n_steps && t->steps[i].at_ns < at_ns; i++)
-		last = &t->steps[i];
-	return last;
-}
-
 static void nodes_down(struct writer *w, int64_t end_ns)
 {
 	const struct topology *t = &w->f->run->header.topology;
@@ -160,6 +151,7 @@ void write_seen(struct writer *w, size_t phase)
 		}
 	}
 	nodes_down(w, p->end_ns);
+	w_item(w, MSG_S_STATES, VALUES(phase_states_text(w, phase, true)));
 	phase_write_unmeasured(w, phase);
 	served_table(w, phase);
 }

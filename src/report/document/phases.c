@@ -9,14 +9,6 @@
 
 enum { COLUMNS = 140, PARTITIONS_SHOWN = 64 };
 
-const struct description *tables_at(const struct writer *w, size_t phase)
-{
-	for (size_t i = 0; i < w->loaded->n_tables; i++)
-		if (w->loaded->tables[i].phase == (int)phase)
-			return &w->loaded->tables[i];
-	return NULL;
-}
-
 void write_nodes_table(struct writer *w, const struct description *d)
 {
 	struct strbuf text = STRBUF_INIT;
@@ -266,24 +258,16 @@ static void phase_write_tables(struct writer *w, const struct description *d,
 	strbuf_addstr(w->out, "</details>\n\n");
 }
 
-/* "2. steady", but "4: load test" where the user counts himself. */
-static void phase_write_heading(struct writer *w, size_t i)
-{
-	const char *name = phase_name_in(&w->plan->phases[i], w->lang);
-
-	if (*name >= '0' && *name <= '9')
-		w_paragraph(w, MSG_H_PHASE_NUMBERED, VALUES(w_name(w, name)));
-	else
-		w_paragraph(w, MSG_H_PHASE, VALUES(w_number(w, i + 1), w_name(w, name)));
-}
-
 static void phase_write_section(struct writer *w, size_t i)
 {
 	const struct phase_finding *p = &w->f->phases[i];
 	const char *id = w_keepf(w, "phase-%zu", i + 1);
+	const char *about = phase_about_in(&w->plan->phases[i], w->lang);
 
 	w_block_begin(w, id);
-	phase_write_heading(w, i);
+	strbuf_addf(w->out, "### %s\n\n", w_name(w, w_phase_title(w, i)));
+	if (*about)
+		strbuf_addf(w->out, "%s\n\n", w_line_start(w, w_name(w, about)));
 	if (!p->begun) {
 		w_paragraph(w, MSG_PHASE_NOT_BEGUN, NULL);
 		w_block_end(w, id);
@@ -299,20 +283,14 @@ static void phase_write_section(struct writer *w, size_t i)
 	(void)write_log_rows(w, (struct span){p->begin_ns, p->end_ns}, ANY_NODE);
 	phase_write_tables(w, tables_at(w, i + 1), MSG_TABLES_END);
 	w_block_end(w, id);
-	w_notes_placeholder(w);
 }
 
-void write_course(struct writer *w)
+void write_phases(struct writer *w)
 {
-	w_block_begin(w, "course");
-	w_paragraph(w, MSG_H_COURSE, NULL);
-	if (w->chart)
-		strbuf_addf(w->out, "![%s](%s)\n\n", w_text(w, MSG_CHART_ALT, NULL),
-			    w->chart);
-	else
-		write_char_timeline(w);
+	w_block_begin(w, "phases");
+	w_paragraph(w, MSG_H_PHASES, NULL);
 	phase_write_tables(w, tables_at(w, 0), MSG_TABLES_BEGIN);
-	w_block_end(w, "course");
+	w_block_end(w, "phases");
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		phase_write_section(w, i);
 }

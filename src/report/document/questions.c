@@ -1,34 +1,92 @@
-/* questions.c - the scenario's questions in their order, with their answers. */
+/* questions.c - the scenario's questions in their order, with their answers; or one for each fault. */
 #include "report/document/sections.h"
 
 #include "base/mem.h"
 
-static answer_fn *const answers[ANSWER_COUNT] = {
-	[ANSWER_OUTAGE] = details_outage,
-	[ANSWER_ERRORS] = details_errors,
-	[ANSWER_LATENCY] = details_latency,
-	[ANSWER_THROUGHPUT] = details_throughput,
-	[ANSWER_CONTROLLER] = details_controller,
-	[ANSWER_LEADERS] = details_leaders,
-	[ANSWER_ISR] = details_isr,
-	[ANSWER_NODES] = details_nodes,
-	[ANSWER_SIZES] = details_sizes,
-	[ANSWER_SETTINGS] = details_settings,
-	[ANSWER_RECONCILIATION] = details_reconciliation,
-	[ANSWER_REPLICAS] = details_replicas,
-	[ANSWER_GROUP] = details_group,
-	[ANSWER_LOG] = details_log,
-	[ANSWER_RECOVERY] = details_recovery,
-	[ANSWER_EXPECTATIONS] = details_expectations,
+static const struct {
+	answer_fn *plain;
+	/* What --verbose adds, for each answer of this kind; NULL: nothing. */
+	answer_fn *details;
+} answers[ANSWER_COUNT] = {
+	[ANSWER_OUTAGE] = {answer_outage, details_outage},
+	[ANSWER_ERRORS] = {answer_errors, details_errors},
+	[ANSWER_LATENCY] = {answer_latency, details_latency},
+	[ANSWER_THROUGHPUT] = {answer_throughput, NULL},
+	[ANSWER_CONTROLLER] = {answer_controller, details_controller},
+	[ANSWER_LEADERS] = {answer_leaders, details_leaders},
+	[ANSWER_ISR] = {answer_isr, details_isr},
+	[ANSWER_NODES] = {answer_nodes, NULL},
+	[ANSWER_SIZES] = {answer_sizes, NULL},
+	[ANSWER_PARTITIONS] = {answer_partitions, NULL},
+	[ANSWER_REPLICATION] = {answer_replication, NULL},
+	[ANSWER_SETTINGS] = {answer_settings, NULL},
+	[ANSWER_RECONCILIATION] = {answer_reconciliation, details_reconciliation},
+	[ANSWER_REPLICAS] = {answer_replicas, NULL},
+	[ANSWER_GROUP] = {answer_group, NULL},
+	[ANSWER_LOG] = {answer_log, details_log},
+	[ANSWER_RECOVERY] = {answer_recovery, NULL},
+	[ANSWER_HEALTH] = {answer_health, NULL},
+	[ANSWER_EXPECTATIONS] = {answer_expectations, NULL},
 };
 
-bool answer_means(const struct writer *w, const struct answer_query *q, size_t workload)
-{
-	const char *of = q->answer->of;
+/* ---- what a question is about ---- */
 
+struct answer_query answer_query_of(const struct writer *w, const size_t *list, size_t n)
+{
+	return (struct answer_query){
+		.s = {w->f->phases[list[0]].begin_ns, w->f->phases[list[n - 1]].end_ns},
+		.first = list[0],
+		.last = list[n - 1],
+		.phase = list,
+		.n_phases = n};
+}
+
+static bool names_workload(const struct writer *w, const char *of, size_t workload)
+{
 	return !of || strcmp(of, w->plan->workloads[workload].name) == 0 ||
 	       (!plan_workload(w->plan, of) &&
 		strcmp(of, operation_name(w->f->workloads[workload].operation)) == 0);
+}
+
+static bool names_topic(const struct writer *w, const char *of, size_t topic)
+{
+	return !of || strcmp(of, w->plan->topics[topic].name) == 0;
+}
+
+bool answer_means(const struct writer *w, const struct answer_query *q, size_t workload)
+{
+	return names_workload(w, q->answer->of, workload);
+}
+
+typedef bool names_fn(const struct writer *w, const char *of, size_t index);
+
+static bool question_names(const struct writer *w, const struct answer_query *q,
+			   enum answer_kind kind, names_fn *names, size_t index)
+{
+	for (size_t i = 0; q->question && i < q->question->n_answers; i++) {
+		const struct answer_plan *a = &q->question->answers[i];
+
+		if (answer_find(a->kind) == kind && (!names || names(w, a->of, index)))
+			return true;
+	}
+	return !q->question;
+}
+
+bool question_means(const struct writer *w, const struct answer_query *q,
+		    enum answer_kind kind, size_t workload)
+{
+	return question_names(w, q, kind, names_workload, workload);
+}
+
+bool question_means_topic(const struct writer *w, const struct answer_query *q,
+			  enum answer_kind kind, size_t topic)
+{
+	return question_names(w, q, kind, names_topic, topic);
+}
+
+bool question_has_answer(const struct answer_query *q, enum answer_kind kind)
+{
+	return question_names(NULL, q, kind, NULL, 0);
 }
 
 static bool names_phase(const struct question_plan *q, size_t i)
@@ -36,87 +94,187 @@ static bool names_phase(const struct question_plan *q, size_t i)
 	return q->phases.len == 0 || ids_has(&q->phases, (int32_t)i);
 }
 
-/* The phases of a question that the run came to. */
-static size_t phases_of(const struct writer *w, const struct question_plan *q,
-			size_t *list)
+size_t phases_reached(const struct writer *w, const struct question_plan *q, size_t *list)
 {
 	size_t n = 0;
 
 	for (size_t i = 0; i < w->plan->n_phases; i++)
-		if (names_phase(q, i) && w->f->phases[i].begun)
+		if ((!q || names_phase(q, i)) && w->f->phases[i].begun)
 			list[n++] = i;
 	return n;
 }
 
 static const char *question_phase_names(struct writer *w, const struct question_plan *q)
 {
-	const char **names = xcalloc(w->plan->n_phases + 1, sizeof(*names));
-	const char *all;
-	size_t n = 0;
+	struct names all = {0};
 
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		if (names_phase(q, i))
-			names[n++] = w_name(w,
-					    phase_name_in(&w->plan->phases[i], w->lang));
-	all = w_joined(w, names, n);
-	free(names);
-	return all;
+			names_add(w, &all, w_phase_name(w, i));
+	return w_names(w, &all);
 }
 
-static void question_write_answers(struct writer *w, const struct question_plan *q,
-				   const size_t *list, size_t n)
+/* ---- its answers ---- */
+
+/* The sentences as one paragraph, then their evidence. */
+static void question_write_answers(struct writer *w, const struct answer_query *q)
 {
-	struct answer_query asked = {
-		.s = {w->f->phases[list[0]].begin_ns, w->f->phases[list[n - 1]].end_ns},
-		.first = list[0],
-		.last = list[n - 1],
-		.phase = list,
-		.n_phases = n,
-		.is_whole = q->phases.len == 0};
+	struct strbuf evidence = STRBUF_INIT, *out = w->out;
+	bool is_done[ANSWER_COUNT + 1] = {false}, lacks_data = false;
 
-	for (size_t i = 0; i < q->n_answers; i++) {
-		enum answer_kind kind = answer_find(q->answers[i].kind);
-		size_t before = w->out->len;
+	w->out = &evidence;
+	answer_yes_or_no(w, q);
+	for (size_t i = 0; i < q->question->n_answers; i++) {
+		enum answer_kind kind = answer_find(q->question->answers[i].kind);
+		size_t before = w->said.len + evidence.len;
 
-		asked.answer = &q->answers[i];
+		if (is_done[kind])
+			continue;
+		is_done[kind] = true;
 		if (kind < ANSWER_COUNT)
-			answers[kind](w, &asked);
-		if (w->out->len == before)
-			w_item(w, MSG_NO_DATA, NULL);
+			answers[kind].plain(w, q);
+		if (w->said.len + evidence.len == before && !lacks_data) {
+			w_say(w, MSG_NO_DATA, NULL);
+			lacks_data = true;
+		}
 	}
+	w->out = out;
+	w_said_paragraph(w);
+	strbuf_add(out, strbuf_text(&evidence), evidence.len);
+	strbuf_release(&evidence);
 }
 
-static void question_write_section(struct writer *w, size_t i)
+static void question_write_details(struct writer *w, struct answer_query q)
 {
-	const struct question_plan *q = &w->plan->questions[i];
-	const char *ask = question_ask_in(q, w->lang);
-	const char *id = w_keepf(w, "question-%zu", i + 1);
+	size_t heading_at = w->out->len, items_at;
+
+	w_paragraph(w, MSG_Q_DETAILS, NULL);
+	if (!q.is_whole)
+		w_paragraph(w, MSG_QUESTION_SCOPE,
+			    VALUES(question_phase_names(w, q.question)));
+	items_at = w->out->len;
+	for (size_t i = 0; i < q.question->n_answers; i++) {
+		enum answer_kind kind = answer_find(q.question->answers[i].kind);
+
+		q.answer = &q.question->answers[i];
+		if (kind < ANSWER_COUNT && answers[kind].details)
+			answers[kind].details(w, &q);
+	}
+	if (w->out->len == items_at)
+		w_take_back(w, heading_at);
+	else
+		strbuf_addch(w->out, '\n');
+}
+
+/* `heading`: escaped, with its number if it has one. */
+static void question_write_section(struct writer *w, const struct question_plan *q,
+				   const char *id, const char *heading, bool has_details)
+{
 	size_t *list = xcalloc(w->plan->n_phases + 1, sizeof(*list));
-	size_t n = phases_of(w, q, list);
+	size_t n = phases_reached(w, q, list);
 
 	w_block_begin(w, id);
-	w_paragraph(
-		w, MSG_QUESTION,
-		VALUES(q->id ? w_name(w, q->id) : w_number(w, i + 1), w_name(w, ask)));
-	if (q->phases.len)
-		w_paragraph(w, MSG_QUESTION_SCOPE, VALUES(question_phase_names(w, q)));
-	if (n)
-		question_write_answers(w, q, list, n);
-	else
-		w_item(w, MSG_QUESTION_UNREACHED, VALUES(question_phase_names(w, q)));
-	strbuf_addch(w->out, '\n');
+	strbuf_addf(w->out, "### %s\n\n", heading);
+	if (n) {
+		struct answer_query asked = answer_query_of(w, list, n);
+
+		asked.question = q;
+		asked.is_whole = q->phases.len == 0;
+		question_write_answers(w, &asked);
+		if (has_details)
+			question_write_details(w, asked);
+	} else {
+		w_paragraph(w, MSG_QUESTION_UNREACHED,
+			    VALUES(question_phase_names(w, q)));
+	}
 	w_block_end(w, id);
-	w_notes_placeholder(w);
 	free(list);
+}
+
+/* ---- a scenario without questions ---- */
+
+#define ANSWER_OF_KIND(name) ((struct answer_plan){.kind = (char[]){name}})
+
+static bool isr_has_changed(const struct writer *w, struct span s)
+{
+	for (size_t i = 0; w->f->observed && i < w->plan->n_topics; i++) {
+		const struct topic_finding *t = &w->f->topics[i];
+		const struct isr_step *a = isr_step_at(t, s.from_ns + 1),
+				      *b = isr_step_at(t, s.to_ns);
+
+		if (a && b && a->min_isr != b->min_isr)
+			return true;
+	}
+	return false;
+}
+
+/* About the phase `first`, in which something was done, and the quiet ones that follow it. */
+static void question_write_of_phase(struct writer *w, size_t first)
+{
+	struct answer_plan outage = ANSWER_OF_KIND("outage"), isr = ANSWER_OF_KIND("isr"),
+			   controller = ANSWER_OF_KIND("controller"),
+			   throughput = ANSWER_OF_KIND("throughput"), list[4];
+	struct question_plan q = {.answers = list};
+	struct span s = {w->f->phases[first].begin_ns, 0};
+
+	for (size_t i = first; i < w->plan->n_phases && w->f->phases[i].begun &&
+			       (i == first || !phase_actions_text(w, i));
+	     i++) {
+		ids_add(&q.phases, (int32_t)i);
+		s.to_ns = w->f->phases[i].end_ns;
+	}
+	list[q.n_answers++] = outage;
+	for (size_t i = 0; i < w->plan->n_workloads && q.n_answers == 1; i++)
+		if (w->f->workloads[i].perf &&
+		    w->plan->workloads[i].begin_phase == (int)first) {
+			throughput.of = w->plan->workloads[i].name;
+			list[q.n_answers++] = throughput;
+		}
+	if (w->f->observed &&
+	    controller_span_at(w->f, s.from_ns) != controller_span_at(w->f, s.to_ns - 1))
+		list[q.n_answers++] = controller;
+	if (isr_has_changed(w, s))
+		list[q.n_answers++] = isr;
+	question_write_section(w, &q, w_keepf(w, "question-of-phase-%zu", first + 1),
+			       w_text(w, MSG_Q_PHASE, VALUES(w_phase_name(w, first))),
+			       false);
+	ids_release(&q.phases);
+}
+
+static void questions_write_default(struct writer *w)
+{
+	struct answer_plan settlement = ANSWER_OF_KIND("settlement");
+	struct question_plan records = {
+		.answers = &settlement, .n_answers = 1, .yes_if = (char[]){"defects"}};
+
+	for (size_t i = 0; i < w->plan->n_phases; i++)
+		if (w->f->phases[i].begun && phase_actions_text(w, i))
+			question_write_of_phase(w, i);
+	if (w->f->n_reconciliations)
+		question_write_section(w, &records, "question-of-records",
+				       w_text(w, MSG_Q_RECORDS, NULL), false);
 }
 
 void write_questions(struct writer *w)
 {
-	if (w->plan->n_questions == 0)
-		return;
+	size_t heading_at = w->out->len, sections_at;
+
 	w_block_begin(w, "questions");
 	w_paragraph(w, MSG_H_QUESTIONS, NULL);
 	w_block_end(w, "questions");
-	for (size_t i = 0; i < w->plan->n_questions; i++)
-		question_write_section(w, i);
+	sections_at = w->out->len;
+	for (size_t i = 0; i < w->plan->n_questions; i++) {
+		const struct question_plan *q = &w->plan->questions[i];
+
+		question_write_section(
+			w, q, w_keepf(w, "question-%zu", i + 1),
+			w_keepf(w, "%s. %s",
+				q->id ? w_name(w, q->id) : w_number(w, i + 1),
+				w_name(w, question_ask_in(q, w->lang))),
+			w->is_verbose);
+	}
+	if (!w->plan->n_questions)
+		questions_write_default(w);
+	if (w->out->len == sections_at)
+		w_take_back(w, heading_at);
 }

@@ -14,6 +14,8 @@ void writer_end(struct writer *w)
 	free(w->texts);
 	w->texts = NULL;
 	w->n_texts = 0;
+	strbuf_release(&w->said);
+	text_list_release(&w->shown);
 }
 
 const char *w_keep(struct writer *w, char *text)
@@ -94,6 +96,73 @@ void w_sentences(struct writer *w, struct sentences all)
 	sentences_release(&all);
 }
 
+void w_say_text(struct writer *w, const char *escaped)
+{
+	strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", escaped);
+}
+
+void w_say(struct writer *w, enum msg_id id, const char *const *values)
+{
+	w_say_text(w, w_text(w, id, values));
+}
+
+void w_say_all(struct writer *w, struct sentences all)
+{
+	for (size_t i = 0; i < all.len; i++)
+		w_say_text(w, w_keepf(w, "%s%s", w_message(w, &all.at[i].text),
+				      sentence_stop(&all.at[i].text)));
+	sentences_release(&all);
+}
+
+static void w_flush_said(struct writer *w, const char *before, const char *after)
+{
+	if (w->said.len)
+		strbuf_addf(w->out, "%s%s%s", before,
+			    w_line_start(w, strbuf_text(&w->said)), after);
+	strbuf_clear(&w->said);
+}
+
+void w_said_paragraph(struct writer *w)
+{
+	w_flush_said(w, "", "\n\n");
+}
+
+void w_said_item(struct writer *w)
+{
+	w_flush_said(w, "- ", "\n");
+}
+
+void w_take_back(struct writer *w, size_t len)
+{
+	if (len < w->out->len) {
+		w->out->len = len;
+		w->out->buf[len] = '\0';
+	}
+}
+
+bool w_first_time(struct writer *w, const char *key)
+{
+	if (text_list_has(&w->shown, key))
+		return false;
+	text_list_add(&w->shown, key);
+	return true;
+}
+
+const char *w_form(size_t n_names)
+{
+	return n_names == 1 ? "1" : "2";
+}
+
+const char *w_out_of(struct writer *w, uint64_t part, uint64_t whole)
+{
+	return w_text(w, MSG_R_OF, VALUES(w_number(w, part), w_number(w, whole)));
+}
+
+const char *w_rate(struct writer *w, const struct workload_plan *p)
+{
+	return w_decimal(w, (double)p->rate_mps / 1000.0, p->rate_mps % 1000 ? 3 : 0);
+}
+
 const char *w_number(struct writer *w, uint64_t n)
 {
 	return w_keepf(w, "%" PRIu64, n);
@@ -122,6 +191,11 @@ const char *w_decimal(struct writer *w, double n, int digits)
 const char *w_length(struct writer *w, int64_t ns)
 {
 	return in_language(w, w_keepf(w, "%s", DURATION_TEXT(ns)));
+}
+
+const char *w_bytes(struct writer *w, int64_t bytes)
+{
+	return in_language(w, w_keepf(w, "%s", BYTES_TEXT(bytes)));
 }
 
 const char *w_when(struct writer *w, int64_t at_ns)
@@ -205,6 +279,105 @@ const char *w_node_names(struct writer *w, const struct ids *nodes)
 const char *w_workload_name(struct writer *w, size_t i)
 {
 	return w_name(w, w->plan->workloads[i].name);
+}
+
+const char *w_client(struct writer *w, size_t workload)
+{
+	return w_quote(w, w->plan->workloads[workload].name);
+}
+
+const char *w_topic(struct writer *w, size_t topic)
+{
+	return w_quote(w, w->plan->topics[topic].name);
+}
+
+const char *w_clients(struct writer *w, const struct ids *workloads)
+{
+	struct names all = {0};
+	size_t producers = 0, consumers = 0;
+
+	for (size_t i = 0; i < workloads->len; i++) {
+		enum workload_kind kind = w->plan->workloads[workloads->id[i]].kind;
+
+		producers += kind == WORKLOAD_PRODUCE;
+		consumers += kind == WORKLOAD_CONSUME;
+		names_add(w, &all, w_client(w, (size_t)workloads->id[i]));
+	}
+	return w_text(w,
+		      producers == all.len   ? MSG_WHO_PRODUCERS
+		      : consumers == all.len ? MSG_WHO_CONSUMERS
+					     : MSG_WHO_CLIENTS,
+		      VALUES(w_names(w, &all), w_form(all.len)));
+}
+
+const char *w_phase_name(struct writer *w, size_t phase)
+{
+	return w_name(w, phase_name_in(&w->plan->phases[phase], w->lang));
+}
+
+/* Of "5a: controller stopped" or "2. load": 2 and 1. 0: the name does not begin with a number. */
+static size_t own_number_length(const char *name)
+{
+	size_t len = strspn(name, "0123456789");
+
+	if (len)
+		len += strcspn(name + len, " :)");
+	if (len && name[len - 1] == '.')
+		return len - 1;
+	return name[len] == ':' || name[len] == ')' ? len : 0;
+}
+
+/* Phases without a number of their own among those that have one are not counted. */
+static bool phases_have_own_numbers(const struct writer *w)
+{
+	for (size_t i = 0; i < w->plan->n_phases; i++)
+		if (own_number_length(phase_name_in(&w->plan->phases[i], w->lang)))
+			return true;
+	return false;
+}
+
+const char *w_phase_number(struct writer *w, size_t phase)
+{
+	const char *name = phase_name_in(&w->plan->phases[phase], w->lang);
+
+	return phases_have_own_numbers(w)
+		       ? w_keepf(w, "%.*s", (int)own_number_length(name), name)
+		       : w_number(w, phase + 1);
+}
+
+const char *w_phase_title(struct writer *w, size_t phase)
+{
+	const char *name = phase_name_in(&w->plan->phases[phase], w->lang);
+
+	return phases_have_own_numbers(w) ? name : w_keepf(w, "%zu. %s", phase + 1, name);
+}
+
+/* The list moves whenever its length is a power of two; the writer frees all its places. */
+void names_add(struct writer *w, struct names *all, const char *text)
+{
+	if ((all->len & (all->len - 1)) == 0) {
+		const char **larger = xcalloc(2 * all->len + 1, sizeof(*larger));
+
+		for (size_t i = 0; i < all->len; i++)
+			larger[i] = all->at[i];
+		(void)w_keep(w, (char *)larger);
+		all->at = larger;
+	}
+	all->at[all->len++] = text;
+}
+
+const char *w_names(struct writer *w, const struct names *all)
+{
+	return w_joined(w, all->at, all->len);
+}
+
+const char *w_names_with(struct writer *w, const struct names *all, const char *between)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	for (size_t i = 0; i < all->len; i++)
+		strbuf_addf(&b, "%s%s", i ? between : "", all->at[i]);
+	return w_keep(w, strbuf_detach(&b));
 }
 
 const char *w_joined(struct writer *w, const char *const *items, size_t n)
@@ -300,7 +473,45 @@ void w_block_end(struct writer *w, const char *id)
 	strbuf_addch(w->out, '\n');
 }
 
+void timed_texts_add(struct writer *w, struct timed_texts *all, int64_t at_ns,
+		     enum msg_id id, const char *const *values)
+{
+	struct timed_text entry = {at_ns, all->len, w_text(w, id, values)};
+
+	if (at_ns != NEVER)
+		*GROW(all->at, all->len) = entry;
+}
+
+static int timed_texts_compare(const void *a, const void *b)
+{
+	const struct timed_text *x = a, *y = b;
+
+	if (x->at_ns != y->at_ns)
+		return x->at_ns < y->at_ns ? -1 : 1;
+	return x->order < y->order ? -1 : x->order > y->order;
+}
+
+void timed_texts_sort(struct timed_texts *all)
+{
+	if (all->len)
+		qsort(all->at, all->len, sizeof(*all->at), timed_texts_compare);
+}
+
+void timed_texts_write(struct writer *w, struct timed_texts *all)
+{
+	enum { ROWS_SHOWN = 200 };
+
+	HEAD(w, MSG_T_WHEN, MSG_T_WHAT);
+	for (size_t i = 0; i < all->len && i < ROWS_SHOWN; i++)
+		w_table_row(w, VALUES(w_when(w, all->at[i].at_ns), all->at[i].text));
+	strbuf_addch(w->out, '\n');
+	if (all->len > ROWS_SHOWN)
+		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, all->len - ROWS_SHOWN)));
+	free(all->at);
+}
+
 void w_notes_placeholder(struct writer *w)
 {
-	w_paragraph(w, MSG_OWN_WORDS, NULL);
+	if (!w->is_printed)
+		w_paragraph(w, MSG_OWN_WORDS, NULL);
 }

@@ -17,10 +17,17 @@ struct writer {
 	const struct findings *f;
 	const struct plan *plan;
 	enum lang lang;
+	bool is_verbose;
+	/* for paper: without a place for the reader's own words */
+	bool is_printed;
 	size_t run, n_runs;   /* which of them this is, from 0 */
 	const char *chart;    /* its picture, from the document's folder; NULL: none */
 	const char *no_chart; /* why there is none */
 	struct strbuf *out;
+	/* sentences that wait for their paragraph, see w_say() */
+	struct strbuf said;
+	/* see w_first_time() */
+	struct text_list shown;
 	char **texts; /* kept ones */
 	size_t n_texts;
 };
@@ -49,6 +56,27 @@ void w_detail(struct writer *w, struct message m);
 /* An item each. Takes them. */
 void w_sentences(struct writer *w, struct sentences all);
 
+/* Sentences of one paragraph are collected, while what belongs below it is appended to w->out. */
+void w_say(struct writer *w, enum msg_id id, const char *const *values);
+void w_say_text(struct writer *w, const char *escaped);
+/* Takes them. */
+void w_say_all(struct writer *w, struct sentences all);
+/* Appends what has been said, if anything, as a paragraph or as an item. */
+void w_said_paragraph(struct writer *w);
+void w_said_item(struct writer *w);
+
+/* Removes what was appended since w->out had this length. */
+void w_take_back(struct writer *w, size_t len);
+
+/* True once in a document for each key: a term is explained, and evidence shown, only once. */
+bool w_first_time(struct writer *w, const char *key);
+
+/* For a phrase that has a form for one name, and one for several. */
+const char *w_form(size_t n_names);
+const char *w_out_of(struct writer *w, uint64_t part, uint64_t whole); /* "3 of 9" */
+const char *w_bytes(struct writer *w, int64_t bytes);
+/* Records a second. */
+const char *w_rate(struct writer *w, const struct workload_plan *p);
 const char *w_number(struct writer *w, uint64_t n);
 const char *w_decimal(struct writer *w, double n, int digits); /* a comma in Russian */
 const char *w_length(struct writer *w, int64_t ns);            /* "3.81 s", "3,81 с" */
@@ -65,6 +93,28 @@ const char *w_node_name(struct writer *w, int32_t id);
 const char *w_node_names(struct writer *w,
 			 const struct ids *nodes); /* "kafka1, kafka2" */
 const char *w_workload_name(struct writer *w, size_t i);
+
+/* The names of a workload and of a topic as code, so that they stand out in a sentence. */
+const char *w_client(struct writer *w, size_t workload);
+const char *w_topic(struct writer *w, size_t topic);
+/* "The producers `a` and `b`", of indices of workloads. */
+const char *w_clients(struct writer *w, const struct ids *workloads);
+
+const char *w_phase_name(struct writer *w, size_t phase);
+/* Not escaped: the number of a phase, which is "5a" where the scenario begins names in this
+ * way; and its name with the number, "2. steady" or "5a: controller stopped". */
+const char *w_phase_number(struct writer *w, size_t phase);
+const char *w_phase_title(struct writer *w, size_t phase);
+
+/* Texts that are to be joined; zeroed at first, and kept like them. */
+struct names {
+	const char **at;
+	size_t len;
+};
+void names_add(struct writer *w, struct names *all, const char *text);
+/* As w_joined() joins them; with `between`. */
+const char *w_names(struct writer *w, const struct names *all);
+const char *w_names_with(struct writer *w, const struct names *all, const char *between);
 
 /* "a", "a and b", "a, b and c": the items joined. */
 const char *w_joined(struct writer *w, const char *const *items, size_t n);
@@ -85,6 +135,23 @@ void w_fence(struct writer *w, const char *text);
 /* What is between them is written anew each time, see blocks.h; of several runs each has its own. */
 void w_block_begin(struct writer *w, const char *id);
 void w_block_end(struct writer *w, const char *id);
+
+/* What happened when, for a table in the order of time. Zeroed at first. */
+struct timed_texts {
+	struct timed_text {
+		int64_t at_ns;
+		/* as it was added: qsort() is not stable */
+		size_t order;
+		const char *text;
+	} * at;
+	size_t len;
+};
+/* Adds the phrase; nothing if it never happened. */
+void timed_texts_add(struct writer *w, struct timed_texts *all, int64_t at_ns,
+		     enum msg_id id, const char *const *values);
+void timed_texts_sort(struct timed_texts *all);
+/* Releases them. */
+void timed_texts_write(struct writer *w, struct timed_texts *all);
 
 /* The empty line for the reader's own words. */
 void w_notes_placeholder(struct writer *w);

@@ -1,5 +1,6 @@
 /*
  * writeup.h - a run as a document to hand in: Markdown with its charts beside it, in English or Russian.
+ * It has the set-up, the answers and conclusions; t->is_verbose adds all details.
  *
  * From findings only: what was not measured is not claimed. Where t->file is there already, what stands outside of its
  * blocks is kept (blocks.h); charts are written beside it, into charts/. Threads: one. Fails: kind ERR_USAGE, the file is
@@ -11,6 +12,9 @@
 #include "report/loaded_run.h"
 
 report_fn writeup_md;
+
+/* The same document as one HTML file for A4 paper, with its picture in it. */
+report_fn writeup_print;
 
 /* The timeline as a picture; needs gnuplot. */
 report_fn writeup_svg;

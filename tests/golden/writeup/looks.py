@@ -118,7 +118,7 @@ def spoil(run):
         node["name"] += EVIL
     plan["questions"] = [
         {"id": "x", "ask": EVIL, "answers": [{"kind": k} for k in KINDS], "phases": [], "line": 1},
-        {"ask": EVIL, "ask_ru": EVIL, "answers": [{"kind": k} for k in KINDS], "phases": [1], "line": 2},
+        {"ask": EVIL, "ask_ru": EVIL, "answers": [{"kind": k} for k in KINDS], "phases": [1], "line": 2, "yes_if": "served"},
         {"ask": "?", "answers": [{"kind": "log", "of": EVIL}, {"kind": "of a later version"}], "phases": [0], "line": 3},
     ]
     for key in told["environment"]:
@@ -127,7 +127,7 @@ def spoil(run):
 
 
 KINDS = ("outage errors latency throughput controller leaders isr nodes sizes settings settlement replicas group log "
-         "recovery expectations").split()
+         "recovery expectations partitions replication health").split()
 
 if __name__ == "__main__":
     {"document": document, "size": size, "png": png, "spoil": spoil}[sys.argv[1]](*sys.argv[2:])

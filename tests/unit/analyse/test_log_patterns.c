@@ -109,6 +109,31 @@ START_TEST(a_name_that_is_missing_or_endless_is_no_trouble)
 }
 END_TEST
 
+/* As Kafka 4.3 and 3.9 write it, and cut off. */
+START_TEST(a_refused_write_has_its_topic_and_its_line)
+{
+	static const char *const lines[] = {
+		"org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR : 1 is "
+		"insufficient to satisfy the min.isr requirement of 2 for partition a.b-c-10, live replica(s)",
+		"org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is "
+		"insufficient to satisfy the min.isr requirement of 2 for partition a.b-c-0",
+		"NotEnoughReplicasException: The size for partition ",
+	};
+	struct stream *one = kit_stream(&dir, "logs/kafka1.log");
+
+	for (size_t i = 0; i < ARRAY_LEN(lines); i++)
+		stream_log_line(one, (21 + (int64_t)i) * NS_PER_S, false, lines[i]);
+	make();
+	ck_assert_uint_eq(f.n_log_patterns, 2);
+	check(0, 1, 1,
+	      "refused writes to a.b-c, whose ISR was smaller than min.insync.replicas",
+	      2);
+	ck_assert_str_eq(f.log_patterns[0].topic, "a.b-c");
+	ck_assert_str_eq(f.log_patterns[0].line, lines[0]);
+	ck_assert_str_eq(f.log_patterns[1].topic, "?");
+}
+END_TEST
+
 START_TEST(a_log_that_is_garbled_is_a_note_and_no_more)
 {
 	kit_put_text(&dir, "logs/kafka1.log", "no time at all\n");
@@ -161,6 +186,7 @@ static Suite *digest_suite(void)
 	tcase_add_checked_fixture(found, begin, end);
 	tcase_add_test(found, lines_are_told_by_phase_and_node);
 	tcase_add_test(found, a_name_that_is_missing_or_endless_is_no_trouble);
+	tcase_add_test(found, a_refused_write_has_its_topic_and_its_line);
 	tcase_add_test(found, a_log_that_is_garbled_is_a_note_and_no_more);
 	suite_add_tcase(s, found);
 	tcase_add_test(shown, the_summary_tells_them);

@@ -35,7 +35,8 @@ static void ask(const char *kind, const char *of, bool is_outage, enum lang lang
 {
 	static char asked[] = "What?", asked_ru[] = "Что?";
 	static int32_t outage[] = {1};
-	struct report_request t = {.runs = &told, .len = 1, .lang = lang};
+	struct report_request t = {
+		.runs = &told, .len = 1, .lang = lang, .is_verbose = true};
 	struct err e = {0};
 	const char *from, *to;
 
@@ -70,13 +71,13 @@ static const struct {
 } answers[] = {
 	{"outage", "checkout", true,
 	 "checkout (produce): with an interruption: 11608 of 12000 in time; the "
-	 "longest outage of a part was 3.80 s ± 200 ms. It was unavailable from +20.30 s to +24.10 s.",
-	 "checkout (produce): с перерывом: вовремя 11608 из 12000; наибольший простой одной "
-	 "части — 3,80 с ± 200 мс. Простой длился с +20,30 с до +24,10 с."},
+	 "longest outage in these phases was 3.80 s ± 200 ms. It was unavailable from +20.30 s to +24.10 s.",
+	 "checkout (produce): с перерывом: вовремя 11608 из 12000; самый долгий простой в этих "
+	 "фазах — 3,80 с ± 200 мс. Простой длился с +20,30 с до +24,10 с."},
 	{"outage", "produce", true, "metrics writes with acks=0",
 	 "metrics пишет с acks=0"},
-	{"outage", "billing", true, "No answer: the run has no such measurements.",
-	 "Ответа нет: ничего подобного не измерялось."},
+	{"outage", "billing", true, "`billing` was idle, so nothing was measured.",
+	 "`billing` ничего не делал, поэтому измерений нет."},
 	{"errors", "checkout", true, "12 × `_MSG_TIMED_OUT` (not acknowledged within",
 	 "12 × `_MSG_TIMED_OUT` (нет подтверждения за message.timeout.ms)"},
 	{"controller", NULL, true,
@@ -86,22 +87,22 @@ static const struct {
 	 "kafka2 (эпоха 5) с +22,80 с."},
 	{"leaders", "payments", true,
 	 "from kafka1 to none: partition 0 (first at +22.00 s)",
-	 "kafka1 больше не лидер, и никто вместо него: раздел 0 (впервые в +22,00 с)"},
+	 "kafka1 больше не лидер, и никто вместо него: партиция 0 (впервые в +22,00 с)"},
 	{"isr", NULL, true,
 	 "payments: 6 of 6 replicas in sync at the beginning, 4 of 6 at the end.",
 	 "payments: синхронны 6 из 6 реплик в начале, 4 из 6 в конце."},
-	{"settings", NULL, false, "The quorum survives the failure of 1 of 3 voters",
-	 "Кворум переносит отказ 1 из 3 голосующих узлов"},
+	{"settings", NULL, false, "a majority, 2 of the 3 voters, so 1 may fail",
+	 "2 из 3 участников кворума, поэтому допустим отказ 1"},
 	{"settlement", "checkout", false,
 	 "none of the 15988 acknowledged records was lost",
 	 "ни одной записи не потеряно"},
 	{"replicas", NULL, false, "The replicas were not compared with each other",
 	 "Реплики между собой не сравнивались"},
 	{"nodes", NULL, false, "No answer: the run has no such measurements.",
-	 "Ответа нет: ничего подобного не измерялось."},
+	 "Ответа нет: в прогоне нет таких измерений."},
 	{"latency", "checkout", true, "checkout: from due time to answer p50 ",
-	 "checkout: от срока до ответа p50 "},
-	{"log", NULL, true, "found no known messages", "нет строк с известным смыслом"},
+	 "checkout: от планового времени отправки до ответа p50 "},
+	{"log", NULL, true, "found no known messages", "нет известных kchaos сообщений"},
 	{"log", "kafka9", true, "The cluster has no node kafka9.",
 	 "В кластере нет узла kafka9."},
 	{"expectations", NULL, true, "1 of 1 expectation holds.",
@@ -114,10 +115,10 @@ static const struct {
 START_TEST(a_question_is_answered_in_both_languages)
 {
 	ask(answers[_i].kind, answers[_i].of, answers[_i].is_outage, LANG_EN);
-	check_says("**1. What?**");
+	check_says("### 1. What?\n");
 	check_says(answers[_i].en);
 	ask(answers[_i].kind, answers[_i].of, answers[_i].is_outage, LANG_RU);
-	check_says("**1. Что?**");
+	check_says("### 1. Что?\n");
 	check_says(answers[_i].ru);
 }
 END_TEST
@@ -197,6 +198,17 @@ START_TEST(new_blocks_come_with_what_follows_them_and_old_ones_go)
 			 0);
 	ck_assert_str_eq(strbuf_text(&text), BLOCK("a", "new") "mine\n" BLOCK(
 						     "b", "added") "> ???\nbehind\n");
+}
+END_TEST
+
+START_TEST(an_empty_place_for_own_words_goes_with_its_block)
+{
+	ck_assert_int_eq(merge(BLOCK("a", "old")
+				       BLOCK("b", "old") "\n> **Yours:** _..._\n\n" BLOCK(
+					       "c", "old") "> **Yours:** mine\n",
+			       BLOCK("a", "new")),
+			 0);
+	ck_assert_str_eq(strbuf_text(&text), BLOCK("a", "new") "> **Yours:** mine\n");
 }
 END_TEST
 
@@ -281,6 +293,7 @@ static Suite *answers_suite(void)
 	tcase_add_test(tc, an_open_window_is_no_recovery);
 	tcase_add_test(tc, what_stands_outside_of_blocks_is_kept);
 	tcase_add_test(tc, new_blocks_come_with_what_follows_them_and_old_ones_go);
+	tcase_add_test(tc, an_empty_place_for_own_words_goes_with_its_block);
 	tcase_add_test(tc, a_name_that_begins_alike_is_another_block);
 	tcase_add_test(tc, a_file_of_somebody_else_is_refused);
 	tcase_add_test(tc, a_block_without_its_end_is_refused);

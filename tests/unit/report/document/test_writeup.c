@@ -30,7 +30,8 @@ static void end(void)
 /* The whole document, of the findings as the test left them. */
 static const char *document(enum lang lang)
 {
-	struct report_request t = {.runs = &told, .len = 1, .lang = lang};
+	struct report_request t = {
+		.runs = &told, .len = 1, .lang = lang, .is_verbose = true};
 	struct err e = {0};
 
 	told.f = k.f;
@@ -102,16 +103,16 @@ END_TEST
 static const struct {
 	const char *number, *en, *ru;
 } plurals[] = {
-	{"0", "0 duplicates were found", "найдено 0 лишних копий, как от повтора"},
-	{"1", "1 duplicate was found", "найдена 1 лишняя копия, как от повтора"},
-	{"2", "2 duplicates were found", "найдены 2 лишние копии, как от повтора"},
-	{"5", "5 duplicates were found", "найдено 5 лишних копий, как от повтора"},
-	{"11", "11 duplicates were found", "найдено 11 лишних копий, как от повтора"},
-	{"12", "12 duplicates", "найдено 12 лишних копий"},
-	{"21", "21 duplicates were found", "найдена 21 лишняя копия, как от повтора"},
-	{"22", "22 duplicates", "найдены 22 лишние копии"},
-	{"111", "111 duplicates", "найдено 111 лишних копий"},
-	{"101", "101 duplicates", "найдена 101 лишняя копия"},
+	{"0", "0 duplicates were found", "найдено 0 дубликатов; они"},
+	{"1", "1 duplicate was found", "найден 1 дубликат; они"},
+	{"2", "2 duplicates were found", "найдены 2 дубликата; они"},
+	{"5", "5 duplicates were found", "найдено 5 дубликатов; они"},
+	{"11", "11 duplicates were found", "найдено 11 дубликатов; они"},
+	{"12", "12 duplicates", "найдено 12 дубликатов"},
+	{"21", "21 duplicates were found", "найден 21 дубликат; они"},
+	{"22", "22 duplicates", "найдены 22 дубликата"},
+	{"111", "111 duplicates", "найдено 111 дубликатов"},
+	{"101", "101 duplicates", "найден 101 дубликат;"},
 };
 
 START_TEST(words_go_with_their_number)
@@ -190,7 +191,7 @@ START_TEST(a_window_that_ended_is_not)
 	check_silent(LANG_EN, "still active at the end of the measurement");
 	check_silent(LANG_RU, "не закончился");
 	check_says(LANG_EN, "1 outage, the longest 3.80 s ± 200 ms");
-	check_says(LANG_RU, "1 окно, наибольшее 3,80 с ± 200 мс");
+	check_says(LANG_RU, "1 простой, самый долгий — 3,80 с ± 200 мс");
 }
 END_TEST
 

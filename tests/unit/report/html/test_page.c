@@ -229,8 +229,11 @@ static void make_hostile(void)
 	k.expect_result[0].code = CODE_NO_DEMAND;
 	k.v.sentence = hostile_list[0];
 	k.windows[0].why.evidence = hostile_list;
-	log_patterns[0] = (struct log_pattern_row){0, 1,      {.en = hostile},
-						   1, SEC(6), SEC(6)};
+	log_patterns[0] = (struct log_pattern_row){.node = 1,
+						   .words = {.en = hostile},
+						   .count = 1,
+						   .first_ns = SEC(6),
+						   .last_ns = SEC(6)};
 	k.f.log_patterns = log_patterns;
 	k.f.n_log_patterns = 1;
 	spans[0] = (struct node_span){SEC(5), SEC(85), 0, NODE_HIT, hostile};

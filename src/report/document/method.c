@@ -1,53 +1,8 @@
-/* setup.c - purpose of the run, its setup, and how it was measured. */
+/* method.c - all parameters of the run, and how it was measured. */
 #include "report/cluster_story.h"
 #include "report/document/sections.h"
 
-#include "base/mem.h"
 #include "base/str.h"
-
-/* ---- purpose and result ---- */
-
-void write_title(struct writer *w)
-{
-	w_block_begin(w, "title");
-	strbuf_addf(w->out, "# %s\n\n", w_name(w, plan_title_in(w->plan, w->lang)));
-	w_paragraph(w, MSG_VERDICT,
-		    VALUES(w_take(w, sentence_verdict(w->loaded->v.overall)),
-			   w_message(w, &w->loaded->v.sentence)));
-	w_paragraph(w, MSG_INTERPRET, NULL);
-	w_block_end(w, "title");
-}
-
-/* Empty lines part paragraphs, as the user wrote them. */
-static void write_about(struct writer *w, const char *about)
-{
-	while (*about) {
-		const char *end = strstr(about, "\n\n");
-		size_t len = end ? (size_t)(end - about) : strlen(about);
-		char *part = xstrndup(about, len);
-
-		strbuf_addf(w->out, "%s\n\n", w_line_start(w, w_name(w, part)));
-		free(part);
-		about += len;
-		about += strspn(about, "\n");
-	}
-}
-
-void write_goal(struct writer *w)
-{
-	const char *about = plan_about_in(w->plan, w->lang);
-	const char *question = plan_question_in(w->plan, w->lang);
-
-	w_block_begin(w, "goal");
-	w_paragraph(w, MSG_H_GOAL, NULL);
-	if (*about)
-		write_about(w, about + strspn(about, "\n"));
-	if (*question)
-		w_paragraph(w, MSG_GOAL_QUESTION, VALUES(w_name(w, question)));
-	if (!*about && !*question)
-		w_paragraph(w, MSG_GOAL_NONE, NULL);
-	w_block_end(w, "goal");
-}
 
 static void setup_add_row(struct writer *w, const char *what, const char *value,
 			  enum msg_id origin, const char *why)
@@ -109,20 +64,14 @@ static void document_write_topic(struct writer *w, const struct topic_plan *t)
 
 static void document_write_producer(struct writer *w, const struct workload_plan *p)
 {
-	static const enum msg_id why[] = {[ACKS_NONE] = MSG_WHY_ACKS_NONE,
-					  [ACKS_LEADER] = MSG_WHY_ACKS_ONE,
-					  [ACKS_ALL] = MSG_WHY_ACKS_ALL};
-	const char *rate = w_decimal(w, (double)p->rate_mps / 1000.0,
-				     p->rate_mps % 1000 ? 3 : 0);
-
 	setup_add_setting(w, p->name, "acks", acks_name(p->acks), MSG_ORIGIN_SCENARIO,
-			  w_text(w, why[p->acks], NULL));
+			  w_text(w, acks_meaning(p->acks), NULL));
 	if (workload_is_perf(p))
 		setup_add(w, MSG_P_RECORDS, p->name, w_number(w, (uint64_t)p->records),
 			  MSG_WHY_BULK);
 	else
-		setup_add(w, MSG_P_RATE, p->name, w_text(w, MSG_PER_SECOND, VALUES(rate)),
-			  MSG_WHY_RATE);
+		setup_add(w, MSG_P_RATE, p->name,
+			  w_text(w, MSG_PER_SECOND, VALUES(w_rate(w, p))), MSG_WHY_RATE);
 }
 
 /* The value that applied. */
@@ -157,9 +106,11 @@ static void document_write_workload(struct writer *w, const struct workload_plan
 		setup_add(w, MSG_P_LATE, p->name, w_length(w, p->late_after_ns),
 			  MSG_WHY_LATE);
 	for (size_t i = 0; i < p->config.len; i++)
-		setup_add_setting(w, p->name, p->config.item[i].name,
-				  setup_property_value(w, p, &p->config.item[i]),
-				  MSG_ORIGIN_SCENARIO, w_text(w, MSG_WHY_OTHER, NULL));
+		setup_add_setting(
+			w, p->name, p->config.item[i].name,
+			setup_property_value(w, p, &p->config.item[i]),
+			MSG_ORIGIN_SCENARIO,
+			w_text(w, property_meaning(p->config.item[i].name), NULL));
 }
 
 static void document_write_cluster(struct writer *w)
@@ -176,23 +127,13 @@ static void document_write_cluster(struct writer *w)
 			      w_text(w, MSG_WHY_QUORUM, NULL));
 }
 
-static void document_write_node_counts(struct writer *w)
-{
-	const char *adopted = params_text(&w->f->run->header.environment, "adopted",
-					  NULL);
-
-	strbuf_addf(w->out, "%s\n\n", w_take(w, sentence_quorum(w->f)));
-	if (adopted)
-		w_paragraph(w, MSG_SETUP_ADOPTED, VALUES(w_name(w, adopted)));
-}
-
-void write_setup(struct writer *w)
+void write_parameters(struct writer *w)
 {
 	const struct description *d = tables_at(w, 0);
 
-	w_block_begin(w, "setup");
-	w_paragraph(w, MSG_H_SETUP, NULL);
-	document_write_node_counts(w);
+	w_block_begin(w, "parameters");
+	w_paragraph(w, MSG_H_PARAMETERS, NULL);
+	strbuf_addf(w->out, "%s\n\n", w_take(w, sentence_quorum(w->f)));
 	HEAD(w, MSG_T_PARAMETER, MSG_T_VALUE, MSG_T_ORIGIN, MSG_T_WHY);
 	document_write_cluster(w);
 	for (size_t i = 0; i < w->plan->n_topics; i++)
@@ -203,7 +144,7 @@ void write_setup(struct writer *w)
 	w_paragraph(w, d ? MSG_SETUP_TABLES : MSG_SETUP_NO_TABLES, NULL);
 	if (d)
 		write_nodes_table(w, d);
-	w_block_end(w, "setup");
+	w_block_end(w, "parameters");
 }
 
 /* ---- method ---- */
@@ -227,7 +168,6 @@ static void method_write_notes(struct writer *w)
 
 void write_method(struct writer *w)
 {
-
 	w_block_begin(w, "method");
 	w_paragraph(w, MSG_H_METHOD, NULL);
 	w_item(w, MSG_METHOD_DUE, NULL);

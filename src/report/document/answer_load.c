@@ -1,0 +1,310 @@
+/* answer_load.c - answers about the workloads: errors, throughput, latency, consumer groups. */
+#include "model/kafka_error.h"
+#include "report/document/answers.h"
+#include "report/workload_story.h"
+
+struct scheduled_load answer_load_sum(const struct writer *w,
+				      const struct answer_query *q, size_t workload)
+{
+	struct scheduled_load sum = {0};
+
+	for (size_t i = 0; i < q->n_phases; i++) {
+		const struct scheduled_load *d =
+			&w->f->workloads[workload].phases[q->phase[i]];
+
+		sum.due += d->due;
+		sum.served += d->served;
+		sum.late += d->late;
+		sum.rejected += d->rejected;
+		sum.unknown += d->unknown;
+		sum.rebalances += d->rebalances;
+		sum.redelivered += d->redelivered;
+	}
+	return sum;
+}
+
+/* ---- errors ---- */
+
+size_t answer_collect_errors(const struct writer *w, const struct answer_query *q,
+			     size_t workload, struct error_share all[ERRORS_MOST])
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < q->n_phases; i++) {
+		const struct scheduled_load *d =
+			&w->f->workloads[workload].phases[q->phase[i]];
+
+		for (size_t k = 0; k < WINDOW_ERRORS && d->errors[k].count; k++) {
+			size_t at = 0;
+
+			while (at < n && all[at].code != d->errors[k].code)
+				at++;
+			if (at == ERRORS_MOST)
+				continue;
+			if (at == n)
+				all[n++] = (struct error_share){d->errors[k].code, 0};
+			all[at].count += d->errors[k].count;
+		}
+	}
+	return n;
+}
+
+static bool errors_are_asked(const struct writer *w, const struct answer_query *q,
+			     size_t workload)
+{
+	return question_means(w, q, ANSWER_ERRORS, workload) &&
+	       workload_is_scheduled(&w->f->workloads[workload]);
+}
+
+/* The most frequent error of all workloads in a sentence; if there are others, all in a table. */
+static void errors_say_received(struct writer *w, const struct answer_query *q)
+{
+	struct error_share all[ERRORS_MOST], most = {0};
+	size_t n_rows = 0, table_at = w->out->len, whose = 0;
+
+	HEAD(w, MSG_T_CLIENT, MSG_T_ERROR, MSG_T_TIMES, MSG_T_SAYS);
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		size_t n = errors_are_asked(w, q, i) ? answer_collect_errors(w, q, i, all)
+						     : 0;
+
+		for (size_t k = 0; k < n; k++, n_rows++) {
+			w_table_row(w,
+				    VALUES(w_client(w, i),
+					   w_quote(w, kafka_error_name(all[k].code)),
+					   w_number(w, all[k].count),
+					   w_take(w, error_meaning(&w->plan->workloads[i],
+								   all[k].code))));
+			if (all[k].count > most.count) {
+				most = all[k];
+				whose = i;
+			}
+		}
+	}
+	strbuf_addch(w->out, '\n');
+	if (n_rows < 2)
+		w_take_back(w, table_at);
+	if (n_rows)
+		w_say(w, MSG_R_ERROR,
+		      VALUES(w_clients(w, &(struct ids){&(int32_t){(int32_t)whose}, 1}),
+			     w_quote(w, kafka_error_name(most.code)),
+			     w_number(w, most.count),
+			     w_take(w, error_meaning(&w->plan->workloads[whose],
+						     most.code))));
+}
+
+/* Of the workloads that had a load, and no error. */
+static void errors_say_none(struct writer *w, const struct answer_query *q)
+{
+	struct error_share all[ERRORS_MOST];
+	struct names who = {0};
+	uint64_t late = 0;
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		struct scheduled_load load;
+
+		if (!errors_are_asked(w, q, i) || answer_collect_errors(w, q, i, all))
+			continue;
+		load = answer_load_sum(w, q, i);
+		if (load.due)
+			names_add(w, &who, w_client(w, i));
+		if (w->plan->workloads[i].kind == WORKLOAD_PRODUCE)
+			late += load.late;
+	}
+	if (who.len)
+		w_say(w, late ? MSG_R_RETRIED : MSG_R_NO_ERRORS,
+		      VALUES(w_names(w, &who), w_number(w, late)));
+}
+
+/* Only writes with acks=all are refused for a small ISR. */
+static bool refusal_is_asked(const struct writer *w, const struct answer_query *q,
+			     const struct log_pattern_row *r)
+{
+	for (size_t i = 0; r->topic && i < w->plan->n_workloads; i++) {
+		const struct workload_plan *p = &w->plan->workloads[i];
+
+		if (errors_are_asked(w, q, i) && p->kind == WORKLOAD_PRODUCE &&
+		    p->acks == ACKS_ALL && strcmp(p->topic, r->topic) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* A client library hides the errors after which it retries; the brokers log them. */
+static void errors_say_refused(struct writer *w, const struct answer_query *q)
+{
+	static const char exception[] = "`NotEnoughReplicasException`";
+	const struct log_pattern_row *first = NULL, *last = NULL;
+	bool began_before = false;
+	struct ids nodes = {0};
+	uint64_t count = 0;
+
+	for (size_t i = 0; i < w->f->n_log_patterns; i++) {
+		const struct log_pattern_row *r = &w->f->log_patterns[i];
+
+		if (!refusal_is_asked(w, q, r))
+			continue;
+		began_before |= r->first_ns < q->s.from_ns;
+		if (!last || r->last_ns > last->last_ns)
+			last = r;
+		if (!log_row_is_in(r, q->s))
+			continue;
+		first = first ? first : r;
+		ids_add_once(&nodes, r->node);
+		count += r->count;
+	}
+	if (first && began_before && log_row_is_in(last, q->s)) {
+		w_say(w, MSG_R_REFUSED_LAST,
+		      VALUES(exception, w_node_name(w, last->node),
+			     w_when(w, last->last_ns)));
+	} else if (first) {
+		w_say(w, MSG_R_REFUSED,
+		      VALUES(w_form(nodes.len), w_node_names(w, &nodes),
+			     w_number(w, count), exception));
+		evidence_log_line(w, q, first, q->s);
+	}
+	ids_release(&nodes);
+}
+
+void answer_errors(struct writer *w, const struct answer_query *q)
+{
+	errors_say_received(w, q);
+	errors_say_none(w, q);
+	errors_say_refused(w, q);
+}
+
+/* ---- throughput and latency ---- */
+
+static const char *percentile_text(struct writer *w, const struct hist *h,
+				   unsigned permyriad)
+{
+	return w_length(w, hist_percentile(h, permyriad));
+}
+
+static void load_test_write_table(struct writer *w, size_t workload)
+{
+	const struct perf_finding *p = w->f->workloads[workload].perf;
+	const struct hist *h = p->latency;
+
+	HEAD(w, MSG_T_PER_SECOND, MSG_T_BEST_SECOND, MSG_T_MIB_PER_SECOND,
+	     MSG_T_MEAN_LATENCY, MSG_T_P50, MSG_T_P95, MSG_T_P99, MSG_T_MAX);
+	w_table_row(w, VALUES(w_decimal(w, p->per_s, 0), w_decimal(w, p->peak_per_s, 0),
+			      w_decimal(w,
+					workload_mib_per_s(&w->plan->workloads[workload],
+							   p->per_s),
+					2),
+			      w_length(w, (int64_t)(h->sum_ns / (double)h->count)),
+			      percentile_text(w, h, 5000), percentile_text(w, h, 9500),
+			      percentile_text(w, h, 9900), percentile_text(w, h, 10000)));
+	strbuf_addch(w->out, '\n');
+}
+
+/* With what its figures mean. */
+static void load_test_say(struct writer *w, const struct answer_query *q, size_t i)
+{
+	const struct perf_finding *p = w->f->workloads[i].perf;
+
+	if (!w_first_time(w,
+			  w_keepf(w, "load test %p %zu", (const void *)q->question, i)))
+		return;
+	if (p->from_ns == NEVER || !p->acked || !p->latency || !p->latency->count ||
+	    p->to_ns <= p->from_ns) {
+		w_say_all(w, story_throughput(w->f, i, false));
+		return;
+	}
+	w_say(w, MSG_R_THROUGHPUT,
+	      VALUES(w_clients(w, &(struct ids){&(int32_t){(int32_t)i}, 1}),
+		     w_number(w, p->acked), w_length(w, p->to_ns - p->from_ns),
+		     w_decimal(w, p->per_s, 0),
+		     w_decimal(w, workload_mib_per_s(&w->plan->workloads[i], p->per_s),
+			       2)));
+	if (p->rejected + p->unknown)
+		w_say(w, MSG_BULK_FAILED, VALUES(w_number(w, p->rejected + p->unknown)));
+	w_say(w, MSG_R_LATENCY,
+	      VALUES(percentile_text(w, p->latency, 5000),
+		     percentile_text(w, p->latency, 9900)));
+	w_say(w, p->generator_bound ? MSG_BULK_GENERATOR : MSG_R_QUEUE_FULL,
+	      VALUES(w_decimal(
+		      w, 100 * (double)p->full_ns / (double)(p->to_ns - p->from_ns), 0)));
+	load_test_write_table(w, i);
+}
+
+static void rate_say(struct writer *w, const struct answer_query *q, size_t i)
+{
+	struct scheduled_load load = answer_load_sum(w, q, i);
+	int64_t ns = 0;
+
+	for (size_t k = 0; k < q->n_phases; k++)
+		ns += w->f->phases[q->phase[k]].end_ns -
+		      w->f->phases[q->phase[k]].begin_ns;
+	if (load.due && ns > 0)
+		w_say(w, MSG_A_RATE,
+		      VALUES(w_workload_name(w, i),
+			     w_decimal(w, (double)load.served / ns_to_s(ns), 1),
+			     w_decimal(w, (double)load.due / ns_to_s(ns), 1)));
+}
+
+void answer_throughput(struct writer *w, const struct answer_query *q)
+{
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		if (!question_means(w, q, ANSWER_THROUGHPUT, i) ||
+		    w->plan->workloads[i].kind != WORKLOAD_PRODUCE)
+			continue;
+		if (w->f->workloads[i].perf)
+			load_test_say(w, q, i);
+		else if (w->f->workloads[i].measurable)
+			rate_say(w, q, i);
+	}
+}
+
+/* `phase` NULL: of the whole run. */
+static void latency_say(struct writer *w, size_t workload, const char *phase,
+			const struct hist *h)
+{
+	const char *who = w_workload_name(w, workload);
+
+	if (phase)
+		who = w_keepf(w, "%s (%s)", who, phase);
+	if (!h || h->count == 0)
+		w_say(w, MSG_A_LATENCY_NONE, VALUES(who));
+	else
+		w_say(w, MSG_A_LATENCY,
+		      VALUES(who, percentile_text(w, h, 5000),
+			     percentile_text(w, h, 9900), percentile_text(w, h, 10000)));
+}
+
+/* Of the whole run, or of each phase: percentiles of several do not add up. */
+void answer_latency(struct writer *w, const struct answer_query *q)
+{
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		const struct workload_finding *f = &w->f->workloads[i];
+
+		if (!question_means(w, q, ANSWER_LATENCY, i) || !f->measurable)
+			continue;
+		if (f->perf)
+			load_test_say(w, q, i);
+		else if (q->is_whole)
+			latency_say(w, i, NULL, f->run.latency);
+		else
+			for (size_t k = 0; k < q->n_phases; k++)
+				latency_say(w, i,
+					    q->n_phases > 1 ? w_phase_name(w, q->phase[k])
+							    : NULL,
+					    f->phases[q->phase[k]].latency);
+	}
+}
+
+void answer_group(struct writer *w, const struct answer_query *q)
+{
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		const struct workload_plan *p = &w->plan->workloads[i];
+		struct scheduled_load load;
+
+		if (!question_means(w, q, ANSWER_GROUP, i) ||
+		    p->kind != WORKLOAD_CONSUME || !p->group)
+			continue;
+		load = answer_load_sum(w, q, i);
+		w_say(w, MSG_A_GROUP,
+		      VALUES(w_client(w, i), w_number(w, load.rebalances),
+			     w_number(w, load.redelivered)));
+	}
+}

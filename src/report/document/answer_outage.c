@@ -1,0 +1,428 @@
+/* answer_outage.c - did the workloads go on? Those that went through the same share a sentence. */
+#include "report/document/answers.h"
+
+#include "analyse/partition_history.h"
+#include "analyse/spans.h"
+#include "base/mem.h"
+
+/* ---- the end of a span ---- */
+
+/* The last period of `s`. */
+static struct period period_at_end(const struct findings *f, size_t workload,
+				   struct span s)
+{
+	struct period *all, last = {.state = AVAILABILITY_NOT_MEASURED};
+	size_t len = availability_periods(f, workload, &all);
+
+	for (size_t i = 0; i < len && all[i].from_ns < s.to_ns; i++)
+		last = all[i];
+	free(all);
+	return last;
+}
+
+/* `s` without the outage at its end that availability_within() counts to what follows. */
+static struct span span_without_next_outage(const struct findings *f, size_t workload,
+					    struct span s)
+{
+	struct period last = period_at_end(f, workload, s);
+	struct availability_sum with, without;
+
+	if (!availability_is_out(last.state) || last.from_ns <= s.from_ns)
+		return s;
+	with = availability_within(f, workload, s);
+	without = availability_within(f, workload,
+				      (struct span){s.from_ns, last.from_ns});
+	if (with.ns[last.state] > without.ns[last.state])
+		return s;
+	return span_without_next_outage(f, workload,
+					(struct span){s.from_ns, last.from_ns});
+}
+
+enum availability availability_at_end(const struct findings *f, size_t workload,
+				      struct span s)
+{
+	return period_at_end(f, workload, span_without_next_outage(f, workload, s)).state;
+}
+
+/* ---- what a workload went through ---- */
+
+struct course {
+	size_t workload;
+	/* Its sentence; of an outage, what the workload could not do. MSG_COUNT: it has been told. */
+	enum msg_id what;
+	/* Of its longest outage; NULL: it had none. */
+	const struct window *window;
+	int64_t length_ns, bar_ns;
+	/* Other partitions were served for a part of that outage; for most of it. */
+	bool is_uneven, is_partial;
+	/* Of that outage, or of the time without anything to read. */
+	struct span extent;
+	const char *why;
+};
+
+/* The ISR in the middle of the outage, if it is the reason. NULL: it does not show it. */
+static const char *reason_below_min_isr(struct writer *w, const struct window *x)
+{
+	size_t topic = w->f->workloads[x->workload].topic;
+	int64_t at_ns = x->from_latest_ns / 2 + x->to_earliest_ns / 2;
+	const struct partition_step *s =
+		x->operation != OPERATION_PRODUCE
+			? NULL
+			: partition_step_at(
+				  partition_history_of(w->f, topic, x->partition), at_ns);
+	struct setting_value least;
+
+	if (!s)
+		return NULL;
+	least = topic_min_isr_at(&w->f->run->settings, w->plan->topics[topic].name,
+				 s->replicas.len, at_ns);
+	if (!least.source || (int64_t)s->isr.len >= least.value)
+		return NULL;
+	return w_text(
+		w, MSG_R_BELOW_MIN_ISR,
+		VALUES(w_number(w, s->isr.len), w_number(w, (uint64_t)least.value)));
+}
+
+/* Its meaning, in other words where that has a term which the document has not explained. */
+static const char *reason_in_plain_words(struct writer *w, const struct window *x,
+					 enum reason r)
+{
+	const char *isr = r == REASON_BELOW_MIN_ISR ? reason_below_min_isr(w, x) : NULL;
+
+	if (isr)
+		return isr;
+	if (r == REASON_NO_QUORUM &&
+	    operation_targets(x->operation) != TARGETS_PARTITIONS)
+		return w_text(w, MSG_R_NO_CONTROLLER, NULL);
+	if (r == REASON_REBALANCE)
+		return w_text(w, MSG_R_REBALANCE, NULL);
+	if (r == REASON_COORDINATOR_GONE)
+		return w_text(w, MSG_R_NO_COORDINATOR, NULL);
+	if (r == REASON_CLIENT_ARTEFACT)
+		return w_text(w, MSG_R_CLIENT_SLOW, NULL);
+	return w_name(w, reason_meaning_in(r, w->lang));
+}
+
+/* The reason with the most time beside `first` and the one that the outage began with. */
+static enum reason reason_beside(const struct window *x, enum reason first)
+{
+	enum reason most = first;
+
+	for (unsigned r = 0; r < REASON_COUNT; r++)
+		if (r != first && r != x->why.first &&
+		    (most == first || x->why.ns[r] > x->why.ns[most]))
+			most = (enum reason)r;
+	return most;
+}
+
+/* The main reason; before it the first one if that took a tenth of the time, or else after it the
+ * next one if that took a quarter. */
+static const char *outage_in_plain_words(struct writer *w, const struct window *x)
+{
+	int64_t length_ns = window_length_ns(x);
+	enum reason first = 10 * x->why.first_ns >= length_ns ? x->why.first
+							      : x->why.reason;
+	enum reason then = first == x->why.reason ? reason_beside(x, first)
+						  : x->why.reason;
+
+	if (then == first || (then != x->why.reason && 4 * x->why.ns[then] < length_ns))
+		return reason_in_plain_words(w, x, first);
+	return w_text(w, MSG_R_FIRST_THEN,
+		      VALUES(reason_in_plain_words(w, x, first),
+			     reason_in_plain_words(w, x, then)));
+}
+
+static enum msg_id outage_effect(const struct window *x, bool is_partial)
+{
+	if (x->why.reason == REASON_SLOWED || x->why.reason == REASON_ANSWERS_LATE)
+		return MSG_R_NOT_IN_TIME;
+	if (x->operation == OPERATION_PRODUCE)
+		return is_partial ? MSG_R_SOME_WRITES : MSG_R_NO_WRITES;
+	if (operation_targets(x->operation) == TARGETS_PARTITIONS)
+		return is_partial ? MSG_R_SOME_READS : MSG_R_NO_READS;
+	return MSG_R_NO_ANSWERS;
+}
+
+/* Of partitions that were out for about as long within `s`, the one that was out longest in all:
+ * questions about different phases then give one length for one outage. */
+static void course_take_longest(struct course *c, const struct findings *f, struct span s,
+				int64_t within_ns)
+{
+	const struct workload_finding *load = &f->workloads[c->workload];
+
+	for (size_t i = 0; operation_targets(load->operation) == TARGETS_PARTITIONS &&
+			   i < load->n_windows;
+	     i++) {
+		const struct window *x = &load->windows[i];
+		struct span whole = {window_start_ns(x), window_end_ns(x)};
+
+		if (window_length_ns(x) > window_length_ns(c->window) &&
+		    2 * spans_covered(&whole, 1, s.from_ns, s.to_ns) >= within_ns) {
+			c->window = x;
+			c->extent = whole;
+		}
+	}
+}
+
+/* When did a consumer cease to get records, if it had none to read until its outage? Then nobody
+ * saw the start of the outage. NEVER: it had some. */
+static int64_t course_starved_since_ns(const struct findings *f, const struct course *c)
+{
+	struct span before = {f->begin_ns, c->extent.from_ns};
+	struct period p = period_at_end(f, c->workload, before);
+
+	return p.state == AVAILABILITY_NOTHING_TO_READ ? p.from_ns : NEVER;
+}
+
+static void course_set_outage(struct writer *w, struct course *c, struct span s,
+			      const struct setbacks *worst)
+{
+	int64_t late_ns = w->plan->workloads[c->workload].late_after_ns, starved_ns;
+
+	c->window = worst->outage.window;
+	c->extent = worst->extent;
+	course_take_longest(c, w->f, s, worst->outage.ns);
+	c->bar_ns = window_bar_ns(c->window);
+	c->why = outage_in_plain_words(w, c->window);
+	c->is_uneven = 10 * window_total_ns(w->f, c->window, c->extent) <
+		       9 * (c->extent.to_ns - c->extent.from_ns);
+	c->is_partial = c->is_uneven &&
+			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
+	c->length_ns = c->extent.to_ns - c->extent.from_ns;
+	starved_ns = c->is_partial || c->window->open ? NEVER
+						      : course_starved_since_ns(w->f, c);
+	if (starved_ns != NEVER) {
+		c->what = MSG_R_NOTHING_TO_READ;
+		c->extent.from_ns = starved_ns;
+		c->why = w_text(w, MSG_R_FIRST_THEN,
+				VALUES(w_text(w, MSG_R_NONE_ACKED, NULL),
+				       reason_in_plain_words(w, c->window,
+							     c->window->why.reason)));
+		return;
+	}
+	if (c->extent.from_ns + late_ns < s.from_ns && c->extent.to_ns <= s.to_ns &&
+	    !c->window->open)
+		c->what = MSG_R_RESUMED;
+	else
+		c->what = outage_effect(c->window, c->is_partial);
+}
+
+static struct course course_of(struct writer *w, const struct answer_query *q, size_t i)
+{
+	struct span s = span_without_next_outage(w->f, i, q->s);
+	struct availability_sum sum = availability_within(w->f, i, q->s);
+	struct scheduled_load load = answer_load_sum(w, q, i);
+	struct course c = {.workload = i, .why = ""};
+	struct setbacks worst = {0};
+
+	setbacks_add(&worst, w->f, i, s);
+	if (availability_is_out(sum.state) && worst.outage.window) {
+		course_set_outage(w, &c, s, &worst);
+	} else if (availability_is_out(sum.state)) {
+		c.what = MSG_R_STILL_OUT;
+	} else if (worst.nothing_to_read.to_ns > worst.nothing_to_read.from_ns) {
+		c.what = MSG_R_NOTHING_TO_READ;
+		c.extent = worst.nothing_to_read;
+		c.why = w_text(w, MSG_R_NONE_ACKED, NULL);
+	} else if (load.due == 0) {
+		c.what = MSG_R_IDLE;
+	} else if (worst.silence.window) {
+		c.what = MSG_R_SOME_BROKERS;
+	} else {
+		c.what = load.served < load.due ? MSG_R_NOT_ALL_IN_TIME : MSG_R_SERVED;
+	}
+	return c;
+}
+
+/* ---- sentences ---- */
+
+static bool course_is_open(const struct course *c)
+{
+	return c->window && c->window->open &&
+	       c->extent.to_ns == window_end_ns(c->window);
+}
+
+/* Is its sentence of the form "could not ... for ..."? */
+static bool course_is_told_as_outage(const struct course *c)
+{
+	return c->window && c->what != MSG_COUNT && c->what != MSG_R_RESUMED &&
+	       c->what != MSG_R_NOTHING_TO_READ;
+}
+
+/* Outages with one reason share a sentence, whatever each workload could not do. */
+static bool courses_match(const struct course *a, const struct course *b)
+{
+	bool are_outages = course_is_told_as_outage(a) && course_is_told_as_outage(b);
+
+	return (a->what == b->what || are_outages) && strcmp(a->why, b->why) == 0 &&
+	       course_is_open(a) == course_is_open(b) &&
+	       a->extent.from_ns <= b->extent.to_ns &&
+	       b->extent.from_ns <= a->extent.to_ns;
+}
+
+/* Workloads that share a sentence. */
+struct course_group {
+	/* With the effect that they have in common. */
+	struct course longest;
+	/* All their outages lie in it. */
+	struct span extent;
+	struct ids workloads;
+	/* Their names, with a remark where only some partitions were out. */
+	struct names remarked;
+};
+
+static void course_group_add(struct writer *w, struct course_group *g,
+			     const struct course *c)
+{
+	enum msg_id what = c->what == g->longest.what ? c->what : MSG_R_NO_ANSWERS;
+	const char *name = w_client(w, c->workload);
+
+	ids_add(&g->workloads, (int32_t)c->workload);
+	names_add(w, &g->remarked,
+		  c->is_partial ? w_text(w, MSG_C_IN_PART, VALUES(name)) : name);
+	if (c->length_ns > g->longest.length_ns)
+		g->longest = *c;
+	g->longest.what = what;
+	if (c->extent.from_ns < g->extent.from_ns)
+		g->extent.from_ns = c->extent.from_ns;
+	if (c->extent.to_ns > g->extent.to_ns)
+		g->extent.to_ns = c->extent.to_ns;
+}
+
+static const char *course_group_length(struct writer *w, const struct course_group *g)
+{
+	const struct course *c = &g->longest;
+	bool is_vague = length_is_vague(c->length_ns, c->bar_ns);
+	const char *length = w_length(w, c->length_ns + (is_vague ? c->bar_ns : 0));
+
+	return is_vague || c->is_uneven || g->workloads.len > 1
+		       ? w_text(w, MSG_R_UP_TO, VALUES(length))
+		       : length;
+}
+
+static void course_group_say(struct writer *w, const struct course_group *g)
+{
+	const struct course *c = &g->longest;
+	const char *n = w_form(g->workloads.len), *effect;
+	const char *from = w_when(w, g->extent.from_ns), *to = w_when(w, g->extent.to_ns);
+	const char *subject = c->what == MSG_R_NO_ANSWERS
+				      ? w_text(w, MSG_WHO_CLIENTS,
+					       VALUES(w_names(w, &g->remarked), n))
+				      : w_clients(w, &g->workloads);
+
+	if (c->what == MSG_R_RESUMED) {
+		w_say(w, c->what,
+		      VALUES(subject, n, to, course_group_length(w, g), c->why));
+		return;
+	}
+	effect = w_text(w, c->what, VALUES(subject, n, from, to, c->why));
+	if (!course_is_told_as_outage(c))
+		w_say_text(w, effect[strlen(effect) - 1] == '.'
+				      ? effect
+				      : w_keepf(w, "%s.", effect));
+	else if (course_is_open(c))
+		w_say(w, MSG_R_OUT_OPEN, VALUES(effect, from, c->why));
+	else
+		w_say(w, MSG_R_OUT,
+		      VALUES(effect, course_group_length(w, g), from, to, c->why));
+}
+
+static const char *course_key(struct writer *w, const struct course *c)
+{
+	return w_keepf(w, "outage %p", (const void *)c->window);
+}
+
+/* The first of `all`, together with the later ones that match it. */
+static void courses_say_first(struct writer *w, struct course *all, size_t len)
+{
+	const struct course first = all[0];
+	struct course_group g = {.longest = first, .extent = first.extent};
+
+	for (struct course *c = all; c < all + len; c++)
+		if (courses_match(&first, c)) {
+			course_group_add(w, &g, c);
+			(void)w_first_time(w, course_key(w, c));
+			c->what = MSG_COUNT;
+		}
+	course_group_say(w, &g);
+	ids_release(&g.workloads);
+}
+
+/* ---- evidence ---- */
+
+static void courses_write_table(struct writer *w, const struct answer_query *q,
+				const struct course *all, size_t len)
+{
+	HEAD(w, MSG_T_CLIENT, MSG_T_SERVED, MSG_T_LATE, MSG_T_FAILED,
+	     MSG_T_LONGEST_WHOLE);
+	for (const struct course *c = all; c < all + len; c++) {
+		struct scheduled_load load = answer_load_sum(w, q, c->workload);
+
+		w_table_row(w, VALUES(w_client(w, c->workload),
+				      w_out_of(w, load.served, load.due),
+				      w_number(w, load.late),
+				      w_number(w, load.rejected + load.unknown),
+				      c->window ? w_take(w, sentence_length(c->length_ns,
+									    c->bar_ns))
+						: "—"));
+	}
+	strbuf_addch(w->out, '\n');
+}
+
+/* A rebalance that takes long has waited for a member; the coordinator's log says when it gave up. */
+static void course_quote_group_log(struct writer *w, const struct answer_query *q,
+				   const struct course *c)
+{
+	const char *group = w->plan->workloads[c->workload].group;
+
+	if (!c->window || c->window->why.reason != REASON_REBALANCE || !group)
+		return;
+	for (size_t i = 0; i < w->f->n_log_patterns; i++) {
+		const struct log_pattern_row *r = &w->f->log_patterns[i];
+
+		if (r->subject == LOG_ABOUT_GROUP && log_row_is_in(r, c->extent) &&
+		    strstr(r->line, w_keepf(w, " group %s ", group))) {
+			if (w_first_time(w, r->line))
+				evidence_log_line(w, q, r, c->extent);
+			return;
+		}
+	}
+}
+
+void answer_outage(struct writer *w, const struct answer_query *q)
+{
+	struct course *all = xcalloc(w->plan->n_workloads + 1, sizeof(*all));
+	size_t len = 0;
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		if (question_means(w, q, ANSWER_OUTAGE, i) &&
+		    workload_is_scheduled(&w->f->workloads[i]))
+			all[len++] = course_of(w, q, i);
+	if (len)
+		courses_write_table(w, q, all, len);
+	for (size_t i = 0; i < len; i++) {
+		course_quote_group_log(w, q, &all[i]);
+		if (all[i].what != MSG_COUNT)
+			courses_say_first(w, all + i, len - i);
+	}
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		if (question_means(w, q, ANSWER_OUTAGE, i) &&
+		    !w->f->workloads[i].measurable && !w->f->workloads[i].perf)
+			w_say(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
+	free(all);
+}
+
+void answer_longest_outage(struct writer *w, const struct answer_query *q,
+			   size_t workload)
+{
+	struct course c = course_of(w, q, workload);
+
+	if (c.window && !w_first_time(w, course_key(w, &c))) {
+		w_say(w, MSG_C_LONGEST_TOLD,
+		      VALUES(w_client(w, workload),
+			     w_take(w, sentence_length(c.length_ns, c.bar_ns))));
+		return;
+	}
+	w_say(w, MSG_C_LONGEST, NULL);
+	courses_say_first(w, &c, 1);
+}

@@ -1,0 +1,119 @@
+/* answer_quorum.c - who was the active controller, or why none was. */
+#include "report/cluster_story.h"
+#include "report/document/answers.h"
+
+#include "analyse/spans.h"
+
+enum { CONTROLLERS_SHOWN = 12 };
+
+const struct controller_span *controller_at_end(const struct findings *f, struct span s)
+{
+	if (!f->observed || spans_covered(f->gaps, f->n_gaps, s.to_ns - 1, s.to_ns))
+		return NULL;
+	return controller_span_at(f, s.to_ns - 1);
+}
+
+/* "kafka2 (epoch 5)"; the first one explains the term. */
+static const char *controller_name(struct writer *w, const struct controller_span *c)
+{
+	return w_text(w,
+		      w_first_time(w, "epoch") ? MSG_R_EPOCH_FIRST : MSG_CONTROLLER_SPAN,
+		      VALUES(w_node_name(w, c->node), w_keepf(w, "%d", c->epoch)));
+}
+
+/* "": a majority may have been running. */
+static const char *quorum_shortage(struct writer *w, int64_t at_ns)
+{
+	const struct topology *t = &w->f->run->header.topology;
+	size_t voters = topology_voters(t), running = 0;
+
+	for (size_t i = 0; i < t->len; i++) {
+		enum node_state state = node_state_before(w->f, i, at_ns);
+
+		running += (t->nodes[i].roles & ROLE_CONTROLLER) &&
+			   state != NODE_STOPPED && state != NODE_PAUSED;
+	}
+	if (running >= quorum_majority(voters))
+		return "";
+	return w_text(w, MSG_R_FEW_VOTERS,
+		      VALUES(w_number(w, running), w_number(w, voters),
+			     w_number(w, quorum_majority(voters))));
+}
+
+static void controller_say_none(struct writer *w, const struct controller_span *c,
+				struct span s)
+{
+	const char *from = w_when(w, c->from_ns), *why = quorum_shortage(w, s.to_ns);
+
+	if (c->to_ns >= w->f->end_ns)
+		w_say(w, MSG_R_NONE_TO_THE_END, VALUES(from, why));
+	else
+		w_say(w, MSG_R_NONE_ACTIVE, VALUES(from, w_when(w, c->to_ns), why));
+}
+
+/* `c` is not the first of the run. A moment between two controllers is only the election. */
+static void controller_say_new(struct writer *w, const struct controller_span *c)
+{
+	const struct controller_span *before = c - 1;
+	int64_t without_ns = before->node < 0 ? before->to_ns - before->from_ns : 0;
+
+	if (without_ns && without_ns < NS_PER_S / 2 && before > w->f->controllers)
+		before--;
+	if (before->node >= 0 && before->node != c->node)
+		w_say(w, MSG_R_TOOK_OVER,
+		      VALUES(controller_name(w, c), w_when(w, c->from_ns),
+			     w_node_name(w, before->node)));
+	else if (without_ns)
+		w_say(w, MSG_R_ELECTED,
+		      VALUES(controller_name(w, c), w_when(w, c->from_ns),
+			     w_length(w, without_ns)));
+	else
+		w_say(w, MSG_CONTROLLER_WAS, VALUES(controller_name(w, c)));
+}
+
+static void controllers_write_table(struct writer *w, const struct controller_span *first,
+				    const struct controller_span *last)
+{
+	HEAD(w, MSG_T_FROM, MSG_T_TO, MSG_ROW_CONTROLLER);
+	for (const struct controller_span *c = first;
+	     c <= last && c < first + CONTROLLERS_SHOWN; c++)
+		w_table_row(w, VALUES(w_when(w, c->from_ns), w_when(w, c->to_ns),
+				      c->node < 0
+					      ? w_text(w, MSG_STATE_NO_CONTROLLER, NULL)
+					      : w_take(w, sentence_controller(w->f, c))));
+	strbuf_addch(w->out, '\n');
+	if (last - first >= CONTROLLERS_SHOWN)
+		w_paragraph(w, MSG_LEFT_OUT,
+			    VALUES(w_number(w, (uint64_t)(last - first) + 1 -
+						       CONTROLLERS_SHOWN)));
+}
+
+void answer_controller(struct writer *w, const struct answer_query *q)
+{
+	const struct controller_span *first = controller_span_at(w->f, q->s.from_ns);
+	const struct controller_span *last = controller_at_end(w->f, q->s);
+	size_t changes = findings_controller_changes(w->f, q->s.from_ns, q->s.to_ns);
+
+	if (!w->f->observed) {
+		w_say(w, MSG_NOT_OBSERVED, NULL);
+		return;
+	}
+	if (!first || !last ||
+	    spans_covered(w->f->gaps, w->f->n_gaps, q->s.from_ns, q->s.to_ns)) {
+		w_say_all(w, sentences_of(sentence_controllers(w->f, q->s)));
+		return;
+	}
+	if (last->node < 0)
+		controller_say_none(w, last, q->s);
+	else if (first == last)
+		w_say(w, MSG_CONTROLLER_SAME, VALUES(controller_name(w, last)));
+	else if (changes > 1)
+		w_say(w, MSG_R_CONTROLLERS,
+		      VALUES(w_number(w, changes), controller_name(w, last)));
+	else
+		controller_say_new(w, last);
+	if (last - first > 2)
+		controllers_write_table(w, first, last);
+	if (!q->is_whole || last - first <= 2)
+		evidence_quorum(w, q);
+}

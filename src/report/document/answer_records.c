@@ -1,0 +1,220 @@
+/* answer_records.c - answers about the records, their replicas, and the expectations. */
+#include "report/document/answers.h"
+#include "report/records_story.h"
+
+#include "analyse/losses.h"
+
+/* ---- sent and stored ---- */
+
+static void story_add_lost(struct sentences *list, const char *who,
+			   const struct reconciliation *s)
+{
+	if (s->acked == 0)
+		sentences_add(list, 0, MESSAGE(LOST_NO_ACKS, message_text(who)));
+	else if (s->lost)
+		sentences_add(list, 0,
+			      MESSAGE(LOST_SOME, message_text(who),
+				      message_number(s->lost), message_number(s->acked)));
+	else if (!s->unverified)
+		sentences_add(
+			list, 0,
+			MESSAGE(LOST_NONE, message_text(who), message_number(s->acked)));
+	if (s->unverified)
+		sentences_add(list, 0,
+			      MESSAGE(LOST_NOBODY_KNOWS, message_text(who),
+				      message_number(s->acked),
+				      message_number(s->unverified)));
+}
+
+/* Of the largest loss of a producer. */
+static void story_add_loss_cause(struct sentences *list, const struct findings *f,
+				 size_t workload)
+{
+	const struct loss *largest = NULL;
+
+	for (size_t i = 0; i < f->n_losses; i++)
+		if (f->losses[i].workload == workload &&
+		    (!largest || f->losses[i].records > largest->records))
+			largest = &f->losses[i];
+	if (largest)
+		sentences_add(list, 0,
+			      MESSAGE(WHY_CAUSE, sentence_loss_cause(f, largest)));
+}
+
+struct sentences story_reconciliation(const struct findings *f,
+				      const struct reconciliation *s, bool all)
+{
+	const char *who = f->run->header.plan.workloads[s->workload].name;
+	struct sentences list = {0}, wrong = all ? story_wrong_records(f, s) : list;
+
+	story_add_lost(&list, who, s);
+	for (size_t i = 0; i < wrong.len; i++)
+		sentences_add(&list, wrong.at[i].flags, message_copy(&wrong.at[i].text));
+	sentences_release(&wrong);
+	if (!all)
+		story_add_loss_cause(&list, f, s->workload);
+	if (!all && s->rejected_found)
+		sentences_add(&list, 0,
+			      MESSAGE(STORY_WHY, message_text(who),
+				      MESSAGE(RECORDS_CONTRADICTION,
+					      message_number(s->rejected_found))));
+	if (s->unaccounted)
+		sentences_add(&list, 0,
+			      MESSAGE(R_UNACCOUNTED, message_text(who),
+				      message_number(s->unaccounted)));
+	if (s->duplicated)
+		sentences_add(&list, 0,
+			      MESSAGE(DOUBLED_SOME, message_number(s->duplicated),
+				      message_text(who)));
+	else if (all && f->settled)
+		sentences_add(&list, 0, MESSAGE(DOUBLED_NONE, message_text(who)));
+	if (s->reordered)
+		sentences_add(&list, 0,
+			      MESSAGE(REORDERED_SOME, message_number(s->reordered),
+				      message_text(who)));
+	else if (all && f->settled)
+		sentences_add(&list, 0, MESSAGE(REORDERED_NONE, message_text(who)));
+	return list;
+}
+
+static bool transactions_are_broken(const struct transactions_finding *x)
+{
+	return x && (x->torn || x->aborted_visible || x->not_copied);
+}
+
+static enum verdict reconciliation_verdict(const struct findings *f,
+					   const struct reconciliation *s, bool strict)
+{
+	const struct transactions_finding *x = findings_transactions(f, s->workload);
+
+	if (s->lost || transactions_are_broken(x) ||
+	    (strict && (s->duplicated || s->reordered || (x && x->copied_again))))
+		return VERDICT_FAIL;
+	if (!f->settled || !s->acked || s->unverified || s->unaccounted ||
+	    s->rejected_found)
+		return VERDICT_INCONCLUSIVE;
+	return VERDICT_PASS;
+}
+
+static enum verdict replicas_verdict(const struct replicas_finding *r)
+{
+	return r->differ              ? VERDICT_FAIL
+	       : r->len && !r->unread ? VERDICT_PASS
+				      : VERDICT_INCONCLUSIVE;
+}
+
+enum verdict records_verdict(const struct writer *w, const struct answer_query *q,
+			     bool strict)
+{
+	bool of_replicas = !strict && question_has_answer(q, ANSWER_REPLICAS);
+	bool of_records = question_has_answer(q, ANSWER_RECONCILIATION);
+	size_t n[VERDICT_INCONCLUSIVE + 1] = {0};
+
+	for (size_t i = 0; (of_records || !of_replicas) && i < w->f->n_reconciliations;
+	     i++) {
+		const struct reconciliation *s = &w->f->reconciliations[i];
+
+		if (!of_records ||
+		    question_means(w, q, ANSWER_RECONCILIATION, s->workload))
+			n[reconciliation_verdict(w->f, s, strict)]++;
+	}
+	if (of_replicas)
+		n[replicas_verdict(&w->f->replicas)]++;
+	return n[VERDICT_FAIL]                               ? VERDICT_FAIL
+	       : n[VERDICT_INCONCLUSIVE] || !n[VERDICT_PASS] ? VERDICT_INCONCLUSIVE
+							     : VERDICT_PASS;
+}
+
+static void records_write_table(struct writer *w, const struct answer_query *q)
+{
+	HEAD(w, MSG_T_CLIENT, MSG_T_PRODUCED, MSG_T_ACKED, MSG_T_LOST, MSG_T_UNVERIFIED,
+	     MSG_T_DUPLICATED, MSG_T_REORDERED);
+	for (size_t i = 0; i < w->f->n_reconciliations; i++) {
+		const struct reconciliation *s = &w->f->reconciliations[i];
+
+		if (question_means(w, q, ANSWER_RECONCILIATION, s->workload))
+			w_table_row(w, VALUES(w_client(w, s->workload),
+					      w_number(w, s->produced),
+					      w_number(w, s->acked), w_number(w, s->lost),
+					      w_number(w, s->unverified),
+					      w_number(w, s->duplicated),
+					      w_number(w, s->reordered)));
+	}
+	strbuf_addch(w->out, '\n');
+}
+
+void answer_reconciliation(struct writer *w, const struct answer_query *q)
+{
+	struct names intact = {0};
+	size_t n_asked = 0;
+	uint64_t acked = 0;
+
+	for (size_t i = 0; i < w->f->n_reconciliations; i++) {
+		const struct reconciliation *s = &w->f->reconciliations[i];
+		const struct transactions_finding *x = findings_transactions(w->f,
+									     s->workload);
+
+		if (!question_means(w, q, ANSWER_RECONCILIATION, s->workload))
+			continue;
+		n_asked++;
+		if (reconciliation_verdict(w->f, s, true) == VERDICT_PASS) {
+			names_add(w, &intact, w_client(w, s->workload));
+			acked += s->acked;
+		} else {
+			w_say_all(w, story_reconciliation(w->f, s, false));
+			if (s->lost)
+				(void)w_first_time(w, "cause of a loss");
+		}
+		if (x)
+			w_say_all(w, sentences_of(sentence_transactions(w->f, x)));
+	}
+	if (intact.len)
+		w_say(w, MSG_R_INTACT, VALUES(w_number(w, acked), w_names(w, &intact)));
+	if (n_asked)
+		records_write_table(w, q);
+}
+
+/* Those that differ are listed below the sentence. */
+void answer_replicas(struct writer *w, UNUSED const struct answer_query *q)
+{
+	struct sentences all = story_replicas(w->f);
+
+	w_say_all(w, sentences_of(message_copy(&all.at[0].text)));
+	for (size_t i = 1; i < all.len && i <= NAMES_SHOWN; i++)
+		w_sentence(w, message_copy(&all.at[i].text));
+	if (all.len > 1)
+		strbuf_addch(w->out, '\n');
+	sentences_release(&all);
+}
+
+/* ---- expectations ---- */
+
+static bool is_asked(const struct answer_query *q, int phase)
+{
+	for (size_t i = 0; i < q->n_phases; i++)
+		if (phase == (int)q->phase[i])
+			return true;
+	return q->is_whole;
+}
+
+void answer_expectations(struct writer *w, const struct answer_query *q)
+{
+	const struct verdicts *v = &w->loaded->v;
+	size_t n = 0, held = 0;
+
+	for (const struct expect_result *j = v->expect_result;
+	     v->len && j < v->expect_result + v->len; j++) {
+		if (!is_asked(q, j->expect->phase))
+			continue;
+		n++;
+		held += j->verdict == VERDICT_PASS;
+		w_item(w, MSG_A_EXPECT_ROW,
+		       VALUES(w_quote(w, j->expect->text),
+			      w_take(w, sentence_verdict(j->verdict)),
+			      w_message(w, &j->observed)));
+	}
+	w_say(w, n ? MSG_A_EXPECT : MSG_A_EXPECT_NONE,
+	      VALUES(w_number(w, held), w_number(w, n)));
+	if (n)
+		strbuf_addch(w->out, '\n');
+}

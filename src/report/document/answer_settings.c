@@ -1,0 +1,91 @@
+/* answer_settings.c - what the settings of the cluster and of a workload mean. */
+#include "report/cluster_story.h"
+#include "report/document/answers.h"
+
+enum msg_id acks_meaning(enum acks acks)
+{
+	static const enum msg_id meanings[] = {[ACKS_NONE] = MSG_WHY_ACKS_NONE,
+					       [ACKS_LEADER] = MSG_WHY_ACKS_ONE,
+					       [ACKS_ALL] = MSG_WHY_ACKS_ALL};
+
+	return meanings[acks];
+}
+
+enum msg_id property_meaning(const char *name)
+{
+	static const struct {
+		const char *name;
+		enum msg_id meaning;
+	} properties[] = {
+		{"linger.ms", MSG_WHY_LINGER},
+		{"batch.size", MSG_WHY_BATCH_SIZE},
+		{"compression.type", MSG_WHY_COMPRESSION},
+		{"compression.codec", MSG_WHY_COMPRESSION},
+		{"max.in.flight", MSG_WHY_IN_FLIGHT},
+		{"max.in.flight.requests.per.connection", MSG_WHY_IN_FLIGHT},
+		{"message.timeout.ms", MSG_WHY_MESSAGE_TIMEOUT},
+		{"delivery.timeout.ms", MSG_WHY_MESSAGE_TIMEOUT},
+		{"session.timeout.ms", MSG_WHY_SESSION_TIMEOUT},
+	};
+
+	for (size_t i = 0; i < ARRAY_LEN(properties); i++)
+		if (strcmp(properties[i].name, name) == 0)
+			return properties[i].meaning;
+	return MSG_WHY_OTHER;
+}
+
+static void setting_say(struct writer *w, const char *name, const char *value,
+			enum msg_id meaning)
+{
+	w_say(w, MSG_R_SETTING,
+	      VALUES(w_quote(w, w_keepf(w, "%s=%s", name, value)),
+		     w_text(w, meaning, NULL)));
+}
+
+/* Those that kchaos has words for, with the values that applied. */
+static void settings_say_workload(struct writer *w, const struct workload_plan *p)
+{
+	if (p->kind == WORKLOAD_PRODUCE)
+		setting_say(w, "acks", acks_name(p->acks), acks_meaning(p->acks));
+	for (size_t i = 0; i < p->config.len; i++) {
+		const struct param *x = &p->config.item[i];
+		const struct config_warning *change = workload_config_change(p, x->name);
+
+		if (property_meaning(x->name) != MSG_WHY_OTHER &&
+		    !(change && change->is_ignored))
+			setting_say(w, x->name, change ? change->effective : x->text,
+				    property_meaning(x->name));
+	}
+}
+
+static void settings_say_tolerance(struct writer *w)
+{
+	size_t list_at = w->out->len,
+	       voters = topology_voters(&w->f->run->header.topology);
+
+	w_say(w, MSG_R_QUORUM_NEEDS,
+	      VALUES(w_number(w, quorum_majority(voters)), w_number(w, voters),
+		     w_number(w, quorum_minority(voters))));
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		w_sentence(w, sentence_tolerance(w->f, i));
+	if (w->out->len == list_at)
+		return;
+	w_say(w, MSG_R_BY_SETTINGS, NULL);
+	strbuf_addch(w->out, '\n');
+}
+
+void answer_settings(struct writer *w, const struct answer_query *q)
+{
+	for (size_t i = 0; i < q->question->n_answers; i++) {
+		const struct answer_plan *a = &q->question->answers[i];
+		const struct workload_plan *p = a->of ? plan_workload(w->plan, a->of)
+						      : NULL;
+
+		if (answer_find(a->kind) != ANSWER_SETTINGS)
+			continue;
+		if (p)
+			settings_say_workload(w, p);
+		else
+			settings_say_tolerance(w);
+	}
+}

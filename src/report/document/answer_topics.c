@@ -1,0 +1,223 @@
+/* answer_topics.c - answers about topics: leaders, ISR, and what partitions and replicas are for. */
+#include "report/cluster_story.h"
+#include "report/document/answers.h"
+
+#include "analyse/partition_history.h"
+
+enum { MOVES_LISTED = 8 /* of a topic */ };
+
+const struct isr_step *isr_step_at(const struct topic_finding *t, int64_t at_ns)
+{
+	const struct isr_step *last = NULL;
+
+	for (size_t i = 0; i < t->n_steps && t->steps[i].at_ns < at_ns; i++)
+		last = &t->steps[i];
+	return last;
+}
+
+/* ---- leaders ---- */
+
+static size_t partitions_with_new_leader(const struct topic_finding *t, struct span s)
+{
+	struct ids moved = {0};
+	size_t n;
+
+	for (const struct leader_step *x = t->leaders;
+	     t->n_leaders && x < t->leaders + t->n_leaders; x++)
+		if (!x->first && x->from != x->node && x->at_ns >= s.from_ns &&
+		    x->at_ns < s.to_ns)
+			ids_add_once(&moved, x->partition);
+	n = moved.len;
+	ids_release(&moved);
+	return n;
+}
+
+/* Returns how many are left out. */
+static size_t leaders_write_rows(struct writer *w, size_t topic, struct span s)
+{
+	struct leader_move moves[MOVES_LISTED];
+	size_t n = leader_moves_find(&w->f->topics[topic], s, false, moves, MOVES_LISTED);
+
+	for (size_t i = 0; i < n && i < MOVES_LISTED; i++)
+		w_table_row(w, VALUES(w_when(w, moves[i].step->at_ns), w_topic(w, topic),
+				      w_keep(w, strbuf_detach(&moves[i].partitions)),
+				      w_node_name(w, moves[i].step->from),
+				      w_node_name(w, moves[i].step->node)));
+	return n > MOVES_LISTED ? n - MOVES_LISTED : 0;
+}
+
+void answer_leaders(struct writer *w, const struct answer_query *q)
+{
+	size_t moved = 0, all = 0, left_out = 0, table_at = w->out->len;
+
+	if (!w->f->observed) {
+		w_say(w, MSG_NOT_OBSERVED, NULL);
+		return;
+	}
+	HEAD(w, MSG_T_FROM, MSG_T_TOPIC, MSG_T_PARTITIONS, MSG_T_OLD_LEADER,
+	     MSG_T_NEW_LEADER);
+	for (size_t i = 0; i < w->plan->n_topics; i++) {
+		if (!question_means_topic(w, q, ANSWER_LEADERS, i) ||
+		    !w->f->topics[i].n_leaders)
+			continue;
+		moved += partitions_with_new_leader(&w->f->topics[i], q->s);
+		all += (size_t)w->plan->topics[i].partitions;
+		left_out += leaders_write_rows(w, i, q->s);
+	}
+	strbuf_addch(w->out, '\n');
+	if (left_out)
+		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, left_out)));
+	if (!moved)
+		w_take_back(w, table_at);
+	if (all)
+		w_say(w, moved ? MSG_R_LEADERS_MOVED : MSG_R_LEADERS_STAYED,
+		      VALUES(w_number(w, moved), w_number(w, all)));
+}
+
+/* ---- ISR ---- */
+
+/* The smallest ISR of some topics. */
+struct isr_course {
+	unsigned begin, lowest, end;
+	size_t partitions;
+	bool is_stale;
+	/* Replicas that are not in sync at the end. */
+	struct ids missing;
+};
+
+static void keep_lower(unsigned *least, unsigned value)
+{
+	if (value < *least)
+		*least = value;
+}
+
+static void isr_course_add(struct isr_course *c, const struct findings *f, size_t topic,
+			   struct span s)
+{
+	const struct topic_finding *t = &f->topics[topic];
+	const struct isr_step *a = isr_step_at(t, s.from_ns + 1),
+			      *b = isr_step_at(t, s.to_ns);
+
+	if (!a || !b)
+		return;
+	c->partitions += b->partitions;
+	c->is_stale |= b->stale;
+	keep_lower(&c->begin, a->min_isr);
+	keep_lower(&c->end, b->min_isr);
+	for (; a <= b; a++)
+		keep_lower(&c->lowest, a->min_isr);
+	for (int32_t i = 0; i < f->run->header.plan.topics[topic].partitions; i++) {
+		const struct partition_step *p = partition_step_at(
+			partition_history_of(f, topic, i), s.to_ns - 1);
+
+		for (size_t k = 0; p && k < p->replicas.len; k++)
+			if (!ids_has(&p->isr, p->replicas.id[k]))
+				ids_add_once(&c->missing, p->replicas.id[k]);
+	}
+}
+
+static void isr_course_say(struct writer *w, const struct isr_course *c, bool is_frozen)
+{
+	bool dipped = c->lowest < c->begin && c->lowest < c->end;
+	enum msg_id change = dipped              ? MSG_R_ISR_DIPPED
+			     : c->end < c->begin ? MSG_R_ISR_SHRANK
+			     : c->end > c->begin ? MSG_R_ISR_GREW
+						 : MSG_R_ISR_SAME;
+
+	w_say_text(w,
+		   w_keepf(w, "%s%s%s.",
+			   w_text(w, change,
+				  VALUES(w_number(w, dipped ? c->lowest : c->begin),
+					 w_number(w, c->end), w_form(c->partitions))),
+			   c->missing.len ? w_text(w, MSG_R_ISR_MISSING,
+						   VALUES(w_node_names(w, &c->missing)))
+					  : "",
+			   c->is_stale ? w_text(w, MSG_R_ISR_STALE, NULL)
+			   : is_frozen ? w_text(w, MSG_R_ISR_FROZEN, NULL)
+				       : ""));
+}
+
+void answer_isr(struct writer *w, const struct answer_query *q)
+{
+	struct isr_course c = {
+		.begin = UINT16_MAX, .lowest = UINT16_MAX, .end = UINT16_MAX};
+	const struct controller_span *active = controller_at_end(w->f, q->s);
+
+	if (!w->f->observed) {
+		w_say(w, MSG_NOT_OBSERVED, NULL);
+		return;
+	}
+	for (size_t i = 0; i < w->plan->n_topics; i++) {
+		if (!question_means_topic(w, q, ANSWER_ISR, i))
+			continue;
+		isr_course_add(&c, w->f, i, q->s);
+		evidence_topic(w, q, i);
+	}
+	if (c.partitions)
+		isr_course_say(w, &c, active && active->node < 0);
+	ids_release(&c.missing);
+}
+
+/* ---- what partitions and replicas are for ---- */
+
+/* ", and 3 brokers share the load as their leaders"; "": one did, or it is not known. */
+static const char *topic_leaders_text(struct writer *w, size_t topic, int64_t at_ns)
+{
+	struct ids leaders = {0};
+	size_t n;
+
+	for (int32_t i = 0; i < w->plan->topics[topic].partitions; i++) {
+		const struct partition_step *p = partition_step_at(
+			partition_history_of(w->f, topic, i), at_ns);
+
+		if (p && p->leader >= 0)
+			ids_add_once(&leaders, p->leader);
+	}
+	n = leaders.len;
+	ids_release(&leaders);
+	return n > 1 ? w_text(w, MSG_R_LED_BY, VALUES(w_number(w, n))) : "";
+}
+
+void answer_partitions(struct writer *w, const struct answer_query *q)
+{
+	bool any_with_several = false;
+
+	for (size_t i = 0; i < w->plan->n_topics; i++) {
+		const struct topic_plan *t = &w->plan->topics[i];
+
+		if (!question_means_topic(w, q, ANSWER_PARTITIONS, i) ||
+		    !topic_is_known(t))
+			continue;
+		any_with_several |= t->partitions > 1;
+		w_say(w, t->partitions > 1 ? MSG_R_PARTITIONS : MSG_R_ONE_PARTITION,
+		      VALUES(w_topic(w, i), w_number(w, (uint64_t)t->partitions),
+			     topic_leaders_text(w, i, q->s.to_ns - 1)));
+		evidence_topic(w, q, i);
+	}
+	if (any_with_several)
+		w_say(w, MSG_R_IF_ONE_PARTITION, NULL);
+}
+
+void answer_replication(struct writer *w, const struct answer_query *q)
+{
+	for (size_t i = 0; i < w->plan->n_topics; i++) {
+		const struct topic_plan *t = &w->plan->topics[i];
+		uint64_t copies = (uint64_t)t->replication;
+		struct setting_value least;
+
+		if (!question_means_topic(w, q, ANSWER_REPLICATION, i) ||
+		    !topic_is_known(t))
+			continue;
+		w_say(w, copies > 1 ? MSG_R_REPLICATION : MSG_R_ONE_REPLICA,
+		      VALUES(w_topic(w, i), w_number(w, copies),
+			     w_number(w, copies - 1)));
+		if (w_first_time(w, "ISR"))
+			w_say(w, MSG_R_ISR_IS, NULL);
+		least = topic_min_isr_at(&w->f->run->settings, t->name, copies,
+					 q->s.from_ns);
+		if (least.source)
+			w_say(w, MSG_R_MIN_ISR,
+			      VALUES(w_number(w, (uint64_t)least.value)));
+		evidence_topic(w, q, i);
+	}
+}

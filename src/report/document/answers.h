@@ -1,0 +1,114 @@
+/*
+ * answers.h - private to report/document/: plain answers to questions about a run.
+ *
+ * An answer says one or a few sentences with w_say(), and appends its evidence to w->out; the
+ * caller puts the sentences first. They contain observed facts only. Threads: one. Fails: never.
+ */
+#ifndef REPORT_DOCUMENT_ANSWERS_H
+#define REPORT_DOCUMENT_ANSWERS_H
+
+#include "model/answer_kind.h"
+#include "report/document/writer.h"
+
+/* The subject of a question. */
+struct answer_query {
+	/* NULL: it has none, and is about all workloads and topics. */
+	const struct question_plan *question;
+	/* The one of its answers that is being written. */
+	const struct answer_plan *answer;
+	struct span s;       /* from the first of its phases to the last */
+	size_t first, last;  /* indices of those */
+	const size_t *phase; /* all of them, in the question's order */
+	size_t n_phases;
+	bool is_whole; /* the run, no phases were named */
+};
+
+/* About the `n` phases of `list`, which have begun. */
+struct answer_query answer_query_of(const struct writer *w, const size_t *list, size_t n);
+
+/* Is q->answer about this workload: by its name, by its plane, or because it names neither? */
+bool answer_means(const struct writer *w, const struct answer_query *q, size_t workload);
+/* The same for any of the question's answers of this kind; and for a topic. */
+bool question_means(const struct writer *w, const struct answer_query *q,
+		    enum answer_kind kind, size_t workload);
+bool question_means_topic(const struct writer *w, const struct answer_query *q,
+			  enum answer_kind kind, size_t topic);
+bool question_has_answer(const struct answer_query *q, enum answer_kind kind);
+
+/* Each is called once for all answers of its kind in a question. */
+typedef void answer_fn(struct writer *w, const struct answer_query *q);
+
+/* answer_outage.c */
+answer_fn answer_outage;
+/* Calls the longest outage of one workload that of the run; with its reason, unless an answer had it. */
+void answer_longest_outage(struct writer *w, const struct answer_query *q,
+			   size_t workload);
+/* The state of a workload at the end of `s`, by the rule of availability_within(). */
+enum availability availability_at_end(const struct findings *f, size_t workload,
+				      struct span s);
+
+/* answer_load.c */
+answer_fn answer_errors, answer_latency, answer_throughput, answer_group;
+/* The sums of a workload over the question's phases: counts only. */
+struct scheduled_load answer_load_sum(const struct writer *w,
+				      const struct answer_query *q, size_t workload);
+enum { ERRORS_MOST = 16 };
+/* Its errors in the question's phases, each code once. */
+size_t answer_collect_errors(const struct writer *w, const struct answer_query *q,
+			     size_t workload, struct error_share all[ERRORS_MOST]);
+
+/* answer_quorum.c */
+answer_fn answer_controller;
+/* Who was the active controller at the end of `s`; NULL: it was not observed. */
+const struct controller_span *controller_at_end(const struct findings *f, struct span s);
+
+/* answer_topics.c */
+answer_fn answer_leaders, answer_isr, answer_partitions, answer_replication;
+/* The last step before an instant; NULL: there was no report until then. */
+const struct isr_step *isr_step_at(const struct topic_finding *t, int64_t at_ns);
+
+/* answer_nodes.c */
+answer_fn answer_nodes, answer_sizes, answer_health, answer_recovery, answer_log;
+/* Is an answer `log` about this node: by its name, or because it ran all the time? */
+bool answer_means_node(const struct writer *w, const struct answer_query *q,
+		       const struct answer_plan *a, size_t node);
+/* NODE_UNKNOWN also if nothing was recorded. `node`: index in the topology. */
+enum node_state node_state_before(const struct findings *f, size_t node, int64_t at_ns);
+/* Pass: all was well at the end of the question's phases; inconclusive: that is not known. */
+enum verdict health_at_end(struct writer *w, const struct answer_query *q);
+
+/* answer_settings.c */
+answer_fn answer_settings;
+enum msg_id acks_meaning(enum acks acks);
+/* Of a property of clients; MSG_WHY_OTHER: kchaos has no words for it. */
+enum msg_id property_meaning(const char *name);
+
+/* answer_records.c */
+answer_fn answer_reconciliation, answer_replicas, answer_expectations;
+/* What is to be said of the records of one producer; with `all`, also what is not wrong. */
+struct sentences story_reconciliation(const struct findings *f,
+				      const struct reconciliation *s, bool all);
+/* Pass: nothing is lost, and the replicas are identical if the question is about them. `strict`:
+ * nothing is lost, duplicated or reordered. */
+enum verdict records_verdict(const struct writer *w, const struct answer_query *q,
+			     bool strict);
+
+/* yes_no.c: "**Yes.**" or the like, by the question's `yes_if`; nothing without one. */
+void answer_yes_or_no(struct writer *w, const struct answer_query *q);
+
+/* ---- evidence.c: what one would take a screenshot of; each is shown once in a document ---- */
+
+/* The tables of the boundary at which phase `i` began (n_phases: the last one had ended); NULL: not recorded. */
+const struct description *tables_at(const struct writer *w, size_t phase);
+/* At the end of the question's phases. */
+void evidence_topic(struct writer *w, const struct answer_query *q, size_t topic);
+void evidence_quorum(struct writer *w, const struct answer_query *q);
+void evidence_nodes(struct writer *w, const struct answer_query *q);
+
+/* The first line of `row` with its meaning; such lines of its node in `s` are counted. Once in an
+ * answer. */
+void evidence_log_line(struct writer *w, const struct answer_query *q,
+		       const struct log_pattern_row *row, struct span s);
+bool log_row_is_in(const struct log_pattern_row *row, struct span s);
+
+#endif

@@ -1,0 +1,145 @@
+/* evidence.c - what stands below an answer: Kafka's own tables, the nodes, lines of their logs. */
+#include "report/cluster_tables.h"
+#include "report/document/answers.h"
+#include "report/escape.h"
+
+#include "base/format.h"
+#include "base/mem.h"
+#include "base/utf8.h"
+
+enum { PARTITIONS_QUOTED = 8, LINE_QUOTED = 230 /* characters */ };
+
+const struct description *tables_at(const struct writer *w, size_t phase)
+{
+	for (size_t i = 0; i < w->loaded->n_tables; i++)
+		if (w->loaded->tables[i].phase == (int)phase)
+			return &w->loaded->tables[i];
+	return NULL;
+}
+
+/* Takes the text. The same text is not shown again, whatever its time. */
+static void evidence_fence(struct writer *w, enum msg_id caption,
+			   const struct description *d, struct strbuf *text)
+{
+	if (w_first_time(w, strbuf_text(text))) {
+		w_paragraph(w, caption, VALUES(w_when(w, d->at_ns)));
+		w_fence(w, strbuf_text(text));
+	}
+	strbuf_release(text);
+}
+
+void evidence_topic(struct writer *w, const struct answer_query *q, size_t topic)
+{
+	const struct description *d = tables_at(w, q->last + 1);
+	const struct described_topic *t =
+		d ? description_topic(d, w->plan->topics[topic].name) : NULL;
+	struct strbuf text = STRBUF_INIT;
+
+	if (!t)
+		return;
+	report_topic(t, PARTITIONS_QUOTED, &text);
+	evidence_fence(w, MSG_R_TOPIC_STATUS, d, &text);
+}
+
+void evidence_quorum(struct writer *w, const struct answer_query *q)
+{
+	const struct description *d = tables_at(w, q->last + 1);
+	struct strbuf text = STRBUF_INIT;
+
+	if (!d || d->leader < 0)
+		return;
+	report_quorum_status(d, &text);
+	layout_clean(&text, 0);
+	evidence_fence(w, MSG_R_QUORUM_STATUS, d, &text);
+}
+
+/* ---- nodes ---- */
+
+static enum msg_id node_row_state(const struct described_node *n)
+{
+	if (n->process && strcmp(n->process, "stopped") == 0)
+		return MSG_STATE_STOPPED;
+	if (n->process && strcmp(n->process, "paused") == 0)
+		return MSG_STATE_PAUSED;
+	if (n->is_broker ? n->broker_answers : n->controller_answers)
+		return MSG_STATE_UP;
+	return !n->is_broker && n->controller_hidden ? MSG_NO_VALUE
+						     : MSG_STATE_UNRESPONSIVE;
+}
+
+static void evidence_node_row(struct writer *w, const struct description *d,
+			      const struct described_node *n)
+{
+	struct described_share s = described_share(d, n->id);
+	bool has_counts = n->is_broker && d->topics_told;
+	enum msg_id role = n->id == d->leader ? MSG_ROW_CONTROLLER : MSG_R_VOTER;
+
+	w_table_row(w,
+		    VALUES(w_node_name(w, n->id), w_text(w, node_row_state(n), NULL),
+			   n->is_controller ? w_text(w, role, NULL) : "—",
+			   has_counts ? w_number(w, s.leads) : "—",
+			   has_counts ? w_out_of(w, s.in_sync, s.replicas) : "—",
+			   n->is_broker && n->bytes >= 0 ? w_bytes(w, n->bytes) : "—"));
+}
+
+void evidence_nodes(struct writer *w, const struct answer_query *q)
+{
+	const struct description *d = tables_at(w, q->last + 1);
+	struct names internal = {0};
+
+	if (!d || !w_first_time(w, w_keepf(w, "nodes %zu", q->last)))
+		return;
+	for (size_t i = 0; i < d->n_topics; i++)
+		if (d->topics[i].is_internal)
+			names_add(w, &internal, w_quote(w, d->topics[i].name));
+	w_paragraph(w, internal.len ? MSG_R_NODES_INTERNAL : MSG_R_NODES,
+		    VALUES(w_when(w, d->at_ns), w_names(w, &internal)));
+	HEAD(w, MSG_T_NODE, MSG_T_STATE, MSG_T_IN_QUORUM, MSG_T_LEADS, MSG_T_IN_SYNC,
+	     MSG_T_DISK);
+	for (size_t i = 0; i < d->n_nodes; i++)
+		evidence_node_row(w, d, &d->nodes[i]);
+	strbuf_addch(w->out, '\n');
+}
+
+/* ---- logs ---- */
+
+bool log_row_is_in(const struct log_pattern_row *row, struct span s)
+{
+	return row->first_ns >= s.from_ns && row->first_ns < s.to_ns;
+}
+
+/* Without the class that wrote it, "(kafka.server.ReplicaManager)", and cut if it is long. */
+static const char *log_line_quoted(struct writer *w, const char *line)
+{
+	char *text = plain_text(line);
+	const char *logger = strrchr(text, ' ');
+	size_t len = strlen(text), most;
+
+	if (logger && logger[1] == '(' && text[len - 1] == ')' && strchr(logger, '.'))
+		len = (size_t)(logger - text);
+	most = utf8_skip(text, len, LINE_QUOTED);
+	(void)w_keep(w, text);
+	return w_keepf(w, "%.*s%s\n", (int)most, text, most < len ? " …" : "");
+}
+
+void evidence_log_line(struct writer *w, const struct answer_query *q,
+		       const struct log_pattern_row *row, struct span s)
+{
+	uint64_t count = 0;
+
+	if (!w_first_time(w,
+			  w_keepf(w, "log %p %s", (const void *)q->question, row->line)))
+		return;
+	for (size_t i = 0; i < w->f->n_log_patterns; i++) {
+		const struct log_pattern_row *r = &w->f->log_patterns[i];
+
+		if (r->node == row->node && log_row_is_in(r, s) &&
+		    strcmp(r->words.en, row->words.en) == 0)
+			count += r->count;
+	}
+	w_paragraph(w, count > 1 ? MSG_R_LOG_LINES : MSG_R_LOG_LINE,
+		    VALUES(w_line_start(w, w_node_name(w, row->node)),
+			   w_message(w, &row->words), w_when(w, row->first_ns),
+			   w_number(w, count)));
+	w_fence(w, log_line_quoted(w, row->line));
+}

@@ -1,0 +1,77 @@
+/* yes_no.c - the first word of an answer. What was not observed to the end is never a yes. */
+#include "report/document/answers.h"
+
+static bool phases_have_ended(const struct writer *w, const struct answer_query *q)
+{
+	size_t n_asked = q->is_whole ? w->plan->n_phases : q->question->phases.len;
+
+	return q->n_phases >= n_asked && w->f->phases[q->last].ended;
+}
+
+static enum msg_id word_of_verdict(enum verdict v, bool is_yes_if_passed)
+{
+	if (v == VERDICT_INCONCLUSIVE)
+		return MSG_ANSWER_NOT_KNOWN;
+	return (v == VERDICT_PASS) == is_yes_if_passed ? MSG_ANSWER_YES : MSG_ANSWER_NO;
+}
+
+/* Of the workloads of its `outage` answers; without any, of all. */
+static enum msg_id word_if_served(const struct writer *w, const struct answer_query *q)
+{
+	size_t n = 0, stopped = 0, partly = 0, paused = 0, unknown = 0;
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		struct availability_sum sum;
+		enum availability end;
+
+		if (w->f->workloads[i].perf || (question_has_answer(q, ANSWER_OUTAGE) &&
+						!question_means(w, q, ANSWER_OUTAGE, i)))
+			continue;
+		sum = availability_within(w->f, i, q->s);
+		end = availability_at_end(w->f, i, q->s);
+		n++;
+		stopped += end == AVAILABILITY_NONE ||
+			   end == AVAILABILITY_NOTHING_TO_READ;
+		partly += end == AVAILABILITY_PARTLY;
+		paused += availability_is_out(sum.state) ||
+			  sum.state == AVAILABILITY_NOTHING_TO_READ;
+		unknown += end == AVAILABILITY_NOT_MEASURED || end == AVAILABILITY_IDLE;
+	}
+	if (stopped || partly)
+		return stopped == n ? MSG_ANSWER_NO : MSG_ANSWER_PARTLY;
+	if (!n || unknown || !phases_have_ended(w, q))
+		return MSG_ANSWER_NOT_KNOWN;
+	return paused ? MSG_ANSWER_AFTER_PAUSE : MSG_ANSWER_YES;
+}
+
+static enum verdict quorum_at_end(const struct writer *w, const struct answer_query *q)
+{
+	const struct controller_span *active = controller_at_end(w->f, q->s);
+
+	return !active            ? VERDICT_INCONCLUSIVE
+	       : active->node < 0 ? VERDICT_FAIL
+				  : VERDICT_PASS;
+}
+
+void answer_yes_or_no(struct writer *w, const struct answer_query *q)
+{
+	const char *condition = q->question->yes_if ? q->question->yes_if : "";
+	bool is_of_quorum = strcmp(condition, "quorum") == 0;
+
+	if (strcmp(condition, "served") == 0)
+		w_say(w, word_if_served(w, q), NULL);
+	else if (strcmp(condition, "intact") == 0)
+		w_say(w, word_of_verdict(records_verdict(w, q, false), true), NULL);
+	else if (strcmp(condition, "defects") == 0)
+		w_say(w, word_of_verdict(records_verdict(w, q, true), false), NULL);
+	else if (!is_of_quorum && strcmp(condition, "healthy") != 0)
+		return;
+	else if (!phases_have_ended(w, q))
+		w_say(w, MSG_ANSWER_NOT_KNOWN, NULL);
+	else
+		w_say(w,
+		      word_of_verdict(is_of_quorum ? quorum_at_end(w, q)
+						   : health_at_end(w, q),
+				      true),
+		      NULL);
+}

@@ -1,0 +1,139 @@
+"""What hand_in.sh checks in a document that is to be handed in.
+
+    words MD MOST           prose has at most MOST words
+    sentences MD            an answer has one to three sentences before its evidence
+    russian MD RUN          no English but names of the run, settings and quoted lines
+    quotes MD RUN           quoted lines are in the logs, as often as the document says
+    homework MD RUN         its answers have the values of results.json
+    same HTML HTML          two renderings have the same elements and words
+"""
+import json
+import re
+import sys
+from collections.abc import Iterator
+from html.parser import HTMLParser
+from pathlib import Path
+
+FENCE = re.compile(r"^```\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+STANCE = re.compile(r"^\*\*[^*]+\*\* ")
+# Names of products, settings and codes, and the scenario's words for an operation and an action.
+KEPT_IN_RUSSIAN = re.compile(r"Kafka|kchaos|ISR|UTC|acks|all|\w+(\.\w+)+|p\d\d|K\d\d\d|_\.\.\._|produce|stop")
+
+
+def read(path: str) -> str:
+    return Path(path).read_text(encoding="utf-8")
+
+
+def prose(text: str) -> str:
+    """Without quoted output, tables, the picture and the marks of blocks."""
+    return "\n".join(line for line in FENCE.sub("", text).splitlines() if not line.startswith(("|", "<!--", "![")))
+
+
+def words(md: str, most: str) -> Iterator[str]:
+    n = sum(bool(re.search(r"\w", word)) for word in prose(read(md)).split())
+    print(f"# {n} words of prose")
+    if n > int(most):
+        yield f"more than {most}"
+
+
+def answers(md: str) -> dict[str, str]:
+    """By the id of the question."""
+    return dict(re.findall(r"^### (\S+)\. .*\n\n((?s:.*?))<!-- kchaos:end", read(md).replace("\\_", "_"), re.MULTILINE))
+
+
+def sentences(md: str) -> Iterator[str]:
+    found = answers(md)
+    if not found:
+        yield "no answers"
+    for name, answer in found.items():
+        paragraph = STANCE.sub("", answer.split("\n")[0])
+        n = len(re.findall(r"[.:]$|\. ", paragraph))
+        if not 1 <= n <= 3:
+            yield f"{name} has {n} sentences: {paragraph}"
+
+
+def russian(md: str, run: str) -> Iterator[str]:
+    header = json.loads(read(f"{run}/run.json"))
+    named = [*header["topology"]["nodes"], *header["plan"]["topics"], *header["plan"]["workloads"]]
+    names = {item["name"] for item in named} | {"__consumer_offsets"}
+    text = re.sub(r"<!--.*?-->|`[^`]*`|\]\(charts/.*?\)", "", FENCE.sub("", read(md))).replace("\\", "")
+    for word in sorted(set(re.findall(r"(?<![\w.-])[A-Za-z_][\w.-]*\w", text)) - names):
+        if not KEPT_IN_RUSSIAN.fullmatch(word):
+            yield f"English: {word}"
+    for word in re.findall(r"\b(?:раздел(?:|а|у|ом|е|ы|ов|ам|ах)|журнал\w*)\b", text):
+        yield f"not the readers' word: {word}"
+
+
+def quotes(md: str, run: str) -> Iterator[str]:
+    found = re.findall(r"^(kafka\d) .* \((?:at .*|(\d+) such lines in .*)\):\n\n```\n(.*)", read(md), re.MULTILINE)
+    if not found:
+        yield "no line of a log is quoted"
+    for node, count, line in found:
+        log = read(f"{run}/logs/{node}.log")
+        if line.removesuffix(" …") not in log:
+            yield f"not in the log of {node}: {line}"
+        if "NotEnoughReplicasException" in line and not 1 < int(count) <= log.count("NotEnoughReplicasException: "):
+            yield f"{node} has no {count} such lines: {line}"
+
+
+def homework(md: str, run: str) -> Iterator[str]:
+    results = json.loads(read(f"{run}/results.json"))
+    workloads = {workload["name"]: workload for workload in results["workloads"]}
+    rate = f"{workloads['perf']['bulk']['per_s']:.0f}"
+    outage = f"{workloads['events']['run']['longest_outage_ns'] / 1e9:.2f} s"
+    found = answers(md)
+    for name, wanted in {
+        "2": ["The active controller was kafka", "All 57 replicas were in sync.", "LeaderId:", "`__consumer_offsets`"],
+        "3.1": ["The 8 partitions of `test_topic` are written and read in parallel", "order", "PartitionCount: 8"],
+        "3.2": ["stored on 3 brokers", "The ISR lists the replicas"],
+        "3.3": ["2 of the 3 voters, so 1 may fail"],
+        "4.1": [f"on average {rate} a second", "the client's own queue"],
+        "4.2": ["With `linger.ms=50`, the client waits", "With `batch.size=16384`, a batch"],
+        "4.3": ["**Yes.**", "All 27 replicas of the scenario's topics are identical"],
+        "5a.1": ["**Yes"],
+        "5a.2": ["the active controller", "shrank from 3 to 2 replicas"],
+        "5b.1": ["**No.**", f"`events` was unable to write for {outage}", "`NotEnoughReplicasException`"],
+        "5b.2": ["**No.**", "an election needs 2 of 3 voters, and 1 was running"],
+        "5b.3": ["NotEnoughReplicasException: ", "could not connect to a node"],
+        "5b.4": ["`reader` was without records", "`lister` was still answered", "there was no active controller"],
+        "5c.1": ["**Yes, after a pause.**", f"after an outage of {outage}", "The last `NotEnoughReplicasException`"],
+        "5c.2": ["**Yes.**", "became the active controller"],
+        "5d.1": ["**Yes.**", "The leadership is uneven"],
+        "5d.3": ["**Yes.**", "none is lost, duplicated or out of order"],
+    }.items():
+        yield from (f"{name} lacks: {words}" for words in wanted if words not in found.get(name, ""))
+    if "without interruption" in found["5b.4"]:
+        yield "5b.4 calls a client uninterrupted"
+
+
+class Outline(HTMLParser):
+    """The elements of a document's body, and their words."""
+
+    def __init__(self, text: str) -> None:
+        super().__init__()
+        self.parts: list[str] = []
+        text = re.sub(r"<blockquote>.*?</blockquote>|</?details>", "", text.split("<body>")[-1], flags=re.DOTALL)
+        self.feed(re.sub(r"<(/?)summary>", r"<\1p>", text))
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        # GitHub makes paragraphs of the items of a list that has empty lines.
+        if tag not in ("p", "ul", "tbody"):
+            self.parts.append(f"<{tag}>")
+
+    def handle_data(self, data: str) -> None:
+        self.parts += data.split()
+
+
+def same(one: str, other: str) -> Iterator[str]:
+    a, b = (" ".join(Outline(read(path)).parts) for path in (one, other))
+    if a != b:
+        at = max(0, next((i for i, pair in enumerate(zip(a, b)) if pair[0] != pair[1]), min(len(a), len(b))) - 60)
+        yield f"{a[at:at + 160]} / {b[at:at + 160]}"
+
+
+if __name__ == "__main__":
+    checks = {check.__name__: check for check in (words, sentences, russian, quotes, homework, same)}
+    problems = list(checks[sys.argv[1]](*sys.argv[2:]))
+    for problem in problems:
+        print(f"# {problem}")
+    sys.exit(bool(problems))

@@ -1,0 +1,265 @@
+/* The short document: plain answers, their yes or no, and nothing that was not observed. */
+#include "report/document/markdown.h"
+#include "report/document/writeup.h"
+#include "report_kit.h"
+#include "unit.h"
+
+static struct report_kit k;
+static struct strbuf text;
+static struct answer_plan answer;
+static struct question_plan question;
+static char kind[32], of[32], yes_if[32];
+
+static void begin(void)
+{
+	report_kit_begin(&k);
+	k.f.observed = true;
+	text = (struct strbuf)STRBUF_INIT;
+}
+
+static void end(void)
+{
+	strbuf_release(&text);
+	report_kit_end(&k);
+}
+
+/* The only question; about the second phase, in which kafka1 is killed. "": no subject. */
+static void ask(const char *its_kind, const char *its_subject, const char *its_condition)
+{
+	static char asked[] = "What?";
+	static int32_t outage[] = {1};
+
+	(void)snprintf(kind, sizeof(kind), "%s", its_kind);
+	(void)snprintf(of, sizeof(of), "%s", its_subject);
+	(void)snprintf(yes_if, sizeof(yes_if), "%s", its_condition);
+	answer = (struct answer_plan){kind, *of ? of : NULL};
+	question = (struct question_plan){.ask = asked,
+					  .answers = &answer,
+					  .n_answers = 1,
+					  .yes_if = *yes_if ? yes_if : NULL,
+					  .phases = {outage, 1}};
+	k.run.header.plan.questions = &question;
+	k.run.header.plan.n_questions = 1;
+}
+
+static const char *document(enum lang lang)
+{
+	static char dir[] = "my runs/kept";
+	struct loaded_run run = {.dir = dir, .run = k.run, .f = k.f, .v = k.v};
+	struct report_request t = {.runs = &run, .len = 1, .lang = lang};
+	struct err e = {0};
+
+	strbuf_clear(&text);
+	ck_assert_int_eq(writeup_md(&t, &text, &e), 0);
+	return strbuf_text(&text);
+}
+
+static void check_says(enum lang lang, const char *words)
+{
+	ck_assert_msg(strstr(document(lang), words), "not in it: %s\n%.3000s", words,
+		      strstr(strbuf_text(&text), "kchaos:end course"));
+}
+
+START_TEST(an_outage_is_one_sentence_with_its_reason)
+{
+	ask("outage", "checkout", "served");
+	check_says(
+		LANG_EN,
+		"What?\n\n**Yes, after a pause.** The producer `checkout` was unable to write to some partitions for up to 3.80 s, from +20.30 s to +24.10 s: at first the partition had no running leader; then the cluster was ready, but the client had yet to notice it and retry.\n\n");
+	check_says(
+		LANG_RU,
+		"**Да, после перерыва.** Продюсер `checkout` не мог писать в часть партиций до 3,80 с подряд (от +20,30 с до +24,10 с): ");
+}
+END_TEST
+
+START_TEST(an_outage_without_an_end_is_no_yes)
+{
+	k.windows[0].open = true;
+	k.windows[0].to_earliest_ns = SEC(60);
+	k.windows[0].to_ns = SEC(85);
+	k.any[0].to_ns = window_end_ns(&k.windows[0]);
+	ask("outage", "checkout", "served");
+	check_says(
+		LANG_EN,
+		"**Only in part.** The producer `checkout` was unable to write to some partitions from +20.30 s to the end of the run: ");
+}
+END_TEST
+
+START_TEST(a_question_without_a_condition_gets_neither_yes_nor_no)
+{
+	ask("outage", "checkout", "");
+	check_says(LANG_EN, "What?\n\nThe producer `checkout` was ");
+}
+END_TEST
+
+START_TEST(what_is_not_acknowledged_is_not_known_to_go_on)
+{
+	ask("outage", "metrics", "served");
+	check_says(LANG_EN, "**Not known.** metrics writes with acks=0");
+}
+END_TEST
+
+START_TEST(a_phase_that_was_cut_off_is_no_yes)
+{
+	static const char *const conditions[] = {"served", "quorum", "healthy"};
+
+	k.phases[1].ended = false;
+	for (size_t i = 0; i < ARRAY_LEN(conditions); i++) {
+		ask("outage", "checkout", conditions[i]);
+		check_says(LANG_EN, "What?\n\n**Not known.** ");
+	}
+}
+END_TEST
+
+START_TEST(without_monitoring_no_quorum_is_known)
+{
+	ask("controller", "", "quorum");
+	check_says(
+		LANG_EN,
+		"**Yes.** At +22.80 s, kafka2 (epoch 5; each election begins a new one) became the active controller, after 2.50 s without one.");
+	k.f.observed = false;
+	check_says(LANG_EN, "**Not known.** No answer: the run has no monitoring data.");
+}
+END_TEST
+
+static const struct {
+	uint64_t lost, duplicated, unverified;
+	const char *intact, *defects;
+} records[] = {
+	{0, 0, 0,
+	 "**Yes.** All 15988 acknowledged records of `checkout` (warm-up included)",
+	 "**No.** All"},
+	{3, 0, 0, "**No.** checkout: 3 of 15988 acknowledged records were lost.",
+	 "**Yes.** checkout: 3"},
+	{0, 2, 0, "**Yes.** checkout: none of the 15988",
+	 "**Yes.** checkout: none of the 15988"},
+	{0, 0, 7, "**Not known.** checkout: of 15988",
+	 "**Not known.** checkout: of 15988"},
+};
+
+START_TEST(yes_and_no_follow_the_direction_of_the_question)
+{
+	k.reconciliations[0].lost = records[_i].lost;
+	k.reconciliations[0].duplicated = records[_i].duplicated;
+	k.reconciliations[0].unverified = records[_i].unverified;
+	k.reconciliations[0].reordered = 0;
+	ask("settlement", "checkout", "intact");
+	check_says(LANG_EN, records[_i].intact);
+	ask("settlement", "checkout", "defects");
+	check_says(LANG_EN, records[_i].defects);
+}
+END_TEST
+
+START_TEST(replicas_that_were_not_compared_are_not_the_same)
+{
+	ask("replicas", "", "intact");
+	check_says(LANG_EN, "**Not known.** The replicas were not compared");
+}
+END_TEST
+
+START_TEST(all_is_well_only_if_it_was_seen)
+{
+	ask("health", "", "healthy");
+	check_says(LANG_EN, "**No.** At +80.00 s 2 of 6 replicas were out of sync.");
+	k.phases[1].isr_end.in_sync = 6;
+	check_says(LANG_EN, "**Not known.** ");
+}
+END_TEST
+
+START_TEST(refusals_in_the_log_answer_for_their_topic_only)
+{
+	static char words[] = "refused writes",
+		    line[] = "NotEnoughReplicasException: too few (a.B)";
+	static char ours[] = "payments", other[] = "pay";
+	struct log_pattern_row row = {.phase = 1,
+				      .node = 2,
+				      .words = {.en = words},
+				      .count = 54,
+				      .first_ns = SEC(26),
+				      .last_ns = SEC(28),
+				      .subject = LOG_ABOUT_REFUSED_WRITE,
+				      .line = line,
+				      .topic = ours};
+
+	k.f.log_patterns = &row;
+	k.f.n_log_patterns = 1;
+	ask("errors", "checkout", "");
+	check_says(
+		LANG_EN,
+		"kafka2 refused writes 54 times in these phases with `NotEnoughReplicasException`");
+	check_says(LANG_EN, "```\nNotEnoughReplicasException: too few\n```");
+	row.topic = other;
+	ck_assert_ptr_null(strstr(document(LANG_EN), "NotEnoughReplicas"));
+}
+END_TEST
+
+START_TEST(a_scenario_without_questions_gets_one_for_each_fault)
+{
+	check_says(
+		LANG_EN,
+		"### What happened in the phase “outage”?\n\nThe producer `checkout` was unable");
+	check_says(LANG_EN, "### Was anything lost, duplicated or reordered?");
+	ck_assert_ptr_null(strstr(document(LANG_EN), "“steady”"));
+	ck_assert_ptr_null(strstr(document(LANG_EN), "## Chronology"));
+}
+END_TEST
+
+START_TEST(the_commands_have_the_seed_and_the_whole_path)
+{
+	k.run.header.plan.seed = 77;
+	check_says(LANG_EN,
+		   " --seed 77\nkchaos report 'my runs/kept' --format md --verbose -o ");
+}
+END_TEST
+
+static const struct {
+	const char *markdown, *html;
+} printed[] = {
+	{"## a \\<b\\> \\*c\\*\n", "<h2>a &lt;b&gt; *c*</h2>\n"},
+	{"**a** *b* `` c`*d ``\n",
+	 "<p><strong>a</strong> <em>b</em> <code>c`*d</code></p>\n"},
+	{"<!-- kchaos:begin a -->\n<script>\n", "<p>&lt;script&gt;</p>\n"},
+	{"````\n```\n# <a>\n````\n", "<pre><code>```\n# &lt;a&gt;\n</code></pre>\n"},
+	{"- a\n  - b\n- c",
+	 "<ul>\n<li>a\n<ul>\n<li>b</li>\n</ul>\n</li>\n<li>c</li>\n</ul>\n"},
+	{"| a |\n| --- |\n| `b\\|c` |  |\n",
+	 "<td class=\"short\"><code>b|c</code></td><td class=\"short\"></td></tr>"},
+	{"![a](b\"c)\n", "<p><img src=\"b&quot;c\" alt=\"a\"></p>\n"},
+	{"*a `b \\", "<p><em>a `b \\</em></p>\n"},
+	{"| a |", "</thead>\n<tbody>\n</tbody>"},
+};
+
+START_TEST(markdown_becomes_html_and_text_stays_text)
+{
+	markdown_to_html(printed[_i].markdown, &text);
+	ck_assert_msg(strstr(strbuf_text(&text), printed[_i].html), "%s",
+		      strbuf_text(&text));
+}
+END_TEST
+
+static Suite *plain_answers_suite(void)
+{
+	Suite *s = suite_create("report/document/answers");
+	TCase *tc = tcase_create("answers");
+
+	tcase_add_checked_fixture(tc, begin, end);
+	tcase_add_test(tc, an_outage_is_one_sentence_with_its_reason);
+	tcase_add_test(tc, an_outage_without_an_end_is_no_yes);
+	tcase_add_test(tc, a_question_without_a_condition_gets_neither_yes_nor_no);
+	tcase_add_test(tc, what_is_not_acknowledged_is_not_known_to_go_on);
+	tcase_add_test(tc, a_phase_that_was_cut_off_is_no_yes);
+	tcase_add_test(tc, without_monitoring_no_quorum_is_known);
+	tcase_add_loop_test(tc, yes_and_no_follow_the_direction_of_the_question, 0,
+			    ARRAY_LEN(records));
+	tcase_add_test(tc, replicas_that_were_not_compared_are_not_the_same);
+	tcase_add_test(tc, all_is_well_only_if_it_was_seen);
+	tcase_add_test(tc, refusals_in_the_log_answer_for_their_topic_only);
+	tcase_add_test(tc, a_scenario_without_questions_gets_one_for_each_fault);
+	tcase_add_test(tc, the_commands_have_the_seed_and_the_whole_path);
+	tcase_add_loop_test(tc, markdown_becomes_html_and_text_stays_text, 0,
+			    ARRAY_LEN(printed));
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(plain_answers_suite)
