@@ -11,6 +11,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
+from agreement_phases import IDLE, OUT, compare_phases
+
 # The states of a workload as the page names them, from good to bad, with their signs.
 SIGNS = {"idle": "·", "nothing to read": "·", "served": "█", "late": "▓", "some brokers silent": "▄",
          "partly unavailable": "▒", "unavailable": "░", "not measured": "?"}
@@ -142,22 +144,42 @@ def check_homework(r: Reports) -> Iterator[str]:
             yield f"{'missing' if wanted else 'wrong'}: {words}"
 
 
+def compare_each_phase(kchaos: str, run: str, r: Reports, seen: list[str]) -> Iterator[str]:
+    writeup, results = (subprocess.run([kchaos, "report", "--format", name, run], check=True, capture_output=True,
+                                       encoding="utf-8").stdout for name in ("md", "json"))
+    facts = json.loads(results), json.loads(Path(run, "run.json").read_text(encoding="utf-8"))["plan"]
+    writeup = writeup.replace("\\", "")
+    yield from compare_phases(r.short, r.page, writeup, *facts, seen)
+    if Path(run).name != "homework":
+        return
+    for where, planted in (("screen", (r.short.replace("░", "█"), r.page, writeup)),
+                           ("page", (r.short, r.page.replace(">nothing to read<", ">served<"), writeup)),
+                           ("write-up", (r.short, r.page, writeup.replace("nothing to read: ", "unavailable: ")))):
+        if not any(compare_phases(*planted, *facts, [])):
+            yield f"a wrong state in the {where} is not noticed"
+
+
 def main(kchaos: str, runs: list[str]) -> int:
     failed = False
     n_lanes = 0
+    seen: list[str] = []
     for run in runs:
         name = Path(run).name
         if name == "homework":
             add_question(run)
         reports = read(kchaos, run)
         problems = [*compare(reports), *(check_homework(reports) if name == "homework" else ())]
+        problems += compare_each_phase(kchaos, run, reports, seen)
         n_lanes += len(list(lanes(reports.page)))
         for problem in problems:
             print(f"# {problem}")
         print(f"{'not ok' if problems else 'ok'} - the reports of {name} agree")
         failed |= bool(problems)
     print(f"{'ok' if n_lanes else 'not ok'} - {n_lanes} workloads were compared")
-    return int(failed or not n_lanes)
+    counts = [sum(state in states for state in seen) for states in (("served",), IDLE, OUT)]
+    print(f"{'ok' if all(counts) else 'not ok'} - of {len(seen)} phases of workloads, "
+          f"{counts[0]} were served, {counts[1]} idle and {counts[2]} out")
+    return int(failed or not n_lanes or not all(counts))
 
 
 if __name__ == "__main__":

@@ -5,4 +5,4 @@ cd "$(dirname "$0")/../.." || exit 3
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 for archive in tests/runs/*.tar.xz; do tar -C "$work" -xJf "$archive" || exit 3; done
-python3 tests/golden/agreement.py "${KCHAOS:-build/release/kchaos}" "$work"/*
+python3 -B tests/golden/agreement.py "${KCHAOS:-build/release/kchaos}" "$work"/*
