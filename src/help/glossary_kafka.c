@@ -125,6 +125,8 @@ const struct glossary_row kafka_concepts[] = {
 	 "partition works again, but loses the records that this replica lacks"},
 	{"reassignment", NULL,
 	 "moving replicas of a partition to other brokers"},
+	{"retention", NULL,
+	 "how long, or up to which size, a partition keeps its records"},
 	{"truncation", "truncated",
 	 "a replica deletes the end of its log, because the new leader does not have these "
 	 "records"},
@@ -198,6 +200,15 @@ const struct glossary_row kafka_concepts[] = {
 	 "an error after which a client cannot go on and must be replaced by a new one"},
 	{"SASL", "TLS|SSL",
 	 "TLS (in settings: SSL) encrypts the connections to Kafka; SASL is how a client logs in"},
+	{"login", "OAUTHBEARER|SCRAM|PLAIN",
+	 "the credentials with which kchaos connects to a secured cluster (--client-config): a "
+	 "certificate, a password (PLAIN, SCRAM) or a token (OAUTHBEARER)"},
+	{"ACL", "DescribeConfigs",
+	 "a right of a login. To read a cluster's state, kchaos needs Describe and "
+	 "DescribeConfigs on the cluster and its topics"},
+	{"backoff", NULL,
+	 "the pause before something that has failed is tried again; it often grows with each "
+	 "attempt"},
 	{0},
 };
 /* clang-format on */

@@ -42,7 +42,19 @@ const struct glossary_row result_concepts[] = {
 	{"SIGKILL", "SIGTERM",
 	 "SIGTERM asks a process to end in order (stop); SIGKILL ends it at once, as a crash "
 	 "does (kill)"},
+	{"crash", NULL,
+	 "a process ends at once, without handing anything over; `kill` does this"},
+	{"warm-up", NULL,
+	 "before the first phase the workloads run until their latency is stable; this time is "
+	 "not measured"},
+	{"companion", NULL,
+	 "a service of the Compose file that is no Kafka node, such as your application"},
+	{"ledger", NULL,
+	 "the file in which kchaos notes each record of a workload: when it was due, and what "
+	 "became of it"},
 	/* availability */
+	{"open-loop", NULL,
+	 "load that is sent on its schedule, whether or not earlier responses have come"},
 	{"due", "scheduled|demand|schedule",
 	 "records and requests are due at fixed times, whatever the cluster does; so an outage "
 	 "cannot hide by slowing down the load"},
@@ -93,6 +105,12 @@ const struct glossary_row result_concepts[] = {
 	{"share", NULL,
 	 "the parts of an outage: first the cluster cannot serve, then the client needs time to "
 	 "notice that it can again"},
+	{"artefact", NULL,
+	 "a known defect or delay of the client library, which shows in the results although "
+	 "the cluster is not its cause"},
+	{"load generator", "generator",
+	 "the part of kchaos that sends records and requests; if it cannot keep up, the results "
+	 "say nothing about the cluster"},
 	{"unexplained", NULL,
 	 "no action of the scenario accounts for this outage"},
 	{"timeline", "chronology",
@@ -140,6 +158,31 @@ const struct glossary_row result_concepts[] = {
 	{"next step", NULL,
 	 "advice after a failed expectation: the setting that decides, another value, and its "
 	 "price"},
+	/* what-if */
+	{"safe", "unsafe",
+	 "the answer of `kchaos what-if`. A stop is safe (exit code 0) if the partitions and the "
+	 "quorum still work without these nodes, and unsafe (1) if it is an outage, or deepens "
+	 "or prolongs one"},
+	{"unknown", NULL,
+	 "kchaos could not see or read what this depends on. It never counts as fine: the "
+	 "verdict is inconclusive, and `kchaos what-if` exits with 4"},
+	{"lasting outage", "lasting",
+	 "an outage that ends only when a node is back, not by a failover"},
+	{"spare replica", "spare",
+	 "an in-sync replica more than min.insync.replicas requires; without one, the next stop "
+	 "makes the partition refuse acks=all"},
+	{"blocking", "blocked|block",
+	 "the partitions that make a stop unsafe, because they would be offline or refuse "
+	 "acks=all"},
+	{"remedy", NULL,
+	 "the change after which an unsafe stop is safe, such as one more replica or a lower "
+	 "min.insync.replicas"},
+	{"restart order", "order|batch|batches",
+	 "`kchaos what-if --order` lists the nodes in batches that can be down together, the "
+	 "active controller last"},
+	{"ignored topic", "ignored|ignore",
+	 "a topic whose outage you accept (`kchaos what-if --ignore`), so that it makes no stop "
+	 "unsafe"},
 	{0},
 };
 /* clang-format on */

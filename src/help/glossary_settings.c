@@ -112,6 +112,8 @@ const struct glossary_row setting_concepts[] = {
 	 "of a consumer with the classic protocol: how the group divides the partitions"},
 	{"auto.offset.reset", NULL,
 	 "of a consumer: where it begins if its group has no valid committed offset"},
+	{"fetch.error.backoff.ms", NULL,
+	 "of a consumer with librdkafka: how long it waits after a failed fetch"},
 	{"isolation.level", NULL,
 	 "of a consumer: read_committed or read_uncommitted"},
 	{"client.rack", NULL,

@@ -12,6 +12,7 @@
 #include "selector/selector.h"
 
 #include <ctype.h>
+#include <strings.h>
 
 static const struct {
 	const char *name, *help;
@@ -148,19 +149,24 @@ static bool is_word_gap(const char *at)
 	return *at == '_' || *at == ' ' || (*at == '-' && !isdigit((unsigned char)at[1]));
 }
 
+static const char *skip_word_gaps(const char *at)
+{
+	while (is_word_gap(at))
+		at++;
+	return at;
+}
+
 /* `known` ends with '|' or 0. An underscore in front counts: it marks the errors of the client. */
 static bool term_name_matches(const char *known, const char *name)
 {
 	if (is_word_gap(known) != is_word_gap(name))
 		return false;
 	for (;; known++, name++) {
-		while (is_word_gap(known))
-			known++;
-		while (is_word_gap(name))
-			name++;
+		known = skip_word_gaps(known);
+		name = skip_word_gaps(name);
 		if (!*known || *known == '|')
 			return !*name;
-		if (tolower((unsigned char)*known) != tolower((unsigned char)*name))
+		if (strncasecmp(known, name, 1) != 0)
 			return false;
 	}
 }

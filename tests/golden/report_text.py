@@ -1,0 +1,85 @@
+"""What a reader sees of a report, without what the report only quotes."""
+import json
+import re
+import subprocess
+from html.parser import HTMLParser
+
+QUOTES = {"script", "style", "pre", "code", "samp"}
+BLOCKS = {"p", "li", "td", "th", "dt", "dd", "div", "summary", "caption", "br", "span", "small", "a", "i", "text",
+          "tspan", "title", "button", "h1", "h2", "h3", "h4"}
+READ_OUT = {"title", "aria-label", "placeholder", "alt"}
+
+
+class Page(HTMLParser):
+    """`texts`: all pieces of text. `labels`: titles of columns and terms of lists."""
+
+    def __init__(self, html):
+        super().__init__()
+        self.texts, self.labels = [""], set()
+        self.quoted, self.in_tool_table, self.is_label = 0, False, False
+        self.feed(html)
+
+    def handle_starttag(self, tag, attrs):
+        attrs = dict(attrs)
+        self.quoted += tag in QUOTES
+        # The tables of Kafka's own tools are shown as these print them.
+        self.in_tool_table |= attrs.get("aria-label", "").startswith("kafka-")
+        if not self.in_tool_table:
+            self.texts[-1:-1] = [attrs[name] for name in READ_OUT if attrs.get(name)]
+        if tag in BLOCKS:
+            self.texts.append("")
+        self.is_label = tag == "dt" or attrs.get("scope") == "col"
+
+    def handle_endtag(self, tag):
+        self.quoted -= tag in QUOTES
+        self.in_tool_table &= tag != "table"
+        self.is_label = False
+        if tag in BLOCKS:
+            self.texts.append("")
+
+    def handle_data(self, data):
+        if self.is_label:
+            self.labels.add(data.strip())
+        if not self.quoted and not self.in_tool_table:
+            self.texts[-1] += data
+
+
+def markdown_texts(text):
+    text = re.sub(r"^ *(`{3,}).*?^ *\1$|<!--.*?-->|</?(details|summary)>", "", text, flags=re.MULTILINE | re.DOTALL)
+    text = re.sub(r"(?<!\\)(`+).*?\1|\]\([^)]*\)", " ", text)
+    return re.sub(r"\\(.)", r"\1", text).split("\n")
+
+
+def kchaos(program, *args):
+    return subprocess.run([program, *args], capture_output=True, text=True, check=False)
+
+
+def report(program, run, *options):
+    done = kchaos(program, "report", run, *options)
+    assert done.returncode == 0 and done.stdout, (run, options, done.stderr)
+    return done.stdout
+
+
+def header_of(run):
+    with open(f"{run}/run.json", encoding="utf-8") as file:
+        return json.load(file)
+
+
+def own_names(program, run):
+    """The names that the user gave, longest first."""
+    header = header_of(run)
+    plan, topology = header["plan"], header["topology"]
+    names = {plan["name"], plan.get("file"), topology.get("project"), topology.get("image")}
+    names |= {x.get(key) for x in topology["nodes"] + topology.get("companions", []) for key in ("name", "rack")}
+    names |= {x.get(key) for x in plan["topics"] + plan["workloads"] for key in ("name", "group", "target")}
+    names |= {x.get("id") for x in plan.get("questions", [])}
+    names |= {x["params"]["from"]["text"] for phase in plan["phases"] for x in phase["actions"] if "from" in x["params"]}
+    names |= set(re.findall(r"^Topic: (\S+)", kchaos(program, "describe", run).stdout, re.MULTILINE))
+    return sorted(filter(None, names), key=len, reverse=True)
+
+
+def without(names, text):
+    for name in names:
+        if name in text:
+            text = re.sub(rf"(?<![A-Za-z]){re.escape(name)}(?![A-Za-z])", " ", text)
+    return text

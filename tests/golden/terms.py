@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+"""terms.py KCHAOS RUN... : `kchaos explain` knows the terms that kchaos prints.
+
+The terms are not listed here, but drawn from the output:
+
+- labels: titles of columns, terms of lists and keys of legends on the page, in `report` and in `describe`, of these runs;
+- names such as ISR, linger.ms, read_committed or HighWatermark, in all reports of these runs and in all sentences of src/;
+- every word that three or more sentences of the reports and predictions have.
+
+`explain` must know each, unless it is in plain_words.txt, the ordinary English of these texts. If this test fails, add a
+row to src/help/glossary_*.c; or, if a reader who knows neither Kafka nor kchaos understands the word, add it to that file.
+"""
+import collections
+import functools
+import glob
+import os
+import re
+import sys
+
+from report_text import (
+    Page,
+    header_of,
+    kchaos,
+    markdown_texts,
+    own_names,
+    report,
+    without,
+)
+
+PROGRAM = sys.argv[1]
+SENTENCES = ["src/messages/*.h", "src/analyse/reason.h", "src/advice/*.c", "src/report/text/*.c", "src/predict/**/*text*.c",
+             "src/predict/what_if*.c", "src/predict/restart*.c"]
+WORD = re.compile(r"[a-z]+(?:-[a-z]+)*")
+NAME = re.compile(r"\b(?:[a-z]+(?:\.[a-z]+)+(?!\.?\w)|_*[a-z]+(?:_[a-z]+)+|_?[A-Z]{3,}[A-Z_]*|(?:[A-Z][a-z]+){2,}|acks=\w+)\b")
+FILE = re.compile(r"\S*\.(?:md|html|json|jsonl|yaml|sh|svg|png|xml|docx|log|properties|txt)\b(?!\.\w)|\S*/\S*")
+# Russian, and the alignments of tables
+NO_ENGLISH = re.compile("[а-я]|^[lrq]+$")
+REPEATED = 3
+
+with open(os.path.join(os.path.dirname(__file__), "plain_words.txt"), encoding="utf-8") as plain:
+    PLAIN = set(plain.read().split())
+
+
+@functools.cache
+def is_explained(term):
+    return kchaos(PROGRAM, "explain", "--", term).returncode == 0
+
+
+def is_understood(word):
+    """Also as a form of a verb: fences, elected, committing."""
+    stems = {re.sub(ending, base, word) for ending, base in
+             [("s$", ""), ("es$", ""), ("ies$", "y"), ("(ed|ing)$", ""), ("(ed|ing)$", "e"), (r"(.)\1(ed|ing)$", r"\1")]}
+    return word in PLAIN or bool(stems & PLAIN) or is_explained(word) or any(map(is_explained, stems - {word}))
+
+
+def unknown_in_label(label):
+    words = [word for word in WORD.findall(NAME.sub(" ", label).lower()) if len(word) > 2]
+    return [] if is_explained(label) else [word for word in words + NAME.findall(label) if not is_understood(word)]
+
+
+def sentences_in_source():
+    found = set()
+    for path in {path for pattern in SENTENCES for path in glob.glob(pattern, recursive=True)}:
+        with open(path, encoding="utf-8") as file:
+            source = re.sub(r"/\*.*?\*/|#include[^\n]*", "", file.read(), flags=re.DOTALL)
+        found |= set(re.findall(r'"((?:[^"\\\n]|\\.)*)"', source))
+    return {FILE.sub(" ", re.sub(r"\\.|%[-\d.*+]*[a-z]+", " ", text)) for text in found if not NO_ENGLISH.search(text)}
+
+
+def labels_and_names(run):
+    header = header_of(run)
+    page = Page(report(PROGRAM, run, "--format", "html"))
+    text = report(PROGRAM, run) + report(PROGRAM, run, "--format", "short")
+    labels = set(page.labels)
+    labels |= set(re.findall(r"^([a-z][a-z ]*?)(?:  |$)", text, re.MULTILINE))
+    labels |= set(re.findall(r"[·█▓▄▒░] ([a-z][a-z ]*?)(?=  |\)|$)", text, re.MULTILINE))
+    labels |= set(re.findall(r"\b([A-Z]\w+):\s", kchaos(PROGRAM, "describe", run).stdout))
+    pieces = page.texts + markdown_texts(report(PROGRAM, run, "--format", "md"))
+    names = own_names(PROGRAM, run) + [os.path.basename(run), *header["environment"]]
+    return ({without(names, label).strip() for label in labels},
+            {name for piece in pieces for name in NAME.findall(FILE.sub(" ", without(names, piece)))})
+
+
+def conclude(what, count, least, unknown):
+    good = count >= least and not unknown
+    print(f"{'ok' if good else 'not ok'} - explain knows {what} ({count} found, at least {least} expected)")
+    if unknown:
+        print("# neither explained nor in plain_words.txt:", " ".join(sorted(set(unknown))))
+    return good
+
+
+def main():
+    labels, names = set(), set()
+    for run in sys.argv[2:]:
+        more_labels, more_names = labels_and_names(run)
+        labels |= more_labels - {""}
+        names |= more_names
+    sentences = sentences_in_source()
+    names |= {name for text in sentences if " " in text.strip() for name in NAME.findall(text)}
+    uses = collections.Counter(word for text in sentences for word in set(WORD.findall(NAME.sub(" ", text).lower())))
+    words = [word for word, n in uses.items() if n >= REPEATED and len(word) > 2]
+    hidden = sorted(PLAIN & {"epoch", "fenced", "idle", "window", "settlement", "watermark", "quorum", "predicted"})
+    results = [
+        conclude("the labels", len(labels), 80, [word for label in labels for word in unknown_in_label(label)]),
+        conclude("the names", len(names), 15, [name for name in names if name not in PLAIN and not is_explained(name)]),
+        conclude("the recurring words", len(words), 300, [word for word in words if not is_understood(word)] + hidden),
+    ]
+    sys.exit(0 if all(results) and not is_understood("frobnicated") else 1)
+
+
+if __name__ == "__main__":
+    main()
