@@ -5,10 +5,10 @@ title:
 about:
   en: >-
     A producer writes a million records of 1000 bytes, as fast as three nodes accept them.
-    Afterwards every record is on all three brokers.
+    Afterwards every record is on every broker.
   ru: >-
     Продюсер пишет миллион записей по 1000 байт с той скоростью, с какой их принимают три узла.
-    После этого каждая запись есть на всех трёх брокерах.
+    После этого каждая запись есть на каждом брокере.
 
 cluster:
   compose: ../compose/throughput-3.yaml

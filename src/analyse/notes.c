@@ -161,10 +161,13 @@ static bool event_is_clock_drift(const struct event *ev)
 static struct message notes_fatal_error(const struct event *ev)
 {
 	const char *claim = strstr(ev->text, " (an artefact of the client)");
+	char *text = xstrndup(ev->text,
+			      claim ? (size_t)(claim - ev->text) : strlen(ev->text));
+	struct message m = message_text(ev->name);
 
-	return message_textf("%s: %.*s", ev->name,
-			     (int)(claim ? (size_t)(claim - ev->text) : strlen(ev->text)),
-			     ev->text);
+	message_append(&m, ": ", message_recorded(text));
+	free(text);
+	return m;
 }
 
 static void notes_append_event(struct findings *f, const struct event *ev)
@@ -252,8 +255,8 @@ static void notes_append_client(struct findings *f)
 	for (size_t i = 0; i < env->len; i++)
 		if (str_starts(env->item[i].name, "librdkafka artefact") ||
 		    str_starts(env->item[i].name, "artefact."))
-			notes_append(
-				f, MESSAGE(NOTE_CLIENT, message_text(env->item[i].text)));
+			notes_append(f, MESSAGE(NOTE_CLIENT,
+						message_recorded(env->item[i].text)));
 }
 
 void find_notes(struct findings *f, const struct records *records)

@@ -14,6 +14,8 @@
 	X(END_TO_END_LIMITS, "from sending to receiving", "от отправки до получения") \
 	X(BOOTSTRAP_WAS_DOWN, "{0} started anew, and its bootstrap servers ({1}) were down {2}", \
 	  "клиент {0} запустился заново, а его bootstrap-серверы ({1}) не работали {2}") \
+	X(WORKLOAD_CLIENT, "client: {0}", "клиент: {0}") \
+	X(WORKLOAD_IDEMPOTENT, "idempotent", "идемпотентный") \
 	X(WORKLOAD_BOOTSTRAP, "bootstrap {0}", "начальное подключение: {0}") \
 	X(SETTING_IGNORED, "{0} (no effect)", "{0} (не действует)") \
 	X(SETTING_LIMITED, "{0} (set to {1})", "{0} (задано {1})") \

@@ -69,7 +69,7 @@
 	  "{0} ответил на запись, отправленную в {2}, через {1}") \
 	X(ENDED_BY_ITSELF, "{0} ended by itself at {1}", "{0} завершился сам в {1}") \
 	X(WITH_EXIT_CODE, "{0}, with exit code {1}", "{0}, с кодом {1}") \
-	X(NODE_LOGGED, "the log of {0} says: {1}", "в логе {0}: {1}") \
+	X(NODE_LOGGED, "the log of {0} says: {1}", "в логе {0}: «{1}»") \
 	X(LOG_DIR_FAILED, "{0} had its replica of {1} in {2}, which failed at {3}", "у {0} реплика {1} находилась в каталоге {2}, который отказал в {3}") \
 	X(LEADER_WAS_CUT_OFF, "{0} led {1}, but could not reach {2} in its ISR {3}", \
 	  "{0} был лидером {1}, но не мог связаться с {2} из своего ISR {3}") \

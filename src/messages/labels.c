@@ -52,6 +52,7 @@ static const struct {
 	{"engine", "демон Docker"},
 	{"engine host", "машина с Docker"},
 	{"engine memory MiB", "память машины с Docker, МиБ"},
+	{"librdkafka artefact", "известные дефекты librdkafka"},
 	{"companions", "другие сервисы"},
 	{"adopted", "уже работавший кластер"},
 };

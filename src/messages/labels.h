@@ -8,7 +8,7 @@
 
 #include "base/lang.h"
 
-/* An unknown label stays as it is. */
+/* Returns `english` itself if there is no translation. */
 const char *label_in(const char *english, enum lang lang);
 
 #endif

@@ -1,5 +1,6 @@
 #include "messages/recorded.h"
 
+#include "base/str.h"
 #include "messages/catalogue.h"
 
 #include <ctype.h>
@@ -35,6 +36,44 @@ static const struct recorded_row {
 	{"'*' has no effect on a consumer", "{0} не действует на консьюмера"},
 	{"'*' has no effect on a producer", "{0} не действует на продюсера"},
 	{"'*' is limited to * by 'retry.backoff.max.ms'", "{0} ограничено значением retry.backoff.max.ms: {1}"},
+	{"group *: its coordinator has 1 replica, on *; while * is down, no member can join or commit",
+	 "у координатора группы {0} одна реплика, на {1}; пока {2} не работает, нельзя войти в группу и зафиксировать смещения"},
+	/* Fatal errors of clients. */
+	{"fatal: *; replaced the producer by one with the same transactional id",
+	 "фатальная ошибка {0}; создан новый продюсер с тем же transactional.id"},
+	{"fatal: *; replaced the producer", "фатальная ошибка {0}; создан новый продюсер"},
+	{"fatal: *; no new producer: *",
+	 "фатальная ошибка {0}; нового продюсера создать не удалось: {1}"},
+	{"fatal: the Java client has ended: *", "клиент Java завершился: {0}"},
+	{"fatal: *", "фатальная ошибка {0}"},
+	/* Defects of librdkafka. They are recorded as one list, so a row ends with the rest of it. */
+	{"librdkafka *: *", "librdkafka {0}: {1}"},
+	{"; *", "; {0}"},
+	{" (fixed in *)*", " (исправлено в {0}){1}"},
+	{"after a disconnect or time-out an idempotent producer can fail for good; it is replaced, and the outcome of its records in flight is unknown*",
+	 "после разрыва соединения или тайм-аута идемпотентный продюсер может отказать окончательно; он заменяется новым, и результат уже отправленных записей неизвестен{0}"},
+	{"an idempotent producer can fail to send a large batch again (*)*",
+	 "идемпотентный продюсер может не суметь повторно отправить большой пакет{1}"},
+	{"a client that finds a leader moved needs a metadata request to find the new one*",
+	 "после смены лидера клиенту нужен запрос метаданных, чтобы найти нового{0}"},
+	{"a metadata request to an unreachable broker holds up finding a new group coordinator*",
+	 "запрос метаданных к недоступному брокеру задерживает поиск нового координатора группы{0}"},
+	{"a consumer waits 0.5 s after a change of leader*",
+	 "после смены лидера консьюмер ждёт 0,5 с{0}"},
+	{"a consumer waits 1 s after a change of leader to check its offset*",
+	 "после смены лидера консьюмер ждёт 1 с, чтобы проверить своё смещение{0}"},
+	{"a passing metadata error makes a client forget its topics*",
+	 "из-за временной ошибки метаданных клиент забывает свои топики{0}"},
+	{"a client that has lost all brokers may go on with the bootstrap brokers only*",
+	 "клиент, потерявший связь со всеми брокерами, может продолжить работу только с bootstrap-серверами{0}"},
+	{"planned disconnects can be reported as \"all brokers down\"*",
+	 "плановые отключения могут вызывать ошибку _ALL_BROKERS_DOWN{0}"},
+	{"a client with outdated metadata may go on asking the brokers that it has it from*",
+	 "клиент с устаревшими метаданными может и дальше запрашивать их у тех же брокеров{0}"},
+	{"when records of an idempotent producer time out (message.timeout.ms), it sends again what was in flight: duplicates without any defect of the cluster*",
+	 "когда у записей идемпотентного продюсера истекает message.timeout.ms, он повторяет уже отправленные, и появляются дубликаты, хотя кластер исправен{0}"},
+	{"an idempotent producer that waits for the answers to five requests uses up to a core of CPU*",
+	 "идемпотентный продюсер, ожидающий ответов на пять запросов, занимает до одного ядра процессора{0}"},
 	/* Why a run ended before the first fault. */
 	{"*, while programs of this machine waited for a CPU * % of the time", "{0}; программы на этой машине {1} % времени ждали процессора"},
 	{"responses to '*' took up to *", "ответы на запросы «{0}» занимали до {1}"},
@@ -43,6 +82,20 @@ static const struct recorded_row {
 	{"there is no gnuplot to draw with: install gnuplot-nox and fonts-dejavu-core",
 	 "нет программы gnuplot, которая его рисует (установите gnuplot-nox и fonts-dejavu-core)"},
 	/* As earlier versions recorded it. */
+	{"an idempotent producer can become fatal after a disconnect or time-out; it is made anew and its records in flight are of unknown outcome (*; fixed in *)",
+	 "после разрыва соединения или тайм-аута идемпотентный продюсер может отказать окончательно; он заменяется новым, и результат уже отправленных записей неизвестен ({0}; исправлено в {1})"},
+	{"a metadata request waiting on an unreachable broker holds up finding new leaders and coordinators (*; fixed in *)",
+	 "запрос метаданных к недоступному брокеру задерживает поиск новых лидеров и координаторов ({0}; исправлено в {1})"},
+	{"a consumer waits fetch.error.backoff.ms (500 ms) after a change of leader (*; fixed in *)",
+	 "после смены лидера консьюмер ждёт fetch.error.backoff.ms, 500 мс (исправлено в {1})"},
+	{"the topic cache is dropped on transient metadata errors (*; fixed in *)",
+	 "из-за временной ошибки метаданных клиент забывает свои топики (исправлено в {1})"},
+	{"the first record to a partition waits up to 1 s for its leader; hence the warm-up (*; fixed in *)",
+	 "первая запись в партицию ждёт её лидера до 1 с, поэтому нужен прогрев (исправлено в {1})"},
+	{"when records of an idempotent producer time out (message.timeout.ms), the client starts a new epoch and sends again what was in flight: *",
+	 "когда у записей идемпотентного продюсера истекает message.timeout.ms, он начинает новую эпоху и повторяет уже отправленные, и появляются дубликаты, хотя кластер исправен"},
+	{"the threads of an idempotent producer turn without waiting while five records of a partition are unanswered and more are waiting: *",
+	 "идемпотентный продюсер, ожидающий ответов на пять запросов, занимает до одного ядра процессора"},
 	{"the load had not settled in after * s: the first phase begins all the same",
 	 "задержка нагрузки не стабилизировалась за {0} с; первая фаза всё равно начинается"},
 };
@@ -86,6 +139,17 @@ static void number_in_russian(const char *p, size_t n, struct strbuf *out)
 		strbuf_addch(out, (char)(p[i] == '.' ? ',' : p[i]));
 }
 
+/* "±0.20" has no unit of its own. Returns its length. */
+static size_t error_bar_in_russian(const char *text, struct strbuf *out)
+{
+	size_t sign = strlen("±"), n = number_len(text + sign), unit_len;
+
+	if (text[sign + n] == ' ' && unit_at(text + sign + n + 1, &unit_len))
+		n = 0;
+	number_in_russian(text, sign + n, out);
+	return sign + n;
+}
+
 void units_in_russian(const char *text, struct strbuf *out)
 {
 	bool in_word = false;
@@ -99,14 +163,20 @@ void units_in_russian(const char *text, struct strbuf *out)
 		bool gap = n && text[n] == ' ';
 		const char *unit = n ? unit_at(text + n + gap, &unit_len) : NULL;
 
+		if (str_starts(text, "±")) {
+			text += error_bar_in_russian(text, out);
+			in_word = false;
+			continue;
+		}
 		if (unit && (gap || *unit == '%')) {
 			number_in_russian(text, n, out);
 			strbuf_addf(out, "%s%s", gap ? " " : "", unit);
 			text += n + gap + unit_len;
 			continue;
 		}
-		in_word = isalnum((unsigned char)*text) || strchr("._-/", *text) ||
-			  (unsigned char)*text >= 0x80;
+		/* A minus continues a word (kafka-4), but begins none (-0.01 s). */
+		in_word = isalnum((unsigned char)*text) || strchr("._/", *text) ||
+			  (in_word && *text == '-') || (unsigned char)*text >= 0x80;
 		strbuf_addch(out, *text++);
 	}
 }

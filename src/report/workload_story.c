@@ -139,8 +139,9 @@ struct message sentence_workload(const struct findings *f, size_t workload)
 	struct message about = w->topic[0] ? message_text(w->topic) : MESSAGE_NONE;
 
 	if (workload_client_name(w))
-		message_append(&about, ", ",
-			       message_textf("client: %s", workload_client_name(w)));
+		message_append(
+			&about, ", ",
+			MESSAGE(WORKLOAD_CLIENT, message_text(workload_client_name(w))));
 	for (size_t i = 0; i < w->bootstrap_nodes.len; i++) {
 		struct message node = sentence_node(f, w->bootstrap_nodes.id[i]);
 
@@ -153,8 +154,9 @@ struct message sentence_workload(const struct findings *f, size_t workload)
 				       message_duration(w->timeout_ns)));
 	if (w->kind == WORKLOAD_PRODUCE) {
 		message_append(&about, ", ",
-			       message_textf("acks=%s%s", acks_name(w->acks),
-					     w->idempotent ? ", idempotent" : ""));
+			       message_textf("acks=%s", acks_name(w->acks)));
+		if (w->idempotent)
+			message_append(&about, ", ", MESSAGE_PLAIN(WORKLOAD_IDEMPOTENT));
 		message_append(
 			&about, ", ",
 			!workload_has_due_times(w)

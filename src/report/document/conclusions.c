@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/shell_word.h"
+#include "messages/labels.h"
 
 #include <inttypes.h>
 
@@ -148,9 +149,13 @@ static void appendix_write_environment(struct writer *w)
 	const struct params *all = &w->f->run->header.environment;
 
 	HEAD(w, MSG_T_WHAT, MSG_T_VALUE);
-	for (size_t i = 0; i < all->len; i++)
-		w_table_row(w, VALUES(w_name(w, all->item[i].name),
-				      w_name(w, all->item[i].text)));
+	for (size_t i = 0; i < all->len; i++) {
+		const struct param *x = &all->item[i];
+		const char *label = label_in(x->name, w->lang);
+
+		w_table_row(w, VALUES(label == x->name ? w_recorded(w, label) : label,
+				      w_recorded(w, x->text)));
+	}
 	strbuf_addch(w->out, '\n');
 }
 

@@ -412,14 +412,27 @@ void w_table_row(struct writer *w, const char *const *cells)
 	strbuf_addstr(w->out, "|\n");
 }
 
+const char *w_recorded(struct writer *w, const char *english)
+{
+	return w->lang == LANG_EN ? w_name(w, english) : w_quote(w, english);
+}
+
+static const char *table_cell_text(struct writer *w, const struct table *t, size_t i)
+{
+	size_t n = strlen(t->align);
+
+	if (t->align[i % n] == 'r')
+		return in_language(w, t->cells[i]);
+	return t->align[i % n] == 'q' && i >= n ? w_recorded(w, t->cells[i])
+						: w_name(w, t->cells[i]);
+}
+
 void w_table(struct writer *w, struct table *t)
 {
 	size_t n = strlen(t->align);
 
 	for (size_t i = 0; i < t->len; i++) {
-		strbuf_addf(w->out, "| %s %s",
-			    t->align[i % n] == 'r' ? in_language(w, t->cells[i])
-						   : w_name(w, t->cells[i]),
+		strbuf_addf(w->out, "| %s %s", table_cell_text(w, t, i),
 			    (i + 1) % n ? "" : "|\n");
 		for (size_t k = 0; i + 1 == n && k <= n; k++)
 			strbuf_addstr(w->out, k < n ? "| --- " : "|\n");

@@ -89,6 +89,8 @@ const char *w_message(struct writer *w,
 		      const struct message *m); /* escaped, in the document's language */
 const char *w_take(struct writer *w, struct message m);  /* the same; takes it */
 const char *w_quote(struct writer *w, const char *text); /* as code, on one line */
+/* What a run has recorded in English; a document in another language quotes it. */
+const char *w_recorded(struct writer *w, const char *english);
 const char *w_node_name(struct writer *w, int32_t id);
 const char *w_node_names(struct writer *w,
 			 const struct ids *nodes); /* "kafka1, kafka2" */

@@ -64,6 +64,17 @@ static void setup_write_scenario(const struct page *p)
 	strbuf_release(&text);
 }
 
+/* A name without a translation is quoted as it was recorded, like the value. */
+static void setup_write_environment(const struct page *p, const struct param *x)
+{
+	const char *name = label_in(x->name, p->t->lang);
+	bool is_quoted = p->t->lang != LANG_EN && strcmp(name, x->name) == 0;
+
+	html_write(p, is_quoted ? "<div><dt><samp>%s</samp></dt>" : "<div><dt>%s</dt>",
+		   name);
+	html_write(p, "<dd><samp>%s</samp></dd></div>\n", x->text ? x->text : "-");
+}
+
 void section_setup(const struct page *p)
 {
 	const struct params *env = &p->f->run->header.environment;
@@ -71,9 +82,7 @@ void section_setup(const struct page *p)
 	section_begin(p, "setup", W(p, ENVIRONMENT));
 	html_write(p, "<dl class=\"terms\">\n");
 	for (size_t i = 0; i < env->len; i++)
-		html_write(p, "<div><dt>%s</dt><dd><samp>%s</samp></dd></div>\n",
-			   label_in(env->item[i].name, p->t->lang),
-			   env->item[i].text ? env->item[i].text : "-");
+		setup_write_environment(p, &env->item[i]);
 	html_write(p, "</dl>\n");
 	section_end(p);
 	section_begin(p, "again", W(p, REPRODUCE));

@@ -5,6 +5,8 @@
 #include "unit.h"
 #include "yaml/diag.h"
 
+#include <glob.h>
+
 static struct scenario s;
 static struct diags d;
 
@@ -113,6 +115,51 @@ START_TEST(a_mistake_is_reported_once)
 }
 END_TEST
 
+static bool has_cyrillic(const char *text)
+{
+	return text && strpbrk(text, "\xd0\xd1");
+}
+
+static void check_both(const char *what, const char *english, const char *russian)
+{
+	ck_assert_msg(english && *english && !has_cyrillic(english) &&
+			      has_cyrillic(russian),
+		      "%s: %s is not in both languages: %s", s.plan.file, what,
+		      english ? english : "");
+}
+
+static void check_shipped(const struct plan *p)
+{
+	check_both("title", p->title, p->title_ru);
+	check_both("about", p->about, p->about_ru);
+	if (*p->question)
+		check_both("question", p->question, p->question_ru);
+	for (const struct phase_plan *x = p->phases; x < p->phases + p->n_phases; x++) {
+		check_both("a phase", x->name, x->name_ru);
+		if (x->about)
+			check_both("a phase's about", x->about, x->about_ru);
+	}
+	for (size_t i = 0; i < p->n_questions; i++)
+		check_both("a question", p->questions[i].ask, p->questions[i].ask_ru);
+}
+
+START_TEST(every_shipped_scenario_has_all_texts_in_both_languages)
+{
+	glob_t found;
+
+	ck_assert_int_eq(glob("scenarios/*.yaml", 0, NULL, &found), 0);
+	ck_assert_int_eq(glob("scenarios/hosts/*.yaml", GLOB_APPEND, NULL, &found), 0);
+	ck_assert_uint_gt(found.gl_pathc, 30);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		tear_down();
+		ck_assert_msg(scenario_load_adopted(&s, found.gl_pathv[i], &d) == 0, "%s",
+			      found.gl_pathv[i]);
+		check_shipped(&s.plan);
+	}
+	globfree(&found);
+}
+END_TEST
+
 static Suite *prose_suite(void)
 {
 	Suite *suite = suite_create("scenario/prose");
@@ -123,6 +170,7 @@ static Suite *prose_suite(void)
 	tcase_add_test(tc, one_text_serves_both_languages);
 	tcase_add_test(tc, both_languages_are_recorded_and_the_old_members_stay_texts);
 	tcase_add_loop_test(tc, a_mistake_is_reported_once, 0, ARRAY_LEN(mistakes));
+	tcase_add_test(tc, every_shipped_scenario_has_all_texts_in_both_languages);
 	suite_add_tcase(suite, tc);
 	return suite;
 }

@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "kafka/client/consumer.h"
 #include "kafka/client/producer.h"
+#include "messages/message.h"
 #include "mock_cluster.h"
 #include "unit.h"
 
@@ -389,6 +390,32 @@ START_TEST(a_partition_can_be_started_over)
 }
 END_TEST
 
+START_TEST(each_artefact_has_its_russian)
+{
+	static const char *const releases[] = {"2.0.2", "2.2.0", "2.10.0", "2.11.0"};
+	const struct client_artefact *rows[32];
+
+	for (size_t v = 0; v < ARRAY_LEN(releases); v++) {
+		size_t n = client_artefacts(releases[v], ~0U, rows, ARRAY_LEN(rows));
+
+		ck_assert(n > 0 && n <= ARRAY_LEN(rows));
+		for (size_t i = 0; i < n; i++) {
+			char *list = xasprintf("librdkafka 2: %s (fixed in 3); %s",
+					       rows[i]->what, rows[i]->what);
+			struct message m = message_recorded(list);
+
+			ck_assert_msg(!strstr(m.ru, " a ") && !strstr(m.ru, "fixed") &&
+					      !strstr(m.ru, "an ") &&
+					      !strstr(m.ru, "can"),
+				      "%s", m.ru);
+			ck_assert_ptr_nonnull(strstr(m.ru, " (исправлено в 3); "));
+			message_release(&m);
+			free(list);
+		}
+	}
+}
+END_TEST
+
 static Suite *client_suite(void)
 {
 	Suite *s = suite_create("kafka/client/client");
@@ -399,6 +426,7 @@ static Suite *client_suite(void)
 	tcase_add_checked_fixture(props, NULL, teardown_config);
 	tcase_add_loop_test(props, a_bad_property_is_refused_and_explained, 0,
 			    (int)ARRAY_LEN(bad_properties));
+	tcase_add_test(props, each_artefact_has_its_russian);
 	tcase_add_test(props, properties_that_contradict_each_other_are_refused);
 	tcase_add_test(props, a_good_property_is_accepted);
 	tcase_add_test(props, a_consumer_can_be_checked_without_a_cluster);

@@ -355,6 +355,8 @@ static const struct {
 	{"responses to 'checkout' took up to 4.50 s, while programs of this machine waited for a CPU 98 % of the time",
 	 "ответы на запросы «checkout» занимали до 4,50 с; программы на этой машине 98 % времени ждали процессора"},
 	{"something new, after 1.50 s", "something new, after 1,50 с"},
+	{"at -0.01 s", "at -0,01 с"},
+	{"3.81 s ±0.20, ±1.5 ms", "3,81 с ±0,20, ±1,5 мс"},
 	{"kafka-4.3 is 2 MiB", "kafka-4.3 is 2 МиБ"},
 };
 

@@ -1,0 +1,105 @@
+#!/usr/bin/env python3
+"""russian.py KCHAOS RUN... : the Russian reports of these runs, and all Russian sentences in src/, are Russian.
+
+Latin letters may stand in quoted lines and commands, in the user's own names, in names of products, settings and errors,
+and in the keys of a scenario. The runs get Russian texts first, as a scenario in two languages records them; so a report
+that shows the English ones fails, too. The runs are changed.
+"""
+import glob
+import json
+import os
+import re
+import sys
+
+from report_text import (
+    Page,
+    header_of,
+    kchaos,
+    markdown_texts,
+    own_names,
+    report,
+    without,
+)
+
+NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all"}
+# min.insync.replicas, late_after, --seed, logs/, ISR, NotEnoughReplicasException, p99
+IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
+OUTPUTS = [["html"], ["md"], ["md", "--verbose"], ["print"]]
+LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
+AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
+         r"[Пп]роизводител(?!ьн)": "продюсер", r"\b[Зз]ерн[оа]": "начальное значение",
+         r"\d вопрос(а|ов)?\b": "запрос", r"\b[Оо]кн[оа] недоступности": "простой",
+         r"\d\.\d+ (с|мс|%|[КМГ]иБ)(?![а-я])": "a decimal comma"}
+
+
+def scenario_words(program):
+    """Actions and kinds of workloads, which reports call as the scenario does."""
+    listed = dict(re.findall(r"^([a-z ]+):.*\n((?: .*\n)+)", kchaos(program, "explain").stdout, re.MULTILINE))
+    return set(re.findall(r"[\w-]+", listed["action"] + listed["plane"]))
+
+
+def give_russian_texts(run):
+    header = header_of(run)
+    plan = header["plan"]
+    plan.update(title="A title", title_ru="Заголовок", about_ru="Описание", question_ru="Главный вопрос")
+    for number, phase in enumerate(plan["phases"]):
+        phase.update(name_ru=f"этап {number}", about="A description", about_ru="Описание этапа")
+    for question in plan.get("questions", []):
+        question["ask_ru"] = "Что произошло?"
+    with open(f"{run}/run.json", "w", encoding="utf-8") as file:
+        json.dump(header, file)
+    return header
+
+
+def complaints_about(text, allowed):
+    english = [word for word in re.findall(r"[A-Za-z]+(?:-[a-z]+)*", IDENTIFIER.sub(" ", LOG_LINE.sub(" ", text))) if word not in allowed]
+    found = [f"English '{' '.join(english)}'"] if english else []
+    return found + [f"should have {better}" for pattern, better in AVOID.items() if re.search(pattern, text)]
+
+
+def check_run(program, run, allowed):
+    header = give_russian_texts(run)
+    names = own_names(program, run) + [os.path.basename(run)]
+    # true, consumer: values of settings
+    values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
+    for options in OUTPUTS:
+        text = report(program, run, "--lang", "ru", "--format", *options)
+        if "Заголовок" not in text or "Описание" not in text:
+            yield f"{' '.join(options)}: no Russian title or description"
+        for piece in set(markdown_texts(text) if options[0] == "md" else Page(text).texts):
+            for what in complaints_about(without(names, piece), allowed | values | {"true", "false"}):
+                yield f"{' '.join(options)}: {what}: {piece.strip()[:200]}"
+
+
+def check_source():
+    """Also the sentences that no kept run has."""
+    for path in glob.glob("src/**/*.[ch]", recursive=True):
+        with open(path, encoding="utf-8") as file:
+            texts = re.findall(r'"((?:[^"\\\n]|\\.)*[а-я](?:[^"\\\n]|\\.)*)"', file.read())
+        for text in texts:
+            for pattern, better in AVOID.items():
+                if re.search(pattern, text):
+                    yield f"{path}: should have {better}: {text}"
+
+
+def conclude(what, complaints):
+    complaints = sorted(complaints)
+    print(f"{'not ok' if complaints else 'ok'} - {what}")
+    for line in complaints[:40]:
+        print(f"# {line}")
+    return not complaints
+
+
+def main():
+    program, runs = sys.argv[1], sys.argv[2:]
+    allowed = NAMES | scenario_words(program)
+    sample = "kafka1 был leader раздела 3.5 с; см. min.insync.replicas"
+    good = conclude("the check finds what it is for", [] if len(complaints_about(sample, allowed)) == 3 else [sample])
+    good &= conclude("the Russian in src/ has the readers' words", check_source())
+    for run in runs:
+        good &= conclude(f"the Russian reports of {os.path.basename(run)} are Russian", check_run(program, run, allowed))
+    sys.exit(0 if good and runs else 1)
+
+
+if __name__ == "__main__":
+    main()
