@@ -102,12 +102,17 @@ int64_t sent_records_abandon(struct sent_records *s, int error)
 	return n;
 }
 
-void sent_records_disown(struct sent_records *s)
+void sent_records_disown(struct sent_records *s, int64_t ended_ns)
 {
 	struct inflight *f = &s->inflight;
 
-	for (uint32_t seq = f->oldest; seq != f->next; seq++)
-		f->slots[seq & (f->cap - 1)].sent.warm = true;
+	for (uint32_t seq = f->oldest; seq != f->next; seq++) {
+		struct inflight_slot *slot = &f->slots[seq & (f->cap - 1)];
+
+		if (slot->is_answered ||
+		    ended_ns - slot->sent.due_ns <= s->client->plan->late_after_ns)
+			slot->sent.warm = true;
+	}
 }
 
 void sent_records_describe(const struct sent_records *s, struct strbuf *out)

@@ -46,8 +46,9 @@ struct produced sent_records_unanswered(const struct sent_records *s, uint32_t s
 /* All records without a row get the outcome unknown. Returns their number. */
 int64_t sent_records_abandon(struct sent_records *s, int error);
 
-/* The application that sent them has ended: records without a row do not count as load. */
-void sent_records_disown(struct sent_records *s);
+/* The application that sent them has ended: records without a row do not count as load, but for those that
+ * were late by then and had no response. */
+void sent_records_disown(struct sent_records *s, int64_t ended_ns);
 
 /* Appends "3 records in flight". */
 void sent_records_describe(const struct sent_records *s, struct strbuf *out);

@@ -37,7 +37,7 @@ struct produced {
 	int16_t error;     /* librdkafka/Kafka error code; 0: none */
 	uint8_t outcome;   /* enum outcome */
 	/* 1: does not count as load, because it is a warm-up record, or its client was ended
-	 * before the response */
+	 * before the response, and before it was late */
 	uint8_t warm;
 };
 

@@ -266,7 +266,7 @@ static int java_producer_change(struct client *c, struct client_effect *effect,
 	sent_records_describe(&j->sent, &effect->text);
 	if (effect->state == CLIENT_KILLED)
 		java_expect_ahead(j);
-	sent_records_disown(&j->sent);
+	sent_records_disown(&j->sent, j->until_ns);
 	(void)java_producer_give_up(c);
 	java_tool_free(j->tool);
 	j->tool = NULL;

@@ -139,7 +139,7 @@ static void producer_end_client(struct producer *p, struct client_effect *effect
 	}
 	effect->event_ns = effect->at_ns;
 	sent_records_describe(&p->sender.sent, &effect->text);
-	sent_records_disown(&p->sender.sent);
+	sent_records_disown(&p->sender.sent, effect->at_ns);
 	sender_stop_client(&p->sender);
 }
 

@@ -135,7 +135,7 @@ START_TEST(what_a_killed_producer_had_in_flight_is_unknown_and_no_load)
 	struct bench_rows rows;
 	size_t unknown = 0;
 
-	bench_producer(&bench, "w", PER_S);
+	bench_producer(&bench, "w", PER_S)->late_after_ns = 60 * NS_PER_S;
 	begin();
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 1, 20000);
 	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 20000);
@@ -148,6 +148,26 @@ START_TEST(what_a_killed_producer_had_in_flight_is_unknown_and_no_load)
 	ck_assert_uint_gt(unknown, 10);
 	ck_assert_uint_eq(bench_count(&rows, OUTCOME_UNKNOWN), 0);
 	ck_assert_uint_eq(bench_count(&rows, OUTCOME_REJECTED), 0);
+	free(rows.at);
+}
+END_TEST
+
+START_TEST(the_end_of_a_producer_hides_no_record_that_was_late_already)
+{
+	struct bench_rows rows;
+
+	bench_producer(&bench, "w", PER_S)->late_after_ns = 100 * NS_PER_MS;
+	begin();
+	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 1, 20000);
+	rd_kafka_mock_broker_set_rtt(bench.mock.cluster, 2, 20000);
+	bench_await(&bench, "w", (struct bench_counts){.sent = 40});
+	bench_sleep(&bench, 200);
+	set("w", 0, CLIENT_KILLED);
+	bench_finish(&bench);
+	rows = bench_rows(&bench, "w");
+	ck_assert_uint_gt(bench_count(&rows, OUTCOME_UNKNOWN) +
+				  bench_count(&rows, OUTCOME_REJECTED),
+			  10);
 	free(rows.at);
 }
 END_TEST
@@ -314,6 +334,8 @@ static Suite *load_clients_suite(void)
 	tcase_add_test(producers, a_paused_producer_demands_nothing_until_it_is_resumed);
 	tcase_add_test(producers,
 		       what_a_killed_producer_had_in_flight_is_unknown_and_no_load);
+	tcase_add_test(producers,
+		       the_end_of_a_producer_hides_no_record_that_was_late_already);
 	tcase_add_test(producers,
 		       what_is_so_already_is_left_alone_and_what_is_not_there_is_named);
 	suite_add_tcase(s, producers);

@@ -78,6 +78,7 @@ static void add_java(void)
 	w->config = (struct params){0};
 	params_set(&w->config, "linger.ms", "7", 0);
 	w->is_java = w->idempotent = true;
+	w->late_after_ns = 60 * NS_PER_S;
 	w->spread = SPREAD_KEY;
 	w->keys = 2; /* "0" and "1" are in different partitions */
 }
