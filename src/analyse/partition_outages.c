@@ -141,7 +141,7 @@ static struct partition_states partition_states_of(const struct outage_watch *w,
 
 /* ---- failed log directories ---- */
 
-/* Until then a leader waits for the replica, also outside the ISR: its broker is still registered. */
+/* Until then a leader waits for the replica, also outside the ISR: while its broker runs. */
 static int64_t failed_replica_awaited_until_ns(const struct run *run,
 					       const struct observation *x)
 {
@@ -152,7 +152,8 @@ static int64_t failed_replica_awaited_until_ns(const struct run *run,
 }
 
 /* What the metadata does not show yet, or never. `next` goes through the failed replicas as `p` goes through the partitions. */
-static unsigned partition_states_by_log_dirs(const struct replay *r,
+static unsigned partition_states_by_log_dirs(const struct outage_watch *w,
+					     const struct replay *r,
 					     const struct partition_view *p, size_t *next)
 {
 	const struct observation_list *failed = &r->seen.of[SEEN_FAILED_LOG_DIR];
@@ -170,7 +171,8 @@ static unsigned partition_states_by_log_dirs(const struct replay *r,
 			states |= IS_OFFLINE;
 		else if (ids_has(&p->isr, x->node))
 			states |= IS_REFUSING;
-		else if (r->now_ns < failed_replica_awaited_until_ns(r->f->run, x))
+		else if (!ids_has(&w->down, x->node) &&
+			 r->now_ns < failed_replica_awaited_until_ns(r->f->run, x))
 			states |= IS_MAYBE_REFUSING;
 	}
 	return states;
@@ -281,7 +283,7 @@ static void outage_watch_compare(struct outage_watch *w, const struct replay *r)
 		if (i == 0 || !partitions_have_same_isr_size(p, all->at[i - 1]))
 			size = outage_isr_size(w->f->run, p, now_ns);
 		s = partition_states_of(w, p, size);
-		s.all |= partition_states_by_log_dirs(r, p, &failed);
+		s.all |= partition_states_by_log_dirs(w, r, p, &failed);
 		if (!s.all || plan_topic_is_probe(&w->f->run->header.plan, p->topic))
 			continue;
 		while (k < n_before &&

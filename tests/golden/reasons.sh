@@ -53,6 +53,8 @@ json.dump(run, open(sys.argv[1], "w"))
 PY
 "$KCHAOS" analyse "$work/jbod" >"$work/jbod.out"
 check "partitions that wait for it do not pass by their metadata" [ $? = 4 ]
+"$KCHAOS" report --format short "$work/disk-full" >"$work/disk-full.out"
+check "nobody waits for those of a broker that has exited" [ "$(grep -c 'unknown state' "$work/disk-full.out")" = 0 ]
 check "a broker that was never down is not returning" lacks jbod 'replica returning'
 check "a partition that kept its leader has no backoff" lacks jbod '^writer orders/[0145] .*replica backoff'
 check "the wait for a dead member's session is not the client's" has killed-member \
