@@ -136,7 +136,7 @@ class Service:
         for begin, end in pairwise([-FOREVER, *sorted(successes), FOREVER]):
             inside = missed[bisect_left(missed_at, begin) : bisect_left(missed_at, end)]
             until = self.run.measurement.end if end == FOREVER else end
-            if not inside or until - begin <= self.late_after:
+            if not inside or until - max(begin, measured.start) <= self.late_after:
                 continue
             if outages and begin - outages[-1].end <= self.late_after:
                 last = outages[-1]
