@@ -7,7 +7,9 @@
 
 says() { # RUN FORMAT TEXT...
 	local all text
-	all=$("$KCHAOS" report --format "$2" "$work/$1" | tr -d '\134' | tr -s ' \n' ' ')
+	local -a format
+	read -ra format <<<"$2"
+	all=$("$KCHAOS" report --format "${format[@]}" "$work/$1" | tr -d '\134' | tr -s ' \n' ' ')
 	for text in "${@:3}"; do
 		[[ $all == *"$text"* ]] || { echo "# missing: $text"; return 1; }
 	done
@@ -31,12 +33,14 @@ check "one replica: exit code 1" ends_with one-replica 1
 check "partitions holds before the stop and fails after it, and survives fails" results one-replica \
 	"[(x['kind'], x['verdict']) for x in r['expectations']] ==
 	[('partitions', 'pass'), ('partitions', 'fail'), ('lost', 'pass'), ('survives', 'fail')]"
-for format in short text html md junit summary; do
-	check "$format names the partitions, the settings and what was not checked" says one-replica $format \
+for format in short text html "md --verbose" junit summary; do
+	check "$format names the partitions, the settings and what was not checked" says one-replica "$format" \
 		"5 partitions offline" "offsets.topic.replication.factor is 1, needs 3" \
 		"default.replication.factor is 1, needs 3" "transaction.state.log.replication.factor is 1, needs 3" \
 		"with --replication-factor 3" "not checked: the records in orders"
 done
+check "so does the short write-up" says one-replica md "5 partitions offline" \
+	"offsets.topic.replication.factor is 1, needs 3" "not checked: the records in orders"
 check "results.json has the partitions and the settings" results one-replica \
 	"sorted(o['topic'] for o in c['outages'] if o['state'] == 'offline') == 3 * ['__consumer_offsets'] + 2 * ['orders']
 	and c['survives'] is False and [(w['value'], w['needed']) for w in c['weaknesses']] == 4 * [(1, 3)]"
