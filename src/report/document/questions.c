@@ -119,29 +119,29 @@ static const char *question_phase_names(struct writer *w, const struct question_
 /* The sentences as one paragraph, then their evidence. */
 static void question_write_answers(struct writer *w, const struct answer_query *q)
 {
-	struct strbuf evidence = STRBUF_INIT, *out = w->out;
+	size_t evidence_at = w->out->len;
 	bool is_done[ANSWER_COUNT + 1] = {false}, lacks_data = false;
+	const char *evidence;
 
-	w->out = &evidence;
 	answer_yes_or_no(w, q);
 	for (size_t i = 0; i < q->question->n_answers; i++) {
 		enum answer_kind kind = answer_find(q->question->answers[i].kind);
-		size_t before = w->said.len + evidence.len;
+		size_t before = w->said.len + w->out->len;
 
 		if (is_done[kind])
 			continue;
 		is_done[kind] = true;
 		if (kind < ANSWER_COUNT)
 			answers[kind].plain(w, q);
-		if (w->said.len + evidence.len == before && !lacks_data) {
+		if (w->said.len + w->out->len == before && !lacks_data) {
 			w_say(w, MSG_NO_DATA, NULL);
 			lacks_data = true;
 		}
 	}
-	w->out = out;
+	evidence = w_keep(w, xstrdup(strbuf_text(w->out) + evidence_at));
+	w_take_back(w, evidence_at);
 	w_said_paragraph(w);
-	strbuf_add(out, strbuf_text(&evidence), evidence.len);
-	strbuf_release(&evidence);
+	strbuf_addstr(w->out, evidence);
 }
 
 static void question_write_details(struct writer *w, struct answer_query q)
