@@ -55,7 +55,8 @@ def plan(kchaos: str, *arguments: str | Path) -> Mapping:
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         sys.exit(f"{' '.join(command)}: {done.stderr.strip()}")
-    return json.loads(done.stdout)
+    forecast: Mapping = json.loads(done.stdout)
+    return forecast
 
 
 def result_of(expected: Mapping | None, case: Mapping) -> str:

@@ -256,7 +256,7 @@ static void short_print_story(const struct text *t)
 	if (s.left_out)
 		strbuf_addf(t->out, "%*s%zu shorter outage%s not shown\n", TEXT_COLUMN,
 			    "", s.left_out, s.left_out == 1 ? "" : "s");
-	if (s.len)
+	else if (s.len)
 		strbuf_addch(t->out, '\n');
 	story_release(&s);
 }
