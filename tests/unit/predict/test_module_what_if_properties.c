@@ -58,7 +58,7 @@ struct reply {
 static enum safety ask_steps(const struct what_if *w, const unsigned *nodes, size_t n,
 			     struct strbuf *text)
 {
-	struct ids steps[2];
+	struct ids steps[2] = {0};
 	struct node_loss losses[2];
 	struct what_if_answer a;
 
