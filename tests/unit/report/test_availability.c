@@ -200,7 +200,8 @@ START_TEST(the_minimum_isr_of_the_brokers_counts_where_the_topic_has_none)
 	fake_metadata(&k, 1, 5000, 20000);
 	fake_partition(&k, 1, "t", 0, 1, "12", 20000);
 	f = fake_analyse(&k);
-	assert_contains(sentence_tolerance(f, w), "min.insync.replicas 3): 0 of ");
+	assert_contains(sentence_tolerance(f, w),
+			"min.insync.replicas 3) can write while at most 0 of ");
 	row = timeline_row_make(f, ROW_ISR, 0);
 	ck_assert_int_eq(row.bars[row.len - 1].value, 2);
 	ck_assert_int_eq(row.bars[row.len - 1].look, LOOK_DOWN);

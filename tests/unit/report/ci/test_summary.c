@@ -67,13 +67,13 @@ START_TEST(the_set_up_says_how_much_may_fail)
 		"3 nodes: 3 brokers, 3 voters. The quorum survives the failure of 1 of 3 voters; if more "
 		"fail, no controller can be elected. Topic payments: 2 partitions, 3 replicas, "
 		"min.insync.replicas 2. produce checkout (payments, acks=all, idempotent, 200/s; late is "
-		"more than 500 ms). checkout (acks=all, 3 replicas, min.insync.replicas 2): 1 of a "
-		"partition's brokers may be down; with more down it cannot write. consume billing "
-		"(payments; late is more than 2.00 s). billing reads from the leader of a partition: it "
-		"needs a living one, and in a group a coordinator as well. produce metrics (payments, "
-		"acks=0, 0/s; late is more than 0.0 ms). metrics (acks=0): a living leader is enough, so 2 "
-		"of a partition's 3 brokers may be down, one after the other; what the leader had not "
-		"passed on may then be lost.\n");
+		"more than 500 ms). checkout (acks=all, 3 replicas, min.insync.replicas 2) can write while "
+		"at most 1 of a partition's brokers is down. consume billing (payments; late is more than "
+		"2.00 s). billing needs the leader of a partition, and in a consumer group also the broker "
+		"that coordinates the group. produce metrics (payments, acks=0, 0/s; late is more than "
+		"0.0 ms). metrics (acks=0) needs only the leader, so 2 of a partition's 3 brokers may fail, "
+		"as long as a controller can choose new leaders; records that were not yet copied may then be "
+		"lost.\n");
 	effective_settings_release(&k.run.settings);
 	params_release(&k.f.run->header.plan.topics[0].config);
 }
