@@ -87,10 +87,11 @@ START_TEST(each_language_has_its_number_of_forms)
 {
 	for (unsigned i = 0; i < MSG_COUNT; i++)
 		for (enum lang l = LANG_EN; l <= LANG_RU; l++) {
-			const char *text = phrase_template((enum msg_id)i, l), *p = text;
+			const char *start = phrase_template((enum msg_id)i, l),
+				   *p = start;
 
 			while ((p = strchr(p, ':'))) {
-				if (p - text >= 2 && p[-1] >= '0' && p[-1] <= '9' &&
+				if (p - start >= 2 && p[-1] >= '0' && p[-1] <= '9' &&
 				    p[-2] == '{')
 					ck_assert_msg(forms_at(p) ==
 							      (l == LANG_EN ? 2 : 3),
