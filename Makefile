@@ -89,7 +89,7 @@ $(BUILD)/bench_analyse $(BUILD)/bench_load: $(BUILD)/%: $(BUILD)/tests/bench/%.o
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 # With the nodes and brokers that the unit tests have.
-SCALEKIT := tests/bench/bench_scale.c $(patsubst %,tests/kit/%.c,fake_node fake_topics replies mock_cluster)
+SCALEKIT := tests/bench/bench_scale.c $(patsubst %,tests/kit/%.c,fake_node fake_access fake_topics replies mock_cluster)
 $(BUILD)/bench_scale: $(call obj,$(LIBSRC) $(SCALEKIT))
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
