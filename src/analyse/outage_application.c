@@ -111,22 +111,34 @@ static int service_event_meaning(const struct event *ev, int32_t node)
 	return 0;
 }
 
-/* The downtime of its container in which the outage began. False: it was up. */
+static bool service_is_signalled(const struct event *ev, int32_t node)
+{
+	return ev->kind == EVENT_ENGINE && ev->node == node && ev->name &&
+	       strcmp(ev->name, "kill") == 0;
+}
+
+/* The downtime of its container in which the outage began. False: it was up. Docker may report the end long
+ * after the signal that caused it. */
 static bool service_find_downtime(const struct reason_ctx *reason_ctx,
 				  const struct window *w, int32_t node,
 				  struct downtime *out)
 {
 	const struct timeline *t = &reason_ctx->f->run->timeline;
 	int64_t begun_by = begun_by_ns(reason_ctx->f, w) + SHARP_NS;
+	int64_t down_by = begun_by;
 
 	*out = (struct downtime){.node = node, .from_ns = NEVER, .to_ns = NEVER};
 	for (size_t i = 0; i < t->len; i++) {
 		int meaning = service_event_meaning(&t->at[i], node);
 
-		if (meaning < 0 && t->at[i].at_ns <= begun_by &&
+		if (service_is_signalled(&t->at[i], node) && t->at[i].at_ns <= begun_by &&
+		    t->at[i].at_ns >= w->from_ns - SHARP_NS)
+			down_by = w->to_ns;
+		if (meaning < 0 && t->at[i].at_ns <= down_by &&
 		    (out->from_ns == NEVER || out->to_ns != NEVER)) {
 			out->from_ns = t->at[i].at_ns;
 			out->to_ns = NEVER;
+			down_by = begun_by;
 		} else if (meaning > 0 && out->from_ns != NEVER && out->to_ns == NEVER) {
 			out->to_ns = t->at[i].at_ns;
 		}

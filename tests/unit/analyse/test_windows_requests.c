@@ -491,6 +491,21 @@ START_TEST(an_application_is_away_because_its_container_is)
 }
 END_TEST
 
+START_TEST(an_end_that_docker_reports_late_is_still_the_reason)
+{
+	int32_t id;
+
+	all_is_well();
+	id = topology_add_aux_service(&k.run.header.topology, "orders")->id;
+	service_event(id, "kill", 9995);
+	service_event(id, "die", 11500);
+	service_event(id, "start", 13000);
+	ck_assert_int_eq(
+		only_window(application(OPERATION_HTTP, TRANSPORT, 15000))->why.reason,
+		REASON_NODE_DOWN);
+}
+END_TEST
+
 START_TEST(a_container_that_was_down_before_is_no_reason)
 {
 	int32_t id;
@@ -534,6 +549,7 @@ static Suite *analyse_asks_suite(void)
 	tcase_add_test(tc, a_success_without_the_text_is_told_as_such);
 	tcase_add_test(tc, a_command_is_told_by_its_exit_code);
 	tcase_add_test(tc, an_application_is_away_because_its_container_is);
+	tcase_add_test(tc, an_end_that_docker_reports_late_is_still_the_reason);
 	tcase_add_test(tc, a_container_that_was_down_before_is_no_reason);
 	suite_add_tcase(s, tc);
 	return s;
