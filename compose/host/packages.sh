@@ -33,6 +33,7 @@ libc6-dev             glibc-devel             -
 libclang-rt-dev       compiler-rt             llvm
 libcurl4-openssl-dev  libcurl-devel           curl
 libjansson-dev        jansson-devel           jansson
+libpcap-dev           libpcap-devel           libpcap
 librdkafka-dev        librdkafka-devel        librdkafka
 librsvg2-bin          librsvg2-tools          librsvg
 libssl-dev            openssl-devel           openssl@3
@@ -135,7 +136,7 @@ group_build() {
 	need gcc has cc
 	need libc6-dev c_headers
 	need pkg-config has pkg-config
-	libraries libcurl4-openssl-dev:libcurl libjansson-dev:jansson libyaml-dev:yaml-0.1 libssl-dev:openssl
+	libraries libcurl4-openssl-dev:libcurl libjansson-dev:jansson libyaml-dev:yaml-0.1 libssl-dev:openssl libpcap-dev:libpcap
 	if is_linux && [ "${LIBRDKAFKA:-}" != system ]; then
 		need curl has curl
 		libraries zlib1g-dev:zlib libzstd-dev:libzstd

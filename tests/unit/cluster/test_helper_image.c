@@ -60,7 +60,7 @@ START_TEST(the_base_is_pulled_and_the_image_is_built_with_the_proxy_of_docker)
 	ck_assert(canned_was_asked(
 		"POST /v1.41/images/create?fromImage=debian&tag=12-slim"));
 	ck_assert(canned_was_asked(
-		"POST /v1.41/build?t=kchaos/helper:1&forcerm=1&buildargs=%7B%22http_proxy%22:%22p%22%7D"));
+		"POST /v1.41/build?t=kchaos/helper:2&forcerm=1&buildargs=%7B%22http_proxy%22:%22p%22%7D"));
 }
 END_TEST
 
