@@ -182,6 +182,7 @@ enum code_kind {
 	  "an external network or volume of the Compose file does not exist")                \
 	X(NOT_JOINED, 426, ENVIRONMENT,                                                      \
 	  "the container of kchaos cannot join the nodes' networks")                         \
+	X(BUILD_FAILED, 454, ENVIRONMENT, "the image of a service could not be built")       \
 	/* cluster */                                                                        \
 	X(CLUSTER_EXISTS, 501, ENVIRONMENT,                                                  \
 	  "a cluster with this project name exists already")                                 \

@@ -9,6 +9,7 @@
 #define CLI_COMMAND_H
 
 #include "base/err.h"
+#include "base/lists.h"
 #include "base/strbuf.h"
 
 #define OPTIONS(X)                                                                    \
@@ -32,7 +33,9 @@
 	X(HOSTS, "hosts", 0, "FILE",                                                  \
 	  "hosts file: the machines that run the nodes; see docs/hosts.md")           \
 	X(COMPOSE, "compose", 0, "FILE",                                              \
-	  "Compose file of the cluster; replaces the scenario's file")                \
+	  "Compose file instead of the scenario's; several are merged")               \
+	X(PROFILE, "profile", 0, "NAME",                                              \
+	  "start the services of this Compose profile, too")                          \
 	X(IMAGE, "image", 0, "REF",                                                   \
 	  "image of the Kafka nodes; replaces the Compose file's image")              \
 	X(CLIENT_CONFIG, "client-config", 0, "FILE",                                  \
@@ -91,6 +94,7 @@ struct cli {
 	size_t n_args;
 	/* `value` of a list that was given in several parts */
 	char *joined[OPTION_COUNT];
+	struct text_list more_compose; /* the values of --compose after the first */
 };
 
 struct command {

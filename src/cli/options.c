@@ -13,7 +13,7 @@ const struct option_row cli_options[OPTION_COUNT] = {
 #define ALWAYS (OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE))
 
 /* Their values are lists with commas. */
-#define LISTS (OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS))
+#define LISTS (OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE))
 
 _Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
 
@@ -21,6 +21,8 @@ bool cli_allows(const struct command *c, size_t option)
 {
 	uint64_t may = ALWAYS | (c ? c->options : 0);
 
+	if (may & OPT(IMAGE)) /* the commands that read a Compose file to start it */
+		may |= OPT(PROFILE);
 	return (may >> option & 1U) != 0;
 }
 
@@ -36,7 +38,10 @@ int cli_add_option(struct cli *cli, size_t option, const char *value, struct err
 {
 	const char *before = cli->value[option];
 
-	if (before && (LISTS >> option & 1U))
+	if (before && option == OPTION_COMPOSE) {
+		text_list_add(&cli->more_compose, value);
+		value = before;
+	} else if (before && (LISTS >> option & 1U))
 		value = cli_join_option(cli, option, value);
 	else if (before && strcmp(before, value) != 0)
 		return err_set(
@@ -53,5 +58,6 @@ void cli_release(struct cli *cli)
 {
 	for (size_t o = 0; o < OPTION_COUNT; o++)
 		free(cli->joined[o]);
+	text_list_release(&cli->more_compose);
 	*cli = (struct cli){0};
 }

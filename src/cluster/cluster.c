@@ -136,6 +136,11 @@ void cluster_require_service(struct cluster *c, const struct node *service, int 
 	*GROW(c->required, c->n_required) = (struct required_port){service->id, port};
 }
 
+void cluster_want_all_services(struct cluster *c)
+{
+	c->wants_all_services = true;
+}
+
 int cluster_up(struct cluster *c, cluster_progress_fn *progress, void *arg, struct err *e)
 {
 	return c->ops->up(c, &(struct progress){progress, arg}, e);

@@ -80,8 +80,14 @@ void cluster_set_cancel(struct cluster *c, const atomic_bool *cancel);
 /* From now on cluster_help() reports there, in its calling thread, while the helper image is built. NULL: nowhere. */
 void cluster_set_progress(struct cluster *c, cluster_progress_fn *progress, void *arg);
 
-/* Before cluster_up(): the service is not left out, its image is pulled, and this port of it is published. */
+/* Before cluster_up(): the service is not left out, its image is pulled, and this port of it (0: none) is published. */
 void cluster_require_service(struct cluster *c, const struct node *service, int port);
+
+/* Before cluster_up(): the images of all other services are pulled, too. One whose image cannot be had is left out. */
+void cluster_want_all_services(struct cluster *c);
+
+/* For compose_opts: adds the "NAME=value" of an image, if the Docker daemon responds and has it. */
+void cluster_image_env(const char *image, struct text_list *out);
 
 /*
  * From now on other processes see that the cluster is in use, and by which one (project_locked()), until cluster_unlock()

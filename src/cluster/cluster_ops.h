@@ -76,6 +76,7 @@ struct cluster {
 		int port;
 	} * required; /* of cluster_require_service() */
 	size_t n_required;
+	bool wants_all_services;
 	bool is_adopted;
 	bool uses_log_volumes;
 	char *missing;     /* hosts whose engines did not answer, and why; NULL: none */

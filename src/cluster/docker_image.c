@@ -252,6 +252,19 @@ int image_is_here(struct engine *en, const char *named, struct err *e)
 	return found;
 }
 
+void cluster_image_env(const char *image, struct text_list *out)
+{
+	struct err ignored = {0}; /* then the file alone has to say what a service is */
+	struct engine *en = engine_open(NULL, &ignored);
+	struct image found = {0};
+
+	if (en && image_inspect(en, image, &found, &ignored) == ENGINE_DONE)
+		for (size_t i = 0; i < found.env.len; i++)
+			text_list_add(out, found.env.items[i]);
+	image_release(&found);
+	engine_close(en);
+}
+
 int image_choose(struct engine *en, const struct image_request *request,
 		 const struct progress *p, atomic_bool *stop, struct image_choice *out,
 		 struct err *e)

@@ -11,9 +11,13 @@
 /* Caller frees. */
 static char *build_command(const struct compose *c, const struct service *s)
 {
-	return xasprintf("docker compose -f %s%s%s build %s", c->path,
-			 c->override ? " -f " : "", c->override ? c->override : "",
-			 s->name);
+	struct strbuf text = STRBUF_INIT;
+
+	strbuf_addf(&text, "docker compose -f %s", c->path);
+	for (size_t i = 0; i < c->merged.len; i++)
+		strbuf_addf(&text, " -f %s", c->merged.items[i]);
+	strbuf_addf(&text, " build %s", s->name);
+	return strbuf_detach(&text);
 }
 
 static int service_check_built(const struct startup *u, const struct service *s,
@@ -265,7 +269,8 @@ static void startup_publish_required(struct startup *u)
 	for (size_t i = 0; i < u->cluster->base.n_required; i++) {
 		struct service *s = required_service(u, i);
 
-		if (s && !service_is_on_host(s) && s->n_networks > 0)
+		if (s && u->cluster->base.required[i].port && !service_is_on_host(s) &&
+		    s->n_networks > 0)
 			service_publish_port(u->compose, s,
 					     u->cluster->base.required[i].port);
 	}

@@ -113,15 +113,20 @@ static void depends_label(const struct service *s, struct pair_list *out)
 	strbuf_release(&text);
 }
 
-/* As Compose lists them: absolute, the override behind the file. */
+/* As Compose lists them: absolute, in the order of merging. */
 static void files_label(const struct compose *c, struct pair_list *out)
 {
-	char *files = c->override ? xasprintf("%s,%s/%s", c->file, c->dir,
-					      path_last(c->override))
-				  : xstrdup(c->file);
+	struct strbuf files = STRBUF_INIT;
 
-	pair_list_set(out, LABEL_COMPOSE_FILES, files);
-	free(files);
+	strbuf_addstr(&files, c->file);
+	for (size_t i = 0; i < c->merged.len; i++) {
+		char *real = realpath(c->merged.items[i], NULL);
+
+		strbuf_addf(&files, ",%s", real ? real : c->merged.items[i]);
+		free(real);
+	}
+	pair_list_set(out, LABEL_COMPOSE_FILES, strbuf_text(&files));
+	strbuf_release(&files);
 }
 
 void labels_service(const struct label_set *l, const struct service *s,

@@ -53,7 +53,8 @@ void compose_free(struct compose *c)
 		free(c->files[i]);
 	}
 	free(c->files);
-	free(c->override);
+	text_list_release(&c->merged);
+	text_list_release(&c->off);
 	yaml_release(&c->doc);
 	FREE_TEXTS(c->path, c->file, c->dir, c->project, c->own_project);
 	free(c);

@@ -14,6 +14,7 @@
 #ifndef COMPOSE_COMPOSE_H
 #define COMPOSE_COMPOSE_H
 
+#include "base/lists.h"
 #include "model/client_config.h"
 #include "model/topology.h"
 #include "yaml/tree.h"
@@ -23,6 +24,10 @@ struct compose;
 struct compose_opts {
 	const char *project;            /* instead of the file's name; NULL */
 	const struct params *variables; /* beat the environment's; NULL: none */
+	const struct text_list
+		*more_files; /* merged over the first; NULL or empty: none */
+	/* Adds the "NAME=value" of an image that is on this machine. NULL: images are not asked. */
+	void (*image_env)(const char *image, struct text_list *out);
 	bool no_environment; /* only `variables` and .env count, as for the file of a finished run */
 	const char *image; /* of Kafka nodes, instead of the file's; NULL */
 	const struct client_config *
@@ -36,6 +41,9 @@ void compose_free(struct compose *c); /* NULL is fine */
 
 /* The file, then those it takes in: override, included, extended; each once. */
 void compose_paths(const struct compose *c, struct text_list *out);
+
+/* The first file of COMPOSE_FILE, as the environment or the folder's .env sets it; NULL: unset. Caller frees. */
+char *compose_file_of_variable(const char *folder);
 
 const char *compose_project(const struct compose *c);
 

@@ -218,7 +218,7 @@ static struct yaml_doc *load_override(struct file_reader *r, const char *path)
 	struct yaml_doc *doc = xcalloc(1, sizeof(*doc));
 
 	*GROW(c->files, c->n_files) = doc;
-	c->override = xstrdup(path);
+	text_list_add(&c->merged, path);
 	if (yaml_load_layers(doc, path, NULL, 0, r->diags) < 0)
 		return NULL;
 	diags_remark(r->diags, &(struct ypos){.source = &doc->source},

@@ -141,7 +141,7 @@ void service_release(struct service *s)
 	free(s->env);
 	free(s->depends);
 	free(s->port_origins);
-	FREE_TEXTS(s->name, s->container, s->own_name, s->left_out);
+	FREE_TEXTS(s->name, s->container, s->own_name, s->left_out, s->replica_of);
 	for (size_t i = 0; i < s->n_copies; i++) {
 		free(s->copies[i].path);
 		free(s->copies[i].text);

@@ -71,7 +71,11 @@ struct service {
 	struct file_copy
 		*copies; /* secrets and configs that are no files of this machine */
 	size_t n_copies;
-	bool has_build;         /* its image can be built by 'docker compose build' */
+	bool has_build;              /* its image is built */
+	struct service_build *build; /* how, in compose/build.h; or NULL */
+	int replicas;                /* `scale` or `deploy.replicas`; 0: not given */
+	int replica; /* its number, from 2, if it is a further container of a service */
+	char *replica_of;       /* the name of that service; or NULL */
 	struct pair_list files; /* of a container that is there: path in it, text */
 	bool has_ended;         /* a container that is there: by itself, with success */
 	char *container;        /* the container's name */
@@ -120,10 +124,12 @@ struct compose {
 	struct yaml_doc doc; /* its root is the whole model, whatever files it is from */
 	struct yaml_doc **files; /* the others: override, included, extended */
 	size_t n_files;
-	char *override; /* the override file that was merged, as it is shown; or NULL */
-	char *path;     /* as given */
-	char *file;     /* absolute */
-	char *dir;      /* absolute: what paths in it start from */
+	struct text_list
+		merged; /* the files that were laid over the first, as they are shown */
+	void (*image_env)(const char *image, struct text_list *out); /* of compose_opts */
+	char *path;                                                  /* as given */
+	char *file;                                                  /* absolute */
+	char *dir; /* absolute: what paths in it start from */
 	char *project;
 	char *own_project; /* without the option --project: 'docker compose build' names images by it */
 	bool is_renamed; /* the caller chose the project: names that are fixed in the file would
@@ -134,6 +140,8 @@ struct compose {
 	bool no_environment;
 	struct pair_list dotenv;
 	struct name_index dotenv_names;
+	struct text_list
+		off; /* services without an active profile, or with no replicas */
 	struct pair_list left_out; /* services that reading the file left out, and why */
 	struct port_reservations *claims;
 	struct service

@@ -116,6 +116,7 @@ void plan_release(struct plan *p)
 	free(p->file);
 	free(p->file_text);
 	free(p->compose);
+	text_list_release(&p->more_compose);
 	free(p->image);
 	free(p->options);
 	client_config_release(&p->client);

@@ -9,6 +9,7 @@
 
 #include "base/base.h"
 #include "base/lang.h"
+#include "base/lists.h"
 #include "model/client_config.h"
 #include "model/hosts.h"
 #include "model/ids.h"
@@ -212,7 +213,9 @@ struct plan {
 	/* path of the Compose file; a relative path was resolved from the directory of the
 	 * scenario */
 	char *compose;
-	char *image; /* image of the Kafka nodes; NULL: that of the Compose file */
+	struct text_list more_compose; /* files that are merged over it, in this order */
+	bool all_services; /* images are pulled also for services that nothing needs */
+	char *image;       /* image of the Kafka nodes; NULL: that of the Compose file */
 	/* options of the command line that replace values of the scenario: " --compose x --image
 	 * y"; or NULL */
 	char *options;
