@@ -49,9 +49,10 @@ static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 {
 	const char *name = cli->value[OPTION_TEMPLATE], *nodes = cli->value[OPTION_NODES];
 	const char *controllers = cli->value[OPTION_CONTROLLERS];
+	bool is_single = nodes && strcmp(nodes, "1") == 0;
 	int64_t n = TEMPLATE_LEAST;
 
-	b->row = template_find(name ? name : "minority");
+	b->row = template_find(name ? name : is_single ? "single" : "minority");
 	b->dir = cli->n_args ? cli->args[0] : ".";
 	b->is_quiet = cli->count[OPTION_QUIET] > 0;
 	b->dedicated = controllers && strcmp(controllers, "dedicated") == 0;
@@ -59,16 +60,23 @@ static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 	if (!b->row)
 		return err_set(
 			e, CODE_WORD_UNKNOWN,
-			"there is no template '%s': minority, majority, controller, load, homework or ci",
+			"there is no template '%s': minority, majority, controller, load, single, homework or ci",
 			name);
 	if (controllers && !b->dedicated && strcmp(controllers, "combined") != 0)
 		return err_set(e, CODE_OPTION_VALUE,
 			       "--controllers must be combined or dedicated, not '%s'",
 			       controllers);
+	if (strcmp(b->row->name, "single") == 0) {
+		b->nodes = 1;
+		return (nodes && !is_single) || b->dedicated
+			       ? err_set(e, CODE_OPTIONS_TOGETHER,
+					 "template 'single' has one combined node: omit --nodes and --controllers")
+			       : 0;
+	}
 	if (nodes && (!str_to_int(nodes, &n) || n < TEMPLATE_LEAST || n > TEMPLATE_MOST))
 		return err_set(
 			e, CODE_OPTION_VALUE,
-			"--nodes must be %d to %d, not '%s': a smaller cluster does not survive the failure of a node",
+			"--nodes must be %d to %d, not '%s': a smaller cluster does not survive the failure of a node; for one node, give --nodes 1 without --template",
 			TEMPLATE_LEAST, TEMPLATE_MOST, nodes);
 	if (b->dedicated && !b->row->dedicated)
 		return err_set(e, CODE_OPTIONS_TOGETHER,
@@ -116,7 +124,7 @@ static int cmd_init_generate_compose(const struct beginning *b, const char *ship
 	char *file = compose_of(b, shipped_text);
 	int rc = read_beside(shipped_path, file, &old, e);
 
-	if (rc == 0 && b->dedicated)
+	if (rc == 0 && (b->dedicated || b->nodes == 1))
 		strbuf_addstr(out, strbuf_text(&old));
 	else if (rc == 0)
 		rc = template_compose(strbuf_text(&old), b->nodes, out, e);

@@ -47,7 +47,7 @@
 	X(FORMAT, "format", 0, "F", "format of the report")                           \
 	X(LANG, "lang", 0, "L", "language of the report: en or ru")                   \
 	X(TEMPLATE, "template", 0, "T",                                               \
-	  "template: minority, majority, controller, load, homework or ci")           \
+	  "template: minority, majority, controller, load, single, homework, ci")     \
 	X(NODES, "nodes", 0, "N", "number of nodes (default 3)")                      \
 	X(CONTROLLERS, "controllers", 0, "C",                                         \
 	  "controllers: combined with brokers, or dedicated nodes")                   \

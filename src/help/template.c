@@ -9,6 +9,8 @@ const struct template_row template_rows[] = {
 	 true},
 	{"load", "load-test", "throughput, latency and a check of every record", true,
 	 true},
+	{"single", "one-broker", "the only broker is killed and comes back", false,
+	 false},
 	{"homework", "homework", "a course assignment, step by step", false, false},
 	{"ci", "minority-outage", "as minority, with jobs for GitHub Actions and GitLab",
 	 true, true},
@@ -112,7 +114,7 @@ void template_scenario(const char *text, int nodes, const char *compose,
 	/* That file is not in the user's folder. */
 	template_replace(&s, "\n# yaml-language-server: $schema=scenario.schema.json\n",
 			 "");
-	if (nodes != TEMPLATE_LEAST) {
+	if (nodes > TEMPLATE_LEAST) {
 		template_replace_number(&s, "replication: ", 3, nodes, "");
 		template_replace_number(&s, "min.insync.replicas: ", 2,
 					template_nodes_left(nodes), "");

@@ -9,7 +9,7 @@ set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
-all="minority,majority,controller,load,homework,ci,minority --nodes 5,majority --nodes 4,controller --controllers dedicated"
+all="minority,majority,controller,load,single,homework,ci,minority --nodes 5,majority --nodes 4,controller --controllers dedicated"
 IFS=, read -ra templates <<<"${TEMPLATES:-$all}"
 for template in "${templates[@]}"; do
 	name=${template// /}
