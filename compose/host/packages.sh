@@ -137,9 +137,9 @@ group_build() {
 	need libc6-dev c_headers
 	need pkg-config has pkg-config
 	libraries libcurl4-openssl-dev:libcurl libjansson-dev:jansson libyaml-dev:yaml-0.1 libssl-dev:openssl libpcap-dev:libpcap
+	libraries zlib1g-dev:zlib libzstd-dev:libzstd
 	if is_linux && [ "${LIBRDKAFKA:-}" != system ]; then
 		need curl has curl
-		libraries zlib1g-dev:zlib libzstd-dev:libzstd
 	else
 		libraries librdkafka-dev:rdkafka
 	fi

@@ -467,6 +467,8 @@ struct findings {
 	bool settled;     /* the read-back took place and was complete */
 	uint64_t foreign; /* records in the topics that kchaos did not write */
 	struct replicas_finding replicas;
+	/* The user's clients (captured_clients.h); NULL: the run had no capture. */
+	struct capture_findings *capture;
 	struct instrument_finding instrument;
 	struct disk_finding *disks; /* as the last snapshot's nodes */
 	size_t n_disks;

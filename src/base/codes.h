@@ -313,7 +313,8 @@ enum code_kind {
 	X(MACHINE_BUSY, 914, CAVEAT,                                                         \
 	  "other programs used the CPUs, which can explain the delay")                       \
 	X(NOT_RUN, 918, CAVEAT, "the cluster is too small, so the phases did not run")       \
-	X(CHECK_NOT_RUN, 922, CAVEAT, "the command of an expectation could not be run")
+	X(CHECK_NOT_RUN, 922, CAVEAT, "the command of an expectation could not be run")      \
+	X(NOT_CAPTURED, 970, CAVEAT, "the capture does not show all records of a client")
 
 enum code {
 	CODE_NONE = 0,

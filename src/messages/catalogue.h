@@ -15,6 +15,7 @@
 #include "base/lang.h"
 #include "base/strbuf.h"
 #include "messages/advice.h"
+#include "messages/capture.h"
 #include "messages/clients.h"
 #include "messages/document_answer.h"
 #include "messages/document_frame.h"
@@ -39,6 +40,7 @@
 	ANSWER_PHRASES(X)   \
 	SHORT_PHRASES(X)    \
 	STORY_PHRASES(X)    \
+	CAPTURE_PHRASES(X)  \
 	SCREEN_PHRASES(X)   \
 	EXIT_PHRASES(X)     \
 	ADVICE_PHRASES(X)   \
