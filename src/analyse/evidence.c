@@ -286,6 +286,7 @@ static void evidence_append_interval(const struct evidence_writer *w,
 	case REASON_UNKNOWN: evidence_append_not_found(w, p); break;
 	case REASON_NO_LEADER:
 	case REASON_UNREACHABLE:
+	case REASON_RESPONSES_LOST:
 	case REASON_LEADER_CUT_OFF:
 	case REASON_FOLLOWER_CUT_OFF:
 	case REASON_REPLICA_RETURNING:

@@ -27,6 +27,8 @@ enum observation_kind {
 	SEEN_REPLICATION_CUT,
 	/* The same for the packets of the quorum. */
 	SEEN_QUORUM_CUT,
+	/* `action` dropped the responses of `node` to clients. */
+	SEEN_LOST_RESPONSES,
 	/* `action` had paused or ended the client `number` of `workload`. */
 	SEEN_CLIENT_STOPPED,
 	/* `node` had ended by itself with the exit code `number`; `text`: the cause in its log, or NULL. */

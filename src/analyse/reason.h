@@ -22,6 +22,9 @@
 	  "the partition had no running leader", "у партиции не было работающего лидера") \
 	X(UNREACHABLE, "broker unreachable", "брокер недоступен клиентам", \
 	  "the broker was running, but the clients could not reach it", "брокер работал, но клиенты не могли с ним связаться") \
+	X(RESPONSES_LOST, "responses lost", "потеря ответов", \
+	  "the broker handled the requests, but its responses did not reach the clients", \
+	  "брокер выполнял запросы, но его ответы не доходили до клиентов") \
 	X(DEAD_IN_ISR, "dead node in the ISR", "неработающий узел в ISR", \
 	  "a node that was down was still in the ISR, so every write waited for it", "неработающий узел ещё числился в ISR, и каждая запись ждала его") \
 	X(LEADER_CUT_OFF, "leader cut off", "лидер отрезан от реплик", \

@@ -135,6 +135,17 @@ static bool shows_failed_log_dir(struct moment *m)
 	return m->state && was_observed(m, SEEN_FAILED_LOG_DIR, is_needed_replica);
 }
 
+static bool is_cut_off_node(const struct moment *m, const struct observation *x)
+{
+	return x->node == m->state->node;
+}
+
+static bool shows_lost_responses(struct moment *m)
+{
+	return state_is(m, STATE_CUT_OFF) &&
+	       was_observed(m, SEEN_LOST_RESPONSES, is_cut_off_node);
+}
+
 /* Of a leader that is in no network, a request that needs no replica misses only the leader. */
 static bool shows_unreachable(struct moment *m)
 {
@@ -408,6 +419,8 @@ static const struct reason_rule {
 	 "the leader, or a replica that it waits for or holds a write for, logged that this partition is in a failed log directory"},
 	{REASON_NO_LEADER, SIDE_OF_CLUSTER, shows_no_leader,
 	 "a broker reported no leader, or the leader was seen down"},
+	{REASON_RESPONSES_LOST, SIDE_OF_CLUSTER, shows_lost_responses,
+	 "an action dropped the responses of the leader, the coordinator or the queried broker to the clients"},
 	{REASON_COORDINATOR_GONE, SIDE_OF_CLUSTER, shows_no_coordinator,
 	 "the coordinator's partition had no leader or one that was seen down, or the client got errors that say so"},
 	{REASON_UNREACHABLE, SIDE_OF_CLUSTER, shows_unreachable,

@@ -183,6 +183,7 @@ enum code_kind {
 	X(NOT_JOINED, 426, ENVIRONMENT,                                                      \
 	  "the container of kchaos cannot join the nodes' networks")                         \
 	X(BUILD_FAILED, 454, ENVIRONMENT, "the image of a service could not be built")       \
+	X(CAPTURE_FAILED, 466, WARNING, "the packets of a broker are not captured")          \
 	/* cluster */                                                                        \
 	X(CLUSTER_EXISTS, 501, ENVIRONMENT,                                                  \
 	  "a cluster with this project name exists already")                                 \

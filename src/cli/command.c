@@ -7,7 +7,8 @@ const struct command commands[] = {
 	{"run", "SCENARIO", "run a scenario on a Kafka cluster and print the verdict", 1,
 	 1,
 	 OPT(JSON) | OPT(KEEP) | OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) |
-		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) | OPT(HOSTS),
+		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) |
+		 OPT(HOSTS) | OPT(CAPTURE),
 	 command_run},
 	{"init", "[DIR]",
 	 "create a scenario from a template, and a Compose file if there is none", 0, 1,

@@ -42,6 +42,8 @@
 	  "client.properties file with the credentials of a secured cluster")         \
 	X(ADOPT, "adopt", 0, "PROJECT",                                               \
 	  "attach to the existing cluster of this Compose project")                   \
+	X(CAPTURE, "capture", 0, NULL,                                                \
+	  "observe all clients of the brokers by a passive capture")                  \
 	X(PHASE, "phase", 0, "N",                                                     \
 	  "show the state at the start of phase N (number or name), or at the 'end'") \
 	X(FORMAT, "format", 0, "F", "format of the report")                           \

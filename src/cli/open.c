@@ -136,6 +136,8 @@ static void cli_save_options(const struct cli *cli, struct plan *plan)
 		strbuf_addf(&text, " --%s ", cli_options[noted[i]].name);
 		shell_append_quoted(&text, cli->value[noted[i]]);
 	}
+	if (cli->count[OPTION_CAPTURE])
+		strbuf_addstr(&text, " --capture");
 	if (text.len)
 		plan->options = strbuf_detach(&text);
 	strbuf_release(&text);
@@ -145,6 +147,7 @@ static void cli_save_options(const struct cli *cli, struct plan *plan)
 static int cli_apply_options(const struct cli *cli, struct plan *plan, struct err *e)
 {
 	cli_save_options(cli, plan);
+	plan->capture = plan->capture || cli->count[OPTION_CAPTURE];
 	plan_replace_text(&plan->image, cli->value[OPTION_IMAGE]);
 	return cli_apply_hosts(cli, plan, e) < 0 ? -1
 						 : cli_apply_client_config(cli, plan, e);

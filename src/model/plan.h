@@ -226,6 +226,7 @@ struct plan {
 	/* values for variables of the Compose file; they override the environment */
 	struct params variables;
 	uint64_t seed;
+	bool capture; /* the traffic between clients and brokers is observed */
 	struct topic_plan *topics;
 	size_t n_topics;
 	struct workload_plan *workloads;

@@ -29,11 +29,21 @@ struct address {
 	enum security_protocol protocol;
 };
 
+enum { CLIENT_PORTS_MAX = 16 };
+
+struct client_port {
+	int port;
+	enum security_protocol protocol;
+};
+
 /* Ports of a node in its container. 0: none, or unknown. */
 struct listens {
 	int clients;     /* the listener of `broker` */
 	int replication; /* between brokers */
 	int controller;
+	/* every listener of a broker that is not for controllers: applications may use any */
+	struct client_port client_ports[CLIENT_PORTS_MAX];
+	size_t n_client_ports;
 };
 
 struct node {

@@ -135,13 +135,31 @@ const char *kafka_node_replication(const struct kafka_node *n)
 	return l ? l->name : "";
 }
 
+static void listens_add_client_ports(struct listens *to, const struct kafka_node *n)
+{
+	for (size_t i = 0; i < n->listeners.len; i++) {
+		const struct listener *l = &n->listeners.items[i];
+		struct client_port p = {.port = l->port};
+
+		if (names_has(n->controller_names, l->name) ||
+		    to->n_client_ports == CLIENT_PORTS_MAX)
+			continue;
+		(void)kafka_node_protocol(n, l->name,
+					  &p.protocol); /* unknown: PLAINTEXT */
+		to->client_ports[to->n_client_ports++] = p;
+	}
+}
+
 struct listens kafka_node_listens(const struct kafka_node *n)
 {
 	const struct listener *broker = among_brokers(n), *c = kafka_node_controller(n);
-
-	return (struct listens){
+	struct listens ports = {
 		.replication = broker && (n->roles & ROLE_BROKER) ? broker->port : 0,
 		.controller = c && (n->roles & ROLE_CONTROLLER) ? c->port : 0};
+
+	if (n->roles & ROLE_BROKER)
+		listens_add_client_ports(&ports, n);
+	return ports;
 }
 
 /* The settings that define a node, each with the code of an error in it. */

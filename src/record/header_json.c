@@ -167,6 +167,7 @@ static const struct json_member plan_rows[] = {
 	PLAN(TEXT, file),
 	PLAN(TEXT, compose),
 	PLAN(UINT64, seed),
+	MEMBER_OPTIONAL(BOOL, struct plan, capture),
 	PLAN_LIST(topics, &topic_layout),
 	PLAN_LIST(workloads, &workload_layout),
 	PLAN_LIST(phases, &phase_layout),

@@ -91,6 +91,7 @@ static void read_top(struct build *b, struct scenario *s, const struct ynode *ro
 	plan->name = xstrdup(params_text(&p, "name", ""));
 	s->seed_given = params_get(&p, "seed");
 	plan->seed = s->seed_given ? (uint64_t)params_num(&p, "seed", 0) : fresh_seed();
+	plan->capture = params_num(&p, "capture", 0) != 0;
 	if (params_get(&p, "name"))
 		scenario_check_name(b, ynode_get(root, "name"), plan->name,
 				    "a scenario's name", NAME_MAX_CHARS);

@@ -16,6 +16,8 @@ const struct field scenario_fields[] = {
 	{"cluster", FIELD_MAP, FIELD_REQUIRED, NULL, NULL, "the cluster under test"},
 	{"seed", FIELD_INT, 0, NULL, NULL,
 	 "seed of all random choices; default: a new one, which is printed and recorded"},
+	{"capture", FIELD_BOOL, 0, "false", NULL,
+	 "observe all clients of the brokers by a passive capture of their packets"},
 	{"topics", FIELD_MAP, FIELD_REQUIRED, NULL, NULL,
 	 "topics of the workloads, by name"},
 	{"workloads", FIELD_MAP, FIELD_REQUIRED, NULL, NULL,
