@@ -1,5 +1,6 @@
 #include "analyse/findings.h"
 
+#include "analyse/arrivals.h"
 #include "analyse/findings_steps.h"
 #include "analyse/losses.h"
 #include "analyse/partition_history.h"
@@ -53,6 +54,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_cluster(f, records);
 	find_reconciliations(f, records);
 	find_losses(f, records);
+	find_arrivals(f, records);
 	find_transactions(f, records);
 	find_read_back(f);
 	find_replicas(f);
@@ -165,6 +167,7 @@ void findings_release(struct findings *f)
 	if (plan)
 		partition_histories_release(f);
 	losses_release(f);
+	arrivals_release(f);
 	release_actions(f);
 	release_exits(f);
 	partition_outages_release(&f->partition_outages);

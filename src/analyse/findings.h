@@ -458,6 +458,9 @@ struct findings {
 	struct reconciliation
 		*reconciliations; /* one per producing workload, plan order */
 	size_t n_reconciliations;
+	/* One for each workload with `arrives`, in the order of the plan (arrivals.h). */
+	struct arrival_finding *arrivals;
+	size_t n_arrivals;
 	/* The lost records by their cause (losses.h). */
 	struct loss *losses;
 	size_t n_losses;

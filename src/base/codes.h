@@ -315,6 +315,9 @@ enum code_kind {
 	  "other programs used the CPUs, which can explain the delay")                       \
 	X(NOT_RUN, 918, CAVEAT, "the cluster is too small, so the phases did not run")       \
 	X(CHECK_NOT_RUN, 922, CAVEAT, "the command of an expectation could not be run")      \
+	X(NO_ID_ARRIVED, 958, CAVEAT, "no id of the requests was found at a stage")          \
+	X(STAGE_UNREAD, 959, CAVEAT, "a stage under 'arrives' could not be read")            \
+	X(NOT_DRAINED, 960, CAVEAT, "ids were still arriving at the time limit")             \
 	X(NOT_CAPTURED, 970, CAVEAT, "the capture does not show all records of a client")
 
 enum code {

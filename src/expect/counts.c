@@ -3,7 +3,12 @@
  * what read_committed shows.
  */
 #include "analyse/phase_name.h"
-#include "expect/evaluation.h"
+#include "expect/count_source.h"
+
+/* What `lost` and `duplicated` count beside the records of kchaos. */
+static count_source_fn *const count_sources[] = {
+	count_arrivals,
+};
 
 struct count_texts {
 	enum msg_id expected, observed;
@@ -133,28 +138,85 @@ static struct caveat *count_find_caveat(const struct evaluation *j,
 	return evaluation_scope_caveat(j);
 }
 
+static struct count_part count_own_records(const struct evaluation *j,
+					   const struct count_row *row,
+					   const struct count_totals *s)
+{
+	return (struct count_part){
+		.applies = true,
+		.value = s->value,
+		.observed = message_make(row->texts.observed,
+					 (struct message[]){message_number(s->value),
+							    message_number(s->all),
+							    {NULL, NULL, MSG_COUNT}}),
+		.caveat = count_find_caveat(j, row, s)};
+}
+
+/* Takes `part`. */
+static void count_add_part(struct count_part *sum, struct count_part part)
+{
+	if (!part.applies)
+		return;
+	sum->applies = true;
+	sum->value += part.value;
+	message_append(&sum->observed, "; ", part.observed);
+	if (sum->caveat)
+		caveat_free(part.caveat);
+	else
+		sum->caveat = part.caveat;
+}
+
+static bool count_has_producer(const struct evaluation *j)
+{
+	for (size_t i = 0; i < j->f->n_reconciliations; i++)
+		if (count_is_of(j, j->f->reconciliations[i].workload))
+			return true;
+	return false;
+}
+
+static struct count_part count_all_sources(const struct evaluation *j,
+					   const struct count_row *row,
+					   const struct count_totals *own)
+{
+	const char *name = params_text(&j->x->params, "workload", NULL);
+	bool is_lost = row->texts.observed == MSG_LOST;
+	struct count_part sum = {0};
+
+	if (is_lost || row->texts.observed == MSG_DUPLICATED)
+		for (size_t i = 0; i < ARRAY_LEN(count_sources); i++)
+			count_add_part(&sum,
+				       count_sources[i](j,
+							is_lost ? COUNTED_LOST
+								: COUNTED_DUPLICATED,
+							name));
+	if (!sum.applies || count_has_producer(j))
+		count_add_part(&sum, count_own_records(j, row, own));
+	else if (!sum.caveat)
+		sum.caveat = evaluation_scope_caveat(j);
+	return sum;
+}
+
 /* A count that was observed is certain: a caveat only means that there may be more. But the rows of the last records are
  * missing after an interrupted run, so these are unaccounted for. */
 static void count_check_limit(struct evaluation *j, const struct count_row *row,
 			      const struct count_totals *s, const char *limit,
 			      bool at_most)
 {
+	struct count_part sum = count_all_sources(j, row, s);
 	uint64_t allowed = (uint64_t)evaluation_num(j, limit);
-	bool is_reached = at_most ? s->value > allowed : s->value >= allowed;
-	struct measured_value r = {
-		.value = (double)s->value,
-		.limit = (double)allowed,
-		.at_most = at_most,
-		.observed = message_make(row->texts.observed,
-					 (struct message[]){message_number(s->value),
-							    message_number(s->all),
-							    {NULL, NULL, MSG_COUNT}})};
+	bool is_reached = at_most ? sum.value > allowed : sum.value >= allowed;
+	struct measured_value r = {.value = (double)sum.value,
+				   .limit = (double)allowed,
+				   .at_most = at_most,
+				   .observed = sum.observed};
 
 	if (row->texts.observed == MSG_UNACCOUNTED && !j->f->run->ended && s->value)
 		r.caveat = caveat_new(CODE_PHASE_UNFINISHED,
 				      MESSAGE_PLAIN(LAST_RECORDS_MISSING));
-	else if (!is_reached || s->all == 0)
-		r.caveat = count_find_caveat(j, row, s);
+	else if (!is_reached || (s->all == 0 && sum.value == s->value))
+		r.caveat = sum.caveat;
+	if (r.caveat != sum.caveat)
+		caveat_free(sum.caveat);
 	evaluation_add(j, &r);
 }
 

@@ -15,6 +15,7 @@
 #include "base/lang.h"
 #include "base/strbuf.h"
 #include "messages/advice.h"
+#include "messages/arrivals.h"
 #include "messages/capture.h"
 #include "messages/clients.h"
 #include "messages/document_answer.h"
@@ -37,6 +38,7 @@
 	DESIGN_PHRASES(X)   \
 	FRAME_PHRASES(X)    \
 	SEEN_PHRASES(X)     \
+	ARRIVAL_PHRASES(X)  \
 	ANSWER_PHRASES(X)   \
 	SHORT_PHRASES(X)    \
 	STORY_PHRASES(X)    \

@@ -32,6 +32,7 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine */ \
 	X(CHECK, "check") /* an expectation `command`: action: its index, late_ns, exit_code, text: output, name: error */ \
 	X(SETTLED, "settled") /* topic, partition, begin..: a partition that was read back */ \
+	X(ARRIVAL, "arrival") /* name, member: workload and stage; read, complete, text: why not; up: drained, after late_ns */ \
 	X(REPLICA, "replica") /* node, topic, partition, leader.., up: equal to the other replicas */ \
 	X(NOTE, "note") /* text */ \
 	/* the observer: observer.jsonl */ \

@@ -8,6 +8,7 @@
 	X(due_ns) X(sent_ns) X(done_ns) X(offset) X(seq) X(partition) X(error) X(outcome) X(warm)
 #define CONSUMED_ROW(X) X(received_ns) X(offset) X(seq) X(producer) X(partition)
 #define READBACK_RECORD_ROW(X) X(offset) X(seq) X(producer) X(partition) X(topic)
+#define ARRIVED_ROW(X) X(seq) X(count) X(workload) X(stage)
 #define PERF_INTERVAL_ROW(X) \
 	X(from_ns) X(to_ns) X(full_ns) X(latency_sum_us) X(latency_max_ns) X(sent) X(acked) X(rejected) X(unknown)
 #define PERF_LATENCY_ROW(X) X(interval) X(bucket) X(count)
@@ -52,6 +53,7 @@ static inline void ledger_copy_number(uint8_t *to, const uint8_t *from, size_t b
 ROW_FUNCTIONS(produced, PRODUCED_BYTES, PRODUCED_ROW)
 ROW_FUNCTIONS(consumed, CONSUMED_BYTES, CONSUMED_ROW)
 ROW_FUNCTIONS(readback_record, READBACK_RECORD_BYTES, READBACK_RECORD_ROW)
+ROW_FUNCTIONS(arrived, ARRIVED_BYTES, ARRIVED_ROW)
 ROW_FUNCTIONS(perf_interval, PERF_INTERVAL_BYTES, PERF_INTERVAL_ROW)
 ROW_FUNCTIONS(perf_latency, PERF_LATENCY_BYTES, PERF_LATENCY_ROW)
 ROW_FUNCTIONS(perf_outcome, PERF_OUTCOME_BYTES, PERF_OUTCOME_ROW)

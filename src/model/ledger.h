@@ -41,6 +41,10 @@ struct produced {
 	uint8_t warm;
 };
 
+/* The error of a request that was not sent, because the one before had no response yet: librdkafka's code for one
+ * that waited too long. */
+enum { REQUEST_NEVER_SENT = -166 };
+
 /* Of a workload that aborts transactions on purpose: is this such a transaction, or one of its
  * records? They were acknowledged; all others that are rejected have an error. */
 static inline bool produced_is_aborted_on_purpose(const struct produced *r)
@@ -75,6 +79,19 @@ void readback_record_pack(uint8_t out[READBACK_RECORD_BYTES],
 			  const struct readback_record *r);
 void readback_record_unpack(struct readback_record *r,
 			    const uint8_t in[READBACK_RECORD_BYTES]);
+
+/* The id of a request was found at a stage of its workload's `arrives`. */
+struct arrived {
+	uint32_t seq;
+	/* occurrences; in a topic: records that have it */
+	uint32_t count;
+	uint16_t workload;
+	uint16_t stage;
+};
+enum { ARRIVED_BYTES = 12 };
+
+void arrived_pack(uint8_t out[ARRIVED_BYTES], const struct arrived *r);
+void arrived_unpack(struct arrived *r, const uint8_t in[ARRIVED_BYTES]);
 
 /* ---- rows of workloads without a schedule ---- */
 

@@ -37,6 +37,13 @@ static void workload_release(struct workload_plan *w)
 	free(w->body);
 	free(w->status);
 	free(w->contains);
+	params_release(&w->headers);
+	for (size_t i = 0; i < w->n_arrives; i++) {
+		free(w->arrives[i].target);
+		free(w->arrives[i].service);
+		free(w->arrives[i].name);
+	}
+	free(w->arrives);
 	free(w->group);
 }
 

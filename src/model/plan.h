@@ -76,6 +76,25 @@ struct config_warning {
 	bool is_ignored;
 };
 
+/* What the ids of requests look like (request_id.h). */
+enum id_form { ID_NONE, ID_TEXT, ID_UUID, ID_NUMBER };
+
+enum stage_kind { STAGE_TOPIC, STAGE_URL, STAGE_COMMAND };
+enum { STAGES_MAX = 8 };
+
+/* A place at which the ids of a workload's requests must arrive (request_id.h). */
+struct stage_plan {
+	enum stage_kind kind;
+	/* the topic, the URL or the command */
+	char *target;
+	/* the service in whose container the command runs; NULL: on this machine */
+	char *service;
+	/* for reports; NULL: none */
+	char *name;
+	/* how often each id belongs there */
+	int times;
+};
+
 struct workload_plan {
 	char *name;
 	enum workload_kind kind;
@@ -132,6 +151,15 @@ struct workload_plan {
 	char *status;       /* http: "200-299" */
 	/* http, command: text that the response must contain; NULL: none */
 	char *contains;
+	/* http: further headers of the request */
+	struct params headers;
+	/* http, command: the placeholder in the request */
+	enum id_form id_form;
+	/* http, command: where the ids of the requests must arrive, in turn */
+	struct stage_plan *arrives;
+	size_t n_arrives;
+	/* The wait for them ends when nothing has changed for the first time, or after the second. */
+	int64_t drain_quiet_ns, drain_timeout_ns;
 };
 
 struct action_plan {
@@ -267,6 +295,11 @@ char *workload_transactional_id(const struct plan *p, const struct workload_plan
 static inline bool workload_is_perf(const struct workload_plan *w)
 {
 	return w->kind == WORKLOAD_PRODUCE && w->records > 0;
+}
+/* Are the ids of its requests looked up after the run? */
+static inline bool workload_has_ids(const struct workload_plan *w)
+{
+	return w->n_arrives > 0;
 }
 static inline bool workload_is_transactional(const struct workload_plan *w)
 {

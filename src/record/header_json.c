@@ -49,6 +49,22 @@ static const struct json_member config_warning_rows[] = {
 static const struct json_layout config_warning_layout = {sizeof(struct config_warning),
 							 config_warning_rows};
 
+static const char *const id_form_words[] = {[ID_NONE] = "none",
+					    [ID_TEXT] = "id",
+					    [ID_UUID] = "uuid",
+					    [ID_NUMBER] = "number",
+					    NULL};
+static const char *const stage_words[] = {
+	[STAGE_TOPIC] = "topic", [STAGE_URL] = "url", [STAGE_COMMAND] = "command", NULL};
+static const struct json_member stage_rows[] = {
+	MEMBER_OF("kind", ENUM, struct stage_plan, kind, stage_words),
+	TEXT_SHOWN("target", false, struct stage_plan, target, secret_as_written),
+	MEMBER(TEXT, struct stage_plan, service),
+	MEMBER(TEXT, struct stage_plan, name),
+	MEMBER(INT32, struct stage_plan, times),
+	MEMBER_END};
+static const struct json_layout stage_layout = {sizeof(struct stage_plan), stage_rows};
+
 #define LOAD(kind, member)          MEMBER(kind, struct workload_plan, member)
 #define LOAD_OPTIONAL(kind, member) MEMBER_OPTIONAL(kind, struct workload_plan, member)
 #define LOAD_ENUM(name, member, words) \
@@ -79,6 +95,10 @@ static const struct json_member workload_rows[] = {
 	TEXT_SHOWN("body", true, struct workload_plan, body, secret_as_written),
 	LOAD_OPTIONAL(TEXT, status),
 	TEXT_SHOWN("contains", true, struct workload_plan, contains, secret_as_written),
+	ENUM_OPTIONAL("id_form", struct workload_plan, id_form, id_form_words),
+	LIST_OPTIONAL("arrives", struct workload_plan, arrives, n_arrives, &stage_layout),
+	LOAD_OPTIONAL(SOME64, drain_quiet_ns),
+	LOAD_OPTIONAL(SOME64, drain_timeout_ns),
 	LOAD_OPTIONAL(INT64, records),
 	LOAD_OPTIONAL(INT32, begin_phase),
 	LOAD_OPTIONAL(INT32, records_per_turn),
@@ -287,11 +307,22 @@ static int header_check_topics(const struct plan *p, struct err *e)
 	return 0;
 }
 
+static bool header_stages_are_valid(const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (!w->arrives[i].target || w->arrives[i].times < 1)
+			return false;
+	return w->n_arrives <= (w->kind == WORKLOAD_REQUEST ? STAGES_MAX : 0);
+}
+
 static int header_check_workloads(const struct plan *p, struct err *e)
 {
 	for (size_t i = 0; i < p->n_workloads; i++) {
 		const struct workload_plan *w = &p->workloads[i];
 
+		if (!header_stages_are_valid(w))
+			return err_set(e, CODE_RUN_DAMAGED,
+				       "plan: workload '%s': invalid stages", w->name);
 		if (w->records < 0 || w->records > PERF_RECORDS_MAX ||
 		    w->begin_phase < 0 ||
 		    (w->begin_phase > 0 && w->begin_phase >= (int)p->n_phases))

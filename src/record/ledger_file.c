@@ -15,6 +15,7 @@ static const struct {
 	[LEDGER_CONSUMED] = {".consumed", CONSUMED_BYTES, 'c'},
 	[LEDGER_READBACK] = {"settle/found", READBACK_RECORD_BYTES, 'f'},
 	[LEDGER_REQUESTS] = {".asked", PRODUCED_BYTES, 'a'},
+	[LEDGER_ARRIVED] = {"settle/arrived", ARRIVED_BYTES, 'v'},
 	[LEDGER_INTERVALS] = {".intervals", PERF_INTERVAL_BYTES, 'i'},
 	[LEDGER_LATENCIES] = {".latencies", PERF_LATENCY_BYTES, 'l'},
 	[LEDGER_OUTCOMES] = {".outcomes", PERF_OUTCOME_BYTES, 'o'},
@@ -55,7 +56,8 @@ size_t ledger_row_bytes(enum ledger_kind kind)
 
 bool ledger_is_readback(enum ledger_kind kind)
 {
-	return kind == LEDGER_READBACK || kind == LEDGER_COPIES || kind == LEDGER_ORDER;
+	return kind == LEDGER_READBACK || kind == LEDGER_COPIES || kind == LEDGER_ORDER ||
+	       kind == LEDGER_ARRIVED;
 }
 
 bool ledger_kind_of(const char *file, enum ledger_kind *out)

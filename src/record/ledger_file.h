@@ -2,7 +2,7 @@
  * ledger_file.h - the header of a file with ledger rows (16 bytes), and the data in a file's name.
  *
  *     0  7  "kchaosL"
- *     7  1  kind: 'p' produced, 'c' consumed, 'f' found, 'a' asked; without a schedule 'i' intervals,
+ *     7  1  kind: 'p' produced, 'c' consumed, 'f' found, 'a' asked, 'v' arrived; without a schedule 'i' intervals,
  *           'l' latencies, 'o' outcomes, 'r' copies, 's' order
  *     8  1  version of the row's layout (LEDGER_VERSION)
  *     9  1  size of a row in bytes

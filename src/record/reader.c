@@ -145,6 +145,7 @@ static row_check_fn *const row_checks[] = {
 	[LEDGER_REQUESTS] = produced_row_is_valid,
 	[LEDGER_CONSUMED] = consumed_row_is_valid,
 	[LEDGER_READBACK] = NULL,
+	[LEDGER_ARRIVED] = NULL,
 	[LEDGER_INTERVALS] = NULL,
 	[LEDGER_LATENCIES] = NULL,
 	[LEDGER_OUTCOMES] = NULL,
@@ -295,6 +296,7 @@ static int ledgers_open(struct run *run, struct err *e)
 		qsort(run->ledgers, run->n_ledgers, sizeof(*run->ledgers),
 		      ledger_compare);
 	if (add_settled(run, "settle/found", LEDGER_READBACK, e) < 0 ||
+	    add_settled(run, "settle/arrived", LEDGER_ARRIVED, e) < 0 ||
 	    add_settled(run, "settle/copies", LEDGER_COPIES, e) < 0)
 		return -1;
 	return add_settled(run, "settle/order", LEDGER_ORDER, e);

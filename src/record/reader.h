@@ -21,6 +21,7 @@ enum ledger_kind {
 	LEDGER_CONSUMED,
 	LEDGER_READBACK,
 	LEDGER_REQUESTS,
+	LEDGER_ARRIVED,
 	/* of workloads without a schedule (model/ledger.h) */
 	LEDGER_INTERVALS,
 	LEDGER_LATENCIES,

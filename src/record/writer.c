@@ -309,6 +309,7 @@ STREAM_ROW(stream_readback_record, readback_record, READBACK_RECORD_BYTES)
 STREAM_ROW(stream_interval, perf_interval, PERF_INTERVAL_BYTES)
 STREAM_ROW(stream_latency, perf_latency, PERF_LATENCY_BYTES)
 STREAM_ROW(stream_outcome, perf_outcome, PERF_OUTCOME_BYTES)
+STREAM_ROW(stream_arrived, arrived, ARRIVED_BYTES)
 STREAM_ROW(stream_copies, perf_copies, PERF_COPIES_BYTES)
 STREAM_ROW(stream_order, perf_order, PERF_ORDER_BYTES)
 

@@ -11,6 +11,7 @@
  *   load/NAME-M.asked
  *   load/NAME-M.intervals .latencies .outcomes   without a schedule, instead of a row per record
  *   settle/found           the records that were read back
+ *   settle/arrived         the ids of requests that were found
  *   settle/copies, order   the same for workloads without a schedule
  *   logs/NODE.log          log lines of the node, with run time
  *   kchaos.log             the log of kchaos
@@ -56,6 +57,7 @@ void stream_description(struct stream *s, const struct description *d);
 void stream_produced(struct stream *s, const struct produced *row); /* also requests */
 void stream_consumed(struct stream *s, const struct consumed *row);
 void stream_readback_record(struct stream *s, const struct readback_record *row);
+void stream_arrived(struct stream *s, const struct arrived *row);
 void stream_interval(struct stream *s, const struct perf_interval *row);
 void stream_latency(struct stream *s, const struct perf_latency *row);
 void stream_outcome(struct stream *s, const struct perf_outcome *row);

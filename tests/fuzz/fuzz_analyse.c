@@ -186,6 +186,12 @@ static void fill(struct event *ev, struct bytes *in)
 		ev->late_ns = step(in, take_byte(in));
 		break;
 	case EVENT_SETTLED: settled(ev, in); return;
+	case EVENT_ARRIVAL:
+		ev->member = small(in, 3);
+		ev->complete = take_byte(in) % 2;
+		ev->up = take_byte(in) % 2;
+		ev->read = offset(in);
+		break;
 	case EVENT_REPLICA:
 		settled(ev, in);
 		ev->up = take_byte(in) % 2;
@@ -406,6 +412,7 @@ static void add_row(struct making *m)
 	case LEDGER_PRODUCED: add_produced(m, which); break;
 	case LEDGER_CONSUMED: add_consumed(m, which); break;
 	case LEDGER_READBACK: add_found(m, which); break;
+	case LEDGER_ARRIVED: break;
 	case LEDGER_INTERVALS: add_interval(m, which); break;
 	case LEDGER_LATENCIES: add_latency(m, which); break;
 	case LEDGER_OUTCOMES: add_outcome(m, which); break;

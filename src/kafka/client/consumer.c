@@ -263,7 +263,19 @@ static enum kpoll kconsumer_read_message(const rd_kafka_message_t *m,
 	}
 	out->value = m->payload;
 	out->value_len = m->len;
+	out->key = m->key;
+	out->key_len = m->key_len;
+	out->message = m;
 	return KPOLL_MESSAGE;
+}
+
+bool kmessage_header(const struct kmessage *m, size_t i, const void **value, size_t *len)
+{
+	rd_kafka_headers_t *headers;
+	const char *name;
+
+	return m->message && !rd_kafka_message_headers(m->message, &headers) &&
+	       !rd_kafka_header_get_all(headers, i, &name, value, len);
 }
 
 enum kpoll kconsumer_poll(struct kconsumer *c, int timeout_ms, struct kmessage *out,
@@ -303,7 +315,29 @@ int64_t kconsumer_high_watermark(struct kconsumer *c, int32_t partition)
 	return high < 0 ? -1 : high;
 }
 
+int kconsumer_ask_partitions(struct kconsumer *c, int timeout_ms, int *out, struct err *e)
+{
+	const struct rd_kafka_metadata *answer = NULL;
+	rd_kafka_resp_err_t why = rd_kafka_metadata(c->rk, 0, c->topic, &answer,
+						    timeout_ms);
+
+	*out = 0;
+	if (!why) {
+		why = answer->topic_cnt == 1 ? answer->topics[0].err
+					     : RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART;
+		*out = why ? 0 : answer->topics[0].partition_cnt;
+		rd_kafka_metadata_destroy(answer);
+	}
+	if (why == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART)
+		return err_set(e, CODE_NOT_READ, "the cluster has no topic '%s'",
+			       rd_kafka_topic_name(c->topic));
+	return why ? err_set(e, CODE_NOT_READ, "cannot get the partitions of '%s': %s",
+			     rd_kafka_topic_name(c->topic), rd_kafka_err2str(why))
+		   : 0;
+}
+
 _Static_assert(KTIME_END == RD_KAFKA_OFFSET_END, "same value");
+_Static_assert(KTIME_BEGIN == RD_KAFKA_OFFSET_BEGINNING, "same value");
 
 void kconsumer_ask_offsets(struct kconsumer *c, int n, int64_t wall_ms, int timeout_ms,
 			   int64_t *out)

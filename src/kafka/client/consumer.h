@@ -54,7 +54,13 @@ struct kmessage {
 	int64_t offset;
 	const void *value;
 	size_t value_len;
+	const void *key;
+	size_t key_len;
+	/* librdkafka's, for kmessage_header() */
+	const void *message;
 };
+/* Header number `i` of a message, which is borrowed like the message. False: it has no more. */
+bool kmessage_header(const struct kmessage *m, size_t i, const void **value, size_t *len);
 
 enum kpoll {
 	KPOLL_NOTHING,
@@ -76,10 +82,14 @@ size_t kconsumer_read(struct kconsumer *c, int timeout_ms, kread_fn *fn, void *a
 /* The high watermark in the last response for the partition; -1: none yet. */
 int64_t kconsumer_high_watermark(struct kconsumer *c, int32_t partition);
 
+/* Asks a broker for the number of partitions of the topic, without creating it. Assigned partitions only. */
+int kconsumer_ask_partitions(struct kconsumer *c, int timeout_ms, int *out,
+			     struct err *e);
+
 /* Asks the leaders of the first `n` partitions for the offset of the first record from `wall_ms` on, or with KTIME_END
- * for the end. out[i]: -1: there is none, or it is unknown, also while a new leader does not know its end yet. Waits up
+ * and KTIME_BEGIN for the end and the start. out[i]: -1: there is none, or it is unknown, also while a new leader does not know its end yet. Waits up
  * to `timeout_ms`. With read_committed, the end is before the first open transaction. */
-enum { KTIME_END = -1 };
+enum { KTIME_END = -1, KTIME_BEGIN = -2 };
 void kconsumer_ask_offsets(struct kconsumer *c, int n, int64_t wall_ms, int timeout_ms,
 			   int64_t *out);
 

@@ -17,9 +17,6 @@
 #include "load/client.h"
 #include "load/drivers/request.h"
 
-/* librdkafka's code for a request that waited too long to be sent */
-enum { NEVER_ASKED = -166 };
-
 /* Requests to an application do not wait for each other. Those to Kafka do, because a client has
  * one connection. */
 enum { MOST_TURNS = 16 };
@@ -131,7 +128,7 @@ static void prober_write_missed(struct prober *a, int64_t n, int64_t due_ns,
 			       .done_ns = done_ns,
 			       .offset = -1,
 			       .partition = prober_target(a, n),
-			       .error = NEVER_ASKED,
+			       .error = REQUEST_NEVER_SENT,
 			       .outcome = OUTCOME_REJECTED};
 
 	counter_increment(&a->client->counters->sent);

@@ -1,0 +1,359 @@
+#include "analyse/arrivals.h"
+
+#include "analyse/observations.h"
+#include "base/mem.h"
+#include "model/http_target.h"
+
+/* A record may wait in a client for a while before a fault loses it, and a cluster needs time to recover. */
+#define FAULT_NEAR_NS (10 * NS_PER_S)
+
+/* One workload while it is judged. */
+struct arrival_tally {
+	const struct findings *f;
+	const struct workload_plan *plan;
+	const struct records *requests;
+	const struct observation_list *faults;
+	struct arrival_finding *out;
+	/* by stage, then by sequence number */
+	uint32_t *counts[STAGES_MAX];
+	/* EVENT_ARRIVAL of each stage; NULL: it has none */
+	const struct event *events[STAGES_MAX];
+	bool is_drained;
+};
+
+const struct arrival_finding *findings_arrivals(const struct findings *f, size_t workload)
+{
+	for (size_t i = 0; i < f->n_arrivals; i++)
+		if (f->arrivals[i].workload == workload)
+			return &f->arrivals[i];
+	return NULL;
+}
+
+static struct message stage_default_name(const struct stage_plan *s)
+{
+	struct http_target to = {{0}, 0};
+
+	switch (s->kind) {
+	case STAGE_TOPIC: return MESSAGE(ARRIVAL_TOPIC, message_text(s->target));
+	case STAGE_URL:
+		return MESSAGE(ARRIVAL_URL,
+			       message_text(http_target_parse(s->target, &to) ? "URL"
+									      : to.host));
+	case STAGE_COMMAND: break;
+	}
+	return s->service ? MESSAGE(ARRIVAL_COMMAND_IN, message_text(s->service))
+			  : MESSAGE_PLAIN(ARRIVAL_COMMAND);
+}
+
+struct message arrival_stage_name(const struct workload_plan *w, size_t stage)
+{
+	struct message name;
+	size_t alike = 0;
+
+	if (w->arrives[stage].name)
+		return message_text(w->arrives[stage].name);
+	name = stage_default_name(&w->arrives[stage]);
+	for (size_t i = 0; i < w->n_arrives; i++) {
+		struct message other = stage_default_name(&w->arrives[i]);
+
+		alike += !w->arrives[i].name && strcmp(other.en, name.en) == 0;
+		message_release(&other);
+	}
+	return alike > 1 ? MESSAGE(ARRIVAL_NUMBERED, name, message_number(stage + 1))
+			 : name;
+}
+
+/* ---- what was recorded ---- */
+
+static void tally_read_rows(struct arrival_tally *t)
+{
+	struct ledger_cursor at = {0};
+	struct arrived row;
+
+	for (size_t i = 0; i < t->plan->n_arrives; i++)
+		t->counts[i] = xcalloc(t->requests->n_seqs + 1, sizeof(*t->counts[i]));
+	for (const uint8_t *p;
+	     (p = ledger_next_row(t->f->run, LEDGER_ARRIVED, ANY_WORKLOAD, &at));) {
+		struct arrival_stage_finding *stage;
+
+		arrived_unpack(&row, p);
+		if (row.workload != t->out->workload || row.stage >= t->plan->n_arrives ||
+		    row.seq >= t->requests->n_seqs || row.count == 0)
+			continue;
+		stage = &t->out->stages[row.stage];
+		t->counts[row.stage][row.seq] = row.count;
+		if (stage->least_times == 0 || row.count < stage->least_times)
+			stage->least_times = row.count;
+	}
+}
+
+/* The events are written after all rows. */
+static void tally_read_events(struct arrival_tally *t)
+{
+	const struct timeline *all = &t->f->run->timeline;
+
+	for (size_t i = 0; i < all->len; i++) {
+		const struct event *ev = &all->at[i];
+
+		if (ev->kind == EVENT_ARRIVAL && ev->name &&
+		    strcmp(ev->name, t->plan->name) == 0 && ev->member >= 0 &&
+		    (size_t)ev->member < t->plan->n_arrives)
+			t->events[ev->member] = ev;
+	}
+	t->is_drained = true;
+	for (size_t i = 0; i < t->plan->n_arrives; i++) {
+		const struct event *ev = t->events[i];
+
+		t->is_drained = t->is_drained && ev && ev->up;
+		t->out->stages[i].is_observed = ev && ev->complete &&
+						t->out->stages[i].least_times > 0;
+	}
+}
+
+/* ---- the fault of a request ---- */
+
+/* 0: the fault was in effect while the request was under way. */
+static int64_t fault_distance_ns(const struct observation *fault,
+				 const struct scheduled_record *r)
+{
+	int64_t done_ns = r->done_ns == NEVER ? r->sent_ns : r->done_ns;
+
+	if (done_ns < fault->from_ns)
+		return fault->from_ns - done_ns;
+	return r->sent_ns > fault->to_ns ? r->sent_ns - fault->to_ns : 0;
+}
+
+/* Of several equally near faults, the latest. -1: none. */
+static int request_nearest_fault(const struct observation_list *faults,
+				 const struct scheduled_record *r, bool *out_is_during)
+{
+	int64_t nearest_ns = FAULT_NEAR_NS;
+	int action = -1;
+
+	for (size_t i = 0; i < faults->len; i++) {
+		int64_t ns = fault_distance_ns(&faults->at[i], r);
+
+		if (ns <= nearest_ns) {
+			nearest_ns = ns;
+			action = faults->at[i].action;
+		}
+	}
+	*out_is_during = nearest_ns == 0;
+	return action;
+}
+
+static struct arrival_group *tally_group_like(struct arrival_finding *a,
+					      const struct arrival_group *like)
+{
+	for (size_t i = a->n_groups; i-- > 0;)
+		if (a->groups[i].defect == like->defect &&
+		    a->groups[i].stage == like->stage &&
+		    a->groups[i].action == like->action)
+			return &a->groups[i];
+	*GROW(a->groups, a->n_groups) = *like;
+	return &a->groups[a->n_groups - 1];
+}
+
+static void tally_add_defect(struct arrival_tally *t, const struct scheduled_record *r,
+			     enum arrival_defect defect, size_t stage, uint64_t count)
+{
+	struct arrival_group one = {.defect = defect,
+				    .stage = stage,
+				    .from_ns = r->sent_ns,
+				    .to_ns = r->sent_ns,
+				    .first_seq = r->seq};
+	struct arrival_group *g;
+
+	one.action = request_nearest_fault(t->faults, r, &one.is_during);
+	g = tally_group_like(t->out, &one);
+	g->count += count;
+	g->is_during |= one.is_during;
+	g->from_ns = r->sent_ns < g->from_ns ? r->sent_ns : g->from_ns;
+	g->to_ns = r->sent_ns > g->to_ns ? r->sent_ns : g->to_ns;
+}
+
+/* ---- one request ---- */
+
+/* Occurrences beyond those that belong there; negative: too few. */
+static int64_t tally_excess(const struct arrival_tally *t, size_t stage, uint32_t seq)
+{
+	return (int64_t)t->counts[stage][seq] - t->plan->arrives[stage].times;
+}
+
+static void tally_accepted(struct arrival_tally *t, const struct scheduled_record *r)
+{
+	bool is_everywhere = true, is_lost = false;
+
+	t->out->accepted++;
+	for (size_t i = 0; i < t->plan->n_arrives; i++) {
+		struct arrival_stage_finding *stage = &t->out->stages[i];
+		bool is_there = tally_excess(t, i, r->seq) >= 0;
+
+		stage->found += is_there;
+		is_everywhere = is_everywhere && is_there;
+		if (is_there || is_lost || !stage->is_observed || !t->is_drained)
+			continue;
+		is_lost = true;
+		stage->lost++;
+		tally_add_defect(t, r, ARRIVAL_LOST, i, 1);
+	}
+	t->out->lost += is_lost;
+	t->out->unverified += !is_lost && !is_everywhere;
+}
+
+static void tally_duplicates(struct arrival_tally *t, const struct scheduled_record *r)
+{
+	size_t since = 0;
+	int64_t excess = 0;
+
+	for (size_t i = 0; i < t->plan->n_arrives; i++) {
+		excess = tally_excess(t, i, r->seq);
+		if (excess > 0)
+			t->out->stages[i].duplicated += (uint64_t)excess;
+		else
+			since = i + 1;
+	}
+	if (excess <= 0)
+		return;
+	t->out->duplicated += (uint64_t)excess;
+	tally_add_defect(t, r, ARRIVAL_DUPLICATED, since, (uint64_t)excess);
+}
+
+static void tally_request(struct arrival_tally *t, const struct scheduled_record *r)
+{
+	struct arrival_finding *a = t->out;
+	bool is_found = false;
+
+	for (size_t i = 0; i < t->plan->n_arrives; i++)
+		is_found = is_found || t->counts[i][r->seq] > 0;
+	tally_duplicates(t, r);
+	if (r->outcome == OUTCOME_ACKED) {
+		tally_accepted(t, r);
+	} else if (r->outcome == OUTCOME_REJECTED) {
+		a->refused++;
+		a->refused_found += is_found;
+	} else {
+		a->unknown++;
+		a->unknown_found += is_found;
+	}
+}
+
+/* ---- what was not observed ---- */
+
+static void tally_doubt(struct arrival_tally *t, enum code code, struct message why)
+{
+	if (t->out->doubt.en) {
+		message_release(&why);
+		return;
+	}
+	t->out->doubt = why;
+	t->out->doubt_code = code;
+}
+
+static struct message stage_content_text(const struct stage_plan *s, int64_t read)
+{
+	if (read <= 0)
+		return MESSAGE_PLAIN(ARRIVAL_IS_EMPTY);
+	return s->kind == STAGE_TOPIC
+		       ? MESSAGE(ARRIVAL_RECORDS_WITHOUT, message_number((uint64_t)read))
+		       : MESSAGE(ARRIVAL_BYTES_WITHOUT, message_number((uint64_t)read));
+}
+
+static void tally_doubt_stage(struct arrival_tally *t, size_t i)
+{
+	const struct event *ev = t->events[i];
+	const char *name = t->plan->name;
+
+	if (!ev)
+		tally_doubt(t, CODE_STAGE_UNREAD,
+			    MESSAGE(ARRIVAL_NOT_LOOKED_UP, message_text(name)));
+	else if (!ev->complete)
+		tally_doubt(t, CODE_STAGE_UNREAD,
+			    MESSAGE(ARRIVAL_UNREAD, arrival_stage_name(t->plan, i),
+				    message_recorded(ev->text ? ev->text : "")));
+	else if (!t->out->stages[i].is_observed)
+		tally_doubt(t, CODE_NO_ID_ARRIVED,
+			    MESSAGE(ARRIVAL_NONE_FOUND, message_text(name),
+				    arrival_stage_name(t->plan, i),
+				    stage_content_text(&t->plan->arrives[i], ev->read)));
+}
+
+static void tally_doubts(struct arrival_tally *t)
+{
+	const char *name = t->plan->name;
+
+	if (t->out->accepted == 0)
+		tally_doubt(t, CODE_NO_DEMAND,
+			    MESSAGE(ARRIVAL_NONE_ACCEPTED, message_text(name)));
+	for (size_t i = 0; i < t->plan->n_arrives; i++)
+		tally_doubt_stage(t, i);
+	if (!t->is_drained && t->events[0])
+		tally_doubt(t, CODE_NOT_DRAINED,
+			    MESSAGE(ARRIVAL_STILL_MOVING, message_text(name),
+				    message_duration(t->events[0]->late_ns)));
+}
+
+/* ---- all ---- */
+
+static int arrival_group_compare(const void *x, const void *y)
+{
+	const struct arrival_group *a = x, *b = y;
+
+	if (a->defect != b->defect)
+		return a->defect == ARRIVAL_LOST ? -1 : 1;
+	if (a->stage != b->stage)
+		return a->stage < b->stage ? -1 : 1;
+	return (a->first_seq > b->first_seq) - (a->first_seq < b->first_seq);
+}
+
+static void tally_workload(struct arrival_tally *t)
+{
+	struct arrival_finding *a = t->out;
+
+	a->stages = xcalloc(t->plan->n_arrives, sizeof(*a->stages));
+	tally_read_rows(t);
+	tally_read_events(t);
+	for (size_t seq = 0; seq < t->requests->n_seqs; seq++) {
+		const struct scheduled_record *r = records_find(t->requests,
+								(uint32_t)seq);
+
+		if (r && r->error != REQUEST_NEVER_SENT)
+			tally_request(t, r);
+	}
+	tally_doubts(t);
+	if (a->n_groups > 1)
+		qsort(a->groups, a->n_groups, sizeof(*a->groups), arrival_group_compare);
+	for (size_t i = 0; i < t->plan->n_arrives; i++)
+		free(t->counts[i]);
+}
+
+void find_arrivals(struct findings *f, const struct records *records)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		struct observations seen = {0};
+		struct arrival_tally t = {.f = f,
+					  .plan = &plan->workloads[i],
+					  .requests = &records[i],
+					  .faults = &seen.of[SEEN_FAULT]};
+
+		if (!workload_has_ids(t.plan))
+			continue;
+		observations_find_faults(&seen, f);
+		t.out = GROW(f->arrivals, f->n_arrivals);
+		t.out->workload = i;
+		tally_workload(&t);
+		observations_release(&seen);
+	}
+}
+
+void arrivals_release(struct findings *f)
+{
+	for (size_t i = 0; i < f->n_arrivals; i++) {
+		free(f->arrivals[i].stages);
+		free(f->arrivals[i].groups);
+		message_release(&f->arrivals[i].doubt);
+	}
+	free(f->arrivals);
+}

@@ -1,0 +1,49 @@
+/* arrivals.h - sentences about the ids of requests, and the stages at which they must arrive. */
+#ifndef MESSAGES_ARRIVALS_H
+#define MESSAGES_ARRIVALS_H
+
+/* clang-format off */
+#define ARRIVAL_PHRASES(X) \
+	X(ARRIVAL_HEADING, "Ids of requests", "Идентификаторы запросов") \
+	X(ARRIVAL_TOPIC, "topic {0}", "топик {0}") \
+	X(ARRIVAL_URL, "the response of {0}", "ответ {0}") \
+	X(ARRIVAL_COMMAND, "the command's output", "вывод команды") \
+	X(ARRIVAL_COMMAND_IN, "the command's output in {0}", "вывод команды в {0}") \
+	X(ARRIVAL_NUMBERED, "{0} (stage {1})", "{0} (этап {1})") \
+	X(ARRIVAL_ACCEPTED, "{0}: {1} {1:request|requests} accepted", "{0}: {1:принят|принято|принято} {1} {1:запрос|запроса|запросов}") \
+	X(ARRIVAL_COUNTS, "{0} lost, {1} duplicated", "потеряно: {0}, дубликатов: {1}") \
+	X(ARRIVAL_UNVERIFIED, "{0} not verified", "не проверено: {0}") \
+	X(ARRIVAL_REFUSED, "{0} refused, of which {1} arrived", "отклонено: {0}, из них дошло: {1}") \
+	X(ARRIVAL_UNKNOWN, "{0} without a response, of which {1} arrived", "без ответа: {0}, из них дошло: {1}") \
+	X(ARRIVAL_NEVER_REACHED, "{0} never reached {1}", "{0} не {0:дошёл|дошли|дошли} до этапа «{1}»") \
+	X(ARRIVAL_VANISHED, "{0} reached {1}, but not {2}", "{0} {0:дошёл|дошли|дошли} до этапа «{1}», но не до этапа «{2}»") \
+	X(ARRIVAL_DOUBLED, "{0} {0:duplicate|duplicates}, first seen in {1}", "{0} {0:дубликат|дубликата|дубликатов}, начиная с этапа «{1}»") \
+	X(ARRIVAL_SENT_AT, "{0}: sent at {1}", "{0}: отправка в {1}") \
+	X(ARRIVAL_SENT_BETWEEN, "{0}: sent from {1} to {2}", "{0}: отправка с {1} по {2}") \
+	X(ARRIVAL_DURING, "{0}; fault of that time: {1}", "{0}; сбой в это время: {1}") \
+	X(ARRIVAL_NEAR, "{0}; nearest fault: {1}", "{0}; ближайший сбой: {1}") \
+	X(ARRIVAL_NO_FAULT, "{0}; no fault was near", "{0}; сбоев в это время не было") \
+	X(ARRIVAL_EXAMPLE, "{0}; the first id is {1}", "{0}; первый идентификатор: {1}") \
+	X(ARRIVAL_MORE, "and {0} more in `kchaos report`", "и ещё {0} в `kchaos report`") \
+	X(ARRIVAL_STAGE, "{0}: {1} of {2} accepted {2:id|ids} found, {3} {3:duplicate|duplicates}", \
+	  "{0}: найдено {1} из {2} принятых, дубликатов: {3}") \
+	X(ARRIVAL_ALL_REPEATED, "{0} has each id at least {1} times; if that is correct, give this stage `times: {1}`", \
+	  "на этапе «{0}» каждый идентификатор встречается не менее {1} раз; если так и задумано, укажите для этапа `times: {1}`") \
+	X(ARRIVAL_NONE_FOUND, "no id of {0} is in {1}, not even from before the first fault: {2}", \
+	  "на этапе «{1}» нет ни одного идентификатора нагрузки {0}, даже отправленных до первого сбоя: {2}") \
+	X(ARRIVAL_IS_EMPTY, "it is empty", "он пуст") \
+	X(ARRIVAL_RECORDS_WITHOUT, "its {0} {0:record has|records have} none as plain text", "в его записях ({0}) их нет в виде текста") \
+	X(ARRIVAL_BYTES_WITHOUT, "its {0} {0:byte has|bytes have} none as plain text", "в нём ({0} байт) их нет в виде текста") \
+	X(ARRIVAL_UNREAD, "{0} could not be read: {1}", "не удалось прочитать этап «{0}»: {1}") \
+	X(ARRIVAL_NOT_LOOKED_UP, "the run ended before the ids of {0} were looked up", "прогон закончился до поиска идентификаторов нагрузки {0}") \
+	X(ARRIVAL_STILL_MOVING, "ids of {0} were still arriving when the wait ended after {1}", \
+	  "идентификаторы нагрузки {0} ещё поступали, когда ожидание закончилось через {1}") \
+	X(ARRIVAL_NONE_ACCEPTED, "no request of {0} was accepted", "ни один запрос нагрузки {0} не принят") \
+	X(ARRIVAL_LOST_OF, "{0} of {1} accepted {1:request|requests} of {2} lost", "потеряно принятых запросов нагрузки {2}: {0} из {1}") \
+	X(ARRIVAL_DUPLICATED_OF, "{0} {0:duplicate|duplicates} of {1} {1:request|requests} of {2}", \
+	  "{0} {0:дубликат|дубликата|дубликатов} на {1} {1:запрос|запроса|запросов} нагрузки {2}") \
+	X(ARRIVAL_NOT_CHECKED, "the application's records were not checked: {0} has no `arrives`", \
+	  "записи приложения не проверялись: у нагрузки {0} нет `arrives`")
+/* clang-format on */
+
+#endif
