@@ -139,6 +139,7 @@ enum code_kind {
 	X(NO_FREE_PORT, 317, MISTAKE, "this machine has no free port for a node")            \
 	X(SETTINGS_UNSEEN, 318, WARNING, "a node's settings cannot be read")                 \
 	X(KAFKA_PROTOCOL, 319, MISTAKE, "a listener has no security protocol")               \
+	X(NOT_REPLACEABLE, 350, MISTAKE, "the Compose file's Kafka cannot be replaced")      \
 	/* engine: its machine, images, containers, networks */                              \
 	X(ENGINE_UNREACHABLE, 401, ENVIRONMENT, "the Docker daemon is not reachable")        \
 	X(ENGINE_GONE, 402, ENVIRONMENT,                                                     \

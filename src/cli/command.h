@@ -50,7 +50,8 @@
 	X(LANG, "lang", 0, "L", "language of the report: en or ru")                   \
 	X(TEMPLATE, "template", 0, "T",                                               \
 	  "template: minority, majority, controller, load, single, homework, ci")     \
-	X(NODES, "nodes", 0, "N", "number of nodes (default 3)")                      \
+	X(NODES, "nodes", 0, "N", \
+	  "KRaft nodes in the place of the Compose file's Kafka; init: default 3") \
 	X(CONTROLLERS, "controllers", 0, "C",                                         \
 	  "controllers: combined with brokers, or dedicated nodes")                   \
 	X(REGRESSION, "fail-on-regression", 0, NULL,                                  \

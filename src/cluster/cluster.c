@@ -55,6 +55,7 @@ void topology_copy_into(struct topology *to, const struct topology *from)
 				.quorum = from->quorum,
 				.has_login_inside = from->has_login_inside};
 	hosts_copy(&to->hosts, &from->hosts);
+	replacement_copy(&to->replacement, &from->replacement);
 	client_security_copy(&to->security, &from->security);
 	client_security_copy(&to->controller_security, &from->controller_security);
 	for (size_t i = 0; i < from->len; i++)

@@ -30,6 +30,8 @@ struct compose_opts {
 	void (*image_env)(const char *image, struct text_list *out);
 	bool no_environment; /* only `variables` and .env count, as for the file of a finished run */
 	const char *image; /* of Kafka nodes, instead of the file's; NULL */
+	const struct replace_plan
+		*replace; /* of the file's Kafka; NULL: it runs as it is */
 	const struct client_config *
 		client; /* lets clients into a secured cluster; NULL: as its brokers do */
 	const struct hosts *hosts; /* to place the nodes on; NULL or empty: one engine */

@@ -102,6 +102,8 @@ bool compose_read(struct compose_reader *r, const char *text, size_t len,
 	check_top_level(r, root);
 	read_resources(r, root);
 	read_file_objects(r, root);
+	if (r->rewrite)
+		r->rewrite(r, opts);
 	read_services(r, root);
 	return true;
 }

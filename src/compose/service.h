@@ -170,6 +170,8 @@ struct compose_reader {
 	const char *image; /* of Kafka nodes, instead of their own; or NULL */
 	/* What is not supported is an error in a node; any other service is left out for it. */
 	bool (*is_node)(const struct service *s);
+	/* May change the tree before its services are read; or NULL. */
+	void (*rewrite)(struct compose_reader *r, const struct compose_opts *opts);
 };
 
 const char *service_env(const struct service *s, const char *key,

@@ -21,6 +21,8 @@ struct run_header {
 	int64_t wall_start_ns;
 	struct plan plan;
 	struct topology topology;
+	/* that of the topology, and the topics that the run has raised */
+	struct replacement replacement;
 	/* versions and hardware: librdkafka, engine, kernel, cpus, memory, image, ...; for
 	 * reports only */
 	struct params environment;

@@ -126,6 +126,7 @@ void plan_release(struct plan *p)
 	text_list_release(&p->more_compose);
 	free(p->image);
 	free(p->options);
+	params_release(&p->replace.settings);
 	client_config_release(&p->client);
 	free(p->client_names);
 	*p = (struct plan){0};
@@ -336,6 +337,7 @@ void run_header_release(struct run_header *h)
 	free(h->build);
 	plan_release(&h->plan);
 	topology_release(&h->topology);
+	replacement_release(&h->replacement);
 	params_release(&h->environment);
 	params_release(&h->client_defaults);
 	*h = (struct run_header){0};

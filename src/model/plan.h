@@ -15,6 +15,7 @@
 #include "model/ids.h"
 #include "model/operation.h"
 #include "model/params.h"
+#include "model/replacement.h"
 
 struct topic_plan {
 	char *name;
@@ -247,6 +248,8 @@ struct plan {
 	/* options of the command line that replace values of the scenario: " --compose x --image
 	 * y"; or NULL */
 	char *options;
+	/* another cluster in the place of the Compose file's Kafka */
+	struct replace_plan replace;
 	struct client_config client; /* login of clients; never recorded */
 	/* names of the properties in `client`, which are recorded; NULL: none */
 	char *client_names;

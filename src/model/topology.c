@@ -33,6 +33,7 @@ void topology_release(struct topology *t)
 	free(t->project);
 	free(t->image);
 	free(t->image_id);
+	replacement_release(&t->replacement);
 	hosts_release(&t->hosts);
 	client_security_release(&t->security);
 	client_security_release(&t->controller_security);

@@ -12,6 +12,7 @@
 
 #include "base/base.h"
 #include "model/hosts.h"
+#include "model/replacement.h"
 #include "model/security.h"
 
 enum role { ROLE_BROKER = 1 << 0, ROLE_CONTROLLER = 1 << 1 };
@@ -78,6 +79,8 @@ struct topology {
 		*aux_services; /* in the order of the file; without roles and addresses */
 	size_t n_aux_services;
 	enum quorum_kind quorum;
+	/* of the Compose file's Kafka; a run records it in its header */
+	struct replacement replacement;
 	struct hosts hosts; /* none: all nodes run on one Docker daemon */
 	/* Login to the listeners of brokers and of controllers. Empty: they need none. */
 	struct client_security security, controller_security;

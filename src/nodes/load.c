@@ -47,3 +47,19 @@ struct compose *compose_load(const char *path, const struct compose_opts *opts,
 {
 	return compose_parse(path, NULL, 0, opts, d);
 }
+
+int compose_nodes_needed(const char *path, const struct compose_opts *opts, int least)
+{
+	struct compose_opts as_it_is = *opts;
+	struct diags ignored = DIAGS_INIT; /* the reading that counts reports them */
+	struct compose *c;
+	bool is_enough;
+
+	as_it_is.replace = NULL;
+	as_it_is.choose_ports = false;
+	c = compose_load(path, &as_it_is, &ignored);
+	is_enough = c && topology_brokers(&c->topology) >= (size_t)least;
+	compose_free(c);
+	diags_release(&ignored);
+	return is_enough ? 0 : least;
+}

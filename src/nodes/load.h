@@ -16,4 +16,7 @@ struct compose *compose_load(const char *path, const struct compose_opts *opts,
 struct compose *compose_parse(const char *path, const char *text, size_t len,
 			      const struct compose_opts *opts, struct diags *d);
 
+/* 0: the file has at least so many KRaft brokers, and runs as it is. Else `least`, for replace_plan.nodes. */
+int compose_nodes_needed(const char *path, const struct compose_opts *opts, int least);
+
 #endif

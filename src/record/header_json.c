@@ -176,6 +176,27 @@ static const struct json_member question_rows[] = {
 static const struct json_layout question_layout = {sizeof(struct question_plan),
 						   question_rows};
 
+static const struct json_member replace_rows[] = {
+	MEMBER(INT32, struct replace_plan, nodes),
+	MEMBER(INT32, struct replace_plan, replicas),
+	PARAMS_SHOWN(false, struct replace_plan, settings, secret_shown_setting),
+	MEMBER_END};
+static const struct json_layout replace_layout = {sizeof(struct replace_plan),
+						  replace_rows};
+
+#define CHANGE(member) MEMBER(TEXT, struct replacement_change, member)
+static const struct json_member change_rows[] = {
+	MEMBER_OF("kind", ENUM, struct replacement_change, kind, replacement_kind_names),
+	CHANGE(subject), CHANGE(from), CHANGE(to), MEMBER_END};
+static const struct json_layout change_layout = {sizeof(struct replacement_change),
+						 change_rows};
+static const struct json_member replacement_rows[] = {
+	MEMBER(INT32, struct replacement, nodes),
+	LIST_OF("changes", struct replacement, changes, n_changes, &change_layout),
+	MEMBER_END};
+static const struct json_layout replacement_layout = {sizeof(struct replacement),
+						      replacement_rows};
+
 #define PLAN(kind, member)       MEMBER(kind, struct plan, member)
 #define PLAN_LIST(member, shape) LIST_OF(#member, struct plan, member, n_##member, shape)
 static const struct json_member plan_rows[] = {
@@ -197,6 +218,7 @@ static const struct json_member plan_rows[] = {
 	PLAN(TEXT, question_ru),
 	LIST_OPTIONAL("questions", struct plan, questions, n_questions, &question_layout),
 	MEMBER_OPTIONAL(TEXT, struct plan, image),
+	PART_OPTIONAL("replace", struct plan, replace, &replace_layout),
 	MEMBER_OPTIONAL(TEXT, struct plan, client_names),
 	MEMBER_OPTIONAL(TEXT, struct plan, options),
 	MEMBER_END,
@@ -257,6 +279,7 @@ static const struct json_member header_rows[] = {
 	MEMBER(PARAMS, struct run_header, environment),
 	MEMBER(PARAMS, struct run_header, client_defaults),
 	PART_OF("topology", struct run_header, topology, &topology_layout),
+	PART_OPTIONAL("replacement", struct run_header, replacement, &replacement_layout),
 	PART_OF("plan", struct run_header, plan, &plan_layout),
 	MEMBER_END,
 };
@@ -367,6 +390,9 @@ static int header_check_texts(const struct run_header *h, struct err *e)
 	for (size_t i = 0; (n = topology_each(&h->topology, i)); i++)
 		if (!n->name)
 			gone = "a node's name";
+	for (size_t i = 0; i < h->replacement.n_changes; i++)
+		if (!h->replacement.changes[i].subject)
+			gone = "what was replaced";
 	return gone ? err_set(e, CODE_RUN_DAMAGED, "%s is missing", gone) : 0;
 }
 

@@ -81,6 +81,8 @@ struct json_layout {
 	MEMBER_ROW(name, ENUM, true, offsetof(type, member), 0, NULL, words)
 #define PART_OF(name, type, member, part) \
 	MEMBER_ROW(name, PART, false, offsetof(type, member), 0, part, NULL)
+#define PART_OPTIONAL(name, type, member, part) \
+	MEMBER_ROW(name, PART, true, offsetof(type, member), 0, part, NULL)
 #define LIST_OF(name, type, member, len, part)                                           \
 	MEMBER_ROW(name, LIST, false, offsetof(type, member), offsetof(type, len), part, \
 		   NULL)

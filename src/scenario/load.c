@@ -14,6 +14,26 @@ static const struct bound scenario_bounds[] = {
 	{0},
 };
 
+static const struct bound cluster_bounds[] = {
+	{"nodes", 1, REPLACE_NODES_MAX, "1 to 9"},
+	{"replicas", 1, REPLACE_NODES_MAX, "1 to 9"},
+	{0},
+};
+
+static void read_replace_plan(struct build *b, const struct ynode *map,
+			      const struct params *p)
+{
+	struct replace_plan *out = &b->plan->replace;
+
+	/* An adopted cluster is there, and its topics are not the run's to change. */
+	if (b->src->is_adopted)
+		return;
+	out->nodes = (int)params_num(p, "nodes", 0);
+	out->replicas = (int)params_num(p, "replicas", 0);
+	scenario_read_text_map(b, ynode_get(map, "settings"), "'settings'",
+			       &out->settings);
+}
+
 /* The variables of the Compose file had their effect when the cluster was started. */
 static void warn_of_variables(struct build *b, const struct ynode *map)
 {
@@ -38,7 +58,7 @@ static void read_cluster(struct build *b, const struct ynode *map)
 	struct params p = {0};
 
 	if (ynode_is_map(map))
-		read_fields(b, map, cluster_fields, NULL, "'cluster'", &p);
+		read_fields(b, map, cluster_fields, cluster_bounds, "'cluster'", &p);
 	scenario_read_text_map(b, ynode_get(map, "variables"), "'variables'",
 			       &b->plan->variables);
 	scenario_read_hosts(b, map, &p, &b->plan->hosts);
@@ -46,6 +66,7 @@ static void read_cluster(struct build *b, const struct ynode *map)
 		warn_of_variables(b, map);
 	if (*params_text(&p, "image", ""))
 		b->plan->image = xstrdup(params_text(&p, "image", ""));
+	read_replace_plan(b, map, &p);
 	read_client(b, map);
 	if (b->src->compose) {
 		b->plan->compose = xstrdup(b->src->compose);
