@@ -453,6 +453,8 @@ struct findings {
 	/* of all topics of the cluster */
 	struct partition_outages partition_outages;
 	struct cluster_design design;
+	/* analyse/application.h; NULL: the run had no capture */
+	struct application *application;
 	/* no load ran and no fault was injected (model/survival.h) */
 	bool cluster_too_small;
 	struct reconciliation

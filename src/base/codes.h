@@ -319,7 +319,10 @@ enum code_kind {
 	X(NO_ID_ARRIVED, 958, CAVEAT, "no id of the requests was found at a stage")          \
 	X(STAGE_UNREAD, 959, CAVEAT, "a stage under 'arrives' could not be read")            \
 	X(NOT_DRAINED, 960, CAVEAT, "ids were still arriving at the time limit")             \
-	X(NOT_CAPTURED, 970, CAVEAT, "the capture does not show all records of a client")
+	X(NOT_CAPTURED, 970, CAVEAT,                                                         \
+	  "the capture does not show all records of a client")                               \
+	X(NO_TRAFFIC, 974, CAVEAT, "the application wrote no records")                       \
+	X(NOT_BACK_YET, 975, CAVEAT, "it is not known whether a client came back")
 
 enum code {
 	CODE_NONE = 0,

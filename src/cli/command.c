@@ -241,6 +241,7 @@ int cli_parse(struct cli *cli, int argc, char **argv, struct err *e)
 				return -1;
 		} else {
 			argv[kept++] = argv[i];
+			cli->n_after_dashes += only_args;
 		}
 	}
 	cli->args = (const char *const *)argv + 1;

@@ -40,6 +40,10 @@
 	  "image of the Kafka nodes; replaces the Compose file's image")              \
 	X(CLIENT_CONFIG, "client-config", 0, "FILE",                                  \
 	  "client.properties file with the credentials of a secured cluster")         \
+	X(URL, "url", 0, "URL", "send requests to this URL of the application")       \
+	X(BODY, "body", 0, "TEXT", "POST this text; {id} becomes a unique id")        \
+	X(ARRIVES, "arrives", 0, "PLACE",                                             \
+	  "where ids must arrive: topic:NAME, a URL, command:TEXT or SERVICE:TEXT")   \
 	X(ADOPT, "adopt", 0, "PROJECT",                                               \
 	  "attach to the existing cluster of this Compose project")                   \
 	X(CAPTURE, "capture", 0, NULL,                                                \
@@ -95,6 +99,10 @@ struct cli {
 	const char *value[OPTION_COUNT]; /* of those that take one */
 	const char *const *args;         /* what is not an option */
 	size_t n_args;
+	/* the last ones of them, which follow "--" */
+	size_t n_after_dashes;
+	/* each value of --arrives */
+	struct text_list arrives;
 	/* `value` of a list that was given in several parts */
 	char *joined[OPTION_COUNT];
 	struct text_list more_compose; /* the values of --compose after the first */
@@ -135,6 +143,7 @@ void cli_help(FILE *out, const struct command *command);
 void cli_help_missing_argument(const struct cli *cli);
 
 int command_run(const struct cli *cli, struct err *e);
+int command_check(const struct cli *cli, struct err *e);
 int command_validate(const struct cli *cli, struct err *e);
 int command_report(const struct cli *cli, struct err *e);
 int command_analyse(const struct cli *cli, struct err *e);

@@ -38,7 +38,9 @@ int cli_add_option(struct cli *cli, size_t option, const char *value, struct err
 {
 	const char *before = cli->value[option];
 
-	if (before && option == OPTION_COMPOSE) {
+	if (option == OPTION_ARRIVES) {
+		text_list_add(&cli->arrives, value);
+	} else if (before && option == OPTION_COMPOSE) {
 		text_list_add(&cli->more_compose, value);
 		value = before;
 	} else if (before && (LISTS >> option & 1U))
@@ -59,5 +61,6 @@ void cli_release(struct cli *cli)
 	for (size_t o = 0; o < OPTION_COUNT; o++)
 		free(cli->joined[o]);
 	text_list_release(&cli->more_compose);
+	text_list_release(&cli->arrives);
 	*cli = (struct cli){0};
 }

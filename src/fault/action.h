@@ -68,6 +68,8 @@ struct action_ctx {
 	int (*change_clients)(void *arg, const struct client_change *change,
 			      struct strbuf *done, int64_t *at_ns, struct err *e);
 	int (*running_members)(void *arg, const char *workload); /* of a group */
+	/* Appends the other services that the capture has seen as clients. NULL: there is none. */
+	void (*client_services)(void *arg, struct ids *out);
 
 	/* Next number for actions within actions; shared. NULL: such actions are not possible here. */
 	atomic_int *next_action;

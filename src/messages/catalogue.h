@@ -15,6 +15,7 @@
 #include "base/lang.h"
 #include "base/strbuf.h"
 #include "messages/advice.h"
+#include "messages/application.h"
 #include "messages/arrivals.h"
 #include "messages/capture.h"
 #include "messages/clients.h"
@@ -32,23 +33,24 @@
 #include "messages/verdict.h"
 #include "messages/whole_cluster.h"
 
-#define PHRASES(X)          \
-	FINDING_PHRASES(X)  \
-	VERDICT_PHRASES(X)  \
-	DESIGN_PHRASES(X)   \
-	FRAME_PHRASES(X)    \
-	SEEN_PHRASES(X)     \
-	ARRIVAL_PHRASES(X)  \
-	ANSWER_PHRASES(X)   \
-	SHORT_PHRASES(X)    \
-	STORY_PHRASES(X)    \
-	CAPTURE_PHRASES(X)  \
-	SCREEN_PHRASES(X)   \
-	EXIT_PHRASES(X)     \
-	ADVICE_PHRASES(X)   \
-	TIMELINE_PHRASES(X) \
-	PAGE_PHRASES(X)     \
-	EXPECTED_PHRASES(X) \
+#define PHRASES(X)             \
+	FINDING_PHRASES(X)     \
+	VERDICT_PHRASES(X)     \
+	DESIGN_PHRASES(X)      \
+	FRAME_PHRASES(X)       \
+	SEEN_PHRASES(X)        \
+	ARRIVAL_PHRASES(X)     \
+	ANSWER_PHRASES(X)      \
+	SHORT_PHRASES(X)       \
+	STORY_PHRASES(X)       \
+	CAPTURE_PHRASES(X)     \
+	SCREEN_PHRASES(X)      \
+	EXIT_PHRASES(X)        \
+	APPLICATION_PHRASES(X) \
+	ADVICE_PHRASES(X)      \
+	TIMELINE_PHRASES(X)    \
+	PAGE_PHRASES(X)        \
+	EXPECTED_PHRASES(X)    \
 	CLIENT_PHRASES(X)
 
 enum msg_id {
