@@ -392,6 +392,8 @@ struct log_pattern_row {
 /* A node or another service ended, and no action had stopped it (exits.c). */
 struct exit_finding {
 	int32_t node;
+	/* The name of a program of the user on this machine, borrowed from the run; `node` is NO_NODE then. */
+	const char *program;
 	int64_t at_ns;
 	/* -1: unknown */
 	int exit_code;
@@ -441,6 +443,10 @@ struct findings {
 	size_t n_exits;
 	/* The Docker daemon of every node was watched to the end, so no exit is missing. */
 	bool exits_observed;
+	struct program_finding *programs; /* as the plan's (programs.h) */
+	/* the user's groups and topics (stalls.h) */
+	struct watch_finding *watches;
+	size_t n_watches;
 	struct controller_span *controllers; /* covering begin..end */
 	size_t n_controllers;
 	size_t controller_changes;                  /* to another node or epoch */

@@ -209,6 +209,8 @@ enum code_kind {
 	X(CLUSTER_REMOVED, 514, ENVIRONMENT, "the cluster was removed during the run")       \
 	X(NAMES_UNRESOLVED, 515, ENVIRONMENT,                                                \
 	  "the nodes cannot resolve each other's names")                                     \
+	X(PROGRAM_ENDED, 562, ENVIRONMENT,                                                   \
+	  "a program of the scenario ended before the first phase")                          \
 	/* faults */                                                                         \
 	X(PICKED_NOBODY, 601, ENVIRONMENT, "a selector matches no node at this moment")      \
 	X(NOT_KNOWN_YET, 602, ENVIRONMENT,                                                   \
@@ -280,6 +282,8 @@ enum code_kind {
 	X(TOKEN_UNAVAILABLE, 726, ENVIRONMENT, "the token endpoint is not available")        \
 	X(TOKEN_REFUSED, 727, ENVIRONMENT,                                                   \
 	  "the endpoint, command or file gave no token")                                     \
+	X(NOT_WATCHED, 762, USAGE,                                                           \
+	  "a group or topic that the scenario names did not appear in the cluster")          \
 	/* files and run directories */                                                      \
 	X(FILE_READ, 801, USAGE, "a file cannot be read")                                    \
 	X(FILE_SIZE, 802, USAGE, "a file exceeds its size limit")                            \

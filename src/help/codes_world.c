@@ -133,6 +133,9 @@ const struct code_advice advice_world[] = {
 	{CODE_NAMES_UNRESOLVED,
 	 "Nodes connect to each other by the names of their services, and the Docker daemon does not resolve these names. Podman needs the program aardvark-dns for this, which is a separate package.",
 	 "Podman: install aardvark-dns and netavark, and restart its service. Docker: look for unusual settings of the network in the Compose file."},
+	{CODE_PROGRAM_ENDED,
+	 "A workload with `program` or `service` could not be started, or ended during the warm-up, so it would take no part in the faults. The message has its last line of output.",
+	 "Read its output in the folder `logs` of the run directory. It finds the brokers in $KCHAOS_BOOTSTRAP. If it is meant to end, give it `finite: true`."},
 	{CODE_PICKED_NOBODY,
 	 "When the action started, no node matched the selector: all such nodes were already down, in another state, or excluded.",
 	 "Start the action when such a node exists, or add a `wait` before it; the message shows the current state."},
@@ -274,5 +277,8 @@ const struct code_advice advice_world[] = {
 	{CODE_TOKEN_REFUSED,
 	 "For OAUTHBEARER, kchaos needs a token. The identity provider refused the client or is not trusted, the command failed, or the result is no token. kchaos does not retry, and does not show the result, which may contain a secret.",
 	 "Compare client id, secret, scope and truststore with those of a working Kafka tool, or run the command in a shell: it must print only the token, or JSON with `access_token`."},
+	{CODE_NOT_WATCHED,
+	 "The scenario names a group or topic of your application, under `watch`, in a selector or in an expectation, and the brokers did not report it during the warm-up. The message lists those that they reported.",
+	 "Correct the name. If it is right, see why the application does not use it before the first phase: its output is in the folder `logs` of the run directory."},
 	{0},
 };

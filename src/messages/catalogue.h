@@ -27,6 +27,7 @@
 #include "messages/expected.h"
 #include "messages/findings.h"
 #include "messages/page.h"
+#include "messages/programs.h"
 #include "messages/screen.h"
 #include "messages/story.h"
 #include "messages/timeline.h"
@@ -46,6 +47,7 @@
 	CAPTURE_PHRASES(X)     \
 	SCREEN_PHRASES(X)      \
 	EXIT_PHRASES(X)        \
+	PROGRAM_PHRASES(X)     \
 	APPLICATION_PHRASES(X) \
 	ADVICE_PHRASES(X)      \
 	TIMELINE_PHRASES(X)    \

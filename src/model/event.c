@@ -31,6 +31,8 @@ void event_release(struct event *ev)
 	free(ev->code);
 	free(ev->topic);
 	free(ev->voters);
+	free(ev->offsets);
+	free(ev->clients);
 	ids_release(&ev->ids);
 	ids_release(&ev->fenced);
 	ids_release(&ev->others);
@@ -50,6 +52,10 @@ void event_copy(struct event *to, const struct event *from)
 	to->voters = from->n_voters ? xmemdup(from->voters,
 					      from->n_voters * sizeof(*from->voters))
 				    : NULL;
+	to->offsets = from->n_offsets ? xmemdup(from->offsets,
+						from->n_offsets * sizeof(*from->offsets))
+				      : NULL;
+	to->clients = xstrdup_or_null(from->clients);
 	ids_copy(&to->ids, &from->ids);
 	ids_copy(&to->fenced, &from->fenced);
 	ids_copy(&to->others, &from->others);

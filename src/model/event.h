@@ -27,6 +27,7 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(PHASE, "phase") /* phase, begin, text: why it ended ("time", "until", "timeout", ...) */ \
 	X(ACTION, "action") /* phase, action, step, ids, text: evidence or error, code: of the error */ \
 	X(WORKLOAD, "workload") /* name, member, text: "start", "warm", "stop", "fatal: ..." */ \
+	X(PROGRAM, "program") /* name, exit_code: a program of the user ended by itself */ \
 	X(RESPONSE, "response") /* name, node, late_ns: the node responded late to a producer */ \
 	X(INSTRUMENT, "instrument") /* each second: late_ns, cpu_ns, rss_kib, contended_ns */ \
 	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine */ \
@@ -43,6 +44,10 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(REGISTERED, "registered") /* node: the broker that reports it; ids: unfenced brokers, fenced: the others */ \
 	X(METADATA, "metadata") /* node, offset: of its metadata image */ \
 	X(GAP, "gap") /* late_ns: time in which the observer sent no queries */ \
+	/* groups and topics of the user: watched.jsonl */ \
+	X(OFFSETS, "offsets") /* topic, offsets: new ends, or with name: new commits of this group; unsure_ns: since they were last unchanged */ \
+	X(GROUP, "group") /* name, node: its coordinator, text: its state, member: their number, clients */ \
+	X(WATCHED, "watched") /* name of a group, or topic; up: the brokers can be asked about it */ \
 	/* Docker: engine.jsonl */ \
 	X(ENGINE, "engine") /* node, name: Docker's word ("die", "pause"), exit_code, text */ \
 	X(HOST, "host") /* name: of the host, "" if there is only one daemon; up: it responds, text: why not, ids: its nodes */ \
@@ -78,6 +83,11 @@ enum side { SIDE_BROKER, SIDE_CONTROLLER };
 struct voter_lag {
 	int32_t id;
 	int64_t log_end_offset; /* -1: unknown */
+};
+
+struct partition_offset {
+	int32_t partition;
+	int64_t offset;
 };
 
 /* One struct for all kinds. Each uses the members that its row in EVENT_KINDS names; the others
@@ -121,7 +131,12 @@ struct event {
 	/* ENGINE, CLOCK: largest error of the time or offset; 0: the clock of kchaos was used */
 	int64_t unsure_ns;
 
-	int member; /* WORKLOAD */
+	struct partition_offset *offsets; /* OFFSETS */
+	size_t n_offsets;
+	/* GROUP: a line "CLIENT-ID@HOST" for each member */
+	char *clients;
+
+	int member; /* WORKLOAD, GROUP */
 	/* INSTRUMENT: greatest delay of a timer of kchaos; GAP: its length; RESPONSE: time since the request */
 	int64_t late_ns;
 	int64_t cpu_ns;  /* INSTRUMENT: CPU time of kchaos so far */

@@ -31,6 +31,7 @@ static void workload_release(struct workload_plan *w)
 	free(w->bootstrap);
 	ids_release(&w->bootstrap_nodes);
 	free(w->value_file);
+	free(w->dir);
 	free(w->source);
 	free(w->target);
 	free(w->method);
@@ -100,6 +101,12 @@ void plan_release(struct plan *p)
 	}
 	for (size_t i = 0; i < p->n_workloads; i++)
 		workload_release(&p->workloads[i]);
+	for (size_t i = 0; i < p->n_programs; i++)
+		workload_release(&p->programs[i]);
+	free(p->programs);
+	for (size_t i = 0; i < p->watch.n_names; i++)
+		free(p->watch.names[i].name);
+	free(p->watch.names);
 	for (size_t i = 0; i < p->n_phases; i++)
 		phase_release(&p->phases[i]);
 	for (size_t i = 0; i < p->n_expects; i++)
@@ -298,12 +305,21 @@ bool plan_topic_has_transactions(const struct plan *p, const char *topic)
 	return false;
 }
 
+const struct workload_plan *plan_program(const struct plan *p, const char *name)
+{
+	for (size_t i = 0; i < p->n_programs; i++)
+		if (strcmp(p->programs[i].name, name) == 0)
+			return &p->programs[i];
+	return NULL;
+}
+
 enum operation workload_operation(const struct workload_plan *w)
 {
 	switch (w->kind) {
 	case WORKLOAD_PRODUCE: return OPERATION_PRODUCE;
 	case WORKLOAD_CONSUME: return OPERATION_CONSUME;
-	case WORKLOAD_REQUEST: break;
+	case WORKLOAD_REQUEST:
+	case WORKLOAD_PROGRAM: break;
 	}
 	return w->ask;
 }

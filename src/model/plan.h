@@ -60,7 +60,16 @@ enum acks {
 };
 const char *acks_name(enum acks a); /* "0", "1", "all" */
 
-enum workload_kind { WORKLOAD_PRODUCE, WORKLOAD_CONSUME, WORKLOAD_REQUEST };
+enum workload_kind {
+	WORKLOAD_PRODUCE,
+	WORKLOAD_CONSUME,
+	WORKLOAD_REQUEST,
+	/* only in plan.programs */
+	WORKLOAD_PROGRAM,
+};
+
+/* What a program of the user does with Kafka. It decides when a run stops the program. */
+enum program_role { PROGRAM_ROLE_UNKNOWN, PROGRAM_PRODUCER, PROGRAM_CONSUMER };
 
 enum value_kind { VALUE_PAYMENT, VALUE_CLICK, VALUE_LOG, VALUE_SIZE, VALUE_FILE };
 
@@ -141,6 +150,13 @@ struct workload_plan {
 	char *group; /* NULL: no group, partitions are assigned manually */
 	int members; /* number of consumers that share the partitions */
 
+	/* programs: `target` is the command, or the name of the service */
+	enum program_role program_role;
+	/* its working directory; not recorded */
+	char *dir;
+	/* It may end by itself with exit code 0. */
+	bool is_finite;
+
 	/* requests (`ask`); `partition` -1: to all partitions in turn */
 	enum operation ask;
 	int64_t every_ns;   /* interval between two requests */
@@ -183,6 +199,19 @@ struct expect_plan {
 	char *text; /* as the user wrote it, on one line */
 	int phase;  /* index, or -1: about the whole run */
 	int line;
+};
+
+/* A group or topic of the user that the scenario names. */
+struct watched_name {
+	char *name;
+	bool is_group;
+};
+
+/* The groups and topics of the user whose progress is read from the brokers (model/watched.h). */
+struct watch_plan {
+	bool all_groups, all_topics;
+	struct watched_name *names;
+	size_t n_names;
 };
 
 /* The condition that ends a phase. */
@@ -262,6 +291,10 @@ struct plan {
 	size_t n_topics;
 	struct workload_plan *workloads;
 	size_t n_workloads;
+	/* Workloads that are programs or services of the user. They have no records of their own. */
+	struct workload_plan *programs;
+	size_t n_programs;
+	struct watch_plan watch;
 	struct phase_plan *phases;
 	size_t n_phases;
 	/* in the order of the file, those of phases and of the run */
@@ -288,6 +321,8 @@ bool plan_creates_topic(const struct plan *p, const char *name);
 bool plan_topic_is_probe(const struct plan *p, const char *name);
 const struct workload_plan *plan_workload(const struct plan *p,
 					  const char *name); /* or NULL */
+const struct workload_plan *plan_program(const struct plan *p,
+					 const char *name); /* or NULL */
 /* The name of the group or topic that a request workload creates: "kchaos-group-NAME". Caller
  * frees. */
 char *workload_resource_name(const struct workload_plan *w);

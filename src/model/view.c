@@ -1,6 +1,7 @@
 #include "model/view.h"
 
 #include "base/mem.h"
+#include "model/watched.h"
 
 const char *process_state_name(enum process_state s)
 {
@@ -44,6 +45,7 @@ void view_release(struct view *v)
 	for (size_t i = 0; i < v->len; i++)
 		node_view_release(&v->nodes[i]);
 	free(v->nodes);
+	watched_free(v->watched);
 	*v = (struct view){0};
 }
 
@@ -59,6 +61,7 @@ static void node_view_copy(struct node_view *to, const struct node_view *from)
 void view_copy(struct view *to, const struct view *from)
 {
 	*to = *from;
+	to->watched = watched_copy(from->watched);
 	to->nodes = xcalloc(from->len, sizeof(*to->nodes));
 	for (size_t i = 0; i < from->len; i++)
 		node_view_copy(&to->nodes[i], &from->nodes[i]);
@@ -164,6 +167,7 @@ void view_apply(struct view *v, const struct event *ev)
 
 	if (ev->at_ns > v->now_ns)
 		v->now_ns = ev->at_ns;
+	watched_apply(&v->watched, ev);
 	if (ev->kind == EVENT_HOST)
 		apply_host(v, ev);
 	if (!n)

@@ -49,6 +49,8 @@ struct view {
 	int32_t claimant; /* the node that claimed the highest epoch so far; -1: none yet */
 	int32_t claimant_epoch;
 	int32_t former_claimant; /* the last other node before that; -1: none */
+	/* the user's groups and topics (model/watched.h); NULL: none was seen yet */
+	struct watched *watched;
 };
 
 void view_init(struct view *v, const struct topology *t);

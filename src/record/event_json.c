@@ -103,6 +103,25 @@ static const struct json_member registered_rows[] = {
 static const struct json_member metadata_rows[] = {MINE(INT32, node), MINE(INT64, offset),
 						   MEMBER_END};
 static const struct json_member gap_rows[] = {MINE(INT64, late_ns), MEMBER_END};
+static const struct json_member program_rows[] = {MINE(TEXT, name),
+						  MINE(INT32, exit_code), MEMBER_END};
+static const struct json_member offset_rows[] = {
+	MEMBER(INT32, struct partition_offset, partition),
+	MEMBER(INT64, struct partition_offset, offset), MEMBER_END};
+static const struct json_layout offset_layout = {sizeof(struct partition_offset),
+						 offset_rows};
+static const struct json_member offsets_rows[] = {
+	AS("group", TEXT, name), MINE(TEXT, topic), MINE(INT64, unsure_ns),
+	LIST_OF("offsets", struct event, offsets, n_offsets, &offset_layout), MEMBER_END};
+static const struct json_member group_rows[] = {
+	AS("group", TEXT, name),
+	MINE(INT32, node),
+	MASKED("state"),
+	AS("members", INT32, member),
+	TEXT_SHOWN("clients", false, struct event, clients, secret_mask),
+	MEMBER_END};
+static const struct json_member watched_rows[] = {
+	AS("group", TEXT, name), MINE(TEXT, topic), MINE(BOOL, up), MEMBER_END};
 static const struct json_member engine_rows[] = {
 	MINE(INT32, node),
 	AS("what", TEXT, name),
@@ -136,6 +155,10 @@ static const struct json_layout kinds[] = {
 	[EVENT_REGISTERED] = {sizeof(struct event), registered_rows},
 	[EVENT_METADATA] = {sizeof(struct event), metadata_rows},
 	[EVENT_GAP] = {sizeof(struct event), gap_rows},
+	[EVENT_PROGRAM] = {sizeof(struct event), program_rows},
+	[EVENT_OFFSETS] = {sizeof(struct event), offsets_rows},
+	[EVENT_GROUP] = {sizeof(struct event), group_rows},
+	[EVENT_WATCHED] = {sizeof(struct event), watched_rows},
 	[EVENT_ENGINE] = {sizeof(struct event), engine_rows},
 	[EVENT_HOST] = {sizeof(struct event), host_rows},
 	[EVENT_CLOCK] = {sizeof(struct event), clock_rows},
@@ -163,12 +186,14 @@ char *event_to_json(const struct event *ev)
 static int event_check_texts(const struct event *ev, struct err *e)
 {
 	bool has_topic = ev->kind == EVENT_SETTLED || ev->kind == EVENT_PARTITION ||
-			 ev->kind == EVENT_REPLICA;
+			 ev->kind == EVENT_REPLICA || ev->kind == EVENT_OFFSETS ||
+			 (ev->kind == EVENT_WATCHED && !ev->name);
 
 	if (has_topic && !ev->topic)
 		return err_set(e, CODE_RUN_DAMAGED, "'topic' is missing");
 	if ((ev->kind == EVENT_ENGINE || ev->kind == EVENT_ACTION ||
 	     ev->kind == EVENT_WORKLOAD || ev->kind == EVENT_RESPONSE ||
+	     ev->kind == EVENT_PROGRAM || ev->kind == EVENT_GROUP ||
 	     ev->kind == EVENT_HOST || ev->kind == EVENT_CLOCK) &&
 	    !ev->name)
 		return err_set(e, CODE_RUN_DAMAGED, "the name is missing");

@@ -118,6 +118,34 @@ static const struct json_member workload_rows[] = {
 static const struct json_layout workload_layout = {sizeof(struct workload_plan),
 						   workload_rows};
 
+static const char *const program_kinds[] = {[WORKLOAD_PRODUCE] = "produce",
+					    [WORKLOAD_CONSUME] = "consume",
+					    [WORKLOAD_REQUEST] = "ask",
+					    [WORKLOAD_PROGRAM] = "program",
+					    NULL};
+static const char *const program_roles[] = {[PROGRAM_ROLE_UNKNOWN] = "unknown",
+					    [PROGRAM_PRODUCER] = "producer",
+					    [PROGRAM_CONSUMER] = "consumer",
+					    NULL};
+static const struct json_member program_rows[] = {
+	LOAD(TEXT, name),
+	LOAD_ENUM("kind", kind, program_kinds),
+	LOAD(TEXT, client),
+	TEXT_SHOWN("target", false, struct workload_plan, target, secret_as_written),
+	LOAD_ENUM("role", program_role, program_roles),
+	LOAD(BOOL, is_finite),
+	LOAD(TEXT, bootstrap),
+	LOAD(IDS, bootstrap_nodes),
+	MEMBER_END};
+static const struct json_layout program_layout = {sizeof(struct workload_plan),
+						  program_rows};
+
+static const struct json_member watched_name_rows[] = {
+	MEMBER(TEXT, struct watched_name, name),
+	MEMBER(BOOL, struct watched_name, is_group), MEMBER_END};
+static const struct json_layout watched_name_layout = {sizeof(struct watched_name),
+						       watched_name_rows};
+
 #define ACTION(kind, member) MEMBER(kind, struct action_plan, member)
 static const struct json_layout action_layout; /* actions can contain actions */
 static const struct json_member action_rows[] = {
@@ -211,6 +239,13 @@ static const struct json_member plan_rows[] = {
 	MEMBER_OPTIONAL(BOOL, struct plan, capture),
 	PLAN_LIST(topics, &topic_layout),
 	PLAN_LIST(workloads, &workload_layout),
+	LIST_OPTIONAL("programs", struct plan, programs, n_programs, &program_layout),
+	MEMBER_ROW("watch_all_groups", BOOL, true,
+		   offsetof(struct plan, watch.all_groups), 0, NULL, NULL),
+	MEMBER_ROW("watch_all_topics", BOOL, true,
+		   offsetof(struct plan, watch.all_topics), 0, NULL, NULL),
+	LIST_OPTIONAL("watch", struct plan, watch.names, watch.n_names,
+		      &watched_name_layout),
 	PLAN_LIST(phases, &phase_layout),
 	PLAN_LIST(expects, &expect_layout),
 	PARAMS_SHOWN(true, struct plan, variables, secret_shown_setting),
@@ -384,6 +419,13 @@ static int header_check_texts(const struct run_header *h, struct err *e)
 	for (size_t i = 0; i < p->n_workloads; i++)
 		if (!p->workloads[i].name || !p->workloads[i].topic)
 			gone = "a workload's name or topic";
+	for (size_t i = 0; i < p->n_programs; i++)
+		if (!p->programs[i].name || !p->programs[i].target ||
+		    p->programs[i].kind != WORKLOAD_PROGRAM)
+			gone = "a program's name or command";
+	for (size_t i = 0; i < p->watch.n_names; i++)
+		if (!p->watch.names[i].name)
+			gone = "the name of a watched group or topic";
 	for (size_t i = 0; i < p->n_expects; i++)
 		if (!p->expects[i].kind)
 			gone = "an expectation's kind";

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/watched.h"
 
 /* ---- names ---- */
 
@@ -92,7 +93,8 @@ static bool selector_is_internal_topic(const char *name)
 static int selector_check_topic(const struct selector_term *t, const struct plan *plan,
 				struct err *e)
 {
-	if (!plan || !t->name || selector_is_internal_topic(t->name))
+	if (!plan || !t->name || selector_is_internal_topic(t->name) ||
+	    plan_watches_topic(plan, t->name))
 		return 0;
 	return find_topic(plan, t->name, e) ? 0 : -1;
 }
@@ -102,7 +104,9 @@ static int selector_check_partition(const struct selector_term *t,
 {
 	const struct topic_plan *topic;
 
-	if (!plan || (selector_is_internal_topic(t->name) && !plan_topic(plan, t->name)))
+	if (!plan ||
+	    ((selector_is_internal_topic(t->name) || plan_watches_topic(plan, t->name)) &&
+	     !plan_topic(plan, t->name)))
 		return 0;
 	topic = find_topic(plan, t->name, e);
 	if (!topic)
@@ -125,7 +129,7 @@ static int check_group(const char *group, const struct plan *plan, struct err *e
 	const char **names;
 	char *meant;
 	size_t n = 0;
-	bool found = !plan;
+	bool found = !plan || plan_watches_group(plan, group);
 
 	if (found)
 		return 0;
@@ -143,7 +147,9 @@ static int check_group(const char *group, const struct plan *plan, struct err *e
 	if (!found)
 		err_set(e, CODE_NAME_UNKNOWN,
 			"no workload reads in group '%s', and no workload with transactions has this name%s",
-			group, meant);
+			group,
+			*meant ? meant
+			       : "; for a group of your application, add 'watch: all'");
 	free(meant);
 	free(names);
 	return found ? 0 : -1;
@@ -213,6 +219,8 @@ static size_t selector_kind_max_nodes(const struct selector_term *t,
 	case SELECT_LEADER:
 	case SELECT_LAGGARD:
 	case SELECT_LEADER_OF_MOST:
+	case SELECT_BUSIEST_LEADER:
+	case SELECT_BUSIEST_COORDINATOR:
 	case SELECT_COORDINATOR: return 1;
 	case SELECT_FOLLOWERS: return replicas - (topic != NULL);
 	case SELECT_REPLICAS:
@@ -311,6 +319,13 @@ static int check_operand(const struct selector_check_ctx *c,
 	case SELECT_ISR_BELOW_MIN:
 	case SELECT_LEADERLESS: return selector_check_topic(t, c->plan, e);
 	case SELECT_COORDINATOR: return check_group(t->name, c->plan, e);
+	case SELECT_BUSIEST_LEADER:
+	case SELECT_BUSIEST_COORDINATOR:
+		return !c->plan || plan_watches(c->plan)
+			       ? 0
+			       : err_set(e, CODE_SELECTOR_NOBODY,
+					 "'%s' goes by the traffic of your application: add 'watch: all' to the scenario",
+					 selector_title(t->kind));
 	case SELECT_CONTROLLER:
 	case SELECT_FORMER:
 	case SELECT_MINORITY:

@@ -172,6 +172,25 @@ static int parse_name_of(struct selector_parser *p, const struct selector_row *r
 	return rc;
 }
 
+/* Reads the word if it comes next. */
+static bool parse_word(struct selector_parser *p, const char *word)
+{
+	return selector_token_is(selector_peek(p), word) && selector_next(p).len;
+}
+
+static int parse_group(struct selector_parser *p, const struct selector_row *row,
+		       struct selector_term *t)
+{
+	if (parse_name_of(p, row, t, "a consumer group") < 0)
+		return -1;
+	if (strcmp(t->name, "busiest") == 0 && parse_word(p, "group")) {
+		t->kind = SELECT_BUSIEST_COORDINATOR;
+		free(t->name);
+		t->name = NULL;
+	}
+	return 0;
+}
+
 /* Reads what follows "leader of most". */
 static int parse_most(struct selector_parser *p, struct selector_term *t)
 {
@@ -199,6 +218,11 @@ static int parse_partition(struct selector_parser *p, const struct selector_row 
 	what = selector_next(p);
 	if (row->kind == SELECT_LEADER && selector_token_is(what, "most"))
 		return parse_most(p, t);
+	if (row->kind == SELECT_LEADER && selector_token_is(what, "busiest") &&
+	    parse_word(p, "partition")) {
+		t->kind = SELECT_BUSIEST_LEADER;
+		return 0;
+	}
 	text = xstrndup(what.text, what.len);
 	is_valid = partition_from_text(text, &t->name, &t->number);
 	free(text);
@@ -317,7 +341,7 @@ static int selector_syntax_parse(struct selector_parser *p,
 	case SYNTAX_NUMBER: return parse_number(p, t);
 	case SYNTAX_PARTITION: return parse_partition(p, row, t);
 	case SYNTAX_TOPIC: return parse_name_of(p, row, t, A_TOPIC);
-	case SYNTAX_GROUP: return parse_name_of(p, row, t, "a consumer group");
+	case SYNTAX_GROUP: return parse_group(p, row, t);
 	case SYNTAX_RANDOM: return parse_random(p, t, in_random, w);
 	case SYNTAX_LABEL: return parse_label(p, t);
 	case SYNTAX_FORMER: return parse_former(p, row);

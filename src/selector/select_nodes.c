@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "model/coordinator.h"
+#include "model/watched.h"
 
 void selection_release(struct selection *s)
 {
@@ -281,6 +282,36 @@ static int select_coordinator(const struct selector_world *w, const char *group,
 	return 0;
 }
 
+/* ---- by the user's traffic ---- */
+
+static int select_busiest_leader(const struct selector_world *w, struct selection *out,
+				 struct err *e)
+{
+	struct selector_term leader = {.kind = SELECT_LEADER};
+	const struct watched_topic *t = watched_busiest_topic(w->view->watched, w->now_ns,
+							      &leader.number);
+
+	if (!t)
+		return err_set(
+			e, CODE_NOT_KNOWN_YET,
+			"no watched topic has got a record so far; wait for one with 'until: {traffic: any}'");
+	leader.name = t->name;
+	strbuf_addf(&out->note, ", of %s/%d", t->name, leader.number);
+	return select_by_partition(w, &leader, out, e);
+}
+
+static int select_busiest_coordinator(const struct selector_world *w,
+				      struct selection *out, struct err *e)
+{
+	const struct watched_group *g = watched_busiest_group(w->view->watched,
+							      w->now_ns);
+
+	if (g)
+		return select_coordinator(w, g->name, out, e);
+	strbuf_addstr(&out->note, ", no group is active: the leader");
+	return select_busiest_leader(w, out, e);
+}
+
 /* ---- controllers and voters ---- */
 
 static int select_controller(const struct selector_world *w, struct selection *out,
@@ -465,6 +496,8 @@ static int select_operand(const struct selector_world *w, const struct selector_
 	case SELECT_ISR_BELOW_MIN:
 	case SELECT_LEADERLESS: return select_by_loss(w, t, out, e);
 	case SELECT_COORDINATOR: return select_coordinator(w, t->name, out, e);
+	case SELECT_BUSIEST_LEADER: return select_busiest_leader(w, out, e);
+	case SELECT_BUSIEST_COORDINATOR: return select_busiest_coordinator(w, out, e);
 	case SELECT_MINORITY:
 	case SELECT_MAJORITY:
 	case SELECT_QUORUM_BREAKING: return select_voters(w, t, out, e);

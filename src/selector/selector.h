@@ -21,18 +21,20 @@
 #include "model/view.h"
 
 enum selector_kind {
-	SELECT_NODE,           /* node 2 */
-	SELECT_NAME,           /* kafka2: a Compose service */
-	SELECT_CONTROLLER,     /* the active one */
-	SELECT_FORMER,         /* former controller */
-	SELECT_LEADER,         /* leader of payments/0 */
-	SELECT_FOLLOWERS,      /* followers of payments/0 */
-	SELECT_REPLICAS,       /* replicas of payments/0 */
-	SELECT_LAGGARD,        /* laggard of payments/0 */
-	SELECT_LEADER_OF_MOST, /* leader of most partitions [of payments] */
-	SELECT_ISR_BELOW_MIN,  /* isr-below-min of payments */
-	SELECT_LEADERLESS,     /* leaderless of payments */
-	SELECT_COORDINATOR,    /* coordinator of ledger */
+	SELECT_NODE,                /* node 2 */
+	SELECT_NAME,                /* kafka2: a Compose service */
+	SELECT_CONTROLLER,          /* the active one */
+	SELECT_FORMER,              /* former controller */
+	SELECT_LEADER,              /* leader of payments/0 */
+	SELECT_FOLLOWERS,           /* followers of payments/0 */
+	SELECT_REPLICAS,            /* replicas of payments/0 */
+	SELECT_LAGGARD,             /* laggard of payments/0 */
+	SELECT_LEADER_OF_MOST,      /* leader of most partitions [of payments] */
+	SELECT_ISR_BELOW_MIN,       /* isr-below-min of payments */
+	SELECT_LEADERLESS,          /* leaderless of payments */
+	SELECT_COORDINATOR,         /* coordinator of ledger */
+	SELECT_BUSIEST_LEADER,      /* leader of busiest partition */
+	SELECT_BUSIEST_COORDINATOR, /* coordinator of busiest group */
 	SELECT_MINORITY,
 	SELECT_MAJORITY,
 	SELECT_QUORUM_BREAKING,

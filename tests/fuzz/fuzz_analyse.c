@@ -221,6 +221,26 @@ static void fill(struct event *ev, struct bytes *in)
 		ev->name = word(in);
 		ev->late_ns = step(in, take_byte(in));
 		break;
+	case EVENT_OFFSETS:
+		ev->name = text(in);
+		ev->topic = word(in);
+		ev->unsure_ns = step(in, take_byte(in));
+		ev->offsets = xcalloc(1, sizeof(*ev->offsets));
+		ev->offsets[0].partition = small(in, 5);
+		ev->offsets[0].offset = offset(in);
+		ev->n_offsets = 1;
+		return;
+	case EVENT_GROUP:
+		ev->name = word(in);
+		ev->member = small(in, 5);
+		ev->clients = text(in);
+		break;
+	case EVENT_WATCHED:
+		ev->name = text(in);
+		ev->topic = word(in);
+		ev->up = take_byte(in) % 2;
+		return;
+	case EVENT_PROGRAM:
 	case EVENT_WORKLOAD:
 	case EVENT_ENGINE: ev->name = word(in); break;
 	case EVENT_HOST:

@@ -13,6 +13,7 @@ static const struct kapi_row apis[] = {
 	{"JoinGroup", KAPI_JOIN_GROUP, 6, 6, 6},
 	{"LeaveGroup", KAPI_LEAVE_GROUP, 4, 4, 4},
 	{"SyncGroup", KAPI_SYNC_GROUP, 4, 4, 4},
+	{"DescribeGroups", KAPI_DESCRIBE_GROUPS, 5, 5, 5},
 	{"ListGroups", KAPI_LIST_GROUPS, 3, 3, 3},
 	/* Never flexible. */
 	{"SaslHandshake", KAPI_SASL_HANDSHAKE, INT16_MAX, 1, 1},
@@ -30,6 +31,7 @@ static const struct kapi_row apis[] = {
 	{"ListPartitionReassignments", KAPI_LIST_PARTITION_REASSIGNMENTS, 0, 0, 0},
 	{"DescribeQuorum", KAPI_DESCRIBE_QUORUM, 0, 0, 2},
 	{"DescribeCluster", KAPI_DESCRIBE_CLUSTER, 0, 0, 2},
+	{"ConsumerGroupDescribe", KAPI_CONSUMER_GROUP_DESCRIBE, 0, 0, 0},
 	{"DescribeTopicPartitions", KAPI_DESCRIBE_TOPIC_PARTITIONS, 0, 0, 0},
 };
 

@@ -1,0 +1,97 @@
+/*
+ * stalls.h - how long the user's groups and topics stood still, by the offsets that the brokers
+ * reported. Definitions: docs/programs.md.
+ *
+ * Owner: the findings. Threads: const. Fails: never.
+ */
+#ifndef ANALYSE_STALLS_H
+#define ANALYSE_STALLS_H
+
+#include "analyse/findings.h"
+
+/* Shorter waits are not kept. */
+#define WAIT_KEPT_NS NS_PER_S
+
+/*
+ * A time in which a partition of a group had lag and no commit, or in which a topic got no record.
+ * It certainly covers `sure`, which may be empty, and at most `possible`. The two differ by the
+ * interval of the queries, and by the time in which the brokers could not be asked.
+ */
+struct stall {
+	struct span sure, possible;
+	/* It had not ended when the observation ended. */
+	bool is_open;
+	/* the last action before it: index in findings.actions; -1: none */
+	int action;
+};
+
+static inline int64_t span_ns(struct span s)
+{
+	return s.to_ns > s.from_ns ? s.to_ns - s.from_ns : 0;
+}
+
+enum watch_answer { WATCH_UNKNOWN, WATCH_YES, WATCH_NO };
+
+struct lag_sample {
+	int64_t at_ns, records;
+};
+
+/* One group or topic. */
+struct watch_finding {
+	char *name;
+	bool is_group;
+	/* Of a group: it had a member or committed. Of a topic: it was being written before the
+	 * first action. */
+	bool is_active;
+	/* Its offsets say how far it is. Not so for a group that reads without committing. */
+	bool is_measured;
+	/* written to the topic, or committed by the group */
+	int64_t records;
+
+	/* All of at least WAIT_KEPT_NS, also the usual ones between two commits. They may overlap. */
+	struct stall *waits;
+	size_t n_waits;
+	/* the longest wait that ended before the first action; -1: none was seen */
+	int64_t usual_ns;
+	/* The waits that are clearly longer than usual, joined where they overlap; by time. */
+	struct stall *stalls;
+	size_t n_stalls;
+	/* the longest of `stalls`; NULL: none */
+	const struct stall *longest;
+	/* when the brokers could not be asked about it, within the measurement; by time */
+	struct span *unseen;
+	size_t n_unseen;
+	/* when an offset last moved; NEVER: none did */
+	int64_t moved_ns;
+	/* Have all its stalls ended? */
+	enum watch_answer came_back;
+
+	/* The rest is of groups. */
+
+	/* Has it committed all records that were written until the producers were stopped? */
+	enum watch_answer drained;
+	int64_t end_lag;
+	/* With lag at the end: a program without `role` that was stopped before; else NULL. */
+	const char *stopped_program;
+	/* each change of its lag */
+	struct lag_sample *lags;
+	size_t n_lags;
+	/* of all members that it had: their client ids, and their addresses as the broker saw them */
+	struct text_list clients, hosts;
+	struct text_list topics;
+};
+
+void find_stalls(struct findings *f);
+void release_stalls(struct findings *f);
+
+/* NULL: the brokers did not report it. */
+const struct watch_finding *findings_watch(const struct findings *f, const char *name,
+					   bool is_group);
+
+/* Were there more groups or partitions than can be watched? */
+bool findings_watch_is_partial(const struct findings *f);
+
+/* "group worker" */
+struct message watch_subject(const char *name, bool is_group);
+
+#endif

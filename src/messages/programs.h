@@ -1,0 +1,59 @@
+/* programs.h - sentences about the user's programs, groups and topics. */
+#ifndef MESSAGES_PROGRAMS_H
+#define MESSAGES_PROGRAMS_H
+
+/* clang-format off */
+#define PROGRAM_PHRASES(X) \
+	X(WATCH_HEADING, "Your programs, groups and topics", "Ваши программы, группы и топики") \
+	X(WATCH_GROUP, "group {0}", "группа {0}") \
+	X(WATCH_TOPIC, "topic {0}", "топик {0}") \
+	X(WATCH_EACH_GROUP, "any group", "любая группа") \
+	X(WATCH_EACH_TOPIC, "any topic", "любой топик") \
+	X(WATCH_AT_LEAST, "at least {0}", "не менее {0}") \
+	X(WATCH_GROUP_STALL, "{0} stood still for {1} from {2}", "{0} стояла {1} с {2}") \
+	X(WATCH_TOPIC_STALL, "{0} got no records for {1} from {2}", "{0} не получал записей {1} с {2}") \
+	X(WATCH_GROUP_STEADY, "{0} stood still for at most {1}", "{0} стояла не дольше {1}") \
+	X(WATCH_TOPIC_STEADY, "{0} was without records for at most {1}", "{0} оставался без записей не дольше {1}") \
+	X(WATCH_GROUP_BACK, "{0}; it came back", "{0}; она возобновила работу") \
+	X(WATCH_TOPIC_BACK, "{0}; writing came back", "{0}; запись возобновилась") \
+	X(WATCH_GROUP_GONE, "{0}; it did not come back", "{0}; она не возобновила работу") \
+	X(WATCH_TOPIC_GONE, "{0}; writing did not come back", "{0}; запись не возобновилась") \
+	X(WATCH_BACK_UNKNOWN, "{0}; what followed was not observed", "{0}; что было дальше, не наблюдалось") \
+	X(WATCH_DRAINED, "{0}; it has caught up", "{0}; отставания не осталось") \
+	X(WATCH_BEHIND, "{0}; {1} {1:record|records} behind at the end", "{0}; в конце отставание — {1} {1:запись|записи|записей}") \
+	X(WATCH_LAG, "{0} was {1} {1:record|records} behind", "{0} отставала на {1} {1:запись|записи|записей}") \
+	X(WATCH_UNSEEN, "{0}; not observed for {1}", "{0}; не наблюдалось {1}") \
+	X(WATCH_NO_COMMITS, "{0} committed no offsets, so its progress was not observed", \
+	  "{0} не фиксировала смещений, поэтому её продвижение не наблюдалось") \
+	X(WATCH_NO_RECORDS, "{0} got no records", "{0} не получил записей") \
+	X(WATCH_NOTHING_TO_READ, "{0} had nothing to read", "{0} не имела записей для чтения") \
+	X(WATCH_NO_GROUP, "no group was active", "ни одна группа не работала") \
+	X(WATCH_NO_TOPIC, "no topic of yours got records", "ни один ваш топик не получил записей") \
+	X(WATCH_NEVER_SEEN, "the brokers did not report {0}", "{0}: брокеры не сообщили данных") \
+	X(WATCH_BLIND, "{0} could not be observed all the time; it may have been {1}", \
+	  "{0}: наблюдение прерывалось; простой мог достигать {1}") \
+	X(WATCH_BLIND_AT_END, "{0} could not be observed at the end", "{0}: в конце наблюдения не было") \
+	X(WATCH_STOPPED_EARLY, "{0} was stopped together with the producers; if it reads, give it `role: consumer`", \
+	  "программа {0} остановлена вместе с продюсерами; если она читает, укажите `role: consumer`") \
+	X(WATCH_TOO_MANY, "there are more groups or partitions than can be watched; name those that matter under `watch`", \
+	  "групп или партиций больше, чем можно наблюдать; перечислите нужные в `watch`") \
+	X(WATCH_MEMBERS, "its members: {0}", "её участники: {0}") \
+	X(WATCH_USUAL, "before the first fault: at most {0}", "до первого сбоя: не дольше {0}") \
+	X(WATCH_MORE, "{0} more {0:group or topic|groups and topics}", "ещё групп и топиков: {0}") \
+	X(EXPECT_STALLED, "{0} stands still for {1}", "{0}, простой: {1}") \
+	X(EXPECT_GROUP_LAG, "{0} is at most {1} {1:record|records} behind", "{0} отстаёт не более чем на {1} {1:запись|записи|записей}") \
+	X(EXPECT_GROUP_LAG_END, "{0} at the end", "{0} в конце") \
+	X(PROGRAM_RAN, "{0} ran to the end", "программа {0} работала до конца") \
+	X(PROGRAM_FINISHED, "{0} finished at {1}", "программа {0} закончила работу в {1}") \
+	X(PROGRAM_FINISHED_EARLY, "{0} finished at {1}, before the first fault", "программа {0} закончила работу в {1}, до первого сбоя") \
+	X(PROGRAM_ENDED, "{0} did not run to the end", "программа {0} не доработала до конца") \
+	X(PROGRAM_NOT_STOPPED, "{0}; it did not react to SIGTERM and was killed", "{0}; она не ответила на SIGTERM и завершена принудительно") \
+	X(LANE_PROGRAM_RUNS, "running", "работает") \
+	X(LANE_PROGRAM_FINISHED, "finished", "закончила работу") \
+	X(LANE_PROGRAM_EXITED, "exited by itself", "завершилась сама") \
+	X(LANE_WATCH_MOVES, "moving", "продвигается") \
+	X(LANE_WATCH_STALLED, "standing still", "стоит") \
+	X(LANE_WATCH_UNSEEN, "not observed", "не наблюдалось")
+/* clang-format on */
+
+#endif
