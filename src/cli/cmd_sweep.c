@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/command.h"
+#include "cli/open.h"
 #include "cli/sweep_runs.h"
 #include "nodes/load.h"
 #include "predict/input/compose_settings.h"
@@ -37,7 +38,7 @@ static int sweep_add_cluster(const char *name, struct sweep *out, char **path,
 	struct compose_settings settings;
 	struct compose *c;
 
-	*path = compose_find(name, e);
+	*path = compose_find_first(name, e);
 	c = *path ? sweep_open_compose(*path, e) : NULL;
 	if (!c)
 		return -1;

@@ -49,7 +49,7 @@ const struct command commands[] = {
 	 1, OPT(JSON), command_runs},
 	{"show", "RUN", "summarise a run: question, verdict, environment, files", 1, 1, 0,
 	 command_show},
-	{"up", "COMPOSE", "start a cluster and wait until it is ready", 1, 1,
+	{"up", "COMPOSE...", "start a cluster and wait until it is ready", 1, SIZE_MAX,
 	 OPT(PROJECT) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS), command_up},
 	{"status", "[PROJECT]",
 	 "show nodes, quorum, lag, ISR and leaders of a running cluster", 0, 1,

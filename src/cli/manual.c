@@ -167,6 +167,8 @@ static void manual_append_environment(struct strbuf *out)
 		 "address of the Docker daemon; default: the current Docker context, then /var/run/docker.sock"},
 		{"KAFKA_IMAGE",
 		 "image of the Kafka nodes in the Compose files of kchaos"},
+		{"KCHAOS_BUILD",
+		 "how images of services with `build` are made: `engine` without the Compose plugin, `no` not at all"},
 		{"KCHAOS_HELPER_IMAGE",
 		 "image of the helper containers for network and disk faults"},
 		{"KCHAOS_HELPER_BASE",

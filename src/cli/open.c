@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "base/shell_word.h"
+#include "base/str.h"
 #include "cli/hosts.h"
 #include "cli/nodes.h"
 #include "compose/variable_names.h"
@@ -36,6 +37,8 @@ static char *fresh_project(const struct plan *plan, struct diags *d)
 {
 	struct compose_opts opts = {.choose_ports = false,
 				    .variables = &plan->variables,
+				    .more_files = &plan->more_compose,
+				    .image_env = cluster_image_env,
 				    .client = client_of(plan),
 				    .image = plan->image};
 	struct compose *c = compose_load(plan->compose, &opts, d);
@@ -57,6 +60,8 @@ static struct compose *load_compose(const struct plan *plan, const char *project
 	struct compose_opts opts = {
 		.project = project ? project : fresh,
 		.variables = &plan->variables,
+		.more_files = &plan->more_compose,
+		.image_env = cluster_image_env,
 		.client = client_of(plan),
 		.image = plan->image,
 		.hosts = &plan->hosts,
@@ -126,7 +131,7 @@ static int cli_apply_client_config(const struct cli *cli, struct plan *plan,
 /* Reports contain the command that repeats the run. */
 static void cli_save_options(const struct cli *cli, struct plan *plan)
 {
-	static const enum option noted[] = {OPTION_COMPOSE, OPTION_IMAGE,
+	static const enum option noted[] = {OPTION_COMPOSE, OPTION_PROFILE, OPTION_IMAGE,
 					    OPTION_CLIENT_CONFIG};
 	struct strbuf text = STRBUF_INIT;
 
@@ -138,9 +143,43 @@ static void cli_save_options(const struct cli *cli, struct plan *plan)
 	}
 	if (cli->count[OPTION_CAPTURE])
 		strbuf_addstr(&text, " --capture");
+	for (size_t i = 0; i < cli->more_compose.len; i++) {
+		strbuf_addstr(&text, " --compose ");
+		shell_append_quoted(&text, cli->more_compose.items[i]);
+	}
 	if (text.len)
 		plan->options = strbuf_detach(&text);
 	strbuf_release(&text);
+}
+
+static void cli_apply_compose_options(const struct cli *cli, struct plan *plan)
+{
+	text_list_copy(&plan->more_compose, &cli->more_compose);
+	if (cli->value[OPTION_PROFILE])
+		params_set(&plan->variables, "COMPOSE_PROFILES",
+			   cli->value[OPTION_PROFILE], 0);
+}
+
+char *compose_find_first(const char *name, struct err *e)
+{
+	struct err unfound = {0};
+	char *usual = compose_find(name, &unfound);
+	bool is_folder = path_is_dir(name) && (!usual || str_starts(usual, name));
+	char *named = is_folder ? compose_file_of_variable(name) : NULL;
+
+	if (!named && !usual)
+		*e = unfound;
+	if (!named)
+		return usual;
+	free(usual);
+	if (path_is_file(named))
+		return named;
+	(void)err_set(
+		e, CODE_COMPOSE_MISSING,
+		"COMPOSE_FILE names '%s', which does not exist: correct it in the environment or in .env",
+		named);
+	free(named);
+	return NULL;
 }
 
 /* Options replace the values of the scenario. */
@@ -148,6 +187,7 @@ static int cli_apply_options(const struct cli *cli, struct plan *plan, struct er
 {
 	cli_save_options(cli, plan);
 	plan->capture = plan->capture || cli->count[OPTION_CAPTURE];
+	cli_apply_compose_options(cli, plan);
 	plan_replace_text(&plan->image, cli->value[OPTION_IMAGE]);
 	return cli_apply_hosts(cli, plan, e) < 0 ? -1
 						 : cli_apply_client_config(cli, plan, e);
@@ -206,7 +246,7 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	const char *project = choose_ports ? cli->value[OPTION_PROJECT] : NULL;
 	const char *other = cli->value[OPTION_COMPOSE];
 	char *path = scenario_find(name, e);
-	char *compose = path && other ? compose_find(other, e) : NULL;
+	char *compose = path && other ? compose_find_first(other, e) : NULL;
 	int rc = path && (compose || !other) ? 0 : -1;
 
 	*out = NULL;
@@ -353,7 +393,7 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 				   .choose_ports = true};
 	struct cluster_opts opts = {.reuse = true};
 	struct diags d = {0};
-	char *path = compose_find(cli->args[0], e);
+	char *path = compose_find_first(cli->args[0], e);
 	int rc = path ? hosts_of_option(cli, &hosts, e) : -1;
 
 	*o = (struct opened){0};
@@ -363,6 +403,12 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 		how.ports_on_other_machine = !hosts.len &&
 					     cluster_ports_on_other_machine();
 		how.client = client_of(&o->plan);
+		cli_apply_compose_options(cli, &o->plan);
+		for (size_t i = 1; i < cli->n_args; i++)
+			text_list_add(&o->plan.more_compose, cli->args[i]);
+		how.more_files = &o->plan.more_compose;
+		how.variables = &o->plan.variables;
+		how.image_env = cluster_image_env;
 		o->compose = compose_load(path, &how, &d);
 		diags_print(&d);
 		rc = diags_check_errors(&d, path, e);

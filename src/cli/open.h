@@ -22,6 +22,9 @@ struct opened {
 	struct cluster *cluster; /* opened, not started */
 };
 
+/* As compose_find(); of a folder, the first file of COMPOSE_FILE if that is set. Caller frees. */
+char *compose_find_first(const char *name, struct err *e);
+
 /* Both stages of checking, then the cluster; nothing is started. The scenario is the
  * first argument; --project (else a fresh name), --compose, --image, --client-config and --hosts count. */
 int open_scenario(struct opened *o, const struct cli *cli, struct err *e);

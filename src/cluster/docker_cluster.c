@@ -52,6 +52,15 @@ static void describe_engines(struct docker_cluster *d, struct params *out)
 	}
 }
 
+/* Their copies in the run directory follow that of the first file. */
+static void params_set_merged(struct params *out, size_t n)
+{
+	char *text = xasprintf("%zu", n);
+
+	params_set(out, "merged Compose files", text, 0);
+	free(text);
+}
+
 static void docker_describe(struct cluster *c, struct params *out)
 {
 	struct docker_cluster *d = docker_cluster_of(c);
@@ -67,6 +76,8 @@ static void docker_describe(struct cluster *c, struct params *out)
 		params_set(out, "companions", d->aux_services, 0);
 	if (c->topology.quorum != QUORUM_UNKNOWN)
 		params_set(out, "quorum", quorum_kind_name(c->topology.quorum), 0);
+	if (d->compose && d->compose->merged.len)
+		params_set_merged(out, d->compose->merged.len);
 	if (d->compose)
 		variables_describe(d->compose, out);
 	describe_engines(d, out);

@@ -3,50 +3,9 @@
  * and that the ports are free.
  */
 #include "base/mem.h"
+#include "base/secret.h"
 #include "cluster/docker_up.h"
 #include "compose/port_reservation.h"
-
-/* ---- images that are built ---- */
-
-/* Caller frees. */
-static char *build_command(const struct compose *c, const struct service *s)
-{
-	struct strbuf text = STRBUF_INIT;
-
-	strbuf_addf(&text, "docker compose -f %s", c->path);
-	for (size_t i = 0; i < c->merged.len; i++)
-		strbuf_addf(&text, " -f %s", c->merged.items[i]);
-	strbuf_addf(&text, " build %s", s->name);
-	return strbuf_detach(&text);
-}
-
-static int service_check_built(const struct startup *u, const struct service *s,
-			       struct err *e)
-{
-	int found = image_is_here(startup_engine(u, s), s->spec.image, e);
-	char *command;
-
-	if (found != 0)
-		return found < 0 ? -1 : 0;
-	command = build_command(u->compose, s);
-	(void)err_set(e, CODE_IMAGE_MISSING,
-		      "image '%s' of service '%s' is not built yet: '%s' does it; to use "
-		      "another one, name it with 'image'",
-		      s->spec.image, s->name, command);
-	free(command);
-	return -1;
-}
-
-int startup_check_built(const struct startup *u, struct err *e)
-{
-	for (size_t i = 0; i < u->compose->n_services; i++) {
-		const struct service *s = &u->compose->services[i];
-
-		if (s->has_build && !s->left_out && service_check_built(u, s, e) < 0)
-			return -1;
-	}
-	return 0;
-}
 
 /* ---- external networks and volumes ---- */
 
@@ -292,8 +251,10 @@ static bool *find_needed(const struct startup *u)
 	for (size_t i = 0; i < u->cluster->base.n_required; i++) {
 		const struct service *s = required_service(u, i);
 
-		if (s)
-			needed[s - c->services] = true;
+		for (size_t k = 0; s && k < c->n_services; k++)
+			needed[k] |= &c->services[k] == s ||
+				     (c->services[k].replica_of &&
+				      strcmp(c->services[k].replica_of, s->name) == 0);
 	}
 	while (moved) {
 		moved = false;
@@ -347,41 +308,81 @@ static void aux_service_set_skipped(struct startup *u, struct service *s, const 
 static int aux_service_skip(struct startup *u, struct service *s, const char *why,
 			    struct err *e)
 {
-	char *line = xasprintf("leaving out %s: %s", s->name, why);
+	char *masked = secret_mask_output(why); /* it may have output of a build */
+	char *line = xasprintf("leaving out %s: %s", s->name, masked);
 	int rc = startup_report(u, line, e);
 
-	aux_service_set_skipped(u, s, why);
-	free(line);
+	aux_service_set_skipped(u, s, masked);
+	FREE_TEXTS(line, masked);
 	return rc;
 }
 
-/* Caller frees. */
-static char *service_image_advice(const struct compose *c, const struct service *s)
+/* Its name is made up, so a registry would have another image under it. */
+static bool service_has_only_build(const struct service *s)
 {
-	char *command = build_command(c, s);
-	char *advice = s->has_build ? xasprintf("'%s' builds it", command)
-				    : image_advice(s->spec.image);
+	return s->has_build && !ynode_get(s->map, "image");
+}
 
-	free(command);
-	return advice;
+/* Why there is no image for it; the caller frees it. NULL: there is one, or `e` is set. */
+static char *aux_service_provide_image(struct startup *u, const struct service *s,
+				       struct err *e)
+{
+	const struct image_request request = {.named = s->spec.image,
+					      .platform = s->spec.platform,
+					      .no_pull = u->cluster->opts.no_pull};
+	struct err cause = {0};
+	char *advice, *why;
+
+	if (image_is_here(startup_engine(u, s), s->spec.image, e) != 0)
+		return NULL;
+	if (u->cluster->base.wants_all_services && !image_is_local_only(s->spec.image)) {
+		if (image_fetch(startup_engine(u, s), &request, u->progress,
+				&u->cluster->stop, &cause) == 0)
+			return NULL;
+		return xasprintf("its image '%s' is not here and cannot be pulled; %s",
+				 s->spec.image, cause.msg);
+	}
+	advice = image_advice(s->spec.image);
+	why = xasprintf("its image '%s' is not here; %s", s->spec.image, advice);
+	free(advice);
+	return why;
 }
 
 static int aux_service_check(struct startup *u, struct service *s, struct err *e)
 {
-	int found = image_is_here(startup_engine(u, s), s->spec.image, e);
+	char *why = aux_service_provide_image(u, s, e);
 	struct err taken = {0};
-	char *why, *advice;
+	int rc = e->kind == ERR_NONE ? 0 : -1;
 
-	if (found > 0 && startup_reserve_ports(u, s, &taken) < 0)
-		return aux_service_skip(u, s, taken.msg, e);
-	if (found != 0)
-		return found < 0 ? -1 : 0;
-	advice = service_image_advice(u->compose, s);
-	why = xasprintf("its image '%s' is not here; %s", s->spec.image, advice);
-	free(advice);
-	found = aux_service_skip(u, s, why, e);
+	if (why)
+		rc = aux_service_skip(u, s, why, e);
+	else if (rc == 0 && startup_reserve_ports(u, s, &taken) < 0)
+		rc = aux_service_skip(u, s, taken.msg, e);
 	free(why);
-	return found;
+	return rc;
+}
+
+/* An image of an earlier build does not count if today's has failed. */
+static int service_check_built(struct startup *u, struct service *s, bool is_needed,
+			       const struct pair_list *failed, struct err *e)
+{
+	const char *cause = pair_list_get(failed, s->spec.image);
+	int found = !cause && service_has_only_build(s)
+			    ? image_is_here(startup_engine(u, s), s->spec.image, e)
+			    : 1;
+	char *why;
+	int rc;
+
+	if (found < 0 || (found && !cause))
+		return found < 0 ? -1 : 0;
+	why = cause ? xasprintf("its build failed: %s", cause)
+		    : xasprintf("its image '%s' is not built; unset KCHAOS_BUILD",
+				s->spec.image);
+	rc = is_needed ? err_set(e, CODE_BUILD_FAILED, "cannot start service '%s': %s",
+				 s->name, why)
+		       : aux_service_skip(u, s, why, e);
+	free(why);
+	return rc;
 }
 
 static int aux_service_skip_dependents(struct startup *u, struct err *e)
@@ -409,16 +410,20 @@ int startup_skip_services(struct startup *u, struct err *e)
 {
 	struct compose *c = u->compose;
 	bool *needed = find_needed(u);
-	int rc = 0;
+	struct pair_list failed = {0};
+	int rc = startup_build_images(u, &failed, e);
 
 	startup_publish_required(u);
 	for (size_t i = 0; rc == 0 && i < c->n_services; i++) {
 		struct service *s = &c->services[i];
+		bool is_needed = needed[i] || is_node(u, s);
 
 		aux_service_set_skipped(u, s, NULL);
-		if (!needed[i] && !is_node(u, s))
+		rc = service_check_built(u, s, is_needed, &failed, e);
+		if (rc == 0 && !is_needed && !s->left_out)
 			rc = aux_service_check(u, s, e);
 	}
+	pair_list_release(&failed);
 	free(needed);
 	return rc < 0 ? -1 : aux_service_skip_dependents(u, e);
 }

@@ -307,8 +307,7 @@ static int make_all(struct startup *u, struct err *e)
 		return rc < 0 ? -1 : 0;
 	if (startup_choose_network(u, e) < 0 || startup_skip_services(u, e) < 0 ||
 	    startup_reserve_all_ports(u, e) < 0 || startup_check_external(u, e) < 0 ||
-	    startup_check_built(u, e) < 0 || startup_choose_images(u, e) < 0 ||
-	    startup_report(u, NULL, e) < 0)
+	    startup_choose_images(u, e) < 0 || startup_report(u, NULL, e) < 0)
 		return -1;
 	lock_first(u);
 	rc = make_resources(u, e);

@@ -72,11 +72,13 @@ int startup_check_connectivity(struct startup *u, struct err *e);
 extern const char startup_connectivity_script
 	[]; /* for bash; its arguments are the addresses to try */
 
-/* docker_requirements.c: images are not built here: those of nodes, and of what nodes need, have to be there. */
-int startup_check_built(const struct startup *u, struct err *e);
+/* docker_build.c: builds the images of services with `build`. One that fails is added to `failed`, with the cause; the
+ * call itself fails if it is interrupted or the engine is gone. */
+int startup_build_images(struct startup *u, struct pair_list *failed, struct err *e);
 
-/* docker_requirements.c: services that no node needs start if their image is here and their ports are free; else
- * they are left out, with those that depend on them, which is reported. */
+/* docker_requirements.c: builds images. Services that no node or scenario needs start if their image is here (or, if all
+ * are wanted, can be pulled) and their ports are free; else they are left out, with those that depend on them, which is
+ * reported. */
 int startup_skip_services(struct startup *u, struct err *e);
 
 /* A service on the host that has the volume mounted, and is not left out; or NULL. */

@@ -55,6 +55,7 @@ void compose_free(struct compose *c)
 	free(c->files);
 	text_list_release(&c->merged);
 	text_list_release(&c->off);
+	text_list_release(&c->without_replicas);
 	yaml_release(&c->doc);
 	FREE_TEXTS(c->path, c->file, c->dir, c->project, c->own_project);
 	free(c);

@@ -8,6 +8,8 @@
 #include "compose/readers.h"
 #include "compose/words.h"
 
+enum { REPLICAS_MAX = 100 };
+
 void read_own_name(struct compose_reader *r, struct service *s, const struct ynode *v)
 {
 	if (!compose_check_scalar(v, "container_name", r->diags))
@@ -91,11 +93,6 @@ void read_ipc(struct compose_reader *r, struct service *s, const struct ynode *v
 		return;
 	s->spec.ipc_mode = xstrdup(v->text);
 	depend_on_shared(s, v->text, v);
-}
-
-void read_build(UNUSED struct compose_reader *r, struct service *s, const struct ynode *v)
-{
-	s->has_build = !ynode_is_null(v);
 }
 
 /* A quota in a period is a number of CPUs, which is what faults change. */
@@ -212,28 +209,35 @@ void read_pull_policy(struct compose_reader *r, UNUSED struct service *s,
 			v->text);
 }
 
-void read_scale(struct compose_reader *r, UNUSED struct service *s, const struct ynode *v)
+void read_scale(struct compose_reader *r, struct service *s, const struct ynode *v)
 {
-	if (compose_check_scalar(v, "scale", r->diags) && strcmp(v->text, "1") != 0)
-		diags_report(r->diags, CODE_COMPOSE_UNSUPPORTED, v,
-			     "'scale' can only be 1: each node is a service of its own");
+	int64_t n = 0;
+
+	if (ynode_is_null(v) || !compose_check_scalar(v, "replicas", r->diags) ||
+	    !compose_read_int(v, "replicas", 0, REPLICAS_MAX, &n, r->diags))
+		return;
+	s->replicas = n ? (int)n : NO_REPLICAS;
 }
 
 /* ---- the image ---- */
 
-/* The variable that an empty text came from, as in "${IMAGE}" or "$IMAGE"; or NULL. Caller frees. */
-static char *empty_variable(const struct ynode *v)
+/* The name in "${IMAGE}" or "$IMAGE"; or NULL. Caller frees. */
+static char *variable_at(const char *dollar)
 {
-	const char *text = v ? ynode_written(v) : "";
-	const char *name = strchr(text, '$');
+	const char *name = dollar + 1 + (dollar[1] == '{');
 	size_t n = 0;
 
-	if (!name)
-		return NULL;
-	name += 1 + (name[1] == '{');
 	while (isalnum((unsigned char)name[n]) || name[n] == '_')
 		n++;
 	return n ? xstrndup(name, n) : NULL;
+}
+
+/* The variable that an empty text came from; or NULL. Caller frees. */
+static char *empty_variable(const struct ynode *v)
+{
+	const char *dollar = v ? strchr(ynode_written(v), '$') : NULL;
+
+	return dollar ? variable_at(dollar) : NULL;
 }
 
 static void compose_report_no_image(struct compose_reader *r, struct service *s)
@@ -262,6 +266,19 @@ static void compose_report_no_image(struct compose_reader *r, struct service *s)
 	free(variable);
 }
 
+static void compose_report_no_tag(struct compose_reader *r, const struct service *s)
+{
+	const struct ynode *image = ynode_get(s->map, "image");
+	const char *tag = strrchr(ynode_written(image), '$');
+	char *variable = tag ? variable_at(tag) : NULL;
+
+	diags_report(r->diags, CODE_WRONG_VALUE, image,
+		     "image '%s' has no tag behind ':': %s%s%s", s->spec.image,
+		     variable ? "set " : "write one", variable ? variable : "",
+		     variable ? " in the environment or in .env" : "");
+	free(variable);
+}
+
 /* One that is built has the name that Compose gives it, unless the file names it. */
 void check_image(struct compose_reader *r, struct service *s)
 {
@@ -269,7 +286,11 @@ void check_image(struct compose_reader *r, struct service *s)
 		free(s->spec.image);
 		s->spec.image = NULL;
 	}
-	if (s->spec.image || !ynode_is_map(s->map) || s->is_off || s->map->is_broken)
+	if (s->spec.image && str_ends(s->spec.image, ":") && !s->is_off &&
+	    !(r->image && s->is_kafka))
+		compose_report_no_tag(r, s);
+	if (s->spec.image || !ynode_is_map(s->map) || s->is_off ||
+	    s->replicas == NO_REPLICAS || s->map->is_broken)
 		return;
 	if (r->image && s->is_kafka)
 		s->spec.image = xstrdup(r->image);

@@ -282,10 +282,10 @@ void read_profiles(struct compose_reader *r, struct service *s, const struct yno
 			if (is_profile_active(r, profiles.items[i]))
 				s->is_off = false;
 		if (s->is_off)
-			diags_report(r->diags, CODE_COMPOSE_LEFT_OUT, v,
-				     "service '%s' is left out: its profile is not in "
-				     "COMPOSE_PROFILES",
-				     s->name);
+			diags_report(
+				r->diags, CODE_COMPOSE_LEFT_OUT, v,
+				"service '%s' is left out: its profile is not active; --profile %s starts it",
+				s->name, profiles.items[0]);
 	}
 	text_list_release(&profiles);
 }

@@ -104,8 +104,15 @@ static void prepare_layer(struct file_reader *r, const struct file_scope *s,
 			  struct ynode *layer)
 {
 	struct file_scope lookup = *s; /* not written to: the argument has no const */
+	const struct pair_list *faulty = r->compose->faulty;
+	struct diags known = DIAGS_INIT; /* why they are left out */
 
 	compose_scan_secrets(layer, file_scope_resolve_variable, &lookup);
+	for (size_t i = 0; faulty && i < faulty->len; i++)
+		yaml_interpolate(
+			ynode_get(ynode_get(layer, "services"), faulty->items[i].key),
+			file_scope_resolve_variable, &lookup, &known);
+	diags_release(&known);
 	yaml_interpolate(layer, file_scope_resolve_variable, &lookup, r->diags);
 	if (strcmp(s->dir, r->compose->dir) != 0)
 		model_resolve_paths(layer, s->dir);
@@ -180,7 +187,7 @@ struct ynode *file_reader_model(struct file_reader *r, const struct file_scope *
 	return model;
 }
 
-/* ---- the first file, and its override ---- */
+/* ---- the first file, and those that are merged over it ---- */
 
 /* The first of the names that is in the folder. Caller frees; NULL: none. */
 static char *compose_find_in_dir(const char *dir, const char *const *names, size_t n)
@@ -212,18 +219,98 @@ static char *find_override(const struct file_scope *s)
 	return override;
 }
 
-static struct yaml_doc *load_override(struct file_reader *r, const char *path)
+void compose_files_of_variable(const struct compose *c, const char *dir,
+			       struct text_list *out)
+{
+	const char *list = compose_variable(c, "COMPOSE_FILE");
+	const char *separator = compose_variable(c, "COMPOSE_PATH_SEPARATOR");
+
+	if (!separator || !*separator)
+		separator = ":";
+	while (list && *list && out->len <= COMPOSE_FILES_MAX) {
+		const char *end = strstr(list, separator);
+		char *name = xstrndup(list, end ? (size_t)(end - list) : strlen(list));
+
+		if (*name)
+			text_list_take(out,
+				       path_join(strcmp(dir, ".") == 0 ? "" : dir, name));
+		free(name);
+		list = end ? end + strlen(separator) : NULL;
+	}
+}
+
+/* Fills compose->merged. Returns why they are merged; NULL: the caller has named them. */
+static const char *find_merged(struct compose *c, const struct file_scope *s,
+			       const struct compose_opts *opts)
+{
+	struct text_list named = {0};
+	char *path = NULL;
+	bool is_first;
+
+	if (opts->more_files && opts->more_files->len) {
+		text_list_copy(&c->merged, opts->more_files);
+		return NULL;
+	}
+	if (!c->no_environment)
+		compose_files_of_variable(c, s->shown_dir, &named);
+	if (named.len)
+		path = real_path(named.items[0]);
+	is_first = path && strcmp(path, s->file) == 0;
+	for (size_t i = 1; is_first && i < named.len; i++)
+		text_list_add(&c->merged, named.items[i]);
+	text_list_release(&named);
+	free(path);
+	if (is_first)
+		return "as COMPOSE_FILE says";
+	path = find_override(s);
+	if (path)
+		text_list_take(&c->merged, path);
+	return "as 'docker compose up' does in this folder";
+}
+
+struct merged_file {
+	const struct file_scope *scope;
+	const struct yaml_doc *doc;
+};
+
+/* The relative paths of a merged file start in the folder of the first. */
+static const struct file_scope *merged_scope(struct file_reader *r,
+					     const struct file_scope *first,
+					     const char *path)
+{
+	struct file_scope *s = file_scope_new(r, first, path, NULL);
+
+	FREE_TEXTS(s->dir, s->shown_dir);
+	s->dir = xstrdup(first->dir);
+	s->shown_dir = xstrdup(first->shown_dir);
+	return s;
+}
+
+static const struct yaml_doc *load_merged(struct file_reader *r, const char *path,
+					  const char *why)
 {
 	struct compose *c = r->compose;
-	struct yaml_doc *doc = xcalloc(1, sizeof(*doc));
+	struct yaml_doc *doc;
 
+	if (c->n_files == COMPOSE_FILES_MAX) {
+		diags_report(r->diags, CODE_TOO_LARGE, NULL,
+			     "more than %d Compose files are merged", COMPOSE_FILES_MAX);
+		return NULL;
+	}
+	if (why && !file_exists(path)) {
+		diags_report(
+			r->diags, CODE_COMPOSE_MISSING, NULL,
+			"COMPOSE_FILE names '%s', which does not exist: correct it in the environment or in .env",
+			path);
+		return NULL;
+	}
+	doc = xcalloc(1, sizeof(*doc));
 	*GROW(c->files, c->n_files) = doc;
-	text_list_add(&c->merged, path);
 	if (yaml_load_layers(doc, path, NULL, 0, r->diags) < 0)
 		return NULL;
-	diags_remark(r->diags, &(struct ypos){.source = &doc->source},
-		     "merged over '%s', as 'docker compose up' does in this folder",
-		     path_last(c->path));
+	if (why)
+		diags_remark(r->diags, &(struct ypos){.source = &doc->source},
+			     "merged over '%s', %s", path_last(c->path), why);
 	r->merge.has_tags |= doc->has_tags;
 	return doc;
 }
@@ -250,25 +337,32 @@ static struct ynode *read_first(struct file_reader *r, const struct file_scope *
 				const struct compose_opts *opts)
 {
 	struct compose *c = r->compose;
-	char *path = find_override(s);
-	const struct file_scope *own = path ? file_scope_new(r, s, path, NULL) : NULL;
-	const struct yaml_doc *override = path ? load_override(r, path) : NULL;
-	struct ynode *model;
-	const struct ynode *name;
+	const char *why = find_merged(c, s, opts);
+	struct merged_file *files = xcalloc(c->merged.len + 1, sizeof(*files));
+	const struct ynode *name = NULL;
+	struct ynode *model = NULL;
+	size_t n = 0;
 
-	free(path);
-	choose_ports(r, &c->doc);
-	if (override)
-		choose_ports(r, override);
-	name = compose_find_project_name(&c->doc, s, r->diags, NULL);
-	compose_name_project(c, compose_find_project_name(override, s, r->diags, name),
-			     opts->project, r->diags);
-	for (size_t i = 0; i < c->doc.n_layers; i++)
-		prepare_layer(r, s, c->doc.layers[i]);
-	for (size_t i = 0; override && i < override->n_layers; i++)
-		prepare_layer(r, own, override->layers[i]);
-	model = merge_layers(r, s, &c->doc, NULL);
-	return override ? merge_layers(r, own, override, model) : model;
+	files[n++] = (struct merged_file){s, &c->doc};
+	for (size_t i = 0; i < c->merged.len; i++) {
+		const struct yaml_doc *doc = load_merged(r, c->merged.items[i], why);
+
+		if (doc)
+			files[n++] = (struct merged_file){
+				merged_scope(r, s, c->merged.items[i]), doc};
+	}
+	for (size_t i = 0; i < n; i++)
+		choose_ports(r, files[i].doc);
+	for (size_t i = 0; i < n; i++)
+		name = compose_find_project_name(files[i].doc, s, r->diags, name);
+	compose_name_project(c, name, opts->project, r->diags);
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = 0; k < files[i].doc->n_layers; k++)
+			prepare_layer(r, files[i].scope, files[i].doc->layers[k]);
+	for (size_t i = 0; i < n; i++)
+		model = merge_layers(r, files[i].scope, files[i].doc, model);
+	free(files);
+	return model;
 }
 
 struct ynode *compose_files_read(struct compose *c, const char *text, size_t len,

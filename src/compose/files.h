@@ -1,7 +1,7 @@
 /*
  * files.h - a Compose file and all that it takes in, as one tree.
  *
- * Taken in are the override file beside it, its further documents, `include` and `extends`. As Compose does it: variables
+ * Taken in are the files merged over it, its further documents, `include` and `extends`. As Compose does it: variables
  * are replaced file by file, then included models are added, then services extend others, then the file is merged over
  * those before it. Relative paths of a file in another folder are made absolute, so that code that reads the tree
  * does not depend on the file of a value; messages name it, by the places of the nodes.
@@ -80,6 +80,10 @@ struct file_reader {
  * NULL: there is nothing to go on with. The tree is also compose->doc.root. */
 struct ynode *compose_files_read(struct compose *c, const char *text, size_t len,
 				 const struct compose_opts *opts, struct diags *d);
+
+/* The files that COMPOSE_FILE names, as paths from `dir`. */
+void compose_files_of_variable(const struct compose *c, const char *dir,
+			       struct text_list *out);
 
 /* The service that a line of one of the files is about, or NULL; for diags_find_subjects(). */
 char *compose_service_at(void *compose, const char *path, size_t line);

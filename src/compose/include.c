@@ -51,10 +51,20 @@ static void resolve_mount(struct ynode *n, const char *dir)
 	}
 }
 
+/* The Dockerfile is found from the context. */
+static void resolve_build(struct ynode *build, const char *dir)
+{
+	struct ynode *context = ynode_is_map(build) ? ynode_get(build, "context") : build;
+
+	if (context && !compose_path_is_remote(context->text))
+		resolve_text(context, dir);
+}
+
 static void resolve_service(struct ynode *service, const char *dir)
 {
 	const struct ynode *volumes = ynode_get(service, "volumes");
 
+	resolve_build(ynode_get(service, "build"), dir);
 	resolve_files(ynode_get(service, "env_file"), dir);
 	resolve_files(ynode_get(service, "label_file"), dir);
 	yaml_foreach (e, ynode_is_list(volumes) ? volumes : NULL)
@@ -109,13 +119,6 @@ void model_resolve_variables(struct ynode *model, const struct file_scope *s)
 /* Everything else at the top of an included file is its own business. */
 static const char *const sections[] = {"services", "networks", "volumes", "secrets",
 				       "configs"};
-
-/* The first of the names that Compose would have to fetch. */
-static bool is_remote(const char *path)
-{
-	return strstr(path, "://") || str_starts(path, "git@") ||
-	       str_starts(path, "github.com/");
-}
 
 static bool check_circle(const struct file_scope *s, const char *file,
 			 const struct ynode *at, struct diags *d)
@@ -200,7 +203,7 @@ static bool read_paths(struct file_reader *r, const struct file_scope *s,
 		(void)compose_read_texts(path, "include", &names,
 					 r->diags); /* reports errors itself */
 	for (size_t i = 0; i < names.len; i++) {
-		if (is_remote(names.items[i]))
+		if (compose_path_is_remote(names.items[i]))
 			diags_report(r->diags, CODE_COMPOSE_UNSUPPORTED, path,
 				     "'%s' is not on this machine: fetch it, and include "
 				     "the copy",

@@ -167,14 +167,6 @@ void read_cpus(struct compose_reader *r, struct service *s, const struct ynode *
 		(void)compose_report_value(v, "cpus", "a number such as 1.5", r->diags);
 }
 
-static void read_replicas(struct compose_reader *r, const struct ynode *v)
-{
-	if (v && (!ynode_is_scalar(v) || strcmp(v->text, "1") != 0))
-		diags_report(
-			r->diags, CODE_COMPOSE_UNSUPPORTED, v,
-			"'replicas' can only be 1: each Kafka node is a service of its own");
-}
-
 void read_deploy(struct compose_reader *r, struct service *s, const struct ynode *v)
 {
 	static const char *const known[] = {"resources", "replicas", "mode",
@@ -196,7 +188,7 @@ void read_deploy(struct compose_reader *r, struct service *s, const struct ynode
 				"'%s' in 'deploy' is ignored, as docker compose does: "
 				"it is for swarms",
 				e->key->text);
-	read_replicas(r, ynode_get(v, "replicas"));
+	read_scale(r, s, ynode_get(v, "replicas"));
 	if (memory)
 		(void)compose_read_size(memory, "memory", &s->spec.memory_bytes,
 					r->diags);

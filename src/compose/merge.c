@@ -13,6 +13,7 @@ enum merge_rule {
 	MERGE_TEXTS,   /* a text, a list of texts, or NAME: value entries, as one list */
 	MERGE_NAMES,   /* a list of names is a mapping without settings */
 	MERGE_LOGGING, /* options of two different drivers do not mix */
+	MERGE_BUILD,   /* a text is the context */
 	MERGE_POOLS,   /* address pools, by subnet */
 };
 
@@ -104,6 +105,8 @@ static char *identity_port(const struct ynode *item)
 
 static const struct merge_rule_row rules[] = {
 	{"services.*.annotations", MERGE_VARIABLES, NULL},
+	{"services.*.build", MERGE_BUILD, NULL},
+	{"services.*.build.args", MERGE_VARIABLES, NULL},
 	{"services.*.cap_add", MERGE_BY_KIND, identity_name},
 	{"services.*.cap_drop", MERGE_BY_KIND, identity_name},
 	{"services.*.command", MERGE_REPLACE, NULL},
@@ -237,6 +240,17 @@ static struct ynode *as_names(struct merge *m, const struct merge_path *p,
 	yaml_foreach (e, n)
 		if (ynode_is_scalar(e->value))
 			ynode_put(map, e->value, no_settings(m, p, e->value));
+	return map;
+}
+
+static struct ynode *as_build(struct merge *m, struct ynode *n)
+{
+	struct ynode *map;
+
+	if (!ynode_is_scalar(n) || ynode_is_null(n))
+		return n;
+	map = ynode_new(m->owner, YNODE_MAP, n);
+	ynode_put(map, ynode_new_text(m->owner, "context", n), n);
 	return map;
 }
 
@@ -437,6 +451,8 @@ static struct ynode *merge_by_rule(struct merge *m, struct merge_path p,
 	if (rule->rule == MERGE_NAMES)
 		return merge_by_kind(m, p, rule, as_names(m, &p, base),
 				     as_names(m, &p, over));
+	if (rule->rule == MERGE_BUILD)
+		return merge_by_kind(m, p, rule, as_build(m, base), as_build(m, over));
 	if (rule->rule == MERGE_LOGGING && !is_same_driver(base, over))
 		return over;
 	if (rule->rule == MERGE_POOLS && ynode_is_list(base) && ynode_is_list(over))

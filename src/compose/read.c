@@ -26,6 +26,67 @@ static void load_dotenv(struct compose *c, struct diags *d)
 	free(path);
 }
 
+/* ---- replicas ---- */
+
+/* "app-2", unless the file has a service of that name. Caller frees. */
+static char *replica_name(const struct compose *c, const char *name, int number)
+{
+	char *plain = xasprintf("%s-%d", name, number);
+
+	if (!ynode_get(ynode_get(c->doc.root, "services"), plain))
+		return plain;
+	free(plain);
+	return xasprintf("%s-replica-%d", name, number);
+}
+
+/* Gives up what only one container can have: the first has it. */
+static void replica_give_up_fixed(struct service *s, const struct service *first)
+{
+	for (size_t i = 0; i < s->spec.n_ports && i < first->spec.n_ports; i++)
+		if (s->spec.ports[i].host_port == first->spec.ports[i].host_port)
+			s->spec.ports[i].host_port = 0;
+	for (size_t i = 0; i < s->n_networks; i++) {
+		FREE_TEXTS(s->networks[i].ipv4, s->networks[i].ipv6, s->networks[i].mac);
+		s->networks[i].ipv4 = s->networks[i].ipv6 = s->networks[i].mac = NULL;
+	}
+	FREE_TEXTS(s->own_name, s->spec.mac_address);
+	s->own_name = s->spec.mac_address = NULL;
+}
+
+/* Each further container is a service of its own, read from the same keys. */
+static void read_replica(struct compose_reader *r, const struct yentry *e, int number)
+{
+	struct compose *c = r->compose;
+	struct service s = {.name = xstrdup(e->key->text), .at = e->key, .map = e->value};
+	struct diags again = DIAGS_INIT; /* the first one has reported the same */
+	struct compose_reader quiet = *r;
+
+	quiet.diags = &again;
+	read_service(&quiet, &s, e->value);
+	check_image(&quiet, &s);
+	diags_release(&again);
+	replica_give_up_fixed(&s, compose_service(c, s.name));
+	s.replica_of = s.name;
+	s.name = replica_name(c, s.replica_of, number);
+	s.container = xasprintf("%s-%s-%d", c->project, s.replica_of, number);
+	*GROW(c->services, c->n_services) = s;
+}
+
+static void read_replicas(struct compose_reader *r, const struct yentry *e, int replicas)
+{
+	if (r->compose->n_services + (size_t)replicas > SERVICES_MAX + 1) {
+		diags_report(
+			r->diags, CODE_TOO_LARGE, e->key,
+			"with %d replicas of '%s' there are more than the %d containers that kchaos handles",
+			replicas, e->key->text, SERVICES_MAX);
+		return;
+	}
+	for (int number = 2; number <= replicas; number++)
+		read_replica(r, e, number);
+}
+
+/* ---- services ---- */
+
 static void read_one_service(struct compose_reader *r, const struct yentry *e)
 {
 	struct compose *c = r->compose;
@@ -38,9 +99,13 @@ static void read_one_service(struct compose_reader *r, const struct yentry *e)
 	else
 		read_service(r, &s, e->value);
 	check_image(r, &s);
-	if (s.left_out && !s.is_off)
+	if (s.is_off)
+		text_list_add(&c->off, s.name);
+	else if (s.replicas == NO_REPLICAS)
+		text_list_add(&c->without_replicas, s.name);
+	else if (s.left_out)
 		pair_list_set(&c->left_out, s.name, s.left_out);
-	if (s.is_off || s.left_out) {
+	if (s.is_off || s.left_out || s.replicas == NO_REPLICAS) {
 		service_release(&s);
 		return;
 	}
@@ -49,6 +114,34 @@ static void read_one_service(struct compose_reader *r, const struct yentry *e)
 	else
 		s.container = xasprintf("%s-%s-1", r->compose->project, s.name);
 	*GROW(c->services, c->n_services) = s;
+	if (s.replicas > 1 && !s.is_kafka)
+		read_replicas(r, e, s.replicas);
+}
+
+static bool service_skip_faulty(struct compose_reader *r, const struct yentry *e)
+{
+	struct compose *c = r->compose;
+	const char *why = c->faulty ? pair_list_get(c->faulty, e->key->text) : NULL;
+
+	if (!why)
+		return false;
+	diags_report(r->diags, CODE_COMPOSE_LEFT_OUT, e->key,
+		     "service '%s' is left out: %s", e->key->text, why);
+	pair_list_set(&c->left_out, e->key->text, why);
+	return true;
+}
+
+/* An error may stand in an anchor or in another file; it is about this service all the same. */
+static void read_service_or_skip(struct compose_reader *r, const struct yentry *e)
+{
+	struct diags *d = r->diags;
+	size_t from = d ? d->len : 0;
+
+	if (!service_skip_faulty(r, e))
+		read_one_service(r, e);
+	for (size_t i = from; d && i < d->len; i++)
+		if (d->list[i].kind == DIAG_ERROR && !d->list[i].subject)
+			d->list[i].subject = xstrdup(e->key->text);
 }
 
 static void read_services(struct compose_reader *r, const struct ynode *root)
@@ -68,7 +161,7 @@ static void read_services(struct compose_reader *r, const struct ynode *root)
 		return;
 	}
 	yaml_foreach (e, services)
-		read_one_service(r, e);
+		read_service_or_skip(r, e);
 }
 
 struct compose *compose_new(const char *path, const struct compose_opts *opts,
@@ -79,6 +172,8 @@ struct compose *compose_new(const char *path, const struct compose_opts *opts,
 
 	c->errors_before = diags_count_errors(d);
 	c->client = opts->client;
+	c->faulty = opts->faulty;
+	c->image_env = opts->image_env;
 	c->no_environment = opts->no_environment;
 	c->has_hosts = opts->hosts && opts->hosts->len > 0;
 	for (size_t i = 0; opts->variables && i < opts->variables->len; i++)
@@ -88,6 +183,21 @@ struct compose *compose_new(const char *path, const struct compose_opts *opts,
 	c->file = file ? file : xstrdup(path);
 	c->dir = path_dir(c->file);
 	return c;
+}
+
+char *compose_file_of_variable(const char *folder)
+{
+	struct compose *c = xcalloc(1, sizeof(*c));
+	struct text_list files = {0};
+	char *first;
+
+	c->dir = xstrdup(folder);
+	load_dotenv(c, NULL);
+	compose_files_of_variable(c, folder, &files);
+	first = files.len ? xstrdup(files.items[0]) : NULL;
+	text_list_release(&files);
+	compose_free(c);
+	return first;
 }
 
 bool compose_read(struct compose_reader *r, const char *text, size_t len,

@@ -15,11 +15,12 @@ typedef void read_key_fn(struct compose_reader *r, struct service *s,
 
 /* container.c */
 read_key_fn read_own_name, read_command, read_entrypoint, read_network_mode, read_pid,
-	read_ipc, read_build, read_cpu_quota, read_swappiness, read_devices, read_logging,
+	read_ipc, read_cpu_quota, read_swappiness, read_devices, read_logging,
 	read_label_file, read_pull_policy, read_scale, read_extra_hosts;
 /* A service needs an image, or a name for the one that is built. */
 void check_image(struct compose_reader *r, struct service *s);
 
+read_key_fn read_build;                                     /* build.c */
 read_key_fn read_environment, read_env_file, read_profiles; /* env.c */
 read_key_fn read_ports, read_expose;                        /* ports.c */
 read_key_fn read_volumes, read_tmpfs;                       /* mounts.c */

@@ -37,7 +37,8 @@ static const struct dependency *service_find_missing_dependency(const struct com
 {
 	for (size_t i = 0; !s->is_kafka && i < s->n_depends; i++)
 		if (!s->depends[i].is_optional &&
-		    pair_list_get(&c->left_out, s->depends[i].service))
+		    (pair_list_get(&c->left_out, s->depends[i].service) ||
+		     text_list_has(&c->off, s->depends[i].service)))
 			return &s->depends[i];
 	return NULL;
 }
@@ -73,7 +74,8 @@ static void check_dependencies(struct compose_reader *r, struct service *s)
 	for (size_t i = 0; i < s->n_depends; i++) {
 		const struct dependency *dep = &s->depends[i];
 
-		if (compose_service(r->compose, dep->service) || dep->is_optional)
+		if (compose_service(r->compose, dep->service) || dep->is_optional ||
+		    text_list_has(&r->compose->without_replicas, dep->service))
 			continue;
 		diags_report(r->diags, CODE_COMPOSE_DANGLING, dep->at,
 			     "service '%s' depends on '%s', which is not there", s->name,
@@ -187,11 +189,29 @@ static void resolve_services(const struct compose *c, struct service *s)
 	resolve_volumes_from(c, s);
 }
 
+/* Replicas share the name of their service, and what waits for it waits for all of them. */
+static void resolve_replicas(const struct compose *c, struct service *s)
+{
+	for (size_t i = 0; s->replica_of && i < s->n_networks; i++)
+		text_list_add_once(&s->networks[i].aliases, s->replica_of);
+	for (size_t i = 0, n = s->n_depends; i < n; i++)
+		for (size_t k = 0; k < c->n_services; k++) {
+			const struct service *on = &c->services[k];
+			struct dependency dep = s->depends[i];
+
+			if (!on->replica_of || strcmp(on->replica_of, dep.service) != 0)
+				continue;
+			dep.service = xstrdup(on->name);
+			*GROW(s->depends, s->n_depends) = dep;
+		}
+}
+
 void compose_resolve(struct compose_reader *r)
 {
 	compose_skip_dependents(r);
 	for (size_t i = 0; i < r->compose->n_services; i++) {
 		service_check_networks(r, &r->compose->services[i]);
+		resolve_replicas(r->compose, &r->compose->services[i]);
 		check_dependencies(r, &r->compose->services[i]);
 		resolve_services(r->compose, &r->compose->services[i]);
 	}

@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "compose/build.h"
 
 const char *compose_variable(const struct compose *c, const char *name)
 {
@@ -39,6 +40,12 @@ struct resource *compose_network(const struct compose *c, const char *key)
 struct resource *compose_volume(const struct compose *c, const char *key)
 {
 	return find_resource(c->volumes, c->n_volumes, key);
+}
+
+bool compose_path_is_remote(const char *path)
+{
+	return strstr(path, "://") || str_starts(path, "git@") ||
+	       str_starts(path, "github.com/");
 }
 
 char *compose_absolute_path(const struct compose *c, const char *path)
@@ -147,6 +154,7 @@ void service_release(struct service *s)
 		free(s->copies[i].text);
 	}
 	free(s->copies);
+	service_build_free(s->build);
 	text_list_release(&s->links);
 	text_list_release(&s->external_links);
 	pair_list_release(&s->files);

@@ -51,6 +51,8 @@ struct dependency {
 	const struct ynode *at;
 };
 
+enum { NO_REPLICAS = -1 };
+
 struct service {
 	char *name;
 	const struct ynode *at; /* its key */
@@ -73,9 +75,8 @@ struct service {
 	size_t n_copies;
 	bool has_build;              /* its image is built */
 	struct service_build *build; /* how, in compose/build.h; or NULL */
-	int replicas;                /* `scale` or `deploy.replicas`; 0: not given */
-	int replica; /* its number, from 2, if it is a further container of a service */
-	char *replica_of;       /* the name of that service; or NULL */
+	int replicas;     /* `scale` or `deploy.replicas`; 0: not given, NO_REPLICAS: 0 */
+	char *replica_of; /* the service that it is a further container of; or NULL */
 	struct pair_list files; /* of a container that is there: path in it, text */
 	bool has_ended;         /* a container that is there: by itself, with success */
 	char *container;        /* the container's name */
@@ -140,8 +141,9 @@ struct compose {
 	bool no_environment;
 	struct pair_list dotenv;
 	struct name_index dotenv_names;
-	struct text_list
-		off; /* services without an active profile, or with no replicas */
+	struct text_list off;              /* services without an active profile */
+	struct text_list without_replicas; /* services with `replicas: 0` */
+	const struct pair_list *faulty;    /* of compose_opts; while it is read */
 	struct pair_list left_out; /* services that reading the file left out, and why */
 	struct port_reservations *claims;
 	struct service
@@ -204,6 +206,9 @@ void service_release(struct service *s);
 /* A variable as Compose sees it: the environment, then .env; COMPOSE_PROJECT_NAME is the project's
  * name, wherever that is from. NULL: unset. */
 const char *compose_variable(const struct compose *c, const char *name);
+
+/* Would Compose have to fetch it? */
+bool compose_path_is_remote(const char *path);
 
 /* A path of this machine as the file means it: from the file's folder, or from ~. Caller frees. */
 char *compose_absolute_path(const struct compose *c, const char *path);

@@ -102,11 +102,16 @@ void variables_read_by(const struct compose *c, struct text_list *out)
 	char *dotenv = path_join(c->dir, ".env");
 
 	add_file(c->file, &names);
+	for (size_t i = 0; i < c->n_files; i++)
+		if (c->files[i]->source.path)
+			add_file(c->files[i]->source.path, &names);
 	add_file(dotenv, &names);
 	free(dotenv);
 	yaml_foreach (s, ynode_get(c->doc.root, "services")) {
 		const struct ynode *files = ynode_get(s->value, "env_file");
 
+		if (ynode_get(s->value, "profiles"))
+			variable_names_add(&names, "COMPOSE_PROFILES");
 		if (!files || ynode_is_scalar(files))
 			add_env_file(c, files, &names);
 		else

@@ -185,8 +185,9 @@ int image_pull(struct engine *en, const struct image_pull *of, struct err *e)
 
 /* ---- building one ---- */
 
-/* The engine keeps these arguments out of the image and its history. */
-static void build_query_proxies(struct call *c, const struct engine *en)
+/* The engine keeps the proxies out of the image and its history. */
+static void build_query_args(struct call *c, const struct engine *en,
+			     const struct pair_list *given)
 {
 	static const char *const names[][2] = {{"httpProxy", "http_proxy"},
 					       {"httpsProxy", "https_proxy"},
@@ -203,6 +204,9 @@ static void build_query_proxies(struct call *c, const struct engine *en)
 		if (*value)
 			json_object_set_new(args, names[i][1], json_string(value));
 	}
+	for (size_t i = 0; given && i < given->len; i++)
+		json_object_set_new(args, given->items[i].key,
+				    json_string(given->items[i].value));
 	text = json_object_size(args) ? json_dumps(args, JSON_COMPACT) : NULL;
 	if (text)
 		call_query(c, "buildargs", text);
@@ -211,23 +215,39 @@ static void build_query_proxies(struct call *c, const struct engine *en)
 	FREE_TEXTS(dir, text);
 }
 
+int image_build_archive(struct engine *en, const struct image_recipe *recipe,
+			const struct image_pull *of, struct err *e)
+{
+	const char *const query[][2] = {{"t", of->ref},
+					{"forcerm", "1"},
+					{"platform", of->platform},
+					{"dockerfile", recipe->dockerfile},
+					{"target", recipe->target},
+					{"networkmode", recipe->network}};
+	struct pull p = {.of = of, .engine = en};
+	struct call c = CALL("POST");
+
+	call_path(&c, "/build", "", "");
+	for (size_t i = 0; i < ARRAY_LEN(query); i++)
+		if (query[i][1])
+			call_query(&c, query[i][0], query[i][1]);
+	build_query_args(&c, en, recipe->args);
+	c.req.content_type = "application/x-tar";
+	c.req.body = recipe->archive;
+	c.req.body_len = recipe->len;
+	return pull_follow(en, &c, &p, e);
+}
+
 int image_build(struct engine *en, const char *dockerfile, const struct image_pull *of,
 		struct err *e)
 {
-	struct pull p = {.of = of, .engine = en};
 	struct strbuf context = STRBUF_INIT;
-	struct call c = CALL("POST");
 	int rc;
 
 	tar_write(&context, "Dockerfile", 0644, 0, 0, dockerfile, strlen(dockerfile));
-	call_path(&c, "/build", "", "");
-	call_query(&c, "t", of->ref);
-	call_query(&c, "forcerm", "1");
-	build_query_proxies(&c, en);
-	c.req.content_type = "application/x-tar";
-	c.req.body = context.buf;
-	c.req.body_len = context.len;
-	rc = pull_follow(en, &c, &p, e);
+	rc = image_build_archive(
+		en, &(struct image_recipe){.archive = context.buf, .len = context.len},
+		of, e);
 	strbuf_release(&context);
 	return rc < 0 ? err_wrap(e, "cannot build it") : 0;
 }

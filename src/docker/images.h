@@ -74,6 +74,18 @@ int image_pull(struct engine *en, const struct image_pull *of, struct err *e);
 int image_build(struct engine *en, const char *dockerfile, const struct image_pull *of,
 		struct err *e);
 
+struct image_recipe {
+	const void *archive; /* the context, as build_context.h makes it */
+	size_t len;
+	const char *dockerfile;       /* in the archive; NULL: "Dockerfile" */
+	const char *target, *network; /* or NULL */
+	const struct pair_list *args; /* or NULL */
+};
+
+/* The same with files. The builder is the engine's classic one, which lacks what BuildKit has added to Dockerfiles. */
+int image_build_archive(struct engine *en, const struct image_recipe *recipe,
+			const struct image_pull *of, struct err *e);
+
 /* Is it a name that kchaos gives to images it builds ("kchaos/...")? In a registry, anybody may own that name, so
  * image_pull() refuses it. */
 bool image_is_local_only(const char *ref);

@@ -41,26 +41,63 @@ static size_t tar_head_checksum(const struct tar_head *h)
 	return sum;
 }
 
-void tar_write(struct strbuf *out, const char *name, unsigned mode, unsigned uid,
-	       unsigned gid, const void *bytes, size_t n)
+static void tar_add_block(struct strbuf *out, char type, const struct tar_entry *entry)
 {
-	struct tar_head h = {.type = '0', .magic = "ustar", .version = {'0', '0'}};
-	size_t over = n % TAR_BLOCK;
+	struct tar_head h = {.type = type, .magic = "ustar", .version = {'0', '0'}};
 
-	assert(strlen(name) <= TAR_NAME_MAX);
-	if (str_ends(name, "/"))
-		h.type = '5';
-	memcpy(h.name, name, strlen(name));
-	put_octal(h.mode, sizeof(h.mode), mode & 07777U);
-	put_octal(h.uid, sizeof(h.uid), uid & 07777777U);
-	put_octal(h.gid, sizeof(h.gid), gid & 07777777U);
-	put_octal(h.size, sizeof(h.size), n);
-	put_octal(h.mtime, sizeof(h.mtime), 0);
+	memcpy(h.name, entry->name, strnlen(entry->name, TAR_NAME_MAX));
+	if (entry->link)
+		memcpy(h.link, entry->link, strnlen(entry->link, TAR_NAME_MAX));
+	put_octal(h.mode, sizeof(h.mode), entry->mode & 07777U);
+	put_octal(h.uid, sizeof(h.uid), entry->uid & 07777777U);
+	put_octal(h.gid, sizeof(h.gid), entry->gid & 07777777U);
+	put_octal(h.size, sizeof(h.size), (size_t)entry->size);
+	put_octal(h.mtime, sizeof(h.mtime),
+		  entry->mtime_s > 0 ? (size_t)entry->mtime_s : 0);
 	memset(h.checksum, ' ', sizeof(h.checksum)); /* counted as blanks */
 	put_octal(h.checksum, sizeof(h.checksum) - 1, tar_head_checksum(&h));
 	strbuf_add(out, &h, sizeof(h));
+}
+
+static void tar_add_bytes(struct strbuf *out, const void *bytes, size_t n)
+{
 	strbuf_add(out, bytes, n);
-	strbuf_add(out, zeros, over ? TAR_BLOCK - over : 0);
+	strbuf_add(out, zeros, (TAR_BLOCK - n % TAR_BLOCK) % TAR_BLOCK);
+}
+
+/* A name that does not fit into the header is an entry of its own before it, as GNU tar writes it. */
+static void tar_add_long_name(struct strbuf *out, char type, const char *name)
+{
+	size_t n = name ? strlen(name) : 0;
+
+	if (n <= TAR_NAME_MAX)
+		return;
+	tar_add_block(out, type,
+		      &(struct tar_entry){.name = "././@LongLink", .size = n + 1});
+	tar_add_bytes(out, name, n + 1);
+}
+
+void tar_write_head(struct strbuf *out, const struct tar_entry *entry)
+{
+	tar_add_long_name(out, 'K', entry->link);
+	tar_add_long_name(out, 'L', entry->name);
+	if (entry->link)
+		tar_add_block(out, '2', entry);
+	else
+		tar_add_block(out, entry->is_folder ? '5' : '0', entry);
+}
+
+void tar_write(struct strbuf *out, const char *name, unsigned mode, unsigned uid,
+	       unsigned gid, const void *bytes, size_t n)
+{
+	assert(strlen(name) <= TAR_NAME_MAX);
+	tar_write_head(out, &(struct tar_entry){.name = name,
+						.is_folder = str_ends(name, "/"),
+						.mode = mode,
+						.uid = uid,
+						.gid = gid,
+						.size = n});
+	tar_add_bytes(out, bytes, n);
 	strbuf_add(out, zeros, TAR_BLOCK); /* two empty blocks end it */
 	strbuf_add(out, zeros, TAR_BLOCK);
 }

@@ -18,6 +18,20 @@ enum { TAR_BLOCK = 512, TAR_NAME_MAX = 99 };
 void tar_write(struct strbuf *out, const char *name, unsigned mode, unsigned uid,
 	       unsigned gid, const void *bytes, size_t n);
 
+#define TAR_SIZE_MAX UINT64_C(077777777777)
+
+struct tar_entry {
+	const char *name; /* of any length */
+	const char *link; /* the target of a symbolic link; or NULL */
+	bool is_folder;
+	unsigned mode, uid, gid;
+	int64_t mtime_s;
+	uint64_t size; /* at most TAR_SIZE_MAX */
+};
+
+/* Adds what precedes the bytes of an entry. The caller adds these, and zeros up to the end of their last block. */
+void tar_write_head(struct strbuf *out, const struct tar_entry *entry);
+
 /* Adds the bytes of the archive's first regular file to `out`. */
 int tar_read(const char *tar, size_t n, struct strbuf *out, struct err *e);
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "expect/evaluation.h"
+#include "expect/left_out.h"
 
 const char *verdict_name(enum verdict v)
 {
@@ -240,6 +241,15 @@ static struct message sentence_of(const struct verdicts *v, const struct finding
 			   : MESSAGE(SENTENCE_ALL, message_number(v->len));
 }
 
+/* The verdict says nothing about a service that was not started. */
+static void sentence_add_left_out(struct message *sentence, const struct findings *f)
+{
+	struct message left_out = left_out_sentence(&f->run->header.topology);
+
+	if (left_out.en)
+		message_append(sentence, "; ", left_out);
+}
+
 /* Does it only require that the load is served in time? */
 static bool wants_service(const struct expect_plan *x)
 {
@@ -336,6 +346,7 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 			     ? VERDICT_INCONCLUSIVE
 			     : VERDICT_PASS;
 	v->sentence = sentence_of(v, f);
+	sentence_add_left_out(&v->sentence, f);
 }
 
 void verdicts_release(struct verdicts *v)

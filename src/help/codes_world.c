@@ -87,7 +87,7 @@ const struct code_advice advice_world[] = {
 	 "Start the container of kchaos with `--network host`, or with a network of its own."},
 	{CODE_BUILD_FAILED,
 	 "A step of the Dockerfile failed, its base image cannot be pulled, or the build needs BuildKit and the Compose plugin of Docker is not installed.",
-	 "The message ends with the last lines of the build. `docker compose build SERVICE` shows all of them. An image from an earlier build is not used instead, because it may be of other sources."},
+	 "The message has the last line of the build. `docker compose build SERVICE` shows all of them. An image from an earlier build is not used instead, because it may be of other sources."},
 	{CODE_CLUSTER_EXISTS,
 	 "The cluster remains from `kchaos up`, from a run with --keep, or from a run that was killed.",
 	 "`kchaos down PROJECT` removes it; -p starts another one beside it."},

@@ -154,6 +154,8 @@
 	X(UNSERVED_IN, "in '{0}' it expected {1}, and observed {2}", "в фазе «{0}» ожидалось: {1}; наблюдалось: {2}") \
 	X(SENTENCE_OVERLOADED, "the run ended before the first fault, because the cluster did not serve the load: {0}; close other programs, lower the rates or use fewer nodes [{1}]", \
 	  "прогон завершён до первого отказа, потому что кластер не справлялся с нагрузкой: {0}; закройте другие программы, уменьшите нагрузку или число узлов [{1}]") \
+	X(SENTENCE_LEFT_OUT, "ran without {0}", "не запускались: {0}") \
+	X(LEFT_OUT_NEEDS, "it needs {0}", "зависит от {0}") \
 	X(SENTENCE_NONE, "the scenario has no expectations, so there is no verdict", "в сценарии нет ожиданий, поэтому нет и вердикта") \
 	X(SENTENCE_FAILED, "{0} of {1} expectations failed; in {2}: expected {3}, observed {4}", \
 	  "не выполнено {0} из {1} {1:ожидания|ожиданий|ожиданий}; {2}: ожидалось — {3}; наблюдалось — {4}") \

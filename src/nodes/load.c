@@ -4,7 +4,9 @@
 #include "compose/files.h"
 #include "compose/read.h"
 #include "compose/resolve.h"
+#include "nodes/faulty_services.h"
 #include "nodes/host_network.h"
+#include "nodes/image_settings.h"
 #include "nodes/kafka_node.h"
 #include "nodes/placing.h"
 #include "nodes/topology.h"
@@ -16,6 +18,7 @@ static void compose_find_cluster(struct compose_reader *r, const struct hosts *h
 {
 	struct compose *c = r->compose;
 
+	nodes_add_image_settings(r);
 	translate_nodes(r);
 	compose_resolve(r);
 	check_host_network(r);
@@ -25,21 +28,61 @@ static void compose_find_cluster(struct compose_reader *r, const struct hosts *h
 	c->topology.project = xstrdup(c->project);
 }
 
-struct compose *compose_parse(const char *path, const char *text, size_t len,
-			      const struct compose_opts *opts, struct diags *d)
+/* With errors, *can_retry says whether all of them are about services that it has added to `faulty`. */
+static struct compose *compose_parse_once(const char *path, const char *text, size_t len,
+					  const struct compose_opts *opts,
+					  struct pair_list *faulty, bool *can_retry,
+					  struct diags *d)
 {
+	size_t from = d->len;
 	struct compose *c = compose_new(path, opts, d);
 	struct compose_reader r = {
 		.compose = c, .diags = d, .image = opts->image, .is_node = kafka_node_is};
 
+	*can_retry = false;
 	if (compose_read(&r, text, len, opts)) {
 		compose_find_cluster(&r, opts->hosts);
 		diags_find_subjects(d, compose_service_at, c);
 		if (diags_count_errors(d) == c->errors_before)
 			return c;
+		*can_retry = faulty_services_find(c, d, from, faulty);
 	}
 	compose_free(c);
 	return NULL;
+}
+
+/* Errors hide each other, so a file is read again without the services that had some. */
+enum { READINGS_MAX = 5 };
+
+struct compose *compose_parse(const char *path, const char *text, size_t len,
+			      const struct compose_opts *opts, struct diags *d)
+{
+	const struct diags mark = *d;
+	struct compose_opts without = *opts;
+	struct pair_list faulty = {0};
+	bool can_retry, is_accepted = false;
+	struct compose *c = compose_parse_once(path, text, len, opts, &faulty, &can_retry,
+					       d);
+
+	without.faulty = &faulty;
+	for (int i = 1; can_retry && i < READINGS_MAX; i++) {
+		struct diags trial = DIAGS_INIT;
+
+		c = compose_parse_once(path, text, len, &without, &faulty, &can_retry,
+				       &trial);
+		is_accepted = c != NULL;
+		compose_free(c);
+		c = NULL;
+		diags_release(&trial);
+	}
+	if (is_accepted) { /* else the errors of the whole file stand */
+		diags_rewind(d, &mark);
+		c = compose_parse_once(path, text, len, &without, &faulty, &can_retry, d);
+	}
+	if (c)
+		c->faulty = NULL;
+	pair_list_release(&faulty);
+	return c;
 }
 
 struct compose *compose_load(const char *path, const struct compose_opts *opts,

@@ -1,6 +1,9 @@
 #include "nodes/topology.h"
 
+#include <ctype.h>
+
 #include "base/mem.h"
+#include "model/kafka_setting.h"
 #include "nodes/addresses.h"
 #include "nodes/quorum.h"
 #include "nodes/security.h"
@@ -143,6 +146,51 @@ static void check_cluster_id(struct node_set *set, const struct kafka_node *n)
 			its ? its : "");
 }
 
+static void check_one_container(struct node_set *set, const struct kafka_node *n)
+{
+	const struct service *s = n->service;
+	const struct ynode *scale = ynode_get(s->map, "scale");
+
+	if (s->replicas > 1)
+		diags_report(
+			set->diags, CODE_COMPOSE_UNSUPPORTED,
+			scale ? scale
+			      : ynode_get(ynode_get(s->map, "deploy"), "replicas"),
+			"Kafka node '%s' can have only 1 replica, since all would have one id: write a service for each node, or use --nodes %d",
+			s->name, s->replicas);
+}
+
+/* Kafka reads no units: it would end at its start. */
+static void check_numbers(struct node_set *set, const struct kafka_node *n)
+{
+	for (size_t id = 0; id < SETTINGS_WITH_KEY; id++) {
+		const struct kafka_setting_row *row = &kafka_setting_rows[id];
+		const struct ynode *at = NULL;
+		const char *text = kafka_node_setting(n, row->key, &at);
+		size_t digits = text ? strspn(text, "0123456789") : 0;
+
+		if (row->unit && digits && isalpha((unsigned char)text[digits]))
+			diags_report(
+				set->diags, CODE_WRONG_VALUE, at,
+				"%s of service '%s' must be a number without a unit, not '%s': the node would end at its start",
+				row->key, n->service->name, text);
+	}
+}
+
+/* A listener without a host is advertised by the container's host name. That is its id unless the file sets one, and
+ * nobody knows the id beforehand. */
+static void set_advertised_hostname(struct node_set *set, const struct kafka_node *n)
+{
+	struct service *s = compose_service(set->compose, n->service->name);
+	const char *text = kafka_node_setting(n, "advertised.listeners", NULL);
+
+	if (!text)
+		text = kafka_node_setting(n, "listeners", NULL);
+	if (!s->spec.hostname && !service_is_on_host(s) &&
+	    (!text || strstr(text, "://:")))
+		s->spec.hostname = xstrdup(s->name);
+}
+
 static void node_set_add_nodes(struct node_set *set, struct topology *out)
 {
 	node_set_choose_listener(set);
@@ -158,8 +206,12 @@ static void node_set_add_nodes(struct node_set *set, struct topology *out)
 		check_duplicate(set, n);
 		check_cluster_id(set, n);
 		check_same_voters(set, n);
-		if (n->service->map) /* a cluster that is there has started */
+		if (n->service->map) { /* a cluster that is there has started */
 			node_set_check_protocols(set, n);
+			check_one_container(set, n);
+			check_numbers(set, n);
+			set_advertised_hostname(set, n);
+		}
 		node->listens = kafka_node_listens(n);
 		if (n->roles & ROLE_BROKER)
 			node_set_find_broker(set, n, node);

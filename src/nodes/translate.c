@@ -109,6 +109,7 @@ static void service_set_image(struct service *s, const char *image)
 {
 	free(s->spec.image);
 	s->spec.image = xstrdup(image);
+	s->has_build = false;
 }
 
 /* Without any settings, Apache's images start a cluster of one node. */

@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "fault/action.h"
 #include "model/http_target.h"
 #include "model/log_cause.h"
 
@@ -27,8 +28,46 @@ static const struct node *workload_service(const struct service_watch *w,
 	return topology_any_by_name(cluster_topology(w->cluster), to.host);
 }
 
+static void require_selected(const struct service_watch *w, const char *text)
+{
+	struct selector selector = {0};
+	struct selector_place place;
+	struct err ignored = {0}; /* a keyword such as "clients" */
+
+	if (!text || selector_parse(text, &selector, &place, &ignored) < 0)
+		return;
+	for (size_t i = 0; i < selector.len; i++) {
+		const struct node *n = selector_aux_service(&selector.terms[i],
+							    cluster_topology(w->cluster));
+
+		if (n)
+			cluster_require_service(w->cluster, n, 0);
+	}
+	selector_release(&selector);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): two levels */
+static void require_of_actions(const struct service_watch *w,
+			       const struct action_plan *actions, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		const struct action_row *row = action_find(actions[i].kind);
+
+		for (const struct field *f = row ? row->type.fields : NULL; f && f->name;
+		     f++)
+			if (f->type == FIELD_SELECTOR)
+				require_selected(w, action_text(&actions[i], f->name));
+		require_of_actions(w, actions[i].inner, actions[i].n_inner);
+	}
+}
+
 int service_watch_require(const struct service_watch *w, struct err *e)
 {
+	if (w->plan->all_services)
+		cluster_want_all_services(w->cluster);
+	for (size_t i = 0; i < w->plan->n_phases; i++)
+		require_of_actions(w, w->plan->phases[i].actions,
+				   w->plan->phases[i].n_actions);
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		int port = 0;
 		const struct node *n = workload_service(w, &w->plan->workloads[i], &port);

@@ -52,6 +52,25 @@ static void warn_of_variables(struct build *b, const struct ynode *map)
 	strbuf_release(&names);
 }
 
+static void read_merged_files(struct build *b, const struct ynode *list)
+{
+	yaml_foreach (e, ynode_is_list(list) ? list : NULL) {
+		char *path = path_join(b->dir, e->value->text);
+
+		if (!ynode_is_scalar(e->value) || ynode_is_null(e->value))
+			diags_report(
+				b->diags, CODE_WRONG_SHAPE, e->value,
+				"an item of 'merge' must be the path of a Compose file, not %s",
+				ynode_kind_name(e->value));
+		else if (!b->src->trust_files && !b->src->is_adopted &&
+			 !file_exists(path))
+			diags_report(b->diags, CODE_COMPOSE_MISSING, e->value,
+				     "there is no Compose file '%s'", path);
+		text_list_add(&b->plan->more_compose, path);
+		free(path);
+	}
+}
+
 static void read_cluster(struct build *b, const struct ynode *map)
 {
 	const struct ynode *at = ynode_get(map, "compose");
@@ -68,6 +87,9 @@ static void read_cluster(struct build *b, const struct ynode *map)
 		b->plan->image = xstrdup(params_text(&p, "image", ""));
 	read_replace_plan(b, map, &p);
 	read_client(b, map);
+	b->plan->all_services = strcmp(params_text(&p, "services", ""), "all") == 0;
+	if (!b->src->compose)
+		read_merged_files(b, ynode_get(map, "merge"));
 	if (b->src->compose) {
 		b->plan->compose = xstrdup(b->src->compose);
 	} else if (params_get(&p, "compose")) {

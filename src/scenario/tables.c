@@ -53,6 +53,10 @@ const struct field prose_fields[] = {
 const struct field cluster_fields[] = {
 	{"compose", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
 	 "path of the Compose file, relative to the scenario file"},
+	{"merge", FIELD_LIST, 0, NULL, NULL,
+	 "further Compose files that are merged over `compose`, in this order"},
+	{"services", FIELD_CHOICE, 0, "needed", "needed|all",
+	 "whose missing images are pulled: those of the services that the scenario needs, or of all"},
 	{"image", FIELD_TEXT, 0, NULL, NULL,
 	 "image of the Kafka nodes; replaces the image in the Compose file"},
 	{"nodes", FIELD_INT, 0, NULL, NULL,

@@ -185,18 +185,27 @@ enum {
 static const char *const kind_names[] = {
 	[DIAG_ERROR] = "error", [DIAG_WARNING] = "warning", [DIAG_NOTE] = "note"};
 
+void diags_rewind(struct diags *d, const struct diags *mark)
+{
+	struct diag *list = d->list;
+
+	for (size_t i = mark->len; i < d->len; i++) {
+		free(list[i].path);
+		free(list[i].message);
+		free(list[i].excerpt);
+		free(list[i].subject);
+	}
+	*d = *mark;
+	d->list = list;
+}
+
 void diags_release(struct diags *d)
 {
 	if (!d)
 		return;
-	for (size_t i = 0; i < d->len; i++) {
-		free(d->list[i].path);
-		free(d->list[i].message);
-		free(d->list[i].excerpt);
-		free(d->list[i].subject);
-	}
+	diags_rewind(d, &(struct diags)DIAGS_INIT);
 	free(d->list);
-	*d = (struct diags)DIAGS_INIT;
+	d->list = NULL;
 }
 
 PRINTF_LIKE(1, 0) static char *render_message(const char *fmt, va_list ap)
@@ -474,7 +483,9 @@ static struct diag_group find_group(const struct diags *d, const size_t *order, 
 	const struct diag *own = &d->list[order[at]];
 	struct diag_group g = {.subjects = STRBUF_INIT};
 
-	for (size_t i = 0; i < d->len && own->subject && !g.is_begun; i++) {
+	for (size_t i = 0;
+	     i < d->len && own->subject && own->kind == DIAG_WARNING && !g.is_begun;
+	     i++) {
 		const struct diag *other = &d->list[order[i]];
 
 		if (!other->subject || other->code != own->code ||

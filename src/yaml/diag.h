@@ -51,6 +51,9 @@ struct diags {
 
 void diags_release(struct diags *d);
 
+/* Forgets what was added since `mark` was copied from *d. */
+void diags_rewind(struct diags *d, const struct diags *mark);
+
 /*
  * A warning if the code is one of a warning, else an error: also a code that an err brought from where a value was read.
  * `at` NULL: about no place.

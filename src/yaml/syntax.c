@@ -185,11 +185,30 @@ static bool find_tight_colon(const struct source *s, size_t from, size_t to,
 		while (i < len && (line[i] == ' ' || line[i] == '-'))
 			i++;
 		*out = (struct ypos){.source = s, .line = n, .len = 1};
-		while (i < len && (line[i] == '_' || (line[i] >= 'a' && line[i] <= 'z')))
+		while (i < len && (line[i] == '_' || (line[i] >= 'a' && line[i] <= 'z') ||
+				   (line[i] >= 'A' && line[i] <= 'Z')))
 			i++;
 		out->col = i + 1;
 		if (i + 1 < len && line[i] == ':' && line[i + 1] != ' ' &&
 		    line[i + 1] != '/')
+			return true;
+	}
+	return false;
+}
+
+/* "image:", a no-break space and a text are one text, which goes on in the next lines: libyaml stumbles only there. */
+static bool find_odd_space(const struct source *s, size_t below, struct ypos *out)
+{
+	enum { LINES_ABOVE = 10 };
+
+	for (size_t n = below; n > 0 && below - n <= LINES_ABOVE; n--) {
+		struct ypos behind;
+
+		if (!find_tight_colon(s, n, n, out))
+			continue;
+		behind = *out;
+		behind.col++;
+		if (utf8_is_odd_space(char_at(&behind)))
 			return true;
 	}
 	return false;
@@ -224,6 +243,8 @@ static void syntax_report_error(const yaml_parser_t *yaml, const struct source *
 		report_bad_start(at, d);
 	else if (g->say && strstr(g->say, "':'") &&
 		 find_tight_colon(s, at->line, here.line, &colon))
+		report_tight_colon(&colon, d);
+	else if (find_odd_space(s, here.line, &colon))
 		report_tight_colon(&colon, d);
 	else if (g->say)
 		diags_report_at(d, CODE_NO_YAML, at, "%s", g->say);

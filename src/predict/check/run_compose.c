@@ -1,7 +1,9 @@
 #include "predict/check/run_compose.h"
 
 #include "base/file.h"
+#include "base/mem.h"
 #include "base/str.h"
+#include "compose/service.h"
 #include "nodes/load.h"
 #include "predict/input/compose_settings.h"
 
@@ -21,16 +23,32 @@ static struct params recorded_variables(const struct run_header *h)
 	return all;
 }
 
+static void recorded_merged_files(const struct run *run, struct text_list *out)
+{
+	enum { MERGED_MAX = 100 };
+	int64_t n = 0;
+
+	if (!run->dir || !str_to_int(params_text(&run->header.environment,
+						 "merged Compose files", "0"),
+				     &n))
+		return;
+	for (int i = 0; i < n && i < MERGED_MAX; i++)
+		text_list_take(out, xasprintf("%s/compose-%d.yaml", run->dir, i + 2));
+}
+
 struct compose *run_compose_load(const struct run *run)
 {
 	char *path = run->dir ? path_join(run->dir, "compose.yaml") : NULL;
 	struct params variables = recorded_variables(&run->header);
-	struct compose_opts opts = {.variables = &variables, .no_environment = true};
+	struct text_list merged = {0};
+	struct compose_opts opts = {
+		.variables = &variables, .more_files = &merged, .no_environment = true};
 	struct diags ignored = {0};
-	struct compose *c = path && file_exists(path)
-				    ? compose_load(path, &opts, &ignored)
-				    : NULL;
+	struct compose *c;
 
+	recorded_merged_files(run, &merged);
+	c = path && file_exists(path) ? compose_load(path, &opts, &ignored) : NULL;
+	text_list_release(&merged);
 	diags_release(&ignored);
 	params_release(&variables);
 	free(path);

@@ -1,0 +1,297 @@
+/*
+ * docker_build.c - the images of services with `build`.
+ *
+ * They are built at every start, so that they are of today's sources; Docker's cache makes that short. The Compose
+ * plugin does it where it is installed, since it has BuildKit; else the engine's own builder.
+ */
+#include <fcntl.h>
+#include <poll.h>
+#include <unistd.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/os.h"
+#include "base/secret.h"
+#include "base/spawn.h"
+#include "base/str.h"
+#include "cluster/docker_up.h"
+#include "compose/build.h"
+#include "docker/build_context.h"
+
+enum { OUTPUT_KEPT = 8192, OUTPUT_LINE_MAX = 200, BUILD_TICK_MS = 200 };
+
+static bool build_mode_is(const char *word)
+{
+	const char *mode = environment_get("KCHAOS_BUILD");
+
+	return mode && strcmp(mode, word) == 0;
+}
+
+static bool build_is_off(void *arg)
+{
+	struct startup *u = arg;
+
+	startup_tick(u);
+	return atomic_load(&u->cluster->stop);
+}
+
+/* ---- by the Compose plugin ---- */
+
+/* The scenario's variables come first: of two with one name, the other is not passed. */
+static void plugin_environment(const struct compose *c, struct text_list *out)
+{
+	for (size_t i = 0; i < c->given.len; i++)
+		text_list_take(out, xasprintf("%s=%s", c->given.items[i].key,
+					      c->given.items[i].value));
+	for (char **entry = environ; *entry; entry++) {
+		char *name = xstrndup(*entry, strcspn(*entry, "="));
+
+		if (!pair_list_get(&c->given, name))
+			text_list_add(out, *entry);
+		free(name);
+	}
+	*GROW(out->items, out->len) = NULL;
+}
+
+/* The project's name decides on that of the image, unless the file writes it with ${COMPOSE_PROJECT_NAME}. */
+static void plugin_arguments(const struct compose *c, const struct service *s,
+			     const char *const *verb, struct text_list *out)
+{
+	const char *const first[] = {"docker",
+				     "compose",
+				     "--ansi",
+				     "never",
+				     "-p",
+				     strstr(s->spec.image, c->project) &&
+						     ynode_get(s->map, "image")
+					     ? c->project
+					     : c->own_project,
+				     "-f",
+				     c->file};
+
+	for (size_t i = 0; i < ARRAY_LEN(first); i++)
+		text_list_add(out, first[i]);
+	for (size_t i = 0; i < c->merged.len; i++) {
+		text_list_add(out, "-f");
+		text_list_add(out, c->merged.items[i]);
+	}
+	for (; *verb; verb++)
+		text_list_add(out, *verb);
+	text_list_add(out, s->name);
+	*GROW(out->items, out->len) = NULL;
+}
+
+/* Keeps the end of the output. */
+static int plugin_follow(struct startup *u, pid_t pid, int fd, struct strbuf *output)
+{
+	bool is_open = true;
+
+	(void)fcntl(fd, F_SETFL, O_NONBLOCK); /* cannot fail on a pipe of our own */
+	while (is_open && !build_is_off(u)) {
+		(void)poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1,
+			   BUILD_TICK_MS);
+		is_open = spawn_read_output(fd, SIZE_MAX, output);
+		if (output->len > OUTPUT_KEPT)
+			strbuf_drop_front(output, output->len - OUTPUT_KEPT);
+	}
+	return spawn_exit_code(spawn_end(pid, is_open ? 0 : 5000));
+}
+
+/* Returns the exit code of `docker compose VERB SERVICE`; -1: there is no `docker`. */
+static int plugin_run(struct startup *u, const struct service *s, const char *const *verb,
+		      struct strbuf *output)
+{
+	struct text_list argv = {0}, env = {0};
+	int ends[2], code = -1;
+	bool is_running;
+	pid_t pid;
+
+	if (os_pipe(ends) < 0)
+		return -1;
+	plugin_arguments(u->compose, s, verb, &argv);
+	plugin_environment(u->compose, &env);
+	is_running = spawn_child(&(struct spawn){.program = "docker",
+						 .argv = argv.items,
+						 .env = env.items,
+						 .in = -1,
+						 .out = ends[1],
+						 .err = ends[1],
+						 .own_session = true},
+				 &pid) == 0;
+	(void)close(ends[1]);
+	if (is_running)
+		code = plugin_follow(u, pid, ends[0], output);
+	(void)close(ends[0]);
+	text_list_release(&argv);
+	text_list_release(&env);
+	return code;
+}
+
+/* Is it installed, does it use our engine, and does it accept the file? It refuses one for a service that is left out here. */
+static bool plugin_is_usable(struct startup *u, const struct service *s)
+{
+	struct strbuf ignored = STRBUF_INIT;
+	bool is_usable = !build_mode_is("engine") && !u->cluster->engines.hosts.len &&
+			 !u->cluster->opts.engine &&
+			 plugin_run(u, s,
+				    (const char *const[]){"config", "--quiet", NULL},
+				    &ignored) == 0;
+
+	strbuf_release(&ignored);
+	return is_usable;
+}
+
+static int plugin_build(struct startup *u, const struct service *s, struct err *e)
+{
+	struct strbuf output = STRBUF_INIT;
+	int code = plugin_run(u, s, (const char *const[]){"build", NULL}, &output);
+	char *masked = secret_mask_output(strbuf_text(&output)); /* before it is cut */
+	size_t len;
+	const char *line = str_last_line(masked, &len);
+
+	if (code != 0)
+		(void)err_set(e, CODE_BUILD_FAILED,
+			      "%.*s; 'docker compose build %s' shows all of the output",
+			      len < OUTPUT_LINE_MAX ? (int)len : OUTPUT_LINE_MAX, line,
+			      s->name);
+	free(masked);
+	strbuf_release(&output);
+	return code == 0 ? 0 : -1;
+}
+
+/* ---- by the engine ---- */
+
+#define PLUGIN_ADVICE \
+	"install Docker's Compose and Buildx plugins, or build the image yourself and set KCHAOS_BUILD=no"
+
+static bool dockerfile_needs_buildkit(const char *text)
+{
+	static const char *const signs[] = {"--mount=",   "--chmod=", "--link",
+					    "RUN <<",     "COPY <<",  "BUILDPLATFORM",
+					    "TARGETARCH", "# syntax"};
+
+	for (size_t i = 0; i < ARRAY_LEN(signs); i++)
+		if (strstr(text, signs[i]))
+			return true;
+	return false;
+}
+
+static int engine_build_text(struct startup *u, const struct service *s, const char *text,
+			     struct err *e)
+{
+	const struct service_build *b = s->build;
+	const struct context_source from = {b->context, text, b->dockerfile, build_is_off,
+					    u};
+	const struct image_pull of = {.ref = s->spec.image,
+				      .platform = s->spec.platform,
+				      .is_off = build_is_off,
+				      .arg = u};
+	struct build_context context;
+	int rc = build_context_pack(&from, &context, e);
+
+	if (rc == 0)
+		rc = image_build_archive(
+			startup_engine(u, s),
+			&(struct image_recipe){.archive = context.bytes,
+					       .len = context.len,
+					       .dockerfile = CONTEXT_DOCKERFILE,
+					       .target = b->target,
+					       .network = b->network,
+					       .args = &b->args},
+			&of, e);
+	build_context_release(&context);
+	return rc;
+}
+
+static int engine_build(struct startup *u, const struct service *s, struct err *e)
+{
+	const struct service_build *b = s->build;
+	struct strbuf text = STRBUF_INIT;
+	struct err cause = {0};
+	int rc;
+
+	if (b->is_remote || b->plugin_key)
+		return err_set(e, CODE_BUILD_FAILED,
+			       "its '%s' needs 'docker compose build'; " PLUGIN_ADVICE,
+			       b->is_remote ? "context" : b->plugin_key);
+	rc = service_build_dockerfile(b, &text, &cause);
+	if (rc == 0)
+		rc = engine_build_text(u, s, strbuf_text(&text), &cause);
+	if (rc < 0)
+		(void)err_set(
+			e,
+			cause.code == CODE_ENGINE_GONE ? CODE_ENGINE_GONE
+						       : CODE_BUILD_FAILED,
+			"%.300s%s", cause.msg,
+			dockerfile_needs_buildkit(strbuf_text(&text))
+				? "; the Dockerfile may need BuildKit: " PLUGIN_ADVICE
+				: "");
+	strbuf_release(&text);
+	return rc;
+}
+
+/* ---- all services ---- */
+
+/* Built once, so that all hosts have the same one. */
+static int startup_copy_built(struct startup *u, const struct service *built,
+			      struct err *e)
+{
+	for (size_t i = 0; i < u->compose->n_services; i++) {
+		const struct service *s = &u->compose->services[i];
+
+		if (s->host != built->host &&
+		    strcmp(s->spec.image, built->spec.image) == 0 &&
+		    image_copy(startup_engine(u, built), startup_engine(u, s),
+			       s->spec.image, NULL, NULL, e) == ENGINE_FAILED)
+			return -1;
+	}
+	return 0;
+}
+
+static int startup_build_service(struct startup *u, const struct service *s,
+				 struct err *e)
+{
+	int rc;
+
+	if (!progress_reportf(u->progress, "building %s", s->name))
+		atomic_store(&u->cluster->stop, true);
+	if (!s->build->is_remote && !path_is_dir(s->build->context))
+		return err_set(e, CODE_BUILD_FAILED, "its context '%s' is no folder",
+			       s->build->context);
+	rc = plugin_is_usable(u, s) ? plugin_build(u, s, e) : engine_build(u, s, e);
+	return rc < 0 ? -1 : startup_copy_built(u, s, e);
+}
+
+/* A file that names an image may be used where the sources are not. */
+static bool service_is_built(const struct service *s)
+{
+	return s->has_build && s->build &&
+	       (!ynode_get(s->map, "image") || s->build->is_remote ||
+		path_is_dir(s->build->context));
+}
+
+int startup_build_images(struct startup *u, struct pair_list *failed, struct err *e)
+{
+	struct text_list done = {0};
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < u->compose->n_services; i++) {
+		const struct service *s = &u->compose->services[i];
+		struct err cause = {0};
+
+		if (!service_is_built(s) || text_list_has(&done, s->spec.image))
+			continue;
+		text_list_add(&done, s->spec.image);
+		if (build_mode_is("no"))
+			(void)progress_reportf(u->progress,
+					       "not building %s (KCHAOS_BUILD=no)",
+					       s->name);
+		else if (startup_build_service(u, s, &cause) < 0)
+			pair_list_set(failed, s->spec.image, cause.msg);
+		rc = startup_report(u, NULL, e);
+		if (rc == 0 && cause.code == CODE_ENGINE_GONE)
+			rc = err_set(e, cause.code, "%s", cause.msg);
+	}
+	text_list_release(&done);
+	return rc;
+}

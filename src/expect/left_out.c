@@ -1,0 +1,36 @@
+#include "expect/left_out.h"
+
+#include "base/str.h"
+#include "base/utf8.h"
+
+enum { CAUSES_SHOWN = 3, CAUSE_CHARS_MAX = 160 };
+
+/* Without the advice, which follows a semicolon. */
+static struct message left_out_cause(const char *text)
+{
+	const char *advice = strstr(text, "; ");
+	size_t len = advice ? (size_t)(advice - text) : strlen(text);
+	size_t shown = utf8_skip(text, len, CAUSE_CHARS_MAX);
+
+	if (str_starts(text, "it needs "))
+		return MESSAGE(LEFT_OUT_NEEDS, message_text(text + strlen("it needs ")));
+	return message_textf("%.*s%s", (int)shown, text, shown < len ? "..." : "");
+}
+
+struct message left_out_sentence(const struct topology *t)
+{
+	struct message all = MESSAGE_NONE;
+	size_t n = 0;
+
+	for (size_t i = 0; i < t->n_aux_services; i++) {
+		const struct node *s = &t->aux_services[i];
+
+		if (!s->left_out)
+			continue;
+		message_append(&all, ", ", message_text(s->name));
+		if (n++ < CAUSES_SHOWN)
+			message_append(&all, "",
+				       MESSAGE(ABOUT, left_out_cause(s->left_out)));
+	}
+	return n ? MESSAGE(SENTENCE_LEFT_OUT, all) : all;
+}

@@ -1,0 +1,11 @@
+/* left_out.h - the services of the Compose file that were not started, as the verdict names them. Pure. */
+#ifndef EXPECT_LEFT_OUT_H
+#define EXPECT_LEFT_OUT_H
+
+#include "messages/message.h"
+#include "model/topology.h"
+
+/* "ran without app (its image ... is not here)"; none if all were started. Caller releases. */
+struct message left_out_sentence(const struct topology *t);
+
+#endif

@@ -1,0 +1,56 @@
+#include "nodes/faulty_services.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "compose/files.h"
+#include "model/image_maker.h"
+#include "nodes/settings.h"
+
+/* It only holds settings for the nodes, which take them by an anchor or by `extends`. */
+static bool service_is_template(const struct service *s)
+{
+	struct settings all = {0};
+	bool has_identity;
+
+	settings_read(s, &all, NULL);
+	has_identity = settings_find(&all, "node.id") ||
+		       settings_find(&all, "broker.id") ||
+		       settings_find(&all, "advertised.listeners") || s->own_name ||
+		       ynode_get(s->map, "hostname") || ynode_get(s->map, "ports");
+	settings_release(&all);
+	return str_starts(s->name, "x-") || !has_identity;
+}
+
+/* A service that starts Kafka's image as it is may be a node whose settings could not be read. */
+static bool service_may_be_faulty(const struct service *s, enum code code)
+{
+	if (s->is_kafka)
+		return code == CODE_KAFKA_NODE_ID && service_is_template(s);
+	return !image_maker_of(s->spec.image) || service_has_command(s) ||
+	       str_starts(s->name, "x-");
+}
+
+bool faulty_services_find(struct compose *c, const struct diags *d, size_t from,
+			  struct pair_list *out)
+{
+	size_t before = out->len;
+	bool is_all = true;
+
+	for (size_t i = from; is_all && i < d->len; i++) {
+		const struct diag *error = &d->list[i];
+		const struct service *s;
+		char *name;
+
+		if (error->kind != DIAG_ERROR)
+			continue;
+		name = xstrdup_or_null(error->subject);
+		if (!name && error->path)
+			name = compose_service_at(c, error->path, error->line);
+		s = name ? compose_service(c, name) : NULL;
+		is_all = name && (!s || service_may_be_faulty(s, error->code));
+		if (is_all && !pair_list_get(out, name))
+			pair_list_set(out, name, error->message);
+		free(name);
+	}
+	return is_all && out->len > before;
+}
