@@ -28,11 +28,12 @@ workloads:
     ask: http
     url: http://orders:8080/orders       # the service of the Compose file
     method: POST
-    body: '{"item": "tea", "pieces": 2}'
+    body: '{"order": "{id}", "item": "tea"}'    # each request gets its own id
     status: 201
     contains: saved
     every: 200ms
     timeout: 5s
+    arrives: [topic: orders]             # `lost` counts accepted orders that are not there
   # The same outage, seen by a client of Kafka.
   checkout: {produce: payments, rate: 50/s, acks: all}
 
@@ -83,5 +84,7 @@ questions:
   - ask: {en: "And the clients of Kafka?", ru: "А клиенты Kafka?"}
     phases: [one node down, without a majority]
     answer: [outage: checkout, errors: checkout, controller]
+  - ask: {en: "Is every accepted order in Kafka?", ru: "Все ли принятые заказы есть в Kafka?"}
+    answer: [settlement: users]
 
 # yaml-language-server: $schema=scenario.schema.json

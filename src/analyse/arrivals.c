@@ -182,7 +182,7 @@ static int64_t tally_excess(const struct arrival_tally *t, size_t stage, uint32_
 
 static void tally_accepted(struct arrival_tally *t, const struct scheduled_record *r)
 {
-	bool is_everywhere = true, is_lost = false;
+	bool is_everywhere = true, is_lost = false, is_known = t->is_drained;
 
 	t->out->accepted++;
 	for (size_t i = 0; i < t->plan->n_arrives; i++) {
@@ -191,7 +191,9 @@ static void tally_accepted(struct arrival_tally *t, const struct scheduled_recor
 
 		stage->found += is_there;
 		is_everywhere = is_everywhere && is_there;
-		if (is_there || is_lost || !stage->is_observed || !t->is_drained)
+		/* It may still wait at a stage that cannot be read. */
+		is_known = is_known && t->events[i]->complete;
+		if (is_there || is_lost || !is_known || !stage->is_observed)
 			continue;
 		is_lost = true;
 		stage->lost++;

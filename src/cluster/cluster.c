@@ -232,6 +232,16 @@ int cluster_exec(struct cluster *c, const struct node *node, const char *const *
 	return c->ops->exec(c, node, argv, timeout_ns, out_exit_code, out, e);
 }
 
+int cluster_exec_streamed(struct cluster *c, const struct node *node,
+			  const struct streamed_command *command, int *out_exit_code,
+			  struct strbuf *errors, struct err *e)
+{
+	if (!c->ops->exec_streamed)
+		return err_set(e, CODE_HELPER_FAILED, "'%s' has no container",
+			       node->name);
+	return c->ops->exec_streamed(c, node, command, out_exit_code, errors, e);
+}
+
 int cluster_read_dir(struct cluster *c, const struct node *node, const char *dir,
 		     node_file_fn *file, node_bytes_fn *bytes, void *arg, struct err *e)
 {

@@ -213,6 +213,17 @@ int cluster_exec(struct cluster *c, const struct node *node, const char *const *
 		 int64_t timeout_ns, int *out_exit_code, struct strbuf *out,
 		 struct err *e);
 
+/* The same for a standard output of any length. `errors` gets the beginning of the standard error. */
+struct streamed_command {
+	const char *const *argv;
+	int64_t timeout_ns;
+	void (*on_stdout)(void *arg, const char *bytes, size_t n);
+	void *arg;
+};
+int cluster_exec_streamed(struct cluster *c, const struct node *node,
+			  const struct streamed_command *command, int *out_exit_code,
+			  struct strbuf *errors, struct err *e);
+
 /* The node's IPv4 addresses among its networks, separated by blanks; "" while it has none. A node
  * that is down has those reserved for it: cluster_up() reserves one for each. */
 int cluster_addresses(struct cluster *c, const struct node *node, struct strbuf *out,

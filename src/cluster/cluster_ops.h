@@ -33,6 +33,8 @@ struct cluster_ops {
 	__typeof__(cluster_log_tail) *log_tail;
 	__typeof__(cluster_help) *help;
 	__typeof__(cluster_exec) *exec;
+	/* NULL: the cluster cannot do it. */
+	__typeof__(cluster_exec_streamed) *exec_streamed;
 	__typeof__(cluster_read_dir) *read_dir;
 	__typeof__(cluster_addresses) *addresses;
 	__typeof__(cluster_saved_endpoints) *saved_endpoints;

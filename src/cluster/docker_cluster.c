@@ -275,6 +275,7 @@ static const struct cluster_ops docker_ops = {
 	.give_up_engine = give_up_engine,
 	.help = docker_help,
 	.exec = docker_exec,
+	.exec_streamed = docker_exec_streamed,
 	.addresses = docker_addresses,
 	.saved_endpoints = docker_saved_endpoints,
 	.disconnect = docker_disconnect,

@@ -82,6 +82,7 @@ int docker_ready(struct cluster *c, int64_t timeout_ns, const struct progress *p
 enum { HELP_OUTPUT_MAX = 64 * 1024, HELP_TIMEOUT_S = 30 };
 __typeof__(cluster_help) docker_help;
 __typeof__(cluster_exec) docker_exec;
+__typeof__(cluster_exec_streamed) docker_exec_streamed;
 __typeof__(cluster_read_dir) docker_read_dir;
 
 /* docker_disconnect.c */

@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/rng.h"
+#include "base/str.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/helper_image.h"
 #include "cluster/labels.h"
@@ -45,7 +46,7 @@ static int exec_command_run_once(struct exec_command *k, struct engine *en,
 	enum engine_result result;
 
 	k->spec.called = k->argv[0];
-	k->spec.mixes = true;
+	k->spec.mixes = !k->spec.on_stdout;
 	k->spec.max_output = HELP_OUTPUT_MAX;
 	k->spec.timeout_ms = (k->timeout_s + GRACE_S) * 1000 + LATE_MS;
 	result = container_exec(en, n->container, &k->spec, &k->result, e);
@@ -105,6 +106,31 @@ int docker_exec(struct cluster *c, const struct node *n, const char *const *argv
 	if (rc == 0) {
 		*out_exit_code = k.result.exit_code;
 		strbuf_add(out, strbuf_text(&k.result.out), k.result.out.len);
+	}
+	exec_result_release(&k.result);
+	return docker_put(c, n, en, "run a command in", rc, e);
+}
+
+int docker_exec_streamed(struct cluster *c, const struct node *n,
+			 const struct streamed_command *command, int *out_exit_code,
+			 struct strbuf *errors, struct err *e)
+{
+	struct engine *en = docker_take(c, n, e);
+	struct exec_command k = {
+		.argv = command->argv,
+		.timeout_s = (command->timeout_ns + NS_PER_S - 1) / NS_PER_S,
+		.spec = {.on_stdout = command->on_stdout, .arg = command->arg}};
+	int rc = en ? exec_command_run(&k, en, n, e) : -1;
+
+	if (rc == 0) {
+		/* Docker says on the standard output why it cannot start a program. */
+		const struct strbuf *said = str_starts(strbuf_text(&k.result.out),
+						       "OCI runtime")
+						    ? &k.result.out
+						    : &k.result.err;
+
+		*out_exit_code = k.result.exit_code;
+		strbuf_add(errors, strbuf_text(said), said->len);
 	}
 	exec_result_release(&k.result);
 	return docker_put(c, n, en, "run a command in", rc, e);

@@ -8,6 +8,7 @@
 
 enum {
 	OUTPUT_MAX = 1024 * 1024,
+	STREAMED_KEPT = 16 * 1024,
 	SETTLE_POLLS =
 		400, /* x 5 ms: how long an exit code may come after the output's end */
 };
@@ -22,16 +23,22 @@ void exec_result_release(struct exec_result *r)
 struct output {
 	struct frames frames;
 	struct exec_result *result;
-	bool mixes;
+	const struct exec_spec *spec;
 };
 
 static void on_output(void *arg, enum frame_stream stream, const char *bytes, size_t n,
 		      UNUSED bool is_last)
 {
 	const struct output *o = arg;
-	struct exec_result *r = o->result;
+	const struct exec_spec *spec = o->spec;
+	bool is_stderr = stream == FRAME_STDERR;
+	struct strbuf *to = is_stderr && !spec->mixes ? &o->result->err : &o->result->out;
 
-	strbuf_add(stream == FRAME_STDERR && !o->mixes ? &r->err : &r->out, bytes, n);
+	if (spec->on_stdout && !is_stderr)
+		spec->on_stdout(spec->arg, bytes, n);
+	if (spec->on_stdout && n > STREAMED_KEPT - to->len)
+		n = STREAMED_KEPT - to->len;
+	strbuf_add(to, bytes, n);
 }
 
 static bool on_exec_bytes(void *arg, const char *bytes, size_t n)
@@ -66,7 +73,7 @@ static int exec_start(struct engine *en, const char *exec, const struct exec_spe
 		      struct exec_result *out, struct err *e)
 {
 	struct call c = CALL("POST");
-	struct output o = {.result = out, .mixes = spec->mixes};
+	struct output o = {.result = out, .spec = spec};
 	enum engine_result result;
 
 	call_path(&c, "/exec/", exec, "/start");

@@ -18,6 +18,9 @@ struct exec_spec {
 	bool mixes;         /* both outputs in the order they came, in exec_result.out */
 	int64_t timeout_ms; /* 0: the engine's */
 	size_t max_output; /* bytes kept of out and err each; 0: 1 MiB. More is a failure */
+	/* Gets the standard output, of any length. Then only the beginning of both outputs is kept. Or NULL. */
+	void (*on_stdout)(void *arg, const char *bytes, size_t n);
+	void *arg;
 };
 
 struct exec_result {

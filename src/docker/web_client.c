@@ -5,10 +5,14 @@
 #include "base/mem.h"
 #include "docker/http.h"
 
+#include <strings.h>
+
 struct web_client {
 	CURLM *multi; /* has the connections; used with short waits */
 	CURL *curl;
 	struct strbuf content;
+	/* the one that is under way */
+	const struct web_request *request;
 	bool is_cut; /* the response is longer than what is kept */
 };
 
@@ -40,6 +44,10 @@ static size_t web_client_on_content(char *bytes, size_t size, size_t n, void *ar
 	size_t room = WEB_CONTENT_MAX - c->content.len;
 
 	(void)size; /* always 1 */
+	if (c->request->on_content) {
+		c->request->on_content(c->request->content_arg, bytes, n);
+		return n;
+	}
 	c->is_cut = n > room;
 	strbuf_add(&c->content, bytes, c->is_cut ? room : n);
 	return c->is_cut ? 0 : n;
@@ -75,9 +83,17 @@ static struct curl_slist *web_client_set_headers(CURL *curl, const struct web_re
 {
 	/* curl would wait a second for "100 Continue" before it sends larger contents. */
 	struct curl_slist *headers = curl_slist_append(NULL, "Expect:");
+	static const char no_type[] = "Content-Type:";
+	bool has_type = false;
 
-	headers = curl_slist_append(headers, q->body ? web_content_type(q->body)
-						     : "Content-Type:");
+	for (size_t i = 0; q->headers && i < q->headers->len; i++) {
+		has_type |= strncasecmp(q->headers->items[i], no_type, strlen(no_type)) ==
+			    0;
+		headers = curl_slist_append(headers, q->headers->items[i]);
+	}
+	if (!has_type)
+		headers = curl_slist_append(headers, q->body ? web_content_type(q->body)
+							     : no_type);
 	if (q->header)
 		headers = curl_slist_append(headers, q->header);
 	(void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
@@ -122,6 +138,8 @@ static void web_client_set_options(struct web_client *c, const struct web_reques
 	(void)curl_easy_setopt(c->curl, CURLOPT_TIMEOUT_MS, ms > 0 ? ms : 1L);
 	(void)curl_easy_setopt(c->curl, CURLOPT_WRITEFUNCTION, web_client_on_content);
 	(void)curl_easy_setopt(c->curl, CURLOPT_WRITEDATA, c);
+	(void)curl_easy_setopt(c->curl, CURLOPT_FRESH_CONNECT, (long)q->is_sent_once);
+	(void)curl_easy_setopt(c->curl, CURLOPT_FORBID_REUSE, (long)q->is_sent_once);
 	if (q->ca_pem)
 		web_client_set_trust(c->curl, q->ca_pem);
 }
@@ -170,6 +188,7 @@ struct web_response web_client_request(struct web_client *c, const struct web_re
 
 	strbuf_clear(&c->content);
 	c->is_cut = false;
+	c->request = q;
 	curl_easy_reset(c->curl); /* options go, connections stay */
 	web_client_set_options(c, q);
 	web_client_set_method(c->curl, q);

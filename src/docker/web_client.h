@@ -9,6 +9,7 @@
 #ifndef DOCKER_WEB_CLIENT_H
 #define DOCKER_WEB_CLIENT_H
 
+#include "base/lists.h"
 #include "base/strbuf.h"
 
 enum { WEB_CONTENT_MAX = 1024 * 1024 };
@@ -31,6 +32,13 @@ struct web_request {
 		via; /* "172.18.0.5:8080": connects to it, not to the URL's host; or NULL */
 	const char *body;   /* NULL: none */
 	const char *header; /* one more, "Name: value"; or NULL */
+	/* The same; they replace those that the client would send. Or NULL. */
+	const struct text_list *headers;
+	/* libcurl sends a request again if a connection that it had kept is closed; this one gets a new connection. */
+	bool is_sent_once;
+	/* Gets the content, of any length, and nothing is kept. Or NULL. */
+	void (*on_content)(void *arg, const char *bytes, size_t n);
+	void *content_arg;
 	const char *ca_pem; /* trusted certificates; NULL: those of this machine */
 	int64_t timeout_ns;
 	bool (*must_end)(const void *arg); /* asked each WEB_GLANCE_MS; or NULL */

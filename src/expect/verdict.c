@@ -1,5 +1,6 @@
 #include "expect/verdict.h"
 
+#include "analyse/arrivals.h"
 #include "analyse/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -309,7 +310,17 @@ static void excuse_unserved(struct verdicts *v, const struct plan *plan)
 	}
 }
 
-/* A run does not pass without its faults, also if no expectation is about their phases. The expectations get the
+/* Ids that could not be followed: nothing is known of what the scenario is about. */
+static struct caveat *arrivals_caveat(const struct findings *f)
+{
+	for (size_t i = 0; i < f->n_arrivals; i++)
+		if (f->arrivals[i].doubt.en && !f->arrivals[i].lost)
+			return caveat_new(f->arrivals[i].doubt_code,
+					  message_copy(&f->arrivals[i].doubt));
+	return NULL;
+}
+
+/* A run does not pass without its faults and its ids, also if no expectation is about them. The expectations get the
  * reason, because the reports for CI consist of them. */
 static void require_actions(struct verdicts *v, const struct findings *f)
 {
@@ -320,6 +331,7 @@ static void require_actions(struct verdicts *v, const struct findings *f)
 		return;
 	for (size_t i = 0; i < all.plan->n_phases && !caveat; i++)
 		caveat = evaluation_actions_caveat(&all, i);
+	caveat = caveat ? caveat : arrivals_caveat(f);
 	for (size_t i = 0; caveat && i < v->len; i++) {
 		struct expect_result *j = &v->expect_result[i];
 

@@ -18,6 +18,8 @@
 
 enum { OUTPUT_MAX = 64 * 1024, POLL_MS = 20, TAIL_SHOWN = 200 };
 enum { CHUNK = 4096, CHUNKS_AT_ONCE = 256 };
+/* The pipes from a command. */
+enum { KEPT, STREAMED, PIPES };
 enum { LINES_SHOWN = 10, LINES_BYTES = 2000 };
 
 static bool host_command_has_ended(pid_t pid, int *status)
@@ -65,51 +67,101 @@ static bool host_read_output(int fd, struct strbuf *out)
 	return is_open;
 }
 
-static int host_wait_command(const struct host_job *job, pid_t pid, int fd, int *status,
-			     struct strbuf *out, struct err *e)
+static bool host_stream_output(const struct host_job *job, int fd)
+{
+	char chunk[CHUNK];
+	ssize_t n = 1;
+
+	for (int i = 0; i < CHUNKS_AT_ONCE && (n = read(fd, chunk, sizeof(chunk))) > 0;
+	     i++)
+		job->on_stdout(job->arg, chunk, (size_t)n);
+	return n > 0 || (n < 0 && (errno == EAGAIN || errno == EINTR));
+}
+
+/* One whose output has ended, or that is not used, has fd -1. */
+static void host_read_pipes(const struct host_job *job, struct pollfd pipes[PIPES],
+			    struct strbuf *out)
+{
+	if (pipes[KEPT].fd >= 0 && !host_read_output(pipes[KEPT].fd, out))
+		pipes[KEPT].fd = -1;
+	if (pipes[STREAMED].fd >= 0 && !host_stream_output(job, pipes[STREAMED].fd))
+		pipes[STREAMED].fd = -1;
+}
+
+static int host_wait_command(const struct host_job *job, pid_t pid,
+			     struct pollfd pipes[PIPES], int *status, struct strbuf *out,
+			     struct err *e)
 {
 	struct clock clock;
-	bool is_open = true;
 
 	clock_start(&clock);
 	while (!host_command_has_ended(pid, status)) {
-		struct pollfd p = {.fd = is_open ? fd : -1, .events = POLLIN};
-
 		if ((job->cancel && atomic_load(job->cancel)) ||
 		    clock_now(&clock) >= job->timeout_ns)
 			return host_abort_command(job, pid, e);
-		(void)poll(&p, 1, POLL_MS); /* a signal wakes it, too */
+		(void)poll(pipes, PIPES, POLL_MS); /* a signal wakes it, too */
 		if (job->on_wait)
 			job->on_wait(job->arg);
-		if (is_open)
-			is_open = host_read_output(fd, out);
+		host_read_pipes(job, pipes, out);
 	}
-	if (is_open)
-		(void)host_read_output(fd, out);
+	host_read_pipes(job, pipes, out);
 	return 0;
+}
+
+static int host_open_pipe(int ends[2], struct err *e)
+{
+	if (os_pipe(ends) < 0 || fcntl(ends[0], F_SETFL, O_NONBLOCK) < 0)
+		return err_set_errno(e, CODE_NO_RESOURCE,
+				     "cannot make a pipe for a command's output");
+	return 0;
+}
+
+static void host_close_ends(int kept, int streamed)
+{
+	if (kept >= 0)
+		(void)close(kept);
+	if (streamed >= 0)
+		(void)close(streamed);
+}
+
+static int host_start(const struct host_job *job, int out, int err, pid_t *pid,
+		      struct err *e)
+{
+	char shell[] = "/bin/sh", option[] = "-c", *script = xstrdup(job->script);
+	char *argv[] = {shell, option, script, NULL};
+	char **env = command_environment_new(job->topology);
+	int rc = spawn_child(&(struct spawn){.program = shell,
+					     .argv = argv,
+					     .env = env,
+					     .in = -1,
+					     .out = out,
+					     .err = err},
+			     pid);
+
+	command_environment_free(env);
+	free(script);
+	errno = rc;
+	return rc ? err_set_errno(e, CODE_NO_RESOURCE, "cannot run /bin/sh") : 0;
 }
 
 int host_run(const struct host_job *job, int *out_exit_code, struct strbuf *out,
 	     struct err *e)
 {
-	int ends[2], status = 0, rc;
-	char **env;
-	pid_t pid;
+	int kept[2] = {-1, -1}, streamed[2] = {-1, -1}, status = 0, rc = -1;
+	pid_t pid = 0;
 
-	if (os_pipe(ends) < 0 || fcntl(ends[0], F_SETFL, O_NONBLOCK) < 0)
-		return err_set_errno(e, CODE_NO_RESOURCE,
-				     "cannot make a pipe for a command's output");
-	env = command_environment_new(job->topology);
-	rc = spawn_shell(job->script, env, ends[1], &pid);
-	command_environment_free(env);
-	(void)close(ends[1]); /* the command's end */
-	if (rc != 0) {
-		errno = rc;
-		rc = err_set_errno(e, CODE_NO_RESOURCE, "cannot run /bin/sh");
-	} else {
-		rc = host_wait_command(job, pid, ends[0], &status, out, e);
-	}
-	(void)close(ends[0]); /* was read only */
+	if (host_open_pipe(kept, e) == 0 &&
+	    (!job->on_stdout || host_open_pipe(streamed, e) == 0))
+		rc = host_start(job, job->on_stdout ? streamed[1] : kept[1], kept[1],
+				&pid, e);
+	host_close_ends(kept[1], streamed[1]);
+	if (rc == 0)
+		rc = host_wait_command(
+			job, pid,
+			(struct pollfd[PIPES]){[KEPT] = {kept[0], POLLIN, 0},
+					       [STREAMED] = {streamed[0], POLLIN, 0}},
+			&status, out, e);
+	host_close_ends(kept[0], streamed[0]);
 	if (rc == 0)
 		*out_exit_code = spawn_exit_code(status);
 	return rc;

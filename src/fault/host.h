@@ -24,6 +24,8 @@ struct host_job {
 	const struct topology *topology;
 	/* Called several times a second while the command runs. NULL: none. */
 	void (*on_wait)(void *arg);
+	/* Gets the standard output, of any length; then only the standard error is kept. NULL: none. */
+	void (*on_stdout)(void *arg, const char *bytes, size_t n);
 	void *arg;
 };
 

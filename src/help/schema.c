@@ -81,13 +81,16 @@ static json_t *structured(const struct field *f)
 		    {"workloads", "workloads"}, {"until", "until"},
 		    {"config", "settings"},     {"variables", "settings"},
 		    {"value", "value"},         {"transactional", "transactional"},
-		    {"hosts", "hosts"},         {"place", "settings"}};
+		    {"hosts", "hosts"},         {"place", "settings"},
+		    {"headers", "settings"}};
 
 	for (size_t i = 0; i < ARRAY_LEN(maps); i++)
 		if (strcmp(maps[i].key, f->name) == 0)
 			return schema_refer(maps[i].def);
 	if (strcmp(f->name, "phases") == 0)
 		return schema_list(schema_refer("phase"), 1);
+	if (strcmp(f->name, "arrives") == 0)
+		return schema_list(schema_refer("stage"), 1);
 	if (strcmp(f->name, "expect") == 0)
 		return schema_list(schema_refer("expectation"), 0);
 	if (strcmp(f->name, "do") == 0)
@@ -263,6 +266,7 @@ static void schema_define(json_t *d)
 	schema_put(d, "transactional",
 		   schema_any_of(schema_type("boolean"),
 				 mapping(table("workloads.NAME.transactional"))));
+	schema_put(d, "stage", mapping(table("workloads.NAME.arrives[]")));
 	schema_put(d, "until", mapping(table("phases[].until")));
 	schema_put(d, "phase", mapping(table("phases[]")));
 	schema_put(d, "action", one_key(schema_actions(d), NULL));

@@ -4,14 +4,14 @@
 
 /* clang-format off */
 #define ARRIVAL_PHRASES(X) \
-	X(ARRIVAL_HEADING, "Ids of requests", "Идентификаторы запросов") \
 	X(ARRIVAL_TOPIC, "topic {0}", "топик {0}") \
 	X(ARRIVAL_URL, "the response of {0}", "ответ {0}") \
 	X(ARRIVAL_COMMAND, "the command's output", "вывод команды") \
 	X(ARRIVAL_COMMAND_IN, "the command's output in {0}", "вывод команды в {0}") \
 	X(ARRIVAL_NUMBERED, "{0} (stage {1})", "{0} (этап {1})") \
 	X(ARRIVAL_ACCEPTED, "{0}: {1} {1:request|requests} accepted", "{0}: {1:принят|принято|принято} {1} {1:запрос|запроса|запросов}") \
-	X(ARRIVAL_COUNTS, "{0} lost, {1} duplicated", "потеряно: {0}, дубликатов: {1}") \
+	X(ARRIVAL_LOST, "{0} lost", "потеряно: {0}") \
+	X(ARRIVAL_DUPLICATED, "{0} duplicated", "дубликатов: {0}") \
 	X(ARRIVAL_UNVERIFIED, "{0} not verified", "не проверено: {0}") \
 	X(ARRIVAL_REFUSED, "{0} refused, of which {1} arrived", "отклонено: {0}, из них дошло: {1}") \
 	X(ARRIVAL_UNKNOWN, "{0} without a response, of which {1} arrived", "без ответа: {0}, из них дошло: {1}") \
@@ -24,7 +24,7 @@
 	X(ARRIVAL_NEAR, "{0}; nearest fault: {1}", "{0}; ближайший сбой: {1}") \
 	X(ARRIVAL_NO_FAULT, "{0}; no fault was near", "{0}; сбоев в это время не было") \
 	X(ARRIVAL_EXAMPLE, "{0}; the first id is {1}", "{0}; первый идентификатор: {1}") \
-	X(ARRIVAL_MORE, "and {0} more in `kchaos report`", "и ещё {0} в `kchaos report`") \
+	X(ARRIVAL_MORE, "and {0} more at other times", "и ещё {0} в другое время") \
 	X(ARRIVAL_STAGE, "{0}: {1} of {2} accepted {2:id|ids} found, {3} {3:duplicate|duplicates}", \
 	  "{0}: найдено {1} из {2} принятых, дубликатов: {3}") \
 	X(ARRIVAL_ALL_REPEATED, "{0} has each id at least {1} times; if that is correct, give this stage `times: {1}`", \
@@ -39,6 +39,8 @@
 	X(ARRIVAL_STILL_MOVING, "ids of {0} were still arriving when the wait ended after {1}", \
 	  "идентификаторы нагрузки {0} ещё поступали, когда ожидание закончилось через {1}") \
 	X(ARRIVAL_NONE_ACCEPTED, "no request of {0} was accepted", "ни один запрос нагрузки {0} не принят") \
+	X(ARRIVAL_NOT_FOLLOWED, "what became of the requests of {0} was not checked: it has no `arrives`", \
+	  "судьба запросов нагрузки {0} не проверялась: у неё нет `arrives`") \
 	X(ARRIVAL_LOST_OF, "{0} of {1} accepted {1:request|requests} of {2} lost", "потеряно принятых запросов нагрузки {2}: {0} из {1}") \
 	X(ARRIVAL_DUPLICATED_OF, "{0} {0:duplicate|duplicates} of {1} {1:request|requests} of {2}", \
 	  "{0} {0:дубликат|дубликата|дубликатов} на {1} {1:запрос|запроса|запросов} нагрузки {2}") \

@@ -3,6 +3,7 @@
 #include "analyse/active_faults.h"
 #include "analyse/losses.h"
 #include "base/format.h"
+#include "report/arrival_story.h"
 
 #include <inttypes.h>
 
@@ -234,8 +235,12 @@ struct sentences story_other_records(const struct findings *f)
 				&all, SENTENCE_DETAIL,
 				sentence_broken_transaction(f, &x->first_broken[k]));
 	}
-	if (f->foreign)
-		sentences_add(&all, 0, MESSAGE(FOREIGN, message_number(f->foreign)));
+	story_add_arrivals(&all, f, true);
+	sentences_add(&all, 0, arrival_unchecked_remark(f));
+	if (unchecked_foreign_records(f))
+		sentences_add(
+			&all, 0,
+			MESSAGE(FOREIGN, message_number(unchecked_foreign_records(f))));
 	return all;
 }
 

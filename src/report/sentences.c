@@ -8,6 +8,7 @@
 #include "expect/table.h"
 #include "messages/labels.h"
 #include "model/kafka_error.h"
+#include "report/arrival_story.h"
 #include "report/records_story.h"
 
 #include <inttypes.h>
@@ -546,6 +547,8 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 	if (strcmp(x->kind, "lost") == 0)
 		for (size_t i = 0; i < t->f.n_reconciliations; i++)
 			verdict_print_lost(&p, &t->f.reconciliations[i]);
+	if (strcmp(x->kind, "lost") == 0 || strcmp(x->kind, "duplicated") == 0)
+		arrivals_append_lines(&t->f, out);
 	verdict_print_failed_actions(&p);
 	verdict_print_next_steps(&p, j);
 }

@@ -1,5 +1,7 @@
 #include "report/whole_cluster.h"
 
+#include "report/arrival_story.h"
+
 enum { REMEDIES_SHOWN = 3 };
 
 /* ---- partitions ---- */
@@ -82,17 +84,19 @@ static bool run_has_application(const struct run_header *h)
 struct sentences story_not_checked(const struct findings *f)
 {
 	const struct cluster_design *d = &f->design;
+	struct text_list topics = unchecked_other_topics(f);
+	uint64_t foreign = unchecked_foreign_records(f);
 	struct sentences all = {0};
 
-	if (f->foreign)
+	if (foreign)
 		sentences_add(&all, 0,
-			      MESSAGE(UNCHECKED_FOREIGN, message_number(f->foreign)));
-	else if (!d->other_topics.len && run_has_application(&f->run->header))
+			      MESSAGE(UNCHECKED_FOREIGN, message_number(foreign)));
+	else if (!topics.len && !f->n_arrivals && run_has_application(&f->run->header))
 		sentences_add(&all, 0, MESSAGE_PLAIN(UNCHECKED_APPLICATION));
-	if (d->other_topics.len)
-		sentences_add(
-			&all, 0,
-			MESSAGE(UNCHECKED_TOPICS, message_of_names(&d->other_topics)));
+	if (topics.len)
+		sentences_add(&all, 0,
+			      MESSAGE(UNCHECKED_TOPICS, message_of_names(&topics)));
+	text_list_release(&topics);
 	if (f->end_ns > f->begin_ns && !partitions_were_observed(f))
 		sentences_add(&all, 0, MESSAGE_PLAIN(UNKNOWN_PARTITIONS));
 	for (size_t i = 0; i < d->n_unknown; i++)

@@ -128,6 +128,11 @@ void running_check_served(struct running_scenario *r, int phase); /* it has ende
 /* Runs the user's commands under `expect` of a phase, or of the run (NO_PHASE). -1 only if the run must stop now. */
 int running_checks(struct running_scenario *r, int phase, struct err *e);
 
+/* ---- run_arrivals.c ---- */
+
+/* Waits until the applications have drained, and records where the ids of requests are. */
+int running_await_arrivals(struct running_scenario *r, struct err *e);
+
 /* ---- replicas.c ---- */
 
 /* Waits until every replica is in sync. After a time limit it logs a warning, and the run continues. */

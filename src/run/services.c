@@ -14,18 +14,51 @@ void service_watch_release(struct service_watch *w)
 	ids_release(&w->warned);
 }
 
-/* The service that the workload sends requests to, or NULL. */
-static const struct node *workload_service(const struct service_watch *w,
-					   const struct workload_plan *workload,
-					   int *out_port)
+static const struct node *url_service(const struct topology *t, const char *url,
+				      int *out_port)
 {
 	struct http_target to = {{0}, 0};
 
-	if (workload_operation(workload) != OPERATION_HTTP ||
-	    http_target_parse(workload->target, &to))
+	if (http_target_parse(url, &to))
 		return NULL;
 	*out_port = to.port;
-	return topology_any_by_name(cluster_topology(w->cluster), to.host);
+	return topology_any_by_name(t, to.host);
+}
+
+/* The service of stage `i`, or with n_arrives the one that the workload sends requests to; or NULL. */
+static const struct node *workload_service(const struct service_watch *w,
+					   const struct workload_plan *workload, size_t i,
+					   int *out_port)
+{
+	const struct topology *t = cluster_topology(w->cluster);
+	const struct stage_plan *s = i < workload->n_arrives ? &workload->arrives[i]
+							     : NULL;
+
+	*out_port = 0;
+	if (!s)
+		return workload_operation(workload) == OPERATION_HTTP
+			       ? url_service(t, workload->target, out_port)
+			       : NULL;
+	if (s->kind == STAGE_URL)
+		return url_service(t, s->target, out_port);
+	return s->service ? topology_any_by_name(t, s->service) : NULL;
+}
+
+static int workload_require_services(const struct service_watch *w,
+				     const struct workload_plan *workload, struct err *e)
+{
+	for (size_t i = 0; i <= workload->n_arrives; i++) {
+		int port;
+		const struct node *n = workload_service(w, workload, i, &port);
+
+		if (n && n->left_out)
+			return err_set(e, CODE_NODE_UNKNOWN,
+				       "workload '%s': service '%s' is left out: %s",
+				       workload->name, n->name, n->left_out);
+		if (n)
+			cluster_require_service(w->cluster, n, port);
+	}
+	return 0;
 }
 
 static void require_selected(const struct service_watch *w, const char *text)
@@ -68,17 +101,9 @@ int service_watch_require(const struct service_watch *w, struct err *e)
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		require_of_actions(w, w->plan->phases[i].actions,
 				   w->plan->phases[i].n_actions);
-	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		int port = 0;
-		const struct node *n = workload_service(w, &w->plan->workloads[i], &port);
-
-		if (n && n->left_out)
-			return err_set(e, CODE_NODE_UNKNOWN,
-				       "workload '%s': service '%s' is left out: %s",
-				       w->plan->workloads[i].name, n->name, n->left_out);
-		if (n)
-			cluster_require_service(w->cluster, n, port);
-	}
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		if (workload_require_services(w, &w->plan->workloads[i], e) < 0)
+			return -1;
 	return 0;
 }
 
@@ -88,8 +113,9 @@ static const char *service_first_workload(const struct service_watch *w,
 	int port;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		if (workload_service(w, &w->plan->workloads[i], &port) == n)
-			return w->plan->workloads[i].name;
+		for (size_t k = 0; k <= w->plan->workloads[i].n_arrives; k++)
+			if (workload_service(w, &w->plan->workloads[i], k, &port) == n)
+				return w->plan->workloads[i].name;
 	return NULL;
 }
 

@@ -200,6 +200,8 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 			CODE_UNANSWERED, "run",
 			"%lld records were not acknowledged, so their outcome is unknown",
 			(long long)given_up);
+	if (running_await_arrivals(r, e) < 0)
+		return -1;
 	if (teardown_read_back(r, e) < 0 || running_compare_replicas(r, e) < 0)
 		return -1;
 	return running_checks(r, NO_PHASE, e);

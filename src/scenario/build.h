@@ -33,6 +33,7 @@ extern const struct field topic_fields[];
 extern const struct field produce_fields[];
 extern const struct field consume_fields[];
 extern const struct field request_fields[];
+extern const struct field stage_fields[];
 extern const struct field value_fields[];
 extern const struct field transactional_fields[];
 extern const struct field phase_fields[];
@@ -112,6 +113,9 @@ void read_workloads(struct build *b, const struct ynode *map);
 /* workload_requests.c: `map` has the key `ask`. */
 void read_request_workload(struct build *b, const struct ynode *map, const char *what,
 			   struct workload_plan *w);
+/* workload_ids.c: `headers` and `arrives`, after the other keys of a request to an application. */
+void read_request_ids(struct build *b, const struct ynode *map, const struct params *p,
+		      struct workload_plan *w);
 /* workload_perf.c: `records` of a workload that writes, and what only the whole file can tell of it. */
 void read_perf_workload(struct build *b, const struct ynode *map, const struct params *p,
 			struct workload_plan *w);

@@ -1,4 +1,4 @@
-/* check_urls.c - a URL whose host is meant to be a service of the Compose file, and is none. */
+/* check_urls.c - a URL or a stage that is meant to name a service of the Compose file, and names none. */
 #include "scenario/scenario.h"
 
 #include "model/http_target.h"
@@ -11,8 +11,8 @@ static bool url_host_can_be_elsewhere(const char *host)
 	       http_host_is_known(host);
 }
 
-static void url_report_host(const struct ynode *at, const char *host,
-			    const struct topology *t, struct diags *d)
+static void url_report_service(const struct ynode *at, const char *name, bool is_host,
+			       const struct topology *t, struct diags *d)
 {
 	struct strbuf names = STRBUF_INIT;
 	const struct node *n;
@@ -20,30 +20,52 @@ static void url_report_host(const struct ynode *at, const char *host,
 	for (size_t i = 0; (n = topology_each(t, i)); i++)
 		strbuf_addf(&names, "%s%s", i ? ", " : "", n->name);
 	diags_report(d, CODE_NODE_UNKNOWN, at,
-		     "no service is called '%.60s', and this machine does not know the "
-		     "name either; the services are %s",
-		     host, strbuf_text(&names));
+		     "no service is called '%.60s'%s; the services are %s", name,
+		     is_host ? ", and this machine does not know the name either" : "",
+		     strbuf_text(&names));
 	strbuf_release(&names);
+}
+
+/* `map` has the key `url`. */
+static bool url_check(const struct ynode *map, const char *url, const struct topology *t,
+		      struct diags *d)
+{
+	struct http_target to;
+
+	if (!url || http_target_parse(url, &to) || topology_any_by_name(t, to.host) ||
+	    url_host_can_be_elsewhere(to.host))
+		return true;
+	url_report_service(ynode_get(map, "url"), to.host, true, t, d);
+	return false;
+}
+
+static bool stage_check_service(const struct ynode *map, const struct stage_plan *s,
+				const struct topology *t, struct diags *d)
+{
+	if (s->kind == STAGE_URL)
+		return url_check(map, s->target, t, d);
+	if (!s->service || topology_any_by_name(t, s->service))
+		return true;
+	url_report_service(ynode_get(map, "in"), s->service, false, t, d);
+	return false;
 }
 
 int scenario_check_urls(const struct scenario *s, const struct topology *t,
 			struct diags *d)
 {
 	const struct ynode *workloads = ynode_get(s->doc.root, "workloads");
-	int rc = 0;
+	bool ok = true;
 
 	for (size_t i = 0; i < s->plan.n_workloads; i++) {
 		const struct workload_plan *w = &s->plan.workloads[i];
-		struct http_target to;
+		const struct ynode *map = ynode_get(workloads, w->name);
+		const struct ynode *stages = ynode_get(map, "arrives");
 
-		if (w->kind != WORKLOAD_REQUEST || w->ask != OPERATION_HTTP ||
-		    !w->target || http_target_parse(w->target, &to) ||
-		    topology_any_by_name(t, to.host) ||
-		    url_host_can_be_elsewhere(to.host))
-			continue;
-		url_report_host(ynode_get(ynode_get(workloads, w->name), "url"), to.host,
-				t, d);
-		rc = -1;
+		if (workload_operation(w) == OPERATION_HTTP)
+			ok &= url_check(map, w->target, t, d);
+		for (size_t k = 0; k < w->n_arrives; k++)
+			ok &= stage_check_service(stages->items[k].value, &w->arrives[k],
+						  t, d);
 	}
-	return rc;
+	return ok ? 0 : -1;
 }

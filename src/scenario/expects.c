@@ -274,6 +274,12 @@ static bool expect_check_transactions(const struct expect_parser *r,
 		r, r->row->name, "no workload has '%s': there is nothing to check", key);
 }
 
+static bool expect_can_count_ids(const struct expect_parser *r)
+{
+	return strcmp(r->row->name, "lost") == 0 ||
+	       strcmp(r->row->name, "duplicated") == 0;
+}
+
 static bool expect_check_workload(struct expect_parser *r)
 {
 	bool ok = true;
@@ -286,6 +292,13 @@ static bool expect_check_workload(struct expect_parser *r)
 	if (field_find(r->row->fields, "plane"))
 		return expect_set_operation(r, w) && expect_check_partition(r, w) &&
 		       expect_check_node(r);
+	if (w && expect_can_count_ids(r) &&
+	    operation_is_of_application(workload_operation(w)))
+		return workload_has_ids(w) ||
+		       expect_report_error(
+			       r, "workload",
+			       "workload '%s' has no 'arrives': nothing could be seen to be %s",
+			       w->name, r->row->name);
 	if (w && is_count && w->kind != WORKLOAD_PRODUCE)
 		return expect_report_error(
 			r, "workload", "workload '%s' writes nothing that could be %s",

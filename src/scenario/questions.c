@@ -54,7 +54,7 @@ static bool answer_target_exists(const struct plan *p, enum answer_of of,
 		return (w && workload_has_due_times(w)) ||
 		       (!w && is_plane_measured(p, name));
 	case OF_WORKLOAD: return w;
-	case OF_WRITER: return w && w->kind == WORKLOAD_PRODUCE;
+	case OF_WRITER: return w && (w->kind == WORKLOAD_PRODUCE || workload_has_ids(w));
 	case OF_READER: return w && w->kind == WORKLOAD_CONSUME && w->group;
 	case OF_TOPIC: return plan_topic(p, name);
 	case OF_NODE: return *name;

@@ -4,9 +4,11 @@
 #include "base/secret.h"
 #include "base/word_list.h"
 #include "model/http_target.h"
+#include "model/request_id.h"
 #include "yaml/secret_scan.h"
 
 #include <ctype.h>
+#include <strings.h>
 
 /* Other keys take names, numbers and paths, which the analysis needs expanded. */
 #define KEYS_OF_NAMES    "topics workloads hosts place"
@@ -42,6 +44,29 @@ static bool is_written_secret(const struct yentry *e)
 static void scan_settings(struct scenario_scan *s, const struct ynode *map)
 {
 	yaml_foreach (e, map) {
+		secret_scan_setting(&s->scan, e->key->text, e->value->text);
+		if (is_written_secret(e))
+			yaml_hide(s->doc, e->value);
+	}
+}
+
+/* Any other header may be a credential. */
+static bool header_is_public(const struct yentry *e)
+{
+	const char *value = e->value->text;
+
+	return !has_variable(value) && (strcasecmp(e->key->text, "Content-Type") == 0 ||
+					strcasecmp(e->key->text, "Accept") == 0 ||
+					strcmp(value, id_placeholder(ID_TEXT)) == 0 ||
+					strcmp(value, id_placeholder(ID_UUID)) == 0 ||
+					strcmp(value, id_placeholder(ID_NUMBER)) == 0);
+}
+
+static void scan_headers(struct scenario_scan *s, const struct ynode *map)
+{
+	yaml_foreach (e, map) {
+		if (header_is_public(e))
+			continue;
 		secret_scan_setting(&s->scan, e->key->text, e->value->text);
 		if (is_written_secret(e))
 			yaml_hide(s->doc, e->value);
@@ -111,6 +136,10 @@ static void scan_value(struct scenario_scan *s, const char *key, struct ynode *n
 	}
 	if (ynode_is_map(n) && word_list_has(KEYS_OF_SETTINGS, key)) {
 		scan_settings(s, n);
+		return;
+	}
+	if (ynode_is_map(n) && strcmp(key, "headers") == 0) {
+		scan_headers(s, n);
 		return;
 	}
 	yaml_foreach (e, n) {

@@ -8,6 +8,8 @@ static const struct bound ask_bounds[] = {
 	{"partition", 0, 9999, "0 to 9999"},
 	{"every", 50 * NS_PER_MS, 60 * NS_PER_S, "50ms to 60s"},
 	{"timeout", 50 * NS_PER_MS, 60 * NS_PER_S, "50ms to 60s"},
+	{"drain_quiet", NS_PER_S, 3600 * NS_PER_S, "1s to 1h"},
+	{"drain_timeout", NS_PER_S, INT64_C(24) * 3600 * NS_PER_S, "1s to 24h"},
 	{"late_after", 10 * NS_PER_MS, 60 * NS_PER_S, "10ms to 60s"},
 	{0},
 };
@@ -71,8 +73,11 @@ static const struct {
 	const char *key;
 	bool http, command;
 } application_keys[] = {
-	{"url", true, false},    {"method", true, false},  {"body", true, false},
-	{"status", true, false}, {"command", false, true}, {"contains", true, true},
+	{"url", true, false},        {"method", true, false},
+	{"body", true, false},       {"status", true, false},
+	{"command", false, true},    {"contains", true, true},
+	{"headers", true, false},    {"arrives", true, true},
+	{"drain_quiet", true, true}, {"drain_timeout", true, true},
 };
 
 static void request_check_keys(struct build *b, const struct ynode *map,
@@ -163,8 +168,10 @@ static void request_read_application(struct build *b, const struct ynode *map,
 		request_read_http(b, map, p, w);
 	else if (w->ask == OPERATION_COMMAND)
 		request_read_command(b, map, p, w);
-	if (operation_is_of_application(w->ask))
-		w->contains = copy_param(p, "contains");
+	if (!operation_is_of_application(w->ask))
+		return;
+	w->contains = copy_param(p, "contains");
+	read_request_ids(b, map, p, w);
 }
 
 void read_request_workload(struct build *b, const struct ynode *map, const char *what,

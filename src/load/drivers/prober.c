@@ -86,10 +86,10 @@ static int32_t prober_target(const struct prober *a, int64_t n)
 	return (int32_t)(n % a->parts);
 }
 
-static void prober_write_row(struct prober *a, struct produced *row)
+/* Before the request is sent, because its id has this number. */
+static uint32_t prober_take_seq(const struct prober *a)
 {
-	row->seq = (uint32_t)atomic_fetch_add(&a->client->team->next_seq, 1);
-	stream_produced(a->client->rows, row);
+	return (uint32_t)atomic_fetch_add(&a->client->team->next_seq, 1);
 }
 
 /* Sends a request, waits for the response and writes the row. */
@@ -99,6 +99,7 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 	int64_t sent = control_now(a->control);
 	struct produced row = {.due_ns = due_ns,
 			       .sent_ns = sent,
+			       .seq = prober_take_seq(a),
 			       .partition = prober_target(a, n),
 			       .warm = warm};
 	struct request_result answer;
@@ -106,6 +107,7 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 	counter_increment(&a->client->counters->sent);
 	counter_set(&a->client->counters->lag_ns, sent - due_ns);
 	counter_set(&a->client->counters->oldest_due_ns, due_ns);
+	a->ask.seq = row.seq;
 	request_run(&a->ask, row.partition, sent + a->plan->timeout_ns, &answer);
 	counter_set(&a->client->counters->oldest_due_ns, NEVER);
 	client_count_outcome(a->client->counters, answer.outcome, answer.error,
@@ -114,7 +116,7 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 	row.offset = answer.offset;
 	row.error = (int16_t)answer.error;
 	row.outcome = (uint8_t)answer.outcome;
-	prober_write_row(a, &row);
+	stream_produced(a->client->rows, &row);
 	return answer;
 }
 
@@ -127,13 +129,14 @@ static void prober_write_missed(struct prober *a, int64_t n, int64_t due_ns,
 			       .sent_ns = due_ns,
 			       .done_ns = done_ns,
 			       .offset = -1,
+			       .seq = prober_take_seq(a),
 			       .partition = prober_target(a, n),
 			       .error = REQUEST_NEVER_SENT,
 			       .outcome = OUTCOME_REJECTED};
 
 	counter_increment(&a->client->counters->sent);
 	counter_increment(&a->client->counters->rejected);
-	prober_write_row(a, &row);
+	stream_produced(a->client->rows, &row);
 }
 
 /* ---- its thread ---- */
@@ -218,6 +221,8 @@ static int prober_open(struct client *c, struct err *e)
 			     .parts = prober_count_targets(c->control, c->plan)};
 	atomic_store(&c->cold, a->parts);
 	request_client_open(&a->ask, c->control, c->plan, a->place);
+	a->ask.ids = (struct id_series){c->plan->id_form, c->control->run_id,
+					(size_t)(c->plan - c->control->plan->workloads)};
 	return 0;
 }
 

@@ -33,6 +33,7 @@
 #include "kafka/client/call.h"
 #include "load/control.h"
 #include "model/ledger.h"
+#include "model/request_id.h"
 
 struct request_result {
 	enum outcome outcome;
@@ -47,10 +48,13 @@ struct request_client {
 	struct kconn *
 		conns; /* to the brokers that get requests; none: the request uses librdkafka */
 	size_t n_conns;
-	size_t at;                       /* index of the broker to try first */
-	bool leftover;                   /* admin: its topic may still exist */
-	char *own;                       /* admin: its topic; group: its name */
-	int64_t count;                   /* group: number of commits */
+	size_t at;     /* index of the broker to try first */
+	bool leftover; /* admin: its topic may still exist */
+	char *own;     /* admin: its topic; group: its name */
+	int64_t count; /* group: number of commits */
+	/* http, command: the ids of its workload, and the number of the next request */
+	struct id_series ids;
+	uint32_t seq;
 	bool is_final;                   /* it does not end early any more */
 	struct request_http *http;       /* NULL: another kind */
 	struct request_command *command; /* NULL: another kind */

@@ -101,6 +101,15 @@ static void command_answer(const struct request_client *a, int code,
 	out->offset = code;
 }
 
+static bool command_start(const struct request_client *a, int output, pid_t *pid)
+{
+	char *script = request_id_fill(a->plan->target, &a->ids, a->seq);
+	int rc = spawn_shell(script, a->command->env, output, pid);
+
+	free(script);
+	return rc == 0;
+}
+
 static void request_command_run(struct request_client *a, const int ends[2],
 				int64_t until_ns, struct request_result *out)
 {
@@ -108,8 +117,7 @@ static void request_command_run(struct request_client *a, const int ends[2],
 	pid_t pid;
 	int code;
 
-	if (fcntl(ends[0], F_SETFL, O_NONBLOCK) < 0 ||
-	    spawn_shell(a->plan->target, a->command->env, ends[1], &pid) != 0) {
+	if (fcntl(ends[0], F_SETFL, O_NONBLOCK) < 0 || !command_start(a, ends[1], &pid)) {
 		out->outcome = OUTCOME_REJECTED; /* nothing was run */
 		out->error = NO_RESOURCE;
 		(void)close(ends[1]);

@@ -96,12 +96,38 @@ static void http_answer(const struct request_client *a, const struct web_respons
 	out->offset = r->status;
 }
 
+/* Sends the request with its id. */
+static struct web_response http_send(const struct request_client *a, struct web_request q)
+{
+	const struct params *planned = &a->plan->headers;
+	char *url = request_id_fill(a->plan->target, &a->ids, a->seq);
+	char *body = request_id_fill(a->plan->body, &a->ids, a->seq);
+	struct text_list headers = {0};
+	struct web_response r;
+
+	for (size_t i = 0; i < planned->len; i++) {
+		char *value = request_id_fill(planned->item[i].text, &a->ids, a->seq);
+		char *line = xasprintf("%s: %s", planned->item[i].name, value);
+
+		text_list_add(&headers, line);
+		free(line);
+		free(value);
+	}
+	q.url = url;
+	q.body = body;
+	q.headers = &headers;
+	r = web_client_request(a->http->web, &q);
+	text_list_release(&headers);
+	free(body);
+	free(url);
+	return r;
+}
+
 void request_http(struct request_client *a, int64_t until_ns, struct request_result *out)
 {
 	struct request_http *h = a->http;
 	struct web_request q = {.method = a->plan->method,
-				.url = a->plan->target,
-				.body = a->plan->body,
+				.is_sent_once = a->ids.form != ID_NONE,
 				.must_end = request_http_must_end,
 				.arg = a};
 	struct web_response r;
@@ -115,7 +141,7 @@ void request_http(struct request_client *a, int64_t until_ns, struct request_res
 		}
 	}
 	q.timeout_ns = until_ns - control_now(a->control);
-	r = web_client_request(h->web, &q);
+	r = http_send(a, q);
 	if (r.outcome == WEB_ANSWERED) {
 		http_answer(a, &r, out);
 		return;

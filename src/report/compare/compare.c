@@ -221,6 +221,14 @@ static void compare_list_unmeasured(struct comparison *c, size_t run)
 					     "workload '%s' of %s was not measured: "
 					     "acks=0 acknowledges nothing",
 					     p->workloads[i].name, LETTER(run));
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (operation_is_of_application(workload_operation(&p->workloads[i])) &&
+		    !workload_has_ids(&p->workloads[i]))
+			compare_add_unshared(
+				c,
+				"workload '%s' of %s has no `arrives`: an application that "
+				"loses requests may look better",
+				p->workloads[i].name, LETTER(run));
 	for (size_t i = 0; i < p->n_phases; i++)
 		if (!f->phases[i].begun)
 			compare_add_unshared(c, "phase '%s' of %s did not start",

@@ -1,6 +1,7 @@
 /* metrics.c - the numbers of runs that are compared, each with its error interval, and why it may be uncertain. */
 #include "report/compare/parts.h"
 
+#include "analyse/arrivals.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/compare/interval.h"
@@ -206,10 +207,21 @@ static const struct scheduled_load *demand_of(const struct metric_scope *s)
 
 /* ---- doubts ---- */
 
+static const struct arrival_finding *metric_arrivals(const struct metric_scope *s)
+{
+	return findings_arrivals(findings_of(s), (size_t)s->workload);
+}
+
+/* An application that answers without keeping what it accepts is fast, and always there. */
 static const char *load_caveat(const struct metric_scope *s)
 {
 	const struct scheduled_load *d = demand_of(s);
+	const struct arrival_finding *ids = metric_arrivals(s);
 
+	if (ids && ids->lost)
+		return "it lost requests";
+	if (ids && ids->doubt.en)
+		return "ids not verified";
 	if (d->saturated || d->worst_lag_ns > metric_workload_plan(s)->late_after_ns)
 		return "the generator lagged";
 	return scope_caveat(s);
@@ -426,6 +438,21 @@ static struct value metric_lost_records(const struct metric_scope *s)
 	return v;
 }
 
+/* None, or some, as above. */
+static struct value metric_ids(const struct metric_scope *s)
+{
+	const struct arrival_finding *a = metric_arrivals(s);
+	uint64_t n;
+
+	if (!a)
+		return value_none;
+	memcpy(&n, (const char *)a + s->of, sizeof(n));
+	if (n == 0)
+		return value_of_count(0, a->doubt.en ? "ids not verified" : NULL);
+	return value_between(1, (double)n, (double)INFINITY, xstrdup(COUNT_TEXT(n)),
+			     NULL);
+}
+
 /* The member at `of` of a finding; NULL: there is none. */
 static struct value metric_count(const struct metric_scope *s, const void *finding)
 {
@@ -472,6 +499,10 @@ static struct value metric_no_commit(const struct metric_scope *s)
 #define TRANSACTIONS(member) offsetof(struct transactions_finding, member)
 const struct metric reconciliation_metrics[] = {
 	{"acknowledged and lost", SENSE_LESS, metric_lost_records, 0},
+	{"accepted and lost", SENSE_LESS, metric_ids,
+	 offsetof(struct arrival_finding, lost)},
+	{"ids duplicated", SENSE_CHANCE, metric_ids,
+	 offsetof(struct arrival_finding, duplicated)},
 	{"duplicated", SENSE_CHANCE, metric_records, RECORDS(duplicated)},
 	{"reordered", SENSE_CHANCE, metric_records, RECORDS(reordered)},
 	{"of unknown fate", SENSE_CHANCE, metric_unknown_outcomes, 0},

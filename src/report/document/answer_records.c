@@ -1,4 +1,5 @@
 /* answer_records.c - answers about the records, their replicas, and the expectations. */
+#include "report/arrival_story.h"
 #include "report/document/answers.h"
 #include "report/records_story.h"
 
@@ -118,6 +119,13 @@ enum verdict records_verdict(const struct writer *w, const struct answer_query *
 		    question_means(w, q, ANSWER_RECONCILIATION, s->workload))
 			n[reconciliation_verdict(w->f, s, strict)]++;
 	}
+	for (size_t i = 0; (of_records || !of_replicas) && i < w->f->n_arrivals; i++) {
+		const struct arrival_finding *a = &w->f->arrivals[i];
+
+		if (!of_records ||
+		    question_means(w, q, ANSWER_RECONCILIATION, a->workload))
+			n[arrival_verdict(a, strict)]++;
+	}
 	if (of_replicas)
 		n[replicas_verdict(&w->f->replicas)]++;
 	return n[VERDICT_FAIL]                               ? VERDICT_FAIL
@@ -170,6 +178,10 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 	}
 	if (intact.len)
 		w_say(w, MSG_R_INTACT, VALUES(w_number(w, acked), w_names(w, &intact)));
+	for (size_t i = 0; i < w->f->n_arrivals; i++)
+		if (question_means(w, q, ANSWER_RECONCILIATION,
+				   w->f->arrivals[i].workload))
+			w_say_all(w, story_arrival(w->f, &w->f->arrivals[i], false));
 	if (n_asked)
 		records_write_table(w, q);
 }

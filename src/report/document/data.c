@@ -11,7 +11,7 @@ void write_data(struct writer *w)
 	w_paragraph(w, w->f->settled ? MSG_DATA_METHOD : MSG_DATA_UNREAD, NULL);
 	if (w->f->n_reconciliations)
 		w_table(w, &t);
-	else
+	else if (!w->f->n_arrivals)
 		w_paragraph(w, MSG_DATA_NO_WRITERS, NULL);
 	table_clear(&t);
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)

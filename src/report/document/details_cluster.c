@@ -1,4 +1,5 @@
 /* details_cluster.c - the details of answers about the cluster and its data. */
+#include "report/arrival_story.h"
 #include "report/cluster_story.h"
 #include "report/document/sections.h"
 
@@ -72,4 +73,7 @@ void details_reconciliation(struct writer *w, const struct answer_query *q)
 		if (answer_means(w, q, w->f->reconciliations[i].workload))
 			w_sentences(w, story_reconciliation(
 					       w->f, &w->f->reconciliations[i], true));
+	for (size_t i = 0; i < w->f->n_arrivals; i++)
+		if (answer_means(w, q, w->f->arrivals[i].workload))
+			w_sentences(w, story_arrival(w->f, &w->f->arrivals[i], true));
 }

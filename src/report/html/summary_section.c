@@ -1,4 +1,5 @@
 /* summary_section.c - above the timeline: verdict and expectations; below it: figures and story. */
+#include "report/arrival_story.h"
 #include "report/exit_story.h"
 #include "report/html/html.h"
 #include "report/sentences.h"
@@ -112,6 +113,19 @@ static void summary_write_lost_records(const struct page *p)
 	strbuf_release(&of);
 }
 
+static void summary_write_lost_ids(const struct page *p)
+{
+	for (size_t i = 0; i < p->f->n_arrivals; i++) {
+		const struct arrival_finding *a = &p->f->arrivals[i];
+		struct message summary = arrival_summary(p->f, a);
+
+		summary_write_figure(p, W(p, LOST),
+				     a->lost || !a->doubt.en ? COUNT_TEXT(a->lost) : "?",
+				     page_message(p, &summary));
+		message_release(&summary);
+	}
+}
+
 static void summary_write_load_tests(const struct page *p)
 {
 	for (size_t i = 0; i < p->plan->n_workloads; i++) {
@@ -138,6 +152,7 @@ static void summary_write_all_figures(const struct page *p)
 	summary_write_outage(p);
 	summary_write_load_tests(p);
 	summary_write_lost_records(p);
+	summary_write_lost_ids(p);
 	if (p->f->observed)
 		summary_write_figure(p, W(p, ELECTIONS),
 				     COUNT_TEXT(p->f->controller_changes), NULL);
@@ -309,6 +324,8 @@ static void summary_write_caveats(const struct page *p)
 		sentences_add(
 			&all, SENTENCE_BAD,
 			story_loss_remark(p->f, &p->r->v, &p->f->reconciliations[i]));
+	story_add_arrivals(&all, p->f, false);
+	sentences_add(&all, SENTENCE_BAD, arrival_unchecked_remark(p->f));
 	if (unchecked.en)
 		sentences_add(&all, SENTENCE_BAD, MESSAGE(NOT_CHECKED, unchecked));
 	for (size_t i = 0; i < all.len; i++)

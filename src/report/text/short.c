@@ -3,6 +3,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "report/arrival_story.h"
 #include "report/char_timeline.h"
 #include "report/records_story.h"
 #include "report/story.h"
@@ -345,6 +346,23 @@ static void short_print_transactions(const struct text *t)
 	}
 }
 
+/* Right below the records of kchaos, which say nothing about those of an application. */
+static void short_print_arrivals(const struct text *t)
+{
+	struct message unchecked = arrival_unchecked_remark(t->f);
+	struct sentences all = {0};
+
+	if (unchecked.en && !t->f->cluster_too_small)
+		short_print_item(t, t->f->n_reconciliations ? "" : "records", "",
+				 unchecked.en, YELLOW);
+	message_release(&unchecked);
+	story_add_arrivals(&all, t->f, false);
+	for (size_t i = 0; i < all.len; i++)
+		short_print_item(t, i ? "" : "ids", "", all.at[i].text.en,
+				 all.at[i].flags & SENTENCE_BAD ? RED : "");
+	sentences_release(&all);
+}
+
 /* ---- the whole cluster ---- */
 
 static void short_print_cluster(const struct text *t, const struct verdicts *v)
@@ -487,6 +505,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_load_tests(&t);
 	short_print_records(&t, v);
 	short_print_transactions(&t);
+	short_print_arrivals(&t);
 	short_print_cluster(&t, v);
 	short_print_remarks(&t, v);
 	short_print_files(&t);

@@ -1,0 +1,33 @@
+/*
+ * drain.h - after the last phase: waits until an application has worked off the requests of one workload, and records
+ * which ids are at which stage.
+ *
+ * All stages are read again and again. The application has drained when nothing is missing and no count has changed
+ * for DRAIN_CALM_NS, or when none has changed for `drain_quiet`. Otherwise the wait ends after `drain_timeout`.
+ * Owner: the caller; drain_free(). Threads: one at a time. Fails: never; what could not be read is recorded.
+ */
+#ifndef ARRIVAL_DRAIN_H
+#define ARRIVAL_DRAIN_H
+
+#include "arrival/stage_reader.h"
+#include "record/writer.h"
+
+#define DRAIN_CALM_NS (2 * NS_PER_S)
+
+struct drain;
+
+/* `is_accepted`: by sequence number; it is taken. The others are borrowed. */
+struct drain *drain_new(const struct stage_context *context,
+			const struct workload_plan *plan, const struct id_series *series,
+			bool *is_accepted, size_t n_seqs);
+void drain_free(struct drain *d); /* takes NULL */
+
+/* Returns when the wait of each one is over, or when it is cancelled. */
+void drain_all(struct drain *const *all, size_t n);
+
+/* Writes a row for each id and stage. */
+void drain_write_rows(const struct drain *d, struct stream *rows);
+/* EVENT_ARRIVAL of a stage. Caller releases. */
+struct event drain_stage_event(const struct drain *d, size_t stage);
+
+#endif

@@ -1,0 +1,232 @@
+#include "arrival/stage_reader.h"
+
+#include "base/mem.h"
+#include "docker/web_client.h"
+#include "fault/host.h"
+#include "load/drivers/request_service.h"
+#include "load/topic_scan.h"
+#include "model/http_target.h"
+
+#define FIND_SERVICE_NS (5 * NS_PER_S)
+
+/* A record may have its id in key, value and headers, and is still one. */
+static void stage_on_id(void *arg, uint32_t seq)
+{
+	struct stage_reader *r = arg;
+
+	if (seq >= r->n_seqs || (r->last_record && r->last_record[seq] == r->read))
+		return;
+	if (r->last_record)
+		r->last_record[seq] = r->read;
+	r->counts[seq] += r->counts[seq] < UINT32_MAX;
+}
+
+void stage_reader_init(struct stage_reader *r, const struct stage_context *context,
+		       const struct stage_plan *plan, const struct id_series *series,
+		       size_t n_seqs)
+{
+	*r = (struct stage_reader){.context = context,
+				   .plan = plan,
+				   .counts = xcalloc(n_seqs + 1, sizeof(*r->counts)),
+				   .n_seqs = n_seqs};
+	id_search_init(&r->search, series, stage_on_id, r);
+	if (plan->kind != STAGE_TOPIC)
+		return;
+	r->topic = topic_scan_new(context->topology, context->clock, plan->target, true);
+	r->last_record = xcalloc(n_seqs + 1, sizeof(*r->last_record));
+}
+
+void stage_reader_release(struct stage_reader *r)
+{
+	topic_scan_free(r->topic);
+	free(r->last_record);
+	free(r->counts);
+}
+
+static bool stage_is_cancelled(const void *arg)
+{
+	const struct stage_reader *r = arg;
+
+	return atomic_load(r->context->cancel);
+}
+
+/* ---- a topic ---- */
+
+static void stage_search_part(struct stage_reader *r, const void *bytes, size_t n)
+{
+	id_search_feed(&r->search, bytes, n);
+	id_search_break(&r->search);
+}
+
+static void stage_on_record(void *arg, const struct kmessage *m)
+{
+	struct stage_reader *r = arg;
+	const void *header;
+	size_t len;
+
+	r->read++;
+	stage_search_part(r, m->key, m->key_len);
+	stage_search_part(r, m->value, m->value_len);
+	for (size_t i = 0; kmessage_header(m, i, &header, &len); i++)
+		stage_search_part(r, header, len);
+}
+
+static bool stage_may_continue(void *arg)
+{
+	return !stage_is_cancelled(arg);
+}
+
+static int stage_read_topic(struct stage_reader *r, int64_t timeout_ns, struct err *e)
+{
+	struct topic_scan_job job = {.record = stage_on_record,
+				     .may_continue = stage_may_continue,
+				     .arg = r,
+				     .until_ns = clock_now(r->context->clock) +
+						 timeout_ns};
+
+	return topic_scan_read(r->topic, &job, e);
+}
+
+bool stage_is_trimmed(const struct stage_reader *r)
+{
+	for (int p = 0; r->topic && p < topic_scan_partitions(r->topic); p++)
+		if (topic_scan_start(r->topic, p) > 0)
+			return true;
+	return false;
+}
+
+/* ---- a URL ---- */
+
+static void stage_on_bytes(void *arg, const char *bytes, size_t n)
+{
+	struct stage_reader *r = arg;
+
+	r->read += (int64_t)n;
+	id_search_feed(&r->search, bytes, n);
+}
+
+static const char *web_failure_text(enum web_outcome outcome)
+{
+	switch (outcome) {
+	case WEB_TIMED_OUT: return "there was no complete response in time";
+	case WEB_UNRESOLVED: return "its host has no address";
+	case WEB_NOT_CONNECTED: return "no connection could be made";
+	case WEB_TLS_FAILED: return "the TLS handshake failed";
+	case WEB_GARBLED: return "the response is not HTTP";
+	case WEB_ANSWERED:
+	case WEB_ENDED:
+	case WEB_LOST: break;
+	}
+	return "the connection ended before the response was complete";
+}
+
+static int stage_get(struct stage_reader *r, const char *via, int64_t timeout_ns,
+		     struct err *e)
+{
+	struct web_client *web = web_client_new();
+	struct web_response got = web_client_request(
+		web, &(struct web_request){.method = "GET",
+					   .url = r->plan->target,
+					   .via = via,
+					   .timeout_ns = timeout_ns,
+					   .must_end = stage_is_cancelled,
+					   .arg = r,
+					   .on_content = stage_on_bytes,
+					   .content_arg = r});
+
+	web_client_free(web);
+	if (got.outcome != WEB_ANSWERED)
+		return err_set(e, CODE_NOT_READ, "%s", web_failure_text(got.outcome));
+	/* 206 is only a part. */
+	if (got.status / 100 != 2 || got.status == 206)
+		return err_set(e, CODE_NOT_READ, "the status of the response is %d",
+			       got.status);
+	return 0;
+}
+
+static int stage_read_url(struct stage_reader *r, int64_t timeout_ns, struct err *e)
+{
+	const struct stage_context *c = r->context;
+	struct http_target to = {{0}, 0};
+	const struct node *n = http_target_parse(r->plan->target, &to)
+				       ? NULL
+				       : topology_any_by_name(c->topology, to.host);
+	struct request_service *service;
+	const char *via;
+	int rc;
+
+	if (!n)
+		return stage_get(r, NULL, timeout_ns, e);
+	service = request_service_new(c->topology, n, to.port, c->cancel);
+	via = request_service_find(service, FIND_SERVICE_NS);
+	rc = via ? stage_get(r, via, timeout_ns, e)
+		 : err_set(e, CODE_NOT_READ,
+			   "service '%s' does not run, or its port %d is not reachable",
+			   n->name, to.port);
+	request_service_free(service);
+	return rc;
+}
+
+/* ---- a command ---- */
+
+static int stage_run_command(struct stage_reader *r, int64_t timeout_ns, int *out_code,
+			     struct strbuf *errors, struct err *e)
+{
+	const struct stage_context *c = r->context;
+	const char *const argv[] = {"/bin/sh", "-c", r->plan->target, NULL};
+	const struct node *n;
+
+	if (!r->plan->service)
+		return host_run(&(struct host_job){.script = r->plan->target,
+						   .timeout_ns = timeout_ns,
+						   .cancel = c->cancel,
+						   .topology = c->topology,
+						   .on_stdout = stage_on_bytes,
+						   .arg = r},
+				out_code, errors, e);
+	n = topology_any_by_name(c->topology, r->plan->service);
+	if (!n)
+		return err_set(e, CODE_NOT_READ, "there is no service '%s'",
+			       r->plan->service);
+	return cluster_exec_streamed(
+		c->cluster, n,
+		&(struct streamed_command){argv, timeout_ns, stage_on_bytes, r}, out_code,
+		errors, e);
+}
+
+static int stage_read_command(struct stage_reader *r, int64_t timeout_ns, struct err *e)
+{
+	struct strbuf errors = STRBUF_INIT, tail = STRBUF_INIT;
+	int code = 0, rc = stage_run_command(r, timeout_ns, &code, &errors, e);
+
+	host_tail(&tail, strbuf_text(&errors));
+	if (rc == 0 && code != 0)
+		rc = err_set(e, CODE_NOT_READ, "exit code %d%s%s", code,
+			     tail.len ? ": " : "", strbuf_text(&tail));
+	strbuf_release(&errors);
+	strbuf_release(&tail);
+	return rc;
+}
+
+/* ---- any ---- */
+
+static void stage_forget(struct stage_reader *r)
+{
+	memset(r->counts, 0, r->n_seqs * sizeof(*r->counts));
+	r->read = 0;
+	id_search_break(&r->search);
+}
+
+int stage_read(struct stage_reader *r, int64_t timeout_ns, struct err *e)
+{
+	int rc;
+
+	if (r->plan->kind == STAGE_TOPIC)
+		return stage_read_topic(r, timeout_ns, e);
+	stage_forget(r);
+	rc = r->plan->kind == STAGE_URL ? stage_read_url(r, timeout_ns, e)
+					: stage_read_command(r, timeout_ns, e);
+	if (rc < 0)
+		stage_forget(r);
+	return rc;
+}

@@ -1,0 +1,137 @@
+/* results_arrivals.c - the tables of results.json for the ids of requests. */
+#include "model/request_id.h"
+#include "report/arrival_story.h"
+#include "report/json/results.h"
+
+/* A stage with what the plan says of it. */
+struct listed_stage {
+	const char *name, *kind, *topic;
+	struct arrival_stage_finding found;
+};
+
+#define STAGE(member) VALUE_AT(struct listed_stage, member)
+static const struct json_row arrival_stage_rows[] = {
+	{"name", STAGE(name), "as in the reports"},
+	{"kind", STAGE(kind), "topic, url or command"},
+	{"topic", VALUE_OR_NULL(struct listed_stage, topic), NULL},
+	{"observed", STAGE(found.is_observed), "it was read completely, and has ids"},
+	{"found", STAGE(found.found), "accepted ids that are there"},
+	{"lost", STAGE(found.lost),
+	 "accepted ids for which it is the first stage that lacks them"},
+	{"duplicated", STAGE(found.duplicated), "occurrences beyond `times`"},
+	JSON_ROW_END,
+};
+const struct json_table arrival_stage_table = {.name = "arrival_stage",
+					       .rows = arrival_stage_rows};
+
+static json_t *arrival_stages_json(const void *context, const void *finding)
+{
+	static const char *const kinds[] = {[STAGE_TOPIC] = "topic",
+					    [STAGE_URL] = "url",
+					    [STAGE_COMMAND] = "command"};
+	const struct arrival_finding *a = finding;
+	const struct results *r = context;
+	const struct workload_plan *w = &r->header.plan.workloads[a->workload];
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < w->n_arrives; i++) {
+		const struct stage_plan *s = &w->arrives[i];
+		struct message name = arrival_stage_name(w, i);
+		struct listed_stage stage = {name.en, kinds[s->kind],
+					     s->kind == STAGE_TOPIC ? s->target : NULL,
+					     a->stages[i]};
+
+		value_push(list,
+			   json_table_object(&arrival_stage_table, &stage, context));
+		message_release(&name);
+	}
+	return list;
+}
+
+/* A group with its texts. */
+struct listed_group {
+	const char *defect, *first_id;
+	struct arrival_group group;
+};
+
+#define GROUP(member) VALUE_AT(struct listed_group, member)
+static const struct json_row arrival_group_rows[] = {
+	{"defect", GROUP(defect), "lost or duplicated"},
+	{"stage", GROUP(group.stage),
+	 "index of the first stage that lacks them, or from which on they are duplicated"},
+	{"count", GROUP(group.count), NULL},
+	{"from_ns", GROUP(group.from_ns), "when the first one was sent"},
+	{"to_ns", GROUP(group.to_ns), "when the last one was sent"},
+	{"first_id", GROUP(first_id), NULL},
+	{"action", VALUE_KNOWN(struct listed_group, group.action),
+	 "index in `actions` of the nearest fault; null: none within 10 s"},
+	{"during_action", GROUP(group.is_during),
+	 "the fault was in effect while one of the requests was under way"},
+	JSON_ROW_END,
+};
+const struct json_table arrival_group_table = {.name = "arrival_group",
+					       .rows = arrival_group_rows};
+
+static json_t *arrival_groups_json(const void *context, const void *finding)
+{
+	const struct arrival_finding *a = finding;
+	const struct results *r = context;
+	struct id_series ids = {r->header.plan.workloads[a->workload].id_form,
+				r->header.run_id, a->workload};
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < a->n_groups; i++) {
+		const struct arrival_group *g = &a->groups[i];
+		char id[REQUEST_ID_MAX];
+		struct listed_group group = {
+			g->defect == ARRIVAL_LOST ? "lost" : "duplicated",
+			request_id_write(id, &ids, g->first_seq), *g};
+
+		value_push(list,
+			   json_table_object(&arrival_group_table, &group, context));
+	}
+	return list;
+}
+
+static json_t *arrival_workload_json(const void *context, const void *workload)
+{
+	const struct results *r = context;
+
+	return value_text(r->header.plan.workloads[*(const size_t *)workload].name);
+}
+
+#define ARRIVAL(member) VALUE_AT(struct arrival_finding, member)
+static const struct json_row arrival_rows[] = {
+	{"workload",
+	 VALUE_BY(struct arrival_finding, workload, "s", arrival_workload_json), NULL},
+	{"accepted", ARRIVAL(accepted), "requests that were served, warm-up included"},
+	{"refused", ARRIVAL(refused), "requests with another response"},
+	{"unknown", ARRIVAL(unknown), "requests without a response"},
+	{"lost", ARRIVAL(lost), "accepted, and missing at a stage"},
+	{"unverified", ARRIVAL(unverified),
+	 "accepted, and neither found at every stage nor known to be missing"},
+	{"duplicated", ARRIVAL(duplicated),
+	 "occurrences beyond `times` at the last stage"},
+	{"refused_found", ARRIVAL(refused_found), "refused, but found at a stage"},
+	{"unknown_found", ARRIVAL(unknown_found),
+	 "without a response, but found at a stage"},
+	{"stages", VALUE_MADE("[arrival_stage]", arrival_stages_json),
+	 "as under `arrives`"},
+	{"groups", VALUE_MADE("[arrival_group]", arrival_groups_json),
+	 "lost and duplicated ids by stage and fault"},
+	{"doubt", VALUE_OR_NULL(struct arrival_finding, doubt.en),
+	 "why more may be lost or duplicated; null: all was observed; the wording may change"},
+	{"code", VALUE_CODE(struct arrival_finding, doubt_code), "of the doubt"},
+	JSON_ROW_END,
+};
+const struct json_table arrival_table = {.name = "arrival", .rows = arrival_rows};
+
+json_t *arrivals_json(const void *context, const void *findings)
+{
+	const struct findings *f = findings;
+
+	if (!f->n_arrivals)
+		return NULL;
+	return json_table_list(&arrival_table, f->arrivals, f->n_arrivals,
+			       sizeof(*f->arrivals), context);
+}

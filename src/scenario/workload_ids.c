@@ -1,0 +1,191 @@
+/* workload_ids.c - the id that requests to an application carry, their `headers`, and the stages under `arrives`. */
+#include "scenario/build.h"
+
+#include "base/mem.h"
+#include "model/http_target.h"
+#include "model/request_id.h"
+
+#include <ctype.h>
+
+enum { STAGE_NAME_MAX = 40, KAFKA_TOPIC_MAX = 249 };
+
+static const struct bound stage_bounds[] = {{"times", 1, 1000, "1 to 1000"}, {0}};
+
+/* ---- headers ---- */
+
+static bool is_header_name(const char *name)
+{
+	for (const char *c = name; *c; c++)
+		if (!isalnum((unsigned char)*c) && !strchr("!#$%&'*+-.^_`|~", *c))
+			return false;
+	return *name;
+}
+
+static bool is_header_value(const char *value)
+{
+	for (const char *c = value; *c; c++)
+		if (iscntrl((unsigned char)*c) && *c != '\t')
+			return false;
+	return *value;
+}
+
+static void request_read_headers(struct build *b, const struct ynode *map,
+				 struct workload_plan *w)
+{
+	if (!ynode_is_map(map) || !read_count(b, map, MAX_ITEMS, "headers"))
+		return;
+	scenario_read_text_map(b, map, "'headers'", &w->headers);
+	yaml_foreach (e, map)
+		if (!is_header_name(e->key->text))
+			diags_report(b->diags, CODE_WRONG_VALUE, e->key,
+				     "'%.60s' is not the name of an HTTP header",
+				     e->key->text);
+		else if (params_get(&w->headers, e->key->text) &&
+			 !is_header_value(e->value->text))
+			diags_report(
+				b->diags, CODE_WRONG_VALUE, e->key,
+				"the value of header '%.60s' must be one line of text",
+				e->key->text);
+}
+
+/* ---- the placeholder ---- */
+
+static bool request_has_placeholder(const struct workload_plan *w, enum id_form form)
+{
+	for (size_t i = 0; i < w->headers.len; i++)
+		if (text_has_placeholder(w->headers.item[i].text, form))
+			return true;
+	return text_has_placeholder(w->target, form) ||
+	       text_has_placeholder(w->body, form);
+}
+
+static void request_find_id_form(struct build *b, const struct ynode *map,
+				 struct workload_plan *w)
+{
+	static const enum id_form forms[] = {ID_TEXT, ID_UUID, ID_NUMBER};
+
+	for (size_t i = 0; i < ARRAY_LEN(forms); i++) {
+		if (!request_has_placeholder(w, forms[i]))
+			continue;
+		if (w->id_form != ID_NONE)
+			diags_report(
+				b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "ask"),
+				"the request has both %s and %s; use one of them, as often as needed",
+				id_placeholder(w->id_form), id_placeholder(forms[i]));
+		w->id_form = forms[i];
+	}
+}
+
+/* ---- stages ---- */
+
+static void stage_check_target(struct build *b, const struct ynode *at,
+			       const struct stage_plan *s, enum id_form form)
+{
+	struct http_target to;
+	const char *wrong = s->kind == STAGE_URL ? http_target_parse(s->target, &to)
+						 : NULL;
+
+	if (text_has_placeholder(s->target, form))
+		diags_report(
+			b->diags, CODE_WRONG_VALUE, at,
+			"a stage has no %s: it is read as a whole, and must list all ids",
+			id_placeholder(form));
+	else if (s->kind == STAGE_TOPIC)
+		(void)scenario_check_name(b, at, s->target, "the name of a topic",
+					  KAFKA_TOPIC_MAX);
+	else if (wrong)
+		diags_report(
+			b->diags, CODE_WRONG_VALUE, at,
+			"'url' must be a URL such as http://SERVICE:8080/path; '%.200s' %s",
+			s->target, wrong);
+}
+
+static void stage_fill(struct build *b, const struct ynode *map, const struct params *p,
+		       struct workload_plan *w)
+{
+	static const char *const keys[] = {[STAGE_TOPIC] = "topic",
+					   [STAGE_URL] = "url",
+					   [STAGE_COMMAND] = "command"};
+	struct stage_plan *s = GROW(w->arrives, w->n_arrives);
+
+	s->kind = params_get(p, "topic") ? STAGE_TOPIC
+		  : params_get(p, "url") ? STAGE_URL
+					 : STAGE_COMMAND;
+	s->target = xstrdup(params_text(p, keys[s->kind], ""));
+	s->service = xstrdup_or_null(params_text(p, "in", NULL));
+	s->name = xstrdup_or_null(params_text(p, "name", NULL));
+	s->times = (int)params_num(p, "times", 1);
+	stage_check_target(b, ynode_get(map, keys[s->kind]), s, w->id_form);
+	if (s->name)
+		(void)scenario_check_name(b, ynode_get(map, "name"), s->name,
+					  "the name of a stage", STAGE_NAME_MAX);
+	if (s->service && s->kind != STAGE_COMMAND)
+		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "in"),
+			     "'in' says where a 'command' runs; this stage has '%s'",
+			     keys[s->kind]);
+}
+
+static void stage_read_item(struct build *b, const struct ynode *map,
+			    struct workload_plan *w)
+{
+	static const char what[] = "a stage of 'arrives'";
+	struct params p = {0};
+
+	if (!ynode_is_map(map))
+		diags_report(b->diags, CODE_WRONG_SHAPE, map,
+			     "%s must be a mapping, such as 'topic: orders'", what);
+	else if (read_fields(b, map, stage_fields, stage_bounds, what, &p) &&
+		 read_one_of(b, map, map, "topic|url|command", what))
+		stage_fill(b, map, &p, w);
+	params_release(&p);
+}
+
+static void request_read_drain(struct build *b, const struct ynode *map,
+			       const struct params *p, struct workload_plan *w)
+{
+	const struct ynode *timeout = ynode_get(map, "drain_timeout");
+
+	w->drain_quiet_ns = params_num(p, "drain_quiet", 0);
+	w->drain_timeout_ns = params_num(p, "drain_timeout", 0);
+	if (w->drain_quiet_ns >= w->drain_timeout_ns)
+		diags_report(
+			b->diags, CODE_KEYS_TOGETHER,
+			timeout ? timeout : ynode_get(map, "drain_quiet"),
+			"'drain_timeout' (%s) must be longer than 'drain_quiet' (%s), or no id could count as lost",
+			params_text(p, "drain_timeout", ""),
+			params_text(p, "drain_quiet", ""));
+}
+
+static void request_read_stages(struct build *b, const struct ynode *map,
+				const struct params *p, struct workload_plan *w)
+{
+	const struct ynode *list = ynode_get(map, "arrives");
+
+	if (list->len == 0)
+		diags_report(b->diags, CODE_EMPTY, list,
+			     "'arrives' needs a stage, such as 'topic: orders'");
+	if (w->id_form == ID_NONE && w->target)
+		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "arrives"),
+			     "'arrives' needs {id}, {uuid} or {number} in %s",
+			     w->ask == OPERATION_HTTP ? "'url', 'headers' or 'body'"
+						      : "'command'");
+	if (read_count(b, list, STAGES_MAX, "stages"))
+		yaml_foreach (e, list)
+			stage_read_item(b, e->value, w);
+	request_read_drain(b, map, p, w);
+}
+
+void read_request_ids(struct build *b, const struct ynode *map, const struct params *p,
+		      struct workload_plan *w)
+{
+	const struct ynode *drain = ynode_key(map, "drain_quiet");
+
+	request_read_headers(b, ynode_get(map, "headers"), w);
+	request_find_id_form(b, map, w);
+	drain = drain ? drain : ynode_key(map, "drain_timeout");
+	if (ynode_get(map, "arrives"))
+		request_read_stages(b, map, p, w);
+	else if (drain)
+		diags_report(b->diags, CODE_KEYS_TOGETHER, drain, "'%s' needs 'arrives'",
+			     drain->text);
+}
