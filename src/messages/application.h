@@ -10,7 +10,6 @@
 	X(APP_WITH_LIBRARY, "{0}, {1}", "{0}, {1}") \
 	X(APP_WRITES, "writes {0}", "пишет в {0}") \
 	X(APP_READS, "reads {0}", "читает {0}") \
-	X(APP_GROUP, "group {0}", "группа {0}") \
 	X(APP_IN_PHASE, "{0} in '{1}'", "{0} в фазе «{1}»") \
 	X(APP_STOOD_STILL, "stood still for up to {0}", "простой до {0}") \
 	X(APP_NO_PAUSE, "never stood still for a second", "простоев дольше секунды не было") \
@@ -56,6 +55,7 @@
 	/* what to change */ \
 	X(APP_CHANGE, "change: {0}", "что изменить: {0}") \
 	X(APP_CHANGE_SET, "set {0}", "задайте {0}") \
+	X(APP_CHANGE_REMOVE, "remove {0}", "уберите {0}") \
 	X(APP_CHANGE_WAIT, "report success only after the result: {0}", "сообщайте об успехе только после результата: {0}") \
 	X(APP_CHANGE_WAIT_ANY, "report success only after Kafka has acknowledged the record", \
 	  "сообщайте об успехе только после того, как Kafka подтвердила запись") \
