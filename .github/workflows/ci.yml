@@ -42,8 +42,8 @@ jobs:
       - uses: actions/checkout@v4
       - name: Install the libraries
         run: |
-          brew install make pkgconf openssl@3 librdkafka jansson libyaml curl check
-          echo "PKG_CONFIG_PATH=$(brew --prefix curl)/lib/pkgconfig" >>"$GITHUB_ENV"
+          brew install make pkgconf openssl@3 librdkafka jansson libyaml libpcap curl check
+          echo "PKG_CONFIG_PATH=$(brew --prefix curl)/lib/pkgconfig:$(brew --prefix libpcap)/lib/pkgconfig" >>"$GITHUB_ENV"
       - run: compose/host/packages.sh build unit
       - run: gmake -j"$(getconf _NPROCESSORS_ONLN)" all build/release/unit
       - run: build/release/kchaos validate scenarios/minority-outage.yaml

@@ -38,11 +38,7 @@ fail() {
 has_image() { docker image inspect "$1" >/dev/null 2>&1; }
 
 find_image() {
-	if has_image "${KCHAOS_HELPER_IMAGE:-$tag}"; then
-		echo "${KCHAOS_HELPER_IMAGE:-$tag}"
-	elif [ -z "${KCHAOS_HELPER_IMAGE:-}$chosen_base" ]; then
-		docker image ls -q --filter label=io.kchaos.helper | sed -n 1p
-	fi
+	if has_image "${KCHAOS_HELPER_IMAGE:-$tag}"; then echo "${KCHAOS_HELPER_IMAGE:-$tag}"; fi
 }
 
 is_present() { [ -n "$(find_image)" ]; }

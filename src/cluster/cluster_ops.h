@@ -52,6 +52,7 @@ struct cluster_ops {
 	__typeof__(cluster_restore) *restore;
 	__typeof__(cluster_describe) *describe;
 	__typeof__(cluster_free) *free;
+	bool has_containers; /* of a Docker daemon, so that sidecar.h applies */
 	/* NULL: there is none, and nothing to be done. */
 	__typeof__(cluster_lock) *lock;
 	__typeof__(cluster_unlock) *unlock;
@@ -72,7 +73,9 @@ struct cluster {
 	const atomic_bool *cancel;     /* or NULL */
 	const struct admin_ops *admin; /* admin/admin.h; NULL: over the wire */
 	void *admin_arg;
-	struct progress progress; /* of cluster_set_progress() */
+	struct progress progress;      /* of cluster_set_progress() */
+	void (*start_step)(void *arg); /* of cluster_on_start_step(), or NULL */
+	void *start_step_arg;
 	struct required_port {
 		int32_t service; /* its id in the topology */
 		int port;

@@ -259,6 +259,7 @@ static int docker_lock_project(struct cluster *c, const char *dir, bool is_succe
 }
 
 static const struct cluster_ops docker_ops = {
+	.has_containers = true,
 	.lock = docker_lock_project,
 	.unlock = docker_unlock_project,
 	.up = docker_up,

@@ -84,6 +84,8 @@ __typeof__(cluster_help) docker_help;
 __typeof__(cluster_exec) docker_exec;
 __typeof__(cluster_exec_streamed) docker_exec_streamed;
 __typeof__(cluster_read_dir) docker_read_dir;
+/* Drops every capability but `caps`, as in struct helper_job. */
+void helper_put_rights(struct container_spec *s, const char *caps);
 
 /* docker_disconnect.c */
 __typeof__(cluster_addresses) docker_addresses;

@@ -284,10 +284,19 @@ int startup_last_wave(const struct startup *u)
 	return last;
 }
 
+static void startup_announce_step(const struct startup *u)
+{
+	const struct cluster *c = &u->cluster->base;
+
+	if (c->start_step)
+		c->start_step(c->start_step_arg);
+}
+
 int startup_start_services(struct startup *u, struct err *e)
 {
 	int rc = 0;
 
+	startup_announce_step(u);
 	for (int number = 0; rc == 0 && number <= startup_last_wave(u); number++) {
 		struct strbuf line = STRBUF_INIT;
 
@@ -296,6 +305,8 @@ int startup_start_services(struct startup *u, struct err *e)
 			rc = startup_report(u, strbuf_text(&line), e);
 			if (rc == 0)
 				rc = start_wave(u, e);
+			if (rc == 0)
+				startup_announce_step(u);
 		}
 		strbuf_release(&line);
 	}

@@ -173,12 +173,10 @@ static void helper_append_words(struct text_list *to, const char *words)
 	}
 }
 
-static void put_rights(struct helper *h)
+void helper_put_rights(struct container_spec *s, const char *caps)
 {
-	struct container_spec *s = &h->spec;
-
 	text_list_add(&s->cap_drop, "ALL");
-	helper_append_words(&s->cap_add, h->job->caps);
+	helper_append_words(&s->cap_add, caps);
 	if (text_list_has(&s->cap_add, "SYS_ADMIN")) /* it would be there for nothing */
 		text_list_add(&s->security_opt, "apparmor=unconfined");
 }
@@ -203,7 +201,7 @@ static void helper_fill_spec(struct helper *h, char *take_image)
 	s->log_driver = xstrdup(
 		"json-file"); /* whatever the engine's default: it is read */
 	text_list_add(&s->health.test, "NONE");
-	put_rights(h);
+	helper_put_rights(s, h->job->caps);
 	labels_beside(project, "helper", h->cluster->opts.run_id, NULL, &s->labels);
 }
 

@@ -35,7 +35,7 @@ const char *helper_image_base(void)
 }
 
 /* An image from another base has a tag of its own, the same as in helper.sh. Caller frees. */
-static char *helper_image_name(void)
+char *helper_image_name(void)
 {
 	const char *named = helper_image_named(), *base = helper_chosen_base();
 	char *name;
@@ -66,22 +66,26 @@ static int helper_find_labelled(struct engine *en, char **out, struct err *e)
 	return rc;
 }
 
-int helper_image_find(struct engine *en, char **out, struct err *e)
+typedef int helper_find_fn(struct engine *en, char **out, struct err *e);
+
+static int helper_find_by_name(struct engine *en, char **out, struct err *e)
 {
 	struct image image = {0};
-	enum engine_result result;
-	char *name;
+	char *name = helper_image_name();
+	enum engine_result result = image_inspect(en, name, &image, e);
 
-	*out = NULL;
-	if (!helper_image_named() && !helper_chosen_base())
-		return helper_find_labelled(en, out, e);
-	name = helper_image_name();
-	result = image_inspect(en, name, &image, e);
-	if (result == ENGINE_DONE)
-		*out = xstrdup(name);
+	*out = result == ENGINE_DONE ? xstrdup(name) : NULL;
 	image_release(&image);
 	free(name);
 	return result == ENGINE_FAILED ? -1 : result == ENGINE_DONE;
+}
+
+int helper_image_find(struct engine *en, char **out, struct err *e)
+{
+	*out = NULL;
+	if (!helper_image_named() && !helper_chosen_base())
+		return helper_find_labelled(en, out, e);
+	return helper_find_by_name(en, out, e);
 }
 
 /* ---- from another engine ---- */
@@ -106,11 +110,11 @@ static bool helper_copy_from(const struct engine_where *where, struct engine *to
 	return is_copied;
 }
 
-int helper_image_share(struct docker_cluster *d, struct engine *en, char **out,
-		       struct err *e)
+static int helper_share(struct docker_cluster *d, struct engine *en, helper_find_fn *find,
+			char **out, struct err *e)
 {
 	struct engine_info info = {0};
-	int found = helper_image_find(en, out, e);
+	int found = find(en, out, e);
 	bool is_copied = false;
 
 	if (found != 0 || d->engines.hosts.len == 0)
@@ -121,7 +125,13 @@ int helper_image_share(struct docker_cluster *d, struct engine *en, char **out,
 		is_copied = helper_copy_from(&d->engines.pools[i].where, en, info.arch);
 	is_copied = is_copied || helper_copy_from(NULL, en, info.arch);
 	engine_info_release(&info);
-	return is_copied ? helper_image_find(en, out, e) : 0;
+	return is_copied ? find(en, out, e) : 0;
+}
+
+int helper_image_share(struct docker_cluster *d, struct engine *en, char **out,
+		       struct err *e)
+{
+	return helper_share(d, en, helper_image_find, out, e);
 }
 
 /* ---- pulling and building ---- */
@@ -214,14 +224,13 @@ static void helper_image_advise(struct err *e)
 			shipped_script_find("compose/image/helper.sh").text);
 }
 
-static int helper_image_obtain(struct docker_cluster *d, struct engine *en, char **out,
-			       struct err *e)
+static int helper_image_obtain(struct docker_cluster *d, struct engine *en,
+			       helper_find_fn *find, char **out, struct err *e)
 {
-	int found = helper_image_share(d, en, out, e);
+	int found = helper_share(d, en, find, out, e);
 
 	if (found == 0)
-		found = helper_image_make(d, en, e) < 0 ? -1
-							: helper_image_find(en, out, e);
+		found = helper_image_make(d, en, e) < 0 ? -1 : find(en, out, e);
 	if (found == 0)
 		return err_set(
 			e, CODE_IMAGE_MISSING,
@@ -230,17 +239,29 @@ static int helper_image_obtain(struct docker_cluster *d, struct engine *en, char
 	return found;
 }
 
-char *helper_image_provide(struct docker_cluster *d, struct engine *en, struct err *e)
+static char *helper_provide(struct docker_cluster *d, struct engine *en,
+			    helper_find_fn *find, struct err *e)
 {
 	/* Threads that waited find the image of the first one. */
 	static pthread_mutex_t making = PTHREAD_MUTEX_INITIALIZER;
 	char *image;
 
-	if (helper_image_find(en, &image, e) != 0)
+	if (find(en, &image, e) != 0)
 		return image;
 	(void)pthread_mutex_lock(&making); /* fails on misuse only */
-	if (helper_image_obtain(d, en, &image, e) < 0)
+	if (helper_image_obtain(d, en, find, &image, e) < 0)
 		helper_image_advise(e);
 	(void)pthread_mutex_unlock(&making);
 	return image;
+}
+
+char *helper_image_provide(struct docker_cluster *d, struct engine *en, struct err *e)
+{
+	return helper_provide(d, en, helper_image_find, e);
+}
+
+char *helper_image_provide_current(struct docker_cluster *d, struct engine *en,
+				   struct err *e)
+{
+	return helper_provide(d, en, helper_find_by_name, e);
 }

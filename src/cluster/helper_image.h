@@ -11,6 +11,7 @@
 
 const char *helper_image_named(void); /* by the user, or NULL */
 const char *helper_image_base(void);  /* what it is built from */
+char *helper_image_name(void);        /* the named one, or the tag of this version */
 
 /* 1 and its name or id in *out; 0: the engine has none. */
 int helper_image_find(struct engine *en, char **out, struct err *e);
@@ -22,5 +23,8 @@ int helper_image_share(struct docker_cluster *d, struct engine *en, char **out,
 /* Also pulls a named one, or has the engine build it, and reports that to the cluster's progress function.
  * NULL: it cannot be had. */
 char *helper_image_provide(struct docker_cluster *d, struct engine *en, struct err *e);
+/* Only the one of helper_image_name(): a labelled one may be of an earlier version, without tcpdump. */
+char *helper_image_provide_current(struct docker_cluster *d, struct engine *en,
+				   struct err *e);
 
 #endif

@@ -273,6 +273,26 @@ static void read_published(const json_t *ports, struct container_item *out)
 	}
 }
 
+static void item_add_address(struct text_list *to, const json_t *o, const char *key)
+{
+	if (*js_text(o, key))
+		text_list_add_once(to, js_text(o, key));
+}
+
+static void item_read_addresses(json_t *networks, struct container_item *out)
+{
+	const char *name;
+	json_t *o;
+
+	json_object_foreach (networks, name, o) {
+		item_add_address(&out->addresses, o, "IPAddress");
+		item_add_address(&out->addresses, o, "GlobalIPv6Address");
+		item_add_address(&out->addresses, js_at(o, "IPAMConfig"), "IPv4Address");
+		item_add_address(&out->gateways, o, "Gateway");
+		item_add_address(&out->gateways, o, "IPv6Gateway");
+	}
+}
+
 static void item_read(const json_t *o, struct container_item *out)
 {
 	const char *name = json_string_value(json_array_get(js_at(o, "Names"), 0));
@@ -284,11 +304,14 @@ static void item_read(const json_t *o, struct container_item *out)
 	};
 	js_pairs(o, "Labels", &out->labels);
 	read_published(js_at(o, "Ports"), out);
+	item_read_addresses(js_at(js_at(o, "NetworkSettings"), "Networks"), out);
 }
 
 static void item_release(struct container_item *item)
 {
 	free(item->published);
+	text_list_release(&item->addresses);
+	text_list_release(&item->gateways);
 	free(item->id);
 	free(item->name);
 	pair_list_release(&item->labels);
@@ -409,20 +432,38 @@ static int await_answer(struct container_held *h, struct engine *en, struct err 
 	return call_refused(&h->call, e);
 }
 
-struct container_held *container_hold(struct engine *en, const char *id, struct err *e)
+/* `on_bytes` NULL: its input; otherwise its output. */
+static struct container_held *container_attach(struct engine *en, const char *id,
+					       http_bytes_fn *on_bytes, void *arg,
+					       struct err *e)
 {
 	struct container_held *h = xcalloc(1, sizeof(*h));
 
 	h->call = CALL("POST");
 	call_path(&h->call, "/containers/", id, "/attach");
 	call_query_int(&h->call, "stream", 1);
-	call_query_int(&h->call, "stdin", 1);
+	call_query_int(&h->call, on_bytes ? "stdout" : "stdin", 1);
+	if (on_bytes)
+		call_query_int(&h->call, "stderr", 1);
+	h->call.req.on_bytes = on_bytes;
+	h->call.req.arg = arg;
 	h->call.req.is_last = true; /* the engine takes the connection over */
 	transfer_begin(&h->transfer, en, &h->call);
 	if (await_answer(h, en, e) == 0)
 		return h;
 	container_held_release(h);
 	return NULL;
+}
+
+struct container_held *container_hold(struct engine *en, const char *id, struct err *e)
+{
+	return container_attach(en, id, NULL, NULL, e);
+}
+
+struct container_held *container_follow(struct engine *en, const char *id,
+					http_bytes_fn *on_bytes, void *arg, struct err *e)
+{
+	return container_attach(en, id, on_bytes, arg, e);
 }
 
 bool container_held_wait(struct container_held *h, int timeout_ms)

@@ -61,6 +61,8 @@ struct container_item {
 	struct pair_list labels;
 	uint16_t *published; /* TCP ports of the engine's machine */
 	size_t n_published;
+	/* in all its networks, IPv4 and IPv6; also reserved ones */
+	struct text_list addresses, gateways;
 };
 struct container_list {
 	struct container_item *items;
@@ -92,6 +94,13 @@ struct container_held;
 
 /* Of a container that was created and not started yet. */
 struct container_held *container_hold(struct engine *en, const char *id, struct err *e);
+
+/* The same for its output instead of its input: container_held_wait() passes it on, in frames
+ * (loglines.h). `on_bytes` returns false to give up. */
+struct container_held *container_follow(struct engine *en, const char *id,
+					bool (*on_bytes)(void *arg, const char *bytes,
+							 size_t n),
+					void *arg, struct err *e);
 
 /* Waits for at most `timeout_ms`. False: the container has ended, or the engine is gone. */
 bool container_held_wait(struct container_held *h, int timeout_ms);
