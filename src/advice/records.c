@@ -94,10 +94,11 @@ void advise_on_losses(struct advice_search *s)
 
 /* A client sends records again after it got an error or no response, which shows in their latency
  * or in a change of the leader. */
-static bool advice_shows_retries(const struct advice_search *s, size_t workload)
+static bool advice_shows_retries(const struct advice_search *s,
+				 const struct reconciliation *r)
 {
-	const struct workload_plan *w = &s->plan->workloads[workload];
-	const struct workload_finding *load = &s->f->workloads[workload];
+	const struct workload_plan *w = &s->plan->workloads[r->workload];
+	const struct workload_finding *load = &s->f->workloads[r->workload];
 	const char *retries = params_text(
 		&w->config, "retries",
 		params_text(&w->config, "message.send.max.retries", ""));
@@ -111,7 +112,7 @@ static bool advice_shows_retries(const struct advice_search *s, size_t workload)
 
 		has_other_leader |= !step->first && step->from != step->node;
 	}
-	return has_other_leader || load->run.late > 0;
+	return has_other_leader || load->run.late > 0 || r->duplicated_unanswered > 0;
 }
 
 void advise_on_retries(struct advice_search *s)
@@ -122,7 +123,7 @@ void advise_on_retries(struct advice_search *s)
 		const struct workload_plan *w = &s->plan->workloads[r->workload];
 		struct next_step step;
 
-		if (!advice_count(s, r) || !advice_shows_retries(s, r->workload))
+		if (!advice_count(s, r) || !advice_shows_retries(s, r))
 			continue;
 		step = next_step_new(ADVICE_IDEMPOTENCE, w->name, xstrdup("false"),
 				     xstrdup("true"));

@@ -303,6 +303,9 @@ struct reconciliation {
 	uint64_t
 		rejected_found; /* a contradiction: a defect in the cluster, librdkafka or kchaos */
 	uint64_t duplicated; /* copies beyond the first */
+	/* those of records that were under way during `lose-responses`, and the first such fault */
+	uint64_t duplicated_unanswered;
+	int64_t first_unanswered_ns;
 	uint64_t
 		reordered; /* records found after one with a higher sequence number in their partition */
 	uint64_t

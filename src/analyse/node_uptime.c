@@ -50,6 +50,8 @@ static bool cuts_off_clients(const struct plan *plan, const struct event *ev)
 {
 	const struct phase_plan *p;
 
+	if (ev->name && strcmp(ev->name, "lose-responses") == 0)
+		return true;
 	if (!ev->name || strcmp(ev->name, "partition") != 0 || ev->phase < 0 ||
 	    ev->phase >= (int)plan->n_phases || ev->action < 0)
 		return false;

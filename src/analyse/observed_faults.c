@@ -189,6 +189,8 @@ static void observe_effect(struct observations *all, const struct findings *f,
 			observe_clients(all, &f->run->header.plan, fault, ev->text);
 		else if (ev->node != NO_NODE && action_is(a, "partition"))
 			observe_partition(all, f, fault, ev);
+		else if (ev->node != NO_NODE && action_is(a, "lose-responses"))
+			observe_links(all, SEEN_LOST_RESPONSES, fault, ev);
 		else if (ev->node != NO_NODE && action_slows_nodes(a))
 			observe_links(all, SEEN_SLOW_FAULT, fault, ev);
 	}

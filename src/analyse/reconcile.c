@@ -100,6 +100,24 @@ static void check_order(struct reconciler *s, const struct readback_record *row)
 		*highest = row->seq;
 }
 
+static void note_duplicate(const struct findings *f, const struct scheduled_record *it,
+			   struct reconciliation *to)
+{
+	to->duplicated++;
+	for (const struct action_finding *a = f->actions; a < f->actions + f->n_actions;
+	     a++) {
+		if (a->first_effective_ns == NEVER ||
+		    strcmp(a->kind, "lose-responses") != 0 ||
+		    (it->done_ns != NEVER && it->done_ns < a->first_effective_ns) ||
+		    (a->undone_ns != NEVER && it->sent_ns > a->undone_ns))
+			continue;
+		if (!to->duplicated_unanswered++ ||
+		    a->first_effective_ns < to->first_unanswered_ns)
+			to->first_unanswered_ns = a->first_effective_ns;
+		return;
+	}
+}
+
 static void note_found(struct reconciler *s, const struct readback_record *row)
 {
 	struct reconciliation *to;
@@ -114,7 +132,7 @@ static void note_found(struct reconciler *s, const struct readback_record *row)
 	if (!it) {
 		to->unaccounted++; /* found, but there is no row that it was sent */
 	} else if (it->flags & RECORD_READ_BACK) {
-		to->duplicated++;
+		note_duplicate(s->f, it, to);
 	} else {
 		it->flags |= RECORD_READ_BACK;
 		check_order(s, row);

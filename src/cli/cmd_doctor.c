@@ -59,6 +59,7 @@ static void cmd_doctor_check_kernel(struct checkup *c)
 		const char *module, *symbol, *for_what;
 	} rows[] = {{"ip_tables", "ipt_do_table", "partition"},
 		    {"xt_statistic", "statistic_mt", "loss"},
+		    {"xt_length", "length_mt", "lose-responses"},
 		    {"sch_tbf", "tbf_enqueue", "rate"},
 		    {"sch_netem", "netem_enqueue",
 		     "delay, reorder-packets, duplicate-packets, corrupt-packets"},

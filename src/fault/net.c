@@ -68,7 +68,7 @@ static bool net_plan_names_peers(const struct net_plan *p)
 	for (size_t i = 0; i < p->len; i++)
 		if (p->items[i].net_fault.from_clients || p->items[i].net_fault.from.len)
 			return true;
-	return false;
+	return p->resets_for != 0;
 }
 
 /* The nodes' addresses are only needed if a fault is about certain nodes. */
@@ -180,7 +180,7 @@ static int net_defer_fault(struct node_job *job, const struct net_item *item,
 
 static bool is_rules(const struct net_fault *w)
 {
-	return w->kind == NET_DROP || w->kind == NET_LOSS;
+	return net_kind_drops(w->kind);
 }
 
 /* The reason why a fault has no effect although the kernel has accepted it. NULL: it has an
@@ -190,6 +190,8 @@ static const char *net_no_effect_reason(const struct net_act *a,
 {
 	if (item->is_left_out)
 		return "it cannot be laid over another fault on that node";
+	if (item->net_fault.kind == NET_RESPONSES && !item->rules)
+		return "it is not a broker";
 	if (is_rules(&item->net_fault) && !item->rules)
 		return "none of these has an address and such a port now";
 	if (!is_rules(&item->net_fault) && !a->seen.has_devices)
@@ -293,8 +295,11 @@ static void net_report_undone(struct undo_job *job, const struct net_act *a)
 		undo_append_text(job, "no longer %s; %" PRId64 " packet%s dropped",
 				 strbuf_text(&is), packets,
 				 packets == 1 ? " was" : "s were");
-	else if (w.kind != NET_DROP && w.kind != NET_LOSS && net_has_qdiscs(a->seen.was))
+	else if (!is_rules(&w) && net_has_qdiscs(a->seen.was))
 		undo_append_text(job, "no longer %s", strbuf_text(&is));
+	if (rules && w.kind == NET_RESPONSES)
+		strbuf_addf(&job->text, "; %zu connection%s with unsent responses reset",
+			    a->seen.resets, a->seen.resets == 1 ? "" : "s");
 	strbuf_release(&is);
 	net_fault_release(&w);
 }
@@ -318,7 +323,7 @@ int undo_net(struct undo_job *job, struct err *e)
 /* Are the packets changed where they are sent, not where they arrive? */
 static bool net_acts_at_sender(enum net_kind kind)
 {
-	return kind != NET_DROP && kind != NET_LOSS;
+	return !net_kind_drops(kind);
 }
 
 enum net_kind net_kind_of(const struct action_plan *a)
@@ -399,11 +404,12 @@ static void net_fault_make(const struct node_job *job, struct net_fault *w)
 
 int net_detail(struct node_job *job, struct strbuf *out, struct err *e)
 {
-	struct net_fault w;
+	struct net_fault w = {.kind = NET_RESPONSES, .from_clients = true};
 	struct net_plan p;
 	int rc;
 
-	net_fault_make(job, &w);
+	if (net_kind_of(job->plan) != NET_RESPONSES)
+		net_fault_make(job, &w);
 	net_plan_make(&p, job->ctx->journal, job->node, 0);
 	rc = tc_params_add(&p.tc_params, &w, e);
 	net_plan_release(&p);

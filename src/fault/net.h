@@ -20,6 +20,7 @@
 #define NET_KINDS(X)                      \
 	X(DROP, "drop")                   \
 	X(LOSS, "loss")                   \
+	X(RESPONSES, "lose-responses")    \
 	X(RATE, "rate")                   \
 	X(DELAY, "delay")                 \
 	X(REORDER, "reorder-packets")     \
@@ -34,6 +35,7 @@ enum net_kind {
 enum { NET_KIND_COUNT = NET_CORRUPT + 1 };
 bool net_kind_from(const char *name, enum net_kind *out);
 enum net_kind net_kind_of(const struct action_plan *a);
+bool net_kind_drops(enum net_kind kind); /* by rules; the others are qdiscs */
 
 /* The listener of a node that a fault is about; in the order of the choices of the key `listener`. */
 enum net_listener { NET_ANY, NET_CONTROLLER, NET_REPLICATION, NET_CLIENTS };
@@ -83,6 +85,8 @@ struct net_plan {
 	const struct node *node;
 	struct net_item *items; /* oldest first */
 	size_t len;
+	/* The entry that is being reverted has dropped responses, which must not be delivered late. */
+	int64_t resets_for;
 	struct tc_params tc_params;
 	bool filter_is_empty; /* no node of tc_params.filter has an address; set by net_script() */
 };

@@ -50,6 +50,11 @@ bool net_kind_from(const char *name, enum net_kind *out)
 	return i >= 0;
 }
 
+bool net_kind_drops(enum net_kind kind)
+{
+	return kind == NET_DROP || kind == NET_LOSS || kind == NET_RESPONSES;
+}
+
 bool net_listener_from(const char *name, enum net_listener *out)
 {
 	int i = net_find_name(listeners, ARRAY_LEN(listeners), name);
@@ -200,6 +205,7 @@ void net_fault_format(const struct net_fault *w, struct strbuf *out)
 		strbuf_addf(out, "losing %g%% of what comes from ", (double)w->ppm / 1e4);
 		net_fault_format_peers(w, out);
 		break;
+	case NET_RESPONSES: strbuf_addstr(out, "losing its responses to clients"); break;
 	case NET_RATE: net_fault_format_rate(w, out); break;
 	case NET_DELAY:
 	case NET_REORDER:
@@ -251,6 +257,7 @@ int tc_params_add(struct tc_params *s, const struct net_fault *w, struct err *e)
 {
 	switch (w->kind) {
 	case NET_DROP:
+	case NET_RESPONSES:
 	case NET_LOSS: return 0; /* these have rules, which can be combined */
 	case NET_RATE:
 		if (w->from_clients || w->from.len)
@@ -280,6 +287,9 @@ void net_plan_make(struct net_plan *p, struct journal *j, const struct node *nod
 		if (item.number != except &&
 		    net_fault_parse(pending.item[i].detail, &item.net_fault))
 			*GROW(p->items, p->len) = item;
+		if (item.number == except &&
+		    str_starts(pending.item[i].detail, kinds[NET_RESPONSES]))
+			p->resets_for = except;
 	}
 	undo_entries_release(&pending);
 	for (size_t i = 0; i < p->len; i++) {

@@ -25,6 +25,15 @@ static const char loss[] =
 	"try xt_statistic $ipt -A KCHAOS -m statistic --mode random --probability 0.5 -j "
 	"DROP\n";
 
+/* ss says nothing if the kernel cannot end a connection. An image without socat is not tested. */
+static const char responses[] =
+	"try xt_length $ipt -A KCHAOS -m length --length 81:65535 -j DROP\n"
+	"has ss\n"
+	"command -v socat >/dev/null || exit 0\n"
+	"socat TCP-LISTEN:9092 /dev/null >/dev/null 2>&1 &\n"
+	"until [ -n \"$(ss -Hlnt)\" ]; do sleep 0.02; done\n"
+	"[ -n \"$(ss -HKlnt 2>/dev/null)\" ] || { echo no-reset; exit 3; }\n";
+
 static const char rate[] =
 	"try sch_tbf tc qdisc add dev lo root tbf rate 1mbps burst 32768 latency 400ms\n"
 	"try ifb ip link add kchaos0 type ifb\n"
@@ -54,6 +63,10 @@ static int net_probe_fail(const struct strbuf *out, int code, struct err *e)
 	const char *name = module ? module : tool ? tool : said;
 	int len = (int)strcspn(name, "\n");
 
+	if (strstr(said, "no-reset"))
+		return err_set(
+			e, CODE_KERNEL_MODULE,
+			"the kernel of the Docker host cannot reset connections: it needs the module tcp_diag and the option CONFIG_INET_DIAG_DESTROY");
 	if (module)
 		return err_set(
 			e, CODE_KERNEL_MODULE,
@@ -115,6 +128,7 @@ int net_possible(struct action_ctx *ctx, const struct action_plan *a, struct err
 	switch (net_kind_of(a)) {
 	case NET_DROP: return net_probe_hosts(ctx, rules, "", e);
 	case NET_LOSS: return net_probe_hosts(ctx, rules, loss, e);
+	case NET_RESPONSES: return net_probe_hosts(ctx, rules, responses, e);
 	case NET_RATE:
 		return net_probe_hosts(ctx, rate, action_text(a, "from") ? filter : "",
 				       e);

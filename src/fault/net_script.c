@@ -22,7 +22,8 @@ static void add_rule(struct rule_writer *r, const char *source, size_t source_le
 {
 	struct net_item *item = r->item;
 
-	strbuf_addf(r->out, "$(n %" PRId64 ":%zu) -A KCHAOS ", item->number, item->rules);
+	strbuf_addf(r->out, "$(n %" PRId64 ":%zu) -A %s ", item->number, item->rules,
+		    item->net_fault.kind == NET_RESPONSES ? "KCHAOS-OUT" : "KCHAOS");
 	if (source_len) {
 		strbuf_addstr(r->out, "-s ");
 		strbuf_add(r->out, source, source_len);
@@ -91,7 +92,8 @@ static void add_item_rules(struct rule_writer *r)
 }
 
 /* Exempts the addresses of all nodes, so that the rules after these apply to clients only. */
-static void net_rules_exempt_nodes(const struct net_world *w, struct strbuf *out)
+static void net_rules_exempt_nodes(const struct net_world *w, const char *chain_and_side,
+				   struct strbuf *out)
 {
 	const char *rest, *a;
 	size_t len;
@@ -99,7 +101,8 @@ static void net_rules_exempt_nodes(const struct net_world *w, struct strbuf *out
 	for (size_t i = 0; i < w->topology->len; i++) {
 		rest = w->addresses[i];
 		while ((a = next_address(&rest, &len)))
-			strbuf_addf(out, "-A KCHAOS -s %.*s -j RETURN\n", (int)len, a);
+			strbuf_addf(out, "-A %s %.*s -j RETURN\n", chain_and_side,
+				    (int)len, a);
 	}
 }
 
@@ -120,6 +123,42 @@ static void add_fault_rules(struct rule_writer *r, struct net_plan *p, bool of_c
 	}
 }
 
+static bool loses_responses(const struct net_plan *p)
+{
+	for (size_t i = 0; i < p->len; i++)
+		if (p->items[i].net_fault.kind == NET_RESPONSES)
+			return true;
+	return false;
+}
+
+/* Packets without data pass, so that clients go on sending requests. They have at most 80 bytes; a packet
+ * with so little data is the end of a response, and has the flag PSH. */
+static void add_response_rules(struct rule_writer *r)
+{
+	static const char *const with_data[] = {"--tcp-flags PSH PSH",
+						"-m length --length 81:65535"};
+	const struct listens *l = &r->self->listens;
+	char match[64];
+
+	for (size_t i = 0; i < l->n_client_ports; i++)
+		for (size_t k = 0; k < ARRAY_LEN(with_data); k++) {
+			(void)snprintf(match, sizeof(match), "-p tcp --sport %d %s ",
+				       l->client_ports[i].port, with_data[k]);
+			add_rule(r, NULL, 0, match);
+		}
+}
+
+static void add_outgoing_rules(struct rule_writer *r, struct net_plan *p)
+{
+	strbuf_addstr(r->out, "-A KCHAOS-OUT -o lo -j RETURN\n");
+	net_rules_exempt_nodes(r->world, "KCHAOS-OUT -d", r->out);
+	for (size_t i = 0; i < p->len; i++) {
+		r->item = &p->items[i];
+		if (r->item->net_fault.kind == NET_RESPONSES)
+			add_response_rules(r);
+	}
+}
+
 void net_rules(struct net_plan *p, const struct net_world *w, struct strbuf *out)
 {
 	struct rule_writer r = {.out = out, .world = w, .self = p->node};
@@ -129,8 +168,10 @@ void net_rules(struct net_plan *p, const struct net_world *w, struct strbuf *out
 	add_fault_rules(&r, p, false);
 	if (!has_clients(p))
 		return;
-	net_rules_exempt_nodes(w, out);
+	net_rules_exempt_nodes(w, "KCHAOS -s", out);
 	add_fault_rules(&r, p, true);
+	if (loses_responses(p))
+		add_outgoing_rules(&r, p);
 }
 
 /* ---- tc commands: bandwidth, latency and changed packets ---- */
@@ -293,6 +334,17 @@ static const char remove_rules[] =
 	"  $ipt -w 5 -X KCHAOS ;;\n"
 	"esac\n";
 
+static const char refill_outgoing[] = ":KCHAOS-OUT - [0:0]\n";
+static const char hook_outgoing[] = "$ipt -w 5 -C OUTPUT -j KCHAOS-OUT 2>/dev/null || "
+				    "$ipt -w 5 -I OUTPUT 1 -j KCHAOS-OUT\n";
+
+static const char remove_outgoing[] =
+	"case \"$was\" in *KCHAOS-OUT*)\n"
+	"  while $ipt -w 5 -D OUTPUT -j KCHAOS-OUT 2>/dev/null; do :; done\n"
+	"  $ipt -w 5 -F KCHAOS-OUT\n"
+	"  $ipt -w 5 -X KCHAOS-OUT ;;\n"
+	"esac\n";
+
 static const char remove_shape[] =
 	"for d in $devices; do\n"
 	"  if tc qdisc show dev \"$d\" | grep -q ' 6b63: root'; then\n"
@@ -331,22 +383,58 @@ static bool filter_is_empty(const struct net_fault *filter, const struct net_wor
 static bool wants_rules(const struct net_plan *p)
 {
 	for (size_t i = 0; i < p->len; i++)
-		if (p->items[i].net_fault.kind == NET_DROP ||
-		    p->items[i].net_fault.kind == NET_LOSS)
+		if (net_kind_drops(p->items[i].net_fault.kind))
 			return true;
 	return false;
 }
 
+/* While the rules are still there. A reset discards what the kernel would send again. ss prints the
+ * connections that it has ended: state, bytes received, bytes to send. */
+static void add_reset(const struct net_plan *p, const struct net_world *w,
+		      struct strbuf *out)
+{
+	const struct listens *l = &p->node->listens;
+	const char *rest, *a;
+	size_t len;
+
+	strbuf_addf(out,
+		    "case \"$was\" in *kchaos:%" PRId64
+		    ":*)\n  ss -HKnt state connected '(",
+		    p->resets_for);
+	for (size_t i = 0; i < l->n_client_ports; i++)
+		strbuf_addf(out, "%s sport = :%d", i ? " or" : "",
+			    l->client_ports[i].port);
+	strbuf_addstr(out, " ) and not dst 127.0.0.0/8 and not dst [::1]");
+	for (size_t i = 0; i < w->topology->len; i++) {
+		rest = w->addresses[i];
+		while ((a = next_address(&rest, &len)))
+			strbuf_addf(out, " and not dst %.*s", (int)len, a);
+	}
+	strbuf_addstr(
+		out,
+		"' |\n"
+		"    while read -r _ _ unsent _; do [ \"$unsent\" = 0 ] || echo 'kchaos: reset'; done ;;\n"
+		"esac\n");
+}
+
 static void add_rules(struct net_plan *p, const struct net_world *w, struct strbuf *out)
 {
+	bool has_outgoing = loses_responses(p);
+
+	if (p->resets_for && p->node->listens.n_client_ports)
+		add_reset(p, w, out);
+	if (!has_outgoing)
+		strbuf_addstr(out, remove_outgoing);
 	if (!wants_rules(p)) {
 		strbuf_addstr(out, remove_rules);
 		return;
 	}
 	strbuf_addstr(out, no_ipv6);
 	strbuf_addstr(out, refill);
+	strbuf_addstr(out, has_outgoing ? refill_outgoing : "");
 	net_rules(p, w, out);
 	strbuf_addstr(out, hook);
+	strbuf_addstr(out, has_outgoing ? hook_outgoing : "");
 }
 
 /* Removes all qdiscs first, because a qdisc cannot be replaced by one of another kind. */

@@ -3,9 +3,10 @@
  * fault/.
  *
  * Everything that kchaos adds to the kernel is marked, so that other rules are not changed: the chain KCHAOS,
- * first in INPUT, in which each rule has the comment "kchaos:NUMBER:n"; qdiscs with the handles from 6b63:
- * on; for incoming packets, an interface kchaos0 and the ingress qdisc that leads to it. The chain is
- * replaced in one step, and the counters of its rules are kept. Rules that no fault needs are removed.
+ * first in INPUT, and KCHAOS-OUT, first in OUTPUT, in which each rule has the comment "kchaos:NUMBER:n";
+ * qdiscs with the handles from 6b63: on; for incoming packets, an interface kchaos0 and the ingress qdisc that
+ * leads to it. The chains are replaced in one step, and the counters of their rules are kept. Rules that no
+ * fault needs are removed.
  * Pure. Owner: the caller.
  */
 #ifndef FAULT_NET_SCRIPT_H
@@ -35,6 +36,7 @@ struct net_seen {
 	char *was, *is;
 	int64_t at_wall_ns; /* time of the change; NEVER: unknown */
 	bool has_devices;   /* the node is connected to a network */
+	size_t resets; /* connections that were reset while they had something to send */
 };
 bool net_seen_read(const char *output, struct net_seen *out);
 void net_seen_release(struct net_seen *s);

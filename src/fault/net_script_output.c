@@ -30,7 +30,7 @@ static bool has_devices(const char *text, const char *end)
 bool net_seen_read(const char *output, struct net_seen *out)
 {
 	static const char at[] = "kchaos: at ", was[] = "\nkchaos: was\n",
-			  is[] = "\nkchaos: is\n";
+			  is[] = "\nkchaos: is\n", reset[] = "kchaos: reset\n";
 	const char *a = strstr(output, at), *b = a ? strstr(a, was) : NULL;
 	const char *begin = b ? b + strlen(was) - 1 : NULL; /* at the line's end */
 	const char *c = begin ? strstr(begin, is) : NULL;
@@ -41,6 +41,8 @@ bool net_seen_read(const char *output, struct net_seen *out)
 				 .has_devices = has_devices(a + strlen(at), b),
 				 .was = xstrndup(begin, (size_t)(c - begin)),
 				 .is = xstrdup(c + strlen(is))};
+	for (const char *r = output; (r = strstr(r, reset)) && r < a; r++)
+		out->resets++;
 	return true;
 }
 
@@ -119,6 +121,8 @@ static int check_rules(const struct net_seen *s, const struct net_plan *p, struc
 				       p->items[i].rules);
 	}
 	if (all && !strstr(s->is, "-A INPUT -j KCHAOS"))
+		return err_set(e, CODE_NO_EFFECT, "its kernel does not go by our rules");
+	if (strstr(s->is, "-A KCHAOS-OUT ") && !strstr(s->is, "-A OUTPUT -j KCHAOS-OUT"))
 		return err_set(e, CODE_NO_EFFECT, "its kernel does not go by our rules");
 	return 0;
 }

@@ -108,6 +108,38 @@ static const struct action_row loss_row = {
 };
 ACTION_REGISTER(loss_row)
 
+/* ---- lose-responses: brokers handle requests, and the clients never hear of it ---- */
+
+static const struct field lose_responses_fields[] = {
+	ACTION_NODE,
+	{"for", FIELD_DURATION, 0, "2s", NULL, "time in which responses are dropped"},
+	ACTION_LAST_KEYS,
+};
+
+static const struct action_row lose_responses_row = {
+	.type.name = "lose-responses",
+	.type.order = 115,
+	.type.fields = lose_responses_fields,
+	.type.sentence = {"responses of {0} to clients dropped",
+			  "{0}: ответы клиентам теряются"},
+	.type.lasts = true,
+	.help = "lost responses: brokers store writes, but what they send to clients is dropped",
+	.needs =
+		"a helper image with iptables and ss; kernel: xt_length, CONFIG_INET_DIAG_DESTROY",
+	.proven = "the kernel lists the rules in the node's network namespace",
+	.undone =
+		"the clients' connections are reset, so that no response arrives late; then the rules are removed, and dropped packets and connections are counted",
+	.shorthand = "node",
+	.in_network = true,
+	.undo = UNDO_NET,
+	.lock = UNDO_NET,
+	.goal = PROCESS_UNKNOWN,
+	.possible = net_possible,
+	.detail = net_detail,
+	.node = net_node,
+};
+ACTION_REGISTER(lose_responses_row)
+
 /* ---- rate: limits the bandwidth. Packets above the limit are delayed, and dropped if the delay would be too long ---- */
 
 static const struct field rate_fields[] = {

@@ -49,6 +49,10 @@
 	X(LOSS_NOT_COPIED, "not yet copied when the leader changed: {0} replaced {2} as the leader of {1} at {3}", \
 	  "записи не успели скопироваться до смены лидера: в {3} лидером {1} вместо {2} стал {0}") \
 	X(LOSS_UNEXPLAINED, "cause not found", "причина не найдена") \
+	X(STORY_DUPLICATES, "{0}: {1} {1:duplicate|duplicates} stored", \
+	  "{0}: {1:записан|записано|записано} {1} {1:дубликат|дубликата|дубликатов}") \
+	X(STORY_SENT_AGAIN, "the responses were lost, so the producer sent stored records again", \
+	  "ответы потерялись, и продюсер повторно отправил уже сохранённые записи") \
 	X(STORY_OTHER_LOSSES, "{0} more {0:record|records} lost from here on; `kchaos report` has the causes", \
 	  "далее {0:потеряна|потеряны|потеряно} ещё {0} {0:запись|записи|записей}; причины — в `kchaos report`") \
 	/* outages and the cluster */ \

@@ -508,6 +508,7 @@ void story_make(struct story *s, const struct findings *f)
 	story_add_slow_loads(s, f);
 	story_add_elections(s, f);
 	story_add_losses(s, f);
+	story_add_duplicates(s, f);
 	story_add_fatal_errors(s, f);
 	if (f->observed)
 		story_add_controllers(s, f);

@@ -24,6 +24,8 @@ void story_add_elections(struct story *s, const struct findings *f);
 
 /* story_records.c */
 void story_add_losses(struct story *s, const struct findings *f);
+/* Only those that `lose-responses` has caused. */
+void story_add_duplicates(struct story *s, const struct findings *f);
 void story_add_fatal_errors(struct story *s, const struct findings *f);
 void story_add_slow_loads(struct story *s, const struct findings *f);
 

@@ -59,6 +59,21 @@ void story_add_losses(struct story *s, const struct findings *f)
 				MESSAGE(STORY_OTHER_LOSSES, message_number(others)));
 }
 
+void story_add_duplicates(struct story *s, const struct findings *f)
+{
+	for (size_t i = 0, n = 0; i < f->n_reconciliations && n < LOSSES_SHOWN; i++) {
+		const struct reconciliation *r = &f->reconciliations[i];
+
+		if (!r->duplicated_unanswered)
+			continue;
+		story_add(s, r->first_unanswered_ns,
+			  MESSAGE(STORY_DUPLICATES, story_workload(f, r->workload),
+				  message_number(r->duplicated_unanswered)))
+			->why = MESSAGE_PLAIN(STORY_SENT_AGAIN);
+		n++;
+	}
+}
+
 /* ---- fatal errors ---- */
 
 static bool event_is_fatal_of(const struct event *ev, const char *workload)

@@ -39,6 +39,8 @@ static void look(const struct namespace *n, struct strbuf *out)
 	strbuf_addstr(out, n->rules);
 	if (*n->rules)
 		strbuf_addstr(out, "[9:540] -A INPUT -j KCHAOS\n");
+	if (strstr(n->rules, "KCHAOS-OUT"))
+		strbuf_addstr(out, "[9:540] -A OUTPUT -j KCHAOS-OUT\n");
 	if (n->shapes_out)
 		strbuf_addstr(out, "qdisc tbf 6b63: dev eth0 root refcnt 2\n");
 	if (n->shapes_in)

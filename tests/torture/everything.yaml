@@ -32,6 +32,7 @@ phases:
       - partition: {node: node 1, for: 40ms}
       - partition: {node: node 1, from: clients, listener: clients}
       - loss: {node: node 1, percent: 10%, from: node 2}
+      - lose-responses: {node: node 1, for: 20ms}
       - rate: {node: "node 1, node 3", per_second: 100KiB}
       - delay: {node: node 1, time: 100ms, jitter: 10ms, for: 10ms}
       - reorder-packets: {node: node 3, percent: 5%, for: 20ms}
