@@ -1,5 +1,7 @@
 #include "model/ledger.h"
 
+#include "model/captured.h"
+
 #include <assert.h>
 
 /* The members of each row, in the order in which the file has them. All are little-endian numbers. */
@@ -9,6 +11,11 @@
 #define CONSUMED_ROW(X) X(received_ns) X(offset) X(seq) X(producer) X(partition)
 #define READBACK_RECORD_ROW(X) X(offset) X(seq) X(producer) X(partition) X(topic)
 #define ARRIVED_ROW(X) X(seq) X(count) X(workload) X(stage)
+#define CAPTURED_WRITE_ROW(X) \
+	X(sent_ns) X(done_ns) X(offset) X(append_ms) X(producer_id) X(first_record) X(records) X(connection) X(topic) \
+	X(partition) X(sequence) X(epoch) X(error) X(acks) X(outcome) X(flags)
+#define CAPTURED_RECORD_ROW(X) X(hash) X(timestamp_ms)
+#define STORED_RECORD_ROW(X) X(offset) X(hash) X(timestamp_ms) X(topic) X(partition) X(is_append_time)
 #define PERF_INTERVAL_ROW(X) \
 	X(from_ns) X(to_ns) X(full_ns) X(latency_sum_us) X(latency_max_ns) X(sent) X(acked) X(rejected) X(unknown)
 #define PERF_LATENCY_ROW(X) X(interval) X(bucket) X(count)
@@ -54,6 +61,9 @@ ROW_FUNCTIONS(produced, PRODUCED_BYTES, PRODUCED_ROW)
 ROW_FUNCTIONS(consumed, CONSUMED_BYTES, CONSUMED_ROW)
 ROW_FUNCTIONS(readback_record, READBACK_RECORD_BYTES, READBACK_RECORD_ROW)
 ROW_FUNCTIONS(arrived, ARRIVED_BYTES, ARRIVED_ROW)
+ROW_FUNCTIONS(captured_write, CAPTURED_WRITE_BYTES, CAPTURED_WRITE_ROW)
+ROW_FUNCTIONS(captured_record, CAPTURED_RECORD_BYTES, CAPTURED_RECORD_ROW)
+ROW_FUNCTIONS(stored_record, STORED_RECORD_BYTES, STORED_RECORD_ROW)
 ROW_FUNCTIONS(perf_interval, PERF_INTERVAL_BYTES, PERF_INTERVAL_ROW)
 ROW_FUNCTIONS(perf_latency, PERF_LATENCY_BYTES, PERF_LATENCY_ROW)
 ROW_FUNCTIONS(perf_outcome, PERF_OUTCOME_BYTES, PERF_OUTCOME_ROW)

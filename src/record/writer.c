@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/strbuf.h"
+#include "record/captured_files.h"
 #include "record/description_json.h"
 #include "record/header_json.h"
 #include "record/ledger_file.h"
@@ -294,6 +295,11 @@ void stream_description(struct stream *s, const struct description *d)
 	stream_add_line(s, description_to_json(d, false));
 }
 
+void stream_capture_note(struct stream *s, const struct capture_note *note)
+{
+	stream_add_line(s, capture_note_to_json(note));
+}
+
 #define STREAM_ROW(function, row_name, BYTES)                       \
 	void function(struct stream *s, const struct row_name *row) \
 	{                                                           \
@@ -306,6 +312,9 @@ void stream_description(struct stream *s, const struct description *d)
 STREAM_ROW(stream_produced, produced, PRODUCED_BYTES)
 STREAM_ROW(stream_consumed, consumed, CONSUMED_BYTES)
 STREAM_ROW(stream_readback_record, readback_record, READBACK_RECORD_BYTES)
+STREAM_ROW(stream_captured_write, captured_write, CAPTURED_WRITE_BYTES)
+STREAM_ROW(stream_captured_record, captured_record, CAPTURED_RECORD_BYTES)
+STREAM_ROW(stream_stored_record, stored_record, STORED_RECORD_BYTES)
 STREAM_ROW(stream_interval, perf_interval, PERF_INTERVAL_BYTES)
 STREAM_ROW(stream_latency, perf_latency, PERF_LATENCY_BYTES)
 STREAM_ROW(stream_outcome, perf_outcome, PERF_OUTCOME_BYTES)

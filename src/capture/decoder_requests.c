@@ -1,0 +1,248 @@
+/*
+ * decoder_requests.c - the table of the requests that are decoded, and all of them but Produce and Fetch.
+ * Each function reads only as far as it needs to.
+ */
+#include "base/mem.h"
+#include "capture/decoder_parts.h"
+
+enum { MEMBER_ID_REQUIRED = 79 };
+
+static void versions_read_request(struct followed_connection *c,
+				  UNUSED struct exchange *x, struct wire_reader *r)
+{
+	struct capture_note note = {.kind = NOTED_LIBRARY, .at_ns = c->now_ns};
+
+	if (r->version < 3)
+		return;
+	note.name = field_text(r);
+	note.text = field_text(r);
+	if (!r->bad)
+		connection_note(c, note);
+	free(note.name);
+	free(note.text);
+}
+
+/* After version 0 the tokens of SASL follow without a header, and must not be taken for requests. */
+static void handshake_read_request(struct followed_connection *c,
+				   UNUSED struct exchange *x, struct wire_reader *r)
+{
+	if (r->version > 0)
+		return;
+	connection_note_unread(c, UNREAD_VERSION, "SaslHandshake v0");
+	c->is_ignored = true;
+}
+
+/* ---- Metadata ---- */
+
+static void metadata_skip_partition(struct wire_reader *r)
+{
+	field_skip(r, r->version >= 7 ? 14 : 10);
+	/* replicas, those in sync, and those that are offline */
+	for (int lists = r->version >= 5 ? 3 : 2; lists > 0; lists--)
+		field_skip_array(r, 4);
+	field_skip_tags(r);
+}
+
+static void metadata_read_topic(struct followed_connection *c, const struct exchange *x,
+				struct wire_reader *r)
+{
+	int code = wire_get_i16(r);
+	char *name = field_text(r);
+	const uint8_t *id = r->version >= 10 ? wire_get_bytes(r, sizeof(struct wire_uuid))
+					     : NULL;
+	struct seen_topic *topic = id && !code && *name
+					   ? decoder_topic(c->decoder, id,
+							   sizeof(struct wire_uuid), true)
+					   : NULL;
+
+	if (topic && !topic->name)
+		decoder_name_topic(c->decoder, topic, xstrdup(name));
+	free(name);
+	field_skip(r, r->version >= 1 ? 1 : 0); /* is internal */
+	for (size_t n = field_length(r); n > 0 && !r->bad; n--)
+		metadata_skip_partition(r);
+	field_skip(r, r->version >= 8 ? 4 : 0); /* authorized operations */
+	field_skip_tags(r);
+	if (!r->bad)
+		connection_note_error(c, x, code);
+}
+
+static void metadata_read_response(struct followed_connection *c, struct exchange *x,
+				   struct wire_reader *r)
+{
+	field_skip(r, r->version >= 3 ? 4 : 0); /* throttle time */
+	for (size_t brokers = field_length(r); brokers > 0 && !r->bad; brokers--) {
+		field_skip(r, 4);
+		field_skip_text(r);
+		field_skip(r, 4);
+		if (r->version >= 1)
+			field_skip_text(r);
+		field_skip_tags(r);
+	}
+	if (r->version >= 2)
+		field_skip_text(r);             /* cluster id */
+	field_skip(r, r->version >= 1 ? 4 : 0); /* controller */
+	for (size_t topics = field_length(r); topics > 0 && !r->bad; topics--)
+		metadata_read_topic(c, x, r);
+}
+
+/* ---- groups and transactions ---- */
+
+/* Of the responses that begin with a throttle time and an error. */
+static int response_read_error(const struct exchange *x, struct wire_reader *r)
+{
+	enum captured_request key = x->type->key;
+	int first_throttled = key == CAPTURED_JOIN_GROUP ? 2
+			      : key == CAPTURED_HEARTBEAT || key == CAPTURED_SYNC_GROUP
+				      ? 1
+				      : 0;
+
+	field_skip(r, r->version >= first_throttled ? 4 : 0);
+	return wire_get_i16(r);
+}
+
+/* A first JoinGroup is always answered with MEMBER_ID_REQUIRED. */
+static void plain_read_response(struct followed_connection *c, struct exchange *x,
+				struct wire_reader *r)
+{
+	int code = response_read_error(x, r);
+
+	connection_note_error(c, x, code == MEMBER_ID_REQUIRED ? 0 : code);
+}
+
+static void heartbeat_read_response(struct followed_connection *c, struct exchange *x,
+				    struct wire_reader *r)
+{
+	int code = response_read_error(x, r);
+
+	connection_note_error(c, x, code);
+	if (!code && !r->bad)
+		connection_note_coordinated(c);
+}
+
+static void join_read_request(struct followed_connection *c, struct exchange *x,
+			      struct wire_reader *r)
+{
+	struct capture_note note = {
+		.kind = NOTED_JOIN, .at_ns = c->now_ns, .request = x->type->key};
+
+	note.name = field_text(r);
+	note.value = wire_get_i32(r);
+	note.other = r->version >= 1 ? wire_get_i32(r) : note.value;
+	if (!r->bad)
+		connection_note(c, note);
+	free(note.name);
+}
+
+/* A member joins with epoch 0. The session timeout is a setting of the broker. */
+static void member_read_request(struct followed_connection *c, struct exchange *x,
+				struct wire_reader *r)
+{
+	struct capture_note note = {.kind = NOTED_JOIN,
+				    .at_ns = c->now_ns,
+				    .request = x->type->key,
+				    .value = -1};
+	int32_t epoch;
+
+	note.name = field_text(r);
+	field_skip_text(r); /* member */
+	epoch = wire_get_i32(r);
+	field_skip_text(r); /* instance */
+	field_skip_text(r); /* rack */
+	note.other = wire_get_i32(r);
+	if (!r->bad && epoch == 0)
+		connection_note(c, note);
+	free(note.name);
+}
+
+static void commit_read_request(UNUSED struct followed_connection *c, struct exchange *x,
+				struct wire_reader *r)
+{
+	if (x->type->key == CAPTURED_TXN_OFFSET_COMMIT)
+		field_skip_text(r); /* transactional id */
+	x->group = field_text(r);
+}
+
+static void commit_read_response(struct followed_connection *c, struct exchange *x,
+				 struct wire_reader *r)
+{
+	bool is_plain = x->type->key == CAPTURED_OFFSET_COMMIT;
+	int code = 0;
+
+	field_skip(r, !is_plain || r->version >= 3 ? 4 : 0); /* throttle time */
+	for (size_t topics = field_length(r); topics > 0 && !r->bad; topics--) {
+		if (is_plain && r->version >= 10)
+			field_skip(r, sizeof(struct wire_uuid));
+		else
+			field_skip_text(r);
+		for (size_t n = field_length(r); n > 0 && !r->bad; n--) {
+			int of_partition;
+
+			field_skip(r, 4);
+			of_partition = wire_get_i16(r);
+			code = code ? code : of_partition;
+			field_skip_tags(r);
+		}
+		field_skip_tags(r);
+	}
+	connection_note_error(c, x, code);
+	if (code || r->bad)
+		return;
+	connection_note_span(c, (struct capture_note){.kind = NOTED_COMMIT,
+						      .at_ns = c->now_ns,
+						      .until_ns = c->now_ns,
+						      .name = x->group,
+						      .count = 1});
+	connection_note_coordinated(c);
+}
+
+static void end_txn_read_request(UNUSED struct followed_connection *c, struct exchange *x,
+				 struct wire_reader *r)
+{
+	field_skip_text(r);
+	x->producer_id = wire_get_i64(r);
+	x->epoch = wire_get_i16(r);
+	x->commits = wire_get_bool(r);
+}
+
+static void end_txn_read_response(struct followed_connection *c, struct exchange *x,
+				  struct wire_reader *r)
+{
+	int code = response_read_error(x, r);
+
+	connection_note_error(c, x, code);
+	if (!code && !r->bad)
+		connection_note(c, (struct capture_note){.kind = NOTED_TRANSACTION,
+							 .at_ns = x->sent_ns,
+							 .value = x->producer_id,
+							 .other = x->epoch,
+							 .count = x->commits});
+}
+
+/* The highest versions are those of Kafka 4.3. The response to Fetch is read in parts. */
+static const struct request_type request_types[] = {
+	{CAPTURED_PRODUCE, 3, 13, 9, produce_read_request, produce_read_response, true},
+	{CAPTURED_FETCH, 4, 18, 12, fetch_read_request, NULL, true},
+	{CAPTURED_METADATA, 0, 13, 9, NULL, metadata_read_response, false},
+	{CAPTURED_OFFSET_COMMIT, 0, 10, 8, commit_read_request, commit_read_response,
+	 true},
+	{CAPTURED_JOIN_GROUP, 0, 9, 6, join_read_request, plain_read_response, true},
+	{CAPTURED_HEARTBEAT, 0, 4, 4, NULL, heartbeat_read_response, false},
+	{CAPTURED_SYNC_GROUP, 0, 5, 4, NULL, plain_read_response, false},
+	{CAPTURED_SASL_HANDSHAKE, 0, 1, 2, handshake_read_request, NULL, false},
+	{CAPTURED_API_VERSIONS, 0, 4, 3, versions_read_request, NULL, false},
+	{CAPTURED_INIT_PRODUCER_ID, 0, 6, 2, NULL, plain_read_response, false},
+	{CAPTURED_END_TXN, 0, 5, 3, end_txn_read_request, end_txn_read_response, true},
+	{CAPTURED_TXN_OFFSET_COMMIT, 0, 5, 3, commit_read_request, commit_read_response,
+	 true},
+	{CAPTURED_GROUP_HEARTBEAT, 0, 1, 0, member_read_request, heartbeat_read_response,
+	 true},
+};
+
+const struct request_type *request_type_find(int key)
+{
+	for (size_t i = 0; i < ARRAY_LEN(request_types); i++)
+		if ((int)request_types[i].key == key)
+			return &request_types[i];
+	return NULL;
+}
