@@ -1,0 +1,25 @@
+/* kafkajs: writes 5 invoices a second, and tries until each is stored. BUG=no-idempotence does so without idempotence. */
+const { randomUUID } = require("node:crypto");
+const { setTimeout: sleep } = require("node:timers/promises");
+const { Partitioners } = require("kafkajs");
+const { NAME, BUG, note, connect } = require("./journal.cjs");
+
+async function main() {
+	const retry = { retries: Number.MAX_SAFE_INTEGER, maxRetryTime: 1000 };
+	const producer = connect(retry.retries).producer({
+		idempotent: BUG !== "no-idempotence",
+		maxInFlightRequests: 1,
+		createPartitioner: Partitioners.DefaultPartitioner,
+		retry,
+	});
+	await producer.connect();
+	for (;;) {
+		const value = `${NAME}-${randomUUID()}`;
+		note("sent", value);
+		const [at] = await producer.send({ topic: "invoices", messages: [{ value }] });
+		note("acked", value, at.partition, at.baseOffset);
+		await sleep(200);
+	}
+}
+
+main();
