@@ -266,8 +266,8 @@ static int startup_build_service(struct startup *u, const struct service *s,
 static bool service_is_built(const struct service *s)
 {
 	return s->has_build && s->build &&
-	       (!ynode_get(s->map, "image") || s->build->is_remote ||
-		path_is_dir(s->build->context));
+	       (!ynode_get(s->map, "image") ||
+		(!s->build->is_remote && path_is_dir(s->build->context)));
 }
 
 int startup_build_images(struct startup *u, struct pair_list *failed, struct err *e)

@@ -113,6 +113,8 @@ void read_build(struct compose_reader *r, struct service *s, const struct ynode 
 	b->context = !context       ? build_default_context(r->compose, v)
 		     : b->is_remote ? xstrdup(context)
 				    : compose_absolute_path(r->compose, context);
+	if (b->is_remote)
+		secret_add_parts(context);
 	b->text = build_read_text(r, v, "dockerfile_inline");
 	if (!b->text)
 		b->dockerfile = path_join(b->context,

@@ -11,11 +11,13 @@
 #include "base/properties.h"
 #include "base/str.h"
 #include "cluster/docker_cluster.h"
+#include "compose/build.h"
 #include "compose/dotenv.h"
 #include "compose/port_variables.h"
 #include "compose/service.h"
 #include "compose/values.h"
 #include "compose/words.h"
+#include "docker/dockerignore.h"
 #include "docker/json.h"
 #include "load/drivers/value.h"
 #include "model/client_config.h"
@@ -246,9 +248,35 @@ static void properties(const char *text, UNUSED size_t n)
 	free(setting_key(text));
 }
 
-static words_fn *const readers[] = {units,   compose_units, instants,  stamps, rows,
-				    dotenv,  addresses,     ports,     causes, values,
-				    volumes, quorums,       properties};
+static void dockerfiles(const char *text, UNUSED size_t n)
+{
+	struct pair_list args = {0}, env = {0};
+
+	free(dockerfile_env(text, NULL, &args, &env));
+	for (size_t i = 0; i < env.len; i++)
+		MUST(env.items[i].value &&
+		     pair_list_get(&env, env.items[i].key) == env.items[i].value);
+	pair_list_release(&env);
+}
+
+/* Its first line is the path, too. An exception for everything, at the end, excludes nothing. */
+static void dockerignores(const char *text, UNUSED size_t n)
+{
+	char *path = xstrndup(text, strcspn(text, "\n") % 200);
+	struct text_list patterns = {0};
+
+	dockerignore_parse(text, &patterns);
+	(void)dockerignore_excludes(&patterns, path);
+	dockerignore_parse("!**", &patterns);
+	MUST(!dockerignore_excludes(&patterns, path));
+	text_list_release(&patterns);
+	free(path);
+}
+
+static words_fn *const readers[] = {units,      compose_units, instants,     stamps,
+				    rows,       dotenv,        addresses,    ports,
+				    causes,     values,        volumes,      quorums,
+				    properties, dockerfiles,   dockerignores};
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

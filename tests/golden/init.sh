@@ -35,8 +35,10 @@ for template in $templates; do
 			check "init --template $template $shape is refused" refuses "$dir" --template "$template" "${words[@]}"
 		fi
 	done
-	check "init --template $template: $made of ${#shapes[@]} shapes" test "$made" -ge "$([ "$template" = homework ] && echo 1 || echo 3)"
+	check "init --template $template: $made of ${#shapes[@]} shapes" test "$made" -ge "$([[ $template =~ homework|single ]] && echo 1 || echo 3)"
 done
+check "init --nodes 1 passes as it is" makes "$work/one" --nodes 1
+check "and has one node" test "$(grep -c '^  kafka[1-5]:' "$work/one/compose.yaml")" = 1
 echo '# mine' >>"$work/minority-/compose.yaml"
 "$KCHAOS" init "$work/minority-" >/dev/null 2>"$work/said"
 check "what is there is not overwritten" test "$?:$(tail -n 1 "$work/minority-/compose.yaml")" = "2:# mine"

@@ -277,18 +277,45 @@ START_TEST(external_resources_are_used_and_kept)
 }
 END_TEST
 
-START_TEST(an_unbuilt_image_gives_the_build_command)
+START_TEST(a_node_that_cannot_be_built_does_not_run_an_old_image)
 {
 	kit.beside = "---\nservices: {kafka2: {image: !reset null, build: .}}\n";
 	world_image(kit.world, "apache/kafka:4.3.1", NULL);
+	world_image(kit.world, "proj-kafka2", NULL);
 	kit_cluster(&(struct cluster_opts){0});
 	ck_assert_int_lt(kit_up(), 0);
-	ck_assert_str_eq(
-		kit.err.msg,
-		"image 'proj-kafka2' of service 'kafka2' is not built yet: 'docker "
-		"compose -f /p/c.yaml build kafka2' does it; to use another one, "
-		"name it with 'image'");
+	ck_assert_int_eq(kit.err.code, CODE_BUILD_FAILED);
+	ck_assert_msg(
+		str_starts(
+			kit.err.msg,
+			"cannot start service 'kafka2': its build failed: its context '/p"),
+		"%s", kit.err.msg);
 	ck_assert_uint_eq(kit_things(), 0);
+}
+END_TEST
+
+START_TEST(a_wanted_service_whose_pull_fails_is_left_out)
+{
+	kit.beside = "  ui: {image: web/ui}\n";
+	world_image(kit.world, "apache/kafka:4.3.1", NULL);
+	kit_cluster(&(struct cluster_opts){0});
+	cluster_want_all_services(kit.cluster);
+	ck_assert_msg(kit_up() == 0, "%s", kit.err.msg);
+	ck_assert_ptr_nonnull(
+		strstr(cluster_topology(kit.cluster)->aux_services[0].left_out,
+		       "pull access denied"));
+}
+END_TEST
+
+START_TEST(a_required_service_whose_pull_fails_is_an_error)
+{
+	kit.beside = "  ui: {image: web/ui}\n";
+	world_image(kit.world, "apache/kafka:4.3.1", NULL);
+	kit_cluster(&(struct cluster_opts){0});
+	cluster_require_service(kit.cluster, cluster_topology(kit.cluster)->aux_services,
+				0);
+	ck_assert_int_lt(kit_up(), 0);
+	ck_assert_ptr_nonnull(strstr(kit.err.msg, "pull access denied"));
 }
 END_TEST
 
@@ -409,7 +436,9 @@ static Suite *cluster_up_suite(void)
 	tcase_add_test(tc, a_taken_fixed_port_is_reported_before_creation);
 	tcase_add_test(tc, a_missing_external_resource_is_reported_first);
 	tcase_add_test(tc, external_resources_are_used_and_kept);
-	tcase_add_test(tc, an_unbuilt_image_gives_the_build_command);
+	tcase_add_test(tc, a_node_that_cannot_be_built_does_not_run_an_old_image);
+	tcase_add_test(tc, a_wanted_service_whose_pull_fails_is_left_out);
+	tcase_add_test(tc, a_required_service_whose_pull_fails_is_an_error);
 	tcase_add_test(tc, a_companion_whose_image_is_not_here_is_left_out);
 	tcase_add_test(tc, a_companion_is_known_by_the_same_id_from_its_container);
 	tcase_add_test(tc, a_companion_whose_image_is_here_is_started);

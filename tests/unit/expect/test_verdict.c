@@ -14,6 +14,28 @@ START_TEST(no_demand_is_never_a_pass)
 }
 END_TEST
 
+START_TEST(a_pass_names_the_services_that_did_not_run)
+{
+	static const char *const left[][2] = {
+		{"app", "its image 'a' is not here; pull it"},
+		{"db", NULL},
+		{"ui", "it needs app"},
+		{"x", "why"},
+		{"y", "why"}};
+
+	for (size_t i = 0; i < ARRAY_LEN(left); i++)
+		topology_add_aux_service(&judged_run.run.header.topology, left[i][0])
+			->left_out = xstrdup_or_null(left[i][1]);
+	verdict_load(12000, 15000);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
+	verdict_expect(VERDICT_PASS);
+	ck_assert_pstr_eq(
+		strstr(said.sentence.en, "; ran"),
+		"; ran without app (its image 'a' is not here), ui (it needs app), x (why), y");
+	ck_assert_ptr_nonnull(strstr(said.sentence.ru, "ui (зависит от app)"));
+}
+END_TEST
+
 START_TEST(a_failed_action_makes_its_phase_inconclusive)
 {
 	struct event failed = EVENT(ACTION, MS(12000));
@@ -411,6 +433,7 @@ static void add_doubts(Suite *s)
 	TCase *tc = verdict_case(s, "doubts");
 
 	tcase_add_test(tc, no_demand_is_never_a_pass);
+	tcase_add_test(tc, a_pass_names_the_services_that_did_not_run);
 	tcase_add_test(tc, a_failed_action_makes_its_phase_inconclusive);
 	tcase_add_test(tc, a_failed_action_does_not_touch_other_phases);
 	tcase_add_loop_test(

@@ -126,7 +126,8 @@ START_TEST(every_template_is_a_valid_scenario)
 					 0);
 			ck_assert_msg(scenario_load(&s, path, &d) == 0, "%s of %d",
 				      r->name, n);
-			ck_assert_int_eq(s.plan.topics[0].replication, n);
+			ck_assert_int_eq(s.plan.topics[0].replication,
+					 strcmp(r->name, "single") == 0 ? 1 : n);
 			scenario_release(&s);
 			diags_release(&d);
 			free(dir);

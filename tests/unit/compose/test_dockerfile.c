@@ -1,0 +1,59 @@
+/* The variables that a Dockerfile sets. */
+#include "compose/build.h"
+
+#include "unit.h"
+
+static const struct {
+	const char *text, *target;
+	const char *result; /* the base image, then the variables */
+} cases[] = {
+	{"FROM a\nENV A=1 B=\"x y\"\nenv C some words\n", NULL,
+	 "a A=1 B=x y C=some words"},
+	{"FROM a\r\nENV A=1 \\\r\n  # why\r\n\r\n  B=2\r\n", NULL, "a A=1 B=2"},
+	{"\xEF\xBB\xBF"
+	 "FROM --platform=x a\nENV A=1\nENV A=2 B=$A",
+	 NULL, "a A=2 B=1"},
+	{"ARG TAG=1\nFROM a:$TAG\nARG GIVEN=no\nARG OWN=own\nENV A=${GIVEN}-$OWN", NULL,
+	 "a:1 A=yes-own"},
+	{"ARG TAG=1\nFROM a\nARG TAG\nENV A=$TAG", NULL, "a A=1"},
+	{"FROM a AS one\nENV A=1\nFROM b\nENV B=2", NULL, "b B=2"},
+	{"FROM a AS one\nENV A=1\nFROM b\nENV B=2", "one", "a A=1"},
+	{"FROM a AS one\nENV A=1\nFROM one\nENV B=2", NULL, "a A=1 B=2"},
+	{"FROM a\nENV A=1", "absent", ""},
+	/* Unknown values are not guessed. */
+	{"FROM a\nENV A=1\nENV A=$OF_BASE", NULL, "a"},
+	{"FROM a\nENV A=1\nENV B='$A'", NULL, "a A=1"},
+	{"FROM a\nRUN echo \\\n ENV A=1", NULL, "a"},
+};
+
+START_TEST(env_is_that_of_the_stage_that_is_built)
+{
+	struct pair_list args = {0}, env = {0};
+	struct strbuf result = STRBUF_INIT;
+	char *base;
+
+	pair_list_set(&args, "GIVEN", "yes");
+	base = dockerfile_env(cases[_i].text, cases[_i].target, &args, &env);
+	strbuf_addstr(&result, base ? base : "");
+	for (size_t i = 0; i < env.len; i++)
+		strbuf_addf(&result, " %s=%s", env.items[i].key, env.items[i].value);
+	ck_assert_str_eq(strbuf_text(&result), cases[_i].result);
+	free(base);
+	strbuf_release(&result);
+	pair_list_release(&args);
+	pair_list_release(&env);
+}
+END_TEST
+
+static Suite *dockerfile_suite(void)
+{
+	Suite *s = suite_create("dockerfile");
+	TCase *tc = tcase_create("env");
+
+	tcase_add_loop_test(tc, env_is_that_of_the_stage_that_is_built, 0,
+			    ARRAY_LEN(cases));
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(dockerfile_suite)
