@@ -35,7 +35,7 @@
 	X(COMPOSE, "compose", 0, "FILE",                                              \
 	  "Compose file instead of the scenario's; several are merged")               \
 	X(PROFILE, "profile", 0, "NAME",                                              \
-	  "start the services of this Compose profile, too")                          \
+	  "Compose profiles whose services start, too, with commas")                  \
 	X(IMAGE, "image", 0, "REF",                                                   \
 	  "image of the Kafka nodes; replaces the Compose file's image")              \
 	X(CLIENT_CONFIG, "client-config", 0, "FILE",                                  \
@@ -54,8 +54,8 @@
 	X(LANG, "lang", 0, "L", "language of the report: en or ru")                   \
 	X(TEMPLATE, "template", 0, "T",                                               \
 	  "template: minority, majority, controller, load, single, homework, ci")     \
-	X(NODES, "nodes", 0, "N", \
-	  "KRaft nodes in the place of the Compose file's Kafka; init: default 3") \
+	X(NODES, "nodes", 0, "N",                                                     \
+	  "KRaft nodes in the place of the Compose file's Kafka; init: default 3")    \
 	X(CONTROLLERS, "controllers", 0, "C",                                         \
 	  "controllers: combined with brokers, or dedicated nodes")                   \
 	X(REGRESSION, "fail-on-regression", 0, NULL,                                  \

@@ -141,13 +141,24 @@ static bool plugin_is_usable(struct startup *u, const struct service *s)
 	return is_usable;
 }
 
+/* BuildKit prints more behind its cause. */
+static const char *plugin_failure_line(const char *output, size_t *out_len)
+{
+	const char *cause = strstr(output, "failed to solve");
+
+	if (!cause)
+		return str_last_line(output, out_len);
+	*out_len = strcspn(cause, "\r\n");
+	return cause;
+}
+
 static int plugin_build(struct startup *u, const struct service *s, struct err *e)
 {
 	struct strbuf output = STRBUF_INIT;
 	int code = plugin_run(u, s, (const char *const[]){"build", NULL}, &output);
 	char *masked = secret_mask_output(strbuf_text(&output)); /* before it is cut */
 	size_t len;
-	const char *line = str_last_line(masked, &len);
+	const char *line = plugin_failure_line(masked, &len);
 
 	if (code != 0)
 		(void)err_set(e, CODE_BUILD_FAILED,
@@ -248,6 +259,13 @@ static int startup_copy_built(struct startup *u, const struct service *built,
 	return 0;
 }
 
+/* Without Buildx, the plugin takes the file Dockerfile in the place of `dockerfile_inline`. */
+static bool build_suits_plugin(const struct service_build *b)
+{
+	return !b->text || b->is_remote || b->plugin_key ||
+	       dockerfile_needs_buildkit(b->text);
+}
+
 static int startup_build_service(struct startup *u, const struct service *s,
 				 struct err *e)
 {
@@ -258,7 +276,9 @@ static int startup_build_service(struct startup *u, const struct service *s,
 	if (!s->build->is_remote && !path_is_dir(s->build->context))
 		return err_set(e, CODE_BUILD_FAILED, "its context '%s' is no folder",
 			       s->build->context);
-	rc = plugin_is_usable(u, s) ? plugin_build(u, s, e) : engine_build(u, s, e);
+	rc = build_suits_plugin(s->build) && plugin_is_usable(u, s)
+		     ? plugin_build(u, s, e)
+		     : engine_build(u, s, e);
 	return rc < 0 ? -1 : startup_copy_built(u, s, e);
 }
 

@@ -22,7 +22,7 @@ static void service_check_networks(struct compose_reader *r, struct service *s)
 
 		if (net)
 			net->is_used = true;
-		else
+		else if (!s->replica_of) /* its first container has the same */
 			diags_report(r->diags, CODE_COMPOSE_DANGLING, s->networks[i].at,
 				     "network '%s' is not among the file's 'networks'",
 				     s->networks[i].key);
@@ -71,7 +71,7 @@ static void compose_skip_dependents(struct compose_reader *r)
 
 static void check_dependencies(struct compose_reader *r, struct service *s)
 {
-	for (size_t i = 0; i < s->n_depends; i++) {
+	for (size_t i = 0; !s->replica_of && i < s->n_depends; i++) {
 		const struct dependency *dep = &s->depends[i];
 
 		if (compose_service(r->compose, dep->service) || dep->is_optional ||

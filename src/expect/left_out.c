@@ -5,16 +5,19 @@
 
 enum { CAUSES_SHOWN = 3, CAUSE_CHARS_MAX = 160 };
 
-/* Without the advice, which follows a semicolon. */
+/* A long one loses its advice, which follows a semicolon. */
 static struct message left_out_cause(const char *text)
 {
-	const char *advice = strstr(text, "; ");
-	size_t len = advice ? (size_t)(advice - text) : strlen(text);
-	size_t shown = utf8_skip(text, len, CAUSE_CHARS_MAX);
+	size_t len = strlen(text), shown = utf8_skip(text, len, CAUSE_CHARS_MAX);
 
 	if (str_starts(text, "it needs "))
 		return MESSAGE(LEFT_OUT_NEEDS, message_text(text + strlen("it needs ")));
-	return message_textf("%.*s%s", (int)shown, text, shown < len ? "..." : "");
+	if (shown == len)
+		return message_text(text);
+	for (size_t i = shown; i > 0; i--)
+		if (str_starts(text + i, "; "))
+			return message_textf("%.*s", (int)i, text);
+	return message_textf("%.*s...", (int)shown, text);
 }
 
 struct message left_out_sentence(const struct topology *t)

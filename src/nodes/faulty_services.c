@@ -1,5 +1,6 @@
 #include "nodes/faulty_services.h"
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "compose/files.h"
@@ -30,6 +31,18 @@ static bool service_may_be_faulty(const struct service *s, enum code code)
 	       str_starts(s->name, "x-");
 }
 
+static void faulty_service_add(struct pair_list *out, const char *name,
+			       const struct diag *error)
+{
+	char *cause = error->path && error->line
+			      ? xasprintf("%s:%zu: %s", path_last(error->path),
+					  error->line, error->message)
+			      : xstrdup(error->message);
+
+	pair_list_set(out, name, cause);
+	free(cause);
+}
+
 bool faulty_services_find(struct compose *c, const struct diags *d, size_t from,
 			  struct pair_list *out)
 {
@@ -49,7 +62,7 @@ bool faulty_services_find(struct compose *c, const struct diags *d, size_t from,
 		s = name ? compose_service(c, name) : NULL;
 		is_all = name && (!s || service_may_be_faulty(s, error->code));
 		if (is_all && !pair_list_get(out, name))
-			pair_list_set(out, name, error->message);
+			faulty_service_add(out, name, error);
 		free(name);
 	}
 	return is_all && out->len > before;

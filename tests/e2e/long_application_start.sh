@@ -1,7 +1,7 @@
 #!/bin/bash
 # An application starts as with `docker compose up`: builds, replicas, profiles, several files. What cannot start is
 # named beside the verdict. The only broker has its settings in a Dockerfile and advertises no host.
-# Slice: 90 s
+# Slice: 60 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -50,19 +50,19 @@ services:
   extra: {image: "$tools", profiles: [extra], command: [sleep, "600"], stop_signal: SIGKILL}
 YAML
 echo 'services: {kafka: {environment: {KAFKA_BROKER_SESSION_TIMEOUT_MS: 7000}}}' >faster.yaml
-echo 'services: {kafka: {build: {dockerfile_inline: "FROM scratch\nCOPY absent /", dockerfile: !reset null}}}' >broken.yaml
+echo 'services: {kafka: {depends_on: [stale]}}' >broken.yaml
 echo WORD=hello >.env
 
-in_app() { docker run --rm --network none --entrypoint sh "$project-app" -c "$1"; }
+in_app() { docker run --pull never --rm --network none --entrypoint sh "$project-app" -c "$1"; }
 names() { grep -qF -- "$2" "$1" || { sed 's/^/# /' "$1" | head -n 60 && false; }; }
 
-# builds MODE : all images are built before the node's failure ends the start
+# builds MODE : all images are built before the failure of one ends the start
 builds() {
 	echo "source of $1" >app/main
 	KCHAOS_BUILD=$1 "$KCHAOS" up compose.yaml broken.yaml >"$work/up.out" 2>"$work/up.err"
-	check "$1: a node that cannot be built is an error" is $? 3 up
+	check "$1: a failed build that a node depends on is an error" is $? 3 up
 	built+=("$(docker images -q "$project-app")")
-	check "$1: with its code" names "$work/up.err" '[K454]'
+	check "$1: with the output of the build" names "$work/up.err" 'no compiler here'
 	check "$1: the image has today's source, and the argument" test "$(in_app 'cat /app/main /word' | xargs)" = "source of $1 hello"
 	check "$1: .dockerignore is obeyed" test "$(in_app 'ls /app' | xargs)" = "Recipe folder-1 keep.log link main"
 	check "$1: long names and links arrive" in_app "test -L /app/link -a -f /app/link -a -f /app/$long"
@@ -97,4 +97,3 @@ for format in json html md junit tap summary; do
 done
 check "the second file is recorded" names "$work/start/compose-2.yaml" 7000
 check "nothing is left" nothing_left
-[ -z "${KEEP_RUN:-}" ] || cp -r "$work"/start* "$KEEP_RUN"

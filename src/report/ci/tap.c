@@ -1,4 +1,5 @@
 /* tap.c - a run as TAP 13: a test point per expectation, with its evidence as YAML. */
+#include "expect/left_out.h"
 #include "report/ci/ci.h"
 #include "report/escape.h"
 #include "report/json_table.h"
@@ -103,6 +104,21 @@ static void tap_append_empty_run(const struct loaded_run *run, size_t number,
 	strbuf_addch(out, '\n');
 }
 
+/* TAP has no line for the verdict of a whole run, which names them in the other formats. */
+static void tap_append_left_out(const struct loaded_run *run, struct strbuf *out)
+{
+	struct message left_out = left_out_sentence(&run->f.run->header.topology);
+
+	if (!left_out.en)
+		return;
+	strbuf_addstr(out, "# ");
+	tap_append_description(out, loaded_run_name(run));
+	strbuf_addch(out, ' ');
+	tap_append_description(out, left_out.en);
+	strbuf_addch(out, '\n');
+	message_release(&left_out);
+}
+
 int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct err *e)
 {
 	size_t n = 0, number = 0;
@@ -117,6 +133,8 @@ int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct
 			tap_append_point(t, run, &run->v.expect_result[k], ++number, out);
 		if (run->v.len == 0)
 			tap_append_empty_run(run, ++number, out);
+		else
+			tap_append_left_out(run, out);
 	}
 	return 0;
 }

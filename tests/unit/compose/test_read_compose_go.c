@@ -325,7 +325,8 @@ static void check_case(const char *line, const json_t *want, struct strbuf *diff
 	bool is_refused_here = str_starts(line, "! ");
 	char *said = NULL;
 	json_t *got = read_case(line + (is_refused_here ? 2 : 0), &said);
-	bool ok = is_refused_here ? !got && strstr(said, "error: ")
+	bool ok = is_refused_here ? !got && (strstr(said, "error: ") ||
+					     strstr(said, "is left out: "))
 				  : got && json_equal(want, got);
 
 	if (!ok && !json_object_get(want, "refused"))
