@@ -66,7 +66,7 @@ LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS) $(BUILDID)
 TESTSRC := $(call below,tests/unit tests/kit,*.c)
 FUZZSRC := $(sort $(wildcard tests/fuzz/fuzz_*.c))
 FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/fuzz/*.c)))
-BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_load bench_scale plain_loop topic)
+BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_ids bench_load bench_scale plain_loop topic)
 BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/tools/*) $(call below,src compose tests,*.sh)))
@@ -85,7 +85,7 @@ $(BUILD)/kchaos: $(call obj,$(SRC) $(ASSETS) $(BUILDID))
 $(BUILD)/unit: $(call obj,$(LIBSRC) $(TESTSRC)) | test-files
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS) $(shell pkg-config --libs check)
 
-$(BUILD)/bench_analyse $(BUILD)/bench_load: $(BUILD)/%: $(BUILD)/tests/bench/%.o $(call obj,$(LIBSRC))
+$(BUILD)/bench_analyse $(BUILD)/bench_ids $(BUILD)/bench_load: $(BUILD)/%: $(BUILD)/tests/bench/%.o $(call obj,$(LIBSRC))
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 # With the nodes and brokers that the unit tests have.

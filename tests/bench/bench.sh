@@ -67,6 +67,7 @@ bench_up
 bench_load thousand "1000 records a second produced (limit 5 %% of a core)"
 bench_load thousand-read "1000 records a second produced and consumed (twice the work)"
 if [ -x "$BUILD/bench_analyse" ]; then "$BUILD/bench_analyse"; fi
+if [ -x "$BUILD/bench_ids" ]; then "$BUILD/bench_ids" || failed=1; fi
 if [ -x "$BUILD/bench_scale" ]; then
 	for size in 3:30:1 10:300:10 30:1000:50; do
 		IFS=: read -r nodes partitions workloads <<<"$size"
