@@ -138,7 +138,7 @@ static const struct field count[] = {
 	{"at_most", FIELD_INT, 0, NULL, NULL, "maximum number of records"},
 	{"at_least", FIELD_INT, 0, NULL, NULL, "minimum number of records"},
 	{"workload", FIELD_TEXT, 0, NULL, NULL,
-	 "only records of this producing workload; default: of all workloads together"},
+	 "only records of this workload, which produces or has `arrives`; default: of all together"},
 	FIELD_END,
 };
 

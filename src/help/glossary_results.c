@@ -18,6 +18,10 @@ const struct glossary_row result_concepts[] = {
 	{"effective", "effect|took effect|requested|confirmed by",
 	 "an action is requested at one time, and is effective when kchaos has seen its effect, "
 	 "such as a container that has exited"},
+	{"ids", "id|stage|accepted|refused|arrived|drained",
+	 "each request to an application can carry an id, which must arrive at the stages under "
+	 "`arrives`. A request that was served is accepted; its id is lost if a stage lacks it "
+	 "after the application has drained"},
 	{"reverted", "undone",
 	 "a fault was ended, and what it had changed was restored"},
 	{"workload", "load",

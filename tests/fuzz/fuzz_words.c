@@ -1,7 +1,7 @@
 /*
  * The small readings of text, one by the input's first byte: units, instants, the stamp of a record,
  * rows of ledgers, .env files, listeners, command lines, ports, the reason in a log, values of
- * records, options of volumes, members of a quorum, properties files.
+ * records, options of volumes, members of a quorum, properties files, ids of requests.
  */
 #include "kit.h"
 
@@ -23,6 +23,7 @@
 #include "model/client_config.h"
 #include "model/ledger.h"
 #include "model/log_cause.h"
+#include "model/request_id.h"
 #include "nodes/listeners.h"
 #include "nodes/settings.h"
 
@@ -248,6 +249,29 @@ static void properties(const char *text, UNUSED size_t n)
 	free(setting_key(text));
 }
 
+static void add_up_id(void *sum, uint32_t seq)
+{
+	*(uint64_t *)sum += 1 + (uint64_t)seq;
+}
+
+/* The same ids are found in the whole text as byte by byte, also those that were put into it. */
+static void request_ids(const char *text, size_t n)
+{
+	struct id_series series = {(enum id_form)(ID_TEXT + n % 3), 1, 0};
+	char *filled = request_id_fill(text, &series, 7);
+	uint64_t at_once = 0, in_pieces = 0;
+	struct id_search search;
+
+	id_search_init(&search, &series, add_up_id, &at_once);
+	id_search_feed(&search, filled, strlen(filled));
+	id_search_init(&search, &series, add_up_id, &in_pieces);
+	for (const char *at = filled; *at; at++)
+		id_search_feed(&search, at, 1);
+	MUST(at_once == in_pieces);
+	MUST(at_once || !text_has_placeholder(text, series.form));
+	free(filled);
+}
+
 static void dockerfiles(const char *text, UNUSED size_t n)
 {
 	struct pair_list args = {0}, env = {0};
@@ -273,10 +297,10 @@ static void dockerignores(const char *text, UNUSED size_t n)
 	free(path);
 }
 
-static words_fn *const readers[] = {units,      compose_units, instants,     stamps,
-				    rows,       dotenv,        addresses,    ports,
-				    causes,     values,        volumes,      quorums,
-				    properties, dockerfiles,   dockerignores};
+static words_fn *const readers[] = {
+	units,      compose_units, instants,      stamps,     rows,    dotenv,
+	addresses,  ports,         causes,        values,     volumes, quorums,
+	properties, dockerfiles,   dockerignores, request_ids};
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -263,9 +263,9 @@ START_TEST(requests_without_ids_are_said_to_be_unchecked)
 }
 END_TEST
 
-static Suite *suite(void)
+static Suite *analyse_arrivals_suite(void)
 {
-	Suite *s = suite_create("arrivals");
+	Suite *s = suite_create("analyse/arrivals");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_checked_fixture(tc, setup, teardown);
@@ -285,4 +285,4 @@ static Suite *suite(void)
 	suite_add_tcase(s, tc);
 	return s;
 }
-UNIT_SUITE(suite)
+UNIT_SUITE(analyse_arrivals_suite)

@@ -174,9 +174,9 @@ START_TEST(an_application_that_goes_on_has_not_drained)
 }
 END_TEST
 
-static Suite *suite(void)
+static Suite *arrival_drain_suite(void)
 {
-	Suite *s = suite_create("drain");
+	Suite *s = suite_create("arrival/drain");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_checked_fixture(tc, setup, teardown);
@@ -192,4 +192,4 @@ static Suite *suite(void)
 	suite_add_tcase(s, tc);
 	return s;
 }
-UNIT_LONG_SUITE(suite)
+UNIT_LONG_SUITE(arrival_drain_suite)

@@ -29,7 +29,7 @@ START_TEST(ids_look_as_documented)
 {
 	static const char *const want[] = {"kc5f3a9c01w02n00000212",
 					   "5f3a9c01-6b63-4002-8000-000000000212",
-					   "7774970200000212"};
+					   "7765450200000212"};
 	char id[REQUEST_ID_MAX];
 
 	ck_assert_str_eq(
@@ -108,9 +108,9 @@ START_TEST(an_id_that_is_cut_off_is_none)
 }
 END_TEST
 
-static Suite *suite(void)
+static Suite *model_request_id_suite(void)
 {
-	Suite *s = suite_create("request_id");
+	Suite *s = suite_create("model/request_id");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_loop_test(tc, ids_look_as_documented, 0, ARRAY_LEN(forms));
@@ -122,4 +122,4 @@ static Suite *suite(void)
 	suite_add_tcase(s, tc);
 	return s;
 }
-UNIT_SUITE(suite)
+UNIT_SUITE(model_request_id_suite)

@@ -107,9 +107,9 @@ START_TEST(mistakes_are_named)
 }
 END_TEST
 
-static Suite *suite(void)
+static Suite *scenario_workload_ids_suite(void)
 {
-	Suite *all = suite_create("workload_ids");
+	Suite *all = suite_create("scenario/workload_ids");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_checked_fixture(tc, NULL, tear_down);
@@ -120,4 +120,4 @@ static Suite *suite(void)
 	suite_add_tcase(all, tc);
 	return all;
 }
-UNIT_SUITE(suite)
+UNIT_SUITE(scenario_workload_ids_suite)

@@ -120,6 +120,39 @@ START_TEST(a_response_of_the_expected_status_is_served)
 }
 END_TEST
 
+START_TEST(a_request_has_its_id_everywhere_and_a_connection_of_its_own)
+{
+	char *url = xasprintf("http://127.0.0.1:%d/{id}", fake_web_port(web)), *last,
+	     *want;
+	struct workload_plan *w = add_http(url);
+	struct bench_rows r;
+	size_t matches = 0;
+
+	w->id_form = ID_TEXT;
+	w->body = xstrdup("order={id}");
+	params_set(&w->headers, "X-Order", "{id}", 0);
+	params_set(&w->headers, "content-type", "text/plain", 0);
+	begin();
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 2);
+	r = finish();
+	last = fake_web_last(web);
+	for (size_t i = 0; i < r.len; i++) {
+		const char *const places[] = {"GET /", "X-Order: ", "order="};
+
+		for (size_t k = 0; k < ARRAY_LEN(places); k++) {
+			want = xasprintf("%skc00000abcw00n%08u", places[k], r.at[i].seq);
+			matches += strstr(last, want) != NULL;
+			free(want);
+		}
+	}
+	ck_assert_msg(matches == 3 && !strstr(last, "urlencoded"), "%s", last);
+	ck_assert_uint_ge(fake_web_connections(web), fake_web_count(web));
+	free(r.at);
+	free(last);
+	free(url);
+}
+END_TEST
+
 START_TEST(a_response_without_the_expected_text_is_not_served)
 {
 	struct bench_rows r;
@@ -533,6 +566,7 @@ static Suite *load_application_suite(void)
 	tcase_set_timeout(http, 30);
 	tcase_add_checked_fixture(http, setup, teardown);
 	tcase_add_test(http, a_response_of_the_expected_status_is_served);
+	tcase_add_test(http, a_request_has_its_id_everywhere_and_a_connection_of_its_own);
 	tcase_add_test(http, a_response_without_the_expected_text_is_not_served);
 	tcase_add_test(http, an_application_that_is_away_or_silent_is_unknown);
 	tcase_add_test(http, no_request_waits_for_another_one);
