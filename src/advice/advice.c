@@ -1,6 +1,7 @@
 /* advice.c - the kinds of advice, and which ones are looked for after which expectation. */
 #include "advice/evidence.h"
 
+#include "analyse/arrivals.h"
 #include "base/mem.h"
 
 /* clang-format off */
@@ -180,6 +181,32 @@ static const struct advice_lookup *advice_lookup_of(const struct expect_plan *x)
 	return l;
 }
 
+/* The cause is in the application's code, so no setting is named. */
+static void advise_on_ids(struct advice_search *s)
+{
+	const char *name = params_text(&s->x->params, "workload", NULL);
+	uint64_t allowed = (uint64_t)params_num(&s->x->params, "at_most", INT64_MAX);
+	bool is_lost = strcmp(s->x->kind, "lost") == 0;
+
+	if (!is_lost && strcmp(s->x->kind, "duplicated") != 0)
+		return;
+	for (size_t i = 0; i < s->f->n_arrivals; i++) {
+		const struct arrival_finding *a = &s->f->arrivals[i];
+
+		if ((is_lost ? a->lost : a->duplicated) > allowed &&
+		    (!name || strcmp(name, s->plan->workloads[a->workload].name) == 0))
+			next_steps_add(
+				&s->found,
+				(struct next_step){
+					.kind = ADVICE_NONE,
+					.least_ns = -1,
+					.most_ns = -1,
+					.text = is_lost ? MESSAGE_PLAIN(ARRIVAL_NEXT_LOST)
+							: MESSAGE_PLAIN(
+								  ARRIVAL_NEXT_DUPLICATED)});
+	}
+}
+
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)
 {
 	const struct expect_plan *x = j->expect;
@@ -197,6 +224,7 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 					f->phases[x->phase].end_ns};
 	if (lookup->search)
 		lookup->search(&s);
+	advise_on_ids(&s);
 	if (s.found.len == 0 && lookup->where != MSG_COUNT)
 		next_steps_add(
 			&s.found,

@@ -4,8 +4,8 @@
 #include "base/mem.h"
 #include "model/http_target.h"
 
-/* A record may wait in a client for a while before a fault loses it, and a cluster needs time to recover. */
-#define FAULT_NEAR_NS (10 * NS_PER_S)
+/* A record may wait in a client for a while before a fault loses it. */
+#define FAULT_AHEAD_NS (5 * NS_PER_S)
 
 /* One workload while it is judged. */
 struct arrival_tally {
@@ -112,12 +112,15 @@ static void tally_read_events(struct arrival_tally *t)
 
 /* ---- the fault of a request ---- */
 
-/* 0: the fault was in effect while the request was under way. */
+/* 0: the fault was in effect while the request was under way. An earlier one counts however long ago it ended, because
+ * an application may never recover. NOT_ENDED: it came too late. */
 static int64_t fault_distance_ns(const struct observation *fault,
 				 const struct scheduled_record *r)
 {
 	int64_t done_ns = r->done_ns == NEVER ? r->sent_ns : r->done_ns;
 
+	if (fault->from_ns - done_ns > FAULT_AHEAD_NS)
+		return NOT_ENDED;
 	if (done_ns < fault->from_ns)
 		return fault->from_ns - done_ns;
 	return r->sent_ns > fault->to_ns ? r->sent_ns - fault->to_ns : 0;
@@ -127,7 +130,7 @@ static int64_t fault_distance_ns(const struct observation *fault,
 static int request_nearest_fault(const struct observation_list *faults,
 				 const struct scheduled_record *r, bool *out_is_during)
 {
-	int64_t nearest_ns = FAULT_NEAR_NS;
+	int64_t nearest_ns = NOT_ENDED - 1;
 	int action = -1;
 
 	for (size_t i = 0; i < faults->len; i++) {

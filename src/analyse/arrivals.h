@@ -34,7 +34,7 @@ struct arrival_group {
 	/* when the first and the last one were sent */
 	int64_t from_ns, to_ns;
 	uint32_t first_seq;
-	/* index in findings.actions; -1: no fault was near */
+	/* index in findings.actions; -1: they were sent well before the first fault */
 	int action;
 	/* The fault was in effect while one of the requests was under way; else it is only the nearest one. */
 	bool is_during;

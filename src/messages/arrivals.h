@@ -22,9 +22,14 @@
 	X(ARRIVAL_SENT_BETWEEN, "{0}: sent from {1} to {2}", "{0}: отправка с {1} по {2}") \
 	X(ARRIVAL_DURING, "{0}; fault of that time: {1}", "{0}; сбой в это время: {1}") \
 	X(ARRIVAL_NEAR, "{0}; nearest fault: {1}", "{0}; ближайший сбой: {1}") \
-	X(ARRIVAL_NO_FAULT, "{0}; no fault was near", "{0}; сбоев в это время не было") \
+	X(ARRIVAL_NO_FAULT, "{0}, before any fault", "{0}, до всех сбоев") \
 	X(ARRIVAL_EXAMPLE, "{0}; the first id is {1}", "{0}; первый идентификатор: {1}") \
-	X(ARRIVAL_MORE, "and {0} more at other times", "и ещё {0} в другое время") \
+	X(ARRIVAL_MORE_LOST, "{0} more lost at other times", "в другое время потеряно ещё: {0}") \
+	X(ARRIVAL_MORE_DUPLICATED, "{0} more duplicated at other times", "дубликатов в другое время: {0}") \
+	X(ARRIVAL_NEXT_LOST, "`lost`: check that the application answers, or commits its offset, only after the next stage has confirmed the record; `kchaos report` has an id to look for in its log", \
+	  "`lost`: проверьте, что приложение отвечает на запрос или фиксирует офсет только после того, как следующий этап подтвердил запись; в `kchaos report` есть идентификатор для поиска в его логе") \
+	X(ARRIVAL_NEXT_DUPLICATED, "`duplicated`: retries and redeliveries repeat records, so the last stage must ignore an id that it already has; for a topic, make the producer idempotent", \
+	  "`duplicated`: при повторной отправке и доставке записи повторяются, поэтому последний этап должен пропускать уже известный идентификатор; если это топик, сделайте продюсер идемпотентным") \
 	X(ARRIVAL_STAGE, "{0}: {1} of {2} accepted {2:id|ids} found, {3} {3:duplicate|duplicates}", \
 	  "{0}: найдено {1} из {2} принятых, дубликатов: {3}") \
 	X(ARRIVAL_ALL_REPEATED, "{0} has each id at least {1} times; if that is correct, give this stage `times: {1}`", \

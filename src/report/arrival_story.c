@@ -3,7 +3,7 @@
 #include "base/mem.h"
 #include "model/request_id.h"
 
-enum { ARRIVAL_GROUPS_BRIEF = 3, ARRIVAL_GROUPS_FULL = 40 };
+enum { ARRIVAL_GROUPS_BRIEF = 2, ARRIVAL_GROUPS_FULL = 40 };
 
 static const struct workload_plan *arrival_plan(const struct findings *f,
 						const struct arrival_finding *a)
@@ -72,7 +72,7 @@ struct message arrival_group_text(const struct findings *f,
 			    : MESSAGE(ARRIVAL_NEAR, m, fault);
 }
 
-/* Is it one of the `most` largest ones? Losses come before duplicates. */
+/* Is it one of the `most` largest ones with its defect? */
 static bool arrival_group_is_shown(const struct arrival_finding *a, size_t i, size_t most)
 {
 	const struct arrival_group *g = &a->groups[i];
@@ -81,17 +81,16 @@ static bool arrival_group_is_shown(const struct arrival_finding *a, size_t i, si
 	for (size_t k = 0; k < a->n_groups; k++) {
 		const struct arrival_group *other = &a->groups[k];
 
-		if (other->defect != g->defect)
-			before += k < i;
-		else
-			before += other->count > g->count ||
-				  (other->count == g->count && k < i);
+		before += other->defect == g->defect &&
+			  (other->count > g->count ||
+			   (other->count == g->count && k < i));
 	}
 	return before < most;
 }
 
 static void story_add_groups(struct sentences *all, const struct findings *f,
-			     const struct arrival_finding *a, bool is_full)
+			     const struct arrival_finding *a, enum arrival_defect defect,
+			     bool is_full)
 {
 	size_t most = is_full ? ARRIVAL_GROUPS_FULL : ARRIVAL_GROUPS_BRIEF;
 	struct id_series ids = {arrival_plan(f, a)->id_form, f->run->header.run_id,
@@ -103,6 +102,8 @@ static void story_add_groups(struct sentences *all, const struct findings *f,
 		char id[REQUEST_ID_MAX];
 		struct message m;
 
+		if (g->defect != defect)
+			continue;
 		if (!arrival_group_is_shown(a, i, most)) {
 			left_out += g->count;
 			continue;
@@ -116,7 +117,10 @@ static void story_add_groups(struct sentences *all, const struct findings *f,
 	}
 	if (left_out)
 		sentences_add(all, SENTENCE_DETAIL,
-			      MESSAGE(ARRIVAL_MORE, message_number(left_out)));
+			      defect == ARRIVAL_LOST ? MESSAGE(ARRIVAL_MORE_LOST,
+							       message_number(left_out))
+						     : MESSAGE(ARRIVAL_MORE_DUPLICATED,
+							       message_number(left_out)));
 }
 
 /* ---- stages ---- */
@@ -162,7 +166,8 @@ static void story_add_arrival(struct sentences *all, const struct findings *f,
 		      arrival_summary(f, a));
 	if (is_full)
 		story_add_stages(all, arrival_plan(f, a), a);
-	story_add_groups(all, f, a, is_full);
+	story_add_groups(all, f, a, ARRIVAL_LOST, is_full);
+	story_add_groups(all, f, a, ARRIVAL_DUPLICATED, is_full);
 	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
 	if (a->doubt.en)
 		sentences_add(all, SENTENCE_DETAIL, message_copy(&a->doubt));

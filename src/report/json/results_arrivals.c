@@ -64,7 +64,7 @@ static const struct json_row arrival_group_rows[] = {
 	{"to_ns", GROUP(group.to_ns), "when the last one was sent"},
 	{"first_id", GROUP(first_id), NULL},
 	{"action", VALUE_KNOWN(struct listed_group, group.action),
-	 "index in `actions` of the nearest fault; null: none within 10 s"},
+	 "index in `actions` of the nearest fault; null: they were sent more than 5 s before the first one"},
 	{"during_action", GROUP(group.is_during),
 	 "the fault was in effect while one of the requests was under way"},
 	JSON_ROW_END,

@@ -124,8 +124,8 @@ START_TEST(a_loss_has_its_stage_and_its_fault)
 	request(1000, OUTCOME_ACKED, 1, 1);
 	request(19900, OUTCOME_ACKED, 0, 0);
 	request(25000, OUTCOME_ACKED, 0, 1);
-	request(31000, OUTCOME_ACKED, 1, 0);
 	request(55000, OUTCOME_ACKED, 1, 0);
+	request(2000, OUTCOME_ACKED, 1, 0);
 	a = judge_drained();
 	ck_assert_uint_eq(a->lost, 4);
 	ck_assert_int_eq(verdicts.expect_result[0].verdict, VERDICT_FAIL);
@@ -134,9 +134,9 @@ START_TEST(a_loss_has_its_stage_and_its_fault)
 		"2 never reached topic orders: sent from +19.90 s to +25.00 s; fault of that time: kill",
 		true);
 	assert_told(
-		"1 reached topic orders, but not db: sent at +31.00 s; nearest fault: kill",
+		"1 reached topic orders, but not db: sent at +55.00 s; nearest fault: kill",
 		true);
-	assert_told("sent at +55.00 s; no fault was near", true);
+	assert_told("sent at +2.00 s, before any fault", true);
 }
 END_TEST
 

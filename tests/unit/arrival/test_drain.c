@@ -21,6 +21,8 @@ static struct event result;
 static void setup(void)
 {
 	bench_open(&bench);
+	for (size_t i = 0; i < bench.topology.len; i++)
+		bench.topology.nodes[i].name = xasprintf("kafka%zu", i + 1);
 	plan = bench_asker(&bench, "users", OPERATION_COMMAND);
 	plan->drain_quiet_ns = 30 * NS_PER_S;
 	plan->drain_timeout_ns = 40 * NS_PER_S;

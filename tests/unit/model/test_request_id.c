@@ -70,7 +70,7 @@ START_TEST(ids_are_found_in_pieces_of_any_size)
 		      request_id_write(id, &(struct id_series){form, 0x5f3a9c01, 2}, 1));
 	strbuf_addstr(&text,
 		      request_id_write(id, &(struct id_series){form, 0x5f3a9c01, 2}, 12));
-	strbuf_addf(&text, " %.12s", id);
+	strbuf_addf(&text, " %.12s,", id);
 	strbuf_addstr(&text, id);
 	/* of another workload, and of another run */
 	strbuf_addstr(&text,
