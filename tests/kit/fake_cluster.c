@@ -365,7 +365,7 @@ struct fake_cluster *fake_cluster_new(int nodes)
 			.roles = ROLE_BROKER | ROLE_CONTROLLER,
 			.broker = {.host = xstrdup("127.0.0.1"), .port = 29090 + i},
 			.controller = {.host = xstrdup("127.0.0.1"), .port = 29190 + i},
-			.listens = {9092, 19092, 9093}};
+			.listens = {9092, 19092, 9093, {{9092, SECURITY_PLAINTEXT}}, 1}};
 	f = fake_cluster_of(&t);
 	topology_release(&t);
 	return f;

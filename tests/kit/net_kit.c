@@ -17,8 +17,9 @@ void net_set_up(void)
 
 	net_nodes = (struct topology){0};
 	for (int i = 0; i < 3; i++) {
-		*topology_add(&net_nodes) = (struct node){.id = i + 1,
-							  .listens = {9092, 19092, 9093}};
+		*topology_add(&net_nodes) = (struct node){
+			.id = i + 1,
+			.listens = {9092, 19092, 9093, {{9092, SECURITY_PLAINTEXT}}, 1}};
 		addresses[i] = xstrdup(at[i]);
 	}
 	net_at = (struct net_world){&net_nodes, addresses};
