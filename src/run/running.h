@@ -48,6 +48,7 @@ struct running_scenario {
 	struct engine_watch *engine;
 	struct instrument *instrument;
 	struct snapshots *snapshots;
+	struct run_capture *capture; /* run_capture.h; NULL: none */
 	struct load *load;
 	/* the reason for ending the run, found by running_may_continue() */
 	struct err stop;

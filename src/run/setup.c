@@ -11,6 +11,7 @@
 #include "fault/heal.h"
 #include "model/coordinator.h"
 #include "model/survival.h"
+#include "run/run_capture.h"
 #include "run/services.h"
 
 #include <inttypes.h>
@@ -198,6 +199,7 @@ static int setup_cluster(struct running_scenario *r, struct service_watch *servi
 				       NULL, e);
 	if (!r->engine)
 		return -1;
+	running_attach_capture(r);
 	r->snapshots = snapshots_begin(r->cluster, r->observer, &r->clock, r->record, e);
 	if (!r->snapshots)
 		return -1;
@@ -347,7 +349,8 @@ int running_setup(struct running_scenario *r, struct err *e)
 	describe_host(&r->header.environment);
 	cluster_describe(r->cluster, &r->header.environment);
 	load_describe(r->plan, &r->header.environment, &r->header.client_defaults);
-	if (open_record(r, e) < 0 || open_journal(r, e) < 0 || write_header(r, e) < 0)
+	if (open_record(r, e) < 0 || open_journal(r, e) < 0 || write_header(r, e) < 0 ||
+	    running_open_capture(r, e) < 0)
 		return -1;
 	r->is_too_small = plan_outgrows_cluster(r->plan, r->topology);
 	if (load_check(r->plan, e) < 0 || setup_cluster_and_load(r, e) < 0)

@@ -11,6 +11,7 @@
 #include "fault/heal.h"
 #include "fault/undo.h"
 #include "load/readback.h"
+#include "run/run_capture.h"
 
 #define DRAIN_NS        (30 * NS_PER_S)
 #define HOSTS_NS        (60 * NS_PER_S)
@@ -202,6 +203,7 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 			(long long)given_up);
 	if (running_await_arrivals(r, e) < 0)
 		return -1;
+	running_end_capture(r);
 	if (teardown_read_back(r, e) < 0 || running_compare_replicas(r, e) < 0)
 		return -1;
 	return running_checks(r, NO_PHASE, e);
@@ -214,6 +216,7 @@ static void teardown_stop_load(struct running_scenario *r)
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
 	load_stop(r->load);
 	r->load = NULL;
+	running_free_capture(r);
 	engine_watch_stop(r->engine);
 	r->engine = NULL;
 	observer_stop(r->observer);
