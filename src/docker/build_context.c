@@ -147,8 +147,8 @@ static int folder_list(const char *path, struct text_list *out)
 
 	if (!dir)
 		return -1;
-	while ((entry = readdir(
-			dir))) // NOLINT(concurrency-mt-unsafe): a stream of our own
+	/* NOLINTNEXTLINE(concurrency-mt-unsafe): a stream of our own */
+	while ((entry = readdir(dir)))
 		if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
 			text_list_add(out, entry->d_name);
 	(void)closedir(dir);

@@ -110,7 +110,7 @@ static bool pattern_matches(const char *pattern, const char *path)
 	bool *at = xcalloc(n + 1, sizeof(*at)), matches = false;
 
 	at[0] = true;
-	while (*pattern && memchr(at, true, n + 1))
+	while (*pattern && memchr(at, 1, n + 1))
 		pattern = match_step(pattern, path, n, at);
 	for (size_t i = 1; i <= n; i++)
 		matches |= at[i] && (i == n || path[i] == '/');

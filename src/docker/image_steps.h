@@ -23,4 +23,8 @@ void steps_release(struct steps *s);
 bool steps_feed(void *arg, const char *bytes, size_t n);
 int steps_outcome(const struct steps *s, const struct call *c, int rc, struct err *e);
 
+/* images.c: runs a call whose response is such a report, and releases it. */
+int image_follow_call(struct engine *en, struct call *c, const struct image_pull *of,
+		      struct err *e);
+
 #endif

@@ -241,10 +241,9 @@ static void syntax_report_error(const yaml_parser_t *yaml, const struct source *
 
 	if (strstr(what, "cannot start any token"))
 		report_bad_start(at, d);
-	else if (g->say && strstr(g->say, "':'") &&
-		 find_tight_colon(s, at->line, here.line, &colon))
-		report_tight_colon(&colon, d);
-	else if (find_odd_space(s, here.line, &colon))
+	else if ((g->say && strstr(g->say, "':'") &&
+		  find_tight_colon(s, at->line, here.line, &colon)) ||
+		 find_odd_space(s, here.line, &colon))
 		report_tight_colon(&colon, d);
 	else if (g->say)
 		diags_report_at(d, CODE_NO_YAML, at, "%s", g->say);

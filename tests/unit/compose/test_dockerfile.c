@@ -47,7 +47,7 @@ END_TEST
 
 static Suite *dockerfile_suite(void)
 {
-	Suite *s = suite_create("dockerfile");
+	Suite *s = suite_create("compose/dockerfile");
 	TCase *tc = tcase_create("env");
 
 	tcase_add_loop_test(tc, env_is_that_of_the_stage_that_is_built, 0,

@@ -52,7 +52,7 @@ END_TEST
 
 static Suite *dockerignore_suite(void)
 {
-	Suite *s = suite_create("dockerignore");
+	Suite *s = suite_create("docker/dockerignore");
 	TCase *tc = tcase_create("patterns");
 
 	tcase_add_loop_test(tc, the_last_pattern_that_matches_decides, 0,

@@ -212,7 +212,7 @@ END_TEST
 
 static Suite *load_application_suite(void)
 {
-	Suite *s = suite_create("load_application");
+	Suite *s = suite_create("nodes/load_application");
 	TCase *tc = tcase_create("application");
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);
