@@ -119,6 +119,25 @@ static struct value failover(const struct metric_scope *s)
 				: value_of_length(longest, SEEN_LATE_NS, scope_caveat(s));
 }
 
+/* An application that answers without keeping what it accepts is fast, and always there. `ids` may be NULL. */
+static const char *ids_caveat(const struct arrival_finding *ids)
+{
+	if (ids && ids->lost)
+		return "it lost requests";
+	return ids && ids->doubt.en ? "ids not verified" : NULL;
+}
+
+static const char *recovery_caveat(const struct metric_scope *s)
+{
+	const struct findings *f = findings_of(s);
+
+	if (strcmp(f->run->header.plan.phases[s->phase].until.kind, "served") == 0)
+		for (size_t i = 0; i < f->n_arrivals; i++)
+			if (ids_caveat(&f->arrivals[i]))
+				return ids_caveat(&f->arrivals[i]);
+	return scope_caveat(s);
+}
+
 /* How long a phase waited for what ends it. One that ran out of time waited longer than that. */
 static struct value recovery(const struct metric_scope *s)
 {
@@ -130,7 +149,7 @@ static struct value recovery(const struct metric_scope *s)
 	p = &findings_of(s)->phases[s->phase];
 	if (!p->begun)
 		return value_none;
-	v = value_of_length(p->end_ns - p->begin_ns, SEEN_LATE_NS, scope_caveat(s));
+	v = value_of_length(p->end_ns - p->begin_ns, SEEN_LATE_NS, recovery_caveat(s));
 	if (p->ended_by == PHASE_END_TIMEOUT) {
 		free(v.text);
 		v.text = xasprintf("not within %s",
@@ -212,16 +231,12 @@ static const struct arrival_finding *metric_arrivals(const struct metric_scope *
 	return findings_arrivals(findings_of(s), (size_t)s->workload);
 }
 
-/* An application that answers without keeping what it accepts is fast, and always there. */
 static const char *load_caveat(const struct metric_scope *s)
 {
 	const struct scheduled_load *d = demand_of(s);
-	const struct arrival_finding *ids = metric_arrivals(s);
 
-	if (ids && ids->lost)
-		return "it lost requests";
-	if (ids && ids->doubt.en)
-		return "ids not verified";
+	if (ids_caveat(metric_arrivals(s)))
+		return ids_caveat(metric_arrivals(s));
 	if (d->saturated || d->worst_lag_ns > metric_workload_plan(s)->late_after_ns)
 		return "the generator lagged";
 	return scope_caveat(s);
