@@ -159,6 +159,8 @@ struct workload_plan {
 
 	/* requests (`ask`); `partition` -1: to all partitions in turn */
 	enum operation ask;
+	/* http, command: the placeholder in the request */
+	enum id_form id_form;
 	int64_t every_ns;   /* interval between two requests */
 	int64_t timeout_ns; /* time limit of a request */
 	bool fresh;         /* a stale response counts as an error */
@@ -170,8 +172,6 @@ struct workload_plan {
 	char *contains;
 	/* http: further headers of the request */
 	struct params headers;
-	/* http, command: the placeholder in the request */
-	enum id_form id_form;
 	/* http, command: where the ids of the requests must arrive, in turn */
 	struct stage_plan *arrives;
 	size_t n_arrives;

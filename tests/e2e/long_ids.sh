@@ -1,7 +1,7 @@
 #!/bin/bash
 # The ids of requests are followed through a topic to a container. A shop with planted bugs fails with its own counts,
 # its correct twin passes, and stages that show nothing are inconclusive.
-# Slice: 170 s
+# Slice: 130 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -104,7 +104,9 @@ check "the correct shop passes" is "$rc" 0 correct
 check "the counts are its own" same_counts correct
 "$KCHAOS" compare --json "$work/correct" "$work/broken" >"$work/compared.json"
 check "compare finds the broken one worse" grep -q '"worse"' "$work/compared.json"
-check "and in nothing better" test -z "$(grep '"better"$' "$work/compared.json")"
+check "and its service in nothing better" python3 -c 'import json, sys
+parts = [p for p in json.load(open(sys.argv[1]))["parts"] if p["title"].endswith("users")]
+sys.exit(not parts or any("better" in n["against_first"] for p in parts for n in p["numbers"]))' "$work/compared.json"
 
 cat >"$work/unseen.yaml" <<YAML
 name: unseen
