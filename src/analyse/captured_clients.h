@@ -34,8 +34,10 @@ enum { USED_ACKS_0 = 1, USED_ACKS_1 = 2, USED_ACKS_ALL = 4 };
 /* Silence that is at least this long is a pause. */
 #define CLIENT_PAUSE_LEAST_NS (1 * NS_PER_S)
 
-/* A time without an acknowledgement and without a successful fetch, after the first one. */
+/* A time without an acknowledgement, or one without a successful fetch, after the first one. They
+ * are apart, so that a producer does not hide the end of a consumer with the same client id. */
 struct client_pause {
+	bool is_of_fetches;
 	int64_t from_ns, to_ns;
 	/* nothing succeeded after it: to_ns is the end of the last phase */
 	bool is_open;
@@ -45,8 +47,9 @@ struct client_pause {
 	int action;
 };
 
-/* For each fault that began after the client's first success. */
+/* For each fault that began after the client's first acknowledgement, and again for its fetches. */
 struct client_return {
+	bool is_of_fetches;
 	int action;
 	/* when the fault ended, or began if it never ended */
 	int64_t since_ns;
@@ -147,7 +150,7 @@ struct captured_client {
 	/* Acknowledgements, and fetches without an error, also empty ones. NEVER: none. */
 	int64_t first_success_ns, last_success_ns;
 	int64_t last_request_ns;
-	/* by time */
+	/* by their start */
 	struct client_pause *pauses;
 	size_t n_pauses;
 	/* one of them; NULL: none */

@@ -1,6 +1,7 @@
 #include "analyse/findings.h"
 
 #include "analyse/arrivals.h"
+#include "analyse/captured_clients.h"
 #include "analyse/findings_steps.h"
 #include "analyse/losses.h"
 #include "analyse/partition_history.h"
@@ -41,6 +42,11 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_phases(f);
 	find_actions(f);
 	find_exits(f);
+	if (find_captured_clients(f, e) < 0) {
+		release_records(records, run->header.plan.n_workloads);
+		findings_release(f);
+		return err_wrap(e, "cannot analyse '%s'", run->dir);
+	}
 	cluster_design_make(&f->design, run);
 	f->cluster_too_small = plan_outgrows_cluster(&run->header.plan,
 						     &run->header.topology);
@@ -167,6 +173,7 @@ void findings_release(struct findings *f)
 	if (plan)
 		partition_histories_release(f);
 	losses_release(f);
+	captured_clients_release(f);
 	arrivals_release(f);
 	release_actions(f);
 	release_exits(f);

@@ -557,6 +557,7 @@ struct decoder *decoder_open(struct record *r, bool follows_own, struct err *e)
 
 void decoder_finish(struct decoder *d, int64_t at_ns)
 {
+	d->finished_ns = at_ns;
 	stream_capture_note(d->notes,
 			    &(struct capture_note){.kind = NOTED_END, .at_ns = at_ns});
 }

@@ -53,6 +53,7 @@ struct decoder {
 	bool follows_own;
 	uint32_t n_connections, n_numbered_topics;
 	uint64_t n_records;
+	int64_t finished_ns;
 	/* open addressing, at most half full */
 	struct seen_topic *topics[2 * CAPTURED_TOPICS_MAX];
 	size_t n_topics;

@@ -27,5 +27,6 @@ typedef struct count_part count_source_fn(const struct evaluation *j, enum count
 					  const char *workload);
 
 count_source_fn count_arrivals;
+count_source_fn count_captured;
 
 #endif

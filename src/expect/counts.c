@@ -8,6 +8,7 @@
 /* What `lost` and `duplicated` count beside the records of kchaos. */
 static count_source_fn *const count_sources[] = {
 	count_arrivals,
+	count_captured,
 };
 
 struct count_texts {

@@ -63,6 +63,11 @@ int64_t topic_scan_start(const struct topic_scan *s, int32_t partition)
 								 : -1;
 }
 
+int64_t topic_scan_end(const struct topic_scan *s, int32_t partition)
+{
+	return s->at[partition].next;
+}
+
 /* ---- where to read ---- */
 
 static int scan_connect(struct topic_scan *s, struct err *e)

@@ -36,5 +36,7 @@ int topic_scan_read(struct topic_scan *s, const struct topic_scan_job *job,
 int topic_scan_partitions(const struct topic_scan *s);
 /* The first offset of a partition's log when reading began; above 0, records were deleted. -1: unknown. */
 int64_t topic_scan_start(const struct topic_scan *s, int32_t partition);
+/* The offset after the last one that was read of a partition that exists. */
+int64_t topic_scan_end(const struct topic_scan *s, int32_t partition);
 
 #endif

@@ -106,15 +106,6 @@ static int capture_notes_read(struct captured_files *files, const char *dir,
 	return rc;
 }
 
-bool captured_files_exist(const char *dir)
-{
-	char *path = path_join(dir, CAPTURE_NOTES_FILE);
-	bool exists = file_exists(path);
-
-	free(path);
-	return exists;
-}
-
 int captured_files_open(struct captured_files *files, const char *dir, struct err *e)
 {
 	*files = (struct captured_files){0};

@@ -31,8 +31,6 @@ struct captured_files {
 	struct mapped writes, records, stored;
 };
 
-/* Has the run in this directory begun a capture? */
-bool captured_files_exist(const char *dir);
 /* The caller closes them, also after a failure. */
 int captured_files_open(struct captured_files *files, const char *dir, struct err *e);
 void captured_files_close(struct captured_files *files);

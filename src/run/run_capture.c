@@ -2,7 +2,10 @@
 
 #include "base/mem.h"
 #include "capture/capture.h"
+#include "capture/log_check.h"
 #include "cluster/sidecar.h"
+
+#define LOG_CHECK_MAX_NS (300 * NS_PER_S)
 
 static int64_t run_capture_time(void *arg, int32_t node, int64_t wall_ns)
 {
@@ -77,6 +80,26 @@ void running_end_capture(struct running_scenario *r)
 	r->capture->capture = NULL;
 	r->capture->has_ended = true;
 	decoder_finish(r->capture->decoder, clock_now(&r->clock));
+}
+
+static bool run_capture_may_continue(void *arg)
+{
+	return running_may_continue(arg);
+}
+
+int running_check_captured(struct running_scenario *r, struct err *e)
+{
+	const struct log_check_job job = {.cluster = r->topology,
+					  .clock = &r->clock,
+					  .until_ns = clock_now(&r->clock) +
+						      LOG_CHECK_MAX_NS,
+					  .may_continue = run_capture_may_continue,
+					  .arg = r};
+
+	if (!r->capture || !log_check_is_needed(r->capture->decoder))
+		return 0;
+	running_stage(r, "reading back the records of captured clients");
+	return running_reason(r, log_check_run(r->capture->decoder, &job, e), e);
 }
 
 void running_free_capture(struct running_scenario *r)

@@ -23,6 +23,8 @@ int running_open_capture(struct running_scenario *r, struct err *e);
 void running_attach_capture(struct running_scenario *r);
 /* When the clients have ended, and before r->engine ends. May be repeated. */
 void running_end_capture(struct running_scenario *r);
+/* After its end: reads back what the captured clients have written. */
+int running_check_captured(struct running_scenario *r, struct err *e);
 /* Before the record is closed. */
 void running_free_capture(struct running_scenario *r);
 

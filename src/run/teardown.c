@@ -204,7 +204,8 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 	if (running_await_arrivals(r, e) < 0)
 		return -1;
 	running_end_capture(r);
-	if (teardown_read_back(r, e) < 0 || running_compare_replicas(r, e) < 0)
+	if (teardown_read_back(r, e) < 0 || running_check_captured(r, e) < 0 ||
+	    running_compare_replicas(r, e) < 0)
 		return -1;
 	return running_checks(r, NO_PHASE, e);
 }

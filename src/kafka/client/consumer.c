@@ -278,6 +278,15 @@ bool kmessage_header(const struct kmessage *m, size_t i, const void **value, siz
 	       !rd_kafka_header_get_all(headers, i, &name, value, len);
 }
 
+int64_t kmessage_timestamp(const struct kmessage *m, bool *out_is_append_time)
+{
+	rd_kafka_timestamp_type_t type = RD_KAFKA_TIMESTAMP_NOT_AVAILABLE;
+	int64_t ms = m->message ? rd_kafka_message_timestamp(m->message, &type) : -1;
+
+	*out_is_append_time = type == RD_KAFKA_TIMESTAMP_LOG_APPEND_TIME;
+	return ms;
+}
+
 enum kpoll kconsumer_poll(struct kconsumer *c, int timeout_ms, struct kmessage *out,
 			  int *out_error)
 {

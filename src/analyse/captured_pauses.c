@@ -1,0 +1,168 @@
+/* captured_pauses.c - when a captured client was not served, and whether it came back after each fault. */
+#include "analyse/captured_run.h"
+#include "analyse/sort.h"
+#include "analyse/spans.h"
+#include "base/mem.h"
+
+/* A client's last success may be a little before or after the fault that stops it. */
+#define PAUSE_FAULT_SLACK_NS (500 * NS_PER_MS)
+
+/* Of one client. */
+struct activity {
+	/* writes, then fetches */
+	struct spans served[2];
+	/* errors, and requests that waited */
+	struct spans troubled;
+};
+
+static int spans_compare_starts(const void *left, const void *right)
+{
+	const struct span *a = left, *b = right;
+
+	return (a->from_ns > b->from_ns) - (a->from_ns < b->from_ns);
+}
+
+static void spans_sort_and_join(struct spans *s)
+{
+	size_t n = 0;
+
+	sort_nearly(s->at, s->len, sizeof(*s->at), spans_compare_starts);
+	for (size_t i = 0; i < s->len; i++)
+		if (n == 0 || s->at[i].from_ns > s->at[n - 1].to_ns)
+			s->at[n++] = s->at[i];
+		else if (s->at[i].to_ns > s->at[n - 1].to_ns)
+			s->at[n - 1].to_ns = s->at[i].to_ns;
+	s->len = n;
+}
+
+/* The first of the joined spans that ends at or after an instant; NULL: none. */
+static const struct span *spans_first_until(const struct spans *s, int64_t at_ns)
+{
+	size_t low = 0, high = s->len;
+
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+
+		if (s->at[middle].to_ns < at_ns)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low < s->len ? &s->at[low] : NULL;
+}
+
+static void activities_collect(struct captured_run *run, struct activity *all)
+{
+	for (const struct capture_note *n = run->files.notes;
+	     n < run->files.notes + run->files.n_notes; n++) {
+		const struct seen_connection *s;
+		struct activity *a;
+		struct spans *to;
+
+		if (n->kind != NOTED_SERVED && n->kind != NOTED_WAITING &&
+		    n->kind != NOTED_ERROR)
+			continue;
+		s = captured_connection(run, n->connection);
+		if (!s || !s->client)
+			continue;
+		a = &all[s->client - run->out->clients];
+		to = n->kind == NOTED_SERVED ? &a->served[n->request == CAPTURED_FETCH]
+					     : &a->troubled;
+		*GROW(to->at, to->len) = (struct span){n->at_ns, n->until_ns};
+	}
+}
+
+static void client_find_pauses(const struct captured_run *run, struct captured_client *c,
+			       const struct activity *a, bool is_of_fetches)
+{
+	const struct spans *served = &a->served[is_of_fetches];
+
+	for (size_t i = 0; i < served->len; i++) {
+		bool is_open = i + 1 == served->len;
+		struct span gap = {served->at[i].to_ns,
+				   is_open ? run->f->end_ns : served->at[i + 1].from_ns};
+		const struct span *trouble = spans_first_until(&a->troubled,
+							       gap.from_ns + 1);
+
+		if (gap.to_ns - gap.from_ns < CLIENT_PAUSE_LEAST_NS ||
+		    gap.to_ns <= run->f->begin_ns || gap.from_ns >= run->f->end_ns)
+			continue;
+		*GROW(c->pauses, c->n_pauses) = (struct client_pause){
+			.is_of_fetches = is_of_fetches,
+			.from_ns = gap.from_ns,
+			.to_ns = gap.to_ns,
+			.is_open = is_open,
+			.was_waiting = trouble && trouble->from_ns < gap.to_ns,
+			.action = captured_fault_of(run, gap, PAUSE_FAULT_SLACK_NS)};
+	}
+}
+
+static void client_find_returns(const struct captured_run *run, struct captured_client *c,
+				const struct spans *served, bool is_of_fetches)
+{
+	FOR_EACH_OBSERVATION (fault, &run->faults, SEEN_FAULT) {
+		int64_t effective_ns = run->f->actions[fault->action].effective_ns;
+		int64_t since_ns = fault->to_ns != NOT_ENDED ? fault->to_ns
+				   : effective_ns != NEVER   ? effective_ns
+							     : fault->from_ns;
+		const struct span *back = spans_first_until(served, since_ns);
+
+		if (fault->from_ns < served->at[0].from_ns || since_ns > run->f->end_ns)
+			continue;
+		*GROW(c->returns, c->n_returns) = (struct client_return){
+			.is_of_fetches = is_of_fetches,
+			.action = fault->action,
+			.since_ns = since_ns,
+			.back_ns = !back                      ? NEVER
+				   : back->from_ns > since_ns ? back->from_ns
+							      : since_ns};
+	}
+}
+
+static int pauses_compare_starts(const void *left, const void *right)
+{
+	const struct client_pause *a = left, *b = right;
+
+	return (a->from_ns > b->from_ns) - (a->from_ns < b->from_ns);
+}
+
+static void client_read_activity(const struct captured_run *run,
+				 struct captured_client *c, struct activity *a)
+{
+	spans_sort_and_join(&a->troubled);
+	for (size_t role = 0; role < ARRAY_LEN(a->served); role++) {
+		struct spans *served = &a->served[role];
+
+		spans_sort_and_join(served);
+		if (!served->len)
+			continue;
+		if (c->first_success_ns == NEVER ||
+		    served->at[0].from_ns < c->first_success_ns)
+			c->first_success_ns = served->at[0].from_ns;
+		if (served->at[served->len - 1].to_ns > c->last_success_ns)
+			c->last_success_ns = served->at[served->len - 1].to_ns;
+		client_find_pauses(run, c, a, role);
+		client_find_returns(run, c, served, role);
+	}
+	sort_nearly(c->pauses, c->n_pauses, sizeof(*c->pauses), pauses_compare_starts);
+	for (size_t i = 0; i < c->n_pauses; i++) {
+		const struct client_pause *p = &c->pauses[i], *longest = c->longest_pause;
+
+		if (!longest || p->to_ns - p->from_ns > longest->to_ns - longest->from_ns)
+			c->longest_pause = p;
+	}
+}
+
+void captured_find_pauses(struct captured_run *run)
+{
+	struct activity *all = xcalloc(run->out->n_clients + 1, sizeof(*all));
+
+	activities_collect(run, all);
+	for (size_t i = 0; i < run->out->n_clients; i++) {
+		client_read_activity(run, &run->out->clients[i], &all[i]);
+		free(all[i].served[0].at);
+		free(all[i].served[1].at);
+		free(all[i].troubled.at);
+	}
+	free(all);
+}

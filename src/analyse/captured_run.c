@@ -1,0 +1,60 @@
+#include "analyse/captured_run.h"
+
+#include "base/mem.h"
+
+struct seen_connection *captured_connection(struct captured_run *run, int64_t number)
+{
+	if (number >= 1 && (uint64_t)number <= run->n_connections)
+		return &run->connections[number - 1];
+	run->is_incomplete = true;
+	return NULL;
+}
+
+const char *captured_topic(struct captured_run *run, int64_t number)
+{
+	if (number >= 1 && (uint64_t)number <= run->n_topics)
+		return run->out->topics.items[run->topics[number - 1]];
+	run->is_incomplete = true;
+	return NULL;
+}
+
+int captured_fault_of(const struct captured_run *run, struct span span, int64_t slack_ns)
+{
+	int active = -1, later = -1;
+
+	FOR_EACH_OBSERVATION (fault, &run->faults, SEEN_FAULT) {
+		if (fault->from_ns <= span.from_ns + slack_ns &&
+		    fault->to_ns >= span.from_ns - slack_ns)
+			active = fault->action;
+		else if (later < 0 && fault->from_ns > span.from_ns &&
+			 fault->from_ns < span.to_ns)
+			later = fault->action;
+	}
+	return active >= 0 ? active : later;
+}
+
+static void captured_set_doubt(struct message *doubt, const struct captured_client *c,
+			       const struct message *why)
+{
+	if (doubt->en)
+		return;
+	*doubt = message_copy(&c->name);
+	message_append(doubt, ": ", message_copy(why));
+}
+
+void captured_add_unobserved(struct captured_run *run, struct captured_client *c,
+			     unsigned open, struct message why)
+{
+	c->is_lost_open = c->is_lost_open || open & OPEN_LOST;
+	c->is_duplicated_open = c->is_duplicated_open || open & OPEN_DUPLICATED;
+	if (open & OPEN_LOST && !c->is_own)
+		captured_set_doubt(&run->out->lost_doubt, c, &why);
+	if (open & OPEN_DUPLICATED && !c->is_own)
+		captured_set_doubt(&run->out->duplicated_doubt, c, &why);
+	for (size_t i = 0; i < c->n_unobserved; i++)
+		if (c->unobserved[i].id == why.id) {
+			message_release(&why);
+			return;
+		}
+	*GROW(c->unobserved, c->n_unobserved) = why;
+}
