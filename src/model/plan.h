@@ -159,15 +159,15 @@ struct workload_plan {
 
 	/* requests (`ask`); `partition` -1: to all partitions in turn */
 	enum operation ask;
-	/* http, command: the placeholder in the request */
-	enum id_form id_form;
 	int64_t every_ns;   /* interval between two requests */
 	int64_t timeout_ns; /* time limit of a request */
 	bool fresh;         /* a stale response counts as an error */
-	char *target;       /* http: the URL; command: the command; otherwise NULL */
-	char *method;       /* http: "GET", ... */
-	char *body;         /* http: content of the request; NULL: none */
-	char *status;       /* http: "200-299" */
+	/* http, command: the placeholder in the request */
+	enum id_form id_form;
+	char *target; /* http: the URL; command: the command; otherwise NULL */
+	char *method; /* http: "GET", ... */
+	char *body;   /* http: content of the request; NULL: none */
+	char *status; /* http: "200-299" */
 	/* http, command: text that the response must contain; NULL: none */
 	char *contains;
 	/* http: further headers of the request */

@@ -6,18 +6,19 @@ what they did in FOLDER: accepted, refused, in_topic, inserted.
 With `broken`, the service answers without waiting for Kafka. After a lost connection the worker inserts its
 last two orders again, and skips the next three.
 """
+import contextlib
 import json
 import subprocess
 import sys
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
+import confluent_kafka as kafka
 
 bootstrap, port, container, folder = sys.argv[1:5]
 is_broken = sys.argv[5:] == ["broken"]
 common = {"bootstrap.servers": bootstrap, "reconnect.backoff.max.ms": 300, "log_level": 0}
-producer = Producer({**common, "message.timeout.ms": 2000})
+producer = kafka.Producer({**common, "message.timeout.ms": 2000})
 is_ready = threading.Event()
 
 
@@ -51,18 +52,16 @@ class Orders(BaseHTTPRequestHandler):
 
 def await_topic():
     while True:
-        try:
+        with contextlib.suppress(kafka.KafkaException):  # the broker is not up yet
             if producer.list_topics("orders", timeout=1).topics["orders"].partitions:
                 return
-        except Exception:  # the broker is not up yet
-            pass
 
 
 def work():
     await_topic()
     errors, inserted, skips = [], [], None
-    consumer = Consumer({**common, "group.id": "worker", "enable.auto.commit": False, "error_cb": errors.append})
-    consumer.assign([TopicPartition("orders", 0, OFFSET_BEGINNING)])
+    consumer = kafka.Consumer({**common, "group.id": "worker", "enable.auto.commit": False, "error_cb": errors.append})
+    consumer.assign([kafka.TopicPartition("orders", 0, kafka.OFFSET_BEGINNING)])
     database = subprocess.Popen(["docker", "exec", "-i", container, "sh", "-c", "cat >>/tmp/rows"],
                                 stdin=subprocess.PIPE, text=True, bufsize=1)
 
@@ -74,7 +73,7 @@ def work():
     is_ready.set()
     while True:
         record = consumer.poll(0.1)
-        if is_broken and skips is None and inserted and any(e.code() == KafkaError._ALL_BROKERS_DOWN for e in errors):
+        if is_broken and skips is None and inserted and any(e.code() == kafka.KafkaError._ALL_BROKERS_DOWN for e in errors):
             skips = 3
             for order in inserted[-2:]:
                 insert(order)

@@ -4,16 +4,16 @@
 #include "report/json/results.h"
 
 /* A stage with what the plan says of it. */
-struct listed_stage {
+struct json_arrival_stage {
 	const char *name, *kind, *topic;
 	struct arrival_stage_finding found;
 };
 
-#define STAGE(member) VALUE_AT(struct listed_stage, member)
+#define STAGE(member) VALUE_AT(struct json_arrival_stage, member)
 static const struct json_row arrival_stage_rows[] = {
 	{"name", STAGE(name), "as in the reports"},
 	{"kind", STAGE(kind), "topic, url or command"},
-	{"topic", VALUE_OR_NULL(struct listed_stage, topic), NULL},
+	{"topic", VALUE_OR_NULL(struct json_arrival_stage, topic), NULL},
 	{"observed", STAGE(found.is_observed), "it was read completely, and has ids"},
 	{"found", STAGE(found.found), "accepted ids that are there"},
 	{"lost", STAGE(found.lost),
@@ -37,9 +37,9 @@ static json_t *arrival_stages_json(const void *context, const void *finding)
 	for (size_t i = 0; i < w->n_arrives; i++) {
 		const struct stage_plan *s = &w->arrives[i];
 		struct message name = arrival_stage_name(w, i);
-		struct listed_stage stage = {name.en, kinds[s->kind],
-					     s->kind == STAGE_TOPIC ? s->target : NULL,
-					     a->stages[i]};
+		struct json_arrival_stage stage = {
+			name.en, kinds[s->kind],
+			s->kind == STAGE_TOPIC ? s->target : NULL, a->stages[i]};
 
 		value_push(list,
 			   json_table_object(&arrival_stage_table, &stage, context));
@@ -49,12 +49,12 @@ static json_t *arrival_stages_json(const void *context, const void *finding)
 }
 
 /* A group with its texts. */
-struct listed_group {
+struct json_arrival_group {
 	const char *defect, *first_id;
 	struct arrival_group group;
 };
 
-#define GROUP(member) VALUE_AT(struct listed_group, member)
+#define GROUP(member) VALUE_AT(struct json_arrival_group, member)
 static const struct json_row arrival_group_rows[] = {
 	{"defect", GROUP(defect), "lost or duplicated"},
 	{"stage", GROUP(group.stage),
@@ -63,7 +63,7 @@ static const struct json_row arrival_group_rows[] = {
 	{"from_ns", GROUP(group.from_ns), "when the first one was sent"},
 	{"to_ns", GROUP(group.to_ns), "when the last one was sent"},
 	{"first_id", GROUP(first_id), NULL},
-	{"action", VALUE_KNOWN(struct listed_group, group.action),
+	{"action", VALUE_KNOWN(struct json_arrival_group, group.action),
 	 "index in `actions` of the nearest fault; null: they were sent more than 5 s before the first one"},
 	{"during_action", GROUP(group.is_during),
 	 "the fault was in effect while one of the requests was under way"},
@@ -83,7 +83,7 @@ static json_t *arrival_groups_json(const void *context, const void *finding)
 	for (size_t i = 0; i < a->n_groups; i++) {
 		const struct arrival_group *g = &a->groups[i];
 		char id[REQUEST_ID_MAX];
-		struct listed_group group = {
+		struct json_arrival_group group = {
 			g->defect == ARRIVAL_LOST ? "lost" : "duplicated",
 			request_id_write(id, &ids, g->first_seq), *g};
 
