@@ -265,6 +265,12 @@ static void evidence_append_interval(const struct evidence_writer *w,
 	case REASON_FAILED_LOG_DIR:
 		evidence_append(w, evidence_failed_log_dir(w, p->seen));
 		break;
+	case REASON_RESPONSES_LOST:
+		evidence_append(
+			w, MESSAGE(RESPONSES_DROPPED,
+				   evidence_action(w, evidence_node(w, p->seen->node),
+						   p->seen->action)));
+		break;
 	case REASON_SLOWED: evidence_append(w, evidence_slow_fault(w, p)); break;
 	case REASON_REPLICA_BACKOFF: evidence_append(w, evidence_held_write(w, p)); break;
 	case REASON_OPEN_TRANSACTION:
@@ -286,7 +292,6 @@ static void evidence_append_interval(const struct evidence_writer *w,
 	case REASON_UNKNOWN: evidence_append_not_found(w, p); break;
 	case REASON_NO_LEADER:
 	case REASON_UNREACHABLE:
-	case REASON_RESPONSES_LOST:
 	case REASON_LEADER_CUT_OFF:
 	case REASON_FOLLOWER_CUT_OFF:
 	case REASON_REPLICA_RETURNING:

@@ -328,6 +328,7 @@ static int load_adopted(const struct cli *cli, struct scenario *s, const char *p
 	diags_print(&d);
 	rc = diags_check_errors(&d, path, e);
 	diags_release(&d);
+	s->plan.capture = s->plan.capture || cli->count[OPTION_CAPTURE];
 	return rc < 0 ? -1 : cli_apply_client_config(cli, &s->plan, e);
 }
 

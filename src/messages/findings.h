@@ -78,6 +78,8 @@
 	  "{0} числился в ISR партиции {1}, но не мог связаться с лидером {2}") \
 	X(REPLICA_REGISTERED_AGAIN, "{0} was registered, but not yet in the ISR of {1} again {2}", \
 	  "{0} был зарегистрирован, но ещё не вернулся в ISR партиции {1} {2}") \
+	X(RESPONSES_DROPPED, "{0} got the requests, but its responses were dropped", \
+	  "{0} получал запросы, но его ответы отбрасывались") \
 	X(NODE_SLOWED, "{0} was slowed {1}", "{0} был замедлен {1}") \
 	X(LEADER_SLOWED, "{0}, the leader of {1}, was slowed {2}", "{0}, лидер {1}, был замедлен {2}") \
 	X(REPLICA_SLOWED, "{0}, in the ISR of {1}, was slowed {2}", "{0} из ISR партиции {1} был замедлен {2}") \

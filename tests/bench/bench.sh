@@ -74,4 +74,5 @@ if [ -x "$BUILD/bench_scale" ]; then
 		bench_scale "$nodes" "$partitions" "$workloads"
 	done
 fi
+"$top/tests/bench/capture.sh" || failed=1
 "$top/tests/bench/speed.sh"

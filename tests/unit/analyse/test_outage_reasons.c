@@ -450,6 +450,18 @@ START_TEST(a_leader_that_clients_cannot_reach_is_not_dead)
 }
 END_TEST
 
+START_TEST(dropped_responses_are_the_reason_at_their_broker_only)
+{
+	size_t w = outage(2, ACKS_ALL, 20000);
+
+	fake_healthy(&k, 3, -1000);
+	leads(2, 2, -500, 40000);
+	fake_action(&k, "lose-responses", _i ? 1 : 3, 10000, 10050);
+	fake_action(&k, "heal", _i ? 1 : 3, 20000, 20050);
+	assert_reason(only_why(w), _i ? REASON_ANSWERS_LATE : REASON_RESPONSES_LOST);
+}
+END_TEST
+
 /* Who writes with acks=all waits for the others in vain; one that asks for acks=1 is not affected by them. */
 START_TEST(a_leader_that_only_nodes_cannot_reach_serves_acks_1)
 {
@@ -1441,6 +1453,8 @@ static Suite *analyse_why_suite(void)
 	tcase_add_test(p, writes_wait_for_a_replica_that_is_coming_back);
 	tcase_add_test(p, nobody_waits_for_a_replica_that_was_away_for_long);
 	tcase_add_test(p, a_leader_that_clients_cannot_reach_is_not_dead);
+	tcase_add_loop_test(p, dropped_responses_are_the_reason_at_their_broker_only, 0,
+			    2);
 	tcase_add_loop_test(p, a_leader_that_only_nodes_cannot_reach_serves_acks_1, 0, 2);
 	tcase_add_test(p, what_is_down_for_long_is_still_the_cause);
 	tcase_add_test(p, the_only_broker_is_down_and_no_quorum_is_missed);

@@ -146,6 +146,21 @@ START_TEST(every_copy_beyond_the_first_is_a_duplicate)
 }
 END_TEST
 
+START_TEST(lost_responses_do_not_explain_an_earlier_duplicate)
+{
+	const struct reconciliation *s;
+
+	fake_action(&k, "lose-responses", 1, 450, 460);
+	all_settled();
+	find_all_but(NONE_MISSING);
+	fake_found(&k, w, 2, 0, 10);
+	fake_found(&k, w, 6, 0, 11);
+	s = settle();
+	ck_assert_uint_eq(s->duplicated, 2);
+	ck_assert_uint_eq(s->duplicated_unanswered, 1);
+}
+END_TEST
+
 START_TEST(a_duplicate_behind_its_successors_is_not_reordered)
 {
 	all_settled();
@@ -280,6 +295,7 @@ static Suite *settle_suite(void)
 
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, when_all_is_found_nothing_is_lost);
+	tcase_add_test(tc, lost_responses_do_not_explain_an_earlier_duplicate);
 	tcase_add_test(tc, an_acknowledged_record_that_is_not_there_is_lost);
 	tcase_add_test(tc, only_the_first_lost_records_are_listed);
 	tcase_add_test(tc, what_an_incomplete_reading_did_not_find_is_unverified);

@@ -64,6 +64,25 @@ START_TEST(the_base_is_pulled_and_the_image_is_built_with_the_proxy_of_docker)
 }
 END_TEST
 
+START_TEST(an_earlier_labelled_image_does_not_serve_the_capture)
+{
+	struct engine *en = fake_engine_open(canned.engine, &canned.err);
+
+	while (helper_image_find(en, &image, &canned.err) ==
+	       0) /* until the fixture has one */
+		continue;
+	ck_assert_str_eq(image, "sha256:built");
+	free(image);
+	canned_on("GET", "/images/kchaos/helper:2/json", 404, ABSENT);
+	canned_on("POST", "/images/create", 500, "{\"message\":\"no route\"}");
+	image = helper_image_provide_current(docker_cluster_of(canned.cluster), en,
+					     &canned.err);
+	engine_close(en);
+	ck_assert_ptr_null(image);
+	ck_assert(canned_was_asked("POST /v1.41/images/create?fromImage=debian"));
+}
+END_TEST
+
 START_TEST(without_a_registry_the_script_is_named)
 {
 	canned_on("POST", "/images/create", 500, "{\"message\":\"no route\"}");
@@ -113,6 +132,7 @@ static Suite *helper_image_suite(void)
 
 	tcase_set_timeout(tc, 30);
 	tcase_add_checked_fixture(tc, set_up, tear_down);
+	tcase_add_test(tc, an_earlier_labelled_image_does_not_serve_the_capture);
 	tcase_add_test(
 		tc, the_base_is_pulled_and_the_image_is_built_with_the_proxy_of_docker);
 	tcase_add_test(tc, without_a_registry_the_script_is_named);

@@ -38,6 +38,28 @@ START_TEST(clients_are_dropped_by_the_node_itself)
 }
 END_TEST
 
+START_TEST(responses_are_dropped_by_the_broker_and_counted)
+{
+	check_net_acts("lose-responses", "target=node 1");
+	check_net_wishes("1: lose-responses from=clients\n");
+	check_net_faults("node 1 net: changed\n");
+	ck_assert_int_eq(net_heal_now(), 0);
+	ck_assert_ptr_nonnull(strstr(
+		net_told,
+		"no longer losing its responses to clients; 6 packets were dropped"));
+	check_net_faults("");
+}
+END_TEST
+
+START_TEST(a_kernel_that_cannot_reset_connections_is_refused)
+{
+	net_helper_says = "no-reset\n";
+	net_helper_code = 3;
+	ck_assert_int_eq(net_can("lose-responses", "target=node 1"), -1);
+	ck_assert_ptr_nonnull(strstr(why.msg, "CONFIG_INET_DIAG_DESTROY"));
+}
+END_TEST
+
 START_TEST(a_node_on_both_sides_is_refused)
 {
 	check_net_fails("partition", "target=node 1;from=all", "both sides");
@@ -191,6 +213,8 @@ static TCase *acting_tests(void)
 
 	tcase_add_checked_fixture(tc, net_world_set_up, net_world_tear_down);
 	tcase_add_test(tc, a_partition_is_dropped_on_both_sides);
+	tcase_add_test(tc, responses_are_dropped_by_the_broker_and_counted);
+	tcase_add_test(tc, a_kernel_that_cannot_reset_connections_is_refused);
 	tcase_add_test(tc, deaf_is_dropped_on_this_side_only);
 	tcase_add_test(tc, mute_is_dropped_on_the_other_side_only);
 	tcase_add_test(tc, clients_are_dropped_by_the_node_itself);

@@ -1,6 +1,34 @@
 /* The script that brings a node's network to a plan, and what it printed. */
 #include "net_kit.h"
 
+/* ---- lost responses ---- */
+
+START_TEST(only_data_to_clients_is_dropped)
+{
+	net_kit_add_fault("lose-responses from=clients");
+	net_script(&net_wanted, &net_at, &net_text);
+	check_net_has("-A KCHAOS-OUT -d 10.0.0.2 -j RETURN\n");
+	check_net_has(
+		"-j RETURN\n$(n 1:0) -A KCHAOS-OUT -p tcp --sport 9092 --tcp-flags PSH PSH ");
+	check_net_has("-I OUTPUT 1 -j KCHAOS-OUT");
+	check_net_has_not("ss -HK");
+}
+END_TEST
+
+START_TEST(clients_are_reset_before_the_rules_go)
+{
+	const char *reset;
+
+	net_wanted.resets_for = 7;
+	net_script(&net_wanted, &net_at, &net_text);
+	reset = strstr(strbuf_text(&net_text),
+		       "ss -HKnt state connected '( sport = :9092 ) and not dst ");
+	ck_assert_ptr_nonnull(reset);
+	ck_assert(reset < strstr(strbuf_text(&net_text), "-D OUTPUT -j KCHAOS-OUT"));
+	check_net_has(" and not dst 10.0.0.2");
+}
+END_TEST
+
 /* ---- qdiscs ---- */
 
 START_TEST(the_strictest_rate_counts)
@@ -325,6 +353,8 @@ static TCase *seen_tests(void)
 
 	tcase_add_checked_fixture(tc, net_set_up, net_tear_down);
 	tcase_add_test(tc, what_the_script_printed_is_read);
+	tcase_add_test(tc, only_data_to_clients_is_dropped);
+	tcase_add_test(tc, clients_are_reset_before_the_rules_go);
 	tcase_add_test(tc, a_coarse_date_is_no_instant);
 	tcase_add_test(tc, a_time_that_cannot_be_meant_is_none);
 	tcase_add_loop_test(tc, a_cut_off_output_is_not_read, 0, ARRAY_LEN(cut));

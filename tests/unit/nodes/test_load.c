@@ -88,6 +88,10 @@ START_TEST(where_a_node_listens_in_its_container_is_known)
 	ck_assert_int_eq(broker.controller, 0);
 	ck_assert_int_eq(broker.replication, 19092);
 	ck_assert_int_eq(broker.clients, 9092);
+	ck_assert_uint_eq(controller.n_client_ports, 0);
+	ck_assert_uint_eq(broker.n_client_ports, 2);
+	ck_assert_int_eq(broker.client_ports[0].port + broker.client_ports[1].port,
+			 9092 + 19092);
 }
 END_TEST
 

@@ -1,0 +1,45 @@
+#!/bin/bash
+# What the capture costs, in about three minutes: one cluster, and the same load without and with it. The
+# clients of kchaos are decoded like those of an application.
+set -uo pipefail
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+RATE=${RATE:-10000}
+STEADY_S=${STEADY_S:-30}
+RECORDS=${RECORDS:-300000} # as fast as possible
+export KCHAOS_CAPTURE_OWN=1
+compose=$top/compose/throughput-3.yaml
+
+cat >"$work/steady.yaml" <<YAML
+name: steady
+cluster: {compose: $compose}
+topics: {steady: {partitions: 8, replication: 3}}
+workloads:
+  writer: {produce: steady, rate: $RATE/s, value: {size: 1000B}, config: {linger.ms: 5}}
+  reader: {consume: steady}
+phases: [{name: steady, for: ${STEADY_S}s}]
+expect: [lost: {workload: writer, at_most: 0}]
+YAML
+cat >"$work/fast.yaml" <<YAML
+name: fast
+cluster: {compose: $compose}
+topics: {fast: {partitions: 8, replication: 3}}
+workloads:
+  writer: {produce: fast, records: $RECORDS, value: {size: 1000B}, phase: fast, config: {linger.ms: 20}}
+phases: [{name: fast, until: {written: writer, timeout: 60s}}]
+expect: [lost: {workload: writer, at_most: 0}]
+YAML
+
+# measure NAME SCENARIO [OPTION]
+measure() {
+	"$KCHAOS" run --adopt "$project" -o "$work/$1" "${@:3}" "$work/$2.yaml" >"$work/$1.out" 2>"$work/$1.err"
+	is $? 0 "$1" || failed=1
+}
+
+"$top/compose/image/helper.sh" && "$KCHAOS" up -q -p "$project" "$compose" >/dev/null || exit 1
+measure compiling fast
+measure steady-without steady
+measure steady-with steady --capture
+measure fast-without fast
+measure fast-with fast --capture
+"$top/tests/bench/capture.py" "$work" || failed=1

@@ -1,0 +1,62 @@
+/* The filter of the capture, and what is learnt from tcpdump's messages. */
+#include "capture/tcpdump.h"
+
+#include "unit.h"
+
+START_TEST(the_filter_has_the_client_ports_without_the_nodes)
+{
+	const struct listens ports = {.client_ports = {{.port = 9092}, {.port = 19092}},
+				      .n_client_ports = 2,
+				      .controller = 9093};
+	struct text_list nodes = {0};
+	char *script;
+
+	text_list_add(&nodes, "10.0.0.2");
+	text_list_add(&nodes, "no 'address'");
+	script = tcpdump_script(&ports, &nodes);
+	ck_assert_ptr_nonnull(strstr(
+		script,
+		"filter='((tcp dst port 9092 or tcp dst port 19092) and not src net 127.0.0.0/8 and not src host ::1 and not src host 10.0.0.2)"
+		" or ((tcp src port 9092 or tcp src port 19092) and not dst net 127.0.0.0/8 and not dst host ::1 and not dst host 10.0.0.2)'\n"));
+	free(script);
+	text_list_release(&nodes);
+}
+END_TEST
+
+static const struct {
+	const char *said;
+	struct tcpdump_news news;
+} messages[] = {
+	{"tcpdump: data link type LINUX_SLL2\n", {false, false, -1}},
+	{"kchaos: capturing", {false, false, -1}},
+	{"kchaos: capturing\n9 packets captured\n", {true, false, -1}},
+	{"kchaos: capturing in time\n9 packets captured\n0 packets dropped by kernel\n",
+	 {true, true, 0}},
+	{"kchaos: capturing\n13 packets received by filter\n12 packets dropped by kernel\n",
+	 {true, false, 12}},
+	{"some packets dropped by kernel\n", {false, false, -1}},
+};
+
+START_TEST(drops_are_unknown_until_they_are_said)
+{
+	struct tcpdump_news news = tcpdump_news_read(messages[_i].said);
+
+	ck_assert_int_eq(news.is_capturing, messages[_i].news.is_capturing);
+	ck_assert_int_eq(news.was_in_time, messages[_i].news.was_in_time);
+	ck_assert_int_eq(news.dropped, messages[_i].news.dropped);
+}
+END_TEST
+
+static Suite *tcpdump_suite(void)
+{
+	Suite *s = suite_create("capture/tcpdump");
+	TCase *tc = tcase_create("tcpdump");
+
+	tcase_add_test(tc, the_filter_has_the_client_ports_without_the_nodes);
+	tcase_add_loop_test(tc, drops_are_unknown_until_they_are_said, 0,
+			    ARRAY_LEN(messages));
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(tcpdump_suite)
