@@ -1,4 +1,5 @@
 /* cmd_cluster.c - `kchaos up`, `down`, `heal`, `logs`: a cluster without a run. */
+#include "admin/raise_replicas.h"
 #include "base/clock.h"
 #include "base/format.h"
 #include "base/log.h"
@@ -9,6 +10,7 @@
 #include "cli/nodes.h"
 #include "cli/open.h"
 #include "cli/project.h"
+#include "cli/replace_option.h"
 #include "cluster/cluster.h"
 #include "cluster/project.h"
 #include "compose/compose.h"
@@ -30,6 +32,7 @@ static bool cmd_cluster_print_progress(void *arg, const char *text)
 /* A start that Ctrl-C ends takes back what it made, on whatever host that is. */
 struct up_progress {
 	struct signals signals;
+	atomic_bool cancel;
 	bool quiet;
 };
 
@@ -40,18 +43,42 @@ static bool cmd_up_print_progress(void *arg, const char *text)
 	return cmd_cluster_print_progress(&s->quiet, text) && !signals_seen(&s->signals);
 }
 
-static void cmd_up_on_signal(UNUSED void *arg)
+static void cmd_up_on_signal(void *arg)
 {
-	/* The start looks by itself, several times a second. */
+	struct up_progress *s = arg;
+
+	atomic_store(&s->cancel,
+		     true); /* the start itself looks several times a second */
 }
 
-static int cmd_up_await_ready(struct cluster *c, struct up_progress *s, struct err *e)
+static int cmd_up_raise_topics(struct opened *o, struct up_progress *s, struct err *e)
 {
+	const struct topology *t = compose_topology(o->compose);
+	struct replacement done = {0};
+	int rc;
+
+	replacement_copy(&done, &t->replacement);
+	cluster_set_cancel(o->cluster, &s->cancel);
+	rc = admin_await_setup(o->cluster, &done, e);
+	if (rc == 0)
+		rc = admin_raise_replicas(o->cluster, &o->plan, &done, e);
+	cluster_set_cancel(o->cluster, NULL);
+	if (rc == 0 && !s->quiet)
+		print_replacement(&done, t->image);
+	replacement_release(&done);
+	return rc;
+}
+
+static int cmd_up_await_ready(struct opened *o, struct up_progress *s, struct err *e)
+{
+	struct cluster *c = o->cluster;
 	char *line = NULL;
 	int rc = node_access_join(c, &line, e);
 
 	if (rc == 0)
 		rc = cluster_ready(c, READY_NS, cmd_up_print_progress, s, e);
+	if (rc == 0 && o->plan.replace.nodes)
+		rc = cmd_up_raise_topics(o, s, e);
 	node_access_leave(c, line);
 	return rc;
 }
@@ -62,13 +89,13 @@ static int cmd_up_start_cluster(struct opened *o, struct up_progress *s, struct 
 	char *leftover = xasprintf(
 		"kchaos: ended immediately; 'kchaos down %s' removes the cluster\n",
 		project);
-	int rc = signals_begin(&s->signals, cmd_up_on_signal, NULL, e);
+	int rc = signals_begin(&s->signals, cmd_up_on_signal, s, e);
 
 	if (rc == 0) {
 		atomic_store(&s->signals.leftover, leftover);
 		rc = cluster_up(o->cluster, cmd_up_print_progress, s, e);
 		if (rc == 0)
-			rc = cmd_up_await_ready(o->cluster, s, e);
+			rc = cmd_up_await_ready(o, s, e);
 		signals_end(&s->signals);
 	}
 	free(leftover);

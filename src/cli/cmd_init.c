@@ -4,7 +4,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/command.h"
+#include "cli/open.h"
 #include "cli/project_folder.h"
+#include "cli/replace_option.h"
 #include "help/template.h"
 #include "scenario/scenario.h"
 
@@ -18,6 +20,9 @@ struct beginning {
 	/* an option asks for a cluster of a certain shape */
 	bool wants_cluster;
 	bool is_quiet;
+	const struct cli *cli;
+	/* the file of --compose; NULL: none is given */
+	char *given;
 };
 
 struct written {
@@ -53,10 +58,11 @@ static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 	int64_t n = TEMPLATE_LEAST;
 
 	b->row = template_find(name ? name : is_single ? "single" : "minority");
+	b->cli = cli;
 	b->dir = cli->n_args ? cli->args[0] : ".";
 	b->is_quiet = cli->count[OPTION_QUIET] > 0;
 	b->dedicated = controllers && strcmp(controllers, "dedicated") == 0;
-	b->wants_cluster = nodes || controllers;
+	b->wants_cluster = nodes || (controllers && !cli->value[OPTION_COMPOSE]);
 	if (!b->row)
 		return err_set(
 			e, CODE_WORD_UNKNOWN,
@@ -66,6 +72,10 @@ static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 		return err_set(e, CODE_OPTION_VALUE,
 			       "--controllers must be combined or dedicated, not '%s'",
 			       controllers);
+	if (b->dedicated && cli->value[OPTION_COMPOSE])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"the nodes that replace a file's Kafka are combined: omit --controllers");
 	if (strcmp(b->row->name, "single") == 0) {
 		b->nodes = 1;
 		return (nodes && !is_single) || b->dedicated
@@ -150,13 +160,18 @@ static int cmd_init_add_scenario(const struct beginning *b, struct written_files
 	struct strbuf text = STRBUF_INIT;
 	int rc = path ? file_read(path, FILE_MAX, &text, e) : -1;
 
-	if (rc == 0 && compose != files->found)
+	if (rc == 0 && compose != files->found && b->given)
+		rc = replaced_compose_text(b->cli, b->given, b->dir,
+					   &written_add(files, b, compose)->text, e);
+	else if (rc == 0 && compose != files->found)
 		rc = cmd_init_generate_compose(b, path, strbuf_text(&text),
 					       &written_add(files, b, compose)->text, e);
 	if (rc == 0) {
 		struct written *w = written_add(files, b, name);
 
 		template_scenario(strbuf_text(&text), b->nodes, compose, &w->text);
+		if (b->given && b->wants_cluster && b->nodes > 1)
+			template_add_replicas(REPLACE_USUAL_NODES, &w->text);
 		files->scenario = w->path;
 	}
 	strbuf_release(&text);
@@ -242,10 +257,18 @@ static void cmd_init_print_cluster(const struct beginning *b, const char *found)
 {
 	char *path = path_join(b->dir, found);
 
-	if (b->wants_cluster)
+	if (b->wants_cluster && b->given)
 		(void)printf(
-			"the scenario does not test your %s; without --nodes and --controllers it would\n",
+			"your %s is unchanged; 'docker compose -f kafka-cluster.yaml up' starts the new file\n",
+			b->given);
+	else if (b->wants_cluster)
+		(void)printf(
+			"the scenario does not test your %s; with --compose it would test your application on such a cluster\n",
 			path);
+	else if (b->given)
+		(void)printf(
+			"the scenario tests your %s; --nodes 3 would put a cluster in the place of its Kafka\n",
+			b->given);
 	else
 		(void)printf(
 			"the scenario tests your %s; --nodes 3 would write a separate cluster\n",
@@ -263,6 +286,30 @@ static void cmd_init_print_next_steps(const char *scenario, bool is_ci)
 			"      move github-workflow.yml to .github/workflows/, or gitlab-ci.yml to .gitlab-ci.yml\n");
 }
 
+/* The file of --compose, or else the folder's own, as a path from the folder. */
+static int cmd_init_find_compose(struct beginning *b, struct written_files *files,
+				 struct err *e)
+{
+	const char *name = b->cli->value[OPTION_COMPOSE];
+
+	if (!name) {
+		files->found = project_find_compose(b->dir);
+		return 0;
+	}
+	if (b->cli->more_compose.len && !b->wants_cluster)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"several files are only merged with --nodes: give the first one, and add the others to 'compose' in the scenario");
+	b->given = compose_find_first(name, e);
+	if (!b->given)
+		return -1;
+	files->found = file_is_in_folder(b->given, b->dir) ? xstrdup(path_last(b->given))
+							   : realpath(b->given, NULL);
+	return files->found ? 0
+			    : err_set_errno(e, CODE_COMPOSE_MISSING, "cannot find '%s'",
+					    b->given);
+}
+
 int command_init(const struct cli *cli, struct err *e)
 {
 	struct written_files files = {0};
@@ -273,12 +320,15 @@ int command_init(const struct cli *cli, struct err *e)
 	if (cmd_init_parse_options(cli, &b, e) < 0 || file_make_dirs(b.dir, e) < 0)
 		return -1;
 	is_ci = strcmp(b.row->name, "ci") == 0;
-	files.found = project_find_compose(b.dir);
-	rc = cmd_init_add_scenario(&b, &files, e);
+	rc = cmd_init_find_compose(&b, &files, e);
+	if (rc == 0)
+		rc = cmd_init_add_scenario(&b, &files, e);
 	if (rc == 0 && is_ci)
 		rc = cmd_init_add_workflows(&b, &files, e);
 	if (rc == 0)
 		rc = cmd_init_write_files(&b, &files, e);
+	if (rc == 0 && b.given && b.wants_cluster)
+		rc = link_dotenv(b.given, b.dir, e);
 	if (rc == 0 && !b.is_quiet && files.found)
 		cmd_init_print_cluster(&b, files.found);
 	if (rc == 0 && !b.is_quiet)
@@ -288,5 +338,6 @@ int command_init(const struct cli *cli, struct err *e)
 		strbuf_release(&files.at[i].text);
 	}
 	free(files.found);
+	free(b.given);
 	return rc;
 }

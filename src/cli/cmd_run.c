@@ -9,6 +9,7 @@
 #include "cli/nodes.h"
 #include "cli/open.h"
 #include "cli/project.h"
+#include "cli/replace_option.h"
 #include "cli/verdict.h"
 #include "record/writer.h"
 #include "run/run.h"
@@ -96,6 +97,8 @@ static void announce(const struct opened *o, const char *dir)
 
 	(void)fprintf(stderr, "%s%s%s\nseed %" PRIu64 ", recorded in %s\n", p->name,
 		      has_about ? ": " : "", has_about ? p->about : "", p->seed, dir);
+	print_replacement(&cluster_topology(o->cluster)->replacement,
+			  cluster_topology(o->cluster)->image);
 	print_hosts(stderr, cluster_topology(o->cluster));
 }
 
@@ -114,6 +117,10 @@ static int cmd_run_open(const struct cli *cli, struct opened *o, struct err *e)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"'--adopt' cannot be combined with '--compose' or '--image': an adopted cluster already runs");
+	if (cli->count[OPTION_NODES])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'--adopt' cannot be combined with '--nodes': an adopted cluster already runs");
 	return open_adopted(o, cli, e);
 }
 

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "cli/command.h"
 #include "cli/open.h"
+#include "cli/replace_option.h"
 #include "cli/sweep_runs.h"
 #include "nodes/load.h"
 #include "predict/input/compose_settings.h"
@@ -17,29 +18,39 @@
 static const char *const usual_clusters[] = {"combined-3", "combined-4", "combined-5",
 					     "dedicated-1c3b", "dedicated-3c3b"};
 
-static struct compose *sweep_open_compose(const char *path, struct err *e)
+static struct compose *sweep_open_compose(const struct cli *cli, const char *path,
+					  struct err *e)
 {
-	struct compose_opts opts = {0};
+	struct replace_plan replace = {0};
+	struct compose_opts opts = {.replace = &replace};
 	struct diags d = {0};
-	struct compose *c = compose_load(path, &opts, &d);
+	struct compose *c;
 
+	if (replace_plan_of_option(cli, &replace, e) < 0)
+		return NULL;
+	c = compose_load(path, &opts, &d);
 	if (!c) {
 		diags_print(&d);
 		(void)err_set(e, CODE_FILE_INVALID, "'%s' has errors", path);
+		if (!replace.nodes && compose_wants_nodes(path, &opts, &d))
+			advise_nodes(cli, REPLACE_USUAL_NODES, e);
+	} else if (!cli->count[OPTION_QUIET]) {
+		print_replacement(&compose_topology(c)->replacement,
+				  compose_topology(c)->image);
 	}
 	diags_release(&d);
 	return c;
 }
 
 /* *path: of the Compose file, the caller's. */
-static int sweep_add_cluster(const char *name, struct sweep *out, char **path,
-			     struct err *e)
+static int sweep_add_cluster(const struct cli *cli, const char *name, struct sweep *out,
+			     char **path, struct err *e)
 {
 	struct compose_settings settings;
 	struct compose *c;
 
 	*path = compose_find_first(name, e);
-	c = *path ? sweep_open_compose(*path, e) : NULL;
+	c = *path ? sweep_open_compose(cli, *path, e) : NULL;
 	if (!c)
 		return -1;
 	compose_settings_read(&settings, c, compose_topology(c));
@@ -138,7 +149,8 @@ int command_sweep(const struct cli *cli, struct err *e)
 	t.clusters = xcalloc(t.n, sizeof(*t.clusters));
 	runs.composes = xcalloc(t.n, sizeof(*runs.composes));
 	for (size_t i = 0; rc == 0 && i < t.n; i++)
-		rc = sweep_add_cluster(names[i], &t.clusters[i], &runs.composes[i], e);
+		rc = sweep_add_cluster(cli, names[i], &t.clusters[i], &runs.composes[i],
+				       e);
 	if (rc == 0)
 		rc = sweep_use_results(&runs, e);
 	if (rc == 0)

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "cli/hosts.h"
 #include "cli/nodes.h"
+#include "cli/replace_option.h"
 #include "compose/variable_names.h"
 #include "load/load.h"
 #include "model/client_kind.h"
@@ -39,6 +40,7 @@ static char *fresh_project(const struct plan *plan, struct diags *d)
 				    .variables = &plan->variables,
 				    .more_files = &plan->more_compose,
 				    .image_env = cluster_image_env,
+				    .replace = &plan->replace,
 				    .client = client_of(plan),
 				    .image = plan->image};
 	struct compose *c = compose_load(plan->compose, &opts, d);
@@ -64,6 +66,7 @@ static struct compose *load_compose(const struct plan *plan, const char *project
 		.image_env = cluster_image_env,
 		.client = client_of(plan),
 		.image = plan->image,
+		.replace = &plan->replace,
 		.hosts = &plan->hosts,
 		.choose_ports = choose_ports,
 		.ports_on_other_machine = choose_ports && !plan->hosts.len &&
@@ -131,8 +134,8 @@ static int cli_apply_client_config(const struct cli *cli, struct plan *plan,
 /* Reports contain the command that repeats the run. */
 static void cli_save_options(const struct cli *cli, struct plan *plan)
 {
-	static const enum option noted[] = {OPTION_COMPOSE, OPTION_PROFILE, OPTION_IMAGE,
-					    OPTION_CLIENT_CONFIG};
+	static const enum option noted[] = {OPTION_COMPOSE, OPTION_PROFILE, OPTION_NODES,
+					    OPTION_IMAGE, OPTION_CLIENT_CONFIG};
 	struct strbuf text = STRBUF_INIT;
 
 	for (size_t i = 0; i < ARRAY_LEN(noted); i++) {
@@ -189,6 +192,8 @@ static int cli_apply_options(const struct cli *cli, struct plan *plan, struct er
 	plan->capture = plan->capture || cli->count[OPTION_CAPTURE];
 	cli_apply_compose_options(cli, plan);
 	plan_replace_text(&plan->image, cli->value[OPTION_IMAGE]);
+	if (replace_plan_of_option(cli, &plan->replace, e) < 0)
+		return -1;
 	return cli_apply_hosts(cli, plan, e) < 0 ? -1
 						 : cli_apply_client_config(cli, plan, e);
 }
@@ -266,6 +271,44 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	return rc;
 }
 
+static bool scenario_fits_nodes(const struct cli *cli, const char *name, int nodes)
+{
+	struct cli trial = *cli;
+	char text[] = {(char)('0' + nodes), '\0'};
+	struct diags d = {0};
+	struct err ignored = {0};
+	struct scenario s = {0};
+	struct compose *c;
+	bool fits;
+
+	trial.value[OPTION_NODES] = text;
+	fits = scenario_load_with_compose(&trial, name, false, &s, &c, &d, &ignored) == 0;
+	compose_free(c);
+	scenario_release(&s);
+	diags_release(&d);
+	return fits;
+}
+
+/* The fewest nodes, more than the file has, with which the scenario is accepted; 0: that does not help. */
+static int nodes_that_help(const struct cli *cli, const char *name,
+			   const struct plan *plan, const struct compose *c /* or NULL */,
+			   const struct diags *d)
+{
+	struct compose_opts opts = {.variables = &plan->variables,
+				    .more_files = &plan->more_compose};
+	int has = c ? (int)topology_brokers(compose_topology(c)) : 0;
+
+	if (!c && (!plan->compose || plan->replace.nodes ||
+		   !compose_wants_nodes(plan->compose, &opts, d)))
+		return 0;
+	if (has >= REPLACE_USUAL_NODES && !plan->replace.nodes)
+		return 0;
+	for (int n = REPLACE_USUAL_NODES; n <= REPLACE_NODES_MAX; n++)
+		if (n > has && scenario_fits_nodes(cli, name, n))
+			return n;
+	return c ? 0 : REPLACE_USUAL_NODES;
+}
+
 static int open_checked(struct opened *o, const struct cli *cli, const char *name,
 			bool choose_ports, struct err *e)
 {
@@ -275,6 +318,8 @@ static int open_checked(struct opened *o, const struct cli *cli, const char *nam
 
 	*o = (struct opened){0};
 	rc = scenario_load_with_compose(cli, name, choose_ports, &s, &o->compose, &d, e);
+	if (rc < 0 && e->code == CODE_FILE_INVALID)
+		advise_nodes(cli, nodes_that_help(cli, name, &s.plan, o->compose, &d), e);
 	diags_print(&d);
 	diags_release(&d);
 	if (rc == 0)
@@ -288,6 +333,9 @@ int check_scenario(struct opened *o, const struct cli *cli, const char *name,
 {
 	if (open_checked(o, cli, name, false, e) < 0)
 		return -1;
+	if (!cli->count[OPTION_QUIET] && !cli->count[OPTION_JSON])
+		print_replacement(&compose_topology(o->compose)->replacement,
+				  compose_topology(o->compose)->image);
 	if (cli->count[OPTION_VERBOSE])
 		print_hosts(stdout, compose_topology(o->compose));
 	return 0;
@@ -400,6 +448,8 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 	*o = (struct opened){0};
 	if (rc == 0)
 		rc = cli_apply_client_config(cli, &o->plan, e);
+	if (rc == 0)
+		rc = replace_plan_of_option(cli, &o->plan.replace, e);
 	if (rc == 0) {
 		how.ports_on_other_machine = !hosts.len &&
 					     cluster_ports_on_other_machine();
@@ -410,9 +460,12 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 		how.more_files = &o->plan.more_compose;
 		how.variables = &o->plan.variables;
 		how.image_env = cluster_image_env;
+		how.replace = &o->plan.replace;
 		o->compose = compose_load(path, &how, &d);
 		diags_print(&d);
 		rc = diags_check_errors(&d, path, e);
+		if (rc < 0 && !how.replace->nodes && compose_wants_nodes(path, &how, &d))
+			advise_nodes(cli, REPLACE_USUAL_NODES, e);
 	}
 	diags_release(&d);
 	if (rc == 0)

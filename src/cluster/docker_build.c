@@ -15,6 +15,7 @@
 #include "base/spawn.h"
 #include "base/str.h"
 #include "cluster/docker_up.h"
+#include "cluster/helper_image.h"
 #include "compose/build.h"
 #include "docker/build_context.h"
 
@@ -285,7 +286,7 @@ static int startup_build_service(struct startup *u, const struct service *s,
 /* A file that names an image may be used where the sources are not. */
 static bool service_is_built(const struct service *s)
 {
-	return s->has_build && s->build &&
+	return s->has_build && s->build && !service_runs_helper(s) &&
 	       (!ynode_get(s->map, "image") ||
 		(!s->build->is_remote && path_is_dir(s->build->context)));
 }

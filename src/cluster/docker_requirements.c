@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "cluster/docker_up.h"
+#include "cluster/helper_image.h"
 #include "compose/port_reservation.h"
 
 /* ---- external networks and volumes ---- */
@@ -256,6 +257,8 @@ static bool *find_needed(const struct startup *u)
 				     (c->services[k].replica_of &&
 				      strcmp(c->services[k].replica_of, s->name) == 0);
 	}
+	for (size_t i = 0; i < c->n_services; i++)
+		needed[i] |= service_runs_helper(&c->services[i]);
 	while (moved) {
 		moved = false;
 		for (size_t i = 0; i < c->n_services; i++) {

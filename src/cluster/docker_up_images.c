@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "cluster/docker_up.h"
+#include "cluster/helper_image.h"
 #include "cluster/parallel.h"
 
 #define MIB INT64_C(1048576)
@@ -136,6 +137,34 @@ static int image_provide(struct image_supply *b, size_t host, struct engine *en,
 	return image_choose(en, request, &quiet, &d->stop, out, e);
 }
 
+static int image_provide_helper(struct image_supply *b, struct engine *en,
+				const struct service *s, struct err *e)
+{
+	struct docker_cluster *d = b->up->cluster;
+	struct image_list_of_host *l = &b->hosts[s->host];
+	struct progress before = d->base.progress, quiet = {0};
+	struct image_choice choice = {0};
+	char *name;
+	int found;
+
+	if (!d->engines.hosts.len) /* else this is a thread of its own */
+		d->base.progress = *b->up->progress;
+	name = helper_image_provide_current(d, en, e);
+	if (!d->engines.hosts.len)
+		d->base.progress = before;
+	found = name ? image_find(en, name, &quiet, &choice, e) : -1;
+	free(name);
+	if (found == 0)
+		(void)err_set(e, CODE_HELPER_MISSING, "the helper image was removed");
+	if (found <= 0)
+		return err_wrap(e, "service '%s'", s->name);
+	free(choice.named);
+	choice.named = xstrdup(s->spec.image);
+	choice.host = s->host;
+	*GROW(l->items, l->len) = choice;
+	return 0;
+}
+
 static int image_provide_for_service(struct image_supply *b, struct engine *en,
 				     const struct service *s, struct err *e)
 {
@@ -149,6 +178,8 @@ static int image_provide_for_service(struct image_supply *b, struct engine *en,
 
 	if (s->left_out || find_image(l->items, l->len, s->spec.image, s->host))
 		return 0;
+	if (service_runs_helper(s))
+		return image_provide_helper(b, en, s, e);
 	if (d->engines.hosts.len
 		    ? image_provide(b, (size_t)s->host, en, &request, &choice, e) < 0
 		    : image_choose(en, &request, b->up->progress, &d->stop, &choice, e) <

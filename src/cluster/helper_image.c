@@ -17,6 +17,11 @@ static const char *helper_variable(const char *name)
 	return value && *value ? value : NULL;
 }
 
+bool service_runs_helper(const struct service *s)
+{
+	return s->spec.image && strcmp(s->spec.image, HELPER_TAG) == 0 && s->has_build;
+}
+
 const char *helper_image_named(void)
 {
 	return helper_variable("KCHAOS_HELPER_IMAGE");

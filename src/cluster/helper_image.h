@@ -13,6 +13,9 @@ const char *helper_image_named(void); /* by the user, or NULL */
 const char *helper_image_base(void);  /* what it is built from */
 char *helper_image_name(void);        /* the named one, or the tag of this version */
 
+/* A service in this image is a bootstrap address (nodes/replace.h): kchaos provides the image, and cannot do without it. */
+bool service_runs_helper(const struct service *s);
+
 /* 1 and its name or id in *out; 0: the engine has none. */
 int helper_image_find(struct engine *en, char **out, struct err *e);
 

@@ -76,7 +76,8 @@ const char *service_env(const struct service *s, const char *key,
 
 bool service_has_name(const struct service *s, const char *host)
 {
-	if (strcmp(host, s->name) == 0 || strcmp(host, s->container) == 0 ||
+	if (strcmp(host, s->name) == 0 ||
+	    (s->container && strcmp(host, s->container) == 0) ||
 	    (s->own_name && strcmp(host, s->own_name) == 0) ||
 	    (s->spec.hostname && strcmp(host, s->spec.hostname) == 0))
 		return true;

@@ -358,6 +358,12 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 			     ? VERDICT_INCONCLUSIVE
 			     : VERDICT_PASS;
 	v->sentence = sentence_of(v, f);
+	if (f->run->header.replacement.nodes > 0)
+		message_append(
+			&v->sentence, "; ",
+			MESSAGE(REPLACED_VERDICT,
+				message_number(
+					(uint64_t)f->run->header.replacement.nodes)));
 	sentence_add_left_out(&v->sentence, f);
 }
 

@@ -128,6 +128,16 @@ void template_scenario(const char *text, int nodes, const char *compose,
 	strbuf_release(&s);
 }
 
+void template_add_replicas(int replicas, struct strbuf *scenario)
+{
+	char *lines = xasprintf(
+		"\ncluster:\n  replicas: %d    # for topics that the project's services create with fewer\n",
+		replicas);
+
+	template_replace(scenario, "\ncluster:\n", lines);
+	free(lines);
+}
+
 /* ---- workflows ---- */
 
 int template_workflow(const char *text, const char *path, struct strbuf *out,

@@ -27,6 +27,9 @@ const struct template_row *template_find(const char *name); /* or NULL */
 void template_scenario(const char *text, int nodes, const char *compose,
 		       struct strbuf *out);
 
+/* Adds `replicas` to the `cluster` of such a scenario. */
+void template_add_replicas(int replicas, struct strbuf *scenario);
+
 /* A workflow of docs/ci that runs the scenario at `path` instead of shipped ones. Appends. */
 int template_workflow(const char *text, const char *path, struct strbuf *out,
 		      struct err *e);

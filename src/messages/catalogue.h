@@ -28,6 +28,7 @@
 #include "messages/findings.h"
 #include "messages/page.h"
 #include "messages/programs.h"
+#include "messages/replacement.h"
 #include "messages/screen.h"
 #include "messages/story.h"
 #include "messages/timeline.h"
@@ -42,6 +43,7 @@
 	SEEN_PHRASES(X)        \
 	ARRIVAL_PHRASES(X)     \
 	ANSWER_PHRASES(X)      \
+	REPLACEMENT_PHRASES(X) \
 	SHORT_PHRASES(X)       \
 	STORY_PHRASES(X)       \
 	CAPTURE_PHRASES(X)     \

@@ -21,19 +21,20 @@ struct replace_plan {
 int replace_plan_replicas(const struct replace_plan *p);
 
 /* With the meaning of `subject`; `from` and `to` are NULL unless they are named. */
-#define REPLACEMENT_KINDS(X)                                                            \
-	X(BROKER, "broker")   /* a service, now a bootstrap address; from: its image */ \
-	X(REMOVED, "removed") /* a service: ZooKeeper, or a controller */               \
-	X(ADDRESS, "address") /* an old one that leads to the new nodes */              \
-	X(ADDRESS_LOST, "address_lost")     /* one that does not */                     \
-	X(PORT_LOST, "port_lost")           /* "service:port" that was not Kafka's */   \
-	X(COMMAND_LOST, "command_lost")     /* a service whose own script is not run */ \
-	X(SETTING_KEPT, "setting_kept")     /* its name; to */                          \
-	X(SETTING_RAISED, "setting_raised") /* its name; from, if it was set; to */     \
-	X(SETTING_GIVEN, "setting_given")   /* by the scenario; to */                   \
-	X(TOPIC_CREATED, "topic_created")                                               \
-	X(TOPIC_RAISED, "topic_raised")       /* from, to: its replicas */              \
-	X(SERVICE_ADAPTED, "service_adapted") /* its image or command was changed */    \
+#define REPLACEMENT_KINDS(X)                                                             \
+	X(BROKER, "broker")   /* a service, now a bootstrap address; from: its image */  \
+	X(REMOVED, "removed") /* a service: ZooKeeper, or a controller */                \
+	X(ADDRESS, "address") /* an old one that leads to the new nodes */               \
+	X(ADDRESS_LOST, "address_lost")     /* one that does not */                      \
+	X(PORT_LOST, "port_lost")           /* "service:port" that was not Kafka's */    \
+	X(COMMAND_LOST, "command_lost")     /* a service whose own script is not run */  \
+	X(SETTING_KEPT, "setting_kept")     /* its name; to */                           \
+	X(SETTING_RAISED, "setting_raised") /* its name; from, if it was set; to */      \
+	X(SETTING_GIVEN, "setting_given")   /* by the scenario; to */                    \
+	X(SETUP, "setup") /* a service that creates topics and ends; it is waited for */ \
+	X(TOPIC_CREATED, "topic_created")                                                \
+	X(TOPIC_RAISED, "topic_raised")       /* from, to: its replicas */               \
+	X(SERVICE_ADAPTED, "service_adapted") /* its image or command was changed */     \
 	X(NEEDS_ZOOKEEPER, "needs_zookeeper") /* a service that names the removed one */
 
 enum replacement_kind {

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "nodes/old_kafka.h"
 #include "nodes/settings_file.h"
 
 const char *kafka_node_setting(const struct kafka_node *n, const char *key,
@@ -319,16 +320,18 @@ static void default_listeners(struct kafka_node *n)
 
 bool kafka_node_is(const struct service *s)
 {
-	static const char *const kafka_keys[] = {"process.roles", "node.id", "broker.id",
-						 "zookeeper.connect"};
 	struct settings settings = {0};
-	bool found = false;
+	bool found;
 
 	if (start_command_is_client(s))
 		return false;
 	settings_read(s, &settings, NULL);
-	for (size_t i = 0; i < ARRAY_LEN(kafka_keys); i++)
-		found |= settings_find(&settings, kafka_keys[i]) != NULL;
+	/* Applications and set-up services have the last two as well. */
+	found = settings_find(&settings, "process.roles") ||
+		settings_find(&settings, "node.id") ||
+		((settings_find(&settings, "broker.id") ||
+		  settings_find(&settings, "zookeeper.connect")) &&
+		 old_kind_of(s) != OLD_NONE);
 	settings_release(&settings);
 	return found;
 }
@@ -337,18 +340,15 @@ bool kafka_node_is(const struct service *s)
 static int read_no_roles(const struct kafka_node *n, struct diags *d)
 {
 	const struct ynode *at = n->service->at;
-	char *roles;
 
 	if (check_known(n, d) < 0)
 		return -1;
-	if (!kafka_node_setting(n, "zookeeper.connect", &at))
+	if (!kafka_node_setting(n, "zookeeper.connect", &at) ||
+	    old_kind_of(n->service) == OLD_NONE)
 		return 0;
-	roles = settings_name(&n->settings, "process.roles");
 	diags_report(d, CODE_KAFKA_NO_NODE, at,
-		     "service '%s' uses ZooKeeper; kchaos is for KRaft clusters "
-		     "(Kafka 3.3 and later, %s)",
-		     n->service->name, roles);
-	free(roles);
+		     "service '%s' uses ZooKeeper, and kchaos tests KRaft clusters%s",
+		     n->service->name, n->service->map ? OLD_KAFKA_ADVICE : "");
 	return -1;
 }
 

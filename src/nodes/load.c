@@ -9,6 +9,7 @@
 #include "nodes/image_settings.h"
 #include "nodes/kafka_node.h"
 #include "nodes/placing.h"
+#include "nodes/replace.h"
 #include "nodes/topology.h"
 #include "nodes/translate.h"
 
@@ -36,12 +37,17 @@ static struct compose *compose_parse_once(const char *path, const char *text, si
 {
 	size_t from = d->len;
 	struct compose *c = compose_new(path, opts, d);
-	struct compose_reader r = {
-		.compose = c, .diags = d, .image = opts->image, .is_node = kafka_node_is};
+	struct compose_reader r = {.compose = c,
+				   .diags = d,
+				   .image = opts->image,
+				   .is_node = kafka_node_is,
+				   .rewrite = replace_kafka};
 
 	*can_retry = false;
 	if (compose_read(&r, text, len, opts)) {
 		compose_find_cluster(&r, opts->hosts);
+		if (opts->replace && (opts->replace->nodes || opts->replace->replicas))
+			replace_note_setup(c);
 		diags_find_subjects(d, compose_service_at, c);
 		if (diags_count_errors(d) == c->errors_before)
 			return c;

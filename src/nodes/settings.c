@@ -118,8 +118,7 @@ static struct kafka_setting *settings_set(struct settings *out, const char *key,
 	return found;
 }
 
-/* Adds a setting that is not there yet. */
-static void settings_add_default(struct settings *s, const char *key, const char *value)
+void settings_add_default(struct settings *s, const char *key, const char *value)
 {
 	if (!settings_find(s, key))
 		(void)settings_set(s, key, value, SETTING_VARIABLE, NULL);

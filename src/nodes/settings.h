@@ -37,6 +37,9 @@ struct settings {
 void settings_read(const struct service *s, struct settings *out, struct diags *d);
 void settings_release(struct settings *s);
 
+/* Adds a setting that is not there yet. */
+void settings_add_default(struct settings *s, const char *key, const char *value);
+
 /* apache/kafka without settings is a cluster of one node: its settings, when `out` is empty and the
  * service is such a one. */
 bool settings_of_image(const struct service *s, struct settings *out);

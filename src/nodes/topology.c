@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "model/kafka_setting.h"
 #include "nodes/addresses.h"
+#include "nodes/old_kafka.h"
 #include "nodes/quorum.h"
 #include "nodes/security.h"
 
@@ -260,6 +261,29 @@ static void add_aux_services(const struct compose *c, struct topology *out,
 	}
 }
 
+/* false: no service is a broker of another kind. */
+static bool report_other_kafka(const struct compose *c, struct diags *d)
+{
+	for (const struct service *s = c->services; s < c->services + c->n_services;
+	     s++) {
+		enum old_kind kind = s->map ? old_kind_of(s) : OLD_NONE;
+		const char *what = kind == OLD_REDPANDA     ? "is Redpanda"
+				   : kind == OLD_ALL_IN_ONE ? "has ZooKeeper inside"
+				   : kind == OLD_WITH_ZOOKEEPER
+					   ? "uses ZooKeeper"
+					   : "is a broker without process.roles";
+
+		if (kind == OLD_NONE || kind == OLD_ZOOKEEPER)
+			continue;
+		diags_report(
+			d, CODE_KAFKA_NO_NODE, s->at,
+			"service '%s' %s, and kchaos tests KRaft clusters" OLD_KAFKA_ADVICE,
+			s->name, what);
+		return true;
+	}
+	return false;
+}
+
 void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 {
 	struct node_set set = {.compose = c, .diags = d};
@@ -280,7 +304,8 @@ void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 		out->image = xstrdup(set.nodes[0].service->spec.image
 					     ? set.nodes[0].service->spec.image
 					     : "");
-	} else if (diags_count_errors(d) == c->errors_before) {
+	} else if (diags_count_errors(d) == c->errors_before &&
+		   !report_other_kafka(c, d)) {
 		diags_report(d, CODE_KAFKA_NO_NODE, ynode_key(c->doc.root, "services"),
 			     "no service is a Kafka node: %s",
 			     c->n_services || !c->left_out.len

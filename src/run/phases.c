@@ -271,7 +271,9 @@ int running_phases(struct running_scenario *r, struct err *e)
 	timed_begin(&r->timed);
 	r->has_timed = true;
 	for (int i = 0; rc == 0 && !r->is_overloaded && i < (int)r->plan->n_phases; i++) {
-		rc = phase_run(r, i, e);
+		rc = running_raise_later_topics(r, i, e);
+		if (rc == 0)
+			rc = phase_run(r, i, e);
 		if (rc == 0)
 			rc = running_checks(r, i, e);
 		if (rc == 0)

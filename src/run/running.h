@@ -124,6 +124,13 @@ int running_await_settling(struct running_scenario *r, struct err *e);
 void running_measure_contention(struct running_scenario *r);      /* from now on */
 void running_check_served(struct running_scenario *r, int phase); /* it has ended */
 
+/* ---- raise_topics.c: nothing happens unless the scenario has `nodes` or `replicas` ---- */
+
+/* Before the load: waits for the project's set-up, and raises the replicas of its topics. */
+int running_raise_topics(struct running_scenario *r, struct err *e);
+/* Before a phase: the same for the topics that have come since, if this phase has the first action. */
+int running_raise_later_topics(struct running_scenario *r, int phase, struct err *e);
+
 /* ---- checks.c ---- */
 
 /* Runs the user's commands under `expect` of a phase, or of the run (NO_PHASE). -1 only if the run must stop now. */

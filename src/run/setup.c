@@ -272,8 +272,8 @@ static int setup_create_topics(struct running_scenario *r, struct err *e)
 static int setup_load(struct running_scenario *r, struct service_watch *services,
 		      struct err *e)
 {
-	if (running_find_existing_topics(r, e) < 0 || setup_create_topics(r, e) < 0 ||
-	    running_prepare_workloads(r, e) < 0) {
+	if (running_raise_topics(r, e) < 0 || running_find_existing_topics(r, e) < 0 ||
+	    setup_create_topics(r, e) < 0 || running_prepare_workloads(r, e) < 0) {
 		struct err ended = {0};
 
 		if (service_watch_check_nodes(services, &ended) < 0)
@@ -346,6 +346,7 @@ int running_setup(struct running_scenario *r, struct err *e)
 	r->header.build = xstrdup(build_id);
 	r->header.run_id = (uint32_t)rng_fresh_seed();
 	r->header.wall_start_ns = r->clock.wall_start_ns;
+	replacement_copy(&r->header.replacement, &r->topology->replacement);
 	describe_host(&r->header.environment);
 	cluster_describe(r->cluster, &r->header.environment);
 	load_describe(r->plan, &r->header.environment, &r->header.client_defaults);

@@ -180,6 +180,12 @@ void ynode_set_text(struct ynode *n, const char *text)
 	free(old);
 }
 
+void ynode_set_written(struct ynode *n, const char *written)
+{
+	free(n->written);
+	n->written = xstrdup(written);
+}
+
 static bool has_equal(const struct ynode *map, const struct yentry *e)
 {
 	const struct ynode *other = ynode_get(map, e->key->text);

@@ -154,6 +154,9 @@ void ynode_drop(struct ynode *map, const char *key);
 /* Another text for a scalar, after its variables were replaced; `text` is copied. */
 void ynode_set_text(struct ynode *n, const char *text);
 
+/* What a file would have for a new scalar: its text with variables. */
+void ynode_set_written(struct ynode *n, const char *written);
+
 /* The same kind, and texts, keys and values alike; the order of keys does not matter. */
 bool ynode_equal(const struct ynode *a, const struct ynode *b);
 

@@ -41,8 +41,10 @@ struct compose *run_compose_load(const struct run *run)
 	char *path = run->dir ? path_join(run->dir, "compose.yaml") : NULL;
 	struct params variables = recorded_variables(&run->header);
 	struct text_list merged = {0};
-	struct compose_opts opts = {
-		.variables = &variables, .more_files = &merged, .no_environment = true};
+	struct compose_opts opts = {.variables = &variables,
+				    .more_files = &merged,
+				    .replace = &run->header.plan.replace,
+				    .no_environment = true};
 	struct diags ignored = {0};
 	struct compose *c;
 

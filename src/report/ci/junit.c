@@ -9,6 +9,7 @@
 #include "report/ci/ci.h"
 #include "report/escape.h"
 #include "report/exit_story.h"
+#include "report/replacement_story.h"
 #include "report/sentences.h"
 #include "report/whole_cluster.h"
 
@@ -174,6 +175,14 @@ static void property_topic(struct junit *j, const struct topic_plan *t)
 	strbuf_release(&value);
 }
 
+static void property_replacement(struct junit *j, const struct loaded_run *run)
+{
+	struct message all = sentences_join(story_replacement_of(&run->f, false));
+
+	junit_append_property(j, "replaced", all.en);
+	message_release(&all);
+}
+
 static void properties(struct junit *j, const struct loaded_run *run)
 {
 	const struct run_header *h = &run->run.header;
@@ -188,6 +197,7 @@ static void properties(struct junit *j, const struct loaded_run *run)
 			      params_text(&h->environment, "librdkafka", NULL));
 	junit_append_property(j, "image", h->topology.image);
 	junit_append_property(j, "image id", h->topology.image_id);
+	property_replacement(j, run);
 	junit_append_property(j, "seed", seed);
 	for (size_t i = 0; i < h->plan.n_topics; i++)
 		property_topic(j, &h->plan.topics[i]);

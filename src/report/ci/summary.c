@@ -5,6 +5,7 @@
 #include "report/escape.h"
 #include "report/exit_story.h"
 #include "report/records_story.h"
+#include "report/replacement_story.h"
 #include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
@@ -153,6 +154,7 @@ void report_setup(const struct findings *f, struct strbuf *out)
 
 	markdown_addf(out, "%s", nodes.en);
 	message_release(&nodes);
+	paragraph_append(&a, story_replacement_of(f, false));
 	for (size_t i = 0; i < f->run->header.topology.hosts.len; i++)
 		setup_print_host(&a, i);
 	for (size_t i = 0; i < a.plan->n_topics; i++)

@@ -3,6 +3,7 @@
 #include "report/ci/ci.h"
 #include "report/escape.h"
 #include "report/json_table.h"
+#include "report/replacement_story.h"
 #include "report/sentences.h"
 
 /* A '#' would begin a directive, a line end another line. */
@@ -119,6 +120,18 @@ static void tap_append_left_out(const struct loaded_run *run, struct strbuf *out
 	message_release(&left_out);
 }
 
+static void tap_append_replacement(const struct loaded_run *run, struct strbuf *out)
+{
+	struct sentences all = story_replacement_of(&run->f, false);
+
+	for (size_t i = 0; i < all.len; i++) {
+		strbuf_addstr(out, "# ");
+		tap_append_description(out, all.at[i].text.en);
+		strbuf_addch(out, '\n');
+	}
+	sentences_release(&all);
+}
+
 int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct err *e)
 {
 	size_t n = 0, number = 0;
@@ -131,6 +144,7 @@ int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct
 
 		for (size_t k = 0; k < run->v.len; k++)
 			tap_append_point(t, run, &run->v.expect_result[k], ++number, out);
+		tap_append_replacement(run, out);
 		if (run->v.len == 0)
 			tap_append_empty_run(run, ++number, out);
 		else

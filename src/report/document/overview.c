@@ -1,5 +1,6 @@
 /* overview.c - what stands before the answers: purpose, the set-up in a few lines, the picture, the phases. */
 #include "report/document/sections.h"
+#include "report/replacement_story.h"
 #include "report/story.h"
 
 #include "base/mem.h"
@@ -175,11 +176,22 @@ static void overview_write_clients(struct writer *w)
 	strbuf_addch(w->out, '\n');
 }
 
+static void overview_write_replacement(struct writer *w)
+{
+	struct sentences all = story_replacement_of(w->f, false);
+
+	if (all.len == 0)
+		return;
+	w_sentences(w, all);
+	strbuf_addch(w->out, '\n');
+}
+
 void write_setup(struct writer *w)
 {
 	w_block_begin(w, "setup");
 	w_paragraph(w, MSG_H_SETUP, NULL);
 	overview_write_cluster(w);
+	overview_write_replacement(w);
 	overview_write_topics(w);
 	overview_write_clients(w);
 	w_block_end(w, "setup");

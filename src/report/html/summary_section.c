@@ -2,6 +2,7 @@
 #include "report/arrival_story.h"
 #include "report/exit_story.h"
 #include "report/html/html.h"
+#include "report/replacement_story.h"
 #include "report/sentences.h"
 #include "report/story.h"
 #include "report/whole_cluster.h"
@@ -350,9 +351,20 @@ static void summary_write_banner(const struct page *p)
 	html_write(p, "</div></div>\n");
 }
 
+static void summary_write_replacement(const struct page *p)
+{
+	struct sentences all = story_replacement_of(p->f, false);
+
+	for (size_t i = 0; i < all.len; i++)
+		element(p, "p", all.at[i].flags & SENTENCE_BAD ? "warn" : NULL,
+			page_message(p, &all.at[i].text));
+	sentences_release(&all);
+}
+
 void section_verdict(const struct page *p)
 {
 	summary_write_banner(p);
+	summary_write_replacement(p);
 	if (!p->f->run->ended)
 		element(p, "p", "warn", W(p, RUN_CUT_OFF));
 	if (!p->f->observed)

@@ -50,4 +50,8 @@ json_make_fn next_steps_json; /* of a struct expect_result */
 
 json_make_fn verdict_json; /* of an enum verdict */
 
+/* results_replacement.c; NULL if nothing was replaced or raised. */
+extern const struct json_table replacement_table, replacement_change_table;
+json_t *replacement_json(const void *context, const void *replacement);
+
 #endif

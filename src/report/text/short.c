@@ -1,4 +1,5 @@
 /* short.c - the last screen of a run: what happened, timeline, records, remarks, verdict. */
+#include "report/replacement_story.h"
 #include "report/text/text.h"
 
 #include "base/format.h"
@@ -365,6 +366,16 @@ static void short_print_arrivals(const struct text *t)
 
 /* ---- the whole cluster ---- */
 
+static void short_print_replacement(const struct text *t)
+{
+	struct sentences all = story_replacement_of(t->f, true);
+
+	for (size_t i = 0; i < all.len; i++)
+		short_print_item(t, i ? "" : "replaced", "", all.at[i].text.en,
+				 all.at[i].flags & SENTENCE_BAD ? YELLOW : "");
+	sentences_release(&all);
+}
+
 static void short_print_cluster(const struct text *t, const struct verdicts *v)
 {
 	struct sentences all = story_whole_cluster_short(t->f, v);
@@ -506,6 +517,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_records(&t, v);
 	short_print_transactions(&t);
 	short_print_arrivals(&t);
+	short_print_replacement(&t);
 	short_print_cluster(&t, v);
 	short_print_remarks(&t, v);
 	short_print_files(&t);

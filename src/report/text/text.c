@@ -5,6 +5,7 @@
 #include "report/char_timeline.h"
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
+#include "report/replacement_story.h"
 #include "report/whole_cluster.h"
 
 #include <inttypes.h>
@@ -330,6 +331,15 @@ struct text text_begin(const struct findings *f, const struct text_style *style,
 			     out};
 }
 
+static void text_print_replacement(const struct text *t)
+{
+	struct sentences all = story_replacement_of(t->f, false);
+
+	if (all.len)
+		text_heading(t, "replaced", NULL);
+	text_sentences(t, INDENT, all);
+}
+
 void report_text(const struct findings *f, const struct verdicts *v,
 		 const struct text_style *style, struct strbuf *out)
 {
@@ -337,6 +347,7 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	size_t begin = out->len;
 
 	text_print_adopted(&t);
+	text_print_replacement(&t);
 	text_print_phases(&t);
 	text_print_actions(&t);
 	text_timeline(&t);

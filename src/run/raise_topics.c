@@ -1,0 +1,70 @@
+/* raise_topics.c - topics that the project's services create get the replicas that they would have in production. */
+#include "admin/raise_replicas.h"
+#include "run/running.h"
+
+struct topic_raising {
+	struct running_scenario *run;
+	bool awaits_setup;
+	atomic_bool cancel;
+	struct err err;
+	int rc;
+};
+
+static void topic_raising_thread(void *arg)
+{
+	struct topic_raising *t = arg;
+	struct running_scenario *r = t->run;
+
+	if (t->awaits_setup)
+		t->rc = admin_await_setup(r->cluster, &r->header.replacement, &t->err);
+	if (t->rc == 0)
+		t->rc = admin_raise_replicas(r->cluster, r->plan, &r->header.replacement,
+					     &t->err);
+}
+
+static int record_raised_topics(struct running_scenario *r, size_t first, struct err *e)
+{
+	struct run_header h = r->header;
+
+	for (size_t i = first; i < h.replacement.n_changes; i++)
+		running_stage(r, "topic %s: replicas raised from %s to %s",
+			      h.replacement.changes[i].subject,
+			      h.replacement.changes[i].from, h.replacement.changes[i].to);
+	h.plan = *r->plan;
+	h.topology = *r->topology;
+	return record_header(r->record, &h, e);
+}
+
+static int raise_topics(struct running_scenario *r, bool awaits_setup, struct err *e)
+{
+	struct topic_raising t = {.run = r, .awaits_setup = awaits_setup};
+	size_t before = r->header.replacement.n_changes;
+	int rc;
+
+	if (!r->plan->replace.nodes && !r->plan->replace.replicas)
+		return 0;
+	cluster_set_cancel(r->cluster, &t.cancel);
+	rc = running_call(r, topic_raising_thread, &t, &t.cancel, e);
+	cluster_set_cancel(r->cluster, NULL);
+	if (rc == 0 && r->header.replacement.n_changes > before)
+		rc = record_raised_topics(r, before, e);
+	if (rc < 0 || t.rc == 0)
+		return rc;
+	*e = t.err;
+	return -1;
+}
+
+int running_raise_topics(struct running_scenario *r, struct err *e)
+{
+	if (replacement_has(&r->header.replacement, REPLACED_SETUP, NULL))
+		running_stage(r, "waiting for the services that create topics");
+	return raise_topics(r, true, e);
+}
+
+int running_raise_later_topics(struct running_scenario *r, int phase, struct err *e)
+{
+	for (int i = 0; i < phase; i++)
+		if (r->plan->phases[i].n_actions > 0)
+			return 0;
+	return r->plan->phases[phase].n_actions > 0 ? raise_topics(r, false, e) : 0;
+}
