@@ -1,0 +1,566 @@
+/* The shapes of Kafka that projects have in their Compose files, each with a KRaft cluster in its place. */
+#include "nodes/replace.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "compose/write.h"
+#include "compose_kit.h"
+#include "nodes/load.h"
+#include "unit.h"
+
+static struct replace_plan plan;
+static struct compose_opts opts;
+
+static void set_up(void)
+{
+	compose_kit_open();
+	plan = (struct replace_plan){.nodes = 3};
+	opts = (struct compose_opts){.replace = &plan};
+}
+
+static void tear_down(void)
+{
+	compose_kit_close();
+	params_release(&plan.settings);
+}
+
+static void replace(const char *text)
+{
+	ck_assert_uint_eq(compose_kit_load(text, &opts)->topology.len,
+			  (size_t)plan.nodes);
+	ck_assert_uint_eq(diags.len, 0);
+}
+
+static const struct diag *the_error(void)
+{
+	const struct diag *d = diags.list;
+
+	ck_assert_uint_eq(diags_count_errors(&diags), 1);
+	while (d->kind != DIAG_ERROR)
+		d++;
+	return d;
+}
+
+static void assert_refused(const char *text, enum code code, const char *words)
+{
+	ck_assert_ptr_null(compose_parse("/nowhere/proj/compose.yaml", text, strlen(text),
+					 &opts, &diags));
+	ck_assert_int_eq(the_error()->code, code);
+	ck_assert_msg(strstr(the_error()->message, words), "%s", the_error()->message);
+}
+
+static const struct service *service(const char *name)
+{
+	const struct service *s = compose_service(compose, name);
+
+	ck_assert_msg(s, "no service %s", name);
+	return s;
+}
+
+static const char *env(const char *name, const char *key)
+{
+	const char *value = service_env(service(name), key, NULL);
+
+	return value ? value : "(unset)";
+}
+
+/* Is it a line of the script of an old broker? */
+static bool does(const char *name, const char *line)
+{
+	char *whole = xasprintf("\n%s\n", line);
+	bool found = strstr(service(name)->spec.entrypoint.items[2], whole) != NULL;
+
+	free(whole);
+	return found;
+}
+
+/* Does the port of the host lead to this port of the nodes? */
+static bool leads_from_host(const char *name, int host_port, int to)
+{
+	const struct container_spec *spec = &service(name)->spec;
+	char line[40] = "none";
+
+	for (size_t i = 0; i < spec->n_ports; i++)
+		if (spec->ports[i].host_port == host_port)
+			(void)snprintf(line, sizeof(line), "listen %d %d",
+				       spec->ports[i].container_port, to);
+	return does(name, line);
+}
+
+#define NOTED(kind, subject) \
+	replacement_has(&compose->topology.replacement, REPLACED_##kind, subject)
+
+#define ZOOKEEPER "services:\n  zookeeper: {image: 'confluentinc/cp-zookeeper:7.5.0'}\n"
+
+#define CONFLUENT                                                                        \
+	ZOOKEEPER                                                                        \
+	"  kafka:\n"                                                                     \
+	"    image: confluentinc/cp-kafka:7.5.0\n"                                       \
+	"    container_name: broker\n"                                                   \
+	"    hostname: bus\n"                                                            \
+	"    depends_on: [zookeeper]\n"                                                  \
+	"    ports: ['9092:9092', '9101:9101']\n"                                        \
+	"    healthcheck: {test: kafka-topics --bootstrap-server kafka:29092 --list}\n"  \
+	"    environment:\n"                                                             \
+	"      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181\n"                                \
+	"      KAFKA_ADVERTISED_LISTENERS: IN://kafka:29092,OUT://localhost:9092\n"      \
+	"      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: IN:PLAINTEXT,OUT:PLAINTEXT\n"       \
+	"      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n"                              \
+	"      KAFKA_MESSAGE_MAX_BYTES: 5000000\n"                                       \
+	"      KAFKA_METRIC_REPORTERS: io.confluent.metrics.reporter.ConfluentMetrics\n" \
+	"      KAFKA_JMX_PORT: 9101\n"
+
+/* ---- names and ports ---- */
+
+START_TEST(a_broker_with_zookeeper_becomes_an_address_of_three_nodes)
+{
+	replace(CONFLUENT);
+	ck_assert_ptr_null(compose_service(compose, "zookeeper"));
+	ck_assert_str_eq(compose->topology.image, "apache/kafka:3.9.1");
+	ck_assert(service_has_name(service("kafka"), "broker"));
+	ck_assert(service_has_name(service("kafka"), "bus"));
+	ck_assert(does("kafka", "listen 29092 9092"));
+	ck_assert(leads_from_host("kafka", 9092, 29092));
+	ck_assert_str_eq(
+		env("kafka2", "KAFKA_ADVERTISED_LISTENERS"),
+		"REPLICATION://kafka2:19092,PLAINTEXT://kafka2:9092,PLAINTEXT_HOST://127.0.0.1:29193");
+	ck_assert_int_eq(compose->topology.nodes[1].broker.port, 29193);
+	ck_assert(NOTED(ADDRESS, "kafka:29092") && NOTED(ADDRESS, "localhost:9092"));
+	ck_assert(NOTED(REMOVED, "zookeeper") && !NOTED(PORT_LOST, NULL));
+}
+END_TEST
+
+START_TEST(each_of_several_brokers_leads_to_all_nodes)
+{
+	replace(ZOOKEEPER
+		"  kafka1:\n"
+		"    image: confluentinc/cp-kafka\n"
+		"    ports: ['29191:29191']\n"
+		"    environment:\n"
+		"      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181\n"
+		"      KAFKA_ADVERTISED_LISTENERS: A://kafka1:19091,B://localhost:29191\n"
+		"  kafka2:\n"
+		"    image: confluentinc/cp-kafka\n"
+		"    environment:\n"
+		"      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181\n"
+		"      KAFKA_ADVERTISED_LISTENERS: A://kafka2:19092\n");
+	ck_assert_str_eq(compose->topology.nodes[0].name, "kafka-node1");
+	ck_assert_int_eq(compose->topology.nodes[0].broker.port, 29192);
+	ck_assert(does("kafka1", "listen 19091 9092") &&
+		  does("kafka2", "listen 19092 9092"));
+	ck_assert(str_starts(service("kafka2")->spec.entrypoint.items[2],
+			     "export nodes='kafka-node1 kafka-node2 kafka-node3'"));
+}
+END_TEST
+
+static const struct {
+	const char *keys, *image;
+	int inside, on_host;
+} shapes[] = {
+	{"image: 'apache/kafka:latest', ports: ['9092:9092']", "apache/kafka:4.3.1", 9092,
+	 9092},
+	{"image: 'apache/kafka:4.0.0', ports: ['19092:9092']", "apache/kafka:4.0.0", 9092,
+	 19092},
+	{"image: 'apache/kafka:3.7.0', ports: ['9092:9092']", "apache/kafka:3.9.1", 9092,
+	 9092},
+	{"image: 'confluentinc/confluent-local:7.6.0', ports: ['9092:9092']",
+	 "apache/kafka:3.9.1", 29092, 9092},
+	{"image: 'confluentinc/cp-server:8.0.0', ports: ['9092:9092'], environment: {"
+	 "KAFKA_PROCESS_ROLES: 'broker,controller', KAFKA_LISTENERS: 'A://:9092,CONTROLLER://:9093'}",
+	 "apache/kafka:4.3.1", 9092, 9092},
+	{"image: 'bitnami/kafka:3.6', ports: ['9094:9094'], environment: ["
+	 "'KAFKA_CFG_PROCESS_ROLES=controller,broker',"
+	 "'KAFKA_CFG_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093,EXTERNAL://:9094',"
+	 "'KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092,EXTERNAL://localhost:9094']",
+	 "apache/kafka:3.9.1", 9092, 9094},
+	{"image: spotify/kafka, ports: ['2181:2181', '9092:9092'], environment: {ADVERTISED_HOST: localhost}",
+	 "apache/kafka:3.9.1", 9092, 9092},
+	{"image: johnnypark/kafka-zookeeper, ports: ['9092:9092']", "apache/kafka:3.9.1",
+	 9092, 9092},
+	{"image: lensesio/fast-data-dev, network_mode: host, environment: {BROKER_PORT: 9099}",
+	 "apache/kafka:3.9.1", 9099, 9099},
+	{"image: wurstmeister/kafka, ports: ['9094:9094'], environment: {HOSTNAME_COMMAND: hostname,"
+	 "KAFKA_LISTENERS: 'IN://:9092,OUT://:9094',"
+	 "KAFKA_ADVERTISED_LISTENERS: 'IN://:9092,OUT://_{HOSTNAME_COMMAND}:_{PORT_COMMAND}'}",
+	 "apache/kafka:3.9.1", 9092, 9094},
+	{"image: 'debezium/kafka:2.4', ports: ['9092:9092'], environment: [ZOOKEEPER_CONNECT=zk]",
+	 "apache/kafka:3.9.1", 9092, 9092},
+	{"image: 'strimzi/kafka:0.30.0-kafka-3.2.0', ports: ['9092:9092'], command: [sh, -c,"
+	 "'bin/kafka-server-start.sh config/server.properties --override listeners=$${L}'],"
+	 "environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://localhost:9092'}",
+	 "apache/kafka:3.9.1", 9092, 9092},
+	{"image: redpandadata/redpanda, ports: ['19092:19092'], command: [redpanda, start,"
+	 "'--kafka-addr in://0.0.0.0:9092,out://0.0.0.0:19092',"
+	 "'--advertise-kafka-addr=in://kafka:9092,out://localhost:19092']",
+	 "apache/kafka:3.9.1", 9092, 19092},
+	{"image: vectorized/redpanda, ports: ['9095:9095'], command: 'start --kafka-addr 0.0.0.0:9095'",
+	 "apache/kafka:3.9.1", 9095, 9095},
+	{"build: ./kafka, ports: ['9092:9092'], environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092'}",
+	 "apache/kafka:3.9.1", 9092, 9092},
+};
+
+START_TEST(images_of_all_makers_keep_their_ports_and_get_a_version_for_their_clients)
+{
+	char *text = xasprintf("services:\n  kafka: {%s}\n", shapes[_i].keys);
+	char *line = xasprintf("listen %d 9092", shapes[_i].inside);
+
+	replace(text);
+	ck_assert_str_eq(compose->topology.image, shapes[_i].image);
+	ck_assert(does("kafka", line));
+	ck_assert(leads_from_host("kafka", shapes[_i].on_host, 29092));
+	ck_assert(!does("kafka", "listen 9093 9092"));
+	FREE_TEXTS(text, line);
+}
+END_TEST
+
+START_TEST(the_option_image_beats_the_choice)
+{
+	opts.image = "bitnamilegacy/kafka:4.0.0";
+	compose_kit_load(CONFLUENT, &opts);
+	ck_assert_str_eq(compose->topology.image, opts.image);
+	ck_assert_str_eq(env("kafka1", "KAFKA_CFG_MIN_INSYNC_REPLICAS"), "2");
+}
+END_TEST
+
+START_TEST(an_address_of_another_machine_is_not_advertised_and_is_named)
+{
+	replace("services:\n"
+		"  kafka:\n"
+		"    image: wurstmeister/kafka\n"
+		"    ports: ['9092:9092', '8081:8081']\n"
+		"    environment: {KAFKA_ADVERTISED_HOST_NAME: 192.0.2.7}\n"
+		"  app: {image: app, environment: [A=192.0.2.7:9092, B=192.0.2.7:5432, C=1192.0.2.7:9092]}\n");
+	ck_assert_ptr_null(strstr(env("kafka1", "KAFKA_ADVERTISED_LISTENERS"), "192."));
+	ck_assert_str_eq(env("app", "A"), "kafka:9092");
+	ck_assert_str_eq(env("app", "B"), "192.0.2.7:5432");
+	ck_assert_str_eq(env("app", "C"), "1192.0.2.7:9092");
+	ck_assert(NOTED(ADDRESS_LOST, "192.0.2.7:9092") && NOTED(SERVICE_ADAPTED, "app"));
+	ck_assert(NOTED(PORT_LOST, "kafka:8081"));
+}
+END_TEST
+
+START_TEST(nodes_join_the_brokers_networks_and_leave_fixed_addresses_free)
+{
+	replace("networks: {bus: {ipam: {config: [{subnet: 172.30.0.0/24}]}}}\n"
+		"services:\n"
+		"  kafka: {image: apache/kafka, networks: {bus: {ipv4_address: 172.30.0.2, aliases: [mq]}}}\n"
+		"  app: {image: app, networks: {bus: {ipv4_address: 172.30.0.3}}}\n");
+	ck_assert(service_has_name(service("kafka"), "172.30.0.2"));
+	ck_assert(service_has_name(service("kafka"), "mq"));
+	ck_assert_str_eq(service("kafka2")->networks[0].key, "bus");
+	ck_assert_str_eq(service("kafka2")->networks[0].ipv4, "172.30.0.5");
+}
+END_TEST
+
+/* ---- settings and topics ---- */
+
+START_TEST(settings_for_applications_stay_and_those_of_one_broker_are_raised)
+{
+	replace(CONFLUENT);
+	ck_assert_str_eq(env("kafka3", "KAFKA_MESSAGE_MAX_BYTES"), "5000000");
+	ck_assert_str_eq(env("kafka3", "KAFKA_METRIC_REPORTERS"), "(unset)");
+	ck_assert_str_eq(env("kafka3", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"), "3");
+	ck_assert_str_eq(env("kafka3", "KAFKA_DEFAULT_REPLICATION_FACTOR"), "3");
+	ck_assert_str_eq(env("kafka3", "KAFKA_MIN_INSYNC_REPLICAS"), "2");
+	ck_assert(NOTED(SETTING_RAISED, "offsets.topic.replication.factor"));
+	ck_assert(NOTED(SETTING_KEPT, "message.max.bytes"));
+}
+END_TEST
+
+START_TEST(the_scenario_says_otherwise)
+{
+	plan.replicas = 1;
+	params_set(&plan.settings, "message.max.bytes", "7", 0);
+	replace(CONFLUENT);
+	ck_assert_str_eq(env("kafka1", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"), "1");
+	ck_assert_str_eq(env("kafka1", "KAFKA_MIN_INSYNC_REPLICAS"), "1");
+	ck_assert_str_eq(env("kafka1", "KAFKA_MESSAGE_MAX_BYTES"), "7");
+	ck_assert(!NOTED(SETTING_RAISED, NULL) &&
+		  !NOTED(SETTING_KEPT, "message.max.bytes"));
+}
+END_TEST
+
+START_TEST(one_node_has_no_count_above_one)
+{
+	plan.nodes = 1;
+	replace(CONFLUENT);
+	ck_assert_str_eq(env("kafka1", "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR"),
+			 "1");
+	ck_assert_str_eq(env("kafka1", "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR"), "1");
+}
+END_TEST
+
+START_TEST(a_variable_that_the_old_image_ignores_is_not_carried_over)
+{
+	replace("services:\n  kafka:\n    image: bitnami/kafka\n"
+		"    environment: [KAFKA_NUM_PARTITIONS=7, KAFKA_CFG_LOG_RETENTION_MS=5]\n");
+	ck_assert_str_eq(env("kafka1", "KAFKA_NUM_PARTITIONS"), "(unset)");
+	ck_assert_str_eq(env("kafka1", "KAFKA_LOG_RETENTION_MS"), "5");
+}
+END_TEST
+
+START_TEST(the_brokers_own_topics_are_created)
+{
+	replace("services:\n  kafka:\n    image: wurstmeister/kafka\n"
+		"    command: sh -c 'start-kafka.sh & kafka-topics.sh --create --topic late --partitions 4; wait'\n"
+		"    environment: {KAFKA_CREATE_TOPICS: 'a:2:1, b.c:1:5:compact,d,$$(id):1:1'}\n");
+	ck_assert(does("kafka", "create a 2 3") &&
+		  does("kafka", "create b.c 1 3 compact"));
+	ck_assert(does("kafka", "create d -1 3") && does("kafka", "create late 4 3"));
+	ck_assert_ptr_null(strstr(service("kafka")->spec.entrypoint.items[2], "$(id)"));
+	ck_assert(NOTED(TOPIC_RAISED, "a") && NOTED(COMMAND_LOST, "kafka"));
+}
+END_TEST
+
+/* ---- the other services ---- */
+
+START_TEST(dependencies_wait_for_the_cluster_and_not_for_zookeeper)
+{
+	replace(CONFLUENT
+		"  app: {image: app, depends_on: [zookeeper, kafka, db], links: [zookeeper]}\n"
+		"  db: {image: db, depends_on: {zookeeper: {condition: service_healthy}}}\n");
+	ck_assert_uint_eq(service("app")->n_depends, 2);
+	ck_assert_str_eq(service("app")->depends[0].service, "kafka");
+	ck_assert_int_eq(service("app")->depends[0].kind, DEPENDS_HEALTHY);
+	ck_assert_int_eq(service("app")->depends[1].kind, DEPENDS_STARTED);
+	ck_assert_uint_eq(service("db")->n_depends, 0);
+	ck_assert_str_eq(service("kafka")->spec.health.test.items[1],
+			 "test -e /tmp/ready");
+}
+END_TEST
+
+START_TEST(a_service_that_only_names_zookeeper_stays_and_is_named)
+{
+	replace(CONFLUENT
+		"  ui: {image: ui, environment: {KAFKA_ZOOKEEPER_CONNECT: 'zookeeper:2181'}}\n");
+	ck_assert(!service("ui")->is_kafka);
+	ck_assert(NOTED(NEEDS_ZOOKEEPER, "ui"));
+}
+END_TEST
+
+START_TEST(zookeeper_stays_for_a_server_that_keeps_data_in_it)
+{
+	replace(CONFLUENT
+		"  pinot: {image: apachepinot/pinot, depends_on: [zookeeper]}\n");
+	ck_assert_str_eq(service("pinot")->depends[0].service,
+			 service("zookeeper")->name);
+}
+END_TEST
+
+START_TEST(a_set_up_service_gets_the_tools_of_the_nodes_under_their_old_names)
+{
+	const struct service *s;
+
+	replace(CONFLUENT
+		"  setup:\n"
+		"    image: confluentinc/cp-kafka:7.5.0\n"
+		"    environment: {KAFKA_BROKER_ID: ignored, KAFKA_ZOOKEEPER_CONNECT: ignored}\n"
+		"    command: [sh, -c, 'cub kafka-ready 1 20; /usr/bin/kafka-topics --zookeeper zookeeper:2181/k --create']\n");
+	s = service("setup");
+	ck_assert_str_eq(s->spec.image, "apache/kafka:3.9.1");
+	ck_assert_str_eq(
+		s->spec.cmd.items[2],
+		"cub kafka-ready 1 20; /usr/bin/kafka-topics --bootstrap-server kafka:29092 --create");
+	ck_assert_uint_eq(s->n_copies, 2);
+	ck_assert_str_eq(s->copies[0].path, "/usr/local/bin/cub");
+	ck_assert_str_eq(s->copies[1].path, "/usr/bin/kafka-topics");
+	ck_assert_uint_eq(s->copies[1].mode, 0555);
+	ck_assert(NOTED(SETUP, "setup") && !NOTED(NEEDS_ZOOKEEPER, NULL));
+}
+END_TEST
+
+START_TEST(a_set_up_service_that_needs_more_keeps_its_image)
+{
+	replace(CONFLUENT
+		"  setup:\n"
+		"    image: confluentinc/cp-kafka:7.5.0\n"
+		"    entrypoint: [sh, -c, 'curl registry && exec \"$$@\"', sh]\n"
+		"    command: [kafka-topics, --zookeeper, 'zookeeper:2181', --create]\n");
+	ck_assert_str_eq(service("setup")->spec.image, "confluentinc/cp-kafka:7.5.0");
+	ck_assert_str_eq(service("setup")->spec.cmd.items[1], "--bootstrap-server");
+	ck_assert_str_eq(service("setup")->spec.cmd.items[2], "kafka:29092");
+}
+END_TEST
+
+START_TEST(an_application_with_the_brokers_variables_is_no_broker)
+{
+	replace("x-all: &all {KAFKA_ZOOKEEPER_CONNECT: 'zookeeper:2181', KAFKA_BROKER_ID: 1,\n"
+		"  KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092'}\n" ZOOKEEPER
+		"  kafka: {image: confluentinc/cp-kafka, environment: *all}\n"
+		"  app: {image: app, ports: ['127.0.0.1:80:80'], environment: *all}\n");
+	ck_assert_str_eq(service("app")->spec.image, "app");
+}
+END_TEST
+
+/* ---- TLS and SASL ---- */
+
+#define SECURED(protocol, more)                                                  \
+	"services:\n  kafka:\n    image: confluentinc/cp-kafka:7.5.0\n"          \
+	"    ports: ['9094:9094']\n"                                             \
+	"    volumes: ['/certs:/etc/kafka/secrets', '/d:/var/lib/kafka/data']\n" \
+	"    environment:\n"                                                     \
+	"      KAFKA_ADVERTISED_LISTENERS: MY_IN://kafka:9094\n"                 \
+	"      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: MY_IN:" protocol "\n" more
+
+START_TEST(logins_of_sasl_plain_are_carried_over)
+{
+	replace(SECURED(
+		"SASL_PLAINTEXT",
+		"      KAFKA_SASL_ENABLED_MECHANISMS: PLAIN\n"
+		"      KAFKA_LISTENER_NAME_MY__IN_PLAIN_SASL_JAAS_CONFIG: users\n"));
+	ck_assert_str_eq(
+		env("kafka1", "KAFKA_LISTENER_NAME_SECURE1_PLAIN_SASL_JAAS_CONFIG"),
+		"users");
+	ck_assert_str_eq(
+		env("kafka1", "KAFKA_LISTENER_NAME_HOSTSECURE1_PLAIN_SASL_JAAS_CONFIG"),
+		"users");
+	ck_assert(does("kafka", "listen 9094 9101") &&
+		  leads_from_host("kafka", 9094, 29101));
+	ck_assert_int_eq(compose->topology.nodes[0].broker.protocol, SECURITY_PLAINTEXT);
+}
+END_TEST
+
+START_TEST(with_tls_the_nodes_are_reached_by_the_name_in_the_certificate)
+{
+	replace(SECURED("SSL",
+			"      KAFKA_SSL_KEYSTORE_LOCATION: /etc/kafka/secrets/k.p12\n"));
+	ck_assert_ptr_nonnull(strstr(env("kafka2", "KAFKA_ADVERTISED_LISTENERS"),
+				     ",SECURE1://kafka:22011,"));
+	ck_assert(does("kafka", "listen 22011 9101 kafka2"));
+	ck_assert_uint_eq(service("kafka2")->spec.n_mounts, 1);
+	ck_assert_str_eq(service("kafka2")->spec.mounts[0].source, "/certs");
+}
+END_TEST
+
+/* ---- refusals ---- */
+
+static const struct {
+	const char *text, *words;
+} impossible[] = {
+	{SECURED("SASL_SSL", "      KAFKA_SASL_ENABLED_MECHANISMS: SCRAM-SHA-512\n"),
+	 "users of SCRAM"},
+	{"services:\n  a: {image: spotify/kafka}\n  b: {image: spotify/kafka}\n",
+	 "two clusters"},
+	{"services:\n  a: {image: apache/kafka, network_mode: none}\n",
+	 "'network_mode: none'"},
+	{ZOOKEEPER "  ui: {image: provectuslabs/kafka-ui}\n",
+	 "no service runs a Kafka broker"},
+};
+
+START_TEST(what_cannot_be_replaced_gets_its_cause)
+{
+	assert_refused(impossible[_i].text, CODE_NOT_REPLACEABLE, impossible[_i].words);
+}
+END_TEST
+
+START_TEST(settings_cannot_take_the_cluster_apart)
+{
+	params_set(&plan.settings, "listeners", "A://:1", 0);
+	assert_refused(CONFLUENT, CODE_NOT_REPLACEABLE, "cannot have 'listeners'");
+}
+END_TEST
+
+static const struct {
+	const char *text, *words;
+} other_kinds[] = {
+	{CONFLUENT, "uses ZooKeeper"},
+	{"services:\n  a: {image: spotify/kafka}\n", "has ZooKeeper inside"},
+	{"services:\n  a: {image: redpandadata/redpanda}\n", "is Redpanda"},
+};
+
+START_TEST(without_the_option_the_refusal_names_the_kind_and_the_way)
+{
+	plan.nodes = 0;
+	assert_refused(other_kinds[_i].text, CODE_KAFKA_NO_NODE, other_kinds[_i].words);
+	ck_assert_ptr_nonnull(strstr(the_error()->message, "--nodes 3"));
+}
+END_TEST
+
+/* ---- as a file ---- */
+
+static void assert_same_service(const struct service *a, const struct service *b)
+{
+	ck_assert_str_eq(a->spec.image, b->spec.image);
+	ck_assert(text_lists_same(&a->spec.entrypoint, &b->spec.entrypoint));
+	ck_assert(text_lists_same(&a->spec.cmd, &b->spec.cmd));
+	ck_assert_uint_eq(a->spec.n_ports, b->spec.n_ports);
+	ck_assert_uint_eq(a->n_copies, b->n_copies);
+	ck_assert_uint_eq(a->n_env, b->n_env);
+	for (size_t i = 0; i < a->n_env; i++)
+		ck_assert_str_eq(a->env[i].value, service_env(b, a->env[i].key, NULL));
+}
+
+START_TEST(the_written_file_is_the_same_model_and_keeps_secrets_in_variables)
+{
+	struct params variables = {0};
+	struct strbuf text = STRBUF_INIT;
+	struct compose *again;
+
+	params_set(&variables, "PASSWORD", "hunter2-hunter2", 0);
+	opts.variables = &variables;
+	replace(SECURED(
+		"SSL",
+		"      KAFKA_SSL_KEY_PASSWORD: ${PASSWORD}\n"
+		"  setup:\n"
+		"    image: bitnami/kafka\n"
+		"    command: [bash, -c, \"kafka-topics.sh --topic $$T\\n\\techo \\\"\\\\\"]\n"
+		"    environment: {A: '${PASSWORD}', B: 'no', C: 0x10, D: '0x10', E: 'a: #b', F: ''}\n"));
+	compose_write(compose, "again", false, &text);
+	ck_assert_ptr_null(strstr(text.buf, "hunter2"));
+	opts.replace = NULL;
+	again = compose_parse("/nowhere/proj/again.yaml", text.buf, text.len, &opts,
+			      &diags);
+	ck_assert_msg(again && diags.len == 0, "%s",
+		      diags.len ? diags.list[0].message : "");
+	ck_assert_uint_eq(again->n_services, compose->n_services);
+	for (size_t i = 0; i < again->n_services; i++)
+		assert_same_service(&compose->services[i], &again->services[i]);
+	compose_free(again);
+	strbuf_release(&text);
+	params_release(&variables);
+}
+END_TEST
+
+static Suite *replace_suite(void)
+{
+	Suite *s = suite_create("replace");
+	TCase *tc = tcase_create("replace");
+
+	tcase_add_checked_fixture(tc, set_up, tear_down);
+	tcase_add_test(tc, a_broker_with_zookeeper_becomes_an_address_of_three_nodes);
+	tcase_add_test(tc, each_of_several_brokers_leads_to_all_nodes);
+	tcase_add_loop_test(
+		tc,
+		images_of_all_makers_keep_their_ports_and_get_a_version_for_their_clients,
+		0, ARRAY_LEN(shapes));
+	tcase_add_test(tc, the_option_image_beats_the_choice);
+	tcase_add_test(tc, an_address_of_another_machine_is_not_advertised_and_is_named);
+	tcase_add_test(tc,
+		       nodes_join_the_brokers_networks_and_leave_fixed_addresses_free);
+	tcase_add_test(tc,
+		       settings_for_applications_stay_and_those_of_one_broker_are_raised);
+	tcase_add_test(tc, the_scenario_says_otherwise);
+	tcase_add_test(tc, one_node_has_no_count_above_one);
+	tcase_add_test(tc, a_variable_that_the_old_image_ignores_is_not_carried_over);
+	tcase_add_test(tc, the_brokers_own_topics_are_created);
+	tcase_add_test(tc, dependencies_wait_for_the_cluster_and_not_for_zookeeper);
+	tcase_add_test(tc, a_service_that_only_names_zookeeper_stays_and_is_named);
+	tcase_add_test(tc, zookeeper_stays_for_a_server_that_keeps_data_in_it);
+	tcase_add_test(
+		tc, a_set_up_service_gets_the_tools_of_the_nodes_under_their_old_names);
+	tcase_add_test(tc, a_set_up_service_that_needs_more_keeps_its_image);
+	tcase_add_test(tc, an_application_with_the_brokers_variables_is_no_broker);
+	tcase_add_test(tc, logins_of_sasl_plain_are_carried_over);
+	tcase_add_test(tc, with_tls_the_nodes_are_reached_by_the_name_in_the_certificate);
+	tcase_add_loop_test(tc, what_cannot_be_replaced_gets_its_cause, 0,
+			    ARRAY_LEN(impossible));
+	tcase_add_test(tc, settings_cannot_take_the_cluster_apart);
+	tcase_add_loop_test(tc, without_the_option_the_refusal_names_the_kind_and_the_way,
+			    0, ARRAY_LEN(other_kinds));
+	tcase_add_test(tc,
+		       the_written_file_is_the_same_model_and_keeps_secrets_in_variables);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(replace_suite)
