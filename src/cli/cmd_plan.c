@@ -2,7 +2,6 @@
 #include "base/clock.h"
 #include "cli/command.h"
 #include "cli/open.h"
-#include "cli/replace_option.h"
 #include "compose/compose.h"
 #include "load/load.h"
 #include "model/survival.h"
@@ -88,13 +87,10 @@ static int plan_scenario(const struct cli *cli, struct err *e)
 	struct opened o;
 	int rc = check_scenario(&o, cli, cli->args[0], e);
 
-	if (rc == 0 && plan_outgrows_cluster(&o.plan, compose_topology(o.compose))) {
+	if (rc == 0 && plan_outgrows_cluster(&o.plan, compose_topology(o.compose)))
 		rc = err_set(
 			e, CODE_FILE_INVALID,
 			"there is nothing to predict, because the cluster is too small for the scenario; add the missing nodes");
-		if (topology_brokers(compose_topology(o.compose)) < REPLACE_USUAL_NODES)
-			advise_nodes(cli, REPLACE_USUAL_NODES, e);
-	}
 	if (rc == 0)
 		plan_print_forecast(cli, &o.plan, o.compose);
 	opened_release(&o);

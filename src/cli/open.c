@@ -12,6 +12,7 @@
 #include "compose/variable_names.h"
 #include "load/load.h"
 #include "model/client_kind.h"
+#include "model/survival.h"
 #include "nodes/load.h"
 #include "nodes/translate.h"
 #include "scenario/scenario.h"
@@ -318,9 +319,10 @@ static int open_checked(struct opened *o, const struct cli *cli, const char *nam
 
 	*o = (struct opened){0};
 	rc = scenario_load_with_compose(cli, name, choose_ports, &s, &o->compose, &d, e);
-	if (rc < 0 && e->code == CODE_FILE_INVALID)
-		advise_nodes(cli, nodes_that_help(cli, name, &s.plan, o->compose, &d), e);
 	diags_print(&d);
+	if (rc < 0 ? e->code == CODE_FILE_INVALID
+		   : plan_outgrows_cluster(&s.plan, compose_topology(o->compose)))
+		advise_nodes(cli, nodes_that_help(cli, name, &s.plan, o->compose, &d));
 	diags_release(&d);
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
@@ -465,7 +467,7 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 		diags_print(&d);
 		rc = diags_check_errors(&d, path, e);
 		if (rc < 0 && !how.replace->nodes && compose_wants_nodes(path, &how, &d))
-			advise_nodes(cli, REPLACE_USUAL_NODES, e);
+			advise_nodes(cli, REPLACE_USUAL_NODES);
 	}
 	diags_release(&d);
 	if (rc == 0)

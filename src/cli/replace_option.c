@@ -43,10 +43,9 @@ static void append_option(struct strbuf *out, size_t option, const char *value)
 		shell_append_quoted(out, value);
 }
 
-void advise_nodes(const struct cli *cli, int nodes, struct err *e)
+void advise_nodes(const struct cli *cli, int nodes)
 {
 	struct strbuf command = STRBUF_INIT;
-	struct err refusal = *e;
 
 	if (nodes == 0 || !cli->command || !cli_allows(cli->command, OPTION_NODES))
 		return;
@@ -60,11 +59,10 @@ void advise_nodes(const struct cli *cli, int nodes, struct err *e)
 				      cli_options[i].arg ? cli->value[i] : NULL);
 	for (size_t i = 0; i < cli->more_compose.len; i++)
 		append_option(&command, OPTION_COMPOSE, cli->more_compose.items[i]);
-	*e = (struct err){0};
-	(void)err_set(
-		e, refusal.code,
-		"%s; to test the application on %d KRaft nodes in the place of the file's Kafka: kchaos %s%s --nodes %d",
-		refusal.msg, nodes, cli->command->name, strbuf_text(&command), nodes);
+	(void)fprintf(
+		stderr,
+		"kchaos: to test the application on %d KRaft nodes in the place of the file's Kafka:\n  kchaos %s%s --nodes %d\n",
+		nodes, cli->command->name, strbuf_text(&command), nodes);
 	strbuf_release(&command);
 }
 

@@ -15,8 +15,8 @@ int replace_plan_of_option(const struct cli *cli, struct replace_plan *plan,
 /* What was replaced and raised, on stderr; nothing if the cluster is the file's own. */
 void print_replacement(const struct replacement *r, const char *image);
 
-/* Adds to the error the user's command with `--nodes`, unless that is 0. */
-void advise_nodes(const struct cli *cli, int nodes, struct err *e);
+/* Prints on stderr the user's command with `--nodes`, unless that is 0. */
+void advise_nodes(const struct cli *cli, int nodes);
 
 /* Are the file's errors, which are in `d`, of a Kafka that is meant to be replaced, and can it be? */
 bool compose_wants_nodes(const char *path, const struct compose_opts *opts,

@@ -244,6 +244,26 @@ static void replace_old_brokers(struct replacing *x)
 	write_services(x);
 }
 
+static void refuse_without_broker(struct replacing *x, const struct ynode *at)
+{
+	for (const struct service *s = x->services; s < x->services + x->n_services;
+	     s++) {
+		const struct yentry *profile = ynode_first(ynode_get(s->map, "profiles"));
+
+		if (!profile || !image_is_of_kafka(s->spec.image) ||
+		    old_kind_of(s) == OLD_NONE)
+			continue;
+		diags_report(
+			x->reader->diags, CODE_NOT_REPLACEABLE, profile->value,
+			"the broker '%s' runs only with a profile: add '--profile %s'",
+			s->name, profile->value->text);
+		return;
+	}
+	diags_report(
+		x->reader->diags, CODE_NOT_REPLACEABLE, at,
+		"no service runs a Kafka broker that could be replaced: none has the image or the listeners of one");
+}
+
 static void replacing_release(struct replacing *x)
 {
 	for (size_t i = 0; i < x->n_entrances; i++)
@@ -276,10 +296,7 @@ void replace_kafka(struct compose_reader *r, const struct compose_opts *opts)
 	if (x.n_brokers > 0)
 		replace_old_brokers(&x);
 	else
-		diags_report(
-			r->diags, CODE_NOT_REPLACEABLE,
-			ynode_key(c->doc.root, "services"),
-			"no service runs a Kafka broker that could be replaced: none with an active profile has the image or the listeners of one");
+		refuse_without_broker(&x, ynode_key(c->doc.root, "services"));
 	replacing_release(&x);
 }
 
