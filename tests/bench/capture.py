@@ -51,8 +51,9 @@ def is_complete(run: Path) -> bool:
 
 
 def ratio(what: str, without: float, captured: float) -> float:
-    print(f"{what}: {without:.0f} records/s without capture, {captured:.0f} with it: {captured / without:.3f}")
-    return captured / without
+    share = captured / without if without else 0
+    print(f"{what}: {without:.0f} records/s without capture, {captured:.0f} with it: {share:.3f}")
+    return share
 
 
 def main(work: Path) -> int:

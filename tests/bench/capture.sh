@@ -15,7 +15,7 @@ name: steady
 cluster: {compose: $compose}
 topics: {steady: {partitions: 8, replication: 3}}
 workloads:
-  writer: {produce: steady, rate: $RATE/s, value: {size: 1000B}, config: {linger.ms: 5}}
+  writer: {produce: steady, rate: $RATE/s, value: {size: 1000B}, config: {linger.ms: 50}}
   reader: {consume: steady}
 phases: [{name: steady, for: ${STEADY_S}s}]
 expect: [lost: {workload: writer, at_most: 0}]
