@@ -21,11 +21,13 @@ from report_text import (
     without,
 )
 
-NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all"}
+NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
 # min.insync.replicas, late_after, --seed, logs/, ISR, NotEnoughReplicasException, p99
 IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
 OUTPUTS = [["html"], ["md"], ["md", "--verbose"], ["print"]]
 LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
+# what the user has to type
+QUOTED = re.compile(r"`[^`]*`|broker,controller|\bisr: full")
 AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
          r"[Пп]роизводител(?!ьн)": "продюсер", r"\b[Зз]ерн[оа]": "начальное значение",
          r"\d вопрос(а|ов)?\b": "запрос", r"\b[Оо]кн[оа] недоступности": "простой",
@@ -52,7 +54,7 @@ def give_russian_texts(run):
 
 
 def complaints_about(text, allowed):
-    english = [word for word in re.findall(r"[A-Za-z]+(?:-[a-z]+)*", IDENTIFIER.sub(" ", LOG_LINE.sub(" ", text))) if word not in allowed]
+    english = [word for word in re.findall(r"[A-Za-z]+(?:-[a-z]+)*", IDENTIFIER.sub(" ", LOG_LINE.sub(" ", QUOTED.sub(" ", text)))) if word not in allowed]
     found = [f"English '{' '.join(english)}'"] if english else []
     return found + [f"should have {better}" for pattern, better in AVOID.items() if re.search(pattern, text)]
 

@@ -19,6 +19,7 @@ RECORDS = (
     "produced", "acked", "rejected", "unknown", "acked_found", "lost", "unverified",
     "unknown_found", "rejected_found", "duplicated", "reordered", "unaccounted",
 )
+ARRIVALS = ("accepted", "refused", "unknown", "lost", "unverified", "duplicated", "refused_found", "unknown_found")
 
 
 def line(label: str, of: dict[str, Any], members: tuple[str, ...]) -> str:
@@ -42,6 +43,8 @@ def lines(results: dict[str, Any]) -> Iterator[str]:
             yield line(f"{name}, transactions", workload["transactions"], TRANSACTIONS)
     for records in results["settlement"]:
         yield line(f"{records['workload']}, read back", records, RECORDS)
+    for ids in results.get("arrivals", []):
+        yield line(f"{ids['workload']}, ids", ids, ARRIVALS)
     if results["replicas"]:
         yield line("replicas", results["replicas"], ("replicas", "identical"))
 

@@ -41,6 +41,22 @@ static void tap_append_pair(struct strbuf *out, const char *key, const char *tex
 	strbuf_addch(out, '\n');
 }
 
+/* Perl's reader takes an item whose first word ends with a colon for a mapping, also in quotes. */
+static void tap_append_item(struct strbuf *out, const char *text)
+{
+	struct strbuf quoted = STRBUF_INIT;
+	size_t word;
+
+	tap_append_quoted(&quoted, text);
+	word = strcspn(quoted.buf, " ");
+	if (quoted.buf[word - 1] == ':')
+		strbuf_addf(out, "    - %.*s\\x3a%s\n", (int)word - 1, quoted.buf,
+			    quoted.buf + word);
+	else
+		strbuf_addf(out, "    - %s\n", quoted.buf);
+	strbuf_release(&quoted);
+}
+
 static void tap_append_evidence(struct strbuf *out, char *text)
 {
 	char *rest = text;
@@ -48,11 +64,8 @@ static void tap_append_evidence(struct strbuf *out, char *text)
 	if (!*text)
 		return;
 	strbuf_addstr(out, "  evidence:\n");
-	for (char *line; (line = strsep(&rest, "\n")) && rest;) {
-		strbuf_addstr(out, "    - ");
-		tap_append_quoted(out, line);
-		strbuf_addch(out, '\n');
-	}
+	for (char *line; (line = strsep(&rest, "\n")) && rest;)
+		tap_append_item(out, line);
 }
 
 static void tap_append_diagnostics(const struct loaded_run *run,
