@@ -60,15 +60,16 @@ def main(work: Path) -> int:
     without, captured = work / "steady-without", work / "steady-with"
     is_fast = ratio(f"at a fixed rate (aim {LEAST_RATIO})", served_per_s(without), served_per_s(captured)) >= LEAST_RATIO
     is_whole = is_complete(captured)
+    growth = {}
     for name, run in ("without", without), ("with", captured):
         early, late = memory_mib(run)
+        growth[name] = late - early
         print(f"  {name}: p99 {writer(run)['run']['latency']['p99_ns'] / 1e6:.1f} ms; "
               f"kchaos: {100 * results(run)['instrument']['cpu_share']:.0f} % of a core, "
               f"{early:.1f} MiB after a third of the phase, {late:.1f} MiB at its end")
-    early, late = memory_mib(captured)
     ratio("as fast as possible (no aim)", *(writer(work / n)["bulk"]["per_s"] for n in ("fast-without", "fast-with")))
     is_complete(work / "fast-with")
-    return 0 if is_fast and is_whole and late - early <= MOST_GROWTH_MIB else 1
+    return 0 if is_fast and is_whole and growth["with"] - growth["without"] <= MOST_GROWTH_MIB else 1
 
 
 if __name__ == "__main__":
