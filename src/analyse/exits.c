@@ -2,10 +2,12 @@
 #include "analyse/exits.h"
 
 #include "analyse/findings_steps.h"
+#include "analyse/waits.h"
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "model/action.h"
 #include "model/log_cause.h"
+#include "model/program.h"
 
 /* Docker's events and log lines can be this much later than what they are about. */
 #define REPORTED_WITHIN_NS NS_PER_S
@@ -108,6 +110,26 @@ static bool life_was_ended_by_action(const struct findings *f,
 	return false;
 }
 
+/* The workload that the service is, or NULL. */
+static const struct workload_plan *exit_workload(const struct findings *f,
+						 const struct exit_finding *x)
+{
+	return plan_service(&f->run->header.plan,
+			    topology_name(&f->run->header.topology, x->node));
+}
+
+/* A service that may finish, or a producer that the end of the run has stopped. */
+static bool exit_is_planned(const struct findings *f, const struct exit_finding *x)
+{
+	const struct workload_plan *w = exit_workload(f, x);
+	int64_t stop_ns = w ? run_mark_ns(f, MARK_STOPPING) : NEVER;
+
+	if (w && w->is_finite && x->exit_code == 0 && !x->from_outside)
+		return true;
+	return w && w->program_role == PROGRAM_PRODUCER && stop_ns != NEVER &&
+	       x->at_ns >= stop_ns;
+}
+
 /* A service that has done its job before the first action, or one that is restarted until Kafka is there. */
 static bool exit_is_part_of_setup(const struct findings *f, const struct exit_finding *x)
 {
@@ -115,7 +137,7 @@ static bool exit_is_part_of_setup(const struct findings *f, const struct exit_fi
 
 	if (!is_aux_service(x->node))
 		return false;
-	if (x->exit_code == 0 && !x->from_outside)
+	if (x->exit_code == 0 && !x->from_outside && !exit_workload(f, x))
 		return !f->n_actions || x->at_ns < f->actions[0].requested_ns;
 	return has_begun && x->at_ns < f->begin_ns && x->started_ns != NEVER;
 }
@@ -154,7 +176,7 @@ static char *exit_find_cause(const struct exit_finding *x,
 	for (size_t i = len > LINES_SEARCHED ? len - LINES_SEARCHED : 0; i < len; i++)
 		if (i + LINES_KEPT >= len || lines[i].at_ns >= x->at_ns - CAUSE_WITHIN_NS)
 			strbuf_addf(&text, "%s\n", lines[i].text);
-	if (is_aux_service(x->node) || x->exit_code > EXIT_BY_SIGNAL) {
+	if (x->program || is_aux_service(x->node) || x->exit_code > EXIT_BY_SIGNAL) {
 		cause = exit_line_text(log_last_message(strbuf_text(&text)));
 	} else {
 		log_cause(strbuf_text(&text), line, sizeof(line));
@@ -218,6 +240,21 @@ static void exits_read_log(struct findings *f, const struct node *n)
 	run_log_lines_free(log.lines, log.len);
 }
 
+void exits_read_program_log(struct findings *f, const char *program)
+{
+	struct node n = {.id = NO_NODE, .name = xasprintf("%s.program", program)};
+	struct container_log log = {0};
+	struct err unread = {0};
+	size_t next = 0;
+	int rc = run_container_log(f->run, &n, &log.lines, &log.len, &unread);
+
+	for (size_t i = 0; rc == 0 && i < f->n_exits; i++)
+		if (f->exits[i].program == program)
+			exit_take_lines(&f->exits[i], &log, &next, INT64_MIN);
+	run_log_lines_free(log.lines, log.len);
+	free(n.name);
+}
+
 /* ---- all exits ---- */
 
 static void exits_add(struct findings *f, size_t event)
@@ -233,7 +270,7 @@ static void exits_add(struct findings *f, size_t event)
 				 .started_ns = exit_next_start_ns(t, event)};
 
 	if (life.end && !life_was_ended_by_action(f, &life) &&
-	    !exit_is_part_of_setup(f, &x))
+	    !exit_is_part_of_setup(f, &x) && !exit_is_planned(f, &x))
 		*GROW(f->exits, f->n_exits) = x;
 }
 
@@ -280,10 +317,17 @@ void release_exits(struct findings *f)
 	free(f->exits);
 }
 
+struct message exit_subject(const struct findings *f, const struct exit_finding *x)
+{
+	const char *name = x->program ? x->program
+				      : topology_name(&f->run->header.topology, x->node);
+
+	return name ? message_text(name) : message_textf("%d", x->node);
+}
+
 struct message exit_message(const struct findings *f, const struct exit_finding *x)
 {
-	const char *name = topology_name(&f->run->header.topology, x->node);
-	struct message who = name ? message_text(name) : message_textf("%d", x->node);
+	struct message who = exit_subject(f, x);
 	struct message how =
 		x->exit_code < 0 ? MESSAGE_PLAIN(EXIT_CODE_UNKNOWN)
 				 : MESSAGE(EXIT_CODE, message_textf("%d", x->exit_code));

@@ -6,5 +6,10 @@
 
 /* "worker exited by itself (exit code 1)" */
 struct message exit_message(const struct findings *f, const struct exit_finding *x);
+/* "worker" */
+struct message exit_subject(const struct findings *f, const struct exit_finding *x);
+
+/* Gives the exits of a program on this machine their last lines. */
+void exits_read_program_log(struct findings *f, const char *program);
 
 #endif

@@ -5,6 +5,8 @@
 #include "analyse/findings_steps.h"
 #include "analyse/losses.h"
 #include "analyse/partition_history.h"
+#include "analyse/programs.h"
+#include "analyse/stalls.h"
 #include "base/mem.h"
 #include "model/http_target.h"
 #include "model/survival.h"
@@ -42,6 +44,8 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_phases(f);
 	find_actions(f);
 	find_exits(f);
+	find_programs(f);
+	find_stalls(f);
 	if (find_captured_clients(f, e) < 0) {
 		release_records(records, run->header.plan.n_workloads);
 		findings_release(f);
@@ -177,6 +181,8 @@ void findings_release(struct findings *f)
 	arrivals_release(f);
 	release_actions(f);
 	release_exits(f);
+	release_programs(f);
+	release_stalls(f);
 	partition_outages_release(&f->partition_outages);
 	cluster_design_release(&f->design);
 	free(f->phases);

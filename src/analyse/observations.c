@@ -90,10 +90,13 @@ static void observe_exits(struct observations *all, const struct findings *f)
 {
 	for (size_t i = 0; i < f->n_exits; i++) {
 		const struct exit_finding *gone = &f->exits[i];
-		struct observation *x = observations_add(
-			all, SEEN_EXIT, gone->at_ns,
-			gone->started_ns == NEVER ? NOT_ENDED : gone->started_ns);
+		struct observation *x;
 
+		if (gone->program)
+			continue;
+		x = observations_add(all, SEEN_EXIT, gone->at_ns,
+				     gone->started_ns == NEVER ? NOT_ENDED
+							       : gone->started_ns);
 		x->node = gone->node;
 		x->number = gone->exit_code;
 		x->text = xstrdup_or_null(gone->cause);

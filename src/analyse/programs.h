@@ -8,6 +8,7 @@
 #define ANALYSE_PROGRAMS_H
 
 #include "analyse/findings.h"
+#include "model/program.h"
 
 enum program_state {
 	PROGRAM_RUNS,
@@ -37,6 +38,8 @@ struct program_finding {
 	/* When it was to stop in order, it had to be killed. */
 	bool ignored_stop;
 };
+
+enum program_state program_state_at(const struct program_finding *p, int64_t at_ns);
 
 /* After find_exits(). */
 void find_programs(struct findings *f);

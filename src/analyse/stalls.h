@@ -56,8 +56,10 @@ struct watch_finding {
 	/* The waits that are clearly longer than usual, joined where they overlap; by time. */
 	struct stall *stalls;
 	size_t n_stalls;
-	/* the longest of `stalls`; NULL: none */
-	const struct stall *longest;
+	/* Of those waits, the longest and the first that has not ended; NULL: none. */
+	const struct stall *longest, *unended;
+	/* The brokers could be asked about it when the observation ended. */
+	bool is_seen_at_end;
 	/* when the brokers could not be asked about it, within the measurement; by time */
 	struct span *unseen;
 	size_t n_unseen;
@@ -88,10 +90,19 @@ void release_stalls(struct findings *f);
 const struct watch_finding *findings_watch(const struct findings *f, const char *name,
 					   bool is_group);
 
+/* The greatest lag within `s`, including the one that it began with. */
+int64_t watch_lag_within(const struct watch_finding *w, struct span s);
+
 /* Were there more groups or partitions than can be watched? */
 bool findings_watch_is_partial(const struct findings *f);
 
 /* "group worker" */
 struct message watch_subject(const char *name, bool is_group);
+/* "group worker stood still for 9.20 s from +10.00 s", "... stood still for at most 1.00 s" */
+struct message watch_stall_message(const struct findings *f,
+				   const struct watch_finding *w, struct span s);
+struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns);
+/* Takes `before`, and adds "; it came back" or the like. */
+struct message watch_ending_message(const struct watch_finding *w, struct message before);
 
 #endif

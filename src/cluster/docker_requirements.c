@@ -224,11 +224,32 @@ static struct service *required_service(const struct startup *u, size_t i)
 	return n ? compose_service(u->compose, n->name) : NULL;
 }
 
+/* The brokers as the services of the project reach them: by the listener that they use among themselves. */
+static void service_give_bootstrap(struct service *s, const struct topology *t)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	if (service_env(s, "KCHAOS_BOOTSTRAP", NULL))
+		return;
+	for (size_t i = 0; i < t->len; i++)
+		if (t->nodes[i].listens.replication)
+			strbuf_addf(&text, "%s%s:%d", text.len ? "," : "",
+				    t->nodes[i].name, t->nodes[i].listens.replication);
+	*GROW(s->env, s->n_env) = (struct env_var){xstrdup("KCHAOS_BOOTSTRAP"),
+						   service_is_on_host(s)
+							   ? topology_bootstrap(t)
+							   : xstrdup(strbuf_text(&text)),
+						   s->at};
+	strbuf_release(&text);
+}
+
 static void startup_publish_required(struct startup *u)
 {
 	for (size_t i = 0; i < u->cluster->base.n_required; i++) {
 		struct service *s = required_service(u, i);
 
+		if (s && !s->is_kafka)
+			service_give_bootstrap(s, &u->cluster->base.topology);
 		if (s && u->cluster->base.required[i].port && !service_is_on_host(s) &&
 		    s->n_networks > 0)
 			service_publish_port(u->compose, s,

@@ -66,6 +66,10 @@ void evaluate_lag(struct evaluation *j, struct message *expected)
 	struct consumer_lag lag;
 	struct target t;
 
+	if (evaluation_has(j, "group")) {
+		evaluate_group_lag(j, expected);
+		return;
+	}
 	*expected = lag_expected(j);
 	if (evaluation_targets(j, &t, 1) == 0 || t.plan->kind != WORKLOAD_CONSUME)
 		return; /* a garbled plan */

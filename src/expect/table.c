@@ -174,9 +174,21 @@ static const struct field group_count[] = {
 	FIELD_END,
 };
 
+static const struct field stalled[] = {
+	{"group", FIELD_TEXT, 0, NULL, NULL,
+	 "a consumer group of your application, or all: the longest time in which one of its partitions had lag and no commit"},
+	{"topic", FIELD_TEXT, 0, NULL, NULL,
+	 "a topic of your application, or all: the longest time without a new record"},
+	{"at_most", FIELD_DURATION, 0, NULL, NULL, "upper limit, at least 1s"},
+	{"at_least", FIELD_DURATION, 0, NULL, NULL,
+	 "lower limit, at least 1s; checks that the fault had an effect"},
+	FIELD_END,
+};
+
 static const struct field lag[] = {
-	{"workload", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
-	 "name of the consuming workload"},
+	{"workload", FIELD_TEXT, 0, NULL, NULL, "name of the consuming workload"},
+	{"group", FIELD_TEXT, 0, NULL, NULL,
+	 "instead of a workload: a consumer group of your application, or all; by its committed offsets"},
 	{"records", FIELD_INT, 0, NULL, NULL,
 	 "maximum number of acknowledged records that it has not received yet"},
 	{"time", FIELD_DURATION, 0, NULL, NULL,
@@ -345,8 +357,16 @@ const struct expect_row expect_rows[] = {
 	 .help = "how far the workload's consumers are behind the producers",
 	 .scope = ANYWHERE,
 	 .fields = lag,
+	 .one_of = "workload|group",
 	 .some_of = "records|time",
 	 .example = "lag: {workload: ledger, records: 1000, time: 10s}"},
+	{.name = "stalled",
+	 .help = "longest time in which a group or topic of your application stood still",
+	 .scope = ANYWHERE,
+	 .fields = stalled,
+	 .one_of = "group|topic",
+	 .some_of = LIMITS,
+	 .example = "stalled: {group: worker, at_most: 30s}"},
 	{.name = "rejected",
 	 .help = "records that were definitely not written",
 	 .scope = ANYWHERE,

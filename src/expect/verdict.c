@@ -57,6 +57,7 @@ static const struct family {
 	{"redelivered", evaluate_group, false},
 	{"rebalances", evaluate_group, false},
 	{"lag", evaluate_lag, false},
+	{"stalled", evaluate_stalled, false},
 	{"rejected", evaluate_rejected, false},
 };
 

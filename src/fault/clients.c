@@ -7,10 +7,10 @@
 /* The key of the workload's name. */
 #define WORKLOAD_KEY "workload"
 
-#define CLIENT_WORKLOAD                                               \
-	{                                                             \
-		WORKLOAD_KEY, FIELD_TEXT, FIELD_REQUIRED, NULL, NULL, \
-			"name of the producing or consuming workload" \
+#define CLIENT_WORKLOAD                                                                        \
+	{                                                                                      \
+		WORKLOAD_KEY, FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,                          \
+			"name of the workload: a producer, a consumer, a program or a service" \
 	}
 #define CLIENT_MEMBER                                                                                \
 	{                                                                                            \
@@ -53,11 +53,15 @@ static const struct workload_plan *client_workload(const struct plan *plan,
 						   struct err *e)
 {
 	const char *name = action_text(a, WORKLOAD_KEY);
-	const struct workload_plan *w = plan_workload(plan, name);
-	const char *near = w ? NULL
-			     : str_nearest(name, plan->workloads, plan->n_workloads,
-					   sizeof(*plan->workloads));
+	const struct workload_plan *w = plan_program(plan, name)
+						? plan_program(plan, name)
+						: plan_workload(plan, name);
+	const char *near = str_nearest(name, plan->programs, plan->n_programs,
+				       sizeof(*plan->programs));
 
+	if (!near)
+		near = str_nearest(name, plan->workloads, plan->n_workloads,
+				   sizeof(*plan->workloads));
 	if (!w)
 		err_set(e, CODE_NAME_UNKNOWN, "no workload is called '%s'%s%s%s", name,
 			near ? " (did you mean '" : "", near ? near : "",
@@ -73,10 +77,11 @@ static const struct workload_plan *client_workload(const struct plan *plan,
 /* `scale-group` may have added members, at most one per partition. */
 static int client_most_members(const struct plan *plan, const struct workload_plan *w)
 {
-	const struct topic_plan *topic = plan_topic(plan, w->topic);
+	const struct topic_plan *topic;
 
-	if (w->kind == WORKLOAD_PRODUCE)
+	if (w->kind != WORKLOAD_CONSUME)
 		return 1;
+	topic = plan_topic(plan, w->topic);
 	if (!w->group || !topic)
 		return w->members;
 	return topic_is_known(topic) ? topic->partitions : INT32_MAX;

@@ -123,19 +123,34 @@ void client_take_bursts(struct client *c, struct timetable *due)
 
 /* ---- starting and ending ---- */
 
+static struct stream *client_open_log(const struct client *c, struct err *e)
+{
+	char *name = xasprintf("logs/%s.program.log", c->plan->name);
+	struct stream *log = record_stream(c->control->record, name, e);
+
+	free(name);
+	return log;
+}
+
 int client_init(struct client *c, struct control *control, struct client_team *team,
 		int member, struct err *e)
 {
 	static const char *const suffixes[] = {[WORKLOAD_PRODUCE] = "produced",
 					       [WORKLOAD_CONSUME] = "consumed",
 					       [WORKLOAD_REQUEST] = "asked"};
-	const struct workload_plan *w = &control->plan->workloads[team->workload];
+	const struct plan *p = control->plan;
+	const struct workload_plan *w =
+		team->workload < p->n_workloads
+			? &p->workloads[team->workload]
+			: &p->programs[team->workload - p->n_workloads];
 
 	*c = (struct client){
 		.control = control, .plan = w, .team = team, .member = member};
 	(void)pthread_mutex_init(&c->lock, NULL); /* cannot fail with these attributes */
 	c->counters = live_counters_new();
-	c->rows = control_rows(control, w->name, member, suffixes[w->kind], e);
+	c->rows = w->kind == WORKLOAD_PROGRAM
+			  ? client_open_log(c, e)
+			  : control_rows(control, w->name, member, suffixes[w->kind], e);
 	return c->rows ? 0 : -1;
 }
 

@@ -88,7 +88,7 @@ struct driver {
 /* What the clients of a workload share. */
 struct client_team {
 	struct driver driver;
-	/* index of the workload in the plan, and of its topic */
+	/* index of the workload in the plan (programs follow the others), and of its topic */
 	size_t workload, topic;
 	/* consumers: for each partition, the offset after the last record that any has received */
 	struct marks received;
@@ -106,7 +106,7 @@ struct client {
 	const struct workload_plan *plan;
 	struct client_team *team;
 	int member;
-	/* "load/NAME-MEMBER.produced", ".consumed" or ".asked" */
+	/* "load/NAME-MEMBER.produced", ".consumed" or ".asked"; of a program "logs/NAME.program.log" */
 	struct stream *rows;
 	struct live_counters *counters;
 	/* the driver's own */
@@ -118,6 +118,8 @@ struct client {
 	atomic_int assigned;
 	/* It has ended by itself, or had a fatal error. This ends the warm-up. */
 	atomic_bool has_died;
+	/* programs: how it first ended, if it was not to; written before `has_died` is set */
+	struct err end;
 	/* consumers: number of records that are not of this run */
 	int64_t foreign;
 
@@ -158,11 +160,12 @@ static inline enum client_state client_state_of(const struct client *c)
 	return client_switch_state(&c->client_switch);
 }
 
-/* Consumers go on reading after the others have given up. */
+/* Consumers and programs go on after the others have given up. */
 static inline bool client_must_end(const struct client *c)
 {
-	return c->plan->kind == WORKLOAD_CONSUME ? atomic_load(&c->control->quit)
-						 : control_must_give_up(c->control);
+	return c->plan->kind == WORKLOAD_CONSUME || c->plan->kind == WORKLOAD_PROGRAM
+		       ? atomic_load(&c->control->quit)
+		       : control_must_give_up(c->control);
 }
 
 /* Writes a WORKLOAD event of this client. */

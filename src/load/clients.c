@@ -31,7 +31,8 @@ static bool client_needs_change(const struct client *c, enum client_state want)
 static bool workload_can_change(const struct load *l, const struct running_workload *r)
 {
 	return !r->team.driver.kind->refuses_change &&
-	       (workload_consumes(r) || control_is_scheduling(&l->control));
+	       (workload_consumes(r) || r->plan->program_role == PROGRAM_CONSUMER ||
+		control_is_scheduling(&l->control));
 }
 
 /* Starting all members of a workload does not start those that `scale-group` had added. */
@@ -60,7 +61,7 @@ static int clients_find(const struct load *l, const struct client_change *change
 {
 	bool found = false;
 
-	for (size_t i = 0; i < l->len; i++) {
+	for (size_t i = 0; i < l->len + l->n_programs; i++) {
 		const struct running_workload *r = &l->running[i];
 
 		if (!change->workload || strcmp(change->workload, r->plan->name) == 0)
@@ -114,16 +115,70 @@ static int clients_switch(const struct load *l, const struct client_refs *refs,
 	return -1;
 }
 
+/* A program that has ended by itself counts as running, until an action is to start it again. */
+static void clients_clear_dead_program(const struct load *l,
+				       const struct client_change *change)
+{
+	for (size_t i = l->len; change->workload && i < l->len + l->n_programs; i++) {
+		struct client *c = l->running[i].clients[0];
+		struct err ignored = {0}; /* then the start has no effect, and says so */
+
+		if (change->want != CLIENT_RUNNING || !atomic_load(&c->has_died) ||
+		    client_has_ended(c) || strcmp(change->workload, c->plan->name) != 0)
+			continue;
+		client_switch_set(&c->client_switch, CLIENT_KILLED);
+		(void)client_switch_await(&c->client_switch, l->control.clock,
+					  control_now(&l->control) + CHANGE_NS, &ignored);
+	}
+}
+
 static int clients_change(const struct load *l, const struct client_change *change,
 			  struct strbuf *done, int64_t *at_ns, struct err *e)
 {
 	struct client_refs refs = {0};
-	int rc = clients_find(l, change, &refs, e);
+	int rc;
 
+	clients_clear_dead_program(l, change);
+	rc = clients_find(l, change, &refs, e);
 	if (rc == 0)
 		rc = clients_switch(l, &refs, change->want, done, at_ns, e);
 	free(refs.at);
 	return rc;
+}
+
+/* ---- the user's programs ---- */
+
+int load_check_programs(const struct load *l, struct err *e)
+{
+	for (size_t i = l->len; i < l->len + l->n_programs; i++) {
+		const struct client *c = l->running[i].clients[0];
+
+		if (atomic_load(&c->has_died) && c->end.kind != ERR_NONE)
+			return err_set(e, c->end.code, "before the first phase, %s",
+				       c->end.msg);
+	}
+	return 0;
+}
+
+void load_stop_programs(struct load *l, bool consumers)
+{
+	struct client_refs refs = {0};
+	struct strbuf done = STRBUF_INIT;
+	struct err ignored = {0}; /* load_stop() kills what is left */
+	int64_t at_ns = 0;
+
+	(void)pthread_mutex_lock(&l->clients_lock);
+	for (size_t i = l->len; i < l->len + l->n_programs; i++) {
+		struct client *c = l->running[i].clients[0];
+
+		if ((c->plan->program_role == PROGRAM_CONSUMER) == consumers &&
+		    !client_has_ended(c) && !atomic_load(&c->has_died))
+			*GROW(refs.at, refs.len) = c;
+	}
+	(void)clients_switch(l, &refs, CLIENT_STOPPED, &done, &at_ns, &ignored);
+	(void)pthread_mutex_unlock(&l->clients_lock);
+	strbuf_release(&done);
+	free(refs.at);
 }
 
 /* ---- more or fewer members ---- */

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "load/driver_table.h"
 #include "load/running.h"
+#include "model/program.h"
 
 #include <assert.h>
 
@@ -51,7 +52,7 @@ static int start_workload(struct load *l, size_t i, struct err *e)
 
 static int start_workloads(struct load *l, enum workload_kind role, struct err *e)
 {
-	for (size_t i = 0; i < l->len; i++)
+	for (size_t i = 0; i < l->len + l->n_programs; i++)
 		if (l->running[i].plan->kind == role && start_workload(l, i, e) < 0)
 			return -1;
 	return 0;
@@ -61,7 +62,7 @@ static void load_init_workloads(struct load *l, const struct plan *plan,
 				driver_fn *find_driver)
 {
 	l->len = plan->n_workloads;
-	l->running = xcalloc(l->len, sizeof(*l->running));
+	l->running = xcalloc(l->len + plan->n_programs, sizeof(*l->running));
 	for (size_t i = 0; i < l->len; i++) {
 		struct running_workload *r = &l->running[i];
 
@@ -72,6 +73,21 @@ static void load_init_workloads(struct load *l, const struct plan *plan,
 		/* scenario/ has checked it */
 		assert(r->team.topic < plan->n_topics ||
 		       r->plan->kind == WORKLOAD_REQUEST);
+	}
+}
+
+static void load_init_programs(struct load *l, const struct plan *plan,
+			       driver_fn *find_driver)
+{
+	for (size_t i = 0; i < plan->n_programs; i++) {
+		struct running_workload *r = &l->running[l->len + l->n_programs];
+
+		if (program_is_service(&plan->programs[i]))
+			continue;
+		r->plan = &plan->programs[i];
+		r->team.driver = find_driver(r->plan);
+		r->team.workload = l->len + i;
+		l->n_programs++;
 	}
 }
 
@@ -89,7 +105,9 @@ struct load *load_start_drivers(const struct plan *plan, const struct topology *
 	(void)pthread_mutex_init(&l->clients_lock,
 				 NULL); /* cannot fail with default attributes */
 	load_init_workloads(l, plan, find_driver);
+	load_init_programs(l, plan, find_driver);
 	if (control_init(&l->control, e) == 0 &&
+	    start_workloads(l, WORKLOAD_PROGRAM, e) == 0 &&
 	    start_workloads(l, WORKLOAD_CONSUME, e) == 0 &&
 	    start_workloads(l, WORKLOAD_PRODUCE, e) == 0 &&
 	    start_workloads(l, WORKLOAD_REQUEST, e) == 0)
@@ -280,7 +298,7 @@ void load_stop(struct load *l)
 	if (!l)
 		return;
 	atomic_store(&l->control.quit, true);
-	for (size_t i = 0; i < l->len; i++) {
+	for (size_t i = 0; i < l->len + l->n_programs; i++) {
 		struct running_workload *r = &l->running[i];
 
 		for (size_t m = 0; m < r->n_clients; m++)

@@ -104,6 +104,12 @@ int load_add(struct load *load, const char *workload /* or NULL */, int64_t rate
 int load_change_clients(struct load *load, const struct client_change *change,
 			struct strbuf *done, int64_t *at_ns, struct err *e);
 
+/* -1: a program of the user has ended by itself, and was not to. */
+int load_check_programs(const struct load *load, struct err *e);
+
+/* Stops in order the user's programs that are consumers, or all the others, and waits for their end. Any thread. */
+void load_stop_programs(struct load *load, bool consumers);
+
 /* The number of running members of a workload; paused ones run. 0: there is no such workload. */
 int load_running_members(const struct load *load, const char *workload);
 

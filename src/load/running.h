@@ -37,6 +37,8 @@ struct load {
 	struct control control;
 	struct running_workload *running; /* in the order of the plan's workloads */
 	size_t len;
+	/* the user's programs on this machine; they follow the `len` others in `running` */
+	size_t n_programs;
 	pthread_mutex_t clients_lock; /* one change of clients at a time */
 };
 

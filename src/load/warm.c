@@ -147,6 +147,8 @@ int load_warm(struct load *l, int64_t until_ns, struct err *e)
 
 		if (load_is_interrupted(l))
 			rc = err_set(e, CODE_INTERRUPTED, "interrupted while warming up");
+		else if (load_check_programs(l, e) < 0)
+			rc = -1;
 		else if (ended)
 			rc = err_set(
 				e, CODE_NOT_WARM,

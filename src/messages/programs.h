@@ -9,9 +9,10 @@
 	X(WATCH_TOPIC, "topic {0}", "топик {0}") \
 	X(WATCH_EACH_GROUP, "any group", "любая группа") \
 	X(WATCH_EACH_TOPIC, "any topic", "любой топик") \
-	X(WATCH_AT_LEAST, "at least {0}", "не менее {0}") \
 	X(WATCH_GROUP_STALL, "{0} stood still for {1} from {2}", "{0} стояла {1} с {2}") \
 	X(WATCH_TOPIC_STALL, "{0} got no records for {1} from {2}", "{0} не получал записей {1} с {2}") \
+	X(WATCH_STALL_FROM, "{0} from {1}", "{0} с {1}") \
+	X(WATCH_LAG_UP_TO, "lag up to {0}", "отставание до {0}") \
 	X(WATCH_GROUP_STEADY, "{0} stood still for at most {1}", "{0} стояла не дольше {1}") \
 	X(WATCH_TOPIC_STEADY, "{0} was without records for at most {1}", "{0} оставался без записей не дольше {1}") \
 	X(WATCH_GROUP_BACK, "{0}; it came back", "{0}; она возобновила работу") \
@@ -32,6 +33,7 @@
 	X(WATCH_NEVER_SEEN, "the brokers did not report {0}", "{0}: брокеры не сообщили данных") \
 	X(WATCH_BLIND, "{0} could not be observed all the time; it may have been {1}", \
 	  "{0}: наблюдение прерывалось; простой мог достигать {1}") \
+	X(WATCH_PARTLY_SEEN, "{0} could not be observed all the time", "{0}: наблюдение прерывалось") \
 	X(WATCH_BLIND_AT_END, "{0} could not be observed at the end", "{0}: в конце наблюдения не было") \
 	X(WATCH_STOPPED_EARLY, "{0} was stopped together with the producers; if it reads, give it `role: consumer`", \
 	  "программа {0} остановлена вместе с продюсерами; если она читает, укажите `role: consumer`") \
@@ -43,17 +45,23 @@
 	X(EXPECT_STALLED, "{0} stands still for {1}", "{0}, простой: {1}") \
 	X(EXPECT_GROUP_LAG, "{0} is at most {1} {1:record|records} behind", "{0} отстаёт не более чем на {1} {1:запись|записи|записей}") \
 	X(EXPECT_GROUP_LAG_END, "{0} at the end", "{0} в конце") \
-	X(PROGRAM_RAN, "{0} ran to the end", "программа {0} работала до конца") \
+	X(PROGRAM_RAN, "{0} did not exit by itself", "программа {0} сама не завершалась") \
 	X(PROGRAM_FINISHED, "{0} finished at {1}", "программа {0} закончила работу в {1}") \
 	X(PROGRAM_FINISHED_EARLY, "{0} finished at {1}, before the first fault", "программа {0} закончила работу в {1}, до первого сбоя") \
-	X(PROGRAM_ENDED, "{0} did not run to the end", "программа {0} не доработала до конца") \
+	X(PROGRAM_ENDED, "{0} exited by itself", "программа {0} завершилась сама") \
 	X(PROGRAM_NOT_STOPPED, "{0}; it did not react to SIGTERM and was killed", "{0}; она не ответила на SIGTERM и завершена принудительно") \
+	X(PROGRAM_NOT_CHECKED, "the records of your programs were not checked for losses and duplicates; `capture: true` does that", \
+	  "записи ваших программ не проверялись на потери и дубликаты; это делает `capture: true`") \
+	X(LANE_PROGRAM, "program", "программа") \
+	X(LANE_SERVICE, "service", "сервис") \
+	X(LANE_GROUP, "group", "группа") \
+	X(LANE_TOPIC, "topic", "топик") \
+	X(LANE_WORKS_AGAIN, "{0} works again", "{0} снова работает") \
 	X(LANE_PROGRAM_RUNS, "running", "работает") \
 	X(LANE_PROGRAM_FINISHED, "finished", "закончила работу") \
 	X(LANE_PROGRAM_EXITED, "exited by itself", "завершилась сама") \
 	X(LANE_WATCH_MOVES, "moving", "продвигается") \
-	X(LANE_WATCH_STALLED, "standing still", "стоит") \
-	X(LANE_WATCH_UNSEEN, "not observed", "не наблюдалось")
+	X(LANE_WATCH_STALLED, "standing still", "стоит")
 /* clang-format on */
 
 #endif

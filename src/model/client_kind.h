@@ -48,10 +48,11 @@ struct client_kind {
 	X(librdkafka_consumer, DEFAULT_CLIENT, CONSUME, .in_container = false) \
 	X(java_consumer, "java", CONSUME, .in_container = true)
 
-/* Chosen by other keys than `client`: by `records` and by `ask`. */
+/* Chosen by other keys than `client`: by `records`, `program` and `ask`. */
 #define OTHER_KINDS(X) \
 	X(perf_producer, DEFAULT_CLIENT, PRODUCE, .is_unscheduled = true, \
 	  .refuses_change = "has 'records' instead of a rate; its client cannot be changed") \
+	X(program, "program", PROGRAM, .in_container = false) \
 	X(prober, DEFAULT_CLIENT, REQUEST, \
 	  .refuses_change = "sends requests; only clients that produce or consume can be changed")
 /* clang-format on */

@@ -57,6 +57,17 @@ char **command_environment_new(const struct topology *t)
 	return env.item;
 }
 
+char **command_environment_of_program(const struct topology *t)
+{
+	struct variables env = {command_environment_new(t), 0};
+
+	while (env.item[env.len])
+		env.len++;
+	command_set_variable(&env, "PYTHONUNBUFFERED", xstrdup("1"));
+	(void)GROW(env.item, env.len);
+	return env.item;
+}
+
 void command_environment_free(char **env)
 {
 	for (char **e = env; e && *e; e++)

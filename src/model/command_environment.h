@@ -11,6 +11,8 @@
 
 /* Returns texts "NAME=value", with NULL at the end. `t` NULL: the cluster was removed. */
 char **command_environment_new(const struct topology *t);
+/* The same for a program that keeps running: Python is told not to hold its output back. */
+char **command_environment_of_program(const struct topology *t);
 void command_environment_free(char **env);
 
 #endif

@@ -45,7 +45,7 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(METADATA, "metadata") /* node, offset: of its metadata image */ \
 	X(GAP, "gap") /* late_ns: time in which the observer sent no queries */ \
 	/* groups and topics of the user: watched.jsonl */ \
-	X(OFFSETS, "offsets") /* topic, offsets: new ends, or with name: new commits of this group; unsure_ns: since they were last unchanged */ \
+	X(OFFSETS, "offsets") /* topic, offsets: new ends, or with name: new commits of this group; unsure_ns: since they were last unchanged, up: they may be from before an outage */ \
 	X(GROUP, "group") /* name, node: its coordinator, text: its state, member: their number, clients */ \
 	X(WATCHED, "watched") /* name of a group, or topic; up: the brokers can be asked about it */ \
 	/* Docker: engine.jsonl */ \

@@ -1,6 +1,7 @@
 #include "model/view.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "model/watched.h"
 
 const char *process_state_name(enum process_state s)
@@ -80,6 +81,10 @@ static void apply_reach(struct node_view *n, const struct event *ev)
 	if (n->answers[ev->side] != ev->up)
 		n->answers_since[ev->side] = ev->at_ns;
 	n->answers[ev->side] = ev->up;
+	if (ev->side == SIDE_BROKER)
+		n->refuses_connections = !ev->up && ev->text &&
+					 (str_starts(ev->text, "refused") ||
+					  str_starts(ev->text, "not served"));
 	if (!ev->up && ev->side == SIDE_CONTROLLER)
 		n->claims = false; /* a node that does not respond makes no claim */
 }

@@ -26,6 +26,8 @@ struct node_view {
 	bool host_is_unresponsive;       /* its Docker daemon does not respond */
 	bool answers[2];                 /* it responds; index: enum side */
 	int64_t answers_since[2];
+	/* its listener for clients is closed, as when the broker starts */
+	bool refuses_connections;
 	bool claims; /* it reports to be the leader of the quorum */
 	int32_t claim_epoch;
 	int64_t claim_since_ns;

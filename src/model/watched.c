@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/coordinator.h"
 
 #define PERIOD_NS (5 * NS_PER_S)
 
@@ -172,12 +173,18 @@ static bool group_state_is_changing(const char *state)
 
 void watched_apply(struct watched **w, const struct event *ev)
 {
+	bool is_transactions = ev->kind == EVENT_PARTITION &&
+			       strcmp(ev->topic, TRANSACTIONS_TOPIC) == 0;
 	struct watched_group *g;
 
-	if (ev->kind != EVENT_OFFSETS && ev->kind != EVENT_GROUP)
+	if (ev->kind != EVENT_OFFSETS && ev->kind != EVENT_GROUP && !is_transactions)
 		return;
 	if (!*w)
 		*w = xcalloc(1, sizeof(**w));
+	if (is_transactions) {
+		(*w)->has_transactions = true;
+		return;
+	}
 	if (ev->kind == EVENT_OFFSETS) {
 		watched_apply_offsets(*w, ev);
 		return;
@@ -245,7 +252,9 @@ int64_t watched_position_lag(const struct group_position *p, const struct watche
 {
 	int64_t end = watched_end(then, p->topic, p->partition);
 
-	return p->is_read && p->offset >= 0 && end > p->offset ? end - p->offset : 0;
+	if (!p->is_read || p->offset < 0 || end <= p->offset)
+		return 0;
+	return then->has_transactions && end - p->offset == 1 ? 0 : end - p->offset;
 }
 
 int64_t watched_lag(const struct watched_group *g, const struct watched *then)

@@ -71,6 +71,8 @@ struct watched {
 	size_t n_topics;
 	struct watched_group *groups;
 	size_t n_groups;
+	/* Then the last offset of a partition may be the end of a transaction, which nobody commits. */
+	bool has_transactions;
 };
 
 /* Creates *w with the first event that is about it. Topics, groups and positions keep their index. */

@@ -13,7 +13,7 @@
 #include "docker/streams.h"
 #include "model/topology.h"
 #include "observe/controller_log.h"
-#include "observe/service_log.h"
+#include "record/service_log.h"
 #include "record/writer.h"
 
 /* Where the log of a container is written to (logs/NODE.log), also after restarts of the container or of Docker. */

@@ -111,8 +111,12 @@ static const struct json_member offset_rows[] = {
 static const struct json_layout offset_layout = {sizeof(struct partition_offset),
 						 offset_rows};
 static const struct json_member offsets_rows[] = {
-	AS("group", TEXT, name), MINE(TEXT, topic), MINE(INT64, unsure_ns),
-	LIST_OF("offsets", struct event, offsets, n_offsets, &offset_layout), MEMBER_END};
+	AS("group", TEXT, name),
+	MINE(TEXT, topic),
+	MINE(INT64, unsure_ns),
+	AS("after_outage", BOOL, up),
+	LIST_OF("offsets", struct event, offsets, n_offsets, &offset_layout),
+	MEMBER_END};
 static const struct json_member group_rows[] = {
 	AS("group", TEXT, name),
 	MINE(INT32, node),

@@ -55,7 +55,8 @@ void char_timeline_axis(const struct char_timeline *s, struct strbuf *out)
 static const char *const workload_signs[LOOK_COUNT] = {
 	[LOOK_IDLE] = "·",     [LOOK_FINE] = "█",    [LOOK_NAMED] = "█",
 	[LOOK_DEGRADED] = "▓", [LOOK_SILENT] = "▄",  [LOOK_PARTLY] = "▒",
-	[LOOK_DOWN] = "░",     [LOOK_UNKNOWN] = "?",
+	[LOOK_DOWN] = "░",     [LOOK_UNKNOWN] = "?", [LOOK_HIT] = "x",
+	[LOOK_PAUSED] = "=",   [LOOK_STOPPED] = "_",
 };
 
 /* The bars from `first` on are those that have not ended before the cell. */
@@ -79,7 +80,7 @@ static void char_add_worst(const struct timeline_row *r, size_t first, struct sp
 	for (size_t i = first; i < r->len && r->bars[i].from_ns < cell.to_ns; i++)
 		if (r->bars[i].to_ns > cell.from_ns && (!b || r->bars[i].rank >= b->rank))
 			b = &r->bars[i];
-	if (b && r->kind == ROW_WORKLOAD)
+	if (b && (r->kind == ROW_WORKLOAD || r->kind == ROW_YOURS))
 		strbuf_addstr(out, workload_signs[b->look]);
 	else if (!b || b->value < 0)
 		strbuf_addch(out, b && b->look == LOOK_DOWN ? '-' : ' ');
@@ -155,8 +156,9 @@ static bool char_lines_are_akin(const struct char_line *a, const struct char_lin
 static size_t char_lines_make(const struct findings *f, enum lang lang,
 			      struct char_line **out)
 {
-	static const enum row_kind kinds[] = {ROW_PHASES, ROW_WORKLOAD, ROW_CONTROLLER,
-					      ROW_ISR, ROW_NODES_RUNNING};
+	static const enum row_kind kinds[] = {ROW_PHASES, ROW_WORKLOAD,
+					      ROW_YOURS,  ROW_CONTROLLER,
+					      ROW_ISR,    ROW_NODES_RUNNING};
 	size_t len = 0;
 
 	*out = NULL;
@@ -236,6 +238,7 @@ struct char_chart char_chart_make(const struct findings *f, size_t indent, size_
 	}
 	free(lines);
 	legend_add(&legend, f, ROW_WORKLOAD);
+	legend_add(&legend, f, ROW_YOURS);
 	keys = char_timeline_legend(&legend, lang);
 	if (is_crowded) {
 		char *both = xasprintf("%s;  %s", keys,

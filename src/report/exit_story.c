@@ -3,10 +3,15 @@
 #include "analyse/exits.h"
 #include "base/mem.h"
 
+static bool exits_are_of_one(const struct exit_finding *a, const struct exit_finding *b)
+{
+	return a->node == b->node && a->program == b->program;
+}
+
 static bool exit_is_first(const struct findings *f, size_t i)
 {
 	for (size_t k = 0; k < i; k++)
-		if (f->exits[k].node == f->exits[i].node)
+		if (exits_are_of_one(&f->exits[k], &f->exits[i]))
 			return false;
 	return true;
 }
@@ -28,7 +33,7 @@ struct message sentence_exit(const struct findings *f, const struct exit_finding
 	size_t more = 0;
 
 	for (const struct exit_finding *x = first + 1; x < f->exits + f->n_exits; x++)
-		if (x->node == first->node) {
+		if (exits_are_of_one(x, first)) {
 			last = x;
 			more++;
 		}

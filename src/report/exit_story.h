@@ -7,6 +7,7 @@
 #ifndef REPORT_EXIT_STORY_H
 #define REPORT_EXIT_STORY_H
 
+#include "analyse/exits.h"
 #include "report/sentences.h"
 
 /* The first exit of the next container after `x`, or of the first one for NULL. NULL: no more. */

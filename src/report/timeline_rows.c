@@ -1,12 +1,14 @@
 #include "report/timeline_rows.h"
 
 #include "analyse/phase_name.h"
+#include "analyse/programs.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "messages/labels.h"
 #include "report/availability.h"
 #include "report/sentences.h"
 #include "report/story.h"
+#include "report/watch_story.h"
 
 /* Takes the text. Only phases and actions can be moments. An ISR that looks as before stays
  * one bar. Returns the bar; NULL: it is outside. */
@@ -165,6 +167,95 @@ static void row_of_workload(struct timeline_row *r, const struct findings *f,
 	free(periods);
 }
 
+/* ---- the user's programs, groups and topics ---- */
+
+static void row_of_program(struct timeline_row *r, const struct findings *f,
+			   const struct program_finding *p)
+{
+	static const struct legend_key keys[] = {
+		[PROGRAM_RUNS] = {LOOK_FINE, MSG_LANE_PROGRAM_RUNS},
+		[PROGRAM_IS_PAUSED] = {LOOK_PAUSED, MSG_STATE_PAUSED},
+		[PROGRAM_IS_STOPPED] = {LOOK_STOPPED, MSG_STATE_STOPPED},
+		[PROGRAM_HAS_FINISHED] = {LOOK_IDLE, MSG_LANE_PROGRAM_FINISHED},
+		[PROGRAM_HAS_EXITED] = {LOOK_HIT, MSG_LANE_PROGRAM_EXITED},
+	};
+
+	r->what = program_is_service(p->plan) ? MESSAGE_PLAIN(LANE_SERVICE)
+					      : MESSAGE_PLAIN(LANE_PROGRAM);
+	r->name = xstrdup(p->plan->name);
+	for (size_t i = 0; i < p->n_spans; i++)
+		row_add_state(r, f, (struct span){p->spans[i].from_ns, p->spans[i].to_ns},
+			      keys[p->spans[i].state], "", MESSAGE_NONE);
+}
+
+/* Takes `detail`. */
+static void row_add_progress(struct timeline_row *r, const struct findings *f,
+			     const struct watch_finding *w, struct span s,
+			     struct legend_key key, struct message detail)
+{
+	if (w->is_group)
+		message_append(&detail, ", ",
+			       MESSAGE(WATCH_LAG_UP_TO,
+				       message_number((uint64_t)watch_lag_within(w, s))));
+	row_add_state(r, f, s, key, key.look == LOOK_FINE ? ", " : " ", detail);
+}
+
+/* A time without a stall. */
+static void row_add_moving(struct timeline_row *r, const struct findings *f,
+			   const struct watch_finding *w, struct span s)
+{
+	static const struct legend_key moves = {LOOK_FINE, MSG_LANE_WATCH_MOVES},
+				       idle = {LOOK_IDLE, MSG_STATE_IDLE},
+				       unseen = {LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED};
+	const struct legend_key key = !w->is_measured ? unseen
+				      : w->records    ? moves
+						      : idle;
+
+	for (size_t i = 0; i <= w->n_unseen && span_ns(s); i++) {
+		struct span gap = i < w->n_unseen ? w->unseen[i]
+						  : (struct span){s.to_ns, s.to_ns};
+
+		if (gap.to_ns <= s.from_ns)
+			continue;
+		gap.from_ns = gap.from_ns < s.from_ns ? s.from_ns
+			      : gap.from_ns < s.to_ns ? gap.from_ns
+						      : s.to_ns;
+		gap.to_ns = gap.to_ns < s.to_ns ? gap.to_ns : s.to_ns;
+		if (key.look == LOOK_FINE)
+			row_add_progress(r, f, w, (struct span){s.from_ns, gap.from_ns},
+					 key, MESSAGE_NONE);
+		else
+			row_add_state(r, f, (struct span){s.from_ns, gap.from_ns}, key,
+				      "", MESSAGE_NONE);
+		row_add_state(r, f, gap, unseen, "", MESSAGE_NONE);
+		s.from_ns = gap.to_ns;
+	}
+}
+
+static void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index)
+{
+	const struct watch_finding *w = watch_of_row(f, index);
+	int64_t from_ns = f->begin_ns;
+
+	if (!w) {
+		row_of_program(r, f, &f->programs[index]);
+		return;
+	}
+	r->what = w->is_group ? MESSAGE_PLAIN(LANE_GROUP) : MESSAGE_PLAIN(LANE_TOPIC);
+	r->name = xstrdup(w->name);
+	for (size_t i = 0; i < w->n_stalls; i++) {
+		const struct stall *s = &w->stalls[i];
+		struct message length = message_duration(span_ns(s->sure));
+
+		row_add_moving(r, f, w, (struct span){from_ns, s->sure.from_ns});
+		row_add_progress(r, f, w, s->sure,
+				 (struct legend_key){LOOK_DOWN, MSG_LANE_WATCH_STALLED},
+				 s->is_open ? MESSAGE(STATE_TO_THE_END, length) : length);
+		from_ns = s->sure.to_ns;
+	}
+	row_add_moving(r, f, w, (struct span){from_ns, f->end_ns});
+}
+
 /* ---- the cluster ---- */
 
 static void row_add_running(struct timeline_row *r, const struct findings *f,
@@ -293,6 +384,7 @@ size_t timeline_rows_count(const struct findings *f, enum row_kind kind)
 
 	return kind == ROW_NODE       ? h->topology.len
 	       : kind == ROW_ISR      ? h->plan.n_topics
+	       : kind == ROW_YOURS    ? watch_rows_count(f)
 	       : kind == ROW_WORKLOAD ? h->plan.n_workloads
 				      : 1;
 }
@@ -310,6 +402,7 @@ struct timeline_row timeline_row_make(const struct findings *f, enum row_kind ki
 		[ROW_MONITORING] = row_of_monitoring,
 		[ROW_ISR] = row_of_isr,
 		[ROW_WORKLOAD] = row_of_workload,
+		[ROW_YOURS] = row_of_yours,
 	};
 	struct timeline_row r = {.kind = kind};
 

@@ -25,6 +25,8 @@ enum row_kind {
 	/* Of a topic (the smallest ISR of its partitions). */
 	ROW_ISR,
 	ROW_WORKLOAD,
+	/* A program, group or topic of the user (watch_story.h). */
+	ROW_YOURS,
 };
 
 /* Each format has a table of these. Those of a workload are in the order from good to bad. */
@@ -86,7 +88,7 @@ struct legend {
 	struct legend_key {
 		enum bar_look look;
 		enum msg_id state;
-	} key[16];
+	} key[24];
 	size_t len;
 };
 

@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
+#include "model/watched.h"
 
 /* A greater delay of an action is noted. */
 #define LATE_NS (100 * NS_PER_MS)
@@ -135,6 +136,8 @@ static bool until_holds(struct running_scenario *r, const struct until_plan *u,
 		return load_written(r->load, u->want, seen);
 	if (strcmp(u->kind, "served") == 0)
 		return load_served(r->load, u->want, seen);
+	if (watched_is_condition(u->kind))
+		return running_traffic_holds(r, u->kind, u->want, seen);
 	return running_holds(r, u->kind, u->want, seen);
 }
 
@@ -151,6 +154,7 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 	}
 	*why = "until";
 	load_watch_served(r->load);
+	running_begin_traffic_wait(r);
 	while (!until_holds(r, &ph->until, &seen)) {
 		if (clock_now(&r->clock) >= deadline) {
 			log_warning(

@@ -50,6 +50,9 @@ struct running_scenario {
 	struct snapshots *snapshots;
 	struct run_capture *capture; /* run_capture.h; NULL: none */
 	struct load *load;
+	/* the user's groups and topics, and their state when the current wait began */
+	struct offset_watch *offsets;
+	struct watched *watched_before;
 	/* the reason for ending the run, found by running_may_continue() */
 	struct err stop;
 	struct node_labels node_labels;
@@ -140,6 +143,20 @@ int running_checks(struct running_scenario *r, int phase, struct err *e);
 
 /* Waits until the applications have drained, and records where the ids of requests are. */
 int running_await_arrivals(struct running_scenario *r, struct err *e);
+
+/* ---- run_programs.c: the user's programs, groups and topics ---- */
+
+int running_start_watch(struct running_scenario *r, struct err *e);
+/* Waits for the groups and topics that the scenario names. Fails if one does not come, or a program has ended. */
+int running_await_watched(struct running_scenario *r, struct err *e);
+/* The conditions of model/watched.h, since the call of the first function. */
+void running_begin_traffic_wait(struct running_scenario *r);
+bool running_traffic_holds(struct running_scenario *r, const char *kind, const char *want,
+			   struct strbuf *seen);
+/* After the last phase: stops the producers and lets the groups catch up; then stops the consumers. */
+int running_drain_programs(struct running_scenario *r, struct err *e);
+int running_stop_programs(struct running_scenario *r, struct err *e);
+void running_stop_watch(struct running_scenario *r);
 
 /* ---- replicas.c ---- */
 

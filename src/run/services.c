@@ -6,6 +6,7 @@
 #include "fault/action.h"
 #include "model/http_target.h"
 #include "model/log_cause.h"
+#include "model/program.h"
 
 enum { SERVICE_LOG_LINES = 100, SERVICE_LINE_MAX = 250 };
 
@@ -101,6 +102,9 @@ int service_watch_require(const struct service_watch *w, struct err *e)
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		require_of_actions(w, w->plan->phases[i].actions,
 				   w->plan->phases[i].n_actions);
+	for (size_t i = 0; i < w->plan->n_programs; i++)
+		if (program_is_service(&w->plan->programs[i]))
+			require_selected(w, w->plan->programs[i].target);
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (workload_require_services(w, &w->plan->workloads[i], e) < 0)
 			return -1;
@@ -112,6 +116,8 @@ static const char *service_first_workload(const struct service_watch *w,
 {
 	int port;
 
+	if (plan_service(w->plan, n->name))
+		return plan_service(w->plan, n->name)->name;
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		for (size_t k = 0; k <= w->plan->workloads[i].n_arrives; k++)
 			if (workload_service(w, &w->plan->workloads[i], k, &port) == n)
@@ -167,13 +173,15 @@ static int service_check_end(struct service_watch *w, const struct node *n, bool
 			     struct err *e)
 {
 	const char *workload = service_first_workload(w, n);
+	const struct workload_plan *own = plan_service(w->plan, n->name);
+	bool may_finish = !workload || (own && own->is_finite);
 	struct node_state s;
 	char *end;
 
 	/* In an adopted project, it may have been stopped long ago. */
 	if (!workload && (ids_has(&w->warned, n->id) || cluster_is_adopted(w->cluster)))
 		return 0;
-	if (!service_has_ended(w, n, is_final, &s) || (!workload && s.exit_code == 0))
+	if (!service_has_ended(w, n, is_final, &s) || (may_finish && s.exit_code == 0))
 		return 0;
 	end = service_describe_end(w, n, &s);
 	if (workload) {

@@ -272,6 +272,8 @@ static int setup_create_topics(struct running_scenario *r, struct err *e)
 static int setup_load(struct running_scenario *r, struct service_watch *services,
 		      struct err *e)
 {
+	size_t n = r->plan->n_workloads + r->plan->n_programs;
+
 	if (running_raise_topics(r, e) < 0 || running_find_existing_topics(r, e) < 0 ||
 	    setup_create_topics(r, e) < 0 || running_prepare_workloads(r, e) < 0) {
 		struct err ended = {0};
@@ -280,14 +282,15 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 			*e = ended;
 		return setup_failed(r, e);
 	}
-	if (write_header(r, e) < 0) /* the plan is complete now */
+	/* the plan is complete now */
+	if (write_header(r, e) < 0 || running_start_watch(r, e) < 0)
 		return -1;
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);
 	if (!r->load)
 		return -1;
-	running_stage(r, "warming up %zu workload%s", r->plan->n_workloads,
-		      r->plan->n_workloads == 1 ? "" : "s");
+	if (n)
+		running_stage(r, "warming up %zu workload%s", n, n == 1 ? "" : "s");
 	(void)pthread_mutex_lock(&r->interruptible_lock); /* fails on misuse only */
 	r->interruptible = r->load;
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
@@ -365,7 +368,8 @@ int running_setup(struct running_scenario *r, struct err *e)
 	}
 	load_begin(r->load, clock_now(&r->clock) + 50 * NS_PER_MS);
 	running_milestone(r, "loaded");
-	if (running_await_settling(r, e) < 0)
+	if (running_await_watched(r, e) < 0 || running_await_settling(r, e) < 0 ||
+	    load_check_programs(r->load, e) < 0)
 		return -1;
 	setup_remark_groups(r);
 	return r->is_overloaded ? 0 : running_begin_in_sync(r, e);

@@ -201,7 +201,8 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 			CODE_UNANSWERED, "run",
 			"%lld records were not acknowledged, so their outcome is unknown",
 			(long long)given_up);
-	if (running_await_arrivals(r, e) < 0)
+	if (running_drain_programs(r, e) < 0 || running_await_arrivals(r, e) < 0 ||
+	    running_stop_programs(r, e) < 0)
 		return -1;
 	running_end_capture(r);
 	if (teardown_read_back(r, e) < 0 || running_check_captured(r, e) < 0 ||
@@ -215,6 +216,7 @@ static void teardown_stop_load(struct running_scenario *r)
 	(void)pthread_mutex_lock(&r->interruptible_lock);
 	r->interruptible = NULL;
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
+	running_stop_watch(r);
 	load_stop(r->load);
 	r->load = NULL;
 	running_free_capture(r);

@@ -207,6 +207,8 @@ static void read_known(
 	read_special(b, it, row, a);
 	read_place(b, it, place, a);
 	action_rename_target(&a->params);
+	watch_names_of_action(b->plan, row, a);
+	action_aim_at_service(b->plan, a);
 }
 
 /* `stop: controller` with `for: 2s` below it: shows how that is written. */

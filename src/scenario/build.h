@@ -34,6 +34,8 @@ extern const struct field produce_fields[];
 extern const struct field consume_fields[];
 extern const struct field request_fields[];
 extern const struct field stage_fields[];
+extern const struct field program_fields[];
+extern const struct field watch_fields[];
 extern const struct field value_fields[];
 extern const struct field transactional_fields[];
 extern const struct field phase_fields[];
@@ -116,6 +118,19 @@ void read_request_workload(struct build *b, const struct ynode *map, const char 
 /* workload_ids.c: `headers` and `arrives`, after the other keys of a request to an application. */
 void read_request_ids(struct build *b, const struct ynode *map, const struct params *p,
 		      struct workload_plan *w);
+/* programs.c: a workload with `program` or `service`; the second function checks it against the cluster. */
+void read_program_workload(struct build *b, const struct yentry *e, const char *what);
+void check_program_services(const struct scenario *s, const struct topology *t,
+			    struct diags *d);
+/* Makes `kill-client` of a service the action `kill` of its container, and so on. */
+void action_aim_at_service(const struct plan *plan, struct action_plan *a);
+/* `watch`, after the workloads. */
+void read_watch(struct build *b, const struct ynode *root);
+/* A group or topic of the user, or "all", is named: the run watches it, and refuses a name that does not appear. */
+void scenario_watch_name(struct build *b, const struct ynode *at, const char *name,
+			 bool is_group);
+void watch_names_of_action(struct plan *plan, const struct action_row *row,
+			   const struct action_plan *a);
 /* workload_perf.c: `records` of a workload that writes, and what only the whole file can tell of it. */
 void read_perf_workload(struct build *b, const struct ynode *map, const struct params *p,
 			struct workload_plan *w);

@@ -117,6 +117,7 @@ int scenario_check(const struct scenario *s, const struct topology *t, struct di
 	scenario_check_topics(s, t, d);
 	scenario_check_java(s, t, d);
 	check_bootstraps(s, t, d);
+	check_program_services(s, t, d);
 	yaml_foreach (phase, ynode_get(s->doc.root, "phases")) {
 		scenario_check_actions(s, ynode_get(phase->value, "do"), t, d);
 		check_expects(ynode_get(phase->value, "expect"), t, d);

@@ -158,7 +158,12 @@ static const struct workload_plan *named_workload(const struct expect_parser *r,
 	const struct workload_plan *w = name ? plan_workload(p, name) : NULL;
 	struct strbuf hint = STRBUF_INIT;
 
-	if (name && !w)
+	if (name && plan_program(p, name))
+		*ok = expect_report_error(
+			r, "workload",
+			"kchaos does not see the single records of program '%s'; expect 'stalled' of its topic or group, or 'lag' of its group",
+			name);
+	else if (name && !w)
 		*ok = expect_report_error(r, "workload",
 					  "no workload is called '%.60s'%s", name,
 					  did_you_mean(name, p->workloads, p->n_workloads,
@@ -338,6 +343,29 @@ static bool expect_check_topic(const struct expect_parser *r)
 	return true;
 }
 
+/* `stalled`, and `lag` with a group: the names are checked in the cluster. */
+static bool expect_check_watched(const struct expect_parser *r)
+{
+	static const char *const limits[] = {"at_most", "at_least"};
+	const char *key = params_get(&r->p, "group") ? "group" : "topic";
+
+	if (strcmp(r->row->name, "stalled") != 0 && !params_get(&r->p, "group"))
+		return expect_check_topic(r);
+	if (params_get(&r->p, "time"))
+		return expect_report_error(
+			r, "time",
+			"the brokers do not say how long a record of a group waits; expect 'stalled' of the group");
+	for (size_t i = 0; i < ARRAY_LEN(limits); i++)
+		if (params_num(&r->p, limits[i], NS_PER_S) < NS_PER_S)
+			return expect_report_error(
+				r, limits[i],
+				"'%s' must be 1s or more: the brokers are asked four times a second",
+				limits[i]);
+	scenario_watch_name(r->b, expect_error_node(r, key), params_text(&r->p, key, ""),
+			    *key == 'g');
+	return true;
+}
+
 static bool check_limits(const struct expect_parser *r)
 {
 	const struct param *least = params_get(&r->p, "at_least");
@@ -433,7 +461,7 @@ static void read_expect(struct build *b, const struct ynode *n, int phase)
 	r.key = it.key;
 	r.value = it.value;
 	if (r.row && expect_read_params(&r) && check_limits(&r) &&
-	    expect_check_workload(&r) && expect_check_topic(&r))
+	    expect_check_workload(&r) && expect_check_watched(&r))
 		add_expect(&r, phase);
 	params_release(&r.p);
 }

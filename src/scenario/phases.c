@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/client_kind.h"
+#include "model/watched.h"
 #include "selector/condition.h"
 
 enum { PHASE_NAME_MAX = 80 };
@@ -68,9 +69,13 @@ static void check_served(struct build *b, const struct ynode *at, const char *na
 	const struct workload_plan *w = plan_workload(p, name);
 	struct strbuf hint = STRBUF_INIT;
 
-	if (strcmp(name, "all") == 0)
+	if (plan_program(p, name) || (!p->n_workloads && strcmp(name, "all") == 0))
+		diags_report(
+			b->diags, CODE_WORKLOAD_UNFIT, at,
+			"'served' is about the clients of kchaos; for your programs, wait with 'traffic' or 'caught_up'");
+	else if (strcmp(name, "all") == 0)
 		return;
-	if (!w)
+	else if (!w)
 		diags_report(b->diags, CODE_NAME_UNKNOWN, at,
 			     "'served' must be all or a workload, and none is called "
 			     "'%.60s'%s",
@@ -85,12 +90,25 @@ static void check_served(struct build *b, const struct ynode *at, const char *na
 	strbuf_release(&hint);
 }
 
+/* any and all are about what is watched, or about everything if nothing is. */
+static void read_traffic_condition(struct build *b, const struct ynode *at,
+				   const char *kind, const char *want)
+{
+	bool is_group = strcmp(kind, "caught_up") == 0;
+
+	if (strcmp(want, WATCHED_ALL) != 0 &&
+	    (is_group || strcmp(want, WATCHED_ANY) != 0))
+		scenario_watch_name(b, at, want, is_group);
+	else if (!plan_watches(b->plan))
+		b->plan->watch.all_groups = b->plan->watch.all_topics = true;
+}
+
 /* The workloads' own conditions; check_perf_workloads() looks at the name of `written`. */
 static bool read_load_condition(struct build *b, const struct ynode *map,
 				const struct params *p, bool is_phase,
 				const char **out_kind, const char **out_want)
 {
-	static const char *const kinds[] = {"written", "served"};
+	static const char *const kinds[] = {"written", "traffic", "caught_up", "served"};
 
 	for (size_t i = 0; i < ARRAY_LEN(kinds); i++) {
 		const char *want = params_text(p, kinds[i], NULL);
@@ -106,6 +124,9 @@ static bool read_load_condition(struct build *b, const struct ynode *map,
 				     kinds[i]);
 			return false;
 		}
+		if (watched_is_condition(kinds[i]))
+			read_traffic_condition(b, ynode_get(map, kinds[i]), kinds[i],
+					       want);
 		if (strcmp(kinds[i], "served") == 0)
 			check_served(b, ynode_get(map, "served"), want);
 	}
@@ -121,7 +142,8 @@ void read_until(struct build *b, const struct ynode *map, struct until_plan *u,
 	if (!ynode_is_map(map))
 		return; /* refused by its type */
 	if (read_fields(b, map, until_fields, until_bounds, "'until'", &p) &&
-	    read_one_of(b, map, map, "isr|quorum|leaders|nodes|written|served",
+	    read_one_of(b, map, map,
+			"isr|quorum|leaders|nodes|written|traffic|caught_up|served",
 			"'until'") &&
 	    read_load_condition(b, map, &p, is_phase, &kind, &want) &&
 	    read_condition(b, map, &p, &kind, &want)) {

@@ -226,7 +226,8 @@ static void read_isolation(struct build *b, const struct ynode *map,
 /* Finds a misspelt `produce`, `consume` or `ask`, such as "Produce". */
 static const struct ynode *misspelt_kind(const struct ynode *map, const char **out_meant)
 {
-	static const char *const kinds[] = {"produce", "consume", "ask"};
+	static const char *const kinds[] = {"produce", "consume", "ask", "program",
+					    "service"};
 
 	yaml_foreach (e, map) {
 		const char *key = e->key->text;
@@ -248,7 +249,8 @@ static bool has_kind(struct build *b, const struct yentry *e, const char *what)
 
 	if (!key || ynode_key(e->value, "produce") || ynode_key(e->value, "consume") ||
 	    ynode_key(e->value, "ask"))
-		return read_one_of(b, e->value, e->key, "produce|consume|ask", what);
+		return read_one_of(b, e->value, e->key,
+				   "produce|consume|ask|program|service", what);
 	diags_report(b->diags, CODE_KEY_UNKNOWN, key,
 		     "unknown key '%.60s' in %s (did you mean '%s'?)", key->text, what,
 		     meant);
@@ -257,11 +259,18 @@ static bool has_kind(struct build *b, const struct yentry *e, const char *what)
 
 static void read_workload(struct build *b, const struct yentry *e)
 {
-	struct workload_plan *w = GROW(b->plan->workloads, b->plan->n_workloads);
 	char *what = xasprintf("workload '%.80s'", e->key->text);
+	struct workload_plan *w;
 
+	scenario_check_name(b, e->key, e->key->text, "a workload's name",
+			    WORKLOAD_NAME_MAX);
+	if (ynode_key(e->value, "program") || ynode_key(e->value, "service")) {
+		read_program_workload(b, e, what);
+		free(what);
+		return;
+	}
+	w = GROW(b->plan->workloads, b->plan->n_workloads);
 	w->name = xstrdup(e->key->text);
-	scenario_check_name(b, e->key, w->name, "a workload's name", WORKLOAD_NAME_MAX);
 	if (ynode_is_map(e->value) && has_kind(b, e, what)) {
 		if (ynode_key(e->value, "ask"))
 			read_request_workload(b, e->value, what, w);

@@ -175,7 +175,7 @@ bool condition_holds(const char *kind, const char *want, const struct condition_
 		s.planned += (size_t)w->plan->topics[i].partitions;
 	s.partitions = xcalloc(len + 1, sizeof(*s.partitions));
 	for (size_t i = 0; i < len; i++)
-		if (!w->plan || plan_topic(w->plan, all[i]->topic))
+		if (!w->plan || !w->plan->n_topics || plan_topic(w->plan, all[i]->topic))
 			s.partitions[s.n_partitions++] = condition_partition_of(w->view,
 										all[i]);
 	holds = condition_holds_in(kind, want, &s, seen);

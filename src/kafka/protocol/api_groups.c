@@ -43,8 +43,7 @@ void find_coordinator_request(struct strbuf *body, const char *group)
 }
 
 static const struct response_field listed_group_fields[] = {
-	FIELD(listed_group, name), FIELD_SKIP(TEXT), /* protocol type */
-	FIELD_END};
+	FIELD(listed_group, name), FIELD(listed_group, protocol), FIELD_END};
 static const struct response_field list_groups_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
 	FIELD(group_list, error), FIELD_LIST(group_list, rows, len, listed_group_fields),

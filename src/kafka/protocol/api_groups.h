@@ -28,6 +28,8 @@ void delete_groups_request(struct strbuf *body, const char *group);
 /* The groups of all protocols that one broker coordinates. */
 struct listed_group {
 	char *name;
+	/* "consumer", "connect", ...; "": it only stores offsets */
+	char *protocol;
 };
 struct group_list {
 	int16_t error;

@@ -6,6 +6,7 @@
 #include "report/exit_story.h"
 #include "report/records_story.h"
 #include "report/replacement_story.h"
+#include "report/watch_story.h"
 #include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
@@ -103,6 +104,7 @@ void report_run_paragraph(const struct findings *f, struct strbuf *out)
 					    message_text(a.plan->workloads[w].name))));
 	}
 	paragraph_append(&a, story_exits(f));
+	paragraph_append(&a, story_watches(f, false));
 	strbuf_addstr(out, " **Records**:");
 	for (size_t i = 0; i < f->n_reconciliations; i++)
 		paragraph_append(&a, story_record_counts(f, &f->reconciliations[i]));

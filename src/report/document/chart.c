@@ -118,6 +118,7 @@ static void chart_draw_legend(struct canvas *c)
 	legend_add(&nodes, c->w->f, ROW_NODE);
 	legend_add(&clients, c->w->f, ROW_WORKLOAD);
 	chart_draw_keys(c, MSG_G_NODES, &nodes);
+	legend_add(&clients, c->w->f, ROW_YOURS);
 	chart_draw_keys(c, MSG_G_CLIENTS, &clients);
 	if (isr.len)
 		chart_draw_keys(c, MSG_G_ISR, &isr);

@@ -35,7 +35,7 @@ static const struct {
 enum { ACTION_LANES = 3, HEAD_LANES = 1 + ACTION_LANES };
 
 static const enum row_kind lane_kinds[] = {ROW_NODE, ROW_CONTROLLER, ROW_WORKLOAD,
-					   ROW_ISR};
+					   ROW_YOURS, ROW_ISR};
 
 const char *lane_ink(enum bar_look look)
 {

@@ -31,7 +31,9 @@ static void chronology_add_row(struct writer *w, struct timed_texts *all,
 {
 	struct timeline_row r = timeline_row_make(w->f, kind, index);
 	const char *who = w_name(w, r.name ? r.name : message_in(&r.what, w->lang));
-	enum msg_id usual = kind == ROW_NODE ? MSG_E_NODE_UP : MSG_E_SERVED;
+	enum msg_id usual = kind == ROW_NODE    ? MSG_E_NODE_UP
+			    : kind == ROW_YOURS ? MSG_LANE_WORKS_AGAIN
+						: MSG_E_SERVED;
 
 	for (size_t i = kind != ROW_WORKLOAD; i < r.len; i++) {
 		const struct row_bar *b = &r.bars[i];
@@ -89,6 +91,7 @@ void write_chronology(struct writer *w)
 	chronology_add_rows(w, &all, ROW_CONTROLLER);
 	chronology_add_replicas(w, &all);
 	chronology_add_rows(w, &all, ROW_WORKLOAD);
+	chronology_add_rows(w, &all, ROW_YOURS);
 	timed_texts_sort(&all);
 	w_block_begin(w, "chronology");
 	w_paragraph(w, MSG_H_CHRONOLOGY, NULL);

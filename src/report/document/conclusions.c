@@ -83,7 +83,7 @@ static void conclusion_write_exit_logs(struct writer *w)
 
 		if (*log) {
 			w_paragraph(w, MSG_EXIT_LAST_LINES,
-				    VALUES(w_take(w, sentence_node(w->f, x->node))));
+				    VALUES(w_take(w, exit_subject(w->f, x))));
 			w_fence(w, log);
 		}
 		free(log);

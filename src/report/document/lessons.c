@@ -2,6 +2,7 @@
 #include "report/document/sections.h"
 #include "report/exit_story.h"
 #include "report/story.h"
+#include "report/watch_story.h"
 #include "report/whole_cluster.h"
 
 #include "base/mem.h"
@@ -228,6 +229,7 @@ void write_lessons(struct writer *w)
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);
 	w_sentences(w, story_exits(w->f));
+	w_sentences(w, story_watches(w->f, w->is_verbose));
 	if (!w->is_verbose)
 		lessons_of_whole_cluster(w);
 	lessons_of_remarks(w);

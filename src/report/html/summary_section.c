@@ -5,6 +5,7 @@
 #include "report/replacement_story.h"
 #include "report/sentences.h"
 #include "report/story.h"
+#include "report/watch_story.h"
 #include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
@@ -278,8 +279,7 @@ static void summary_write_story(const struct page *p)
 static void summary_write_exit_logs(const struct page *p)
 {
 	for (const struct exit_finding *x = NULL; (x = exit_next_first(p->f, x));) {
-		struct message title = MESSAGE(EXIT_LAST_LINES,
-					       sentence_node(p->f, x->node));
+		struct message title = MESSAGE(EXIT_LAST_LINES, exit_subject(p->f, x));
 		char *log = exit_log_text(x, "");
 
 		if (*log)
@@ -325,6 +325,7 @@ static void summary_write_caveats(const struct page *p)
 		sentences_add(
 			&all, SENTENCE_BAD,
 			story_loss_remark(p->f, &p->r->v, &p->f->reconciliations[i]));
+	story_add_watches(&all, p->f, false);
 	story_add_arrivals(&all, p->f, false);
 	sentences_add(&all, SENTENCE_BAD, arrival_unchecked_remark(p->f));
 	if (unchecked.en)

@@ -63,7 +63,8 @@ static void timeline_write_row(const struct page *p, struct lane_group *g,
 					      [ROW_NODE] = "node",
 					      [ROW_CONTROLLER] = "controller",
 					      [ROW_MONITORING] = "observer",
-					      [ROW_ISR] = "isr"};
+					      [ROW_ISR] = "isr",
+					      [ROW_YOURS] = "served"};
 	struct timeline_row r = timeline_row_make(p->f, kind, index);
 	struct lane l = lane_of_row(p, &r);
 	const char *what = page_message(p, &r.what);
@@ -143,6 +144,19 @@ static void timeline_write_topics(const struct page *p)
 			  page_phrase(p, MSG_ROW_ISR), n);
 }
 
+static void timeline_write_yours(const struct page *p)
+{
+	size_t n = timeline_rows_count(p->f, ROW_YOURS);
+	struct lane_group g;
+
+	group_begin(&g, p);
+	for (size_t i = 0; i < n; i++)
+		timeline_write_row(p, n > LANES_APART ? &g : NULL, ROW_YOURS, i);
+	if (n > LANES_APART)
+		group_end(&g, p, "served", "", page_phrase(p, MSG_LANE_PROGRAM_RUNS),
+			  "%s (%zu)", page_phrase(p, MSG_WATCH_HEADING), n);
+}
+
 /* ---- the whole ---- */
 
 static void timeline_write_button(const struct page *p, const char *does,
@@ -199,6 +213,7 @@ static void timeline_write_legend(const struct page *p)
 
 	legend_add(&l, p->f, ROW_NODE);
 	legend_add(&l, p->f, ROW_WORKLOAD);
+	legend_add(&l, p->f, ROW_YOURS);
 	html_write(p, "<p class=\"legend\"><span>%s:</span>", W(p, LEGEND));
 	for (size_t i = 0; i < l.len; i++)
 		html_write(p, " <span><i class=\"%s\"></i> %s</span>",
@@ -230,6 +245,7 @@ void section_timeline(const struct page *p)
 	timeline_write_row(p, NULL, ROW_CONTROLLER, 0);
 	timeline_write_row(p, NULL, ROW_MONITORING, 0);
 	timeline_write_topics(p);
+	timeline_write_yours(p);
 	served_lanes(p);
 	html_write(p, "</div>\n");
 	timeline_write_legend(p);

@@ -36,6 +36,10 @@ extern const struct json_table node_table, state_table, exit_table, controller_t
 	stale_controller_table, topic_table, isr_step_table, leader_step_table,
 	reconciliation_table, lost_table, replicas_table, replica_table, disk_table;
 
+/* results_programs.c */
+extern const struct json_table program_table, watched_table, stall_table;
+json_make_fn programs_json, watched_json; /* of a struct findings */
+
 /* results_arrivals.c */
 extern const struct json_table arrival_table, arrival_stage_table, arrival_group_table;
 json_make_fn arrivals_json; /* of a struct findings */

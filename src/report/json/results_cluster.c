@@ -59,24 +59,26 @@ static const struct json_row node_rows[] = {
 };
 const struct json_table node_table = {.name = "node", .rows = node_rows};
 
-static json_t *exit_name_json(const void *context, const void *node)
+static json_t *exit_name_json(const void *context, const void *finding)
 {
 	const struct results *r = context;
+	const struct exit_finding *x = finding;
 
-	return value_text(topology_name(&r->header.topology, *(const int32_t *)node));
+	return value_text(x->program ? x->program
+				     : topology_name(&r->header.topology, x->node));
 }
 
 static json_t *exit_node_json(UNUSED const void *context, const void *node)
 {
 	int32_t id = *(const int32_t *)node;
 
-	return is_aux_service(id) ? json_null() : json_integer(id);
+	return is_aux_service(id) || id == NO_NODE ? json_null() : json_integer(id);
 }
 
 #define EXITED(member) VALUE_AT(struct exit_finding, member)
 static const struct json_row exit_rows[] = {
-	{"name", VALUE_BY(struct exit_finding, node, "s?", exit_name_json),
-	 "of the Compose service"},
+	{"name", VALUE_MADE("s?", exit_name_json),
+	 "of the Compose service, or of the program"},
 	{"node", VALUE_BY(struct exit_finding, node, "i?", exit_node_json),
 	 "null: not a Kafka node"},
 	{"at_ns", EXITED(at_ns), NULL},

@@ -8,6 +8,7 @@
 #include "report/char_timeline.h"
 #include "report/records_story.h"
 #include "report/story.h"
+#include "report/watch_story.h"
 #include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
@@ -59,6 +60,13 @@ static size_t short_label_width(const struct text *t)
 
 		widest = width > widest ? width : widest;
 		free(label);
+	}
+	for (size_t i = 0; i < watch_rows_count(t->f) && i < ROWS_SHOWN; i++) {
+		struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
+		size_t width = layout_width(r.what.en) + 1 + layout_width(r.name);
+
+		widest = width > widest ? width : widest;
+		timeline_row_release(&r);
 	}
 	return widest < LABEL_MOST ? widest : LABEL_MOST;
 }
@@ -131,6 +139,25 @@ static void short_print_row(const struct text *t, const struct char_timeline *s,
 	free(label);
 }
 
+static void short_print_your_row(const struct text *t, const struct char_timeline *s,
+				 size_t i, size_t width)
+{
+	const struct watch_finding *w = watch_of_row(t->f, i);
+	struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
+	char *label = timeline_row_label(&r, LANG_EN);
+
+	layout_pad(t->out, label, width);
+	strbuf_addstr(t->out, "  ");
+	char_timeline_row(s, ROW_YOURS, i, t->out);
+	if (w && w->longest)
+		strbuf_addf(t->out, "  %s%s%s", text_paint(t, RED),
+			    DURATION_TEXT(span_ns(w->longest->sure)),
+			    text_paint(t, PLAIN));
+	layout_end_line(t->out);
+	timeline_row_release(&r);
+	free(label);
+}
+
 /* Below the rows, or farther left if one line is enough then. A key is never broken. */
 static void short_print_legend(const struct text *t, const struct char_timeline *s,
 			       size_t indent)
@@ -140,6 +167,7 @@ static void short_print_legend(const struct text *t, const struct char_timeline 
 	size_t width, at;
 
 	legend_add(&all, t->f, ROW_WORKLOAD);
+	legend_add(&all, t->f, ROW_YOURS);
 	keys = char_timeline_legend(&all, LANG_EN);
 	width = strlen(scale) + 2 + layout_width(keys);
 	if (indent + width > t->width && width <= t->width)
@@ -163,10 +191,10 @@ static void short_print_legend(const struct text *t, const struct char_timeline 
 
 static void short_print_timeline(const struct text *t)
 {
-	size_t width = short_label_width(t), shown = 0;
+	size_t width = short_label_width(t), shown = 0, yours = watch_rows_count(t->f);
 	struct char_timeline s;
 
-	if (!text_any_has_due_times(t) || t->f->end_ns <= t->f->begin_ns)
+	if ((!text_any_has_due_times(t) && !yours) || t->f->end_ns <= t->f->begin_ns)
 		return;
 	s = char_timeline_fit(t->f, t->width - width - 2 - AFTER_ROW);
 	if (s.cells == 0)
@@ -178,6 +206,10 @@ static void short_print_timeline(const struct text *t)
 			short_print_row(t, &s, i, width);
 	if (shown > ROWS_SHOWN)
 		strbuf_addf(t->out, "and %zu more workloads\n", shown - ROWS_SHOWN);
+	for (size_t i = 0; i < yours && i < ROWS_SHOWN; i++)
+		short_print_your_row(t, &s, i, width);
+	if (yours > ROWS_SHOWN)
+		strbuf_addf(t->out, "and %zu more of yours\n", yours - ROWS_SHOWN);
 	short_print_legend(t, &s, width + 2);
 	strbuf_addch(t->out, '\n');
 }
@@ -364,6 +396,15 @@ static void short_print_arrivals(const struct text *t)
 	sentences_release(&all);
 }
 
+static void short_print_yours(const struct text *t)
+{
+	struct sentences all = story_watch_troubles(t->f);
+
+	for (size_t i = 0; i < all.len; i++)
+		short_print_item(t, i ? "" : "yours", "", all.at[i].text.en, YELLOW);
+	sentences_release(&all);
+}
+
 /* ---- the whole cluster ---- */
 
 static void short_print_replacement(const struct text *t)
@@ -518,6 +559,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_transactions(&t);
 	short_print_arrivals(&t);
 	short_print_replacement(&t);
+	short_print_yours(&t);
 	short_print_cluster(&t, v);
 	short_print_remarks(&t, v);
 	short_print_files(&t);

@@ -6,6 +6,7 @@
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
 #include "report/replacement_story.h"
+#include "report/watch_story.h"
 #include "report/whole_cluster.h"
 
 #include <inttypes.h>
@@ -246,6 +247,15 @@ static void text_print_log_patterns(const struct text *t)
 		text_print_phase_logs(t, i);
 }
 
+static void text_print_yours(const struct text *t)
+{
+	struct sentences all = story_watches(t->f, true);
+
+	if (all.len)
+		text_heading(t, "your programs, groups and topics", NULL);
+	text_sentences(t, INDENT, all);
+}
+
 static void text_print_exits(const struct text *t)
 {
 	if (t->f->n_exits)
@@ -354,6 +364,7 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	text_windows(&t);
 	text_availability(&t);
 	text_perf(&t);
+	text_print_yours(&t);
 	text_print_controllers(&t);
 	text_sentences(&t, INDENT, story_stale_controllers(f));
 	text_print_leaders(&t);

@@ -2,7 +2,7 @@
 #include "analyse/exits.h"
 #include "base/mem.h"
 #include "base/secret.h"
-#include "observe/service_log.h"
+#include "record/service_log.h"
 #include "record_kit.h"
 #include "report/exit_story.h"
 #include "unit.h"

@@ -5,8 +5,8 @@
  * before each end of the service, and before the end of the run, are written.
  * Owner: the caller; the stream is borrowed. Threads: one. Fails: never.
  */
-#ifndef OBSERVE_SERVICE_LOG_H
-#define OBSERVE_SERVICE_LOG_H
+#ifndef RECORD_SERVICE_LOG_H
+#define RECORD_SERVICE_LOG_H
 
 #include "record/writer.h"
 

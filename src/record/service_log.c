@@ -1,4 +1,4 @@
-#include "observe/service_log.h"
+#include "record/service_log.h"
 
 #include "base/mem.h"
 #include "base/secret.h"

@@ -1,0 +1,45 @@
+/*
+ * api_group_state.h - the state of a group of others: OffsetFetch v7 for all its partitions, DescribeGroups v5, and
+ * ConsumerGroupDescribe v0 for groups of the newer protocol. All are for the coordinator of the group.
+ *
+ * Owner, threads, failures: response.h.
+ */
+#ifndef KAFKA_PROTOCOL_API_GROUP_STATE_H
+#define KAFKA_PROTOCOL_API_GROUP_STATE_H
+
+#include "base/lists.h"
+#include "kafka/protocol/api_partitions.h"
+
+/* The offset of a row is -1 if none is committed. */
+struct group_offsets {
+	int16_t error;
+	struct offset_topic *topics;
+	size_t n_topics;
+};
+extern const struct response group_offsets_response;
+void group_offsets_request(struct strbuf *body, const char *group);
+
+struct assigned_topic {
+	char *name;
+	struct ids partitions;
+};
+
+struct group_description {
+	int16_t error;
+	/* "Stable", "Empty", ...; DescribeGroups says "Dead" of a group of the newer protocol */
+	char *state;
+	/* "CLIENT-ID@HOST" for each member */
+	struct text_list members;
+	/* of all members; a topic may occur several times */
+	struct assigned_topic *assigned;
+	size_t n_assigned;
+};
+
+/* The same for both requests. */
+void describe_group_request(struct strbuf *body, const char *group);
+/* `api`: the request that was sent. The caller releases `out`, also after a failure. */
+int group_description_read(enum kapi api, struct wire_reader *r,
+			   struct group_description *out, struct err *e);
+void group_description_release(struct group_description *d);
+
+#endif

@@ -1,0 +1,201 @@
+/*
+ * program.c - a program of the user as a client. It has no rows: c->rows is its log.
+ *
+ * A program that has ended by itself stays CLIENT_RUNNING, so that nothing starts it again but an action that names it.
+ */
+#include "model/program.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/secret.h"
+#include "base/utf8.h"
+#include "load/client.h"
+#include "load/drivers/program_process.h"
+#include "model/command_environment.h"
+#include "model/log_cause.h"
+#include "record/service_log.h"
+
+#include <signal.h>
+
+/* for a program that still runs when the run ends early */
+#define PROGRAM_QUIT_NS NS_PER_S
+
+enum { PROGRAM_TAIL_BYTES = 8 * 1024, PROGRAM_CAUSE_CHARS = 200 };
+
+struct user_program {
+	/* NULL: it does not run */
+	struct program_process *process;
+	char **env;
+	struct service_log *log;
+	/* its last lines */
+	struct strbuf tail;
+};
+
+static void program_on_line(void *arg, const char *line)
+{
+	struct client *c = arg;
+	struct user_program *p = c->data;
+
+	service_log_add(p->log, control_now(c->control), false, line);
+	if (p->tail.len > PROGRAM_TAIL_BYTES && *line != ' ' && *line != '\t' && *line)
+		strbuf_clear(&p->tail);
+	if (p->tail.len <= 2 * (size_t)PROGRAM_TAIL_BYTES)
+		strbuf_addf(&p->tail, "%s\n", line);
+}
+
+static int program_start(struct client *c, struct err *e)
+{
+	struct user_program *p = c->data;
+	const struct program_spec spec = {.command = c->plan->target,
+					  .dir = c->plan->dir,
+					  .env = p->env,
+					  .on_line = program_on_line,
+					  .arg = c};
+
+	strbuf_clear(&p->tail);
+	atomic_store(&c->has_died, false);
+	p->process = program_process_start(&spec, e);
+	return p->process ? 0 : -1;
+}
+
+/* Returns its exit code. */
+static int program_remove(struct user_program *p)
+{
+	int exit_code = program_process_free(p->process);
+
+	p->process = NULL;
+	service_log_flush(p->log);
+	return exit_code;
+}
+
+static int program_open(struct client *c, struct err *e)
+{
+	struct user_program *p = xcalloc(1, sizeof(*p));
+
+	c->data = p;
+	p->tail = (struct strbuf)STRBUF_INIT;
+	p->log = service_log_new(c->rows);
+	p->env = command_environment_of_program(c->control->topology);
+	return program_start(c, e);
+}
+
+static void program_describe_end(struct client *c, int exit_code)
+{
+	struct user_program *p = c->data;
+	char *masked = secret_mask_output(strbuf_text(&p->tail));
+	const char *last = log_last_message(masked);
+	char *line = xstrndup(last, strcspn(last, "\r\n"));
+	struct strbuf cause = STRBUF_INIT;
+
+	utf8_add_escaped(&cause, line, PROGRAM_CAUSE_CHARS);
+	(void)err_set(&c->end, CODE_PROGRAM_ENDED,
+		      "program '%s' ended with exit code %d%s; %s%s", c->plan->name,
+		      exit_code, exit_code ? "" : " (if it may, give it 'finite: true')",
+		      cause.len ? "its output ends with: " : "it printed nothing",
+		      strbuf_text(&cause));
+	strbuf_release(&cause);
+	free(line);
+	free(masked);
+}
+
+static void program_report_end(struct client *c)
+{
+	struct event ev = EVENT(PROGRAM, 0);
+
+	ev.exit_code = program_remove(c->data);
+	ev.at_ns = control_now(c->control);
+	ev.name = c->plan->name;
+	control_write(c->control, &ev);
+	if (ev.exit_code != 0 || !c->plan->is_finite) {
+		if (c->end.kind == ERR_NONE)
+			program_describe_end(c, ev.exit_code);
+		log_info(c->plan->name, "exited by itself (exit code %d)", ev.exit_code);
+	}
+	atomic_store(&c->has_died, true);
+}
+
+static bool program_poll(struct client *c)
+{
+	struct user_program *p = c->data;
+
+	if (!p->process)
+		control_sleep(c->control, INT64_MAX);
+	else if (!program_process_poll(p->process, LOAD_GLANCE_MS))
+		program_report_end(c);
+	return true;
+}
+
+/* False: it still runs. A shell ends at once, while the program that it started may still write its last records. */
+static bool program_stop(struct client *c, int64_t timeout_ns)
+{
+	struct user_program *p = c->data;
+	int64_t until_ns = control_now(c->control) + timeout_ns;
+
+	program_process_signal(p->process, SIGTERM);
+	program_process_signal(p->process, SIGCONT);
+	while (program_process_poll(p->process, LOAD_GLANCE_MS) ||
+	       !program_process_is_gone(p->process))
+		if (control_now(c->control) >= until_ns ||
+		    atomic_load(&c->control->interrupted))
+			return false;
+	return true;
+}
+
+static void program_end(struct client *c, struct client_effect *effect)
+{
+	if (effect->state == CLIENT_STOPPED && program_stop(c, CLIENT_STOP_NS)) {
+		effect->at_ns = control_now(c->control);
+	} else if (effect->state == CLIENT_STOPPED) {
+		effect->state = CLIENT_KILLED;
+		strbuf_addstr(&effect->text, PROGRAM_IGNORED_STOP ", ");
+	}
+	strbuf_addf(&effect->text, "exit code %d", program_remove(c->data));
+}
+
+static int program_change(struct client *c, struct client_effect *effect, struct err *e)
+{
+	struct user_program *p = c->data;
+
+	if (p->process && !program_process_poll(p->process, 0))
+		program_report_end(c);
+	if (effect->state == CLIENT_RUNNING && !p->process)
+		return program_start(c, e);
+	if (effect->state == CLIENT_PAUSED && !p->process)
+		return err_set(e, CODE_NO_EFFECT, "no effect: it has ended by itself");
+	if (!p->process)
+		strbuf_addstr(&effect->text, PROGRAM_HAD_ENDED);
+	else if (effect->state == CLIENT_RUNNING || effect->state == CLIENT_PAUSED)
+		program_process_signal(
+			p->process, effect->state == CLIENT_PAUSED ? SIGSTOP : SIGCONT);
+	else
+		program_end(c, effect);
+	return 0;
+}
+
+static int64_t program_finish(struct client *c)
+{
+	struct user_program *p = c->data;
+
+	if (p->process) {
+		(void)program_stop(c, PROGRAM_QUIT_NS);
+		(void)program_remove(p);
+	}
+	return 0;
+}
+
+static void program_release(struct client *c)
+{
+	struct user_program *p = c->data;
+
+	if (p->process)
+		(void)program_remove(p);
+	service_log_free(p->log);
+	command_environment_free(p->env);
+	strbuf_release(&p->tail);
+	free(p);
+}
+
+const struct client_ops program_ops = {.open = program_open,
+				       .poll = program_poll,
+				       .change = program_change,
+				       .finish = program_finish,
+				       .release = program_release};

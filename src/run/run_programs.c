@@ -1,0 +1,237 @@
+/* run_programs.c - the user's programs, groups and topics before the first phase and after the last one. */
+#include "run/running.h"
+
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/utf8.h"
+#include "model/program.h"
+#include "model/watched.h"
+#include "observe/offset_watch.h"
+
+#define APPEAR_NS   (60 * NS_PER_S)
+#define CATCH_UP_NS (60 * NS_PER_S)
+/* More than two intervals of automatic commits. */
+#define NO_COMMIT_NS (12 * NS_PER_S)
+#define LOOK_NS      (100 * NS_PER_MS)
+
+enum { NAMES_LISTED = 8, NAME_CHARS = 60 };
+
+/* NULL: nothing was seen yet. The caller calls watched_free(). */
+static struct watched *running_watched(struct running_scenario *r)
+{
+	struct view view;
+	struct watched *w;
+
+	observer_view(r->observer, &view);
+	w = view.watched;
+	view.watched = NULL;
+	view_release(&view);
+	return w;
+}
+
+int running_start_watch(struct running_scenario *r, struct err *e)
+{
+	if (!plan_watches(r->plan))
+		return 0;
+	r->offsets = offset_watch_start(r->plan, r->topology, &r->clock, r->record,
+					r->observer, e);
+	return r->offsets ? 0 : -1;
+}
+
+/* ---- before the first phase ---- */
+
+static const struct watched_name *watched_first_missing(const struct plan *plan,
+							const struct watched *w)
+{
+	for (size_t i = 0; i < plan->watch.n_names; i++) {
+		const struct watched_name *n = &plan->watch.names[i];
+
+		if (n->is_group ? !watched_group(w, n->name) : !watched_topic(w, n->name))
+			return n;
+	}
+	return NULL;
+}
+
+static int watched_refuse_name(const struct watched_name *n, const struct watched *w,
+			       struct err *e)
+{
+	size_t len = !w ? 0 : n->is_group ? w->n_groups : w->n_topics;
+	const char *kind = n->is_group ? "group" : "topic";
+	struct strbuf seen = STRBUF_INIT;
+
+	for (size_t i = 0; i < len && i < NAMES_LISTED; i++) {
+		strbuf_addstr(&seen, i ? ", " : "; watched are: ");
+		utf8_add_escaped(&seen,
+				 n->is_group ? w->groups[i].name : w->topics[i].name,
+				 NAME_CHARS);
+	}
+	(void)err_set(
+		e, CODE_NOT_WATCHED,
+		"the scenario names %s '%s', but the cluster has no such %s after %.0f s%s%s; correct the name, or let the application use it before the first phase",
+		kind, n->name, kind, ns_to_s(APPEAR_NS), strbuf_text(&seen),
+		len > NAMES_LISTED ? ", ..." : "");
+	strbuf_release(&seen);
+	return -1;
+}
+
+int running_await_watched(struct running_scenario *r, struct err *e)
+{
+	int64_t until_ns = clock_now(&r->clock) + APPEAR_NS;
+	const struct watched_name *shown = NULL;
+
+	for (;;) {
+		struct watched *w = running_watched(r);
+		const struct watched_name *missing = watched_first_missing(r->plan, w);
+		int rc = load_check_programs(r->load, e);
+
+		if (rc == 0 && missing && clock_now(&r->clock) >= until_ns)
+			rc = watched_refuse_name(missing, w, e);
+		watched_free(w);
+		if (rc < 0 || !missing)
+			return rc;
+		if (missing != shown)
+			running_stage(r, "waiting for %s '%s'",
+				      missing->is_group ? "group" : "topic",
+				      missing->name);
+		shown = missing;
+		if (running_wait_until(r, clock_now(&r->clock) + LOOK_NS, e) < 0)
+			return -1;
+	}
+}
+
+/* ---- conditions of phases ---- */
+
+void running_begin_traffic_wait(struct running_scenario *r)
+{
+	watched_free(r->watched_before);
+	r->watched_before = running_watched(r);
+}
+
+bool running_traffic_holds(struct running_scenario *r, const char *kind, const char *want,
+			   struct strbuf *seen)
+{
+	struct watched *now = running_watched(r);
+	bool holds = watched_holds(kind, want, r->watched_before, now, seen);
+
+	watched_free(now);
+	return holds;
+}
+
+/* ---- after the last phase ---- */
+
+/* What the groups still have to commit. *is_rebalancing: one of those that are behind does. */
+static int64_t groups_behind(struct running_scenario *r, bool *is_rebalancing)
+{
+	struct watched *now = running_watched(r);
+	int64_t all = 0;
+
+	*is_rebalancing = false;
+	for (size_t i = 0; now && i < now->n_groups; i++) {
+		const struct watched_group *g = &now->groups[i];
+		int64_t lag = watched_lag(g, r->watched_before);
+
+		all += lag;
+		*is_rebalancing |= lag > 0 && g->is_rebalancing;
+	}
+	watched_free(now);
+	return all;
+}
+
+/* Until they have committed what is written by now, or do not get any farther. */
+static int running_await_groups(struct running_scenario *r, struct err *e)
+{
+	int64_t begin_ns = clock_now(&r->clock), moved_ns = begin_ns, last = -1, lag;
+	bool is_rebalancing;
+
+	running_begin_traffic_wait(r);
+	while ((lag = groups_behind(r, &is_rebalancing)) > 0) {
+		int64_t now_ns = clock_now(&r->clock);
+
+		if (last < 0)
+			running_stage(r, "waiting for the groups to catch up");
+		if (lag != last || is_rebalancing)
+			moved_ns = now_ns;
+		last = lag;
+		if (now_ns - begin_ns >= CATCH_UP_NS || now_ns - moved_ns >= NO_COMMIT_NS)
+			break;
+		if (running_wait_until(r, now_ns + LOOK_NS, e) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* The undo journal starts it again if the cluster stays. */
+static void running_stop_service(struct running_scenario *r, const char *name)
+{
+	const struct node *n = topology_any_by_name(r->topology, name);
+	struct node_state s = {0};
+	struct err why = {0};
+
+	if (n && (cluster_inspect(r->cluster, n, &s, &why) < 0 ||
+		  (s.state == PROCESS_RUNNING &&
+		   (journal_add_undo(r->journal, UNDO_START, n, NULL, &why) < 0 ||
+		    cluster_stop(r->cluster, n, -1, &why) < 0))))
+		log_warning(why.code, "run", "service '%s' was not stopped: %s", name,
+			    why.msg);
+}
+
+static void stop_producers_thread(void *arg)
+{
+	struct running_scenario *r = arg;
+
+	load_stop_programs(r->load, false);
+	for (size_t i = 0; i < r->plan->n_programs; i++) {
+		const struct workload_plan *w = &r->plan->programs[i];
+
+		if (program_is_service(w) && w->program_role == PROGRAM_PRODUCER)
+			running_stop_service(r, w->target);
+	}
+}
+
+static void stop_consumers_thread(void *arg)
+{
+	load_stop_programs(((struct running_scenario *)arg)->load, true);
+}
+
+static bool plan_has_program_without_role(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n_programs; i++)
+		if (p->programs[i].program_role == PROGRAM_ROLE_UNKNOWN &&
+		    !program_is_service(&p->programs[i]))
+			return true;
+	return false;
+}
+
+int running_drain_programs(struct running_scenario *r, struct err *e)
+{
+	if (!r->offsets && !r->plan->n_programs)
+		return 0;
+	if (plan_has_program_without_role(r->plan) && running_await_groups(r, e) < 0)
+		return -1;
+	if (r->plan->n_programs)
+		running_stage(r, "stopping the programs that write");
+	running_milestone(r, MARK_STOPPING);
+	if (running_call(r, stop_producers_thread, r, &r->cancel, e) < 0 ||
+	    running_wait_until(r, clock_now(&r->clock) + 3 * OFFSET_WATCH_EVERY_NS, e) <
+		    0)
+		return -1;
+	running_milestone(r, MARK_WRITTEN);
+	return running_await_groups(r, e);
+}
+
+void running_stop_watch(struct running_scenario *r)
+{
+	offset_watch_stop(r->offsets);
+	r->offsets = NULL;
+	watched_free(r->watched_before);
+	r->watched_before = NULL;
+}
+
+int running_stop_programs(struct running_scenario *r, struct err *e)
+{
+	if (!r->offsets && !r->plan->n_programs)
+		return 0;
+	running_milestone(r, MARK_READ);
+	running_stop_watch(r);
+	return running_call(r, stop_consumers_thread, r, &r->cancel, e);
+}
