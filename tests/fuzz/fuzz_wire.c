@@ -1,4 +1,5 @@
 #include "base/mem.h"
+#include "kafka/protocol/api_group_state.h"
 #include "kafka/protocol/api_groups.h"
 #include "kafka/protocol/api_partitions.h"
 #include "kafka/protocol/api_sasl.h"
@@ -29,6 +30,7 @@ static const struct response *const messages[] = {
 	&delete_groups_response,
 	&list_groups_response,
 	&describe_acls_response,
+	&group_offsets_response,
 };
 
 /* What callers do with a message. */
@@ -88,6 +90,15 @@ static int authenticated(struct wire_reader *r, struct err *e)
 	return rc;
 }
 
+static int described(enum kapi api, struct wire_reader *r, struct err *e)
+{
+	struct group_description d = {0};
+	int rc = group_description_read(api, r, &d, e);
+
+	group_description_release(&d);
+	return rc;
+}
+
 /* The first byte selects message and version. Whatever follows: read, or refused with a reason. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -98,10 +109,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	if (size == 0)
 		return 0;
-	i = (data[0] & 0x3f) % (ARRAY_LEN(messages) + 2);
+	i = (data[0] & 0x3f) % (ARRAY_LEN(messages) + 3);
 	r = wire_reader_of(data + 1, size - 1);
 	if (i < ARRAY_LEN(messages))
 		rc = read_message(messages[i], &r, data[0] >> 6, &e);
+	else if (i == ARRAY_LEN(messages) + 2)
+		rc = described(data[0] >> 7 ? KAPI_DESCRIBE_GROUPS
+					    : KAPI_CONSUMER_GROUP_DESCRIBE,
+			       &r, &e);
 	else
 		rc = i == ARRAY_LEN(messages) ? handshake(&r, &e) : authenticated(&r, &e);
 	if (rc == 0 ? e.kind != ERR_NONE : e.kind != ERR_ENVIRONMENT)
