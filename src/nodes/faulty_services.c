@@ -25,7 +25,7 @@ static bool service_is_template(const struct service *s)
 /* A service that starts Kafka's image as it is may be a node whose settings could not be read. */
 static bool service_may_be_faulty(const struct service *s, enum code code)
 {
-	if (s->is_kafka)
+	if (s->is_kafka || code == CODE_KAFKA_NO_NODE)
 		return code == CODE_KAFKA_NODE_ID && service_is_template(s);
 	return !image_maker_of(s->spec.image) || service_has_command(s) ||
 	       str_starts(s->name, "x-");

@@ -57,6 +57,16 @@ static struct compose *compose_parse_once(const char *path, const char *text, si
 	return NULL;
 }
 
+/* The other errors were hiding this one, which names the way on. */
+static bool diags_advise_nodes(const struct diags *d)
+{
+	for (size_t i = 0; i < d->len; i++)
+		if (d->list[i].code == CODE_KAFKA_NO_NODE &&
+		    strstr(d->list[i].message, "--nodes"))
+			return true;
+	return false;
+}
+
 /* Errors hide each other, so a file is read again without the services that had some. */
 enum { READINGS_MAX = 5 };
 
@@ -66,7 +76,7 @@ struct compose *compose_parse(const char *path, const char *text, size_t len,
 	const struct diags mark = *d;
 	struct compose_opts without = *opts;
 	struct pair_list faulty = {0};
-	bool can_retry, is_accepted = false;
+	bool can_retry, is_better = false;
 	struct compose *c = compose_parse_once(path, text, len, opts, &faulty, &can_retry,
 					       d);
 
@@ -76,12 +86,12 @@ struct compose *compose_parse(const char *path, const char *text, size_t len,
 
 		c = compose_parse_once(path, text, len, &without, &faulty, &can_retry,
 				       &trial);
-		is_accepted = c != NULL;
+		is_better = c != NULL || diags_advise_nodes(&trial);
 		compose_free(c);
 		c = NULL;
 		diags_release(&trial);
 	}
-	if (is_accepted) { /* else the errors of the whole file stand */
+	if (is_better) { /* else the errors of the whole file stand */
 		diags_rewind(d, &mark);
 		c = compose_parse_once(path, text, len, &without, &faulty, &can_retry, d);
 	}

@@ -306,11 +306,14 @@ void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 					     : "");
 	} else if (diags_count_errors(d) == c->errors_before &&
 		   !report_other_kafka(c, d)) {
-		diags_report(d, CODE_KAFKA_NO_NODE, ynode_key(c->doc.root, "services"),
-			     "no service is a Kafka node: %s",
-			     c->n_services || !c->left_out.len
-				     ? "KAFKA_PROCESS_ROLES is set in none"
-				     : "each one is left out");
+		diags_report(
+			d, CODE_KAFKA_NO_NODE, ynode_key(c->doc.root, "services"),
+			"no service is a Kafka node: %s",
+			c->off.len
+				? "KAFKA_PROCESS_ROLES is set in none that is started; if Kafka has a profile, add --profile"
+			: c->n_services || !c->left_out.len
+				? "KAFKA_PROCESS_ROLES is set in none"
+				: "each one is left out");
 	}
 	node_set_release(&set);
 	diags_release(&settled);

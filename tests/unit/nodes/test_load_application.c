@@ -100,6 +100,9 @@ START_TEST(a_service_that_is_no_node_is_left_out_for_its_error)
 END_TEST
 
 static const char *const refused[][2] = {
+	{WITH_NODE "    profiles: [kafka]\n", "if Kafka has a profile, add --profile"},
+	{"services: \n  k: {image: spotify/kafka}\n  app: {image: a, env_file: absent}",
+	 "'--nodes 3'"},
 	{WITH_NODE "    depends_on: [db]\n  db: {image: d, colour: red}\n",
 	 "error: unknown key 'colour'"},
 	{WITH_NODE "  kafka2: {image: 'apache/kafka:4.3.1', enviroment: {}}\n",
