@@ -198,7 +198,7 @@ static struct message client_name(const struct capture_findings *all,
 	if (!origin)
 		return MESSAGE(CAPTURED_ON_MACHINE, id);
 	if (shares_origin || !c->service)
-		return MESSAGE(CAPTURED_WITH_FAULT, message_text(origin), id);
+		return MESSAGE(CAPTURED_WITH, message_text(origin), id);
 	message_release(&id);
 	return message_text(origin);
 }

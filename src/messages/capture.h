@@ -9,23 +9,22 @@
 	  "Сторонние клиенты, какими их показывает трафик на брокерах. Записи, которые клиент отбросил до отправки или после чтения, там не видны.") \
 	X(CAPTURED_ON_MACHINE, "{0} on this machine", "{0} на этой машине") \
 	X(CAPTURED_NAMELESS, "a client", "клиент") \
-	X(CAPTURED_NONE, "capture: no client besides kchaos was seen", "захват трафика: сторонних клиентов не видно") \
-	X(CAPTURED_TOTAL, "capture: {0} {0:client|clients}, {1}", "захват трафика: {0} {0:клиент|клиента|клиентов}, {1}") \
+	X(CAPTURED_NONE, "the capture shows no client besides kchaos", "в захваченном трафике нет сторонних клиентов") \
+	X(CAPTURED_TOTAL, "{0} captured {0:client|clients}: {1}", "{0} {0:клиент|клиента|клиентов} в захваченном трафике: {1}") \
 	X(CAPTURED_RECORDS, "{0} {0:record|records} acknowledged, {1}, {2}", "подтверждено записей: {0}, {1}, {2}") \
-	X(CAPTURED_NO_WRITES, "no write was seen", "записи не наблюдались") \
+	X(CAPTURED_NO_WRITES, "no write was seen", "операций записи не видно") \
 	X(CAPTURED_LOST, "{0} lost", "потеряно: {0}") \
 	X(CAPTURED_LOST_LEAST, "at least {0} lost", "потеряно не менее {0}") \
-	X(CAPTURED_LOST_OPEN, "losses not observed", "потери не наблюдались полностью") \
+	X(CAPTURED_LOST_OPEN, "losses not observed", "о потерях нет полных данных") \
 	X(CAPTURED_TWICE, "{0} stored twice", "сохранено дважды: {0}") \
 	X(CAPTURED_TWICE_LEAST, "at least {0} stored twice", "сохранено дважды не менее {0}") \
-	X(CAPTURED_TWICE_OPEN, "duplicates not observed", "дубликаты не наблюдались полностью") \
+	X(CAPTURED_TWICE_OPEN, "duplicates not observed", "о дубликатах нет полных данных") \
 	X(CAPTURED_LOST_OF, "captured clients: {0} of {1} acknowledged {1:record|records} lost", \
 	  "клиенты в захваченном трафике: потеряно {0} из {1} подтверждённых записей") \
 	X(CAPTURED_TWICE_OF, "captured clients: {0} of {1} {1:record|records} stored twice", \
 	  "клиенты в захваченном трафике: сохранено дважды {0} из {1} записей") \
 	X(CAPTURED_COUNT_OPEN, "captured clients: {0}", "клиенты в захваченном трафике: {0}") \
-	X(CAPTURED_NOTHING_WRITTEN, "the capture has no record of a client besides kchaos", \
-	  "в захваченном трафике нет записей сторонних клиентов") \
+	X(CAPTURED_MORE, "and {0} more in results.json", "и ещё {0} в results.json") \
 	X(CAPTURED_LIBRARY_UNKNOWN, "library unknown", "библиотека неизвестна") \
 	X(CAPTURED_LIBRARY_INFERRED, "probably {0}", "вероятно, {0}") \
 	X(CAPTURED_WRITES, "writes {0} with acks={1}, {2}", "пишет в {0} с acks={1}, {2}") \
@@ -52,8 +51,8 @@
 	X(CAPTURED_DAMAGE_ABANDONED, "{0} {0:record|records} of {1} neither acknowledged, stored nor sent again, from {2}", \
 	  "не подтверждено, не сохранено и не отправлено снова записей в {1}: {0}, с {2}") \
 	X(CAPTURED_UNACKNOWLEDGED, "{0} {0:record|records} stored without an acknowledgement", "сохранено без подтверждения записей: {0}") \
-	X(CAPTURED_WITH_FAULT, "{0} ({1})", "{0} ({1})") \
-	X(CAPTURED_UNOBSERVED, "not observed: {0}", "не наблюдалось: {0}") \
+	X(CAPTURED_WITH, "{0} ({1})", "{0} ({1})") \
+	X(CAPTURED_UNOBSERVED, "not observed: {0}", "нет данных: {0}") \
 	X(UNSEEN_TLS, "its connections use TLS", "его соединения используют TLS") \
 	X(UNSEEN_GAP, "bytes of its connections are missing in the capture, first at {0}", \
 	  "в захваченном трафике не хватает байтов его соединений, впервые в {0}") \

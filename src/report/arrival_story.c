@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "model/request_id.h"
+#include "report/capture_story.h"
 
 enum { ARRIVAL_GROUPS_BRIEF = 2, ARRIVAL_GROUPS_FULL = 40 };
 
@@ -228,19 +229,25 @@ static bool topic_is_stage(const struct plan *p, const char *topic)
 	return false;
 }
 
+static bool topic_is_checked(const struct findings *f, const char *topic)
+{
+	return topic_is_stage(&f->run->header.plan, topic) ||
+	       capture_has_checked_topic(f, topic);
+}
+
 uint64_t unchecked_foreign_records(const struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;
-	uint64_t of_stages = 0;
+	uint64_t checked = 0;
 
-	for (size_t i = 0; f->n_arrivals && i < t->len; i++) {
+	for (size_t i = 0; (f->n_arrivals || f->capture) && i < t->len; i++) {
 		const struct event *ev = &t->at[i];
 
 		if (ev->kind == EVENT_SETTLED && ev->topic && ev->foreign > 0 &&
-		    topic_is_stage(&f->run->header.plan, ev->topic))
-			of_stages += (uint64_t)ev->foreign;
+		    topic_is_checked(f, ev->topic))
+			checked += (uint64_t)ev->foreign;
 	}
-	return f->foreign > of_stages ? f->foreign - of_stages : 0;
+	return f->foreign > checked ? f->foreign - checked : 0;
 }
 
 struct text_list unchecked_other_topics(const struct findings *f)
@@ -249,7 +256,7 @@ struct text_list unchecked_other_topics(const struct findings *f)
 	struct text_list some = {0};
 
 	for (size_t i = 0; i < all->len; i++)
-		if (!topic_is_stage(&f->run->header.plan, all->items[i]))
+		if (!topic_is_checked(f, all->items[i]))
 			text_list_add(&some, all->items[i]);
 	return some;
 }

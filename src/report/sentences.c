@@ -1,4 +1,5 @@
 #include "report/sentences.h"
+#include "report/capture_story.h"
 #include "report/whole_cluster.h"
 
 #include "advice/advice.h"
@@ -547,8 +548,10 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 	if (strcmp(x->kind, "lost") == 0)
 		for (size_t i = 0; i < t->f.n_reconciliations; i++)
 			verdict_print_lost(&p, &t->f.reconciliations[i]);
-	if (strcmp(x->kind, "lost") == 0 || strcmp(x->kind, "duplicated") == 0)
+	if (strcmp(x->kind, "lost") == 0 || strcmp(x->kind, "duplicated") == 0) {
 		arrivals_append_lines(&t->f, out);
+		captured_clients_append_lines(&t->f, out);
+	}
 	verdict_print_failed_actions(&p);
 	verdict_print_next_steps(&p, j);
 }

@@ -1,6 +1,7 @@
 #include "report/whole_cluster.h"
 
 #include "report/arrival_story.h"
+#include "report/capture_story.h"
 
 enum { REMEDIES_SHOWN = 3 };
 
@@ -91,7 +92,8 @@ struct sentences story_not_checked(const struct findings *f)
 	if (foreign)
 		sentences_add(&all, 0,
 			      MESSAGE(UNCHECKED_FOREIGN, message_number(foreign)));
-	else if (!topics.len && !f->n_arrivals && run_has_application(&f->run->header))
+	else if (!topics.len && !f->n_arrivals && !capture_has_records(f) &&
+		 run_has_application(&f->run->header))
 		sentences_add(&all, 0, MESSAGE_PLAIN(UNCHECKED_APPLICATION));
 	if (topics.len)
 		sentences_add(&all, 0,

@@ -144,6 +144,7 @@ static int java_consumer_start_tool(struct client *c, struct err *e)
 	};
 
 	j->last_ns = NEVER;
+	params_set(&config, "client.id", "kchaos", 0);
 	java_consumer_add_options(c->plan->group, &config, &arguments);
 	j->tool = java_tool_start(&spec, e);
 	text_list_release(&arguments);

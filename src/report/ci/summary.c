@@ -1,5 +1,6 @@
 #include "report/ci/summary.h"
 
+#include "report/capture_story.h"
 #include "report/cluster_story.h"
 #include "report/cluster_tables.h"
 #include "report/escape.h"
@@ -111,6 +112,7 @@ void report_run_paragraph(const struct findings *f, struct strbuf *out)
 	if (!f->settled)
 		paragraph_append(&a, sentences_of(MESSAGE_PLAIN(PAGE_READ_BACK_MISSING)));
 	paragraph_append(&a, story_other_records(f));
+	paragraph_append(&a, story_capture_total(f));
 	for (size_t w = 0; w < a.plan->n_workloads; w++)
 		paragraph_append(&a, story_clients(f, w));
 	if (f->replicas.len)

@@ -1,5 +1,6 @@
 /* answer_records.c - answers about the records, their replicas, and the expectations. */
 #include "report/arrival_story.h"
+#include "report/capture_story.h"
 #include "report/document/answers.h"
 #include "report/records_story.h"
 
@@ -126,6 +127,9 @@ enum verdict records_verdict(const struct writer *w, const struct answer_query *
 		    question_means(w, q, ANSWER_RECONCILIATION, a->workload))
 			n[arrival_verdict(a, strict)]++;
 	}
+	if (of_records ? question_means_capture(w, q)
+		       : !of_replicas && capture_has_records(w->f))
+		n[capture_verdict(w->f->capture, strict)]++;
 	if (of_replicas)
 		n[replicas_verdict(&w->f->replicas)]++;
 	return n[VERDICT_FAIL]                               ? VERDICT_FAIL
@@ -182,6 +186,8 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 		if (question_means(w, q, ANSWER_RECONCILIATION,
 				   w->f->arrivals[i].workload))
 			w_say_all(w, story_arrival(w->f, &w->f->arrivals[i], false));
+	if (question_means_capture(w, q))
+		w_say_all(w, story_capture_total(w->f));
 	if (n_asked)
 		records_write_table(w, q);
 }

@@ -33,6 +33,8 @@ bool question_means(const struct writer *w, const struct answer_query *q,
 		    enum answer_kind kind, size_t workload);
 bool question_means_topic(const struct writer *w, const struct answer_query *q,
 			  enum answer_kind kind, size_t topic);
+/* Are the records of captured clients meant? They are unless workloads are named. */
+bool question_means_capture(const struct writer *w, const struct answer_query *q);
 bool question_has_answer(const struct answer_query *q, enum answer_kind kind);
 
 /* Each is called once for all answers of its kind in a question. */

@@ -1,4 +1,5 @@
 /* data.c - the results for the records, and the comparison of replicas. */
+#include "report/capture_story.h"
 #include "report/document/sections.h"
 #include "report/records_story.h"
 
@@ -11,7 +12,7 @@ void write_data(struct writer *w)
 	w_paragraph(w, w->f->settled ? MSG_DATA_METHOD : MSG_DATA_UNREAD, NULL);
 	if (w->f->n_reconciliations)
 		w_table(w, &t);
-	else if (!w->f->n_arrivals)
+	else if (!capture_has_records(w->f) && !w->f->n_arrivals)
 		w_paragraph(w, MSG_DATA_NO_WRITERS, NULL);
 	table_clear(&t);
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)
@@ -22,5 +23,10 @@ void write_data(struct writer *w)
 	w_sentence(w, sentence_disks(w->f));
 	strbuf_addch(w->out, '\n');
 	w_paragraph(w, MSG_DATA_LIMITS, NULL);
+	if (w->f->capture) {
+		w_paragraph(w, MSG_CAPTURED_HELP, NULL);
+		w_sentences(w, story_captured_clients(w->f));
+		strbuf_addch(w->out, '\n');
+	}
 	w_block_end(w, "data");
 }

@@ -1,5 +1,6 @@
 /* details_cluster.c - the details of answers about the cluster and its data. */
 #include "report/arrival_story.h"
+#include "report/capture_story.h"
 #include "report/cluster_story.h"
 #include "report/document/sections.h"
 
@@ -76,4 +77,6 @@ void details_reconciliation(struct writer *w, const struct answer_query *q)
 	for (size_t i = 0; i < w->f->n_arrivals; i++)
 		if (answer_means(w, q, w->f->arrivals[i].workload))
 			w_sentences(w, story_arrival(w->f, &w->f->arrivals[i], true));
+	if (!q->answer->of)
+		w_sentences(w, story_captured_clients(w->f));
 }

@@ -1,4 +1,5 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
+#include "report/capture_story.h"
 #include "report/document/sections.h"
 #include "report/exit_story.h"
 #include "report/story.h"
@@ -146,7 +147,8 @@ static void lesson_of_records(struct writer *w, const struct answer_query *q)
 		has_unacknowledged |= w->f->reconciliations[i].acked == 0;
 	if (!w->f->settled || !sum.acked || has_unacknowledged || sum.unverified ||
 	    sum.unaccounted || sum.rejected_found || w->f->n_transactions ||
-	    w->f->n_arrivals || (sum.lost && w_first_time(w, "cause of a loss")))
+	    w->f->n_arrivals || capture_has_records(w->f) ||
+	    (sum.lost && w_first_time(w, "cause of a loss")))
 		lesson_of_answer(w, answer_reconciliation, q);
 	else
 		w_item(w, MSG_C_RECORDS,

@@ -1,4 +1,5 @@
 /* questions.c - the scenario's questions in their order, with their answers; or one for each fault. */
+#include "report/capture_story.h"
 #include "report/document/sections.h"
 
 #include "base/mem.h"
@@ -82,6 +83,18 @@ bool question_means_topic(const struct writer *w, const struct answer_query *q,
 			  enum answer_kind kind, size_t topic)
 {
 	return question_names(w, q, kind, names_topic, topic);
+}
+
+static bool names_nothing(UNUSED const struct writer *w, const char *of,
+			  UNUSED size_t index)
+{
+	return !of;
+}
+
+bool question_means_capture(const struct writer *w, const struct answer_query *q)
+{
+	return capture_has_records(w->f) &&
+	       question_names(w, q, ANSWER_RECONCILIATION, names_nothing, 0);
 }
 
 bool question_has_answer(const struct answer_query *q, enum answer_kind kind)
@@ -250,7 +263,7 @@ static void questions_write_default(struct writer *w)
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		if (w->f->phases[i].begun && phase_actions_text(w, i))
 			question_write_of_phase(w, i);
-	if (w->f->n_reconciliations || w->f->n_arrivals)
+	if (w->f->n_reconciliations || w->f->n_arrivals || capture_has_records(w->f))
 		question_write_section(w, &records, "question-of-records",
 				       w_text(w, MSG_Q_RECORDS, NULL), false);
 }

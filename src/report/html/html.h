@@ -93,6 +93,7 @@ void section_cluster(const struct page *p);
 
 /* Records and replicas (reconciliation_section.c). */
 void section_reconciliation(const struct page *p);
+void section_captured_clients(const struct page *p);
 
 /* Log digest, measurement, environment, how to reproduce (setup_section.c). */
 void section_logs(const struct page *p);

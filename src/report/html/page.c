@@ -34,19 +34,25 @@ static void page_write_contents(const struct page *p)
 	static const struct {
 		const char *id;
 		enum msg_id name;
-	} items[] = {
-		{"timeline", MSG_PAGE_TIMELINE},      {"story", MSG_PAGE_HAPPENED},
-		{"course", MSG_PAGE_PHASES},          {"windows", MSG_PAGE_WINDOWS},
-		{"served", MSG_PAGE_AVAILABILITY},    {"cluster", MSG_PAGE_CLUSTER},
-		{"settled", MSG_PAGE_RECONCILIATION}, {"logs", MSG_PAGE_LOGS},
-		{"quality", MSG_PAGE_QUALITY},        {"setup", MSG_PAGE_ENVIRONMENT},
-		{"again", MSG_PAGE_REPRODUCE}};
+	} items[] = {{"timeline", MSG_PAGE_TIMELINE},
+		     {"story", MSG_PAGE_HAPPENED},
+		     {"course", MSG_PAGE_PHASES},
+		     {"windows", MSG_PAGE_WINDOWS},
+		     {"served", MSG_PAGE_AVAILABILITY},
+		     {"cluster", MSG_PAGE_CLUSTER},
+		     {"settled", MSG_PAGE_RECONCILIATION},
+		     {"captured", MSG_CAPTURED_CLIENTS},
+		     {"logs", MSG_PAGE_LOGS},
+		     {"quality", MSG_PAGE_QUALITY},
+		     {"setup", MSG_PAGE_ENVIRONMENT},
+		     {"again", MSG_PAGE_REPRODUCE}};
 
 	html_write(p, "<nav class=\"contents\" aria-label=\"%s: %s\">", W(p, CONTENTS),
 		   p->plan->name);
 	for (size_t i = 0; i < ARRAY_LEN(items); i++)
-		html_write(p, "<a href=\"#r%zu-%s\">%s</a> ", p->number, items[i].id,
-			   page_phrase(p, items[i].name));
+		if (items[i].name != MSG_CAPTURED_CLIENTS || p->f->capture)
+			html_write(p, "<a href=\"#r%zu-%s\">%s</a> ", p->number,
+				   items[i].id, page_phrase(p, items[i].name));
 	html_write(p, "</nav>\n");
 }
 
@@ -68,6 +74,7 @@ static void page_write_run(const struct page *p)
 	section_availability(p);
 	section_cluster(p);
 	section_reconciliation(p);
+	section_captured_clients(p);
 	section_logs(p);
 	section_quality(p);
 	section_setup(p);

@@ -1,4 +1,5 @@
 /* reconciliation_section.c - the results for the records, and the comparison of replicas. */
+#include "report/capture_story.h"
 #include "report/html/html.h"
 #include "report/records_story.h"
 
@@ -24,5 +25,15 @@ void section_reconciliation(const struct page *p)
 	}
 	html_write_sentences(p, story_other_records(p->f));
 	html_write_sentences(p, story_replicas(p->f));
+	section_end(p);
+}
+
+void section_captured_clients(const struct page *p)
+{
+	if (!p->f->capture)
+		return;
+	section_begin(p, "captured", page_phrase(p, MSG_CAPTURED_CLIENTS));
+	element(p, "p", "help", page_phrase(p, MSG_CAPTURED_HELP));
+	html_write_sentences(p, story_captured_clients(p->f));
 	section_end(p);
 }

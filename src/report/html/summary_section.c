@@ -1,5 +1,6 @@
 /* summary_section.c - above the timeline: verdict and expectations; below it: figures and story. */
 #include "report/arrival_story.h"
+#include "report/capture_story.h"
 #include "report/exit_story.h"
 #include "report/html/html.h"
 #include "report/replacement_story.h"
@@ -327,6 +328,7 @@ static void summary_write_caveats(const struct page *p)
 			story_loss_remark(p->f, &p->r->v, &p->f->reconciliations[i]));
 	story_add_watches(&all, p->f, false);
 	story_add_arrivals(&all, p->f, false);
+	story_add_capture_total(&all, p->f);
 	sentences_add(&all, SENTENCE_BAD, arrival_unchecked_remark(p->f));
 	if (unchecked.en)
 		sentences_add(&all, SENTENCE_BAD, MESSAGE(NOT_CHECKED, unchecked));

@@ -44,6 +44,12 @@ json_make_fn programs_json, watched_json; /* of a struct findings */
 extern const struct json_table arrival_table, arrival_stage_table, arrival_group_table;
 json_make_fn arrivals_json; /* of a struct findings */
 
+/* results_capture.c */
+extern const struct json_table capture_table, captured_client_table, client_records_table,
+	client_damage_table, client_group_table, client_error_table, client_pause_table,
+	client_return_table;
+json_make_fn capture_json; /* of a struct findings */
+
 /* results_whole_cluster.c */
 extern const struct json_table whole_cluster_table, partition_outage_table,
 	weakness_table;

@@ -5,6 +5,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/arrival_story.h"
+#include "report/capture_story.h"
 #include "report/char_timeline.h"
 #include "report/records_story.h"
 #include "report/story.h"
@@ -396,6 +397,19 @@ static void short_print_arrivals(const struct text *t)
 	sentences_release(&all);
 }
 
+static void short_print_captured(const struct text *t)
+{
+	struct sentences all = story_capture_total(t->f);
+
+	for (size_t i = 0; i < all.len && !t->f->cluster_too_small; i++)
+		short_print_item(t, i ? "" : "capture", "", all.at[i].text.en,
+				 !(all.at[i].flags & SENTENCE_BAD) ? ""
+				 : capture_verdict(t->f->capture, true) == VERDICT_FAIL
+					 ? RED
+					 : YELLOW);
+	sentences_release(&all);
+}
+
 static void short_print_yours(const struct text *t)
 {
 	struct sentences all = story_watch_troubles(t->f);
@@ -558,6 +572,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_records(&t, v);
 	short_print_transactions(&t);
 	short_print_arrivals(&t);
+	short_print_captured(&t);
 	short_print_replacement(&t);
 	short_print_yours(&t);
 	short_print_cluster(&t, v);

@@ -2,6 +2,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "report/capture_story.h"
 #include "report/char_timeline.h"
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
@@ -271,6 +272,13 @@ static void text_print_exits(const struct text *t)
 	}
 }
 
+static void text_print_captured(const struct text *t)
+{
+	if (t->f->capture)
+		text_heading(t, "captured clients", NULL);
+	text_sentences(t, INDENT, story_captured_clients(t->f));
+}
+
 /* ---- measurement and expectations ---- */
 
 static void measurement(const struct text *t)
@@ -371,6 +379,7 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	text_print_log_patterns(&t);
 	text_print_exits(&t);
 	text_reconciliation(&t);
+	text_print_captured(&t);
 	measurement(&t);
 	text_heading(&t, "the whole cluster", NULL);
 	text_sentences(&t, INDENT, story_whole_cluster(f));
