@@ -27,16 +27,23 @@ static bool batch_is_unheard(const struct sent_batch *b)
 	       (!b->is_acknowledged || b->row.flags & WRITE_BESIDE_ERROR);
 }
 
-/* Nothing shows that its acknowledgement reached the client in time. */
+/* Its acknowledgement may have come after the client's timeout, or not at all. */
 static bool batch_may_be_late(const struct sent_batch *b)
 {
 	const struct seen_connection *c = b->connection;
 	bool is_last = b->row.done_ns >= c->last_request_ns &&
 		       c->ended_by != ENDED_BY_BROKER;
 
-	return b->is_acknowledged && b->row.producer_id < 0 &&
+	return b->is_acknowledged &&
 	       (is_last ? c->closed_ns : b->row.done_ns) - b->row.sent_ns >=
 		       TIMEOUT_LEAST_NS;
+}
+
+/* A client may notice the end of a connection before it reads the last responses. */
+static bool batch_is_cut_off(const struct sent_batch *b)
+{
+	return b->connection->ended_by == ENDED_BY_BROKER &&
+	       b->connection->closed_ns - b->row.done_ns < TIMEOUT_LEAST_NS;
 }
 
 static bool send_may_be_repeated(const struct send *s, enum repeat_rule rule)
@@ -45,7 +52,8 @@ static bool send_may_be_repeated(const struct send *s, enum repeat_rule rule)
 	case REPEATS_UNHEARD:
 	case REPEATS_ANEW: return batch_is_unheard(s->batch);
 	case REPEATS_GIVEN_UP: return s->batch->is_acknowledged;
-	case REPEATS_LATE: return batch_may_be_late(s->batch);
+	case REPEATS_LATE:
+		return batch_may_be_late(s->batch) && s->batch->row.producer_id < 0;
 	case REPEATS_OTHER_CLIENT:
 		return batch_is_unheard(s->batch) && s->place != PLACE_NONE;
 	case REPEAT_RULES: break;
@@ -58,9 +66,10 @@ static bool batch_repeats(const struct sent_batch *first, const struct sent_batc
 {
 	const struct seen_connection *c = first->connection;
 	int64_t at_ns = again->row.sent_ns;
-	bool is_given_up = c != again->connection && c->last_request_ns <= at_ns;
-	bool is_overdue = at_ns - first->row.sent_ns >= TIMEOUT_LEAST_NS &&
-			  at_ns < first->row.done_ns;
+	bool has_waited = at_ns - first->row.sent_ns >= TIMEOUT_LEAST_NS;
+	bool is_given_up = c != again->connection && c->last_request_ns <= at_ns &&
+			   (has_waited || c->closed_ns <= at_ns);
+	bool is_overdue = has_waited && at_ns < first->row.done_ns;
 
 	if (first == again)
 		return false;
@@ -225,15 +234,23 @@ static size_t group_count_equals(struct send_list group)
 	return group.len - 1 - pairs;
 }
 
-/* An acknowledged write is no reason for a doubt where equal records are usual. */
-static void send_doubt_pair(struct send *s)
+/* Where equal records are usual, a write that was acknowledged in time gives no reason for a doubt. */
+static void send_doubt_pair(struct send *s, bool are_equals_usual)
 {
 	if (batches_are_one_write(s->batch, s->again->batch))
 		return;
 	s->again->is_repetition = false;
 	s->is_doubtful = true;
-	if (s->rule == REPEATS_GIVEN_UP && !batch_may_be_late(s->batch))
+	if (are_equals_usual && s->rule == REPEATS_GIVEN_UP &&
+	    !batch_may_be_late(s->batch))
 		s->again = NULL;
+}
+
+static bool pair_may_be_certain(const struct send *s)
+{
+	return s->rule == REPEATS_GIVEN_UP
+		       ? batch_may_be_late(s->batch) || batch_is_cut_off(s->batch)
+		       : s->rule < REPEATS_LATE;
 }
 
 static void sends_doubt_pairs(const struct sends *sends, struct send_list *l,
@@ -260,7 +277,7 @@ static void sends_doubt_pairs(const struct sends *sends, struct send_list *l,
 		for (size_t k = 0; k < group.len; k++)
 			if (group.at[k]->again &&
 			    rule_likeness(group.at[k]->rule) == likeness)
-				send_doubt_pair(group.at[k]);
+				send_doubt_pair(group.at[k], true);
 	}
 	free(habits.at);
 }
@@ -280,8 +297,8 @@ void sends_find_repeats(struct sends *sends)
 	sends_doubt_pairs(sends, &l, SAME_CLIENT);
 	sends_doubt_pairs(sends, &l, SAME_TIMESTAMP);
 	for (size_t i = 0; i < l.len; i++)
-		if (l.at[i]->again && l.at[i]->rule >= REPEATS_LATE)
-			send_doubt_pair(l.at[i]);
+		if (l.at[i]->again && !pair_may_be_certain(l.at[i]))
+			send_doubt_pair(l.at[i], false);
 	free(open);
 	free(l.at);
 }

@@ -19,11 +19,11 @@
 	X(CAPTURED_TWICE, "{0} stored twice", "сохранено дважды: {0}") \
 	X(CAPTURED_TWICE_LEAST, "at least {0} stored twice", "сохранено дважды не менее {0}") \
 	X(CAPTURED_TWICE_OPEN, "duplicates not observed", "о дубликатах нет полных данных") \
-	X(CAPTURED_LOST_OF, "captured clients: {0} of {1} acknowledged {1:record|records} lost", \
+	X(CAPTURED_LOST_OF, "{0} of {1} acknowledged {1:record|records} of captured clients lost", \
 	  "клиенты в захваченном трафике: потеряно {0} из {1} подтверждённых записей") \
-	X(CAPTURED_TWICE_OF, "captured clients: {0} of {1} {1:record|records} stored twice", \
+	X(CAPTURED_TWICE_OF, "{0} of {1} {1:record|records} of captured clients stored twice", \
 	  "клиенты в захваченном трафике: сохранено дважды {0} из {1} записей") \
-	X(CAPTURED_COUNT_OPEN, "captured clients: {0}", "клиенты в захваченном трафике: {0}") \
+	X(CAPTURED_COUNT_OPEN, "{0} for captured clients", "клиенты в захваченном трафике: {0}") \
 	X(CAPTURED_MORE, "and {0} more in results.json", "и ещё {0} в results.json") \
 	X(CAPTURED_LIBRARY_UNKNOWN, "library unknown", "библиотека неизвестна") \
 	X(CAPTURED_LIBRARY_INFERRED, "probably {0}", "вероятно, {0}") \
@@ -44,6 +44,8 @@
 	X(CAPTURED_NEVER_SERVED, "none of its writes or fetches succeeded", "ни одна запись и ни одно чтение не удались") \
 	X(CAPTURED_BACK, "served again after each fault", "после каждого сбоя снова обслуживался") \
 	X(CAPTURED_NOT_BACK, "not served again after {0}", "больше не обслуживался после сбоя: {0}") \
+	X(CAPTURED_BACK_UNKNOWN, "the run ended too soon to tell whether it is served again after {0}", \
+	  "прогон закончился слишком рано, чтобы увидеть, вернулся ли он после сбоя: {0}") \
 	X(CAPTURED_DAMAGE_LOST, "{0} acknowledged {0:record|records} of {1} lost, sent from {2}", \
 	  "потеряно подтверждённых записей в {1}: {0}, отправлены с {2}") \
 	X(CAPTURED_DAMAGE_TWICE, "{0} {0:record|records} of {1} stored twice, sent from {2}", \
