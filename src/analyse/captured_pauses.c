@@ -9,10 +9,8 @@
 
 /* Of one client. */
 struct activity {
-	/* writes, then fetches */
-	struct spans served[2];
-	/* errors, and requests that waited */
-	struct spans troubled;
+	/* Both of writes, then of fetches. Troubles are errors, and requests that waited. */
+	struct spans served[2], troubled[2];
 };
 
 static int spans_compare_starts(const void *left, const void *right)
@@ -51,6 +49,18 @@ static const struct span *spans_first_until(const struct spans *s, int64_t at_ns
 	return low < s->len ? &s->at[low] : NULL;
 }
 
+/* A connection with neither is mostly that to the coordinator of a group. */
+static bool note_is_of_fetches(const struct capture_note *n,
+			       const struct seen_connection *s)
+{
+	if (n->kind != NOTED_WAITING &&
+	    (n->request == CAPTURED_PRODUCE || n->request == CAPTURED_FETCH))
+		return n->request == CAPTURED_FETCH;
+	if (n->request == CAPTURED_INIT_PRODUCER_ID || n->request == CAPTURED_END_TXN)
+		return false;
+	return s->produce < 0 && s->client->fetches;
+}
+
 static void activities_collect(struct captured_run *run, struct activity *all)
 {
 	for (const struct capture_note *n = run->files.notes;
@@ -66,8 +76,8 @@ static void activities_collect(struct captured_run *run, struct activity *all)
 		if (!s || !s->client)
 			continue;
 		a = &all[s->client - run->out->clients];
-		to = n->kind == NOTED_SERVED ? &a->served[n->request == CAPTURED_FETCH]
-					     : &a->troubled;
+		to = (n->kind == NOTED_SERVED ? a->served : a->troubled) +
+		     note_is_of_fetches(n, s);
 		*GROW(to->at, to->len) = (struct span){n->at_ns, n->until_ns};
 	}
 }
@@ -81,8 +91,8 @@ static void client_find_pauses(const struct captured_run *run, struct captured_c
 		bool is_open = i + 1 == served->len;
 		struct span gap = {served->at[i].to_ns,
 				   is_open ? run->f->end_ns : served->at[i + 1].from_ns};
-		const struct span *trouble = spans_first_until(&a->troubled,
-							       gap.from_ns + 1);
+		const struct span *trouble = spans_first_until(
+			&a->troubled[is_of_fetches], gap.from_ns + 1);
 
 		if (gap.to_ns - gap.from_ns < CLIENT_PAUSE_LEAST_NS ||
 		    gap.to_ns <= run->f->begin_ns || gap.from_ns >= run->f->end_ns)
@@ -129,11 +139,11 @@ static int pauses_compare_starts(const void *left, const void *right)
 static void client_read_activity(const struct captured_run *run,
 				 struct captured_client *c, struct activity *a)
 {
-	spans_sort_and_join(&a->troubled);
 	for (size_t role = 0; role < ARRAY_LEN(a->served); role++) {
 		struct spans *served = &a->served[role];
 
 		spans_sort_and_join(served);
+		spans_sort_and_join(&a->troubled[role]);
 		if (!served->len)
 			continue;
 		if (c->first_success_ns == NEVER ||
@@ -160,9 +170,10 @@ void captured_find_pauses(struct captured_run *run)
 	activities_collect(run, all);
 	for (size_t i = 0; i < run->out->n_clients; i++) {
 		client_read_activity(run, &run->out->clients[i], &all[i]);
-		free(all[i].served[0].at);
-		free(all[i].served[1].at);
-		free(all[i].troubled.at);
+		for (size_t role = 0; role < ARRAY_LEN(all->served); role++) {
+			free(all[i].served[role].at);
+			free(all[i].troubled[role].at);
+		}
 	}
 	free(all);
 }
