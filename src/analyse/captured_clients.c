@@ -122,6 +122,23 @@ static void captured_read_period(struct captured_run *run, const struct capture_
 				       MESSAGE(UNSEEN_DROPS_UNKNOWN, message_text(node)));
 }
 
+static void captured_note_corruption(struct captured_run *run,
+				     const struct observation *fault)
+{
+	const struct action_finding *a = &run->f->actions[fault->action];
+	const char *node = a->nodes.len ? topology_name(&run->f->run->header.topology,
+							a->nodes.id[0])
+					: NULL;
+
+	capture_add_unobserved(
+		run->out,
+		MESSAGE(UNSEEN_PERIOD, message_text(node ? node : "?"),
+			captured_at(run, fault->from_ns),
+			captured_at(run, fault->to_ns == NOT_ENDED ? run->f->end_ns
+								   : fault->to_ns),
+			message_text(a->kind)));
+}
+
 /* Such a reason may also hide whole clients, so it comes before those of single ones. */
 static void captured_find_coverage(struct captured_run *run)
 {
@@ -135,6 +152,9 @@ static void captured_find_coverage(struct captured_run *run)
 		if (n->kind == NOTED_PERIOD)
 			captured_read_period(run, n);
 	}
+	FOR_EACH_OBSERVATION (fault, &run->faults, SEEN_FAULT)
+		if (fault_corrupts_packets(run, fault))
+			captured_note_corruption(run, fault);
 	if (!has_end || !has_period || run->is_incomplete)
 		capture_add_unobserved(out, MESSAGE_PLAIN(UNSEEN_UNFINISHED));
 	if (!out->n_unobserved)

@@ -63,6 +63,16 @@ static bool is_within_span_most(int64_t v)
 	return v >= -SPAN_MOST && v <= SPAN_MOST;
 }
 
+static bool write_may_be_corrupted(const struct captured_run *run,
+				   const struct captured_write *w)
+{
+	FOR_EACH_OBSERVATION (fault, &run->faults, SEEN_FAULT)
+		if (fault->from_ns <= w->done_ns && w->sent_ns <= fault->to_ns &&
+		    fault_corrupts_packets(run, fault))
+			return true;
+	return false;
+}
+
 static void batches_load(struct sends *sends, struct captured_run *run)
 {
 	const struct mapped *rows = &run->files.writes;
@@ -81,7 +91,8 @@ static void batches_load(struct sends *sends, struct captured_run *run)
 		    !is_within_span_most(b.row.sent_ns) ||
 		    !is_within_span_most(b.row.done_ns)) {
 			run->is_incomplete = true;
-		} else if (b.topic && b.connection && b.connection->client) {
+		} else if (b.topic && b.connection && b.connection->client &&
+			   !write_may_be_corrupted(run, &b.row)) {
 			b.topic_index = run->topics[b.row.topic - 1];
 			*GROW(sends->batches, sends->n_batches) = b;
 			sends->len += b.row.records;

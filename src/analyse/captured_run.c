@@ -33,6 +33,12 @@ int captured_fault_of(const struct captured_run *run, struct span span, int64_t 
 	return active >= 0 ? active : later;
 }
 
+bool fault_corrupts_packets(const struct captured_run *run,
+			    const struct observation *fault)
+{
+	return strcmp(run->f->actions[fault->action].kind, "corrupt-packets") == 0;
+}
+
 static void captured_set_doubt(struct message *doubt, const struct captured_client *c,
 			       const struct message *why)
 {

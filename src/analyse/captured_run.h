@@ -47,6 +47,10 @@ const char *captured_topic(struct captured_run *run, int64_t number);
  * first one within the span. -1: none. */
 int captured_fault_of(const struct captured_run *run, struct span span, int64_t slack_ns);
 
+/* Corrupted packets are captured as they are, so nothing of such a time can be trusted. */
+bool fault_corrupts_packets(const struct captured_run *run,
+			    const struct observation *fault);
+
 enum open_count { OPEN_LOST = 1, OPEN_DUPLICATED = 2 };
 /* Takes `why`. `open`: the counts that it makes uncertain. */
 void captured_add_unobserved(struct captured_run *run, struct captured_client *c,
