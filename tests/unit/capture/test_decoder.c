@@ -1,0 +1,374 @@
+/* The decoder, by the findings that its files give: real bytes of four libraries, and made ones. */
+#include "capture_kit.h"
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "capture/decoder_parts.h"
+
+#define STORY_HAS(part) \
+	ck_assert_msg(strstr(kit_story(), part), "no \"%s\" in:\n%s", part, kit_story())
+
+/* ---- real bytes; the format is that of tests/fuzz/fuzz_decoder.c ---- */
+
+static const struct sample {
+	const char *file, *library, *group;
+	enum client_family family;
+	/* three of each codec that it was tried with */
+	uint64_t records;
+	int32_t session_timeout_ms;
+} samples[] = {
+	{"confluent", "confluent-kafka-python", "sample", FAMILY_LIBRDKAFKA, 15, -1},
+	{"kafka-python", "kafka-python", "sample2", FAMILY_KAFKA_PYTHON, 6, 12000},
+	{"kafkajs", "kafkajs", "sample3", FAMILY_KAFKAJS, 6, 12000},
+	{"java", "apache-kafka-java", "sample4", FAMILY_JAVA, 15, 12000},
+};
+static const size_t pieces[] = {65536, 61, 1};
+
+static void sample_play(const char *name, size_t piece)
+{
+	enum { OF_CLIENT, OF_BROKER, CONNECT };
+	char *path = xasprintf("tests/fuzz/seeds/decoder/%s", name);
+	struct strbuf file = STRBUF_INIT;
+	struct kit_connection *c = NULL;
+	struct wire_reader r;
+	struct err e = {0};
+
+	ck_assert_msg(file_read(path, 1 << 20, &file, &e) == 0, "%s", e.msg);
+	r = wire_reader_of(file.buf, file.len);
+	for (int64_t at_ms = 1000; r.at < r.len; at_ms++) {
+		int step = wire_get_i8(&r);
+		size_t n = wire_get_u16(&r);
+		const uint8_t *bytes = wire_get_bytes(&r, n);
+
+		if (step == CONNECT)
+			c = kit_connect(NULL, at_ms);
+		for (size_t at = 0; at < n; at += piece)
+			kit_bytes(c, step == OF_CLIENT ? TRAFFIC_CLIENT : TRAFFIC_BROKER,
+				  bytes + at, n - at < piece ? n - at : piece, at_ms);
+	}
+	strbuf_release(&file);
+	free(path);
+}
+
+/* Every codec must give the hashes of the plain records. */
+static void sample_check_hashes(const struct sample *sample, struct hash_secret secret)
+{
+	struct captured_files files;
+	struct err e = {0};
+
+	ck_assert_int_eq(captured_files_open(&files, captured.run.run.dir, &e), 0);
+	ck_assert_uint_eq(files.records.len, sample->records * CAPTURED_RECORD_BYTES);
+	for (size_t i = 0; i < sample->records; i++) {
+		char key[] = {'k', (char)('0' + i % 3)};
+		struct strbuf value = STRBUF_INIT;
+		struct captured_record row;
+
+		strbuf_addf(&value, "sample-%zu-", i % 3);
+		for (int k = 0; k < 100; k++)
+			strbuf_addstr(&value, "abc");
+		captured_record_unpack(&row,
+				       files.records.bytes + i * CAPTURED_RECORD_BYTES);
+		ck_assert_uint_eq(row.hash, record_hash(secret, key, sizeof(key),
+							value.buf, value.len));
+		strbuf_release(&value);
+	}
+	captured_files_close(&files);
+}
+
+START_TEST(real_clients_are_read_wherever_their_bytes_are_cut)
+{
+	const struct sample *sample = &samples[(size_t)_i / ARRAY_LEN(pieces)];
+	struct hash_secret secret = captured.decoder->secret;
+	const struct captured_client *c;
+
+	sample_play(sample->file, pieces[(size_t)_i % ARRAY_LEN(pieces)]);
+	ck_assert_msg(kit_analyse()->n_clients == 1, "%s", kit_story());
+	c = kit_analyse()->clients;
+	ck_assert_msg(!c->is_partly_seen, "%s", kit_story());
+	ck_assert_str_eq(c->library, sample->library);
+	ck_assert_int_eq(c->family, sample->family);
+	ck_assert_int_eq(c->is_library_inferred, sample->family == FAMILY_KAFKAJS);
+	ck_assert_uint_eq(c->acks, USED_ACKS_ALL);
+	ck_assert_int_eq(c->is_idempotent, sample->family == FAMILY_JAVA ||
+						   sample->family == FAMILY_KAFKA_PYTHON);
+	ck_assert_int_eq(c->is_transactional, sample->family == FAMILY_JAVA);
+	ck_assert_uint_eq(c->records.acknowledged, sample->records);
+	ck_assert_uint_eq(c->fetched, sample->records);
+	ck_assert_str_eq(c->topics_written.items[0], sample->file);
+	ck_assert_str_eq(c->topics_read.items[0], sample->file);
+	ck_assert_str_eq(c->groups[0].name, sample->group);
+	ck_assert_int_eq(c->groups[0].session_timeout_ms, sample->session_timeout_ms);
+	ck_assert_uint_ge(c->groups[0].commits, 1);
+	sample_check_hashes(sample, secret);
+}
+END_TEST
+
+/* ---- fetches ---- */
+
+static void fetch_ask(struct kit_connection *c, int32_t replica, int64_t at_ms)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	wire_put_i32(&b, replica);
+	wire_put_i32(&b, 5000);
+	kit_request(c, CAPTURED_FETCH, 4, &b, at_ms);
+}
+
+static void fetch_add_partition(struct strbuf *b, int error, size_t record_bytes)
+{
+	wire_put_i32(b, 0);
+	wire_put_i32(b, 1);
+	wire_put_str16(b, "t");
+	wire_put_i32(b, 1);
+	wire_put_i32(b, 0);
+	wire_put_i16(b, (int16_t)error);
+	wire_put_i64(b, 0);
+	wire_put_i64(b, 0);
+	wire_put_i32(b, -1);
+	wire_put_i32(b, (int32_t)record_bytes);
+}
+
+static void fetch_nothing(struct kit_connection *c, int error, int64_t from_ms,
+			  int64_t to_ms)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	fetch_ask(c, -1, from_ms);
+	fetch_add_partition(&b, error, 0);
+	kit_response(c, &b, to_ms);
+}
+
+START_TEST(a_large_fetch_is_read_without_being_kept)
+{
+	enum { BATCHES = 5000, CUT_OFF = 100 };
+	struct kit_connection *c = kit_connect("c", 0);
+	struct strbuf head = STRBUF_INIT, body = STRBUF_INIT, batch = STRBUF_INIT;
+	char *records = xasprintf("a %010000d", 0);
+
+	kit_add_batch(&batch, c, records);
+	fetch_ask(c, -1, 1000);
+	fetch_add_partition(&body, 0, BATCHES * batch.len + CUT_OFF);
+	wire_put_i32(&head, (int32_t)(4 + body.len + BATCHES * batch.len + CUT_OFF));
+	wire_put_i32(&head, ++c->answered);
+	strbuf_add(&head, body.buf, body.len);
+	kit_bytes(c, TRAFFIC_BROKER, head.buf, head.len, 1001);
+	for (int i = 0; i < BATCHES; i++) {
+		kit_bytes(c, TRAFFIC_BROKER, batch.buf, batch.len, 1002);
+		ck_assert_uint_lt(captured.decoder->held, 16384);
+	}
+	kit_bytes(c, TRAFFIC_BROKER, batch.buf, CUT_OFF, 1003);
+	fetch_nothing(c, 0, 1004, 1005);
+	ck_assert_uint_eq(kit_analyse()->clients[0].fetched, 2 * (uint64_t)BATCHES);
+	ck_assert(!kit_analyse()->clients[0].is_partly_seen);
+	strbuf_release(&head);
+	strbuf_release(&body);
+	strbuf_release(&batch);
+	free(records);
+}
+END_TEST
+
+START_TEST(memory_does_not_grow_with_the_writes)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+	size_t held;
+
+	kit_write(c, "a b c", 0, 0);
+	held = captured.decoder->held;
+	for (int i = 1; i < 5000; i++)
+		kit_write(c, "a b c", 3 * (int64_t)i, 10 * (int64_t)i);
+	ck_assert_uint_eq(captured.decoder->held, held);
+}
+END_TEST
+
+START_TEST(a_producer_does_not_hide_the_end_of_a_consumer)
+{
+	struct kit_connection *consumer = kit_connect("app", 0),
+			      *producer = kit_connect("app", 0);
+
+	for (int64_t ms = 0; ms < 20000; ms += 5000)
+		fetch_nothing(consumer, 0, ms, ms + 5000);
+	fetch_nothing(consumer, 6, 20000, 20200);
+	for (int64_t ms = 0; ms < 60000; ms += 800)
+		if (ms <= 20000 || ms >= 32000)
+			kit_write(producer, "a", ms, ms);
+	ck_assert_uint_eq(kit_analyse()->clients[0].n_pauses, 2);
+	STORY_HAS("longest pause 12.00 s from +20.0");
+	STORY_HAS("so it may have been idle\n  served again after each fault\n  reads t");
+	STORY_HAS(
+		"longest pause 40.00 s from +20.00 s to the end (kill kafka1 at +20.00 s)\n  not served again after kill kafka1");
+	ck_assert_int_eq(kit_analyse()->clients[0].returns[0].back_ns, MS(32005));
+}
+END_TEST
+
+/* ---- who is a client ---- */
+
+START_TEST(nodes_and_kchaos_are_left_out)
+{
+	struct live_traffic live;
+
+	fetch_ask(kit_connect("any", 0), 2, 1);
+	fetch_nothing(kit_connect("broker-2-fetcher-0", 0), 0, 1, 2);
+	kit_write(kit_connect("kchaos", 0), "a", 0, 1);
+	kit_write(kit_connect("kchaos-demo", 0), "a b", 1, 1);
+	live = decoder_live(captured.decoder);
+	ck_assert_uint_eq(live.n_clients, 1);
+	ck_assert_int_eq(live.clients[0].acknowledged_ns, MS(6));
+	ck_assert_uint_eq(live.brokers[0].acknowledged_records, 2);
+	live_traffic_release(&live);
+	ck_assert_uint_eq(kit_analyse()->n_clients, 1);
+	ck_assert_str_eq(kit_analyse()->clients[0].client_id, "kchaos-demo");
+}
+END_TEST
+
+START_TEST(clients_have_names_that_tell_them_apart)
+{
+	const struct traffic_connection machine = {.origin = TRAFFIC_FROM_MACHINE,
+						   .is_start_seen = true};
+
+	kit_write(kit_connect("sarama", 0), "a", 0, 1);
+	kit_write(kit_connect("odd\033[2J\xff", 0), "b", 1, 1);
+	kit_write(kit_connect_from(&machine, NULL, 0), "c", 2, 1);
+	STORY_HAS("\napp (sarama): probably sarama; first connected to kafka1\n");
+	STORY_HAS("\napp (odd\\x1b[2J");
+	STORY_HAS("\na client on this machine: library unknown");
+}
+END_TEST
+
+/* ---- what cannot be read ---- */
+
+static void expect_not_observed(const char *why)
+{
+	STORY_HAS(why);
+	ck_assert_int_eq(captured.verdicts.expect_result[0].verdict,
+			 VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(captured.verdicts.expect_result[0].code, CODE_NOT_CAPTURED);
+	ck_assert_ptr_null(strstr(kit_story(), "0 lost"));
+}
+
+START_TEST(tls_is_not_observed)
+{
+	const struct traffic_connection from = {.protocol = _i ? SECURITY_SASL_SSL
+							       : SECURITY_PLAINTEXT,
+						.service = "app",
+						.is_start_seen = true};
+
+	kit_bytes(kit_connect_from(&from, NULL, 0), TRAFFIC_CLIENT,
+		  "\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03random", 17, 1);
+	expect_not_observed("its connections use TLS");
+}
+END_TEST
+
+START_TEST(an_unknown_version_is_not_observed)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+	struct strbuf b = STRBUF_INIT;
+
+	kit_request(c, CAPTURED_PRODUCE, _i ? 14 : 2, &b, 1);
+	kit_response(c, &b, 2);
+	kit_write(c, "a", 0, 3);
+	kit_log(0, "a");
+	expect_not_observed(_i ? "kchaos cannot read Produce v14"
+			       : "kchaos cannot read Produce v2");
+	ck_assert_uint_eq(kit_analyse()->total.found, 1);
+}
+END_TEST
+
+START_TEST(after_a_gap_it_reads_on_and_says_so)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+	enum traffic_side side = _i ? TRAFFIC_BROKER : TRAFFIC_CLIENT;
+
+	kit_write(c, "a", 0, 1000);
+	captured.sink.gap(captured.sink.arg, c->followed, side, 100, MS(2000));
+	kit_bytes(c, side, "the rest of some frame", 22, 2000);
+	kit_write(c, "c", 2, 3000);
+	kit_log(0, "a b c");
+	expect_not_observed(
+		"bytes of its connections are missing in the capture, first at +2.00 s");
+	ck_assert_uint_eq(kit_analyse()->total.found, 2);
+}
+END_TEST
+
+START_TEST(a_connection_that_is_older_than_the_capture_is_read_from_its_next_request)
+{
+	struct kit_connection *c = kit_connect_from(
+		&(struct traffic_connection){.service = "app"}, "p", 0);
+
+	kit_bytes(c, TRAFFIC_BROKER, "\0\0\0\4\0\0\0\77", 8, 1);
+	kit_write(c, "a", 0, 1000);
+	kit_log(0, "a");
+	kit_expect("1 0 0 pass pass");
+}
+END_TEST
+
+START_TEST(a_request_that_is_cut_short_is_not_observed)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	wire_put_str16(&b, NULL);
+	wire_put_i16(&b, 1);
+	kit_request(kit_connect("p", 0), CAPTURED_PRODUCE, 7, &b, 1000);
+	expect_not_observed("could not be read as Kafka's protocol");
+}
+END_TEST
+
+static bool capture_file_has(const char *name, const char *text)
+{
+	char *path = path_join(captured.run.run.dir, name);
+	struct strbuf file = STRBUF_INIT;
+	struct err e = {0};
+	bool has;
+
+	ck_assert_int_eq(file_read(path, 1 << 20, &file, &e), 0);
+	has = memmem(strbuf_text(&file), file.len, text, strlen(text)) != NULL;
+	strbuf_release(&file);
+	free(path);
+	return has;
+}
+
+START_TEST(neither_logins_nor_payloads_are_written)
+{
+	static const char *const files[] = {CAPTURE_NOTES_FILE, CAPTURE_WRITES_FILE,
+					    CAPTURE_RECORDS_FILE};
+	struct kit_connection *c = kit_connect("visible", 0);
+	struct strbuf b = STRBUF_INIT;
+
+	wire_put_str16(&b, "PLAIN");
+	kit_request(c, CAPTURED_SASL_HANDSHAKE, _i, &b, 1);
+	kit_response(c, &b, 2);
+	/* After version 0 a token has no header. This one looks like a request with a group. */
+	wire_put_str16(&b, "hidden");
+	wire_put_i64(&b, 0);
+	kit_request(c, _i ? 36 : CAPTURED_JOIN_GROUP, 1, &b, 3);
+	kit_response(c, &b, 4);
+	kit_write(c, "hidden", 0, 5);
+	ck_assert_uint_eq(kit_analyse()->total.acknowledged, (uint64_t)_i);
+	ck_assert(capture_file_has(CAPTURE_NOTES_FILE, "visible"));
+	for (size_t i = 0; i < ARRAY_LEN(files); i++)
+		ck_assert(!capture_file_has(files[i], "hidden"));
+}
+END_TEST
+
+static Suite *capture_decoder_suite(void)
+{
+	Suite *s = suite_create("capture/decoder");
+	TCase *tc = capture_case(s, "decoder");
+
+	tcase_add_loop_test(tc, real_clients_are_read_wherever_their_bytes_are_cut, 0,
+			    ARRAY_LEN(samples) * ARRAY_LEN(pieces));
+	tcase_add_test(tc, a_large_fetch_is_read_without_being_kept);
+	tcase_add_test(tc, memory_does_not_grow_with_the_writes);
+	tcase_add_test(tc, a_producer_does_not_hide_the_end_of_a_consumer);
+	tcase_add_test(tc, nodes_and_kchaos_are_left_out);
+	tcase_add_test(tc, clients_have_names_that_tell_them_apart);
+	tcase_add_loop_test(tc, tls_is_not_observed, 0, 2);
+	tcase_add_loop_test(tc, an_unknown_version_is_not_observed, 0, 2);
+	tcase_add_loop_test(tc, after_a_gap_it_reads_on_and_says_so, 0, 2);
+	tcase_add_test(
+		tc,
+		a_connection_that_is_older_than_the_capture_is_read_from_its_next_request);
+	tcase_add_test(tc, a_request_that_is_cut_short_is_not_observed);
+	tcase_add_loop_test(tc, neither_logins_nor_payloads_are_written, 0, 2);
+	return s;
+}
+UNIT_SUITE(capture_decoder_suite)
