@@ -111,7 +111,6 @@ sys.exit(not parts or any("better" in n["against_first"] for p in parts for n in
 cat >"$work/unseen.yaml" <<YAML
 name: unseen
 cluster: {compose: compose.yaml}
-topics: {unused: {partitions: 1, replication: 1}}
 workloads:
   encoded:
     ask: command
