@@ -241,7 +241,7 @@ START_TEST(a_test_point_has_its_numbers_as_yaml)
 	    "outage: {at_most: 5s}\n  ---\n  verdict: \"fail\"\n"
 	    "  expected: \"longest outage at most 5.00 s (produce)\"\n");
 	HAS(strbuf_text(&text),
-	    "\n  line: 41\n  evidence:\n    - \"demand: checkout, 12000");
+	    "\n  line: 41\n  evidence:\n    - \"demand\\x3a checkout, 12000");
 	HAS(strbuf_text(&text), "\n  ...\nok 2 - minority-outage, whole run, lost: 0\n");
 }
 END_TEST
