@@ -1,6 +1,7 @@
 /* advice.c - the kinds of advice, and which ones are looked for after which expectation. */
 #include "advice/evidence.h"
 
+#include "analyse/application.h"
 #include "analyse/arrivals.h"
 #include "base/mem.h"
 
@@ -207,6 +208,21 @@ static void advise_on_ids(struct advice_search *s)
 	}
 }
 
+/* The lines about its clients say what to change. */
+static bool application_explains(const struct findings *f, const struct expect_plan *x)
+{
+	for (size_t i = 0; f->application && i < f->application->n_clients; i++) {
+		const struct application_client *c = &f->application->clients[i];
+
+		for (size_t k = 0; k < c->n_problems; k++)
+			if (!c->problems[k].is_risk &&
+			    strcmp(problem_expectation(c->problems[k].kind), x->kind) ==
+				    0)
+				return true;
+	}
+	return false;
+}
+
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)
 {
 	const struct expect_plan *x = j->expect;
@@ -224,6 +240,8 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 					f->phases[x->phase].end_ns};
 	if (lookup->search)
 		lookup->search(&s);
+	if (application_explains(f, x))
+		return s.found;
 	advise_on_ids(&s);
 	if (s.found.len == 0 && lookup->where != MSG_COUNT)
 		next_steps_add(

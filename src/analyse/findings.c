@@ -1,4 +1,5 @@
 #include "analyse/findings.h"
+#include "analyse/application.h"
 
 #include "analyse/arrivals.h"
 #include "analyse/captured_clients.h"
@@ -71,6 +72,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_disks(f);
 	find_log_patterns(f);
 	find_notes(f, records);
+	find_application(f);
 	release_records(records, run->header.plan.n_workloads);
 	return 0;
 }
@@ -157,6 +159,7 @@ static void release_actions(struct findings *f)
 
 void findings_release(struct findings *f)
 {
+	application_release(f);
 	const struct plan *plan = f->run ? &f->run->header.plan : NULL;
 
 	for (size_t i = 0; plan && f->phases && i < plan->n_phases; i++)

@@ -177,6 +177,6 @@ family_fn evaluate_availability, evaluate_outage, evaluate_latency, evaluate_thr
 	evaluate_stale_controller, evaluate_isr, evaluate_leaders, evaluate_count,
 	evaluate_replicas, evaluate_group, evaluate_lag, evaluate_rejected;
 family_fn evaluate_stalled, evaluate_group_lag;
-family_fn evaluate_partitions, evaluate_survives, evaluate_command;
+family_fn evaluate_partitions, evaluate_survives, evaluate_recovered, evaluate_command;
 
 #endif

@@ -96,6 +96,12 @@ static const struct field exited[] = {
 	FIELD_END,
 };
 
+static const struct field recovered[] = {
+	{"clients", FIELD_CHOICE, FIELD_REQUIRED, NULL, "all",
+	 "all: each client that the capture shows, and each watched group"},
+	FIELD_END,
+};
+
 static const struct field isr[] = {
 	{"topic", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
 	 "name of the topic; the expectation applies to each of its partitions"},
@@ -257,6 +263,12 @@ const struct expect_row expect_rows[] = {
 	 .shorthand = "at_most",
 	 .some_of = LIMITS,
 	 .example = "exited: 0"},
+	{.name = "recovered",
+	 .help = "whether the clients of your application came back after the faults, and nothing of it crashed",
+	 .scope = EXPECT_IN_RUN,
+	 .fields = recovered,
+	 .shorthand = "clients",
+	 .example = "recovered: all"},
 	{.name = "isr",
 	 .help = "number of in-sync replicas",
 	 .scope = EXPECT_IN_PHASE,

@@ -1,5 +1,6 @@
 #include "expect/verdict.h"
 
+#include "analyse/application.h"
 #include "analyse/arrivals.h"
 #include "analyse/phase_name.h"
 #include "base/mem.h"
@@ -41,6 +42,7 @@ static const struct family {
 	{"controller_changes", evaluate_controller_changes, false},
 	{"stale_controller", evaluate_stale_controller, false},
 	{"exited", evaluate_exited, true},
+	{"recovered", evaluate_recovered, true},
 	{"isr", evaluate_isr, false},
 	{"leaders", evaluate_leaders, false},
 	{"partitions", evaluate_partitions, false},
@@ -136,6 +138,9 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 		verdict_set_inconclusive(
 			&j,
 			caveat_new(CODE_OVERLOADED, MESSAGE_PLAIN(NOT_SERVED_BEFORE)));
+	if (findings_idle_ns(f) && j.verdict != VERDICT_FAIL)
+		verdict_set_inconclusive(
+			&j, caveat_new(CODE_NO_TRAFFIC, MESSAGE_PLAIN(NO_TRAFFIC)));
 	out->verdict = j.verdict;
 	out->close = j.close;
 	out->observed = j.observed;
@@ -225,6 +230,10 @@ static struct message sentence_of(const struct verdicts *v, const struct finding
 	if (f->overloaded && v->overall != VERDICT_FAIL)
 		return MESSAGE(SENTENCE_OVERLOADED, overload_message(v, f),
 			       message_text(code_text(CODE_OVERLOADED)));
+	if (findings_idle_ns(f) && v->overall != VERDICT_FAIL)
+		return MESSAGE(SENTENCE_NO_TRAFFIC,
+			       message_units("%.0f s", ns_to_s(findings_idle_ns(f))),
+			       message_text(code_text(CODE_NO_TRAFFIC)));
 	if (v->len == 0)
 		return MESSAGE_PLAIN(SENTENCE_NONE);
 	if (v->overall == VERDICT_FAIL)

@@ -376,6 +376,13 @@ bool watched_holds(const char *kind, const char *want, const struct watched *the
 
 /* ---- what a plan watches ---- */
 
+bool plan_needs_traffic(const struct plan *p, int phase)
+{
+	const char *kind = p->phases[phase].until.kind;
+
+	return kind && strcmp(kind, "traffic") == 0 && plan_acts_after(p, phase);
+}
+
 bool plan_watches(const struct plan *p)
 {
 	return p->watch.all_groups || p->watch.all_topics || p->watch.n_names > 0;

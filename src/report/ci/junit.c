@@ -6,6 +6,7 @@
  */
 #include "base/clock.h"
 #include "base/mem.h"
+#include "report/application_story.h"
 #include "report/ci/ci.h"
 #include "report/escape.h"
 #include "report/exit_story.h"
@@ -235,6 +236,7 @@ static void junit_append_cluster(struct junit *j, const struct findings *f)
 {
 	struct strbuf text = STRBUF_INIT;
 
+	application_append_lines(f, &text);
 	whole_cluster_append_lines(f, &text);
 	strbuf_addch(j->out, '\n');
 	xml_text(j->out, strbuf_text(&text));

@@ -1,6 +1,7 @@
 #include "report/ci/summary.h"
 
 #include "report/capture_story.h"
+#include "report/application_story.h"
 #include "report/cluster_story.h"
 #include "report/cluster_tables.h"
 #include "report/escape.h"
@@ -199,6 +200,18 @@ static void markdown_append_cluster(const struct findings *f, struct strbuf *out
 	strbuf_addstr(out, "\n\n");
 }
 
+static void markdown_append_application(const struct findings *f, struct strbuf *out)
+{
+	struct sentences all = story_application(f);
+
+	for (size_t i = 0; i < all.len; i++)
+		markdown_addf(out,
+			      all.at[i].flags & SENTENCE_DETAIL ? "  - %s\n" : "- %s\n",
+			      all.at[i].text.en);
+	strbuf_addstr(out, all.len ? "\n" : "");
+	sentences_release(&all);
+}
+
 static void markdown_append_next_steps(const struct findings *f, const struct verdicts *v,
 				       struct strbuf *out)
 {
@@ -233,6 +246,7 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	report_run_paragraph(f, out);
 	markdown_addf(out, "\n**Verdict: %s.** %s\n\n", verdict.en, v->sentence.en);
 	message_release(&verdict);
+	markdown_append_application(f, out);
 	markdown_append_cluster(f, out);
 	markdown_append_next_steps(f, v, out);
 	if (tables->len)

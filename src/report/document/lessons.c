@@ -1,5 +1,6 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
 #include "report/capture_story.h"
+#include "report/application_story.h"
 #include "report/document/sections.h"
 #include "report/exit_story.h"
 #include "report/story.h"
@@ -228,6 +229,7 @@ void write_lessons(struct writer *w)
 		lessons_of_expectations(w, VERDICT_FAIL);
 		lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
 	}
+	w_sentences(w, story_application(w->f));
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);
 	w_sentences(w, story_exits(w->f));

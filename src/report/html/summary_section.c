@@ -1,4 +1,5 @@
 /* summary_section.c - above the timeline: verdict and expectations; below it: figures and story. */
+#include "report/application_story.h"
 #include "report/arrival_story.h"
 #include "report/capture_story.h"
 #include "report/exit_story.h"
@@ -364,6 +365,18 @@ static void summary_write_replacement(const struct page *p)
 	sentences_release(&all);
 }
 
+static void summary_write_application(const struct page *p)
+{
+	struct sentences all = story_application(p->f);
+
+	if (!all.len)
+		return;
+	html_write(p, "<div class=\"whole\"><h4>%s</h4>\n",
+		   page_phrase(p, MSG_APP_TITLE));
+	html_write_sentences(p, all);
+	html_write(p, "</div>\n");
+}
+
 void section_verdict(const struct page *p)
 {
 	summary_write_banner(p);
@@ -374,6 +387,7 @@ void section_verdict(const struct page *p)
 		element(p, "p", "warn", W(p, NOT_OBSERVED_LONG));
 	if (!p->f->settled && p->f->n_reconciliations)
 		element(p, "p", "warn", W(p, READ_BACK_MISSING));
+	summary_write_application(p);
 	summary_write_all_expectations(p);
 	summary_write_next_steps(p);
 }

@@ -4,6 +4,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
+#include "report/application_story.h"
 #include "report/arrival_story.h"
 #include "report/capture_story.h"
 #include "report/char_timeline.h"
@@ -444,12 +445,36 @@ static void short_print_cluster(const struct text *t, const struct verdicts *v)
 	sentences_release(&all);
 }
 
+/* ---- the application ---- */
+
+static void short_print_application(const struct text *t)
+{
+	struct sentences all = story_application(t->f);
+
+	for (size_t i = 0; i < all.len; i++) {
+		const struct sentence *s = &all.at[i];
+		bool is_bad = s->flags & SENTENCE_BAD;
+
+		strbuf_addstr(t->out, i ? "" : "\n");
+		if (!(s->flags & SENTENCE_DETAIL)) {
+			text_paragraph(t, 0, "%s", s->text.en);
+			continue;
+		}
+		strbuf_addf(t->out, "%s  %s ", text_paint(t, is_bad ? RED : ""),
+			    is_bad ? verdict_mark(VERDICT_FAIL) : " ");
+		layout_wrap(t->out, s->text.en, 4, 6, t->width);
+		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
+	}
+	sentences_release(&all);
+}
+
 /* ---- verdict ---- */
 
 /* If the run ended before the first fault, the verdict's sentence has the reason for all expectations. */
 static bool short_shows_expectation(const struct text *t, const struct expect_result *j)
 {
 	return j->verdict == VERDICT_PASS || j->code == CODE_NOT_RUN ||
+	       j->code == CODE_NO_TRAFFIC ||
 	       (t->f->overloaded && j->code == CODE_OVERLOADED);
 }
 
@@ -580,6 +605,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	short_print_files(&t);
 	short_print_failures(&t, v);
 	short_print_outputs(&t, v);
+	short_print_application(&t);
 	short_print_verdict(&t, v);
 	layout_clean(out, begin);
 }

@@ -3,6 +3,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/capture_story.h"
+#include "report/application_story.h"
 #include "report/char_timeline.h"
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
@@ -322,6 +323,15 @@ static void text_print_expectations(const struct text *t, const struct verdicts 
 		strbuf_addstr(t->out, "  the scenario has none\n");
 }
 
+static void text_print_application(const struct text *t)
+{
+	struct sentences all = story_application(t->f);
+
+	if (all.len)
+		text_heading(t, "the application", NULL);
+	text_sentences(t, INDENT, all);
+}
+
 static void text_print_next_steps(const struct text *t, const struct verdicts *v)
 {
 	struct sentences steps = story_next_steps(t->f, v);
@@ -383,6 +393,7 @@ void report_text(const struct findings *f, const struct verdicts *v,
 	measurement(&t);
 	text_heading(&t, "the whole cluster", NULL);
 	text_sentences(&t, INDENT, story_whole_cluster(f));
+	text_print_application(&t);
 	text_print_expectations(&t, v);
 	text_print_next_steps(&t, v);
 	strbuf_addch(out, '\n');

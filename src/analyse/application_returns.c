@@ -1,0 +1,558 @@
+/* application_returns.c - whether the application's clients came back, and if not, why. */
+#include "analyse/application.h"
+
+#include "analyse/exits.h"
+#include "analyse/programs.h"
+#include "analyse/stalls.h"
+#include "model/action.h"
+
+#include <strings.h>
+
+/* Kafka must be whole for longer than the usual session of a group, 45 s, before a silent client counts as gone. */
+#define PATIENCE_NS (50 * NS_PER_S)
+/* A shorter silence at the end is none. */
+#define MOMENT_NS (5 * NS_PER_S)
+
+static int64_t ns_min(int64_t a, int64_t b)
+{
+	return a < b ? a : b;
+}
+
+static int64_t ns_max(int64_t a, int64_t b)
+{
+	return a > b ? a : b;
+}
+
+static struct message message_when(const struct findings *f, int64_t at_ns)
+{
+	return message_in_phase(f, message_at(at_ns - f->begin_ns), at_ns);
+}
+
+/* ---- the cluster ---- */
+
+/* Until when Kafka is whole from an instant on: that instant, if it is not. */
+static int64_t cluster_whole_until(const struct findings *f, int64_t at_ns)
+{
+	int64_t until = f->end_ns;
+
+	for (size_t i = 0; i < f->n_node_spans; i++)
+		if (f->node_spans[i].state != NODE_UP && f->node_spans[i].to_ns > at_ns)
+			until = ns_min(until, f->node_spans[i].from_ns);
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		const struct action_type *type = action_type_find(a->kind);
+
+		if (type && type->lasts && a->nodes.len &&
+		    !is_aux_service(a->nodes.id[0]) && type->effect == ACTION_LEAVES_UP &&
+		    a->effective_ns != NEVER &&
+		    (a->undone_ns == NEVER || a->undone_ns > at_ns))
+			until = ns_min(until, a->effective_ns);
+	}
+	return ns_max(until, at_ns);
+}
+
+/* The longest stretch of `s` in which all nodes were up and no fault lasted. */
+static int64_t cluster_whole_ns(const struct findings *f, struct span s)
+{
+	int64_t longest = 0;
+
+	for (size_t i = 0; i < f->n_node_spans + f->n_actions; i++) {
+		int64_t from = i < f->n_node_spans
+				       ? f->node_spans[i].from_ns
+				       : f->actions[i - f->n_node_spans].undone_ns;
+
+		from = from == NEVER ? s.from_ns : ns_max(from, s.from_ns);
+		longest = ns_max(longest,
+				 ns_min(cluster_whole_until(f, from), s.to_ns) - from);
+	}
+	return longest;
+}
+
+/* The node's time without an answer that includes the instant; empty: it was up. */
+static struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns)
+{
+	size_t index = topology_index(&f->run->header.topology, node);
+	struct span away = {at_ns, f->end_ns};
+
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		if (s->node == index && s->state == NODE_UP && s->to_ns > at_ns)
+			away.to_ns = ns_min(away.to_ns, ns_max(s->from_ns, at_ns));
+	}
+	return away;
+}
+
+/* ---- the process of a client ---- */
+
+static const struct program_finding *client_program(const struct findings *f,
+						    const struct application_client *c)
+{
+	for (size_t i = 0; c->program && i < f->run->header.plan.n_programs; i++)
+		if (strcmp(f->programs[i].plan->name, c->program) == 0)
+			return &f->programs[i];
+	return NULL;
+}
+
+/* When kchaos next stopped, paused or started its process; the end of the phases if it did not. */
+static int64_t client_next_touched_ns(const struct findings *f,
+				      const struct application_client *c,
+				      int64_t after_ns)
+{
+	const struct program_finding *p = client_program(f, c);
+	int64_t next = f->end_ns;
+
+	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
+		if (ids_has(&f->actions[i].nodes, c->service) &&
+		    f->actions[i].requested_ns != NEVER &&
+		    f->actions[i].requested_ns > after_ns)
+			next = ns_min(next, f->actions[i].requested_ns);
+	for (size_t i = 1; p && i < p->n_spans; i++)
+		if (p->spans[i].from_ns > after_ns &&
+		    p->spans[i].state != PROGRAM_HAS_FINISHED &&
+		    p->spans[i].state != PROGRAM_HAS_EXITED)
+			next = ns_min(next, p->spans[i].from_ns);
+	return next;
+}
+
+/* When kchaos last started its process again; NEVER: it did not. */
+static int64_t client_restarted_ns(const struct findings *f,
+				   const struct application_client *c)
+{
+	const struct program_finding *p = client_program(f, c);
+	int64_t last = NEVER;
+
+	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
+		if (ids_has(&f->actions[i].nodes, c->service) && !f->actions[i].failed &&
+		    (strcmp(f->actions[i].kind, "start") == 0 ||
+		     strcmp(f->actions[i].kind, "restart") == 0))
+			last = f->actions[i].requested_ns;
+	for (size_t i = 1; p && i < p->n_spans; i++)
+		if (p->spans[i].state == PROGRAM_RUNS &&
+		    p->spans[i - 1].state != PROGRAM_IS_PAUSED)
+			last = p->spans[i].from_ns;
+	return last;
+}
+
+/* When its process first began, at the earliest. */
+static int64_t client_started_ns(const struct findings *f,
+				 const struct application_client *c)
+{
+	const struct program_finding *p = client_program(f, c);
+	const struct timeline *t = &f->run->timeline;
+	int64_t connected_ns = c->seen->connections[0].opened_ns, at = 0;
+
+	if (p && p->n_spans)
+		return p->spans[0].from_ns;
+	for (size_t i = 0; i < t->len && t->at[i].at_ns < connected_ns; i++)
+		if (t->at[i].kind == EVENT_ENGINE && t->at[i].node == c->service &&
+		    t->at[i].name && strcmp(t->at[i].name, "start") == 0)
+			at = t->at[i].at_ns;
+	return at;
+}
+
+static bool exit_is_of_client(const struct exit_finding *x,
+			      const struct application_client *c)
+{
+	if (x->program)
+		return c->program && strcmp(x->program, c->program) == 0;
+	return x->node == c->service;
+}
+
+/* Its first exit within `s`, or NULL. */
+static const struct exit_finding *client_exit_in(const struct findings *f,
+						 const struct application_client *c,
+						 struct span s)
+{
+	for (size_t i = 0; i < f->n_exits; i++)
+		if (exit_is_of_client(&f->exits[i], c) &&
+		    f->exits[i].at_ns >= s.from_ns && f->exits[i].at_ns <= s.to_ns)
+			return &f->exits[i];
+	return NULL;
+}
+
+static bool text_mentions(const char *text, const char *word)
+{
+	for (; text && *text; text++)
+		if (strncasecmp(text, word, strlen(word)) == 0)
+			return true;
+	return false;
+}
+
+static bool exit_mentions_kafka(const struct exit_finding *x)
+{
+	bool does = text_mentions(x->cause, "kafka") || text_mentions(x->cause, "broker");
+
+	for (size_t i = 0; i < x->log.len; i++)
+		does |= text_mentions(x->log.items[i], "kafka");
+	return does;
+}
+
+/* ---- the verdict on one client ---- */
+
+static bool client_has_problem(const struct application_client *c, enum problem_kind kind)
+{
+	for (size_t i = 0; i < c->n_problems; i++)
+		if (c->problems[i].kind == kind)
+			return true;
+	return false;
+}
+
+static void client_set_gone(struct application_client *c, struct message why)
+{
+	c->comeback = COMEBACK_NO;
+	if (client_has_problem(c, PROBLEM_NEVER_BACK))
+		message_release(&why);
+	else
+		client_add_problem(c, PROBLEM_NEVER_BACK, 0, why);
+}
+
+static void client_set_doubt(struct application_client *c, struct message why)
+{
+	if (c->comeback >= COMEBACK_UNKNOWN) {
+		message_release(&why);
+		return;
+	}
+	c->comeback = COMEBACK_UNKNOWN;
+	c->doubt = why;
+}
+
+static void client_note_still(struct application_client *c, struct span s)
+{
+	if (span_ns(s) >= CLIENT_PAUSE_LEAST_NS && span_ns(s) > span_ns(c->still))
+		c->still = s;
+}
+
+/* Its longest pause in which it waited for nothing: so rarely may it have work. */
+static int64_t client_idle_ns(const struct findings *f,
+			      const struct application_client *c)
+{
+	int64_t longest = 0;
+
+	for (size_t i = 0; c->seen && i < c->seen->n_pauses; i++) {
+		const struct client_pause *p = &c->seen->pauses[i];
+
+		if (!p->is_open && !p->was_waiting &&
+		    p->to_ns < client_next_touched_ns(f, c, p->from_ns))
+			longest = ns_max(longest, p->to_ns - p->from_ns);
+	}
+	return longest;
+}
+
+static int64_t client_patience_ns(const struct findings *f,
+				  const struct application_client *c)
+{
+	int64_t ns = ns_max(PATIENCE_NS, 3 * client_idle_ns(f, c));
+
+	for (size_t i = 0; c->seen && i < c->seen->n_groups; i++)
+		ns = ns_max(ns, c->seen->groups[i].session_timeout_ms * NS_PER_MS +
+					MOMENT_NS);
+	return ns;
+}
+
+/* An application may replace a client by one with another id. Returns when the first such one
+ * connected; NEVER: none did. */
+static int64_t client_successor_ns(const struct application *a,
+				   const struct captured_client *old, int64_t after_ns)
+{
+	int64_t first = INT64_MAX;
+
+	for (size_t i = 0; i < a->n_clients; i++) {
+		const struct captured_client *s = a->clients[i].seen;
+
+		if (s && s->n_connections && s->first_success_ns != NEVER &&
+		    s->connections[0].opened_ns > after_ns &&
+		    clients_share_origin(s, old) && s->produces >= old->produces &&
+		    s->fetches >= old->fetches)
+			first = ns_min(first, s->connections[0].opened_ns);
+	}
+	return first == INT64_MAX ? NEVER : first;
+}
+
+/* A time without service that the client did not end by itself. */
+struct silence {
+	struct span span;
+	/* NULL: the capture shows it */
+	const char *group;
+	/* It had something to do. */
+	bool had_work;
+};
+
+/* When its process ended with exit code 0 within `s`; NEVER: it did not. */
+static int64_t client_finished_ns(const struct findings *f,
+				  const struct application_client *c, struct span s)
+{
+	const struct exit_finding *x = client_exit_in(f, c, s);
+	const struct program_finding *p = client_program(f, c);
+
+	if (x && x->exit_code == 0)
+		return x->at_ns;
+	for (size_t i = 0; p && i < p->n_spans; i++)
+		if (p->spans[i].state == PROGRAM_HAS_FINISHED &&
+		    p->spans[i].from_ns >= s.from_ns && p->spans[i].from_ns <= s.to_ns)
+			return p->spans[i].from_ns;
+	return NEVER;
+}
+
+static void client_judge_silence(const struct findings *f, struct application_client *c,
+				 const struct silence *s)
+{
+	struct span around = {s->span.from_ns - MOMENT_NS, s->span.to_ns};
+	int64_t whole_ns = cluster_whole_ns(f, s->span);
+	int64_t finished_ns = client_finished_ns(f, c, around);
+	const struct exit_finding *x = client_exit_in(f, c, around);
+	bool is_last = s->span.to_ns >= f->end_ns;
+
+	if (finished_ns != NEVER && s->group)
+		client_set_gone(
+			c, MESSAGE(APP_CONSUMER_ENDED, message_when(f, finished_ns)));
+	else if (finished_ns != NEVER)
+		client_set_doubt(c, MESSAGE(RECOVERED_ENDED, message_copy(&c->name),
+					    message_when(f, finished_ns)));
+	else if (x && (x->started_ns == NEVER || x->started_ns >= s->span.to_ns))
+		c->comeback = COMEBACK_NO; /* the crash is its problem */
+	else if ((is_last ? span_ns(s->span) : whole_ns) <=
+		 ns_max(MOMENT_NS, 3 * client_idle_ns(f, c)))
+		return;
+	else if (!s->had_work)
+		client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
+					    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
+	else if (whole_ns < client_patience_ns(f, c))
+		client_set_doubt(c, MESSAGE(RECOVERED_TOO_SOON, message_copy(&c->name),
+					    message_duration(whole_ns)));
+	else if (s->group)
+		client_set_gone(c, MESSAGE(APP_GROUP_NEVER_BACK, message_text(s->group),
+					   message_when(f, s->span.from_ns),
+					   message_duration(whole_ns)));
+	else
+		client_set_gone(c,
+				MESSAGE(APP_NEVER_BACK, message_when(f, s->span.from_ns),
+					message_duration(whole_ns)));
+}
+
+/* A restart by kchaos ends a silence, but proves nothing: the parts before and after it are judged apart. */
+static void client_judge_pause(const struct findings *f, struct application_client *c,
+			       struct silence s, bool is_open)
+{
+	int64_t touched_ns = client_next_touched_ns(f, c, s.span.from_ns);
+	int64_t restarted_ns = client_restarted_ns(f, c);
+	int64_t to_ns = ns_min(s.span.to_ns, f->end_ns);
+
+	s.span.to_ns = ns_min(to_ns, touched_ns);
+	if (s.had_work)
+		client_note_still(c, s.span);
+	if (is_open || touched_ns < to_ns)
+		client_judge_silence(f, c, &s);
+	if (!is_open || restarted_ns == NEVER || restarted_ns < s.span.to_ns ||
+	    client_has_problem(c, PROBLEM_ONE_BOOTSTRAP))
+		return;
+	s.span = (struct span){restarted_ns,
+			       client_next_touched_ns(f, c, restarted_ns + NS_PER_S)};
+	client_judge_silence(f, c, &s);
+}
+
+static void client_judge_pauses(const struct findings *f, struct application *a,
+				struct application_client *c)
+{
+	const struct captured_client *seen = c->seen;
+
+	for (size_t i = 0; i < seen->n_pauses; i++) {
+		const struct client_pause *p = &seen->pauses[i];
+		struct silence s = {.span = {ns_max(p->from_ns, f->begin_ns), p->to_ns},
+				    .had_work = p->was_waiting || p->is_of_fetches};
+		int64_t next_ns = p->is_open ? client_successor_ns(a, seen, p->from_ns)
+					     : NEVER;
+
+		if (next_ns != NEVER)
+			s.span.to_ns = next_ns;
+		if (s.span.to_ns > f->actions[0].requested_ns)
+			client_judge_pause(f, c, s, p->is_open && next_ns == NEVER);
+	}
+}
+
+/* ---- bootstrap servers ---- */
+
+/* Its first connection after an instant, or NULL. */
+static const struct client_connection *client_connection_after(
+	const struct captured_client *seen, int64_t after_ns)
+{
+	for (size_t i = 0; i < seen->n_connections; i++)
+		if (seen->connections[i].opened_ns > after_ns)
+			return &seen->connections[i];
+	return NULL;
+}
+
+/* It gave up, or it had twice the time that its first start took, and then came by the same broker. */
+static bool client_needed_broker(const struct findings *f,
+				 const struct application_client *c, struct span away)
+{
+	const struct client_connection *first = &c->seen->connections[0];
+	const struct client_connection *next = client_connection_after(c->seen,
+								       away.from_ns);
+	const struct exit_finding *x = client_exit_in(f, c, away);
+
+	if (x)
+		return exit_mentions_kafka(x);
+	return (!next || next->node == first->node) &&
+	       span_ns(away) >
+		       2 * (first->opened_ns - client_started_ns(f, c)) + MOMENT_NS;
+}
+
+/* False: the run does not show whether it knows more than one broker. */
+static bool client_judge_bootstrap(const struct findings *f, const struct application *a,
+				   struct application_client *c)
+{
+	const struct client_connection *first = c->seen->connections, *next;
+	int64_t restarted_ns = client_restarted_ns(f, c), successor_ns;
+	struct span away;
+
+	if (restarted_ns == NEVER || !c->seen->n_connections || !first->is_start_seen ||
+	    first->opened_ns > restarted_ns || c->seen->is_partly_seen ||
+	    f->run->header.replacement.nodes)
+		return false;
+	away = node_absence_at(f, first->node, restarted_ns);
+	next = client_connection_after(c->seen, restarted_ns);
+	successor_ns = client_successor_ns(a, c->seen, restarted_ns);
+	if (next && next->node != first->node &&
+	    (!span_ns(away) || next->opened_ns < away.to_ns))
+		return true;
+	if (!span_ns(away) || (successor_ns != NEVER && successor_ns < away.to_ns) ||
+	    !client_needed_broker(f, c, away))
+		return false;
+	client_add_problem(c, PROBLEM_ONE_BOOTSTRAP, 0,
+			   MESSAGE(APP_ONE_BOOTSTRAP,
+				   message_text(topology_name(&f->run->header.topology,
+							      first->node)),
+				   message_duration(span_ns(away))));
+	return true;
+}
+
+/* ---- groups and exits ---- */
+
+static bool client_is_member(const struct application_client *c, const char *group)
+{
+	for (size_t i = 0; c->seen && i < c->seen->n_groups; i++)
+		if (strcmp(c->seen->groups[i].name, group) == 0)
+			return true;
+	return false;
+}
+
+/* A library may go on fetching for an application that has stopped to take the records. */
+static void application_judge_group(const struct findings *f, struct application *a,
+				    const struct watch_finding *g)
+{
+	struct application_client *c = NULL;
+
+	for (size_t i = 0; i < a->n_clients && !c; i++)
+		if (client_is_member(&a->clients[i], g->name))
+			c = &a->clients[i];
+	if (!c)
+		c = application_entry(a, watch_subject(g->name, true));
+	if (c->comeback == COMEBACK_UNTESTED && g->came_back == WATCH_YES &&
+	    g->moved_ns != NEVER && g->moved_ns > f->actions[0].requested_ns)
+		c->comeback = COMEBACK_YES;
+	for (size_t i = 0; i < g->n_stalls; i++) {
+		struct silence s = {g->stalls[i].sure, g->name, true};
+
+		if (g->stalls[i].is_open)
+			s.span.to_ns = f->end_ns;
+		client_judge_pause(f, c, s, g->stalls[i].is_open);
+	}
+}
+
+/* An end before the first fault, or by somebody else's signal, says nothing about Kafka. */
+static void client_add_exit(const struct findings *f, struct application_client *c,
+			    const struct exit_finding *x)
+{
+	struct message m = MESSAGE(EXIT_AT, exit_message(f, x),
+				   message_when(f, x->at_ns));
+
+	if (x->cause)
+		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, message_text(x->cause)));
+	if (!f->n_actions || x->at_ns < f->actions[0].requested_ns || x->from_outside)
+		client_add_problem(c, PROBLEM_EXIT, 0, m);
+	else if (exit_mentions_kafka(x))
+		client_add_problem(c, PROBLEM_CRASH, 0, MESSAGE(APP_CRASH, m));
+	else
+		client_add_problem(c, c->seen ? PROBLEM_CRASH : PROBLEM_EXIT, 0,
+				   MESSAGE(APP_CRASH_DURING, m));
+}
+
+static void application_judge_exit(const struct findings *f, struct application *a,
+				   const struct exit_finding *x)
+{
+	const char *name = x->program ? x->program
+				      : topology_name(&f->run->header.topology, x->node);
+	struct application_client *c = NULL;
+
+	for (size_t i = a->n_clients; i-- > 0;) {
+		if (!exit_is_of_client(x, &a->clients[i]))
+			continue;
+		c = &a->clients[i];
+		if (client_has_problem(c, PROBLEM_CRASH) ||
+		    client_has_problem(c, PROBLEM_EXIT) ||
+		    (client_has_problem(c, PROBLEM_ONE_BOOTSTRAP) &&
+		     x->at_ns > client_restarted_ns(f, c)))
+			return;
+	}
+	if (!c) {
+		c = application_entry(a, message_text(name ? name : "?"));
+		c->service = x->node;
+		c->program = x->program;
+	}
+	client_add_exit(f, c, x);
+	if (x->started_ns == NEVER)
+		c->comeback = COMEBACK_NO;
+}
+
+/* ---- all clients ---- */
+
+/* A client that works only before the first fault or after the last phase shows nothing. */
+static bool client_met_faults(const struct findings *f,
+			      const struct captured_client *seen)
+{
+	return seen && f->n_actions && seen->first_success_ns != NEVER &&
+	       seen->first_success_ns < f->end_ns &&
+	       (seen->last_request_ns > f->actions[0].requested_ns ||
+		seen->last_success_ns > f->actions[0].requested_ns - NS_PER_S);
+}
+
+static void application_judge_clients(const struct findings *f, struct application *a)
+{
+	for (size_t i = 0; i < a->n_clients; i++) {
+		struct application_client *c = &a->clients[i];
+
+		if (!client_met_faults(f, c->seen))
+			continue;
+		c->comeback = COMEBACK_YES;
+		if (!client_judge_bootstrap(f, a, c))
+			application_add_unseen(
+				a, client_restarted_ns(f, c) == NEVER ||
+						   f->run->header.replacement.nodes
+					   ? MESSAGE_PLAIN(APP_UNSEEN_START)
+					   : MESSAGE(APP_UNSEEN_START_OF,
+						     message_copy(&c->name)));
+		if (c->seen->is_partly_seen)
+			client_set_doubt(c, MESSAGE(RECOVERED_PARTLY_SEEN,
+						    message_copy(&c->name)));
+		else
+			client_judge_pauses(f, a, c);
+	}
+}
+
+void find_client_returns(const struct findings *f, struct application *a)
+{
+	application_judge_clients(f, a);
+	for (size_t i = 0; f->n_actions && i < f->n_watches; i++) {
+		const struct watch_finding *g = &f->watches[i];
+
+		if (g->is_group && g->is_active && g->is_measured)
+			application_judge_group(f, a, g);
+	}
+	for (size_t i = 0; i < f->n_exits; i++) {
+		const struct exit_finding *x = &f->exits[i];
+
+		if (x->exit_code != 0 && (x->program || is_aux_service(x->node)))
+			application_judge_exit(f, a, x);
+	}
+}

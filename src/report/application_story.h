@@ -1,0 +1,24 @@
+/*
+ * application_story.h - the clients of the user's application in sentences, for all formats.
+ *
+ * Pure. Owner: the caller releases what is returned. Threads: any. Fails: never.
+ */
+#ifndef REPORT_APPLICATION_STORY_H
+#define REPORT_APPLICATION_STORY_H
+
+#include "report/sentences.h"
+
+struct application_client;
+
+/* "api, kafkajs: writes orders; stood still for up to 21.30 s in 'no majority'; came back; ..." */
+struct message sentence_client(const struct findings *f,
+			       const struct application_client *c);
+
+/* Each client, with its problems and what to change as details; last, what was not seen.
+ * Empty if the run had no capture, or no traffic. */
+struct sentences story_application(const struct findings *f);
+
+/* The same as lines of plain text, each ended. */
+void application_append_lines(const struct findings *f, struct strbuf *out);
+
+#endif

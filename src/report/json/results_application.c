@@ -1,0 +1,96 @@
+/* results_application.c - the tables of results.json for the clients of the user's application. */
+#include "report/json/results.h"
+
+#include "advice/libraries.h"
+#include "analyse/stalls.h"
+#include "report/application_story.h"
+
+/* A problem with the advice for it. */
+struct advised_problem {
+	struct client_problem problem;
+	const char *kind;
+	struct message change;
+};
+
+static const struct json_row client_problem_rows[] = {
+	{"kind", VALUE_AT(struct advised_problem, kind),
+	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit or processed-twice"},
+	{"risk", VALUE_AT(struct advised_problem, problem.is_risk),
+	 "the client's settings allow it, but it did not happen"},
+	{"count", VALUE_AT(struct advised_problem, problem.count),
+	 "records or ids; 0 if it is not about them"},
+	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},
+	{"change", VALUE_OR_NULL(struct advised_problem, change.en),
+	 "what to change, in the words of its library"},
+	JSON_ROW_END,
+};
+const struct json_table client_problem_table = {.name = "client_problem",
+						.rows = client_problem_rows};
+
+static json_t *client_problems_json(const void *context, const void *client)
+{
+	const struct application_client *c = client;
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < c->n_problems; i++) {
+		const struct client_problem *p = &c->problems[i];
+		struct advised_problem row = {*p, problem_kind_name(p->kind),
+					      library_advice(c, p)};
+
+		value_push(list, json_table_object(&client_problem_table, &row, context));
+		message_release(&row.change);
+	}
+	return list;
+}
+
+static json_t *client_still_json(UNUSED const void *context, const void *span)
+{
+	return value_ns(span_ns(*(const struct span *)span));
+}
+
+static json_t *client_comeback_json(UNUSED const void *context, const void *comeback)
+{
+	return value_text(comeback_name(*(const enum comeback *)comeback));
+}
+
+static json_t *client_sentence_json(const void *context, const void *client)
+{
+	struct message m = sentence_client(&((const struct results *)context)->f, client);
+	json_t *text = value_text(m.en);
+
+	message_release(&m);
+	return text;
+}
+
+static const struct json_row application_client_rows[] = {
+	{"name", VALUE_AT(struct application_client, name.en),
+	 "of a captured client, or else of a service, program, group or topic"},
+	{"text", VALUE_MADE("s", client_sentence_json), "its line on the screen"},
+	{"still_ns", VALUE_BY(struct application_client, still, "i", client_still_json),
+	 "its longest standstill; 0: none"},
+	{"came_back",
+	 VALUE_BY(struct application_client, comeback, "s", client_comeback_json),
+	 "yes, no, unknown, or untested: it had no traffic during the faults"},
+	{"problems", VALUE_MADE("[client_problem]", client_problems_json), NULL},
+	JSON_ROW_END,
+};
+const struct json_table application_client_table = {.name = "application_client",
+						    .rows = application_client_rows};
+
+static const struct json_row application_rows[] = {
+	{"clients",
+	 VALUE_LIST(struct application, clients, n_clients, &application_client_table),
+	 NULL},
+	{"not_seen", VALUE_MESSAGES(struct application, unseen, n_unseen),
+	 "what the run could not show"},
+	JSON_ROW_END,
+};
+const struct json_table application_table = {.name = "application",
+					     .rows = application_rows};
+
+json_t *application_json(const void *context, const void *application)
+{
+	const struct application *a = *(const struct application *const *)application;
+
+	return a ? json_table_object(&application_table, a, context) : NULL;
+}
