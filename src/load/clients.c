@@ -206,6 +206,10 @@ int load_running_members(const struct load *l, const char *workload)
 {
 	size_t i = load_find_group(l, workload);
 
+	for (size_t k = l->len; k < l->len + l->n_programs; k++)
+		if (strcmp(l->running[k].plan->name, workload) == 0)
+			return !atomic_load(&l->running[k].clients[0]->has_died) &&
+			       running_members(&l->running[k]);
 	return i < l->len ? running_members(&l->running[i]) : 0;
 }
 

@@ -107,7 +107,8 @@ static void action_task_init(struct action_task *t, struct running_scenario *r, 
 				     .undo_at = phase_undo_at,
 				     .add_load = phase_add_load,
 				     .change_clients = phase_change_clients,
-				     .running_members = phase_running_members};
+				     .running_members = phase_running_members,
+				     .client_services = running_client_services};
 }
 
 /* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */
@@ -117,6 +118,7 @@ static int phase_run_action(struct running_scenario *r, int phase, int action,
 	struct action_task t;
 	int rc;
 
+	running_note_action(r);
 	action_task_init(&t, r, phase, action);
 	rc = running_call(r, phase_action_thread, &t, &r->cancel, e);
 	if (t.rc < 0)
@@ -136,6 +138,8 @@ static bool until_holds(struct running_scenario *r, const struct until_plan *u,
 		return load_written(r->load, u->want, seen);
 	if (strcmp(u->kind, "served") == 0)
 		return load_served(r->load, u->want, seen);
+	if (strcmp(u->kind, "clients") == 0)
+		return running_clients_are_served(r, seen);
 	if (watched_is_condition(u->kind))
 		return running_traffic_holds(r, u->kind, u->want, seen);
 	return running_holds(r, u->kind, u->want, seen);
@@ -155,6 +159,7 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 	*why = "until";
 	load_watch_served(r->load);
 	running_begin_traffic_wait(r);
+	running_await_clients(r, ph->until.timeout_ns);
 	while (!until_holds(r, &ph->until, &seen)) {
 		if (clock_now(&r->clock) >= deadline) {
 			log_warning(
@@ -163,6 +168,7 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 				ph->name, ns_to_s(ph->until.timeout_ns),
 				strbuf_text(&seen));
 			*why = "timeout";
+			running_note_timeout(r);
 			break;
 		}
 		strbuf_clear(&seen);
@@ -285,6 +291,7 @@ int running_phases(struct running_scenario *r, struct err *e)
 	}
 	observer_snapshot(r->observer);
 	snapshots_take(r->snapshots, (int)r->plan->n_phases);
+	client_waits_release(&r->client_waits);
 	r->phase = NO_PHASE;
 	return rc;
 }

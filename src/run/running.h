@@ -23,6 +23,7 @@
 #include "observe/instrument.h"
 #include "observe/observer.h"
 #include "record/writer.h"
+#include "run/client_waits.h"
 #include "run/event_queue.h"
 #include "run/run.h"
 #include "run/signals.h"
@@ -53,6 +54,7 @@ struct running_scenario {
 	/* the user's groups and topics, and their state when the current wait began */
 	struct offset_watch *offsets;
 	struct watched *watched_before;
+	struct client_waits client_waits;
 	/* the reason for ending the run, found by running_may_continue() */
 	struct err stop;
 	struct node_labels node_labels;
@@ -133,6 +135,18 @@ void running_check_served(struct running_scenario *r, int phase); /* it has ende
 int running_raise_topics(struct running_scenario *r, struct err *e);
 /* Before a phase: the same for the topics that have come since, if this phase has the first action. */
 int running_raise_later_topics(struct running_scenario *r, int phase, struct err *e);
+
+/* ---- application.c: the clients that the capture has seen ---- */
+
+/* Before each action. */
+void running_note_action(struct running_scenario *r);
+/* The condition `clients: served`, since the call of the first function. */
+void running_await_clients(struct running_scenario *r, int64_t timeout_ns);
+bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen);
+/* The condition of the phase was not met in time. Without traffic, sets r->is_overloaded. */
+void running_note_timeout(struct running_scenario *r);
+/* For action_ctx.client_services; from any thread. */
+void running_client_services(void *arg, struct ids *out);
 
 /* ---- checks.c ---- */
 

@@ -108,7 +108,8 @@ static bool read_load_condition(struct build *b, const struct ynode *map,
 				const struct params *p, bool is_phase,
 				const char **out_kind, const char **out_want)
 {
-	static const char *const kinds[] = {"written", "traffic", "caught_up", "served"};
+	static const char *const kinds[] = {"written", "traffic", "caught_up", "clients",
+					    "served"};
 
 	for (size_t i = 0; i < ARRAY_LEN(kinds); i++) {
 		const char *want = params_text(p, kinds[i], NULL);
@@ -124,6 +125,10 @@ static bool read_load_condition(struct build *b, const struct ynode *map,
 				     kinds[i]);
 			return false;
 		}
+		if (strcmp(kinds[i], "clients") == 0 && !b->plan->capture)
+			diags_report(
+				b->diags, CODE_KEY_MISSING, ynode_key(map, "clients"),
+				"'clients' are those that the capture sees: add 'capture: true'");
 		if (watched_is_condition(kinds[i]))
 			read_traffic_condition(b, ynode_get(map, kinds[i]), kinds[i],
 					       want);
@@ -142,9 +147,10 @@ void read_until(struct build *b, const struct ynode *map, struct until_plan *u,
 	if (!ynode_is_map(map))
 		return; /* refused by its type */
 	if (read_fields(b, map, until_fields, until_bounds, "'until'", &p) &&
-	    read_one_of(b, map, map,
-			"isr|quorum|leaders|nodes|written|traffic|caught_up|served",
-			"'until'") &&
+	    read_one_of(
+		    b, map, map,
+		    "isr|quorum|leaders|nodes|written|traffic|caught_up|clients|served",
+		    "'until'") &&
 	    read_load_condition(b, map, &p, is_phase, &kind, &want) &&
 	    read_condition(b, map, &p, &kind, &want)) {
 		u->kind = xstrdup(kind);

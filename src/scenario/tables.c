@@ -292,6 +292,8 @@ const struct field until_fields[] = {
 	 "any, all, or a topic of your application: it has got a record since the wait began; all: each topic that got one earlier in the run"},
 	{"caught_up", FIELD_TEXT, 0, NULL, NULL,
 	 "all, or a consumer group of your application: it has committed the records that were written when the wait began"},
+	{"clients", FIELD_CHOICE, 0, NULL, "served",
+	 "served: the clients that the capture has seen write and fetch again, and watched groups commit"},
 	{"served", FIELD_TEXT, 0, NULL, NULL,
 	 "all, or the name of a workload: clients are served again, without an open outage"},
 	{"timeout", FIELD_DURATION, 0, "60s", NULL,

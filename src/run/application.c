@@ -1,0 +1,61 @@
+/* application.c - what phases and actions need to know about the clients of the user's application. */
+#include "run/run_capture.h"
+
+static void application_update(struct running_scenario *r)
+{
+	struct live_traffic traffic = {0};
+
+	if (r->capture)
+		traffic = decoder_live(r->capture->decoder);
+	client_waits_update(&r->client_waits, &traffic, r->view.watched,
+			    clock_now(&r->clock));
+	live_traffic_release(&traffic);
+}
+
+void running_note_action(struct running_scenario *r)
+{
+	if (!r->capture || r->client_waits.first_action_ns)
+		return;
+	application_update(r);
+	r->client_waits.first_action_ns = clock_now(&r->clock);
+}
+
+void running_await_clients(struct running_scenario *r, int64_t timeout_ns)
+{
+	application_update(r);
+	client_waits_begin(&r->client_waits, clock_now(&r->clock), timeout_ns);
+}
+
+bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen)
+{
+	application_update(r);
+	return client_waits_hold(&r->client_waits, seen);
+}
+
+void running_note_timeout(struct running_scenario *r)
+{
+	if (strcmp(r->plan->phases[r->phase].until.kind, "clients") == 0)
+		client_waits_give_up(&r->client_waits);
+	if (!plan_needs_traffic(r->plan, r->phase))
+		return;
+	running_stage(r, "no traffic; the run ends before the first fault");
+	r->is_overloaded = true;
+}
+
+void running_client_services(void *arg, struct ids *out)
+{
+	const struct running_scenario *r = arg;
+	struct live_traffic traffic = {0};
+
+	if (r->capture)
+		traffic = decoder_live(r->capture->decoder);
+	for (size_t i = 0; i < traffic.n_clients; i++) {
+		const char *name = traffic.clients[i].service;
+		const struct node *n = name ? topology_any_by_name(r->topology, name)
+					    : NULL;
+
+		if (n && is_aux_service(n->id))
+			ids_add_once(out, n->id);
+	}
+	live_traffic_release(&traffic);
+}

@@ -1,0 +1,145 @@
+#include "run/client_waits.h"
+
+#include "base/mem.h"
+
+#define FINISHED_AFTER_NS (3 * NS_PER_S)
+
+enum awaited_work { AWAITED_WRITE, AWAITED_FETCH, AWAITED_COMMIT };
+
+struct awaited_client {
+	enum awaited_work work;
+	/* the service, "" for this machine; or the group */
+	char *origin;
+	char *client_id;
+	/* when it was first seen, and when it last did its work */
+	int64_t first_ns, last_ns;
+	/* of a group: records so far, and whether it has none to commit */
+	int64_t committed;
+	bool is_caught_up;
+	/* the longest time limit that it has outlasted since `last_ns` */
+	int64_t outlasted_ns;
+};
+
+static struct awaited_client *client_waits_find(struct client_waits *c,
+						enum awaited_work work,
+						const char *origin, const char *client_id,
+						int64_t now_ns)
+{
+	struct awaited_client *a;
+
+	for (size_t i = 0; i < c->len; i++)
+		if (c->at[i].work == work && strcmp(c->at[i].origin, origin) == 0 &&
+		    strcmp(c->at[i].client_id, client_id) == 0)
+			return &c->at[i];
+	a = GROW(c->at, c->len);
+	*a = (struct awaited_client){.work = work,
+				     .origin = xstrdup(origin),
+				     .client_id = xstrdup(client_id),
+				     .first_ns = now_ns};
+	return a;
+}
+
+static void awaited_set_last(struct awaited_client *a, int64_t at_ns)
+{
+	if (at_ns <= a->last_ns)
+		return;
+	a->last_ns = at_ns;
+	a->outlasted_ns = 0;
+}
+
+static void client_waits_note(struct client_waits *c, const struct live_client *l,
+			      enum awaited_work work, int64_t now_ns)
+{
+	int64_t at_ns = work == AWAITED_WRITE ? l->acknowledged_ns : l->fetched_ns;
+
+	if (at_ns != NEVER)
+		awaited_set_last(client_waits_find(c, work, l->service ? l->service : "",
+						   l->client_id ? l->client_id : "",
+						   now_ns),
+				 at_ns);
+}
+
+void client_waits_update(struct client_waits *c, const struct live_traffic *t,
+			 const struct watched *w, int64_t now_ns)
+{
+	for (size_t i = 0; i < t->n_clients; i++) {
+		client_waits_note(c, &t->clients[i], AWAITED_WRITE, now_ns);
+		client_waits_note(c, &t->clients[i], AWAITED_FETCH, now_ns);
+	}
+	for (size_t i = 0; w && i < w->n_groups; i++) {
+		const struct watched_group *g = &w->groups[i];
+		struct awaited_client *a;
+
+		if (g->committed.total == 0)
+			continue;
+		a = client_waits_find(c, AWAITED_COMMIT, g->name, "", now_ns);
+		if (g->committed.total != a->committed)
+			awaited_set_last(a, now_ns);
+		a->committed = g->committed.total;
+		a->is_caught_up = watched_lag(g, w) == 0;
+	}
+}
+
+void client_waits_begin(struct client_waits *c, int64_t now_ns, int64_t timeout_ns)
+{
+	c->since_ns = now_ns;
+	c->timeout_ns = timeout_ns;
+}
+
+/* An application may replace a client by one with another id. */
+static bool awaited_was_replaced(const struct client_waits *c,
+				 const struct awaited_client *a)
+{
+	for (const struct awaited_client *b = a + 1; b < c->at + c->len; b++)
+		if (b->work == a->work && strcmp(b->origin, a->origin) == 0 &&
+		    b->first_ns > a->first_ns && b->first_ns > a->last_ns)
+			return true;
+	return false;
+}
+
+static bool awaited_is_missing(const struct client_waits *c,
+			       const struct awaited_client *a)
+{
+	if (a->last_ns > c->since_ns || a->outlasted_ns >= c->timeout_ns)
+		return false;
+	if (a->work == AWAITED_COMMIT)
+		return !a->is_caught_up;
+	return a->last_ns > c->first_action_ns - FINISHED_AFTER_NS &&
+	       !awaited_was_replaced(c, a);
+}
+
+bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
+{
+	static const char *const missing[] = {[AWAITED_WRITE] = "has not written",
+					      [AWAITED_FETCH] = "has not fetched",
+					      [AWAITED_COMMIT] = "has not committed"};
+	size_t n = 0;
+
+	for (size_t i = 0; i < c->len; i++) {
+		const struct awaited_client *a = &c->at[i];
+
+		if (awaited_is_missing(c, a))
+			strbuf_addf(seen, "%s%s%s %s", n++ ? ", " : "",
+				    a->work == AWAITED_COMMIT ? "group " : "",
+				    *a->origin ? a->origin : "a client on this machine",
+				    missing[a->work]);
+	}
+	return n == 0;
+}
+
+void client_waits_give_up(struct client_waits *c)
+{
+	for (size_t i = 0; i < c->len; i++)
+		if (awaited_is_missing(c, &c->at[i]))
+			c->at[i].outlasted_ns = c->timeout_ns;
+}
+
+void client_waits_release(struct client_waits *c)
+{
+	for (size_t i = 0; i < c->len; i++) {
+		free(c->at[i].origin);
+		free(c->at[i].client_id);
+	}
+	free(c->at);
+	*c = (struct client_waits){0};
+}

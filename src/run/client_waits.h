@@ -1,0 +1,35 @@
+/*
+ * client_waits.h - the condition `clients: served`: the clients of the user's application work again.
+ *
+ * Each client that has written must be acknowledged, each one that has read must fetch, and each
+ * group with a backlog must commit, after the wait began. One that has outlasted a wait is awaited
+ * again only by a longer one, so that a dead client does not cost the time limit of every phase.
+ * Owner: the run; client_waits_release(). Threads: one. Fails: never.
+ */
+#ifndef RUN_CLIENT_WAITS_H
+#define RUN_CLIENT_WAITS_H
+
+#include "capture/decoder.h"
+#include "model/watched.h"
+
+/* Zeroed memory is one that has seen nothing. */
+struct client_waits {
+	struct awaited_client *at;
+	size_t len;
+	/* Clients that were silent for a while before this instant have finished their work. */
+	int64_t first_action_ns;
+	int64_t since_ns, timeout_ns;
+};
+
+/* `w` may be NULL. Call it now and then, so that the order in which clients appear is known. */
+void client_waits_update(struct client_waits *c, const struct live_traffic *t,
+			 const struct watched *w, int64_t now_ns);
+/* After an update. `timeout_ns`: the time limit of the phase. */
+void client_waits_begin(struct client_waits *c, int64_t now_ns, int64_t timeout_ns);
+/* Appends those that are missing to `seen`. */
+bool client_waits_hold(const struct client_waits *c, struct strbuf *seen);
+/* The time limit was reached. */
+void client_waits_give_up(struct client_waits *c);
+void client_waits_release(struct client_waits *c);
+
+#endif
