@@ -297,10 +297,11 @@ SHELLS  := bash:share/bash-completion/completions/kchaos zsh:$(ZSHDIR)/_kchaos \
            fish:share/fish/vendor_completions.d/kchaos.fish
 install: all                            ## install under PREFIX (default /usr/local), staged in DESTDIR
 	$(Q)install -d $(ROOT)/bin && install -m755 $(BUILD)/kchaos $(ROOT)/bin/
-	$(Q)install -d $(SHARE)/scenarios/hosts $(SHARE)/compose/image $(SHARE)/compose/host
+	$(Q)install -d $(SHARE)/scenarios/hosts $(SHARE)/compose/image $(SHARE)/compose/host $(SHARE)/compose/shop
 	$(Q)install -m644 scenarios/*.yaml scenarios/*.json $(SHARE)/scenarios/
 	$(Q)install -m644 scenarios/hosts/*.yaml $(SHARE)/scenarios/hosts/
 	$(Q)install -m644 compose/*.yaml $(SHARE)/compose/
+	$(Q)install -m644 compose/shop/compose.yaml compose/shop/Shop.* $(SHARE)/compose/shop/
 	$(Q)cp -R compose/image/. $(SHARE)/compose/image/
 	$(Q)install -m755 compose/host/*.sh $(SHARE)/compose/host/
 	$(Q)set -e; for licences in $(RDKAFKA:%=%/LICENSES.txt); do \

@@ -10,6 +10,13 @@ const struct command commands[] = {
 		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) |
 		 OPT(HOSTS) | OPT(CAPTURE) | OPT(NODES),
 	 command_run},
+	{"check", "[FOLDER|FILE] [-- COMMAND]",
+	 "find out whether an application loses or doubles records when Kafka fails", 0,
+	 SIZE_MAX,
+	 OPT(URL) | OPT(BODY) | OPT(ARRIVES) | OPT(JSON) | OPT(KEEP) | OPT(STRICT) |
+		 OPT(OUT) | OPT(SEED) | OPT(PROJECT) | OPT(COMPOSE) | OPT(IMAGE) |
+		 OPT(CLIENT_CONFIG),
+	 command_check},
 	{"init", "[DIR]",
 	 "create a scenario from a template, and a Compose file if there is none", 0, 1,
 	 OPT(TEMPLATE) | OPT(NODES) | OPT(CONTROLLERS) | OPT(COMPOSE) | OPT(PROFILE),

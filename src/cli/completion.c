@@ -36,6 +36,7 @@ static struct completion_values completion_values_of(const char *arg)
 		{"SCENARIO", {COMPLETE_SCENARIOS, NULL}},
 		{"FILE...", {COMPLETE_SCENARIOS, NULL}},
 		{"COMPOSE", {COMPLETE_FILES, NULL}},
+		{"[FOLDER|FILE] [-- COMMAND]", {COMPLETE_FILES, NULL}},
 		{"SCENARIO|RUN", {COMPLETE_SCENARIOS, NULL}},
 		{"[CLUSTER]", {COMPLETE_PROJECTS, NULL}},
 		{"RUN", {COMPLETE_RUNS, NULL}},

@@ -5,12 +5,13 @@
 #include "help/explain.h"
 #include "report/layout.h"
 
-enum { HELP_WIDTH = 100, GROUP_MOST = 8 };
+enum { HELP_WIDTH = 100, USAGE_WIDTH = 22, GROUP_MOST = 8 };
 
 static const struct {
 	const char *title;
 	const char *commands[GROUP_MOST];
 } command_groups[] = {
+	{"test your application", {"check"}},
 	{"run an experiment", {"run", "init", "validate", "doctor"}},
 	{"read its results", {"report", "show", "runs", "compare", "analyse"}},
 	{"predict what a failure would do", {"what-if", "plan", "sweep"}},
@@ -55,6 +56,12 @@ static void help_of_command(const struct command *c, struct strbuf *out)
 		strbuf_addstr(
 			out,
 			"SCENARIO is a file or a name; `kchaos run` alone lists the names.\n");
+	if (c->run == command_check)
+		strbuf_addstr(
+			out,
+			"It starts the project of the folder (default: this one) and COMMAND, injects faults for at\n"
+			"most 4 minutes, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND\n"
+			"gets a cluster at localhost:9092. --arrives may be given several times, in the order of the way.\n");
 	help_options(c, out);
 	if (c->run == command_report)
 		help_formats(out);
@@ -62,10 +69,16 @@ static void help_of_command(const struct command *c, struct strbuf *out)
 
 static void help_command_line(const char *name, struct strbuf *out)
 {
-	for (const struct command *c = commands; c->name; c++)
-		if (strcmp(c->name, name) == 0)
-			strbuf_addf(out, "  %s %-*s %s\n", c->name,
-				    22 - (int)strlen(c->name), c->args, c->summary);
+	for (const struct command *c = commands; c->name; c++) {
+		int room = USAGE_WIDTH - (int)strlen(c->name);
+
+		if (strcmp(c->name, name) != 0)
+			continue;
+		strbuf_addf(out, "  %s %-*s", c->name, room, c->args);
+		if ((int)strlen(c->args) > room)
+			strbuf_addf(out, "\n   %*s", USAGE_WIDTH, "");
+		strbuf_addf(out, " %s\n", c->summary);
+	}
 }
 
 static void help_of_program(struct strbuf *out)
@@ -74,6 +87,7 @@ static void help_of_program(struct strbuf *out)
 		out,
 		"usage: kchaos COMMAND [options] ...\n\n"
 		"examples:\n"
+		"  kchaos check                          test the application of this folder against Kafka's failures\n"
 		"  kchaos run minority-outage -o first   stop one of three nodes under load, and judge the outage\n"
 		"  kchaos report first --format md       write this run up; --lang ru: in Russian\n"
 		"  kchaos explain ISR                    look up a term or an error\n\n"

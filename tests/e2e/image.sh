@@ -158,6 +158,7 @@ main() {
 	check "a stopped node comes back with its data" keeps_data 3
 	check "it has tried to format its storage again" log_has 3 1 'already formatted'
 	check "the class in service-3.yaml is that of its source" "$root/compose/orders/compile.sh" --check
+	check "the class of the shop is that of its source" "$root/compose/shop/compile.sh" --check
 	check "compose files name the pinned version" compose_files_name_version
 	echo "1..$checks"
 	[ "$failed" = 0 ]
