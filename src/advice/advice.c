@@ -208,21 +208,6 @@ static void advise_on_ids(struct advice_search *s)
 	}
 }
 
-/* The lines about its clients say what to change. */
-static bool application_explains(const struct findings *f, const struct expect_plan *x)
-{
-	for (size_t i = 0; f->application && i < f->application->n_clients; i++) {
-		const struct application_client *c = &f->application->clients[i];
-
-		for (size_t k = 0; k < c->n_problems; k++)
-			if (!c->problems[k].is_risk &&
-			    strcmp(problem_expectation(c->problems[k].kind), x->kind) ==
-				    0)
-				return true;
-	}
-	return false;
-}
-
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)
 {
 	const struct expect_plan *x = j->expect;

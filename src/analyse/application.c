@@ -33,6 +33,20 @@ const char *comeback_name(enum comeback c)
 	return names[c];
 }
 
+bool application_explains(const struct findings *f, const struct expect_plan *x)
+{
+	for (size_t i = 0; f->application && i < f->application->n_clients; i++) {
+		const struct application_client *c = &f->application->clients[i];
+
+		for (size_t k = 0; k < c->n_problems; k++)
+			if (!c->problems[k].is_risk &&
+			    strcmp(problem_expectation(c->problems[k].kind), x->kind) ==
+				    0)
+				return true;
+	}
+	return false;
+}
+
 int64_t findings_idle_ns(const struct findings *f)
 {
 	const struct plan *plan = &f->run->header.plan;

@@ -74,6 +74,9 @@ struct application {
 void find_application(struct findings *f);
 void application_release(struct findings *f);
 
+/* Has a client a problem that makes an expectation of this kind fail? */
+bool application_explains(const struct findings *f, const struct expect_plan *x);
+
 /* How long the run waited for traffic in vain, if it ended there without a fault; else 0. */
 int64_t findings_idle_ns(const struct findings *f);
 

@@ -382,7 +382,7 @@ static const struct client_connection *client_connection_after(
 	return NULL;
 }
 
-/* It gave up, or it had twice the time that its first start took, and then came by the same broker. */
+/* It gave up, or it had more time than its first start took, and then came by the same broker. */
 static bool client_needed_broker(const struct findings *f,
 				 const struct application_client *c, struct span away)
 {
@@ -394,8 +394,7 @@ static bool client_needed_broker(const struct findings *f,
 	if (x)
 		return exit_mentions_kafka(x);
 	return (!next || next->node == first->node) &&
-	       span_ns(away) >
-		       2 * (first->opened_ns - client_started_ns(f, c)) + MOMENT_NS;
+	       span_ns(away) > first->opened_ns - client_started_ns(f, c) + MOMENT_NS;
 }
 
 /* False: the run does not show whether it knows more than one broker. */

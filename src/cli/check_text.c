@@ -161,14 +161,14 @@ static const char check_faults[] =
 	"    do:\n"
 	"      - restart: leader of busiest partition\n"
 	"      - wait: {nodes: in-sync}\n"
-	"    until: {clients: served, timeout: 25s}\n"
+	"    until: {clients: served, timeout: 12s}\n"
 	"\n"
 	"  # The brokers store writes, and the clients never hear of it. Retries double them.\n"
 	"  - name: lost responses\n"
 	"    do:\n"
 	"      - lose-responses: {node: brokers, for: 2s}\n"
 	"      - wait: 3s\n"
-	"    until: {clients: served, timeout: 25s}\n"
+	"    until: {clients: served, timeout: 12s}\n"
 	"\n"
 	"  # For its last 3 s no follower reaches it: what it acknowledges alone dies with it.\n"
 	"  - name: a leader dies\n"
@@ -179,7 +179,7 @@ static const char check_faults[] =
 	"      - wait: 7s\n"
 	"      - heal\n"
 	"      - wait: {nodes: in-sync}\n"
-	"    until: {clients: served, timeout: 25s}\n"
+	"    until: {clients: served, timeout: 12s}\n"
 	"\n"
 	"  - name: a coordinator dies\n"
 	"    do:\n"
@@ -187,7 +187,7 @@ static const char check_faults[] =
 	"      - wait: 9s\n"
 	"      - start: stopped\n"
 	"      - wait: {nodes: in-sync}\n"
-	"    until: {clients: served, timeout: 25s}\n"
+	"    until: {clients: served, timeout: 12s}\n"
 	"\n"
 	"  # A client sees an error only if this lasts longer than its timeouts.\n"
 	"  - name: no majority\n"
@@ -214,7 +214,7 @@ static void check_add_restart(const struct check_request *r, struct strbuf *out)
 	if (!r->bootstrap_node) {
 		strbuf_addstr(out, "  - name: the application restarts\n"
 				   "    do: [restart-application]\n"
-				   "    until: {clients: served, timeout: 55s}\n\n");
+				   "    until: {clients: served, timeout: 52s}\n\n");
 		return;
 	}
 	check_add_value(out,
@@ -224,12 +224,12 @@ static void check_add_restart(const struct check_request *r, struct strbuf *out)
 			"      - stop: ",
 			r->bootstrap_node,
 			"\n      - restart-application\n"
-			"    until: {clients: served, timeout: 18s}\n"
+			"    until: {clients: served, timeout: 15s}\n"
 			"  - name: all brokers again\n"
 			"    do:\n"
 			"      - start: stopped\n"
 			"      - wait: {nodes: in-sync}\n"
-			"    until: {clients: served, timeout: 40s}\n\n");
+			"    until: {clients: served, timeout: 35s}\n\n");
 }
 
 int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e)

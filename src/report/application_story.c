@@ -4,6 +4,9 @@
 #include "analyse/stalls.h"
 #include "report/whole_cluster.h"
 
+/* A standstill begins with the last success, which may be so long before its fault. */
+#define FAULT_WITHIN_NS (5 * NS_PER_S)
+
 static struct message client_heading(const struct application_client *c)
 {
 	const struct captured_client *s = c->seen;
@@ -39,7 +42,9 @@ static struct message client_standstill(const struct findings *f,
 
 	if (ns)
 		m = message_in_phase(f, MESSAGE(APP_STOOD_STILL, message_duration(ns)),
-				     c->still.from_ns + CLIENT_PAUSE_LEAST_NS);
+				     c->still.from_ns + (ns < 2 * FAULT_WITHIN_NS
+								 ? ns / 2
+								 : FAULT_WITHIN_NS));
 	if (!ns && c->comeback == COMEBACK_YES && c->seen && !c->seen->n_pauses)
 		return MESSAGE_PLAIN(APP_NO_PAUSE);
 	if (c->seen || c->comeback != COMEBACK_UNTESTED)

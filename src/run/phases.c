@@ -159,7 +159,11 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 	*why = "until";
 	load_watch_served(r->load);
 	running_begin_traffic_wait(r);
-	running_await_clients(r, ph->until.timeout_ns);
+	/* Slow brokers must not use up the time of the clients. */
+	if (strcmp(ph->until.kind, "clients") == 0) {
+		deadline = clock_now(&r->clock) + ph->until.timeout_ns;
+		running_await_clients(r, ph->until.timeout_ns);
+	}
 	while (!until_holds(r, &ph->until, &seen)) {
 		if (clock_now(&r->clock) >= deadline) {
 			log_warning(

@@ -2,6 +2,7 @@
 #include "report/replacement_story.h"
 #include "report/text/text.h"
 
+#include "analyse/application.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/application_story.h"
@@ -269,10 +270,26 @@ static void short_print_load_tests(const struct text *t)
 
 /* ---- what happened ---- */
 
+/* Then the lines about its clients take the place of the story, unless a node has ended. */
+static bool short_is_about_application(const struct text *t)
+{
+	bool is = false;
+
+	for (size_t i = 0; t->f->application && i < t->plan->n_expects; i++)
+		is |= strcmp(t->plan->expects[i].kind, "recovered") == 0;
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		is &= t->plan->workloads[i].kind == WORKLOAD_REQUEST;
+	for (size_t i = 0; i < t->f->n_exits; i++)
+		is &= t->f->exits[i].program || is_aux_service(t->f->exits[i].node);
+	return is;
+}
+
 static void short_print_story(const struct text *t)
 {
 	struct story s;
 
+	if (short_is_about_application(t))
+		return;
 	story_make(&s, t->f);
 	for (size_t i = 0; i < s.len; i++) {
 		const struct story_line *line = &s.lines[i];
@@ -481,11 +498,16 @@ static bool short_shows_expectation(const struct text *t, const struct expect_re
 /* Expectations that do not hold; the verdict's sentence has the first one. */
 static void short_print_failures(const struct text *t, const struct verdicts *v)
 {
-	size_t shown = 0, all = 0;
+	size_t shown = 0, all = 0, explained = 0;
 
-	for (size_t i = 0; i < v->len; i++)
-		all += !short_shows_expectation(t, &v->expect_result[i]);
-	if (all < 2)
+	for (size_t i = 0; i < v->len; i++) {
+		const struct expect_result *j = &v->expect_result[i];
+
+		all += !short_shows_expectation(t, j);
+		explained += j->verdict == VERDICT_FAIL &&
+			     application_explains(t->f, j->expect);
+	}
+	if (all < 2 || (all == explained && short_is_about_application(t)))
 		return;
 	strbuf_addch(t->out, '\n');
 	for (size_t i = 0; i < v->len && shown < RESULTS_SHOWN; i++) {

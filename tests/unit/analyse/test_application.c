@@ -108,9 +108,11 @@ static void end(void)
 
 static void add_pause(double from_s, double to_s, bool was_waiting)
 {
-	pauses[clients[0].n_pauses++] = (struct client_pause){
-		.from_ns = AT(from_s), .to_ns = AT(to_s), .is_open = AT(to_s) == f.end_ns,
-		.was_waiting = was_waiting};
+	pauses[clients[0].n_pauses++] = (struct client_pause){.from_ns = AT(from_s),
+							      .to_ns = AT(to_s),
+							      .is_open = AT(to_s) ==
+									 f.end_ns,
+							      .was_waiting = was_waiting};
 }
 
 static void add_exit(double at_s, int code, const char *log)
@@ -316,7 +318,7 @@ START_TEST(a_slow_start_is_not_one_bootstrap_server)
 {
 	restart_without_kafka1();
 	service_start.at_ns = AT(0);
-	connections[0].opened_ns = AT(9);
+	connections[0].opened_ns = AT(18);
 	connections[1] = (struct client_connection){kafka1, AT(122), AT(140), true};
 	clients[0].n_connections = 2;
 	add_pause(99.4, 123, false);
