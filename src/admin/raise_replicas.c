@@ -4,6 +4,7 @@
 #include "admin/cluster_description.h"
 #include "base/clock.h"
 #include "base/format.h"
+#include "base/log.h"
 #include "cluster/cluster_ops.h"
 
 #define CALL_NS  (30 * NS_PER_S)
@@ -32,32 +33,55 @@ static bool setup_service_runs(struct cluster *c, const char *name)
 	       state.state == PROCESS_RUNNING && state.restart_count == 0;
 }
 
+static int await_setup_service(struct cluster *c, struct clock *clock, const char *name,
+			       struct err *e)
+{
+	while (setup_service_runs(c, name)) {
+		if (clock_now(clock) >= SETUP_NS) {
+			log_warning(
+				CODE_COMPOSE_LEFT_OUT, "run",
+				"continuing without the topics of service '%s', which has not ended in %s",
+				name, DURATION_TEXT(SETUP_NS));
+			return 0;
+		}
+		if (raise_pause(c, clock, e) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int await_created_topic(struct cluster *c, struct clock *clock, const char *topic,
+			       struct err *e)
+{
+	struct ids replicas = {0};
+
+	while (admin_replicas(c, topic, 0, ASK_NS, &replicas, e) < 0) {
+		if (clock_now(clock) >= SETUP_NS)
+			return err_wrap(e, "the old broker's topic '%s' was not created",
+					topic);
+		*e = (struct err){0};
+		if (raise_pause(c, clock, e) < 0)
+			return -1;
+	}
+	ids_release(&replicas);
+	return 0;
+}
+
 int admin_await_setup(struct cluster *c, const struct replacement *done, struct err *e)
 {
 	struct clock clock;
+	int rc = 0;
 
 	clock_start(&clock);
-	for (size_t i = 0; i < done->n_changes; i++) {
+	for (size_t i = 0; rc == 0 && i < done->n_changes; i++) {
 		const struct replacement_change *x = &done->changes[i];
-		struct ids replicas = {0};
 
-		while (x->kind == REPLACED_SETUP && clock_now(&clock) < SETUP_NS &&
-		       setup_service_runs(c, x->subject))
-			if (raise_pause(c, &clock, e) < 0)
-				return -1;
-		while (x->kind == REPLACED_TOPIC_CREATED &&
-		       admin_replicas(c, x->subject, 0, ASK_NS, &replicas, e) < 0) {
-			if (clock_now(&clock) >= SETUP_NS)
-				return err_wrap(
-					e, "the old broker's topic '%s' was not created",
-					x->subject);
-			*e = (struct err){0};
-			if (raise_pause(c, &clock, e) < 0)
-				return -1;
-		}
-		ids_release(&replicas);
+		if (x->kind == REPLACED_SETUP)
+			rc = await_setup_service(c, &clock, x->subject, e);
+		else if (x->kind == REPLACED_TOPIC_CREATED)
+			rc = await_created_topic(c, &clock, x->subject, e);
 	}
-	return 0;
+	return rc;
 }
 
 /* ---- replicas ---- */

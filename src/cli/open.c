@@ -307,7 +307,7 @@ static int nodes_that_help(const struct cli *cli, const char *name,
 	for (int n = REPLACE_USUAL_NODES; n <= REPLACE_NODES_MAX; n++)
 		if (n > has && scenario_fits_nodes(cli, name, n))
 			return n;
-	return c ? 0 : REPLACE_USUAL_NODES;
+	return diags_have_other_kafka(d) ? REPLACE_USUAL_NODES : 0;
 }
 
 static int open_checked(struct opened *o, const struct cli *cli, const char *name,

@@ -66,6 +66,14 @@ void advise_nodes(const struct cli *cli, int nodes)
 	strbuf_release(&command);
 }
 
+bool diags_have_other_kafka(const struct diags *d)
+{
+	for (size_t i = 0; i < d->len; i++)
+		if (d->list[i].code == CODE_KAFKA_NO_NODE)
+			return true;
+	return false;
+}
+
 /* A KRaft cluster with a mistake is meant to be tested itself. */
 bool compose_wants_nodes(const char *path, const struct compose_opts *opts,
 			 const struct diags *d)
@@ -75,7 +83,6 @@ bool compose_wants_nodes(const char *path, const struct compose_opts *opts,
 	struct diags ignored = DIAGS_INIT;
 	const struct replacement *done;
 	size_t brokers = 0;
-	bool is_other = false;
 	struct compose *c;
 
 	trial.replace = &plan;
@@ -87,10 +94,8 @@ bool compose_wants_nodes(const char *path, const struct compose_opts *opts,
 	done = &compose_topology(c)->replacement;
 	for (size_t i = 0; i < done->n_changes; i++)
 		brokers += done->changes[i].kind == REPLACED_BROKER;
-	for (size_t i = 0; i < d->len; i++)
-		is_other |= d->list[i].code == CODE_KAFKA_NO_NODE;
 	compose_free(c);
-	return is_other || brokers < REPLACE_USUAL_NODES;
+	return diags_have_other_kafka(d) || brokers < REPLACE_USUAL_NODES;
 }
 
 bool file_is_in_folder(const char *path, const char *dir)

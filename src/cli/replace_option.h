@@ -18,6 +18,9 @@ void print_replacement(const struct replacement *r, const char *image);
 /* Prints on stderr the user's command with `--nodes`, unless that is 0. */
 void advise_nodes(const struct cli *cli, int nodes);
 
+/* Is one of the errors that the file has no KRaft node? */
+bool diags_have_other_kafka(const struct diags *d);
+
 /* Are the file's errors, which are in `d`, of a Kafka that is meant to be replaced, and can it be? */
 bool compose_wants_nodes(const char *path, const struct compose_opts *opts,
 			 const struct diags *d);

@@ -17,6 +17,9 @@ const struct glossary_row kafka_concepts[] = {
 	 "elected by the quorum; it fences dead brokers, elects leaders of partitions and "
 	 "creates topics. Without it, existing leaders go on serving, but no failed one is "
 	 "replaced"},
+	{"ZooKeeper", NULL,
+	 "the servers that kept a cluster's metadata before KRaft; Kafka 4 has dropped them. "
+	 "--nodes puts a KRaft cluster in the place of brokers that use ZooKeeper"},
 	{"quorum", "KRaft|Raft",
 	 "the controllers, which elect the active controller and store each change of the "
 	 "metadata by majority. Three controllers survive the loss of one, five the loss of two. "

@@ -15,7 +15,7 @@
 	X(REPLACED_RAISED, "settings raised: {0}", "повышены настройки: {0}") \
 	X(REPLACED_KEPT, "settings carried over: {0}", "перенесены настройки: {0}") \
 	X(REPLACED_GIVEN, "settings of the scenario: {0}", "настройки из сценария: {0}") \
-	X(REPLACED_CREATED, "topics created as the old broker did: {0}", "созданы топики, как их создавал прежний брокер: {0}") \
+	X(REPLACED_CREATED, "topics created, which the old broker's service names: {0}", "созданы топики, названные в сервисе прежнего брокера: {0}") \
 	X(REPLACED_TOPICS, "replicas of topics raised: {0}", "повышено число реплик топиков: {0}") \
 	X(REPLACED_ADAPTED, "services with another image or address for the new nodes: {0}", \
 	  "сервисы, которым для новых узлов заменён образ или адрес: {0}") \

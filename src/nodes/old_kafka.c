@@ -418,6 +418,9 @@ static void read_topics_variable(struct old_broker *b)
 	const char *between = settings_get(&b->settings, "create.topics.separator", NULL);
 	char *gaps = xasprintf(" \t\n\"'%s", between ? between : ",");
 
+	for (char *p = gaps; *p; p++) /* as in $'\n' */
+		if (isalnum((unsigned char)*p))
+			*p = ' ';
 	while (text && *(text += strspn(text, gaps))) {
 		char *item = xstrndup(text, strcspn(text, gaps)), *rest = item;
 		const char *part[4] = {0};

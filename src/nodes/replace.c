@@ -5,6 +5,7 @@
 #include "compose/keys.h"
 #include "compose/readers.h"
 #include "model/image_maker.h"
+#include "nodes/image_settings.h"
 #include "nodes/listeners.h"
 #include "nodes/node_set.h"
 #include "nodes/replacing.h"
@@ -56,11 +57,20 @@ static void check_env_file(struct replacing *x, const struct service *s)
 	service_release(&scratch);
 }
 
+static bool is_old_server(const struct service *s)
+{
+	return old_kind_of(s) != OLD_NONE;
+}
+
 static void find_old_brokers(struct replacing *x)
 {
-	struct compose all = {.services = x->services, .n_services = x->n_services};
+	struct compose all = {.services = x->services,
+			      .n_services = x->n_services,
+			      .image_env = x->reader->compose->image_env};
+	struct compose_reader old = {.compose = &all, .is_node = is_old_server};
 	struct text_list helpers = {0};
 
+	nodes_add_image_settings(&old);
 	kafka_find_helpers(&all, &helpers);
 	for (size_t i = 0; i < x->n_services; i++) {
 		const struct service *s = &x->services[i];
@@ -215,17 +225,13 @@ static void write_services(struct replacing *x)
 
 	x->tree = replacing_copy(x, NULL, YNODE_MAP);
 	replace_add_nodes(x);
-	for (const struct service *s = x->services; s < x->services + x->n_services;
-	     s++) {
-		const struct old_broker *b = replacing_broker(x, s->name);
-
-		if (b)
-			replace_add_bootstrap(x, b);
-		else if (text_list_has(&x->removed, s->name))
+	for (size_t i = 0; i < x->n_brokers; i++)
+		replace_add_bootstrap(x, &x->brokers[i]);
+	for (const struct service *s = x->services; s < x->services + x->n_services; s++)
+		if (text_list_has(&x->removed, s->name))
 			replacement_add(x->done, REPLACED_REMOVED, s->name, NULL, NULL);
-		else if (!str_starts(s->name, "x-"))
+		else if (!replacing_broker(x, s->name) && !str_starts(s->name, "x-"))
 			replace_add_client(x, s);
-	}
 	ynode_put(root, ynode_key(root, "services"), x->tree);
 }
 

@@ -172,6 +172,8 @@ static void lead_host_port(struct bootstrap *f, struct ynode *ports, int host_po
 			     "localhost", host_port);
 	if (!en)
 		return;
+	if (!en->old && !f->x->plain_host_port)
+		f->x->plain_host_port = host_port;
 	while (ids_has(&f->ports, port))
 		port++;
 	bootstrap_listen(f, port, en->host_port, "");

@@ -220,10 +220,17 @@ static void rewrite_addresses(struct old_client *c)
 
 /* One script under all names by which other images have Kafka's tools. */
 static const char tool_script[] =
-	"tool=$(basename \"$0\" .sh) words=()\n"
+	"#!/bin/bash\n"
+	"tool=$(basename \"$0\" .sh) bootstrap=$TOOLS_BOOTSTRAP words=()\n"
 	"if [[ $tool == ?ub ]]; then # Confluent's waiting\n"
 	"  [[ $1 != kafka-ready ]] || until (: <>/dev/tcp/${bootstrap/://}) 2>/dev/null; do sleep 1; done\n"
 	"  exit 0\n"
+	"fi\n"
+	"if [[ $tool == nc ]]; then # not every nc has -z\n"
+	"  [[ \" $*\" =~ \\ -[a-z]*z ]] || exec /usr/bin/nc \"$@\"\n"
+	"  while (($#)); do case $1 in -*w) shift ;; -*) ;; *) words+=(\"$1\") ;; esac; shift; done\n"
+	"  (: <>\"/dev/tcp/${words[0]}/${words[1]}\") 2>/dev/null\n"
+	"  exit\n"
 	"fi\n"
 	"while (($#)); do\n"
 	"  case $1 in\n"
@@ -246,8 +253,7 @@ static void define_tool_script(struct old_client *c)
 	added = replacing_copy(x, NULL, YNODE_MAP);
 	all = replacing_copy(x, ynode_get(root, "configs"), YNODE_MAP);
 	replacing_put_text(x, replacing_put_new(x, all, TOOLS_CONFIG, YNODE_MAP),
-			   "content", "#!/bin/bash\nbootstrap=%s\n%s", c->bootstrap,
-			   tool_script);
+			   "content", "%s", tool_script);
 	replacing_put(x, root, "configs", all);
 	replacing_put(x, replacing_put_new(x, added, "configs", YNODE_MAP), TOOLS_CONFIG,
 		      ynode_get(all, TOOLS_CONFIG));
@@ -280,7 +286,8 @@ static void find_tool_paths(const struct old_client *c, struct text_list *out)
 				     ? xstrdup(word)
 				     : xasprintf("/usr/local/bin/%s", path_last(word));
 
-		if ((kafka_tool_of(word) || word_list_has("cub ub", path_last(word))) &&
+		if ((kafka_tool_of(word) || word_list_has("cub ub", path_last(word)) ||
+		     strcmp(word, "nc") == 0) &&
 		    !str_starts(path, "/opt/kafka/bin/") &&
 		    !service_mounts(c->old, path) && (*word == '/' || !strchr(word, '/')))
 			text_list_add_once(out, path);
@@ -310,13 +317,22 @@ static void add_tools(struct old_client *c)
 	text_list_release(&paths);
 }
 
+static void set_variable(struct old_client *c, const char *name, const char *value)
+{
+	const struct ynode *old = ynode_get(c->service, "environment");
+	struct ynode *env = replacing_copy(c->x, old,
+					   ynode_is_list(old) ? YNODE_LIST : YNODE_MAP);
+
+	if (ynode_is_list(old))
+		replacing_put_text(c->x, env, NULL, "%s=%s", name, value);
+	else
+		replacing_put_text(c->x, env, name, "%s", value);
+	replacing_put(c->x, c->service, "environment", env);
+}
+
 /* Images have Kafka in different folders, which scripts find by a variable or as their working directory. */
 static void set_kafka_home(struct old_client *c)
 {
-	const struct ynode *old = ynode_get(c->service, "environment");
-	bool is_list = ynode_is_list(old);
-	struct ynode *env = replacing_copy(c->x, old, is_list ? YNODE_LIST : YNODE_MAP);
-
 	for (size_t i = 0; i < c->words.len; i++) {
 		const char *word = c->words.items[i];
 
@@ -324,9 +340,7 @@ static void set_kafka_home(struct old_client *c)
 		    (str_starts(word, "bin/") || str_starts(word, "./bin/")))
 			replacing_put_text(c->x, c->service, "working_dir", "/opt/kafka");
 	}
-	replacing_put_text(c->x, env, is_list ? NULL : "KAFKA_HOME", "%s/opt/kafka",
-			   is_list ? "KAFKA_HOME=" : "");
-	replacing_put(c->x, c->service, "environment", env);
+	set_variable(c, "KAFKA_HOME", "/opt/kafka");
 }
 
 /* That image is there anyway, and its tools speak to the nodes; the old one is large, and may be gone from its registry. */
@@ -341,6 +355,7 @@ static bool move_to_image_of_nodes(struct old_client *c)
 	ynode_drop(c->service, "platform");
 	add_tools(c);
 	set_kafka_home(c);
+	set_variable(c, "TOOLS_BOOTSTRAP", c->bootstrap);
 	c->is_adapted = true;
 	return true;
 }
@@ -378,11 +393,13 @@ static bool passes_zookeeper_option(const struct old_client *c, bool has_moved)
 	return is_direct && text_list_has(&c->words, "--zookeeper");
 }
 
-static char *bootstrap_address(const struct replacing *x)
+static char *bootstrap_address(const struct replacing *x, const struct service *from)
 {
 	const struct old_broker *b = &x->brokers[0];
 	size_t i = 0;
 
+	if (service_is_on_host(from) && x->plain_host_port)
+		return xasprintf("127.0.0.1:%d", x->plain_host_port);
 	while (i + 1 < b->n_listeners && b->listeners[i].protocol != SECURITY_PLAINTEXT)
 		i++;
 	return xasprintf("%s:%d", b->service->name, b->listeners[i].port);
@@ -423,7 +440,7 @@ void replace_add_client(struct replacing *x, const struct service *s)
 		return;
 	}
 	c.service = replacing_copy(x, s->map, YNODE_MAP);
-	c.bootstrap = bootstrap_address(x);
+	c.bootstrap = bootstrap_address(x, s);
 	ynode_put(x->tree, s->at, c.service);
 	service_script_words(s, &c.words);
 	adapt_client(&c);

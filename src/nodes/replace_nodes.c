@@ -8,7 +8,8 @@
 #include "model/image_maker.h"
 #include "nodes/replacing.h"
 
-enum { FIRST_HOST_PORT = 29191 };
+/* Apart from those of the shipped clusters. */
+enum { FIRST_HOST_PORT = 29401 };
 
 static void put_setting(struct replacing *x, struct ynode *env, const char *key,
 			const char *value)
@@ -199,18 +200,18 @@ static void put_fixed_settings(struct replacing *x, struct ynode *env)
 /* ---- listeners and ports ---- */
 
 /* A text with ports of this machine: with their numbers, and with variables, as a file has it. */
-struct port_text {
+struct host_port_text {
 	struct strbuf numbers, variables;
 };
 
-static void port_text_add(struct port_text *t, const char *text)
+static void port_text_add(struct host_port_text *t, const char *text)
 {
 	strbuf_addstr(&t->numbers, text);
 	strbuf_addstr(&t->variables, text);
 }
 
 static void port_text_put(struct replacing *x, struct ynode *to, const char *key,
-			  struct port_text *t)
+			  struct host_port_text *t)
 {
 	ynode_set_written(replacing_put_text(x, to, key, "%s", strbuf_text(&t->numbers)),
 			  strbuf_text(&t->variables));
@@ -235,12 +236,12 @@ struct new_node {
 
 /* `also`: gets the port of this machine, too; or NULL. */
 static void publish_port(struct replacing *x, const struct new_node *n,
-			 const char *listener, int port, struct port_text *also)
+			 const char *listener, int port, struct host_port_text *also)
 {
 	struct port_reservations *claims = x->reader->compose->claims;
 	char *name = xasprintf("NODE%zu_%s_PORT", n->index + 1, listener);
 	char *inside = xasprintf(":%d", port);
-	struct port_text row = {0}, *texts[] = {&row, also};
+	struct host_port_text row = {0}, *texts[] = {&row, also};
 	int wanted, chosen;
 
 	do
@@ -263,7 +264,7 @@ static void publish_port(struct replacing *x, const struct new_node *n,
 }
 
 static void advertise_entrance(struct replacing *x, const struct new_node *n,
-			       const struct entrance *en, struct port_text *out)
+			       const struct entrance *en, struct host_port_text *out)
 {
 	const struct old_broker *b = &x->brokers[0];
 	const char *host = x->node_names.items[n->index];
@@ -285,7 +286,7 @@ static void put_advertised(struct replacing *x, const struct new_node *n,
 {
 	char *own = xasprintf("REPLICATION://%s:%d", x->node_names.items[n->index],
 			      REPLICATION_PORT);
-	struct port_text advertised = {0};
+	struct host_port_text advertised = {0};
 
 	port_text_add(&advertised, own);
 	for (size_t i = 0; i < x->n_entrances; i++)
@@ -375,7 +376,7 @@ static void put_node_networks(struct replacing *x, struct ynode *node, size_t in
 
 /* ---- the nodes ---- */
 
-static void add_node(struct replacing *x, struct new_node *n)
+static void add_new_node(struct replacing *x, struct new_node *n)
 {
 	const char *name = x->node_names.items[n->index];
 	struct ynode *node = replacing_put_new(x, x->tree, name, YNODE_MAP), *env;
@@ -405,5 +406,5 @@ void replace_add_nodes(struct replacing *x)
 			     "'replicas' is %d, and %d nodes cannot hold so many",
 			     x->plan->replicas, x->plan->nodes);
 	for (size_t i = 0; i < x->node_names.len; i++)
-		add_node(x, &(struct new_node){.index = i, .next_port = &next_port});
+		add_new_node(x, &(struct new_node){.index = i, .next_port = &next_port});
 }

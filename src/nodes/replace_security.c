@@ -33,7 +33,7 @@ static char *listener_prefix(const char *name)
 }
 
 /* What follows the prefix. In a variable, the underscore of a listener's name may have become a dot. NULL: another key. */
-static const char *key_of_listener(const char *key, const char *name)
+static const char *key_below_listener(const char *key, const char *name)
 {
 	char *prefix = listener_prefix(name);
 	size_t i = 0;
@@ -49,7 +49,7 @@ static const char *listener_setting(const struct old_broker *b,
 				    const struct old_listener *l, const char *key)
 {
 	for (size_t i = 0; i < b->settings.len; i++) {
-		const char *rest = key_of_listener(b->settings.items[i].key, l->name);
+		const char *rest = key_below_listener(b->settings.items[i].key, l->name);
 
 		if (rest && strcmp(rest, key) == 0)
 			return b->settings.items[i].value;
@@ -174,7 +174,7 @@ static void carry_secure_setting(struct replacing *x, struct ynode *env,
 		put_secure_setting(x, env, "", s->key, s);
 	for (size_t i = 1; i < x->n_entrances; i++) {
 		const struct entrance *en = &x->entrances[i];
-		const char *rest = key_of_listener(s->key, en->old->name);
+		const char *rest = key_below_listener(s->key, en->old->name);
 		char *inside = listener_prefix(en->name);
 		char *outside = listener_prefix(en->host_name);
 
@@ -239,6 +239,19 @@ static const char *mount_source(const struct compose *c, const struct mount_map 
 	return m->source;
 }
 
+/* Such a service may make the certificates. */
+static void await_maker_of_files(struct replacing *x, struct ynode *makers,
+				 const struct service *old, const struct dependency *d)
+{
+	if (ynode_get(ynode_get(x->reader->compose->doc.root, "services"), d->service))
+		replacing_put_text(x, replacing_put_new(x, makers, d->service, YNODE_MAP),
+				   "condition", "service_completed_successfully");
+	else if (!d->is_optional)
+		diags_report(x->reader->diags, CODE_COMPOSE_DANGLING, d->at,
+			     "service '%s' depends on '%s', which is not there",
+			     old->name, d->service);
+}
+
 static void carry_files(struct replacing *x, struct ynode *node, const struct ynode *env,
 			const struct service *old)
 {
@@ -251,17 +264,13 @@ static void carry_files(struct replacing *x, struct ynode *node, const struct yn
 				x, volumes, NULL, "%s:%s:ro",
 				mount_source(x->reader->compose, &old->spec.mounts[i]),
 				old->spec.mounts[i].target);
-	/* Such a service may make the certificates. */
+	if (volumes->len == 0)
+		return;
+	replacing_put(x, node, "volumes", volumes);
 	for (size_t i = 0; i < old->n_depends; i++)
 		if (old->depends[i].kind == DEPENDS_COMPLETED)
-			replacing_put_text(x,
-					   replacing_put_new(x, makers,
-							     old->depends[i].service,
-							     YNODE_MAP),
-					   "condition", "service_completed_successfully");
-	if (volumes->len)
-		replacing_put(x, node, "volumes", volumes);
-	if (volumes->len && makers->len)
+			await_maker_of_files(x, makers, old, &old->depends[i]);
+	if (makers->len)
 		replacing_put(x, node, "depends_on", makers);
 }
 

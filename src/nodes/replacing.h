@@ -40,6 +40,7 @@ struct replacing {
 	char *image;
 	struct entrance entrances[ENTRANCES_MAX];
 	size_t n_entrances;
+	int plain_host_port; /* an old one that leads to the plain entrance; 0: none */
 	struct ynode *tree; /* the new `services` */
 };
 

@@ -4,6 +4,7 @@
 #include "base/file.h"
 #include "base/secret.h"
 #include "compose/redact.h"
+#include "compose/write.h"
 #include "nodes/load.h"
 #include "yaml/tree.h"
 
@@ -37,6 +38,27 @@ static void copy_without_secrets(const char *text, size_t size)
 	free(path);
 }
 
+/* With other nodes in the place of its Kafka, it is a cluster that can be written, or has errors. */
+static void replace_its_kafka(const char *text, size_t size)
+{
+	struct replace_plan plan = {.nodes = 3};
+	struct compose_opts opts = {.replace = &plan};
+	struct diags d = DIAGS_INIT;
+	struct strbuf file = STRBUF_INIT;
+	struct compose *c = compose_parse("/nowhere/fuzz/compose.yaml", text, size, &opts,
+					  &d);
+
+	MUST(c || diags_count_errors(&d) > 0);
+	if (c) {
+		look_at(c);
+		compose_write(c, "fuzz", size % 2, &file);
+		MUST(file.len > 0);
+	}
+	compose_free(c);
+	strbuf_release(&file);
+	diags_release(&d);
+}
+
 /* The length says whether the project's name and an image are given, so that real files are seeds as they are. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -58,6 +80,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		MUST(diags_count_errors(&d) > 0);
 	}
 	compose_free(c);
+	replace_its_kafka(text, size);
 	diags_text(&d, &said);
 	diags_release(&d);
 	strbuf_release(&said);

@@ -123,8 +123,8 @@ START_TEST(a_broker_with_zookeeper_becomes_an_address_of_three_nodes)
 	ck_assert(leads_from_host("kafka", 9092, 29092));
 	ck_assert_str_eq(
 		env("kafka2", "KAFKA_ADVERTISED_LISTENERS"),
-		"REPLICATION://kafka2:19092,PLAINTEXT://kafka2:9092,PLAINTEXT_HOST://127.0.0.1:29193");
-	ck_assert_int_eq(compose->topology.nodes[1].broker.port, 29193);
+		"REPLICATION://kafka2:19092,PLAINTEXT://kafka2:9092,PLAINTEXT_HOST://127.0.0.1:29403");
+	ck_assert_int_eq(compose->topology.nodes[1].broker.port, 29403);
 	ck_assert(NOTED(ADDRESS, "kafka:29092") && NOTED(ADDRESS, "localhost:9092"));
 	ck_assert(NOTED(REMOVED, "zookeeper") && !NOTED(PORT_LOST, NULL));
 }
@@ -135,17 +135,17 @@ START_TEST(each_of_several_brokers_leads_to_all_nodes)
 	replace(ZOOKEEPER
 		"  kafka1:\n"
 		"    image: confluentinc/cp-kafka\n"
-		"    ports: ['29191:29191']\n"
+		"    ports: ['29401:29401']\n"
 		"    environment:\n"
 		"      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181\n"
-		"      KAFKA_ADVERTISED_LISTENERS: A://kafka1:19091,B://localhost:29191\n"
+		"      KAFKA_ADVERTISED_LISTENERS: A://kafka1:19091,B://localhost:29401\n"
 		"  kafka2:\n"
 		"    image: confluentinc/cp-kafka\n"
 		"    environment:\n"
 		"      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181\n"
 		"      KAFKA_ADVERTISED_LISTENERS: A://kafka2:19092\n");
 	ck_assert_str_eq(compose->topology.nodes[0].name, "kafka-node1");
-	ck_assert_int_eq(compose->topology.nodes[0].broker.port, 29192);
+	ck_assert_int_eq(compose->topology.nodes[0].broker.port, 29402);
 	ck_assert(does("kafka1", "listen 19091 9092") &&
 		  does("kafka2", "listen 19092 9092"));
 	ck_assert(str_starts(service("kafka2")->spec.entrypoint.items[2],
@@ -382,6 +382,26 @@ START_TEST(a_set_up_service_that_needs_more_keeps_its_image)
 }
 END_TEST
 
+START_TEST(a_set_up_service_on_the_host_asks_the_published_port)
+{
+	replace(CONFLUENT
+		"  setup:\n    image: bitnami/kafka\n    network_mode: host\n"
+		"    command: kafka-topics.sh --zookeeper=localhost:2181 --create\n");
+	ck_assert_str_eq(service("setup")->spec.cmd.items[1],
+			 "--bootstrap-server=127.0.0.1:9092");
+	ck_assert_str_eq(env("setup", "TOOLS_BOOTSTRAP"), "127.0.0.1:9092");
+}
+END_TEST
+
+START_TEST(settings_in_the_dockerfile_of_a_broker_count)
+{
+	replace("services:\n  bus:\n    build:\n      dockerfile_inline: |\n        FROM base\n"
+		"        ENV KAFKA_LISTENERS=PLAINTEXT://bus:7000 KAFKA_NUM_PARTITIONS=8\n");
+	ck_assert(does("bus", "listen 7000 9092"));
+	ck_assert_str_eq(env("kafka1", "KAFKA_NUM_PARTITIONS"), "8");
+}
+END_TEST
+
 START_TEST(an_application_with_the_brokers_variables_is_no_broker)
 {
 	replace("x-all: &all {KAFKA_ZOOKEEPER_CONNECT: 'zookeeper:2181', KAFKA_BROKER_ID: 1,\n"
@@ -437,6 +457,7 @@ END_TEST
 static const struct {
 	const char *text, *words;
 } impossible[] = {
+	{"services:\n  a: {image: apache/kafka, profiles: [bus]}\n", "'--profile bus'"},
 	{SECURED("SASL_SSL", "      KAFKA_SASL_ENABLED_MECHANISMS: SCRAM-SHA-512\n"),
 	 "users of SCRAM"},
 	{"services:\n  a: {image: spotify/kafka}\n  b: {image: spotify/kafka}\n",
@@ -523,7 +544,7 @@ END_TEST
 
 static Suite *replace_suite(void)
 {
-	Suite *s = suite_create("replace");
+	Suite *s = suite_create("nodes/replace");
 	TCase *tc = tcase_create("replace");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);
@@ -549,6 +570,8 @@ static Suite *replace_suite(void)
 	tcase_add_test(
 		tc, a_set_up_service_gets_the_tools_of_the_nodes_under_their_old_names);
 	tcase_add_test(tc, a_set_up_service_that_needs_more_keeps_its_image);
+	tcase_add_test(tc, a_set_up_service_on_the_host_asks_the_published_port);
+	tcase_add_test(tc, settings_in_the_dockerfile_of_a_broker_count);
 	tcase_add_test(tc, an_application_with_the_brokers_variables_is_no_broker);
 	tcase_add_test(tc, logins_of_sasl_plain_are_carried_over);
 	tcase_add_test(tc, with_tls_the_nodes_are_reached_by_the_name_in_the_certificate);
