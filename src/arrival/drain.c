@@ -11,6 +11,7 @@ struct drain_stage {
 	uint64_t digest;
 	/* Why the last reading proves nothing; code 0: it does. */
 	struct err failure;
+	bool is_away;
 	size_t missing;
 };
 
@@ -68,13 +69,15 @@ static uint64_t drain_tally(const struct drain *d, struct drain_stage *s)
 	return digest;
 }
 
-/* Has anything changed? */
+/* Has anything changed? So it has if the stage is back: nothing could arrive while it was away. */
 static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 {
 	uint64_t before = s->digest;
+	bool was_away = s->is_away;
 
 	s->failure = (struct err){0};
-	if (stage_read(&s->reader, d->plan->drain_timeout_ns, &s->failure) < 0)
+	s->is_away = stage_read(&s->reader, d->plan->drain_timeout_ns, &s->failure) < 0;
+	if (s->is_away)
 		return false;
 	s->digest = drain_tally(d, s);
 	if (s->missing && stage_is_trimmed(&s->reader))
@@ -82,7 +85,7 @@ static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 			&s->failure, CODE_NOT_READ,
 			"its oldest records were deleted, and %zu ids are not in the others",
 			s->missing);
-	return s->digest != before;
+	return was_away || s->digest != before;
 }
 
 /* Only a reading that began after the quiet time shows that nothing changed in it. */

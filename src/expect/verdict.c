@@ -324,7 +324,7 @@ static void excuse_unserved(struct verdicts *v, const struct plan *plan)
 static struct caveat *arrivals_caveat(const struct findings *f)
 {
 	for (size_t i = 0; i < f->n_arrivals; i++)
-		if (f->arrivals[i].doubt.en && !f->arrivals[i].lost)
+		if (f->arrivals[i].doubt.en)
 			return caveat_new(f->arrivals[i].doubt_code,
 					  message_copy(&f->arrivals[i].doubt));
 	return NULL;

@@ -184,7 +184,7 @@ START_TEST(a_stage_without_any_id_proves_nothing)
 }
 END_TEST
 
-START_TEST(a_run_without_ids_does_not_pass_by_other_expectations)
+static void expect_nothing_of_ids(void)
 {
 	struct plan *p = &k.run.header.plan;
 
@@ -193,6 +193,24 @@ START_TEST(a_run_without_ids_does_not_pass_by_other_expectations)
 		p->expects[i].kind = xstrdup("controller_changes");
 	}
 	fake_healthy(&k, 1, 0);
+}
+
+START_TEST(a_loss_does_not_excuse_an_unread_stage)
+{
+	expect_nothing_of_ids();
+	request(1000, OUTCOME_ACKED, 1, 0);
+	request(2000, OUTCOME_ACKED, 0, 0);
+	stage_was_read(0, NULL, true);
+	stage_was_read(1, "exit code 1", true);
+	(void)judge();
+	ck_assert_int_eq(verdicts.overall, VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdicts.expect_result[0].code, CODE_STAGE_UNREAD);
+}
+END_TEST
+
+START_TEST(a_run_without_ids_does_not_pass_by_other_expectations)
+{
+	expect_nothing_of_ids();
 	request(1000, OUTCOME_ACKED, 0, 0);
 	(void)judge_drained();
 	assert_inconclusive(CODE_NO_ID_ARRIVED, "no id of users is in topic orders");
@@ -276,6 +294,7 @@ static Suite *analyse_arrivals_suite(void)
 	tcase_add_test(tc, fewer_than_times_is_a_loss);
 	tcase_add_test(tc, a_stage_without_any_id_proves_nothing);
 	tcase_add_test(tc, a_run_without_ids_does_not_pass_by_other_expectations);
+	tcase_add_test(tc, a_loss_does_not_excuse_an_unread_stage);
 	tcase_add_test(tc, ids_may_wait_at_a_stage_that_cannot_be_read);
 	tcase_add_test(tc, a_loss_before_an_unread_stage_is_certain);
 	tcase_add_test(tc, what_still_arrives_is_not_lost);

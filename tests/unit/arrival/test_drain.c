@@ -167,6 +167,15 @@ START_TEST(a_missing_id_is_awaited_for_the_quiet_time)
 }
 END_TEST
 
+START_TEST(the_quiet_time_begins_anew_when_a_stage_is_back)
+{
+	plan->drain_quiet_ns = 4 * NS_PER_S;
+	drain_command("[ $n -lt 2 ] || [ $n -gt 3 ] || exit 1; echo " ID(0));
+	ck_assert(result.up && result.complete);
+	ck_assert_int_ge(result.late_ns, plan->drain_quiet_ns + 3 * NS_PER_S);
+}
+END_TEST
+
 START_TEST(an_application_that_goes_on_has_not_drained)
 {
 	plan->drain_quiet_ns = NS_PER_S / 2;
@@ -190,6 +199,7 @@ static Suite *arrival_drain_suite(void)
 	tcase_add_test(tc, a_record_counts_once_and_a_topic_is_read_on);
 	tcase_add_test(tc, the_wait_outlasts_errors_and_ends_soon_after_the_last_id);
 	tcase_add_test(tc, a_missing_id_is_awaited_for_the_quiet_time);
+	tcase_add_test(tc, the_quiet_time_begins_anew_when_a_stage_is_back);
 	tcase_add_test(tc, an_application_that_goes_on_has_not_drained);
 	suite_add_tcase(s, tc);
 	return s;
