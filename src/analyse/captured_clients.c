@@ -2,10 +2,6 @@
 #include "analyse/sort.h"
 #include "base/mem.h"
 
-#define FOR_EACH_NOTE(n, run)                                     \
-	for (const struct capture_note *(n) = (run)->files.notes; \
-	     (n) && (n) < (run)->files.notes + (run)->files.n_notes; (n)++)
-
 /* ---- connections and topics ---- */
 
 static void connection_read_version(struct seen_connection *s,
@@ -21,10 +17,37 @@ static void connection_read_version(struct seen_connection *s,
 		s->fetch = n->value;
 }
 
+static void connection_read_note(struct seen_connection *s, const struct capture_note *n)
+{
+	if (n->kind == NOTED_LEFT_OUT) {
+		s->is_left_out = true;
+	} else if (n->kind == NOTED_LIBRARY && n->name) {
+		s->library = n;
+	} else if (n->kind == NOTED_VERSION) {
+		connection_read_version(s, n);
+	} else if (n->kind == NOTED_UNREAD) {
+		s->is_unread = true;
+	} else if (n->kind == NOTED_CLOSED) {
+		s->closed_ns = n->at_ns;
+		s->last_request_ns = n->until_ns;
+		if (n->value == ENDED_BY_CLIENT || n->value == ENDED_BY_BROKER)
+			s->ended_by = (enum connection_end)n->value;
+	}
+}
+
+/* In a replaced cluster, the name of a former broker forwards the first requests of other clients. */
+static bool connection_is_forwarded(const struct captured_run *run,
+				    const struct seen_connection *s)
+{
+	return s->opened->service && s->produce < 0 && s->fetch < 0 && !s->is_unread &&
+	       replacement_has(&run->f->run->header.replacement, REPLACED_BROKER,
+			       s->opened->service);
+}
+
 static void captured_find_connections(struct captured_run *run)
 {
-	FOR_EACH_NOTE(n, run)
-	{
+	for (size_t i = 0; i < run->files.n_notes; i++) {
+		const struct capture_note *n = &run->files.notes[i];
 		struct seen_connection *s;
 
 		if (n->kind == NOTED_CONNECTION &&
@@ -38,21 +61,12 @@ static void captured_find_connections(struct captured_run *run)
 							 .produce = -1,
 							 .fetch = -1};
 		s = n->connection ? captured_connection(run, n->connection) : NULL;
-		if (!s)
-			continue;
-		s->is_left_out = s->is_left_out || n->kind == NOTED_LEFT_OUT;
-		if (n->kind == NOTED_LIBRARY && n->name) {
-			s->library = n;
-		} else if (n->kind == NOTED_VERSION) {
-			connection_read_version(s, n);
-		} else if (n->kind == NOTED_CLOSED) {
-			s->closed_ns = n->at_ns;
-			s->last_request_ns = n->until_ns;
-			s->ended_by = n->value == ENDED_BY_CLIENT   ? ENDED_BY_CLIENT
-				      : n->value == ENDED_BY_BROKER ? ENDED_BY_BROKER
-								    : ENDED_UNSEEN;
-		}
+		if (s)
+			connection_read_note(s, n);
 	}
+	for (size_t i = 0; i < run->n_connections; i++)
+		if (connection_is_forwarded(run, &run->connections[i]))
+			run->connections[i].is_left_out = true;
 }
 
 /* A topic that no Metadata response has named is "#" and its number, which no topic can be called. */
@@ -61,8 +75,9 @@ static void captured_find_topics(struct captured_run *run)
 	const char **names = xcalloc(CAPTURED_TOPICS_MAX, sizeof(*names));
 	struct text_list *all = &run->out->topics;
 
-	FOR_EACH_NOTE(n, run)
-	{
+	for (size_t at = 0; at < run->files.n_notes; at++) {
+		const struct capture_note *n = &run->files.notes[at];
+
 		if (n->kind != NOTED_TOPIC || n->topic < 1 ||
 		    n->topic > CAPTURED_TOPICS_MAX)
 			continue;
@@ -145,8 +160,9 @@ static void captured_find_coverage(struct captured_run *run)
 	struct capture_findings *out = run->out;
 	bool has_end = false, has_period = false;
 
-	FOR_EACH_NOTE(n, run)
-	{
+	for (size_t at = 0; at < run->files.n_notes; at++) {
+		const struct capture_note *n = &run->files.notes[at];
+
 		has_end = has_end || n->kind == NOTED_END;
 		has_period = has_period || n->kind == NOTED_PERIOD;
 		if (n->kind == NOTED_PERIOD)
@@ -258,8 +274,8 @@ static void client_read_note(struct captured_run *run, struct captured_client *c
 
 static void captured_read_notes(struct captured_run *run)
 {
-	FOR_EACH_NOTE(n, run)
-	{
+	for (size_t at = 0; at < run->files.n_notes; at++) {
+		const struct capture_note *n = &run->files.notes[at];
 		const struct seen_connection *s =
 			n->connection ? captured_connection(run, n->connection) : NULL;
 

@@ -6,6 +6,9 @@
 /* A record that was acknowledged this shortly before a fault is taken for its victim. */
 #define BEFORE_FAULT_NS (2 * NS_PER_S)
 
+/* Requests to several brokers that are this close may be of one call. */
+#define ONE_CALL_NS (100 * NS_PER_MS)
+
 /* ---- loading ---- */
 
 static int transaction_ends_compare(const void *left, const void *right)
@@ -56,6 +59,32 @@ static void batches_find_acknowledged(struct sends *sends,
 						     write_was_committed(w, ends, n));
 	}
 	free(ends);
+}
+
+/* kafkajs distributes all records of a call anew if one of its requests fails. The libraries that
+ * are known to repeat only the batch are left alone. */
+static void batches_mark_beside_failures(struct sends *sends,
+					 const struct capture_findings *out,
+					 bool is_backwards)
+{
+	const struct sent_batch **failed = xcalloc(out->n_clients + 1,
+						   sizeof(const struct sent_batch *));
+
+	for (size_t i = 0; i < sends->n_batches; i++) {
+		struct sent_batch *b =
+			&sends->batches[is_backwards ? sends->n_batches - 1 - i : i];
+		const struct captured_client *c = b->connection->client;
+		const struct sent_batch **last = &failed[c - out->clients];
+
+		if (c->family != FAMILY_KAFKAJS && c->family != FAMILY_UNKNOWN)
+			continue;
+		if (b->row.outcome != WRITE_ACKNOWLEDGED)
+			*last = b;
+		else if (*last &&
+			 llabs((*last)->row.sent_ns - b->row.sent_ns) <= ONE_CALL_NS)
+			b->row.flags |= WRITE_BESIDE_ERROR;
+	}
+	free(failed);
 }
 
 static bool is_within_span_most(int64_t v)
@@ -111,17 +140,22 @@ static int batches_compare(const void *left, const void *right)
 
 static void sends_load(struct sends *sends, struct captured_run *run)
 {
+	const struct observation_list *faults = &run->faults.of[SEEN_FAULT];
 	struct send *next;
 
 	batches_load(sends, run);
 	sort_nearly(sends->batches, sends->n_batches, sizeof(*sends->batches),
 		    batches_compare);
 	batches_find_acknowledged(sends, &run->files);
+	batches_mark_beside_failures(sends, run->out, false);
+	batches_mark_beside_failures(sends, run->out, true);
 	next = sends->all = xcalloc(sends->len + 1, sizeof(*sends->all));
 	for (size_t k = 0; k < sends->n_batches; k++) {
 		struct sent_batch *b = &sends->batches[k];
 
 		b->sends = next;
+		b->is_after_fault = faults->len &&
+				    b->row.sent_ns >= faults->at[0].from_ns;
 		for (uint64_t i = b->row.first_record;
 		     i < b->row.first_record + b->row.records; i++) {
 			struct captured_record row;

@@ -12,8 +12,8 @@
 enum {
 	/* how many earlier sends of equal content are tried for a later one */
 	CANDIDATES_TRIED = 64,
-	/* A client repeats its contents if more than one record in so many equals another one. */
-	EQUAL_ONE_IN = 100,
+	/* Equal records are usual for a client if more than one in so many equals another one. */
+	EQUAL_ONE_IN = 10,
 };
 
 /* No client gives up a request sooner. */
@@ -51,7 +51,8 @@ static bool send_may_be_repeated(const struct send *s, enum repeat_rule rule)
 	switch (rule) {
 	case REPEATS_UNHEARD:
 	case REPEATS_ANEW: return batch_is_unheard(s->batch);
-	case REPEATS_GIVEN_UP: return s->batch->is_acknowledged;
+	case REPEATS_GIVEN_UP:
+	case REPEATS_UNUSUAL: return s->batch->is_acknowledged;
 	case REPEATS_LATE:
 		return batch_may_be_late(s->batch) && s->batch->row.producer_id < 0;
 	case REPEATS_OTHER_CLIENT:
@@ -81,6 +82,7 @@ static bool batch_repeats(const struct sent_batch *first, const struct sent_batc
 	case REPEATS_LATE:
 		return (is_given_up && first->row.done_ns >= c->last_request_ns) ||
 		       is_overdue;
+	case REPEATS_UNUSUAL: return again->is_after_fault;
 	case REPEATS_OTHER_CLIENT: return c->client != again->connection->client;
 	case REPEAT_RULES: break;
 	}
@@ -205,6 +207,7 @@ struct habit {
 	const struct captured_client *client;
 	size_t topic;
 	uint64_t records, equals;
+	bool has_equals_before_faults;
 };
 
 struct habits {
@@ -218,8 +221,8 @@ static struct habit *habit_of(struct habits *all, const struct sent_batch *b)
 		if (all->at[i].client == b->connection->client &&
 		    all->at[i].topic == b->topic_index)
 			return &all->at[i];
-	*GROW(all->at, all->len) = (struct habit){b->connection->client, b->topic_index,
-						  0, 0};
+	*GROW(all->at, all->len) = (struct habit){.client = b->connection->client,
+						  .topic = b->topic_index};
 	return &all->at[all->len - 1];
 }
 
@@ -241,8 +244,9 @@ static void send_doubt_pair(struct send *s, bool are_equals_usual)
 		return;
 	s->again->is_repetition = false;
 	s->is_doubtful = true;
-	if (are_equals_usual && s->rule == REPEATS_GIVEN_UP &&
-	    !batch_may_be_late(s->batch))
+	if (are_equals_usual &&
+	    (s->rule == REPEATS_UNUSUAL ||
+	     (s->rule == REPEATS_GIVEN_UP && !batch_may_be_late(s->batch))))
 		s->again = NULL;
 }
 
@@ -253,31 +257,47 @@ static bool pair_may_be_certain(const struct send *s)
 		       : s->rule < REPEATS_LATE;
 }
 
-static void sends_doubt_pairs(const struct sends *sends, struct send_list *l,
-			      enum likeness likeness)
+static struct habits habits_find(const struct sends *sends, const struct send_list *l)
 {
 	struct habits habits = {0};
 	struct send_list group;
 
-	send_list_sort(l, likeness);
 	for (size_t i = 0; i < sends->n_batches; i++)
 		habit_of(&habits, &sends->batches[i])->records +=
 			sends->batches[i].row.records;
 	for (size_t i = 0; i < l->len; i += group.len) {
-		group = send_list_group(l, i);
-		habit_of(&habits, group.at[0]->batch)->equals += group_count_equals(
-			group);
-	}
-	for (size_t i = 0; i < l->len; i += group.len) {
-		const struct habit *h = habit_of(&habits, l->at[i]->batch);
+		struct habit *h = habit_of(&habits, l->at[i]->batch);
+		size_t equals;
 
 		group = send_list_group(l, i);
-		if (h->equals * EQUAL_ONE_IN <= h->records && !group_count_equals(group))
+		equals = group_count_equals(group);
+		h->equals += equals;
+		if (equals && !group.at[1]->batch->is_after_fault)
+			h->has_equals_before_faults = true;
+	}
+	return habits;
+}
+
+static void sends_doubt_pairs(const struct sends *sends, struct send_list *l,
+			      enum likeness likeness)
+{
+	struct habits habits;
+	struct send_list group;
+
+	send_list_sort(l, likeness);
+	habits = habits_find(sends, l);
+	for (size_t i = 0; i < l->len; i += group.len) {
+		const struct habit *h = habit_of(&habits, l->at[i]->batch);
+		bool are_usual = h->has_equals_before_faults ||
+				 h->equals * EQUAL_ONE_IN > h->records;
+
+		group = send_list_group(l, i);
+		if (!are_usual && !group_count_equals(group))
 			continue;
 		for (size_t k = 0; k < group.len; k++)
 			if (group.at[k]->again &&
 			    rule_likeness(group.at[k]->rule) == likeness)
-				send_doubt_pair(group.at[k], true);
+				send_doubt_pair(group.at[k], are_usual);
 	}
 	free(habits.at);
 }

@@ -19,7 +19,7 @@ struct seen_connection {
 	enum connection_end ended_by;
 	/* of its first request of each kind; -1: it had none */
 	int64_t api_versions, metadata, produce, fetch;
-	bool is_left_out;
+	bool is_left_out, is_unread;
 	/* NULL: it is left out */
 	struct captured_client *client;
 };

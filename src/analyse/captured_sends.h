@@ -17,6 +17,8 @@ struct sent_batch {
 	size_t topic_index;
 	/* by the broker, and in a transaction that was committed, if in any */
 	bool is_acknowledged;
+	/* it was sent after the first fault began */
+	bool is_after_fault;
 	struct send *sends;
 	/* NULL: its partition was not read back */
 	const struct capture_note *log;
@@ -42,6 +44,9 @@ enum repeat_rule {
 	REPEATS_ANEW,
 	/* acknowledged, but perhaps too late; never certain */
 	REPEATS_LATE,
+	/* Acknowledged, and sent again after the first fault by a client whose records differ
+	 * otherwise: it may repeat several writes because one has failed. Never certain. */
+	REPEATS_UNUSUAL,
 	/* no acknowledgement, and sent by another client; never certain */
 	REPEATS_OTHER_CLIENT,
 	REPEAT_RULES

@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "capture/decoder_parts.h"
 
+#include <assert.h>
 #include <sys/random.h>
 #include <unistd.h>
 
@@ -166,8 +167,9 @@ static void frame_decode(struct followed_connection *c, struct frame_reader *f,
 
 static bool client_id_is_own(const char *id)
 {
-	static const char *const own[] = {"kchaos", "kchaos-admin", "kchaos-ask",
-					  "kchaos-observer", "kchaos-ready"};
+	static const char *const own[] = {"kchaos",       "kchaos-admin",
+					  "kchaos-ask",   "kchaos-observer",
+					  "kchaos-ready", "kchaos-watch"};
 
 	for (size_t i = 0; i < ARRAY_LEN(own); i++)
 		if (strcmp(id, own[i]) == 0)
@@ -289,6 +291,7 @@ static void request_read_body(struct followed_connection *c, struct arrival *in)
 	struct frame_reader *f = &c->from_client;
 	struct exchange *x = c->arriving;
 
+	assert(x);
 	if (!frame_fill(c->decoder, f, in, f->left))
 		return;
 	c->arriving = NULL;

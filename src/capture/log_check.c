@@ -74,48 +74,45 @@ static bool log_check_may_continue(void *arg)
 
 /* `why`: it was not read completely; or NULL. */
 static void log_check_note(const struct checked_topic *c, const struct topic_scan *scan,
-			   char *why)
+			   int32_t partition, const char *why)
 {
-	char no_partition[] = "the partition does not exist";
+	struct capture_note note = {.kind = NOTED_LOG,
+				    .at_ns = clock_now(c->job->clock),
+				    .topic = c->topic->number,
+				    .partition = partition};
 
-	for (int32_t p = 0; (size_t)p < c->topic->n_partitions; p++) {
-		struct capture_note note = {.kind = NOTED_LOG,
-					    .at_ns = clock_now(c->job->clock),
-					    .topic = c->topic->number,
-					    .partition = p,
-					    .text = why};
-
-		if (!c->topic->partitions[p].is_written)
-			continue;
-		if (!why && p >= topic_scan_partitions(scan))
-			note.text = no_partition;
-		if (!note.text) {
-			note.value = topic_scan_start(scan, p);
-			note.count = topic_scan_end(scan, p);
-			note.other = c->first[p] >= 0 ? c->first[p] : note.count;
-		}
-		stream_capture_note(c->decoder->notes, &note);
+	if (why || partition >= topic_scan_partitions(scan)) {
+		note.text = xstrdup(why ? why : "the partition does not exist");
+	} else {
+		note.value = topic_scan_start(scan, partition);
+		note.count = topic_scan_end(scan, partition);
+		note.other = c->first[partition] >= 0 ? c->first[partition] : note.count;
 	}
+	stream_capture_note(c->decoder->notes, &note);
+	free(note.text);
 }
 
 static void log_check_topic(struct checked_topic *c)
 {
-	const struct topic_scan_job read = {log_check_on_record, log_check_may_continue,
-					    c, c->job->until_ns};
-	char no_name[] = "the capture has only its id";
-	struct topic_scan *scan;
+	const struct topic_scan_job read = {.record = log_check_on_record,
+					    .may_continue = log_check_may_continue,
+					    .arg = c,
+					    .until_ns = c->job->until_ns};
+	const char *why = "the capture has only its id";
+	struct topic_scan *scan = NULL;
 	struct err e = {0};
 
-	if (!c->topic->name) {
-		log_check_note(c, NULL, no_name);
-		return;
-	}
 	c->first = xcalloc(c->topic->n_partitions, sizeof(*c->first));
 	for (size_t i = 0; i < c->topic->n_partitions; i++)
 		c->first[i] = -1;
-	scan = topic_scan_new(c->job->cluster, c->job->clock, c->topic->name,
-			      c->topic->has_transactions);
-	log_check_note(c, scan, topic_scan_read(scan, &read, &e) < 0 ? e.msg : NULL);
+	if (c->topic->name) {
+		scan = topic_scan_new(c->job->cluster, c->job->clock, c->topic->name,
+				      c->topic->has_transactions);
+		why = topic_scan_read(scan, &read, &e) < 0 ? e.msg : NULL;
+	}
+	for (size_t i = 0; i < c->topic->n_partitions; i++)
+		if (c->topic->partitions[i].is_written)
+			log_check_note(c, scan, (int32_t)i, why);
 	topic_scan_free(scan);
 	free(c->first);
 }

@@ -96,9 +96,9 @@ static size_t bytes_of_partitions(const struct decoder *d)
 	return bytes;
 }
 
-static void check_analysis(char *dir, int64_t end_ns)
+static void check_analysis(int64_t end_ns)
 {
-	struct run run = {.dir = dir, .header.plan.capture = true};
+	struct run run = {.dir = xstrdup(kit_dir()), .header.plan.capture = true};
 	struct findings f = {.run = &run, .end_ns = end_ns};
 	struct err e = {0};
 
@@ -114,13 +114,14 @@ static void check_analysis(char *dir, int64_t end_ns)
 		MUST(!strchr(c->name.en, '\033'));
 	}
 	captured_clients_release(&f);
+	free(run.dir);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const char *const files[] = {CAPTURE_NOTES_FILE, CAPTURE_WRITES_FILE,
 					    CAPTURE_RECORDS_FILE, CAPTURE_STORED_FILE};
-	char *dir = xstrdup(kit_dir());
+	const char *dir = kit_dir();
 	char *folder = path_join(dir, "capture");
 	struct bytes input = {data, size};
 	struct err e = {0};
@@ -143,11 +144,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	decoder_finish(p.decoder, p.now_ns);
 	decoder_free(p.decoder);
 	MUST(record_close(record, &e) == 0);
-	check_analysis(dir, p.now_ns);
+	check_analysis(p.now_ns);
 	for (size_t i = 0; i < ARRAY_LEN(files); i++)
 		kit_remove(files[i]);
 	MUST(rmdir(folder) == 0);
 	free(folder);
-	free(dir);
 	return 0;
 }

@@ -250,6 +250,35 @@ START_TEST(an_acknowledgement_beside_an_error_may_be_ignored)
 }
 END_TEST
 
+/* kafkajs sends one call to two brokers. The second does not answer, or is not even reached. */
+START_TEST(an_acknowledged_record_may_be_sent_again_with_the_rest_of_its_call)
+{
+	struct kit_connection *c = kit_connect("kafkajs", 0),
+			      *other = kit_connect("kafkajs", 0);
+
+	kit_write(c, "0 1 2 3 4 5 6 7 8 9", 0, 1000);
+	kit_write(c, "a@1", 10, 21000);
+	if (_i)
+		kit_produce(other, "b@1", 21001);
+	kit_finish(other, TRAFFIC_BROKER, 21100);
+	kit_write(c, "a@2 b@2", 11, 22000);
+	kit_log(0, "0 1 2 3 4 5 6 7 8 9 a@1 a@2 b@2");
+	kit_expect(_i ? "12 0 1 pass fail" : "13 0 0 pass inconclusive");
+}
+END_TEST
+
+START_TEST(equal_events_before_the_first_fault_make_later_ones_usual)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "a b c d e f g h i j k l m n o p q r s t ping@1", 0, 1000);
+	kit_write(c, "ping@2", 21, 2000);
+	kit_write(c, "ping@3", 22, 40000);
+	kit_log(0, "a b c d e f g h i j k l m n o p q r s t ping@1 ping@2 ping@3");
+	kit_expect("23 0 0 pass pass");
+}
+END_TEST
+
 START_TEST(a_retry_while_the_first_try_still_waits_is_not_passed)
 {
 	struct kit_connection *c = kit_connect("p", 0);
@@ -423,6 +452,10 @@ static Suite *captured_records_suite(void)
 	tcase_add_test(tc, one_record_for_each_partition_is_no_retry);
 	tcase_add_test(tc, a_program_that_is_run_twice_proves_no_duplicate);
 	tcase_add_test(tc, an_acknowledgement_beside_an_error_may_be_ignored);
+	tcase_add_loop_test(
+		tc, an_acknowledged_record_may_be_sent_again_with_the_rest_of_its_call, 0,
+		2);
+	tcase_add_test(tc, equal_events_before_the_first_fault_make_later_ones_usual);
 	tcase_add_test(tc, a_retry_while_the_first_try_still_waits_is_not_passed);
 	tcase_add_test(tc, a_retry_by_another_client_is_not_passed);
 	tcase_add_test(tc, timestamps_of_the_broker_are_not_compared_with_the_clients);

@@ -12,15 +12,15 @@
 
 static const struct sample {
 	const char *file, *library, *group;
-	enum client_family family;
 	/* three of each codec that it was tried with */
 	uint64_t records;
+	enum client_family family;
 	int32_t session_timeout_ms;
 } samples[] = {
-	{"confluent", "confluent-kafka-python", "sample", FAMILY_LIBRDKAFKA, 15, -1},
-	{"kafka-python", "kafka-python", "sample2", FAMILY_KAFKA_PYTHON, 6, 12000},
-	{"kafkajs", "kafkajs", "sample3", FAMILY_KAFKAJS, 6, 12000},
-	{"java", "apache-kafka-java", "sample4", FAMILY_JAVA, 15, 12000},
+	{"confluent", "confluent-kafka-python", "sample", 15, FAMILY_LIBRDKAFKA, -1},
+	{"kafka-python", "kafka-python", "sample2", 6, FAMILY_KAFKA_PYTHON, 12000},
+	{"kafkajs", "kafkajs", "sample3", 6, FAMILY_KAFKAJS, 12000},
+	{"java", "apache-kafka-java", "sample4", 15, FAMILY_JAVA, 12000},
 };
 static const size_t pieces[] = {65536, 61, 1};
 
@@ -36,7 +36,7 @@ static void sample_play(const char *name, size_t piece)
 	ck_assert_msg(file_read(path, 1 << 20, &file, &e) == 0, "%s", e.msg);
 	r = wire_reader_of(file.buf, file.len);
 	for (int64_t at_ms = 1000; r.at < r.len; at_ms++) {
-		int step = wire_get_i8(&r);
+		int step = (uint8_t)wire_get_i8(&r);
 		size_t n = wire_get_u16(&r);
 		const uint8_t *bytes = wire_get_bytes(&r, n);
 
@@ -209,6 +209,7 @@ START_TEST(nodes_and_kchaos_are_left_out)
 	fetch_ask(kit_connect("any", 0), 2, 1);
 	fetch_nothing(kit_connect("broker-2-fetcher-0", 0), 0, 1, 2);
 	kit_write(kit_connect("kchaos", 0), "a", 0, 1);
+	fetch_nothing(kit_connect("kchaos-watch", 0), 0, 1, 2);
 	kit_write(kit_connect("kchaos-demo", 0), "a b", 1, 1);
 	live = decoder_live(captured.decoder);
 	ck_assert_uint_eq(live.n_clients, 1);
