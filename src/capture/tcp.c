@@ -54,19 +54,23 @@ static int64_t seq_after(uint32_t seq, uint32_t from)
 
 /* ---- reporting ---- */
 
+static void flow_identify(struct tcp_table *t, struct tcp_flow *f)
+{
+	struct traffic_connection c = {.port = f->ends.own_port,
+				       .peer_port = f->ends.peer_port,
+				       .is_start_seen = f->is_start_seen};
+
+	f->is_identified = true;
+	segment_peer_text(&f->ends, c.peer, sizeof(c.peer));
+	if (t->identify(t->arg, &c))
+		f->connection = t->sink.opened(t->sink.arg, &c, t->now_ns);
+}
+
 static bool flow_is_reported(struct tcp_table *t, struct tcp_flow *f)
 {
-	if (!f->is_identified) {
-		struct traffic_connection c = {.port = f->ends.own_port,
-					       .peer_port = f->ends.peer_port,
-					       .is_start_seen = f->is_start_seen};
-
-		f->is_identified = true;
-		segment_peer_text(&f->ends, c.peer, sizeof(c.peer));
-		if (t->identify(t->arg, &c))
-			f->connection = t->sink.opened(t->sink.arg, &c, t->now_ns);
-	}
-	return f->connection;
+	if (!f->is_identified)
+		flow_identify(t, f);
+	return f->connection != NULL;
 }
 
 /* Reports what is new in a segment that does not begin after `next`. */
@@ -183,8 +187,8 @@ static void flow_keep_early(struct tcp_table *t, struct tcp_half *h, uint32_t se
 	t->early_bytes += s->len;
 }
 
-static void flow_add_bytes(struct tcp_table *t, struct tcp_flow *f, enum traffic_side from,
-			   uint32_t seq, const struct segment *s)
+static void flow_add_bytes(struct tcp_table *t, struct tcp_flow *f,
+			   enum traffic_side from, uint32_t seq, const struct segment *s)
 {
 	struct tcp_half *h = &f->half[from];
 
@@ -220,7 +224,8 @@ static void flow_acknowledge(struct tcp_table *t, struct tcp_flow *f,
 	}
 	if (!h->has_next || h->is_finished)
 		return;
-	flow_skip_to(t, f, sender, h->has_fin && seq_after(ack, h->fin) > 0 ? h->fin : ack);
+	flow_skip_to(t, f, sender,
+		     h->has_fin && seq_after(ack, h->fin) > 0 ? h->fin : ack);
 	flow_finish_if_complete(t, f, sender);
 }
 
@@ -321,8 +326,8 @@ void tcp_table_add(struct tcp_table *t, const struct segment *s, int64_t at_ns)
 	flow_add(t, f, s);
 }
 
-struct tcp_table *tcp_table_new(const struct traffic_sink *sink, tcp_identify_fn *identify,
-				void *arg)
+struct tcp_table *tcp_table_new(const struct traffic_sink *sink,
+				tcp_identify_fn *identify, void *arg)
 {
 	struct tcp_table *t = xcalloc(1, sizeof(*t));
 

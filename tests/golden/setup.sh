@@ -17,14 +17,14 @@ lacking() {
 
 lacking 'check|rdkafka' Linux apt-get
 check "make run needs no test library, system librdkafka, npm or mmdebstrap" said 0 ''
-lacking 'jansson|openssl' Linux apt-get
-check "one line for apt" said 3 'packages: some are missing; run: sudo apt-get install -y --no-install-recommends libjansson-dev libssl-dev'
+lacking 'jansson|openssl|libpcap' Linux apt-get
+check "one line for apt" said 3 'packages: some are missing; run: sudo apt-get install -y --no-install-recommends libjansson-dev libpcap-dev libssl-dev'
 lacking 'jansson|openssl' Linux dnf
 check "one line for dnf" said 3 'packages: some are missing; run: sudo dnf install -y jansson-devel openssl-devel'
 there $packages helper
 check "a package that dnf lacks is not given to it" said 3 '*install -y shadow-utils # *: mmdebstrap'
 lacking 'rdkafka|openssl|libzstd' Darwin brew
-check "one line for Homebrew" said 3 'packages: some are missing; run: brew install librdkafka openssl@3'
+check "one line for Homebrew" said 3 'packages: some are missing; run: brew install librdkafka openssl@3 zstd'
 lacking openssl Linux
 check "all three for another package manager" said 3 "*apt-get*libssl-dev*dnf*openssl-devel*brew*openssl@3'"
 machine Linux apt-get mmdebstrap

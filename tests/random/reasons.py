@@ -156,6 +156,9 @@ class Claims:
             )
         return union(map(cut_off, self.brokers))
 
+    def responses_lost(self) -> Spans:
+        return union(self.cluster.under(("lose-responses",), node) for node in self.brokers)
+
     def dead_node_in_isr(self) -> Spans:
         return only_if(
             self.needs_isr, self.when(self.needed, self.with_dead_node) - self.proven(("all",))
@@ -352,6 +355,7 @@ CLAIMS: dict[str, Callable[[Claims], Spans]] = {
     "no quorum": Claims.no_quorum,
     "no leader": Claims.no_leader,
     "broker unreachable": Claims.broker_unreachable,
+    "responses lost": Claims.responses_lost,
     "dead node in the ISR": Claims.dead_node_in_isr,
     "leader cut off": Claims.replica_cut_off,
     "follower cut off": Claims.replica_cut_off,

@@ -234,8 +234,10 @@ END_TEST
 
 START_TEST(closed_connections_make_room_first_then_the_most_silent)
 {
-	for (port = 2; port < 2 + TCP_CONNECTIONS_MAX; port++)
+	for (int i = 0; i < TCP_CONNECTIONS_MAX; i++) {
+		port = (uint16_t)(2 + i);
 		client(ACK, 1, 1, "a");
+	}
 	port = 100;
 	client(RST, 2, 0, "");
 	port = 2;
