@@ -74,12 +74,13 @@ START_TEST(an_earlier_labelled_image_does_not_serve_the_capture)
 	ck_assert_str_eq(image, "sha256:built");
 	free(image);
 	canned_on("GET", "/images/kchaos/helper:2/json", 404, ABSENT);
-	canned_on("POST", "/images/create", 500, "{\"message\":\"no route\"}");
+	canned_on("POST", "/images/create", 200, "{}");
+	canned_on("POST", "/build", 500, "{\"message\":\"no space\"}");
 	image = helper_image_provide_current(docker_cluster_of(canned.cluster), en,
 					     &canned.err);
 	engine_close(en);
 	ck_assert_ptr_null(image);
-	ck_assert(canned_was_asked("POST /v1.41/images/create?fromImage=debian"));
+	ck_assert(canned_was_asked("POST /v1.41/build?t=kchaos/helper:2"));
 }
 END_TEST
 
