@@ -46,7 +46,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_actions(f);
 	find_exits(f);
 	find_programs(f);
-	find_stalls(f);
+	find_watches(f);
 	if (find_captured_clients(f, e) < 0) {
 		release_records(records, run->header.plan.n_workloads);
 		findings_release(f);
@@ -185,7 +185,7 @@ void findings_release(struct findings *f)
 	release_actions(f);
 	release_exits(f);
 	release_programs(f);
-	release_stalls(f);
+	release_watches(f);
 	partition_outages_release(&f->partition_outages);
 	cluster_design_release(&f->design);
 	free(f->phases);

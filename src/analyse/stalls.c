@@ -23,7 +23,7 @@ static int64_t stall_threshold_ns(const struct watch_finding *w)
 }
 
 /* A wait begins with the last progress, which can be up to a usual wait before its cause. */
-static int stall_find_action(const struct findings *f, const struct stall *s,
+static int stall_find_action(const struct findings *f, const struct watch_stall *s,
 			     int64_t threshold_ns)
 {
 	int found = -1;
@@ -51,7 +51,7 @@ static int span_compare_starts(const void *a, const void *b)
 
 static int stall_compare(const void *a, const void *b)
 {
-	const struct stall *x = a, *y = b;
+	const struct watch_stall *x = a, *y = b;
 	int order = span_compare_starts(&x->sure, &y->sure);
 
 	order = order ? order : span_compare_starts(&x->possible, &y->possible);
@@ -78,9 +78,9 @@ static void watch_join_unseen(struct watch_finding *w)
 	w->n_unseen = n;
 }
 
-static void watch_add_stall(struct watch_finding *w, const struct stall *wait)
+static void watch_add_stall(struct watch_finding *w, const struct watch_stall *wait)
 {
-	struct stall *last = w->n_stalls ? &w->stalls[w->n_stalls - 1] : NULL;
+	struct watch_stall *last = w->n_stalls ? &w->stalls[w->n_stalls - 1] : NULL;
 
 	if (!w->longest || span_ns(wait->sure) > span_ns(w->longest->sure))
 		w->longest = wait;
@@ -97,7 +97,7 @@ static void watch_add_stall(struct watch_finding *w, const struct stall *wait)
 
 /* ---- waits that the scenario itself explains ---- */
 
-static bool silence_is_finish(const struct findings *f, const struct stall *s)
+static bool silence_is_finish(const struct findings *f, const struct watch_stall *s)
 {
 	for (size_t i = 0; s->is_open && i < f->run->header.plan.n_programs; i++)
 		if (f->programs[i].finished_ns != NEVER &&
@@ -128,7 +128,7 @@ static void watch_excuse_waits(const struct findings *f, struct watch_finding *w
 	size_t n = 0;
 
 	for (size_t i = 0; w->is_measured && i < w->n_waits; i++) {
-		struct stall s = w->waits[i];
+		struct watch_stall s = w->waits[i];
 
 		if (stopped && s.is_open && s.sure.to_ns > stop_ns)
 			s.sure.to_ns = s.possible.to_ns = stop_ns;
@@ -184,7 +184,7 @@ static int watch_compare(const void *a, const void *b)
 					  : strcmp(x->name, y->name);
 }
 
-void find_stalls(struct findings *f)
+void find_watches(struct findings *f)
 {
 	const struct plan *plan = &f->run->header.plan;
 	size_t n = 0;
@@ -205,7 +205,7 @@ void find_stalls(struct findings *f)
 		watch_find_stalls(f, &f->watches[i]);
 }
 
-void release_stalls(struct findings *f)
+void release_watches(struct findings *f)
 {
 	for (size_t i = 0; i < f->n_watches; i++)
 		watch_release(&f->watches[i]);

@@ -17,7 +17,7 @@
  * It certainly covers `sure`, which may be empty, and at most `possible`. The two differ by the
  * interval of the queries, and by the time in which the brokers could not be asked.
  */
-struct stall {
+struct watch_stall {
 	struct span sure, possible;
 	/* It had not ended when the observation ended. */
 	bool is_open;
@@ -49,15 +49,15 @@ struct watch_finding {
 	int64_t records;
 
 	/* All of at least WAIT_KEPT_NS, also the usual ones between two commits. They may overlap. */
-	struct stall *waits;
+	struct watch_stall *waits;
 	size_t n_waits;
 	/* the longest wait that ended before the first action; -1: none was seen */
 	int64_t usual_ns;
 	/* The waits that are clearly longer than usual, joined where they overlap; by time. */
-	struct stall *stalls;
+	struct watch_stall *stalls;
 	size_t n_stalls;
 	/* Of those waits, the longest and the first that has not ended; NULL: none. */
-	const struct stall *longest, *unended;
+	const struct watch_stall *longest, *unended;
 	/* The brokers could be asked about it when the observation ended. */
 	bool is_seen_at_end;
 	/* when the brokers could not be asked about it, within the measurement; by time */
@@ -83,8 +83,8 @@ struct watch_finding {
 	struct text_list topics;
 };
 
-void find_stalls(struct findings *f);
-void release_stalls(struct findings *f);
+void find_watches(struct findings *f);
+void release_watches(struct findings *f);
 
 /* NULL: the brokers did not report it. */
 const struct watch_finding *findings_watch(const struct findings *f, const char *name,

@@ -82,10 +82,10 @@ static int64_t waits_earlier(int64_t a, int64_t b)
 static void subject_add_wait(const struct wait_replay *r, struct watch_finding *w,
 			     struct span begin, struct span end, bool is_open)
 {
-	struct stall s = {{waits_later(begin.to_ns, r->f->begin_ns), end.from_ns},
-			  {waits_later(begin.from_ns, r->f->begin_ns), end.to_ns},
-			  is_open,
-			  -1};
+	struct watch_stall s = {{waits_later(begin.to_ns, r->f->begin_ns), end.from_ns},
+				{waits_later(begin.from_ns, r->f->begin_ns), end.to_ns},
+				is_open,
+				-1};
 
 	s.sure.to_ns = waits_later(s.sure.from_ns, s.sure.to_ns);
 	if (span_ns(s.possible) >= WAIT_KEPT_NS)

@@ -92,7 +92,7 @@ static struct span span_cut(struct span s, int64_t from_ns, int64_t to_ns)
 	return s;
 }
 
-static int64_t span_ns(struct span s)
+static int64_t busy_span_ns(struct span s)
 {
 	return s.to_ns - s.from_ns;
 }
@@ -122,7 +122,7 @@ static int64_t node_starting_ns(const struct findings *f, struct span in)
 
 	for (size_t i = 0; i < f->n_node_spans; i++) {
 		const struct node_span *s = &f->node_spans[i];
-		int64_t ns = span_ns(span_cut(in, s->from_ns, s->to_ns));
+		int64_t ns = busy_span_ns(span_cut(in, s->from_ns, s->to_ns));
 
 		if (s->state == NODE_UNRESPONSIVE && ns > longest)
 			longest = ns;
@@ -148,7 +148,7 @@ static int64_t window_unexplained_ns(const struct findings *f, const struct wind
 
 	if (window_passed_by_itself(f, w))
 		return 0;
-	ns = span_ns(part) - window_slow_reasons_ns(w) - node_starting_ns(f, part) -
+	ns = busy_span_ns(part) - window_slow_reasons_ns(w) - node_starting_ns(f, part) -
 	     machine_stalled_ns(f, part.from_ns, part.to_ns);
 	return ns > 0 ? ns : 0;
 }
@@ -162,7 +162,7 @@ static bool busy_has_certain_outage(const struct evaluation *j, int64_t at_ns)
 			struct span all = window_middles(w);
 
 			if (span_has(all, at_ns) &&
-			    window_unexplained_ns(j->f, w, all) > span_ns(all) / 2)
+			    window_unexplained_ns(j->f, w, all) > busy_span_ns(all) / 2)
 				return true;
 		}
 	return false;
@@ -207,9 +207,9 @@ static int64_t window_certain_ns(const struct evaluation *j, const struct window
 {
 	struct span part = window_in_scope(j, w);
 
-	if (span_ns(part) == 0 ||
+	if (busy_span_ns(part) == 0 ||
 	    !machine_load_in(j->f, part.from_ns, part.to_ns).is_busy)
-		return span_ns(part);
+		return busy_span_ns(part);
 	return window_unexplained_ns(j->f, w, part);
 }
 
@@ -413,7 +413,7 @@ struct caveat *busy_partitions_caveat(const struct evaluation *j,
 		struct span out = {all->at[i].from_ns, all->at[i].to_ns};
 
 		if (all->at[i].state != state ||
-		    span_ns(span_cut(out, j->from_ns, j->to_ns)) <= within_ns)
+		    busy_span_ns(span_cut(out, j->from_ns, j->to_ns)) <= within_ns)
 			continue;
 		load = machine_load_in(j->f, out.from_ns, out.to_ns);
 		if (!load.is_busy || out.to_ns >= j->f->end_ns ||

@@ -97,7 +97,7 @@ static struct span scope_part(const struct evaluation *j, struct span s)
 
 struct scope_waits {
 	/* the one that is certainly the longest; NULL: none */
-	const struct stall *longest;
+	const struct watch_stall *longest;
 	struct span sure;
 	int64_t possible_ns;
 };

@@ -244,7 +244,7 @@ static void row_of_yours(struct timeline_row *r, const struct findings *f, size_
 	r->what = w->is_group ? MESSAGE_PLAIN(LANE_GROUP) : MESSAGE_PLAIN(LANE_TOPIC);
 	r->name = xstrdup(w->name);
 	for (size_t i = 0; i < w->n_stalls; i++) {
-		const struct stall *s = &w->stalls[i];
+		const struct watch_stall *s = &w->stalls[i];
 		struct message length = message_duration(span_ns(s->sure));
 
 		row_add_moving(r, f, w, (struct span){from_ns, s->sure.from_ns});

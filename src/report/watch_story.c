@@ -45,7 +45,7 @@ static int64_t watch_longest_wait_ns(const struct watch_finding *w)
 static struct message watch_progress(const struct findings *f,
 				     const struct watch_finding *w)
 {
-	const struct stall *told = w->unended ? w->unended : w->longest;
+	const struct watch_stall *told = w->unended ? w->unended : w->longest;
 
 	if (!w->is_measured)
 		return MESSAGE(WATCH_NO_COMMITS, watch_subject(w->name, w->is_group));
@@ -87,7 +87,7 @@ static void story_add_watch_details(struct sentences *all, const struct findings
 	struct message members = MESSAGE_NONE;
 
 	for (size_t i = 0; i < w->n_stalls && i < STALLS_LISTED; i++) {
-		const struct stall *s = &w->stalls[i];
+		const struct watch_stall *s = &w->stalls[i];
 		struct message m = MESSAGE(WATCH_STALL_FROM,
 					   message_duration(span_ns(s->sure)),
 					   message_at(s->sure.from_ns - f->begin_ns));

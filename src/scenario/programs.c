@@ -141,12 +141,6 @@ void scenario_watch_name(struct build *b, const struct ynode *at, const char *na
 
 static void read_watched_names(struct build *b, const struct ynode *list, bool is_group)
 {
-	if (ynode_is_scalar(list) && !ynode_is_null(list))
-		scenario_watch_name(b, list, list->text, is_group);
-	else if (list && !ynode_is_list(list))
-		diags_report(b->diags, CODE_WRONG_SHAPE, list,
-			     "this must be all or a list of names, not %s",
-			     ynode_kind_name(list));
 	if (!ynode_is_list(list) || !read_count(b, list, WATCHED_GROUPS_MAX, "names"))
 		return;
 	yaml_foreach (e, list) {
@@ -168,8 +162,11 @@ void read_watch(struct build *b, const struct ynode *root)
 	bool has_ids = false;
 
 	if (ynode_is_map(at)) {
-		if (read_fields(b, at, watch_fields, NULL, "'watch'", &p))
-			(void)read_some_of(b, at, at, "groups|topics", "'watch'");
+		if (read_fields(b, at, watch_fields, NULL, "'watch'", &p) &&
+		    !(ynode_get(at, "groups") && ynode_get(at, "groups")->len) &&
+		    !(ynode_get(at, "topics") && ynode_get(at, "topics")->len))
+			diags_report(b->diags, CODE_EMPTY, at,
+				     "'watch' needs names under 'groups' or 'topics'");
 		read_watched_names(b, ynode_get(at, "groups"), true);
 		read_watched_names(b, ynode_get(at, "topics"), false);
 	} else if (at && (!ynode_is_scalar(at) || strcmp(at->text, WATCHED_ALL) != 0)) {

@@ -246,8 +246,8 @@ const struct field program_fields[] = {
 };
 
 const struct field watch_fields[] = {
-	{"groups", FIELD_ANY, 0, NULL, NULL, "all, or a list of consumer groups"},
-	{"topics", FIELD_ANY, 0, NULL, NULL, "all, or a list of topics"},
+	{"groups", FIELD_LIST, 0, NULL, NULL, "names of consumer groups, or [all]"},
+	{"topics", FIELD_LIST, 0, NULL, NULL, "names of topics, or [all]"},
 	FIELD_END,
 };
 

@@ -39,14 +39,14 @@ json_t *programs_json(const void *context, const void *findings)
 		 : NULL;
 }
 
-#define STALL_AT(member) VALUE_AT(struct stall, member)
+#define STALL_AT(member) VALUE_AT(struct watch_stall, member)
 static const struct json_row stall_rows[] = {
 	{"from_ns", STALL_AT(sure.from_ns), "it certainly lasted from here"},
 	{"to_ns", STALL_AT(sure.to_ns), "to here"},
 	{"earliest_ns", STALL_AT(possible.from_ns), "it may have begun as early"},
 	{"latest_ns", STALL_AT(possible.to_ns), "and ended as late"},
 	{"open", STALL_AT(is_open), "it had not ended when the observation ended"},
-	{"action", VALUE_KNOWN(struct stall, action),
+	{"action", VALUE_KNOWN(struct watch_stall, action),
 	 "index in `actions` of the one that it began with"},
 	JSON_ROW_END,
 };

@@ -106,7 +106,7 @@ END_TEST
 static const char *const refused[][2] = {
 	{"", "the scenario needs 'workloads'"},
 	{"watch: some", "'watch' must be all"},
-	{"watch: {}", "'watch' needs 'groups' or 'topics'"},
+	{"watch: {}", "'watch' needs names under 'groups' or 'topics'"},
 	{"watch: {topics: [a/b]}", "a topic's name may contain"},
 	{"workloads: {w: {programm: x}}", "did you mean 'program'"},
 	{"workloads: {w: {program: ' '}}", "'program' is empty"},

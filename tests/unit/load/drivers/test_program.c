@@ -68,6 +68,7 @@ START_TEST(an_end_is_told_with_the_last_message)
 {
 	struct err e = {0};
 
+	secret_add("hunter2222", NULL);
 	add_program(
 		"test -f load.jsonl && echo \"to $KCHAOS_BOOTSTRAP\"; echo password=hunter2222 >&2; printf '  at main'; exit 3");
 	bench_start(&bench);
@@ -86,6 +87,7 @@ START_TEST(a_finished_program_runs_again_only_by_name)
 
 	add_program("echo once >>runs; test $(wc -l <runs) = 1 || echo again")
 		->is_finite = true;
+	bench_start(&bench);
 	bench_begin(&bench);
 	AWAIT(file_has("load.jsonl", "\"event\":\"program\""));
 	ck_assert_int_eq(load_check_programs(bench.load, &e), 0);
@@ -99,6 +101,7 @@ START_TEST(a_stop_waits_for_the_children_of_the_shell)
 {
 	add_program(
 		"sh -c 'trap \"sleep 0.3; echo flushed; exit\" TERM; echo up; while :; do sleep 0.05; done'; echo never");
+	bench_start(&bench);
 	bench_begin(&bench);
 	AWAIT(file_has(LOG, "up"));
 	change(CLIENT_PAUSED, "app-0");
@@ -114,6 +117,7 @@ END_TEST
 START_TEST(consumers_are_stopped_after_the_others)
 {
 	add_program("echo up; exec sleep 99")->program_role = PROGRAM_CONSUMER;
+	bench_start(&bench);
 	bench_begin(&bench);
 	AWAIT(file_has(LOG, "up"));
 	(void)load_drain(bench.load, 0);
