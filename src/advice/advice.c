@@ -58,6 +58,7 @@ static const struct advice_lookup {
 	{"latency", advise_on_outages, MSG_LOOK_AT_LOAD},
 	{"throughput", NULL, MSG_LOOK_AT_LOAD},
 	{"lag", advise_on_outages, MSG_LOOK_AT_LOAD},
+	{"stalled", NULL, MSG_LOOK_AT_PROGRAMS},
 	{"quorum", advise_on_quorum, MSG_LOOK_AT_CONTROLLERS},
 	{"controller_changes", NULL, MSG_LOOK_AT_CONTROLLERS},
 	{"stale_controller", NULL, MSG_LOOK_AT_CONTROLLERS},
@@ -176,8 +177,9 @@ void next_steps_release(struct next_steps *all)
 static const struct advice_lookup *advice_lookup_of(const struct expect_plan *x)
 {
 	const struct advice_lookup *l = advice_lookups;
+	const char *kind = params_get(&x->params, "group") ? "stalled" : x->kind;
 
-	while (l->expectation && strcmp(l->expectation, x->kind) != 0)
+	while (l->expectation && strcmp(l->expectation, kind) != 0)
 		l++;
 	return l;
 }

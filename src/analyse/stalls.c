@@ -232,6 +232,29 @@ int64_t watch_lag_within(const struct watch_finding *w, struct span s)
 	return most;
 }
 
+bool watch_is_unseen_within(const struct watch_finding *w, struct span s)
+{
+	for (size_t i = 0; i < w->n_unseen; i++)
+		if (w->unseen[i].from_ns <= s.to_ns && w->unseen[i].to_ns >= s.from_ns)
+			return true;
+	return false;
+}
+
+struct span watch_stall_within(const struct watch_finding *w, struct span s)
+{
+	struct span longest = {0};
+
+	for (size_t i = 0; i < w->n_stalls; i++) {
+		struct span part = w->stalls[i].sure;
+
+		part.from_ns = part.from_ns > s.from_ns ? part.from_ns : s.from_ns;
+		part.to_ns = part.to_ns < s.to_ns ? part.to_ns : s.to_ns;
+		if (span_ns(part) >= WAIT_KEPT_NS && span_ns(part) > span_ns(longest))
+			longest = part;
+	}
+	return longest;
+}
+
 bool findings_watch_is_partial(const struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;

@@ -93,6 +93,10 @@ const struct watch_finding *findings_watch(const struct findings *f, const char 
 /* The greatest lag within `s`, including the one that it began with. */
 int64_t watch_lag_within(const struct watch_finding *w, struct span s);
 
+/* The longest part of a stall within `s`; empty: none. */
+struct span watch_stall_within(const struct watch_finding *w, struct span s);
+bool watch_is_unseen_within(const struct watch_finding *w, struct span s);
+
 /* Were there more groups or partitions than can be watched? */
 bool findings_watch_is_partial(const struct findings *f);
 

@@ -198,14 +198,6 @@ static bool group_lag_is_at_end(const struct evaluation *j)
 	return strcmp(params_text(&j->x->params, "at", "any"), "end") == 0;
 }
 
-static bool watch_is_unseen_within(const struct watch_finding *w, struct span s)
-{
-	for (size_t i = 0; i < w->n_unseen; i++)
-		if (w->unseen[i].from_ns <= s.to_ns && w->unseen[i].to_ns >= s.from_ns)
-			return true;
-	return false;
-}
-
 static struct caveat *drained_caveat(const struct watch_finding *w, bool is_exceeded)
 {
 	if (w->stopped_program)

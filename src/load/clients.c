@@ -160,6 +160,20 @@ int load_check_programs(const struct load *l, struct err *e)
 	return 0;
 }
 
+static bool program_is_alive(const struct client *c)
+{
+	return !client_has_ended(c) && !atomic_load(&c->has_died);
+}
+
+bool load_runs_program_without_role(const struct load *l)
+{
+	for (size_t i = l->len; i < l->len + l->n_programs; i++)
+		if (l->running[i].plan->program_role == PROGRAM_ROLE_UNKNOWN &&
+		    program_is_alive(l->running[i].clients[0]))
+			return true;
+	return false;
+}
+
 void load_stop_programs(struct load *l, bool consumers)
 {
 	struct client_refs refs = {0};
@@ -172,7 +186,7 @@ void load_stop_programs(struct load *l, bool consumers)
 		struct client *c = l->running[i].clients[0];
 
 		if ((c->plan->program_role == PROGRAM_CONSUMER) == consumers &&
-		    !client_has_ended(c) && !atomic_load(&c->has_died))
+		    program_is_alive(c))
 			*GROW(refs.at, refs.len) = c;
 	}
 	(void)clients_switch(l, &refs, CLIENT_STOPPED, &done, &at_ns, &ignored);

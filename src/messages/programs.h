@@ -7,12 +7,16 @@
 	X(WATCH_HEADING, "Your programs, groups and topics", "Ваши программы, группы и топики") \
 	X(WATCH_GROUP, "group {0}", "группа {0}") \
 	X(WATCH_TOPIC, "topic {0}", "топик {0}") \
-	X(WATCH_EACH_GROUP, "any group", "любая группа") \
-	X(WATCH_EACH_TOPIC, "any topic", "любой топик") \
-	X(WATCH_GROUP_STALL, "{0} stood still for {1} from {2}", "{0} стояла {1} с {2}") \
-	X(WATCH_TOPIC_STALL, "{0} got no records for {1} from {2}", "{0} не получал записей {1} с {2}") \
-	X(WATCH_STALL_FROM, "{0} from {1}", "{0} с {1}") \
+	X(WATCH_EACH_GROUP, "each group", "каждая группа") \
+	X(WATCH_EACH_TOPIC, "each topic", "каждый топик") \
+	X(WATCH_GROUP_STALL, "{0} stood still for {1} from {2}", "{0} стояла {1}, начиная с {2}") \
+	X(WATCH_TOPIC_STALL, "{0} got no records for {1} from {2}", "{0} не получал записей {1}, начиная с {2}") \
+	X(WATCH_STALL_FROM, "{0} from {1}", "{0}, начиная с {1}") \
 	X(WATCH_LAG_UP_TO, "lag up to {0}", "отставание до {0}") \
+	X(WATCH_NEAREST_ACTION, "{0}; nearest action: {1}", "{0}; ближайшее действие: {1}") \
+	X(WATCH_NO_STALL, "{0} had no stall", "{0}: простоя не было") \
+	X(LOOK_AT_PROGRAMS, "`kchaos report` lists each stall with its action; your programs' output is in logs/ of the run directory", \
+	  "`kchaos report` перечисляет все простои и действия; вывод ваших программ — в logs/ каталога прогона") \
 	X(WATCH_GROUP_STEADY, "{0} stood still for at most {1}", "{0} стояла не дольше {1}") \
 	X(WATCH_TOPIC_STEADY, "{0} was without records for at most {1}", "{0} оставался без записей не дольше {1}") \
 	X(WATCH_GROUP_BACK, "{0}; it came back", "{0}; она возобновила работу") \
@@ -42,8 +46,8 @@
 	X(WATCH_MEMBERS, "its members: {0}", "её участники: {0}") \
 	X(WATCH_USUAL, "before the first fault: at most {0}", "до первого сбоя: не дольше {0}") \
 	X(WATCH_MORE, "{0} more {0:group or topic|groups and topics}", "ещё групп и топиков: {0}") \
-	X(EXPECT_STALLED, "{0} stands still for {1}", "{0}, простой: {1}") \
-	X(EXPECT_GROUP_LAG, "{0} is at most {1} {1:record|records} behind", "{0} отстаёт не более чем на {1} {1:запись|записи|записей}") \
+	X(EXPECT_STALLED, "longest wait of {0} {1}", "{0}, самый долгий простой: {1}") \
+	X(EXPECT_GROUP_LAG, "{0} at most {1} {1:record|records} behind", "{0} отстаёт не более чем на {1} {1:запись|записи|записей}") \
 	X(EXPECT_GROUP_LAG_END, "{0} at the end", "{0} в конце") \
 	X(PROGRAM_RAN, "{0} did not exit by itself", "программа {0} сама не завершалась") \
 	X(PROGRAM_FINISHED, "{0} finished at {1}", "программа {0} закончила работу в {1}") \

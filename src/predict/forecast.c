@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "model/action_schedule.h"
+#include "model/watched.h"
 #include "predict/simulation.h"
 
 #include <assert.h>
@@ -9,8 +10,13 @@
 
 /* Before the first phase, sessions and heartbeats get out of step. */
 #define WARM_UP_NS (8 * NS_PER_S)
-/* `until: {written: ...}` depends on the machine. */
+/* `until: {written: ...}` depends on the machine, and `traffic` and `caught_up` on the application. */
 #define UNKNOWN_LENGTH_NS (20 * NS_PER_S)
+
+static bool until_has_no_rule(const struct until_plan *u)
+{
+	return strcmp(u->kind, "written") == 0 || watched_is_condition(u->kind);
+}
 
 /* ---- one simulation ---- */
 
@@ -57,7 +63,7 @@ static void play_planned(struct simulation *s, const struct phase_plan *p,
 		sim_run_until(s, begin_ns + p->for_ns);
 		return;
 	}
-	if (strcmp(u->kind, "written") == 0) {
+	if (until_has_no_rule(u)) {
 		sim_run_until(s, begin_ns + UNKNOWN_LENGTH_NS);
 		return;
 	}
@@ -147,7 +153,7 @@ static int64_t play_seen(struct simulation *s, const struct seen_phase *p,
 			label_seen_action(s, p, p->actions[i].plan);
 		play_seen_action(s, &p->actions[i], begin_ns, end_ns);
 	}
-	if (u->kind && strcmp(u->kind, "written") != 0)
+	if (u->kind && !until_has_no_rule(u))
 		return play_seen_condition(s, u, end_ns);
 	sim_run_until(s, end_ns);
 	return NEVER;

@@ -1,5 +1,6 @@
 /* forecast_text.c - a forecast on one screen. */
 #include "base/mem.h"
+#include "model/watched.h"
 #include "predict/forecast.h"
 
 #include <math.h>
@@ -165,9 +166,10 @@ static void phase_text(const struct forecast *f, size_t phase, const size_t *wor
 {
 	const struct expected_phase *p = &f->phases[phase];
 	int64_t least = p->length_ns.least, most = p->length_ns.most;
+	const char *until = f->in.plan->phases[phase].until.kind;
 	char length[32];
 
-	if (p->no_claim && f->in.plan->phases[phase].until.kind)
+	if (until && (p->no_claim || watched_is_condition(until)))
 		(void)snprintf(length, sizeof(length), "no claim");
 	else if (most - least < NS_PER_S)
 		(void)snprintf(length, sizeof(length), "%.0f s", ns_to_s(most));
@@ -271,7 +273,7 @@ static void clients_text(const struct plan *plan, struct strbuf *out)
 
 static void names_text(const struct forecast *f, bool lose, struct strbuf *out)
 {
-	bool is_unknown = false;
+	bool is_unknown = f->in.plan->n_programs > 0;
 	int n = 0;
 
 	for (size_t i = 0; i < f->in.plan->n_workloads; i++) {

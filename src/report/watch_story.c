@@ -93,8 +93,8 @@ static void story_add_watch_details(struct sentences *all, const struct findings
 					   message_at(s->sure.from_ns - f->begin_ns));
 
 		if (s->action >= 0)
-			message_append(&m, ": ",
-				       sentence_action_at(f, &f->actions[s->action]));
+			m = MESSAGE(WATCH_NEAREST_ACTION, m,
+				    sentence_action_at(f, &f->actions[s->action]));
 		sentences_add(all, SENTENCE_DETAIL, m);
 	}
 	if (w->usual_ns >= WAIT_KEPT_NS && f->n_actions)
@@ -176,6 +176,31 @@ struct sentences story_watches(const struct findings *f, bool details)
 	struct sentences all = {0};
 
 	story_add_watches(&all, f, details);
+	return all;
+}
+
+struct sentences story_watches_within(const struct findings *f, struct span s)
+{
+	struct sentences all = {0};
+
+	for (size_t i = 0; i < f->n_watches; i++) {
+		const struct watch_finding *w = &f->watches[i];
+		struct span stall = watch_stall_within(w, s);
+
+		if (!watch_is_shown(f, w))
+			continue;
+		if (span_ns(stall))
+			sentences_add(&all, SENTENCE_BAD,
+				      watch_stall_message(f, w, stall));
+		else if (!w->is_measured || watch_is_unseen_within(w, s))
+			sentences_add(&all, 0,
+				      MESSAGE(WATCH_PARTLY_SEEN,
+					      watch_subject(w->name, w->is_group)));
+		else
+			sentences_add(&all, 0,
+				      MESSAGE(WATCH_NO_STALL,
+					      watch_subject(w->name, w->is_group)));
+	}
 	return all;
 }
 

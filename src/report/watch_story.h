@@ -15,6 +15,8 @@ struct message sentence_watch(const struct findings *f, const struct watch_findi
 /* Each program, group and topic; with `details` also each stall with its action, and the members. */
 struct sentences story_watches(const struct findings *f, bool details);
 void story_add_watches(struct sentences *all, const struct findings *f, bool details);
+/* Each group and topic within a part of the measurement. */
+struct sentences story_watches_within(const struct findings *f, struct span s);
 /* Only what a reader of the verdict must know. */
 struct sentences story_watch_troubles(const struct findings *f);
 

@@ -193,20 +193,11 @@ static void stop_consumers_thread(void *arg)
 	load_stop_programs(((struct running_scenario *)arg)->load, true);
 }
 
-static bool plan_has_program_without_role(const struct plan *p)
-{
-	for (size_t i = 0; i < p->n_programs; i++)
-		if (p->programs[i].program_role == PROGRAM_ROLE_UNKNOWN &&
-		    !program_is_service(&p->programs[i]))
-			return true;
-	return false;
-}
-
 int running_drain_programs(struct running_scenario *r, struct err *e)
 {
 	if (!r->offsets && !r->plan->n_programs)
 		return 0;
-	if (plan_has_program_without_role(r->plan) && running_await_groups(r, e) < 0)
+	if (load_runs_program_without_role(r->load) && running_await_groups(r, e) < 0)
 		return -1;
 	if (r->plan->n_programs)
 		running_stage(r, "stopping the programs that write");

@@ -146,9 +146,9 @@ static void program_end(struct client *c, struct client_effect *effect)
 		effect->at_ns = control_now(c->control);
 	} else if (effect->state == CLIENT_STOPPED) {
 		effect->state = CLIENT_KILLED;
-		strbuf_addstr(&effect->text, PROGRAM_IGNORED_STOP ", ");
+		strbuf_addstr(&effect->text, PROGRAM_IGNORED_STOP);
 	}
-	strbuf_addf(&effect->text, "exit code %d", program_remove(c->data));
+	(void)program_remove(c->data); /* the exit code is that of the shell */
 }
 
 static int program_change(struct client *c, struct client_effect *effect, struct err *e)

@@ -2,6 +2,7 @@
 #include "report/compare/parts.h"
 
 #include "analyse/arrivals.h"
+#include "analyse/stalls.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/compare/interval.h"
@@ -170,10 +171,34 @@ static struct value waited(const struct metric_scope *s)
 	return value_exactly(share, xasprintf("%.0f %% of the time", 100 * share), NULL);
 }
 
+/* Of groups, or with `of` 0 of topics. A program that drops records stands still less, so less is not better. */
+static struct value longest_stall(const struct metric_scope *s)
+{
+	const struct findings *f = findings_of(s);
+	const char *caveat = scope_caveat(s);
+	int64_t longest_ns = -1;
+
+	for (size_t i = 0; i < f->n_watches; i++) {
+		const struct watch_finding *w = &f->watches[i];
+		int64_t ns = span_ns(watch_stall_within(w, scope_span(s)));
+
+		if (!w->is_active || w->is_group != (s->of != 0))
+			continue;
+		if (!w->is_measured || watch_is_unseen_within(w, scope_span(s)))
+			caveat = "not observed";
+		longest_ns = ns > longest_ns ? ns : longest_ns;
+	}
+	return longest_ns < 0 ? value_none
+			      : value_of_length(longest_ns, longest_ns ? NS_PER_S / 2 : 0,
+						caveat);
+}
+
 const struct metric phase_metrics[] = {
 	{"until its condition held", SENSE_LESS, recovery, 0},
 	{"changes of controller", SENSE_CHANCE, controller_changes, 0},
 	{"fail-over of the controller", SENSE_LESS, failover, 0},
+	{"longest stall of a topic", SENSE_NEITHER, longest_stall, 0},
+	{"longest stall of a group", SENSE_NEITHER, longest_stall, 1},
 	{"waited for a processor", SENSE_CHANCE, waited, 0},
 	{0},
 };

@@ -267,6 +267,32 @@ static void compare_draw_workload(const struct lanes *l, const struct workload_p
 	free(what);
 }
 
+/* Caller frees. */
+static char *your_row_label(const struct findings *f, size_t index)
+{
+	struct timeline_row r = timeline_row_make(f, ROW_YOURS, index);
+	char *label = timeline_row_label(&r, LANG_EN);
+
+	timeline_row_release(&r);
+	return label;
+}
+
+static void compare_draw_yours(const struct lanes *l, size_t index)
+{
+	char *what = your_row_label(&l->c->runs[0].f, index);
+
+	for (size_t i = 0; i < l->c->len; i++)
+		for (size_t k = 0; k < timeline_rows_count(&l->c->runs[i].f, ROW_YOURS);
+		     k++) {
+			char *other = your_row_label(&l->c->runs[i].f, k);
+
+			if (strcmp(what, other) == 0)
+				compare_draw_run_row(l, i, what, ROW_YOURS, (int)k);
+			free(other);
+		}
+	free(what);
+}
+
 static void compare_draw_topic(const struct lanes *l, const char *topic)
 {
 	char *what = xasprintf("minimum ISR %s", topic);
@@ -289,6 +315,8 @@ static void compare_draw_timelines(const struct lanes *l, size_t columns, int64_
 	compare_draw_rows(l, "phase start", ROW_PHASES);
 	for (size_t i = 0; i < plan->n_workloads; i++)
 		compare_draw_workload(l, &plan->workloads[i]);
+	for (size_t i = 0; i < timeline_rows_count(&l->c->runs[0].f, ROW_YOURS); i++)
+		compare_draw_yours(l, i);
 	compare_draw_rows(l, "active controller", ROW_CONTROLLER);
 	for (size_t i = 0; i < plan->n_topics; i++)
 		compare_draw_topic(l, plan->topics[i].name);
@@ -312,6 +340,7 @@ static void compare_timelines(const struct comparison *c, size_t width,
 
 	for (size_t i = 0; i < c->len; i++) {
 		legend_add(&legend, &c->runs[i].f, ROW_WORKLOAD);
+		legend_add(&legend, &c->runs[i].f, ROW_YOURS);
 		begin_lane(&l.lane[i], &c->runs[i].f, cell);
 		l.lead = l.lane[i].lead > l.lead ? l.lane[i].lead : l.lead;
 	}

@@ -1,5 +1,6 @@
 /* answer_outage.c - did the workloads go on? Those that went through the same share a sentence. */
 #include "report/document/answers.h"
+#include "report/watch_story.h"
 
 #include "analyse/partition_history.h"
 #include "analyse/spans.h"
@@ -409,6 +410,8 @@ void answer_outage(struct writer *w, const struct answer_query *q)
 		if (question_means(w, q, ANSWER_OUTAGE, i) &&
 		    !w->f->workloads[i].measurable && !w->f->workloads[i].perf)
 			w_say(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
+	if (question_means_all(w, q, ANSWER_OUTAGE))
+		w_say_all(w, story_watches_within(w->f, q->s));
 	free(all);
 }
 

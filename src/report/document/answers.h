@@ -36,6 +36,9 @@ bool question_means_topic(const struct writer *w, const struct answer_query *q,
 /* Are the records of captured clients meant? They are unless workloads are named. */
 bool question_means_capture(const struct writer *w, const struct answer_query *q);
 bool question_has_answer(const struct answer_query *q, enum answer_kind kind);
+/* Has it this answer without a name, which includes the user's groups and topics? */
+bool question_means_all(const struct writer *w, const struct answer_query *q,
+			enum answer_kind kind);
 
 /* Each is called once for all answers of its kind in a question. */
 typedef void answer_fn(struct writer *w, const struct answer_query *q);

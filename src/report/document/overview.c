@@ -2,6 +2,7 @@
 #include "report/document/sections.h"
 #include "report/replacement_story.h"
 #include "report/story.h"
+#include "report/watch_story.h"
 
 #include "base/mem.h"
 
@@ -246,6 +247,29 @@ static struct names workloads_in_state(struct writer *w, size_t phase,
 	return who;
 }
 
+static void phase_add_stalls(struct writer *w, size_t phase, struct names *all)
+{
+	const struct phase_finding *p = &w->f->phases[phase];
+	struct names who = {0};
+
+	for (size_t i = 0; i < w->f->n_watches; i++) {
+		const struct watch_finding *x = &w->f->watches[i];
+		int64_t ns = span_ns(
+			watch_stall_within(x, (struct span){p->begin_ns, p->end_ns}));
+
+		if (ns && x->is_active)
+			names_add(w, &who,
+				  w_keepf(w, "%s (%s)",
+					  w_take(w, watch_subject(x->name, x->is_group)),
+					  w_length(w, ns)));
+	}
+	if (who.len)
+		names_add(w, all,
+			  w_text(w, MSG_P_OF,
+				 VALUES(w_text(w, MSG_LANE_WATCH_STALLED, NULL),
+					w_names_with(w, &who, ", "))));
+}
+
 const char *phase_states_text(struct writer *w, size_t phase, bool with_served)
 {
 	struct names all = {0};
@@ -262,6 +286,7 @@ const char *phase_states_text(struct writer *w, size_t phase, bool with_served)
 					 VALUES(w_text(w, availability_name(state), NULL),
 						w_names_with(w, &who, ", "))));
 	}
+	phase_add_stalls(w, phase, &all);
 	if (all.len)
 		return w_names_with(w, &all, "; ");
 	return any_served ? w_text(w, MSG_S_ALL_SERVED, NULL) : "—";

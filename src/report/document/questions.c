@@ -97,6 +97,12 @@ bool question_means_capture(const struct writer *w, const struct answer_query *q
 	       question_names(w, q, ANSWER_RECONCILIATION, names_nothing, 0);
 }
 
+bool question_means_all(const struct writer *w, const struct answer_query *q,
+			enum answer_kind kind)
+{
+	return question_names(w, q, kind, names_nothing, 0);
+}
+
 bool question_has_answer(const struct answer_query *q, enum answer_kind kind)
 {
 	return question_names(NULL, q, kind, NULL, 0);

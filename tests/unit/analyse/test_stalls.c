@@ -347,7 +347,7 @@ START_TEST(a_consumer_that_was_stopped_too_early_is_not_blamed)
 {
 	traffic(6, 60.5, true);
 	traffic(60.5, 61, false);
-	program_event(61.5, "stopped; exit code 0", 0);
+	program_event(61.5, "stopped", 0);
 	analyse_with(PROGRAM_ROLE_UNKNOWN, false);
 	ck_assert_int_eq(verdict_of("stalled", "group", "all", 5), VERDICT_PASS);
 	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_INCONCLUSIVE);

@@ -105,12 +105,12 @@ START_TEST(a_stop_waits_for_the_children_of_the_shell)
 	bench_begin(&bench);
 	AWAIT(file_has(LOG, "up"));
 	change(CLIENT_PAUSED, "app-0");
-	change(CLIENT_STOPPED, "app-0 exit code 143");
-	ck_assert(file_has(LOG, "flushed") &&
-		  file_has("load.jsonl", "stopped; exit code"));
+	change(CLIENT_STOPPED, "app-0");
+	ck_assert(file_has(LOG, "flushed") && file_has("load.jsonl", "stopped"));
 	ck_assert(!file_has("load.jsonl", "\"event\":\"program\""));
 	change(CLIENT_RUNNING, "runs again");
-	change(CLIENT_KILLED, "exit code 137");
+	change(CLIENT_KILLED, "app-0");
+	ck_assert(file_has("load.jsonl", "killed"));
 }
 END_TEST
 
