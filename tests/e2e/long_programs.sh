@@ -49,9 +49,9 @@ name: programs
 cluster: {compose: compose.yaml}
 topics: {orders: {partitions: 1}}
 workloads:
-  producer: {program: python3 shop.py producer, role: producer}
-  worker: {program: python3 shop.py worker classic, role: consumer}
-  mailer: {program: python3 shop.py mailer consumer, role: consumer}
+  producer: {program: python3 WORK/shop.py producer, role: producer}
+  worker: {program: python3 WORK/shop.py worker classic, role: consumer}
+  mailer: {program: python3 WORK/shop.py mailer consumer, role: consumer}
   setup: {program: echo done, finite: true}
   ticker: {service: ticker, role: producer}
 phases:
@@ -59,7 +59,7 @@ phases:
   - {name: ready, until: {caught_up: worker}}
   - {name: steady, for: 4s}
   - name: clients
-    do: [pause-client: {workload: worker, for: 6s}, kill-client: {workload: ticker, for: 2s}, command: touch crash]
+    do: [pause-client: {workload: worker, for: 6s}, kill-client: {workload: ticker, for: 2s}, command: touch WORK/crash]
     for: 9s
     expect: [stalled: {group: worker, at_least: 4s}]
   - {name: leader, do: [kill: {node: leader of busiest partition, for: 15s}], for: 17s, expect: [stalled: {topic: orders, at_least: 4s}]}
@@ -72,10 +72,9 @@ expect:
   - stalled: {group: mailer, at_most: 20s}
   - exited: 0
 YAML
-sed -i "s|touch crash|touch $work/crash|" "$work/programs.yaml"
+sed -i "s|WORK|$work|" "$work/programs.yaml"
 
 run programs "$work/programs.yaml"
-[ -z "${KEEP_RUNS:-}" ] || cp -r "$work"/programs* "$KEEP_RUNS"
 names() { grep -qF "$2" "$1" || { sed 's/^/# /' "$1" | head -n 60 && false; }; }
 gives() { [ "$(field programs "$1")" = "$2" ] || { echo "# $(field programs "$1")" && false; }; }
 
@@ -96,5 +95,5 @@ for format in text html md; do
 	check "$format has the program's last lines" names "$work/report.$format" 'Traceback'
 done
 check "the password is written nowhere" test -z "$(grep -rl very-secret-word "$work/programs" "$work"/report.*)"
-check "no program is left" test -z "$(pgrep -f 'shop.py (producer|worker|mailer)')"
+check "no program is left" test -z "$(pgrep -f "$work/shop.py")"
 check "nothing of the cluster is left" nothing_left
