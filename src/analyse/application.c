@@ -108,18 +108,6 @@ void application_add_unseen(struct application *a, struct message what)
 	*GROW(a->unseen, a->n_unseen) = what;
 }
 
-static bool texts_are_same(const char *a, const char *b)
-{
-	return a && b ? strcmp(a, b) == 0 : a == b;
-}
-
-bool clients_share_origin(const struct captured_client *a,
-			  const struct captured_client *b)
-{
-	return texts_are_same(a->service, b->service) &&
-	       texts_are_same(a->address, b->address);
-}
-
 /* The capture cannot tell several programs on this machine apart. */
 static const char *plan_only_program(const struct plan *plan)
 {

@@ -35,7 +35,7 @@ const char *problem_expectation(enum problem_kind kind);
 
 struct client_problem {
 	enum problem_kind kind;
-	/* Its settings allow it, but it did not happen. */
+	/* Its settings allow it, but it did not happen, or a later stage of the ids has undone it. */
 	bool is_risk;
 	/* records or ids; 0: it is not about them */
 	uint64_t count;
@@ -74,6 +74,10 @@ struct application {
 void find_application(struct findings *f);
 void application_release(struct findings *f);
 
+/* Its duplicates in topics beyond which ids are followed. Only the last stage counts them. */
+uint64_t client_duplicates_on_the_way(const struct findings *f,
+				      const struct captured_client *c);
+
 /* Has a client a problem that makes an expectation of this kind fail? */
 bool application_explains(const struct findings *f, const struct expect_plan *x);
 
@@ -94,9 +98,6 @@ struct client_problem *client_add_problem(struct application_client *c,
 					  struct message text);
 /* Takes `what`; a repetition is left out. */
 void application_add_unseen(struct application *a, struct message what);
-/* Do they run in the same service, or both on this machine? */
-bool clients_share_origin(const struct captured_client *a,
-			  const struct captured_client *b);
 
 void find_client_returns(const struct findings *f, struct application *a);
 void find_record_problems(const struct findings *f, struct application *a);

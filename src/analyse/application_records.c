@@ -29,18 +29,54 @@ static void client_judge_losses(struct application_client *c)
 			->is_risk = true;
 }
 
-static void client_add_duplicates(struct application_client *c, uint64_t n)
+static struct client_problem *client_add_duplicates(struct application_client *c,
+						    uint64_t n)
 {
 	if (c->seen->is_idempotent)
-		client_add_problem(c, PROBLEM_RESENT, n,
-				   MESSAGE(APP_RESENT, message_number(n)));
-	else
-		client_add_problem(c, PROBLEM_RETRIES, n,
-				   MESSAGE(APP_RETRIES, message_number(n)));
+		return client_add_problem(c, PROBLEM_RESENT, n,
+					  MESSAGE(APP_RESENT, message_number(n)));
+	return client_add_problem(c, PROBLEM_RETRIES, n,
+				  MESSAGE(APP_RETRIES, message_number(n)));
+}
+
+/* Ids are followed beyond it, and the stages after it decide. */
+static bool topic_is_on_the_way(const struct plan *plan, const char *topic)
+{
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		const struct workload_plan *w = &plan->workloads[i];
+
+		for (size_t s = 0; s + 1 < w->n_arrives; s++)
+			if (w->arrives[s].kind == STAGE_TOPIC &&
+			    strcmp(w->arrives[s].target, topic) == 0)
+				return true;
+	}
+	return false;
+}
+
+uint64_t client_duplicates_on_the_way(const struct findings *f,
+				      const struct captured_client *c)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; !c->is_own && i < c->n_damages; i++)
+		if (c->damages[i].kind == DAMAGE_DUPLICATED &&
+		    topic_is_on_the_way(&f->run->header.plan, c->damages[i].topic))
+			n += c->damages[i].records;
+	return n;
+}
+
+/* Has the last stage of some ids more of them than it should? */
+static bool ids_end_doubled(const struct findings *f)
+{
+	for (size_t i = 0; i < f->n_arrivals; i++)
+		if (f->arrivals[i].duplicated)
+			return true;
+	return false;
 }
 
 /* After the ids, which may show duplicates that the capture cannot prove. */
-static void client_judge_duplicates(struct application_client *c)
+static void client_judge_duplicates(const struct findings *f,
+				    struct application_client *c)
 {
 	const struct captured_client *s = c->seen;
 
@@ -49,7 +85,9 @@ static void client_judge_duplicates(struct application_client *c)
 		    c->problems[i].kind == PROBLEM_RESENT)
 			return;
 	if (s->records.duplicated)
-		client_add_duplicates(c, s->records.duplicated);
+		client_add_duplicates(c, s->records.duplicated)->is_risk =
+			client_duplicates_on_the_way(f, s) == s->records.duplicated &&
+			!ids_end_doubled(f);
 	else if (!s->is_idempotent && s->acks != USED_ACKS_0)
 		client_add_problem(c, PROBLEM_RETRIES, 0, MESSAGE_PLAIN(APP_RETRIES_RISK))
 			->is_risk = true;
@@ -119,9 +157,19 @@ static struct application_client *topic_users_blamed(struct application *a,
 	return u->has_one_origin ? u->first : application_entry(a, message_text(topic));
 }
 
-static void ids_judge_writers(struct application *a, const struct workload_plan *w,
-			      const struct arrival_stage_finding *stage)
+/* If every id is there several times, that is the application's design, and no fault's doing. */
+static uint64_t stage_surplus(const struct workload_plan *w,
+			      const struct arrival_finding *ids, size_t s)
 {
+	return ids->stages[s].least_times > (uint32_t)w->arrives[s].times
+		       ? 0
+		       : ids->stages[s].duplicated;
+}
+
+static void ids_judge_writers(struct application *a, const struct workload_plan *w,
+			      const struct arrival_finding *ids)
+{
+	const struct arrival_stage_finding *stage = &ids->stages[0];
 	const char *topic = w->arrives[0].target;
 	struct topic_users u = topic_users_of(a, topic, true);
 	uint64_t explained =
@@ -129,8 +177,9 @@ static void ids_judge_writers(struct application *a, const struct workload_plan 
 
 	if (!u.first)
 		return;
-	if (stage->duplicated && !u.duplicated && u.has_one_origin)
-		client_add_duplicates(u.first, stage->duplicated);
+	if (stage_surplus(w, ids, 0) && !u.duplicated && u.has_one_origin)
+		client_add_duplicates(u.first, stage->duplicated)->is_risk =
+			!ids->duplicated;
 	if (u.are_acks_seen && stage->lost > explained)
 		client_add_problem(topic_users_blamed(a, &u, topic),
 				   PROBLEM_UNCHECKED_SEND, stage->lost - u.lost,
@@ -172,7 +221,7 @@ static void ids_judge_readers(const struct findings *f, struct application *a,
 		next = topic_users_of(a, w->arrives[s].target, true);
 	doubled += next.duplicated;
 	is_skipped = stage->lost && !next.lost && topic_is_committed(f, topic);
-	if (!u.first || (!is_skipped && stage->duplicated <= doubled))
+	if (!u.first || (!is_skipped && stage_surplus(w, ids, s) <= doubled))
 		return;
 	c = topic_users_blamed(a, &u, topic);
 	if (is_skipped)
@@ -180,7 +229,7 @@ static void ids_judge_readers(const struct findings *f, struct application *a,
 				   MESSAGE(APP_EARLY_COMMIT, message_number(stage->lost),
 					   arrival_stage_name(w, s - 1),
 					   arrival_stage_name(w, s)));
-	if (stage->duplicated > doubled)
+	if (stage_surplus(w, ids, s) > doubled)
 		client_add_problem(c, PROBLEM_REPROCESSED, stage->duplicated - doubled,
 				   MESSAGE(APP_REPROCESSED,
 					   message_number(stage->duplicated - doubled),
@@ -195,7 +244,7 @@ static void ids_judge(const struct findings *f, struct application *a,
 	size_t last = w->n_arrives - 1;
 
 	if (w->arrives[0].kind == STAGE_TOPIC)
-		ids_judge_writers(a, w, &ids->stages[0]);
+		ids_judge_writers(a, w, ids);
 	else if (ids->stages[0].lost)
 		application_add_unseen(a, MESSAGE_PLAIN(APP_UNSEEN_WHERE));
 	for (size_t s = 1; s <= last; s++)
@@ -218,6 +267,6 @@ void find_record_problems(const struct findings *f, struct application *a)
 		if (!c->seen || !c->seen->produces)
 			continue;
 		client_judge_losses(c);
-		client_judge_duplicates(c);
+		client_judge_duplicates(f, c);
 	}
 }

@@ -1,10 +1,8 @@
 /* application_returns.c - whether the application's clients came back, and if not, why. */
-#include "analyse/application.h"
+#include "analyse/application_times.h"
 
 #include "analyse/exits.h"
-#include "analyse/programs.h"
 #include "analyse/stalls.h"
-#include "model/action.h"
 
 #include <strings.h>
 
@@ -13,162 +11,9 @@
 /* A shorter silence at the end is none. */
 #define MOMENT_NS (5 * NS_PER_S)
 
-static int64_t ns_min(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
-
-static int64_t ns_max(int64_t a, int64_t b)
-{
-	return a > b ? a : b;
-}
-
 static struct message message_when(const struct findings *f, int64_t at_ns)
 {
 	return message_in_phase(f, message_at(at_ns - f->begin_ns), at_ns);
-}
-
-/* ---- the cluster ---- */
-
-/* Until when Kafka is whole from an instant on: that instant, if it is not. */
-static int64_t cluster_whole_until(const struct findings *f, int64_t at_ns)
-{
-	int64_t until = f->end_ns;
-
-	for (size_t i = 0; i < f->n_node_spans; i++)
-		if (f->node_spans[i].state != NODE_UP && f->node_spans[i].to_ns > at_ns)
-			until = ns_min(until, f->node_spans[i].from_ns);
-	for (size_t i = 0; i < f->n_actions; i++) {
-		const struct action_finding *a = &f->actions[i];
-		const struct action_type *type = action_type_find(a->kind);
-
-		if (type && type->lasts && a->nodes.len &&
-		    !is_aux_service(a->nodes.id[0]) && type->effect == ACTION_LEAVES_UP &&
-		    a->effective_ns != NEVER &&
-		    (a->undone_ns == NEVER || a->undone_ns > at_ns))
-			until = ns_min(until, a->effective_ns);
-	}
-	return ns_max(until, at_ns);
-}
-
-/* The longest stretch of `s` in which all nodes were up and no fault lasted. */
-static int64_t cluster_whole_ns(const struct findings *f, struct span s)
-{
-	int64_t longest = 0;
-
-	for (size_t i = 0; i < f->n_node_spans + f->n_actions; i++) {
-		int64_t from = i < f->n_node_spans
-				       ? f->node_spans[i].from_ns
-				       : f->actions[i - f->n_node_spans].undone_ns;
-
-		from = from == NEVER ? s.from_ns : ns_max(from, s.from_ns);
-		longest = ns_max(longest,
-				 ns_min(cluster_whole_until(f, from), s.to_ns) - from);
-	}
-	return longest;
-}
-
-/* The node's time without an answer that includes the instant; empty: it was up. */
-static struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns)
-{
-	size_t index = topology_index(&f->run->header.topology, node);
-	struct span away = {at_ns, f->end_ns};
-
-	for (size_t i = 0; i < f->n_node_spans; i++) {
-		const struct node_span *s = &f->node_spans[i];
-
-		if (s->node == index && s->state == NODE_UP && s->to_ns > at_ns)
-			away.to_ns = ns_min(away.to_ns, ns_max(s->from_ns, at_ns));
-	}
-	return away;
-}
-
-/* ---- the process of a client ---- */
-
-static const struct program_finding *client_program(const struct findings *f,
-						    const struct application_client *c)
-{
-	for (size_t i = 0; c->program && i < f->run->header.plan.n_programs; i++)
-		if (strcmp(f->programs[i].plan->name, c->program) == 0)
-			return &f->programs[i];
-	return NULL;
-}
-
-/* When kchaos next stopped, paused or started its process; the end of the phases if it did not. */
-static int64_t client_next_touched_ns(const struct findings *f,
-				      const struct application_client *c,
-				      int64_t after_ns)
-{
-	const struct program_finding *p = client_program(f, c);
-	int64_t next = f->end_ns;
-
-	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
-		if (ids_has(&f->actions[i].nodes, c->service) &&
-		    f->actions[i].requested_ns != NEVER &&
-		    f->actions[i].requested_ns > after_ns)
-			next = ns_min(next, f->actions[i].requested_ns);
-	for (size_t i = 1; p && i < p->n_spans; i++)
-		if (p->spans[i].from_ns > after_ns &&
-		    p->spans[i].state != PROGRAM_HAS_FINISHED &&
-		    p->spans[i].state != PROGRAM_HAS_EXITED)
-			next = ns_min(next, p->spans[i].from_ns);
-	return next;
-}
-
-/* When kchaos last started its process again; NEVER: it did not. */
-static int64_t client_restarted_ns(const struct findings *f,
-				   const struct application_client *c)
-{
-	const struct program_finding *p = client_program(f, c);
-	int64_t last = NEVER;
-
-	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
-		if (ids_has(&f->actions[i].nodes, c->service) && !f->actions[i].failed &&
-		    (strcmp(f->actions[i].kind, "start") == 0 ||
-		     strcmp(f->actions[i].kind, "restart") == 0))
-			last = f->actions[i].requested_ns;
-	for (size_t i = 1; p && i < p->n_spans; i++)
-		if (p->spans[i].state == PROGRAM_RUNS &&
-		    p->spans[i - 1].state != PROGRAM_IS_PAUSED)
-			last = p->spans[i].from_ns;
-	return last;
-}
-
-/* When its process first began, at the earliest. */
-static int64_t client_started_ns(const struct findings *f,
-				 const struct application_client *c)
-{
-	const struct program_finding *p = client_program(f, c);
-	const struct timeline *t = &f->run->timeline;
-	int64_t connected_ns = c->seen->connections[0].opened_ns, at = 0;
-
-	if (p && p->n_spans)
-		return p->spans[0].from_ns;
-	for (size_t i = 0; i < t->len && t->at[i].at_ns < connected_ns; i++)
-		if (t->at[i].kind == EVENT_ENGINE && t->at[i].node == c->service &&
-		    t->at[i].name && strcmp(t->at[i].name, "start") == 0)
-			at = t->at[i].at_ns;
-	return at;
-}
-
-static bool exit_is_of_client(const struct exit_finding *x,
-			      const struct application_client *c)
-{
-	if (x->program)
-		return c->program && strcmp(x->program, c->program) == 0;
-	return x->node == c->service;
-}
-
-/* Its first exit within `s`, or NULL. */
-static const struct exit_finding *client_exit_in(const struct findings *f,
-						 const struct application_client *c,
-						 struct span s)
-{
-	for (size_t i = 0; i < f->n_exits; i++)
-		if (exit_is_of_client(&f->exits[i], c) &&
-		    f->exits[i].at_ns >= s.from_ns && f->exits[i].at_ns <= s.to_ns)
-			return &f->exits[i];
-	return NULL;
 }
 
 static bool text_mentions(const char *text, const char *word)
@@ -223,7 +68,7 @@ static void client_note_still(struct application_client *c, struct span s)
 		c->still = s;
 }
 
-/* Its longest pause in which it waited for nothing: so rarely may it have work. */
+/* Its longest pause without a fault and without a request that waited: so rarely may it have work. */
 static int64_t client_idle_ns(const struct findings *f,
 			      const struct application_client *c)
 {
@@ -232,7 +77,7 @@ static int64_t client_idle_ns(const struct findings *f,
 	for (size_t i = 0; c->seen && i < c->seen->n_pauses; i++) {
 		const struct client_pause *p = &c->seen->pauses[i];
 
-		if (!p->is_open && !p->was_waiting &&
+		if (!p->is_open && !p->was_waiting && p->action < 0 &&
 		    p->to_ns < client_next_touched_ns(f, c, p->from_ns))
 			longest = ns_max(longest, p->to_ns - p->from_ns);
 	}
@@ -250,6 +95,14 @@ static int64_t client_patience_ns(const struct findings *f,
 	return ns;
 }
 
+static bool topics_are_covered(const struct text_list *old, const struct text_list *now)
+{
+	for (size_t i = 0; i < old->len; i++)
+		if (text_list_has(now, old->items[i]))
+			return true;
+	return old->len == 0;
+}
+
 /* An application may replace a client by one with another id. Returns when the first such one
  * connected; NEVER: none did. */
 static int64_t client_successor_ns(const struct application *a,
@@ -262,8 +115,9 @@ static int64_t client_successor_ns(const struct application *a,
 
 		if (s && s->n_connections && s->first_success_ns != NEVER &&
 		    s->connections[0].opened_ns > after_ns &&
-		    clients_share_origin(s, old) && s->produces >= old->produces &&
-		    s->fetches >= old->fetches)
+		    clients_share_origin(s, old) &&
+		    topics_are_covered(&old->topics_written, &s->topics_written) &&
+		    topics_are_covered(&old->topics_read, &s->topics_read))
 			first = ns_min(first, s->connections[0].opened_ns);
 	}
 	return first == INT64_MAX ? NEVER : first;
@@ -312,7 +166,7 @@ static void client_judge_silence(const struct findings *f, struct application_cl
 	else if (x && (x->started_ns == NEVER || x->started_ns >= s->span.to_ns))
 		c->comeback = COMEBACK_NO; /* the crash is its problem */
 	else if ((is_last ? span_ns(s->span) : whole_ns) <=
-		 ns_max(MOMENT_NS, 3 * client_idle_ns(f, c)))
+		 (s->group ? MOMENT_NS : ns_max(MOMENT_NS, 3 * client_idle_ns(f, c))))
 		return;
 	else if (!s->had_work)
 		client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
@@ -339,13 +193,17 @@ static void client_judge_pause(const struct findings *f, struct application_clie
 	int64_t to_ns = ns_min(s.span.to_ns, f->end_ns);
 
 	s.span.to_ns = ns_min(to_ns, touched_ns);
-	if (s.had_work)
+	/* Refused connections are not seen, so a client may wait without a trace. */
+	if (s.had_work || span_ns(s.span) > 2 * client_idle_ns(f, c))
 		client_note_still(c, s.span);
 	if (is_open || touched_ns < to_ns)
 		client_judge_silence(f, c, &s);
-	if (!is_open || restarted_ns == NEVER || restarted_ns < s.span.to_ns ||
-	    client_has_problem(c, PROBLEM_ONE_BOOTSTRAP))
+	if (!is_open || restarted_ns == NEVER || restarted_ns < s.span.to_ns)
 		return;
+	if (client_has_problem(c, PROBLEM_ONE_BOOTSTRAP)) {
+		c->comeback = COMEBACK_NO;
+		return;
+	}
 	s.span = (struct span){restarted_ns,
 			       client_next_touched_ns(f, c, restarted_ns + NS_PER_S)};
 	client_judge_silence(f, c, &s);
@@ -516,26 +374,35 @@ static bool client_met_faults(const struct findings *f,
 		seen->last_success_ns > f->actions[0].requested_ns - NS_PER_S);
 }
 
+static struct message message_unseen_start(const struct findings *f,
+					   const struct application_client *c)
+{
+	if (client_restarted_ns(f, c) == NEVER || f->run->header.replacement.nodes)
+		return MESSAGE_PLAIN(APP_UNSEEN_START);
+	return MESSAGE(APP_UNSEEN_START_OF, message_copy(&c->name));
+}
+
 static void application_judge_clients(const struct findings *f, struct application *a)
 {
 	for (size_t i = 0; i < a->n_clients; i++) {
 		struct application_client *c = &a->clients[i];
+		bool is_start_seen;
 
+		if (c->seen && c->seen->first_success_ns == NEVER && f->n_actions &&
+		    c->seen->last_request_ns > f->actions[0].requested_ns)
+			client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
+						    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
 		if (!client_met_faults(f, c->seen))
 			continue;
 		c->comeback = COMEBACK_YES;
-		if (!client_judge_bootstrap(f, a, c))
-			application_add_unseen(
-				a, client_restarted_ns(f, c) == NEVER ||
-						   f->run->header.replacement.nodes
-					   ? MESSAGE_PLAIN(APP_UNSEEN_START)
-					   : MESSAGE(APP_UNSEEN_START_OF,
-						     message_copy(&c->name)));
+		is_start_seen = client_judge_bootstrap(f, a, c);
 		if (c->seen->is_partly_seen)
 			client_set_doubt(c, MESSAGE(RECOVERED_PARTLY_SEEN,
 						    message_copy(&c->name)));
 		else
 			client_judge_pauses(f, a, c);
+		if (!is_start_seen && c->comeback != COMEBACK_NO)
+			application_add_unseen(a, message_unseen_start(f, c));
 	}
 }
 

@@ -190,6 +190,10 @@ struct capture_findings {
 	struct text_list topics;
 };
 
+/* Do they run in the same service, or on the same machine? */
+bool clients_share_origin(const struct captured_client *a,
+			  const struct captured_client *b);
+
 /* Sets f->capture if the run had a capture. After find_actions(). -1: its files are invalid. */
 int find_captured_clients(struct findings *f, struct err *e);
 void captured_clients_release(struct findings *f);

@@ -164,8 +164,8 @@ static int client_connections_compare(const void *left, const void *right)
 
 /* ---- names ---- */
 
-static bool clients_share_origin(const struct captured_client *a,
-				 const struct captured_client *b)
+bool clients_share_origin(const struct captured_client *a,
+			  const struct captured_client *b)
 {
 	return !optional_texts_compare(a->service, b->service) &&
 	       !optional_texts_compare(a->address, b->address);

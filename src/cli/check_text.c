@@ -54,6 +54,13 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 					  : "",
 				r->compose.items[i], "");
 	strbuf_addstr(out, is_list ? "]\n" : "\n");
+	if (r->image)
+		check_add_value(out, "  image: ", r->image, "\n");
+	if (r->client_config)
+		check_add_value(out, "  client: ", r->client_config, "\n");
+	if (r->profiles)
+		check_add_value(out, "  variables: {COMPOSE_PROFILES: ", r->profiles,
+				"}\n");
 	if (r->nodes)
 		strbuf_addf(out,
 			    "  nodes: %d          # in the place of the file's Kafka\n",
@@ -103,7 +110,7 @@ static bool check_has_id(const struct check_request *r)
 static int check_add_requests(const struct check_request *r, struct strbuf *out,
 			      struct err *e)
 {
-	check_add_value(out, "  requests:\n    ask: http\n    url: ", r->url, "\n");
+	check_add_value(out, "  users:\n    ask: http\n    url: ", r->url, "\n");
 	if (r->body)
 		check_add_value(out, "    method: POST\n    body: ", r->body, "\n");
 	strbuf_addstr(out, "    every: 100ms\n    timeout: 10s\n    late_after: 2s\n");
@@ -135,7 +142,7 @@ static int check_add_workloads(const struct check_request *r, struct strbuf *out
 		return 0;
 	strbuf_addstr(out, "workloads:\n");
 	if (r->command)
-		check_add_value(out, "  program:\n    program: ", r->command,
+		check_add_value(out, "  app:\n    program: ", r->command,
 				"\n    finite: true        # exit code 0 is no crash\n");
 	if (r->command && r->url)
 		strbuf_addstr(

@@ -200,6 +200,9 @@ static char *check_write_scenario(struct check *c, const char *compose, struct e
 	text_list_copy(&r->compose, &cli->more_compose);
 	r->bootstrap_node = c->bootstrap_node;
 	r->command = c->command;
+	r->image = cli->value[OPTION_IMAGE];
+	r->client_config = cli->value[OPTION_CLIENT_CONFIG];
+	r->profiles = cli->value[OPTION_PROFILE];
 	r->url = cli->value[OPTION_URL];
 	r->body = cli->value[OPTION_BODY];
 	r->arrives = cli->arrives;
@@ -210,7 +213,7 @@ static char *check_write_scenario(struct check *c, const char *compose, struct e
 	return path;
 }
 
-static int check_run(const struct cli *cli, const char *scenario, struct err *e)
+static int check_run_scenario(const struct cli *cli, const char *scenario, struct err *e)
 {
 	struct cli run = *cli;
 
@@ -230,7 +233,7 @@ int command_check(const struct cli *cli, struct err *e)
 	struct check c = {.cli = cli, .command = check_join_command(cli)};
 	char *compose = check_find_compose(&c, e);
 	char *scenario = compose ? check_write_scenario(&c, compose, e) : NULL;
-	int rc = scenario ? check_run(cli, scenario, e) : -1;
+	int rc = scenario ? check_run_scenario(cli, scenario, e) : -1;
 
 	free(scenario);
 	free(compose);

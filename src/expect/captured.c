@@ -1,5 +1,5 @@
 /* captured.c - the records of captured clients, as a source of `lost` and `duplicated`. */
-#include "analyse/captured_clients.h"
+#include "analyse/application.h"
 #include "expect/count_source.h"
 
 static struct message captured_count_text(enum counted what,
@@ -24,15 +24,19 @@ struct count_part count_captured(const struct evaluation *j, enum counted what,
 	const struct capture_findings *c = j->f->capture;
 	const struct message *doubt;
 	struct count_part part = {0};
+	struct client_records total;
 
 	if (!c || workload)
 		return part;
 	doubt = what == COUNTED_LOST ? &c->lost_doubt : &c->duplicated_doubt;
 	if (!c->total.sent && !doubt->en)
 		return part;
+	total = c->total;
+	for (size_t i = 0; i < c->n_clients; i++)
+		total.duplicated -= client_duplicates_on_the_way(j->f, &c->clients[i]);
 	part.applies = true;
-	part.value = what == COUNTED_LOST ? c->total.lost : c->total.duplicated;
-	part.observed = captured_count_text(what, &c->total, doubt->en != NULL);
+	part.value = what == COUNTED_LOST ? total.lost : total.duplicated;
+	part.observed = captured_count_text(what, &total, doubt->en != NULL);
 	if (doubt->en)
 		part.caveat = caveat_new(CODE_NOT_CAPTURED, message_copy(doubt));
 	else if (what == COUNTED_LOST && !c->total.acknowledged)

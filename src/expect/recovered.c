@@ -11,6 +11,16 @@ static const struct client_problem *client_absence(const struct application_clie
 	return NULL;
 }
 
+/* The lines about the clients have the details. */
+static struct message absence_label(enum problem_kind kind)
+{
+	if (kind == PROBLEM_ONE_BOOTSTRAP)
+		return message_pair("one bootstrap server",
+				    "один сервер начального подключения");
+	return kind == PROBLEM_NEVER_BACK ? MESSAGE_PLAIN(APP_DID_NOT_RETURN)
+					  : message_pair("crash", "падение");
+}
+
 static struct caveat *recovered_caveat(const struct evaluation *j, size_t back)
 {
 	const struct application *a = j->f->application;
@@ -28,6 +38,14 @@ static struct caveat *recovered_caveat(const struct evaluation *j, size_t back)
 	if (j->f->capture->n_unobserved)
 		return caveat_new(CODE_NOT_CAPTURED,
 				  message_copy(&j->f->capture->unobserved[0]));
+	for (size_t i = 0; i < j->f->capture->n_clients; i++) {
+		const struct captured_client *c = &j->f->capture->clients[i];
+
+		if (!c->is_own && c->is_partly_seen)
+			return caveat_new(
+				CODE_NOT_CAPTURED,
+				MESSAGE(RECOVERED_PARTLY_SEEN, message_copy(&c->name)));
+	}
 	return back ? NULL : caveat_new(CODE_NO_TRAFFIC, MESSAGE_PLAIN(RECOVERED_NOBODY));
 }
 
@@ -51,9 +69,10 @@ void evaluate_recovered(struct evaluation *j, struct message *expected)
 		if (!p && c->comeback != COMEBACK_NO)
 			continue;
 		r.value++;
-		if (p && !r.observed.en)
-			r.observed = MESSAGE(APP_CLIENT, message_copy(&c->name),
-					     message_copy(&p->text));
+		if (p)
+			message_append(&r.observed, "; ",
+				       MESSAGE(APP_CLIENT, message_copy(&c->name),
+					       absence_label(p->kind)));
 	}
 	if (!r.observed.en)
 		r.observed = MESSAGE(RECOVERED_ALL, message_number(back));

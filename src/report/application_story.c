@@ -93,12 +93,13 @@ static void story_add_problems(const struct application_client *c, struct senten
 {
 	for (size_t i = 0; i < c->n_problems; i++) {
 		const struct client_problem *p = &c->problems[i];
-		struct message change = library_advice(c, p);
+		struct message text = message_copy(&p->text),
+			       change = library_advice(c, p);
 
-		sentences_add(all, SENTENCE_DETAIL | (p->is_risk ? 0 : SENTENCE_BAD),
-			      message_copy(&p->text));
 		if (change.en)
-			sentences_add(all, SENTENCE_DETAIL, MESSAGE(APP_CHANGE, change));
+			message_append(&text, "; ", MESSAGE(APP_CHANGE, change));
+		sentences_add(all, SENTENCE_DETAIL | (p->is_risk ? 0 : SENTENCE_BAD),
+			      text);
 	}
 }
 

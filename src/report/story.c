@@ -581,11 +581,18 @@ struct message story_loss_remark(const struct findings *f, const struct verdicts
 /* Every node was killed by one action. */
 static bool has_killed_all(const struct findings *f)
 {
-	for (size_t i = 0; i < f->n_actions; i++)
-		if (strcmp(f->actions[i].kind, "kill") == 0 && !f->actions[i].failed &&
-		    f->actions[i].nodes.len >= f->run->header.topology.len &&
-		    f->run->header.topology.len > 1)
+	const struct topology *t = &f->run->header.topology;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		size_t nodes = 0;
+
+		for (size_t k = 0; k < a->nodes.len; k++)
+			nodes += !is_aux_service(a->nodes.id[k]);
+		if (strcmp(a->kind, "kill") == 0 && !a->failed && nodes >= t->len &&
+		    t->len > 1)
 			return true;
+	}
 	return false;
 }
 

@@ -1,6 +1,47 @@
 /* application.c - what phases and actions need to know about the clients of the user's application. */
 #include "run/run_capture.h"
 
+#include "model/program.h"
+
+static bool application_programs_have_ended(const struct running_scenario *r)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < r->plan->n_programs; i++) {
+		if (program_is_service(&r->plan->programs[i]))
+			continue;
+		if (load_running_members(r->load, r->plan->programs[i].name))
+			return false;
+		any = true;
+	}
+	return any;
+}
+
+/* Docker is asked once a second. If it does not answer, the service is awaited. */
+static void application_find_ended(struct running_scenario *r)
+{
+	struct text_list *ended = &r->client_waits.ended;
+	struct ids services = {0};
+
+	if (clock_now(&r->clock) < r->ended_seen_ns + NS_PER_S)
+		return;
+	r->ended_seen_ns = clock_now(&r->clock);
+	text_list_release(ended);
+	running_client_services(r, &services);
+	for (size_t i = 0; i < services.len; i++) {
+		const struct node *n = topology_any_by_id(r->topology, services.id[i]);
+		struct node_state s;
+		struct err unknown = {0};
+
+		if (cluster_inspect(r->cluster, n, &s, &unknown) == 0 &&
+		    s.state == PROCESS_EXITED)
+			text_list_add(ended, n->name);
+	}
+	ids_release(&services);
+	if (application_programs_have_ended(r))
+		text_list_add(ended, "");
+}
+
 static void application_update(struct running_scenario *r)
 {
 	struct live_traffic traffic = {0};
@@ -23,12 +64,14 @@ void running_note_action(struct running_scenario *r)
 void running_await_clients(struct running_scenario *r, int64_t timeout_ns)
 {
 	application_update(r);
+	r->ended_seen_ns = 0;
 	client_waits_begin(&r->client_waits, clock_now(&r->clock), timeout_ns);
 }
 
 bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen)
 {
 	application_update(r);
+	application_find_ended(r);
 	return client_waits_hold(&r->client_waits, seen);
 }
 

@@ -97,10 +97,27 @@ static bool awaited_was_replaced(const struct client_waits *c,
 	return false;
 }
 
+/* Members of a group are not known by their services: a group counts as ended with the last reader. */
+static bool awaited_has_ended(const struct client_waits *c,
+			      const struct awaited_client *a)
+{
+	bool has_reader = false;
+
+	if (a->work != AWAITED_COMMIT)
+		return text_list_has(&c->ended, a->origin);
+	for (const struct awaited_client *b = c->at; b < c->at + c->len; b++) {
+		if (b->work == AWAITED_FETCH && !text_list_has(&c->ended, b->origin))
+			return false;
+		has_reader |= b->work == AWAITED_FETCH;
+	}
+	return has_reader;
+}
+
 static bool awaited_is_missing(const struct client_waits *c,
 			       const struct awaited_client *a)
 {
-	if (a->last_ns > c->since_ns || a->outlasted_ns >= c->timeout_ns)
+	if (a->last_ns > c->since_ns || a->outlasted_ns >= c->timeout_ns ||
+	    awaited_has_ended(c, a))
 		return false;
 	if (a->work == AWAITED_COMMIT)
 		return !a->is_caught_up;
@@ -141,5 +158,6 @@ void client_waits_release(struct client_waits *c)
 		free(c->at[i].client_id);
 	}
 	free(c->at);
+	text_list_release(&c->ended);
 	*c = (struct client_waits){0};
 }

@@ -9,6 +9,7 @@
 #ifndef RUN_CLIENT_WAITS_H
 #define RUN_CLIENT_WAITS_H
 
+#include "base/lists.h"
 #include "capture/decoder.h"
 #include "model/watched.h"
 
@@ -19,6 +20,8 @@ struct client_waits {
 	/* Clients that were silent for a while before this instant have finished their work. */
 	int64_t first_action_ns;
 	int64_t since_ns, timeout_ns;
+	/* Services that have exited, and "" if the programs of this machine have. Set by the run. */
+	struct text_list ended;
 };
 
 /* `w` may be NULL. Call it now and then, so that the order in which clients appear is known. */

@@ -55,6 +55,7 @@ struct running_scenario {
 	struct offset_watch *offsets;
 	struct watched *watched_before;
 	struct client_waits client_waits;
+	int64_t ended_seen_ns; /* when its list of ended services was made */
 	/* the reason for ending the run, found by running_may_continue() */
 	struct err stop;
 	struct node_labels node_labels;

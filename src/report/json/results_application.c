@@ -16,7 +16,7 @@ static const struct json_row client_problem_rows[] = {
 	{"kind", VALUE_AT(struct advised_problem, kind),
 	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit or processed-twice"},
 	{"risk", VALUE_AT(struct advised_problem, problem.is_risk),
-	 "the client's settings allow it, but it did not happen"},
+	 "the client's settings allow it, but it did not happen, or did no harm"},
 	{"count", VALUE_AT(struct advised_problem, problem.count),
 	 "records or ids; 0 if it is not about them"},
 	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},

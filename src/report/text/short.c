@@ -478,8 +478,8 @@ static void short_print_application(const struct text *t)
 			continue;
 		}
 		strbuf_addf(t->out, "%s  %s ", text_paint(t, is_bad ? RED : ""),
-			    is_bad ? verdict_mark(VERDICT_FAIL) : " ");
-		layout_wrap(t->out, s->text.en, 4, 6, t->width);
+			    is_bad ? verdict_mark(VERDICT_FAIL) : "-");
+		layout_wrap(t->out, s->text.en, 4, 4, t->width);
 		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
 	}
 	sentences_release(&all);

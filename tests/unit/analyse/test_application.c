@@ -25,7 +25,7 @@ static struct exit_finding exit_found;
 static struct event service_start;
 static char api[] = "api", worker[] = "worker", orders[] = "orders", cause[64];
 static char kill_kind[] = "kill", start_kind[] = "start", recovered_kind[] = "recovered";
-static char *topics[] = {orders};
+static char *topics[] = {orders}, *other_topics[] = {worker};
 static int32_t api_id, kafka1 = 1;
 
 static void add_action(char *kind, int32_t *node, double at_s)
@@ -222,7 +222,7 @@ START_TEST(a_restart_by_kchaos_is_no_return)
 }
 END_TEST
 
-START_TEST(a_client_may_be_replaced_by_one_with_another_id)
+START_TEST(only_a_writer_of_the_same_topic_replaces_a_client)
 {
 	struct captured_client *next = add_client(api);
 
@@ -231,8 +231,9 @@ START_TEST(a_client_may_be_replaced_by_one_with_another_id)
 	next->connections = &connections[1];
 	next->n_connections = 1;
 	next->produces = next->is_idempotent = true;
-	assert_problems("");
-	assert_recovered(VERDICT_PASS);
+	next->topics_written = (struct text_list){_i ? other_topics : topics, 1};
+	assert_problems(_i ? "api: never-back" : "");
+	assert_recovered(_i ? VERDICT_FAIL : VERDICT_PASS);
 }
 END_TEST
 
@@ -279,6 +280,28 @@ START_TEST(a_producer_that_finishes_early_proves_nothing)
 {
 	add_pause(50, 140, false);
 	add_exit(50.5, 0, "done");
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(an_earlier_outage_does_not_excuse_a_silence)
+{
+	add_pause(20, 45, false);
+	add_pause(100, 140, true);
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+	ck_assert(story_has("stood still for up to 40.00 s"));
+}
+END_TEST
+
+START_TEST(a_client_that_is_unread_or_never_served_prevents_a_pass)
+{
+	struct captured_client *c = add_client(worker);
+
+	c->first_success_ns = c->last_success_ns = NEVER;
+	c->is_partly_seen = _i == 0;
+	c->fetches = _i == 1;
 	assert_problems("");
 	assert_recovered(VERDICT_INCONCLUSIVE);
 }
@@ -413,6 +436,42 @@ START_TEST(missing_ids_are_named_by_their_stage)
 }
 END_TEST
 
+START_TEST(ids_that_are_all_repeated_blame_nobody)
+{
+	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 1};
+	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
+	struct arrival_stage_finding found = {.duplicated = 90, .least_times = 2};
+	struct arrival_finding ids = {.stages = &found, .duplicated = 90};
+
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	f.n_arrivals = 1;
+	assert_problems("");
+}
+END_TEST
+
+START_TEST(duplicates_that_a_later_stage_removes_are_a_risk)
+{
+	struct stage_plan stages[] = {
+		{.kind = STAGE_TOPIC, .target = orders, .times = 1},
+		{.kind = STAGE_COMMAND, .target = worker, .times = 1}};
+	struct workload_plan requests = {.name = api, .arrives = stages, .n_arrives = 2};
+	struct arrival_stage_finding found[2] = {{.duplicated = 3, .least_times = 1}};
+	struct arrival_finding ids = {.stages = found};
+	struct client_damage twice = {DAMAGE_DUPLICATED, orders, .records = 3};
+
+	clients[0].is_idempotent = false;
+	clients[0].damages = &twice;
+	clients[0].n_damages = 1;
+	clients[0].records.duplicated = 3;
+	run.header.plan.workloads = &requests;
+	run.header.plan.n_workloads = f.n_arrivals = 1;
+	f.arrivals = &ids;
+	assert_problems("api: no-idempotence?");
+	ck_assert_uint_eq(client_duplicates_on_the_way(&f, clients), 3);
+}
+END_TEST
+
 static Suite *application_suite(void)
 {
 	Suite *s = suite_create("analyse/application");
@@ -424,7 +483,12 @@ static Suite *application_suite(void)
 	tcase_add_test(t, a_silent_producer_may_be_idle);
 	tcase_add_test(t, a_client_has_the_time_of_a_session_to_return);
 	tcase_add_test(t, a_restart_by_kchaos_is_no_return);
-	tcase_add_test(t, a_client_may_be_replaced_by_one_with_another_id);
+	tcase_add_loop_test(t, only_a_writer_of_the_same_topic_replaces_a_client, 0, 2);
+	tcase_add_test(t, an_earlier_outage_does_not_excuse_a_silence);
+	tcase_add_loop_test(t, a_client_that_is_unread_or_never_served_prevents_a_pass, 0,
+			    2);
+	tcase_add_test(t, ids_that_are_all_repeated_blame_nobody);
+	tcase_add_test(t, duplicates_that_a_later_stage_removes_are_a_risk);
 	tcase_add_test(t, a_group_that_stops_committing_never_came_back);
 	tcase_add_test(t, a_crash_is_named_once_and_fails);
 	tcase_add_test(t, an_exit_before_the_faults_is_not_blamed_on_kafka);

@@ -56,9 +56,13 @@ START_TEST(a_project_alone_needs_no_workload)
 	const struct plan *p;
 
 	request.nodes = 3;
+	request.image = "apache/kafka:3.9.1";
+	request.profiles = "tools,web";
 	p = written_plan();
 	ck_assert(p->capture && p->all_services && p->watch.all_groups);
 	ck_assert_int_eq(p->replace.nodes, 3);
+	ck_assert_str_eq(p->image, request.image);
+	ck_assert_str_eq(params_text(&p->variables, "COMPOSE_PROFILES", ""), "tools,web");
 	ck_assert_uint_eq(p->n_workloads + p->n_programs + p->n_topics, 0);
 	ck_assert(!plan_restarts_application(p));
 }

@@ -59,6 +59,13 @@ START_TEST(a_client_that_was_replaced_is_not_awaited)
 }
 END_TEST
 
+START_TEST(a_service_that_has_exited_is_not_awaited)
+{
+	text_list_add(&waits.ended, api);
+	assert_missing(AT(20), NULL, "");
+}
+END_TEST
+
 START_TEST(only_a_longer_wait_awaits_a_client_again)
 {
 	assert_missing(AT(45), NULL, "api has not written");
@@ -80,7 +87,8 @@ START_TEST(a_group_with_a_backlog_has_to_commit)
 				      .positions = &position,
 				      .n_positions = 1,
 				      .committed.total = 10};
-	struct watched w = {.topics = &topic, .n_topics = 1, .groups = &group, .n_groups = 1};
+	struct watched w = {
+		.topics = &topic, .n_topics = 1, .groups = &group, .n_groups = 1};
 
 	traffic.n_clients = 0;
 	assert_missing(AT(19), &w, "group api has not committed");
@@ -100,6 +108,7 @@ static Suite *client_waits_suite(void)
 	tcase_add_test(t, a_client_that_was_replaced_is_not_awaited);
 	tcase_add_test(t, only_a_longer_wait_awaits_a_client_again);
 	tcase_add_test(t, a_group_with_a_backlog_has_to_commit);
+	tcase_add_test(t, a_service_that_has_exited_is_not_awaited);
 	suite_add_tcase(s, t);
 	return s;
 }
