@@ -24,11 +24,6 @@ static const struct library_words library_words[CLIENT_FAMILIES] = {
 		 "catch (ExecutionException | KafkaException e)",
 		 "try { poll(); commitSync(); } catch (KafkaException e)",
 		 "bootstrap.servers (Spring: spring.kafka.bootstrap-servers)"},
-	[FAMILY_LIBRDKAFKA] = {"acks=all", "enable.idempotence=true",
-			       "on_delivery (dr_msg_cb), flush()",
-			       "enable.auto.commit=false, commit(message)",
-			       "on_delivery, KafkaException, BufferError",
-			       "message.error(), KafkaException", "bootstrap.servers"},
 	[FAMILY_KAFKA_PYTHON] =
 		{"acks='all'", "enable_idempotence=True, acks='all' (kafka-python 2.2+)",
 		 "producer.send(...).get()",
@@ -50,9 +45,9 @@ static const struct library_words library_words[CLIENT_FAMILIES] = {
 	[FAMILY_SARAMA] =
 		{"Producer.RequiredAcks = sarama.WaitForAll",
 		 "Producer.Idempotent = true, Producer.RequiredAcks = sarama.WaitForAll, Net.MaxOpenRequests = 1",
-		 "SyncProducer.SendMessage()", "session.MarkMessage()",
-		 "SendMessage(), AsyncProducer.Errors()", "for { group.Consume(...) }",
-		 "sarama.NewClient(addrs, ...)"},
+		 "Producer.Return.Successes = true, SyncProducer.SendMessage()",
+		 "session.MarkMessage()", "SendMessage(), AsyncProducer.Errors()",
+		 "for { group.Consume(...) }", "sarama.NewClient(addrs, ...)"},
 	[FAMILY_FRANZ_GO] = {"kgo.RequiredAcks(kgo.AllISRAcks())", NULL,
 			     "client.ProduceSync(...).FirstErr()",
 			     "kgo.DisableAutoCommit(), client.CommitRecords(...)",
@@ -65,7 +60,26 @@ static const struct library_words library_words[CLIENT_FAMILIES] = {
 			     "kafka.TCP(...), ReaderConfig.Brokers"},
 };
 
-static struct message library_idempotence(enum client_family family)
+/* The clients on librdkafka share its properties, which are Kafka's, but not their functions. */
+static const struct library_words confluent_python_words = {
+	"acks=all",
+	"enable.idempotence=true",
+	"on_delivery, flush()",
+	"enable.auto.commit=false, commit(message)",
+	"on_delivery, KafkaException, BufferError",
+	"message.error(), KafkaException",
+	"bootstrap.servers"};
+
+static const struct library_words *library_words_of(const struct captured_client *c)
+{
+	if (!c || c->family != FAMILY_LIBRDKAFKA)
+		return &library_words[c ? c->family : FAMILY_UNKNOWN];
+	return c->library && strstr(c->library, "python")
+		       ? &confluent_python_words
+		       : &library_words[FAMILY_UNKNOWN];
+}
+
+static struct message library_idempotence(enum client_family family, const char *words)
 {
 	if (family == FAMILY_KAFKA_GO)
 		return MESSAGE(APP_CHANGE_NO_IDEMPOTENCE, message_text("kafka-go"),
@@ -73,7 +87,7 @@ static struct message library_idempotence(enum client_family family)
 	if (family == FAMILY_FRANZ_GO)
 		return MESSAGE(APP_CHANGE_REMOVE,
 			       message_text("kgo.DisableIdempotentWrite()"));
-	return MESSAGE(APP_CHANGE_SET, message_text(library_words[family].idempotence));
+	return MESSAGE(APP_CHANGE_SET, message_text(words));
 }
 
 static struct message library_phrase(enum msg_id with, const char *words,
@@ -88,7 +102,7 @@ struct message library_advice(const struct application_client *c,
 			      const struct client_problem *p)
 {
 	enum client_family family = c->seen ? c->seen->family : FAMILY_UNKNOWN;
-	const struct library_words *w = &library_words[family];
+	const struct library_words *w = library_words_of(c->seen);
 	const char *errors = c->seen && c->seen->produces ? w->errors
 							  : w->consumer_errors;
 
@@ -109,7 +123,7 @@ struct message library_advice(const struct application_client *c,
 				      MSG_APP_CHANGE_WAIT_ANY);
 	case PROBLEM_ACKS: return MESSAGE(APP_CHANGE_SET, message_text(w->acks));
 	case PROBLEM_REPLICAS: return MESSAGE_PLAIN(APP_CHANGE_REPLICAS);
-	case PROBLEM_RETRIES: return library_idempotence(family);
+	case PROBLEM_RETRIES: return library_idempotence(family, w->idempotence);
 	case PROBLEM_RESENT: return MESSAGE_PLAIN(APP_CHANGE_KEYS);
 	case PROBLEM_EARLY_COMMIT:
 		return MESSAGE(APP_CHANGE_COMMIT, message_text(w->commit));

@@ -239,7 +239,7 @@ END_TEST
 
 START_TEST(a_group_that_stops_committing_never_came_back)
 {
-	struct stall stall = {.sure = {AT(22), AT(140)}, .is_open = true};
+	struct watch_stall stall = {.sure = {AT(22), AT(140)}, .is_open = true};
 	struct watch_finding group = {.name = worker,
 				      .is_group = true,
 				      .is_active = true,
@@ -388,6 +388,20 @@ START_TEST(each_library_has_advice_for_each_problem)
 }
 END_TEST
 
+START_TEST(only_python_is_told_the_names_of_python)
+{
+	char libraries[][32] = {"confluent-kafka-go", "confluent-kafka-python"};
+	struct message m;
+
+	clients[0].family = FAMILY_LIBRDKAFKA;
+	clients[0].library = libraries[_i];
+	m = library_advice(&(struct application_client){.seen = clients},
+			   &(struct client_problem){.kind = PROBLEM_UNCHECKED_SEND});
+	ck_assert_int_eq(strstr(m.en, "on_delivery") != NULL, _i);
+	message_release(&m);
+}
+END_TEST
+
 /* Ids go to the topic `orders`, which the group `worker` reads, and then to a database. */
 static const struct {
 	uint64_t missing_in_topic, acknowledged_and_lost, missing_in_database;
@@ -504,6 +518,7 @@ static Suite *application_suite(void)
 			    CLIENT_FAMILIES);
 	tcase_add_loop_test(t, missing_ids_are_named_by_their_stage, 0,
 			    (int)ARRAY_LEN(id_cases));
+	tcase_add_loop_test(t, only_python_is_told_the_names_of_python, 0, 2);
 	suite_add_tcase(s, t);
 	return s;
 }
