@@ -96,7 +96,6 @@ static int tool_add_observer(struct tool_reader *r, const struct quorum_row *row
 		return tool_refuse(r, r->text.line_number, "there are more than %d nodes",
 				   TOOL_OUTPUT_NODES_MAX);
 	*GROW(d->replicas, d->n_replicas) = row->replica;
-	r->out->evidence.lists_all_brokers = true;
 	return 0;
 }
 
@@ -276,19 +275,6 @@ int tool_table_end(struct tool_reader *r)
 	return r->row_len ? tool_refuse_row(r, r->row_line) : 0;
 }
 
-static bool tool_table_has_broker(const struct tool_reader *r)
-{
-	const struct description *d = &r->out->now;
-
-	for (size_t v = 0; v < r->table_voters.len; v++)
-		for (size_t t = 0; t < d->n_topics; t++)
-			for (size_t i = 0; i < d->topics[t].n_partitions; i++)
-				if (ids_has(&d->topics[t].partitions[i].replicas,
-					    r->table_voters.id[v]))
-					return true;
-	return false;
-}
-
 int tool_table_finish(struct tool_reader *r)
 {
 	if (tool_table_end(r) < 0)
@@ -298,8 +284,8 @@ int tool_table_finish(struct tool_reader *r)
 			r, r->table_line,
 			"the table of the quorum has no row of the leader; save the "
 			"complete output of kafka-metadata-quorum");
-	if (!r->out->evidence.lists_all_brokers)
-		r->out->evidence.lists_all_brokers = tool_table_has_broker(r);
+	/* Also without the row of any broker: it is cut, or none has fetched from this leader. */
+	r->out->evidence.lists_all_brokers = r->table_line != 0;
 	return 0;
 }
 
