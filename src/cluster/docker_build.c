@@ -14,6 +14,7 @@
 #include "base/secret.h"
 #include "base/spawn.h"
 #include "base/str.h"
+#include "base/word_list.h"
 #include "cluster/docker_up.h"
 #include "cluster/helper_image.h"
 #include "compose/build.h"
@@ -38,16 +39,25 @@ static bool build_is_off(void *arg)
 
 /* ---- by the Compose plugin ---- */
 
+/* The value that the scenario or a .env gives it. These do not choose our engine, so neither the plugin's. */
+static const char *plugin_given_variable(const struct compose *c, const char *name)
+{
+	return word_list_has("DOCKER_HOST DOCKER_CONTEXT DOCKER_CONFIG", name)
+		       ? NULL
+		       : pair_list_get(&c->given, name);
+}
+
 /* The scenario's variables come first: of two with one name, the other is not passed. */
 static void plugin_environment(const struct compose *c, struct text_list *out)
 {
 	for (size_t i = 0; i < c->given.len; i++)
-		text_list_take(out, xasprintf("%s=%s", c->given.items[i].key,
-					      c->given.items[i].value));
+		if (plugin_given_variable(c, c->given.items[i].key))
+			text_list_take(out, xasprintf("%s=%s", c->given.items[i].key,
+						      c->given.items[i].value));
 	for (char **entry = environ; *entry; entry++) {
 		char *name = xstrndup(*entry, strcspn(*entry, "="));
 
-		if (!pair_list_get(&c->given, name))
+		if (!plugin_given_variable(c, name))
 			text_list_add(out, *entry);
 		free(name);
 	}
@@ -128,17 +138,22 @@ static int plugin_run(struct startup *u, const struct service *s, const char *co
 	return code;
 }
 
-/* Is it installed, does it use our engine, and does it accept the file? It refuses one for a service that is left out here. */
+/* Is it installed, does it use our engine, and does it accept the file? It refuses one for a service that is left out here.
+ * If it had another name for the image, as with COMPOSE_COMPATIBILITY, an old image would run. */
 static bool plugin_is_usable(struct startup *u, const struct service *s)
 {
-	struct strbuf ignored = STRBUF_INIT;
-	bool is_usable = !build_mode_is("engine") && !u->cluster->engines.hosts.len &&
-			 !u->cluster->opts.engine &&
-			 plugin_run(u, s,
-				    (const char *const[]){"config", "--quiet", NULL},
-				    &ignored) == 0;
+	struct strbuf images = STRBUF_INIT;
+	char *line = xasprintf("\n%s\n", s->spec.image);
+	bool is_usable;
 
-	strbuf_release(&ignored);
+	strbuf_addch(&images, '\n');
+	is_usable = !build_mode_is("engine") && !u->cluster->engines.hosts.len &&
+		    !u->cluster->opts.engine &&
+		    plugin_run(u, s, (const char *const[]){"config", "--images", NULL},
+			       &images) == 0 &&
+		    strstr(strbuf_text(&images), line);
+	strbuf_release(&images);
+	free(line);
 	return is_usable;
 }
 
@@ -220,6 +235,7 @@ static int engine_build(struct startup *u, const struct service *s, struct err *
 	const struct service_build *b = s->build;
 	struct strbuf text = STRBUF_INIT;
 	struct err cause = {0};
+	char *masked;
 	int rc;
 
 	if (b->is_remote || b->plugin_key)
@@ -229,15 +245,17 @@ static int engine_build(struct startup *u, const struct service *s, struct err *
 	rc = service_build_dockerfile(b, &text, &cause);
 	if (rc == 0)
 		rc = engine_build_text(u, s, strbuf_text(&text), &cause);
+	masked = secret_mask_output(cause.msg); /* before it is cut */
 	if (rc < 0)
 		(void)err_set(
 			e,
 			cause.code == CODE_ENGINE_GONE ? CODE_ENGINE_GONE
 						       : CODE_BUILD_FAILED,
-			"%.300s%s", cause.msg,
+			"%.300s%s", masked,
 			dockerfile_needs_buildkit(strbuf_text(&text))
 				? "; the Dockerfile may need BuildKit: " PLUGIN_ADVICE
 				: "");
+	free(masked);
 	strbuf_release(&text);
 	return rc;
 }

@@ -292,12 +292,14 @@ void check_image(struct compose_reader *r, struct service *s)
 	if (s->spec.image || !ynode_is_map(s->map) || s->is_off ||
 	    s->replicas == NO_REPLICAS || s->map->is_broken)
 		return;
-	if (r->image && s->is_kafka)
+	if (r->image && s->is_kafka) {
 		s->spec.image = xstrdup(r->image);
-	else if (s->has_build)
+		s->has_build = false; /* a build would take that name from its image */
+	} else if (s->has_build) {
 		s->spec.image = xasprintf("%s-%s", r->compose->own_project, s->name);
-	else
+	} else {
 		compose_report_no_image(r, s);
+	}
 }
 
 /* ---- extra hosts ---- */

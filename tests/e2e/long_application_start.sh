@@ -68,7 +68,12 @@ builds() {
 	check "$1: long names and links arrive" in_app "test -L /app/link -a -f /app/link -a -f /app/$long"
 }
 builds engine
-if docker compose version >/dev/null 2>&1; then builds plugin; else echo "# no Compose plugin: only the engine builds"; fi
+if docker compose version >/dev/null 2>&1; then
+	builds plugin
+	COMPOSE_COMPATIBILITY=true builds other-names # the plugin would leave the old image under the usual name
+else
+	echo "# no Compose plugin: only the engine builds"
+fi
 echo "source of the run" >app/main
 docker tag "$tools" "$project-stale" # as an earlier build would have left it
 
