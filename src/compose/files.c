@@ -241,7 +241,7 @@ void compose_files_of_variable(const struct compose *c, const char *dir,
 
 /* Fills compose->merged. Returns why they are merged; NULL: the caller has named them. */
 static const char *find_merged(struct compose *c, const struct file_scope *s,
-			       const struct compose_opts *opts)
+			       const char *outer, const struct compose_opts *opts)
 {
 	struct text_list named = {0};
 	char *path = NULL;
@@ -252,7 +252,7 @@ static const char *find_merged(struct compose *c, const struct file_scope *s,
 		return NULL;
 	}
 	if (!c->no_environment)
-		compose_files_of_variable(c, s->shown_dir, &named);
+		compose_files_of_variable(c, outer ? outer : s->shown_dir, &named);
 	if (named.len)
 		path = real_path(named.items[0]);
 	is_first = path && strcmp(path, s->file) == 0;
@@ -334,10 +334,10 @@ static const struct ynode *compose_find_project_name(const struct yaml_doc *doc,
 }
 
 static struct ynode *read_first(struct file_reader *r, const struct file_scope *s,
-				const struct compose_opts *opts)
+				const char *outer, const struct compose_opts *opts)
 {
 	struct compose *c = r->compose;
-	const char *why = find_merged(c, s, opts);
+	const char *why = find_merged(c, s, outer, opts);
 	struct merged_file *files = xcalloc(c->merged.len + 1, sizeof(*files));
 	const struct ynode *name = NULL;
 	struct ynode *model = NULL;
@@ -366,7 +366,8 @@ static struct ynode *read_first(struct file_reader *r, const struct file_scope *
 }
 
 struct ynode *compose_files_read(struct compose *c, const char *text, size_t len,
-				 const struct compose_opts *opts, struct diags *d)
+				 const char *outer, const struct compose_opts *opts,
+				 struct diags *d)
 {
 	struct file_reader r = {.compose = c,
 				.merge = {.owner = &c->doc, .diags = d},
@@ -380,7 +381,7 @@ struct ynode *compose_files_read(struct compose *c, const char *text, size_t len
 		c->claims = port_reservations_new(opts->ports_on_other_machine);
 	if (yaml_load_layers(&c->doc, c->path, text, len, d) == 0) {
 		r.merge.has_tags = c->doc.has_tags;
-		root = read_first(&r, &s, opts);
+		root = read_first(&r, &s, outer, opts);
 	}
 	c->doc.root = root;
 	free(s.shown_dir);

@@ -77,9 +77,11 @@ struct file_reader {
 };
 
 /* Reads the file (from `text` unless NULL) and names the project, which variables may refer to.
+ * The names of COMPOSE_FILE begin in `outer`; without it, beside the file.
  * NULL: there is nothing to go on with. The tree is also compose->doc.root. */
 struct ynode *compose_files_read(struct compose *c, const char *text, size_t len,
-				 const struct compose_opts *opts, struct diags *d);
+				 const char *outer, const struct compose_opts *opts,
+				 struct diags *d);
 
 /* The files that COMPOSE_FILE names, as paths from `dir`. */
 void compose_files_of_variable(const struct compose *c, const char *dir,

@@ -1,5 +1,7 @@
 #include "compose/read.h"
 
+#include <sys/stat.h>
+
 #include "base/file.h"
 #include "base/mem.h"
 #include "compose/dotenv.h"
@@ -118,6 +120,26 @@ static void read_one_service(struct compose_reader *r, const struct yentry *e)
 		read_replicas(r, e, s.replicas);
 }
 
+/* Reports it if so. An error in `profiles` is not reported a second time. */
+static bool faulty_service_is_off(struct compose_reader *r, const struct yentry *e)
+{
+	const struct ynode *profiles = ynode_get(e->value, "profiles");
+	struct service s = {.name = xstrdup(e->key->text)};
+	struct diags again = DIAGS_INIT;
+	struct compose_reader quiet = *r;
+	bool is_off;
+
+	quiet.diags = &again;
+	if (profiles)
+		read_profiles(&quiet, &s, profiles);
+	is_off = s.is_off && diags_count_errors(&again) == 0;
+	if (is_off)
+		read_profiles(r, &s, profiles);
+	diags_release(&again);
+	free(s.name);
+	return is_off;
+}
+
 static bool service_skip_faulty(struct compose_reader *r, const struct yentry *e)
 {
 	struct compose *c = r->compose;
@@ -125,6 +147,10 @@ static bool service_skip_faulty(struct compose_reader *r, const struct yentry *e
 
 	if (!why)
 		return false;
+	if (faulty_service_is_off(r, e)) {
+		text_list_add(&c->off, e->key->text);
+		return true;
+	}
 	diags_report(r->diags, CODE_COMPOSE_LEFT_OUT, e->key,
 		     "service '%s' is left out: %s", e->key->text, why);
 	pair_list_set(&c->left_out, e->key->text, why);
@@ -185,14 +211,28 @@ struct compose *compose_new(const char *path, const struct compose_opts *opts,
 	return c;
 }
 
-char *compose_file_of_variable(const char *folder)
+/* ---- COMPOSE_FILE ---- */
+
+/* The variables of a folder, without a file. compose_free(). */
+static struct compose *compose_of_folder(const char *folder)
 {
 	struct compose *c = xcalloc(1, sizeof(*c));
+	char *dotenv = path_join(folder, ".env");
+	struct stat st;
+
+	c->dir = xstrdup(folder);
+	if (stat(dotenv, &st) == 0 && S_ISREG(st.st_mode)) /* a pipe would block */
+		load_dotenv(c, NULL);
+	free(dotenv);
+	return c;
+}
+
+char *compose_file_of_variable(const char *folder)
+{
+	struct compose *c = compose_of_folder(folder);
 	struct text_list files = {0};
 	char *first;
 
-	c->dir = xstrdup(folder);
-	load_dotenv(c, NULL);
 	compose_files_of_variable(c, folder, &files);
 	first = files.len ? xstrdup(files.items[0]) : NULL;
 	text_list_release(&files);
@@ -200,13 +240,71 @@ char *compose_file_of_variable(const char *folder)
 	return first;
 }
 
+static bool folder_names_first(const char *folder, const struct compose *c)
+{
+	char *first = compose_file_of_variable(folder);
+	char *real = first ? realpath(first, NULL) : NULL;
+	bool is_same = real && strcmp(real, c->file) == 0;
+
+	FREE_TEXTS(first, real);
+	return is_same;
+}
+
+/* As in Compose, they beat those of the .env beside the file, but not the environment. */
+static void take_variables_of_folder(struct compose *c, const char *folder)
+{
+	struct compose *outer = compose_of_folder(folder);
+
+	for (size_t i = 0; i < outer->dotenv.len; i++) {
+		const struct text_pair *v = &outer->dotenv.items[i];
+
+		if (!pair_list_get(&c->given, v->key) && !environment_get(v->key))
+			pair_list_set(&c->given, v->key, v->value);
+	}
+	compose_free(outer);
+}
+
+/* With COMPOSE_FILE=deploy/a.yaml:deploy/b.yaml, the names begin in a folder above the file. Caller frees; NULL:
+ * in none. */
+static char *find_outer_folder(const struct compose *c)
+{
+	char *folder = path_dir(c->path);
+	bool is_over = folder_names_first(folder, c);
+
+	while (!is_over) {
+		char *above = path_dir(folder);
+
+		is_over = strcmp(above, folder) == 0;
+		free(folder);
+		folder = above;
+		if (!is_over && folder_names_first(folder, c))
+			return folder;
+	}
+	free(folder);
+	return NULL;
+}
+
+static const struct ynode *read_files(struct compose_reader *r, const char *text,
+				      size_t len, const struct compose_opts *opts)
+{
+	struct compose *c = r->compose;
+	bool are_named = opts->more_files && opts->more_files->len;
+	char *outer = are_named || c->no_environment ? NULL : find_outer_folder(c);
+	const struct ynode *root;
+
+	if (outer)
+		take_variables_of_folder(c, outer);
+	load_dotenv(c, r->diags);
+	root = compose_files_read(c, text, len, outer, opts, r->diags);
+	free(outer);
+	return root;
+}
+
 bool compose_read(struct compose_reader *r, const char *text, size_t len,
 		  const struct compose_opts *opts)
 {
-	const struct ynode *root;
+	const struct ynode *root = read_files(r, text, len, opts);
 
-	load_dotenv(r->compose, r->diags);
-	root = compose_files_read(r->compose, text, len, opts, r->diags);
 	if (!root)
 		return false;
 	check_top_level(r, root);

@@ -38,10 +38,12 @@ static void mend_dependencies(struct old_client *c)
 	struct ynode *depends = replacing_copy(x, old, YNODE_MAP);
 	bool is_changed = false;
 
-	yaml_foreach (e, ynode_is_list(old) ? old : NULL)
-		replacing_put_text(
-			x, replacing_put_new(x, depends, e->value->text, YNODE_MAP),
-			"condition", "service_started");
+	yaml_foreach (e, ynode_is_list(old) ? old : NULL) {
+		struct ynode *how = replacing_copy(x, NULL, YNODE_MAP);
+
+		replacing_put_text(x, how, "condition", "service_started");
+		ynode_put(depends, e->value, how); /* messages point to the name */
+	}
 	for (size_t i = 0; i < c->old->n_depends; i++) {
 		const char *name = c->old->depends[i].service;
 

@@ -99,6 +99,22 @@ START_TEST(a_service_that_is_no_node_is_left_out_for_its_error)
 }
 END_TEST
 
+START_TEST(an_inactive_profile_is_the_cause_although_the_service_has_an_error)
+{
+	struct strbuf said = STRBUF_INIT;
+
+	compose_kit_load(
+		WITH_NODE
+		"  app:\n    image: a\n    profiles: [dev]\n    env_file: absent.env\n",
+		NULL);
+	diags_text(&diags, &said);
+	ck_assert_ptr_null(other("app"));
+	ck_assert_ptr_nonnull(strstr(strbuf_text(&said), "--profile dev starts it"));
+	ck_assert_ptr_null(strstr(strbuf_text(&said), "absent.env"));
+	strbuf_release(&said);
+}
+END_TEST
+
 static const char *const refused[][2] = {
 	{WITH_NODE "    profiles: [kafka]\n", "if Kafka has a profile, add --profile"},
 	{"services: \n  k: {image: spotify/kafka}\n  app: {image: a, env_file: absent}",
@@ -169,6 +185,19 @@ START_TEST(a_listener_without_a_host_gets_the_name_of_the_service)
 }
 END_TEST
 
+START_TEST(no_build_takes_the_name_of_the_image_for_the_nodes)
+{
+	compose_kit_load(
+		WITH_NODE
+		"    depends_on: {format: {condition: service_completed_successfully}}\n"
+		"  format: {build: ., environment: {KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: broker}}\n",
+		&(struct compose_opts){.image = "apache/kafka:4.0.0"});
+	ck_assert_str_eq(compose_service(compose, "format")->spec.image,
+			 "apache/kafka:4.0.0");
+	ck_assert(!compose_service(compose, "format")->has_build);
+}
+END_TEST
+
 /* ---- several files ---- */
 
 /* Caller frees. */
@@ -213,6 +242,24 @@ START_TEST(named_files_replace_the_override_and_have_the_first_ones_folder)
 }
 END_TEST
 
+START_TEST(compose_file_may_name_files_of_a_folder_below)
+{
+	char *dir = scratch_dir();
+	char *first = write_in(dir, "deploy/a.yaml", WITH_NODE);
+
+	free(write_in(dir, "deploy/b.yaml",
+		      "services: {app: {image: '$KCHAOS_A:$KCHAOS_B'}}"));
+	free(write_in(dir, "deploy/.env", "KCHAOS_A=inner\nKCHAOS_B=inner\n"));
+	free(write_in(dir, ".env",
+		      "COMPOSE_FILE=deploy/a.yaml:deploy/b.yaml\nKCHAOS_A=outer\n"));
+	compose = compose_load(first, &(struct compose_opts){0}, &diags);
+	ck_assert_ptr_nonnull(compose);
+	ck_assert_ptr_nonnull(compose_service(compose, "app"));
+	ck_assert_str_eq(compose_service(compose, "app")->spec.image, "outer:inner");
+	FREE_TEXTS(dir, first);
+}
+END_TEST
+
 static Suite *load_application_suite(void)
 {
 	Suite *s = suite_create("nodes/load_application");
@@ -233,6 +280,10 @@ static Suite *load_application_suite(void)
 	tcase_add_loop_test(
 		tc, named_files_replace_the_override_and_have_the_first_ones_folder, 0,
 		2);
+	tcase_add_test(tc, compose_file_may_name_files_of_a_folder_below);
+	tcase_add_test(tc, no_build_takes_the_name_of_the_image_for_the_nodes);
+	tcase_add_test(
+		tc, an_inactive_profile_is_the_cause_although_the_service_has_an_error);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -323,6 +323,8 @@ START_TEST(dependencies_wait_for_the_cluster_and_not_for_zookeeper)
 	ck_assert_str_eq(service("app")->depends[0].service, "kafka");
 	ck_assert_int_eq(service("app")->depends[0].kind, DEPENDS_HEALTHY);
 	ck_assert_int_eq(service("app")->depends[1].kind, DEPENDS_STARTED);
+	ck_assert_uint_eq(service("app")->depends[1].at->pos.line,
+			  service("app")->at->pos.line);
 	ck_assert_uint_eq(service("db")->n_depends, 0);
 	ck_assert_str_eq(service("kafka")->spec.health.test.items[1],
 			 "test -e /tmp/ready");
