@@ -288,10 +288,13 @@ static bool client_judge_bootstrap(const struct findings *f, const struct applic
 
 static bool client_is_member(const struct application_client *c, const char *group)
 {
+	char *shown = watched_shown_name(group); /* as the capture has recorded it */
+	bool is_member = false;
+
 	for (size_t i = 0; c->seen && i < c->seen->n_groups; i++)
-		if (strcmp(c->seen->groups[i].name, group) == 0)
-			return true;
-	return false;
+		is_member |= strcmp(c->seen->groups[i].name, shown) == 0;
+	free(shown);
+	return is_member;
 }
 
 /* A library may go on fetching for an application that has stopped to take the records. */

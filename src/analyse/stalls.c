@@ -114,7 +114,7 @@ static const char *program_stopped_early(const struct findings *f, int64_t stop_
 		const struct program_finding *p = &f->programs[i];
 
 		if (p->plan->program_role == PROGRAM_ROLE_UNKNOWN &&
-		    !program_is_service(p->plan) &&
+		    !plan_has_ids(&f->run->header.plan) && !program_is_service(p->plan) &&
 		    program_state_at(p, stop_ns) == PROGRAM_RUNS)
 			return p->plan->name;
 	}
@@ -268,8 +268,11 @@ bool findings_watch_is_partial(const struct findings *f)
 
 struct message watch_subject(const char *name, bool is_group)
 {
-	return is_group ? MESSAGE(WATCH_GROUP, message_text(name))
-			: MESSAGE(WATCH_TOPIC, message_text(name));
+	char *shown = watched_shown_name(name);
+	struct message m = message_text(shown);
+
+	free(shown);
+	return is_group ? MESSAGE(WATCH_GROUP, m) : MESSAGE(WATCH_TOPIC, m);
 }
 
 struct message watch_stall_message(const struct findings *f,

@@ -52,14 +52,24 @@ int64_t run_mark_ns(const struct findings *f, const char *text)
 	return NEVER;
 }
 
-/* Valid until the next call with a new name. */
-static struct subject_replay *replay_subject(struct wait_replay *r, const char *name,
-					     bool is_group, int64_t at_ns)
+static struct subject_replay *replay_find_subject(const struct wait_replay *r,
+						  const char *name, bool is_group)
 {
 	for (size_t i = 0; i < r->len; i++)
 		if (r->subjects[i].found.is_group == is_group &&
 		    strcmp(r->subjects[i].found.name, name) == 0)
 			return &r->subjects[i];
+	return NULL;
+}
+
+/* Valid until the next call with a new name. */
+static struct subject_replay *replay_subject(struct wait_replay *r, const char *name,
+					     bool is_group, int64_t at_ns)
+{
+	struct subject_replay *s = replay_find_subject(r, name, is_group);
+
+	if (s)
+		return s;
 	*GROW(r->subjects,
 	      r->len) = (struct subject_replay){.found = {.name = xstrdup(name),
 							  .is_group = is_group,
@@ -144,10 +154,17 @@ static void group_review_waits(const struct wait_replay *r, struct subject_repla
 		*GROW(w->lags, w->n_lags) = (struct lag_sample){when.to_ns, lag};
 }
 
-static void replay_review_groups(struct wait_replay *r, struct span when)
+/* The groups whose lag the event can change. */
+static void replay_review_groups(struct wait_replay *r, const struct event *ev,
+				 struct span when)
 {
-	for (size_t i = 0; r->now && i < r->now->n_groups; i++) {
-		const struct watched_group *g = &r->now->groups[i];
+	const struct watched_group *own = ev->name ? watched_group(r->now, ev->name)
+						   : NULL;
+	const struct watched_topic *t = ev->name ? NULL
+						 : watched_topic(r->now, ev->topic);
+
+	for (size_t i = 0; i < (t ? t->n_readers : own != NULL); i++) {
+		const struct watched_group *g = t ? &r->now->groups[t->readers[i]] : own;
 
 		group_review_waits(r, replay_subject(r, g->name, true, when.to_ns), g,
 				   when);
@@ -245,16 +262,18 @@ static void group_finish(struct wait_replay *r, struct subject_replay *s,
 }
 
 /* Without the ends of its partitions, its lag is not known. */
-static void group_add_unseen_topics(struct wait_replay *r, struct watch_finding *w)
+static void group_add_unseen_topics(const struct wait_replay *r, struct watch_finding *w)
 {
-	for (size_t i = 0; i < r->len; i++) {
-		const struct watch_finding *t = &r->subjects[i].found;
+	for (size_t i = 0; i < w->topics.len; i++) {
+		const struct subject_replay *t = replay_find_subject(
+			r, w->topics.items[i], false);
 
-		if (t->is_group || !text_list_has(&w->topics, t->name))
-			continue;
-		w->is_seen_at_end &= t->is_seen_at_end;
-		for (size_t k = 0; k < t->n_unseen; k++)
-			*GROW(w->unseen, w->n_unseen) = t->unseen[k];
+		w->is_seen_at_end &= t && t->found.is_seen_at_end;
+		if (!t) /* no broker has ever answered for it */
+			subject_add_unseen(r, w,
+					   (struct span){r->f->begin_ns, r->f->end_ns});
+		for (size_t k = 0; t && k < t->found.n_unseen; k++)
+			*GROW(w->unseen, w->n_unseen) = t->found.unseen[k];
 	}
 	if (!w->is_seen_at_end)
 		w->drained = WATCH_UNKNOWN;
@@ -323,11 +342,11 @@ static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 	struct span when = {ev->at_ns - waits_later(ev->unsure_ns, 0), ev->at_ns};
 
 	if (ev->kind == EVENT_OFFSETS)
-		replay_review_groups(r, when);
+		replay_review_groups(r, ev, when);
 	watched_apply(&r->now, ev);
 	if (ev->kind == EVENT_OFFSETS) {
 		(ev->name ? replay_commits : replay_ends)(r, ev, when);
-		replay_review_groups(r, when);
+		replay_review_groups(r, ev, when);
 	} else if (ev->kind == EVENT_GROUP) {
 		group_add_members(&replay_subject(r, ev->name, true, ev->at_ns)->found,
 				  ev);

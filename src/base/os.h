@@ -52,6 +52,13 @@ int64_t os_memory_kib(void);                             /* 0: unknown */
 /* Content of /proc/PID/NAME (pid 0: this process). "": none. Caller frees. */
 char *os_process_info(pid_t pid, const char *name);
 
+/* ---- a session, whose processes may be in several groups; other systems than Linux reach only its first group ---- */
+
+/* Signal 0 only asks. False: no process of it runs. */
+bool os_signal_session(pid_t session, int signal);
+/* The same with SIGKILL for /bin/sh, with the number in $session. */
+extern const char os_kill_session_script[];
+
 /* ---- this machine ---- */
 
 /* How long, since its start, some program has waited for a processor. 0: unknown. */

@@ -5,6 +5,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/prctl.h>
@@ -249,3 +250,47 @@ int64_t os_first_chosen_port(void)
 	return strtoll(SMALL_FILE_TEXT("/proc/sys/net/ipv4/ip_local_port_range"), NULL,
 		       10);
 }
+
+/* The group of the process, if it is in the session and no zombie; else 0. */
+static pid_t process_group_within(pid_t pid, pid_t session)
+{
+	char *stat = pid > 0 && getsid(pid) == session ? os_process_info(pid, "stat")
+						       : NULL;
+	const char *state = stat ? strrchr(stat, ')') : NULL;
+	pid_t group = state && strncmp(state, ") Z", 3) != 0 ? getpgid(pid) : 0;
+
+	free(stat);
+	return group > 0 ? group : 0;
+}
+
+/* Each group gets the signal once, which includes the processes that it has just started. */
+bool os_signal_session(pid_t session, int signal)
+{
+	DIR *all = opendir("/proc");
+	bool has_first = kill(-session, signal) == 0, runs = !all && has_first;
+	pid_t *groups = NULL;
+	size_t n = 0;
+
+	/* NOLINTNEXTLINE(concurrency-mt-unsafe): no other thread has this stream */
+	for (const struct dirent *e; all && (e = readdir(all));) {
+		pid_t group = process_group_within((pid_t)strtol(e->d_name, NULL, 10),
+						   session);
+		size_t i = 0;
+
+		runs |= group != 0;
+		while (i < n && groups[i] != group)
+			i++;
+		if (group && group != session && i == n && kill(-group, signal) == 0)
+			*GROW(groups, n) = group;
+	}
+	if (all)
+		(void)closedir(all);
+	free(groups);
+	return runs;
+}
+
+/* Behind the name in parentheses, a line has state, parent, group and session. */
+const char os_kill_session_script[] =
+	"kill -s KILL -- \"-$session\"; for f in /proc/[0-9]*/stat; do "
+	"read -r line <\"$f\" || continue; set -- ${line##*\\) }; "
+	"[ \"$4\" != \"$session\" ] || kill -s KILL -- \"-$3\"; done";

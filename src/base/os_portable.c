@@ -223,3 +223,10 @@ int64_t os_first_chosen_port(void)
 {
 	return 0;
 }
+
+bool os_signal_session(pid_t session, int signal)
+{
+	return kill(-session, signal) == 0;
+}
+
+const char os_kill_session_script[] = "kill -s KILL -- \"-$session\"";

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "load/running.h"
+#include "model/program.h"
 
 /* Longer than a producer waits for its acknowledgements, or a consumer for its coordinator. */
 static const int64_t CHANGE_NS = CLIENT_STOP_NS + 10 * NS_PER_S;
@@ -31,7 +32,7 @@ static bool client_needs_change(const struct client *c, enum client_state want)
 static bool workload_can_change(const struct load *l, const struct running_workload *r)
 {
 	return !r->team.driver.kind->refuses_change &&
-	       (workload_consumes(r) || r->plan->program_role == PROGRAM_CONSUMER ||
+	       (workload_consumes(r) || program_stops_last(l->control.plan, r->plan) ||
 		control_is_scheduling(&l->control));
 }
 
@@ -169,6 +170,7 @@ bool load_runs_program_without_role(const struct load *l)
 {
 	for (size_t i = l->len; i < l->len + l->n_programs; i++)
 		if (l->running[i].plan->program_role == PROGRAM_ROLE_UNKNOWN &&
+		    !plan_has_ids(l->control.plan) &&
 		    program_is_alive(l->running[i].clients[0]))
 			return true;
 	return false;
@@ -185,7 +187,7 @@ void load_stop_programs(struct load *l, bool consumers)
 	for (size_t i = l->len; i < l->len + l->n_programs; i++) {
 		struct client *c = l->running[i].clients[0];
 
-		if ((c->plan->program_role == PROGRAM_CONSUMER) == consumers &&
+		if (program_stops_last(l->control.plan, c->plan) == consumers &&
 		    program_is_alive(c))
 			*GROW(refs.at, refs.len) = c;
 	}

@@ -107,6 +107,7 @@ int load_change_clients(struct load *load, const struct client_change *change,
 /* -1: a program of the user has ended by itself, and was not to. */
 int load_check_programs(const struct load *load, struct err *e);
 
+/* Does one run that is stopped with the producers although it may be a consumer? */
 bool load_runs_program_without_role(const struct load *load);
 
 /* Stops in order the user's programs that are consumers, or all the others, and waits for their end. Any thread. */

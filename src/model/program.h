@@ -26,6 +26,23 @@ static inline bool program_is_service(const struct workload_plan *w)
 	return w->client && strcmp(w->client, CLIENT_SERVICE) == 0;
 }
 
+static inline bool plan_has_ids(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (workload_has_ids(&p->workloads[i]))
+			return true;
+	return false;
+}
+
+/* Does it run until the groups have caught up and the ids are looked up? An id would count as lost if the program that
+ * is to process it were stopped before. */
+static inline bool program_stops_last(const struct plan *p, const struct workload_plan *w)
+{
+	return w->program_role == PROGRAM_CONSUMER ||
+	       (w->kind == WORKLOAD_PROGRAM && w->program_role == PROGRAM_ROLE_UNKNOWN &&
+		plan_has_ids(p));
+}
+
 /* The workload that is this service, or NULL. */
 static inline const struct workload_plan *plan_service(const struct plan *p,
 						       const char *service)

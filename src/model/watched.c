@@ -2,9 +2,12 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "model/coordinator.h"
 
 #define PERIOD_NS (5 * NS_PER_S)
+/* Several queries. */
+#define LEVEL_NS NS_PER_S
 
 /* Larger offsets are ignored, so that sums do not overflow. */
 #define OFFSET_MOST (INT64_C(1) << 48)
@@ -119,8 +122,11 @@ static void watched_apply_commit(struct watched_group *g, size_t topic,
 	struct group_position *p;
 
 	if (i == g->n_positions)
-		*GROW(g->positions, g->n_positions) = (struct group_position){
-			.topic = topic, .partition = o->partition, .offset = -1};
+		*GROW(g->positions,
+		      g->n_positions) = (struct group_position){.topic = topic,
+								.partition = o->partition,
+								.offset = -1,
+								.level_ns = NEVER};
 	p = &g->positions[i];
 	if (o->offset == OFFSET_ASSIGNED) {
 		p->is_read = true;
@@ -135,15 +141,31 @@ static void watched_apply_commit(struct watched_group *g, size_t topic,
 }
 
 /* A group without a commit may begin anywhere, but must read what is written from now on. */
-static void watched_place_uncommitted(struct watched *w)
+static void watched_review_positions(const struct watched *w, struct watched_group *g,
+				     size_t topic, int64_t at_ns)
 {
-	for (size_t i = 0; i < w->n_groups; i++)
-		for (size_t k = 0; k < w->groups[i].n_positions; k++) {
-			struct group_position *p = &w->groups[i].positions[k];
+	for (size_t i = 0; i < g->n_positions; i++) {
+		struct group_position *p = &g->positions[i];
+		int64_t end = watched_end(w, p->topic, p->partition);
 
-			if (p->offset < 0)
-				p->offset = watched_end(w, p->topic, p->partition);
-		}
+		if (p->topic != topic)
+			continue;
+		if (p->offset < 0)
+			p->offset = end;
+		p->reaches_end |= p->level_ns != NEVER && at_ns - p->level_ns >= LEVEL_NS;
+		if (!p->is_committed || p->offset != end || !g->committed.total)
+			p->level_ns = NEVER;
+		else if (p->level_ns == NEVER)
+			p->level_ns = at_ns;
+	}
+}
+
+static void watched_add_reader(struct watched_topic *t, size_t group)
+{
+	for (size_t i = 0; i < t->n_readers; i++)
+		if (t->readers[i] == group)
+			return;
+	*GROW(t->readers, t->n_readers) = group;
 }
 
 static void watched_apply_offsets(struct watched *w, const struct event *ev)
@@ -161,7 +183,13 @@ static void watched_apply_offsets(struct watched *w, const struct event *ev)
 		else if (o->offset >= 0)
 			watched_apply_end(&w->topics[topic], o, ev->at_ns);
 	}
-	watched_place_uncommitted(w);
+	if (g) {
+		watched_add_reader(&w->topics[topic], (size_t)(g - w->groups));
+		watched_review_positions(w, g, topic, ev->at_ns);
+	}
+	for (size_t i = 0; !g && i < w->topics[topic].n_readers; i++)
+		watched_review_positions(w, &w->groups[w->topics[topic].readers[i]],
+					 topic, ev->at_ns);
 }
 
 static bool group_state_is_changing(const char *state)
@@ -221,6 +249,7 @@ struct watched *watched_copy(const struct watched *w)
 	for (size_t i = 0; i < to->n_topics; i++) {
 		to->topics[i].name = xstrdup(to->topics[i].name);
 		COPY_ARRAY(to->topics[i].partitions, to->topics[i].n_partitions);
+		COPY_ARRAY(to->topics[i].readers, to->topics[i].n_readers);
 	}
 	for (size_t i = 0; i < to->n_groups; i++) {
 		to->groups[i].name = xstrdup(to->groups[i].name);
@@ -236,6 +265,7 @@ void watched_free(struct watched *w)
 	for (size_t i = 0; i < w->n_topics; i++) {
 		free(w->topics[i].name);
 		free(w->topics[i].partitions);
+		free(w->topics[i].readers);
 	}
 	for (size_t i = 0; i < w->n_groups; i++) {
 		free(w->groups[i].name);
@@ -254,7 +284,9 @@ int64_t watched_position_lag(const struct group_position *p, const struct watche
 
 	if (!p->is_read || p->offset < 0 || end <= p->offset)
 		return 0;
-	return then->has_transactions && end - p->offset == 1 ? 0 : end - p->offset;
+	return then->has_transactions && !p->reaches_end && end - p->offset == 1
+		       ? 0
+		       : end - p->offset;
 }
 
 int64_t watched_lag(const struct watched_group *g, const struct watched *then)
@@ -306,6 +338,15 @@ const struct watched_group *watched_busiest_group(const struct watched *w, int64
 	return best;
 }
 
+char *watched_shown_name(const char *name)
+{
+	enum { SHOWN_CHARS = 255 };
+	struct strbuf shown = STRBUF_INIT;
+
+	utf8_add_escaped(&shown, name, SHOWN_CHARS);
+	return strbuf_detach(&shown);
+}
+
 /* ---- conditions ---- */
 
 bool watched_is_condition(const char *kind)
@@ -351,11 +392,13 @@ static bool caught_up_holds(const char *want, const struct watched *then,
 	for (size_t i = 0; now && i < now->n_groups; i++) {
 		const struct watched_group *g = &now->groups[i];
 		int64_t lag = watched_lag(g, then);
+		char *name = watched_shown_name(g->name);
 
 		if (lag > 0 &&
 		    (is_all ? watched_group_commits(g) : strcmp(want, g->name) == 0))
 			strbuf_addf(missing, "%sgroup %s is %lld behind",
-				    missing->len ? ", " : "", g->name, (long long)lag);
+				    missing->len ? ", " : "", name, (long long)lag);
+		free(name);
 	}
 	return !missing->len;
 }

@@ -43,6 +43,9 @@ struct watched_topic {
 	size_t n_partitions;
 	/* the number of records since it was first seen */
 	int64_t written;
+	/* the groups with a position in it: indices in watched.groups */
+	size_t *readers;
+	size_t n_readers;
 };
 
 /* A group in one partition. */
@@ -55,6 +58,10 @@ struct group_position {
 	/* It was assigned, or its commit has moved. Other offsets are left from earlier times. */
 	bool is_read;
 	bool is_committed;
+	/* since when its commit is at the end of the partition; NEVER: it is not */
+	int64_t level_ns;
+	/* It has stayed there for a while, so no end of a transaction keeps it one offset behind. */
+	bool reaches_end;
 };
 
 struct watched_group {
@@ -106,6 +113,9 @@ const struct watched_topic *watched_busiest_topic(const struct watched *w, int64
 						  int32_t *out_partition);
 const struct watched_group *watched_busiest_group(const struct watched *w,
 						  int64_t now_ns);
+
+/* Any client can choose the name of a group: without characters that act on a terminal. Caller frees. */
+char *watched_shown_name(const char *name);
 
 /* The conditions `traffic` and `caught_up`, for a wait that began with the state `then`. Appends
  * what is missing to `seen` (or NULL). */

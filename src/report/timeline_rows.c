@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "messages/labels.h"
+#include "model/watched.h"
 #include "report/availability.h"
 #include "report/sentences.h"
 #include "report/story.h"
@@ -242,7 +243,7 @@ static void row_of_yours(struct timeline_row *r, const struct findings *f, size_
 		return;
 	}
 	r->what = w->is_group ? MESSAGE_PLAIN(LANE_GROUP) : MESSAGE_PLAIN(LANE_TOPIC);
-	r->name = xstrdup(w->name);
+	r->name = watched_shown_name(w->name);
 	for (size_t i = 0; i < w->n_stalls; i++) {
 		const struct watch_stall *s = &w->stalls[i];
 		struct message length = message_duration(span_ns(s->sure));

@@ -5,6 +5,7 @@
 #include "arrival/drain.h"
 #include "base/format.h"
 #include "base/mem.h"
+#include "model/program.h"
 
 struct arrival_wait {
 	struct stage_context context;
@@ -99,14 +100,6 @@ static int arrival_wait_record(const struct arrival_wait *w, struct running_scen
 		next += workload_has_ids(plan);
 	}
 	return 0;
-}
-
-static bool plan_has_ids(const struct plan *p)
-{
-	for (size_t i = 0; i < p->n_workloads; i++)
-		if (workload_has_ids(&p->workloads[i]))
-			return true;
-	return false;
 }
 
 int running_await_arrivals(struct running_scenario *r, struct err *e)

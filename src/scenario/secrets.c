@@ -15,7 +15,7 @@
 #define KEYS_OF_SETTINGS "config client variables"
 #define KEYS_OF_PROSE    "title about question note text en ru"
 #define KEYS_OF_COMMANDS \
-	"command run undo url body contains engine_stop engine_kill engine_start"
+	"command program run undo url body contains engine_stop engine_kill engine_start"
 
 struct scenario_scan {
 	struct secret_scan scan;

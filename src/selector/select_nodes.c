@@ -2,8 +2,8 @@
 #include "selector/select_nodes.h"
 
 #include "base/mem.h"
+#include "base/utf8.h"
 #include "model/coordinator.h"
-#include "model/watched.h"
 
 void selection_release(struct selection *s)
 {
@@ -254,8 +254,8 @@ static int select_transactions(const struct selector_world *w,
 	return 0;
 }
 
-static int select_coordinator(const struct selector_world *w, const char *group,
-			      struct selection *out, struct err *e)
+int select_coordinator(const struct selector_world *w, const char *group,
+		       struct selection *out, struct err *e)
 {
 	const struct workload_plan *workload = selector_transactional(w->plan, group);
 	int32_t id;
@@ -278,38 +278,9 @@ static int select_coordinator(const struct selector_world *w, const char *group,
 			       "which is stopped",
 			       group, id);
 	ids_add(&out->ids, id);
-	strbuf_addf(&out->note, ", of group %s", group);
+	strbuf_addstr(&out->note, ", of group ");
+	utf8_add_escaped(&out->note, group, strlen(group));
 	return 0;
-}
-
-/* ---- by the user's traffic ---- */
-
-static int select_busiest_leader(const struct selector_world *w, struct selection *out,
-				 struct err *e)
-{
-	struct selector_term leader = {.kind = SELECT_LEADER};
-	const struct watched_topic *t = watched_busiest_topic(w->view->watched, w->now_ns,
-							      &leader.number);
-
-	if (!t)
-		return err_set(
-			e, CODE_NOT_KNOWN_YET,
-			"no watched topic has got a record so far; wait for one with 'until: {traffic: any}'");
-	leader.name = t->name;
-	strbuf_addf(&out->note, ", of %s/%d", t->name, leader.number);
-	return select_by_partition(w, &leader, out, e);
-}
-
-static int select_busiest_coordinator(const struct selector_world *w,
-				      struct selection *out, struct err *e)
-{
-	const struct watched_group *g = watched_busiest_group(w->view->watched,
-							      w->now_ns);
-
-	if (g)
-		return select_coordinator(w, g->name, out, e);
-	strbuf_addstr(&out->note, ", no group is active: the leader");
-	return select_busiest_leader(w, out, e);
 }
 
 /* ---- controllers and voters ---- */

@@ -28,6 +28,15 @@ int select_term(const struct selector_world *w, const struct selector_term *t,
 void select_describe(const struct selector_world *w, const struct selector_term *t,
 		     const struct selection *selected, struct strbuf *out);
 
+int select_coordinator(const struct selector_world *w, const char *group,
+		       struct selection *out, struct err *e);
+
+/* select_traffic.c: by what the user's application does. */
+int select_busiest_leader(const struct selector_world *w, struct selection *out,
+			  struct err *e);
+int select_busiest_coordinator(const struct selector_world *w, struct selection *out,
+			       struct err *e);
+
 /* place.c: by host and rack. */
 bool selector_kind_is_place(enum selector_kind kind); /* about hosts or racks? */
 int place_check(const struct selector_term *t, const struct topology *topo,

@@ -14,9 +14,9 @@
 /* As much as a pipe holds. */
 enum { PROGRAM_READ_BYTES = 64 * 1024 };
 
-/* The command tells the guard its group itself, so there is no moment in which it runs unguarded. */
-static const char GUARD_SCRIPT[] = "trap '' HUP INT TERM; read -r group || exit; "
-				   "read -r never; kill -s KILL -- \"-$group\"";
+/* The command tells the guard its session itself, so there is no moment in which it runs unguarded. */
+static const char GUARD_SCRIPT[] =
+	"trap '' HUP INT TERM; read -r session || exit; read -r never; ";
 static const char START_SCRIPT[] = "echo $$ >&0; exec </dev/null; "
 				   "CDPATH= cd -- \"$1\" && exec /bin/sh -c \"$2\"";
 
@@ -35,7 +35,7 @@ struct program_process {
 static int program_spawn_guard(struct program_process *p, int in, char *const *env)
 {
 	char shell[] = "/bin/sh", option[] = "-c", name[] = "kchaos-guard";
-	char *script = xstrdup(GUARD_SCRIPT);
+	char *script = xasprintf("%s%s", GUARD_SCRIPT, os_kill_session_script);
 	char *argv[] = {shell, option, script, name, NULL};
 	int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	int rc = nowhere < 0 ? errno
@@ -161,10 +161,10 @@ bool program_process_poll(struct program_process *p, int timeout_ms)
 	return !p->has_ended;
 }
 
-/* Once the group is empty, its number may be given to another one. */
+/* Once the session is empty, its number may be given to another one. */
 void program_process_signal(struct program_process *p, int signal)
 {
-	if (!p->is_gone && kill(-p->pid, signal) < 0 && p->has_ended)
+	if (!p->is_gone && !os_signal_session(p->pid, signal) && p->has_ended)
 		p->is_gone = true;
 }
 

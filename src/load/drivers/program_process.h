@@ -1,8 +1,8 @@
 /*
- * program_process.h - a command of the user that keeps running: /bin/sh -c in a process group of its own, with its
+ * program_process.h - a command of the user that keeps running: /bin/sh -c in a session of its own, with its
  * output line by line.
  *
- * A second shell, the guard, waits on a pipe from kchaos. If kchaos dies, the pipe closes and the guard kills the group.
+ * A second shell, the guard, waits on a pipe from kchaos. If kchaos dies, the pipe closes and the guard kills its processes.
  *
  * Owner: the caller; program_process_free(). Threads: one at a time.
  */

@@ -354,6 +354,55 @@ START_TEST(a_consumer_that_was_stopped_too_early_is_not_blamed)
 }
 END_TEST
 
+START_TEST(a_group_whose_topic_was_never_answered_for_has_not_drained)
+{
+	struct event ev = EVENT(OFFSETS, AT(6));
+
+	ev.name = xstrdup("worker");
+	ev.topic = xstrdup("unreached");
+	*GROW(ev.offsets, ev.n_offsets) = (struct partition_offset){0, OFFSET_ASSIGNED};
+	put(&ev);
+	traffic(6, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 99), VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(one_offset_is_the_end_of_a_transaction_unless_the_group_reaches_the_end)
+{
+	struct event ev = EVENT(PARTITION, AT(1));
+
+	ev.topic = xstrdup("__transaction_state");
+	put(&ev);
+	for (int s = 6; s < 30; s += 2) {
+		offset_event(s, NULL, 0, written += 2, STEP, false);
+		offset_event(s, "worker", 0, written - _i, STEP, false);
+	}
+	if (!_i)
+		offset_event(30, NULL, 0, ++written, STEP, false);
+	analyse();
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0),
+			 _i ? VERDICT_PASS : VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(the_name_of_a_group_does_not_act_on_the_terminal)
+{
+	struct timeline_row row;
+
+	offset_event(6, "w\x1b[8m", 0, 0, 0, false);
+	offset_event(7, "w\x1b[8m", 0, 1, 0, false);
+	analyse();
+	assert_told(
+		"w\x1b[8m",
+		"group w\\x1b[8m stood still for at most 1.00 s; not observed for 50.00 s");
+	row = timeline_row_make(&f, ROW_YOURS, 1);
+	ck_assert_str_eq(row.name, "w\\x1b[8m");
+	timeline_row_release(&row);
+}
+END_TEST
+
 static Suite *stalls_suite(void)
 {
 	Suite *s = suite_create("analyse/stalls");
@@ -373,6 +422,12 @@ static Suite *stalls_suite(void)
 	tcase_add_test(tc, no_traffic_is_no_pass);
 	tcase_add_loop_test(tc, exit_code_0_counts_unless_the_program_is_finite, 0, 2);
 	tcase_add_test(tc, a_consumer_that_was_stopped_too_early_is_not_blamed);
+	tcase_add_test(tc, a_group_whose_topic_was_never_answered_for_has_not_drained);
+	tcase_add_loop_test(
+		tc,
+		one_offset_is_the_end_of_a_transaction_unless_the_group_reaches_the_end,
+		0, 2);
+	tcase_add_test(tc, the_name_of_a_group_does_not_act_on_the_terminal);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -1,5 +1,6 @@
 /* Programs and services as workloads, and the names of the user's groups and topics. */
 #include "base/mem.h"
+#include "base/secret.h"
 #include "model/program.h"
 #include "model/watched.h"
 #include "scenario/scenario.h"
@@ -17,6 +18,12 @@ static void end(void)
 {
 	scenario_release(&s);
 	diags_release(&d);
+	secret_forget_all();
+}
+
+static const char *password(UNUSED void *arg, UNUSED const char *name)
+{
+	return "s3cr3t-W0rd";
 }
 
 /* With the node kafka1 and the service worker. */
@@ -28,6 +35,7 @@ static int read_and_check(const char *more)
 	struct scenario_source src = {.path = "dir/x.yaml",
 				      .text = text,
 				      .len = strlen(text),
+				      .lookup = password,
 				      .trust_files = true};
 	struct topology t = {0};
 	int rc = scenario_parse(&s, &src, &d);
@@ -139,6 +147,32 @@ START_TEST(a_mistake_is_named)
 }
 END_TEST
 
+START_TEST(a_variable_in_a_program_is_a_secret)
+{
+	char *recorded, *masked;
+
+	ck_assert_int_eq(read_and_check("workloads: {app: {program: './a.py ${PW}'}}"),
+			 0);
+	recorded = secret_as_written(s.plan.programs[0].target);
+	masked = secret_mask_output("login with s3cr3t-W0rd");
+	ck_assert_str_eq(recorded, "./a.py ${PW}");
+	ck_assert_str_eq(masked, "login with ***");
+	free(recorded);
+	free(masked);
+}
+END_TEST
+
+START_TEST(a_program_without_a_role_stops_last_if_ids_must_arrive)
+{
+	ck_assert_int_eq(
+		read_and_check(
+			_i ? "workloads: {app: {program: x}, users: {ask: command, command: 'x {id}', arrives: [topic: t]}}"
+			   : "workloads: {app: {program: x}}"),
+		0);
+	ck_assert_int_eq(program_stops_last(&s.plan, s.plan.programs), _i);
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *all = suite_create("scenario/programs");
@@ -150,6 +184,9 @@ static Suite *suite(void)
 	tcase_add_test(tc, each_name_is_kept_to_be_checked_in_the_cluster);
 	tcase_add_test(tc, an_action_on_a_service_is_one_on_its_container);
 	tcase_add_loop_test(tc, a_mistake_is_named, 0, ARRAY_LEN(refused));
+	tcase_add_test(tc, a_variable_in_a_program_is_a_secret);
+	tcase_add_loop_test(tc, a_program_without_a_role_stops_last_if_ids_must_arrive, 0,
+			    2);
 	suite_add_tcase(all, tc);
 	return all;
 }

@@ -1,6 +1,7 @@
 /* Programs of the user as clients: their output, their ends, and that none is left behind. */
 #include "await.h"
 #include "base/mem.h"
+#include "base/os.h"
 #include "base/secret.h"
 #include "base/spawn.h"
 #include "load/drivers/program_process.h"
@@ -133,7 +134,7 @@ static void tell_line(void *arg, const char *line)
 	(void)dprintf(*(int *)arg, "%s\n", line);
 }
 
-/* With _i, the program is paused first. */
+/* With _i, the program is paused first. On Linux it is in a further group, which `timeout` makes. */
 START_TEST(a_program_ends_when_kchaos_is_killed)
 {
 	char text[32] = "";
@@ -145,8 +146,10 @@ START_TEST(a_program_ends_when_kchaos_is_killed)
 	pid = fork();
 	if (pid == 0) {
 		const struct program_spec spec = {
-			"trap '' TERM HUP; sleep 99 & echo $$; wait", "/", environ,
-			tell_line, &ends[1]};
+			os_has_containers()
+				? "timeout 99 sh -c 'trap \"\" TERM HUP; echo $PPID; sleep 99'; :"
+				: "trap '' TERM HUP; sleep 99 & echo $$; wait",
+			"/", environ, tell_line, &ends[1]};
 		struct err e = {0};
 		struct program_process *p = program_process_start(&spec, &e);
 
@@ -166,6 +169,20 @@ START_TEST(a_program_ends_when_kchaos_is_killed)
 }
 END_TEST
 
+START_TEST(a_stop_reaches_the_other_groups_of_its_session)
+{
+	add_program(
+		os_has_containers()
+			? "timeout 99 sh -c 'trap \"echo flushed; exit\" TERM; echo up; while :; do sleep 0.05; done'; :"
+			: "trap 'echo flushed; exit' TERM; echo up; while :; do sleep 0.05; done");
+	bench_start(&bench);
+	bench_begin(&bench);
+	AWAIT(file_has(LOG, "up"));
+	change(CLIENT_STOPPED, "app-0");
+	ck_assert(file_has(LOG, "flushed"));
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *s = suite_create("load/drivers/program");
@@ -177,6 +194,7 @@ static Suite *suite(void)
 	tcase_add_test(tc, a_stop_waits_for_the_children_of_the_shell);
 	tcase_add_test(tc, consumers_are_stopped_after_the_others);
 	tcase_add_loop_test(tc, a_program_ends_when_kchaos_is_killed, 0, 2);
+	tcase_add_test(tc, a_stop_reaches_the_other_groups_of_its_session);
 	suite_add_tcase(s, tc);
 	return s;
 }
