@@ -3,6 +3,7 @@
 
 #include "analyse/exits.h"
 #include "analyse/stalls.h"
+#include "model/watched.h"
 
 #include <strings.h>
 

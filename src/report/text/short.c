@@ -8,7 +8,6 @@
 #include "report/application_story.h"
 #include "report/arrival_story.h"
 #include "report/capture_story.h"
-#include "report/char_timeline.h"
 #include "report/records_story.h"
 #include "report/story.h"
 #include "report/watch_story.h"
@@ -18,10 +17,6 @@
 #include <inttypes.h>
 
 enum {
-	LABEL_LEAST = 8,
-	LABEL_MOST = 22,
-	AFTER_ROW = 14, /* "  ≤19.60 s out" */
-	ROWS_SHOWN = 8, /* workloads */
 	RESULTS_SHOWN = 4,
 	/* Of a terminal of 24, with a prompt below them. */
 	SCREEN_LINES = 23,
@@ -39,182 +34,6 @@ static void short_print_item(const struct text *t, const char *label,
 		    TEXT_COLUMN - (int)strlen(label), "", text_paint(t, colour));
 	layout_wrap(t->out, text, TEXT_COLUMN, TEXT_COLUMN, t->width);
 	strbuf_addstr(t->out, text_paint(t, *colour ? PLAIN : ""));
-}
-
-/* ---- timeline ---- */
-
-/* "checkout acks=all"; for consumers and requests, the operation. Caller frees. */
-static char *short_label(const struct text *t, size_t i)
-{
-	const struct workload_plan *w = &t->plan->workloads[i];
-
-	if (w->kind == WORKLOAD_PRODUCE)
-		return xasprintf("%s acks=%s", w->name, acks_name(w->acks));
-	return xasprintf("%s %s", w->name, operation_name(t->f->workloads[i].operation));
-}
-
-static size_t short_label_width(const struct text *t)
-{
-	size_t widest = LABEL_LEAST;
-
-	for (size_t i = 0; i < t->plan->n_workloads; i++) {
-		char *label = short_label(t, i);
-		size_t width = layout_width(label);
-
-		widest = width > widest ? width : widest;
-		free(label);
-	}
-	for (size_t i = 0; i < watch_rows_count(t->f) && i < ROWS_SHOWN; i++) {
-		struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
-		size_t width = layout_width(r.what.en) + 1 + layout_width(r.name);
-
-		widest = width > widest ? width : widest;
-		timeline_row_release(&r);
-	}
-	return widest < LABEL_MOST ? widest : LABEL_MOST;
-}
-
-/* "|steady   |one node down": each name from the column its phase begins in, as far as there is room. */
-static void short_print_phases(const struct text *t, const struct char_timeline *s,
-			       size_t width)
-{
-	size_t at = 0, last = SIZE_MAX;
-
-	layout_pad(t->out, "phase", width + 2);
-	for (size_t i = 0; i < t->plan->n_phases; i++) {
-		const struct phase_finding *p = &t->f->phases[i];
-		const struct phase_finding *next = i + 1 < t->plan->n_phases && p[1].begun
-							   ? &p[1]
-							   : NULL;
-		size_t from, to;
-
-		if (!p->begun)
-			break;
-		from = (size_t)((p->begin_ns - t->f->begin_ns) / s->cell_ns);
-		to = next ? (size_t)((next->begin_ns - t->f->begin_ns) / s->cell_ns)
-			  : s->cells + AFTER_ROW;
-		if (from == last || to <= from)
-			continue;
-		last = from;
-		strbuf_addf(t->out, "%*s", (int)(from > at ? from - at : 0), "");
-		strbuf_addstr(t->out, "|");
-		if (to - from > 2)
-			layout_pad(t->out, t->plan->phases[i].name, to - from - 1);
-		at = to - from > 2 ? to : from + 1;
-	}
-	layout_end_line(t->out);
-}
-
-/* "seconds  0    10    20": the clock of the lines above. */
-static void short_print_axis(const struct text *t, const struct char_timeline *s,
-			     size_t width)
-{
-	struct strbuf axis = STRBUF_INIT;
-
-	char_timeline_axis(s, &axis);
-	layout_pad(t->out, "seconds", width + 2);
-	layout_pad(t->out, strbuf_text(&axis), s->cells + 2);
-	for (size_t i = 0; i < t->plan->n_workloads; i++)
-		if (setbacks_of_run(t->f, i).outage.ns) {
-			strbuf_addstr(t->out, "longest");
-			break;
-		}
-	layout_end_line(t->out);
-	strbuf_release(&axis);
-}
-
-static void short_print_row(const struct text *t, const struct char_timeline *s, size_t i,
-			    size_t width)
-{
-	struct longest l = setbacks_of_run(t->f, i).outage;
-	bool vague = length_is_vague(l.ns, l.bar_ns);
-	char *label = short_label(t, i);
-
-	layout_pad(t->out, label, width);
-	strbuf_addstr(t->out, "  ");
-	char_timeline_row(s, ROW_WORKLOAD, i, t->out);
-	if (l.ns > 0)
-		strbuf_addf(t->out, "  %s%s%s out%s", text_paint(t, RED),
-			    vague ? "≤" : "",
-			    DURATION_TEXT(l.ns + (vague ? l.bar_ns : 0)),
-			    text_paint(t, PLAIN));
-	strbuf_addch(t->out, '\n');
-	free(label);
-}
-
-static void short_print_your_row(const struct text *t, const struct char_timeline *s,
-				 size_t i, size_t width)
-{
-	const struct watch_finding *w = watch_of_row(t->f, i);
-	struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
-	char *label = timeline_row_label(&r, LANG_EN);
-
-	layout_pad(t->out, label, width);
-	strbuf_addstr(t->out, "  ");
-	char_timeline_row(s, ROW_YOURS, i, t->out);
-	if (w && w->longest)
-		strbuf_addf(t->out, "  %s%s%s", text_paint(t, RED),
-			    DURATION_TEXT(span_ns(w->longest->sure)),
-			    text_paint(t, PLAIN));
-	layout_end_line(t->out);
-	timeline_row_release(&r);
-	free(label);
-}
-
-/* Below the rows, or farther left if one line is enough then. A key is never broken. */
-static void short_print_legend(const struct text *t, const struct char_timeline *s,
-			       size_t indent)
-{
-	struct legend all = {0};
-	char *keys, *scale = xasprintf("%g s a column", ns_to_s(s->cell_ns));
-	size_t width, at;
-
-	legend_add(&all, t->f, ROW_WORKLOAD);
-	legend_add(&all, t->f, ROW_YOURS);
-	keys = char_timeline_legend(&all, LANG_EN);
-	width = strlen(scale) + 2 + layout_width(keys);
-	if (indent + width > t->width && width <= t->width)
-		indent = t->width - width;
-	strbuf_addf(t->out, "%*s%s", (int)indent, "", scale);
-	at = indent + strlen(scale);
-	for (size_t i = 0; i < all.len; i++) {
-		free(keys);
-		keys = char_timeline_legend(&(struct legend){{all.key[i]}, 1}, LANG_EN);
-		at += 2 + layout_width(keys);
-		if (at > t->width) {
-			strbuf_addf(t->out, "\n%*s", (int)indent - 2, "");
-			at = indent + layout_width(keys);
-		}
-		strbuf_addf(t->out, "  %s", keys);
-	}
-	strbuf_addch(t->out, '\n');
-	free(scale);
-	free(keys);
-}
-
-static void short_print_timeline(const struct text *t)
-{
-	size_t width = short_label_width(t), shown = 0, yours = watch_rows_count(t->f);
-	struct char_timeline s;
-
-	if ((!text_any_has_due_times(t) && !yours) || t->f->end_ns <= t->f->begin_ns)
-		return;
-	s = char_timeline_fit(t->f, t->width - width - 2 - AFTER_ROW);
-	if (s.cells == 0)
-		return;
-	short_print_axis(t, &s, width);
-	short_print_phases(t, &s, width);
-	for (size_t i = 0; i < t->plan->n_workloads; i++)
-		if (!t->f->workloads[i].perf && shown++ < ROWS_SHOWN)
-			short_print_row(t, &s, i, width);
-	if (shown > ROWS_SHOWN)
-		strbuf_addf(t->out, "and %zu more workloads\n", shown - ROWS_SHOWN);
-	for (size_t i = 0; i < yours && i < ROWS_SHOWN; i++)
-		short_print_your_row(t, &s, i, width);
-	if (yours > ROWS_SHOWN)
-		strbuf_addf(t->out, "and %zu more of yours\n", yours - ROWS_SHOWN);
-	short_print_legend(t, &s, width + 2);
-	strbuf_addch(t->out, '\n');
 }
 
 /* ---- the forecast ---- */

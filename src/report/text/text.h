@@ -61,4 +61,8 @@ void text_availability(const struct text *t);
 void text_perf(const struct text *t); /* nothing where no workload is one */
 void text_reconciliation(const struct text *t);
 
+/* Of the last screen: workloads that are listed, and short_timeline.c. */
+enum { ROWS_SHOWN = 8 };
+void short_print_timeline(const struct text *t);
+
 #endif
