@@ -23,6 +23,7 @@ struct subject_replay {
 	struct watch_finding found;
 	/* INT64_MAX: it is observed */
 	int64_t unseen_since_ns;
+	bool was_observed;
 	/* groups: as their positions */
 	struct position_wait *positions;
 	size_t n_positions;
@@ -296,8 +297,10 @@ static void topic_finish(const struct wait_replay *r, struct subject_replay *s)
 	for (size_t i = 0; i < s->n_writes && last.to_ns < r->f->end_ns; i++) {
 		struct span next = s->writes[i];
 
-		subject_add_wait(r, w, last, (struct span){earliest[i], next.to_ns},
-				 false);
+		/* Until its first record, the application is starting. */
+		if (i > 0 || next.to_ns >= r->first_action_ns)
+			subject_add_wait(r, w, last,
+					 (struct span){earliest[i], next.to_ns}, false);
 		if (i > 0 && next.to_ns >= r->f->begin_ns)
 			subject_add_usual(r, w, (struct span){last.to_ns, next.to_ns});
 		w->is_active |= s->n_writes >= ACTIVE_CHANGES &&
@@ -331,9 +334,12 @@ static void replay_observed(struct wait_replay *r, const struct event *ev)
 	struct subject_replay *s = replay_subject(r, ev->name ? ev->name : ev->topic,
 						  ev->name != NULL, ev->at_ns);
 
-	if (ev->up && s->unseen_since_ns != INT64_MAX)
+	/* A topic that has just been created has no leaders yet. */
+	if (ev->up && s->unseen_since_ns != INT64_MAX &&
+	    (s->was_observed || ev->at_ns >= r->first_action_ns))
 		subject_add_unseen(r, &s->found,
 				   (struct span){s->unseen_since_ns, ev->at_ns});
+	s->was_observed |= ev->up;
 	s->unseen_since_ns = ev->up ? INT64_MAX : ev->at_ns;
 }
 

@@ -403,6 +403,15 @@ START_TEST(the_name_of_a_group_does_not_act_on_the_terminal)
 }
 END_TEST
 
+START_TEST(the_time_until_the_first_record_counts_only_after_a_fault)
+{
+	traffic(_i ? 25 : 17, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "topic", "orders", 3),
+			 _i ? VERDICT_FAIL : VERDICT_PASS);
+}
+END_TEST
+
 static Suite *stalls_suite(void)
 {
 	Suite *s = suite_create("analyse/stalls");
@@ -428,6 +437,8 @@ static Suite *stalls_suite(void)
 		one_offset_is_the_end_of_a_transaction_unless_the_group_reaches_the_end,
 		0, 2);
 	tcase_add_test(tc, the_name_of_a_group_does_not_act_on_the_terminal);
+	tcase_add_loop_test(tc, the_time_until_the_first_record_counts_only_after_a_fault,
+			    0, 2);
 	suite_add_tcase(s, tc);
 	return s;
 }
