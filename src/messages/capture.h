@@ -36,7 +36,7 @@
 	X(CAPTURED_SESSION, "{0}, session timeout {1}", "{0}, тайм-аут сессии {1}") \
 	X(CAPTURED_FIRST_NODE, "first connected to {0}", "первое соединение: {0}") \
 	X(CAPTURED_ERRORS, "errors: {0}", "ошибки: {0}") \
-	X(CAPTURED_PAUSE, "longest pause {0} from {1}", "самая долгая пауза {0} с {1}") \
+	X(CAPTURED_PAUSE, "longest pause {0} from {1}", "самая долгая пауза {0}, начиная с {1}") \
 	X(CAPTURED_PAUSE_OPEN, "{0} to the end", "{0} до конца") \
 	X(CAPTURED_PAUSE_IDLE, "{0}; no request failed or waited, so it may have been idle", \
 	  "{0}; запросы не ждали и не завершались ошибкой, возможно, клиент бездействовал") \

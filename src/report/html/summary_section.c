@@ -130,6 +130,19 @@ static void summary_write_lost_ids(const struct page *p)
 	}
 }
 
+static void summary_write_lost_captured(const struct page *p)
+{
+	const struct capture_findings *all = p->f->capture;
+
+	if (capture_has_records(p->f))
+		summary_write_figure(p, W(p, LOST),
+				     all->total.lost || capture_verdict(all, false) ==
+								VERDICT_PASS
+					     ? COUNT_TEXT(all->total.lost)
+					     : "?",
+				     page_phrase(p, MSG_CAPTURED_CLIENTS));
+}
+
 static void summary_write_load_tests(const struct page *p)
 {
 	for (size_t i = 0; i < p->plan->n_workloads; i++) {
@@ -157,6 +170,7 @@ static void summary_write_all_figures(const struct page *p)
 	summary_write_load_tests(p);
 	summary_write_lost_records(p);
 	summary_write_lost_ids(p);
+	summary_write_lost_captured(p);
 	if (p->f->observed)
 		summary_write_figure(p, W(p, ELECTIONS),
 				     COUNT_TEXT(p->f->controller_changes), NULL);
