@@ -21,6 +21,8 @@ static void connection_read_note(struct seen_connection *s, const struct capture
 {
 	if (n->kind == NOTED_LEFT_OUT) {
 		s->is_left_out = true;
+	} else if (n->kind == NOTED_CONNECTION || n->kind == NOTED_NAMED) {
+		s->client_id = n->name;
 	} else if (n->kind == NOTED_LIBRARY && n->name) {
 		s->library = n;
 	} else if (n->kind == NOTED_VERSION) {

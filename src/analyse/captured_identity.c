@@ -99,7 +99,7 @@ static int connections_compare_ids(const struct seen_connection *a,
 
 	order = order ? order
 		      : optional_texts_compare(a->opened->address, b->opened->address);
-	return order ? order : optional_texts_compare(a->opened->name, b->opened->name);
+	return order ? order : optional_texts_compare(a->client_id, b->client_id);
 }
 
 static const char *connection_library(const struct seen_connection *s)
@@ -135,7 +135,7 @@ static void client_begin(struct captured_client *c, const struct seen_connection
 {
 	c->service = xstrdup_or_null(first->opened->service);
 	c->address = xstrdup_or_null(first->opened->address);
-	c->client_id = xstrdup_or_null(first->opened->name);
+	c->client_id = xstrdup_or_null(first->client_id);
 	c->library = xstrdup_or_null(connection_library(first));
 	c->library_version = first->library ? xstrdup_or_null(first->library->text)
 					    : NULL;

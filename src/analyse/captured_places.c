@@ -6,6 +6,8 @@
 #include "analyse/sort.h"
 #include "base/mem.h"
 
+enum { CLOCKS_DIFFER_MS = 1000 };
+
 struct log_entry {
 	struct stored_record row;
 	/* the send that it is; NULL: none yet */
@@ -24,6 +26,8 @@ struct partition_log {
 	/* those without an acknowledged owner, by content */
 	struct log_entry **free;
 	size_t n_free;
+	/* What is before both may be older than the run. */
+	int64_t start_ms, first_acknowledged;
 };
 
 struct partition_logs {
@@ -66,7 +70,11 @@ static void logs_load(struct partition_logs *logs, struct captured_run *run)
 			*GROW(logs->at, logs->len) = (struct partition_log){
 				.topic = run->topics[n->topic - 1],
 				.partition = n->partition,
-				.note = n};
+				.note = n,
+				.start_ms = run->f->run->header.wall_start_ns /
+						    NS_PER_MS -
+					    CLOCKS_DIFFER_MS,
+				.first_acknowledged = INT64_MAX};
 	}
 	sort_nearly(logs->at, logs->len, sizeof(*logs->at), logs_compare);
 	for (size_t at = 0; at + STORED_RECORD_BYTES <= rows->len;
@@ -115,6 +123,8 @@ static enum send_place place_at_offset(struct partition_log *log, const struct s
 						    sizeof(key), entries_compare_offsets)
 					  : NULL;
 
+	if (s->offset < log->first_acknowledged)
+		log->first_acknowledged = s->offset;
 	if (!entry)
 		return log->note->text                 ? PLACE_NOT_READ
 		       : s->offset >= log->note->count ? PLACE_NONE
@@ -149,11 +159,20 @@ static int entries_compare_contents(const void *left, const void *right)
 		a, b->row.hash, b->row.is_append_time ? INT64_MIN : b->row.timestamp_ms);
 }
 
+/* For certain if the timestamp is the broker's; an application may set any. */
+static bool entry_seems_older(const struct partition_log *log,
+			      const struct log_entry *entry)
+{
+	return entry->row.offset < log->first_acknowledged &&
+	       entry->row.timestamp_ms < log->start_ms;
+}
+
 static void log_collect_free(struct partition_log *log)
 {
 	log->free = xcalloc(log->n_entries + 1, sizeof(struct log_entry *));
 	for (size_t i = 0; i < log->n_entries; i++)
-		if (!log->entries[i].owner)
+		if (!log->entries[i].owner && !(log->entries[i].row.is_append_time &&
+						entry_seems_older(log, &log->entries[i])))
 			log->free[log->n_free++] = &log->entries[i];
 	sort_nearly(log->free, log->n_free, sizeof(struct log_entry *),
 		    entries_compare_contents);
@@ -200,6 +219,7 @@ static enum send_place place_by_content(struct partition_log *log, struct send *
 	entry = entry ? entry : log_take_free(log, s->hash, INT64_MIN);
 	if (entry) {
 		s->offset = entry->row.offset;
+		s->may_be_older = entry_seems_older(log, entry);
 		return PLACE_STORED;
 	}
 	if (log->note->text)

@@ -188,6 +188,8 @@ struct record_fate {
 	const struct send *acknowledged, *unknown;
 	/* in the log, and perhaps there */
 	uint64_t copies, unknown_copies;
+	/* not among `copies`, because they may be older than the run */
+	uint64_t old_copies;
 	bool is_stored;
 };
 
@@ -197,14 +199,15 @@ static struct record_fate record_fate_of(const struct send *first)
 
 	for (const struct send *s = first; s; s = s->is_doubtful ? NULL : s->again) {
 		bool is_unknown = s->place == PLACE_REMOVED || s->place == PLACE_NOT_READ;
+		bool is_recognised = s->again &&
+				     batches_are_one_write(s->batch, s->again->batch);
 
 		fate.last = s;
 		fate.acknowledged = s->batch->is_acknowledged ? s : fate.acknowledged;
 		fate.unknown = is_unknown ? s : fate.unknown;
-		fate.copies += s->place == PLACE_STORED;
-		fate.unknown_copies +=
-			is_unknown &&
-			!(s->again && batches_are_one_write(s->batch, s->again->batch));
+		fate.copies += s->place == PLACE_STORED && !s->may_be_older;
+		fate.old_copies += s->may_be_older && !is_recognised;
+		fate.unknown_copies += is_unknown && !is_recognised;
 		fate.is_stored = fate.is_stored || s->place == PLACE_STORED ||
 				 s->place == PLACE_SHARED;
 	}
@@ -283,6 +286,8 @@ static void record_count_copies(const struct captured_run *run,
 		client_add_damage(run, DAMAGE_DUPLICATED, record_first_copy(fate->first),
 				  fate->copies - 1);
 	}
+	if (fate->old_copies)
+		n->maybe_duplicated += fate->old_copies - !fate->copies;
 	if (fate->last->again && record_may_be_stored(fate)) {
 		struct record_fate next = record_fate_of(fate->last->again);
 

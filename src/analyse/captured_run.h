@@ -15,6 +15,8 @@
 struct seen_connection {
 	/* its notes; library NULL: it has not named one */
 	const struct capture_note *opened, *library;
+	/* NULL: unknown */
+	const char *client_id;
 	int64_t closed_ns, last_request_ns;
 	enum connection_end ended_by;
 	/* of its first request of each kind; -1: it had none */

@@ -62,6 +62,8 @@ struct send {
 	struct send *again;
 	/* enum send_place; enum repeat_rule of `again` */
 	uint8_t place, rule;
+	/* the record at its place may have been there before the run */
+	bool may_be_older;
 	/* `again` may as well be another event with the same content */
 	bool is_doubtful;
 	/* it is the `again` of another one, without doubt */

@@ -14,7 +14,7 @@ void fetch_read_request(struct followed_connection *c, struct exchange *x,
 	int32_t wait_ms = wire_get_i32(r);
 
 	x->wait_ns = wait_ms > 0 ? wait_ms * NS_PER_MS : 0;
-	if (!r->bad && (is_replica || c->is_own))
+	if (!r->bad && ((is_replica && !c->is_unconfirmed) || c->is_own))
 		connection_leave_out(c);
 }
 

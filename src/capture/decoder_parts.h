@@ -1,7 +1,8 @@
 /*
  * decoder_parts.h - what the files of the decoder share. Each calls only those below it:
  *
- *   decoder.c           connections, frames and headers; pairs responses with their requests
+ *   decoder.c           the sink, and the life of connections
+ *   decoder_frames.c    frames and headers; pairs responses with their requests
  *   decoder_requests.c  which requests are decoded; identity, metadata, groups, transactions
  *   decoder_produce.c   writes, their records and their outcome
  *   decoder_fetch.c     fetches, whose responses are read in pieces
@@ -32,6 +33,8 @@ struct written_partition {
 	/* INT64_MAX: none was acknowledged */
 	int64_t lowest_offset;
 	int64_t lowest_timestamp_ms;
+	/* after the highest offset that was acknowledged with acks=1; 0: none was */
+	int64_t unreplicated_end;
 };
 
 /* A topic by its name or by its id; one that is used in both ways is there twice. */
@@ -69,6 +72,9 @@ struct exchange {
 	struct exchange *next;
 	/* NULL: it is not decoded */
 	const struct request_type *type;
+	/* as long as its connection has no client id; else 0 and NULL */
+	int key;
+	char *client_id;
 	int version;
 	int32_t correlation;
 	int64_t sent_ns;
@@ -125,8 +131,10 @@ struct followed_connection {
 	uint32_t number;
 	int32_t node;
 	char *service, *address, *client_id;
-	int64_t opened_ns, now_ns, last_request_ns;
+	int64_t opened_ns, now_ns, last_request_ns, lost_ns;
 	bool is_start_seen, is_own;
+	/* The start of a request was guessed, after lost_ns, and the broker has answered none since. */
+	bool is_unconfirmed;
 	/* Nothing more of it is decoded. */
 	bool is_ignored;
 	enum connection_end ended_by;
@@ -159,7 +167,19 @@ struct request_type {
 	bool is_essential;
 };
 
-/* decoder_requests.c; NULL: requests of this kind are not decoded. */
+/* decoder_frames.c */
+void connection_read(struct followed_connection *c, struct frame_reader *f,
+		     const uint8_t *bytes, size_t n);
+/* From now on a frame is looked for at the start of each arrival. */
+void frame_lose(struct followed_connection *c, struct frame_reader *f);
+/* Nothing more is decoded, and what waits has no response. */
+void connection_stop(struct followed_connection *c);
+
+/* decoder_requests.c */
+bool client_id_is_own(const char *id);
+/* By the client id of a request. Leaves it out if it is that of a node or of kchaos. */
+void connection_identify(struct followed_connection *c, const struct exchange *x);
+/* NULL: requests of this kind are not decoded. */
 const struct request_type *request_type_find(int key);
 
 /* decoder_produce.c */

@@ -125,7 +125,7 @@ static struct written_partition *written_partition_of(struct decoder *d,
 		return NULL;
 	while (t->n_partitions <= (size_t)partition) {
 		*GROW(t->partitions, t->n_partitions) = (struct written_partition){
-			false, INT64_MAX, INT64_MAX};
+			.lowest_offset = INT64_MAX, .lowest_timestamp_ms = INT64_MAX};
 		d->held += 2 * sizeof(*t->partitions);
 	}
 	return &t->partitions[partition];
@@ -233,6 +233,9 @@ static void write_set_outcome(struct captured_write *w,
 	w->append_ms = answer->append_ms;
 	if (w->offset < partition->lowest_offset)
 		partition->lowest_offset = w->offset;
+	if (w->acks == 1 && w->offset < SPAN_MOST &&
+	    w->offset + w->records > partition->unreplicated_end)
+		partition->unreplicated_end = w->offset + w->records;
 }
 
 void produce_read_response(struct followed_connection *c, struct exchange *x,

@@ -3,9 +3,47 @@
  * Each function reads only as far as it needs to.
  */
 #include "base/mem.h"
+#include "base/str.h"
 #include "capture/decoder_parts.h"
 
 enum { MEMBER_ID_REQUIRED = 79 };
+
+bool client_id_is_own(const char *id)
+{
+	static const char *const own[] = {"kchaos",       "kchaos-admin",
+					  "kchaos-ask",   "kchaos-observer",
+					  "kchaos-ready", "kchaos-watch"};
+
+	for (size_t i = 0; i < ARRAY_LEN(own); i++)
+		if (strcmp(id, own[i]) == 0)
+			return true;
+	return false;
+}
+
+/* "broker-2-fetcher-0", or one of the requests that only nodes send. */
+static bool request_is_of_node(const char *id, int key)
+{
+	static const int keys[] = {4,  5,  6,  7,  27, 52, 53, 54,
+				   56, 58, 59, 62, 63, 67, 70, 73};
+
+	for (size_t i = 0; i < ARRAY_LEN(keys); i++)
+		if (key == keys[i] && *id && !id[strspn(id, "0123456789")])
+			return true;
+	return str_starts(id, "broker-") && strstr(id, "-fetcher-");
+}
+
+void connection_identify(struct followed_connection *c, const struct exchange *x)
+{
+	c->client_id = xstrdup(x->client_id);
+	c->is_own = client_id_is_own(c->client_id);
+	if (c->is_own ? !c->decoder->follows_own || strcmp(c->client_id, "kchaos") != 0
+		      : request_is_of_node(c->client_id, x->key))
+		connection_leave_out(c);
+	else if (c->number)
+		connection_note(c, (struct capture_note){.kind = NOTED_NAMED,
+							 .at_ns = c->now_ns,
+							 .name = c->client_id});
+}
 
 static void versions_read_request(struct followed_connection *c,
 				  UNUSED struct exchange *x, struct wire_reader *r)
@@ -16,7 +54,7 @@ static void versions_read_request(struct followed_connection *c,
 		return;
 	note.name = field_text(r);
 	note.text = field_text(r);
-	if (!r->bad)
+	if (!r->bad && !c->is_unconfirmed)
 		connection_note(c, note);
 	free(note.name);
 	free(note.text);
@@ -129,7 +167,7 @@ static void join_read_request(struct followed_connection *c, struct exchange *x,
 	note.name = field_text(r);
 	note.value = wire_get_i32(r);
 	note.other = r->version >= 1 ? wire_get_i32(r) : note.value;
-	if (!r->bad)
+	if (!r->bad && !c->is_unconfirmed)
 		connection_note(c, note);
 	free(note.name);
 }
@@ -150,7 +188,7 @@ static void member_read_request(struct followed_connection *c, struct exchange *
 	field_skip_text(r); /* instance */
 	field_skip_text(r); /* rack */
 	note.other = wire_get_i32(r);
-	if (!r->bad && epoch == 0)
+	if (!r->bad && !c->is_unconfirmed && epoch == 0)
 		connection_note(c, note);
 	free(note.name);
 }

@@ -31,6 +31,8 @@ static void seen_topic_absorb(struct seen_topic *t, struct seen_topic *twin)
 			*GROW(t->partitions, t->n_partitions) = *from;
 		to = &t->partitions[i];
 		to->is_written = to->is_written || from->is_written;
+		if (from->unreplicated_end > to->unreplicated_end)
+			to->unreplicated_end = from->unreplicated_end;
 		if (from->lowest_offset < to->lowest_offset)
 			to->lowest_offset = from->lowest_offset;
 		if (from->lowest_timestamp_ms < to->lowest_timestamp_ms)
@@ -83,6 +85,11 @@ static void log_check_note(const struct checked_topic *c, const struct topic_sca
 
 	if (why || partition >= topic_scan_partitions(scan)) {
 		note.text = xstrdup(why ? why : "the partition does not exist");
+	} else if (c->job->are_replicas_missing &&
+		   c->topic->partitions[partition].unreplicated_end >
+			   topic_scan_end(scan, partition)) {
+		note.text = xstrdup(
+			"replicas are missing, so the end of a log may not be readable");
 	} else {
 		note.value = topic_scan_start(scan, partition);
 		note.count = topic_scan_end(scan, partition);

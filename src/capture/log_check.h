@@ -17,6 +17,8 @@ struct log_check_job {
 	const struct topology *cluster;
 	const struct clock *clock;
 	int64_t until_ns;
+	/* Some partition is not in sync, so its high watermark may stand still. */
+	bool are_replicas_missing;
 	/* Called a few times a second; false ends the reading. Or NULL. */
 	bool (*may_continue)(void *arg);
 	void *arg;

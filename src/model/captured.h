@@ -19,6 +19,8 @@ enum capture_note_kind {
 	/* connection, node, service or address (neither: this machine), name: client id or NULL;
 	 * value 1: its start was seen */
 	NOTED_CONNECTION,
+	/* connection, name: its client id, if that was not known at first */
+	NOTED_NAMED,
 	/* connection: it is that of a node, or a consumer of kchaos */
 	NOTED_LEFT_OUT,
 	/* connection, name, text: its version */

@@ -7,6 +7,7 @@
 
 static const char *const capture_note_kinds[CAPTURE_NOTE_KINDS + 1] = {
 	[NOTED_CONNECTION] = "connection",
+	[NOTED_NAMED] = "named",
 	[NOTED_LEFT_OUT] = "left_out",
 	[NOTED_LIBRARY] = "library",
 	[NOTED_VERSION] = "version",

@@ -89,12 +89,13 @@ static bool run_capture_may_continue(void *arg)
 
 int running_check_captured(struct running_scenario *r, struct err *e)
 {
-	const struct log_check_job job = {.cluster = r->topology,
-					  .clock = &r->clock,
-					  .until_ns = clock_now(&r->clock) +
-						      LOG_CHECK_MAX_NS,
-					  .may_continue = run_capture_may_continue,
-					  .arg = r};
+	const struct log_check_job job = {
+		.cluster = r->topology,
+		.clock = &r->clock,
+		.until_ns = clock_now(&r->clock) + LOG_CHECK_MAX_NS,
+		.are_replicas_missing = view_isr(&r->view, NULL).under_replicated > 0,
+		.may_continue = run_capture_may_continue,
+		.arg = r};
 
 	if (!r->capture || !log_check_is_needed(r->capture->decoder))
 		return 0;

@@ -25,7 +25,6 @@ static void capture_setup(void)
 	captured.record = record_create(captured.run.run.dir, &e);
 	ck_assert_msg(captured.record, "%s", e.msg);
 	captured.decoder = decoder_open(captured.record, false, &e);
-	captured.stored = record_stream(captured.record, CAPTURE_STORED_FILE, &e);
 	captured.sink = decoder_sink(captured.decoder);
 }
 
@@ -224,8 +223,11 @@ void kit_write(struct kit_connection *c, const char *records, int64_t offset,
 void kit_log(int32_t partition, const char *records)
 {
 	struct kit_record r;
+	struct err e = {0};
 	int64_t offset = 0;
 
+	if (!captured.stored)
+		captured.stored = record_stream(captured.record, CAPTURE_STORED_FILE, &e);
 	for (; kit_next_record(&records, &r); offset++)
 		if (*r.value != '-')
 			stream_stored_record(captured.stored,

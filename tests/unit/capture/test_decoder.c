@@ -299,6 +299,7 @@ START_TEST(a_connection_that_is_older_than_the_capture_is_read_from_its_next_req
 	kit_write(c, "a", 0, 1000);
 	kit_log(0, "a");
 	kit_expect("1 0 0 pass pass");
+	ck_assert_str_eq(kit_analyse()->clients[0].client_id, "p");
 }
 END_TEST
 
@@ -350,6 +351,26 @@ START_TEST(neither_logins_nor_payloads_are_written)
 }
 END_TEST
 
+/* The capture begins within a value that looks like a request to join a group. */
+START_TEST(a_value_is_not_taken_for_a_request)
+{
+	struct kit_connection *c = kit_connect_from(
+		&(struct traffic_connection){.service = "app"}, "hidden", 0);
+	struct strbuf b = STRBUF_INIT;
+
+	wire_put_str16(&b, "hidden");
+	wire_put_i64(&b, 0);
+	kit_request(c, CAPTURED_JOIN_GROUP, 1, &b, 1);
+	c->client_id = "p";
+	c->answered++;
+	if (_i)
+		kit_write(c, "a", 0, 1000);
+	expect_not_observed("bytes of its connections are missing");
+	ck_assert(!capture_file_has(CAPTURE_NOTES_FILE, "hidden"));
+	ck_assert_pstr_eq(kit_analyse()->clients[0].client_id, _i ? "p" : NULL);
+}
+END_TEST
+
 static Suite *capture_decoder_suite(void)
 {
 	Suite *s = suite_create("capture/decoder");
@@ -370,6 +391,7 @@ static Suite *capture_decoder_suite(void)
 		a_connection_that_is_older_than_the_capture_is_read_from_its_next_request);
 	tcase_add_test(tc, a_request_that_is_cut_short_is_not_observed);
 	tcase_add_loop_test(tc, neither_logins_nor_payloads_are_written, 0, 2);
+	tcase_add_loop_test(tc, a_value_is_not_taken_for_a_request, 0, 2);
 	return s;
 }
 UNIT_SUITE(capture_decoder_suite)
