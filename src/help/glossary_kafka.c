@@ -111,9 +111,11 @@ const struct glossary_row kafka_concepts[] = {
 	 "only records below it. In the quorum: up to which a majority has the metadata"},
 	{"lag", "MaxFollowerLag|MaxFollowerLagTimeMs",
 	 "how far a follower or a consumer is behind the leader, in records or in time"},
-	{"stall", "standing still|stood still|moving|caught up",
+	{"stall", "standing still|stood still|stood|moving|caught up",
 	 "a time in which a partition of your group had lag and no commit, or your topic got no "
 	 "record, clearly longer than before the first fault"},
+	{"finished", NULL,
+	 "a program with `finite: true` has ended by itself with exit code 0; this is no exit"},
 	{"under-replicated", NULL,
 	 "a partition whose ISR lacks at least one replica; it still works"},
 	{"under min", "under-min-isr|refusing",
