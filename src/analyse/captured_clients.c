@@ -156,6 +156,30 @@ static void captured_note_corruption(struct captured_run *run,
 			message_text(a->kind)));
 }
 
+/* kchaos itself talks to each broker, so a capture without a packet does not work. */
+static void captured_find_silent_brokers(struct captured_run *run)
+{
+	const struct topology *t = &run->f->run->header.topology;
+
+	for (size_t i = 0; i < t->len; i++) {
+		bool is_open = t->nodes[i].roles & ROLE_BROKER;
+
+		for (size_t at = 0; is_open && at < run->files.n_notes; at++) {
+			const struct capture_note *n = &run->files.notes[at];
+
+			is_open = n->kind != NOTED_PERIOD || n->node != t->nodes[i].id ||
+				  (n->count <= 0 && !n->value && !n->text);
+		}
+		if (is_open)
+			capture_add_unobserved(
+				run->out,
+				MESSAGE(UNSEEN_PERIOD, message_text(t->nodes[i].name),
+					captured_at(run, run->f->begin_ns),
+					captured_at(run, run->f->end_ns),
+					message_recorded("no packet was seen")));
+	}
+}
+
 /* Such a reason may also hide whole clients, so it comes before those of single ones. */
 static void captured_find_coverage(struct captured_run *run)
 {
@@ -175,6 +199,8 @@ static void captured_find_coverage(struct captured_run *run)
 			captured_note_corruption(run, fault);
 	if (!has_end || !has_period || run->is_incomplete)
 		capture_add_unobserved(out, MESSAGE_PLAIN(UNSEEN_UNFINISHED));
+	else
+		captured_find_silent_brokers(run);
 	if (!out->n_unobserved)
 		return;
 	message_release(&out->lost_doubt);

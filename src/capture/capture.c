@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "capture/tap.h"
+#include "capture/tcpdump.h"
 
 /* A broker needs seconds from the start of its container until it listens. */
 #define LOOK_EVERY_NS (100 * NS_PER_MS)
@@ -151,6 +152,8 @@ static void broker_look(struct captured_broker *b)
 	struct err away = {0}; /* the run notices an engine that does not respond */
 	int64_t wall_ns;
 
+	if (b->tap)
+		tap_look_for_hidden(b->tap);
 	broker_notice_failure(b);
 	if (sidecar_node_start(b->context->job.cluster, b->node, &wall_ns, &away) < 0) {
 		if (!b->tap)
@@ -227,12 +230,14 @@ static bool broker_runs(const struct captured_broker *b)
 
 static void broker_start_thread(struct captured_broker *b)
 {
+	const char *why_not = tcpdump_why_not(&b->node->listens);
+
 	if (cluster_shares_network(b->context->job.cluster, b->node))
 		broker_give_up(
 			b,
 			"it is in the network of its host, where clients cannot be told from nodes");
-	else if (!b->node->listens.n_client_ports)
-		broker_give_up(b, "its listeners are unknown");
+	else if (why_not)
+		broker_give_up(b, why_not);
 	else if (pthread_create(&b->thread, NULL, broker_follow, b) != 0)
 		broker_give_up(b, "cannot start a thread");
 	else

@@ -83,6 +83,26 @@ bool peers_are_outdated(struct peers *p, const char *address, int64_t at_ns)
 	return is_outdated;
 }
 
+static const char *peers_service_named(const struct peers *p, const char *owner)
+{
+	for (size_t i = 0; owner && i < p->names.len; i++)
+		if (strcmp(p->names.items[i], owner) == 0)
+			return p->names.items[i];
+	return NULL;
+}
+
+const char *peers_service_among(struct peers *p, const struct text_list *addresses)
+{
+	const char *service = NULL;
+
+	(void)pthread_mutex_lock(&p->lock);
+	for (size_t i = 0; !service && i < addresses->len; i++)
+		service = peers_service_named(
+			p, pair_list_get(&p->owners, addresses->items[i]));
+	(void)pthread_mutex_unlock(&p->lock);
+	return service;
+}
+
 bool peers_identify(struct peers *p, struct traffic_connection *c)
 {
 	const char *owner;
@@ -92,11 +112,9 @@ bool peers_identify(struct peers *p, struct traffic_connection *c)
 	owner = pair_list_get(&p->owners, c->peer);
 	is_client = !owner || strcmp(owner, OWNER_NODE) != 0;
 	c->origin = owner ? TRAFFIC_FROM_MACHINE : TRAFFIC_FROM_ELSEWHERE;
-	for (size_t i = 0; owner && i < p->names.len; i++)
-		if (strcmp(p->names.items[i], owner) == 0) {
-			c->origin = TRAFFIC_FROM_SERVICE;
-			c->service = p->names.items[i];
-		}
+	c->service = peers_service_named(p, owner);
+	if (c->service)
+		c->origin = TRAFFIC_FROM_SERVICE;
 	(void)pthread_mutex_unlock(&p->lock);
 	return is_client;
 }

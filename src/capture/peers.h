@@ -16,7 +16,8 @@ struct peers {
 	/* An address keeps its owner until another one has it: containers end before their last
 	 * packets are read. */
 	struct pair_list owners;
-	struct text_list names; /* of services; never removed, because connections borrow them */
+	struct text_list
+		names; /* of services; never removed, because connections borrow them */
 	int64_t read_ns;
 };
 
@@ -28,5 +29,7 @@ void peers_update(struct peers *p, const struct project_addresses *a, int64_t no
 bool peers_are_outdated(struct peers *p, const char *address, int64_t at_ns);
 /* Sets origin and service. false: the peer is a node. */
 bool peers_identify(struct peers *p, struct traffic_connection *c);
+/* A service that has one of these addresses, valid until peers_release(); or NULL. */
+const char *peers_service_among(struct peers *p, const struct text_list *addresses);
 
 #endif

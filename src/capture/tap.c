@@ -14,10 +14,7 @@
 enum { TAP_GLANCE_MS = 50, TAP_SAID_MAX = 16 * 1024 };
 
 #define TAP_START_NS (30 * NS_PER_S)
-/* The kernel hands packets to tcpdump once a second, and those that it has not handed over when
- * tcpdump ends are lost uncounted. */
-#define TAP_LINGER_NS (3 * NS_PER_S)
-#define TAP_EXIT_NS   (15 * NS_PER_S)
+#define TAP_EXIT_NS  (15 * NS_PER_S)
 
 struct tap {
 	struct tap_context *context;
@@ -29,6 +26,11 @@ struct tap {
 	_Atomic int64_t end_ns, failure_ns;
 	atomic_bool *on_failure;
 	pthread_t pump, reader;
+
+	/* of the owner */
+	struct text_list left_out; /* addresses, by the filter */
+	char *why_blind;           /* to a service, since `clear_ns` */
+	int64_t clear_ns;
 
 	/* of the reader, until it is joined */
 	FILE *pipe_out;
@@ -165,22 +167,22 @@ static int64_t tap_end_ns(const struct tap *t)
 	return own_ns == NEVER ? atomic_load(&t->context->end_ns) : own_ns;
 }
 
-static bool tap_has_all_packets(const struct tap *t)
+static enum tcpdump_reading tap_reading(const struct tap *t)
 {
 	int64_t end_ns = tap_end_ns(t);
 
-	return end_ns != NEVER &&
-	       (atomic_load(&t->packet_ns) > end_ns ||
-		tap_now(t) > end_ns + TAP_EXIT_NS ||
-		(tap_now(t) > end_ns + TAP_LINGER_NS && tap_now(t) > t->output_ns + NS_PER_S));
+	if (end_ns == NEVER)
+		return TCPDUMP_READING;
+	return tcpdump_reading_at(tap_now(t), end_ns, atomic_load(&t->packet_ns),
+				  t->output_ns);
 }
 
 /* false: tcpdump has ended before it was asked to. */
-static bool tap_follow(struct tap *t)
+static bool tap_follow(struct tap *t, enum tcpdump_reading *out)
 {
 	int64_t until_ns;
 
-	while (!tap_has_all_packets(t))
+	while ((*out = tap_reading(t)) == TCPDUMP_READING)
 		if (!sidecar_read(t->sidecar, TAP_GLANCE_MS))
 			return false;
 	sidecar_close_input(t->sidecar);
@@ -199,14 +201,15 @@ static void tap_stop_reader(struct tap *t)
 static void *tap_pump(void *arg)
 {
 	struct tap *t = arg;
-	bool is_complete = tap_follow(t);
+	enum tcpdump_reading reading;
+	bool is_complete = tap_follow(t, &reading);
 	struct traffic_period p = {.node = t->node->id, .begin_ns = t->begin_ns};
 
 	tap_stop_reader(t);
 	p.end_ns = is_complete ? tap_end_ns(t) : atomic_load(&t->packet_ns);
 	p.end_ns = p.end_ns < p.begin_ns ? p.begin_ns : p.end_ns;
 	p.packets = t->packets;
-	p.dropped = is_complete && !t->read_error.kind
+	p.dropped = reading == TCPDUMP_READ_ALL && !t->read_error.kind
 			    ? tcpdump_news_read(strbuf_text(&t->said)).dropped
 			    : -1;
 	if (p.dropped >= 0)
@@ -245,12 +248,15 @@ static int tap_await_capturing(struct tap *t, struct err *e)
 
 static int tap_start_sidecar(struct tap *t, struct err *e)
 {
-	struct sidecar_job job = {.caps = TCPDUMP_CAPS, .output = tap_on_output, .arg = t};
+	struct sidecar_job job = {
+		.caps = TCPDUMP_CAPS, .output = tap_on_output, .arg = t};
 	struct project_addresses addresses = {0};
 	char *script;
 
 	tap_read_addresses(t, &addresses);
 	job.script = script = tcpdump_script(&t->node->listens, &addresses.nodes);
+	t->left_out = addresses.nodes;
+	addresses.nodes = (struct text_list){0};
 	project_addresses_release(&addresses);
 	t->sidecar = sidecar_start(t->context->job.cluster, t->node, &job, e);
 	free(script);
@@ -262,7 +268,7 @@ static int tap_start_threads(struct tap *t, bool *out_in_time, struct err *e)
 	if (tap_start_reader(t, e) < 0)
 		return -1;
 	if (tap_start_sidecar(t, e) == 0) {
-		t->begin_ns = tap_now(t);
+		t->clear_ns = t->begin_ns = tap_now(t);
 		*out_in_time = tcpdump_news_read(strbuf_text(&t->said)).was_in_time;
 		if (pthread_create(&t->pump, NULL, tap_pump, t) == 0)
 			return 0;
@@ -287,9 +293,49 @@ struct tap *tap_start(struct tap_context *x, const struct node *node, bool *out_
 	strbuf_limit(&t->said, TAP_SAID_MAX);
 	if (tap_start_threads(t, out_in_time, e) == 0)
 		return t;
+	text_list_release(&t->left_out);
 	strbuf_release(&t->said);
 	free(t);
 	return NULL;
+}
+
+void tap_look_for_hidden(struct tap *t)
+{
+	struct project_addresses addresses = {0};
+	int64_t now_ns = tap_now(t);
+	const char *taker;
+	char *guest;
+
+	if (t->why_blind)
+		return;
+	tap_read_addresses(t, &addresses);
+	project_addresses_release(&addresses);
+	taker = peers_service_among(&t->context->peers, &t->left_out);
+	guest = project_service_in_node(t->context->job.cluster);
+	if (guest)
+		t->why_blind = xasprintf(
+			"service '%s' shares the network of a node, whose traffic is left out",
+			guest);
+	else if (taker)
+		t->why_blind = xasprintf(
+			"service '%s' has the address of a node, whose traffic is left out",
+			taker);
+	else
+		t->clear_ns = now_ns;
+	free(guest);
+}
+
+static void tap_report_hidden(const struct tap *t)
+{
+	int64_t end_ns = tap_end_ns(t);
+	const struct traffic_period p = {.node = t->node->id,
+					 .begin_ns = t->clear_ns < end_ns ? t->clear_ns
+									  : end_ns,
+					 .end_ns = end_ns,
+					 .why_not = t->why_blind};
+
+	if (t->why_blind)
+		tap_context_report(t->context, &p);
 }
 
 void tap_end(struct tap *t)
@@ -308,6 +354,9 @@ void tap_free(struct tap *t)
 	if (!t)
 		return;
 	(void)pthread_join(t->pump, NULL);
+	tap_report_hidden(t);
+	free(t->why_blind);
+	text_list_release(&t->left_out);
 	strbuf_release(&t->said);
 	free(t);
 }

@@ -27,6 +27,9 @@ struct tap;
 struct tap *tap_start(struct tap_context *x, const struct node *node, bool *out_in_time,
 		      atomic_bool *on_failure, struct err *e);
 
+/* Asks Docker for a service that the filter takes for a node. From then on, the time of this tap is
+ * also reported as not captured. */
+void tap_look_for_hidden(struct tap *t);
 /* Lets it end, when the packets until now are read. Does not wait. */
 void tap_end(struct tap *t);
 /* If it has ended by itself: up to when its packets were read. Otherwise NEVER. */

@@ -1,5 +1,6 @@
 #include "capture/tcpdump.h"
 
+#include "base/clock.h"
 #include "base/strbuf.h"
 
 #define SAYS_CAPTURING "kchaos: capturing"
@@ -7,6 +8,9 @@
 
 /* The kernel keeps this much while tcpdump or kchaos waits for a CPU. */
 enum { BUFFER_KIB = 64 * 1024 };
+
+#define LINGER_NS (3 * NS_PER_S)
+#define BEHIND_NS (15 * NS_PER_S)
 
 /* Docker's output becomes part of a script. */
 static bool tcpdump_is_address(const char *text)
@@ -51,6 +55,19 @@ static const char tcpdump_pipeline[] =
 	"  esac\n"
 	"done >&2\n";
 
+const char *tcpdump_why_not(const struct listens *ports)
+{
+	bool has_own = !ports->clients, are_known = ports->n_client_ports > 0;
+
+	if (ports->n_client_ports == CLIENT_PORTS_MAX) /* the list may be cut */
+		return "it has too many listeners";
+	for (size_t i = 0; i < ports->n_client_ports; i++) {
+		has_own = has_own || ports->client_ports[i].port == ports->clients;
+		are_known = are_known && ports->client_ports[i].port > 0;
+	}
+	return are_known && has_own ? NULL : "the ports of its listeners are unknown";
+}
+
 char *tcpdump_script(const struct listens *ports, const struct text_list *nodes)
 {
 	struct strbuf out = STRBUF_INIT;
@@ -65,6 +82,15 @@ char *tcpdump_script(const struct listens *ports, const struct text_list *nodes)
 			    ports->client_ports[i].port);
 	strbuf_addf(&out, "'\n%s", tcpdump_pipeline);
 	return strbuf_detach(&out);
+}
+
+enum tcpdump_reading tcpdump_reading_at(int64_t now_ns, int64_t end_ns, int64_t packet_ns,
+					int64_t output_ns)
+{
+	if (packet_ns > end_ns ||
+	    (now_ns > end_ns + LINGER_NS && now_ns > output_ns + NS_PER_S))
+		return TCPDUMP_READ_ALL;
+	return now_ns > end_ns + BEHIND_NS ? TCPDUMP_BEHIND : TCPDUMP_READING;
 }
 
 /* "12 packets dropped by kernel", "1 packet dropped by kernel" */
@@ -85,8 +111,8 @@ struct tcpdump_news tcpdump_news_read(const char *said)
 {
 	bool was_in_time = strstr(said, SAYS_IN_TIME "\n");
 
-	return (struct tcpdump_news){
-		.is_capturing = was_in_time || strstr(said, SAYS_CAPTURING "\n"),
-		.was_in_time = was_in_time,
-		.dropped = tcpdump_dropped(said)};
+	return (struct tcpdump_news){.is_capturing = was_in_time ||
+						     strstr(said, SAYS_CAPTURING "\n"),
+				     .was_in_time = was_in_time,
+				     .dropped = tcpdump_dropped(said)};
 }

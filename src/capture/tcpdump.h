@@ -23,4 +23,19 @@ struct tcpdump_news {
 };
 struct tcpdump_news tcpdump_news_read(const char *said);
 
+/* The kernel hands packets to tcpdump once a second, and those that it has not handed over when
+ * tcpdump ends are lost uncounted. */
+enum tcpdump_reading {
+	TCPDUMP_READING,
+	TCPDUMP_READ_ALL,
+	/* Too long after the end, packets from before it still come. */
+	TCPDUMP_BEHIND,
+};
+/* For a capture that has ended at `end_ns`, by the time of the newest packet and of the last output. */
+enum tcpdump_reading tcpdump_reading_at(int64_t now_ns, int64_t end_ns, int64_t packet_ns,
+					int64_t output_ns);
+
+/* Why the client ports of a broker cannot all be captured. NULL: they can. */
+const char *tcpdump_why_not(const struct listens *ports);
+
 #endif

@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/rng.h"
+#include "base/str.h"
 #include "cluster/helper_image.h"
 #include "cluster/labels.h"
 
@@ -180,15 +181,48 @@ void sidecar_await_node_end(struct cluster *c, const struct node *node,
 
 /* ---- who has which address ---- */
 
-static void project_addresses_add(struct project_addresses *to, const struct topology *t,
+/* The containers of the project on one host. */
+struct host_containers {
+	struct cluster *cluster;
+	struct engine *engine;
+	struct container_list list;
+};
+
+static void project_each_container(struct cluster *c,
+				   void (*fn)(void *arg,
+					      const struct host_containers *all,
+					      const struct container_item *item),
+				   void *arg)
+{
+	struct engines *engines = &docker_cluster_of(c)->engines;
+
+	for (size_t i = 0; i < engines->len; i++) {
+		struct err ignored = {0};
+		struct host_containers all = {.cluster = c};
+
+		if (!atomic_load(&engines->pools[i].given_up))
+			all.engine = engines_take(engines, i, &ignored);
+		if (all.engine)
+			(void)containers_labelled(all.engine, LABEL_COMPOSE_PROJECT,
+						  c->topology.project, NULL, &all.list,
+						  &ignored);
+		for (size_t k = 0; k < all.list.len; k++)
+			fn(arg, &all, &all.list.items[k]);
+		container_list_release(&all.list);
+		pool_put(&engines->pools[i], all.engine);
+	}
+}
+
+static void project_addresses_add(void *arg, const struct host_containers *all,
 				  const struct container_item *item)
 {
 	const char *service = pair_list_get(&item->labels, LABEL_COMPOSE_SERVICE);
+	struct project_addresses *to = arg;
 
 	for (size_t i = 0; i < item->gateways.len; i++)
 		text_list_add_once(&to->gateways, item->gateways.items[i]);
 	for (size_t i = 0; service && i < item->addresses.len; i++)
-		if (topology_by_name(t, service))
+		if (topology_by_name(&all->cluster->topology, service))
 			text_list_add_once(&to->nodes, item->addresses.items[i]);
 		else
 			pair_list_set(&to->services, item->addresses.items[i], service);
@@ -196,24 +230,50 @@ static void project_addresses_add(struct project_addresses *to, const struct top
 
 void project_addresses_read(struct cluster *c, struct project_addresses *out)
 {
-	struct engines *engines = &docker_cluster_of(c)->engines;
+	project_each_container(c, project_addresses_add, out);
+}
 
-	for (size_t i = 0; i < engines->len; i++) {
-		struct err ignored = {0};
-		struct container_list list = {0};
-		struct engine *en = atomic_load(&engines->pools[i].given_up)
-					    ? NULL
-					    : engines_take(engines, i, &ignored);
+static bool host_has_node(const struct host_containers *all, const char *name_or_id)
+{
+	for (size_t i = 0; i < all->list.len; i++) {
+		const struct container_item *item = &all->list.items[i];
+		const char *service = pair_list_get(&item->labels, LABEL_COMPOSE_SERVICE);
 
-		if (en)
-			(void)containers_labelled(en, LABEL_COMPOSE_PROJECT,
-						  c->topology.project, NULL, &list,
-						  &ignored);
-		for (size_t k = 0; k < list.len; k++)
-			project_addresses_add(out, &c->topology, &list.items[k]);
-		container_list_release(&list);
-		pool_put(&engines->pools[i], en);
+		if (strcmp(item->name, name_or_id) == 0 ||
+		    strcmp(item->id, name_or_id) == 0)
+			return service &&
+			       topology_by_name(&all->cluster->topology, service);
 	}
+	return false;
+}
+
+/* A container in the network of another has no address of its own. */
+static void project_find_service_in_node(void *arg, const struct host_containers *all,
+					 const struct container_item *item)
+{
+	static const char shared[] = "container:";
+	const char *service = pair_list_get(&item->labels, LABEL_COMPOSE_SERVICE);
+	struct container_state s = {0};
+	struct err ignored = {0};
+	char **found = arg;
+
+	if (*found || !service || item->addresses.len ||
+	    item->status == CONTAINER_CREATED)
+		return;
+	if (container_inspect(all->engine, item->id, &s, &ignored) == ENGINE_DONE &&
+	    (s.running || !cluster_is_adopted(all->cluster)) && s.network_mode &&
+	    str_starts(s.network_mode, shared) &&
+	    host_has_node(all, s.network_mode + strlen(shared)))
+		*found = xstrdup(service);
+	container_state_release(&s);
+}
+
+char *project_service_in_node(struct cluster *c)
+{
+	char *found = NULL;
+
+	project_each_container(c, project_find_service_in_node, &found);
+	return found;
 }
 
 void project_addresses_release(struct project_addresses *a)

@@ -52,5 +52,8 @@ struct project_addresses {
 /* Leaves out the hosts that do not respond. */
 void project_addresses_read(struct cluster *c, struct project_addresses *out);
 void project_addresses_release(struct project_addresses *a);
+/* The name of a service that has run in the network of a node (on an adopted cluster: that runs
+ * there), or NULL. Caller frees. */
+char *project_service_in_node(struct cluster *c);
 
 #endif

@@ -244,6 +244,20 @@ void kit_log(int32_t partition, const char *records)
 						   .count = offset});
 }
 
+/* The nodes other than the first are captured completely. */
+static void kit_report_periods(void)
+{
+	const struct topology *t = &captured.run.run.header.topology;
+
+	captured.sink.period(captured.sink.arg, &captured.period);
+	for (size_t i = 1; i < t->len; i++) {
+		const struct traffic_period p = {
+			.node = t->nodes[i].id, .end_ns = MS(61000), .packets = 9};
+
+		captured.sink.period(captured.sink.arg, &p);
+	}
+}
+
 const struct capture_findings *kit_analyse(void)
 {
 	struct err e = {0};
@@ -256,7 +270,7 @@ const struct capture_findings *kit_analyse(void)
 		free(captured.connections[i]);
 	}
 	if (captured.period.node) {
-		captured.sink.period(captured.sink.arg, &captured.period);
+		kit_report_periods();
 		decoder_finish(captured.decoder, MS(61000));
 	}
 	decoder_free(captured.decoder);

@@ -390,6 +390,8 @@ static const struct {
 	{{.node = 1, .dropped = -1}, "without saying whether it dropped packets"},
 	{{.node = 1, .end_ns = MS(5000), .why_not = "no tcpdump"},
 	 "kafka1 was not captured from +0.00 s to +5.00 s: no tcpdump"},
+	{{.node = 1, .end_ns = MS(61000)}, "no packet was seen"},
+	{{.node = 2, .packets = 9}, "kafka1 was not captured from +0.00 s"},
 	{{0}, "the capture did not run to its end"},
 };
 

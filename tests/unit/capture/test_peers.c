@@ -66,6 +66,19 @@ START_TEST(docker_is_asked_about_later_connections_of_containers)
 }
 END_TEST
 
+START_TEST(a_service_that_gets_the_address_of_a_node_is_found)
+{
+	struct text_list left_out = {0};
+
+	text_list_add(&left_out, "192.0.2.1");
+	text_list_add(&left_out, "192.0.2.2");
+	ck_assert_ptr_null(peers_service_among(&peers, &left_out));
+	update("192.0.2.2", "orders", 20);
+	ck_assert_str_eq(peers_service_among(&peers, &left_out), "orders");
+	text_list_release(&left_out);
+}
+END_TEST
+
 static Suite *peers_suite(void)
 {
 	Suite *s = suite_create("capture/peers");
@@ -75,6 +88,7 @@ static Suite *peers_suite(void)
 	tcase_add_test(tc, each_kind_of_peer_is_known);
 	tcase_add_test(tc, an_address_keeps_its_owner_until_another_has_it);
 	tcase_add_test(tc, docker_is_asked_about_later_connections_of_containers);
+	tcase_add_test(tc, a_service_that_gets_the_address_of_a_node_is_found);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -1,6 +1,7 @@
 /* The filter of the capture, and what is learnt from tcpdump's messages. */
 #include "capture/tcpdump.h"
 
+#include "base/clock.h"
 #include "unit.h"
 
 START_TEST(the_filter_has_the_client_ports_without_the_nodes)
@@ -47,6 +48,43 @@ START_TEST(drops_are_unknown_until_they_are_said)
 }
 END_TEST
 
+/* The capture ends at 100 s. */
+static const struct {
+	int64_t now_s, packet_s, output_s;
+	enum tcpdump_reading is;
+} endings[] = {
+	{101, 101, 101, TCPDUMP_READ_ALL}, {102, 90, 90, TCPDUMP_READING},
+	{104, 90, 90, TCPDUMP_READ_ALL},   {114, 99, 114, TCPDUMP_READING},
+	{116, 99, 116, TCPDUMP_BEHIND},    {116, 101, 116, TCPDUMP_READ_ALL},
+};
+
+START_TEST(time_alone_does_not_complete_a_capture)
+{
+	ck_assert_int_eq(tcpdump_reading_at(endings[_i].now_s * NS_PER_S, 100 * NS_PER_S,
+					    endings[_i].packet_s * NS_PER_S,
+					    endings[_i].output_s * NS_PER_S),
+			 endings[_i].is);
+}
+END_TEST
+
+START_TEST(a_broker_is_captured_on_all_client_ports_or_not_at_all)
+{
+	struct listens ports = {.clients = 9092};
+
+	ck_assert_ptr_nonnull(tcpdump_why_not(&ports));
+	ports.client_ports[ports.n_client_ports++].port = 19092;
+	ck_assert_ptr_nonnull(tcpdump_why_not(&ports));
+	ports.client_ports[ports.n_client_ports++].port = 9092;
+	ck_assert_ptr_null(tcpdump_why_not(&ports));
+	ports.n_client_ports++;
+	ck_assert_ptr_nonnull(tcpdump_why_not(&ports));
+	for (int i = 2; i < CLIENT_PORTS_MAX; i++)
+		ports.client_ports[i].port = 9100 + i;
+	ports.n_client_ports = CLIENT_PORTS_MAX;
+	ck_assert_str_eq(tcpdump_why_not(&ports), "it has too many listeners");
+}
+END_TEST
+
 static Suite *tcpdump_suite(void)
 {
 	Suite *s = suite_create("capture/tcpdump");
@@ -55,6 +93,9 @@ static Suite *tcpdump_suite(void)
 	tcase_add_test(tc, the_filter_has_the_client_ports_without_the_nodes);
 	tcase_add_loop_test(tc, drops_are_unknown_until_they_are_said, 0,
 			    ARRAY_LEN(messages));
+	tcase_add_loop_test(tc, time_alone_does_not_complete_a_capture, 0,
+			    ARRAY_LEN(endings));
+	tcase_add_test(tc, a_broker_is_captured_on_all_client_ports_or_not_at_all);
 	suite_add_tcase(s, tc);
 	return s;
 }
