@@ -1,7 +1,7 @@
 #!/bin/bash
 # The capture's containers: they see a service from its first connection on, follow a broker that starts
 # again, and are never left behind. What they miss is recorded.
-# Slice: 100 s
+# Slice: 130 s
 set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -32,6 +32,10 @@ scenario own "command: {run: 'docker inspect \$\$($sidecars) >$work/sidecar.json
   wait: {nodes: up}, command: {run: 'docker kill \$\$($sidecars | head -n 1)'}, wait: 4s" 1s
 scenario unasked "command: {run: '$sidecars >$work/listed'}" 1s
 scenario blind "note: nothing" 1s
+service="docker run -d --name $project-extra --label com.docker.compose.project=$project --label com.docker.compose.service=extra"
+scenario guest "command: {run: '$service --network container:$project-kafka1-1 $tools sleep 600'}" 1s
+scenario heir "command: {run: 'docker network disconnect $project-second $project-kafka1-1 &&
+  $service --network $project-second $tools sleep 600'}" 1s
 scenario killed "note: captured" 120s
 
 # notes RUN EXPRESSION : over the capture's notes of each kind, called n
@@ -74,6 +78,20 @@ KCHAOS_HELPER_IMAGE=$(docker inspect -f '{{.Config.Image}}' "$project-kafka1-1")
 check "an image without tcpdump is a warning" grep -q K466 "$work/blind.err"
 check "and nothing counts as captured" same "$(notes blind '[p.get("text") for p in n["period"]]')" \
 	"['the helper image has no tcpdump']"
+
+missed='[p["text"].split(",")[0] for p in n["period"] if "text" in p]'
+adopt guest --capture
+check "a service in the network of a node is named as not captured" same "$(notes guest "$missed")" \
+	"[\"service 'extra' shares the network of a node\"]"
+docker rm -f "$project-extra" >/dev/null
+
+docker network create --label "com.docker.compose.project=$project" "$project-second" >/dev/null
+docker network connect "$project-second" "$project-kafka1-1"
+adopt heir --capture
+check "so is one that gets the address of a node" same "$(notes heir "$missed")" \
+	"[\"service 'extra' has the address of a node\"]"
+docker rm -f "$project-extra" >/dev/null
+docker network rm "$project-second" >/dev/null
 
 name=killed
 "$KCHAOS" run --adopt "$project" --capture -o "$work/killed" "$work/killed.yaml" >/dev/null 2>&1 &
