@@ -143,7 +143,8 @@ static bool zookeeper_has_other_users(const struct replacing *x)
 	static const char *const users[] = {"clickhouse", "druid", "hbase", "nifi",
 					    "pinot",      "solr",  "storm"};
 
-	for (const struct service *s = x->services; s < x->services + x->n_services; s++)
+	for (const struct service *s = x->services; s && s < x->services + x->n_services;
+	     s++)
 		for (size_t k = 0; k < ARRAY_LEN(users); k++)
 			if (!s->is_off && s->spec.image &&
 			    strstr(s->spec.image, users[k]))
@@ -157,7 +158,7 @@ static void remove_zookeeper(struct replacing *x)
 		x->has_lost_zookeeper |= x->brokers[i].kind == OLD_ALL_IN_ONE;
 	if (zookeeper_has_other_users(x))
 		return;
-	for (const struct service *s = x->services; s < x->services + x->n_services;
+	for (const struct service *s = x->services; s && s < x->services + x->n_services;
 	     s++) {
 		if (!is_old_zookeeper(x, s))
 			continue;
@@ -227,7 +228,8 @@ static void write_services(struct replacing *x)
 	replace_add_nodes(x);
 	for (size_t i = 0; i < x->n_brokers; i++)
 		replace_add_bootstrap(x, &x->brokers[i]);
-	for (const struct service *s = x->services; s < x->services + x->n_services; s++)
+	for (const struct service *s = x->services; s && s < x->services + x->n_services;
+	     s++)
 		if (text_list_has(&x->removed, s->name))
 			replacement_add(x->done, REPLACED_REMOVED, s->name, NULL, NULL);
 		else if (!replacing_broker(x, s->name) && !str_starts(s->name, "x-"))
@@ -252,7 +254,7 @@ static void replace_old_brokers(struct replacing *x)
 
 static void refuse_without_broker(struct replacing *x, const struct ynode *at)
 {
-	for (const struct service *s = x->services; s < x->services + x->n_services;
+	for (const struct service *s = x->services; s && s < x->services + x->n_services;
 	     s++) {
 		const struct yentry *profile = ynode_first(ynode_get(s->map, "profiles"));
 
@@ -321,7 +323,8 @@ static bool is_setup_service(const struct service *s)
 
 void replace_note_setup(struct compose *c)
 {
-	for (const struct service *s = c->services; s < c->services + c->n_services; s++)
+	for (const struct service *s = c->services; s && s < c->services + c->n_services;
+	     s++)
 		if (!s->is_kafka && is_setup_service(s))
 			replacement_add(&c->topology.replacement, REPLACED_SETUP, s->name,
 					NULL, NULL);

@@ -277,7 +277,8 @@ static void end_script(struct bootstrap *f)
 
 static bool is_depended_on(const struct replacing *x, const char *name)
 {
-	for (const struct service *s = x->services; s < x->services + x->n_services; s++)
+	for (const struct service *s = x->services; s && s < x->services + x->n_services;
+	     s++)
 		for (size_t k = 0; k < s->n_depends && !replacing_broker(x, s->name); k++)
 			if (strcmp(s->depends[k].service, name) == 0)
 				return true;

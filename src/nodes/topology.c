@@ -264,7 +264,7 @@ static void add_aux_services(const struct compose *c, struct topology *out,
 /* false: no service is a broker of another kind. */
 static bool report_other_kafka(const struct compose *c, struct diags *d)
 {
-	for (const struct service *s = c->services; s < c->services + c->n_services;
+	for (const struct service *s = c->services; s && s < c->services + c->n_services;
 	     s++) {
 		enum old_kind kind = s->map ? old_kind_of(s) : OLD_NONE;
 		const char *what = kind == OLD_REDPANDA     ? "is Redpanda"
