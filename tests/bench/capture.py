@@ -56,9 +56,12 @@ def ratio(what: str, without: float, captured: float) -> float:
     return share
 
 
-def main(work: Path) -> int:
+def main(work: Path, rate: float) -> int:
     without, captured = work / "steady-without", work / "steady-with"
     is_fast = ratio(f"at a fixed rate (aim {LEAST_RATIO})", served_per_s(without), served_per_s(captured)) >= LEAST_RATIO
+    if served_per_s(captured) < LEAST_RATIO * rate:
+        print(f"  the rate of {rate:.0f} records/s was not reached")
+        is_fast = False
     is_whole = is_complete(captured)
     growth = {}
     for name, run in ("without", without), ("with", captured):
@@ -73,4 +76,4 @@ def main(work: Path) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(Path(sys.argv[1])))
+    sys.exit(main(Path(sys.argv[1]), float(sys.argv[2])))

@@ -42,4 +42,4 @@ measure steady-without steady
 measure steady-with steady --capture
 measure fast-without fast
 measure fast-with fast --capture
-"$top/tests/bench/capture.py" "$work" || failed=1
+"$top/tests/bench/capture.py" "$work" "$RATE" || failed=1

@@ -91,6 +91,7 @@ adopt heir --capture
 check "so is one that gets the address of a node" same "$(notes heir "$missed")" \
 	"[\"service 'extra' has the address of a node\"]"
 docker rm -f "$project-extra" >/dev/null
+docker network disconnect "$project-second" "$project-kafka1-1" 2>/dev/null
 docker network rm "$project-second" >/dev/null
 
 name=killed
