@@ -30,7 +30,10 @@ static void chronology_add_row(struct writer *w, struct timed_texts *all,
 			       enum row_kind kind, size_t index)
 {
 	struct timeline_row r = timeline_row_make(w->f, kind, index);
-	const char *who = w_name(w, r.name ? r.name : message_in(&r.what, w->lang));
+	const char *who = w_name(w, kind == ROW_YOURS
+					    ? w_keep(w, timeline_row_label(&r, w->lang))
+				    : r.name ? r.name
+					     : message_in(&r.what, w->lang));
 	enum msg_id usual = kind == ROW_NODE    ? MSG_E_NODE_UP
 			    : kind == ROW_YOURS ? MSG_LANE_WORKS_AGAIN
 						: MSG_E_SERVED;
