@@ -79,15 +79,28 @@ static const struct library_words *library_words_of(const struct captured_client
 		       : &library_words[FAMILY_UNKNOWN];
 }
 
+/* KafkaJS sends a record without a key again to another partition, with the old sequence number. */
+static struct message kafkajs_needs_keys(void)
+{
+	return message_pair(
+		"give each record a key, so that a retry goes to the same partition",
+		"дайте каждой записи ключ, чтобы повтор шёл в ту же партицию");
+}
+
 static struct message library_idempotence(enum client_family family, const char *words)
 {
+	struct message m;
+
 	if (family == FAMILY_KAFKA_GO)
 		return MESSAGE(APP_CHANGE_NO_IDEMPOTENCE, message_text("kafka-go"),
 			       MESSAGE_PLAIN(APP_CHANGE_KEYS));
 	if (family == FAMILY_FRANZ_GO)
 		return MESSAGE(APP_CHANGE_REMOVE,
 			       message_text("kgo.DisableIdempotentWrite()"));
-	return MESSAGE(APP_CHANGE_SET, message_text(words));
+	m = MESSAGE(APP_CHANGE_SET, message_text(words));
+	if (family == FAMILY_KAFKAJS)
+		message_append(&m, "; ", kafkajs_needs_keys());
+	return m;
 }
 
 static struct message library_phrase(enum msg_id with, const char *words,
@@ -106,6 +119,9 @@ struct message library_advice(const struct application_client *c,
 	const char *errors = c->seen && c->seen->produces ? w->errors
 							  : w->consumer_errors;
 
+	if (family == FAMILY_KAFKAJS && c->seen->is_idempotent &&
+	    p->kind == PROBLEM_REPLICAS)
+		return kafkajs_needs_keys();
 	switch (p->kind) {
 	case PROBLEM_CRASH:
 		return library_phrase(MSG_APP_CHANGE_CATCH, errors,

@@ -378,16 +378,11 @@ static bool client_met_faults(const struct findings *f,
 		seen->last_success_ns > f->actions[0].requested_ns - NS_PER_S);
 }
 
-static struct message message_unseen_start(const struct findings *f,
-					   const struct application_client *c)
-{
-	if (client_restarted_ns(f, c) == NEVER || f->run->header.replacement.nodes)
-		return MESSAGE_PLAIN(APP_UNSEEN_START);
-	return MESSAGE(APP_UNSEEN_START_OF, message_copy(&c->name));
-}
-
 static void application_judge_clients(const struct findings *f, struct application *a)
 {
+	struct message unproven = MESSAGE_NONE;
+	bool any_restarted = false;
+
 	for (size_t i = 0; i < a->n_clients; i++) {
 		struct application_client *c = &a->clients[i];
 		bool is_start_seen;
@@ -406,8 +401,15 @@ static void application_judge_clients(const struct findings *f, struct applicati
 		else
 			client_judge_pauses(f, a, c);
 		if (!is_start_seen && c->comeback != COMEBACK_NO)
-			application_add_unseen(a, message_unseen_start(f, c));
+			message_append(&unproven, ", ", message_copy(&c->name));
+		any_restarted |= client_restarted_ns(f, c) != NEVER;
 	}
+	if (unproven.en && any_restarted && !f->run->header.replacement.nodes)
+		application_add_unseen(
+			a, MESSAGE(APP_UNSEEN_START_OF, message_copy(&unproven)));
+	else if (unproven.en)
+		application_add_unseen(a, MESSAGE_PLAIN(APP_UNSEEN_START));
+	message_release(&unproven);
 }
 
 void find_client_returns(const struct findings *f, struct application *a)

@@ -62,8 +62,8 @@
 	X(APP_CHANGE_KEYS, "give each record an id, and let its readers skip those that they have seen", \
 	  "дайте каждой записи идентификатор, чтобы читатели пропускали уже встреченные") \
 	X(APP_CHANGE_NO_IDEMPOTENCE, "{0} has no idempotent producer; {1}", "в {0} нет идемпотентного продюсера; {1}") \
-	X(APP_CHANGE_REPLICAS, "give the topic 3 replicas and min.insync.replicas=2, without unclean elections", \
-	  "задайте топику 3 реплики и min.insync.replicas=2 и запретите нечистые выборы") \
+	X(APP_CHANGE_REPLICAS, "make sure that the topic has 3 replicas, min.insync.replicas=2 and no unclean elections; if it has, suspect the library", \
+	  "проверьте, что у топика 3 реплики, min.insync.replicas=2 и нет нечистых выборов; если так, причину ищите в библиотеке") \
 	X(APP_CHANGE_COMMIT, "commit after the work is done: {0}", "фиксируйте смещения после обработки: {0}") \
 	X(APP_CHANGE_UPSERT, "make the processing repeatable, for example with a unique key on the id", \
 	  "сделайте обработку повторяемой, например уникальным ключом по идентификатору") \
@@ -82,9 +82,9 @@
 	X(APP_UNSEEN_WHERE, "where ids vanished, which needs a topic among the stages", \
 	  "где пропали идентификаторы: для этого среди этапов нужен топик") \
 	X(APP_UNSEEN_LONGER, "outages of more than {0}", "простои дольше {0}") \
-	X(APP_UNSEEN_START, "a start while the bootstrap server is down", "запуск, когда сервер начального подключения не работает") \
-	X(APP_UNSEEN_START_OF, "a start of {0} while its bootstrap server is down", \
-	  "запуск {0}, когда его сервер начального подключения не работает") \
+	X(APP_UNSEEN_START, "whether clients know several bootstrap servers", "знают ли клиенты несколько серверов начального подключения") \
+	X(APP_UNSEEN_START_OF, "the number of bootstrap servers of {0}", \
+	  "число серверов начального подключения у {0}") \
 	/* the expectation `recovered` */ \
 	X(EXPECT_RECOVERED, "every client of the application comes back", "каждый клиент приложения возобновляет работу") \
 	X(RECOVERED_ALL, "{0} {0:client|clients} came back", "возобновили работу клиентов: {0}") \

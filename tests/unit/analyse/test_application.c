@@ -346,7 +346,7 @@ START_TEST(a_slow_start_is_not_one_bootstrap_server)
 	clients[0].n_connections = 2;
 	add_pause(99.4, 123, false);
 	assert_problems("");
-	ck_assert(story_has("a start of api while its bootstrap server is down"));
+	ck_assert(story_has("the number of bootstrap servers of api"));
 }
 END_TEST
 
@@ -361,6 +361,15 @@ START_TEST(losses_and_duplicates_are_named_by_the_settings)
 	assert_problems("api: acks-1 no-idempotence?");
 	ck_assert(story_has("90 acknowledged, 7 lost, 0 stored twice"));
 	ck_assert(story_has("change: set Producer.RequiredAcks = sarama.WaitForAll"));
+}
+END_TEST
+
+START_TEST(kafkajs_is_told_to_use_keys)
+{
+	clients[0].family = FAMILY_KAFKAJS;
+	clients[0].records.lost = 1;
+	assert_problems("api: lost-with-acks-all");
+	ck_assert(story_has("give each record a key") && !story_has("replicas"));
 }
 END_TEST
 
@@ -519,6 +528,7 @@ static Suite *application_suite(void)
 	tcase_add_loop_test(t, missing_ids_are_named_by_their_stage, 0,
 			    (int)ARRAY_LEN(id_cases));
 	tcase_add_loop_test(t, only_python_is_told_the_names_of_python, 0, 2);
+	tcase_add_test(t, kafkajs_is_told_to_use_keys);
 	suite_add_tcase(s, t);
 	return s;
 }
