@@ -152,9 +152,10 @@ class Bench:
         os.symlink(kchaos, self.at("bin", "kchaos"))
         for folder in ("scenarios", "compose", "docs"):
             os.symlink(os.path.abspath(folder), self.at(folder))
-        for name in sorted(os.listdir("tests/runs")):
-            if name.endswith(".tar.xz"):
-                subprocess.run(["tar", "-C", self.at("runs"), "-xJf", os.path.join("tests/runs", name)], check=True)
+        for folder in ("tests/runs", "tests/runs/check"):
+            for name in sorted(os.listdir(folder)):
+                if name.endswith(".tar.xz"):
+                    subprocess.run(["tar", "-C", self.at("runs"), "-xJf", os.path.join(folder, name)], check=True)
         self.env = dict(os.environ, PATH=self.at("bin") + ":" + os.environ["PATH"], NO_COLOR="1", XDG_STATE_HOME=self.at("state"))
         for name in ("GITHUB_ACTIONS", "GITHUB_STEP_SUMMARY", "KCHAOS_ACCEPT"):
             self.env.pop(name, None)
