@@ -80,7 +80,8 @@ END_TEST
 START_TEST(a_group_with_a_backlog_has_to_commit)
 {
 	struct watched_partition partition = {.end = 30};
-	struct watched_topic topic = {api, &partition, 1, 30};
+	struct watched_topic topic = {
+		.name = api, .partitions = &partition, .n_partitions = 1};
 	struct group_position position = {
 		.offset = 10, .is_read = true, .is_committed = true};
 	struct watched_group group = {.name = api,
