@@ -284,8 +284,8 @@ static char *find_outer_folder(const struct compose *c)
 	return NULL;
 }
 
-static const struct ynode *read_files(struct compose_reader *r, const char *text,
-				      size_t len, const struct compose_opts *opts)
+static const struct ynode *read_merged_tree(struct compose_reader *r, const char *text,
+					    size_t len, const struct compose_opts *opts)
 {
 	struct compose *c = r->compose;
 	bool are_named = opts->more_files && opts->more_files->len;
@@ -303,7 +303,7 @@ static const struct ynode *read_files(struct compose_reader *r, const char *text
 bool compose_read(struct compose_reader *r, const char *text, size_t len,
 		  const struct compose_opts *opts)
 {
-	const struct ynode *root = read_files(r, text, len, opts);
+	const struct ynode *root = read_merged_tree(r, text, len, opts);
 
 	if (!root)
 		return false;
