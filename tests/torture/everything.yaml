@@ -20,6 +20,7 @@ topics:
   payments: {partitions: 3, replication: 3}
 workloads:
   checkout: {produce: payments, rate: 100/s, acks: all}
+  app: {program: sleep 600}
   ledger: {consume: payments, group: ledger, members: 2}
 phases:
   - name: limits and cuts
@@ -77,6 +78,7 @@ phases:
       - kill-client: {workload: ledger, member: 1, for: 10ms}
       - pause-client: {workload: ledger, member: 0}
       - start-client: ledger
+      - restart-application
       - scale-group: {workload: ledger, members: 3, for: 10ms}
     for: 1s
   - name: by themselves
