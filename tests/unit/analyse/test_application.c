@@ -16,7 +16,6 @@ static struct capture_findings capture;
 static struct captured_client clients[2];
 static struct client_pause pauses[2];
 static struct client_connection connections[2];
-static struct action_finding actions[4];
 static struct node_span spans[5];
 static struct phase_finding phase;
 static struct phase_plan phase_plan;
@@ -30,12 +29,13 @@ static int32_t api_id, kafka1 = 1;
 
 static void add_action(char *kind, int32_t *node, double at_s)
 {
-	actions[f.n_actions++] = (struct action_finding){.kind = kind,
-							 .nodes = {.id = node, .len = 1},
-							 .requested_ns = AT(at_s),
-							 .effective_ns = AT(at_s),
-							 .done_ns = AT(at_s),
-							 .undone_ns = NEVER};
+	struct action_finding *a = &f.actions[f.n_actions++];
+
+	a->kind = kind;
+	a->nodes.id = node;
+	a->nodes.len = 1;
+	a->requested_ns = a->effective_ns = a->done_ns = AT(at_s);
+	a->undone_ns = NEVER;
 }
 
 static void add_span(enum node_state state, double from_s, double to_s)
@@ -48,11 +48,10 @@ static struct captured_client *add_client(char *service)
 {
 	struct captured_client *c = &clients[capture.n_clients++];
 
-	*c = (struct captured_client){.name = {service, service, MSG_COUNT},
-				      .service = service,
-				      .first_success_ns = AT(9),
+	*c = (struct captured_client){.first_success_ns = AT(9),
 				      .last_success_ns = AT(140),
 				      .last_request_ns = AT(140)};
+	c->name.en = c->name.ru = c->service = service;
 	return c;
 }
 
@@ -81,7 +80,7 @@ static void begin(void)
 			      .begin_ns = AT(10),
 			      .end_ns = AT(140),
 			      .phases = &phase,
-			      .actions = actions,
+			      .actions = xcalloc(4, sizeof(*f.actions)),
 			      .node_spans = spans,
 			      .exits = &exit_found,
 			      .exits_observed = true,
@@ -103,6 +102,7 @@ static void begin(void)
 static void end(void)
 {
 	application_release(&f);
+	free(f.actions);
 	topology_release(&run.header.topology);
 }
 
