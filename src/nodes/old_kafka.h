@@ -9,6 +9,8 @@
 
 #include "nodes/settings.h"
 
+enum { KAFKA_USUAL_PORT = 9092 };
+
 enum old_kind {
 	OLD_NONE, /* no server, though it may have the image or variables of one */
 	OLD_KRAFT,
@@ -62,6 +64,10 @@ bool old_brokers_are_apart(const struct old_broker *a, const struct old_broker *
 
 /* The words of its command, its health check and the scripts that these name and that are mounted. */
 void service_script_words(const struct service *s, struct text_list *out);
+
+/* Those of one script. false: the word names no file that is mounted. */
+bool service_add_script_words(const struct service *s, const char *word,
+			      struct text_list *out);
 
 /* "kafka-topics" for "/usr/bin/kafka-topics.sh"; NULL: the word is none of Kafka's tools for clients. */
 const char *kafka_tool_of(const char *word);

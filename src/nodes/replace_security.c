@@ -32,26 +32,27 @@ static char *listener_prefix(const char *name)
 	return prefix;
 }
 
-/* What follows the prefix. In a variable, the underscore of a listener's name may have become a dot. NULL: another key. */
-static const char *key_below_listener(const char *key, const char *name)
+/* 0: the key is not the listener's. In a variable, the underscore of its name may have become a dot. */
+static size_t listener_prefix_length(const char *key, const char *name)
 {
 	char *prefix = listener_prefix(name);
 	size_t i = 0;
+	bool is_below;
 
 	while (prefix[i] && (key[i] == prefix[i] || (prefix[i] == '_' && key[i] == '.')))
 		i++;
-	key = prefix[i] ? NULL : key + i;
+	is_below = prefix[i] == '\0';
 	free(prefix);
-	return key;
+	return is_below ? i : 0;
 }
 
 static const char *listener_setting(const struct old_broker *b,
 				    const struct old_listener *l, const char *key)
 {
 	for (size_t i = 0; i < b->settings.len; i++) {
-		const char *rest = key_below_listener(b->settings.items[i].key, l->name);
+		size_t n = listener_prefix_length(b->settings.items[i].key, l->name);
 
-		if (rest && strcmp(rest, key) == 0)
+		if (n && strcmp(b->settings.items[i].key + n, key) == 0)
 			return b->settings.items[i].value;
 	}
 	return settings_get(&b->settings, key, NULL);
@@ -174,13 +175,13 @@ static void carry_secure_setting(struct replacing *x, struct ynode *env,
 		put_secure_setting(x, env, "", s->key, s);
 	for (size_t i = 1; i < x->n_entrances; i++) {
 		const struct entrance *en = &x->entrances[i];
-		const char *rest = key_below_listener(s->key, en->old->name);
+		size_t n = listener_prefix_length(s->key, en->old->name);
 		char *inside = listener_prefix(en->name);
 		char *outside = listener_prefix(en->host_name);
 
-		if (rest) {
-			put_secure_setting(x, env, inside, rest, s);
-			put_secure_setting(x, env, outside, rest, s);
+		if (n) {
+			put_secure_setting(x, env, inside, s->key + n, s);
+			put_secure_setting(x, env, outside, s->key + n, s);
 		}
 		FREE_TEXTS(inside, outside);
 	}
