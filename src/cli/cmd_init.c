@@ -1,5 +1,7 @@
 /* cmd_init.c - `kchaos init`: a scenario to begin with, and a Compose file unless the user has
  * one. Nothing is overwritten or hidden. */
+#include <sys/stat.h>
+
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -28,6 +30,7 @@ struct beginning {
 struct written {
 	char *path;
 	struct strbuf text;
+	bool is_private; /* it may have passwords of the user's files */
 };
 
 /* What is written, in this order: a file after those that it names. */
@@ -160,12 +163,15 @@ static int cmd_init_add_scenario(const struct beginning *b, struct written_files
 	struct strbuf text = STRBUF_INIT;
 	int rc = path ? file_read(path, FILE_MAX, &text, e) : -1;
 
-	if (rc == 0 && compose != files->found && b->given)
-		rc = replaced_compose_text(b->cli, b->given, b->dir,
-					   &written_add(files, b, compose)->text, e);
-	else if (rc == 0 && compose != files->found)
-		rc = cmd_init_generate_compose(b, path, strbuf_text(&text),
-					       &written_add(files, b, compose)->text, e);
+	if (rc == 0 && compose != files->found) {
+		struct written *w = written_add(files, b, compose);
+
+		w->is_private = b->given != NULL;
+		rc = b->given ? replaced_compose_text(b->cli, b->given, b->dir, &w->text,
+						      e)
+			      : cmd_init_generate_compose(b, path, strbuf_text(&text),
+							  &w->text, e);
+	}
 	if (rc == 0) {
 		struct written *w = written_add(files, b, name);
 
@@ -245,8 +251,12 @@ static int cmd_init_write_files(const struct beginning *b,
 		rc = cmd_init_check_absent(files->at[i].path, e);
 	for (size_t i = 0; rc == 0 && i < files->len; i++) {
 		const struct written *w = &files->at[i];
+		mode_t usual = umask(S_IRWXG | S_IRWXO);
 
+		if (!w->is_private)
+			(void)umask(usual);
 		rc = file_write_atomic(w->path, strbuf_text(&w->text), w->text.len, e);
+		(void)umask(usual);
 		if (rc == 0 && !b->is_quiet)
 			(void)printf("wrote %s\n", w->path);
 	}

@@ -136,12 +136,19 @@ static void append_replaced_file(struct compose *c, const char *path, const char
 				 struct strbuf *out)
 {
 	char *name = xasprintf("%s-kraft", compose_project(c));
+	struct text_list spelled = {0};
 
 	strbuf_addstr(
 		out,
 		"# Written by 'kchaos init': the project with a KRaft cluster in the place of its Kafka.\n"
 		"# The old brokers' services pass connections to a node that answers, as a load balancer does.\n");
-	compose_write(c, name, !file_is_in_folder(path, dir), out);
+	compose_write(c, name, !file_is_in_folder(path, dir), out, &spelled);
+	for (size_t i = 0; i < spelled.len; i++)
+		log_warning(
+			CODE_COMPOSE_IGNORED, "init",
+			"the new file has the value of %s written out: if it is a secret, move it to .env before you share the file",
+			spelled.items[i]);
+	text_list_release(&spelled);
 	free(name);
 }
 

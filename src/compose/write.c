@@ -6,18 +6,67 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
+#include "compose/build.h"
 #include "compose/files.h"
+#include "yaml/interpolate.h"
 
-/* With its variables, or else with each '$' doubled. Caller frees. */
-static char *text_in_file(const struct ynode *n)
+struct model_writer {
+	const struct compose *compose;
+	struct strbuf *out;
+	struct text_list *spelled;
+	struct text_list named; /* the variables of the text at hand */
+};
+
+static const char *writer_look_up(void *arg, const char *name)
+{
+	struct model_writer *w = arg;
+
+	text_list_add_once(&w->named, name);
+	return compose_variable(w->compose, name);
+}
+
+/* Each '$' is doubled, and the values of the named variables become these again. */
+static void spell_out(struct model_writer *w, const char *text, struct strbuf *out)
+{
+	enum { VALUE_LEAST = 4 }; /* a shorter one may be there by chance */
+
+	while (*text) {
+		size_t n = 0;
+
+		for (size_t i = 0; i < w->named.len && n == 0; i++) {
+			const char *value = compose_variable(w->compose,
+							     w->named.items[i]);
+
+			if (value && strlen(value) >= VALUE_LEAST &&
+			    str_starts(text, value)) {
+				strbuf_addf(out, "${%s}", w->named.items[i]);
+				n = strlen(value);
+			}
+		}
+		if (n == 0)
+			strbuf_add(out, *text == '$' ? "$$" : text, *text == '$' ? 2 : 1);
+		text += n ? n : 1;
+	}
+}
+
+/* As it was written, if that gives the same text in the new file. Caller frees. */
+static char *text_in_file(struct model_writer *w, const struct ynode *n)
 {
 	struct strbuf out = STRBUF_INIT;
-	bool is_moved = n->written && n->written[0] == '.' && n->text[0] == '/';
+	bool is_same = n->written &&
+		       yaml_interpolate_text(n->written, writer_look_up, w, NULL, &out,
+					     NULL) == 0 &&
+		       strcmp(strbuf_text(&out), n->text) == 0;
 
-	if (n->written && strchr(n->written, '$') && !is_moved)
-		return xstrdup(n->written);
-	for (const char *p = n->text; *p; p++)
-		strbuf_add(&out, *p == '$' ? "$$" : p, *p == '$' ? 2 : 1);
+	strbuf_clear(&out);
+	if (is_same)
+		strbuf_addstr(&out, n->written);
+	else
+		spell_out(w, n->text, &out);
+	for (size_t i = 0; !is_same && *n->text != '/' && i < w->named.len; i++)
+		if (!compose_variable(w->compose, w->named.items[i]))
+			text_list_add_once(w->spelled, w->named.items[i]);
+	text_list_release(&w->named);
 	return strbuf_detach(&out);
 }
 
@@ -67,13 +116,16 @@ static void write_quoted(const char *text, struct strbuf *out)
 	strbuf_addch(out, '"');
 }
 
-static void write_scalar(const struct ynode *n, int indent, struct strbuf *out)
+static void write_scalar(struct model_writer *w, const struct ynode *n, int indent)
 {
-	char *text = text_in_file(n);
+	char *text = text_in_file(w, n);
+	struct strbuf *out = w->out;
 
 	if (n->is_null)
 		strbuf_addstr(out, "null");
-	else if (is_safe_word(text) || (n->is_plain && *text && !strpbrk(text, "\n$")))
+	else if (is_safe_word(text) ||
+		 (n->is_plain && n->written && strcmp(text, n->written) == 0 && *text &&
+		  !strpbrk(text, "\n$")))
 		strbuf_addstr(out, text);
 	else if (fits_block(text))
 		write_block(text, indent, out);
@@ -83,8 +135,9 @@ static void write_scalar(const struct ynode *n, int indent, struct strbuf *out)
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): at most YAML_MAX_DEPTH levels */
-static void write_entry(const struct yentry *e, int indent, struct strbuf *out)
+static void write_entry(struct model_writer *w, const struct yentry *e, int indent)
 {
+	struct strbuf *out = w->out;
 	const struct ynode *value = e->value;
 
 	strbuf_addf(out, "%*s", indent, "");
@@ -95,18 +148,38 @@ static void write_entry(const struct yentry *e, int indent, struct strbuf *out)
 	strbuf_addstr(out, e->key ? ":" : "-");
 	if (value->kind == YNODE_SCALAR) {
 		strbuf_addch(out, ' ');
-		write_scalar(value, indent + 2, out);
+		write_scalar(w, value, indent + 2);
 	} else if (value->len == 0) {
 		strbuf_addstr(out, value->kind == YNODE_MAP ? " {}" : " []");
 	}
 	strbuf_addch(out, '\n');
 	yaml_foreach (inner, value)
-		write_entry(inner, indent + 2, out);
+		write_entry(w, inner, indent + 2);
+}
+
+/* What the old file's place and the command line said must be in the new file. */
+static void service_stand_alone(struct compose *c, const struct service *s,
+				bool is_elsewhere)
+{
+	struct ynode *map = ynode_get(ynode_get(c->doc.root, "services"), s->name);
+	struct ynode *build = ynode_get(map, "build");
+
+	if (!map)
+		return; /* a further replica */
+	ynode_drop(map, "profiles");
+	if (s->build && ynode_is_map(build) && !ynode_get(build, "context") &&
+	    (is_elsewhere || strcmp(s->build->context, c->dir) != 0))
+		ynode_put(build, ynode_new_text(&c->doc, "context", build),
+			  ynode_new_text(&c->doc, s->build->context, build));
 }
 
 void compose_write(struct compose *c, const char *name, bool is_elsewhere,
-		   struct strbuf *out)
+		   struct strbuf *out, struct text_list *spelled)
 {
+	struct model_writer w = {.compose = c, .out = out, .spelled = spelled};
+
+	for (size_t i = 0; i < c->n_services; i++)
+		service_stand_alone(c, &c->services[i], is_elsewhere);
 	if (is_elsewhere)
 		model_resolve_paths(c->doc.root, c->dir);
 	strbuf_addf(out, "name: %s\n", name);
@@ -116,6 +189,6 @@ void compose_write(struct compose *c, const char *name, bool is_elsewhere,
 		    ynode_is_null(e->value))
 			continue;
 		strbuf_addch(out, '\n');
-		write_entry(e, 0, out);
+		write_entry(&w, e, 0);
 	}
 }

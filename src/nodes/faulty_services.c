@@ -60,7 +60,11 @@ bool faulty_services_find(struct compose *c, const struct diags *d, size_t from,
 		if (!name && error->path)
 			name = compose_service_at(c, error->path, error->line);
 		s = name ? compose_service(c, name) : NULL;
-		is_all = name && (!s || service_may_be_faulty(s, error->code));
+		/* Without the old broker's service, nothing would listen at its addresses. */
+		is_all = name &&
+			 !replacement_has(&c->topology.replacement, REPLACED_BROKER,
+					  name) &&
+			 (!s || service_may_be_faulty(s, error->code));
 		if (is_all && !pair_list_get(out, name))
 			faulty_service_add(out, name, error);
 		free(name);

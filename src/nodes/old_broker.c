@@ -173,16 +173,25 @@ static bool is_made_of(const char *text, const char *marks)
 }
 
 /* The texts go into a shell's script, so they are checked as Kafka checks them. */
-static void add_old_topic(struct old_broker *b, const char *const part[4])
+static struct old_topic *add_old_topic(struct old_broker *b, const char *const part[3])
 {
+	struct old_topic *t;
+
 	if (!part[0] || !is_made_of(part[0], "._-") || strlen(part[0]) > TOPIC_NAME_MAX ||
 	    b->n_topics == TOPICS_MAX)
-		return;
-	*GROW(b->topics, b->n_topics) = (struct old_topic){
-		.name = xstrdup(part[0]),
-		.partitions = number_in(part[1], INT32_MAX, -1),
-		.replicas = number_in(part[2], INT16_MAX, 1),
-		.cleanup = part[3] && is_made_of(part[3], ",") ? xstrdup(part[3]) : NULL};
+		return NULL;
+	t = GROW(b->topics, b->n_topics);
+	t->name = xstrdup(part[0]);
+	t->partitions = number_in(part[1], INT32_MAX, -1);
+	t->replicas = number_in(part[2], INT16_MAX, 1);
+	return t;
+}
+
+static void old_topic_set(struct old_topic *t /* or NULL */, const char *key,
+			  const char *value /* or NULL */)
+{
+	if (t && value && is_made_of(key, ".") && is_made_of(value, ",._-"))
+		pair_list_set(&t->config, key, value);
 }
 
 /* "NAME:PARTITIONS:REPLICAS:POLICY,..." */
@@ -202,7 +211,7 @@ static void read_topics_variable(struct old_broker *b)
 		text += strlen(item);
 		for (size_t i = 0; i < ARRAY_LEN(part); i++)
 			part[i] = strsep(&rest, ":");
-		add_old_topic(b, part);
+		old_topic_set(add_old_topic(b, part), "cleanup.policy", part[3]);
 		free(item);
 	}
 	free(gaps);
@@ -213,18 +222,22 @@ static void read_topics_call(struct old_broker *b, const struct text_list *words
 			     size_t at)
 {
 	static const char *const options[] = {"--topic", "--partitions",
-					      "--replication-factor", "cleanup.policy"};
-	const char *part[4] = {0};
+					      "--replication-factor"};
+	const char *part[3] = {0};
+	struct old_topic *t;
 	bool creates = false;
+	size_t end = at + 1;
 
-	for (size_t i = at + 1; i < words->len && !kafka_tool_of(words->items[i]); i++) {
-		creates |= strcmp(words->items[i], "--create") == 0;
-		for (size_t k = 0; k < ARRAY_LEN(options) && i + 1 < words->len; k++)
-			if (strcmp(words->items[i], options[k]) == 0)
-				part[k] = words->items[i + 1];
+	for (; end < words->len && !kafka_tool_of(words->items[end]); end++) {
+		creates |= strcmp(words->items[end], "--create") == 0;
+		for (size_t k = 0; k < ARRAY_LEN(options) && end + 1 < words->len; k++)
+			if (strcmp(words->items[end], options[k]) == 0)
+				part[k] = words->items[end + 1];
 	}
-	if (creates)
-		add_old_topic(b, part);
+	t = creates ? add_old_topic(b, part) : NULL;
+	for (size_t i = at + 1; i + 2 < end; i++)
+		if (strcmp(words->items[i], "--config") == 0)
+			old_topic_set(t, words->items[i + 1], words->items[i + 2]);
 	b->has_own_script |= creates;
 }
 
@@ -271,8 +284,10 @@ void old_broker_release(struct old_broker *b)
 {
 	for (size_t i = 0; i < b->n_listeners; i++)
 		FREE_TEXTS(b->listeners[i].name, b->listeners[i].host);
-	for (size_t i = 0; i < b->n_topics; i++)
-		FREE_TEXTS(b->topics[i].name, b->topics[i].cleanup);
+	for (size_t i = 0; i < b->n_topics; i++) {
+		free(b->topics[i].name);
+		pair_list_release(&b->topics[i].config);
+	}
 	free(b->listeners);
 	free(b->topics);
 	settings_release(&b->settings);

@@ -78,7 +78,12 @@ const char *kafka_tool_of(const char *word)
 					    "kafka-console-producer",
 					    "kafka-consumer-groups",
 					    "kafka-consumer-perf-test",
+					    "kafka-delete-records",
 					    "kafka-get-offsets",
+					    "kafka-leader-election",
+					    "kafka-log-dirs",
+					    "kafka-metadata-quorum",
+					    "kafka-reassign-partitions",
 					    "kafka-producer-perf-test",
 					    "kafka-topics",
 					    "kafka-verifiable-consumer",
@@ -91,6 +96,15 @@ const char *kafka_tool_of(const char *word)
 		     strcmp(name + strlen(tools[i]), ".sh") == 0))
 			return tools[i];
 	return NULL;
+}
+
+bool words_follow(const struct text_list *words, const char *first, const char *second)
+{
+	for (size_t i = 1; i < words->len; i++)
+		if (strcmp(path_last(words->items[i - 1]), first) == 0 &&
+		    strcmp(words->items[i], second) == 0)
+			return true;
+	return false;
 }
 
 static bool words_mention(const struct text_list *words, const char *part)
@@ -186,7 +200,8 @@ static bool runs_broker(const struct service *s, const struct settings *all,
 static bool runs_redpanda(const struct service *s, const struct text_list *words)
 {
 	return image_is(s->spec.image, "redpanda") &&
-	       (!service_has_command(s) || text_list_has(words, "start"));
+	       (words->len == 0 || strcmp(words->items[0], "start") == 0 ||
+		words_follow(words, "redpanda", "start"));
 }
 
 static bool runs_zookeeper(const struct service *s, const struct text_list *words)

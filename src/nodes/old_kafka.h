@@ -42,7 +42,7 @@ struct old_topic {
 	char *name;
 	int partitions; /* -1: the cluster's default */
 	int replicas;
-	char *cleanup; /* its cleanup.policy; NULL: the default */
+	struct pair_list config;
 };
 
 struct old_broker {
@@ -68,6 +68,9 @@ void service_script_words(const struct service *s, struct text_list *out);
 /* Those of one script. false: the word names no file that is mounted. */
 bool service_add_script_words(const struct service *s, const char *word,
 			      struct text_list *out);
+
+/* Is `second` right behind `first`, which may have a path? */
+bool words_follow(const struct text_list *words, const char *first, const char *second);
 
 /* "kafka-topics" for "/usr/bin/kafka-topics.sh"; NULL: the word is none of Kafka's tools for clients. */
 const char *kafka_tool_of(const char *word);

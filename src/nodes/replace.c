@@ -88,6 +88,40 @@ static void find_old_brokers(struct replacing *x)
 	text_list_release(&helpers);
 }
 
+/* Nothing but the name of its image, such as "acme/kafka", says that it is a broker. */
+static bool is_broker_by_name_only(const struct old_broker *b)
+{
+	static const char *const keys[] = {"listeners", "advertised.listeners",
+					   "advertised.host.name", "broker.id"};
+
+	for (size_t i = 0; i < ARRAY_LEN(keys); i++)
+		if (settings_find(&b->settings, keys[i]))
+			return false;
+	return b->kind == OLD_UNKNOWN;
+}
+
+/* Beside a certain broker such a service is an application. Of several, one that depends on nothing is the broker. */
+static void drop_doubtful_brokers(struct replacing *x)
+{
+	bool has_certain = false, has_first = false;
+	size_t kept = 0;
+
+	for (size_t i = 0; i < x->n_brokers; i++) {
+		has_certain |= !is_broker_by_name_only(&x->brokers[i]);
+		has_first |= x->brokers[i].service->n_depends == 0;
+	}
+	for (size_t i = 0; i < x->n_brokers; i++) {
+		struct old_broker *b = &x->brokers[i];
+
+		if (is_broker_by_name_only(b) &&
+		    (has_certain || (has_first && b->service->n_depends > 0)))
+			old_broker_release(b);
+		else
+			x->brokers[kept++] = *b;
+	}
+	x->n_brokers = kept;
+}
+
 static void refuse_several_clusters(struct replacing *x)
 {
 	for (size_t i = 1; i < x->n_brokers; i++)
@@ -127,14 +161,43 @@ static bool is_zookeeper_of(const struct old_broker *b, const struct service *s)
 	return found;
 }
 
-static bool is_old_zookeeper(const struct replacing *x, const struct service *s)
+static bool is_named_as_zookeeper(const struct replacing *x, const struct service *s)
 {
-	if (s->is_off || replacing_broker(x, s->name))
-		return false;
 	for (size_t i = 0; i < x->n_brokers; i++)
 		if (is_zookeeper_of(&x->brokers[i], s))
+			return !s->is_off && !replacing_broker(x, s->name);
+	return false;
+}
+
+/* A ZooKeeper that no broker names is another's, unless the brokers' settings do not show theirs. */
+static bool is_old_zookeeper(const struct replacing *x, const struct service *s)
+{
+	const char *others = service_env(s, "ZOO_SERVERS", NULL);
+	bool is_any_named = false;
+
+	if (is_named_as_zookeeper(x, s))
+		return true;
+	if (s->is_off || old_kind_of(s) != OLD_ZOOKEEPER)
+		return false;
+	others = others ? others : service_env(s, "ZOOKEEPER_SERVERS", NULL);
+	for (size_t i = 0; i < x->n_services; i++) {
+		if (!is_named_as_zookeeper(x, &x->services[i]))
+			continue;
+		is_any_named = true;
+		if (others && strstr(others, x->services[i].name))
+			return true; /* of the same ensemble */
+	}
+	return !is_any_named;
+}
+
+/* "apachepinot/pinot" has "pinot"; "brainstorm" has not "storm". */
+static bool image_has_word(const char *image, const char *word)
+{
+	for (const char *at = image; at && (at = strstr(at, word)); at++)
+		if ((at == image || strchr("/-_", at[-1])) &&
+		    strchr("/-_:@", at[strlen(word)]))
 			return true;
-	return old_kind_of(s) == OLD_ZOOKEEPER;
+	return false;
 }
 
 /* Servers that keep their own data in ZooKeeper. */
@@ -146,8 +209,7 @@ static bool zookeeper_has_other_users(const struct replacing *x)
 	for (const struct service *s = x->services; s && s < x->services + x->n_services;
 	     s++)
 		for (size_t k = 0; k < ARRAY_LEN(users); k++)
-			if (!s->is_off && s->spec.image &&
-			    strstr(s->spec.image, users[k]))
+			if (!s->is_off && image_has_word(s->spec.image, users[k]))
 				return true;
 	return false;
 }
@@ -301,6 +363,7 @@ void replace_kafka(struct compose_reader *r, const struct compose_opts *opts)
 		return;
 	read_old_services(&x, services);
 	find_old_brokers(&x);
+	drop_doubtful_brokers(&x);
 	if (x.n_brokers > 0)
 		replace_old_brokers(&x);
 	else
@@ -314,9 +377,9 @@ static bool is_setup_service(const struct service *s)
 	bool is;
 
 	service_script_words(s, &words);
-	is = (text_list_has(&words, "--create") ||
-	      (text_list_has(&words, "topic") && text_list_has(&words, "create"))) &&
-	     !text_list_has(&words, "infinity") && !text_list_has(&words, "tail");
+	is = text_list_has(&words, "--create") || words_follow(&words, "topic", "create");
+	is = is && !words_follow(&words, "sleep", "infinity") &&
+	     !words_follow(&words, "tail", "-f") && !words_follow(&words, "tail", "-F");
 	text_list_release(&words);
 	return is;
 }

@@ -8,6 +8,7 @@
 #include "../../compose/image/helper_recipe.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "compose/port_variables.h"
 #include "model/ids.h"
 #include "nodes/replacing.h"
 
@@ -40,11 +41,11 @@ _Static_assert(REPLICATION_PORT == 19092, "as in the scripts");
 /* Kafka's own tool would take a second or more for each topic. */
 static const char creating[] =
 	"int() { for ((s = 8 * $1 - 8; s >= 0; s -= 8)); do printf '\\\\x%02x' $(($2 >> s & 255)); done; }\n"
-	"text() { int 2 ${#1}; printf %s $1; }\n"
-	"create() { # TOPIC, PARTITIONS, REPLICAS, [CLEANUP POLICY]: a CreateTopics request, version 2\n"
+	"text() { int 2 ${#1}; printf %s \"$1\"; }\n"
+	"create() { # TOPIC, PARTITIONS, REPLICAS, [SETTING, VALUE]...: a CreateTopics request, version 2\n"
 	"  [ -z \"$missing\" ] || return\n"
 	"  request=$(int 2 19; int 2 2; int 4 1; int 2 0; int 4 1; text $1; int 4 $2; int 2 $3; int 4 0\n"
-	"    int 4 $(($# - 3)); [ -z \"$4\" ] || { text cleanup.policy; text $4; }; int 4 30000; int 1 0)\n"
+	"    int 4 $((($# - 3) / 2)); for word in \"${@:4}\"; do text $word; done; int 4 30000; int 1 0)\n"
 	"  exec 3<>/dev/tcp/${nodes%% *}/19092\n"
 	"  printf \"$(int 4 $(printf \"$request\" | wc -c))$request\" >&3\n"
 	"  error=$(head -c $((20 + ${#1})) <&3 | tail -c 1 | od -An -td1 | tr -d ' ')\n"
@@ -160,8 +161,22 @@ static void keep_names(struct bootstrap *f)
 
 /* ---- from the host ---- */
 
+static void keep_port_variable(struct ynode *row, const struct ynode *old, int port)
+{
+	size_t len = 0;
+	const char *text = old ? ynode_written(old) : "";
+	const char *part = strchr(old ? old->text : "", ':') ? port_host_part(text, &len)
+							     : text;
+	char *written = xasprintf("127.0.0.1:%.*s:%d", (int)(len ? len : strlen(text)),
+				  part ? part : text, port);
+
+	ynode_set_written(row, written);
+	free(written);
+}
+
 /* It has a port of its own in the container, so that the client gets the nodes' addresses on the host. */
 static void lead_host_port(struct bootstrap *f, struct ynode *ports, int host_port,
+			   const struct ynode *old /* or NULL */,
 			   const struct old_listener *l)
 {
 	const struct entrance *en = replacing_entrance(f->x, l);
@@ -177,7 +192,9 @@ static void lead_host_port(struct bootstrap *f, struct ynode *ports, int host_po
 	while (ids_has(&f->ports, port))
 		port++;
 	bootstrap_listen(f, port, en->host_port, "");
-	replacing_put_text(f->x, ports, NULL, "127.0.0.1:%.0d:%d", host_port, port);
+	keep_port_variable(replacing_put_text(f->x, ports, NULL, "127.0.0.1:%.0d:%d",
+					      host_port, port),
+			   old, port);
 }
 
 /* Of two listeners with one port, the one for the host counts. */
@@ -212,13 +229,17 @@ static void keep_ports(struct bootstrap *f)
 	struct ynode *ports = replacing_copy(f->x, NULL, YNODE_LIST);
 
 	for (size_t i = 0; service_is_on_host(b->service) && i < b->n_listeners; i++)
-		lead_host_port(f, ports, b->listeners[i].port, &b->listeners[i]);
+		lead_host_port(f, ports, b->listeners[i].port, NULL, &b->listeners[i]);
 	for (size_t i = 0; !service_is_on_host(b->service) && i < old->n_ports; i++) {
 		const struct port_map *p = &old->ports[i];
 		const struct old_listener *l = listener_at(b, p);
 
 		if (l && p->is_published && strcmp(p->protocol, "udp") != 0)
-			lead_host_port(f, ports, p->host_port, l);
+			lead_host_port(f, ports, p->host_port,
+				       i < b->service->n_port_origins
+					       ? b->service->port_origins[i].at
+					       : NULL,
+				       l);
 		else if (!l && !is_port_of_broker(b, p->container_port))
 			note_address(f->x, REPLACED_PORT_LOST, b->service->name,
 				     p->container_port);
@@ -237,8 +258,11 @@ static void create_topic(struct bootstrap *f, const struct old_topic *t)
 	char from[16], to[16];
 
 	replicas = replicas > x->plan->nodes ? x->plan->nodes : replicas;
-	strbuf_addf(&f->script, "create %s %d %d%s%s\n", t->name, t->partitions, replicas,
-		    t->cleanup ? " " : "", t->cleanup ? t->cleanup : "");
+	strbuf_addf(&f->script, "create %s %d %d", t->name, t->partitions, replicas);
+	for (size_t i = 0; i < t->config.len; i++)
+		strbuf_addf(&f->script, " %s %s", t->config.items[i].key,
+			    t->config.items[i].value);
+	strbuf_addch(&f->script, '\n');
 	(void)snprintf(from, sizeof(from), "%d", t->replicas);
 	(void)snprintf(to, sizeof(to), "%d", replicas);
 	replacement_add(x->done, REPLACED_TOPIC_CREATED, t->name, NULL, NULL);

@@ -92,11 +92,8 @@ static struct ynode *rewrite_text(struct old_client *c, struct ynode *n, rewrite
 	fn(c, n->text, &text);
 	if (strcmp(strbuf_text(&text), n->text) != 0) {
 		fn(c, ynode_written(n), &written);
-		bool is_alike = strcmp(strbuf_text(&written), ynode_written(n)) != 0;
-
 		n = ynode_new_text(&c->x->reader->compose->doc, strbuf_text(&text), n);
-		if (is_alike)
-			ynode_set_written(n, strbuf_text(&written));
+		ynode_set_written(n, strbuf_text(&written));
 		c->is_adapted = true;
 	}
 	strbuf_release(&text);
@@ -202,12 +199,46 @@ static bool uses_kafka_tools(const struct old_client *c)
 	return text_list_has(&c->words, "kafka-ready");
 }
 
+static struct ynode *set_variable(struct old_client *c, const char *name,
+				  const char *value)
+{
+	const struct ynode *old = ynode_get(c->service, "environment");
+	struct ynode *env = replacing_copy(c->x, old,
+					   ynode_is_list(old) ? YNODE_LIST : YNODE_MAP);
+
+	replacing_put(c->x, c->service, "environment", env);
+	return ynode_is_list(old)
+		       ? replacing_put_text(c->x, env, NULL, "%s=%s", name, value)
+		       : replacing_put_text(c->x, env, name, "%s", value);
+}
+
+/* A variable of `env_file` is overridden in `environment`. */
+static void lead_variable_of_file(struct old_client *c, const struct env_var *v)
+{
+	bool is_list = ynode_is_list(ynode_get(c->service, "environment"));
+	struct strbuf text = STRBUF_INIT, written = STRBUF_INIT;
+
+	lead_foreign_addresses(c, v->value, &text);
+	if (strcmp(strbuf_text(&text), v->value) != 0 &&
+	    !(v->at && str_ends(v->at->text, v->value))) {
+		strbuf_addf(&written, "%s%s${%s}", is_list ? v->key : "",
+			    is_list ? "=" : "", v->key);
+		ynode_set_written(set_variable(c, v->key, strbuf_text(&text)),
+				  strbuf_text(&written));
+		c->is_adapted = true;
+	}
+	strbuf_release(&text);
+	strbuf_release(&written);
+}
+
 static void rewrite_addresses(struct old_client *c)
 {
 	static const char *const commands[] = {"entrypoint", "command"};
 
 	if (!c->old->spec.network_mode)
 		rewrite_key(c, "environment", lead_foreign_addresses);
+	for (size_t i = 0; !c->old->spec.network_mode && i < c->old->n_env; i++)
+		lead_variable_of_file(c, &c->old->env[i]);
 	for (size_t i = 0; i < ARRAY_LEN(commands); i++) {
 		if (!c->old->spec.network_mode)
 			rewrite_key(c, commands[i], lead_foreign_addresses);
@@ -268,6 +299,9 @@ static bool needs_own_image(const struct old_client *c)
 	static const char others[] =
 		"apt apt-get confluent confluent-hub curl dnf dub jq kafkacat kcat keytool "
 		"microdnf openssl pip python python3 yum";
+	static const char other_tools[] =
+		"kafka-dump-log kafka-features kafka-mirror-maker kafka-preferred-replica-election "
+		"kafka-run-class kafka-storage kafka-streams-application-reset kafka-transactions";
 
 	for (size_t i = 0; i < c->words.len; i++) {
 		const char *name = path_last(c->words.items[i]);
@@ -276,6 +310,13 @@ static bool needs_own_image(const struct old_client *c)
 		    str_starts(name, "connect-") || str_starts(name, "zookeeper-shell"))
 			if (!kafka_tool_of(name))
 				return true;
+		if (word_list_has("cub ub", name) && i + 1 < c->words.len &&
+		    !word_list_has("kafka-ready zk-ready", c->words.items[i + 1]))
+			return true;
+		if (word_list_has(other_tools, name) ||
+		    (str_starts(name, "kafka-") && str_ends(name, ".sh") &&
+		     !kafka_tool_of(name) && !strchr(c->words.items[i], '/')))
+			return true;
 	}
 	return ynode_get(c->old->map, "build") || c->old->spec.read_only;
 }
@@ -317,19 +358,6 @@ static void add_tools(struct old_client *c)
 		replacing_put(x, c->service, "configs", configs);
 	}
 	text_list_release(&paths);
-}
-
-static void set_variable(struct old_client *c, const char *name, const char *value)
-{
-	const struct ynode *old = ynode_get(c->service, "environment");
-	struct ynode *env = replacing_copy(c->x, old,
-					   ynode_is_list(old) ? YNODE_LIST : YNODE_MAP);
-
-	if (ynode_is_list(old))
-		replacing_put_text(c->x, env, NULL, "%s=%s", name, value);
-	else
-		replacing_put_text(c->x, env, name, "%s", value);
-	replacing_put(c->x, c->service, "environment", env);
 }
 
 /* Images have Kafka in different folders, which scripts find by a variable or as their working directory. */

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
+#include "base/word_list.h"
 #include "compose/port_reservation.h"
 #include "model/image_maker.h"
 #include "nodes/replacing.h"
@@ -58,12 +59,20 @@ static bool matters_to_applications(const char *key)
 /* NULL also for a variable that the old image does not read. */
 static const char *old_value(const struct replacing *x, const char *key)
 {
+	/* Bitnami's image takes these also without CFG_. */
+	static const char aliases[] =
+		"default.replication.factor delete.topic.enable log.flush.interval.messages "
+		"log.flush.interval.ms log.retention.bytes log.retention.hours log.segment.bytes "
+		"message.max.bytes num.partitions offsets.topic.replication.factor "
+		"socket.request.max.bytes transaction.state.log.min.isr "
+		"transaction.state.log.replication.factor";
 	const struct old_broker *b = &x->brokers[0];
 	const struct kafka_setting *s = settings_find(&b->settings, key);
 	const struct image_maker *maker = image_maker_of(b->service->spec.image);
 
 	if (s && maker && s->form != SETTING_PROPERTY &&
-	    (s->form == SETTING_CFG_VARIABLE) != (maker == &maker_bitnami))
+	    (s->form == SETTING_CFG_VARIABLE) != (maker == &maker_bitnami) &&
+	    !(maker == &maker_bitnami && word_list_has(aliases, key)))
 		return NULL;
 	return settings_get(&b->settings, key, NULL);
 }
@@ -134,7 +143,7 @@ static void carry_settings(struct replacing *x, struct ynode *env)
 
 		if (!value || is_count(key) || !matters_to_applications(key))
 			continue;
-		put_setting(x, env, key, value);
+		replacing_carry(x, env, key, &old->items[i]);
 		note_setting(x, REPLACED_SETTING_KEPT, key, NULL, value);
 	}
 }

@@ -151,20 +151,13 @@ void replace_find_entrances(struct replacing *x)
 
 /* ---- what a node gets ---- */
 
-/* A password that came from a variable stays that variable when the model is written. */
 static void put_secure_setting(struct replacing *x, struct ynode *env, const char *prefix,
 			       const char *key, const struct kafka_setting *s)
 {
 	char *whole = xasprintf("%s%s", prefix, key);
-	char *name = setting_variable(maker_apache.prefix, whole);
-	struct ynode *value = replacing_put_text(x, env, name, "%s", s->value);
-	const char *text = s->at ? s->at->text : "";
-	size_t before = strlen(text) - strlen(s->value);
 
-	if (s->at && s->form != SETTING_PROPERTY && str_ends(text, s->value) &&
-	    strncmp(text, ynode_written(s->at), before) == 0)
-		ynode_set_written(value, ynode_written(s->at) + before);
-	FREE_TEXTS(whole, name);
+	replacing_carry(x, env, whole, s);
+	free(whole);
 }
 
 static void carry_secure_setting(struct replacing *x, struct ynode *env,

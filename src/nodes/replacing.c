@@ -1,7 +1,9 @@
 #include "nodes/replacing.h"
 
+#include "base/harmless.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/image_maker.h"
 
 struct ynode *replacing_put(struct replacing *x, struct ynode *to, const char *key,
 			    struct ynode *value)
@@ -31,6 +33,24 @@ struct ynode *replacing_put_text(struct replacing *x, struct ynode *to, const ch
 	value = ynode_new_text(&x->reader->compose->doc, strbuf_text(&text), x->place);
 	strbuf_release(&text);
 	return replacing_put(x, to, key, value);
+}
+
+void replacing_carry(struct replacing *x, struct ynode *env, const char *key,
+		     const struct kafka_setting *s)
+{
+	char *name = setting_variable(maker_apache.prefix, key);
+	struct ynode *value = replacing_put_text(x, env, name, "%s", s->value);
+	const char *text = s->at && s->form != SETTING_PROPERTY ? s->at->text : "";
+	size_t before = strlen(text) - strlen(s->value);
+	char *own = setting_variable(maker_apache.prefix, s->key);
+	char *variable = xasprintf("${%s}",
+				   own); /* an env_file may be the project's .env */
+
+	if (str_ends(text, s->value) && strncmp(text, ynode_written(s->at), before) == 0)
+		ynode_set_written(value, ynode_written(s->at) + before);
+	else if (!value_is_harmless(s->key, s->value))
+		ynode_set_written(value, variable);
+	FREE_TEXTS(name, own, variable);
 }
 
 void replacing_put_image(struct replacing *x, struct ynode *service)

@@ -41,7 +41,7 @@ struct replacing {
 	struct entrance entrances[ENTRANCES_MAX];
 	size_t n_entrances;
 	int plain_host_port; /* an old one that leads to the plain entrance; 0: none */
-	struct ynode *tree; /* the new `services` */
+	struct ynode *tree;  /* the new `services` */
 };
 
 /* ---- replacing.c ---- */
@@ -53,6 +53,9 @@ struct ynode *replacing_put_new(struct replacing *x, struct ynode *to, const cha
 				enum ynode_kind kind);
 struct ynode *replacing_put_text(struct replacing *x, struct ynode *to, const char *key,
 				 const char *fmt, ...) PRINTF_LIKE(4, 5);
+/* The first broker's setting under the name `key`. In a written file it keeps the variables that it came from. */
+void replacing_carry(struct replacing *x, struct ynode *env, const char *key,
+		     const struct kafka_setting *s);
 /* That of the nodes. */
 void replacing_put_image(struct replacing *x, struct ynode *service);
 /* A mapping or list with the same entries. `from` NULL: an empty one of this kind. */

@@ -45,17 +45,19 @@ static void replace_its_kafka(const char *text, size_t size)
 	struct compose_opts opts = {.replace = &plan};
 	struct diags d = DIAGS_INIT;
 	struct strbuf file = STRBUF_INIT;
+	struct text_list spelled = {0};
 	struct compose *c = compose_parse("/nowhere/fuzz/compose.yaml", text, size, &opts,
 					  &d);
 
 	MUST(c || diags_count_errors(&d) > 0);
 	if (c) {
 		look_at(c);
-		compose_write(c, "fuzz", size % 2, &file);
+		compose_write(c, "fuzz", size % 2, &file, &spelled);
 		MUST(file.len > 0);
 	}
 	compose_free(c);
 	strbuf_release(&file);
+	text_list_release(&spelled);
 	diags_release(&d);
 }
 

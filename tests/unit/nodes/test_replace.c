@@ -4,32 +4,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "compose/write.h"
-#include "compose_kit.h"
 #include "nodes/load.h"
+#include "replace_kit.h"
 #include "unit.h"
-
-static struct replace_plan plan;
-static struct compose_opts opts;
-
-static void set_up(void)
-{
-	compose_kit_open();
-	plan = (struct replace_plan){.nodes = 3};
-	opts = (struct compose_opts){.replace = &plan};
-}
-
-static void tear_down(void)
-{
-	compose_kit_close();
-	params_release(&plan.settings);
-}
-
-static void replace(const char *text)
-{
-	ck_assert_uint_eq(compose_kit_load(text, &opts)->topology.len,
-			  (size_t)plan.nodes);
-	ck_assert_uint_eq(diags.len, 0);
-}
 
 static const struct diag *the_error(void)
 {
@@ -44,85 +21,24 @@ static const struct diag *the_error(void)
 static void assert_refused(const char *text, enum code code, const char *words)
 {
 	ck_assert_ptr_null(compose_parse("/nowhere/proj/compose.yaml", text, strlen(text),
-					 &opts, &diags));
+					 &kit_opts, &diags));
 	ck_assert_int_eq(the_error()->code, code);
 	ck_assert_msg(strstr(the_error()->message, words), "%s", the_error()->message);
 }
-
-static const struct service *service(const char *name)
-{
-	const struct service *s = compose_service(compose, name);
-
-	ck_assert_msg(s, "no service %s", name);
-	return s;
-}
-
-static const char *env(const char *name, const char *key)
-{
-	const char *value = service_env(service(name), key, NULL);
-
-	return value ? value : "(unset)";
-}
-
-/* Is it a line of the script of an old broker? */
-static bool does(const char *name, const char *line)
-{
-	char *whole = xasprintf("\n%s\n", line);
-	bool found = strstr(service(name)->spec.entrypoint.items[2], whole) != NULL;
-
-	free(whole);
-	return found;
-}
-
-/* Does the port of the host lead to this port of the nodes? */
-static bool leads_from_host(const char *name, int host_port, int to)
-{
-	const struct container_spec *spec = &service(name)->spec;
-	char line[40] = "none";
-
-	for (size_t i = 0; i < spec->n_ports; i++)
-		if (spec->ports[i].host_port == host_port)
-			(void)snprintf(line, sizeof(line), "listen %d %d",
-				       spec->ports[i].container_port, to);
-	return does(name, line);
-}
-
-#define NOTED(kind, subject) \
-	replacement_has(&compose->topology.replacement, REPLACED_##kind, subject)
-
-#define ZOOKEEPER "services:\n  zookeeper: {image: 'confluentinc/cp-zookeeper:7.5.0'}\n"
-
-#define CONFLUENT                                                                        \
-	ZOOKEEPER                                                                        \
-	"  kafka:\n"                                                                     \
-	"    image: confluentinc/cp-kafka:7.5.0\n"                                       \
-	"    container_name: broker\n"                                                   \
-	"    hostname: bus\n"                                                            \
-	"    depends_on: [zookeeper]\n"                                                  \
-	"    ports: ['9092:9092', '9101:9101']\n"                                        \
-	"    healthcheck: {test: kafka-topics --bootstrap-server kafka:29092 --list}\n"  \
-	"    environment:\n"                                                             \
-	"      KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181\n"                                \
-	"      KAFKA_ADVERTISED_LISTENERS: IN://kafka:29092,OUT://localhost:9092\n"      \
-	"      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: IN:PLAINTEXT,OUT:PLAINTEXT\n"       \
-	"      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n"                              \
-	"      KAFKA_MESSAGE_MAX_BYTES: 5000000\n"                                       \
-	"      KAFKA_METRIC_REPORTERS: io.confluent.metrics.reporter.ConfluentMetrics\n" \
-	"      KAFKA_JMX_PORT: 9101\n"
 
 /* ---- names and ports ---- */
 
 START_TEST(a_broker_with_zookeeper_becomes_an_address_of_three_nodes)
 {
-	replace(CONFLUENT);
+	replace_kit_load(CONFLUENT);
 	ck_assert_ptr_null(compose_service(compose, "zookeeper"));
 	ck_assert_str_eq(compose->topology.image, "apache/kafka:3.9.1");
-	ck_assert(service_has_name(service("kafka"), "broker"));
-	ck_assert(service_has_name(service("kafka"), "bus"));
-	ck_assert(does("kafka", "listen 29092 9092"));
+	ck_assert(service_has_name(service_named("kafka"), "broker"));
+	ck_assert(service_has_name(service_named("kafka"), "bus"));
+	ck_assert(forwarder_does("kafka", "listen 29092 9092"));
 	ck_assert(leads_from_host("kafka", 9092, 29092));
 	ck_assert_str_eq(
-		env("kafka2", "KAFKA_ADVERTISED_LISTENERS"),
+		variable_of("kafka2", "KAFKA_ADVERTISED_LISTENERS"),
 		"REPLICATION://kafka2:19092,PLAINTEXT://kafka2:9092,PLAINTEXT_HOST://127.0.0.1:29403");
 	ck_assert_int_eq(compose->topology.nodes[1].broker.port, 29403);
 	ck_assert(NOTED(ADDRESS, "kafka:29092") && NOTED(ADDRESS, "localhost:9092"));
@@ -132,7 +48,8 @@ END_TEST
 
 START_TEST(each_of_several_brokers_leads_to_all_nodes)
 {
-	replace(ZOOKEEPER
+	replace_kit_load(
+		ZOOKEEPER
 		"  kafka1:\n"
 		"    image: confluentinc/cp-kafka\n"
 		"    ports: ['29401:29401']\n"
@@ -146,9 +63,9 @@ START_TEST(each_of_several_brokers_leads_to_all_nodes)
 		"      KAFKA_ADVERTISED_LISTENERS: A://kafka2:19092\n");
 	ck_assert_str_eq(compose->topology.nodes[0].name, "kafka-node1");
 	ck_assert_int_eq(compose->topology.nodes[0].broker.port, 29402);
-	ck_assert(does("kafka1", "listen 19091 9092") &&
-		  does("kafka2", "listen 19092 9092"));
-	ck_assert(str_starts(service("kafka2")->spec.entrypoint.items[2],
+	ck_assert(forwarder_does("kafka1", "listen 19091 9092") &&
+		  forwarder_does("kafka2", "listen 19092 9092"));
+	ck_assert(str_starts(service_named("kafka2")->spec.entrypoint.items[2],
 			     "export nodes='kafka-node1 kafka-node2 kafka-node3'"));
 }
 END_TEST
@@ -204,36 +121,38 @@ START_TEST(images_of_all_makers_keep_their_ports_and_get_a_version_for_their_cli
 	char *text = xasprintf("services:\n  kafka: {%s}\n", shapes[_i].keys);
 	char *line = xasprintf("listen %d 9092", shapes[_i].inside);
 
-	replace(text);
+	replace_kit_load(text);
 	ck_assert_str_eq(compose->topology.image, shapes[_i].image);
-	ck_assert(does("kafka", line));
+	ck_assert(forwarder_does("kafka", line));
 	ck_assert(leads_from_host("kafka", shapes[_i].on_host, 29092));
-	ck_assert(!does("kafka", "listen 9093 9092"));
+	ck_assert(!forwarder_does("kafka", "listen 9093 9092"));
 	FREE_TEXTS(text, line);
 }
 END_TEST
 
 START_TEST(the_option_image_beats_the_choice)
 {
-	opts.image = "bitnamilegacy/kafka:4.0.0";
-	compose_kit_load(CONFLUENT, &opts);
-	ck_assert_str_eq(compose->topology.image, opts.image);
-	ck_assert_str_eq(env("kafka1", "KAFKA_CFG_MIN_INSYNC_REPLICAS"), "2");
+	kit_opts.image = "bitnamilegacy/kafka:4.0.0";
+	compose_kit_load(CONFLUENT, &kit_opts);
+	ck_assert_str_eq(compose->topology.image, kit_opts.image);
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_CFG_MIN_INSYNC_REPLICAS"), "2");
 }
 END_TEST
 
 START_TEST(an_address_of_another_machine_is_not_advertised_and_is_named)
 {
-	replace("services:\n"
+	replace_kit_load(
+		"services:\n"
 		"  kafka:\n"
 		"    image: wurstmeister/kafka\n"
 		"    ports: ['9092:9092', '8081:8081']\n"
 		"    environment: {KAFKA_ADVERTISED_HOST_NAME: 192.0.2.7}\n"
 		"  app: {image: app, environment: [A=192.0.2.7:9092, B=192.0.2.7:5432, C=1192.0.2.7:9092]}\n");
-	ck_assert_ptr_null(strstr(env("kafka1", "KAFKA_ADVERTISED_LISTENERS"), "192."));
-	ck_assert_str_eq(env("app", "A"), "kafka:9092");
-	ck_assert_str_eq(env("app", "B"), "192.0.2.7:5432");
-	ck_assert_str_eq(env("app", "C"), "1192.0.2.7:9092");
+	ck_assert_ptr_null(
+		strstr(variable_of("kafka1", "KAFKA_ADVERTISED_LISTENERS"), "192."));
+	ck_assert_str_eq(variable_of("app", "A"), "kafka:9092");
+	ck_assert_str_eq(variable_of("app", "B"), "192.0.2.7:5432");
+	ck_assert_str_eq(variable_of("app", "C"), "1192.0.2.7:9092");
 	ck_assert(NOTED(ADDRESS_LOST, "192.0.2.7:9092") && NOTED(SERVICE_ADAPTED, "app"));
 	ck_assert(NOTED(PORT_LOST, "kafka:8081"));
 }
@@ -241,14 +160,15 @@ END_TEST
 
 START_TEST(nodes_join_the_brokers_networks_and_leave_fixed_addresses_free)
 {
-	replace("networks: {bus: {ipam: {config: [{subnet: 172.30.0.0/24}]}}}\n"
+	replace_kit_load(
+		"networks: {bus: {ipam: {config: [{subnet: 172.30.0.0/24}]}}}\n"
 		"services:\n"
 		"  kafka: {image: apache/kafka, networks: {bus: {ipv4_address: 172.30.0.2, aliases: [mq]}}}\n"
 		"  app: {image: app, networks: {bus: {ipv4_address: 172.30.0.3}}}\n");
-	ck_assert(service_has_name(service("kafka"), "172.30.0.2"));
-	ck_assert(service_has_name(service("kafka"), "mq"));
-	ck_assert_str_eq(service("kafka2")->networks[0].key, "bus");
-	ck_assert_str_eq(service("kafka2")->networks[0].ipv4, "172.30.0.5");
+	ck_assert(service_has_name(service_named("kafka"), "172.30.0.2"));
+	ck_assert(service_has_name(service_named("kafka"), "mq"));
+	ck_assert_str_eq(service_named("kafka2")->networks[0].key, "bus");
+	ck_assert_str_eq(service_named("kafka2")->networks[0].ipv4, "172.30.0.5");
 }
 END_TEST
 
@@ -256,12 +176,13 @@ END_TEST
 
 START_TEST(settings_for_applications_stay_and_those_of_one_broker_are_raised)
 {
-	replace(CONFLUENT);
-	ck_assert_str_eq(env("kafka3", "KAFKA_MESSAGE_MAX_BYTES"), "5000000");
-	ck_assert_str_eq(env("kafka3", "KAFKA_METRIC_REPORTERS"), "(unset)");
-	ck_assert_str_eq(env("kafka3", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"), "3");
-	ck_assert_str_eq(env("kafka3", "KAFKA_DEFAULT_REPLICATION_FACTOR"), "3");
-	ck_assert_str_eq(env("kafka3", "KAFKA_MIN_INSYNC_REPLICAS"), "2");
+	replace_kit_load(CONFLUENT);
+	ck_assert_str_eq(variable_of("kafka3", "KAFKA_MESSAGE_MAX_BYTES"), "5000000");
+	ck_assert_str_eq(variable_of("kafka3", "KAFKA_METRIC_REPORTERS"), "(unset)");
+	ck_assert_str_eq(variable_of("kafka3", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"),
+			 "3");
+	ck_assert_str_eq(variable_of("kafka3", "KAFKA_DEFAULT_REPLICATION_FACTOR"), "3");
+	ck_assert_str_eq(variable_of("kafka3", "KAFKA_MIN_INSYNC_REPLICAS"), "2");
 	ck_assert(NOTED(SETTING_RAISED, "offsets.topic.replication.factor"));
 	ck_assert(NOTED(SETTING_KEPT, "message.max.bytes"));
 }
@@ -269,12 +190,13 @@ END_TEST
 
 START_TEST(the_scenario_says_otherwise)
 {
-	plan.replicas = 1;
-	params_set(&plan.settings, "message.max.bytes", "7", 0);
-	replace(CONFLUENT);
-	ck_assert_str_eq(env("kafka1", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"), "1");
-	ck_assert_str_eq(env("kafka1", "KAFKA_MIN_INSYNC_REPLICAS"), "1");
-	ck_assert_str_eq(env("kafka1", "KAFKA_MESSAGE_MAX_BYTES"), "7");
+	kit_plan.replicas = 1;
+	params_set(&kit_plan.settings, "message.max.bytes", "7", 0);
+	replace_kit_load(CONFLUENT);
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR"),
+			 "1");
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_MIN_INSYNC_REPLICAS"), "1");
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_MESSAGE_MAX_BYTES"), "7");
 	ck_assert(!NOTED(SETTING_RAISED, NULL) &&
 		  !NOTED(SETTING_KEPT, "message.max.bytes"));
 }
@@ -282,135 +204,40 @@ END_TEST
 
 START_TEST(one_node_has_no_count_above_one)
 {
-	plan.nodes = 1;
-	replace(CONFLUENT);
-	ck_assert_str_eq(env("kafka1", "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR"),
+	kit_plan.nodes = 1;
+	replace_kit_load(CONFLUENT);
+	ck_assert_str_eq(
+		variable_of("kafka1", "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR"),
+		"1");
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR"),
 			 "1");
-	ck_assert_str_eq(env("kafka1", "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR"), "1");
 }
 END_TEST
 
 START_TEST(a_variable_that_the_old_image_ignores_is_not_carried_over)
 {
-	replace("services:\n  kafka:\n    image: bitnami/kafka\n"
-		"    environment: [KAFKA_NUM_PARTITIONS=7, KAFKA_CFG_LOG_RETENTION_MS=5]\n");
-	ck_assert_str_eq(env("kafka1", "KAFKA_NUM_PARTITIONS"), "(unset)");
-	ck_assert_str_eq(env("kafka1", "KAFKA_LOG_RETENTION_MS"), "5");
+	replace_kit_load(
+		"services:\n  kafka:\n    image: bitnami/kafka\n"
+		"    environment: [KAFKA_NUM_PARTITIONS=7, KAFKA_COMPRESSION_TYPE=lz4, KAFKA_CFG_LOG_RETENTION_MS=5]\n");
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_NUM_PARTITIONS"), "7");
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_COMPRESSION_TYPE"), "(unset)");
+	ck_assert_str_eq(variable_of("kafka1", "KAFKA_LOG_RETENTION_MS"), "5");
 }
 END_TEST
 
 START_TEST(the_brokers_own_topics_are_created)
 {
-	replace("services:\n  kafka:\n    image: wurstmeister/kafka\n"
-		"    command: sh -c 'start-kafka.sh & kafka-topics.sh --create --topic late --partitions 4; wait'\n"
+	replace_kit_load(
+		"services:\n  kafka:\n    image: wurstmeister/kafka\n"
+		"    command: sh -c 'start-kafka.sh & kafka-topics.sh --create --topic late --partitions 4 --config retention.ms=-1; wait'\n"
 		"    environment: {KAFKA_CREATE_TOPICS: 'a:2:1, b.c:1:5:compact,d,$$(id):1:1'}\n");
-	ck_assert(does("kafka", "create a 2 3") &&
-		  does("kafka", "create b.c 1 3 compact"));
-	ck_assert(does("kafka", "create d -1 3") && does("kafka", "create late 4 3"));
-	ck_assert_ptr_null(strstr(service("kafka")->spec.entrypoint.items[2], "$(id)"));
+	ck_assert(forwarder_does("kafka", "create a 2 3") &&
+		  forwarder_does("kafka", "create b.c 1 3 cleanup.policy compact"));
+	ck_assert(forwarder_does("kafka", "create d -1 3") &&
+		  forwarder_does("kafka", "create late 4 3 retention.ms -1"));
+	ck_assert_ptr_null(
+		strstr(service_named("kafka")->spec.entrypoint.items[2], "$(id)"));
 	ck_assert(NOTED(TOPIC_RAISED, "a") && NOTED(COMMAND_LOST, "kafka"));
-}
-END_TEST
-
-/* ---- the other services ---- */
-
-START_TEST(dependencies_wait_for_the_cluster_and_not_for_zookeeper)
-{
-	replace(CONFLUENT
-		"  app: {image: app, depends_on: [zookeeper, kafka, db], links: [zookeeper]}\n"
-		"  db: {image: db, depends_on: {zookeeper: {condition: service_healthy}}}\n");
-	ck_assert_uint_eq(service("app")->n_depends, 2);
-	ck_assert_str_eq(service("app")->depends[0].service, "kafka");
-	ck_assert_int_eq(service("app")->depends[0].kind, DEPENDS_HEALTHY);
-	ck_assert_int_eq(service("app")->depends[1].kind, DEPENDS_STARTED);
-	ck_assert_uint_eq(service("app")->depends[1].at->pos.line,
-			  service("app")->at->pos.line);
-	ck_assert_uint_eq(service("db")->n_depends, 0);
-	ck_assert_str_eq(service("kafka")->spec.health.test.items[1],
-			 "test -e /tmp/ready");
-}
-END_TEST
-
-START_TEST(a_service_that_only_names_zookeeper_stays_and_is_named)
-{
-	replace(CONFLUENT
-		"  ui: {image: ui, environment: {KAFKA_ZOOKEEPER_CONNECT: 'zookeeper:2181'}}\n");
-	ck_assert(!service("ui")->is_kafka);
-	ck_assert(NOTED(NEEDS_ZOOKEEPER, "ui"));
-}
-END_TEST
-
-START_TEST(zookeeper_stays_for_a_server_that_keeps_data_in_it)
-{
-	replace(CONFLUENT
-		"  pinot: {image: apachepinot/pinot, depends_on: [zookeeper]}\n");
-	ck_assert_str_eq(service("pinot")->depends[0].service,
-			 service("zookeeper")->name);
-}
-END_TEST
-
-START_TEST(a_set_up_service_gets_the_tools_of_the_nodes_under_their_old_names)
-{
-	const struct service *s;
-
-	replace(CONFLUENT
-		"  setup:\n"
-		"    image: confluentinc/cp-kafka:7.5.0\n"
-		"    environment: {KAFKA_BROKER_ID: ignored, KAFKA_ZOOKEEPER_CONNECT: ignored}\n"
-		"    command: [sh, -c, 'cub kafka-ready 1 20; /usr/bin/kafka-topics --zookeeper zookeeper:2181/k --create']\n");
-	s = service("setup");
-	ck_assert_str_eq(s->spec.image, "apache/kafka:3.9.1");
-	ck_assert_str_eq(
-		s->spec.cmd.items[2],
-		"cub kafka-ready 1 20; /usr/bin/kafka-topics --bootstrap-server kafka:29092 --create");
-	ck_assert_uint_eq(s->n_copies, 2);
-	ck_assert_str_eq(s->copies[0].path, "/usr/local/bin/cub");
-	ck_assert_str_eq(s->copies[1].path, "/usr/bin/kafka-topics");
-	ck_assert_uint_eq(s->copies[1].mode, 0555);
-	ck_assert(NOTED(SETUP, "setup") && !NOTED(NEEDS_ZOOKEEPER, NULL));
-}
-END_TEST
-
-START_TEST(a_set_up_service_that_needs_more_keeps_its_image)
-{
-	replace(CONFLUENT
-		"  setup:\n"
-		"    image: confluentinc/cp-kafka:7.5.0\n"
-		"    entrypoint: [sh, -c, 'curl registry && exec \"$$@\"', sh]\n"
-		"    command: [kafka-topics, --zookeeper, 'zookeeper:2181', --create]\n");
-	ck_assert_str_eq(service("setup")->spec.image, "confluentinc/cp-kafka:7.5.0");
-	ck_assert_str_eq(service("setup")->spec.cmd.items[1], "--bootstrap-server");
-	ck_assert_str_eq(service("setup")->spec.cmd.items[2], "kafka:29092");
-}
-END_TEST
-
-START_TEST(a_set_up_service_on_the_host_asks_the_published_port)
-{
-	replace(CONFLUENT
-		"  setup:\n    image: bitnami/kafka\n    network_mode: host\n"
-		"    command: kafka-topics.sh --zookeeper=localhost:2181 --create\n");
-	ck_assert_str_eq(service("setup")->spec.cmd.items[1],
-			 "--bootstrap-server=127.0.0.1:9092");
-	ck_assert_str_eq(env("setup", "TOOLS_BOOTSTRAP"), "127.0.0.1:9092");
-}
-END_TEST
-
-START_TEST(settings_in_the_dockerfile_of_a_broker_count)
-{
-	replace("services:\n  bus:\n    build:\n      dockerfile_inline: |\n        FROM base\n"
-		"        ENV KAFKA_LISTENERS=PLAINTEXT://bus:7000 KAFKA_NUM_PARTITIONS=8\n");
-	ck_assert(does("bus", "listen 7000 9092"));
-	ck_assert_str_eq(env("kafka1", "KAFKA_NUM_PARTITIONS"), "8");
-}
-END_TEST
-
-START_TEST(an_application_with_the_brokers_variables_is_no_broker)
-{
-	replace("x-all: &all {KAFKA_ZOOKEEPER_CONNECT: 'zookeeper:2181', KAFKA_BROKER_ID: 1,\n"
-		"  KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092'}\n" ZOOKEEPER
-		"  kafka: {image: confluentinc/cp-kafka, environment: *all}\n"
-		"  app: {image: app, ports: ['127.0.0.1:80:80'], environment: *all}\n");
-	ck_assert_str_eq(service("app")->spec.image, "app");
 }
 END_TEST
 
@@ -426,17 +253,19 @@ END_TEST
 
 START_TEST(logins_of_sasl_plain_are_carried_over)
 {
-	replace(SECURED(
+	replace_kit_load(SECURED(
 		"SASL_PLAINTEXT",
 		"      KAFKA_SASL_ENABLED_MECHANISMS: PLAIN\n"
 		"      KAFKA_LISTENER_NAME_MY__IN_PLAIN_SASL_JAAS_CONFIG: users\n"));
 	ck_assert_str_eq(
-		env("kafka1", "KAFKA_LISTENER_NAME_SECURE1_PLAIN_SASL_JAAS_CONFIG"),
+		variable_of("kafka1",
+			    "KAFKA_LISTENER_NAME_SECURE1_PLAIN_SASL_JAAS_CONFIG"),
 		"users");
 	ck_assert_str_eq(
-		env("kafka1", "KAFKA_LISTENER_NAME_HOSTSECURE1_PLAIN_SASL_JAAS_CONFIG"),
+		variable_of("kafka1",
+			    "KAFKA_LISTENER_NAME_HOSTSECURE1_PLAIN_SASL_JAAS_CONFIG"),
 		"users");
-	ck_assert(does("kafka", "listen 9094 9101") &&
+	ck_assert(forwarder_does("kafka", "listen 9094 9101") &&
 		  leads_from_host("kafka", 9094, 29101));
 	ck_assert_int_eq(compose->topology.nodes[0].broker.protocol, SECURITY_PLAINTEXT);
 }
@@ -444,13 +273,13 @@ END_TEST
 
 START_TEST(with_tls_the_nodes_are_reached_by_the_name_in_the_certificate)
 {
-	replace(SECURED("SSL",
-			"      KAFKA_SSL_KEYSTORE_LOCATION: /etc/kafka/secrets/k.p12\n"));
-	ck_assert_ptr_nonnull(strstr(env("kafka2", "KAFKA_ADVERTISED_LISTENERS"),
+	replace_kit_load(SECURED(
+		"SSL", "      KAFKA_SSL_KEYSTORE_LOCATION: /etc/kafka/secrets/k.p12\n"));
+	ck_assert_ptr_nonnull(strstr(variable_of("kafka2", "KAFKA_ADVERTISED_LISTENERS"),
 				     ",SECURE1://kafka:22011,"));
-	ck_assert(does("kafka", "listen 22011 9101 kafka2"));
-	ck_assert_uint_eq(service("kafka2")->spec.n_mounts, 1);
-	ck_assert_str_eq(service("kafka2")->spec.mounts[0].source, "/certs");
+	ck_assert(forwarder_does("kafka", "listen 22011 9101 kafka2"));
+	ck_assert_uint_eq(service_named("kafka2")->spec.n_mounts, 1);
+	ck_assert_str_eq(service_named("kafka2")->spec.mounts[0].source, "/certs");
 }
 END_TEST
 
@@ -478,7 +307,7 @@ END_TEST
 
 START_TEST(settings_cannot_take_the_cluster_apart)
 {
-	params_set(&plan.settings, "listeners", "A://:1", 0);
+	params_set(&kit_plan.settings, "listeners", "A://:1", 0);
 	assert_refused(CONFLUENT, CODE_NOT_REPLACEABLE, "cannot have 'listeners'");
 }
 END_TEST
@@ -493,7 +322,7 @@ static const struct {
 
 START_TEST(without_the_option_the_refusal_names_the_kind_and_the_way)
 {
-	plan.nodes = 0;
+	kit_plan.nodes = 0;
 	assert_refused(other_kinds[_i].text, CODE_KAFKA_NO_NODE, other_kinds[_i].words);
 	ck_assert_ptr_nonnull(strstr(the_error()->message, "--nodes 3"));
 }
@@ -520,18 +349,18 @@ START_TEST(the_written_file_is_the_same_model_and_keeps_secrets_in_variables)
 	struct compose *again;
 
 	params_set(&variables, "PASSWORD", "hunter2-hunter2", 0);
-	opts.variables = &variables;
-	replace(SECURED(
+	kit_opts.variables = &variables;
+	replace_kit_load(SECURED(
 		"SSL",
 		"      KAFKA_SSL_KEY_PASSWORD: ${PASSWORD}\n"
 		"  setup:\n"
 		"    image: bitnami/kafka\n"
 		"    command: [bash, -c, \"kafka-topics.sh --topic $$T\\n\\techo \\\"\\\\\"]\n"
 		"    environment: {A: '${PASSWORD}', B: 'no', C: 0x10, D: '0x10', E: 'a: #b', F: ''}\n"));
-	compose_write(compose, "again", false, &text);
+	compose_write(compose, "again", false, &text, &(struct text_list){0});
 	ck_assert_ptr_null(strstr(text.buf, "hunter2"));
-	opts.replace = NULL;
-	again = compose_parse("/nowhere/proj/again.yaml", text.buf, text.len, &opts,
+	kit_opts.replace = NULL;
+	again = compose_parse("/nowhere/proj/again.yaml", text.buf, text.len, &kit_opts,
 			      &diags);
 	ck_assert_msg(again && diags.len == 0, "%s",
 		      diags.len ? diags.list[0].message : "");
@@ -549,7 +378,7 @@ static Suite *replace_suite(void)
 	Suite *s = suite_create("nodes/replace");
 	TCase *tc = tcase_create("replace");
 
-	tcase_add_checked_fixture(tc, set_up, tear_down);
+	tcase_add_checked_fixture(tc, replace_kit_open, replace_kit_close);
 	tcase_add_test(tc, a_broker_with_zookeeper_becomes_an_address_of_three_nodes);
 	tcase_add_test(tc, each_of_several_brokers_leads_to_all_nodes);
 	tcase_add_loop_test(
@@ -566,15 +395,6 @@ static Suite *replace_suite(void)
 	tcase_add_test(tc, one_node_has_no_count_above_one);
 	tcase_add_test(tc, a_variable_that_the_old_image_ignores_is_not_carried_over);
 	tcase_add_test(tc, the_brokers_own_topics_are_created);
-	tcase_add_test(tc, dependencies_wait_for_the_cluster_and_not_for_zookeeper);
-	tcase_add_test(tc, a_service_that_only_names_zookeeper_stays_and_is_named);
-	tcase_add_test(tc, zookeeper_stays_for_a_server_that_keeps_data_in_it);
-	tcase_add_test(
-		tc, a_set_up_service_gets_the_tools_of_the_nodes_under_their_old_names);
-	tcase_add_test(tc, a_set_up_service_that_needs_more_keeps_its_image);
-	tcase_add_test(tc, a_set_up_service_on_the_host_asks_the_published_port);
-	tcase_add_test(tc, settings_in_the_dockerfile_of_a_broker_count);
-	tcase_add_test(tc, an_application_with_the_brokers_variables_is_no_broker);
 	tcase_add_test(tc, logins_of_sasl_plain_are_carried_over);
 	tcase_add_test(tc, with_tls_the_nodes_are_reached_by_the_name_in_the_certificate);
 	tcase_add_loop_test(tc, what_cannot_be_replaced_gets_its_cause, 0,
