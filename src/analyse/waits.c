@@ -202,12 +202,11 @@ static void replay_commits(struct wait_replay *r, const struct event *ev,
 		(void)GROW(s->positions, s->n_positions);
 	for (size_t i = 0; i < ev->n_offsets; i++) {
 		const struct partition_offset *o = &ev->offsets[i];
+		size_t k = watched_position_index(g, topic, o->partition);
 
-		if (watched_offset_is_valid(o) && o->offset != OFFSET_ASSIGNED)
-			position_commit(r, s,
-					&s->positions[watched_position_index(
-						g, topic, o->partition)],
-					when, ev->up);
+		if (k < s->n_positions && watched_offset_is_valid(o) &&
+		    o->offset != OFFSET_ASSIGNED)
+			position_commit(r, s, &s->positions[k], when, ev->up);
 	}
 }
 

@@ -131,7 +131,7 @@ static struct message stalled_observed(const struct evaluation *j,
 {
 	struct message m;
 
-	if (span_ns(waits->sure) < WAIT_KEPT_NS)
+	if (!waits->longest || span_ns(waits->sure) < WAIT_KEPT_NS)
 		return watch_steady_message(w, WAIT_KEPT_NS);
 	m = watch_stall_message(j->f, w, waits->sure);
 	return j->x->phase < 0 && w->unended && waits->longest->is_open

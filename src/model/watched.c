@@ -187,7 +187,7 @@ static void watched_apply_offsets(struct watched *w, const struct event *ev)
 		watched_add_reader(&w->topics[topic], (size_t)(g - w->groups));
 		watched_review_positions(w, g, topic, ev->at_ns);
 	}
-	for (size_t i = 0; !g && i < w->topics[topic].n_readers; i++)
+	for (size_t i = 0; !g && w->groups && i < w->topics[topic].n_readers; i++)
 		watched_review_positions(w, &w->groups[w->topics[topic].readers[i]],
 					 topic, ev->at_ns);
 }
