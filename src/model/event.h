@@ -136,7 +136,8 @@ struct event {
 	/* GROUP: a line "CLIENT-ID@HOST" for each member */
 	char *clients;
 
-	int member; /* WORKLOAD, GROUP */
+	int member;    /* WORKLOAD, GROUP */
+	int exit_code; /* ENGINE, CHECK, PROGRAM */
 	/* INSTRUMENT: greatest delay of a timer of kchaos; GAP: its length; RESPONSE: time since the request */
 	int64_t late_ns;
 	int64_t cpu_ns;  /* INSTRUMENT: CPU time of kchaos so far */
@@ -145,7 +146,6 @@ struct event {
 	int64_t contended_ns;
 	/* CPU: time so far in which the CPUs of the machine were in use, and idle */
 	int64_t used_ns, idle_ns;
-	int exit_code; /* ENGINE, CHECK */
 
 	/* SETTLED, REPLICA: offsets of the partition, number of records read, and whether these
 	 * are all records */

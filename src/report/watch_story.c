@@ -158,6 +158,8 @@ void story_add_watches(struct sentences *all, const struct findings *f, bool det
 	for (size_t i = 0, n = watch_rows_count(f); i < n; i++) {
 		const struct watch_finding *w = watch_of_row(f, i);
 
+		if (!w && f->end_ns <= f->begin_ns && !f->programs[i].exits)
+			continue;
 		if (!w) {
 			sentences_add(all, f->programs[i].exits ? SENTENCE_BAD : 0,
 				      sentence_program(f, &f->programs[i]));

@@ -103,8 +103,6 @@ static json_t *watch_lags_json(const void *context, const void *finding)
 }
 
 #define WATCH_AT(member) VALUE_AT(struct watch_finding, member)
-#define WATCH_NAMES(member) \
-	VALUE_PLAIN_LIST(struct watch_finding, member.items, member.len)
 #define WATCH_ANSWER(member) \
 	VALUE_BY(struct watch_finding, member, "b?", watch_answer_json)
 static const struct json_row watched_result_rows[] = {
@@ -129,8 +127,10 @@ static const struct json_row watched_result_rows[] = {
 	 "records that it has not committed then"},
 	{"lag", VALUE_MADE("[i]", watch_lags_json),
 	 "of a group: the greatest that was seen in each bucket"},
-	{"topics", WATCH_NAMES(topics), "that the group reads"},
-	{"clients", WATCH_NAMES(clients), "client ids of its members"},
+	{"topics", VALUE_PLAIN_LIST(struct watch_finding, topics.items, topics.len),
+	 "that the group reads"},
+	{"clients", VALUE_PLAIN_LIST(struct watch_finding, clients.items, clients.len),
+	 "client ids of its members"},
 	JSON_ROW_END,
 };
 const struct json_table watched_table = {.name = "watched", .rows = watched_result_rows};
