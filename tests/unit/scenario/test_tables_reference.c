@@ -12,7 +12,7 @@ enum { FILE_MAX = 256 * 1024 };
 #define REFERENCE "docs/scenario.md"
 
 static const char *const pages[] = {REFERENCE, "docs/workloads.md",
-				    "docs/expectations.md"};
+				    "docs/expectations.md", "docs/limits-of-time.md"};
 
 /* All pages, one after the other. */
 static struct strbuf doc;
