@@ -13,10 +13,11 @@ async function main() {
 		retry,
 	});
 	await producer.connect();
-	for (;;) {
+	for (let count = 0; ; count++) {
 		const value = `${NAME}-${randomUUID()}`;
 		note("sent", value);
-		const [at] = await producer.send({ topic: "invoices", messages: [{ value }] });
+		/* Without a key or a partition, kafkajs tries again in another partition, where idempotence does not help. */
+		const [at] = await producer.send({ topic: "invoices", messages: [{ value, partition: count % 3 }] });
 		note("acked", value, at.partition, at.baseOffset);
 		await sleep(200);
 	}
