@@ -142,11 +142,11 @@ commit() {
 		"$(cat "$work/container.id")" "$tag"
 }
 
-# Builds of older recipes carry the label too; kchaos must not find them.
+# Builds of older recipes carry the label too; they have lost their name. Images built on ours have one.
 forget_older() {
 	local image new
 	new=$(docker image inspect -f '{{.Id}}' "$tag")
-	for image in $(docker image ls -q --no-trunc --filter "label=io.kchaos.stands-for=$stands_for" | sort -u); do
+	for image in $(docker image ls -q --no-trunc --filter dangling=true --filter "label=io.kchaos.stands-for=$stands_for" | sort -u); do
 		[ "$image" = "$new" ] || docker rmi "$image" >/dev/null 2>&1 || true
 	done
 }

@@ -33,6 +33,28 @@ static int image_find_named(struct engine *en, const char *named,
 	return result == ENGINE_FAILED ? -1 : result == ENGINE_DONE;
 }
 
+static bool stand_in_has_own_name(const struct image *image)
+{
+	for (size_t i = 0; i < image->tags.len; i++)
+		if (str_starts(image->tags.items[i], "kchaos/kafka:"))
+			return true;
+	return false;
+}
+
+/* Images that are built on a stand-in inherit its label. They have other names, and are younger. */
+static const struct image *stand_in_among(const struct image_list *labelled)
+{
+	const struct image *oldest = &labelled->items[0];
+
+	for (size_t i = 0; i < labelled->len; i++) {
+		if (stand_in_has_own_name(&labelled->items[i]))
+			return &labelled->items[i];
+		if (labelled->items[i].created_at_ns < oldest->created_at_ns)
+			oldest = &labelled->items[i];
+	}
+	return oldest;
+}
+
 /* An image that was built here to stand for the named one. */
 static int find_stand_in(struct engine *en, const char *named, const struct progress *p,
 			 struct image_choice *out, struct err *e)
@@ -43,7 +65,7 @@ static int find_stand_in(struct engine *en, const char *named, const struct prog
 	int rc = image_list(en, label, &list, e);
 
 	if (rc == 0 && list.len > 0) {
-		const struct image *i = &list.items[0];
+		const struct image *i = stand_in_among(&list);
 
 		image_choice_set(out, named, i->tags.len > 0 ? i->tags.items[0] : i->id,
 				 i->id);

@@ -57,7 +57,7 @@ disks() {
 hidden() {
 	local usual
 	name=hidden
-	usual=$(docker images -q --filter label=io.kchaos.stands-for=apache/kafka:4.3.1 | head -n 1)
+	usual=$(docker images -q --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.3.1 | head -n 1)
 	docker create --name "$project-base" --user 0 --entrypoint env "${usual:-apache/kafka:4.3.1}" \
 		KAFKA_LOG_DIRS=/srv/x/one,/srv/two KAFKA_METADATA_LOG_DIR=/srv/meta /etc/kafka/docker/run >/dev/null
 	docker commit -c 'LABEL io.kchaos.stands-for=none' "$project-base" "$project:1" >/dev/null

@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 
-kafka=$(docker images --filter label=io.kchaos.stands-for=apache/kafka:4.3.1 --format '{{.Repository}}:{{.Tag}}' | head -n 1)
+kafka=$(docker images --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.3.1 --format '{{.Repository}}:{{.Tag}}' | head -n 1)
 kafka=${KAFKA_IMAGE:-${kafka:-apache/kafka:4.3.1}}
 port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
 needed=127.0.0.1:$port/needed:1

@@ -114,7 +114,7 @@ check "nothing is left" nothing_left
 check "init writes the cluster without the password" lacks "$password" "$work/new/kafka-cluster.yaml"
 check "its scenario is valid" "$KCHAOS" validate -q "$work/new/minority-outage.yaml"
 if docker compose version >/dev/null 2>&1; then
-	KRAFT_IMAGE=$(docker images -q --filter label=io.kchaos.stands-for=apache/kafka:3.9.1 | head -1)
+	KRAFT_IMAGE=$(docker images -q --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:3.9.1 | head -1)
 	export KRAFT_IMAGE
 	compose() { docker compose -p "$project" -f "$work/new/kafka-cluster.yaml" "$@" >>"$work/compose" 2>&1; }
 	read -ra ports < <(free_ports 9)

@@ -198,6 +198,11 @@ static struct server_reply image(struct world *w, const char *path, const char *
 
 	if (strcmp(path, "/images/json") == 0) {
 		o = json_array();
+		/* an image built on the stand-in has its label, too */
+		if (w->stands_for && strstr(query, w->stands_for))
+			json_array_append_new(o,
+					      json_pack("{s:s, s:[s]}", "Id", "sha256:3",
+							"RepoTags", "shop-api:latest"));
 		if (w->stands_for &&
 		    (strstr(query, w->stands_for) || strstr(query, "stands-for\"")))
 			json_array_append_new(o,
