@@ -243,8 +243,10 @@ def reference(kchaos: str, page: str) -> None:
     """A table for each object of results.json that the page has."""
     schema = json.loads(subprocess.run([kchaos, "schema", "results"], capture_output=True, check=True).stdout)
     objects = {"The file": schema, **schema["$defs"]}
-    of_workload = objects_in("workload", objects)
-    pages = {name: "results-workloads.md" if name in of_workload else "results.md" for name in objects}
+    pages = dict.fromkeys(objects, "results.md")
+    for root in ("arrival", "replacement", "program", "watched", "application", "capture"):
+        pages |= dict.fromkeys(objects_in(root, objects), "results-application.md")
+    pages |= dict.fromkeys(objects_in("workload", objects), "results-workloads.md")
     elsewhere = {name: other for name, other in pages.items() if other != page}
     for name, of in objects.items():
         if name in elsewhere:

@@ -13,7 +13,7 @@ else
 fi
 # From this line on, the pages about results.json are made of the tables.
 mark='<!-- made of the tables of the program: KCHAOS_ACCEPT=1 tests/golden/schema.sh -->'
-for page in results.md results-workloads.md; do
+for page in results.md results-workloads.md results-application.md; do
 	made=$(sed "/^<!-- made of/,\$d" "docs/$page" && echo "$mark" && "$python" -W ignore tests/golden/schema.py --reference "${KCHAOS:-build/release/kchaos}" "$page")
 	[ ! "${KCHAOS_ACCEPT:-}" ] || echo "$made" >"docs/$page"
 	if diff -u "docs/$page" - <<<"$made" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then

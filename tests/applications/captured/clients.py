@@ -12,7 +12,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import confluent_kafka
-
 import kafka
 
 BROKERS = os.environ["BROKERS"]
