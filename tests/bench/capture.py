@@ -3,22 +3,23 @@
 import json
 import sys
 from pathlib import Path
+from typing import Any
 
 CAPTURED_RECORD_BYTES = 16
 LEAST_RATIO = 0.95
 MOST_GROWTH_MIB = 1.0
 
 
-def lines(path: Path) -> list[dict]:
+def lines(path: Path) -> list[Any]:
     return [json.loads(line) for line in path.read_text().splitlines()]
 
 
-def results(run: Path) -> dict:
-    return json.loads((run / "results.json").read_text())
+def results(run: Path) -> dict[str, Any]:
+    return dict(json.loads((run / "results.json").read_text()))
 
 
-def writer(run: Path) -> dict:
-    return next(w for w in results(run)["workloads"] if w["name"] == "writer")
+def writer(run: Path) -> dict[str, Any]:
+    return dict(next(w for w in results(run)["workloads"] if w["name"] == "writer"))
 
 
 def phase(run: Path) -> tuple[int, int]:
@@ -29,7 +30,7 @@ def phase(run: Path) -> tuple[int, int]:
 def served_per_s(run: Path) -> float:
     """Records that were acknowledged in time."""
     begin, end = phase(run)
-    return writer(run)["phases"][0]["served"] * 1e9 / (end - begin)
+    return int(writer(run)["phases"][0]["served"]) * 1e9 / (end - begin)
 
 
 def memory_mib(run: Path) -> tuple[float, float]:

@@ -194,6 +194,9 @@ class Expectation:
 
     def counted(self, member: str) -> Allowed:
         """Of the read-back. While that is incomplete, the count may be higher."""
+        has_ids = any(w.get("arrives") for w in self.run.workloads)
+        if member in ("lost", "duplicated") and (has_ids or self.run.plan.get("capture")):
+            raise NotCheckedError
         producers = [w for w in self.run.workloads if w["name"] in self.names("produce")]
         if member in ("torn", "aborted_visible"):
             producers = list(filter(has_transactions, producers))
