@@ -5,6 +5,9 @@
 #include "model/program.h"
 #include "model/watched.h"
 
+/* Three times the longest usual interval of heartbeats. */
+#define MEMBER_SILENCE_NS (15 * NS_PER_S)
+
 static const struct {
 	const char *name, *expectation;
 } problem_rows[] = {
@@ -123,20 +126,33 @@ static const char *plan_only_program(const struct plan *plan)
 	return name;
 }
 
+/* A member without partitions does not fetch either, but goes on with its heartbeats. */
+static bool member_left_unserved(const struct findings *f,
+				 const struct captured_client *seen)
+{
+	return seen->n_groups > 0 && seen->first_success_ns == NEVER &&
+	       seen->last_request_ns < f->end_ns - MEMBER_SILENCE_NS;
+}
+
 /* Tools that only ask for metadata are not judged, unless they exit. */
 static void application_add_captured(const struct findings *f, struct application *a,
 				     const struct captured_client *seen)
 {
 	const struct run_header *h = &f->run->header;
 	const struct node *service = NULL;
+	bool has_left = member_left_unserved(f, seen);
 
-	if (seen->is_own || !(seen->produces || seen->fetches))
+	if (seen->is_own || !(seen->produces || seen->fetches || has_left))
 		return;
 	if (seen->service)
 		service = topology_any_by_name(&h->topology, seen->service);
 	*GROW(a->clients, a->n_clients) = (struct application_client){
 		.name = message_copy(&seen->name),
 		.seen = seen,
+		.comeback = has_left ? COMEBACK_UNKNOWN : COMEBACK_UNTESTED,
+		.doubt = has_left ? MESSAGE(RECOVERED_NEVER_READ,
+					    message_copy(&seen->name))
+				  : MESSAGE_NONE,
 		.service = service ? service->id : NO_NODE,
 		.program = seen->service || seen->address ? NULL
 							  : plan_only_program(&h->plan)};

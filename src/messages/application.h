@@ -95,6 +95,8 @@
 	  "{0} ещё не работает, но Kafka была исправна лишь {1}") \
 	X(RECOVERED_ENDED, "{0} ended with exit code 0 at {1}, before the faults were over; it has to keep running", \
 	  "{0}: процесс завершился с кодом 0 в {1}, до конца отказов; он должен работать всё время") \
+	X(RECOVERED_NEVER_READ, "{0} joined its group and fell silent without reading a record; see its log", \
+	  "{0}: клиент вошёл в группу и замолчал, не прочитав ни одной записи; см. его журнал") \
 	X(RECOVERED_PARTLY_SEEN, "the traffic of {0} was not read completely", "трафик {0} прочитан не полностью") \
 	X(NO_TRAFFIC, "no record was written before the first fault", "до первого отказа не записано ни одной записи") \
 	X(SENTENCE_NO_TRAFFIC, "the application wrote no record in {0}, so no fault was injected; give it traffic: `kchaos check --url URL --body TEXT` sends requests, `kchaos check -- COMMAND` runs a program [{1}]", \

@@ -307,6 +307,20 @@ START_TEST(a_client_that_is_unread_or_never_served_prevents_a_pass)
 }
 END_TEST
 
+START_TEST(a_member_that_never_reads_passes_only_while_it_stands_by)
+{
+	struct client_group group = {.name = worker, .joins = 1};
+	struct captured_client *c = add_client(worker);
+
+	c->first_success_ns = c->last_success_ns = NEVER;
+	c->groups = &group;
+	c->n_groups = 1;
+	c->last_request_ns = _i ? AT(9) : AT(137);
+	assert_problems("");
+	assert_recovered(_i ? VERDICT_INCONCLUSIVE : VERDICT_PASS);
+}
+END_TEST
+
 START_TEST(without_clients_nothing_passes)
 {
 	capture.n_clients = 0;
@@ -516,6 +530,8 @@ static Suite *application_suite(void)
 	tcase_add_test(t, a_crash_is_named_once_and_fails);
 	tcase_add_test(t, an_exit_before_the_faults_is_not_blamed_on_kafka);
 	tcase_add_test(t, a_producer_that_finishes_early_proves_nothing);
+	tcase_add_loop_test(t, a_member_that_never_reads_passes_only_while_it_stands_by,
+			    0, 2);
 	tcase_add_test(t, without_clients_nothing_passes);
 	tcase_add_test(t, a_client_that_waits_for_its_first_broker_knows_only_that);
 	tcase_add_test(t,
