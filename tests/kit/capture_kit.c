@@ -15,6 +15,7 @@ static void capture_setup(void)
 	captured = (struct capture_kit){
 		.period = {.node = 1, .end_ns = MS(61000), .packets = 9}};
 	fake_init(&captured.run);
+	free(captured.run.run.dir);
 	captured.run.run.dir = scratch_dir();
 	captured.run.run.header.plan.capture = true;
 	(void)fake_phase(&captured.run, "all", 0, 60000);

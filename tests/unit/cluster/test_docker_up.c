@@ -280,7 +280,6 @@ END_TEST
 START_TEST(a_node_that_cannot_be_built_does_not_run_an_old_image)
 {
 	kit.beside = "---\nservices: {kafka2: {image: !reset null, build: .}}\n";
-	world_image(kit.world, "apache/kafka:4.3.1", NULL);
 	world_image(kit.world, "proj-kafka2", NULL);
 	kit_cluster(&(struct cluster_opts){0});
 	ck_assert_int_lt(kit_up(), 0);
