@@ -52,36 +52,14 @@ static struct written *written_add(struct written_files *files, const struct beg
 	return w;
 }
 
-static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
-				  struct err *e)
+/* `nodes` is the value of --nodes, or NULL. */
+static int cmd_init_parse_nodes(const char *nodes, struct beginning *b, struct err *e)
 {
-	const char *name = cli->value[OPTION_TEMPLATE], *nodes = cli->value[OPTION_NODES];
-	const char *controllers = cli->value[OPTION_CONTROLLERS];
-	bool is_single = nodes && strcmp(nodes, "1") == 0;
 	int64_t n = TEMPLATE_LEAST;
 
-	b->row = template_find(name ? name : is_single ? "single" : "minority");
-	b->cli = cli;
-	b->dir = cli->n_args ? cli->args[0] : ".";
-	b->is_quiet = cli->count[OPTION_QUIET] > 0;
-	b->dedicated = controllers && strcmp(controllers, "dedicated") == 0;
-	b->wants_cluster = nodes || (controllers && !cli->value[OPTION_COMPOSE]);
-	if (!b->row)
-		return err_set(
-			e, CODE_WORD_UNKNOWN,
-			"there is no template '%s': minority, majority, controller, load, single, homework or ci",
-			name);
-	if (controllers && !b->dedicated && strcmp(controllers, "combined") != 0)
-		return err_set(e, CODE_OPTION_VALUE,
-			       "--controllers must be combined or dedicated, not '%s'",
-			       controllers);
-	if (b->dedicated && cli->value[OPTION_COMPOSE])
-		return err_set(
-			e, CODE_OPTIONS_TOGETHER,
-			"the nodes that replace a file's Kafka are combined: omit --controllers");
 	if (strcmp(b->row->name, "single") == 0) {
 		b->nodes = 1;
-		return (nodes && !is_single) || b->dedicated
+		return (nodes && strcmp(nodes, "1") != 0) || b->dedicated
 			       ? err_set(e, CODE_OPTIONS_TOGETHER,
 					 "template 'single' has one combined node: omit --nodes and --controllers")
 			       : 0;
@@ -106,6 +84,35 @@ static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 			TEMPLATE_LEAST);
 	b->nodes = (int)n;
 	return 0;
+}
+
+static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
+				  struct err *e)
+{
+	const char *name = cli->value[OPTION_TEMPLATE], *nodes = cli->value[OPTION_NODES];
+	const char *controllers = cli->value[OPTION_CONTROLLERS];
+	bool is_single = nodes && strcmp(nodes, "1") == 0;
+
+	b->row = template_find(name ? name : is_single ? "single" : "minority");
+	b->cli = cli;
+	b->dir = cli->n_args ? cli->args[0] : ".";
+	b->is_quiet = cli->count[OPTION_QUIET] > 0;
+	b->dedicated = controllers && strcmp(controllers, "dedicated") == 0;
+	b->wants_cluster = nodes || (controllers && !cli->value[OPTION_COMPOSE]);
+	if (!b->row)
+		return err_set(
+			e, CODE_WORD_UNKNOWN,
+			"there is no template '%s': minority, majority, controller, load, single, homework or ci",
+			name);
+	if (controllers && !b->dedicated && strcmp(controllers, "combined") != 0)
+		return err_set(e, CODE_OPTION_VALUE,
+			       "--controllers must be combined or dedicated, not '%s'",
+			       controllers);
+	if (b->dedicated && cli->value[OPTION_COMPOSE])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"the nodes that replace a file's Kafka are combined: omit --controllers");
+	return cmd_init_parse_nodes(nodes, b, e);
 }
 
 static int read_beside(const char *scenario, const char *file, struct strbuf *out,

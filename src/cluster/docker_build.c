@@ -329,7 +329,7 @@ int startup_build_images(struct startup *u, struct pair_list *failed, struct err
 			pair_list_set(failed, s->spec.image, cause.msg);
 		rc = startup_report(u, NULL, e);
 		if (rc == 0 && cause.code == CODE_ENGINE_GONE)
-			rc = err_set(e, cause.code, "%s", cause.msg);
+			rc = err_set(e, (int)cause.code, "%s", cause.msg);
 	}
 	text_list_release(&done);
 	return rc;

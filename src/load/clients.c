@@ -155,7 +155,7 @@ int load_check_programs(const struct load *l, struct err *e)
 		const struct client *c = l->running[i].clients[0];
 
 		if (atomic_load(&c->has_died) && c->end.kind != ERR_NONE)
-			return err_set(e, c->end.code, "before the first phase, %s",
+			return err_set(e, (int)c->end.code, "before the first phase, %s",
 				       c->end.msg);
 	}
 	return 0;

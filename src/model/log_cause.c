@@ -1,6 +1,7 @@
 #include "model/log_cause.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 
 #include <stdio.h>
 
@@ -95,12 +96,18 @@ void log_cause(const char *log, char *out, size_t cap)
 	out[n] = '\0';
 }
 
+/* Node.js ends an uncaught error with a brace and its own version. */
+static bool line_is_message(const char *line)
+{
+	return *line && !strchr(" \t\r\n}", *line) && !str_starts(line, "Node.js v");
+}
+
 const char *log_last_message(const char *log)
 {
 	const char *last = log;
 
 	for (const char *at = strchr(log, '\n'); at; at = strchr(at + 1, '\n'))
-		if (at[1] && !strchr(" \t\r\n", at[1]))
+		if (line_is_message(at + 1))
 			last = at + 1;
 	return last;
 }
