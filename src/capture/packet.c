@@ -129,7 +129,8 @@ static int64_t packet_wall_ns(const struct pcap_pkthdr *h)
 static int packets_read_all(pcap_t *in, segment_fn *fn, void *arg, struct err *e)
 {
 	int type = pcap_datalink(in), rc;
-	enum packet_link link = type == DLT_LINUX_SLL ? PACKET_LINK_SLL : PACKET_LINK_SLL2;
+	enum packet_link link = type == DLT_LINUX_SLL ? PACKET_LINK_SLL
+						      : PACKET_LINK_SLL2;
 	struct pcap_pkthdr *head;
 	const uint8_t *bytes;
 
@@ -140,7 +141,8 @@ static int packets_read_all(pcap_t *in, segment_fn *fn, void *arg, struct err *e
 		struct segment s;
 		enum packet_kind kind = head->caplen < head->len
 						? PACKET_UNREADABLE
-						: packet_parse(link, bytes, head->caplen, &s);
+						: packet_parse(link, bytes, head->caplen,
+							       &s);
 
 		if (kind != PACKET_UNRELATED)
 			fn(arg, kind == PACKET_SEGMENT ? &s : NULL, packet_wall_ns(head));

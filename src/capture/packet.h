@@ -30,7 +30,7 @@ struct segment {
 
 enum packet_kind {
 	PACKET_SEGMENT,
-	PACKET_UNRELATED,  /* not TCP, or for another machine: a bridge floods such packets */
+	PACKET_UNRELATED, /* not TCP, or for another machine: a bridge floods such packets */
 	PACKET_UNREADABLE, /* cut, or a fragment */
 };
 

@@ -24,8 +24,8 @@ typedef bool tcp_identify_fn(void *arg, struct traffic_connection *c);
 struct tcp_table;
 
 /* `sink` is copied. */
-struct tcp_table *tcp_table_new(const struct traffic_sink *sink, tcp_identify_fn *identify,
-				void *arg);
+struct tcp_table *tcp_table_new(const struct traffic_sink *sink,
+				tcp_identify_fn *identify, void *arg);
 /* What goes out is the broker's. */
 void tcp_table_add(struct tcp_table *t, const struct segment *s, int64_t at_ns);
 /* Closes the connections that are left. */

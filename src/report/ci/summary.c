@@ -1,7 +1,7 @@
 #include "report/ci/summary.h"
 
-#include "report/capture_story.h"
 #include "report/application_story.h"
+#include "report/capture_story.h"
 #include "report/cluster_story.h"
 #include "report/cluster_tables.h"
 #include "report/escape.h"

@@ -1,6 +1,6 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
-#include "report/capture_story.h"
 #include "report/application_story.h"
+#include "report/capture_story.h"
 #include "report/document/sections.h"
 #include "report/exit_story.h"
 #include "report/story.h"

@@ -2,8 +2,8 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/capture_story.h"
 #include "report/application_story.h"
+#include "report/capture_story.h"
 #include "report/char_timeline.h"
 #include "report/cluster_story.h"
 #include "report/exit_story.h"
