@@ -4,6 +4,18 @@ const { setTimeout: sleep } = require("node:timers/promises");
 const { Partitioners } = require("kafkajs");
 const { NAME, BUG, note, connect } = require("./journal.cjs");
 
+/* kafkajs asks for a producer id only six times, whatever `retry` says. */
+async function connectPatiently(producer) {
+	for (;;) {
+		try {
+			return await producer.connect();
+		} catch (error) {
+			console.error(error.message);
+			await sleep(500);
+		}
+	}
+}
+
 async function main() {
 	const retry = { retries: Number.MAX_SAFE_INTEGER, maxRetryTime: 1000 };
 	const producer = connect(retry.retries).producer({
@@ -12,7 +24,7 @@ async function main() {
 		createPartitioner: Partitioners.DefaultPartitioner,
 		retry,
 	});
-	await producer.connect();
+	await connectPatiently(producer);
 	for (let count = 0; ; count++) {
 		const value = `${NAME}-${randomUUID()}`;
 		note("sent", value);

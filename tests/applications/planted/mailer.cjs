@@ -1,6 +1,13 @@
 /* kafkajs: reads invoices. With BUG=never-back its consumer stops when its tries are used up, and the process lives on. */
 const { NAME, BUG, note, connect } = require("./journal.cjs");
 
+let hasWorked = false;
+
+async function send({ message }) {
+	hasWorked = true;
+	note("processed", message.value);
+}
+
 async function consume() {
 	const consumer = connect(5).consumer({
 		groupId: NAME,
@@ -13,7 +20,7 @@ async function consume() {
 	try {
 		await consumer.connect();
 		await consumer.subscribe({ topic: "invoices", fromBeginning: true });
-		await consumer.run({ eachMessage: async ({ message }) => note("processed", message.value) });
+		await consumer.run({ eachMessage: send });
 		await crash;
 	} catch (error) {
 		console.error(error.message);
@@ -24,7 +31,7 @@ async function consume() {
 async function main() {
 	setInterval(() => {}, 60000); // as a web server would keep it alive
 	do await consume();
-	while (BUG !== "never-back");
+	while (BUG !== "never-back" || !hasWorked); // it always gets through the cluster's start
 	note("stopped");
 }
 
