@@ -100,8 +100,12 @@ struct event {
 	int action;   /* index in the phase; -1: none */
 	/* REACH, CLAIM, HOST; PHASE: it begins; REPLICA: it is equal to the others */
 	bool up;
+	/* SETTLED, REPLICA: all records were read */
+	bool complete;
 	enum step step;
 	enum side side;
+	/* ACTION: which one of a `repeat` or `storm` it is (plan_listed_action()); 0: none */
+	int listed;
 	/* ACTION: kind; WORKLOAD, RESPONSE: name of the workload; ENGINE: Docker's name of the event; HOST, CLOCK: the
 	 * host */
 	char *name;
@@ -112,8 +116,6 @@ struct event {
 	struct ids fenced; /* REGISTERED */
 	/* requested ACTION: the nodes that `from` selected */
 	struct ids others;
-	/* ACTION: which one of a `repeat` or `storm` it is (plan_listed_action()); 0: none */
-	int listed;
 
 	char *topic; /* PARTITION, SETTLED, REPLICA */
 	int32_t partition;
@@ -147,10 +149,8 @@ struct event {
 	/* CPU: time so far in which the CPUs of the machine were in use, and idle */
 	int64_t used_ns, idle_ns;
 
-	/* SETTLED, REPLICA: offsets of the partition, number of records read, and whether these
-	 * are all records */
+	/* SETTLED, REPLICA: offsets of the partition, and number of records read */
 	int64_t begin_offset, end_offset, high_watermark, read, foreign;
-	bool complete;
 };
 
 /* Initial value of an event; the default of some members is not 0. */

@@ -404,12 +404,30 @@ static int header_check_plan(const struct plan *p, struct err *e)
 	return 0;
 }
 
+/* NULL: nothing is missing. */
+static const char *header_missing_of_application(const struct run_header *h)
+{
+	const struct plan *p = &h->plan;
+
+	for (size_t i = 0; i < p->n_programs; i++)
+		if (!p->programs[i].name || !p->programs[i].target ||
+		    p->programs[i].kind != WORKLOAD_PROGRAM)
+			return "a program's name or command";
+	for (size_t i = 0; i < p->watch.n_names; i++)
+		if (!p->watch.names[i].name)
+			return "the name of a watched group or topic";
+	for (size_t i = 0; i < h->replacement.n_changes; i++)
+		if (!h->replacement.changes[i].subject)
+			return "what was replaced";
+	return NULL;
+}
+
 /* Checks that the texts exist which other functions require. */
 static int header_check_texts(const struct run_header *h, struct err *e)
 {
 	const struct plan *p = &h->plan;
 	const struct node *n;
-	const char *gone = NULL;
+	const char *gone = header_missing_of_application(h);
 
 	if (!h->kchaos || !p->name)
 		gone = "the version or the plan's name";
@@ -419,22 +437,12 @@ static int header_check_texts(const struct run_header *h, struct err *e)
 	for (size_t i = 0; i < p->n_workloads; i++)
 		if (!p->workloads[i].name || !p->workloads[i].topic)
 			gone = "a workload's name or topic";
-	for (size_t i = 0; i < p->n_programs; i++)
-		if (!p->programs[i].name || !p->programs[i].target ||
-		    p->programs[i].kind != WORKLOAD_PROGRAM)
-			gone = "a program's name or command";
-	for (size_t i = 0; i < p->watch.n_names; i++)
-		if (!p->watch.names[i].name)
-			gone = "the name of a watched group or topic";
 	for (size_t i = 0; i < p->n_expects; i++)
 		if (!p->expects[i].kind)
 			gone = "an expectation's kind";
 	for (size_t i = 0; (n = topology_each(&h->topology, i)); i++)
 		if (!n->name)
 			gone = "a node's name";
-	for (size_t i = 0; i < h->replacement.n_changes; i++)
-		if (!h->replacement.changes[i].subject)
-			gone = "what was replaced";
 	return gone ? err_set(e, CODE_RUN_DAMAGED, "%s is missing", gone) : 0;
 }
 

@@ -72,14 +72,23 @@ static char char_of_phases(const struct timeline_row *r, size_t first, struct sp
 	return mark;
 }
 
-static void char_add_worst(const struct timeline_row *r, size_t first, struct span cell,
-			   struct strbuf *out)
+/* NULL: no bar reaches into the cell. */
+static const struct row_bar *worst_bar_in(const struct timeline_row *r, size_t first,
+					  struct span cell)
 {
 	const struct row_bar *b = NULL;
 
 	for (size_t i = first; i < r->len && r->bars[i].from_ns < cell.to_ns; i++)
 		if (r->bars[i].to_ns > cell.from_ns && (!b || r->bars[i].rank >= b->rank))
 			b = &r->bars[i];
+	return b;
+}
+
+static void char_add_worst(const struct timeline_row *r, size_t first, struct span cell,
+			   struct strbuf *out)
+{
+	const struct row_bar *b = worst_bar_in(r, first, cell);
+
 	if (b && (r->kind == ROW_WORKLOAD || r->kind == ROW_YOURS))
 		strbuf_addstr(out, workload_signs[b->look]);
 	else if (!b || b->value < 0)

@@ -110,17 +110,17 @@ enum verdict records_verdict(const struct writer *w, const struct answer_query *
 {
 	bool of_replicas = !strict && question_has_answer(q, ANSWER_REPLICAS);
 	bool of_records = question_has_answer(q, ANSWER_RECONCILIATION);
+	bool counts_records = of_records || !of_replicas;
 	size_t n[VERDICT_INCONCLUSIVE + 1] = {0};
 
-	for (size_t i = 0; (of_records || !of_replicas) && i < w->f->n_reconciliations;
-	     i++) {
+	for (size_t i = 0; counts_records && i < w->f->n_reconciliations; i++) {
 		const struct reconciliation *s = &w->f->reconciliations[i];
 
 		if (!of_records ||
 		    question_means(w, q, ANSWER_RECONCILIATION, s->workload))
 			n[reconciliation_verdict(w->f, s, strict)]++;
 	}
-	for (size_t i = 0; (of_records || !of_replicas) && i < w->f->n_arrivals; i++) {
+	for (size_t i = 0; counts_records && i < w->f->n_arrivals; i++) {
 		const struct arrival_finding *a = &w->f->arrivals[i];
 
 		if (!of_records ||
