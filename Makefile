@@ -333,4 +333,4 @@ clean:                                  ## remove build/
 help:                                   ## this list
 	@awk -F ':.*## ' '/^[a-z_.-]*:.*## / {printf "  %-22s%s\n", $$1, $$2}' Makefile
 
--include $(patsubst %.o,%.d,$(call obj,$(SRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT))) $(TIDIED:.ok=.d)
+-include $(patsubst %.o,%.d,$(call obj,$(SRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC))) $(TIDIED:.ok=.d)
