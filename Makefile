@@ -63,13 +63,13 @@ SRC     := $(filter-out src/base/os_$(OTHEROS).c,$(ALLSRC))
 ASSETS  := build/page/assets.c
 BUILDID := build/build_id.c
 LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS) $(BUILDID)
-TESTSRC := $(call below,tests/unit tests/kit,*.c)
-FUZZSRC := $(sort $(wildcard tests/fuzz/fuzz_*.c))
-FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/fuzz/*.c)))
+TESTSRC := $(call below,tests/unit tests/support/kit,*.c)
+FUZZSRC := $(sort $(wildcard tests/generated/fuzz/fuzz_*.c))
+FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/generated/fuzz/*.c)))
 BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_ids bench_load bench_scale plain_loop topic)
 BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 CFILES  := $(call below,src tests,*.[ch])
-SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/tools/*) $(call below,src compose tests,*.sh)))
+SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,src compose tests,*.sh)))
 obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
 .PHONY: all setup image system-librdkafka run test test-all test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
@@ -89,7 +89,7 @@ $(BUILD)/bench_analyse $(BUILD)/bench_ids $(BUILD)/bench_load: $(BUILD)/%: $(BUI
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 # With the nodes and brokers that the unit tests have.
-SCALEKIT := tests/bench/bench_scale.c $(patsubst %,tests/kit/%.c,fake_node fake_access fake_topics replies mock_cluster)
+SCALEKIT := tests/bench/bench_scale.c $(patsubst %,tests/support/kit/%.c,fake_node fake_access fake_topics replies mock_cluster)
 $(BUILD)/bench_scale: $(call obj,$(LIBSRC) $(SCALEKIT))
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
@@ -97,11 +97,11 @@ $(BUILD)/bench_scale: $(call obj,$(LIBSRC) $(SCALEKIT))
 $(BUILD)/plain_loop $(BUILD)/topic: $(BUILD)/%: $(BUILD)/tests/bench/%.o
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
-FUZZERS := $(patsubst tests/fuzz/%.c,$(BUILD)/%,$(FUZZSRC))
-$(FUZZERS): $(BUILD)/%: $(BUILD)/tests/fuzz/%.o $(call obj,$(LIBSRC) $(FUZZKIT))
+FUZZERS := $(patsubst tests/generated/fuzz/%.c,$(BUILD)/%,$(FUZZSRC))
+$(FUZZERS): $(BUILD)/%: $(BUILD)/tests/generated/fuzz/%.o $(call obj,$(LIBSRC) $(FUZZKIT))
 	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(LIBS)
 
-$(BUILD)/tests/%.o: CFLAGS_ALL += -Itests/kit $(shell pkg-config --cflags check 2>/dev/null) -Wno-pedantic
+$(BUILD)/tests/%.o: CFLAGS_ALL += -Itests/support/kit $(shell pkg-config --cflags check 2>/dev/null) -Wno-pedantic
 $(BUILD)/%.o: %.c $(BUILD)/flags $(RDKAFKA:%=%/libs)
 	$(Q)mkdir -p $(@D); echo "  CC    $<"; $(CC) $(CFLAGS_ALL) -MMD -MP -c -o $@ $<
 
@@ -177,27 +177,27 @@ test-random:                            ## RUNS (10) generated scenarios from SE
 	$(call prepare,test)
 	$(Q)$(MAKE) $(WITH_IMAGE) all
 	$(Q)compose/image/helper.sh
-	$(Q)python3 -B tests/random/run.py $(BUILD)/kchaos runs/random $(SEED:%=--seed %) $(RUNS:%=--runs %)
+	$(Q)python3 -B tests/generated/random/run.py $(BUILD)/kchaos runs/random $(SEED:%=--seed %) $(RUNS:%=--runs %)
 
 test-unit: $(BUILD)/unit                ## unit tests only; no Docker, no network
-	$(Q)TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tsan.supp $(TSAN_OPTIONS)" ./$<
+	$(Q)TSAN_OPTIONS="suppressions=$(CURDIR)/tests/support/tsan.supp $(TSAN_OPTIONS)" ./$<
 
 test-browser:                           ## the HTML report in a real browser: of RUNS, or of kept runs
 	$(Q)compose/host/packages.sh build unit browser
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all $(BUILD)/bench_scale
-	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos SCALE=$(CURDIR)/$(BUILD)/bench_scale tests/browser/run.sh
-	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/browser/print.sh
+	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos SCALE=$(CURDIR)/$(BUILD)/bench_scale tests/replay/browser/run.sh
+	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/replay/browser/print.sh
 
 test-hosts:                             ## clusters over several hosts: three engines on this machine; root
 	$(call prepare,witness hosts)
 	$(Q)$(MAKE) $(WITH_IMAGE) all
 	$(Q)compose/image/helper.sh
-	$(Q)BUILD=$(BUILD) tests/hosts/run.sh
+	$(Q)BUILD=$(BUILD) tests/live/hosts/run.sh
 
 test-user:                              ## `make run`, or TARGET, in a fresh clone, by an ordinary user on a new engine; root
 	$(call prepare)
 	$(Q)$(MAKE) $(WITH_IMAGE) $(RDKAFKA:%=%/libs)
-	$(Q)tests/user/run.sh $(or $(TARGET),run)
+	$(Q)tests/live/user/run.sh $(or $(TARGET),run)
 
 bench: setup                            ## print the measured figures of docs/performance.md
 	$(Q)compose/host/packages.sh witness
@@ -206,7 +206,7 @@ bench: setup                            ## print the measured figures of docs/pe
 
 experiments: setup                      ## run all scenarios, or those in ONLY, and write docs/experiments.md
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all
-	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/experiments.sh $(ONLY)
+	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/bench/experiments.sh $(ONLY)
 
 page:                                   ## get uPlot for the HTML report, where the build had to do without, and build
 	$(Q)compose/host/packages.sh page
@@ -217,21 +217,21 @@ headers: $(RDKAFKA:%=%/libs)            ## each header compiles alone
 	  $(CC) $(CFLAGS_ALL) -fsyntax-only -x c - || exit 1; done
 
 syntax: $(RDKAFKA:%=%/libs)             ## what tests do not build compiles, too: fuzz targets and benchmarks
-	$(Q)$(CC) $(CFLAGS_ALL) -Werror -Itests/kit -fsyntax-only $(FUZZSRC) $(FUZZKIT) $(BENCHSRC)
+	$(Q)$(CC) $(CFLAGS_ALL) -Werror -Itests/support/kit -fsyntax-only $(FUZZSRC) $(FUZZKIT) $(BENCHSRC)
 
 test-files:                             ## each C file under tests/ is built, and each unit test file has a suite
-	$(Q)tests/tools/check-test-files $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC)
+	$(Q)tests/support/tools/check-test-files $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC)
 
 codes:                                  ## each code of a message is used, and hardly any message has none
-	$(Q)tests/tools/check-codes
+	$(Q)tests/support/tools/check-codes
 
 layers:                                 ## includes point downwards only, names are there once, tests are named after sources
-	$(Q)tests/tools/check-layers
-	$(Q)tests/tools/check_names.py
-	$(Q)tests/tools/check_test_names.py
+	$(Q)tests/support/tools/check-layers
+	$(Q)tests/support/tools/check_names.py
+	$(Q)tests/support/tools/check_test_names.py
 
 compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
-	$(Q)tests/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/kit)' $(filter %.c,$(CFILES)) > $@
+	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
 
 # The analyzer takes nearly all of the time of `make lint`; with these settings of glibc's malloc a quarter less.
 TIDY    := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000 clang-tidy --quiet -p .
@@ -241,9 +241,9 @@ $(BUILD)/tidy/%.ok: %.c .clang-tidy $(BUILD)/flags | compile_commands.json
 	$(Q)mkdir -p $(@D); $(CC) $(CFLAGS_ALL) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
 	$(Q)$(TIDY) $< >$@ 2>&1 || { cat $@; exit 1; }
 
-# lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/tools/lint-files
-lint     = files=$$(tests/tools/lint-files $(1)) && { [ -z "$$files" ] || printf '%s\n' $$files | $(2); }
-LINTER  := tests/tools/linter
+# lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/support/tools/lint-files
+lint     = files=$$(tests/support/tools/lint-files $(1)) && { [ -z "$$files" ] || printf '%s\n' $$files | $(2); }
+LINTER  := tests/support/tools/linter
 
 tidy-tests: compile_commands.json       ## clang-tidy on the C files under tests/, but for the old ones
 	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs -r -P $(JOBS) -n 1 env $(TIDY) \
@@ -261,7 +261,7 @@ lint-python:                            ## ruff; for what is no test also annota
 	$(Q)$(call lint,python-types,xargs -n 1 $(LINTER) mypy --strict --no-error-summary --cache-dir build/tools/mypy-cache)
 
 lint-javascript:                        ## eslint; for what is no test also tsc
-	$(Q)$(call lint,javascript,xargs $(LINTER) eslint --config tests/lint/eslint.config.mjs --max-warnings 0)
+	$(Q)$(call lint,javascript,xargs $(LINTER) eslint --config tests/support/lint/eslint.config.mjs --max-warnings 0)
 	$(Q)$(call lint,javascript-types,xargs $(LINTER) tsc --allowJs --checkJs --noEmit --strict --skipLibCheck \
 	  --target es2022 --module nodenext --typeRoots build/tools/node/node_modules/@types --types node)
 
@@ -283,7 +283,7 @@ fmt-check:
 fuzz:                                   ## run each libFuzzer target for FUZZ_SECONDS (60), or those in FUZZ
 	$(Q)compose/host/packages.sh build fuzz
 	$(Q)$(MAKE) --no-print-directory -j2 MODE=fuzz CC=clang fuzzers
-	$(Q)tests/tools/fuzz $${FUZZ_SECONDS:-60} $(FUZZ)
+	$(Q)tests/support/tools/fuzz $${FUZZ_SECONDS:-60} $(FUZZ)
 
 fuzzers: $(FUZZERS)
 

@@ -30,7 +30,7 @@ count() {
 # at the paths that they have in Apache's.
 takes_image() {
 	case $1 in
-	tests/golden/*) false ;;
+	tests/replay/*) false ;;
 	*/bulk.sh | */image.sh | */long_listeners.sh | */long_oauth.sh | */long_restart_*.sh | */long_topologies.sh) [[ ${KAFKA_IMAGE:-} != *@(confluentinc|bitnami)* ]] ;;
 	esac
 }
@@ -124,12 +124,12 @@ scripts() {
 # scripts_of GROUP : one per line
 scripts_of() {
 	case $1 in
-	golden | scenarios | torture | packages) scripts tests/"$1"/*.sh ;;
+	replay) scripts tests/"$1"/*.sh ;;
 	# Those named after faults and adoption, and the long ones, are groups of their own.
 	e2e) scripts tests/e2e/*.sh | grep -vE '/(faults|long)_' ;;
 	long | faults) scripts tests/e2e/"$1"_*.sh ;;
-	# In the bed that tests/hosts/run.sh makes, which goes at the end.
-	hosts) scripts tests/hosts/{bed_test,remake}.sh tests/hosts/test_*.sh tests/hosts/leave.sh ;;
+	# In the bed that tests/live/hosts/run.sh makes, which goes at the end.
+	hosts) scripts tests/live/hosts/{bed_test,remake}.sh tests/live/hosts/test_*.sh tests/live/hosts/leave.sh ;;
 	tests/*.sh) scripts "$1" ;;
 	esac
 }
@@ -140,7 +140,7 @@ run_group() {
 	mapfile -t list < <(scripts_of "$1")
 	[ ${#list[@]} != 0 ] || { echo "run.sh: no test group or script '$1'" >&2 && exit 2; }
 	case $1 in
-	golden | e2e | long) side_by_side "${list[@]}" ;;
+	replay) side_by_side "${list[@]}" ;;
 	*) for s in "${list[@]}"; do script "$s"; done ;;
 	esac
 }

@@ -57,7 +57,7 @@ failed=()
 for part in "${slice[@]}"; do
 	read -ra words <<<"$part"
 	runner=tests/run.sh
-	[[ ${words[1]} != tests/hosts/* ]] || runner=tests/hosts/run.sh
+	[[ ${words[1]} != tests/live/hosts/* ]] || runner=tests/live/hosts/run.sh
 	command=(env "SEED=$(($(echo "$key" | cksum | cut -d ' ' -f 1) % 32768))" "${words[@]:2}" "$runner" "${words[1]}")
 	"${command[@]}" || failed+=("${command[*]}")
 done

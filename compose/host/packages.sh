@@ -258,7 +258,7 @@ group_package() {
 	need git has git
 }
 
-# Three engines of its own on one machine (tests/hosts/bed.sh), and what looks at them.
+# Three engines of its own on one machine (tests/live/hosts/bed.sh), and what looks at them.
 group_hosts() {
 	group_engine
 	group_daemon
@@ -269,7 +269,7 @@ group_hosts() {
 	need kcat has kcat
 }
 
-# An engine of its own for an ordinary user (tests/user/run.sh).
+# An engine of its own for an ordinary user (tests/live/user/run.sh).
 group_user() {
 	group_daemon
 	need iproute2 has ip

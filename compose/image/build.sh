@@ -1,7 +1,7 @@
 #!/bin/bash
 # Builds an image that stands for apache/kafka where no image registry can be reached: a few packages of
 # this system's distribution, a Java without a compiler, and Kafka's jars. It must be no kinder than
-# apache/kafka, or tests would hide faults; tests/e2e/image.sh checks that.
+# apache/kafka, or tests would hide faults; tests/live/start/image.sh checks that.
 #
 #	build.sh            does nothing when the image of this recipe is present
 #	build.sh --force    builds it anyway

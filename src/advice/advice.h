@@ -3,7 +3,7 @@
  * the run, what another value would give by the rules of predict/, and the price.
  *
  * Advice is given only if the run shows that the setting decided; otherwise the step says where to
- * look. Each kind is applied to a real cluster by tests/e2e/long_advice.sh.
+ * look. Each kind is applied to a real cluster by tests/live/verdicts/advice.sh.
  * Pure. Owner: the caller, next_steps_release(). Threads: any. Fails: never.
  */
 #ifndef ADVICE_ADVICE_H

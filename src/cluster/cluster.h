@@ -2,7 +2,7 @@
  * cluster.h - the cluster under test: starts, changes, inspects and removes its nodes.
  *
  * There are two implementations: containers of a Docker daemon (cluster_open, cluster_attach) and a
- * fake in memory for tests (tests/kit/fake_cluster.h).
+ * fake in memory for tests (tests/support/kit/fake_cluster.h).
  *
  * A call for a node that already is in the requested state (stop a stopped one, unpause a running one)
  * succeeds and changes nothing. Docker may still execute a call that failed or was interrupted, so only the

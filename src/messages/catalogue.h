@@ -6,7 +6,7 @@
  * Sentences that belong to a row of another table stand there in both languages, too: reasons of outages
  * (analyse/reason.h), lines of node logs (analyse/log_patterns.c), errors of Kafka (model/kafka_error.c).
  * Russian uses the words of those who run Kafka: партиция, брокер, запрос, продюсер, консьюмер,
- * фолловер, лог, простой. tests/golden/russian.sh finds English and the words to avoid.
+ * фолловер, лог, простой. tests/replay/russian.sh finds English and the words to avoid.
  * Threads: const. Fails: never.
  */
 #ifndef MESSAGES_CATALOGUE_H

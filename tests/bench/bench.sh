@@ -3,8 +3,8 @@
 # engine's own time, what kchaos itself costs at 1000 records a second, analysis of an hour, what it costs at up to thirty nodes; and
 # how fast a bulk workload is (speed.sh).
 set -uo pipefail
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../live/lib.sh"
 BUILD=${BUILD:-$top/build/release}
 
 ms_since() { echo $((($(date +%s%N) - $1) / 1000000)); }

@@ -4,7 +4,7 @@
  *
  *     bench_scale NODES PARTITIONS WORKLOADS SECONDS DIR
  *
- * The nodes (tests/kit/fake_node.c) and the brokers that the workloads write to (librdkafka's mock cluster) are
+ * The nodes (tests/support/kit/fake_node.c) and the brokers that the workloads write to (librdkafka's mock cluster) are
  * processes of their own, so none of what they cost is counted. Metadata moves twice a second as in an idle
  * cluster; each second one leader moves and one ISR shrinks or fills. First the observer and the recorder run alone, with
  * a phase's boundary in the middle, then the workloads with them. Prints one row: see tell().

@@ -2,8 +2,8 @@
 # What the capture costs, in about three minutes: one cluster, and the same load without and with it. The
 # clients of kchaos are decoded like those of an application.
 set -uo pipefail
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../live/lib.sh"
 RATE=${RATE:-10000}
 STEADY_S=${STEADY_S:-30}
 RECORDS=${RECORDS:-300000} # as fast as possible

@@ -2,8 +2,8 @@
 # How long `kchaos up` takes with three nodes in the place of a broker with ZooKeeper, beside combined-3.yaml.
 # Both have the same Kafka. They take turns, each of them first in every second pair, and the medians are compared.
 set -uo pipefail
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../live/lib.sh"
 image=$("$top/compose/image/get.sh" --print) && "$top/compose/image/helper.sh" || exit 3
 
 cat >"$work/old.yaml" <<'YAML'

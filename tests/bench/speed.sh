@@ -11,8 +11,8 @@
 # several in a round and each of them first in every second pair, and a round compares their medians.
 # shellcheck disable=SC2153 # BUILD is an environment variable
 set -uo pipefail
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../live/lib.sh"
 BUILD=${BUILD:-$top/build/release}
 ROUNDS=${ROUNDS:-3}
 PERF_ROUNDS=${PERF_ROUNDS:-$ROUNDS} # of kafka-producer-perf-test, which takes longest

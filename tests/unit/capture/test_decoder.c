@@ -8,7 +8,7 @@
 #define STORY_HAS(part) \
 	ck_assert_msg(strstr(kit_story(), part), "no \"%s\" in:\n%s", part, kit_story())
 
-/* ---- real bytes; the format is that of tests/fuzz/fuzz_decoder.c ---- */
+/* ---- real bytes; the format is that of tests/generated/fuzz/fuzz_decoder.c ---- */
 
 static const struct sample {
 	const char *file, *library, *group;
@@ -27,7 +27,7 @@ static const size_t pieces[] = {65536, 61, 1};
 static void sample_play(const char *name, size_t piece)
 {
 	enum { OF_CLIENT, OF_BROKER, CONNECT };
-	char *path = xasprintf("tests/fuzz/seeds/decoder/%s", name);
+	char *path = xasprintf("tests/generated/fuzz/seeds/decoder/%s", name);
 	struct strbuf file = STRBUF_INIT;
 	struct kit_connection *c = NULL;
 	struct wire_reader r;

@@ -1,4 +1,4 @@
-/* Where a node keeps its data, by its settings and its files. tests/e2e/faults_data.sh asks real nodes. */
+/* Where a node keeps its data, by its settings and its files. tests/live/faults/data.sh asks real nodes. */
 #include "canned_cluster.h"
 #include "cluster/log_dirs.h"
 #include "unit.h"

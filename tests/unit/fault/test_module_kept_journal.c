@@ -1,5 +1,5 @@
 /*
- * A stored undo journal opens in every later release. tests/runs/format-1.journal was written by
+ * A stored undo journal opens in every later release. tests/data/runs/format-1.journal was written by
  * the code of commit bf9833d6, has an entry of each kind of that release, and is kept for good: if
  * a test here fails, mend the reader and not the file.
  */
@@ -32,7 +32,7 @@ static void open_kept(void)
 	FILE *copy = fopen(path, "w");
 
 	ck_assert_ptr_nonnull(copy);
-	ck_assert_msg(file_read("tests/runs/format-1.journal", 1 << 16, &text, &e) == 0,
+	ck_assert_msg(file_read("tests/data/runs/format-1.journal", 1 << 16, &text, &e) == 0,
 		      "%s", e.msg);
 	ck_assert_uint_eq(fwrite(text.buf, 1, text.len, copy), text.len);
 	ck_assert_int_eq(fclose(copy), 0);

@@ -37,7 +37,7 @@ START_TEST(every_action_is_tortured)
 			for (size_t k = 0; k < t.plan.phases[i].n_actions; k++)
 				is_there |= strcmp(t.plan.phases[i].actions[k].kind,
 						   row->type.name) == 0;
-		ck_assert_msg(is_there, "tests/torture/everything.yaml has no '%s'",
+		ck_assert_msg(is_there, "tests/live/safety/everything.yaml has no '%s'",
 			      row->type.name);
 	}
 }

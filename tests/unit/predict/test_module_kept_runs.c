@@ -1,5 +1,5 @@
 /*
- * The forecast of every kept run (tests/runs) beside what was observed, with the counts. RUNS=DIR adds the run
+ * The forecast of every kept run (tests/data/runs) beside what was observed, with the counts. RUNS=DIR adds the run
  * directories in DIR, and prints what was wrong.
  */
 #include "base/file.h"
@@ -92,7 +92,7 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 	size_t claims, shown;
 	glob_t archives;
 
-	ck_assert_int_eq(glob("tests/runs/*.tar.xz", 0, NULL, &archives), 0);
+	ck_assert_int_eq(glob("tests/data/runs/*.tar.xz", 0, NULL, &archives), 0);
 	for (size_t i = 0; i < archives.gl_pathc; i++)
 		unpack(archives.gl_pathv[i], dir);
 	globfree(&archives);
@@ -139,7 +139,7 @@ START_TEST(a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_m
 	const struct expected_outage *checkout;
 	struct loaded_run run;
 
-	open_kept(&run, "tests/runs", "rolling-upgrade");
+	open_kept(&run, "tests/data/runs", "rolling-upgrade");
 	ck_assert_str_eq(run.forecast.forecast.phases[1].name, "upgrade");
 	checkout = &run.forecast.forecast.phases[1].workloads[0];
 	ck_assert_str_eq(checkout->workload, "checkout");
@@ -154,11 +154,11 @@ START_TEST(a_claim_returns_only_if_the_cluster_was_whole_again)
 	struct loaded_run run;
 	size_t last;
 
-	open_kept(&run, "tests/runs/reasons", "jbod");
+	open_kept(&run, "tests/data/runs/reasons", "jbod");
 	ck_assert_pstr_eq(run.forecast.forecast.phases[2].no_claim, "command");
 	ck_assert(run.forecast.forecast.records[0].loss_is_unknown);
 	loaded_run_close(&run);
-	open_kept(&run, "tests/runs", "cpu-starved-broker");
+	open_kept(&run, "tests/data/runs", "cpu-starved-broker");
 	last = run.run.header.plan.n_phases - 1;
 	ck_assert_pstr_eq(run.forecast.forecast.phases[1].no_claim, "cpu");
 	ck_assert_ptr_null(run.forecast.forecast.phases[last].no_claim);
@@ -171,7 +171,7 @@ START_TEST(a_loss_that_was_called_impossible_is_wrong)
 	struct strbuf text = STRBUF_INIT;
 	struct loaded_run run;
 
-	open_kept(&run, "tests/runs", "minority-kill");
+	open_kept(&run, "tests/data/runs", "minority-kill");
 	ck_assert_str_eq(run.forecast.losses[0].workload, "checkout");
 	ck_assert_int_eq(run.forecast.losses[0].agreement, AGREES);
 	run.f.reconciliations[0].lost = 3;

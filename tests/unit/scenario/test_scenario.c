@@ -9,7 +9,7 @@
 
 enum { FILE_MAX = 64 * 1024 };
 
-#define GOLDEN "tests/golden/scenario"
+#define GOLDEN "tests/replay/scenario"
 
 /* ---- golden files ---- */
 

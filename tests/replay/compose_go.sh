@@ -1,0 +1,35 @@
+#!/bin/bash
+# Asks compose-go, the reader inside docker compose, what it makes of the cases in tests/replay/compose-go/*.txt,
+# and holds that against the answers recorded beside them, which the unit tests compare with what kchaos reads.
+#
+#     tests/replay/compose_go.sh            are the recorded answers right?
+#     tests/replay/compose_go.sh --write    record them anew, after a case was added or the module updated
+#
+# Needs Go and the module; says "skipped" where there is either not.
+set -uo pipefail
+cd "$(dirname "$0")/../.." || exit 3
+folder=tests/replay/compose-go
+scratch=$(mktemp -d) || exit 3
+trap 'rm -rf "$scratch"' EXIT
+if ! command -v go >/dev/null; then
+	echo "skipped - compose-go: Go is not installed"
+	exit 0
+fi
+if ! (cd "$folder" && go build -o "$scratch/read" .) 2>"$scratch/why"; then
+	echo "skipped - compose-go: it cannot be built here: $(tail -n 1 "$scratch/why")"
+	exit 0
+fi
+bad=0
+for cases in "$folder"/*.txt; do
+	answers=${cases%.txt}.jsonl
+	"$scratch/read" "$cases" >"$scratch/answers" 2>/dev/null || exit 3
+	if [ "${1:-}" = --write ]; then
+		cp "$scratch/answers" "$answers"
+	elif diff "$answers" "$scratch/answers" >"$scratch/diff"; then
+		echo "ok - $cases: compose-go reads it as recorded"
+	else
+		echo "not ok - $cases: compose-go reads it otherwise than recorded" && bad=1
+		head -n 20 "$scratch/diff"
+	fi
+done
+exit "$bad"

@@ -1,0 +1,66 @@
+#!/bin/bash
+# The document of the runs in tests/data/runs/documents can be handed in: it is short, answers what was asked, and its
+# commands work. docs/examples has it; KCHAOS_ACCEPT=1 writes that anew. tests/replay/browser/print.sh counts its pages.
+set -uo pipefail
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../live/lib.sh"
+"$top/compose/host/packages.sh" writeup || exit 3
+hand_in() { python3 "$top/tests/replay/writeup/hand_in.py" "$@"; }
+
+mkdir "$work/runs" "$work/bin"
+cd "$work" || exit 3
+for archive in "$top"/tests/data/runs/documents/*.tar.xz; do tar -C runs -xJf "$archive" || exit 3; done
+"$KCHAOS" analyse -q runs/homework >/dev/null
+
+for limit in homework:1800 minority-outage:600; do
+	name=${limit%:*}
+	for lang in en ru; do
+		check "$name.$lang is written" "$KCHAOS" report "runs/$name" --format md --lang $lang -o "$name.$lang.md"
+		check "$name.$lang has at most ${limit#*:} words of prose" hand_in words "$name.$lang.md" "${limit#*:}"
+		check "each answer of $name.$lang has one to three sentences" hand_in sentences "$name.$lang.md"
+	done
+	check "$name.ru is Russian" hand_in russian "$name.ru.md" "runs/$name"
+done
+check "each question of the assignment has its answer" hand_in homework homework.en.md runs/homework
+check "quoted lines are those of the logs" hand_in quotes homework.en.md runs/homework
+
+has_one_numbering() {
+	grep -q '>5a<\|>5a: ' charts/homework.en.svg && ! grep -q '[0-9] — [0-9]\|>11<' charts/homework.en.svg &&
+		grep -q '\*\*phase 5a: controller stopped\*\*' <("$KCHAOS" report runs/homework --format md --verbose)
+}
+shows_each_isr() { for size in 3 2 1; do grep -q ">\(ISR \)\?$size<" charts/homework.en.svg || return; done; }
+check "phases have the scenario's numbers and no others" has_one_numbering
+check "the picture names each size of the ISR" shows_each_isr
+
+# A run would take minutes: `validate` reads the same file.
+cat >bin/kchaos <<SCRIPT
+#!/bin/bash
+[ "\$1" != run ] || { echo "\$*" >"$work/ran"; cd "$top" && exec "$KCHAOS" validate "\$2"; }
+exec "$KCHAOS" "\$@"
+SCRIPT
+chmod +x bin/kchaos
+commands_work() {
+	local seed
+	seed=$(python3 -c 'import json; print(json.load(open("runs/homework/run.json"))["plan"]["seed"])')
+	cp -R runs/homework "runs/it's mine"
+	"$KCHAOS" report "runs/it's mine" --format md | grep '^kchaos \(run\|report\) ' >commands &&
+		PATH=$work/bin:$PATH bash -e commands >/dev/null &&
+		[ "$(cat ran)" = "run scenarios/homework.yaml --seed $seed" ] && grep -q '^## Chronology' details.md
+}
+check "its commands work when they are pasted" commands_work
+
+there_and_back() {
+	cp homework.en.md kept
+	"$KCHAOS" report runs/homework --format md --verbose -o homework.en.md &&
+		"$KCHAOS" report runs/homework --format md -o homework.en.md && cmp kept homework.en.md
+}
+check "written with --verbose and again without, a file is as before" there_and_back
+
+for lang in en ru; do
+	if [ "${KCHAOS_ACCEPT:-}" ]; then
+		cp "homework.$lang.md" "$top/docs/examples/"
+		cp "charts/homework.$lang.svg" "$top/docs/examples/charts/"
+	fi
+	check "docs/examples has homework.$lang; else look, then KCHAOS_ACCEPT=1 tests/replay/hand_in.sh" \
+		diff "$top/docs/examples/homework.$lang.md" "homework.$lang.md"
+done

@@ -1,0 +1,84 @@
+#!/bin/bash
+# Outages of recorded runs have the reasons that the nodes' logs and the ledgers show. The runs of
+# tests/data/runs/reasons/ are only used here; some were interrupted after the outage that matters.
+set -uo pipefail
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../live/lib.sh"
+
+# outages ARCHIVE : $work/NAME.outages gets a line for each, "WORKLOAD PART | CAUSE | CLIENT'S SHARE IN S |
+# REASON | ALL ITS REASONS | EVIDENCE"; one for each stale controller, and one for each meaning of a log line
+outages() {
+	local name=${1##*/}
+	tar -C "$work" -xJf "$top/tests/data/runs/$1.tar.xz" || exit 3
+	"$KCHAOS" report --format json "$work/$name" | python3 -c '
+import json, sys
+results = json.load(sys.stdin)
+for workload in results["workloads"]:
+    for window in workload["windows"]:
+        cause = window["cause"] or {}
+        share = cause.get("client_share_ns")
+        print(workload["name"] + " " + window["part"],
+              results["actions"][cause["action"]]["action"] if cause else "-",
+              "-" if share is None else round(share / 1e9), window["reason"],
+              ", ".join(reason["name"] for reason in window["reasons"]), *window["evidence"], sep=" | ")
+for stale in results["stale_controllers"]:
+    print("stale for", round((stale["to_ns"] - stale["from_ns"]) / 1e9, 1))
+for row in results["log_digest"]:
+    print("log", *row.values())' >"$work/$name.outages" || exit 3
+}
+
+has() { grep -Eq -- "$2" "$work/$1.outages"; }
+lacks() { ! has "$@"; }
+
+for archive in reasons/{isr-of-one,paused-transactions,jbod,killed-member,kill-at-the-end,follower-fetch} \
+	slow-follower disk-full split-brain one-way-partition homework; do
+	outages "$archive"
+done
+
+check "a leader that cannot reach its followers is cut off" has isr-of-one \
+	'^writer numbers/0 \| partition \| 0 \| leader cut off \|.* kafka2 \(partition at \+3.01 s\) led numbers/0'
+check "and is neither missing nor dead" lacks isr-of-one 'no leader|dead node'
+check "a reader waits for the transaction of a paused producer" has paused-transactions \
+	"^reader queue/0 \| pause-client \| - \| open transaction \|.* a transaction of 'txn' "
+check "a failed disk is named" has jbod \
+	'^writer orders/1 \|.*\| failed log directory \|.* in /var/lib/kafka/data/d1, which failed at \+3.98 s'
+check "also while the leader holds the write that met the failure" has jbod \
+	'^writer orders/1 \| command \| 0 \| failed log directory \|'
+python3 - "$work/jbod/run.json" <<'PY'
+import json, sys
+run = json.load(open(sys.argv[1]))
+limits = {"refusing": {"text": "0", "num": 0}, "within": {"text": "15s", "num": 15 * 10**9}}
+run["plan"]["expects"] = [{"kind": "partitions", "params": limits, "text": "partitions", "phase": -1, "line": 1}]
+json.dump(run, open(sys.argv[1], "w"))
+PY
+"$KCHAOS" analyse "$work/jbod" >"$work/jbod.out"
+check "partitions that wait for it do not pass by their metadata" [ $? = 4 ]
+"$KCHAOS" report --format short "$work/disk-full" >"$work/disk-full.out"
+check "nobody waits for those of a broker that has exited" [ "$(grep -c 'unknown state' "$work/disk-full.out")" = 0 ]
+check "a broker that was never down is not returning" lacks jbod 'replica returning'
+check "a partition that kept its leader has no backoff" lacks jbod '^writer orders/[0145] .*replica backoff'
+check "the wait for a dead member's session is not the client's" has killed-member \
+	'^worker jobs/1 \| kill-client \| 0 \| rebalance \|'
+check "an outage that outlasts the last phase keeps its reason" has kill-at-the-end \
+	'^checkout payments/2 \| kill \|.*\| no leader \|'
+check "and the end of the phase is no loss of the quorum" lacks kill-at-the-end 'no quorum'
+check "a consumer in the rack of a stopped follower gets a hint" has follower-fetch \
+	'^near events/0 \|.*client.rack.* kafka2 '
+outages ../../generated/random/runs/random-2023
+check "a request of new-client waits behind the one before" has random-2023 \
+	'^asker orders/1 \|.*\| behind another partition \|.* its previous request, for orders/0,'
+check "a slow follower slows writers and readers" \
+	[ "$(grep -c '| rate | 0 | slowed by the fault |' "$work/slow-follower.outages")" = 4 ]
+check "a broker with a full disk exits" has disk-full \
+	'\| fill-disk \| 0 \| broker exited \|.* kafka3 ended by itself at \+18.54 s, with exit code 1'
+check "a healthy partition waits behind another one" has split-brain \
+	'^checkout payments/3 \| partition \| 0 \| behind another partition \|'
+check "a controller is stale until its log says that it resigned" has split-brain '^stale for 1.3$'
+check "and not at all if it resigned before the election" lacks one-way-partition '^stale'
+check "a busy controller is no loss of the quorum" lacks homework 'quorum had no leader from \+2[0-9]\.'
+check "nor is it out of reach" has homework '^office any broker \| - \| - \| unknown \| unknown \|'
+check "a controller that stops in order leads until it ends" has homework \
+	'^office .* the quorum had no leader from \+62.24 s'
+check "a retry is not a new controller" lacks homework 'follows the new controller'
+check "the cluster is never called available without a cause" \
+	[ "$(cat "$work"/*.outages | grep -c 'available the whole time')" = 0 ]
