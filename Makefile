@@ -72,7 +72,7 @@ CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,src compose tests,*.sh)))
 obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 
-.PHONY: all setup image system-librdkafka run test test-all test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
+.PHONY: all setup image system-librdkafka run test test-all test-soak test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         tidy-tests cppcheck shellcheck lint-python lint-javascript actionlint \
         page install uninstall deb dist container clean help FORCE
 .DELETE_ON_ERROR:
@@ -145,6 +145,13 @@ WITH_IMAGE := --no-print-directory -j$$(($(JOBS) + 1)) image
 image:
 	$(Q)compose/image/get.sh
 
+SLOW_TOOLS := test package witness hosts
+define run_tests
++$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
+$(Q)compose/image/helper.sh
+$(Q)BUILD=$(BUILD) tests/run.sh $(1)
+endef
+
 setup:                                  ## install what is missing: packages, engine, Kafka image, helper image
 	$(call prepare,unit)
 	$(Q)compose/image/get.sh
@@ -155,23 +162,21 @@ run:                                    ## set up, build, and run the first scen
 	$(Q)$(MAKE) $(WITH_IMAGE) all
 	$(Q)$(BUILD)/kchaos run scenarios/minority-outage.yaml
 
-test:                                   ## set up and run unit, golden, mock and short cluster tests
+test:                                   ## set up and run unit tests, tests on kept runs, and short tests on real clusters
 	$(call prepare,test)
-	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
-	$(Q)compose/image/helper.sh
-	$(Q)BUILD=$(BUILD) tests/run.sh unit golden e2e
+	$(call run_tests,test)
 
-test-all:                               ## every test: also shipped scenarios five times, torture, and packages
-	$(call prepare,test package)
-	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
-	$(Q)compose/image/helper.sh
-	$(Q)BUILD=$(BUILD) tests/run.sh unit golden e2e long faults scenarios torture packages
+test-all:                               ## also a test of each subject on real clusters, with packages and several hosts; root
+	$(call prepare,$(SLOW_TOOLS))
+	$(call run_tests,all)
 
-test-slice:                             ## ten minutes of the slow tests, chosen by the commit or by KEY; root
-	$(call prepare,test package witness hosts)
-	$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
-	$(Q)compose/image/helper.sh
-	$(Q)BUILD=$(BUILD) tests/slice.sh $(KEY)
+test-soak:                              ## the other variants of those, and each shipped scenario five times; root
+	$(call prepare,$(SLOW_TOOLS))
+	$(call run_tests,soak)
+
+test-slice:                             ## seven minutes of the slow tests, first those that cover the last commits; root
+	$(call prepare,$(SLOW_TOOLS))
+	$(call run_tests,slice)
 
 test-random:                            ## RUNS (10) generated scenarios from SEED on; results are held against the recordings
 	$(call prepare,test)
@@ -188,11 +193,9 @@ test-browser:                           ## the HTML report in a real browser: of
 	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos SCALE=$(CURDIR)/$(BUILD)/bench_scale tests/replay/browser/run.sh
 	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/replay/browser/print.sh
 
-test-hosts:                             ## clusters over several hosts: three engines on this machine; root
+test-hosts:                             ## all tests on several hosts: three engines on this machine; root
 	$(call prepare,witness hosts)
-	$(Q)$(MAKE) $(WITH_IMAGE) all
-	$(Q)compose/image/helper.sh
-	$(Q)BUILD=$(BUILD) tests/live/hosts/run.sh
+	$(call run_tests,hosts)
 
 test-user:                              ## `make run`, or TARGET, in a fresh clone, by an ordinary user on a new engine; root
 	$(call prepare)

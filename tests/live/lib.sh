@@ -1,5 +1,10 @@
-# lib.sh - shared by the tests on a real cluster: a scratch folder, TAP lines, "nothing is left".
+# lib.sh - shared by the tests on a real cluster: a scratch folder, TAP lines, runs, "nothing is left".
 # Sourced; the caller has set -uo pipefail. KCHAOS names the program.
+#
+# A script records runs (`run`, `record`) and then judges them. What needs the cluster itself is marked `live`.
+#	REPLAY=1         takes kept runs instead of recording, and leaves out what is `live`
+#	RECORD=1         keeps the runs of a script that has passed, unless they are kept already
+#	KEEP_FAILED=DIR  gets the runs and the output of a script that has failed
 # shellcheck shell=bash disable=SC2034
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 here=$(cd "$(dirname "$0")" && pwd)
@@ -9,9 +14,44 @@ export XDG_STATE_HOME=$work/state # a test's undo journals are its own
 unset GITHUB_ACTIONS GITHUB_STEP_SUMMARY # a job that runs the tests is not to be told of their runs
 failed=0
 project=e2e-$$-$RANDOM
+script=$(basename "$0" .sh)
+recorded=()
+
+is_live() { [ -z "${REPLAY:-}" ]; }
+
+# live COMMAND... : not in a replay
+live() { ! is_live || "$@"; }
+
+# kept_name NAME : the name of the run $work/NAME among the kept runs
+kept_name() {
+	local name=live-$script-$1
+	[[ $1 != run && $1 != "$script" ]] || name=live-$script
+	echo "${name//_/-}"
+}
+
+keep_recorded() {
+	local name kept
+	mkdir "$work/kept"
+	for name in "${recorded[@]}"; do
+		kept=$(kept_name "$name")
+		[ ! -e "$top/tests/data/runs/$kept.tar.xz" ] || continue
+		mv "$work/$name" "$work/kept/$kept" && RUNS=$work/kept "$top/tests/data/runs/record.sh" "$kept" || failed=1
+	done
+}
+
+keep_failed() {
+	local file to=$KEEP_FAILED/$script-$$
+	mkdir -p "$to"
+	for file in "$work"/*; do
+		if [[ -e $file/run.json || $file == *.@(out|err) ]]; then cp -R "$file" "$to"; fi
+	done
+	rmdir "$to" 2>/dev/null || echo "# its runs are in $to"
+}
 
 end() {
-	"$KCHAOS" down --force "$project" >/dev/null 2>&1
+	live "$KCHAOS" down --force "$project" >/dev/null 2>&1
+	if [ "$failed" = 0 ] && [ -n "${RECORD:-}" ]; then live keep_recorded; fi
+	if [ "$failed" != 0 ] && [ -n "${KEEP_FAILED:-}" ]; then keep_failed; fi
 	rm -rf "$work"
 	[ "$failed" = 0 ] || exit 1
 }
@@ -23,6 +63,15 @@ not_ok() {
 	failed=1
 }
 
+# skip TEXT REASON : a test that cannot run here
+skip() { echo "ok - $1 # SKIP $2"; }
+
+# skip_all REASON : no test of this script can run here, which is no pass
+skip_all() {
+	skip "$script" "$1"
+	exit 77
+}
+
 # check TEXT COMMAND... : one test
 check() {
 	local text=$1
@@ -30,13 +79,31 @@ check() {
 	if "$@"; then ok "$text"; else not_ok "$text"; fi
 }
 
-# run NAME ARGS... : kchaos run into $work/NAME, its output kept; sets rc
-run() {
-	local name=$1
-	shift
-	"$KCHAOS" run --project "$project" -o "$work/$name" "$@" >"$work/$name.out" 2>"$work/$name.err"
+# record NAME COMMAND... : COMMAND records the run $work/NAME, with its screen in $work/NAME.out; sets rc to its exit
+# code. What others than kchaos have seen belongs into $work/NAME/witness/, so that it is kept with the run.
+record() {
+	recorded+=("$1")
+	if is_live; then "${@:2}"; else replay "$1"; fi
 	rc=$?
 }
+
+replay() {
+	mkdir "$work/$1"
+	tar -C "$work/$1" --strip-components=1 -xJf "$top/tests/data/runs/$(kept_name "$1").tar.xz" || exit 3
+	"$KCHAOS" analyse "$work/$1" >"$work/$1.out" 2>"$work/$1.err"
+}
+
+# run_live NAME ARGS... : kchaos run into $work/NAME, its output kept
+run_live() { "$KCHAOS" run --project "$project" -o "$work/$1" "${@:2}" >"$work/$1.out" 2>"$work/$1.err"; }
+
+# run_adopted NAME ARGS... : the same on the cluster that is there
+run_adopted() { "$KCHAOS" run --adopt "$project" -o "$work/$1" "${@:2}" >"$work/$1.out" 2>"$work/$1.err"; }
+
+# run NAME ARGS... : records a run on a new cluster; sets rc
+run() { record "$1" run_live "$@"; }
+
+# witness NAME FILE... : copies them to the run
+witness() { mkdir -p "$work/$1/witness" && cp -R "${@:2}" "$work/$1/witness/"; }
 
 # begin NAME SCENARIO : a run of $here/SCENARIO in the background, which a shell starts deaf to Ctrl-C; sets
 # name and pid
@@ -60,41 +127,6 @@ await() {
 	return 1
 }
 
-# patient NAME ARGS... : as run; a run that fails by nothing but its timeliness (another program may have had
-# the processor) is tried again, twice at most; so is one whose load was not served before the first fault, or
-# whose generator came too late to judge by. What is lost, unaccounted for or unproven is never excused.
-patient() {
-	local try
-	for try in 1 2 3; do
-		run "$@"
-		[[ $rc =~ ^[14]$ ]] && only_late "$1" || return 0
-		echo "# $1, try $try: too late, as above"
-		[ "$try" = 3 ] || rm -rf "${work:?}/$1"
-	done
-}
-
-# only_late NAME : whether its failed expectations are all of times and shares; shows them
-only_late() {
-	python3 - "$work/$1/results.json" <<'PY'
-import json, sys
-r = json.load(open(sys.argv[1]))
-bad = [x for x in r["expectations"] if x["verdict"] != "pass"]
-for x in bad:
-    print("#", x["verdict"], x["kind"], x.get("expected"), "| observed:", x.get("observed"))
-print("# machine:", json.dumps(r.get("instrument")))
-timely = ("available", "outage", "latency", "throughput", "isr", "quorum")
-if any(x["verdict"] == "fail" and x["kind"] not in timely for x in bad):
-    sys.exit(1)
-if "[K913]" in (r["sentence"] or ""):  # the load was not served before the first fault
-    print("#", r["sentence"])
-    sys.exit(0)
-lagged = [x for x in bad if x["verdict"] == "inconclusive" and x["code"] in ("K906", "K914")]
-if any(x["verdict"] == "inconclusive" and x not in lagged for x in bad):
-    sys.exit(1)
-sys.exit(not bad or any(x["kind"] not in timely for x in bad))
-PY
-}
-
 # is RC WANT NAME : the exit code, with the output shown when it is another
 is() {
 	[ "$1" = "$2" ] && return 0
@@ -107,6 +139,12 @@ is() {
 field() {
 	python3 -c 'import json,sys; r = json.load(open(sys.argv[1])); print(eval(sys.argv[2]))' \
 		"$work/$1/results.json" "$2"
+}
+
+# bootstrap_of RUN : the published addresses of its brokers
+bootstrap_of() {
+	python3 -c 'import json, sys
+print(",".join("127.0.0.1:%d" % n["broker"]["port"] for n in json.load(open(sys.argv[1]))["topology"]["nodes"]))' "$work/$1/run.json"
 }
 
 # watchdog_of PID : the process that watches a kchaos

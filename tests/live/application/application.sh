@@ -1,6 +1,7 @@
 #!/bin/bash
 # What the users of an application notice, and why: its container is killed, it fails by itself, and Kafka behind it
 # is away. The application is the service `orders` of compose/service-3.yaml, and a command of this machine.
+# Covers: src/load/drivers/request_http src/load/drivers/request_command src/load/drivers/request_service
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -49,7 +50,7 @@ told() {
 	return 1
 }
 
-patient run "$work/application.yaml"
+run run "$work/application.yaml"
 check "the run passes" is "$rc" 0 run
 check "a killed container is the reason" told users 2 '^node down \| orders \(kill at [^)]*\) was down until '
 check "the service is found again, and serves" test "$(field run "[p['served'] > 0 for x in r['workloads'] if x['name'] == 'users' for p in x['phases']][2]")" = True
@@ -57,4 +58,4 @@ check "an exit code is told, without a reason" told shell 3 '^application error 
 check "Kafka without a majority is the reason" told users 4 '^no quorum \| the quorum had no leader '
 check "and the service's answer is told" told users 4 'x status 503: the application responds, but with an error'
 check "the command does not notice" test -z "$(windows shell 4)"
-check "nothing is left" nothing_left
+live check "nothing is left" nothing_left

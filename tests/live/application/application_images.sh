@@ -1,7 +1,7 @@
 #!/bin/bash
 # The only broker has its settings in the ENV of its image, COMPOSE_FILE names files of a folder below, and a missing
 # image is pulled only for a service that is needed. The pull needs Debian's docker-registry, which listens on 127.0.0.1.
-# Slice: 40 s
+# Covers: src/cluster/docker_up_images src/nodes/image_settings
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -40,7 +40,7 @@ if command -v docker-registry >/dev/null; then
 	docker tag "$needed" "$other"
 	check "the images are only in the registry" publish
 else
-	echo "# no docker-registry: nothing is pulled"
+	skip "a missing image is pulled" "there is no docker-registry"
 fi
 container=$(docker create "$kafka") || exit 1
 docker commit -c 'ENV KAFKA_NODE_ID=5 KAFKA_PROCESS_ROLES=broker,controller CLUSTER_ID=kchaosAAAAAAAAAAAAAAAA' \

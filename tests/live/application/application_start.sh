@@ -1,7 +1,7 @@
 #!/bin/bash
 # An application starts as with `docker compose up`: builds, replicas, profiles, several files. What cannot start is
 # named beside the verdict. The only broker has its settings in a Dockerfile and advertises no host.
-# Slice: 60 s
+# Covers: src/cluster/docker_build src/cluster/docker_start src/docker/build_context src/compose/build
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -72,7 +72,7 @@ if docker compose version >/dev/null 2>&1; then
 	builds plugin
 	COMPOSE_COMPATIBILITY=true builds other-names # the plugin would leave the old image under the usual name
 else
-	echo "# no Compose plugin: only the engine builds"
+	skip "the Compose plugin builds" "it is not installed"
 fi
 echo "source of the run" >app/main
 docker tag "$tools" "$project-stale" # as an earlier build would have left it

@@ -1,15 +1,15 @@
 #!/bin/bash
 # The capture's counts against the truth: clients of four libraries list what was acknowledged to them, and
 # another client lists what the topics have after lost responses and the death of a leader that was cut off.
-# Slice: 170 s
+# Covers: src/capture/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
 programs=$top/tests/data/applications
-libraries=$("$programs/libraries.sh") && "$programs/image.sh" && "$top/compose/host/packages.sh" image || exit 1
+libraries=$(live "$programs/libraries.sh") && live "$programs/image.sh" && live "$top/compose/host/packages.sh" image || exit 1
 cp "$programs"/captured/clients.* "$work"
-javac --release 11 -cp "$libraries/java/*" -d "$work" "$programs/captured/Clients.java" || exit 1
+live javac --release 11 -cp "$libraries/java/*" -d "$work" "$programs/captured/Clients.java" || exit 1
 mkdir -m 777 "$work/journal"
 chmod 755 "$work"
 
@@ -52,11 +52,12 @@ expect: [lost: 0, duplicated: 0]
 YAML
 
 KCHAOS_CAPTURE_OWN=1 run clients --keep "$work/clients.yaml"
-docker exec "$project-python-1" python3 /programs/clients.py read >"$work/stored"
+live docker exec "$project-python-1" python3 /programs/clients.py read >"$work/stored"
+live witness clients "$work/stored" "$work/journal"
 
 # counts NAME : acknowledged, lost and stored twice, by the lists
 counts() {
-	python3 - "$work" "$1" <<'PY'
+	python3 - "$work/clients/witness" "$1" <<'PY'
 import collections, pathlib, sys
 work, name = pathlib.Path(sys.argv[1]), sys.argv[2]
 acknowledged = (work / "journal" / f"{name}.acknowledged").read_text().split()
@@ -90,4 +91,4 @@ check "libraries and settings" same \
 check "groups of both protocols" same \
 	"$(field clients "[(g['name'], g['consumer_protocol'], g['session_timeout_ms']) for c in r['capture']['clients'] for g in c['groups']]")" \
 	"[('node', False, 12000), ('reader', True, None)]"
-check "no payload is in the run directory" test -z "$(grep -rl loremlorem "$work/clients")"
+check "no payload is in the run directory" test -z "$(grep -rl --exclude-dir=witness loremlorem "$work/clients")"

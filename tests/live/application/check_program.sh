@@ -1,11 +1,11 @@
 #!/bin/bash
 # `kchaos check -- COMMAND` in a folder without a Compose file: a program that knows one broker, and one without traffic.
-# Slice: 260 s
+# Covers: src/cli/cmd_check src/load/drivers/program
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-libraries=$("$top/tests/data/applications/libraries.sh" ${LIBRARIES:+"$LIBRARIES"}) || exit 3
+libraries=$(live "$top/tests/data/applications/libraries.sh" ${LIBRARIES:+"$LIBRARIES"}) || exit 3
 export PYTHONPATH=$libraries/python
 mkdir "$work/folder"
 cd "$work/folder" || exit 3
@@ -27,16 +27,15 @@ check_program() {
 	local name=$1
 	shift
 	"$KCHAOS" check --project "$project" -o "$work/$name" -- "$@" >"$work/$name.out" 2>"$work/$name.err"
-	rc=$?
 }
 
-check_program one-server python3 producer.py
+record one-server check_program one-server python3 producer.py
 check "a program with one bootstrap server fails" is "$rc" 1 one-server
 check "that is its only problem" \
 	test "$(field one-server '[p["kind"] for c in r["application"]["clients"] for p in c["problems"]]')" = "['one-bootstrap']"
 
-check_program idle sleep 600
+record idle check_program idle sleep 600
 check "a program without traffic is inconclusive" is "$rc" 4 idle
 check "the verdict says how to give it some" grep -q -e '--url' "$work/idle.out"
 check "no fault was injected" test "$(field idle 'len(r["actions"])')" = 0
-check "nothing is left" nothing_left
+live check "nothing is left" nothing_left

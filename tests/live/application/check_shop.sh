@@ -1,6 +1,6 @@
 #!/bin/bash
 # `kchaos check` names the three bugs of the shipped shop, and passes it after the changes that it advises.
-# Slice: 330 s
+# Covers: src/cli/cmd_check src/cli/check_text compose/shop/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -11,23 +11,23 @@ cd "$work/shop" || exit 3
 check_shop() {
 	"$KCHAOS" check --project "$project" -o "$work/$1" --url http://api:8080/orders --body 'order {id}' \
 		--arrives topic:orders >"$work/$1.out" 2>"$work/$1.err"
-	rc=$?
 }
 
+kept_name() { echo "$1"; }
 problems() { field "$1" '" ".join(sorted(c["name"] + ":" + p["kind"] for c in r["application"]["clients"] for p in c["problems"]))'; }
 comebacks() { field "$1" '" ".join(c["name"] + ":" + c["came_back"] for c in r["application"]["clients"])'; }
 
-check_shop shop-fails
+record shop-fails check_shop shop-fails
 check "the shop fails" is "$rc" 1 shop-fails
 check "its three bugs are named" test "$(problems shop-fails)" = "api:acks-1 api:no-idempotence api:unchecked-send"
 check "the advice is in the words of Java's client" grep -qF 'send(record).get()' "$work/shop-fails.out"
-check "the scenario that is left is valid" "$KCHAOS" validate -q kchaos-check.yaml
+live check "the scenario that is left is valid" "$KCHAOS" validate -q kchaos-check.yaml
 
 echo "# mine" >>kchaos-check.yaml
 sed -i 's/"false"/"true"/; s/ACKS: "1"/ACKS: all/' compose.yaml
-check_shop shop-passes
+record shop-passes check_shop shop-passes
 check "the mended shop passes" is "$rc" 0 shop-passes
 check "it has no problem" test -z "$(problems shop-passes)"
 check "both clients came back" test "$(comebacks shop-passes)" = "api:yes packing:yes"
-check "an edited scenario is kept" grep -qx "# mine" kchaos-check.yaml
-check "nothing is left" nothing_left
+live check "an edited scenario is kept" grep -qx "# mine" kchaos-check.yaml
+live check "nothing is left" nothing_left

@@ -1,11 +1,11 @@
 #!/bin/bash
 # Services and a broker that end by themselves: `exited: 0` fails, and every report names them.
-# Slice: 60 s
+# Covers: src/observe/engine_watch src/run/application
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-tools=$("$top/compose/image/helper.sh" --print) || exit 1
+tools=$(live "$top/compose/image/helper.sh" --print) || exit 1
 
 # A service ends when its file appears. The broker ends when it cannot write a checkpoint.
 cat "$top/tests/live/start/smallest.yaml" - >"$work/compose.yaml" <<YAML
@@ -58,4 +58,4 @@ for format in text html md junit; do
 done
 check "the password is written nowhere" test -z "$(grep -rl very-secret-word "$work/exits" "$work"/report.*)"
 check "kchaos does not wait for a broker that is gone" names "$work/exits/events.jsonl" 'all brokers have exited'
-check "nothing of it is left" nothing_left
+live check "nothing of it is left" nothing_left

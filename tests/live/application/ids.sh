@@ -1,13 +1,13 @@
 #!/bin/bash
 # The ids of requests are followed through a topic to a container. A shop with planted bugs fails with its own counts,
 # its correct twin passes, and stages that show nothing are inconclusive.
-# Slice: 130 s
+# Covers: src/arrival/ src/run/run_arrivals
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-tools=$("$top/compose/image/helper.sh" --print) || exit 1
-libraries=$("$top/tests/data/applications/libraries.sh" "${LIBRARIES:-$top/build/libraries}") || exit 1
+tools=$(live "$top/compose/image/helper.sh" --print) || exit 1
+libraries=$(live "$top/tests/data/applications/libraries.sh" "${LIBRARIES:-$top/build/libraries}") || exit 1
 port=$((20000 + RANDOM % 9000))
 shop=
 trap '[ -z "$shop" ] || kill "$shop"; end' EXIT
@@ -58,15 +58,19 @@ YAML
 
 # run_shop NAME [broken]
 run_shop() {
+	local status
 	mkdir "$work/$1.own"
 	touch "$work/$1.own/"{accepted,refused,in_topic,inserted}
 	PYTHONPATH=$libraries/python python3 "$here/ids_shop.py" "127.0.0.1:$port" $((port + 2)) "$project-db-1" \
 		"$work/$1.own" "${@:2}" &
 	shop=$!
-	run "$1" "$work/shop.yaml"
+	run_live "$1" "$work/shop.yaml"
+	status=$?
 	kill "$shop"
 	wait "$shop" 2>/dev/null
 	shop=
+	witness "$1" "$work/$1.own/"*
+	return "$status"
 }
 
 # same_counts NAME : results.json has what the shop's own files say
@@ -74,7 +78,7 @@ same_counts() {
 	python3 - "$work/$1" <<'PY'
 import json, sys
 a = json.load(open(sys.argv[1] + "/results.json"))["arrivals"][0]
-accepted, refused, topic, rows = (open(f"{sys.argv[1]}.own/{name}").read().split()
+accepted, refused, topic, rows = (open(f"{sys.argv[1]}/witness/{name}").read().split()
                                   for name in ("accepted", "refused", "in_topic", "inserted"))
 own = [len(accepted), len(refused), len(set(accepted) - set(topic)), len(set(accepted) & set(topic) - set(rows)), 0,
        len(rows) - len(set(rows)), len(set(refused) & set(topic))]
@@ -86,7 +90,7 @@ PY
 
 names() { tr -s ' \n' ' ' <"$1" | grep -qF -- "$2" || { sed 's/^/# /' "$1" | tail -n 40 && false; }; }
 
-run_shop broken broken
+record broken run_shop broken broken
 check "the broken shop fails" is "$rc" 1 broken
 check "both expectations fail" test "$(field broken '[x["verdict"] for x in r["expectations"]]')" = "['fail', 'fail']"
 check "the counts are its own" same_counts broken
@@ -99,7 +103,7 @@ for format in text html md junit; do
 done
 check "the token is written nowhere" test -z "$(grep -rl very-secret-word "$work/broken" "$work"/report.*)"
 
-run_shop correct
+record correct run_shop correct
 check "the correct shop passes" is "$rc" 0 correct
 check "the counts are its own" same_counts correct
 "$KCHAOS" compare --json "$work/correct" "$work/broken" >"$work/compared.json"
@@ -140,4 +144,4 @@ check "for each its reason; ids behind 50 MB are found" test "$(field unseen '[x
 	"['K958', 'K959', None]"
 check "the screen says why" names "$work/unseen.out" "the cluster has no topic 'typo'"
 check "the error of a command is recorded" grep -q 'exit code 3: no such table' "$work/unseen/events.jsonl"
-check "nothing of it is left" nothing_left
+live check "nothing of it is left" nothing_left

@@ -1,4 +1,4 @@
-"""An order service and its worker, for long_ids.sh: ids_shop.py BOOTSTRAP PORT DB_CONTAINER FOLDER [broken]
+"""An order service and its worker, for ids.sh: ids_shop.py BOOTSTRAP PORT DB_CONTAINER FOLDER [broken]
 
 POST /orders writes the order to the topic `orders`; the worker copies it to a file in the container. Both note
 what they did in FOLDER: accepted, refused, in_topic, inserted.

@@ -1,12 +1,12 @@
 #!/bin/bash
 # Lost responses under TLS, on a listener that replication shares: a producer without idempotence stores
 # duplicates, an idempotent one none, and the reports name the cause.
-# Slice: 70 s
+# Covers: src/fault/net_script
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-tools=$("$top/compose/image/helper.sh" --print) || exit 1
+tools=$(live "$top/compose/image/helper.sh" --print) || exit 1
 
 cat >"$work/lost.yaml" <<YAML
 name: lost
@@ -30,9 +30,9 @@ YAML
 
 run lost --keep "$work/lost.yaml"
 names() { grep -qE "$2" "$1" || { sed 's/^/# /' "$1" | head -n 60 && false; }; }
-rules_left() {
+no_rule_left() {
 	local node
-	for node in 1 2 3; do
+	! for node in 1 2 3; do
 		docker run --rm --cap-add NET_ADMIN --network "container:$project-kafka$node-1" "$tools" iptables-save || echo KCHAOS
 	done | grep KCHAOS
 }
@@ -46,4 +46,4 @@ check "the screen has the cause of the duplicates" names "$work/lost.out" 'the r
 check "and advises idempotence" names "$work/lost.out" 'idempotent'
 check "both outages have the reason" test \
 	"$(field lost '[w["windows"][0]["reason"] for w in r["workloads"]]')" = "['responses lost', 'responses lost']"
-check "no rule is left" test -z "$(rules_left)"
+live check "no rule is left" no_rule_left

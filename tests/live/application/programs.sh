@@ -1,12 +1,12 @@
 #!/bin/bash
 # Programs and a service of the user as the only workloads, and their groups and topic as the brokers report them.
-# Slice: 110 s
+# Covers: src/load/drivers/program src/run/run_programs src/observe/offset_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-tools=$("$top/compose/image/helper.sh" --print) || exit 1
-libraries=$("$top/tests/data/applications/libraries.sh") || exit 1
+tools=$(live "$top/compose/image/helper.sh" --print) || exit 1
+libraries=$(live "$top/tests/data/applications/libraries.sh") || exit 1
 export PYTHONPATH=$libraries/python DB_PASSWORD=very-secret-word
 
 cat >"$work/shop.py" <<'PY'
@@ -75,6 +75,7 @@ YAML
 sed -i "s|WORK|$work|" "$work/programs.yaml"
 
 run programs "$work/programs.yaml"
+live witness programs "$work"/*.count
 names() { grep -qF "$2" "$1" || { sed 's/^/# /' "$1" | head -n 60 && false; }; }
 gives() { [ "$(field programs "$1")" = "$2" ] || { echo "# $(field programs "$1")" && false; }; }
 
@@ -85,7 +86,8 @@ check "which is the only exit" gives '[(x["name"], x["exit_code"], x["cause"]) f
 check "the others came back" gives '[(x["name"], x["came_back"], x["drained"], x["clients"]) for x in r["watched"]]' \
 	"[('orders', True, None, []), ('mailer', False, False, ['mailer']), ('worker', True, True, ['worker'])]"
 check "the finite program has finished" gives '[x["name"] for x in r["programs"] if x["finished_ns"]]' "['setup']"
-check "the producer could flush, and the consumer read everything" test "$(cat "$work/worker.count")" -ge "$(cat "$work/producer.count")"
+check "the producer could flush, and the consumer read everything" \
+	test "$(cat "$work/programs/witness/worker.count")" -ge "$(cat "$work/programs/witness/producer.count")"
 check "the service got the brokers" names "$work/programs/logs/ticker.log" 'to kafka1:'
 check "and was stopped in order" names "$work/programs/logs/ticker.log" 'flushed'
 check "the screen has the group's lane" names "$work/programs.out" 'group mailer  '
@@ -95,5 +97,5 @@ for format in text html md; do
 	check "$format has the program's last lines" names "$work/report.$format" 'Traceback'
 done
 check "the password is written nowhere" test -z "$(grep -rl very-secret-word "$work/programs" "$work"/report.*)"
-check "no program is left" test -z "$(pgrep -f "$work/shop.py")"
-check "nothing of the cluster is left" nothing_left
+live check "no program is left" test -z "$(pgrep -f "$work/shop.py")"
+live check "nothing of the cluster is left" nothing_left

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Settings of clients take effect on a real cluster: auto.offset.reset, partitioner, acks -1, bootstrap servers,
 # transactions that are aborted on purpose, and latency from sending to receiving.
-# Slice: 80 s
+# Covers: src/kafka/client/conf src/load/drivers/librdkafka_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -11,7 +11,7 @@ holds() { test "$(field settings "(lambda w: bool($1))({x['name']: x for x in r[
 
 run settings "$here/client-settings.yaml"
 check "the run passes" is "$rc" 0 settings
-check "a limited setting is a warning" grep -q "'retry.backoff.ms' is limited to 1000.*K245" "$work/settings.err"
+live check "a limited setting is a warning" grep -q "'retry.backoff.ms' is limited to 1000.*K245" "$work/settings.err"
 check "the document has the value that applied" \
 	grep -q "retry.backoff.ms.*1000.*set to.*10000" <("$KCHAOS" report "$work/settings" --format md --verbose 2>/dev/null)
 for reader in latest strict committed; do
@@ -31,4 +31,4 @@ size() { stat -c %s "$work/settings/load/$1-0.consumed"; }
 check "their records are in the log" test "$(size everything)" -gt $(($(size committed) * 5 / 4))
 check "the time from sending includes that until the acknowledgement" \
 	holds "w['latest']['run']['end_to_end']['avg_ns'] > w['latest']['run']['latency']['avg_ns']"
-check "nothing is left" nothing_left
+live check "nothing is left" nothing_left

@@ -1,11 +1,11 @@
 #!/bin/bash
 # Clients that fail themselves: killed, stopped, paused and started again, with each kind of consumer group.
-# Slice: 80 s
+# Covers: src/fault/clients src/load/client_switch src/load/drivers/librdkafka_consumer
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-patient run "$here/clients.yaml"
+run run "$here/clients.yaml"
 check "the run passes" is "$rc" 0 run
 check "no action failed" test "$(field run 'sum(a["failed"] for a in r["actions"])')" = 0
 "$KCHAOS" report "$work/run" >"$work/text"
@@ -42,4 +42,4 @@ last: dict = checkout["phases"][2]
 tell(last["rejected"] + last["unknown"] == 0, "nothing failed while the producer did not run")
 tell(last["due"] < 60 * 8, "nothing was due meanwhile: %d records in 10 s" % last["due"])
 PY
-check "nothing is left" nothing_left
+live check "nothing is left" nothing_left

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Kafka's Java client as a workload: it is measured like librdkafka, beside it, and its container is none of the cluster's.
 # Its clients can be killed and started again.
+# Covers: src/load/drivers/java_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -39,7 +40,7 @@ YAML
 # of NAME EXPRESSION : of the workload w of this name in the last run
 of() { field run "next($2 for w in r['workloads'] if w['name'] == '$1')"; }
 
-patient run "$work/java.yaml"
+run run "$work/java.yaml"
 check "the run passes" is "$rc" 0 run
 due="sum(p['due'] for p in w['phases'][:2])"
 check "due are as many records as of librdkafka" test $(($(of java "$due") - $(of library "$due"))) -lt 5
@@ -48,4 +49,4 @@ check "the partitions of the killed member were unread until its session had end
 	test "$(of reader "4e9 < w['client_losses'][0]['unread_ns'] < 20e9")" = True
 check "each has an outcome" test "$(of java "w['run']['due'] == sum(w['run'][k] for k in ('served', 'late', 'rejected', 'unknown'))")" = True
 check "it has read what was acknowledged" test "$(of reader "w['run']['due'] > 300 and w['run']['missing'] == 0")" = True
-check "nothing is left" nothing_left
+live check "nothing is left" nothing_left

@@ -2,7 +2,7 @@
 # Transactions on real clusters: aborted ones are counted and unseen, and a fenced producer is replaced. A record of an
 # aborted transaction that somebody writes again outside of any is found, and so are transactions of which one
 # partition lost its part. Commits that wait for a dead coordinator are an outage with that reason.
-# Slice: 160 s
+# Covers: src/load/drivers/transaction src/load/drivers/copy_source
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -17,11 +17,12 @@ await_phase() {
 	return 1
 }
 
-begin aborted transactions-aborted.yaml
-check "the last phase begins" await_phase aborted 2
-sleep 4
-# The first record of the first transaction that was aborted, as docs/transactions.md describes the rows.
-python3 - "$work/aborted" >"$work/record" <<'PY'
+disturb_transactions() {
+	begin aborted transactions-aborted.yaml
+	check "the last phase begins" await_phase aborted 2
+	sleep 4
+	# The first record of the first transaction that was aborted, as docs/transactions.md describes the rows.
+	python3 - "$work/aborted" >"$work/record" <<'PY'
 import json, struct, sys
 d = sys.argv[1]
 run = json.load(open(d + "/run.json"))["run_id"]
@@ -32,23 +33,25 @@ for at in range(0, len(rows) - 43, 44):
         print("kc1:%08x:0:%d:0;planted" % (run, seq))
         break
 PY
-check "a transaction was aborted" test -s "$work/record"
-bootstrap=$(python3 -c 'import json, sys
-print(",".join("127.0.0.1:%d" % n["broker"]["port"] for n in json.load(open(sys.argv[1]))["topology"]["nodes"]))' "$work/aborted/run.json")
-kcat -q -P -b "$bootstrap" -t orders -p 0 <"$work/record"
-# Another producer with the same transactional id takes the place of the workload's own, whose next client takes it back.
-id=$(python3 -c 'import json, sys; s = int(json.load(open(sys.argv[1]))["plan"]["seed"]); print("kchaos-%08x-copier" % ((s ^ s >> 32) & 0xffffffff))' "$work/aborted/run.json")
-echo "from another producer" | kcat -q -P -X "transactional.id=$id" -b "$bootstrap" -t orders -p 0 2>/dev/null
-# A third one dies within a transaction. Until its coordinator ends it, nobody reads on.
-(
-	echo "from a producer that dies"
-	sleep 5
-) | kcat -q -P -X transactional.id=dies -X transaction.timeout.ms=20000 -b "$bootstrap" -t orders -p 1 &
-sleep 3
-kill -9 $!
-wait $! 2>/dev/null
-wait "$pid"
-check "the run fails" is "$?" 1 aborted
+	check "a transaction was aborted" test -s "$work/record"
+	bootstrap=$(bootstrap_of aborted)
+	kcat -q -P -b "$bootstrap" -t orders -p 0 <"$work/record"
+	# Another producer with the same transactional id takes the place of the workload's own, whose next client takes it back.
+	id=$(python3 -c 'import json, sys; s = int(json.load(open(sys.argv[1]))["plan"]["seed"]); print("kchaos-%08x-copier" % ((s ^ s >> 32) & 0xffffffff))' "$work/aborted/run.json")
+	echo "from another producer" | kcat -q -P -X "transactional.id=$id" -b "$bootstrap" -t orders -p 0 2>/dev/null
+	# A third one dies within a transaction. Until its coordinator ends it, nobody reads on.
+	(
+		echo "from a producer that dies"
+		sleep 5
+	) | kcat -q -P -X transactional.id=dies -X transaction.timeout.ms=20000 -b "$bootstrap" -t orders -p 1 &
+	sleep 3
+	kill -9 $!
+	wait $! 2>/dev/null
+	wait "$pid"
+}
+
+record aborted disturb_transactions
+check "the run fails" is "$rc" 1 aborted
 echo "# $(field aborted '{k: v for k, v in r["workloads"][0]["transactions"].items() if k != "first_broken"}')"
 check "by the visible record alone" \
 	test "$(field aborted '[x["kind"] for x in r["expectations"] if x["verdict"] != "pass"]')" = "['aborted_visible']"
@@ -71,4 +74,4 @@ check "a run without a coordinator of the transactions passes" is "$rc" 0 coordi
 longest='max(r["workloads"][0]["windows"], key=lambda w: w["to_ns"] - w["from_ns"])'
 echo "# $(field coordinator "[(x['name'], x['ns']) for x in ${longest}['reasons']]")"
 check "its commits waited for the coordinator" test "$(field coordinator "${longest}['reason']")" = "coordinator gone"
-check "nothing is left" nothing_left
+live check "nothing is left" nothing_left

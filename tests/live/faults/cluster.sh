@@ -1,16 +1,11 @@
 #!/bin/bash
 # The actions on the cluster as a whole, each seen by others than kchaos: Kafka's own tools, kcat, the
 # files that commands touch.
-# Slice: 80 s
+# Covers: src/fault/configure src/fault/move src/fault/elect src/fault/burst src/fault/command src/admin/admin_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 export KCHAOS_TEST_MARK=$work/mark
-
-bootstrap() {
-	python3 -c 'import json, sys
-print(",".join("127.0.0.1:%d" % n["broker"]["port"] for n in json.load(open(sys.argv[1]))["topology"]["nodes"]))' "$work/run/run.json"
-}
 
 # What Kafka's own tool says of a topic's own configuration.
 configs() {
@@ -20,7 +15,7 @@ configs() {
 
 # metadata PARTITION EXPRESSION : of p, the partition of orders as kcat shows it
 metadata() {
-	kcat -b "$(bootstrap)" -L -t orders -J 2>/dev/null | python3 -c 'import json, sys
+	kcat -b "$(bootstrap_of run)" -L -t orders -J 2>/dev/null | python3 -c 'import json, sys
 p = [p for t in json.load(sys.stdin)["topics"] for p in t["partitions"] if p["partition"] == int(sys.argv[1])][0]
 p["replicas"] = [r["id"] for r in p["replicas"]]
 print(eval(sys.argv[2]))' "$1" "$2"
@@ -73,7 +68,7 @@ check "command: undone after its time" await command 1 undone
 check "command: the file is gone" test ! -e "$KCHAOS_TEST_MARK"
 
 # Before the run's end, which undoes the rest and removes the cluster.
-kcat -b "$(bootstrap)" -C -t orders -e -q -f '%T\n' >"$work/times" 2>/dev/null
+kcat -b "$(bootstrap_of run)" -C -t orders -e -q -f '%T\n' >"$work/times" 2>/dev/null
 wait "$pid"
 check "the run is inconclusive, for the command that failed" is "$?" 4 run
 check "the rest was undone" grep -q "kafka2.*command undone by 'rm /tmp/mark'" "$work/run.err"

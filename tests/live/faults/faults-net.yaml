@@ -1,7 +1,7 @@
 name: faults-net
 about: >-
   Every fault in a node's network that any kernel can do, one after the other. Each lasts until
-  faults_net.sh has looked at it and made the file that a command waits for, in the folder LOOKED.
+  net.sh has looked at it and made the file that a command waits for, in the folder LOOKED.
 
 cluster:
   compose: ../../../compose/combined-3.yaml

@@ -1,5 +1,5 @@
 name: faults-disk
-about: Every action of the disk and resource families, each looked at from outside by faults_disk.sh.
+about: Every action of the disk and resource families, each looked at from outside by disk.sh.
 
 cluster:
   compose: ../../../compose/small-disks-3.yaml

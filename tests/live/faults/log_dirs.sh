@@ -1,12 +1,11 @@
 #!/bin/bash
 # slow-disk and fail-log-dir on a real cluster, seen by the clients and in the broker's own log.
-# Slice: 100 s
+# Covers: src/fault/slow_disk src/fault/fail_log_dir
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
 run dirs "$here/faults_log_dirs.yaml"
-[ -z "${KEEP_RUN:-}" ] || cp -r "$work/dirs" "$KEEP_RUN"
 
 p50() { field dirs "r['workloads'][$1]['phases'][$2]['latency']['p50_ns']"; }
 proof() { field dirs "[a for a in r['actions'] if a['action'] == '$1'][$2]['proof']"; }
@@ -20,4 +19,4 @@ check "the broker reports the directory" grep -q 'as offline' <<<"$(proof fail-l
 check "its log says so, too" grep -q 'Stopping serving logs in dir' "$log"
 check "it ends with its last directory" grep -q 'all log dirs in .* have failed' "$log"
 check "the other broker has no failure" test -z "$(grep 'Stopping serving logs' "$work/dirs/logs/kafka1.log")"
-check "nothing of it is left" nothing_left
+live check "nothing of it is left" nothing_left

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Faults in a node's network, looked at from outside: the kernel's own rules and counters, probes from
 # inside the nodes' namespaces, the engine's inspect. Needs root, as nsenter does.
-# Slice: 80 s
+# Covers: src/fault/net src/fault/packets src/fault/disconnect src/cluster/docker_disconnect
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # An engine reached by ssh: a real sshd on this machine.
-# Slice: 20 s
+# Covers: src/docker/tunnel
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

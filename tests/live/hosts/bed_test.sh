@@ -1,6 +1,6 @@
 #!/bin/bash
 # bed_test.sh - the test bed itself: what kchaos relies on is so in it, and none of it stays.
-# Slice: 90 s
+# Covers: tests/live/hosts/bed.sh tests/live/hosts/engines.sh tests/live/hosts/net.sh
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

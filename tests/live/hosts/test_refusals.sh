@@ -1,6 +1,6 @@
 #!/bin/bash
 # What would not work on several hosts is refused before anything starts, with the host, the cause and what to do.
-# Slice: 90 s
+# Covers: src/cluster/docker_connectivity src/nodes/placing
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,10 +1,7 @@
 #!/bin/bash
 # A host's engine is frozen: it accepts connections and answers nothing. Its nodes are unknown and go on; other hosts do not
 # wait for it; what is to be undone there is waited for, told, and kept for later. PARTS names some.
-# Slice: 160 s PARTS=beyond_the_end
-# Slice: 160 s PARTS=within_the_run
-# Slice: 160 s PARTS=without_kchaos
-# Slice: 160 s PARTS=all_ended
+# Covers: src/cluster/engines src/observe/host_ src/fault/engine
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -3,7 +3,7 @@
 # it was started; Ctrl-C heals; when kchaos is killed its watchdog takes the cluster down before the container ends; when the
 # container is killed, another one does. In no case anything is left. A container that goes on, as a job of CI does, has
 # the networks afterwards that it had before.
-# Slice: 300 s
+# Covers: compose/package/container src/cli/pid1 src/cluster/docker_join src/docker/own_container
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -12,7 +12,7 @@ job=$project-job
 trap 'docker rm -f "$me" "$job" >/dev/null 2>&1; end' EXIT
 case ${DOCKER_HOST:-unix://} in
 unix://*) ;;
-*) echo "ok - # SKIP the engine is not on this machine, so it cannot mount a folder of it" && exit 0 ;;
+*) skip_all "the engine is not on this machine, so it cannot mount a folder of it" ;;
 esac
 socket=${DOCKER_HOST:-unix:///var/run/docker.sock}
 mkdir "$work/job"
@@ -42,7 +42,7 @@ run() {
 	rc=$?
 }
 
-patient pass minority-outage
+run pass minority-outage
 check "minority-outage passes in a container" is "$rc" 0 pass
 check "nothing of it is left" nothing_left
 check "its directory is here" test -s "$work/job/pass/results.json"
@@ -95,7 +95,7 @@ check "and takes the cluster down" nothing_left
 check "no undo journal is left" no_journals
 
 more=(--network host)
-patient host minority-outage
+run host minority-outage
 check "with --network host minority-outage passes, too" is "$rc" 0 host
 check "at the published ports" reached host 127.0.0.1
 check "nothing is left" nothing_left

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The Debian package: the same bytes twice; installed, it runs minority-outage from an empty folder; its pages and
 # completions are where they are looked for; removed, it leaves nothing.
-# Slice: 240 s
+# Covers: compose/package/deb compose/package/stage
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -53,7 +53,7 @@ check "bash completes names of scenarios that are installed" completes
 check "zsh and fish have completions" test -s /usr/share/zsh/vendor-completions/_kchaos -a -s /usr/share/fish/vendor_completions.d/kchaos.fish
 check "the scripts that get images are there" /usr/share/kchaos/compose/image/get.sh
 
-patient deb minority-outage
+run deb minority-outage
 check "minority-outage passes from an empty folder" is "$rc" 0 deb
 check "nothing of it is left" nothing_left
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The tarball of the sources: the same bytes twice, and all that is needed to build them without a network.
-# Slice: 200 s
+# Covers: compose/package/dist
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -9,10 +9,7 @@ trap 'KCHAOS=$built; end' EXIT
 version=$("$KCHAOS" --version | sed -n 's/^kchaos //p')
 tarball=$top/build/package/kchaos-$version.tar.gz
 
-if ! git -C "$top" rev-parse HEAD >/dev/null 2>&1; then
-	echo "ok - # SKIP no clone, so there is nothing that was committed"
-	exit 0
-fi
+git -C "$top" rev-parse HEAD >/dev/null 2>&1 || skip_all "no clone, so there is nothing that was committed"
 make_dist() { env -u BUILD make -C "$top" dist >"$work/dist.log" 2>&1 || sed 's/^/# /' "$work/dist.log"; }
 make_dist
 cp "$tarball" "$work/first.tar.gz"
@@ -36,6 +33,6 @@ KCHAOS=$work/kchaos-$version/build/release/kchaos
 cd "$work/kchaos-$version" || exit 3
 check "what it builds is this version" test "$("$KCHAOS" --version | sed -n 1p)" = "kchaos $version"
 check "and this commit" test "$("$KCHAOS" --version | sed -n 's/^build //p')" = "$(git -C "$top" rev-parse HEAD | cut -c1-12)"
-patient dist minority-outage
+run dist minority-outage
 check "minority-outage passes from it" is "$rc" 0 dist
 check "nothing of it is left" nothing_left

@@ -1,6 +1,6 @@
 #!/bin/bash
 # make install puts everything below DESTDIR and PREFIX, and make uninstall takes all of it away again, but nothing else.
-# Slice: 5 s
+# Covers: Makefile
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

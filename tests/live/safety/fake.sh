@@ -1,7 +1,7 @@
 #!/bin/bash
 # The long form of what the unit tests do on a cluster in memory: every action there is, with each call
 # of the engine failing or lying in turn; and SIGKILL at KILLS random moments (default 200).
-# Slice: 350 s
+# Covers: src/fault/undo src/fault/journal src/fault/heal
 set -uo pipefail
 cd "$(dirname "$0")/../../.." || exit 3
 unit=${BUILD:-build/release}/unit
@@ -12,5 +12,6 @@ for suite in fault/module_torture fault/module_torture_kill; do
 	rc=$?
 	echo "$out" | sed -n 's/^torture: /# /p'
 	[ "$rc" = 0 ] || echo "$out" | grep -v '^torture: ' | tail -n 20 | sed 's/^/# /'
-	if [ "$rc" = 0 ]; then echo "ok - $suite: nothing is left"; else echo "not ok - $suite"; fi
+	if [ "$rc" = 0 ]; then echo "ok - $suite: nothing is left"; else echo "not ok - $suite" && failed=1; fi
 done
+exit "${failed:-0}"

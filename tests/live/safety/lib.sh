@@ -4,6 +4,7 @@
 # shellcheck shell=bash disable=SC2034
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../lib.sh"
+offered=0
 points=0
 leftovers=0
 export KCHAOS_TORTURE=$work/flag # made by a command of short.yaml, removed by its undoing
@@ -84,10 +85,11 @@ say() {
 }
 
 # point TEXT COMMAND... : one point; COMMAND does what is to be survived. What a failed one has left must
-# not spoil the next one.
+# not spoil the next one. EVERY=N takes only each N-th point; SEED says which.
 point() {
 	local text=$1
 	shift
+	[ $((++offered % ${EVERY:-1})) = $((${SEED:-0} % ${EVERY:-1})) ] || return 0
 	points=$((points + 1))
 	if "$@"; then
 		ok "$text"

@@ -10,8 +10,7 @@ image=${IMAGE:-$("$top/compose/image/get.sh" --print)}
 ns=kchaos-$$
 
 if [ "$(id -u)" != 0 ] || ! command -v dockerd ip nsenter >/dev/null || ! ip netns add "$ns" 2>/dev/null; then
-	echo "# an engine of its own needs root, dockerd, ip and nsenter: not tried"
-	exit 0
+	skip_all "an engine of its own needs root, dockerd, ip and nsenter"
 fi
 
 within() { nsenter --net="/run/netns/$ns" -- "$@"; }

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Ctrl-C in each phase of a real run, twice as well; SIGKILL with --keep; a run directory on a disk that
 # becomes full: exit codes, nothing left, and never a pass.
-# Slice: 480 s
+# Covers: src/run/signals src/run/teardown src/run/setup src/fault/journal
 set -uo pipefail
 # shellcheck source=tests/live/safety/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -131,6 +131,6 @@ if [ "$(id -u)" = 0 ] && mount -t tmpfs tmpfs /mnt 2>/dev/null && umount /mnt; t
 	point "the disk of the run directory becomes full" on_full_disk full1 ends_by_itself
 	point "and a SIGKILL while it is full" on_full_disk full2 is_killed
 else
-	echo "# a disk of its own needs root: not tried"
+	skip "the disk of the run directory becomes full" "a disk of its own needs root"
 fi
 summary "Ctrl-C, --keep, full disk"

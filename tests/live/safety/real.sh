@@ -2,7 +2,7 @@
 # A real run killed (SIGKILL) at KILLS random moments (default 30): each time the watchdog must have
 # everything gone within a minute, and the run directory must be readable and inconclusive. SEED
 # chooses the moments again.
-# Slice: 170 s KILLS=8
+# Covers: src/run/watchdog src/cli/crash_recovery
 set -uo pipefail
 # shellcheck source=tests/live/safety/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Two projects side by side do not see each other: two runs at the same time, one of which freezes its
 # nodes, end with their own verdicts; and what is taken down is only what was named.
+# Covers: src/cluster/project src/cluster/labels
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -9,7 +10,7 @@ trap '"$KCHAOS" down "$other" >/dev/null 2>&1; end' EXIT
 
 # begin PROJECT NAME SCENARIO : kept, in the background
 begin() {
-	"$KCHAOS" run --keep --project "$1" -o "$work/$2" "$here/$3" >"$work/$2.out" 2>"$work/$2.err" &
+	"$KCHAOS" run --keep --project "$1" -o "$work/$2" "$3" >"$work/$2.out" 2>"$work/$2.err" &
 }
 
 # nodes PROJECT : how many run
@@ -18,9 +19,9 @@ nodes() { docker ps -q --filter "label=io.kchaos.project=$1" --filter label=io.k
 # engine_saw NAME WORD : how many such events of its nodes the run's engine stream has
 engine_saw() { grep -c "\"what\": *\"$2\"" "$work/$1/engine.jsonl"; }
 
-begin "$project" frozen pause-all.yaml
+begin "$project" frozen "$top/tests/live/verdicts/pause-all.yaml"
 first=$!
-begin "$other" calm undisturbed.yaml
+begin "$other" calm "$here/undisturbed.yaml"
 second=$!
 wait "$first"
 check "the run that freezes its nodes passes" is "$?" 0 frozen

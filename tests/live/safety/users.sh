@@ -1,16 +1,13 @@
 #!/bin/bash
 # Two users of one engine, and another machine: a cluster on which a run is under way is neither removed nor healed
 # by others, and who removes it with --force ends the run. On an engine of the test's own.
-# Slice: 100 s
+# Covers: src/cluster/docker_lock
 set -uo pipefail
 # shellcheck source=tests/live/safety/own_engine.sh
 . "$(dirname "$0")/own_engine.sh"
 
 user=kchaos$$
-if ! useradd --no-create-home --shell /bin/sh "$user"; then
-	echo "# a second user cannot be made here: not tried"
-	exit 0
-fi
+useradd --no-create-home --shell /bin/sh "$user" || skip_all "a second user cannot be made here"
 trap 'userdel "$user"; leave' EXIT
 chmod 711 "$work"
 install -m 755 "$outside" "$work/theirs"

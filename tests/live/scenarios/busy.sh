@@ -1,7 +1,7 @@
 #!/bin/bash
 # Beside busy loops, two for each CPU, the shipped minority-outage passes or is inconclusive, and never fails. A
 # failover that takes longer than its limit because of Kafka's session timeout fails all the same.
-# Slice: 300 s
+# Covers: src/observe/cpu_use src/observe/instrument
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,19 +1,7 @@
 #!/bin/bash
 # The shipped minority-outage fails on each cluster with a planted mistake and names it, whichever node the seed picks.
-# It passes on sound clusters. CLUSTERS names some of them; SEED is random unless given; KEEP=DIR keeps the runs.
-# Slice: 60 s CLUSTERS=offsets-replicas
-# Slice: 50 s CLUSTERS=transaction-replicas
-# Slice: 50 s CLUSTERS=transaction-min-isr
-# Slice: 55 s CLUSTERS=topic-replicas
-# Slice: 50 s CLUSTERS=default-replicas
-# Slice: 70 s CLUSTERS=min-isr
-# Slice: 55 s CLUSTERS=topic-min-isr
-# Slice: 25 s CLUSTERS=one-voter
-# Slice: 25 s CLUSTERS=two-voters
-# Slice: 25 s CLUSTERS=two-brokers
-# Slice: 50 s CLUSTERS=sound-combined
-# Slice: 65 s CLUSTERS=sound-dedicated
-# Slice: 60 s CLUSTERS=sound-defaults
+# It passes on sound clusters. CLUSTERS names some of them; SEED is random unless given.
+# Covers: src/admin/cluster_description src/selector/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -113,7 +101,7 @@ print(*sorted("+".join(n["roles"]) for n in nodes if n["id"] in ids))
 PY
 }
 
-for cluster in ${CLUSTERS:-$(sed -n 's/^# Slice: .*CLUSTERS=//p' "$0")}; do
+for cluster in ${CLUSTERS:-$(sed -n 's/^scenarios.planted.sh .*CLUSTERS=//p' "$here/../parts.txt" | sort -u)}; do
 	dir=$work/$cluster-files
 	mkdir "$dir"
 	plant "$cluster" >"$dir/services" || { not_ok "there is a cluster $cluster" && continue; }
@@ -128,6 +116,5 @@ for cluster in ${CLUSTERS:-$(sed -n 's/^# Slice: .*CLUSTERS=//p' "$0")}; do
 		[ "$base" = combined-3 ] && roles=broker+controller || roles="broker controller"
 		check "$cluster: a broker and a voter were away" test "$(stopped "$cluster")" = "$roles"
 	fi
-	check "$cluster: nothing is left" nothing_left
-	[ -z "${KEEP:-}" ] || for file in "$work/$cluster"{,.out,.err}; do cp -r "$file" "$KEEP/planted-${file##*/}"; done
+	live check "$cluster: nothing is left" nothing_left
 done

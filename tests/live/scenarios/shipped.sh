@@ -1,11 +1,13 @@
 #!/bin/bash
-# Every shipped scenario passes, TIMES times of TIMES (default 5). SCENARIOS names some of them.
-# Slice: 70 s TIMES=1 SCENARIOS=scenarios/*.yaml
+# Every shipped scenario passes, TIMES times of TIMES (default 1). SCENARIOS names some of them.
+# Covers: scenarios/$SCENARIOS.yaml
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-times=${TIMES:-5}
+kept_name() { echo "${1%-*}"; }
+
+times=${TIMES:-1}
 for file in "$top"/scenarios/*.yaml; do
 	name=$(basename "$file" .yaml)
 	case " ${SCENARIOS:-$name} " in *" $name "*) ;; *) continue ;; esac
@@ -13,8 +15,6 @@ for file in "$top"/scenarios/*.yaml; do
 		began=$SECONDS
 		run "$name-$i" "$file"
 		check "$name, run $i of $times: $((SECONDS - began)) s" is "$rc" 0 "$name-$i"
-		[ "$rc" = 0 ] || cp -r "$work/$name-$i" "$work/$name-$i.out" "${KEEP_FAILED:-/tmp}/" 2>/dev/null
 		check "$name, run $i: nothing is left" nothing_left
-		rm -rf "${work:?}/$name-$i"
 	done
 done

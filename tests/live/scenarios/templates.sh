@@ -1,16 +1,14 @@
 #!/bin/bash
 # Every template of `kchaos init` passes as it is written, on a real cluster; so do those of other shapes. TEMPLATES, with commas
 # between them, names some: TEMPLATES="load,majority --nodes 4" tests/live/scenarios/templates.sh
-# Slice: 100 s TEMPLATES=minority,majority
-# Slice: 170 s TEMPLATES=controller,load
-# Slice: 45 s TEMPLATES=ci
-# Slice: 240 s TEMPLATES=homework
+# Covers: src/help/template
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-all="minority,majority,controller,load,single,homework,ci,minority --nodes 5,majority --nodes 4,controller --controllers dedicated"
-IFS=, read -ra templates <<<"${TEMPLATES:-$all}"
+shapes="minority --nodes 5,majority --nodes 4,controller --controllers dedicated"
+wanted=${TEMPLATES:-minority,majority,controller,load,single,homework,ci,shapes}
+IFS=, read -ra templates <<<"${wanted/shapes/$shapes}"
 for template in "${templates[@]}"; do
 	name=${template// /}
 	read -ra words <<<"$template"
@@ -18,8 +16,7 @@ for template in "${templates[@]}"; do
 	check "init --template $template" test $? = 0 || continue
 	scenario=$(sed -n 's/^ *kchaos run //p' "$work/$name.init")
 	began=$SECONDS
-	patient "$name" "$scenario"
+	run "$name" "$scenario"
 	check "init --template $template passes: $((SECONDS - began)) s" is "$rc" 0 "$name"
 	check "init --template $template: nothing is left" nothing_left
-	rm -rf "${work:?}/$name"
 done

@@ -2,6 +2,7 @@
 # The Kafka image by itself: three nodes started with plain docker commands come up, log what chaos
 # runs read, stop on SIGTERM and come back with their data. The same checks hold for apache/kafka and for the
 # image of compose/image/build.sh, so that the second is no kinder. TAP on stdout; exit 1 when a check failed.
+# Covers: compose/image/
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)

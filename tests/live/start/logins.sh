@@ -1,7 +1,7 @@
 #!/bin/bash
 # A client configuration against a node with short SASL sessions, whose controller has another user. The truststore has
 # the issuing authority only, and the password comes from a config provider.
-# Slice: 30 s
+# Covers: src/kafka/security/ src/kafka/client/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

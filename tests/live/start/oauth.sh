@@ -1,6 +1,6 @@
 #!/bin/bash
 # what-if logs in to a broker with OAUTHBEARER, and needs the ACLs of docs/restarts.md and no others.
-# Slice: 25 s
+# Covers: src/kafka/oauth/
 # shellcheck disable=SC2317 # check and trap call the functions
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,11 +1,7 @@
 #!/bin/bash
 # Five common shapes of Kafka in a Compose file, each replaced by three nodes. An application that knows only the old
 # address goes on while the first node is dead, on a topic that the file's set-up service has made. SHAPES names some.
-# Slice: 60 s SHAPES=confluent
-# Slice: 60 s SHAPES=wurstmeister
-# Slice: 60 s SHAPES=bitnami
-# Slice: 60 s SHAPES=apache
-# Slice: 60 s SHAPES=three
+# Covers: src/nodes/replac src/nodes/old_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

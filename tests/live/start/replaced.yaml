@@ -1,4 +1,4 @@
-# One broker with ZooKeeper, for long_replaced_broker.sh. None of these images is needed.
+# One broker with ZooKeeper, for replaced_broker.sh. None of these images is needed.
 services:
   zookeeper:
     image: confluentinc/cp-zookeeper:5.5.0

@@ -1,7 +1,7 @@
 #!/bin/bash
 # What --nodes carries over from one broker with ZooKeeper: its topics and those of a set-up script, with more replicas;
 # TLS and a login; its addresses, also while a node is paused and another is dead. Then the same as a file of `init`.
-# Slice: 150 s
+# Covers: src/nodes/replac src/nodes/old_ src/run/raise_topics src/admin/raise_replicas
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -130,5 +130,5 @@ if docker compose version >/dev/null 2>&1; then
 	compose down -v -t 0
 	check "nothing is left of it" nothing_left
 else
-	ok "Docker Compose starts that file # SKIP it is not installed"
+	skip "Docker Compose starts that file" "it is not installed"
 fi

@@ -5,10 +5,7 @@
 #   replicas     a broker is cut off from the other brokers, and then killed
 #   clients      a consumer is killed; then the only replica of a partition loses power
 #   transaction  a producer freezes within a transaction
-# Slice: 80 s PARTS=crash
-# Slice: 80 s PARTS=replicas
-# Slice: 90 s PARTS=clients
-# Slice: 50 s PARTS=transaction
+# Covers: src/advice/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -75,4 +72,4 @@ for name in ${PARTS:-crash replicas clients transaction}; do
 	*) not_ok "there is no part $name" ;;
 	esac
 done
-check "nothing is left" nothing_left
+live check "nothing is left" nothing_left

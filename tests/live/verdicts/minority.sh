@@ -1,15 +1,16 @@
 #!/bin/bash
 # The main job: minority-outage passes, its directory alone gives the same results again, and
 # nothing is left behind. Told as events, they are those that were recorded.
+# Covers: src/run/ src/load/ scenarios/minority-outage.yaml
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-patient minority --json "$top/scenarios/minority-outage.yaml"
+run minority --json "$top/scenarios/minority-outage.yaml"
 check "minority-outage passes" is "$rc" 0 minority
-check "nothing of it is left" nothing_left
+live check "nothing of it is left" nothing_left
 check "results.json says pass" test "$(field minority 'r["verdict"]')" = pass
-check "run.json names the build" grep -qF "\"build\": \"$("$KCHAOS" --version | sed -n 's/^build //p')\"" "$work/minority/run.json"
+live check "run.json names the build" grep -qF "\"build\": \"$("$KCHAOS" --version | sed -n 's/^build //p')\"" "$work/minority/run.json"
 check "no record that all replicas had acknowledged is lost" \
 	test "$(field minority '[s["lost"] for s in r["settlement"] if s["workload"] == "checkout"]')" = "[0]"
 check "every record is accounted for" \
@@ -19,7 +20,7 @@ check "records were produced, found again and settled" \
 check "the stop is proven and its node left the ISR" \
 	test "$(field minority 'r["actions"][0]["effective_ns"] > r["actions"][0]["requested_ns"] and min(s["min_isr"] for s in r["topics"][0]["isr"]) == 2')" = True
 
-python3 -W ignore "$top/tests/replay/schema.py" --stream "$KCHAOS" "$work/minority.out" "$work/minority" || failed=1
+live python3 -W ignore "$top/tests/replay/schema.py" --stream "$KCHAOS" "$work/minority.out" "$work/minority" || failed=1
 
 cp "$work/minority/results.json" "$work/first.json"
 mv "$work/minority" "$work/moved"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Truth: all nodes paused for exactly 5 s under 100 records a second; the windows must start and
-# end within 50 ms of the engine's own event times. A machine that is busy just then gets three tries.
-# Alone: it holds the windows against limits of 50 ms.
+# end within 50 ms of the engine's own event times.
+# Covers: src/load/ src/observe/engine_watch
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -45,14 +45,9 @@ print("same" if not bad and len(paused) == 3 and len(back) == 3 else "differs")
 PY
 }
 
-for try in 1 2 3; do
-	rm -rf "$work/pause"
-	run pause "$here/pause-all.yaml"
-	check "the run comes to its verdict" is "$rc" 0 pause
-	check "nothing of it is left" nothing_left
-	compare >"$work/compared"
-	grep '^#' "$work/compared"
-	[ "$(tail -n 1 "$work/compared")" != same ] || break
-	echo "# try $try: the windows differ"
-done
+run pause "$here/pause-all.yaml"
+check "the run comes to its verdict" is "$rc" 0 pause
+live check "nothing of it is left" nothing_left
+compare >"$work/compared"
+grep '^#' "$work/compared"
 check "windows start and end within 50 ms of the engine's events" test "$(tail -n 1 "$work/compared")" = same

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A load that is not served before anything was done says nothing about failures: the run ends there, as inconclusive.
+# Covers: src/run/overload src/run/warmup src/run/interim_verdict
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -12,4 +13,4 @@ else
 	check "and says what to do" test "$(field overload '"[K913]" in r["sentence"] and "lower the rates" in r["sentence"]')" = True
 	check "no action was asked for" test "$(field overload 'len(r["actions"])')" = 0
 fi
-check "nothing of it is left" nothing_left
+live check "nothing of it is left" nothing_left

@@ -3,31 +3,35 @@
 # client writes a record with the stamp of one that is due later. When that one is written it is a second
 # copy, and those between come behind a higher sequence. Then, with acks=1, the followers are frozen and the
 # leader is killed with what only it has.
+# Covers: src/load/readback src/load/sent_records
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-"$KCHAOS" run --keep --project "$project" -o "$work/planted" "$here/planted.yaml" >"$work/planted.out" 2>"$work/planted.err" &
-pid=$!
-for _ in $(seq 1800); do
-	grep -q '"begin": *true' "$work/planted/events.jsonl" 2>/dev/null && break
-	sleep 0.1
-done
-sleep 2
-python3 - "$work/planted" >"$work/record" <<'PY'
+plant_duplicate() {
+	run_live planted --keep "$here/planted.yaml" &
+	pid=$!
+	for _ in $(seq 1800); do
+		grep -q '"begin": *true' "$work/planted/events.jsonl" 2>/dev/null && break
+		sleep 0.1
+	done
+	sleep 2
+	python3 - "$work/planted" >"$work/record" <<'PY'
 import json, os, sys
 d = sys.argv[1]
 h = json.load(open(d + "/run.json"))
 rows = os.path.getsize(d + "/load/till-0.produced") // 44
 print("kc1:%08x:0:%d:0;planted" % (h["run_id"], rows + 400))
 PY
-bootstrap=$(python3 -c 'import json, sys
-print(",".join("127.0.0.1:%d" % n["broker"]["port"] for n in json.load(open(sys.argv[1]))["topology"]["nodes"]))' "$work/planted/run.json")
-kcat -q -P -b "$bootstrap" -t orders -p 0 "$work/record" 2>/dev/null ||
-	kcat -q -P -b "$bootstrap" -t orders -p 0 <"$work/record"
-wait "$pid"
-check "the run fails" is "$?" 1 planted
-echo "# planted $(cut -c1-40 "$work/record"): duplicated $(field planted 'r["settlement"][0]["duplicated"]'), reordered $(field planted 'r["settlement"][0]["reordered"]')"
+	bootstrap=$(bootstrap_of planted)
+	kcat -q -P -b "$bootstrap" -t orders -p 0 "$work/record" 2>/dev/null ||
+		kcat -q -P -b "$bootstrap" -t orders -p 0 <"$work/record"
+	wait "$pid"
+}
+
+record planted plant_duplicate
+check "the run fails" is "$rc" 1 planted
+echo "# duplicated $(field planted 'r["settlement"][0]["duplicated"]'), reordered $(field planted 'r["settlement"][0]["reordered"]')"
 check "the one duplicate is counted" test "$(field planted 'r["settlement"][0]["duplicated"]')" = 1
 check "what came behind it is counted as reordered" \
 	test "$(field planted '100 < r["settlement"][0]["reordered"] < 600')" = True
@@ -35,12 +39,12 @@ check "none is called lost" test "$(field planted 'r["settlement"][0]["lost"]')"
 check "both expectations fail by it" \
 	test "$(field planted 'sorted(x["kind"] for x in r["expectations"] if x["verdict"] == "fail")')" = "['duplicated', 'reordered']"
 
-"$KCHAOS" run --adopt "$project" -o "$work/loss" "$here/planted-loss.yaml" >"$work/loss.out" 2>"$work/loss.err"
-check "a run that lost acknowledged records fails" is "$?" 1 loss
+record loss run_adopted loss "$here/planted-loss.yaml"
+check "a run that lost acknowledged records fails" is "$rc" 1 loss
 lost=$(field loss 'r["settlement"][0]["lost"]')
 echo "# $lost acknowledged records are lost"
 check "they are counted" test "$lost" -gt 20
 check "and the expectation that none is lost fails by that number" \
 	test "$(field loss '[x for x in r["expectations"] if x["kind"] == "lost"][0]["verdict"]')" = fail
-"$KCHAOS" down -q "$project"
-check "nothing is left" nothing_left
+live "$KCHAOS" down -q "$project"
+live check "nothing is left" nothing_left

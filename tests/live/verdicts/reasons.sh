@@ -1,13 +1,13 @@
 #!/bin/bash
 # Why each window was one, on a real cluster: the active controller is killed among combined nodes.
-# First: it takes a minute.
+# Covers: src/observe/ src/load/drivers/request src/load/drivers/prober
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/live/verdicts/reasons_lib.sh
 . "$here/reasons_lib.sh"
 
-patient kill "$here/reasons-kill.yaml"
+run kill "$here/reasons-kill.yaml"
 check "a run in which the controller is killed" is "$rc" 0 kill
 gone=$(dead kill 0)
 check "writes to all replicas waited for a leader, or for the dead node in the ISR" \
@@ -24,4 +24,4 @@ check "reasons make up windows, and have evidence" sound kill
 cp "$work/kill/results.json" "$work/first.json"
 "$KCHAOS" analyse -q "$work/kill" >/dev/null
 check "the same run gives the same reasons" cmp "$work/first.json" "$work/kill/results.json"
-check "nothing of it is left" nothing_left
+live check "nothing of it is left" nothing_left

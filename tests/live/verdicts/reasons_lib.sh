@@ -1,4 +1,4 @@
-# reasons.sh's and long_reasons.sh's: why windows of a run were some. Sourced after lib.sh.
+# Tests on the reasons of outages. Sourced after lib.sh.
 # shellcheck shell=bash disable=SC2154
 
 # among RUN WORKLOAD PARTS REASON... : windows longer than 4 s of these parts (a pattern) exist, and their

@@ -1,13 +1,13 @@
 #!/bin/bash
 # Why each window was one, on a real cluster: the only controller is killed, and then a broker.
-# Slice: 90 s
+# Covers: src/observe/probe src/load/drivers/request
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/live/verdicts/reasons_lib.sh
 . "$here/reasons_lib.sh"
 
-patient controller "$here/long-reasons.yaml"
+run controller "$here/long-reasons.yaml"
 check "a run in which the only controller is killed, and a broker" is "$rc" 0 controller
 gone=$(dead controller 1)
 check "without a quorum nobody takes the dead broker out" among controller checkout '.*' "no quorum"
@@ -19,4 +19,4 @@ check "changes to topics waited for the controller" among controller office '.*'
 check "so did the questions about the quorum" among controller tools "(?!$gone).*" "no quorum"
 check "metadata were missed of the dead broker alone" among controller watchman "$gone" "node down"
 check "reasons make up windows" sound controller
-check "nothing of it is left" nothing_left
+live check "nothing of it is left" nothing_left

@@ -2,6 +2,7 @@
 # A copy that was changed on one node's disk is found, with its node, partition and offset, and all others are
 # the same; the offset is worked out a second time by other means. The tables of 'kchaos describe' are
 # there for the running cluster and for the run.
+# Covers: src/admin/replica src/run/replicas src/run/snapshots src/cli/cmd_describe
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -23,7 +24,8 @@ check "the one that differs is named" \
 check "the summary says so" grep -q '8 of 9 replicas identical' "$work/changed.out"
 
 # Copies of the same segments: the first batch whose bytes are not as another node has them.
-first=$(python3 - "$(copy_partition kafka1)" "$(copy_partition kafka3)" <<'PY'
+find_first() {
+	python3 - "$(copy_partition kafka1)" "$(copy_partition kafka3)" >"$work/first" <<'PY'
 import glob, struct, sys
 
 def batches(folder):
@@ -39,18 +41,25 @@ for a, b in zip(batches(sys.argv[1]), batches(sys.argv[2])):
         print(a[0])
         break
 PY
-)
+	witness changed "$work/first"
+}
+live find_first
+first=$(cat "$work/changed/witness/first")
 echo "# first batch that differs: $first"
 check "at the offset that other means find" test "$(field changed 'r["replicas"]["differences"][0]["offset"]')" = "$first"
 
 # ---- the tables ----
-"$KCHAOS" describe "$project" >"$work/live.out" 2>"$work/live.err"
-check "describe shows the running cluster" is "$?" 0 live
-check "its topic" grep -qE $'^Topic: payments\tTopicId: [A-Za-z0-9_-]{22}\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: .*min.insync.replicas=2' "$work/live.out"
-check "its partitions" test "$(grep -cE $'^\tTopic: payments\tPartition: [0-2]\tLeader: [1-3]\tReplicas: .*\tIsr: [1-3],[1-3],[1-3]\tElr: \tLastKnownElr: ' "$work/live.out")" = 3
-check "its quorum" grep -qE '^LeaderId: +[1-3]$' "$work/live.out"
-check "its nodes" test "$(grep -cE '^ +[1-3] +kafka[1-3] +broker,controller +running .* unfenced .*iB' "$work/live.out")" = 3
-check "one of them is the active controller" test "$(grep -c ' active ' "$work/live.out")" = 1
+describes_cluster() {
+	"$KCHAOS" describe "$project" >"$work/live.out" 2>"$work/live.err"
+	check "describe shows the running cluster" is "$?" 0 live
+	check "its topic" grep -qE $'^Topic: payments\tTopicId: [A-Za-z0-9_-]{22}\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: .*min.insync.replicas=2' "$work/live.out"
+	check "its partitions" test "$(grep -cE $'^\tTopic: payments\tPartition: [0-2]\tLeader: [1-3]\tReplicas: .*\tIsr: [1-3],[1-3],[1-3]\tElr: \tLastKnownElr: ' "$work/live.out")" = 3
+	check "its quorum" grep -qE '^LeaderId: +[1-3]$' "$work/live.out"
+	check "its nodes" test "$(grep -cE '^ +[1-3] +kafka[1-3] +broker,controller +running .* unfenced .*iB' "$work/live.out")" = 3
+	check "one of them is the active controller" test "$(grep -c ' active ' "$work/live.out")" = 1
+}
+
+live describes_cluster
 
 "$KCHAOS" describe "$work/changed" --phase after --json >"$work/after.out" 2>"$work/after.err"
 check "describe shows the run at a phase's begin" is "$?" 0 after
@@ -59,5 +68,5 @@ check "with every replica in sync" \
 d = json.load(open(sys.argv[1]))
 print([len(p["isr"]) for t in d["topics"] if t["name"] == "payments" for p in t["partitions"]], all(n["bytes"] > 0 for n in d["nodes"]))' "$work/after.out")" = "[3, 3, 3] True"
 check "each boundary has its tables" test "$(wc -l <"$work/changed/snapshots.jsonl")" = 4
-"$KCHAOS" down "$project" >/dev/null 2>&1
-check "nothing of it is left" nothing_left
+live "$KCHAOS" down "$project" >/dev/null 2>&1
+live check "nothing of it is left" nothing_left

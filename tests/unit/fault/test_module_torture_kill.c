@@ -15,7 +15,7 @@
 
 static struct torture t;
 
-/* KCHAOS_KILLS and KCHAOS_SEED: for `make test-all`, and to try a moment again. */
+/* KCHAOS_KILLS and KCHAOS_SEED: for `make test-soak`, and to try a moment again. */
 static int64_t number_from(const char *name, int64_t otherwise)
 {
 	const char *text = getenv(name);

@@ -1,0 +1,80 @@
+#!/bin/bash
+# tests/run.sh: how it counts, what it runs side by side, how it chooses the slice, and that the table has every script.
+# shellcheck disable=SC2317 # check calls the functions
+set -uo pipefail
+# shellcheck source=tests/replay/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
+
+# ---- the table ----
+
+list() { tests/run.sh --list "$@"; }
+scripts() { awk '{ print $NF }' | sort -u; }
+# The seconds from start to end: two lanes gain a quarter, as both want the same two cores.
+seconds() { awk '{ sum += $2 == "alone" || /\/hosts\// ? $1 : $1 * 3 / 4 } END { printf "%d", sum }'; }
+
+list all soak >"$work/all"
+find tests/live -name '*.sh' -exec grep -l '^# Covers: \|^check ' {} + | grep -vE '/(user/.*|remake.sh|leave.sh|own_engine.sh)$' |
+	sort >"$work/scripts"
+check "every script of tests/live is run by a target" test -z "$(scripts <"$work/all" | comm -13 - "$work/scripts")"
+check "and says what it covers" test -z "$(xargs grep -L '^# Covers: ' <"$work/scripts")"
+covers_nothing() { xargs sed -n 's/^# Covers: //p' <"$work/scripts" | xargs -n 1 | grep -vF '$' | while read -r path; do
+	compgen -G "$path*" >/dev/null || echo "# there is no $path"
+done | grep .; }
+check "which exists" eval '! covers_nothing'
+shipped=(scenarios/*.yaml)
+check "the soak test runs each shipped scenario five times" \
+	test "$(list soak | grep -c 'TIMES=5 tests/live/scenarios/shipped.sh')" = ${#shipped[@]}
+live_seconds() { list "$1" | grep ' tests/live/' | grep -v REPLAY= | seconds; }
+check "the clusters of make test take at most five minutes" test "$(live_seconds test)" -le 300
+check "those of make test-all at most 70" test "$(live_seconds all)" -le 4200
+
+# ---- the slice ----
+
+slice() { SEED=$1 list slice --changed "${@:2}"; }
+has() { [[ $(slice "${@:2}") == *"$1"* ]]; }
+sum=$(slice 1 | awk '{ sum += $1 } END { print sum }')
+check "a slice takes six to seven minutes" test "$sum" -ge 360 -a "$sum" -le 420
+check "the same seed gives the same slice" test "$(slice 1)" = "$(slice 1)"
+check "another seed gives another slice" test "$(slice 1)" != "$(slice 2)"
+for seed in 1 2 3; do
+	check "seed $seed: a change of the decoder gets its test" has application/captured_clients.sh "$seed" src/capture/decoder.c
+	check "seed $seed: a changed scenario is run" has SCENARIOS=split-brain "$seed" scenarios/split-brain.yaml
+done
+
+# ---- counting, on a table of made-up scripts ----
+
+mkdir -p "$work/top/tests/"{support,live/some}
+cp tests/run.sh "$work/top/tests"
+cp -R tests/support/runner "$work/top/tests/support"
+cd "$work/top" || exit 3
+
+# script NAME NEED COMMANDS
+script() {
+	printf '#!/bin/bash\n%s\n' "$3" >"tests/live/some/$1.sh"
+	chmod +x "tests/live/some/$1.sh"
+	echo "some/$1.sh all 1 $2" >>tests/live/parts.txt
+}
+
+# ends CODE LAST_LINE WHAT
+ends() {
+	LANES=2 tests/run.sh "$3" >"$work/out" 2>&1
+	[ "$? $(tail -n 1 "$work/out")" = "$1 $2" ] || { sed 's/^/# /' "$work/out" && false; }
+}
+
+# counts CODE LAST_LINE COMMANDS
+counts() { script one '' "$3" && ends "$1" "$2" tests/live/some/one.sh; }
+
+check "skips are counted apart" counts 0 "1 passed, 0 failed, 1 skipped" 'echo "ok - a"; echo "ok - b # SKIP why"'
+check "a script without a result fails" counts 1 "0 passed, 1 failed, 0 skipped" true
+check "so does one that skips all" counts 1 "0 passed, 1 failed, 1 skipped" 'echo "ok - b # SKIP why"; exit 77'
+check "and one that breaks off" counts 1 "1 passed, 1 failed, 0 skipped" 'echo "ok - a"; exit 3'
+check "a failure counts, whatever the exit code" counts 1 "0 passed, 1 failed, 0 skipped" 'echo "not ok - a"; echo >>runs'
+check "and is not repeated" test "$(wc -l <runs)" = 1
+check "a script that does not exist is an error" ends 2 "run.sh: there is no script 'none.sh'" none.sh
+
+: >tests/live/parts.txt
+script left '' 'touch left; timeout 60 sh -c "until [ -e right ]; do sleep 0.05; done" && echo "ok - met"'
+script right '' 'touch right; timeout 60 sh -c "until [ -e left ]; do sleep 0.05; done" && echo "ok - met"'
+script timed alone 'sleep 0.3; [ ! -e left ] && [ ! -e right ] && echo "ok - alone"'
+check "parts run side by side, but not beside one that needs the machine" ends 0 "3 passed, 0 failed, 0 skipped" some
+exit $bad

@@ -1,0 +1,89 @@
+"""Which parts a word of the command line stands for."""
+
+import hashlib
+import os
+import subprocess
+from dataclasses import replace
+from pathlib import Path
+
+import parts
+from parts import Part
+
+RECENT_COMMITS = 20
+SOAK_TIMES = 5
+
+
+def git(*arguments: str) -> str:
+    """Nothing outside a clone."""
+    try:
+        return subprocess.run(["git", *arguments], capture_output=True, text=True, check=False).stdout
+    except FileNotFoundError:
+        return ""
+
+
+def digest(text: str) -> int:
+    return int(hashlib.sha256(text.encode()).hexdigest(), 16)
+
+
+def seed_of_sources() -> str:
+    return str(digest(git("rev-parse", "HEAD:src")) % 32768)
+
+
+def recent_changes() -> list[list[str]]:
+    """The files of each of the last commits, the newest first."""
+    log = git("log", f"-{RECENT_COMMITS}", "--no-merges", "--name-only", "--format=%x00")
+    return [commit.split() for commit in log.split("\0")[1:]]
+
+
+def slice_of(rows: list[Part], changes: list[list[str]], seed: str, seconds: int) -> list[Part]:
+    """Three quarters of the time go to parts that cover a change, the newest change first, each script once. The seed
+    chooses among equals and fills the rest, so that no part is left out for good.
+    """
+    slow = sorted((row for row in rows if row.target in ("all", "soak")), key=lambda row: digest(f"{seed} {row}"))
+    covered = {row: tuple(row.covered()) for row in slow}
+    covering = [row for files in changes for row in slow if any(file.startswith(covered[row]) for file in files)]
+    chosen: dict[str, Part] = {}
+    for candidates, limit in ((covering, seconds * 3 // 4), (slow, seconds)):
+        for row in candidates:
+            if row.script not in chosen and sum(part.seconds for part in (row, *chosen.values())) <= limit:
+                chosen[row.script] = row
+    return list(chosen.values())
+
+
+def soaked(row: Part) -> Part:
+    """Scripts that take TIMES repeat their scenario, and each run must pass."""
+    if "${TIMES:-" not in Path(row.script).read_text():
+        return row
+    return replace(row, seconds=row.seconds * SOAK_TIMES, settings=(*row.settings, f"TIMES={SOAK_TIMES}"))
+
+
+def one_script(path: str) -> Part:
+    """It has the needs of its rows, and as much time as all of them."""
+    path = os.path.relpath(path)
+    if not os.access(path, os.X_OK):
+        raise parts.Mistake(f"there is no script '{path}'")
+    rows = [row for row in parts.live() if row.script == path]
+    needs = tuple({need for row in rows for need in row.needs})
+    return Part(path, "replay" if path.startswith("tests/replay/") else "all", sum(row.seconds for row in rows), needs)
+
+
+def named(what: str) -> list[Part]:
+    if what.endswith(".sh"):
+        return [one_script(what)]
+    rows = parts.live()
+
+    def of(*targets: str) -> list[Part]:
+        return [row for row in rows if row.target in targets]
+
+    replay = parts.replay_scripts() + of("replay")
+    sets = {
+        "unit": [parts.UNIT],
+        "replay": replay,
+        "test": [parts.UNIT, *replay, *of("test")],
+        "all": [parts.UNIT, *replay, *of("test", "all")],
+        "soak": [soaked(row) for row in of("soak")],
+    }
+    found = sets.get(what) or [row for row in of("test", "all", "soak") if row.group == what]
+    if not found:
+        raise parts.Mistake(f"there are no tests '{what}'; see tests/run.sh --help")
+    return found

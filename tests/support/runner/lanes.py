@@ -1,0 +1,140 @@
+"""Runs parts, two at a time unless they need the machine alone, and counts their results. Nothing is repeated."""
+
+import os
+import re
+import subprocess
+import tempfile
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from dataclasses import dataclass
+
+from parts import TOP, Part
+
+BUILD = TOP / os.environ.get("BUILD", "build/release")
+LANES = int(os.environ.get("LANES", "2"))
+MAKE_BED = Part("tests/live/hosts/remake.sh", "all", 60)
+REMOVE_BED = Part("tests/live/hosts/leave.sh", "all", 20)
+
+
+@dataclass
+class Outcome:
+    part: Part
+    lines: list[str]
+    counts: Counter[str]
+    seconds: float
+
+
+def environment_of(part: Part) -> dict[str, str]:
+    """Accepted texts name the default image, and some tests call programs at the paths that they have in Apache's."""
+    own = {"BUILD": str(BUILD), "KCHAOS": str(BUILD / "kchaos"), "KEEP_FAILED": str(TOP / "runs" / "failed-tests")}
+    environment = {**os.environ, **own, **part.environment}
+    is_foreign = re.search("confluentinc|bitnami", environment.get("KAFKA_IMAGE", ""))
+    if part.group in ("unit", "replay") or ("apache" in part.needs and is_foreign):
+        environment.pop("KAFKA_IMAGE", None)
+    return environment
+
+
+def count_tap(lines: list[str]) -> Counter[str]:
+    results = (line for line in lines if re.match(r"(not )?ok\b", line))
+    return Counter("failed" if line[0] == "n" else "skipped" if "# SKIP" in line else "passed" for line in results)
+
+
+def count_unit(lines: list[str]) -> Counter[str]:
+    totals = re.findall(r"^unit: (\d+) passed, (\d+) failed", "\n".join(lines), re.MULTILINE)
+    return Counter(passed=int(totals[-1][0]), failed=int(totals[-1][1])) if totals else Counter()
+
+
+def execute(part: Part) -> tuple[int | None, list[str]]:
+    """The exit code is None if it had to be ended. Output goes to a file, which a process left behind cannot block."""
+    with tempfile.TemporaryFile("w+", errors="replace") as log:
+        process = subprocess.Popen(
+            [part.script or BUILD / "unit"], env=environment_of(part), stdin=subprocess.DEVNULL, stdout=log, stderr=log
+        )
+        try:
+            code = process.wait(900 + 5 * part.seconds)
+        except subprocess.TimeoutExpired:
+            code = None
+            process.terminate()
+            process.wait()
+        log.seek(0)
+        return code, log.read().splitlines()
+
+
+def run_part(part: Part) -> Outcome:
+    begin = time.monotonic()
+    code, lines = execute(part)
+    counts = count_tap(lines) if part.script else count_unit(lines)
+    if not part.script:
+        lines = lines[-1:] if code == 0 else [line for line in lines if not line.startswith(("100%", "Running"))][-60:]
+    if not counts["failed"] and (code != 0 or not counts["passed"]):
+        why = "did not end in time" if code is None else f"ended with exit code {code}"
+        lines.append(f"not ok - {part} {'has tested nothing' if code in (0, 77) else why}")
+        counts["failed"] += 1
+    return Outcome(part, lines, counts, time.monotonic() - begin)
+
+
+def run_stage(name: str, stage: list[Part], lanes: int) -> list[Outcome]:
+    if not stage:
+        return []
+    begin = time.monotonic()
+    outcomes = []
+    pool = ThreadPoolExecutor(lanes)
+    try:
+        for future in as_completed([pool.submit(run_part, part) for part in stage]):
+            outcome = future.result()
+            print(f"# {outcome.part}", *outcome.lines, f"# {outcome.part} took {outcome.seconds:.0f} s", sep="\n", flush=True)
+            outcomes.append(outcome)
+    finally:
+        pool.shutdown(cancel_futures=True)
+    print(f"# {name}: {time.monotonic() - begin:.0f} s", flush=True)
+    return outcomes
+
+
+def run_on_hosts(stage: list[Part]) -> list[Outcome]:
+    """The test of the bed makes its own. The others share one, which is removed after Ctrl-C, too."""
+    if not stage:
+        return []
+    in_bed = [part for part in stage if "/test_" in part.script]
+    ordered = [part for part in stage if part not in in_bed] + ([MAKE_BED, *in_bed] if in_bed else [])
+    try:
+        outcomes = run_stage("on several hosts", ordered, 1)
+    finally:
+        last = run_stage("removing the hosts", [REMOVE_BED], 1)
+    return outcomes + last
+
+
+def summarise(outcomes: list[Outcome], seconds: float) -> int:
+    for group in dict.fromkeys(outcome.part.group for outcome in outcomes):
+        times = [outcome.seconds for outcome in outcomes if outcome.part.group == group]
+        print(f"# {group:12} {len(times):3} parts, together {sum(times) / 60:5.1f} min")
+    print(f"# from start to end: {seconds / 60:.1f} min")
+    for outcome in outcomes:
+        if outcome.counts["failed"]:
+            part = outcome.part
+            print("# failed:", f"SEED={os.environ['SEED']}", *part.settings, "tests/run.sh", part.script or "unit")
+    total = sum((outcome.counts for outcome in outcomes), Counter[str]())
+    print(f"{total['passed']} passed, {total['failed']} failed, {total['skipped']} skipped")
+    return 1 if total["failed"] or not total["passed"] else 0
+
+
+def run(chosen: list[Part]) -> int:
+    """The exit code. Side by side the longest parts begin first, so that no lane is idle for long at the end."""
+    begin = time.monotonic()
+
+    def of(*groups: str) -> list[Part]:
+        return [part for part in chosen if part.group in groups]
+
+    def longest_first(stage: list[Part]) -> list[Part]:
+        return sorted(stage, key=lambda part: -part.seconds)
+
+    here = [part for part in chosen if part not in of("unit", "replay", "hosts")]
+    try:
+        outcomes = run_stage("unit tests", of("unit"), 1)
+        outcomes += run_stage("without a cluster", longest_first(of("replay")), LANES)
+        outcomes += run_stage("alone", [part for part in here if part.is_alone], 1)
+        outcomes += run_stage("side by side", longest_first([part for part in here if not part.is_alone]), LANES)
+        outcomes += run_on_hosts(of("hosts"))
+    except KeyboardInterrupt:
+        return 130
+    return summarise(outcomes, time.monotonic() - begin)
