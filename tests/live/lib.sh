@@ -147,6 +147,34 @@ bootstrap_of() {
 print(",".join("127.0.0.1:%d" % n["broker"]["port"] for n in json.load(open(sys.argv[1]))["topology"]["nodes"]))' "$work/$1/run.json"
 }
 
+# cgroup_value CONTAINER V1-FILE V2-FILE : the kernel's own figure
+cgroup_value() {
+	local cgroups v1
+	cgroups=$(cat "/proc/$(docker inspect -f '{{.State.Pid}}' "$1")/cgroup")
+	v1=$(sed -nE "s/^[0-9]+:([a-z]+,)?${2%%.*}(,[a-z]+)?://p" <<<"$cgroups")
+	if [ "$v1" ]; then
+		cat "/sys/fs/cgroup/${2%%.*}$v1/$2"
+	else
+		cut -d ' ' -f 1 "/sys/fs/cgroup$(sed -n 's/^0:://p' <<<"$cgroups")/$3"
+	fi
+}
+
+# start_loops N : busy programs, each in a session of its own like programs of other terminals; they end with the script
+loops=()
+start_loops() {
+	for _ in $(seq "$1"); do
+		# shellcheck disable=SC2016 # for that shell
+		setsid sh -c 'while kill -0 "$1"; do :; done' loop $$ 2>/dev/null &
+		loops+=($!)
+	done
+}
+
+stop_loops() {
+	kill "${loops[@]}"
+	wait "${loops[@]}" 2>/dev/null
+	loops=()
+}
+
 # watchdog_of PID : the process that watches a kchaos
 watchdog_of() { pgrep -P "$1" -x kchaos-watchdog; }
 

@@ -23,15 +23,7 @@ state() { docker inspect -f '{{.State.Status}}' "$(container "$1")"; }
 volume() { docker inspect -f "{{range .Mounts}}{{if eq .Destination \"$data\"}}{{.Source}}{{end}}{{end}}" "$(container "$1")"; }
 free_kib() { df -Pk "$(volume "$1")" | awk 'NR == 2 {print $4}'; }
 
-# cgroup NODE V1-FILE V2-FILE : the kernel's own figure
-cgroup() {
-	local id v1 v2
-	id=$(docker inspect -f '{{.Id}}' "$(container "$1")")
-	v1=/sys/fs/cgroup/${2%%.*}/docker/$id/$2
-	v2=/sys/fs/cgroup/system.slice/docker-$id.scope/$3
-	[ "$2" = cpu.cfs_quota_us ] && [ ! -e "$v1" ] && v1=/sys/fs/cgroup/cpu,cpuacct/docker/$id/$2
-	cat "$v1" 2>/dev/null || cut -d' ' -f1 "$v2"
-}
+cgroup() { cgroup_value "$(container "$1")" "$2" "$3"; }
 cpu_quota() { cgroup "$1" cpu.cfs_quota_us cpu.max; }
 memory_limit() { cgroup "$1" memory.limit_in_bytes memory.max; }
 
