@@ -160,7 +160,7 @@ setup:                                  ## install what is missing: packages, en
 run:                                    ## set up, build, and run the first scenario to a verdict
 	$(call prepare)
 	$(Q)$(MAKE) $(WITH_IMAGE) all
-	$(Q)$(BUILD)/kchaos run scenarios/minority-outage.yaml
+	$(Q)$(BUILD)/kchaos run scenarios/minority-outage.yaml --retry 2
 
 test:                                   ## set up and run unit tests, tests on kept runs, and short tests on real clusters
 	$(call prepare,test)

@@ -46,7 +46,7 @@ jobs:
       - name: Run the scenario
         env:
           SCENARIO: ${{ matrix.scenario }}
-        run: kchaos run "$SCENARIO" -o "runs/$(basename "$SCENARIO" .yaml)"
+        run: kchaos run "$SCENARIO" --retry 2 -o "runs/$(basename "$SCENARIO" .yaml)"
 
       - name: Keep the run directory with its reports
         if: always()

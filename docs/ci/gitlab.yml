@@ -21,7 +21,7 @@ kafka-outages:
     - kchaos-source/compose/host/packages.sh build
     - make -C kchaos-source install -j"$(nproc)" PREFIX="$PWD/kchaos-source/installed"
   script:
-    - kchaos-source/installed/bin/kchaos run "$SCENARIO" -o "runs/$(basename "$SCENARIO" .yaml)"
+    - kchaos-source/installed/bin/kchaos run "$SCENARIO" --retry 2 -o "runs/$(basename "$SCENARIO" .yaml)"
   artifacts:
     when: always
     expire_in: 4 weeks

@@ -104,6 +104,19 @@ static bool reason_interval_is_change(const struct reason_intervals *all, size_t
 	return p->reason != REASON_UNKNOWN && p->reason != REASON_SLOWED;
 }
 
+/* The undecided intervals in a row of which `i` is one. */
+static struct span undecided_span(const struct reason_intervals *all,
+				  const enum kind *kinds, size_t i)
+{
+	size_t first = i, last = i;
+
+	while (first > 0 && kinds[first - 1] != KIND_DECIDED)
+		first--;
+	while (last + 1 < all->len && kinds[last + 1] != KIND_DECIDED)
+		last++;
+	return (struct span){all->at[first].from_ns, all->at[last].to_ns};
+}
+
 void decide_open_intervals(const struct reason_ctx *reason_ctx,
 			   const struct state_history *c,
 			   struct reason_intervals *reason_intervals)
@@ -126,6 +139,8 @@ void decide_open_intervals(const struct reason_ctx *reason_ctx,
 				(struct moment){.ctx = reason_ctx,
 						.history = c,
 						.errors = &mixes[kinds[i]].sum,
+						.open = undecided_span(reason_intervals,
+								       kinds, i),
 						.is_after_change = kinds[i] ==
 								   KIND_AGAIN});
 	free(kinds);

@@ -2,6 +2,7 @@
  * first. */
 #include "analyse/evidence.h"
 
+#include "analyse/machine.h"
 #include "base/mem.h"
 #include "model/kafka_error.h"
 
@@ -221,6 +222,16 @@ static struct message evidence_bootstrap_down(const struct evidence_writer *w,
 		       evidence_seen_end(w, x));
 }
 
+static struct message evidence_busy_machine(const struct evidence_writer *w,
+					    struct span s)
+{
+	struct machine_load load = machine_load_in(w->reason_ctx->f, s.from_ns, s.to_ns);
+
+	return MESSAGE(MACHINE_BUSY, message_textf("%.0f", 100 * load.others_share),
+		       evidence_time(w, s.from_ns), evidence_time(w, s.to_ns),
+		       message_duration(load.waited_ns));
+}
+
 /* Requests of one client follow each other: what is due while the previous one hangs is never sent. */
 struct message error_meaning(const struct workload_plan *w, int code)
 {
@@ -287,6 +298,9 @@ static void evidence_append_interval(const struct evidence_writer *w,
 		break;
 	case REASON_CONTROLLER_NOT_REACHED: evidence_append_controller(w, p); break;
 	case REASON_APPLICATION: evidence_append_application(w, p); break;
+	case REASON_BUSY_MACHINE:
+		evidence_append(w, evidence_busy_machine(w, p->open));
+		break;
 	case REASON_CLIENT_ARTEFACT: evidence_append_client(w, p); break;
 	case REASON_ANSWERS_LATE:
 	case REASON_UNKNOWN: evidence_append_not_found(w, p); break;
@@ -303,26 +317,6 @@ static void evidence_append_interval(const struct evidence_writer *w,
 	case REASON_STALE_METADATA: evidence_append_state(w, p); break;
 	case REASON_COUNT: break;
 	}
-}
-
-/* A machine that was busy explains what no state of the cluster does. */
-#define BUSY_SHARE 0.5
-
-static void evidence_append_busy(const struct evidence_writer *w)
-{
-	const struct findings *f = w->reason_ctx->f;
-	int64_t at_ns = window_start_ns(w->c->window);
-
-	if (w->out->reason != REASON_ANSWERS_LATE &&
-	    w->out->reason != REASON_CLIENT_ARTEFACT && w->out->reason != REASON_UNKNOWN)
-		return;
-	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
-		if (f->phases[i].begun && f->phases[i].begin_ns <= at_ns &&
-		    f->phases[i].end_ns > at_ns && f->phases[i].contended >= BUSY_SHARE)
-			evidence_append(
-				w, MESSAGE(MACHINE_BUSY,
-					   message_textf("%.0f",
-							 100 * f->phases[i].contended)));
 }
 
 /* The window's reason first, the others in the order of the table. */
@@ -342,6 +336,5 @@ void write_evidence(const struct reason_ctx *reason_ctx, const struct state_hist
 		if (p)
 			evidence_append_interval(&w, p);
 	}
-	evidence_append_busy(&w);
 	evidence_append_errors(&w);
 }

@@ -457,6 +457,7 @@ struct findings {
 	size_t n_stale_controllers;
 	const char *
 		overloaded; /* what was observed, if the run ended because its load was not served; else NULL */
+	int64_t overloaded_ns; /* when that was found */
 	bool observed; /* the observer has recorded something, so missing events have a meaning */
 	struct topic_finding *topics; /* as the plan's */
 	/* of all topics of the cluster */

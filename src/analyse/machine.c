@@ -6,6 +6,10 @@
 /* Other programs matter from this share of the used time on, and from this many CPUs on. Docker's own daemons are among them. */
 #define OTHERS_SHARE (1.0 / 3)
 #define OTHERS_CPUS  0.5
+/* The run is delayed if one of its threads waits for a CPU this much of the time. */
+#define DELAYED_SHARE 0.1
+/* A request passes several threads, and only the longest wait of one is recorded. */
+enum { DELAY_PER_WAIT = 3 };
 /* A delay shows a little before and after its cause, and samples are not exact. */
 #define MARGIN_NS NS_PER_S
 
@@ -62,23 +66,9 @@ static void cpu_rates_limit_after_command(const struct findings *f, int64_t to_n
 	}
 }
 
-struct machine_load machine_load_in(const struct findings *f, int64_t from_ns,
-				    int64_t to_ns)
-{
-	struct cpu_rates r = cpu_rates_in(&f->instrument, from_ns - MARGIN_NS,
-					  to_ns + MARGIN_NS);
-	bool is_scarce = r.pressure >= SCARCE_PRESSURE ||
-			 r.idle < SCARCE_IDLE * (r.used + r.idle);
-
-	cpu_rates_limit_after_command(f, to_ns, &r);
-	if (r.used <= 0)
-		return (struct machine_load){0};
-	return (struct machine_load){.is_busy = is_scarce && r.others >= OTHERS_CPUS &&
-						r.others >= OTHERS_SHARE * r.used,
-				     .others_share = r.others / r.used};
-}
-
-int64_t machine_stalled_ns(const struct findings *f, int64_t from_ns, int64_t to_ns)
+/* How long kchaos itself stood still in this time: the sum of the longest delay of each second. */
+static int64_t machine_stalled_ns(const struct findings *f, int64_t from_ns,
+				  int64_t to_ns)
 {
 	const struct timeline *t = &f->run->timeline;
 	int64_t ns = 0;
@@ -91,4 +81,57 @@ int64_t machine_stalled_ns(const struct findings *f, int64_t from_ns, int64_t to
 			ns += ev->late_ns;
 	}
 	return ns;
+}
+
+/* When a thread waited between two samples is unknown, so the wait counts as far as it fits into the time. */
+static int64_t machine_thread_wait_ns(const struct instrument_finding *m, int64_t from_ns,
+				      int64_t to_ns)
+{
+	int64_t ns = 0;
+
+	for (size_t i = 1; i < m->n_cpu && m->cpu[i - 1]->at_ns < to_ns; i++) {
+		const struct event *first = m->cpu[i - 1], *last = m->cpu[i];
+		int64_t shared = (last->at_ns < to_ns ? last->at_ns : to_ns) -
+				 (first->at_ns > from_ns ? first->at_ns : from_ns);
+
+		if (shared > 0 && last->thread_wait_ns > 0)
+			ns += last->thread_wait_ns < shared ? last->thread_wait_ns
+							    : shared;
+	}
+	return ns;
+}
+
+static int64_t machine_waited_ns(const struct findings *f, int64_t from_ns, int64_t to_ns)
+{
+	int64_t threads = machine_thread_wait_ns(&f->instrument, from_ns, to_ns);
+	int64_t stalled = machine_stalled_ns(f, from_ns, to_ns);
+
+	stalled = stalled < to_ns - from_ns ? stalled : to_ns - from_ns;
+	return threads > stalled ? threads : stalled;
+}
+
+static bool others_made_cpus_scarce(struct cpu_rates r)
+{
+	return (r.pressure >= SCARCE_PRESSURE ||
+		r.idle < SCARCE_IDLE * (r.used + r.idle)) &&
+	       r.others >= OTHERS_CPUS && r.others >= OTHERS_SHARE * r.used;
+}
+
+struct machine_load machine_load_in(const struct findings *f, int64_t from_ns,
+				    int64_t to_ns)
+{
+	struct cpu_rates r = cpu_rates_in(&f->instrument, from_ns - MARGIN_NS,
+					  to_ns + MARGIN_NS);
+	struct machine_load load = {0};
+
+	cpu_rates_limit_after_command(f, to_ns, &r);
+	if (r.used <= 0 || !others_made_cpus_scarce(r))
+		return load;
+	load.others_share = r.others / r.used;
+	load.waited_ns = machine_waited_ns(f, from_ns, to_ns);
+	load.is_busy = load.waited_ns > 0 &&
+		       (double)load.waited_ns >=
+			       DELAYED_SHARE * (double)(to_ns - from_ns);
+	load.explains_ns = load.is_busy ? DELAY_PER_WAIT * load.waited_ns : 0;
+	return load;
 }

@@ -1,5 +1,5 @@
 /*
- * machine.h - was the machine busy with other programs at a time of the run?
+ * machine.h - did other programs delay the run at a given time, and by how much?
  *
  * The run's own load and faults can use all CPUs, too. That is part of the experiment, and does not count.
  * Threads: const. Fails: never.
@@ -10,15 +10,16 @@
 #include "analyse/findings.h"
 
 struct machine_load {
-	/* false also if it was not recorded */
+	/* Other programs made CPUs scarce, and the run had to wait for them. False also if it was not recorded. */
 	bool is_busy;
 	/* of other programs, as a share of the CPU time that was used */
 	double others_share;
+	/* how long a thread of the run was seen to wait for a CPU in this time */
+	int64_t waited_ns;
+	/* the longest delay that this explains; 0 unless is_busy */
+	int64_t explains_ns;
 };
 struct machine_load machine_load_in(const struct findings *f, int64_t from_ns,
 				    int64_t to_ns);
-
-/* How long kchaos itself stood still in this time: the sum of the longest delay of each second. */
-int64_t machine_stalled_ns(const struct findings *f, int64_t from_ns, int64_t to_ns);
 
 #endif

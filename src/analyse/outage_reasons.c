@@ -173,6 +173,7 @@ void reason_interval_decide(struct reason_interval *p, struct moment m)
 	p->reason = reason_at(&m);
 	p->seen = m.seen;
 	p->is_by_errors = m.is_by_errors;
+	p->open = m.open;
 }
 
 /* The caller releases c->seen, into which the intervals point. */

@@ -93,6 +93,7 @@ struct reason_interval {
 	/* as in struct moment */
 	const struct observation *seen;
 	bool is_by_errors;
+	struct span open;
 };
 
 struct reason_intervals {
@@ -132,6 +133,8 @@ struct moment {
 	const struct state_interval *state;
 	/* NULL: not counted yet; the rules that need them do not hold */
 	const struct error_mix *errors;
+	/* with `errors`: the time around the moment that had no reason without them */
+	struct span open;
 	/* the outage had another reason before, or the leader has changed */
 	bool is_after_change;
 	/* Results of reason_at(): the observation that the reason rests on (NULL: the state), or the errors. */

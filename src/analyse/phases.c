@@ -61,8 +61,10 @@ void find_phases(struct findings *f)
 		if (ev->kind == EVENT_PHASE && ev->phase >= 0 && ev->phase < (int)n)
 			note_phase(f, ev);
 		if (ev->kind == EVENT_RUN && ev->text &&
-		    str_starts(ev->text, OVERLOAD_MARK))
+		    str_starts(ev->text, OVERLOAD_MARK)) {
 			f->overloaded = ev->text + strlen(OVERLOAD_MARK);
+			f->overloaded_ns = ev->at_ns;
+		}
 	}
 	for (size_t i = 0; i < n; i++)
 		if (f->phases[i].begun && !f->phases[i].ended)

@@ -66,6 +66,9 @@
 	  "a new client knew only brokers that were down", "новый клиент знал только брокеры, которые не работали") \
 	X(APPLICATION, "application error", "ошибка приложения", \
 	  "the application responded, but not as expected", "приложение отвечало, но не так, как ожидалось") \
+	X(BUSY_MACHINE, "busy machine", "машина занята", \
+	  "other programs used the CPUs, and the nodes or the clients had to wait for them", \
+	  "процессоры были заняты другими программами, и узлам или клиентам приходилось ждать") \
 	X(CLIENT_ARTEFACT, "client artefact", "задержка на стороне клиента", \
 	  "the cluster was available again; the rest is the time the client needed to detect this, reconnect and retry", \
 	  "кластер уже работал; остальное — время, за которое клиент заметил это, соединился и повторил запрос") \

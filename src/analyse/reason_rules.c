@@ -4,6 +4,7 @@
  */
 #include "analyse/outage_reasons.h"
 
+#include "analyse/machine.h"
 #include "base/mem.h"
 
 /* Brokers learn of a change one after the other, and are queried one after the other. An outdated view that lasts
@@ -379,6 +380,14 @@ static bool shows_application_error(struct moment *m)
 	return m->errors && m->errors->reason == REASON_APPLICATION;
 }
 
+/* All of the time without another reason, or nothing of it: a timeout does not become shorter on a quiet machine. */
+static bool shows_busy_machine(struct moment *m)
+{
+	return m->errors &&
+	       machine_load_in(m->ctx->f, m->open.from_ns, m->open.to_ns).explains_ns >=
+		       m->open.to_ns - m->open.from_ns;
+}
+
 static bool waits_for_response(struct moment *m)
 {
 	return m->state && was_observed(m, SEEN_SLOW_RESPONSE, is_own_write_at_leader);
@@ -456,6 +465,9 @@ static const struct reason_rule {
 	 "a controller was active, and requests for it timed out or waited after an election, another reason or a partition; or they got NOT_CONTROLLER"},
 	{REASON_APPLICATION, SIDE_OF_CLIENT, shows_application_error,
 	 "the application responded with an unexpected status, exit code or text"},
+	{REASON_BUSY_MACHINE, SIDE_UNKNOWN, shows_busy_machine,
+	 "CPUs were scarce, other programs took a third of the CPU time in use, and a thread of the run waited for a CPU "
+	 "for a third of the time that has none of the reasons above"},
 	{REASON_CLIENT_ARTEFACT, SIDE_OF_CLIENT, shows_client_delay,
 	 "all nodes that the request needs responded and the leader held no write of the client; before that, there was "
 	 "another reason or a new leader, or the errors were the client's own"},

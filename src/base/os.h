@@ -9,6 +9,7 @@
 #define BASE_OS_H
 
 #include "base/base.h"
+#include "base/lists.h"
 
 #include <pthread.h>
 #include <signal.h>
@@ -69,6 +70,11 @@ bool os_cpu_time(int64_t *out_used_ns, int64_t *out_idle_ns);
 
 /* CPU time of a container since it started, by its control group. -1: the group is not visible from here. */
 int64_t os_container_cpu_ns(const char *id);
+
+/* Calls `fn` for each thread of this process and of the containers `ids`, with the time so far in which it could run but
+ * had no CPU. Threads that are not visible from here are left out. */
+typedef void os_thread_fn(void *arg, pid_t thread, int64_t waited_ns);
+void os_each_thread_wait(const struct text_list *ids, os_thread_fn *fn, void *arg);
 
 /* Do containers run on this machine's kernel, at addresses that are reached from here? Else in a virtual machine. */
 bool os_has_containers(void);

@@ -197,6 +197,65 @@ int64_t os_container_cpu_ns(const char *id)
 	return ns;
 }
 
+/* The next process or thread of a folder of /proc; 0: there is no more. */
+static pid_t proc_next_id(DIR *dir)
+{
+	const struct dirent *entry;
+	long id = 0;
+
+	/* NOLINTNEXTLINE(concurrency-mt-unsafe): no other thread has this stream */
+	while (dir && id <= 0 && (entry = readdir(dir)))
+		id = strtol(entry->d_name, NULL, 10);
+	return id > 0 ? (pid_t)id : 0;
+}
+
+/* Whatever the driver and the parent, the name of a container's control group has its id. */
+static bool process_is_in_containers(pid_t pid, const struct text_list *ids)
+{
+	char path[64], groups[4096];
+
+	(void)snprintf(path, sizeof(path), "/proc/%d/cgroup", (int)pid);
+	(void)read_small_file(path, groups, sizeof(groups));
+	for (size_t i = 0; i < ids->len; i++)
+		if (strstr(groups, ids->items[i]))
+			return true;
+	return false;
+}
+
+/* schedstat: ns on a CPU, ns in a run queue, number of time slices. */
+static void process_each_thread_wait(pid_t pid, os_thread_fn *fn, void *arg)
+{
+	char path[64];
+	DIR *threads;
+	pid_t id;
+
+	(void)snprintf(path, sizeof(path), "/proc/%d/task", (int)pid);
+	threads = opendir(path);
+	while ((id = proc_next_id(threads))) {
+		const char *second;
+
+		(void)snprintf(path, sizeof(path), "/proc/%d/task/%d/schedstat", (int)pid,
+			       (int)id);
+		second = strchr(SMALL_FILE_TEXT(path), ' ');
+		if (second)
+			fn(arg, id, strtoll(second, NULL, 10));
+	}
+	if (threads)
+		(void)closedir(threads); /* read only */
+}
+
+void os_each_thread_wait(const struct text_list *ids, os_thread_fn *fn, void *arg)
+{
+	DIR *all = opendir("/proc");
+	pid_t pid;
+
+	while ((pid = proc_next_id(all)))
+		if (pid == getpid() || process_is_in_containers(pid, ids))
+			process_each_thread_wait(pid, fn, arg);
+	if (all)
+		(void)closedir(all); /* read only */
+}
+
 enum { PROCESS_INFO_MAX = 4 * 1024 * 1024 };
 
 char *os_process_info(pid_t pid, const char *name)

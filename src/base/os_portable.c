@@ -204,6 +204,11 @@ int64_t os_container_cpu_ns(UNUSED const char *id)
 	return -1;
 }
 
+void os_each_thread_wait(UNUSED const struct text_list *ids, UNUSED os_thread_fn *fn,
+			 UNUSED void *arg)
+{
+}
+
 char *os_process_info(UNUSED pid_t pid, UNUSED const char *name)
 {
 	return xstrdup("");

@@ -54,8 +54,8 @@ static int cmd_analyse_print(const struct loaded_run *run,
 	return 0;
 }
 
-static int cmd_analyse_write_reports(const struct loaded_run *run,
-				     const struct verdict_opts *opts, struct err *e)
+int verdict_of_loaded_run(const struct loaded_run *run, const struct verdict_opts *opts,
+			  struct err *e)
 {
 	struct strbuf files = STRBUF_INIT;
 	int rc = format_files(run, &files, e);
@@ -76,7 +76,7 @@ int verdict_of_run(const char *dir, const struct verdict_opts *opts, struct err 
 
 	if (loaded_run_open(&run, dir, opts->strict, e) < 0)
 		return -1;
-	rc = cmd_analyse_write_reports(&run, opts, e);
+	rc = verdict_of_loaded_run(&run, opts, e);
 	loaded_run_close(&run);
 	return rc;
 }

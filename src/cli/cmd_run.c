@@ -10,6 +10,7 @@
 #include "cli/open.h"
 #include "cli/project.h"
 #include "cli/replace_option.h"
+#include "cli/retry.h"
 #include "cli/verdict.h"
 #include "record/writer.h"
 #include "run/run.h"
@@ -61,13 +62,26 @@ static struct watchdog *start_watchdog(void)
 	return w;
 }
 
-/* `watchdog` is ended. */
-static int cmd_run_execute(const struct cli *cli, struct opened *o, const char *dir,
-			   struct watchdog *watchdog, struct err *e)
+/* What the attempts of one command share. */
+struct attempts {
+	struct watchdog *watchdog;
+	/* `dir` and `seed` are those of the first attempt */
+	char *dir;
+	uint64_t seed;
+	int repeats, most_repeats;
+	bool was_signalled;
+};
+
+static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attempts *a,
+			   struct err *e)
 {
 	bool json = cli->count[OPTION_JSON] > 0, quiet = cli->count[OPTION_QUIET] > 0;
-	struct run_opts opts = {
-		.dir = dir, .keep = cli->count[OPTION_KEEP] > 0, .watchdog = watchdog};
+	const char *dir = a->dir;
+	struct run_opts opts = {.dir = dir,
+				.keep = cli->count[OPTION_KEEP] > 0,
+				.watchdog = a->watchdog,
+				.repeats = a->repeats,
+				.out_signalled = &a->was_signalled};
 	struct live live;
 	bool recorded = false;
 	int rc;
@@ -75,7 +89,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, const char *
 	live_begin(&live, o->plan.name, quiet, json);
 	opts.watch = live_watch(&live);
 	rc = run_scenario(&o->plan, o->cluster, &opts, &recorded, e);
-	watchdog_end(watchdog);
+	watchdog_forget(a->watchdog);
 	live_end(&live);
 	if (rc < 0 && recorded) {
 		struct err ignored = {0};
@@ -141,42 +155,64 @@ static void cmd_run_forget_hosts(const struct opened *o, bool was_noted)
 		hosts_forget(t->project);
 }
 
+static int cmd_run_prepare(const struct cli *cli, struct plan *plan, struct attempts *a,
+			   struct err *e)
+{
+	if (a->repeats == 0) {
+		if (apply_seed(cli, plan, e) < 0)
+			return -1;
+		a->seed = plan->seed;
+		a->dir = cli->value[OPTION_OUT] ? xstrdup(cli->value[OPTION_OUT])
+						: fresh_dir(plan->name);
+	}
+	plan->seed = a->seed;
+	return record_make_dir(a->dir, e);
+}
+
+/* Each attempt reads the files again: a run changes its plan, and needs a project and ports of its own. */
+static int cmd_run_attempt(const struct cli *cli, struct attempts *a, struct err *e)
+{
+	struct opened o;
+	bool was_noted = false;
+	int rc = cmd_run_open(cli, &o, e);
+
+	if (rc == 0)
+		rc = cmd_run_prepare(cli, &o.plan, a, e);
+	if (rc == 0) {
+		if (!cli->count[OPTION_QUIET] && !cli->count[OPTION_JSON])
+			announce(&o, a->dir);
+		was_noted = hosts_are_noted(cluster_topology(o.cluster)->project);
+		rc = cmd_run_save_hosts(&o, e);
+	}
+	if (rc == 0) {
+		rc = cmd_run_execute(cli, &o, a, e);
+		cmd_run_forget_hosts(&o, was_noted);
+	}
+	opened_release(&o);
+	return rc;
+}
+
 int command_run(const struct cli *cli, struct err *e)
 {
-	struct watchdog *watchdog = start_watchdog();
-	struct opened o;
 	struct verdict_opts how = {.strict = cli->count[OPTION_STRICT] > 0,
 				   .stream = cli->count[OPTION_JSON] > 0,
 				   .quiet = cli->count[OPTION_QUIET] > 0,
 				   .brief = cli->count[OPTION_VERBOSE] == 0};
-	char *dir = NULL;
-	bool was_noted;
-	int rc = cmd_run_open(cli, &o, e);
+	struct attempts a = {0};
+	bool again = true;
+	int rc = 0;
 
-	if (rc == 0)
-		rc = apply_seed(cli, &o.plan, e);
-	if (rc == 0) {
-		dir = cli->value[OPTION_OUT] ? xstrdup(cli->value[OPTION_OUT])
-					     : fresh_dir(o.plan.name);
-		rc = record_make_dir(dir, e);
+	if (retry_of_option(cli, &a.most_repeats, e) < 0)
+		return -1;
+	a.watchdog = start_watchdog();
+	for (; rc == 0 && again; a.repeats++) {
+		rc = cmd_run_attempt(cli, &a, e);
+		if (rc == 0)
+			rc = retry_or_verdict(a.dir, &how,
+					      a.was_signalled ? 0 : a.most_repeats,
+					      &again, e);
 	}
-	if (rc == 0) {
-		if (!how.quiet && !how.stream)
-			announce(&o, dir);
-		was_noted = hosts_are_noted(cluster_topology(o.cluster)->project);
-		rc = cmd_run_save_hosts(&o, e);
-		if (rc == 0) {
-			rc = cmd_run_execute(cli, &o, dir, watchdog, e);
-			cmd_run_forget_hosts(&o, was_noted);
-		} else {
-			watchdog_end(watchdog);
-		}
-	} else {
-		watchdog_end(watchdog);
-	}
-	if (rc == 0)
-		rc = verdict_of_run(dir, &how, e);
-	opened_release(&o);
-	free(dir);
+	watchdog_end(a.watchdog);
+	free(a.dir);
 	return rc;
 }

@@ -8,14 +8,14 @@ const struct command commands[] = {
 	 1,
 	 OPT(JSON) | OPT(KEEP) | OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) |
 		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) |
-		 OPT(HOSTS) | OPT(CAPTURE) | OPT(NODES),
+		 OPT(HOSTS) | OPT(CAPTURE) | OPT(NODES) | OPT(RETRY),
 	 command_run},
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
 	 "find out whether an application loses or doubles records when Kafka fails", 0,
 	 SIZE_MAX,
 	 OPT(URL) | OPT(BODY) | OPT(ARRIVES) | OPT(JSON) | OPT(KEEP) | OPT(STRICT) |
 		 OPT(OUT) | OPT(SEED) | OPT(PROJECT) | OPT(COMPOSE) | OPT(IMAGE) |
-		 OPT(CLIENT_CONFIG),
+		 OPT(CLIENT_CONFIG) | OPT(RETRY),
 	 command_check},
 	{"init", "[DIR]",
 	 "create a scenario from a template, and a Compose file if there is none", 0, 1,

@@ -25,6 +25,8 @@
 	X(KEEP, "keep", 0, NULL, "keep the cluster running after the run")            \
 	X(STRICT, "strict", 0, NULL,                                                  \
 	  "inconclusive if a value is closer to its limit than its error bar")        \
+	X(RETRY, "retry", 0, "N",                                                     \
+	  "repeat, at most N times, a run that a busy machine made inconclusive")     \
 	X(OUT, "out", 'o', "PATH",                                                    \
 	  "output path: of the run directory (default runs/NAME-TIME) or the report") \
 	X(SEED, "seed", 0, "N",                                                       \

@@ -16,4 +16,9 @@ struct verdict_opts {
  * -1 with an error. */
 int verdict_of_run(const char *dir, const struct verdict_opts *opts, struct err *e);
 
+/* The same of a run that is open; `opts->strict` is not used. */
+struct loaded_run;
+int verdict_of_loaded_run(const struct loaded_run *run, const struct verdict_opts *opts,
+			  struct err *e);
+
 #endif

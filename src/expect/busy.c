@@ -102,17 +102,18 @@ static struct span window_middles(const struct window *w)
 	return (struct span){window_start_ns(w), window_end_ns(w)};
 }
 
-/* The time with reasons that say only that a node or the client took long. */
-static int64_t window_slow_reasons_ns(const struct window *w)
+/* The time in which the cluster was seen at work that takes longer without a CPU. */
+static int64_t window_catching_up_ns(const struct window *w)
 {
-	static const enum reason slow[] = {
-		REASON_REPLICA_RETURNING, REASON_REPLICA_BACKOFF, REASON_STALE_METADATA,
-		REASON_CLIENT_ARTEFACT,   REASON_ANSWERS_LATE,    REASON_UNKNOWN};
-	int64_t ns = 0;
+	return w->why.ns[REASON_REPLICA_RETURNING] + w->why.ns[REASON_REPLICA_BACKOFF] +
+	       w->why.ns[REASON_STALE_METADATA];
+}
 
-	for (size_t i = 0; i < ARRAY_LEN(slow); i++)
-		ns += w->why.ns[slow[i]];
-	return ns;
+/* The time of which the rules have found that the machine does not explain it. */
+static int64_t window_not_busy_ns(const struct window *w)
+{
+	return w->why.ns[REASON_CLIENT_ARTEFACT] + w->why.ns[REASON_ANSWERS_LATE] +
+	       w->why.ns[REASON_UNKNOWN];
 }
 
 /* The longest time for which a node ran, but did not respond: it was starting. */
@@ -140,16 +141,21 @@ static bool window_passed_by_itself(const struct findings *f, const struct windo
 	       w->why.ns[REASON_BROKER_EXITED] == 0;
 }
 
-/* The time of a part of an outage that no slowness explains. */
+/* The time of a part of an outage that the machine does not explain. It explains the time with its own reason, and a
+ * slow handover, start or catching up, as far as the run waited for a CPU. */
 static int64_t window_unexplained_ns(const struct findings *f, const struct window *w,
 				     struct span part)
 {
+	int64_t most = machine_load_in(f, part.from_ns, part.to_ns).explains_ns;
+	int64_t busy = w->why.ns[REASON_BUSY_MACHINE];
+	int64_t slow = window_passed_by_itself(f, w)
+			       ? busy_span_ns(window_middles(w)) - window_not_busy_ns(w)
+			       : busy + window_catching_up_ns(w) +
+					 node_starting_ns(f, part);
 	int64_t ns;
 
-	if (window_passed_by_itself(f, w))
-		return 0;
-	ns = busy_span_ns(part) - window_slow_reasons_ns(w) - node_starting_ns(f, part) -
-	     machine_stalled_ns(f, part.from_ns, part.to_ns);
+	most = most > busy ? most : busy;
+	ns = busy_span_ns(part) - (slow < most ? slow : most);
 	return ns > 0 ? ns : 0;
 }
 
@@ -207,10 +213,7 @@ static int64_t window_certain_ns(const struct evaluation *j, const struct window
 {
 	struct span part = window_in_scope(j, w);
 
-	if (busy_span_ns(part) == 0 ||
-	    !machine_load_in(j->f, part.from_ns, part.to_ns).is_busy)
-		return busy_span_ns(part);
-	return window_unexplained_ns(j->f, w, part);
+	return busy_span_ns(part) ? window_unexplained_ns(j->f, w, part) : 0;
 }
 
 struct certain_outages {
@@ -245,12 +248,17 @@ struct caveat *busy_outage_caveat(const struct evaluation *j, const struct targe
 	struct longest l = findings_longest(t->finding, evaluation_partition(j),
 					    j->from_ns, j->to_ns);
 	struct span part;
+	struct machine_load load;
 
 	if (until || !l.window ||
 	    certain_outages_of(j, t->finding, 0).longest_ns > limit_ns)
 		return until;
 	part = window_in_scope(j, l.window);
-	return busy_caveat(j, part.from_ns, part.to_ns);
+	load = machine_load_in(j->f, part.from_ns, part.to_ns);
+	/* The machine's part of a long outage may be too short to show in all of it. */
+	load.is_busy |= l.window->why.ns[REASON_BUSY_MACHINE] > 0 &&
+			load.others_share > 0;
+	return load.is_busy ? caveat_new(CODE_MACHINE_BUSY, busy_message(load)) : NULL;
 }
 
 /* ---- late records ---- */
@@ -390,6 +398,7 @@ struct caveat *busy_deadline_caveat(const struct evaluation *j, const struct dea
 				    int64_t since_ns, const struct state_needs *needs)
 {
 	struct caveat *until = busy_until_caveat(j, j->from_ns);
+	int64_t end_ns = since_ns == NEVER ? j->to_ns : since_ns;
 
 	if (until || deadline_is_before_timer(j, d, needs->timer))
 		return until;
@@ -397,7 +406,10 @@ struct caveat *busy_deadline_caveat(const struct evaluation *j, const struct dea
 	    (!needs->role ||
 	     evaluation_nodes_down(j, needs->role, j->to_ns) > needs->may_be_down))
 		return NULL;
-	return busy_caveat(j, d->base_ns, since_ns == NEVER ? j->to_ns : since_ns);
+	if (d->given && end_ns - d->base_ns - d->within_ns >
+				machine_load_in(j->f, d->base_ns, end_ns).explains_ns)
+		return NULL;
+	return busy_caveat(j, d->base_ns, end_ns);
 }
 
 /* Each of them came back without help, and the limit leaves time for the session of a killed node. */
@@ -411,12 +423,13 @@ struct caveat *busy_partitions_caveat(const struct evaluation *j,
 		return NULL;
 	for (size_t i = 0; i < all->len; i++) {
 		struct span out = {all->at[i].from_ns, all->at[i].to_ns};
+		int64_t excess_ns = busy_span_ns(span_cut(out, j->from_ns, j->to_ns)) -
+				    within_ns;
 
-		if (all->at[i].state != state ||
-		    busy_span_ns(span_cut(out, j->from_ns, j->to_ns)) <= within_ns)
+		if (all->at[i].state != state || excess_ns <= 0)
 			continue;
 		load = machine_load_in(j->f, out.from_ns, out.to_ns);
-		if (!load.is_busy || out.to_ns >= j->f->end_ns ||
+		if (excess_ns > load.explains_ns || out.to_ns >= j->f->end_ns ||
 		    fault_ends_in(j->f, out) || node_starting_ns(j->f, out) > 0)
 			return NULL;
 	}

@@ -2,6 +2,7 @@
 
 #include "analyse/application.h"
 #include "analyse/arrivals.h"
+#include "analyse/machine.h"
 #include "analyse/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -330,18 +331,26 @@ static struct caveat *arrivals_caveat(const struct findings *f)
 	return NULL;
 }
 
-/* A run does not pass without its faults and its ids, also if no expectation is about them. The expectations get the
- * reason, because the reports for CI consist of them. */
-static void require_actions(struct verdicts *v, const struct findings *f)
+/* An action without effect, or ids that could not be followed. */
+static struct caveat *experiment_caveat(const struct findings *f)
 {
 	struct evaluation all = {.f = f, .plan = &f->run->header.plan};
 	struct caveat *caveat = NULL;
 
-	if (f->overloaded || verdicts_count(v, VERDICT_PASS) < v->len)
-		return;
 	for (size_t i = 0; i < all.plan->n_phases && !caveat; i++)
 		caveat = evaluation_actions_caveat(&all, i);
-	caveat = caveat ? caveat : arrivals_caveat(f);
+	return caveat ? caveat : arrivals_caveat(f);
+}
+
+/* A run does not pass without its faults and its ids, also if no expectation is about them. The expectations get the
+ * reason, because the reports for CI consist of them. */
+static void require_actions(struct verdicts *v, const struct findings *f)
+{
+	struct caveat *caveat;
+
+	if (f->overloaded || verdicts_count(v, VERDICT_PASS) < v->len)
+		return;
+	caveat = experiment_caveat(f);
 	for (size_t i = 0; caveat && i < v->len; i++) {
 		struct expect_result *j = &v->expect_result[i];
 
@@ -375,6 +384,65 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 				message_number(
 					(uint64_t)f->run->header.replacement.nodes)));
 	sentence_add_left_out(&v->sentence, f);
+	if (f->run->header.repeats > 0)
+		message_append(
+			&v->sentence, "; ",
+			MESSAGE(ATTEMPT,
+				message_number((uint64_t)f->run->header.repeats + 1)));
+}
+
+/* ---- whose fault ---- */
+
+/* Of a run that ended in its warm-up, the last so many seconds are looked at. */
+#define WARMUP_END_NS (10 * NS_PER_S)
+
+static bool machine_was_busy_in_phase(const struct findings *f, int phase)
+{
+	return machine_load_in(f, phase < 0 ? f->begin_ns : f->phases[phase].begin_ns,
+			       phase < 0 ? f->end_ns : f->phases[phase].end_ns)
+		.is_busy;
+}
+
+/* Where the load was not served before the first action: in a phase, or in the warm-up. */
+static bool machine_caused_overload(const struct verdicts *v, const struct findings *f)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (int i = 0; i < (int)plan->n_phases && f->phases[i].begun; i++)
+		if (verdicts_unserved(v, i))
+			return machine_was_busy_in_phase(f, i);
+	return f->overloaded &&
+	       machine_load_in(f, f->overloaded_ns - WARMUP_END_NS, f->overloaded_ns)
+		       .is_busy;
+}
+
+static bool machine_caused(const struct verdicts *v, const struct findings *f,
+			   const struct expect_result *j)
+{
+	if (j->code == CODE_OVERLOADED)
+		return machine_caused_overload(v, f);
+	if (j->code == CODE_GENERATOR_LAGGED)
+		return machine_was_busy_in_phase(f, j->expect->phase);
+	return j->code == CODE_MACHINE_BUSY;
+}
+
+bool verdicts_blame_machine(const struct verdicts *v, const struct findings *f)
+{
+	struct caveat *other;
+	bool does;
+
+	if (v->overall != VERDICT_INCONCLUSIVE || v->len == 0)
+		return false;
+	for (size_t i = 0; i < v->len; i++)
+		if (v->expect_result[i].verdict != VERDICT_PASS &&
+		    !machine_caused(v, f, &v->expect_result[i]))
+			return false;
+	if (f->overloaded)
+		return machine_caused_overload(v, f);
+	other = experiment_caveat(f);
+	does = !other;
+	caveat_free(other);
+	return does;
 }
 
 void verdicts_release(struct verdicts *v)

@@ -38,6 +38,9 @@ struct verdicts {
 void verdicts_make(struct verdicts *v, const struct findings *f, bool strict);
 void verdicts_release(struct verdicts *v);
 
+/* Is the run inconclusive because other programs delayed it, and for no other reason? Only such a run is repeated. */
+bool verdicts_blame_machine(const struct verdicts *v, const struct findings *f);
+
 /* `survives`, if it has failed; else NULL. */
 const struct expect_result *verdicts_design_failure(const struct verdicts *v);
 

@@ -29,8 +29,8 @@
 	X(ONLY_REPLICA, "{0} has only one replica, on {1}", "у {0} только одна реплика, на {1}") \
 	X(NOT_ELIGIBLE, "{0} was running, but could not become the leader of {1}: only {2} had all records", \
 	  "{0} работал, но не мог стать лидером {1}: все записи были только у {2}") \
-	X(MACHINE_BUSY, "programs of this machine waited for a CPU {0} % of the time in this phase", \
-	  "в этой фазе программы на этой машине {0} % времени ждали процессора") \
+	X(MACHINE_BUSY, "other programs took {0} % of the CPU time in use from {1} to {2}, and threads of the run waited up to {3} for a CPU", \
+	  "с {1} до {2} на другие программы ушло {0} % использованного процессорного времени, а потоки прогона ждали процессора до {3}") \
 	X(SMALL_ISR, "the ISR of {0} had {1} {1:member|members} {2}, and min.insync.replicas is {3}", \
 	  "в ISR партиции {0} {2} {1:была|было|было} {1} {1:реплика|реплики|реплик}, а min.insync.replicas равно {3}") \
 	X(MIN_ISR_UNKNOWN, "the ISR of {0} had {1} {1:member|members}, and min.insync.replicas is unknown", \

@@ -132,6 +132,7 @@
 	  "не удалось сравнить {0} из {1} реплик, среди них {3} на узле {2}: {4}") \
 	X(BUSY_MACHINE, "the machine was busy: other programs took {0} % of the CPU time in use", \
 	  "машина была занята: на другие программы ушло {0} % использованного процессорного времени") \
+	X(ATTEMPT, "attempt {0}, repeated because the machine was busy", "попытка {0}, прогон повторён из-за занятой машины") \
 	X(BUSY_UNTIL, "the condition of phase '{0}' was not met in time, and {1}", "условие фазы «{0}» не выполнилось вовремя, а {1}") \
 	X(OUTAGE_OUTLASTS, "{0}: an outage that began at {1} was not over when the measured time ended", \
 	  "{0}: простой, начавшийся в {1}, не закончился к концу измеряемого времени") \

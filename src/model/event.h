@@ -30,7 +30,7 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(PROGRAM, "program") /* name, exit_code: a program of the user ended by itself */ \
 	X(RESPONSE, "response") /* name, node, late_ns: the node responded late to a producer */ \
 	X(INSTRUMENT, "instrument") /* each second: late_ns, cpu_ns, rss_kib, contended_ns */ \
-	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine */ \
+	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine; thread_wait_ns */ \
 	X(CHECK, "check") /* an expectation `command`: action: its index, late_ns, exit_code, text: output, name: error */ \
 	X(SETTLED, "settled") /* topic, partition, begin..: a partition that was read back */ \
 	X(ARRIVAL, "arrival") /* name, member: workload and stage; read, complete, text: why not; up: drained, after late_ns */ \
@@ -148,6 +148,8 @@ struct event {
 	int64_t contended_ns;
 	/* CPU: time so far in which the CPUs of the machine were in use, and idle */
 	int64_t used_ns, idle_ns;
+	/* CPU: the longest that one thread of the run has waited for a CPU since the last sample; 0: unknown */
+	int64_t thread_wait_ns;
 
 	/* SETTLED, REPLICA: offsets of the partition, and number of records read */
 	int64_t begin_offset, end_offset, high_watermark, read, foreign;

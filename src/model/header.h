@@ -19,6 +19,8 @@ struct run_header {
 	char *build;
 	uint32_t run_id; /* in every record's stamp */
 	int64_t wall_start_ns;
+	/* number of attempts before this one (--retry) */
+	int repeats;
 	struct plan plan;
 	struct topology topology;
 	/* that of the topology, and the topics that the run has raised */

@@ -5,6 +5,7 @@
 #include "base/os.h"
 #include "docker/containers.h"
 #include "model/label_names.h"
+#include "observe/thread_waits.h"
 
 #include <pthread.h>
 
@@ -29,6 +30,7 @@ struct cpu_use {
 	size_t n_containers;
 	/* of all containers so far, also of those that have ended */
 	int64_t containers_ns;
+	struct thread_waits waits;
 };
 
 int64_t process_cpu_ns(int who)
@@ -90,6 +92,18 @@ static int cpu_use_add_labelled(struct cpu_use *u, const char *key, const char *
 	return rc;
 }
 
+static int64_t cpu_use_longest_wait_ns(struct cpu_use *u)
+{
+	struct text_list ids = {0};
+	int64_t ns;
+
+	for (size_t i = 0; i < u->n_containers; i++)
+		text_list_add(&ids, u->containers[i].id);
+	ns = thread_waits_longest_ns(&u->waits, &ids);
+	text_list_release(&ids);
+	return ns;
+}
+
 static int cpu_use_sample(struct cpu_use *u, struct err *e)
 {
 	struct event ev = EVENT(CPU, 0);
@@ -100,6 +114,7 @@ static int cpu_use_sample(struct cpu_use *u, struct err *e)
 	    cpu_use_add_labelled(u, LABEL_PROJECT, LABEL_ROLE "=helper", e) < 0 ||
 	    cpu_use_add_labelled(u, LABEL_COMPOSE_PROJECT, NULL, e) < 0)
 		return -1;
+	ev.thread_wait_ns = cpu_use_longest_wait_ns(u);
 	ev.at_ns = clock_now(u->clock);
 	ev.cpu_ns = u->containers_ns + process_cpu_ns(RUSAGE_SELF) +
 		    process_cpu_ns(RUSAGE_CHILDREN);
@@ -153,5 +168,6 @@ void cpu_use_stop(struct cpu_use *u)
 	for (size_t i = 0; i < u->n_containers; i++)
 		free(u->containers[i].id);
 	free(u->containers);
+	thread_waits_release(&u->waits);
 	free(u);
 }

@@ -44,9 +44,13 @@ static const struct json_member response_rows[] = {
 static const struct json_member instrument_rows[] = {
 	MINE(INT64, late_ns), MINE(INT64, cpu_ns), MINE(INT64, rss_kib),
 	MEMBER_OPTIONAL(INT64, struct event, contended_ns), MEMBER_END};
-static const struct json_member cpu_rows[] = {AS("own_ns", INT64, cpu_ns),
-					      MINE(INT64, used_ns), MINE(INT64, idle_ns),
-					      MINE(INT64, contended_ns), MEMBER_END};
+static const struct json_member cpu_rows[] = {
+	AS("own_ns", INT64, cpu_ns),
+	MINE(INT64, used_ns),
+	MINE(INT64, idle_ns),
+	MINE(INT64, contended_ns),
+	MEMBER_OPTIONAL(INT64, struct event, thread_wait_ns),
+	MEMBER_END};
 static const struct json_member check_rows[] = {
 	AS("expectation", INT32, action), AS("took_ns", INT64, late_ns),
 	MINE(INT32, exit_code),           MASKED("output"),

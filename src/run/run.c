@@ -66,6 +66,8 @@ int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_op
 			rc = running_phases(&r, e);
 		rc = running_teardown(&r, rc < 0, out_recorded, e);
 		signals_end(&r.signals);
+		if (opts->out_signalled)
+			*opts->out_signalled = signals_seen(&r.signals);
 	}
 	/* The recorded part gets a verdict, which says why it is inconclusive. */
 	if (rc < 0 && e->code == CODE_CLUSTER_REMOVED && *out_recorded) {

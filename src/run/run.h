@@ -59,6 +59,9 @@ struct run_opts {
 	bool keep;                 /* leave the cluster running */
 	struct watchdog *watchdog; /* cleans up if kchaos is killed; NULL: no watchdog */
 	struct run_watch watch;
+	int repeats; /* number of attempts before this one */
+	/* Set if a signal came, also if it was too late to end the run early; may be NULL. */
+	bool *out_signalled;
 };
 
 /*

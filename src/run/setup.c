@@ -348,6 +348,7 @@ int running_setup(struct running_scenario *r, struct err *e)
 	r->header.kchaos = xstrdup(KCHAOS_VERSION);
 	r->header.build = xstrdup(build_id);
 	r->header.run_id = (uint32_t)rng_fresh_seed();
+	r->header.repeats = r->opts->repeats;
 	r->header.wall_start_ns = r->clock.wall_start_ns;
 	replacement_copy(&r->header.replacement, &r->topology->replacement);
 	describe_host(&r->header.environment);

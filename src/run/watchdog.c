@@ -95,7 +95,6 @@ static bool watchdog_parse_messages(const struct strbuf *messages,
 				    struct watched_run *out)
 {
 	const char *at = strbuf_text(messages), *end = at + messages->len, *nul;
-	bool ended = false;
 
 	for (; (nul = memchr(at, '\0', (size_t)(end - at))); at = nul + 1)
 		switch (*at) {
@@ -104,10 +103,10 @@ static bool watchdog_parse_messages(const struct strbuf *messages,
 		case WATCHDOG_BEGUN: out->begun = true; break;
 		case WATCHDOG_KEEP: out->keep = true; break;
 		case WATCHDOG_ADOPTED: out->adopted = true; break;
-		case WATCHDOG_END: ended = true; break;
+		case WATCHDOG_END: *out = (struct watched_run){0}; break;
 		default: break;
 		}
-	return !ended && out->project && out->dir;
+	return out->project && out->dir;
 }
 
 static void watchdog_call_handler(struct watched_run *w, watchdog_fn *fn)
@@ -221,11 +220,16 @@ void watchdog_adopted(struct watchdog *w)
 	watchdog_send(w, WATCHDOG_ADOPTED, "");
 }
 
+void watchdog_forget(struct watchdog *w)
+{
+	watchdog_send(w, WATCHDOG_END, "");
+}
+
 void watchdog_end(struct watchdog *w)
 {
 	if (!w)
 		return;
-	watchdog_send(w, WATCHDOG_END, "");
+	watchdog_forget(w);
 	(void)close(w->fd);
 	while (waitpid(w->pid, NULL, 0) < 0 && errno == EINTR)
 		;

@@ -41,6 +41,8 @@ void watchdog_follow(struct watchdog *w, const char *project, const char *dir);
 void watchdog_begin(struct watchdog *w);
 void watchdog_keep(struct watchdog *w);
 void watchdog_adopted(struct watchdog *w);
+/* The run has cleaned up. The watchdog stays for the next one, because no other can be forked once there are threads. */
+void watchdog_forget(struct watchdog *w);
 void watchdog_end(struct watchdog *w); /* waits until the process has ended */
 
 #endif

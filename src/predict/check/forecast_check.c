@@ -330,6 +330,16 @@ static bool needs_settings(const struct expected_outage *e)
 	return e->ns.most >= 500 * NS_PER_MS && e->to_end <= 0.97;
 }
 
+/* The rules are those of a quiet machine. */
+static bool excess_is_of_machine(const struct expected_outage *e,
+				 const struct checked_outage *c)
+{
+	int64_t busy_ns = c->window ? c->window->why.ns[REASON_BUSY_MACHINE] : 0;
+
+	return busy_ns > 0 && c->observed_ns > e->ns.most &&
+	       c->observed_ns - busy_ns <= e->ns.most + TOLERANCE_NS + c->bar_ns;
+}
+
 static struct checked_outage make_cell(const struct forecast_check *o, size_t phase,
 				       size_t workload)
 {
@@ -358,6 +368,10 @@ static struct checked_outage make_cell(const struct forecast_check *o, size_t ph
 		return c;
 	c.agreement = compare(&e->workloads[workload], &c,
 			      &f->run->header.plan.workloads[workload]);
+	if (c.agreement == DIFFERS && excess_is_of_machine(&e->workloads[workload], &c)) {
+		c.agreement = NO_CLAIM;
+		return c;
+	}
 	c.expected = expected_outage_finding(&e->workloads[workload]);
 	if (c.agreement == DIFFERS)
 		c.expected.difference = expected_outage_difference(&f->run->header.plan,

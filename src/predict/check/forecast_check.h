@@ -20,7 +20,7 @@
 enum agreement {
 	AGREES,
 	DIFFERS,
-	NO_CLAIM,  /* there is no rule for what was done */
+	NO_CLAIM, /* there is no rule for what was done, or a busy machine made the difference */
 	NOT_SHOWN, /* nothing was due in this phase, or acks=0 proves nothing */
 };
 

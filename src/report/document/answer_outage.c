@@ -135,7 +135,8 @@ static const char *outage_in_plain_words(struct writer *w, const struct window *
 
 static enum msg_id outage_effect(const struct window *x, bool is_partial)
 {
-	if (x->why.reason == REASON_SLOWED || x->why.reason == REASON_ANSWERS_LATE)
+	if (x->why.reason == REASON_SLOWED || x->why.reason == REASON_ANSWERS_LATE ||
+	    (x->why.reason == REASON_BUSY_MACHINE && !x->unserved))
 		return MSG_R_NOT_IN_TIME;
 	if (x->operation == OPERATION_PRODUCE)
 		return is_partial ? MSG_R_SOME_WRITES : MSG_R_NO_WRITES;

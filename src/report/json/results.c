@@ -198,6 +198,11 @@ static json_t *replicas_json(const void *context, const void *replicas)
 	return r->len ? json_table_object(&replicas_table, r, context) : json_null();
 }
 
+static json_t *attempt_json(UNUSED const void *context, const void *repeats)
+{
+	return json_integer((json_int_t) * (const int *)repeats + 1);
+}
+
 #define HEADER(member)   VALUE_AT(struct results, header.member)
 #define FOUND(member)    VALUE_AT(struct results, f.member)
 #define FOUND_NS(member) VALUE_INSTANT(struct results, f.member)
@@ -214,6 +219,8 @@ static const struct json_row results_rows[] = {
 	{"sentence", VALUE_AT(struct results, v.sentence.en),
 	 "what happened, in one sentence"},
 	{"seed", HEADER(plan.seed), NULL},
+	{"attempt", VALUE_BY(struct results, header.repeats, "i", attempt_json),
+	 "1, or more if `--retry` repeated the run because the machine was busy"},
 	{"wall_start_ns", HEADER(wall_start_ns),
 	 "the run's start, ns since 1970; all other instants are ns since then"},
 	{"begin_ns", FOUND_NS(begin_ns),

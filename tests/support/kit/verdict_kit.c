@@ -42,6 +42,26 @@ void verdict_claims(int32_t node, int32_t epoch, int64_t from_ms, int64_t to_ms)
 		fake_claim(&judged_run, node, epoch, t, t);
 }
 
+const struct cpu_story beside_loops = {0.6, 1.4, 0.95, 0, 32000, 0.5};
+
+void verdict_cpu(struct cpu_story s)
+{
+	struct event ev = EVENT(CPU, 0);
+
+	for (int64_t ms = 0; ms <= 32000; ms += 2000) {
+		bool is_in = ms > s.from_ms && ms <= s.to_ms;
+		double own = is_in ? s.own : 0.3, used = own + (is_in ? s.others : 0.1);
+
+		ev.at_ns = MS(ms);
+		ev.cpu_ns += MS(2000 * own);
+		ev.used_ns += MS(2000 * used);
+		ev.idle_ns += MS(2000 * (2 - used));
+		ev.contended_ns += is_in ? MS(2000 * s.pressure) : 0;
+		ev.thread_wait_ns = is_in ? MS(2000 * s.waited) : 0;
+		fake_event(&judged_run, ev);
+	}
+}
+
 void verdict_duration(struct params *p, const char *name, int64_t ms)
 {
 	params_set(p, name, "x", MS(ms));

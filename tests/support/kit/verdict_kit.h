@@ -24,6 +24,15 @@ void verdict_load(int64_t out_ms, int64_t in_ms);
 /* A controller's claim, every 500 ms. */
 void verdict_claims(int32_t node, int32_t epoch, int64_t from_ms, int64_t to_ms);
 
+/* Two CPUs, from `from_ms` to `to_ms` as given, and otherwise nearly idle. */
+struct cpu_story {
+	double own, others, pressure;
+	int64_t from_ms, to_ms;
+	double waited; /* share of the time in which a thread of the run had no CPU */
+};
+extern const struct cpu_story beside_loops;
+void verdict_cpu(struct cpu_story s);
+
 /* Parameters of an expectation. */
 void verdict_duration(struct params *p, const char *name, int64_t ms);
 void verdict_number(struct params *p, const char *name, int64_t n);

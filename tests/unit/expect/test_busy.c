@@ -1,29 +1,6 @@
 #include "verdict_kit.h"
 
-/* Two CPUs, from `from_ms` to `to_ms` as given, and otherwise nearly idle. */
-struct cpu_story {
-	double own, others, pressure;
-	int64_t from_ms, to_ms;
-};
-
-static const struct cpu_story beside_loops = {0.6, 1.4, 0.95, 0, 32000};
-
-static void cpu_story(struct cpu_story s)
-{
-	struct event ev = EVENT(CPU, 0);
-
-	for (int64_t ms = 0; ms <= 32000; ms += 2000) {
-		bool is_in = ms > s.from_ms && ms <= s.to_ms;
-		double own = is_in ? s.own : 0.3, used = own + (is_in ? s.others : 0.1);
-
-		ev.at_ns = MS(ms);
-		ev.cpu_ns += MS(2000 * own);
-		ev.used_ns += MS(2000 * used);
-		ev.idle_ns += MS(2000 * (2 - used));
-		ev.contended_ns += is_in ? MS(2000 * s.pressure) : 0;
-		fake_event(&judged_run, ev);
-	}
-}
+#include "predict/check/forecast_check.h"
 
 static void expect_busy(void)
 {
@@ -43,16 +20,21 @@ static const struct {
 	struct cpu_story cpu;
 	bool is_busy;
 } machines[] = {
-	{{0.6, 1.4, 0.95, 0, 32000}, true},
+	{{0.6, 1.4, 0.95, 0, 32000, 0.5}, true},
 	/* a kernel without pressure stall information */
-	{{0.6, 1.4, 0, 0, 32000}, true},
-	{{0.6, 1.4, 0.95, 10000, 22000}, true},
+	{{0.6, 1.4, 0, 0, 32000, 0.5}, true},
+	{{0.6, 1.4, 0.95, 10000, 22000, 0.5}, true},
 	/* at another time */
-	{{0.6, 1.4, 0.95, 0, 8000}, false},
+	{{0.6, 1.4, 0.95, 0, 8000, 0.5}, false},
 	/* by the run itself */
-	{{1.8, 0.2, 0.95, 0, 32000}, false},
+	{{1.8, 0.2, 0.95, 0, 32000, 0.5}, false},
+	/* the run had precedence, or its waits were not recorded */
+	{{0.6, 1.4, 0.95, 0, 32000, 0.02}, false},
+	{{0.6, 1.4, 0.95, 0, 32000, 0}, false},
+	/* it waited, but not for long enough */
+	{{0.6, 1.4, 0.95, 0, 32000, 0.11}, false},
 	/* there were CPUs to spare */
-	{{0.3, 1.0, 0.2, 0, 32000}, false},
+	{{0.3, 1.0, 0.2, 0, 32000, 0.5}, false},
 };
 
 static const struct {
@@ -68,7 +50,7 @@ START_TEST(late_responses_prove_nothing_while_others_use_the_cpus)
 {
 	size_t m = (size_t)_i / ARRAY_LEN(limits), l = (size_t)_i % ARRAY_LEN(limits);
 
-	cpu_story(machines[m].cpu);
+	verdict_cpu(machines[m].cpu);
 	verdict_load(12000, 20000);
 	verdict_number(fake_expect(&judged_run, limits[l].kind, FAULT), limits[l].limit,
 		       limits[l].value);
@@ -86,14 +68,19 @@ static void tell_engine(int32_t node, const char *what, int64_t at_ms)
 }
 
 /* Node 2 leads the quorum; node 1, the leader of t/0, goes away at 12 s. */
-static void lose_node_1(const char *action)
+static void lose_node_1_beside(struct cpu_story cpu, const char *action)
 {
-	cpu_story(beside_loops);
+	verdict_cpu(cpu);
 	fake_healthy(&judged_run, 2, -3000);
 	verdict_claims(2, 9, -1000, 31000);
 	fake_action(&judged_run, action, 1, 12000, 12010);
 	tell_engine(1, "die", 12010);
 	fake_reach(&judged_run, 1, false, 12020);
+}
+
+static void lose_node_1(const char *action)
+{
+	lose_node_1_beside(beside_loops, action);
 }
 
 static void fail_over(int64_t at_ms)
@@ -206,7 +193,7 @@ END_TEST
 
 START_TEST(what_a_command_of_the_scenario_started_is_no_excuse)
 {
-	cpu_story((struct cpu_story){0.6, 1.4, 0.95, 10000, 32000});
+	verdict_cpu((struct cpu_story){0.6, 1.4, 0.95, 10000, 32000, 0.5});
 	fake_action(&judged_run, "command", NO_NODE, 10000, 10010);
 	verdict_load(12000, 20000);
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
@@ -220,7 +207,7 @@ START_TEST(a_collapse_under_a_fault_that_slows_is_no_slowness)
 
 	params_set(p, "workload", "checkout", 0);
 	verdict_number(p, "at_least", 18000);
-	cpu_story(beside_loops);
+	verdict_cpu(beside_loops);
 	if (_i)
 		fake_action(&judged_run, "rate", 1, 10000, 10010);
 	fake_load(&judged_run, checkout, 0, 0, 10000, 50, 5);
@@ -235,12 +222,86 @@ END_TEST
 /* So that a failure after it is still found. */
 START_TEST(a_few_late_records_do_not_end_the_run)
 {
-	cpu_story(beside_loops);
+	verdict_cpu(beside_loops);
 	verdict_load(2000, _i ? 9000 : 3000);
 	fake_action(&judged_run, "kill", 1, 12000, 12100);
 	verdict_number(fake_expect(&judged_run, "available", STEADY), "at_least", 990000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(verdicts_unserved(&said, STEADY) != NULL, _i);
+}
+END_TEST
+
+static const struct outage_reason *reason_of_outage(void)
+{
+	return &fake_analyse(&judged_run)->workloads[checkout].windows[0].why;
+}
+
+START_TEST(the_verdict_and_the_reason_agree)
+{
+	verdict_cpu(machines[_i].cpu);
+	fake_healthy(&judged_run, 2, -3000);
+	verdict_load(12000, 20000);
+	ck_assert_int_eq(reason_of_outage()->reason, machines[_i].is_busy
+							     ? REASON_BUSY_MACHINE
+							     : REASON_ANSWERS_LATE);
+}
+END_TEST
+
+START_TEST(the_reason_has_evidence)
+{
+	const struct outage_reason *why;
+
+	verdict_cpu(beside_loops);
+	fake_healthy(&judged_run, 2, -3000);
+	verdict_load(12000, 13400);
+	why = reason_of_outage();
+	ck_assert_uint_eq(why->n_evidence, 1);
+	ck_assert_ptr_nonnull(strstr(why->evidence[0].en, "other programs took 70 %"));
+	ck_assert_ptr_nonnull(strstr(why->evidence[0].en, "waited up to 1.0"));
+}
+END_TEST
+
+/* Without recorded waits of threads, a delay of kchaos itself is the only evidence. */
+START_TEST(a_delay_of_kchaos_explains_an_outage_of_its_length)
+{
+	verdict_cpu((struct cpu_story){0.6, 1.4, 0.95, 0, 32000, 0});
+	fake_stall(&judged_run, 1300, 14000);
+	verdict_load(12000, _i ? 14000 : 23470);
+	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 1000);
+	expect_busy_if(_i);
+}
+END_TEST
+
+START_TEST(a_slow_handover_or_state_without_waiting_fails)
+{
+	lose_node_1_beside((struct cpu_story){0.6, 1.4, 0.95, 0, 32000, 0.11}, "stop");
+	fail_over(25000);
+	verdict_load(12000, 25100);
+	if (_i)
+		expect_isr("full", 0, 5000);
+	else
+		verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most",
+				 5000);
+	verdict_expect(VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(the_machine_does_not_refute_a_prediction)
+{
+	struct forecast_check check;
+	struct findings f;
+	struct err e = {0};
+
+	if (_i)
+		verdict_cpu(beside_loops);
+	fake_healthy(&judged_run, 2, -3000);
+	verdict_load(12000, 13400);
+	fake_finish(&judged_run);
+	ck_assert_int_eq(findings_make(&f, &judged_run.run, &e), 0);
+	forecast_check_make(&check, &f, NULL, 0);
+	ck_assert_int_eq(check.cells[FAULT].agreement, _i ? NO_CLAIM : DIFFERS);
+	forecast_check_release(&check);
+	findings_release(&f);
 }
 END_TEST
 
@@ -263,6 +324,12 @@ static Suite *busy_suite(void)
 	tcase_add_test(tc, what_a_command_of_the_scenario_started_is_no_excuse);
 	tcase_add_loop_test(tc, a_collapse_under_a_fault_that_slows_is_no_slowness, 0, 2);
 	tcase_add_loop_test(tc, a_few_late_records_do_not_end_the_run, 0, 2);
+	tcase_add_loop_test(tc, the_verdict_and_the_reason_agree, 0,
+			    (int)ARRAY_LEN(machines));
+	tcase_add_test(tc, the_reason_has_evidence);
+	tcase_add_loop_test(tc, a_delay_of_kchaos_explains_an_outage_of_its_length, 0, 2);
+	tcase_add_loop_test(tc, a_slow_handover_or_state_without_waiting_fails, 0, 2);
+	tcase_add_loop_test(tc, the_machine_does_not_refute_a_prediction, 0, 2);
 	return s;
 }
 

@@ -289,6 +289,31 @@ START_TEST(without_a_watchdog_everything_is_accepted)
 }
 END_TEST
 
+static void is_killed_between_runs(struct watchdog *w)
+{
+	told_everything(w);
+	watchdog_forget(w);
+	(void)raise(SIGKILL);
+}
+
+static void is_killed_in_second_run(struct watchdog *w)
+{
+	told_everything(w);
+	watchdog_forget(w);
+	watchdog_follow(w, "kc-2", dir);
+	(void)raise(SIGKILL);
+}
+
+START_TEST(it_follows_one_run_after_the_other)
+{
+	char *said = watchdog_of(is_killed_in_second_run);
+
+	ck_assert_ptr_nonnull(strstr(said, "kc-2 DIR begun 0 keep 0"));
+	free(said);
+	check_says(is_killed_between_runs, "");
+}
+END_TEST
+
 static Suite *watchdog_suite(void)
 {
 	Suite *s = suite_create("run/watchdog");
@@ -297,6 +322,7 @@ static Suite *watchdog_suite(void)
 	tcase_add_checked_fixture(tc, make_dir, forget_dir);
 	tcase_add_test(tc, an_orderly_end_is_no_business_of_the_watchdog);
 	tcase_add_test(tc, a_killed_kchaos_is_followed_up);
+	tcase_add_test(tc, it_follows_one_run_after_the_other);
 	tcase_add_test(tc, that_the_cluster_is_adopted_is_known);
 	tcase_add_test(tc, an_exit_without_a_good_bye_is_one_like_a_kill);
 	tcase_add_test(tc, before_the_cluster_was_begun_it_knows_that);

@@ -1,0 +1,38 @@
+#include "observe/thread_waits.h"
+#include "unit.h"
+
+#include "base/clock.h"
+
+static void forget_waits(struct thread_waits *w, int64_t so_far_ns)
+{
+	for (size_t i = 0; i < w->len; i++)
+		w->at[i].so_far_ns = so_far_ns;
+}
+
+/* What a thread had waited at the last call is subtracted; the first call has nothing to subtract. */
+START_TEST(only_the_wait_since_the_last_call_counts)
+{
+	struct thread_waits w = {0};
+	struct text_list none = {0};
+
+	ck_assert_int_eq(thread_waits_longest_ns(&w, &none), 0);
+	forget_waits(&w, INT64_MAX);
+	ck_assert_int_eq(thread_waits_longest_ns(&w, &none), 0);
+	forget_waits(&w, -NS_PER_S);
+	/* not every system tells the waits */
+	ck_assert_int_eq(thread_waits_longest_ns(&w, &none) >= NS_PER_S, w.len > 0);
+	thread_waits_release(&w);
+}
+END_TEST
+
+static Suite *thread_waits_suite(void)
+{
+	Suite *s = suite_create("observe/thread_waits");
+	TCase *tc = tcase_create("core");
+
+	tcase_add_test(tc, only_the_wait_since_the_last_call_counts);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(thread_waits_suite)
