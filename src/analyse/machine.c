@@ -8,8 +8,9 @@
 #define OTHERS_CPUS  0.5
 /* The run is delayed if one of its threads waits for a CPU this much of the time. */
 #define DELAYED_SHARE 0.1
-/* A request passes several threads, and only the longest wait of one is recorded. */
-enum { DELAY_PER_WAIT = 3 };
+/* A request passes several threads, and only the longest wait of one is recorded. More than this would excuse any
+ * timeout: beside four endless loops, a thread waits for 0.6 of the time while the load is still served. */
+#define DELAY_PER_WAIT 1.25
 /* A delay shows a little before and after its cause, and samples are not exact. */
 #define MARGIN_NS NS_PER_S
 
@@ -132,6 +133,8 @@ struct machine_load machine_load_in(const struct findings *f, int64_t from_ns,
 	load.is_busy = load.waited_ns > 0 &&
 		       (double)load.waited_ns >=
 			       DELAYED_SHARE * (double)(to_ns - from_ns);
-	load.explains_ns = load.is_busy ? DELAY_PER_WAIT * load.waited_ns : 0;
+	load.explains_ns = load.is_busy
+				   ? (int64_t)(DELAY_PER_WAIT * (double)load.waited_ns)
+				   : 0;
 	return load;
 }

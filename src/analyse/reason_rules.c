@@ -467,7 +467,7 @@ static const struct reason_rule {
 	 "the application responded with an unexpected status, exit code or text"},
 	{REASON_BUSY_MACHINE, SIDE_UNKNOWN, shows_busy_machine,
 	 "CPUs were scarce, other programs took a third of the CPU time in use, and a thread of the run waited for a CPU "
-	 "for a third of the time that has none of the reasons above"},
+	 "for four fifths of the time that has none of the reasons above"},
 	{REASON_CLIENT_ARTEFACT, SIDE_OF_CLIENT, shows_client_delay,
 	 "all nodes that the request needs responded and the leader held no write of the client; before that, there was "
 	 "another reason or a new leader, or the errors were the client's own"},

@@ -42,7 +42,7 @@ void verdict_claims(int32_t node, int32_t epoch, int64_t from_ms, int64_t to_ms)
 		fake_claim(&judged_run, node, epoch, t, t);
 }
 
-const struct cpu_story beside_loops = {0.6, 1.4, 0.95, 0, 32000, 0.5};
+const struct cpu_story beside_loops = {0.6, 1.4, 0.95, 0, 32000, 0.9};
 
 void verdict_cpu(struct cpu_story s)
 {

@@ -20,21 +20,21 @@ static const struct {
 	struct cpu_story cpu;
 	bool is_busy;
 } machines[] = {
-	{{0.6, 1.4, 0.95, 0, 32000, 0.5}, true},
+	{{0.6, 1.4, 0.95, 0, 32000, 0.9}, true},
 	/* a kernel without pressure stall information */
-	{{0.6, 1.4, 0, 0, 32000, 0.5}, true},
-	{{0.6, 1.4, 0.95, 10000, 22000, 0.5}, true},
+	{{0.6, 1.4, 0, 0, 32000, 0.9}, true},
+	{{0.6, 1.4, 0.95, 10000, 22000, 0.9}, true},
 	/* at another time */
-	{{0.6, 1.4, 0.95, 0, 8000, 0.5}, false},
+	{{0.6, 1.4, 0.95, 0, 8000, 0.9}, false},
 	/* by the run itself */
-	{{1.8, 0.2, 0.95, 0, 32000, 0.5}, false},
+	{{1.8, 0.2, 0.95, 0, 32000, 0.9}, false},
 	/* the run had precedence, or its waits were not recorded */
 	{{0.6, 1.4, 0.95, 0, 32000, 0.02}, false},
 	{{0.6, 1.4, 0.95, 0, 32000, 0}, false},
 	/* it waited, but not for long enough */
-	{{0.6, 1.4, 0.95, 0, 32000, 0.11}, false},
+	{{0.6, 1.4, 0.95, 0, 32000, 0.6}, false},
 	/* there were CPUs to spare */
-	{{0.3, 1.0, 0.2, 0, 32000, 0.5}, false},
+	{{0.3, 1.0, 0.2, 0, 32000, 0.9}, false},
 };
 
 static const struct {
@@ -193,7 +193,7 @@ END_TEST
 
 START_TEST(what_a_command_of_the_scenario_started_is_no_excuse)
 {
-	verdict_cpu((struct cpu_story){0.6, 1.4, 0.95, 10000, 32000, 0.5});
+	verdict_cpu((struct cpu_story){0.6, 1.4, 0.95, 10000, 32000, 0.9});
 	fake_action(&judged_run, "command", NO_NODE, 10000, 10010);
 	verdict_load(12000, 20000);
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
@@ -257,7 +257,7 @@ START_TEST(the_reason_has_evidence)
 	why = reason_of_outage();
 	ck_assert_uint_eq(why->n_evidence, 1);
 	ck_assert_ptr_nonnull(strstr(why->evidence[0].en, "other programs took 70 %"));
-	ck_assert_ptr_nonnull(strstr(why->evidence[0].en, "waited up to 1.0"));
+	ck_assert_ptr_nonnull(strstr(why->evidence[0].en, "waited up to 1.4"));
 }
 END_TEST
 
@@ -265,7 +265,7 @@ END_TEST
 START_TEST(a_delay_of_kchaos_explains_an_outage_of_its_length)
 {
 	verdict_cpu((struct cpu_story){0.6, 1.4, 0.95, 0, 32000, 0});
-	fake_stall(&judged_run, 1300, 14000);
+	fake_stall(&judged_run, 1700, 14000);
 	verdict_load(12000, _i ? 14000 : 23470);
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 1000);
 	expect_busy_if(_i);
