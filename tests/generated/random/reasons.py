@@ -347,6 +347,25 @@ class Claims:
             len(self.own) == 1, leads
         )
 
+    def busy_machine(self) -> Spans:
+        """Other programs used half a CPU, and the run was seen to wait."""
+        others = union(
+            between(a["t"], b["t"])
+            for a, b in pairwise(self.run.events("cpu"))
+            if (b["used_ns"] - a["used_ns"]) - (b["own_ns"] - a["own_ns"]) >= (b["t"] - a["t"]) / 2
+        )
+        waits = union(
+            between(a["t"], b["t"])
+            for a, b in pairwise(self.run.events("cpu"))
+            if b.get("thread_wait_ns", 0) >= 100 * MS
+        )
+        stalls = union(
+            between(e["t"] - SECOND - e["late_ns"], e["t"])
+            for e in self.run.events("instrument")
+            if e["late_ns"] >= 50 * MS
+        )
+        return others.grown(4 * SECOND, 4 * SECOND) & (waits | stalls).grown(2 * SECOND, 2 * SECOND)
+
     def answers_late(self) -> Spans:
         return self.cluster_available()
 
@@ -375,6 +394,7 @@ CLAIMS: dict[str, Callable[[Claims], Spans]] = {
     "behind another partition": Claims.behind_another_partition,
     "client stopped": Claims.client_stopped,
     "bootstrap servers down": Claims.bootstrap_down,
+    "busy machine": Claims.busy_machine,
     "client artefact": Claims.client_artefact,
     "answers late": Claims.answers_late,
     "unknown": lambda _: ALWAYS,
