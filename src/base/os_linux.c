@@ -183,17 +183,21 @@ static int64_t cgroup_cpu_ns(const char *group)
 	return *ns ? strtoll(ns, NULL, 10) : -1;
 }
 
-/* Docker's drivers: systemd, cgroupfs. */
+/* Docker's drivers systemd and cgroupfs: with CPU priority, and in their default places. */
 int64_t os_container_cpu_ns(const char *id)
 {
-	char *scope = xasprintf("system.slice/docker-%s.scope", id);
-	char *plain = xasprintf("docker/%s", id);
-	int64_t ns = cgroup_cpu_ns(scope);
+	static const char *const around_id[][2] = {{"docker-", ".scope"},
+						   {"", ""},
+						   {"system.slice/docker-", ".scope"},
+						   {"docker/", ""}};
+	int64_t ns = -1;
 
-	if (ns < 0)
-		ns = cgroup_cpu_ns(plain);
-	free(scope);
-	free(plain);
+	for (size_t i = 0; ns < 0 && i < ARRAY_LEN(around_id); i++) {
+		char *group = xasprintf("%s%s%s", around_id[i][0], id, around_id[i][1]);
+
+		ns = cgroup_cpu_ns(group);
+		free(group);
+	}
 	return ns;
 }
 

@@ -8,14 +8,15 @@ const struct command commands[] = {
 	 1,
 	 OPT(JSON) | OPT(KEEP) | OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) |
 		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) |
-		 OPT(HOSTS) | OPT(CAPTURE) | OPT(NODES) | OPT(RETRY),
+		 OPT(HOSTS) | OPT(CAPTURE) | OPT(NODES) | OPT(RETRY) |
+		 OPT(NO_CPU_PRIORITY),
 	 command_run},
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
 	 "find out whether an application loses or doubles records when Kafka fails", 0,
 	 SIZE_MAX,
 	 OPT(URL) | OPT(BODY) | OPT(ARRIVES) | OPT(JSON) | OPT(KEEP) | OPT(STRICT) |
 		 OPT(OUT) | OPT(SEED) | OPT(PROJECT) | OPT(COMPOSE) | OPT(IMAGE) |
-		 OPT(CLIENT_CONFIG) | OPT(RETRY),
+		 OPT(CLIENT_CONFIG) | OPT(RETRY) | OPT(NO_CPU_PRIORITY),
 	 command_check},
 	{"init", "[DIR]",
 	 "create a scenario from a template, and a Compose file if there is none", 0, 1,
@@ -35,7 +36,7 @@ const struct command commands[] = {
 	 "compare clusters: predict the outages of usual failures, or measure them", 0,
 	 SIZE_MAX,
 	 OPT(RUN) | OPT(FAULTS) | OPT(OUT) | OPT(PROJECT) | OPT(JSON) | OPT(FORMAT) |
-		 OPT(NODES),
+		 OPT(NODES) | OPT(RETRY) | OPT(NO_CPU_PRIORITY),
 	 command_sweep},
 	{"analyse", "RUN", "repeat the analysis of a finished run", 1, 1,
 	 OPT(JSON) | OPT(STRICT), command_analyse},
@@ -61,7 +62,8 @@ const struct command commands[] = {
 	{"show", "RUN", "summarise a run: question, verdict, environment, files", 1, 1, 0,
 	 command_show},
 	{"up", "COMPOSE...", "start a cluster and wait until it is ready", 1, SIZE_MAX,
-	 OPT(PROJECT) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(NODES),
+	 OPT(PROJECT) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(NODES) |
+		 OPT(NO_CPU_PRIORITY),
 	 command_up},
 	{"status", "[PROJECT]",
 	 "show nodes, quorum, lag, ISR and leaders of a running cluster", 0, 1,

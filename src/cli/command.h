@@ -50,6 +50,8 @@
 	  "attach to the existing cluster of this Compose project")                   \
 	X(CAPTURE, "capture", 0, NULL,                                                \
 	  "observe all clients of the brokers by a passive capture")                  \
+	X(NO_CPU_PRIORITY, "no-cpu-priority", 0, NULL,                                \
+	  "give the containers no precedence over other programs")                    \
 	X(PHASE, "phase", 0, "N",                                                     \
 	  "show the state at the start of phase N (number or name), or at the 'end'") \
 	X(FORMAT, "format", 0, "F", "format of the report")                           \

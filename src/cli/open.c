@@ -147,6 +147,8 @@ static void cli_save_options(const struct cli *cli, struct plan *plan)
 	}
 	if (cli->count[OPTION_CAPTURE])
 		strbuf_addstr(&text, " --capture");
+	if (cli->count[OPTION_NO_CPU_PRIORITY])
+		strbuf_addstr(&text, " --no-cpu-priority");
 	for (size_t i = 0; i < cli->more_compose.len; i++) {
 		strbuf_addstr(&text, " --compose ");
 		shell_append_quoted(&text, cli->more_compose.items[i]);
@@ -359,7 +361,7 @@ int diagnose_scenario(const struct cli *cli, const char *name, struct diags *out
 
 int open_scenario(struct opened *o, const struct cli *cli, struct err *e)
 {
-	struct cluster_opts opts = {0};
+	struct cluster_opts opts = {.cpu_priority = !cli->count[OPTION_NO_CPU_PRIORITY]};
 
 	if (open_checked(o, cli, cli->args[0], true, e) < 0)
 		return -1;
@@ -442,7 +444,8 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 				   .image = cli->value[OPTION_IMAGE],
 				   .hosts = &hosts,
 				   .choose_ports = true};
-	struct cluster_opts opts = {.reuse = true};
+	struct cluster_opts opts = {.reuse = true,
+				    .cpu_priority = !cli->count[OPTION_NO_CPU_PRIORITY]};
 	struct diags d = {0};
 	char *path = compose_find_first(cli->args[0], e);
 	int rc = path ? hosts_of_option(cli, &hosts, e) : -1;

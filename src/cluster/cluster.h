@@ -42,6 +42,7 @@ struct cluster_opts {
 	bool keep_failed;   /* a failed cluster_up() leaves what it has made */
 	bool reuse;   /* the project is up already: then cluster_up() has nothing to do */
 	bool no_pull; /* an image that is not here is not fetched */
+	bool cpu_priority; /* containers go before other programs when CPUs are scarce */
 	bool keep_volumes; /* cluster_down() leaves the named volumes */
 	bool adopt; /* cluster_attach() to a project that others started, for a run: see below */
 	bool may_be_gone; /* cluster_attach() to a project without nodes succeeds: it has none */

@@ -1,6 +1,7 @@
 #include "cluster/docker_cluster.h"
 
 #include "base/mem.h"
+#include "cluster/cpu_priority.h"
 #include "cluster/labels.h"
 #include "cluster/log_dirs.h"
 #include "cluster/project.h"
@@ -46,6 +47,7 @@ static void describe_engines(struct docker_cluster *d, struct params *out)
 
 		if (en && engine_info(en, &info, &ignored) == 0)
 			describe_engine(&info, prefix, out);
+		cpu_priority_describe(d, (int32_t)i, prefix, out);
 		engine_info_release(&info);
 		pool_put(pool, en);
 		free(prefix);
@@ -110,6 +112,7 @@ static void docker_free(struct cluster *c)
 	free(d->missing);
 	engines_release(&d->engines);
 	free(d->image_used);
+	free(d->cpu_priorities);
 	free(d->aux_services);
 	adopted_states_release(&d->found);
 	log_dirs_forget(d);

@@ -38,6 +38,8 @@ struct docker_cluster {
 	char *aux_services; /* of a project that is adopted: "web-ui, app"; else NULL */
 	struct adopted_states found;
 	struct known_log_dirs *log_dirs; /* log_dirs.c */
+	struct cpu_priority
+		*cpu_priorities; /* as the engines; NULL before cluster_up() */
 	struct published_address {
 		char *host;
 		int port;

@@ -4,6 +4,7 @@
  * existing container. The old one is removed last.
  */
 #include "base/mem.h"
+#include "cluster/cpu_priority.h"
 #include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
 #include "docker/directories.h"
@@ -229,6 +230,7 @@ static int docker_create_successor(struct docker_cluster *d, struct engine *en,
 		return -1;
 	service_spec_init(&spec, &labels, s, image.use, image.id,
 			  topology_by_name(&d->base.topology, s->name) != NULL);
+	(void)cpu_priority_apply(d, s->host, &spec);
 	free(spec.name);
 	spec.name = xasprintf("%s" SUCCESSOR_SUFFIX, s->container);
 	docker_set_addresses(&spec, change->new_address ? NULL : old);

@@ -2,6 +2,7 @@
  * dependencies. */
 #include "base/clock.h"
 #include "base/mem.h"
+#include "cluster/cpu_priority.h"
 #include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
 #include "cluster/parallel.h"
@@ -57,6 +58,7 @@ void service_spec_init(struct container_spec *out, const struct label_set *l,
 	*out = s->spec;
 	out->name = xstrdup(s->container);
 	out->image = xstrdup(use);
+	out->cgroup_parent = xstrdup_or_null(s->spec.cgroup_parent);
 	out->labels = (struct pair_list){0};
 	labels_service(l, s, image_id, is_node, &out->labels);
 	out->env = (struct text_list){0};
@@ -74,6 +76,7 @@ void service_spec_release(struct container_spec *spec)
 {
 	struct container_spec own = {.name = spec->name,
 				     .image = spec->image,
+				     .cgroup_parent = spec->cgroup_parent,
 				     .env = spec->env,
 				     .labels = spec->labels,
 				     .networks = spec->networks,
@@ -159,27 +162,55 @@ static void startup_tick_services(void *arg)
 	startup_tick(arg);
 }
 
-static int make_and_start(struct startup *u, struct engine *en, const struct service *s,
-			  struct err *e)
+/* One attempt to start a service. */
+struct service_attempt {
+	bool has_priority; /* before: it is wanted; afterwards: it was requested */
+	char *id;          /* of the container, if it exists; caller frees */
+};
+
+static int service_attempt_run(struct startup *u, struct engine *en,
+			       const struct service *s, struct service_attempt *a,
+			       struct err *e)
 {
 	const struct image_choice *image = startup_image(u, s);
 	bool is_node = topology_by_name(&u->cluster->base.topology, s->name) != NULL;
 	struct text_list dirs = {0};
 	struct container_spec spec;
-	char *id = NULL;
 	int rc;
 
 	service_spec_init(&spec, &u->labels, s, image->use, image->id, is_node);
+	a->has_priority = a->has_priority &&
+			  cpu_priority_apply(u->cluster, s->host, &spec);
 	if (is_node && u->cluster->base.uses_log_volumes)
 		log_dirs_expected(s, &dirs);
-	rc = data_create_container(en, &spec, &dirs, NULL, &id, e);
+	rc = data_create_container(en, &spec, &dirs, NULL, &a->id, e);
 	text_list_release(&dirs);
 	service_spec_release(&spec);
 	if (rc == 0)
-		rc = data_copy_files(en, id, s, e);
-	if (rc == 0 && container_start(en, id, e) == ENGINE_FAILED)
+		rc = data_copy_files(en, a->id, s, e);
+	if (rc == 0 && container_start(en, a->id, e) == ENGINE_FAILED)
 		rc = -1;
-	free(id);
+	return rc;
+}
+
+/* Engines word their refusals differently: the CPU priority was the cause if the service starts without it. */
+static int make_and_start(struct startup *u, struct engine *en, const struct service *s,
+			  struct err *e)
+{
+	struct service_attempt first = {.has_priority = true}, second = {0};
+	struct err failure = {0};
+	int rc = service_attempt_run(u, en, s, &first, &failure);
+
+	if (rc < 0 && (!first.has_priority || failure.code != CODE_ENGINE_REFUSED)) {
+		*e = failure;
+	} else if (rc < 0 && (!first.id || container_remove(en, first.id, true, true,
+							    e) != ENGINE_FAILED)) {
+		rc = service_attempt_run(u, en, s, &second, e);
+		if (rc == 0)
+			cpu_priority_note_refusal(u->cluster, s->host, &failure);
+	}
+	free(first.id);
+	free(second.id);
 	return rc;
 }
 

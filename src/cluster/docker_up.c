@@ -6,6 +6,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/rng.h"
+#include "cluster/cpu_priority.h"
 #include "cluster/project.h"
 
 static int startup_interrupted(struct err *e)
@@ -310,6 +311,7 @@ static int make_all(struct startup *u, struct err *e)
 	    startup_choose_images(u, e) < 0 || startup_report(u, NULL, e) < 0)
 		return -1;
 	lock_first(u);
+	startup_choose_cpu_priority(u);
 	rc = make_resources(u, e);
 	startup_add_host_names(u);
 	if (rc == 0)

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "base/str.h"
+#include "cluster/cpu_priority.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/helper_image.h"
 #include "cluster/labels.h"
@@ -202,6 +203,7 @@ static void helper_fill_spec(struct helper *h, char *take_image)
 		"json-file"); /* whatever the engine's default: it is read */
 	text_list_add(&s->health.test, "NONE");
 	helper_put_rights(s, h->job->caps);
+	(void)cpu_priority_apply(h->cluster, h->node->host, s);
 	labels_beside(project, "helper", h->cluster->opts.run_id, NULL, &s->labels);
 }
 

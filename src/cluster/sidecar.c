@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "base/str.h"
+#include "cluster/cpu_priority.h"
 #include "cluster/helper_image.h"
 #include "cluster/labels.h"
 
@@ -65,6 +66,7 @@ static void sidecar_fill_spec(const struct sidecar *s, struct container_spec *sp
 	spec->is_held = spec->auto_remove = spec->read_only = true;
 	text_list_add(&spec->health.test, "NONE");
 	helper_put_rights(spec, s->job.caps);
+	(void)cpu_priority_apply(d, s->node->host, spec);
 	labels_beside(d->base.topology.project, "helper", d->opts.run_id, NULL,
 		      &spec->labels);
 }

@@ -337,6 +337,7 @@ static void fill_info(const struct engine *en, const json_t *o, struct engine_in
 		.storage_driver = js_dup(o, "Driver"),
 		.ncpu = (int)js_int(o, "NCPU"),
 		.mem_bytes = js_int(o, "MemTotal"),
+		.has_cpu_shares = js_bool(o, "CPUShares"),
 		.is_rootless = any_starts(js_at(o, "SecurityOptions"), "name=rootless"),
 		.is_podman = is_podman(v),
 		.swarm = read_swarm(js_at(o, "Swarm")),

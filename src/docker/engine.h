@@ -116,6 +116,7 @@ struct engine_info {
 	char *storage_driver;
 	int ncpu;
 	int64_t mem_bytes;
+	bool has_cpu_shares; /* containers can have a CPU weight */
 	bool is_rootless;
 	bool is_podman;
 	struct engine_swarm swarm;

@@ -188,6 +188,8 @@ static void container_state_read_host(const json_t *o, struct container_state *s
 	s->nano_cpus = js_int(o, "NanoCpus");
 	s->cpu_quota_us = js_int(o, "CpuQuota");
 	s->cpu_period_us = js_int(o, "CpuPeriod");
+	s->cpu_shares = js_int(o, "CpuShares");
+	s->cgroup_parent = js_dup(o, "CgroupParent");
 }
 
 int container_state_read(const char *json, size_t n, struct container_state *out,
@@ -243,7 +245,7 @@ void container_state_release(struct container_state *s)
 {
 	FREE_TEXTS(s->id, s->name, s->image, s->image_id, s->error, s->health,
 		   s->hostname, s->user, s->stop_signal, s->network_mode,
-		   s->restart_policy);
+		   s->restart_policy, s->cgroup_parent);
 	text_list_release(&s->env);
 	text_list_release(&s->cmd);
 	text_list_release(&s->entrypoint);

@@ -65,6 +65,8 @@ struct container_state {
 	int64_t nano_cpus;
 	int64_t cpu_quota_us;
 	int64_t cpu_period_us;
+	int64_t cpu_shares;  /* 0: the default */
+	char *cgroup_parent; /* "": the default */
 };
 
 int container_state_read(const char *json, size_t n, struct container_state *out,

@@ -53,6 +53,8 @@ static const struct {
 	{"engine host", "машина с Docker"},
 	{"engine memory MiB", "память машины с Docker, МиБ"},
 	{"librdkafka artefact", "известные дефекты librdkafka"},
+	{"cpu priority", "приоритет на процессоре"},
+	{"cpu priority detail", "приоритет на процессоре, подробности"},
 	{"companions", "другие сервисы"},
 	{"adopted", "уже работавший кластер"},
 };

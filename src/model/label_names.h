@@ -9,5 +9,7 @@
 /* "node", "service", "network", "volume", "helper", "holder", "outpost", "lock" */
 #define LABEL_ROLE            "io.kchaos.role"
 #define LABEL_COMPOSE_PROJECT "com.docker.compose.project"
+/* CPU weight and parent cgroup of the container were set by kchaos, not by the user */
+#define LABEL_CPU_PRIORITY "io.kchaos.cpu-priority"
 
 #endif

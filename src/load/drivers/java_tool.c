@@ -101,6 +101,10 @@ static void java_fill_spec(struct container_spec *s, const struct java_tool_spec
 	s->log_driver = xstrdup("json-file"); /* others may not allow reading */
 	pair_list_set(&s->labels, LABEL_PROJECT, project);
 	pair_list_set(&s->labels, LABEL_ROLE, "helper");
+	if (pair_list_get(&broker->labels, LABEL_CPU_PRIORITY)) {
+		s->cpu_shares = broker->cpu_shares;
+		s->cgroup_parent = xstrdup(broker->cgroup_parent);
+	}
 }
 
 /* A line of a Java properties file: a backslash begins an escape sequence. */

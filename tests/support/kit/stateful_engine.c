@@ -30,6 +30,8 @@ struct world {
 	int fail_in;
 	enum world_failure failure;
 	const char *delayed; /* path; NULL: none */
+	const char *info, *component, *cgroup;
+	const char *refused_verb, *refused_text; /* NULL: none */
 	bool has_settled;
 	size_t requests;
 };
@@ -126,6 +128,12 @@ static void add(struct world *w, const char *kind, const char *name, const char 
 	assert(t->body);
 }
 
+static bool refuses(const struct world *w, const char *verb, const char *body)
+{
+	return w->refused_verb && strcmp(w->refused_verb, verb) == 0 &&
+	       strstr(body, w->refused_text);
+}
+
 static struct server_reply create(struct world *w, const char *kind, const char *query,
 				  const char *body)
 {
@@ -136,7 +144,9 @@ static struct server_reply create(struct world *w, const char *kind, const char 
 			   : xstrdup(given ? given : "?");
 	struct server_reply r;
 
-	if (find(w, kind, name) && strcmp(kind, "volumes") != 0) {
+	if (refuses(w, "create", body)) {
+		r = reply_text(400, "{\"message\":\"not created\"}");
+	} else if (find(w, kind, name) && strcmp(kind, "volumes") != 0) {
 		r = reply_text(409,
 			       "{\"message\":\"Conflict. The name is already in use\"}");
 	} else {
@@ -188,6 +198,10 @@ static struct server_reply start(struct world *w, const char *name)
 
 	if (!t)
 		return reply_text(404, "{\"message\":\"No such container\"}");
+	if (refuses(w, "start", t->text))
+		return reply_text(500, "{\"message\":\"not started\"}");
+	if (w->cgroup && !t->log && strstr(t->text, "/proc/self/cgroup"))
+		t->log = xasprintf("%s%s\n", w->cgroup, t->id);
 	t->runs = true;
 	return reply_text(204, "");
 }
@@ -231,11 +245,13 @@ static struct server_reply answer(struct world *w, const char *method, char *pat
 	char *kind = path + 1, *name = strchr(kind, '/'), *verb;
 
 	if (strcmp(path, "/version") == 0)
-		return reply_text(200,
-				  "{\"ApiVersion\":\"1.41\",\"MinAPIVersion\":\"1.12\","
-				  "\"Version\":\"20.10\",\"Os\":\"linux\"}");
+		return reply_json(200, json_pack("{s:s, s:s, s:s, s:s, s:[{s:s}]}",
+						 "ApiVersion", "1.41", "MinAPIVersion",
+						 "1.12", "Version", "20.10", "Os",
+						 "linux", "Components", "Name",
+						 w->component ? w->component : "Engine"));
 	if (strcmp(path, "/info") == 0)
-		return reply_text(200, "{\"ID\":\"WORLD\"}");
+		return reply_text(200, w->info ? w->info : "{\"ID\":\"WORLD\"}");
 	if (strncmp(path, "/images/", 8) == 0)
 		return strstr(path, "/create")
 			       ? reply_text(404, "{\"message\":\"pull access denied\"}")
@@ -256,6 +272,8 @@ static struct server_reply answer(struct world *w, const char *method, char *pat
 			return start(w, name);
 		if (verb && strcmp(verb, "json") == 0)
 			return inspect(w, name);
+		if (verb && strcmp(verb, "wait") == 0)
+			return reply_text(200, "{\"StatusCode\":0}");
 		if (verb && strcmp(verb, "logs") == 0)
 			return logs(w, name);
 		if (name && i > 0 && !find(w, kinds[i], name))
@@ -355,6 +373,35 @@ void world_settle(struct world *w)
 		is_over = w->has_settled;
 		(void)pthread_mutex_unlock(&w->lock);
 	}
+}
+
+void world_info(struct world *w, const char *json)
+{
+	(void)pthread_mutex_lock(&w->lock);
+	w->info = json;
+	(void)pthread_mutex_unlock(&w->lock);
+}
+
+void world_component(struct world *w, const char *name)
+{
+	(void)pthread_mutex_lock(&w->lock);
+	w->component = name;
+	(void)pthread_mutex_unlock(&w->lock);
+}
+
+void world_cgroup(struct world *w, const char *before_id)
+{
+	(void)pthread_mutex_lock(&w->lock);
+	w->cgroup = before_id;
+	(void)pthread_mutex_unlock(&w->lock);
+}
+
+void world_refuse(struct world *w, const char *verb, const char *text)
+{
+	(void)pthread_mutex_lock(&w->lock);
+	w->refused_verb = verb;
+	w->refused_text = text;
+	(void)pthread_mutex_unlock(&w->lock);
 }
 
 void world_image(struct world *w, const char *name, const char *stands_for)

@@ -29,6 +29,18 @@ void world_delay(struct world *w, const char *path);
 void world_settle(
 	struct world *w); /* waits until it has taken effect; asserts that it was asked */
 
+/* Its response to /info; borrowed. */
+void world_info(struct world *w, const char *json);
+
+/* The component that /version names, such as "Podman Engine"; borrowed. */
+void world_component(struct world *w, const char *name);
+
+/* A container that runs `cat /proc/self/cgroup` prints this, and its id; borrowed. */
+void world_cgroup(struct world *w, const char *before_id);
+
+/* It refuses to "create" or to "start" containers whose specification has this text; borrowed. */
+void world_refuse(struct world *w, const char *verb, const char *text);
+
 /* Only this image is there; NULL labels: as named, else it stands for another one. */
 void world_image(struct world *w, const char *name, const char *stands_for);
 

@@ -1,0 +1,211 @@
+/* The CPU priority of containers: its form on each engine, refusals, and the user's own settings. */
+#include "base/mem.h"
+#include "cluster_kit.h"
+#include "model/params.h"
+#include "unit.h"
+
+#include <jansson.h>
+
+#define INFO(driver, version, more)                                             \
+	"{\"ID\":\"WORLD\",\"CPUShares\":true,\"CgroupDriver\":\"" driver "\"," \
+	"\"CgroupVersion\":\"" version "\"" more "}"
+#define CGROUPFS_1   INFO("cgroupfs", "1", "")
+#define DOCKER_1     "2:cpuacct:/\n1:cpu:/docker/"
+#define SYSTEM_SLICE "0::/system.slice/docker-"
+#define UI           "  ui: {image: 'apache/kafka:4.3.1'"
+
+static void open_on(const char *info, const char *cgroup, bool wants_priority)
+{
+	world_image(kit.world, "apache/kafka:4.3.1", NULL);
+	world_info(kit.world, info);
+	world_cgroup(kit.world, cgroup);
+	kit_cluster(&(struct cluster_opts){.cpu_priority = wants_priority});
+}
+
+static void up_on(const char *info, const char *cgroup, bool wants_priority)
+{
+	open_on(info, cgroup, wants_priority);
+	ck_assert_msg(kit_up() == 0, "%s", kit.err.msg);
+}
+
+static void assert_weight(const char *container, int shares, const char *parent)
+{
+	const char *made = world_made(kit.world, "containers", container);
+	json_t *o = made ? json_loads(made, 0, NULL) : NULL;
+	const json_t *host = json_object_get(o, "HostConfig");
+
+	ck_assert_msg(o != NULL, "there is no %s", container);
+	ck_assert_int_eq(json_integer_value(json_object_get(host, "CpuShares")), shares);
+	ck_assert_pstr_eq(json_string_value(json_object_get(host, "CgroupParent")),
+			  parent);
+	json_decref(o);
+}
+
+static void assert_recorded(const char *state, const char *in_detail /* or NULL */)
+{
+	struct params all = {0};
+	const char *detail;
+
+	cluster_describe(kit.cluster, &all);
+	detail = params_text(&all, "cpu priority detail", "");
+	ck_assert_pstr_eq(params_text(&all, "cpu priority", NULL), state);
+	ck_assert_msg(in_detail ? strstr(detail, in_detail) != NULL : !*detail,
+		      "detail: %s", detail);
+	params_release(&all);
+}
+
+static const struct engine_case {
+	const char *info, *cgroup;
+	int shares;
+	const char *parent, *state, *detail;
+} engine_cases[] = {
+	{CGROUPFS_1, DOCKER_1, 4096, "/", "given", "cpu_shares=4096 cgroup_parent=/"},
+	{INFO("cgroupfs", "2", ""), "0::/docker/", 8192, "/", "given", "=8192"},
+	{INFO("systemd", "1", ""), "3:cpu,cpuacct:/system.slice/docker-", 2048, "-.slice",
+	 "given", "=2048"},
+	{INFO("systemd", "2", ""), SYSTEM_SLICE, 4096, "-.slice", "given", "=-.slice"},
+	/* rootless */
+	{INFO("systemd", "2", ""),
+	 "0::/user.slice/user-1000.slice/user@1000.service/user.slice/docker-", 4096,
+	 "-.slice", "given", "=-.slice"},
+	/* the daemon has its own parent */
+	{CGROUPFS_1, "1:cpu:/limited/docker/", 4096, NULL, "among containers", "=4096"},
+	{INFO("systemd", "2", ""), "0::/limited.slice/docker-", 4096, NULL,
+	 "among containers", "=4096"},
+	/* the probe prints nothing */
+	{CGROUPFS_1, NULL, 4096, NULL, "among containers", "=4096"},
+	{INFO("cgroupfs", "2", ",\"OperatingSystem\":\"Docker Desktop\""), "0::/docker/",
+	 8192, NULL, "among containers", "=8192"},
+	/* rootless without cgroups, and without the controller cpu */
+	{INFO("none", "1", ""), DOCKER_1, 0, NULL, "not supported", NULL},
+	{"{\"CgroupDriver\":\"systemd\",\"CgroupVersion\":\"2\"}", SYSTEM_SLICE, 0, NULL,
+	 "not supported", NULL},
+};
+
+START_TEST(nodes_and_services_get_the_form_of_their_engine)
+{
+	const struct engine_case *c = &engine_cases[_i];
+
+	kit.beside = UI "}\n";
+	up_on(c->info, c->cgroup, true);
+	assert_weight("proj-kafka1-1", c->shares, c->parent);
+	assert_weight("proj-kafka2-1", c->shares, c->parent);
+	assert_weight("proj-ui-1", c->shares, c->parent);
+	assert_recorded(c->state, c->detail);
+	ck_assert_uint_eq(world_count(kit.world, "containers"), 3); /* no probe */
+}
+END_TEST
+
+START_TEST(podman_keeps_its_parent)
+{
+	world_component(kit.world, "Podman Engine");
+	up_on(INFO("systemd", "2", ""), SYSTEM_SLICE, true);
+	assert_weight("proj-kafka1-1", 4096, NULL);
+	assert_recorded("among containers", "cpu_shares=4096");
+}
+END_TEST
+
+START_TEST(it_can_be_switched_off)
+{
+	up_on(CGROUPFS_1, DOCKER_1, false);
+	assert_weight("proj-kafka1-1", 0, NULL);
+	assert_recorded("off", NULL);
+}
+END_TEST
+
+START_TEST(a_weight_in_the_file_keeps_its_meaning)
+{
+	kit.beside = UI ", cpu_shares: 512}\n";
+	up_on(CGROUPFS_1, DOCKER_1, true);
+	assert_weight("proj-ui-1", 512, NULL);
+	assert_weight("proj-kafka1-1", 0, NULL);
+	assert_recorded("own settings", "ui");
+}
+END_TEST
+
+START_TEST(a_parent_in_the_file_is_kept)
+{
+	kit.beside = UI ", cgroup_parent: /mine}\n";
+	up_on(CGROUPFS_1, DOCKER_1, true);
+	assert_weight("proj-ui-1", 0, "/mine");
+	assert_recorded("own settings", "ui");
+}
+END_TEST
+
+START_TEST(a_limit_in_the_file_stays_beside_the_weight)
+{
+	kit.beside = UI ", cpus: 0.5}\n";
+	up_on(CGROUPFS_1, DOCKER_1, true);
+	assert_weight("proj-ui-1", 4096, "/");
+	ck_assert_ptr_nonnull(
+		strstr(world_made(kit.world, "containers", "proj-ui-1"), "500000000"));
+}
+END_TEST
+
+START_TEST(a_refusal_does_not_cost_the_start)
+{
+	world_refuse(kit.world, _i ? "start" : "create", "CgroupParent");
+	up_on(CGROUPFS_1, DOCKER_1, true);
+	assert_weight("proj-kafka1-1", 0, NULL);
+	assert_weight("proj-kafka2-1", 0, NULL);
+	assert_recorded("refused", _i ? "not started" : "not created");
+	ck_assert_uint_eq(world_count(kit.world, "containers"), 2);
+}
+END_TEST
+
+START_TEST(a_refused_probe_does_not_cost_the_start)
+{
+	world_refuse(kit.world, _i ? "start" : "create", "CgroupnsMode");
+	up_on(CGROUPFS_1, DOCKER_1, true);
+	assert_weight("proj-kafka1-1", 4096, NULL);
+	ck_assert_uint_eq(world_count(kit.world, "containers"), 2);
+}
+END_TEST
+
+START_TEST(another_failure_is_reported_and_is_no_refusal)
+{
+	world_refuse(kit.world, "start", "KAFKA_NODE_ID=2");
+	open_on(CGROUPFS_1, DOCKER_1, true);
+	ck_assert_int_lt(kit_up(), 0);
+	ck_assert_ptr_nonnull(strstr(kit.err.msg, "cannot start service 'kafka2'"));
+	assert_recorded("given", "=4096");
+	ck_assert_uint_eq(kit_things(), 0);
+}
+END_TEST
+
+START_TEST(an_adopted_cluster_gets_none)
+{
+	struct cluster_opts opts = {
+		.engine = world_host(kit.world), .adopt = true, .cpu_priority = true};
+
+	up_on(CGROUPFS_1, DOCKER_1, false);
+	cluster_free(kit.cluster);
+	kit.cluster = cluster_attach("proj", &opts, &kit.err);
+	ck_assert_msg(kit.cluster != NULL, "%s", kit.err.msg);
+	assert_weight("proj-kafka1-1", 0, NULL);
+	assert_recorded("unchanged", NULL);
+}
+END_TEST
+
+static Suite *cpu_priority_suite(void)
+{
+	Suite *s = suite_create("cluster/cpu_priority");
+	TCase *tc = tcase_create("cpu_priority");
+
+	tcase_add_checked_fixture(tc, cluster_kit_open, cluster_kit_close);
+	tcase_add_loop_test(tc, nodes_and_services_get_the_form_of_their_engine, 0,
+			    ARRAY_LEN(engine_cases));
+	tcase_add_test(tc, podman_keeps_its_parent);
+	tcase_add_test(tc, it_can_be_switched_off);
+	tcase_add_test(tc, a_weight_in_the_file_keeps_its_meaning);
+	tcase_add_test(tc, a_parent_in_the_file_is_kept);
+	tcase_add_test(tc, a_limit_in_the_file_stays_beside_the_weight);
+	tcase_add_loop_test(tc, a_refusal_does_not_cost_the_start, 0, 2);
+	tcase_add_loop_test(tc, a_refused_probe_does_not_cost_the_start, 0, 2);
+	tcase_add_test(tc, another_failure_is_reported_and_is_no_refusal);
+	tcase_add_test(tc, an_adopted_cluster_gets_none);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(cpu_priority_suite)
