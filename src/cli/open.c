@@ -359,12 +359,19 @@ int diagnose_scenario(const struct cli *cli, const char *name, struct diags *out
 	return rc;
 }
 
+static enum cpu_priority_level cli_cpu_priority(const struct cli *cli,
+						enum cpu_priority_level usual)
+{
+	return cli->count[OPTION_NO_CPU_PRIORITY] ? CPU_PRIORITY_OFF : usual;
+}
+
 int open_scenario(struct opened *o, const struct cli *cli, struct err *e)
 {
-	struct cluster_opts opts = {.cpu_priority = !cli->count[OPTION_NO_CPU_PRIORITY]};
+	struct cluster_opts opts = {0};
 
 	if (open_checked(o, cli, cli->args[0], true, e) < 0)
 		return -1;
+	opts.cpu_priority = cli_cpu_priority(cli, cpu_priority_for_plan(&o->plan));
 	o->cluster = cluster_open(o->compose, &opts, e);
 	return o->cluster ? 0 : -1;
 }
@@ -444,8 +451,10 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 				   .image = cli->value[OPTION_IMAGE],
 				   .hosts = &hosts,
 				   .choose_ports = true};
-	struct cluster_opts opts = {.reuse = true,
-				    .cpu_priority = !cli->count[OPTION_NO_CPU_PRIORITY]};
+	/* Modest, because the programs that will use this cluster are unknown. */
+	struct cluster_opts opts = {
+		.reuse = true,
+		.cpu_priority = cli_cpu_priority(cli, CPU_PRIORITY_MODEST)};
 	struct diags d = {0};
 	char *path = compose_find_first(cli->args[0], e);
 	int rc = path ? hosts_of_option(cli, &hosts, e) : -1;

@@ -23,12 +23,19 @@
 
 struct cluster;
 struct compose;
+struct plan;
 
 /*
  * Reports progress: a new line, or NULL if there is none. It is called several times a second during a wait. false:
  * stop; the call then fails with ERR_INTERRUPTED.
  */
 typedef bool cluster_progress_fn(void *arg, const char *text /* or NULL */);
+
+/* How far containers go before other programs when CPUs are scarce (cpu_priority.c). */
+enum cpu_priority_level { CPU_PRIORITY_OFF, CPU_PRIORITY_MODEST, CPU_PRIORITY_HIGH };
+
+/* The level that leaves the plan's processes outside containers enough CPU time. */
+enum cpu_priority_level cpu_priority_for_plan(const struct plan *p);
 
 /* Zeroed: all defaults. Texts are borrowed for the call. */
 struct cluster_opts {
@@ -42,7 +49,7 @@ struct cluster_opts {
 	bool keep_failed;   /* a failed cluster_up() leaves what it has made */
 	bool reuse;   /* the project is up already: then cluster_up() has nothing to do */
 	bool no_pull; /* an image that is not here is not fetched */
-	bool cpu_priority; /* containers go before other programs when CPUs are scarce */
+	enum cpu_priority_level cpu_priority;
 	bool keep_volumes; /* cluster_down() leaves the named volumes */
 	bool adopt; /* cluster_attach() to a project that others started, for a run: see below */
 	bool may_be_gone; /* cluster_attach() to a project without nodes succeeds: it has none */

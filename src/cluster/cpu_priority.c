@@ -3,8 +3,12 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "docker/loglines.h"
+#include "model/program.h"
 
-enum { PROBE_MS = 30000 };
+enum {
+	PROBE_MS = 30000,
+	LOW_RATE_MPS = 1000 * 1000, /* 1000 records a second, of all producers */
+};
 
 struct cpu_priority {
 	const char *state; /* as recorded */
@@ -19,21 +23,44 @@ struct cpu_priority {
  * A weight counts only among sibling cgroups, so containers become children of the root. That cgroup exists anyway:
  * nothing is left behind.
  *
- * The weights are moderate, because kchaos and the user's programs are among the other programs. With cgroupfs each
- * session is a sibling, and a container weighs about four of them. With systemd all programs of all users share one
- * sibling, user.slice, and a container weighs about two of it. For version 2 the runtime converts shares to cpu.weight,
- * whose default is 100: 4096 become 157 by the older, linear formula and 303 by the newer one, 8192 become 313 or 532.
+ * With cgroupfs each session is a sibling, and a container weighs about two or ten of them. With systemd all programs of
+ * all users share one sibling, user.slice, so less is needed, and more would starve kchaos there. For version 2 the
+ * runtime converts shares to cpu.weight, by a linear formula in older releases and a quadratic one in newer ones: the
+ * shares are chosen to suit both (docs/cpu-priority.md has the results).
  */
 static const struct cpu_priority_form {
 	const char *driver, *version;
 	const char *root;
-	int64_t shares;
+	int64_t modest_shares, high_shares;
 } cpu_priority_forms[] = {
-	{"cgroupfs", "1", "/", 4096},
-	{"cgroupfs", "2", "/", 8192},
-	{"systemd", "1", "-.slice", 2048},
-	{"systemd", "2", "-.slice", 4096},
+	{"cgroupfs", "1", "/", 2048, 10240},
+	{"cgroupfs", "2", "/", 4096, 20480},
+	{"systemd", "1", "-.slice", 1024, 3072},
+	{"systemd", "2", "-.slice", 2560, 6144},
 };
+
+/*
+ * kchaos and the user's programs are among the other programs, and an ordinary user cannot raise their priority. Three
+ * busy nodes of high priority leave them 3 % of the machine: enough for clients with a low rate, and nothing else.
+ */
+enum cpu_priority_level cpu_priority_for_plan(const struct plan *p)
+{
+	int64_t rate_mps = 0;
+
+	for (size_t i = 0; i < p->n_programs; i++)
+		if (!program_is_service(&p->programs[i]))
+			return CPU_PRIORITY_MODEST;
+	for (size_t i = 0; i < p->n_workloads; i++) {
+		const struct workload_plan *w = &p->workloads[i];
+
+		if (workload_is_perf(w) ||
+		    (w->kind == WORKLOAD_REQUEST && w->ask == OPERATION_COMMAND))
+			return CPU_PRIORITY_MODEST;
+		if (w->kind == WORKLOAD_PRODUCE)
+			rate_mps += w->rate_mps;
+	}
+	return rate_mps > LOW_RATE_MPS ? CPU_PRIORITY_MODEST : CPU_PRIORITY_HIGH;
+}
 
 static const struct cpu_priority_form *cpu_priority_find_form(const struct engine_info *i)
 {
@@ -154,7 +181,9 @@ static void cpu_priority_choose_form(const struct startup *u, size_t host,
 
 	p->state = "not supported";
 	if (form) {
-		p->shares = form->shares;
+		p->shares = u->cluster->opts.cpu_priority == CPU_PRIORITY_HIGH
+				    ? form->high_shares
+				    : form->modest_shares;
 		p->parent = cpu_priority_may_move(u, host, &info) ? form->root : NULL;
 		p->state = p->parent ? "given" : "among containers";
 		(void)snprintf(p->detail, sizeof(p->detail), "cpu_shares=%lld%s%s",
@@ -187,7 +216,7 @@ void startup_choose_cpu_priority(struct startup *u)
 	for (size_t i = 0; i < u->n_engines; i++) {
 		struct cpu_priority *p = &d->cpu_priorities[i];
 
-		if (!d->opts.cpu_priority) {
+		if (d->opts.cpu_priority == CPU_PRIORITY_OFF) {
 			p->state = "off";
 		} else if (own) {
 			p->state = "own settings";

@@ -1,14 +1,17 @@
 #!/bin/bash
 # The throughput of load-test with CPU priority for the containers, beside that with --no-cpu-priority.
 # They take turns, each of them first in every second pair, and the medians are compared.
+# PAIRS: how many (5). RECORDS: of each run (those of the scenario, a million).
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
 image=$("$top/compose/image/get.sh" --print) || exit 3
+sed "s/records: 1000000$/records: ${RECORDS:-1000000}/; s|compose: \.\./|compose: $top/|" "$top/scenarios/load-test.yaml" >"$work/load-test.yaml"
 
 # measure NAME STATE OPTION... : adds its records a second to $work/NAME; the run must have recorded STATE
 measure() {
-	"$KCHAOS" run -q -p "$project" -o "$work/run" --image "$image" "${@:3}" "$top/scenarios/load-test.yaml" >&2 || exit 3
+	"$KCHAOS" run -q -p "$project" -o "$work/run" --image "$image" "${@:3}" "$work/load-test.yaml" >&2
+	[ $? -le 1 ] || exit 3 # a missed limit of throughput is a result, too
 	python3 - "$work/run/results.json" "$2" >>"$work/$1" <<'PYTHON' || exit 3
 import json, sys
 results = json.load(open(sys.argv[1]))
