@@ -6,7 +6,7 @@
 
 # expecting RUN PHASE KIND KEY=VALUE... : a kept run gets this expectation alone; a VALUE is text, or the canonical number
 expecting() {
-	[ -d "$work/$1" ] || tar -C "$work" -xJf "tests/data/runs/$1.tar.xz" || exit 3
+	[ -d "$work/$1" ] || unpack "$1"
 	python3 - "$work/$1/run.json" "${@:2}" <<'PY'
 import json, sys
 path, phase, kind, *pairs = sys.argv[1:]

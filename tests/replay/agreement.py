@@ -1,4 +1,4 @@
-"""agreement.py KCHAOS RUN... : the reports of each run, read as printed, agree with each other.
+"""The reports of each kept run, read as printed, agree with each other.
 
 The run `homework` gets a question, and has to be reported with the values that its data gives.
 """
@@ -7,10 +7,12 @@ import json
 import re
 import subprocess
 import sys
+import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
+import kept
 from agreement_phases import IDLE, OUT, compare_phases
 
 # The states of a workload as the page names them, from good to bad, with their signs.
@@ -32,14 +34,27 @@ class Reports(NamedTuple):
     text: str
     page: str
     writeup: str
+    # without details
+    document: str
+    results: str
 
 
-def read(kchaos: str, run: str) -> Reports:
-    short, text, page, writeup = (
-        subprocess.run([kchaos, "report", "--format", *options, run], check=True, capture_output=True,
-                       encoding="utf-8").stdout
-        for options in (["short"], ["text"], ["html"], ["md", "--verbose"]))
-    return Reports(short, text, html.unescape(page), writeup.replace("\\", ""))
+SHAPES = ("en.short", "en.text", "en.html", "en.details", "en.md", "en.json")
+
+
+def texts_of(name: str) -> list[str]:
+    if name != "homework":
+        return [kept.report(name, shape) for shape in SHAPES]
+    with tempfile.TemporaryDirectory() as scratch:
+        run = kept.copy(name, scratch)
+        add_question(run)
+        return [subprocess.check_output([kept.PROGRAM, "report", *kept.options_of(shape), run], encoding="utf-8")
+                for shape in SHAPES]
+
+
+def read(name: str) -> Reports:
+    short, text, page, writeup, document, results = texts_of(name)
+    return Reports(short, text, html.unescape(page), writeup.replace("\\", ""), document.replace("\\", ""), results)
 
 
 def lanes(page: str) -> Iterator[tuple[str, list[Bar]]]:
@@ -112,7 +127,7 @@ def compare(r: Reports) -> Iterator[str]:
         yield f"no workload of the write-up has the page's longest outage, {headline[1]}"
 
 
-def add_question(run: str) -> None:
+def add_question(run: Path) -> None:
     """The kept run is older than its scenario's questions."""
     path = Path(run, "run.json")
     header = json.loads(path.read_text(encoding="utf-8"))
@@ -144,13 +159,11 @@ def check_homework(r: Reports) -> Iterator[str]:
             yield f"{'missing' if wanted else 'wrong'}: {words}"
 
 
-def compare_each_phase(kchaos: str, run: str, r: Reports, seen: list[str]) -> Iterator[str]:
-    writeup, results = (subprocess.run([kchaos, "report", "--format", name, run], check=True, capture_output=True,
-                                       encoding="utf-8").stdout for name in ("md", "json"))
-    facts = json.loads(results), json.loads(Path(run, "run.json").read_text(encoding="utf-8"))["plan"]
-    writeup = writeup.replace("\\", "")
+def compare_each_phase(run: Path, r: Reports, seen: list[str]) -> Iterator[str]:
+    facts = json.loads(r.results), json.loads((run / "run.json").read_text(encoding="utf-8"))["plan"]
+    writeup = r.document
     yield from compare_phases(r.short, r.page, writeup, *facts, seen)
-    if Path(run).name != "homework":
+    if run.name != "homework":
         return
     for where, planted in (("screen", (r.short.replace("░", "█"), r.page, writeup)),
                            ("page", (r.short, r.page.replace(">nothing to read<", ">served<"), writeup)),
@@ -159,17 +172,15 @@ def compare_each_phase(kchaos: str, run: str, r: Reports, seen: list[str]) -> It
             yield f"a wrong state in the {where} is not noticed"
 
 
-def main(kchaos: str, runs: list[str]) -> int:
+def main(runs: list[Path]) -> int:
     failed = False
     n_lanes = 0
     seen: list[str] = []
     for run in runs:
-        name = Path(run).name
-        if name == "homework":
-            add_question(run)
-        reports = read(kchaos, run)
+        name = run.name
+        reports = read(name)
         problems = [*compare(reports), *(check_homework(reports) if name == "homework" else ())]
-        problems += compare_each_phase(kchaos, run, reports, seen)
+        problems += compare_each_phase(run, reports, seen)
         n_lanes += len(list(lanes(reports.page)))
         for problem in problems:
             print(f"# {problem}")
@@ -183,4 +194,4 @@ def main(kchaos: str, runs: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], sys.argv[2:]))
+    sys.exit(main(kept.runs(*SHAPES)))

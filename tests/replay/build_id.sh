@@ -21,7 +21,7 @@ echo /build/ >"$clone/.gitignore"
 touch "$clone"/{Makefile,README.md,src/a.c,compose/image/recipe}
 check "sources of unknown origin say so" matches "$(id_in "$clone")" "unknown-$sum"
 if ! command -v git >/dev/null; then
-	echo "ok - # SKIP without git there is no clone and no tarball"
+	echo "ok - builds of a clone and of its tarball are told apart # SKIP git is not installed"
 	exit 0
 fi
 

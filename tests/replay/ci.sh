@@ -1,17 +1,12 @@
 #!/bin/bash
 # What build servers read, from kept run directories: JUnit XML against a schema, TAP and CSV by readers of their
 # own, the workflow files in docs/ci. ci/hostile is a run that was cut off and has names that are markup, commands and formulas.
-set -uo pipefail
-# shellcheck source=tests/live/lib.sh
-. "$(dirname "$0")/../live/lib.sh"
+# shellcheck source=tests/replay/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 "$top/compose/host/packages.sh" ci || exit 3
 golden=$top/tests/replay/ci
-shopt -s nullglob
-runs=("$golden/hostile")
-for archive in "$top"/tests/data/runs/*.tar.xz; do
-	tar -C "$work" -xJf "$archive"
-	runs+=("$work/$(basename "$archive" .tar.xz)")
-done
+all_kept
+runs=("$golden/hostile" "$kept"/runs/*)
 
 # report FORMAT RUN... : to $work/report
 report() { "$KCHAOS" report --format "$1" -o "$work/report" "${@:2}"; }

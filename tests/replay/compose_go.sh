@@ -5,18 +5,18 @@
 #     tests/replay/compose_go.sh            are the recorded answers right?
 #     tests/replay/compose_go.sh --write    record them anew, after a case was added or the module updated
 #
-# Needs Go and the module; says "skipped" where there is either not.
+# Needs Go and the module; it is skipped without them.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
 folder=tests/replay/compose-go
 scratch=$(mktemp -d) || exit 3
 trap 'rm -rf "$scratch"' EXIT
 if ! command -v go >/dev/null; then
-	echo "skipped - compose-go: Go is not installed"
+	echo "ok - compose-go gives the recorded answers # SKIP Go is not installed"
 	exit 0
 fi
 if ! (cd "$folder" && go build -o "$scratch/read" .) 2>"$scratch/why"; then
-	echo "skipped - compose-go: it cannot be built here: $(tail -n 1 "$scratch/why")"
+	echo "ok - compose-go gives the recorded answers # SKIP it cannot be built here: $(tail -n 1 "$scratch/why")"
 	exit 0
 fi
 bad=0

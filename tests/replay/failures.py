@@ -1,17 +1,16 @@
-"""failures.py KCHAOS : every kind of expectation fails on a run that really took place.
+"""Every kind of expectation fails on a run that really took place.
 
-A case puts one expectation into a copy of a recorded run, which is then analysed. The runs are the
-kept ones, and those in failures/, which have their scenarios inside.
+A case puts one expectation into a copy of a kept run, which is then analysed.
 """
 import json
 import subprocess
 import sys
-import tarfile
 import tempfile
 from pathlib import Path
 from typing import Any
 
-TESTS = Path(__file__).resolve().parent.parent
+import kept
+
 UNITS = {"ms": 10**6, "/s": 1000, "s": 10**9, "%": 10**4, "": 1}
 
 # Expectation, its keys, run, phase (None: the whole run), and a part of what is observed.
@@ -53,7 +52,7 @@ CASES: list[tuple[str, str | None, str, str | None, str]] = [
 
 
 def kchaos(*args: str) -> str:
-    return subprocess.run([sys.argv[1], *args], capture_output=True, text=True, check=False).stdout
+    return subprocess.run([kept.PROGRAM, *args], capture_output=True, text=True, check=False).stdout
 
 
 def param(text: str) -> dict[str, Any]:
@@ -62,13 +61,6 @@ def param(text: str) -> dict[str, Any]:
         if text.endswith(unit) and text.removesuffix(unit).isdigit():
             return {"text": text, "num": int(text.removesuffix(unit)) * factor}
     return {"text": text, "num": 0}
-
-
-def unpack(name: str, work: Path) -> Path:
-    own = TESTS / "replay" / "failures" / f"{name}.tar.xz"
-    with tarfile.open(own if own.exists() else TESTS / "data" / "runs" / own.name) as archive:
-        archive.extractall(work)
-    return work / name
 
 
 def expect_only(run: Path, kind: str, keys: str, phase: str | None) -> None:
@@ -82,7 +74,7 @@ def expect_only(run: Path, kind: str, keys: str, phase: str | None) -> None:
 
 def fails(kind: str, keys: str | None, name: str, phase: str | None, observed: str) -> bool:
     with tempfile.TemporaryDirectory() as work:
-        run = unpack(name, Path(work))
+        run = kept.copy(name, work)
         if keys:
             expect_only(run, kind, keys, phase)
         results = json.loads(kchaos("report", "--format", "json", str(run)))

@@ -1,15 +1,14 @@
 #!/bin/bash
-# The document of the runs in tests/data/runs/documents can be handed in: it is short, answers what was asked, and its
+# The document of the kept runs NAME-document can be handed in: it is short, answers what was asked, and its
 # commands work. docs/examples has it; KCHAOS_ACCEPT=1 writes that anew. tests/replay/browser/print.sh counts its pages.
-set -uo pipefail
-# shellcheck source=tests/live/lib.sh
-. "$(dirname "$0")/../live/lib.sh"
+# shellcheck source=tests/replay/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 "$top/compose/host/packages.sh" writeup || exit 3
 hand_in() { python3 "$top/tests/replay/writeup/hand_in.py" "$@"; }
 
 mkdir "$work/runs" "$work/bin"
 cd "$work" || exit 3
-for archive in "$top"/tests/data/runs/documents/*.tar.xz; do tar -C runs -xJf "$archive" || exit 3; done
+for name in homework minority-outage; do unpack "$name-document" "runs/$name"; done
 "$KCHAOS" analyse -q runs/homework >/dev/null
 
 for limit in homework:1800 minority-outage:600; do

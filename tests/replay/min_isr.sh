@@ -12,7 +12,7 @@ print(json.dumps([{**w, "phases": None} for w in json.load(sys.stdin)["workloads
 
 for name in acks-compare split-brain; do
 	run=$work/$name
-	tar -C "$work" -xJf "tests/data/runs/$name.tar.xz" || exit 3
+	unpack "$name"
 	before=$(outages "$name")
 	check "$name has outages with reasons" grep -q '"reason"' <<<"$before"
 	sed -i.old 's/"min\.insync\.replicas"/"retention.ms"/' "$run/run.json"

@@ -1,39 +1,33 @@
 #!/bin/bash
-# Outages of recorded runs have the reasons that the nodes' logs and the ledgers show. The runs of
-# tests/data/runs/reasons/ are only used here; some were interrupted after the outage that matters.
-set -uo pipefail
-# shellcheck source=tests/live/lib.sh
-. "$(dirname "$0")/../live/lib.sh"
+# Outages of recorded runs have the reasons that the nodes' logs and the ledgers show. Some of the runs were
+# interrupted after the outage that matters.
+# shellcheck source=tests/replay/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 
-# outages ARCHIVE : $work/NAME.outages gets a line for each, "WORKLOAD PART | CAUSE | CLIENT'S SHARE IN S |
-# REASON | ALL ITS REASONS | EVIDENCE"; one for each stale controller, and one for each meaning of a log line
-outages() {
-	local name=${1##*/}
-	tar -C "$work" -xJf "$top/tests/data/runs/$1.tar.xz" || exit 3
-	"$KCHAOS" report --format json "$work/$name" | python3 -c '
-import json, sys
-results = json.load(sys.stdin)
-for workload in results["workloads"]:
-    for window in workload["windows"]:
-        cause = window["cause"] or {}
-        share = cause.get("client_share_ns")
-        print(workload["name"] + " " + window["part"],
-              results["actions"][cause["action"]]["action"] if cause else "-",
-              "-" if share is None else round(share / 1e9), window["reason"],
-              ", ".join(reason["name"] for reason in window["reasons"]), *window["evidence"], sep=" | ")
-for stale in results["stale_controllers"]:
-    print("stale for", round((stale["to_ns"] - stale["from_ns"]) / 1e9, 1))
-for row in results["log_digest"]:
-    print("log", *row.values())' >"$work/$name.outages" || exit 3
-}
+# $work/NAME.outages gets a line for each outage of a kept run, "WORKLOAD PART | CAUSE | CLIENT'S SHARE IN S |
+# REASON | ALL ITS REASONS | EVIDENCE"; one for each stale controller, and one for each meaning of a log line.
+all_kept en.json en.short
+python3 - "$work" "$kept"/reports/*/en.json <<'PY' || exit 3
+import json, pathlib, sys
+for path in map(pathlib.Path, sys.argv[2:]):
+    results = json.loads(path.read_bytes())
+    with open(f"{sys.argv[1]}/{path.parent.name}.outages", "w", encoding="utf-8") as out:
+        for workload in results["workloads"]:
+            for window in workload["windows"]:
+                cause = window["cause"] or {}
+                share = cause.get("client_share_ns")
+                print(workload["name"] + " " + window["part"],
+                      results["actions"][cause["action"]]["action"] if cause else "-",
+                      "-" if share is None else round(share / 1e9), window["reason"],
+                      ", ".join(reason["name"] for reason in window["reasons"]), *window["evidence"], sep=" | ", file=out)
+        for stale in results["stale_controllers"]:
+            print("stale for", round((stale["to_ns"] - stale["from_ns"]) / 1e9, 1), file=out)
+        for row in results["log_digest"]:
+            print("log", *row.values(), file=out)
+PY
 
 has() { grep -Eq -- "$2" "$work/$1.outages"; }
-lacks() { ! has "$@"; }
-
-for archive in reasons/{isr-of-one,paused-transactions,jbod,killed-member,kill-at-the-end,follower-fetch} \
-	slow-follower disk-full split-brain one-way-partition homework; do
-	outages "$archive"
-done
+lacks() { [ -s "$work/$1.outages" ] && ! has "$@"; }
 
 check "a leader that cannot reach its followers is cut off" has isr-of-one \
 	'^writer numbers/0 \| partition \| 0 \| leader cut off \|.* kafka2 \(partition at \+3.01 s\) led numbers/0'
@@ -44,6 +38,7 @@ check "a failed disk is named" has jbod \
 	'^writer orders/1 \|.*\| failed log directory \|.* in /var/lib/kafka/data/d1, which failed at \+3.98 s'
 check "also while the leader holds the write that met the failure" has jbod \
 	'^writer orders/1 \| command \| 0 \| failed log directory \|'
+unpack jbod
 python3 - "$work/jbod/run.json" <<'PY'
 import json, sys
 run = json.load(open(sys.argv[1]))
@@ -53,8 +48,7 @@ json.dump(run, open(sys.argv[1], "w"))
 PY
 "$KCHAOS" analyse "$work/jbod" >"$work/jbod.out"
 check "partitions that wait for it do not pass by their metadata" [ $? = 4 ]
-"$KCHAOS" report --format short "$work/disk-full" >"$work/disk-full.out"
-check "nobody waits for those of a broker that has exited" [ "$(grep -c 'unknown state' "$work/disk-full.out")" = 0 ]
+check "nobody waits for those of a broker that has exited" [ "$(grep -c 'unknown state' "$kept/reports/disk-full/en.short")" = 0 ]
 check "a broker that was never down is not returning" lacks jbod 'replica returning'
 check "a partition that kept its leader has no backoff" lacks jbod '^writer orders/[0145] .*replica backoff'
 check "the wait for a dead member's session is not the client's" has killed-member \
@@ -64,7 +58,6 @@ check "an outage that outlasts the last phase keeps its reason" has kill-at-the-
 check "and the end of the phase is no loss of the quorum" lacks kill-at-the-end 'no quorum'
 check "a consumer in the rack of a stopped follower gets a hint" has follower-fetch \
 	'^near events/0 \|.*client.rack.* kafka2 '
-outages ../../generated/random/runs/random-2023
 check "a request of new-client waits behind the one before" has random-2023 \
 	'^asker orders/1 \|.*\| behind another partition \|.* its previous request, for orders/0,'
 check "a slow follower slows writers and readers" \

@@ -65,8 +65,8 @@ def header_of(run):
         return json.load(file)
 
 
-def own_names(program, run):
-    """The names that the user gave, longest first."""
+def own_names(run, described):
+    """The names that the user gave, longest first. `described`: by `kchaos describe`."""
     header = header_of(run)
     plan, topology = header["plan"], header["topology"]
     names = {plan["name"], plan.get("file"), topology.get("project"), topology.get("image")}
@@ -75,7 +75,7 @@ def own_names(program, run):
     names |= {x.get(key) for w in plan["workloads"] for x in w.get("arrives", []) for key in ("name", "target")}
     names |= {x.get("id") for x in plan.get("questions", [])}
     names |= {x["params"]["from"]["text"] for phase in plan["phases"] for x in phase["actions"] if "from" in x["params"]}
-    names |= set(re.findall(r"^Topic: (\S+)", kchaos(program, "describe", run).stdout, re.MULTILINE))
+    names |= set(re.findall(r"^Topic: (\S+)", described, re.MULTILINE))
     return sorted(filter(None, names), key=len, reverse=True)
 
 

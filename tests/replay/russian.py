@@ -1,16 +1,17 @@
-#!/usr/bin/env python3
-"""russian.py KCHAOS RUN... : the Russian reports of these runs, and all Russian sentences in src/, are Russian.
+"""The Russian reports of all kept runs, and all Russian sentences in src/, are Russian.
 
 Latin letters may stand in quoted lines and commands, in the user's own names, in names of products, settings and errors,
-and in the keys of a scenario. The runs get Russian texts first, as a scenario in two languages records them; so a report
-that shows the English ones fails, too. The runs are changed.
+and in the keys of a scenario. Copies of the runs get Russian texts first, as a scenario in two languages records them; so a report
+that shows the English ones fails, too.
 """
 import glob
 import json
 import os
 import re
 import sys
+import tempfile
 
+import kept
 from report_text import (
     Page,
     header_of,
@@ -61,7 +62,7 @@ def complaints_about(text, allowed):
 
 def check_run(program, run, allowed):
     header = give_russian_texts(run)
-    names = own_names(program, run) + [os.path.basename(run)]
+    names = own_names(run, kchaos(program, "describe", run).stdout) + [os.path.basename(run)]
     # true, consumer: values of settings
     values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
     for options in OUTPUTS:
@@ -93,13 +94,15 @@ def conclude(what, complaints):
 
 
 def main():
-    program, runs = sys.argv[1], sys.argv[2:]
+    program, runs = kept.PROGRAM, kept.runs()
     allowed = NAMES | scenario_words(program)
     sample = "kafka1 был leader раздела 3.5 с; см. min.insync.replicas"
     good = conclude("the check finds what it is for", [] if len(complaints_about(sample, allowed)) == 3 else [sample])
     good &= conclude("the Russian in src/ has the readers' words", check_source())
     for run in runs:
-        good &= conclude(f"the Russian reports of {os.path.basename(run)} are Russian", check_run(program, run, allowed))
+        with tempfile.TemporaryDirectory() as scratch:
+            complaints = check_run(program, kept.copy(run.name, scratch), allowed)
+            good &= conclude(f"the Russian reports of {run.name} are Russian", complaints)
     sys.exit(0 if good and runs else 1)
 
 

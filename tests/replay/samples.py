@@ -24,6 +24,8 @@ import subprocess
 import sys
 import tempfile
 
+import kept
+
 MARK = re.compile(r"^<!-- (?P<kind>sample|sample exact|sample live|file|prepare|picture): (?P<what>.*) -->$")
 MISTAKEN = re.compile(r"^<!-- *(sample|file|prepare|picture)\b")
 SHOWN = re.compile(r"^!\[.+\]\((?P<file>[^)]+\.svg)\)$")
@@ -152,10 +154,8 @@ class Bench:
         os.symlink(kchaos, self.at("bin", "kchaos"))
         for folder in ("scenarios", "compose", "docs"):
             os.symlink(os.path.abspath(folder), self.at(folder))
-        for folder in ("tests/data/runs", "tests/data/runs/check"):
-            for name in sorted(os.listdir(folder)):
-                if name.endswith(".tar.xz"):
-                    subprocess.run(["tar", "-C", self.at("runs"), "-xJf", os.path.join(folder, name)], check=True)
+        for name in kept.names():
+            kept.copy(name, self.at("runs"))
         self.env = dict(os.environ, PATH=self.at("bin") + ":" + os.environ["PATH"], NO_COLOR="1", XDG_STATE_HOME=self.at("state"))
         for name in ("GITHUB_ACTIONS", "GITHUB_STEP_SUMMARY", "KCHAOS_ACCEPT"):
             self.env.pop(name, None)
@@ -197,10 +197,10 @@ class Bench:
             with open(path, "w", encoding="utf-8") as f:
                 f.write(made)
         with open(path, encoding="utf-8") as f:
-            kept = f.read()
+            before = f.read()
         version = subprocess.run(["gnuplot", "--version"], capture_output=True, text=True, check=True).stdout
-        same = made == kept if version.startswith("gnuplot 5.4 ") else drawing(made) == drawing(kept)
-        return None if same and "</svg>" in kept else f"{path} is not what `{block.what}` draws: look, then KCHAOS_ACCEPT=1 tests/replay/samples.sh"
+        same = made == before if version.startswith("gnuplot 5.4 ") else drawing(made) == drawing(before)
+        return None if same and "</svg>" in before else f"{path} is not what `{block.what}` draws: look, then KCHAOS_ACCEPT=1 tests/replay/samples.sh"
 
     def block(self, block, text, page):
         """-> what is wrong with it or None, and what a sample printed."""

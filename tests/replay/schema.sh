@@ -1,12 +1,11 @@
 #!/bin/bash
 # The JSON Schema of scenario files, judged by a validator that is not ours, held against `kchaos validate`.
-set -uo pipefail
-cd "$(dirname "$0")/../.." || exit 3
+# shellcheck source=tests/replay/kept_lib.sh
+. "$(dirname "$0")/kept_lib.sh"
 compose/host/packages.sh witness || exit 3
 python=$(compose/host/packages.sh --python)
 shipped=(scenarios/*.yaml)
-bad=0
-if "${KCHAOS:-build/release/kchaos}" schema | diff - scenarios/scenario.schema.json >/dev/null; then
+if "$KCHAOS" schema | diff - scenarios/scenario.schema.json >/dev/null; then
 	echo "ok - scenarios/scenario.schema.json is what the tables say"
 else
 	echo "not ok - scenarios/scenario.schema.json is out of date: kchaos schema > scenarios/scenario.schema.json" && bad=1
@@ -14,7 +13,7 @@ fi
 # From this line on, the pages about results.json are made of the tables.
 mark='<!-- made of the tables of the program: KCHAOS_ACCEPT=1 tests/replay/schema.sh -->'
 for page in results.md results-workloads.md results-application.md; do
-	made=$(sed "/^<!-- made of/,\$d" "docs/$page" && echo "$mark" && "$python" -W ignore tests/replay/schema.py --reference "${KCHAOS:-build/release/kchaos}" "$page")
+	made=$(sed "/^<!-- made of/,\$d" "docs/$page" && echo "$mark" && "$python" -W ignore tests/replay/schema.py --reference "$KCHAOS" "$page")
 	[ ! "${KCHAOS_ACCEPT:-}" ] || echo "$made" >"docs/$page"
 	if diff -u "docs/$page" - <<<"$made" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then
 		echo "ok - docs/$page is what the tables say"
@@ -26,5 +25,5 @@ for file in "${shipped[@]}"; do
 	# shellcheck disable=SC2016 # $schema is a word of the editors
 	grep -qxF '# yaml-language-server: $schema=scenario.schema.json' "$file" || { echo "not ok - $file does not tell editors its schema" && bad=1; }
 done
-"$python" -W ignore tests/replay/schema.py "${KCHAOS:-build/release/kchaos}" "${shipped[@]}" -- tests/replay/scenario/*.yaml || bad=1
+"$python" -W ignore tests/replay/schema.py "$KCHAOS" "${shipped[@]}" -- tests/replay/scenario/*.yaml || bad=1
 exit "$bad"

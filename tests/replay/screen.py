@@ -1,4 +1,4 @@
-"""screen.py KCHAOS RUN... : what a terminal of 80 columns and 24 lines shows of each run's result."""
+"""What a terminal of 80 columns and 24 lines shows of each kept run's result."""
 import fcntl
 import json
 import os
@@ -7,9 +7,12 @@ import re
 import struct
 import subprocess
 import sys
+import tempfile
 import termios
 from collections.abc import Iterator
 from pathlib import Path
+
+import kept
 
 COLUMNS, LINES = 80, 24
 # The prompt takes a line, and `kchaos run` names the page and the details in two more.
@@ -66,9 +69,7 @@ def fail_all_limits(run: Path) -> None:
     (run / "run.json").write_text(json.dumps(header), encoding="utf-8")
 
 
-def check_end(kchaos: str, run: Path, lines: list[str]) -> Iterator[str]:
-    results = json.loads(subprocess.run([kchaos, "report", "--format", "json", str(run)], check=True,
-                                        capture_output=True).stdout)
+def check_end(results: dict, lines: list[str]) -> Iterator[str]:
     verdicts = [i for i, line in enumerate(lines) if VERDICT.match(line)]
     steps = [i for i, line in enumerate(lines) if line.startswith("next step ")]
     yield from (f"too wide: {line}" for line in lines if len(line) > COLUMNS)
@@ -89,15 +90,23 @@ def check_words(name: str, lines: list[str]) -> Iterator[str]:
                 if not re.search(x, joined(lines[-VISIBLE:])))
 
 
-def main(kchaos: str, runs: list[Path]) -> int:
+def with_limits_of_0(name: str) -> tuple[dict, list[str]]:
+    """Results and screen."""
+    with tempfile.TemporaryDirectory() as scratch:
+        run = kept.copy(name, scratch)
+        fail_all_limits(run)
+        results = json.loads(subprocess.check_output([kept.PROGRAM, "report", "--format", "json", run]))
+        return results, on_terminal(str(kept.PROGRAM), "report", "--format", "short", str(run))
+
+
+def main(runs: list[Path]) -> int:
     failed = False
     n_steps = 0
     for run in runs:
-        lines = on_terminal(kchaos, "report", "--format", "short", str(run))
-        problems = [*check_end(kchaos, run, lines), *check_words(run.name, lines)]
-        fail_all_limits(run)
-        lines = on_terminal(kchaos, "report", "--format", "short", str(run))
-        problems += [f"with limits of 0: {x}" for x in check_end(kchaos, run, lines)]
+        lines = on_terminal(str(kept.PROGRAM), "report", "--format", "short", str(run))
+        problems = [*check_end(kept.results(run.name), lines), *check_words(run.name, lines)]
+        results, lines = with_limits_of_0(run.name)
+        problems += [f"with limits of 0: {x}" for x in check_end(results, lines)]
         n_steps += any(line.startswith("next step ") for line in lines)
         for problem in problems:
             print(f"# {problem}")
@@ -110,4 +119,4 @@ def main(kchaos: str, runs: list[Path]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], [Path(x) for x in sys.argv[2:]]))
+    sys.exit(main(kept.runs("en.json")))

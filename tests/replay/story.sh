@@ -6,15 +6,11 @@
 
 says() { grep -qE -- "$2" "$work/$1.screen"; } # RUN PATTERN
 
-for archive in tests/data/runs/*.tar.xz tests/data/runs/advice/*.tar.xz; do
-	name=$(basename "$archive" .tar.xz)
-	tar -C "$work" -xJf "$archive" || exit 3
-	"$KCHAOS" report --format short "$work/$name" | tr -s ' \n' ' ' >"$work/$name.screen"
-	! says "$name" ' [1-9][0-9]* lost' || "$KCHAOS" report --format json "$work/$name" >"$work/$name.json"
-done
+all_kept en.short en.json
+for reports in "$kept"/reports/*; do tr -s ' \n' ' ' <"$reports/en.short" >"$work/${reports##*/}.screen"; done
 
 check "no screen calls the cluster available beside an outage" test -z "$(grep -l 'cluster was available' "$work"/*.screen)"
-check "each lost record is in one loss, which has a cause" python3 - "$work"/*.json <<'PY'
+check "each lost record is in one loss, which has a cause" python3 - "$kept"/reports/*/en.json <<'PY'
 import json, sys
 for path in sys.argv[1:]:
     r = json.load(open(path))

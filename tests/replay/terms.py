@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
-"""terms.py KCHAOS RUN... : `kchaos explain` knows the terms that kchaos prints.
+"""`kchaos explain` knows the terms that kchaos prints.
 
 The terms are not listed here, but drawn from the output:
 
-- labels: titles of columns, terms of lists and keys of legends on the page, in `report` and in `describe`, of these runs;
-- names such as ISR, linger.ms, read_committed or HighWatermark, in all reports of these runs and in all sentences of src/;
+- labels: titles of columns, terms of lists and keys of legends on the page, in `report` and in `describe`, of all kept runs;
+- names such as ISR, linger.ms, read_committed or HighWatermark, in all reports of all kept runs and in all sentences of src/;
 - every word that three or more sentences of the reports and predictions have.
 
 `explain` must know each, unless it is in plain_words.txt, the ordinary English of these texts. If this test fails, add a
@@ -17,17 +16,17 @@ import os
 import re
 import sys
 
+import kept
 from report_text import (
     Page,
     header_of,
     kchaos,
     markdown_texts,
     own_names,
-    report,
     without,
 )
 
-PROGRAM = sys.argv[1]
+PROGRAM = kept.PROGRAM
 SENTENCES = ["src/messages/*.h", "src/analyse/reason.h", "src/advice/*.c", "src/report/text/*.c", "src/predict/**/*text*.c",
              "src/predict/what_if*.c", "src/predict/restart*.c"]
 WORD = re.compile(r"[a-z]+(?:-[a-z]+)*")
@@ -69,14 +68,15 @@ def sentences_in_source():
 
 def labels_and_names(run):
     header = header_of(run)
-    page = Page(report(PROGRAM, run, "--format", "html"))
-    text = report(PROGRAM, run) + report(PROGRAM, run, "--format", "short")
+    page = Page(kept.report(run.name, "en.html"))
+    text = kept.report(run.name, "en.text") + kept.report(run.name, "en.short")
+    described = kchaos(PROGRAM, "describe", run).stdout
     labels = set(page.labels)
     labels |= set(re.findall(r"^([a-z][a-z ]*?)(?:  |$)", text, re.MULTILINE))
     labels |= set(re.findall(r"[·█▓▄▒░] ([a-z][a-z ]*?)(?=  |\)|$)", text, re.MULTILINE))
-    labels |= set(re.findall(r"\b([A-Z]\w+):\s", kchaos(PROGRAM, "describe", run).stdout))
-    pieces = page.texts + markdown_texts(report(PROGRAM, run, "--format", "md"))
-    names = own_names(PROGRAM, run) + [os.path.basename(run), *header["environment"]]
+    labels |= set(re.findall(r"\b([A-Z]\w+):\s", described))
+    pieces = page.texts + markdown_texts(kept.report(run.name, "en.md"))
+    names = own_names(run, described) + [os.path.basename(run), *header["environment"]]
     return ({without(names, label).strip() for label in labels},
             {name for piece in pieces for name in NAME.findall(FILE.sub(" ", without(names, piece)))})
 
@@ -91,7 +91,7 @@ def conclude(what, count, least, unknown):
 
 def main():
     labels, names = set(), set()
-    for run in sys.argv[2:]:
+    for run in kept.runs("en.html", "en.text", "en.short", "en.md"):
         more_labels, more_names = labels_and_names(run)
         labels |= more_labels - {""}
         names |= more_names

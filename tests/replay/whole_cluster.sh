@@ -25,9 +25,7 @@ ends_with() { # RUN CODE
 	[ $? = "$2" ]
 }
 
-for name in one-replica one-voter minority-kill; do
-	tar -C "$work" -xJf "tests/data/runs/$name.tar.xz" || exit 3
-done
+for name in one-replica one-voter minority-kill; do unpack "$name"; done
 
 check "one replica: exit code 1" ends_with one-replica 1
 check "partitions holds before the stop and fails after it, and survives fails" results one-replica \

@@ -1,4 +1,4 @@
-"""wrong_results.py PROGRAM FOLDER : plants wrong results in those of the kept runs in FOLDER.
+"""Plants wrong results in those of kept runs.
 
 The checker of tests/generated/random must contradict each of them, with the right words.
 """
@@ -6,30 +6,28 @@ The checker of tests/generated/random must contradict each of them, with the rig
 import copy
 import sys
 from functools import cache
-from pathlib import Path
 
-from check import analyse, check
+import kept
+from check import check
 from reasons import CLAIMS
 from recording import Recording
 
 SECOND = 10**9
-program, folder = sys.argv[1], Path(sys.argv[2])
 missed = []
 
 
 @cache
-def kept(name):
-    run = Recording(folder / name)
-    results, exit_code = analyse(program, folder / name)
-    return run, results, set(check(run, results, exit_code).wrong)
+def checked(name):
+    run, results = Recording(kept.run(name)), kept.results(name)
+    return run, results, set(check(run, results, None).wrong)
 
 
 def results_of(name):
-    return copy.deepcopy(kept(name)[1])
+    return copy.deepcopy(checked(name)[1])
 
 
 def expect_found(name, results, all_words, exit_code=None):
-    run, _, wrong_before = kept(name)
+    run, _, wrong_before = checked(name)
     wrong = set(check(run, results, exit_code).wrong) - wrong_before
     for words in all_words:
         is_found = any(words in text for text in wrong)

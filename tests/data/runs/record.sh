@@ -4,11 +4,12 @@
 # written beside this script. Runs are kept for good: if a name is taken, nothing is recorded, and the exit code is 2.
 #
 #	record.sh [NAME...]
+#	KCHAOS_ACCEPT=1 tests/replay/reports.sh    # afterwards: accepts their reports
 #
 # NAME.counts has what the recording version found; tests/replay/kept_counts.sh holds later ones to it.
 # RUNS=DIR: the run directories DIR/NAME are packed instead of new runs. java-and-http and transactions-kill, which
 # commit bf9833d6 recorded, were added in this way; their scenarios are only in the archives.
-# A run whose verdict is not "pass" is tried once more and then kept as it is: a failure is a report, too.
+# A run is kept whatever its verdict is: a failure is a report, too.
 set -uo pipefail
 cd "$(dirname "$0")/../../.." || exit 3
 KCHAOS=${KCHAOS:-$PWD/build/release/kchaos}
@@ -29,21 +30,18 @@ quarter() {
 }
 
 record() {
-	local try
 	quarter "$1"
-	for try in 1 2; do
-		rm -rf "${work:?}/$1"
-		"$KCHAOS" run -q "$work/scenarios/$1.yaml" -o "$work/$1" && return
-		echo "$1: try $try ended with $?" >&2
-	done
+	"$KCHAOS" run -q "$work/scenarios/$1.yaml" -o "$work/$1" || echo "$1 ended with $?" >&2
 }
 
 # What analysis and reports made of it is not kept: tests make it.
 pack() { # DIR NAME
+	tests/data/runs/counts.py "$1/$2/results.json" >"$work/counts" || exit 3
 	tar --sort=name --owner=0 --group=0 --numeric-owner --mtime=@0 --mode=go-w \
 		--exclude=results.json --exclude='report.*' --exclude=junit.xml --exclude=charts --exclude=kchaos.log \
-		-C "$1" -cJf "tests/data/runs/$2.tar.xz" "$2"
-	tests/data/runs/counts.py "$1/$2/results.json" >"tests/data/runs/$2.counts"
+		-C "$1" -cJf "$work/archive" "$2" || exit 3
+	mv "$work/archive" "tests/data/runs/$2.tar.xz"
+	mv "$work/counts" "tests/data/runs/$2.counts"
 }
 
 is_kept() { [ -e "tests/data/runs/$1.tar.xz" ] || [ -e "tests/data/runs/$1.counts" ]; }

@@ -1,14 +1,13 @@
 #!/bin/bash
-# The document of the runs in tests/data/runs/documents on paper, and as .docx by the line in docs/reports-writeup.md.
+# The document of the kept runs NAME-document on paper, and as .docx by the line in docs/reports-writeup.md.
 # SHOTS=DIR keeps the PDF files.
-set -uo pipefail
-# shellcheck source=tests/live/lib.sh
-. "$(dirname "$0")/../../live/lib.sh"
+# shellcheck source=tests/replay/kept_lib.sh
+. "$(dirname "$0")/../kept_lib.sh"
 "$top/compose/host/packages.sh" browser writeup paper || exit 3
 browser=$(command -v chromium || command -v chromium-browser || command -v google-chrome)
 
 cd "$work" || exit 3
-for archive in "$top"/tests/data/runs/documents/*.tar.xz; do tar -xJf "$archive" || exit 3; done
+for name in homework minority-outage; do unpack "$name-document" "$name"; done
 
 # prints RUN LANG MOST_PAGES : from a folder with nothing but the HTML file
 prints() {

@@ -23,18 +23,22 @@ struct totals {
 	struct strbuf missed;
 };
 
-static void unpack(const char *archive, const char *dir)
+/* Into a new folder, which it returns. The folder in the archive may have another name. */
+static char *unpack(const char *archive)
 {
+	char *dir = scratch_dir();
 	int status;
 	pid_t pid = fork();
 
 	ck_assert_int_ge(pid, 0);
 	if (pid == 0) {
-		(void)execlp("tar", "tar", "-C", dir, "-xJf", archive, (char *)NULL);
+		(void)execlp("tar", "tar", "-C", dir, "--strip-components=1", "-xJf",
+			     archive, (char *)NULL);
 		_exit(127);
 	}
 	ck_assert_int_eq(waitpid(pid, &status, 0), pid);
 	ck_assert_msg(status == 0, "tar cannot unpack %s", archive);
+	return dir;
 }
 
 static void add_records(struct totals *all, const struct loaded_run *run)
@@ -88,15 +92,17 @@ static void add_runs(struct totals *all, const char *parent)
 START_TEST(the_rules_are_right_about_the_kept_runs)
 {
 	struct totals all = {0};
-	char *dir = scratch_dir();
 	size_t claims, shown;
 	glob_t archives;
 
 	ck_assert_int_eq(glob("tests/data/runs/*.tar.xz", 0, NULL, &archives), 0);
-	for (size_t i = 0; i < archives.gl_pathc; i++)
-		unpack(archives.gl_pathv[i], dir);
+	for (size_t i = 0; i < archives.gl_pathc; i++) {
+		char *dir = unpack(archives.gl_pathv[i]);
+
+		add_run(&all, dir);
+		free(dir);
+	}
 	globfree(&archives);
-	add_runs(&all, dir);
 	if (getenv("RUNS"))
 		add_runs(&all, getenv("RUNS"));
 	claims = all.count[AGREES] + all.count[DIFFERS];
@@ -117,20 +123,17 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 		      strbuf_text(&all.missed));
 	ck_assert_uint_ge(claims * 100, shown * 90);
 	strbuf_release(&all.missed);
-	free(dir);
 }
 END_TEST
 
-static void open_kept(struct loaded_run *run, const char *folder, const char *name)
+static void open_kept(struct loaded_run *run, const char *name)
 {
-	char *archive = xasprintf("%s/%s.tar.xz", folder, name);
-	char *dir = scratch_dir(), *path = path_join(dir, name);
+	char *archive = xasprintf("tests/data/runs/%s.tar.xz", name);
+	char *dir = unpack(archive);
 	struct err e = {0};
 
-	unpack(archive, dir);
-	ck_assert_msg(loaded_run_open(run, path, false, &e) == 0, "%s", e.msg);
+	ck_assert_msg(loaded_run_open(run, dir, false, &e) == 0, "%s", e.msg);
 	free(archive);
-	free(path);
 	free(dir);
 }
 
@@ -139,7 +142,7 @@ START_TEST(a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_m
 	const struct expected_outage *checkout;
 	struct loaded_run run;
 
-	open_kept(&run, "tests/data/runs", "rolling-upgrade");
+	open_kept(&run, "rolling-upgrade");
 	ck_assert_str_eq(run.forecast.forecast.phases[1].name, "upgrade");
 	checkout = &run.forecast.forecast.phases[1].workloads[0];
 	ck_assert_str_eq(checkout->workload, "checkout");
@@ -154,11 +157,11 @@ START_TEST(a_claim_returns_only_if_the_cluster_was_whole_again)
 	struct loaded_run run;
 	size_t last;
 
-	open_kept(&run, "tests/data/runs/reasons", "jbod");
+	open_kept(&run, "jbod");
 	ck_assert_pstr_eq(run.forecast.forecast.phases[2].no_claim, "command");
 	ck_assert(run.forecast.forecast.records[0].loss_is_unknown);
 	loaded_run_close(&run);
-	open_kept(&run, "tests/data/runs", "cpu-starved-broker");
+	open_kept(&run, "cpu-starved-broker");
 	last = run.run.header.plan.n_phases - 1;
 	ck_assert_pstr_eq(run.forecast.forecast.phases[1].no_claim, "cpu");
 	ck_assert_ptr_null(run.forecast.forecast.phases[last].no_claim);
@@ -171,7 +174,7 @@ START_TEST(a_loss_that_was_called_impossible_is_wrong)
 	struct strbuf text = STRBUF_INIT;
 	struct loaded_run run;
 
-	open_kept(&run, "tests/data/runs", "minority-kill");
+	open_kept(&run, "minority-kill");
 	ck_assert_str_eq(run.forecast.losses[0].workload, "checkout");
 	ck_assert_int_eq(run.forecast.losses[0].agreement, AGREES);
 	run.f.reconciliations[0].lost = 3;

@@ -1,0 +1,88 @@
+"""The kept runs in every format are the bytes that were accepted; KCHAOS_ACCEPT=1 writes them to reports/ anew.
+
+reports/ has the short screen of each run as text, and all that people read of a few runs. Of the other reports it has a
+sum: this shows which formats a change has touched, and that each report is the same bytes every time.
+"""
+import difflib
+import hashlib
+import os
+import re
+import sys
+from pathlib import Path
+
+import kept
+
+ACCEPTED = Path(__file__).parent / "reports"
+# What gnuplot draws depends on its version, and has tests of its own.
+SHAPES = ("en.text", "en.short", "en.summary", "en.json", "en.html", "ru.html", "en.md", "ru.md", "en.details",
+          "ru.details", "en.junit", "en.tap", "en.csv")
+WHOLE_RUNS = ("minority-outage", "majority-outage", "homework")
+WHOLE_SHAPES = ("en.text", "en.summary", "en.md", "ru.md", "en.details", "en.junit", "en.tap")
+# What a run prints at its end, with the two lines that follow it.
+SCREEN = 38
+# Style, scripts and the chart library, which a build may have to do without.
+CARRIED = re.compile(r"^<(style|script|footer)>.*?</(style|script|footer)>[^\n]*\n", re.MULTILINE | re.DOTALL)
+
+
+def files_now():
+    files, sums = {}, ""
+    for name in kept.names():
+        for shape in SHAPES:
+            text = kept.report(name, shape)
+            if shape == "en.short" or (name in WHOLE_RUNS and shape in WHOLE_SHAPES):
+                files[f"{name}.{shape}"] = text
+            else:
+                own = CARRIED.sub("", text) if shape.endswith("html") else text
+                sums += f"{name} {shape} {hashlib.sha256(own.encode()).hexdigest()[:16]}\n"
+    return {**files, "sums": sums}
+
+
+def accept(files):
+    for path in ACCEPTED.iterdir():
+        path.unlink()
+    for name, text in files.items():
+        (ACCEPTED / name).write_bytes(text.encode())
+    print(f"# written to {ACCEPTED}: look at what git says has changed")
+
+
+def differences(files):
+    accepted = {path.name: path.read_bytes().decode() for path in ACCEPTED.iterdir()}
+    for name in sorted(files.keys() | accepted.keys()):
+        before, now = (texts.get(name, "").splitlines(keepends=True) for texts in (accepted, files))
+        yield from list(difflib.unified_diff(before, now, f"accepted/{name}", name, n=0))[:20]
+
+
+def told_otherwise(names, shapes):
+    return [f"{name} {shape}" for name in names for shape in shapes
+            if kept.tell(name, shape).decode() != kept.report(name, shape)]
+
+
+def too_long(name):
+    lines = kept.report(name, "en.short").count("\n")
+    return [f"{name} takes {lines} lines"] if lines > SCREEN else []
+
+
+def conclude(what, complaints):
+    for line in complaints[:200]:
+        print(f"# {line.rstrip()}")
+    print(f"{'not ok' if complaints else 'ok'} - {what}")
+    return not complaints
+
+
+def main():
+    names = [run.name for run in kept.runs(*SHAPES)]
+    files = files_now()
+    if os.environ.get("KCHAOS_ACCEPT"):
+        if not conclude("every report is the same twice", told_otherwise(names, SHAPES)):
+            return 1
+        accept(files)
+    return not all([
+        conclude("`report` prints what `analyse` writes", told_otherwise(WHOLE_RUNS, set(SHAPES) & set(kept.ANALYSED))),
+        conclude(f"each screen has at most {SCREEN} lines", [x for name in names for x in too_long(name)]),
+        conclude(f"{len(SHAPES)} reports of each of {len(names)} kept runs are as accepted; "
+                 "else look, then KCHAOS_ACCEPT=1 tests/replay/reports.sh", list(differences(files))),
+    ])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
