@@ -175,6 +175,14 @@ const struct glossary_row kafka_concepts[] = {
 	{"batch", NULL,
 	 "records for one partition that are sent and stored together; see linger.ms and "
 	 "batch.size"},
+	{"request type",
+	 "ApiVersions|SaslHandshake|InitProducerId|EndTxn|TxnOffsetCommit|OffsetCommit|JoinGroup|"
+	 "SyncGroup|ConsumerGroupHeartbeat",
+	 "the name of a request in Kafka's protocol. A client asks what a broker supports "
+	 "(ApiVersions) and logs in (SaslHandshake). A producer gets its id (InitProducerId), "
+	 "writes (Produce) and ends transactions (EndTxn). A consumer takes its place in a group "
+	 "(JoinGroup and SyncGroup, or ConsumerGroupHeartbeat), reads (Fetch) and commits "
+	 "(OffsetCommit, or TxnOffsetCommit in a transaction)"},
 	{"consumer group", "group|member",
 	 "consumers (members) that share the partitions of a topic, so that each is read by one "
 	 "of them, and that store how far they have read"},

@@ -38,6 +38,8 @@ static const struct recorded_row {
 	{"'*' is limited to * by 'retry.backoff.max.ms'", "{0} ограничено значением retry.backoff.max.ms: {1}"},
 	{"group *: its coordinator has 1 replica, on *; while * is down, no member can join or commit",
 	 "у координатора группы {0} одна реплика, на {1}; пока {2} не работает, нельзя войти в группу и зафиксировать смещения"},
+	{"the bytes of the batch of offsets * to * (*, byte *) do not have its checksum",
+	 "у пакета с офсетами от {0} до {1} ({2}, байт {3}) неверная контрольная сумма"},
 	/* Fatal errors of clients. */
 	{"fatal: *; replaced the producer by one with the same transactional id",
 	 "фатальная ошибка {0}; создан новый продюсер с тем же transactional.id"},

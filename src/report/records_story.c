@@ -252,7 +252,7 @@ static struct message sentence_odd_replica(const struct findings *f,
 					   const struct event *ev)
 {
 	struct message which = sentence_node(f, ev->node),
-		       why = message_text(ev->text ? ev->text : "?");
+		       why = message_recorded(ev->text ? ev->text : "?");
 
 	message_append(&which, ", ", message_textf("%s/%d", ev->topic, ev->partition));
 	if (!ev->complete)

@@ -200,6 +200,35 @@ static struct message story_action_failure(const struct findings *f,
 	return m;
 }
 
+/* "worker-0 had jobs/1; worker-1 has jobs/2", "checkout-0 7 records in flight" */
+static struct message story_client_proof(const char *proof)
+{
+	static const char *const words[][2] = {
+		{" had ", " читал "},
+		{" has ", " читает "},
+		{" records in flight", " зап. без ответа"}};
+	struct strbuf russian = STRBUF_INIT;
+	struct message m;
+
+	for (const char *p = proof; *p;) {
+		size_t i = 0;
+
+		while (i < ARRAY_LEN(words) && !str_starts(p, words[i][0]))
+			i++;
+		if (i < ARRAY_LEN(words)) {
+			strbuf_addstr(&russian, words[i][1]);
+			p += strlen(words[i][0]);
+		} else {
+			strbuf_addch(&russian, *p++);
+		}
+	}
+	m = message_recorded(strbuf_text(&russian));
+	free(m.en);
+	m.en = xstrdup(proof);
+	strbuf_release(&russian);
+	return m;
+}
+
 static void story_add_action(struct story *s, const struct findings *f,
 			     const struct action_finding *a)
 {
@@ -213,8 +242,7 @@ static void story_add_action(struct story *s, const struct findings *f,
 		return;
 	}
 	what = sentence_action_done(f, a);
-	/* The proof has the partitions that the client had. */
-	details = workload && a->proof ? message_recorded(a->proof)
+	details = workload && a->proof ? story_client_proof(a->proof)
 				       : story_roles(f, a, planned);
 	story_append_course(&details, f, a);
 	if (details.en)

@@ -17,7 +17,9 @@ from agreement_phases import IDLE, OUT, compare_phases
 
 # The states of a workload as the page names them, from good to bad, with their signs.
 SIGNS = {"idle": "·", "nothing to read": "·", "served": "█", "late": "▓", "some brokers silent": "▄",
-         "partly unavailable": "▒", "unavailable": "░", "not measured": "?"}
+         "partly unavailable": "▒", "unavailable": "░", "not measured": "?",
+         # of a topic or group of the user's application
+         "moving": "█", "standing still": "░", "not observed": "?"}
 EVENTS = ("nothing to read", "some brokers silent", "partly unavailable", "unavailable")
 ROW = "[" + "".join(set(SIGNS.values())) + "]+"
 ROUNDING = 0.001  # of the page's seconds
@@ -57,12 +59,13 @@ def read(name: str) -> Reports:
     return Reports(short, text, html.unescape(page), writeup.replace("\\", ""), document.replace("\\", ""), results)
 
 
-def lanes(page: str) -> Iterator[tuple[str, list[Bar]]]:
-    """The workloads that have a schedule."""
-    for name, lane in re.findall(r'<div class="lane served"><div class="name"><span>(.*?)</span>(.*)', page):
+def lanes(page: str) -> Iterator[tuple[str, str, list[Bar]]]:
+    """Name, kind and bars of watched topics and groups, and of the workloads that have a schedule."""
+    for name, kind, lane in re.findall(
+            r'<div class="lane served"><div class="name"><span>(.*?)</span><small>(.*?)</small>(.*)', page):
         bars = re.findall(rf'--a:([\d.]+);--b:([\d.]+)"[^>]*>({"|".join(SIGNS)})', lane)
-        if "as fast as possible" not in lane:
-            yield name, [Bar(float(a), float(b), state) for a, b, state in bars]
+        if "as fast as possible" not in lane and kind not in ("program", "service"):
+            yield name, kind, [Bar(float(a), float(b), state) for a, b, state in bars]
 
 
 def worst_sign(bars: list[Bar], start: float, end: float) -> str:
@@ -79,11 +82,12 @@ def compare_row(bars: list[Bar], row: str, column: float) -> Iterator[str]:
             return
 
 
-def compare_rows(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
+def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: bool) -> Iterator[str]:
+    named = re.escape(f"{kind} {name}") if is_watched else rf"(?!topic )\S+ {re.escape(name)}"
     for where, report, label, scale in (
-            ("the screen", r.short, rf"{name} \S*", r"([\d.]+) (s) a column"),
-            ("the text", r.text, rf"  \S+ {name}", r"one column is ([\d.]+) (s)"),
-            ("the write-up", r.writeup, rf"\S+ {name}", r"A column is ([\d.]+) (m?s)")):
+            ("the screen", r.short, named if is_watched else rf"{name} \S*", r"([\d.]+) (s) a column"),
+            ("the text", r.text, f"  {named}", r"one column is ([\d.]+) (s)"),
+            ("the write-up", r.writeup, named, r"A column is ([\d.]+) (m?s)")):
         row, column = re.search(rf"^{label} +({ROW})", report, re.MULTILINE), re.search(scale, report)
         if not row or not column:
             yield f"{where} has no row of {name}"
@@ -113,14 +117,32 @@ def compare_longest(r: Reports, name: str) -> Iterator[str]:
         yield f"{name}: the screen has {shown and shown[2]} out, the write-up: {sentence[1]}"
 
 
+def is_about_application(results: dict) -> bool:
+    """Its screen has a paragraph for each client in the place of the story."""
+    return any(x["kind"] == "recovered" for x in results["expectations"]) and bool(results.get("application"))
+
+
+def compare_clients(r: Reports, results: dict) -> Iterator[str]:
+    """What is said of each client of the application, and of its problems."""
+    reports = {"screen": r.short, "text": r.text, "page": r.page, "write-up": r.document}
+    for client in (results.get("application") or {}).get("clients", []):
+        for line in (client["text"], *(problem["text"] for problem in client["problems"])):
+            yield from (f"the {where} lacks: {line}" for where, report in reports.items()
+                        if "".join(line.split()) not in "".join(report.split()))
+
+
 def compare(r: Reports) -> Iterator[str]:
-    for name, bars in lanes(r.page):
-        yield from compare_rows(r, name, bars)
-        yield from compare_chronology(r, name, bars)
-        yield from compare_longest(r, name)
+    results = json.loads(r.results)
+    watched = {(x["name"], x["kind"]) for x in results.get("watched", [])}
+    for name, kind, bars in lanes(r.page):
+        yield from compare_rows(r, name, kind, bars, (name, kind) in watched)
+        if (name, kind) not in watched:
+            yield from compare_chronology(r, name, bars)
+            yield from compare_longest(r, name)
+    yield from compare_clients(r, results)
     screen = " ".join(r.short.split())
     for line in re.findall(r"<li><b>[^<]*</b> <span>([^<]*)", r.page):
-        if " ".join(line.split()) not in screen:
+        if " ".join(line.split()) not in screen and not is_about_application(results):
             yield f"the screen lacks the page's line: {line}"
     headline = re.search(r"<dt>longest outage</dt><dd><strong>(\d[^<]*)", r.page)
     if headline and f"; longest outage {headline[1]} (" not in r.writeup:

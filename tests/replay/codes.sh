@@ -18,16 +18,18 @@ else
 	not_ok "kchaos explain lists other codes than the table: $(diff <(echo "$in_table") <(echo "$listed") | head -n 5)"
 fi
 
-n=0
-for code in $in_table; do
-	said=$("$KCHAOS" explain "$code") || not_ok "explain $code ends with $?"
-	[ "$said" = "$("$KCHAOS" explain "${code,,}")" ] || not_ok "explain ${code,,} says something else than explain $code"
-	for part in "$code (message): " "  Kind: " "  Cause: " "  How to fix it: "; do
-		[[ $said == *"$part"* ]] || not_ok "explain $code does not say '$part'"
-	done
-	n=$((n + 1))
-done
-[ "$bad" != 0 ] || ok "each of $n codes is explained"
+# shellcheck disable=SC2086 # codes hold no blanks
+{
+	said=$("$KCHAOS" explain $in_table) || not_ok "explain of all codes ends with $?"
+	[ "$said" = "$("$KCHAOS" explain ${in_table,,})" ] || not_ok "explain says something else of codes in lower case"
+}
+explained=$(awk '/^K[0-9]+ \(message\): / { code = $1; parts = "" }
+	/^  (Kind|Cause|How to fix it): / { parts = parts $1; if (parts == "Kind:Cause:How") print code }' <<<"$said")
+if [ "$explained" = "$in_table" ]; then
+	ok "each of $(wc -l <<<"$explained") codes is explained"
+else
+	not_ok "explain lacks kind, cause or fix of: $(comm -23 <(echo "$in_table") <(echo "$explained") | xargs)"
+fi
 
 said=$("$KCHAOS" explain K000 2>&1)
 if [ $? = 2 ] && [[ $said == *" [K106]" ]]; then ok "what is no code is refused with one"; else not_ok "explain K000: $said"; fi

@@ -1,8 +1,10 @@
 """What a reader sees of a report, without what the report only quotes."""
+import functools
 import json
 import re
 import subprocess
 from html.parser import HTMLParser
+from pathlib import Path
 
 QUOTES = {"script", "style", "pre", "code", "samp"}
 BLOCKS = {"p", "li", "td", "th", "dt", "dd", "div", "summary", "caption", "br", "span", "small", "a", "i", "text",
@@ -65,8 +67,11 @@ def header_of(run):
         return json.load(file)
 
 
-def own_names(run, described):
-    """The names that the user gave, longest first. `described`: by `kchaos describe`."""
+def own_names(run, described, results):
+    """The names that the user and the application gave, and the lines of logs and libraries that reports quote; longest first.
+
+    `described`: by `kchaos describe`.
+    """
     header = header_of(run)
     plan, topology = header["plan"], header["topology"]
     names = {plan["name"], plan.get("file"), topology.get("project"), topology.get("image")}
@@ -76,11 +81,25 @@ def own_names(run, described):
     names |= {x.get("id") for x in plan.get("questions", [])}
     names |= {x["params"]["from"]["text"] for phase in plan["phases"] for x in phase["actions"] if "from" in x["params"]}
     names |= set(re.findall(r"^Topic: (\S+)", described, re.MULTILINE))
+    names |= {x["name"] for x in results.get("watched", []) + results.get("programs", [])}
+    names |= {name for x in results.get("watched", []) for name in x["clients"]}
+    for client in (results.get("capture") or {}).get("clients", []):
+        names |= {client["client_id"], client["library"], client["library_version"], *client["topics_written"],
+                  *client["topics_read"], *(group["name"] for group in client["groups"])}
+    names |= {text for x in results["exits"] for text in (x["cause"], *x["log"])}
+    for path in Path(run).glob("load.jsonl"):
+        names |= set(re.findall(r'"fatal: ([^";]*)', path.read_text(encoding="utf-8")))
     return sorted(filter(None, names), key=len, reverse=True)
+
+
+@functools.cache
+def as_a_word(name):
+    """A service `kafka` is no part of spring.kafka.producer.acks."""
+    return re.compile(rf"(?<![A-Za-z])(?<![a-z]\.){re.escape(name)}(?![A-Za-z]|\.[a-z])")
 
 
 def without(names, text):
     for name in names:
         if name in text:
-            text = re.sub(rf"(?<![A-Za-z]){re.escape(name)}(?![A-Za-z])", " ", text)
+            text = as_a_word(name).sub(" ", text)
     return text

@@ -58,8 +58,12 @@ def told_otherwise(names, shapes):
 
 
 def too_long(name):
-    lines = kept.report(name, "en.short").count("\n")
-    return [f"{name} takes {lines} lines"] if lines > SCREEN else []
+    """Each failure adds lines, and so does each client of an application. screen.py checks what is then visible."""
+    results = kept.results(name)
+    clients = tuple(x["name"] for x in (results.get("application") or {}).get("clients", []))
+    paragraphs = kept.report(name, "en.short").split("\n\n")
+    lines = "\n\n".join(x for x in paragraphs if not x.startswith(clients)).count("\n")
+    return [f"{name} takes {lines} lines"] if lines > SCREEN and results["verdict"] == "pass" else []
 
 
 def conclude(what, complaints):
@@ -78,7 +82,7 @@ def main():
         accept(files)
     return not all([
         conclude("`report` prints what `analyse` writes", told_otherwise(WHOLE_RUNS, set(SHAPES) & set(kept.ANALYSED))),
-        conclude(f"each screen has at most {SCREEN} lines", [x for name in names for x in too_long(name)]),
+        conclude(f"the screen of each run that passes has at most {SCREEN} lines", [x for name in names for x in too_long(name)]),
         conclude(f"{len(SHAPES)} reports of each of {len(names)} kept runs are as accepted; "
                  "else look, then KCHAOS_ACCEPT=1 tests/replay/reports.sh", list(differences(files))),
     ])

@@ -4,6 +4,7 @@ Latin letters may stand in quoted lines and commands, in the user's own names, i
 and in the keys of a scenario. Copies of the runs get Russian texts first, as a scenario in two languages records them; so a report
 that shows the English ones fails, too.
 """
+import functools
 import glob
 import json
 import os
@@ -22,13 +23,15 @@ from report_text import (
     without,
 )
 
-NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
+NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Spring", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
 # min.insync.replicas, late_after, --seed, logs/, ISR, NotEnoughReplicasException, p99
 IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
 OUTPUTS = [["html"], ["md"], ["md", "--verbose"], ["print"]]
 LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
 # what the user has to type
-QUOTED = re.compile(r"`[^`]*`|broker,controller|\bisr: full")
+QUOTED = re.compile(r"`[^`]*`|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]+|--entity-type \w+")
+# in advice: send(record).get(), except kafka.errors.KafkaError; and the request that an error answered: x2 (Fetch)
+CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
 AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
          r"[Пп]роизводител(?!ьн)": "продюсер", r"\b[Зз]ерн[оа]": "начальное значение",
          r"\d вопрос(а|ов)?\b": "запрос", r"\b[Оо]кн[оа] недоступности": "простой",
@@ -54,23 +57,33 @@ def give_russian_texts(run):
     return header
 
 
+@functools.cache
+def looked_at(text):
+    """Its Latin words, and the Russian ones that it should have. Most texts are in many reports."""
+    latin = ()
+    if re.search("[A-Za-z]", text):
+        latin = re.findall(r"[A-Za-z]+(?:-[a-z]+)*", IDENTIFIER.sub(" ", LOG_LINE.sub(" ", QUOTED.sub(" ", CODE.sub(" ", text)))))
+    return latin, [f"should have {better}" for pattern, better in AVOID.items() if re.search(pattern, text)]
+
+
 def complaints_about(text, allowed):
-    english = [word for word in re.findall(r"[A-Za-z]+(?:-[a-z]+)*", IDENTIFIER.sub(" ", LOG_LINE.sub(" ", QUOTED.sub(" ", text)))) if word not in allowed]
-    found = [f"English '{' '.join(english)}'"] if english else []
-    return found + [f"should have {better}" for pattern, better in AVOID.items() if re.search(pattern, text)]
+    latin, avoided = looked_at(re.sub("[0-9]+", "0", text))
+    english = [word for word in latin if word not in allowed]
+    return ([f"English '{' '.join(english)}'"] if english else []) + avoided
 
 
 def check_run(program, run, allowed):
     header = give_russian_texts(run)
-    names = own_names(run, kchaos(program, "describe", run).stdout) + [os.path.basename(run)]
+    names = own_names(run, kchaos(program, "describe", run).stdout, kept.results(run.name)) + [os.path.basename(run)]
     # true, consumer: values of settings
     values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
+    allowed = allowed | values | {"true", "false"}
     for options in OUTPUTS:
         text = report(program, run, "--lang", "ru", "--format", *options)
         if "Заголовок" not in text or "Описание" not in text:
             yield f"{' '.join(options)}: no Russian title or description"
         for piece in set(markdown_texts(text) if options[0] == "md" else Page(text).texts):
-            for what in complaints_about(without(names, piece), allowed | values | {"true", "false"}):
+            for what in complaints_about(without(names, piece), allowed):
                 yield f"{' '.join(options)}: {what}: {piece.strip()[:200]}"
 
 
@@ -94,7 +107,7 @@ def conclude(what, complaints):
 
 
 def main():
-    program, runs = kept.PROGRAM, kept.runs()
+    program, runs = kept.PROGRAM, kept.runs("en.json")
     allowed = NAMES | scenario_words(program)
     sample = "kafka1 был leader раздела 3.5 с; см. min.insync.replicas"
     good = conclude("the check finds what it is for", [] if len(complaints_about(sample, allowed)) == 3 else [sample])

@@ -115,7 +115,7 @@ def answers(kchaos, where):
     os.rmdir(os.path.join(where, "empty"))
     tables, bad = judge_of(kchaos, "describe"), []
     for name in names:
-        bad += list(tables.iter_errors(told("describe", "--json", os.path.join(where, name))))
+        bad += list(tables.iter_errors(thinned(told("describe", "--json", os.path.join(where, name)))))
     report(not bad, f"describe --json of {len(names)} runs is as its schema says {[e.message[:100] for e in bad][:2] or ''}".rstrip())
     compare, held = judge_of(kchaos, "compare"), told("compare", "--json", *(os.path.join(where, n) for n in ("minority-kill", "minority-outage", "load-test")))
     report(compare.is_valid(held), f"compare --json is as its schema says {[e.message[:100] for e in compare.iter_errors(held)][:2] or ''}".rstrip())
@@ -188,27 +188,48 @@ def stream(kchaos, path, run):
     report(last == results and judge_of(kchaos, "results").is_valid(last), "the last line of run --json is results.json")
 
 
+def form_of(text):
+    """The schemas have no limits of numbers, so lines and items that differ only in digits are judged alike."""
+    return re.sub(r"[0-9]+", "0", text)
+
+
+def thinned(value):
+    """Each list with one item of each form: the validator is slow."""
+    if isinstance(value, dict):
+        return {name: thinned(member) for name, member in value.items()}
+    if isinstance(value, list):
+        return [thinned(item) for item in {form_of(json.dumps(item)): item for item in value}.values()]
+    return value
+
+
+def new_lines(path, forms):
+    """Number and text of the lines whose form is not yet in `forms`."""
+    text = path.read_text(encoding="utf-8") if path.exists() else ""
+    for number, (line, form) in enumerate(zip(text.split("\n")[:-1], form_of(text).split("\n")), 1):
+        if form not in forms:
+            forms.add(form)
+            yield number, line
+
+
 def machine(kchaos, runs):
     """results.json and the event streams of kept runs against their schemas: nothing more, nothing less."""
     results, kinds = judge_of(kchaos, "results"), event_kinds(kchaos)
-    told, seen = 0, set()
+    told, seen, forms = 0, set(), set()
+    limits = [what for what in ("results", "events", "describe")
+              if re.search(r'"(m(ax|in)imum|maxItems|uniqueItems|pattern)"|"minItems": [1-9]', json.dumps(asked(kchaos, what)))]
+    report(not limits, f"the digits of a number and the length of a list do not matter to these schemas {limits or ''}".rstrip())
     with tempfile.TemporaryDirectory() as where:
         for run_name in runs:
             run, made = kept.copy(run_name, where), kept.results(run_name)
-            for e in list(results.iter_errors(made))[:2]:
+            for e in list(results.iter_errors(thinned(made)))[:2]:
                 report(False, f"results of {os.path.basename(run)}: {e.json_path}: {e.message[:150]}")
             told += 1
-            for name in ("events", "observer", "engine", "load", "instrument"):
-                if name == "load" and not made["phases"][0]["begun"] and not os.path.exists(os.path.join(run, "load.jsonl")):
-                    continue  # the cluster was too small, so no load was started
-                with open(os.path.join(run, name + ".jsonl"), encoding="utf-8") as f:
-                    for number, text in enumerate(f, 1):
-                        line = json.loads(text)
-                        if line["event"] in seen and number > 100:
-                            continue
-                        seen.add(line["event"])
-                        for e in list(kinds[line["event"]].iter_errors(line))[:1]:
-                            report(False, f"{name}.jsonl:{number} of {os.path.basename(run)}: {e.message[:150]}")
+            for name in ("events", "observer", "engine", "load", "instrument", "watched"):
+                for number, text in new_lines(run / f"{name}.jsonl", forms):
+                    line = json.loads(text)
+                    seen.add(line["event"])
+                    for e in list(kinds[line["event"]].iter_errors(line))[:1]:
+                        report(False, f"{name}.jsonl:{number} of {run_name}: {e.message[:150]}")
         answers(kchaos, where)
     report(told == len(runs) > 0, f"the results of {told} kept runs are as their schema says")
     report(seen >= {"run", "phase", "action", "claim", "partition", "engine", "instrument"}, f"lines of {len(seen)} kinds are as theirs says")

@@ -31,7 +31,8 @@ SENTENCES = ["src/messages/*.h", "src/analyse/reason.h", "src/advice/*.c", "src/
              "src/predict/what_if*.c", "src/predict/restart*.c"]
 WORD = re.compile(r"[a-z]+(?:-[a-z]+)*")
 NAME = re.compile(r"\b(?:[a-z]+(?:\.[a-z]+)+(?!\.?\w)|_*[a-z]+(?:_[a-z]+)+|_?[A-Z]{3,}[A-Z_]*|(?:[A-Z][a-z]+){2,}|acks=\w+)\b")
-FILE = re.compile(r"\S*\.(?:md|html|json|jsonl|yaml|sh|svg|png|xml|docx|log|properties|txt)\b(?!\.\w)|\S*/\S*")
+# and variables in the commands of a user
+FILE = re.compile(r"\S*\.(?:md|html|json|jsonl|yaml|sh|svg|png|xml|docx|log|properties|txt)\b(?!\.\w)|\S*/\S*|\$\w+")
 # Russian, and the alignments of tables
 NO_ENGLISH = re.compile("[а-я]|^[lrq]+$")
 REPEATED = 3
@@ -75,10 +76,10 @@ def labels_and_names(run):
     labels |= set(re.findall(r"^([a-z][a-z ]*?)(?:  |$)", text, re.MULTILINE))
     labels |= set(re.findall(r"[·█▓▄▒░] ([a-z][a-z ]*?)(?=  |\)|$)", text, re.MULTILINE))
     labels |= set(re.findall(r"\b([A-Z]\w+):\s", described))
-    pieces = page.texts + markdown_texts(kept.report(run.name, "en.md"))
-    names = own_names(run, described) + [os.path.basename(run), *header["environment"]]
+    pieces = {*page.texts, *markdown_texts(kept.report(run.name, "en.md"))}
+    names = own_names(run, described, kept.results(run.name)) + [os.path.basename(run), *header["environment"]]
     return ({without(names, label).strip() for label in labels},
-            {name for piece in pieces for name in NAME.findall(FILE.sub(" ", without(names, piece)))})
+            {name for piece in pieces if NAME.search(piece) for name in NAME.findall(FILE.sub(" ", without(names, piece)))})
 
 
 def conclude(what, count, least, unknown):

@@ -4,7 +4,9 @@ The checker of tests/generated/random must contradict each of them, with the rig
 """
 
 import copy
+import re
 import sys
+import tempfile
 from functools import cache
 
 import kept
@@ -26,9 +28,9 @@ def results_of(name):
     return copy.deepcopy(checked(name)[1])
 
 
-def expect_found(name, results, all_words, exit_code=None):
-    run, _, wrong_before = checked(name)
-    wrong = set(check(run, results, exit_code).wrong) - wrong_before
+def expect_found(name, results, all_words, exit_code=None, run=None):
+    recording, _, wrong_before = checked(name)
+    wrong = set(check(run or recording, results, exit_code).wrong) - wrong_before
     for words in all_words:
         is_found = any(words in text for text in wrong)
         missed.extend([words] * (not is_found))
@@ -102,7 +104,53 @@ def controllers():
     expect_found("pause-controller", results, words)
 
 
-for run_name in ("random-1", "random-4", "random-6", "random-8", "random-9"):
+def ids():
+    results = results_of("planted-clients")
+    arrival = results["arrivals"][0]
+    members = ["accepted", "refused", "lost", "unverified", "duplicated"]
+    for member in members:
+        arrival[member] += 1
+    arrival["stages"][0]["lost"] -= 1
+    arrival["stages"][1]["lost"] += 1
+    arrival["stages"][0]["found"] += 1
+    arrival["stages"][1]["duplicated"] += 1
+    del arrival["groups"][0]
+    words = ["stage 1: lost", "stage 2: lost", "stage 1: found", "stage 2: duplicated", "groups of lost"]
+    expect_found("planted-clients", results, [*words, *(f"ids: {member}" for member in members)])
+
+
+def captured_records():
+    results = results_of("shop-fails")
+    capture = results["capture"]
+    members = ["acknowledged", "lost", "duplicated"]
+    for records in (capture["records"], next(c for c in capture["clients"] if c["service"] == "api")["records"]):
+        for member in members:
+            records[member] -= 1
+    expect_found("shop-fails", results, [f"{of}: {member}" for of in ("all clients", ")") for member in members])
+    results = results_of("shop-fails")
+    results["capture"]["clients"] = []
+    results["arrivals"] = []
+    expect_found("shop-fails", results, ["captured records of api", "list of workloads with ids"])
+
+
+def excuses_of_check():
+    for codes in (["K970", "K958", "K970"], ["K974", "K959", "K960"]):
+        results = results_of("shop-passes")
+        for expectation, code in zip(results["expectations"], codes):
+            expectation.update(verdict="inconclusive", code=code)
+        expect_found("shop-passes", results, [f"{e['text']} is inconclusive" for e in results["expectations"]])
+
+
+def unseen(file, old, new, all_words):
+    """The results of a run that passed, beside a recording that has a hole."""
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = kept.copy("shop-passes", scratch)
+        (folder / file).write_text(re.sub(old, new, (folder / file).read_text()))
+        expect_found("shop-passes", results_of("shop-passes"), all_words, run=Recording(folder))
+
+
+for run_name in ("random-1", "random-4", "random-6", "random-8", "random-9", "shop-ids", "shop-fails", "shop-passes",
+                 "planted-clients"):
     opposite_verdicts(run_name)
 excuses()
 verdict_of_run()
@@ -112,4 +160,12 @@ outages()
 reasons("minority-kill", "fire-hose", [*sorted(CLAIMS.keys() - {"no leader", "unknown"}), "new"])
 reasons("slow-follower", "checkout", ["no leader"])
 controllers()
+ids()
+captured_records()
+excuses_of_check()
+unseen("capture/notes.jsonl", '"kind":"period",', '"kind":"period","value":7,',
+       ["lost_observed is true", "lost: 0 is pass", "duplicated: 0 is pass", "recovered: all is pass"])
+unseen("events.jsonl", '"drained":true', '"drained":false', ["that all was observed", "lost: 0 is pass"])
+# No fetch succeeds from 100 s on.
+unseen("capture/notes.jsonl", r'.*"served".*"until_ns":\d{12},.*"request":1,.*\n', "", ["fetches are not served"])
 sys.exit(bool(missed))

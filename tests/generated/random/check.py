@@ -15,6 +15,8 @@ import tempfile
 from collections import Counter
 from pathlib import Path
 
+from captured_records import check_capture
+from ids import check_ids
 from read_back import check_read_back
 from reasons import WITHOUT_CAUSE, check_controllers, check_exits, check_reasons
 from recording import Json, Recording
@@ -39,7 +41,8 @@ def check(run: Recording, results: Json, exit_code: int | None) -> Remarks:
             check_service(scheduled[reported["name"]], reported, remarks)
     read_back = check_read_back(run, results, remarks)
     windows = {workload["name"]: workload["windows"] for workload in results["workloads"]}
-    check_verdicts(Facts(cluster, scheduled, read_back, windows), results, remarks)
+    ids, captured = check_ids(run, results, remarks), check_capture(cluster, results, remarks)
+    check_verdicts(Facts(cluster, scheduled, read_back, windows, ids, captured), results, remarks)
     check_reasons(cluster, scheduled, results, remarks)
     check_controllers(cluster, results, remarks)
     check_exits(cluster, results, remarks)

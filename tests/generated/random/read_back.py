@@ -62,12 +62,13 @@ def count_records(run: Recording, producer: Json) -> Counter[str]:
             counts["lost" if row.partition in complete else "unverified"] += 1
     highest: dict[int, int] = {}
     seen = set()
-    for copy in found:
+    recorded = {row.seq for row in rows}
+    # One that nobody sent is unaccounted for, and overtakes none.
+    for copy in (copy for copy in found if copy.seq in recorded):
         counts["reordered"] += copy.seq not in seen and copy.seq < highest.get(copy.partition, 0)
         highest[copy.partition] = max(copy.seq, highest.get(copy.partition, 0))
         seen.add(copy.seq)
-    recorded = {row.seq for row in rows}
-    counts["unaccounted"] = len((set(range(max(recorded, default=0))) | seen) - recorded)
+    counts["unaccounted"] = len({*range(max(recorded, default=0)), *copies} - recorded)
     return counts
 
 

@@ -445,6 +445,9 @@ def check_reasons(
 
 def check_controllers(cluster: Cluster, results: Json, remarks: Remarks) -> None:
     """What is said of active and former controllers, against their own logs."""
+    if not any(cluster.run.logs.values()):
+        remarks.unchecked.append("controllers: the run has no logs of nodes")
+        return
 
     def holds(entry: Json, possible: Spans, before: int, what: str) -> None:
         span = between(entry["from_ns"], entry["to_ns"])

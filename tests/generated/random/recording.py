@@ -74,10 +74,11 @@ class Recording:
         self.plan: Json = run["plan"]
         self.workloads: list[Json] = self.plan["workloads"]
         self.nodes: list[Json] = run["topology"]["nodes"]
-        self.has_companions = bool(run["topology"].get("companions"))
+        self.companions: list[Json] = run["topology"].get("companions", [])
+        self.is_replaced = bool(run.get("replacement", {}).get("nodes"))
         self.snapshots = self.stream("snapshots")
         self.by_kind: dict[str, list[Json]] = {}
-        for name in ("events", "observer", "engine", "load", "instrument"):
+        for name in ("events", "observer", "engine", "load", "instrument", "watched"):
             for event in self.stream(name):
                 self.by_kind.setdefault(event["event"], []).append(event)
         for events in self.by_kind.values():

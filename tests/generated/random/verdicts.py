@@ -6,9 +6,12 @@ from dataclasses import dataclass
 from itertools import pairwise
 from math import ceil, inf
 
+from captured_records import CapturedRecords
+from ids import Ids
 from read_back import is_complete
 from recording import ACKED, Json, Period, Sent, has_transactions
 from remarks import Remarks
+from returns import Returns
 from service import Service, longest
 from spans import ALWAYS, FOREVER, MS, SECOND, Spans, between, lasting, union
 
@@ -25,6 +28,7 @@ EXACT = (
     "torn_transactions",
     "aborted_visible",
     "replicas",
+    "recovered",
 )
 
 
@@ -56,6 +60,8 @@ class Facts:
     read_back: dict[str, Counter[str]]
     # The reported outages of each workload, which have been held against its ledger.
     windows: dict[str, list[Json]]
+    ids: dict[str, Ids]
+    captured: CapturedRecords | None
 
 
 class Expectation:
@@ -94,7 +100,7 @@ class Expectation:
 
     def services(self) -> list[Service]:
         names = self.names(self.text.get("plane", "produce"))
-        if not self.facts.services.keys() >= set(names) or self.text.keys() & {"node", "partition"}:
+        if not self.facts.services.keys() >= set(names) or self.text.keys() & {"node", "partition", "group"}:
             raise NotCheckedError
         return [self.facts.services[name] for name in names]
 
@@ -192,21 +198,66 @@ class Expectation:
             sum(service.fates(self.period)["rejected"] for service in self.services())
         )
 
+    @property
+    def ids(self) -> list[Ids]:
+        """Those that count."""
+        all_ids = self.facts.ids.items() if self.kind in ("lost", "duplicated") else ()
+        return [ids for name, ids in all_ids if self.text.get("workload", name) == name]
+
+    @property
+    def captured(self) -> CapturedRecords | None:
+        """If they count."""
+        counts = self.kind in ("lost", "duplicated") and "workload" not in self.text
+        return self.facts.captured if counts else None
+
+    def of_application(self, member: str) -> tuple[int, int]:
+        """Bounds. In a topic with ids, the larger of the two counts applies."""
+        of_ids = sum(ids.totals()[member] for ids in self.ids)
+        if not self.captured:
+            return of_ids, of_ids
+        if self.captured.is_corrupted:
+            return of_ids, FOREVER
+        # Later stages decide about duplicates.
+        before_last = {topic for ids in self.ids for topic in ids.topics(slice(-1))}
+        with_ids = before_last.union(*(ids.topics(slice(-1, None)) for ids in self.ids))
+        others = {topic for _, topic in self.captured.counts} - with_ids
+        both = self.captured.in_topics(with_ids if member == "lost" else with_ids - before_last)
+        alone = self.captured.in_topics(others)
+        return (
+            max(of_ids, both.low[member]) + alone.low[member],
+            max(of_ids, both.high[member]) + alone.high[member],
+        )
+
     def counted(self, member: str) -> Allowed:
-        """Of the read-back. While that is incomplete, the count may be higher."""
-        has_ids = any(w.get("arrives") for w in self.run.workloads)
-        if member in ("lost", "duplicated") and (has_ids or self.run.plan.get("capture")):
-            raise NotCheckedError
-        producers = [w for w in self.run.workloads if w["name"] in self.names("produce")]
+        """Of read-back, ids and capture. While one is incomplete, the count may be higher."""
+        names = self.names("produce")
+        producers = [w for w in self.run.workloads if w["name"] in names and not w.get("arrives")]
         if member in ("torn", "aborted_visible"):
             producers = list(filter(has_transactions, producers))
         if any(w["name"] not in self.facts.read_back for w in producers):
             raise NotCheckedError
-        allowed = self.exactly(sum(self.facts.read_back[w["name"]][member] for w in producers))
-        if not all(is_complete(self.run, w["topic"]) for w in producers):
+        own = sum(self.facts.read_back[w["name"]][member] for w in producers)
+        low, high = self.of_application(member)
+        allowed = self.within_limits(own + low, own + high)
+        has_writes = self.captured and self.captured.counts
+        if (
+            not all(is_complete(self.run, w["topic"]) for w in producers)
+            or not all(ids.is_complete for ids in self.ids)
+            or (self.captured and self.captured.is_open(member))
+            or not (producers or self.ids or has_writes)
+        ):
             allowed.may_pass &= "at_most" not in self.number
             allowed.may_fail &= "at_most" in self.number
         return allowed
+
+    def recovered(self) -> Allowed:
+        if not self.facts.captured:
+            return Allowed(False, False, "there is no capture")
+        returns = Returns(self.cluster, self.facts.captured.capture)
+        absent = returns.surely_absent()
+        is_observed = returns.has_traffic() and not self.facts.captured.misses_traffic()
+        value = ", ".join(absent) or ("all came back" if is_observed else "not all was observed")
+        return Allowed(is_observed and not absent, returns.may_be_absent(), value)
 
     def replicas(self) -> Allowed:
         replicas = self.run.events("replica")
@@ -219,7 +270,7 @@ class Expectation:
         period = ALWAYS if self.phase < 0 else between(self.period.begin, self.period.end)
         ends = [at for node in self.cluster.ids for at in self.cluster.own_ends(node)]
         count = sum(bool(period & between(at, at + 1)) for at in ends)
-        return self.within_limits(count, inf if self.run.has_companions else count)
+        return self.within_limits(count, inf if self.run.companions else count)
 
     def command(self) -> Allowed:
         codes = [event["exit_code"] for event in self.run.events("check", expectation=self.index)]
@@ -440,9 +491,22 @@ class Expectation:
             if a["t"] < self.period.end and b["t"] > self.run.measurement.begin
         )
 
+    def may_miss_records(self) -> bool:
+        captured = self.facts.captured
+        if self.kind == "recovered":
+            return captured is not None and captured.may_miss_traffic()
+        return captured is not None and captured.may_be_open(self.kind)
+
+    def may_not_be_back(self) -> bool:
+        captured = self.facts.captured
+        return captured is not None and (
+            captured.may_miss_traffic() or Returns(self.cluster, captured.capture).may_be_in_doubt()
+        )
+
     def has_ground(self, code: str | None, allowed: Allowed) -> bool:
         """Whether the recording shows what an inconclusive verdict gives as its ground."""
         is_open = not allowed.may_pass and not allowed.may_fail
+        stages = [stage for ids in self.facts.ids.values() for stage in ids.stages]
         grounds: dict[str | None, Callable[[], object]] = {
             "K901": lambda: is_open or self.is_unfinished(allowed),
             "K902": lambda: self.run.events("action", step="failed"),
@@ -457,6 +521,12 @@ class Expectation:
             "K911": lambda: is_open,
             "K913": self.is_overloaded,
             "K914": lambda: self.kind not in EXACT and self.is_machine_busy(),
+            "K958": lambda: any(s.is_read and not s.copies for s in stages),
+            "K959": lambda: any(not s.is_read for s in stages),
+            "K960": lambda: any(not s.is_drained for s in stages),
+            "K970": self.may_miss_records,
+            "K974": lambda: is_open,
+            "K975": self.may_not_be_back,
         }
         if code not in grounds:
             raise NotCheckedError
@@ -480,6 +550,7 @@ KINDS: dict[str, Callable[[Expectation], Allowed]] = {
     "unaccounted": lambda e: e.counted("unaccounted"),
     "torn_transactions": lambda e: e.counted("torn"),
     "aborted_visible": lambda e: e.counted("aborted_visible"),
+    "recovered": Expectation.recovered,
     "replicas": Expectation.replicas,
     "exited": Expectation.exited,
     "command": Expectation.command,

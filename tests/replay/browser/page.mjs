@@ -3,6 +3,7 @@
  *
  * Prints TAP. BROWSER_MODULES: the folder that has node_modules; CHROMIUM: the browser. What a page is made of,
  * and roughly how it looks in light, dark and on paper, is held against kept/NAME.json; KCHAOS_ACCEPT=1 writes it.
+ * operated:NAME=FILE.html leaves that out, and the checks of accessibility.
  */
 import { readFileSync, writeFileSync, existsSync, mkdirSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -387,7 +388,7 @@ async function large(browser, name, file) {
 
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--no-sandbox", "--disable-gpu"] });
 for (const pair of process.argv.slice(2)) {
-	const [name, file] = [pair.slice(0, pair.indexOf("=")), resolve(pair.slice(pair.indexOf("=") + 1))];
+	const [, onlyOperated, name, path] = /^(operated:)?(.*?)=(.*)$/.exec(pair), file = resolve(path);
 	if (name === "several") {
 		await check(name + ": side by side, axe finds nothing", (good) => accessible(browser, file, "light", good));
 		continue;
@@ -407,6 +408,8 @@ for (const pair of process.argv.slice(2)) {
 		page.complaints.join("\n")));
 	await page.context().close();
 	await check(name + ": readable without a script", (good) => withoutScript(browser, file, good));
+	if (onlyOperated)
+		continue;
 	for (const scheme of ["light", "dark"])
 		await check(name + ": axe finds nothing in " + scheme, (good) => accessible(browser, file, scheme, good));
 	await check(name + ": looks as the kept one in light, dark and print", (good) => looks(browser, file, name, good));

@@ -1,22 +1,31 @@
 #!/bin/bash
-# The HTML report of kept runs in a real browser: run.sh [RUN...], else the directories in RUNS, else four of
-# tests/data/runs and a large one that SCALE makes (tests/bench/bench_scale.c). KCHAOS is the program. Prints TAP. SHOTS=DIR keeps screenshots; KCHAOS_ACCEPT=1 accepts how it looks.
+# The HTML report in a real browser: run.sh [RUN...], else the directories in RUNS, else all kept runs and a large one
+# that SCALE makes (tests/bench/bench_scale.c). KCHAOS is the program. Prints TAP. SHOTS=DIR keeps screenshots;
+# KCHAOS_ACCEPT=1 accepts how it looks.
+# Every page is operated. Accessibility and looks take ten times as long, so of the kept runs only those with a file in
+# kept/ get them; an empty file and KCHAOS_ACCEPT=1 add one.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 top=$here/../../..
 export BROWSER_MODULES=$top/build/browser
 read -r -a runs <<<"${RUNS:-}"
 [ $# -gt 0 ] && runs=("$@")
+pages=()
 if [ ${#runs[@]} = 0 ]; then
-	kept=$(mktemp -d)
-	trap 'rm -rf "$kept"' EXIT
-	for name in majority-outage homework split-brain one-replica; do
-		tar -C "$kept" -xJf "$top/tests/data/runs/$name.tar.xz"
-		runs+=("$kept/$name")
+	scratch=$(mktemp -d)
+	trap 'rm -rf "$scratch"' EXIT
+	kept=$(python3 -B "$here/../kept.py" en.html)
+	for run in "$kept"/runs/*; do
+		name=${run##*/}
+		if [ -e "$here/kept/$name.json" ]; then
+			runs+=("$run")
+		else
+			pages+=("operated:$name=$kept/reports/$name/en.html")
+		fi
 	done
 	if [ -n "${SCALE:-}" ]; then
-		"$SCALE" 30 1000 50 3 "$kept/large" >"$kept/scale.log" || { cat "$kept/scale.log"; exit 1; }
-		large=$kept/large
+		"$SCALE" 30 1000 50 3 "$scratch/large" >"$scratch/scale.log" || { cat "$scratch/scale.log"; exit 1; }
+		large=$scratch/large
 	fi
 fi
 
@@ -35,10 +44,9 @@ if ! cmp -s "$here/package-lock.json" "$BROWSER_MODULES/package-lock.json" || [ 
 	}
 fi
 
-pages=()
 for run in "${runs[@]}"; do
 	name=$(basename "$run")
-	name=${name%-[0-9]*}
+	[ "${kept:-}" ] || name=${name%-[0-9]*}
 	"$KCHAOS" report "$run" --format html -o "$BROWSER_MODULES/$name.html"
 	pages+=("$name=$BROWSER_MODULES/$name.html")
 done

@@ -1,0 +1,114 @@
+"""What became of the ids of requests: the ledger against what each stage had (docs/ids.md)."""
+
+from collections import Counter
+from dataclasses import dataclass
+
+from recording import ACKED, REJECTED, UNKNOWN, Json, Recording, ledger
+from remarks import Remarks
+
+NEVER_SENT = -166
+OUTCOMES = {ACKED: "accepted", REJECTED: "refused", UNKNOWN: "unknown"}
+TOTALS = (*OUTCOMES.values(), "lost", "unverified", "duplicated", "refused_found", "unknown_found")
+
+
+@dataclass
+class Stage:
+    # How often an id belongs there, and how often each one is there.
+    times: int
+    copies: dict[int, int]
+    is_read: bool
+    is_drained: bool
+
+    @property
+    def is_observed(self) -> bool:
+        return self.is_read and bool(self.copies)
+
+    def has(self, seq: int) -> bool:
+        return self.copies.get(seq, 0) >= self.times
+
+    def excess(self, seq: int) -> int:
+        return max(0, self.copies.get(seq, 0) - self.times)
+
+
+class Ids:
+    """Of one workload."""
+
+    def __init__(self, run: Recording, workload: Json) -> None:
+        self.workload = workload
+        self.requests = {r.seq: r.outcome for r in run.asked(workload) if r.error != NEVER_SENT}
+        self.accepted = {seq for seq, outcome in self.requests.items() if outcome == ACKED}
+        number = run.workloads.index(workload)
+        rows = ledger(run.folder / "settle/arrived", "<IIHH")
+        self.stages: list[Stage] = []
+        for index, planned in enumerate(workload["arrives"]):
+            copies = {seq: n for seq, n, *place in rows if place == [number, index] and n}
+            reads = run.events("arrival", workload=workload["name"], stage=index)
+            is_read, is_drained = (any(e[key] for e in reads) for key in ("complete", "drained"))
+            self.stages.append(Stage(planned["times"], copies, is_read, is_drained))
+
+    @property
+    def is_drained(self) -> bool:
+        return all(stage.is_drained for stage in self.stages)
+
+    @property
+    def is_complete(self) -> bool:
+        """Nothing more can be lost or duplicated than is counted."""
+        return bool(self.accepted) and self.is_drained and all(s.is_observed for s in self.stages)
+
+    def lost_by_stage(self) -> list[int]:
+        """An id may still wait at a stage that was not read, so later ones prove nothing."""
+        left, is_known, lost = set(self.accepted), self.is_drained, []
+        for stage in self.stages:
+            is_known &= stage.is_read
+            missing = {seq for seq in left if is_known and stage.copies and not stage.has(seq)}
+            left -= missing
+            lost.append(len(missing))
+        return lost
+
+    def duplicated(self, stage: Stage) -> int:
+        return sum(map(stage.excess, self.requests))
+
+    def totals(self) -> Counter[str]:
+        counts = Counter(OUTCOMES[outcome] for outcome in self.requests.values())
+        for seq, outcome in self.requests.items():
+            counts[f"{OUTCOMES[outcome]}_found"] += any(seq in s.copies for s in self.stages)
+        missing = sum(not all(s.has(seq) for s in self.stages) for seq in self.accepted)
+        counts["lost"] = sum(self.lost_by_stage())
+        counts["unverified"] = missing - counts["lost"]
+        counts["duplicated"] = self.duplicated(self.stages[-1])
+        return counts
+
+    def topics(self, stages: slice) -> set[str]:
+        return {s["target"] for s in self.workload["arrives"][stages] if s["kind"] == "topic"}
+
+
+def check_workload(ids: Ids, reported: Json, remarks: Remarks) -> None:
+    label = f"count: {ids.workload['name']}, ids"
+    totals = ids.totals()
+    for member in TOTALS:
+        remarks.same(f"{label}: {member}", reported[member], totals[member])
+    remarks.same(f"{label}: that all was observed", reported["doubt"] is None, ids.is_complete)
+    remarks.same(f"{label}: the number of stages", len(reported["stages"]), len(ids.stages))
+    for number, (said, stage, lost) in enumerate(
+        zip(reported["stages"], ids.stages, ids.lost_by_stage()), 1
+    ):
+        recorded = {
+            "observed": stage.is_observed,
+            "found": sum(map(stage.has, ids.accepted)),
+            "lost": lost,
+            "duplicated": ids.duplicated(stage),
+        }
+        for member, value in recorded.items():
+            remarks.same(f"{label} at stage {number}: {member}", said[member], value)
+    for defect in ("lost", "duplicated"):
+        in_groups = sum(group["count"] for group in reported["groups"] if group["defect"] == defect)
+        remarks.same(f"{label}: the sum of the groups of {defect} ones", in_groups, totals[defect])
+
+
+def check_ids(run: Recording, results: Json, remarks: Remarks) -> dict[str, Ids]:
+    all_ids = {w["name"]: Ids(run, w) for w in run.workloads if w.get("arrives")}
+    reported = {arrival["workload"]: arrival for arrival in results.get("arrivals", [])}
+    remarks.same("count: the list of workloads with ids", list(reported), list(all_ids))
+    for name in reported.keys() & all_ids.keys():
+        check_workload(all_ids[name], reported[name], remarks)
+    return all_ids
