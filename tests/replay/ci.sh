@@ -57,7 +57,7 @@ for line in lines[2:-1]:
         inside = line != "  ..."
     elif line == "  ---":
         inside = True
-    else:
+    elif not line.startswith("# "):  # a comment, as on a replaced cluster
         seen += 1
         assert re.fullmatch(r"(not )?ok %d - ([^#\\]|\\[#\\])*" % seen, line), line
 assert not inside and seen == plan, (seen, plan)

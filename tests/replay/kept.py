@@ -1,7 +1,7 @@
 """kept.py [SHAPE...] : unpacks all kept runs, makes these reports of each, and prints the folder that has them.
 
     runs/NAME/            the run as it was recorded. Tests only read it, and change a copy
-    reports/NAME/SHAPE    a report: en.short, ru.md, ...; `exit-code` is that of `kchaos analyse`
+    reports/NAME/SHAPE    a report: en.short, ru.md, ...; `describe`; `exit-code` of `kchaos analyse`
 
 The folder is below $BUILD/kept. It belongs to one program and one set of archives, so each report is made once for all
 scripts. Several may ask at the same time.
@@ -56,8 +56,9 @@ def options_of(shape):
 
 def tell(name, shape):
     """Not from the cache. Reports name the run by its path, which is therefore the same everywhere."""
-    return subprocess.run([PROGRAM, "report", *options_of(shape), name], cwd=cache() / "runs", check=True,
-                          stdout=subprocess.PIPE).stdout
+    if shape == "describe":  # refuses a run without snapshots
+        return subprocess.run([PROGRAM, shape, name], cwd=cache() / "runs", check=False, capture_output=True).stdout
+    return subprocess.check_output([PROGRAM, "report", *options_of(shape), name], cwd=cache() / "runs")
 
 
 def analyse(name, scratch):

@@ -3,26 +3,33 @@ import functools
 import json
 import re
 import subprocess
-from html.parser import HTMLParser
+from html import unescape
 from pathlib import Path
 
-QUOTES = {"script", "style", "pre", "code", "samp"}
+QUOTES = {"pre", "code", "samp"}
 BLOCKS = {"p", "li", "td", "th", "dt", "dd", "div", "summary", "caption", "br", "span", "small", "a", "i", "text",
           "tspan", "title", "button", "h1", "h2", "h3", "h4"}
 READ_OUT = {"title", "aria-label", "placeholder", "alt"}
+# Enough for pages that kchaos writes, and several times as fast as html.parser.
+TOKEN = re.compile(r'<(script|style)\b.*?</\1>|<![^>]*>|<(/?)(\w+)([^>"]*(?:"[^"]*"[^>"]*)*)>|([^<]+)', re.DOTALL)
+ATTRIBUTE = re.compile(rf' ({"|".join([*READ_OUT, "scope"])})="([^"]*)"')
 
 
-class Page(HTMLParser):
+class Page:
     """`texts`: all pieces of text. `labels`: titles of columns and terms of lists."""
 
     def __init__(self, html):
-        super().__init__()
         self.texts, self.labels = [""], set()
         self.quoted, self.in_tool_table, self.is_label = 0, False, False
-        self.feed(html)
+        for _, is_end, tag, attrs, data in TOKEN.findall(html):
+            if data:
+                self.handle_data(unescape(data))
+            elif tag and not is_end:
+                self.handle_starttag(tag, {name: unescape(value) for name, value in ATTRIBUTE.findall(attrs)})
+            if tag and (is_end or attrs.endswith("/")):
+                self.handle_endtag(tag)
 
     def handle_starttag(self, tag, attrs):
-        attrs = dict(attrs)
         self.quoted += tag in QUOTES
         # The tables of Kafka's own tools are shown as these print them.
         self.in_tool_table |= attrs.get("aria-label", "").startswith("kafka-")

@@ -1,7 +1,7 @@
-"""The kept runs in every format are the bytes that were accepted; KCHAOS_ACCEPT=1 writes them to reports/ anew.
+"""The reports of the kept runs are the bytes that were accepted; KCHAOS_ACCEPT=1 writes them to reports/ anew.
 
-reports/ has the short screen of each run as text, and all that people read of a few runs. Of the other reports it has a
-sum: this shows which formats a change has touched, and that each report is the same bytes every time.
+reports/ has the short screen of each run as text, and most other formats of a few runs. Of the rest it has a sum: this
+shows which formats a change has touched, and that a report is the same bytes every time.
 """
 import difflib
 import hashlib
@@ -13,10 +13,10 @@ from pathlib import Path
 import kept
 
 ACCEPTED = Path(__file__).parent / "reports"
-# What gnuplot draws depends on its version, and has tests of its own.
-SHAPES = ("en.text", "en.short", "en.summary", "en.json", "en.html", "ru.html", "en.md", "ru.md", "en.details",
-          "ru.details", "en.junit", "en.tap", "en.csv")
-WHOLE_RUNS = ("minority-outage", "majority-outage", "homework")
+# Of every run. russian.sh, writeup.sh and ci.sh make the other formats of all runs, and read them.
+SHAPES = ("en.text", "en.short", "en.summary", "en.json", "en.html", "en.md", "en.details", "en.junit")
+MORE_SHAPES = ("ru.html", "ru.md", "ru.details", "en.tap", "en.csv")
+WHOLE_RUNS = ("minority-outage", "majority-outage", "homework", "shop-fails")
 WHOLE_SHAPES = ("en.text", "en.summary", "en.md", "ru.md", "en.details", "en.junit", "en.tap")
 # What a run prints at its end, with the two lines that follow it.
 SCREEN = 38
@@ -24,10 +24,14 @@ SCREEN = 38
 CARRIED = re.compile(r"^<(style|script|footer)>.*?</(style|script|footer)>[^\n]*\n", re.MULTILINE | re.DOTALL)
 
 
+def shapes_of(name):
+    return SHAPES + MORE_SHAPES if name in WHOLE_RUNS else SHAPES
+
+
 def files_now():
     files, sums = {}, ""
     for name in kept.names():
-        for shape in SHAPES:
+        for shape in shapes_of(name):
             text = kept.report(name, shape)
             if shape == "en.short" or (name in WHOLE_RUNS and shape in WHOLE_SHAPES):
                 files[f"{name}.{shape}"] = text
@@ -52,8 +56,8 @@ def differences(files):
         yield from list(difflib.unified_diff(before, now, f"accepted/{name}", name, n=0))[:20]
 
 
-def told_otherwise(names, shapes):
-    return [f"{name} {shape}" for name in names for shape in shapes
+def told_otherwise(names, shapes=None):
+    return [f"{name} {shape}" for name in names for shape in shapes or shapes_of(name)
             if kept.tell(name, shape).decode() != kept.report(name, shape)]
 
 
@@ -77,13 +81,13 @@ def main():
     names = [run.name for run in kept.runs(*SHAPES)]
     files = files_now()
     if os.environ.get("KCHAOS_ACCEPT"):
-        if not conclude("every report is the same twice", told_otherwise(names, SHAPES)):
+        if not conclude("every report is the same twice", told_otherwise(names)):
             return 1
         accept(files)
     return not all([
         conclude("`report` prints what `analyse` writes", told_otherwise(WHOLE_RUNS, set(SHAPES) & set(kept.ANALYSED))),
         conclude(f"the screen of each run that passes has at most {SCREEN} lines", [x for name in names for x in too_long(name)]),
-        conclude(f"{len(SHAPES)} reports of each of {len(names)} kept runs are as accepted; "
+        conclude(f"the reports of {len(names)} kept runs are as accepted; "
                  "else look, then KCHAOS_ACCEPT=1 tests/replay/reports.sh", list(differences(files))),
     ])
 

@@ -25,11 +25,11 @@ from report_text import (
 
 NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Spring", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
 # min.insync.replicas, late_after, --seed, logs/, ISR, NotEnoughReplicasException, p99
-IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
+IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|\d+\.log\b|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
 OUTPUTS = [["html"], ["md"], ["md", "--verbose"], ["print"]]
 LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
 # what the user has to type
-QUOTED = re.compile(r"`[^`]*`|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]+|--entity-type \w+")
+QUOTED = re.compile(r"`[^`]*`|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
 # in advice: send(record).get(), except kafka.errors.KafkaError; and the request that an error answered: x2 (Fetch)
 CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
 AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
@@ -74,7 +74,7 @@ def complaints_about(text, allowed):
 
 def check_run(program, run, allowed):
     header = give_russian_texts(run)
-    names = own_names(run, kchaos(program, "describe", run).stdout, kept.results(run.name)) + [os.path.basename(run)]
+    names = own_names(run, kept.report(run.name, "describe"), kept.results(run.name)) + [os.path.basename(run)]
     # true, consumer: values of settings
     values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
     allowed = allowed | values | {"true", "false"}
@@ -107,7 +107,7 @@ def conclude(what, complaints):
 
 
 def main():
-    program, runs = kept.PROGRAM, kept.runs("en.json")
+    program, runs = kept.PROGRAM, kept.runs("en.json", "describe")
     allowed = NAMES | scenario_words(program)
     sample = "kafka1 был leader раздела 3.5 с; см. min.insync.replicas"
     good = conclude("the check finds what it is for", [] if len(complaints_about(sample, allowed)) == 3 else [sample])

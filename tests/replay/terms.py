@@ -40,22 +40,26 @@ REPEATED = 3
 with open(os.path.join(os.path.dirname(__file__), "plain_words.txt"), encoding="utf-8") as plain:
     PLAIN = set(plain.read().split())
 
+# Most terms are found here, without a process for each.
+LISTED = set(re.split(r",\s+", re.search(r"^term:.*\n((?: .*\n)+)", kchaos(PROGRAM, "explain").stdout, re.MULTILINE)[1].strip()))
+
 
 @functools.cache
 def is_explained(term):
-    return kchaos(PROGRAM, "explain", "--", term).returncode == 0
+    return term in LISTED or kchaos(PROGRAM, "explain", "--", term).returncode == 0
 
 
 def is_understood(word):
     """Also as a form of a verb: fences, elected, committing."""
     stems = {re.sub(ending, base, word) for ending, base in
              [("s$", ""), ("es$", ""), ("ies$", "y"), ("(ed|ing)$", ""), ("(ed|ing)$", "e"), (r"(.)\1(ed|ing)$", r"\1")]}
-    return word in PLAIN or bool(stems & PLAIN) or is_explained(word) or any(map(is_explained, stems - {word}))
+    return word in PLAIN or bool(stems & (PLAIN | LISTED)) or is_explained(word) or any(map(is_explained, stems - {word}))
 
 
 def unknown_in_label(label):
     words = [word for word in WORD.findall(NAME.sub(" ", label).lower()) if len(word) > 2]
-    return [] if is_explained(label) else [word for word in words + NAME.findall(label) if not is_understood(word)]
+    unknown = [word for word in words + NAME.findall(label) if not is_understood(word)]
+    return unknown if unknown and not is_explained(label) else []
 
 
 def sentences_in_source():
@@ -71,7 +75,7 @@ def labels_and_names(run):
     header = header_of(run)
     page = Page(kept.report(run.name, "en.html"))
     text = kept.report(run.name, "en.text") + kept.report(run.name, "en.short")
-    described = kchaos(PROGRAM, "describe", run).stdout
+    described = kept.report(run.name, "describe")
     labels = set(page.labels)
     labels |= set(re.findall(r"^([a-z][a-z ]*?)(?:  |$)", text, re.MULTILINE))
     labels |= set(re.findall(r"[·█▓▄▒░] ([a-z][a-z ]*?)(?=  |\)|$)", text, re.MULTILINE))
@@ -92,7 +96,7 @@ def conclude(what, count, least, unknown):
 
 def main():
     labels, names = set(), set()
-    for run in kept.runs("en.html", "en.text", "en.short", "en.md"):
+    for run in kept.runs("en.html", "en.text", "en.short", "en.md", "describe"):
         more_labels, more_names = labels_and_names(run)
         labels |= more_labels - {""}
         names |= more_names
@@ -102,6 +106,7 @@ def main():
     words = [word for word, n in uses.items() if n >= REPEATED and len(word) > 2]
     hidden = sorted(PLAIN & {"epoch", "fenced", "idle", "window", "settlement", "watermark", "quorum", "predicted"})
     results = [
+        conclude("the terms that it lists", len(LISTED), 100, kchaos(PROGRAM, "explain", "--", *LISTED).stderr.split()),
         conclude("the labels", len(labels), 80, [word for label in labels for word in unknown_in_label(label)]),
         conclude("the names", len(names), 15, [name for name in names if name not in PLAIN and not is_explained(name)]),
         conclude("the recurring words", len(words), 300, [word for word in words if not is_understood(word)] + hidden),

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The write-up and its pictures of kept runs (all, and those in RUNS), one of them with
 # hostile names: rendered as GitHub does, nothing broken, nothing let through, the same bytes twice, with and without gnuplot.
-# First: it draws four pictures of each kept run.
+# First: it draws three pictures of each kept run.
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/kept_lib.sh"
 "$top/compose/host/packages.sh" writeup || exit 3

@@ -167,5 +167,5 @@ unseen("capture/notes.jsonl", '"kind":"period",', '"kind":"period","value":7,',
        ["lost_observed is true", "lost: 0 is pass", "duplicated: 0 is pass", "recovered: all is pass"])
 unseen("events.jsonl", '"drained":true', '"drained":false', ["that all was observed", "lost: 0 is pass"])
 # No fetch succeeds from 100 s on.
-unseen("capture/notes.jsonl", r'.*"served".*"until_ns":\d{12},.*"request":1,.*\n', "", ["fetches are not served"])
+unseen("capture/notes.jsonl", r'.*"served".*"until_ns":\d{12},.*"request":1\b.*\n', "", ["fetches are not served"])
 sys.exit(bool(missed))

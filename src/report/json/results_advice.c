@@ -44,7 +44,7 @@ static const struct json_row advised_setting_rows[] = {
 	{"advised", VALUE_AT(struct advised_setting, advised), NULL},
 	JSON_ROW_END,
 };
-const struct json_table advised_setting_table = {.name = "change",
+const struct json_table advised_setting_table = {.name = "advised_setting",
 						 .rows = advised_setting_rows};
 
 static json_t *advice_kind_json(UNUSED const void *context, const void *kind)

@@ -12,8 +12,10 @@ static const struct json_row change_rows[] = {
 	{"kind", VALUE_BY(struct replacement_change, kind, "s", change_kind_json),
 	 "broker, removed, address, setting_raised, topic_raised, ...; see replace.md"},
 	{"subject", CHANGE(subject), "a service, an address, a setting or a topic"},
-	{"from", CHANGE(from), "the old image, value or number of replicas"},
-	{"to", CHANGE(to), "the new value or number of replicas"},
+	{"from", VALUE_OR_NULL(struct replacement_change, from),
+	 "the old image, value or number of replicas"},
+	{"to", VALUE_OR_NULL(struct replacement_change, to),
+	 "the new value or number of replicas"},
 	JSON_ROW_END,
 };
 const struct json_table replacement_change_table = {.name = "change",

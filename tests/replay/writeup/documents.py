@@ -17,7 +17,7 @@ def told(run, md, options):
 
 
 def document(folder, run, lang, *more):
-    """Written, rendered, looked at; then once more, elsewhere and over itself."""
+    """Written, rendered, looked at. One with details has all blocks, and is written once more, elsewhere and over itself."""
     name, options = f"{run.name}.{lang}{''.join(more)}", ["--lang", lang, *more]
     md, page, svg = folder / "once" / f"{name}.md", folder / f"{name}.html", folder / "once/charts" / f"{name}.svg"
     once = told(run, md, options)
@@ -25,6 +25,8 @@ def document(folder, run, lang, *more):
     looks.document(md, page, lang)
     subprocess.run(["xmllint", "--noout", svg], check=True)
     looks.size(svg)
+    if not more:
+        return
     again = folder / "twice" / md.name
     again.write_bytes(once[0])
     if told(run, again, options) != once:

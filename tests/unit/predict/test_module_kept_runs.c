@@ -20,6 +20,8 @@ struct totals {
 	size_t records
 		[2]
 		[2]; /* producers: [expected to lose acknowledged records][lost some] */
+	/* Other scenarios may consist of actions about which nothing can be claimed. */
+	size_t of_shipped[NOT_SHOWN + 1];
 	struct strbuf missed;
 };
 
@@ -54,6 +56,15 @@ static void add_records(struct totals *all, const struct loaded_run *run)
 	}
 }
 
+static bool is_of_shipped_scenario(const struct loaded_run *run)
+{
+	char *path = xasprintf("scenarios/%s.yaml", run->run.header.plan.name);
+	bool is_shipped = file_exists(path);
+
+	free(path);
+	return is_shipped;
+}
+
 static void add_run(struct totals *all, const char *dir)
 {
 	struct loaded_run run;
@@ -61,8 +72,12 @@ static void add_run(struct totals *all, const char *dir)
 
 	ck_assert_msg(loaded_run_open(&run, dir, false, &e) == 0, "%s", e.msg);
 	all->runs++;
-	for (size_t i = 0; i <= NOT_SHOWN; i++)
-		all->count[i] += run.forecast.count[i] - run.forecast.count_early[i];
+	for (size_t i = 0; i <= NOT_SHOWN; i++) {
+		size_t n = run.forecast.count[i] - run.forecast.count_early[i];
+
+		all->count[i] += n;
+		all->of_shipped[i] += is_of_shipped_scenario(&run) ? n : 0;
+	}
 	add_records(all, &run);
 	if (run.forecast.count[DIFFERS]) {
 		strbuf_addf(&all->missed, "\n%s\n", loaded_run_name(&run));
@@ -92,7 +107,7 @@ static void add_runs(struct totals *all, const char *parent)
 START_TEST(the_rules_are_right_about_the_kept_runs)
 {
 	struct totals all = {0};
-	size_t claims, shown;
+	size_t claims;
 	glob_t archives;
 
 	ck_assert_int_eq(glob("tests/data/runs/*.tar.xz", 0, NULL, &archives), 0);
@@ -106,7 +121,6 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 	if (getenv("RUNS"))
 		add_runs(&all, getenv("RUNS"));
 	claims = all.count[AGREES] + all.count[DIFFERS];
-	shown = claims + all.count[NO_CLAIM];
 	(void)fprintf(stderr, "predict: %zu runs; right %zu, wrong %zu, no claim %zu\n",
 		      all.runs, all.count[AGREES], all.count[DIFFERS],
 		      all.count[NO_CLAIM]);
@@ -118,10 +132,11 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 	if (getenv("RUNS"))
 		(void)fputs(strbuf_text(&all.missed), stderr);
 	ck_assert_uint_eq(all.records[false][true], 0);
-	ck_assert_uint_gt(claims, 200);
 	ck_assert_msg(all.count[AGREES] * 100 >= claims * 95, "%s",
 		      strbuf_text(&all.missed));
-	ck_assert_uint_ge(claims * 100, shown * 90);
+	claims = all.of_shipped[AGREES] + all.of_shipped[DIFFERS];
+	ck_assert_uint_gt(claims, 200);
+	ck_assert_uint_ge(claims * 100, (claims + all.of_shipped[NO_CLAIM]) * 90);
 	strbuf_release(&all.missed);
 }
 END_TEST
