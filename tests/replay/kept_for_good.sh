@@ -24,3 +24,15 @@ adds_what_is_missing() { record && old_is_unchanged && [ -s "$runs/fresh.tar.xz"
 
 check "the name of a kept run is refused before anything is recorded" refuses
 check "without names, only scenarios that have no kept run are recorded" adds_what_is_missing
+
+cat >"$work/fails" <<'SCRIPT'
+#!/bin/sh
+echo ran >>"$0.log" && mkdir -p "$5" && exit 1
+SCRIPT
+chmod +x "$work/fails"
+touch "$work/copy/scenarios/failing.yaml"
+keeps_a_failure() {
+	KCHAOS=$work/fails "$runs/record.sh" failing 2>"$work/said" &&
+		[ "$(cat "$work/fails.log")" = ran ] && [ -s "$runs/failing.tar.xz" ]
+}
+check "a run that fails is kept, and not tried again" keeps_a_failure

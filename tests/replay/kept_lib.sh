@@ -30,4 +30,5 @@ unpack() {
 }
 
 # all_kept [SHAPE...] : sets `kept` to the folder with runs/NAME and reports/NAME/SHAPE of all kept runs: see kept.py
+# shellcheck disable=SC2120
 all_kept() { kept=$(python3 "$top/tests/replay/kept.py" "$@") || exit 3; }

@@ -85,6 +85,7 @@ def own_names(run, described, results):
     names |= {x.get(key) for x in topology["nodes"] + topology.get("companions", []) for key in ("name", "rack")}
     names |= {x.get(key) for x in plan["topics"] + plan["workloads"] for key in ("name", "group", "target")}
     names |= {x.get(key) for w in plan["workloads"] for x in w.get("arrives", []) for key in ("name", "target")}
+    names |= {x.get("name") for x in topology.get("hosts", [])}
     names |= {x.get("id") for x in plan.get("questions", [])}
     names |= {x["params"]["from"]["text"] for phase in plan["phases"] for x in phase["actions"] if "from" in x["params"]}
     names |= set(re.findall(r"^Topic: (\S+)", described, re.MULTILINE))

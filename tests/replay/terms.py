@@ -41,7 +41,8 @@ with open(os.path.join(os.path.dirname(__file__), "plain_words.txt"), encoding="
     PLAIN = set(plain.read().split())
 
 # Most terms are found here, without a process for each.
-LISTED = set(re.split(r",\s+", re.search(r"^term:.*\n((?: .*\n)+)", kchaos(PROGRAM, "explain").stdout, re.MULTILINE)[1].strip()))
+LISTING = re.search(r"^term:.*\n((?: .*\n)+)", kchaos(PROGRAM, "explain").stdout, re.MULTILINE)[1]
+LISTED = set(" ".join(LISTING.split()).split(", "))
 
 
 @functools.cache
