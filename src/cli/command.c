@@ -36,7 +36,7 @@ const struct command commands[] = {
 	 "compare clusters: predict the outages of usual failures, or measure them", 0,
 	 SIZE_MAX,
 	 OPT(RUN) | OPT(FAULTS) | OPT(OUT) | OPT(PROJECT) | OPT(JSON) | OPT(FORMAT) |
-		 OPT(NODES) | OPT(RETRY) | OPT(NO_CPU_PRIORITY),
+		 OPT(NODES) | OPT(NO_CPU_PRIORITY),
 	 command_sweep},
 	{"analyse", "RUN", "repeat the analysis of a finished run", 1, 1,
 	 OPT(JSON) | OPT(STRICT), command_analyse},
