@@ -131,7 +131,7 @@ assert "make -C kchaos-source install" in "\n".join(scripts)  # not kchaos/, a l
 (words,) = re.findall(r"kchaos run (.*)", "\n".join(scripts))
 for scenario in ("outage", "chaos/outage.yaml"):
     given = subprocess.check_output(["sh", "-c", f"SCENARIO={scenario}; echo {words}"], text=True)
-    assert given.split() == [scenario, "-o", "runs/outage"], given
+    assert given.split() == [scenario, "--retry", "2", "-o", "runs/outage"], given
 PY
 }
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Each kind of advice is applied to a real cluster, and has its effect. The runs that failed are kept in advice/, with
+# Each kind of advice is applied to a real cluster, and has its effect. The runs that failed are kept runs, with
 # their scenarios and Compose files; settings and values are read from what this version advises for them.
 #   crash        the active controller, which is a broker too, is killed and stays away
 #   replicas     a broker is cut off from the other brokers, and then killed
@@ -14,18 +14,18 @@ set -uo pipefail
 advised() {
 	part=$1
 	shift
-	tar -C "$work" -xJf "$top/tests/data/runs/advice/$part.tar.xz" || exit 3
+	tar -C "$work" -xJf "$top/tests/data/runs/$part.tar.xz" || exit 3
 	"$KCHAOS" analyse "$work/$part" >"$work/$part.out" 2>"$work/$part.err"
 	check "$part: the kept run failed" is "$?" 1 "$part"
-	check "$part: its next steps are applied" python3 "$top/tests/data/runs/advice/apply.py" "$work/$part" "$work/$part.files" "$@"
+	check "$part: its next steps are applied" python3 "$here/advice_apply.py" "$work/$part" "$work/$part.files" "$@"
 	run "$part.advised" "$work/$part.files/scenario.yaml"
 	check "$part: the run with them is complete" \
 		test "$(field "$part.advised" 'r["settled"] and all(p["ended"] for p in r["phases"])')" = True
 }
 
-# effect KIND TEXT VALUE CONDITION : VALUE, a call of measure.py, is `before` and `after` in CONDITION
+# effect KIND TEXT VALUE CONDITION : VALUE, a call of advice_measure.py, is `before` and `after` in CONDITION
 effect() {
-	check "$1: $2" python3 "$top/tests/data/runs/advice/measure.py" "$work/$part" "$work/$part.advised" "$3" "$4"
+	check "$1: $2" python3 "$here/advice_measure.py" "$work/$part" "$work/$part.advised" "$3" "$4"
 }
 
 crash() {

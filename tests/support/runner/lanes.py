@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+import sys
 import tempfile
 import time
 from collections import Counter
@@ -29,6 +30,8 @@ def environment_of(part: Part) -> dict[str, str]:
     """Accepted texts name the default image, and some tests call programs at the paths that they have in Apache's."""
     own = {"BUILD": str(BUILD), "KCHAOS": str(BUILD / "kchaos"), "KEEP_FAILED": str(TOP / "runs" / "failed-tests")}
     environment = {**os.environ, **own, **part.environment}
+    # The wrapper of a version manager takes ten times as long to start as Python itself.
+    environment["PATH"] = os.pathsep.join((os.path.dirname(sys.executable), environment["PATH"]))
     is_foreign = re.search("confluentinc|bitnami", environment.get("KAFKA_IMAGE", ""))
     if part.group in ("unit", "replay") or ("apache" in part.needs and is_foreign):
         environment.pop("KAFKA_IMAGE", None)

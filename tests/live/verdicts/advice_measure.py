@@ -1,4 +1,4 @@
-"""measure.py RUN RUN VALUE CONDITION: is CONDITION true of VALUE `before` and `after`?"""
+"""advice_measure.py RUN RUN VALUE CONDITION: is CONDITION true of VALUE `before` and `after`?"""
 
 import json
 import sys

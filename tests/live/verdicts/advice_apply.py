@@ -1,4 +1,4 @@
-"""apply.py RUN DIR KIND[:OF]...: writes the files of RUN to DIR, changed as its next steps say."""
+"""advice_apply.py RUN DIR KIND[:OF]...: writes the files of RUN to DIR, changed as its next steps say."""
 
 import json
 import sys
