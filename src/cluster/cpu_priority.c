@@ -98,8 +98,9 @@ static void cgroup_probe_fill_spec(const struct startup *u, const struct service
 	s->name = xasprintf("%s-cgroup", u->compose->project);
 	s->image = xstrdup(startup_image(u, node)->use);
 	s->platform = xstrdup_or_null(node->spec.platform);
-	text_list_add(&s->entrypoint, "cat");
-	text_list_add(&s->cmd, "/proc/self/cgroup");
+	text_list_add(&s->entrypoint, "sh");
+	text_list_add(&s->entrypoint, "-c");
+	text_list_add(&s->cmd, "cat /proc/self/cgroup");
 	s->cgroupns_mode = xstrdup("host"); /* else the path is "/" */
 	s->network_mode = xstrdup("none");
 	s->log_driver = xstrdup("json-file");
