@@ -3,7 +3,7 @@
 #
 # A script records runs (`run`, `record`) and then judges them. What needs the cluster itself is marked `live`.
 #	REPLAY=1         takes kept runs instead of recording, and leaves out what is `live`
-#	RECORD=1         keeps the runs of a script that has passed, unless they are kept already
+#	KEEP=DIR         gets the recorded runs of a script that has passed, under their names as kept runs
 #	KEEP_FAILED=DIR  gets the runs and the output of a script that has failed
 # shellcheck shell=bash disable=SC2034
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -30,12 +30,10 @@ kept_name() {
 }
 
 keep_recorded() {
-	local name kept
-	mkdir "$work/kept"
+	local name
+	mkdir -p "$KEEP"
 	for name in "${recorded[@]}"; do
-		kept=$(kept_name "$name")
-		[ ! -e "$top/tests/data/runs/$kept.tar.xz" ] || continue
-		mv "$work/$name" "$work/kept/$kept" && RUNS=$work/kept "$top/tests/data/runs/record.sh" "$kept" || failed=1
+		[ ! -e "$work/$name" ] || mv -T --backup=numbered "$work/$name" "$KEEP/$(kept_name "$name")"
 	done
 }
 
@@ -50,7 +48,7 @@ keep_failed() {
 
 end() {
 	live "$KCHAOS" down --force "$project" >/dev/null 2>&1
-	if [ "$failed" = 0 ] && [ -n "${RECORD:-}" ]; then live keep_recorded; fi
+	if [ "$failed" = 0 ] && [ -n "${KEEP:-}" ]; then live keep_recorded; fi
 	if [ "$failed" != 0 ] && [ -n "${KEEP_FAILED:-}" ]; then keep_failed; fi
 	rm -rf "$work"
 	[ "$failed" = 0 ] || exit 1

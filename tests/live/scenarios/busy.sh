@@ -19,4 +19,4 @@ run killed "$here/slow-failover.yaml"
 check "the failover after a kill fails its limit of 3 s" is "$rc" 1 killed
 live check "nothing is left" nothing_left
 
-[ -z "${CLUSTERS:-}" ] || RECORD='' "$here/planted.sh" || failed=1
+[ -z "${CLUSTERS:-}" ] || CLUSTERS=${CLUSTERS//,/ } "$here/planted.sh" || failed=1
