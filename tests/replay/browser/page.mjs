@@ -78,8 +78,8 @@ const near = (a, b, by) => Math.abs(a - b) <= by;
 
 /* ---- what it does ---- */
 
-async function firstScreen(page, good) {
-	for (const what of [".verdict", ".sentence", ".lane.phases", ".lane.node"]) {
+async function firstScreen(page, good, hasLanes) {
+	for (const what of [".verdict", ".sentence", ...hasLanes ? [".lane.phases", ".lane.node"] : []]) {
 		const box = await page.locator(what).first().boundingBox();
 		good(box && box.y + box.height <= 900, what + " is not on the first screen");
 	}
@@ -398,16 +398,22 @@ for (const pair of process.argv.slice(2)) {
 		continue;
 	}
 	const page = await open(browser, file);
-	await check(name + ": the first screen has the verdict and the timeline", (good) => firstScreen(page, good));
-	await check(name + ": pointing shows values in every lane", (good) => hover(page, good));
-	await check(name + ": zoom, pan and reset", (good) => zoom(page, good));
-	await check(name + ": the time axis by keys", (good) => keys(page, good));
-	await check(name + ": a window opens its evidence, by click and by key", (good) => evidence(page, good));
+	const hasTimeline = await page.locator(".timeline").count() > 0;
+	const passed = await page.locator(".banner.pass").count() > 0;
+	/* Expectations that do not hold come first, and may fill the screen. */
+	await check(name + ": the first screen has the verdict, and the timeline or what failed",
+		(good) => firstScreen(page, good, passed || !onlyOperated));
+	if (hasTimeline) {
+		await check(name + ": pointing shows values in every lane", (good) => hover(page, good));
+		await check(name + ": zoom, pan and reset", (good) => zoom(page, good));
+		await check(name + ": the time axis by keys", (good) => keys(page, good));
+		await check(name + ": a window opens its evidence, by click and by key", (good) => evidence(page, good));
+		await check(name + ": readable without a script", (good) => withoutScript(browser, file, good));
+	}
 	await check(name + ": light and dark by a button", (good) => themes(page, good));
 	await check(name + ": no complaint on the console, no request", async (good) => good(page.complaints.length === 0,
 		page.complaints.join("\n")));
 	await page.context().close();
-	await check(name + ": readable without a script", (good) => withoutScript(browser, file, good));
 	if (onlyOperated)
 		continue;
 	for (const scheme of ["light", "dark"])

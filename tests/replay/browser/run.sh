@@ -2,7 +2,8 @@
 # The HTML report in a real browser: run.sh [RUN...], else the directories in RUNS, else all kept runs and a large one
 # that SCALE makes (tests/bench/bench_scale.c). KCHAOS is the program. Prints TAP. SHOTS=DIR keeps screenshots;
 # KCHAOS_ACCEPT=1 accepts how it looks.
-# Every page is operated. Accessibility and looks take ten times as long, so of the kept runs only those with a file in
+# Every page is operated; a run that ended before its first phase has no timeline.
+# Accessibility and looks take longer, so of the kept runs only those with a file in
 # kept/ get them; an empty file and KCHAOS_ACCEPT=1 add one.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
