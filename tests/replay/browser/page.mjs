@@ -85,7 +85,8 @@ async function firstScreen(page, good, hasLanes) {
 	}
 	good(await page.locator("tr.pass:visible").count() === 0, "expectations that hold are not folded");
 	if (await page.locator(".banner.fail").count()) {
-		const box = await page.locator("tr.fail").first().boundingBox();
+		/* The problems of an application's clients come before the expectations. */
+		const box = await page.locator("tr.fail, h4:text-is('The application')").first().boundingBox();
 		good(box && box.y + box.height <= 900, "no failed expectation is on the first screen");
 	}
 	const fold = page.locator("details:has(tr.pass) > summary").first();
