@@ -3,6 +3,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "docker/loglines.h"
+#include "model/http_target.h"
 #include "model/program.h"
 
 enum {
@@ -39,6 +40,18 @@ static const struct cpu_priority_form {
 	{"systemd", "2", "-.slice", 2560, 6144},
 };
 
+/* A command, or a URL that names no service. */
+static bool workload_asks_local_program(const struct workload_plan *w)
+{
+	struct http_target to;
+
+	if (w->kind != WORKLOAD_REQUEST)
+		return false;
+	if (w->ask != OPERATION_HTTP)
+		return w->ask == OPERATION_COMMAND;
+	return http_target_parse(w->target, &to) || http_host_is_address(to.host);
+}
+
 /*
  * kchaos and the user's programs are among the other programs, and an ordinary user cannot raise their priority. Three
  * busy nodes of high priority leave them 3 % of the machine: enough for clients with a low rate, and nothing else.
@@ -53,8 +66,7 @@ enum cpu_priority_level cpu_priority_for_plan(const struct plan *p)
 	for (size_t i = 0; i < p->n_workloads; i++) {
 		const struct workload_plan *w = &p->workloads[i];
 
-		if (workload_is_perf(w) ||
-		    (w->kind == WORKLOAD_REQUEST && w->ask == OPERATION_COMMAND))
+		if (workload_is_perf(w) || workload_asks_local_program(w))
 			return CPU_PRIORITY_MODEST;
 		if (w->kind == WORKLOAD_PRODUCE)
 			rate_mps += w->rate_mps;

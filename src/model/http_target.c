@@ -94,6 +94,11 @@ bool http_statuses_parse(const char *text, struct http_statuses *out)
 	       out->first <= out->last;
 }
 
+bool http_host_is_address(const char *host)
+{
+	return strpbrk(host, ".:") || strcmp(host, "localhost") == 0;
+}
+
 bool http_host_is_known(const char *host)
 {
 	struct addrinfo *found = NULL;

@@ -19,6 +19,9 @@ struct http_target {
 /* NULL: valid. Else the error: "has no 'http://' in front". */
 const char *http_target_parse(const char *url, struct http_target *out);
 
+/* "localhost", an IP address or a name with a domain, unlike the usual name of a service. */
+bool http_host_is_address(const char *host);
+
 /* Can this machine resolve the name? May send a DNS request. */
 bool http_host_is_known(const char *host);
 

@@ -5,12 +5,6 @@
 #include "scenario/build.h"
 
 /* Names with a dot, addresses and this machine need not be services. */
-static bool url_host_can_be_elsewhere(const char *host)
-{
-	return strpbrk(host, ".:") || strcmp(host, "localhost") == 0 ||
-	       http_host_is_known(host);
-}
-
 static void url_report_service(const struct ynode *at, const char *name, bool is_host,
 			       const struct topology *t, struct diags *d)
 {
@@ -33,7 +27,7 @@ static bool url_check(const struct ynode *map, const char *url, const struct top
 	struct http_target to;
 
 	if (!url || http_target_parse(url, &to) || topology_any_by_name(t, to.host) ||
-	    url_host_can_be_elsewhere(to.host))
+	    http_host_is_address(to.host) || http_host_is_known(to.host))
 		return true;
 	url_report_service(ynode_get(map, "url"), to.host, true, t, d);
 	return false;

@@ -65,6 +65,7 @@ bench_validate
 "$top/tests/bench/plan.sh" || failed=1
 bench_up
 "$top/tests/bench/replaced.sh" || failed=1
+"$top/tests/bench/priority.sh" || failed=1
 bench_load thousand "1000 records a second produced (limit 5 %% of a core)"
 bench_load thousand-read "1000 records a second produced and consumed (twice the work)"
 if [ -x "$BUILD/bench_analyse" ]; then "$BUILD/bench_analyse"; fi

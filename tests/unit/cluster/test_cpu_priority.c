@@ -123,7 +123,12 @@ START_TEST(hungry_workloads_make_the_priority_modest)
 	w[1] = (struct workload_plan){.kind = WORKLOAD_REQUEST, .ask = OPERATION_COMMAND};
 	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_MODEST);
 	w[1].ask = OPERATION_HTTP;
+	w[1].target = (char[]){"http://orders:8080/"};
 	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_HIGH);
+	w[1].target = (char[]){"http://localhost:8080/"};
+	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_MODEST);
+	w[1].target = (char[]){"http://127.0.0.1:8080/"};
+	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_MODEST);
 }
 END_TEST
 
