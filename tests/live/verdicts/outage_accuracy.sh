@@ -45,7 +45,8 @@ print("same" if not bad and len(paused) == 3 and len(back) == 3 else "differs")
 PY
 }
 
-run pause "$here/pause-all.yaml"
+# The engine stamps an event after the fact. With the CPU weight, thawed nodes would keep it waiting for that.
+run pause --no-cpu-priority "$here/pause-all.yaml"
 check "the run comes to its verdict" is "$rc" 0 pause
 live check "nothing of it is left" nothing_left
 compare >"$work/compared"

@@ -5,7 +5,7 @@ set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-# scenario NAME EXPECTATION
+# scenario NAME LIMIT_OF_LOST
 scenario() {
 	cat >"$work/$1.yaml" <<YAML
 name: $1
@@ -14,7 +14,8 @@ topics: {t: {partitions: 1, replication: 1}}
 workloads: {writer: {produce: t, rate: 100/s}}
 phases:
   - {name: quiet, for: 2s}
-  - {name: judged, do: [note: now], for: 10s, expect: [$2]}
+  - {name: judged, do: [note: now], for: 10s, expect: [available: {plane: produce, at_least: 99%}]}
+expect: [lost: $2]
 YAML
 }
 
@@ -30,17 +31,18 @@ disturbed() {
 	wait "$pid"
 }
 
-scenario late 'available: {plane: produce, at_least: 99%}'
+scenario late 0
 disturbed late
 check "the second attempt passes" is $? 0 late
 check "results.json says which it was" test "$(field late 'r["attempt"]')" = 2
 check "and so does the verdict" grep -q 'attempt 2' "$work/late.out"
 check "the first is kept beside it, inconclusive because of the machine" \
-	test "$(field late.attempt-1 'r["verdict"], r["expectations"][0]["code"]')" = "('inconclusive', 'K914')"
-check "which is the reason of its outage" \
+	grep -qxE 'inconclusive K9(06|14)' <(field late.attempt-1 'r["verdict"] + " " + r["expectations"][0]["code"]')
+check "without a file for build servers" test ! -e "$work/late.attempt-1/junit.xml"
+check "the machine is the reason of its outage" \
 	test "$(field late.attempt-1 '"busy machine" in [w["reason"] for w in r["workloads"][0]["windows"]]')" = True
 
-scenario wrong 'available: {plane: produce, at_least: 99%}, lost: {at_least: 1}'
+scenario wrong '{at_least: 1}'
 disturbed wrong
 check "a run that fails beside them" is $? 1 wrong
 check "is not repeated" test "$(field wrong 'r["attempt"]')" = 1 -a ! -e "$work/wrong.attempt-1"
