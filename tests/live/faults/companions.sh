@@ -101,8 +101,8 @@ check "its log can be read by its name" "$KCHAOS" logs --project "$project" idle
 "$KCHAOS" down "$project" >/dev/null 2>&1
 check "after a crash: nothing is left" nothing_left
 
-# One that was left out cannot be named: known only when the cluster is up, told before the load begins.
+# The image of one that a fault names is needed: without it nothing starts.
 KCHAOS_TEST_COMPANION=absent run absent "$here/companions.yaml"
 check "one whose image is not here is refused" is "$rc" 3 absent
-check "with the reason" grep -q "'stop'.*service 'absent' is left out: its image 'nowhere.invalid/absent:1' is not here" "$work/absent.err"
+check "with the reason" grep -q "service 'absent': image 'nowhere.invalid/absent:1' is not here and cannot be fetched.*K408" "$work/absent.err"
 check "and nothing is left" nothing_left

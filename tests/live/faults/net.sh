@@ -24,7 +24,7 @@ seen() {
 }
 
 # said PHASE ACTION STEP : the text of that event
-said() { sed -n "s/.*\"phase\":$1,\"action\":$2,.*\"step\":\"$3\".*\"text\":\"\(.*\)\"}/\1/p" "$work/net/events.jsonl"; }
+said() { sed -n "s/.*\"phase\":$1,\"action\":$2,.*\"step\":\"$3\".*\"text\":\"\([^\"]*\)\".*/\1/p" "$work/net/events.jsonl"; }
 
 container() { echo "$project-kafka$1-1"; }
 pid_of() { docker inspect -f '{{.State.Pid}}' "$(container "$1")"; }

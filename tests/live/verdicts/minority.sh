@@ -27,3 +27,4 @@ mv "$work/minority" "$work/moved"
 "$KCHAOS" analyse -q "$work/moved" >"$work/again"
 check "analyse works from the directory alone" test $? = 0
 check "and gives the same results byte for byte" cmp "$work/first.json" "$work/moved/results.json"
+mv "$work/moved" "$work/minority"
