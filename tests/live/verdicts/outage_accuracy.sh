@@ -1,6 +1,6 @@
 #!/bin/bash
-# Truth: all nodes paused for exactly 5 s under 100 records a second; the windows must start and
-# end within 50 ms of the engine's own event times.
+# Truth: all nodes are paused for 5 s under 100 records a second. The outage must start and end within 50 ms of the
+# time in which the engine did that: from the request to the engine's own event, which it stamps afterwards.
 # Covers: src/load/ src/observe/engine_watch
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
@@ -16,6 +16,7 @@ r = json.load(open(d + "/results.json"))
 paused = [e["t"] for e in engine if e.get("what") == "pause"]
 back = [e["t"] for e in engine if e.get("what") == "unpause"]
 print("# pauses %s, unpauses %s" % ([round(t / 1e9, 3) for t in paused], [round(t / 1e9, 3) for t in back]))
+asked = {a["action"]: a["requested_ns"] for a in r["actions"]}
 bad = []
 for w in r["workloads"]:
     if w["plane"] != "produce":
@@ -31,9 +32,9 @@ for w in r["workloads"]:
     # An edge is a stretch of uncertainty; it must reach to within 50 ms of what the engine says,
     # and may not be wider than 100 ms itself.
     slack, widest = 50e6, 100e6
-    if win["from_latest_ns"] < min(paused) - slack or win["from_ns"] > max(paused) + slack:
+    if win["from_latest_ns"] < asked["pause"] - slack or win["from_ns"] > max(paused) + slack:
         bad.append("%s starts at %.3f s" % (w["name"], win["from_ns"] / 1e9))
-    if win["to_ns"] < min(back) - slack or win["to_earliest_ns"] > max(back) + slack:
+    if win["to_ns"] < asked["unpause"] - slack or win["to_earliest_ns"] > max(back) + slack:
         bad.append("%s ends at %.3f s" % (w["name"], win["to_ns"] / 1e9))
     if max(win["from_latest_ns"] - win["from_ns"], win["to_ns"] - win["to_earliest_ns"]) > widest:
         bad.append("%s is less sure of its edges than 100 ms" % w["name"])
@@ -45,8 +46,7 @@ print("same" if not bad and len(paused) == 3 and len(back) == 3 else "differs")
 PY
 }
 
-# The engine stamps an event after the fact. With the CPU weight, thawed nodes would keep it waiting for that.
-run pause --no-cpu-priority "$here/pause-all.yaml"
+run pause "$here/pause-all.yaml"
 check "the run comes to its verdict" is "$rc" 0 pause
 live check "nothing of it is left" nothing_left
 compare >"$work/compared"
