@@ -206,6 +206,8 @@ static struct message story_client_proof(const char *proof)
 	static const char *const words[][2] = {
 		{" had ", " читал "},
 		{" has ", " читает "},
+		{" joins", " входит в группу"},
+		{" runs again", " снова работает"},
 		{" records in flight", " зап. без ответа"}};
 	struct strbuf russian = STRBUF_INIT;
 	struct message m;
