@@ -95,6 +95,8 @@ def own_names(run, described, results):
         names |= {client["client_id"], client["library"], client["library_version"], *client["topics_written"],
                   *client["topics_read"], *(group["name"] for group in client["groups"])}
     names |= {text for x in results["exits"] for text in (x["cause"], *x["log"])}
+    for path in Path(run).glob("events.jsonl"):
+        names |= set(re.findall(r'"event":"arrival".*?"text":"([^"]*)', path.read_text(encoding="utf-8")))
     for path in Path(run).glob("load.jsonl"):
         names |= set(re.findall(r'"fatal: ([^";]*)', path.read_text(encoding="utf-8")))
     return sorted(filter(None, names), key=len, reverse=True)

@@ -9,8 +9,8 @@ set -uo pipefail
 
 list() { tests/run.sh --list "$@"; }
 scripts() { awk '{ print $NF }' | sort -u; }
-# The seconds from start to end: two lanes gain a quarter, as both want the same two cores.
-seconds() { awk '{ sum += $2 == "alone" || /\/hosts\// ? $1 : $1 * 3 / 4 } END { printf "%d", sum }'; }
+# The seconds from start to end, with two lanes.
+seconds() { awk '{ sum += $2 == "alone" || /\/hosts\// ? $1 : $1 / 2 } END { printf "%d", sum }'; }
 
 list all soak >"$work/all"
 find tests/live -name '*.sh' -exec grep -l '^# Covers: \|^check ' {} + | grep -vE '/(user/.*|remake.sh|leave.sh|own_engine.sh)$' |

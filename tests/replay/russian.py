@@ -28,8 +28,8 @@ NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Sprin
 IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|\d+\.log\b|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
 OUTPUTS = [["html"], ["md"], ["md", "--verbose"], ["print"]]
 LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
-# what the user has to type
-QUOTED = re.compile(r"`[^`]*`|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
+# what the user has to type, and a sign in the legend of a timeline
+QUOTED = re.compile(r"`[^`]*`|(?<=  )x(?= [а-я])|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
 # in advice: send(record).get(), except kafka.errors.KafkaError; and the request that an error answered: x2 (Fetch)
 CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
 AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
@@ -74,7 +74,7 @@ def complaints_about(text, allowed):
 
 def check_run(program, run, allowed):
     header = give_russian_texts(run)
-    names = own_names(run, kept.report(run.name, "describe"), kept.results(run.name)) + [os.path.basename(run)]
+    names = [os.path.basename(run), *own_names(run, kept.report(run.name, "describe"), kept.results(run.name))]
     # true, consumer: values of settings
     values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
     allowed = allowed | values | {"true", "false"}

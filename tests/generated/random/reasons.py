@@ -460,6 +460,8 @@ def check_controllers(cluster: Cluster, results: Json, remarks: Remarks) -> None
     for entry in results["controllers"]:
         if entry["node"] is None:
             holds(entry, ~cluster.quorum, ACCURACY, "no controller was active")
+        elif entry is results["controllers"][0] and results["environment"].get("adopted"):
+            remarks.unchecked.append("the first controller: it was elected before the logs of this run begin")
         else:
             # A controller that has ended is noticed when its claim expires.
             term = cluster.terms.get((entry["node"], entry["epoch"]), NEVER)
