@@ -21,8 +21,8 @@ static void assert_file_has(const char *path, const char *before, const char *na
 
 START_TEST(each_kind_is_applied_to_a_real_cluster_and_documented)
 {
-	assert_file_has("tests/live/verdicts/advice.sh", "\teffect ", advice_rows[_i].name,
-			" ");
+	assert_file_has("tests/live/verdicts/advice.sh", "\teffect ",
+			advice_rows[_i].name, " ");
 	assert_file_has("docs/next-steps.md", "| `", advice_rows[_i].name, "` |");
 }
 END_TEST

@@ -141,10 +141,9 @@ static bool has_file(const char *dir, const char *name)
 	return has;
 }
 
-static char *set_aside(const char *parent)
+static char *set_aside(const char *parent, const struct findings *f)
 {
-	struct loaded_run run = {.dir = path_join(parent, "out"),
-				 .f = *fake_analyse(&judged_run)};
+	struct loaded_run run = {.dir = path_join(parent, "out"), .f = *f};
 	struct err e = {0};
 	char *aside;
 
@@ -162,11 +161,13 @@ START_TEST(earlier_attempts_stay_beside_the_directory)
 {
 	static const char *const names[] = {"out.attempt-1", "out.attempt-1-2"};
 	char *parent = scratch_dir();
+	const struct findings *f;
 
 	verdict_cpu(beside_loops);
 	miss_in_fault_phase();
+	f = fake_analyse(&judged_run);
 	for (size_t i = 0; i < ARRAY_LEN(names); i++) {
-		char *aside = set_aside(parent);
+		char *aside = set_aside(parent, f);
 
 		ck_assert_str_eq(path_last(aside), names[i]);
 		ck_assert(has_file(aside, "results.json"));
@@ -182,7 +183,7 @@ START_TEST(a_failed_run_stays_where_it_is)
 	char *parent = scratch_dir();
 
 	miss_in_fault_phase();
-	ck_assert_ptr_null(set_aside(parent));
+	ck_assert_ptr_null(set_aside(parent, fake_analyse(&judged_run)));
 	free(parent);
 }
 END_TEST

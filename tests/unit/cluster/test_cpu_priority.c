@@ -112,9 +112,10 @@ END_TEST
 
 START_TEST(hungry_workloads_make_the_priority_modest)
 {
-	struct workload_plan w[2] = {{.rate_mps = 500000}, {.rate_mps = 500000}};
+	struct workload_plan *w = xcalloc(2, sizeof(*w));
 	struct plan p = {.workloads = w, .n_workloads = 2};
 
+	w[0].rate_mps = w[1].rate_mps = 500000;
 	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_HIGH);
 	w[1].rate_mps++;
 	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_MODEST);
@@ -129,6 +130,7 @@ START_TEST(hungry_workloads_make_the_priority_modest)
 	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_MODEST);
 	w[1].target = (char[]){"http://127.0.0.1:8080/"};
 	ck_assert_int_eq(cpu_priority_for_plan(&p), CPU_PRIORITY_MODEST);
+	free(w);
 }
 END_TEST
 

@@ -32,7 +32,8 @@ static void open_kept(void)
 	FILE *copy = fopen(path, "w");
 
 	ck_assert_ptr_nonnull(copy);
-	ck_assert_msg(file_read("tests/data/runs/format-1.journal", 1 << 16, &text, &e) == 0,
+	ck_assert_msg(file_read("tests/data/runs/format-1.journal", 1 << 16, &text, &e) ==
+			      0,
 		      "%s", e.msg);
 	ck_assert_uint_eq(fwrite(text.buf, 1, text.len, copy), text.len);
 	ck_assert_int_eq(fclose(copy), 0);

@@ -169,12 +169,14 @@ START_TEST(the_seed_of_a_run_is_still_a_run)
 	struct run run;
 
 	kit_close(&k);
-	ck_assert_int_eq(file_read("tests/generated/fuzz/seeds/run/whole", 1 << 20, &seed, &why),
-			 0);
+	ck_assert_int_eq(
+		file_read("tests/generated/fuzz/seeds/run/whole", 1 << 20, &seed, &why),
+		0);
 	put_seed(&k, &seed);
-	ck_assert_msg(run_open(&run, k.dir, &why) == 0,
-		      "%s\nrun tests/generated/fuzz/seed.yaml, then tests/generated/fuzz/make-seeds RUN_DIR",
-		      why.msg);
+	ck_assert_msg(
+		run_open(&run, k.dir, &why) == 0,
+		"%s\nrun tests/generated/fuzz/seed.yaml, then tests/generated/fuzz/make-seeds RUN_DIR",
+		why.msg);
 	ck_assert_uint_gt(run.timeline.len, 50);
 	ck_assert_uint_gt(run.n_ledgers, 2);
 	run_close(&run);
