@@ -24,8 +24,10 @@ x-environment: &environment
   KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS: 10
   KAFKA_TRANSACTION_STATE_LOG_NUM_PARTITIONS: 10
   KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
-  KAFKA_HEAP_OPTS: -Xms256m -Xmx256m
+  KAFKA_HEAP_OPTS: -Xms256m -Xmx256m -Xmn20m
   KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+  # With Kafka's 128 MiB the heap is always nearly full, and each garbage collection looks like an outage.
+  KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 8388608
   TZ: UTC
 
 services:

@@ -189,7 +189,7 @@ static void put_fixed_settings(struct replacing *x, struct ynode *env)
 		{"KAFKA_LOG_DIRS", "/var/lib/kafka/data"},
 		{"KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS", "10"},
 		{"KAFKA_TRANSACTION_STATE_LOG_NUM_PARTITIONS", "10"},
-		{"KAFKA_HEAP_OPTS", "-Xms256m -Xmx512m"},
+		{"KAFKA_HEAP_OPTS", "-Xms256m -Xmx512m -Xmn20m"},
 		{"KAFKA_JVM_PERFORMANCE_OPTS",
 		 "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"},
 		{"KAFKA_LOG4J_LOGGERS", "state.change.logger=INFO"},

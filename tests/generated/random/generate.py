@@ -89,7 +89,7 @@ def service(cluster: Cluster, node: str) -> Mapping:
         "log.segment.bytes": 16 << 20,
         "log.index.size.max.bytes": 1 << 20,
         "metadata.log.segment.bytes": 16 << 20,
-        "heap.opts": "-Xms256m -Xmx256m",
+        "heap.opts": "-Xms256m -Xmx256m -Xmn20m",
         "jvm.performance.opts": "-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
         "log4j.loggers": "state.change.logger=INFO",
     }

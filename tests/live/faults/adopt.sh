@@ -43,7 +43,7 @@ node() {
 		-e "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=$protocols" -e "KAFKA_LISTENERS=$listeners" \
 		-e "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka$id:19092,HOST://127.0.0.1:$((base + id))" \
 		-e KAFKA_LOG_DIRS=/var/lib/kafka/data -e KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS=3 \
-		-e KAFKA_AUTO_CREATE_TOPICS_ENABLE=false -e 'KAFKA_HEAP_OPTS=-Xms256m -Xmx256m' \
+		-e KAFKA_AUTO_CREATE_TOPICS_ENABLE=false -e 'KAFKA_HEAP_OPTS=-Xms256m -Xmx256m -Xmn20m' \
 		"$@" "$image"
 }
 
@@ -64,7 +64,7 @@ file_node() {
 		auto.create.topics.enable=false
 	END
 	make kafka3 --hostname kafka3 -p "127.0.0.1:$((base + 3)):9092" -e CLUSTER_ID=kchaosAAAAAAAAAAAAAAAA \
-		-e 'KAFKA_HEAP_OPTS=-Xms256m -Xmx256m' -v "$work/config:/mnt/shared/config:ro" "$image"
+		-e 'KAFKA_HEAP_OPTS=-Xms256m -Xmx256m -Xmn20m' -v "$work/config:/mnt/shared/config:ro" "$image"
 }
 
 # kafka TOOL ARGS... : one of Kafka's own, in node 1

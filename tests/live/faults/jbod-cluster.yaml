@@ -7,8 +7,9 @@ x-environment: &environment
   KAFKA_LOG_DIRS: /var/lib/kafka/data/d0,/var/lib/kafka/data/d1
   KAFKA_METADATA_LOG_DIR: /var/lib/kafka/data/metadata
   KAFKA_REPLICA_LAG_TIME_MAX_MS: 5000
-  KAFKA_HEAP_OPTS: -Xms256m -Xmx256m
+  KAFKA_HEAP_OPTS: -Xms256m -Xmx256m -Xmn20m
   KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+  KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 8388608
 
 services:
   kafka1:

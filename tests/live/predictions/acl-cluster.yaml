@@ -7,8 +7,9 @@ x-environment: &environment
   KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer
   KAFKA_SUPER_USERS: User:ANONYMOUS
   KAFKA_MIN_INSYNC_REPLICAS: 2
-  KAFKA_HEAP_OPTS: -Xms256m -Xmx256m
+  KAFKA_HEAP_OPTS: -Xms256m -Xmx256m -Xmn20m
   KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+  KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 8388608
 
 x-controller: &controller
   <<: *environment
