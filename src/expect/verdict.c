@@ -393,7 +393,7 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 
 /* ---- whose fault ---- */
 
-/* Of a run that ended in its warm-up, the last so many seconds are looked at. */
+/* If a run ended in its warm-up, the load of the machine is taken from this time before the end. */
 #define WARMUP_END_NS (10 * NS_PER_S)
 
 static bool machine_was_busy_in_phase(const struct findings *f, int phase)
