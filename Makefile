@@ -7,6 +7,8 @@ DESTDIR ?=
 VERSION := 0.1.0
 PKGS    := libcurl jansson yaml-0.1 openssl libpcap zlib libzstd
 BUILD   := build/$(MODE)$(if $(PORTABLE),-portable)
+# PORTABLE=1 links another os_*.c with the same objects.
+OBJECTS := $(BUILD:%-portable=%)
 Q       := $(if $(V),,@)
 JOBS    := $(shell getconf _NPROCESSORS_ONLN)
 
@@ -70,7 +72,8 @@ BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_ids bench_load bench_scale 
 BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,src compose tests,*.sh)))
-obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
+obj      = $(patsubst %.c,$(OBJECTS)/%.o,$(1))
+link     = mkdir -p $(@D); echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 .PHONY: all setup image system-librdkafka run test test-all test-soak test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         tidy-tests cppcheck shellcheck lint-python lint-javascript actionlint \
@@ -80,29 +83,29 @@ obj      = $(patsubst %.c,$(BUILD)/%.o,$(1))
 all: $(BUILD)/kchaos                    ## build the program (MODE=release|debug|asan|tsan|cov; PORTABLE=1: as on macOS)
 
 $(BUILD)/kchaos: $(call obj,$(SRC) $(ASSETS) $(BUILDID))
-	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
+	$(Q)$(link)
 
 $(BUILD)/unit: $(call obj,$(LIBSRC) $(TESTSRC)) | test-files
-	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS) $(shell pkg-config --libs check)
+	$(Q)$(link) $(shell pkg-config --libs check)
 
-$(BUILD)/bench_analyse $(BUILD)/bench_ids $(BUILD)/bench_load: $(BUILD)/%: $(BUILD)/tests/bench/%.o $(call obj,$(LIBSRC))
-	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
+$(BUILD)/bench_analyse $(BUILD)/bench_ids $(BUILD)/bench_load: $(BUILD)/%: $(OBJECTS)/tests/bench/%.o $(call obj,$(LIBSRC))
+	$(Q)$(link)
 
 # With the nodes and brokers that the unit tests have.
 SCALEKIT := tests/bench/bench_scale.c $(patsubst %,tests/support/kit/%.c,fake_node fake_access fake_topics replies mock_cluster)
 $(BUILD)/bench_scale: $(call obj,$(LIBSRC) $(SCALEKIT))
-	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
+	$(Q)$(link)
 
 # Without anything of ours.
-$(BUILD)/plain_loop $(BUILD)/topic: $(BUILD)/%: $(BUILD)/tests/bench/%.o
-	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
+$(BUILD)/plain_loop $(BUILD)/topic: $(BUILD)/%: $(OBJECTS)/tests/bench/%.o
+	$(Q)$(link)
 
 FUZZERS := $(patsubst tests/generated/fuzz/%.c,$(BUILD)/%,$(FUZZSRC))
-$(FUZZERS): $(BUILD)/%: $(BUILD)/tests/generated/fuzz/%.o $(call obj,$(LIBSRC) $(FUZZKIT))
-	$(Q)echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -fsanitize=fuzzer -o $@ $^ $(LIBS)
+$(FUZZERS): $(BUILD)/%: $(OBJECTS)/tests/generated/fuzz/%.o $(call obj,$(LIBSRC) $(FUZZKIT))
+	$(Q)$(link) -fsanitize=fuzzer
 
-$(BUILD)/tests/%.o: CFLAGS_ALL += -Itests/support/kit $(shell pkg-config --cflags check 2>/dev/null) -Wno-pedantic
-$(BUILD)/%.o: %.c $(BUILD)/flags $(RDKAFKA:%=%/libs)
+$(OBJECTS)/tests/%.o: CFLAGS_ALL += -Itests/support/kit $(shell pkg-config --cflags check 2>/dev/null) -Wno-pedantic
+$(OBJECTS)/%.o: %.c $(OBJECTS)/flags $(RDKAFKA:%=%/libs)
 	$(Q)mkdir -p $(@D); echo "  CC    $<"; $(CC) $(CFLAGS_ALL) -MMD -MP -c -o $@ $<
 
 # What the page carries. npm is asked when its lock changes, and only then.
@@ -120,7 +123,7 @@ $(BUILDID): FORCE
 	  { printf '%s\n' "$$text" | cmp -s - $@ || printf '%s\n' "$$text" > $@; }
 
 # Rebuild everything when the flags change, and only then.
-$(BUILD)/flags: FORCE
+$(OBJECTS)/flags: FORCE
 	$(Q)mkdir -p $(@D); echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' | cmp -s - $@ || echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' > $@
 FORCE:
 
@@ -128,7 +131,7 @@ ifdef RDKAFKA
 $(RDKAFKA)/libs: FORCE
 	$(Q)src/kafka/librdkafka.sh $(RDKAFKA) '$(LIBRDKAFKA)'
 else
-$(BUILD)/flags: | system-librdkafka
+$(OBJECTS)/flags: | system-librdkafka
 system-librdkafka:
 	$(Q)src/kafka/librdkafka.sh --check-system
 endif
@@ -240,7 +243,7 @@ compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 TIDY    := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000 clang-tidy --quiet -p .
 TIDIED  := $(patsubst %.c,$(BUILD)/tidy/%.ok,$(ALLSRC))
 tidy: $(TIDIED)                         ## clang-tidy on src/: the files that changed since they were clean
-$(BUILD)/tidy/%.ok: %.c .clang-tidy $(BUILD)/flags | compile_commands.json
+$(BUILD)/tidy/%.ok: %.c .clang-tidy $(OBJECTS)/flags | compile_commands.json
 	$(Q)mkdir -p $(@D); $(CC) $(CFLAGS_ALL) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
 	$(Q)$(TIDY) $< >$@ 2>&1 || { cat $@; exit 1; }
 
