@@ -242,10 +242,11 @@ compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 # The analyzer takes nearly all of the time of `make lint`; with these settings of glibc's malloc a quarter less.
 TIDY    := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000 clang-tidy --quiet -p .
 TIDIED  := $(patsubst %.c,$(BUILD)/tidy/%.ok,$(ALLSRC))
-tidy: $(TIDIED)                         ## clang-tidy on src/: the files that changed since they were clean
+was_linted = tests/support/tools/unchanged-since $(LINTED) .clang-tidy $$(grep -o ' src/[^ ]*' $(@:.ok=.d))
+tidy: $(TIDIED)                         ## clang-tidy on src/: the files that changed since they were clean, here or in commit LINTED
 $(BUILD)/tidy/%.ok: %.c .clang-tidy $(OBJECTS)/flags | compile_commands.json
 	$(Q)mkdir -p $(@D); $(CC) $(CFLAGS_ALL) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
-	$(Q)$(TIDY) $< >$@ 2>&1 || { cat $@; exit 1; }
+	$(Q){ $(if $(LINTED),$(was_linted) ||) $(TIDY) $<; } >$@ 2>&1 || { cat $@; exit 1; }
 
 # lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/support/tools/lint-files
 lint     = files=$$(tests/support/tools/lint-files $(1)) && { [ -z "$$files" ] || printf '%s\n' $$files | $(2); }
