@@ -25,7 +25,7 @@ phases:
       - cpu: {node: idle, limit: 0.2, for: 4s}
       - memory: {node: idle, limit: 64MiB, for: 4s}
       - command: {run: "touch /tmp/mark; hostname", on: idle}
-    for: 16s
+    for: 20s    # the script looks at the nodes after the last limit has ended, and before the kill
   - name: left so
     do:
       - kill: {node: "kafka1, idle", for: 3s}
