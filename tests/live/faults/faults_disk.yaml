@@ -45,7 +45,7 @@ phases:
 
   - name: out of memory
     do:
-      - memory: {node: kafka3, limit: 150MiB, restart: true}
+      - memory: {node: kafka3, limit: 96MiB, restart: true}
       - command: {run: "docker wait $$KCHAOS_PROJECT-kafka3-1", timeout: 60s}
       - wait: 3s
       - heal
