@@ -38,6 +38,8 @@ own_key() {
 }
 
 # An own file, for the machine's own engine's settings are not ours.
+# Docker passes the name of a dead node on to the name server, and the hosts reach none. A closed port answers at once;
+# a look-up that waits would hold up a broker's heartbeats until it is fenced.
 write_settings() {
 	local listen="\"unix://$dir/$1.sock\"" tls=
 	if [ "$1" = b ]; then
@@ -45,7 +47,7 @@ write_settings() {
 		tls=$(printf ',\n  "tlsverify": true,\n  "tlscacert": "%s",\n  "tlscert": "%s",\n  "tlskey": "%s"' \
 			"$dir/tls/ca.pem" "$dir/tls/server.pem" "$dir/tls/server-key.pem")
 	fi
-	printf '{\n  "hosts": [%s],\n  "data-root": "%s",\n  "exec-root": "%s",\n  "pidfile": "%s"%s%s\n}\n' \
+	printf '{\n  "hosts": [%s],\n  "dns": ["127.0.0.1"],\n  "data-root": "%s",\n  "exec-root": "%s",\n  "pidfile": "%s"%s%s\n}\n' \
 		"$listen" "$dir/$1/data" "$dir/$1/run" "$dir/$1.pid" "$tls" "$(own_key "$1")" >"$dir/$1.json"
 }
 
