@@ -9,9 +9,6 @@
 #include "cluster/project.h"
 #include "fault/heal.h"
 
-/* So long a run that has just ended, or was killed, may still seem to be there. */
-#define ENDING_NS (4 * NS_PER_S)
-
 static int list_projects(const struct cli *cli, struct project_list *out, struct err *e)
 {
 	struct hosts hosts;
@@ -158,7 +155,7 @@ int check_unused(const struct cli *cli, const char *project, const char *verb,
 			clock_sleep_until(&clock, clock_now(&clock) + 200 * NS_PER_MS);
 		*e = (struct err){0};
 		rc = check_once(cli, &hosts, project, verb, e);
-	} while (rc < 0 && clock_now(&clock) < ENDING_NS);
+	} while (rc < 0 && clock_now(&clock) < LOCK_GONE_WITHIN_NS);
 	hosts_release(&hosts);
 	return rc;
 }

@@ -13,9 +13,7 @@
 enum { GLANCE_MS = 100, CALL_MS = 10000 };
 
 #define RETRY_NS (300 * NS_PER_MS)
-#define PATIENCE_NS \
-	(5 * NS_PER_S)          /* for the lock of a process that has just ended to go */
-#define SLOW_NS (15 * NS_PER_S) /* for an engine to make a container */
+#define SLOW_NS  (15 * NS_PER_S) /* for an engine to make a container */
 
 /* Until its input ends, and 3 s longer: by then the watchdog of a process that was killed has its own lock. */
 #define HOLD "cat; exec sleep 3"
@@ -239,7 +237,7 @@ static bool remove_ours(struct docker_lock *l, struct engine *en)
 /* Gone when it returns, so that nothing of the run is left. */
 static void docker_lock_remove(struct docker_lock *l)
 {
-	int64_t until = clock_now(&l->clock) + PATIENCE_NS;
+	int64_t until = clock_now(&l->clock) + LOCK_GONE_WITHIN_NS;
 	struct err away = {0};
 	struct engine *en = take_engine(l, &away);
 
@@ -290,7 +288,7 @@ static void *docker_lock_thread(void *arg)
 			continue;
 		}
 		log_debug("cluster", "lock: %s", e.msg);
-		if (!was_held && clock_now(&l->clock) - begun > PATIENCE_NS)
+		if (!was_held && clock_now(&l->clock) - begun > LOCK_GONE_WITHIN_NS)
 			docker_lock_set_state(l,
 					      e.code == CODE_CLUSTER_IN_USE ? LOCK_TAKEN
 									    : LOCK_FAILED,

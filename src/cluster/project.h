@@ -43,6 +43,9 @@ struct project_lock {
 	char *since;   /* "2026-12-18T04:00:32Z" */
 };
 
+/* The lock of a process that has just ended is gone within this time: it lasts 3 s, and Docker must notice its end. */
+#define LOCK_GONE_WITHIN_NS (5 * NS_PER_S)
+
 /* 1: it is in use, by any machine, user or container with access to the Docker daemon; 0: it is not. Of several hosts,
  * those that do not answer are passed over. */
 int project_locked(const char *engine /* or NULL */,

@@ -102,4 +102,5 @@ check "an adopted cluster is captured when asked" test -n "$($sidecars)"
 kill -KILL "$(watchdog_of "$pid")" "$pid"
 wait "$pid" 2>/dev/null
 check "the sidecar ends with kchaos, also without the watchdog" has_no_sidecar
-"$KCHAOS" heal "$project" >/dev/null 2>&1
+"$KCHAOS" heal "$project" >"$work/heal.out" 2>"$work/heal.err"
+check "heal gives the adopted cluster back" is $? 0 heal
