@@ -5,7 +5,7 @@ cluster:
 topics:
   orders: {partitions: 3, replication: 3, config: {min.insync.replicas: 2}}
 workloads:
-  copier: {produce: orders, rate: 50/s, transactional: {commit_every: 500ms}, late_after: 1s, config: {message.timeout.ms: 2000}}
+  copier: {produce: orders, rate: 50/s, transactional: {commit_every: 500ms, abort_every: 12}, late_after: 1s, config: {message.timeout.ms: 2000}}
   reader: {consume: orders, isolation: read_committed}
 phases:
   - name: steady

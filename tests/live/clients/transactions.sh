@@ -21,17 +21,17 @@ disturb_transactions() {
 	begin aborted transactions-aborted.yaml
 	check "the last phase begins" await_phase aborted 2
 	sleep 4
-	# The first record of the first transaction that was aborted, as docs/transactions.md describes the rows.
+	# The first record of an aborted transaction, as docs/transactions.md describes the rows. It is one that the fault
+	# aborted, unless the leader hung just after a commit: then the next one is in doubt, and one aborted on purpose will do.
 	python3 - "$work/aborted" >"$work/record" <<'PY'
 import json, struct, sys
 d = sys.argv[1]
 run = json.load(open(d + "/run.json"))["run_id"]
 rows = open(d + "/load/copier-0.asked", "rb").read()[16:]
-for at in range(0, len(rows) - 43, 44):
-    _, _, _, _, seq, _, _, outcome, _ = struct.unpack("<qqqqIihBB", rows[at:at + 44])
-    if outcome == 2:
-        print("kc1:%08x:0:%d:0;planted" % (run, seq))
-        break
+fields = (struct.unpack("<qqqqIihBB", rows[at:at + 44]) for at in range(0, len(rows) - 43, 44))
+aborted = sorted((error == 0, seq) for _, _, _, _, seq, _, error, outcome, _ in fields if outcome == 2)
+if aborted:
+    print("kc1:%08x:0:%d:0;planted" % (run, aborted[0][1]))
 PY
 	check "a transaction was aborted" test -s "$work/record"
 	bootstrap=$(bootstrap_of aborted)
