@@ -184,7 +184,7 @@ static void advise_on_isr_changes(struct advice_search *s, const struct failed_o
 		const struct partition_step *step = &o->history.steps[i];
 
 		if (step->at_ns <= o->span.from_ns ||
-		    step->at_ns > o->w->to_ns + SAME_CHANGE_NS ||
+		    step->at_ns > o->w->outage.to_ns + SAME_CHANGE_NS ||
 		    !outage_ends_with(s, o, step))
 			continue;
 		for (size_t k = 0; k < step[-1].isr.len; k++)
@@ -196,10 +196,10 @@ static void advise_on_isr_changes(struct advice_search *s, const struct failed_o
 /* The partitions of coordinators have no history: the outage must end soon after the fencing. */
 static void advise_on_coordinator(struct advice_search *s, const struct failed_outage *o)
 {
-	int cause = o->w->attribution.cause;
+	int cause = o->w->outage.action;
 	const struct ids *nodes = cause >= 0 ? &s->f->actions[cause].nodes : NULL;
 
-	if (!nodes || o->w->open || !outage_is_much_of(o, REASON_COORDINATOR_GONE))
+	if (!nodes || o->w->outage.open || !outage_is_much_of(o, REASON_COORDINATOR_GONE))
 		return;
 	for (size_t i = 0; i < nodes->len; i++) {
 		struct span wait = {o->span.from_ns,
@@ -298,8 +298,8 @@ static void advise_on_members(struct advice_search *s, const struct failed_outag
 	for (const struct client_loss *l = losses.at; l < losses.at + losses.len; l++)
 		if (strcmp(l->how, "killed") == 0 &&
 		    ids_has(&l->partitions, o->w->partition) &&
-		    l->at_ns >= o->w->from_ns - SAME_CHANGE_NS &&
-		    l->at_ns <= o->w->from_latest_ns + SAME_CHANGE_NS &&
+		    l->at_ns >= o->w->outage.from_ns - SAME_CHANGE_NS &&
+		    l->at_ns <= o->w->outage.from_latest_ns + SAME_CHANGE_NS &&
 		    (outage_is_much_of(o, REASON_REBALANCE) ||
 		     outage_is_much_of(o, REASON_CLIENT_STOPPED)))
 			advise_wait(s, o, ADVICE_MEMBER_SESSION, o->workload, o->span);
@@ -389,15 +389,15 @@ static void advice_add_outages(const struct advice_search *s, size_t workload,
 	for (size_t i = 0; i < load->n_windows; i++) {
 		const struct workload_finding alone = {.windows = &load->windows[i],
 						       .n_windows = 1};
-		struct failed_outage o = {.w = alone.windows,
-					  .workload = &s->plan->workloads[workload],
-					  .span = {window_start_ns(alone.windows),
-						   window_end_ns(alone.windows)},
-					  .ns = findings_longest(&alone, target,
-								 s->scope.from_ns,
-								 s->scope.to_ns)
-							.ns,
-					  .limit_ns = limit_ns};
+		struct failed_outage o = {
+			.w = alone.windows,
+			.workload = &s->plan->workloads[workload],
+			.span = {outage_start_ns(&alone.windows->outage),
+				 outage_end_ns(&alone.windows->outage)},
+			.ns = findings_longest(&alone, target, s->scope.from_ns,
+					       s->scope.to_ns)
+				      .ns,
+			.limit_ns = limit_ns};
 
 		if (operation_targets(load->operation) == TARGETS_PARTITIONS)
 			o.history = partition_history_of(s->f, load->topic,

@@ -78,9 +78,9 @@ static int64_t client_idle_ns(const struct findings *f,
 	for (size_t i = 0; c->seen && i < c->seen->n_pauses; i++) {
 		const struct client_pause *p = &c->seen->pauses[i];
 
-		if (!p->is_open && !p->was_waiting && p->action < 0 &&
-		    p->to_ns < client_next_touched_ns(f, c, p->from_ns))
-			longest = ns_max(longest, p->to_ns - p->from_ns);
+		if (!p->outage.open && p->outage.may_be_idle && p->outage.action < 0 &&
+		    p->outage.to_ns < client_next_touched_ns(f, c, p->outage.from_ns))
+			longest = ns_max(longest, p->outage.to_ns - p->outage.from_ns);
 	}
 	return longest;
 }
@@ -217,15 +217,17 @@ static void client_judge_pauses(const struct findings *f, struct application *a,
 
 	for (size_t i = 0; i < seen->n_pauses; i++) {
 		const struct client_pause *p = &seen->pauses[i];
-		struct silence s = {.span = {ns_max(p->from_ns, f->begin_ns), p->to_ns},
-				    .had_work = p->was_waiting || p->is_of_fetches};
-		int64_t next_ns = p->is_open ? client_successor_ns(a, seen, p->from_ns)
-					     : NEVER;
+		struct silence s = {
+			.span = {ns_max(p->outage.from_ns, f->begin_ns), p->outage.to_ns},
+			.had_work = !p->outage.may_be_idle || p->is_of_fetches};
+		int64_t next_ns = p->outage.open ? client_successor_ns(a, seen,
+								       p->outage.from_ns)
+						 : NEVER;
 
 		if (next_ns != NEVER)
 			s.span.to_ns = next_ns;
 		if (s.span.to_ns > f->actions[0].requested_ns)
-			client_judge_pause(f, c, s, p->is_open && next_ns == NEVER);
+			client_judge_pause(f, c, s, p->outage.open && next_ns == NEVER);
 	}
 }
 
@@ -313,11 +315,11 @@ static void application_judge_group(const struct findings *f, struct application
 	    g->moved_ns != NEVER && g->moved_ns > f->actions[0].requested_ns)
 		c->comeback = COMEBACK_YES;
 	for (size_t i = 0; i < g->n_stalls; i++) {
-		struct silence s = {g->stalls[i].sure, g->name, true};
+		struct silence s = {outage_sure(&g->stalls[i]), g->name, true};
 
-		if (g->stalls[i].is_open)
+		if (g->stalls[i].open)
 			s.span.to_ns = f->end_ns;
-		client_judge_pause(f, c, s, g->stalls[i].is_open);
+		client_judge_pause(f, c, s, g->stalls[i].open);
 	}
 }
 

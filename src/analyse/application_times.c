@@ -92,8 +92,7 @@ int64_t client_restarted_ns(const struct findings *f, const struct application_c
 
 	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
 		if (ids_has(&f->actions[i].nodes, c->service) && !f->actions[i].failed &&
-		    (strcmp(f->actions[i].kind, "start") == 0 ||
-		     strcmp(f->actions[i].kind, "restart") == 0))
+		    f->actions[i].traits & ACTION_STARTS)
 			last = f->actions[i].requested_ns;
 	for (size_t i = 1; p && i < p->n_spans; i++)
 		if (p->spans[i].state == PROGRAM_RUNS &&

@@ -10,16 +10,6 @@
 #include "analyse/application.h"
 #include "analyse/programs.h"
 
-static inline int64_t ns_min(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
-
-static inline int64_t ns_max(int64_t a, int64_t b)
-{
-	return a > b ? a : b;
-}
-
 /* The longest stretch of `s` in which all nodes were up and no fault lasted. */
 int64_t cluster_whole_ns(const struct findings *f, struct span s);
 

@@ -41,7 +41,8 @@ int64_t begun_by_ns(const struct findings *f, const struct window *w)
 	const struct workload_plan *p = &f->run->header.plan.workloads[w->workload];
 	int64_t prompt = prompt_ns(&f->workloads[w->workload], p->late_after_ns);
 
-	return w->from_latest_ns + (prompt < ON_ITS_WAY_NS ? prompt : ON_ITS_WAY_NS);
+	return w->outage.from_latest_ns +
+	       (prompt < ON_ITS_WAY_NS ? prompt : ON_ITS_WAY_NS);
 }
 
 /* What was done to companions only is no cause: the cluster does without them. */
@@ -60,7 +61,7 @@ static bool hits_client_of(const struct findings *f, const struct action_finding
 	const struct plan *plan = &f->run->header.plan;
 	const struct action_plan *planned = plan_action(plan, a->phase, a->action);
 
-	return planned && strstr(a->kind, "-client") &&
+	return planned && a->traits & (ACTION_STOPS_CLIENTS | ACTION_STARTS_CLIENTS) &&
 	       strcmp(params_text(&planned->params, "workload", ""),
 		      plan->workloads[w->workload].name) == 0;
 }
@@ -78,7 +79,7 @@ static int cause_of(const struct findings *f, const struct window *w)
 		    (!hits_a_node(a) && !hits_client_of(f, a, w)))
 			continue;
 		if (a->requested_ns <= begun_by &&
-		    (over == NEVER || over + SHOWS_WITHIN_NS >= w->from_ns) &&
+		    (over == NEVER || over + SHOWS_WITHIN_NS >= w->outage.from_ns) &&
 		    (best < 0 || a->requested_ns >= f->actions[best].requested_ns))
 			best = (int)i;
 	}
@@ -97,8 +98,8 @@ static void watch_window(struct attributions *s, const struct findings *f,
 					      .fenced_ns = NEVER,
 					      .leader_ns = NEVER,
 					      .cluster_share_ns = NEVER,
-					      .client_share_ns = NEVER,
-					      .cause = cause};
+					      .client_share_ns = NEVER};
+	w->outage.action = cause;
 	if (cause < 0 || prerequisites_are_empty(&watch.prerequisites))
 		return;
 	w->attribution.fault_ns = f->actions[cause].first_effective_ns;
@@ -149,7 +150,7 @@ void attributions_after(struct attributions *s, const struct replay *r)
 	for (size_t i = 0; i < s->len; i++) {
 		struct watch *w = &s->at[i];
 
-		if (r->now_ns >= w->since_ns && r->now_ns <= w->window->to_ns)
+		if (r->now_ns >= w->since_ns && r->now_ns <= w->window->outage.to_ns)
 			attribution_update(w, r);
 	}
 }

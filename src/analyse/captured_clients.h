@@ -37,14 +37,8 @@ enum { USED_ACKS_0 = 1, USED_ACKS_1 = 2, USED_ACKS_ALL = 4 };
 /* A time without an acknowledgement, or one without a successful fetch, after the first one. They
  * are apart, so that a producer does not hide the end of a consumer with the same client id. */
 struct client_pause {
+	struct outage outage;
 	bool is_of_fetches;
-	int64_t from_ns, to_ns;
-	/* nothing succeeded after it: to_ns is the end of the last phase */
-	bool is_open;
-	/* a request of it failed or waited meanwhile; false: it may have been idle, or had ended */
-	bool was_waiting;
-	/* the fault of that moment, in findings.actions; -1: none */
-	int action;
 };
 
 /* For each fault that began after the client's first acknowledgement, and again for its fetches. */
@@ -153,8 +147,6 @@ struct captured_client {
 	/* by their start */
 	struct client_pause *pauses;
 	size_t n_pauses;
-	/* one of them; NULL: none */
-	const struct client_pause *longest_pause;
 	struct client_return *returns;
 	size_t n_returns;
 

@@ -1,7 +1,6 @@
 /* captured_pauses.c - when a captured client was not served, and whether it came back after each fault. */
 #include "analyse/captured_run.h"
 #include "analyse/sort.h"
-#include "analyse/spans.h"
 #include "base/mem.h"
 
 /* A client's last success may be a little before or after the fault that stops it. */
@@ -12,42 +11,6 @@ struct activity {
 	/* Both of writes, then of fetches. Troubles are errors, and requests that waited. */
 	struct spans served[2], troubled[2];
 };
-
-static int spans_compare_starts(const void *left, const void *right)
-{
-	const struct span *a = left, *b = right;
-
-	return (a->from_ns > b->from_ns) - (a->from_ns < b->from_ns);
-}
-
-static void spans_sort_and_join(struct spans *s)
-{
-	size_t n = 0;
-
-	sort_nearly(s->at, s->len, sizeof(*s->at), spans_compare_starts);
-	for (size_t i = 0; i < s->len; i++)
-		if (n == 0 || s->at[i].from_ns > s->at[n - 1].to_ns)
-			s->at[n++] = s->at[i];
-		else if (s->at[i].to_ns > s->at[n - 1].to_ns)
-			s->at[n - 1].to_ns = s->at[i].to_ns;
-	s->len = n;
-}
-
-/* The first of the joined spans that ends at or after an instant; NULL: none. */
-static const struct span *spans_first_until(const struct spans *s, int64_t at_ns)
-{
-	size_t low = 0, high = s->len;
-
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-
-		if (s->at[middle].to_ns < at_ns)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low < s->len ? &s->at[low] : NULL;
-}
 
 /* A connection with neither is mostly that to the coordinator of a group. */
 static bool note_is_of_fetches(const struct capture_note *n,
@@ -99,11 +62,15 @@ static void client_find_pauses(const struct captured_run *run, struct captured_c
 			continue;
 		*GROW(c->pauses, c->n_pauses) = (struct client_pause){
 			.is_of_fetches = is_of_fetches,
-			.from_ns = gap.from_ns,
-			.to_ns = gap.to_ns,
-			.is_open = is_open,
-			.was_waiting = trouble && trouble->from_ns < gap.to_ns,
-			.action = captured_fault_of(run, gap, PAUSE_FAULT_SLACK_NS)};
+			.outage = {.from_ns = gap.from_ns,
+				   .from_latest_ns = gap.from_ns,
+				   .to_earliest_ns = gap.to_ns,
+				   .to_ns = gap.to_ns,
+				   .open = is_open,
+				   .may_be_idle = !trouble ||
+						  trouble->from_ns >= gap.to_ns,
+				   .action = captured_fault_of(run, gap,
+							       PAUSE_FAULT_SLACK_NS)}};
 	}
 }
 
@@ -133,7 +100,8 @@ static int pauses_compare_starts(const void *left, const void *right)
 {
 	const struct client_pause *a = left, *b = right;
 
-	return (a->from_ns > b->from_ns) - (a->from_ns < b->from_ns);
+	return (a->outage.from_ns > b->outage.from_ns) -
+	       (a->outage.from_ns < b->outage.from_ns);
 }
 
 static void client_read_activity(const struct captured_run *run,
@@ -142,8 +110,8 @@ static void client_read_activity(const struct captured_run *run,
 	for (size_t role = 0; role < ARRAY_LEN(a->served); role++) {
 		struct spans *served = &a->served[role];
 
-		spans_sort_and_join(served);
-		spans_sort_and_join(&a->troubled[role]);
+		spans_join(served);
+		spans_join(&a->troubled[role]);
 		if (!served->len)
 			continue;
 		if (c->first_success_ns == NEVER ||
@@ -155,12 +123,6 @@ static void client_read_activity(const struct captured_run *run,
 		client_find_returns(run, c, served, role);
 	}
 	sort_nearly(c->pauses, c->n_pauses, sizeof(*c->pauses), pauses_compare_starts);
-	for (size_t i = 0; i < c->n_pauses; i++) {
-		const struct client_pause *p = &c->pauses[i], *longest = c->longest_pause;
-
-		if (!longest || p->to_ns - p->from_ns > longest->to_ns - longest->from_ns)
-			c->longest_pause = p;
-	}
 }
 
 void captured_find_pauses(struct captured_run *run)

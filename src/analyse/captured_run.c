@@ -36,7 +36,7 @@ int captured_fault_of(const struct captured_run *run, struct span span, int64_t 
 bool fault_corrupts_packets(const struct captured_run *run,
 			    const struct observation *fault)
 {
-	return strcmp(run->f->actions[fault->action].kind, "corrupt-packets") == 0;
+	return run->f->actions[fault->action].traits & ACTION_CORRUPTS_PACKETS;
 }
 
 static void captured_set_doubt(struct message *doubt, const struct captured_client *c,

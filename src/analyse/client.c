@@ -75,8 +75,8 @@ static void count_errors(const struct reason_ctx *reason_ctx,
 		return;
 	items = r->items + r->first[w->partition];
 	n = r->first[w->partition + 1] - r->first[w->partition];
-	first = items_from(items, n, w->from_ns);
-	end = items_from(items, n, w->to_ns);
+	first = items_from(items, n, w->outage.from_ns);
+	end = items_from(items, n, w->outage.to_ns);
 	for (size_t i = first; i < end; i++)
 		error_mix_add_record(reason_intervals, kinds, &items[i], mixes);
 }

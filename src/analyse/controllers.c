@@ -100,9 +100,8 @@ static bool controller_was_only_hidden(const struct replay *r, int32_t node,
 		const struct action_finding *a = &r->f->actions[x->action];
 
 		is_hidden |= controller_span_overlaps(absence, x) &&
-			     strcmp(a->kind, "partition") == 0 &&
-			     ids_has(&a->nodes, node) && a->proof &&
-			     strstr(a->proof, " from clients");
+			     a->traits & ACTION_CUTS_LINKS && ids_has(&a->nodes, node) &&
+			     a->proof && strstr(a->proof, " from clients");
 	}
 	return is_hidden;
 }

@@ -58,7 +58,7 @@ struct message evidence_end(const struct evidence_writer *w,
 	int64_t end = state_end_ns(w->c, m);
 
 	if (end == NEVER)
-		return MESSAGE(BEYOND, evidence_time(w, w->c->window->to_ns));
+		return MESSAGE(BEYOND, evidence_time(w, w->c->window->outage.to_ns));
 	return MESSAGE(UNTIL, evidence_time(w, end));
 }
 
@@ -127,7 +127,7 @@ static struct message evidence_seen_end(const struct evidence_writer *w,
 					const struct observation *x)
 {
 	return x->to_ns == NOT_ENDED
-		       ? MESSAGE(BEYOND, evidence_time(w, w->c->window->to_ns))
+		       ? MESSAGE(BEYOND, evidence_time(w, w->c->window->outage.to_ns))
 		       : MESSAGE(UNTIL, evidence_time(w, x->to_ns));
 }
 

@@ -20,10 +20,11 @@ static void evidence_append_next_success(const struct evidence_writer *w,
 	for (const struct reason_interval *x = p; x < all->at + all->len; x++)
 		if (x->reason != p->reason)
 			return;
-	if (!w->c->window->open)
-		evidence_append(w, MESSAGE(NEXT_SUCCESS,
-					   message_duration(window_end_ns(w->c->window) -
-							    since_ns)));
+	if (!w->c->window->outage.open)
+		evidence_append(
+			w, MESSAGE(NEXT_SUCCESS,
+				   message_duration(outage_end_ns(&w->c->window->outage) -
+						    since_ns)));
 }
 
 /* The first of the intervals in a row that have the reason of `p`. */
@@ -58,12 +59,12 @@ static const struct downtime *downtime_as_long_as_outage(const struct evidence_w
 		const struct node *n = topology_by_id(&f->run->header.topology, x->node);
 
 		if (x->seen_ns == NEVER || !n || !(n->roles & ROLE_BROKER) ||
-		    x->seen_ns < o->from_ns - SHARP_NS ||
+		    x->seen_ns < o->outage.from_ns - SHARP_NS ||
 		    x->from_ns > begun_by_ns(f, o) + SHARP_NS)
 			continue;
-		if (x->to_ns == NEVER ? o->open
-				      : o->to_ns >= x->to_ns - SHARP_NS &&
-						o->to_earliest_ns <=
+		if (x->to_ns == NEVER ? o->outage.open
+				      : o->outage.to_ns >= x->to_ns - SHARP_NS &&
+						o->outage.to_earliest_ns <=
 							x->to_ns + RECONNECTS_WITHIN_NS)
 			return x;
 	}
@@ -76,7 +77,8 @@ static bool node_was_seen_down_at(const struct evidence_writer *w, int32_t node,
 	const struct downtime *x = node_uptime_find_downtime(w->reason_ctx->node_uptime,
 							     node, at_ns);
 
-	return x && x->seen_ns != NEVER && x->seen_ns < window_end_ns(w->c->window);
+	return x && x->seen_ns != NEVER &&
+	       x->seen_ns < outage_end_ns(&w->c->window->outage);
 }
 
 /* The node that led the partition before its last change of leader; NO_NODE: there was no change. */
@@ -84,7 +86,7 @@ static int32_t partition_former_leader(const struct evidence_writer *w, int64_t 
 {
 	const struct leader_step *moved = state_history_leader_change(
 		w->reason_ctx, w->c,
-		(struct span){w->c->window->from_ns - SHARP_NS, until_ns});
+		(struct span){w->c->window->outage.from_ns - SHARP_NS, until_ns});
 
 	return moved && moved->from >= 0 ? moved->from : NO_NODE;
 }
@@ -136,7 +138,8 @@ void evidence_append_application(const struct evidence_writer *w,
 	const struct window *x = w->c->window;
 	struct message node = evidence_stopped_node(w, p), fact;
 
-	if (!node.en && w->out->ns[p->reason] == window_end_ns(x) - window_start_ns(x))
+	if (!node.en && w->out->ns[p->reason] ==
+				outage_end_ns(&x->outage) - outage_start_ns(&x->outage))
 		return;
 	fact = MESSAGE(APPLICATION_FAILED,
 		       evidence_time(w, reason_began_with(w, p)->from_ns));

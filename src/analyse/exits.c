@@ -88,7 +88,7 @@ static bool action_ended_life(const struct findings *f, const struct action_find
 
 	if (a->requested_ns == NEVER || end->at_ns < a->requested_ns - end->unsure_ns)
 		return false;
-	if (strcmp(a->kind, "command") == 0 && (has_node || !a->nodes.len))
+	if (a->traits & ACTION_RUNS_COMMAND && (has_node || !a->nodes.len))
 		return (is_during || action_lasted_until(a, end->at_ns)) &&
 		       (life->was_signalled ||
 			(end->exit_code > EXIT_BY_SIGNAL && !life->out_of_memory));

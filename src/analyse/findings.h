@@ -10,11 +10,13 @@
 
 #include "analyse/clocks.h"
 #include "analyse/design.h"
+#include "analyse/outage.h"
 #include "analyse/partition_outages.h"
 #include "analyse/reason.h"
 #include "base/err.h"
 #include "base/lists.h"
 #include "messages/message.h"
+#include "model/action.h"
 #include "model/hist.h"
 #include "model/operation.h"
 #include "model/view.h"
@@ -36,6 +38,7 @@ struct action_finding {
 	bool is_inner;      /* part of a repetition, a storm, ... of the plan */
 	bool is_aimed;      /* its nodes were resolved before it was requested */
 	char *kind, *label; /* label NULL: none */
+	unsigned traits;    /* enum action_trait */
 	struct ids nodes;
 	/* As in struct event; runs of earlier versions have neither. */
 	struct ids others;
@@ -64,7 +67,7 @@ struct message error_meaning(const struct workload_plan *w, int code);
 
 /*
  * How the time of an outage is divided between cluster and client, by the observer's data. NEVER: unknown.
- * cluster share + client share = window_end_ns() - window_start_ns(), when they are known.
+ * cluster share + client share = outage_end_ns() - outage_start_ns(), when they are known.
  */
 struct attribution {
 	int64_t fault_ns;  /* effect of the action that explains it, on its first node */
@@ -72,7 +75,6 @@ struct attribution {
 	int64_t leader_ns; /* the partition had a leader that was up */
 	int64_t cluster_share_ns; /* from the start until the cluster could serve again */
 	int64_t client_share_ns;  /* from then to the first success */
-	int cause; /* index in findings.actions; -1: no action explains it */
 };
 
 /* The reasons of an outage, by the observer's data and the errors. */
@@ -81,23 +83,17 @@ struct outage_reason {
 	enum reason first;  /* the one that it began with */
 	int64_t first_ns;   /* how long that lasted */
 	int first_action;   /* what it began with: index in findings.actions; -1: none */
-	int64_t ns[REASON_COUNT]; /* together window_end_ns() - window_start_ns() */
+	int64_t ns[REASON_COUNT]; /* together outage_end_ns() - outage_start_ns() */
 	struct message *evidence; /* of the first reason first */
 	size_t n_evidence;
 };
 
-/*
- * An outage of one partition: from the last success before it to the first one after it.
- * Start lies in [from_ns, from_latest_ns], end in [to_earliest_ns, to_ns];
- * from <= from_latest <= to_earliest <= to. Lengths are measured between the middles of these intervals.
- */
+/* An outage of one partition: from the last success before it to the first one after it. */
 struct window {
+	struct outage outage;
 	enum operation operation;
 	size_t workload;
 	int32_t partition;
-	int64_t from_ns, from_latest_ns;
-	int64_t to_earliest_ns, to_ns;
-	bool open;      /* no success after it: to_ns is the end of the measurement */
 	bool unstarted; /* no success before it: from_ns is the start of the measurement */
 	bool widened; /* kchaos itself was delayed at its start or end: the error bars include it */
 	uint64_t records, unserved; /* due during the outage; those never served */
@@ -105,14 +101,6 @@ struct window {
 	uint64_t other_errors;
 	struct attribution attribution;
 	struct outage_reason why;
-};
-int64_t window_start_ns(
-	const struct window *w);               /* middle of the start's error interval */
-int64_t window_end_ns(const struct window *w); /* middle of the end's error interval */
-
-/* An interval derived from the outages of several partitions; it has no error bars. */
-struct span {
-	int64_t from_ns, to_ns;
 };
 
 /* The longest outage of one partition in a phase, as the rules of predict/ expect it. */

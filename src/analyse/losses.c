@@ -31,8 +31,7 @@ const char *loss_cause_name(enum loss_cause c)
 static bool action_damages_logs(const struct action_finding *a)
 {
 	return !a->failed && a->effective_ns != NEVER && a->requested_ns != NEVER &&
-	       (strcmp(a->kind, "power-cut") == 0 || strcmp(a->kind, "wipe-disk") == 0 ||
-		strcmp(a->kind, "corrupt") == 0);
+	       a->traits & ACTION_DAMAGES_LOGS;
 }
 
 /* The node that leads in the next epoch, or that stays the leader; -1: none. */

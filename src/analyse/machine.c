@@ -56,7 +56,7 @@ static void cpu_rates_limit_after_command(const struct findings *f, int64_t to_n
 		const struct action_finding *a = &f->actions[i];
 		struct cpu_rates before;
 
-		if (strcmp(a->kind, "command") != 0 || a->requested_ns == NEVER ||
+		if (!(a->traits & ACTION_RUNS_COMMAND) || a->requested_ns == NEVER ||
 		    a->requested_ns >= to_ns)
 			continue;
 		before = cpu_rates_in(&f->instrument, INT64_MIN,

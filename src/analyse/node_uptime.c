@@ -41,18 +41,19 @@ static bool ends_a_hit(const struct event *ev)
 
 static bool action_cuts_off_clients(const struct action_plan *a)
 {
-	return strcmp(a->kind, "partition") == 0 &&
+	return action_traits(a->kind) & ACTION_CUTS_LINKS &&
 	       strcmp(params_text(&a->params, "from", ""), "clients") == 0;
 }
 
 /* The plan has the nodes of a partition. Inner actions of a repetition or a storm have only their kind. */
 static bool cuts_off_clients(const struct plan *plan, const struct event *ev)
 {
+	unsigned traits = action_traits(ev->name);
 	const struct phase_plan *p;
 
-	if (ev->name && strcmp(ev->name, "lose-responses") == 0)
+	if (traits & ACTION_LOSES_RESPONSES)
 		return true;
-	if (!ev->name || strcmp(ev->name, "partition") != 0 || ev->phase < 0 ||
+	if (!(traits & ACTION_CUTS_LINKS) || ev->phase < 0 ||
 	    ev->phase >= (int)plan->n_phases || ev->action < 0)
 		return false;
 	p = &plan->phases[ev->phase];
@@ -71,16 +72,10 @@ static struct downtime *current_downtime(const struct node_uptime *a,
 	return l->downtime ? &a->downtimes[l->downtime - 1] : NULL;
 }
 
-static bool action_is_sudden(const char *kind)
-{
-	return kind && (strcmp(kind, "kill") == 0 || strcmp(kind, "pause") == 0 ||
-			strcmp(kind, "disconnect") == 0);
-}
-
 static void begin_absence(struct node_uptime *a, struct liveness *l, int64_t at_ns,
 			  const char *by)
 {
-	bool is_sudden = action_is_sudden(by);
+	bool is_sudden = action_traits(by) & ACTION_IS_SUDDEN;
 
 	if (l->downtime)
 		current_downtime(a, l)->to_ns = at_ns;
@@ -107,7 +102,8 @@ static void hit_node(struct node_uptime *a, struct liveness *l, const struct nod
 		return;
 	l->hit = !is_over && effect == ACTION_TAKES_DOWN &&
 		 (!x || x->seen_ns == NEVER ||
-		  (n->process == PROCESS_RUNNING && action_is_sudden(ev->name)));
+		  (n->process == PROCESS_RUNNING &&
+		   (action_traits(ev->name) & ACTION_IS_SUDDEN)));
 	l->seen_down = false;
 	if (l->hit)
 		begin_absence(a, l, ev->at_ns, ev->name);
@@ -132,7 +128,7 @@ static void hit_nodes(struct node_uptime *a, const struct replay *r,
 			cut_off_node(&a->nodes[i], ev);
 		else
 			hit_node(a, &a->nodes[i], &r->view.nodes[i], ev);
-		if (a->nodes[i].cut_off && ev->name && strcmp(ev->name, "heal") == 0)
+		if (a->nodes[i].cut_off && action_traits(ev->name) & ACTION_REVERTS_ALL)
 			a->nodes[i].healed = true;
 	}
 }

@@ -10,9 +10,6 @@
 #include "analyse/findings.h"
 #include "analyse/records.h"
 
-/* The end of what was not seen to end. */
-#define NOT_ENDED INT64_MAX
-
 /* Each names the members of struct observation that it uses. */
 enum observation_kind {
 	/* The observer sent no queries. */

@@ -7,29 +7,6 @@
 #include "base/mem.h"
 #include "model/action.h"
 
-static bool action_is(const struct action_finding *a, const char *kind)
-{
-	return strcmp(a->kind, kind) == 0;
-}
-
-static bool action_slows_nodes(const struct action_finding *a)
-{
-	static const char *const kinds[] = {
-		"delay",           "rate", "loss",     "reorder-packets",
-		"corrupt-packets", "cpu",  "slow-disk"};
-
-	for (size_t i = 0; i < ARRAY_LEN(kinds); i++)
-		if (action_is(a, kinds[i]))
-			return true;
-	return false;
-}
-
-static bool action_stops_clients(const struct action_finding *a)
-{
-	return action_is(a, "stop-client") || action_is(a, "kill-client") ||
-	       action_is(a, "pause-client");
-}
-
 static const struct action_plan *action_as_planned(const struct findings *f,
 						   const struct action_finding *a)
 {
@@ -43,7 +20,7 @@ static bool action_needs_reverting(const struct findings *f,
 	const struct action_type *type = action_type_find(a->kind);
 	const struct action_plan *planned = action_as_planned(f, a);
 
-	if (action_is(a, "command"))
+	if (a->traits & ACTION_RUNS_COMMAND)
 		return planned && params_text(&planned->params, "undo", NULL);
 	return type && type->lasts;
 }
@@ -52,21 +29,15 @@ static bool action_needs_reverting(const struct findings *f,
 static bool action_reverts(const struct action_finding *later,
 			   const struct action_finding *a)
 {
-	static const char *const pairs[][2] = {{"stop", "start"},
-					       {"kill", "start"},
-					       {"power-cut", "start"},
-					       {"pause", "unpause"},
-					       {"disconnect", "connect"}};
+	const struct action_type *type = action_type_find(a->kind);
 
-	if (action_is(later, "heal"))
+	if (later->traits & ACTION_REVERTS_ALL)
 		return true;
-	if (action_is(later, "start-client") && action_stops_clients(a))
+	if (later->traits & ACTION_STARTS_CLIENTS && a->traits & ACTION_STOPS_CLIENTS)
 		return a->proof && later->proof &&
 		       strncmp(a->proof, later->proof, strcspn(a->proof, " ;")) == 0;
-	for (size_t i = 0; i < ARRAY_LEN(pairs); i++)
-		if (action_is(a, pairs[i][0]) && action_is(later, pairs[i][1]))
-			return a->nodes.len && ids_has(&later->nodes, a->nodes.id[0]);
-	return false;
+	return type && type->reverted_by && strcmp(type->reverted_by, later->kind) == 0 &&
+	       a->nodes.len && ids_has(&later->nodes, a->nodes.id[0]);
 }
 
 static int64_t fault_end_ns(const struct findings *f, const struct action_finding *a)
@@ -89,8 +60,8 @@ static bool action_is_fault(const struct action_finding *a)
 {
 	const struct action_type *type = action_type_find(a->kind);
 
-	return a->action >= 0 && a->requested_ns != NEVER && !action_is(a, "note") &&
-	       !action_is(a, "wait") && !action_is(a, "start-client") &&
+	return a->action >= 0 && a->requested_ns != NEVER &&
+	       !(a->traits & ACTION_IS_HARMLESS) &&
 	       !(type && (type->is_chain || type->effect == ACTION_BRINGS_BACK));
 }
 
@@ -185,13 +156,13 @@ static void observe_effect(struct observations *all, const struct findings *f,
 
 		if (a->phase != ev->phase || a->action != ev->action)
 			continue;
-		if (action_stops_clients(a))
+		if (a->traits & ACTION_STOPS_CLIENTS)
 			observe_clients(all, &f->run->header.plan, fault, ev->text);
-		else if (ev->node != NO_NODE && action_is(a, "partition"))
+		else if (ev->node != NO_NODE && a->traits & ACTION_CUTS_LINKS)
 			observe_partition(all, f, fault, ev);
-		else if (ev->node != NO_NODE && action_is(a, "lose-responses"))
+		else if (ev->node != NO_NODE && a->traits & ACTION_LOSES_RESPONSES)
 			observe_links(all, SEEN_LOST_RESPONSES, fault, ev);
-		else if (ev->node != NO_NODE && action_slows_nodes(a))
+		else if (ev->node != NO_NODE && a->traits & ACTION_SLOWS)
 			observe_links(all, SEEN_SLOW_FAULT, fault, ev);
 	}
 }

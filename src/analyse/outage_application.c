@@ -29,7 +29,7 @@ static struct application_obstacle application_obstacle_of(
 	const struct reason_ctx *reason_ctx, const struct state_history *c)
 {
 	int64_t begun_by = begun_by_ns(reason_ctx->f, c->window) + SHARP_NS;
-	int64_t end = window_end_ns(c->window);
+	int64_t end = outage_end_ns(&c->window->outage);
 	struct application_obstacle o = {.state = STATE_SERVES};
 
 	for (size_t i = 0; i < c->len; i++) {
@@ -65,7 +65,7 @@ struct state_history *application_choose_history(const struct reason_ctx *reason
 	struct state_history *best = first;
 
 	for (struct state_history *c = first + 1;
-	     c < end && c->window->from_ns == w->from_ns; c++) {
+	     c < end && c->window->outage.from_ns == w->outage.from_ns; c++) {
 		if (c->window != w)
 			continue;
 		c->is_left_out = true;
@@ -132,8 +132,8 @@ static bool service_find_downtime(const struct reason_ctx *reason_ctx,
 		int meaning = service_event_meaning(&t->at[i], node);
 
 		if (service_is_signalled(&t->at[i], node) && t->at[i].at_ns <= begun_by &&
-		    t->at[i].at_ns >= w->from_ns - SHARP_NS)
-			down_by = w->to_ns;
+		    t->at[i].at_ns >= w->outage.from_ns - SHARP_NS)
+			down_by = w->outage.to_ns;
 		if (meaning < 0 && t->at[i].at_ns <= down_by &&
 		    (out->from_ns == NEVER || out->to_ns != NEVER)) {
 			out->from_ns = t->at[i].at_ns;
@@ -143,7 +143,8 @@ static bool service_find_downtime(const struct reason_ctx *reason_ctx,
 			out->to_ns = t->at[i].at_ns;
 		}
 	}
-	return out->from_ns != NEVER && (out->to_ns == NEVER || out->to_ns > w->from_ns);
+	return out->from_ns != NEVER &&
+	       (out->to_ns == NEVER || out->to_ns > w->outage.from_ns);
 }
 
 /* The last action that took it away before it was down; -1: it went by itself. */
@@ -178,8 +179,9 @@ static struct message application_time(const struct reason_ctx *reason_ctx, int6
 static struct message service_end(const struct reason_ctx *reason_ctx,
 				  const struct window *w, const struct downtime *x)
 {
-	return x->to_ns == NEVER ? MESSAGE(BEYOND, application_time(reason_ctx, w->to_ns))
-				 : MESSAGE(UNTIL, application_time(reason_ctx, x->to_ns));
+	return x->to_ns == NEVER
+		       ? MESSAGE(BEYOND, application_time(reason_ctx, w->outage.to_ns))
+		       : MESSAGE(UNTIL, application_time(reason_ctx, x->to_ns));
 }
 
 bool application_decide_by_service(const struct reason_ctx *reason_ctx, struct window *w)
@@ -199,16 +201,18 @@ bool application_decide_by_service(const struct reason_ctx *reason_ctx, struct w
 		name = MESSAGE(NODE_AFTER_ACTION, name, message_text(a->kind),
 			       application_time(reason_ctx, a->requested_ns));
 	}
-	w->attribution.cause = cause;
+	w->outage.action = cause;
 	w->why.first_action = cause;
 	w->why.reason = w->why.first = REASON_NODE_DOWN;
-	w->why.ns[REASON_NODE_DOWN] = window_end_ns(w) - window_start_ns(w);
+	w->why.ns[REASON_NODE_DOWN] = outage_end_ns(&w->outage) -
+				      outage_start_ns(&w->outage);
 	application_append(&w->why,
 			   MESSAGE(NODE_DOWN, name, service_end(reason_ctx, w, &x)));
-	if (x.to_ns != NEVER && !w->open && window_end_ns(w) > x.to_ns)
-		application_append(&w->why,
-				   MESSAGE(NEXT_SUCCESS,
-					   message_duration(window_end_ns(w) - x.to_ns)));
+	if (x.to_ns != NEVER && !w->outage.open && outage_end_ns(&w->outage) > x.to_ns)
+		application_append(
+			&w->why,
+			MESSAGE(NEXT_SUCCESS,
+				message_duration(outage_end_ns(&w->outage) - x.to_ns)));
 	return true;
 }
 

@@ -26,8 +26,8 @@ static int by_begin(const void *a, const void *b)
 {
 	const struct state_history *x = a, *y = b;
 
-	return (x->window->from_ns > y->window->from_ns) -
-	       (x->window->from_ns < y->window->from_ns);
+	return (x->window->outage.from_ns > y->window->outage.from_ns) -
+	       (x->window->outage.from_ns < y->window->outage.from_ns);
 }
 
 static struct state_history state_history_of(const struct findings *f, struct window *w)
@@ -79,10 +79,11 @@ struct outage_reasons *outage_reasons_new(const struct replay *r)
 /* Outages that began since the last instant start with the state of the cluster after it. */
 static void begin_until(struct outage_reasons *y, const struct replay *r, int64_t at_ns)
 {
-	for (; y->begun < y->len && y->at[y->begun].window->from_ns <= at_ns; y->begun++)
+	for (; y->begun < y->len && y->at[y->begun].window->outage.from_ns <= at_ns;
+	     y->begun++)
 		if (r->last_ns != NEVER)
 			state_history_update(r, &y->at[y->begun],
-					     y->at[y->begun].window->from_ns);
+					     y->at[y->begun].window->outage.from_ns);
 }
 
 void outage_reasons_before(struct outage_reasons *y, const struct replay *r)
@@ -95,7 +96,7 @@ void outage_reasons_after(struct outage_reasons *y, const struct replay *r)
 	for (size_t i = y->over; i < y->begun; i++) {
 		struct state_history *c = &y->at[i];
 
-		if (c->window->to_ns + AFTERMATH_NS >= r->now_ns)
+		if (c->window->outage.to_ns + AFTERMATH_NS >= r->now_ns)
 			state_history_update(r, c, r->now_ns);
 		else if (i == y->over)
 			y->over++;
@@ -181,12 +182,13 @@ static void outage_split_by_reason(const struct reason_ctx *reason_ctx,
 				   struct state_history *c,
 				   struct reason_intervals *reason_intervals)
 {
-	int64_t end = window_end_ns(c->window);
+	int64_t end = outage_end_ns(&c->window->outage);
 
 	observations_copy_within(
 		&c->seen, reason_ctx->seen,
-		(struct span){c->window->from_ns - SHOWS_WITHIN_NS, c->window->to_ns});
-	for (int64_t at = window_start_ns(c->window); at < end;) {
+		(struct span){c->window->outage.from_ns - SHOWS_WITHIN_NS,
+			      c->window->outage.to_ns});
+	for (int64_t at = outage_start_ns(&c->window->outage); at < end;) {
 		struct reason_interval *p = GROW(reason_intervals->at,
 						 reason_intervals->len);
 
@@ -311,9 +313,9 @@ static void outage_find_lasting_cause(const struct reason_ctx *c, struct window 
 	if (!m || !state_is_obstacle(m->state))
 		return;
 	if (w->why.reason == REASON_REPLICA_RETURNING && m->action < 0)
-		w->attribution.cause = find_last_action(c->f, m->node, p->from_ns);
-	else if (w->attribution.cause < 0)
-		w->attribution.cause = find_downtime_action(
+		w->outage.action = find_last_action(c->f, m->node, p->from_ns);
+	else if (w->outage.action < 0)
+		w->outage.action = find_downtime_action(
 			c->f, m->node == NO_NODE
 				      ? find_last_node_away(c, p->from_ns)
 				      : node_uptime_find_downtime(c->node_uptime, m->node,
@@ -340,8 +342,8 @@ static void outage_set_shares(const struct reason_ctx *reason_ctx,
 			      const struct reason_intervals *intervals)
 {
 	struct window *w = c->window;
-	int64_t start = window_start_ns(w), end = window_end_ns(w), served = start,
-		unowned;
+	int64_t start = outage_start_ns(&w->outage), end = outage_end_ns(&w->outage),
+		served = start, unowned;
 	const struct leader_step *moved = state_history_leader_change(
 		reason_ctx, c,
 		(struct span){start, begun_by_ns(reason_ctx->f, w) + SHARP_NS});
@@ -374,8 +376,8 @@ static void outage_decide_reason(const struct reason_ctx *reason_ctx,
 		w->why.first_action = reason_interval_action(c, intervals.at);
 	longest = longest_reason_interval(&intervals, w->why.reason);
 	if (longest && reason_interval_action(c, longest) >= 0)
-		w->attribution.cause = reason_interval_action(c, longest);
-	if (has_shares && w->attribution.cause >= 0)
+		w->outage.action = reason_interval_action(c, longest);
+	if (has_shares && w->outage.action >= 0)
 		outage_set_shares(reason_ctx, c, &intervals);
 	if (longest)
 		outage_find_lasting_cause(reason_ctx, w, longest);

@@ -76,7 +76,7 @@ static bool node_is_partitioned(const struct replay *r, size_t index)
 	const char *by = l->downtime ? r->node_uptime.downtimes[l->downtime - 1].by
 				     : NULL;
 
-	return l->hit && by && strcmp(by, "partition") == 0;
+	return l->hit && action_traits(by) & ACTION_CUTS_LINKS;
 }
 
 /* Silence alone proves nothing on a busy machine, and a node that is cut off from some nodes may

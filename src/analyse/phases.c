@@ -109,6 +109,7 @@ static struct action_finding *new_action(struct findings *f, const struct event 
 				     .effective_ns = NEVER,
 				     .done_ns = NEVER,
 				     .undone_ns = NEVER};
+	a->traits = action_traits(a->kind);
 	return a;
 }
 

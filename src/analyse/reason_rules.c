@@ -127,7 +127,7 @@ static bool is_needed_replica(const struct moment *m, const struct observation *
 		return false;
 	waited_until_ns = x->from_ns + leader_setting(m, SETTING_REPLICA_LAG);
 	return (ids_has(&m->state->outside_isr, x->node) && m->at_ns < waited_until_ns) ||
-	       (moment_window(m)->from_ns < waited_until_ns &&
+	       (moment_window(m)->outage.from_ns < waited_until_ns &&
 		leader_holds_write_of(m, x->from_ns + NOTICED_WITHIN_NS));
 }
 
@@ -260,8 +260,9 @@ static bool shows_stale_metadata(struct moment *m)
 {
 	const struct window *w = moment_window(m);
 
-	if (state_is(m, STATE_STALE) && (w->operation == OPERATION_NEW_CLIENT ||
-					 m->state->since_ns >= w->from_ns - SHARP_NS)) {
+	if (state_is(m, STATE_STALE) &&
+	    (w->operation == OPERATION_NEW_CLIENT ||
+	     m->state->since_ns >= w->outage.from_ns - SHARP_NS)) {
 		int64_t end_ns = state_end_ns(m->history, m->state);
 
 		if (end_ns == NEVER || end_ns - m->state->began_ns >= STALE_SHOWS_NS)
@@ -333,7 +334,7 @@ static bool shows_rebalance(struct moment *m)
 static bool hides_later_records(const struct moment *m, const struct observation *x)
 {
 	return is_own_partition(m, x) &&
-	       x->from_ns <= moment_window(m)->from_latest_ns + SHARP_NS;
+	       x->from_ns <= moment_window(m)->outage.from_latest_ns + SHARP_NS;
 }
 
 static bool shows_open_transaction(struct moment *m)
@@ -359,9 +360,9 @@ static bool controller_was_hard_to_find(const struct moment *m)
 {
 	return m->is_after_change ||
 	       observations_at(&m->history->seen, SEEN_QUORUM_CUT, m->at_ns) ||
-	       findings_controller_changes(m->ctx->f,
-					   moment_window(m)->from_ns - CONNECTS_WITHIN_NS,
-					   m->at_ns + 1) > 0;
+	       findings_controller_changes(
+		       m->ctx->f, moment_window(m)->outage.from_ns - CONNECTS_WITHIN_NS,
+		       m->at_ns + 1) > 0;
 }
 
 static bool shows_controller_not_reached(struct moment *m)

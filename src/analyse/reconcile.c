@@ -107,7 +107,7 @@ static void note_duplicate(const struct findings *f, const struct scheduled_reco
 	for (const struct action_finding *a = f->actions; a < f->actions + f->n_actions;
 	     a++) {
 		if (a->first_effective_ns == NEVER ||
-		    strcmp(a->kind, "lose-responses") != 0 ||
+		    !(a->traits & ACTION_LOSES_RESPONSES) ||
 		    (it->done_ns != NEVER && it->done_ns < a->first_effective_ns) ||
 		    (a->undone_ns != NEVER && it->sent_ns > a->undone_ns))
 			continue;

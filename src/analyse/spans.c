@@ -23,8 +23,8 @@ static struct edge *edges_of(const struct window *w, size_t n)
 	struct edge *e = xcalloc(2 * n + 1, sizeof(*e));
 
 	for (size_t i = 0; i < n; i++) {
-		e[2 * i] = (struct edge){window_start_ns(&w[i]), 1};
-		e[2 * i + 1] = (struct edge){window_end_ns(&w[i]), -1};
+		e[2 * i] = (struct edge){outage_start_ns(&w[i].outage), 1};
+		e[2 * i + 1] = (struct edge){outage_end_ns(&w[i].outage), -1};
 	}
 	qsort(e, 2 * n, sizeof(*e), window_edge_compare);
 	return e;
@@ -61,17 +61,4 @@ void spans_of_windows(struct spans *out, const struct window *w, size_t n, size_
 			since = at;
 	}
 	free(e);
-}
-
-int64_t spans_covered(const struct span *s, size_t n, int64_t from_ns, int64_t to_ns)
-{
-	int64_t sum = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		int64_t from = s[i].from_ns > from_ns ? s[i].from_ns : from_ns;
-		int64_t to = s[i].to_ns < to_ns ? s[i].to_ns : to_ns;
-
-		sum += to > from ? to - from : 0;
-	}
-	return sum;
 }

@@ -7,19 +7,11 @@
 
 #include "analyse/findings.h"
 
-struct spans {
-	struct span *at; /* in time order, without overlaps */
-	size_t len;
-};
-
 /*
  * The intervals within [from, to) in which at least `depth` partitions were unavailable.
  * Outages of one partition do not overlap.
  */
 void spans_of_windows(struct spans *out, const struct window *w, size_t n, size_t depth,
 		      int64_t from_ns, int64_t to_ns);
-
-/* Total time of the spans within [from, to). */
-int64_t spans_covered(const struct span *s, size_t n, int64_t from_ns, int64_t to_ns);
 
 #endif

@@ -23,7 +23,7 @@ static int64_t stall_threshold_ns(const struct watch_finding *w)
 }
 
 /* A wait begins with the last progress, which can be up to a usual wait before its cause. */
-static int stall_find_action(const struct findings *f, const struct watch_stall *s,
+static int stall_find_action(const struct findings *f, const struct outage *s,
 			     int64_t threshold_ns)
 {
 	int found = -1;
@@ -31,77 +31,51 @@ static int stall_find_action(const struct findings *f, const struct watch_stall 
 	for (size_t i = 0; i < f->n_actions; i++) {
 		int64_t at_ns = f->actions[i].requested_ns;
 
-		if (at_ns > s->sure.from_ns + threshold_ns)
+		if (at_ns > s->from_latest_ns + threshold_ns)
 			break;
 		found = (int)i;
-		if (at_ns >= s->possible.from_ns)
+		if (at_ns >= s->from_ns)
 			break;
 	}
 	return found;
 }
 
-static int span_compare_starts(const void *a, const void *b)
+static int stall_compare(const void *left, const void *right)
 {
-	const struct span *x = a, *y = b;
+	const struct outage *a = left, *b = right;
+	const struct span sure[] = {outage_sure(a), outage_sure(b)};
+	const struct span possible[] = {outage_possible(a), outage_possible(b)};
+	int order = span_compare(&sure[0], &sure[1]);
 
-	if (x->from_ns != y->from_ns)
-		return x->from_ns < y->from_ns ? -1 : 1;
-	return (x->to_ns > y->to_ns) - (x->to_ns < y->to_ns);
+	order = order ? order : span_compare(&possible[0], &possible[1]);
+	return order ? order : (int)a->open - (int)b->open;
 }
 
-static int stall_compare(const void *a, const void *b)
+static void watch_add_stall(struct watch_finding *w, const struct outage *wait)
 {
-	const struct watch_stall *x = a, *y = b;
-	int order = span_compare_starts(&x->sure, &y->sure);
+	struct outage *last = w->n_stalls ? &w->stalls[w->n_stalls - 1] : NULL;
 
-	order = order ? order : span_compare_starts(&x->possible, &y->possible);
-	return order ? order : (int)x->is_open - (int)y->is_open;
-}
-
-static void span_extend(struct span *s, struct span more)
-{
-	s->from_ns = more.from_ns < s->from_ns ? more.from_ns : s->from_ns;
-	s->to_ns = more.to_ns > s->to_ns ? more.to_ns : s->to_ns;
-}
-
-static void watch_join_unseen(struct watch_finding *w)
-{
-	size_t n = 0;
-
-	if (w->n_unseen > 1)
-		qsort(w->unseen, w->n_unseen, sizeof(*w->unseen), span_compare_starts);
-	for (size_t i = 0; i < w->n_unseen; i++)
-		if (n && w->unseen[i].from_ns <= w->unseen[n - 1].to_ns)
-			span_extend(&w->unseen[n - 1], w->unseen[i]);
-		else
-			w->unseen[n++] = w->unseen[i];
-	w->n_unseen = n;
-}
-
-static void watch_add_stall(struct watch_finding *w, const struct watch_stall *wait)
-{
-	struct watch_stall *last = w->n_stalls ? &w->stalls[w->n_stalls - 1] : NULL;
-
-	if (!w->longest || span_ns(wait->sure) > span_ns(w->longest->sure))
+	if (!w->longest || span_ns(outage_sure(wait)) > span_ns(outage_sure(w->longest)))
 		w->longest = wait;
-	if (wait->is_open && !w->unended)
+	if (wait->open && !w->unended)
 		w->unended = wait;
-	if (!last || wait->sure.from_ns > last->sure.to_ns) {
+	if (!last || wait->from_latest_ns > last->to_earliest_ns) {
 		*GROW(w->stalls, w->n_stalls) = *wait;
 		return;
 	}
-	span_extend(&last->sure, wait->sure);
-	span_extend(&last->possible, wait->possible);
-	last->is_open |= wait->is_open;
+	last->from_ns = ns_min(last->from_ns, wait->from_ns);
+	last->to_earliest_ns = ns_max(last->to_earliest_ns, wait->to_earliest_ns);
+	last->to_ns = ns_max(last->to_ns, wait->to_ns);
+	last->open |= wait->open;
 }
 
 /* ---- waits that the scenario itself explains ---- */
 
-static bool silence_is_finish(const struct findings *f, const struct watch_stall *s)
+static bool silence_is_finish(const struct findings *f, const struct outage *s)
 {
-	for (size_t i = 0; s->is_open && i < f->run->header.plan.n_programs; i++)
+	for (size_t i = 0; s->open && i < f->run->header.plan.n_programs; i++)
 		if (f->programs[i].finished_ns != NEVER &&
-		    llabs(f->programs[i].finished_ns - s->sure.from_ns) <=
+		    llabs(f->programs[i].finished_ns - s->from_latest_ns) <=
 			    FINISHED_WITHIN_NS)
 			return true;
 	return false;
@@ -128,10 +102,10 @@ static void watch_excuse_waits(const struct findings *f, struct watch_finding *w
 	size_t n = 0;
 
 	for (size_t i = 0; w->is_measured && i < w->n_waits; i++) {
-		struct watch_stall s = w->waits[i];
+		struct outage s = w->waits[i];
 
-		if (stopped && s.is_open && s.sure.to_ns > stop_ns)
-			s.sure.to_ns = s.possible.to_ns = stop_ns;
+		if (stopped && s.open && s.to_earliest_ns > stop_ns)
+			s.to_earliest_ns = s.to_ns = stop_ns;
 		if (w->is_group || !silence_is_finish(f, &s))
 			w->waits[n++] = s;
 	}
@@ -145,12 +119,12 @@ static void watch_find_stalls(const struct findings *f, struct watch_finding *w)
 	int64_t threshold_ns = stall_threshold_ns(w);
 
 	watch_excuse_waits(f, w);
-	watch_join_unseen(w);
+	spans_join(&w->unseen);
 	if (w->n_waits > 1)
 		qsort(w->waits, w->n_waits, sizeof(*w->waits), stall_compare);
 	for (size_t i = 0; i < w->n_waits; i++) {
 		w->waits[i].action = stall_find_action(f, &w->waits[i], threshold_ns);
-		if (span_ns(w->waits[i].sure) > threshold_ns)
+		if (span_ns(outage_sure(&w->waits[i])) > threshold_ns)
 			watch_add_stall(w, &w->waits[i]);
 	}
 	if (w->is_measured && w->is_seen_at_end)
@@ -168,7 +142,7 @@ static void watch_release(struct watch_finding *w)
 	free(w->name);
 	free(w->waits);
 	free(w->stalls);
-	free(w->unseen);
+	free(w->unseen.at);
 	free(w->lags);
 	text_list_release(&w->clients);
 	text_list_release(&w->hosts);
@@ -234,8 +208,9 @@ int64_t watch_lag_within(const struct watch_finding *w, struct span s)
 
 bool watch_is_unseen_within(const struct watch_finding *w, struct span s)
 {
-	for (size_t i = 0; i < w->n_unseen; i++)
-		if (w->unseen[i].from_ns <= s.to_ns && w->unseen[i].to_ns >= s.from_ns)
+	for (size_t i = 0; i < w->unseen.len; i++)
+		if (w->unseen.at[i].from_ns <= s.to_ns &&
+		    w->unseen.at[i].to_ns >= s.from_ns)
 			return true;
 	return false;
 }
@@ -245,10 +220,8 @@ struct span watch_stall_within(const struct watch_finding *w, struct span s)
 	struct span longest = {0};
 
 	for (size_t i = 0; i < w->n_stalls; i++) {
-		struct span part = w->stalls[i].sure;
+		struct span part = span_within(outage_sure(&w->stalls[i]), s);
 
-		part.from_ns = part.from_ns > s.from_ns ? part.from_ns : s.from_ns;
-		part.to_ns = part.to_ns < s.to_ns ? part.to_ns : s.to_ns;
 		if (span_ns(part) >= WAIT_KEPT_NS && span_ns(part) > span_ns(longest))
 			longest = part;
 	}

@@ -12,24 +12,6 @@
 /* Shorter waits are not kept. */
 #define WAIT_KEPT_NS NS_PER_S
 
-/*
- * A time in which a partition of a group had lag and no commit, or in which a topic got no record.
- * It certainly covers `sure`, which may be empty, and at most `possible`. The two differ by the
- * interval of the queries, and by the time in which the brokers could not be asked.
- */
-struct watch_stall {
-	struct span sure, possible;
-	/* It had not ended when the observation ended. */
-	bool is_open;
-	/* the last action before it: index in findings.actions; -1: none */
-	int action;
-};
-
-static inline int64_t span_ns(struct span s)
-{
-	return s.to_ns > s.from_ns ? s.to_ns - s.from_ns : 0;
-}
-
 enum watch_answer { WATCH_UNKNOWN, WATCH_YES, WATCH_NO };
 
 struct lag_sample {
@@ -48,21 +30,22 @@ struct watch_finding {
 	/* written to the topic, or committed by the group */
 	int64_t records;
 
-	/* All of at least WAIT_KEPT_NS, also the usual ones between two commits. They may overlap. */
-	struct watch_stall *waits;
+	/* Times of at least WAIT_KEPT_NS in which a partition of a group had lag and no commit, or a topic got no
+	 * record; also the usual ones between two commits. They may overlap. Their ends are uncertain by the interval
+	 * of the queries, and by the time in which the brokers could not be asked. */
+	struct outage *waits;
 	size_t n_waits;
 	/* the longest wait that ended before the first action; -1: none was seen */
 	int64_t usual_ns;
 	/* The waits that are clearly longer than usual, joined where they overlap; by time. */
-	struct watch_stall *stalls;
+	struct outage *stalls;
 	size_t n_stalls;
 	/* Of those waits, the longest and the first that has not ended; NULL: none. */
-	const struct watch_stall *longest, *unended;
+	const struct outage *longest, *unended;
 	/* The brokers could be asked about it when the observation ended. */
 	bool is_seen_at_end;
 	/* when the brokers could not be asked about it, within the measurement; by time */
-	struct span *unseen;
-	size_t n_unseen;
+	struct spans unseen;
 	/* when an offset last moved; NEVER: none did */
 	int64_t moved_ns;
 	/* Have all its stalls ended? */

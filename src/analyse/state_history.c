@@ -17,7 +17,7 @@ static bool node_is_disconnected(const struct replay *r, int32_t node)
 {
 	const struct downtime *x = node_uptime_seen_down(&r->node_uptime, node);
 
-	return x && x->by && strcmp(x->by, "disconnect") == 0 &&
+	return x && action_traits(x->by) & ACTION_DISCONNECTS &&
 	       view_node(&r->view, node)->process != PROCESS_EXITED;
 }
 
@@ -75,8 +75,7 @@ static bool node_is_leaving(const struct replay *r, int32_t node)
 	const struct downtime *x = node_uptime_find_downtime(&r->node_uptime, node,
 							     r->now_ns);
 
-	return x && x->by &&
-	       (strcmp(x->by, "stop") == 0 || strcmp(x->by, "restart") == 0);
+	return x && action_traits(x->by) & ACTION_STOPS_GRACEFULLY;
 }
 
 static bool replica_is_registered_outside_isr(const struct replay *r,
@@ -460,7 +459,7 @@ int64_t state_history_changed_ns(const struct reason_ctx *reason_ctx,
 				 const struct state_history *c)
 {
 	const struct window *w = c->window;
-	int64_t start = window_start_ns(w), freed = NEVER;
+	int64_t start = outage_start_ns(&w->outage), freed = NEVER;
 	const struct leader_step *moved;
 
 	for (size_t i = 1; i < c->len && c->state_intervals[i].from_ns <= start; i++)
@@ -471,7 +470,7 @@ int64_t state_history_changed_ns(const struct reason_ctx *reason_ctx,
 	/* Answers after an earlier change show that it did no harm. */
 	moved = state_history_leader_change(
 		reason_ctx, c,
-		(struct span){w->from_ns - SHARP_NS,
+		(struct span){w->outage.from_ns - SHARP_NS,
 			      begun_by_ns(reason_ctx->f, w) + SHARP_NS});
 	return moved ? moved->at_ns : NEVER;
 }

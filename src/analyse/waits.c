@@ -80,26 +80,17 @@ static struct subject_replay *replay_subject(struct wait_replay *r, const char *
 	return &r->subjects[r->len - 1];
 }
 
-static int64_t waits_later(int64_t a, int64_t b)
-{
-	return a > b ? a : b;
-}
-
-static int64_t waits_earlier(int64_t a, int64_t b)
-{
-	return a < b ? a : b;
-}
-
 static void subject_add_wait(const struct wait_replay *r, struct watch_finding *w,
 			     struct span begin, struct span end, bool is_open)
 {
-	struct watch_stall s = {{waits_later(begin.to_ns, r->f->begin_ns), end.from_ns},
-				{waits_later(begin.from_ns, r->f->begin_ns), end.to_ns},
-				is_open,
-				-1};
+	struct outage s = {.from_ns = ns_max(begin.from_ns, r->f->begin_ns),
+			   .from_latest_ns = ns_max(begin.to_ns, r->f->begin_ns),
+			   .to_ns = end.to_ns,
+			   .open = is_open,
+			   .action = -1};
 
-	s.sure.to_ns = waits_later(s.sure.from_ns, s.sure.to_ns);
-	if (span_ns(s.possible) >= WAIT_KEPT_NS)
+	s.to_earliest_ns = ns_max(s.from_latest_ns, end.from_ns);
+	if (span_ns(outage_possible(&s)) >= WAIT_KEPT_NS)
 		*GROW(w->waits, w->n_waits) = s;
 }
 
@@ -107,16 +98,16 @@ static void subject_add_usual(const struct wait_replay *r, struct watch_finding 
 			      struct span wait)
 {
 	if (wait.to_ns < r->first_action_ns)
-		w->usual_ns = waits_later(w->usual_ns, span_ns(wait));
+		w->usual_ns = ns_max(w->usual_ns, span_ns(wait));
 }
 
 static void subject_add_unseen(const struct wait_replay *r, struct watch_finding *w,
 			       struct span s)
 {
-	s = (struct span){waits_later(s.from_ns, r->f->begin_ns),
-			  waits_earlier(s.to_ns, r->f->end_ns)};
+	s = (struct span){ns_max(s.from_ns, r->f->begin_ns),
+			  ns_min(s.to_ns, r->f->end_ns)};
 	if (span_ns(s) >= WAIT_KEPT_NS)
-		*GROW(w->unseen, w->n_unseen) = s;
+		*GROW(w->unseen.at, w->unseen.len) = s;
 }
 
 /* ---- groups ---- */
@@ -239,7 +230,7 @@ static void group_finish(struct wait_replay *r, struct subject_replay *s,
 			 const struct watched_group *g)
 {
 	struct watch_finding *w = &s->found;
-	struct span end = {waits_earlier(s->unseen_since_ns, r->end_ns), r->end_ns};
+	struct span end = {ns_min(s->unseen_since_ns, r->end_ns), r->end_ns};
 
 	for (size_t i = 0; i < s->n_positions; i++) {
 		const char *topic = r->now->topics[g->positions[i].topic].name;
@@ -272,8 +263,8 @@ static void group_add_unseen_topics(const struct wait_replay *r, struct watch_fi
 		if (!t) /* no broker has ever answered for it */
 			subject_add_unseen(r, w,
 					   (struct span){r->f->begin_ns, r->f->end_ns});
-		for (size_t k = 0; t && k < t->found.n_unseen; k++)
-			*GROW(w->unseen, w->n_unseen) = t->found.unseen[k];
+		for (size_t k = 0; t && k < t->found.unseen.len; k++)
+			*GROW(w->unseen.at, w->unseen.len) = t->found.unseen.at[k];
 	}
 	if (!w->is_seen_at_end)
 		w->drained = WATCH_UNKNOWN;
@@ -286,13 +277,13 @@ static void group_add_unseen_topics(const struct wait_replay *r, struct watch_fi
 static void topic_finish(const struct wait_replay *r, struct subject_replay *s)
 {
 	struct watch_finding *w = &s->found;
-	int64_t unseen_ns = waits_earlier(s->unseen_since_ns, r->f->end_ns);
+	int64_t unseen_ns = ns_min(s->unseen_since_ns, r->f->end_ns);
 	int64_t *earliest = xcalloc(s->n_writes + 1, sizeof(*earliest));
 	struct span last = {INT64_MIN / 2, INT64_MIN / 2};
 
 	earliest[s->n_writes] = s->unseen_since_ns;
 	for (size_t i = s->n_writes; i-- > 0;)
-		earliest[i] = waits_earlier(earliest[i + 1], s->writes[i].from_ns);
+		earliest[i] = ns_min(earliest[i + 1], s->writes[i].from_ns);
 	for (size_t i = 0; i < s->n_writes && last.to_ns < r->f->end_ns; i++) {
 		struct span next = s->writes[i];
 
@@ -305,7 +296,7 @@ static void topic_finish(const struct wait_replay *r, struct subject_replay *s)
 		w->is_active |= s->n_writes >= ACTIVE_CHANGES &&
 				next.to_ns >= r->f->begin_ns &&
 				next.to_ns < r->first_action_ns;
-		last = (struct span){waits_later(last.from_ns, next.from_ns), next.to_ns};
+		last = (struct span){ns_max(last.from_ns, next.from_ns), next.to_ns};
 	}
 	if (last.to_ns < r->f->end_ns)
 		subject_add_wait(r, w, last, (struct span){unseen_ns, r->f->end_ns},
@@ -344,7 +335,7 @@ static void replay_observed(struct wait_replay *r, const struct event *ev)
 
 static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 {
-	struct span when = {ev->at_ns - waits_later(ev->unsure_ns, 0), ev->at_ns};
+	struct span when = {ev->at_ns - ns_max(ev->unsure_ns, 0), ev->at_ns};
 
 	if (ev->kind == EVENT_OFFSETS)
 		replay_review_groups(r, ev, when);

@@ -4,16 +4,6 @@
 #include "analyse/sort.h"
 #include "base/mem.h"
 
-int64_t window_start_ns(const struct window *w)
-{
-	return w->from_ns + (w->from_latest_ns - w->from_ns) / 2;
-}
-
-int64_t window_end_ns(const struct window *w)
-{
-	return w->to_earliest_ns + (w->to_ns - w->to_earliest_ns) / 2;
-}
-
 static int64_t clamp(int64_t v, int64_t low, int64_t high)
 {
 	return v < low ? low : v > high ? high : v;
@@ -37,7 +27,7 @@ static bool same_outage(const struct finder *f, int64_t from_ns)
 {
 	const struct window *w = &f->out->at[f->out->len - 1];
 
-	if (f->next == 0 || from_ns - w->to_ns > f->in->late_after_ns)
+	if (f->next == 0 || from_ns - w->outage.to_ns > f->in->late_after_ns)
 		return false;
 	for (size_t i = f->last; i < f->next; i++)
 		if (f->in->goods[i].prompt)
@@ -47,8 +37,8 @@ static bool same_outage(const struct finder *f, int64_t from_ns)
 
 static void end_at(struct finder *f, struct window *w, int64_t to_ns)
 {
-	w->to_ns = to_ns;
-	w->open = f->next == f->in->n_goods;
+	w->outage.to_ns = to_ns;
+	w->outage.open = f->next == f->in->n_goods;
 	f->last = f->next;
 }
 
@@ -57,8 +47,8 @@ static void start_at(struct finder *f, int64_t from_ns, int64_t to_ns,
 {
 	struct window *w = GROW(f->out->at, f->out->len);
 
-	w->from_ns = from_ns;
-	w->from_latest_ns = clamp(it->sent_ns + f->in->linger_ns, from_ns, to_ns);
+	w->outage.from_ns = from_ns;
+	w->outage.from_latest_ns = clamp(it->sent_ns + f->in->linger_ns, from_ns, to_ns);
 	w->unstarted = f->next == 0;
 	end_at(f, w, to_ns);
 }
@@ -103,16 +93,17 @@ static int64_t last_bad(const struct windows_input *in, const struct window *w,
 		const struct scheduled_record *it = &in->items[i];
 
 		if ((it->flags & RECORD_SCHEDULED) && !answered_promptly(in, it))
-			return clamp(it->sent_ns, w->from_latest_ns, w->to_ns);
+			return clamp(it->sent_ns, w->outage.from_latest_ns,
+				     w->outage.to_ns);
 	}
-	return w->from_latest_ns;
+	return w->outage.from_latest_ns;
 }
 
 /* What was due in the window. */
 static void window_count_records(const struct windows_input *in, struct window *w)
 {
-	size_t first = items_from(in->items, in->n_items, w->from_ns);
-	size_t end = items_from(in->items, in->n_items, w->to_ns);
+	size_t first = items_from(in->items, in->n_items, w->outage.from_ns);
+	size_t end = items_from(in->items, in->n_items, w->outage.to_ns);
 	struct error_count errors = {0};
 
 	for (size_t i = first; i < end; i++) {
@@ -125,7 +116,7 @@ static void window_count_records(const struct windows_input *in, struct window *
 		errors_add(&errors, it->error, 1);
 	}
 	w->other_errors = errors_top(&errors, w->errors);
-	w->to_earliest_ns = last_bad(in, w, first, end);
+	w->outage.to_earliest_ns = last_bad(in, w, first, end);
 }
 
 void windows_find(const struct windows_input *in, struct windows *out)
@@ -161,29 +152,33 @@ static void window_widen_edges(struct window *w, int64_t floor_ns, int64_t start
 	int64_t middle;
 
 	w->widened = true;
-	if (!w->unstarted && w->from_ns > floor_ns)
-		w->from_ns = clamp(w->from_ns - start_late, floor_ns, w->from_ns);
-	w->from_latest_ns = clamp(w->from_latest_ns + start_late, w->from_ns, w->to_ns);
-	if (!w->open)
-		w->to_earliest_ns = clamp(w->to_earliest_ns - end_late, w->from_ns,
-					  w->to_ns);
-	if (w->from_latest_ns <= w->to_earliest_ns)
+	if (!w->unstarted && w->outage.from_ns > floor_ns)
+		w->outage.from_ns = clamp(w->outage.from_ns - start_late, floor_ns,
+					  w->outage.from_ns);
+	w->outage.from_latest_ns = clamp(w->outage.from_latest_ns + start_late,
+					 w->outage.from_ns, w->outage.to_ns);
+	if (!w->outage.open)
+		w->outage.to_earliest_ns = clamp(w->outage.to_earliest_ns - end_late,
+						 w->outage.from_ns, w->outage.to_ns);
+	if (w->outage.from_latest_ns <= w->outage.to_earliest_ns)
 		return;
-	middle = w->to_earliest_ns + (w->from_latest_ns - w->to_earliest_ns) / 2;
-	w->from_latest_ns = middle;
-	w->to_earliest_ns = middle;
+	middle = w->outage.to_earliest_ns +
+		 (w->outage.from_latest_ns - w->outage.to_earliest_ns) / 2;
+	w->outage.from_latest_ns = middle;
+	w->outage.to_earliest_ns = middle;
 }
 
 void windows_widen(struct window *w, size_t n, const struct stall *stalls,
 		   size_t n_stalls)
 {
 	for (size_t i = 0; i < n; i++) {
-		int64_t floor = i ? w[i - 1].to_ns : INT64_MIN;
-		int64_t start = stalled_at(stalls, n_stalls, w[i].from_ns);
-		int64_t end = stalled_at(stalls, n_stalls, w[i].to_ns);
+		int64_t floor = i ? w[i - 1].outage.to_ns : INT64_MIN;
+		int64_t start = stalled_at(stalls, n_stalls, w[i].outage.from_ns);
+		int64_t end = stalled_at(stalls, n_stalls, w[i].outage.to_ns);
 
 		if (start || end)
-			window_widen_edges(&w[i], floor, start, w[i].open ? 0 : end);
+			window_widen_edges(&w[i], floor, start,
+					   w[i].outage.open ? 0 : end);
 	}
 }
 
@@ -191,8 +186,8 @@ static int by_start(const void *a, const void *b)
 {
 	const struct window *x = a, *y = b;
 
-	if (x->from_ns != y->from_ns)
-		return x->from_ns < y->from_ns ? -1 : 1;
+	if (x->outage.from_ns != y->outage.from_ns)
+		return x->outage.from_ns < y->outage.from_ns ? -1 : 1;
 	return (x->partition > y->partition) - (x->partition < y->partition);
 }
 

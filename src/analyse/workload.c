@@ -99,13 +99,15 @@ static int64_t time_overlap_ns(int64_t a_from, int64_t a_to, int64_t b_from, int
 /* The part of a window within [from, to): its length and half the width of its uncertainty. */
 static struct longest clipped(const struct window *w, int64_t from, int64_t to)
 {
-	int64_t most = time_overlap_ns(w->from_ns, w->to_ns, from, to);
-	int64_t least = time_overlap_ns(w->from_latest_ns, w->to_earliest_ns, from, to);
+	int64_t most = time_overlap_ns(w->outage.from_ns, w->outage.to_ns, from, to);
+	int64_t least = time_overlap_ns(w->outage.from_latest_ns,
+					w->outage.to_earliest_ns, from, to);
 
-	return (struct longest){
-		.ns = time_overlap_ns(window_start_ns(w), window_end_ns(w), from, to),
-		.bar_ns = (most - least) / 2,
-		.window = w};
+	return (struct longest){.ns = time_overlap_ns(outage_start_ns(&w->outage),
+						      outage_end_ns(&w->outage), from,
+						      to),
+				.bar_ns = (most - least) / 2,
+				.window = w};
 }
 
 struct longest findings_longest(const struct workload_finding *w, int32_t partition,
@@ -132,8 +134,8 @@ static void sum_windows(struct scheduled_load *d, const struct workload_finding 
 	d->longest_ns = l.ns;
 	d->longest_bar_ns = l.bar_ns;
 	d->longest_partition = l.window ? l.window->partition : ANY_PARTITION;
-	d->any_ns = spans_covered(w->any, w->n_any, from_ns, to_ns);
-	d->all_ns = spans_covered(w->all, w->n_all, from_ns, to_ns);
+	d->any_ns = spans_covered(w->any, w->n_any, (struct span){from_ns, to_ns});
+	d->all_ns = spans_covered(w->all, w->n_all, (struct span){from_ns, to_ns});
 }
 
 static size_t workload_scheduled_partitions(const struct findings *f,

@@ -25,14 +25,8 @@ struct caveat *busy_caveat(const struct evaluation *j, int64_t from_ns, int64_t 
 /* After these the cluster waits for no timeout: how long they take depends on the CPUs. */
 static bool action_is_orderly(const struct action_finding *a)
 {
-	static const char *const kinds[] = {
-		"stop", "restart",     "rolling-restart", "elect",
-		"move", "stop-client", "start-client",    "scale-group"};
-
-	for (size_t i = 0; i < ARRAY_LEN(kinds); i++)
-		if (strcmp(a->kind, kinds[i]) == 0)
-			return true;
-	return action_effect(a->kind) == ACTION_BRINGS_BACK;
+	return a->traits & ACTION_IS_ORDERLY ||
+	       action_effect(a->kind) == ACTION_BRINGS_BACK;
 }
 
 static bool span_has(struct span s, int64_t at_ns)
@@ -92,14 +86,9 @@ static struct span span_cut(struct span s, int64_t from_ns, int64_t to_ns)
 	return s;
 }
 
-static int64_t busy_span_ns(struct span s)
-{
-	return s.to_ns - s.from_ns;
-}
-
 static struct span window_middles(const struct window *w)
 {
-	return (struct span){window_start_ns(w), window_end_ns(w)};
+	return (struct span){outage_start_ns(&w->outage), outage_end_ns(&w->outage)};
 }
 
 /* The time in which the cluster was seen at work that takes longer without a CPU. */
@@ -123,7 +112,7 @@ static int64_t node_starting_ns(const struct findings *f, struct span in)
 
 	for (size_t i = 0; i < f->n_node_spans; i++) {
 		const struct node_span *s = &f->node_spans[i];
-		int64_t ns = busy_span_ns(span_cut(in, s->from_ns, s->to_ns));
+		int64_t ns = span_ns(span_cut(in, s->from_ns, s->to_ns));
 
 		if (s->state == NODE_UNRESPONSIVE && ns > longest)
 			longest = ns;
@@ -134,10 +123,10 @@ static int64_t node_starting_ns(const struct findings *f, struct span in)
 /* It followed no abrupt fault, and the cluster got over it without help. */
 static bool window_passed_by_itself(const struct findings *f, const struct window *w)
 {
-	int cause = w->attribution.cause;
+	int cause = w->outage.action;
 
-	return (cause < 0 || action_is_orderly(&f->actions[cause])) && !w->open &&
-	       w->to_ns < f->end_ns && !fault_ends_in(f, window_middles(w)) &&
+	return (cause < 0 || action_is_orderly(&f->actions[cause])) && !w->outage.open &&
+	       w->outage.to_ns < f->end_ns && !fault_ends_in(f, window_middles(w)) &&
 	       w->why.ns[REASON_BROKER_EXITED] == 0;
 }
 
@@ -149,13 +138,13 @@ static int64_t window_unexplained_ns(const struct findings *f, const struct wind
 	int64_t most = machine_load_in(f, part.from_ns, part.to_ns).explains_ns;
 	int64_t busy = w->why.ns[REASON_BUSY_MACHINE];
 	int64_t slow = window_passed_by_itself(f, w)
-			       ? busy_span_ns(window_middles(w)) - window_not_busy_ns(w)
+			       ? span_ns(window_middles(w)) - window_not_busy_ns(w)
 			       : busy + window_catching_up_ns(w) +
 					 node_starting_ns(f, part);
 	int64_t ns;
 
 	most = most > busy ? most : busy;
-	ns = busy_span_ns(part) - (slow < most ? slow : most);
+	ns = span_ns(part) - (slow < most ? slow : most);
 	return ns > 0 ? ns : 0;
 }
 
@@ -168,7 +157,7 @@ static bool busy_has_certain_outage(const struct evaluation *j, int64_t at_ns)
 			struct span all = window_middles(w);
 
 			if (span_has(all, at_ns) &&
-			    window_unexplained_ns(j->f, w, all) > busy_span_ns(all) / 2)
+			    window_unexplained_ns(j->f, w, all) > span_ns(all) / 2)
 				return true;
 		}
 	return false;
@@ -213,7 +202,7 @@ static int64_t window_certain_ns(const struct evaluation *j, const struct window
 {
 	struct span part = window_in_scope(j, w);
 
-	return busy_span_ns(part) ? window_unexplained_ns(j->f, w, part) : 0;
+	return span_ns(part) ? window_unexplained_ns(j->f, w, part) : 0;
 }
 
 struct certain_outages {
@@ -236,7 +225,7 @@ static struct certain_outages certain_outages_of(const struct evaluation *j,
 			c.longest_ns = ns;
 		if (ns > late_after_ns)
 			c.records += (double)w->records * (double)(ns - late_after_ns) /
-				     (double)(w->to_ns - w->from_ns);
+				     (double)(w->outage.to_ns - w->outage.from_ns);
 	}
 	return c;
 }
@@ -423,7 +412,7 @@ struct caveat *busy_partitions_caveat(const struct evaluation *j,
 		return NULL;
 	for (size_t i = 0; i < all->len; i++) {
 		struct span out = {all->at[i].from_ns, all->at[i].to_ns};
-		int64_t excess_ns = busy_span_ns(span_cut(out, j->from_ns, j->to_ns)) -
+		int64_t excess_ns = span_ns(span_cut(out, j->from_ns, j->to_ns)) -
 				    within_ns;
 
 		if (all->at[i].state != state || excess_ns <= 0)

@@ -9,7 +9,7 @@ static struct message outage_format_longest(const struct evaluation *j,
 
 	if (!l->window)
 		return MESSAGE(NO_OUTAGE, message_text(t->plan->name));
-	start = window_start_ns(l->window);
+	start = outage_start_ns(&l->window->outage);
 	return MESSAGE(OUTAGE,
 		       message_units("%.2f s ±%.2f", ns_to_s(l->ns), ns_to_s(l->bar_ns)),
 		       message_text(t->plan->name),
@@ -57,13 +57,14 @@ static struct caveat *outage_find_unfinished(const struct evaluation *j,
 
 	for (size_t i = 0; i < t->finding->n_windows; i++) {
 		const struct window *w = &t->finding->windows[i];
-		int64_t start = window_start_ns(w), end = window_end_ns(w);
+		int64_t start = outage_start_ns(&w->outage),
+			end = outage_end_ns(&w->outage);
 
 		if ((only != ANY_PARTITION && only != w->partition) ||
 		    start < j->from_ns || to_ns - start <= t->plan->late_after_ns ||
-		    w->to_ns < to_ns)
+		    w->outage.to_ns < to_ns)
 			continue;
-		if (w->open || end - start > limit_ns ||
+		if (w->outage.open || end - start > limit_ns ||
 		    (to_ns == j->f->end_ns && evaluation_nodes_down(j, ANY_ROLE, to_ns)))
 			return caveat_new(CODE_PHASE_UNFINISHED,
 					  MESSAGE(OUTAGE_OUTLASTS,

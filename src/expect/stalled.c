@@ -84,20 +84,16 @@ static void watches_check(struct evaluation *j, watch_check_fn *check)
 			j, caveat_new(CODE_NOT_OBSERVED, MESSAGE_PLAIN(WATCH_TOO_MANY)));
 }
 
-/* The whole run includes the time after the last phase, in which the groups catch up. */
 static struct span scope_part(const struct evaluation *j, struct span s)
 {
-	if (j->x->phase < 0)
-		return s;
-	return (struct span){s.from_ns > j->from_ns ? s.from_ns : j->from_ns,
-			     s.to_ns < j->to_ns ? s.to_ns : j->to_ns};
+	return j->x->phase < 0 ? s : span_within(s, (struct span){j->from_ns, j->to_ns});
 }
 
 /* ---- stalled ---- */
 
 struct scope_waits {
 	/* the one that is certainly the longest; NULL: none */
-	const struct watch_stall *longest;
+	const struct outage *longest;
 	struct span sure;
 	int64_t possible_ns;
 };
@@ -108,8 +104,9 @@ static struct scope_waits scope_waits_of(const struct evaluation *j,
 	struct scope_waits all = {0};
 
 	for (size_t i = 0; i < w->n_waits; i++) {
-		struct span sure = scope_part(j, w->waits[i].sure);
-		int64_t possible_ns = span_ns(scope_part(j, w->waits[i].possible));
+		struct span sure = scope_part(j, outage_sure(&w->waits[i]));
+		int64_t possible_ns = span_ns(
+			scope_part(j, outage_possible(&w->waits[i])));
 
 		if (span_ns(sure) > span_ns(all.sure)) {
 			all.longest = &w->waits[i];
@@ -119,9 +116,9 @@ static struct scope_waits scope_waits_of(const struct evaluation *j,
 			all.possible_ns = possible_ns;
 	}
 	/* A group may have had lag all the time in which its topics were not seen. */
-	for (size_t i = 0; w->is_group && i < w->n_unseen; i++)
-		if (span_ns(scope_part(j, w->unseen[i])) > all.possible_ns)
-			all.possible_ns = span_ns(scope_part(j, w->unseen[i]));
+	for (size_t i = 0; w->is_group && i < w->unseen.len; i++)
+		if (span_ns(scope_part(j, w->unseen.at[i])) > all.possible_ns)
+			all.possible_ns = span_ns(scope_part(j, w->unseen.at[i]));
 	return all;
 }
 
@@ -134,7 +131,7 @@ static struct message stalled_observed(const struct evaluation *j,
 	if (!waits->longest || span_ns(waits->sure) < WAIT_KEPT_NS)
 		return watch_steady_message(w, WAIT_KEPT_NS);
 	m = watch_stall_message(j->f, w, waits->sure);
-	return j->x->phase < 0 && w->unended && waits->longest->is_open
+	return j->x->phase < 0 && w->unended && waits->longest->open
 		       ? watch_ending_message(w, m)
 		       : m;
 }
@@ -151,10 +148,10 @@ static struct caveat *stalled_caveat(const struct evaluation *j,
 				  MESSAGE(WATCH_BLIND, watch_name(w),
 					  message_duration(waits->possible_ns)));
 	if (j->x->phase < 0 && w->unended)
-		return caveat_new(
-			CODE_NOT_OBSERVED,
-			watch_ending_message(
-				w, watch_stall_message(j->f, w, w->unended->sure)));
+		return caveat_new(CODE_NOT_OBSERVED,
+				  watch_ending_message(
+					  w, watch_stall_message(
+						     j->f, w, outage_sure(w->unended))));
 	if (j->x->phase < 0 && !w->is_seen_at_end)
 		return caveat_new(CODE_NOT_OBSERVED,
 				  MESSAGE(WATCH_BLIND_AT_END, watch_name(w)));

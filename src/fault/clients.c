@@ -189,6 +189,7 @@ static int scale_group_action(struct action_ctx *ctx, const struct action_plan *
 
 static const struct action_row stop_client_row = {
 	.type.name = "stop-client",
+	.type.traits = ACTION_IS_ORDERLY | ACTION_STOPS_CLIENTS,
 	.type.order = 300,
 	.type.sentence = {"client[member: {member}] of {workload} stopped",
 			  "{workload}: клиент[member: {member}] остановлен"},
@@ -199,6 +200,7 @@ ACTION_REGISTER(stop_client_row)
 
 static const struct action_row kill_client_row = {
 	.type.name = "kill-client",
+	.type.traits = ACTION_STOPS_CLIENTS,
 	.type.order = 310,
 	.type.sentence = {"client[member: {member}] of {workload} killed",
 			  "{workload}: клиент[member: {member}] принудительно завершён"},
@@ -209,6 +211,7 @@ ACTION_REGISTER(kill_client_row)
 
 static const struct action_row pause_client_row = {
 	.type.name = "pause-client",
+	.type.traits = ACTION_STOPS_CLIENTS,
 	.type.order = 320,
 	.type.fields = end_fields,
 	.type.lasts = true,
@@ -223,6 +226,7 @@ ACTION_REGISTER(pause_client_row)
 
 static const struct action_row start_client_row = {
 	.type.name = "start-client",
+	.type.traits = ACTION_IS_HARMLESS | ACTION_IS_ORDERLY | ACTION_STARTS_CLIENTS,
 	.type.order = 330,
 	.type.fields = start_client_fields,
 	.type.sentence = {"client[member: {member}] of {workload} started",
@@ -235,6 +239,7 @@ ACTION_REGISTER(start_client_row)
 
 static const struct action_row scale_group_row = {
 	.type.name = "scale-group",
+	.type.traits = ACTION_IS_ORDERLY,
 	.type.order = 340,
 	.type.fields = scale_fields,
 	.type.lasts = true,

@@ -165,6 +165,7 @@ int undo_command(struct undo_job *job, struct err *e)
 
 static const struct action_row command_row = {
 	.type.name = "command",
+	.type.traits = ACTION_RUNS_COMMAND,
 	.type.order = 380,
 	.type.fields = command_fields,
 	.type.lasts = true,

@@ -141,6 +141,7 @@ static int corrupt_possible(struct action_ctx *ctx, const struct action_plan *a,
 
 static const struct action_row corrupt_row = {
 	.type.name = "corrupt",
+	.type.traits = ACTION_DAMAGES_LOGS,
 	.type.order = 220,
 	.type.fields = corrupt_fields,
 	.type.sentence =

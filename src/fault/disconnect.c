@@ -153,6 +153,8 @@ int undo_disconnect(struct undo_job *job, struct err *e)
 
 static const struct action_row disconnect_row = {
 	.type.name = "disconnect",
+	.type.traits = ACTION_IS_SUDDEN | ACTION_DISCONNECTS,
+	.type.reverted_by = "connect",
 	.type.order = 170,
 	.type.fields = action_fault_fields,
 	.type.lasts = true,

@@ -182,6 +182,7 @@ static int elect_action(struct action_ctx *ctx, const struct action_plan *a,
 
 static const struct action_row elect_row = {
 	.type.name = "elect",
+	.type.traits = ACTION_IS_ORDERLY,
 	.type.order = 360,
 	.type.fields = elect_fields,
 	.type.sentence = {"{type} leader election requested[topic: for {topic}]"

@@ -351,6 +351,7 @@ static int heal_action(struct action_ctx *ctx, UNUSED const struct action_plan *
 
 static const struct action_row heal_row = {
 	.type.name = "heal",
+	.type.traits = ACTION_REVERTS_ALL,
 	.type.order = 280,
 	.type.fields = heal_fields,
 	.type.effect = ACTION_BRINGS_BACK,

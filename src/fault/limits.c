@@ -336,6 +336,7 @@ int undo_memory(struct undo_job *job, struct err *e)
 
 static const struct action_row cpu_row = {
 	.type.name = "cpu",
+	.type.traits = ACTION_SLOWS,
 	.type.order = 230,
 	.type.fields = cpu_fields,
 	.type.lasts = true,

@@ -256,6 +256,7 @@ int undo_replicas(struct undo_job *job, struct err *e)
 
 static const struct action_row move_row = {
 	.type.name = "move",
+	.type.traits = ACTION_IS_ORDERLY,
 	.type.order = 370,
 	.type.fields = move_fields,
 	.type.lasts = true,

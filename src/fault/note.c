@@ -17,6 +17,7 @@ static int note_instant(UNUSED struct action_ctx *ctx, const struct action_plan 
 
 static const struct action_row note_row = {
 	.type.name = "note",
+	.type.traits = ACTION_IS_HARMLESS,
 	.type.order = 400,
 	.type.fields = note_fields,
 	.type.sentence = {"note: {text}", "заметка: {text}"},

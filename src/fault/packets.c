@@ -59,6 +59,7 @@ static int partition_possible(struct action_ctx *ctx, const struct action_plan *
 
 static const struct action_row partition_row = {
 	.type.name = "partition",
+	.type.traits = ACTION_CUTS_LINKS,
 	.type.order = 100,
 	.type.fields = partition_fields,
 	.type.effect = ACTION_TAKES_DOWN,
@@ -94,6 +95,7 @@ static const struct field loss_fields[] = {
 
 static const struct action_row loss_row = {
 	.type.name = "loss",
+	.type.traits = ACTION_SLOWS,
 	.type.order = 110,
 	.type.fields = loss_fields,
 	.type.sentence = {"{percent} of the packets of {0} dropped" PATH_EN,
@@ -118,6 +120,7 @@ static const struct field lose_responses_fields[] = {
 
 static const struct action_row lose_responses_row = {
 	.type.name = "lose-responses",
+	.type.traits = ACTION_LOSES_RESPONSES,
 	.type.order = 115,
 	.type.fields = lose_responses_fields,
 	.type.sentence = {"responses of {0} to clients dropped",
@@ -170,6 +173,7 @@ static int rate_fits(UNUSED const struct plan *plan, const struct action_plan *a
 
 static const struct action_row rate_row = {
 	.type.name = "rate",
+	.type.traits = ACTION_SLOWS,
 	.type.order = 120,
 	.type.fields = rate_fields,
 	.type.sentence = {"network of {0} limited to {per_second}/s" PATH_EN,
@@ -251,6 +255,7 @@ static const struct bound netem_bounds[] = {
 
 static const struct action_row delay_row = {
 	.type.name = "delay",
+	.type.traits = ACTION_SLOWS,
 	.type.order = 130,
 	.type.fields = delay_fields,
 	.type.sentence =
@@ -263,6 +268,7 @@ ACTION_REGISTER(delay_row)
 
 static const struct action_row reorder_packets_row = {
 	.type.name = "reorder-packets",
+	.type.traits = ACTION_SLOWS,
 	.type.order = 140,
 	.type.fields = reorder_fields,
 	.type.sentence = {"{percent} of the packets of {0} reordered" PATH_EN,
@@ -285,6 +291,7 @@ ACTION_REGISTER(duplicate_packets_row)
 
 static const struct action_row corrupt_packets_row = {
 	.type.name = "corrupt-packets",
+	.type.traits = ACTION_SLOWS | ACTION_CORRUPTS_PACKETS,
 	.type.order = 160,
 	.type.fields = corrupt_packets_fields,
 	.type.sentence = {"{percent} of the packets of {0} corrupted" PATH_EN,

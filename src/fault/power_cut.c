@@ -147,6 +147,8 @@ static int power_cut_possible(struct action_ctx *ctx, const struct action_plan *
 
 static const struct action_row power_cut_row = {
 	.type.name = "power-cut",
+	.type.traits = ACTION_DAMAGES_LOGS,
+	.type.reverted_by = "start",
 	.type.stops = true,
 	.type.order = 30,
 	.type.fields = power_cut_fields,

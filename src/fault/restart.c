@@ -185,6 +185,7 @@ static int rolling_action(struct action_ctx *ctx, const struct action_plan *a,
 
 static const struct action_row restart_row = {
 	.type.name = "restart",
+	.type.traits = ACTION_IS_ORDERLY | ACTION_STOPS_GRACEFULLY | ACTION_STARTS,
 	.type.stops = true,
 	.type.order = 50,
 	.type.fields = restart_fields,
@@ -205,6 +206,7 @@ ACTION_REGISTER(restart_row)
 
 static const struct action_row rolling_restart_row = {
 	.type.name = "rolling-restart",
+	.type.traits = ACTION_IS_ORDERLY,
 	.type.order = 60,
 	.type.fields = rolling_fields,
 	.type.is_chain = true,

@@ -312,6 +312,7 @@ int slow_disk_restore(struct cluster *c, struct journal *j, const struct node *n
 
 static const struct action_row slow_disk_row = {
 	.type.name = "slow-disk",
+	.type.traits = ACTION_SLOWS,
 	.type.order = 217,
 	.type.fields = slow_disk_fields,
 	.type.lasts = true,

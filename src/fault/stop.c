@@ -48,6 +48,8 @@ int undo_start(struct undo_job *job, struct err *e)
 
 static const struct action_row stop_row = {
 	.type.name = "stop",
+	.type.traits = ACTION_IS_ORDERLY | ACTION_STOPS_GRACEFULLY,
+	.type.reverted_by = "start",
 	.type.stops = true,
 	.type.order = 10,
 	.type.fields = stop_fields,
@@ -68,6 +70,7 @@ ACTION_REGISTER(stop_row)
 
 static const struct action_row start_row = {
 	.type.name = "start",
+	.type.traits = ACTION_STARTS,
 	.type.order = 40,
 	.type.fields = action_node_fields,
 	.type.effect = ACTION_BRINGS_BACK,
@@ -112,6 +115,8 @@ static int kill_node(struct node_job *job, struct err *e)
 
 static const struct action_row kill_row = {
 	.type.name = "kill",
+	.type.traits = ACTION_IS_SUDDEN | ACTION_KILLS,
+	.type.reverted_by = "start",
 	.type.stops = true,
 	.type.order = 20,
 	.type.fields = kill_fields,
@@ -165,6 +170,8 @@ int undo_unpause(struct undo_job *job, struct err *e)
 
 static const struct action_row pause_row = {
 	.type.name = "pause",
+	.type.traits = ACTION_IS_SUDDEN,
+	.type.reverted_by = "unpause",
 	.type.order = 80,
 	.type.fields = action_fault_fields,
 	.type.lasts = true,

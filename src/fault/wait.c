@@ -27,6 +27,7 @@ static int wait_action(struct action_ctx *ctx, const struct action_plan *a,
 
 static const struct action_row wait_row = {
 	.type.name = "wait",
+	.type.traits = ACTION_IS_HARMLESS | ACTION_WAITS,
 	.type.order = 390,
 	.type.fields = wait_fields,
 	.type.sentence =

@@ -75,6 +75,7 @@ static int wipe_disk_possible(struct action_ctx *ctx, const struct action_plan *
 
 static const struct action_row wipe_disk_row = {
 	.type.name = "wipe-disk",
+	.type.traits = ACTION_DAMAGES_LOGS,
 	.type.stops = true,
 	.type.order = 200,
 	.type.fields = action_node_fields,

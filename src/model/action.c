@@ -51,6 +51,13 @@ enum action_effect action_effect(const char *name)
 	return type ? type->effect : ACTION_LEAVES_UP;
 }
 
+unsigned action_traits(const char *name)
+{
+	const struct action_type *type = action_type_find(name);
+
+	return type ? type->traits : 0;
+}
+
 /* ---- values of keys ---- */
 
 /* Plans, and so run directories, have the key `node` under the name "target". */

@@ -18,6 +18,35 @@ enum action_effect {
 	ACTION_BRINGS_BACK, /* ends what another action did */
 };
 
+/* What the analysis of a run must know about an action beside its effect. */
+enum action_trait {
+	/* It is never the fault behind an outage or a loss. */
+	ACTION_IS_HARMLESS = 1 << 0,
+	/* It only lets time pass. */
+	ACTION_WAITS = 1 << 1,
+	/* The cluster waits for no timeout after it. */
+	ACTION_IS_ORDERLY = 1 << 2,
+	/* The node goes at once, and tells nobody. */
+	ACTION_IS_SUDDEN = 1 << 3,
+	ACTION_STOPS_GRACEFULLY = 1 << 4,
+	ACTION_KILLS = 1 << 5,
+	ACTION_STARTS = 1 << 6,
+	ACTION_REVERTS_ALL = 1 << 7,
+	ACTION_SLOWS = 1 << 8,
+	ACTION_DAMAGES_LOGS = 1 << 9,
+	/* The node loses its networks, and with them its published ports. */
+	ACTION_DISCONNECTS = 1 << 10,
+	/* It drops the packets between some nodes, or between nodes and clients. */
+	ACTION_CUTS_LINKS = 1 << 11,
+	ACTION_LOSES_RESPONSES = 1 << 12,
+	ACTION_CORRUPTS_PACKETS = 1 << 13,
+	/* Of the clients of a workload. */
+	ACTION_STOPS_CLIENTS = 1 << 14,
+	ACTION_STARTS_CLIENTS = 1 << 15,
+	/* A command of the user, which can do anything. */
+	ACTION_RUNS_COMMAND = 1 << 16,
+};
+
 struct action_type {
 	const char *name;
 	/* Help and manual list the actions by this number. */
@@ -25,6 +54,10 @@ struct action_type {
 	/* Its keys. This is the only place of their defaults. */
 	const struct field *fields;
 	enum action_effect effect;
+	/* enum action_trait */
+	unsigned traits;
+	/* The action that ends it when it is applied to the same node; NULL: none. */
+	const char *reverted_by;
 	/* What was done, with the places of model/action_sentence.h. */
 	struct {
 		const char *en, *ru;
@@ -52,6 +85,8 @@ const struct action_type *action_type_find(const char *name);
 
 /* An unknown action leaves its nodes up. */
 enum action_effect action_effect(const char *name);
+/* An unknown action has no traits. Takes NULL. */
+unsigned action_traits(const char *name);
 
 /* ---- values of keys: as in the scenario, else the default ---- */
 

@@ -6,16 +6,6 @@
 
 /* ---- windows ---- */
 
-int64_t window_bar_ns(const struct window *w)
-{
-	return (w->from_latest_ns - w->from_ns + w->to_ns - w->to_earliest_ns) / 2;
-}
-
-int64_t window_length_ns(const struct window *w)
-{
-	return window_end_ns(w) - window_start_ns(w);
-}
-
 bool length_is_vague(int64_t ns, int64_t bar_ns)
 {
 	return bar_ns > ns / 2;
@@ -23,8 +13,7 @@ bool length_is_vague(int64_t ns, int64_t bar_ns)
 
 bool windows_share_reason(const struct window *a, const struct window *b)
 {
-	return a->why.reason == b->why.reason &&
-	       a->attribution.cause == b->attribution.cause;
+	return a->why.reason == b->why.reason && a->outage.action == b->outage.action;
 }
 
 const struct action_finding *window_earlier_cause(const struct findings *f,
@@ -34,43 +23,28 @@ const struct action_finding *window_earlier_cause(const struct findings *f,
 
 	for (size_t i = (size_t)first + 1; first >= 0 && i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
-		bool is_cause = (int)i == w->attribution.cause;
+		bool is_cause = (int)i == w->outage.action;
 		/* The evidence names what took a node away, also if the cause is the first action. */
 		bool may_be_named = action_effect(a->kind) == ACTION_TAKES_DOWN &&
 				    w->why.first != w->why.reason;
 
-		if ((is_cause || may_be_named) && a->requested_ns > w->from_latest_ns &&
-		    a->requested_ns < window_end_ns(w))
+		if ((is_cause || may_be_named) &&
+		    a->requested_ns > w->outage.from_latest_ns &&
+		    a->requested_ns < outage_end_ns(&w->outage))
 			return &f->actions[first];
 	}
 	return NULL;
-}
-
-static struct span span_clipped(struct span s, struct span within)
-{
-	return (struct span){s.from_ns > within.from_ns ? s.from_ns : within.from_ns,
-			     s.to_ns < within.to_ns ? s.to_ns : within.to_ns};
-}
-
-static int64_t span_length_ns(struct span s)
-{
-	return s.to_ns > s.from_ns ? s.to_ns - s.from_ns : 0;
-}
-
-static struct span window_span(const struct window *w)
-{
-	return (struct span){window_start_ns(w), window_end_ns(w)};
 }
 
 int64_t window_total_ns(const struct findings *f, const struct window *w,
 			struct span within)
 {
 	const struct workload_finding *load = &f->workloads[w->workload];
-	struct span s = span_clipped(window_span(w), within);
+	struct span s = span_within(outage_span(&w->outage), within);
 
-	return span_length_ns(s)
-		       ? spans_covered(load->all, load->n_all, s.from_ns, s.to_ns)
-		       : 0;
+	return span_ns(s) ? spans_covered(load->all, load->n_all,
+					  (struct span){s.from_ns, s.to_ns})
+			  : 0;
 }
 
 /* Brokers that fall silent together do so within the error bars of each other. */
@@ -80,8 +54,9 @@ bool window_is_silent_broker(const struct findings *f, const struct window *w)
 
 	if (operation_targets(w->operation) != TARGETS_NODES)
 		return false;
-	total_ns = window_total_ns(f, w, window_span(w));
-	return total_ns == 0 || window_length_ns(w) - total_ns > 2 * window_bar_ns(w);
+	total_ns = window_total_ns(f, w, outage_span(&w->outage));
+	return total_ns == 0 ||
+	       outage_length_ns(&w->outage) - total_ns > 2 * outage_bar_ns(&w->outage);
 }
 
 /* ---- periods ---- */
@@ -133,8 +108,9 @@ static bool outage_is_open(const struct workload_finding *w, int64_t at_ns, bool
 	for (size_t i = 0; i < w->n_windows; i++) {
 		const struct window *x = &w->windows[i];
 
-		if (window_start_ns(x) < at_ns && window_end_ns(x) >= at_ns)
-			++*(x->open ? &n_open : &n_closed);
+		if (outage_start_ns(&x->outage) < at_ns &&
+		    outage_end_ns(&x->outage) >= at_ns)
+			++*(x->outage.open ? &n_open : &n_closed);
 	}
 	return n_open > 0 && !(of_all && n_closed > 0);
 }
@@ -260,7 +236,7 @@ static int64_t periods_next_outage_ns(const struct period *all, size_t len,
 		    (from_ns < within.to_ns || all[i].to_ns > from_ns))
 			from_ns = all[i].from_ns;
 	return within.to_ns - from_ns <= reach_ns &&
-			       2 * (within.to_ns - from_ns) < span_length_ns(within)
+			       2 * (within.to_ns - from_ns) < span_ns(within)
 		       ? from_ns
 		       : within.to_ns;
 }
@@ -294,8 +270,8 @@ struct availability_sum availability_within(const struct findings *f, size_t wor
 	sum.ns[AVAILABILITY_SERVED] = within.to_ns - to_ns;
 	within.to_ns = to_ns;
 	for (size_t i = 0; i < len; i++)
-		sum.ns[all[i].state] += span_length_ns(span_clipped(
-			(struct span){all[i].from_ns, all[i].to_ns}, within));
+		sum.ns[all[i].state] += span_ns(
+			span_within((struct span){all[i].from_ns, all[i].to_ns}, within));
 	free(all);
 	sum.state = availability_of_times(sum.ns);
 	return sum;
@@ -325,14 +301,15 @@ static struct longest window_within(struct window *w, struct span within)
 static void setbacks_add_total(struct setbacks *out, const struct workload_finding *w,
 			       struct span total, struct span within)
 {
-	int64_t ns = span_length_ns(span_clipped(total, within));
+	int64_t ns = span_ns(span_within(total, within));
 	struct window *shortest = NULL;
 
 	for (size_t i = 0; ns > out->outage.ns && i < w->n_windows; i++) {
 		struct window *x = &w->windows[i];
 
-		if (span_length_ns(span_clipped(window_span(x), total)) > 0 &&
-		    (!shortest || window_length_ns(x) < window_length_ns(shortest)))
+		if (span_ns(span_within(outage_span(&x->outage), total)) > 0 &&
+		    (!shortest ||
+		     outage_length_ns(&x->outage) < outage_length_ns(&shortest->outage)))
 			shortest = x;
 	}
 	if (!shortest)
@@ -350,7 +327,7 @@ static void setbacks_add_window(struct setbacks *out, const struct findings *f,
 	if (operation_targets(w->operation) != TARGETS_NODES) {
 		if (part.ns > out->outage.ns) {
 			out->outage = part;
-			out->extent = window_span(w);
+			out->extent = outage_span(&w->outage);
 		}
 	} else if (part.ns > out->silence.ns && window_is_silent_broker(f, w) &&
 		   part.ns > window_total_ns(f, w, within)) {
@@ -378,9 +355,8 @@ void setbacks_add(struct setbacks *out, const struct findings *f, size_t workloa
 
 		/* Its edges are those of buckets, and a pause between two records is none. */
 		if (periods[i].state == AVAILABILITY_NOTHING_TO_READ &&
-		    span_length_ns(span_clipped(s, within)) >
-			    f->bucket_ns + NS_PER_S / 2 &&
-		    span_length_ns(s) > span_length_ns(out->nothing_to_read))
+		    span_ns(span_within(s, within)) > f->bucket_ns + NS_PER_S / 2 &&
+		    span_ns(s) > span_ns(out->nothing_to_read))
 			out->nothing_to_read = s;
 	}
 	free(periods);

@@ -89,11 +89,6 @@ void setbacks_add(struct setbacks *out, const struct findings *f, size_t workloa
 		  struct span within);
 struct setbacks setbacks_of_run(const struct findings *f, size_t workload);
 
-/* Between the middles of the bars of its start and its end. */
-int64_t window_length_ns(const struct window *w);
-/* Half the difference between the longest and the shortest length that fit. */
-int64_t window_bar_ns(const struct window *w);
-
 /* The error bar is so large that only the maximum is shown. */
 bool length_is_vague(int64_t ns, int64_t bar_ns);
 

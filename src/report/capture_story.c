@@ -114,13 +114,14 @@ static struct message client_headline(const struct findings *f,
 static struct message client_pause_text(const struct findings *f,
 					const struct client_pause *p)
 {
-	struct message text = MESSAGE(CAPTURED_PAUSE,
-				      message_duration(p->to_ns - p->from_ns),
-				      captured_time(f, p->from_ns));
+	struct message text = MESSAGE(
+		CAPTURED_PAUSE, message_duration(p->outage.to_ns - p->outage.from_ns),
+		captured_time(f, p->outage.from_ns));
 
 	text = captured_with_fault(
-		f, p->is_open ? MESSAGE(CAPTURED_PAUSE_OPEN, text) : text, p->action);
-	return p->was_waiting ? text : MESSAGE(CAPTURED_PAUSE_IDLE, text);
+		f, p->outage.open ? MESSAGE(CAPTURED_PAUSE_OPEN, text) : text,
+		p->outage.action);
+	return !p->outage.may_be_idle ? text : MESSAGE(CAPTURED_PAUSE_IDLE, text);
 }
 
 /* Of its writes, or of its fetches. What was seen in part may only seem to pause. */
@@ -136,8 +137,8 @@ static void story_add_service(struct sentences *all, const struct findings *f,
 		const struct client_pause *p = &c->pauses[i];
 
 		if (p->is_of_fetches == is_of_fetches &&
-		    (!longest ||
-		     p->to_ns - p->from_ns > longest->to_ns - longest->from_ns))
+		    (!longest || p->outage.to_ns - p->outage.from_ns >
+					 longest->outage.to_ns - longest->outage.from_ns))
 			longest = p;
 	}
 	for (size_t i = 0; i < c->n_returns && (!last || last->back_ns != NEVER); i++)

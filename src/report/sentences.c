@@ -107,12 +107,13 @@ struct message sentence_action_effect(const struct findings *f,
 struct message sentence_cause(const struct findings *f, const struct window *w)
 {
 	const struct attribution *s = &w->attribution;
-	struct message m = s->cause < 0 ? MESSAGE_PLAIN(PAGE_UNEXPLAINED)
-					: sentence_action(f, &f->actions[s->cause]);
+	struct message m = w->outage.action < 0
+				   ? MESSAGE_PLAIN(PAGE_UNEXPLAINED)
+				   : sentence_action(f, &f->actions[w->outage.action]);
 
-	if (s->cause >= 0 && s->fault_ns != NEVER)
+	if (w->outage.action >= 0 && s->fault_ns != NEVER)
 		m = MESSAGE(WHY_ACTION, m, message_at(s->fault_ns - f->begin_ns));
-	if (s->cause >= 0 && s->cause != w->why.first_action &&
+	if (w->outage.action >= 0 && w->outage.action != w->why.first_action &&
 	    window_earlier_cause(f, w))
 		m = MESSAGE(STORY_BEGAN_WITH,
 			    sentence_action_at(f, window_earlier_cause(f, w)), m);
@@ -342,9 +343,9 @@ struct message sentence_lost_record(const struct findings *f, const struct lost_
 
 char *format_window_length(char *buf, size_t cap, const struct window *w)
 {
-	int64_t bar = window_bar_ns(w);
+	int64_t bar = outage_bar_ns(&w->outage);
 
-	(void)snprintf(buf, cap, "%s%s%s", DURATION_TEXT(window_length_ns(w)),
+	(void)snprintf(buf, cap, "%s%s%s", DURATION_TEXT(outage_length_ns(&w->outage)),
 		       bar > 0 ? " ± " : "", bar > 0 ? DURATION_TEXT(bar) : "");
 	return buf;
 }
@@ -398,7 +399,9 @@ static void verdict_keep_longest(struct chosen *c, const struct window *w)
 	size_t at = c->n_kept < WINDOWS_LISTED ? c->n_kept++ : WINDOWS_LISTED;
 
 	c->n_found++;
-	for (; at > 0 && window_length_ns(c->window[at - 1]) < window_length_ns(w); at--)
+	for (; at > 0 && outage_length_ns(&c->window[at - 1]->outage) <
+				 outage_length_ns(&w->outage);
+	     at--)
 		if (at < WINDOWS_LISTED)
 			c->window[at] = c->window[at - 1];
 	if (at < WINDOWS_LISTED)
@@ -413,8 +416,8 @@ static void verdict_print_window(const struct verdict_evidence *p, const struct 
 	strbuf_addf(p->out, "window: %s, %s, from %s to %s: %s, %s",
 		    p->plan->workloads[w->workload].name, part,
 		    w->unstarted ? "before the measurement"
-				 : ELAPSED_TEXT(w->from_ns, begin_ns),
-		    w->open ? "the end" : ELAPSED_TEXT(w->to_ns, begin_ns),
+				 : ELAPSED_TEXT(w->outage.from_ns, begin_ns),
+		    w->outage.open ? "the end" : ELAPSED_TEXT(w->outage.to_ns, begin_ns),
 		    WINDOW_LENGTH_TEXT(w), reason_name(w->why.reason));
 	free(part);
 	if (w->why.n_evidence)
@@ -435,7 +438,7 @@ static void verdict_print_windows(const struct verdict_evidence *p)
 
 		for (const struct window *x = w->windows; n > 0; x++, n--)
 			if ((target == ANY_PARTITION || x->partition == target) &&
-			    x->from_ns < p->to_ns && x->to_ns > p->from_ns)
+			    x->outage.from_ns < p->to_ns && x->outage.to_ns > p->from_ns)
 				verdict_keep_longest(&c, x);
 	}
 	for (size_t i = 0; i < c.n_kept; i++)

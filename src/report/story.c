@@ -66,7 +66,7 @@ static int story_longest_first(const void *a, const void *b)
 {
 	const struct window *x = ((const struct story_outage *)a)->w,
 			    *y = ((const struct story_outage *)b)->w;
-	int64_t m = window_length_ns(x), n = window_length_ns(y);
+	int64_t m = outage_length_ns(&x->outage), n = outage_length_ns(&y->outage);
 	int by_kind = ((const struct story_outage *)a)->is_silence -
 		      ((const struct story_outage *)b)->is_silence;
 
@@ -74,8 +74,8 @@ static int story_longest_first(const void *a, const void *b)
 		return by_kind;
 	if (m != n)
 		return m < n ? 1 : -1;
-	if (x->from_ns != y->from_ns)
-		return x->from_ns > y->from_ns ? 1 : -1;
+	if (x->outage.from_ns != y->outage.from_ns)
+		return x->outage.from_ns > y->outage.from_ns ? 1 : -1;
 	if (x->workload != y->workload)
 		return x->workload > y->workload ? 1 : -1;
 	return (x->partition > y->partition) - (x->partition < y->partition);
@@ -100,7 +100,7 @@ static struct story_outage *story_outages(const struct findings *f, size_t *len)
 /* Is one figure true of both? */
 static bool story_lengths_agree(const struct window *a, const struct window *b)
 {
-	int64_t m = window_length_ns(a), n = window_length_ns(b);
+	int64_t m = outage_length_ns(&a->outage), n = outage_length_ns(&b->outage);
 
 	return (double)llabs(m - n) <= SAME_LENGTH * (double)(m > n ? m : n);
 }
@@ -108,7 +108,7 @@ static bool story_lengths_agree(const struct window *a, const struct window *b)
 static bool story_outages_are_alike(const struct findings *f, const struct window *a,
 				    const struct window *b)
 {
-	int64_t apart = window_start_ns(a) - window_start_ns(b);
+	int64_t apart = outage_start_ns(&a->outage) - outage_start_ns(&b->outage);
 	bool is_silent = window_is_silent_broker(f, a);
 
 	return windows_share_reason(a, b) && apart <= SAME_TIME_NS &&
@@ -167,20 +167,22 @@ static struct story_affected story_collect_alike(const struct findings *f,
 /* The length is uncertain, for example because a consumer had nothing to read for long. Then only the maximum is shown. */
 static bool story_outage_is_vague(const struct window *w)
 {
-	return length_is_vague(window_length_ns(w), window_bar_ns(w));
+	return length_is_vague(outage_length_ns(&w->outage), outage_bar_ns(&w->outage));
 }
 
 /* The start of an outage has an error bar; the action that caused it comes first. */
 static int64_t story_outage_begin_ns(const struct findings *f, const struct window *w)
 {
 	bool vague = story_outage_is_vague(w);
-	int64_t start = vague ? w->from_ns : window_start_ns(w), asked = start;
-	int64_t latest = vague ? start + SAME_TIME_NS : w->from_latest_ns + NS_PER_S / 5;
+	int64_t start = vague ? w->outage.from_ns : outage_start_ns(&w->outage),
+		asked = start;
+	int64_t latest = vague ? start + SAME_TIME_NS
+			       : w->outage.from_latest_ns + NS_PER_S / 5;
 
 	if (window_earlier_cause(f, w))
 		asked = window_earlier_cause(f, w)->requested_ns;
-	else if (w->attribution.cause >= 0)
-		asked = f->actions[w->attribution.cause].requested_ns;
+	else if (w->outage.action >= 0)
+		asked = f->actions[w->outage.action].requested_ns;
 	return asked > start && asked < latest ? asked : start;
 }
 
@@ -188,11 +190,13 @@ static int64_t story_outage_begin_ns(const struct findings *f, const struct wind
 static struct message story_outage_length(const struct findings *f,
 					  const struct window *w)
 {
-	int64_t past_ns = window_end_ns(w) - f->end_ns;
+	int64_t past_ns = outage_end_ns(&w->outage) - f->end_ns;
 
 	if (story_outage_is_vague(w))
-		return MESSAGE(STORY_AT_MOST, message_duration(w->to_ns - w->from_ns));
-	return message_duration(window_length_ns(w) - (past_ns > 0 ? past_ns : 0));
+		return MESSAGE(STORY_AT_MOST,
+			       message_duration(w->outage.to_ns - w->outage.from_ns));
+	return message_duration(outage_length_ns(&w->outage) -
+				(past_ns > 0 ? past_ns : 0));
 }
 
 /* How long there was no controller has lines of its own. */
@@ -223,7 +227,7 @@ static struct message story_outage_first_cause(const struct findings *f,
 static struct message story_outage_why(const struct findings *f, const struct window *w)
 {
 	struct message why = sentence_reason(w->why.reason);
-	int64_t least = window_length_ns(w) / 5;
+	int64_t least = outage_length_ns(&w->outage) / 5;
 
 	least = least < NS_PER_S ? NS_PER_S : least;
 	if (w->why.n_evidence)
@@ -239,7 +243,7 @@ static struct message story_outage_why(const struct findings *f, const struct wi
 
 static bool story_lasts_to_the_end(const struct findings *f, const struct window *w)
 {
-	return w->open || window_end_ns(w) > f->end_ns;
+	return w->outage.open || outage_end_ns(&w->outage) > f->end_ns;
 }
 
 /* " (2 of 6 partitions)"; "" if all were unavailable, or it is not about partitions. */
@@ -302,8 +306,8 @@ static bool story_silence_has_outage(const struct findings *f,
 	const struct workload_finding *w = &f->workloads[silence->workload];
 
 	for (const struct window *x = w->windows; x < w->windows + w->n_windows; x++)
-		if (window_start_ns(x) < window_end_ns(silence) &&
-		    window_end_ns(x) > window_start_ns(silence) &&
+		if (outage_start_ns(&x->outage) < outage_end_ns(&silence->outage) &&
+		    outage_end_ns(&x->outage) > outage_start_ns(&silence->outage) &&
 		    !window_is_silent_broker(f, x))
 			return true;
 	return false;
@@ -367,7 +371,7 @@ static bool story_outage_is_redundant(const struct findings *f,
 	int64_t total_ns = window_total_ns(f, x->w,
 					   (struct span){f->begin_ns, f->end_ns});
 
-	return x->is_silence && 10 * total_ns >= 9 * window_length_ns(x->w) &&
+	return x->is_silence && 10 * total_ns >= 9 * outage_length_ns(&x->w->outage) &&
 	       story_silence_has_outage(f, x->w);
 }
 
@@ -375,14 +379,15 @@ static void story_add_outages(struct story *s, const struct findings *f)
 {
 	size_t len, n_shown = 0;
 	struct story_outage *all = story_outages(f, &len);
-	int64_t least =
-		len ? (int64_t)(WORTH_SHOWING * (double)window_length_ns(all[0].w)) : 0;
+	int64_t least = len ? (int64_t)(WORTH_SHOWING *
+					(double)outage_length_ns(&all[0].w->outage))
+			    : 0;
 
 	least = least < WORTH_SHOWING_NS ? WORTH_SHOWING_NS : least;
 	for (size_t i = 0; i < len; i++) {
 		struct story_affected who;
 
-		if (all[i].is_shown || window_length_ns(all[i].w) < least ||
+		if (all[i].is_shown || outage_length_ns(&all[i].w->outage) < least ||
 		    story_outage_is_redundant(f, &all[i]))
 			continue;
 		/* A loss takes the room of an outage on the screen. */
@@ -409,7 +414,7 @@ static struct message story_controller(const struct findings *f, size_t index,
 	    c->to_ns - c->from_ns < BRIEF_CONTROLLER_NS &&
 	    c[1].to_ns - c[1].from_ns >= WITHOUT_SHOWN_NS &&
 	    without_ns < WITHOUT_SHOWN_NS &&
-	    !spans_covered(f->gaps, f->n_gaps, c[1].from_ns, c[1].to_ns))
+	    !spans_covered(f->gaps, f->n_gaps, (struct span){c[1].from_ns, c[1].to_ns}))
 		return MESSAGE(STORY_CONTROLLER_BRIEFLY, node,
 			       message_duration(c->to_ns - c->from_ns));
 	return without_ns ? MESSAGE(STORY_CONTROLLER_AFTER, node,
@@ -428,8 +433,8 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 
 		if (c->node < 0) {
 			/* Without monitoring, there may have been one. */
-			without_ns = spans_covered(f->gaps, f->n_gaps, c->from_ns,
-						   c->to_ns)
+			without_ns = spans_covered(f->gaps, f->n_gaps,
+						   (struct span){c->from_ns, c->to_ns})
 					     ? 0
 					     : c->to_ns - c->from_ns;
 			continue;
@@ -589,7 +594,7 @@ static bool has_killed_all(const struct findings *f)
 
 		for (size_t k = 0; k < a->nodes.len; k++)
 			nodes += !is_aux_service(a->nodes.id[k]);
-		if (strcmp(a->kind, "kill") == 0 && !a->failed && nodes >= t->len &&
+		if (a->traits & ACTION_KILLS && !a->failed && nodes >= t->len &&
 		    t->len > 1)
 			return true;
 	}
@@ -629,7 +634,7 @@ static void remark_workloads(const struct findings *f, struct message **out, siz
 		const struct window *open = NULL;
 
 		for (size_t k = 0; k < w->n_windows && !open; k++)
-			open = w->windows[k].open ? &w->windows[k] : NULL;
+			open = w->windows[k].outage.open ? &w->windows[k] : NULL;
 		if (w->run.redelivered >= REDELIVERED_SHOWN)
 			*GROW(*out, *len) = remark_redelivered(
 				f->run->header.plan.workloads[i].name, &w->run);

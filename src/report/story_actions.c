@@ -265,7 +265,7 @@ static bool story_tells_action(const struct findings *f, size_t index)
 	const struct action_finding *a = &f->actions[index], *outer = a;
 
 	if (a->requested_ns == NEVER || a->requested_ns >= f->end_ns ||
-	    strcmp(a->kind, "wait") == 0)
+	    a->traits & ACTION_WAITS)
 		return false;
 	if (!a->is_inner)
 		return a->failed || !story_has_list(a);

@@ -212,9 +212,9 @@ static void row_add_moving(struct timeline_row *r, const struct findings *f,
 				      : w->records    ? moves
 						      : idle;
 
-	for (size_t i = 0; i <= w->n_unseen && span_ns(s); i++) {
-		struct span gap = i < w->n_unseen ? w->unseen[i]
-						  : (struct span){s.to_ns, s.to_ns};
+	for (size_t i = 0; i <= w->unseen.len && span_ns(s); i++) {
+		struct span gap = i < w->unseen.len ? w->unseen.at[i]
+						    : (struct span){s.to_ns, s.to_ns};
 
 		if (gap.to_ns <= s.from_ns)
 			continue;
@@ -245,14 +245,14 @@ static void row_of_yours(struct timeline_row *r, const struct findings *f, size_
 	r->what = w->is_group ? MESSAGE_PLAIN(LANE_GROUP) : MESSAGE_PLAIN(LANE_TOPIC);
 	r->name = watched_shown_name(w->name);
 	for (size_t i = 0; i < w->n_stalls; i++) {
-		const struct watch_stall *s = &w->stalls[i];
-		struct message length = message_duration(span_ns(s->sure));
+		const struct outage *s = &w->stalls[i];
+		struct message length = message_duration(span_ns(outage_sure(s)));
 
-		row_add_moving(r, f, w, (struct span){from_ns, s->sure.from_ns});
-		row_add_progress(r, f, w, s->sure,
+		row_add_moving(r, f, w, (struct span){from_ns, s->from_latest_ns});
+		row_add_progress(r, f, w, outage_sure(s),
 				 (struct legend_key){LOOK_DOWN, MSG_LANE_WATCH_STALLED},
-				 s->is_open ? MESSAGE(STATE_TO_THE_END, length) : length);
-		from_ns = s->sure.to_ns;
+				 s->open ? MESSAGE(STATE_TO_THE_END, length) : length);
+		from_ns = s->to_earliest_ns;
 	}
 	row_add_moving(r, f, w, (struct span){from_ns, f->end_ns});
 }

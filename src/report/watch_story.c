@@ -37,15 +37,15 @@ static int64_t watch_longest_wait_ns(const struct watch_finding *w)
 	int64_t most_ns = WAIT_KEPT_NS;
 
 	for (size_t i = 0; i < w->n_waits; i++)
-		if (span_ns(w->waits[i].possible) > most_ns)
-			most_ns = span_ns(w->waits[i].possible);
+		if (span_ns(outage_possible(&w->waits[i])) > most_ns)
+			most_ns = span_ns(outage_possible(&w->waits[i]));
 	return most_ns;
 }
 
 static struct message watch_progress(const struct findings *f,
 				     const struct watch_finding *w)
 {
-	const struct watch_stall *told = w->unended ? w->unended : w->longest;
+	const struct outage *told = w->unended ? w->unended : w->longest;
 
 	if (!w->is_measured)
 		return MESSAGE(WATCH_NO_COMMITS, watch_subject(w->name, w->is_group));
@@ -54,7 +54,8 @@ static struct message watch_progress(const struct findings *f,
 	if (!w->records && !w->n_waits)
 		return MESSAGE(WATCH_NOTHING_TO_READ, watch_subject(w->name, true));
 	if (told)
-		return watch_ending_message(w, watch_stall_message(f, w, told->sure));
+		return watch_ending_message(w,
+					    watch_stall_message(f, w, outage_sure(told)));
 	return watch_steady_message(w, watch_longest_wait_ns(w));
 }
 
@@ -71,8 +72,8 @@ struct message sentence_watch(const struct findings *f, const struct watch_findi
 		message_append(
 			&m, "; ",
 			MESSAGE(WATCH_STOPPED_EARLY, message_text(w->stopped_program)));
-	for (size_t i = 0; i < w->n_unseen; i++)
-		unseen_ns += span_ns(w->unseen[i]);
+	for (size_t i = 0; i < w->unseen.len; i++)
+		unseen_ns += span_ns(w->unseen.at[i]);
 	return unseen_ns ? MESSAGE(WATCH_UNSEEN, m, message_duration(unseen_ns)) : m;
 }
 
@@ -87,10 +88,10 @@ static void story_add_watch_details(struct sentences *all, const struct findings
 	struct message members = MESSAGE_NONE;
 
 	for (size_t i = 0; i < w->n_stalls && i < STALLS_LISTED; i++) {
-		const struct watch_stall *s = &w->stalls[i];
+		const struct outage *s = &w->stalls[i];
 		struct message m = MESSAGE(WATCH_STALL_FROM,
-					   message_duration(span_ns(s->sure)),
-					   message_at(s->sure.from_ns - f->begin_ns));
+					   message_duration(span_ns(outage_sure(s))),
+					   message_at(s->from_latest_ns - f->begin_ns));
 
 		if (s->action >= 0)
 			m = MESSAGE(WATCH_NEAREST_ACTION, m,

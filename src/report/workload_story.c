@@ -68,7 +68,7 @@ struct message sentence_availability(const struct findings *f, size_t workload, 
 		struct message why = sentence_reason(s.outage.window->why.reason);
 
 		message_append(&m, "; ",
-			       s.outage.window->open
+			       s.outage.window->outage.open
 				       ? MESSAGE(STORY_LONGEST_OPEN, length, why)
 				       : MESSAGE(STORY_LONGEST, length, why));
 	} else if (phase < 0 && d->due && !s.silence.window) {
@@ -102,15 +102,15 @@ void outage_sum_add(struct outage_sum *sum, const struct window *w)
 {
 	if (sum->n++ == 0)
 		sum->first = sum->last = sum->longest = w;
-	if (w->from_ns < sum->first->from_ns)
+	if (w->outage.from_ns < sum->first->outage.from_ns)
 		sum->first = w;
-	if (w->to_ns > sum->last->to_ns)
+	if (w->outage.to_ns > sum->last->outage.to_ns)
 		sum->last = w;
-	if (window_length_ns(w) > window_length_ns(sum->longest))
+	if (outage_length_ns(&w->outage) > outage_length_ns(&sum->longest->outage))
 		sum->longest = w;
 	sum->records += w->records;
 	sum->unserved += w->unserved;
-	sum->is_open |= w->open;
+	sum->is_open |= w->outage.open;
 	if (!ids_has(&sum->targets, w->partition))
 		ids_add(&sum->targets, w->partition);
 }

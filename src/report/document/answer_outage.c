@@ -65,7 +65,7 @@ struct course {
 static const char *reason_below_min_isr(struct writer *w, const struct window *x)
 {
 	size_t topic = w->f->workloads[x->workload].topic;
-	int64_t at_ns = x->from_latest_ns / 2 + x->to_earliest_ns / 2;
+	int64_t at_ns = x->outage.from_latest_ns / 2 + x->outage.to_earliest_ns / 2;
 	const struct partition_step *s =
 		x->operation != OPERATION_PRODUCE
 			? NULL
@@ -120,7 +120,7 @@ static enum reason reason_beside(const struct window *x, enum reason first)
  * next one if that took a quarter. */
 static const char *outage_in_plain_words(struct writer *w, const struct window *x)
 {
-	int64_t length_ns = window_length_ns(x);
+	int64_t length_ns = outage_length_ns(&x->outage);
 	enum reason first = 10 * x->why.first_ns >= length_ns ? x->why.first
 							      : x->why.reason;
 	enum reason then = first == x->why.reason ? reason_beside(x, first)
@@ -156,10 +156,12 @@ static void course_take_longest(struct course *c, const struct findings *f, stru
 			   i < load->n_windows;
 	     i++) {
 		const struct window *x = &load->windows[i];
-		struct span whole = {window_start_ns(x), window_end_ns(x)};
+		struct span whole = {outage_start_ns(&x->outage),
+				     outage_end_ns(&x->outage)};
 
-		if (window_length_ns(x) > window_length_ns(c->window) &&
-		    2 * spans_covered(&whole, 1, s.from_ns, s.to_ns) >= within_ns) {
+		if (outage_length_ns(&x->outage) > outage_length_ns(&c->window->outage) &&
+		    2 * spans_covered(&whole, 1, (struct span){s.from_ns, s.to_ns}) >=
+			    within_ns) {
 			c->window = x;
 			c->extent = whole;
 		}
@@ -184,15 +186,16 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 	c->window = worst->outage.window;
 	c->extent = worst->extent;
 	course_take_longest(c, w->f, s, worst->outage.ns);
-	c->bar_ns = window_bar_ns(c->window);
+	c->bar_ns = outage_bar_ns(&c->window->outage);
 	c->why = outage_in_plain_words(w, c->window);
 	c->is_uneven = 10 * window_total_ns(w->f, c->window, c->extent) <
 		       9 * (c->extent.to_ns - c->extent.from_ns);
 	c->is_partial = c->is_uneven &&
 			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
 	c->length_ns = c->extent.to_ns - c->extent.from_ns;
-	starved_ns = c->is_partial || c->window->open ? NEVER
-						      : course_starved_since_ns(w->f, c);
+	starved_ns = c->is_partial || c->window->outage.open
+			     ? NEVER
+			     : course_starved_since_ns(w->f, c);
 	if (starved_ns != NEVER) {
 		c->what = MSG_R_NOTHING_TO_READ;
 		c->extent.from_ns = starved_ns;
@@ -203,7 +206,7 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 		return;
 	}
 	if (c->extent.from_ns + late_ns < s.from_ns && c->extent.to_ns <= s.to_ns &&
-	    !c->window->open)
+	    !c->window->outage.open)
 		c->what = MSG_R_RESUMED;
 	else
 		c->what = outage_effect(c->window, c->is_partial);
@@ -240,8 +243,8 @@ static struct course course_of(struct writer *w, const struct answer_query *q, s
 
 static bool course_is_open(const struct course *c)
 {
-	return c->window && c->window->open &&
-	       c->extent.to_ns == window_end_ns(c->window);
+	return c->window && c->window->outage.open &&
+	       c->extent.to_ns == outage_end_ns(&c->window->outage);
 }
 
 /* Is its sentence of the form "could not ... for ..."? */

@@ -8,7 +8,8 @@ enum { CONTROLLERS_SHOWN = 12 };
 
 const struct controller_span *controller_at_end(const struct findings *f, struct span s)
 {
-	if (!f->observed || spans_covered(f->gaps, f->n_gaps, s.to_ns - 1, s.to_ns))
+	if (!f->observed ||
+	    spans_covered(f->gaps, f->n_gaps, (struct span){s.to_ns - 1, s.to_ns}))
 		return NULL;
 	return controller_span_at(f, s.to_ns - 1);
 }
@@ -99,7 +100,8 @@ void answer_controller(struct writer *w, const struct answer_query *q)
 		return;
 	}
 	if (!first || !last ||
-	    spans_covered(w->f->gaps, w->f->n_gaps, q->s.from_ns, q->s.to_ns)) {
+	    spans_covered(w->f->gaps, w->f->n_gaps,
+			  (struct span){q->s.from_ns, q->s.to_ns})) {
 		w_say_all(w, sentences_of(sentence_controllers(w->f, q->s)));
 		return;
 	}

@@ -37,8 +37,8 @@ static void details_outage_extent(struct writer *w, const struct setbacks *s)
 {
 	const char *from = w_when(w, s->extent.from_ns), *to = w_when(w, s->extent.to_ns);
 	int64_t whole_ns = s->extent.to_ns - s->extent.from_ns;
-	bool is_open = s->outage.window->open &&
-		       s->extent.to_ns == window_end_ns(s->outage.window);
+	bool is_open = s->outage.window->outage.open &&
+		       s->extent.to_ns == outage_end_ns(&s->outage.window->outage);
 
 	if (s->outage.ns >= whole_ns)
 		w_append(w, is_open ? MSG_A_OUT_OPEN : MSG_A_OUT_FROM, VALUES(from, to));

@@ -214,8 +214,8 @@ const char *phase_actions_text(struct writer *w, size_t phase)
 		const struct action_finding *a = &w->f->actions[i];
 		const char *text;
 
-		if (a->phase != (int)phase || a->is_inner ||
-		    strcmp(a->kind, "wait") == 0 || n++ >= NAMES_SHOWN)
+		if (a->phase != (int)phase || a->is_inner || a->traits & ACTION_WAITS ||
+		    n++ >= NAMES_SHOWN)
 			continue;
 		text = w_take(w, sentence_action_done(w->f, a));
 		names_add(w, &all,

@@ -61,10 +61,10 @@ static void write_tables(struct writer *w, const struct description *d)
 /* The start of an outage is the middle of its error bar, which can be before the action that caused it. */
 static int64_t begin_ns(const struct writer *w, const struct window *x)
 {
-	int64_t start = x->unstarted ? x->from_ns : window_start_ns(x);
-	int64_t asked = x->attribution.cause < 0
+	int64_t start = x->unstarted ? x->outage.from_ns : outage_start_ns(&x->outage);
+	int64_t asked = x->outage.action < 0
 				? start
-				: w->f->actions[x->attribution.cause].requested_ns;
+				: w->f->actions[x->outage.action].requested_ns;
 
 	return asked > start ? asked : start;
 }
@@ -117,8 +117,8 @@ static void reason_write_group(struct writer *w, size_t workload,
 {
 	const struct window *x = g->longest;
 	enum reason r = x->why.reason;
-	const char *length = w_take(
-		w, sentence_length(window_length_ns(x), window_bar_ns(x)));
+	const char *length = w_take(w, sentence_length(outage_length_ns(&x->outage),
+						       outage_bar_ns(&x->outage)));
 
 	w_item(w, MSG_WHY_GROUP_OF,
 	       VALUES(w_workload_name(w, workload),
@@ -129,9 +129,8 @@ static void reason_write_group(struct writer *w, size_t workload,
 			     VALUES(w_number(w, g->n), length)),
 		      w_take(w, sentence_reason(r)),
 		      w_name(w, reason_meaning_in(r, w->lang))));
-	w_detail(w, x->attribution.cause < 0
-			    ? MESSAGE_PLAIN(WHY_UNEXPLAINED)
-			    : MESSAGE(WHY_CAUSE, sentence_cause(w->f, x)));
+	w_detail(w, x->outage.action < 0 ? MESSAGE_PLAIN(WHY_UNEXPLAINED)
+					 : MESSAGE(WHY_CAUSE, sentence_cause(w->f, x)));
 	write_outage_evidence(w, x);
 	w_detail(w, MESSAGE(WHY_PARTS, sentence_targets(w->f, g, PARTS_SHOWN),
 			    MESSAGE(WHY_UNSERVED, message_number(g->records),

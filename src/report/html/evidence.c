@@ -28,12 +28,12 @@ static void evidence_write_bounds(const struct page *p, const struct window *w)
 	if (w->unstarted)
 		html_write(p, "%s", W(p, BEFORE_BEGIN));
 	else
-		evidence_write_instant(p, w->from_ns, w->from_latest_ns);
+		evidence_write_instant(p, w->outage.from_ns, w->outage.from_latest_ns);
 	html_write(p, "</dd>\n<dt>%s</dt><dd>", W(p, FIRST_GOOD));
-	if (w->open)
+	if (w->outage.open)
 		html_write(p, "%s", W(p, OPEN_END));
 	else
-		evidence_write_instant(p, w->to_earliest_ns, w->to_ns);
+		evidence_write_instant(p, w->outage.to_earliest_ns, w->outage.to_ns);
 	if (w->widened)
 		html_write(p, " (%s)", W(p, WIDENED));
 	html_write(p, "</dd>\n");
@@ -87,7 +87,7 @@ static void evidence_write_cause(const struct page *p, const struct window *w)
 /* The reasons' shares of the window, as bars and in figures. */
 static void evidence_write_reasons(const struct page *p, const struct window *w)
 {
-	int64_t all = window_length_ns(w);
+	int64_t all = outage_length_ns(&w->outage);
 
 	html_write(p, "<dt>%s</dt><dd>", W(p, SHARES));
 	for (unsigned r = 0; r < REASON_COUNT; r++)
@@ -117,13 +117,13 @@ static void evidence_write_observed(const struct page *p, const struct window *w
 
 static bool window_overlaps(int64_t from_ns, int64_t to_ns, const struct window *w)
 {
-	return from_ns < w->to_ns && to_ns > w->from_ns;
+	return from_ns < w->outage.to_ns && to_ns > w->outage.from_ns;
 }
 
 static void evidence_write_controllers(const struct page *p, const struct window *w)
 {
-	struct message m = sentence_controllers(p->f,
-						(struct span){w->from_ns, w->to_ns});
+	struct message m = sentence_controllers(
+		p->f, (struct span){w->outage.from_ns, w->outage.to_ns});
 
 	html_write(p, "%s",
 		   m.en ? page_message(p, &m) : page_phrase(p, MSG_STATE_NOT_OBSERVED));
@@ -250,9 +250,10 @@ static void evidence_write_log(const struct page *p, const struct outage_group *
 			       const struct node_log_line *lines, size_t n)
 {
 	const struct window *w = x->longest;
-	int64_t middle = w->from_ns + (w->to_ns - w->from_ns) / 2;
-	struct span begin = {w->from_ns - NS_PER_S / 2, w->from_latest_ns + 2 * NS_PER_S};
-	struct span end = {w->to_earliest_ns - NS_PER_S, w->to_ns};
+	int64_t middle = w->outage.from_ns + (w->outage.to_ns - w->outage.from_ns) / 2;
+	struct span begin = {w->outage.from_ns - NS_PER_S / 2,
+			     w->outage.from_latest_ns + 2 * NS_PER_S};
+	struct span end = {w->outage.to_earliest_ns - NS_PER_S, w->outage.to_ns};
 	size_t more;
 
 	if (n == 0)
@@ -282,7 +283,7 @@ void outage_group_write(const struct page *p, const struct outage_group *x,
 		"<details class=\"evidence\"><summary><b>%s</b> %s .. %s · %s · %s</summary>\n"
 		"<div id=\"%s\"><dl>\n",
 		name, w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, x->from_ns),
-		w->open ? W(p, OPEN_END) : WHEN(p, x->to_ns),
+		w->outage.open ? W(p, OPEN_END) : WHEN(p, x->to_ns),
 		FIGURE(p, "%s", WINDOW_LENGTH_TEXT(w)),
 		reason_name_in(w->why.reason, p->t->lang), OUTAGE_GROUP_ANCHOR(p, x));
 	free(name);

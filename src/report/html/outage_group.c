@@ -8,12 +8,13 @@ static void outage_group_set_windows(struct outage_group *x,
 {
 	size_t i = *next;
 
-	while (i < w->n_windows && window_start_ns(&w->windows[i]) < x->from_ns)
+	while (i < w->n_windows && outage_start_ns(&w->windows[i].outage) < x->from_ns)
 		i++;
 	x->windows = w->windows + i;
-	for (; i < w->n_windows && window_start_ns(&w->windows[i]) <= x->to_ns; i++) {
-		if (!x->longest ||
-		    window_length_ns(&w->windows[i]) > window_length_ns(x->longest))
+	for (; i < w->n_windows && outage_start_ns(&w->windows[i].outage) <= x->to_ns;
+	     i++) {
+		if (!x->longest || outage_length_ns(&w->windows[i].outage) >
+					   outage_length_ns(&x->longest->outage))
 			x->longest = &w->windows[i];
 		x->len++;
 	}

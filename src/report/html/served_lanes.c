@@ -39,8 +39,8 @@ static void partition_lane(const struct page *p, struct lane_group *g, size_t wo
 		const struct window *x = &w->windows[k];
 
 		if (x->partition == partition)
-			(void)lane_add(p, &l, window_start_ns(x), window_end_ns(x), 1,
-				       "out", "%s %s",
+			(void)lane_add(p, &l, outage_start_ns(&x->outage),
+				       outage_end_ns(&x->outage), 1, "out", "%s %s",
 				       FIGURE(p, "%s", WINDOW_LENGTH_TEXT(x)),
 				       reason_name_in(x->why.reason, p->t->lang));
 	}

@@ -78,7 +78,7 @@ static void summary_write_outage(const struct page *p)
 		       ? MESSAGE_PLAIN(ALL_BROKERS)
 		       : findings_target(p->f, l.window->workload, l.window->partition);
 	note = xasprintf("%s, %s, %s: %s", p->plan->workloads[l.window->workload].name,
-			 page_message(p, &part), WHEN(p, l.window->from_ns),
+			 page_message(p, &part), WHEN(p, l.window->outage.from_ns),
 			 reason_name_in(l.window->why.reason, p->t->lang));
 	length = sentence_length(l.ns, l.bar_ns);
 	summary_write_figure(p, W(p, LONGEST_OUT), page_message(p, &length), note);

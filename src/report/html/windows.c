@@ -18,9 +18,9 @@ static void window_add_row(const struct page *p, struct table *t, const struct w
 	struct message cause = sentence_cause(p->f, w);
 
 	TABLE_ADD(t, page_message(p, &part),
-		  w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, w->from_ns),
-		  w->open ? W(p, OPEN_END) : WHEN(p, w->to_ns), WINDOW_LENGTH_TEXT(w),
-		  COUNT_TEXT(w->records), COUNT_TEXT(w->unserved),
+		  w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, w->outage.from_ns),
+		  w->outage.open ? W(p, OPEN_END) : WHEN(p, w->outage.to_ns),
+		  WINDOW_LENGTH_TEXT(w), COUNT_TEXT(w->records), COUNT_TEXT(w->unserved),
 		  reason_name_in(w->why.reason, p->t->lang), page_message(p, &cause));
 	message_release(&cause);
 	message_release(&part);
@@ -104,8 +104,8 @@ static void windows_read_log_lines(const struct page *p, struct node_log_line **
 		for (size_t k = 0; k < p->f->workloads[i].n_windows; k++) {
 			const struct window *w = &p->f->workloads[i].windows[k];
 
-			from = w->from_ns < from ? w->from_ns : from;
-			to = w->to_ns > to ? w->to_ns : to;
+			from = w->outage.from_ns < from ? w->outage.from_ns : from;
+			to = w->outage.to_ns > to ? w->outage.to_ns : to;
 		}
 	if (from > to || !p->f->run->dir)
 		return;

@@ -10,16 +10,22 @@ static json_t *captured_role_json(UNUSED const void *context, const void *is_of_
 	return value_text(*(const bool *)is_of_fetches ? "fetches" : "writes");
 }
 
-#define PAUSE(member) VALUE_AT(struct client_pause, member)
+static json_t *captured_negation_json(UNUSED const void *context, const void *flag)
+{
+	return json_boolean(!*(const bool *)flag);
+}
+
+#define PAUSE(member) VALUE_AT(struct client_pause, outage.member)
 static const struct json_row client_pause_rows[] = {
 	{"of", VALUE_BY(struct client_pause, is_of_fetches, "s", captured_role_json),
 	 "writes or fetches"},
 	{"from_ns", PAUSE(from_ns), NULL},
 	{"to_ns", PAUSE(to_ns), NULL},
-	{"open", PAUSE(is_open), "nothing succeeded after it"},
-	{"waiting", PAUSE(was_waiting),
+	{"open", PAUSE(open), "nothing succeeded after it"},
+	{"waiting",
+	 VALUE_BY(struct client_pause, outage.may_be_idle, "b", captured_negation_json),
 	 "a request failed or waited; false: the client may have been idle"},
-	{"action", VALUE_KNOWN(struct client_pause, action), ACTION_HELP},
+	{"action", VALUE_KNOWN(struct client_pause, outage.action), ACTION_HELP},
 	JSON_ROW_END,
 };
 const struct json_table client_pause_table = {.name = "client_pause",
@@ -115,11 +121,6 @@ static const struct json_row client_records_rows[] = {
 };
 const struct json_table client_records_table = {.name = "client_records",
 						.rows = client_records_rows};
-
-static json_t *captured_negation_json(UNUSED const void *context, const void *flag)
-{
-	return json_boolean(!*(const bool *)flag);
-}
 
 static json_t *captured_family_json(UNUSED const void *context, const void *family)
 {

@@ -39,14 +39,14 @@ json_t *programs_json(const void *context, const void *findings)
 		 : NULL;
 }
 
-#define STALL_AT(member) VALUE_AT(struct watch_stall, member)
+#define STALL_AT(member) VALUE_AT(struct outage, member)
 static const struct json_row stall_rows[] = {
-	{"from_ns", STALL_AT(sure.from_ns), "it certainly lasted from here"},
-	{"to_ns", STALL_AT(sure.to_ns), "to here"},
-	{"earliest_ns", STALL_AT(possible.from_ns), "it may have begun as early"},
-	{"latest_ns", STALL_AT(possible.to_ns), "and ended as late"},
-	{"open", STALL_AT(is_open), "it had not ended when the observation ended"},
-	{"action", VALUE_KNOWN(struct watch_stall, action),
+	{"from_ns", STALL_AT(from_latest_ns), "it certainly lasted from here"},
+	{"to_ns", STALL_AT(to_earliest_ns), "to here"},
+	{"earliest_ns", STALL_AT(from_ns), "it may have begun as early"},
+	{"latest_ns", STALL_AT(to_ns), "and ended as late"},
+	{"open", STALL_AT(open), "it had not ended when the observation ended"},
+	{"action", VALUE_KNOWN(struct outage, action),
 	 "index in `actions` of the one that it began with"},
 	JSON_ROW_END,
 };
@@ -68,8 +68,9 @@ static json_t *watch_longest_json(UNUSED const void *context, const void *findin
 {
 	const struct watch_finding *w = finding;
 
-	return w->is_measured ? json_integer(w->longest ? span_ns(w->longest->sure) : 0)
-			      : json_null();
+	return w->is_measured
+		       ? json_integer(w->longest ? span_ns(outage_sure(w->longest)) : 0)
+		       : json_null();
 }
 
 static json_t *watch_end_lag_json(UNUSED const void *context, const void *finding)
@@ -117,7 +118,7 @@ static const struct json_row watched_result_rows[] = {
 	 "null: a group that commits no offsets"},
 	{"stalls", VALUE_LIST(struct watch_finding, stalls, n_stalls, &stall_table),
 	 "waits that are clearly longer than usual"},
-	{"not_observed", VALUE_SPANS(struct watch_finding, unseen, n_unseen),
+	{"not_observed", VALUE_SPANS(struct watch_finding, unseen.at, unseen.len),
 	 "when the brokers could not be asked"},
 	{"came_back", WATCH_ANSWER(came_back),
 	 "all its stalls have ended; null: not observed"},

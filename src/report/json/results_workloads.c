@@ -151,9 +151,9 @@ const struct json_table over_time_table = {
 
 /* ---- outages ---- */
 
-#define CAUSE_NS(member) VALUE_INSTANT(struct attribution, member)
+#define CAUSE_NS(member) VALUE_INSTANT(struct window, attribution.member)
 static const struct json_row cause_rows[] = {
-	{"action", VALUE_AT(struct attribution, cause), "index in actions"},
+	{"action", VALUE_AT(struct window, outage.action), "index in actions"},
 	{"fault_ns", CAUSE_NS(fault_ns), "when it took effect on its first node"},
 	{"isr_without_dead_ns", CAUSE_NS(fenced_ns),
 	 "when the ISR had no dead node any more"},
@@ -167,11 +167,12 @@ static const struct json_row cause_rows[] = {
 };
 const struct json_table cause_table = {.name = "cause", .rows = cause_rows};
 
-static json_t *cause_json(const void *context, const void *attribution)
+static json_t *cause_json(const void *context, const void *window)
 {
-	const struct attribution *a = attribution;
+	const struct window *w = window;
 
-	return a->cause < 0 ? json_null() : json_table_object(&cause_table, a, context);
+	return w->outage.action < 0 ? json_null()
+				    : json_table_object(&cause_table, w, context);
 }
 
 struct reason_result {
@@ -221,11 +222,11 @@ static const struct json_row window_rows[] = {
 	{"partition", WINDOW(partition), NULL},
 	{"part", VALUE_MADE("s", target_json),
 	 "what was unavailable: payments/3, kafka2, any broker"},
-	{"from_ns", WINDOW(from_ns), "earliest possible start"},
-	{"from_latest_ns", WINDOW(from_latest_ns), "latest possible start"},
-	{"to_earliest_ns", WINDOW(to_earliest_ns), "earliest possible end"},
-	{"to_ns", WINDOW(to_ns), "latest possible end"},
-	{"open", WINDOW(open), "the outage did not end during the measurement"},
+	{"from_ns", WINDOW(outage.from_ns), "earliest possible start"},
+	{"from_latest_ns", WINDOW(outage.from_latest_ns), "latest possible start"},
+	{"to_earliest_ns", WINDOW(outage.to_earliest_ns), "earliest possible end"},
+	{"to_ns", WINDOW(outage.to_ns), "latest possible end"},
+	{"open", WINDOW(outage.open), "the outage did not end during the measurement"},
 	{"unstarted", WINDOW(unstarted),
 	 "there was no successful request before the outage"},
 	{"widened", WINDOW(widened),
@@ -235,8 +236,7 @@ static const struct json_row window_rows[] = {
 	{"errors", VALUE_BY(struct window, errors, "[error]", errors_json),
 	 "the most frequent ones"},
 	{"other_errors", WINDOW(other_errors), "number of all others"},
-	{"cause", VALUE_BY(struct window, attribution, "cause?", cause_json),
-	 "null: no fault explains the outage"},
+	{"cause", VALUE_MADE("cause?", cause_json), "null: no fault explains the outage"},
 	{"reason", VALUE_BY(struct window, why.reason, "s", reason_json),
 	 "reason with the largest share of the outage"},
 	{"reasons", VALUE_BY(struct window, why.ns, "[reason]", reasons_json),

@@ -125,7 +125,7 @@ static void short_print_your_row(const struct text *t, const struct char_timelin
 	char_timeline_row(s, ROW_YOURS, i, t->out);
 	if (w && w->longest)
 		strbuf_addf(t->out, "  %s%s%s", text_paint(t, RED),
-			    DURATION_TEXT(span_ns(w->longest->sure)),
+			    DURATION_TEXT(span_ns(outage_sure(w->longest))),
 			    text_paint(t, PLAIN));
 	layout_end_line(t->out);
 	timeline_row_release(&r);

@@ -51,9 +51,9 @@ static void text_add_window_row(const struct text *t, struct table *table,
 	window_cause(t, w, &b);
 	window_errors("; ", w->errors, w->other_errors, &b);
 	window_reason(w, before, &b);
-	TABLE_ADD(table, w->unstarted ? "before" : WHEN(t, w->from_ns), "..",
-		  w->open ? "the end" : WHEN(t, w->to_ns), WINDOW_LENGTH_TEXT(w),
-		  strbuf_text(&b));
+	TABLE_ADD(table, w->unstarted ? "before" : WHEN(t, w->outage.from_ns), "..",
+		  w->outage.open ? "the end" : WHEN(t, w->outage.to_ns),
+		  WINDOW_LENGTH_TEXT(w), strbuf_text(&b));
 	strbuf_release(&b);
 }
 
@@ -63,11 +63,12 @@ enum { WINDOWS_SHOWN = 12 }; /* per workload; results.json has all of them */
  * fate. */
 static size_t window_count_alike(const struct window *w, size_t n)
 {
-	int64_t until = w[0].to_ns;
+	int64_t until = w[0].outage.to_ns;
 	size_t k = 1;
 
-	while (k < n && windows_share_reason(&w[k], &w[0]) && w[k].from_ns < until) {
-		until = w[k].to_ns > until ? w[k].to_ns : until;
+	while (k < n && windows_share_reason(&w[k], &w[0]) &&
+	       w[k].outage.from_ns < until) {
+		until = w[k].outage.to_ns > until ? w[k].outage.to_ns : until;
 		k++;
 	}
 	return k;
@@ -111,8 +112,10 @@ static void alike_row(const struct text *t, struct table *table, const struct wi
 	alike_parts(sum.targets.id, sum.targets.len, &b);
 	ids_release(&sum.targets);
 	table_add(table, "%zu windows", n);
-	TABLE_ADD(table, sum.first->unstarted ? "before" : WHEN(t, sum.first->from_ns),
-		  "..", sum.last->open ? "the end" : WHEN(t, sum.last->to_ns),
+	TABLE_ADD(table,
+		  sum.first->unstarted ? "before" : WHEN(t, sum.first->outage.from_ns),
+		  "..",
+		  sum.last->outage.open ? "the end" : WHEN(t, sum.last->outage.to_ns),
 		  WINDOW_LENGTH_TEXT(sum.longest), strbuf_text(&b));
 	strbuf_release(&b);
 }

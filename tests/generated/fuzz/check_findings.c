@@ -21,7 +21,7 @@ static void check_why(const struct window *w)
 		MUST(w->why.ns[r] >= 0 && w->why.ns[r] <= w->why.ns[w->why.reason]);
 		sum += w->why.ns[r];
 	}
-	MUST(sum == window_end_ns(w) - window_start_ns(w));
+	MUST(sum == outage_end_ns(&w->outage) - outage_start_ns(&w->outage));
 	for (size_t i = 0; i < w->why.n_evidence; i++)
 		MUST(w->why.evidence[i].en[0]);
 }
@@ -31,12 +31,12 @@ static void check_windows(const struct workload_finding *w)
 	for (size_t i = 0; i < w->n_windows; i++) {
 		const struct window *at = &w->windows[i];
 
-		MUST(at->from_ns <= at->from_latest_ns);
-		MUST(at->from_latest_ns <= at->to_earliest_ns);
-		MUST(at->to_earliest_ns <= at->to_ns);
+		MUST(at->outage.from_ns <= at->outage.from_latest_ns);
+		MUST(at->outage.from_latest_ns <= at->outage.to_earliest_ns);
+		MUST(at->outage.to_earliest_ns <= at->outage.to_ns);
 		MUST(at->unserved <= at->records);
 		check_why(at);
-		MUST(i == 0 || w->windows[i - 1].from_ns <= at->from_ns);
+		MUST(i == 0 || w->windows[i - 1].outage.from_ns <= at->outage.from_ns);
 	}
 }
 

@@ -108,11 +108,13 @@ static void end(void)
 
 static void add_pause(double from_s, double to_s, bool was_waiting)
 {
-	pauses[clients[0].n_pauses++] = (struct client_pause){.from_ns = AT(from_s),
-							      .to_ns = AT(to_s),
-							      .is_open = AT(to_s) ==
-									 f.end_ns,
-							      .was_waiting = was_waiting};
+	pauses[clients[0].n_pauses++] = (struct client_pause){
+		.outage = {.from_ns = AT(from_s),
+			   .from_latest_ns = AT(from_s),
+			   .to_earliest_ns = AT(to_s),
+			   .to_ns = AT(to_s),
+			   .open = AT(to_s) == f.end_ns,
+			   .may_be_idle = !was_waiting}};
 }
 
 static void add_exit(double at_s, int code, const char *log)
@@ -239,7 +241,8 @@ END_TEST
 
 START_TEST(a_group_that_stops_committing_never_came_back)
 {
-	struct watch_stall stall = {.sure = {AT(22), AT(140)}, .is_open = true};
+	struct outage stall = {
+		.from_latest_ns = AT(22), .to_earliest_ns = AT(140), .open = true};
 	struct watch_finding group = {.name = worker,
 				      .is_group = true,
 				      .is_active = true,

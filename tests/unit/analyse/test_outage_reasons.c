@@ -96,7 +96,7 @@ static size_t probe_requests(enum operation operation, int part, int error, int6
 
 static int64_t length(const struct window *w)
 {
-	return window_end_ns(w) - window_start_ns(w);
+	return outage_end_ns(&w->outage) - outage_start_ns(&w->outage);
 }
 
 /* The only window's; whatever the reasons are, they make up its length. */
@@ -277,7 +277,7 @@ START_TEST(a_window_nobody_caused_has_a_reason_all_the_same)
 	told(0, 1, "1", 10000);
 	told(0, 1, "12", 11900);
 	assert_reason(only_why(w), REASON_BELOW_MIN_ISR);
-	ck_assert_int_eq(k.findings.workloads[w].windows[0].attribution.cause, -1);
+	ck_assert_int_eq(k.findings.workloads[w].windows[0].outage.action, -1);
 }
 END_TEST
 
@@ -408,8 +408,7 @@ START_TEST(writes_wait_for_a_replica_that_is_coming_back)
 		why, 0,
 		"kafka3 was running again, but not yet in the ISR of t/0 until +13.90 s");
 	ck_assert_str_eq(
-		k.findings.actions[k.findings.workloads[w].windows[0].attribution.cause]
-			.kind,
+		k.findings.actions[k.findings.workloads[w].windows[0].outage.action].kind,
 		"start");
 }
 END_TEST
@@ -489,7 +488,7 @@ START_TEST(what_is_down_for_long_is_still_the_cause)
 	told(2, 1, "12", 14900);
 	assert_reason(only_why(w), REASON_NO_LEADER);
 	x = &k.findings.workloads[w].windows[0];
-	ck_assert_int_ge(x->attribution.cause, 0);
+	ck_assert_int_ge(x->outage.action, 0);
 	assert_evidence(
 		&x->why, 0,
 		"t/2 had no leader from +2.20 s until +14.90 s; kafka1 was running, but "

@@ -54,8 +54,8 @@ START_TEST(a_window_across_phases_is_listed_once_and_clipped_to_each)
 
 	ck_assert_uint_eq(x->n_windows, 2);
 	/* from 7.9 to 8.0 s, to 11.9 to 12.0 s: middles at 7.95 and 11.95 s */
-	ck_assert_int_eq(window_start_ns(&x->windows[0]), MS(7950));
-	ck_assert_int_eq(window_end_ns(&x->windows[0]), MS(11950));
+	ck_assert_int_eq(outage_start_ns(&x->windows[0].outage), MS(7950));
+	ck_assert_int_eq(outage_end_ns(&x->windows[0].outage), MS(11950));
 	ck_assert_int_eq(x->phases[0].longest_ns, MS(2050));
 	ck_assert_int_eq(x->phases[0].longest_bar_ns, MS(50));
 	ck_assert_int_eq(x->phases[0].longest_partition, 0);
@@ -114,8 +114,8 @@ START_TEST(a_stalled_ticker_widens_the_bars_of_a_run)
 	fake_stall(&k, 40, 3100); /* the last bad record was sent at 2700 */
 	x = fake_analyse(&k)->workloads[w].windows;
 	ck_assert(x->widened);
-	ck_assert_int_eq(x->from_ns, MS(900));
-	ck_assert_int_eq(x->to_earliest_ns, MS(2660));
+	ck_assert_int_eq(x->outage.from_ns, MS(900));
+	ck_assert_int_eq(x->outage.to_earliest_ns, MS(2660));
 }
 END_TEST
 

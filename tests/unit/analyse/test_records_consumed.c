@@ -98,9 +98,9 @@ START_TEST(an_outage_of_consuming_lasts_from_receipt_to_receipt)
 	produce_and_receive(p, c, 3010, 3020);
 	x = &fake_analyse(&k)->workloads[c];
 	ck_assert_uint_eq(x->n_windows, 1);
-	ck_assert_int_eq(x->windows[0].from_ns, MS(110));
-	ck_assert_int_eq(x->windows[0].from_latest_ns, MS(205));
-	ck_assert_int_eq(x->windows[0].to_ns, MS(3000));
+	ck_assert_int_eq(x->windows[0].outage.from_ns, MS(110));
+	ck_assert_int_eq(x->windows[0].outage.from_latest_ns, MS(205));
+	ck_assert_int_eq(x->windows[0].outage.to_ns, MS(3000));
 	ck_assert_int_eq(x->windows[0].operation, OPERATION_CONSUME);
 }
 END_TEST

@@ -6,10 +6,10 @@
 static void expect_edges(const struct window *w, int64_t from, int64_t from_latest,
 			 int64_t to_earliest, int64_t to)
 {
-	ck_assert_int_eq(w->from_ns, MS(from));
-	ck_assert_int_eq(w->from_latest_ns, MS(from_latest));
-	ck_assert_int_eq(w->to_earliest_ns, MS(to_earliest));
-	ck_assert_int_eq(w->to_ns, MS(to));
+	ck_assert_int_eq(w->outage.from_ns, MS(from));
+	ck_assert_int_eq(w->outage.from_latest_ns, MS(from_latest));
+	ck_assert_int_eq(w->outage.to_earliest_ns, MS(to_earliest));
+	ck_assert_int_eq(w->outage.to_ns, MS(to));
 }
 
 /* ---- stalls of the instrument ---- */
@@ -17,10 +17,10 @@ static void expect_edges(const struct window *w, int64_t from, int64_t from_late
 static struct window between(int64_t from, int64_t from_latest, int64_t to_earliest,
 			     int64_t to)
 {
-	return (struct window){.from_ns = MS(from),
-			       .from_latest_ns = MS(from_latest),
-			       .to_earliest_ns = MS(to_earliest),
-			       .to_ns = MS(to)};
+	return (struct window){.outage.from_ns = MS(from),
+			       .outage.from_latest_ns = MS(from_latest),
+			       .outage.to_earliest_ns = MS(to_earliest),
+			       .outage.to_ns = MS(to)};
 }
 
 START_TEST(a_stall_at_an_edge_widens_its_bar)
@@ -62,7 +62,7 @@ START_TEST(widened_windows_of_a_partition_still_do_not_overlap)
 	struct stall s = {MS(4500), MS(5500), MS(100)};
 
 	windows_widen(w, 2, &s, 1);
-	ck_assert_int_eq(w[1].from_ns, w[0].to_ns);
+	ck_assert_int_eq(w[1].outage.from_ns, w[0].outage.to_ns);
 }
 END_TEST
 
@@ -72,9 +72,9 @@ START_TEST(a_stall_longer_than_the_window_leaves_no_certain_part)
 	struct stall s = {MS(4500), MS(5500), MS(300)};
 
 	windows_widen(&w, 1, &s, 1);
-	ck_assert_int_eq(w.from_latest_ns, w.to_earliest_ns);
-	ck_assert_int_ge(w.from_latest_ns, w.from_ns);
-	ck_assert_int_le(w.to_earliest_ns, w.to_ns);
+	ck_assert_int_eq(w.outage.from_latest_ns, w.outage.to_earliest_ns);
+	ck_assert_int_ge(w.outage.from_latest_ns, w.outage.from_ns);
+	ck_assert_int_le(w.outage.to_earliest_ns, w.outage.to_ns);
 }
 END_TEST
 
@@ -109,7 +109,9 @@ START_TEST(windows_that_touch_do_not_count_twice)
 	spans_of_windows(&all, w, 2, 2, 0, MS(10000));
 	ck_assert_uint_eq(any.len, 1);
 	ck_assert_uint_eq(all.len, 0);
-	ck_assert_int_eq(spans_covered(any.at, any.len, MS(1500), MS(2500)), MS(1000));
+	ck_assert_int_eq(
+		spans_covered(any.at, any.len, (struct span){MS(1500), MS(2500)}),
+		MS(1000));
 	free(any.at);
 }
 END_TEST

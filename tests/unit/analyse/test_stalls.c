@@ -258,7 +258,7 @@ START_TEST(what_was_not_observed_neither_passes_nor_fails)
 	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 5),
 			 VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(verdict_of("stalled", "topic", "orders", 25), VERDICT_PASS);
-	ck_assert_uint_eq(findings_watch(&f, "worker", true)->n_unseen, 1);
+	ck_assert_uint_eq(findings_watch(&f, "worker", true)->unseen.len, 1);
 }
 END_TEST
 

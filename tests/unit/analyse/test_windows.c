@@ -81,10 +81,10 @@ static struct windows find(const struct one *r, size_t n)
 static void expect_edges(const struct window *w, int64_t from, int64_t from_latest,
 			 int64_t to_earliest, int64_t to)
 {
-	ck_assert_int_eq(w->from_ns, MS(from));
-	ck_assert_int_eq(w->from_latest_ns, MS(from_latest));
-	ck_assert_int_eq(w->to_earliest_ns, MS(to_earliest));
-	ck_assert_int_eq(w->to_ns, MS(to));
+	ck_assert_int_eq(w->outage.from_ns, MS(from));
+	ck_assert_int_eq(w->outage.from_latest_ns, MS(from_latest));
+	ck_assert_int_eq(w->outage.to_earliest_ns, MS(to_earliest));
+	ck_assert_int_eq(w->outage.to_ns, MS(to));
 }
 
 START_TEST(records_served_in_time_make_no_window)
@@ -156,8 +156,8 @@ START_TEST(a_record_served_in_time_separates_two_windows)
 				{2100, 2105});
 
 	ck_assert_uint_eq(w.len, 2);
-	ck_assert_int_eq(w.at[0].to_ns, MS(1000));
-	ck_assert_int_eq(w.at[1].from_ns, MS(1000));
+	ck_assert_int_eq(w.at[0].outage.to_ns, MS(1000));
+	ck_assert_int_eq(w.at[1].outage.from_ns, MS(1000));
 	free(w.at);
 }
 END_TEST
@@ -169,8 +169,8 @@ START_TEST(service_for_longer_than_late_after_separates_two_windows)
 				{400, 1300}, {500, 1400}, {1450, 3000}, {3100, 3105});
 
 	ck_assert_uint_eq(w.len, 2);
-	ck_assert_int_eq(w.at[0].to_ns, MS(1000));
-	ck_assert_int_eq(w.at[1].from_ns, MS(1400));
+	ck_assert_int_eq(w.at[0].outage.to_ns, MS(1000));
+	ck_assert_int_eq(w.at[1].outage.from_ns, MS(1400));
 	free(w.at);
 }
 END_TEST
@@ -181,7 +181,7 @@ START_TEST(a_burst_after_an_outage_ends_it_at_its_first_answer)
 				{400, 9003}, {8900, 9004}, {9050, 9055});
 
 	ck_assert_uint_eq(w.len, 1);
-	ck_assert_int_eq(w.at[0].to_ns, MS(9000));
+	ck_assert_int_eq(w.at[0].outage.to_ns, MS(9000));
 	free(w.at);
 }
 END_TEST
@@ -191,7 +191,7 @@ START_TEST(a_window_without_a_next_good_instant_is_open_to_the_end)
 	struct windows w = FIND({0, 5}, {100, NEVER_MS}, {19000, NEVER_MS});
 
 	ck_assert_uint_eq(w.len, 1);
-	ck_assert(w.at[0].open);
+	ck_assert(w.at[0].outage.open);
 	expect_edges(&w.at[0], 5, 100, 19000, END_MS);
 	ck_assert_uint_eq(w.at[0].unserved, 2);
 	free(w.at);
@@ -204,7 +204,7 @@ START_TEST(a_window_without_a_last_good_instant_is_unstarted)
 
 	ck_assert_uint_eq(w.len, 1);
 	ck_assert(w.at[0].unstarted);
-	ck_assert(!w.at[0].open);
+	ck_assert(!w.at[0].outage.open);
 	expect_edges(&w.at[0], 0, 100, 900, 1000);
 	free(w.at);
 }
@@ -215,7 +215,7 @@ START_TEST(nothing_ever_served_is_one_window_over_the_whole_measurement)
 	struct windows w = FIND({0, NEVER_MS}, {19990, NEVER_MS});
 
 	ck_assert_uint_eq(w.len, 1);
-	ck_assert(w.at[0].unstarted && w.at[0].open);
+	ck_assert(w.at[0].unstarted && w.at[0].outage.open);
 	expect_edges(&w.at[0], 0, 0, 19990, END_MS);
 	free(w.at);
 }
@@ -311,7 +311,8 @@ static bool all_in_time(const struct scheduled_record *items, size_t n,
 			const struct window *w)
 {
 	for (size_t i = 0; i < n; i++)
-		if (items[i].due_ns >= w->from_ns && items[i].due_ns < w->to_ns &&
+		if (items[i].due_ns >= w->outage.from_ns &&
+		    items[i].due_ns < w->outage.to_ns &&
 		    !item_served(&items[i], MS(LATE_AFTER_MS)))
 			return false;
 	return true;
@@ -330,11 +331,11 @@ START_TEST(windows_of_any_demand_are_ordered_disjoint_and_contain_a_late_record)
 	for (size_t i = 0; i < w.len; i++) {
 		const struct window *x = &w.at[i];
 
-		ck_assert_int_le(x->from_ns, x->from_latest_ns);
-		ck_assert_int_le(x->from_latest_ns, x->to_earliest_ns);
-		ck_assert_int_le(x->to_earliest_ns, x->to_ns);
-		ck_assert_int_gt(x->to_ns - x->from_ns, MS(LATE_AFTER_MS));
-		ck_assert(i == 0 || w.at[i - 1].to_ns <= x->from_ns);
+		ck_assert_int_le(x->outage.from_ns, x->outage.from_latest_ns);
+		ck_assert_int_le(x->outage.from_latest_ns, x->outage.to_earliest_ns);
+		ck_assert_int_le(x->outage.to_earliest_ns, x->outage.to_ns);
+		ck_assert_int_gt(x->outage.to_ns - x->outage.from_ns, MS(LATE_AFTER_MS));
+		ck_assert(i == 0 || w.at[i - 1].outage.to_ns <= x->outage.from_ns);
 		ck_assert(!all_in_time(items, n, x));
 		ck_assert_uint_le(x->unserved, x->records);
 	}
@@ -356,8 +357,8 @@ START_TEST(nothing_served_in_time_is_answered_within_a_window)
 	for (size_t i = 0; i < w.len; i++)
 		for (size_t k = 0; k < n; k++)
 			ck_assert(!(item_served(&items[k], MS(LATE_AFTER_MS)) &&
-				    items[k].done_ns > w.at[i].from_ns &&
-				    items[k].done_ns < w.at[i].to_ns));
+				    items[k].done_ns > w.at[i].outage.from_ns &&
+				    items[k].done_ns < w.at[i].outage.to_ns));
 	free(w.at);
 }
 END_TEST
@@ -376,8 +377,9 @@ START_TEST(parts_of_spans_add_up_to_the_whole)
 	w = find_items(items, n);
 	spans_of_windows(&any, w.at, w.len, 1, 0, MS(END_MS));
 	for (size_t i = 0; i + 1 < ARRAY_LEN(cuts); i++)
-		sum += spans_covered(any.at, any.len, MS(cuts[i]), MS(cuts[i + 1]));
-	whole = spans_covered(any.at, any.len, 0, MS(END_MS));
+		sum += spans_covered(any.at, any.len,
+				     (struct span){MS(cuts[i]), MS(cuts[i + 1])});
+	whole = spans_covered(any.at, any.len, (struct span){0, MS(END_MS)});
 	ck_assert_int_eq(sum, whole);
 	free(any.at);
 	free(w.at);

@@ -57,8 +57,8 @@ START_TEST(each_broker_has_windows_of_its_own)
 	ck_assert_uint_eq(x->n_windows, 1);
 	ck_assert_int_eq(x->windows[0].operation, OPERATION_METADATA);
 	ck_assert_int_eq(x->windows[0].partition, 2);
-	ck_assert_int_eq(x->windows[0].from_ns, MS(9905));
-	ck_assert_int_eq(x->windows[0].to_ns, MS(20005));
+	ck_assert_int_eq(x->windows[0].outage.from_ns, MS(9905));
+	ck_assert_int_eq(x->windows[0].outage.to_ns, MS(20005));
 	ck_assert_uint_eq(x->run.due, 900);
 	ck_assert_uint_eq(x->run.served, 800);
 	ck_assert_uint_eq(x->run.unknown, 100);
@@ -102,7 +102,7 @@ START_TEST(due_times_that_a_hanging_question_covers_are_unserved_and_no_lag)
 	ck_assert_uint_eq(x->run.saturated, 0);
 	ck_assert_int_eq(x->run.worst_lag_ns, 0);
 	ck_assert_uint_eq(x->n_windows, 1);
-	ck_assert_int_eq(x->windows[0].to_ns, MS(12505));
+	ck_assert_int_eq(x->windows[0].outage.to_ns, MS(12505));
 	name = findings_target_name(&k.findings, w, 0);
 	ck_assert_str_eq(name, "any broker");
 	free(name);
@@ -189,30 +189,30 @@ START_TEST(only_metadata_is_fresh_or_stale)
 }
 END_TEST
 
-static const struct attribution *only_split(size_t w)
+static const struct window *only_outage(size_t w)
 {
 	const struct workload_finding *x = &fake_analyse(&k)->workloads[w];
 
 	ck_assert_uint_eq(x->n_windows, 1);
-	return &x->windows[0].attribution;
+	return &x->windows[0];
 }
 
 static int64_t end_of(size_t w)
 {
-	return window_end_ns(&k.findings.workloads[w].windows[0]);
+	return outage_end_ns(&k.findings.workloads[w].windows[0].outage);
 }
 
 START_TEST(metadata_can_be_served_when_the_asked_broker_is_back)
 {
 	size_t w = fake_asker(&k, "w", OPERATION_METADATA, "t");
-	const struct attribution *s;
+	const struct window *s;
 
 	kill_3();
 	three_brokers(w, 20000);
 	fake_reach(&k, 3, true, 19500);
-	s = only_split(w);
-	ck_assert_int_eq(s->cause, 0);
-	ck_assert_int_eq(s->client_share_ns, end_of(w) - MS(19500));
+	s = only_outage(w);
+	ck_assert_int_eq(s->outage.action, 0);
+	ck_assert_int_eq(s->attribution.client_share_ns, end_of(w) - MS(19500));
 }
 END_TEST
 
@@ -239,14 +239,14 @@ static void kill_controller(void)
 START_TEST(a_write_to_the_controller_waits_for_the_next_one)
 {
 	size_t w = fake_asker(&k, "w", OPERATION_ADMIN, "");
-	const struct attribution *s;
+	const struct window *s;
 
 	kill_controller();
 	broker(w, 0, 13000);
-	s = only_split(w);
-	ck_assert_int_eq(s->cause, 0);
-	ck_assert_int_eq(s->client_share_ns, end_of(w) - MS(12000));
-	ck_assert_int_gt(s->cluster_share_ns, MS(1900));
+	s = only_outage(w);
+	ck_assert_int_eq(s->outage.action, 0);
+	ck_assert_int_eq(s->attribution.client_share_ns, end_of(w) - MS(12000));
+	ck_assert_int_gt(s->attribution.cluster_share_ns, MS(1900));
 }
 END_TEST
 
@@ -263,17 +263,17 @@ START_TEST(describing_needs_a_controller_and_the_asked_broker)
 	x = &fake_analyse(&k)->workloads[w];
 	ck_assert_uint_eq(x->n_windows, 2);
 	for (size_t i = 0; i < 2; i++)
-		ck_assert_int_eq(x->windows[i].attribution.client_share_ns,
-				 window_end_ns(&x->windows[i]) - (x->windows[i].partition
-									  ? MS(12000)
-									  : MS(19000)));
+		ck_assert_int_eq(
+			x->windows[i].attribution.client_share_ns,
+			outage_end_ns(&x->windows[i].outage) -
+				(x->windows[i].partition ? MS(12000) : MS(19000)));
 }
 END_TEST
 
 START_TEST(without_a_controller_to_be_seen_all_seconds_are_the_clusters)
 {
 	size_t w = fake_asker(&k, "w", OPERATION_ADMIN, "");
-	const struct attribution *s;
+	const struct window *s;
 
 	(void)fake_phase(&k, "a", 0, 30000);
 	fake_healthy(&k, 3, -1000);
@@ -281,8 +281,8 @@ START_TEST(without_a_controller_to_be_seen_all_seconds_are_the_clusters)
 	fake_reach(&k, 1, false, 10100);
 	claims(9900, 14000);
 	broker(w, 0, 13900); /* answered a moment before the observer saw it */
-	s = only_split(w);
-	ck_assert_int_eq(s->client_share_ns, 0);
+	s = only_outage(w);
+	ck_assert_int_eq(s->attribution.client_share_ns, 0);
 }
 END_TEST
 
@@ -296,7 +296,7 @@ static void offsets_partition(int partition, int32_t leader, int64_t at_ms)
 START_TEST(a_group_waits_for_the_leader_of_its_coordinators_partition)
 {
 	size_t w = fake_asker(&k, "w", OPERATION_GROUP, "t");
-	const struct attribution *s;
+	const struct window *s;
 
 	(void)fake_phase(&k, "a", 0, 30000);
 	fake_brokers_min_isr(&k, 2);
@@ -309,9 +309,9 @@ START_TEST(a_group_waits_for_the_leader_of_its_coordinators_partition)
 	for (int p = 0; p < 10; p++)
 		offsets_partition(p, 2, p == 1 ? 14000 : 11000);
 	broker(w, 0, 15000);
-	s = only_split(w);
-	ck_assert_int_eq(s->leader_ns, MS(14000));
-	ck_assert_int_eq(s->client_share_ns, end_of(w) - MS(14000));
+	s = only_outage(w);
+	ck_assert_int_eq(s->attribution.leader_ns, MS(14000));
+	ck_assert_int_eq(s->attribution.client_share_ns, end_of(w) - MS(14000));
 }
 END_TEST
 
@@ -322,7 +322,7 @@ START_TEST(an_outage_nobody_caused_is_unexplained)
 	(void)fake_phase(&k, "a", 0, 30000);
 	fake_healthy(&k, 3, -1000);
 	three_brokers(w, 12000);
-	ck_assert_int_eq(only_split(w)->cause, -1);
+	ck_assert_int_eq(only_outage(w)->outage.action, -1);
 }
 END_TEST
 
@@ -368,7 +368,8 @@ static const struct window *only_window(size_t w)
 	ck_assert_uint_eq(x->n_windows, 1);
 	for (int r = 0; r < REASON_COUNT; r++)
 		sum += x->windows[0].why.ns[r];
-	ck_assert_int_eq(sum, window_end_ns(x->windows) - window_start_ns(x->windows));
+	ck_assert_int_eq(sum, outage_end_ns(&x->windows->outage) -
+				      outage_start_ns(&x->windows->outage));
 	return x->windows;
 }
 
@@ -413,8 +414,9 @@ START_TEST(an_application_is_away_because_kafka_is)
 	lose_a_leader();
 	w = only_window(application(OPERATION_HTTP, SERVICE_UNAVAILABLE, 15000));
 	ck_assert_int_eq(w->why.reason, REASON_NO_LEADER);
-	ck_assert_int_eq(w->attribution.cause, 0);
-	ck_assert_int_eq(w->attribution.client_share_ns, window_end_ns(w) - MS(14000));
+	ck_assert_int_eq(w->outage.action, 0);
+	ck_assert_int_eq(w->attribution.client_share_ns,
+			 outage_end_ns(&w->outage) - MS(14000));
 	assert_evidence(w, "was the leader of t/2 until +14.00 s");
 	assert_evidence(w, "x status 503: the application responds, but with an error");
 	ck_assert(!has_evidence(w, "UNLISTED"));
@@ -429,7 +431,7 @@ START_TEST(kafka_that_failed_later_is_no_reason)
 	fake_action(&k, "kill", 3, 12000, 12010);
 	fake_reach(&k, 3, false, 12100);
 	w = only_window(application(OPERATION_HTTP, SERVICE_UNAVAILABLE, 20000));
-	ck_assert_int_eq(w->attribution.cause, -1);
+	ck_assert_int_eq(w->outage.action, -1);
 	ck_assert_int_eq(w->why.reason, REASON_APPLICATION);
 }
 END_TEST
@@ -484,7 +486,7 @@ START_TEST(an_application_is_away_because_its_container_is)
 	service_event(id, "start", 13000);
 	w = only_window(application(OPERATION_HTTP, TRANSPORT, 15000));
 	ck_assert_int_eq(w->why.reason, REASON_NODE_DOWN);
-	ck_assert_int_eq(w->attribution.cause, 1);
+	ck_assert_int_eq(w->outage.action, 1);
 	assert_evidence(w, "orders (stop at +9.99 s) was down until +13.00 s");
 	assert_evidence(w, "the next successful response came 1.95 s later");
 	assert_evidence(w, "50 x no connection: ");

@@ -158,9 +158,11 @@ START_TEST(the_longest_windows_are_the_evidence)
 
 	for (size_t i = 0; i < ARRAY_LEN(lengths); i++) {
 		k.windows[i] = k.windows[0];
-		k.windows[i].from_ns = k.windows[i].from_latest_ns = SEC(30);
-		k.windows[i].to_earliest_ns = k.windows[i].to_ns = SEC(30 + lengths[i]);
-		k.windows[i].open = lengths[i] == 4;
+		k.windows[i].outage.from_ns = k.windows[i].outage.from_latest_ns = SEC(
+			30);
+		k.windows[i].outage.to_earliest_ns = k.windows[i].outage.to_ns = SEC(
+			30 + lengths[i]);
+		k.windows[i].outage.open = lengths[i] == 4;
 	}
 	k.workloads[0].n_windows = 4;
 	k.expect_result[0].verdict = VERDICT_FAIL;

@@ -74,10 +74,10 @@ END_TEST
 
 START_TEST(an_outage_without_an_end_is_no_yes)
 {
-	k.windows[0].open = true;
-	k.windows[0].to_earliest_ns = SEC(60);
-	k.windows[0].to_ns = SEC(85);
-	k.any[0].to_ns = window_end_ns(&k.windows[0]);
+	k.windows[0].outage.open = true;
+	k.windows[0].outage.to_earliest_ns = SEC(60);
+	k.windows[0].outage.to_ns = SEC(85);
+	k.any[0].to_ns = outage_end_ns(&k.windows[0].outage);
 	ask("outage", "checkout", "served");
 	check_says(
 		LANG_EN,

@@ -156,8 +156,8 @@ END_TEST
 
 START_TEST(an_open_window_is_no_recovery)
 {
-	k.windows[0].open = true;
-	k.windows[0].to_ns = SEC(85);
+	k.windows[0].outage.open = true;
+	k.windows[0].outage.to_ns = SEC(85);
 	ask("outage", "checkout", true, LANG_EN);
 	check_says("until the end of the measurement.");
 	ask("outage", "checkout", true, LANG_RU);

@@ -181,8 +181,8 @@ END_TEST
 
 START_TEST(a_window_that_did_not_end_is_said_to_be_open)
 {
-	k.windows[0].open = true;
-	k.windows[0].to_ns = SEC(85);
+	k.windows[0].outage.open = true;
+	k.windows[0].outage.to_ns = SEC(85);
 	check_says(LANG_EN, "still active at the end of the measurement");
 	check_says(LANG_RU, "до конца измерения он не закончился");
 }
@@ -200,9 +200,9 @@ END_TEST
 /* The middle of an open window's bar lies before the end: nobody was served there. */
 START_TEST(an_open_window_is_not_over_in_the_chronology)
 {
-	k.windows[0].open = true;
-	k.windows[0].to_earliest_ns = SEC(60);
-	k.windows[0].to_ns = SEC(85);
+	k.windows[0].outage.open = true;
+	k.windows[0].outage.to_earliest_ns = SEC(60);
+	k.windows[0].outage.to_ns = SEC(85);
 	k.any[0].to_ns = SEC(72.5);
 	check_says(LANG_EN, "| +80.00 s | checkout: not fully available again before the "
 			    "end of the measurement |");

@@ -340,8 +340,8 @@ END_TEST
 
 START_TEST(an_open_window_has_no_end)
 {
-	k.windows[0].open = true;
-	k.windows[0].to_ns = k.windows[0].to_earliest_ns = SEC(85);
+	k.windows[0].outage.open = true;
+	k.windows[0].outage.to_ns = k.windows[0].outage.to_earliest_ns = SEC(85);
 	k.any[0].to_ns = SEC(85);
 	has("open at the end");
 }
@@ -389,8 +389,9 @@ START_TEST(many_windows_are_bounded_and_counted)
 		int64_t at = SEC(5) + i * 16 * NS_PER_MS;
 
 		windows[i] = k.windows[0];
-		windows[i].from_ns = windows[i].from_latest_ns = at;
-		windows[i].to_ns = windows[i].to_earliest_ns = at + 8 * NS_PER_MS;
+		windows[i].outage.from_ns = windows[i].outage.from_latest_ns = at;
+		windows[i].outage.to_ns = windows[i].outage.to_earliest_ns =
+			at + 8 * NS_PER_MS;
 		any[i] = (struct span){at, at + 8 * NS_PER_MS};
 	}
 	k.workloads[0].windows = windows;

@@ -176,14 +176,14 @@ END_TEST
 
 START_TEST(a_window_without_cause_has_a_null_one)
 {
-	k.windows[0].attribution.cause = -1;
+	k.windows[0].outage.action = -1;
 	ck_assert(json_is_null(at("workloads.0.windows.0.cause")));
 }
 END_TEST
 
 START_TEST(truths_are_booleans)
 {
-	k.windows[0].open = true;
+	k.windows[0].outage.open = true;
 	k.steps[1].stale = true;
 	ck_assert(json_is_true(at("workloads.0.windows.0.open")));
 	ck_assert(json_is_false(at("workloads.0.windows.0.unstarted")));

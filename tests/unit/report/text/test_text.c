@@ -256,7 +256,7 @@ END_TEST
 
 START_TEST(an_open_window_has_no_end)
 {
-	k.windows[0].open = true;
+	k.windows[0].outage.open = true;
 	assert_shows("partition 0  +20.20 s  ..  the end");
 }
 END_TEST
@@ -270,7 +270,8 @@ END_TEST
 
 START_TEST(a_window_nobody_can_explain_says_so)
 {
-	k.windows[0].attribution = (struct attribution){.cause = -1};
+	k.windows[0].attribution = (struct attribution){0};
+	k.windows[0].outage.action = -1;
 	assert_shows("\n      no leader; unexplained; _MSG_TIMED_OUT x12\n");
 }
 END_TEST
