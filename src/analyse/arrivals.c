@@ -1,6 +1,7 @@
 #include "analyse/arrivals.h"
 
-#include "analyse/observations.h"
+#include "analyse/faults.h"
+#include "analyse/records.h"
 #include "base/mem.h"
 #include "model/http_target.h"
 
@@ -12,7 +13,6 @@ struct arrival_tally {
 	const struct findings *f;
 	const struct workload_plan *plan;
 	const struct records *requests;
-	const struct observation_list *faults;
 	struct arrival_finding *out;
 	/* by stage, then by sequence number */
 	uint32_t *counts[STAGES_MAX];
@@ -112,37 +112,16 @@ static void tally_read_events(struct arrival_tally *t)
 
 /* ---- the fault of a request ---- */
 
-/* 0: the fault was in effect while the request was under way. An earlier one counts however long ago it ended, because
- * an application may never recover. NOT_ENDED: it came too late. */
-static int64_t fault_distance_ns(const struct observation *fault,
-				 const struct scheduled_record *r)
+/* An earlier fault counts however long ago it ended, because an application may never recover. */
+static struct blame request_find_fault(const struct findings *f,
+				       const struct scheduled_record *r)
 {
-	int64_t done_ns = r->done_ns == NEVER ? r->sent_ns : r->done_ns;
+	struct symptom symptom = {
+		.onset = {r->sent_ns, r->done_ns == NEVER ? r->sent_ns : r->done_ns},
+		.earlier_ns = HOWEVER_LONG,
+		.later_ns = FAULT_AHEAD_NS};
 
-	if (fault->from_ns - done_ns > FAULT_AHEAD_NS)
-		return NOT_ENDED;
-	if (done_ns < fault->from_ns)
-		return fault->from_ns - done_ns;
-	return r->sent_ns > fault->to_ns ? r->sent_ns - fault->to_ns : 0;
-}
-
-/* Of several equally near faults, the latest. -1: none. */
-static int request_nearest_fault(const struct observation_list *faults,
-				 const struct scheduled_record *r, bool *out_is_during)
-{
-	int64_t nearest_ns = NOT_ENDED - 1;
-	int action = -1;
-
-	for (size_t i = 0; i < faults->len; i++) {
-		int64_t ns = fault_distance_ns(&faults->at[i], r);
-
-		if (ns <= nearest_ns) {
-			nearest_ns = ns;
-			action = faults->at[i].action;
-		}
-	}
-	*out_is_during = nearest_ns == 0;
-	return action;
+	return fault_behind(f, symptom);
 }
 
 static struct arrival_group *tally_group_like(struct arrival_finding *a,
@@ -165,9 +144,11 @@ static void tally_add_defect(struct arrival_tally *t, const struct scheduled_rec
 				    .from_ns = r->sent_ns,
 				    .to_ns = r->sent_ns,
 				    .first_seq = r->seq};
+	struct blame blame = request_find_fault(t->f, r);
 	struct arrival_group *g;
 
-	one.action = request_nearest_fault(t->faults, r, &one.is_during);
+	one.action = blame.action;
+	one.is_during = blame.is_during;
 	g = tally_group_like(t->out, &one);
 	g->count += count;
 	g->is_during |= one.is_during;
@@ -337,19 +318,14 @@ void find_arrivals(struct findings *f, const struct records *records)
 	const struct plan *plan = &f->run->header.plan;
 
 	for (size_t i = 0; i < plan->n_workloads; i++) {
-		struct observations seen = {0};
-		struct arrival_tally t = {.f = f,
-					  .plan = &plan->workloads[i],
-					  .requests = &records[i],
-					  .faults = &seen.of[SEEN_FAULT]};
+		struct arrival_tally t = {
+			.f = f, .plan = &plan->workloads[i], .requests = &records[i]};
 
 		if (!workload_has_ids(t.plan))
 			continue;
-		observations_find_faults(&seen, f);
 		t.out = GROW(f->arrivals, f->n_arrivals);
 		t.out->workload = i;
 		tally_workload(&t);
-		observations_release(&seen);
 	}
 }
 

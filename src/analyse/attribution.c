@@ -2,10 +2,10 @@
  * attribution.c - finds the action that caused an outage, and when its partition had a leader and an ISR without dead
  * nodes again. The shares of cluster and client follow from the reasons (outage_reasons.c).
  *
- * The cause is the last action that began before the outage and had not ended more than a second before it. A
- * fault with a duration ends when it is reverted. What must be up to serve: prerequisites.h; which nodes were up:
+ * What must be up to serve: prerequisites.h; which nodes were up:
  * node_uptime.h.
  */
+#include "analyse/faults.h"
 #include "analyse/findings_steps.h"
 #include "analyse/prerequisites.h"
 #include "analyse/replay.h"
@@ -26,16 +26,7 @@ struct attributions {
 	size_t len;
 };
 
-/* The end of an action's effect; for a fault with a duration, when it was reverted. */
-static int64_t action_finding_end_ns(const struct action_finding *a)
-{
-	if (a->undone_ns != NEVER)
-		return a->undone_ns;
-	return a->effective_ns != NEVER ? a->effective_ns : a->done_ns;
-}
-
-/* The first record that was not served
- * was on its way until it should have been answered. */
+/* The outage began at the latest when the response to the first failed record was due. */
 int64_t begun_by_ns(const struct findings *f, const struct window *w)
 {
 	const struct workload_plan *p = &f->run->header.plan.workloads[w->workload];
@@ -66,24 +57,19 @@ static bool hits_client_of(const struct findings *f, const struct action_finding
 		      plan->workloads[w->workload].name) == 0;
 }
 
-static int cause_of(const struct findings *f, const struct window *w)
+/* Also an action that brings a node back can move leaders. What stays down is a matter of the outage's reasons. */
+static bool action_reaches_window(const struct findings *f,
+				  const struct action_finding *a, const void *window,
+				  struct span *out)
 {
-	int64_t begun_by = begun_by_ns(f, w);
-	int best = -1;
+	int64_t over_ns = a->undone_ns != NEVER      ? a->undone_ns
+			  : a->effective_ns != NEVER ? a->effective_ns
+						     : a->done_ns;
 
-	for (size_t i = 0; i < f->n_actions; i++) {
-		const struct action_finding *a = &f->actions[i];
-		int64_t over = action_finding_end_ns(a);
-
-		if (a->action < 0 || a->requested_ns == NEVER ||
-		    (!hits_a_node(a) && !hits_client_of(f, a, w)))
-			continue;
-		if (a->requested_ns <= begun_by &&
-		    (over == NEVER || over + SHOWS_WITHIN_NS >= w->outage.from_ns) &&
-		    (best < 0 || a->requested_ns >= f->actions[best].requested_ns))
-			best = (int)i;
-	}
-	return best;
+	*out = (struct span){a->requested_ns,
+			     over_ns == NEVER ? NOT_ENDED : over_ns + SHOWS_WITHIN_NS};
+	return a->action >= 0 && a->requested_ns != NEVER &&
+	       (hits_a_node(a) || hits_client_of(f, a, window));
 }
 
 static void watch_window(struct attributions *s, const struct findings *f,
@@ -91,7 +77,10 @@ static void watch_window(struct attributions *s, const struct findings *f,
 {
 	struct watch watch = {.window = w,
 			      .prerequisites = prerequisites_of_window(f, w)};
-	int cause = cause_of(f, w);
+	struct symptom symptom = {.onset = {w->outage.from_ns, begun_by_ns(f, w)},
+				  .reach = action_reaches_window,
+				  .subject = w};
+	int cause = fault_behind(f, symptom).action;
 
 	w->why.first_action = cause;
 	w->attribution = (struct attribution){.fault_ns = NEVER,

@@ -1,5 +1,6 @@
 /* captured_pauses.c - when a captured client was not served, and whether it came back after each fault. */
 #include "analyse/captured_run.h"
+#include "analyse/faults.h"
 #include "analyse/sort.h"
 #include "base/mem.h"
 
@@ -56,6 +57,10 @@ static void client_find_pauses(const struct captured_run *run, struct captured_c
 				   is_open ? run->f->end_ns : served->at[i + 1].from_ns};
 		const struct span *trouble = spans_first_until(
 			&a->troubled[is_of_fetches], gap.from_ns + 1);
+		struct symptom symptom = {.onset = {gap.from_ns - PAUSE_FAULT_SLACK_NS,
+						    gap.from_ns + PAUSE_FAULT_SLACK_NS},
+					  .later_ns = span_ns(gap) -
+						      PAUSE_FAULT_SLACK_NS};
 
 		if (gap.to_ns - gap.from_ns < CLIENT_PAUSE_LEAST_NS ||
 		    gap.to_ns <= run->f->begin_ns || gap.from_ns >= run->f->end_ns)
@@ -69,8 +74,7 @@ static void client_find_pauses(const struct captured_run *run, struct captured_c
 				   .open = is_open,
 				   .may_be_idle = !trouble ||
 						  trouble->from_ns >= gap.to_ns,
-				   .action = captured_fault_of(run, gap,
-							       PAUSE_FAULT_SLACK_NS)}};
+				   .action = fault_behind(run->f, symptom).action}};
 	}
 }
 

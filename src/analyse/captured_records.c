@@ -1,5 +1,6 @@
 /* captured_records.c - the records of captured clients: acknowledged, lost, stored twice, abandoned. */
 #include "analyse/captured_sends.h"
+#include "analyse/faults.h"
 #include "analyse/sort.h"
 #include "base/mem.h"
 
@@ -220,8 +221,9 @@ static void client_add_damage(const struct captured_run *run,
 {
 	struct captured_client *c = s->batch->connection->client;
 	const struct captured_write *w = &s->batch->row;
-	int action = captured_fault_of(
-		run, (struct span){w->sent_ns, w->done_ns + BEFORE_FAULT_NS}, 0);
+	struct symptom symptom = {.onset = {w->sent_ns, w->sent_ns},
+				  .later_ns = w->done_ns - w->sent_ns + BEFORE_FAULT_NS};
+	int action = fault_behind(run->f, symptom).action;
 	size_t i = 0;
 
 	while (i < c->n_damages &&

@@ -18,21 +18,6 @@ const char *captured_topic(struct captured_run *run, int64_t number)
 	return NULL;
 }
 
-int captured_fault_of(const struct captured_run *run, struct span span, int64_t slack_ns)
-{
-	int active = -1, later = -1;
-
-	FOR_EACH_OBSERVATION (fault, &run->faults, SEEN_FAULT) {
-		if (fault->from_ns <= span.from_ns + slack_ns &&
-		    fault->to_ns >= span.from_ns - slack_ns)
-			active = fault->action;
-		else if (later < 0 && fault->from_ns > span.from_ns &&
-			 fault->from_ns < span.to_ns)
-			later = fault->action;
-	}
-	return active >= 0 ? active : later;
-}
-
 bool fault_corrupts_packets(const struct captured_run *run,
 			    const struct observation *fault)
 {

@@ -45,10 +45,6 @@ struct seen_connection *captured_connection(struct captured_run *run, int64_t nu
 /* Its name in out->topics, which can be compared by its address; NULL as above. */
 const char *captured_topic(struct captured_run *run, int64_t number);
 
-/* The fault that was in effect at the start of a span, or up to `slack_ns` from it; or else the
- * first one within the span. -1: none. */
-int captured_fault_of(const struct captured_run *run, struct span span, int64_t slack_ns);
-
 /* Corrupted packets are captured as they are, so nothing of such a time can be trusted. */
 bool fault_corrupts_packets(const struct captured_run *run,
 			    const struct observation *fault);

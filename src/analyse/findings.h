@@ -48,6 +48,9 @@ struct action_finding {
 	int64_t effective_ns;       /* on the last of them */
 	int64_t done_ns;            /* NEVER: not reached */
 	int64_t undone_ns; /* end of its duration; NEVER: it has none, or it was not reached */
+	/* It harms something, from its request until it is reverted or over; NOT_ENDED: it never is. */
+	bool is_fault;
+	struct span in_effect;
 	bool failed;
 	char *proof; /* or the error; of several nodes joined by "; " */
 	char *code;  /* the error's; NULL: none, or an earlier version recorded it */

@@ -1,5 +1,6 @@
 #include "analyse/losses.h"
 
+#include "analyse/faults.h"
 #include "analyse/partition_history.h"
 #include "base/mem.h"
 #include "model/action.h"
@@ -86,24 +87,6 @@ static int64_t loss_node_back_ns(const struct findings *f, int32_t node, int64_t
 	return back_ns;
 }
 
-/* The last action that had taken the node away at `at_ns`; -1: none. */
-static int loss_find_action(const struct findings *f, int32_t node, int64_t at_ns)
-{
-	int last = -1;
-
-	if (loss_node_back_ns(f, node, at_ns) == NEVER)
-		return -1;
-	for (size_t i = 0; i < f->n_actions; i++) {
-		const struct action_finding *a = &f->actions[i];
-
-		if (action_effect(a->kind) == ACTION_TAKES_DOWN && !a->failed &&
-		    a->requested_ns != NEVER && a->requested_ns <= at_ns &&
-		    ids_has(&a->nodes, node))
-			last = (int)i;
-	}
-	return last;
-}
-
 static int64_t loss_alone_since_ns(struct partition_history h,
 				   const struct partition_step *s)
 {
@@ -125,7 +108,9 @@ static void loss_set_election(struct lost_series *s, const struct partition_step
 	s->loss.cause_ns = step->at_ns;
 	s->loss.old_leader = former->leader;
 	s->loss.new_leader = step->leader;
-	s->loss.action = loss_find_action(s->f, former->leader, former[1].at_ns);
+	if (loss_node_back_ns(s->f, former->leader, former[1].at_ns) != NEVER)
+		s->loss.action = fault_behind_downtime(s->f, former->leader,
+						       former[1].at_ns, HOWEVER_LONG);
 	s->loss.alone_since_ns = loss_alone_since_ns(s->history, former);
 }
 

@@ -1,69 +1,11 @@
 /*
- * observed_faults.c - which faults were in effect when, and on which nodes, links and clients: by what the actions
+ * observed_faults.c - on which nodes, links and clients the faults were in effect, by what the actions
  * recorded as the proof of their effect.
  */
 #include "analyse/observations.h"
 
 #include "base/mem.h"
 #include "model/action.h"
-
-static const struct action_plan *action_as_planned(const struct findings *f,
-						   const struct action_finding *a)
-{
-	return plan_action(&f->run->header.plan, a->phase, a->action);
-}
-
-/* Does its effect last until something reverts it? */
-static bool action_needs_reverting(const struct findings *f,
-				   const struct action_finding *a)
-{
-	const struct action_type *type = action_type_find(a->kind);
-	const struct action_plan *planned = action_as_planned(f, a);
-
-	if (a->traits & ACTION_RUNS_COMMAND)
-		return planned && params_text(&planned->params, "undo", NULL);
-	return type && type->lasts;
-}
-
-/* Does the action `later` end what `a` did? */
-static bool action_reverts(const struct action_finding *later,
-			   const struct action_finding *a)
-{
-	const struct action_type *type = action_type_find(a->kind);
-
-	if (later->traits & ACTION_REVERTS_ALL)
-		return true;
-	if (later->traits & ACTION_STARTS_CLIENTS && a->traits & ACTION_STOPS_CLIENTS)
-		return a->proof && later->proof &&
-		       strncmp(a->proof, later->proof, strcspn(a->proof, " ;")) == 0;
-	return type && type->reverted_by && strcmp(type->reverted_by, later->kind) == 0 &&
-	       a->nodes.len && ids_has(&later->nodes, a->nodes.id[0]);
-}
-
-static int64_t fault_end_ns(const struct findings *f, const struct action_finding *a)
-{
-	int64_t end_ns = a->undone_ns == NEVER ? NOT_ENDED : a->undone_ns;
-
-	if (a->undone_ns == NEVER && (a->failed || !action_needs_reverting(f, a)))
-		return a->done_ns == NEVER ? NOT_ENDED : a->done_ns;
-	for (const struct action_finding *b = a + 1; b < f->actions + f->n_actions; b++) {
-		int64_t at_ns = b->effective_ns == NEVER ? b->done_ns : b->effective_ns;
-
-		if (at_ns != NEVER && at_ns < end_ns && !b->failed &&
-		    action_reverts(b, a))
-			end_ns = at_ns;
-	}
-	return end_ns;
-}
-
-static bool action_is_fault(const struct action_finding *a)
-{
-	const struct action_type *type = action_type_find(a->kind);
-
-	return a->action >= 0 && a->requested_ns != NEVER &&
-	       !(a->traits & ACTION_IS_HARMLESS) &&
-	       !(type && (type->is_chain || type->effect == ACTION_BRINGS_BACK));
-}
 
 /* The other side in "cut off from nodes 2,3: 2 rules" or "... what it sends to node 1"; none: all. */
 static void proof_read_peers(const char *proof, struct ids *out)
@@ -102,8 +44,9 @@ static void observe_links(struct observations *all, enum observation_kind kind,
 static void observe_partition(struct observations *all, const struct findings *f,
 			      const struct observation *fault, const struct event *ev)
 {
-	const struct action_plan *planned = action_as_planned(f,
-							      &f->actions[fault->action]);
+	const struct action_finding *a = &f->actions[fault->action];
+	const struct action_plan *planned = plan_action(&f->run->header.plan, a->phase,
+							a->action);
 	const char *proof = ev->text ? ev->text : "";
 	bool is_of_all = !strstr(proof, " listener)");
 
@@ -174,9 +117,9 @@ void observations_find_faults(struct observations *all, const struct findings *f
 	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
 
-		if (action_is_fault(a))
-			observations_add(all, SEEN_FAULT, a->requested_ns,
-					 fault_end_ns(f, a))
+		if (a->is_fault)
+			observations_add(all, SEEN_FAULT, a->in_effect.from_ns,
+					 a->in_effect.to_ns)
 				->action = (int)i;
 	}
 	for (size_t i = 0; i < t->len; i++)

@@ -2,6 +2,7 @@
  * outage_application.c - what only outages of applications have (`ask: http`, `ask: command`): their own container,
  * and errors that are not Kafka's.
  */
+#include "analyse/faults.h"
 #include "analyse/findings_steps.h"
 #include "analyse/outage_reasons.h"
 #include "base/mem.h"
@@ -147,25 +148,6 @@ static bool service_find_downtime(const struct reason_ctx *reason_ctx,
 	       (out->to_ns == NEVER || out->to_ns > w->outage.from_ns);
 }
 
-/* The last action that took it away before it was down; -1: it went by itself. */
-static int service_find_action(const struct findings *f, const struct downtime *x)
-{
-	int best = -1;
-
-	for (size_t i = 0; i < f->n_actions; i++) {
-		const struct action_finding *a = &f->actions[i];
-
-		if (a->requested_ns != NEVER && a->requested_ns <= x->from_ns &&
-		    ids_has(&a->nodes, x->node) &&
-		    (a->undone_ns == NEVER || a->undone_ns > x->from_ns) &&
-		    (best < 0 || a->requested_ns >= f->actions[best].requested_ns))
-			best = (int)i;
-	}
-	return best >= 0 && action_effect(f->actions[best].kind) == ACTION_TAKES_DOWN
-		       ? best
-		       : -1;
-}
-
 static void application_append(struct outage_reason *why, struct message m)
 {
 	*GROW(why->evidence, why->n_evidence) = m;
@@ -193,7 +175,7 @@ bool application_decide_by_service(const struct reason_ctx *reason_ctx, struct w
 
 	if (!n || !service_find_downtime(reason_ctx, w, n->id, &x))
 		return false;
-	cause = service_find_action(reason_ctx->f, &x);
+	cause = fault_behind_downtime(reason_ctx->f, x.node, x.from_ns, SHOWS_WITHIN_NS);
 	name = message_text(n->name);
 	if (cause >= 0) {
 		const struct action_finding *a = &reason_ctx->f->actions[cause];

@@ -6,6 +6,7 @@
  */
 #include "analyse/outage_reasons.h"
 
+#include "analyse/faults.h"
 #include "analyse/findings_steps.h"
 #include "analyse/replay.h"
 #include "analyse/sort.h"
@@ -268,24 +269,32 @@ static const struct downtime *find_last_node_away(const struct reason_ctx *c,
 	return last;
 }
 
-/* The last action on `node` that began, or was undone, before `until_ns`; -1: none. */
+struct returning_replica {
+	int32_t node;
+	int64_t since_ns;
+};
+
+/* An action changes a node when it begins, and when it is reverted. */
+static bool action_reaches_replica(UNUSED const struct findings *f,
+				   const struct action_finding *a, const void *replica,
+				   struct span *out)
+{
+	const struct returning_replica *r = replica;
+	bool is_undone = a->undone_ns != NEVER && a->undone_ns <= r->since_ns;
+
+	out->from_ns = out->to_ns = is_undone ? a->undone_ns : a->requested_ns;
+	return out->from_ns != NEVER && !a->failed && ids_has(&a->nodes, r->node);
+}
+
 static int find_last_action(const struct findings *f, int32_t node, int64_t until_ns)
 {
-	int64_t last_ns = NEVER;
-	int best = -1;
+	struct returning_replica replica = {node, until_ns};
+	struct symptom symptom = {.onset = {until_ns, until_ns},
+				  .earlier_ns = HOWEVER_LONG,
+				  .reach = action_reaches_replica,
+				  .subject = &replica};
 
-	for (size_t i = 0; i < f->n_actions; i++) {
-		const struct action_finding *a = &f->actions[i];
-		bool is_undone = a->undone_ns != NEVER && a->undone_ns <= until_ns;
-		int64_t at_ns = is_undone ? a->undone_ns : a->requested_ns;
-
-		if (at_ns == NEVER || at_ns > until_ns || a->failed ||
-		    !ids_has(&a->nodes, node) || (last_ns != NEVER && at_ns < last_ns))
-			continue;
-		last_ns = at_ns;
-		best = (int)i;
-	}
-	return best;
+	return fault_behind(f, symptom).action;
 }
 
 /* The action that the evidence of the interval names; -1: none. */

@@ -1,4 +1,5 @@
 /* phases.c - start and end of the phases, and the results of the actions. */
+#include "analyse/faults.h"
 #include "analyse/findings_steps.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -194,4 +195,5 @@ void find_actions(struct findings *f)
 	for (size_t i = 0; i < t->len; i++)
 		if (t->at[i].kind == EVENT_ACTION)
 			note_action(f, &t->at[i]);
+	find_faults(f);
 }

@@ -1,5 +1,6 @@
 #include "analyse/stalls.h"
 
+#include "analyse/faults.h"
 #include "analyse/programs.h"
 #include "analyse/waits.h"
 #include "base/mem.h"
@@ -22,22 +23,15 @@ static int64_t stall_threshold_ns(const struct watch_finding *w)
 	return ns > STALL_LEAST_NS ? ns : STALL_LEAST_NS;
 }
 
-/* A wait begins with the last progress, which can be up to a usual wait before its cause. */
-static int stall_find_action(const struct findings *f, const struct outage *s,
-			     int64_t threshold_ns)
+/* A wait begins with the last progress, which can be up to a usual wait before its fault. */
+static int stall_find_fault(const struct findings *f, const struct outage *s,
+			    int64_t threshold_ns)
 {
-	int found = -1;
+	struct symptom symptom = {
+		.onset = {s->from_ns, ns_min(s->from_latest_ns + threshold_ns, s->to_ns)},
+		.earlier_ns = HOWEVER_LONG};
 
-	for (size_t i = 0; i < f->n_actions; i++) {
-		int64_t at_ns = f->actions[i].requested_ns;
-
-		if (at_ns > s->from_latest_ns + threshold_ns)
-			break;
-		found = (int)i;
-		if (at_ns >= s->from_ns)
-			break;
-	}
-	return found;
+	return fault_behind(f, symptom).action;
 }
 
 static int stall_compare(const void *left, const void *right)
@@ -123,7 +117,7 @@ static void watch_find_stalls(const struct findings *f, struct watch_finding *w)
 	if (w->n_waits > 1)
 		qsort(w->waits, w->n_waits, sizeof(*w->waits), stall_compare);
 	for (size_t i = 0; i < w->n_waits; i++) {
-		w->waits[i].action = stall_find_action(f, &w->waits[i], threshold_ns);
+		w->waits[i].action = stall_find_fault(f, &w->waits[i], threshold_ns);
 		if (span_ns(outage_sure(&w->waits[i])) > threshold_ns)
 			watch_add_stall(w, &w->waits[i]);
 	}

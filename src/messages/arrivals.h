@@ -21,7 +21,7 @@
 	X(ARRIVAL_SENT_AT, "{0}: sent at {1}", "{0}: отправка в {1}") \
 	X(ARRIVAL_SENT_BETWEEN, "{0}: sent from {1} to {2}", "{0}: отправка с {1} по {2}") \
 	X(ARRIVAL_DURING, "{0}; fault of that time: {1}", "{0}; сбой в это время: {1}") \
-	X(ARRIVAL_NEAR, "{0}; nearest fault: {1}", "{0}; ближайший сбой: {1}") \
+	X(NEAREST_FAULT, "{0}; nearest fault: {1}", "{0}; ближайший сбой: {1}") \
 	X(ARRIVAL_NO_FAULT, "{0}, before any fault", "{0}, до всех сбоев") \
 	X(ARRIVAL_EXAMPLE, "{0}; the first id is {1}", "{0}; первый идентификатор: {1}") \
 	X(ARRIVAL_MORE_LOST, "{0} more lost at other times", "в другое время потеряно ещё: {0}") \

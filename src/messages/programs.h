@@ -13,10 +13,9 @@
 	X(WATCH_TOPIC_STALL, "{0} got no records for {1} from {2}", "{0} не получал записей {1}, начиная с {2}") \
 	X(WATCH_STALL_FROM, "{0} from {1}", "{0}, начиная с {1}") \
 	X(WATCH_LAG_UP_TO, "lag up to {0}", "отставание до {0}") \
-	X(WATCH_NEAREST_ACTION, "{0}; nearest action: {1}", "{0}; ближайшее действие: {1}") \
-	X(WATCH_NO_STALL, "{0} had no stall", "{0}: простоя не было") \
-	X(LOOK_AT_PROGRAMS, "`kchaos report` lists each stall with its action; your programs' output is in logs/ of the run directory", \
-	  "`kchaos report` перечисляет все простои и действия; вывод ваших программ — в logs/ каталога прогона") \
+		X(WATCH_NO_STALL, "{0} had no stall", "{0}: простоя не было") \
+	X(LOOK_AT_PROGRAMS, "`kchaos report` lists each stall with its fault; your programs' output is in logs/ of the run directory", \
+	  "`kchaos report` перечисляет все простои и их сбои; вывод ваших программ — в logs/ каталога прогона") \
 	X(WATCH_GROUP_STEADY, "{0} stood still for at most {1}", "{0} стояла не дольше {1}") \
 	X(WATCH_TOPIC_STEADY, "{0} was without records for at most {1}", "{0} оставался без записей не дольше {1}") \
 	X(WATCH_GROUP_BACK, "{0}; it came back", "{0}; она возобновила работу") \

@@ -70,7 +70,7 @@ struct message arrival_group_text(const struct findings *f,
 		return MESSAGE(ARRIVAL_NO_FAULT, m);
 	fault = sentence_action_at(f, &f->actions[g->action]);
 	return g->is_during ? MESSAGE(ARRIVAL_DURING, m, fault)
-			    : MESSAGE(ARRIVAL_NEAR, m, fault);
+			    : MESSAGE(NEAREST_FAULT, m, fault);
 }
 
 /* Is it one of the `most` largest ones with its defect? */

@@ -94,7 +94,7 @@ static void story_add_watch_details(struct sentences *all, const struct findings
 					   message_at(s->from_latest_ns - f->begin_ns));
 
 		if (s->action >= 0)
-			m = MESSAGE(WATCH_NEAREST_ACTION, m,
+			m = MESSAGE(NEAREST_FAULT, m,
 				    sentence_action_at(f, &f->actions[s->action]));
 		sentences_add(all, SENTENCE_DETAIL, m);
 	}

@@ -12,7 +12,7 @@
 /* "group worker stood still for 9.20 s from +10.00 s; it came back; it has caught up" */
 struct message sentence_watch(const struct findings *f, const struct watch_finding *w);
 
-/* Each program, group and topic; with `details` also each stall with its action, and the members. */
+/* Each program, group and topic; with `details` also each stall with its fault, and the members. */
 struct sentences story_watches(const struct findings *f, bool details);
 void story_add_watches(struct sentences *all, const struct findings *f, bool details);
 /* Each group and topic within a part of the measurement. */

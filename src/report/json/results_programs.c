@@ -47,7 +47,7 @@ static const struct json_row stall_rows[] = {
 	{"latest_ns", STALL_AT(to_ns), "and ended as late"},
 	{"open", STALL_AT(open), "it had not ended when the observation ended"},
 	{"action", VALUE_KNOWN(struct outage, action),
-	 "index in `actions` of the one that it began with"},
+	 "index in `actions` of the fault that it began with, or else of the last one before it"},
 	JSON_ROW_END,
 };
 const struct json_table stall_table = {.name = "stall", .rows = stall_rows};

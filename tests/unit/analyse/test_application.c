@@ -32,6 +32,7 @@ static void add_action(char *kind, int32_t *node, double at_s)
 	struct action_finding *a = &f.actions[f.n_actions++];
 
 	a->kind = kind;
+	a->traits = action_traits(kind);
 	a->nodes.id = node;
 	a->nodes.len = 1;
 	a->requested_ns = a->effective_ns = a->done_ns = AT(at_s);
