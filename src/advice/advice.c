@@ -196,7 +196,7 @@ static void advise_on_ids(struct advice_search *s)
 	for (size_t i = 0; i < s->f->n_arrivals; i++) {
 		const struct arrival_finding *a = &s->f->arrivals[i];
 
-		if ((is_lost ? a->lost : a->duplicated) > allowed &&
+		if ((is_lost ? a->tally.lost : a->tally.duplicated) > allowed &&
 		    (!name || strcmp(name, s->plan->workloads[a->workload].name) == 0))
 			next_steps_add(
 				&s->found,

@@ -18,8 +18,8 @@ static uint64_t advice_count(const struct advice_search *s,
 	if (!advice_is_about(s, r->workload))
 		return 0;
 	if (strcmp(s->x->kind, "lost") == 0)
-		return r->lost;
-	return strcmp(s->x->kind, "duplicated") == 0 ? r->duplicated : r->reordered;
+		return r->tally.lost;
+	return strcmp(s->x->kind, "duplicated") == 0 ? r->tally.duplicated : r->reordered;
 }
 
 /* An expectation also fails if there are fewer than it asks for. */
@@ -47,7 +47,7 @@ static void advise_on_unclean_election(struct advice_search *s, const struct los
 	const struct workload_plan *w = &s->plan->workloads[l->workload];
 	const struct effective_settings *settings = &s->f->run->settings;
 	struct setting_value min = topic_setting_at(settings, w->topic, SETTING_MIN_ISR,
-						    l->to_ns);
+						    l->damage.to_ns);
 
 	if (w->acks == ACKS_ALL && l->alone_since_ns != NEVER && min.value == 1)
 		advise_value(s,
@@ -79,7 +79,7 @@ static void advise_on_loss(struct advice_search *s, const struct loss *l)
 			MSG_EFFECT_ACKS, MSG_PRICE_ACKS);
 	/* More replicas do not help if all brokers were damaged. */
 	else if (l->cause == LOSS_DAMAGED_LOG && then && then->replicas.len == 1 &&
-		 s->f->actions[l->action].nodes.len == 1 && w->acks == ACKS_ALL)
+		 s->f->actions[l->damage.action].nodes.len == 1 && w->acks == ACKS_ALL)
 		advise_replicas(s, ADVICE_REPLICAS_TO_KEEP, w->topic);
 }
 

@@ -74,10 +74,6 @@ struct application {
 void find_application(struct findings *f);
 void application_release(struct findings *f);
 
-/* Its duplicates in topics beyond which ids are followed. Only the last stage counts them. */
-uint64_t client_duplicates_on_the_way(const struct findings *f,
-				      const struct captured_client *c);
-
 /* Has a client a problem that makes an expectation of this kind fail? */
 bool application_explains(const struct findings *f, const struct expect_plan *x);
 

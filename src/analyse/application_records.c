@@ -3,6 +3,7 @@
 
 #include "analyse/arrivals.h"
 #include "analyse/stalls.h"
+#include "analyse/total.h"
 
 /* The capture misses the last acknowledgements of a broker that is killed. */
 enum { ACKS_MISSED_LEAST = 3, ACKS_MISSED_SHARE = 10 };
@@ -39,37 +40,11 @@ static struct client_problem *client_add_duplicates(struct application_client *c
 				  MESSAGE(APP_RETRIES, message_number(n)));
 }
 
-/* Ids are followed beyond it, and the stages after it decide. */
-static bool topic_is_on_the_way(const struct plan *plan, const char *topic)
-{
-	for (size_t i = 0; i < plan->n_workloads; i++) {
-		const struct workload_plan *w = &plan->workloads[i];
-
-		for (size_t s = 0; s + 1 < w->n_arrives; s++)
-			if (w->arrives[s].kind == STAGE_TOPIC &&
-			    strcmp(w->arrives[s].target, topic) == 0)
-				return true;
-	}
-	return false;
-}
-
-uint64_t client_duplicates_on_the_way(const struct findings *f,
-				      const struct captured_client *c)
-{
-	uint64_t n = 0;
-
-	for (size_t i = 0; !c->is_own && i < c->n_damages; i++)
-		if (c->damages[i].kind == DAMAGE_DUPLICATED &&
-		    topic_is_on_the_way(&f->run->header.plan, c->damages[i].topic))
-			n += c->damages[i].records;
-	return n;
-}
-
 /* Has the last stage of some ids more of them than it should? */
 static bool ids_end_doubled(const struct findings *f)
 {
 	for (size_t i = 0; i < f->n_arrivals; i++)
-		if (f->arrivals[i].duplicated)
+		if (f->arrivals[i].tally.duplicated)
 			return true;
 	return false;
 }
@@ -120,8 +95,9 @@ static void topic_users_add(struct topic_users *u, struct application_client *c,
 
 		if (strcmp(d->topic, topic) != 0)
 			continue;
-		u->lost += d->kind == DAMAGE_LOST ? d->records : 0;
-		u->duplicated += d->kind == DAMAGE_DUPLICATED ? d->records : 0;
+		u->lost += d->damage.kind == DAMAGE_LOST ? d->damage.records : 0;
+		u->duplicated += d->damage.kind == DAMAGE_DUPLICATED ? d->damage.records
+								     : 0;
 	}
 }
 
@@ -179,7 +155,7 @@ static void ids_judge_writers(struct application *a, const struct workload_plan 
 		return;
 	if (stage_surplus(w, ids, 0) && !u.duplicated && u.has_one_origin)
 		client_add_duplicates(u.first, stage->duplicated)->is_risk =
-			!ids->duplicated;
+			!ids->tally.duplicated;
 	if (u.are_acks_seen && stage->lost > explained)
 		client_add_problem(topic_users_blamed(a, &u, topic),
 				   PROBLEM_UNCHECKED_SEND, stage->lost - u.lost,

@@ -9,7 +9,7 @@
 #define FAULT_AHEAD_NS (5 * NS_PER_S)
 
 /* One workload while it is judged. */
-struct arrival_tally {
+struct id_lookup {
 	const struct findings *f;
 	const struct workload_plan *plan;
 	const struct records *requests;
@@ -65,7 +65,7 @@ struct message arrival_stage_name(const struct workload_plan *w, size_t stage)
 
 /* ---- what was recorded ---- */
 
-static void tally_read_rows(struct arrival_tally *t)
+static void lookup_read_rows(struct id_lookup *t)
 {
 	struct ledger_cursor at = {0};
 	struct arrived row;
@@ -88,7 +88,7 @@ static void tally_read_rows(struct arrival_tally *t)
 }
 
 /* The events are written after all rows. */
-static void tally_read_events(struct arrival_tally *t)
+static void lookup_read_events(struct id_lookup *t)
 {
 	const struct timeline *all = &t->f->run->timeline;
 
@@ -124,54 +124,43 @@ static struct blame request_find_fault(const struct findings *f,
 	return fault_behind(f, symptom);
 }
 
-static struct arrival_group *tally_group_like(struct arrival_finding *a,
-					      const struct arrival_group *like)
+static void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,
+			      enum damage_kind kind, size_t stage, uint64_t count)
 {
-	for (size_t i = a->n_groups; i-- > 0;)
-		if (a->groups[i].defect == like->defect &&
-		    a->groups[i].stage == like->stage &&
-		    a->groups[i].action == like->action)
-			return &a->groups[i];
-	*GROW(a->groups, a->n_groups) = *like;
-	return &a->groups[a->n_groups - 1];
-}
-
-static void tally_add_defect(struct arrival_tally *t, const struct scheduled_record *r,
-			     enum arrival_defect defect, size_t stage, uint64_t count)
-{
-	struct arrival_group one = {.defect = defect,
-				    .stage = stage,
-				    .from_ns = r->sent_ns,
-				    .to_ns = r->sent_ns,
-				    .first_seq = r->seq};
+	struct arrival_finding *a = t->out;
 	struct blame blame = request_find_fault(t->f, r);
-	struct arrival_group *g;
+	struct damage more = {kind, count, r->sent_ns, r->sent_ns, blame.action};
 
-	one.action = blame.action;
-	one.is_during = blame.is_during;
-	g = tally_group_like(t->out, &one);
-	g->count += count;
-	g->is_during |= one.is_during;
-	g->from_ns = r->sent_ns < g->from_ns ? r->sent_ns : g->from_ns;
-	g->to_ns = r->sent_ns > g->to_ns ? r->sent_ns : g->to_ns;
+	for (size_t i = a->n_groups; i-- > 0;) {
+		struct arrival_group *g = &a->groups[i];
+
+		if (g->stage == stage && g->damage.kind == kind &&
+		    g->damage.action == blame.action) {
+			damage_add(&g->damage, &more);
+			g->is_during |= blame.is_during;
+			return;
+		}
+	}
+	*GROW(a->groups, a->n_groups) = (struct arrival_group){more, stage, r->seq,
+							       blame.is_during};
 }
 
 /* ---- one request ---- */
 
 /* Occurrences beyond those that belong there; negative: too few. */
-static int64_t tally_excess(const struct arrival_tally *t, size_t stage, uint32_t seq)
+static int64_t lookup_excess(const struct id_lookup *t, size_t stage, uint32_t seq)
 {
 	return (int64_t)t->counts[stage][seq] - t->plan->arrives[stage].times;
 }
 
-static void tally_accepted(struct arrival_tally *t, const struct scheduled_record *r)
+static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *r)
 {
 	bool is_everywhere = true, is_lost = false, is_known = t->is_drained;
 
-	t->out->accepted++;
+	t->out->tally.acked++;
 	for (size_t i = 0; i < t->plan->n_arrives; i++) {
 		struct arrival_stage_finding *stage = &t->out->stages[i];
-		bool is_there = tally_excess(t, i, r->seq) >= 0;
+		bool is_there = lookup_excess(t, i, r->seq) >= 0;
 
 		stage->found += is_there;
 		is_everywhere = is_everywhere && is_there;
@@ -181,19 +170,20 @@ static void tally_accepted(struct arrival_tally *t, const struct scheduled_recor
 			continue;
 		is_lost = true;
 		stage->lost++;
-		tally_add_defect(t, r, ARRIVAL_LOST, i, 1);
+		lookup_add_damage(t, r, DAMAGE_LOST, i, 1);
 	}
-	t->out->lost += is_lost;
-	t->out->unverified += !is_lost && !is_everywhere;
+	t->out->tally.found += is_everywhere;
+	t->out->tally.lost += is_lost;
+	t->out->tally.unverified += !is_lost && !is_everywhere;
 }
 
-static void tally_duplicates(struct arrival_tally *t, const struct scheduled_record *r)
+static void lookup_duplicates(struct id_lookup *t, const struct scheduled_record *r)
 {
 	size_t since = 0;
 	int64_t excess = 0;
 
 	for (size_t i = 0; i < t->plan->n_arrives; i++) {
-		excess = tally_excess(t, i, r->seq);
+		excess = lookup_excess(t, i, r->seq);
 		if (excess > 0)
 			t->out->stages[i].duplicated += (uint64_t)excess;
 		else
@@ -201,32 +191,33 @@ static void tally_duplicates(struct arrival_tally *t, const struct scheduled_rec
 	}
 	if (excess <= 0)
 		return;
-	t->out->duplicated += (uint64_t)excess;
-	tally_add_defect(t, r, ARRIVAL_DUPLICATED, since, (uint64_t)excess);
+	t->out->tally.duplicated += (uint64_t)excess;
+	lookup_add_damage(t, r, DAMAGE_DUPLICATED, since, (uint64_t)excess);
 }
 
-static void tally_request(struct arrival_tally *t, const struct scheduled_record *r)
+static void lookup_request(struct id_lookup *t, const struct scheduled_record *r)
 {
 	struct arrival_finding *a = t->out;
 	bool is_found = false;
 
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
 		is_found = is_found || t->counts[i][r->seq] > 0;
-	tally_duplicates(t, r);
+	a->tally.sent++;
+	lookup_duplicates(t, r);
 	if (r->outcome == OUTCOME_ACKED) {
-		tally_accepted(t, r);
+		lookup_accepted(t, r);
 	} else if (r->outcome == OUTCOME_REJECTED) {
-		a->refused++;
-		a->refused_found += is_found;
+		a->tally.rejected++;
+		a->tally.rejected_found += is_found;
 	} else {
-		a->unknown++;
-		a->unknown_found += is_found;
+		a->tally.unknown++;
+		a->tally.unknown_found += is_found;
 	}
 }
 
 /* ---- what was not observed ---- */
 
-static void tally_doubt(struct arrival_tally *t, enum code code, struct message why)
+static void lookup_doubt(struct id_lookup *t, enum code code, struct message why)
 {
 	if (t->out->doubt.en) {
 		message_release(&why);
@@ -245,38 +236,38 @@ static struct message stage_content_text(const struct stage_plan *s, int64_t rea
 		       : MESSAGE(ARRIVAL_BYTES_WITHOUT, message_number((uint64_t)read));
 }
 
-static void tally_doubt_stage(struct arrival_tally *t, size_t i)
+static void lookup_doubt_stage(struct id_lookup *t, size_t i)
 {
 	const struct event *ev = t->events[i];
 	const char *name = t->plan->name;
 
 	if (!ev)
-		tally_doubt(t, CODE_STAGE_UNREAD,
-			    MESSAGE(ARRIVAL_NOT_LOOKED_UP, message_text(name)));
+		lookup_doubt(t, CODE_STAGE_UNREAD,
+			     MESSAGE(ARRIVAL_NOT_LOOKED_UP, message_text(name)));
 	else if (!ev->complete)
-		tally_doubt(t, CODE_STAGE_UNREAD,
-			    MESSAGE(ARRIVAL_UNREAD, arrival_stage_name(t->plan, i),
-				    message_recorded(ev->text ? ev->text : "")));
+		lookup_doubt(t, CODE_STAGE_UNREAD,
+			     MESSAGE(ARRIVAL_UNREAD, arrival_stage_name(t->plan, i),
+				     message_recorded(ev->text ? ev->text : "")));
 	else if (!t->out->stages[i].is_observed)
-		tally_doubt(t, CODE_NO_ID_ARRIVED,
-			    MESSAGE(ARRIVAL_NONE_FOUND, message_text(name),
-				    arrival_stage_name(t->plan, i),
-				    stage_content_text(&t->plan->arrives[i], ev->read)));
+		lookup_doubt(t, CODE_NO_ID_ARRIVED,
+			     MESSAGE(ARRIVAL_NONE_FOUND, message_text(name),
+				     arrival_stage_name(t->plan, i),
+				     stage_content_text(&t->plan->arrives[i], ev->read)));
 }
 
-static void tally_doubts(struct arrival_tally *t)
+static void lookup_doubts(struct id_lookup *t)
 {
 	const char *name = t->plan->name;
 
-	if (t->out->accepted == 0)
-		tally_doubt(t, CODE_NO_DEMAND,
-			    MESSAGE(ARRIVAL_NONE_ACCEPTED, message_text(name)));
+	if (t->out->tally.acked == 0)
+		lookup_doubt(t, CODE_NO_DEMAND,
+			     MESSAGE(ARRIVAL_NONE_ACCEPTED, message_text(name)));
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		tally_doubt_stage(t, i);
+		lookup_doubt_stage(t, i);
 	if (!t->is_drained && t->events[0])
-		tally_doubt(t, CODE_NOT_DRAINED,
-			    MESSAGE(ARRIVAL_STILL_MOVING, message_text(name),
-				    message_duration(t->events[0]->late_ns)));
+		lookup_doubt(t, CODE_NOT_DRAINED,
+			     MESSAGE(ARRIVAL_STILL_MOVING, message_text(name),
+				     message_duration(t->events[0]->late_ns)));
 }
 
 /* ---- all ---- */
@@ -285,28 +276,28 @@ static int arrival_group_compare(const void *x, const void *y)
 {
 	const struct arrival_group *a = x, *b = y;
 
-	if (a->defect != b->defect)
-		return a->defect == ARRIVAL_LOST ? -1 : 1;
+	if (a->damage.kind != b->damage.kind)
+		return a->damage.kind == DAMAGE_LOST ? -1 : 1;
 	if (a->stage != b->stage)
 		return a->stage < b->stage ? -1 : 1;
 	return (a->first_seq > b->first_seq) - (a->first_seq < b->first_seq);
 }
 
-static void tally_workload(struct arrival_tally *t)
+static void lookup_workload(struct id_lookup *t)
 {
 	struct arrival_finding *a = t->out;
 
 	a->stages = xcalloc(t->plan->n_arrives, sizeof(*a->stages));
-	tally_read_rows(t);
-	tally_read_events(t);
+	lookup_read_rows(t);
+	lookup_read_events(t);
 	for (size_t seq = 0; seq < t->requests->n_seqs; seq++) {
 		const struct scheduled_record *r = records_find(t->requests,
 								(uint32_t)seq);
 
 		if (r && r->error != REQUEST_NEVER_SENT)
-			tally_request(t, r);
+			lookup_request(t, r);
 	}
-	tally_doubts(t);
+	lookup_doubts(t);
 	if (a->n_groups > 1)
 		qsort(a->groups, a->n_groups, sizeof(*a->groups), arrival_group_compare);
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
@@ -318,14 +309,14 @@ void find_arrivals(struct findings *f, const struct records *records)
 	const struct plan *plan = &f->run->header.plan;
 
 	for (size_t i = 0; i < plan->n_workloads; i++) {
-		struct arrival_tally t = {
+		struct id_lookup t = {
 			.f = f, .plan = &plan->workloads[i], .requests = &records[i]};
 
 		if (!workload_has_ids(t.plan))
 			continue;
 		t.out = GROW(f->arrivals, f->n_arrivals);
 		t.out->workload = i;
-		tally_workload(&t);
+		lookup_workload(&t);
 	}
 }
 

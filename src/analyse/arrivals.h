@@ -23,33 +23,22 @@ struct arrival_stage_finding {
 	bool is_observed;
 };
 
-enum arrival_defect { ARRIVAL_LOST, ARRIVAL_DUPLICATED };
-
-/* Ids with the same defect, stage and fault. */
+/* Ids of one stage. */
 struct arrival_group {
-	enum arrival_defect defect;
+	/* Times are those at which they were sent. Without an action, that was well before the first fault. */
+	struct damage damage;
 	/* the first stage that lacks them, or from which on they are duplicated */
 	size_t stage;
-	uint64_t count;
-	/* when the first and the last one were sent */
-	int64_t from_ns, to_ns;
 	uint32_t first_seq;
-	/* index in findings.actions; -1: they were sent well before the first fault */
-	int action;
 	/* The fault was in effect while one of the requests was under way; else it is only the nearest one. */
 	bool is_during;
 };
 
 struct arrival_finding {
 	size_t workload;
-	/* requests that were sent, by their outcome */
-	uint64_t accepted, refused, unknown;
-	/* Of the accepted ones. Unverified: not seen at every stage, but not known to be missing. */
-	uint64_t lost, unverified;
-	/* occurrences beyond `times` at the last stage */
-	uint64_t duplicated;
-	/* found at any stage */
-	uint64_t refused_found, unknown_found;
+	/* Of its requests. An accepted one is found if it is at every stage, any other if it is at one. Duplicates are
+	 * occurrences beyond `times` at the last stage. */
+	struct tally tally;
 	/* as the workload's `arrives` */
 	struct arrival_stage_finding *stages;
 	/* losses first, then by stage and time */

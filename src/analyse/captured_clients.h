@@ -78,34 +78,14 @@ struct client_group {
 	int64_t last_commit_ns;
 };
 
-enum client_damage_kind { DAMAGE_LOST, DAMAGE_DUPLICATED, DAMAGE_ABANDONED };
-
-/* Records of one kind, topic and fault. Times are those at which they were first sent. */
+/* Of one topic. Times are those at which the records were first sent. */
 struct client_damage {
-	enum client_damage_kind kind;
+	struct damage damage;
 	/* borrowed from the capture's findings */
 	const char *topic;
-	uint64_t records;
-	int64_t from_ns, to_ns;
 	/* of the first record; offset -1: unknown */
 	int32_t partition;
 	int64_t offset;
-	/* the fault of that moment, in findings.actions; -1: none */
-	int action;
-};
-
-/* A record that was sent several times counts once. */
-struct client_records {
-	uint64_t sent;
-	/* acknowledged = found + lost + unverified */
-	uint64_t acknowledged, found, lost, unverified;
-	/* copies beyond the first */
-	uint64_t duplicated;
-	/* copies that are a repeated write or another event with the same content */
-	uint64_t maybe_duplicated;
-	/* Never acknowledged (also acks=0), and not sent again: in the log, or not. Records that
-	 * were on their way when the capture ended and those of aborted transactions are in neither. */
-	uint64_t stored_unacknowledged, abandoned;
 };
 
 /* All connections with the same origin, client id and library. */
@@ -150,7 +130,8 @@ struct captured_client {
 	struct client_return *returns;
 	size_t n_returns;
 
-	struct client_records records;
+	/* Records that were on their way when the capture ended, and those of aborted transactions, are only `sent`. */
+	struct tally records;
 	/* records in the responses to its fetches, repetitions included */
 	uint64_t fetched;
 	/* by kind, then by time */
@@ -171,7 +152,7 @@ struct capture_findings {
 	struct captured_client *clients;
 	size_t n_clients;
 	/* of all clients */
-	struct client_records total;
+	struct tally total;
 	/* What limits all clients, and may hide others: dropped packets, uncovered periods. */
 	struct message *unobserved;
 	size_t n_unobserved;

@@ -215,28 +215,25 @@ static struct record_fate record_fate_of(const struct send *first)
 	return fate;
 }
 
-static void client_add_damage(const struct captured_run *run,
-			      enum client_damage_kind kind, const struct send *s,
-			      uint64_t records)
+static void client_add_damage(const struct captured_run *run, enum damage_kind kind,
+			      const struct send *s, uint64_t records)
 {
 	struct captured_client *c = s->batch->connection->client;
 	const struct captured_write *w = &s->batch->row;
 	struct symptom symptom = {.onset = {w->sent_ns, w->sent_ns},
 				  .later_ns = w->done_ns - w->sent_ns + BEFORE_FAULT_NS};
-	int action = fault_behind(run->f, symptom).action;
-	size_t i = 0;
+	struct damage more = {kind, records, w->sent_ns, w->sent_ns,
+			      fault_behind(run->f, symptom).action};
 
-	while (i < c->n_damages &&
-	       (c->damages[i].kind != kind || c->damages[i].topic != s->batch->topic ||
-		c->damages[i].action != action))
-		i++;
-	if (i == c->n_damages)
-		*GROW(c->damages, c->n_damages) = (struct client_damage){
-			kind,       s->batch->topic, 0,         w->sent_ns,
-			w->sent_ns, w->partition,    s->offset, action};
-	c->damages[i].records += records;
-	c->damages[i].to_ns = w->sent_ns > c->damages[i].to_ns ? w->sent_ns
-							       : c->damages[i].to_ns;
+	for (struct client_damage *d = c->damages; d && d < c->damages + c->n_damages;
+	     d++)
+		if (d->topic == s->batch->topic && d->damage.kind == kind &&
+		    d->damage.action == more.action) {
+			damage_add(&d->damage, &more);
+			return;
+		}
+	*GROW(c->damages, c->n_damages) = (struct client_damage){more, s->batch->topic,
+								 w->partition, s->offset};
 }
 
 /* Records of a client whose place decides a count and is unknown. */
@@ -281,7 +278,7 @@ static bool record_may_be_stored(const struct record_fate *fate)
 }
 
 static void record_count_copies(const struct captured_run *run,
-				const struct record_fate *fate, struct client_records *n)
+				const struct record_fate *fate, struct tally *n)
 {
 	if (fate->copies > 1) {
 		n->duplicated += fate->copies - 1;
@@ -301,16 +298,16 @@ static void record_count_copies(const struct captured_run *run,
 static void record_count(const struct captured_run *run, const struct send *first,
 			 struct unknown_places *unknown)
 {
-	struct client_records *n = &first->batch->connection->client->records;
+	struct tally *n = &first->batch->connection->client->records;
 	struct record_fate fate = record_fate_of(first);
 	unsigned open = fate.unknown_copies && fate.copies + fate.unknown_copies > 1
 				? OPEN_DUPLICATED
 				: 0;
 
 	n->sent++;
-	n->acknowledged += fate.acknowledged != NULL;
+	n->acked += fate.acknowledged != NULL;
 	if (fate.is_stored) {
-		*(fate.acknowledged ? &n->found : &n->stored_unacknowledged) += 1;
+		*(fate.acknowledged ? &n->found : &n->unknown_found) += 1;
 	} else if (fate.acknowledged && fate.unknown) {
 		n->unverified++;
 		open |= OPEN_LOST;
@@ -365,21 +362,9 @@ static int damages_compare(const void *left, const void *right)
 {
 	const struct client_damage *a = left, *b = right;
 
-	return a->kind != b->kind ? ORDER_OF(a->kind, b->kind)
-				  : ORDER_OF(a->from_ns, b->from_ns);
-}
-
-static void client_records_add(struct client_records *sum, const struct client_records *n)
-{
-	sum->sent += n->sent;
-	sum->acknowledged += n->acknowledged;
-	sum->found += n->found;
-	sum->lost += n->lost;
-	sum->unverified += n->unverified;
-	sum->duplicated += n->duplicated;
-	sum->maybe_duplicated += n->maybe_duplicated;
-	sum->stored_unacknowledged += n->stored_unacknowledged;
-	sum->abandoned += n->abandoned;
+	return a->damage.kind != b->damage.kind
+		       ? ORDER_OF(a->damage.kind, b->damage.kind)
+		       : ORDER_OF(a->damage.from_ns, b->damage.from_ns);
 }
 
 void captured_check_records(struct captured_run *run)
@@ -407,7 +392,7 @@ void captured_check_records(struct captured_run *run)
 		sort_nearly(c->damages, c->n_damages, sizeof(*c->damages),
 			    damages_compare);
 		if (!c->is_own)
-			client_records_add(&out->total, &c->records);
+			tally_add(&out->total, &c->records);
 	}
 	free(sends.all);
 	free(sends.batches);

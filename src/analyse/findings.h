@@ -13,6 +13,7 @@
 #include "analyse/outage.h"
 #include "analyse/partition_outages.h"
 #include "analyse/reason.h"
+#include "analyse/tally.h"
 #include "base/err.h"
 #include "base/lists.h"
 #include "messages/message.h"
@@ -281,20 +282,13 @@ struct lost_record {
 
 /*
  * All records of one producer compared with those read back, warm-up included.
- * produced = acked + rejected + unknown.
+ * sent = acked + rejected + unknown. A rejected record that was found is a defect in the cluster, librdkafka or kchaos.
  * With acks=0 nothing was acknowledged: what the client calls a success counts as unknown.
  */
 struct reconciliation {
 	size_t workload;
-	uint64_t produced, acked, rejected, unknown;
-	uint64_t acked_found, lost; /* acked = acked_found + lost + unverified */
-	uint64_t
-		unverified; /* acked and not found, but the partition was not read completely */
-	uint64_t unknown_found; /* timed out, but written */
-	uint64_t
-		rejected_found; /* a contradiction: a defect in the cluster, librdkafka or kchaos */
-	uint64_t duplicated; /* copies beyond the first */
-	/* those of records that were under way during `lose-responses`, and the first such fault */
+	struct tally tally;
+	/* the duplicates of records that were under way during `lose-responses`, and the first such fault */
 	uint64_t duplicated_unanswered;
 	int64_t first_unanswered_ns;
 	uint64_t

@@ -51,7 +51,7 @@ static bool loss_find_damage(struct lost_series *s, size_t action)
 	const struct partition_step *then;
 	int32_t next;
 
-	if (!action_damages_logs(a) || a->effective_ns < s->loss.from_ns ||
+	if (!action_damages_logs(a) || a->effective_ns < s->loss.damage.from_ns ||
 	    a->requested_ns > s->until_ns)
 		return false;
 	then = partition_step_at(s->history, a->requested_ns);
@@ -64,7 +64,7 @@ static bool loss_find_damage(struct lost_series *s, size_t action)
 	s->loss.cause_ns = a->effective_ns;
 	s->loss.old_leader = then->leader;
 	s->loss.new_leader = next;
-	s->loss.action = (int)action;
+	s->loss.damage.action = (int)action;
 	return true;
 }
 
@@ -109,8 +109,8 @@ static void loss_set_election(struct lost_series *s, const struct partition_step
 	s->loss.old_leader = former->leader;
 	s->loss.new_leader = step->leader;
 	if (loss_node_back_ns(s->f, former->leader, former[1].at_ns) != NEVER)
-		s->loss.action = fault_behind_downtime(s->f, former->leader,
-						       former[1].at_ns, HOWEVER_LONG);
+		s->loss.damage.action = fault_behind_downtime(
+			s->f, former->leader, former[1].at_ns, HOWEVER_LONG);
 	s->loss.alone_since_ns = loss_alone_since_ns(s->history, former);
 }
 
@@ -124,7 +124,7 @@ static bool loss_follows_change(const struct lost_series *s,
 	int64_t end_ns = back_ns != NEVER && back_ns > step->at_ns ? back_ns
 								   : step->at_ns;
 
-	return former && s->loss.from_ns <= end_ns + OBSERVED_WITHIN_NS;
+	return former && s->loss.damage.from_ns <= end_ns + OBSERVED_WITHIN_NS;
 }
 
 static void loss_find_cause(struct lost_series *s)
@@ -140,14 +140,14 @@ static void loss_find_cause(struct lost_series *s)
 	     i++) {
 		const struct partition_step *step = &s->history.steps[i];
 
-		if (step->at_ns >= s->loss.from_ns &&
+		if (step->at_ns >= s->loss.damage.from_ns &&
 		    partition_election_is_unclean(s->history, step)) {
 			loss_set_election(s, step, LOSS_UNCLEAN_ELECTION);
 			return;
 		}
 		/* The first one after the records, else the last one before them. */
 		if (loss_follows_change(s, step) &&
-		    (!change || change->at_ns < s->loss.from_ns))
+		    (!change || change->at_ns < s->loss.damage.from_ns))
 			change = step;
 	}
 	if (change && w->acks == ACKS_LEADER)
@@ -158,12 +158,13 @@ static void loss_find_cause(struct lost_series *s)
 
 static bool losses_are_one(const struct loss *a, const struct loss *b)
 {
-	if (a->workload != b->workload || a->cause != b->cause || a->action != b->action)
+	if (a->workload != b->workload || a->cause != b->cause ||
+	    a->damage.action != b->damage.action)
 		return false;
-	if (a->cause != LOSS_UNEXPLAINED && a->action >= 0)
+	if (a->cause != LOSS_UNEXPLAINED && a->damage.action >= 0)
 		return true;
-	return a->from_ns <= b->to_ns + OBSERVED_WITHIN_NS &&
-	       b->from_ns <= a->to_ns + OBSERVED_WITHIN_NS;
+	return a->damage.from_ns <= b->damage.to_ns + OBSERVED_WITHIN_NS &&
+	       b->damage.from_ns <= a->damage.to_ns + OBSERVED_WITHIN_NS;
 }
 
 static void losses_add(struct findings *f, const struct loss *l, int32_t partition)
@@ -173,9 +174,7 @@ static void losses_add(struct findings *f, const struct loss *l, int32_t partiti
 	for (size_t i = 0; i < f->n_losses && !to; i++)
 		to = losses_are_one(&f->losses[i], l) ? &f->losses[i] : NULL;
 	if (to) {
-		to->records += l->records;
-		to->from_ns = l->from_ns < to->from_ns ? l->from_ns : to->from_ns;
-		to->to_ns = l->to_ns > to->to_ns ? l->to_ns : to->to_ns;
+		damage_add(&to->damage, &l->damage);
 	} else {
 		to = GROW(f->losses, f->n_losses);
 		*to = *l;
@@ -186,23 +185,22 @@ static void losses_add(struct findings *f, const struct loss *l, int32_t partiti
 static struct lost_series lost_series_new(const struct findings *f, size_t workload,
 					  int32_t partition)
 {
-	return (struct lost_series){.f = f,
-				    .history = partition_history_of(
-					    f, f->workloads[workload].topic, partition),
-				    .loss = {.workload = workload,
-					     .from_ns = INT64_MAX,
-					     .to_ns = INT64_MIN,
-					     .cause_ns = NEVER,
-					     .old_leader = NO_NODE,
-					     .new_leader = NO_NODE,
-					     .action = -1,
-					     .alone_since_ns = NEVER},
-				    .until_ns = INT64_MAX};
+	return (struct lost_series){
+		.f = f,
+		.history = partition_history_of(f, f->workloads[workload].topic,
+						partition),
+		.loss = {.workload = workload,
+			 .damage = {DAMAGE_LOST, 0, INT64_MAX, INT64_MIN, -1},
+			 .cause_ns = NEVER,
+			 .old_leader = NO_NODE,
+			 .new_leader = NO_NODE,
+			 .alone_since_ns = NEVER},
+		.until_ns = INT64_MAX};
 }
 
 static void lost_series_end(struct findings *f, struct lost_series *s, int32_t partition)
 {
-	if (s->loss.records == 0)
+	if (s->loss.damage.records == 0)
 		return;
 	loss_find_cause(s);
 	losses_add(f, &s->loss, partition);
@@ -221,16 +219,17 @@ static uint64_t losses_of_partition(struct findings *f, size_t workload,
 
 		if (it->flags & RECORD_LOST) {
 			n++;
-			s.loss.records++;
-			if (it->done_ns < s.loss.from_ns)
-				s.loss.from_ns = it->done_ns;
-			if (it->done_ns > s.loss.to_ns)
-				s.loss.to_ns = it->done_ns;
-		} else if (s.loss.records && it->outcome == OUTCOME_ACKED) {
+			s.loss.damage.records++;
+			if (it->done_ns < s.loss.damage.from_ns)
+				s.loss.damage.from_ns = it->done_ns;
+			if (it->done_ns > s.loss.damage.to_ns)
+				s.loss.damage.to_ns = it->done_ns;
+		} else if (s.loss.damage.records && it->outcome == OUTCOME_ACKED) {
 			/* Clients may write to the old and to the new leader at the same time. */
-			s.until_ns = OBSERVED_WITHIN_NS + (it->done_ns > s.loss.to_ns
-								   ? it->done_ns
-								   : s.loss.to_ns);
+			s.until_ns = OBSERVED_WITHIN_NS +
+				     (it->done_ns > s.loss.damage.to_ns
+					      ? it->done_ns
+					      : s.loss.damage.to_ns);
 			lost_series_end(f, &s, (int32_t)partition);
 		}
 	}
@@ -245,9 +244,9 @@ static void losses_of_perf(struct findings *f, const struct reconciliation *r, u
 	int32_t partition = r->first_lost[0].partition;
 	struct lost_series s = lost_series_new(f, r->workload, partition);
 
-	s.loss.records = n;
-	s.loss.from_ns = perf->from_ns == NEVER ? f->begin_ns : perf->from_ns;
-	s.loss.to_ns = perf->from_ns == NEVER ? f->end_ns : perf->to_ns;
+	s.loss.damage.records = n;
+	s.loss.damage.from_ns = perf->from_ns == NEVER ? f->begin_ns : perf->from_ns;
+	s.loss.damage.to_ns = perf->from_ns == NEVER ? f->end_ns : perf->to_ns;
 	lost_series_end(f, &s, partition);
 }
 
@@ -257,11 +256,12 @@ void find_losses(struct findings *f, const struct records *records)
 		const struct reconciliation *r = &f->reconciliations[i];
 		uint64_t n = 0;
 
-		for (size_t p = 0; r->lost && p < records[r->workload].n_partitions; p++)
+		for (size_t p = 0; r->tally.lost && p < records[r->workload].n_partitions;
+		     p++)
 			n += losses_of_partition(f, r->workload, &records[r->workload],
 						 p);
-		if (n < r->lost && f->workloads[r->workload].perf)
-			losses_of_perf(f, r, r->lost - n);
+		if (n < r->tally.lost && f->workloads[r->workload].perf)
+			losses_of_perf(f, r, r->tally.lost - n);
 	}
 }
 

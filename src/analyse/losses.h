@@ -26,10 +26,9 @@ const char *loss_cause_name(enum loss_cause c);
 /* Records of one producer that were lost by the same event. */
 struct loss {
 	size_t workload;
-	uint64_t records;
-	/* When the first and the last one were acknowledged. For a workload without a schedule, the
-	 * start and the end of its load. */
-	int64_t from_ns, to_ns;
+	/* Times are those of the acknowledgements; for a workload without a schedule, the start and the end of its load.
+	 * The action damaged the log, or took the old leader away. */
+	struct damage damage;
 	/* The facts below are about the first one. */
 	struct ids partitions;
 	enum loss_cause cause;
@@ -37,8 +36,6 @@ struct loss {
 	int64_t cause_ns;
 	/* The leader before and after that; NO_NODE: unexplained. */
 	int32_t old_leader, new_leader;
-	/* What damaged the log, or took the old leader away: index in findings.actions; -1: none. */
-	int action;
 	/* Since when the old leader was alone in the ISR; NEVER: it was not. */
 	int64_t alone_since_ns;
 };

@@ -103,7 +103,7 @@ static void check_order(struct reconciler *s, const struct readback_record *row)
 static void note_duplicate(const struct findings *f, const struct scheduled_record *it,
 			   struct reconciliation *to)
 {
-	to->duplicated++;
+	to->tally.duplicated++;
 	for (const struct action_finding *a = f->actions; a < f->actions + f->n_actions;
 	     a++) {
 		if (a->first_effective_ns == NEVER ||
@@ -156,7 +156,7 @@ static void read_found(struct reconciler *s)
 static void reconcile_add_lost(struct reconciliation *to, struct scheduled_record *it)
 {
 	it->flags |= RECORD_LOST;
-	to->lost++;
+	to->tally.lost++;
 	if (to->n_first_lost < LOST_SHOWN)
 		to->first_lost[to->n_first_lost++] = (struct lost_record){
 			.seq = it->seq,
@@ -174,24 +174,24 @@ static void reconcile_record(struct reconciler *s, size_t workload,
 
 	if (it->flags & RECORD_ABORTED)
 		return; /* transactions.c accounts for it */
-	to->produced++;
+	to->tally.sent++;
 	switch (it->outcome) {
 	case OUTCOME_ACKED:
-		to->acked++;
+		to->tally.acked++;
 		if (found)
-			to->acked_found++;
+			to->tally.found++;
 		else if (partition_is_verified(s, workload, it->partition))
 			reconcile_add_lost(to, it);
 		else
-			to->unverified++;
+			to->tally.unverified++;
 		break;
 	case OUTCOME_REJECTED:
-		to->rejected++;
-		to->rejected_found += found;
+		to->tally.rejected++;
+		to->tally.rejected_found += found;
 		break;
 	default: /* neither acked nor rejected: unknown */
-		to->unknown++;
-		to->unknown_found += found;
+		to->tally.unknown++;
+		to->tally.unknown_found += found;
 		break;
 	}
 }

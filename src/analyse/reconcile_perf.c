@@ -73,7 +73,7 @@ static int32_t perf_record_partition(const struct perf_reconciler *b, uint32_t s
 static void perf_reconcile_add_lost(struct reconciliation *to, uint32_t seq,
 				    int32_t partition)
 {
-	to->lost++;
+	to->tally.lost++;
 	if (to->n_first_lost < LOST_SHOWN)
 		to->first_lost[to->n_first_lost++] = (struct lost_record){
 			.seq = seq,
@@ -87,20 +87,20 @@ static void perf_reconcile_add_lost(struct reconciliation *to, uint32_t seq,
 static void perf_reconcile_missing(struct perf_reconciler *b, uint64_t from, uint64_t end)
 {
 	if (b->none_verified) {
-		b->to->unverified += end - from;
+		b->to->tally.unverified += end - from;
 		return;
 	}
 	for (; from < end; from++) {
 		int32_t p = perf_record_partition(b, (uint32_t)from);
 
 		if (b->all_verified && b->to->n_first_lost == LOST_SHOWN) {
-			b->to->lost += end - from;
+			b->to->tally.lost += end - from;
 			return;
 		}
 		if (p >= 0 && p < b->in->partitions && b->in->verified[p])
 			perf_reconcile_add_lost(b->to, (uint32_t)from, p);
 		else
-			b->to->unverified++;
+			b->to->tally.unverified++;
 	}
 }
 
@@ -142,20 +142,20 @@ static void perf_reconcile_run(struct perf_reconciler *b, const struct perf_outc
 	struct reconciliation *to = b->to;
 	uint64_t end = (uint64_t)r->from + r->count;
 
-	to->produced += r->count;
+	to->tally.sent += r->count;
 	switch (r->outcome) {
 	case OUTCOME_ACKED:
-		to->acked += r->count;
-		to->acked_found += perf_count_found(b, r->from, end, true);
+		to->tally.acked += r->count;
+		to->tally.found += perf_count_found(b, r->from, end, true);
 		return;
 	case OUTCOME_REJECTED:
-		to->rejected += r->count;
-		to->rejected_found += perf_count_found(b, r->from, end, false);
+		to->tally.rejected += r->count;
+		to->tally.rejected_found += perf_count_found(b, r->from, end, false);
 		return;
 	default: break; /* all others are unknown */
 	}
-	to->unknown += r->count;
-	to->unknown_found += perf_count_found(b, r->from, end, false);
+	to->tally.unknown += r->count;
+	to->tally.unknown_found += perf_count_found(b, r->from, end, false);
 }
 
 /* ---- the parts ---- */
@@ -202,7 +202,7 @@ static void count_copies(struct perf_reconciler *b, size_t producer)
 		perf_order_unpack(&r, p);
 		if (r.producer != producer)
 			continue;
-		b->to->duplicated += r.duplicated;
+		b->to->tally.duplicated += r.duplicated;
 		b->to->reordered += r.reordered;
 	}
 }

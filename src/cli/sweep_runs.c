@@ -72,7 +72,7 @@ static struct sweep_outage sweep_read_outage(const struct loaded_run *r, size_t 
 		o.targets += findings_longest(w, i, p->begin_ns, p->end_ns).ns > 0;
 	for (size_t i = 0; i < f->n_reconciliations; i++)
 		if (f->reconciliations[i].workload == workload)
-			o.lost = f->reconciliations[i].lost;
+			o.lost = f->reconciliations[i].tally.lost;
 	return o;
 }
 

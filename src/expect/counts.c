@@ -2,14 +2,11 @@
  * counts.c - expectations about the records sent, compared with those read back, and about transactions, compared with
  * what read_committed shows.
  */
+#include "analyse/arrivals.h"
+#include "analyse/captured_clients.h"
 #include "analyse/phase_name.h"
-#include "expect/count_source.h"
-
-/* What `lost` and `duplicated` count beside the records of kchaos. */
-static count_source_fn *const count_sources[] = {
-	count_arrivals,
-	count_captured,
-};
+#include "analyse/total.h"
+#include "expect/evaluation.h"
 
 struct count_texts {
 	enum msg_id expected, observed;
@@ -27,8 +24,8 @@ static const struct count_row {
 	}
 #define SENT(member)         offsetof(struct reconciliation, member), false
 #define TRANSACTIONS(member) offsetof(struct transactions_finding, member), true
-	{"lost", TEXTS(LOST), SENT(lost)},
-	{"duplicated", TEXTS(DUPLICATED), SENT(duplicated)},
+	{"lost", TEXTS(LOST), SENT(tally.lost)},
+	{"duplicated", TEXTS(DUPLICATED), SENT(tally.duplicated)},
 	{"reordered", TEXTS(REORDERED), SENT(reordered)},
 	{"unaccounted", TEXTS(UNACCOUNTED), SENT(unaccounted)},
 	{"torn_transactions", TEXTS(TORN), TRANSACTIONS(torn)},
@@ -77,9 +74,9 @@ static struct count_totals count_sum(const struct evaluation *j,
 		if (!count_is_of(j, s->workload))
 			continue;
 		sum.value += count_at(s, row->at);
-		sum.all += s->produced;
-		sum.acked += s->acked;
-		sum.unverified += s->unverified;
+		sum.all += s->tally.sent;
+		sum.acked += s->tally.acked;
+		sum.unverified += s->tally.unverified;
 	}
 	for (size_t i = 0; row->is_of_transactions && i < j->f->n_transactions; i++) {
 		const struct transactions_finding *t = &j->f->transactions[i];
@@ -139,32 +136,77 @@ static struct caveat *count_find_caveat(const struct evaluation *j,
 	return evaluation_scope_caveat(j);
 }
 
-static struct count_part count_own_records(const struct evaluation *j,
-					   const struct count_row *row,
-					   const struct count_totals *s)
+/* What all sources of an expectation have observed. */
+struct count_observed {
+	uint64_t value;
+	struct message text;
+	/* the first reason why the value may be larger; NULL: it is complete */
+	struct caveat *caveat;
+};
+
+/* Takes the text and the caveat. */
+static void count_add_source(struct count_observed *all, struct message text,
+			     struct caveat *caveat)
 {
-	return (struct count_part){
-		.applies = true,
-		.value = s->value,
-		.observed = message_make(row->texts.observed,
-					 (struct message[]){message_number(s->value),
-							    message_number(s->all),
-							    {NULL, NULL, MSG_COUNT}}),
-		.caveat = count_find_caveat(j, row, s)};
+	message_append(&all->text, "; ", text);
+	if (all->caveat)
+		caveat_free(caveat);
+	else
+		all->caveat = caveat;
 }
 
-/* Takes `part`. */
-static void count_add_part(struct count_part *sum, struct count_part part)
+static void count_add_ids(struct count_observed *all, const struct evaluation *j,
+			  bool is_lost)
 {
-	if (!part.applies)
+	for (size_t i = 0; i < j->f->n_arrivals; i++) {
+		const struct arrival_finding *a = &j->f->arrivals[i];
+		const struct tally *t = &a->tally;
+		const char *name = j->plan->workloads[a->workload].name;
+
+		if (count_is_of(j, a->workload))
+			count_add_source(all,
+					 is_lost ? MESSAGE(ARRIVAL_LOST_OF,
+							   message_number(t->lost),
+							   message_number(t->acked),
+							   message_text(name))
+						 : MESSAGE(ARRIVAL_DUPLICATED_OF,
+							   message_number(t->duplicated),
+							   message_number(t->sent),
+							   message_text(name)),
+					 a->doubt.en ? caveat_new(a->doubt_code,
+								  message_copy(&a->doubt))
+						     : NULL);
+	}
+}
+
+/* A complete capture without a write has nothing to add. */
+static void count_add_capture(struct count_observed *all, const struct findings *f,
+			      bool is_lost)
+{
+	const struct tally *t = &f->capture->total;
+	const struct message *doubt = is_lost ? &f->capture->lost_doubt
+					      : &f->capture->duplicated_doubt;
+	uint64_t n = is_lost ? t->lost : capture_lasting_duplicates(f);
+	struct caveat *caveat = NULL;
+	struct message text;
+
+	if (!t->sent && !doubt->en)
 		return;
-	sum->applies = true;
-	sum->value += part.value;
-	message_append(&sum->observed, "; ", part.observed);
-	if (sum->caveat)
-		caveat_free(part.caveat);
+	if (doubt->en && !n)
+		text = MESSAGE(CAPTURED_COUNT_OPEN,
+			       is_lost ? MESSAGE_PLAIN(CAPTURED_LOST_OPEN)
+				       : MESSAGE_PLAIN(CAPTURED_TWICE_OPEN));
+	else if (is_lost)
+		text = MESSAGE(CAPTURED_LOST_OF, message_number(n),
+			       message_number(t->acked));
 	else
-		sum->caveat = part.caveat;
+		text = MESSAGE(CAPTURED_TWICE_OF, message_number(n),
+			       message_number(t->sent));
+	if (doubt->en)
+		caveat = caveat_new(CODE_NOT_CAPTURED, message_copy(doubt));
+	else if (is_lost && !t->acked)
+		caveat = caveat_new(CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED));
+	count_add_source(all, text, caveat);
 }
 
 static bool count_has_producer(const struct evaluation *j)
@@ -175,26 +217,33 @@ static bool count_has_producer(const struct evaluation *j)
 	return false;
 }
 
-static struct count_part count_all_sources(const struct evaluation *j,
-					   const struct count_row *row,
-					   const struct count_totals *own)
+/* `lost` and `duplicated` are also about ids and captured clients. */
+static struct count_observed count_all_sources(const struct evaluation *j,
+					       const struct count_row *row,
+					       const struct count_totals *own)
 {
 	const char *name = params_text(&j->x->params, "workload", NULL);
 	bool is_lost = row->texts.observed == MSG_LOST;
-	struct count_part sum = {0};
+	struct count_observed all = {.value = own->value};
 
-	if (is_lost || row->texts.observed == MSG_DUPLICATED)
-		for (size_t i = 0; i < ARRAY_LEN(count_sources); i++)
-			count_add_part(&sum,
-				       count_sources[i](j,
-							is_lost ? COUNTED_LOST
-								: COUNTED_DUPLICATED,
-							name));
-	if (!sum.applies || count_has_producer(j))
-		count_add_part(&sum, count_own_records(j, row, own));
-	else if (!sum.caveat)
-		sum.caveat = evaluation_scope_caveat(j);
-	return sum;
+	if (is_lost || row->texts.observed == MSG_DUPLICATED) {
+		all.value = findings_total(
+			j->f, is_lost ? DAMAGE_LOST : DAMAGE_DUPLICATED, name);
+		count_add_ids(&all, j, is_lost);
+		if (j->f->capture && !name)
+			count_add_capture(&all, j->f, is_lost);
+	}
+	if (!all.text.en || count_has_producer(j))
+		count_add_source(
+			&all,
+			message_make(row->texts.observed,
+				     (struct message[]){message_number(own->value),
+							message_number(own->all),
+							MESSAGE_NONE}),
+			count_find_caveat(j, row, own));
+	else if (!all.caveat)
+		all.caveat = evaluation_scope_caveat(j);
+	return all;
 }
 
 /* A count that was observed is certain: a caveat only means that there may be more. But the rows of the last records are
@@ -203,13 +252,13 @@ static void count_check_limit(struct evaluation *j, const struct count_row *row,
 			      const struct count_totals *s, const char *limit,
 			      bool at_most)
 {
-	struct count_part sum = count_all_sources(j, row, s);
+	struct count_observed sum = count_all_sources(j, row, s);
 	uint64_t allowed = (uint64_t)evaluation_num(j, limit);
 	bool is_reached = at_most ? sum.value > allowed : sum.value >= allowed;
 	struct measured_value r = {.value = (double)sum.value,
 				   .limit = (double)allowed,
 				   .at_most = at_most,
-				   .observed = sum.observed};
+				   .observed = sum.text};
 
 	if (row->texts.observed == MSG_UNACCOUNTED && !j->f->run->ended && s->value)
 		r.caveat = caveat_new(CODE_PHASE_UNFINISHED,

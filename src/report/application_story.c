@@ -54,11 +54,10 @@ static struct message client_standstill(const struct findings *f,
 
 static struct message client_counts(const struct captured_client *s)
 {
-	const struct client_records *r = &s->records;
+	const struct tally *r = &s->records;
 	struct message m = s->acks == USED_ACKS_0
 				   ? MESSAGE(APP_UNACKNOWLEDGED, message_number(r->sent))
-				   : MESSAGE(APP_ACKNOWLEDGED,
-					     message_number(r->acknowledged));
+				   : MESSAGE(APP_ACKNOWLEDGED, message_number(r->acked));
 
 	message_append(&m, ", ",
 		       s->is_lost_open && !r->lost

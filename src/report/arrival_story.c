@@ -16,27 +16,28 @@ struct message arrival_summary(const struct findings *f, const struct arrival_fi
 {
 	struct message m = MESSAGE(ARRIVAL_ACCEPTED,
 				   message_text(arrival_plan(f, a)->name),
-				   message_number(a->accepted));
+				   message_number(a->tally.acked));
 	bool is_known = !a->doubt.en;
 
-	if (is_known || a->lost)
-		message_append(&m, ", ", MESSAGE(ARRIVAL_LOST, message_number(a->lost)));
-	if (is_known || a->duplicated)
+	if (is_known || a->tally.lost)
+		message_append(&m, ", ",
+			       MESSAGE(ARRIVAL_LOST, message_number(a->tally.lost)));
+	if (is_known || a->tally.duplicated)
 		message_append(
 			&m, ", ",
-			MESSAGE(ARRIVAL_DUPLICATED, message_number(a->duplicated)));
-	if (a->unverified)
+			MESSAGE(ARRIVAL_DUPLICATED, message_number(a->tally.duplicated)));
+	if (a->tally.unverified)
 		message_append(
 			&m, ", ",
-			MESSAGE(ARRIVAL_UNVERIFIED, message_number(a->unverified)));
-	if (a->refused && (is_known || a->refused_found))
+			MESSAGE(ARRIVAL_UNVERIFIED, message_number(a->tally.unverified)));
+	if (a->tally.rejected && (is_known || a->tally.rejected_found))
 		message_append(&m, "; ",
-			       MESSAGE(ARRIVAL_REFUSED, message_number(a->refused),
-				       message_number(a->refused_found)));
-	if (a->unknown && (is_known || a->unknown_found))
+			       MESSAGE(ARRIVAL_REFUSED, message_number(a->tally.rejected),
+				       message_number(a->tally.rejected_found)));
+	if (a->tally.unknown && (is_known || a->tally.unknown_found))
 		message_append(&m, "; ",
-			       MESSAGE(ARRIVAL_UNKNOWN, message_number(a->unknown),
-				       message_number(a->unknown_found)));
+			       MESSAGE(ARRIVAL_UNKNOWN, message_number(a->tally.unknown),
+				       message_number(a->tally.unknown_found)));
 	return m;
 }
 
@@ -46,10 +47,10 @@ static struct message arrival_group_defect(const struct workload_plan *w,
 					   const struct arrival_finding *a,
 					   const struct arrival_group *g)
 {
-	struct message n = message_number(g->count),
+	struct message n = message_number(g->damage.records),
 		       stage = arrival_stage_name(w, g->stage);
 
-	if (g->defect == ARRIVAL_DUPLICATED)
+	if (g->damage.kind == DAMAGE_DUPLICATED)
 		return MESSAGE(ARRIVAL_DOUBLED, n, stage);
 	if (g->stage == 0 || !a->stages[g->stage - 1].is_observed)
 		return MESSAGE(ARRIVAL_NEVER_REACHED, n, stage);
@@ -61,14 +62,15 @@ struct message arrival_group_text(const struct findings *f,
 				  const struct arrival_group *g)
 {
 	struct message m = arrival_group_defect(arrival_plan(f, a), a, g), fault;
-	struct message from = message_at(g->from_ns - f->begin_ns);
+	struct message from = message_at(g->damage.from_ns - f->begin_ns);
 
-	m = g->from_ns == g->to_ns ? MESSAGE(ARRIVAL_SENT_AT, m, from)
-				   : MESSAGE(ARRIVAL_SENT_BETWEEN, m, from,
-					     message_at(g->to_ns - f->begin_ns));
-	if (g->action < 0)
+	m = g->damage.from_ns == g->damage.to_ns
+		    ? MESSAGE(ARRIVAL_SENT_AT, m, from)
+		    : MESSAGE(ARRIVAL_SENT_BETWEEN, m, from,
+			      message_at(g->damage.to_ns - f->begin_ns));
+	if (g->damage.action < 0)
 		return MESSAGE(ARRIVAL_NO_FAULT, m);
-	fault = sentence_action_at(f, &f->actions[g->action]);
+	fault = sentence_action_at(f, &f->actions[g->damage.action]);
 	return g->is_during ? MESSAGE(ARRIVAL_DURING, m, fault)
 			    : MESSAGE(NEAREST_FAULT, m, fault);
 }
@@ -82,15 +84,15 @@ static bool arrival_group_is_shown(const struct arrival_finding *a, size_t i, si
 	for (size_t k = 0; k < a->n_groups; k++) {
 		const struct arrival_group *other = &a->groups[k];
 
-		before += other->defect == g->defect &&
-			  (other->count > g->count ||
-			   (other->count == g->count && k < i));
+		before += other->damage.kind == g->damage.kind &&
+			  (other->damage.records > g->damage.records ||
+			   (other->damage.records == g->damage.records && k < i));
 	}
 	return before < most;
 }
 
 static void story_add_groups(struct sentences *all, const struct findings *f,
-			     const struct arrival_finding *a, enum arrival_defect defect,
+			     const struct arrival_finding *a, enum damage_kind kind,
 			     bool is_full)
 {
 	size_t most = is_full ? ARRIVAL_GROUPS_FULL : ARRIVAL_GROUPS_BRIEF;
@@ -103,10 +105,10 @@ static void story_add_groups(struct sentences *all, const struct findings *f,
 		char id[REQUEST_ID_MAX];
 		struct message m;
 
-		if (g->defect != defect)
+		if (g->damage.kind != kind)
 			continue;
 		if (!arrival_group_is_shown(a, i, most)) {
-			left_out += g->count;
+			left_out += g->damage.records;
 			continue;
 		}
 		m = arrival_group_text(f, a, g);
@@ -118,10 +120,10 @@ static void story_add_groups(struct sentences *all, const struct findings *f,
 	}
 	if (left_out)
 		sentences_add(all, SENTENCE_DETAIL,
-			      defect == ARRIVAL_LOST ? MESSAGE(ARRIVAL_MORE_LOST,
-							       message_number(left_out))
-						     : MESSAGE(ARRIVAL_MORE_DUPLICATED,
-							       message_number(left_out)));
+			      kind == DAMAGE_LOST ? MESSAGE(ARRIVAL_MORE_LOST,
+							    message_number(left_out))
+						  : MESSAGE(ARRIVAL_MORE_DUPLICATED,
+							    message_number(left_out)));
 }
 
 /* ---- stages ---- */
@@ -134,7 +136,7 @@ static void story_add_stages(struct sentences *all, const struct workload_plan *
 			sentences_add(all, SENTENCE_DETAIL,
 				      MESSAGE(ARRIVAL_STAGE, arrival_stage_name(w, i),
 					      message_number(a->stages[i].found),
-					      message_number(a->accepted),
+					      message_number(a->tally.acked),
 					      message_number(a->stages[i].duplicated)));
 }
 
@@ -155,7 +157,7 @@ static struct message arrival_times_hint(const struct workload_plan *w,
 
 enum verdict arrival_verdict(const struct arrival_finding *a, bool is_strict)
 {
-	if (a->lost || (is_strict && a->duplicated))
+	if (a->tally.lost || (is_strict && a->tally.duplicated))
 		return VERDICT_FAIL;
 	return a->doubt.en ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
 }
@@ -167,8 +169,8 @@ static void story_add_arrival(struct sentences *all, const struct findings *f,
 		      arrival_summary(f, a));
 	if (is_full)
 		story_add_stages(all, arrival_plan(f, a), a);
-	story_add_groups(all, f, a, ARRIVAL_LOST, is_full);
-	story_add_groups(all, f, a, ARRIVAL_DUPLICATED, is_full);
+	story_add_groups(all, f, a, DAMAGE_LOST, is_full);
+	story_add_groups(all, f, a, DAMAGE_DUPLICATED, is_full);
 	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
 	if (a->doubt.en)
 		sentences_add(all, SENTENCE_DETAIL, message_copy(&a->doubt));

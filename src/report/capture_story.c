@@ -20,7 +20,7 @@ enum verdict capture_verdict(const struct capture_findings *all, bool is_strict)
 	if (all->total.lost || (is_strict && all->total.duplicated))
 		return VERDICT_FAIL;
 	return all->lost_doubt.en || (is_strict && all->duplicated_doubt.en) ||
-			       !all->total.acknowledged
+			       !all->total.acked
 		       ? VERDICT_INCONCLUSIVE
 		       : VERDICT_PASS;
 }
@@ -37,8 +37,8 @@ bool capture_has_checked_topic(const struct findings *f, const char *topic)
 
 /* ---- records ---- */
 
-static struct message captured_records_text(const struct client_records *n,
-					    bool is_lost_open, bool is_duplicated_open)
+static struct message captured_records_text(const struct tally *n, bool is_lost_open,
+					    bool is_duplicated_open)
 {
 	struct message lost =
 		!is_lost_open ? MESSAGE(CAPTURED_LOST, message_number(n->lost))
@@ -51,7 +51,7 @@ static struct message captured_records_text(const struct client_records *n,
 			? MESSAGE(CAPTURED_TWICE_LEAST, message_number(n->duplicated))
 			: MESSAGE_PLAIN(CAPTURED_TWICE_OPEN);
 
-	return MESSAGE(CAPTURED_RECORDS, message_number(n->acknowledged), lost, twice);
+	return MESSAGE(CAPTURED_RECORDS, message_number(n->acked), lost, twice);
 }
 
 static struct message captured_time(const struct findings *f, int64_t at_ns)
@@ -75,10 +75,12 @@ static struct message client_damage_text(const struct findings *f,
 		[DAMAGE_LOST] = MSG_CAPTURED_DAMAGE_LOST,
 		[DAMAGE_DUPLICATED] = MSG_CAPTURED_DAMAGE_TWICE,
 		[DAMAGE_ABANDONED] = MSG_CAPTURED_DAMAGE_ABANDONED};
-	struct message values[] = {message_number(d->records), message_text(d->topic),
-				   captured_time(f, d->from_ns), MESSAGE_NONE};
+	struct message values[] = {message_number(d->damage.records),
+				   message_text(d->topic),
+				   captured_time(f, d->damage.from_ns), MESSAGE_NONE};
 
-	return captured_with_fault(f, message_make(ids[d->kind], values), d->action);
+	return captured_with_fault(f, message_make(ids[d->damage.kind], values),
+				   d->damage.action);
 }
 
 /* ---- a client ---- */
@@ -177,7 +179,7 @@ static struct message client_acks_text(unsigned acks)
 static void story_add_writes(struct sentences *all, const struct findings *f,
 			     const struct captured_client *c)
 {
-	const struct client_records *n = &c->records;
+	const struct tally *n = &c->records;
 
 	story_add_detail(
 		all, false,
@@ -195,10 +197,10 @@ static void story_add_writes(struct sentences *all, const struct findings *f,
 		story_add_detail(all, false,
 				 MESSAGE(CAPTURED_MORE,
 					 message_number(c->n_damages - DAMAGES_SHOWN)));
-	if (n->stored_unacknowledged)
+	if (n->unknown_found)
 		story_add_detail(all, false,
 				 MESSAGE(CAPTURED_UNACKNOWLEDGED,
-					 message_number(n->stored_unacknowledged)));
+					 message_number(n->unknown_found)));
 	story_add_service(all, f, c, false);
 }
 

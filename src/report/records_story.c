@@ -23,11 +23,12 @@ struct table records_table(const struct findings *f, enum lang lang)
 		const struct reconciliation *s = &f->reconciliations[i];
 
 		TABLE_ADD(&t, f->run->header.plan.workloads[s->workload].name,
-			  COUNT_TEXT(s->produced), COUNT_TEXT(s->acked),
-			  COUNT_TEXT(s->rejected), COUNT_TEXT(s->unknown),
-			  COUNT_TEXT(s->unknown_found), COUNT_TEXT(s->lost),
-			  COUNT_TEXT(s->unverified), COUNT_TEXT(s->duplicated),
-			  COUNT_TEXT(s->reordered), COUNT_TEXT(s->unaccounted));
+			  COUNT_TEXT(s->tally.sent), COUNT_TEXT(s->tally.acked),
+			  COUNT_TEXT(s->tally.rejected), COUNT_TEXT(s->tally.unknown),
+			  COUNT_TEXT(s->tally.unknown_found), COUNT_TEXT(s->tally.lost),
+			  COUNT_TEXT(s->tally.unverified),
+			  COUNT_TEXT(s->tally.duplicated), COUNT_TEXT(s->reordered),
+			  COUNT_TEXT(s->unaccounted));
 	}
 	return t;
 }
@@ -35,28 +36,30 @@ struct table records_table(const struct findings *f, enum lang lang)
 struct sentences story_record_counts(const struct findings *f,
 				     const struct reconciliation *s)
 {
-	struct sentences all = sentences_of(
-		MESSAGE(RECORDS_SUM,
-			message_text(f->run->header.plan.workloads[s->workload].name),
-			message_number(s->produced), message_number(s->acked),
-			message_number(s->rejected), message_number(s->unknown)));
+	struct sentences all = sentences_of(MESSAGE(
+		RECORDS_SUM,
+		message_text(f->run->header.plan.workloads[s->workload].name),
+		message_number(s->tally.sent), message_number(s->tally.acked),
+		message_number(s->tally.rejected), message_number(s->tally.unknown)));
 
-	sentences_add(&all, SENTENCE_DETAIL | (s->lost ? SENTENCE_BAD : 0),
-		      MESSAGE(RECORDS_DEFECTS, message_number(s->lost),
-			      message_number(s->duplicated), message_number(s->reordered),
-			      message_number(s->unverified),
+	sentences_add(&all, SENTENCE_DETAIL | (s->tally.lost ? SENTENCE_BAD : 0),
+		      MESSAGE(RECORDS_DEFECTS, message_number(s->tally.lost),
+			      message_number(s->tally.duplicated),
+			      message_number(s->reordered),
+			      message_number(s->tally.unverified),
 			      message_number(s->unaccounted)));
-	if (s->unknown_found)
-		sentences_add(&all, SENTENCE_DETAIL,
-			      MESSAGE(RECORDS_WRITTEN, message_number(s->unknown_found)));
+	if (s->tally.unknown_found)
+		sentences_add(
+			&all, SENTENCE_DETAIL,
+			MESSAGE(RECORDS_WRITTEN, message_number(s->tally.unknown_found)));
 	return all;
 }
 
 struct message sentence_loss(const struct findings *f, const struct loss *l)
 {
 	const struct workload_plan *w = &f->run->header.plan.workloads[l->workload];
-	struct message from = message_at(l->from_ns - f->begin_ns);
-	struct message to = message_at(l->to_ns - f->begin_ns), when,
+	struct message from = message_at(l->damage.from_ns - f->begin_ns);
+	struct message to = message_at(l->damage.to_ns - f->begin_ns), when,
 		       where = MESSAGE_NONE;
 
 	if (strcmp(from.en, to.en) == 0) {
@@ -77,7 +80,7 @@ struct message sentence_loss(const struct findings *f, const struct loss *l)
 		where = message_text(w->topic);
 	}
 	return MESSAGE(LOSS, message_text(w->name), message_text(acks_name(w->acks)),
-		       message_number(l->records), where, when);
+		       message_number(l->damage.records), where, when);
 }
 
 static struct message sentence_new_leader(const struct findings *f, const struct loss *l,
@@ -85,10 +88,11 @@ static struct message sentence_new_leader(const struct findings *f, const struct
 {
 	struct message old = sentence_node(f, l->old_leader);
 
-	if (l->action >= 0)
-		old = MESSAGE(
-			NODE_AFTER_ACTION, old, message_text(f->actions[l->action].kind),
-			message_at(f->actions[l->action].requested_ns - f->begin_ns));
+	if (l->damage.action >= 0)
+		old = MESSAGE(NODE_AFTER_ACTION, old,
+			      message_text(f->actions[l->damage.action].kind),
+			      message_at(f->actions[l->damage.action].requested_ns -
+					 f->begin_ns));
 	return message_make(
 		id, (struct message[]){
 			    sentence_node(f, l->new_leader),
@@ -103,7 +107,7 @@ struct message sentence_loss_cause(const struct findings *f, const struct loss *
 	switch (l->cause) {
 	case LOSS_DAMAGED_LOG:
 		return MESSAGE(LOSS_DAMAGED,
-			       sentence_action_at(f, &f->actions[l->action]),
+			       sentence_action_at(f, &f->actions[l->damage.action]),
 			       sentence_node(f, l->new_leader),
 			       findings_target(f, l->workload, l->partitions.id[0]));
 	case LOSS_NOT_COPIED: return sentence_new_leader(f, l, MSG_LOSS_NOT_COPIED);
@@ -117,7 +121,7 @@ struct message sentence_loss_cause(const struct findings *f, const struct loss *
 	}
 	m = MESSAGE_PLAIN(LOSS_UNEXPLAINED);
 	/* What happened later may have removed them. */
-	active = active_faults_within(f, (struct span){l->from_ns, INT64_MAX});
+	active = active_faults_within(f, (struct span){l->damage.from_ns, INT64_MAX});
 	if (active.en)
 		message_append(&m, "; ", active);
 	return m;
@@ -140,18 +144,18 @@ struct sentences story_wrong_records(const struct findings *f,
 {
 	struct sentences all = story_losses(f, s->workload);
 
-	if (s->rejected_found)
+	if (s->tally.rejected_found)
 		sentences_add(&all, SENTENCE_DETAIL,
 			      MESSAGE(RECORDS_CONTRADICTION,
-				      message_number(s->rejected_found)));
+				      message_number(s->tally.rejected_found)));
 	for (size_t i = 0; i < s->n_first_lost; i++)
 		sentences_add(
 			&all, SENTENCE_DETAIL,
 			MESSAGE(LOST_LINE, sentence_lost_record(f, &s->first_lost[i])));
-	if (s->lost > s->n_first_lost && s->n_first_lost)
-		sentences_add(
-			&all, SENTENCE_DETAIL,
-			MESSAGE(LOST_MORE, message_number(s->lost - s->n_first_lost)));
+	if (s->tally.lost > s->n_first_lost && s->n_first_lost)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(LOST_MORE,
+				      message_number(s->tally.lost - s->n_first_lost)));
 	return all;
 }
 

@@ -241,15 +241,9 @@ struct reconciliation reconciliations_sum(const struct findings *f)
 	struct reconciliation sum = {0};
 
 	for (size_t i = 0; i < f->n_reconciliations; i++) {
-		sum.acked += f->reconciliations[i].acked;
-		sum.rejected += f->reconciliations[i].rejected;
-		sum.unknown += f->reconciliations[i].unknown;
-		sum.lost += f->reconciliations[i].lost;
-		sum.duplicated += f->reconciliations[i].duplicated;
-		sum.unverified += f->reconciliations[i].unverified;
+		tally_add(&sum.tally, &f->reconciliations[i].tally);
 		sum.reordered += f->reconciliations[i].reordered;
 		sum.unaccounted += f->reconciliations[i].unaccounted;
-		sum.rejected_found += f->reconciliations[i].rejected_found;
 	}
 	return sum;
 }
@@ -497,8 +491,8 @@ static void verdict_print_lost(const struct verdict_evidence *p,
 		strbuf_addf(p->out, "lost: %s, %s\n", name, m.en);
 		message_release(&m);
 	}
-	if (s->lost > n)
-		strbuf_addf(p->out, "... and %" PRIu64 " more lost\n", s->lost - n);
+	if (s->tally.lost > n)
+		strbuf_addf(p->out, "... and %" PRIu64 " more lost\n", s->tally.lost - n);
 }
 
 static void verdict_print_failed_actions(const struct verdict_evidence *p)

@@ -570,15 +570,15 @@ struct message story_loss_remark(const struct findings *f, const struct verdicts
 	const struct workload_plan *w = &f->run->header.plan.workloads[r->workload];
 	struct loss_limits l = loss_limits_of(v, w->name);
 
-	if (!r->lost || !l.all_hold)
+	if (!r->tally.lost || !l.all_hold)
 		return MESSAGE_NONE;
 	if (l.is_meant)
-		return MESSAGE(REMARK_LOSS_MEANT, message_number(r->lost),
+		return MESSAGE(REMARK_LOSS_MEANT, message_number(r->tally.lost),
 			       message_text(w->name));
 	if (l.at_most < 0)
-		return MESSAGE(REMARK_LOST, message_number(r->lost),
+		return MESSAGE(REMARK_LOST, message_number(r->tally.lost),
 			       message_text(w->name));
-	return MESSAGE(REMARK_LOSS_ALLOWED, message_number(r->lost),
+	return MESSAGE(REMARK_LOSS_ALLOWED, message_number(r->tally.lost),
 		       message_text(w->name), message_text(acks_name(w->acks)),
 		       message_number((uint64_t)l.at_most));
 }

@@ -27,15 +27,17 @@ static size_t story_count_larger_losses(const struct findings *f, const struct l
 	size_t n = 0;
 
 	for (const struct loss *x = f->losses; x < f->losses + f->n_losses; x++)
-		n += x->records > l->records || (x->records == l->records && x < l);
+		n += x->damage.records > l->damage.records ||
+		     (x->damage.records == l->damage.records && x < l);
 	return n;
 }
 
 /* Records are lost by their cause, or when they are acknowledged in spite of it. */
 static int64_t story_loss_ns(const struct loss *l)
 {
-	return l->cause_ns != NEVER && l->cause_ns > l->from_ns ? l->cause_ns
-								: l->from_ns;
+	return l->cause_ns != NEVER && l->cause_ns > l->damage.from_ns
+		       ? l->cause_ns
+		       : l->damage.from_ns;
 }
 
 void story_add_losses(struct story *s, const struct findings *f)
@@ -50,7 +52,7 @@ void story_add_losses(struct story *s, const struct findings *f)
 			story_add(s, at_ns, sentence_loss(f, l))->why =
 				sentence_loss_cause(f, l);
 		} else {
-			others += l->records;
+			others += l->damage.records;
 			others_ns = at_ns < others_ns ? at_ns : others_ns;
 		}
 	}

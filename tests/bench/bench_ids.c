@@ -115,8 +115,9 @@ static bool judge(const struct run *run)
 	if (findings_make(&f, run, &e) < 0)
 		return false;
 	verdicts_make(&v, &f, false);
-	is_right = v.overall == VERDICT_FAIL && f.arrivals->lost == IDS / LOST_EACH &&
-		   f.arrivals->duplicated == IDS / DOUBLED_EACH;
+	is_right = v.overall == VERDICT_FAIL &&
+		   f.arrivals->tally.lost == IDS / LOST_EACH &&
+		   f.arrivals->tally.duplicated == IDS / DOUBLED_EACH;
 	verdicts_release(&v);
 	findings_release(&f);
 	return is_right;

@@ -206,15 +206,16 @@ static int tell(const struct bench *b, const struct findings *f, struct err *e)
 	const struct reconciliation *s = &f->reconciliations[0];
 
 	(void)printf("%.1f %.1f %.2f %.2f\n", f->workloads[0].perf->per_s,
-		     (double)s->acked_found / b->read_s, b->sent_cpu_s, b->read_cpu_s);
-	if (f->settled && s->lost == 0 && s->duplicated == 0 && s->unaccounted == 0 &&
-	    s->acked == s->produced)
+		     (double)s->tally.found / b->read_s, b->sent_cpu_s, b->read_cpu_s);
+	if (f->settled && s->tally.lost == 0 && s->tally.duplicated == 0 &&
+	    s->unaccounted == 0 && s->tally.acked == s->tally.sent)
 		return 0;
 	return err_set(
 		e, ERR_ENVIRONMENT,
 		"of %llu records %llu were acknowledged, %llu lost, %llu doubled, %llu not recorded",
-		(unsigned long long)s->produced, (unsigned long long)s->acked,
-		(unsigned long long)s->lost, (unsigned long long)s->duplicated,
+		(unsigned long long)s->tally.sent, (unsigned long long)s->tally.acked,
+		(unsigned long long)s->tally.lost,
+		(unsigned long long)s->tally.duplicated,
 		(unsigned long long)s->unaccounted);
 }
 

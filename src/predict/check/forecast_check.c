@@ -388,14 +388,14 @@ static struct checked_loss make_loss(const struct forecast_check *o,
 	struct checked_loss c = {
 		.workload = o->findings->run->header.plan.workloads[r->workload].name,
 		.may_lose = !e || e->may_lose > 0,
-		.lost = r->lost};
+		.lost = r->tally.lost};
 
-	if (!r->lost && (!r->acked || r->acked_found < r->acked))
+	if (!r->tally.lost && (!r->tally.acked || r->tally.found < r->tally.acked))
 		c.agreement = NOT_SHOWN;
 	else if (!e || e->loss_is_unknown)
 		c.agreement = NO_CLAIM;
 	else
-		c.agreement = r->lost && !c.may_lose ? DIFFERS : AGREES;
+		c.agreement = r->tally.lost && !c.may_lose ? DIFFERS : AGREES;
 	return c;
 }
 

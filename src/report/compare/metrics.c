@@ -123,7 +123,7 @@ static struct value failover(const struct metric_scope *s)
 /* An application that answers without keeping what it accepts is fast, and always there. `ids` may be NULL. */
 static const char *ids_caveat(const struct arrival_finding *ids)
 {
-	if (ids && ids->lost)
+	if (ids && ids->tally.lost)
 		return "it lost requests";
 	return ids && ids->doubt.en ? "ids not verified" : NULL;
 }
@@ -470,8 +470,8 @@ static struct value metric_lost_records(const struct metric_scope *s)
 
 	if (!x || !workload_of(s)->measurable)
 		return value_none;
-	v = value_of_count(x->lost, readback_caveat(s));
-	if (x->lost) {
+	v = value_of_count(x->tally.lost, readback_caveat(s));
+	if (x->tally.lost) {
 		v.lo = 1;
 		v.hi = (double)INFINITY;
 	}
@@ -517,7 +517,7 @@ static struct value metric_unknown_outcomes(const struct metric_scope *s)
 {
 	const struct reconciliation *x = settlement_of(s);
 
-	return x && workload_of(s)->measurable ? value_of_count(x->unknown, NULL)
+	return x && workload_of(s)->measurable ? value_of_count(x->tally.unknown, NULL)
 					       : value_none;
 }
 
@@ -540,10 +540,10 @@ static struct value metric_no_commit(const struct metric_scope *s)
 const struct metric reconciliation_metrics[] = {
 	{"acknowledged and lost", SENSE_LESS, metric_lost_records, 0},
 	{"accepted and lost", SENSE_LESS, metric_ids,
-	 offsetof(struct arrival_finding, lost)},
+	 offsetof(struct arrival_finding, tally.lost)},
 	{"ids duplicated", SENSE_CHANCE, metric_ids,
-	 offsetof(struct arrival_finding, duplicated)},
-	{"duplicated", SENSE_CHANCE, metric_records, RECORDS(duplicated)},
+	 offsetof(struct arrival_finding, tally.duplicated)},
+	{"duplicated", SENSE_CHANCE, metric_records, RECORDS(tally.duplicated)},
 	{"reordered", SENSE_CHANCE, metric_records, RECORDS(reordered)},
 	{"of unknown fate", SENSE_CHANCE, metric_unknown_outcomes, 0},
 	{"transactions committed", SENSE_CHANCE, metric_transactions,

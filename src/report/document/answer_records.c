@@ -11,21 +11,22 @@
 static void story_add_lost(struct sentences *list, const char *who,
 			   const struct reconciliation *s)
 {
-	if (s->acked == 0)
+	if (s->tally.acked == 0)
 		sentences_add(list, 0, MESSAGE(LOST_NO_ACKS, message_text(who)));
-	else if (s->lost)
+	else if (s->tally.lost)
 		sentences_add(list, 0,
 			      MESSAGE(LOST_SOME, message_text(who),
-				      message_number(s->lost), message_number(s->acked)));
-	else if (!s->unverified)
-		sentences_add(
-			list, 0,
-			MESSAGE(LOST_NONE, message_text(who), message_number(s->acked)));
-	if (s->unverified)
+				      message_number(s->tally.lost),
+				      message_number(s->tally.acked)));
+	else if (!s->tally.unverified)
+		sentences_add(list, 0,
+			      MESSAGE(LOST_NONE, message_text(who),
+				      message_number(s->tally.acked)));
+	if (s->tally.unverified)
 		sentences_add(list, 0,
 			      MESSAGE(LOST_NOBODY_KNOWS, message_text(who),
-				      message_number(s->acked),
-				      message_number(s->unverified)));
+				      message_number(s->tally.acked),
+				      message_number(s->tally.unverified)));
 }
 
 /* Of the largest loss of a producer. */
@@ -36,7 +37,7 @@ static void story_add_loss_cause(struct sentences *list, const struct findings *
 
 	for (size_t i = 0; i < f->n_losses; i++)
 		if (f->losses[i].workload == workload &&
-		    (!largest || f->losses[i].records > largest->records))
+		    (!largest || f->losses[i].damage.records > largest->damage.records))
 			largest = &f->losses[i];
 	if (largest)
 		sentences_add(list, 0,
@@ -55,18 +56,18 @@ struct sentences story_reconciliation(const struct findings *f,
 	sentences_release(&wrong);
 	if (!all)
 		story_add_loss_cause(&list, f, s->workload);
-	if (!all && s->rejected_found)
+	if (!all && s->tally.rejected_found)
 		sentences_add(&list, 0,
 			      MESSAGE(STORY_WHY, message_text(who),
 				      MESSAGE(RECORDS_CONTRADICTION,
-					      message_number(s->rejected_found))));
+					      message_number(s->tally.rejected_found))));
 	if (s->unaccounted)
 		sentences_add(&list, 0,
 			      MESSAGE(R_UNACCOUNTED, message_text(who),
 				      message_number(s->unaccounted)));
-	if (s->duplicated)
+	if (s->tally.duplicated)
 		sentences_add(&list, 0,
-			      MESSAGE(DOUBLED_SOME, message_number(s->duplicated),
+			      MESSAGE(DOUBLED_SOME, message_number(s->tally.duplicated),
 				      message_text(who)));
 	else if (all && f->settled)
 		sentences_add(&list, 0, MESSAGE(DOUBLED_NONE, message_text(who)));
@@ -89,11 +90,11 @@ static enum verdict reconciliation_verdict(const struct findings *f,
 {
 	const struct transactions_finding *x = findings_transactions(f, s->workload);
 
-	if (s->lost || transactions_are_broken(x) ||
-	    (strict && (s->duplicated || s->reordered || (x && x->copied_again))))
+	if (s->tally.lost || transactions_are_broken(x) ||
+	    (strict && (s->tally.duplicated || s->reordered || (x && x->copied_again))))
 		return VERDICT_FAIL;
-	if (!f->settled || !s->acked || s->unverified || s->unaccounted ||
-	    s->rejected_found)
+	if (!f->settled || !s->tally.acked || s->tally.unverified || s->unaccounted ||
+	    s->tally.rejected_found)
 		return VERDICT_INCONCLUSIVE;
 	return VERDICT_PASS;
 }
@@ -146,10 +147,11 @@ static void records_write_table(struct writer *w, const struct answer_query *q)
 
 		if (question_means(w, q, ANSWER_RECONCILIATION, s->workload))
 			w_table_row(w, VALUES(w_client(w, s->workload),
-					      w_number(w, s->produced),
-					      w_number(w, s->acked), w_number(w, s->lost),
-					      w_number(w, s->unverified),
-					      w_number(w, s->duplicated),
+					      w_number(w, s->tally.sent),
+					      w_number(w, s->tally.acked),
+					      w_number(w, s->tally.lost),
+					      w_number(w, s->tally.unverified),
+					      w_number(w, s->tally.duplicated),
 					      w_number(w, s->reordered)));
 	}
 	strbuf_addch(w->out, '\n');
@@ -171,10 +173,10 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 		n_asked++;
 		if (reconciliation_verdict(w->f, s, true) == VERDICT_PASS) {
 			names_add(w, &intact, w_client(w, s->workload));
-			acked += s->acked;
+			acked += s->tally.acked;
 		} else {
 			w_say_all(w, story_reconciliation(w->f, s, false));
-			if (s->lost)
+			if (s->tally.lost)
 				(void)w_first_time(w, "cause of a loss");
 		}
 		if (x)

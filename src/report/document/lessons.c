@@ -145,16 +145,17 @@ static void lesson_of_records(struct writer *w, const struct answer_query *q)
 	bool has_unacknowledged = false;
 
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)
-		has_unacknowledged |= w->f->reconciliations[i].acked == 0;
-	if (!w->f->settled || !sum.acked || has_unacknowledged || sum.unverified ||
-	    sum.unaccounted || sum.rejected_found || w->f->n_transactions ||
-	    w->f->n_arrivals || capture_has_records(w->f) ||
-	    (sum.lost && w_first_time(w, "cause of a loss")))
+		has_unacknowledged |= w->f->reconciliations[i].tally.acked == 0;
+	if (!w->f->settled || !sum.tally.acked || has_unacknowledged ||
+	    sum.tally.unverified || sum.unaccounted || sum.tally.rejected_found ||
+	    w->f->n_transactions || w->f->n_arrivals || capture_has_records(w->f) ||
+	    (sum.tally.lost && w_first_time(w, "cause of a loss")))
 		lesson_of_answer(w, answer_reconciliation, q);
 	else
 		w_item(w, MSG_C_RECORDS,
-		       VALUES(w_number(w, sum.acked), w_number(w, sum.lost),
-			      w_number(w, sum.duplicated), w_number(w, sum.reordered)));
+		       VALUES(w_number(w, sum.tally.acked), w_number(w, sum.tally.lost),
+			      w_number(w, sum.tally.duplicated),
+			      w_number(w, sum.reordered)));
 }
 
 static void lessons_of_run(struct writer *w)

@@ -94,7 +94,7 @@ static void summary_name_losers(const struct page *p, struct strbuf *out)
 		const struct reconciliation *r = &p->f->reconciliations[i];
 		const struct workload_plan *w = &p->plan->workloads[r->workload];
 
-		if (r->lost)
+		if (r->tally.lost)
 			strbuf_addf(out, "%s (acks=%s) ", w->name, acks_name(w->acks));
 	}
 }
@@ -108,9 +108,9 @@ static void summary_write_lost_records(const struct page *p)
 		return;
 	summary_name_losers(p, &of);
 	strbuf_addf(&of, "%s %" PRIu64 " · %s %" PRIu64, page_phrase(p, MSG_OUT_OF),
-		    sum.acked, W(p, DUPLICATED), sum.duplicated);
-	if (p->f->settled || sum.lost)
-		summary_write_figure(p, W(p, LOST), COUNT_TEXT(sum.lost),
+		    sum.tally.acked, W(p, DUPLICATED), sum.tally.duplicated);
+	if (p->f->settled || sum.tally.lost)
+		summary_write_figure(p, W(p, LOST), COUNT_TEXT(sum.tally.lost),
 				     strbuf_text(&of));
 	else
 		summary_write_figure(p, W(p, LOST), "?", W(p, NOT_SETTLED));
@@ -123,9 +123,10 @@ static void summary_write_lost_ids(const struct page *p)
 		const struct arrival_finding *a = &p->f->arrivals[i];
 		struct message summary = arrival_summary(p->f, a);
 
-		summary_write_figure(p, W(p, LOST),
-				     a->lost || !a->doubt.en ? COUNT_TEXT(a->lost) : "?",
-				     page_message(p, &summary));
+		summary_write_figure(
+			p, W(p, LOST),
+			a->tally.lost || !a->doubt.en ? COUNT_TEXT(a->tally.lost) : "?",
+			page_message(p, &summary));
 		message_release(&summary);
 	}
 }

@@ -18,10 +18,10 @@ static json_t *loss_cause_json(UNUSED const void *context, const void *cause)
 
 static const struct json_row loss_rows[] = {
 	{"workload", VALUE_BY(struct loss, workload, "s", loss_workload_json), NULL},
-	{"records", VALUE_AT(struct loss, records), "number"},
-	{"from_ns", VALUE_AT(struct loss, from_ns),
+	{"records", VALUE_AT(struct loss, damage.records), "number"},
+	{"from_ns", VALUE_AT(struct loss, damage.from_ns),
 	 "when the first one was acknowledged; bulk: the start of the load"},
-	{"to_ns", VALUE_AT(struct loss, to_ns), "the same for the last one"},
+	{"to_ns", VALUE_AT(struct loss, damage.to_ns), "the same for the last one"},
 	{"partitions", VALUE_PLAIN_LIST(struct loss, partitions.id, partitions.len),
 	 "the members below are about the first one"},
 	{"cause", VALUE_BY(struct loss, cause, "s", loss_cause_json),
@@ -30,7 +30,7 @@ static const struct json_row loss_rows[] = {
 	 "when the log was damaged, or the leader changed"},
 	{"old_leader", VALUE_KNOWN(struct loss, old_leader), NULL},
 	{"new_leader", VALUE_KNOWN(struct loss, new_leader), NULL},
-	{"action", VALUE_KNOWN(struct loss, action),
+	{"action", VALUE_KNOWN(struct loss, damage.action),
 	 "index in actions: what damaged the log, or took the old leader away"},
 	{"alone_since_ns", VALUE_INSTANT(struct loss, alone_since_ns),
 	 "since when the old leader was alone in the ISR"},

@@ -81,33 +81,29 @@ const struct json_table client_group_table = {.name = "client_group",
 
 static json_t *damage_kind_json(UNUSED const void *context, const void *kind)
 {
-	static const char *const names[] = {[DAMAGE_LOST] = "lost",
-					    [DAMAGE_DUPLICATED] = "duplicated",
-					    [DAMAGE_ABANDONED] = "abandoned"};
-
-	return value_text(names[*(const enum client_damage_kind *)kind]);
+	return value_text(damage_kind_name(*(const enum damage_kind *)kind));
 }
 
 #define DAMAGE(member) VALUE_AT(struct client_damage, member)
 static const struct json_row client_damage_rows[] = {
-	{"kind", VALUE_BY(struct client_damage, kind, "s", damage_kind_json),
+	{"kind", VALUE_BY(struct client_damage, damage.kind, "s", damage_kind_json),
 	 "lost, duplicated or abandoned"},
 	{"topic", DAMAGE(topic), NULL},
-	{"records", DAMAGE(records), NULL},
-	{"from_ns", DAMAGE(from_ns), "when the first of them was sent"},
-	{"to_ns", DAMAGE(to_ns), NULL},
+	{"records", DAMAGE(damage.records), NULL},
+	{"from_ns", DAMAGE(damage.from_ns), "when the first of them was sent"},
+	{"to_ns", DAMAGE(damage.to_ns), NULL},
 	{"partition", DAMAGE(partition), "of the first"},
 	{"offset", VALUE_KNOWN(struct client_damage, offset), "of the first"},
-	{"action", VALUE_KNOWN(struct client_damage, action), ACTION_HELP},
+	{"action", VALUE_KNOWN(struct client_damage, damage.action), ACTION_HELP},
 	JSON_ROW_END,
 };
 const struct json_table client_damage_table = {.name = "client_damage",
 					       .rows = client_damage_rows};
 
-#define RECORDS(member) VALUE_AT(struct client_records, member)
+#define RECORDS(member) VALUE_AT(struct tally, member)
 static const struct json_row client_records_rows[] = {
 	{"sent", RECORDS(sent), "a record that was sent several times counts once"},
-	{"acknowledged", RECORDS(acknowledged), "found + lost + unverified"},
+	{"acknowledged", RECORDS(acked), "found + lost + unverified"},
 	{"found", RECORDS(found), NULL},
 	{"lost", RECORDS(lost), "as far as observed: see `lost_observed`"},
 	{"unverified", RECORDS(unverified), NULL},
@@ -115,7 +111,7 @@ static const struct json_row client_records_rows[] = {
 	 "copies beyond the first, as far as observed"},
 	{"maybe_duplicated", RECORDS(maybe_duplicated),
 	 "copies that may as well be other events with the same content"},
-	{"stored_unacknowledged", RECORDS(stored_unacknowledged), NULL},
+	{"stored_unacknowledged", RECORDS(unknown_found), NULL},
 	{"abandoned", RECORDS(abandoned), "neither acknowledged, stored nor sent again"},
 	JSON_ROW_END,
 };

@@ -147,7 +147,7 @@ static void short_add_lost(const struct text *t, const struct verdicts *v,
 		const struct workload_plan *w = &t->plan->workloads[r->workload];
 		struct message note;
 
-		if (!r->lost)
+		if (!r->tally.lost)
 			continue;
 		note = story_loss_remark(t->f, v, r);
 		all_noted &= note.en != NULL;
@@ -163,10 +163,11 @@ static void short_add_lost(const struct text *t, const struct verdicts *v,
 static void short_add_defects(const struct text *t, const struct verdicts *v,
 			      const struct reconciliation *sum, struct strbuf *b)
 {
-	strbuf_addf(b, ", %s%" PRIu64 " lost%s", text_paint(t, sum->lost ? RED : ""),
-		    sum->lost, text_paint(t, sum->lost ? PLAIN : ""));
+	strbuf_addf(b, ", %s%" PRIu64 " lost%s",
+		    text_paint(t, sum->tally.lost ? RED : ""), sum->tally.lost,
+		    text_paint(t, sum->tally.lost ? PLAIN : ""));
 	short_add_lost(t, v, b);
-	strbuf_addf(b, ", %" PRIu64 " duplicated", sum->duplicated);
+	strbuf_addf(b, ", %" PRIu64 " duplicated", sum->tally.duplicated);
 }
 
 static void short_add_unanswered(const struct text *t, uint64_t unknown, struct strbuf *b)
@@ -175,7 +176,7 @@ static void short_add_unanswered(const struct text *t, uint64_t unknown, struct 
 
 	for (size_t i = 0; i < t->f->n_reconciliations; i++)
 		if (!t->f->workloads[t->f->reconciliations[i].workload].measurable)
-			unasked += t->f->reconciliations[i].unknown;
+			unasked += t->f->reconciliations[i].tally.unknown;
 	if (unknown > unasked)
 		strbuf_addf(b, ", %" PRIu64 " without a response", unknown - unasked);
 	if (unasked)
@@ -189,15 +190,16 @@ static void short_print_records(const struct text *t, const struct verdicts *v)
 	struct strbuf b = STRBUF_INIT;
 	if (!t->f->n_reconciliations || t->f->cluster_too_small)
 		return;
-	strbuf_addf(&b, "%" PRIu64 " acknowledged", sum.acked);
+	strbuf_addf(&b, "%" PRIu64 " acknowledged", sum.tally.acked);
 	/* Without the read-back, no loss would have been found. */
-	if (sum.unverified < sum.acked || sum.duplicated || t->f->settled)
+	if (sum.tally.unverified < sum.tally.acked || sum.tally.duplicated ||
+	    t->f->settled)
 		short_add_defects(t, v, &sum, &b);
-	if (sum.rejected)
-		strbuf_addf(&b, ", %" PRIu64 " rejected", sum.rejected);
-	short_add_unanswered(t, sum.unknown, &b);
-	if (sum.unverified)
-		strbuf_addf(&b, ", %" PRIu64 " not verified", sum.unverified);
+	if (sum.tally.rejected)
+		strbuf_addf(&b, ", %" PRIu64 " rejected", sum.tally.rejected);
+	short_add_unanswered(t, sum.tally.unknown, &b);
+	if (sum.tally.unverified)
+		strbuf_addf(&b, ", %" PRIu64 " not verified", sum.tally.unverified);
 	if (r->len)
 		strbuf_addf(&b, "; %zu of %zu replicas identical", r->same, r->len);
 	short_print_item(t, "records", "", strbuf_text(&b), "");

@@ -52,10 +52,11 @@ static void check_workload(const struct findings *f, size_t i)
 
 static void check_settlement(const struct reconciliation *s)
 {
-	MUST(s->produced == s->acked + s->rejected + s->unknown);
-	MUST(s->acked == s->acked_found + s->lost + s->unverified);
-	MUST(s->unknown_found <= s->unknown && s->rejected_found <= s->rejected);
-	MUST(s->n_first_lost <= s->lost && s->n_first_lost <= LOST_SHOWN);
+	MUST(s->tally.sent == s->tally.acked + s->tally.rejected + s->tally.unknown);
+	MUST(s->tally.acked == s->tally.found + s->tally.lost + s->tally.unverified);
+	MUST(s->tally.unknown_found <= s->tally.unknown &&
+	     s->tally.rejected_found <= s->tally.rejected);
+	MUST(s->n_first_lost <= s->tally.lost && s->n_first_lost <= LOST_SHOWN);
 }
 
 static void check_replicas(const struct replicas_finding *r)

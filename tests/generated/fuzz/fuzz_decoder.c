@@ -105,11 +105,10 @@ static void check_analysis(int64_t end_ns)
 	MUST(find_captured_clients(&f, &e) == 0);
 	for (size_t i = 0; i < f.capture->n_clients; i++) {
 		const struct captured_client *c = &f.capture->clients[i];
-		const struct client_records *n = &c->records;
+		const struct tally *n = &c->records;
 
-		MUST(n->acknowledged == n->found + n->lost + n->unverified);
-		MUST(n->sent >=
-		     n->acknowledged + n->stored_unacknowledged + n->abandoned);
+		MUST(n->acked == n->found + n->lost + n->unverified);
+		MUST(n->sent >= n->acked + n->unknown_found + n->abandoned);
 		MUST(c->is_lost_open || (!n->unverified && !c->is_partly_seen));
 		MUST(!strchr(c->name.en, '\033'));
 	}

@@ -283,8 +283,8 @@ const struct capture_findings *kit_analyse(void)
 
 void kit_expect(const char *counts)
 {
-	const struct client_records *n = &kit_analyse()->clients[0].records;
-	char *is = xasprintf("%llu %llu %llu %s %s", (unsigned long long)n->acknowledged,
+	const struct tally *n = &kit_analyse()->clients[0].records;
+	char *is = xasprintf("%llu %llu %llu %s %s", (unsigned long long)n->acked,
 			     (unsigned long long)n->lost,
 			     (unsigned long long)n->duplicated,
 			     verdict_name(captured.verdicts.expect_result[0].verdict),

@@ -185,11 +185,11 @@ static void begin_cluster(struct report_kit *k)
 	k->leaders[2] = (struct leader_step){SEC(27), 0, -1, 3, false, 1, false};
 	k->leaders[3] = (struct leader_step){SEC(28), 0, 2, 4, false, -1, false};
 	k->reconciliations[0] = (struct reconciliation){.workload = 0,
-							.produced = 16000,
-							.acked = 15988,
-							.unknown = 12,
-							.acked_found = 15988,
-							.unknown_found = 3};
+							.tally.sent = 16000,
+							.tally.acked = 15988,
+							.tally.unknown = 12,
+							.tally.found = 15988,
+							.tally.unknown_found = 3};
 }
 
 static void begin_verdicts(struct report_kit *k)

@@ -2,6 +2,7 @@
 #include "advice/libraries.h"
 #include "analyse/arrivals.h"
 #include "analyse/stalls.h"
+#include "analyse/total.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
 #include "report/application_story.h"
@@ -375,7 +376,7 @@ START_TEST(losses_and_duplicates_are_named_by_the_settings)
 	clients[0].acks = USED_ACKS_1;
 	clients[0].is_idempotent = false;
 	clients[0].family = FAMILY_SARAMA;
-	clients[0].records = (struct client_records){.acknowledged = 90, .lost = 7};
+	clients[0].records = (struct tally){.acked = 90, .lost = 7};
 	assert_problems("api: acks-1 no-idempotence?");
 	ck_assert(story_has("90 acknowledged, 7 lost, 0 stored twice"));
 	ck_assert(story_has("change: set Producer.RequiredAcks = sarama.WaitForAll"));
@@ -451,8 +452,9 @@ START_TEST(missing_ids_are_named_by_their_stage)
 		{.lost = id_cases[_i].missing_in_topic},
 		{.lost = id_cases[_i].missing_in_database}};
 	struct arrival_finding ids = {.stages = found};
-	struct client_damage lost = {DAMAGE_LOST, orders,
-				     .records = id_cases[_i].acknowledged_and_lost};
+	struct client_damage lost = {
+		{.kind = DAMAGE_LOST, .records = id_cases[_i].acknowledged_and_lost},
+		.topic = orders};
 	struct watch_finding group = {.name = worker,
 				      .is_group = true,
 				      .is_measured = true,
@@ -467,8 +469,8 @@ START_TEST(missing_ids_are_named_by_their_stage)
 	reader->n_groups = 1;
 	clients[0].damages = &lost;
 	clients[0].n_damages = 1;
-	clients[0].records.lost = lost.records;
-	clients[0].acks = lost.records ? USED_ACKS_1 : USED_ACKS_ALL;
+	clients[0].records.lost = lost.damage.records;
+	clients[0].acks = lost.damage.records ? USED_ACKS_1 : USED_ACKS_ALL;
 	run.header.plan.workloads = &requests;
 	f.arrivals = &ids;
 	f.watches = &group;
@@ -482,7 +484,7 @@ START_TEST(ids_that_are_all_repeated_blame_nobody)
 	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 1};
 	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
 	struct arrival_stage_finding found = {.duplicated = 90, .least_times = 2};
-	struct arrival_finding ids = {.stages = &found, .duplicated = 90};
+	struct arrival_finding ids = {.stages = &found, .tally.duplicated = 90};
 
 	run.header.plan.workloads = &requests;
 	f.arrivals = &ids;
@@ -499,7 +501,8 @@ START_TEST(duplicates_that_a_later_stage_removes_are_a_risk)
 	struct workload_plan requests = {.name = api, .arrives = stages, .n_arrives = 2};
 	struct arrival_stage_finding found[2] = {{.duplicated = 3, .least_times = 1}};
 	struct arrival_finding ids = {.stages = found};
-	struct client_damage twice = {DAMAGE_DUPLICATED, orders, .records = 3};
+	struct client_damage twice = {{.kind = DAMAGE_DUPLICATED, .records = 3},
+				      .topic = orders};
 
 	clients[0].is_idempotent = false;
 	clients[0].damages = &twice;

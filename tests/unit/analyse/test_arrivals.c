@@ -127,7 +127,7 @@ START_TEST(a_loss_has_its_stage_and_its_fault)
 	request(55000, OUTCOME_ACKED, 1, 0);
 	request(2000, OUTCOME_ACKED, 1, 0);
 	a = judge_drained();
-	ck_assert_uint_eq(a->lost, 4);
+	ck_assert_uint_eq(a->tally.lost, 4);
 	ck_assert_int_eq(verdicts.expect_result[0].verdict, VERDICT_FAIL);
 	ck_assert_int_eq(verdicts.expect_result[1].verdict, VERDICT_PASS);
 	assert_told(
@@ -148,7 +148,7 @@ START_TEST(duplicates_count_at_the_last_stage)
 	request(21000, OUTCOME_ACKED, 2, 2);
 	request(22000, OUTCOME_UNKNOWN, 1, 3);
 	a = judge_drained();
-	ck_assert_uint_eq(a->duplicated, 3);
+	ck_assert_uint_eq(a->tally.duplicated, 3);
 	ck_assert_uint_eq(a->stages[0].duplicated, 3);
 	ck_assert_int_eq(verdicts.expect_result[1].verdict, VERDICT_FAIL);
 	assert_told("1 duplicate, first seen in topic orders", true);
@@ -171,15 +171,15 @@ START_TEST(fewer_than_times_is_a_loss)
 	k.run.header.plan.workloads[users].arrives[1].times = 2;
 	request(1000, OUTCOME_ACKED, 1, 2);
 	request(2000, OUTCOME_ACKED, 1, 1);
-	ck_assert_uint_eq(judge_drained()->lost, 1);
-	ck_assert_uint_eq(k.findings.arrivals->duplicated, 0);
+	ck_assert_uint_eq(judge_drained()->tally.lost, 1);
+	ck_assert_uint_eq(k.findings.arrivals->tally.duplicated, 0);
 }
 END_TEST
 
 START_TEST(a_stage_without_any_id_proves_nothing)
 {
 	request(1000, OUTCOME_ACKED, 1, 0);
-	ck_assert_uint_eq(judge_drained()->unverified, 1);
+	ck_assert_uint_eq(judge_drained()->tally.unverified, 1);
 	assert_inconclusive(CODE_NO_ID_ARRIVED, "its 9 bytes have none");
 }
 END_TEST
@@ -235,7 +235,7 @@ START_TEST(a_loss_before_an_unread_stage_is_certain)
 	request(2000, OUTCOME_ACKED, 0, 0);
 	stage_was_read(0, NULL, true);
 	stage_was_read(1, "exit code 1", true);
-	ck_assert_uint_eq(judge()->lost, 1);
+	ck_assert_uint_eq(judge()->tally.lost, 1);
 	ck_assert_int_eq(verdicts.expect_result[0].verdict, VERDICT_FAIL);
 	ck_assert_int_eq(verdicts.expect_result[1].code, CODE_STAGE_UNREAD);
 }

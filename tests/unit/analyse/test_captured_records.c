@@ -21,7 +21,7 @@ static struct kit_connection *write_unheard(struct kit_connection *c, const char
 	return next;
 }
 
-static const struct client_records *first_records(void)
+static const struct tally *first_records(void)
 {
 	return &kit_analyse()->clients[0].records;
 }
@@ -75,7 +75,7 @@ START_TEST(a_response_after_the_clients_end_is_no_acknowledgement)
 	kit_answer(c, 0, 1, 6000);
 	kit_log(0, "a b");
 	kit_expect("1 0 0 pass pass");
-	ck_assert_uint_eq(first_records()->stored_unacknowledged, 1);
+	ck_assert_uint_eq(first_records()->unknown_found, 1);
 	ck_assert_uint_eq(first_records()->abandoned, 1);
 }
 END_TEST

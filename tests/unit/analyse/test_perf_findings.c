@@ -95,8 +95,10 @@ static const struct reconciliation *settle(void)
 {
 	const struct reconciliation *s = &fake_analyse(&k)->reconciliations[0];
 
-	ck_assert_uint_eq(s->produced, s->acked + s->rejected + s->unknown);
-	ck_assert_uint_eq(s->acked, s->acked_found + s->lost + s->unverified);
+	ck_assert_uint_eq(s->tally.sent,
+			  s->tally.acked + s->tally.rejected + s->tally.unknown);
+	ck_assert_uint_eq(s->tally.acked,
+			  s->tally.found + s->tally.lost + s->tally.unverified);
 	return s;
 }
 
@@ -248,8 +250,8 @@ START_TEST(runs_that_were_found_are_accounted_for)
 	found(0, 1000);
 	s = settle();
 	ck_assert(k.findings.settled);
-	ck_assert_uint_eq(s->acked_found, 1000);
-	ck_assert_uint_eq(s->lost + s->unverified + s->unaccounted, 0);
+	ck_assert_uint_eq(s->tally.found, 1000);
+	ck_assert_uint_eq(s->tally.lost + s->tally.unverified + s->unaccounted, 0);
 }
 END_TEST
 
@@ -262,7 +264,7 @@ START_TEST(each_hole_in_what_was_found_is_a_loss)
 	found(1, 499);
 	found(501, 498); /* 0, 500 and 999 are not there */
 	s = settle();
-	ck_assert_uint_eq(s->lost, 3);
+	ck_assert_uint_eq(s->tally.lost, 3);
 	ck_assert_uint_eq(s->n_first_lost, 3);
 	ck_assert_uint_eq(s->first_lost[1].seq, 500);
 	ck_assert_int_eq(s->first_lost[1].partition, 500 / PERF_TURN_SMALL % PARTITIONS);
@@ -278,8 +280,8 @@ START_TEST(holes_in_a_partition_that_was_not_read_are_unverified)
 	fake_settled(&k, "t", 1, false);
 	outcomes(0, 4 * PERF_TURN_SMALL, OUTCOME_ACKED);
 	s = settle();
-	ck_assert_uint_eq(s->lost, 2 * PERF_TURN_SMALL);
-	ck_assert_uint_eq(s->unverified, 2 * PERF_TURN_SMALL);
+	ck_assert_uint_eq(s->tally.lost, 2 * PERF_TURN_SMALL);
+	ck_assert_uint_eq(s->tally.unverified, 2 * PERF_TURN_SMALL);
 }
 END_TEST
 
@@ -292,15 +294,15 @@ START_TEST(the_plan_says_how_many_records_a_partition_gets_in_turn)
 	fake_settled(&k, "t", 1, false);
 	outcomes(0, 250, OUTCOME_ACKED);
 	s = settle();
-	ck_assert_uint_eq(s->lost, 150);
-	ck_assert_uint_eq(s->unverified, 100);
+	ck_assert_uint_eq(s->tally.lost, 150);
+	ck_assert_uint_eq(s->tally.unverified, 100);
 }
 END_TEST
 
 START_TEST(without_a_read_back_nothing_is_lost)
 {
 	outcomes(0, RECORDS, OUTCOME_ACKED);
-	ck_assert_uint_eq(settle()->unverified, RECORDS);
+	ck_assert_uint_eq(settle()->tally.unverified, RECORDS);
 }
 END_TEST
 
@@ -311,7 +313,7 @@ START_TEST(more_losses_than_are_shown_are_counted)
 	all_settled();
 	outcomes(0, RECORDS, OUTCOME_ACKED);
 	s = settle();
-	ck_assert_uint_eq(s->lost, RECORDS);
+	ck_assert_uint_eq(s->tally.lost, RECORDS);
 	ck_assert_uint_eq(s->n_first_lost, LOST_SHOWN);
 }
 END_TEST
@@ -325,9 +327,9 @@ START_TEST(unknown_and_rejected_runs_may_be_there)
 	outcomes(10, 10, OUTCOME_REJECTED);
 	found(5, 7);
 	s = settle();
-	ck_assert_uint_eq(s->unknown_found, 5);
-	ck_assert_uint_eq(s->rejected_found, 2);
-	ck_assert_uint_eq(s->lost, 0);
+	ck_assert_uint_eq(s->tally.unknown_found, 5);
+	ck_assert_uint_eq(s->tally.rejected_found, 2);
+	ck_assert_uint_eq(s->tally.lost, 0);
 }
 END_TEST
 
@@ -352,9 +354,9 @@ START_TEST(warm_up_records_are_rows_and_found_as_runs)
 	outcomes(3, 7, OUTCOME_ACKED);
 	found(0, 2); /* 2 is lost, and all the rest */
 	s = settle();
-	ck_assert_uint_eq(s->produced, 10);
-	ck_assert_uint_eq(s->acked_found, 2);
-	ck_assert_uint_eq(s->lost, 8);
+	ck_assert_uint_eq(s->tally.sent, 10);
+	ck_assert_uint_eq(s->tally.found, 2);
+	ck_assert_uint_eq(s->tally.lost, 8);
 	ck_assert_uint_eq(s->unaccounted, 0);
 }
 END_TEST
@@ -369,7 +371,7 @@ START_TEST(copies_and_order_are_summed_up)
 	order(0, 3, 1);
 	order(1, 4, 0);
 	s = settle();
-	ck_assert_uint_eq(s->duplicated, 7);
+	ck_assert_uint_eq(s->tally.duplicated, 7);
 	ck_assert_uint_eq(s->reordered, 1);
 }
 END_TEST

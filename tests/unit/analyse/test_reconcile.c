@@ -41,8 +41,10 @@ static const struct reconciliation *settle(void)
 	const struct reconciliation *s = &f->reconciliations[0];
 
 	ck_assert_uint_eq(f->n_reconciliations, 1);
-	ck_assert_uint_eq(s->produced, s->acked + s->rejected + s->unknown);
-	ck_assert_uint_eq(s->acked, s->acked_found + s->lost + s->unverified);
+	ck_assert_uint_eq(s->tally.sent,
+			  s->tally.acked + s->tally.rejected + s->tally.unknown);
+	ck_assert_uint_eq(s->tally.acked,
+			  s->tally.found + s->tally.lost + s->tally.unverified);
 	return s;
 }
 
@@ -54,8 +56,9 @@ START_TEST(when_all_is_found_nothing_is_lost)
 	find_all_but(NONE_MISSING);
 	s = settle();
 	ck_assert(k.findings.settled);
-	ck_assert_uint_eq(s->acked_found, 10);
-	ck_assert_uint_eq(s->lost + s->duplicated + s->reordered + s->unaccounted, 0);
+	ck_assert_uint_eq(s->tally.found, 10);
+	ck_assert_uint_eq(
+		s->tally.lost + s->tally.duplicated + s->reordered + s->unaccounted, 0);
 }
 END_TEST
 
@@ -66,7 +69,7 @@ START_TEST(an_acknowledged_record_that_is_not_there_is_lost)
 	all_settled();
 	find_all_but(3);
 	s = settle();
-	ck_assert_uint_eq(s->lost, 1);
+	ck_assert_uint_eq(s->tally.lost, 1);
 	ck_assert_uint_eq(s->n_first_lost, 1);
 	ck_assert_uint_eq(s->first_lost[0].seq, 3);
 	ck_assert_int_eq(s->first_lost[0].partition, 1);
@@ -82,7 +85,7 @@ START_TEST(only_the_first_lost_records_are_listed)
 	fake_load(&k, w, 0, 2000, 5000, 100, 5);
 	all_settled();
 	s = settle();
-	ck_assert_uint_eq(s->lost, 40);
+	ck_assert_uint_eq(s->tally.lost, 40);
 	ck_assert_uint_eq(s->n_first_lost, LOST_SHOWN);
 	ck_assert_uint_eq(s->first_lost[LOST_SHOWN - 1].seq, LOST_SHOWN - 1);
 }
@@ -97,8 +100,8 @@ START_TEST(what_an_incomplete_reading_did_not_find_is_unverified)
 	find_all_but(3); /* on partition 1 */
 	s = settle();
 	ck_assert(!k.findings.settled);
-	ck_assert_uint_eq(s->lost, 0);
-	ck_assert_uint_eq(s->unverified, 1);
+	ck_assert_uint_eq(s->tally.lost, 0);
+	ck_assert_uint_eq(s->tally.unverified, 1);
 }
 END_TEST
 
@@ -107,7 +110,7 @@ START_TEST(a_loss_in_a_completely_read_partition_is_a_loss_whatever_the_other_is
 	fake_settled(&k, "t", 0, true);
 	fake_settled(&k, "t", 1, false);
 	find_all_but(4); /* on partition 0 */
-	ck_assert_uint_eq(settle()->lost, 1);
+	ck_assert_uint_eq(settle()->tally.lost, 1);
 }
 END_TEST
 
@@ -122,7 +125,7 @@ START_TEST(a_log_that_does_not_begin_at_0_proves_no_loss)
 	fake_event(&k, ev);
 	fake_settled(&k, "t", 1, true);
 	find_all_but(4);
-	ck_assert_uint_eq(settle()->unverified, 1);
+	ck_assert_uint_eq(settle()->tally.unverified, 1);
 }
 END_TEST
 
@@ -130,8 +133,8 @@ START_TEST(without_a_reading_everything_is_unverified)
 {
 	const struct reconciliation *s = settle();
 
-	ck_assert_uint_eq(s->unverified, 10);
-	ck_assert_uint_eq(s->lost, 0);
+	ck_assert_uint_eq(s->tally.unverified, 10);
+	ck_assert_uint_eq(s->tally.lost, 0);
 	ck_assert(!k.findings.settled);
 }
 END_TEST
@@ -142,7 +145,7 @@ START_TEST(every_copy_beyond_the_first_is_a_duplicate)
 	find_all_but(NONE_MISSING);
 	fake_found(&k, w, 2, 0, 10);
 	fake_found(&k, w, 2, 0, 11);
-	ck_assert_uint_eq(settle()->duplicated, 2);
+	ck_assert_uint_eq(settle()->tally.duplicated, 2);
 }
 END_TEST
 
@@ -156,7 +159,7 @@ START_TEST(lost_responses_do_not_explain_an_earlier_duplicate)
 	fake_found(&k, w, 2, 0, 10);
 	fake_found(&k, w, 6, 0, 11);
 	s = settle();
-	ck_assert_uint_eq(s->duplicated, 2);
+	ck_assert_uint_eq(s->tally.duplicated, 2);
 	ck_assert_uint_eq(s->duplicated_unanswered, 1);
 }
 END_TEST
@@ -184,7 +187,7 @@ START_TEST(a_first_copy_behind_a_higher_sequence_of_its_partition_is_reordered)
 	fake_found(&k, w, 4, 0, 4);
 	s = settle();
 	ck_assert_uint_eq(s->reordered, 3);
-	ck_assert_uint_eq(s->lost, 0);
+	ck_assert_uint_eq(s->tally.lost, 0);
 }
 END_TEST
 
@@ -209,9 +212,9 @@ START_TEST(an_unknown_record_is_settled_by_what_is_found)
 	find_all_but(NONE_MISSING);
 	fake_found(&k, w, there, 0, 5);
 	s = settle();
-	ck_assert_uint_eq(s->unknown, 2);
-	ck_assert_uint_eq(s->unknown_found, 1);
-	ck_assert_uint_eq(s->lost, 0);
+	ck_assert_uint_eq(s->tally.unknown, 2);
+	ck_assert_uint_eq(s->tally.unknown_found, 1);
+	ck_assert_uint_eq(s->tally.lost, 0);
 }
 END_TEST
 
@@ -224,8 +227,8 @@ START_TEST(a_rejected_record_that_is_there_is_a_contradiction)
 	find_all_but(NONE_MISSING);
 	fake_found(&k, w, there, 0, 5);
 	s = settle();
-	ck_assert_uint_eq(s->rejected, 1);
-	ck_assert_uint_eq(s->rejected_found, 1);
+	ck_assert_uint_eq(s->tally.rejected, 1);
+	ck_assert_uint_eq(s->tally.rejected_found, 1);
 }
 END_TEST
 
@@ -269,9 +272,9 @@ START_TEST(with_acks_0_nothing_was_acknowledged_and_nothing_is_lost)
 	fake_found(&k, z, 0, 0, 9);
 	all_settled();
 	s = &fake_analyse(&k)->reconciliations[1];
-	ck_assert_uint_eq(s->unknown, 2);
-	ck_assert_uint_eq(s->unknown_found, 1);
-	ck_assert_uint_eq(s->lost, 0);
+	ck_assert_uint_eq(s->tally.unknown, 2);
+	ck_assert_uint_eq(s->tally.unknown_found, 1);
+	ck_assert_uint_eq(s->tally.lost, 0);
 }
 END_TEST
 
@@ -283,7 +286,7 @@ START_TEST(a_second_row_of_a_record_is_left_out_and_noted)
 
 	fake_row(&k, w, &again);
 	s = settle();
-	ck_assert_uint_eq(s->produced, 10);
+	ck_assert_uint_eq(s->tally.sent, 10);
 	ck_assert_ptr_nonnull(strstr(k.findings.notes[0].en, "repeat a sequence number"));
 }
 END_TEST

@@ -79,7 +79,7 @@ START_TEST(a_committed_transaction_is_whole_and_an_aborted_one_unseen)
 	ck_assert_uint_eq(x->aborted, 1);
 	ck_assert_uint_eq(x->in_doubt + x->torn + x->aborted_visible + x->unverified, 0);
 	ck_assert_uint_eq(x->n_first_broken, 0);
-	ck_assert_uint_eq(k.findings.reconciliations[0].lost, 0);
+	ck_assert_uint_eq(k.findings.reconciliations[0].tally.lost, 0);
 	ck_assert_int_eq(x->blocked_ns, 0);
 }
 END_TEST
@@ -102,9 +102,9 @@ START_TEST(an_abort_on_purpose_is_no_failure_and_no_loss)
 	ck_assert_uint_eq(k.findings.workloads[w].run.served, EACH + EACH);
 	ck_assert_uint_eq(k.findings.workloads[w].n_windows, 0);
 	ck_assert_uint_eq(k.findings.workloads[reader].run.due, EACH);
-	ck_assert_uint_eq(k.findings.reconciliations[0].produced, EACH);
-	ck_assert_uint_eq(k.findings.reconciliations[0].lost +
-				  k.findings.reconciliations[0].rejected,
+	ck_assert_uint_eq(k.findings.reconciliations[0].tally.sent, EACH);
+	ck_assert_uint_eq(k.findings.reconciliations[0].tally.lost +
+				  k.findings.reconciliations[0].tally.rejected,
 			  0);
 }
 END_TEST
@@ -123,7 +123,7 @@ START_TEST(a_committed_transaction_without_one_of_its_records_is_torn)
 	ck_assert_uint_eq(x->first_broken[0].first, second);
 	ck_assert_uint_eq(x->first_broken[0].records, EACH);
 	ck_assert_uint_eq(x->first_broken[0].found, EACH - 1);
-	ck_assert_uint_eq(k.findings.reconciliations[0].lost, 1);
+	ck_assert_uint_eq(k.findings.reconciliations[0].tally.lost, 1);
 }
 END_TEST
 

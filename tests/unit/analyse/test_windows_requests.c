@@ -80,7 +80,7 @@ START_TEST(questions_are_no_records_to_settle)
 	(void)fake_analyse(&k);
 	ck_assert_uint_eq(k.findings.n_reconciliations, 1);
 	ck_assert_uint_eq(k.findings.reconciliations[0].workload, p);
-	ck_assert_uint_eq(k.findings.reconciliations[0].produced, 1);
+	ck_assert_uint_eq(k.findings.reconciliations[0].tally.sent, 1);
 }
 END_TEST
 

@@ -92,7 +92,7 @@ START_TEST(real_clients_are_read_wherever_their_bytes_are_cut)
 	ck_assert_int_eq(c->is_idempotent, sample->family == FAMILY_JAVA ||
 						   sample->family == FAMILY_KAFKA_PYTHON);
 	ck_assert_int_eq(c->is_transactional, sample->family == FAMILY_JAVA);
-	ck_assert_uint_eq(c->records.acknowledged, sample->records);
+	ck_assert_uint_eq(c->records.acked, sample->records);
 	ck_assert_uint_eq(c->fetched, sample->records);
 	ck_assert_str_eq(c->topics_written.items[0], sample->file);
 	ck_assert_str_eq(c->topics_read.items[0], sample->file);
@@ -344,7 +344,7 @@ START_TEST(neither_logins_nor_payloads_are_written)
 	kit_request(c, _i ? 36 : CAPTURED_JOIN_GROUP, 1, &b, 3);
 	kit_response(c, &b, 4);
 	kit_write(c, "hidden", 0, 5);
-	ck_assert_uint_eq(kit_analyse()->total.acknowledged, (uint64_t)_i);
+	ck_assert_uint_eq(kit_analyse()->total.acked, (uint64_t)_i);
 	ck_assert(capture_file_has(CAPTURE_NOTES_FILE, "visible"));
 	for (size_t i = 0; i < ARRAY_LEN(files); i++)
 		ck_assert(!capture_file_has(files[i], "hidden"));

@@ -2,8 +2,8 @@
 #include "capture_kit.h"
 
 #include "analyse/arrivals.h"
+#include "analyse/total.h"
 #include "capture/log_check.h"
-#include "expect/count_source.h"
 #include "mock_cluster.h"
 
 /* "a@5" at offset 0 of t/0. */
@@ -72,17 +72,14 @@ START_TEST(a_lost_record_with_an_id_counts_once)
 	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = topic};
 	struct workload_plan users = {.arrives = &stage, .n_arrives = 1};
 	struct run run = {.header.plan = {.workloads = &users, .n_workloads = 1}};
-	struct arrival_finding ids = {.lost = 2};
+	struct arrival_finding ids = {.tally.lost = 2};
 	struct findings f = {.run = &run, .arrivals = &ids, .n_arrivals = 1};
-	struct count_part part;
 
 	kit_write(kit_connect("p", 0), "a b c d", 0, 1000);
 	kit_log(0, "a");
 	(void)kit_analyse();
 	f.capture = captured.run.findings.capture;
-	part = count_captured(&(struct evaluation){.f = &f}, COUNTED_LOST, NULL);
-	ck_assert_uint_eq(part.value, _i ? 1 : 3);
-	message_release(&part.observed);
+	ck_assert_uint_eq(findings_total(&f, DAMAGE_LOST, NULL), _i ? 3 : 5);
 }
 END_TEST
 

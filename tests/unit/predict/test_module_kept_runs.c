@@ -192,7 +192,7 @@ START_TEST(a_loss_that_was_called_impossible_is_wrong)
 	open_kept(&run, "minority-kill");
 	ck_assert_str_eq(run.forecast.losses[0].workload, "checkout");
 	ck_assert_int_eq(run.forecast.losses[0].agreement, AGREES);
-	run.f.reconciliations[0].lost = 3;
+	run.f.reconciliations[0].tally.lost = 3;
 	forecast_check_release(&run.forecast);
 	forecast_check_make(&run.forecast, &run.f, run.tables, run.n_tables);
 	ck_assert_int_eq(run.forecast.losses[0].agreement, DIFFERS);

@@ -178,7 +178,7 @@ END_TEST
 START_TEST(lost_records_and_failed_actions_are_evidence)
 {
 	k.expect_result[1].verdict = VERDICT_FAIL;
-	k.reconciliations[0].lost = 5;
+	k.reconciliations[0].tally.lost = 5;
 	k.reconciliations[0].n_first_lost = 1;
 	k.reconciliations[0].first_lost[0] = (struct lost_record){77, 1, 938, SEC(9),
 								  SEC(10)};

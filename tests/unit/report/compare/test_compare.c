@@ -193,8 +193,8 @@ END_TEST
 
 START_TEST(what_was_lost_is_counted_and_what_was_doubled_may_be_chance)
 {
-	b.reconciliations[0].lost = 1;
-	b.reconciliations[0].duplicated = 7;
+	b.reconciliations[0].tally.lost = 1;
+	b.reconciliations[0].tally.duplicated = 7;
 	ck_assert_int_eq(said("whole run, produce checkout", "acknowledged and lost"),
 			 DIFFERENCE_WORSE);
 	ck_assert_int_eq(said("whole run, produce checkout", "duplicated"),
@@ -209,11 +209,11 @@ END_TEST
 
 START_TEST(how_many_were_lost_is_chance_but_not_whether_any)
 {
-	a.reconciliations[0].lost = 2;
-	b.reconciliations[0].lost = 8;
+	a.reconciliations[0].tally.lost = 2;
+	b.reconciliations[0].tally.lost = 8;
 	ck_assert_int_eq(said("whole run, produce checkout", "acknowledged and lost"),
 			 DIFFERENCE_WITHIN);
-	b.reconciliations[0].lost = 0;
+	b.reconciliations[0].tally.lost = 0;
 	ck_assert_int_eq(said("whole run, produce checkout", "acknowledged and lost"),
 			 DIFFERENCE_BETTER);
 }

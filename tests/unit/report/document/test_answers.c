@@ -139,9 +139,9 @@ static const struct {
 
 START_TEST(yes_and_no_follow_the_direction_of_the_question)
 {
-	k.reconciliations[0].lost = records[_i].lost;
-	k.reconciliations[0].duplicated = records[_i].duplicated;
-	k.reconciliations[0].unverified = records[_i].unverified;
+	k.reconciliations[0].tally.lost = records[_i].lost;
+	k.reconciliations[0].tally.duplicated = records[_i].duplicated;
+	k.reconciliations[0].tally.unverified = records[_i].unverified;
 	k.reconciliations[0].reordered = 0;
 	ask("settlement", "checkout", "intact");
 	check_says(LANG_EN, records[_i].intact);

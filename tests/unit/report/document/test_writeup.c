@@ -151,7 +151,7 @@ END_TEST
 
 START_TEST(what_was_lost_is_counted)
 {
-	k.reconciliations[0].lost = 21;
+	k.reconciliations[0].tally.lost = 21;
 	check_says(LANG_EN, "checkout: 21 of 15988 acknowledged records were lost.");
 	check_says(LANG_RU, "checkout: потеряна 21 запись из 15988 подтверждённых.");
 	check_silent(LANG_RU, "ни одной записи не потеряно");
@@ -161,8 +161,8 @@ END_TEST
 START_TEST(without_a_read_back_nothing_is_safe_and_nothing_lost)
 {
 	k.f.settled = false;
-	k.reconciliations[0].acked_found = 0;
-	k.reconciliations[0].unverified = 15988;
+	k.reconciliations[0].tally.found = 0;
+	k.reconciliations[0].tally.unverified = 15988;
 	check_says(LANG_EN, "could not be verified");
 	check_says(LANG_RU, "не удалось проверить 15988");
 	check_silent(LANG_EN, "was lost.");
@@ -173,7 +173,7 @@ END_TEST
 
 START_TEST(without_acknowledgements_nothing_could_be_lost)
 {
-	k.reconciliations[0].acked = 0;
+	k.reconciliations[0].tally.acked = 0;
 	check_says(LANG_EN, "no record was acknowledged, so no acknowledged record");
 	check_says(LANG_RU, "ничего не было подтверждено");
 }

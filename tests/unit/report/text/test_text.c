@@ -353,7 +353,7 @@ START_TEST(lost_records_are_listed)
 {
 	struct reconciliation *s = &k.reconciliations[0];
 
-	s->lost = 3;
+	s->tally.lost = 3;
 	s->first_lost[0] = (struct lost_record){7, 1, 42, SEC(20), SEC(25.5)};
 	s->n_first_lost = 1;
 	assert_shows("    lost 3, duplicated 0,");
