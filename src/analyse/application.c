@@ -36,6 +36,15 @@ const char *comeback_name(enum comeback c)
 	return names[c];
 }
 
+enum comeback captured_client_comeback(const struct findings *f,
+				       const struct captured_client *c)
+{
+	for (size_t i = 0; f->application && i < f->application->n_clients; i++)
+		if (f->application->clients[i].seen == c)
+			return f->application->clients[i].comeback;
+	return COMEBACK_UNTESTED;
+}
+
 bool application_explains(const struct findings *f, const struct expect_plan *x)
 {
 	for (size_t i = 0; f->application && i < f->application->n_clients; i++) {

@@ -74,6 +74,10 @@ struct application {
 void find_application(struct findings *f);
 void application_release(struct findings *f);
 
+/* COMEBACK_UNTESTED if it is no client of the application. */
+enum comeback captured_client_comeback(const struct findings *f,
+				       const struct captured_client *c);
+
 /* Has a client a problem that makes an expectation of this kind fail? */
 bool application_explains(const struct findings *f, const struct expect_plan *x);
 

@@ -69,7 +69,7 @@ static void client_note_still(struct application_client *c, struct span s)
 		c->still = s;
 }
 
-/* Its longest pause without a fault and without a request that waited: so rarely may it have work. */
+/* The longest time that the client was idle without a fault. */
 static int64_t client_idle_ns(const struct findings *f,
 			      const struct application_client *c)
 {
@@ -124,15 +124,6 @@ static int64_t client_successor_ns(const struct application *a,
 	return first == INT64_MAX ? NEVER : first;
 }
 
-/* A time without service that the client did not end by itself. */
-struct silence {
-	struct span span;
-	/* NULL: the capture shows it */
-	const char *group;
-	/* It had something to do. */
-	bool had_work;
-};
-
 /* When its process ended with exit code 0 within `s`; NEVER: it did not. */
 static int64_t client_finished_ns(const struct findings *f,
 				  const struct application_client *c, struct span s)
@@ -149,65 +140,69 @@ static int64_t client_finished_ns(const struct findings *f,
 	return NEVER;
 }
 
-static void client_judge_silence(const struct findings *f, struct application_client *c,
-				 const struct silence *s)
+/* Decides whether a client is gone, by a part `s` of an outage that it did not end by itself. `group`: the one whose
+ * offsets show the outage; NULL: the capture does. */
+static void client_decide_comeback(const struct findings *f, struct application_client *c,
+				   const struct outage *o, const char *group,
+				   struct span s)
 {
-	struct span around = {s->span.from_ns - MOMENT_NS, s->span.to_ns};
-	int64_t whole_ns = cluster_whole_ns(f, s->span);
+	struct span around = {s.from_ns - MOMENT_NS, s.to_ns};
+	int64_t whole_ns = cluster_whole_ns(f, s);
 	int64_t finished_ns = client_finished_ns(f, c, around);
 	const struct exit_finding *x = client_exit_in(f, c, around);
-	bool is_last = s->span.to_ns >= f->end_ns;
+	bool is_last = s.to_ns >= f->end_ns;
 
-	if (finished_ns != NEVER && s->group)
+	if (finished_ns != NEVER && group)
 		client_set_gone(
 			c, MESSAGE(APP_CONSUMER_ENDED, message_when(f, finished_ns)));
 	else if (finished_ns != NEVER)
 		client_set_doubt(c, MESSAGE(RECOVERED_ENDED, message_copy(&c->name),
 					    message_when(f, finished_ns)));
-	else if (x && (x->started_ns == NEVER || x->started_ns >= s->span.to_ns))
+	else if (x && (x->started_ns == NEVER || x->started_ns >= s.to_ns))
 		c->comeback = COMEBACK_NO; /* the crash is its problem */
-	else if ((is_last ? span_ns(s->span) : whole_ns) <=
-		 (s->group ? MOMENT_NS : ns_max(MOMENT_NS, 3 * client_idle_ns(f, c))))
+	else if ((is_last ? span_ns(s) : whole_ns) <=
+		 (group ? MOMENT_NS : ns_max(MOMENT_NS, 3 * client_idle_ns(f, c))))
 		return;
-	else if (!s->had_work)
+	else if (o->may_be_idle)
 		client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
 					    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
 	else if (whole_ns < client_patience_ns(f, c))
 		client_set_doubt(c, MESSAGE(RECOVERED_TOO_SOON, message_copy(&c->name),
 					    message_duration(whole_ns)));
-	else if (s->group)
-		client_set_gone(c, MESSAGE(APP_GROUP_NEVER_BACK, message_text(s->group),
-					   message_when(f, s->span.from_ns),
+	else if (group)
+		client_set_gone(c, MESSAGE(APP_GROUP_NEVER_BACK, message_text(group),
+					   message_when(f, s.from_ns),
 					   message_duration(whole_ns)));
 	else
-		client_set_gone(c,
-				MESSAGE(APP_NEVER_BACK, message_when(f, s->span.from_ns),
-					message_duration(whole_ns)));
+		client_set_gone(c, MESSAGE(APP_NEVER_BACK, message_when(f, s.from_ns),
+					   message_duration(whole_ns)));
 }
 
-/* A restart by kchaos ends a silence, but proves nothing: the parts before and after it are judged apart. */
-static void client_judge_pause(const struct findings *f, struct application_client *c,
-			       struct silence s, bool is_open)
+/* A restart by kchaos ends an outage, but proves nothing: the parts before and after it are judged apart. */
+static void client_judge_outage(const struct findings *f, struct application_client *c,
+				const struct outage *o, const char *group)
 {
-	int64_t touched_ns = client_next_touched_ns(f, c, s.span.from_ns);
+	struct span s = span_within(outage_sure(o),
+				    (struct span){f->begin_ns, f->end_ns});
+	int64_t touched_ns = client_next_touched_ns(f, c, s.from_ns);
 	int64_t restarted_ns = client_restarted_ns(f, c);
-	int64_t to_ns = ns_min(s.span.to_ns, f->end_ns);
+	bool is_cut = touched_ns < s.to_ns;
 
-	s.span.to_ns = ns_min(to_ns, touched_ns);
+	s.to_ns = ns_min(s.to_ns, touched_ns);
 	/* Refused connections are not seen, so a client may wait without a trace. */
-	if (s.had_work || span_ns(s.span) > 2 * client_idle_ns(f, c))
-		client_note_still(c, s.span);
-	if (is_open || touched_ns < to_ns)
-		client_judge_silence(f, c, &s);
-	if (!is_open || restarted_ns == NEVER || restarted_ns < s.span.to_ns)
+	if (!o->may_be_idle || span_ns(s) > 2 * client_idle_ns(f, c))
+		client_note_still(c, s);
+	if (o->open || is_cut)
+		client_decide_comeback(f, c, o, group, s);
+	if (!o->open || restarted_ns == NEVER || restarted_ns < s.to_ns)
 		return;
 	if (client_has_problem(c, PROBLEM_ONE_BOOTSTRAP)) {
 		c->comeback = COMEBACK_NO;
 		return;
 	}
-	s.span = (struct span){restarted_ns,
-			       client_next_touched_ns(f, c, restarted_ns + NS_PER_S)};
-	client_judge_silence(f, c, &s);
+	s = (struct span){restarted_ns,
+			  client_next_touched_ns(f, c, restarted_ns + NS_PER_S)};
+	client_decide_comeback(f, c, o, group, s);
 }
 
 static void client_judge_pauses(const struct findings *f, struct application *a,
@@ -216,18 +211,18 @@ static void client_judge_pauses(const struct findings *f, struct application *a,
 	const struct captured_client *seen = c->seen;
 
 	for (size_t i = 0; i < seen->n_pauses; i++) {
-		const struct client_pause *p = &seen->pauses[i];
-		struct silence s = {
-			.span = {ns_max(p->outage.from_ns, f->begin_ns), p->outage.to_ns},
-			.had_work = !p->outage.may_be_idle || p->is_of_fetches};
-		int64_t next_ns = p->outage.open ? client_successor_ns(a, seen,
-								       p->outage.from_ns)
-						 : NEVER;
+		struct outage o = seen->pauses[i].outage;
+		int64_t next_ns = o.open ? client_successor_ns(a, seen, o.from_ns)
+					 : NEVER;
 
-		if (next_ns != NEVER)
-			s.span.to_ns = next_ns;
-		if (s.span.to_ns > f->actions[0].requested_ns)
-			client_judge_pause(f, c, s, p->outage.open && next_ns == NEVER);
+		/* A consumer fetches also when there is nothing to read. */
+		o.may_be_idle &= !seen->pauses[i].is_of_fetches;
+		if (next_ns != NEVER) {
+			o.to_earliest_ns = o.to_ns = next_ns;
+			o.open = false;
+		}
+		if (o.to_ns > f->actions[0].requested_ns)
+			client_judge_outage(f, c, &o, NULL);
 	}
 }
 
@@ -315,11 +310,11 @@ static void application_judge_group(const struct findings *f, struct application
 	    g->moved_ns != NEVER && g->moved_ns > f->actions[0].requested_ns)
 		c->comeback = COMEBACK_YES;
 	for (size_t i = 0; i < g->n_stalls; i++) {
-		struct silence s = {outage_sure(&g->stalls[i]), g->name, true};
+		struct outage o = g->stalls[i];
 
-		if (g->stalls[i].open)
-			s.span.to_ns = f->end_ns;
-		client_judge_pause(f, c, s, g->stalls[i].open);
+		if (o.open)
+			o.to_earliest_ns = o.to_ns = f->end_ns;
+		client_judge_outage(f, c, &o, g->name);
 	}
 }
 

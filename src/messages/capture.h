@@ -44,8 +44,8 @@
 	X(CAPTURED_NEVER_SERVED, "none of its writes or fetches succeeded", "ни одна запись и ни одно чтение не удались") \
 	X(CAPTURED_BACK, "served again after each fault", "после каждого сбоя снова обслуживался") \
 	X(CAPTURED_NOT_BACK, "not served again after {0}", "больше не обслуживался после сбоя: {0}") \
-	X(CAPTURED_BACK_UNKNOWN, "the run ended too soon to tell whether it is served again after {0}", \
-	  "прогон закончился слишком рано, чтобы увидеть, вернулся ли он после сбоя: {0}") \
+	X(CAPTURED_BACK_UNKNOWN, "the run does not show whether it is served again after {0}", \
+	  "по этому прогону не видно, вернулся ли он после сбоя: {0}") \
 	X(CAPTURED_DAMAGE_LOST, "{0} acknowledged {0:record|records} of {1} lost, sent from {2}", \
 	  "потеряно подтверждённых записей в {1}: {0}, отправлены с {2}") \
 	X(CAPTURED_DAMAGE_TWICE, "{0} {0:record|records} of {1} stored twice, sent from {2}", \

@@ -1,12 +1,10 @@
 #include "report/capture_story.h"
 
+#include "analyse/application.h"
 #include "model/kafka_error.h"
 
 /* results.json has all. */
 enum { CLIENTS_SHOWN = 30, ERRORS_SHOWN = 6, DAMAGES_SHOWN = 8 };
-
-/* A client that is not back so shortly after a fault may still come. */
-#define RETURN_PATIENCE_NS (15 * NS_PER_S)
 
 bool capture_has_records(const struct findings *f)
 {
@@ -150,19 +148,20 @@ static void story_add_service(struct sentences *all, const struct findings *f,
 		story_add_detail(all, false,
 				 longest ? client_pause_text(f, longest)
 					 : MESSAGE_PLAIN(CAPTURED_NO_PAUSE));
-	if (last && last->back_ns == NEVER &&
-	    f->end_ns - last->since_ns < RETURN_PATIENCE_NS)
-		story_add_detail(
-			all, false,
-			MESSAGE(CAPTURED_BACK_UNKNOWN,
-				sentence_action_at(f, &f->actions[last->action])));
-	else if (last && last->back_ns == NEVER)
+	if (!last)
+		return;
+	if (last->back_ns != NEVER)
+		story_add_detail(all, false, MESSAGE_PLAIN(CAPTURED_BACK));
+	else if (captured_client_comeback(f, c) == COMEBACK_NO)
 		story_add_detail(
 			all, true,
 			MESSAGE(CAPTURED_NOT_BACK,
 				sentence_action_at(f, &f->actions[last->action])));
-	else if (last)
-		story_add_detail(all, false, MESSAGE_PLAIN(CAPTURED_BACK));
+	else
+		story_add_detail(
+			all, false,
+			MESSAGE(CAPTURED_BACK_UNKNOWN,
+				sentence_action_at(f, &f->actions[last->action])));
 }
 
 static struct message client_acks_text(unsigned acks)
