@@ -502,6 +502,9 @@ struct longest findings_longest(const struct workload_finding *w, int32_t partit
 char *findings_target_name(const struct findings *f, size_t workload, int32_t part);
 struct message findings_target(const struct findings *f, size_t workload, int32_t part);
 
+/* Did kchaos produce records, and not read all of them back? */
+bool findings_lack_read_back(const struct findings *f);
+
 /* The transactions of a workload; NULL: it has none. */
 const struct transactions_finding *findings_transactions(const struct findings *f,
 							 size_t workload);

@@ -274,6 +274,6 @@ void find_notes(struct findings *f, const struct records *records)
 	notes_append_clocks(f);
 	notes_append_events(f);
 	notes_append_client(f);
-	if (!f->settled)
+	if (findings_lack_read_back(f))
 		notes_append(f, MESSAGE_PLAIN(READ_BACK_NOTE));
 }

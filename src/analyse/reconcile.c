@@ -277,6 +277,11 @@ static void reconcile_release(struct reconciler *s)
 	free(s->of);
 }
 
+bool findings_lack_read_back(const struct findings *f)
+{
+	return f->n_reconciliations && !f->settled;
+}
+
 void find_reconciliations(struct findings *f, struct records *records)
 {
 	struct reconciler s = {.f = f, .records = records};

@@ -110,7 +110,7 @@ void report_run_paragraph(const struct findings *f, struct strbuf *out)
 	strbuf_addstr(out, " **Records**:");
 	for (size_t i = 0; i < f->n_reconciliations; i++)
 		paragraph_append(&a, story_record_counts(f, &f->reconciliations[i]));
-	if (!f->settled)
+	if (findings_lack_read_back(f))
 		paragraph_append(&a, sentences_of(MESSAGE_PLAIN(PAGE_READ_BACK_MISSING)));
 	paragraph_append(&a, story_other_records(f));
 	paragraph_append(&a, story_capture_total(f));

@@ -9,7 +9,8 @@ void write_data(struct writer *w)
 
 	w_block_begin(w, "data");
 	w_paragraph(w, MSG_H_DATA, NULL);
-	w_paragraph(w, w->f->settled ? MSG_DATA_METHOD : MSG_DATA_UNREAD, NULL);
+	if (w->f->n_reconciliations)
+		w_paragraph(w, w->f->settled ? MSG_DATA_METHOD : MSG_DATA_UNREAD, NULL);
 	if (w->f->n_reconciliations)
 		w_table(w, &t);
 	else if (!capture_has_records(w->f) && !w->f->n_arrivals)

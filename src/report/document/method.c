@@ -173,7 +173,8 @@ void write_method(struct writer *w)
 	w_item(w, MSG_METHOD_DUE, NULL);
 	w_item(w, MSG_METHOD_WINDOWS, NULL);
 	w_item(w, w->f->observed ? MSG_METHOD_WHO : MSG_METHOD_UNOBSERVED, NULL);
-	w_item(w, w->f->settled ? MSG_METHOD_SETTLE : MSG_METHOD_NO_SETTLE, NULL);
+	if (w->f->n_reconciliations)
+		w_item(w, w->f->settled ? MSG_METHOD_SETTLE : MSG_METHOD_NO_SETTLE, NULL);
 	w_sentences(w, story_measurement(w->f));
 	if (!w->f->run->ended)
 		w_item(w, MSG_METHOD_CUT, NULL);

@@ -9,7 +9,7 @@ void section_reconciliation(const struct page *p)
 
 	section_begin(p, "settled", W(p, RECONCILIATION));
 	element(p, "p", "help", W(p, RECONCILIATION_HELP));
-	if (!p->f->settled)
+	if (findings_lack_read_back(p->f))
 		element(p, "p", "warn", W(p, READ_BACK_MISSING));
 	if (p->f->n_reconciliations)
 		table_write(p, &t, W(p, RECONCILIATION), false);

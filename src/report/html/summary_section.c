@@ -400,7 +400,7 @@ void section_verdict(const struct page *p)
 		element(p, "p", "warn", W(p, RUN_CUT_OFF));
 	if (!p->f->observed)
 		element(p, "p", "warn", W(p, NOT_OBSERVED_LONG));
-	if (!p->f->settled && p->f->n_reconciliations)
+	if (findings_lack_read_back(p->f))
 		element(p, "p", "warn", W(p, READ_BACK_MISSING));
 	summary_write_application(p);
 	summary_write_all_expectations(p);

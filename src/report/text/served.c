@@ -128,7 +128,7 @@ void text_reconciliation(const struct text *t)
 {
 	text_heading(t, "settlement",
 		     "comparison of all sent records with the records read back");
-	if (!t->f->settled)
+	if (findings_lack_read_back(t->f))
 		text_paragraph(
 			t, INDENT,
 			"the read-back is missing or incomplete: unverified records are not necessarily lost");
