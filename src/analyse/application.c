@@ -1,6 +1,7 @@
 #include "analyse/application.h"
 
 #include "analyse/phase_name.h"
+#include "analyse/stalls.h"
 #include "base/mem.h"
 #include "model/program.h"
 #include "model/watched.h"
@@ -57,6 +58,33 @@ bool application_explains(const struct findings *f, const struct expect_plan *x)
 				return true;
 	}
 	return false;
+}
+
+struct application_outage application_longest_outage(const struct findings *f)
+{
+	const struct application_client *client = NULL;
+	const struct watch_finding *watch = NULL;
+	struct span longest = {0};
+
+	for (size_t i = 0; f->application && i < f->application->n_clients; i++)
+		if (span_ns(f->application->clients[i].still) > span_ns(longest)) {
+			client = &f->application->clients[i];
+			longest = client->still;
+		}
+	if (client)
+		return (struct application_outage){message_copy(&client->name), longest};
+	for (size_t i = 0; i < f->n_watches; i++) {
+		const struct watch_finding *w = &f->watches[i];
+
+		if (w->is_active && w->longest &&
+		    span_ns(outage_sure(w->longest)) > span_ns(longest)) {
+			watch = w;
+			longest = outage_sure(w->longest);
+		}
+	}
+	return (struct application_outage){
+		watch ? watch_subject(watch->name, watch->is_group) : MESSAGE_NONE,
+		longest};
 }
 
 int64_t findings_idle_ns(const struct findings *f)

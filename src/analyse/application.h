@@ -81,6 +81,14 @@ enum comeback captured_client_comeback(const struct findings *f,
 /* Has a client a problem that makes an expectation of this kind fail? */
 bool application_explains(const struct findings *f, const struct expect_plan *x);
 
+/* The longest outage of the user's clients, groups and topics. Of a group or topic, the part that is certain. */
+struct application_outage {
+	/* The caller releases it; none: there was no outage. */
+	struct message subject;
+	struct span span;
+};
+struct application_outage application_longest_outage(const struct findings *f);
+
 /* How long the run waited for traffic in vain, if it ended there without a fault; else 0. */
 int64_t findings_idle_ns(const struct findings *f);
 

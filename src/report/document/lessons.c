@@ -7,6 +7,7 @@
 #include "report/watch_story.h"
 #include "report/whole_cluster.h"
 
+#include "analyse/application.h"
 #include "base/mem.h"
 
 enum { LOSSES_OF_NODES_TOLD = 6, EXPECTATIONS_TOLD = 5 };
@@ -115,6 +116,7 @@ static void lessons_of_nodes_down(struct writer *w)
 
 static void lesson_of_longest_outage(struct writer *w, const struct answer_query *q)
 {
+	struct application_outage users = application_longest_outage(w->f);
 	size_t worst = 0, n_measured = 0;
 	int64_t longest_ns = 0;
 
@@ -133,9 +135,10 @@ static void lesson_of_longest_outage(struct writer *w, const struct answer_query
 	}
 	if (longest_ns)
 		answer_longest_outage(w, q, worst);
-	else if (n_measured)
+	else if (n_measured && !users.subject.en)
 		w_say(w, MSG_C_NO_OUTAGE, NULL);
 	w_said_item(w);
+	message_release(&users.subject);
 }
 
 /* In sums, where they say it all. */

@@ -11,6 +11,7 @@
 #include "report/whole_cluster.h"
 #include "report/workload_story.h"
 
+#include "analyse/application.h"
 #include "base/clock.h"
 #include "base/format.h"
 #include "base/mem.h"
@@ -63,6 +64,25 @@ static void summary_write_figure(const struct page *p, const char *what,
 	html_write(p, "</dd></div>\n");
 }
 
+/* If no workload had one. */
+static void summary_write_application_outage(const struct page *p)
+{
+	struct application_outage o = application_longest_outage(p->f);
+
+	if (o.subject.en) {
+		char *note = xasprintf("%s, %s", page_message(p, &o.subject),
+				       WHEN(p, o.span.from_ns));
+
+		summary_write_figure(p, W(p, LONGEST_OUT),
+				     FIGURE(p, "%s", DURATION_TEXT(span_ns(o.span))),
+				     note);
+		free(note);
+	} else if (any_windows_possible(p)) {
+		summary_write_figure(p, W(p, LONGEST_OUT), W(p, NONE), NULL);
+	}
+	message_release(&o.subject);
+}
+
 static void summary_write_outage(const struct page *p)
 {
 	struct longest l = page_longest_outage(p);
@@ -70,8 +90,7 @@ static void summary_write_outage(const struct page *p)
 	char *note;
 
 	if (!l.window) {
-		if (any_windows_possible(p))
-			summary_write_figure(p, W(p, LONGEST_OUT), W(p, NONE), NULL);
+		summary_write_application_outage(p);
 		return;
 	}
 	part = operation_targets(l.window->operation) == TARGETS_NODES
