@@ -58,6 +58,8 @@ struct application_client {
 	enum comeback comeback;
 	/* why that is unknown */
 	struct message doubt;
+	/* With acks=0: the lost ids beyond the records that the capture saw it send in vain. */
+	uint64_t lost_unseen;
 	struct client_problem *problems;
 	size_t n_problems;
 };

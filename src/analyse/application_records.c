@@ -14,10 +14,17 @@ static void client_judge_losses(struct application_client *c)
 {
 	const struct captured_client *s = c->seen;
 	const char *acks = s->acks & USED_ACKS_0 ? "0" : "1";
-	uint64_t lost = s->records.lost +
-			(s->acks == USED_ACKS_0 ? s->records.abandoned : 0);
+	uint64_t captured = s->records.lost +
+			    (s->acks == USED_ACKS_0 ? s->records.abandoned : 0);
+	uint64_t lost = captured + c->lost_unseen;
 
-	if (s->acks == USED_ACKS_ALL && lost)
+	if (c->lost_unseen)
+		client_add_problem(c, PROBLEM_ACKS, lost,
+				   MESSAGE(APP_PARTLY_CAPTURED,
+					   MESSAGE(APP_ACKS_LOST, message_text(acks),
+						   message_number(lost)),
+					   message_number(c->lost_unseen)));
+	else if (s->acks == USED_ACKS_ALL && lost)
 		client_add_problem(c, PROBLEM_REPLICAS, lost,
 				   MESSAGE(APP_LOST_WITH_ALL, message_number(lost)));
 	else if (lost)
@@ -77,7 +84,9 @@ struct topic_users {
 	bool has_one_origin;
 	/* The capture has all their acknowledgements, and they ask for them. */
 	bool are_acks_seen;
-	uint64_t lost, duplicated;
+	/* USED_ACKS_... of all of them */
+	unsigned acks;
+	uint64_t lost, duplicated, abandoned;
 };
 
 static void topic_users_add(struct topic_users *u, struct application_client *c,
@@ -87,6 +96,7 @@ static void topic_users_add(struct topic_users *u, struct application_client *c,
 
 	if (!u->first)
 		u->first = c;
+	u->acks |= s->acks;
 	u->has_one_origin &= clients_share_origin(u->first->seen, s);
 	u->are_acks_seen &= !s->is_partly_seen && !s->records.unverified &&
 			    !(s->acks & USED_ACKS_0);
@@ -96,6 +106,8 @@ static void topic_users_add(struct topic_users *u, struct application_client *c,
 		if (strcmp(d->topic, topic) != 0)
 			continue;
 		u->lost += d->damage.kind == DAMAGE_LOST ? d->damage.records : 0;
+		u->abandoned += d->damage.kind == DAMAGE_ABANDONED ? d->damage.records
+								   : 0;
 		u->duplicated += d->damage.kind == DAMAGE_DUPLICATED ? d->damage.records
 								     : 0;
 	}
@@ -156,6 +168,9 @@ static void ids_judge_writers(struct application *a, const struct workload_plan 
 	if (stage_surplus(w, ids, 0) && !u.duplicated && u.has_one_origin)
 		client_add_duplicates(u.first, stage->duplicated)->is_risk =
 			!ids->tally.duplicated;
+	/* Without acknowledgements, a client goes on writing to a broker that is gone, where nothing is captured. */
+	if (u.acks == USED_ACKS_0 && u.has_one_origin && stage->lost > u.abandoned)
+		u.first->lost_unseen += stage->lost - u.abandoned;
 	if (u.are_acks_seen && stage->lost > explained)
 		client_add_problem(topic_users_blamed(a, &u, topic),
 				   PROBLEM_UNCHECKED_SEND, stage->lost - u.lost,

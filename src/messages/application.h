@@ -28,6 +28,7 @@
 	X(APP_UNCHECKED, "result of send not checked: {0} accepted {0:request is|requests are} not in {1}, and Kafka had not acknowledged {0:it|them}", \
 	  "результат отправки не проверяется: принятых запросов нет в {1} ({0}), и Kafka их не подтверждала") \
 	X(APP_ACKS_LOST, "acks={0}: {1} {1:record was|records were} lost", "acks={0}: потеряно записей: {1}") \
+	X(APP_PARTLY_CAPTURED, "{0}, of which {1} never reached a broker", "{0}, из них не дошло до брокера: {1}") \
 	X(APP_ACKS_RISK, "acks={0} can lose records when a leader dies; this run shows no such loss", \
 	  "с acks={0} при аварии лидера записи могут теряться; в этом прогоне таких потерь не видно") \
 	X(APP_LOST_WITH_ALL, "{0} {0:record was|records were} lost although written with acks=all", \

@@ -479,6 +479,30 @@ START_TEST(missing_ids_are_named_by_their_stage)
 }
 END_TEST
 
+START_TEST(with_acks_0_the_ids_and_the_capture_give_one_count)
+{
+	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 1};
+	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
+	struct arrival_stage_finding found = {.lost = 144};
+	struct arrival_finding ids = {.stages = &found, .tally.lost = 144};
+	struct client_damage in_vain = {{.kind = DAMAGE_ABANDONED, .records = 64},
+					.topic = orders};
+
+	clients[0].acks = USED_ACKS_0;
+	clients[0].damages = &in_vain;
+	clients[0].n_damages = 1;
+	clients[0].records.abandoned = 64;
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	f.n_arrivals = 1;
+	assert_problems("api: acks-1");
+	ck_assert_uint_eq(f.application->clients[0].problems[0].count, 144);
+	ck_assert(story_has(
+		"acks=0: 144 records were lost, of which 80 never reached a broker"));
+	ck_assert_uint_eq(findings_total(&f, DAMAGE_LOST, NULL), 144);
+}
+END_TEST
+
 START_TEST(ids_that_are_all_repeated_blame_nobody)
 {
 	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 1};
@@ -532,6 +556,7 @@ static Suite *application_suite(void)
 	tcase_add_loop_test(t, a_client_that_is_unread_or_never_served_prevents_a_pass, 0,
 			    2);
 	tcase_add_test(t, ids_that_are_all_repeated_blame_nobody);
+	tcase_add_test(t, with_acks_0_the_ids_and_the_capture_give_one_count);
 	tcase_add_test(t, duplicates_that_a_later_stage_removes_are_a_risk);
 	tcase_add_test(t, a_group_that_stops_committing_never_came_back);
 	tcase_add_test(t, a_crash_is_named_once_and_fails);
