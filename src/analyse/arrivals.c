@@ -2,6 +2,7 @@
 
 #include "analyse/faults.h"
 #include "analyse/records.h"
+#include "analyse/stalls.h"
 #include "base/mem.h"
 #include "model/http_target.h"
 
@@ -112,23 +113,84 @@ static void lookup_read_events(struct id_lookup *t)
 
 /* ---- the fault of a request ---- */
 
-/* An earlier fault counts however long ago it ended, because an application may never recover. */
-static struct blame request_find_fault(const struct findings *f,
-				       const struct scheduled_record *r)
+static bool action_ends_application(const struct findings *f,
+				    const struct action_finding *a)
 {
-	struct symptom symptom = {
-		.onset = {r->sent_ns, r->done_ns == NEVER ? r->sent_ns : r->done_ns},
-		.earlier_ns = HOWEVER_LONG,
-		.later_ns = FAULT_AHEAD_NS};
+	const struct plan *plan = &f->run->header.plan;
+	const struct action_plan *planned = plan_action(plan, a->phase, a->action);
 
-	return fault_behind(f, symptom);
+	if (!a->is_fault || a->failed)
+		return false;
+	if (a->traits & ACTION_STOPS_CLIENTS)
+		return !planned || !plan_workload(plan, params_text(&planned->params,
+								    "workload", ""));
+	return action_effect(a->kind) == ACTION_TAKES_DOWN && a->nodes.len &&
+	       is_aux_service(a->nodes.id[0]);
+}
+
+struct topic_reader {
+	const char *topic;
+	int64_t request_every_ns;
+};
+
+/* When a reader ends, it has the last records in hand, and its backlog. Partitions are not read evenly, so the backlog
+ * may reach further back than its size says. */
+static bool action_reaches_reader(const struct findings *f,
+				  const struct action_finding *a, const void *subject,
+				  struct span *out)
+{
+	const struct topic_reader *reader = subject;
+	struct span before = {a->requested_ns - NS_PER_S, a->requested_ns};
+	int64_t most = (f->end_ns - f->begin_ns) / reader->request_every_ns,
+		backlog_ns = 0;
+
+	if (!action_ends_application(f, a))
+		return false;
+	for (size_t i = 0; i < f->n_watches; i++) {
+		const struct watch_finding *g = &f->watches[i];
+		int64_t lag = g->is_group && text_list_has(&g->topics, reader->topic)
+				      ? watch_lag_within(g, before)
+				      : 0;
+
+		backlog_ns = ns_max(backlog_ns,
+				    (lag < most ? lag : most) * reader->request_every_ns);
+	}
+	out->from_ns -= FAULT_AHEAD_NS + 2 * backlog_ns;
+	out->to_ns = a->effective_ns == NEVER ? a->requested_ns : a->effective_ns;
+	return true;
+}
+
+/* Behind a topic, the end of the application comes before all other faults. Of those, an earlier one counts however
+ * long ago it ended, because an application may never recover. */
+static struct blame request_find_fault(const struct id_lookup *t,
+				       const struct scheduled_record *r, size_t stage)
+{
+	struct span under_way = {r->sent_ns,
+				 r->done_ns == NEVER ? r->sent_ns : r->done_ns};
+
+	if (stage > 0 && t->plan->arrives[stage - 1].kind == STAGE_TOPIC) {
+		struct topic_reader reader = {t->plan->arrives[stage - 1].target,
+					      ns_max(t->plan->every_ns, 1)};
+		int end = fault_behind(t->f,
+				       (struct symptom){.onset = under_way,
+							.reach = action_reaches_reader,
+							.subject = &reader})
+				  .action;
+
+		if (end >= 0)
+			return (struct blame){end, t->f->actions[end].requested_ns <=
+							   under_way.to_ns};
+	}
+	return fault_behind(t->f, (struct symptom){.onset = under_way,
+						   .earlier_ns = HOWEVER_LONG,
+						   .later_ns = FAULT_AHEAD_NS});
 }
 
 static void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,
 			      enum damage_kind kind, size_t stage, uint64_t count)
 {
 	struct arrival_finding *a = t->out;
-	struct blame blame = request_find_fault(t->f, r);
+	struct blame blame = request_find_fault(t, r, stage);
 	struct damage more = {kind, count, r->sent_ns, r->sent_ns, blame.action};
 
 	for (size_t i = a->n_groups; i-- > 0;) {

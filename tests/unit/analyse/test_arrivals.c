@@ -117,6 +117,40 @@ START_TEST(an_application_that_keeps_all_passes_without_a_producer)
 }
 END_TEST
 
+/* `group` NULL: the end of the topic. */
+static void offset_was_seen(const char *group, int64_t offset, int64_t at_ms)
+{
+	struct event ev = EVENT(OFFSETS, MS(at_ms));
+
+	ev.name = xstrdup_or_null(group);
+	ev.topic = xstrdup("orders");
+	*GROW(ev.offsets, ev.n_offsets) = (struct partition_offset){0, offset};
+	fake_event(&k, ev);
+}
+
+/* The reader is killed 0.5 s after the recovery: in the middle of its backlog, or when it has none. */
+START_TEST(duplicates_behind_a_topic_belong_to_the_end_of_its_reader)
+{
+	bool has_backlog = _i;
+	int32_t worker = topology_add_aux_service(&k.run.header.topology, "worker")->id;
+
+	k.run.header.plan.watch.all_groups = true;
+	k.run.header.plan.workloads[users].every_ns = MS(100);
+	fake_action(&k, "kill", worker, 30500, 30600);
+	offset_was_seen(NULL, 200, 19000);
+	offset_was_seen("worker", 190, 19000);
+	offset_was_seen("worker", 200, 19500);
+	offset_was_seen(NULL, has_backlog ? 300 : 200, 30100);
+	request(21000, OUTCOME_ACKED, 1, 2);
+	request(22000, OUTCOME_ACKED, 1, 2);
+	(void)judge_drained();
+	assert_told(
+		"2 duplicates, first seen in db: sent from +21.00 s to +22.00 s; nearest fault: kill worker",
+		has_backlog);
+	assert_told("fault of that time: kill", !has_backlog);
+}
+END_TEST
+
 START_TEST(a_loss_has_its_stage_and_its_fault)
 {
 	const struct arrival_finding *a;
@@ -289,6 +323,8 @@ static Suite *analyse_arrivals_suite(void)
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, an_application_that_keeps_all_passes_without_a_producer);
 	tcase_add_test(tc, a_loss_has_its_stage_and_its_fault);
+	tcase_add_loop_test(tc, duplicates_behind_a_topic_belong_to_the_end_of_its_reader,
+			    0, 2);
 	tcase_add_test(tc, duplicates_count_at_the_last_stage);
 	tcase_add_test(tc, an_output_that_repeats_each_id_gets_a_hint);
 	tcase_add_test(tc, fewer_than_times_is_a_loss);
