@@ -2,7 +2,10 @@
 #include "report/compare/parts.h"
 
 #include "analyse/arrivals.h"
+#include "analyse/captured_clients.h"
+#include "analyse/faults.h"
 #include "analyse/stalls.h"
+#include "analyse/total.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/compare/interval.h"
@@ -86,38 +89,65 @@ static struct value controller_changes(const struct metric_scope *s)
 			      scope_caveat(s));
 }
 
-/* From the effect of an action on the active controller to the next one; NEVER: it was none of those. */
-static int64_t failover_ns(const struct findings *f, const struct action_finding *a)
-{
-	const struct controller_span *was = controller_span_at(f, a->requested_ns);
+/* A controller is last seen a moment before its fault is requested, or after it is over. */
+#define CONTROLLER_SEEN_WITHIN_NS NS_PER_S
 
-	if (!was || was->node < 0 || a->first_effective_ns == NEVER ||
-	    !ids_has(&a->nodes, was->node))
-		return NEVER;
-	for (const struct controller_span *c = was + 1;
-	     c < f->controllers + f->n_controllers; c++)
-		if (c->node >= 0 && c->epoch != was->epoch)
-			return c->from_ns > a->first_effective_ns
-				       ? c->from_ns - a->first_effective_ns
-				       : 0; /* an orderly stop hands over before it is done */
-	return NEVER;
+static bool fault_hits_node(UNUSED const struct findings *f,
+			    const struct action_finding *a, const void *node,
+			    UNUSED struct span *out)
+{
+	return a->is_fault && a->first_effective_ns != NEVER &&
+	       ids_has(&a->nodes, *(const int32_t *)node);
+}
+
+/* The fault by which this controller was replaced, and when the next one was active. NULL: there is no such fault,
+ * or the same controller went on. */
+static const struct action_finding *failover_of(const struct findings *f,
+						const struct controller_span *was,
+						int64_t *out_end_ns)
+{
+	const struct controller_span *next = was + 1,
+				     *end = f->controllers + f->n_controllers;
+	struct symptom gone = {.onset = {was->to_ns, was->to_ns},
+			       .earlier_ns = CONTROLLER_SEEN_WITHIN_NS,
+			       .later_ns = CONTROLLER_SEEN_WITHIN_NS,
+			       .reach = fault_hits_node,
+			       .subject = &was->node};
+	int action;
+
+	while (next < end && next->node < 0)
+		next++;
+	if (was->node < 0 || next == end || next->epoch == was->epoch)
+		return NULL;
+	action = fault_behind(f, gone).action;
+	*out_end_ns = next->from_ns;
+	return action >= 0 && f->actions[action].requested_ns >= was->from_ns
+		       ? &f->actions[action]
+		       : NULL;
 }
 
 /* The longest one in the scope. Without a successor there is no number; the number of changes shows this. */
 static struct value failover(const struct metric_scope *s)
 {
 	const struct findings *f = findings_of(s);
+	const char *caveat = scope_caveat(s);
 	int64_t longest = NEVER;
 
-	for (size_t i = 0; f->observed && i < f->n_actions; i++) {
-		int64_t ns = s->phase < 0 || f->actions[i].phase == s->phase
-				     ? failover_ns(f, &f->actions[i])
-				     : NEVER;
+	for (size_t i = 0; f->observed && i < f->n_controllers; i++) {
+		int64_t end_ns;
+		const struct action_finding *a = failover_of(f, &f->controllers[i],
+							     &end_ns);
 
-		longest = ns > longest ? ns : longest;
+		if (!a || (s->phase >= 0 && a->phase != s->phase))
+			continue;
+		/* 0 for an orderly stop, which hands over before it is done */
+		longest = ns_max(longest,
+				 span_ns((struct span){a->first_effective_ns, end_ns}));
+		if (end_ns > scope_span(s).to_ns)
+			caveat = "it ended in a later phase";
 	}
 	return longest == NEVER ? value_none
-				: value_of_length(longest, SEEN_LATE_NS, scope_caveat(s));
+				: value_of_length(longest, SEEN_LATE_NS, caveat);
 }
 
 /* An application that answers without keeping what it accepts is fast, and always there. `ids` may be NULL. */
@@ -128,10 +158,14 @@ static const char *ids_caveat(const struct arrival_finding *ids)
 	return ids && ids->doubt.en ? "ids not verified" : NULL;
 }
 
+/* A run that fails may be quick because it does not do its work. */
 static const char *recovery_caveat(const struct metric_scope *s)
 {
 	const struct findings *f = findings_of(s);
 
+	if (s->run->v.overall == VERDICT_FAIL &&
+	    f->phases[s->phase].ended_by != PHASE_END_TIMEOUT)
+		return "the run failed";
 	if (strcmp(f->run->header.plan.phases[s->phase].until.kind, "served") == 0)
 		for (size_t i = 0; i < f->n_arrivals; i++)
 			if (ids_caveat(&f->arrivals[i]))
@@ -224,8 +258,28 @@ static struct value differing_replicas(const struct metric_scope *s)
 			     r->unread && !r->differ ? "not all were compared" : NULL);
 }
 
+/* None, or some. The rows of the workloads lack the records of captured clients. */
+static struct value lost_with_capture(const struct metric_scope *s)
+{
+	const struct findings *f = findings_of(s);
+	uint64_t n = findings_total(f, DAMAGE_LOST, NULL);
+
+	if (!f->capture)
+		return value_none;
+	if (n)
+		return value_between(1, (double)n, (double)INFINITY,
+				     xstrdup(COUNT_TEXT(n)), NULL);
+	for (size_t i = 0; i < f->n_arrivals; i++)
+		if (ids_caveat(&f->arrivals[i]))
+			return value_of_count(0, ids_caveat(&f->arrivals[i]));
+	return value_of_count(0, f->capture->lost_doubt.en || findings_lack_read_back(f)
+					 ? "not all were verified"
+					 : NULL);
+}
+
 const struct metric run_metrics[] = {
 	{"verdict", SENSE_LESS, verdict, 0},
+	{"lost in all", SENSE_LESS, lost_with_capture, 0},
 	{"replicas that differ", SENSE_LESS, differing_replicas, 0},
 	{0},
 };

@@ -28,6 +28,14 @@ extern const struct metric phase_metrics[];          /* of a phase, or the whole
 extern const struct metric workload_metrics[];       /* of a workload in one of these */
 extern const struct metric reconciliation_metrics[]; /* of a producer in the whole run */
 
+/* settings.c: fills c->settings. */
+void compare_settings(struct comparison *c);
+void compare_release_settings(struct comparison *c);
+bool compared_setting_is_same(const struct compared_setting *s, size_t n);
+void compared_setting_release(struct compared_setting *s, size_t n);
+/* services.c: the first of c->settings. */
+void compare_services(struct comparison *c);
+
 /* How many numbers of `run` differ so from the first run's. */
 size_t compare_count_differences(const struct comparison *c, enum difference d,
 				 size_t run);

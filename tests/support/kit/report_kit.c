@@ -104,6 +104,8 @@ static void begin_phases(struct report_kit *k)
 						.effective_ns = SEC(25.25),
 						.done_ns = SEC(25.3),
 						.undone_ns = NEVER,
+						.is_fault = true,
+						.in_effect = {SEC(25), NOT_ENDED},
 						.proof = proof};
 }
 
