@@ -119,13 +119,3 @@ struct sentences story_application(const struct findings *f)
 		sentences_add(&all, 0, MESSAGE(APP_NOT_SEEN, sentences_join(unseen)));
 	return all;
 }
-
-void application_append_lines(const struct findings *f, struct strbuf *out)
-{
-	struct sentences all = story_application(f);
-
-	for (size_t i = 0; i < all.len; i++)
-		strbuf_addf(out, "%s%s\n", all.at[i].flags & SENTENCE_DETAIL ? "  " : "",
-			    all.at[i].text.en);
-	sentences_release(&all);
-}

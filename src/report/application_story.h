@@ -18,7 +18,4 @@ struct message sentence_client(const struct findings *f,
  * Empty if the run had no capture, or no traffic. */
 struct sentences story_application(const struct findings *f);
 
-/* The same as lines of plain text, each ended. */
-void application_append_lines(const struct findings *f, struct strbuf *out);
-
 #endif

@@ -191,15 +191,12 @@ void story_add_arrivals(struct sentences *all, const struct findings *f, bool is
 		story_add_arrival(all, f, &f->arrivals[i], is_full);
 }
 
-void arrivals_append_lines(const struct findings *f, struct strbuf *out)
+struct sentences story_arrivals(const struct findings *f)
 {
 	struct sentences all = {0};
 
 	story_add_arrivals(&all, f, true);
-	for (size_t i = 0; i < all.len; i++)
-		strbuf_addf(out, "%s%s\n", all.at[i].flags & SENTENCE_DETAIL ? "  " : "",
-			    all.at[i].text.en);
-	sentences_release(&all);
+	return all;
 }
 
 struct message arrival_unchecked_remark(const struct findings *f)

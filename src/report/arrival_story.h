@@ -24,8 +24,8 @@ struct sentences story_arrival(const struct findings *f, const struct arrival_fi
 /* Appends this for each workload with ids. */
 void story_add_arrivals(struct sentences *all, const struct findings *f, bool is_full);
 
-/* The same in full, as lines of English text. */
-void arrivals_append_lines(const struct findings *f, struct strbuf *out);
+/* The same in full. */
+struct sentences story_arrivals(const struct findings *f);
 
 /* That the records of an application were not checked, because its requests have no ids; or none. */
 struct message arrival_unchecked_remark(const struct findings *f);

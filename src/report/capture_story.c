@@ -337,13 +337,3 @@ struct sentences story_captured_clients(const struct findings *f)
 			MESSAGE(CAPTURED_MORE, message_number(shown - CLIENTS_SHOWN)));
 	return story;
 }
-
-void captured_clients_append_lines(const struct findings *f, struct strbuf *out)
-{
-	struct sentences all = story_captured_clients(f);
-
-	for (size_t i = 0; i < all.len; i++)
-		strbuf_addf(out, "%s%s\n", all.at[i].flags & SENTENCE_DETAIL ? "  " : "",
-			    all.at[i].text.en);
-	sentences_release(&all);
-}

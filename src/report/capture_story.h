@@ -16,8 +16,6 @@ struct sentences story_capture_total(const struct findings *f);
 void story_add_capture_total(struct sentences *story, const struct findings *f);
 /* The total, what limits all clients, and each client with its details. */
 struct sentences story_captured_clients(const struct findings *f);
-/* The latter as lines of English text. */
-void captured_clients_append_lines(const struct findings *f, struct strbuf *out);
 
 /* Is there anything to say about records: were some written, or may some have been missed? */
 bool capture_has_records(const struct findings *f);

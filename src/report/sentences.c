@@ -36,6 +36,14 @@ void sentences_release(struct sentences *all)
 	all->at = NULL;
 }
 
+void sentences_append_lines(struct sentences all, struct strbuf *out)
+{
+	for (size_t i = 0; i < all.len; i++)
+		strbuf_addf(out, "%s%s\n", all.at[i].flags & SENTENCE_DETAIL ? "  " : "",
+			    all.at[i].text.en);
+	sentences_release(&all);
+}
+
 const char *plan_scope_name(const struct plan *p, int phase)
 {
 	return phase < 0 ? "whole run" : p->phases[phase].name;
@@ -541,13 +549,13 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 		verdict_print_windows(&p);
 	}
 	if (strcmp(x->kind, "survives") == 0 || strcmp(x->kind, "partitions") == 0)
-		whole_cluster_append_lines(&t->f, out);
+		sentences_append_lines(story_whole_cluster(&t->f), out);
 	if (strcmp(x->kind, "lost") == 0)
 		for (size_t i = 0; i < t->f.n_reconciliations; i++)
 			verdict_print_lost(&p, &t->f.reconciliations[i]);
 	if (strcmp(x->kind, "lost") == 0 || strcmp(x->kind, "duplicated") == 0) {
-		arrivals_append_lines(&t->f, out);
-		captured_clients_append_lines(&t->f, out);
+		sentences_append_lines(story_arrivals(&t->f), out);
+		sentences_append_lines(story_captured_clients(&t->f), out);
 	}
 	verdict_print_failed_actions(&p);
 	verdict_print_next_steps(&p, j);

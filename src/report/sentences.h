@@ -33,6 +33,8 @@ struct sentences {
 void sentences_add(struct sentences *all, unsigned flags, struct message text);
 struct sentences sentences_of(struct message text);
 void sentences_release(struct sentences *all);
+/* As lines of English text, details indented. Takes them. */
+void sentences_append_lines(struct sentences all, struct strbuf *out);
 
 /* The name of the phase; "whole run" for -1. */
 const char *plan_scope_name(const struct plan *p, int phase);

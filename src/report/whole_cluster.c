@@ -150,16 +150,6 @@ struct sentences story_whole_cluster(const struct findings *f)
 	return all;
 }
 
-void whole_cluster_append_lines(const struct findings *f, struct strbuf *out)
-{
-	struct sentences all = story_whole_cluster(f);
-
-	for (size_t i = 0; i < all.len; i++)
-		strbuf_addf(out, "%s%s\n", all.at[i].flags & SENTENCE_DETAIL ? "  " : "",
-			    all.at[i].text.en);
-	sentences_release(&all);
-}
-
 struct sentences story_whole_cluster_short(const struct findings *f,
 					   const struct verdicts *v)
 {

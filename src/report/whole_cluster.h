@@ -12,9 +12,6 @@
 /* Each weakness has its remedy as a detail; what was not checked comes last. */
 struct sentences story_whole_cluster(const struct findings *f);
 
-/* The same as lines of plain text, each ended. */
-void whole_cluster_append_lines(const struct findings *f, struct strbuf *out);
-
 /* For the screen: one sentence for a sound cluster, and nothing that the verdict says already.
  * Without what was not checked. */
 struct sentences story_whole_cluster_short(const struct findings *f,

@@ -236,8 +236,8 @@ static void junit_append_cluster(struct junit *j, const struct findings *f)
 {
 	struct strbuf text = STRBUF_INIT;
 
-	application_append_lines(f, &text);
-	whole_cluster_append_lines(f, &text);
+	sentences_append_lines(story_application(f), &text);
+	sentences_append_lines(story_whole_cluster(f), &text);
 	strbuf_addch(j->out, '\n');
 	xml_text(j->out, strbuf_text(&text));
 	strbuf_release(&text);

@@ -299,6 +299,7 @@ const char *kit_story(void)
 {
 	(void)kit_analyse();
 	if (!story.len)
-		captured_clients_append_lines(&captured.run.findings, &story);
+		sentences_append_lines(story_captured_clients(&captured.run.findings),
+				       &story);
 	return strbuf_text(&story);
 }

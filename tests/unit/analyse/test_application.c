@@ -173,7 +173,7 @@ static bool story_has(const char *part)
 	struct strbuf text = STRBUF_INIT;
 	bool has;
 
-	application_append_lines(&f, &text);
+	sentences_append_lines(story_application(&f), &text);
 	has = strstr(strbuf_text(&text), part) != NULL;
 	strbuf_release(&text);
 	return has;
