@@ -119,7 +119,7 @@ $(ASSETS): src/report/html/embed.sh src/report/html/page.css src/report/html/pag
 
 # The commit is in a file of its own, so that a new one recompiles nothing else.
 $(BUILDID): FORCE
-	$(Q)mkdir -p $(@D); text=$$(compose/package/build-id.sh --source) && \
+	$(Q)mkdir -p $(@D); text=$$(src/packaging/build-id.sh --source) && \
 	  { printf '%s\n' "$$text" | cmp -s - $@ || printf '%s\n' "$$text" > $@; }
 
 # Rebuild everything when the flags change, and only then.
@@ -129,11 +129,11 @@ FORCE:
 
 ifdef RDKAFKA
 $(RDKAFKA)/libs: FORCE
-	$(Q)src/kafka/librdkafka.sh $(RDKAFKA) '$(LIBRDKAFKA)'
+	$(Q)src/packaging/librdkafka.sh $(RDKAFKA) '$(LIBRDKAFKA)'
 else
 $(OBJECTS)/flags: | system-librdkafka
 system-librdkafka:
-	$(Q)src/kafka/librdkafka.sh --check-system
+	$(Q)src/packaging/librdkafka.sh --check-system
 endif
 
 # All packages of a target in one call, so that one line names what is missing.
@@ -327,13 +327,13 @@ uninstall:                              ## remove what `make install` installed
 
 deb:                                    ## build/package/kchaos_VERSION_ARCH.deb, for Debian and its kin
 	$(Q)compose/host/packages.sh build package
-	$(Q)compose/package/deb.sh $(VERSION)
+	$(Q)src/packaging/deb.sh $(VERSION)
 
 dist:                                   ## build/package/kchaos-VERSION.tar.gz, the sources as committed
-	$(Q)compose/package/dist.sh $(VERSION)
+	$(Q)src/packaging/dist.sh $(VERSION)
 
 container: setup                        ## the image kchaos:VERSION, kchaos for machines that have an engine only
-	$(Q)compose/package/container.sh $(VERSION)
+	$(Q)src/packaging/container.sh $(VERSION)
 
 clean:                                  ## remove build/
 	$(Q)rm -rf build compile_commands.json

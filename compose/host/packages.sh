@@ -130,7 +130,7 @@ clang_runtime_package() {
 
 c_headers() { cc -E - <<<'#include <stdio.h>'; }
 
-# On Linux librdkafka is downloaded and built (src/kafka/librdkafka.sh), elsewhere it is the system's.
+# On Linux librdkafka is downloaded and built (src/packaging/librdkafka.sh), elsewhere it is the system's.
 group_build() {
 	need make has make
 	need gcc has cc

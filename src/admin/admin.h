@@ -16,8 +16,8 @@
 #ifndef ADMIN_ADMIN_H
 #define ADMIN_ADMIN_H
 
+#include "base/ids.h"
 #include "cluster/cluster.h"
-#include "model/ids.h"
 
 /* The value of `key` that is set for the topic itself. *out (caller frees) NULL: none, the cluster's default counts. For
  * some ms after a change, brokers may still report the old value. */

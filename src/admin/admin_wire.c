@@ -8,7 +8,7 @@
 #include "kafka/protocol/api_groups.h"
 #include "kafka/protocol/api_partitions.h"
 #include "kafka/protocol/api_topics.h"
-#include "model/kafka_setting.h"
+#include "model/cluster/kafka_setting.h"
 
 /* ---- queries ---- */
 

@@ -3,13 +3,13 @@
  * topics and their settings, the quorum, brokers and their disks.
  *
  * Owner: the caller of what is filled. Threads: any; each call has its own connections.
- * Fails: never. Data that did not arrive in time is missing, and the node's entry says why (model/description.h).
+ * Fails: never. Data that did not arrive in time is missing, and the node's entry says why (model/cluster/description.h).
  */
 #ifndef ADMIN_CLUSTER_DESCRIPTION_H
 #define ADMIN_CLUSTER_DESCRIPTION_H
 
 #include "cluster/cluster.h"
-#include "model/description.h"
+#include "model/cluster/description.h"
 
 /* Takes `timeout_ns` at most. The caller sets `process`, because Docker is not queried. */
 void cluster_read_description(struct cluster *c, int64_t timeout_ns,

@@ -9,7 +9,7 @@
 #define ADMIN_HIDDEN_TOPICS_H
 
 #include "admin/node_query.h"
-#include "model/description.h"
+#include "model/cluster/description.h"
 
 /* Sets `topics_hidden` if the login may not describe a topic of just any name. */
 bool description_query_access(struct description *d, struct node_query *a,

@@ -9,7 +9,7 @@
 #define ADMIN_NEW_TOPICS_H
 
 #include "cluster/cluster.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 /* Creates the plan's new topics and waits for their leaders, each step for at most `timeout_ns`. A
  * topic that exists already causes a warning, or with `out_foreign` an error, and *out_foreign is

@@ -1,6 +1,6 @@
 /*
  * node_description.h - what one node reports about topics, settings and the quorum, as parts of a description of the
- * cluster (model/description.h).
+ * cluster (model/cluster/description.h).
  *
  * Owner: the caller. Threads: any. Fails: false or -1, and n->why.
  */
@@ -9,7 +9,7 @@
 
 #include "admin/node_query.h"
 #include "kafka/protocol/api_topics.h"
-#include "model/description.h"
+#include "model/cluster/description.h"
 
 /* Nothing is known yet. */
 #define DESCRIPTION_EMPTY      \

@@ -7,7 +7,7 @@
 #define ADMIN_RAISE_REPLICAS_H
 
 #include "cluster/cluster.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 /* Waits for the topics that `done` has as created, and for a while for the end of its set-up services. */
 int admin_await_setup(struct cluster *c, const struct replacement *done, struct err *e);

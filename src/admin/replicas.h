@@ -4,7 +4,7 @@
  *
  * Every log is read once, as archives that Docker makes of its segments. No program of the node's
  * image is used, and memory does not grow with the logs. Results are reported as events of kind REPLICA
- * (model/event.h), one for each replica.
+ * (model/run/event.h), one for each replica.
  * A topic that is compacted is not compared: each replica compacts by itself.
  * Owner: the caller. Threads: any; the callback runs in the caller's.
  */
@@ -12,7 +12,7 @@
 #define ADMIN_REPLICAS_H
 
 #include "cluster/cluster.h"
-#include "model/event.h"
+#include "model/run/event.h"
 
 /* true: end soon. Looked at before each log and with each piece of one. */
 typedef bool replica_stop_fn(void *arg);

@@ -1,8 +1,8 @@
 /* advice.c - the kinds of advice, and which ones are looked for after which expectation. */
 #include "advice/evidence.h"
 
-#include "analyse/application.h"
-#include "analyse/arrivals.h"
+#include "analyse/application/application.h"
+#include "analyse/application/arrivals.h"
 #include "base/mem.h"
 
 /* clang-format off */

@@ -6,7 +6,7 @@
 #ifndef ADVICE_LIBRARIES_H
 #define ADVICE_LIBRARIES_H
 
-#include "analyse/application.h"
+#include "analyse/application/application.h"
 
 /* "set acks='all'". For an unknown library, in the words of Kafka's documentation. */
 struct message library_advice(const struct application_client *c,

@@ -1,11 +1,11 @@
 /* outages.c - what an outage waited for, and which setting ended the wait or made it necessary. */
 #include "advice/evidence.h"
 
-#include "analyse/group.h"
-#include "analyse/observations.h"
-#include "analyse/partition_history.h"
+#include "analyse/common/observations.h"
+#include "analyse/common/partition_history.h"
+#include "analyse/workloads/group.h"
 #include "base/mem.h"
-#include "model/action.h"
+#include "model/plan/action.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* records.c - advice after records were lost, duplicated or reordered. */
 #include "advice/evidence.h"
 
-#include "analyse/losses.h"
-#include "analyse/partition_history.h"
+#include "analyse/common/partition_history.h"
+#include "analyse/records/losses.h"
 #include "base/mem.h"
 
 static bool advice_is_about(const struct advice_search *s, size_t workload)

@@ -1,6 +1,7 @@
 /* notes.c - notes for the reports on what limits the meaning of the numbers. */
-#include "analyse/findings_steps.h"
-#include "analyse/phase_name.h"
+#include "analyse/notes.h"
+#include "analyse/cluster/clocks.h"
+#include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
 

@@ -1,11 +1,11 @@
 #include "arrival/stage_reader.h"
 
+#include "base/http_target.h"
 #include "base/mem.h"
 #include "docker/web_client.h"
 #include "fault/host.h"
 #include "load/drivers/request_service.h"
 #include "load/topic_scan.h"
-#include "model/http_target.h"
 
 #define FIND_SERVICE_NS (5 * NS_PER_S)
 

@@ -9,7 +9,7 @@
 
 #include "base/clock.h"
 #include "cluster/cluster.h"
-#include "model/request_id.h"
+#include "model/plan/request_id.h"
 
 /* What all stages need. Borrowed. */
 struct stage_context {

@@ -1,6 +1,6 @@
 /*
  * decoder.h - reads Kafka's protocol in the captured connections, and writes what it learns to
- * capture/ in the run directory (model/captured.h).
+ * capture/ in the run directory (model/run/captured.h).
  *
  * No key, value, header or SASL byte is written. A record is known by a hash of key and value,
  * whose secret is random and only in memory. Memory depends on the open connections and the

@@ -11,7 +11,7 @@
 
 #include "base/clock.h"
 #include "capture/decoder.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 struct log_check_job {
 	const struct topology *cluster;

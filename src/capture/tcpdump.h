@@ -7,7 +7,7 @@
 #define CAPTURE_TCPDUMP_H
 
 #include "base/lists.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 /* Debian's tcpdump sets its groups at the start, and ends if it may not. */
 #define TCPDUMP_CAPS "NET_RAW SETGID"

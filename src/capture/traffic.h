@@ -10,7 +10,7 @@
 #ifndef CAPTURE_TRAFFIC_H
 #define CAPTURE_TRAFFIC_H
 
-#include "model/security.h"
+#include "model/kafka/security.h"
 
 enum traffic_side { TRAFFIC_CLIENT, TRAFFIC_BROKER };
 

@@ -7,7 +7,7 @@
 #ifndef CLUSTER_CHECKUP_H
 #define CLUSTER_CHECKUP_H
 
-#include "model/hosts.h"
+#include "model/cluster/hosts.h"
 
 enum check_state {
 	CHECK_OK,

@@ -16,8 +16,8 @@
 #ifndef CLUSTER_CLUSTER_H
 #define CLUSTER_CLUSTER_H
 
-#include "model/client_config.h"
-#include "model/view.h"
+#include "model/kafka/client_config.h"
+#include "model/run/view.h"
 
 #include <stdatomic.h>
 

@@ -1,10 +1,10 @@
 #include "cluster/cpu_priority.h"
 
+#include "base/http_target.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "docker/loglines.h"
-#include "model/http_target.h"
-#include "model/program.h"
+#include "model/plan/program.h"
 
 enum {
 	PROBE_MS = 30000,

@@ -14,7 +14,7 @@
 #include <pthread.h>
 
 #include "docker/docker.h"
-#include "model/hosts.h"
+#include "model/cluster/hosts.h"
 
 struct engine_pool {
 	pthread_mutex_t lock;

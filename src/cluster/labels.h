@@ -8,8 +8,8 @@
 #ifndef CLUSTER_LABELS_H
 #define CLUSTER_LABELS_H
 
+#include "base/label_names.h"
 #include "compose/service.h"
-#include "model/label_names.h"
 
 #define LABEL_VERSION "io.kchaos.version"
 #define LABEL_RUN_ID  "io.kchaos.run-id"

@@ -4,7 +4,7 @@
 #include "cluster/docker_cluster.h"
 #include "kafka/client/call.h"
 #include "kafka/client/client.h"
-#include "model/log_cause.h"
+#include "model/kafka/log_cause.h"
 
 #define REFUSED_NS (5 * NS_PER_S)
 #define NAMES_NS   (20 * NS_PER_S) /* by then all have started, and are known */

@@ -15,8 +15,8 @@
 #define COMPOSE_COMPOSE_H
 
 #include "base/lists.h"
-#include "model/client_config.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/kafka/client_config.h"
 #include "yaml/tree.h"
 
 struct compose;

@@ -7,7 +7,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "compose/service.h"
-#include "model/header.h"
+#include "model/run/header.h"
 
 enum { TEXT_MAX = 1024 * 1024 };
 

@@ -1,9 +1,9 @@
 #include "expect/busy.h"
 
-#include "analyse/machine.h"
-#include "analyse/phase_name.h"
-#include "model/action.h"
-#include "model/kafka_error.h"
+#include "analyse/cluster/machine.h"
+#include "analyse/findings/phase_name.h"
+#include "model/kafka/kafka_error.h"
+#include "model/plan/action.h"
 
 /* Under a fault that slows a node, latencies of this many times those before it are the fault's. */
 enum { FAULT_LATENCY_FACTOR = 10 };

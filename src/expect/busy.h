@@ -1,7 +1,7 @@
 /*
  * busy.h - the rule for a busy machine: which missed limits prove nothing (docs/limits-of-time.md).
  *
- * A miss is inconclusive if other programs delayed the run at that very time (analyse/machine.h), and if the
+ * A miss is inconclusive if other programs delayed the run at that very time (analyse/cluster/machine.h), and if the
  * limit would hold without the time that slowness can explain. Each function is asked about a value that fails, and
  * returns the caveat, which the caller owns, or NULL: it fails. Threads: one. Fails: never.
  */

@@ -2,10 +2,10 @@
  * counts.c - expectations about the records sent, compared with those read back, and about transactions, compared with
  * what read_committed shows.
  */
-#include "analyse/arrivals.h"
-#include "analyse/captured_clients.h"
-#include "analyse/phase_name.h"
-#include "analyse/total.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/application/total.h"
+#include "analyse/capture/captured_clients.h"
+#include "analyse/findings/phase_name.h"
 #include "expect/evaluation.h"
 
 struct count_texts {

@@ -1,4 +1,5 @@
 /* deadline.c - expectations that a state is reached at most T after the last action of the phase took effect. */
+#include "analyse/cluster/clocks.h"
 #include "expect/busy.h"
 
 /* Docker reports the effect, so the most uncertain clock of the nodes' daemons counts. */

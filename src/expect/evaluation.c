@@ -1,6 +1,6 @@
 #include "expect/evaluation.h"
 
-#include "analyse/phase_name.h"
+#include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 
 enum { FEWEST_RECORDS = 10 }; /* for a claim of unavailability */

@@ -1,5 +1,5 @@
 /* exited - how often a node or another service ended although no action stopped it. */
-#include "analyse/exits.h"
+#include "analyse/cluster/exits.h"
 #include "expect/evaluation.h"
 
 enum { EXITS_NAMED = 3 };

@@ -1,5 +1,5 @@
 /* lag - how far a consuming workload was behind. */
-#include "analyse/lag.h"
+#include "analyse/common/lag.h"
 #include "base/mem.h"
 #include "expect/busy.h"
 

@@ -7,7 +7,7 @@ static const struct {
 } points[] = {
 	{"p50", 5000}, {"p95", 9500}, {"p99", 9900}, {"p99.9", 9990}, {"max", 10000}};
 
-/* A percentile is read from buckets: at most a 32nd too high (model/hist.h); the maximum is exact. */
+/* A percentile is read from buckets: at most a 32nd too high (base/hist.h); the maximum is exact. */
 static double latency_error_bar(size_t point, int64_t ns)
 {
 	return points[point].permyriad == 10000 ? 0 : (double)ns / 32;

@@ -3,7 +3,7 @@
 #define EXPECT_LEFT_OUT_H
 
 #include "messages/message.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 /* "ran without app (its image ... is not here)"; none if all were started. Caller releases. */
 struct message left_out_sentence(const struct topology *t);

@@ -1,5 +1,5 @@
 /* recovered - every client of the user's application came back, and nothing of it crashed. */
-#include "analyse/application.h"
+#include "analyse/application/application.h"
 #include "expect/evaluation.h"
 
 /* The problem that kept it away, or NULL. */

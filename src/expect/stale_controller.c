@@ -1,4 +1,5 @@
 /* stale_controller - how long a controller considered itself active after another one had taken over. */
+#include "analyse/cluster/clocks.h"
 #include "expect/evaluation.h"
 
 static struct message stale_controller_format(const struct evaluation *j,

@@ -1,7 +1,7 @@
 /* stalled, and lag with `group` - how long the user's groups and topics stood still, and how far a group was behind. */
-#include "analyse/stalls.h"
+#include "analyse/application/stalls.h"
 #include "expect/evaluation.h"
-#include "model/watched.h"
+#include "model/run/watched.h"
 
 /* What the interval of the queries adds to a wait at both its ends. */
 #define QUERY_BAR_NS NS_PER_S

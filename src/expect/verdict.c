@@ -1,9 +1,9 @@
 #include "expect/verdict.h"
 
-#include "analyse/application.h"
-#include "analyse/arrivals.h"
-#include "analyse/machine.h"
-#include "analyse/phase_name.h"
+#include "analyse/application/application.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/cluster/machine.h"
+#include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "expect/evaluation.h"

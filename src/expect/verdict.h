@@ -8,7 +8,7 @@
 #ifndef EXPECT_VERDICT_H
 #define EXPECT_VERDICT_H
 
-#include "analyse/findings.h"
+#include "analyse/findings/findings.h"
 #include "base/codes.h"
 
 enum verdict { VERDICT_PASS, VERDICT_FAIL, VERDICT_INCONCLUSIVE };

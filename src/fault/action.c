@@ -7,8 +7,8 @@
 #include "fault/job.h"
 #include "fault/node_data.h"
 #include "fault/undo.h"
-#include "model/action_schedule.h"
-#include "model/action_sentence.h"
+#include "model/plan/action_schedule.h"
+#include "model/plan/action_sentence.h"
 
 #include <assert.h>
 

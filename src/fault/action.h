@@ -16,9 +16,9 @@
 #include "base/clock.h"
 #include "base/err.h"
 #include "fault/journal.h"
-#include "model/action.h"
-#include "model/client_change.h"
-#include "model/event.h"
+#include "model/plan/action.h"
+#include "model/plan/client_change.h"
+#include "model/run/event.h"
 #include "selector/selector.h"
 
 #include <stdatomic.h>

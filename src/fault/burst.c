@@ -2,7 +2,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "fault/job.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 /* Time that the threads of the producers need to notice the change. */
 #define AHEAD_NS (50 * NS_PER_MS)

@@ -1,6 +1,6 @@
 /*
  * chain.h - runs actions that are made of other actions, by their schedules
- * (model/action_schedule.h). Private to fault/.
+ * (model/plan/action_schedule.h). Private to fault/.
  *
  * Each inner action is run by action_run() and recorded like any other. Its random choices depend
  * only on the seed and its position, not on the results of other actions. If one fails, the whole
@@ -12,7 +12,7 @@
 #define FAULT_CHAIN_H
 
 #include "fault/job.h"
-#include "model/action_schedule.h"
+#include "model/plan/action_schedule.h"
 
 /* The effect of an inner action that has to be reverted. */
 struct chain_effect {

@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "fault/job.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 /* The key of the workload's name. */
 #define WORKLOAD_KEY "workload"

@@ -1,6 +1,6 @@
 /*
  * stop-engine, kill-engine, start-engine: stop, kill and start the Docker daemon ("engine") of a host, with the
- * commands that the user has configured (model/hosts.h). They run on the machine of kchaos.
+ * commands that the user has configured (model/cluster/hosts.h). They run on the machine of kchaos.
  *
  * When a daemon ends, its containers end with it, or keep running without it (live-restore). Before the command, the
  * undo journal gets an entry UNDO_START for each running container, and UNDO_ENGINE for the daemon. The daemon is

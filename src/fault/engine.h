@@ -2,7 +2,7 @@
 #ifndef FAULT_ENGINE_H
 #define FAULT_ENGINE_H
 
-#include "model/ids.h"
+#include "base/ids.h"
 
 struct engine_undo_entry {
 	char *host;

@@ -6,7 +6,7 @@
 #include "base/os.h"
 #include "base/secret.h"
 #include "base/spawn.h"
-#include "model/command_environment.h"
+#include "model/cluster/command_environment.h"
 
 #include <ctype.h>
 #include <errno.h>

@@ -11,7 +11,7 @@
 
 #include "base/err.h"
 #include "base/strbuf.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 #include <stdatomic.h>
 

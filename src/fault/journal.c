@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "base/strbuf.h"
 #include "fault/journal_file.h"
-#include "model/event.h"
+#include "model/run/event.h"
 
 #include <ctype.h>
 #include <inttypes.h>

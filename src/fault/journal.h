@@ -13,9 +13,9 @@
 #define FAULT_JOURNAL_H
 
 #include "base/err.h"
+#include "base/ids.h"
 #include "fault/undo_kinds.h"
-#include "model/ids.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 /* The kinds of reverting, in the order in which they are done. */
 enum undo {

@@ -11,10 +11,10 @@
 #ifndef FAULT_NET_H
 #define FAULT_NET_H
 
+#include "base/ids.h"
 #include "cluster/cluster.h"
 #include "fault/action.h"
 #include "fault/undo.h"
-#include "model/ids.h"
 
 /* Names as those of the actions, except "drop", which is the action `partition`. */
 #define NET_KINDS(X)                      \

@@ -1,7 +1,7 @@
 /* restart-application: kills the user's programs and the services that are clients of Kafka, and starts them again. */
 #include "base/mem.h"
 #include "fault/chain.h"
-#include "model/program.h"
+#include "model/plan/program.h"
 
 static const struct field restart_application_fields[] = {ACTION_AT, FIELD_END};
 

@@ -9,7 +9,7 @@ struct json_table;
 
 void checks_text(const struct checkup *c, int width, struct strbuf *out);
 
-/* An array of an object per check, which check_table describes (report/json_table.h). */
+/* An array of an object per check, which check_table describes (report/render/json_table.h). */
 void checks_json(const struct checkup *c, struct strbuf *out);
 extern const struct json_table check_table;
 

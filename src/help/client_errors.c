@@ -2,7 +2,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "help/term.h"
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 
 /* clang-format off */
 const struct glossary_row client_exceptions[] = {

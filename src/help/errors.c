@@ -5,7 +5,7 @@
  * docs/reasons.md; Kafka's protocol guide for the codes.
  */
 #include "help/term.h"
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 
 static const struct {
 	const char *hits, *heals;

@@ -7,9 +7,9 @@
 #include "expect/table.h"
 #include "fault/action.h"
 #include "help/codes.h"
-#include "model/kafka_error.h"
-#include "model/kafka_setting.h"
-#include "report/layout.h"
+#include "model/cluster/kafka_setting.h"
+#include "model/kafka/kafka_error.h"
+#include "report/render/layout.h"
 
 #include <inttypes.h>
 

@@ -9,7 +9,7 @@
 
 #include "base/strbuf.h"
 #include "help/term.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 /* What `t` is, how it is written, its keys with their defaults, and what its kind has besides. */
 void explain_term(const struct term *t, int width, struct strbuf *out);

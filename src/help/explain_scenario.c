@@ -4,7 +4,7 @@
 #include "expect/table.h"
 #include "fault/action.h"
 #include "help/explain.h"
-#include "report/layout.h"
+#include "report/render/layout.h"
 #include "selector/selector.h"
 
 #include <inttypes.h>

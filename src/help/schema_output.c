@@ -14,7 +14,7 @@
 #include "report/json/results.h"
 #include "report/run_summary.h"
 
-/* ---- report/json_table.h: results.json, and what commands print ---- */
+/* ---- report/render/json_table.h: results.json, and what commands print ---- */
 
 static json_t *schema_of_letter(char type)
 {

@@ -1,7 +1,7 @@
 #include "help/status.h"
 
 #include "base/mem.h"
-#include "report/json_table.h"
+#include "report/render/json_table.h"
 
 struct status_node {
 	int32_t id;

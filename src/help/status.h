@@ -5,7 +5,7 @@
 #define HELP_STATUS_H
 
 #include "base/strbuf.h"
-#include "model/view.h"
+#include "model/run/view.h"
 
 struct json_table;
 
@@ -19,7 +19,7 @@ struct status {
 	const char **process; /* of each node: process_state_name(), or "unknown" */
 };
 
-/* An object, which status_table describes (report/json_table.h). */
+/* An object, which status_table describes (report/render/json_table.h). */
 void status_json(const struct status *s, struct strbuf *out);
 extern const struct json_table status_table;
 

@@ -1,13 +1,13 @@
 /* terms.c - the list of everything that `kchaos explain` knows. */
 #include "help/term.h"
 
-#include "analyse/reason.h"
+#include "analyse/findings/reason.h"
 #include "base/codes.h"
 #include "base/mem.h"
 #include "expect/table.h"
 #include "fault/action.h"
-#include "model/answer_kind.h"
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
+#include "model/plan/answer_kind.h"
 #include "scenario/scenario.h"
 #include "selector/selector.h"
 

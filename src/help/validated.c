@@ -1,6 +1,6 @@
 #include "help/validated.h"
 
-#include "report/json_table.h"
+#include "report/render/json_table.h"
 
 /* Lines and columns count from 1; 0: no particular one. */
 static json_t *diagnostic_position(UNUSED const void *context, const void *number)

@@ -13,7 +13,7 @@ struct validated {
 	struct diags found;
 };
 
-/* An array of an object per file, which validated_table describes (report/json_table.h). */
+/* An array of an object per file, which validated_table describes (report/render/json_table.h). */
 void validated_json(const struct validated *files, size_t n, struct strbuf *out);
 extern const struct json_table validated_table;
 

@@ -1,7 +1,7 @@
 /*
  * client.h - one running client of a workload, and the interface of its driver. Private to load/.
  *
- * A driver is a `struct client_ops` in drivers/, and a row in model/client_kind.h. The core gives
+ * A driver is a `struct client_ops` in drivers/, and a row in model/plan/client_kind.h. The core gives
  * each client a thread, a stream for its rows and counters. It starts and ends the clients in
  * order, passes on what actions ask for, and writes the events. The calls are:
  *
@@ -29,7 +29,7 @@
 #include "load/client_switch.h"
 #include "load/control.h"
 #include "load/timetable.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 /* A client that is stopped may take this long to end in order. */
 #define CLIENT_STOP_NS (10 * NS_PER_S)

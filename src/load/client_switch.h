@@ -11,7 +11,7 @@
 
 #include "base/clock.h"
 #include "base/err.h"
-#include "model/client_change.h"
+#include "model/plan/client_change.h"
 
 #include <stdatomic.h>
 

@@ -4,7 +4,7 @@
 
 #include "base/mem.h"
 #include "load/running.h"
-#include "model/program.h"
+#include "model/plan/program.h"
 
 /* Longer than a producer waits for its acknowledgements, or a consumer for its coordinator. */
 static const int64_t CHANGE_NS = CLIENT_STOP_NS + 10 * NS_PER_S;

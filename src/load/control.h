@@ -9,11 +9,11 @@
 #define LOAD_CONTROL_H
 
 #include "base/clock.h"
-#include "model/event.h"
-#include "model/ledger.h"
-#include "model/live_counters.h"
-#include "model/plan.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
+#include "model/run/event.h"
+#include "model/run/ledger.h"
+#include "model/run/live_counters.h"
 #include "record/writer.h"
 
 #include <pthread.h>

@@ -7,7 +7,7 @@
 #ifndef LOAD_CREATED_RESOURCES_H
 #define LOAD_CREATED_RESOURCES_H
 
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 struct created_resource {
 	char *name;

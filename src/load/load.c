@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "load/driver_table.h"
 #include "load/running.h"
-#include "model/program.h"
+#include "model/plan/program.h"
 
 #include <assert.h>
 

@@ -29,10 +29,10 @@
 #include "base/clock.h"
 #include "base/err.h"
 #include "base/strbuf.h"
-#include "model/client_change.h"
-#include "model/live_counters.h"
-#include "model/plan.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/plan/client_change.h"
+#include "model/plan/plan.h"
+#include "model/run/live_counters.h"
 #include "record/writer.h"
 
 struct load;

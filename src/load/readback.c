@@ -4,7 +4,7 @@
 #include "kafka/client/consumer.h"
 #include "load/control.h"
 #include "load/readback_bitmap.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 enum { POLL_MS = 100, PROGRESS_MS = 250, ASK_MS = 1000, ASK_NEW_CLIENT_MS = 5000 };
 

@@ -31,8 +31,8 @@
 
 #include "base/clock.h"
 #include "base/err.h"
-#include "model/plan.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
 #include "record/writer.h"
 
 /* Twice the longest wait of a follower's fetch (replica.fetch.wait.max.ms, 500 ms): by then a new

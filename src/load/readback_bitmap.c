@@ -1,7 +1,7 @@
 #include "load/readback_bitmap.h"
 
 #include "base/mem.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 enum {
 	BITS = 64,

@@ -12,7 +12,7 @@
 #ifndef LOAD_READBACK_BITMAP_H
 #define LOAD_READBACK_BITMAP_H
 
-#include "model/plan.h"
+#include "model/plan/plan.h"
 #include "record/writer.h"
 
 struct readback_bitmap;

@@ -3,7 +3,7 @@
 #include "load/load.h"
 
 #include "load/running.h"
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 
 static const int64_t LOOK_AGAIN_NS = 10 * NS_PER_MS;
 

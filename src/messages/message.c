@@ -117,3 +117,16 @@ const char *message_in(const struct message *m, enum lang lang)
 {
 	return text_in(m->en, m->ru, lang);
 }
+
+struct message message_of_names(const struct text_list *names)
+{
+	enum { NAMES_SHOWN = 3 };
+	struct message all = MESSAGE_NONE;
+
+	for (size_t i = 0; i < names->len && i < NAMES_SHOWN; i++)
+		message_append(&all, ", ", message_text(names->items[i]));
+	return names->len > NAMES_SHOWN
+		       ? MESSAGE(STORY_MORE, all,
+				 message_number(names->len - NAMES_SHOWN))
+		       : all;
+}

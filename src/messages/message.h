@@ -9,6 +9,7 @@
 #ifndef MESSAGES_MESSAGE_H
 #define MESSAGES_MESSAGE_H
 
+#include "base/lists.h"
 #include "messages/catalogue.h"
 
 struct message {
@@ -27,6 +28,8 @@ struct message message_make(enum msg_id id, struct message *values);
 
 /* Values. Names are the same in each language. */
 struct message message_text(const char *text);
+/* "orders, payments, billing and 2 more" */
+struct message message_of_names(const struct text_list *names);
 struct message message_textf(const char *fmt, ...) PRINTF_LIKE(1, 2);
 /* Of a table that has both languages. */
 struct message message_pair(const char *english, const char *russian);

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "compose/files.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 #include "nodes/settings.h"
 
 /* It only holds settings for the nodes, which take them by an anchor or by `extends`. */

@@ -4,7 +4,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "compose/build.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 #include "nodes/kafka_node.h"
 
 /* The images of the known makers have no settings there. */

@@ -4,7 +4,7 @@
 #include "base/str.h"
 #include "compose/keys.h"
 #include "compose/readers.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 #include "nodes/image_settings.h"
 #include "nodes/listeners.h"
 #include "nodes/node_set.h"

@@ -6,10 +6,10 @@
  * first response, so their records do not pass through it.
  */
 #include "../../compose/image/helper_recipe.h"
+#include "base/ids.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "compose/port_variables.h"
-#include "model/ids.h"
 #include "nodes/replacing.h"
 
 enum { FIRST_OUTSIDE_PORT = 21001 };

@@ -6,7 +6,7 @@
 #include "base/str.h"
 #include "base/word_list.h"
 #include "compose/port_reservation.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 #include "nodes/replacing.h"
 
 /* Apart from those of the shipped clusters. */

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "compose/service_files.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 #include "nodes/replacing.h"
 
 enum {

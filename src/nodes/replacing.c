@@ -3,7 +3,7 @@
 #include "base/harmless.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 
 struct ynode *replacing_put(struct replacing *x, struct ynode *to, const char *key,
 			    struct ynode *value)

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "compose/service_files.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 #include "nodes/listeners.h"
 #include "nodes/settings_file.h"
 

@@ -7,7 +7,7 @@
 #include "base/utf8.h"
 #include "compose/service_files.h"
 #include "compose/words.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 
 /* ---- what a service runs ---- */
 

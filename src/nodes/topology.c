@@ -3,7 +3,7 @@
 #include <ctype.h>
 
 #include "base/mem.h"
-#include "model/kafka_setting.h"
+#include "model/cluster/kafka_setting.h"
 #include "nodes/addresses.h"
 #include "nodes/old_kafka.h"
 #include "nodes/quorum.h"

@@ -8,7 +8,7 @@
 #define NODES_TRANSLATION_H
 
 #include "compose/service.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 
 /* Of all nodes together. */
 struct translation_summary {

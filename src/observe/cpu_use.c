@@ -1,10 +1,10 @@
 #include "observe/cpu_use.h"
 
+#include "base/label_names.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/os.h"
 #include "docker/containers.h"
-#include "model/label_names.h"
 #include "observe/thread_waits.h"
 
 #include <pthread.h>

@@ -1,6 +1,6 @@
 /*
  * cpu_use.h - records how much CPU time the machine used, and how much of it was the run's own: kchaos, its
- * commands and the containers of the project. The rest is that of other programs (analyse/machine.h).
+ * commands and the containers of the project. The rest is that of other programs (analyse/cluster/machine.h).
  *
  * Nothing is recorded if the system does not tell, or if the cluster is on other hosts.
  * Owner: the instrument; cpu_use_stop() frees. Topology, clock and stream are borrowed.
@@ -10,7 +10,7 @@
 #define OBSERVE_CPU_USE_H
 
 #include "base/clock.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 #include "record/writer.h"
 
 #include <sys/resource.h>

@@ -11,7 +11,7 @@
 
 #include "base/clock.h"
 #include "docker/streams.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 #include "observe/controller_log.h"
 #include "record/service_log.h"
 #include "record/writer.h"

@@ -19,8 +19,8 @@
 
 #include "base/clock.h"
 #include "base/err.h"
-#include "model/topology.h"
-#include "model/view.h"
+#include "model/cluster/topology.h"
+#include "model/run/view.h"
 #include "record/writer.h"
 
 struct observer;

@@ -2,8 +2,8 @@
 
 #include "base/mem.h"
 #include "base/utf8.h"
-#include "model/coordinator.h"
-#include "model/watched.h"
+#include "model/run/coordinator.h"
+#include "model/run/watched.h"
 
 /* More members of a group are counted, but not named. */
 enum { MEMBERS_NAMED = 50, CLIENT_CHARS = 200 };

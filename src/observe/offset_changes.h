@@ -11,8 +11,8 @@
 #define OBSERVE_OFFSET_CHANGES_H
 
 #include "kafka/protocol/api_group_state.h"
-#include "model/plan.h"
-#include "model/view.h"
+#include "model/plan/plan.h"
+#include "model/run/view.h"
 #include "observe/probe.h"
 
 /* Without an answer for so long, a group or topic is not observed. */

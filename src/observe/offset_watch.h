@@ -11,7 +11,7 @@
 #ifndef OBSERVE_OFFSET_WATCH_H
 #define OBSERVE_OFFSET_WATCH_H
 
-#include "model/plan.h"
+#include "model/plan/plan.h"
 #include "observe/observer.h"
 
 #define OFFSET_WATCH_EVERY_NS (250 * NS_PER_MS)

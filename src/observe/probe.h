@@ -17,8 +17,8 @@
 #define OBSERVE_PROBE_H
 
 #include "kafka/client/conn.h"
-#include "model/event.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/run/event.h"
 
 /* Called with every change. Data that the event points to is borrowed for the call. */
 typedef void probe_fn(void *arg, const struct event *ev);

@@ -8,7 +8,7 @@
 #ifndef PREDICT_CLUSTER_STATE_H
 #define PREDICT_CLUSTER_STATE_H
 
-#include "model/description.h"
+#include "model/cluster/description.h"
 #include "predict/failover_settings.h"
 
 /* A node that is up fetches the metadata twice a second. After this time it counts as down. */

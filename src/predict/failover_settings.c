@@ -1,8 +1,8 @@
 #include "predict/failover_settings.h"
 
-#include "model/coordinator.h"
-#include "model/image_maker.h"
-#include "predict/simulation.h"
+#include "base/str.h"
+#include "model/kafka/image_maker.h"
+#include "model/run/coordinator.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -141,8 +141,8 @@ void failover_settings_set_workload(struct failover_settings *s,
 	s->transaction_ns = workload_transaction_timeout_ns(w);
 	if (workload_has_new_group_protocol(w))
 		return;
-	s->group_session_ns = sim_client_setting_ns(w, "session.timeout.ms", 45000);
-	s->group_heartbeat_ns = sim_client_setting_ns(w, "heartbeat.interval.ms", 3000);
+	s->group_session_ns = workload_setting_ns(w, "session.timeout.ms", 45000);
+	s->group_heartbeat_ns = workload_setting_ns(w, "heartbeat.interval.ms", 3000);
 }
 
 void failover_settings_set_image(struct failover_settings *s, const char *image)
@@ -167,4 +167,13 @@ bool failover_settings_set(struct failover_settings *s, const char *key,
 	if (v.source)
 		failover_put(s, id, v);
 	return v.source != SOURCE_UNKNOWN;
+}
+
+int64_t workload_setting_ns(const struct workload_plan *w, const char *key,
+			    int64_t otherwise_ms)
+{
+	int64_t ms = otherwise_ms;
+
+	(void)str_to_int(params_text(&w->config, key, ""), &ms);
+	return ms * NS_PER_MS;
 }

@@ -1,5 +1,5 @@
 /*
- * failover_settings.h - the effective settings of a cluster (model/effective_settings.h) as
+ * failover_settings.h - the effective settings of a cluster (model/run/effective_settings.h) as
  * predictions use them: one value each, Kafka's default where it is unknown; and what differs
  * between Kafka's versions.
  *
@@ -8,7 +8,7 @@
 #ifndef PREDICT_FAILOVER_SETTINGS_H
 #define PREDICT_FAILOVER_SETTINGS_H
 
-#include "model/effective_settings.h"
+#include "model/run/effective_settings.h"
 
 /* The columns of `kafka_series_rows`: versions between which the behaviour of a failure changed. */
 enum kafka_series { KAFKA_3_9, KAFKA_4_0, KAFKA_4_1, KAFKA_SERIES };
@@ -98,5 +98,9 @@ void failover_settings_set_image(struct failover_settings *s, const char *image)
 /* False: another setting, or no value that it can have. */
 bool failover_settings_set(struct failover_settings *s, const char *key,
 			   const char *value);
+
+/* A setting of the workload's client. */
+int64_t workload_setting_ns(const struct workload_plan *w, const char *key,
+			    int64_t otherwise_ms);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * captured_files.h - writes and reads the files of a capture (model/captured.h).
+ * captured_files.h - writes and reads the files of a capture (model/run/captured.h).
  *
  * Reading skips an incomplete last line or row, and notes of unknown kinds.
  * Owner: the caller of captured_files_open(). Threads: as streams (writer.h); const when read.
@@ -8,7 +8,7 @@
 #ifndef RECORD_CAPTURED_FILES_H
 #define RECORD_CAPTURED_FILES_H
 
-#include "model/captured.h"
+#include "model/run/captured.h"
 #include "record/mapped.h"
 #include "record/writer.h"
 

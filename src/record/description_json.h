@@ -1,5 +1,5 @@
 /*
- * description_json.h - a description of the cluster (model/description.h) as JSON, and back. Both
+ * description_json.h - a description of the cluster (model/cluster/description.h) as JSON, and back. Both
  * directions use one table.
  *
  * Owner: the caller releases the result, also after a failure. Threads: pure functions. Fails:
@@ -9,7 +9,7 @@
 #define RECORD_DESCRIPTION_JSON_H
 
 #include "base/err.h"
-#include "model/description.h"
+#include "model/cluster/description.h"
 #include "record/json_layout.h"
 
 /* On one line, or indented. Caller frees. */

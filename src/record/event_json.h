@@ -9,7 +9,7 @@
 #define RECORD_EVENT_JSON_H
 
 #include "base/err.h"
-#include "model/event.h"
+#include "model/run/event.h"
 #include "record/json_layout.h"
 
 /* EVENT_LINE_NEW: an event kind of a later version. `ev` has its default values. */

@@ -3,9 +3,9 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/utf8.h"
-#include "model/ledger.h"
-#include "model/plan.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
+#include "model/run/ledger.h"
 #include "record/json_layout.h"
 
 static const char *const acks_words[] = {

@@ -8,7 +8,7 @@
 #define RECORD_HEADER_JSON_H
 
 #include "base/err.h"
-#include "model/header.h"
+#include "model/run/header.h"
 #include "record/json_layout.h"
 
 /* Writes it indented, in a fixed order, with a newline at the end. Caller frees. */

@@ -1,8 +1,8 @@
 #include "record/json_layout.h"
 
+#include "base/ids.h"
 #include "base/mem.h"
-#include "model/ids.h"
-#include "model/params.h"
+#include "base/params.h"
 
 #include <inttypes.h>
 

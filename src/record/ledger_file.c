@@ -2,7 +2,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "model/ledger.h"
+#include "model/run/ledger.h"
 
 static const char magic[] = "kchaosL";
 

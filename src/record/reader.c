@@ -2,7 +2,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "model/ledger.h"
+#include "model/run/ledger.h"
 #include "record/description_json.h"
 #include "record/event_json.h"
 #include "record/header_json.h"

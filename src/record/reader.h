@@ -10,11 +10,11 @@
 #define RECORD_READER_H
 
 #include "base/err.h"
-#include "model/description.h"
-#include "model/effective_settings.h"
-#include "model/event.h"
-#include "model/header.h"
-#include "model/ledger.h"
+#include "model/cluster/description.h"
+#include "model/run/effective_settings.h"
+#include "model/run/event.h"
+#include "model/run/header.h"
+#include "model/run/ledger.h"
 
 enum ledger_kind {
 	LEDGER_PRODUCED,
@@ -22,7 +22,7 @@ enum ledger_kind {
 	LEDGER_READBACK,
 	LEDGER_REQUESTS,
 	LEDGER_ARRIVED,
-	/* of workloads without a schedule (model/ledger.h) */
+	/* of workloads without a schedule (model/run/ledger.h) */
 	LEDGER_INTERVALS,
 	LEDGER_LATENCIES,
 	LEDGER_OUTCOMES,

@@ -6,8 +6,8 @@
  */
 #include "base/mem.h"
 #include "base/str.h"
-#include "model/coordinator.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
+#include "model/run/coordinator.h"
 #include "record/reader.h"
 
 enum { WORD_MAX = 256 }; /* names of topics have at most 249 characters */

@@ -6,7 +6,7 @@
  *   events.jsonl observer.jsonl engine.jsonl instrument.jsonl   events, one in each line. Each
  *                          stream is written by one thread, engine.jsonl by one for each host
  *   snapshots.jsonl        descriptions of the cluster at the start and end of phases
- *   load/NAME-M.produced   rows of model/ledger.h, one file for each producer or consumer
+ *   load/NAME-M.produced   rows of model/run/ledger.h, one file for each producer or consumer
  *   load/NAME-M.consumed
  *   load/NAME-M.asked
  *   load/NAME-M.intervals .latencies .outcomes   without a schedule, instead of a row per record
@@ -29,10 +29,10 @@
 #define RECORD_WRITER_H
 
 #include "base/err.h"
-#include "model/description.h"
-#include "model/event.h"
-#include "model/header.h"
-#include "model/ledger.h"
+#include "model/cluster/description.h"
+#include "model/run/event.h"
+#include "model/run/header.h"
+#include "model/run/ledger.h"
 
 struct record;
 struct stream;

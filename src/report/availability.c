@@ -1,8 +1,8 @@
 #include "report/availability.h"
 
-#include "analyse/spans.h"
+#include "analyse/workloads/spans.h"
 #include "base/mem.h"
-#include "model/action.h"
+#include "model/plan/action.h"
 
 /* ---- windows ---- */
 

@@ -9,7 +9,7 @@
 #ifndef REPORT_AVAILABILITY_H
 #define REPORT_AVAILABILITY_H
 
-#include "analyse/findings.h"
+#include "analyse/findings/findings.h"
 
 enum availability {
 	/* Nothing was scheduled for some seconds. */

@@ -1,5 +1,6 @@
 #include "report/loaded_run.h"
 
+#include "analyse/analyse.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "predict/check/run_compose.h"

@@ -8,7 +8,7 @@
 
 #include "base/strbuf.h"
 #include "expect/verdict.h"
-#include "model/description.h"
+#include "model/cluster/description.h"
 #include "predict/check/forecast_check.h"
 
 struct loaded_run {

@@ -4,7 +4,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "record/reader.h"
-#include "report/json_table.h"
+#include "report/render/json_table.h"
 
 #include <dirent.h>
 

@@ -9,7 +9,7 @@
 
 #include "base/err.h"
 #include "base/strbuf.h"
-#include "model/header.h"
+#include "model/run/header.h"
 
 struct json_table;
 

@@ -2,8 +2,8 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "model/action_schedule.h"
-#include "model/action_sentence.h"
+#include "model/plan/action_schedule.h"
+#include "model/plan/action_sentence.h"
 
 /* "kafka1, kafka2". Caller frees. */
 static char *action_line_names(const struct topology *t, const struct ids *ids)

@@ -6,9 +6,9 @@
 #ifndef RUN_ACTION_LINE_H
 #define RUN_ACTION_LINE_H
 
-#include "model/event.h"
-#include "model/plan.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
+#include "model/run/event.h"
 
 /* An action is shown when it is requested, and later only if it fails or is reverted; NULL for the
  * other steps. Caller frees. */

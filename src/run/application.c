@@ -1,7 +1,7 @@
 /* application.c - what phases and actions need to know about the clients of the user's application. */
 #include "run/run_capture.h"
 
-#include "model/program.h"
+#include "model/plan/program.h"
 
 static bool application_programs_have_ended(const struct running_scenario *r)
 {

@@ -11,7 +11,7 @@
 
 #include "base/lists.h"
 #include "capture/decoder.h"
-#include "model/watched.h"
+#include "model/run/watched.h"
 
 /* Zeroed memory is one that has seen nothing. */
 struct client_waits {

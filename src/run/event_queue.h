@@ -6,7 +6,7 @@
 #ifndef RUN_EVENT_QUEUE_H
 #define RUN_EVENT_QUEUE_H
 
-#include "model/event.h"
+#include "model/run/event.h"
 
 #include <pthread.h>
 

@@ -1,6 +1,7 @@
 #include "run/interim_verdict.h"
 
-#include "analyse/findings.h"
+#include "analyse/analyse.h"
+#include "analyse/findings/findings.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
 

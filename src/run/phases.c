@@ -5,7 +5,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "model/watched.h"
+#include "model/run/watched.h"
 
 /* A greater delay of an action is noted. */
 #define LATE_NS (100 * NS_PER_MS)

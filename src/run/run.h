@@ -11,10 +11,10 @@
 #define RUN_RUN_H
 
 #include "base/err.h"
-#include "model/event.h"
-#include "model/plan.h"
-#include "model/topology.h"
-#include "model/view.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
+#include "model/run/event.h"
+#include "model/run/view.h"
 
 struct cluster;
 struct watchdog;

@@ -1,11 +1,11 @@
 /* run_arrivals.c - after the last phase: looks up the ids of requests at the stages under `arrives`. */
 #include "run/running.h"
 
-#include "analyse/records.h"
+#include "analyse/common/records.h"
 #include "arrival/drain.h"
 #include "base/format.h"
 #include "base/mem.h"
-#include "model/program.h"
+#include "model/plan/program.h"
 
 struct arrival_wait {
 	struct stage_context context;

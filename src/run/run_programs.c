@@ -4,8 +4,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/utf8.h"
-#include "model/program.h"
-#include "model/watched.h"
+#include "model/plan/program.h"
+#include "model/run/watched.h"
 #include "observe/offset_watch.h"
 
 #define APPEAR_NS   (60 * NS_PER_S)

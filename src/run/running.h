@@ -18,7 +18,7 @@
 #include "cluster/cluster.h"
 #include "fault/action.h"
 #include "load/load.h"
-#include "model/header.h"
+#include "model/run/header.h"
 #include "observe/engine_watch.h"
 #include "observe/instrument.h"
 #include "observe/observer.h"
@@ -66,7 +66,7 @@ struct running_scenario {
 	bool was_started;        /* the cluster was started and has to be removed */
 	bool was_adopted; /* the cluster is adopted: its original state is in the journal */
 	bool is_overloaded; /* overload.c: the run ends before the first action */
-	/* model/survival.h: the run ends when the cluster is described */
+	/* model/plan/survival.h: the run ends when the cluster is described */
 	bool is_too_small;
 	int64_t contended_ns,
 		contended_since_ns; /* overload.c: at the start of a phase */
@@ -164,7 +164,7 @@ int running_await_arrivals(struct running_scenario *r, struct err *e);
 int running_start_watch(struct running_scenario *r, struct err *e);
 /* Waits for the groups and topics that the scenario names. Fails if one does not come, or a program has ended. */
 int running_await_watched(struct running_scenario *r, struct err *e);
-/* The conditions of model/watched.h, since the call of the first function. */
+/* The conditions of model/run/watched.h, since the call of the first function. */
 void running_begin_traffic_wait(struct running_scenario *r);
 bool running_traffic_holds(struct running_scenario *r, const char *kind, const char *want,
 			   struct strbuf *seen);

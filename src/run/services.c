@@ -1,12 +1,12 @@
 #include "run/services.h"
 
+#include "base/http_target.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "fault/action.h"
-#include "model/http_target.h"
-#include "model/log_cause.h"
-#include "model/program.h"
+#include "model/kafka/log_cause.h"
+#include "model/plan/program.h"
 
 enum { SERVICE_LOG_LINES = 100, SERVICE_LINE_MAX = 250 };
 

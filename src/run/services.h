@@ -6,7 +6,7 @@
 #define RUN_SERVICES_H
 
 #include "cluster/cluster.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 struct service_watch {
 	struct cluster *cluster;

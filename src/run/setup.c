@@ -9,8 +9,8 @@
 #include "base/strbuf.h"
 #include "compose/redact.h"
 #include "fault/heal.h"
-#include "model/coordinator.h"
-#include "model/survival.h"
+#include "model/plan/survival.h"
+#include "model/run/coordinator.h"
 #include "run/run_capture.h"
 #include "run/services.h"
 

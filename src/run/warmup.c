@@ -1,7 +1,7 @@
 #include "run/warmup.h"
 
 #include "base/mem.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 #define CALM_NS             (3 * NS_PER_S) /* settled if nothing was nearly late in this time */
 #define BLOCK_NS            (5 * NS_PER_S) /* shares are computed for blocks of this length */

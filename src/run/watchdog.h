@@ -2,7 +2,7 @@
  * watchdog.h - a second process that cleans up if kchaos is killed with SIGKILL or crashes.
  *
  * It is forked before any thread is created, and reads from a pipe what kchaos does. If the pipe closes without a final
- * message, kchaos is dead, and the watchdog calls its function (cli/crash_recovery.c). It has its own session, ignores
+ * message, kchaos is dead, and the watchdog calls its function (cli/process/crash_recovery.c). It has its own session, ignores
  * SIGINT, SIGTERM and SIGHUP, and keeps no file open except standard error.
  *
  *     struct watchdog *w = watchdog_start(crash_recovery_run, &e);

@@ -5,7 +5,7 @@
 #include "admin/cluster_description.h"
 #include "admin/new_topics.h"
 #include "base/mem.h"
-#include "model/java_keys.h"
+#include "model/kafka/java_keys.h"
 #include "run/running.h"
 #include "selector/selector.h"
 

@@ -4,7 +4,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 static const struct bound random_fault_bounds[] = {
 	{"weight", 1, 1000, "1 to 1000"},

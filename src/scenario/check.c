@@ -2,7 +2,7 @@
 #include "scenario/scenario.h"
 
 #include "fault/action.h"
-#include "model/survival.h"
+#include "model/plan/survival.h"
 #include "scenario/build.h"
 
 #include <limits.h>

@@ -4,7 +4,7 @@
  * That client ignores a property that it does not know, and ends at a value that it does not take.
  */
 #include "base/str.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
 #include "scenario/java_properties.h"
 #include "scenario/scenario.h"
 

@@ -1,7 +1,7 @@
 /* check_urls.c - a URL or a stage that is meant to name a service of the Compose file, and names none. */
 #include "scenario/scenario.h"
 
-#include "model/http_target.h"
+#include "base/http_target.h"
 #include "scenario/build.h"
 
 /* Names with a dot, addresses and this machine need not be services. */

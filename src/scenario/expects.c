@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "expect/table.h"
-#include "model/client_kind.h"
-#include "model/operation.h"
+#include "model/kafka/operation.h"
+#include "model/plan/client_kind.h"
 
 #include <limits.h>
 

@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "model/client_kind.h"
-#include "model/watched.h"
+#include "model/plan/client_kind.h"
+#include "model/run/watched.h"
 #include "selector/condition.h"
 
 enum { PHASE_NAME_MAX = 80 };

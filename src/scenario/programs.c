@@ -3,8 +3,8 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "model/program.h"
-#include "model/watched.h"
+#include "model/plan/program.h"
+#include "model/run/watched.h"
 #include "selector/selector.h"
 
 #include <sys/stat.h>

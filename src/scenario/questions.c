@@ -1,7 +1,7 @@
 /* questions.c - `questions:` of a scenario: the user's text, and the kind of answer. */
 #include "base/mem.h"
-#include "model/answer_kind.h"
-#include "model/client_kind.h"
+#include "model/plan/answer_kind.h"
+#include "model/plan/client_kind.h"
 #include "scenario/build.h"
 
 enum { QUESTION_MAX = 2000, ID_MAX_CHARS = 20 };

@@ -15,8 +15,8 @@
 #include "base/field.h"
 #include "base/lists.h"
 #include "base/rng.h"
-#include "model/plan.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
 #include "yaml/interpolate.h"
 #include "yaml/tree.h"
 
@@ -79,7 +79,7 @@ void scenario_check_other(const struct scenario *s, const struct topology *own,
 			  const struct topology *t, struct diags *d);
 
 /*
- * A hosts file (model/hosts.h) on its own: `kchaos run --hosts FILE`. `out` is overwritten; the caller
+ * A hosts file (model/cluster/hosts.h) on its own: `kchaos run --hosts FILE`. `out` is overwritten; the caller
  * releases it, also after a failure.
  */
 int hosts_load(struct hosts *out, const char *path, struct diags *d);

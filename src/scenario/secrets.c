@@ -1,10 +1,10 @@
 #include "scenario/secrets.h"
 
+#include "base/http_target.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/word_list.h"
-#include "model/http_target.h"
-#include "model/request_id.h"
+#include "model/plan/request_id.h"
 #include "yaml/secret_scan.h"
 
 #include <ctype.h>

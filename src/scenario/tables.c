@@ -1,7 +1,7 @@
 /* tables.c - the keys of the scenario file. Those of actions and expectations are in tables of their own
  * (fault/, expect/). */
-#include "model/answer_kind.h"
-#include "model/client_kind.h"
+#include "model/plan/answer_kind.h"
+#include "model/plan/client_kind.h"
 #include "scenario/build.h"
 #include "selector/condition.h"
 

@@ -1,9 +1,9 @@
 /* workload_ids.c - the id that requests to an application carry, their `headers`, and the stages under `arrives`. */
 #include "scenario/build.h"
 
+#include "base/http_target.h"
 #include "base/mem.h"
-#include "model/http_target.h"
-#include "model/request_id.h"
+#include "model/plan/request_id.h"
 
 #include <ctype.h>
 

@@ -1,7 +1,7 @@
 /* workload_java.c - workloads of Kafka's Java client (`client: java`). */
 #include "scenario/build.h"
 
-#include "model/java_keys.h"
+#include "model/kafka/java_keys.h"
 
 /* Keys of a workload that writes, which Kafka's tool has no option for. */
 static const struct {

@@ -1,7 +1,7 @@
 /* workload_perf.c - workloads without a schedule (`records`), and conditions that wait for them. */
 #include "scenario/build.h"
 
-#include "model/ledger.h"
+#include "model/run/ledger.h"
 
 static void perf_refuse_key(struct build *b, const struct ynode *map, const char *key,
 			    const char *why)

@@ -1,8 +1,8 @@
 /* workload_requests.c - workloads that send requests (`ask`) on a schedule: metadata, describe, ..., http */
 #include "scenario/build.h"
 
+#include "base/http_target.h"
 #include "base/mem.h"
-#include "model/http_target.h"
 
 static const struct bound ask_bounds[] = {
 	{"partition", 0, 9999, "0 to 9999"},

@@ -3,7 +3,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "model/client_kind.h"
+#include "model/plan/client_kind.h"
 
 #define COMMIT_EVERY_NS (1 * NS_PER_S)
 #define COPY_RATE_MPS   (INT64_C(1000) * 1000)

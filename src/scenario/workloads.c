@@ -4,8 +4,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "model/client_kind.h"
-#include "model/ledger.h"
+#include "model/plan/client_kind.h"
+#include "model/run/ledger.h"
 
 enum { WORKLOAD_NAME_MAX = 64, GROUP_MAX = 249 };
 

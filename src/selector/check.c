@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "model/watched.h"
+#include "model/run/watched.h"
 
 /* ---- names ---- */
 

@@ -10,9 +10,9 @@
 
 #include "base/field.h"
 #include "base/strbuf.h"
-#include "model/plan.h"
-#include "model/topology.h"
-#include "model/view.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
+#include "model/run/view.h"
 
 /* The conditions isr, quorum, leaders and nodes. */
 struct condition_row {

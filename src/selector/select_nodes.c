@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/utf8.h"
-#include "model/coordinator.h"
+#include "model/run/coordinator.h"
 
 void selection_release(struct selection *s)
 {

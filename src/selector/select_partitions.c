@@ -2,8 +2,8 @@
 #include "selector/select_nodes.h"
 
 #include "base/mem.h"
-#include "model/effective_settings.h"
-#include "model/image_maker.h"
+#include "model/kafka/image_maker.h"
+#include "model/run/effective_settings.h"
 
 #include <inttypes.h>
 

@@ -1,7 +1,7 @@
 /* select_traffic.c - selectors by the traffic of the user's groups and topics. */
 #include "selector/select_nodes.h"
 
-#include "model/watched.h"
+#include "model/run/watched.h"
 
 int select_busiest_leader(const struct selector_world *w, struct selection *out,
 			  struct err *e)

@@ -13,12 +13,12 @@
 #define SELECTOR_SELECTOR_H
 
 #include "base/err.h"
+#include "base/ids.h"
 #include "base/rng.h"
 #include "base/strbuf.h"
-#include "model/ids.h"
-#include "model/plan.h"
-#include "model/topology.h"
-#include "model/view.h"
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
+#include "model/run/view.h"
 
 enum selector_kind {
 	SELECT_NODE,                /* node 2 */

@@ -4,7 +4,8 @@
  * An hour at 1000 records a second over 24 partitions, rows in the order of their answers, every
  * record received by a consumer and read back, an outage of 10 s each minute. Prints ms.
  */
-#include "analyse/findings.h"
+#include "analyse/analyse.h"
+#include "analyse/findings/findings.h"
 #include "base/mem.h"
 #include "base/rng.h"
 #include "report/html/page.h"

@@ -3,11 +3,12 @@
  * verdicts. The run is made up in memory, with a fault each minute. The first stage lacks each 100th id, and the second
  * one has each 50th twice. Fails if a count is wrong, or if it takes more than 2 s.
  */
-#include "analyse/arrivals.h"
+#include "analyse/analyse.h"
+#include "analyse/application/arrivals.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
-#include "model/request_id.h"
+#include "model/plan/request_id.h"
 
 enum { IDS = 1000000, STAGES = 2, PIECE = 16384, LOST_EACH = 100, DOUBLED_EACH = 50 };
 

@@ -9,7 +9,8 @@
  * and CPU seconds of sending and of reading back. Fails when a record is lost, doubled or unaccounted for.
  * BATCH in the environment is batch.size; 16384 when it is not there.
  */
-#include "analyse/findings.h"
+#include "analyse/analyse.h"
+#include "analyse/findings/findings.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "load/load.h"

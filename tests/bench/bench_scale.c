@@ -9,7 +9,7 @@
  * cluster; each second one leader moves and one ISR shrinks or fills. First the observer and the recorder run alone, with
  * a phase's boundary in the middle, then the workloads with them. Prints one row: see tell().
  */
-#include "analyse/findings.h"
+#include "analyse/findings/findings.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"

@@ -5,7 +5,7 @@ set -uo pipefail
 . "$(dirname "$0")/../live/lib.sh"
 
 matches() { [[ $1 =~ ^$2$ ]]; }
-id_in() { "$1/compose/package/build-id.sh"; }
+id_in() { "$1/src/packaging/build-id.sh"; }
 in_clone() { git -C "$clone" -c user.name=test -c user.email=test@example.org "$@"; }
 sum='[0-9a-f]{8}'
 
@@ -16,7 +16,7 @@ check "--version ends with the build" \
 
 clone=$work/clone
 mkdir -p "$clone"/{src,compose/image}
-cp -R "$top/compose/package" "$clone/compose/"
+cp -R "$top/src/packaging" "$clone/src/"
 echo /build/ >"$clone/.gitignore"
 touch "$clone"/{Makefile,README.md,src/a.c,compose/image/recipe}
 check "sources of unknown origin say so" matches "$(id_in "$clone")" "unknown-$sum"
@@ -40,9 +40,9 @@ check "a changed source file does" matches "$changed" "$commit-modified-$sum"
 check "two changes of one commit differ" test "$added" != "$changed"
 
 tarball=$clone/build/package/kchaos-1.tar.gz
-"$clone/compose/package/dist.sh" 1 2>/dev/null && mv "$tarball" "$work/first.tar.gz"
+"$clone/src/packaging/dist.sh" 1 2>/dev/null && mv "$tarball" "$work/first.tar.gz"
 sleep 1.1 # a time in it would be another
-(umask 077 && "$clone/compose/package/dist.sh" 1 2>/dev/null)
+(umask 077 && "$clone/src/packaging/dist.sh" 1 2>/dev/null)
 check "the tarball is the same bytes twice" cmp "$tarball" "$work/first.tar.gz"
 tar -xzf "$tarball" -C "$work"
 check "the tarball gives the commit that was packed" test "$(id_in "$work/kchaos-1")" = "$commit"

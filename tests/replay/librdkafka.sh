@@ -1,5 +1,5 @@
 #!/bin/bash
-# Where src/kafka/librdkafka.sh takes the library from, and which it refuses. The library is a miniature whose configure
+# Where src/packaging/librdkafka.sh takes the library from, and which it refuses. The library is a miniature whose configure
 # treats missing headers as the real one does; tests/live/user/run.sh builds the real one.
 set -uo pipefail
 # shellcheck source=tests/replay/machine_lib.sh
@@ -28,11 +28,11 @@ system() {
 # again [NAME=VALUE...], anew [NAME=VALUE...]
 again() {
 	there PKG_CONFIG_LIBDIR="$work/system" LIBRDKAFKA_URL="file://$work/release.tar.gz" LIBRDKAFKA_SHA256="$checksum" "$@" \
-		src/kafka/librdkafka.sh "$built"
+		src/packaging/librdkafka.sh "$built"
 }
 anew() { rm -rf "$built" && again "$@"; }
 offline() { anew LIBRDKAFKA_URL="file://$work/none"; }
-check_system() { there PKG_CONFIG_LIBDIR="$work/system" src/kafka/librdkafka.sh --check-system; }
+check_system() { there PKG_CONFIG_LIBDIR="$work/system" src/packaging/librdkafka.sh --check-system; }
 
 machine Linux
 real curl make pkg-config sha256sum

@@ -27,8 +27,8 @@ from report_text import (
 )
 
 PROGRAM = kept.PROGRAM
-SENTENCES = ["src/messages/*.h", "src/analyse/reason.h", "src/advice/*.c", "src/report/text/*.c", "src/predict/**/*text*.c",
-             "src/predict/what_if*.c", "src/predict/restart*.c"]
+SENTENCES = ["src/messages/*.h", "src/analyse/findings/reason.h", "src/advice/*.c", "src/report/text/*.c", "src/predict/**/*text*.c",
+             "src/predict/what_if/what_if*.c", "src/predict/what_if/restart*.c"]
 WORD = re.compile(r"[a-z]+(?:-[a-z]+)*")
 NAME = re.compile(r"\b(?:[a-z]+(?:\.[a-z]+)+(?!\.?\w)|_*[a-z]+(?:_[a-z]+)+|_?[A-Z]{3,}[A-Z_]*|(?:[A-Z][a-z]+){2,}|acks=\w+)\b")
 # and variables in the commands of a user

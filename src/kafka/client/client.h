@@ -13,11 +13,11 @@
 #define KAFKA_CLIENT_CLIENT_H
 
 #include "base/err.h"
+#include "base/params.h"
 #include "kafka/protocol/api_cluster.h"
-#include "model/params.h"
-#include "model/plan.h"
-#include "model/security.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
+#include "model/kafka/security.h"
+#include "model/plan/plan.h"
 
 /* The clients that a default is for. A bit mask. */
 enum client_purpose {

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "kafka/protocol/api_sasl.h"
 #include "kafka/security/scram.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 #include <assert.h>
 #include <errno.h>

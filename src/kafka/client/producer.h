@@ -16,7 +16,7 @@
 
 #include "kafka/client/client.h"
 #include "kafka/client/slow_responses.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 enum delivery_status {
 	DELIVERY_NOT_WRITTEN,      /* definitely */

@@ -11,7 +11,7 @@
 #define KAFKA_OAUTH_TOKEN_H
 
 #include "base/clock.h"
-#include "model/client_config.h"
+#include "model/kafka/client_config.h"
 
 enum { OAUTH_ANSWER_MAX = 64 * 1024 };
 

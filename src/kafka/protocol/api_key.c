@@ -1,6 +1,6 @@
 #include "kafka/protocol/api_key.h"
 
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 
 static const struct kapi_row apis[] = {
 	/* Fetch only as the read-only quorum probe, which needs topic ids: v13. */

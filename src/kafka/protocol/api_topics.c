@@ -1,7 +1,7 @@
 #include "kafka/protocol/api_topics.h"
 
 #include "base/mem.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 /* ---- Metadata, DescribeTopicPartitions ---- */
 

@@ -23,7 +23,7 @@
 #include "base/err.h"
 #include "base/strbuf.h"
 
-#include "model/ids.h"
+#include "base/ids.h"
 
 #include "kafka/protocol/api_key.h"
 

@@ -16,7 +16,7 @@
 #include "base/err.h"
 #include "base/lists.h"
 #include "base/strbuf.h"
-#include "model/client_config.h"
+#include "model/kafka/client_config.h"
 
 /* Appends the content of a keystore or of a PEM file, which may hold any bytes. */
 typedef int client_file_fn(void *arg, const char *path, struct strbuf *out,

@@ -3,7 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/strbuf.h"
-#include "model/security.h"
+#include "model/kafka/security.h"
 
 #include <strings.h>
 

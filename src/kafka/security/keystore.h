@@ -10,7 +10,7 @@
 #ifndef KAFKA_SECURITY_KEYSTORE_H
 #define KAFKA_SECURITY_KEYSTORE_H
 
-#include "model/security.h"
+#include "model/kafka/security.h"
 
 enum { KEYSTORE_MAX_BYTES = 8 << 20 };
 

@@ -10,7 +10,7 @@
 #ifndef KAFKA_SECURITY_OAUTH_CONFIG_H
 #define KAFKA_SECURITY_OAUTH_CONFIG_H
 
-#include "model/client_config.h"
+#include "model/kafka/client_config.h"
 
 #define OAUTH_URL_KEY     "sasl.oauthbearer.token.endpoint.url"
 #define OAUTH_COMMAND_KEY "sasl.oauthbearer.token.command"

@@ -13,7 +13,7 @@
 #ifndef KAFKA_SECURITY_TLS_H
 #define KAFKA_SECURITY_TLS_H
 
-#include "model/security.h"
+#include "model/kafka/security.h"
 
 #include <sys/types.h>
 

@@ -11,7 +11,7 @@
 #ifndef LOAD_DRIVERS_DELIVERY_OUTCOMES_H
 #define LOAD_DRIVERS_DELIVERY_OUTCOMES_H
 
-#include "model/ledger.h"
+#include "model/run/ledger.h"
 #include "record/writer.h"
 
 enum {

@@ -21,8 +21,8 @@
 #include "kafka/client/client.h"
 #include "load/drivers/java_tool.h"
 #include "load/sent_records.h"
-#include "model/java_keys.h"
-#include "model/kafka_error.h"
+#include "model/kafka/java_keys.h"
+#include "model/kafka/kafka_error.h"
 
 /* The tool sends the records of 2 ms at once; the rest is for the estimate of its clock. */
 enum { AHEAD_MS = 20 };

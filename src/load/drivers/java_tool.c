@@ -1,10 +1,10 @@
 #include "load/drivers/java_tool.h"
 
+#include "base/label_names.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "docker/docker.h"
 #include "docker/streams.h"
-#include "model/label_names.h"
 
 #include <ctype.h>
 

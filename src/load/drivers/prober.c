@@ -6,10 +6,10 @@
  * Request n is due at start + n * every, independent of the others. A client never has more than
  * one in progress. If its next request is due while the one before has no response yet, it cannot
  * be sent. It is recorded as rejected, with its due time as the time of sending, and the end of the
- * previous request as its end. So each due time has one row (model/ledger.h) in
+ * previous request as its end. So each due time has one row (model/run/ledger.h) in
  * "load/NAME-MEMBER.asked". All probers of a workload share the sequence numbers.
  *
- * Before the schedule begins, each target (model/operation.h) gets requests until one is answered
+ * Before the schedule begins, each target (model/kafka/operation.h) gets requests until one is answered
  * (warm-up rows, which do not count as load).
  */
 #include "base/mem.h"

@@ -3,15 +3,15 @@
  *
  * A program that has ended by itself stays CLIENT_RUNNING, so that nothing starts it again but an action that names it.
  */
-#include "model/program.h"
+#include "model/plan/program.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/utf8.h"
 #include "load/client.h"
 #include "load/drivers/program_process.h"
-#include "model/command_environment.h"
-#include "model/log_cause.h"
+#include "model/cluster/command_environment.h"
+#include "model/kafka/log_cause.h"
 #include "record/service_log.h"
 
 #include <signal.h>

@@ -10,8 +10,8 @@
 #ifndef LOAD_DRIVERS_RATE_STATS_H
 #define LOAD_DRIVERS_RATE_STATS_H
 
-#include "model/hist.h"
-#include "model/ledger.h"
+#include "base/hist.h"
+#include "model/run/ledger.h"
 #include "record/writer.h"
 
 #define RATE_STATS_NS (100 * NS_PER_MS)

@@ -32,8 +32,8 @@
 
 #include "kafka/client/call.h"
 #include "load/control.h"
-#include "model/ledger.h"
-#include "model/request_id.h"
+#include "model/plan/request_id.h"
+#include "model/run/ledger.h"
 
 struct request_result {
 	enum outcome outcome;

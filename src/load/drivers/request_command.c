@@ -7,8 +7,8 @@
 #include "base/os.h"
 #include "base/spawn.h"
 #include "load/drivers/request.h"
-#include "model/command_environment.h"
-#include "model/operation.h"
+#include "model/cluster/command_environment.h"
+#include "model/kafka/operation.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -21,7 +21,7 @@ enum { NO_RESOURCE = -194, TIMED_OUT = -185 }; /* librdkafka's */
 enum { OUTPUT_MAX = 1024 * 1024 };
 
 struct request_command {
-	char **env;           /* model/command_environment.h */
+	char **env;           /* model/cluster/command_environment.h */
 	struct strbuf output; /* of the last request */
 };
 

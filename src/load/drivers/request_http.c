@@ -1,9 +1,9 @@
 /* request_http.c - an HTTP request to an application, such as a service of the Compose file. */
+#include "base/http_target.h"
 #include "base/mem.h"
 #include "docker/web_client.h"
 #include "load/drivers/request.h"
 #include "load/drivers/request_service.h"
-#include "model/http_target.h"
 
 #include <arpa/inet.h>
 

@@ -12,7 +12,7 @@
 #ifndef LOAD_DRIVERS_REQUEST_SERVICE_H
 #define LOAD_DRIVERS_REQUEST_SERVICE_H
 
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 #include <stdatomic.h>
 

@@ -14,8 +14,8 @@
 #include "base/err.h"
 #include "base/rng.h"
 #include "base/strbuf.h"
-#include "model/ledger.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
+#include "model/run/ledger.h"
 
 struct value_kind_row {
 	const char *name; /* as in the scenario */

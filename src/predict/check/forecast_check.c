@@ -1,9 +1,9 @@
 #include "predict/check/forecast_check.h"
 
-#include "analyse/phase_name.h"
+#include "analyse/findings/phase_name.h"
 #include "base/mem.h"
-#include "model/action.h"
-#include "model/header.h"
+#include "model/plan/action.h"
+#include "model/run/header.h"
 #include "predict/check/run_compose.h"
 
 #include <math.h>

@@ -13,9 +13,9 @@
 #ifndef PREDICT_CHECK_FORECAST_CHECK_H
 #define PREDICT_CHECK_FORECAST_CHECK_H
 
-#include "analyse/findings.h"
-#include "predict/forecast.h"
+#include "analyse/findings/findings.h"
 #include "predict/input/compose_settings.h"
+#include "predict/simulation/forecast.h"
 
 enum agreement {
 	AGREES,

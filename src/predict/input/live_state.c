@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "kafka/security/client_properties.h"
-#include "predict/what_if_model.h"
+#include "predict/what_if/what_if_model.h"
 
 enum { POLL_MS = 100 };
 

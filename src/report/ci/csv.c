@@ -5,7 +5,7 @@
  * The columns are a table, from which docs/reports.md has its list. A value that was not measured is an empty cell, not a zero.
  */
 #include "report/ci/ci.h"
-#include "report/escape.h"
+#include "report/render/escape.h"
 
 #include <inttypes.h>
 

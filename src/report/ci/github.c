@@ -3,8 +3,8 @@
 #include "base/mem.h"
 
 #include "report/ci/summary.h"
-#include "report/escape.h"
-#include "report/sentences.h"
+#include "report/render/escape.h"
+#include "report/sections/sentences.h"
 
 /* ---- the summary ---- */
 

@@ -6,13 +6,13 @@
  */
 #include "base/clock.h"
 #include "base/mem.h"
-#include "report/application_story.h"
 #include "report/ci/ci.h"
-#include "report/escape.h"
-#include "report/exit_story.h"
-#include "report/replacement_story.h"
-#include "report/sentences.h"
-#include "report/whole_cluster.h"
+#include "report/render/escape.h"
+#include "report/sections/application_story.h"
+#include "report/sections/exit_story.h"
+#include "report/sections/replacement_story.h"
+#include "report/sections/sentences.h"
+#include "report/sections/whole_cluster.h"
 
 #include <inttypes.h>
 

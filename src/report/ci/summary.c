@@ -1,16 +1,16 @@
 #include "report/ci/summary.h"
 
-#include "report/application_story.h"
-#include "report/capture_story.h"
-#include "report/cluster_story.h"
-#include "report/cluster_tables.h"
-#include "report/escape.h"
-#include "report/exit_story.h"
-#include "report/records_story.h"
-#include "report/replacement_story.h"
-#include "report/watch_story.h"
-#include "report/whole_cluster.h"
-#include "report/workload_story.h"
+#include "report/render/escape.h"
+#include "report/sections/application_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/cluster_tables.h"
+#include "report/sections/exit_story.h"
+#include "report/sections/records_story.h"
+#include "report/sections/replacement_story.h"
+#include "report/sections/watch_story.h"
+#include "report/sections/whole_cluster.h"
+#include "report/sections/workload_story.h"
 
 struct report_paragraph {
 	const struct findings *f;

@@ -1,10 +1,10 @@
 /* tap.c - a run as TAP 13: a test point per expectation, with its evidence as YAML. */
 #include "expect/left_out.h"
 #include "report/ci/ci.h"
-#include "report/escape.h"
-#include "report/json_table.h"
-#include "report/replacement_story.h"
-#include "report/sentences.h"
+#include "report/render/escape.h"
+#include "report/render/json_table.h"
+#include "report/sections/replacement_story.h"
+#include "report/sections/sentences.h"
 
 /* A '#' would begin a directive, a line end another line. */
 static void tap_append_description(struct strbuf *out, const char *text)

@@ -45,7 +45,7 @@ struct interval interval_share(uint64_t k, uint64_t n, const struct bucket_count
 		p, (double)n / interval_overdispersion(p, (double)n, buckets, n_buckets));
 }
 
-/* Buckets' upper ends are reported: the exact value is at most so much below (model/hist.h). */
+/* Buckets' upper ends are reported: the exact value is at most so much below (base/hist.h). */
 static double latency_lower_bound(int64_t reported_ns)
 {
 	double least = (double)reported_ns * 32 / 33 - (double)NS_PER_US;

@@ -6,7 +6,7 @@
 #ifndef REPORT_COMPARE_INTERVAL_H
 #define REPORT_COMPARE_INTERVAL_H
 
-#include "model/hist.h"
+#include "base/hist.h"
 
 struct interval {
 	double lo, hi; /* hi may be infinite */

@@ -1,15 +1,15 @@
 /* metrics.c - the numbers of runs that are compared, each with its error interval, and why it may be uncertain. */
 #include "report/compare/parts.h"
 
-#include "analyse/arrivals.h"
-#include "analyse/captured_clients.h"
-#include "analyse/faults.h"
-#include "analyse/stalls.h"
-#include "analyse/total.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/application/stalls.h"
+#include "analyse/application/total.h"
+#include "analyse/capture/captured_clients.h"
+#include "analyse/common/faults.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "report/compare/interval.h"
-#include "report/sentences.h"
+#include "report/sections/sentences.h"
 
 #include <inttypes.h>
 #include <math.h>

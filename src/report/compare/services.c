@@ -4,8 +4,8 @@
 #include "base/file.h"
 #include "base/harmless.h"
 #include "base/mem.h"
+#include "base/params.h"
 #include "base/secret.h"
-#include "model/params.h"
 #include "yaml/tree.h"
 
 enum { FILES_MOST = 100 };
@@ -51,7 +51,7 @@ static void compose_copies_release(struct compose_copies *c)
 }
 
 /* As written: variables of the file are compared by themselves. */
-static void service_read_settings(const struct ynode *service, struct params *out)
+static void service_list_settings(const struct ynode *service, struct params *out)
 {
 	static const char *const keys[] = {"image", "entrypoint", "command"};
 
@@ -87,7 +87,7 @@ static bool compose_copies_read(const struct compose_copies *c, const char *name
 		const struct ynode *service = ynode_get(c->services[i], name);
 
 		is_there |= service != NULL;
-		service_read_settings(service, out);
+		service_list_settings(service, out);
 	}
 	return is_there;
 }

@@ -5,7 +5,7 @@
 #include "base/harmless.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "report/layout.h"
+#include "report/render/layout.h"
 
 struct listing {
 	struct comparison *c;

@@ -1,7 +1,7 @@
 /* answer_load.c - answers about the workloads: errors, throughput, latency, consumer groups. */
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 #include "report/document/answers.h"
-#include "report/workload_story.h"
+#include "report/sections/workload_story.h"
 
 struct scheduled_load answer_load_sum(const struct writer *w,
 				      const struct answer_query *q, size_t workload)

@@ -1,7 +1,7 @@
 /* answer_nodes.c - answers about the nodes: their state, disks and logs, and their recovery. */
-#include "report/cluster_story.h"
 #include "report/document/answers.h"
-#include "report/records_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/records_story.h"
 
 #include "base/mem.h"
 

@@ -1,9 +1,9 @@
 /* answer_outage.c - did the workloads go on? Those that went through the same share a sentence. */
 #include "report/document/answers.h"
-#include "report/watch_story.h"
+#include "report/sections/watch_story.h"
 
-#include "analyse/partition_history.h"
-#include "analyse/spans.h"
+#include "analyse/common/partition_history.h"
+#include "analyse/workloads/spans.h"
 #include "base/mem.h"
 
 /* ---- the end of a span ---- */

@@ -1,8 +1,8 @@
 /* answer_quorum.c - who was the active controller, or why none was. */
-#include "report/cluster_story.h"
 #include "report/document/answers.h"
+#include "report/sections/cluster_story.h"
 
-#include "analyse/spans.h"
+#include "analyse/workloads/spans.h"
 
 enum { CONTROLLERS_SHOWN = 12 };
 

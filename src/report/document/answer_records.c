@@ -1,10 +1,10 @@
 /* answer_records.c - answers about the records, their replicas, and the expectations. */
-#include "report/arrival_story.h"
-#include "report/capture_story.h"
 #include "report/document/answers.h"
-#include "report/records_story.h"
+#include "report/sections/arrival_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/records_story.h"
 
-#include "analyse/losses.h"
+#include "analyse/records/losses.h"
 
 /* ---- sent and stored ---- */
 

@@ -1,6 +1,6 @@
 /* answer_settings.c - what the settings of the cluster and of a workload mean. */
-#include "report/cluster_story.h"
 #include "report/document/answers.h"
+#include "report/sections/cluster_story.h"
 
 enum msg_id acks_meaning(enum acks acks)
 {

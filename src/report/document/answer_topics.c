@@ -1,8 +1,8 @@
 /* answer_topics.c - answers about topics: leaders, ISR, and what partitions and replicas are for. */
-#include "report/cluster_story.h"
 #include "report/document/answers.h"
+#include "report/sections/cluster_story.h"
 
-#include "analyse/partition_history.h"
+#include "analyse/common/partition_history.h"
 
 enum { MOVES_LISTED = 8 /* of a topic */ };
 

@@ -7,7 +7,7 @@
 #ifndef REPORT_DOCUMENT_ANSWERS_H
 #define REPORT_DOCUMENT_ANSWERS_H
 
-#include "model/answer_kind.h"
+#include "model/plan/answer_kind.h"
 #include "report/document/writer.h"
 
 /* The subject of a question. */

@@ -1,7 +1,7 @@
 #include "report/document/canvas.h"
 
-#include "report/escape.h"
-#include "report/layout.h"
+#include "report/render/escape.h"
+#include "report/render/layout.h"
 
 double canvas_seconds(const struct canvas *c, int64_t at_ns)
 {

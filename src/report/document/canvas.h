@@ -8,7 +8,7 @@
 #define REPORT_DOCUMENT_CANVAS_H
 
 #include "report/document/writer.h"
-#include "report/timeline_rows.h"
+#include "report/timeline/timeline_rows.h"
 
 /* Okabe and Ito's colours, which colour-blind readers can distinguish. */
 #define INK_UP           "#0072B2"

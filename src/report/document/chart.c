@@ -1,9 +1,9 @@
 #include "report/document/sections.h"
 
-#include "report/char_timeline.h"
 #include "report/document/canvas.h"
-#include "report/escape.h"
-#include "report/layout.h"
+#include "report/render/escape.h"
+#include "report/render/layout.h"
+#include "report/timeline/char_timeline.h"
 
 #include "base/spawn.h"
 

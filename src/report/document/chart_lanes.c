@@ -1,6 +1,6 @@
 /* chart_lanes.c - the upper panel of the chart: the rows of the timeline. */
 #include "report/document/canvas.h"
-#include "report/story.h"
+#include "report/sections/story.h"
 
 /* What is well is thin, what is not is high, so that colour is not all there is. */
 #define THIN 0.16

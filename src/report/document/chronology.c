@@ -1,6 +1,6 @@
 /* chronology.c - the list of all changes in order of time. */
 #include "report/document/sections.h"
-#include "report/timeline_rows.h"
+#include "report/timeline/timeline_rows.h"
 
 static void phases_and_actions(struct writer *w, struct timed_texts *all)
 {

@@ -1,10 +1,10 @@
 /* conclusions.c - expectations, conclusions, and how to repeat the run. */
-#include "report/cluster_story.h"
 #include "report/document/sections.h"
-#include "report/exit_story.h"
-#include "report/records_story.h"
-#include "report/whole_cluster.h"
-#include "report/workload_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/exit_story.h"
+#include "report/sections/records_story.h"
+#include "report/sections/whole_cluster.h"
+#include "report/sections/workload_story.h"
 
 #include "base/clock.h"
 #include "base/shell_word.h"

@@ -1,7 +1,7 @@
 /* data.c - the results for the records, and the comparison of replicas. */
-#include "report/capture_story.h"
 #include "report/document/sections.h"
-#include "report/records_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/records_story.h"
 
 void write_data(struct writer *w)
 {

@@ -1,8 +1,8 @@
 /* details_cluster.c - the details of answers about the cluster and its data. */
-#include "report/arrival_story.h"
-#include "report/capture_story.h"
-#include "report/cluster_story.h"
 #include "report/document/sections.h"
+#include "report/sections/arrival_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/cluster_story.h"
 
 /* The plain answer has said so if nothing was observed. */
 void details_controller(struct writer *w, const struct answer_query *q)

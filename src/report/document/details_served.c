@@ -1,7 +1,7 @@
 /* details_served.c - the details of answers about workloads: outages and their reasons, errors, latencies. */
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 #include "report/document/sections.h"
-#include "report/workload_story.h"
+#include "report/sections/workload_story.h"
 
 struct load_sum {
 	uint64_t due, served, late;

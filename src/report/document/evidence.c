@@ -1,7 +1,7 @@
 /* evidence.c - what stands below an answer: Kafka's own tables, the nodes, lines of their logs. */
-#include "report/cluster_tables.h"
 #include "report/document/answers.h"
-#include "report/escape.h"
+#include "report/render/escape.h"
+#include "report/sections/cluster_tables.h"
 
 #include "base/format.h"
 #include "base/mem.h"

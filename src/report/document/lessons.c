@@ -1,13 +1,13 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
-#include "report/application_story.h"
-#include "report/capture_story.h"
 #include "report/document/sections.h"
-#include "report/exit_story.h"
-#include "report/story.h"
-#include "report/watch_story.h"
-#include "report/whole_cluster.h"
+#include "report/sections/application_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/exit_story.h"
+#include "report/sections/story.h"
+#include "report/sections/watch_story.h"
+#include "report/sections/whole_cluster.h"
 
-#include "analyse/application.h"
+#include "analyse/application/application.h"
 #include "base/mem.h"
 
 enum { LOSSES_OF_NODES_TOLD = 6, EXPECTATIONS_TOLD = 5 };

@@ -2,7 +2,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "report/escape.h"
+#include "report/render/escape.h"
 
 #include <ctype.h>
 

@@ -1,6 +1,6 @@
 /* method.c - all parameters of the run, and how it was measured. */
-#include "report/cluster_story.h"
 #include "report/document/sections.h"
+#include "report/sections/cluster_story.h"
 
 #include "base/str.h"
 

@@ -1,7 +1,7 @@
 /* observations.c - observations in a part of the run: controller, leaders, replicas, availability, throughput, logs. */
-#include "report/cluster_story.h"
 #include "report/document/sections.h"
-#include "report/workload_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/workload_story.h"
 
 /* ---- logs of the nodes ---- */
 

@@ -1,8 +1,8 @@
 /* overview.c - what stands before the answers: purpose, the set-up in a few lines, the picture, the phases. */
 #include "report/document/sections.h"
-#include "report/replacement_story.h"
-#include "report/story.h"
-#include "report/watch_story.h"
+#include "report/sections/replacement_story.h"
+#include "report/sections/story.h"
+#include "report/sections/watch_story.h"
 
 #include "base/mem.h"
 

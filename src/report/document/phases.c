@@ -1,7 +1,7 @@
 /* phases.c - the phases one by one: actions, observations, reasons of outages, tables of the cluster. */
-#include "report/cluster_tables.h"
 #include "report/document/sections.h"
-#include "report/workload_story.h"
+#include "report/sections/cluster_tables.h"
+#include "report/sections/workload_story.h"
 
 #include "base/mem.h"
 

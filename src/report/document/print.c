@@ -1,7 +1,7 @@
 /* print.c - the frame of the document on paper: one HTML file for A4. */
 #include "report/document/markdown.h"
 #include "report/document/sections.h"
-#include "report/escape.h"
+#include "report/render/escape.h"
 
 /* A heading stays with its answer, and a caption with its table or quotation. */
 static const char print_style[] =

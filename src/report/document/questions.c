@@ -1,6 +1,6 @@
 /* questions.c - the scenario's questions in their order, with their answers; or one for each fault. */
-#include "report/capture_story.h"
 #include "report/document/sections.h"
+#include "report/sections/capture_story.h"
 
 #include "base/mem.h"
 

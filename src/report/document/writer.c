@@ -3,7 +3,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "messages/recorded.h"
-#include "report/escape.h"
+#include "report/render/escape.h"
 
 #include <inttypes.h>
 

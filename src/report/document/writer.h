@@ -10,7 +10,7 @@
 
 #include "messages/message.h"
 #include "report/loaded_run.h"
-#include "report/sentences.h"
+#include "report/sections/sentences.h"
 
 struct writer {
 	const struct loaded_run *loaded;

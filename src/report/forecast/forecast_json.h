@@ -5,8 +5,8 @@
 #ifndef REPORT_FORECAST_FORECAST_JSON_H
 #define REPORT_FORECAST_FORECAST_JSON_H
 
-#include "predict/forecast.h"
-#include "report/json_table.h"
+#include "predict/simulation/forecast.h"
+#include "report/render/json_table.h"
 
 /* An int64_t in ns, in seconds. */
 #define VALUE_SECONDS(type, member) VALUE_BY(type, member, "n", seconds_json_make)

@@ -6,8 +6,8 @@
 #ifndef REPORT_FORECAST_REMEDY_JSON_H
 #define REPORT_FORECAST_REMEDY_JSON_H
 
-#include "predict/restart_advice.h"
-#include "report/json_table.h"
+#include "predict/what_if/restart_advice.h"
+#include "report/render/json_table.h"
 
 extern const struct json_table blocking_table, remedy_table, min_isr_change_table;
 

@@ -5,7 +5,7 @@
 #ifndef REPORT_FORECAST_SWEEP_JSON_H
 #define REPORT_FORECAST_SWEEP_JSON_H
 
-#include "predict/sweep.h"
+#include "predict/simulation/sweep.h"
 
 struct json_table;
 extern const struct json_table sweep_table_json;

@@ -5,7 +5,7 @@
 #ifndef REPORT_FORECAST_SWEEP_PAGE_H
 #define REPORT_FORECAST_SWEEP_PAGE_H
 
-#include "predict/sweep.h"
+#include "predict/simulation/sweep.h"
 
 void sweep_page(const struct sweep_table *t, struct strbuf *out);
 

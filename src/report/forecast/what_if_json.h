@@ -5,7 +5,7 @@
 #ifndef REPORT_FORECAST_WHAT_IF_JSON_H
 #define REPORT_FORECAST_WHAT_IF_JSON_H
 
-#include "predict/restart_advice.h"
+#include "predict/what_if/restart_advice.h"
 
 /* For its schema. */
 struct json_table;

@@ -2,7 +2,7 @@
  * without a schedule. */
 #include "report/html/html.h"
 #include "report/html/lane.h"
-#include "report/workload_story.h"
+#include "report/sections/workload_story.h"
 
 static void served_write_table(const struct page *p, size_t i, const char *caption)
 {

@@ -1,7 +1,7 @@
 /* cluster.c - the state of the cluster at the start of each phase, and the changes since the phase before. */
 #include "report/html/html.h"
 
-#include "report/cluster_tables.h"
+#include "report/sections/cluster_tables.h"
 
 #include <inttypes.h>
 

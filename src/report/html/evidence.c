@@ -1,12 +1,12 @@
 /* evidence.c - the details of one outage: error bars, errors, reasons, state of the cluster, the nodes' logs. */
-#include "report/cluster_story.h"
 #include "report/html/outage_group.h"
-#include "report/workload_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/workload_story.h"
 
 #include "base/format.h"
 #include "base/mem.h"
 #include "messages/labels.h"
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 
 #include <inttypes.h>
 

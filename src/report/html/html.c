@@ -3,8 +3,8 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/utf8.h"
-#include "report/escape.h"
-#include "report/sentences.h"
+#include "report/render/escape.h"
+#include "report/sections/sentences.h"
 
 /* How an ASCII character is written; NULL: as it is. */
 static const char *html_find_entity(unsigned char c)

@@ -7,9 +7,9 @@
 #ifndef REPORT_HTML_HTML_H
 #define REPORT_HTML_HTML_H
 
-#include "report/layout.h"
 #include "report/loaded_run.h"
-#include "report/sentences.h"
+#include "report/render/layout.h"
+#include "report/sections/sentences.h"
 
 struct page {
 	const struct report_request *t;
@@ -25,7 +25,7 @@ const char *page_phrase(const struct page *p, enum msg_id id);
 #define W(p, id) page_phrase(p, MSG_PAGE_##id)
 const char *page_message(const struct page *p, const struct message *m);
 
-/* Appends markup; its values are escaped, within an attribute's quotes, too (escape_vaddf() in report/escape.h). */
+/* Appends markup; its values are escaped, within an attribute's quotes, too (escape_vaddf() in report/render/escape.h). */
 void html_write(const struct page *p, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* <tag class="class">text</tag>; class NULL: none. */
@@ -39,7 +39,7 @@ void html_write_left_out(const struct page *p, size_t all, size_t shown);
 void section_begin(const struct page *p, const char *id, const char *title);
 void section_end(const struct page *p);
 
-/* Writes a table of cells (report/layout.h), the first row being its heads, and empties it. `caption` names it
+/* Writes a table of cells (report/render/layout.h), the first row being its heads, and empties it. `caption` names it
  * for screen readers; visible if `shown`. A line end in a cell breaks its line. */
 void table_write(const struct page *p, struct table *t, const char *caption, bool shown);
 

@@ -9,7 +9,7 @@
 #define REPORT_HTML_LANE_H
 
 #include "report/html/html.h"
-#include "report/timeline_rows.h"
+#include "report/timeline/timeline_rows.h"
 
 enum {
 	LANE_BARS =

@@ -1,5 +1,5 @@
 #include "report/html/outage_group.h"
-#include "report/sentences.h"
+#include "report/sections/sentences.h"
 
 #include "base/mem.h"
 

@@ -1,6 +1,6 @@
 /* phase_section.c - tables of the phases and actions. */
 #include "report/html/html.h"
-#include "report/sentences.h"
+#include "report/sections/sentences.h"
 
 enum { ACTIONS_SHOWN = 300 };
 

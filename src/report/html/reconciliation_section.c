@@ -1,7 +1,7 @@
 /* reconciliation_section.c - the results for the records, and the comparison of replicas. */
-#include "report/capture_story.h"
 #include "report/html/html.h"
-#include "report/records_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/records_story.h"
 
 void section_reconciliation(const struct page *p)
 {

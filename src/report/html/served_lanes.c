@@ -2,7 +2,7 @@
 #include "report/html/html.h"
 #include "report/html/lane.h"
 #include "report/html/outage_group.h"
-#include "report/sentences.h"
+#include "report/sections/sentences.h"
 
 #include "base/mem.h"
 

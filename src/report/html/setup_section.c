@@ -1,6 +1,6 @@
 /* setup_section.c - the nodes' logs, the quality of the measurement, the setup, and how to repeat the run. */
-#include "report/cluster_story.h"
 #include "report/html/html.h"
+#include "report/sections/cluster_story.h"
 
 #include "base/file.h"
 #include "base/mem.h"

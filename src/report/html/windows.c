@@ -1,7 +1,7 @@
 /* windows.c - the table of all outages, with the evidence for the longest ones. */
 #include "report/html/html.h"
 #include "report/html/outage_group.h"
-#include "report/sentences.h"
+#include "report/sections/sentences.h"
 
 #include "base/mem.h"
 

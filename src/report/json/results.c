@@ -5,7 +5,7 @@
  */
 #include "report/json/results.h"
 
-#include "analyse/losses.h"
+#include "analyse/records/losses.h"
 
 enum { RESULTS_FORMAT = 1 };
 

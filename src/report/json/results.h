@@ -8,7 +8,7 @@
 #define REPORT_JSON_RESULTS_H
 
 #include "expect/verdict.h"
-#include "report/json_table.h"
+#include "report/render/json_table.h"
 
 /* results.json, documented in docs/run-directory.md; versioned by "format". Caller frees. */
 char *report_json(const struct findings *f, const struct verdicts *v);

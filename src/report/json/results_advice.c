@@ -2,7 +2,7 @@
 #include "report/json/results.h"
 
 #include "advice/advice.h"
-#include "analyse/losses.h"
+#include "analyse/records/losses.h"
 
 static json_t *loss_workload_json(const void *context, const void *workload)
 {

@@ -2,8 +2,8 @@
 #include "report/json/results.h"
 
 #include "advice/libraries.h"
-#include "analyse/stalls.h"
-#include "report/application_story.h"
+#include "analyse/application/stalls.h"
+#include "report/sections/application_story.h"
 
 /* A problem with the advice for it. */
 struct advised_problem {

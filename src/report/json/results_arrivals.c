@@ -1,7 +1,7 @@
 /* results_arrivals.c - the tables of results.json for the ids of requests. */
-#include "model/request_id.h"
-#include "report/arrival_story.h"
+#include "model/plan/request_id.h"
 #include "report/json/results.h"
+#include "report/sections/arrival_story.h"
 
 /* A stage with what the plan says of it. */
 struct json_arrival_stage {

@@ -1,6 +1,6 @@
 /* results_capture.c - the tables of results.json for the clients that the capture has seen. */
-#include "analyse/captured_clients.h"
-#include "model/kafka_error.h"
+#include "analyse/capture/captured_clients.h"
+#include "model/kafka/kafka_error.h"
 #include "report/json/results.h"
 
 #define ACTION_HELP "index in `actions` of the fault of that moment"

@@ -1,7 +1,7 @@
 /* results_programs.c - the tables of results.json for the user's programs, groups and topics. */
-#include "analyse/programs.h"
-#include "analyse/stalls.h"
-#include "model/watched.h"
+#include "analyse/application/programs.h"
+#include "analyse/application/stalls.h"
+#include "model/run/watched.h"
 #include "report/json/results.h"
 
 static json_t *program_name_json(UNUSED const void *context, const void *finding)

@@ -1,6 +1,6 @@
 /* results_replacement.c - the member `replaced` of results.json. */
 #include "report/json/results.h"
-#include "report/json_table.h"
+#include "report/render/json_table.h"
 
 static json_t *change_kind_json(UNUSED const void *context, const void *kind)
 {

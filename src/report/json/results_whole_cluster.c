@@ -1,6 +1,6 @@
 /* results_whole_cluster.c - the tables of results.json for all topics and the cluster's design. */
 #include "report/json/results.h"
-#include "report/whole_cluster.h"
+#include "report/sections/whole_cluster.h"
 
 static json_t *partition_state_json(UNUSED const void *context, const void *at)
 {

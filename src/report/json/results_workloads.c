@@ -1,6 +1,6 @@
 /* results_workloads.c - the tables of results.json for workloads: load, latency, errors, outages. */
-#include "analyse/group.h"
-#include "model/kafka_error.h"
+#include "analyse/workloads/group.h"
+#include "model/kafka/kafka_error.h"
 #include "report/json/results.h"
 
 /* ---- latency and errors ---- */

@@ -3,7 +3,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "report/layout.h"
+#include "report/render/layout.h"
 #include "report/run_summary.h"
 #include "report/text/text.h"
 

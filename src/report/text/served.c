@@ -2,8 +2,8 @@
 #include "report/text/text.h"
 
 #include "base/format.h"
-#include "report/records_story.h"
-#include "report/workload_story.h"
+#include "report/sections/records_story.h"
+#include "report/sections/workload_story.h"
 
 #include <inttypes.h>
 

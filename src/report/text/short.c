@@ -1,18 +1,18 @@
 /* short.c - the last screen of a run: what happened, timeline, records, remarks, verdict. */
-#include "report/replacement_story.h"
+#include "report/sections/replacement_story.h"
 #include "report/text/text.h"
 
-#include "analyse/application.h"
+#include "analyse/application/application.h"
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/application_story.h"
-#include "report/arrival_story.h"
-#include "report/capture_story.h"
-#include "report/records_story.h"
-#include "report/story.h"
-#include "report/watch_story.h"
-#include "report/whole_cluster.h"
-#include "report/workload_story.h"
+#include "report/sections/application_story.h"
+#include "report/sections/arrival_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/records_story.h"
+#include "report/sections/story.h"
+#include "report/sections/watch_story.h"
+#include "report/sections/whole_cluster.h"
+#include "report/sections/workload_story.h"
 
 #include <inttypes.h>
 

@@ -3,10 +3,10 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/char_timeline.h"
-#include "report/story.h"
-#include "report/watch_story.h"
-#include "report/workload_story.h"
+#include "report/sections/story.h"
+#include "report/sections/watch_story.h"
+#include "report/sections/workload_story.h"
+#include "report/timeline/char_timeline.h"
 
 enum {
 	LABEL_LEAST = 8,

@@ -2,14 +2,14 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/application_story.h"
-#include "report/capture_story.h"
-#include "report/char_timeline.h"
-#include "report/cluster_story.h"
-#include "report/exit_story.h"
-#include "report/replacement_story.h"
-#include "report/watch_story.h"
-#include "report/whole_cluster.h"
+#include "report/sections/application_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/exit_story.h"
+#include "report/sections/replacement_story.h"
+#include "report/sections/watch_story.h"
+#include "report/sections/whole_cluster.h"
+#include "report/timeline/char_timeline.h"
 
 #include <inttypes.h>
 

@@ -7,8 +7,8 @@
 #define REPORT_TEXT_TEXT_H
 
 #include "base/format.h"
-#include "report/layout.h"
-#include "report/sentences.h"
+#include "report/render/layout.h"
+#include "report/sections/sentences.h"
 #include "report/text/text_report.h"
 
 enum { INDENT = 2 };

@@ -3,7 +3,7 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/workload_story.h"
+#include "report/sections/workload_story.h"
 
 #include <inttypes.h>
 

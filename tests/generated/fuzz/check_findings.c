@@ -1,5 +1,6 @@
 #include "check_findings.h"
 
+#include "analyse/analyse.h"
 #include "report/json/results.h"
 #include "report/text/text_report.h"
 

@@ -8,7 +8,7 @@
 #include "kit.h"
 
 #include "kafka/protocol/wire.h"
-#include "model/view.h"
+#include "model/run/view.h"
 #include "observe/probe.h"
 #include "record/event_json.h"
 #include "record/writer.h"

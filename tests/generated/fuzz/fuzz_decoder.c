@@ -4,7 +4,7 @@
  */
 #include "kit.h"
 
-#include "analyse/captured_clients.h"
+#include "analyse/capture/captured_clients.h"
 #include "base/file.h"
 #include "capture/decoder_parts.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/file.h"
 #include "base/secret.h"
-#include "cli/hosts.h"
+#include "cli/open/hosts.h"
 #include "fault/saved_command.h"
 #include "scenario/scenario.h"
 

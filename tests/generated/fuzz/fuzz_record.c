@@ -9,7 +9,7 @@
 #include "record/header_json.h"
 #include "record/ledger_file.h"
 #include "record/writer.h"
-#include "report/cluster_tables.h"
+#include "report/sections/cluster_tables.h"
 
 /* What was accepted is written the same way as what that reads back as. */
 static void event(const char *line, size_t n)

@@ -5,9 +5,9 @@
 #include "kit.h"
 
 #include "base/utf8.h"
+#include "predict/input/tool_output.h"
 #include "predict/node_names.h"
-#include "predict/tool_output.h"
-#include "predict/what_if.h"
+#include "predict/what_if/what_if.h"
 #include "report/forecast/what_if_json.h"
 
 #include <string.h>

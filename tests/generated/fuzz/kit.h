@@ -12,7 +12,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,4 +1,4 @@
-"""What a capture recorded, as src/model/captured.h describes it. Nothing here is a result."""
+"""What a capture recorded, as src/model/run/captured.h describes it. Nothing here is a result."""
 
 import struct
 from collections import defaultdict

@@ -1,6 +1,6 @@
 #!/bin/bash
 # `kchaos check` names the three bugs of the shipped shop, and passes it after the changes that it advises.
-# Covers: src/cli/cmd_check src/cli/check_text compose/shop/
+# Covers: src/cli/commands/cmd_check src/cli/output/check_text compose/shop/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # kchaos is killed while a host's nodes are down, and while an engine does not answer: nothing stays on any host, and what
 # could not be reached is told until it is.
-# Covers: src/cli/hosts
+# Covers: src/cli/open/hosts
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

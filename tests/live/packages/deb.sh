@@ -1,7 +1,7 @@
 #!/bin/bash
 # The Debian package: the same bytes twice; installed, it runs minority-outage from an empty folder; its pages and
 # completions are where they are looked for; removed, it leaves nothing.
-# Covers: compose/package/deb compose/package/stage
+# Covers: src/packaging/deb src/packaging/stage
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The tarball of the sources: the same bytes twice, and all that is needed to build them without a network.
-# Covers: compose/package/dist
+# Covers: src/packaging/dist
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The samples of README.md and docs/ that need a cluster, in the order of their page, compared by their words: see
 # tests/replay/samples.py.
-# Covers: docs/tutorial.md src/cli/cmd_doctor
+# Covers: docs/tutorial.md src/cli/commands/cmd_doctor
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -2,7 +2,7 @@
 
 #include "base/mem.h"
 #include "capture/decoder_parts.h"
-#include "report/capture_story.h"
+#include "report/sections/capture_story.h"
 #include "scratch.h"
 
 struct capture_kit captured;

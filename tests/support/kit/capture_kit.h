@@ -8,7 +8,7 @@
 #ifndef TESTS_CAPTURE_KIT_H
 #define TESTS_CAPTURE_KIT_H
 
-#include "analyse/captured_clients.h"
+#include "analyse/capture/captured_clients.h"
 #include "capture/decoder.h"
 #include "expect/verdict.h"
 #include "fake_run.h"

@@ -1,5 +1,6 @@
 #include "fake_run.h"
 
+#include "analyse/analyse.h"
 #include "base/mem.h"
 #include "unit.h"
 

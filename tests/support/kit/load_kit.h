@@ -9,7 +9,7 @@
 #include "load/load.h"
 #include "load/readback.h"
 #include "mock_cluster.h"
-#include "model/ledger.h"
+#include "model/run/ledger.h"
 
 enum { BENCH_RUN = 0xabc };
 

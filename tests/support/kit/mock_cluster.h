@@ -5,7 +5,7 @@
 #ifndef TESTS_MOCK_CLUSTER_H
 #define TESTS_MOCK_CLUSTER_H
 
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 
 #include <librdkafka/rdkafka.h>
 #include <librdkafka/rdkafka_mock.h>

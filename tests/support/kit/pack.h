@@ -6,7 +6,7 @@
 #define TESTS_PACK_H
 
 #include "base/base.h"
-#include "model/ids.h"
+#include "base/ids.h"
 
 enum { PACK_MAX = 100 * 1024 };
 

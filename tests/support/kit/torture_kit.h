@@ -9,7 +9,7 @@
 
 #include "fake_admin.h"
 #include "fake_cluster.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 struct torture {
 	struct fake_cluster *fake;

@@ -6,7 +6,7 @@
 #ifndef TESTS_VIEW_KIT_H
 #define TESTS_VIEW_KIT_H
 
-#include "model/view.h"
+#include "model/run/view.h"
 
 extern struct view kit_view;
 

@@ -1,8 +1,8 @@
 /* What is read back after a capture, and what it is taken for. */
 #include "capture_kit.h"
 
-#include "analyse/arrivals.h"
-#include "analyse/total.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/application/total.h"
 #include "capture/log_check.h"
 #include "mock_cluster.h"
 

@@ -1,7 +1,7 @@
 /* The CPU priority of containers: its form on each engine, refusals, and the user's own settings. */
 #include "base/mem.h"
 #include "cluster_kit.h"
-#include "model/plan.h"
+#include "model/plan/plan.h"
 #include "unit.h"
 
 #include <jansson.h>

@@ -2,7 +2,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "cli/project.h"
+#include "cli/open/project.h"
 #include "cluster/project.h"
 #include "fake_engine.h"
 #include "scratch.h"

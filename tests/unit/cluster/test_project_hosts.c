@@ -3,7 +3,7 @@
 #include "cluster/labels.h"
 #include "cluster/project.h"
 #include "fake_engine.h"
-#include "model/hosts.h"
+#include "model/cluster/hosts.h"
 #include "unit.h"
 
 enum { HOSTS = 2 };

@@ -5,7 +5,7 @@
 #include "compose/dotenv.h"
 #include "compose/port_variables.h"
 #include "compose/words.h"
-#include "model/log_cause.h"
+#include "model/kafka/log_cause.h"
 #include "nodes/listeners.h"
 #include "unit.h"
 

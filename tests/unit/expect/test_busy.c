@@ -1,5 +1,6 @@
 #include "verdict_kit.h"
 
+#include "analyse/analyse.h"
 #include "predict/check/forecast_check.h"
 
 static void expect_busy(void)

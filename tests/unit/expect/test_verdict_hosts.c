@@ -1,4 +1,5 @@
 /* Nodes on several hosts: what an engine's clock does to a verdict, and what its silence to its nodes. */
+#include "analyse/cluster/clocks.h"
 #include "verdict_kit.h"
 
 /* Hosts a, b and c with a node each. */

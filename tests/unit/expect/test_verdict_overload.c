@@ -1,6 +1,6 @@
 #include "verdict_kit.h"
 
-#include "model/event.h"
+#include "model/run/event.h"
 
 static void end_early(void)
 {

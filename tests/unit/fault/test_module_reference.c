@@ -2,7 +2,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "fault/action.h"
-#include "model/action.h"
+#include "model/plan/action.h"
 #include "reference_kit.h"
 #include "selector/selector.h"
 #include "unit.h"

@@ -5,8 +5,8 @@
 #include "fault/action.h"
 #include "help/codes.h"
 #include "help/explain.h"
-#include "model/kafka_error.h"
-#include "report/layout.h"
+#include "model/kafka/kafka_error.h"
+#include "report/render/layout.h"
 #include "scenario/scenario.h"
 #include "unit.h"
 

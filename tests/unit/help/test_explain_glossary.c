@@ -3,7 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "help/explain.h"
-#include "model/kafka_setting.h"
+#include "model/cluster/kafka_setting.h"
 #include "unit.h"
 
 #include <librdkafka/rdkafka.h>

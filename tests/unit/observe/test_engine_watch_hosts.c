@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "fake_engine.h"
-#include "model/view.h"
+#include "model/run/view.h"
 #include "observe/host_heartbeat.h"
 #include "record_kit.h"
 #include "unit.h"

@@ -1,6 +1,6 @@
 /* The brokers' answers become events, and those the state that conditions and selectors use. */
 #include "base/mem.h"
-#include "model/watched.h"
+#include "model/run/watched.h"
 #include "observe/offset_changes.h"
 #include "unit.h"
 #include "view_kit.h"

@@ -1,6 +1,6 @@
 /* The reader and the ledgers of bulk workloads: what was written comes back, what is garbled is refused. */
 #include "base/mem.h"
-#include "model/ledger.h"
+#include "model/run/ledger.h"
 #include "record_kit.h"
 #include "unit.h"
 

@@ -1,6 +1,6 @@
 #include "base/file.h"
 #include "base/mem.h"
-#include "model/event.h"
+#include "model/run/event.h"
 #include "record/event_json.h"
 #include "record/reader.h"
 #include "record/writer.h"

@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "fake_run.h"
-#include "report/cluster_story.h"
-#include "report/timeline_rows.h"
-#include "report/workload_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/workload_story.h"
+#include "report/timeline/timeline_rows.h"
 #include "unit.h"
 
 static struct fake k;

@@ -1,9 +1,9 @@
 /* Machines that a cluster is spread over: reading them, and who is put where. */
-#include "model/hosts.h"
+#include "model/cluster/hosts.h"
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 #include "scenario/scenario.h"
 #include "scratch.h"
 #include "unit.h"

@@ -1,8 +1,8 @@
 /* Programs and services as workloads, and the names of the user's groups and topics. */
 #include "base/mem.h"
 #include "base/secret.h"
-#include "model/program.h"
-#include "model/watched.h"
+#include "model/plan/program.h"
+#include "model/run/watched.h"
 #include "scenario/scenario.h"
 #include "unit.h"
 

@@ -2,7 +2,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "expect/table.h"
-#include "model/answer_kind.h"
+#include "model/plan/answer_kind.h"
 #include "reference_kit.h"
 #include "scenario/scenario.h"
 #include "unit.h"

@@ -1,5 +1,5 @@
 /* Kafka's own topics in selectors, and the partition that coordinates a group. */
-#include "model/coordinator.h"
+#include "model/run/coordinator.h"
 #include "selector_kit.h"
 #include "unit.h"
 

@@ -4,7 +4,7 @@
 #include "kafka/client/call.h"
 #include "kafka/client/conf.h"
 #include "kafka/security/client_properties.h"
-#include "model/topology.h"
+#include "model/cluster/topology.h"
 #include "secure_node.h"
 #include "security_kit.h"
 #include "unit.h"

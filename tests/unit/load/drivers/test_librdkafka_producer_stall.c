@@ -1,5 +1,6 @@
 /* A client that stands still for a while: due times show it, and the run says whose fault it was. */
-#include "analyse/findings.h"
+#include "analyse/analyse.h"
+#include "analyse/findings/findings.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
 #include "load_kit.h"

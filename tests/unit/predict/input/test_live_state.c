@@ -4,7 +4,7 @@
 #include "fake_node.h"
 #include "kafka/protocol/api_key.h"
 #include "predict/input/live_state.h"
-#include "predict/what_if.h"
+#include "predict/what_if/what_if.h"
 #include "unit.h"
 
 #include <string.h>

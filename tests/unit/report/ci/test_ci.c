@@ -1,7 +1,7 @@
 /* JUnit XML, TAP and CSV of hand-made findings. Real run directories: tests/replay/ci.sh. */
 #include "reference_kit.h"
 #include "report/ci/ci.h"
-#include "report/escape.h"
+#include "report/render/escape.h"
 #include "report_kit.h"
 #include "unit.h"
 

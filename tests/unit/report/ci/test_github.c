@@ -2,7 +2,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "cli/github.h"
+#include "cli/output/github.h"
 #include "report/ci/github.h"
 #include "report_kit.h"
 #include "scratch.h"

@@ -1,5 +1,5 @@
 #include "report/ci/summary.h"
-#include "report/escape.h"
+#include "report/render/escape.h"
 #include "report_kit.h"
 #include "unit.h"
 

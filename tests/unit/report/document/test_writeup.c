@@ -1,6 +1,6 @@
 /* The write-up's sentences: right for their numbers in both languages, and nothing told that was not measured. */
 #include "base/mem.h"
-#include "model/kafka_error.h"
+#include "model/kafka/kafka_error.h"
 #include "report/document/sections.h"
 #include "report/document/writeup.h"
 #include "report_kit.h"

@@ -1,5 +1,5 @@
 #include "base/str.h"
-#include "report/layout.h"
+#include "report/render/layout.h"
 #include "report/text/text_report.h"
 #include "report_kit.h"
 #include "unit.h"

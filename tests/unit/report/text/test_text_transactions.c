@@ -1,5 +1,5 @@
 #include "base/strbuf.h"
-#include "report/records_story.h"
+#include "report/sections/records_story.h"
 #include "report/text/text.h"
 #include "report_kit.h"
 #include "unit.h"

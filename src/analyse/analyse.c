@@ -1,0 +1,176 @@
+#include "analyse/analyse.h"
+
+#include "analyse/application/application.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/application/programs.h"
+#include "analyse/application/stalls.h"
+#include "analyse/capture/captured_clients.h"
+#include "analyse/cluster/clocks.h"
+#include "analyse/cluster/steps.h"
+#include "analyse/common/partition_history.h"
+#include "analyse/common/steps.h"
+#include "analyse/notes.h"
+#include "analyse/reasons/steps.h"
+#include "analyse/records/losses.h"
+#include "analyse/records/steps.h"
+#include "analyse/workloads/steps.h"
+#include "base/mem.h"
+#include "model/plan/survival.h"
+
+static void release_records(struct records *records, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		records_release(&records[i]);
+	free(records);
+}
+
+static int load_records(struct records **out, const struct run *run, struct err *e)
+{
+	const struct plan *plan = &run->header.plan;
+	struct records *all = xcalloc(plan->n_workloads + 1, sizeof(*all));
+
+	for (size_t i = 0; i < plan->n_workloads; i++)
+		if (plan->workloads[i].kind != WORKLOAD_CONSUME &&
+		    records_load(&all[i], run, i, e) < 0) {
+			release_records(all, plan->n_workloads);
+			return -1;
+		}
+	*out = all;
+	return 0;
+}
+
+int findings_make(struct findings *f, const struct run *run, struct err *e)
+{
+	struct records *records;
+
+	*f = (struct findings){.run = run};
+	if (load_records(&records, run, e) < 0)
+		return err_wrap(e, "cannot analyse '%s'",
+				run->dir ? run->dir : "the run");
+	find_phases(f);
+	find_actions(f);
+	find_exits(f);
+	find_programs(f);
+	find_watches(f);
+	if (find_captured_clients(f, e) < 0) {
+		release_records(records, run->header.plan.n_workloads);
+		findings_release(f);
+		return err_wrap(e, "cannot analyse '%s'", run->dir);
+	}
+	cluster_design_make(&f->design, run);
+	f->cluster_too_small = plan_outgrows_cluster(&run->header.plan,
+						     &run->header.topology);
+	find_instrument(f);
+	find_clocks(f);
+	find_stale_answers(f, records);
+	find_buckets(f);
+	find_workloads(f, records);
+	find_groups(f, records);
+	find_perf_workloads(f);
+	find_cluster(f, records);
+	find_reconciliations(f, records);
+	find_losses(f, records);
+	find_arrivals(f, records);
+	find_transactions(f, records);
+	find_read_back(f);
+	find_replicas(f);
+	find_disks(f);
+	find_log_patterns(f);
+	find_notes(f, records);
+	find_application(f);
+	release_records(records, run->header.plan.n_workloads);
+	return 0;
+}
+
+static void release_windows(struct workload_finding *w)
+{
+	for (size_t i = 0; i < w->n_windows; i++) {
+		struct outage_reason *why = &w->windows[i].why;
+
+		for (size_t k = 0; k < why->n_evidence; k++)
+			message_release(&why->evidence[k]);
+		free(why->evidence);
+	}
+	free(w->windows);
+}
+
+static void release_workload(struct workload_finding *w, size_t n_phases)
+{
+	if (w->perf)
+		free(w->perf->latency);
+	free(w->perf);
+	free(w->rates);
+	free(w->run.latency);
+	free(w->run.end_to_end);
+	for (size_t i = 0; w->phases && i < n_phases; i++) {
+		free(w->phases[i].latency);
+		free(w->phases[i].end_to_end);
+	}
+	free(w->phases);
+	free(w->shares);
+	release_windows(w);
+	free(w->any);
+	free(w->all);
+}
+
+static void release_actions(struct findings *f)
+{
+	for (size_t i = 0; i < f->n_actions; i++) {
+		free(f->actions[i].kind);
+		free(f->actions[i].label);
+		free(f->actions[i].proof);
+		free(f->actions[i].code);
+		ids_release(&f->actions[i].nodes);
+		ids_release(&f->actions[i].others);
+	}
+	free(f->actions);
+}
+
+void findings_release(struct findings *f)
+{
+	application_release(f);
+	const struct plan *plan = f->run ? &f->run->header.plan : NULL;
+
+	for (size_t i = 0; plan && f->phases && i < plan->n_phases; i++)
+		free(f->phases[i].why);
+	for (size_t i = 0; plan && f->workloads && i < plan->n_workloads; i++)
+		release_workload(&f->workloads[i], plan->n_phases);
+	for (size_t i = 0; plan && f->topics && i < plan->n_topics; i++) {
+		free(f->topics[i].steps);
+		free(f->topics[i].leaders);
+	}
+	for (size_t i = 0; i < f->n_log_patterns; i++) {
+		message_release(&f->log_patterns[i].words);
+		free(f->log_patterns[i].line);
+		free(f->log_patterns[i].topic);
+	}
+	for (size_t i = 0; i < f->n_notes; i++)
+		message_release(&f->notes[i]);
+	if (plan)
+		partition_histories_release(f);
+	losses_release(f);
+	captured_clients_release(f);
+	arrivals_release(f);
+	release_actions(f);
+	release_exits(f);
+	release_programs(f);
+	release_watches(f);
+	partition_outages_release(&f->partition_outages);
+	cluster_design_release(&f->design);
+	free(f->phases);
+	free(f->workloads);
+	free(f->topics);
+	free(f->node_spans);
+	free(f->controllers);
+	free(f->stale_controllers);
+	free(f->reconciliations);
+	free(f->transactions);
+	free(f->replicas.all);
+	free(f->log_patterns);
+	free(f->gaps);
+	free(f->instrument.cpu);
+	free(f->clocks);
+	free(f->disks);
+	free(f->notes);
+	*f = (struct findings){0};
+}

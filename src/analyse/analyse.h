@@ -1,0 +1,16 @@
+/*
+ * analyse.h - computes the findings of a run from its directory, step by step.
+ *
+ * Pure: no clock, no network. Owner: the caller of findings_make(). Threads: any.
+ */
+#ifndef ANALYSE_ANALYSE_H
+#define ANALYSE_ANALYSE_H
+
+#include "analyse/findings/findings.h"
+#include "base/err.h"
+
+/* -1: a ledger contradicts itself (kind ERR_USAGE); nothing is left to release. */
+int findings_make(struct findings *f, const struct run *run, struct err *e);
+void findings_release(struct findings *f);
+
+#endif

@@ -1,0 +1,259 @@
+#include "analyse/application/application.h"
+
+#include "analyse/application/stalls.h"
+#include "analyse/findings/phase_name.h"
+#include "base/mem.h"
+#include "model/plan/program.h"
+#include "model/run/watched.h"
+
+/* Three times the longest usual interval of heartbeats. */
+#define MEMBER_SILENCE_NS (15 * NS_PER_S)
+
+static const struct {
+	const char *name, *expectation;
+} problem_rows[] = {
+#define PROBLEM_ROW(id, name, expectation) {name, expectation},
+	PROBLEM_KINDS(PROBLEM_ROW)
+#undef PROBLEM_ROW
+};
+
+const char *problem_kind_name(enum problem_kind kind)
+{
+	return problem_rows[kind].name;
+}
+
+const char *problem_expectation(enum problem_kind kind)
+{
+	return problem_rows[kind].expectation;
+}
+
+const char *comeback_name(enum comeback c)
+{
+	static const char *const names[] = {[COMEBACK_UNTESTED] = "untested",
+					    [COMEBACK_YES] = "yes",
+					    [COMEBACK_UNKNOWN] = "unknown",
+					    [COMEBACK_NO] = "no"};
+
+	return names[c];
+}
+
+enum comeback captured_client_comeback(const struct findings *f,
+				       const struct captured_client *c)
+{
+	for (size_t i = 0; f->application && i < f->application->n_clients; i++)
+		if (f->application->clients[i].seen == c)
+			return f->application->clients[i].comeback;
+	return COMEBACK_UNTESTED;
+}
+
+bool application_explains(const struct findings *f, const struct expect_plan *x)
+{
+	for (size_t i = 0; f->application && i < f->application->n_clients; i++) {
+		const struct application_client *c = &f->application->clients[i];
+
+		for (size_t k = 0; k < c->n_problems; k++)
+			if (!c->problems[k].is_risk &&
+			    strcmp(problem_expectation(c->problems[k].kind), x->kind) ==
+				    0)
+				return true;
+	}
+	return false;
+}
+
+struct application_outage application_longest_outage(const struct findings *f)
+{
+	const struct application_client *client = NULL;
+	const struct watch_finding *watch = NULL;
+	struct span longest = {0};
+
+	for (size_t i = 0; f->application && i < f->application->n_clients; i++)
+		if (span_ns(f->application->clients[i].still) > span_ns(longest)) {
+			client = &f->application->clients[i];
+			longest = client->still;
+		}
+	if (client)
+		return (struct application_outage){message_copy(&client->name), longest};
+	for (size_t i = 0; i < f->n_watches; i++) {
+		const struct watch_finding *w = &f->watches[i];
+
+		if (w->is_active && w->longest &&
+		    span_ns(outage_sure(w->longest)) > span_ns(longest)) {
+			watch = w;
+			longest = outage_sure(w->longest);
+		}
+	}
+	return (struct application_outage){
+		watch ? watch_subject(watch->name, watch->is_group) : MESSAGE_NONE,
+		longest};
+}
+
+int64_t findings_idle_ns(const struct findings *f)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i + 1 < plan->n_phases; i++) {
+		const struct phase_finding *p = &f->phases[i];
+
+		if (plan_needs_traffic(plan, (int)i) && p->ended && !p[1].begun &&
+		    p->ended_by == PHASE_END_TIMEOUT)
+			return p->end_ns - p->begin_ns;
+	}
+	return 0;
+}
+
+struct message message_in_phase(const struct findings *f, struct message what,
+				int64_t at_ns)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i < plan->n_phases; i++)
+		if (f->phases[i].begun && at_ns >= f->phases[i].begin_ns &&
+		    at_ns < f->phases[i].end_ns)
+			return MESSAGE(APP_IN_PHASE, what,
+				       message_phase_name(&plan->phases[i]));
+	return what;
+}
+
+struct application_client *application_entry(struct application *a, struct message name)
+{
+	struct application_client *c;
+
+	for (size_t i = 0; i < a->n_clients; i++)
+		if (!a->clients[i].seen && strcmp(a->clients[i].name.en, name.en) == 0) {
+			message_release(&name);
+			return &a->clients[i];
+		}
+	c = GROW(a->clients, a->n_clients);
+	*c = (struct application_client){.name = name, .service = NO_NODE};
+	return c;
+}
+
+struct client_problem *client_add_problem(struct application_client *c,
+					  enum problem_kind kind, uint64_t count,
+					  struct message text)
+{
+	struct client_problem *p = GROW(c->problems, c->n_problems);
+
+	*p = (struct client_problem){.kind = kind, .count = count, .text = text};
+	return p;
+}
+
+void application_add_unseen(struct application *a, struct message what)
+{
+	for (size_t i = 0; i < a->n_unseen; i++)
+		if (strcmp(a->unseen[i].en, what.en) == 0) {
+			message_release(&what);
+			return;
+		}
+	*GROW(a->unseen, a->n_unseen) = what;
+}
+
+/* The capture cannot tell several programs on this machine apart. */
+static const char *plan_only_program(const struct plan *plan)
+{
+	const char *name = NULL;
+
+	for (size_t i = 0; i < plan->n_programs; i++) {
+		if (program_is_service(&plan->programs[i]))
+			continue;
+		if (name)
+			return NULL;
+		name = plan->programs[i].name;
+	}
+	return name;
+}
+
+/* A member without partitions does not fetch either, but goes on with its heartbeats. */
+static bool member_left_unserved(const struct findings *f,
+				 const struct captured_client *seen)
+{
+	return seen->n_groups > 0 && seen->first_success_ns == NEVER &&
+	       seen->last_request_ns < f->end_ns - MEMBER_SILENCE_NS;
+}
+
+/* Tools that only ask for metadata are not judged, unless they exit. */
+static void application_add_captured(const struct findings *f, struct application *a,
+				     const struct captured_client *seen)
+{
+	const struct run_header *h = &f->run->header;
+	const struct node *service = NULL;
+	bool has_left = member_left_unserved(f, seen);
+
+	if (seen->is_own || !(seen->produces || seen->fetches || has_left))
+		return;
+	if (seen->service)
+		service = topology_any_by_name(&h->topology, seen->service);
+	*GROW(a->clients, a->n_clients) = (struct application_client){
+		.name = message_copy(&seen->name),
+		.seen = seen,
+		.comeback = has_left ? COMEBACK_UNKNOWN : COMEBACK_UNTESTED,
+		.doubt = has_left ? MESSAGE(RECOVERED_NEVER_READ,
+					    message_copy(&seen->name))
+				  : MESSAGE_NONE,
+		.service = service ? service->id : NO_NODE,
+		.program = seen->service || seen->address ? NULL
+							  : plan_only_program(&h->plan)};
+}
+
+/* A client whose timeouts are longer than every outage has met no error. */
+static void application_add_limits(const struct findings *f, struct application *a)
+{
+	int64_t longest = 0;
+
+	for (size_t i = 0; i < f->n_controllers; i++) {
+		const struct controller_span *s = &f->controllers[i];
+
+		if (s->node < 0 && s->to_ns - s->from_ns > longest)
+			longest = s->to_ns - s->from_ns;
+	}
+	if (longest >= 10 * NS_PER_S)
+		application_add_unseen(
+			a, MESSAGE(APP_UNSEEN_LONGER,
+				   message_units("%d s", (int)(longest / NS_PER_S))));
+	for (size_t i = 0; i < f->capture->n_unobserved; i++)
+		application_add_unseen(a, message_copy(&f->capture->unobserved[i]));
+	for (size_t i = 0; i < f->capture->n_clients; i++) {
+		const struct captured_client *c = &f->capture->clients[i];
+
+		for (size_t k = 0; !c->is_own && k < c->n_unobserved; k++)
+			application_add_unseen(a,
+					       MESSAGE(APP_CLIENT, message_copy(&c->name),
+						       message_copy(&c->unobserved[k])));
+	}
+}
+
+void find_application(struct findings *f)
+{
+	struct application *a;
+
+	if (!f->capture)
+		return;
+	f->application = a = xcalloc(1, sizeof(*a));
+	for (size_t i = 0; i < f->capture->n_clients; i++)
+		application_add_captured(f, a, &f->capture->clients[i]);
+	find_record_problems(f, a);
+	find_client_returns(f, a);
+	application_add_limits(f, a);
+}
+
+void application_release(struct findings *f)
+{
+	struct application *a = f->application;
+
+	if (!a)
+		return;
+	for (size_t i = 0; i < a->n_clients; i++) {
+		struct application_client *c = &a->clients[i];
+
+		for (size_t k = 0; k < c->n_problems; k++)
+			message_release(&c->problems[k].text);
+		free(c->problems);
+		message_release(&c->name);
+		message_release(&c->doubt);
+	}
+	for (size_t i = 0; i < a->n_unseen; i++)
+		message_release(&a->unseen[i]);
+	free(a->clients);
+	free(a->unseen);
+	free(a);
+}

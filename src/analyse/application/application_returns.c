@@ -1,0 +1,427 @@
+/* application_returns.c - whether the application's clients came back, and if not, why. */
+#include "analyse/application/application_times.h"
+
+#include "analyse/application/stalls.h"
+#include "analyse/cluster/exits.h"
+#include "model/run/watched.h"
+
+#include <strings.h>
+
+/* Kafka must be whole for longer than the usual session of a group, 45 s, before a silent client counts as gone. */
+#define PATIENCE_NS (50 * NS_PER_S)
+/* A shorter silence at the end is none. */
+#define MOMENT_NS (5 * NS_PER_S)
+
+static struct message message_when(const struct findings *f, int64_t at_ns)
+{
+	return message_in_phase(f, message_at(at_ns - f->begin_ns), at_ns);
+}
+
+static bool text_mentions(const char *text, const char *word)
+{
+	for (; text && *text; text++)
+		if (strncasecmp(text, word, strlen(word)) == 0)
+			return true;
+	return false;
+}
+
+static bool exit_mentions_kafka(const struct exit_finding *x)
+{
+	bool does = text_mentions(x->cause, "kafka") || text_mentions(x->cause, "broker");
+
+	for (size_t i = 0; i < x->log.len; i++)
+		does |= text_mentions(x->log.items[i], "kafka");
+	return does;
+}
+
+/* ---- the verdict on one client ---- */
+
+static bool client_has_problem(const struct application_client *c, enum problem_kind kind)
+{
+	for (size_t i = 0; i < c->n_problems; i++)
+		if (c->problems[i].kind == kind)
+			return true;
+	return false;
+}
+
+static void client_set_gone(struct application_client *c, struct message why)
+{
+	c->comeback = COMEBACK_NO;
+	if (client_has_problem(c, PROBLEM_NEVER_BACK))
+		message_release(&why);
+	else
+		client_add_problem(c, PROBLEM_NEVER_BACK, 0, why);
+}
+
+static void client_set_doubt(struct application_client *c, struct message why)
+{
+	if (c->comeback >= COMEBACK_UNKNOWN) {
+		message_release(&why);
+		return;
+	}
+	c->comeback = COMEBACK_UNKNOWN;
+	c->doubt = why;
+}
+
+static void client_note_still(struct application_client *c, struct span s)
+{
+	if (span_ns(s) >= CLIENT_PAUSE_LEAST_NS && span_ns(s) > span_ns(c->still))
+		c->still = s;
+}
+
+/* The longest time that the client was idle without a fault. */
+static int64_t client_idle_ns(const struct findings *f,
+			      const struct application_client *c)
+{
+	int64_t longest = 0;
+
+	for (size_t i = 0; c->seen && i < c->seen->n_pauses; i++) {
+		const struct client_pause *p = &c->seen->pauses[i];
+
+		if (!p->outage.open && p->outage.may_be_idle && p->outage.action < 0 &&
+		    p->outage.to_ns < client_next_touched_ns(f, c, p->outage.from_ns))
+			longest = ns_max(longest, p->outage.to_ns - p->outage.from_ns);
+	}
+	return longest;
+}
+
+static int64_t client_patience_ns(const struct findings *f,
+				  const struct application_client *c)
+{
+	int64_t ns = ns_max(PATIENCE_NS, 3 * client_idle_ns(f, c));
+
+	for (size_t i = 0; c->seen && i < c->seen->n_groups; i++)
+		ns = ns_max(ns, c->seen->groups[i].session_timeout_ms * NS_PER_MS +
+					MOMENT_NS);
+	return ns;
+}
+
+static bool topics_are_covered(const struct text_list *old, const struct text_list *now)
+{
+	for (size_t i = 0; i < old->len; i++)
+		if (text_list_has(now, old->items[i]))
+			return true;
+	return old->len == 0;
+}
+
+/* An application may replace a client by one with another id. Returns when the first such one
+ * connected; NEVER: none did. */
+static int64_t client_successor_ns(const struct application *a,
+				   const struct captured_client *old, int64_t after_ns)
+{
+	int64_t first = INT64_MAX;
+
+	for (size_t i = 0; i < a->n_clients; i++) {
+		const struct captured_client *s = a->clients[i].seen;
+
+		if (s && s->n_connections && s->first_success_ns != NEVER &&
+		    s->connections[0].opened_ns > after_ns &&
+		    clients_share_origin(s, old) &&
+		    topics_are_covered(&old->topics_written, &s->topics_written) &&
+		    topics_are_covered(&old->topics_read, &s->topics_read))
+			first = ns_min(first, s->connections[0].opened_ns);
+	}
+	return first == INT64_MAX ? NEVER : first;
+}
+
+/* When its process ended with exit code 0 within `s`; NEVER: it did not. */
+static int64_t client_finished_ns(const struct findings *f,
+				  const struct application_client *c, struct span s)
+{
+	const struct exit_finding *x = client_exit_in(f, c, s);
+	const struct program_finding *p = client_program(f, c);
+
+	if (x && x->exit_code == 0)
+		return x->at_ns;
+	for (size_t i = 0; p && i < p->n_spans; i++)
+		if (p->spans[i].state == PROGRAM_HAS_FINISHED &&
+		    p->spans[i].from_ns >= s.from_ns && p->spans[i].from_ns <= s.to_ns)
+			return p->spans[i].from_ns;
+	return NEVER;
+}
+
+/* Decides whether a client is gone, by a part `s` of an outage that it did not end by itself. `group`: the one whose
+ * offsets show the outage; NULL: the capture does. */
+static void client_decide_comeback(const struct findings *f, struct application_client *c,
+				   const struct outage *o, const char *group,
+				   struct span s)
+{
+	struct span around = {s.from_ns - MOMENT_NS, s.to_ns};
+	int64_t whole_ns = cluster_whole_ns(f, s);
+	int64_t finished_ns = client_finished_ns(f, c, around);
+	const struct exit_finding *x = client_exit_in(f, c, around);
+	bool is_last = s.to_ns >= f->end_ns;
+
+	if (finished_ns != NEVER && group)
+		client_set_gone(
+			c, MESSAGE(APP_CONSUMER_ENDED, message_when(f, finished_ns)));
+	else if (finished_ns != NEVER)
+		client_set_doubt(c, MESSAGE(RECOVERED_ENDED, message_copy(&c->name),
+					    message_when(f, finished_ns)));
+	else if (x && (x->started_ns == NEVER || x->started_ns >= s.to_ns))
+		c->comeback = COMEBACK_NO; /* the crash is its problem */
+	else if ((is_last ? span_ns(s) : whole_ns) <=
+		 (group ? MOMENT_NS : ns_max(MOMENT_NS, 3 * client_idle_ns(f, c))))
+		return;
+	else if (o->may_be_idle)
+		client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
+					    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
+	else if (whole_ns < client_patience_ns(f, c))
+		client_set_doubt(c, MESSAGE(RECOVERED_TOO_SOON, message_copy(&c->name),
+					    message_duration(whole_ns)));
+	else if (group)
+		client_set_gone(c, MESSAGE(APP_GROUP_NEVER_BACK, message_text(group),
+					   message_when(f, s.from_ns),
+					   message_duration(whole_ns)));
+	else
+		client_set_gone(c, MESSAGE(APP_NEVER_BACK, message_when(f, s.from_ns),
+					   message_duration(whole_ns)));
+}
+
+/* A restart by kchaos ends an outage, but proves nothing: the parts before and after it are judged apart. */
+static void client_judge_outage(const struct findings *f, struct application_client *c,
+				const struct outage *o, const char *group)
+{
+	struct span s = span_within(outage_sure(o),
+				    (struct span){f->begin_ns, f->end_ns});
+	int64_t touched_ns = client_next_touched_ns(f, c, s.from_ns);
+	int64_t restarted_ns = client_restarted_ns(f, c);
+	bool is_cut = touched_ns < s.to_ns;
+
+	s.to_ns = ns_min(s.to_ns, touched_ns);
+	/* Refused connections are not seen, so a client may wait without a trace. */
+	if (!o->may_be_idle || span_ns(s) > 2 * client_idle_ns(f, c))
+		client_note_still(c, s);
+	if (o->open || is_cut)
+		client_decide_comeback(f, c, o, group, s);
+	if (!o->open || restarted_ns == NEVER || restarted_ns < s.to_ns)
+		return;
+	if (client_has_problem(c, PROBLEM_ONE_BOOTSTRAP)) {
+		c->comeback = COMEBACK_NO;
+		return;
+	}
+	s = (struct span){restarted_ns,
+			  client_next_touched_ns(f, c, restarted_ns + NS_PER_S)};
+	client_decide_comeback(f, c, o, group, s);
+}
+
+static void client_judge_pauses(const struct findings *f, struct application *a,
+				struct application_client *c)
+{
+	const struct captured_client *seen = c->seen;
+
+	for (size_t i = 0; i < seen->n_pauses; i++) {
+		struct outage o = seen->pauses[i].outage;
+		int64_t next_ns = o.open ? client_successor_ns(a, seen, o.from_ns)
+					 : NEVER;
+
+		/* A consumer fetches also when there is nothing to read. */
+		o.may_be_idle &= !seen->pauses[i].is_of_fetches;
+		if (next_ns != NEVER) {
+			o.to_earliest_ns = o.to_ns = next_ns;
+			o.open = false;
+		}
+		if (o.to_ns > f->actions[0].requested_ns)
+			client_judge_outage(f, c, &o, NULL);
+	}
+}
+
+/* ---- bootstrap servers ---- */
+
+/* Its first connection after an instant, or NULL. */
+static const struct client_connection *client_connection_after(
+	const struct captured_client *seen, int64_t after_ns)
+{
+	for (size_t i = 0; i < seen->n_connections; i++)
+		if (seen->connections[i].opened_ns > after_ns)
+			return &seen->connections[i];
+	return NULL;
+}
+
+/* It gave up, or it had more time than its first start took, and then came by the same broker. */
+static bool client_needed_broker(const struct findings *f,
+				 const struct application_client *c, struct span away)
+{
+	const struct client_connection *first = &c->seen->connections[0];
+	const struct client_connection *next = client_connection_after(c->seen,
+								       away.from_ns);
+	const struct exit_finding *x = client_exit_in(f, c, away);
+
+	if (x)
+		return exit_mentions_kafka(x);
+	return (!next || next->node == first->node) &&
+	       span_ns(away) > first->opened_ns - client_started_ns(f, c) + MOMENT_NS;
+}
+
+/* False: the run does not show whether it knows more than one broker. */
+static bool client_judge_bootstrap(const struct findings *f, const struct application *a,
+				   struct application_client *c)
+{
+	const struct client_connection *first = c->seen->connections, *next;
+	int64_t restarted_ns = client_restarted_ns(f, c), successor_ns;
+	struct span away;
+
+	if (restarted_ns == NEVER || !c->seen->n_connections || !first->is_start_seen ||
+	    first->opened_ns > restarted_ns || c->seen->is_partly_seen ||
+	    f->run->header.replacement.nodes)
+		return false;
+	away = node_absence_at(f, first->node, restarted_ns);
+	next = client_connection_after(c->seen, restarted_ns);
+	successor_ns = client_successor_ns(a, c->seen, restarted_ns);
+	if (next && next->node != first->node &&
+	    (!span_ns(away) || next->opened_ns < away.to_ns))
+		return true;
+	if (!span_ns(away) || (successor_ns != NEVER && successor_ns < away.to_ns) ||
+	    !client_needed_broker(f, c, away))
+		return false;
+	client_add_problem(c, PROBLEM_ONE_BOOTSTRAP, 0,
+			   MESSAGE(APP_ONE_BOOTSTRAP,
+				   message_text(topology_name(&f->run->header.topology,
+							      first->node)),
+				   message_duration(span_ns(away))));
+	return true;
+}
+
+/* ---- groups and exits ---- */
+
+static bool client_is_member(const struct application_client *c, const char *group)
+{
+	char *shown = watched_shown_name(group); /* as the capture has recorded it */
+	bool is_member = false;
+
+	for (size_t i = 0; c->seen && i < c->seen->n_groups; i++)
+		is_member |= strcmp(c->seen->groups[i].name, shown) == 0;
+	free(shown);
+	return is_member;
+}
+
+/* A library may go on fetching for an application that has stopped to take the records. */
+static void application_judge_group(const struct findings *f, struct application *a,
+				    const struct watch_finding *g)
+{
+	struct application_client *c = NULL;
+
+	for (size_t i = 0; i < a->n_clients && !c; i++)
+		if (client_is_member(&a->clients[i], g->name))
+			c = &a->clients[i];
+	if (!c)
+		c = application_entry(a, watch_subject(g->name, true));
+	if (c->comeback == COMEBACK_UNTESTED && g->came_back == WATCH_YES &&
+	    g->moved_ns != NEVER && g->moved_ns > f->actions[0].requested_ns)
+		c->comeback = COMEBACK_YES;
+	for (size_t i = 0; i < g->n_stalls; i++) {
+		struct outage o = g->stalls[i];
+
+		if (o.open)
+			o.to_earliest_ns = o.to_ns = f->end_ns;
+		client_judge_outage(f, c, &o, g->name);
+	}
+}
+
+/* An end before the first fault, or by somebody else's signal, says nothing about Kafka. */
+static void client_add_exit(const struct findings *f, struct application_client *c,
+			    const struct exit_finding *x)
+{
+	struct message m = MESSAGE(EXIT_AT, exit_message(f, x),
+				   message_when(f, x->at_ns));
+
+	if (x->cause)
+		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, message_text(x->cause)));
+	if (!f->n_actions || x->at_ns < f->actions[0].requested_ns || x->from_outside)
+		client_add_problem(c, PROBLEM_EXIT, 0, m);
+	else if (exit_mentions_kafka(x))
+		client_add_problem(c, PROBLEM_CRASH, 0, MESSAGE(APP_CRASH, m));
+	else
+		client_add_problem(c, c->seen ? PROBLEM_CRASH : PROBLEM_EXIT, 0,
+				   MESSAGE(APP_CRASH_DURING, m));
+}
+
+static void application_judge_exit(const struct findings *f, struct application *a,
+				   const struct exit_finding *x)
+{
+	const char *name = x->program ? x->program
+				      : topology_name(&f->run->header.topology, x->node);
+	struct application_client *c = NULL;
+
+	for (size_t i = a->n_clients; i-- > 0;) {
+		if (!exit_is_of_client(x, &a->clients[i]))
+			continue;
+		c = &a->clients[i];
+		if (client_has_problem(c, PROBLEM_CRASH) ||
+		    client_has_problem(c, PROBLEM_EXIT) ||
+		    (client_has_problem(c, PROBLEM_ONE_BOOTSTRAP) &&
+		     x->at_ns > client_restarted_ns(f, c)))
+			return;
+	}
+	if (!c) {
+		c = application_entry(a, message_text(name ? name : "?"));
+		c->service = x->node;
+		c->program = x->program;
+	}
+	client_add_exit(f, c, x);
+	if (x->started_ns == NEVER)
+		c->comeback = COMEBACK_NO;
+}
+
+/* ---- all clients ---- */
+
+/* A client that works only before the first fault or after the last phase shows nothing. */
+static bool client_met_faults(const struct findings *f,
+			      const struct captured_client *seen)
+{
+	return seen && f->n_actions && seen->first_success_ns != NEVER &&
+	       seen->first_success_ns < f->end_ns &&
+	       (seen->last_request_ns > f->actions[0].requested_ns ||
+		seen->last_success_ns > f->actions[0].requested_ns - NS_PER_S);
+}
+
+static void application_judge_clients(const struct findings *f, struct application *a)
+{
+	struct message unproven = MESSAGE_NONE;
+	bool any_restarted = false;
+
+	for (size_t i = 0; i < a->n_clients; i++) {
+		struct application_client *c = &a->clients[i];
+		bool is_start_seen;
+
+		if (c->seen && c->seen->first_success_ns == NEVER && f->n_actions &&
+		    c->seen->last_request_ns > f->actions[0].requested_ns)
+			client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
+						    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
+		if (!client_met_faults(f, c->seen))
+			continue;
+		c->comeback = COMEBACK_YES;
+		is_start_seen = client_judge_bootstrap(f, a, c);
+		if (c->seen->is_partly_seen)
+			client_set_doubt(c, MESSAGE(RECOVERED_PARTLY_SEEN,
+						    message_copy(&c->name)));
+		else
+			client_judge_pauses(f, a, c);
+		if (!is_start_seen && c->comeback != COMEBACK_NO)
+			message_append(&unproven, ", ", message_copy(&c->name));
+		any_restarted |= client_restarted_ns(f, c) != NEVER;
+	}
+	if (unproven.en && any_restarted && !f->run->header.replacement.nodes)
+		application_add_unseen(
+			a, MESSAGE(APP_UNSEEN_START_OF, message_copy(&unproven)));
+	else if (unproven.en)
+		application_add_unseen(a, MESSAGE_PLAIN(APP_UNSEEN_START));
+	message_release(&unproven);
+}
+
+void find_client_returns(const struct findings *f, struct application *a)
+{
+	application_judge_clients(f, a);
+	for (size_t i = 0; f->n_actions && i < f->n_watches; i++) {
+		const struct watch_finding *g = &f->watches[i];
+
+		if (g->is_group && g->is_active && g->is_measured)
+			application_judge_group(f, a, g);
+	}
+	for (size_t i = 0; i < f->n_exits; i++) {
+		const struct exit_finding *x = &f->exits[i];
+
+		if (x->exit_code != 0 && (x->program || is_aux_service(x->node)))
+			application_judge_exit(f, a, x);
+	}
+}

@@ -1,0 +1,135 @@
+#include "analyse/application/application_times.h"
+
+#include "model/plan/action.h"
+
+/* ---- the cluster ---- */
+
+/* Until when Kafka is whole from an instant on: that instant, if it is not. */
+static int64_t cluster_whole_until(const struct findings *f, int64_t at_ns)
+{
+	int64_t until = f->end_ns;
+
+	for (size_t i = 0; i < f->n_node_spans; i++)
+		if (f->node_spans[i].state != NODE_UP && f->node_spans[i].to_ns > at_ns)
+			until = ns_min(until, f->node_spans[i].from_ns);
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		const struct action_type *type = action_type_find(a->kind);
+
+		if (type && type->lasts && a->nodes.len &&
+		    !is_aux_service(a->nodes.id[0]) && type->effect == ACTION_LEAVES_UP &&
+		    a->effective_ns != NEVER &&
+		    (a->undone_ns == NEVER || a->undone_ns > at_ns))
+			until = ns_min(until, a->effective_ns);
+	}
+	return ns_max(until, at_ns);
+}
+
+int64_t cluster_whole_ns(const struct findings *f, struct span s)
+{
+	int64_t longest = 0;
+
+	for (size_t i = 0; i < f->n_node_spans + f->n_actions; i++) {
+		int64_t from = i < f->n_node_spans
+				       ? f->node_spans[i].from_ns
+				       : f->actions[i - f->n_node_spans].undone_ns;
+
+		from = from == NEVER ? s.from_ns : ns_max(from, s.from_ns);
+		longest = ns_max(longest,
+				 ns_min(cluster_whole_until(f, from), s.to_ns) - from);
+	}
+	return longest;
+}
+
+struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns)
+{
+	size_t index = topology_index(&f->run->header.topology, node);
+	struct span away = {at_ns, f->end_ns};
+
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		if (s->node == index && s->state == NODE_UP && s->to_ns > at_ns)
+			away.to_ns = ns_min(away.to_ns, ns_max(s->from_ns, at_ns));
+	}
+	return away;
+}
+
+/* ---- the process of a client ---- */
+
+const struct program_finding *client_program(const struct findings *f,
+					     const struct application_client *c)
+{
+	for (size_t i = 0; c->program && i < f->run->header.plan.n_programs; i++)
+		if (strcmp(f->programs[i].plan->name, c->program) == 0)
+			return &f->programs[i];
+	return NULL;
+}
+
+int64_t client_next_touched_ns(const struct findings *f,
+			       const struct application_client *c, int64_t after_ns)
+{
+	const struct program_finding *p = client_program(f, c);
+	int64_t next = f->end_ns;
+
+	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
+		if (ids_has(&f->actions[i].nodes, c->service) &&
+		    f->actions[i].requested_ns != NEVER &&
+		    f->actions[i].requested_ns > after_ns)
+			next = ns_min(next, f->actions[i].requested_ns);
+	for (size_t i = 1; p && i < p->n_spans; i++)
+		if (p->spans[i].from_ns > after_ns &&
+		    p->spans[i].state != PROGRAM_HAS_FINISHED &&
+		    p->spans[i].state != PROGRAM_HAS_EXITED)
+			next = ns_min(next, p->spans[i].from_ns);
+	return next;
+}
+
+int64_t client_restarted_ns(const struct findings *f, const struct application_client *c)
+{
+	const struct program_finding *p = client_program(f, c);
+	int64_t last = NEVER;
+
+	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
+		if (ids_has(&f->actions[i].nodes, c->service) && !f->actions[i].failed &&
+		    f->actions[i].traits & ACTION_STARTS)
+			last = f->actions[i].requested_ns;
+	for (size_t i = 1; p && i < p->n_spans; i++)
+		if (p->spans[i].state == PROGRAM_RUNS &&
+		    p->spans[i - 1].state != PROGRAM_IS_PAUSED)
+			last = p->spans[i].from_ns;
+	return last;
+}
+
+int64_t client_started_ns(const struct findings *f, const struct application_client *c)
+{
+	const struct program_finding *p = client_program(f, c);
+	const struct timeline *t = &f->run->timeline;
+	int64_t connected_ns = c->seen->connections[0].opened_ns, at = 0;
+
+	if (p && p->n_spans)
+		return p->spans[0].from_ns;
+	for (size_t i = 0; i < t->len && t->at[i].at_ns < connected_ns; i++)
+		if (t->at[i].kind == EVENT_ENGINE && t->at[i].node == c->service &&
+		    t->at[i].name && strcmp(t->at[i].name, "start") == 0)
+			at = t->at[i].at_ns;
+	return at;
+}
+
+bool exit_is_of_client(const struct exit_finding *x, const struct application_client *c)
+{
+	if (x->program)
+		return c->program && strcmp(x->program, c->program) == 0;
+	return x->node == c->service;
+}
+
+const struct exit_finding *client_exit_in(const struct findings *f,
+					  const struct application_client *c,
+					  struct span s)
+{
+	for (size_t i = 0; i < f->n_exits; i++)
+		if (exit_is_of_client(&f->exits[i], c) &&
+		    f->exits[i].at_ns >= s.from_ns && f->exits[i].at_ns <= s.to_ns)
+			return &f->exits[i];
+	return NULL;
+}

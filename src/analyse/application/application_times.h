@@ -1,0 +1,39 @@
+/*
+ * application_times.h - when Kafka was whole, and when the process of a client ran. Private to
+ * analyse/application/application_returns.c.
+ *
+ * Pure. Results are borrowed from the findings. Threads: any. Fails: never.
+ */
+#ifndef ANALYSE_APPLICATION_APPLICATION_TIMES_H
+#define ANALYSE_APPLICATION_APPLICATION_TIMES_H
+
+#include "analyse/application/application.h"
+#include "analyse/application/programs.h"
+
+/* The longest stretch of `s` in which all nodes were up and no fault lasted. */
+int64_t cluster_whole_ns(const struct findings *f, struct span s);
+
+/* The node's time without an answer that includes the instant; empty: it was up. */
+struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns);
+
+const struct program_finding *client_program(const struct findings *f,
+					     const struct application_client *c);
+
+/* When kchaos next stopped, paused or started its process; the end of the phases if it did not. */
+int64_t client_next_touched_ns(const struct findings *f,
+			       const struct application_client *c, int64_t after_ns);
+
+/* When kchaos last started its process again; NEVER: it did not. */
+int64_t client_restarted_ns(const struct findings *f, const struct application_client *c);
+
+/* When its process first began, at the earliest. */
+int64_t client_started_ns(const struct findings *f, const struct application_client *c);
+
+bool exit_is_of_client(const struct exit_finding *x, const struct application_client *c);
+
+/* Its first exit within `s`, or NULL. */
+const struct exit_finding *client_exit_in(const struct findings *f,
+					  const struct application_client *c,
+					  struct span s);
+
+#endif

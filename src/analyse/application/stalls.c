@@ -1,0 +1,274 @@
+#include "analyse/application/stalls.h"
+
+#include "analyse/application/programs.h"
+#include "analyse/application/waits.h"
+#include "analyse/common/faults.h"
+#include "base/mem.h"
+#include "model/run/watched.h"
+
+/* No shorter wait is a stall. */
+#define STALL_LEAST_NS (2 * NS_PER_S)
+/* The usual wait of a group of which none was seen: clients commit every 5 s by default. */
+#define AUTO_COMMIT_NS (5 * NS_PER_S)
+/* A program ends so soon after its last record. */
+#define FINISHED_WITHIN_NS (5 * NS_PER_S)
+
+static int64_t stall_threshold_ns(const struct watch_finding *w)
+{
+	int64_t usual_ns = w->usual_ns >= 0 ? w->usual_ns
+			   : w->is_group    ? AUTO_COMMIT_NS
+					    : 0;
+	int64_t ns = usual_ns + usual_ns / 4 + NS_PER_S;
+
+	return ns > STALL_LEAST_NS ? ns : STALL_LEAST_NS;
+}
+
+/* A wait begins with the last progress, which can be up to a usual wait before its fault. */
+static int stall_find_fault(const struct findings *f, const struct outage *s,
+			    int64_t threshold_ns)
+{
+	struct symptom symptom = {
+		.onset = {s->from_ns, ns_min(s->from_latest_ns + threshold_ns, s->to_ns)},
+		.earlier_ns = HOWEVER_LONG};
+
+	return fault_behind(f, symptom).action;
+}
+
+static int stall_compare(const void *left, const void *right)
+{
+	const struct outage *a = left, *b = right;
+	const struct span sure[] = {outage_sure(a), outage_sure(b)};
+	const struct span possible[] = {outage_possible(a), outage_possible(b)};
+	int order = span_compare(&sure[0], &sure[1]);
+
+	order = order ? order : span_compare(&possible[0], &possible[1]);
+	return order ? order : (int)a->open - (int)b->open;
+}
+
+static void watch_add_stall(struct watch_finding *w, const struct outage *wait)
+{
+	struct outage *last = w->n_stalls ? &w->stalls[w->n_stalls - 1] : NULL;
+
+	if (!w->longest || span_ns(outage_sure(wait)) > span_ns(outage_sure(w->longest)))
+		w->longest = wait;
+	if (wait->open && !w->unended)
+		w->unended = wait;
+	if (!last || wait->from_latest_ns > last->to_earliest_ns) {
+		*GROW(w->stalls, w->n_stalls) = *wait;
+		return;
+	}
+	last->from_ns = ns_min(last->from_ns, wait->from_ns);
+	last->to_earliest_ns = ns_max(last->to_earliest_ns, wait->to_earliest_ns);
+	last->to_ns = ns_max(last->to_ns, wait->to_ns);
+	last->open |= wait->open;
+}
+
+/* ---- waits that the scenario itself explains ---- */
+
+static bool silence_is_finish(const struct findings *f, const struct outage *s)
+{
+	for (size_t i = 0; s->open && i < f->run->header.plan.n_programs; i++)
+		if (f->programs[i].finished_ns != NEVER &&
+		    llabs(f->programs[i].finished_ns - s->from_latest_ns) <=
+			    FINISHED_WITHIN_NS)
+			return true;
+	return false;
+}
+
+/* A program that the end of the run stopped with the producers, although it may be a consumer; or NULL. */
+static const char *program_stopped_early(const struct findings *f, int64_t stop_ns)
+{
+	for (size_t i = 0; stop_ns != NEVER && i < f->run->header.plan.n_programs; i++) {
+		const struct program_finding *p = &f->programs[i];
+
+		if (p->plan->program_role == PROGRAM_ROLE_UNKNOWN &&
+		    !plan_has_ids(&f->run->header.plan) && !program_is_service(p->plan) &&
+		    program_state_at(p, stop_ns) == PROGRAM_RUNS)
+			return p->plan->name;
+	}
+	return NULL;
+}
+
+static void watch_excuse_waits(const struct findings *f, struct watch_finding *w)
+{
+	int64_t stop_ns = run_mark_ns(f, MARK_STOPPING);
+	const char *stopped = w->is_group ? program_stopped_early(f, stop_ns) : NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; w->is_measured && i < w->n_waits; i++) {
+		struct outage s = w->waits[i];
+
+		if (stopped && s.open && s.to_earliest_ns > stop_ns)
+			s.to_earliest_ns = s.to_ns = stop_ns;
+		if (w->is_group || !silence_is_finish(f, &s))
+			w->waits[n++] = s;
+	}
+	w->n_waits = n;
+	if (w->drained == WATCH_NO)
+		w->stopped_program = stopped;
+}
+
+static void watch_find_stalls(const struct findings *f, struct watch_finding *w)
+{
+	int64_t threshold_ns = stall_threshold_ns(w);
+
+	watch_excuse_waits(f, w);
+	spans_join(&w->unseen);
+	if (w->n_waits > 1)
+		qsort(w->waits, w->n_waits, sizeof(*w->waits), stall_compare);
+	for (size_t i = 0; i < w->n_waits; i++) {
+		w->waits[i].action = stall_find_fault(f, &w->waits[i], threshold_ns);
+		if (span_ns(outage_sure(&w->waits[i])) > threshold_ns)
+			watch_add_stall(w, &w->waits[i]);
+	}
+	if (w->is_measured && w->is_seen_at_end)
+		w->came_back = w->unended ? WATCH_NO : WATCH_YES;
+	if (w->unended)
+		w->stopped_program = NULL;
+	if (w->stopped_program)
+		w->drained = WATCH_UNKNOWN;
+}
+
+/* ---- all of them ---- */
+
+static void watch_release(struct watch_finding *w)
+{
+	free(w->name);
+	free(w->waits);
+	free(w->stalls);
+	free(w->unseen.at);
+	free(w->lags);
+	text_list_release(&w->clients);
+	text_list_release(&w->hosts);
+	text_list_release(&w->topics);
+}
+
+/* Topics come before the groups that read them. */
+static int watch_compare(const void *a, const void *b)
+{
+	const struct watch_finding *x = a, *y = b;
+
+	return x->is_group != y->is_group ? (int)x->is_group - (int)y->is_group
+					  : strcmp(x->name, y->name);
+}
+
+void find_watches(struct findings *f)
+{
+	const struct plan *plan = &f->run->header.plan;
+	size_t n = 0;
+
+	if (!plan_watches(plan))
+		return;
+	find_waits(f);
+	for (size_t i = 0; i < f->n_watches; i++)
+		if (f->watches[i].is_group ||
+		    plan_watches_topic(plan, f->watches[i].name))
+			f->watches[n++] = f->watches[i];
+		else
+			watch_release(&f->watches[i]);
+	f->n_watches = n;
+	if (n > 1)
+		qsort(f->watches, n, sizeof(*f->watches), watch_compare);
+	for (size_t i = 0; i < n; i++)
+		watch_find_stalls(f, &f->watches[i]);
+}
+
+void release_watches(struct findings *f)
+{
+	for (size_t i = 0; i < f->n_watches; i++)
+		watch_release(&f->watches[i]);
+	free(f->watches);
+}
+
+const struct watch_finding *findings_watch(const struct findings *f, const char *name,
+					   bool is_group)
+{
+	for (size_t i = 0; i < f->n_watches; i++)
+		if (f->watches[i].is_group == is_group &&
+		    strcmp(f->watches[i].name, name) == 0)
+			return &f->watches[i];
+	return NULL;
+}
+
+int64_t watch_lag_within(const struct watch_finding *w, struct span s)
+{
+	int64_t most = 0;
+
+	for (size_t i = 0; i < w->n_lags && w->lags[i].at_ns <= s.to_ns; i++)
+		if (w->lags[i].at_ns <= s.from_ns || w->lags[i].records > most)
+			most = w->lags[i].records;
+	return most;
+}
+
+bool watch_is_unseen_within(const struct watch_finding *w, struct span s)
+{
+	for (size_t i = 0; i < w->unseen.len; i++)
+		if (w->unseen.at[i].from_ns <= s.to_ns &&
+		    w->unseen.at[i].to_ns >= s.from_ns)
+			return true;
+	return false;
+}
+
+struct span watch_stall_within(const struct watch_finding *w, struct span s)
+{
+	struct span longest = {0};
+
+	for (size_t i = 0; i < w->n_stalls; i++) {
+		struct span part = span_within(outage_sure(&w->stalls[i]), s);
+
+		if (span_ns(part) >= WAIT_KEPT_NS && span_ns(part) > span_ns(longest))
+			longest = part;
+	}
+	return longest;
+}
+
+bool findings_watch_is_partial(const struct findings *f)
+{
+	const struct timeline *t = &f->run->timeline;
+
+	for (size_t i = 0; i < t->len; i++)
+		if (t->at[i].kind == EVENT_NOTE && t->at[i].text &&
+		    strcmp(t->at[i].text, WATCHED_TOO_MANY) == 0)
+			return true;
+	return false;
+}
+
+struct message watch_subject(const char *name, bool is_group)
+{
+	char *shown = watched_shown_name(name);
+	struct message m = message_text(shown);
+
+	free(shown);
+	return is_group ? MESSAGE(WATCH_GROUP, m) : MESSAGE(WATCH_TOPIC, m);
+}
+
+struct message watch_stall_message(const struct findings *f,
+				   const struct watch_finding *w, struct span s)
+{
+	struct message values[] = {watch_subject(w->name, w->is_group),
+				   message_duration(span_ns(s)),
+				   message_at(s.from_ns - f->begin_ns), MESSAGE_NONE};
+
+	return message_make(w->is_group ? MSG_WATCH_GROUP_STALL : MSG_WATCH_TOPIC_STALL,
+			    values);
+}
+
+struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns)
+{
+	struct message values[] = {watch_subject(w->name, w->is_group),
+				   message_duration(most_ns), MESSAGE_NONE};
+
+	return message_make(w->is_group ? MSG_WATCH_GROUP_STEADY : MSG_WATCH_TOPIC_STEADY,
+			    values);
+}
+
+struct message watch_ending_message(const struct watch_finding *w, struct message before)
+{
+	static const enum msg_id endings[][2] = {
+		[WATCH_UNKNOWN] = {MSG_WATCH_BACK_UNKNOWN, MSG_WATCH_BACK_UNKNOWN},
+		[WATCH_YES] = {MSG_WATCH_TOPIC_BACK, MSG_WATCH_GROUP_BACK},
+		[WATCH_NO] = {MSG_WATCH_TOPIC_GONE, MSG_WATCH_GROUP_GONE}};
+
+	return message_make(endings[w->came_back][w->is_group],
+			    (struct message[]){before, MESSAGE_NONE});
+}

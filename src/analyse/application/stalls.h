@@ -1,0 +1,95 @@
+/*
+ * stalls.h - how long the user's groups and topics stood still, by the offsets that the brokers
+ * reported. Definitions: docs/programs.md.
+ *
+ * Owner: the findings. Threads: const. Fails: never.
+ */
+#ifndef ANALYSE_APPLICATION_STALLS_H
+#define ANALYSE_APPLICATION_STALLS_H
+
+#include "analyse/findings/findings.h"
+
+/* Shorter waits are not kept. */
+#define WAIT_KEPT_NS NS_PER_S
+
+enum watch_answer { WATCH_UNKNOWN, WATCH_YES, WATCH_NO };
+
+struct lag_sample {
+	int64_t at_ns, records;
+};
+
+/* One group or topic. */
+struct watch_finding {
+	char *name;
+	bool is_group;
+	/* Of a group: it had a member or committed. Of a topic: it was being written before the
+	 * first action. */
+	bool is_active;
+	/* Its offsets say how far it is. Not so for a group that reads without committing. */
+	bool is_measured;
+	/* written to the topic, or committed by the group */
+	int64_t records;
+
+	/* Times of at least WAIT_KEPT_NS in which a partition of a group had lag and no commit, or a topic got no
+	 * record; also the usual ones between two commits. They may overlap. Their ends are uncertain by the interval
+	 * of the queries, and by the time in which the brokers could not be asked. */
+	struct outage *waits;
+	size_t n_waits;
+	/* the longest wait that ended before the first action; -1: none was seen */
+	int64_t usual_ns;
+	/* The waits that are clearly longer than usual, joined where they overlap; by time. */
+	struct outage *stalls;
+	size_t n_stalls;
+	/* Of those waits, the longest and the first that has not ended; NULL: none. */
+	const struct outage *longest, *unended;
+	/* The brokers could be asked about it when the observation ended. */
+	bool is_seen_at_end;
+	/* when the brokers could not be asked about it, within the measurement; by time */
+	struct spans unseen;
+	/* when an offset last moved; NEVER: none did */
+	int64_t moved_ns;
+	/* Have all its stalls ended? */
+	enum watch_answer came_back;
+
+	/* The rest is of groups. */
+
+	/* Has it committed all records that were written until the producers were stopped? */
+	enum watch_answer drained;
+	int64_t end_lag;
+	/* With lag at the end: a program without `role` that was stopped before; else NULL. */
+	const char *stopped_program;
+	/* each change of its lag */
+	struct lag_sample *lags;
+	size_t n_lags;
+	/* of all members that it had: their client ids, and their addresses as the broker saw them */
+	struct text_list clients, hosts;
+	struct text_list topics;
+};
+
+void find_watches(struct findings *f);
+void release_watches(struct findings *f);
+
+/* NULL: the brokers did not report it. */
+const struct watch_finding *findings_watch(const struct findings *f, const char *name,
+					   bool is_group);
+
+/* The greatest lag within `s`, including the one that it began with. */
+int64_t watch_lag_within(const struct watch_finding *w, struct span s);
+
+/* The longest part of a stall within `s`; empty: none. */
+struct span watch_stall_within(const struct watch_finding *w, struct span s);
+bool watch_is_unseen_within(const struct watch_finding *w, struct span s);
+
+/* Were there more groups or partitions than can be watched? */
+bool findings_watch_is_partial(const struct findings *f);
+
+/* "group worker" */
+struct message watch_subject(const char *name, bool is_group);
+/* "group worker stood still for 9.20 s from +10.00 s", "... stood still for at most 1.00 s" */
+struct message watch_stall_message(const struct findings *f,
+				   const struct watch_finding *w, struct span s);
+struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns);
+/* Takes `before`, and adds "; it came back" or the like. */
+struct message watch_ending_message(const struct watch_finding *w, struct message before);
+
+#endif

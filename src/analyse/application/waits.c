@@ -1,0 +1,383 @@
+#include "analyse/application/waits.h"
+
+#include "base/mem.h"
+#include "model/plan/program.h"
+#include "model/run/watched.h"
+
+/* By then the ends of the partitions are known, too, after an outage. */
+#define SETTLED_NS (2 * NS_PER_S)
+
+/* A topic that changed less often was not being written. */
+enum { ACTIVE_CHANGES = 3 };
+
+/* A group in one partition. Its spans are the times within which something happened. */
+struct position_wait {
+	bool is_waiting, has_committed;
+	struct span begin;
+	/* It has a commit that may be from before an outage, and so ends the wait only if no lag is left. */
+	bool is_doubtful;
+	struct span doubt;
+};
+
+struct subject_replay {
+	struct watch_finding found;
+	/* INT64_MAX: it is observed */
+	int64_t unseen_since_ns;
+	bool was_observed;
+	/* groups: as their positions */
+	struct position_wait *positions;
+	size_t n_positions;
+	/* topics: when records came, by the ends of the spans */
+	struct span *writes;
+	size_t n_writes;
+};
+
+struct wait_replay {
+	const struct findings *f;
+	int64_t first_action_ns, end_ns;
+	struct watched *now;
+	/* when the producers had been stopped; NULL: not yet */
+	struct watched *written;
+	struct subject_replay *subjects;
+	size_t len;
+};
+
+static struct subject_replay *replay_find_subject(const struct wait_replay *r,
+						  const char *name, bool is_group)
+{
+	for (size_t i = 0; i < r->len; i++)
+		if (r->subjects[i].found.is_group == is_group &&
+		    strcmp(r->subjects[i].found.name, name) == 0)
+			return &r->subjects[i];
+	return NULL;
+}
+
+/* Valid until the next call with a new name. */
+static struct subject_replay *replay_subject(struct wait_replay *r, const char *name,
+					     bool is_group, int64_t at_ns)
+{
+	struct subject_replay *s = replay_find_subject(r, name, is_group);
+
+	if (s)
+		return s;
+	*GROW(r->subjects,
+	      r->len) = (struct subject_replay){.found = {.name = xstrdup(name),
+							  .is_group = is_group,
+							  .usual_ns = -1,
+							  .moved_ns = NEVER},
+						.unseen_since_ns = at_ns};
+	return &r->subjects[r->len - 1];
+}
+
+static void subject_add_wait(const struct wait_replay *r, struct watch_finding *w,
+			     struct span begin, struct span end, bool is_open)
+{
+	struct outage s = {.from_ns = ns_max(begin.from_ns, r->f->begin_ns),
+			   .from_latest_ns = ns_max(begin.to_ns, r->f->begin_ns),
+			   .to_ns = end.to_ns,
+			   .open = is_open,
+			   .action = -1};
+
+	s.to_earliest_ns = ns_max(s.from_latest_ns, end.from_ns);
+	if (span_ns(outage_possible(&s)) >= WAIT_KEPT_NS)
+		*GROW(w->waits, w->n_waits) = s;
+}
+
+static void subject_add_usual(const struct wait_replay *r, struct watch_finding *w,
+			      struct span wait)
+{
+	if (wait.to_ns < r->first_action_ns)
+		w->usual_ns = ns_max(w->usual_ns, span_ns(wait));
+}
+
+static void subject_add_unseen(const struct wait_replay *r, struct watch_finding *w,
+			       struct span s)
+{
+	s = (struct span){ns_max(s.from_ns, r->f->begin_ns),
+			  ns_min(s.to_ns, r->f->end_ns)};
+	if (span_ns(s) >= WAIT_KEPT_NS)
+		*GROW(w->unseen.at, w->unseen.len) = s;
+}
+
+/* ---- groups ---- */
+
+static void position_end_wait(const struct wait_replay *r, struct subject_replay *s,
+			      struct position_wait *p, struct span end)
+{
+	subject_add_wait(r, &s->found, p->begin, end, false);
+	p->is_waiting = p->is_doubtful = false;
+}
+
+/* To be called when offsets have changed within `when`, and before they change. */
+static void group_review_waits(const struct wait_replay *r, struct subject_replay *s,
+			       const struct watched_group *g, struct span when)
+{
+	struct watch_finding *w = &s->found;
+	int64_t lag = watched_lag(g, r->now);
+
+	while (s->n_positions < g->n_positions)
+		(void)GROW(s->positions, s->n_positions);
+	for (size_t i = 0; i < g->n_positions; i++) {
+		struct position_wait *p = &s->positions[i];
+		bool has_lag = watched_position_lag(&g->positions[i], r->now) > 0;
+
+		if (has_lag && !p->is_waiting) {
+			p->is_waiting = true;
+			p->begin = when;
+		} else if (!has_lag && p->is_waiting && !p->is_doubtful) {
+			position_end_wait(r, s, p, when);
+		} else if (!has_lag && p->is_doubtful &&
+			   when.to_ns - p->doubt.to_ns > SETTLED_NS) {
+			position_end_wait(r, s, p, p->doubt);
+		}
+	}
+	if (!w->n_lags || w->lags[w->n_lags - 1].records != lag)
+		*GROW(w->lags, w->n_lags) = (struct lag_sample){when.to_ns, lag};
+}
+
+/* The groups whose lag the event can change. */
+static void replay_review_groups(struct wait_replay *r, const struct event *ev,
+				 struct span when)
+{
+	const struct watched_group *own = ev->name ? watched_group(r->now, ev->name)
+						   : NULL;
+	const struct watched_topic *t = ev->name ? NULL
+						 : watched_topic(r->now, ev->topic);
+
+	for (size_t i = 0; i < (t ? t->n_readers : own != NULL); i++) {
+		const struct watched_group *g = t ? &r->now->groups[t->readers[i]] : own;
+
+		group_review_waits(r, replay_subject(r, g->name, true, when.to_ns), g,
+				   when);
+	}
+}
+
+static void position_commit(const struct wait_replay *r, struct subject_replay *s,
+			    struct position_wait *p, struct span when, bool is_doubtful)
+{
+	if (p->has_committed) {
+		s->found.moved_ns = when.to_ns;
+		subject_add_usual(
+			r, &s->found,
+			(struct span){p->is_waiting ? p->begin.to_ns : when.to_ns,
+				      when.to_ns});
+	}
+	p->has_committed = true;
+	if (p->is_waiting && !is_doubtful) {
+		position_end_wait(r, s, p, when);
+	} else if (p->is_waiting) {
+		p->is_doubtful = true;
+		p->doubt = when;
+	}
+}
+
+static void replay_commits(struct wait_replay *r, const struct event *ev,
+			   struct span when)
+{
+	struct subject_replay *s = replay_subject(r, ev->name, true, ev->at_ns);
+	const struct watched_group *g = watched_group(r->now, ev->name);
+	size_t topic = (size_t)(watched_topic(r->now, ev->topic) - r->now->topics);
+
+	while (s->n_positions < g->n_positions)
+		(void)GROW(s->positions, s->n_positions);
+	for (size_t i = 0; i < ev->n_offsets; i++) {
+		const struct partition_offset *o = &ev->offsets[i];
+		size_t k = watched_position_index(g, topic, o->partition);
+
+		if (k < s->n_positions && watched_offset_is_valid(o) &&
+		    o->offset != OFFSET_ASSIGNED)
+			position_commit(r, s, &s->positions[k], when, ev->up);
+	}
+}
+
+static void text_list_add_new(struct text_list *l, const char *text, size_t len)
+{
+	enum { NAMES_KEPT = 100 };
+	char *name = xstrndup(text, len);
+
+	if (l->len < NAMES_KEPT && !text_list_has(l, name))
+		text_list_add(l, name);
+	free(name);
+}
+
+static void group_add_members(struct watch_finding *w, const struct event *ev)
+{
+	w->is_active |= ev->member > 0;
+	for (const char *line = ev->clients ? ev->clients : ""; *line;) {
+		size_t len = strcspn(line, "\n"), host = len;
+
+		while (host > 0 && line[host - 1] != '@')
+			host--;
+		text_list_add_new(&w->clients, line, host ? host - 1 : len);
+		if (host)
+			text_list_add_new(&w->hosts, line + host, len - host);
+		line += len + (line[len] == '\n');
+	}
+}
+
+static void group_finish(struct wait_replay *r, struct subject_replay *s,
+			 const struct watched_group *g)
+{
+	struct watch_finding *w = &s->found;
+	struct span end = {ns_min(s->unseen_since_ns, r->end_ns), r->end_ns};
+
+	for (size_t i = 0; i < s->n_positions; i++) {
+		const char *topic = r->now->topics[g->positions[i].topic].name;
+		struct position_wait *p = &s->positions[i];
+
+		if (p->is_doubtful && !watched_position_lag(&g->positions[i], r->now))
+			position_end_wait(r, s, p, p->doubt);
+		if (p->is_waiting)
+			subject_add_wait(r, w, p->begin, end, true);
+		if (g->positions[i].is_read && !text_list_has(&w->topics, topic))
+			text_list_add(&w->topics, topic);
+	}
+	w->records = g->committed.total;
+	w->is_active |= w->records > 0;
+	w->end_lag = watched_lag(g, r->written ? r->written : r->now);
+	w->is_measured = watched_group_commits(g) ||
+			 (w->topics.len && !watched_lag(g, r->now));
+	if (r->written && w->is_measured)
+		w->drained = w->end_lag ? WATCH_NO : WATCH_YES;
+}
+
+/* Without the ends of its partitions, its lag is not known. */
+static void group_add_unseen_topics(const struct wait_replay *r, struct watch_finding *w)
+{
+	for (size_t i = 0; i < w->topics.len; i++) {
+		const struct subject_replay *t = replay_find_subject(
+			r, w->topics.items[i], false);
+
+		w->is_seen_at_end &= t && t->found.is_seen_at_end;
+		if (!t) /* no broker has ever answered for it */
+			subject_add_unseen(r, w,
+					   (struct span){r->f->begin_ns, r->f->end_ns});
+		for (size_t k = 0; t && k < t->found.unseen.len; k++)
+			*GROW(w->unseen.at, w->unseen.len) = t->found.unseen.at[k];
+	}
+	if (!w->is_seen_at_end)
+		w->drained = WATCH_UNKNOWN;
+}
+
+/* ---- topics ---- */
+
+/* A silence certainly lasted until the earliest time of any later write, and at most since the latest time at which
+ * an earlier one can have begun. */
+static void topic_finish(const struct wait_replay *r, struct subject_replay *s)
+{
+	struct watch_finding *w = &s->found;
+	int64_t unseen_ns = ns_min(s->unseen_since_ns, r->f->end_ns);
+	int64_t *earliest = xcalloc(s->n_writes + 1, sizeof(*earliest));
+	struct span last = {INT64_MIN / 2, INT64_MIN / 2};
+
+	earliest[s->n_writes] = s->unseen_since_ns;
+	for (size_t i = s->n_writes; i-- > 0;)
+		earliest[i] = ns_min(earliest[i + 1], s->writes[i].from_ns);
+	for (size_t i = 0; i < s->n_writes && last.to_ns < r->f->end_ns; i++) {
+		struct span next = s->writes[i];
+
+		/* Until its first record, the application is starting. */
+		if (i > 0 || next.to_ns >= r->first_action_ns)
+			subject_add_wait(r, w, last,
+					 (struct span){earliest[i], next.to_ns}, false);
+		if (i > 0 && next.to_ns >= r->f->begin_ns)
+			subject_add_usual(r, w, (struct span){last.to_ns, next.to_ns});
+		w->is_active |= s->n_writes >= ACTIVE_CHANGES &&
+				next.to_ns >= r->f->begin_ns &&
+				next.to_ns < r->first_action_ns;
+		last = (struct span){ns_max(last.from_ns, next.from_ns), next.to_ns};
+	}
+	if (last.to_ns < r->f->end_ns)
+		subject_add_wait(r, w, last, (struct span){unseen_ns, r->f->end_ns},
+				 true);
+	w->is_measured = true;
+	free(earliest);
+}
+
+static void replay_ends(struct wait_replay *r, const struct event *ev, struct span when)
+{
+	struct subject_replay *s = replay_subject(r, ev->topic, false, ev->at_ns);
+	int64_t records = watched_topic(r->now, ev->topic)->written;
+
+	if (records > s->found.records && !ev->up) {
+		*GROW(s->writes, s->n_writes) = when;
+		s->found.moved_ns = ev->at_ns;
+	}
+	s->found.records = records;
+}
+
+/* ---- all events ---- */
+
+static void replay_observed(struct wait_replay *r, const struct event *ev)
+{
+	struct subject_replay *s = replay_subject(r, ev->name ? ev->name : ev->topic,
+						  ev->name != NULL, ev->at_ns);
+
+	/* A topic that has just been created has no leaders yet. */
+	if (ev->up && s->unseen_since_ns != INT64_MAX &&
+	    (s->was_observed || ev->at_ns >= r->first_action_ns))
+		subject_add_unseen(r, &s->found,
+				   (struct span){s->unseen_since_ns, ev->at_ns});
+	s->was_observed |= ev->up;
+	s->unseen_since_ns = ev->up ? INT64_MAX : ev->at_ns;
+}
+
+static void replay_watch_event(struct wait_replay *r, const struct event *ev)
+{
+	struct span when = {ev->at_ns - ns_max(ev->unsure_ns, 0), ev->at_ns};
+
+	if (ev->kind == EVENT_OFFSETS)
+		replay_review_groups(r, ev, when);
+	watched_apply(&r->now, ev);
+	if (ev->kind == EVENT_OFFSETS) {
+		(ev->name ? replay_commits : replay_ends)(r, ev, when);
+		replay_review_groups(r, ev, when);
+	} else if (ev->kind == EVENT_GROUP) {
+		group_add_members(&replay_subject(r, ev->name, true, ev->at_ns)->found,
+				  ev);
+	} else if (ev->kind == EVENT_WATCHED) {
+		replay_observed(r, ev);
+	} else if (ev->kind == EVENT_RUN && r->now && !r->written && ev->text &&
+		   strcmp(ev->text, MARK_WRITTEN) == 0) {
+		r->written = watched_copy(r->now);
+	}
+}
+
+static void subject_finish(struct wait_replay *r, struct subject_replay *s)
+{
+	struct watch_finding *w = &s->found;
+	const struct watched_group *g = watched_group(r->now, w->name);
+
+	w->is_seen_at_end = s->unseen_since_ns == INT64_MAX;
+	if (!w->is_seen_at_end)
+		subject_add_unseen(r, w, (struct span){s->unseen_since_ns, r->f->end_ns});
+	if (!w->is_group)
+		topic_finish(r, s);
+	else if (g)
+		group_finish(r, s, g);
+	free(s->positions);
+	free(s->writes);
+}
+
+void find_waits(struct findings *f)
+{
+	const struct timeline *t = &f->run->timeline;
+	int64_t read_ns = run_mark_ns(f, MARK_READ);
+	struct wait_replay r = {
+		.f = f,
+		.first_action_ns = f->n_actions ? f->actions[0].requested_ns : INT64_MAX,
+		.end_ns = read_ns == NEVER ? f->end_ns : read_ns};
+
+	for (size_t i = 0; i < t->len && t->at[i].at_ns <= r.end_ns; i++)
+		replay_watch_event(&r, &t->at[i]);
+	for (size_t i = 0; i < r.len; i++)
+		subject_finish(&r, &r.subjects[i]);
+	for (size_t i = 0; i < r.len; i++) {
+		if (r.subjects[i].found.is_group)
+			group_add_unseen_topics(&r, &r.subjects[i].found);
+		*GROW(f->watches, f->n_watches) = r.subjects[i].found;
+	}
+	free(r.subjects);
+	watched_free(r.now);
+	watched_free(r.written);
+}

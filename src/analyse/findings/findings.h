@@ -1,0 +1,136 @@
+/*
+ * findings.h - the findings of a run, computed from its run directory: the input of verdict and reports.
+ *
+ * A pure function of the run directory (no clock, no network): the same directory gives the same
+ * findings, byte for byte in results.json. Definitions: docs/measuring.md. Instants are ns since
+ * run start; lengths are ns. Owner: the caller of findings_make(); const afterwards.
+ */
+#ifndef ANALYSE_FINDINGS_FINDINGS_H
+#define ANALYSE_FINDINGS_FINDINGS_H
+
+#include "analyse/design/design.h"
+#include "analyse/findings/actions.h"
+#include "analyse/findings/cluster.h"
+#include "analyse/findings/partition_outages.h"
+#include "analyse/findings/records.h"
+#include "analyse/findings/workloads.h"
+#include "record/reader.h"
+
+struct instrument_finding {
+	int64_t worst_late_ns; /* longest delay of the ticker */
+	int64_t worst_late_at_ns;
+	int64_t observer_gap_ns; /* the longest */
+	double cpu_share;        /* CPU time of kchaos, as a share of one core */
+	double contended; /* as phase_finding.contended, for the whole measurement */
+	int64_t peak_rss_kib;
+	/* EVENT_CPU, by time; borrowed from the run */
+	const struct event **cpu;
+	size_t n_cpu;
+};
+
+struct findings {
+	const struct run *run; /* borrowed */
+	int64_t begin_ns,
+		end_ns; /* the measurement: first phase's begin, last one's end */
+	struct phase_finding *phases; /* as the plan's */
+	struct action_finding *actions;
+	size_t n_actions;
+	struct workload_finding *workloads; /* as the plan's */
+	int64_t bucket_ns; /* length of a bucket, for the rates of all workloads */
+	size_t n_buckets;
+	struct node_span *node_spans; /* covering begin..end, node by node, by time */
+	size_t n_node_spans;
+	/* by time; also those before the first phase and after the last one */
+	struct exit_finding *exits;
+	size_t n_exits;
+	/* The Docker daemon of every node was watched to the end, so no exit is missing. */
+	bool exits_observed;
+	struct program_finding *programs; /* as the plan's (programs.h) */
+	/* the user's groups and topics (stalls.h) */
+	struct watch_finding *watches;
+	size_t n_watches;
+	struct controller_span *controllers; /* covering begin..end */
+	size_t n_controllers;
+	size_t controller_changes;                  /* to another node or epoch */
+	struct stale_controller *stale_controllers; /* by their end */
+	size_t n_stale_controllers;
+	const char *
+		overloaded; /* what was observed, if the run ended because its load was not served; else NULL */
+	int64_t overloaded_ns; /* when that was found */
+	bool observed; /* the observer has recorded something, so missing events have a meaning */
+	struct topic_finding *topics; /* as the plan's */
+	/* of all topics of the cluster */
+	struct partition_outages partition_outages;
+	struct cluster_design design;
+	/* analyse/application/application.h; NULL: the run had no capture */
+	struct application *application;
+	/* no load ran and no fault was injected (model/plan/survival.h) */
+	bool cluster_too_small;
+	struct reconciliation
+		*reconciliations; /* one per producing workload, plan order */
+	size_t n_reconciliations;
+	/* One for each workload with `arrives`, in the order of the plan (arrivals.h). */
+	struct arrival_finding *arrivals;
+	size_t n_arrivals;
+	/* The lost records by their cause (losses.h). */
+	struct loss *losses;
+	size_t n_losses;
+	struct transactions_finding
+		*transactions; /* one per transactional workload, plan order */
+	size_t n_transactions;
+	bool settled;     /* the read-back took place and was complete */
+	uint64_t foreign; /* records in the topics that kchaos did not write */
+	struct replicas_finding replicas;
+	/* The user's clients (captured_clients.h); NULL: the run had no capture. */
+	struct capture_findings *capture;
+	struct instrument_finding instrument;
+	struct disk_finding *disks; /* as the last snapshot's nodes */
+	size_t n_disks;
+	int64_t read_back_ns; /* duration of the read-back; -1: unknown */
+	uint64_t read_back;   /* records read */
+	struct span *gaps;    /* intervals without observation, in time order */
+	size_t n_gaps;
+	struct clock_finding *
+		clocks; /* of the hosts' Docker daemons, in the order of their first measurement */
+	size_t n_clocks;
+	struct log_pattern_row *log_patterns; /* by the time of their first line */
+	size_t n_log_patterns;
+	struct message *notes; /* what limits the meaning of the numbers */
+	size_t n_notes;
+};
+
+/* Did any node have this state? */
+bool node_state_seen(const struct findings *f, enum node_state s);
+
+/* The time of a RUN event; NEVER: there is none. */
+int64_t run_mark_ns(const struct findings *f, const char *text);
+
+/* The longest outage of a workload within [from, to); time outside does not count. */
+struct longest {
+	int64_t ns, bar_ns;          /* 0: none */
+	const struct window *window; /* NULL: none */
+};
+enum { ANY_PARTITION = -1 };
+struct longest findings_longest(const struct workload_finding *w, int32_t partition,
+				int64_t from_ns, int64_t to_ns);
+
+/* The name of what was unavailable: "payments/3", for requests "kafka2" or "any broker". Caller frees. */
+char *findings_target_name(const struct findings *f, size_t workload, int32_t part);
+struct message findings_target(const struct findings *f, size_t workload, int32_t part);
+
+/* Did kchaos produce records, and not read all of them back? */
+bool findings_lack_read_back(const struct findings *f);
+
+/* The transactions of a workload; NULL: it has none. */
+const struct transactions_finding *findings_transactions(const struct findings *f,
+							 size_t workload);
+
+/* Changes of the active controller that fall into [from, to). */
+size_t findings_controller_changes(const struct findings *f, int64_t from_ns,
+				   int64_t to_ns);
+
+/* The longest time within [from, to) that a controller was stale; *out: this controller; NULL: none. */
+int64_t findings_stale_ns(const struct findings *f, int64_t from_ns, int64_t to_ns,
+			  const struct stale_controller **out);
+
+#endif

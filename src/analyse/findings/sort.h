@@ -1,0 +1,17 @@
+/*
+ * sort.h - sorts data that is almost in order, such as records in the order of their responses.
+ *
+ * A stable merge sort that skips ordered parts: n comparisons for sorted input, at most
+ * n log n for any other. Pure; no allocation for sorted input.
+ */
+#ifndef ANALYSE_FINDINGS_SORT_H
+#define ANALYSE_FINDINGS_SORT_H
+
+#include "base/base.h"
+
+/* As for qsort(): negative, 0 or positive. */
+typedef int compare_fn(const void *a, const void *b);
+
+void sort_nearly(void *base, size_t n, size_t size, compare_fn *cmp);
+
+#endif

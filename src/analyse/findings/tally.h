@@ -1,0 +1,44 @@
+/*
+ * tally.h - what became of the records of a workload or a client, and of the ids of requests.
+ *
+ * Ledgers, ids and the capture all fill these types. A count that a source cannot observe stays 0.
+ * Pure. Threads: any. Fails: never.
+ */
+#ifndef ANALYSE_FINDINGS_TALLY_H
+#define ANALYSE_FINDINGS_TALLY_H
+
+#include "analyse/findings/span.h"
+
+/* A record that was sent several times counts once. */
+struct tally {
+	uint64_t sent;
+	/* By the response. With acks=0 there is none. */
+	uint64_t acked, rejected, unknown;
+	/* acked = found + lost + unverified. Unverified: not found, but not everything was read. */
+	uint64_t found, lost, unverified;
+	/* Stored, although the sender was not told so. */
+	uint64_t rejected_found, unknown_found;
+	/* Neither acknowledged, stored nor sent again. */
+	uint64_t abandoned;
+	/* Copies beyond the first; and copies that may as well be other events with the same content. */
+	uint64_t duplicated, maybe_duplicated;
+};
+
+void tally_add(struct tally *sum, const struct tally *more);
+
+enum damage_kind { DAMAGE_LOST, DAMAGE_DUPLICATED, DAMAGE_ABANDONED };
+const char *damage_kind_name(enum damage_kind kind);
+
+/* The records to which one fault did the same. */
+struct damage {
+	enum damage_kind kind;
+	uint64_t records;
+	/* Of the first and of the last one. */
+	int64_t from_ns, to_ns;
+	/* index in findings.actions; -1: none */
+	int action;
+};
+
+void damage_add(struct damage *sum, const struct damage *more);
+
+#endif

@@ -1,0 +1,340 @@
+/* evidence.c - writes the evidence for the reasons of an outage, as sentences with times; the main reason
+ * first. */
+#include "analyse/reasons/evidence.h"
+
+#include "analyse/cluster/machine.h"
+#include "base/mem.h"
+#include "model/kafka/kafka_error.h"
+
+enum { NEVER_ASKED = -166 }; /* load/drivers/prober.c */
+
+static bool evidence_has_text(const struct outage_reason *why, const char *text)
+{
+	for (size_t i = 0; i < why->n_evidence; i++)
+		if (strcmp(why->evidence[i].en, text) == 0)
+			return true;
+	return false;
+}
+
+void evidence_append(const struct evidence_writer *w, struct message m)
+{
+	if (evidence_has_text(w->out, m.en))
+		message_release(&m);
+	else
+		*GROW(w->out->evidence, w->out->n_evidence) = m;
+}
+
+struct message evidence_time(const struct evidence_writer *w, int64_t at_ns)
+{
+	return message_at(at_ns - w->reason_ctx->f->begin_ns);
+}
+
+struct message evidence_node(const struct evidence_writer *w, int32_t id)
+{
+	const struct node *n = topology_by_id(&w->reason_ctx->f->run->header.topology,
+					      id);
+
+	return n ? message_text(n->name) : MESSAGE_PLAIN(UNKNOWN_NODE);
+}
+
+struct message evidence_dead_node(const struct evidence_writer *w, int32_t id,
+				  int64_t at_ns)
+{
+	const struct downtime *x = node_uptime_find_downtime(w->reason_ctx->node_uptime,
+							     id, at_ns);
+
+	if (!x)
+		return evidence_node(w, id);
+	if (x->by)
+		return MESSAGE(NODE_AFTER_ACTION, evidence_node(w, id),
+			       message_text(x->by), evidence_time(w, x->from_ns));
+	return MESSAGE(NODE_UNRESPONSIVE, evidence_node(w, id),
+		       evidence_time(w, x->from_ns));
+}
+
+struct message evidence_end(const struct evidence_writer *w,
+			    const struct state_interval *m)
+{
+	int64_t end = state_end_ns(w->c, m);
+
+	if (end == NEVER)
+		return MESSAGE(BEYOND, evidence_time(w, w->c->window->outage.to_ns));
+	return MESSAGE(UNTIL, evidence_time(w, end));
+}
+
+struct message evidence_partition(const struct evidence_writer *w)
+{
+	return message_textf("%s/%d",
+			     w->c->prerequisites.topic ? w->c->prerequisites.topic : "?",
+			     w->c->partition);
+}
+
+/* How many voters had a process at `at_ns`; one that hangs or is cut off counts. */
+static size_t evidence_running_voters(const struct findings *f, int64_t at_ns)
+{
+	size_t running = topology_voters(&f->run->header.topology);
+
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		running -= s->from_ns <= at_ns && s->to_ns > at_ns &&
+			   (s->state == NODE_STOPPED || s->state == NODE_PAUSED) &&
+			   f->run->header.topology.nodes[s->node].roles & ROLE_CONTROLLER;
+	}
+	return running;
+}
+
+/* Appends how many voters were running, if those were too few. */
+static void evidence_count_voters(const struct findings *f, int64_t at_ns,
+				  struct message *fact)
+{
+	size_t voters = topology_voters(&f->run->header.topology);
+	size_t running = evidence_running_voters(f, at_ns);
+
+	if (running < quorum_majority(voters))
+		message_append(fact, "; ",
+			       MESSAGE(TOO_FEW_VOTERS, message_number(running),
+				       message_number(voters),
+				       message_number(quorum_majority(voters))));
+}
+
+static void evidence_append_no_quorum(const struct evidence_writer *w,
+				      const struct observation *x)
+{
+	const struct findings *f = w->reason_ctx->f;
+	int64_t to_ns = x->to_ns < f->end_ns ? x->to_ns : f->end_ns;
+	struct message fact;
+
+	if (x->to_ns == NOT_ENDED)
+		fact = MESSAGE(QUORUM_LEADERLESS_ON, evidence_time(w, x->from_ns));
+	else
+		fact = MESSAGE(QUORUM_LEADERLESS, evidence_time(w, x->from_ns),
+			       evidence_time(w, x->to_ns));
+	evidence_count_voters(f, x->from_ns + (to_ns - x->from_ns) / 2, &fact);
+	evidence_append(w, fact);
+}
+
+struct message evidence_action(const struct evidence_writer *w, struct message subject,
+			       int action)
+{
+	const struct action_finding *a = &w->reason_ctx->f->actions[action];
+
+	return MESSAGE(NODE_AFTER_ACTION, subject, message_text(a->kind),
+		       evidence_time(w, a->requested_ns));
+}
+
+static struct message evidence_seen_end(const struct evidence_writer *w,
+					const struct observation *x)
+{
+	return x->to_ns == NOT_ENDED
+		       ? MESSAGE(BEYOND, evidence_time(w, w->c->window->outage.to_ns))
+		       : MESSAGE(UNTIL, evidence_time(w, x->to_ns));
+}
+
+static struct message evidence_workload(const struct evidence_writer *w, size_t workload)
+{
+	return message_text(w->reason_ctx->f->run->header.plan.workloads[workload].name);
+}
+
+static void evidence_append_exit(const struct evidence_writer *w,
+				 const struct observation *x)
+{
+	struct message fact = MESSAGE(ENDED_BY_ITSELF, evidence_node(w, x->node),
+				      evidence_time(w, x->from_ns));
+
+	if (x->number >= 0)
+		fact = MESSAGE(WITH_EXIT_CODE, fact, message_number((uint64_t)x->number));
+	evidence_append(w, fact);
+	if (x->text)
+		evidence_append(w, MESSAGE(NODE_LOGGED, evidence_node(w, x->node),
+					   message_text(x->text)));
+}
+
+static struct message evidence_failed_log_dir(const struct evidence_writer *w,
+					      const struct observation *x)
+{
+	return MESSAGE(LOG_DIR_FAILED, evidence_node(w, x->node), evidence_partition(w),
+		       message_text(x->text), evidence_time(w, x->from_ns));
+}
+
+static struct message evidence_slow_fault(const struct evidence_writer *w,
+					  const struct reason_interval *p)
+{
+	const struct observation *x = p->seen;
+	struct message node = evidence_action(w, evidence_node(w, x->node), x->action);
+
+	if (!w->c->prerequisites.topic)
+		return MESSAGE(NODE_SLOWED, node, evidence_seen_end(w, x));
+	if (x->node == p->moment->leader)
+		return MESSAGE(LEADER_SLOWED, node, evidence_partition(w),
+			       evidence_seen_end(w, x));
+	return MESSAGE(REPLICA_SLOWED, node, evidence_partition(w),
+		       evidence_seen_end(w, x));
+}
+
+static struct message evidence_held_write(const struct evidence_writer *w,
+					  const struct reason_interval *p)
+{
+	return MESSAGE(HELD_WRITE, evidence_node(w, p->seen->node),
+		       evidence_time(w, p->seen->from_ns),
+		       evidence_time(w, p->seen->to_ns));
+}
+
+static struct message evidence_open_transaction(const struct evidence_writer *w,
+						const struct observation *x)
+{
+	return MESSAGE(TRANSACTION_OPEN, evidence_workload(w, x->workload),
+		       evidence_partition(w), evidence_time(w, x->from_ns),
+		       evidence_seen_end(w, x));
+}
+
+static struct message evidence_waiting_write(const struct evidence_writer *w,
+					     const struct observation *x)
+{
+	struct message other = message_textf("%s/%d", x->topic, x->number);
+
+	if (w->c->window->operation == OPERATION_NEW_CLIENT)
+		return MESSAGE(REQUEST_WAITED, other, evidence_seen_end(w, x));
+	if (x->node == NO_NODE)
+		return MESSAGE(TRANSACTION_WAITED, other, evidence_seen_end(w, x));
+	return MESSAGE(CONNECTION_WAITED, other, evidence_node(w, x->node),
+		       evidence_partition(w), evidence_seen_end(w, x));
+}
+
+static struct message evidence_stopped_client(const struct evidence_writer *w,
+					      const struct observation *x)
+{
+	return MESSAGE(CLIENT_DID_NOT_RUN,
+		       evidence_action(w, evidence_workload(w, x->workload), x->action),
+		       evidence_seen_end(w, x));
+}
+
+static struct message evidence_bootstrap_down(const struct evidence_writer *w,
+					      const struct observation *x)
+{
+	const struct plan *plan = &w->reason_ctx->f->run->header.plan;
+	const struct ids *nodes = &plan->workloads[x->workload].bootstrap_nodes;
+	struct message names = MESSAGE_NONE;
+
+	for (size_t i = 0; i < nodes->len; i++)
+		message_append(&names, ", ", evidence_node(w, nodes->id[i]));
+	return MESSAGE(BOOTSTRAP_WAS_DOWN, evidence_workload(w, x->workload), names,
+		       evidence_seen_end(w, x));
+}
+
+static struct message evidence_busy_machine(const struct evidence_writer *w,
+					    struct span s)
+{
+	struct machine_load load = machine_load_in(w->reason_ctx->f, s.from_ns, s.to_ns);
+
+	return MESSAGE(MACHINE_BUSY, message_textf("%.0f", 100 * load.others_share),
+		       evidence_time(w, s.from_ns), evidence_time(w, s.to_ns),
+		       message_duration(load.waited_ns));
+}
+
+/* Requests of one client follow each other: what is due while the previous one hangs is never sent. */
+struct message error_meaning(const struct workload_plan *w, int code)
+{
+	if (code == NEVER_ASKED && w->kind == WORKLOAD_REQUEST)
+		return MESSAGE_PLAIN(NOT_SENT_YET);
+	return message_pair(kafka_error_find(code)->meaning,
+			    kafka_error_find(code)->russian);
+}
+
+static void evidence_append_errors(const struct evidence_writer *w)
+{
+	const struct window *x = w->c->window;
+
+	for (size_t i = 0; i < WINDOW_ERRORS && x->errors[i].count; i++)
+		evidence_append(w,
+				MESSAGE(ERRORS_SEEN, message_number(x->errors[i].count),
+					message_text(kafka_error_name(x->errors[i].code)),
+					error_meaning(&w->reason_ctx->f->run->header.plan
+							       .workloads[x->workload],
+						      x->errors[i].code)));
+	if (x->other_errors)
+		evidence_append(w,
+				MESSAGE(OTHER_ERRORS, message_number(x->other_errors)));
+}
+
+static void evidence_append_interval(const struct evidence_writer *w,
+				     const struct reason_interval *p)
+{
+	if (p->is_by_errors) {
+		evidence_append_errors(w);
+		return;
+	}
+	switch (p->reason) {
+	case REASON_BROKER_EXITED:
+		evidence_append_exit(w, p->seen);
+		evidence_append_state(w, p);
+		break;
+	case REASON_NO_QUORUM:
+		evidence_append_no_quorum(w, p->seen);
+		evidence_append_state(w, p);
+		break;
+	case REASON_FAILED_LOG_DIR:
+		evidence_append(w, evidence_failed_log_dir(w, p->seen));
+		break;
+	case REASON_RESPONSES_LOST:
+		evidence_append(
+			w, MESSAGE(RESPONSES_DROPPED,
+				   evidence_action(w, evidence_node(w, p->seen->node),
+						   p->seen->action)));
+		break;
+	case REASON_SLOWED: evidence_append(w, evidence_slow_fault(w, p)); break;
+	case REASON_REPLICA_BACKOFF: evidence_append(w, evidence_held_write(w, p)); break;
+	case REASON_OPEN_TRANSACTION:
+		evidence_append(w, evidence_open_transaction(w, p->seen));
+		break;
+	case REASON_OTHER_PARTITION:
+		evidence_append(w, evidence_waiting_write(w, p->seen));
+		break;
+	case REASON_BOOTSTRAP_DOWN:
+		evidence_append(w, evidence_bootstrap_down(w, p->seen));
+		break;
+	case REASON_CLIENT_STOPPED:
+		evidence_append(w, evidence_stopped_client(w, p->seen));
+		break;
+	case REASON_CONTROLLER_NOT_REACHED: evidence_append_controller(w, p); break;
+	case REASON_APPLICATION: evidence_append_application(w, p); break;
+	case REASON_BUSY_MACHINE:
+		evidence_append(w, evidence_busy_machine(w, p->open));
+		break;
+	case REASON_CLIENT_ARTEFACT: evidence_append_client(w, p); break;
+	case REASON_ANSWERS_LATE:
+	case REASON_UNKNOWN: evidence_append_not_found(w, p); break;
+	case REASON_NO_LEADER:
+	case REASON_UNREACHABLE:
+	case REASON_LEADER_CUT_OFF:
+	case REASON_FOLLOWER_CUT_OFF:
+	case REASON_REPLICA_RETURNING:
+	case REASON_DEAD_IN_ISR:
+	case REASON_BELOW_MIN_ISR:
+	case REASON_NODE_DOWN:
+	case REASON_COORDINATOR_GONE:
+	case REASON_REBALANCE:
+	case REASON_STALE_METADATA: evidence_append_state(w, p); break;
+	case REASON_COUNT: break;
+	}
+}
+
+/* The window's reason first, the others in the order of the table. */
+void write_evidence(const struct reason_ctx *reason_ctx, const struct state_history *c,
+		    const struct reason_intervals *reason_intervals)
+{
+	struct evidence_writer w = {reason_ctx, c, reason_intervals, &c->window->why};
+	const struct reason_interval *p = longest_reason_interval(w.reason_intervals,
+								  w.out->reason);
+
+	if (p)
+		evidence_append_interval(&w, p);
+	for (unsigned r = 0; r < REASON_COUNT; r++) {
+		p = r == w.out->reason
+			    ? NULL
+			    : longest_reason_interval(w.reason_intervals, (enum reason)r);
+		if (p)
+			evidence_append_interval(&w, p);
+	}
+	evidence_append_errors(&w);
+}

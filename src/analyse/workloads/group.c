@@ -1,0 +1,324 @@
+/*
+ * group.c - records that a consuming workload received again, by the time of the receipt, and rebalances, by the
+ * time of the assignment.
+ */
+#include "analyse/workloads/group.h"
+
+#include "analyse/workloads/steps.h"
+#include "base/mem.h"
+#include "base/str.h"
+
+struct receipts {
+	struct findings *f;
+	const struct records *records;
+	size_t workload;
+	int64_t **
+		first; /* [producer][seq]: the earliest receipt; NEVER: none, or already counted */
+};
+
+typedef void receipt_fn(struct receipts *r, int64_t *first, int64_t at_ns);
+
+static void note_first(UNUSED struct receipts *r, int64_t *first, int64_t at_ns)
+{
+	if (*first == NEVER || at_ns < *first)
+		*first = at_ns;
+}
+
+static void redelivery_count_at(struct findings *f, size_t workload, int64_t at_ns)
+{
+	struct workload_finding *w = &f->workloads[workload];
+
+	if (at_ns < f->begin_ns || at_ns >= f->end_ns)
+		return;
+	w->run.redelivered++;
+	for (size_t i = 0; i < f->run->header.plan.n_phases; i++) {
+		const struct phase_finding *p = &f->phases[i];
+
+		if (p->begun && at_ns >= p->begin_ns && at_ns < p->end_ns)
+			w->phases[i].redelivered++;
+	}
+}
+
+static void redelivery_count_receipt(struct receipts *r, int64_t *first, int64_t at_ns)
+{
+	if (at_ns == *first)
+		*first =
+			NEVER; /* this is the first one; another at that instant is not */
+	else
+		redelivery_count_at(r->f, r->workload, at_ns);
+}
+
+/* The entry of the received record; NULL: it was not recorded as sent. */
+static int64_t *receipts_find_slot(const struct receipts *r, const struct consumed *row)
+{
+	if (row->producer >= r->f->run->header.plan.n_workloads ||
+	    !r->first[row->producer] || row->seq >= r->records[row->producer].n_seqs)
+		return NULL;
+	return &r->first[row->producer][row->seq];
+}
+
+static void receipts_each(struct receipts *r, receipt_fn *fn)
+{
+	struct ledger_cursor at = {0};
+	struct consumed row;
+
+	for (const uint8_t *p;
+	     (p = ledger_next_row(r->f->run, LEDGER_CONSUMED, r->workload, &at));) {
+		int64_t *first;
+
+		consumed_unpack(&row, p);
+		first = receipts_find_slot(r, &row);
+		if (first)
+			fn(r, first, row.received_ns);
+	}
+}
+
+static void find_redelivered(struct findings *f, const struct records *records,
+			     size_t workload)
+{
+	const struct plan *plan = &f->run->header.plan;
+	struct receipts r = {.f = f, .records = records, .workload = workload};
+
+	r.first = xcalloc(plan->n_workloads + 1, sizeof(*r.first));
+	for (size_t w = 0; w < plan->n_workloads; w++) {
+		if (plan->workloads[w].kind != WORKLOAD_PRODUCE)
+			continue;
+		r.first[w] = xcalloc(records[w].n_seqs + 1, sizeof(**r.first));
+		for (size_t i = 0; i < records[w].n_seqs; i++)
+			r.first[w][i] = NEVER;
+	}
+	receipts_each(&r, note_first);
+	receipts_each(&r, redelivery_count_receipt);
+	for (size_t w = 0; w < plan->n_workloads; w++)
+		free(r.first[w]);
+	free(r.first);
+}
+
+/* Kafka's default of session.timeout.ms. */
+#define SESSION_NS (45 * NS_PER_S)
+
+struct member_assignments {
+	uint64_t count;
+	/* it has had an assignment since its last start */
+	bool has_joined;
+	/* when it was killed or stopped; NEVER: it was not */
+	int64_t left_ns;
+};
+
+static bool is_client_start(const struct event *ev)
+{
+	return ev->kind == EVENT_WORKLOAD && ev->text && str_starts(ev->text, "start");
+}
+
+/* A static member that returns within its session gets its partitions back, and the others keep theirs. */
+static bool member_keeps_its_place(const struct workload_plan *w, int64_t away_ns)
+{
+	const char *session = params_text(&w->config, "session.timeout.ms", NULL);
+
+	return params_get(&w->config, "group.instance.id") &&
+	       (double)away_ns < (session ? strtod(session, NULL) * (double)NS_PER_MS
+					  : (double)SESSION_NS);
+}
+
+/* Whether the event is a rebalance that the member took part in. The very first assignment of a member is none: the
+ * group forms, or the other members have this rebalance. */
+static bool member_is_rebalanced(struct member_assignments *m,
+				 const struct workload_plan *w, const struct event *ev)
+{
+	bool had_joined = m->has_joined;
+
+	if (ev->text &&
+	    (str_starts(ev->text, "killed") || str_starts(ev->text, "stopped")))
+		m->left_ns = ev->at_ns;
+	if (is_client_start(ev))
+		m->has_joined = false;
+	if (client_event_kind_of(ev, NULL) != CLIENT_ASSIGNED)
+		return false;
+	m->has_joined = true;
+	return had_joined || (m->left_ns != NEVER &&
+			      !member_keeps_its_place(w, ev->at_ns - m->left_ns));
+}
+
+/* `scale-group` adds members: at most one per partition. */
+static size_t group_max_members(const struct plan *plan, const struct workload_plan *w)
+{
+	const struct topic_plan *topic = plan_topic(plan, w->topic);
+	int partitions = topic ? topic->partitions : 0;
+
+	return (size_t)(partitions > w->members ? partitions : w->members);
+}
+
+/* The most that a single member got within [from, to). */
+static uint64_t most_assignments(const struct findings *f, size_t workload,
+				 int64_t from_ns, int64_t to_ns)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[workload];
+	const struct timeline *t = &f->run->timeline;
+	size_t members = group_max_members(&f->run->header.plan, w);
+	struct member_assignments *of = xcalloc(members + 1, sizeof(*of));
+	uint64_t most = 0;
+
+	for (size_t m = 0; m < members; m++)
+		/* joined, unless its start is recorded */
+		of[m] = (struct member_assignments){.has_joined = true, .left_ns = NEVER};
+	for (size_t i = 0; i < t->len; i++) {
+		const struct event *ev = &t->at[i];
+
+		if (ev->kind != EVENT_WORKLOAD || !ev->name ||
+		    strcmp(ev->name, w->name) != 0 || ev->member < 0 ||
+		    (size_t)ev->member >= members ||
+		    !member_is_rebalanced(&of[ev->member], w, ev) ||
+		    ev->at_ns < from_ns || ev->at_ns >= to_ns)
+			continue;
+		if (++of[ev->member].count > most)
+			most = of[ev->member].count;
+	}
+	free(of);
+	return most;
+}
+
+static void find_rebalances(struct findings *f, size_t workload)
+{
+	struct workload_finding *w = &f->workloads[workload];
+
+	w->run.rebalances = most_assignments(f, workload, f->begin_ns, f->end_ns);
+	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
+		if (f->phases[i].begun)
+			w->phases[i].rebalances = most_assignments(
+				f, workload, f->phases[i].begin_ns, f->phases[i].end_ns);
+}
+
+void find_groups(struct findings *f, const struct records *records)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		if (plan->workloads[i].kind != WORKLOAD_CONSUME)
+			continue;
+		find_redelivered(f, records, i);
+		if (plan->workloads[i].group)
+			find_rebalances(f, i);
+	}
+}
+
+/* ---- clients that were ended or paused ---- */
+
+/* "killed; had payments/0,2": the word, or NULL if it is no such event. */
+static const char *client_loss_word(const struct event *ev, const char *workload)
+{
+	static const char *const words[] = {"killed", "stopped", "paused"};
+
+	if (ev->kind != EVENT_WORKLOAD || !ev->name || !ev->text ||
+	    strcmp(ev->name, workload) != 0)
+		return NULL;
+	for (size_t i = 0; i < ARRAY_LEN(words); i++)
+		if (str_starts(ev->text, words[i]))
+			return words[i];
+	return NULL;
+}
+
+static void client_loss_read_partitions(const char *text, struct ids *out)
+{
+	const char *at = strchr(text, '/');
+	char *end;
+
+	while (at) {
+		long p = strtol(at + 1, &end, 10);
+
+		if (end == at + 1 || p < 0 || p > INT32_MAX)
+			return;
+		ids_add(out, (int32_t)p);
+		at = *end == ',' ? end : NULL;
+	}
+}
+
+/* Of one partition: the last offset received before the loss, and the first receipt after it. */
+struct partition_loss {
+	int64_t last_offset, first_ns;
+	uint64_t again;
+};
+
+typedef void loss_row_fn(struct partition_loss *p, const struct client_loss *l,
+			 const struct consumed *row);
+
+static void loss_note_before(struct partition_loss *p, const struct client_loss *l,
+			     const struct consumed *row)
+{
+	if (row->received_ns <= l->at_ns && row->offset > p->last_offset)
+		p->last_offset = row->offset;
+}
+
+static void loss_note_after(struct partition_loss *p, const struct client_loss *l,
+			    const struct consumed *row)
+{
+	if (row->received_ns <= l->at_ns)
+		return;
+	if (p->first_ns == NEVER || row->received_ns < p->first_ns)
+		p->first_ns = row->received_ns;
+	p->again += row->offset <= p->last_offset;
+}
+
+static void loss_each_row(const struct run *run, size_t workload,
+			  const struct client_loss *l, struct partition_loss *of,
+			  loss_row_fn *fn)
+{
+	struct ledger_cursor at = {0};
+	struct consumed row;
+
+	for (const uint8_t *bytes;
+	     (bytes = ledger_next_row(run, LEDGER_CONSUMED, workload, &at));) {
+		consumed_unpack(&row, bytes);
+		for (size_t p = 0; p < l->partitions.len; p++)
+			if (l->partitions.id[p] == row.partition)
+				fn(&of[p], l, &row);
+	}
+}
+
+static void client_loss_measure(const struct run *run, size_t workload,
+				struct client_loss *l)
+{
+	struct partition_loss *of = xcalloc(l->partitions.len + 1, sizeof(*of));
+
+	for (size_t p = 0; p < l->partitions.len; p++)
+		of[p] = (struct partition_loss){.last_offset = -1, .first_ns = NEVER};
+	loss_each_row(run, workload, l, of, loss_note_before);
+	loss_each_row(run, workload, l, of, loss_note_after);
+	for (size_t p = 0; p < l->partitions.len; p++) {
+		int64_t ns = of[p].first_ns == NEVER ? NEVER : of[p].first_ns - l->at_ns;
+
+		l->again += of[p].again;
+		if (l->unread_ns != NEVER && (ns == NEVER || ns > l->unread_ns))
+			l->unread_ns = ns;
+	}
+	free(of);
+}
+
+struct client_losses client_losses_find(const struct findings *f, size_t workload)
+{
+	const struct timeline *t = &f->run->timeline;
+	const struct workload_plan *w = &f->run->header.plan.workloads[workload];
+	struct client_losses found = {0};
+
+	for (size_t i = 0; i < t->len && w->kind == WORKLOAD_CONSUME; i++) {
+		const struct event *ev = &t->at[i];
+		const char *how = client_loss_word(ev, w->name);
+		struct client_loss *l;
+
+		if (!how || ev->at_ns < f->begin_ns || ev->at_ns >= f->end_ns)
+			continue;
+		l = GROW(found.at, found.len);
+		*l = (struct client_loss){
+			.member = ev->member, .how = how, .at_ns = ev->at_ns};
+		client_loss_read_partitions(ev->text, &l->partitions);
+		client_loss_measure(f->run, workload, l);
+	}
+	return found;
+}
+
+void client_losses_free(struct client_losses *l)
+{
+	for (size_t i = 0; i < l->len; i++)
+		ids_release(&l->at[i].partitions);
+	free(l->at);
+	*l = (struct client_losses){0};
+}

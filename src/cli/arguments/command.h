@@ -1,0 +1,173 @@
+/*
+ * command.h - what the user can type: commands and options as rows.
+ *
+ * Parsing, --help and "did you mean" come from these tables. A command's function returns the
+ * exit code; it has filled `e` when it returns -1 (the kind decides the code). Only main() prints
+ * errors and exits.
+ */
+#ifndef CLI_ARGUMENTS_COMMAND_H
+#define CLI_ARGUMENTS_COMMAND_H
+
+#include "base/err.h"
+#include "base/lists.h"
+#include "base/strbuf.h"
+
+#define OPTIONS(X)                                                                    \
+	X(HELP, "help", 'h', NULL,                                                    \
+	  "show help; after a command: the help of this command")                     \
+	X(VERSION, "version", 'V', NULL,                                              \
+	  "print the versions of kchaos and its libraries")                           \
+	X(QUIET, "quiet", 'q', NULL, "print only the verdict")                        \
+	X(VERBOSE, "verbose", 'v', NULL,                                              \
+	  "print more progress messages; twice: all of them")                         \
+	X(JSON, "json", 0, NULL,                                                      \
+	  "print JSON: events while a run is active, or the result")                  \
+	X(KEEP, "keep", 0, NULL, "keep the cluster running after the run")            \
+	X(STRICT, "strict", 0, NULL,                                                  \
+	  "inconclusive if a value is closer to its limit than its error bar")        \
+	X(RETRY, "retry", 0, "N",                                                     \
+	  "repeat, at most N times, a run that a busy machine made inconclusive")     \
+	X(OUT, "out", 'o', "PATH",                                                    \
+	  "output path: of the run directory (default runs/NAME-TIME) or the report") \
+	X(SEED, "seed", 0, "N",                                                       \
+	  "seed of all random choices; replaces the scenario's seed")                 \
+	X(PROJECT, "project", 'p', "NAME", "Compose project name of the cluster")     \
+	X(HOSTS, "hosts", 0, "FILE",                                                  \
+	  "hosts file: the machines that run the nodes; see docs/hosts.md")           \
+	X(COMPOSE, "compose", 0, "FILE",                                              \
+	  "Compose file instead of the scenario's; several are merged")               \
+	X(PROFILE, "profile", 0, "NAME",                                              \
+	  "Compose profiles whose services start, too, with commas")                  \
+	X(IMAGE, "image", 0, "REF",                                                   \
+	  "image of the Kafka nodes; replaces the Compose file's image")              \
+	X(CLIENT_CONFIG, "client-config", 0, "FILE",                                  \
+	  "client.properties file with the credentials of a secured cluster")         \
+	X(URL, "url", 0, "URL", "send requests to this URL of the application")       \
+	X(BODY, "body", 0, "TEXT", "POST this text; {id} becomes a unique id")        \
+	X(ARRIVES, "arrives", 0, "PLACE",                                             \
+	  "where ids must arrive: topic:NAME, a URL, command:TEXT or SERVICE:TEXT")   \
+	X(ADOPT, "adopt", 0, "PROJECT",                                               \
+	  "attach to the existing cluster of this Compose project")                   \
+	X(CAPTURE, "capture", 0, NULL,                                                \
+	  "observe all clients of the brokers by a passive capture")                  \
+	X(NO_CPU_PRIORITY, "no-cpu-priority", 0, NULL,                                \
+	  "give the containers no precedence over other programs")                    \
+	X(PHASE, "phase", 0, "N",                                                     \
+	  "show the state at the start of phase N (number or name), or at the 'end'") \
+	X(FORMAT, "format", 0, "F", "format of the report")                           \
+	X(LANG, "lang", 0, "L", "language of the report: en or ru")                   \
+	X(TEMPLATE, "template", 0, "T",                                               \
+	  "template: minority, majority, controller, load, single, homework, ci")     \
+	X(NODES, "nodes", 0, "N",                                                     \
+	  "KRaft nodes in the place of the Compose file's Kafka; init: default 3")    \
+	X(CONTROLLERS, "controllers", 0, "C",                                         \
+	  "controllers: combined with brokers, or dedicated nodes")                   \
+	X(REGRESSION, "fail-on-regression", 0, NULL,                                  \
+	  "exit with 1 if a value is worse by more than its error bar")               \
+	X(TAIL, "tail", 'n', "N", "number of lines (default 100)")                    \
+	X(VOLUMES, "keep-volumes", 0, NULL, "keep the volumes of the cluster")        \
+	X(FORCE, "force", 0, NULL, "proceed although a run is active on the cluster") \
+	X(STOP, "stop", 0, "NODES",                                                   \
+	  "nodes that stop or fail first: names or ids, with commas")                 \
+	X(THEN, "then", 0, "NODES",                                                   \
+	  "nodes that stop or fail afterwards, one after the other")                  \
+	X(WAIT, "wait", 0, "TIME",                                                    \
+	  "ask again until the answer is safe, at most so long: 90s, 10m")            \
+	X(IGNORE, "ignore", 0, "TOPICS",                                              \
+	  "topics that may have an outage: names or patterns, with commas")           \
+	X(ORDER, "order", 0, NULL, "print a rolling restart's order, in batches")     \
+	X(REASSIGNMENT, "reassignment", 0, "FILE",                                    \
+	  "write the remedy's plan for kafka-reassign-partitions")                    \
+	X(RUN, "run", 0, NULL, "try the failures on real clusters, in -o PATH")       \
+	X(FAULTS, "faults", 0, "NAMES",                                               \
+	  "only these failures, by their names in the table, with commas")
+
+enum option {
+#define OPTION_ENUM(id, name, letter, arg, help) OPTION_##id,
+	OPTIONS(OPTION_ENUM)
+#undef OPTION_ENUM
+		OPTION_COUNT
+};
+
+struct option_row {
+	const char *name; /* first member: str_nearest() walks these */
+	char letter;      /* 0: none */
+	const char *arg;  /* what it takes; NULL: nothing */
+	const char *help;
+};
+extern const struct option_row cli_options[OPTION_COUNT];
+
+struct cli {
+	const struct command *command;
+	int count[OPTION_COUNT];         /* how often given */
+	const char *value[OPTION_COUNT]; /* of those that take one */
+	const char *const *args;         /* what is not an option */
+	size_t n_args;
+	/* the last ones of them, which follow "--" */
+	size_t n_after_dashes;
+	/* each value of --arrives */
+	struct text_list arrives;
+	/* `value` of a list that was given in several parts */
+	char *joined[OPTION_COUNT];
+	struct text_list more_compose; /* the values of --compose after the first */
+};
+
+struct command {
+	const char *name;    /* first member: str_nearest() walks these */
+	const char *args;    /* "SCENARIO" */
+	const char *summary; /* one line */
+	size_t min_args, max_args;
+	uint64_t options; /* bits of enum option, besides help, quiet, verbose */
+	int (*run)(const struct cli *cli, struct err *e);
+};
+
+#define OPT(id) (UINT64_C(1) << OPTION_##id)
+
+extern const struct command commands[]; /* ends with a NULL name */
+
+/* Reads argv into `cli`; -1: usage error. Borrowed from argv, which is reordered. */
+int cli_parse(struct cli *cli, int argc, char **argv, struct err *e);
+void cli_release(struct cli *cli); /* also after an error */
+
+/* Notes an option. If it was given before, lists are joined, and other values refused. */
+int cli_add_option(struct cli *cli, size_t option, const char *value, struct err *e);
+
+/* Does the command take the option? NULL: kchaos without a command. */
+bool cli_allows(const struct command *c, size_t option);
+
+/* Writes the text to stdout and releases it. */
+void cli_print(struct strbuf *text);
+
+/* "kchaos: error: TEXT [K101]"; nothing, if all was told already (`msg` is empty). */
+void cli_print_error(const struct err *e);
+
+/* Writes help for one command, or for all when NULL. */
+void cli_help(FILE *out, const struct command *command);
+/* After an error of arguments: prints what the missing one may be, if that is a list. */
+void cli_help_missing_argument(const struct cli *cli);
+
+int command_run(const struct cli *cli, struct err *e);
+int command_check(const struct cli *cli, struct err *e);
+int command_validate(const struct cli *cli, struct err *e);
+int command_report(const struct cli *cli, struct err *e);
+int command_analyse(const struct cli *cli, struct err *e);
+int command_compare(const struct cli *cli, struct err *e);
+int command_runs(const struct cli *cli, struct err *e);
+int command_show(const struct cli *cli, struct err *e);
+int command_up(const struct cli *cli, struct err *e);
+int command_down(const struct cli *cli, struct err *e);
+int command_status(const struct cli *cli, struct err *e);
+int command_describe(const struct cli *cli, struct err *e);
+int command_logs(const struct cli *cli, struct err *e);
+int command_explain(const struct cli *cli, struct err *e);
+int command_schema(const struct cli *cli, struct err *e);
+int command_init(const struct cli *cli, struct err *e);
+int command_doctor(const struct cli *cli, struct err *e);
+int command_completion(const struct cli *cli, struct err *e);
+int command_manual(const struct cli *cli, struct err *e);
+int command_heal(const struct cli *cli, struct err *e);
+int command_plan(const struct cli *cli, struct err *e);
+int command_sweep(const struct cli *cli, struct err *e);
+int command_what_if(const struct cli *cli, struct err *e);
+
+#endif

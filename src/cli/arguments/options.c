@@ -1,0 +1,66 @@
+/* options.c - the table of options, which of them a command allows, and what it means to repeat
+ * one. */
+#include "cli/arguments/command.h"
+
+#include "base/mem.h"
+
+const struct option_row cli_options[OPTION_COUNT] = {
+#define OPTION_ROW(id, name, letter, arg, help) [OPTION_##id] = {name, letter, arg, help},
+	OPTIONS(OPTION_ROW)
+#undef OPTION_ROW
+};
+
+#define ALWAYS (OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE))
+
+/* Their values are lists with commas. */
+#define LISTS (OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE))
+
+_Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
+
+bool cli_allows(const struct command *c, size_t option)
+{
+	uint64_t may = ALWAYS | (c ? c->options : 0);
+
+	if (may & OPT(IMAGE)) /* the commands that read a Compose file to start it */
+		may |= OPT(PROFILE);
+	return (may >> option & 1U) != 0;
+}
+
+static const char *cli_join_option(struct cli *cli, size_t option, const char *value)
+{
+	char *both = xasprintf("%s,%s", cli->value[option], value);
+
+	free(cli->joined[option]);
+	return cli->joined[option] = both;
+}
+
+int cli_add_option(struct cli *cli, size_t option, const char *value, struct err *e)
+{
+	const char *before = cli->value[option];
+
+	if (option == OPTION_ARRIVES) {
+		text_list_add(&cli->arrives, value);
+	} else if (before && option == OPTION_COMPOSE) {
+		text_list_add(&cli->more_compose, value);
+		value = before;
+	} else if (before && (LISTS >> option & 1U))
+		value = cli_join_option(cli, option, value);
+	else if (before && strcmp(before, value) != 0)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"option '--%s' is given twice, as '%.100s' and as '%.100s'; "
+			"it takes one value, so omit one of them",
+			cli_options[option].name, before, value);
+	cli->count[option]++;
+	cli->value[option] = value;
+	return 0;
+}
+
+void cli_release(struct cli *cli)
+{
+	for (size_t o = 0; o < OPTION_COUNT; o++)
+		free(cli->joined[o]);
+	text_list_release(&cli->more_compose);
+	text_list_release(&cli->arrives);
+	*cli = (struct cli){0};
+}

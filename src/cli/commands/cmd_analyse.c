@@ -1,0 +1,91 @@
+/* cmd_analyse.c - `kchaos analyse`, and the last step of `kchaos run`: the same code. */
+#include "cli/arguments/command.h"
+#include "cli/output/formats.h"
+#include "cli/output/github.h"
+#include "cli/output/live.h"
+#include "cli/output/verdict.h"
+#include "report/json/results.h"
+#include "report/render/layout.h"
+
+static void print_line(const struct loaded_run *run)
+{
+	struct strbuf out = STRBUF_INIT;
+
+	strbuf_addf(&out, "%s: %s: %s (%s)\n", run->f.run->header.plan.name,
+		    verdict_name(run->v.overall), run->v.sentence.en, run->dir);
+	layout_clean(&out, 0);
+	cli_print(&out);
+}
+
+/* Indented JSON without its lines: a newline in it is one between values, for those in texts are escaped. */
+static void print_on_one_line(const struct loaded_run *run)
+{
+	char *json = report_json(&run->f, &run->v);
+
+	for (char *line = json, *end; *line; line = end) {
+		line += strspn(line, " \n");
+		end = line + strcspn(line, "\n");
+		(void)fwrite(line, 1, (size_t)(end - line), stdout);
+	}
+	(void)putchar('\n'); /* main() checks stdout */
+	free(json);
+}
+
+static int cmd_analyse_print(const struct loaded_run *run,
+			     const struct verdict_opts *opts, struct err *e)
+{
+	struct report_request t = {.runs = run,
+				   .len = 1,
+				   .colour = live_may_colour(stdout),
+				   .width = live_columns(),
+				   .names_files = true};
+
+	if (opts->stream) {
+		print_on_one_line(run);
+		return 0;
+	}
+	if (!opts->quiet || opts->json)
+		return format_write_report(format_find(opts->json    ? "json"
+						       : opts->brief ? "short"
+								     : "text",
+						       e),
+					   &t, e);
+	print_line(run);
+	return 0;
+}
+
+int verdict_of_loaded_run(const struct loaded_run *run, const struct verdict_opts *opts,
+			  struct err *e)
+{
+	struct strbuf files = STRBUF_INIT;
+	int rc = format_files(run, &files, e);
+
+	if (rc == 0)
+		rc = cmd_analyse_print(run, opts, e);
+	if (rc == 0 && !opts->quiet && !opts->json && !opts->stream && !opts->brief)
+		(void)printf("%s/: %s\n", run->dir, strbuf_text(&files));
+	strbuf_release(&files);
+	github_write_report_in_ci(run);
+	return rc < 0 ? rc : verdict_exit_code(run->v.overall);
+}
+
+int verdict_of_run(const char *dir, const struct verdict_opts *opts, struct err *e)
+{
+	struct loaded_run run;
+	int rc;
+
+	if (loaded_run_open(&run, dir, opts->strict, e) < 0)
+		return -1;
+	rc = verdict_of_loaded_run(&run, opts, e);
+	loaded_run_close(&run);
+	return rc;
+}
+
+int command_analyse(const struct cli *cli, struct err *e)
+{
+	struct verdict_opts opts = {.strict = cli->count[OPTION_STRICT] > 0,
+				    .json = cli->count[OPTION_JSON] > 0,
+				    .quiet = cli->count[OPTION_QUIET] > 0};
+
+	return verdict_of_run(cli->args[0], &opts, e);
+}

@@ -1,0 +1,404 @@
+/* cmd_cluster.c - `kchaos up`, `down`, `heal`, `logs`: a cluster without a run. */
+#include "admin/raise_replicas.h"
+#include "base/clock.h"
+#include "base/format.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "cli/open/hosts.h"
+#include "cli/open/node_access.h"
+#include "cli/open/nodes.h"
+#include "cli/open/open.h"
+#include "cli/open/project.h"
+#include "cli/open/replace_option.h"
+#include "cluster/cluster.h"
+#include "cluster/project.h"
+#include "compose/compose.h"
+#include "fault/heal.h"
+#include "run/signals.h"
+
+#define READY_NS (120 * NS_PER_S)
+#define HOSTS_NS (30 * NS_PER_S)
+
+static bool cmd_cluster_print_progress(void *arg, const char *text)
+{
+	const bool *quiet = arg;
+
+	if (text && !*quiet)
+		(void)fprintf(stderr, "%s\n", text);
+	return true;
+}
+
+/* A start that Ctrl-C ends takes back what it made, on whatever host that is. */
+struct up_progress {
+	struct signals signals;
+	atomic_bool cancel;
+	bool quiet;
+};
+
+static bool cmd_up_print_progress(void *arg, const char *text)
+{
+	struct up_progress *s = arg;
+
+	return cmd_cluster_print_progress(&s->quiet, text) && !signals_seen(&s->signals);
+}
+
+static void cmd_up_on_signal(void *arg)
+{
+	struct up_progress *s = arg;
+
+	atomic_store(&s->cancel,
+		     true); /* the start itself looks several times a second */
+}
+
+static int cmd_up_raise_topics(struct opened *o, struct up_progress *s, struct err *e)
+{
+	const struct topology *t = compose_topology(o->compose);
+	struct replacement done = {0};
+	int rc;
+
+	replacement_copy(&done, &t->replacement);
+	cluster_set_cancel(o->cluster, &s->cancel);
+	rc = admin_await_setup(o->cluster, &done, e);
+	if (rc == 0)
+		rc = admin_raise_replicas(o->cluster, &o->plan, &done, e);
+	cluster_set_cancel(o->cluster, NULL);
+	if (rc == 0 && !s->quiet)
+		print_replacement(&done, t->image);
+	replacement_release(&done);
+	return rc;
+}
+
+static int cmd_up_await_ready(struct opened *o, struct up_progress *s, struct err *e)
+{
+	struct cluster *c = o->cluster;
+	char *line = NULL;
+	int rc = node_access_join(c, &line, e);
+
+	if (rc == 0)
+		rc = cluster_ready(c, READY_NS, cmd_up_print_progress, s, e);
+	if (rc == 0 && o->plan.replace.nodes)
+		rc = cmd_up_raise_topics(o, s, e);
+	node_access_leave(c, line);
+	return rc;
+}
+
+static int cmd_up_start_cluster(struct opened *o, struct up_progress *s, struct err *e)
+{
+	const char *project = cluster_topology(o->cluster)->project;
+	char *leftover = xasprintf(
+		"kchaos: ended immediately; 'kchaos down %s' removes the cluster\n",
+		project);
+	int rc = signals_begin(&s->signals, cmd_up_on_signal, s, e);
+
+	if (rc == 0) {
+		atomic_store(&s->signals.leftover, leftover);
+		rc = cluster_up(o->cluster, cmd_up_print_progress, s, e);
+		if (rc == 0)
+			rc = cmd_up_await_ready(o, s, e);
+		signals_end(&s->signals);
+	}
+	free(leftover);
+	return rc;
+}
+
+int command_up(const struct cli *cli, struct err *e)
+{
+	struct up_progress s = {.quiet = cli->count[OPTION_QUIET] > 0};
+	struct opened o;
+	int rc = open_compose(&o, cli, e);
+
+	if (rc == 0)
+		rc = cmd_up_start_cluster(&o, &s, e);
+	if (rc == 0) {
+		const struct topology *t = cluster_topology(o.cluster);
+		char *bootstrap = topology_bootstrap(t);
+
+		(void)printf("%s: %zu nodes ready at %s\n", t->project, t->len,
+			     bootstrap);
+		if (!s.quiet)
+			print_hosts(stdout, t);
+		free(bootstrap);
+	} else if (o.cluster) {
+		hosts_forget_gone(compose_project(o.compose),
+				  &compose_topology(o.compose)->hosts);
+	}
+	opened_release(&o);
+	return rc;
+}
+
+static void cmd_heal_print_progress(void *arg, int32_t node, bool is_error,
+				    const char *text)
+{
+	const bool *quiet = arg;
+
+	(void)node; /* the text names it */
+	if (is_error)
+		log_failure(CODE_NOT_HEALED, "heal", "%s", text);
+	else if (!*quiet)
+		(void)fprintf(stderr, "kchaos: %s\n", text);
+}
+
+/* Reverts what commands changed on this machine, while the cluster still exists. What cannot be reverted is
+ * reported and left to the user, because the journal is removed with the project. *out_engine: the id of the
+ * engine, the caller's; NULL when it does not answer. */
+static int undo_on_machine(const struct cli *cli, const char *project, bool *quiet,
+			   char **out_engine, struct err *e)
+{
+	struct err ignored = {0}; /* no engine; or a run has the journal, and will undo */
+	struct cluster *c;
+	struct journal *j = attach_with_journal(cli, project, &c, &ignored);
+	int rc = j ? heal_machine(c, j, cmd_heal_print_progress, quiet, e) : 0;
+
+	*out_engine = c ? xstrdup(cluster_engine_id(c)) : NULL;
+	journal_close(j);
+	cluster_free(c);
+	return rc;
+}
+
+/* kchaos removes only clusters that it started. The journal of an adopted one has its original state. */
+static int cmd_down_check_not_adopted(const struct cli *cli, const char *project,
+				      struct err *e)
+{
+	struct err ignored = {
+		0}; /* no engine: the removal meets it again. Held: a run has it */
+	struct cluster *c;
+	struct journal *j = attach_with_journal(cli, project, &c, &ignored);
+	struct undo_entries found = {0};
+	bool is_adopted;
+
+	if (j)
+		journal_list(j, UNDO_ADOPTED, JOURNAL_ANY_NODE, &found);
+	is_adopted = found.len > 0;
+	undo_entries_release(&found);
+	journal_close(j);
+	cluster_free(c);
+	if (!is_adopted)
+		return 0;
+	return err_set(
+		e, CODE_NOT_GIVEN_BACK,
+		"a run attached to project '%s' and ended without restoring its original state: run 'kchaos heal %s' first",
+		project, project);
+}
+
+static int cmd_down_remove_project(const struct cli *cli, const char *project,
+				   struct err *e)
+{
+	bool quiet = cli->count[OPTION_QUIET] > 0;
+	struct project_removed removed = {0};
+	char *engine;
+	struct err left = {0};
+	struct hosts hosts;
+	size_t locks;
+	int undone = undo_on_machine(cli, project, &quiet, &engine, &left);
+	int rc = hosts_of_project(cli, project, &hosts, e);
+
+	if (rc == 0)
+		rc = project_remove(NULL, &hosts, project, cli->count[OPTION_VOLUMES] > 0,
+				    cmd_cluster_print_progress, &quiet, &removed, e);
+	if (rc == 0)
+		rc = project_sweep(NULL, &hosts, project, &locks, e);
+	hosts_release(&hosts);
+	if (rc == 0 && engine)
+		forget_journal(engine, project);
+	if (rc == 0)
+		hosts_forget(project);
+	if (rc == 0 && !quiet)
+		(void)printf("%s: removed; containers %zu, networks %zu, volumes %zu\n",
+			     project, removed.containers, removed.networks,
+			     removed.volumes);
+	free(engine);
+	if (rc == 0 && undone < 0) {
+		*e = left;
+		rc = -1;
+	}
+	return rc;
+}
+
+int command_down(const struct cli *cli, struct err *e)
+{
+	char *project = choose_own_project(cli, e);
+	int rc = project && check_unused(cli, project, "down", e) == 0 &&
+				 cmd_down_check_not_adopted(cli, project, e) == 0
+			 ? cmd_down_remove_project(cli, project, e)
+			 : -1;
+
+	free(project);
+	return rc;
+}
+
+/* The project; also one whose nodes are gone, as long as there is a journal of it. */
+static struct cluster *attach_to_heal(const struct cli *cli, const char *project,
+				      struct err *e)
+{
+	struct cluster_opts opts = {.may_be_gone = true, .allow_missing_hosts = true};
+	struct cluster *c = attach_project(cli, project, &opts, e);
+
+	if (!c || cluster_topology(c)->len > 0 ||
+	    has_journal(cluster_engine_id(c), project))
+		return c;
+	cluster_free(c);
+	opts.may_be_gone = false;
+	return attach_project(cli, project, &opts, e);
+}
+
+/* The same, once all its hosts answer, or the time is over: then what can be done is done. */
+static struct cluster *attach_to_all(const struct cli *cli, const char *project,
+				     bool quiet, struct err *e)
+{
+	struct clock clock;
+	struct cluster *c;
+	bool was_printed = false;
+
+	clock_start(&clock);
+	while ((c = attach_to_heal(cli, project, e)) && cluster_missing(c) &&
+	       clock_now(&clock) < HOSTS_NS) {
+		if (!was_printed && !quiet)
+			(void)fprintf(stderr, "waiting at most %s for %s\n",
+				      DURATION_TEXT(HOSTS_NS), cluster_missing(c));
+		was_printed = true;
+		cluster_free(c);
+		clock_sleep_until(&clock, clock_now(&clock) + NS_PER_S);
+	}
+	if (c && cluster_missing(c))
+		log_warning(CODE_NOT_HEALED, "heal",
+			    "%s: only faults on the other hosts are reverted now",
+			    cluster_missing(c));
+	return c;
+}
+
+/* Helpers that a run which was killed left beside the nodes. */
+static int cmd_heal_remove_helpers(const struct cli *cli, const char *project,
+				   size_t *undone, struct err *e)
+{
+	size_t swept = 0;
+	struct hosts hosts;
+	int rc = hosts_of_project(cli, project, &hosts, e);
+
+	if (rc == 0)
+		rc = project_sweep(NULL, &hosts, project, &swept, e);
+	hosts_release(&hosts);
+
+	*undone += swept;
+	return rc;
+}
+
+/* What can be undone without speaking to the nodes is undone all the same. */
+static void heal_join_network(struct cluster *c, struct journal *j)
+{
+	struct err e = {0};
+
+	if (join_network(c, j, &e) < 0)
+		log_warning(e.code, "heal", "%s", e.msg);
+}
+
+static int heal_project(const struct cli *cli, const char *project, bool quiet,
+			struct err *e)
+{
+	struct cluster *c;
+	struct journal *j = NULL;
+	size_t undone = 0;
+	int rc = -1;
+
+	project_start_engines(cli, project, cmd_heal_print_progress, &quiet);
+	c = attach_to_all(cli, project, quiet, e);
+	if (c)
+		j = project_journal(cluster_engine_id(c), project, e);
+	if (j) {
+		cluster_set_progress(c, cmd_cluster_print_progress, &quiet);
+		heal_join_network(c, j);
+		heal_await_inflight(c, j, cmd_heal_print_progress, &quiet);
+		rc = heal(c, j, cmd_heal_print_progress, &quiet, &undone, e);
+	}
+	if (rc == 0) {
+		size_t more = 0;
+
+		rc = heal_adopted(c, j, cmd_heal_print_progress, &quiet, &more, e);
+		undone += more;
+	}
+	if (rc == 0)
+		rc = cmd_heal_remove_helpers(cli, project, &undone, e);
+	if (rc == 0 && !quiet)
+		(void)printf("%s: %zu reverted%s\n", project, undone,
+			     undone ? "" : ", no faults were active");
+	journal_close(j);
+	cluster_free(c);
+	return rc;
+}
+
+int command_heal(const struct cli *cli, struct err *e)
+{
+	char *project = choose_own_project(cli, e);
+	int rc = project && check_unused(cli, project, "heal", e) == 0
+			 ? heal_project(cli, project, cli->count[OPTION_QUIET] > 0, e)
+			 : -1;
+
+	free(project);
+	return rc;
+}
+
+static const struct node *cmd_logs_find_node(const struct cluster *c, const char *name,
+					     struct err *e)
+{
+	const struct topology *t = cluster_topology(c);
+	const struct node *n = topology_any_by_name(t, name), *there;
+	int64_t id;
+	struct strbuf names = STRBUF_INIT;
+
+	if (!n && str_to_int(name, &id) && id >= 0 && id <= INT32_MAX)
+		n = topology_by_id(t, (int32_t)id);
+	if (n)
+		return n;
+	if (cluster_missing(c)) {
+		err_set(e, CODE_HOST_UNSEEN,
+			"no responding host has a node '%s' of project '%s'; %s", name,
+			t->project, cluster_missing(c));
+		return NULL;
+	}
+	for (size_t i = 0; (there = topology_each(t, i)); i++)
+		strbuf_addf(&names, "%s%s", i ? ", " : "", there->name);
+	err_set(e, CODE_NODE_UNNAMED, "project '%s' has no node '%s'; it has %s",
+		t->project, name, strbuf_text(&names));
+	strbuf_release(&names);
+	return NULL;
+}
+
+static int print_log(const struct cli *cli, const char *project, const char *node,
+		     int64_t lines, struct err *e)
+{
+	struct cluster *c = attach_to_see(cli, project, e);
+	struct strbuf text = STRBUF_INIT;
+	const struct node *n;
+	int rc = -1;
+
+	if (!c)
+		return -1;
+	n = cmd_logs_find_node(c, node, e);
+	if (n)
+		rc = cluster_log_tail(c, n, (size_t)lines, &text, e);
+	if (rc == 0)
+		(void)fputs(strbuf_text(&text), stdout); /* main() checks stdout */
+	strbuf_release(&text);
+	cluster_free(c);
+	return rc;
+}
+
+int command_logs(const struct cli *cli, struct err *e)
+{
+	int64_t lines = 100;
+	char *project;
+	int rc;
+
+	if (cli->count[OPTION_TAIL] && (!str_to_int(cli->value[OPTION_TAIL], &lines) ||
+					lines < 1 || lines > 1000000))
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"option '--tail' must be a number from 1 to 1000000, not '%s'",
+			cli->value[OPTION_TAIL]);
+	project = only_project(cli, cli->value[OPTION_PROJECT], e);
+	if (!project)
+		return -1;
+	rc = print_log(cli, project, cli->args[0], lines, e);
+	free(project);
+	return rc;
+}

@@ -1,0 +1,40 @@
+/* cmd_compare.c - `kchaos compare`: run directories side by side. */
+#include "base/mem.h"
+#include "cli/arguments/command.h"
+#include "cli/output/live.h"
+#include "report/compare/compare.h"
+
+#include <stdio.h>
+
+enum { EXIT_WORSE = 1 };
+
+static int cmd_compare_print(const struct cli *cli, const struct loaded_run *runs,
+			     size_t len)
+{
+	struct strbuf out = STRBUF_INIT;
+	struct comparison c;
+	bool worse;
+
+	compare_make(&c, runs, len);
+	if (cli->count[OPTION_JSON])
+		compare_json(&c, &out);
+	else
+		compare_text(&c, live_columns(), live_may_colour(stdout), &out);
+	worse = compare_is_worse(&c);
+	cli_print(&out);
+	compare_release(&c);
+	return worse && cli->count[OPTION_REGRESSION] ? EXIT_WORSE : 0;
+}
+
+int command_compare(const struct cli *cli, struct err *e)
+{
+	struct loaded_run *runs;
+	int rc = loaded_runs_open(&runs, cli->args, cli->n_args,
+				  cli->count[OPTION_STRICT] > 0, e);
+
+	if (rc == 0) {
+		rc = cmd_compare_print(cli, runs, cli->n_args);
+		loaded_runs_close(runs, cli->n_args);
+	}
+	return rc;
+}

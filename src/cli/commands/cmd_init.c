@@ -1,0 +1,360 @@
+/* cmd_init.c - `kchaos init`: a scenario to begin with, and a Compose file unless the user has
+ * one. Nothing is overwritten or hidden. */
+#include <sys/stat.h>
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "cli/arguments/command.h"
+#include "cli/open/open.h"
+#include "cli/open/project_folder.h"
+#include "cli/open/replace_option.h"
+#include "help/template.h"
+#include "scenario/scenario.h"
+
+enum { FILE_MAX = 256 * 1024 };
+
+struct beginning {
+	const struct template_row *row;
+	const char *dir;
+	int nodes;
+	bool dedicated;
+	/* an option asks for a cluster of a certain shape */
+	bool wants_cluster;
+	bool is_quiet;
+	const struct cli *cli;
+	/* the file of --compose; NULL: none is given */
+	char *given;
+};
+
+struct written {
+	char *path;
+	struct strbuf text;
+	bool is_private; /* it may have passwords of the user's files */
+};
+
+/* What is written, in this order: a file after those that it names. */
+struct written_files {
+	struct written at[4];
+	size_t len;
+	/* one of their paths */
+	const char *scenario;
+	/* the user's Compose file, as a path from the scenario's folder; NULL: none */
+	char *found;
+};
+
+static struct written *written_add(struct written_files *files, const struct beginning *b,
+				   const char *name)
+{
+	struct written *w = &files->at[files->len++];
+
+	w->path = path_join(b->dir, name);
+	return w;
+}
+
+/* `nodes` is the value of --nodes, or NULL. */
+static int cmd_init_parse_nodes(const char *nodes, struct beginning *b, struct err *e)
+{
+	int64_t n = TEMPLATE_LEAST;
+
+	if (strcmp(b->row->name, "single") == 0) {
+		b->nodes = 1;
+		return (nodes && strcmp(nodes, "1") != 0) || b->dedicated
+			       ? err_set(e, CODE_OPTIONS_TOGETHER,
+					 "template 'single' has one combined node: omit --nodes and --controllers")
+			       : 0;
+	}
+	if (nodes && (!str_to_int(nodes, &n) || n < TEMPLATE_LEAST || n > TEMPLATE_MOST))
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"--nodes must be %d to %d, not '%s': a smaller cluster does not survive the failure of a node; for one node, give --nodes 1 without --template",
+			TEMPLATE_LEAST, TEMPLATE_MOST, nodes);
+	if (b->dedicated && !b->row->dedicated)
+		return err_set(e, CODE_OPTIONS_TOGETHER,
+			       "template '%s' has combined nodes: omit --controllers",
+			       b->row->name);
+	if (n != TEMPLATE_LEAST && !b->row->any_number)
+		return err_set(e, CODE_OPTIONS_TOGETHER,
+			       "template '%s' has %d nodes: omit --nodes", b->row->name,
+			       TEMPLATE_LEAST);
+	if (b->dedicated && n != TEMPLATE_LEAST)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"the cluster with dedicated controllers has %d brokers: omit --nodes",
+			TEMPLATE_LEAST);
+	b->nodes = (int)n;
+	return 0;
+}
+
+static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
+				  struct err *e)
+{
+	const char *name = cli->value[OPTION_TEMPLATE], *nodes = cli->value[OPTION_NODES];
+	const char *controllers = cli->value[OPTION_CONTROLLERS];
+	bool is_single = nodes && strcmp(nodes, "1") == 0;
+
+	b->row = template_find(name ? name : is_single ? "single" : "minority");
+	b->cli = cli;
+	b->dir = cli->n_args ? cli->args[0] : ".";
+	b->is_quiet = cli->count[OPTION_QUIET] > 0;
+	b->dedicated = controllers && strcmp(controllers, "dedicated") == 0;
+	b->wants_cluster = nodes || (controllers && !cli->value[OPTION_COMPOSE]);
+	if (!b->row)
+		return err_set(
+			e, CODE_WORD_UNKNOWN,
+			"there is no template '%s': minority, majority, controller, load, single, homework or ci",
+			name);
+	if (controllers && !b->dedicated && strcmp(controllers, "combined") != 0)
+		return err_set(e, CODE_OPTION_VALUE,
+			       "--controllers must be combined or dedicated, not '%s'",
+			       controllers);
+	if (b->dedicated && cli->value[OPTION_COMPOSE])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"the nodes that replace a file's Kafka are combined: omit --controllers");
+	return cmd_init_parse_nodes(nodes, b, e);
+}
+
+static int read_beside(const char *scenario, const char *file, struct strbuf *out,
+		       struct err *e)
+{
+	char *dir = path_dir(scenario), *path = path_join(dir, file);
+	int rc = file_read(path, FILE_MAX, out, e);
+
+	free(dir);
+	free(path);
+	return rc;
+}
+
+/* The path that the scenario names, or that of dedicated controllers. */
+static char *compose_of(const struct beginning *b, const char *text)
+{
+	const char *at = strstr(text, "../compose/");
+
+	if (b->dedicated || !at)
+		return xstrdup("../compose/dedicated-3c3b.yaml");
+	return xstrndup(at, strcspn(at, " \n"));
+}
+
+static int cmd_init_generate_compose(const struct beginning *b, const char *shipped_path,
+				     const char *shipped_text, struct strbuf *out,
+				     struct err *e)
+{
+	struct strbuf old = STRBUF_INIT;
+	char *file = compose_of(b, shipped_text);
+	int rc = read_beside(shipped_path, file, &old, e);
+
+	if (rc == 0 && (b->dedicated || b->nodes == 1))
+		strbuf_addstr(out, strbuf_text(&old));
+	else if (rc == 0)
+		rc = template_compose(strbuf_text(&old), b->nodes, out, e);
+	strbuf_release(&old);
+	free(file);
+	return rc;
+}
+
+/* A compose.yaml would take the place of the user's file, so a second cluster has another name. */
+static const char *cmd_init_compose_name(const struct beginning *b, const char *found)
+{
+	if (!found)
+		return "compose.yaml";
+	return b->wants_cluster ? "kafka-cluster.yaml" : found;
+}
+
+static int cmd_init_add_scenario(const struct beginning *b, struct written_files *files,
+				 struct err *e)
+{
+	const char *compose = cmd_init_compose_name(b, files->found);
+	char *path = scenario_find(b->row->scenario, e);
+	char *name = xasprintf("%s.yaml", b->row->scenario);
+	struct strbuf text = STRBUF_INIT;
+	int rc = path ? file_read(path, FILE_MAX, &text, e) : -1;
+
+	if (rc == 0 && compose != files->found) {
+		struct written *w = written_add(files, b, compose);
+
+		w->is_private = b->given != NULL;
+		rc = b->given ? replaced_compose_text(b->cli, b->given, b->dir, &w->text,
+						      e)
+			      : cmd_init_generate_compose(b, path, strbuf_text(&text),
+							  &w->text, e);
+	}
+	if (rc == 0) {
+		struct written *w = written_add(files, b, name);
+
+		template_scenario(strbuf_text(&text), b->nodes, compose, &w->text);
+		if (b->given && b->wants_cluster && b->nodes > 1)
+			template_add_replicas(REPLACE_USUAL_NODES, &w->text);
+		files->scenario = w->path;
+	}
+	strbuf_release(&text);
+	free(name);
+	free(path);
+	return rc;
+}
+
+/* `shipped`: a file of docs/ci, of a clone or as it was installed. */
+static int cmd_init_generate_workflow(const char *shipped, const char *scenario,
+				      struct strbuf *out, struct err *e)
+{
+	char *clone = path_join("docs/ci", shipped);
+	char *installed = path_join(KCHAOS_DATADIR "/ci", shipped);
+	struct strbuf text = STRBUF_INIT;
+	int rc = file_read(file_exists(clone) ? clone : installed, FILE_MAX, &text, e);
+
+	if (rc == 0)
+		rc = template_workflow(strbuf_text(&text), scenario, out, e);
+	strbuf_release(&text);
+	free(installed);
+	free(clone);
+	return rc;
+}
+
+/* GitHub and GitLab replace what begins with '$', and have no escape in common. */
+static bool is_plain_in_workflows(const char *path)
+{
+	for (const char *c = path; *c; c++)
+		if (*c == '$' || (unsigned char)*c < ' ')
+			return false;
+	return true;
+}
+
+static int cmd_init_add_workflows(const struct beginning *b, struct written_files *files,
+				  struct err *e)
+{
+	static const char *const names[][2] = {{"github.yml", "github-workflow.yml"},
+					       {"gitlab.yml", "gitlab-ci.yml"}};
+	char *path = project_path_from_root(b->dir, path_last(files->scenario));
+	int rc = 0;
+
+	if (!is_plain_in_workflows(path))
+		rc = err_set(
+			e, CODE_OPTION_VALUE,
+			"a CI job cannot name '%s', which has a '$' or a control character: choose another directory",
+			path);
+	for (size_t i = 0; rc == 0 && i < ARRAY_LEN(names); i++)
+		rc = cmd_init_generate_workflow(
+			names[i][0], path, &written_add(files, b, names[i][1])->text, e);
+	free(path);
+	return rc;
+}
+
+/* A file that is there is the user's. */
+static int cmd_init_check_absent(const char *path, struct err *e)
+{
+	return file_exists(path)
+		       ? err_set(e, CODE_OUTPUT_TAKEN,
+				 "'%s' exists already and is not overwritten: choose another directory",
+				 path)
+		       : 0;
+}
+
+static int cmd_init_write_files(const struct beginning *b,
+				const struct written_files *files, struct err *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < files->len; i++)
+		rc = cmd_init_check_absent(files->at[i].path, e);
+	for (size_t i = 0; rc == 0 && i < files->len; i++) {
+		const struct written *w = &files->at[i];
+		mode_t usual = umask(S_IRWXG | S_IRWXO);
+
+		if (!w->is_private)
+			(void)umask(usual);
+		rc = file_write_atomic(w->path, strbuf_text(&w->text), w->text.len, e);
+		(void)umask(usual);
+		if (rc == 0 && !b->is_quiet)
+			(void)printf("wrote %s\n", w->path);
+	}
+	return rc;
+}
+
+static void cmd_init_print_cluster(const struct beginning *b, const char *found)
+{
+	char *path = path_join(b->dir, found);
+
+	if (b->wants_cluster && b->given)
+		(void)printf(
+			"your %s is unchanged; 'docker compose -f kafka-cluster.yaml up' starts the new file\n",
+			b->given);
+	else if (b->wants_cluster)
+		(void)printf(
+			"the scenario does not test your %s; with --compose it would test your application on such a cluster\n",
+			path);
+	else if (b->given)
+		(void)printf(
+			"the scenario tests your %s; --nodes 3 would put a cluster in the place of its Kafka\n",
+			b->given);
+	else
+		(void)printf(
+			"the scenario tests your %s; --nodes 3 would write a separate cluster\n",
+			path);
+	free(path);
+}
+
+static void cmd_init_print_next_steps(const char *scenario, bool is_ci)
+{
+	(void)printf(
+		"next: kchaos validate %s\n      kchaos explain %s\n      kchaos run %s\n",
+		scenario, scenario, scenario);
+	if (is_ci)
+		(void)printf(
+			"      move github-workflow.yml to .github/workflows/, or gitlab-ci.yml to .gitlab-ci.yml\n");
+}
+
+/* The file of --compose, or else the folder's own, as a path from the folder. */
+static int cmd_init_find_compose(struct beginning *b, struct written_files *files,
+				 struct err *e)
+{
+	const char *name = b->cli->value[OPTION_COMPOSE];
+
+	if (!name) {
+		files->found = project_find_compose(b->dir);
+		return 0;
+	}
+	if (b->cli->more_compose.len && !b->wants_cluster)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"several files are only merged with --nodes: give the first one, and add the others to 'compose' in the scenario");
+	b->given = compose_find_first(name, e);
+	if (!b->given)
+		return -1;
+	files->found = file_is_in_folder(b->given, b->dir) ? xstrdup(path_last(b->given))
+							   : realpath(b->given, NULL);
+	return files->found ? 0
+			    : err_set_errno(e, CODE_COMPOSE_MISSING, "cannot find '%s'",
+					    b->given);
+}
+
+int command_init(const struct cli *cli, struct err *e)
+{
+	struct written_files files = {0};
+	struct beginning b = {0};
+	bool is_ci;
+	int rc;
+
+	if (cmd_init_parse_options(cli, &b, e) < 0 || file_make_dirs(b.dir, e) < 0)
+		return -1;
+	is_ci = strcmp(b.row->name, "ci") == 0;
+	rc = cmd_init_find_compose(&b, &files, e);
+	if (rc == 0)
+		rc = cmd_init_add_scenario(&b, &files, e);
+	if (rc == 0 && is_ci)
+		rc = cmd_init_add_workflows(&b, &files, e);
+	if (rc == 0)
+		rc = cmd_init_write_files(&b, &files, e);
+	if (rc == 0 && b.given && b.wants_cluster)
+		rc = link_dotenv(b.given, b.dir, e);
+	if (rc == 0 && !b.is_quiet && files.found)
+		cmd_init_print_cluster(&b, files.found);
+	if (rc == 0 && !b.is_quiet)
+		cmd_init_print_next_steps(files.scenario, is_ci);
+	for (size_t i = 0; i < files.len; i++) {
+		free(files.at[i].path);
+		strbuf_release(&files.at[i].text);
+	}
+	free(files.found);
+	free(b.given);
+	return rc;
+}

@@ -1,0 +1,218 @@
+/* cmd_run.c - `kchaos run`: runs a scenario and prints its verdict. */
+#include "base/file.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "cli/open/hosts.h"
+#include "cli/open/nodes.h"
+#include "cli/open/open.h"
+#include "cli/open/project.h"
+#include "cli/open/replace_option.h"
+#include "cli/output/live.h"
+#include "cli/output/verdict.h"
+#include "cli/process/crash_recovery.h"
+#include "cli/process/retry.h"
+#include "record/writer.h"
+#include "run/run.h"
+
+#include <inttypes.h>
+
+/* runs/NAME-20261122T041000Z, numbered when that exists. Caller frees. */
+static char *fresh_dir(const char *name)
+{
+	time_t now = time(NULL);
+	struct tm tm;
+	char stamp[32];
+	char *dir;
+
+	(void)gmtime_r(&now, &tm);
+	(void)strftime(stamp, sizeof(stamp), "%Y%m%dT%H%M%SZ", &tm);
+	dir = xasprintf("runs/%s-%s", name, stamp);
+	for (int i = 2; file_exists(dir); i++) {
+		free(dir);
+		dir = xasprintf("runs/%s-%s-%d", name, stamp, i);
+	}
+	return dir;
+}
+
+static int apply_seed(const struct cli *cli, struct plan *plan, struct err *e)
+{
+	int64_t seed;
+
+	if (!cli->count[OPTION_SEED])
+		return 0;
+	if (!str_to_int(cli->value[OPTION_SEED], &seed) || seed < 0)
+		return err_set(e, CODE_OPTION_VALUE,
+			       "option '--seed' must be a whole number, not '%s'",
+			       cli->value[OPTION_SEED]);
+	plan->seed = (uint64_t)seed;
+	return 0;
+}
+
+/* To be called before any thread is created. A run without a watchdog works, but is not cleaned up if it is
+ * killed. */
+static struct watchdog *start_watchdog(void)
+{
+	struct err e = {0};
+	struct watchdog *w = watchdog_start(crash_recovery_run, &e);
+
+	if (!w)
+		log_warning(CODE_CLUSTER_MAY_STAY, "run",
+			    "%s; if kchaos is killed, its cluster stays", e.msg);
+	return w;
+}
+
+/* What the attempts of one command share. */
+struct attempts {
+	struct watchdog *watchdog;
+	/* `dir` and `seed` are those of the first attempt */
+	char *dir;
+	uint64_t seed;
+	int repeats, most_repeats;
+	bool was_signalled;
+};
+
+static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attempts *a,
+			   struct err *e)
+{
+	bool json = cli->count[OPTION_JSON] > 0, quiet = cli->count[OPTION_QUIET] > 0;
+	const char *dir = a->dir;
+	struct run_opts opts = {.dir = dir,
+				.keep = cli->count[OPTION_KEEP] > 0,
+				.watchdog = a->watchdog,
+				.repeats = a->repeats,
+				.out_signalled = &a->was_signalled};
+	struct live live;
+	bool recorded = false;
+	int rc;
+
+	live_begin(&live, o->plan.name, quiet, json);
+	opts.watch = live_watch(&live);
+	rc = run_scenario(&o->plan, o->cluster, &opts, &recorded, e);
+	watchdog_forget(a->watchdog);
+	live_end(&live);
+	if (rc < 0 && recorded) {
+		struct err ignored = {0};
+		struct verdict_opts how = {.strict = cli->count[OPTION_STRICT] > 0,
+					   .stream = json,
+					   .quiet = true};
+
+		(void)verdict_of_run(dir, &how,
+				     &ignored); /* what there is; the error is the news */
+		(void)fprintf(stderr, "kchaos: the recorded data is in %s\n", dir);
+	}
+	return rc;
+}
+
+static void announce(const struct opened *o, const char *dir)
+{
+	const struct plan *p = &o->plan;
+	bool has_about = p->about && p->about[0];
+
+	(void)fprintf(stderr, "%s%s%s\nseed %" PRIu64 ", recorded in %s\n", p->name,
+		      has_about ? ": " : "", has_about ? p->about : "", p->seed, dir);
+	print_replacement(&cluster_topology(o->cluster)->replacement,
+			  cluster_topology(o->cluster)->image);
+	print_hosts(stderr, cluster_topology(o->cluster));
+}
+
+static int cmd_run_open(const struct cli *cli, struct opened *o, struct err *e)
+{
+	const char *project = cli->value[OPTION_ADOPT];
+
+	*o = (struct opened){0};
+	if (!project)
+		return open_scenario(o, cli, e);
+	if (cli->count[OPTION_PROJECT] || cli->count[OPTION_KEEP])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'--adopt' cannot be combined with '--project' or '--keep': it names the project and keeps it running");
+	if (cli->count[OPTION_COMPOSE] || cli->count[OPTION_IMAGE])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'--adopt' cannot be combined with '--compose' or '--image': an adopted cluster already runs");
+	if (cli->count[OPTION_NODES])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'--adopt' cannot be combined with '--nodes': an adopted cluster already runs");
+	return open_adopted(o, cli, e);
+}
+
+static int cmd_run_save_hosts(const struct opened *o, struct err *e)
+{
+	return hosts_note(cluster_topology(o->cluster)->project,
+			  &cluster_topology(o->cluster)->hosts, e);
+}
+
+/* Deletes the saved hosts if nothing of the cluster is left to be reverted or removed. */
+static void cmd_run_forget_hosts(const struct opened *o, bool was_noted)
+{
+	const struct topology *t = cluster_topology(o->cluster);
+
+	if (!cluster_is_adopted(o->cluster))
+		hosts_forget_gone(t->project, &t->hosts);
+	else if (!was_noted && !has_journal(cluster_engine_id(o->cluster), t->project))
+		hosts_forget(t->project);
+}
+
+static int cmd_run_prepare(const struct cli *cli, struct plan *plan, struct attempts *a,
+			   struct err *e)
+{
+	if (a->repeats == 0) {
+		if (apply_seed(cli, plan, e) < 0)
+			return -1;
+		a->seed = plan->seed;
+		a->dir = cli->value[OPTION_OUT] ? xstrdup(cli->value[OPTION_OUT])
+						: fresh_dir(plan->name);
+	}
+	plan->seed = a->seed;
+	return record_make_dir(a->dir, e);
+}
+
+/* Each attempt reads the files again: a run changes its plan, and needs a project and ports of its own. */
+static int cmd_run_attempt(const struct cli *cli, struct attempts *a, struct err *e)
+{
+	struct opened o;
+	bool was_noted = false;
+	int rc = cmd_run_open(cli, &o, e);
+
+	if (rc == 0)
+		rc = cmd_run_prepare(cli, &o.plan, a, e);
+	if (rc == 0) {
+		if (!cli->count[OPTION_QUIET] && !cli->count[OPTION_JSON])
+			announce(&o, a->dir);
+		was_noted = hosts_are_noted(cluster_topology(o.cluster)->project);
+		rc = cmd_run_save_hosts(&o, e);
+	}
+	if (rc == 0) {
+		rc = cmd_run_execute(cli, &o, a, e);
+		cmd_run_forget_hosts(&o, was_noted);
+	}
+	opened_release(&o);
+	return rc;
+}
+
+int command_run(const struct cli *cli, struct err *e)
+{
+	struct verdict_opts how = {.strict = cli->count[OPTION_STRICT] > 0,
+				   .stream = cli->count[OPTION_JSON] > 0,
+				   .quiet = cli->count[OPTION_QUIET] > 0,
+				   .brief = cli->count[OPTION_VERBOSE] == 0};
+	struct attempts a = {0};
+	bool again = true;
+	int rc = 0;
+
+	if (retry_of_option(cli, &a.most_repeats, e) < 0)
+		return -1;
+	a.watchdog = start_watchdog();
+	for (; rc == 0 && again; a.repeats++) {
+		rc = cmd_run_attempt(cli, &a, e);
+		if (rc == 0)
+			rc = retry_or_verdict(a.dir, &how,
+					      a.was_signalled ? 0 : a.most_repeats,
+					      &again, e);
+	}
+	watchdog_end(a.watchdog);
+	free(a.dir);
+	return rc;
+}

@@ -1,0 +1,56 @@
+/* cmd_runs.c - `kchaos runs` and `kchaos show`: lists finished runs, and shows a summary of one. */
+#include "cli/arguments/command.h"
+#include "cli/output/formats.h"
+#include "cli/output/live.h"
+#include "report/render/layout.h"
+#include "report/run_summary.h"
+
+int command_runs(const struct cli *cli, struct err *e)
+{
+	const char *dir = cli->n_args ? cli->args[0] : "runs";
+	struct strbuf out = STRBUF_INIT;
+	struct run_summaries all;
+
+	if (run_summaries_read(&all, dir, e) < 0)
+		return -1;
+	if (cli->count[OPTION_JSON])
+		run_summaries_json(&all, &out);
+	else if (all.len)
+		run_summaries_text(&all, live_may_colour(stdout), &out);
+	else
+		strbuf_addf(&out, "no runs in '%s'\n", dir);
+	cli_print(&out);
+	run_summaries_release(&all);
+	return 0;
+}
+
+/* Each format with the command that makes it. */
+static void cmd_show_append_formats(const char *dir, struct strbuf *out)
+{
+	struct table table = {.align = "ll"};
+
+	for (const struct format *f = formats; f->name; f++) {
+		table_add(&table, "kchaos report %s --format %s", dir, f->name);
+		table_add(&table, "%s", f->about);
+	}
+	strbuf_addstr(out, "\nreports\n");
+	table_print(&table, 2, (size_t)live_columns(), out);
+}
+
+int command_show(const struct cli *cli, struct err *e)
+{
+	struct strbuf out = STRBUF_INIT;
+	struct run_summary b;
+	int rc = 0;
+
+	run_summary_read(&b, cli->args[0]);
+	if (b.why) {
+		rc = err_set(e, (int)b.code, "%s", b.why);
+	} else {
+		run_summary_text(&b, live_columns(), &out);
+		cmd_show_append_formats(b.dir, &out);
+		cli_print(&out);
+	}
+	run_summary_release(&b);
+	return rc;
+}

@@ -1,0 +1,498 @@
+#include "cli/open/open.h"
+
+#include "base/file.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/rng.h"
+#include "base/shell_word.h"
+#include "base/str.h"
+#include "cli/open/hosts.h"
+#include "cli/open/nodes.h"
+#include "cli/open/replace_option.h"
+#include "compose/variable_names.h"
+#include "load/load.h"
+#include "model/plan/client_kind.h"
+#include "model/plan/survival.h"
+#include "nodes/load.h"
+#include "nodes/translate.h"
+#include "scenario/scenario.h"
+
+#include <inttypes.h>
+
+static int diags_check_errors(const struct diags *d, const char *what, struct err *e)
+{
+	size_t errors = diags_count_errors(d);
+
+	if (errors == 0)
+		return 0;
+	return err_set(e, CODE_FILE_INVALID, "%s has %zu error%s; nothing was started",
+		       what, errors, errors == 1 ? "" : "s");
+}
+
+static const struct client_config *client_of(const struct plan *plan)
+{
+	return plan->client.dir ? &plan->client : NULL;
+}
+
+/* "kchaos-3" -> "kchaos-3-1f2e3d4c": two runs side by side must not meet. Caller frees. */
+static char *fresh_project(const struct plan *plan, struct diags *d)
+{
+	struct compose_opts opts = {.choose_ports = false,
+				    .variables = &plan->variables,
+				    .more_files = &plan->more_compose,
+				    .image_env = cluster_image_env,
+				    .replace = &plan->replace,
+				    .client = client_of(plan),
+				    .image = plan->image};
+	struct compose *c = compose_load(plan->compose, &opts, d);
+	char *name = NULL;
+
+	if (c)
+		name = xasprintf("%s-%08" PRIx32, compose_project(c),
+				 (uint32_t)rng_fresh_seed());
+	compose_free(c);
+	return name;
+}
+
+/* Loads the Compose file under the name the run will have; NULL with errors in `d`. */
+static struct compose *load_compose(const struct plan *plan, const char *project,
+				    bool choose_ports, struct diags *d)
+{
+	struct diags first = {0};
+	char *fresh = project ? NULL : fresh_project(plan, &first);
+	struct compose_opts opts = {
+		.project = project ? project : fresh,
+		.variables = &plan->variables,
+		.more_files = &plan->more_compose,
+		.image_env = cluster_image_env,
+		.client = client_of(plan),
+		.image = plan->image,
+		.replace = &plan->replace,
+		.hosts = &plan->hosts,
+		.choose_ports = choose_ports,
+		.ports_on_other_machine = choose_ports && !plan->hosts.len &&
+					  cluster_ports_on_other_machine()};
+	struct compose *c;
+
+	diags_release(&first); /* the second reading reports the same */
+	c = compose_load(plan->compose, &opts, d);
+	free(fresh);
+	return c;
+}
+
+/* Those of the command line take the place of the scenario's own. */
+static int cli_apply_hosts(const struct cli *cli, struct plan *plan, struct err *e)
+{
+	struct hosts given;
+
+	if (hosts_of_option(cli, &given, e) < 0)
+		return -1;
+	if (given.len == 0)
+		return 0;
+	hosts_release(&plan->hosts);
+	plan->hosts = given;
+	return 0;
+}
+
+static void plan_replace_text(char **text, const char *given)
+{
+	if (!given)
+		return;
+	free(*text);
+	*text = xstrdup(given);
+}
+
+static int cli_check_java_logins(const struct plan *plan, struct err *e)
+{
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		const struct workload_plan *w = &plan->workloads[i];
+		const char *protocol = params_text(&w->config, "security.protocol",
+						   "PLAINTEXT");
+
+		if (client_kind_of(w)->in_container &&
+		    client_config_check_java(&plan->client, protocol, e) < 0)
+			return err_wrap(e, "workload '%s'", w->name);
+	}
+	return 0;
+}
+
+static int cli_apply_client_config(const struct cli *cli, struct plan *plan,
+				   struct err *e)
+{
+	struct client_config given;
+
+	if (client_config_of_option(cli, &given, e) < 0)
+		return -1;
+	if (given.dir) {
+		client_config_release(&plan->client);
+		free(plan->client_names);
+		plan->client = given;
+		plan->client_names = client_config_names(&given);
+	}
+	return cli_check_java_logins(plan, e);
+}
+
+/* Reports contain the command that repeats the run. */
+static void cli_save_options(const struct cli *cli, struct plan *plan)
+{
+	static const enum option noted[] = {OPTION_COMPOSE, OPTION_PROFILE, OPTION_NODES,
+					    OPTION_IMAGE, OPTION_CLIENT_CONFIG};
+	struct strbuf text = STRBUF_INIT;
+
+	for (size_t i = 0; i < ARRAY_LEN(noted); i++) {
+		if (!cli->value[noted[i]])
+			continue;
+		strbuf_addf(&text, " --%s ", cli_options[noted[i]].name);
+		shell_append_quoted(&text, cli->value[noted[i]]);
+	}
+	if (cli->count[OPTION_CAPTURE])
+		strbuf_addstr(&text, " --capture");
+	if (cli->count[OPTION_NO_CPU_PRIORITY])
+		strbuf_addstr(&text, " --no-cpu-priority");
+	for (size_t i = 0; i < cli->more_compose.len; i++) {
+		strbuf_addstr(&text, " --compose ");
+		shell_append_quoted(&text, cli->more_compose.items[i]);
+	}
+	if (text.len)
+		plan->options = strbuf_detach(&text);
+	strbuf_release(&text);
+}
+
+static void cli_apply_compose_options(const struct cli *cli, struct plan *plan)
+{
+	text_list_copy(&plan->more_compose, &cli->more_compose);
+	if (cli->value[OPTION_PROFILE])
+		params_set(&plan->variables, "COMPOSE_PROFILES",
+			   cli->value[OPTION_PROFILE], 0);
+}
+
+char *compose_find_first(const char *name, struct err *e)
+{
+	struct err unfound = {0};
+	char *usual = compose_find(name, &unfound);
+	bool is_folder = path_is_dir(name) && (!usual || str_starts(usual, name));
+	char *named = is_folder ? compose_file_of_variable(name) : NULL;
+
+	if (!named && !usual)
+		*e = unfound;
+	if (!named)
+		return usual;
+	free(usual);
+	if (path_is_file(named))
+		return named;
+	(void)err_set(
+		e, CODE_COMPOSE_MISSING,
+		"COMPOSE_FILE names '%s', which does not exist: correct it in the environment or in .env",
+		named);
+	free(named);
+	return NULL;
+}
+
+/* Options replace the values of the scenario. */
+static int cli_apply_options(const struct cli *cli, struct plan *plan, struct err *e)
+{
+	cli_save_options(cli, plan);
+	plan->capture = plan->capture || cli->count[OPTION_CAPTURE];
+	cli_apply_compose_options(cli, plan);
+	plan_replace_text(&plan->image, cli->value[OPTION_IMAGE]);
+	if (replace_plan_of_option(cli, &plan->replace, e) < 0)
+		return -1;
+	return cli_apply_hosts(cli, plan, e) < 0 ? -1
+						 : cli_apply_client_config(cli, plan, e);
+}
+
+/* The cluster that the scenario was written for, if its Compose file is there. */
+static struct compose *scenario_load_own_compose(const struct scenario *s)
+{
+	const struct ynode *named = ynode_get(ynode_get(s->doc.root, "cluster"),
+					      "compose");
+	char *dir = path_dir(s->plan.file);
+	char *path = named ? path_join(dir, named->text) : NULL;
+	struct compose_opts opts = {0};
+	struct diags ignored = {0};
+	struct compose *c = path && file_exists(path)
+				    ? compose_load(path, &opts, &ignored)
+				    : NULL;
+
+	diags_release(&ignored);
+	free(path);
+	free(dir);
+	return c;
+}
+
+static void scenario_check_with_compose(const struct scenario *s, const struct compose *c,
+					bool is_other, struct diags *d)
+{
+	struct compose *own = is_other ? scenario_load_own_compose(s) : NULL;
+
+	(void)scenario_check(s, compose_topology(c),
+			     d); /* errors are counted by the caller */
+	(void)scenario_check_urls(s, compose_topology(c), d); /* likewise */
+	scenario_check_images(s, compose_check_next_image, c, d);
+	variables_check(c, ynode_get(ynode_get(s->doc.root, "cluster"), "variables"), d);
+	if (is_other)
+		scenario_check_other(s, own ? compose_topology(own) : NULL,
+				     compose_topology(c), d);
+	compose_free(own);
+}
+
+static int scenario_check_clients(struct scenario *s, struct diags *d, struct err *e)
+{
+	if (load_check(&s->plan, e) < 0)
+		return -1;
+	load_review_config(&s->plan);
+	scenario_report_config_warnings(s, d);
+	return 0;
+}
+
+/* Reads both files and checks the scenario against the Compose file. The caller prints the diagnostics. */
+static int scenario_load_with_compose(const struct cli *cli, const char *name,
+				      bool choose_ports, struct scenario *s,
+				      struct compose **out, struct diags *d,
+				      struct err *e)
+{
+	const char *project = choose_ports ? cli->value[OPTION_PROJECT] : NULL;
+	const char *other = cli->value[OPTION_COMPOSE];
+	char *path = scenario_find(name, e);
+	char *compose = path && other ? compose_find_first(other, e) : NULL;
+	int rc = path && (compose || !other) ? 0 : -1;
+
+	*out = NULL;
+	if (rc == 0 && scenario_load_for(s, path, compose, d) == 0) {
+		rc = cli_apply_options(cli, &s->plan, e);
+		if (rc == 0)
+			*out = load_compose(&s->plan, project, choose_ports, d);
+		if (*out)
+			scenario_check_with_compose(s, *out, compose != NULL, d);
+	}
+	if (rc == 0)
+		rc = diags_check_errors(d, path, e);
+	if (rc == 0)
+		rc = scenario_check_clients(s, d, e);
+	free(path);
+	free(compose);
+	return rc;
+}
+
+static bool scenario_fits_nodes(const struct cli *cli, const char *name, int nodes)
+{
+	struct cli trial = *cli;
+	char text[] = {(char)('0' + nodes), '\0'};
+	struct diags d = {0};
+	struct err ignored = {0};
+	struct scenario s = {0};
+	struct compose *c;
+	bool fits;
+
+	trial.value[OPTION_NODES] = text;
+	fits = scenario_load_with_compose(&trial, name, false, &s, &c, &d, &ignored) == 0;
+	compose_free(c);
+	scenario_release(&s);
+	diags_release(&d);
+	return fits;
+}
+
+/* The fewest nodes, more than the file has, with which the scenario is accepted; 0: that does not help. */
+static int nodes_that_help(const struct cli *cli, const char *name,
+			   const struct plan *plan, const struct compose *c /* or NULL */,
+			   const struct diags *d)
+{
+	struct compose_opts opts = {.variables = &plan->variables,
+				    .more_files = &plan->more_compose};
+	int has = c ? (int)topology_brokers(compose_topology(c)) : 0;
+
+	if (!c && (!plan->compose || plan->replace.nodes ||
+		   !compose_wants_nodes(plan->compose, &opts, d)))
+		return 0;
+	if (has >= REPLACE_USUAL_NODES && !plan->replace.nodes)
+		return 0;
+	for (int n = REPLACE_USUAL_NODES; n <= REPLACE_NODES_MAX; n++)
+		if (n > has && scenario_fits_nodes(cli, name, n))
+			return n;
+	return diags_have_other_kafka(d) ? REPLACE_USUAL_NODES : 0;
+}
+
+static int open_checked(struct opened *o, const struct cli *cli, const char *name,
+			bool choose_ports, struct err *e)
+{
+	struct scenario s = {0};
+	struct diags d = {0};
+	int rc;
+
+	*o = (struct opened){0};
+	rc = scenario_load_with_compose(cli, name, choose_ports, &s, &o->compose, &d, e);
+	diags_print(&d);
+	if (rc < 0 ? e->code == CODE_FILE_INVALID
+		   : plan_outgrows_cluster(&s.plan, compose_topology(o->compose)))
+		advise_nodes(cli, nodes_that_help(cli, name, &s.plan, o->compose, &d));
+	diags_release(&d);
+	if (rc == 0)
+		scenario_take_plan(&s, &o->plan);
+	scenario_release(&s);
+	return rc;
+}
+
+int check_scenario(struct opened *o, const struct cli *cli, const char *name,
+		   struct err *e)
+{
+	if (open_checked(o, cli, name, false, e) < 0)
+		return -1;
+	if (!cli->count[OPTION_QUIET] && !cli->count[OPTION_JSON])
+		print_replacement(&compose_topology(o->compose)->replacement,
+				  compose_topology(o->compose)->image);
+	if (cli->count[OPTION_VERBOSE])
+		print_hosts(stdout, compose_topology(o->compose));
+	return 0;
+}
+
+int diagnose_scenario(const struct cli *cli, const char *name, struct diags *out,
+		      struct err *e)
+{
+	struct scenario s = {0};
+	struct compose *compose;
+	int rc = scenario_load_with_compose(cli, name, false, &s, &compose, out, e);
+
+	if (rc < 0 && e->code != CODE_FILE_INVALID) /* that one only counts */
+		diags_report(out, e->code, NULL, "%s", e->msg);
+	compose_free(compose);
+	scenario_release(&s);
+	return rc;
+}
+
+static enum cpu_priority_level cli_cpu_priority(const struct cli *cli,
+						enum cpu_priority_level usual)
+{
+	return cli->count[OPTION_NO_CPU_PRIORITY] ? CPU_PRIORITY_OFF : usual;
+}
+
+int open_scenario(struct opened *o, const struct cli *cli, struct err *e)
+{
+	struct cluster_opts opts = {0};
+
+	if (open_checked(o, cli, cli->args[0], true, e) < 0)
+		return -1;
+	opts.cpu_priority = cli_cpu_priority(cli, cpu_priority_for_plan(&o->plan));
+	o->cluster = cluster_open(o->compose, &opts, e);
+	return o->cluster ? 0 : -1;
+}
+
+/* The scenario's Compose file is not read: whatever the cluster was started from, it is there. */
+static int load_adopted(const struct cli *cli, struct scenario *s, const char *path,
+			struct err *e)
+{
+	struct diags d = {0};
+	int rc;
+
+	(void)scenario_load_adopted(s, path, &d); /* counted below */
+	diags_print(&d);
+	rc = diags_check_errors(&d, path, e);
+	diags_release(&d);
+	s->plan.capture = s->plan.capture || cli->count[OPTION_CAPTURE];
+	return rc < 0 ? -1 : cli_apply_client_config(cli, &s->plan, e);
+}
+
+static int scenario_check_adopted(struct scenario *s, const char *path,
+				  const struct topology *t, struct err *e)
+{
+	struct diags d = {0};
+	int rc;
+
+	(void)scenario_check(s, t, &d);      /* counted below */
+	(void)scenario_check_urls(s, t, &d); /* likewise */
+	rc = diags_check_errors(&d, path, e);
+	if (rc == 0)
+		rc = scenario_check_clients(s, &d, e);
+	diags_print(&d);
+	diags_release(&d);
+	return rc;
+}
+
+int open_adopted(struct opened *o, const struct cli *cli, struct err *e)
+{
+	struct cluster_opts opts = {.adopt = true};
+	struct scenario s = {0};
+	char *path = scenario_find(cli->args[0], e);
+	int rc = path ? load_adopted(cli, &s, path, e) : -1;
+
+	*o = (struct opened){0};
+	if (rc == 0) {
+		opts.client = client_of(&s.plan);
+		o->cluster = attach_project(cli, cli->value[OPTION_ADOPT], &opts, e);
+		rc = o->cluster ? scenario_check_adopted(&s, path,
+							 cluster_topology(o->cluster), e)
+				: -1;
+	}
+	if (rc == 0)
+		scenario_take_plan(&s, &o->plan);
+	scenario_release(&s);
+	free(path);
+	return rc;
+}
+
+/* Nothing was made where there is no cluster: then a note is of no use, unless it was there before. */
+static int open_noted(struct opened *o, const struct hosts *hosts,
+		      const struct cluster_opts *opts, struct err *e)
+{
+	const char *project = compose_project(o->compose);
+	bool is_new = !hosts_are_noted(project);
+
+	if (hosts_note(project, hosts, e) < 0)
+		return -1;
+	o->cluster = cluster_open(o->compose, opts, e);
+	if (!o->cluster && is_new)
+		hosts_forget(project);
+	return o->cluster ? 0 : -1;
+}
+
+int open_compose(struct opened *o, const struct cli *cli, struct err *e)
+{
+	struct hosts hosts = {0};
+	struct compose_opts how = {.project = cli->value[OPTION_PROJECT],
+				   .image = cli->value[OPTION_IMAGE],
+				   .hosts = &hosts,
+				   .choose_ports = true};
+	/* Modest, because the programs that will use this cluster are unknown. */
+	struct cluster_opts opts = {
+		.reuse = true,
+		.cpu_priority = cli_cpu_priority(cli, CPU_PRIORITY_MODEST)};
+	struct diags d = {0};
+	char *path = compose_find_first(cli->args[0], e);
+	int rc = path ? hosts_of_option(cli, &hosts, e) : -1;
+
+	*o = (struct opened){0};
+	if (rc == 0)
+		rc = cli_apply_client_config(cli, &o->plan, e);
+	if (rc == 0)
+		rc = replace_plan_of_option(cli, &o->plan.replace, e);
+	if (rc == 0) {
+		how.ports_on_other_machine = !hosts.len &&
+					     cluster_ports_on_other_machine();
+		how.client = client_of(&o->plan);
+		cli_apply_compose_options(cli, &o->plan);
+		for (size_t i = 1; i < cli->n_args; i++)
+			text_list_add(&o->plan.more_compose, cli->args[i]);
+		how.more_files = &o->plan.more_compose;
+		how.variables = &o->plan.variables;
+		how.image_env = cluster_image_env;
+		how.replace = &o->plan.replace;
+		o->compose = compose_load(path, &how, &d);
+		diags_print(&d);
+		rc = diags_check_errors(&d, path, e);
+		if (rc < 0 && !how.replace->nodes && compose_wants_nodes(path, &how, &d))
+			advise_nodes(cli, REPLACE_USUAL_NODES);
+	}
+	diags_release(&d);
+	if (rc == 0)
+		rc = open_noted(o, &hosts, &opts, e);
+	hosts_release(&hosts);
+	free(path);
+	return rc;
+}
+
+void opened_release(struct opened *o)
+{
+	cluster_free(o->cluster);
+	compose_free(o->compose);
+	plan_release(&o->plan);
+	*o = (struct opened){0};
+}

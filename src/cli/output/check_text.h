@@ -1,0 +1,36 @@
+/*
+ * check_text.h - the scenario that `kchaos check` writes, as text.
+ *
+ * Pure. Owner: the caller of everything. Threads: any. Fails: with the option that is wrong.
+ */
+#ifndef CLI_OUTPUT_CHECK_TEXT_H
+#define CLI_OUTPUT_CHECK_TEXT_H
+
+#include "base/err.h"
+#include "base/lists.h"
+#include "base/strbuf.h"
+
+/* Texts are borrowed; NULL: not given. */
+struct check_request {
+	/* as paths from the scenario's folder */
+	struct text_list compose;
+	/* in the place of the file's Kafka; 0: it runs as it is */
+	int nodes;
+	/* the broker that is down while the application starts again; NULL: none */
+	const char *bootstrap_node;
+	const char *image, *client_config, *profiles;
+	/* for /bin/sh */
+	const char *command;
+	const char *url, *body;
+	/* the values of --arrives */
+	struct text_list arrives;
+};
+
+int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e);
+
+/* Puts a first line with the checksum of `text` before it. */
+void check_text_seal(const char *text, struct strbuf *out);
+/* Is it as check_text_seal() made it? */
+bool check_text_is_unedited(const char *sealed);
+
+#endif

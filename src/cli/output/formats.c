@@ -1,0 +1,150 @@
+#include "cli/output/formats.h"
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "report/ci/ci.h"
+#include "report/ci/summary.h"
+#include "report/document/writeup.h"
+#include "report/html/page.h"
+#include "report/json/results.h"
+#include "report/text/text_report.h"
+
+static int as_text(const struct report_request *t, struct strbuf *out,
+		   UNUSED struct err *e)
+{
+	struct text_style style = {.colour = t->colour, .width = t->width};
+
+	for (size_t i = 0; i < t->len; i++) {
+		if (i)
+			strbuf_addch(out, '\n');
+		report_text(&t->runs[i].f, &t->runs[i].v, &style, out);
+	}
+	return 0;
+}
+
+static int as_short_text(const struct report_request *t, struct strbuf *out,
+			 UNUSED struct err *e)
+{
+	struct text_style style = {.colour = t->colour, .width = t->width};
+
+	for (size_t i = 0; i < t->len; i++) {
+		if (i)
+			strbuf_addch(out, '\n');
+		style.dir = t->names_files ? t->runs[i].dir : NULL;
+		report_text_short(&t->runs[i].f, &t->runs[i].v, &style, out);
+	}
+	return 0;
+}
+
+static int as_summary(const struct report_request *t, struct strbuf *out,
+		      UNUSED struct err *e)
+{
+	for (size_t i = 0; i < t->len; i++) {
+		const struct loaded_run *r = &t->runs[i];
+		struct run_tables tables = {r->tables, r->n_tables};
+
+		report_markdown(&r->f, &r->v, &tables, out);
+	}
+	return 0;
+}
+
+/* Of several runs an array, as one document can only have one root. */
+static int as_json(const struct report_request *t, struct strbuf *out,
+		   UNUSED struct err *e)
+{
+	for (size_t i = 0; i < t->len; i++) {
+		char *json = report_json(&t->runs[i].f, &t->runs[i].v);
+
+		if (t->len > 1)
+			strbuf_addstr(out, i ? ",\n" : "[\n");
+		strbuf_addstr(out, json);
+		free(json);
+	}
+	if (t->len > 1)
+		strbuf_addstr(out, "]\n");
+	return 0;
+}
+
+const struct format formats[] = {
+	{"text", as_text, NULL, "all results as text"},
+	{"short", as_short_text, NULL, "the result on one screen, as a run prints it"},
+	{"summary", as_summary, NULL,
+	 "short summary as Markdown: question, measured values, verdict"},
+	{"html", page_html, "report.html",
+	 "HTML page with timeline, evidence and tables; a single file that works offline"},
+	{"json", as_json, "results.json", "all results as JSON"},
+	{"junit", report_junit, "junit.xml", "JUnit XML for build servers"},
+	{"tap", report_tap, NULL, "TAP 13 with diagnostics"},
+	{"csv", report_csv, NULL, "values of each workload over time, for spreadsheets"},
+	{"md", writeup_md, "report.md",
+	 "document to hand in, as Markdown with a chart beside it; --verbose: all details"},
+	{"print", writeup_print, NULL,
+	 "the same document as a single HTML file that prints on A4"},
+	{"svg", writeup_svg, NULL, "timeline as an SVG image (requires gnuplot)"},
+	{"png", writeup_png, NULL, "timeline as a PNG image (requires gnuplot)"},
+	{0},
+};
+
+const struct format *format_find(const char *name, struct err *e)
+{
+	struct strbuf all = STRBUF_INIT;
+	const struct format *found = NULL;
+
+	for (const struct format *f = formats; f->name; f++) {
+		strbuf_addf(&all, "%s%s",
+			    f == formats ? ""
+			    : f[1].name  ? ", "
+					 : " or ",
+			    f->name);
+		if (strcmp(f->name, name) == 0)
+			found = f;
+	}
+	if (!found)
+		(void)err_set(e, CODE_WORD_UNKNOWN, "there is no format '%s': %s", name,
+			      strbuf_text(&all));
+	strbuf_release(&all);
+	return found;
+}
+
+int format_write_report(const struct format *format, const struct report_request *t,
+			struct err *e)
+{
+	struct strbuf out = STRBUF_INIT;
+	int rc = format->write(t, &out, e);
+
+	if (rc == 0 && t->file)
+		rc = file_write_atomic(t->file, strbuf_text(&out), out.len, e);
+	else if (rc == 0)
+		(void)fwrite(strbuf_text(&out), 1, out.len,
+			     stdout); /* main() checks stdout */
+	strbuf_release(&out);
+	return rc;
+}
+
+int format_files(const struct loaded_run *run, struct strbuf *out, struct err *e)
+{
+	int rc = 0;
+
+	for (const struct format *f = formats; rc == 0 && f->name; f++) {
+		struct report_request t = {.runs = run, .len = 1};
+		char *path;
+
+		if (!f->file)
+			continue;
+		path = path_join(run->dir, f->file);
+		t.file = path;
+		rc = format_write_report(f, &t, e);
+		free(path);
+		strbuf_addf(out, "%s%s", out->len ? ", " : "", f->file);
+	}
+	return rc;
+}
+
+int format_lang(const char *name, enum lang *out, struct err *e)
+{
+	*out = name && strcmp(name, "ru") == 0 ? LANG_RU : LANG_EN;
+	if (name && *out == LANG_EN && strcmp(name, "en") != 0)
+		return err_set(e, CODE_WORD_UNKNOWN,
+			       "there is no language '%s': en or ru", name);
+	return 0;
+}

@@ -1,0 +1,53 @@
+#include "cli/output/github.h"
+
+#include "base/log.h"
+#include "report/ci/github.h"
+
+/* Other steps' and runs' sections stay. */
+static int github_append_file(const char *path, const struct strbuf *text, struct err *e)
+{
+	FILE *f = fopen(path, "ae");
+	int rc = 0;
+
+	if (!f || fwrite(strbuf_text(text), 1, text->len, f) != text->len)
+		rc = err_set_errno(e, CODE_FILE_WRITE, "cannot write '%s'", path);
+	if (f && fclose(f) != 0 && rc == 0)
+		rc = err_set_errno(e, CODE_FILE_WRITE, "cannot write '%s'", path);
+	return rc;
+}
+
+static void github_append_summary(const struct loaded_run *run, const char *path)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct err e = {0};
+
+	github_summary(run, GITHUB_SUMMARY_MOST, &text);
+	strbuf_addch(&text, '\n');
+	if (github_append_file(path, &text, &e) < 0)
+		log_warning(CODE_SUMMARY, "github",
+			    "%s: the job's summary lacks this run", e.msg);
+	strbuf_release(&text);
+}
+
+void github_write_report(const struct loaded_run *run, const char *summary,
+			 FILE *annotations)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	if (summary && *summary)
+		github_append_summary(run, summary);
+	github_annotations(run, &text);
+	if (annotations)
+		(void)fputs(strbuf_text(&text), annotations);
+	strbuf_release(&text);
+}
+
+/* Standard output may be JSON for a program; GitHub reads commands from both streams. */
+void github_write_report_in_ci(const struct loaded_run *run)
+{
+	const char *actions = environment_get("GITHUB_ACTIONS");
+	const char *summary = environment_get("GITHUB_STEP_SUMMARY");
+
+	github_write_report(run, summary,
+			    actions && strcmp(actions, "true") == 0 ? stderr : NULL);
+}

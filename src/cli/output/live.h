@@ -1,0 +1,46 @@
+/*
+ * live.h - the live display of a run: on a terminal a block that is updated, else plain lines; JSON lines
+ * with --json, nothing with --quiet.
+ *
+ * Everything is written to stderr, except the JSON events, which are the result then.
+ * Threads: the callbacks are called by the main thread; log lines may come from any (locked).
+ */
+#ifndef CLI_OUTPUT_LIVE_H
+#define CLI_OUTPUT_LIVE_H
+
+#include "base/strbuf.h"
+#include "run/run.h"
+
+#include <pthread.h>
+
+enum live_mode { LIVE_QUIET, LIVE_PLAIN, LIVE_BLOCK, LIVE_JSON };
+
+struct live {
+	enum live_mode mode;
+	bool colour;
+	const char *name; /* scenario */
+	/* Of the first phase: times count from it, as in the reports. NEVER: it has not begun. */
+	int64_t begin_ns;
+	pthread_mutex_t lock;
+	int drawn_lines; /* of the block on the screen now */
+};
+
+/* Chooses the mode from options and terminal (NO_COLOR, TERM=dumb) and takes over the log. */
+void live_begin(struct live *l, const char *name, bool quiet, bool json);
+void live_end(struct live *l);
+struct run_watch live_watch(struct live *l);
+
+/* Appends a line of the progress, and the block that is drawn below those lines. */
+void live_add_line(const struct live *l, int64_t at_ns, const char *text,
+		   struct strbuf *out);
+void live_add_block(const struct live *l, const struct run_status *s, struct strbuf *out);
+
+/* May colours go to this stream? */
+bool live_may_colour(FILE *stream);
+int live_columns(void);
+
+/* Appends the lines of `text`, each cut to so many columns of a terminal, which colours do not take. A line that
+ * wraps would be left behind when the block is drawn anew. */
+void live_cut(struct strbuf *out, const char *text, int columns);
+
+#endif

@@ -1,0 +1,23 @@
+/*
+ * log_cause.h - finds in the last lines of a log why a node or another service has ended.
+ *
+ * Owner: the caller. Threads: any. Fails: never.
+ */
+#ifndef MODEL_KAFKA_LOG_CAUSE_H
+#define MODEL_KAFKA_LOG_CAUSE_H
+
+#include "base/base.h"
+
+/* The line of a node's log that most likely has the cause of its end: an exception of Kafka's, a
+ * line at FATAL or ERROR, a message of the entrypoint; else the last line. "" when the log is empty;
+ * what does not fit is cut off between words. */
+void log_cause(const char *log, char *out, size_t cap);
+
+/* The same for any program: the last line that is not indented, as the frames of a stack trace are.
+ * It ends at the next line break. */
+const char *log_last_message(const char *log);
+
+/* The name that the node could not resolve most recently; false: the log has none. */
+bool log_unknown_host(const char *log, char *out, size_t cap);
+
+#endif

@@ -1,0 +1,32 @@
+/*
+ * client_change.h - a change of a workload's clients by an action: stopped, killed, paused,
+ * started.
+ *
+ * Owner: plain data; the workload's name is borrowed. Threads: none. Fails: never.
+ */
+#ifndef MODEL_PLAN_CLIENT_CHANGE_H
+#define MODEL_PLAN_CLIENT_CHANGE_H
+
+#include "base/base.h"
+
+enum client_state {
+	CLIENT_RUNNING,
+	/* it sends nothing and does not poll; heartbeats continue, except with Kafka's Java client */
+	CLIENT_PAUSED,
+	/* closed: everything is sent, and it has left its group */
+	CLIENT_STOPPED,
+	/* ended without closing, as in a crash */
+	CLIENT_KILLED,
+};
+
+enum { ALL_MEMBERS = -1 };
+
+struct client_change {
+	const char *workload;   /* NULL: all producing and consuming workloads */
+	int member;             /* from 0, or ALL_MEMBERS */
+	enum client_state want; /* RUNNING also resumes a paused client */
+	/* for a group: the number of members that should run; 0: see `want` */
+	int running;
+};
+
+#endif

@@ -1,0 +1,23 @@
+#include "model/run/captured.h"
+
+const char *captured_request_name(int64_t request)
+{
+	static const char *const names[] = {
+		[CAPTURED_PRODUCE] = "Produce",
+		[CAPTURED_FETCH] = "Fetch",
+		[CAPTURED_METADATA] = "Metadata",
+		[CAPTURED_OFFSET_COMMIT] = "OffsetCommit",
+		[CAPTURED_JOIN_GROUP] = "JoinGroup",
+		[CAPTURED_HEARTBEAT] = "Heartbeat",
+		[CAPTURED_SYNC_GROUP] = "SyncGroup",
+		[CAPTURED_SASL_HANDSHAKE] = "SaslHandshake",
+		[CAPTURED_API_VERSIONS] = "ApiVersions",
+		[CAPTURED_INIT_PRODUCER_ID] = "InitProducerId",
+		[CAPTURED_END_TXN] = "EndTxn",
+		[CAPTURED_TXN_OFFSET_COMMIT] = "TxnOffsetCommit",
+		[CAPTURED_GROUP_HEARTBEAT] = "ConsumerGroupHeartbeat",
+	};
+
+	return (uint64_t)request < ARRAY_LEN(names) && names[request] ? names[request]
+								      : "unknown";
+}

@@ -1,0 +1,178 @@
+#include "model/run/event.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+
+static const char *const event_names[] = {
+#define EVENT_NAME(id, name) [EVENT_##id] = (name),
+	EVENT_KINDS(EVENT_NAME)
+#undef EVENT_NAME
+};
+
+const char *event_name(enum event_kind k)
+{
+	return event_names[k];
+}
+
+bool event_kind_from(const char *name, enum event_kind *out)
+{
+	for (unsigned k = 0; k < EVENT_COUNT; k++)
+		if (strcmp(event_names[k], name) == 0) {
+			*out = (enum event_kind)k;
+			return true;
+		}
+	return false;
+}
+
+void event_release(struct event *ev)
+{
+	free(ev->name);
+	free(ev->text);
+	free(ev->code);
+	free(ev->topic);
+	free(ev->voters);
+	free(ev->offsets);
+	free(ev->clients);
+	ids_release(&ev->ids);
+	ids_release(&ev->fenced);
+	ids_release(&ev->others);
+	ids_release(&ev->replicas);
+	ids_release(&ev->isr);
+	ids_release(&ev->elr);
+	*ev = (struct event)EVENT(NOTE, 0);
+}
+
+void event_copy(struct event *to, const struct event *from)
+{
+	*to = *from;
+	to->name = xstrdup_or_null(from->name);
+	to->text = xstrdup_or_null(from->text);
+	to->code = xstrdup_or_null(from->code);
+	to->topic = xstrdup_or_null(from->topic);
+	to->voters = from->n_voters ? xmemdup(from->voters,
+					      from->n_voters * sizeof(*from->voters))
+				    : NULL;
+	to->offsets = from->n_offsets ? xmemdup(from->offsets,
+						from->n_offsets * sizeof(*from->offsets))
+				      : NULL;
+	to->clients = xstrdup_or_null(from->clients);
+	ids_copy(&to->ids, &from->ids);
+	ids_copy(&to->fenced, &from->fenced);
+	ids_copy(&to->others, &from->others);
+	ids_copy(&to->replicas, &from->replicas);
+	ids_copy(&to->isr, &from->isr);
+	ids_copy(&to->elr, &from->elr);
+}
+
+void timeline_release(struct timeline *t)
+{
+	for (size_t i = 0; i < t->len; i++)
+		event_release(&t->at[i]);
+	free(t->at);
+	*t = (struct timeline){0};
+}
+
+struct event *timeline_add(struct timeline *t)
+{
+	return GROW(t->at, t->len);
+}
+
+/* Merges the sorted halves [0, mid) and [mid, n) of `from` into `to`. Events with equal times
+ * keep their order. */
+static void timeline_merge(struct event *to, const struct event *from, size_t mid,
+			   size_t n)
+{
+	size_t a = 0, b = mid;
+
+	for (size_t i = 0; i < n; i++) {
+		bool left = a < mid && (b >= n || from[a].at_ns <= from[b].at_ns);
+
+		to[i] = left ? from[a++] : from[b++];
+	}
+}
+
+/* Merge sort, because events with equal times must keep their order. */
+void timeline_sort(struct timeline *t)
+{
+	struct event *other, *at = t->at;
+	size_t cap = 1;
+
+	while (cap < t->len) /* GROW() requires a power of two */
+		cap *= 2;
+	other = xcalloc(cap, sizeof(*other));
+	for (size_t width = 1; width < t->len; width *= 2) {
+		struct event *swap = at;
+
+		for (size_t i = 0; i < t->len; i += 2 * width) {
+			size_t n = t->len - i < 2 * width ? t->len - i : 2 * width;
+
+			timeline_merge(other + i, at + i, width < n ? width : n, n);
+		}
+		at = other;
+		other = swap;
+	}
+	if (t->at != at)
+		t->at = at;
+	free(other);
+}
+
+/* ---- words in events ---- */
+
+enum phase_end phase_end_from(const char *why)
+{
+	static const struct {
+		const char *word;
+		enum phase_end end;
+	} words[] = {
+		{"timeout", PHASE_END_TIMEOUT},
+		{"time", PHASE_END_TIME},
+		{"until", PHASE_END_UNTIL},
+		{"interrupted", PHASE_END_INTERRUPTED}, /* ": why" may follow */
+	};
+
+	for (size_t i = 0; why && i < ARRAY_LEN(words); i++)
+		if (str_starts(why, words[i].word))
+			return words[i].end;
+	return PHASE_END_OTHER;
+}
+
+enum client_event_kind client_event_kind_of(const struct event *ev, const char **list)
+{
+	static const struct {
+		const char *word;
+		enum client_event_kind news;
+	} words[] = {
+		{"assigned ", CLIENT_ASSIGNED},
+		{"revoked ", CLIENT_REVOKED},
+		{"fatal", CLIENT_FATAL},
+	};
+
+	if (ev->kind != EVENT_WORKLOAD || !ev->name || !ev->text)
+		return CLIENT_OTHER;
+	for (size_t i = 0; i < ARRAY_LEN(words); i++) {
+		if (!str_starts(ev->text, words[i].word))
+			continue;
+		if (list)
+			*list = ev->text + strlen(words[i].word);
+		return words[i].news;
+	}
+	return CLIENT_OTHER;
+}
+
+/* "fatal: ERROR; replaced the producer ..." (load/drivers/sender.c) */
+char *client_fatal_error(const struct event *ev, bool *is_replaced)
+{
+	const char *error = ev->text + strlen("fatal");
+	const char *end = strstr(error, "; replaced the producer");
+
+	error += strspn(error, ": ");
+	*is_replaced = end != NULL;
+	return end && end >= error ? xasprintf("%.*s", (int)(end - error), error)
+				   : xstrdup(error);
+}
+
+bool event_is_timeout(const struct event *ev)
+{
+	return ev->kind == EVENT_REACH && !ev->up &&
+	       (!ev->text || str_starts(ev->text, "timed out"));
+}

@@ -1,0 +1,15 @@
+#include "model/run/header.h"
+
+#include <stdlib.h>
+
+void run_header_release(struct run_header *h)
+{
+	free(h->kchaos);
+	free(h->build);
+	plan_release(&h->plan);
+	topology_release(&h->topology);
+	replacement_release(&h->replacement);
+	params_release(&h->environment);
+	params_release(&h->client_defaults);
+	*h = (struct run_header){0};
+}

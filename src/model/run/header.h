@@ -1,0 +1,39 @@
+/*
+ * header.h - what is fixed about a run before it starts: run.json of the run directory.
+ */
+#ifndef MODEL_RUN_HEADER_H
+#define MODEL_RUN_HEADER_H
+
+#include "model/cluster/topology.h"
+#include "model/plan/plan.h"
+
+enum {
+	RUN_FORMAT = 1
+}; /* raised when earlier versions would misread the files; docs/run-directory.md */
+
+struct run_header {
+	int format;
+	/* version of kchaos that wrote the run */
+	char *kchaos;
+	/* its build (base/build_id.h); NULL in runs of builds that did not record it */
+	char *build;
+	uint32_t run_id; /* in every record's stamp */
+	int64_t wall_start_ns;
+	/* number of attempts before this one (--retry) */
+	int repeats;
+	struct plan plan;
+	struct topology topology;
+	/* that of the topology, and the topics that the run has raised */
+	struct replacement replacement;
+	/* versions and hardware: librdkafka, engine, kernel, cpus, memory, image, ...; for
+	 * reports only */
+	struct params environment;
+	struct params client_defaults; /* librdkafka properties set for every workload */
+};
+
+/* Prefix of names in `environment` that are variables of the Compose file. */
+#define VARIABLE_PREFIX "variable "
+
+void run_header_release(struct run_header *h);
+
+#endif

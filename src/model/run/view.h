@@ -1,0 +1,110 @@
+/*
+ * view.h - the state of the cluster as reported so far: by each node itself, and which of these views counts.
+ *
+ * A view is computed from events (view_apply), so the live display, the selectors and the analysis
+ * of a finished run use the same state and the same rules (docs/measuring.md). It sends no requests
+ * itself.
+ *
+ * Owner: one thread; readers in other threads get a copy under the owner's lock (observe/observer.h).
+ */
+#ifndef MODEL_RUN_VIEW_H
+#define MODEL_RUN_VIEW_H
+
+#include "model/cluster/topology.h"
+#include "model/run/partition_view.h"
+
+enum process_state { PROCESS_UNKNOWN, PROCESS_RUNNING, PROCESS_PAUSED, PROCESS_EXITED };
+const char *process_state_name(
+	enum process_state s); /* "gone", "running", "paused", "stopped" */
+
+struct node_view {
+	int32_t id;
+	unsigned roles;
+	enum process_state
+		process; /* as Docker reports it; unknown while its daemon does not respond */
+	enum process_state last_process; /* the last state that Docker reported */
+	bool host_is_unresponsive;       /* its Docker daemon does not respond */
+	bool answers[2];                 /* it responds; index: enum side */
+	int64_t answers_since[2];
+	/* its listener for clients is closed, as when the broker starts */
+	bool refuses_connections;
+	bool claims; /* it reports to be the leader of the quorum */
+	int32_t claim_epoch;
+	int64_t claim_since_ns;
+	int64_t high_watermark;
+	int64_t hw_moved_ns; /* when the high watermark last changed */
+	struct voter_lag *voters;
+	size_t n_voters;
+	int32_t reported_leader; /* -1: none */
+	int32_t reported_epoch;
+	int64_t metadata_offset; /* -1: unknown */
+	int64_t metadata_moved_ns;
+	struct ids unfenced, fenced; /* brokers according to this broker's metadata */
+	struct partition_views partitions;
+};
+
+struct view {
+	int64_t now_ns;          /* time of the last event applied */
+	struct node_view *nodes; /* in the order of the topology */
+	size_t len;
+	size_t n_voters;
+	int32_t claimant; /* the node that claimed the highest epoch so far; -1: none yet */
+	int32_t claimant_epoch;
+	int32_t former_claimant; /* the last other node before that; -1: none */
+	/* the user's groups and topics (model/run/watched.h); NULL: none was seen yet */
+	struct watched *watched;
+};
+
+void view_init(struct view *v, const struct topology *t);
+void view_release(struct view *v);
+/* `to` is overwritten. Another thread may use it. */
+void view_copy(struct view *to, const struct view *from);
+void view_apply(struct view *v, const struct event *ev);
+
+struct node_view *view_node(const struct view *v, int32_t id); /* or NULL */
+
+/*
+ * The active controller: the node that reports to lead the quorum in the highest epoch reported so
+ * far. It must respond, and its high watermark must have changed within CLAIM_HOLDS_NS, or its
+ * claim must be younger than that. -1: none. A node with a lower epoch is a former leader that does
+ * not know it yet.
+ */
+#define CLAIM_HOLDS_NS (1500 * NS_PER_MS)
+int32_t view_controller(const struct view *v, int64_t now_ns, int32_t *out_epoch);
+
+/* The previous active controller; while there is none, the last one. -1: unknown. */
+int32_t view_former_controller(const struct view *v, int64_t now_ns);
+
+/*
+ * The broker with the most recent metadata: the highest metadata offset of all brokers that
+ * respond. -1: none responds.
+ */
+int32_t view_freshest(const struct view *v);
+
+/* The broker whose partitions the next functions return: view_freshest(), or while no broker
+ * responds, the last one. NULL: no broker has reported partitions. */
+const struct node_view *view_reference_broker(const struct view *v);
+
+/* A partition according to view_reference_broker(). NULL: unknown. */
+const struct partition_view *view_partition(const struct view *v, const char *topic,
+					    int32_t partition);
+
+/* All partitions according to view_reference_broker(). The caller frees the array. */
+const struct partition_view **view_partitions(const struct view *v, size_t *out_len);
+
+struct isr_count {
+	size_t in_sync; /* in-sync replicas of all partitions */
+	size_t replicas;
+	size_t leaderless;
+	size_t under_replicated; /* partitions with ISR smaller than replicas */
+};
+/* Counts the partitions of a topic. NULL: of all topics. */
+struct isr_count view_isr(const struct view *v, const char *topic);
+
+/* The number of partitions that a broker leads. */
+size_t view_leads(const struct view *v, int32_t broker);
+
+/* The lag of a voter behind the log end of the active controller, in records. -1: unknown. */
+int64_t view_voter_lag(const struct view *v, int32_t controller, int32_t voter);
+
+#endif

@@ -1,0 +1,475 @@
+/* what_if_text.c - a what-if analysis on one screen. */
+#include "base/mem.h"
+#include "model/cluster/topology.h"
+#include "predict/simulation/forecast.h"
+#include "predict/what_if/what_if.h"
+
+#include <string.h>
+
+enum {
+	NAMES_SHOWN = 3,  /* topics in a row of the table */
+	TOPICS_SHOWN = 8, /* in a list of their own */
+	PAIRS_SHOWN = 6,  /* as rows; more are summed up */
+	PAIRS_NAMED = 6,
+	NODES_SHOWN = 12, /* of more, those with the same result share a row */
+};
+
+static char *number_or_dash(char *buf, size_t cap, size_t n)
+{
+	(void)snprintf(buf, cap, n ? "%zu" : "-", n);
+	return buf;
+}
+#define NUMBER_OR_DASH(n) number_or_dash((char[24]){0}, 24, (n))
+
+void what_if_topics_text(const struct description *d, const struct ids *topics,
+			 size_t most, struct strbuf *out)
+{
+	for (size_t i = 0; i < topics->len && i < most; i++)
+		strbuf_addf(out, "%s%s", i ? ", " : "", d->topics[topics->id[i]].name);
+	if (topics->len > most)
+		strbuf_addf(out, " and %zu more", topics->len - most);
+}
+
+/* "TITLEpayments, orders" on a line of its own; nothing without topics. */
+static void topics_line(const struct what_if *w, const char *title,
+			const struct ids *topics, struct strbuf *out)
+{
+	if (!topics->len)
+		return;
+	strbuf_addstr(out, title);
+	what_if_topics_text(w->in.now, topics, TOPICS_SHOWN, out);
+	strbuf_addch(out, '\n');
+}
+
+void what_if_nodes_text(const struct what_if *w, const struct ids *nodes,
+			struct strbuf *out)
+{
+	for (size_t i = 0; i < nodes->len && i < NODES_SHOWN; i++) {
+		char *title = described_node_title(w->in.now, nodes->id[i]);
+
+		strbuf_addf(out, "%s%s", i ? ", " : "", title);
+		free(title);
+	}
+	if (nodes->len > NODES_SHOWN)
+		strbuf_addf(out, " and %zu more", nodes->len - NODES_SHOWN);
+}
+
+/* ---- the cluster ---- */
+
+/* "1 partition refuses acks=all" */
+static void partitions_refuse_text(size_t partitions, struct strbuf *out)
+{
+	strbuf_addf(out, "%s %s acks=all", COUNTED(partitions, "partition"),
+		    partitions == 1 ? "refuses" : "refuse");
+}
+
+/* "TITLEkafka1, kafka2" on a line of its own; nothing without nodes. */
+static void what_if_nodes_line(const struct what_if *w, const char *title,
+			       const struct ids *nodes, struct strbuf *out)
+{
+	if (!nodes->len)
+		return;
+	strbuf_addstr(out, title);
+	what_if_nodes_text(w, nodes, out);
+	strbuf_addch(out, '\n');
+}
+
+static void current_outages_text(const struct what_if *w, struct strbuf *out)
+{
+	if (!w->has_quorum)
+		strbuf_addstr(out,
+			      w->in.evidence.has_no_leader
+				      ? "now: no active controller\n"
+				      : "now: no majority of the controllers follows\n");
+	if (w->current.offline) {
+		strbuf_addf(out, "now: %s offline",
+			    COUNTED(w->current.offline, "partition"));
+		topics_line(w, ": ", &w->current.offline_topics, out);
+	}
+	if (w->current.refuse) {
+		strbuf_addstr(out, "now: ");
+		partitions_refuse_text(w->current.refuse, out);
+		topics_line(w, ", and consumers get nothing new: ",
+			    &w->current.refuse_topics, out);
+	}
+	if (w->awaits_fencing)
+		strbuf_addstr(out,
+			      "now: acks=all waits for a broker that is down, but still "
+			      "in the ISR\n");
+}
+
+void what_if_current_text(const struct what_if *w, struct strbuf *out)
+{
+	current_outages_text(w, out);
+	what_if_nodes_line(w, "now: down or starting: ", &w->down, out);
+	what_if_nodes_line(w, "now: behind the active controller: ", &w->behind, out);
+	if (w->n_voters_up < w->n_voters)
+		strbuf_addf(out, "now: %s%s down or behind\n",
+			    w->uncertain.len ? "at least " : "",
+			    COUNTED(w->n_voters - w->n_voters_up, "controller"));
+	if (w->not_in_sync)
+		strbuf_addf(out, "now: %s not in sync\n",
+			    COUNTED(w->not_in_sync, "replica"));
+}
+
+static void size_text(const struct what_if *w, struct strbuf *out)
+{
+	size_t majority = quorum_majority(w->n_voters);
+	size_t spare = w->has_quorum && w->n_voters_up > majority
+			       ? w->n_voters_up - majority
+			       : 0;
+
+	strbuf_addf(out, "%s, %s with %s; ", COUNTED(w->n_brokers, "broker"),
+		    COUNTED(w->in.now->n_topics, "topic"),
+		    COUNTED(w->n_partitions, "partition"));
+	if (w->n_voters == 0)
+		strbuf_addstr(out, "controllers unknown\n");
+	else
+		strbuf_addf(out, "%s, %s%zu can fail\n",
+			    COUNTED(w->n_voters, "controller"),
+			    spare && w->uncertain.len ? "at most " : "", spare);
+}
+
+/* ---- the table ---- */
+
+/* Those that are offline first; each once. */
+static void affected_topics_text(const struct description *d, const struct affected *a,
+				 struct strbuf *out)
+{
+	bool *is_offline = xcalloc(d->n_topics + 1, sizeof(*is_offline));
+	struct ids all;
+
+	ids_copy(&all, &a->offline_topics);
+	for (size_t i = 0; i < a->offline_topics.len; i++)
+		is_offline[a->offline_topics.id[i]] = true;
+	for (size_t i = 0; i < a->refuse_topics.len; i++)
+		if (!is_offline[a->refuse_topics.id[i]])
+			ids_add(&all, a->refuse_topics.id[i]);
+	what_if_topics_text(d, &all, NAMES_SHOWN, out);
+	ids_release(&all);
+	free(is_offline);
+}
+
+static const char *quorum_cell(const struct node_loss *l)
+{
+	return !l->has_quorum ? "lost" : l->quorum_is_certain ? "stays" : "?";
+}
+
+static const char *const stop_cells[] = {
+	[SAFETY_UNKNOWN] = "unknown", [SAFETY_SAFE] = "ok", [SAFETY_UNSAFE] = "outage"};
+
+static void loss_row(const struct what_if *w, const struct node_loss *l, size_t width,
+		     struct strbuf *out)
+{
+	struct strbuf waits = STRBUF_INIT;
+	char *name = xasprintf("%s%s", l->name,
+			       l->has_controller && l->nodes.len == 1 ? "*" : "");
+
+	if (l->waits.most_ns)
+		rule_delay_text(l->waits, &waits);
+	else
+		strbuf_addstr(&waits, "-");
+	strbuf_addf(out, "%-*s %-10s  %7s %7s  %-7s  %-8s", (int)width, name,
+		    strbuf_text(&waits), NUMBER_OR_DASH(l->crash.refuse),
+		    NUMBER_OR_DASH(l->crash.offline), quorum_cell(l),
+		    stop_cells[l->safety]);
+	affected_topics_text(w->in.now, &l->crash, out);
+	forecast_end_line(out);
+	strbuf_release(&waits);
+	free(name);
+}
+
+static size_t losses_width(const struct node_loss *l, size_t n, size_t width)
+{
+	for (size_t i = 0; i < n; i++)
+		if (strlen(l[i].name) + 1 > width)
+			width = strlen(l[i].name) + 1;
+	return width;
+}
+
+/* The topics of one node are in the order of the description. */
+static bool topics_are_same(const struct ids *a, const struct ids *b)
+{
+	return a->len == b->len &&
+	       (!a->len || memcmp(a->id, b->id, a->len * sizeof(*a->id)) == 0);
+}
+
+/* Would their rows be the same, but for the name? */
+static bool losses_are_alike(const struct node_loss *a, const struct node_loss *b)
+{
+	return a->has_controller == b->has_controller && a->has_quorum == b->has_quorum &&
+	       a->waits.most_ns == b->waits.most_ns &&
+	       a->crash.refuse == b->crash.refuse &&
+	       a->crash.offline == b->crash.offline &&
+	       topics_are_same(&a->crash.refuse_topics, &b->crash.refuse_topics) &&
+	       topics_are_same(&a->crash.offline_topics, &b->crash.offline_topics) &&
+	       a->quorum_is_certain == b->quorum_is_certain && a->safety == b->safety;
+}
+
+/* "each of 28 nodes", in the place of the first of them. */
+static void node_losses_text(const struct what_if *w, size_t width, struct strbuf *out)
+{
+	bool *is_told = xcalloc(w->n_nodes + 1, sizeof(*is_told));
+
+	for (size_t i = 0; i < w->n_nodes; i++) {
+		struct node_loss row = w->nodes[i];
+		size_t alike = 0;
+
+		for (size_t k = i; k < w->n_nodes && w->n_nodes > NODES_SHOWN; k++)
+			if (!is_told[k] && losses_are_alike(&w->nodes[i], &w->nodes[k])) {
+				alike++;
+				is_told[k] = k > i;
+			}
+		if (is_told[i])
+			continue;
+		if (alike > 1)
+			row.name = xasprintf("each of %zu nodes", alike);
+		loss_row(w, &row, width, out);
+		if (alike > 1)
+			free(row.name);
+	}
+	free(is_told);
+}
+
+static void losses_text(const struct what_if *w, struct strbuf *out)
+{
+	size_t n_pairs = w->n_pairs <= PAIRS_SHOWN ? w->n_pairs : 0;
+	size_t width = losses_width(w->pairs, n_pairs,
+				    w->n_nodes > NODES_SHOWN ? 18 : 10);
+
+	width = losses_width(w->racks, w->n_racks,
+			     losses_width(w->nodes, w->n_nodes, width));
+	strbuf_addf(out, "\n%-*s %-10s  %-15s  %-7s  %s\n", (int)width, "if it",
+		    "acks=all", "then partitions", "quorum", "orderly");
+	strbuf_addf(out, "%-*s %-10s  %7s %7s  %-7s  %-8s%s\n", (int)width, "crashes",
+		    "waits", "refuse", "offline", "", "stop", "topics");
+	node_losses_text(w, width, out);
+	for (size_t i = 0; i < w->n_racks; i++)
+		loss_row(w, &w->racks[i], width, out);
+	for (size_t i = 0; i < n_pairs; i++)
+		loss_row(w, &w->pairs[i], width, out);
+	if (w->in.now->leader >= 0)
+		strbuf_addstr(out, "* active controller\n");
+}
+
+/* ---- what follows from it ---- */
+
+static bool node_loss_lasts(const struct node_loss *l)
+{
+	return !l->has_quorum || l->crash.refuse || l->crash.offline || l->prolonged;
+}
+
+static void pairs_text(const struct what_if *w, struct strbuf *out)
+{
+	size_t bad = 0, named = 0;
+	bool is_unknown = false;
+
+	for (size_t i = 0; i < w->n_pairs; i++) {
+		bad += node_loss_lasts(&w->pairs[i]);
+		is_unknown |= w->pairs[i].safety == SAFETY_UNKNOWN;
+	}
+	if (w->n_pairs <= PAIRS_SHOWN)
+		return;
+	strbuf_addf(
+		out,
+		"Pairs of nodes: %s%zu of %zu can crash together without a lasting outage",
+		is_unknown ? "at most " : "", w->n_pairs - bad, w->n_pairs);
+	for (size_t i = 0; i < w->n_pairs && bad <= PAIRS_NAMED; i++)
+		if (node_loss_lasts(&w->pairs[i]))
+			strbuf_addf(out, "%s%s", named++ ? ", " : "; not ",
+				    w->pairs[i].name);
+	strbuf_addch(out, '\n');
+}
+
+static void worst_text(const struct what_if *w, struct strbuf *out)
+{
+	const struct node_loss *l;
+
+	if (w->worst == w->n_nodes)
+		return;
+	l = &w->nodes[w->worst];
+	strbuf_addf(out, "\nMost harmful node: %s", l->name);
+	if (!l->has_quorum)
+		strbuf_addstr(out, "; without it there is no active controller");
+	if (l->crash.offline)
+		strbuf_addf(out, "; %s offline until it is back",
+			    COUNTED(l->crash.offline, "partition"));
+	else if (l->crash.refuse) {
+		strbuf_addstr(out, "; ");
+		partitions_refuse_text(l->crash.refuse, out);
+		strbuf_addstr(out, " until it is back");
+	} else if (l->waits.most_ns) {
+		strbuf_addstr(out, "; acks=all waits for ");
+		rule_delay_text(l->waits, out);
+	}
+	strbuf_addch(out, '\n');
+}
+
+static void table_text(const struct what_if *w, struct strbuf *out)
+{
+	size_text(w, out);
+	if (w->n_nodes)
+		losses_text(w, out);
+	worst_text(w, out);
+	pairs_text(w, out);
+}
+
+static void fragile_text(const struct what_if *w, struct strbuf *out)
+{
+	topics_line(w, "One replica, offline while its broker is down: ", &w->one_replica,
+		    out);
+	topics_line(w, "No spare replica, refuses acks=all while one is down: ",
+		    &w->no_spare, out);
+}
+
+/* ---- a sequence ---- */
+
+static void affected_text(const struct description *d, const struct affected *a,
+			  struct strbuf *out)
+{
+	if (a->offline) {
+		strbuf_addf(out, "%s offline until a node is back (",
+			    COUNTED(a->offline, "partition"));
+		what_if_topics_text(d, &a->offline_topics, TOPICS_SHOWN, out);
+		strbuf_addstr(out, ")");
+	}
+	if (a->refuse) {
+		strbuf_addstr(out, a->offline ? "; " : "");
+		partitions_refuse_text(a->refuse, out);
+		strbuf_addstr(out, " until a node is back (");
+		what_if_topics_text(d, &a->refuse_topics, TOPICS_SHOWN, out);
+		strbuf_addstr(out, ")");
+	}
+}
+
+static void orderly_stop_text(const struct description *d, const struct node_loss *l,
+			      struct strbuf *out)
+{
+	bool adds = l->stop.offline || l->stop.refuse;
+
+	affected_text(d, &l->stop, out);
+	if (l->prolonged)
+		strbuf_addf(out, "%sdeepens or prolongs the outage of %s",
+			    adds ? "; " : "", COUNTED(l->prolonged, "partition"));
+	if (adds || l->prolonged)
+		return;
+	if (!l->has_quorum)
+		strbuf_addstr(out, "clients are served as before");
+	else if (l->delays_fencing)
+		strbuf_addstr(out, "acks=all waits longer for the broker that is down");
+	else
+		strbuf_addstr(out, l->safety == SAFETY_SAFE ? "no outage" : "unknown");
+}
+
+static void step_text(const struct what_if_input *in, const struct node_loss *l,
+		      struct strbuf *out)
+{
+	strbuf_addstr(out, "   orderly stop: ");
+	orderly_stop_text(in->now, l, out);
+	strbuf_addstr(out, "\n   crash: ");
+	if (l->waits.most_ns) {
+		strbuf_addstr(out, "acks=all waits for ");
+		rule_delay_text(l->waits, out);
+	}
+	if (l->crash.offline || l->crash.refuse) {
+		strbuf_addstr(out, l->waits.most_ns ? "; then " : "");
+		affected_text(in->now, &l->crash, out);
+	} else if (!l->waits.most_ns) {
+		strbuf_addstr(out, l->safety == SAFETY_SAFE ? "no outage" : "the same");
+	}
+	strbuf_addch(out, '\n');
+	if (!l->has_quorum)
+		strbuf_addstr(
+			out, "   no majority of the controllers is left: no new leaders, "
+			     "no changes of topics until one is back\n");
+}
+
+static void sequence_text(const struct what_if_input *in, const struct node_loss *steps,
+			  size_t n, struct strbuf *out)
+{
+	for (size_t i = 0; i < n; i++) {
+		strbuf_addf(out, "%zu. %s%s %s down\n", i + 1, i ? "then " : "",
+			    steps[i].name, steps[i].nodes.len == 1 ? "is" : "are");
+		step_text(in, &steps[i], out);
+	}
+}
+
+/* ---- the verdict ---- */
+
+static void rolling_outage_text(const struct what_if *w, struct strbuf *out)
+{
+	bool loses_quorum = false;
+
+	for (size_t i = 0; i < w->n_nodes; i++)
+		loses_quorum |= !w->nodes[i].has_quorum;
+	strbuf_addstr(out, "an outage");
+	if (w->current.offline || w->current.refuse || w->awaits_fencing ||
+	    !w->has_quorum)
+		strbuf_addstr(out, "; it deepens or prolongs the present one");
+	if (w->rolling.offline)
+		strbuf_addf(out, "; %s offline for a time",
+			    COUNTED(w->rolling.offline, "partition"));
+	if (w->rolling.refuse) {
+		strbuf_addstr(out, "; ");
+		partitions_refuse_text(w->rolling.refuse, out);
+		strbuf_addstr(out, " for a time");
+	}
+	if (loses_quorum && w->has_quorum)
+		strbuf_addstr(out, "; no active controller for a time");
+}
+
+static void verdict_line(const struct what_if_answer *a, struct strbuf *out)
+{
+	const struct what_if *w = a->all;
+
+	strbuf_addstr(out, a->n_steps ? "Stopping " : "Rolling restart");
+	for (size_t i = 0; i < a->n_steps; i++)
+		strbuf_addf(out, "%s%s", i ? ", then " : "", a->steps[i].name);
+	strbuf_addstr(out, " now: ");
+	if (a->safety == SAFETY_UNKNOWN)
+		strbuf_addstr(out, "unknown");
+	else if (a->safety == SAFETY_SAFE)
+		strbuf_addstr(out, "no outage");
+	else if (a->n_steps)
+		strbuf_addstr(out, "an outage");
+	else
+		rolling_outage_text(w, out);
+	if (a->safety == SAFETY_SAFE && a->n_steps)
+		strbuf_addf(out, " for %s", COUNTED(w->in.now->n_topics, "topic"));
+	if (a->safety == SAFETY_SAFE && !w->n_voters)
+		strbuf_addstr(out, ", if the controllers are available");
+	strbuf_addch(out, '\n');
+}
+
+void what_if_verdict_text(const struct what_if_answer *a, struct strbuf *out)
+{
+	verdict_line(a, out);
+	for (enum missing_kind kind = 0; kind < MISSING_KINDS; kind++) {
+		if (!(a->missing & 1U << kind))
+			continue;
+		strbuf_addstr(out, "Missing: ");
+		missing_text(a->all, kind, out);
+		strbuf_addf(out, "\n   to get it: %s\n", missing_remedy(a->all, kind));
+	}
+}
+
+void what_if_answer_text(const struct what_if_answer *a, struct strbuf *out)
+{
+	what_if_current_text(a->all, out);
+	if (a->n_steps)
+		sequence_text(&a->all->in, a->steps, a->n_steps, out);
+	else
+		table_text(a->all, out);
+	what_if_verdict_text(a, out);
+	if (!a->n_steps)
+		fragile_text(a->all, out);
+	if (a->assumed)
+		strbuf_addf(out, "Not read: %s\n", a->assumed);
+}
+
+void what_if_text(const struct what_if *w, struct strbuf *out)
+{
+	struct what_if_answer a = what_if_answer_of(w, NULL, 0);
+
+	what_if_answer_text(&a, out);
+}

@@ -1,0 +1,121 @@
+#include "report/sections/application_story.h"
+
+#include "advice/libraries.h"
+#include "analyse/application/stalls.h"
+#include "report/sections/whole_cluster.h"
+
+/* A standstill begins with the last success, which may be so long before its fault. */
+#define FAULT_WITHIN_NS (5 * NS_PER_S)
+
+static struct message client_heading(const struct application_client *c)
+{
+	const struct captured_client *s = c->seen;
+
+	if (!s || !s->library || strstr(c->name.en, s->library))
+		return message_copy(&c->name);
+	return MESSAGE(APP_WITH_LIBRARY, message_copy(&c->name),
+		       message_text(s->library));
+}
+
+static struct message client_topics(const struct captured_client *s)
+{
+	struct message m = MESSAGE_NONE;
+
+	if (s->topics_written.len)
+		m = MESSAGE(APP_WRITES, message_of_names(&s->topics_written));
+	if (s->topics_read.len)
+		message_append(&m, ", ",
+			       MESSAGE(APP_READS, message_of_names(&s->topics_read)));
+	return m;
+}
+
+static struct message client_standstill(const struct findings *f,
+					const struct application_client *c)
+{
+	static const enum msg_id comebacks[] = {
+		[COMEBACK_UNTESTED] = MSG_APP_UNTESTED,
+		[COMEBACK_YES] = MSG_APP_CAME_BACK,
+		[COMEBACK_UNKNOWN] = MSG_APP_RETURN_UNKNOWN,
+		[COMEBACK_NO] = MSG_APP_DID_NOT_RETURN};
+	int64_t ns = span_ns(c->still);
+	struct message m = MESSAGE_NONE;
+
+	if (ns)
+		m = message_in_phase(f, MESSAGE(APP_STOOD_STILL, message_duration(ns)),
+				     c->still.from_ns + (ns < 2 * FAULT_WITHIN_NS
+								 ? ns / 2
+								 : FAULT_WITHIN_NS));
+	if (!ns && c->comeback == COMEBACK_YES && c->seen && !c->seen->n_pauses)
+		return MESSAGE_PLAIN(APP_NO_PAUSE);
+	if (c->seen || c->comeback != COMEBACK_UNTESTED)
+		message_append(&m, ", ", message_make(comebacks[c->comeback], NULL));
+	return m;
+}
+
+static struct message client_counts(const struct captured_client *s)
+{
+	const struct tally *r = &s->records;
+	struct message m = s->acks == USED_ACKS_0
+				   ? MESSAGE(APP_UNACKNOWLEDGED, message_number(r->sent))
+				   : MESSAGE(APP_ACKNOWLEDGED, message_number(r->acked));
+
+	message_append(&m, ", ",
+		       s->is_lost_open && !r->lost
+			       ? MESSAGE_PLAIN(APP_LOSS_OPEN)
+			       : MESSAGE(APP_LOST, message_number(r->lost)));
+	message_append(&m, ", ",
+		       s->is_duplicated_open && !r->duplicated
+			       ? MESSAGE_PLAIN(APP_DOUBLES_OPEN)
+			       : MESSAGE(APP_DOUBLED, message_number(r->duplicated)));
+	if (r->abandoned)
+		message_append(&m, ", ",
+			       MESSAGE(APP_ABANDONED, message_number(r->abandoned)));
+	return m;
+}
+
+struct message sentence_client(const struct findings *f,
+			       const struct application_client *c)
+{
+	struct sentences parts = {0};
+
+	if (c->seen)
+		sentences_add(&parts, 0, client_topics(c->seen));
+	sentences_add(&parts, 0, client_standstill(f, c));
+	if (c->seen && c->seen->produces)
+		sentences_add(&parts, 0, client_counts(c->seen));
+	if (!parts.len)
+		return client_heading(c);
+	return MESSAGE(APP_CLIENT, client_heading(c), sentences_join(parts));
+}
+
+static void story_add_problems(const struct application_client *c, struct sentences *all)
+{
+	for (size_t i = 0; i < c->n_problems; i++) {
+		const struct client_problem *p = &c->problems[i];
+		struct message text = message_copy(&p->text),
+			       change = library_advice(c, p);
+
+		if (change.en)
+			message_append(&text, "; ", MESSAGE(APP_CHANGE, change));
+		sentences_add(all, SENTENCE_DETAIL | (p->is_risk ? 0 : SENTENCE_BAD),
+			      text);
+	}
+}
+
+struct sentences story_application(const struct findings *f)
+{
+	const struct application *a = f->application;
+	struct sentences all = {0}, unseen = {0};
+
+	if (!a || findings_idle_ns(f))
+		return all;
+	for (size_t i = 0; i < a->n_clients; i++) {
+		sentences_add(&all, 0, sentence_client(f, &a->clients[i]));
+		story_add_problems(&a->clients[i], &all);
+	}
+	for (size_t i = 0; i < a->n_unseen; i++)
+		sentences_add(&unseen, 0, message_copy(&a->unseen[i]));
+	if (unseen.len)
+		sentences_add(&all, 0, MESSAGE(APP_NOT_SEEN, sentences_join(unseen)));
+	return all;
+}

@@ -1,0 +1,21 @@
+/*
+ * application_story.h - the clients of the user's application in sentences, for all formats.
+ *
+ * Pure. Owner: the caller releases what is returned. Threads: any. Fails: never.
+ */
+#ifndef REPORT_SECTIONS_APPLICATION_STORY_H
+#define REPORT_SECTIONS_APPLICATION_STORY_H
+
+#include "report/sections/sentences.h"
+
+struct application_client;
+
+/* "api, kafkajs: writes orders; stood still for up to 21.30 s in 'no majority'; came back; ..." */
+struct message sentence_client(const struct findings *f,
+			       const struct application_client *c);
+
+/* Each client, with its problems and what to change as details; last, what was not seen.
+ * Empty if the run had no capture, or no traffic. */
+struct sentences story_application(const struct findings *f);
+
+#endif

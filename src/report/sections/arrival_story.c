@@ -1,0 +1,261 @@
+#include "report/sections/arrival_story.h"
+
+#include "base/mem.h"
+#include "model/plan/request_id.h"
+#include "report/sections/capture_story.h"
+
+enum { ARRIVAL_GROUPS_BRIEF = 2, ARRIVAL_GROUPS_FULL = 40 };
+
+static const struct workload_plan *arrival_plan(const struct findings *f,
+						const struct arrival_finding *a)
+{
+	return &f->run->header.plan.workloads[a->workload];
+}
+
+struct message arrival_summary(const struct findings *f, const struct arrival_finding *a)
+{
+	struct message m = MESSAGE(ARRIVAL_ACCEPTED,
+				   message_text(arrival_plan(f, a)->name),
+				   message_number(a->tally.acked));
+	bool is_known = !a->doubt.en;
+
+	if (is_known || a->tally.lost)
+		message_append(&m, ", ",
+			       MESSAGE(ARRIVAL_LOST, message_number(a->tally.lost)));
+	if (is_known || a->tally.duplicated)
+		message_append(
+			&m, ", ",
+			MESSAGE(ARRIVAL_DUPLICATED, message_number(a->tally.duplicated)));
+	if (a->tally.unverified)
+		message_append(
+			&m, ", ",
+			MESSAGE(ARRIVAL_UNVERIFIED, message_number(a->tally.unverified)));
+	if (a->tally.rejected && (is_known || a->tally.rejected_found))
+		message_append(&m, "; ",
+			       MESSAGE(ARRIVAL_REFUSED, message_number(a->tally.rejected),
+				       message_number(a->tally.rejected_found)));
+	if (a->tally.unknown && (is_known || a->tally.unknown_found))
+		message_append(&m, "; ",
+			       MESSAGE(ARRIVAL_UNKNOWN, message_number(a->tally.unknown),
+				       message_number(a->tally.unknown_found)));
+	return m;
+}
+
+/* ---- groups ---- */
+
+static struct message arrival_group_defect(const struct workload_plan *w,
+					   const struct arrival_finding *a,
+					   const struct arrival_group *g)
+{
+	struct message n = message_number(g->damage.records),
+		       stage = arrival_stage_name(w, g->stage);
+
+	if (g->damage.kind == DAMAGE_DUPLICATED)
+		return MESSAGE(ARRIVAL_DOUBLED, n, stage);
+	if (g->stage == 0 || !a->stages[g->stage - 1].is_observed)
+		return MESSAGE(ARRIVAL_NEVER_REACHED, n, stage);
+	return MESSAGE(ARRIVAL_VANISHED, n, arrival_stage_name(w, g->stage - 1), stage);
+}
+
+struct message arrival_group_text(const struct findings *f,
+				  const struct arrival_finding *a,
+				  const struct arrival_group *g)
+{
+	struct message m = arrival_group_defect(arrival_plan(f, a), a, g), fault;
+	struct message from = message_at(g->damage.from_ns - f->begin_ns);
+
+	m = g->damage.from_ns == g->damage.to_ns
+		    ? MESSAGE(ARRIVAL_SENT_AT, m, from)
+		    : MESSAGE(ARRIVAL_SENT_BETWEEN, m, from,
+			      message_at(g->damage.to_ns - f->begin_ns));
+	if (g->damage.action < 0)
+		return MESSAGE(ARRIVAL_NO_FAULT, m);
+	fault = sentence_action_at(f, &f->actions[g->damage.action]);
+	return g->is_during ? MESSAGE(ARRIVAL_DURING, m, fault)
+			    : MESSAGE(NEAREST_FAULT, m, fault);
+}
+
+/* Is it one of the `most` largest ones with its defect? */
+static bool arrival_group_is_shown(const struct arrival_finding *a, size_t i, size_t most)
+{
+	const struct arrival_group *g = &a->groups[i];
+	size_t before = 0;
+
+	for (size_t k = 0; k < a->n_groups; k++) {
+		const struct arrival_group *other = &a->groups[k];
+
+		before += other->damage.kind == g->damage.kind &&
+			  (other->damage.records > g->damage.records ||
+			   (other->damage.records == g->damage.records && k < i));
+	}
+	return before < most;
+}
+
+static void story_add_groups(struct sentences *all, const struct findings *f,
+			     const struct arrival_finding *a, enum damage_kind kind,
+			     bool is_full)
+{
+	size_t most = is_full ? ARRIVAL_GROUPS_FULL : ARRIVAL_GROUPS_BRIEF;
+	struct id_series ids = {arrival_plan(f, a)->id_form, f->run->header.run_id,
+				a->workload};
+	uint64_t left_out = 0;
+
+	for (size_t i = 0; i < a->n_groups; i++) {
+		const struct arrival_group *g = &a->groups[i];
+		char id[REQUEST_ID_MAX];
+		struct message m;
+
+		if (g->damage.kind != kind)
+			continue;
+		if (!arrival_group_is_shown(a, i, most)) {
+			left_out += g->damage.records;
+			continue;
+		}
+		m = arrival_group_text(f, a, g);
+		if (is_full)
+			m = MESSAGE(
+				ARRIVAL_EXAMPLE, m,
+				message_text(request_id_write(id, &ids, g->first_seq)));
+		sentences_add(all, SENTENCE_DETAIL, m);
+	}
+	if (left_out)
+		sentences_add(all, SENTENCE_DETAIL,
+			      kind == DAMAGE_LOST ? MESSAGE(ARRIVAL_MORE_LOST,
+							    message_number(left_out))
+						  : MESSAGE(ARRIVAL_MORE_DUPLICATED,
+							    message_number(left_out)));
+}
+
+/* ---- stages ---- */
+
+static void story_add_stages(struct sentences *all, const struct workload_plan *w,
+			     const struct arrival_finding *a)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (a->stages[i].is_observed)
+			sentences_add(all, SENTENCE_DETAIL,
+				      MESSAGE(ARRIVAL_STAGE, arrival_stage_name(w, i),
+					      message_number(a->stages[i].found),
+					      message_number(a->tally.acked),
+					      message_number(a->stages[i].duplicated)));
+}
+
+/* More likely than an application that doubles everything: an output with the id in two columns. */
+static struct message arrival_times_hint(const struct workload_plan *w,
+					 const struct arrival_finding *a)
+{
+	size_t last = w->n_arrives - 1;
+	const struct arrival_stage_finding *s = &a->stages[last];
+
+	if (s->found < 2 || s->least_times <= (uint32_t)w->arrives[last].times)
+		return MESSAGE_NONE;
+	return MESSAGE(ARRIVAL_ALL_REPEATED, arrival_stage_name(w, last),
+		       message_number(s->least_times));
+}
+
+/* ---- all ---- */
+
+enum verdict arrival_verdict(const struct arrival_finding *a, bool is_strict)
+{
+	if (a->tally.lost || (is_strict && a->tally.duplicated))
+		return VERDICT_FAIL;
+	return a->doubt.en ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
+}
+
+static void story_add_arrival(struct sentences *all, const struct findings *f,
+			      const struct arrival_finding *a, bool is_full)
+{
+	sentences_add(all, arrival_verdict(a, true) == VERDICT_PASS ? 0 : SENTENCE_BAD,
+		      arrival_summary(f, a));
+	if (is_full)
+		story_add_stages(all, arrival_plan(f, a), a);
+	story_add_groups(all, f, a, DAMAGE_LOST, is_full);
+	story_add_groups(all, f, a, DAMAGE_DUPLICATED, is_full);
+	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
+	if (a->doubt.en)
+		sentences_add(all, SENTENCE_DETAIL, message_copy(&a->doubt));
+}
+
+struct sentences story_arrival(const struct findings *f, const struct arrival_finding *a,
+			       bool is_full)
+{
+	struct sentences all = {0};
+
+	story_add_arrival(&all, f, a, is_full);
+	return all;
+}
+
+void story_add_arrivals(struct sentences *all, const struct findings *f, bool is_full)
+{
+	for (size_t i = 0; i < f->n_arrivals && !f->cluster_too_small; i++)
+		story_add_arrival(all, f, &f->arrivals[i], is_full);
+}
+
+struct sentences story_arrivals(const struct findings *f)
+{
+	struct sentences all = {0};
+
+	story_add_arrivals(&all, f, true);
+	return all;
+}
+
+struct message arrival_unchecked_remark(const struct findings *f)
+{
+	const struct plan *p = &f->run->header.plan;
+
+	for (size_t i = 0; i < p->n_workloads; i++) {
+		const struct workload_plan *w = &p->workloads[i];
+
+		if (!operation_is_of_application(workload_operation(w)) ||
+		    workload_has_ids(w))
+			continue;
+		return p->capture || f->n_arrivals
+			       ? MESSAGE(ARRIVAL_NOT_FOLLOWED, message_text(w->name))
+			       : MESSAGE(ARRIVAL_NOT_CHECKED, message_text(w->name));
+	}
+	return MESSAGE_NONE;
+}
+
+static bool topic_is_stage(const struct plan *p, const char *topic)
+{
+	for (size_t i = 0; i < p->n_workloads; i++)
+		for (size_t k = 0; k < p->workloads[i].n_arrives; k++) {
+			const struct stage_plan *s = &p->workloads[i].arrives[k];
+
+			if (s->kind == STAGE_TOPIC && strcmp(s->target, topic) == 0)
+				return true;
+		}
+	return false;
+}
+
+static bool topic_is_checked(const struct findings *f, const char *topic)
+{
+	return topic_is_stage(&f->run->header.plan, topic) ||
+	       capture_has_checked_topic(f, topic);
+}
+
+uint64_t unchecked_foreign_records(const struct findings *f)
+{
+	const struct timeline *t = &f->run->timeline;
+	uint64_t checked = 0;
+
+	for (size_t i = 0; (f->n_arrivals || f->capture) && i < t->len; i++) {
+		const struct event *ev = &t->at[i];
+
+		if (ev->kind == EVENT_SETTLED && ev->topic && ev->foreign > 0 &&
+		    topic_is_checked(f, ev->topic))
+			checked += (uint64_t)ev->foreign;
+	}
+	return f->foreign > checked ? f->foreign - checked : 0;
+}
+
+struct text_list unchecked_other_topics(const struct findings *f)
+{
+	const struct text_list *all = &f->design.other_topics;
+	struct text_list some = {0};
+
+	for (size_t i = 0; i < all->len; i++)
+		if (!topic_is_checked(f, all->items[i]))
+			text_list_add(&some, all->items[i]);
+	return some;
+}

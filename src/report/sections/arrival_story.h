@@ -1,0 +1,40 @@
+/*
+ * arrival_story.h - what became of the ids of requests (analyse/application/arrivals.h), in sentences.
+ *
+ * Pure. Owner: the caller releases what is returned. Threads: any. Fails: never.
+ */
+#ifndef REPORT_SECTIONS_ARRIVAL_STORY_H
+#define REPORT_SECTIONS_ARRIVAL_STORY_H
+
+#include "analyse/application/arrivals.h"
+#include "report/sections/sentences.h"
+
+/* "users: 212 requests accepted, 153 lost, 0 duplicated; 3 refused, of which 1 arrived". Zeros that were not observed
+ * are left out. */
+struct message arrival_summary(const struct findings *f, const struct arrival_finding *a);
+
+/* "22 never reached topic orders: sent from +10.01 s to +19.20 s; fault of that time: kill kafka1 at +10.00 s" */
+struct message arrival_group_text(const struct findings *f,
+				  const struct arrival_finding *a,
+				  const struct arrival_group *g);
+
+/* Its summary. As details its largest groups, or with `is_full` each stage and group; and what was not observed. */
+struct sentences story_arrival(const struct findings *f, const struct arrival_finding *a,
+			       bool is_full);
+/* Appends this for each workload with ids. */
+void story_add_arrivals(struct sentences *all, const struct findings *f, bool is_full);
+
+/* The same in full. */
+struct sentences story_arrivals(const struct findings *f);
+
+/* That the records of an application were not checked, because its requests have no ids; or none. */
+struct message arrival_unchecked_remark(const struct findings *f);
+
+/* FAIL: ids were lost, or with `is_strict` duplicated. */
+enum verdict arrival_verdict(const struct arrival_finding *a, bool is_strict);
+
+/* Of the records that kchaos did not write, and of the topics that are not in the plan: those of no stage. */
+uint64_t unchecked_foreign_records(const struct findings *f);
+struct text_list unchecked_other_topics(const struct findings *f);
+
+#endif

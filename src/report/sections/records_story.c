@@ -1,0 +1,321 @@
+#include "report/sections/records_story.h"
+
+#include "analyse/common/active_faults.h"
+#include "analyse/records/losses.h"
+#include "base/format.h"
+#include "report/sections/arrival_story.h"
+
+#include <inttypes.h>
+
+/* ---- sent and stored ---- */
+
+struct table records_table(const struct findings *f, enum lang lang)
+{
+	static const enum msg_id titles[] = {
+		MSG_T_WORKLOAD,   MSG_T_PRODUCED,  MSG_T_ACKED,      MSG_T_REJECTED,
+		MSG_T_UNKNOWN,    MSG_T_WRITTEN,   MSG_T_LOST,       MSG_T_UNVERIFIED,
+		MSG_T_DUPLICATED, MSG_T_REORDERED, MSG_T_UNACCOUNTED};
+	struct table t = {.align = "lrrrrrrrrrr"};
+
+	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
+		TABLE_ADD(&t, phrase_template(titles[i], lang));
+	for (size_t i = 0; i < f->n_reconciliations; i++) {
+		const struct reconciliation *s = &f->reconciliations[i];
+
+		TABLE_ADD(&t, f->run->header.plan.workloads[s->workload].name,
+			  COUNT_TEXT(s->tally.sent), COUNT_TEXT(s->tally.acked),
+			  COUNT_TEXT(s->tally.rejected), COUNT_TEXT(s->tally.unknown),
+			  COUNT_TEXT(s->tally.unknown_found), COUNT_TEXT(s->tally.lost),
+			  COUNT_TEXT(s->tally.unverified),
+			  COUNT_TEXT(s->tally.duplicated), COUNT_TEXT(s->reordered),
+			  COUNT_TEXT(s->unaccounted));
+	}
+	return t;
+}
+
+struct sentences story_record_counts(const struct findings *f,
+				     const struct reconciliation *s)
+{
+	struct sentences all = sentences_of(MESSAGE(
+		RECORDS_SUM,
+		message_text(f->run->header.plan.workloads[s->workload].name),
+		message_number(s->tally.sent), message_number(s->tally.acked),
+		message_number(s->tally.rejected), message_number(s->tally.unknown)));
+
+	sentences_add(&all, SENTENCE_DETAIL | (s->tally.lost ? SENTENCE_BAD : 0),
+		      MESSAGE(RECORDS_DEFECTS, message_number(s->tally.lost),
+			      message_number(s->tally.duplicated),
+			      message_number(s->reordered),
+			      message_number(s->tally.unverified),
+			      message_number(s->unaccounted)));
+	if (s->tally.unknown_found)
+		sentences_add(
+			&all, SENTENCE_DETAIL,
+			MESSAGE(RECORDS_WRITTEN, message_number(s->tally.unknown_found)));
+	return all;
+}
+
+struct message sentence_loss(const struct findings *f, const struct loss *l)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[l->workload];
+	struct message from = message_at(l->damage.from_ns - f->begin_ns);
+	struct message to = message_at(l->damage.to_ns - f->begin_ns), when,
+		       where = MESSAGE_NONE;
+
+	if (strcmp(from.en, to.en) == 0) {
+		when = MESSAGE(LOSS_AT, from);
+		message_release(&to);
+	} else {
+		when = MESSAGE(LOSS_BETWEEN, from, to);
+	}
+	for (size_t i = 0; i < l->partitions.len && i < NAMES_SHOWN; i++)
+		message_append(&where, ", ",
+			       findings_target(f, l->workload, l->partitions.id[i]));
+	if (l->partitions.len > NAMES_SHOWN)
+		where = MESSAGE(STORY_MORE, where,
+				message_number(l->partitions.len - NAMES_SHOWN));
+	/* Its partitions are known only of the first lost records. */
+	if (f->workloads[l->workload].perf) {
+		message_release(&where);
+		where = message_text(w->topic);
+	}
+	return MESSAGE(LOSS, message_text(w->name), message_text(acks_name(w->acks)),
+		       message_number(l->damage.records), where, when);
+}
+
+static struct message sentence_new_leader(const struct findings *f, const struct loss *l,
+					  enum msg_id id)
+{
+	struct message old = sentence_node(f, l->old_leader);
+
+	if (l->damage.action >= 0)
+		old = MESSAGE(NODE_AFTER_ACTION, old,
+			      message_text(f->actions[l->damage.action].kind),
+			      message_at(f->actions[l->damage.action].requested_ns -
+					 f->begin_ns));
+	return message_make(
+		id, (struct message[]){
+			    sentence_node(f, l->new_leader),
+			    findings_target(f, l->workload, l->partitions.id[0]), old,
+			    message_at(l->cause_ns - f->begin_ns), MESSAGE_NONE});
+}
+
+struct message sentence_loss_cause(const struct findings *f, const struct loss *l)
+{
+	struct message m, active;
+
+	switch (l->cause) {
+	case LOSS_DAMAGED_LOG:
+		return MESSAGE(LOSS_DAMAGED,
+			       sentence_action_at(f, &f->actions[l->damage.action]),
+			       sentence_node(f, l->new_leader),
+			       findings_target(f, l->workload, l->partitions.id[0]));
+	case LOSS_NOT_COPIED: return sentence_new_leader(f, l, MSG_LOSS_NOT_COPIED);
+	case LOSS_UNCLEAN_ELECTION:
+		m = sentence_new_leader(f, l, MSG_LOSS_UNCLEAN);
+		return l->alone_since_ns == NEVER
+			       ? m
+			       : MESSAGE(LOSS_ALONE, sentence_node(f, l->old_leader),
+					 message_at(l->alone_since_ns - f->begin_ns), m);
+	case LOSS_UNEXPLAINED: break;
+	}
+	m = MESSAGE_PLAIN(LOSS_UNEXPLAINED);
+	/* What happened later may have removed them. */
+	active = active_faults_within(f, (struct span){l->damage.from_ns, INT64_MAX});
+	if (active.en)
+		message_append(&m, "; ", active);
+	return m;
+}
+
+static struct sentences story_losses(const struct findings *f, size_t workload)
+{
+	struct sentences all = {0};
+
+	for (size_t i = 0; i < f->n_losses && all.len < LOST_SHOWN; i++)
+		if (f->losses[i].workload == workload)
+			sentences_add(&all, SENTENCE_DETAIL,
+				      MESSAGE(STORY_WHY, sentence_loss(f, &f->losses[i]),
+					      sentence_loss_cause(f, &f->losses[i])));
+	return all;
+}
+
+struct sentences story_wrong_records(const struct findings *f,
+				     const struct reconciliation *s)
+{
+	struct sentences all = story_losses(f, s->workload);
+
+	if (s->tally.rejected_found)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(RECORDS_CONTRADICTION,
+				      message_number(s->tally.rejected_found)));
+	for (size_t i = 0; i < s->n_first_lost; i++)
+		sentences_add(
+			&all, SENTENCE_DETAIL,
+			MESSAGE(LOST_LINE, sentence_lost_record(f, &s->first_lost[i])));
+	if (s->tally.lost > s->n_first_lost && s->n_first_lost)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(LOST_MORE,
+				      message_number(s->tally.lost - s->n_first_lost)));
+	return all;
+}
+
+/* ---- transactions ---- */
+
+struct message sentence_transactions(const struct findings *f,
+				     const struct transactions_finding *x)
+{
+	const char *who = f->run->header.plan.workloads[x->workload].name;
+	struct message m = MESSAGE(TRANSACTIONS, message_text(who),
+				   message_number(x->committed),
+				   message_number(x->aborted));
+
+	if (x->aborted_on_purpose)
+		message_append(&m, " ",
+			       MESSAGE(TRANSACTIONS_ON_PURPOSE,
+				       message_number(x->aborted_on_purpose),
+				       message_number(x->records_aborted_on_purpose)));
+	if (x->in_doubt)
+		message_append(
+			&m, ", ",
+			MESSAGE(TRANSACTIONS_IN_DOUBT, message_number(x->in_doubt)));
+	message_append(&m, ", ", MESSAGE(TRANSACTIONS_TORN, message_number(x->torn)));
+	if (x->aborted_visible)
+		message_append(&m, ", ",
+			       MESSAGE(TRANSACTIONS_VISIBLE,
+				       message_number(x->aborted_visible)));
+	if (x->is_copying)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_COPIED, message_number(x->copied),
+				       message_number(x->not_copied),
+				       message_number(x->copied_again)));
+	if (x->unverified)
+		message_append(
+			&m, ", ",
+			MESSAGE(TRANSACTIONS_UNVERIFIED, message_number(x->unverified)));
+	if (x->fenced)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_FENCED, message_number(x->fenced)));
+	if (x->blocked_ns)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_BLOCKED,
+				       message_duration(x->blocked_ns),
+				       message_at(x->blocked_at_ns - f->begin_ns)));
+	if (x->held_back)
+		message_append(&m, "; ",
+			       MESSAGE(TRANSACTIONS_HIDE, message_number(x->held_back)));
+	return m;
+}
+
+static struct message sentence_broken_transaction(const struct findings *f,
+						  const struct broken_transaction *b)
+{
+	struct message outcome = b->outcome == OUTCOME_ACKED ? MESSAGE_PLAIN(COMMITTED)
+				 : b->outcome == OUTCOME_REJECTED
+					 ? MESSAGE_PLAIN(ABORTED)
+					 : MESSAGE_PLAIN(IN_DOUBT);
+
+	return MESSAGE(TRANSACTION_BROKEN, outcome, message_number(b->found),
+		       message_number(b->records), message_number(b->first),
+		       message_number(b->next - 1), message_at(b->begin_ns - f->begin_ns),
+		       message_at(b->done_ns - f->begin_ns));
+}
+
+struct sentences story_other_records(const struct findings *f)
+{
+	struct sentences all = {0};
+
+	for (size_t i = 0; i < f->n_transactions; i++) {
+		const struct transactions_finding *x = &f->transactions[i];
+
+		sentences_add(&all, x->torn || x->aborted_visible ? SENTENCE_BAD : 0,
+			      sentence_transactions(f, x));
+		if (x->commit_max_ns >= 0)
+			sentences_add(&all, SENTENCE_DETAIL,
+				      MESSAGE(COMMIT_TOOK,
+					      message_duration(x->commit_p50_ns),
+					      message_duration(x->commit_max_ns)));
+		for (size_t k = 0; k < x->n_first_broken; k++)
+			sentences_add(
+				&all, SENTENCE_DETAIL,
+				sentence_broken_transaction(f, &x->first_broken[k]));
+	}
+	story_add_arrivals(&all, f, true);
+	sentences_add(&all, 0, arrival_unchecked_remark(f));
+	if (unchecked_foreign_records(f))
+		sentences_add(
+			&all, 0,
+			MESSAGE(FOREIGN, message_number(unchecked_foreign_records(f))));
+	return all;
+}
+
+/* ---- replicas and disks ---- */
+
+enum { REPLICAS_SHOWN = 20 /* that differ; as many that were not compared */ };
+
+static struct message sentence_odd_replica(const struct findings *f,
+					   const struct event *ev)
+{
+	struct message which = sentence_node(f, ev->node),
+		       why = message_recorded(ev->text ? ev->text : "?");
+
+	message_append(&which, ", ", message_textf("%s/%d", ev->topic, ev->partition));
+	if (!ev->complete)
+		return MESSAGE(REPLICA_NOT_COMPARED, which, why);
+	if (ev->leader >= 0)
+		message_append(&why, ", ",
+			       MESSAGE(REPLICA_AGAINST, sentence_node(f, ev->leader)));
+	return MESSAGE(REPLICA_DIFFERS, which, message_textf("%" PRId64, ev->offset),
+		       why);
+}
+
+static void story_add_odd_replicas(struct sentences *all, const struct findings *f,
+				   bool compared)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < f->replicas.len; i++) {
+		const struct event *ev = f->replicas.all[i];
+
+		if (ev->complete == compared && !(compared && ev->up) &&
+		    n++ < REPLICAS_SHOWN)
+			sentences_add(all, SENTENCE_DETAIL, sentence_odd_replica(f, ev));
+	}
+	if (n > REPLICAS_SHOWN)
+		sentences_add(all, SENTENCE_DETAIL,
+			      MESSAGE(REPLICAS_MORE, message_number(n - REPLICAS_SHOWN)));
+}
+
+struct sentences story_replicas(const struct findings *f)
+{
+	const struct replicas_finding *r = &f->replicas;
+	struct sentences all = {0};
+
+	if (r->len == 0)
+		return sentences_of(MESSAGE_PLAIN(REPLICAS_NONE));
+	if (r->same == r->len)
+		return sentences_of(MESSAGE(REPLICAS_SAME, message_number(r->len)));
+	sentences_add(&all, r->differ ? SENTENCE_BAD : 0,
+		      MESSAGE(REPLICAS_DIFFER, message_number(r->len),
+			      message_number(r->differ), message_number(r->same),
+			      message_number(r->unread)));
+	story_add_odd_replicas(&all, f, true);
+	story_add_odd_replicas(&all, f, false);
+	return all;
+}
+
+struct message sentence_disk(const struct findings *f, int32_t node, int64_t bytes)
+{
+	return MESSAGE(DISK, sentence_node(f, node),
+		       bytes < 0 ? MESSAGE_PLAIN(NO_VALUE)
+				 : message_units("%s", BYTES_TEXT(bytes)));
+}
+
+struct message sentence_disks(const struct findings *f)
+{
+	struct message all = MESSAGE_NONE;
+
+	for (size_t i = 0; i < f->n_disks; i++)
+		message_append(&all, ", ",
+			       sentence_disk(f, f->disks[i].node, f->disks[i].bytes));
+	return all.en ? MESSAGE(DISKS, all) : all;
+}

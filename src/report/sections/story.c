@@ -1,0 +1,666 @@
+#include "report/sections/story.h"
+
+#include "analyse/workloads/spans.h"
+#include "base/mem.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/exit_story.h"
+#include "report/sections/sentences.h"
+#include "report/sections/story_lines.h"
+#include "report/sections/workload_story.h"
+
+#include <stdlib.h>
+
+enum {
+	OUTAGES_SHOWN = 5,
+	CONTROLLERS_SHOWN = 3,
+	REDELIVERED_SHOWN = 10, /* records; fewer are no surprise after an outage */
+};
+
+/* Outages that begin this close to each other, for the same reason, are one. */
+#define SAME_TIME_NS (2 * NS_PER_S)
+
+/* Lengths that differ by less than this share are told as one. */
+#define SAME_LENGTH 0.05
+
+/* What is shorter than this share of the longest outage, or than this, explains nothing. */
+#define WORTH_SHOWING    0.05
+#define WORTH_SHOWING_NS (500 * NS_PER_MS)
+
+/* After this long without one, the same controller is reported again. */
+#define WITHOUT_SHOWN_NS NS_PER_S
+
+/* The loss of a controller is seen within this time. */
+#define BRIEF_CONTROLLER_NS (2 * NS_PER_S)
+
+struct story_line *story_add(struct story *s, int64_t at_ns, struct message what)
+{
+	struct story_line *line = GROW(s->lines, s->len);
+
+	for (; line > s->lines && line[-1].at_ns > at_ns; line--)
+		line[0] = line[-1];
+	*line = (struct story_line){at_ns, what, {NULL, NULL, MSG_COUNT}};
+	return line;
+}
+
+struct message story_nodes(const struct findings *f, const struct ids *nodes)
+{
+	struct message all = {NULL, NULL, MSG_COUNT};
+
+	for (size_t i = 0; i < nodes->len && i < NAMES_SHOWN; i++)
+		message_append(&all, ", ", sentence_node(f, nodes->id[i]));
+	if (nodes->len > NAMES_SHOWN)
+		return MESSAGE(STORY_MORE, all, message_number(nodes->len - NAMES_SHOWN));
+	return all.en ? all : message_text("");
+}
+
+/* ---- outages ---- */
+
+struct story_outage {
+	const struct window *w;
+	bool is_shown; /* with a longer one */
+	/* Other brokers answered, so it comes after the outages. */
+	bool is_silence;
+};
+
+static int story_longest_first(const void *a, const void *b)
+{
+	const struct window *x = ((const struct story_outage *)a)->w,
+			    *y = ((const struct story_outage *)b)->w;
+	int64_t m = outage_length_ns(&x->outage), n = outage_length_ns(&y->outage);
+	int by_kind = ((const struct story_outage *)a)->is_silence -
+		      ((const struct story_outage *)b)->is_silence;
+
+	if (by_kind)
+		return by_kind;
+	if (m != n)
+		return m < n ? 1 : -1;
+	if (x->outage.from_ns != y->outage.from_ns)
+		return x->outage.from_ns > y->outage.from_ns ? 1 : -1;
+	if (x->workload != y->workload)
+		return x->workload > y->workload ? 1 : -1;
+	return (x->partition > y->partition) - (x->partition < y->partition);
+}
+
+static struct story_outage *story_outages(const struct findings *f, size_t *len)
+{
+	struct story_outage *all = NULL;
+
+	*len = 0;
+	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++)
+		for (size_t k = 0; k < f->workloads[i].n_windows; k++)
+			*GROW(all, *len) = (struct story_outage){
+				.w = &f->workloads[i].windows[k],
+				.is_silence = window_is_silent_broker(
+					f, &f->workloads[i].windows[k])};
+	if (*len)
+		qsort(all, *len, sizeof(*all), story_longest_first);
+	return all;
+}
+
+/* Is one figure true of both? */
+static bool story_lengths_agree(const struct window *a, const struct window *b)
+{
+	int64_t m = outage_length_ns(&a->outage), n = outage_length_ns(&b->outage);
+
+	return (double)llabs(m - n) <= SAME_LENGTH * (double)(m > n ? m : n);
+}
+
+static bool story_outages_are_alike(const struct findings *f, const struct window *a,
+				    const struct window *b)
+{
+	int64_t apart = outage_start_ns(&a->outage) - outage_start_ns(&b->outage);
+	bool is_silent = window_is_silent_broker(f, a);
+
+	return windows_share_reason(a, b) && apart <= SAME_TIME_NS &&
+	       apart >= -SAME_TIME_NS && is_silent == window_is_silent_broker(f, b) &&
+	       (!is_silent || story_lengths_agree(a, b));
+}
+
+/* The windows of one workload in a line. */
+struct story_share {
+	struct outage_sum sum;
+	/* Its name is in the sentence of another one. */
+	bool is_told;
+};
+
+/* Who was affected: the workload with the longest outage first. */
+struct story_affected {
+	struct story_share *shares;
+	size_t len;
+	/* The longest time within one of the windows in which its whole workload was unavailable. */
+	int64_t total_ns;
+	/* That window; NULL: none. */
+	const struct window *total;
+};
+
+static struct story_share *story_share_of(struct story_affected *who, size_t workload)
+{
+	for (size_t i = 0; i < who->len; i++)
+		if (who->shares[i].sum.longest->workload == workload)
+			return &who->shares[i];
+	*GROW(who->shares, who->len) = (struct story_share){0};
+	return &who->shares[who->len - 1];
+}
+
+static struct story_affected story_collect_alike(const struct findings *f,
+						 struct story_outage *all, size_t len,
+						 const struct window *longest)
+{
+	struct story_affected out = {0};
+	const struct span run = {f->begin_ns, f->end_ns};
+
+	for (size_t i = 0; i < len; i++) {
+		const struct window *w = all[i].w;
+
+		if (all[i].is_shown || !story_outages_are_alike(f, w, longest))
+			continue;
+		all[i].is_shown = true;
+		if (window_total_ns(f, w, run) > out.total_ns) {
+			out.total_ns = window_total_ns(f, w, run);
+			out.total = w;
+		}
+		outage_sum_add(&story_share_of(&out, w->workload)->sum, w);
+	}
+	return out;
+}
+
+/* The length is uncertain, for example because a consumer had nothing to read for long. Then only the maximum is shown. */
+static bool story_outage_is_vague(const struct window *w)
+{
+	return length_is_vague(outage_length_ns(&w->outage), outage_bar_ns(&w->outage));
+}
+
+/* The start of an outage has an error bar; the action that caused it comes first. */
+static int64_t story_outage_begin_ns(const struct findings *f, const struct window *w)
+{
+	bool vague = story_outage_is_vague(w);
+	int64_t start = vague ? w->outage.from_ns : outage_start_ns(&w->outage),
+		asked = start;
+	int64_t latest = vague ? start + SAME_TIME_NS
+			       : w->outage.from_latest_ns + NS_PER_S / 5;
+
+	if (window_earlier_cause(f, w))
+		asked = window_earlier_cause(f, w)->requested_ns;
+	else if (w->outage.action >= 0)
+		asked = f->actions[w->outage.action].requested_ns;
+	return asked > start && asked < latest ? asked : start;
+}
+
+/* Within the run, as in the verdict and in the timeline. */
+static struct message story_outage_length(const struct findings *f,
+					  const struct window *w)
+{
+	int64_t past_ns = outage_end_ns(&w->outage) - f->end_ns;
+
+	if (story_outage_is_vague(w))
+		return MESSAGE(STORY_AT_MOST,
+			       message_duration(w->outage.to_ns - w->outage.from_ns));
+	return message_duration(outage_length_ns(&w->outage) -
+				(past_ns > 0 ? past_ns : 0));
+}
+
+/* How long there was no controller has lines of its own. */
+static bool story_tells_first_reason(const struct findings *f, const struct window *w)
+{
+	return w->why.first != w->why.reason && !story_outage_is_vague(w) &&
+	       w->why.first_ns >= NS_PER_S &&
+	       (w->why.first != REASON_NO_QUORUM || window_earlier_cause(f, w));
+}
+
+/* Takes `why`, which may be about a later fault, and puts before it how the outage began. */
+static struct message story_outage_first_cause(const struct findings *f,
+					       const struct window *w, struct message why)
+{
+	const struct action_finding *a = window_earlier_cause(f, w);
+
+	if (story_tells_first_reason(f, w))
+		return MESSAGE(STORY_FIRST, sentence_reason(w->why.first),
+			       message_duration(w->why.first_ns),
+			       a ? MESSAGE(ABOUT, sentence_action_at(f, a))
+				 : message_text(""),
+			       why);
+	return a ? MESSAGE(STORY_BEGAN_WITH, sentence_action_at(f, a), why) : why;
+}
+
+/* The first reason, the main one with its first fact, and what else took a good part of the outage, such as clients
+ * that came back late. How long there was no controller has lines of its own. */
+static struct message story_outage_why(const struct findings *f, const struct window *w)
+{
+	struct message why = sentence_reason(w->why.reason);
+	int64_t least = outage_length_ns(&w->outage) / 5;
+
+	least = least < NS_PER_S ? NS_PER_S : least;
+	if (w->why.n_evidence)
+		why = MESSAGE(STORY_WHY, why, message_copy(&w->why.evidence[0]));
+	for (unsigned r = 0; r < REASON_COUNT && !story_outage_is_vague(w); r++)
+		if (r != w->why.reason && r != REASON_NO_QUORUM &&
+		    w->why.ns[r] >= least &&
+		    (r != w->why.first || !story_tells_first_reason(f, w)))
+			why = MESSAGE(STORY_ALSO, why, sentence_reason((enum reason)r),
+				      message_duration(w->why.ns[r]));
+	return story_outage_first_cause(f, w, why);
+}
+
+static bool story_lasts_to_the_end(const struct findings *f, const struct window *w)
+{
+	return w->outage.open || outage_end_ns(&w->outage) > f->end_ns;
+}
+
+/* " (2 of 6 partitions)"; "" if all were unavailable, or it is not about partitions. */
+static struct message story_parts(const struct findings *f, const struct outage_sum *sum)
+{
+	size_t n_all = f->workloads[sum->longest->workload].n_partitions;
+
+	return operation_targets(sum->longest->operation) == TARGETS_PARTITIONS &&
+			       sum->targets.len < n_all
+		       ? MESSAGE(STORY_PARTS, message_number(sum->targets.len),
+				 message_number(n_all))
+		       : message_text("");
+}
+
+static bool story_shares_agree(const struct findings *f, const struct outage_sum *a,
+			       const struct outage_sum *b)
+{
+	struct message x = story_parts(f, a), y = story_parts(f, b);
+	bool agree = strcmp(x.en, y.en) == 0 &&
+		     story_lengths_agree(a->longest, b->longest) &&
+		     story_outage_is_vague(a->longest) ==
+			     story_outage_is_vague(b->longest) &&
+		     story_lasts_to_the_end(f, a->longest) ==
+			     story_lasts_to_the_end(f, b->longest);
+
+	message_release(&x);
+	message_release(&y);
+	if (agree && window_is_silent_broker(f, a->longest))
+		return ids_same(&a->targets, &b->targets);
+	return agree;
+}
+
+/* The workloads of which the same is true as of `first`. */
+static struct message story_names(const struct findings *f, struct story_affected *who,
+				  const struct outage_sum *first)
+{
+	struct message names = MESSAGE_NONE;
+	size_t n = 0;
+
+	for (struct story_share *x = who->shares; x < who->shares + who->len; x++) {
+		if (x->is_told || !story_shares_agree(f, first, &x->sum))
+			continue;
+		x->is_told = true;
+		if (n++ < NAMES_SHOWN)
+			message_append(
+				&names, ", ",
+				message_text(f->run->header.plan
+						     .workloads[x->sum.longest->workload]
+						     .name));
+	}
+	return n > NAMES_SHOWN
+		       ? MESSAGE(STORY_MORE, names, message_number(n - NAMES_SHOWN))
+		       : names;
+}
+
+/* Is the time in which no broker answered an outage with a line of its own? */
+static bool story_silence_has_outage(const struct findings *f,
+				     const struct window *silence)
+{
+	const struct workload_finding *w = &f->workloads[silence->workload];
+
+	for (const struct window *x = w->windows; x < w->windows + w->n_windows; x++)
+		if (outage_start_ns(&x->outage) < outage_end_ns(&silence->outage) &&
+		    outage_end_ns(&x->outage) > outage_start_ns(&silence->outage) &&
+		    !window_is_silent_broker(f, x))
+			return true;
+	return false;
+}
+
+static struct message story_silence(const struct findings *f,
+				    const struct story_affected *who,
+				    const struct outage_sum *sum, struct message length)
+{
+	struct message brokers = sentence_targets(f, sum, NAMES_SHOWN);
+
+	if (who->total && story_silence_has_outage(f, who->total))
+		return MESSAGE(STORY_SILENT, brokers, length);
+	return sentence_silence(
+		brokers, length, who->total_ns,
+		who->total ? f->run->header.plan.workloads[who->total->workload].name
+			   : "");
+}
+
+static struct message story_outage_what(const struct findings *f,
+					struct story_affected *who,
+					const struct outage_sum *sum)
+{
+	struct message names = story_names(f, who, sum), what;
+	struct message length = story_outage_length(f, sum->longest);
+
+	if (window_is_silent_broker(f, sum->longest))
+		what = MESSAGE(STORY_WHY, names, story_silence(f, who, sum, length));
+	else if (sum == &who->shares->sum)
+		what = MESSAGE(STORY_OUTAGE, names, length, story_parts(f, sum));
+	else
+		what = MESSAGE(STORY_OUTAGE_TOO, names, length, story_parts(f, sum));
+	return story_lasts_to_the_end(f, sum->longest) ? MESSAGE(STORY_TO_THE_END, what)
+						       : what;
+}
+
+/* Takes what `who` has. */
+static void story_add_outage(struct story *s, const struct findings *f,
+			     const struct window *w, struct story_affected *who)
+{
+	struct message what = MESSAGE_NONE;
+	size_t n_told = 0, n_others = 0;
+
+	for (struct story_share *x = who->shares; x < who->shares + who->len; x++)
+		if (!x->is_told && n_told++ < NAMES_SHOWN)
+			message_append(&what, "; ", story_outage_what(f, who, &x->sum));
+		else
+			n_others += !x->is_told;
+	if (n_others)
+		what = MESSAGE(STORY_OTHER_WORKLOADS, what, message_number(n_others));
+	story_add(s, story_outage_begin_ns(f, w), what)->why = story_outage_why(f, w);
+	for (size_t i = 0; i < who->len; i++)
+		ids_release(&who->shares[i].sum.targets);
+	free(who->shares);
+}
+
+/* A broker that was silent little longer than all of them adds nothing to their outage. */
+static bool story_outage_is_redundant(const struct findings *f,
+				      const struct story_outage *x)
+{
+	int64_t total_ns = window_total_ns(f, x->w,
+					   (struct span){f->begin_ns, f->end_ns});
+
+	return x->is_silence && 10 * total_ns >= 9 * outage_length_ns(&x->w->outage) &&
+	       story_silence_has_outage(f, x->w);
+}
+
+static void story_add_outages(struct story *s, const struct findings *f)
+{
+	size_t len, n_shown = 0;
+	struct story_outage *all = story_outages(f, &len);
+	int64_t least = len ? (int64_t)(WORTH_SHOWING *
+					(double)outage_length_ns(&all[0].w->outage))
+			    : 0;
+
+	least = least < WORTH_SHOWING_NS ? WORTH_SHOWING_NS : least;
+	for (size_t i = 0; i < len; i++) {
+		struct story_affected who;
+
+		if (all[i].is_shown || outage_length_ns(&all[i].w->outage) < least ||
+		    story_outage_is_redundant(f, &all[i]))
+			continue;
+		/* A loss takes the room of an outage on the screen. */
+		if (n_shown++ + (f->n_losses > 0) >= OUTAGES_SHOWN) {
+			s->left_out++;
+			continue;
+		}
+		who = story_collect_alike(f, all, len, all[i].w);
+		story_add_outage(s, f, all[i].w, &who);
+	}
+	free(all);
+}
+
+/* ---- the cluster ---- */
+
+/* A stopping voter can still elect a controller, which then has no majority. */
+static struct message story_controller(const struct findings *f, size_t index,
+				       int64_t without_ns)
+{
+	const struct controller_span *c = &f->controllers[index];
+	struct message node = sentence_node(f, c->node);
+
+	if (index + 1 < f->n_controllers && c[1].node < 0 &&
+	    c->to_ns - c->from_ns < BRIEF_CONTROLLER_NS &&
+	    c[1].to_ns - c[1].from_ns >= WITHOUT_SHOWN_NS &&
+	    without_ns < WITHOUT_SHOWN_NS &&
+	    !spans_covered(f->gaps, f->n_gaps, (struct span){c[1].from_ns, c[1].to_ns}))
+		return MESSAGE(STORY_CONTROLLER_BRIEFLY, node,
+			       message_duration(c->to_ns - c->from_ns));
+	return without_ns ? MESSAGE(STORY_CONTROLLER_AFTER, node,
+				    message_duration(without_ns))
+			  : MESSAGE(STORY_CONTROLLER, node);
+}
+
+static void story_add_controllers(struct story *s, const struct findings *f)
+{
+	int32_t last = f->n_controllers ? f->controllers[0].node : -1;
+	int64_t without_ns = 0;
+	size_t n_shown = 0;
+
+	for (size_t i = 1; i < f->n_controllers && n_shown < CONTROLLERS_SHOWN; i++) {
+		const struct controller_span *c = &f->controllers[i];
+
+		if (c->node < 0) {
+			/* Without monitoring, there may have been one. */
+			without_ns = spans_covered(f->gaps, f->n_gaps,
+						   (struct span){c->from_ns, c->to_ns})
+					     ? 0
+					     : c->to_ns - c->from_ns;
+			continue;
+		}
+		if (c->node != last || without_ns >= WITHOUT_SHOWN_NS) {
+			(void)story_add(s, c->from_ns,
+					story_controller(f, i, without_ns));
+			n_shown++;
+		}
+		last = c->node;
+		without_ns = 0;
+	}
+	for (size_t i = 0; i < f->n_stale_controllers && n_shown < CONTROLLERS_SHOWN;
+	     i++, n_shown++) {
+		const struct stale_controller *c = &f->stale_controllers[i];
+
+		(void)story_add(
+			s, c->from_ns,
+			message_make(c->said_so ? MSG_STORY_STALE
+						: MSG_STORY_STALE_SILENT,
+				     (struct message[]){
+					     sentence_node(f, c->node),
+					     message_duration(c->to_ns - c->from_ns),
+					     MESSAGE_NONE}));
+	}
+}
+
+/* When the last replica had caught up for good; NEVER: all were in sync all the time, or not at the end. */
+static int64_t story_in_sync_ns(const struct findings *f)
+{
+	int64_t last = NEVER;
+
+	for (size_t t = 0; t < f->run->header.plan.n_topics; t++) {
+		bool is_full;
+		int64_t since = topic_in_sync_since_ns(&f->topics[t], INT64_MAX,
+						       &is_full);
+
+		if (!is_full || f->topics[t].n_steps == 0)
+			return NEVER;
+		if (since != NEVER && (last == NEVER || since > last))
+			last = since;
+	}
+	return last;
+}
+
+/* Only the scenario's topics are followed over time. The others are known from the last snapshot. */
+static struct message story_in_sync(const struct findings *f)
+{
+	const struct description *d =
+		f->run->n_snapshots ? &f->run->snapshots[f->run->n_snapshots - 1] : NULL;
+
+	for (size_t t = 0; d && t < d->n_topics; t++) {
+		const struct described_topic *topic = &d->topics[t];
+
+		for (size_t p = 0; !plan_topic(&f->run->header.plan, topic->name) &&
+				   p < topic->n_partitions;
+		     p++)
+			if (topic->partitions[p].isr.len <
+			    topic->partitions[p].replicas.len)
+				return MESSAGE(STORY_TOPICS_IN_SYNC,
+					       message_text(topic->name));
+	}
+	return MESSAGE_PLAIN(STORY_IN_SYNC);
+}
+
+void story_make(struct story *s, const struct findings *f)
+{
+	int64_t in_sync_ns = f->observed ? story_in_sync_ns(f) : NEVER;
+
+	*s = (struct story){0};
+	story_add_actions(s, f);
+	for (const struct exit_finding *x = NULL; (x = exit_next_first(f, x));)
+		story_add(s, x->at_ns, sentence_exit(f, x, false))->why =
+			sentence_exit_cause(x);
+	story_add_outages(s, f);
+	story_add_slow_loads(s, f);
+	story_add_elections(s, f);
+	story_add_losses(s, f);
+	story_add_duplicates(s, f);
+	story_add_fatal_errors(s, f);
+	if (f->observed)
+		story_add_controllers(s, f);
+	if (in_sync_ns != NEVER && in_sync_ns < f->end_ns)
+		(void)story_add(s, in_sync_ns, story_in_sync(f));
+}
+
+void story_release(struct story *s)
+{
+	for (size_t i = 0; i < s->len; i++) {
+		message_release(&s->lines[i].what);
+		message_release(&s->lines[i].why);
+	}
+	free(s->lines);
+	*s = (struct story){0};
+}
+
+/* ---- remarks ---- */
+
+/* From here on waiting for a processor is more than nodes on one machine cost each other. */
+#define BUSY_SHARE 0.8
+
+/* What the expectations `lost` about a workload say. */
+struct loss_limits {
+	bool all_hold;
+	/* One of them asks for a loss. */
+	bool is_meant;
+	/* -1: none */
+	int64_t at_most;
+};
+
+static struct loss_limits loss_limits_of(const struct verdicts *v, const char *workload)
+{
+	struct loss_limits l = {.all_hold = true, .at_most = -1};
+
+	for (size_t i = 0; i < v->len; i++) {
+		const struct expect_plan *x = v->expect_result[i].expect;
+		int64_t at_most = params_num(&x->params, "at_most", -1);
+
+		if (strcmp(x->kind, "lost") != 0 ||
+		    strcmp(params_text(&x->params, "workload", workload), workload) != 0)
+			continue;
+		l.all_hold &= v->expect_result[i].verdict == VERDICT_PASS;
+		l.is_meant |= params_num(&x->params, "at_least", 0) > 0;
+		if (at_most >= 0 && (l.at_most < 0 || at_most < l.at_most))
+			l.at_most = at_most;
+	}
+	return l;
+}
+
+struct message story_loss_remark(const struct findings *f, const struct verdicts *v,
+				 const struct reconciliation *r)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[r->workload];
+	struct loss_limits l = loss_limits_of(v, w->name);
+
+	if (!r->tally.lost || !l.all_hold)
+		return MESSAGE_NONE;
+	if (l.is_meant)
+		return MESSAGE(REMARK_LOSS_MEANT, message_number(r->tally.lost),
+			       message_text(w->name));
+	if (l.at_most < 0)
+		return MESSAGE(REMARK_LOST, message_number(r->tally.lost),
+			       message_text(w->name));
+	return MESSAGE(REMARK_LOSS_ALLOWED, message_number(r->tally.lost),
+		       message_text(w->name), message_text(acks_name(w->acks)),
+		       message_number((uint64_t)l.at_most));
+}
+
+/* Every node was killed by one action. */
+static bool has_killed_all(const struct findings *f)
+{
+	const struct topology *t = &f->run->header.topology;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		size_t nodes = 0;
+
+		for (size_t k = 0; k < a->nodes.len; k++)
+			nodes += !is_aux_service(a->nodes.id[k]);
+		if (a->traits & ACTION_KILLS && !a->failed && nodes >= t->len &&
+		    t->len > 1)
+			return true;
+	}
+	return false;
+}
+
+static struct message remark_redelivered(const char *workload,
+					 const struct scheduled_load *load)
+{
+	struct message again = MESSAGE(REMARK_REDELIVERED, message_text(workload),
+				       message_number(load->redelivered));
+
+	return load->rebalances ? MESSAGE(REMARK_REBALANCED, again,
+					  message_number(load->rebalances))
+				: again;
+}
+
+/* Of requests to each broker, others may have answered. */
+static struct message remark_open(const struct findings *f, const struct window *w)
+{
+	struct message name = message_text(
+		f->run->header.plan.workloads[w->workload].name);
+	struct period *periods;
+	size_t n = availability_periods(f, w->workload, &periods);
+	bool is_silent = n && periods[n - 1].state == AVAILABILITY_BROKER_SILENT;
+
+	free(periods);
+	return is_silent ? MESSAGE(REMARK_SILENT_AT_END, name,
+				   findings_target(f, w->workload, w->partition))
+			 : MESSAGE(REMARK_OUT_AT_END, name);
+}
+
+static void remark_workloads(const struct findings *f, struct message **out, size_t *len)
+{
+	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++) {
+		const struct workload_finding *w = &f->workloads[i];
+		const struct window *open = NULL;
+
+		for (size_t k = 0; k < w->n_windows && !open; k++)
+			open = w->windows[k].outage.open ? &w->windows[k] : NULL;
+		if (w->run.redelivered >= REDELIVERED_SHOWN)
+			*GROW(*out, *len) = remark_redelivered(
+				f->run->header.plan.workloads[i].name, &w->run);
+		if (open)
+			*GROW(*out, *len) = remark_open(f, open);
+	}
+}
+
+size_t story_remarks(const struct findings *f, const struct verdicts *v,
+		     struct message **out)
+{
+	size_t len = 0;
+
+	*out = NULL;
+	for (size_t i = 0; i < f->n_reconciliations; i++) {
+		struct message loss = story_loss_remark(f, v, &f->reconciliations[i]);
+
+		if (loss.en)
+			*GROW(*out, len) = loss;
+	}
+	remark_workloads(f, out, &len);
+	if (has_killed_all(f))
+		*GROW(*out, len) = MESSAGE_PLAIN(REMARK_POWER);
+	if (f->instrument.contended >= BUSY_SHARE)
+		*GROW(*out, len) = MESSAGE(
+			REMARK_BUSY,
+			message_textf("%.0f", 100 * f->instrument.contended));
+	return len;
+}

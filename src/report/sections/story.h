@@ -1,0 +1,43 @@
+/*
+ * story.h - what happened in a run, as lines in order of time: actions, outages with their reasons, and
+ * recoveries.
+ *
+ * If there are too many outages, the longest ones are shown. Outages with the same reason, cause and time are
+ * one line. The one-screen result and the HTML page show the same lines; their sentences are in
+ * messages/story.h.
+ * Owner: the caller, story_release(). Threads: one. Fails: never.
+ */
+#ifndef REPORT_SECTIONS_STORY_H
+#define REPORT_SECTIONS_STORY_H
+
+#include "expect/verdict.h"
+
+struct story_line {
+	int64_t at_ns;
+	struct message what;
+	struct message why; /* none: `what` is sufficient */
+};
+
+struct story {
+	struct story_line *lines;
+	size_t len;
+	size_t left_out; /* outages that are shorter than those shown */
+};
+
+void story_make(struct story *s, const struct findings *f);
+void story_release(struct story *s);
+
+/* "network of kafka3 limited to 200 KiB/s" */
+struct message sentence_action_done(const struct findings *f,
+				    const struct action_finding *a);
+
+/* Why a loss is no failure: it is meant, allowed, or not judged. None: there is no loss, or the
+ * verdict is about it. */
+struct message story_loss_remark(const struct findings *f, const struct verdicts *v,
+				 const struct reconciliation *r);
+
+/* Remarks on unexpected results and on what could be misunderstood. The caller owns *out and its messages. */
+size_t story_remarks(const struct findings *f, const struct verdicts *v,
+		     struct message **out);
+
+#endif

@@ -1,0 +1,303 @@
+/* story_actions.c - the lines of the story about what was done. */
+#include "report/sections/story_lines.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "messages/recorded.h"
+#include "model/plan/action_sentence.h"
+#include "report/sections/sentences.h"
+
+enum { ACTIONS_SHOWN = 8 };
+
+/* An orderly stop takes less. */
+#define LATE_STOP_NS (4500 * NS_PER_MS)
+
+/* ---- what was done ---- */
+
+/* NULL: a step of a crash loop or of a rolling restart, or an earlier version recorded it. */
+static const struct action_plan *story_action_plan(const struct findings *f,
+						   const struct action_finding *a)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	return a->is_inner ? plan_listed_action(plan, a->phase, a->listed)
+			   : plan_action(plan, a->phase, a->action);
+}
+
+/* NULL: the lists of its phase have no action of its kind, or several. */
+static const struct action_plan *story_only_listed(const struct findings *f,
+						   const struct action_finding *a)
+{
+	const struct action_plan *only = NULL, *x;
+	size_t n = 0;
+
+	for (int i = 1; (x = plan_listed_action(&f->run->header.plan, a->phase, i)); i++)
+		if (strcmp(x->kind, a->kind) == 0 && n++ == 0)
+			only = x;
+	return n == 1 ? only : NULL;
+}
+
+/* None: a value is unknown. */
+static struct message story_action_sentence(const struct findings *f,
+					    const struct action_finding *a,
+					    const struct action_plan *planned)
+{
+	struct message nodes = story_nodes(f, &a->nodes),
+		       others = story_nodes(f, &a->others);
+	struct action_words en = {a->kind, planned, nodes.en, others.en, NULL};
+	struct action_words ru = {a->kind, planned, nodes.ru, others.ru,
+				  units_in_russian};
+	struct message did = {action_sentence(&en), NULL, MSG_COUNT};
+
+	if (did.en)
+		did.ru = action_sentence(&ru);
+	message_release(&nodes);
+	message_release(&others);
+	return did;
+}
+
+struct message sentence_action_done(const struct findings *f,
+				    const struct action_finding *a)
+{
+	struct message did = story_action_sentence(f, a, story_action_plan(f, a));
+
+	if (!did.en && a->is_inner)
+		did = story_action_sentence(f, a, story_only_listed(f, a));
+	return did.en ? did : sentence_action(f, a);
+}
+
+/* ---- its circumstances ---- */
+
+/* Who led each partition of a topic at `at_ns`; caller frees. */
+static int32_t *story_leaders_at(const struct topic_finding *t, int64_t at_ns,
+				 size_t *out_len)
+{
+	size_t len = 0;
+	int32_t *leaders;
+
+	for (size_t i = 0; i < t->n_leaders; i++)
+		if ((size_t)t->leaders[i].partition >= len)
+			len = (size_t)t->leaders[i].partition + 1;
+	leaders = xcalloc(len + 1, sizeof(*leaders));
+	for (size_t i = 0; i < len; i++)
+		leaders[i] = -1;
+	for (size_t i = 0; i < t->n_leaders && t->leaders[i].at_ns <= at_ns; i++)
+		leaders[t->leaders[i].partition] = t->leaders[i].node;
+	*out_len = len;
+	return leaders;
+}
+
+/* How many partitions these nodes led at `at_ns`; the first ones are named in `names`. */
+static size_t story_led_partitions(const struct findings *f, const struct ids *nodes,
+				   int64_t at_ns, struct message *names)
+{
+	size_t n = 0, len;
+
+	for (size_t t = 0; t < f->run->header.plan.n_topics; t++) {
+		int32_t *leaders = story_leaders_at(&f->topics[t], at_ns, &len);
+
+		for (size_t i = 0; i < len; i++)
+			if (leaders[i] >= 0 && ids_has(nodes, leaders[i]) &&
+			    n++ < NAMES_SHOWN)
+				message_append(
+					names, ", ",
+					message_textf("%s/%zu",
+						      f->run->header.plan.topics[t].name,
+						      i));
+		free(leaders);
+	}
+	return n;
+}
+
+/* "the active controller, leader of payments/2, payments/5": what the nodes did until then. */
+static struct message story_duties(const struct findings *f,
+				   const struct action_finding *a)
+{
+	const struct controller_span *active = controller_span_at(f, a->requested_ns);
+	struct message duties = {NULL, NULL, MSG_COUNT}, names = duties;
+	size_t led = story_led_partitions(f, &a->nodes, a->requested_ns, &names);
+
+	if (active && active->node >= 0 && ids_has(&a->nodes, active->node))
+		duties = MESSAGE_PLAIN(WAS_CONTROLLER);
+	if (led > NAMES_SHOWN)
+		message_append(&duties, ", ",
+			       MESSAGE(LED_PARTITIONS, message_number(led)));
+	else if (led)
+		message_append(&duties, ", ", MESSAGE(LED_NAMED, message_copy(&names)));
+	message_release(&names);
+	return duties;
+}
+
+/* When the first of its nodes stopped, if that was long after the request; else NEVER. */
+static int64_t story_late_stop_ns(const struct findings *f,
+				  const struct action_finding *a)
+{
+	int64_t first_ns = NEVER;
+
+	if (action_effect(a->kind) != ACTION_TAKES_DOWN || a->effective_ns == NEVER ||
+	    action_type_find(a->kind)->is_chain)
+		return NEVER;
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		if (s->state == NODE_STOPPED && s->to_ns > a->requested_ns &&
+		    s->from_ns <= a->effective_ns &&
+		    ids_has(&a->nodes, f->run->header.topology.nodes[s->node].id) &&
+		    (first_ns == NEVER || s->from_ns < first_ns))
+			first_ns = s->from_ns;
+	}
+	return first_ns != NEVER && first_ns - a->requested_ns >= LATE_STOP_NS ? first_ns
+									       : NEVER;
+}
+
+/* What the nodes were chosen for, and what they did until then. */
+static struct message story_roles(const struct findings *f,
+				  const struct action_finding *a,
+				  const struct action_plan *planned)
+{
+	static const char coordinator[] = "coordinator of ";
+	const char *target = planned ? params_text(&planned->params, "target", "") : "";
+	struct message roles = MESSAGE_NONE, duties;
+
+	if (action_effect(a->kind) != ACTION_TAKES_DOWN)
+		return roles;
+	if (str_starts(target, coordinator) && !strchr(target + strlen(coordinator), ' '))
+		roles = MESSAGE(WAS_COORDINATOR,
+				message_text(target + strlen(coordinator)));
+	duties = story_duties(f, a);
+	if (duties.en)
+		message_append(&roles, ", ", duties);
+	return roles.en && a->nodes.len > 1 ? MESSAGE(AMONG_THEM, roles) : roles;
+}
+
+static void story_append_course(struct message *details, const struct findings *f,
+				const struct action_finding *a)
+{
+	int64_t stop_ns = story_late_stop_ns(f, a);
+
+	if (stop_ns != NEVER)
+		message_append(details, "; ",
+			       MESSAGE(DOWN_FROM, message_at(stop_ns - f->begin_ns)));
+	if (a->effective_ns == NEVER && a->done_ns == NEVER)
+		message_append(details, "; ", MESSAGE_PLAIN(NOT_CONFIRMED));
+	if (a->undone_ns != NEVER)
+		message_append(
+			details, "; ",
+			MESSAGE(UNDONE_AT, message_at(a->undone_ns - f->begin_ns)));
+}
+
+static struct message story_action_failure(const struct findings *f,
+					   const struct action_finding *a,
+					   const char *workload)
+{
+	char *why = action_outcome_text(a);
+	struct message m = MESSAGE(DID_FAILED, message_text(a->kind),
+				   workload ? message_text(workload)
+					    : story_nodes(f, &a->nodes),
+				   message_recorded(why));
+
+	free(why);
+	return m;
+}
+
+/* "worker-0 had jobs/1; worker-1 has jobs/2", "checkout-0 7 records in flight" */
+static struct message story_client_proof(const char *proof)
+{
+	static const char *const words[][2] = {
+		{" had ", " читал "},
+		{" has ", " читает "},
+		{" joins", " входит в группу"},
+		{" runs again", " снова работает"},
+		{" records in flight", " зап. без ответа"}};
+	struct strbuf russian = STRBUF_INIT;
+	struct message m;
+
+	for (const char *p = proof; *p;) {
+		size_t i = 0;
+
+		while (i < ARRAY_LEN(words) && !str_starts(p, words[i][0]))
+			i++;
+		if (i < ARRAY_LEN(words)) {
+			strbuf_addstr(&russian, words[i][1]);
+			p += strlen(words[i][0]);
+		} else {
+			strbuf_addch(&russian, *p++);
+		}
+	}
+	m = message_recorded(strbuf_text(&russian));
+	free(m.en);
+	m.en = xstrdup(proof);
+	strbuf_release(&russian);
+	return m;
+}
+
+static void story_add_action(struct story *s, const struct findings *f,
+			     const struct action_finding *a)
+{
+	const struct action_plan *planned = story_action_plan(f, a);
+	const char *workload = planned ? params_text(&planned->params, "workload", NULL)
+				       : NULL;
+	struct message what, details;
+
+	if (a->failed) {
+		(void)story_add(s, a->requested_ns, story_action_failure(f, a, workload));
+		return;
+	}
+	what = sentence_action_done(f, a);
+	details = workload && a->proof ? story_client_proof(a->proof)
+				       : story_roles(f, a, planned);
+	story_append_course(&details, f, a);
+	if (details.en)
+		message_append(&what, "", MESSAGE(ABOUT, details));
+	(void)story_add(s, a->requested_ns, what);
+}
+
+static bool story_has_list(const struct action_finding *a)
+{
+	const struct action_type *type = action_type_find(a->kind);
+
+	return type && type->inner;
+}
+
+/* A repetition or a storm is told by its actions; the steps of a rolling restart are not. */
+static bool story_tells_action(const struct findings *f, size_t index)
+{
+	const struct action_finding *a = &f->actions[index], *outer = a;
+
+	if (a->requested_ns == NEVER || a->requested_ns >= f->end_ns ||
+	    a->traits & ACTION_WAITS)
+		return false;
+	if (!a->is_inner)
+		return a->failed || !story_has_list(a);
+	while (outer > f->actions &&
+	       (outer->is_inner ||
+		(outer->done_ns != NEVER && outer->done_ns < a->requested_ns)))
+		outer--;
+	return story_has_list(outer);
+}
+
+/* Of many actions the first ones, those of the phases before those of a list; the timeline has them
+ * all. */
+void story_add_actions(struct story *s, const struct findings *f)
+{
+	size_t n_shown = 0, n_others = 0;
+	int64_t others_ns = INT64_MAX;
+
+	for (int is_inner = 0; is_inner <= 1; is_inner++)
+		for (size_t i = 0; i < f->n_actions; i++) {
+			const struct action_finding *a = &f->actions[i];
+
+			if (a->is_inner != is_inner || !story_tells_action(f, i))
+				continue;
+			if (n_shown++ < ACTIONS_SHOWN) {
+				story_add_action(s, f, a);
+				continue;
+			}
+			n_others++;
+			others_ns = a->requested_ns < others_ns ? a->requested_ns
+								: others_ns;
+		}
+	if (n_others)
+		(void)story_add(s, others_ns,
+				MESSAGE(MORE_ACTIONS, message_number(n_others)));
+}

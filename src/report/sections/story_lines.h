@@ -1,0 +1,32 @@
+/*
+ * story_lines.h - what the files that write the lines of a story share. Private to them.
+ *
+ * Owner: story_make(). Threads: one. Fails: never.
+ */
+#ifndef REPORT_SECTIONS_STORY_LINES_H
+#define REPORT_SECTIONS_STORY_LINES_H
+
+#include "report/sections/sentences.h"
+#include "report/sections/story.h"
+
+/* Takes `what`. In order of time; lines of one instant stay as they were added: what was done comes
+ * first. The result is valid until the next call. */
+struct story_line *story_add(struct story *s, int64_t at_ns, struct message what);
+
+/* "kafka1, kafka2, kafka3 and 2 more" */
+struct message story_nodes(const struct findings *f, const struct ids *nodes);
+
+/* story_actions.c */
+void story_add_actions(struct story *s, const struct findings *f);
+
+/* story_elections.c */
+void story_add_elections(struct story *s, const struct findings *f);
+
+/* story_records.c */
+void story_add_losses(struct story *s, const struct findings *f);
+/* Only those that `lose-responses` has caused. */
+void story_add_duplicates(struct story *s, const struct findings *f);
+void story_add_fatal_errors(struct story *s, const struct findings *f);
+void story_add_slow_loads(struct story *s, const struct findings *f);
+
+#endif

@@ -1,0 +1,215 @@
+/* story_records.c - the lines of the story about lost records, late ones, and clients that failed. */
+#include "report/sections/story_lines.h"
+
+#include "analyse/common/active_faults.h"
+#include "analyse/records/losses.h"
+#include "base/mem.h"
+#include "report/sections/records_story.h"
+#include "report/sections/workload_story.h"
+
+#include <stdlib.h>
+
+enum { LOSSES_SHOWN = 3, FATAL_SHOWN = 3, LATE_SHOWN = 2, PERF_SHOWN = 2 };
+
+/* A backlog takes some seconds after each outage. */
+#define LATE_SHOWN_NS  (5 * NS_PER_S)
+#define STALL_SHOWN_NS (2 * NS_PER_S)
+
+static struct message story_workload(const struct findings *f, size_t workload)
+{
+	return message_text(f->run->header.plan.workloads[workload].name);
+}
+
+/* ---- losses ---- */
+
+static size_t story_count_larger_losses(const struct findings *f, const struct loss *l)
+{
+	size_t n = 0;
+
+	for (const struct loss *x = f->losses; x < f->losses + f->n_losses; x++)
+		n += x->damage.records > l->damage.records ||
+		     (x->damage.records == l->damage.records && x < l);
+	return n;
+}
+
+/* Records are lost by their cause, or when they are acknowledged in spite of it. */
+static int64_t story_loss_ns(const struct loss *l)
+{
+	return l->cause_ns != NEVER && l->cause_ns > l->damage.from_ns
+		       ? l->cause_ns
+		       : l->damage.from_ns;
+}
+
+void story_add_losses(struct story *s, const struct findings *f)
+{
+	int64_t others_ns = INT64_MAX;
+	uint64_t others = 0;
+
+	for (const struct loss *l = f->losses; l < f->losses + f->n_losses; l++) {
+		int64_t at_ns = story_loss_ns(l);
+
+		if (story_count_larger_losses(f, l) < LOSSES_SHOWN) {
+			story_add(s, at_ns, sentence_loss(f, l))->why =
+				sentence_loss_cause(f, l);
+		} else {
+			others += l->damage.records;
+			others_ns = at_ns < others_ns ? at_ns : others_ns;
+		}
+	}
+	if (others)
+		(void)story_add(s, others_ns,
+				MESSAGE(STORY_OTHER_LOSSES, message_number(others)));
+}
+
+void story_add_duplicates(struct story *s, const struct findings *f)
+{
+	for (size_t i = 0, n = 0; i < f->n_reconciliations && n < LOSSES_SHOWN; i++) {
+		const struct reconciliation *r = &f->reconciliations[i];
+
+		if (!r->duplicated_unanswered)
+			continue;
+		story_add(s, r->first_unanswered_ns,
+			  MESSAGE(STORY_DUPLICATES, story_workload(f, r->workload),
+				  message_number(r->duplicated_unanswered)))
+			->why = MESSAGE_PLAIN(STORY_SENT_AGAIN);
+		n++;
+	}
+}
+
+/* ---- fatal errors ---- */
+
+static bool event_is_fatal_of(const struct event *ev, const char *workload)
+{
+	return client_event_kind_of(ev, NULL) == CLIENT_FATAL &&
+	       strcmp(ev->name, workload) == 0;
+}
+
+/* The first one, and their number. False: there was none. */
+static bool story_add_fatal_error(struct story *s, const struct findings *f,
+				  size_t workload)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[workload];
+	const struct timeline *t = &f->run->timeline;
+	const struct event *first = NULL;
+	struct message what, why;
+	size_t n = 0;
+	bool is_replaced;
+	char *error;
+
+	for (size_t i = 0; i < t->len; i++)
+		if (event_is_fatal_of(&t->at[i], w->name) && n++ == 0)
+			first = &t->at[i];
+	if (!first)
+		return false;
+	error = client_fatal_error(first, &is_replaced);
+	what = MESSAGE(STORY_FATAL, message_text(w->name), message_number(n));
+	why = message_text(error);
+	if (is_replaced)
+		what = MESSAGE(STORY_REPLACED, what);
+	story_add(s, first->at_ns, what)->why = why;
+	free(error);
+	return true;
+}
+
+void story_add_fatal_errors(struct story *s, const struct findings *f)
+{
+	for (size_t i = 0, n = 0; i < f->run->header.plan.n_workloads && n < FATAL_SHOWN;
+	     i++)
+		n += story_add_fatal_error(s, f, i);
+}
+
+/* ---- late records, and loads without a schedule ---- */
+
+/* The longest time in which most records were late, without being an outage. */
+static struct span story_longest_late(const struct findings *f, size_t workload)
+{
+	struct span longest = {0, 0};
+	struct period *all;
+	size_t len = availability_periods(f, workload, &all);
+
+	for (size_t i = 0; i < len; i++)
+		if (all[i].state == AVAILABILITY_LATE &&
+		    all[i].to_ns - all[i].from_ns > longest.to_ns - longest.from_ns)
+			longest = (struct span){all[i].from_ns, all[i].to_ns};
+	free(all);
+	return longest;
+}
+
+static int64_t story_largest_latency_ns(const struct findings *f, size_t workload,
+					struct span within)
+{
+	int64_t most_ns = 0;
+
+	for (size_t i = 0; i < f->n_buckets; i++) {
+		int64_t at_ns = f->begin_ns + (int64_t)i * f->bucket_ns;
+		int64_t ns = f->workloads[workload].rates[i].max_ns;
+
+		if (at_ns >= within.from_ns && at_ns < within.to_ns && ns > most_ns)
+			most_ns = ns;
+	}
+	return most_ns;
+}
+
+static bool story_add_late(struct story *s, const struct findings *f, size_t workload)
+{
+	struct span late = story_longest_late(f, workload);
+
+	if (late.to_ns - late.from_ns < LATE_SHOWN_NS)
+		return false;
+	story_add(s, late.from_ns,
+		  MESSAGE(STORY_LATE, story_workload(f, workload),
+			  message_duration(late.to_ns - late.from_ns),
+			  message_duration(story_largest_latency_ns(f, workload, late))))
+		->why = active_faults_within(f, late);
+	return true;
+}
+
+/* The longest time between two buckets with acknowledgements. */
+static struct span story_longest_stall(const struct findings *f, size_t workload)
+{
+	const struct rate *rates = f->workloads[workload].rates;
+	struct span longest = {0, 0};
+	int64_t last_ns = NEVER;
+
+	for (size_t i = 0; rates && i < f->n_buckets; i++) {
+		int64_t at_ns = f->begin_ns + (int64_t)i * f->bucket_ns;
+
+		if (rates[i].served + rates[i].late == 0)
+			continue;
+		if (last_ns != NEVER && at_ns - last_ns > longest.to_ns - longest.from_ns)
+			longest = (struct span){last_ns, at_ns};
+		last_ns = at_ns + f->bucket_ns;
+	}
+	return longest;
+}
+
+static bool story_add_perf(struct story *s, const struct findings *f, size_t workload)
+{
+	const struct perf_finding *perf = f->workloads[workload].perf;
+	struct span stall = story_longest_stall(f, workload);
+
+	if (perf->from_ns == NEVER || !f->workloads[workload].measurable)
+		return false;
+	(void)story_add(s, perf->from_ns,
+			MESSAGE(STORY_PERF, story_workload(f, workload),
+				message_number(perf->acked),
+				message_duration(perf->to_ns - perf->from_ns),
+				message_textf("%.0f", perf->per_s)));
+	if (stall.to_ns - stall.from_ns >= STALL_SHOWN_NS)
+		story_add(s, stall.from_ns,
+			  MESSAGE(STORY_STALL, story_workload(f, workload),
+				  message_duration(stall.to_ns - stall.from_ns)))
+			->why = active_faults_within(f, stall);
+	return true;
+}
+
+void story_add_slow_loads(struct story *s, const struct findings *f)
+{
+	size_t n_late = 0, n_perf = 0;
+
+	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++)
+		if (!f->workloads[i].perf && n_late < LATE_SHOWN)
+			n_late += story_add_late(s, f, i);
+		else if (f->workloads[i].perf && n_perf < PERF_SHOWN)
+			n_perf += story_add_perf(s, f, i);
+}

@@ -1,0 +1,170 @@
+#include "report/sections/whole_cluster.h"
+
+#include "report/sections/arrival_story.h"
+#include "report/sections/capture_story.h"
+
+enum { REMEDIES_SHOWN = 3 };
+
+/* ---- partitions ---- */
+
+/* Those with a lasting outage in `state`, unless they have one in `worse` as well. */
+static struct message partitions_that_stayed(const struct findings *f,
+					     enum partition_state state,
+					     enum partition_state worse)
+{
+	const struct partition_outage *last = NULL, *last_worse = NULL;
+	struct partition_sum sum = {0};
+	struct message text = MESSAGE_NONE;
+
+	for (size_t i = 0; i < f->partition_outages.len; i++) {
+		const struct partition_outage *o = &f->partition_outages.at[i];
+
+		if (o->is_lasting && o->state == worse)
+			last_worse = o;
+		if (!o->is_lasting || o->state != state ||
+		    partition_outages_share_partition(last_worse, o))
+			continue;
+		partition_sum_add(&sum, o, last, o->from_ns, o->to_ns);
+		last = o;
+	}
+	if (sum.partitions)
+		text = partition_sum_text(&sum, state, f->begin_ns);
+	text_list_release(&sum.topics);
+	return text;
+}
+
+int64_t longest_failover_ns(const struct findings *f)
+{
+	int64_t longest_ns = 0;
+
+	for (size_t i = 0; i < f->partition_outages.len; i++) {
+		const struct partition_outage *o = &f->partition_outages.at[i];
+
+		if (o->state == PARTITION_REFUSING && !o->is_lasting &&
+		    o->to_ns - o->from_ns > longest_ns)
+			longest_ns = o->to_ns - o->from_ns;
+	}
+	return longest_ns;
+}
+
+static bool partitions_were_observed(const struct findings *f)
+{
+	return f->partition_outages.observed_from_ns != NEVER && f->end_ns > f->begin_ns;
+}
+
+static struct sentences story_partitions(const struct findings *f)
+{
+	struct sentences all = {0};
+
+	sentences_add(&all, SENTENCE_BAD,
+		      partitions_that_stayed(f, PARTITION_OFFLINE, PARTITION_STATES));
+	sentences_add(&all, SENTENCE_BAD,
+		      partitions_that_stayed(f, PARTITION_REFUSING, PARTITION_OFFLINE));
+	sentences_add(
+		&all, 0,
+		partitions_that_stayed(f, PARTITION_MAYBE_REFUSING, PARTITION_REFUSING));
+	if (!all.len && partitions_were_observed(f))
+		sentences_add(&all, 0, MESSAGE_PLAIN(NONE_STAYED_OUT));
+	return all;
+}
+
+/* ---- what was not checked ---- */
+
+static bool run_has_application(const struct run_header *h)
+{
+	for (size_t i = 0; i < h->plan.n_workloads; i++)
+		if (operation_is_of_application(
+			    workload_operation(&h->plan.workloads[i])))
+			return true;
+	for (size_t i = 0; i < h->topology.n_aux_services; i++)
+		if (!h->topology.aux_services[i].left_out)
+			return true;
+	return false;
+}
+
+struct sentences story_not_checked(const struct findings *f)
+{
+	const struct cluster_design *d = &f->design;
+	struct text_list topics = unchecked_other_topics(f);
+	uint64_t foreign = unchecked_foreign_records(f);
+	struct sentences all = {0};
+
+	if (foreign)
+		sentences_add(&all, 0,
+			      MESSAGE(UNCHECKED_FOREIGN, message_number(foreign)));
+	else if (!topics.len && !f->n_arrivals && !capture_has_records(f) &&
+		 run_has_application(&f->run->header))
+		sentences_add(&all, 0, MESSAGE_PLAIN(UNCHECKED_APPLICATION));
+	if (topics.len)
+		sentences_add(&all, 0,
+			      MESSAGE(UNCHECKED_TOPICS, message_of_names(&topics)));
+	text_list_release(&topics);
+	if (f->end_ns > f->begin_ns && !partitions_were_observed(f))
+		sentences_add(&all, 0, MESSAGE_PLAIN(UNKNOWN_PARTITIONS));
+	for (size_t i = 0; i < d->n_unknown; i++)
+		sentences_add(&all, 0, message_copy(&d->unknown[i]));
+	return all;
+}
+
+struct message sentences_join(struct sentences items)
+{
+	struct message all = MESSAGE_NONE;
+
+	for (size_t i = 0; i < items.len; i++)
+		message_append(&all, "; ", message_copy(&items.at[i].text));
+	sentences_release(&items);
+	return all;
+}
+
+/* ---- the whole ---- */
+
+static bool design_is_sound(const struct cluster_design *d)
+{
+	return !d->n_weaknesses && !d->n_unknown;
+}
+
+struct sentences story_whole_cluster(const struct findings *f)
+{
+	const struct cluster_design *d = &f->design;
+	struct sentences all = story_partitions(f);
+	struct message unchecked = sentences_join(story_not_checked(f));
+
+	if (longest_failover_ns(f))
+		sentences_add(
+			&all, SENTENCE_DETAIL,
+			MESSAGE(FAILOVER_TOOK, message_duration(longest_failover_ns(f))));
+	if (f->cluster_too_small)
+		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));
+	if (design_is_sound(d))
+		sentences_add(&all, 0, MESSAGE_PLAIN(ANY_NODE_CAN_FAIL));
+	for (size_t i = 0; i < d->n_weaknesses; i++) {
+		const struct weakness *w = &d->weaknesses[i];
+
+		sentences_add(&all, SENTENCE_BAD,
+			      MESSAGE(WEAKNESS, message_copy(&w->effect),
+				      message_copy(&w->mistake)));
+		sentences_add(&all, SENTENCE_DETAIL, message_copy(&w->remedy));
+	}
+	if (unchecked.en)
+		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
+	return all;
+}
+
+struct sentences story_whole_cluster_short(const struct findings *f,
+					   const struct verdicts *v)
+{
+	const struct cluster_design *d = &f->design;
+	struct sentences all = story_partitions(f);
+
+	if (f->cluster_too_small)
+		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));
+	if (verdicts_design_failure(v))
+		for (size_t i = 0; i < d->n_weaknesses && i < REMEDIES_SHOWN; i++)
+			sentences_add(&all, 0, message_copy(&d->weaknesses[i].remedy));
+	else if (d->n_weaknesses)
+		sentences_add(&all, SENTENCE_BAD,
+			      MESSAGE(ONE_NODE_IS_OUTAGE, cluster_design_mistakes(d)));
+	else if (design_is_sound(d) && all.len == 1 && !all.at->flags)
+		message_append(&all.at->text, "; ", MESSAGE_PLAIN(ANY_NODE_CAN_FAIL));
+	return all;
+}

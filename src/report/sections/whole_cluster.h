@@ -1,0 +1,29 @@
+/*
+ * whole_cluster.h - what every report says beside the verdict about the whole cluster: partitions of
+ * any topic that stayed out, weaknesses of the design, and what was not checked.
+ *
+ * Pure. Owner: the caller releases the result. Threads: any. Fails: never.
+ */
+#ifndef REPORT_SECTIONS_WHOLE_CLUSTER_H
+#define REPORT_SECTIONS_WHOLE_CLUSTER_H
+
+#include "report/sections/sentences.h"
+
+/* Each weakness has its remedy as a detail; what was not checked comes last. */
+struct sentences story_whole_cluster(const struct findings *f);
+
+/* For the screen: one sentence for a sound cluster, and nothing that the verdict says already.
+ * Without what was not checked. */
+struct sentences story_whole_cluster_short(const struct findings *f,
+					   const struct verdicts *v);
+
+/* One item each. */
+struct sentences story_not_checked(const struct findings *f);
+
+/* Takes the items, and joins them with "; ". None: there are no items. */
+struct message sentences_join(struct sentences items);
+
+/* The longest time in which a partition did not accept acks=all and then came back by a failover. */
+int64_t longest_failover_ns(const struct findings *f);
+
+#endif

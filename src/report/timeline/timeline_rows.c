@@ -1,0 +1,456 @@
+#include "report/timeline/timeline_rows.h"
+
+#include "analyse/application/programs.h"
+#include "analyse/findings/phase_name.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "messages/labels.h"
+#include "model/run/watched.h"
+#include "report/availability.h"
+#include "report/sections/sentences.h"
+#include "report/sections/story.h"
+#include "report/sections/watch_story.h"
+
+/* Takes the text. Only phases and actions can be moments. An ISR that looks as before stays
+ * one bar. Returns the bar; NULL: it is outside. */
+static struct row_bar *row_add(struct timeline_row *r, const struct findings *f,
+			       struct span s, enum bar_look look, int32_t value,
+			       struct message text)
+{
+	struct row_bar *b;
+
+	s.from_ns = s.from_ns > f->begin_ns ? s.from_ns : f->begin_ns;
+	s.to_ns = s.to_ns < f->end_ns ? s.to_ns : f->end_ns;
+	if (s.to_ns < s.from_ns || (s.to_ns == s.from_ns && r->kind > ROW_ACTIONS)) {
+		message_release(&text);
+		return NULL;
+	}
+	b = r->len ? &r->bars[r->len - 1] : NULL;
+	if (b && r->kind == ROW_ISR && b->look == look &&
+	    strcmp(b->text.en, text.en) == 0) {
+		message_release(&text);
+		b->to_ns = s.to_ns;
+		return b;
+	}
+	b = GROW(r->bars, r->len);
+	*b = (struct row_bar){s.from_ns, s.to_ns,   look, (int)look,
+			      value,     MSG_COUNT, text};
+	return b;
+}
+
+static void row_add_unobserved(struct timeline_row *r, const struct findings *f)
+{
+	(void)row_add(r, f, (struct span){f->begin_ns, f->end_ns}, LOOK_UNKNOWN, -1,
+		      MESSAGE_PLAIN(STATE_NOT_OBSERVED));
+}
+
+/* ---- what was done ---- */
+
+static void row_of_phases(struct timeline_row *r, const struct findings *f,
+			  UNUSED size_t index)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	r->what = MESSAGE_PLAIN(PAGE_PHASES);
+	for (size_t i = 0; i < plan->n_phases; i++) {
+		const struct phase_finding *p = &f->phases[i];
+
+		if (p->begun)
+			(void)row_add(r, f, (struct span){p->begin_ns, p->end_ns},
+				      LOOK_NAMED, (int32_t)i + 1,
+				      message_phase_name(&plan->phases[i]));
+	}
+}
+
+static void row_of_actions(struct timeline_row *r, const struct findings *f,
+			   UNUSED size_t index)
+{
+	r->what = MESSAGE_PLAIN(PAGE_ACTIONS);
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		int64_t to_ns = i + 1 < f->n_actions ? a[1].requested_ns : f->end_ns;
+		struct message text = a->failed ? sentence_action(f, a)
+						: sentence_action_done(f, a);
+
+		if (a->failed)
+			message_append(&text, " ", message_text("✗"));
+		(void)row_add(
+			r, f,
+			(struct span){a->requested_ns,
+				      to_ns > a->requested_ns ? to_ns : a->requested_ns},
+			a->failed ? LOOK_DOWN : LOOK_NAMED, (int32_t)a->nodes.len, text);
+	}
+}
+
+/* ---- nodes and workloads ---- */
+
+/* Takes `detail`, which follows the name of the state behind `between`. */
+static void row_add_state(struct timeline_row *r, const struct findings *f, struct span s,
+			  struct legend_key key, const char *between,
+			  struct message detail)
+{
+	struct message text = message_make(key.state, NULL);
+	struct row_bar *b;
+
+	if (detail.en)
+		message_append(&text, between, detail);
+	b = row_add(r, f, s, key.look, -1, text);
+	if (b)
+		b->state = key.state;
+}
+
+const char *node_roles_text(const struct node *n)
+{
+	if (n->roles == (ROLE_BROKER | ROLE_CONTROLLER))
+		return "broker, controller";
+	return n->roles == ROLE_BROKER ? "broker" : "controller";
+}
+
+static void row_of_node(struct timeline_row *r, const struct findings *f, size_t index)
+{
+	static const struct legend_key keys[NODE_STATES] = {
+		[NODE_UP] = {LOOK_FINE, MSG_STATE_UP},
+		[NODE_UNRESPONSIVE] = {LOOK_SILENT, MSG_STATE_UNRESPONSIVE},
+		[NODE_HIT] = {LOOK_HIT, MSG_STATE_HIT},
+		[NODE_PAUSED] = {LOOK_PAUSED, MSG_STATE_PAUSED},
+		[NODE_STOPPED] = {LOOK_STOPPED, MSG_STATE_STOPPED},
+		[NODE_UNKNOWN] = {LOOK_HOST_SILENT, MSG_STATE_HOST_SILENT},
+	};
+	const struct node *n = &f->run->header.topology.nodes[index];
+	const struct host *host = topology_host(&f->run->header.topology, n);
+
+	r->what = message_pair(node_roles_text(n), label_in(node_roles_text(n), LANG_RU));
+	r->name = host ? xasprintf("%s (%s)", n->name, host->name) : xstrdup(n->name);
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		/* Not "stopped: stop". */
+		if (s->node == index)
+			row_add_state(
+				r, f, (struct span){s->from_ns, s->to_ns}, keys[s->state],
+				": ",
+				s->by && !str_starts(node_state_name(s->state), s->by)
+					? message_text(s->by)
+					: MESSAGE_NONE);
+	}
+}
+
+static void row_of_workload(struct timeline_row *r, const struct findings *f,
+			    size_t index)
+{
+	static const enum bar_look looks[AVAILABILITY_COUNT] = {
+		[AVAILABILITY_IDLE] = LOOK_IDLE,
+		[AVAILABILITY_NOTHING_TO_READ] = LOOK_IDLE,
+		[AVAILABILITY_SERVED] = LOOK_FINE,
+		[AVAILABILITY_UNSCHEDULED] = LOOK_NAMED,
+		[AVAILABILITY_LATE] = LOOK_DEGRADED,
+		[AVAILABILITY_BROKER_SILENT] = LOOK_SILENT,
+		[AVAILABILITY_PARTLY] = LOOK_PARTLY,
+		[AVAILABILITY_NONE] = LOOK_DOWN,
+		[AVAILABILITY_NOT_MEASURED] = LOOK_UNKNOWN,
+	};
+	struct period *periods;
+	size_t n = availability_periods(f, index, &periods);
+
+	r->what = message_text(operation_name(f->workloads[index].operation));
+	r->name = xstrdup(f->run->header.plan.workloads[index].name);
+	for (size_t i = 0; i < n; i++) {
+		const struct period *p = &periods[i];
+		struct message length = availability_is_reduced(p->state)
+						? message_duration(p->to_ns - p->from_ns)
+						: MESSAGE_NONE;
+
+		row_add_state(
+			r, f, (struct span){p->from_ns, p->to_ns},
+			(struct legend_key){looks[p->state], availability_name(p->state)},
+			" ", p->is_open ? MESSAGE(STATE_TO_THE_END, length) : length);
+	}
+	free(periods);
+}
+
+/* ---- the user's programs, groups and topics ---- */
+
+static void row_of_program(struct timeline_row *r, const struct findings *f,
+			   const struct program_finding *p)
+{
+	static const struct legend_key keys[] = {
+		[PROGRAM_RUNS] = {LOOK_FINE, MSG_LANE_PROGRAM_RUNS},
+		[PROGRAM_IS_PAUSED] = {LOOK_PAUSED, MSG_STATE_PAUSED},
+		[PROGRAM_IS_STOPPED] = {LOOK_STOPPED, MSG_STATE_STOPPED},
+		[PROGRAM_HAS_FINISHED] = {LOOK_IDLE, MSG_LANE_PROGRAM_FINISHED},
+		[PROGRAM_HAS_EXITED] = {LOOK_HIT, MSG_LANE_PROGRAM_EXITED},
+	};
+
+	r->what = program_is_service(p->plan) ? MESSAGE_PLAIN(LANE_SERVICE)
+					      : MESSAGE_PLAIN(LANE_PROGRAM);
+	r->name = xstrdup(p->plan->name);
+	for (size_t i = 0; i < p->n_spans; i++)
+		row_add_state(r, f, (struct span){p->spans[i].from_ns, p->spans[i].to_ns},
+			      keys[p->spans[i].state], "", MESSAGE_NONE);
+}
+
+/* Takes `detail`. */
+static void row_add_progress(struct timeline_row *r, const struct findings *f,
+			     const struct watch_finding *w, struct span s,
+			     struct legend_key key, struct message detail)
+{
+	if (w->is_group)
+		message_append(&detail, ", ",
+			       MESSAGE(WATCH_LAG_UP_TO,
+				       message_number((uint64_t)watch_lag_within(w, s))));
+	row_add_state(r, f, s, key, key.look == LOOK_FINE ? ", " : " ", detail);
+}
+
+/* A time without a stall. */
+static void row_add_moving(struct timeline_row *r, const struct findings *f,
+			   const struct watch_finding *w, struct span s)
+{
+	static const struct legend_key moves = {LOOK_FINE, MSG_LANE_WATCH_MOVES},
+				       idle = {LOOK_IDLE, MSG_STATE_IDLE},
+				       unseen = {LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED};
+	const struct legend_key key = !w->is_measured ? unseen
+				      : w->records    ? moves
+						      : idle;
+
+	for (size_t i = 0; i <= w->unseen.len && span_ns(s); i++) {
+		struct span gap = i < w->unseen.len ? w->unseen.at[i]
+						    : (struct span){s.to_ns, s.to_ns};
+
+		if (gap.to_ns <= s.from_ns)
+			continue;
+		gap.from_ns = gap.from_ns < s.from_ns ? s.from_ns
+			      : gap.from_ns < s.to_ns ? gap.from_ns
+						      : s.to_ns;
+		gap.to_ns = gap.to_ns < s.to_ns ? gap.to_ns : s.to_ns;
+		if (key.look == LOOK_FINE)
+			row_add_progress(r, f, w, (struct span){s.from_ns, gap.from_ns},
+					 key, MESSAGE_NONE);
+		else
+			row_add_state(r, f, (struct span){s.from_ns, gap.from_ns}, key,
+				      "", MESSAGE_NONE);
+		row_add_state(r, f, gap, unseen, "", MESSAGE_NONE);
+		s.from_ns = gap.to_ns;
+	}
+}
+
+static void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index)
+{
+	const struct watch_finding *w = watch_of_row(f, index);
+	int64_t from_ns = f->begin_ns;
+
+	if (!w) {
+		row_of_program(r, f, &f->programs[index]);
+		return;
+	}
+	r->what = w->is_group ? MESSAGE_PLAIN(LANE_GROUP) : MESSAGE_PLAIN(LANE_TOPIC);
+	r->name = watched_shown_name(w->name);
+	for (size_t i = 0; i < w->n_stalls; i++) {
+		const struct outage *s = &w->stalls[i];
+		struct message length = message_duration(span_ns(outage_sure(s)));
+
+		row_add_moving(r, f, w, (struct span){from_ns, s->from_latest_ns});
+		row_add_progress(r, f, w, outage_sure(s),
+				 (struct legend_key){LOOK_DOWN, MSG_LANE_WATCH_STALLED},
+				 s->open ? MESSAGE(STATE_TO_THE_END, length) : length);
+		from_ns = s->to_earliest_ns;
+	}
+	row_add_moving(r, f, w, (struct span){from_ns, f->end_ns});
+}
+
+/* ---- the cluster ---- */
+
+static void row_add_running(struct timeline_row *r, const struct findings *f,
+			    struct span s, const struct view *view)
+{
+	size_t n = 0;
+	struct row_bar *b;
+
+	for (size_t i = 0; i < view->len; i++)
+		n += view->nodes[i].process == PROCESS_RUNNING;
+	b = row_add(r, f, s, n == view->len ? LOOK_FINE : LOOK_DEGRADED, (int32_t)n,
+		    message_number(n));
+	if (b)
+		b->rank = -b->value;
+}
+
+/* By Docker's events alone: a node counts whether it responds or not. */
+static void row_of_nodes_running(struct timeline_row *r, const struct findings *f,
+				 UNUSED size_t index)
+{
+	const struct timeline *t = &f->run->timeline;
+	int64_t from_ns = f->begin_ns;
+	struct view view;
+
+	r->what = MESSAGE_PLAIN(ROW_NODES_RUNNING);
+	view_init(&view, &f->run->header.topology);
+	for (size_t i = 0; i < view.len; i++)
+		view.nodes[i].process = PROCESS_RUNNING;
+	for (size_t i = 0; i < t->len; i++) {
+		if (t->at[i].kind != EVENT_ENGINE)
+			continue;
+		row_add_running(r, f, (struct span){from_ns, t->at[i].at_ns}, &view);
+		view_apply(&view, &t->at[i]);
+		from_ns = t->at[i].at_ns;
+	}
+	row_add_running(r, f, (struct span){from_ns, f->end_ns}, &view);
+	view_release(&view);
+}
+
+static void row_of_controller(struct timeline_row *r, const struct findings *f,
+			      UNUSED size_t index)
+{
+	r->what = MESSAGE_PLAIN(ROW_CONTROLLER);
+	if (!f->observed)
+		row_add_unobserved(r, f);
+	for (size_t i = 0; f->observed && i < f->n_controllers; i++) {
+		const struct controller_span *c = &f->controllers[i];
+
+		(void)row_add(r, f, (struct span){c->from_ns, c->to_ns},
+			      c->node < 0 ? LOOK_DOWN : LOOK_NAMED, c->node,
+			      c->node < 0 ? MESSAGE_PLAIN(STATE_NO_CONTROLLER)
+					  : sentence_controller(f, c));
+	}
+}
+
+static void row_of_monitoring(struct timeline_row *r, const struct findings *f,
+			      UNUSED size_t index)
+{
+	r->what = MESSAGE_PLAIN(ROW_MONITORING);
+	for (size_t i = 0; i < f->n_gaps; i++)
+		(void)row_add(r, f, f->gaps[i], LOOK_UNKNOWN, -1,
+			      MESSAGE_PLAIN(STATE_GAP));
+}
+
+/* Without an active controller no ISR can change: reports of that time show earlier decisions. */
+static void row_add_isr(struct timeline_row *r, const struct findings *f, struct span s,
+			const struct isr_step *x, struct setting_value least,
+			bool is_frozen)
+{
+	struct message text = message_number(x->min_isr);
+	enum bar_look look = x->stale ? LOOK_UNKNOWN
+			     : x->leaderless || (least.source && x->min_isr < least.value)
+				     ? LOOK_DOWN
+			     : is_frozen                ? LOOK_LAST_KNOWN
+			     : x->in_sync < x->replicas ? LOOK_DEGRADED
+							: LOOK_FINE;
+	struct row_bar *b;
+
+	if (x->leaderless)
+		message_append(&text, ", ",
+			       MESSAGE(STATE_LEADERLESS, message_number(x->leaderless)));
+	if (x->stale || is_frozen)
+		message_append(&text, "",
+			       MESSAGE(ABOUT, message_make(x->stale ? MSG_STATE_STALE
+								    : MSG_STATE_FROZEN,
+							   NULL)));
+	b = row_add(r, f, s, look, x->min_isr, text);
+	if (b && !x->stale)
+		b->rank = (int)look - LOOK_COUNT * b->value;
+}
+
+static void row_of_isr(struct timeline_row *r, const struct findings *f, size_t index)
+{
+	const struct topic_plan *plan = &f->run->header.plan.topics[index];
+	const struct topic_finding *t = &f->topics[index];
+
+	r->what = MESSAGE_PLAIN(ROW_ISR);
+	r->name = xstrdup(plan->name);
+	if (t->n_steps == 0)
+		row_add_unobserved(r, f);
+	for (size_t i = 0; i < t->n_steps; i++) {
+		int64_t at_ns = t->steps[i].at_ns > f->begin_ns ? t->steps[i].at_ns
+								: f->begin_ns;
+		int64_t end_ns = i + 1 < t->n_steps ? t->steps[i + 1].at_ns : f->end_ns;
+
+		while (at_ns < end_ns) {
+			const struct controller_span *c =
+				f->observed ? controller_span_at(f, at_ns) : NULL;
+			struct span s = {at_ns,
+					 c && c->to_ns < end_ns ? c->to_ns : end_ns};
+
+			row_add_isr(r, f, s, &t->steps[i],
+				    topic_min_isr_at(&f->run->settings, plan->name,
+						     (size_t)plan->replication, at_ns),
+				    c && c->node < 0);
+			at_ns = s.to_ns;
+		}
+	}
+}
+
+/* ---- any row ---- */
+
+size_t timeline_rows_count(const struct findings *f, enum row_kind kind)
+{
+	const struct run_header *h = &f->run->header;
+
+	return kind == ROW_NODE       ? h->topology.len
+	       : kind == ROW_ISR      ? h->plan.n_topics
+	       : kind == ROW_YOURS    ? watch_rows_count(f)
+	       : kind == ROW_WORKLOAD ? h->plan.n_workloads
+				      : 1;
+}
+
+struct timeline_row timeline_row_make(const struct findings *f, enum row_kind kind,
+				      size_t index)
+{
+	static void (*const fill[])(struct timeline_row *, const struct findings *,
+				    size_t) = {
+		[ROW_PHASES] = row_of_phases,
+		[ROW_ACTIONS] = row_of_actions,
+		[ROW_NODE] = row_of_node,
+		[ROW_NODES_RUNNING] = row_of_nodes_running,
+		[ROW_CONTROLLER] = row_of_controller,
+		[ROW_MONITORING] = row_of_monitoring,
+		[ROW_ISR] = row_of_isr,
+		[ROW_WORKLOAD] = row_of_workload,
+		[ROW_YOURS] = row_of_yours,
+	};
+	struct timeline_row r = {.kind = kind};
+
+	fill[kind](&r, f, index);
+	return r;
+}
+
+void timeline_row_release(struct timeline_row *r)
+{
+	for (size_t i = 0; i < r->len; i++)
+		message_release(&r->bars[i].text);
+	message_release(&r->what);
+	free(r->bars);
+	free(r->name);
+}
+
+char *timeline_row_label(const struct timeline_row *r, enum lang lang)
+{
+	if (r->name && r->kind != ROW_NODE)
+		return xasprintf("%s %s", message_in(&r->what, lang), r->name);
+	return xstrdup(r->name ? r->name : message_in(&r->what, lang));
+}
+
+static void legend_insert(struct legend *l, const struct row_bar *b)
+{
+	size_t at;
+
+	for (at = 0; at < l->len; at++)
+		if (l->key[at].state == b->state)
+			return;
+	if (l->len == ARRAY_LEN(l->key))
+		return;
+	for (l->len++; at > 0 && l->key[at - 1].look > b->look; at--)
+		l->key[at] = l->key[at - 1];
+	l->key[at] = (struct legend_key){b->look, b->state};
+}
+
+void legend_add(struct legend *l, const struct findings *f, enum row_kind kind)
+{
+	for (size_t i = 0; i < timeline_rows_count(f, kind); i++) {
+		struct timeline_row r = timeline_row_make(f, kind, i);
+
+		/* The bars of a workload without a schedule explain themselves. */
+		for (size_t k = 0;
+		     k < r.len && !(kind == ROW_WORKLOAD && f->workloads[i].perf); k++)
+			if (r.bars[k].state != MSG_COUNT)
+				legend_insert(l, &r.bars[k]);
+		timeline_row_release(&r);
+	}
+}

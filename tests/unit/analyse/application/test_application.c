@@ -1,0 +1,583 @@
+/* What is said about the clients of an application, and what is not said without evidence. */
+#include "advice/libraries.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/application/stalls.h"
+#include "analyse/application/total.h"
+#include "base/mem.h"
+#include "expect/verdict.h"
+#include "report/sections/application_story.h"
+#include "unit.h"
+
+#define AT(s) ((int64_t)((s)*1000) * NS_PER_MS)
+
+/* A run of one phase from 10 s to 140 s, in which kafka1 is down from 20 s to 40 s. */
+static struct run run;
+static struct findings f;
+static struct capture_findings capture;
+static struct captured_client clients[2];
+static struct client_pause pauses[2];
+static struct client_connection connections[2];
+static struct node_span spans[5];
+static struct phase_finding phase;
+static struct phase_plan phase_plan;
+static struct expect_plan recovered;
+static struct exit_finding exit_found;
+static struct event service_start;
+static char api[] = "api", worker[] = "worker", orders[] = "orders", cause[64];
+static char kill_kind[] = "kill", start_kind[] = "start", recovered_kind[] = "recovered";
+static char *topics[] = {orders}, *other_topics[] = {worker};
+static int32_t api_id, kafka1 = 1;
+
+static void add_action(char *kind, int32_t *node, double at_s)
+{
+	struct action_finding *a = &f.actions[f.n_actions++];
+
+	a->kind = kind;
+	a->traits = action_traits(kind);
+	a->nodes.id = node;
+	a->nodes.len = 1;
+	a->requested_ns = a->effective_ns = a->done_ns = AT(at_s);
+	a->undone_ns = NEVER;
+}
+
+static void add_span(enum node_state state, double from_s, double to_s)
+{
+	spans[f.n_node_spans++] = (struct node_span){AT(from_s), AT(to_s), 0, state,
+						     NULL};
+}
+
+static struct captured_client *add_client(char *service)
+{
+	struct captured_client *c = &clients[capture.n_clients++];
+
+	*c = (struct captured_client){.first_success_ns = AT(9),
+				      .last_success_ns = AT(140),
+				      .last_request_ns = AT(140)};
+	c->name.en = c->name.ru = c->service = service;
+	return c;
+}
+
+static void begin(void)
+{
+	struct node *n = topology_add(&run.header.topology);
+
+	n->id = kafka1;
+	n->name = xstrdup("kafka1");
+	api_id = topology_add_aux_service(&run.header.topology, api)->id;
+	(void)topology_add_aux_service(&run.header.topology, worker);
+	phase_plan = (struct phase_plan){.name = orders};
+	phase = (struct phase_finding){
+		.begin_ns = AT(10), .end_ns = AT(140), .begun = true, .ended = true};
+	recovered = (struct expect_plan){.kind = recovered_kind, .phase = -1};
+	run.header.plan = (struct plan){.phases = &phase_plan,
+					.n_phases = 1,
+					.expects = &recovered,
+					.n_expects = 1};
+	run.ended = true;
+	service_start = (struct event){
+		.kind = EVENT_ENGINE, .at_ns = AT(7), .node = api_id, .name = start_kind};
+	run.timeline = (struct timeline){.at = &service_start, .len = 1};
+	capture = (struct capture_findings){.clients = clients};
+	f = (struct findings){.run = &run,
+			      .begin_ns = AT(10),
+			      .end_ns = AT(140),
+			      .phases = &phase,
+			      .actions = xcalloc(4, sizeof(*f.actions)),
+			      .node_spans = spans,
+			      .exits = &exit_found,
+			      .exits_observed = true,
+			      .capture = &capture};
+	add_action(kill_kind, &kafka1, 20);
+	add_span(NODE_UP, 10, 20);
+	add_span(NODE_STOPPED, 20, 40);
+	add_span(NODE_UP, 40, 140);
+	add_client(api);
+	connections[0] = (struct client_connection){kafka1, AT(8), AT(20), true};
+	clients[0].connections = connections;
+	clients[0].n_connections = 1;
+	clients[0].pauses = pauses;
+	clients[0].produces = clients[0].is_idempotent = true;
+	clients[0].acks = USED_ACKS_ALL;
+	clients[0].topics_written = (struct text_list){topics, 1};
+}
+
+static void end(void)
+{
+	application_release(&f);
+	free(f.actions);
+	topology_release(&run.header.topology);
+}
+
+static void add_pause(double from_s, double to_s, bool was_waiting)
+{
+	pauses[clients[0].n_pauses++] = (struct client_pause){
+		.outage = {.from_ns = AT(from_s),
+			   .from_latest_ns = AT(from_s),
+			   .to_earliest_ns = AT(to_s),
+			   .to_ns = AT(to_s),
+			   .open = AT(to_s) == f.end_ns,
+			   .may_be_idle = !was_waiting}};
+}
+
+static void add_exit(double at_s, int code, const char *log)
+{
+	(void)snprintf(cause, sizeof(cause), "%s", log);
+	exit_found = (struct exit_finding){.node = api_id,
+					   .at_ns = AT(at_s),
+					   .exit_code = code,
+					   .started_ns = NEVER,
+					   .cause = cause};
+	f.n_exits = 1;
+}
+
+/* At 100 s kchaos starts the service again, while kafka1 is down until 122 s. */
+static void restart_without_kafka1(void)
+{
+	spans[2].to_ns = AT(99);
+	add_span(NODE_STOPPED, 99, 122);
+	add_span(NODE_UP, 122, 140);
+	add_action(kill_kind, &api_id, 99.5);
+	add_action(start_kind, &api_id, 100);
+}
+
+/* "api: acks-1 no-idempotence?; worker: early-commit"; a question mark follows a risk. */
+static void assert_problems(const char *want)
+{
+	struct strbuf got = STRBUF_INIT;
+
+	find_application(&f);
+	for (size_t i = 0; i < f.application->n_clients; i++) {
+		const struct application_client *c = &f.application->clients[i];
+
+		if (c->n_problems)
+			strbuf_addf(&got, "%s%s:", got.len ? "; " : "", c->name.en);
+		for (size_t k = 0; k < c->n_problems; k++)
+			strbuf_addf(&got, " %s%s", problem_kind_name(c->problems[k].kind),
+				    c->problems[k].is_risk ? "?" : "");
+	}
+	ck_assert_str_eq(strbuf_text(&got), want);
+	strbuf_release(&got);
+}
+
+static void assert_recovered(enum verdict want)
+{
+	struct verdicts v;
+
+	verdicts_make(&v, &f, false);
+	ck_assert_msg(v.overall == want, "%s", v.sentence.en);
+	verdicts_release(&v);
+}
+
+static bool story_has(const char *part)
+{
+	struct strbuf text = STRBUF_INIT;
+	bool has;
+
+	sentences_append_lines(story_application(&f), &text);
+	has = strstr(strbuf_text(&text), part) != NULL;
+	strbuf_release(&text);
+	return has;
+}
+
+/* ---- coming back ---- */
+
+START_TEST(a_client_that_pauses_and_returns_passes)
+{
+	add_pause(20, 31, true);
+	assert_problems("");
+	assert_recovered(VERDICT_PASS);
+	ck_assert(story_has("stood still for up to 11.00 s"));
+	ck_assert(story_has("which needs ids"));
+}
+END_TEST
+
+START_TEST(a_client_that_waits_in_vain_never_came_back)
+{
+	add_pause(20, 140, true);
+	assert_problems("api: never-back");
+	assert_recovered(VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(a_silent_producer_may_be_idle)
+{
+	add_pause(25, 140, false);
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(a_client_has_the_time_of_a_session_to_return)
+{
+	spans[1].to_ns = spans[2].from_ns = AT(95);
+	add_pause(20, 140, true);
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(a_restart_by_kchaos_is_no_return)
+{
+	restart_without_kafka1();
+	connections[1] = (struct client_connection){2, AT(101), AT(140), true};
+	clients[0].n_connections = 2;
+	add_pause(20, 102, true);
+	assert_problems("api: never-back");
+}
+END_TEST
+
+START_TEST(only_a_writer_of_the_same_topic_replaces_a_client)
+{
+	struct captured_client *next = add_client(api);
+
+	add_pause(20, 140, true);
+	connections[1] = (struct client_connection){2, AT(30), AT(140), true};
+	next->connections = &connections[1];
+	next->n_connections = 1;
+	next->produces = next->is_idempotent = true;
+	next->topics_written = (struct text_list){_i ? other_topics : topics, 1};
+	assert_problems(_i ? "api: never-back" : "");
+	assert_recovered(_i ? VERDICT_FAIL : VERDICT_PASS);
+}
+END_TEST
+
+START_TEST(a_group_that_stops_committing_never_came_back)
+{
+	struct outage stall = {
+		.from_latest_ns = AT(22), .to_earliest_ns = AT(140), .open = true};
+	struct watch_finding group = {.name = worker,
+				      .is_group = true,
+				      .is_active = true,
+				      .is_measured = true,
+				      .stalls = &stall,
+				      .n_stalls = 1};
+	struct client_group member = {.name = worker};
+	struct captured_client *c = add_client(worker);
+
+	c->fetches = true;
+	c->groups = &member;
+	c->n_groups = 1;
+	f.watches = &group;
+	f.n_watches = 1;
+	assert_problems("worker: never-back");
+}
+END_TEST
+
+START_TEST(a_crash_is_named_once_and_fails)
+{
+	add_pause(20, 140, true);
+	add_exit(28, 1, "KafkaTimeoutError");
+	assert_problems("api: crash");
+	assert_recovered(VERDICT_FAIL);
+	ck_assert(story_has("crash at an error of Kafka"));
+}
+END_TEST
+
+START_TEST(an_exit_before_the_faults_is_not_blamed_on_kafka)
+{
+	add_exit(15, 1, "kafka: no such file");
+	assert_problems("api: exit");
+	assert_recovered(VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(a_producer_that_finishes_early_proves_nothing)
+{
+	add_pause(50, 140, false);
+	add_exit(50.5, 0, "done");
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(an_earlier_outage_does_not_excuse_a_silence)
+{
+	add_pause(20, 45, false);
+	add_pause(100, 140, true);
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+	ck_assert(story_has("stood still for up to 40.00 s"));
+}
+END_TEST
+
+START_TEST(a_client_that_is_unread_or_never_served_prevents_a_pass)
+{
+	struct captured_client *c = add_client(worker);
+
+	c->first_success_ns = c->last_success_ns = NEVER;
+	c->is_partly_seen = _i == 0;
+	c->fetches = _i == 1;
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(a_member_that_never_reads_passes_only_while_it_stands_by)
+{
+	struct client_group group = {.name = worker, .joins = 1};
+	struct captured_client *c = add_client(worker);
+
+	c->first_success_ns = c->last_success_ns = NEVER;
+	c->groups = &group;
+	c->n_groups = 1;
+	c->last_request_ns = _i ? AT(9) : AT(137);
+	assert_problems("");
+	assert_recovered(_i ? VERDICT_INCONCLUSIVE : VERDICT_PASS);
+}
+END_TEST
+
+START_TEST(without_clients_nothing_passes)
+{
+	capture.n_clients = 0;
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+/* ---- bootstrap servers ---- */
+
+START_TEST(a_client_that_waits_for_its_first_broker_knows_only_that)
+{
+	restart_without_kafka1();
+	connections[1] = (struct client_connection){kafka1, AT(122), AT(140), true};
+	clients[0].n_connections = 2;
+	add_pause(99.4, 123, false);
+	assert_problems("api: one-bootstrap");
+	assert_recovered(VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(a_client_that_gives_up_without_its_first_broker_knows_only_that)
+{
+	restart_without_kafka1();
+	add_pause(99.4, 140, false);
+	add_exit(103, 1, "NoBrokersAvailable");
+	assert_problems("api: one-bootstrap");
+}
+END_TEST
+
+START_TEST(a_slow_start_is_not_one_bootstrap_server)
+{
+	restart_without_kafka1();
+	service_start.at_ns = AT(0);
+	connections[0].opened_ns = AT(18);
+	connections[1] = (struct client_connection){kafka1, AT(122), AT(140), true};
+	clients[0].n_connections = 2;
+	add_pause(99.4, 123, false);
+	assert_problems("");
+	ck_assert(story_has("the number of bootstrap servers of api"));
+}
+END_TEST
+
+/* ---- records ---- */
+
+START_TEST(losses_and_duplicates_are_named_by_the_settings)
+{
+	clients[0].acks = USED_ACKS_1;
+	clients[0].is_idempotent = false;
+	clients[0].family = FAMILY_SARAMA;
+	clients[0].records = (struct tally){.acked = 90, .lost = 7};
+	assert_problems("api: acks-1 no-idempotence?");
+	ck_assert(story_has("90 acknowledged, 7 lost, 0 stored twice"));
+	ck_assert(story_has("change: set Producer.RequiredAcks = sarama.WaitForAll"));
+}
+END_TEST
+
+START_TEST(kafkajs_is_told_to_use_keys)
+{
+	clients[0].family = FAMILY_KAFKAJS;
+	clients[0].records.lost = 1;
+	assert_problems("api: lost-with-acks-all");
+	ck_assert(story_has("give each record a key") && !story_has("replicas"));
+}
+END_TEST
+
+START_TEST(what_was_not_observed_is_not_zero)
+{
+	clients[0].is_lost_open = clients[0].is_duplicated_open = true;
+	assert_problems("");
+	ck_assert(story_has("losses not observed, duplicates not observed"));
+}
+END_TEST
+
+START_TEST(each_library_has_advice_for_each_problem)
+{
+	struct application_client c = {.seen = clients};
+
+	clients[0].family = (enum client_family)_i;
+	for (int kind = 0; kind <= PROBLEM_REPROCESSED; kind++) {
+		struct message m = library_advice(
+			&c, &(struct client_problem){.kind = (enum problem_kind)kind});
+
+		ck_assert(kind == PROBLEM_EXIT ? !m.en
+					       : m.en && m.ru && !strstr(m.en, "{0}"));
+		message_release(&m);
+	}
+}
+END_TEST
+
+START_TEST(only_python_is_told_the_names_of_python)
+{
+	char libraries[][32] = {"confluent-kafka-go", "confluent-kafka-python"};
+	struct message m;
+
+	clients[0].family = FAMILY_LIBRDKAFKA;
+	clients[0].library = libraries[_i];
+	m = library_advice(&(struct application_client){.seen = clients},
+			   &(struct client_problem){.kind = PROBLEM_UNCHECKED_SEND});
+	ck_assert_int_eq(strstr(m.en, "on_delivery") != NULL, _i);
+	message_release(&m);
+}
+END_TEST
+
+/* Ids go to the topic `orders`, which the group `worker` reads, and then to a database. */
+static const struct {
+	uint64_t missing_in_topic, acknowledged_and_lost, missing_in_database;
+	enum watch_answer drained;
+	const char *problems;
+} id_cases[] = {
+	{20, 0, 0, WATCH_YES, "api: unchecked-send"},
+	{20, 19, 0, WATCH_YES, "api: acks-1"},
+	{60, 19, 0, WATCH_YES, "api: unchecked-send acks-1"},
+	{0, 0, 8, WATCH_YES, "worker: early-commit"},
+	{0, 0, 8, WATCH_NO, ""},
+};
+
+START_TEST(missing_ids_are_named_by_their_stage)
+{
+	struct stage_plan stages[] = {{.kind = STAGE_TOPIC, .target = orders},
+				      {.kind = STAGE_COMMAND, .target = worker}};
+	struct workload_plan requests = {.name = api, .arrives = stages, .n_arrives = 2};
+	struct arrival_stage_finding found[] = {
+		{.lost = id_cases[_i].missing_in_topic},
+		{.lost = id_cases[_i].missing_in_database}};
+	struct arrival_finding ids = {.stages = found};
+	struct client_damage lost = {
+		{.kind = DAMAGE_LOST, .records = id_cases[_i].acknowledged_and_lost},
+		.topic = orders};
+	struct watch_finding group = {.name = worker,
+				      .is_group = true,
+				      .is_measured = true,
+				      .drained = id_cases[_i].drained,
+				      .topics = {topics, 1}};
+	struct client_group member = {.name = worker, .commits = 5};
+	struct captured_client *reader = add_client(worker);
+
+	reader->fetches = true;
+	reader->topics_read = group.topics;
+	reader->groups = &member;
+	reader->n_groups = 1;
+	clients[0].damages = &lost;
+	clients[0].n_damages = 1;
+	clients[0].records.lost = lost.damage.records;
+	clients[0].acks = lost.damage.records ? USED_ACKS_1 : USED_ACKS_ALL;
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	f.watches = &group;
+	f.n_arrivals = f.n_watches = 1;
+	assert_problems(id_cases[_i].problems);
+}
+END_TEST
+
+START_TEST(with_acks_0_the_ids_and_the_capture_give_one_count)
+{
+	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 1};
+	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
+	struct arrival_stage_finding found = {.lost = 144};
+	struct arrival_finding ids = {.stages = &found, .tally.lost = 144};
+	struct client_damage in_vain = {{.kind = DAMAGE_ABANDONED, .records = 64},
+					.topic = orders};
+
+	clients[0].acks = USED_ACKS_0;
+	clients[0].damages = &in_vain;
+	clients[0].n_damages = 1;
+	clients[0].records.abandoned = 64;
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	f.n_arrivals = 1;
+	assert_problems("api: acks-1");
+	ck_assert_uint_eq(f.application->clients[0].problems[0].count, 144);
+	ck_assert(story_has(
+		"acks=0: 144 records were lost, of which 80 never reached a broker"));
+	ck_assert_uint_eq(findings_total(&f, DAMAGE_LOST, NULL), 144);
+}
+END_TEST
+
+START_TEST(ids_that_are_all_repeated_blame_nobody)
+{
+	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 1};
+	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
+	struct arrival_stage_finding found = {.duplicated = 90, .least_times = 2};
+	struct arrival_finding ids = {.stages = &found, .tally.duplicated = 90};
+
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	f.n_arrivals = 1;
+	assert_problems("");
+}
+END_TEST
+
+START_TEST(duplicates_that_a_later_stage_removes_are_a_risk)
+{
+	struct stage_plan stages[] = {
+		{.kind = STAGE_TOPIC, .target = orders, .times = 1},
+		{.kind = STAGE_COMMAND, .target = worker, .times = 1}};
+	struct workload_plan requests = {.name = api, .arrives = stages, .n_arrives = 2};
+	struct arrival_stage_finding found[2] = {{.duplicated = 3, .least_times = 1}};
+	struct arrival_finding ids = {.stages = found};
+	struct client_damage twice = {{.kind = DAMAGE_DUPLICATED, .records = 3},
+				      .topic = orders};
+
+	clients[0].is_idempotent = false;
+	clients[0].damages = &twice;
+	clients[0].n_damages = 1;
+	clients[0].records.duplicated = 3;
+	run.header.plan.workloads = &requests;
+	run.header.plan.n_workloads = f.n_arrivals = 1;
+	f.arrivals = &ids;
+	assert_problems("api: no-idempotence?");
+	ck_assert_uint_eq(client_duplicates_on_the_way(&f, clients), 3);
+}
+END_TEST
+
+static Suite *application_suite(void)
+{
+	Suite *s = suite_create("analyse/application/application");
+	TCase *t = tcase_create("clients");
+
+	tcase_add_checked_fixture(t, begin, end);
+	tcase_add_test(t, a_client_that_pauses_and_returns_passes);
+	tcase_add_test(t, a_client_that_waits_in_vain_never_came_back);
+	tcase_add_test(t, a_silent_producer_may_be_idle);
+	tcase_add_test(t, a_client_has_the_time_of_a_session_to_return);
+	tcase_add_test(t, a_restart_by_kchaos_is_no_return);
+	tcase_add_loop_test(t, only_a_writer_of_the_same_topic_replaces_a_client, 0, 2);
+	tcase_add_test(t, an_earlier_outage_does_not_excuse_a_silence);
+	tcase_add_loop_test(t, a_client_that_is_unread_or_never_served_prevents_a_pass, 0,
+			    2);
+	tcase_add_test(t, ids_that_are_all_repeated_blame_nobody);
+	tcase_add_test(t, with_acks_0_the_ids_and_the_capture_give_one_count);
+	tcase_add_test(t, duplicates_that_a_later_stage_removes_are_a_risk);
+	tcase_add_test(t, a_group_that_stops_committing_never_came_back);
+	tcase_add_test(t, a_crash_is_named_once_and_fails);
+	tcase_add_test(t, an_exit_before_the_faults_is_not_blamed_on_kafka);
+	tcase_add_test(t, a_producer_that_finishes_early_proves_nothing);
+	tcase_add_loop_test(t, a_member_that_never_reads_passes_only_while_it_stands_by,
+			    0, 2);
+	tcase_add_test(t, without_clients_nothing_passes);
+	tcase_add_test(t, a_client_that_waits_for_its_first_broker_knows_only_that);
+	tcase_add_test(t,
+		       a_client_that_gives_up_without_its_first_broker_knows_only_that);
+	tcase_add_test(t, a_slow_start_is_not_one_bootstrap_server);
+	tcase_add_test(t, losses_and_duplicates_are_named_by_the_settings);
+	tcase_add_test(t, what_was_not_observed_is_not_zero);
+	tcase_add_loop_test(t, each_library_has_advice_for_each_problem, 0,
+			    CLIENT_FAMILIES);
+	tcase_add_loop_test(t, missing_ids_are_named_by_their_stage, 0,
+			    (int)ARRAY_LEN(id_cases));
+	tcase_add_loop_test(t, only_python_is_told_the_names_of_python, 0, 2);
+	tcase_add_test(t, kafkajs_is_told_to_use_keys);
+	suite_add_tcase(s, t);
+	return s;
+}
+UNIT_SUITE(application_suite)

@@ -1,0 +1,343 @@
+/* The ids of requests at two stages: findings, verdicts and sentences. */
+#include "base/mem.h"
+#include "fake_run.h"
+#include "report/sections/arrival_story.h"
+#include "unit.h"
+
+static struct fake k;
+static struct verdicts verdicts;
+static size_t users;
+
+/* Node 1 is killed at 20 s and started at 30 s. */
+static void setup(void)
+{
+	struct workload_plan *w;
+
+	fake_init(&k);
+	fake_topic(&k, "t", 1);
+	users = fake_asker(&k, "users", OPERATION_HTTP, "");
+	w = &k.run.header.plan.workloads[users];
+	w->id_form = ID_TEXT;
+	*GROW(w->arrives, w->n_arrives) = (struct stage_plan){
+		.kind = STAGE_TOPIC, .target = xstrdup("orders"), .times = 1};
+	*GROW(w->arrives, w->n_arrives) = (struct stage_plan){.kind = STAGE_COMMAND,
+							      .target = xstrdup("ls"),
+							      .name = xstrdup("db"),
+							      .times = 1};
+	(void)fake_phase(&k, "all", 0, 60000);
+	fake_action(&k, "kill", 1, 20000, 20100);
+	fake_action(&k, "start", 1, 29900, 30000);
+	params_set(fake_expect(&k, "lost", -1), "at_most", "0", 0);
+	params_set(fake_expect(&k, "duplicated", -1), "at_most", "0", 0);
+}
+
+static void teardown(void)
+{
+	verdicts_release(&verdicts);
+	fake_release(&k);
+}
+
+static void request(int64_t at_ms, enum outcome outcome, uint32_t in_topic,
+		    uint32_t in_db)
+{
+	uint32_t seq = outcome == OUTCOME_ACKED
+			       ? fake_acked(&k, users, 0, at_ms, at_ms + 5)
+			       : fake_failed(&k, users, 0, at_ms, at_ms + 5, outcome,
+					     503);
+	uint8_t row[ARRIVED_BYTES];
+
+	for (uint16_t stage = 0; stage < 2; stage++) {
+		arrived_pack(row, &(struct arrived){.seq = seq,
+						    .count = stage ? in_db : in_topic,
+						    .stage = stage});
+		fake_packed(&k, LEDGER_ARRIVED, 0, row, sizeof(row));
+	}
+}
+
+static void stage_was_read(int stage, const char *error, bool is_drained)
+{
+	struct event ev = EVENT(ARRIVAL, MS(70000));
+
+	ev.name = xstrdup("users");
+	ev.member = stage;
+	ev.read = 9;
+	ev.complete = !error;
+	ev.text = xstrdup_or_null(error);
+	ev.up = is_drained;
+	fake_event(&k, ev);
+}
+
+static const struct arrival_finding *judge(void)
+{
+	const struct findings *f = fake_analyse(&k);
+
+	verdicts_make(&verdicts, f, false);
+	return findings_arrivals(f, users);
+}
+
+static const struct arrival_finding *judge_drained(void)
+{
+	stage_was_read(0, NULL, true);
+	stage_was_read(1, NULL, true);
+	return judge();
+}
+
+static void assert_told(const char *words, bool is_there)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	sentences_append_lines(story_arrivals(&k.findings), &text);
+	ck_assert_msg((strstr(text.buf, words) != NULL) == is_there, "'%s' and: %s",
+		      words, text.buf);
+	strbuf_release(&text);
+}
+
+static void assert_inconclusive(enum code code, const char *words)
+{
+	ck_assert_int_eq(verdicts.overall, VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdicts.expect_result[0].code, code);
+	assert_told(words, true);
+	assert_told(" lost", false);
+}
+
+START_TEST(an_application_that_keeps_all_passes_without_a_producer)
+{
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(21000, OUTCOME_REJECTED, 0, 0);
+	request(22000, OUTCOME_REJECTED, 1, 1);
+	request(23000, OUTCOME_UNKNOWN, 1, 0);
+	(void)fake_failed(&k, users, 0, 24000, 24000, OUTCOME_REJECTED,
+			  REQUEST_NEVER_SENT);
+	(void)judge_drained();
+	ck_assert_int_eq(verdicts.overall, VERDICT_PASS);
+	assert_told(
+		"users: 1 request accepted, 0 lost, 0 duplicated; 2 refused, of which 1 arrived; "
+		"1 without a response, of which 1 arrived",
+		true);
+}
+END_TEST
+
+/* `group` NULL: the end of the topic. */
+static void offset_was_seen(const char *group, int64_t offset, int64_t at_ms)
+{
+	struct event ev = EVENT(OFFSETS, MS(at_ms));
+
+	ev.name = xstrdup_or_null(group);
+	ev.topic = xstrdup("orders");
+	*GROW(ev.offsets, ev.n_offsets) = (struct partition_offset){0, offset};
+	fake_event(&k, ev);
+}
+
+/* The reader is killed 0.5 s after the recovery: in the middle of its backlog, or when it has none. */
+START_TEST(duplicates_behind_a_topic_belong_to_the_end_of_its_reader)
+{
+	bool has_backlog = _i;
+	int32_t worker = topology_add_aux_service(&k.run.header.topology, "worker")->id;
+
+	k.run.header.plan.watch.all_groups = true;
+	k.run.header.plan.workloads[users].every_ns = MS(100);
+	fake_action(&k, "kill", worker, 30500, 30600);
+	offset_was_seen(NULL, 200, 19000);
+	offset_was_seen("worker", 190, 19000);
+	offset_was_seen("worker", 200, 19500);
+	offset_was_seen(NULL, has_backlog ? 300 : 200, 30100);
+	request(21000, OUTCOME_ACKED, 1, 2);
+	request(22000, OUTCOME_ACKED, 1, 2);
+	(void)judge_drained();
+	assert_told(
+		"2 duplicates, first seen in db: sent from +21.00 s to +22.00 s; nearest fault: kill worker",
+		has_backlog);
+	assert_told("fault of that time: kill", !has_backlog);
+}
+END_TEST
+
+START_TEST(a_loss_has_its_stage_and_its_fault)
+{
+	const struct arrival_finding *a;
+
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(19900, OUTCOME_ACKED, 0, 0);
+	request(25000, OUTCOME_ACKED, 0, 1);
+	request(55000, OUTCOME_ACKED, 1, 0);
+	request(2000, OUTCOME_ACKED, 1, 0);
+	a = judge_drained();
+	ck_assert_uint_eq(a->tally.lost, 4);
+	ck_assert_int_eq(verdicts.expect_result[0].verdict, VERDICT_FAIL);
+	ck_assert_int_eq(verdicts.expect_result[1].verdict, VERDICT_PASS);
+	assert_told(
+		"2 never reached topic orders: sent from +19.90 s to +25.00 s; fault of that time: kill",
+		true);
+	assert_told(
+		"1 reached topic orders, but not db: sent at +55.00 s; nearest fault: kill",
+		true);
+	assert_told("sent at +2.00 s, before any fault", true);
+}
+END_TEST
+
+START_TEST(duplicates_count_at_the_last_stage)
+{
+	const struct arrival_finding *a;
+
+	request(1000, OUTCOME_ACKED, 3, 1);
+	request(21000, OUTCOME_ACKED, 2, 2);
+	request(22000, OUTCOME_UNKNOWN, 1, 3);
+	a = judge_drained();
+	ck_assert_uint_eq(a->tally.duplicated, 3);
+	ck_assert_uint_eq(a->stages[0].duplicated, 3);
+	ck_assert_int_eq(verdicts.expect_result[1].verdict, VERDICT_FAIL);
+	assert_told("1 duplicate, first seen in topic orders", true);
+	assert_told("2 duplicates, first seen in db", true);
+	assert_told("`times", false);
+}
+END_TEST
+
+START_TEST(an_output_that_repeats_each_id_gets_a_hint)
+{
+	request(1000, OUTCOME_ACKED, 1, 2);
+	request(2000, OUTCOME_ACKED, 1, 2);
+	(void)judge_drained();
+	assert_told("`times: 2`", true);
+}
+END_TEST
+
+START_TEST(fewer_than_times_is_a_loss)
+{
+	k.run.header.plan.workloads[users].arrives[1].times = 2;
+	request(1000, OUTCOME_ACKED, 1, 2);
+	request(2000, OUTCOME_ACKED, 1, 1);
+	ck_assert_uint_eq(judge_drained()->tally.lost, 1);
+	ck_assert_uint_eq(k.findings.arrivals->tally.duplicated, 0);
+}
+END_TEST
+
+START_TEST(a_stage_without_any_id_proves_nothing)
+{
+	request(1000, OUTCOME_ACKED, 1, 0);
+	ck_assert_uint_eq(judge_drained()->tally.unverified, 1);
+	assert_inconclusive(CODE_NO_ID_ARRIVED, "its 9 bytes have none");
+}
+END_TEST
+
+static void expect_nothing_of_ids(void)
+{
+	struct plan *p = &k.run.header.plan;
+
+	for (size_t i = 0; i < p->n_expects; i++) {
+		free(p->expects[i].kind);
+		p->expects[i].kind = xstrdup("controller_changes");
+	}
+	fake_healthy(&k, 1, 0);
+}
+
+START_TEST(a_loss_does_not_excuse_an_unread_stage)
+{
+	expect_nothing_of_ids();
+	request(1000, OUTCOME_ACKED, 1, 0);
+	request(2000, OUTCOME_ACKED, 0, 0);
+	stage_was_read(0, NULL, true);
+	stage_was_read(1, "exit code 1", true);
+	(void)judge();
+	ck_assert_int_eq(verdicts.overall, VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdicts.expect_result[0].code, CODE_STAGE_UNREAD);
+}
+END_TEST
+
+START_TEST(a_run_without_ids_does_not_pass_by_other_expectations)
+{
+	expect_nothing_of_ids();
+	request(1000, OUTCOME_ACKED, 0, 0);
+	(void)judge_drained();
+	assert_inconclusive(CODE_NO_ID_ARRIVED, "no id of users is in topic orders");
+}
+END_TEST
+
+START_TEST(ids_may_wait_at_a_stage_that_cannot_be_read)
+{
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(2000, OUTCOME_ACKED, 0, 0);
+	stage_was_read(0, "no leader", true);
+	stage_was_read(1, NULL, true);
+	(void)judge();
+	assert_inconclusive(CODE_STAGE_UNREAD,
+			    "topic orders could not be read: no leader");
+}
+END_TEST
+
+START_TEST(a_loss_before_an_unread_stage_is_certain)
+{
+	request(1000, OUTCOME_ACKED, 1, 0);
+	request(2000, OUTCOME_ACKED, 0, 0);
+	stage_was_read(0, NULL, true);
+	stage_was_read(1, "exit code 1", true);
+	ck_assert_uint_eq(judge()->tally.lost, 1);
+	ck_assert_int_eq(verdicts.expect_result[0].verdict, VERDICT_FAIL);
+	ck_assert_int_eq(verdicts.expect_result[1].code, CODE_STAGE_UNREAD);
+}
+END_TEST
+
+START_TEST(what_still_arrives_is_not_lost)
+{
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(2000, OUTCOME_ACKED, 1, 0);
+	stage_was_read(0, NULL, false);
+	stage_was_read(1, NULL, false);
+	(void)judge();
+	assert_inconclusive(CODE_NOT_DRAINED, "still arriving");
+}
+END_TEST
+
+START_TEST(a_run_that_ended_early_has_looked_up_nothing)
+{
+	request(1000, OUTCOME_ACKED, 0, 0);
+	(void)judge();
+	assert_inconclusive(CODE_STAGE_UNREAD, "before the ids of users were looked up");
+}
+END_TEST
+
+START_TEST(nothing_accepted_is_no_pass)
+{
+	request(1000, OUTCOME_REJECTED, 1, 1);
+	(void)judge_drained();
+	assert_inconclusive(CODE_NO_DEMAND, "no request of users was accepted");
+}
+END_TEST
+
+START_TEST(requests_without_ids_are_said_to_be_unchecked)
+{
+	struct message remark;
+
+	(void)fake_asker(&k, "others", OPERATION_COMMAND, "");
+	request(1000, OUTCOME_ACKED, 1, 1);
+	(void)judge_drained();
+	remark = arrival_unchecked_remark(&k.findings);
+	ck_assert_ptr_nonnull(strstr(remark.en, "requests of others was not checked"));
+	message_release(&remark);
+}
+END_TEST
+
+static Suite *analyse_arrivals_suite(void)
+{
+	Suite *s = suite_create("analyse/application/arrivals");
+	TCase *tc = tcase_create("all");
+
+	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_add_test(tc, an_application_that_keeps_all_passes_without_a_producer);
+	tcase_add_test(tc, a_loss_has_its_stage_and_its_fault);
+	tcase_add_loop_test(tc, duplicates_behind_a_topic_belong_to_the_end_of_its_reader,
+			    0, 2);
+	tcase_add_test(tc, duplicates_count_at_the_last_stage);
+	tcase_add_test(tc, an_output_that_repeats_each_id_gets_a_hint);
+	tcase_add_test(tc, fewer_than_times_is_a_loss);
+	tcase_add_test(tc, a_stage_without_any_id_proves_nothing);
+	tcase_add_test(tc, a_run_without_ids_does_not_pass_by_other_expectations);
+	tcase_add_test(tc, a_loss_does_not_excuse_an_unread_stage);
+	tcase_add_test(tc, ids_may_wait_at_a_stage_that_cannot_be_read);
+	tcase_add_test(tc, a_loss_before_an_unread_stage_is_certain);
+	tcase_add_test(tc, what_still_arrives_is_not_lost);
+	tcase_add_test(tc, a_run_that_ended_early_has_looked_up_nothing);
+	tcase_add_test(tc, nothing_accepted_is_no_pass);
+	tcase_add_test(tc, requests_without_ids_are_said_to_be_unchecked);
+	suite_add_tcase(s, tc);
+	return s;
+}
+UNIT_SUITE(analyse_arrivals_suite)

@@ -1,0 +1,447 @@
+/* How long the user's groups and topics stood still, and the verdicts on it. */
+#include "analyse/analyse.h"
+#include "analyse/application/programs.h"
+#include "base/mem.h"
+#include "expect/verdict.h"
+#include "model/run/watched.h"
+#include "record_kit.h"
+#include "report/sections/watch_story.h"
+#include "report/timeline/timeline_rows.h"
+#include "unit.h"
+
+#define AT(s) ((int64_t)((s)*1000) * NS_PER_MS)
+#define STEP  0.25
+
+static struct kit dir;
+static struct stream *events;
+static struct run run;
+static struct findings f;
+static int64_t written;
+
+static void put(struct event *ev)
+{
+	stream_event(events, ev);
+	event_release(ev);
+}
+
+/* Of "orders"; `group` NULL: the end of the partition. */
+static void offset_event(double at_s, const char *group, int32_t partition,
+			 int64_t offset, double unsure_s, bool after_outage)
+{
+	struct event ev = EVENT(OFFSETS, AT(at_s));
+
+	ev.name = xstrdup_or_null(group);
+	ev.topic = xstrdup("orders");
+	ev.unsure_ns = AT(unsure_s);
+	ev.up = after_outage;
+	*GROW(ev.offsets, ev.n_offsets) = (struct partition_offset){partition, offset};
+	put(&ev);
+}
+
+static void observed(double at_s, const char *group, bool up)
+{
+	struct event ev = EVENT(WATCHED, AT(at_s));
+
+	ev.name = xstrdup_or_null(group);
+	ev.topic = group ? NULL : xstrdup("orders");
+	ev.up = up;
+	put(&ev);
+}
+
+static void mark(double at_s, const char *text)
+{
+	struct event ev = EVENT(RUN, AT(at_s));
+
+	ev.text = xstrdup(text);
+	put(&ev);
+}
+
+static void program_event(double at_s, const char *text, int exit_code)
+{
+	struct event ev = EVENT(WORKLOAD, AT(at_s));
+
+	ev.kind = text ? EVENT_WORKLOAD : EVENT_PROGRAM;
+	ev.name = xstrdup("app");
+	ev.text = xstrdup_or_null(text);
+	ev.exit_code = exit_code;
+	put(&ev);
+}
+
+/* Partition 0 gets a record at each query, which the group may commit at once. */
+static void traffic(double from_s, double to_s, bool is_read)
+{
+	for (int i = 0; from_s + i * STEP < to_s; i++) {
+		offset_event(from_s + i * STEP, NULL, 0, ++written, STEP, false);
+		if (is_read)
+			offset_event(from_s + i * STEP, "worker", 0, written, STEP,
+				     false);
+	}
+}
+
+/* The phases last from 10 to 20 s and to 60 s, with an action at 20 s. */
+static void begin(void)
+{
+	struct event ev = EVENT(GROUP, AT(5));
+
+	dir = kit_new();
+	events = kit_stream(&dir, "events.jsonl");
+	written = 0;
+	ev.name = xstrdup("worker");
+	ev.member = 2;
+	ev.clients = xstrdup("a@b@10.0.0.1\nc@10.0.0.1");
+	put(&ev);
+	for (int i = 0; i < 4; i++) {
+		ev = (struct event)EVENT(PHASE, AT(i == 0 ? 10 : i == 3 ? 60 : 20));
+		ev.phase = i / 2;
+		ev.up = i % 2 == 0;
+		put(&ev);
+	}
+	ev = (struct event)EVENT(ACTION, AT(20));
+	ev.phase = 1;
+	ev.action = 100;
+	ev.name = xstrdup("kill");
+	put(&ev);
+	offset_event(5, NULL, 0, 0, 0, false);
+	offset_event(5, "worker", 0, OFFSET_ASSIGNED, 0, false);
+	observed(5, NULL, true);
+	observed(5, "worker", true);
+	program_event(4, "start", 0);
+	mark(61, MARK_STOPPING);
+	mark(62, MARK_WRITTEN);
+	mark(70, MARK_READ);
+}
+
+static void analyse_with(enum program_role role, bool is_finite)
+{
+	struct plan *plan = &run.header.plan;
+	struct err e = {0};
+
+	kit_close(&dir);
+	kit_open(&dir, &run);
+	plan->watch.all_groups = plan->watch.all_topics = true;
+	*GROW(plan->programs,
+	      plan->n_programs) = (struct workload_plan){.name = xstrdup("app"),
+							 .kind = WORKLOAD_PROGRAM,
+							 .target = xstrdup("x"),
+							 .program_role = role,
+							 .is_finite = is_finite};
+	ck_assert_msg(findings_make(&f, &run, &e) == 0, "%s", e.msg);
+}
+
+static void analyse(void)
+{
+	analyse_with(PROGRAM_CONSUMER, false);
+}
+
+static void end(void)
+{
+	findings_release(&f);
+	run_close(&run);
+	kit_remove(&dir);
+}
+
+/* Of the whole run. `limit`: seconds of `stalled`, or records of `lag` at the end. */
+static enum verdict verdict_of(const char *kind, const char *key, const char *name,
+			       int limit)
+{
+	struct expect_plan x = {.kind = xstrdup(kind), .phase = -1};
+	struct plan *plan = &run.header.plan, before = *plan;
+	struct phase_plan phases[2] = {plan->phases[0], plan->phases[1]};
+	struct verdicts v;
+	enum verdict result;
+
+	/* The actions of the kit's plan have not taken place. */
+	phases[0].n_actions = phases[1].n_actions = 0;
+	plan->phases = phases;
+	params_set(&x.params, key, name, 0);
+	params_set(&x.params, "at_most", "", limit * NS_PER_S);
+	params_set(&x.params, "records", "", limit);
+	params_set(&x.params, "at", "end", 0);
+	plan->expects = &x;
+	plan->n_expects = 1;
+	run.ended = true;
+	verdicts_make(&v, &f, false);
+	result = v.expect_result[0].verdict;
+	verdicts_release(&v);
+	params_release(&x.params);
+	free(x.kind);
+	*plan = before;
+	return result;
+}
+
+static void assert_told(const char *name, const char *text)
+{
+	struct message m = sentence_watch(&f, findings_watch(&f, name, *name == 'w'));
+
+	ck_assert_str_eq(m.en, text);
+	message_release(&m);
+}
+
+START_TEST(a_group_stands_still_from_its_first_lag_to_its_next_commit)
+{
+	const struct watch_finding *w;
+	struct timeline_row row;
+
+	traffic(6, 20, true);
+	traffic(20, 30, false);
+	traffic(30, 61, true);
+	analyse();
+	w = findings_watch(&f, "worker", true);
+	assert_told(
+		"worker",
+		"group worker stood still for 9.75 s from +10.00 s; it came back; it has caught up");
+	assert_told("orders", "topic orders was without records for at most 1.00 s");
+	ck_assert_int_eq(w->stalls[0].action, 0);
+	ck_assert_uint_eq(w->hosts.len, 1);
+	ck_assert_str_eq(w->clients.items[0], "a@b");
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 11), VERDICT_PASS);
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 9), VERDICT_FAIL);
+	ck_assert_int_eq(verdict_of("lag", "group", "worker", 0), VERDICT_PASS);
+	ck_assert_int_eq(verdict_of("stalled", "group", "wroker", 99),
+			 VERDICT_INCONCLUSIVE);
+	row = timeline_row_make(&f, ROW_YOURS, 2);
+	ck_assert_uint_eq(row.len, 3);
+	ck_assert_str_eq(row.bars[1].text.en, "standing still 9.75 s, lag up to 40");
+	timeline_row_release(&row);
+}
+END_TEST
+
+START_TEST(a_group_without_lag_does_not_stand_still)
+{
+	traffic(6, 20, true);
+	traffic(40, 61, true);
+	analyse();
+	assert_told(
+		"orders",
+		"topic orders got no records for 20.00 s from +9.75 s; writing came back");
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 1), VERDICT_PASS);
+	ck_assert_int_eq(verdict_of("stalled", "topic", "all", 15), VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(one_forgotten_partition_is_enough)
+{
+	offset_event(5, NULL, 1, 7, 0, false);
+	offset_event(5, "worker", 1, OFFSET_ASSIGNED, 0, false);
+	offset_event(30, NULL, 1, 10, STEP, false);
+	traffic(6, 61, true);
+	analyse();
+	assert_told(
+		"worker",
+		"group worker stood still for 40.00 s from +20.00 s; it did not come back; 3 records behind at the end");
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 30), VERDICT_FAIL);
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 99), VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(an_old_commit_in_a_partition_that_is_not_read_is_no_lag)
+{
+	offset_event(5, NULL, 1, 7, 0, false);
+	offset_event(5, "worker", 1, 2, 0, false);
+	traffic(6, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("lag", "group", "worker", 0), VERDICT_PASS);
+}
+END_TEST
+
+START_TEST(what_was_not_observed_neither_passes_nor_fails)
+{
+	traffic(6, 20, true);
+	observed(20, NULL, false);
+	offset_event(40, NULL, 0, written += 50, 20, false);
+	offset_event(40, "worker", 0, written, STEP, false);
+	observed(40, NULL, true);
+	traffic(40.25, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "topic", "orders", 5),
+			 VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 5),
+			 VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("stalled", "topic", "orders", 25), VERDICT_PASS);
+	ck_assert_uint_eq(findings_watch(&f, "worker", true)->unseen.len, 1);
+}
+END_TEST
+
+START_TEST(a_group_that_is_not_seen_at_the_end_has_not_drained)
+{
+	traffic(6, 50, true);
+	observed(50, "worker", false);
+	analyse();
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 99), VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(what_may_be_from_before_an_outage_does_not_end_a_stall)
+{
+	traffic(6, 19, true);
+	traffic(19, 20, false);
+	offset_event(29, NULL, 0, written += 2, STEP, true);
+	offset_event(29, "worker", 0, written - 1, STEP, true);
+	traffic(40, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "topic", "orders", 15), VERDICT_FAIL);
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 15), VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(unless_no_lag_is_left)
+{
+	traffic(6, 20, true);
+	traffic(20, 21, false);
+	offset_event(29, "worker", 0, written, STEP, true);
+	analyse();
+	assert_told(
+		"worker",
+		"group worker stood still for 8.75 s from +10.00 s; it came back; it has caught up");
+}
+END_TEST
+
+START_TEST(the_usual_time_between_commits_is_no_stall)
+{
+	for (int s = 6; s < 61; s += 5) {
+		traffic(s, s + 4.75, false);
+		traffic(s + 4.75, s + 5, true);
+	}
+	analyse();
+	ck_assert_uint_eq(findings_watch(&f, "worker", true)->n_stalls, 0);
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 3), VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(a_group_that_never_commits_is_not_observed)
+{
+	traffic(6, 61, false);
+	analyse();
+	assert_told(
+		"worker",
+		"group worker committed no offsets, so its progress was not observed");
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 99), VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(no_traffic_is_no_pass)
+{
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "topic", "all", 99), VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 99),
+			 VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(exit_code_0_counts_unless_the_program_is_finite)
+{
+	traffic(6, 30, true);
+	program_event(31, NULL, 0);
+	analyse_with(PROGRAM_PRODUCER, _i);
+	ck_assert_uint_eq(f.n_exits, !_i);
+	ck_assert_int_eq(program_state_at(f.programs, AT(40)),
+			 _i ? PROGRAM_HAS_FINISHED : PROGRAM_HAS_EXITED);
+	ck_assert_int_eq(verdict_of("stalled", "topic", "all", 5),
+			 _i ? VERDICT_PASS : VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(a_consumer_that_was_stopped_too_early_is_not_blamed)
+{
+	traffic(6, 60.5, true);
+	traffic(60.5, 61, false);
+	program_event(61.5, "stopped", 0);
+	analyse_with(PROGRAM_ROLE_UNKNOWN, false);
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 5), VERDICT_PASS);
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(a_group_whose_topic_was_never_answered_for_has_not_drained)
+{
+	struct event ev = EVENT(OFFSETS, AT(6));
+
+	ev.name = xstrdup("worker");
+	ev.topic = xstrdup("unreached");
+	*GROW(ev.offsets, ev.n_offsets) = (struct partition_offset){0, OFFSET_ASSIGNED};
+	put(&ev);
+	traffic(6, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 99), VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(one_offset_is_the_end_of_a_transaction_unless_the_group_reaches_the_end)
+{
+	struct event ev = EVENT(PARTITION, AT(1));
+
+	ev.topic = xstrdup("__transaction_state");
+	put(&ev);
+	for (int s = 6; s < 30; s += 2) {
+		offset_event(s, NULL, 0, written += 2, STEP, false);
+		offset_event(s, "worker", 0, written - _i, STEP, false);
+	}
+	if (!_i)
+		offset_event(30, NULL, 0, ++written, STEP, false);
+	analyse();
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0),
+			 _i ? VERDICT_PASS : VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(the_name_of_a_group_does_not_act_on_the_terminal)
+{
+	struct timeline_row row;
+
+	offset_event(6, "w\x1b[8m", 0, 0, 0, false);
+	offset_event(7, "w\x1b[8m", 0, 1, 0, false);
+	analyse();
+	assert_told(
+		"w\x1b[8m",
+		"group w\\x1b[8m stood still for at most 1.00 s; not observed for 50.00 s");
+	row = timeline_row_make(&f, ROW_YOURS, 1);
+	ck_assert_str_eq(row.name, "w\\x1b[8m");
+	timeline_row_release(&row);
+}
+END_TEST
+
+START_TEST(the_time_until_the_first_record_counts_only_after_a_fault)
+{
+	traffic(_i ? 25 : 17, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "topic", "orders", 3),
+			 _i ? VERDICT_FAIL : VERDICT_PASS);
+}
+END_TEST
+
+static Suite *stalls_suite(void)
+{
+	Suite *s = suite_create("analyse/application/stalls");
+	TCase *tc = tcase_create("stalls");
+
+	tcase_add_checked_fixture(tc, begin, end);
+	tcase_add_test(tc, a_group_stands_still_from_its_first_lag_to_its_next_commit);
+	tcase_add_test(tc, a_group_without_lag_does_not_stand_still);
+	tcase_add_test(tc, one_forgotten_partition_is_enough);
+	tcase_add_test(tc, an_old_commit_in_a_partition_that_is_not_read_is_no_lag);
+	tcase_add_test(tc, what_was_not_observed_neither_passes_nor_fails);
+	tcase_add_test(tc, a_group_that_is_not_seen_at_the_end_has_not_drained);
+	tcase_add_test(tc, what_may_be_from_before_an_outage_does_not_end_a_stall);
+	tcase_add_test(tc, unless_no_lag_is_left);
+	tcase_add_test(tc, the_usual_time_between_commits_is_no_stall);
+	tcase_add_test(tc, a_group_that_never_commits_is_not_observed);
+	tcase_add_test(tc, no_traffic_is_no_pass);
+	tcase_add_loop_test(tc, exit_code_0_counts_unless_the_program_is_finite, 0, 2);
+	tcase_add_test(tc, a_consumer_that_was_stopped_too_early_is_not_blamed);
+	tcase_add_test(tc, a_group_whose_topic_was_never_answered_for_has_not_drained);
+	tcase_add_loop_test(
+		tc,
+		one_offset_is_the_end_of_a_transaction_unless_the_group_reaches_the_end,
+		0, 2);
+	tcase_add_test(tc, the_name_of_a_group_does_not_act_on_the_terminal);
+	tcase_add_loop_test(tc, the_time_until_the_first_record_counts_only_after_a_fault,
+			    0, 2);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(stalls_suite)

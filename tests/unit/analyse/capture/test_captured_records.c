@@ -1,0 +1,477 @@
+/* Which records of captured clients are lost or stored twice, and when that is not known. */
+#include "capture_kit.h"
+
+#include "base/mem.h"
+#include "kafka/protocol/wire.h"
+#include "model/run/captured.h"
+
+#define STORY_HAS(part) \
+	ck_assert_msg(strstr(kit_story(), part), "no \"%s\" in:\n%s", part, kit_story())
+
+/* The broker stores them, and is killed before it responds. Returns the client's next connection. */
+static struct kit_connection *write_unheard(struct kit_connection *c, const char *records)
+{
+	struct kit_connection *next;
+
+	kit_produce(c, records, 20050);
+	kit_finish(c, TRAFFIC_BROKER, 20100);
+	next = kit_connect(c->client_id, 31000);
+	next->producer_id = c->producer_id;
+	next->sequence = c->sequence;
+	return next;
+}
+
+static const struct tally *first_records(void)
+{
+	return &kit_analyse()->clients[0].records;
+}
+
+START_TEST(acknowledged_records_at_their_offsets_pass)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "a b", 1, 1000);
+	kit_write(c, "c", 3, 2000);
+	kit_log(0, "other a b c");
+	kit_expect("3 0 0 pass pass");
+}
+END_TEST
+
+/* After a truncation the log is shorter, or others have written at these offsets. */
+static const char *const truncated[] = {"a@1", "a@1 x@2 y@3", "a@1 b@9 c@9"};
+
+START_TEST(a_record_that_is_not_at_its_offset_is_lost)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->acks = 1;
+	kit_write(c, "a@1", 0, 1000);
+	kit_write(c, "b@2 c@3", 1, 19500);
+	kit_log(0, truncated[_i]);
+	kit_expect("3 2 0 fail pass");
+	STORY_HAS(
+		"2 acknowledged records of t lost, sent from +19.50 s (kill kafka1 at +20.00 s)");
+}
+END_TEST
+
+START_TEST(one_record_does_not_stand_for_two_equal_ones)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "a", 0, 1000);
+	kit_write(c, "a", 0, 2000);
+	kit_log(0, "a");
+	kit_expect("2 1 0 fail pass");
+}
+END_TEST
+
+START_TEST(a_response_after_the_clients_end_is_no_acknowledgement)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "a", 0, 1000);
+	kit_produce(c, "b c", 2000);
+	kit_finish(c, TRAFFIC_CLIENT, 5000);
+	kit_answer(c, 0, 1, 6000);
+	kit_log(0, "a b");
+	kit_expect("1 0 0 pass pass");
+	ck_assert_uint_eq(first_records()->unknown_found, 1);
+	ck_assert_uint_eq(first_records()->abandoned, 1);
+}
+END_TEST
+
+START_TEST(a_retry_is_found_in_other_batches_and_partitions_with_new_timestamps)
+{
+	struct kit_connection *c = write_unheard(kit_connect("p", 0), "a@1 b@1 c@1");
+
+	kit_write(c, "a@7 d@7", 3, 31000);
+	c->partition = 1;
+	kit_write(c, "b@8 c@8", 0, 31100);
+	kit_log(0, "a@1 b@1 c@1 a@7 d@7");
+	kit_log(1, "b@8 c@8");
+	kit_expect("4 0 3 pass fail");
+	STORY_HAS("3 records of t stored twice, sent from +20.05 s (kill kafka1");
+}
+END_TEST
+
+START_TEST(a_retry_of_what_was_not_stored_is_no_duplicate)
+{
+	kit_write(write_unheard(kit_connect("p", 0), "a@1"), "a@1", 0, 31000);
+	kit_log(0, "a@1");
+	kit_expect("1 0 0 pass pass");
+	ck_assert_uint_eq(first_records()->sent, 1);
+	ck_assert_uint_eq(first_records()->abandoned, 0);
+}
+END_TEST
+
+START_TEST(a_write_that_was_refused_may_be_stored)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	for (int i = 0; i < 2; i++) {
+		kit_produce(c, "a@1", 1000 + 100 * i);
+		kit_answer(c, 20, -1, 1010 + 100 * i);
+	}
+	kit_write(c, "a@1", 2, 1300);
+	kit_log(0, "a@1 a@1 a@1");
+	kit_expect("1 0 2 pass fail");
+	STORY_HAS("NOT_ENOUGH_REPLICAS_AFTER_APPEND x2 (Produce)");
+}
+END_TEST
+
+START_TEST(the_broker_recognises_an_idempotent_retry)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->producer_id = 7;
+	c = write_unheard(c, "a a a");
+	kit_produce(c, "a a a", 31000);
+	kit_answer(c, _i ? 46 : 0, _i ? -1 : 0, 31005);
+	kit_log(0, "a a a");
+	kit_expect("3 0 0 pass pass");
+	ck_assert_uint_eq(first_records()->sent, 3);
+}
+END_TEST
+
+START_TEST(idempotence_does_not_hide_a_retry_of_the_application)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->producer_id = 7;
+	c = write_unheard(c, "a@1");
+	c->producer_id = 8;
+	kit_write(c, "a@9", 1, 31000);
+	kit_log(0, "a@1 a@9");
+	kit_expect("1 0 1 pass fail");
+}
+END_TEST
+
+START_TEST(equal_events_are_no_duplicates)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "ping@1 ping@1", 0, 1000);
+	kit_write(c, "ping@1", 2, 1010);
+	kit_write(c, "ping@2", 3, 2000);
+	kit_finish(c, TRAFFIC_CLIENT, 2010);
+	kit_write(kit_connect("p", 3000), "ping@3", 4, 3000);
+	kit_log(0, "ping@1 ping@1 ping@1 ping@2 ping@3");
+	kit_expect("5 0 0 pass pass");
+}
+END_TEST
+
+START_TEST(among_equal_events_only_the_timestamp_proves_a_retry)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "ping@1", 0, 1000);
+	kit_write(c, "ping@2", 1, 2000);
+	kit_write(write_unheard(c, "ping@3"), _i ? "ping@4" : "ping@3", 3, 31000);
+	kit_log(0, _i ? "ping@1 ping@2 ping@3 ping@4" : "ping@1 ping@2 ping@3 ping@3");
+	kit_expect(_i ? "3 0 0 pass inconclusive" : "3 0 1 pass fail");
+}
+END_TEST
+
+/* The response was captured at the broker, and did not get through. */
+START_TEST(an_acknowledgement_on_a_connection_that_was_given_up_may_be_unheard)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "a@1", 0, 1000);
+	kit_finish(c, TRAFFIC_CLIENT, 4000);
+	kit_write(kit_connect("p", 4000), _i ? "a@2" : "a@1", 1, 4100);
+	kit_log(0, _i ? "a@1 a@2" : "a@1 a@1");
+	kit_expect(_i ? "2 0 0 pass inconclusive" : "1 0 1 pass fail");
+}
+END_TEST
+
+START_TEST(one_record_for_each_partition_is_no_retry)
+{
+	struct kit_connection *first = kit_connect("p", 0), *second = kit_connect("p", 0);
+
+	second->partition = 1;
+	kit_write(first, "end@1", 0, 1000);
+	kit_write(second, "end@1", 0, 1010);
+	kit_log(0, "end@1");
+	kit_log(1, "end@1");
+	kit_expect("2 0 0 pass pass");
+}
+END_TEST
+
+START_TEST(a_program_that_is_run_twice_proves_no_duplicate)
+{
+	for (int64_t i = 0; i < 2; i++) {
+		struct kit_connection *c = kit_connect("p", 1000 * i);
+
+		kit_write(c, "a@1", i, 1000 * i);
+		kit_finish(c, TRAFFIC_CLIENT, 1000 * i + 10);
+	}
+	kit_log(0, "a@1 a@1");
+	kit_expect("2 0 0 pass inconclusive");
+}
+END_TEST
+
+/* Two partitions in one request, of which one is refused: kafkajs sends both again. */
+START_TEST(an_acknowledgement_beside_an_error_may_be_ignored)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+	struct strbuf b = STRBUF_INIT;
+
+	wire_put_str16(&b, NULL);
+	wire_put_i16(&b, -1);
+	wire_put_i32(&b, 30000);
+	wire_put_i32(&b, 1);
+	wire_put_str16(&b, "t");
+	wire_put_i32(&b, 2);
+	for (int32_t partition = 0; partition < 2; partition++) {
+		struct strbuf batch = STRBUF_INIT;
+
+		kit_add_batch(&batch, c, partition ? "b@1" : "a@1");
+		wire_put_i32(&b, partition);
+		wire_put_i32(&b, (int32_t)batch.len);
+		strbuf_add(&b, batch.buf, batch.len);
+		strbuf_release(&batch);
+	}
+	kit_request(c, CAPTURED_PRODUCE, 3, &b, 1000);
+	wire_put_i32(&b, 1);
+	wire_put_str16(&b, "t");
+	wire_put_i32(&b, 2);
+	for (int32_t partition = 1; partition >= 0; partition--) {
+		wire_put_i32(&b, partition);
+		wire_put_i16(&b, partition ? 6 : 0);
+		wire_put_i64(&b, partition ? -1 : 0);
+		wire_put_i64(&b, -1);
+	}
+	kit_response(c, &b, 1005);
+	kit_write(c, "a@2 b@2", 1, 1300);
+	kit_log(0, "a@1 a@2 b@2");
+	kit_log(1, "");
+	kit_expect("2 0 1 pass fail");
+}
+END_TEST
+
+/* kafkajs sends one call to two brokers. The second does not answer, or is not even reached. */
+START_TEST(an_acknowledged_record_may_be_sent_again_with_the_rest_of_its_call)
+{
+	struct kit_connection *c = kit_connect("kafkajs", 0),
+			      *other = kit_connect("kafkajs", 0);
+
+	kit_write(c, "0 1 2 3 4 5 6 7 8 9", 0, 1000);
+	kit_write(c, "a@1", 10, 21000);
+	if (_i)
+		kit_produce(other, "b@1", 21001);
+	kit_finish(other, TRAFFIC_BROKER, 21100);
+	kit_write(c, "a@2 b@2", 11, 22000);
+	kit_log(0, "0 1 2 3 4 5 6 7 8 9 a@1 a@2 b@2");
+	kit_expect(_i ? "12 0 1 pass fail" : "13 0 0 pass inconclusive");
+}
+END_TEST
+
+START_TEST(equal_events_before_the_first_fault_make_later_ones_usual)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "a b c d e f g h i j k l m n o p q r s t ping@1", 0, 1000);
+	kit_write(c, "ping@2", 21, 2000);
+	kit_write(c, "ping@3", 22, 40000);
+	kit_log(0, "a b c d e f g h i j k l m n o p q r s t ping@1 ping@2 ping@3");
+	kit_expect("23 0 0 pass pass");
+}
+END_TEST
+
+START_TEST(a_retry_while_the_first_try_still_waits_is_not_passed)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_produce(c, "a@1", 1000);
+	kit_produce(c, "a@2", 4000);
+	kit_answer(c, 0, 0, 6000);
+	kit_answer(c, 0, 1, 6001);
+	kit_log(0, "a@1 a@2");
+	kit_expect("2 0 0 pass inconclusive");
+}
+END_TEST
+
+START_TEST(a_retry_by_another_client_is_not_passed)
+{
+	struct kit_connection *c = write_unheard(kit_connect("producer-1", 0), "a@1");
+
+	c->client_id = "producer-2";
+	kit_write(c, "a@9", 1, 31000);
+	kit_log(0, "a@1 a@9");
+	kit_expect("0 0 0 pass inconclusive");
+}
+END_TEST
+
+START_TEST(timestamps_of_the_broker_are_not_compared_with_the_clients)
+{
+	captured.has_append_time = true;
+	kit_write(write_unheard(kit_connect("p", 0), "a@1"), "a@1", 1, 31000);
+	kit_log(0, "a@500 a@900");
+	kit_expect("1 0 1 pass fail");
+}
+END_TEST
+
+START_TEST(a_record_that_compaction_may_have_removed_is_not_verified)
+{
+	kit_write(kit_connect("p", 0), "a b", 0, 1000);
+	kit_log(0, "- b");
+	kit_expect("2 0 0 inconclusive pass");
+	STORY_HAS("2 records acknowledged, losses not observed");
+	STORY_HAS("1 record of t may have been removed by retention or compaction");
+}
+END_TEST
+
+START_TEST(a_first_copy_that_may_have_been_removed_leaves_duplicates_open)
+{
+	kit_write(write_unheard(kit_connect("p", 0), "a"), "a", 1, 31000);
+	kit_log(0, "- a");
+	kit_expect("1 0 0 pass inconclusive");
+}
+END_TEST
+
+START_TEST(without_a_read_back_nothing_is_verified)
+{
+	kit_write(kit_connect("p", 0), "a", 0, 1000);
+	kit_expect("1 0 0 inconclusive pass");
+	ck_assert_int_eq(captured.verdicts.expect_result[0].code, CODE_NOT_CAPTURED);
+}
+END_TEST
+
+START_TEST(acks_0_is_not_observed)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->acks = 0;
+	kit_produce(c, "a b", 1000);
+	kit_produce(c, "a", 2000);
+	kit_log(0, "a a");
+	kit_expect("0 0 0 inconclusive inconclusive");
+	ck_assert_uint_eq(first_records()->abandoned, 1);
+}
+END_TEST
+
+static void end_transaction(struct kit_connection *c, bool commits, int64_t at_ms)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	wire_put_str16(&b, "id");
+	wire_put_i64(&b, c->producer_id);
+	wire_put_i16(&b, 0);
+	wire_put_bool(&b, commits);
+	kit_request(c, CAPTURED_END_TXN, 1, &b, at_ms);
+	wire_put_i32(&b, 0);
+	wire_put_i16(&b, 0);
+	kit_response(c, &b, at_ms + 5);
+}
+
+START_TEST(only_a_committed_transaction_acknowledges_its_records)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->producer_id = 7;
+	c->is_transactional = true;
+	kit_write(c, "a b", 0, 1000);
+	end_transaction(c, false, 1100);
+	c->sequence = 2;
+	kit_write(c, "a", 3, 2000);
+	end_transaction(c, true, 2100);
+	kit_log(0, _i ? "- - -" : "- - - a -");
+	kit_expect(_i ? "1 1 0 fail pass" : "1 0 0 pass pass");
+	ck_assert_uint_eq(first_records()->abandoned, 0);
+}
+END_TEST
+
+static const struct {
+	struct traffic_period period;
+	const char *text;
+} limited[] = {
+	{{.node = 1, .dropped = 3}, "3 packets of kafka1 were dropped"},
+	{{.node = 1, .dropped = -1}, "without saying whether it dropped packets"},
+	{{.node = 1, .end_ns = MS(5000), .why_not = "no tcpdump"},
+	 "kafka1 was not captured from +0.00 s to +5.00 s: no tcpdump"},
+	{{.node = 1, .end_ns = MS(61000)}, "no packet was seen"},
+	{{.node = 2, .packets = 9}, "kafka1 was not captured from +0.00 s"},
+	{{0}, "the capture did not run to its end"},
+};
+
+START_TEST(an_incomplete_capture_never_passes)
+{
+	captured.period = limited[_i].period;
+	kit_write(kit_connect("p", 0), "a", 0, 1000);
+	kit_log(0, "a");
+	kit_expect("1 0 0 inconclusive inconclusive");
+	STORY_HAS(limited[_i].text);
+	ck_assert_ptr_null(strstr(kit_story(), "0 lost"));
+}
+END_TEST
+
+START_TEST(corrupted_packets_are_no_loss)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	fake_action(&captured.run, "corrupt-packets", 1, 40000, 40100);
+	kit_write(c, "a", 0, 1000);
+	kit_write(c, "b", 4097, 41000);
+	kit_log(0, "a b");
+	kit_expect("1 0 0 inconclusive inconclusive");
+	STORY_HAS("kafka1 was not captured from +40.00 s to +60.00 s: corrupt-packets");
+}
+END_TEST
+
+START_TEST(a_loss_fails_in_an_incomplete_capture)
+{
+	captured.period.dropped = 1;
+	kit_write(kit_connect("p", 0), "a b", 0, 1000);
+	kit_log(0, "a");
+	kit_expect("2 1 0 fail inconclusive");
+	STORY_HAS("at least 1 lost");
+}
+END_TEST
+
+static Suite *captured_records_suite(void)
+{
+	Suite *s = suite_create("analyse/capture/captured_records");
+	TCase *tc = capture_case(s, "records");
+
+	tcase_add_test(tc, acknowledged_records_at_their_offsets_pass);
+	tcase_add_loop_test(tc, a_record_that_is_not_at_its_offset_is_lost, 0,
+			    ARRAY_LEN(truncated));
+	tcase_add_test(tc, one_record_does_not_stand_for_two_equal_ones);
+	tcase_add_test(tc, a_response_after_the_clients_end_is_no_acknowledgement);
+	tcase_add_test(
+		tc, a_retry_is_found_in_other_batches_and_partitions_with_new_timestamps);
+	tcase_add_test(tc, a_retry_of_what_was_not_stored_is_no_duplicate);
+	tcase_add_test(tc, a_write_that_was_refused_may_be_stored);
+	tcase_add_loop_test(tc, the_broker_recognises_an_idempotent_retry, 0, 2);
+	tcase_add_test(tc, idempotence_does_not_hide_a_retry_of_the_application);
+	tcase_add_test(tc, equal_events_are_no_duplicates);
+	tcase_add_loop_test(tc, among_equal_events_only_the_timestamp_proves_a_retry, 0,
+			    2);
+	tcase_add_loop_test(
+		tc, an_acknowledgement_on_a_connection_that_was_given_up_may_be_unheard,
+		0, 2);
+	tcase_add_test(tc, one_record_for_each_partition_is_no_retry);
+	tcase_add_test(tc, a_program_that_is_run_twice_proves_no_duplicate);
+	tcase_add_test(tc, an_acknowledgement_beside_an_error_may_be_ignored);
+	tcase_add_loop_test(
+		tc, an_acknowledged_record_may_be_sent_again_with_the_rest_of_its_call, 0,
+		2);
+	tcase_add_test(tc, equal_events_before_the_first_fault_make_later_ones_usual);
+	tcase_add_test(tc, a_retry_while_the_first_try_still_waits_is_not_passed);
+	tcase_add_test(tc, a_retry_by_another_client_is_not_passed);
+	tcase_add_test(tc, timestamps_of_the_broker_are_not_compared_with_the_clients);
+	tcase_add_test(tc, a_record_that_compaction_may_have_removed_is_not_verified);
+	tcase_add_test(tc,
+		       a_first_copy_that_may_have_been_removed_leaves_duplicates_open);
+	tcase_add_test(tc, without_a_read_back_nothing_is_verified);
+	tcase_add_test(tc, acks_0_is_not_observed);
+	tcase_add_loop_test(tc, only_a_committed_transaction_acknowledges_its_records, 0,
+			    2);
+	tcase_add_loop_test(tc, an_incomplete_capture_never_passes, 0,
+			    ARRAY_LEN(limited));
+	tcase_add_test(tc, corrupted_packets_are_no_loss);
+	tcase_add_test(tc, a_loss_fails_in_an_incomplete_capture);
+	return s;
+}
+UNIT_SUITE(captured_records_suite)

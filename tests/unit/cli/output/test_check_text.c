@@ -1,0 +1,159 @@
+/* The scenario of `kchaos check` is valid, keeps the user's texts, and shows when it was edited. */
+#include "cli/output/check_text.h"
+#include "scenario/scenario.h"
+#include "unit.h"
+#include "yaml/diag.h"
+
+static struct check_request request;
+static struct scenario scenario;
+static struct strbuf text;
+
+static void begin(void)
+{
+	request = (struct check_request){0};
+	scenario = (struct scenario){0};
+	text_list_add(&request.compose, "it's here/compose.yaml");
+}
+
+static void end(void)
+{
+	text_list_release(&request.compose);
+	text_list_release(&request.arrives);
+	scenario_release(&scenario);
+	strbuf_release(&text);
+}
+
+static const struct plan *written_plan(void)
+{
+	struct scenario_source source = {.path = "kchaos-check.yaml",
+					 .trust_files = true};
+	struct diags d = {0};
+	struct err e = {0};
+	int rc;
+
+	ck_assert_msg(check_text_write(&request, &text, &e) == 0, "%s", e.msg);
+	source.text = strbuf_text(&text);
+	source.len = text.len;
+	rc = scenario_parse(&scenario, &source, &d);
+	diags_print(&d);
+	diags_release(&d);
+	ck_assert_int_eq(rc, 0);
+	return &scenario.plan;
+}
+
+static bool plan_restarts_application(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n_phases; i++)
+		for (size_t k = 0; k < p->phases[i].n_actions; k++)
+			if (strcmp(p->phases[i].actions[k].kind, "restart-application") ==
+			    0)
+				return true;
+	return false;
+}
+
+START_TEST(a_project_alone_needs_no_workload)
+{
+	const struct plan *p;
+
+	request.nodes = 3;
+	request.image = "apache/kafka:3.9.1";
+	request.profiles = "tools,web";
+	p = written_plan();
+	ck_assert(p->capture && p->all_services && p->watch.all_groups);
+	ck_assert_int_eq(p->replace.nodes, 3);
+	ck_assert_str_eq(p->image, request.image);
+	ck_assert_str_eq(params_text(&p->variables, "COMPOSE_PROFILES", ""), "tools,web");
+	ck_assert_uint_eq(p->n_workloads + p->n_programs + p->n_topics, 0);
+	ck_assert(!plan_restarts_application(p));
+}
+END_TEST
+
+static const char *const commands_typed[] = {
+	"python3 app.py",
+	"echo 'a: b' \"$HOME\" ${X:-y} $$ # \\n",
+	"first \"$1\" \\\n\tsecond 'x'",
+};
+
+START_TEST(a_command_stays_as_it_was_typed)
+{
+	const struct plan *p;
+
+	request.command = commands_typed[_i];
+	request.bootstrap_node = "kafka1";
+	p = written_plan();
+	ck_assert_str_eq(p->programs[0].target, commands_typed[_i]);
+	ck_assert(plan_restarts_application(p));
+}
+END_TEST
+
+START_TEST(places_become_stages_in_their_order)
+{
+	static const char *const places[] = {"topic:orders", "db:psql -c 'select id'",
+					     "command:cat a:b", "http://api:80/orders"};
+	const struct workload_plan *w;
+
+	request.url = "http://api:80/orders";
+	request.body = "{\"order\": \"{id}\"}";
+	for (size_t i = 0; i < 4; i++)
+		text_list_add(&request.arrives, places[i]);
+	w = written_plan()->workloads;
+	ck_assert_str_eq(w->body, request.body);
+	ck_assert_str_eq(w->method, "POST");
+	ck_assert_uint_eq(w->n_arrives, 4);
+	ck_assert_int_eq(w->arrives[0].kind, STAGE_TOPIC);
+	ck_assert_str_eq(w->arrives[1].service, "db");
+	ck_assert_str_eq(w->arrives[2].target, "cat a:b");
+	ck_assert_ptr_null(w->arrives[2].service);
+	ck_assert_int_eq(w->arrives[3].kind, STAGE_URL);
+}
+END_TEST
+
+static const struct {
+	const char *url, *body, *place, *error;
+} mistakes[] = {
+	{NULL, "x", NULL, "'--body' is about requests"},
+	{"http://api/", "tea", "topic:orders", "needs an id"},
+	{"http://api/{uuid}", NULL, "orders", "must be topic:NAME"},
+};
+
+START_TEST(options_that_do_not_fit_are_named)
+{
+	struct err e = {0};
+
+	request.url = mistakes[_i].url;
+	request.body = mistakes[_i].body;
+	if (mistakes[_i].place)
+		text_list_add(&request.arrives, mistakes[_i].place);
+	ck_assert_int_eq(check_text_write(&request, &text, &e), -1);
+	ck_assert_msg(strstr(e.msg, mistakes[_i].error), "%s", e.msg);
+}
+END_TEST
+
+START_TEST(any_edit_breaks_the_seal)
+{
+	check_text_seal("name: check\n", &text);
+	ck_assert(check_text_is_unedited(strbuf_text(&text)));
+	strbuf_addstr(&text, "# mine\n");
+	ck_assert(!check_text_is_unedited(strbuf_text(&text)));
+	ck_assert(!check_text_is_unedited("name: mine\n"));
+	ck_assert(!check_text_is_unedited(""));
+}
+END_TEST
+
+static Suite *check_text_suite(void)
+{
+	Suite *s = suite_create("cli/output/check_text");
+	TCase *t = tcase_create("scenario");
+
+	tcase_add_checked_fixture(t, begin, end);
+	tcase_add_test(t, a_project_alone_needs_no_workload);
+	tcase_add_test(t, places_become_stages_in_their_order);
+	tcase_add_test(t, any_edit_breaks_the_seal);
+	tcase_add_loop_test(t, a_command_stays_as_it_was_typed, 0,
+			    (int)ARRAY_LEN(commands_typed));
+	tcase_add_loop_test(t, options_that_do_not_fit_are_named, 0,
+			    (int)ARRAY_LEN(mistakes));
+	suite_add_tcase(s, t);
+	return s;
+}
+UNIT_SUITE(check_text_suite)
