@@ -42,6 +42,7 @@ class Reports(NamedTuple):
 
 
 SHAPES = ("en.short", "en.text", "en.html", "en.details", "en.md", "en.json")
+TOLD = (*SHAPES, "en.summary", "en.junit", "en.tap")
 
 
 def texts_of(name: str) -> list[str]:
@@ -145,8 +146,35 @@ def compare(r: Reports) -> Iterator[str]:
         if " ".join(line.split()) not in screen and not is_about_application(results):
             yield f"the screen lacks the page's line: {line}"
     headline = re.search(r"<dt>longest outage</dt><dd><strong>(\d[^<]*)", r.page)
-    if headline and f"; longest outage {headline[1]} (" not in r.writeup:
-        yield f"no workload of the write-up has the page's longest outage, {headline[1]}"
+    if headline and not re.search(rf"(; longest outage|stood still for( up to)?) {re.escape(headline[1])}", r.writeup):
+        yield f"the write-up lacks the page's longest outage, {headline[1]}"
+
+
+def plain(text: str) -> str:
+    return "".join(html.unescape(text).replace("\\", "").split())
+
+
+def compare_findings(name: str) -> Iterator[str]:
+    """Each format has the verdict of results.json, and says nothing that the findings deny."""
+    results = kept.results(name)
+    told = {shape: kept.report(name, shape) for shape in TOLD}
+    for shape in ("en.short", "en.text", "en.summary", "en.html", "en.md", "en.details"):
+        if plain(results["sentence"]) not in plain(told[shape]):
+            yield f"{shape} lacks the sentence of the verdict"
+    verdicts = [x["verdict"] for x in results["expectations"]]
+    if verdicts and sorted(re.findall(r'^  verdict: "(\w+)"', told["en.tap"], re.MULTILINE)) != sorted(verdicts):
+        yield "TAP has other verdicts"
+    if told["en.junit"].count("<failure ") != verdicts.count("fail"):
+        yield "JUnit has other failures"
+    denied = [r"(nearest (action|fault)|fault of that time): (wait|note|start|heal)\b"]
+    if not results["settlement"]:
+        denied.append("read-back (is missing|was incomplete|of all records is missing)")
+    if any(x["stalls"] for x in results.get("watched", [])) or "stood still for up to" in told["en.text"]:
+        denied += ["No client had an outage", "<dt>longest outage</dt><dd><strong>none"]
+    for shape, text in told.items():
+        found = re.search("|".join(denied), " ".join(text.split()))
+        if found:
+            yield f"{shape} says: {found[0]}"
 
 
 def add_question(run: Path) -> None:
@@ -201,7 +229,7 @@ def main(runs: list[Path]) -> int:
     for run in runs:
         name = run.name
         reports = read(name)
-        problems = [*compare(reports), *(check_homework(reports) if name == "homework" else ())]
+        problems = [*compare(reports), *compare_findings(name), *(check_homework(reports) if name == "homework" else ())]
         problems += compare_each_phase(run, reports, seen)
         n_lanes += len(list(lanes(reports.page)))
         for problem in problems:
@@ -216,4 +244,4 @@ def main(runs: list[Path]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(kept.runs(*SHAPES)))
+    sys.exit(main(kept.runs(*TOLD)))
