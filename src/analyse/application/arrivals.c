@@ -15,8 +15,8 @@ struct id_lookup {
 	const struct workload_plan *plan;
 	const struct records *requests;
 	struct arrival_finding *out;
-	/* by stage, then by sequence number */
-	uint32_t *counts[STAGES_MAX];
+	/* by sequence number, then by stage */
+	uint32_t (*counts)[STAGES_MAX];
 	/* EVENT_ARRIVAL of each stage; NULL: it has none */
 	const struct event *events[STAGES_MAX];
 	bool is_drained;
@@ -71,8 +71,7 @@ static void lookup_read_rows(struct id_lookup *t)
 	struct ledger_cursor at = {0};
 	struct arrived row;
 
-	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		t->counts[i] = xcalloc(t->requests->n_seqs + 1, sizeof(*t->counts[i]));
+	t->counts = xcalloc(t->requests->n_seqs + 1, sizeof(*t->counts));
 	for (const uint8_t *p;
 	     (p = ledger_next_row(t->f->run, LEDGER_ARRIVED, ANY_WORKLOAD, &at));) {
 		struct arrival_stage_finding *stage;
@@ -82,7 +81,7 @@ static void lookup_read_rows(struct id_lookup *t)
 		    row.seq >= t->requests->n_seqs || row.count == 0)
 			continue;
 		stage = &t->out->stages[row.stage];
-		t->counts[row.stage][row.seq] = row.count;
+		t->counts[row.seq][row.stage] = row.count;
 		if (stage->least_times == 0 || row.count < stage->least_times)
 			stage->least_times = row.count;
 	}
@@ -212,7 +211,7 @@ static void lookup_add_damage(struct id_lookup *t, const struct scheduled_record
 /* Occurrences beyond those that belong there; negative: too few. */
 static int64_t lookup_excess(const struct id_lookup *t, size_t stage, uint32_t seq)
 {
-	return (int64_t)t->counts[stage][seq] - t->plan->arrives[stage].times;
+	return (int64_t)t->counts[seq][stage] - t->plan->arrives[stage].times;
 }
 
 static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *r)
@@ -263,7 +262,7 @@ static void lookup_request(struct id_lookup *t, const struct scheduled_record *r
 	bool is_found = false;
 
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		is_found = is_found || t->counts[i][r->seq] > 0;
+		is_found = is_found || t->counts[r->seq][i] > 0;
 	a->tally.sent++;
 	lookup_duplicates(t, r);
 	if (r->outcome == OUTCOME_ACKED) {
@@ -362,8 +361,7 @@ static void lookup_workload(struct id_lookup *t)
 	lookup_doubts(t);
 	if (a->n_groups > 1)
 		qsort(a->groups, a->n_groups, sizeof(*a->groups), arrival_group_compare);
-	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		free(t->counts[i]);
+	free(t->counts);
 }
 
 void find_arrivals(struct findings *f, const struct records *records)
