@@ -139,12 +139,13 @@ static bool action_reaches_reader(const struct findings *f,
 				  struct span *out)
 {
 	const struct stage_source *reader = subject;
-	struct span before = {a->requested_ns - NS_PER_S, a->requested_ns};
+	struct span before;
 	int64_t most = (f->end_ns - f->begin_ns) / reader->request_every_ns,
 		backlog_ns = 0;
 
 	if (!action_ends_application(f, a))
 		return false;
+	before = (struct span){a->requested_ns - NS_PER_S, a->requested_ns};
 	for (size_t i = 0; i < f->n_watches; i++) {
 		const struct watch_finding *g = &f->watches[i];
 		int64_t lag = g->is_group && text_list_has(&g->topics, reader->topic)
