@@ -71,8 +71,6 @@ struct application_outage application_longest_outage(const struct findings *f)
 			client = &f->application->clients[i];
 			longest = client->still;
 		}
-	if (client)
-		return (struct application_outage){message_copy(&client->name), longest};
 	for (size_t i = 0; i < f->n_watches; i++) {
 		const struct watch_finding *w = &f->watches[i];
 
@@ -82,9 +80,11 @@ struct application_outage application_longest_outage(const struct findings *f)
 			longest = outage_sure(w->longest);
 		}
 	}
+	if (watch)
+		return (struct application_outage){
+			watch_subject(watch->name, watch->is_group), longest};
 	return (struct application_outage){
-		watch ? watch_subject(watch->name, watch->is_group) : MESSAGE_NONE,
-		longest};
+		client ? message_copy(&client->name) : MESSAGE_NONE, longest};
 }
 
 int64_t findings_idle_ns(const struct findings *f)
