@@ -82,8 +82,8 @@ struct blame fault_behind(const struct findings *f, struct symptom s)
 			continue;
 		nearest_ns = ns_max(earlier_ns, later_ns);
 		nearest = (int)i;
-		if (a->is_fault && reach.from_ns >= s.onset.from_ns &&
-		    reach.from_ns <= s.onset.to_ns)
+		if (a->is_fault && !(a->traits & ACTION_IS_ORDERLY) &&
+		    reach.from_ns >= s.onset.from_ns && reach.from_ns <= s.onset.to_ns)
 			break;
 	}
 	return (struct blame){nearest, nearest_ns == 0};

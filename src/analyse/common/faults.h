@@ -36,7 +36,7 @@ struct blame {
 	bool is_during;
 };
 
-/* The first fault that began during the onset; else the last action that was in effect; else the nearest one. */
+/* The first fault that began during the onset and is not orderly; else the last action that was in effect; else the nearest one. */
 struct blame fault_behind(const struct findings *f, struct symptom s);
 
 /* The fault that took a node or a service down at `at_ns`, or at most `earlier_ns` before; -1: none. */

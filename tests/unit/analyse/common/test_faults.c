@@ -65,6 +65,21 @@ START_TEST(the_fault_behind_an_onset)
 }
 END_TEST
 
+START_TEST(an_orderly_fault_does_not_hide_a_sudden_one)
+{
+	fake_release(&k);
+	fake_init(&k);
+	fake_topic(&k, "t", 1);
+	(void)fake_phase(&k, "all", 0, 60000);
+	fake_action(&k, "stop", 1, 10000, 10100);
+	fake_action(&k, "kill", 2, 10200, 10300);
+	ck_assert_int_eq(fault_behind(fake_analyse(&k),
+				      (struct symptom){.onset = {MS(9900), MS(10400)}})
+				 .action,
+			 1);
+}
+END_TEST
+
 START_TEST(only_a_fault_on_the_node_is_behind_its_downtime)
 {
 	ck_assert_int_eq(fault_behind_downtime(&k.findings, 1, MS(25000), 0), PAUSE);
@@ -84,6 +99,7 @@ static Suite *analyse_faults_suite(void)
 	tcase_add_checked_fixture(t, setup, teardown);
 	tcase_add_test(t, a_fault_lasts_until_it_is_reverted);
 	tcase_add_loop_test(t, the_fault_behind_an_onset, 0, ARRAY_LEN(onsets));
+	tcase_add_test(t, an_orderly_fault_does_not_hide_a_sudden_one);
 	tcase_add_test(t, only_a_fault_on_the_node_is_behind_its_downtime);
 	suite_add_tcase(s, t);
 	return s;
