@@ -113,6 +113,7 @@ static const struct action_finding *failover_of(const struct findings *f,
 			       .later_ns = CONTROLLER_SEEN_WITHIN_NS,
 			       .reach = fault_hits_node,
 			       .subject = &was->node};
+	int64_t since_ns = was->from_ns;
 	int action;
 
 	while (next < end && next->node < 0)
@@ -121,7 +122,10 @@ static const struct action_finding *failover_of(const struct findings *f,
 		return NULL;
 	action = fault_behind(f, gone).action;
 	*out_end_ns = next->from_ns;
-	return action >= 0 && f->actions[action].requested_ns >= was->from_ns
+	for (const struct controller_span *s = f->controllers; s < was; s++)
+		if (s->node == was->node && s->epoch == was->epoch)
+			since_ns = ns_min(since_ns, s->from_ns);
+	return action >= 0 && f->actions[action].requested_ns >= since_ns
 		       ? &f->actions[action]
 		       : NULL;
 }

@@ -72,6 +72,12 @@ static void service_list_settings(const struct ynode *service, struct params *ou
 		char *name = variable->key ? xstrdup(variable->key->text)
 					   : xstrndup(text, strcspn(text, "="));
 
+		/* A variable with the name of a key must not take its place. */
+		for (size_t i = 0; i < ARRAY_LEN(keys); i++)
+			if (strcmp(name, keys[i]) == 0) {
+				free(name);
+				name = xasprintf("variable %s", keys[i]);
+			}
 		params_set(out, name, variable->key ? text : equals ? equals + 1 : "", 0);
 		free(name);
 	}
