@@ -50,20 +50,33 @@ static void compose_copies_release(struct compose_copies *c)
 	free(c->services);
 }
 
+static const char *const service_keys[] = {"image", "entrypoint", "command"};
+
+/* A variable with the name of a key must not take its place. */
+static void service_add_variable(const char *name, const char *value, struct params *out)
+{
+	bool is_key = false;
+	char *shown;
+
+	for (size_t i = 0; i < ARRAY_LEN(service_keys); i++)
+		is_key |= strcmp(name, service_keys[i]) == 0;
+	shown = xasprintf("%s%s", is_key ? VARIABLE_PREFIX : "", name);
+	params_set(out, shown, value, 0);
+	free(shown);
+}
+
 /* As written: variables of the file are compared by themselves. */
 static void service_list_settings(const struct ynode *service, struct params *out)
 {
-	static const char *const keys[] = {"image", "entrypoint", "command"};
-
-	for (size_t i = 0; i < ARRAY_LEN(keys); i++) {
-		const struct ynode *value = ynode_get(service, keys[i]);
+	for (size_t i = 0; i < ARRAY_LEN(service_keys); i++) {
+		const struct ynode *value = ynode_get(service, service_keys[i]);
 		struct strbuf words = STRBUF_INIT;
 
 		yaml_foreach (word, value)
 			strbuf_addf(&words, "%s%s", words.len ? " " : "",
 				    word->value->text);
 		if (value)
-			params_set(out, keys[i],
+			params_set(out, service_keys[i],
 				   words.len ? strbuf_text(&words) : value->text, 0);
 		strbuf_release(&words);
 	}
@@ -71,14 +84,9 @@ static void service_list_settings(const struct ynode *service, struct params *ou
 		const char *text = variable->value->text, *equals = strchr(text, '=');
 		char *name = variable->key ? xstrdup(variable->key->text)
 					   : xstrndup(text, strcspn(text, "="));
+		const char *value = variable->key ? text : equals ? equals + 1 : "";
 
-		/* A variable with the name of a key must not take its place. */
-		for (size_t i = 0; i < ARRAY_LEN(keys); i++)
-			if (strcmp(name, keys[i]) == 0) {
-				free(name);
-				name = xasprintf("variable %s", keys[i]);
-			}
-		params_set(out, name, variable->key ? text : equals ? equals + 1 : "", 0);
+		service_add_variable(name, value, out);
 		free(name);
 	}
 }
