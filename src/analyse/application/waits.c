@@ -326,7 +326,7 @@ static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 {
 	struct span when = {ev->at_ns - ns_max(ev->unsure_ns, 0), ev->at_ns};
 
-	if (ev->kind == EVENT_OFFSETS)
+	if (ev->kind == EVENT_OFFSETS && r->now)
 		replay_review_groups(r, ev, when);
 	watched_apply(&r->now, ev);
 	if (ev->kind == EVENT_OFFSETS) {
