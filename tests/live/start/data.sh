@@ -5,8 +5,18 @@ set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
+# A Kafka that shuts down before its start is complete can end with a fatal fault of its own, and exit code 1.
+ended_by_sigterm() {
+	case $(step stop 1 effective) in
+	*'exited (143)'*) ;;
+	*'exited (1)'*) grep -E 'Terminating process|Registered signal|fatal fault' "$work/$name/logs/a.log" |
+		grep -B1 'fatal fault' | grep -q 'signal SIGTERM' ;;
+	*) false ;;
+	esac
+}
+
 name=data
 run $name "$here/data.yaml"
 check "no record is lost, and the replicas are read" is "$rc" 0 $name
-check "the starting node ends by SIGTERM" grep -qF 'exited (143)' <<<"$(step stop 1 effective)"
+check "the starting node ends by SIGTERM" ended_by_sigterm
 check "nothing is left" nothing_left
