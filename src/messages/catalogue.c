@@ -51,10 +51,10 @@ static void phrase_add_form(struct strbuf *out, const char *place, enum lang lan
 	strbuf_add(out, p, (size_t)((stop ? stop : end) - p));
 }
 
-void phrase_add(struct strbuf *out, enum msg_id id, enum lang lang,
-		const char *const *values)
+void phrase_fill(struct strbuf *out, const char *template, enum lang lang,
+		 const char *const *values)
 {
-	const char *p = templates[id][lang];
+	const char *p = template;
 
 	while (*p) {
 		size_t plain = strcspn(p, "{");
@@ -71,4 +71,10 @@ void phrase_add(struct strbuf *out, enum msg_id id, enum lang lang,
 			strbuf_addstr(out, value);
 		p = strchr(p, '}') + 1;
 	}
+}
+
+void phrase_add(struct strbuf *out, enum msg_id id, enum lang lang,
+		const char *const *values)
+{
+	phrase_fill(out, templates[id][lang], lang, values);
 }

@@ -70,6 +70,9 @@ const char *phrase_template(enum msg_id id, enum lang lang);
 /* Appends the phrase; `values` ends with NULL, or is NULL where the phrase has none. */
 void phrase_add(struct strbuf *out, enum msg_id id, enum lang lang,
 		const char *const *values);
+/* The same with a text of phrase_template(), which the caller may have changed. */
+void phrase_fill(struct strbuf *out, const char *template, enum lang lang,
+		 const char *const *values);
 
 /* Which of `forms` forms a word has beside the number that `text` begins with, from 0. */
 size_t phrase_form(enum lang lang, const char *text);

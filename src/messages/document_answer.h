@@ -4,7 +4,7 @@
 
 /* clang-format off */
 #define ANSWER_PHRASES(X) \
-	X(QUESTION_SCOPE, "_Phases: {0}._", "_Фазы: {0}._") \
+	X(QUESTION_SCOPE, "*Phases: {0}.*", "*Фазы: {0}.*") \
 	X(QUESTION_UNREACHED, "No answer: the run ended before {0}.", "Ответа нет: прогон закончился раньше, чем начались фазы: {0}.") \
 	X(NO_DATA, "No answer: the run has no such measurements.", "Ответа нет: в прогоне нет таких измерений.") \
 	X(NOT_OBSERVED, "No answer: the run has no monitoring data.", "Ответа нет: в прогоне нет данных наблюдения за кластером.") \

@@ -12,14 +12,14 @@
 	X(FAIL, "FAIL", "НЕ ПРОЙДЕНО") \
 	X(INCONCLUSIVE, "inconclusive", "результат не определён") \
 	X(VERDICT, "**Verdict: {0}** — {1}.", "**Итог: {0}** — {1}.") \
-	X(H_SETUP, "## Setup", "## Стенд") \
-	X(H_METHOD, "## Method", "## Методика измерений") \
-	X(H_COURSE, "## What happened", "## Ход эксперимента") \
-	X(H_CHRONOLOGY, "## Chronology and recovery", "## Хронология и восстановление") \
-	X(H_DATA, "## Data consistency", "## Целостность данных") \
-	X(H_QUESTIONS, "## Questions and answers", "## Вопросы и ответы") \
-	X(H_EXPECTATIONS, "## Expectations", "## Ожидания") \
-	X(H_CONCLUSIONS, "## Conclusions", "## Выводы") \
+	X(H_SETUP, "Setup", "Стенд") \
+	X(H_METHOD, "Method", "Методика измерений") \
+	X(H_COURSE, "What happened", "Ход эксперимента") \
+	X(H_CHRONOLOGY, "Chronology and recovery", "Хронология и восстановление") \
+	X(H_DATA, "Data consistency", "Целостность данных") \
+	X(H_QUESTIONS, "Questions and answers", "Вопросы и ответы") \
+	X(H_EXPECTATIONS, "Expectations", "Ожидания") \
+	X(H_CONCLUSIONS, "Conclusions", "Выводы") \
 	X(GOAL_QUESTION, "**Question.** {0}", "**Вопрос.** {0}") \
 	/* set-up */ \
 	X(SETUP_NODES, "{0} {0:node|nodes}: {1} {1:broker|brokers}, {2} {2:voter|voters}. The quorum survives the failure of {3} of {2} {2:voter|voters}; if more fail, no controller can be elected.", \

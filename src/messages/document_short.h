@@ -217,9 +217,9 @@
 	X(C_NOT_HELD, "**{0}** ({1}): expected {2}; observed {3}.", "**{0}** ({1}): ожидалось: {2}; получено: {3}.") \
 	X(C_WHOLE_CLUSTER, "In the whole cluster: {0}.", "По кластеру в целом: {0}.") \
 	X(C_NOTE, "Note: {0}.", "Примечание: {0}.") \
-	X(H_PARAMETERS, "## All parameters", "## Все параметры") \
-	X(H_PHASES, "## The phases in detail", "## Фазы подробно") \
-	X(H_REPEAT, "## How to repeat it", "## Как повторить") \
+	X(H_PARAMETERS, "All parameters", "Все параметры") \
+	X(H_PHASES, "The phases in detail", "Фазы подробно") \
+	X(H_REPEAT, "How to repeat it", "Как повторить") \
 	X(REPEAT_COMMANDS, "In the same folder, these commands repeat the run and write all details:", \
 	  "Эти команды, запущенные из того же каталога, повторяют прогон и составляют подробный отчёт:")
 /* clang-format on */

@@ -20,6 +20,12 @@
 	  "потерю записей {1} ({0}) этот сценарий и должен показать") \
 	X(REMARK_LOSS_ALLOWED, "{1} (acks={2}) lost {0} {0:record|records}; the scenario allows up to {3}", \
 	  "{1} (acks={2}): потеряно записей: {0}; сценарий допускает до {3}") \
+	/* titles of sections */ \
+	X(SECTION_IDS, "Ids of requests", "Идентификаторы запросов") \
+	X(SECTION_REPLACED, "Replaced", "Что заменено") \
+	X(SECTION_YOURS, "Your programs, groups and topics", "Ваши программы, группы и топики") \
+	X(SECTION_EXITS, "Exits", "Завершившиеся процессы") \
+	X(SECTION_NEXT_STEPS, "Next steps", "Следующие шаги") \
 	/* the page */ \
 	X(PAGE_HAPPENED, "What happened", "Что произошло") \
 	X(PAGE_WHOLE_CLUSTER, "The whole cluster", "Кластер в целом") \

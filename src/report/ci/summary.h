@@ -18,9 +18,4 @@ struct run_tables {
 void report_markdown(const struct findings *f, const struct verdicts *v,
 		     const struct run_tables *tables, struct strbuf *out);
 
-/* Its paragraphs: the results of each phase and of the records; what was started, and how much of
- * it may fail by the settings alone. */
-void report_run_paragraph(const struct findings *f, struct strbuf *out);
-void report_setup(const struct findings *f, struct strbuf *out);
-
 #endif

@@ -60,7 +60,7 @@ static bool errors_are_asked(const struct writer *w, const struct answer_query *
 static void errors_say_received(struct writer *w, const struct answer_query *q)
 {
 	struct error_share all[ERRORS_MOST], most = {0};
-	size_t n_rows = 0, table_at = w->out->len, whose = 0;
+	size_t n_rows = 0, table_at = w->tree->len, whose = 0;
 
 	HEAD(w, MSG_T_CLIENT, MSG_T_ERROR, MSG_T_TIMES, MSG_T_SAYS);
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
@@ -80,9 +80,8 @@ static void errors_say_received(struct writer *w, const struct answer_query *q)
 			}
 		}
 	}
-	strbuf_addch(w->out, '\n');
 	if (n_rows < 2)
-		w_take_back(w, table_at);
+		tree_cut(w->tree, table_at);
 	if (n_rows)
 		w_say(w, MSG_R_ERROR,
 		      VALUES(w_clients(w, &(struct ids){&(int32_t){(int32_t)whose}, 1}),
@@ -132,7 +131,7 @@ static bool refusal_is_asked(const struct writer *w, const struct answer_query *
 /* A client library hides the errors after which it retries; the brokers log them. */
 static void errors_say_refused(struct writer *w, const struct answer_query *q)
 {
-	static const char exception[] = "`NotEnoughReplicasException`";
+	static const char exception[] = CODE_TEXT("NotEnoughReplicasException");
 	const struct log_pattern_row *first = NULL, *last = NULL;
 	bool began_before = false;
 	struct ids nodes = {0};
@@ -195,7 +194,6 @@ static void load_test_write_table(struct writer *w, size_t workload)
 			      w_length(w, (int64_t)(h->sum_ns / (double)h->count)),
 			      percentile_text(w, h, 5000), percentile_text(w, h, 9500),
 			      percentile_text(w, h, 9900), percentile_text(w, h, 10000)));
-	strbuf_addch(w->out, '\n');
 }
 
 /* With what its figures mean. */

@@ -371,7 +371,6 @@ static void courses_write_table(struct writer *w, const struct answer_query *q,
 									    c->bar_ns))
 						: "—"));
 	}
-	strbuf_addch(w->out, '\n');
 }
 
 /* A rebalance that takes long has waited for a member; the coordinator's log says when it gave up. */

@@ -82,7 +82,6 @@ static void controllers_write_table(struct writer *w, const struct controller_sp
 				      c->node < 0
 					      ? w_text(w, MSG_STATE_NO_CONTROLLER, NULL)
 					      : w_take(w, sentence_controller(w->f, c))));
-	strbuf_addch(w->out, '\n');
 	if (last - first >= CONTROLLERS_SHOWN)
 		w_paragraph(w, MSG_LEFT_OUT,
 			    VALUES(w_number(w, (uint64_t)(last - first) + 1 -

@@ -154,7 +154,6 @@ static void records_write_table(struct writer *w, const struct answer_query *q)
 					      w_number(w, s->tally.duplicated),
 					      w_number(w, s->reordered)));
 	}
-	strbuf_addch(w->out, '\n');
 }
 
 void answer_reconciliation(struct writer *w, const struct answer_query *q)
@@ -202,8 +201,6 @@ void answer_replicas(struct writer *w, UNUSED const struct answer_query *q)
 	w_say_all(w, sentences_of(message_copy(&all.at[0].text)));
 	for (size_t i = 1; i < all.len && i <= NAMES_SHOWN; i++)
 		w_sentence(w, message_copy(&all.at[i].text));
-	if (all.len > 1)
-		strbuf_addch(w->out, '\n');
 	sentences_release(&all);
 }
 
@@ -235,6 +232,4 @@ void answer_expectations(struct writer *w, const struct answer_query *q)
 	}
 	w_say(w, n ? MSG_A_EXPECT : MSG_A_EXPECT_NONE,
 	      VALUES(w_number(w, held), w_number(w, n)));
-	if (n)
-		strbuf_addch(w->out, '\n');
 }

@@ -60,7 +60,7 @@ static void settings_say_workload(struct writer *w, const struct workload_plan *
 
 static void settings_say_tolerance(struct writer *w)
 {
-	size_t list_at = w->out->len,
+	size_t list_at = w->tree->len,
 	       voters = topology_voters(&w->f->run->header.topology);
 
 	w_say(w, MSG_R_QUORUM_NEEDS,
@@ -68,10 +68,8 @@ static void settings_say_tolerance(struct writer *w)
 		     w_number(w, quorum_minority(voters))));
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		w_sentence(w, sentence_tolerance(w->f, i));
-	if (w->out->len == list_at)
-		return;
-	w_say(w, MSG_R_BY_SETTINGS, NULL);
-	strbuf_addch(w->out, '\n');
+	if (w->tree->len > list_at)
+		w_say(w, MSG_R_BY_SETTINGS, NULL);
 }
 
 void answer_settings(struct writer *w, const struct answer_query *q)

@@ -48,7 +48,7 @@ static size_t leaders_write_rows(struct writer *w, size_t topic, struct span s)
 
 void answer_leaders(struct writer *w, const struct answer_query *q)
 {
-	size_t moved = 0, all = 0, left_out = 0, table_at = w->out->len;
+	size_t moved = 0, all = 0, left_out = 0, table_at = w->tree->len;
 
 	if (!w->f->observed) {
 		w_say(w, MSG_NOT_OBSERVED, NULL);
@@ -64,11 +64,10 @@ void answer_leaders(struct writer *w, const struct answer_query *q)
 		all += (size_t)w->plan->topics[i].partitions;
 		left_out += leaders_write_rows(w, i, q->s);
 	}
-	strbuf_addch(w->out, '\n');
 	if (left_out)
 		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, left_out)));
 	if (!moved)
-		w_take_back(w, table_at);
+		tree_cut(w->tree, table_at);
 	if (all)
 		w_say(w, moved ? MSG_R_LEADERS_MOVED : MSG_R_LEADERS_STAYED,
 		      VALUES(w_number(w, moved), w_number(w, all)));

@@ -1,7 +1,7 @@
 /*
  * answers.h - private to report/document/: plain answers to questions about a run.
  *
- * An answer says one or a few sentences with w_say(), and appends its evidence to w->out; the
+ * An answer says one or a few sentences with w_say(), and adds its evidence to w->tree; the
  * caller puts the sentences first. They contain observed facts only. Threads: one. Fails: never.
  */
 #ifndef REPORT_DOCUMENT_ANSWERS_H

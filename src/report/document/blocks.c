@@ -7,7 +7,7 @@
 #define END   "<!-- kchaos:end "
 
 /* A block and what follows it up to the next one. */
-struct block {
+struct marked_block {
 	const char *from, *to; /* with its marks */
 	const char *name;      /* behind the mark, up to " -->" */
 	size_t name_len;
@@ -29,14 +29,14 @@ static const char *behind_line(const char *p)
 	return *p ? p + 1 : p;
 }
 
-static bool block_has_name(const char *name, const struct block *b)
+static bool block_has_name(const char *name, const struct marked_block *b)
 {
 	return strncmp(name, b->name, b->name_len) == 0 &&
 	       strncmp(name + b->name_len, " -->", 4) == 0;
 }
 
 /* The first block from `text` on. 0: there is none, 1: there is, -1: it does not end. */
-static int next_block(const char *text, struct block *b)
+static int next_block(const char *text, struct marked_block *b)
 {
 	const char *end, *again;
 
@@ -54,7 +54,8 @@ static int next_block(const char *text, struct block *b)
 	return 1;
 }
 
-static bool find_block(const char *text, const struct block *wanted, struct block *out)
+static bool find_block(const char *text, const struct marked_block *wanted,
+		       struct marked_block *out)
 {
 	while (next_block(text, out) > 0) {
 		if (block_has_name(out->name, wanted))
@@ -70,9 +71,10 @@ static void block_append_range(struct strbuf *out, const char *from, const char 
 }
 
 /* The blocks that follow `b` in `fresh` and that `old` does not have. */
-static void add_new_ones(const char *old, const struct block *b, struct strbuf *out)
+static void add_new_ones(const char *old, const struct marked_block *b,
+			 struct strbuf *out)
 {
-	struct block next, there;
+	struct marked_block next, there;
 	const char *at = b->to;
 
 	while (next_block(at, &next) > 0 && !find_block(old, &next, &there)) {
@@ -120,7 +122,7 @@ static bool text_is_untouched(const char *from, const char *to)
 static int merge_blocks(const char *path, const char *old, const char *fresh,
 			struct strbuf *out, struct err *e)
 {
-	struct block was, now;
+	struct marked_block was, now;
 	const char *at = old;
 	int rc;
 

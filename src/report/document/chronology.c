@@ -96,9 +96,9 @@ void write_chronology(struct writer *w)
 	chronology_add_rows(w, &all, ROW_WORKLOAD);
 	chronology_add_rows(w, &all, ROW_YOURS);
 	timed_texts_sort(&all);
-	w_block_begin(w, "chronology");
-	w_paragraph(w, MSG_H_CHRONOLOGY, NULL);
+	w_part_begin(w, "chronology");
+	w_heading(w, MSG_H_CHRONOLOGY);
 	w_paragraph(w, MSG_CHRONOLOGY, NULL);
 	timed_texts_write(w, &all);
-	w_block_end(w, "chronology");
+	tree_close(w->tree);
 }

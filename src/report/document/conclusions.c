@@ -1,9 +1,7 @@
 /* conclusions.c - expectations, conclusions, and how to repeat the run. */
 #include "report/document/sections.h"
 #include "report/sections/cluster_story.h"
-#include "report/sections/exit_story.h"
 #include "report/sections/records_story.h"
-#include "report/sections/whole_cluster.h"
 #include "report/sections/workload_story.h"
 
 #include "base/clock.h"
@@ -22,8 +20,8 @@ void write_expectations(struct writer *w)
 {
 	const struct verdicts *v = &w->loaded->v;
 
-	w_block_begin(w, "expectations");
-	w_paragraph(w, MSG_H_EXPECTATIONS, NULL);
+	w_part_begin(w, "expectations");
+	w_heading(w, MSG_H_EXPECTATIONS);
 	if (v->len == 0) {
 		w_paragraph(w, MSG_NO_EXPECTATIONS, NULL);
 	} else {
@@ -36,9 +34,8 @@ void write_expectations(struct writer *w)
 					  w_quote(w, v->expect_result[i].expect->text),
 					  w_take(w, sentence_observed(
 							    &v->expect_result[i]))));
-		strbuf_addch(w->out, '\n');
 	}
-	w_block_end(w, "expectations");
+	tree_close(w->tree);
 }
 
 static void conclusion_write_controllers(struct writer *w)
@@ -76,20 +73,6 @@ static void replicas_in_sync(struct writer *w)
 		       VALUES(w_number(w, c->in_sync), w_number(w, c->replicas)));
 }
 
-static void conclusion_write_exit_logs(struct writer *w)
-{
-	for (const struct exit_finding *x = NULL; (x = exit_next_first(w->f, x));) {
-		char *log = exit_log_text(x, "");
-
-		if (*log) {
-			w_paragraph(w, MSG_EXIT_LAST_LINES,
-				    VALUES(w_take(w, exit_subject(w->f, x))));
-			w_fence(w, log);
-		}
-		free(log);
-	}
-}
-
 static void conclusion_write_details(struct writer *w)
 {
 	w_paragraph(w, MSG_Q_DETAILS, NULL);
@@ -106,19 +89,17 @@ static void conclusion_write_details(struct writer *w)
 		replicas_in_sync(w);
 	}
 	w_sentences(w, story_replicas(w->f));
-	w_sentences(w, story_whole_cluster(w->f));
-	strbuf_addch(w->out, '\n');
+	w_section(w, SECTION_CLUSTER, DETAIL_FULL);
 }
 
 void write_conclusions(struct writer *w)
 {
-	w_block_begin(w, "conclusions");
-	w_paragraph(w, MSG_H_CONCLUSIONS, NULL);
+	w_part_begin(w, "conclusions");
+	w_heading(w, MSG_H_CONCLUSIONS);
 	write_lessons(w);
 	if (w->is_verbose)
 		conclusion_write_details(w);
-	conclusion_write_exit_logs(w);
-	w_block_end(w, "conclusions");
+	tree_close(w->tree);
 	w_notes_placeholder(w);
 }
 
@@ -156,7 +137,6 @@ static void appendix_write_environment(struct writer *w)
 		w_table_row(w, VALUES(label == x->name ? w_recorded(w, label) : label,
 				      w_recorded(w, x->text)));
 	}
-	strbuf_addch(w->out, '\n');
 }
 
 void write_appendix(struct writer *w)
@@ -164,8 +144,8 @@ void write_appendix(struct writer *w)
 	const struct run_header *h = &w->f->run->header;
 	char wall[40];
 
-	w_block_begin(w, "appendix");
-	w_paragraph(w, MSG_H_REPEAT, NULL);
+	w_part_begin(w, "appendix");
+	w_heading(w, MSG_H_REPEAT);
 	appendix_write_commands(w);
 	if (w->is_verbose)
 		appendix_write_environment(w);
@@ -173,5 +153,5 @@ void write_appendix(struct writer *w)
 	w_paragraph(
 		w, MSG_MADE_BY,
 		VALUES(w_name(w, h->kchaos), w_keepf(w, "%.10s %.8s", wall, wall + 11)));
-	w_block_end(w, "appendix");
+	tree_close(w->tree);
 }

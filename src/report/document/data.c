@@ -7,8 +7,8 @@ void write_data(struct writer *w)
 {
 	struct table t = records_table(w->f, w->lang);
 
-	w_block_begin(w, "data");
-	w_paragraph(w, MSG_H_DATA, NULL);
+	w_part_begin(w, "data");
+	w_heading(w, MSG_H_DATA);
 	if (w->f->n_reconciliations)
 		w_paragraph(w, w->f->settled ? MSG_DATA_METHOD : MSG_DATA_UNREAD, NULL);
 	if (w->f->n_reconciliations)
@@ -20,14 +20,10 @@ void write_data(struct writer *w)
 		w_sentences(w,
 			    story_reconciliation(w->f, &w->f->reconciliations[i], true));
 	w_sentences(w, story_other_records(w->f));
+	w_section(w, SECTION_IDS, DETAIL_FULL);
 	w_sentences(w, story_replicas(w->f));
 	w_sentence(w, sentence_disks(w->f));
-	strbuf_addch(w->out, '\n');
 	w_paragraph(w, MSG_DATA_LIMITS, NULL);
-	if (w->f->capture) {
-		w_paragraph(w, MSG_CAPTURED_HELP, NULL);
-		w_sentences(w, story_captured_clients(w->f));
-		strbuf_addch(w->out, '\n');
-	}
-	w_block_end(w, "data");
+	w_section(w, SECTION_CAPTURE, DETAIL_FULL);
+	tree_close(w->tree);
 }

@@ -57,14 +57,13 @@ void details_log(struct writer *w, const struct answer_query *q)
 	const struct topology *t = &w->f->run->header.topology;
 
 	for (size_t i = 0; i < t->len; i++) {
-		size_t before = w->out->len;
+		size_t before = w->tree->len;
 
 		if (!answer_means_node(w, q, q->answer, i))
 			continue;
 		w_item(w, MSG_A_LOG, VALUES(w_name(w, t->nodes[i].name)));
-		strbuf_addch(w->out, '\n');
 		if (write_log_rows(w, q->s, t->nodes[i].id) == 0)
-			w_take_back(w, before);
+			tree_cut(w->tree, before);
 	}
 }
 

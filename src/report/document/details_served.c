@@ -41,20 +41,21 @@ static void details_outage_extent(struct writer *w, const struct setbacks *s)
 		       s->extent.to_ns == outage_end_ns(&s->outage.window->outage);
 
 	if (s->outage.ns >= whole_ns)
-		w_append(w, is_open ? MSG_A_OUT_OPEN : MSG_A_OUT_FROM, VALUES(from, to));
+		w_say(w, is_open ? MSG_A_OUT_OPEN : MSG_A_OUT_FROM, VALUES(from, to));
 	else if (is_open)
-		w_append(w, MSG_A_OUT_WHOLE_OPEN, VALUES(from));
+		w_say(w, MSG_A_OUT_WHOLE_OPEN, VALUES(from));
 	else
-		w_append(w, MSG_A_OUT_WHOLE, VALUES(w_length(w, whole_ns), from, to));
+		w_say(w, MSG_A_OUT_WHOLE, VALUES(w_length(w, whole_ns), from, to));
 }
 
 /* The reason, and the evidence for it. */
 static void details_outage_reasons(struct writer *w, const struct window *x)
 {
-	strbuf_addstr(w->out, "  ");
+	tree_open(w->tree);
 	w_item(w, MSG_A_REASON,
 	       VALUES(w_take(w, sentence_reason(x->why.reason)),
 		      w_name(w, reason_meaning_in(x->why.reason, w->lang))));
+	tree_close(w->tree);
 	write_outage_evidence(w, x);
 }
 
@@ -69,11 +70,10 @@ static void details_total_outage(struct writer *w, const struct answer_query *q,
 		return;
 	for (size_t i = 0; i < q->n_phases; i++)
 		all_ns += f->phases[q->phase[i]].all_ns;
-	strbuf_addch(w->out, ' ');
 	if (all_ns > 0)
-		w_append(w, MSG_A_ALL_OUT, VALUES(w_length(w, all_ns)));
+		w_say(w, MSG_A_ALL_OUT, VALUES(w_length(w, all_ns)));
 	else
-		w_append(w, MSG_A_NEVER_ALL, NULL);
+		w_say(w, MSG_A_NEVER_ALL, NULL);
 }
 
 static void details_longest_outage(struct writer *w, const struct answer_query *q,
@@ -84,23 +84,21 @@ static void details_longest_outage(struct writer *w, const struct answer_query *
 	const char *how_long = w_take(
 		w, sentence_length(s->worst.outage.ns, s->worst.outage.bar_ns));
 
-	strbuf_addstr(w->out, "- ");
 	if (s->due == 0)
-		w_append(w, MSG_A_OUT_IDLE, VALUES(who, operation, how_long));
+		w_say(w, MSG_A_OUT_IDLE, VALUES(who, operation, how_long));
 	else if (s->served == 0)
-		w_append(w, MSG_A_SERVED_NONE,
-			 VALUES(who, operation, w_number(w, s->due), how_long));
+		w_say(w, MSG_A_SERVED_NONE,
+		      VALUES(who, operation, w_number(w, s->due), how_long));
 	else
-		w_append(w,
-			 operation_targets(x->operation) == TARGETS_NODES
-				 ? MSG_A_ALL_SILENT
-				 : MSG_A_SERVED_SOME,
-			 VALUES(who, operation, w_number(w, s->served),
-				w_number(w, s->due), how_long));
-	strbuf_addch(w->out, ' ');
+		w_say(w,
+		      operation_targets(x->operation) == TARGETS_NODES
+			      ? MSG_A_ALL_SILENT
+			      : MSG_A_SERVED_SOME,
+		      VALUES(who, operation, w_number(w, s->served), w_number(w, s->due),
+			     how_long));
 	details_outage_extent(w, &s->worst);
 	details_total_outage(w, q, x->workload);
-	strbuf_addch(w->out, '\n');
+	w_said_item(w);
 	details_outage_reasons(w, x);
 }
 

@@ -97,8 +97,8 @@ static int document_draw_chart(const struct report_request *t, struct writer *w,
 	return rc;
 }
 
-static int write_fresh(const struct report_request *t, bool is_printed,
-		       struct strbuf *out, struct err *e)
+static int write_fresh(const struct report_request *t, bool is_printed, struct tree *tree,
+		       struct err *e)
 {
 	int rc = 0;
 
@@ -111,7 +111,7 @@ static int write_fresh(const struct report_request *t, bool is_printed,
 				   .is_printed = is_printed,
 				   .run = i,
 				   .n_runs = t->len,
-				   .out = out};
+				   .tree = tree};
 
 		rc = document_draw_chart(t, &w, e);
 		if (rc == 0)
@@ -124,8 +124,11 @@ static int write_fresh(const struct report_request *t, bool is_printed,
 int writeup_md(const struct report_request *t, struct strbuf *out, struct err *e)
 {
 	struct strbuf fresh = STRBUF_INIT, old = STRBUF_INIT;
-	int rc = write_fresh(t, false, &fresh, e);
+	struct tree tree = {0};
+	int rc = write_fresh(t, false, &tree, e);
 
+	tree_to_markdown(&tree, &fresh);
+	tree_release(&tree);
 	if (rc == 0 && t->file && file_exists(t->file)) {
 		rc = file_read(t->file, FILE_MOST, &old, e);
 		if (rc == 0)
@@ -141,12 +144,12 @@ int writeup_md(const struct report_request *t, struct strbuf *out, struct err *e
 
 int writeup_print(const struct report_request *t, struct strbuf *out, struct err *e)
 {
-	struct strbuf markdown = STRBUF_INIT;
-	int rc = write_fresh(t, true, &markdown, e);
+	struct tree tree = {0};
+	int rc = write_fresh(t, true, &tree, e);
 
 	if (rc == 0)
-		write_printable(t, strbuf_text(&markdown), out);
-	strbuf_release(&markdown);
+		write_printable(t, &tree, out);
+	tree_release(&tree);
 	return rc;
 }
 

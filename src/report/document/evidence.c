@@ -98,7 +98,6 @@ void evidence_nodes(struct writer *w, const struct answer_query *q)
 	     MSG_T_DISK);
 	for (size_t i = 0; i < d->n_nodes; i++)
 		evidence_node_row(w, d, &d->nodes[i]);
-	strbuf_addch(w->out, '\n');
 }
 
 /* ---- logs ---- */
@@ -138,8 +137,7 @@ void evidence_log_line(struct writer *w, const struct answer_query *q,
 			count += r->count;
 	}
 	w_paragraph(w, count > 1 ? MSG_R_LOG_LINES : MSG_R_LOG_LINE,
-		    VALUES(w_line_start(w, w_node_name(w, row->node)),
-			   w_message(w, &row->words), w_when(w, row->first_ns),
-			   w_number(w, count)));
+		    VALUES(w_node_name(w, row->node), w_message(w, &row->words),
+			   w_when(w, row->first_ns), w_number(w, count)));
 	w_fence(w, log_line_quoted(w, row->line));
 }

@@ -1,10 +1,7 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
 #include "report/document/sections.h"
-#include "report/sections/application_story.h"
 #include "report/sections/capture_story.h"
-#include "report/sections/exit_story.h"
 #include "report/sections/story.h"
-#include "report/sections/watch_story.h"
 #include "report/sections/whole_cluster.h"
 
 #include "analyse/application/application.h"
@@ -16,10 +13,10 @@ enum { LOSSES_OF_NODES_TOLD = 6, EXPECTATIONS_TOLD = 5 };
 static void lesson_of_answer(struct writer *w, answer_fn *answer,
 			     const struct answer_query *q)
 {
-	size_t before = w->out->len;
+	size_t before = w->tree->len;
 
 	answer(w, q);
-	w_take_back(w, before);
+	tree_cut(w->tree, before);
 	w_said_item(w);
 }
 
@@ -222,6 +219,23 @@ static void lessons_of_remarks(struct writer *w)
 	free(remarks);
 }
 
+/* Those sections that neither the set-up, the answers nor other conclusions have. */
+static void lessons_of_sections(struct writer *w)
+{
+	const unsigned placed = SECTION_BIT(SECTION_REPLACED) | SECTION_BIT(SECTION_IDS) |
+				SECTION_BIT(SECTION_CAPTURE) |
+				SECTION_BIT(SECTION_MEASUREMENT) |
+				SECTION_BIT(SECTION_CLUSTER) |
+				SECTION_BIT(SECTION_APPLICATION) |
+				SECTION_BIT(SECTION_NEXT_STEPS);
+
+	for (enum section_id id = 0; id < SECTION_COUNT; id++)
+		if (!(placed & SECTION_BIT(id)))
+			w_section(w, id,
+				  w->is_verbose || id == SECTION_EXITS ? DETAIL_FULL
+								       : DETAIL_SUMMARY);
+}
+
 void write_lessons(struct writer *w)
 {
 	size_t not_held = 0;
@@ -233,15 +247,13 @@ void write_lessons(struct writer *w)
 		lessons_of_expectations(w, VERDICT_FAIL);
 		lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
 	}
-	w_sentences(w, story_application(w->f));
+	w_section(w, SECTION_APPLICATION, DETAIL_FULL);
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);
-	w_sentences(w, story_exits(w->f));
-	w_sentences(w, story_watches(w->f, w->is_verbose));
+	lessons_of_sections(w);
 	if (!w->is_verbose)
 		lessons_of_whole_cluster(w);
 	lessons_of_remarks(w);
 	if (!w->f->run->ended && !w->is_verbose)
 		w_item(w, MSG_METHOD_CUT, NULL);
-	strbuf_addch(w->out, '\n');
 }

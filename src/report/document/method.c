@@ -131,20 +131,19 @@ void write_parameters(struct writer *w)
 {
 	const struct description *d = tables_at(w, 0);
 
-	w_block_begin(w, "parameters");
-	w_paragraph(w, MSG_H_PARAMETERS, NULL);
-	strbuf_addf(w->out, "%s\n\n", w_take(w, sentence_quorum(w->f)));
+	w_part_begin(w, "parameters");
+	w_heading(w, MSG_H_PARAMETERS);
+	(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", w_take(w, sentence_quorum(w->f)));
 	HEAD(w, MSG_T_PARAMETER, MSG_T_VALUE, MSG_T_ORIGIN, MSG_T_WHY);
 	document_write_cluster(w);
 	for (size_t i = 0; i < w->plan->n_topics; i++)
 		document_write_topic(w, &w->plan->topics[i]);
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		document_write_workload(w, &w->plan->workloads[i]);
-	strbuf_addch(w->out, '\n');
 	w_paragraph(w, d ? MSG_SETUP_TABLES : MSG_SETUP_NO_TABLES, NULL);
 	if (d)
 		write_nodes_table(w, d);
-	w_block_end(w, "parameters");
+	tree_close(w->tree);
 }
 
 /* ---- method ---- */
@@ -160,16 +159,14 @@ static void method_write_notes(struct writer *w)
 		if (!any)
 			w_paragraph(w, MSG_METHOD_NOTES, NULL);
 		any = true;
-		strbuf_addf(w->out, "- %s\n", w_message(w, &w->f->notes[i]));
+		(void)tree_add(w->tree, BLOCK_ITEM, "%s", w_message(w, &w->f->notes[i]));
 	}
-	if (any)
-		strbuf_addch(w->out, '\n');
 }
 
 void write_method(struct writer *w)
 {
-	w_block_begin(w, "method");
-	w_paragraph(w, MSG_H_METHOD, NULL);
+	w_part_begin(w, "method");
+	w_heading(w, MSG_H_METHOD);
 	w_item(w, MSG_METHOD_DUE, NULL);
 	w_item(w, MSG_METHOD_WINDOWS, NULL);
 	w_item(w, w->f->observed ? MSG_METHOD_WHO : MSG_METHOD_UNOBSERVED, NULL);
@@ -179,7 +176,6 @@ void write_method(struct writer *w)
 	if (!w->f->run->ended)
 		w_item(w, MSG_METHOD_CUT, NULL);
 	w_item(w, MSG_DEFINITIONS, NULL);
-	strbuf_addch(w->out, '\n');
 	method_write_notes(w);
-	w_block_end(w, "method");
+	tree_close(w->tree);
 }

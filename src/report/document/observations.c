@@ -28,8 +28,6 @@ size_t write_log_rows(struct writer *w, struct span s, int32_t node)
 				      w_node_name(w, r->node), w_message(w, &r->words),
 				      w_number(w, r->count)));
 	}
-	if (n)
-		strbuf_addch(w->out, '\n');
 	if (n > LOGS_SHOWN)
 		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, n - LOGS_SHOWN)));
 	return n;
@@ -109,7 +107,6 @@ static void served_table(struct writer *w, size_t phase)
 					     operation_name(x->operation)),
 				     &x->phases[phase], false, NULL);
 	}
-	strbuf_addch(w->out, '\n');
 	if (t.len > n_titles)
 		w_table(w, &t);
 	table_clear(&t);

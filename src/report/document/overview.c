@@ -1,6 +1,5 @@
 /* overview.c - what stands before the answers: purpose, the set-up in a few lines, the picture, the phases. */
 #include "report/document/sections.h"
-#include "report/sections/replacement_story.h"
 #include "report/sections/story.h"
 #include "report/sections/watch_story.h"
 
@@ -10,12 +9,12 @@
 
 void write_title(struct writer *w)
 {
-	w_block_begin(w, "title");
-	strbuf_addf(w->out, "# %s\n\n", w_name(w, plan_title_in(w->plan, w->lang)));
+	w_part_begin(w, "title");
+	tree_add_heading(w->tree, 1, plan_title_in(w->plan, w->lang), NULL);
 	w_paragraph(w, MSG_VERDICT,
 		    VALUES(w_take(w, sentence_verdict(w->loaded->v.overall)),
 			   w_message(w, &w->loaded->v.sentence)));
-	w_block_end(w, "title");
+	tree_close(w->tree);
 }
 
 /* Empty lines part paragraphs, as the user wrote them. */
@@ -24,10 +23,8 @@ static void write_about(struct writer *w, const char *about)
 	while (*about) {
 		const char *end = strstr(about, "\n\n");
 		size_t len = end ? (size_t)(end - about) : strlen(about);
-		char *part = xstrndup(about, len);
 
-		strbuf_addf(w->out, "%s\n\n", w_line_start(w, w_name(w, part)));
-		free(part);
+		(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%.*s", (int)len, about);
 		about += len;
 		about += strspn(about, "\n");
 	}
@@ -38,12 +35,12 @@ void write_goal(struct writer *w)
 	const char *about = plan_about_in(w->plan, w->lang);
 	const char *question = plan_question_in(w->plan, w->lang);
 
-	w_block_begin(w, "goal");
+	w_part_begin(w, "goal");
 	if (*about)
 		write_about(w, about + strspn(about, "\n"));
 	if (*question)
 		w_paragraph(w, MSG_GOAL_QUESTION, VALUES(w_name(w, question)));
-	w_block_end(w, "goal");
+	tree_close(w->tree);
 }
 
 /* ---- set-up ---- */
@@ -88,7 +85,7 @@ static const char *topic_text(struct writer *w, size_t i, bool is_first)
 					 w_number(w, (uint64_t)t->partitions),
 					 w_number(w, (uint64_t)t->replication)));
 
-	return least.source ? w_keepf(w, "%s, `min.insync.replicas=%d`", text,
+	return least.source ? w_keepf(w, "%s, " CODE_TEXT("min.insync.replicas=%d"), text,
 				      (int)least.value)
 			    : text;
 }
@@ -110,7 +107,7 @@ static void overview_write_topics(struct writer *w)
 static const char *producer_text(struct writer *w, const struct workload_plan *p)
 {
 	const char *topic = w_quote(w, p->topic), *text;
-	const char *acks = w_keepf(w, "`acks=%s`", acks_name(p->acks));
+	const char *acks = w_keepf(w, CODE_TEXT("acks=%s"), acks_name(p->acks));
 
 	if (p->source)
 		text = w_text(w, MSG_DOES_COPY, VALUES(w_quote(w, p->source), topic));
@@ -174,28 +171,17 @@ static void overview_write_clients(struct writer *w)
 					      ? w_length(w, p->late_after_ns)
 					      : "—"));
 	}
-	strbuf_addch(w->out, '\n');
-}
-
-static void overview_write_replacement(struct writer *w)
-{
-	struct sentences all = story_replacement_of(w->f, false);
-
-	if (all.len == 0)
-		return;
-	w_sentences(w, all);
-	strbuf_addch(w->out, '\n');
 }
 
 void write_setup(struct writer *w)
 {
-	w_block_begin(w, "setup");
-	w_paragraph(w, MSG_H_SETUP, NULL);
+	w_part_begin(w, "setup");
+	w_heading(w, MSG_H_SETUP);
 	overview_write_cluster(w);
-	overview_write_replacement(w);
+	w_section(w, SECTION_REPLACED, DETAIL_FULL);
 	overview_write_topics(w);
 	overview_write_clients(w);
-	w_block_end(w, "setup");
+	tree_close(w->tree);
 }
 
 /* ---- phases ---- */
@@ -306,19 +292,18 @@ static void overview_write_phases(struct writer *w)
 				  done ? done : "—",
 				  has_begun ? phase_states_text(w, i, false) : "—"));
 	}
-	strbuf_addch(w->out, '\n');
 }
 
 void write_course(struct writer *w)
 {
-	w_block_begin(w, "course");
-	w_paragraph(w, MSG_H_COURSE, NULL);
+	w_part_begin(w, "course");
+	w_heading(w, MSG_H_COURSE);
 	w_paragraph(w, MSG_S_TIMES, NULL);
 	overview_write_phases(w);
 	if (w->chart)
-		strbuf_addf(w->out, "![%s](%s)\n\n", w_text(w, MSG_CHART_ALT, NULL),
-			    w->chart);
+		tree_add(w->tree, BLOCK_FIGURE, "%s", w_text(w, MSG_CHART_ALT, NULL))
+			->note = xstrdup(w->chart);
 	else
 		write_char_timeline(w);
-	w_block_end(w, "course");
+	tree_close(w->tree);
 }

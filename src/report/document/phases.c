@@ -56,7 +56,7 @@ static void write_tables(struct writer *w, const struct description *d)
 	strbuf_release(&text);
 }
 
-/* ---- reasons of outages; those with the same reason and cause are one entry ---- */
+/* ---- reasons of outages ---- */
 
 /* The start of an outage is the middle of its error bar, which can be before the action that caused it. */
 static int64_t begin_ns(const struct writer *w, const struct window *x)
@@ -77,33 +77,7 @@ static bool begins_in(const struct writer *w, const struct window *x, size_t pha
 	return p->begun && at_ns >= p->begin_ns && at_ns < p->end_ns;
 }
 
-static bool reason_group_is_listed(const struct writer *w,
-				   const struct workload_finding *f, size_t i,
-				   size_t phase)
-{
-	for (size_t k = 0; k < i; k++)
-		if (begins_in(w, &f->windows[k], phase) &&
-		    windows_share_reason(&f->windows[k], &f->windows[i]))
-			return true;
-	return false;
-}
-
-enum { PARTS_SHOWN = 8 };
-
-/* The windows of one reason and cause, from window `i` on. */
-static struct outage_sum reason_group_collect(const struct writer *w,
-					      const struct workload_finding *f, size_t i,
-					      size_t phase)
-{
-	struct outage_sum g = {0};
-
-	outage_sum_add(&g, &f->windows[i]);
-	for (size_t k = i + 1; k < f->n_windows; k++)
-		if (begins_in(w, &f->windows[k], phase) &&
-		    windows_share_reason(&f->windows[k], &f->windows[i]))
-			outage_sum_add(&g, &f->windows[k]);
-	return g;
-}
+enum { PARTS_SHOWN = 8, GROUPS_SHOWN = 60 /* of a phase */ };
 
 void write_outage_evidence(struct writer *w, const struct window *x)
 {
@@ -112,49 +86,30 @@ void write_outage_evidence(struct writer *w, const struct window *x)
 		w_detail(w, MESSAGE(WHY_EVIDENCE, message_copy(&x->why.evidence[i])));
 }
 
-static void reason_write_group(struct writer *w, size_t workload,
-			       const struct outage_sum *g)
+static void reason_write_group(struct writer *w, const struct outage_group *group)
 {
-	const struct window *x = g->longest;
+	struct outage_sum g = outage_group_sum(group);
+	const struct window *x = g.longest;
 	enum reason r = x->why.reason;
 	const char *length = w_take(w, sentence_length(outage_length_ns(&x->outage),
 						       outage_bar_ns(&x->outage)));
 
 	w_item(w, MSG_WHY_GROUP_OF,
-	       VALUES(w_workload_name(w, workload),
+	       VALUES(w_workload_name(w, x->workload),
 		      w_text(w,
-			     g->is_open                         ? MSG_WHY_LENGTH_OPEN
+			     g.is_open                          ? MSG_WHY_LENGTH_OPEN
 			     : window_is_silent_broker(w->f, x) ? MSG_WHY_LENGTH_SILENT
 								: MSG_WHY_LENGTH,
-			     VALUES(w_number(w, g->n), length)),
+			     VALUES(w_number(w, g.n), length)),
 		      w_take(w, sentence_reason(r)),
 		      w_name(w, reason_meaning_in(r, w->lang))));
 	w_detail(w, x->outage.action < 0 ? MESSAGE_PLAIN(WHY_UNEXPLAINED)
 					 : MESSAGE(WHY_CAUSE, sentence_cause(w->f, x)));
 	write_outage_evidence(w, x);
-	w_detail(w, MESSAGE(WHY_PARTS, sentence_targets(w->f, g, PARTS_SHOWN),
-			    MESSAGE(WHY_UNSERVED, message_number(g->records),
-				    message_number(g->unserved))));
-}
-
-static size_t reason_write_workload(struct writer *w, size_t workload, size_t phase,
-				    size_t n_written)
-{
-	const struct workload_finding *f = &w->f->workloads[workload];
-
-	for (size_t i = 0; i < f->n_windows; i++) {
-		struct outage_sum g;
-
-		if (!begins_in(w, &f->windows[i], phase) ||
-		    reason_group_is_listed(w, f, i, phase))
-			continue;
-		g = reason_group_collect(w, f, i, phase);
-		if (!n_written++)
-			w_paragraph(w, MSG_WHY, NULL);
-		reason_write_group(w, workload, &g);
-		ids_release(&g.targets);
-	}
-	return n_written;
+	w_detail(w, MESSAGE(WHY_PARTS, sentence_targets(w->f, &g, PARTS_SHOWN),
+			    MESSAGE(WHY_UNSERVED, message_number(g.records),
+				    message_number(g.unserved))));
+	ids_release(&g.targets);
 }
 
 /* Requests can fail or be late without an outage: between two that succeed in time. */
@@ -176,26 +131,33 @@ static void write_without_outage(struct writer *w, size_t phase)
 		if (d->errors[0].count)
 			write_errors(w, &q, i);
 	}
-	if (any)
-		strbuf_addch(w->out, '\n');
-	else
+	if (!any)
 		w_paragraph(w, MSG_WHY_NOTHING, NULL);
 }
 
-static void write_outage_reasons(struct writer *w, size_t phase)
+/* `groups`: of each workload. */
+static void write_outage_reasons(struct writer *w, size_t phase,
+				 const struct outage_groups *groups)
 {
 	bool any = false;
 	size_t n_written = 0;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		n_written = reason_write_workload(w, i, phase, n_written);
 		any |= w->f->workloads[i].phases[phase].longest_ns > 0;
+		for (size_t k = 0; k < groups[i].len; k++) {
+			if (!begins_in(w, groups[i].at[k].windows[0], phase) ||
+			    n_written++ >= GROUPS_SHOWN)
+				continue;
+			if (n_written == 1)
+				w_paragraph(w, MSG_WHY, NULL);
+			reason_write_group(w, &groups[i].at[k]);
+		}
 	}
-	if (n_written)
-		strbuf_addch(w->out, '\n');
-	else if (any)
+	if (n_written > GROUPS_SHOWN)
+		w_item(w, MSG_LEFT_OUT, VALUES(w_number(w, n_written - GROUPS_SHOWN)));
+	if (!n_written && any)
 		w_paragraph(w, MSG_WHY_NOTHING_NEW, NULL);
-	else
+	else if (!n_written)
 		write_without_outage(w, phase);
 }
 
@@ -250,26 +212,25 @@ static void phase_write_tables(struct writer *w, const struct description *d,
 {
 	if (!d)
 		return;
-	strbuf_addstr(w->out, "<details><summary>");
-	w_append(w, title, NULL);
-	strbuf_addstr(w->out, "</summary>\n\n");
+	(void)tree_add(w->tree, BLOCK_FOLD, "%s", w_text(w, title, NULL));
+	tree_open(w->tree);
 	write_tables(w, d);
-	strbuf_addstr(w->out, "</details>\n\n");
+	tree_close(w->tree);
 }
 
-static void phase_write_section(struct writer *w, size_t i)
+static void phase_write_section(struct writer *w, size_t i,
+				const struct outage_groups *groups)
 {
 	const struct phase_finding *p = &w->f->phases[i];
-	const char *id = w_keepf(w, "phase-%zu", i + 1);
 	const char *about = phase_about_in(&w->plan->phases[i], w->lang);
 
-	w_block_begin(w, id);
-	strbuf_addf(w->out, "### %s\n\n", w_name(w, w_phase_title(w, i)));
+	w_part_begin(w, w_keepf(w, "phase-%zu", i + 1));
+	tree_add_heading(w->tree, 3, w_phase_title(w, i), NULL);
 	if (*about)
-		strbuf_addf(w->out, "%s\n\n", w_line_start(w, w_name(w, about)));
+		(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", about);
 	if (!p->begun) {
 		w_paragraph(w, MSG_PHASE_NOT_BEGUN, NULL);
-		w_block_end(w, id);
+		tree_close(w->tree);
 		return;
 	}
 	w_paragraph(w, MSG_PHASE_TIME,
@@ -278,18 +239,25 @@ static void phase_write_section(struct writer *w, size_t i)
 	phase_write_actions(w, i);
 	how_it_ended(w, p);
 	write_seen(w, i);
-	write_outage_reasons(w, i);
+	write_outage_reasons(w, i, groups);
 	(void)write_log_rows(w, (struct span){p->begin_ns, p->end_ns}, ANY_NODE);
 	phase_write_tables(w, tables_at(w, i + 1), MSG_TABLES_END);
-	w_block_end(w, id);
+	tree_close(w->tree);
 }
 
 void write_phases(struct writer *w)
 {
-	w_block_begin(w, "phases");
-	w_paragraph(w, MSG_H_PHASES, NULL);
+	struct outage_groups *groups = xcalloc(w->plan->n_workloads + 1, sizeof(*groups));
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		groups[i] = outage_groups_of_workload(w->f, i);
+	w_part_begin(w, "phases");
+	w_heading(w, MSG_H_PHASES);
 	phase_write_tables(w, tables_at(w, 0), MSG_TABLES_BEGIN);
-	w_block_end(w, "phases");
+	tree_close(w->tree);
 	for (size_t i = 0; i < w->plan->n_phases; i++)
-		phase_write_section(w, i);
+		phase_write_section(w, i, groups);
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		outage_groups_release(&groups[i]);
+	free(groups);
 }

@@ -1,5 +1,4 @@
 /* print.c - the frame of the document on paper: one HTML file for A4. */
-#include "report/document/markdown.h"
 #include "report/document/sections.h"
 #include "report/render/escape.h"
 
@@ -31,7 +30,7 @@ static const char print_style[] =
 	"table:has(th:nth-child(9)) :is(th, td) { padding: 1pt 2pt; white-space: normal }\n"
 	"p, li, pre, tr, table { break-inside: avoid }\n";
 
-void write_printable(const struct report_request *t, const char *markdown,
+void write_printable(const struct report_request *t, const struct tree *tree,
 		     struct strbuf *out)
 {
 	xml_tag(out,
@@ -41,6 +40,6 @@ void write_printable(const struct report_request *t, const char *markdown,
 		t->lang == LANG_RU ? "ru" : "en",
 		plan_title_in(&t->runs[0].f.run->header.plan, t->lang));
 	strbuf_addf(out, "<style>\n%s</style>\n</head>\n<body>\n", print_style);
-	markdown_to_html(markdown, out);
+	tree_to_html(tree, true, out);
 	strbuf_addstr(out, "</body>\n</html>\n");
 }

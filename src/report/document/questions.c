@@ -138,40 +138,38 @@ static const char *question_phase_names(struct writer *w, const struct question_
 /* The sentences as one paragraph, then their evidence. */
 static void question_write_answers(struct writer *w, const struct answer_query *q)
 {
-	size_t evidence_at = w->out->len;
+	size_t paragraph_at = w->tree->len;
 	bool is_done[ANSWER_COUNT + 1] = {false}, lacks_data = false;
-	const char *evidence;
 
+	(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", "");
 	answer_yes_or_no(w, q);
 	for (size_t i = 0; i < q->question->n_answers; i++) {
 		enum answer_kind kind = answer_find(q->question->answers[i].kind);
-		size_t before = w->said.len + w->out->len;
+		size_t before = w->said.len + w->tree->len;
 
 		if (is_done[kind])
 			continue;
 		is_done[kind] = true;
 		if (kind < ANSWER_COUNT)
 			answers[kind].plain(w, q);
-		if (w->said.len + w->out->len == before && !lacks_data) {
+		if (w->said.len + w->tree->len == before && !lacks_data) {
 			w_say(w, MSG_NO_DATA, NULL);
 			lacks_data = true;
 		}
 	}
-	evidence = w_keep(w, xstrdup(strbuf_text(w->out) + evidence_at));
-	w_take_back(w, evidence_at);
-	w_said_paragraph(w);
-	strbuf_addstr(w->out, evidence);
+	free(w->tree->at[paragraph_at].text);
+	w->tree->at[paragraph_at].text = strbuf_detach(&w->said);
 }
 
 static void question_write_details(struct writer *w, struct answer_query q)
 {
-	size_t heading_at = w->out->len, items_at;
+	size_t heading_at = w->tree->len, items_at;
 
 	w_paragraph(w, MSG_Q_DETAILS, NULL);
 	if (!q.is_whole)
 		w_paragraph(w, MSG_QUESTION_SCOPE,
 			    VALUES(question_phase_names(w, q.question)));
-	items_at = w->out->len;
+	items_at = w->tree->len;
 	for (size_t i = 0; i < q.question->n_answers; i++) {
 		enum answer_kind kind = answer_find(q.question->answers[i].kind);
 
@@ -179,21 +177,19 @@ static void question_write_details(struct writer *w, struct answer_query q)
 		if (kind < ANSWER_COUNT && answers[kind].details)
 			answers[kind].details(w, &q);
 	}
-	if (w->out->len == items_at)
-		w_take_back(w, heading_at);
-	else
-		strbuf_addch(w->out, '\n');
+	if (w->tree->len == items_at)
+		tree_cut(w->tree, heading_at);
 }
 
-/* `heading`: escaped, with its number if it has one. */
+/* `heading`: with its number if it has one. */
 static void question_write_section(struct writer *w, const struct question_plan *q,
 				   const char *id, const char *heading, bool has_details)
 {
 	size_t *list = xcalloc(w->plan->n_phases + 1, sizeof(*list));
 	size_t n = phases_reached(w, q, list);
 
-	w_block_begin(w, id);
-	strbuf_addf(w->out, "### %s\n\n", heading);
+	w_part_begin(w, id);
+	tree_add_heading(w->tree, 3, heading, NULL);
 	if (n) {
 		struct answer_query asked = answer_query_of(w, list, n);
 
@@ -206,7 +202,7 @@ static void question_write_section(struct writer *w, const struct question_plan 
 		w_paragraph(w, MSG_QUESTION_UNREACHED,
 			    VALUES(question_phase_names(w, q)));
 	}
-	w_block_end(w, id);
+	tree_close(w->tree);
 	free(list);
 }
 
@@ -276,12 +272,12 @@ static void questions_write_default(struct writer *w)
 
 void write_questions(struct writer *w)
 {
-	size_t heading_at = w->out->len, sections_at;
+	size_t heading_at = w->tree->len, sections_at;
 
-	w_block_begin(w, "questions");
-	w_paragraph(w, MSG_H_QUESTIONS, NULL);
-	w_block_end(w, "questions");
-	sections_at = w->out->len;
+	w_part_begin(w, "questions");
+	w_heading(w, MSG_H_QUESTIONS);
+	tree_close(w->tree);
+	sections_at = w->tree->len;
 	for (size_t i = 0; i < w->plan->n_questions; i++) {
 		const struct question_plan *q = &w->plan->questions[i];
 
@@ -294,6 +290,6 @@ void write_questions(struct writer *w)
 	}
 	if (!w->plan->n_questions)
 		questions_write_default(w);
-	if (w->out->len == sections_at)
-		w_take_back(w, heading_at);
+	if (w->tree->len == sections_at)
+		tree_cut(w->tree, heading_at);
 }

@@ -1,7 +1,7 @@
 /*
  * sections.h - private to report/document/: the parts of a document, each in its own file.
  *
- * Each appends itself to w->out, in blocks. They contain observed facts only. Owner: document.c. Threads: one.
+ * Each adds itself to w->tree. They contain observed facts only. Owner: document.c. Threads: one.
  * Fails: never.
  */
 #ifndef REPORT_DOCUMENT_SECTIONS_H
@@ -47,7 +47,7 @@ int chart_draw(const struct report_request *t, enum picture kind, struct strbuf 
 void write_char_timeline(struct writer *w);
 
 /* print.c: appends the document as an HTML file. */
-void write_printable(const struct report_request *t, const char *markdown,
+void write_printable(const struct report_request *t, const struct tree *tree,
 		     struct strbuf *out);
 
 /* ---- what --verbose adds ---- */

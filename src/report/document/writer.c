@@ -3,7 +3,6 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "messages/recorded.h"
-#include "report/render/escape.h"
 
 #include <inttypes.h>
 
@@ -35,70 +34,56 @@ const char *w_keepf(struct writer *w, const char *fmt, ...)
 	return w_keep(w, strbuf_detach(&b));
 }
 
-void w_append(struct writer *w, enum msg_id id, const char *const *values)
-{
-	phrase_add(w->out, id, w->lang, values);
-}
-
 const char *w_text(struct writer *w, enum msg_id id, const char *const *values)
 {
+	char *template = styled_of_markup(phrase_template(id, w->lang));
 	struct strbuf b = STRBUF_INIT;
 
-	phrase_add(&b, id, w->lang, values);
+	phrase_fill(&b, template, w->lang, values);
+	free(template);
 	return w_keep(w, strbuf_detach(&b));
+}
+
+void w_heading(struct writer *w, enum msg_id id)
+{
+	tree_add_heading(w->tree, 2, w_text(w, id, NULL), NULL);
 }
 
 void w_paragraph(struct writer *w, enum msg_id id, const char *const *values)
 {
-	w_append(w, id, values);
-	strbuf_addstr(w->out, "\n\n");
-}
-
-const char *w_line_start(struct writer *w, const char *text)
-{
-	size_t digits;
-	char mark;
-
-	text += strspn(text, " \t");
-	digits = strspn(text, "0123456789");
-	mark = text[digits];
-	if (!mark || !strchr(digits ? ".)" : "-+", mark) ||
-	    !strchr(" \t-", text[digits + 1]))
-		return text;
-	return w_keepf(w, "%.*s\\%s", (int)digits, text, text + digits);
+	(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", w_text(w, id, values));
 }
 
 void w_item(struct writer *w, enum msg_id id, const char *const *values)
 {
-	strbuf_addf(w->out, "- %s\n", w_line_start(w, w_text(w, id, values)));
+	(void)tree_add(w->tree, BLOCK_ITEM, "%s", w_text(w, id, values));
 }
 
 void w_sentence(struct writer *w, struct message m)
 {
-	if (m.en)
-		strbuf_addf(w->out, "- %s%s\n", w_line_start(w, w_message(w, &m)),
-			    sentence_stop(&m));
-	message_release(&m);
+	w_sentences(w, sentences_of(m));
 }
 
 void w_detail(struct writer *w, struct message m)
 {
-	if (m.en)
-		strbuf_addstr(w->out, "  ");
+	tree_open(w->tree);
 	w_sentence(w, m);
+	tree_close(w->tree);
 }
 
 void w_sentences(struct writer *w, struct sentences all)
 {
-	for (size_t i = 0; i < all.len; i++)
-		(all.at[i].flags & SENTENCE_DETAIL ? w_detail : w_sentence)(
-			w, message_copy(&all.at[i].text));
-	sentences_release(&all);
+	tree_add_sentences(w->tree, all, w->lang, STYLE_NONE);
 }
 
-void w_say_text(struct writer *w, const char *escaped)
+void w_section(struct writer *w, enum section_id id, enum detail detail)
 {
-	strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", escaped);
+	section_add(&(struct report){w->f, &w->loaded->v, w->lang, detail, w->tree}, id);
+}
+
+void w_say_text(struct writer *w, const char *text)
+{
+	strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", text);
 }
 
 void w_say(struct writer *w, enum msg_id id, const char *const *values)
@@ -114,30 +99,18 @@ void w_say_all(struct writer *w, struct sentences all)
 	sentences_release(&all);
 }
 
-static void w_flush_said(struct writer *w, const char *before, const char *after)
-{
-	if (w->said.len)
-		strbuf_addf(w->out, "%s%s%s", before,
-			    w_line_start(w, strbuf_text(&w->said)), after);
-	strbuf_clear(&w->said);
-}
-
 void w_said_paragraph(struct writer *w)
 {
-	w_flush_said(w, "", "\n\n");
+	if (w->said.len)
+		(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", strbuf_text(&w->said));
+	strbuf_clear(&w->said);
 }
 
 void w_said_item(struct writer *w)
 {
-	w_flush_said(w, "- ", "\n");
-}
-
-void w_take_back(struct writer *w, size_t len)
-{
-	if (len < w->out->len) {
-		w->out->len = len;
-		w->out->buf[len] = '\0';
-	}
+	if (w->said.len)
+		(void)tree_add(w->tree, BLOCK_ITEM, "%s", strbuf_text(&w->said));
+	strbuf_clear(&w->said);
 }
 
 bool w_first_time(struct writer *w, const char *key)
@@ -207,10 +180,7 @@ const char *w_when(struct writer *w, int64_t at_ns)
 
 const char *w_name(struct writer *w, const char *text)
 {
-	struct strbuf b = STRBUF_INIT;
-
-	report_escape(&b, text ? text : "?");
-	return w_keep(w, strbuf_detach(&b));
+	return w_keep(w, styled_of_plain(text ? text : "?"));
 }
 
 const char *w_message(struct writer *w, const struct message *m)
@@ -226,40 +196,9 @@ const char *w_take(struct writer *w, struct message m)
 	return text;
 }
 
-static size_t longest_ticks(const char *text)
-{
-	size_t longest = 0, now = 0;
-
-	for (; *text; text++) {
-		now = *text == '`' ? now + 1 : 0;
-		longest = now > longest ? now : longest;
-	}
-	return longest;
-}
-
-static void add_ticks(struct strbuf *out, size_t n)
-{
-	while (n-- > 0)
-		strbuf_addch(out, '`');
-}
-
-/* A longer run of backticks than any in it; a bar would end a table's cell even in code. */
 const char *w_quote(struct writer *w, const char *text)
 {
-	size_t ticks = longest_ticks(text);
-	const char *gap = ticks ? " " : "";
-	struct strbuf b = STRBUF_INIT;
-
-	add_ticks(&b, ticks + 1);
-	strbuf_addstr(&b, gap);
-	for (; *text; text++) {
-		if (*text == '|')
-			strbuf_addch(&b, '\\');
-		strbuf_addch(&b, (char)((unsigned char)*text < ' ' ? ' ' : *text));
-	}
-	strbuf_addstr(&b, gap);
-	add_ticks(&b, ticks + 1);
-	return w_keep(w, strbuf_detach(&b));
+	return w_keepf(w, CODE_TEXT("%s"), w_name(w, text));
 }
 
 const char *w_node_name(struct writer *w, int32_t id)
@@ -394,22 +333,19 @@ const char *w_joined(struct writer *w, const char *const *items, size_t n)
 
 void w_table_head(struct writer *w, const enum msg_id *titles, size_t n)
 {
-	for (size_t i = 0; i < n; i++) {
-		strbuf_addstr(w->out, "| ");
-		w_append(w, titles[i], NULL);
-		strbuf_addch(w->out, ' ');
-	}
-	strbuf_addstr(w->out, "|\n");
+	char *align = memset(xcalloc(n + 1, 1), 'l', n);
+	struct table t = {.align = align};
+
 	for (size_t i = 0; i < n; i++)
-		strbuf_addstr(w->out, "| --- ");
-	strbuf_addstr(w->out, "|\n");
+		TABLE_ADD(&t, w_text(w, titles[i], NULL));
+	tree_add_table(w->tree, &t);
+	free(align);
 }
 
 void w_table_row(struct writer *w, const char *const *cells)
 {
 	for (; *cells; cells++)
-		strbuf_addf(w->out, "| %s ", *cells);
-	strbuf_addstr(w->out, "|\n");
+		TABLE_ADD(&w->tree->at[w->tree->len - 1].table, *cells);
 }
 
 const char *w_recorded(struct writer *w, const char *english)
@@ -429,61 +365,24 @@ static const char *table_cell_text(struct writer *w, const struct table *t, size
 
 void w_table(struct writer *w, struct table *t)
 {
-	size_t n = strlen(t->align);
+	struct table cells = {.align = t->align};
 
-	for (size_t i = 0; i < t->len; i++) {
-		strbuf_addf(w->out, "| %s %s", table_cell_text(w, t, i),
-			    (i + 1) % n ? "" : "|\n");
-		for (size_t k = 0; i + 1 == n && k <= n; k++)
-			strbuf_addstr(w->out, k < n ? "| --- " : "|\n");
-	}
-	strbuf_addch(w->out, '\n');
+	for (size_t i = 0; i < t->len; i++)
+		TABLE_ADD(&cells, table_cell_text(w, t, i));
+	tree_add_table(w->tree, &cells);
 	table_clear(t);
-}
-
-/* Marks of kchaos within a user's text would be mistaken for blocks. */
-static void add_unmarked(struct strbuf *out, const char *text)
-{
-	const char *mark;
-
-	while ((mark = strstr(text, "<!--"))) {
-		strbuf_add(out, text, (size_t)(mark - text));
-		strbuf_addstr(out, "< !--");
-		text = mark + 4;
-	}
-	strbuf_addstr(out, text);
 }
 
 void w_fence(struct writer *w, const char *text)
 {
-	size_t ticks = longest_ticks(text) + 1;
-
-	if (ticks < 3)
-		ticks = 3;
-	add_ticks(w->out, ticks);
-	strbuf_addch(w->out, '\n');
-	add_unmarked(w->out, text);
-	add_ticks(w->out, ticks);
-	strbuf_addstr(w->out, "\n\n");
+	(void)tree_add(w->tree, BLOCK_CODE, "%s", text);
 }
 
-static void document_write_block_mark(struct writer *w, const char *what, const char *id)
+void w_part_begin(struct writer *w, const char *id)
 {
-	strbuf_addf(w->out, "<!-- kchaos:%s ", what);
-	if (w->n_runs > 1)
-		strbuf_addf(w->out, "run-%zu-", w->run + 1);
-	strbuf_addf(w->out, "%s -->\n", id);
-}
-
-void w_block_begin(struct writer *w, const char *id)
-{
-	document_write_block_mark(w, "begin", id);
-}
-
-void w_block_end(struct writer *w, const char *id)
-{
-	document_write_block_mark(w, "end", id);
-	strbuf_addch(w->out, '\n');
+	(void)tree_add(w->tree, BLOCK_PART, "%s%s",
+		       w->n_runs > 1 ? w_keepf(w, "run-%zu-", w->run + 1) : "", id);
+	tree_open(w->tree);
 }
 
 void timed_texts_add(struct writer *w, struct timed_texts *all, int64_t at_ns,
@@ -517,7 +416,6 @@ void timed_texts_write(struct writer *w, struct timed_texts *all)
 	HEAD(w, MSG_T_WHEN, MSG_T_WHAT);
 	for (size_t i = 0; i < all->len && i < ROWS_SHOWN; i++)
 		w_table_row(w, VALUES(w_when(w, all->at[i].at_ns), all->at[i].text));
-	strbuf_addch(w->out, '\n');
 	if (all->len > ROWS_SHOWN)
 		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, all->len - ROWS_SHOWN)));
 	free(all->at);
@@ -526,5 +424,6 @@ void timed_texts_write(struct writer *w, struct timed_texts *all)
 void w_notes_placeholder(struct writer *w)
 {
 	if (!w->is_printed)
-		w_paragraph(w, MSG_OWN_WORDS, NULL);
+		(void)tree_add(w->tree, BLOCK_RAW, "%s\n",
+			       phrase_template(MSG_OWN_WORDS, w->lang));
 }

@@ -1,8 +1,8 @@
 /*
  * writer.h - private to report/document/: a run being written up in a language, and the small texts sentences are made of.
  *
- * What returns a text keeps it until writer_end(), so that calls can stand in each other. Texts from users' files,
- * nodes and engines are escaped where they are taken: in w_name(), w_quote(), w_message(), and in fences.
+ * What returns a text keeps it until writer_end(), so that calls can stand in each other. The texts are styled
+ * (report/render/styled.h), and the blocks go into a tree, which knows no format.
  * Owner: document.c. Threads: one. Fails: never.
  */
 #ifndef REPORT_DOCUMENT_WRITER_H
@@ -10,7 +10,7 @@
 
 #include "messages/message.h"
 #include "report/loaded_run.h"
-#include "report/sections/sentences.h"
+#include "report/sections/section_list.h"
 
 struct writer {
 	const struct loaded_run *loaded;
@@ -23,7 +23,7 @@ struct writer {
 	size_t run, n_runs;   /* which of them this is, from 0 */
 	const char *chart;    /* its picture, from the document's folder; NULL: none */
 	const char *no_chart; /* why there is none */
-	struct strbuf *out;
+	struct tree *tree;
 	/* sentences that wait for their paragraph, see w_say() */
 	struct strbuf said;
 	/* see w_first_time() */
@@ -40,11 +40,11 @@ const char *w_keepf(struct writer *w, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 #define VALUES(...) ((const char *const[]){__VA_ARGS__, NULL})
 
-/* Appends a phrase; a phrase as a text. */
-void w_append(struct writer *w, enum msg_id id, const char *const *values);
+/* A phrase as a text. */
 const char *w_text(struct writer *w, enum msg_id id, const char *const *values);
 
-/* The phrase on lines of its own: a paragraph, an item of a list. */
+/* The phrase as a block: the heading of a chapter, a paragraph, an item of a list. */
+void w_heading(struct writer *w, enum msg_id id);
 void w_paragraph(struct writer *w, enum msg_id id, const char *const *values);
 void w_item(struct writer *w, enum msg_id id, const char *const *values);
 
@@ -56,17 +56,17 @@ void w_detail(struct writer *w, struct message m);
 /* An item each. Takes them. */
 void w_sentences(struct writer *w, struct sentences all);
 
-/* Sentences of one paragraph are collected, while what belongs below it is appended to w->out. */
+/* The blocks of a section that all formats have, without its title. */
+void w_section(struct writer *w, enum section_id id, enum detail detail);
+
+/* Sentences of one paragraph are collected, while what belongs below it is added to the tree. */
 void w_say(struct writer *w, enum msg_id id, const char *const *values);
-void w_say_text(struct writer *w, const char *escaped);
+void w_say_text(struct writer *w, const char *text);
 /* Takes them. */
 void w_say_all(struct writer *w, struct sentences all);
 /* Appends what has been said, if anything, as a paragraph or as an item. */
 void w_said_paragraph(struct writer *w);
 void w_said_item(struct writer *w);
-
-/* Removes what was appended since w->out had this length. */
-void w_take_back(struct writer *w, size_t len);
 
 /* True once in a document for each key: a term is explained, and evidence shown, only once. */
 bool w_first_time(struct writer *w, const char *key);
@@ -84,9 +84,9 @@ const char *w_when(
 	struct writer *w,
 	int64_t at_ns); /* "+10.31 s" since the first phase began; "—" for NEVER */
 
-const char *w_name(struct writer *w, const char *text); /* escaped, as it is */
+const char *w_name(struct writer *w, const char *text); /* as it is; NULL: "?" */
 const char *w_message(struct writer *w,
-		      const struct message *m); /* escaped, in the document's language */
+		      const struct message *m);          /* in the document's language */
 const char *w_take(struct writer *w, struct message m);  /* the same; takes it */
 const char *w_quote(struct writer *w, const char *text); /* as code, on one line */
 /* What a run has recorded in English; a document in another language quotes it. */
@@ -103,7 +103,7 @@ const char *w_topic(struct writer *w, size_t topic);
 const char *w_clients(struct writer *w, const struct ids *workloads);
 
 const char *w_phase_name(struct writer *w, size_t phase);
-/* Not escaped: the number of a phase, which is "5a" where the scenario begins names in this
+/* The number of a phase, which is "5a" where the scenario begins names in this
  * way; and its name with the number, "2. steady" or "5a: controller stopped". */
 const char *w_phase_number(struct writer *w, size_t phase);
 const char *w_phase_title(struct writer *w, size_t phase);
@@ -131,12 +131,11 @@ void w_table_row(struct writer *w, const char *const *cells);
 /* A table of cells, titles first; it is emptied. Columns that are aligned right are numbers. */
 void w_table(struct writer *w, struct table *t);
 
-/* Preformatted text, with a fence that it cannot close. */
+/* Preformatted text. */
 void w_fence(struct writer *w, const char *text);
 
-/* What is between them is written anew each time, see blocks.h; of several runs each has its own. */
-void w_block_begin(struct writer *w, const char *id);
-void w_block_end(struct writer *w, const char *id);
+/* Begins a part, which tree_close() ends. It is written anew each time, see blocks.h; of several runs each has its own. */
+void w_part_begin(struct writer *w, const char *id);
 
 /* What happened when, for a table in the order of time. Zeroed at first. */
 struct timed_texts {
@@ -157,8 +156,5 @@ void timed_texts_write(struct writer *w, struct timed_texts *all);
 
 /* The empty line for the reader's own words. */
 void w_notes_placeholder(struct writer *w);
-
-/* An escaped text for the start of a line, where "1. ", "- " or blanks would begin a list or code. */
-const char *w_line_start(struct writer *w, const char *text);
 
 #endif

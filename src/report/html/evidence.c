@@ -1,5 +1,4 @@
-/* evidence.c - the details of one outage: error bars, errors, reasons, state of the cluster, the nodes' logs. */
-#include "report/html/outage_group.h"
+#include "report/html/evidence.h"
 #include "report/sections/cluster_story.h"
 #include "report/sections/workload_story.h"
 
@@ -11,6 +10,20 @@
 #include <inttypes.h>
 
 enum { LINES_BEGIN = 8, LINES_END = 4, LINE_BYTES = 300, EVIDENCE_SHOWN = 8 };
+
+char *outage_group_anchor(char *buf, size_t cap, const struct page *p,
+			  const struct outage_group *x)
+{
+	(void)snprintf(buf, cap, "r%zu-w%zu-%zu", p->number, x->windows[0]->workload,
+		       x->rank);
+	return buf;
+}
+
+char *page_workload(const struct page *p, size_t workload)
+{
+	return xasprintf("%s (%s)", p->plan->workloads[workload].name,
+			 operation_name(p->f->workloads[workload].operation));
+}
 
 /* Start and end of an outage are intervals. */
 static void evidence_write_instant(const struct page *p, int64_t from_ns, int64_t to_ns)
@@ -43,12 +56,9 @@ enum { PARTS_NAMED = 12 };
 
 static void evidence_write_affected(const struct page *p, const struct outage_group *x)
 {
-	struct outage_sum sum = {0};
-	struct message targets;
+	struct outage_sum sum = outage_group_sum(x);
+	struct message targets = sentence_targets(p->f, &sum, PARTS_NAMED);
 
-	for (size_t i = 0; i < x->len; i++)
-		outage_sum_add(&sum, &x->windows[i]);
-	targets = sentence_targets(p->f, &sum, PARTS_NAMED);
 	html_write(p, "<dt>%s</dt><dd>%s</dd>\n", W(p, PARTS_OUT),
 		   page_message(p, &targets));
 	html_write(p, "<dt>%s</dt><dd>%" PRIu64 ", %s: %" PRIu64 "</dd>\n", W(p, RECORDS),
@@ -249,7 +259,7 @@ static size_t evidence_write_log_span(const struct page *p,
 static void evidence_write_log(const struct page *p, const struct outage_group *x,
 			       const struct node_log_line *lines, size_t n)
 {
-	const struct window *w = x->longest;
+	const struct window *w = x->windows[0];
 	int64_t middle = w->outage.from_ns + (w->outage.to_ns - w->outage.from_ns) / 2;
 	struct span begin = {w->outage.from_ns - NS_PER_S / 2,
 			     w->outage.from_latest_ns + 2 * NS_PER_S};
@@ -275,15 +285,16 @@ static void evidence_write_log(const struct page *p, const struct outage_group *
 void outage_group_write(const struct page *p, const struct outage_group *x,
 			const struct node_log_line *lines, size_t n_lines)
 {
-	const struct window *w = x->longest;
-	char *name = page_workload(p, x->workload);
+	const struct window *w = x->windows[0];
+	char *name = page_workload(p, w->workload);
 
 	html_write(
 		p,
 		"<details class=\"evidence\"><summary><b>%s</b> %s .. %s · %s · %s</summary>\n"
 		"<div id=\"%s\"><dl>\n",
-		name, w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, x->from_ns),
-		w->outage.open ? W(p, OPEN_END) : WHEN(p, x->to_ns),
+		name,
+		w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, outage_start_ns(&w->outage)),
+		w->outage.open ? W(p, OPEN_END) : WHEN(p, outage_end_ns(&w->outage)),
 		FIGURE(p, "%s", WINDOW_LENGTH_TEXT(w)),
 		reason_name_in(w->why.reason, p->t->lang), OUTAGE_GROUP_ANCHOR(p, x));
 	free(name);

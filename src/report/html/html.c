@@ -2,47 +2,15 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "base/utf8.h"
 #include "report/render/escape.h"
 #include "report/sections/sentences.h"
-
-/* How an ASCII character is written; NULL: as it is. */
-static const char *html_find_entity(unsigned char c)
-{
-	switch (c) {
-	case '&': return "&amp;";
-	case '<': return "&lt;";
-	case '>': return "&gt;";
-	case '"': return "&quot;";
-	case '\'': return "&#39;";
-	default:
-		return (c < ' ' && c != '\n' && c != '\t') || c == 0x7f ? "\xef\xbf\xbd"
-									: NULL;
-	}
-}
-
-static void html_add_escaped(struct strbuf *out, const char *text)
-{
-	uint32_t c;
-
-	for (size_t left = strlen(text), n; left; text += n, left -= n) {
-		const char *as = NULL;
-
-		n = utf8_decode(text, left, &c);
-		if (c < 0x80)
-			as = html_find_entity((unsigned char)c);
-		else if (c < 0xa0 || c == UTF8_BAD)
-			as = "\xef\xbf\xbd";
-		strbuf_add(out, as ? as : text, as ? strlen(as) : n);
-	}
-}
 
 void html_write(const struct page *p, const char *fmt, ...)
 {
 	va_list ap;
 
 	va_start(ap, fmt);
-	escape_vaddf(p->out, html_add_escaped, fmt, ap);
+	escape_vaddf(p->out, html_escape, fmt, ap);
 	va_end(ap);
 }
 
@@ -64,15 +32,26 @@ void element(const struct page *p, const char *tag, const char *class, const cha
 	html_write(p, ">%s</%s>", text, tag);
 }
 
+void html_write_tree(const struct page *p, struct tree *tree)
+{
+	tree_to_html(tree, false, p->out);
+	tree_release(tree);
+}
+
 void html_write_sentences(const struct page *p, struct sentences all)
 {
-	for (size_t i = 0; i < all.len; i++)
-		element(p, "p",
-			all.at[i].flags & SENTENCE_BAD      ? "warn"
-			: all.at[i].flags & SENTENCE_DETAIL ? "detail"
-							    : NULL,
-			page_message(p, &all.at[i].text));
-	sentences_release(&all);
+	struct tree tree = {0};
+
+	tree_add_sentences(&tree, all, p->t->lang, STYLE_BAD);
+	html_write_tree(p, &tree);
+}
+
+struct tree page_section(const struct page *p, enum section_id id, enum detail detail)
+{
+	struct tree tree = {0};
+
+	section_add(&(struct report){p->f, &p->r->v, p->t->lang, detail, &tree}, id);
+	return tree;
 }
 
 void html_write_left_out(const struct page *p, size_t all, size_t shown)

@@ -8,8 +8,7 @@
 #define REPORT_HTML_HTML_H
 
 #include "report/loaded_run.h"
-#include "report/render/layout.h"
-#include "report/sections/sentences.h"
+#include "report/sections/section_list.h"
 
 struct page {
 	const struct report_request *t;
@@ -30,7 +29,11 @@ void html_write(const struct page *p, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* <tag class="class">text</tag>; class NULL: none. */
 void element(const struct page *p, const char *tag, const char *class, const char *text);
-/* A paragraph each. Takes them. */
+/* The blocks of a section that all formats have. */
+struct tree page_section(const struct page *p, enum section_id id, enum detail detail);
+/* Releases it. */
+void html_write_tree(const struct page *p, struct tree *tree);
+/* As a list. Takes them. */
 void html_write_sentences(const struct page *p, struct sentences all);
 /* "+ 12 more": only some of `all` are on the page. Nothing if all are. */
 void html_write_left_out(const struct page *p, size_t all, size_t shown);
@@ -93,11 +96,9 @@ void section_cluster(const struct page *p);
 
 /* Records and replicas (reconciliation_section.c). */
 void section_reconciliation(const struct page *p);
-void section_captured_clients(const struct page *p);
 
-/* Log digest, measurement, environment, how to reproduce (setup_section.c). */
+/* Log digest, environment, how to reproduce (setup_section.c). */
 void section_logs(const struct page *p);
-void section_quality(const struct page *p);
 void section_setup(const struct page *p);
 
 #endif

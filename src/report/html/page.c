@@ -29,43 +29,51 @@ static void page_write_head(const struct page *p, const char *title)
 		W(p, SKIP), title, W(p, THEME));
 }
 
-static void page_write_contents(const struct page *p)
-{
-	static const struct {
-		const char *id;
-		enum msg_id name;
-	} items[] = {{"timeline", MSG_PAGE_TIMELINE},
-		     {"story", MSG_PAGE_HAPPENED},
-		     {"course", MSG_PAGE_PHASES},
-		     {"windows", MSG_PAGE_WINDOWS},
-		     {"served", MSG_PAGE_AVAILABILITY},
-		     {"cluster", MSG_PAGE_CLUSTER},
-		     {"settled", MSG_PAGE_RECONCILIATION},
-		     {"captured", MSG_CAPTURED_CLIENTS},
-		     {"logs", MSG_PAGE_LOGS},
-		     {"quality", MSG_PAGE_QUALITY},
-		     {"setup", MSG_PAGE_ENVIRONMENT},
-		     {"again", MSG_PAGE_REPRODUCE}};
+/* These stand with the verdict or the story; each other one is a section of the page. */
+#define SECTIONS_ABOVE                                                  \
+	(SECTION_BIT(SECTION_REPLACED) | SECTION_BIT(SECTION_CLUSTER) | \
+	 SECTION_BIT(SECTION_APPLICATION) | SECTION_BIT(SECTION_NEXT_STEPS))
 
+static void page_write_link(const struct page *p, const char *anchor, const char *title)
+{
+	html_write(p, "<a href=\"#r%zu-%s\">%s</a> ", p->number, anchor, title);
+}
+
+static void page_write_contents(const struct page *p, const struct tree *sections)
+{
 	html_write(p, "<nav class=\"contents\" aria-label=\"%s: %s\">", W(p, CONTENTS),
 		   p->plan->name);
-	for (size_t i = 0; i < ARRAY_LEN(items); i++)
-		if (items[i].name != MSG_CAPTURED_CLIENTS || p->f->capture)
-			html_write(p, "<a href=\"#r%zu-%s\">%s</a> ", p->number,
-				   items[i].id, page_phrase(p, items[i].name));
+	page_write_link(p, "timeline", W(p, TIMELINE));
+	page_write_link(p, "story", W(p, HAPPENED));
+	page_write_link(p, "course", W(p, PHASES));
+	page_write_link(p, "windows", W(p, WINDOWS));
+	page_write_link(p, "served", W(p, AVAILABILITY));
+	page_write_link(p, "cluster", W(p, CLUSTER));
+	page_write_link(p, "settled", W(p, RECONCILIATION));
+	for (enum section_id id = 0; id < SECTION_COUNT; id++)
+		if (sections[id].len)
+			page_write_link(p, section_anchor(id),
+					section_title(id, p->t->lang));
+	page_write_link(p, "logs", W(p, LOGS));
+	page_write_link(p, "setup", W(p, ENVIRONMENT));
+	page_write_link(p, "again", W(p, REPRODUCE));
 	html_write(p, "</nav>\n");
 }
 
 static void page_write_run(const struct page *p)
 {
+	struct tree sections[SECTION_COUNT] = {0};
 	bool is_one = p->t->len == 1;
 
+	for (enum section_id id = 0; id < SECTION_COUNT; id++)
+		if (!(SECTIONS_ABOVE & SECTION_BIT(id)))
+			sections[id] = page_section(p, id, DETAIL_FULL);
 	html_write(
 		p,
 		"<article class=\"run\" id=\"r%zu\">\n<h2 id=\"r%zu-name\">%s%s%s %s</h2>\n",
 		p->number, p->number, is_one ? "" : p->plan->name, is_one ? "" : " · ",
 		W(p, RUN), p->r->dir ? loaded_run_name(p->r) : "?");
-	page_write_contents(p);
+	page_write_contents(p, sections);
 	section_verdict(p);
 	section_timeline(p);
 	section_summary(p);
@@ -74,9 +82,14 @@ static void page_write_run(const struct page *p)
 	section_availability(p);
 	section_cluster(p);
 	section_reconciliation(p);
-	section_captured_clients(p);
+	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
+		if (!sections[id].len)
+			continue;
+		section_begin(p, section_anchor(id), section_title(id, p->t->lang));
+		html_write_tree(p, &sections[id]);
+		section_end(p);
+	}
 	section_logs(p);
-	section_quality(p);
 	section_setup(p);
 	html_write(p, "</article>\n");
 }

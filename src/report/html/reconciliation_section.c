@@ -1,6 +1,5 @@
 /* reconciliation_section.c - the results for the records, and the comparison of replicas. */
 #include "report/html/html.h"
-#include "report/sections/capture_story.h"
 #include "report/sections/records_story.h"
 
 void section_reconciliation(const struct page *p)
@@ -25,15 +24,5 @@ void section_reconciliation(const struct page *p)
 	}
 	html_write_sentences(p, story_other_records(p->f));
 	html_write_sentences(p, story_replicas(p->f));
-	section_end(p);
-}
-
-void section_captured_clients(const struct page *p)
-{
-	if (!p->f->capture)
-		return;
-	section_begin(p, "captured", page_phrase(p, MSG_CAPTURED_CLIENTS));
-	element(p, "p", "help", page_phrase(p, MSG_CAPTURED_HELP));
-	html_write_sentences(p, story_captured_clients(p->f));
 	section_end(p);
 }

@@ -1,28 +1,44 @@
 /* served_lanes.c - the availability of each workload and its partitions on the timeline, with charts. */
+#include "report/html/evidence.h"
 #include "report/html/html.h"
 #include "report/html/lane.h"
-#include "report/html/outage_group.h"
 #include "report/sections/sentences.h"
 
 #include "base/mem.h"
 
 #include <inttypes.h>
 
-/* The bars of an outage lead to its evidence. */
+/* A bar leads to the evidence for the longest group of outages that it overlaps. */
 static void served_lanes_link_outages(const struct page *p, size_t workload,
 				      struct lane *l)
 {
-	size_t n, next = 0;
-	struct outage_group *all = outage_groups_of_workload(p, workload, &n);
+	struct outage_groups all = outage_groups_of_workload(p->f, workload);
+	const struct outage_group *shown[OUTAGE_GROUPS_SHOWN] = {0};
+	struct span spans[OUTAGE_GROUPS_SHOWN] = {0};
 
-	for (size_t i = 0; i < l->len; i++) {
-		while (next < n && all[next].to_ns <= l->bars[i].from_ns)
-			next++;
-		if (next < n && all[next].from_ns < l->bars[i].to_ns &&
-		    all[next].is_shown)
-			l->bars[i].anchor = xstrdup(OUTAGE_GROUP_ANCHOR(p, &all[next]));
+	for (size_t i = 0; i < all.len; i++) {
+		const struct outage_group *g = &all.at[i];
+
+		if (g->rank >= OUTAGE_GROUPS_SHOWN)
+			continue;
+		shown[g->rank] = g;
+		spans[g->rank] = outage_span(&g->windows[0]->outage);
+		for (size_t k = 1; k < g->len; k++) {
+			struct span s = outage_span(&g->windows[k]->outage),
+				    *sum = &spans[g->rank];
+
+			*sum = (struct span){ns_min(sum->from_ns, s.from_ns),
+					     ns_max(sum->to_ns, s.to_ns)};
+		}
 	}
-	free(all);
+	for (size_t i = 0; i < l->len; i++)
+		for (size_t k = 0;
+		     k < OUTAGE_GROUPS_SHOWN && shown[k] && !l->bars[i].anchor; k++)
+			if (spans[k].from_ns < l->bars[i].to_ns &&
+			    spans[k].to_ns > l->bars[i].from_ns)
+				l->bars[i].anchor = xstrdup(
+					OUTAGE_GROUP_ANCHOR(p, shown[k]));
+	outage_groups_release(&all);
 }
 
 static void partition_lane(const struct page *p, struct lane_group *g, size_t workload,

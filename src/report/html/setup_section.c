@@ -1,6 +1,5 @@
-/* setup_section.c - the nodes' logs, the quality of the measurement, the setup, and how to repeat the run. */
+/* setup_section.c - the nodes' logs, the setup, and how to repeat the run. */
 #include "report/html/html.h"
-#include "report/sections/cluster_story.h"
 
 #include "base/file.h"
 #include "base/mem.h"
@@ -34,15 +33,6 @@ void section_logs(const struct page *p)
 		element(p, "p", NULL, W(p, NOTHING_LOGGED));
 	table_clear(&t);
 	html_write_left_out(p, p->f->n_log_patterns, DIGEST_SHOWN);
-	section_end(p);
-}
-
-void section_quality(const struct page *p)
-{
-	section_begin(p, "quality", W(p, QUALITY));
-	html_write_sentences(p, story_measurement(p->f));
-	for (size_t i = 0; i < p->f->n_notes; i++)
-		element(p, "p", NULL, page_message(p, &p->f->notes[i]));
 	section_end(p);
 }
 

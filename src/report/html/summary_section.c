@@ -1,13 +1,9 @@
 /* summary_section.c - above the timeline: verdict and expectations; below it: figures and story. */
 #include "report/html/html.h"
-#include "report/sections/application_story.h"
 #include "report/sections/arrival_story.h"
 #include "report/sections/capture_story.h"
-#include "report/sections/exit_story.h"
-#include "report/sections/replacement_story.h"
 #include "report/sections/sentences.h"
 #include "report/sections/story.h"
-#include "report/sections/watch_story.h"
 #include "report/sections/whole_cluster.h"
 #include "report/sections/workload_story.h"
 
@@ -312,22 +308,6 @@ static void summary_write_story(const struct page *p)
 	story_release(&s);
 }
 
-static void summary_write_exit_logs(const struct page *p)
-{
-	for (const struct exit_finding *x = NULL; (x = exit_next_first(p->f, x));) {
-		struct message title = MESSAGE(EXIT_LAST_LINES, exit_subject(p->f, x));
-		char *log = exit_log_text(x, "");
-
-		if (*log)
-			html_write(
-				p,
-				"<details><summary>%s</summary><pre tabindex=\"0\">%s</pre></details>\n",
-				page_message(p, &title), log);
-		message_release(&title);
-		free(log);
-	}
-}
-
 static void summary_write_remarks(const struct page *p)
 {
 	struct message *remarks;
@@ -342,35 +322,46 @@ static void summary_write_remarks(const struct page *p)
 
 static void summary_write_next_steps(const struct page *p)
 {
-	struct sentences steps = story_next_steps(p->f, &p->r->v);
+	struct tree steps = page_section(p, SECTION_NEXT_STEPS, DETAIL_FULL);
 
 	for (size_t i = 0; i < steps.len; i++)
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n",
-			   page_phrase(p, MSG_NEXT_STEP),
-			   page_message(p, &steps.at[i].text));
-	sentences_release(&steps);
+			   page_phrase(p, MSG_NEXT_STEP), steps.at[i].text);
+	tree_release(&steps);
+}
+
+/* Takes it. */
+static void summary_write_caveat(const struct page *p, struct message m)
+{
+	if (m.en)
+		element(p, "p", "caveat", page_message(p, &m));
+	message_release(&m);
 }
 
 /* What a reader of the verdict alone would miss: losses, faults of the design, what was not checked. */
 static void summary_write_caveats(const struct page *p)
 {
-	struct sentences all = story_whole_cluster_short(p->f, &p->r->v);
 	struct message unchecked = sentences_join(story_not_checked(p->f));
 
 	for (size_t i = 0; i < p->f->n_reconciliations; i++)
-		sentences_add(
-			&all, SENTENCE_BAD,
-			story_loss_remark(p->f, &p->r->v, &p->f->reconciliations[i]));
-	story_add_watches(&all, p->f, false);
-	story_add_arrivals(&all, p->f, false);
-	story_add_capture_total(&all, p->f);
-	sentences_add(&all, SENTENCE_BAD, arrival_unchecked_remark(p->f));
+		summary_write_caveat(
+			p, story_loss_remark(p->f, &p->r->v, &p->f->reconciliations[i]));
+	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
+		struct tree section;
+
+		/* These follow at once. */
+		if (id == SECTION_REPLACED || id == SECTION_APPLICATION ||
+		    id == SECTION_NEXT_STEPS)
+			continue;
+		section = page_section(p, id, DETAIL_SCREEN);
+		for (size_t i = 0; i < section.len; i++)
+			if (section.at[i].mood)
+				element(p, "p", "caveat", section.at[i].text);
+		tree_release(&section);
+	}
+	summary_write_caveat(p, arrival_unchecked_remark(p->f));
 	if (unchecked.en)
-		sentences_add(&all, SENTENCE_BAD, MESSAGE(NOT_CHECKED, unchecked));
-	for (size_t i = 0; i < all.len; i++)
-		if (all.at[i].flags & SENTENCE_BAD)
-			element(p, "p", "caveat", page_message(p, &all.at[i].text));
-	sentences_release(&all);
+		summary_write_caveat(p, MESSAGE(NOT_CHECKED, unchecked));
 }
 
 static void summary_write_banner(const struct page *p)
@@ -389,39 +380,35 @@ static void summary_write_banner(const struct page *p)
 	html_write(p, "</div></div>\n");
 }
 
-static void summary_write_replacement(const struct page *p)
+static void summary_write_section(const struct page *p, enum section_id id)
 {
-	struct sentences all = story_replacement_of(p->f, false);
+	struct tree tree = {0};
 
-	for (size_t i = 0; i < all.len; i++)
-		element(p, "p", all.at[i].flags & SENTENCE_BAD ? "warn" : NULL,
-			page_message(p, &all.at[i].text));
-	sentences_release(&all);
-}
-
-static void summary_write_application(const struct page *p)
-{
-	struct sentences all = story_application(p->f);
-
-	if (!all.len)
+	sections_add_titled(
+		&(struct report){p->f, &p->r->v, p->t->lang, DETAIL_FULL, &tree}, 4,
+		~SECTION_BIT(id));
+	if (!tree.len) {
+		tree_release(&tree);
 		return;
-	html_write(p, "<div class=\"whole\"><h4>%s</h4>\n",
-		   page_phrase(p, MSG_APP_TITLE));
-	html_write_sentences(p, all);
+	}
+	html_write(p, "<div class=\"whole\">");
+	html_write_tree(p, &tree);
 	html_write(p, "</div>\n");
 }
 
 void section_verdict(const struct page *p)
 {
+	struct tree replaced = page_section(p, SECTION_REPLACED, DETAIL_FULL);
+
 	summary_write_banner(p);
-	summary_write_replacement(p);
+	html_write_tree(p, &replaced);
 	if (!p->f->run->ended)
 		element(p, "p", "warn", W(p, RUN_CUT_OFF));
 	if (!p->f->observed)
 		element(p, "p", "warn", W(p, NOT_OBSERVED_LONG));
 	if (findings_lack_read_back(p->f))
 		element(p, "p", "warn", W(p, READ_BACK_MISSING));
-	summary_write_application(p);
+	summary_write_section(p, SECTION_APPLICATION);
 	summary_write_all_expectations(p);
 	summary_write_next_steps(p);
 }
@@ -434,10 +421,7 @@ void section_summary(const struct page *p)
 			   plan_question_in(p->plan, p->t->lang));
 	summary_write_all_figures(p);
 	summary_write_story(p);
-	summary_write_exit_logs(p);
 	summary_write_remarks(p);
-	html_write(p, "<div class=\"whole\"><h4>%s</h4>\n", W(p, WHOLE_CLUSTER));
-	html_write_sentences(p, story_whole_cluster(p->f));
-	html_write(p, "</div>\n");
+	summary_write_section(p, SECTION_CLUSTER);
 	section_end(p);
 }

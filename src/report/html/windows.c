@@ -1,6 +1,6 @@
 /* windows.c - the table of all outages, with the evidence for the longest ones. */
+#include "report/html/evidence.h"
 #include "report/html/html.h"
-#include "report/html/outage_group.h"
 #include "report/sections/sentences.h"
 
 #include "base/mem.h"
@@ -46,14 +46,13 @@ static void windows_write_table(const struct page *p, size_t i, const char *name
 static void windows_write_evidence(const struct page *p, size_t i,
 				   const struct node_log_line *lines, size_t n_lines)
 {
-	size_t n;
-	struct outage_group *all = outage_groups_of_workload(p, i, &n);
+	struct outage_groups all = outage_groups_of_workload(p->f, i);
 
-	for (size_t k = 0; k < n; k++)
-		if (all[k].is_shown && all[k].longest)
-			outage_group_write(p, &all[k], lines, n_lines);
-	free(all);
-	html_write_left_out(p, n, OUTAGE_GROUPS_SHOWN);
+	for (size_t k = 0; k < all.len; k++)
+		if (all.at[k].rank < OUTAGE_GROUPS_SHOWN)
+			outage_group_write(p, &all.at[k], lines, n_lines);
+	html_write_left_out(p, all.len, OUTAGE_GROUPS_SHOWN);
+	outage_groups_release(&all);
 }
 
 static void windows_write_workload(const struct page *p, size_t i,

@@ -91,6 +91,37 @@ void report_escape(struct strbuf *out, const char *text)
 	}
 }
 
+/* How an ASCII character is written; NULL: as it is. */
+static const char *html_find_entity(unsigned char c)
+{
+	switch (c) {
+	case '&': return "&amp;";
+	case '<': return "&lt;";
+	case '>': return "&gt;";
+	case '"': return "&quot;";
+	case '\'': return "&#39;";
+	default:
+		return (c < ' ' && c != '\n' && c != '\t') || c == 0x7f ? "\xef\xbf\xbd"
+									: NULL;
+	}
+}
+
+void html_escape(struct strbuf *out, const char *text)
+{
+	uint32_t c;
+
+	for (size_t left = strlen(text), n; left; text += n, left -= n) {
+		const char *as = NULL;
+
+		n = utf8_decode(text, left, &c);
+		if (c < 0x80)
+			as = html_find_entity((unsigned char)c);
+		else if (c < 0xa0 || c == UTF8_BAD)
+			as = "\xef\xbf\xbd";
+		strbuf_add(out, as ? as : text, as ? strlen(as) : n);
+	}
+}
+
 /* In an attribute a line end would be read as a blank. */
 static const char *xml_entity(char c, bool in_attribute)
 {

@@ -24,6 +24,9 @@ void escape_vaddf(struct strbuf *out, escape_fn *escape, const char *fmt, va_lis
 /* So that no Markdown is made of it. */
 void report_escape(struct strbuf *out, const char *text);
 
+/* Between tags, or within the quotes of an attribute. */
+void html_escape(struct strbuf *out, const char *text);
+
 /* Between tags. */
 void xml_text(struct strbuf *out, const char *text);
 

@@ -9,6 +9,12 @@
 
 #include "base/strbuf.h"
 
+#define RED    "\033[31m"
+#define GREEN  "\033[32m"
+#define YELLOW "\033[33m"
+#define BOLD   "\033[1m"
+#define PLAIN  "\033[0m"
+
 /* Columns `text` takes on a terminal. */
 size_t layout_width(const char *text);
 

@@ -239,7 +239,6 @@ struct sentences story_other_records(const struct findings *f)
 				&all, SENTENCE_DETAIL,
 				sentence_broken_transaction(f, &x->first_broken[k]));
 	}
-	story_add_arrivals(&all, f, true);
 	sentences_add(&all, 0, arrival_unchecked_remark(f));
 	if (unchecked_foreign_records(f))
 		sentences_add(

@@ -29,7 +29,7 @@ struct sentences story_wrong_records(const struct findings *f,
 struct message sentence_transactions(const struct findings *f,
 				     const struct transactions_finding *x);
 
-/* All transactions, the ids of requests, and records that are not of this run. */
+/* All transactions, and records that are not of this run. */
 struct sentences story_other_records(const struct findings *f);
 
 /* Whether they are identical, and which are not. */

@@ -16,12 +16,6 @@ enum {
 	REDELIVERED_SHOWN = 10, /* records; fewer are no surprise after an outage */
 };
 
-/* Outages that begin this close to each other, for the same reason, are one. */
-#define SAME_TIME_NS (2 * NS_PER_S)
-
-/* Lengths that differ by less than this share are told as one. */
-#define SAME_LENGTH 0.05
-
 /* What is shorter than this share of the longest outage, or than this, explains nothing. */
 #define WORTH_SHOWING    0.05
 #define WORTH_SHOWING_NS (500 * NS_PER_MS)
@@ -55,67 +49,6 @@ struct message story_nodes(const struct findings *f, const struct ids *nodes)
 
 /* ---- outages ---- */
 
-struct story_outage {
-	const struct window *w;
-	bool is_shown; /* with a longer one */
-	/* Other brokers answered, so it comes after the outages. */
-	bool is_silence;
-};
-
-static int story_longest_first(const void *a, const void *b)
-{
-	const struct window *x = ((const struct story_outage *)a)->w,
-			    *y = ((const struct story_outage *)b)->w;
-	int64_t m = outage_length_ns(&x->outage), n = outage_length_ns(&y->outage);
-	int by_kind = ((const struct story_outage *)a)->is_silence -
-		      ((const struct story_outage *)b)->is_silence;
-
-	if (by_kind)
-		return by_kind;
-	if (m != n)
-		return m < n ? 1 : -1;
-	if (x->outage.from_ns != y->outage.from_ns)
-		return x->outage.from_ns > y->outage.from_ns ? 1 : -1;
-	if (x->workload != y->workload)
-		return x->workload > y->workload ? 1 : -1;
-	return (x->partition > y->partition) - (x->partition < y->partition);
-}
-
-static struct story_outage *story_outages(const struct findings *f, size_t *len)
-{
-	struct story_outage *all = NULL;
-
-	*len = 0;
-	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++)
-		for (size_t k = 0; k < f->workloads[i].n_windows; k++)
-			*GROW(all, *len) = (struct story_outage){
-				.w = &f->workloads[i].windows[k],
-				.is_silence = window_is_silent_broker(
-					f, &f->workloads[i].windows[k])};
-	if (*len)
-		qsort(all, *len, sizeof(*all), story_longest_first);
-	return all;
-}
-
-/* Is one figure true of both? */
-static bool story_lengths_agree(const struct window *a, const struct window *b)
-{
-	int64_t m = outage_length_ns(&a->outage), n = outage_length_ns(&b->outage);
-
-	return (double)llabs(m - n) <= SAME_LENGTH * (double)(m > n ? m : n);
-}
-
-static bool story_outages_are_alike(const struct findings *f, const struct window *a,
-				    const struct window *b)
-{
-	int64_t apart = outage_start_ns(&a->outage) - outage_start_ns(&b->outage);
-	bool is_silent = window_is_silent_broker(f, a);
-
-	return windows_share_reason(a, b) && apart <= SAME_TIME_NS &&
-	       apart >= -SAME_TIME_NS && is_silent == window_is_silent_broker(f, b) &&
-	       (!is_silent || story_lengths_agree(a, b));
-}
-
 /* The windows of one workload in a line. */
 struct story_share {
 	struct outage_sum sum;
@@ -142,19 +75,15 @@ static struct story_share *story_share_of(struct story_affected *who, size_t wor
 	return &who->shares[who->len - 1];
 }
 
-static struct story_affected story_collect_alike(const struct findings *f,
-						 struct story_outage *all, size_t len,
-						 const struct window *longest)
+static struct story_affected story_affected_by(const struct findings *f,
+					       const struct outage_group *g)
 {
 	struct story_affected out = {0};
 	const struct span run = {f->begin_ns, f->end_ns};
 
-	for (size_t i = 0; i < len; i++) {
-		const struct window *w = all[i].w;
+	for (size_t i = 0; i < g->len; i++) {
+		const struct window *w = g->windows[i];
 
-		if (all[i].is_shown || !story_outages_are_alike(f, w, longest))
-			continue;
-		all[i].is_shown = true;
 		if (window_total_ns(f, w, run) > out.total_ns) {
 			out.total_ns = window_total_ns(f, w, run);
 			out.total = w;
@@ -176,7 +105,7 @@ static int64_t story_outage_begin_ns(const struct findings *f, const struct wind
 	bool vague = story_outage_is_vague(w);
 	int64_t start = vague ? w->outage.from_ns : outage_start_ns(&w->outage),
 		asked = start;
-	int64_t latest = vague ? start + SAME_TIME_NS
+	int64_t latest = vague ? start + OUTAGES_TOGETHER_NS
 			       : w->outage.from_latest_ns + NS_PER_S / 5;
 
 	if (window_earlier_cause(f, w))
@@ -263,7 +192,7 @@ static bool story_shares_agree(const struct findings *f, const struct outage_sum
 {
 	struct message x = story_parts(f, a), y = story_parts(f, b);
 	bool agree = strcmp(x.en, y.en) == 0 &&
-		     story_lengths_agree(a->longest, b->longest) &&
+		     windows_are_equally_long(a->longest, b->longest) &&
 		     story_outage_is_vague(a->longest) ==
 			     story_outage_is_vague(b->longest) &&
 		     story_lasts_to_the_end(f, a->longest) ==
@@ -366,39 +295,42 @@ static void story_add_outage(struct story *s, const struct findings *f,
 
 /* A broker that was silent little longer than all of them adds nothing to their outage. */
 static bool story_outage_is_redundant(const struct findings *f,
-				      const struct story_outage *x)
+				      const struct outage_group *g)
 {
-	int64_t total_ns = window_total_ns(f, x->w,
-					   (struct span){f->begin_ns, f->end_ns});
+	const struct window *w = g->windows[0];
+	int64_t total_ns = window_total_ns(f, w, (struct span){f->begin_ns, f->end_ns});
 
-	return x->is_silence && 10 * total_ns >= 9 * outage_length_ns(&x->w->outage) &&
-	       story_silence_has_outage(f, x->w);
+	return g->is_silence && 10 * total_ns >= 9 * outage_length_ns(&w->outage) &&
+	       story_silence_has_outage(f, w);
 }
 
 static void story_add_outages(struct story *s, const struct findings *f)
 {
-	size_t len, n_shown = 0;
-	struct story_outage *all = story_outages(f, &len);
-	int64_t least = len ? (int64_t)(WORTH_SHOWING *
-					(double)outage_length_ns(&all[0].w->outage))
-			    : 0;
+	struct outage_groups all = outage_groups_of_run(f);
+	int64_t longest_ns = all.len ? outage_length_ns(&all.at[0].windows[0]->outage)
+				     : 0;
+	int64_t least = ns_max((int64_t)(WORTH_SHOWING * (double)longest_ns),
+			       WORTH_SHOWING_NS);
+	size_t n_shown = 0;
 
-	least = least < WORTH_SHOWING_NS ? WORTH_SHOWING_NS : least;
-	for (size_t i = 0; i < len; i++) {
+	for (size_t i = 0; i < all.len; i++) {
+		const struct outage_group *g = &all.at[i];
 		struct story_affected who;
 
-		if (all[i].is_shown || outage_length_ns(&all[i].w->outage) < least ||
-		    story_outage_is_redundant(f, &all[i]))
+		if (outage_length_ns(&g->windows[0]->outage) < least ||
+		    story_outage_is_redundant(f, g))
 			continue;
 		/* A loss takes the room of an outage on the screen. */
 		if (n_shown++ + (f->n_losses > 0) >= OUTAGES_SHOWN) {
-			s->left_out++;
+			for (size_t k = 0; k < g->len; k++)
+				s->left_out += outage_length_ns(&g->windows[k]->outage) >=
+					       least;
 			continue;
 		}
-		who = story_collect_alike(f, all, len, all[i].w);
-		story_add_outage(s, f, all[i].w, &who);
+		who = story_affected_by(f, g);
+		story_add_outage(s, f, g->windows[0], &who);
 	}
-	free(all);
+	outage_groups_release(&all);
 }
 
 /* ---- the cluster ---- */

@@ -2,7 +2,7 @@
  * story.h - what happened in a run, as lines in order of time: actions, outages with their reasons, and
  * recoveries.
  *
- * If there are too many outages, the longest ones are shown. Outages with the same reason, cause and time are
+ * If there are too many outages, the longest ones are shown. A group of outages (report/outage_groups.h) is
  * one line. The one-screen result and the HTML page show the same lines; their sentences are in
  * messages/story.h.
  * Owner: the caller, story_release(). Threads: one. Fails: never.

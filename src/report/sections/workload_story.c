@@ -98,23 +98,6 @@ struct message sentence_reason_shares(const struct window *w)
 	return MESSAGE_NONE;
 }
 
-void outage_sum_add(struct outage_sum *sum, const struct window *w)
-{
-	if (sum->n++ == 0)
-		sum->first = sum->last = sum->longest = w;
-	if (w->outage.from_ns < sum->first->outage.from_ns)
-		sum->first = w;
-	if (w->outage.to_ns > sum->last->outage.to_ns)
-		sum->last = w;
-	if (outage_length_ns(&w->outage) > outage_length_ns(&sum->longest->outage))
-		sum->longest = w;
-	sum->records += w->records;
-	sum->unserved += w->unserved;
-	sum->is_open |= w->outage.open;
-	if (!ids_has(&sum->targets, w->partition))
-		ids_add(&sum->targets, w->partition);
-}
-
 struct message sentence_targets(const struct findings *f, const struct outage_sum *sum,
 				size_t most)
 {

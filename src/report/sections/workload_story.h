@@ -7,6 +7,7 @@
 #ifndef REPORT_SECTIONS_WORKLOAD_STORY_H
 #define REPORT_SECTIONS_WORKLOAD_STORY_H
 
+#include "report/outage_groups.h"
 #include "report/sections/sentences.h"
 
 struct message sentence_reason(enum reason r);
@@ -28,18 +29,6 @@ struct message sentence_availability(const struct findings *f, size_t workload,
 /* "Reasons in this time: no leader 2.70 s, client artefact 1.10 s"; none if it had only one. */
 struct message sentence_reason_shares(const struct window *w);
 
-/* Windows of one workload that are reported as one. */
-struct outage_sum {
-	const struct window *first, *last, *longest;
-	size_t n;
-	uint64_t records, unserved;
-	bool is_open;
-	/* Partitions or brokers, each once; the caller releases them. */
-	struct ids targets;
-};
-
-/* *sum is zeroed at first. */
-void outage_sum_add(struct outage_sum *sum, const struct window *w);
 /* "payments/0, payments/3 and 12 more", with `most` names. */
 struct message sentence_targets(const struct findings *f, const struct outage_sum *sum,
 				size_t most);

@@ -30,19 +30,22 @@ void text_availability(const struct text *t)
 
 		if (!workload_is_scheduled(w))
 			continue;
-		text_sentences(t, INDENT, sentences_of(sentence_workload(t->f, i)));
+		text_sentences(t, sentences_of(sentence_workload(t->f, i)));
 		TABLE_ADD(&table, "", "due", "served in time", "late", "failed",
 			  "longest", has_expected ? "predicted" : NULL, "any out",
 			  "all out", "p50", "p99", "max");
 		load_rows_add(&table, t->f, i, true, LANG_EN);
-		text_table(t, &table, INDENT + 2);
+		tree_open(t->tree);
+		tree_add_table(t->tree, &table);
 		for (size_t k = 0; k < t->plan->n_phases; k++)
 			if (w->phases[k].expected && w->phases[k].expected->difference.en)
-				text_paragraph(t, INDENT + 2, "%s",
+				TEXT_PARAGRAPH(t, "%s",
 					       w->phases[k].expected->difference.en);
-		text_sentences(t, INDENT + 2, story_end_to_end(t->f, i));
-		text_sentences(t, INDENT + 2, story_clients(t->f, i));
+		text_sentences(t, story_end_to_end(t->f, i));
+		text_sentences(t, story_clients(t->f, i));
+		tree_close(t->tree);
 	}
+	tree_close(t->tree);
 }
 
 /* ---- workloads without a schedule: rates, latencies, data on the disks ---- */
@@ -67,7 +70,7 @@ static void perf_line(const struct text *t, const struct workload_plan *w,
 			    ", %.0f ms 50th, %.0f ms 95th, %.0f ms 99th, %.0f ms 99.9th.",
 			    hist_percentile_ms(h, 5000), hist_percentile_ms(h, 9500),
 			    hist_percentile_ms(h, 9900), hist_percentile_ms(h, 9990));
-	text_paragraph(t, INDENT + 2, "%s", strbuf_text(&line));
+	TEXT_PARAGRAPH(t, "%s", strbuf_text(&line));
 	strbuf_release(&line);
 }
 
@@ -76,7 +79,7 @@ static void text_print_readback(const struct text *t)
 	double seconds = ns_to_s(t->f->read_back_ns);
 
 	if (t->f->read_back_ns > 0 && t->f->read_back > 0)
-		text_paragraph(t, INDENT,
+		TEXT_PARAGRAPH(t,
 			       "read back and settled: %" PRIu64
 			       " records in %s, %.1f records/sec",
 			       t->f->read_back, DURATION_TEXT(t->f->read_back_ns),
@@ -94,7 +97,7 @@ static void text_print_disk_usage(const struct text *t)
 			&all, 0,
 			MESSAGE(A_ON_ALL, message_text(t->plan->topics[0].name),
 				message_textf("%d", t->plan->topics[0].replication)));
-	text_sentences(t, INDENT, all);
+	text_sentences(t, all);
 }
 
 void text_perf(const struct text *t)
@@ -111,15 +114,18 @@ void text_perf(const struct text *t)
 				t, "throughput",
 				"records sent as fast as possible; latency from sending to the acknowledgement; MB is 2^20 bytes");
 		any = true;
-		text_sentences(t, INDENT, sentences_of(sentence_workload(t->f, i)));
+		text_sentences(t, sentences_of(sentence_workload(t->f, i)));
+		tree_open(t->tree);
 		if (b->from_ns != NEVER)
 			perf_line(t, &t->plan->workloads[i], b);
-		text_sentences(t, INDENT + 2, story_throughput(t->f, i, false));
+		text_sentences(t, story_throughput(t->f, i, false));
+		tree_close(t->tree);
 	}
 	if (!any)
 		return;
 	text_print_readback(t);
 	text_print_disk_usage(t);
+	tree_close(t->tree);
 }
 
 /* ---- lost records, transactions, replicas ---- */
@@ -129,16 +135,15 @@ void text_reconciliation(const struct text *t)
 	text_heading(t, "settlement",
 		     "comparison of all sent records with the records read back");
 	if (findings_lack_read_back(t->f))
-		text_paragraph(
-			t, INDENT,
+		TEXT_PARAGRAPH(
+			t,
 			"the read-back is missing or incomplete: unverified records are not necessarily lost");
 	for (size_t i = 0; i < t->f->n_reconciliations; i++) {
-		text_sentences(t, INDENT,
-			       story_record_counts(t->f, &t->f->reconciliations[i]));
-		text_sentences(t, INDENT,
-			       story_wrong_records(t->f, &t->f->reconciliations[i]));
+		text_sentences(t, story_record_counts(t->f, &t->f->reconciliations[i]));
+		text_sentences(t, story_wrong_records(t->f, &t->f->reconciliations[i]));
 	}
-	text_sentences(t, INDENT, story_other_records(t->f));
+	text_sentences(t, story_other_records(t->f));
 	if (t->f->replicas.len)
-		text_sentences(t, INDENT, story_replicas(t->f));
+		text_sentences(t, story_replicas(t->f));
+	tree_close(t->tree);
 }

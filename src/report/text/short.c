@@ -1,17 +1,12 @@
 /* short.c - the last screen of a run: what happened, timeline, records, remarks, verdict. */
-#include "report/sections/replacement_story.h"
 #include "report/text/text.h"
 
 #include "analyse/application/application.h"
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/sections/application_story.h"
 #include "report/sections/arrival_story.h"
-#include "report/sections/capture_story.h"
 #include "report/sections/records_story.h"
 #include "report/sections/story.h"
-#include "report/sections/watch_story.h"
-#include "report/sections/whole_cluster.h"
 #include "report/sections/workload_story.h"
 
 #include <inttypes.h>
@@ -24,16 +19,16 @@ enum {
 	TEXT_COLUMN = CLOCK_WIDTH + 2,
 };
 
-/* "records    2122 acknowledged". Either may have a colour. */
-static void short_print_item(const struct text *t, const char *label,
-			     const char *label_colour, const char *text,
-			     const char *colour)
+/* "records    2122 acknowledged" */
+static void short_print_item(const struct text *t, const char *label, const char *text,
+			     enum style mood)
 {
-	strbuf_addf(t->out, "%s%s%s%*s%s", text_paint(t, label_colour), label,
-		    text_paint(t, *label_colour ? PLAIN : ""),
-		    TEXT_COLUMN - (int)strlen(label), "", text_paint(t, colour));
-	layout_wrap(t->out, text, TEXT_COLUMN, TEXT_COLUMN, t->width);
-	strbuf_addstr(t->out, text_paint(t, *colour ? PLAIN : ""));
+	tree_add_entry(t->tree, label, TEXT_COLUMN, text)->mood = mood;
+}
+
+static void short_add_section(const struct text *t, enum section_id id, struct tree *to)
+{
+	section_add(&(struct report){t->f, t->v, LANG_EN, DETAIL_SCREEN, to}, id);
 }
 
 /* ---- the forecast ---- */
@@ -67,7 +62,7 @@ static void short_print_predicted(const struct text *t)
 			strbuf_addf(&b, " (but it was %s)", DURATION_TEXT(d->longest_ns));
 	}
 	if (b.len)
-		short_print_item(t, "predicted", "", strbuf_text(&b), "");
+		short_print_item(t, "predicted", strbuf_text(&b), STYLE_NONE);
 	strbuf_release(&b);
 }
 
@@ -82,7 +77,7 @@ static void short_print_load_tests(const struct text *t)
 			continue;
 		line = MESSAGE(STORY_WHY, message_text(t->plan->workloads[i].name), line);
 		message_append(&line, "; ", sentence_load_latency(t->f, i));
-		short_print_item(t, n++ ? "" : "load test", "", line.en, "");
+		short_print_item(t, n++ ? "" : "load test", line.en, STYLE_NONE);
 		message_release(&line);
 	}
 }
@@ -113,31 +108,29 @@ static void short_print_story(const struct text *t)
 	for (size_t i = 0; i < s.len; i++) {
 		const struct story_line *line = &s.lines[i];
 
-		short_print_item(t, CLOCK_TEXT(line->at_ns, t->f->begin_ns), "",
-				 line->what.en, "");
+		short_print_item(t, CLOCK_TEXT(line->at_ns, t->f->begin_ns),
+				 line->what.en, STYLE_NONE);
 		if (line->why.en) {
 			const char *before = i > 0 ? s.lines[i - 1].why.en : NULL;
 			bool is_same = before && strcmp(before, line->why.en) == 0;
 
-			strbuf_addf(t->out, "%*s", TEXT_COLUMN + 2, "");
-			layout_wrap(t->out,
-				    is_same ? "for the same reason" : line->why.en,
-				    TEXT_COLUMN + 2, TEXT_COLUMN + 2, t->width);
+			(void)tree_add_entry(t->tree, "", TEXT_COLUMN + 2,
+					     is_same ? "for the same reason"
+						     : line->why.en);
 		}
 	}
 	if (s.left_out)
-		strbuf_addf(t->out, "%*s%zu shorter outage%s not shown\n", TEXT_COLUMN,
-			    "", s.left_out, s.left_out == 1 ? "" : "s");
+		(void)tree_add(t->tree, BLOCK_RAW, "%*s%zu shorter outage%s not shown\n",
+			       TEXT_COLUMN, "", s.left_out, s.left_out == 1 ? "" : "s");
 	else if (s.len)
-		strbuf_addch(t->out, '\n');
+		(void)tree_add(t->tree, BLOCK_RAW, "\n");
 	story_release(&s);
 }
 
 /* ---- records ---- */
 
 /* " (checkout, acks=all)", unless a note names them. */
-static void short_add_lost(const struct text *t, const struct verdicts *v,
-			   struct strbuf *b)
+static void short_add_lost(const struct text *t, struct strbuf *b)
 {
 	struct strbuf names = STRBUF_INIT;
 	bool all_noted = true;
@@ -149,7 +142,7 @@ static void short_add_lost(const struct text *t, const struct verdicts *v,
 
 		if (!r->tally.lost)
 			continue;
-		note = story_loss_remark(t->f, v, r);
+		note = story_loss_remark(t->f, t->v, r);
 		all_noted &= note.en != NULL;
 		message_release(&note);
 		strbuf_addf(&names, "%s%s, acks=%s", names.len ? "; " : "", w->name,
@@ -160,13 +153,14 @@ static void short_add_lost(const struct text *t, const struct verdicts *v,
 	strbuf_release(&names);
 }
 
-static void short_add_defects(const struct text *t, const struct verdicts *v,
-			      const struct reconciliation *sum, struct strbuf *b)
+static void short_add_defects(const struct text *t, const struct reconciliation *sum,
+			      struct strbuf *b)
 {
-	strbuf_addf(b, ", %s%" PRIu64 " lost%s",
-		    text_paint(t, sum->tally.lost ? RED : ""), sum->tally.lost,
-		    text_paint(t, sum->tally.lost ? PLAIN : ""));
-	short_add_lost(t, v, b);
+	strbuf_addf(b,
+		    sum->tally.lost ? ", " BAD_TEXT("%" PRIu64 " lost")
+				    : ", %" PRIu64 " lost",
+		    sum->tally.lost);
+	short_add_lost(t, b);
 	strbuf_addf(b, ", %" PRIu64 " duplicated", sum->tally.duplicated);
 }
 
@@ -183,7 +177,7 @@ static void short_add_unanswered(const struct text *t, uint64_t unknown, struct 
 		strbuf_addf(b, ", %" PRIu64 " sent with acks=0", unasked);
 }
 
-static void short_print_records(const struct text *t, const struct verdicts *v)
+static void short_print_records(const struct text *t)
 {
 	const struct replicas_finding *r = &t->f->replicas;
 	struct reconciliation sum = reconciliations_sum(t->f);
@@ -194,7 +188,7 @@ static void short_print_records(const struct text *t, const struct verdicts *v)
 	/* Without the read-back, no loss would have been found. */
 	if (sum.tally.unverified < sum.tally.acked || sum.tally.duplicated ||
 	    t->f->settled)
-		short_add_defects(t, v, &sum, &b);
+		short_add_defects(t, &sum, &b);
 	if (sum.tally.rejected)
 		strbuf_addf(&b, ", %" PRIu64 " rejected", sum.tally.rejected);
 	short_add_unanswered(t, sum.tally.unknown, &b);
@@ -202,7 +196,7 @@ static void short_print_records(const struct text *t, const struct verdicts *v)
 		strbuf_addf(&b, ", %" PRIu64 " not verified", sum.tally.unverified);
 	if (r->len)
 		strbuf_addf(&b, "; %zu of %zu replicas identical", r->same, r->len);
-	short_print_item(t, "records", "", strbuf_text(&b), "");
+	short_print_item(t, "records", strbuf_text(&b), STYLE_NONE);
 	strbuf_release(&b);
 }
 
@@ -213,97 +207,56 @@ static void short_print_transactions(const struct text *t)
 		const struct transactions_finding *x = &t->f->transactions[i];
 		struct message line = sentence_transactions(t->f, x);
 
-		short_print_item(t, "", "", line.en,
-				 x->torn || x->aborted_visible ? RED : "");
+		short_print_item(t, "", line.en,
+				 x->torn || x->aborted_visible ? STYLE_BAD : STYLE_NONE);
 		message_release(&line);
 	}
 }
 
 /* Right below the records of kchaos, which say nothing about those of an application. */
-static void short_print_arrivals(const struct text *t)
+static void short_print_unchecked(const struct text *t)
 {
 	struct message unchecked = arrival_unchecked_remark(t->f);
-	struct sentences all = {0};
 
 	if (unchecked.en && !t->f->cluster_too_small)
-		short_print_item(t, t->f->n_reconciliations ? "" : "records", "",
-				 unchecked.en, YELLOW);
+		short_print_item(t, t->f->n_reconciliations ? "" : "records",
+				 unchecked.en, STYLE_WARNING);
 	message_release(&unchecked);
-	story_add_arrivals(&all, t->f, false);
-	for (size_t i = 0; i < all.len; i++)
-		short_print_item(t, i ? "" : "ids", "", all.at[i].text.en,
-				 all.at[i].flags & SENTENCE_BAD ? RED : "");
-	sentences_release(&all);
 }
 
-static void short_print_captured(const struct text *t)
+/* ---- the sections that all formats have ---- */
+
+static void short_print_sections(const struct text *t)
 {
-	struct sentences all = story_capture_total(t->f);
-
-	for (size_t i = 0; i < all.len && !t->f->cluster_too_small; i++)
-		short_print_item(t, i ? "" : "capture", "", all.at[i].text.en,
-				 !(all.at[i].flags & SENTENCE_BAD) ? ""
-				 : capture_verdict(t->f->capture, true) == VERDICT_FAIL
-					 ? RED
-					 : YELLOW);
-	sentences_release(&all);
+	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
+		if (id == SECTION_APPLICATION || id == SECTION_NEXT_STEPS)
+			continue;
+		short_print_item(t, section_label(id), "", STYLE_NONE);
+		tree_open(t->tree);
+		short_add_section(t, id, t->tree);
+		tree_close(t->tree);
+	}
 }
 
-static void short_print_yours(const struct text *t)
-{
-	struct sentences all = story_watch_troubles(t->f);
-
-	for (size_t i = 0; i < all.len; i++)
-		short_print_item(t, i ? "" : "yours", "", all.at[i].text.en, YELLOW);
-	sentences_release(&all);
-}
-
-/* ---- the whole cluster ---- */
-
-static void short_print_replacement(const struct text *t)
-{
-	struct sentences all = story_replacement_of(t->f, true);
-
-	for (size_t i = 0; i < all.len; i++)
-		short_print_item(t, i ? "" : "replaced", "", all.at[i].text.en,
-				 all.at[i].flags & SENTENCE_BAD ? YELLOW : "");
-	sentences_release(&all);
-}
-
-static void short_print_cluster(const struct text *t, const struct verdicts *v)
-{
-	struct sentences all = story_whole_cluster_short(t->f, v);
-	struct message unchecked = sentences_join(story_not_checked(t->f));
-
-	if (unchecked.en)
-		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
-	for (size_t i = 0; i < all.len; i++)
-		short_print_item(t, i ? "" : "cluster", "", all.at[i].text.en,
-				 all.at[i].flags & SENTENCE_BAD ? YELLOW : "");
-	sentences_release(&all);
-}
-
-/* ---- the application ---- */
-
+/* Each client has the whole width, and its problems have marks. */
 static void short_print_application(const struct text *t)
 {
-	struct sentences all = story_application(t->f);
+	struct tree all = {0};
 
+	short_add_section(t, SECTION_APPLICATION, &all);
+	if (all.len)
+		(void)tree_add(t->tree, BLOCK_RAW, "\n");
 	for (size_t i = 0; i < all.len; i++) {
-		const struct sentence *s = &all.at[i];
-		bool is_bad = s->flags & SENTENCE_BAD;
+		const struct block *b = &all.at[i];
 
-		strbuf_addstr(t->out, i ? "" : "\n");
-		if (!(s->flags & SENTENCE_DETAIL)) {
-			text_paragraph(t, 0, "%s", s->text.en);
-			continue;
-		}
-		strbuf_addf(t->out, "%s  %s ", text_paint(t, is_bad ? RED : ""),
-			    is_bad ? verdict_mark(VERDICT_FAIL) : "-");
-		layout_wrap(t->out, s->text.en, 4, 4, t->width);
-		strbuf_addstr(t->out, text_paint(t, is_bad ? PLAIN : ""));
+		if (b->depth == 0)
+			TEXT_PARAGRAPH(t, "%s", b->text);
+		else
+			tree_add_entry(t->tree, b->mood ? "  " BAD_TEXT("✗") : "  -", 4,
+				       b->text)
+				->mood = b->mood;
 	}
-	sentences_release(&all);
+	tree_release(&all);
 }
 
 /* ---- verdict ---- */
@@ -317,12 +270,12 @@ static bool short_shows_expectation(const struct text *t, const struct expect_re
 }
 
 /* Expectations that do not hold; the verdict's sentence has the first one. */
-static void short_print_failures(const struct text *t, const struct verdicts *v)
+static void short_print_failures(const struct text *t)
 {
 	size_t shown = 0, all = 0, explained = 0;
 
-	for (size_t i = 0; i < v->len; i++) {
-		const struct expect_result *j = &v->expect_result[i];
+	for (size_t i = 0; i < t->v->len; i++) {
+		const struct expect_result *j = &t->v->expect_result[i];
 
 		all += !short_shows_expectation(t, j);
 		explained += j->verdict == VERDICT_FAIL &&
@@ -330,125 +283,129 @@ static void short_print_failures(const struct text *t, const struct verdicts *v)
 	}
 	if (all < 2 || (all == explained && short_is_about_application(t)))
 		return;
-	strbuf_addch(t->out, '\n');
-	for (size_t i = 0; i < v->len && shown < RESULTS_SHOWN; i++) {
-		const struct expect_result *j = &v->expect_result[i];
+	(void)tree_add(t->tree, BLOCK_RAW, "\n");
+	for (size_t i = 0; i < t->v->len && shown < RESULTS_SHOWN; i++) {
+		const struct expect_result *j = &t->v->expect_result[i];
+		const char *mark;
 
 		if (short_shows_expectation(t, j))
 			continue;
 		shown++;
-		text_paragraph(t, 0, "%s%s%s  %s: expected %s; %s%s",
-			       text_paint(t, text_verdict_colour(j->verdict)),
-			       verdict_mark(j->verdict), text_paint(t, PLAIN),
+		mark = style_mark(verdict_style(j->verdict));
+		TEXT_PARAGRAPH(t, "%s%s%s  %s: expected %s; %s%s", mark,
+			       verdict_mark(j->verdict), mark,
 			       plan_scope_name(t->plan, j->expect->phase), j->expected.en,
 			       j->why.en ? "" : "observed ",
 			       j->why.en ? j->why.en : j->observed.en);
 	}
 	if (all > shown)
-		strbuf_addf(t->out, "   and %zu more that do not hold\n", all - shown);
+		(void)tree_add(t->tree, BLOCK_RAW, "   and %zu more that do not hold\n",
+			       all - shown);
 }
 
 /* The last lines of the user's commands that did not succeed. */
-static void short_print_outputs(const struct text *t, const struct verdicts *v)
+static void short_print_outputs(const struct text *t)
 {
-	for (size_t i = 0; i < v->len; i++) {
-		const struct expect_result *j = &v->expect_result[i];
+	for (size_t i = 0; i < t->v->len; i++) {
+		const struct expect_result *j = &t->v->expect_result[i];
 
 		if (!j->output)
 			continue;
-		strbuf_addf(t->out, "\noutput of the command in line %d:\n  ",
-			    j->expect->line);
-		layout_wrap(t->out, j->output, 2, 2, t->width);
+		(void)tree_add(t->tree, BLOCK_RAW,
+			       "\noutput of the command in line %d:\n", j->expect->line);
+		(void)tree_add_entry(t->tree, "", 2, j->output);
 	}
 }
 
-static void short_print_remarks(const struct text *t, const struct verdicts *v)
+static void short_print_remarks(const struct text *t)
 {
 	struct message *remarks;
-	size_t len = story_remarks(t->f, v, &remarks);
+	size_t len = story_remarks(t->f, t->v, &remarks);
 
 	if (!t->f->run->ended)
-		short_print_item(t, "note", YELLOW,
-				 phrase_template(MSG_PAGE_RUN_CUT_OFF, LANG_EN), "");
+		short_print_item(t, WARNING_TEXT("note"),
+				 phrase_template(MSG_PAGE_RUN_CUT_OFF, LANG_EN),
+				 STYLE_NONE);
 	for (size_t i = 0; i < len; i++) {
-		short_print_item(t, "note", YELLOW, remarks[i].en, "");
+		short_print_item(t, WARNING_TEXT("note"), remarks[i].en, STYLE_NONE);
 		message_release(&remarks[i]);
 	}
 	free(remarks);
 }
 
 /* A path is not wrapped, so that it can be copied. */
-static void short_print_files(const struct text *t)
+static void short_print_files(const struct text *t, const char *dir)
 {
-	if (t->style->dir)
-		strbuf_addf(t->out, "%-*s%s/report.html\n%-*skchaos report %s\n",
-			    TEXT_COLUMN, "page", t->style->dir, TEXT_COLUMN, "details",
-			    t->style->dir);
+	if (dir)
+		(void)tree_add(t->tree, BLOCK_RAW,
+			       "%-*s%s/report.html\n%-*skchaos report %s\n", TEXT_COLUMN,
+			       "page", dir, TEXT_COLUMN, "details", dir);
 }
 
-static void short_print_last(const struct text *t, const struct verdicts *v,
-			     const struct sentences *steps, size_t n_steps)
+static void short_print_last(const struct text *t, const struct tree *steps,
+			     size_t n_shown)
 {
 	if (steps->len)
-		strbuf_addch(t->out, '\n');
-	for (size_t i = 0; i < n_steps; i++)
-		short_print_item(t, "next step", BOLD, steps->at[i].text.en, "");
-	if (steps->len > n_steps)
-		strbuf_addf(t->out, "%*sand %zu more in `kchaos report`\n", TEXT_COLUMN,
-			    "", steps->len - n_steps);
-	strbuf_addch(t->out, '\n');
-	text_verdict(t, v);
+		(void)tree_add(t->tree, BLOCK_RAW, "\n");
+	for (size_t i = 0; i < n_shown; i++)
+		short_print_item(t, BOLD_TEXT("next step"), steps->at[i].text,
+				 STYLE_NONE);
+	if (steps->len > n_shown)
+		(void)tree_add(t->tree, BLOCK_RAW, "%*sand %zu more in `kchaos report`\n",
+			       TEXT_COLUMN, "", steps->len - n_shown);
+	text_verdict(t);
 }
 
 /* As many next steps as a terminal shows together with the verdict, and at least one. */
-static void short_print_verdict(const struct text *t, const struct verdicts *v)
+static void short_print_verdict(const struct text *t)
 {
-	struct sentences steps = story_next_steps(t->f, v);
-	size_t n = steps.len;
+	struct tree steps = {0};
+	size_t n;
 
-	for (; n > 1; n--) {
-		struct strbuf trial = STRBUF_INIT;
-		struct text measured = *t;
+	short_add_section(t, SECTION_NEXT_STEPS, &steps);
+	for (n = steps.len; n > 1; n--) {
+		struct strbuf text = STRBUF_INIT;
+		struct tree trial = {0};
 		size_t lines = 0;
 
-		measured.out = &trial;
-		short_print_last(&measured, v, &steps, n);
-		for (size_t i = 0; i < trial.len; i++)
-			lines += trial.buf[i] == '\n';
-		strbuf_release(&trial);
+		short_print_last(&(struct text){t->f, t->v, t->plan, t->width, &trial},
+				 &steps, n);
+		tree_to_terminal(&trial, t->width, false, &text);
+		for (size_t i = 0; i < text.len; i++)
+			lines += text.buf[i] == '\n';
+		strbuf_release(&text);
+		tree_release(&trial);
 		if (lines <= SCREEN_LINES)
 			break;
 	}
-	short_print_last(t, v, &steps, n);
-	sentences_release(&steps);
+	short_print_last(t, &steps, n);
+	tree_release(&steps);
 }
 
 void report_text_short(const struct findings *f, const struct verdicts *v,
 		       const struct text_style *style, struct strbuf *out)
 {
-	struct text t = text_begin(f, style, out);
-	size_t begin = out->len;
+	struct tree tree = {0};
+	const struct text t = {f, v, &f->run->header.plan, layout_columns(style->width),
+			       &tree};
 
 	/* The progress above has times in the same column. */
 	if (style->dir)
-		strbuf_addf(out, "\n%swhat happened%s\n", text_paint(&t, BOLD),
-			    text_paint(&t, PLAIN));
+		tree_add_heading(&tree, 1, "what happened", NULL);
 	short_print_story(&t);
 	short_print_timeline(&t);
 	short_print_predicted(&t);
 	short_print_load_tests(&t);
-	short_print_records(&t, v);
+	short_print_records(&t);
 	short_print_transactions(&t);
-	short_print_arrivals(&t);
-	short_print_captured(&t);
-	short_print_replacement(&t);
-	short_print_yours(&t);
-	short_print_cluster(&t, v);
-	short_print_remarks(&t, v);
-	short_print_files(&t);
-	short_print_failures(&t, v);
-	short_print_outputs(&t, v);
+	short_print_unchecked(&t);
+	short_print_sections(&t);
+	short_print_remarks(&t);
+	short_print_files(&t, style->dir);
+	short_print_failures(&t);
+	short_print_outputs(&t);
 	short_print_application(&t);
-	short_print_verdict(&t, v);
-	layout_clean(out, begin);
+	short_print_verdict(&t);
+	tree_to_terminal(&tree, t.width, style->colour, out);
+	tree_release(&tree);
 }

@@ -47,11 +47,11 @@ static size_t short_label_width(const struct text *t)
 
 /* "|steady   |one node down": each name from the column its phase begins in, as far as there is room. */
 static void short_print_phases(const struct text *t, const struct char_timeline *s,
-			       size_t width)
+			       size_t width, struct strbuf *out)
 {
 	size_t at = 0, last = SIZE_MAX;
 
-	layout_pad(t->out, "phase", width + 2);
+	layout_pad(out, "phase", width + 2);
 	for (size_t i = 0; i < t->plan->n_phases; i++) {
 		const struct phase_finding *p = &t->f->phases[i];
 		const struct phase_finding *next = i + 1 < t->plan->n_phases && p[1].begun
@@ -67,74 +67,71 @@ static void short_print_phases(const struct text *t, const struct char_timeline 
 		if (from == last || to <= from)
 			continue;
 		last = from;
-		strbuf_addf(t->out, "%*s", (int)(from > at ? from - at : 0), "");
-		strbuf_addstr(t->out, "|");
+		strbuf_addf(out, "%*s", (int)(from > at ? from - at : 0), "");
+		strbuf_addstr(out, "|");
 		if (to - from > 2)
-			layout_pad(t->out, t->plan->phases[i].name, to - from - 1);
+			layout_pad(out, t->plan->phases[i].name, to - from - 1);
 		at = to - from > 2 ? to : from + 1;
 	}
-	layout_end_line(t->out);
+	layout_end_line(out);
 }
 
 /* "seconds  0    10    20": the clock of the lines above. */
 static void short_print_axis(const struct text *t, const struct char_timeline *s,
-			     size_t width)
+			     size_t width, struct strbuf *out)
 {
 	struct strbuf axis = STRBUF_INIT;
 
 	char_timeline_axis(s, &axis);
-	layout_pad(t->out, "seconds", width + 2);
-	layout_pad(t->out, strbuf_text(&axis), s->cells + 2);
+	layout_pad(out, "seconds", width + 2);
+	layout_pad(out, strbuf_text(&axis), s->cells + 2);
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
 		if (setbacks_of_run(t->f, i).outage.ns) {
-			strbuf_addstr(t->out, "longest");
+			strbuf_addstr(out, "longest");
 			break;
 		}
-	layout_end_line(t->out);
+	layout_end_line(out);
 	strbuf_release(&axis);
 }
 
 static void short_print_row(const struct text *t, const struct char_timeline *s, size_t i,
-			    size_t width)
+			    size_t width, struct strbuf *out)
 {
 	struct longest l = setbacks_of_run(t->f, i).outage;
 	bool vague = length_is_vague(l.ns, l.bar_ns);
 	char *label = short_label(t, i);
 
-	layout_pad(t->out, label, width);
-	strbuf_addstr(t->out, "  ");
-	char_timeline_row(s, ROW_WORKLOAD, i, t->out);
+	layout_pad(out, label, width);
+	strbuf_addstr(out, "  ");
+	char_timeline_row(s, ROW_WORKLOAD, i, out);
 	if (l.ns > 0)
-		strbuf_addf(t->out, "  %s%s%s out%s", text_paint(t, RED),
-			    vague ? "≤" : "",
-			    DURATION_TEXT(l.ns + (vague ? l.bar_ns : 0)),
-			    text_paint(t, PLAIN));
-	strbuf_addch(t->out, '\n');
+		strbuf_addf(out, "  " BAD_TEXT("%s%s out"), vague ? "≤" : "",
+			    DURATION_TEXT(l.ns + (vague ? l.bar_ns : 0)));
+	strbuf_addch(out, '\n');
 	free(label);
 }
 
 static void short_print_your_row(const struct text *t, const struct char_timeline *s,
-				 size_t i, size_t width)
+				 size_t i, size_t width, struct strbuf *out)
 {
 	const struct watch_finding *w = watch_of_row(t->f, i);
 	struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
 	char *label = timeline_row_label(&r, LANG_EN);
 
-	layout_pad(t->out, label, width);
-	strbuf_addstr(t->out, "  ");
-	char_timeline_row(s, ROW_YOURS, i, t->out);
+	layout_pad(out, label, width);
+	strbuf_addstr(out, "  ");
+	char_timeline_row(s, ROW_YOURS, i, out);
 	if (w && w->longest)
-		strbuf_addf(t->out, "  %s%s%s", text_paint(t, RED),
-			    DURATION_TEXT(span_ns(outage_sure(w->longest))),
-			    text_paint(t, PLAIN));
-	layout_end_line(t->out);
+		strbuf_addf(out, "  " BAD_TEXT("%s"),
+			    DURATION_TEXT(span_ns(outage_sure(w->longest))));
+	layout_end_line(out);
 	timeline_row_release(&r);
 	free(label);
 }
 
 /* Below the rows, or farther left if one line is enough then. A key is never broken. */
 static void short_print_legend(const struct text *t, const struct char_timeline *s,
-			       size_t indent)
+			       size_t indent, struct strbuf *out)
 {
 	struct legend all = {0};
 	char *keys, *scale = xasprintf("%g s a column", ns_to_s(s->cell_ns));
@@ -146,19 +143,19 @@ static void short_print_legend(const struct text *t, const struct char_timeline 
 	width = strlen(scale) + 2 + layout_width(keys);
 	if (indent + width > t->width && width <= t->width)
 		indent = t->width - width;
-	strbuf_addf(t->out, "%*s%s", (int)indent, "", scale);
+	strbuf_addf(out, "%*s%s", (int)indent, "", scale);
 	at = indent + strlen(scale);
 	for (size_t i = 0; i < all.len; i++) {
 		free(keys);
 		keys = char_timeline_legend(&(struct legend){{all.key[i]}, 1}, LANG_EN);
 		at += 2 + layout_width(keys);
 		if (at > t->width) {
-			strbuf_addf(t->out, "\n%*s", (int)indent - 2, "");
+			strbuf_addf(out, "\n%*s", (int)indent - 2, "");
 			at = indent + layout_width(keys);
 		}
-		strbuf_addf(t->out, "  %s", keys);
+		strbuf_addf(out, "  %s", keys);
 	}
-	strbuf_addch(t->out, '\n');
+	strbuf_addch(out, '\n');
 	free(scale);
 	free(keys);
 }
@@ -166,6 +163,7 @@ static void short_print_legend(const struct text *t, const struct char_timeline 
 void short_print_timeline(const struct text *t)
 {
 	size_t width = short_label_width(t), shown = 0, yours = watch_rows_count(t->f);
+	struct strbuf lines = STRBUF_INIT;
 	struct char_timeline s;
 
 	if ((!text_any_has_due_times(t) && !yours) || t->f->end_ns <= t->f->begin_ns)
@@ -173,17 +171,18 @@ void short_print_timeline(const struct text *t)
 	s = char_timeline_fit(t->f, t->width - width - 2 - AFTER_ROW);
 	if (s.cells == 0)
 		return;
-	short_print_axis(t, &s, width);
-	short_print_phases(t, &s, width);
+	short_print_axis(t, &s, width, &lines);
+	short_print_phases(t, &s, width, &lines);
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
 		if (!t->f->workloads[i].perf && shown++ < ROWS_SHOWN)
-			short_print_row(t, &s, i, width);
+			short_print_row(t, &s, i, width, &lines);
 	if (shown > ROWS_SHOWN)
-		strbuf_addf(t->out, "and %zu more workloads\n", shown - ROWS_SHOWN);
+		strbuf_addf(&lines, "and %zu more workloads\n", shown - ROWS_SHOWN);
 	for (size_t i = 0; i < yours && i < ROWS_SHOWN; i++)
-		short_print_your_row(t, &s, i, width);
+		short_print_your_row(t, &s, i, width, &lines);
 	if (yours > ROWS_SHOWN)
-		strbuf_addf(t->out, "and %zu more of yours\n", yours - ROWS_SHOWN);
-	short_print_legend(t, &s, width + 2);
-	strbuf_addch(t->out, '\n');
+		strbuf_addf(&lines, "and %zu more of yours\n", yours - ROWS_SHOWN);
+	short_print_legend(t, &s, width + 2, &lines);
+	(void)tree_add(t->tree, BLOCK_RAW, "%s\n", strbuf_text(&lines));
+	strbuf_release(&lines);
 }

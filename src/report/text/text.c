@@ -2,56 +2,32 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "report/sections/application_story.h"
-#include "report/sections/capture_story.h"
 #include "report/sections/cluster_story.h"
-#include "report/sections/exit_story.h"
-#include "report/sections/replacement_story.h"
-#include "report/sections/watch_story.h"
-#include "report/sections/whole_cluster.h"
 #include "report/timeline/char_timeline.h"
 
 #include <inttypes.h>
 
-const char *text_paint(const struct text *t, const char *colour)
-{
-	return t->style->colour ? colour : "";
-}
-
 void text_heading(const struct text *t, const char *title, const char *explained)
 {
-	strbuf_addf(t->out, "\n%s%s%s", text_paint(t, BOLD), title, text_paint(t, PLAIN));
-	strbuf_addf(t->out, "%s%s%s\n", explained ? "  (" : "",
-		    explained ? explained : "", explained ? ")" : "");
+	tree_add_heading(t->tree, 1, title, explained);
+	tree_open(t->tree);
 }
 
-void text_table(const struct text *t, struct table *table, size_t indent)
+void text_sentences(const struct text *t, struct sentences all)
 {
-	table_print(table, indent, t->width, t->out);
+	tree_add_sentences(t->tree, all, LANG_EN, STYLE_BAD);
 }
 
-void text_paragraph(const struct text *t, size_t indent, const char *fmt, ...)
+void text_table_of(const struct text *t, struct table *table, size_t shown, size_t all)
 {
-	va_list ap;
-
-	va_start(ap, fmt);
-	layout_vparagraph(t->out, indent, t->width, fmt, ap);
-	va_end(ap);
+	tree_open(t->tree);
+	tree_add_table(t->tree, table);
+	if (all > shown)
+		TEXT_PARAGRAPH(t, "... and %zu more (see results.json)", all - shown);
+	tree_close(t->tree);
 }
 
-void text_sentences(const struct text *t, size_t indent, struct sentences all)
-{
-	for (size_t i = 0; i < all.len; i++) {
-		bool is_bad = all.at[i].flags & SENTENCE_BAD;
-
-		text_paragraph(t, indent + (all.at[i].flags & SENTENCE_DETAIL ? 2 : 0),
-			       "%s%s%s", text_paint(t, is_bad ? RED : ""),
-			       all.at[i].text.en, text_paint(t, is_bad ? PLAIN : ""));
-	}
-	sentences_release(&all);
-}
-
-const char *text_node(const struct text *t, int32_t id)
+static const char *text_node(const struct text *t, int32_t id)
 {
 	const char *name = topology_name(&t->f->run->header.topology, id);
 
@@ -84,8 +60,8 @@ static void text_print_adopted(const struct text *t)
 	const char *beside = params_text(env, "companions", NULL);
 
 	if (project)
-		text_paragraph(
-			t, 0,
+		TEXT_PARAGRAPH(
+			t,
 			"on the existing project '%s' (--adopt); the scenario's Compose file was not used%s%s",
 			project,
 			beside ? "; other services, unchanged unless an action names them: "
@@ -104,15 +80,17 @@ static void text_print_phases(const struct text *t)
 		text_add_phase_name(t, &table, t->plan->phases[i].name);
 		phase_cells_add(&table, t->f, i, LANG_EN);
 	}
-	text_table(t, &table, INDENT);
+	tree_add_table(t->tree, &table);
+	tree_close(t->tree);
 }
 
 static void text_print_actions(const struct text *t)
 {
 	struct table table = {.align = "rlll"};
 
-	if (t->f->n_actions)
-		text_heading(t, "actions", NULL);
+	if (!t->f->n_actions)
+		return;
+	text_heading(t, "actions", NULL);
 	for (size_t i = 0; i < t->f->n_actions; i++) {
 		const struct action_finding *a = &t->f->actions[i];
 		struct message what = sentence_action(t->f, a);
@@ -124,15 +102,14 @@ static void text_print_actions(const struct text *t)
 			table_add(&table, "no confirmed effect");
 		else
 			table_add(&table, "effective %s", WHEN(t, a->effective_ns));
-		table_add(&table, "%s%s%s%s%s%s", text_paint(t, a->failed ? RED : ""),
-			  a->failed ? "FAILED: " : "", words,
-			  text_paint(t, a->failed ? PLAIN : ""),
-			  a->undone_ns == NEVER ? "" : "; reverted ",
+		table_add(&table, a->failed ? BAD_TEXT("FAILED: %s") "%s%s" : "%s%s%s",
+			  words, a->undone_ns == NEVER ? "" : "; reverted ",
 			  a->undone_ns == NEVER ? "" : WHEN(t, a->undone_ns));
 		message_release(&what);
 		free(words);
 	}
-	text_table(t, &table, INDENT);
+	tree_add_table(t->tree, &table);
+	tree_close(t->tree);
 }
 
 static void text_timeline(const struct text *t)
@@ -143,29 +120,12 @@ static void text_timeline(const struct text *t)
 
 	if (c.cells) {
 		text_heading(t, "timeline", explained);
-		strbuf_addstr(t->out, c.lines);
+		(void)tree_add(t->tree, BLOCK_RAW, "%s", c.lines);
+		tree_close(t->tree);
 	}
 	free(explained);
 	free(c.lines);
 	free(c.legend);
-}
-
-static void text_print_controllers(const struct text *t)
-{
-	struct table table = {.align = "rlrll"};
-
-	text_heading(t, "active controller", NULL);
-	for (size_t i = 0; i < t->f->n_controllers; i++) {
-		const struct controller_span *c = &t->f->controllers[i];
-
-		TABLE_ADD(&table, WHEN(t, c->from_ns), "..", WHEN(t, c->to_ns),
-			  text_node(t, c->node));
-		if (c->node >= 0)
-			table_add(&table, "node %d, epoch %d", c->node, c->epoch);
-		else
-			table_add(&table, "for %s", DURATION_TEXT(c->to_ns - c->from_ns));
-	}
-	text_table(t, &table, INDENT);
 }
 
 /* ---- leader changes: time, partitions, former and new leader ---- */
@@ -192,18 +152,31 @@ static void topic_leaders(const struct text *t, const struct topic_finding *topi
 	}
 	if (n == 0)
 		return;
-	text_paragraph(t, INDENT, "leader changes of %s (partitions)", name);
-	text_table(t, &table, INDENT + 2);
-	if (n > LEADER_CHANGES_SHOWN)
-		text_paragraph(t, INDENT + 2, "... and %zu more (see results.json)",
-			       n - LEADER_CHANGES_SHOWN);
+	TEXT_PARAGRAPH(t, "leader changes of %s (partitions)", name);
+	text_table_of(t, &table, LEADER_CHANGES_SHOWN, n);
 }
 
-static void text_print_leaders(const struct text *t)
+static void text_print_controllers(const struct text *t)
 {
+	struct table table = {.align = "rlrll"};
+
+	text_heading(t, "active controller", NULL);
+	for (size_t i = 0; i < t->f->n_controllers; i++) {
+		const struct controller_span *c = &t->f->controllers[i];
+
+		TABLE_ADD(&table, WHEN(t, c->from_ns), "..", WHEN(t, c->to_ns),
+			  text_node(t, c->node));
+		if (c->node >= 0)
+			table_add(&table, "node %d, epoch %d", c->node, c->epoch);
+		else
+			table_add(&table, "for %s", DURATION_TEXT(c->to_ns - c->from_ns));
+	}
+	tree_add_table(t->tree, &table);
+	text_sentences(t, story_stale_controllers(t->f));
 	for (size_t i = 0; i < t->plan->n_topics; i++)
 		if (t->f->topics[i].n_leaders)
 			topic_leaders(t, &t->f->topics[i], t->plan->topics[i].name);
+	tree_close(t->tree);
 }
 
 /* ---- logs of the nodes, by phase ---- */
@@ -233,11 +206,8 @@ static void text_print_phase_logs(const struct text *t, size_t phase)
 			text_add_log_row(t, &table, &t->f->log_patterns[i]);
 	if (!rows)
 		return;
-	text_paragraph(t, INDENT, "%s", t->plan->phases[phase].name);
-	text_table(t, &table, INDENT + 2);
-	if (rows > LOG_PATTERNS_SHOWN)
-		text_paragraph(t, INDENT + 2, "... and %zu more (see results.json)",
-			       rows - LOG_PATTERNS_SHOWN);
+	TEXT_PARAGRAPH(t, "%s", t->plan->phases[phase].name);
+	text_table_of(t, &table, LOG_PATTERNS_SHOWN, rows);
 }
 
 static void text_print_log_patterns(const struct text *t)
@@ -247,61 +217,27 @@ static void text_print_log_patterns(const struct text *t)
 	text_heading(t, "logs of the nodes", NULL);
 	for (size_t i = 0; i < t->plan->n_phases; i++)
 		text_print_phase_logs(t, i);
+	tree_close(t->tree);
 }
 
-static void text_print_yours(const struct text *t)
-{
-	struct sentences all = story_watches(t->f, true);
+/* ---- expectations ---- */
 
-	if (all.len)
-		text_heading(t, "your programs, groups and topics", NULL);
-	text_sentences(t, INDENT, all);
+enum style verdict_style(enum verdict v)
+{
+	return v == VERDICT_PASS   ? STYLE_GOOD
+	       : v == VERDICT_FAIL ? STYLE_BAD
+				   : STYLE_WARNING;
 }
 
-static void text_print_exits(const struct text *t)
+static void text_print_expectations(const struct text *t)
 {
-	if (t->f->n_exits)
-		text_heading(t, "exits", NULL);
-	for (const struct exit_finding *x = NULL; (x = exit_next_first(t->f, x));) {
-		struct sentences all = {0};
-
-		sentences_add(&all, SENTENCE_BAD, sentence_exit(t->f, x, true));
-		sentences_add(&all, SENTENCE_DETAIL, sentence_exit_cause(x));
-		text_sentences(t, INDENT, all);
-		for (size_t i = 0; i < x->log.len; i++)
-			text_paragraph(t, INDENT + 2, "| %s", x->log.items[i]);
-	}
-}
-
-static void text_print_captured(const struct text *t)
-{
-	if (t->f->capture)
-		text_heading(t, "captured clients", NULL);
-	text_sentences(t, INDENT, story_captured_clients(t->f));
-}
-
-/* ---- measurement and expectations ---- */
-
-static void measurement(const struct text *t)
-{
-	text_heading(t, "measurement", NULL);
-	text_sentences(t, INDENT, story_measurement(t->f));
-	for (size_t i = 0; i < t->f->n_notes; i++)
-		text_paragraph(t, INDENT, "note: %s", t->f->notes[i].en);
-}
-
-const char *text_verdict_colour(enum verdict v)
-{
-	return v == VERDICT_PASS ? GREEN : v == VERDICT_FAIL ? RED : YELLOW;
-}
-
-static void text_print_expectations(const struct text *t, const struct verdicts *v)
-{
+	const struct verdicts *v = t->v;
 	struct table table = {.align = "lll"};
 
 	text_heading(t, "expectations", NULL);
 	for (size_t i = 0; i < v->len; i++) {
 		const struct expect_result *j = &v->expect_result[i];
+		const char *mark = style_mark(verdict_style(j->verdict));
 		struct strbuf text = STRBUF_INIT;
 
 		strbuf_addf(&text, "expected %s\nobserved %s%s", j->expected.en,
@@ -311,92 +247,54 @@ static void text_print_expectations(const struct text *t, const struct verdicts 
 				    code_text(j->code));
 		if (j->output)
 			strbuf_addf(&text, "\n%s", j->output);
-		table_add(&table, "%s%s%s",
-			  text_paint(t, text_verdict_colour(j->verdict)),
-			  verdict_mark(j->verdict), text_paint(t, PLAIN));
+		table_add(&table, "%s%s%s", mark, verdict_mark(j->verdict), mark);
 		TABLE_ADD(&table, plan_scope_name(t->plan, j->expect->phase),
 			  strbuf_text(&text));
 		strbuf_release(&text);
 	}
-	text_table(t, &table, INDENT);
+	tree_add_table(t->tree, &table);
 	if (v->len == 0)
-		strbuf_addstr(t->out, "  the scenario has none\n");
+		TEXT_PARAGRAPH(t, "the scenario has none");
+	tree_close(t->tree);
 }
 
-static void text_print_application(const struct text *t)
-{
-	struct sentences all = story_application(t->f);
-
-	if (all.len)
-		text_heading(t, "the application", NULL);
-	text_sentences(t, INDENT, all);
-}
-
-static void text_print_next_steps(const struct text *t, const struct verdicts *v)
-{
-	struct sentences steps = story_next_steps(t->f, v);
-
-	if (steps.len)
-		text_heading(t, "next steps", NULL);
-	text_sentences(t, INDENT, steps);
-}
-
-void text_verdict(const struct text *t, const struct verdicts *v)
+void text_verdict(const struct text *t)
 {
 	static const char *const words[] = {[VERDICT_PASS] = "PASS",
 					    [VERDICT_FAIL] = "FAIL",
 					    [VERDICT_INCONCLUSIVE] = "INCONCLUSIVE"};
+	const char *mark = style_mark(verdict_style(t->v->overall));
 
-	text_paragraph(t, 0, "%s%s%s  %s: %s",
-		       text_paint(t, text_verdict_colour(v->overall)), words[v->overall],
-		       text_paint(t, PLAIN), t->plan->name, v->sentence.en);
-}
-
-struct text text_begin(const struct findings *f, const struct text_style *style,
-		       struct strbuf *out)
-{
-	return (struct text){f, &f->run->header.plan, style, layout_columns(style->width),
-			     out};
-}
-
-static void text_print_replacement(const struct text *t)
-{
-	struct sentences all = story_replacement_of(t->f, false);
-
-	if (all.len)
-		text_heading(t, "replaced", NULL);
-	text_sentences(t, INDENT, all);
+	(void)tree_add(t->tree, BLOCK_RAW, "\n");
+	TEXT_PARAGRAPH(t, "%s%s%s  %s: %s", mark, words[t->v->overall], mark,
+		       t->plan->name, t->v->sentence.en);
 }
 
 void report_text(const struct findings *f, const struct verdicts *v,
 		 const struct text_style *style, struct strbuf *out)
 {
-	struct text t = text_begin(f, style, out);
-	size_t begin = out->len;
+	const unsigned first = SECTION_BIT(SECTION_REPLACED),
+		       last = SECTION_BIT(SECTION_NEXT_STEPS);
+	struct tree tree = {0};
+	const struct text t = {f, v, &f->run->header.plan, layout_columns(style->width),
+			       &tree};
+	const struct report r = {f, v, LANG_EN, DETAIL_FULL, &tree};
 
 	text_print_adopted(&t);
-	text_print_replacement(&t);
+	sections_add_titled(&r, 1, ~first);
 	text_print_phases(&t);
 	text_print_actions(&t);
 	text_timeline(&t);
 	text_windows(&t);
 	text_availability(&t);
 	text_perf(&t);
-	text_print_yours(&t);
 	text_print_controllers(&t);
-	text_sentences(&t, INDENT, story_stale_controllers(f));
-	text_print_leaders(&t);
 	text_print_log_patterns(&t);
-	text_print_exits(&t);
 	text_reconciliation(&t);
-	text_print_captured(&t);
-	measurement(&t);
-	text_heading(&t, "the whole cluster", NULL);
-	text_sentences(&t, INDENT, story_whole_cluster(f));
-	text_print_application(&t);
-	text_print_expectations(&t, v);
-	text_print_next_steps(&t, v);
-	strbuf_addch(out, '\n');
-	text_verdict(&t, v);
-	layout_clean(out, begin);
+	sections_add_titled(&r, 1, first | last);
+	text_print_expectations(&t);
+	sections_add_titled(&r, 1, ~last);
+	text_verdict(&t);
+	tree_to_terminal(&tree, t.width, style->colour, out);
+	tree_release(&tree);
 }

@@ -1,56 +1,39 @@
 /*
- * text.h - data and functions that the sections of the text report share. Private to report/.
+ * text.h - data and functions that the sections of the text report and of the last screen share. Private to report/.
  *
- * Each section appends its text to `out`. Owner: report_text(). Threads: one. Fails: never.
+ * Each section adds its blocks to `tree`. Owner: report_text(), report_text_short(). Threads: one. Fails: never.
  */
 #ifndef REPORT_TEXT_TEXT_H
 #define REPORT_TEXT_TEXT_H
 
 #include "base/format.h"
-#include "report/render/layout.h"
-#include "report/sections/sentences.h"
+#include "report/sections/section_list.h"
 #include "report/text/text_report.h"
 
 enum { INDENT = 2 };
 
 struct text {
 	const struct findings *f;
+	const struct verdicts *v;
 	const struct plan *plan;
-	const struct text_style *style;
 	size_t width;
-	struct strbuf *out;
+	struct tree *tree;
 };
 
-#define RED    "\033[31m"
-#define GREEN  "\033[32m"
-#define YELLOW "\033[33m"
-#define BOLD   "\033[1m"
-#define PLAIN  "\033[0m"
-
-struct text text_begin(const struct findings *f, const struct text_style *style,
-		       struct strbuf *out);
-
-const char *text_verdict_colour(enum verdict v);
-/* "PASS  minority-outage: ..." */
-void text_verdict(const struct text *t, const struct verdicts *v);
-
-/* The colour, or "" if the output has none. */
-const char *text_paint(const struct text *t, const char *colour);
+enum style verdict_style(enum verdict v);
+/* "PASS  minority-outage: ...", behind an empty line. */
+void text_verdict(const struct text *t);
 
 /* "+10.31 s" since the first phase began; "never". */
 #define WHEN(t, at) ELAPSED_TEXT(at, (t)->f->begin_ns)
 
+/* Begins a section, which tree_close() ends. `explained` may be NULL. */
 void text_heading(const struct text *t, const char *title, const char *explained);
-void text_table(const struct text *t, struct table *table, size_t indent);
-
-/* One paragraph, indented; further lines a little more. */
-void text_paragraph(const struct text *t, size_t indent, const char *fmt, ...)
-	PRINTF_LIKE(3, 4);
-
-/* A paragraph each. Takes them. */
-void text_sentences(const struct text *t, size_t indent, struct sentences all);
-
-const char *text_node(const struct text *t, int32_t id);
+#define TEXT_PARAGRAPH(t, ...) (void)tree_add((t)->tree, BLOCK_ITEM, __VA_ARGS__)
+/* Takes them. */
+void text_sentences(const struct text *t, struct sentences all);
+/* Takes the cells. They are the first `shown` of `all` things. */
+void text_table_of(const struct text *t, struct table *table, size_t shown, size_t all);
 
 /* Bulk workloads have neither windows nor shares: they have their own section. */
 bool text_any_has_due_times(const struct text *t);

@@ -59,32 +59,9 @@ static void text_add_window_row(const struct text *t, struct table *table,
 
 enum { WINDOWS_SHOWN = 12 }; /* per workload; results.json has all of them */
 
-/* How many windows from this one on have the same reason and cause, and overlap: partitions that shared a
- * fate. */
-static size_t window_count_alike(const struct window *w, size_t n)
-{
-	int64_t until = w[0].outage.to_ns;
-	size_t k = 1;
-
-	while (k < n && windows_share_reason(&w[k], &w[0]) &&
-	       w[k].outage.from_ns < until) {
-		until = w[k].outage.to_ns > until ? w[k].outage.to_ns : until;
-		k++;
-	}
-	return k;
-}
-
-static int partition_compare_number(const void *a, const void *b)
-{
-	const int32_t *x = a, *y = b;
-
-	return (*x > *y) - (*x < *y);
-}
-
 /* "partitions 1, 2, 7 to 9". */
-static void alike_parts(int32_t *part, size_t n, struct strbuf *out)
+static void alike_parts(const int32_t *part, size_t n, struct strbuf *out)
 {
-	qsort(part, n, sizeof(*part), partition_compare_number);
 	strbuf_addstr(out, "\npartitions");
 	for (size_t i = 0, end; i < n; i = end) {
 		for (end = i + 1; end < n && part[end] <= part[end - 1] + 1; end++)
@@ -96,22 +73,20 @@ static void alike_parts(int32_t *part, size_t n, struct strbuf *out)
 }
 
 /* The windows of many partitions as one row; its length is that of the longest. */
-static void alike_row(const struct text *t, struct table *table, const struct window *w,
-		      size_t n, const struct window *before)
+static void alike_row(const struct text *t, struct table *table,
+		      const struct outage_group *g, const struct window *before)
 {
-	struct outage_sum sum = {0};
+	struct outage_sum sum = outage_group_sum(g);
+	const struct window *w = sum.longest;
 	struct strbuf b = STRBUF_INIT;
 
-	outage_sum_add(&sum, w);
-	for (size_t i = 1; i < n; i++)
-		outage_sum_add(&sum, &w[i]);
 	window_records(t, w, sum.records, sum.unserved, &b);
 	strbuf_addf(&b, "; the longest one's length\n%s; ", reason_name(w->why.reason));
 	window_cause(t, sum.longest, &b);
 	window_reason(w, before, &b);
 	alike_parts(sum.targets.id, sum.targets.len, &b);
 	ids_release(&sum.targets);
-	table_add(table, "%zu windows", n);
+	table_add(table, "%zu windows", sum.n);
 	TABLE_ADD(table,
 		  sum.first->unstarted ? "before" : WHEN(t, sum.first->outage.from_ns),
 		  "..",
@@ -120,26 +95,32 @@ static void alike_row(const struct text *t, struct table *table, const struct wi
 	strbuf_release(&b);
 }
 
-/* A row each; of many windows of many partitions, similar ones share a row. Returns the number of rows. */
-static size_t window_rows(const struct text *t, const struct workload_finding *w,
-			  struct table *table)
+/* A row each; if many partitions had many windows, a row for each group. Returns how many windows have a row. */
+static size_t window_rows(const struct text *t, size_t workload, struct table *table)
 {
-	bool together = w->n_windows > WINDOWS_SHOWN && w->n_partitions > WINDOWS_SHOWN &&
-			operation_targets(w->operation) == TARGETS_PARTITIONS;
+	const struct workload_finding *w = &t->f->workloads[workload];
+	struct outage_groups groups;
 	size_t n_shown = 0;
 
-	for (size_t rows = 0; n_shown < w->n_windows && rows < WINDOWS_SHOWN; rows++) {
-		const struct window *next = &w->windows[n_shown];
-		const struct window *before = n_shown ? next - 1 : NULL;
-		size_t n = together ? window_count_alike(next, w->n_windows - n_shown)
-				    : 1;
-
-		if (n > 1)
-			alike_row(t, table, next, n, before);
-		else
-			text_add_window_row(t, table, next, before);
-		n_shown += n;
+	if (w->n_windows <= WINDOWS_SHOWN || w->n_partitions <= WINDOWS_SHOWN ||
+	    operation_targets(w->operation) != TARGETS_PARTITIONS) {
+		for (; n_shown < w->n_windows && n_shown < WINDOWS_SHOWN; n_shown++)
+			text_add_window_row(t, table, &w->windows[n_shown],
+					    n_shown ? &w->windows[n_shown - 1] : NULL);
+		return n_shown;
 	}
+	groups = outage_groups_of_workload(t->f, workload);
+	for (size_t i = 0; i < groups.len && i < WINDOWS_SHOWN; i++) {
+		const struct outage_group *g = &groups.at[i];
+		const struct window *before = i ? g[-1].windows[0] : NULL;
+
+		if (g->len > 1)
+			alike_row(t, table, g, before);
+		else
+			text_add_window_row(t, table, g->windows[0], before);
+		n_shown += g->len;
+	}
+	outage_groups_release(&groups);
 	return n_shown;
 }
 
@@ -154,14 +135,11 @@ static void workload_windows(const struct text *t, size_t i)
 	struct table table = {.align = "lrlrll", .hang = INDENT + 4};
 	size_t n_shown;
 
-	text_paragraph(t, INDENT, "%s %s%s%s%s%s", operation_name(w->operation),
-		       plan->name, plan->topic[0] ? " (" : "", plan->topic,
-		       plan->topic[0] ? ")" : "", none);
-	n_shown = window_rows(t, w, &table);
-	text_table(t, &table, INDENT + 2);
-	if (n_shown < w->n_windows)
-		text_paragraph(t, INDENT + 2, "... and %zu more (see results.json)",
-			       w->n_windows - n_shown);
+	TEXT_PARAGRAPH(t, "%s %s%s%s%s%s", operation_name(w->operation), plan->name,
+		       plan->topic[0] ? " (" : "", plan->topic, plan->topic[0] ? ")" : "",
+		       none);
+	n_shown = window_rows(t, i, &table);
+	text_table_of(t, &table, n_shown, w->n_windows);
 }
 
 static bool text_windows_have_reason(const struct text *t, enum reason r)
@@ -184,7 +162,7 @@ static void reasons_explained(const struct text *t)
 		TABLE_ADD(&table, reason_name((enum reason)r),
 			  reason_meaning((enum reason)r));
 	}
-	text_table(t, &table, INDENT);
+	tree_add_table(t->tree, &table);
 }
 
 void text_windows(const struct text *t)
@@ -196,4 +174,5 @@ void text_windows(const struct text *t)
 		if (!t->f->workloads[i].perf)
 			workload_windows(t, i);
 	reasons_explained(t);
+	tree_close(t->tree);
 }

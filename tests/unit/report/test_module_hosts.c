@@ -34,7 +34,7 @@ START_TEST(the_setup_says_who_was_where)
 {
 	struct strbuf out = STRBUF_INIT;
 
-	report_setup(&k.f, &out);
+	report_markdown(&k.f, &k.v, &(struct run_tables){0}, &out);
 	ck_assert_msg(strstr(strbuf_text(&out),
 			     " Host a (rack west): kafka1, kafka3. Host b: kafka2.") !=
 			      NULL,

@@ -1,3 +1,4 @@
+#include "base/str.h"
 #include "report/ci/summary.h"
 #include "report/render/escape.h"
 #include "report_kit.h"
@@ -20,9 +21,23 @@ static void end(void)
 	report_kit_end(&k);
 }
 
+/* Leaves in `text` the paragraph that begins with this title, without it. */
+static void write_paragraph(const char *title)
+{
+	struct strbuf all = STRBUF_INIT;
+	const char *at;
+
+	report_markdown(&k.f, &k.v, &none, &all);
+	at = strstr(strbuf_text(&all), title);
+	ck_assert_ptr_nonnull(at);
+	at += strlen(title);
+	strbuf_add(&text, at, strcspn(at, "\n") + 1);
+	strbuf_release(&all);
+}
+
 START_TEST(the_answer_is_one_paragraph_of_what_was_seen)
 {
-	report_run_paragraph(&k.f, &text);
+	write_paragraph("**Answer.** ");
 	ck_assert_str_eq(
 		strbuf_text(&text),
 		"**steady** (+0.0 to +20.0 s): The active controller was kafka1 (epoch 4) all the time. "
@@ -42,7 +57,7 @@ START_TEST(what_is_measured_is_not_said_to_be_without)
 {
 	for (size_t w = 0; w < k.f.run->header.plan.n_workloads; w++)
 		k.f.workloads[w].measurable = true;
-	report_run_paragraph(&k.f, &text);
+	write_paragraph("**Answer.** ");
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "not measurable"));
 }
 END_TEST
@@ -50,7 +65,7 @@ END_TEST
 START_TEST(what_nobody_observed_is_not_answered)
 {
 	k.f.observed = false;
-	report_run_paragraph(&k.f, &text);
+	write_paragraph("**Answer.** ");
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "active controller"));
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "in sync"));
 	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), "96.73 %"));
@@ -61,7 +76,7 @@ START_TEST(the_set_up_says_how_much_may_fail)
 {
 	params_set(&k.f.run->header.plan.topics[0].config, "min.insync.replicas", "2", 0);
 	effective_settings_add_plan(&k.run.settings, &k.run.header.plan);
-	report_setup(&k.f, &text);
+	write_paragraph("**Set-up.** ");
 	ck_assert_str_eq(
 		strbuf_text(&text),
 		"3 nodes: 3 brokers, 3 voters. The quorum survives the failure of 1 of 3 voters; if more "
@@ -92,7 +107,8 @@ START_TEST(each_expectation_is_a_row_of_four_cells)
 	size_t rows = 0, bars = 0;
 
 	report_markdown(&k.f, &k.v, &none, &text);
-	for (const char *at = strstr(strbuf_text(&text), "| | phase"); *at; at++) {
+	for (const char *at = strstr(strbuf_text(&text), "|  | phase");
+	     !str_starts(at, "\n#") && *at; at++) {
 		bars += *at == '|' && at[-1] != '\\';
 		if (*at != '\n' || at[-1] == '\n')
 			continue;

@@ -1,5 +1,4 @@
 /* The short document: plain answers, their yes or no, and nothing that was not observed. */
-#include "report/document/markdown.h"
 #include "report/document/writeup.h"
 #include "report_kit.h"
 #include "unit.h"
@@ -212,31 +211,6 @@ START_TEST(the_commands_have_the_seed_and_the_whole_path)
 }
 END_TEST
 
-static const struct {
-	const char *markdown, *html;
-} printed[] = {
-	{"## a \\<b\\> \\*c\\*\n", "<h2>a &lt;b&gt; *c*</h2>\n"},
-	{"**a** *b* `` c`*d ``\n",
-	 "<p><strong>a</strong> <em>b</em> <code>c`*d</code></p>\n"},
-	{"<!-- kchaos:begin a -->\n<script>\n", "<p>&lt;script&gt;</p>\n"},
-	{"````\n```\n# <a>\n````\n", "<pre><code>```\n# &lt;a&gt;\n</code></pre>\n"},
-	{"- a\n  - b\n- c",
-	 "<ul>\n<li>a\n<ul>\n<li>b</li>\n</ul>\n</li>\n<li>c</li>\n</ul>\n"},
-	{"| a |\n| --- |\n| `b\\|c` |  |\n",
-	 "<td class=\"short\"><code>b|c</code></td><td class=\"short\"></td></tr>"},
-	{"![a](b\"c)\n", "<p><img src=\"b&quot;c\" alt=\"a\"></p>\n"},
-	{"*a `b \\", "<p><em>a `b \\</em></p>\n"},
-	{"| a |", "</thead>\n<tbody>\n</tbody>"},
-};
-
-START_TEST(markdown_becomes_html_and_text_stays_text)
-{
-	markdown_to_html(printed[_i].markdown, &text);
-	ck_assert_msg(strstr(strbuf_text(&text), printed[_i].html), "%s",
-		      strbuf_text(&text));
-}
-END_TEST
-
 static Suite *plain_answers_suite(void)
 {
 	Suite *s = suite_create("report/document/answers");
@@ -256,8 +230,6 @@ static Suite *plain_answers_suite(void)
 	tcase_add_test(tc, refusals_in_the_log_answer_for_their_topic_only);
 	tcase_add_test(tc, a_scenario_without_questions_gets_one_for_each_fault);
 	tcase_add_test(tc, the_commands_have_the_seed_and_the_whole_path);
-	tcase_add_loop_test(tc, markdown_becomes_html_and_text_stays_text, 0,
-			    ARRAY_LEN(printed));
 	suite_add_tcase(s, tc);
 	return s;
 }

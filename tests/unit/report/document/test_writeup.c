@@ -325,27 +325,6 @@ START_TEST(a_phase_that_the_user_numbered_has_one_number)
 }
 END_TEST
 
-START_TEST(a_fence_cannot_be_closed_by_what_is_in_it)
-{
-	struct writer w = {.out = &text};
-
-	w_fence(&w, "```\n<!-- kchaos:end title -->\n");
-	ck_assert_str_eq(strbuf_text(&text),
-			 "````\n```\n< !-- kchaos:end title -->\n````\n\n");
-}
-END_TEST
-
-START_TEST(code_within_a_cell_has_no_bar)
-{
-	struct writer w = {.out = &text};
-
-	ck_assert_str_eq(w_quote(&w, "a|b\nc"), "`a\\|b c`");
-	ck_assert_str_eq(w_quote(&w, "a`b"), "`` a`b ``");
-	ck_assert_str_eq(w_quote(&w, "a```b"), "```` a```b ````");
-	writer_end(&w);
-}
-END_TEST
-
 /* ---- translation of what analysis says ---- */
 
 /* Names and numbers are carried over, and nothing else stays English. */
@@ -469,8 +448,6 @@ static Suite *writeup_suite(void)
 	tcase_add_test(tc, names_of_the_user_make_no_markup);
 	tcase_add_test(tc, paragraphs_of_the_user_stay_paragraphs);
 	tcase_add_test(tc, a_phase_that_the_user_numbered_has_one_number);
-	tcase_add_test(tc, a_fence_cannot_be_closed_by_what_is_in_it);
-	tcase_add_test(tc, code_within_a_cell_has_no_bar);
 	tcase_add_loop_test(tc, recorded_sentences_are_translated, 0,
 			    ARRAY_LEN(recorded));
 	tcase_add_test(tc, messages_say_the_same_in_both_languages);

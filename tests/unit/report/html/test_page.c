@@ -389,6 +389,7 @@ START_TEST(many_windows_are_bounded_and_counted)
 		int64_t at = SEC(5) + i * 16 * NS_PER_MS;
 
 		windows[i] = k.windows[0];
+		windows[i].why.reason = i % 2 ? REASON_NO_QUORUM : REASON_NO_LEADER;
 		windows[i].outage.from_ns = windows[i].outage.from_latest_ns = at;
 		windows[i].outage.to_ns = windows[i].outage.to_earliest_ns =
 			at + 8 * NS_PER_MS;
@@ -398,7 +399,8 @@ START_TEST(many_windows_are_bounded_and_counted)
 	k.workloads[0].any = any;
 	k.workloads[0].n_windows = k.workloads[0].n_any = MANY;
 	has("+ 4940 not shown here");
-	has("+ 4960 not shown here");
+	/* In 80 s each reason has 40 groups. */
+	has("+ 40 not shown here");
 	ck_assert_uint_lt(text.len, 600000);
 	is_whole(page());
 	free(windows);

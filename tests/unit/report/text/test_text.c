@@ -393,7 +393,7 @@ START_TEST(notes_are_told)
 
 	k.notes[0].en = note;
 	k.f.n_notes = 1;
-	assert_shows("  note: the engine's clock was set\n");
+	assert_shows("\n  the engine's clock was set\n");
 }
 END_TEST
 

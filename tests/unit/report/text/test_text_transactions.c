@@ -1,6 +1,7 @@
 #include "base/strbuf.h"
 #include "report/sections/records_story.h"
-#include "report/text/text.h"
+#include "report/sections/sentences.h"
+#include "report/text/text_report.h"
 #include "report_kit.h"
 #include "unit.h"
 
@@ -56,9 +57,8 @@ END_TEST
 START_TEST(a_torn_transaction_is_shown_with_what_is_left_of_it)
 {
 	struct text_style style = {.width = 200};
-	struct text t = text_begin(&kit.f, &style, &out);
 
-	text_reconciliation(&t);
+	report_text(&kit.f, &kit.v, &style, &out);
 	ck_assert_msg(
 		strstr(strbuf_text(&out),
 		       "committed, but 12 of 50 records can be read: records 100 to 149") !=

@@ -1,0 +1,27 @@
+/*
+ * evidence.h - the evidence for a group of outages on the page. The bars of the timeline lead to it.
+ *
+ * Threads: one. Fails: never.
+ */
+#ifndef REPORT_HTML_EVIDENCE_H
+#define REPORT_HTML_EVIDENCE_H
+
+#include "report/html/html.h"
+#include "report/outage_groups.h"
+
+/* Of a workload: the longest groups have their evidence on the page. */
+enum { OUTAGE_GROUPS_SHOWN = 40 };
+
+/* The id of its evidence. Returns buf. */
+char *outage_group_anchor(char *buf, size_t cap, const struct page *p,
+			  const struct outage_group *x);
+#define OUTAGE_GROUP_ANCHOR(p, x) outage_group_anchor((char[80]){0}, 80, p, x)
+
+/* "checkout (produce)". Caller frees. */
+char *page_workload(const struct page *p, size_t workload);
+
+/* The evidence for its longest outage, folded. `lines`: of the nodes' logs, by time. */
+void outage_group_write(const struct page *p, const struct outage_group *x,
+			const struct node_log_line *lines, size_t n_lines);
+
+#endif

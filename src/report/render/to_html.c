@@ -1,0 +1,114 @@
+/* to_html.c - a tree as HTML, for the page and for paper. */
+#include "report/render/escape.h"
+#include "report/render/tree.h"
+
+/* Cells of at most so many characters, such as numbers with their units, are not to be broken. */
+enum { SHORT_CELL = 16 };
+
+static void html_styled(const char *styled, struct strbuf *out)
+{
+	static const char *const tags[STYLE_COUNT] = {[STYLE_STRONG] = "strong",
+						      [STYLE_EMPHASIS] = "em",
+						      [STYLE_CODE] = "code"};
+
+	for (struct styled_reader r = {.rest = styled}; styled_read(&r);) {
+		html_escape(out, r.text);
+		if (tags[r.mark])
+			strbuf_addf(out, "<%s%s>", r.is_on[r.mark] ? "" : "/",
+				    tags[r.mark]);
+	}
+}
+
+/* The element stays open. */
+static void html_begin_text(const char *tag, const struct block *b, struct strbuf *out)
+{
+	strbuf_addf(out, "<%s%s>", tag,
+		    b->mood == STYLE_BAD || b->mood == STYLE_WARNING ? " class=\"warn\""
+								     : "");
+	html_styled(b->text, out);
+	strbuf_addstr(out, block_full_stop(b));
+}
+
+static void html_table(const struct table *t, struct strbuf *out)
+{
+	size_t n = strlen(t->align);
+
+	strbuf_addstr(out, "<table>\n<thead>\n");
+	for (size_t i = 0; i < t->len; i++) {
+		const char *tag = i < n ? "th" : "td";
+
+		strbuf_addf(out, "%s<%s%s>", i % n ? "" : "<tr>", tag,
+			    strlen(t->cells[i]) <= SHORT_CELL ? " class=\"short\"" : "");
+		html_styled(t->cells[i], out);
+		strbuf_addf(out, "</%s>%s", tag, (i + 1) % n ? "" : "</tr>\n");
+		if (i + 1 == n)
+			strbuf_addstr(out, "</thead>\n<tbody>\n");
+	}
+	strbuf_addstr(out, "</tbody>\n</table>\n");
+}
+
+/* Appends what stands before its children, and returns what stands behind them. */
+static const char *html_begin(const struct block *b, bool is_for_paper,
+			      struct strbuf *out)
+{
+	switch (b->kind) {
+	case BLOCK_HEADING:
+		strbuf_addf(out, "<h%zu>", b->number);
+		html_styled(b->text, out);
+		strbuf_addf(out, "</h%zu>\n", b->number);
+		break;
+	case BLOCK_FOLD:
+	case BLOCK_PARAGRAPH:
+	case BLOCK_ENTRY:
+		if (b->kind == BLOCK_FOLD && !is_for_paper) {
+			strbuf_addstr(out, "<details>");
+			html_begin_text("summary", b, out);
+			strbuf_addstr(out, "</summary>");
+			return "</details>\n";
+		}
+		html_begin_text("p", b, out);
+		strbuf_addstr(out, "</p>\n");
+		break;
+	case BLOCK_ITEM:
+	case BLOCK_SENTENCE: html_begin_text("li", b, out); return "</li>\n";
+	case BLOCK_TABLE: html_table(&b->table, out); break;
+	case BLOCK_CODE:
+		/* On a screen it may have to be scrolled, by keys too. */
+		strbuf_addstr(out, is_for_paper ? "<pre><code>" : "<pre tabindex=\"0\">");
+		html_escape(out, b->text);
+		return is_for_paper ? "</code></pre>\n" : "</pre>\n";
+	case BLOCK_FIGURE:
+		xml_tag(out, "<p><img src=\"%s\" alt=\"%s\"></p>\n", b->note, b->text);
+		break;
+	case BLOCK_PART: break;
+	case BLOCK_RAW: strbuf_addstr(out, b->text); break;
+	}
+	return "";
+}
+
+static void html_blocks(const struct tree *t, size_t from, size_t to, bool is_for_paper,
+			struct strbuf *out)
+{
+	bool is_in_list = false;
+
+	for (size_t i = from, next; i < to; i = next) {
+		const char *end;
+
+		if (block_is_item(&t->at[i]) != is_in_list)
+			strbuf_addstr(out, is_in_list ? "</ul>\n" : "<ul>\n");
+		is_in_list = block_is_item(&t->at[i]);
+		next = tree_next(t, i);
+		end = html_begin(&t->at[i], is_for_paper, out);
+		if (is_in_list && next > i + 1)
+			strbuf_addch(out, '\n');
+		html_blocks(t, i + 1, next, is_for_paper, out);
+		strbuf_addstr(out, end);
+	}
+	if (is_in_list)
+		strbuf_addstr(out, "</ul>\n");
+}
+
+void tree_to_html(const struct tree *t, bool is_for_paper, struct strbuf *out)
+{
+	html_blocks(t, 0, t->len, is_for_paper, out);
+}

@@ -1,0 +1,135 @@
+/* to_terminal.c - a tree as wrapped lines. Children are indented. */
+#include "base/mem.h"
+#include "report/render/tree.h"
+
+#include <ctype.h>
+
+enum { STEP = 2 };
+
+struct terminal {
+	const struct tree *tree;
+	size_t width;
+	bool has_colour;
+	struct strbuf *out;
+};
+
+static const char *terminal_colour(const struct terminal *t, enum style s, bool is_on)
+{
+	static const char *const colours[STYLE_COUNT] = {[STYLE_STRONG] = BOLD,
+							 [STYLE_GOOD] = GREEN,
+							 [STYLE_WARNING] = YELLOW,
+							 [STYLE_BAD] = RED};
+
+	return !t->has_colour || !colours[s] ? "" : is_on ? colours[s] : PLAIN;
+}
+
+/* Caller frees. */
+static char *terminal_text(const struct terminal *t, const char *styled, enum style mood)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	strbuf_addstr(&b, terminal_colour(t, mood, true));
+	for (struct styled_reader r = {.rest = styled}; styled_read(&r);)
+		strbuf_addf(&b, "%s%s", r.text,
+			    terminal_colour(t, r.mark, r.is_on[r.mark]));
+	strbuf_addstr(&b, terminal_colour(t, mood, false));
+	return strbuf_detach(&b);
+}
+
+/* `label` stands before column `at`; further lines begin at `hang`. */
+static void terminal_wrap(const struct terminal *t, const char *label,
+			  const struct block *b, size_t at, size_t hang)
+{
+	char *margin = terminal_text(t, label, STYLE_NONE);
+	char *text = terminal_text(t, b->text, b->mood);
+	size_t used = layout_width(margin);
+
+	strbuf_addf(t->out, "%s%*s", margin, (int)(used < at ? at - used : used > 0), "");
+	layout_wrap(t->out, text, at, hang, t->width);
+	free(margin);
+	free(text);
+}
+
+static void terminal_heading(const struct terminal *t, const struct block *b)
+{
+	char *title = terminal_text(t, b->text, STYLE_NONE);
+
+	*title = (char)tolower((unsigned char)*title);
+	strbuf_addf(t->out, "\n%s%s%s", terminal_colour(t, STYLE_STRONG, true), title,
+		    terminal_colour(t, STYLE_STRONG, false));
+	if (b->note)
+		strbuf_addf(t->out, "  (%s)", b->note);
+	strbuf_addch(t->out, '\n');
+	free(title);
+}
+
+static void terminal_entry(const struct terminal *t, size_t i)
+{
+	const struct block *entry = &t->tree->at[i];
+	size_t first = *entry->text ? i : i + 1, end = tree_next(t->tree, i);
+
+	for (size_t k = first; k < end; k++)
+		terminal_wrap(t, k == first ? entry->note : "", &t->tree->at[k],
+			      entry->number, entry->number);
+}
+
+static void terminal_table(const struct terminal *t, const struct table *styled,
+			   size_t indent)
+{
+	struct table table = {.align = styled->align, .hang = styled->hang};
+
+	for (size_t i = 0; i < styled->len; i++)
+		*GROW(table.cells, table.len) = terminal_text(t, styled->cells[i],
+							      STYLE_NONE);
+	table_print(&table, indent, t->width, t->out);
+}
+
+static void terminal_code(const struct terminal *t, const char *lines, size_t indent)
+{
+	while (*lines) {
+		size_t n = strcspn(lines, "\n");
+		char *line = xasprintf("| %.*s", (int)n, lines);
+
+		strbuf_addf(t->out, "%*s", (int)indent, "");
+		layout_wrap(t->out, line, indent, indent + STEP, t->width);
+		free(line);
+		lines += n + (lines[n] != '\0');
+	}
+}
+
+static void terminal_block(const struct terminal *t, size_t i)
+{
+	const struct block *b = &t->tree->at[i];
+	size_t indent = (size_t)b->depth * STEP;
+	char *raw;
+
+	switch (b->kind) {
+	case BLOCK_HEADING: terminal_heading(t, b); break;
+	case BLOCK_PARAGRAPH:
+	case BLOCK_ITEM:
+	case BLOCK_SENTENCE:
+	case BLOCK_FOLD: terminal_wrap(t, "", b, indent, indent + STEP); break;
+	case BLOCK_ENTRY: terminal_entry(t, i); break;
+	case BLOCK_TABLE: terminal_table(t, &b->table, indent); break;
+	case BLOCK_CODE: terminal_code(t, b->text, indent); break;
+	case BLOCK_FIGURE:
+	case BLOCK_PART: break;
+	case BLOCK_RAW:
+		raw = terminal_text(t, b->text, STYLE_NONE);
+		strbuf_addstr(t->out, raw);
+		free(raw);
+		break;
+	}
+}
+
+void tree_to_terminal(const struct tree *t, size_t width, bool has_colour,
+		      struct strbuf *out)
+{
+	const struct terminal terminal = {t, width, has_colour, out};
+	size_t begin = out->len;
+
+	for (size_t i = 0; i < t->len;
+	     i = t->at[i].kind == BLOCK_ENTRY ? tree_next(t, i) : i + 1)
+		terminal_block(&terminal, i);
+	layout_clean(out, begin);
+}

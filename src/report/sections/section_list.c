@@ -1,0 +1,172 @@
+#include "report/sections/section_list.h"
+
+#include "report/sections/application_story.h"
+#include "report/sections/arrival_story.h"
+#include "report/sections/capture_story.h"
+#include "report/sections/cluster_story.h"
+#include "report/sections/exit_story.h"
+#include "report/sections/replacement_story.h"
+#include "report/sections/watch_story.h"
+#include "report/sections/whole_cluster.h"
+
+void tree_add_sentences(struct tree *t, struct sentences all, enum lang lang,
+			enum style bad)
+{
+	for (size_t i = 0; i < all.len; i++) {
+		char *text = styled_of_plain(message_in(&all.at[i].text, lang));
+		bool follows_item = t->len && block_is_item(&t->at[t->len - 1]) &&
+				    t->at[t->len - 1].depth >= t->depth;
+		struct block *b = tree_add(t, BLOCK_SENTENCE, "%s", text);
+
+		b->depth += follows_item && all.at[i].flags & SENTENCE_DETAIL;
+		b->mood = all.at[i].flags & SENTENCE_BAD ? bad : STYLE_NONE;
+		free(text);
+	}
+	sentences_release(&all);
+}
+
+static void report_add(const struct report *r, struct sentences all, enum style bad)
+{
+	tree_add_sentences(r->tree, all, r->lang, bad);
+}
+
+static void section_ids(const struct report *r)
+{
+	struct sentences all = {0};
+
+	story_add_arrivals(&all, r->f, r->detail == DETAIL_FULL);
+	report_add(r, all, STYLE_BAD);
+}
+
+static void section_capture(const struct report *r)
+{
+	if (!r->f->capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
+		return;
+	if (r->detail == DETAIL_FULL)
+		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s",
+			       phrase_template(MSG_CAPTURED_HELP, r->lang));
+	report_add(r,
+		   (r->detail == DETAIL_FULL ? story_captured_clients
+					     : story_capture_total)(r->f),
+		   capture_verdict(r->f->capture, true) == VERDICT_FAIL ? STYLE_BAD
+									: STYLE_WARNING);
+}
+
+static void section_replaced(const struct report *r)
+{
+	report_add(r, story_replacement_of(r->f, r->detail == DETAIL_SCREEN),
+		   STYLE_WARNING);
+}
+
+static void section_yours(const struct report *r)
+{
+	report_add(r,
+		   r->detail == DETAIL_SCREEN
+			   ? story_watch_troubles(r->f)
+			   : story_watches(r->f, r->detail == DETAIL_FULL),
+		   STYLE_WARNING);
+}
+
+/* On the screen they are lines of the story. */
+static void section_exits(const struct report *r)
+{
+	if (r->detail == DETAIL_SCREEN)
+		return;
+	report_add(r, story_exits(r->f), STYLE_BAD);
+	for (const struct exit_finding *x = NULL;
+	     r->detail == DETAIL_FULL && (x = exit_next_first(r->f, x));) {
+		struct message title = MESSAGE(EXIT_LAST_LINES, exit_subject(r->f, x));
+		char *log = exit_log_text(x, "");
+
+		if (*log) {
+			(void)tree_add(r->tree, BLOCK_FOLD, "%s",
+				       message_in(&title, r->lang));
+			tree_open(r->tree);
+			(void)tree_add(r->tree, BLOCK_CODE, "%s", log);
+			tree_close(r->tree);
+		}
+		message_release(&title);
+		free(log);
+	}
+}
+
+static void section_measurement(const struct report *r)
+{
+	struct sentences all;
+
+	if (r->detail != DETAIL_FULL)
+		return;
+	all = story_measurement(r->f);
+	for (size_t i = 0; i < r->f->n_notes; i++)
+		sentences_add(&all, 0, message_copy(&r->f->notes[i]));
+	report_add(r, all, STYLE_BAD);
+}
+
+static void section_whole_cluster(const struct report *r)
+{
+	struct sentences all;
+	struct message unchecked;
+
+	if (r->detail != DETAIL_SCREEN) {
+		report_add(r, story_whole_cluster(r->f), STYLE_BAD);
+		return;
+	}
+	all = story_whole_cluster_short(r->f, r->v);
+	unchecked = sentences_join(story_not_checked(r->f));
+	if (unchecked.en)
+		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
+	report_add(r, all, STYLE_WARNING);
+}
+
+static void section_application(const struct report *r)
+{
+	report_add(r, story_application(r->f), STYLE_BAD);
+}
+
+static void section_next_steps(const struct report *r)
+{
+	report_add(r, story_next_steps(r->f, r->v), STYLE_BAD);
+}
+
+static const struct {
+	void (*add)(const struct report *r);
+	const char *anchor, *label;
+	enum msg_id title;
+} section_rows[SECTION_COUNT] = {
+#define SECTION_ROW(id, function, anchor, label, title) \
+	{function, anchor, label, MSG_##title},
+	SECTIONS(SECTION_ROW)
+#undef SECTION_ROW
+};
+
+void section_add(const struct report *r, enum section_id id)
+{
+	section_rows[id].add(r);
+}
+
+void sections_add_titled(const struct report *r, size_t rank, unsigned except)
+{
+	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
+		if (except & SECTION_BIT(id))
+			continue;
+		tree_add_heading(r->tree, rank, section_title(id, r->lang), NULL);
+		tree_open(r->tree);
+		section_rows[id].add(r);
+		tree_close(r->tree);
+	}
+}
+
+const char *section_anchor(enum section_id id)
+{
+	return section_rows[id].anchor;
+}
+
+const char *section_label(enum section_id id)
+{
+	return section_rows[id].label;
+}
+
+const char *section_title(enum section_id id, enum lang lang)
+{
+	return phrase_template(section_rows[id].title, lang);
+}

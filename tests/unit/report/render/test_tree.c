@@ -1,0 +1,177 @@
+#include "report/render/tree.h"
+#include "unit.h"
+
+static struct tree tree;
+static struct strbuf out;
+
+static void end(void)
+{
+	tree_release(&tree);
+	strbuf_release(&out);
+}
+
+enum format { TERMINAL, COLOURED, MARKDOWN, PAGE, PAPER };
+
+static const char *written(enum format format)
+{
+	strbuf_clear(&out);
+	if (format == TERMINAL || format == COLOURED)
+		tree_to_terminal(&tree, 30, format == COLOURED, &out);
+	else if (format == MARKDOWN)
+		tree_to_markdown(&tree, &out);
+	else
+		tree_to_html(&tree, format == PAPER, &out);
+	return strbuf_text(&out);
+}
+
+START_TEST(one_section_in_each_format)
+{
+	tree_add_heading(&tree, 2, "Records", NULL);
+	tree_open(&tree);
+	tree_add(&tree, BLOCK_SENTENCE, "api lost 3 of its 400 records")->mood =
+		STYLE_BAD;
+	tree_open(&tree);
+	(void)tree_add(&tree, BLOCK_SENTENCE, "set " CODE_TEXT("acks=all") ".");
+	tree_close(&tree);
+	(void)tree_add(&tree, BLOCK_PARAGRAPH, BOLD_TEXT("No") " other");
+	tree_close(&tree);
+	ck_assert_str_eq(written(TERMINAL),
+			 "\nrecords\n  api lost 3 of its\n    400 records\n"
+			 "    set acks=all.\n  No other\n");
+	ck_assert_ptr_nonnull(
+		strstr(written(COLOURED),
+		       "  \033[31mapi lost 3 of its\n    400 records\033[0m\n"));
+	ck_assert_str_eq(written(MARKDOWN),
+			 "## Records\n\n- api lost 3 of its 400 records.\n"
+			 "  - set `acks=all`.\n\n**No** other\n\n");
+	ck_assert_str_eq(
+		written(PAGE),
+		"<h2>Records</h2>\n<ul>\n<li class=\"warn\">api lost 3 of its 400 records.\n"
+		"<ul>\n<li>set <code>acks=all</code>.</li>\n</ul>\n</li>\n</ul>\n"
+		"<p><strong>No</strong> other</p>\n");
+}
+END_TEST
+
+static const struct {
+	enum block_kind kind;
+	enum format format;
+	const char *text, *want;
+} texts[] = {
+	{BLOCK_PARAGRAPH, MARKDOWN, "<b> | `a` *b*\n_c_",
+	 "\\<b\\> \\| \\`a\\` \\*b\\* \\_c\\_\n\n"},
+	{BLOCK_PARAGRAPH, MARKDOWN, "    12. a", "12\\. a\n\n"},
+	{BLOCK_ITEM, MARKDOWN, "- a", "- \\- a\n\n"},
+	{BLOCK_PARAGRAPH, MARKDOWN, "3.5 s", "3.5 s\n\n"},
+	{BLOCK_PARAGRAPH, MARKDOWN, CODE_TEXT("a|b\nc"), "`a\\|b c`\n\n"},
+	{BLOCK_PARAGRAPH, MARKDOWN, CODE_TEXT("a`b"), "`` a`b ``\n\n"},
+	{BLOCK_PARAGRAPH, MARKDOWN, CODE_TEXT("a```b"), "```` a```b ````\n\n"},
+	{BLOCK_CODE, MARKDOWN, "```\n<!-- kchaos:end title -->\n",
+	 "````\n```\n< !-- kchaos:end title -->\n````\n\n"},
+	{BLOCK_PARAGRAPH, PAPER, "<script> *a* `b`", "<p>&lt;script&gt; *a* `b`</p>\n"},
+	{BLOCK_CODE, PAPER, "```\n# <a>\n",
+	 "<pre><code>```\n# &lt;a&gt;\n</code></pre>\n"},
+	{BLOCK_CODE, PAGE, "\370\n", "<pre tabindex=\"0\">\xef\xbf\xbd\n</pre>\n"},
+	{BLOCK_PARAGRAPH, TERMINAL, "a\033]0;b\a", "a?]0;b?\n"},
+	{BLOCK_CODE, TERMINAL, "a\n\nb\n", "| a\n|\n| b\n"},
+};
+
+START_TEST(text_stays_text)
+{
+	(void)tree_add(&tree, texts[_i].kind, "%s", texts[_i].text);
+	ck_assert_str_eq(written(texts[_i].format), texts[_i].want);
+}
+END_TEST
+
+START_TEST(a_cell_does_not_end_its_row)
+{
+	struct table table = {.align = "lr"};
+
+	TABLE_ADD(&table, "name", "n", "a|<b>", BAD_TEXT("12"));
+	tree_add_table(&tree, &table);
+	ck_assert_str_eq(written(MARKDOWN),
+			 "| name | n |\n| --- | --- |\n| a\\|\\<b\\> | 12 |\n\n");
+	ck_assert_str_eq(written(TERMINAL), "name    n\na|<b>  12\n");
+	ck_assert_ptr_nonnull(strstr(
+		written(PAPER), ">a|&lt;b&gt;</td><td class=\"short\">12</td></tr>"));
+}
+END_TEST
+
+START_TEST(paper_has_nothing_folded)
+{
+	(void)tree_add(&tree, BLOCK_FOLD, "Log of <a>");
+	tree_open(&tree);
+	(void)tree_add(&tree, BLOCK_PARAGRAPH, "line");
+	tree_close(&tree);
+	ck_assert_str_eq(written(PAPER), "<p>Log of &lt;a&gt;</p>\n<p>line</p>\n");
+	ck_assert_str_eq(
+		written(PAGE),
+		"<details><summary>Log of &lt;a&gt;</summary><p>line</p>\n</details>\n");
+	ck_assert_str_eq(
+		written(MARKDOWN),
+		"<details><summary>Log of &lt;a&gt;</summary>\n\nline\n\n</details>\n\n");
+}
+END_TEST
+
+START_TEST(a_figure_keeps_its_address_within_the_attribute)
+{
+	tree_add(&tree, BLOCK_FIGURE, "a")->note = strdup("b\"c");
+	ck_assert_str_eq(written(PAPER), "<p><img src=\"b&quot;c\" alt=\"a\"></p>\n");
+}
+END_TEST
+
+START_TEST(the_children_of_an_entry_stand_in_its_column)
+{
+	(void)tree_add_entry(&tree, "ids", 6, "");
+	tree_open(&tree);
+	(void)tree_add(&tree, BLOCK_SENTENCE, "one");
+	(void)tree_add(&tree, BLOCK_SENTENCE, "two");
+	tree_close(&tree);
+	ck_assert_str_eq(written(TERMINAL), "ids   one\n      two\n");
+}
+END_TEST
+
+START_TEST(a_section_without_content_has_no_heading)
+{
+	tree_add_heading(&tree, 2, "Exits", NULL);
+	tree_open(&tree);
+	tree_close(&tree);
+	(void)tree_add_entry(&tree, "exits", 8, "");
+	tree_open(&tree);
+	tree_close(&tree);
+	ck_assert_uint_eq(tree.len, 0);
+}
+END_TEST
+
+START_TEST(only_the_catalogue_has_markup)
+{
+	char *phrase = styled_of_markup("**a** *b* `c*d`"),
+	     *name = styled_of_plain("*e*\370");
+
+	(void)tree_add(&tree, BLOCK_PARAGRAPH, "%s %s", phrase, name);
+	ck_assert_str_eq(
+		written(PAPER),
+		"<p><strong>a</strong> <em>b</em> <code>c*d</code> *e*\xef\xbf\xbd</p>\n");
+	free(phrase);
+	free(name);
+}
+END_TEST
+
+static Suite *tree_suite(void)
+{
+	Suite *s = suite_create("report/render/tree");
+	TCase *tc = tcase_create("core");
+
+	tcase_add_checked_fixture(tc, NULL, end);
+	tcase_add_test(tc, one_section_in_each_format);
+	tcase_add_loop_test(tc, text_stays_text, 0, (int)ARRAY_LEN(texts));
+	tcase_add_test(tc, a_cell_does_not_end_its_row);
+	tcase_add_test(tc, paper_has_nothing_folded);
+	tcase_add_test(tc, a_figure_keeps_its_address_within_the_attribute);
+	tcase_add_test(tc, the_children_of_an_entry_stand_in_its_column);
+	tcase_add_test(tc, a_section_without_content_has_no_heading);
+	tcase_add_test(tc, only_the_catalogue_has_markup);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(tree_suite)
