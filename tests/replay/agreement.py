@@ -2,6 +2,7 @@
 
 The run `homework` gets a question, and has to be reported with the values that its data gives.
 """
+import csv
 import html
 import json
 import re
@@ -42,7 +43,7 @@ class Reports(NamedTuple):
 
 
 SHAPES = ("en.short", "en.text", "en.html", "en.details", "en.md", "en.json")
-TOLD = (*SHAPES, "en.summary", "en.junit", "en.tap")
+TOLD = (*SHAPES, "en.summary", "en.junit", "en.tap", "en.csv", "en.print", "ru.md")
 
 
 def texts_of(name: str) -> list[str]:
@@ -110,7 +111,7 @@ def compare_longest(r: Reports, name: str) -> Iterator[str]:
     sentence = re.search(rf"^- ({name} \(.*)\.$", conclusions, re.MULTILINE)
     if not sentence:
         return  # acks=0
-    if f"<p>{sentence[1]}</p>" not in r.page:
+    if f"<li>{sentence[1]}.</li>" not in r.page:
         yield f"the page lacks the write-up's conclusion: {sentence[1]}"
     longest = re.search(r"longest outage (.*?)( ±| \()", sentence[1])
     shown = re.search(rf"^{name} \S* +{ROW}  (≤?)(.*?) out", r.short, re.MULTILINE)
@@ -154,11 +155,28 @@ def plain(text: str) -> str:
     return "".join(html.unescape(text).replace("\\", "").split())
 
 
+def compare_csv(results: dict, text: str) -> Iterator[str]:
+    """The rows of a workload add up to its counts."""
+    rows = list(csv.DictReader(text.splitlines()))
+    for workload in (x for x in results["workloads"] if x["measurable"] and not x["bulk"]):
+        for column in ("due", "served", "late", "rejected"):
+            total = sum(int(row[column]) for row in rows if row["workload"] == workload["name"])
+            if total != workload["run"][column]:
+                yield f"CSV has {total} {column} of {workload['name']}, results.json {workload['run'][column]}"
+
+
+def compare_languages(english: str, russian: str) -> Iterator[str]:
+    """The verdict has the same counts."""
+    counts = [sorted(re.findall(r"\b\d\d+\b", re.findall(r"^\*\*.*", text, re.MULTILINE)[0])) for text in (english, russian)]
+    if counts[0] != counts[1]:
+        yield f"the verdict has {counts[0]} in English, and {counts[1]} in Russian"
+
+
 def compare_findings(name: str) -> Iterator[str]:
     """Each format has the verdict of results.json, and says nothing that the findings deny."""
     results = kept.results(name)
     told = {shape: kept.report(name, shape) for shape in TOLD}
-    for shape in ("en.short", "en.text", "en.summary", "en.html", "en.md", "en.details"):
+    for shape in ("en.short", "en.text", "en.summary", "en.html", "en.md", "en.details", "en.print"):
         if plain(results["sentence"]) not in plain(told[shape]):
             yield f"{shape} lacks the sentence of the verdict"
     verdicts = [x["verdict"] for x in results["expectations"]]
@@ -166,6 +184,8 @@ def compare_findings(name: str) -> Iterator[str]:
         yield "TAP has other verdicts"
     if told["en.junit"].count("<failure ") != verdicts.count("fail"):
         yield "JUnit has other failures"
+    yield from compare_csv(results, told["en.csv"])
+    yield from compare_languages(told["en.md"], told["ru.md"])
     denied = [r"(nearest (action|fault)|fault of that time): (wait|note|start|heal)\b"]
     if not results["settlement"]:
         denied.append("read-back (is missing|was incomplete|of all records is missing)")
