@@ -12,6 +12,8 @@ static void html_styled(const char *styled, struct strbuf *out)
 						      [STYLE_CODE] = "code"};
 
 	for (struct styled_reader r = {.rest = styled}; styled_read(&r);) {
+		for (char *cr = r.text; (cr = strchr(cr, '\r'));)
+			*cr = ' ';
 		html_escape(out, r.text);
 		if (tags[r.mark])
 			strbuf_addf(out, "<%s%s>", r.is_on[r.mark] ? "" : "/",
@@ -98,7 +100,9 @@ static void html_blocks(const struct tree *t, size_t from, size_t to, bool is_fo
 			strbuf_addstr(out, is_in_list ? "</ul>\n" : "<ul>\n");
 		is_in_list = block_is_item(&t->at[i]);
 		next = tree_next(t, i);
-		end = html_begin(&t->at[i], is_for_paper, out);
+		end = block_is_empty(&t->at[i])
+			      ? ""
+			      : html_begin(&t->at[i], is_for_paper, out);
 		if (is_in_list && next > i + 1)
 			strbuf_addch(out, '\n');
 		html_blocks(t, i + 1, next, is_for_paper, out);

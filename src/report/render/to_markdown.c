@@ -136,7 +136,8 @@ static void markdown_blocks(const struct tree *t, size_t from, size_t to, size_t
 		const struct block *b = &t->at[i];
 
 		next = tree_next(t, i);
-		markdown_begin(b, level, out);
+		if (!block_is_empty(b))
+			markdown_begin(b, level, out);
 		markdown_blocks(t, i + 1, next, block_is_item(b) ? level + 1 : 0, out);
 		if (b->kind == BLOCK_FOLD)
 			strbuf_addstr(out, "</details>\n\n");

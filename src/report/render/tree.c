@@ -92,6 +92,11 @@ bool block_is_item(const struct block *b)
 	return b->kind == BLOCK_ITEM || b->kind == BLOCK_SENTENCE;
 }
 
+bool block_is_empty(const struct block *b)
+{
+	return b->kind == BLOCK_PARAGRAPH && !*b->text;
+}
+
 const char *block_full_stop(const struct block *b)
 {
 	size_t len = strlen(b->text);

@@ -86,6 +86,8 @@ void tree_to_html(const struct tree *t, bool is_for_paper, struct strbuf *out);
 /* For them: the index behind the last descendant of block `i`. */
 size_t tree_next(const struct tree *t, size_t i);
 bool block_is_item(const struct block *b);
+/* A paragraph without a text is not written. */
+bool block_is_empty(const struct block *b);
 /* "." for a sentence without one, else "". */
 const char *block_full_stop(const struct block *b);
 
