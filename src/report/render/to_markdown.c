@@ -20,7 +20,7 @@ static void add_ticks(struct strbuf *out, size_t n)
 }
 
 /* Between more backticks than it has. A bar would end a table's cell even here. */
-static void markdown_code_span(const char *text, struct strbuf *out)
+static void markdown_code_span(const char *text, bool is_cell, struct strbuf *out)
 {
 	size_t ticks = longest_ticks(text);
 	const char *gap = ticks ? " " : "";
@@ -28,7 +28,7 @@ static void markdown_code_span(const char *text, struct strbuf *out)
 	add_ticks(out, ticks + 1);
 	strbuf_addstr(out, gap);
 	for (; *text; text++) {
-		if (*text == '|')
+		if (*text == '|' && is_cell)
 			strbuf_addch(out, '\\');
 		strbuf_addch(out, (char)((unsigned char)*text < ' ' ? ' ' : *text));
 	}
@@ -36,11 +36,11 @@ static void markdown_code_span(const char *text, struct strbuf *out)
 	add_ticks(out, ticks + 1);
 }
 
-static void markdown_text(const char *styled, struct strbuf *out)
+static void markdown_text(const char *styled, bool is_cell, struct strbuf *out)
 {
 	for (struct styled_reader r = {.rest = styled}; styled_read(&r);) {
 		if (r.mark == STYLE_CODE && !r.is_on[STYLE_CODE])
-			markdown_code_span(r.text, out);
+			markdown_code_span(r.text, is_cell, out);
 		else
 			report_escape(out, r.text);
 		strbuf_addstr(out, r.mark == STYLE_STRONG     ? "**"
@@ -60,7 +60,7 @@ static void markdown_line(const struct block *b, struct strbuf *out)
 		strbuf_addf(out, "%.*s\\", (int)digits, text);
 		text += digits;
 	}
-	markdown_text(text, out);
+	markdown_text(text, false, out);
 	strbuf_addf(out, "%s\n", block_full_stop(b));
 }
 
@@ -70,7 +70,7 @@ static void markdown_table(const struct table *t, struct strbuf *out)
 
 	for (size_t i = 0; i < t->len; i++) {
 		strbuf_addstr(out, "| ");
-		markdown_text(t->cells[i], out);
+		markdown_text(t->cells[i], true, out);
 		strbuf_addstr(out, (i + 1) % n ? " " : " |\n");
 		for (size_t k = 0; i + 1 == n && k <= n; k++)
 			strbuf_addstr(out, k < n ? "| --- " : "|\n");
@@ -101,7 +101,7 @@ static void markdown_begin(const struct block *b, size_t level, struct strbuf *o
 	switch (b->kind) {
 	case BLOCK_HEADING:
 		strbuf_addf(out, "%.*s ", (int)b->number, "######");
-		markdown_text(b->text, out);
+		markdown_text(b->text, false, out);
 		strbuf_addch(out, '\n');
 		break;
 	case BLOCK_PARAGRAPH:
@@ -115,7 +115,7 @@ static void markdown_begin(const struct block *b, size_t level, struct strbuf *o
 	case BLOCK_CODE: markdown_fence(b->text, out); break;
 	case BLOCK_FIGURE:
 		strbuf_addstr(out, "![");
-		markdown_text(b->text, out);
+		markdown_text(b->text, false, out);
 		strbuf_addf(out, "](%s)\n", b->note);
 		break;
 	case BLOCK_FOLD:

@@ -62,7 +62,7 @@ static const struct {
 	{BLOCK_PARAGRAPH, MARKDOWN, "    12. a", "12\\. a\n\n"},
 	{BLOCK_ITEM, MARKDOWN, "- a", "- \\- a\n\n"},
 	{BLOCK_PARAGRAPH, MARKDOWN, "3.5 s", "3.5 s\n\n"},
-	{BLOCK_PARAGRAPH, MARKDOWN, CODE_TEXT("a|b\nc"), "`a\\|b c`\n\n"},
+	{BLOCK_PARAGRAPH, MARKDOWN, CODE_TEXT("a|b\nc"), "`a|b c`\n\n"},
 	{BLOCK_PARAGRAPH, MARKDOWN, CODE_TEXT("a`b"), "`` a`b ``\n\n"},
 	{BLOCK_PARAGRAPH, MARKDOWN, CODE_TEXT("a```b"), "```` a```b ````\n\n"},
 	{BLOCK_CODE, MARKDOWN, "```\n<!-- kchaos:end title -->\n",
@@ -93,6 +93,16 @@ START_TEST(a_cell_does_not_end_its_row)
 	ck_assert_str_eq(written(TERMINAL), "name    n\na|<b>  12\n");
 	ck_assert_ptr_nonnull(strstr(
 		written(PAPER), ">a|&lt;b&gt;</td><td class=\"short\">12</td></tr>"));
+}
+END_TEST
+
+START_TEST(code_within_a_cell_has_no_bar)
+{
+	struct table table = {.align = "l"};
+
+	TABLE_ADD(&table, CODE_TEXT("a|b"));
+	tree_add_table(&tree, &table);
+	ck_assert_str_eq(written(MARKDOWN), "| `a\\|b` |\n| --- |\n\n");
 }
 END_TEST
 
@@ -165,6 +175,7 @@ static Suite *tree_suite(void)
 	tcase_add_test(tc, one_section_in_each_format);
 	tcase_add_loop_test(tc, text_stays_text, 0, (int)ARRAY_LEN(texts));
 	tcase_add_test(tc, a_cell_does_not_end_its_row);
+	tcase_add_test(tc, code_within_a_cell_has_no_bar);
 	tcase_add_test(tc, paper_has_nothing_folded);
 	tcase_add_test(tc, a_figure_keeps_its_address_within_the_attribute);
 	tcase_add_test(tc, the_children_of_an_entry_stand_in_its_column);
