@@ -178,9 +178,10 @@ struct outage_sum outage_group_sum(const struct outage_group *g)
 {
 	struct outage_sum sum = {0};
 
-	outage_sum_add(&sum, g->windows[0]);
-	for (size_t i = 1; i < g->len; i++)
+	for (size_t i = 0; i < g->len; i++)
 		outage_sum_add(&sum, g->windows[i]);
-	qsort(sum.targets.id, sum.targets.len, sizeof(*sum.targets.id), target_compare);
+	if (sum.targets.len > 1)
+		qsort(sum.targets.id, sum.targets.len, sizeof(*sum.targets.id),
+		      target_compare);
 	return sum;
 }

@@ -36,15 +36,18 @@ static void html_table(const struct table *t, struct strbuf *out)
 	size_t n = strlen(t->align);
 
 	strbuf_addstr(out, "<table>\n<thead>\n");
-	for (size_t i = 0; i < t->len; i++) {
-		const char *tag = i < n ? "th" : "td";
+	for (size_t row = 0; row + n <= t->len; row += n) {
+		const char *tag = row ? "td" : "th";
 
-		strbuf_addf(out, "%s<%s%s>", i % n ? "" : "<tr>", tag,
-			    strlen(t->cells[i]) <= SHORT_CELL ? " class=\"short\"" : "");
-		html_styled(t->cells[i], out);
-		strbuf_addf(out, "</%s>%s", tag, (i + 1) % n ? "" : "</tr>\n");
-		if (i + 1 == n)
-			strbuf_addstr(out, "</thead>\n<tbody>\n");
+		strbuf_addstr(out, "<tr>");
+		for (size_t i = row; i < row + n; i++) {
+			strbuf_addf(out, "<%s%s>", tag,
+				    strlen(t->cells[i]) <= SHORT_CELL ? " class=\"short\""
+								      : "");
+			html_styled(t->cells[i], out);
+			strbuf_addf(out, "</%s>", tag);
+		}
+		strbuf_addstr(out, row ? "</tr>\n" : "</tr>\n</thead>\n<tbody>\n");
 	}
 	strbuf_addstr(out, "</tbody>\n</table>\n");
 }
