@@ -2,7 +2,7 @@
 #include "report/render/escape.h"
 #include "report/render/tree.h"
 
-/* Cells of at most so many characters, such as numbers with their units, are not to be broken. */
+/* A cell up to this length, such as a number with its unit, is not wrapped. */
 enum { SHORT_CELL = 16 };
 
 static void html_styled(const char *styled, struct strbuf *out)

@@ -39,7 +39,7 @@ enum detail {
 	DETAIL_FULL,
 };
 
-/* What is told, how, and where its blocks go. */
+/* The input of a section, and the tree that receives its blocks. */
 struct report {
 	const struct findings *f;
 	const struct verdicts *v;
