@@ -1,7 +1,7 @@
 #include "help/checks.h"
 
+#include "base/layout.h"
 #include "report/render/json_table.h"
-#include "report/render/layout.h"
 
 void checks_text(const struct checkup *c, int width, struct strbuf *out)
 {

@@ -4,12 +4,12 @@
 #include "base/str.h"
 
 #include "advice/advice.h"
+#include "base/layout.h"
 #include "expect/table.h"
 #include "fault/action.h"
 #include "help/codes.h"
 #include "model/cluster/kafka_setting.h"
 #include "model/kafka/kafka_error.h"
-#include "report/render/layout.h"
 
 #include <inttypes.h>
 

@@ -1,10 +1,10 @@
 /* explain_scenario.c - explains a scenario in the order of its steps, for explain.h. */
 #include "base/format.h"
+#include "base/layout.h"
 #include "base/secret.h"
 #include "expect/table.h"
 #include "fault/action.h"
 #include "help/explain.h"
-#include "report/render/layout.h"
 #include "selector/selector.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* scenario_list.c - the scenarios that can be run by their names. */
+#include "base/layout.h"
 #include "help/explain.h"
-#include "report/render/layout.h"
 #include "scenario/scenario.h"
 #include "yaml/diag.h"
 

@@ -1,7 +1,7 @@
 #include "report/outage_groups.h"
 
+#include "analyse/workloads/availability.h"
 #include "base/mem.h"
-#include "report/availability.h"
 
 #include <stdlib.h>
 

@@ -1,11 +1,11 @@
 /* cmd_analyse.c - `kchaos analyse`, and the last step of `kchaos run`: the same code. */
+#include "base/layout.h"
 #include "cli/arguments/command.h"
 #include "cli/output/formats.h"
 #include "cli/output/github.h"
 #include "cli/output/live.h"
 #include "cli/output/verdict.h"
 #include "report/json/results.h"
-#include "report/render/layout.h"
 
 static void print_line(const struct loaded_run *run)
 {

@@ -1,8 +1,8 @@
 /* cmd_runs.c - `kchaos runs` and `kchaos show`: lists finished runs, and shows a summary of one. */
+#include "base/layout.h"
 #include "cli/arguments/command.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
-#include "report/render/layout.h"
 #include "report/run_summary.h"
 
 int command_runs(const struct cli *cli, struct err *e)

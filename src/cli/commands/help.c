@@ -1,9 +1,9 @@
 /* help.c - `kchaos --help` and `kchaos COMMAND --help`. */
+#include "base/layout.h"
 #include "cli/arguments/command.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
 #include "help/explain.h"
-#include "report/render/layout.h"
 
 enum { HELP_WIDTH = 100, USAGE_WIDTH = 22, GROUP_MOST = 8 };
 

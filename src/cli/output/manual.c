@@ -1,10 +1,10 @@
 #include "cli/output/manual.h"
 
+#include "base/layout.h"
 #include "base/mem.h"
 #include "cli/arguments/command.h"
 #include "help/codes.h"
 #include "help/term.h"
-#include "report/render/layout.h"
 
 #include <ctype.h>
 

@@ -1,11 +1,11 @@
 #include "cli/process/retry.h"
 
 #include "base/file.h"
+#include "base/layout.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/output/formats.h"
-#include "report/render/layout.h"
 
 enum { RETRIES_MAX = 100 };
 

@@ -3,9 +3,9 @@
 
 #include "base/format.h"
 #include "base/harmless.h"
+#include "base/layout.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "report/render/layout.h"
 
 struct listing {
 	struct comparison *c;

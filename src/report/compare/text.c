@@ -1,9 +1,9 @@
 /* text.c - a comparison as text. */
 #include "report/text/text.h"
+#include "base/layout.h"
 #include "base/mem.h"
 #include "model/plan/client_kind.h"
 #include "report/compare/parts.h"
-#include "report/render/layout.h"
 #include "report/timeline/char_timeline.h"
 
 enum { NO_WRAP = 100000 };

@@ -1,7 +1,7 @@
 #include "report/document/canvas.h"
 
+#include "base/layout.h"
 #include "report/render/escape.h"
-#include "report/render/layout.h"
 
 double canvas_seconds(const struct canvas *c, int64_t at_ns)
 {

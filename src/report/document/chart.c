@@ -1,8 +1,8 @@
 #include "report/document/sections.h"
 
+#include "base/layout.h"
 #include "report/document/canvas.h"
 #include "report/render/escape.h"
-#include "report/render/layout.h"
 #include "report/timeline/char_timeline.h"
 
 #include "base/spawn.h"

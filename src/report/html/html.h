@@ -42,7 +42,7 @@ void html_write_left_out(const struct page *p, size_t all, size_t shown);
 void section_begin(const struct page *p, const char *id, const char *title);
 void section_end(const struct page *p);
 
-/* Writes a table of cells (report/render/layout.h), the first row being its heads, and empties it. `caption` names it
+/* Writes a table of cells (base/layout.h), the first row being its heads, and empties it. `caption` names it
  * for screen readers; visible if `shown`. A line end in a cell breaks its line. */
 void table_write(const struct page *p, struct table *t, const char *caption, bool shown);
 

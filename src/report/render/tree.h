@@ -8,7 +8,7 @@
 #ifndef REPORT_RENDER_TREE_H
 #define REPORT_RENDER_TREE_H
 
-#include "report/render/layout.h"
+#include "base/layout.h"
 #include "report/render/styled.h"
 
 enum block_kind {

@@ -1,10 +1,10 @@
 #include "report/sections/cluster_tables.h"
 
 #include "base/format.h"
+#include "base/layout.h"
 #include "base/mem.h"
 #include "messages/catalogue.h"
 #include "messages/labels.h"
-#include "report/render/layout.h"
 
 #include <inttypes.h>
 

@@ -8,8 +8,8 @@
 #define REPORT_SECTIONS_CLUSTER_TABLES_H
 
 #include "base/lang.h"
+#include "base/layout.h"
 #include "model/cluster/description.h"
-#include "report/render/layout.h"
 
 /* The table of nodes alone. */
 void report_nodes(const struct description *d, int width, struct strbuf *out);

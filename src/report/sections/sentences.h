@@ -6,10 +6,10 @@
 #ifndef REPORT_SECTIONS_SENTENCES_H
 #define REPORT_SECTIONS_SENTENCES_H
 
+#include "analyse/workloads/availability.h"
+#include "base/layout.h"
 #include "base/strbuf.h"
-#include "report/availability.h"
 #include "report/loaded_run.h"
-#include "report/render/layout.h"
 
 /* Of a list within a sentence. */
 enum { NAMES_SHOWN = 3 };

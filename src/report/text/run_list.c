@@ -1,9 +1,9 @@
 /* run_list.c - summaries of runs as text: a line for each, or one run with its files. */
 #include "base/file.h"
 #include "base/format.h"
+#include "base/layout.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "report/render/layout.h"
 #include "report/run_summary.h"
 #include "report/text/text.h"
 

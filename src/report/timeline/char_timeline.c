@@ -1,7 +1,7 @@
 #include "report/timeline/char_timeline.h"
 
+#include "base/layout.h"
 #include "base/mem.h"
-#include "report/render/layout.h"
 
 #define HOUR (3600 * NS_PER_S)
 

@@ -2,11 +2,11 @@
 
 #include "analyse/application/programs.h"
 #include "analyse/findings/phase_name.h"
+#include "analyse/workloads/availability.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "messages/labels.h"
 #include "model/run/watched.h"
-#include "report/availability.h"
 #include "report/sections/sentences.h"
 #include "report/sections/story.h"
 #include "report/sections/watch_story.h"

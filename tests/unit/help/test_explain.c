@@ -1,4 +1,5 @@
 /* What explains itself: every row of every table is a term, and every term can be explained. */
+#include "base/layout.h"
 #include "base/mem.h"
 #include "expect/table.h"
 #include "expect/verdict.h"
@@ -6,7 +7,6 @@
 #include "help/codes.h"
 #include "help/explain.h"
 #include "model/kafka/kafka_error.h"
-#include "report/render/layout.h"
 #include "scenario/scenario.h"
 #include "unit.h"
 

@@ -1,5 +1,5 @@
+#include "base/layout.h"
 #include "base/str.h"
-#include "report/render/layout.h"
 #include "report/text/text_report.h"
 #include "report_kit.h"
 #include "unit.h"

@@ -1,4 +1,4 @@
-#include "report/availability.h"
+#include "analyse/workloads/availability.h"
 
 #include "analyse/workloads/spans.h"
 #include "base/mem.h"

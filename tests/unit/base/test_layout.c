@@ -1,4 +1,4 @@
-#include "report/render/layout.h"
+#include "base/layout.h"
 #include "unit.h"
 
 static const struct {
@@ -164,7 +164,7 @@ END_TEST
 
 static Suite *layout_suite(void)
 {
-	Suite *s = suite_create("report/render/layout");
+	Suite *s = suite_create("base/layout");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, width_counts_characters_and_no_colours, 0,

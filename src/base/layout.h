@@ -4,8 +4,8 @@
  * Widths count characters, not bytes (UTF-8), and colour escapes as nothing.
  * Owner: the caller (table_print() empties a table). Threads: one. Fails: never.
  */
-#ifndef REPORT_RENDER_LAYOUT_H
-#define REPORT_RENDER_LAYOUT_H
+#ifndef BASE_LAYOUT_H
+#define BASE_LAYOUT_H
 
 #include "base/strbuf.h"
 

@@ -1,4 +1,4 @@
-#include "report/render/layout.h"
+#include "base/layout.h"
 
 #include "base/mem.h"
 #include "base/utf8.h"

@@ -1,5 +1,5 @@
 /* What a workload went through, and the sentences that all reports have for it. */
-#include "report/availability.h"
+#include "analyse/workloads/availability.h"
 
 #include "base/mem.h"
 #include "fake_run.h"
@@ -211,7 +211,7 @@ END_TEST
 
 static Suite *availability_suite(void)
 {
-	Suite *s = suite_create("report/availability");
+	Suite *s = suite_create("analyse/workloads/availability");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_checked_fixture(tc, setup, teardown);

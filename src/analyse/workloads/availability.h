@@ -6,8 +6,8 @@
  * A workload that asks each broker (metadata, describe) has an outage only while no broker
  * answers it. Pure. Threads: any. Fails: never.
  */
-#ifndef REPORT_AVAILABILITY_H
-#define REPORT_AVAILABILITY_H
+#ifndef ANALYSE_WORKLOADS_AVAILABILITY_H
+#define ANALYSE_WORKLOADS_AVAILABILITY_H
 
 #include "analyse/findings/findings.h"
 
