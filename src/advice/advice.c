@@ -2,7 +2,7 @@
 #include "advice/evidence.h"
 
 #include "analyse/application/application.h"
-#include "analyse/application/arrivals.h"
+#include "analyse/application/subject.h"
 #include "base/mem.h"
 
 /* clang-format off */
@@ -193,11 +193,10 @@ static void advise_on_ids(struct advice_search *s)
 
 	if (!is_lost && strcmp(s->x->kind, "duplicated") != 0)
 		return;
-	for (size_t i = 0; i < s->f->n_arrivals; i++) {
-		const struct arrival_finding *a = &s->f->arrivals[i];
-
-		if ((is_lost ? a->tally.lost : a->tally.duplicated) > allowed &&
-		    (!name || strcmp(name, s->plan->workloads[a->workload].name) == 0))
+	for (struct subject of = {0}; subject_next(s->f, &of);) {
+		if (of.source == SOURCE_IDS && subject_is_named(s->f, &of, name) &&
+		    subject_damaged(s->f, &of,
+				    is_lost ? DAMAGE_LOST : DAMAGE_DUPLICATED) > allowed)
 			next_steps_add(
 				&s->found,
 				(struct next_step){

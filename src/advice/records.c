@@ -19,7 +19,8 @@ static uint64_t advice_count(const struct advice_search *s,
 		return 0;
 	if (strcmp(s->x->kind, "lost") == 0)
 		return r->tally.lost;
-	return strcmp(s->x->kind, "duplicated") == 0 ? r->tally.duplicated : r->reordered;
+	return strcmp(s->x->kind, "duplicated") == 0 ? r->tally.duplicated
+						     : r->tally.reordered;
 }
 
 /* An expectation also fails if there are fewer than it asks for. */

@@ -51,7 +51,6 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_actions(f);
 	find_exits(f);
 	find_programs(f);
-	find_watches(f);
 	if (find_captured_clients(f, e) < 0) {
 		release_records(records, run->header.plan.n_workloads);
 		findings_release(f);
@@ -68,6 +67,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_groups(f, records);
 	find_perf_workloads(f);
 	find_cluster(f, records);
+	find_watches(f);
 	find_reconciliations(f, records);
 	find_losses(f, records);
 	find_arrivals(f, records);

@@ -2,9 +2,7 @@
  * counts.c - expectations about the records sent, compared with those read back, and about transactions, compared with
  * what read_committed shows.
  */
-#include "analyse/application/arrivals.h"
-#include "analyse/application/total.h"
-#include "analyse/capture/captured_clients.h"
+#include "analyse/application/subject.h"
 #include "analyse/findings/phase_name.h"
 #include "expect/evaluation.h"
 
@@ -15,26 +13,22 @@ struct count_texts {
 static const struct count_row {
 	const char *kind;
 	struct count_texts texts;
-	size_t at; /* of the count in the finding */
+	size_t at; /* of the count in the tally, or in the finding of transactions */
 	bool is_of_transactions;
 } count_rows[] = {
 #define TEXTS(name)                           \
 	{                                     \
 		MSG_EXPECT_##name, MSG_##name \
 	}
-#define SENT(member)         offsetof(struct reconciliation, member), false
+#define SENT(member)         offsetof(struct tally, member), false
 #define TRANSACTIONS(member) offsetof(struct transactions_finding, member), true
-	{"lost", TEXTS(LOST), SENT(tally.lost)},
-	{"duplicated", TEXTS(DUPLICATED), SENT(tally.duplicated)},
+	{"lost", TEXTS(LOST), SENT(lost)},
+	{"duplicated", TEXTS(DUPLICATED), SENT(duplicated)},
 	{"reordered", TEXTS(REORDERED), SENT(reordered)},
 	{"unaccounted", TEXTS(UNACCOUNTED), SENT(unaccounted)},
 	{"torn_transactions", TEXTS(TORN), TRANSACTIONS(torn)},
 	{"aborted_visible", TEXTS(ABORTED_VISIBLE), TRANSACTIONS(aborted_visible)},
 	{"not_exactly_once", TEXTS(NOT_EXACTLY_ONCE), TRANSACTIONS(not_copied)},
-};
-
-struct count_totals {
-	uint64_t value, all, unverified, acked;
 };
 
 static const struct count_row *count_row_of(const struct evaluation *j)
@@ -54,40 +48,59 @@ static uint64_t count_at(const void *finding, size_t at)
 	return v;
 }
 
-/* Is the expectation about this workload, or about all? */
-static bool count_is_of(const struct evaluation *j, size_t workload)
+/* NULL: the expectation is about all. */
+static const char *count_workload(const struct evaluation *j)
 {
-	const char *name = params_text(&j->x->params, "workload", NULL);
-
-	return !name || strcmp(name, j->plan->workloads[workload].name) == 0;
+	return params_text(&j->x->params, "workload", NULL);
 }
 
-static struct count_totals count_sum(const struct evaluation *j,
-				     const struct count_row *row)
+static enum damage_kind count_damage_kind(const struct count_row *row)
 {
+	return row->texts.observed == MSG_LOST ? DAMAGE_LOST : DAMAGE_DUPLICATED;
+}
+
+/* Of kchaos' own producers. */
+struct count_totals {
+	uint64_t value, all;
+	struct doubt doubt;
+};
+
+static struct count_totals count_records(const struct evaluation *j,
+					 const struct count_row *row)
+{
+	struct subject own = subject_of_producers(j->f, count_workload(j));
+
+	return (struct count_totals){count_at(&own.tally, row->at), own.tally.sent,
+				     subject_doubt(j->f, &own, count_damage_kind(row))};
+}
+
+static struct count_totals count_transactions(const struct evaluation *j,
+					      const struct count_row *row)
+{
+	const char *name = count_workload(j);
 	bool is_of_copies = row->texts.observed == MSG_NOT_EXACTLY_ONCE;
 	struct count_totals sum = {0};
+	uint64_t unverified = 0;
 
-	for (size_t i = 0; !row->is_of_transactions && i < j->f->n_reconciliations; i++) {
-		const struct reconciliation *s = &j->f->reconciliations[i];
-
-		if (!count_is_of(j, s->workload))
-			continue;
-		sum.value += count_at(s, row->at);
-		sum.all += s->tally.sent;
-		sum.acked += s->tally.acked;
-		sum.unverified += s->tally.unverified;
-	}
-	for (size_t i = 0; row->is_of_transactions && i < j->f->n_transactions; i++) {
+	for (size_t i = 0; i < j->f->n_transactions; i++) {
 		const struct transactions_finding *t = &j->f->transactions[i];
 
-		if (!count_is_of(j, t->workload))
+		if (name && strcmp(name, j->plan->workloads[t->workload].name) != 0)
 			continue;
 		sum.value += count_at(t, row->at) + (is_of_copies ? t->copied_again : 0);
 		sum.all += is_of_copies ? t->copied + t->not_copied
 					: t->committed + t->aborted + t->in_doubt;
-		sum.unverified += t->unverified;
+		unverified += t->unverified;
 	}
+	if (sum.all == 0)
+		sum.doubt = (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NO_TRANSACTION)};
+	else if (unverified)
+		sum.doubt = (struct doubt){
+			CODE_READ_BACK,
+			MESSAGE(UNVERIFIED_TRANSACTIONS, message_number(unverified))};
+	else if (!j->f->settled)
+		sum.doubt = (struct doubt){CODE_READ_BACK,
+					   MESSAGE_PLAIN(READ_BACK_MISSING)};
 	return sum;
 }
 
@@ -105,35 +118,6 @@ static struct caveat *removal_caveat(const struct evaluation *j)
 						  message_recorded(p->why)));
 	}
 	return NULL;
-}
-
-/* Why the count may be larger than observed; NULL: it is complete. */
-static struct caveat *count_find_caveat(const struct evaluation *j,
-					const struct count_row *row,
-					const struct count_totals *s)
-{
-	struct caveat *removal = removal_caveat(j);
-	struct message n;
-
-	if (removal)
-		return removal;
-	if (s->all == 0)
-		return caveat_new(CODE_NO_DEMAND,
-				  row->is_of_transactions
-					  ? MESSAGE_PLAIN(NO_TRANSACTION)
-					  : MESSAGE_PLAIN(NO_RECORD_PRODUCED));
-	if (row->texts.observed == MSG_LOST && s->acked == 0)
-		return caveat_new(CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED));
-	n = message_number(s->unverified);
-	if (s->unverified)
-		return caveat_new(CODE_READ_BACK,
-				  row->is_of_transactions
-					  ? MESSAGE(UNVERIFIED_TRANSACTIONS, n)
-					  : MESSAGE(UNVERIFIED, n));
-	message_release(&n);
-	if (!j->f->settled)
-		return caveat_new(CODE_READ_BACK, MESSAGE_PLAIN(READ_BACK_MISSING));
-	return evaluation_scope_caveat(j);
 }
 
 /* What all sources of an expectation have observed. */
@@ -155,93 +139,72 @@ static void count_add_source(struct count_observed *all, struct message text,
 		all->caveat = caveat;
 }
 
-static void count_add_ids(struct count_observed *all, const struct evaluation *j,
-			  bool is_lost)
+/* Of ids, or of the captured clients. */
+static struct message count_of_subject(const struct findings *f, const struct subject *s,
+				       enum damage_kind kind)
 {
-	for (size_t i = 0; i < j->f->n_arrivals; i++) {
-		const struct arrival_finding *a = &j->f->arrivals[i];
-		const struct tally *t = &a->tally;
-		const char *name = j->plan->workloads[a->workload].name;
+	bool is_lost = kind == DAMAGE_LOST;
+	uint64_t n = subject_damaged(f, s, kind),
+		 of = is_lost ? s->tally.acked : s->tally.sent;
 
-		if (count_is_of(j, a->workload))
-			count_add_source(all,
-					 is_lost ? MESSAGE(ARRIVAL_LOST_OF,
-							   message_number(t->lost),
-							   message_number(t->acked),
-							   message_text(name))
-						 : MESSAGE(ARRIVAL_DUPLICATED_OF,
-							   message_number(t->duplicated),
-							   message_number(t->sent),
-							   message_text(name)),
-					 a->doubt.en ? caveat_new(a->doubt_code,
-								  message_copy(&a->doubt))
-						     : NULL);
+	if (s->source == SOURCE_IDS)
+		return message_make(
+			is_lost ? MSG_ARRIVAL_LOST_OF : MSG_ARRIVAL_DUPLICATED_OF,
+			(struct message[]){message_number(n), message_number(of),
+					   subject_name(f, s), MESSAGE_NONE});
+	if (!n && subject_doubt_code(f, s, kind) == CODE_NOT_CAPTURED)
+		return MESSAGE(CAPTURED_COUNT_OPEN,
+			       is_lost ? MESSAGE_PLAIN(CAPTURED_LOST_OPEN)
+				       : MESSAGE_PLAIN(CAPTURED_TWICE_OPEN));
+	return message_make(
+		is_lost ? MSG_CAPTURED_LOST_OF : MSG_CAPTURED_TWICE_OF,
+		(struct message[]){message_number(n), message_number(of), MESSAGE_NONE});
+}
+
+/* `lost` and `duplicated` are also about the subjects that are the user's. */
+static void count_add_users(struct count_observed *all, const struct evaluation *j,
+			    enum damage_kind kind)
+{
+	all->value = findings_total(j->f, kind, count_workload(j));
+	for (struct subject s = {0}; subject_next(j->f, &s);) {
+		struct doubt d;
+
+		if (s.source == SOURCE_NONE || s.source == SOURCE_LEDGER ||
+		    !subject_is_named(j->f, &s, count_workload(j)))
+			continue;
+		d = subject_doubt(j->f, &s, kind);
+		if (s.tally.sent || s.source == SOURCE_IDS || d.code == CODE_NOT_CAPTURED)
+			count_add_source(all, count_of_subject(j->f, &s, kind),
+					 d.code ? caveat_new(d.code, d.text) : NULL);
+		else
+			message_release(&d.text);
 	}
 }
 
-/* A complete capture without a write has nothing to add. */
-static void count_add_capture(struct count_observed *all, const struct findings *f,
-			      bool is_lost)
-{
-	const struct tally *t = &f->capture->total;
-	const struct message *doubt = is_lost ? &f->capture->lost_doubt
-					      : &f->capture->duplicated_doubt;
-	uint64_t n = is_lost ? t->lost : capture_lasting_duplicates(f);
-	struct caveat *caveat = NULL;
-	struct message text;
-
-	if (!t->sent && !doubt->en)
-		return;
-	if (doubt->en && !n)
-		text = MESSAGE(CAPTURED_COUNT_OPEN,
-			       is_lost ? MESSAGE_PLAIN(CAPTURED_LOST_OPEN)
-				       : MESSAGE_PLAIN(CAPTURED_TWICE_OPEN));
-	else if (is_lost)
-		text = MESSAGE(CAPTURED_LOST_OF, message_number(n),
-			       message_number(t->acked));
-	else
-		text = MESSAGE(CAPTURED_TWICE_OF, message_number(n),
-			       message_number(t->sent));
-	if (doubt->en)
-		caveat = caveat_new(CODE_NOT_CAPTURED, message_copy(doubt));
-	else if (is_lost && !t->acked)
-		caveat = caveat_new(CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED));
-	count_add_source(all, text, caveat);
-}
-
-static bool count_has_producer(const struct evaluation *j)
-{
-	for (size_t i = 0; i < j->f->n_reconciliations; i++)
-		if (count_is_of(j, j->f->reconciliations[i].workload))
-			return true;
-	return false;
-}
-
-/* `lost` and `duplicated` are also about ids and captured clients. */
 static struct count_observed count_all_sources(const struct evaluation *j,
 					       const struct count_row *row,
 					       const struct count_totals *own)
 {
-	const char *name = params_text(&j->x->params, "workload", NULL);
-	bool is_lost = row->texts.observed == MSG_LOST;
 	struct count_observed all = {.value = own->value};
 
-	if (is_lost || row->texts.observed == MSG_DUPLICATED) {
-		all.value = findings_total(
-			j->f, is_lost ? DAMAGE_LOST : DAMAGE_DUPLICATED, name);
-		count_add_ids(&all, j, is_lost);
-		if (j->f->capture && !name)
-			count_add_capture(&all, j->f, is_lost);
-	}
-	if (!all.text.en || count_has_producer(j))
+	if (row->texts.observed == MSG_LOST || row->texts.observed == MSG_DUPLICATED)
+		count_add_users(&all, j, count_damage_kind(row));
+	if (!all.text.en ||
+	    subject_of_producers(j->f, count_workload(j)).source != SOURCE_NONE) {
+		struct caveat *caveat = removal_caveat(j);
+
+		if (!caveat && own->doubt.code)
+			caveat = caveat_new(own->doubt.code,
+					    message_copy(&own->doubt.text));
 		count_add_source(
 			&all,
 			message_make(row->texts.observed,
 				     (struct message[]){message_number(own->value),
 							message_number(own->all),
 							MESSAGE_NONE}),
-			count_find_caveat(j, row, own));
-	else if (!all.caveat)
+			caveat);
+	}
+	if (!all.caveat)
 		all.caveat = evaluation_scope_caveat(j);
 	return all;
 }
@@ -272,9 +235,10 @@ static void count_check_limit(struct evaluation *j, const struct count_row *row,
 
 void evaluate_count(struct evaluation *j, struct message *expected)
 {
-	const char *name = params_text(&j->x->params, "workload", NULL);
+	const char *name = count_workload(j);
 	const struct count_row *row = count_row_of(j);
-	struct count_totals s = count_sum(j, row);
+	struct count_totals s = row->is_of_transactions ? count_transactions(j, row)
+							: count_records(j, row);
 
 	*expected = message_make(
 		row->texts.expected,
@@ -286,4 +250,5 @@ void evaluate_count(struct evaluation *j, struct message *expected)
 		count_check_limit(j, row, &s, "at_most", true);
 	if (evaluation_has(j, "at_least"))
 		count_check_limit(j, row, &s, "at_least", false);
+	message_release(&s.doubt.text);
 }

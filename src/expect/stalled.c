@@ -166,7 +166,7 @@ static void stalled_check_limit(struct evaluation *j, const struct watch_finding
 
 	evaluation_add(j, &(struct measured_value){
 				  .value = (double)span_ns(waits.sure),
-				  .bar = waits.longest ? QUERY_BAR_NS / 2.0 : 0,
+				  .bar = waits.longest ? (double)STALL_BAR_NS : 0,
 				  .limit = (double)limit_ns,
 				  .at_most = at_most,
 				  .observed = stalled_observed(j, w, &waits),

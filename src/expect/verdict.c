@@ -1,7 +1,7 @@
 #include "expect/verdict.h"
 
 #include "analyse/application/application.h"
-#include "analyse/application/arrivals.h"
+#include "analyse/application/subject.h"
 #include "analyse/cluster/machine.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
@@ -324,10 +324,14 @@ static void excuse_unserved(struct verdicts *v, const struct plan *plan)
 /* Ids that could not be followed: nothing is known of what the scenario is about. */
 static struct caveat *arrivals_caveat(const struct findings *f)
 {
-	for (size_t i = 0; i < f->n_arrivals; i++)
-		if (f->arrivals[i].doubt.en)
-			return caveat_new(f->arrivals[i].doubt_code,
-					  message_copy(&f->arrivals[i].doubt));
+	for (struct subject s = {0}; subject_next(f, &s);) {
+		struct doubt d = s.source == SOURCE_IDS
+					 ? subject_doubt(f, &s, DAMAGE_LOST)
+					 : (struct doubt){0};
+
+		if (d.code)
+			return caveat_new(d.code, d.text);
+	}
 	return NULL;
 }
 

@@ -5,6 +5,7 @@
 /* clang-format off */
 #define CAPTURE_PHRASES(X) \
 	X(CAPTURED_CLIENTS, "Captured clients", "Клиенты в захваченном трафике") \
+	X(CAPTURED_SUBJECT, "captured clients", "клиенты в захваченном трафике") \
 	X(CAPTURED_HELP, "Clients that are not those of kchaos, as their traffic at the brokers shows them. Records that a client drops before it sends them, or after it has fetched them, cannot be seen there.", \
 	  "Сторонние клиенты, какими их показывает трафик на брокерах. Записи, которые клиент отбросил до отправки или после чтения, там не видны.") \
 	X(CAPTURED_ON_MACHINE, "{0} on this machine", "{0} на этой машине") \

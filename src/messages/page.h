@@ -24,9 +24,8 @@
 	X(PAGE_LASTED, "measured for", "длительность измерения") \
 	X(PAGE_LONGEST_OUT, "longest outage", "самый долгий простой") \
 	X(PAGE_LOST, "acknowledged records lost", "потеряно подтверждённых записей") \
-	X(PAGE_DUPLICATED, "duplicated", "дубликатов") \
+	X(PAGE_LOST_OF, "{0}: {1} of {2}", "{0}: {1} из {2}") \
 	X(PAGE_ELECTIONS, "changes of the active controller", "смен активного контроллера") \
-	X(PAGE_NOT_SETTLED, "not read back", "контрольного чтения не было") \
 	X(PAGE_NONE, "none", "нет") \
 	X(PAGE_TIMELINE, "Timeline", "Временная шкала") \
 	X(PAGE_TIMELINE_HELP, \

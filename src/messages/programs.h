@@ -22,6 +22,8 @@
 	X(WATCH_TOPIC_BACK, "{0}; writing came back", "{0}; запись возобновилась") \
 	X(WATCH_GROUP_GONE, "{0}; it did not come back", "{0}; она не возобновила работу") \
 	X(WATCH_TOPIC_GONE, "{0}; writing did not come back", "{0}; запись не возобновилась") \
+	X(WATCH_GROUP_NOT_YET, "{0}; it was not back yet when the run ended", "{0}; к концу прогона она ещё не возобновила работу") \
+	X(WATCH_TOPIC_NOT_YET, "{0}; writing was not back yet when the run ended", "{0}; к концу прогона запись ещё не возобновилась") \
 	X(WATCH_BACK_UNKNOWN, "{0}; what followed was not observed", "{0}; что было дальше, не наблюдалось") \
 	X(WATCH_DRAINED, "{0}; it has caught up", "{0}; отставания не осталось") \
 	X(WATCH_BEHIND, "{0}; {1} {1:record|records} behind at the end", "{0}; в конце отставание — {1} {1:запись|записи|записей}") \

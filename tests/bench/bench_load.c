@@ -209,7 +209,7 @@ static int tell(const struct bench *b, const struct findings *f, struct err *e)
 	(void)printf("%.1f %.1f %.2f %.2f\n", f->workloads[0].perf->per_s,
 		     (double)s->tally.found / b->read_s, b->sent_cpu_s, b->read_cpu_s);
 	if (f->settled && s->tally.lost == 0 && s->tally.duplicated == 0 &&
-	    s->unaccounted == 0 && s->tally.acked == s->tally.sent)
+	    s->tally.unaccounted == 0 && s->tally.acked == s->tally.sent)
 		return 0;
 	return err_set(
 		e, ERR_ENVIRONMENT,
@@ -217,7 +217,7 @@ static int tell(const struct bench *b, const struct findings *f, struct err *e)
 		(unsigned long long)s->tally.sent, (unsigned long long)s->tally.acked,
 		(unsigned long long)s->tally.lost,
 		(unsigned long long)s->tally.duplicated,
-		(unsigned long long)s->unaccounted);
+		(unsigned long long)s->tally.unaccounted);
 }
 
 static int work_out(const struct bench *b, const char *dir, struct err *e)

@@ -1,6 +1,5 @@
 #include "analyse/application/application.h"
 
-#include "analyse/application/stalls.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "model/plan/program.h"
@@ -27,16 +26,6 @@ const char *problem_expectation(enum problem_kind kind)
 	return problem_rows[kind].expectation;
 }
 
-const char *comeback_name(enum comeback c)
-{
-	static const char *const names[] = {[COMEBACK_UNTESTED] = "untested",
-					    [COMEBACK_YES] = "yes",
-					    [COMEBACK_UNKNOWN] = "unknown",
-					    [COMEBACK_NO] = "no"};
-
-	return names[c];
-}
-
 enum comeback captured_client_comeback(const struct findings *f,
 				       const struct captured_client *c)
 {
@@ -58,33 +47,6 @@ bool application_explains(const struct findings *f, const struct expect_plan *x)
 				return true;
 	}
 	return false;
-}
-
-struct application_outage application_longest_outage(const struct findings *f)
-{
-	const struct application_client *client = NULL;
-	const struct watch_finding *watch = NULL;
-	struct span longest = {0};
-
-	for (size_t i = 0; f->application && i < f->application->n_clients; i++)
-		if (span_ns(f->application->clients[i].still) > span_ns(longest)) {
-			client = &f->application->clients[i];
-			longest = client->still;
-		}
-	for (size_t i = 0; i < f->n_watches; i++) {
-		const struct watch_finding *w = &f->watches[i];
-
-		if (w->is_active && w->longest &&
-		    span_ns(outage_sure(w->longest)) > span_ns(longest)) {
-			watch = w;
-			longest = outage_sure(w->longest);
-		}
-	}
-	if (watch)
-		return (struct application_outage){
-			watch_subject(watch->name, watch->is_group), longest};
-	return (struct application_outage){
-		client ? message_copy(&client->name) : MESSAGE_NONE, longest};
 }
 
 int64_t findings_idle_ns(const struct findings *f)

@@ -9,6 +9,7 @@
 #ifndef ANALYSE_APPLICATION_APPLICATION_H
 #define ANALYSE_APPLICATION_APPLICATION_H
 
+#include "analyse/application/comeback.h"
 #include "analyse/capture/captured_clients.h"
 
 /* With its name in results.json, and the expectation that it fails. */
@@ -41,10 +42,6 @@ struct client_problem {
 	uint64_t count;
 	struct message text;
 };
-
-/* The worst one comes last. */
-enum comeback { COMEBACK_UNTESTED, COMEBACK_YES, COMEBACK_UNKNOWN, COMEBACK_NO };
-const char *comeback_name(enum comeback c);
 
 struct application_client {
 	struct message name;
@@ -82,14 +79,6 @@ enum comeback captured_client_comeback(const struct findings *f,
 
 /* Has a client a problem that makes an expectation of this kind fail? */
 bool application_explains(const struct findings *f, const struct expect_plan *x);
-
-/* The longest outage of the user's clients, groups and topics. Of a group or topic, the part that is certain. */
-struct application_outage {
-	/* The caller releases it; none: there was no outage. */
-	struct message subject;
-	struct span span;
-};
-struct application_outage application_longest_outage(const struct findings *f);
 
 /* How long the run waited for traffic in vain, if it ended there without a fault; else 0. */
 int64_t findings_idle_ns(const struct findings *f);

@@ -3,7 +3,7 @@
 
 #include "analyse/application/arrivals.h"
 #include "analyse/application/stalls.h"
-#include "analyse/application/total.h"
+#include "analyse/application/subject.h"
 
 /* The capture misses the last acknowledgements of a broker that is killed. */
 enum { ACKS_MISSED_LEAST = 3, ACKS_MISSED_SHARE = 10 };

@@ -7,11 +7,6 @@
 
 #include <strings.h>
 
-/* Kafka must be whole for longer than the usual session of a group, 45 s, before a silent client counts as gone. */
-#define PATIENCE_NS (50 * NS_PER_S)
-/* A shorter silence at the end is none. */
-#define MOMENT_NS (5 * NS_PER_S)
-
 static struct message message_when(const struct findings *f, int64_t at_ns)
 {
 	return message_in_phase(f, message_at(at_ns - f->begin_ns), at_ns);
@@ -85,14 +80,12 @@ static int64_t client_idle_ns(const struct findings *f,
 	return longest;
 }
 
-static int64_t client_patience_ns(const struct findings *f,
-				  const struct application_client *c)
+static int64_t client_session_ns(const struct application_client *c)
 {
-	int64_t ns = ns_max(PATIENCE_NS, 3 * client_idle_ns(f, c));
+	int64_t ns = 0;
 
 	for (size_t i = 0; c->seen && i < c->seen->n_groups; i++)
-		ns = ns_max(ns, c->seen->groups[i].session_timeout_ms * NS_PER_MS +
-					MOMENT_NS);
+		ns = ns_max(ns, c->seen->groups[i].session_timeout_ms * NS_PER_MS);
 	return ns;
 }
 
@@ -150,7 +143,12 @@ static void client_decide_comeback(const struct findings *f, struct application_
 	int64_t whole_ns = cluster_whole_ns(f, s);
 	int64_t finished_ns = client_finished_ns(f, c, around);
 	const struct exit_finding *x = client_exit_in(f, c, around);
-	bool is_last = s.to_ns >= f->end_ns;
+	enum comeback comeback = comeback_after(
+		f, (struct absence){.span = s,
+				    .may_be_idle = o->may_be_idle,
+				    .has_lag = group != NULL,
+				    .idle_ns = client_idle_ns(f, c),
+				    .session_ns = client_session_ns(c)});
 
 	if (finished_ns != NEVER && group)
 		client_set_gone(
@@ -160,13 +158,12 @@ static void client_decide_comeback(const struct findings *f, struct application_
 					    message_when(f, finished_ns)));
 	else if (x && (x->started_ns == NEVER || x->started_ns >= s.to_ns))
 		c->comeback = COMEBACK_NO; /* the crash is its problem */
-	else if ((is_last ? span_ns(s) : whole_ns) <=
-		 (group ? MOMENT_NS : ns_max(MOMENT_NS, 3 * client_idle_ns(f, c))))
+	else if (comeback == COMEBACK_YES)
 		return;
 	else if (o->may_be_idle)
 		client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
 					    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
-	else if (whole_ns < client_patience_ns(f, c))
+	else if (comeback == COMEBACK_UNKNOWN)
 		client_set_doubt(c, MESSAGE(RECOVERED_TOO_SOON, message_copy(&c->name),
 					    message_duration(whole_ns)));
 	else if (group)
@@ -297,7 +294,7 @@ static bool client_is_member(const struct application_client *c, const char *gro
 
 /* A library may go on fetching for an application that has stopped to take the records. */
 static void application_judge_group(const struct findings *f, struct application *a,
-				    const struct watch_finding *g)
+				    struct watch_finding *g)
 {
 	struct application_client *c = NULL;
 
@@ -306,7 +303,7 @@ static void application_judge_group(const struct findings *f, struct application
 			c = &a->clients[i];
 	if (!c)
 		c = application_entry(a, watch_subject(g->name, true));
-	if (c->comeback == COMEBACK_UNTESTED && g->came_back == WATCH_YES &&
+	if (c->comeback == COMEBACK_UNTESTED && g->comeback == COMEBACK_YES &&
 	    g->moved_ns != NEVER && g->moved_ns > f->actions[0].requested_ns)
 		c->comeback = COMEBACK_YES;
 	for (size_t i = 0; i < g->n_stalls; i++) {
@@ -316,6 +313,9 @@ static void application_judge_group(const struct findings *f, struct application
 			o.to_earliest_ns = o.to_ns = f->end_ns;
 		client_judge_outage(f, c, &o, g->name);
 	}
+	/* Of its member, the exit and the session timeout are known, too. */
+	if (g->unended && g->is_seen_at_end)
+		g->comeback = c->comeback == COMEBACK_NO ? COMEBACK_NO : COMEBACK_UNKNOWN;
 }
 
 /* An end before the first fault, or by somebody else's signal, says nothing about Kafka. */
@@ -413,7 +413,7 @@ void find_client_returns(const struct findings *f, struct application *a)
 {
 	application_judge_clients(f, a);
 	for (size_t i = 0; f->n_actions && i < f->n_watches; i++) {
-		const struct watch_finding *g = &f->watches[i];
+		struct watch_finding *g = &f->watches[i];
 
 		if (g->is_group && g->is_active && g->is_measured)
 			application_judge_group(f, a, g);

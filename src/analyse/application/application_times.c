@@ -4,43 +4,6 @@
 
 /* ---- the cluster ---- */
 
-/* Until when Kafka is whole from an instant on: that instant, if it is not. */
-static int64_t cluster_whole_until(const struct findings *f, int64_t at_ns)
-{
-	int64_t until = f->end_ns;
-
-	for (size_t i = 0; i < f->n_node_spans; i++)
-		if (f->node_spans[i].state != NODE_UP && f->node_spans[i].to_ns > at_ns)
-			until = ns_min(until, f->node_spans[i].from_ns);
-	for (size_t i = 0; i < f->n_actions; i++) {
-		const struct action_finding *a = &f->actions[i];
-		const struct action_type *type = action_type_find(a->kind);
-
-		if (type && type->lasts && a->nodes.len &&
-		    !is_aux_service(a->nodes.id[0]) && type->effect == ACTION_LEAVES_UP &&
-		    a->effective_ns != NEVER &&
-		    (a->undone_ns == NEVER || a->undone_ns > at_ns))
-			until = ns_min(until, a->effective_ns);
-	}
-	return ns_max(until, at_ns);
-}
-
-int64_t cluster_whole_ns(const struct findings *f, struct span s)
-{
-	int64_t longest = 0;
-
-	for (size_t i = 0; i < f->n_node_spans + f->n_actions; i++) {
-		int64_t from = i < f->n_node_spans
-				       ? f->node_spans[i].from_ns
-				       : f->actions[i - f->n_node_spans].undone_ns;
-
-		from = from == NEVER ? s.from_ns : ns_max(from, s.from_ns);
-		longest = ns_max(longest,
-				 ns_min(cluster_whole_until(f, from), s.to_ns) - from);
-	}
-	return longest;
-}
-
 struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns)
 {
 	size_t index = topology_index(&f->run->header.topology, node);

@@ -1,5 +1,5 @@
 /*
- * application_times.h - when Kafka was whole, and when the process of a client ran. Private to
+ * application_times.h - when a node was away, and when the process of a client ran. Private to
  * analyse/application/application_returns.c.
  *
  * Pure. Results are borrowed from the findings. Threads: any. Fails: never.
@@ -9,9 +9,6 @@
 
 #include "analyse/application/application.h"
 #include "analyse/application/programs.h"
-
-/* The longest stretch of `s` in which all nodes were up and no fault lasted. */
-int64_t cluster_whole_ns(const struct findings *f, struct span s);
 
 /* The node's time without an answer that includes the instant; empty: it was up. */
 struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns);

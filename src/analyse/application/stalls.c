@@ -108,6 +108,19 @@ static void watch_excuse_waits(const struct findings *f, struct watch_finding *w
 		w->stopped_program = stopped;
 }
 
+static enum comeback watch_comeback(const struct findings *f,
+				    const struct watch_finding *w)
+{
+	struct absence a = {.has_lag = w->is_group};
+
+	if (!w->is_measured || !w->is_seen_at_end)
+		return COMEBACK_UNKNOWN;
+	if (!w->unended)
+		return COMEBACK_YES;
+	a.span = (struct span){w->unended->from_latest_ns, f->end_ns};
+	return comeback_after(f, a) == COMEBACK_NO ? COMEBACK_NO : COMEBACK_UNKNOWN;
+}
+
 static void watch_find_stalls(const struct findings *f, struct watch_finding *w)
 {
 	int64_t threshold_ns = stall_threshold_ns(w);
@@ -121,8 +134,7 @@ static void watch_find_stalls(const struct findings *f, struct watch_finding *w)
 		if (span_ns(outage_sure(&w->waits[i])) > threshold_ns)
 			watch_add_stall(w, &w->waits[i]);
 	}
-	if (w->is_measured && w->is_seen_at_end)
-		w->came_back = w->unended ? WATCH_NO : WATCH_YES;
+	w->comeback = watch_comeback(f, w);
 	if (w->unended)
 		w->stopped_program = NULL;
 	if (w->stopped_program)
@@ -264,11 +276,13 @@ struct message watch_steady_message(const struct watch_finding *w, int64_t most_
 
 struct message watch_ending_message(const struct watch_finding *w, struct message before)
 {
-	static const enum msg_id endings[][2] = {
-		[WATCH_UNKNOWN] = {MSG_WATCH_BACK_UNKNOWN, MSG_WATCH_BACK_UNKNOWN},
-		[WATCH_YES] = {MSG_WATCH_TOPIC_BACK, MSG_WATCH_GROUP_BACK},
-		[WATCH_NO] = {MSG_WATCH_TOPIC_GONE, MSG_WATCH_GROUP_GONE}};
+	enum msg_id id = MSG_WATCH_BACK_UNKNOWN;
 
-	return message_make(endings[w->came_back][w->is_group],
-			    (struct message[]){before, MESSAGE_NONE});
+	if (w->comeback == COMEBACK_YES)
+		id = w->is_group ? MSG_WATCH_GROUP_BACK : MSG_WATCH_TOPIC_BACK;
+	else if (w->comeback == COMEBACK_NO)
+		id = w->is_group ? MSG_WATCH_GROUP_GONE : MSG_WATCH_TOPIC_GONE;
+	else if (w->unended && w->is_seen_at_end)
+		id = w->is_group ? MSG_WATCH_GROUP_NOT_YET : MSG_WATCH_TOPIC_NOT_YET;
+	return message_make(id, (struct message[]){before, MESSAGE_NONE});
 }

@@ -7,10 +7,13 @@
 #ifndef ANALYSE_APPLICATION_STALLS_H
 #define ANALYSE_APPLICATION_STALLS_H
 
+#include "analyse/application/comeback.h"
 #include "analyse/findings/findings.h"
 
 /* Shorter waits are not kept. */
 #define WAIT_KEPT_NS NS_PER_S
+/* The true length of a wait exceeds its certain part by at most this. */
+#define STALL_BAR_NS (NS_PER_S / 2)
 
 enum watch_answer { WATCH_UNKNOWN, WATCH_YES, WATCH_NO };
 
@@ -48,8 +51,7 @@ struct watch_finding {
 	struct spans unseen;
 	/* when an offset last moved; NEVER: none did */
 	int64_t moved_ns;
-	/* Have all its stalls ended? */
-	enum watch_answer came_back;
+	enum comeback comeback;
 
 	/* The rest is of groups. */
 
@@ -66,6 +68,7 @@ struct watch_finding {
 	struct text_list topics;
 };
 
+/* After find_cluster(). */
 void find_watches(struct findings *f);
 void release_watches(struct findings *f);
 

@@ -1,7 +1,5 @@
-#include "analyse/application/total.h"
-
-#include "analyse/application/arrivals.h"
-#include "analyse/capture/captured_clients.h"
+/* total.c - the counts of records: of each subject with its doubts, and joined over all of them. */
+#include "analyse/application/subject.h"
 
 enum stage_place { STAGE_ON_THE_WAY = 1, STAGE_LAST = 2 };
 
@@ -42,52 +40,123 @@ uint64_t client_duplicates_on_the_way(const struct findings *f,
 	return client_damage_at_stages(f, c, DAMAGE_DUPLICATED, STAGE_ON_THE_WAY);
 }
 
-uint64_t capture_lasting_duplicates(const struct findings *f)
+uint64_t subject_damaged(const struct findings *f, const struct subject *s,
+			 enum damage_kind kind)
 {
-	uint64_t records = f->capture->total.duplicated;
+	uint64_t records = s->tally.duplicated;
 
-	for (size_t i = 0; i < f->capture->n_clients; i++)
+	if (kind == DAMAGE_LOST)
+		return s->tally.lost;
+	for (size_t i = 0; s->source == SOURCE_CAPTURE && i < f->capture->n_clients; i++)
 		records -= client_duplicates_on_the_way(f, &f->capture->clients[i]);
 	return records;
 }
 
 /* In a topic in which ids are followed, a record and an id are taken for the same thing. */
-static uint64_t capture_beyond_ids(const struct findings *f, enum damage_kind kind,
-				   uint64_t ids)
+static uint64_t capture_damage_at_stages(const struct findings *f, enum damage_kind kind)
 {
-	bool is_lost = kind == DAMAGE_LOST;
-	uint64_t all = is_lost ? f->capture->total.lost : capture_lasting_duplicates(f);
-	uint64_t both = 0;
+	unsigned places = kind == DAMAGE_LOST ? STAGE_ON_THE_WAY | STAGE_LAST
+					      : STAGE_LAST;
+	uint64_t records = 0;
 
 	for (size_t i = 0; i < f->capture->n_clients; i++)
-		both += client_damage_at_stages(f, &f->capture->clients[i], kind,
-						is_lost ? STAGE_ON_THE_WAY | STAGE_LAST
-							: STAGE_LAST);
-	both = both < ids ? both : ids;
-	return all > both ? all - both : 0;
-}
-
-static uint64_t total_of_workload(const struct findings *f, enum damage_kind kind,
-				  const char *name, size_t workload,
-				  const struct tally *t)
-{
-	if (name && strcmp(name, f->run->header.plan.workloads[workload].name) != 0)
-		return 0;
-	return kind == DAMAGE_LOST ? t->lost : t->duplicated;
+		records += client_damage_at_stages(f, &f->capture->clients[i], kind,
+						   places);
+	return records;
 }
 
 uint64_t findings_total(const struct findings *f, enum damage_kind kind,
 			const char *workload)
 {
-	uint64_t own = 0, ids = 0;
+	uint64_t of[SOURCE_CAPTURE + 1] = {0}, both;
 
-	for (size_t i = 0; i < f->n_reconciliations; i++)
-		own += total_of_workload(f, kind, workload,
-					 f->reconciliations[i].workload,
-					 &f->reconciliations[i].tally);
-	for (size_t i = 0; i < f->n_arrivals; i++)
-		ids += total_of_workload(f, kind, workload, f->arrivals[i].workload,
-					 &f->arrivals[i].tally);
-	return own + ids +
-	       (f->capture && !workload ? capture_beyond_ids(f, kind, ids) : 0);
+	for (struct subject s = {0}; subject_next(f, &s);)
+		if (subject_is_named(f, &s, workload))
+			of[s.source] += subject_damaged(f, &s, kind);
+	both = of[SOURCE_CAPTURE] ? capture_damage_at_stages(f, kind) : 0;
+	both = both < of[SOURCE_IDS] ? both : of[SOURCE_IDS];
+	return of[SOURCE_LEDGER] + of[SOURCE_IDS] +
+	       (of[SOURCE_CAPTURE] > both ? of[SOURCE_CAPTURE] - both : 0);
+}
+
+/* ---- doubts ---- */
+
+static struct doubt ledger_doubt(const struct findings *f, const struct tally *t,
+				 enum damage_kind kind)
+{
+	if (!t->sent)
+		return (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NO_RECORD_PRODUCED)};
+	if (kind == DAMAGE_LOST && !t->acked)
+		return (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED)};
+	if (t->unverified)
+		return (struct doubt){CODE_READ_BACK,
+				      MESSAGE(UNVERIFIED, message_number(t->unverified))};
+	if (!f->settled)
+		return (struct doubt){CODE_READ_BACK, MESSAGE_PLAIN(READ_BACK_MISSING)};
+	return (struct doubt){0};
+}
+
+static struct doubt capture_doubt(const struct capture_findings *all,
+				  enum damage_kind kind)
+{
+	const struct message *why = kind == DAMAGE_LOST ? &all->lost_doubt
+							: &all->duplicated_doubt;
+
+	if (why->en)
+		return (struct doubt){CODE_NOT_CAPTURED, message_copy(why)};
+	if (kind == DAMAGE_LOST && !all->total.acked)
+		return (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED)};
+	return (struct doubt){0};
+}
+
+struct doubt subject_doubt(const struct findings *f, const struct subject *s,
+			   enum damage_kind kind)
+{
+	if (s->source == SOURCE_CAPTURE)
+		return capture_doubt(f->capture, kind);
+	if (s->source != SOURCE_IDS)
+		return ledger_doubt(f, &s->tally, kind);
+	return s->ids->doubt.en
+		       ? (struct doubt){s->ids->doubt_code, message_copy(&s->ids->doubt)}
+		       : (struct doubt){0};
+}
+
+enum code subject_doubt_code(const struct findings *f, const struct subject *s,
+			     enum damage_kind kind)
+{
+	struct doubt d = subject_doubt(f, s, kind);
+
+	message_release(&d.text);
+	return d.code;
+}
+
+struct doubt findings_total_doubt(const struct findings *f, enum damage_kind kind)
+{
+	struct subject uncounted = {0};
+	bool any_complete = false;
+
+	for (struct subject s = {0}; subject_next(f, &s);) {
+		enum code code;
+
+		if (s.source == SOURCE_NONE)
+			continue;
+		code = subject_doubt_code(f, &s, kind);
+		if (code == CODE_NONE)
+			any_complete = true;
+		else if (code == CODE_NO_DEMAND)
+			uncounted = s;
+		else
+			return subject_doubt(f, &s, kind);
+	}
+	return any_complete ? (struct doubt){0} : subject_doubt(f, &uncounted, kind);
+}
+
+bool findings_have_users_records(const struct findings *f)
+{
+	return f->n_arrivals || subject_of_capture(f).source != SOURCE_NONE;
+}
+
+bool findings_have_records(const struct findings *f)
+{
+	return f->n_reconciliations || findings_have_users_records(f);
 }

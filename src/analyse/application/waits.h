@@ -9,7 +9,7 @@
 #include "analyse/application/stalls.h"
 
 /*
- * Adds a finding for each group and topic, with everything but `stalls`, `longest` and `came_back`. `drained` says only
+ * Adds a finding for each group and topic, with everything but `stalls`, `longest` and `comeback`. `drained` says only
  * whether the lag is zero. A group's unseen times include those of its topics.
  */
 void find_waits(struct findings *f);

@@ -26,10 +26,6 @@ struct reconciliation {
 	/* the duplicates of records that were under way during `lose-responses`, and the first such fault */
 	uint64_t duplicated_unanswered;
 	int64_t first_unanswered_ns;
-	uint64_t
-		reordered; /* records found after one with a higher sequence number in their partition */
-	uint64_t
-		unaccounted; /* records without a row: a gap in the sequence numbers, or found without a row */
 	struct lost_record first_lost[LOST_SHOWN];
 	size_t n_first_lost;
 };

@@ -14,6 +14,8 @@ void tally_add(struct tally *sum, const struct tally *more)
 	sum->abandoned += more->abandoned;
 	sum->duplicated += more->duplicated;
 	sum->maybe_duplicated += more->maybe_duplicated;
+	sum->reordered += more->reordered;
+	sum->unaccounted += more->unaccounted;
 }
 
 const char *damage_kind_name(enum damage_kind kind)

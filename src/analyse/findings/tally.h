@@ -22,6 +22,10 @@ struct tally {
 	uint64_t abandoned;
 	/* Copies beyond the first; and copies that may as well be other events with the same content. */
 	uint64_t duplicated, maybe_duplicated;
+	/* Found after one with a higher sequence number in their partition. */
+	uint64_t reordered;
+	/* Without a row in their ledger: a gap in the sequence numbers, or found without a row. */
+	uint64_t unaccounted;
 };
 
 void tally_add(struct tally *sum, const struct tally *more);

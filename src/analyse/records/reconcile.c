@@ -95,7 +95,7 @@ static void check_order(struct reconciler *s, const struct readback_record *row)
 		return;
 	highest = &s->highest[row->producer][row->partition];
 	if ((int64_t)row->seq < *highest)
-		s->of[row->producer].reordered++;
+		s->of[row->producer].tally.reordered++;
 	else
 		*highest = row->seq;
 }
@@ -130,7 +130,7 @@ static void note_found(struct reconciler *s, const struct readback_record *row)
 	to = &s->of[row->producer];
 	it = records_find(&s->records[row->producer], row->seq);
 	if (!it) {
-		to->unaccounted++; /* found, but there is no row that it was sent */
+		to->tally.unaccounted++; /* found, but there is no row that it was sent */
 	} else if (it->flags & RECORD_READ_BACK) {
 		note_duplicate(s->f, it, to);
 	} else {
@@ -207,7 +207,7 @@ static void reconcile_workload(struct reconciler *s, size_t workload)
 		if (it)
 			reconcile_record(s, workload, it);
 		else
-			s->of[workload].unaccounted++;
+			s->of[workload].tally.unaccounted++;
 	}
 }
 

@@ -185,11 +185,11 @@ static void perf_reconcile_producer(struct perf_reconciler *b, size_t producer)
 		perf_outcome_unpack(&r, p);
 		if (r.from < next) /* a row of its own, too: not counted twice */
 			continue;
-		b->to->unaccounted += r.from - next;
+		b->to->tally.unaccounted += r.from - next;
 		perf_reconcile_run(b, &r);
 		next = (uint64_t)r.from + r.count;
 	}
-	b->to->unaccounted += perf_count_found(b, next, UINT64_C(1) << 32, false);
+	b->to->tally.unaccounted += perf_count_found(b, next, UINT64_C(1) << 32, false);
 }
 
 static void count_copies(struct perf_reconciler *b, size_t producer)
@@ -203,7 +203,7 @@ static void count_copies(struct perf_reconciler *b, size_t producer)
 		if (r.producer != producer)
 			continue;
 		b->to->tally.duplicated += r.duplicated;
-		b->to->reordered += r.reordered;
+		b->to->tally.reordered += r.reordered;
 	}
 }
 

@@ -1,5 +1,6 @@
 #include "cli/process/sweep_runs.h"
 
+#include "analyse/application/subject.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/format.h"
@@ -70,9 +71,7 @@ static struct sweep_outage sweep_read_outage(const struct loaded_run *r, size_t 
 	o.is_to_end = phase_ends_in_outage(p, o.ns);
 	for (int32_t i = 0; i < (int32_t)w->n_partitions; i++)
 		o.targets += findings_longest(w, i, p->begin_ns, p->end_ns).ns > 0;
-	for (size_t i = 0; i < f->n_reconciliations; i++)
-		if (f->reconciliations[i].workload == workload)
-			o.lost = f->reconciliations[i].tally.lost;
+	o.lost = subject_of_workload(f, workload).tally.lost;
 	return o;
 }
 

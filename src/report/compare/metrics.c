@@ -1,10 +1,7 @@
 /* metrics.c - the numbers of runs that are compared, each with its error interval, and why it may be uncertain. */
 #include "report/compare/parts.h"
 
-#include "analyse/application/arrivals.h"
-#include "analyse/application/stalls.h"
-#include "analyse/application/total.h"
-#include "analyse/capture/captured_clients.h"
+#include "analyse/application/subject.h"
 #include "analyse/common/faults.h"
 #include "base/format.h"
 #include "base/mem.h"
@@ -154,12 +151,14 @@ static struct value failover(const struct metric_scope *s)
 				: value_of_length(longest, SEEN_LATE_NS, caveat);
 }
 
-/* An application that answers without keeping what it accepts is fast, and always there. `ids` may be NULL. */
-static const char *ids_caveat(const struct arrival_finding *ids)
+/* An application that answers without keeping what it accepts is fast, and always there. */
+static const char *ids_caveat(const struct findings *f, const struct subject *s)
 {
-	if (ids && ids->tally.lost)
+	if (s->source != SOURCE_IDS)
+		return NULL;
+	if (s->tally.lost)
 		return "it lost requests";
-	return ids && ids->doubt.en ? "ids not verified" : NULL;
+	return subject_doubt_code(f, s, DAMAGE_LOST) ? "ids not verified" : NULL;
 }
 
 /* A run that fails may be quick because it does not do its work. */
@@ -171,9 +170,9 @@ static const char *recovery_caveat(const struct metric_scope *s)
 	    f->phases[s->phase].ended_by != PHASE_END_TIMEOUT)
 		return "the run failed";
 	if (strcmp(f->run->header.plan.phases[s->phase].until.kind, "served") == 0)
-		for (size_t i = 0; i < f->n_arrivals; i++)
-			if (ids_caveat(&f->arrivals[i]))
-				return ids_caveat(&f->arrivals[i]);
+		for (struct subject of = {0}; subject_next(f, &of);)
+			if (ids_caveat(f, &of))
+				return ids_caveat(f, &of);
 	return scope_caveat(s);
 }
 
@@ -209,34 +208,34 @@ static struct value waited(const struct metric_scope *s)
 	return value_exactly(share, xasprintf("%.0f %% of the time", 100 * share), NULL);
 }
 
-/* Of groups, or with `of` 0 of topics. A program that drops records stands still less, so less is not better. */
+/* Of the subjects of the kind `of`. A program that drops records stands still less, so less is not better. */
 static struct value longest_stall(const struct metric_scope *s)
 {
 	const struct findings *f = findings_of(s);
 	const char *caveat = scope_caveat(s);
-	int64_t longest_ns = -1;
+	struct subject_outage longest = {.ns = -1};
 
-	for (size_t i = 0; i < f->n_watches; i++) {
-		const struct watch_finding *w = &f->watches[i];
-		int64_t ns = span_ns(watch_stall_within(w, scope_span(s)));
+	for (struct subject of = {0}; subject_next(f, &of);) {
+		struct subject_outage o;
 
-		if (!w->is_active || w->is_group != (s->of != 0))
+		if (of.kind != s->of || !of.watch || !of.watch->is_active)
 			continue;
-		if (!w->is_measured || watch_is_unseen_within(w, scope_span(s)))
+		o = subject_outage_within(f, &of, scope_span(s));
+		if (o.is_partly_seen)
 			caveat = "not observed";
-		longest_ns = ns > longest_ns ? ns : longest_ns;
+		if (o.ns > longest.ns)
+			longest = o;
 	}
-	return longest_ns < 0 ? value_none
-			      : value_of_length(longest_ns, longest_ns ? NS_PER_S / 2 : 0,
-						caveat);
+	return longest.ns < 0 ? value_none
+			      : value_of_length(longest.ns, longest.bar_ns, caveat);
 }
 
 const struct metric phase_metrics[] = {
 	{"until its condition held", SENSE_LESS, recovery, 0},
 	{"changes of controller", SENSE_CHANCE, controller_changes, 0},
 	{"fail-over of the controller", SENSE_LESS, failover, 0},
-	{"longest stall of a topic", SENSE_NEITHER, longest_stall, 0},
-	{"longest stall of a group", SENSE_NEITHER, longest_stall, 1},
+	{"longest stall of a topic", SENSE_NEITHER, longest_stall, SUBJECT_TOPIC},
+	{"longest stall of a group", SENSE_NEITHER, longest_stall, SUBJECT_GROUP},
 	{"waited for a processor", SENSE_CHANCE, waited, 0},
 	{0},
 };
@@ -262,23 +261,26 @@ static struct value differing_replicas(const struct metric_scope *s)
 			     r->unread && !r->differ ? "not all were compared" : NULL);
 }
 
-/* None, or some. The rows of the workloads lack the records of captured clients. */
+/* None, or some: how many it were depends on the moment at which a leader died. */
+static struct value value_of_damage(uint64_t n, const char *caveat)
+{
+	return n ? value_between(1, (double)n, (double)INFINITY, xstrdup(COUNT_TEXT(n)),
+				 NULL)
+		 : value_of_count(0, caveat);
+}
+
+/* The rows of the workloads lack the records of captured clients. */
 static struct value lost_with_capture(const struct metric_scope *s)
 {
 	const struct findings *f = findings_of(s);
-	uint64_t n = findings_total(f, DAMAGE_LOST, NULL);
+	struct doubt doubt;
 
 	if (!f->capture)
 		return value_none;
-	if (n)
-		return value_between(1, (double)n, (double)INFINITY,
-				     xstrdup(COUNT_TEXT(n)), NULL);
-	for (size_t i = 0; i < f->n_arrivals; i++)
-		if (ids_caveat(&f->arrivals[i]))
-			return value_of_count(0, ids_caveat(&f->arrivals[i]));
-	return value_of_count(0, f->capture->lost_doubt.en || findings_lack_read_back(f)
-					 ? "not all were verified"
-					 : NULL);
+	doubt = findings_total_doubt(f, DAMAGE_LOST);
+	message_release(&doubt.text);
+	return value_of_damage(findings_total(f, DAMAGE_LOST, NULL),
+			       doubt.code ? "not all were verified" : NULL);
 }
 
 const struct metric run_metrics[] = {
@@ -309,17 +311,18 @@ static const struct scheduled_load *demand_of(const struct metric_scope *s)
 
 /* ---- doubts ---- */
 
-static const struct arrival_finding *metric_arrivals(const struct metric_scope *s)
+static struct subject metric_subject(const struct metric_scope *s)
 {
-	return findings_arrivals(findings_of(s), (size_t)s->workload);
+	return subject_of_workload(findings_of(s), (size_t)s->workload);
 }
 
 static const char *load_caveat(const struct metric_scope *s)
 {
 	const struct scheduled_load *d = demand_of(s);
+	struct subject of = metric_subject(s);
 
-	if (ids_caveat(metric_arrivals(s)))
-		return ids_caveat(metric_arrivals(s));
+	if (ids_caveat(findings_of(s), &of))
+		return ids_caveat(findings_of(s), &of);
 	if (d->saturated || d->worst_lag_ns > metric_workload_plan(s)->late_after_ns)
 		return "the generator lagged";
 	return scope_caveat(s);
@@ -510,45 +513,27 @@ const struct metric workload_metrics[] = {
 
 /* ---- settlement ---- */
 
-static const struct reconciliation *settlement_of(const struct metric_scope *s)
-{
-	const struct findings *f = findings_of(s);
-
-	for (size_t i = 0; i < f->n_reconciliations; i++)
-		if (f->reconciliations[i].workload == (size_t)s->workload)
-			return &f->reconciliations[i];
-	return NULL;
-}
-
-/* None, or some: how many it were depends on the moment at which a leader died. */
 static struct value metric_lost_records(const struct metric_scope *s)
 {
-	const struct reconciliation *x = settlement_of(s);
-	struct value v;
+	struct subject of = metric_subject(s);
 
-	if (!x || !workload_of(s)->measurable)
+	if (of.source != SOURCE_LEDGER || !workload_of(s)->measurable)
 		return value_none;
-	v = value_of_count(x->tally.lost, readback_caveat(s));
-	if (x->tally.lost) {
-		v.lo = 1;
-		v.hi = (double)INFINITY;
-	}
-	return v;
+	return value_of_damage(of.tally.lost, readback_caveat(s));
 }
 
-/* None, or some, as above. */
+/* `of` is the kind of damage. */
 static struct value metric_ids(const struct metric_scope *s)
 {
-	const struct arrival_finding *a = metric_arrivals(s);
-	uint64_t n;
+	const struct findings *f = findings_of(s);
+	enum damage_kind kind = (enum damage_kind)s->of;
+	struct subject of = metric_subject(s);
 
-	if (!a)
+	if (of.source != SOURCE_IDS)
 		return value_none;
-	memcpy(&n, (const char *)a + s->of, sizeof(n));
-	if (n == 0)
-		return value_of_count(0, a->doubt.en ? "ids not verified" : NULL);
-	return value_between(1, (double)n, (double)INFINITY, xstrdup(COUNT_TEXT(n)),
-			     NULL);
+	return value_of_damage(subject_damaged(f, &of, kind),
+			       subject_doubt_code(f, &of, kind) ? "ids not verified"
+								: NULL);
 }
 
 /* The member at `of` of a finding; NULL: there is none. */
@@ -562,7 +547,7 @@ static struct value metric_count(const struct metric_scope *s, const void *findi
 
 static struct value metric_records(const struct metric_scope *s)
 {
-	return metric_count(s, settlement_of(s));
+	return metric_count(s, metric_subject(s).ledger);
 }
 
 static struct value metric_transactions(const struct metric_scope *s)
@@ -573,7 +558,7 @@ static struct value metric_transactions(const struct metric_scope *s)
 
 static struct value metric_unknown_outcomes(const struct metric_scope *s)
 {
-	const struct reconciliation *x = settlement_of(s);
+	const struct reconciliation *x = metric_subject(s).ledger;
 
 	return x && workload_of(s)->measurable ? value_of_count(x->tally.unknown, NULL)
 					       : value_none;
@@ -597,12 +582,10 @@ static struct value metric_no_commit(const struct metric_scope *s)
 #define TRANSACTIONS(member) offsetof(struct transactions_finding, member)
 const struct metric reconciliation_metrics[] = {
 	{"acknowledged and lost", SENSE_LESS, metric_lost_records, 0},
-	{"accepted and lost", SENSE_LESS, metric_ids,
-	 offsetof(struct arrival_finding, tally.lost)},
-	{"ids duplicated", SENSE_CHANCE, metric_ids,
-	 offsetof(struct arrival_finding, tally.duplicated)},
+	{"accepted and lost", SENSE_LESS, metric_ids, DAMAGE_LOST},
+	{"ids duplicated", SENSE_CHANCE, metric_ids, DAMAGE_DUPLICATED},
 	{"duplicated", SENSE_CHANCE, metric_records, RECORDS(tally.duplicated)},
-	{"reordered", SENSE_CHANCE, metric_records, RECORDS(reordered)},
+	{"reordered", SENSE_CHANCE, metric_records, RECORDS(tally.reordered)},
 	{"of unknown fate", SENSE_CHANCE, metric_unknown_outcomes, 0},
 	{"transactions committed", SENSE_CHANCE, metric_transactions,
 	 TRANSACTIONS(committed)},

@@ -61,42 +61,23 @@ struct sentences story_reconciliation(const struct findings *f,
 			      MESSAGE(STORY_WHY, message_text(who),
 				      MESSAGE(RECORDS_CONTRADICTION,
 					      message_number(s->tally.rejected_found))));
-	if (s->unaccounted)
+	if (s->tally.unaccounted)
 		sentences_add(&list, 0,
 			      MESSAGE(R_UNACCOUNTED, message_text(who),
-				      message_number(s->unaccounted)));
+				      message_number(s->tally.unaccounted)));
 	if (s->tally.duplicated)
 		sentences_add(&list, 0,
 			      MESSAGE(DOUBLED_SOME, message_number(s->tally.duplicated),
 				      message_text(who)));
 	else if (all && f->settled)
 		sentences_add(&list, 0, MESSAGE(DOUBLED_NONE, message_text(who)));
-	if (s->reordered)
+	if (s->tally.reordered)
 		sentences_add(&list, 0,
-			      MESSAGE(REORDERED_SOME, message_number(s->reordered),
+			      MESSAGE(REORDERED_SOME, message_number(s->tally.reordered),
 				      message_text(who)));
 	else if (all && f->settled)
 		sentences_add(&list, 0, MESSAGE(REORDERED_NONE, message_text(who)));
 	return list;
-}
-
-static bool transactions_are_broken(const struct transactions_finding *x)
-{
-	return x && (x->torn || x->aborted_visible || x->not_copied);
-}
-
-static enum verdict reconciliation_verdict(const struct findings *f,
-					   const struct reconciliation *s, bool strict)
-{
-	const struct transactions_finding *x = findings_transactions(f, s->workload);
-
-	if (s->tally.lost || transactions_are_broken(x) ||
-	    (strict && (s->tally.duplicated || s->reordered || (x && x->copied_again))))
-		return VERDICT_FAIL;
-	if (!f->settled || !s->tally.acked || s->tally.unverified || s->unaccounted ||
-	    s->tally.rejected_found)
-		return VERDICT_INCONCLUSIVE;
-	return VERDICT_PASS;
 }
 
 static enum verdict replicas_verdict(const struct replicas_finding *r)
@@ -104,6 +85,15 @@ static enum verdict replicas_verdict(const struct replicas_finding *r)
 	return r->differ              ? VERDICT_FAIL
 	       : r->len && !r->unread ? VERDICT_PASS
 				      : VERDICT_INCONCLUSIVE;
+}
+
+static bool question_means_subject(const struct writer *w, const struct answer_query *q,
+				   const struct subject *s)
+{
+	if (s->source == SOURCE_CAPTURE)
+		return question_means_capture(w, q);
+	return s->source != SOURCE_NONE &&
+	       question_means(w, q, ANSWER_RECONCILIATION, s->workload);
 }
 
 enum verdict records_verdict(const struct writer *w, const struct answer_query *q,
@@ -114,23 +104,10 @@ enum verdict records_verdict(const struct writer *w, const struct answer_query *
 	bool counts_records = of_records || !of_replicas;
 	size_t n[VERDICT_INCONCLUSIVE + 1] = {0};
 
-	for (size_t i = 0; counts_records && i < w->f->n_reconciliations; i++) {
-		const struct reconciliation *s = &w->f->reconciliations[i];
-
-		if (!of_records ||
-		    question_means(w, q, ANSWER_RECONCILIATION, s->workload))
-			n[reconciliation_verdict(w->f, s, strict)]++;
-	}
-	for (size_t i = 0; counts_records && i < w->f->n_arrivals; i++) {
-		const struct arrival_finding *a = &w->f->arrivals[i];
-
-		if (!of_records ||
-		    question_means(w, q, ANSWER_RECONCILIATION, a->workload))
-			n[arrival_verdict(a, strict)]++;
-	}
-	if (of_records ? question_means_capture(w, q)
-		       : !of_replicas && capture_has_records(w->f))
-		n[capture_verdict(w->f->capture, strict)]++;
+	for (struct subject s = {0}; counts_records && subject_next(w->f, &s);)
+		if (s.source != SOURCE_NONE &&
+		    (!of_records || question_means_subject(w, q, &s)))
+			n[subject_verdict(w->f, &s, strict)]++;
 	if (of_replicas)
 		n[replicas_verdict(&w->f->replicas)]++;
 	return n[VERDICT_FAIL]                               ? VERDICT_FAIL
@@ -152,7 +129,7 @@ static void records_write_table(struct writer *w, const struct answer_query *q)
 					      w_number(w, s->tally.lost),
 					      w_number(w, s->tally.unverified),
 					      w_number(w, s->tally.duplicated),
-					      w_number(w, s->reordered)));
+					      w_number(w, s->tally.reordered)));
 	}
 }
 
@@ -162,33 +139,30 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 	size_t n_asked = 0;
 	uint64_t acked = 0;
 
-	for (size_t i = 0; i < w->f->n_reconciliations; i++) {
-		const struct reconciliation *s = &w->f->reconciliations[i];
-		const struct transactions_finding *x = findings_transactions(w->f,
-									     s->workload);
+	for (struct subject s = {0}; subject_next(w->f, &s);) {
+		const struct transactions_finding *x;
 
-		if (!question_means(w, q, ANSWER_RECONCILIATION, s->workload))
+		if (!s.ledger || !question_means_subject(w, q, &s))
 			continue;
 		n_asked++;
-		if (reconciliation_verdict(w->f, s, true) == VERDICT_PASS) {
-			names_add(w, &intact, w_client(w, s->workload));
-			acked += s->tally.acked;
+		if (subject_verdict(w->f, &s, true) == VERDICT_PASS) {
+			names_add(w, &intact, w_client(w, s.workload));
+			acked += s.tally.acked;
 		} else {
-			w_say_all(w, story_reconciliation(w->f, s, false));
-			if (s->tally.lost)
+			w_say_all(w, story_reconciliation(w->f, s.ledger, false));
+			if (s.tally.lost)
 				(void)w_first_time(w, "cause of a loss");
 		}
+		x = findings_transactions(w->f, s.workload);
 		if (x)
 			w_say_all(w, sentences_of(sentence_transactions(w->f, x)));
 	}
 	if (intact.len)
 		w_say(w, MSG_R_INTACT, VALUES(w_number(w, acked), w_names(w, &intact)));
-	for (size_t i = 0; i < w->f->n_arrivals; i++)
-		if (question_means(w, q, ANSWER_RECONCILIATION,
-				   w->f->arrivals[i].workload))
-			w_say_all(w, story_arrival(w->f, &w->f->arrivals[i], false));
-	if (question_means_capture(w, q))
-		w_say_all(w, story_capture_total(w->f));
+	for (struct subject s = {0}; subject_next(w->f, &s);)
+		if (!s.ledger && question_means_subject(w, q, &s))
+			w_say_all(w, s.ids ? story_arrival(w->f, s.ids, false)
+					   : story_capture_total(w->f));
 	if (n_asked)
 		records_write_table(w, q);
 }

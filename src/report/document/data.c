@@ -1,6 +1,5 @@
 /* data.c - the results for the records, and the comparison of replicas. */
 #include "report/document/sections.h"
-#include "report/sections/capture_story.h"
 #include "report/sections/records_story.h"
 
 void write_data(struct writer *w)
@@ -13,7 +12,7 @@ void write_data(struct writer *w)
 		w_paragraph(w, w->f->settled ? MSG_DATA_METHOD : MSG_DATA_UNREAD, NULL);
 	if (w->f->n_reconciliations)
 		w_table(w, &t);
-	else if (!capture_has_records(w->f) && !w->f->n_arrivals)
+	else if (!findings_have_records(w->f))
 		w_paragraph(w, MSG_DATA_NO_WRITERS, NULL);
 	table_clear(&t);
 	for (size_t i = 0; i < w->f->n_reconciliations; i++)

@@ -1,10 +1,8 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
 #include "report/document/sections.h"
-#include "report/sections/capture_story.h"
 #include "report/sections/story.h"
 #include "report/sections/whole_cluster.h"
 
-#include "analyse/application/application.h"
 #include "base/mem.h"
 
 enum { LOSSES_OF_NODES_TOLD = 6, EXPECTATIONS_TOLD = 5 };
@@ -111,51 +109,51 @@ static void lessons_of_nodes_down(struct writer *w)
 
 /* ---- the whole run ---- */
 
+/* Of kchaos' own workloads. The user's clients, groups and topics have their own sentences. */
 static void lesson_of_longest_outage(struct writer *w, const struct answer_query *q)
 {
-	struct application_outage users = application_longest_outage(w->f);
-	size_t worst = 0, n_measured = 0;
+	const struct span run = {w->f->begin_ns, w->f->end_ns};
+	struct subject worst = {0};
 	int64_t longest_ns = 0;
+	bool any_measured = false;
 
-	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		int64_t ns;
+	for (struct subject s = {0};
+	     subject_next(w->f, &s) && s.kind == SUBJECT_WORKLOAD;) {
+		const struct workload_finding *load = &w->f->workloads[s.workload];
+		int64_t ns = subject_outage_within(w->f, &s, run).ns;
 
-		if (!workload_is_scheduled(&w->f->workloads[i]) ||
-		    !w->f->workloads[i].run.due)
+		if (!workload_is_scheduled(load) || !load->run.due)
 			continue;
-		n_measured++;
-		ns = setbacks_of_run(w->f, i).outage.ns;
+		any_measured = true;
 		if (ns > longest_ns) {
 			longest_ns = ns;
-			worst = i;
+			worst = s;
 		}
 	}
 	if (longest_ns)
-		answer_longest_outage(w, q, worst);
-	else if (n_measured && !users.subject.en)
+		answer_longest_outage(w, q, worst.workload);
+	else if (any_measured && !findings_longest_outage(w->f, &worst).ns)
 		w_say(w, MSG_C_NO_OUTAGE, NULL);
 	w_said_item(w);
-	message_release(&users.subject);
 }
 
 /* In sums, where they say it all. */
 static void lesson_of_records(struct writer *w, const struct answer_query *q)
 {
-	struct reconciliation sum = reconciliations_sum(w->f);
-	bool has_unacknowledged = false;
+	struct subject sum = subject_of_producers(w->f, NULL);
+	bool has_doubt = sum.source == SOURCE_NONE;
 
-	for (size_t i = 0; i < w->f->n_reconciliations; i++)
-		has_unacknowledged |= w->f->reconciliations[i].tally.acked == 0;
-	if (!w->f->settled || !sum.tally.acked || has_unacknowledged ||
-	    sum.tally.unverified || sum.unaccounted || sum.tally.rejected_found ||
-	    w->f->n_transactions || w->f->n_arrivals || capture_has_records(w->f) ||
+	for (struct subject s = {0}; subject_next(w->f, &s);)
+		has_doubt |= s.ledger && subject_doubt_code(w->f, &s, DAMAGE_LOST);
+	if (has_doubt || sum.tally.unaccounted || sum.tally.rejected_found ||
+	    w->f->n_transactions || findings_have_users_records(w->f) ||
 	    (sum.tally.lost && w_first_time(w, "cause of a loss")))
 		lesson_of_answer(w, answer_reconciliation, q);
 	else
 		w_item(w, MSG_C_RECORDS,
 		       VALUES(w_number(w, sum.tally.acked), w_number(w, sum.tally.lost),
 			      w_number(w, sum.tally.duplicated),
-			      w_number(w, sum.reordered)));
+			      w_number(w, sum.tally.reordered)));
 }
 
 static void lessons_of_run(struct writer *w)

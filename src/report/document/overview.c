@@ -238,15 +238,17 @@ static void phase_add_stalls(struct writer *w, size_t phase, struct names *all)
 	const struct phase_finding *p = &w->f->phases[phase];
 	struct names who = {0};
 
-	for (size_t i = 0; i < w->f->n_watches; i++) {
-		const struct watch_finding *x = &w->f->watches[i];
-		int64_t ns = span_ns(
-			watch_stall_within(x, (struct span){p->begin_ns, p->end_ns}));
+	for (struct subject s = {0}; subject_next(w->f, &s);) {
+		int64_t ns = s.watch && s.watch->is_active
+				     ? subject_outage_within(
+					       w->f, &s,
+					       (struct span){p->begin_ns, p->end_ns})
+					       .ns
+				     : 0;
 
-		if (ns && x->is_active)
+		if (ns)
 			names_add(w, &who,
-				  w_keepf(w, "%s (%s)",
-					  w_take(w, watch_subject(x->name, x->is_group)),
+				  w_keepf(w, "%s (%s)", w_take(w, subject_name(w->f, &s)),
 					  w_length(w, ns)));
 	}
 	if (who.len)

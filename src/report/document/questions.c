@@ -265,7 +265,7 @@ static void questions_write_default(struct writer *w)
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		if (w->f->phases[i].begun && phase_actions_text(w, i))
 			question_write_of_phase(w, i);
-	if (w->f->n_reconciliations || w->f->n_arrivals || capture_has_records(w->f))
+	if (findings_have_records(w->f))
 		question_write_section(w, &records, "question-of-records",
 				       w_text(w, MSG_Q_RECORDS, NULL), false);
 }

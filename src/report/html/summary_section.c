@@ -1,18 +1,13 @@
 /* summary_section.c - above the timeline: verdict and expectations; below it: figures and story. */
 #include "report/html/html.h"
 #include "report/sections/arrival_story.h"
-#include "report/sections/capture_story.h"
 #include "report/sections/sentences.h"
 #include "report/sections/story.h"
 #include "report/sections/whole_cluster.h"
 #include "report/sections/workload_story.h"
 
-#include "analyse/application/application.h"
 #include "base/clock.h"
 #include "base/format.h"
-#include "base/mem.h"
-
-#include <inttypes.h>
 
 /* More would push the timeline off the first screen. */
 enum { NOT_HOLDING_SHOWN = 3 };
@@ -27,20 +22,6 @@ enum msg_id page_verdict_text(enum verdict v)
 const char *page_verdict_class(enum verdict v)
 {
 	return v == VERDICT_PASS ? "pass" : v == VERDICT_FAIL ? "fail" : "open";
-}
-
-/* Of all workloads. */
-static struct longest page_longest_outage(const struct page *p)
-{
-	struct longest most = {0};
-
-	for (size_t i = 0; i < p->plan->n_workloads; i++) {
-		struct longest one = setbacks_of_run(p->f, i).outage;
-
-		if (one.window && one.ns > most.ns)
-			most = one;
-	}
-	return most;
 }
 
 static bool any_windows_possible(const struct page *p)
@@ -60,103 +41,77 @@ static void summary_write_figure(const struct page *p, const char *what,
 	html_write(p, "</dd></div>\n");
 }
 
-/* If no workload had one. */
-static void summary_write_application_outage(const struct page *p)
-{
-	struct application_outage o = application_longest_outage(p->f);
-
-	if (o.subject.en) {
-		char *note = xasprintf("%s, %s", page_message(p, &o.subject),
-				       WHEN(p, o.span.from_ns));
-
-		summary_write_figure(p, W(p, LONGEST_OUT),
-				     FIGURE(p, "%s", DURATION_TEXT(span_ns(o.span))),
-				     note);
-		free(note);
-	} else if (any_windows_possible(p)) {
-		summary_write_figure(p, W(p, LONGEST_OUT), W(p, NONE), NULL);
-	}
-	message_release(&o.subject);
-}
-
 static void summary_write_outage(const struct page *p)
 {
-	struct longest l = page_longest_outage(p);
-	struct message length, part;
-	char *note;
+	struct subject s;
+	struct subject_outage o = findings_longest_outage(p->f, &s);
+	struct message length, note;
 
-	if (!l.window) {
-		summary_write_application_outage(p);
+	if (!o.ns) {
+		if (any_windows_possible(p))
+			summary_write_figure(p, W(p, LONGEST_OUT), W(p, NONE), NULL);
 		return;
 	}
-	part = operation_targets(l.window->operation) == TARGETS_NODES
-		       ? MESSAGE_PLAIN(ALL_BROKERS)
-		       : findings_target(p->f, l.window->workload, l.window->partition);
-	note = xasprintf("%s, %s, %s: %s", p->plan->workloads[l.window->workload].name,
-			 page_message(p, &part), WHEN(p, l.window->outage.from_ns),
-			 reason_name_in(l.window->why.reason, p->t->lang));
-	length = sentence_length(l.ns, l.bar_ns);
-	summary_write_figure(p, W(p, LONGEST_OUT), page_message(p, &length), note);
+	length = sentence_length(o.ns, o.bar_ns);
+	note = subject_name(p->f, &s);
+	if (o.window)
+		message_append(
+			&note, ", ",
+			operation_targets(o.window->operation) == TARGETS_NODES
+				? MESSAGE_PLAIN(ALL_BROKERS)
+				: findings_target(p->f, s.workload, o.window->partition));
+	message_append(&note, ", ", message_at(o.from_ns - p->f->begin_ns));
+	if (o.window)
+		message_append(&note, ": ", sentence_reason(o.window->why.reason));
+	summary_write_figure(p, W(p, LONGEST_OUT), page_message(p, &length),
+			     page_message(p, &note));
 	message_release(&length);
-	free(note);
-	message_release(&part);
+	message_release(&note);
 }
 
-/* "fire-hose (acks=1) " */
-static void summary_name_losers(const struct page *p, struct strbuf *out)
+/* "fire-hose (acks=1) 2 of 6248": those that lost some, or else the first ones. */
+static struct message summary_losses_by_subject(const struct page *p, bool any_lost)
 {
-	for (size_t i = 0; i < p->f->n_reconciliations; i++) {
-		const struct reconciliation *r = &p->f->reconciliations[i];
-		const struct workload_plan *w = &p->plan->workloads[r->workload];
+	struct message all = MESSAGE_NONE;
+	size_t n = 0;
 
-		if (r->tally.lost)
-			strbuf_addf(out, "%s (acks=%s) ", w->name, acks_name(w->acks));
+	for (struct subject s = {0}; subject_next(p->f, &s);) {
+		struct message name;
+
+		if (!s.tally.acked || (any_lost && !s.tally.lost) || n++ >= NAMES_SHOWN)
+			continue;
+		name = subject_name(p->f, &s);
+		if (s.ledger && s.tally.lost)
+			message_append(
+				&name, " ",
+				message_textf(
+					"(acks=%s)",
+					acks_name(p->plan->workloads[s.workload].acks)));
+		message_append(&all, ", ",
+			       MESSAGE(PAGE_LOST_OF, name, message_number(s.tally.lost),
+				       message_number(s.tally.acked)));
 	}
+	return n > NAMES_SHOWN ? MESSAGE(STORY_MORE, all, message_number(n - NAMES_SHOWN))
+			       : all;
 }
 
-static void summary_write_lost_records(const struct page *p)
+static void summary_write_lost(const struct page *p)
 {
-	struct reconciliation sum = reconciliations_sum(p->f);
-	struct strbuf of = STRBUF_INIT;
+	uint64_t lost = findings_total(p->f, DAMAGE_LOST, NULL);
+	uint64_t duplicated = findings_total(p->f, DAMAGE_DUPLICATED, NULL);
+	struct doubt doubt = findings_total_doubt(p->f, DAMAGE_LOST);
+	struct message note = summary_losses_by_subject(p, lost > 0);
 
-	if (p->f->n_reconciliations == 0)
-		return;
-	summary_name_losers(p, &of);
-	strbuf_addf(&of, "%s %" PRIu64 " · %s %" PRIu64, page_phrase(p, MSG_OUT_OF),
-		    sum.tally.acked, W(p, DUPLICATED), sum.tally.duplicated);
-	if (p->f->settled || sum.tally.lost)
-		summary_write_figure(p, W(p, LOST), COUNT_TEXT(sum.tally.lost),
-				     strbuf_text(&of));
+	if (duplicated)
+		message_append(&note, " · ",
+			       MESSAGE(ARRIVAL_DUPLICATED, message_number(duplicated)));
+	if (lost || !doubt.code)
+		summary_write_figure(p, W(p, LOST), COUNT_TEXT(lost),
+				     page_message(p, &note));
 	else
-		summary_write_figure(p, W(p, LOST), "?", W(p, NOT_SETTLED));
-	strbuf_release(&of);
-}
-
-static void summary_write_lost_ids(const struct page *p)
-{
-	for (size_t i = 0; i < p->f->n_arrivals; i++) {
-		const struct arrival_finding *a = &p->f->arrivals[i];
-		struct message summary = arrival_summary(p->f, a);
-
-		summary_write_figure(
-			p, W(p, LOST),
-			a->tally.lost || !a->doubt.en ? COUNT_TEXT(a->tally.lost) : "?",
-			page_message(p, &summary));
-		message_release(&summary);
-	}
-}
-
-static void summary_write_lost_captured(const struct page *p)
-{
-	const struct capture_findings *all = p->f->capture;
-
-	if (capture_has_records(p->f))
-		summary_write_figure(p, W(p, LOST),
-				     all->total.lost || capture_verdict(all, false) ==
-								VERDICT_PASS
-					     ? COUNT_TEXT(all->total.lost)
-					     : "?",
-				     page_phrase(p, MSG_CAPTURED_CLIENTS));
+		summary_write_figure(p, W(p, LOST), "?", page_message(p, &doubt.text));
+	message_release(&note);
+	message_release(&doubt.text);
 }
 
 static void summary_write_load_tests(const struct page *p)
@@ -184,9 +139,8 @@ static void summary_write_all_figures(const struct page *p)
 	html_write(p, "<dl class=\"figures\">\n");
 	summary_write_outage(p);
 	summary_write_load_tests(p);
-	summary_write_lost_records(p);
-	summary_write_lost_ids(p);
-	summary_write_lost_captured(p);
+	if (findings_have_records(p->f))
+		summary_write_lost(p);
 	if (p->f->observed)
 		summary_write_figure(p, W(p, ELECTIONS),
 				     COUNT_TEXT(p->f->controller_changes), NULL);

@@ -73,6 +73,14 @@ static json_t *watch_longest_json(UNUSED const void *context, const void *findin
 		       : json_null();
 }
 
+static json_t *watch_stalls_ended_json(UNUSED const void *context, const void *finding)
+{
+	const struct watch_finding *w = finding;
+
+	return w->is_measured && w->is_seen_at_end ? json_boolean(!w->unended)
+						   : json_null();
+}
+
 static json_t *watch_end_lag_json(UNUSED const void *context, const void *finding)
 {
 	const struct watch_finding *w = finding;
@@ -120,7 +128,7 @@ static const struct json_row watched_result_rows[] = {
 	 "waits that are clearly longer than usual"},
 	{"not_observed", VALUE_SPANS(struct watch_finding, unseen.at, unseen.len),
 	 "when the brokers could not be asked"},
-	{"came_back", WATCH_ANSWER(came_back),
+	{"came_back", VALUE_MADE("b?", watch_stalls_ended_json),
 	 "all its stalls have ended; null: not observed"},
 	{"drained", WATCH_ANSWER(drained),
 	 "the group has caught up after the last phase"},

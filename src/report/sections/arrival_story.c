@@ -155,17 +155,13 @@ static struct message arrival_times_hint(const struct workload_plan *w,
 
 /* ---- all ---- */
 
-enum verdict arrival_verdict(const struct arrival_finding *a, bool is_strict)
-{
-	if (a->tally.lost || (is_strict && a->tally.duplicated))
-		return VERDICT_FAIL;
-	return a->doubt.en ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
-}
-
 static void story_add_arrival(struct sentences *all, const struct findings *f,
 			      const struct arrival_finding *a, bool is_full)
 {
-	sentences_add(all, arrival_verdict(a, true) == VERDICT_PASS ? 0 : SENTENCE_BAD,
+	struct subject s = subject_of_workload(f, a->workload);
+
+	sentences_add(all,
+		      subject_verdict(f, &s, true) == VERDICT_PASS ? 0 : SENTENCE_BAD,
 		      arrival_summary(f, a));
 	if (is_full)
 		story_add_stages(all, arrival_plan(f, a), a);

@@ -30,9 +30,6 @@ struct sentences story_arrivals(const struct findings *f);
 /* That the records of an application were not checked, because its requests have no ids; or none. */
 struct message arrival_unchecked_remark(const struct findings *f);
 
-/* FAIL: ids were lost, or with `is_strict` duplicated. */
-enum verdict arrival_verdict(const struct arrival_finding *a, bool is_strict);
-
 /* Of the records that kchaos did not write, and of the topics that are not in the plan: those of no stage. */
 uint64_t unchecked_foreign_records(const struct findings *f);
 struct text_list unchecked_other_topics(const struct findings *f);

@@ -8,19 +8,7 @@ enum { CLIENTS_SHOWN = 30, ERRORS_SHOWN = 6, DAMAGES_SHOWN = 8 };
 
 bool capture_has_records(const struct findings *f)
 {
-	const struct capture_findings *all = f->capture;
-
-	return all && (all->total.sent || all->lost_doubt.en || all->duplicated_doubt.en);
-}
-
-enum verdict capture_verdict(const struct capture_findings *all, bool is_strict)
-{
-	if (all->total.lost || (is_strict && all->total.duplicated))
-		return VERDICT_FAIL;
-	return all->lost_doubt.en || (is_strict && all->duplicated_doubt.en) ||
-			       !all->total.acked
-		       ? VERDICT_INCONCLUSIVE
-		       : VERDICT_PASS;
+	return subject_of_capture(f).source != SOURCE_NONE;
 }
 
 bool capture_has_checked_topic(const struct findings *f, const char *topic)
@@ -277,12 +265,11 @@ static struct message capture_total_text(const struct findings *f)
 
 static void story_add_total(struct sentences *story, const struct findings *f)
 {
-	sentences_add(story,
-		      capture_has_records(f) &&
-				      capture_verdict(f->capture, true) != VERDICT_PASS
-			      ? SENTENCE_BAD
-			      : 0,
-		      capture_total_text(f));
+	struct subject all = subject_of_capture(f);
+	bool is_bad = all.source != SOURCE_NONE &&
+		      subject_verdict(f, &all, true) != VERDICT_PASS;
+
+	sentences_add(story, is_bad ? SENTENCE_BAD : 0, capture_total_text(f));
 }
 
 void story_add_capture_total(struct sentences *story, const struct findings *f)

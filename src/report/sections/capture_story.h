@@ -19,8 +19,6 @@ struct sentences story_captured_clients(const struct findings *f);
 
 /* Is there anything to say about records: were some written, or may some have been missed? */
 bool capture_has_records(const struct findings *f);
-/* If it has: is none lost and, if `is_strict`, none stored twice? */
-enum verdict capture_verdict(const struct capture_findings *all, bool is_strict);
 /* Did captured clients write to it, and were all their records checked? */
 bool capture_has_checked_topic(const struct findings *f, const char *topic);
 

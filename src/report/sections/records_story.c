@@ -27,8 +27,8 @@ struct table records_table(const struct findings *f, enum lang lang)
 			  COUNT_TEXT(s->tally.rejected), COUNT_TEXT(s->tally.unknown),
 			  COUNT_TEXT(s->tally.unknown_found), COUNT_TEXT(s->tally.lost),
 			  COUNT_TEXT(s->tally.unverified),
-			  COUNT_TEXT(s->tally.duplicated), COUNT_TEXT(s->reordered),
-			  COUNT_TEXT(s->unaccounted));
+			  COUNT_TEXT(s->tally.duplicated), COUNT_TEXT(s->tally.reordered),
+			  COUNT_TEXT(s->tally.unaccounted));
 	}
 	return t;
 }
@@ -45,9 +45,9 @@ struct sentences story_record_counts(const struct findings *f,
 	sentences_add(&all, SENTENCE_DETAIL | (s->tally.lost ? SENTENCE_BAD : 0),
 		      MESSAGE(RECORDS_DEFECTS, message_number(s->tally.lost),
 			      message_number(s->tally.duplicated),
-			      message_number(s->reordered),
+			      message_number(s->tally.reordered),
 			      message_number(s->tally.unverified),
-			      message_number(s->unaccounted)));
+			      message_number(s->tally.unaccounted)));
 	if (s->tally.unknown_found)
 		sentences_add(
 			&all, SENTENCE_DETAIL,

@@ -40,6 +40,8 @@ static void section_ids(const struct report *r)
 
 static void section_capture(const struct report *r)
 {
+	struct subject all = subject_of_capture(r->f);
+
 	if (!r->f->capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
 		return;
 	if (r->detail == DETAIL_FULL)
@@ -48,8 +50,8 @@ static void section_capture(const struct report *r)
 	report_add(r,
 		   (r->detail == DETAIL_FULL ? story_captured_clients
 					     : story_capture_total)(r->f),
-		   capture_verdict(r->f->capture, true) == VERDICT_FAIL ? STYLE_BAD
-									: STYLE_WARNING);
+		   subject_verdict(r->f, &all, true) == VERDICT_FAIL ? STYLE_BAD
+								     : STYLE_WARNING);
 }
 
 static void section_replaced(const struct report *r)

@@ -244,16 +244,21 @@ bool workload_is_scheduled(const struct workload_finding *w)
 	return w->measurable && !w->perf;
 }
 
-struct reconciliation reconciliations_sum(const struct findings *f)
+enum verdict subject_verdict(const struct findings *f, const struct subject *s,
+			     bool is_strict)
 {
-	struct reconciliation sum = {0};
+	const struct tally *t = &s->tally;
+	const struct transactions_finding *x =
+		s->ledger ? findings_transactions(f, s->workload) : NULL;
 
-	for (size_t i = 0; i < f->n_reconciliations; i++) {
-		tally_add(&sum.tally, &f->reconciliations[i].tally);
-		sum.reordered += f->reconciliations[i].reordered;
-		sum.unaccounted += f->reconciliations[i].unaccounted;
-	}
-	return sum;
+	if (t->lost || (x && (x->torn || x->aborted_visible || x->not_copied)) ||
+	    (is_strict && (t->duplicated || t->reordered || (x && x->copied_again))))
+		return VERDICT_FAIL;
+	if (subject_doubt_code(f, s, DAMAGE_LOST) ||
+	    (is_strict && subject_doubt_code(f, s, DAMAGE_DUPLICATED)) ||
+	    t->unaccounted || (s->ledger && t->rejected_found))
+		return VERDICT_INCONCLUSIVE;
+	return VERDICT_PASS;
 }
 
 bool has_expected_outages(const struct findings *f, size_t workload)

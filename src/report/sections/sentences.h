@@ -6,6 +6,7 @@
 #ifndef REPORT_SECTIONS_SENTENCES_H
 #define REPORT_SECTIONS_SENTENCES_H
 
+#include "analyse/application/subject.h"
 #include "analyse/workloads/availability.h"
 #include "base/layout.h"
 #include "base/strbuf.h"
@@ -84,8 +85,9 @@ const struct controller_span *controller_span_at(const struct findings *f, int64
 /* Has it due times, and acknowledgements? Otherwise it has neither outages nor shares. */
 bool workload_is_scheduled(const struct workload_finding *w);
 
-/* The counts of all workloads together. */
-struct reconciliation reconciliations_sum(const struct findings *f);
+/* Are its records intact? With `is_strict`, duplicated and reordered ones fail, too. */
+enum verdict subject_verdict(const struct findings *f, const struct subject *s,
+			     bool is_strict);
 
 /* Is any outage of it expected or excluded by the rules? Otherwise tables have no such column. */
 bool has_expected_outages(const struct findings *f, size_t workload);

@@ -79,7 +79,8 @@ struct message sentence_watch(const struct findings *f, const struct watch_findi
 
 static bool watch_is_troubled(const struct watch_finding *w)
 {
-	return w->came_back != WATCH_YES || w->drained == WATCH_NO || w->stopped_program;
+	return w->comeback != COMEBACK_YES || w->drained == WATCH_NO ||
+	       w->stopped_program;
 }
 
 static void story_add_watch_details(struct sentences *all, const struct findings *f,

@@ -92,7 +92,7 @@ struct sentences story_not_checked(const struct findings *f)
 	if (foreign)
 		sentences_add(&all, 0,
 			      MESSAGE(UNCHECKED_FOREIGN, message_number(foreign)));
-	else if (!topics.len && !f->n_arrivals && !capture_has_records(f) &&
+	else if (!topics.len && !findings_have_users_records(f) &&
 		 run_has_application(&f->run->header))
 		sentences_add(&all, 0, MESSAGE_PLAIN(UNCHECKED_APPLICATION));
 	if (topics.len)

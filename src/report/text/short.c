@@ -153,7 +153,7 @@ static void short_add_lost(const struct text *t, struct strbuf *b)
 	strbuf_release(&names);
 }
 
-static void short_add_defects(const struct text *t, const struct reconciliation *sum,
+static void short_add_defects(const struct text *t, const struct subject *sum,
 			      struct strbuf *b)
 {
 	strbuf_addf(b,
@@ -180,9 +180,10 @@ static void short_add_unanswered(const struct text *t, uint64_t unknown, struct 
 static void short_print_records(const struct text *t)
 {
 	const struct replicas_finding *r = &t->f->replicas;
-	struct reconciliation sum = reconciliations_sum(t->f);
+	struct subject sum = subject_of_producers(t->f, NULL);
 	struct strbuf b = STRBUF_INIT;
-	if (!t->f->n_reconciliations || t->f->cluster_too_small)
+
+	if (sum.source == SOURCE_NONE || t->f->cluster_too_small)
 		return;
 	strbuf_addf(&b, "%" PRIu64 " acknowledged", sum.tally.acked);
 	/* Without the read-back, no loss would have been found. */

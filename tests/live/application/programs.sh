@@ -93,7 +93,7 @@ check "and was stopped in order" names "$work/programs/logs/ticker.log" 'flushed
 check "the screen has the group's lane" names "$work/programs.out" 'group mailer  '
 for format in text html md; do
 	"$KCHAOS" report --format "$format" -o "$work/report.$format" "$work/programs" >/dev/null 2>&1
-	check "$format has the group" names "$work/report.$format" 'it did not come back'
+	check "$format has the group" names "$work/report.$format" 'it was not back yet when the run ended'
 	check "$format has the program's last lines" names "$work/report.$format" 'Traceback'
 done
 check "the password is written nowhere" test -z "$(grep -rl very-secret-word "$work/programs" "$work"/report.*)"

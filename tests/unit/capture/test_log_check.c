@@ -2,7 +2,7 @@
 #include "capture_kit.h"
 
 #include "analyse/application/arrivals.h"
-#include "analyse/application/total.h"
+#include "analyse/application/subject.h"
 #include "capture/log_check.h"
 #include "mock_cluster.h"
 

@@ -2,7 +2,7 @@
 #include "advice/libraries.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/stalls.h"
-#include "analyse/application/total.h"
+#include "analyse/application/subject.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
 #include "report/sections/application_story.h"

@@ -57,8 +57,9 @@ START_TEST(when_all_is_found_nothing_is_lost)
 	s = settle();
 	ck_assert(k.findings.settled);
 	ck_assert_uint_eq(s->tally.found, 10);
-	ck_assert_uint_eq(
-		s->tally.lost + s->tally.duplicated + s->reordered + s->unaccounted, 0);
+	ck_assert_uint_eq(s->tally.lost + s->tally.duplicated + s->tally.reordered +
+				  s->tally.unaccounted,
+			  0);
 }
 END_TEST
 
@@ -169,7 +170,7 @@ START_TEST(a_duplicate_behind_its_successors_is_not_reordered)
 	all_settled();
 	find_all_but(NONE_MISSING);
 	fake_found(&k, w, 0, 0, 10);
-	ck_assert_uint_eq(settle()->reordered, 0);
+	ck_assert_uint_eq(settle()->tally.reordered, 0);
 }
 END_TEST
 
@@ -186,7 +187,7 @@ START_TEST(a_first_copy_behind_a_higher_sequence_of_its_partition_is_reordered)
 	fake_found(&k, w, 2, 0, 3);
 	fake_found(&k, w, 4, 0, 4);
 	s = settle();
-	ck_assert_uint_eq(s->reordered, 3);
+	ck_assert_uint_eq(s->tally.reordered, 3);
 	ck_assert_uint_eq(s->tally.lost, 0);
 }
 END_TEST
@@ -198,7 +199,7 @@ START_TEST(partitions_have_an_order_each)
 		fake_found(&k, w, seq, 1, seq);
 	for (uint32_t seq = 0; seq < 10; seq += 2)
 		fake_found(&k, w, seq, 0, seq);
-	ck_assert_uint_eq(settle()->reordered, 0);
+	ck_assert_uint_eq(settle()->tally.reordered, 0);
 }
 END_TEST
 
@@ -236,7 +237,7 @@ START_TEST(a_gap_in_the_sequence_is_unaccounted)
 {
 	k.next_seq[w] += 3;
 	(void)fake_acked(&k, w, 0, 2000, 2005);
-	ck_assert_uint_eq(settle()->unaccounted, 3);
+	ck_assert_uint_eq(settle()->tally.unaccounted, 3);
 }
 END_TEST
 
@@ -245,7 +246,7 @@ START_TEST(a_record_found_that_nobody_wrote_down_is_unaccounted)
 	all_settled();
 	find_all_but(NONE_MISSING);
 	fake_found(&k, w, 500, 0, 5);
-	ck_assert_uint_eq(settle()->unaccounted, 1);
+	ck_assert_uint_eq(settle()->tally.unaccounted, 1);
 }
 END_TEST
 

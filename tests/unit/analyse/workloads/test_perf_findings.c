@@ -251,7 +251,7 @@ START_TEST(runs_that_were_found_are_accounted_for)
 	s = settle();
 	ck_assert(k.findings.settled);
 	ck_assert_uint_eq(s->tally.found, 1000);
-	ck_assert_uint_eq(s->tally.lost + s->tally.unverified + s->unaccounted, 0);
+	ck_assert_uint_eq(s->tally.lost + s->tally.unverified + s->tally.unaccounted, 0);
 }
 END_TEST
 
@@ -339,7 +339,7 @@ START_TEST(a_gap_between_runs_and_what_lies_behind_is_unaccounted_for)
 	outcomes(0, 10, OUTCOME_ACKED);
 	outcomes(15, 5, OUTCOME_ACKED); /* 10 to 14: nobody knows */
 	found(0, 23);                   /* 20 to 22: nobody sent them */
-	ck_assert_uint_eq(settle()->unaccounted, 5 + 3);
+	ck_assert_uint_eq(settle()->tally.unaccounted, 5 + 3);
 }
 END_TEST
 
@@ -357,7 +357,7 @@ START_TEST(warm_up_records_are_rows_and_found_as_runs)
 	ck_assert_uint_eq(s->tally.sent, 10);
 	ck_assert_uint_eq(s->tally.found, 2);
 	ck_assert_uint_eq(s->tally.lost, 8);
-	ck_assert_uint_eq(s->unaccounted, 0);
+	ck_assert_uint_eq(s->tally.unaccounted, 0);
 }
 END_TEST
 
@@ -372,7 +372,7 @@ START_TEST(copies_and_order_are_summed_up)
 	order(1, 4, 0);
 	s = settle();
 	ck_assert_uint_eq(s->tally.duplicated, 7);
-	ck_assert_uint_eq(s->reordered, 1);
+	ck_assert_uint_eq(s->tally.reordered, 1);
 }
 END_TEST
 

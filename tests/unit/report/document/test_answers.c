@@ -141,7 +141,7 @@ START_TEST(yes_and_no_follow_the_direction_of_the_question)
 	k.reconciliations[0].tally.lost = records[_i].lost;
 	k.reconciliations[0].tally.duplicated = records[_i].duplicated;
 	k.reconciliations[0].tally.unverified = records[_i].unverified;
-	k.reconciliations[0].reordered = 0;
+	k.reconciliations[0].tally.reordered = 0;
 	ask("settlement", "checkout", "intact");
 	check_says(LANG_EN, records[_i].intact);
 	ask("settlement", "checkout", "defects");

@@ -1,0 +1,111 @@
+/*
+ * subject.h - one account of a run: who was not served, and what became of whose records.
+ *
+ * A subject is a view of the findings. Ledgers, ids, the capture and the offsets of groups each fill what they know.
+ * Whatever concludes from several of them reads subjects; the evidence is there for details.
+ * Pure. Owner: the caller releases messages; the rest is borrowed from the findings. Threads: any. Fails: never.
+ */
+#ifndef ANALYSE_APPLICATION_SUBJECT_H
+#define ANALYSE_APPLICATION_SUBJECT_H
+
+#include "analyse/application/application.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/application/stalls.h"
+
+/* In the order of subject_next(). */
+enum subject_kind {
+	SUBJECT_WORKLOAD,
+	/* All clients of the application together: the capture may have missed some. */
+	SUBJECT_CAPTURED,
+	SUBJECT_CLIENT,
+	SUBJECT_TOPIC,
+	SUBJECT_GROUP,
+};
+
+/* What has counted the records of a subject. */
+enum record_source { SOURCE_NONE, SOURCE_LEDGER, SOURCE_IDS, SOURCE_CAPTURE };
+
+struct subject {
+	enum subject_kind kind;
+	/* Of a workload: its index in the plan. */
+	size_t workload;
+	/* SOURCE_NONE for a single client: its records are among those of SUBJECT_CAPTURED. */
+	enum record_source source;
+	struct tally tally;
+
+	/* Its evidence; NULL: it has none of this kind. */
+	const struct reconciliation *ledger;
+	const struct arrival_finding *ids;
+	const struct application_client *client;
+	const struct watch_finding *watch;
+
+	/* private to subject_next() */
+	size_t position;
+};
+
+/* for (struct subject s = {0}; subject_next(f, &s);) */
+bool subject_next(const struct findings *f, struct subject *s);
+struct subject subject_of_workload(const struct findings *f, size_t workload);
+struct subject subject_of_capture(const struct findings *f);
+/* kchaos' own producers as one: the one with this name, or with NULL all. SOURCE_NONE: there is none. */
+struct subject subject_of_producers(const struct findings *f, const char *name);
+
+/* "checkout", "group worker" */
+struct message subject_name(const struct findings *f, const struct subject *s);
+/* Is it the workload with this name? NULL means any subject. */
+bool subject_is_named(const struct findings *f, const struct subject *s,
+		      const char *name);
+
+/* ---- outages (subject.c) ---- */
+
+struct subject_outage {
+	/* 0: none. Of a client, group or topic it is the certain part. */
+	int64_t ns, bar_ns;
+	int64_t from_ns;
+	/* Of a workload: its partition and its reasons; else NULL. */
+	const struct window *window;
+	/* A part of the time was not observed, so there may have been a longer one. */
+	bool is_partly_seen;
+};
+
+/* Its longest one; time outside `within` does not count. */
+struct subject_outage subject_outage_within(const struct findings *f,
+					    const struct subject *s, struct span within);
+
+/* The longest one of any subject in the run, and in *out that subject. */
+struct subject_outage findings_longest_outage(const struct findings *f,
+					      struct subject *out);
+
+/* ---- records (total.c) ---- */
+
+/* Why more records may be lost or duplicated than were counted. */
+struct doubt {
+	/* CODE_NONE: the count is complete. CODE_NO_DEMAND: there was nothing to count. */
+	enum code code;
+	struct message text;
+};
+
+/* Lost or duplicated ones. Duplicates on the way to the last stage of ids do not count. */
+uint64_t subject_damaged(const struct findings *f, const struct subject *s,
+			 enum damage_kind kind);
+struct doubt subject_doubt(const struct findings *f, const struct subject *s,
+			   enum damage_kind kind);
+/* The same without its text. */
+enum code subject_doubt_code(const struct findings *f, const struct subject *s,
+			     enum damage_kind kind);
+
+/* Of the workload with this name, or with NULL of the run. A record counts once, however many sources saw it. */
+uint64_t findings_total(const struct findings *f, enum damage_kind kind,
+			const char *workload);
+/* Of the run. That one subject had nothing to count is no doubt, if another one had. */
+struct doubt findings_total_doubt(const struct findings *f, enum damage_kind kind);
+
+/* Were records counted: of any subject; of one that is no producer of kchaos? */
+bool findings_have_records(const struct findings *f);
+bool findings_have_users_records(const struct findings *f);
+
+/* The duplicates of a client in topics beyond which ids are followed. */
+uint64_t client_duplicates_on_the_way(const struct findings *f,
+				      const struct captured_client *c);
+
+#endif
