@@ -5,7 +5,7 @@
 
 #include <inttypes.h>
 
-enum { GAP = 2, HANG = 4, LEAST_ROOM = 30 };
+enum { GAP = 2, HANG = 4, LEAST_ROOM = 30, LEAST_NAME = 26 };
 
 /* The bytes of the character at `p`, and whether it takes a column (a colour does not). */
 static size_t layout_char_length(const char *p, bool *out_takes_column)
@@ -207,7 +207,7 @@ static void print_row(const struct table *t, size_t first, const size_t *widths,
 	for (size_t c = 0; c < n; c++) {
 		const char *cell = t->cells[first + c];
 		size_t w = layout_width(cell);
-		bool wraps = c + 1 == n && t->align[c] != 'r';
+		bool wraps = c + 1 == n && !strchr("rf", t->align[c]);
 
 		if (w) {
 			at = t->align[c] == 'r' ? start + widths[c] - w : start;
@@ -236,11 +236,35 @@ void table_clear(struct table *t)
 	t->len = 0;
 }
 
+static void table_cut_names(struct table *t, size_t *widths, size_t room)
+{
+	const char *names = strchr(t->align, 'n');
+	size_t n = strlen(t->align), column, others = 0;
+
+	if (!names)
+		return;
+	column = (size_t)(names - t->align);
+	for (size_t c = 0; c < n; c++)
+		others += c == column ? 0 : widths[c] + GAP;
+	room = room > others + LEAST_NAME ? room - others : LEAST_NAME;
+	if (widths[column] <= room)
+		return;
+	widths[column] = room;
+	for (size_t i = column; i < t->len; i += n) {
+		struct strbuf cut = STRBUF_INIT;
+
+		layout_pad(&cut, t->cells[i], room);
+		free(t->cells[i]);
+		t->cells[i] = strbuf_detach(&cut);
+	}
+}
+
 void table_print(struct table *t, size_t indent, size_t width, struct strbuf *out)
 {
 	size_t n = strlen(t->align);
 	size_t *widths = column_widths(t, n);
 
+	table_cut_names(t, widths, width > indent ? width - indent : 0);
 	for (size_t i = 0; i + n <= t->len; i += n)
 		print_row(t, i, widths, indent, width, out);
 	free(widths);

@@ -45,7 +45,8 @@ void layout_clean(struct strbuf *text, size_t from);
 
 /* Cells row by row. The last column is never padded; it wraps where it is aligned left. */
 struct table {
-	/* a letter per column: 'l', 'r', or 'q': left, and quoted from a node or from Docker */
+	/* A letter per column: 'l' or 'r'. These are left, too: 'q', quoted from a node or from Docker; 'n', names that are
+	 * cut if the table is too wide; 'f', never wrapped. */
 	const char *align;
 	size_t hang; /* where further lines of the last column begin; 0: under its first */
 	char **cells;

@@ -68,7 +68,10 @@
 	X(PAGE_WINDOWS_HELP, \
 	  "An outage is the time in which a partition was unavailable, from the last successful request to the next successful one.", \
 	  "Простой — это время, когда партиция была недоступна: от последнего успешного запроса до следующего успешного.") \
-	X(PAGE_ALL_WINDOWS, "all outages by partition", "все простои по партициям") \
+	X(PAGE_OUTAGE_COUNT, "{0} {0:outage|outages}", "{0} {0:простой|простоя|простоев}") \
+	X(PAGE_LONGEST_OF, "the length is that of the longest; partitions {0}", "указана длительность самого долгого; партиции {0}") \
+	X(PAGE_RANGE, "{0} to {1}", "с {0} по {1}") \
+	X(PAGE_OTHER_ERRORS, "others x{0}", "другие x{0}") \
 	X(PAGE_PART, "part", "партиция или брокер") \
 	X(PAGE_FROM, "from", "с") \
 	X(PAGE_TO, "to", "до") \
@@ -96,6 +99,20 @@
 	X(PAGE_WIDENED, "the error bar is wider because kchaos itself was delayed", \
 	  "погрешность больше из-за задержки самого kchaos") \
 	X(PAGE_AVAILABILITY, "Availability by phase", "Доступность по фазам") \
+	X(PAGE_NARROW_HELP, "longest: outage of one partition; any out, all out: some or all partitions unavailable", \
+	  "самый долгий: простой одной партиции; часть, всё: недоступны некоторые или все партиции") \
+	X(T_DUE_NARROW, "due", "всего") \
+	X(T_LONGEST_NARROW, "longest", "самый долгий") \
+	X(T_ANY_NARROW, "any out", "часть") \
+	X(T_ALL_NARROW, "all out", "всё") \
+	X(PAGE_THROUGHPUT_HELP, "Records were sent as fast as possible. Latency is the time until the acknowledgement. MB is 2^20 bytes.", \
+	  "Записи отправлялись с максимальной скоростью. Задержка — время до подтверждения. Мегабайт здесь — 2^20 байт.") \
+	X(PAGE_READ_BACK_RATE, "read back: {0} {0:record|records} in {1}, {2} records/s", \
+	  "контрольное чтение: {0} {0:запись|записи|записей} за {1}, {2} записей/с") \
+	X(PAGE_LEADER_CHANGES, "leader changes of {0}", "смены лидеров топика {0}") \
+	X(PAGE_PREFERRED, "{0} (preferred)", "{0} (предпочтительный лидер)") \
+	X(PAGE_OUTSIDE_PHASES, "outside the phases", "вне фаз") \
+	X(PAGE_EXPECTED_OBSERVED, "expected {0}\nobserved {1}", "ожидалось: {0}\nнаблюдалось: {1}") \
 	X(PAGE_CLUSTER, "The cluster at each phase boundary", "Кластер на границах фаз") \
 	X(PAGE_CLUSTER_HELP, \
 	  "The state reported by all nodes at the same time. Differences from the previous table are marked with ◆ and the old value.", \

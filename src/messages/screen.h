@@ -21,6 +21,8 @@
 	X(REMARK_LOSS_ALLOWED, "{1} (acks={2}) lost {0} {0:record|records}; the scenario allows up to {3}", \
 	  "{1} (acks={2}): потеряно записей: {0}; сценарий допускает до {3}") \
 	/* titles of sections */ \
+	X(SECTION_THROUGHPUT, "Throughput", "Пропускная способность") \
+	X(SECTION_LEADERS, "Controllers and leaders", "Контроллеры и лидеры") \
 	X(SECTION_IDS, "Ids of requests", "Идентификаторы запросов") \
 	X(SECTION_REPLACED, "Replaced", "Что заменено") \
 	X(SECTION_YOURS, "Your programs, groups and topics", "Ваши программы, группы и топики") \

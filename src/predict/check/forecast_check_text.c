@@ -1,4 +1,5 @@
 /* forecast_check_text.c - predicted beside observed, as text. */
+#include "base/layout.h"
 #include "base/mem.h"
 #include "predict/check/forecast_check.h"
 
@@ -106,7 +107,8 @@ void forecast_check_text(const struct forecast_check *o, struct strbuf *out)
 	for (size_t i = 0; i < plan->n_phases * plan->n_workloads; i++)
 		if (o->cells[i].agreement == DIFFERS) {
 			strbuf_addch(out, '\n');
-			forecast_add_wrapped(out, o->cells[i].expected.difference.en, 2);
+			layout_wrap(out, o->cells[i].expected.difference.en, 0, 2,
+				    FORECAST_WIDTH);
 		}
 	strbuf_addf(out,
 		    "\nThe rules are right in %zu of %zu cases; %zu without a claim\n",

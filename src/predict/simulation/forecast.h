@@ -115,11 +115,8 @@ void expected_outage_text(const struct expected_outage *o, struct strbuf *out);
 char *forecast_count(char *buf, size_t cap, size_t n, const char *noun);
 #define COUNTED(n, noun) forecast_count((char[48]){0}, 48, (n), (noun))
 
-/* Ends a line, without spaces before its end. */
-void forecast_end_line(struct strbuf *out);
-
-/* Adds a line that is broken before column 100; what follows is indented. */
-void forecast_add_wrapped(struct strbuf *out, const char *text, int indent);
+/* Columns of the texts of predictions. */
+enum { FORECAST_WIDTH = 100 };
 
 /* A line for each thing without a rule, after an empty one. */
 void forecast_unknown_text(const struct forecast *f, struct strbuf *out);

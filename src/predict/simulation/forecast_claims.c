@@ -93,7 +93,7 @@ static const char *missing_in_phase(const struct forecast *f, size_t phase, bool
 		begins_ns = a->at_ns > begins_ns ? a->at_ns : begins_ns;
 		left_ns = f->phases[phase].length_ns.least - begins_ns;
 		begins_ns += takes_ns;
-		if (strcmp(a->kind, "heal") == 0)
+		if (action_traits(a->kind) & ACTION_REVERTS_ALL)
 			missing_rule_replace(&m->until_heal, NULL);
 		missing_rules_add(m, a, java, left_ns);
 		/* Without `for`, the last round may be at any time. */

@@ -1,4 +1,5 @@
 /* forecast_text.c - a forecast on one screen. */
+#include "base/layout.h"
 #include "base/mem.h"
 #include "model/run/watched.h"
 #include "predict/simulation/forecast.h"
@@ -17,34 +18,6 @@ char *forecast_count(char *buf, size_t cap, size_t n, const char *noun)
 {
 	(void)snprintf(buf, cap, "%zu %s%s", n, noun, n == 1 ? "" : "s");
 	return buf;
-}
-
-void forecast_end_line(struct strbuf *out)
-{
-	while (out->len && out->buf[out->len - 1] == ' ')
-		out->buf[--out->len] = '\0';
-	strbuf_addch(out, '\n');
-}
-
-void forecast_add_wrapped(struct strbuf *out, const char *text, int indent)
-{
-	size_t column = 0;
-
-	while (*text) {
-		size_t len = strcspn(text, " ");
-
-		if (column && column + len + 1 > 100) {
-			strbuf_addf(out, "\n%*s", indent, "");
-			column = (size_t)indent;
-		} else if (column) {
-			strbuf_addch(out, ' ');
-			column++;
-		}
-		strbuf_add(out, text, len);
-		column += len;
-		text += len + (text[len] == ' ');
-	}
-	strbuf_addch(out, '\n');
 }
 
 static void targets_text(const struct expected_outage *o, struct strbuf *out)
@@ -215,7 +188,7 @@ static void reasons_text(const struct forecast *f, struct strbuf *out)
 			strbuf_addstr(out, n++ ? "  " : "\nWhy\n  ");
 			strbuf_addf(&line, "%s: ", rules[o->why].name);
 			rule_sentence(o->why, &line);
-			forecast_add_wrapped(out, strbuf_text(&line), 4);
+			layout_wrap(out, strbuf_text(&line), 0, 4, FORECAST_WIDTH);
 			strbuf_release(&line);
 		}
 }
@@ -227,7 +200,7 @@ static void no_claim_line(const char *who, const char *why, const char *what, in
 
 	if (!(*lines)++)
 		strbuf_addch(out, '\n');
-	forecast_add_wrapped(out, line, 2);
+	layout_wrap(out, line, 0, 2, FORECAST_WIDTH);
 	free(line);
 }
 

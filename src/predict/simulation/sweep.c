@@ -1,5 +1,6 @@
 #include "predict/simulation/sweep.h"
 
+#include "base/layout.h"
 #include "base/mem.h"
 
 #include <string.h>
@@ -263,7 +264,7 @@ static void sweep_row(const struct sweep_table *t, const char *title, sweep_cell
 		strbuf_addf(out, " %-*s", SWEEP_WIDTH, strbuf_text(&text));
 		strbuf_release(&text);
 	}
-	forecast_end_line(out);
+	layout_end_line(out);
 }
 
 static void sweep_inconclusive_text(const struct sweep_table *t, struct strbuf *out)
@@ -278,14 +279,14 @@ static void sweep_inconclusive_text(const struct sweep_table *t, struct strbuf *
 			strbuf_addf(&line,
 				    "inconclusive: %s, %s: %s; --run tries it again",
 				    t->clusters[i].name, sweep_faults[f].name, r->why);
-			forecast_add_wrapped(out, strbuf_text(&line), 2);
+			layout_wrap(out, strbuf_text(&line), 0, 2, FORECAST_WIDTH);
 			strbuf_release(&line);
 		}
 }
 
 static void sweep_note(char *line, struct strbuf *out)
 {
-	forecast_add_wrapped(out, line, 2);
+	layout_wrap(out, line, 0, 2, FORECAST_WIDTH);
 	free(line);
 }
 
@@ -332,7 +333,7 @@ void sweep_text(const struct sweep_table *t, struct strbuf *out)
 		for (size_t i = 0; i < t->n; i++)
 			strbuf_addf(out, " %-*.*s", SWEEP_WIDTH, SWEEP_WIDTH,
 				    sweep_title(&t->clusters[i]));
-		forecast_end_line(out);
+		layout_end_line(out);
 		for (size_t f = 0; f < sweep_fault_count(); f++) {
 			if (!sweep_shows(t, f))
 				continue;

@@ -1,4 +1,5 @@
 /* what_if_text.c - a what-if analysis on one screen. */
+#include "base/layout.h"
 #include "base/mem.h"
 #include "model/cluster/topology.h"
 #include "predict/simulation/forecast.h"
@@ -174,7 +175,7 @@ static void loss_row(const struct what_if *w, const struct node_loss *l, size_t 
 		    NUMBER_OR_DASH(l->crash.offline), quorum_cell(l),
 		    stop_cells[l->safety]);
 	affected_topics_text(w->in.now, &l->crash, out);
-	forecast_end_line(out);
+	layout_end_line(out);
 	strbuf_release(&waits);
 	free(name);
 }

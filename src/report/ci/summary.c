@@ -2,7 +2,6 @@
 
 #include "report/sections/cluster_story.h"
 #include "report/sections/cluster_tables.h"
-#include "report/sections/records_story.h"
 #include "report/sections/section_list.h"
 #include "report/sections/workload_story.h"
 
@@ -71,7 +70,7 @@ static void paragraph_append_phase(const struct report_paragraph *a, size_t i)
 		strbuf_addstr(a->out, " It was cut off.");
 }
 
-/* The results of each phase and of the records. */
+/* The results of each phase. */
 static void summary_answer(const struct findings *f, struct strbuf *out)
 {
 	struct report_paragraph a = {f, &f->run->header.plan, out};
@@ -88,16 +87,8 @@ static void summary_answer(const struct findings *f, struct strbuf *out)
 					    NOT_MEASURABLE,
 					    message_text(a.plan->workloads[w].name))));
 	}
-	strbuf_addstr(out, " " BOLD_TEXT("Records") ":");
-	for (size_t i = 0; i < f->n_reconciliations; i++)
-		paragraph_append(&a, story_record_counts(f, &f->reconciliations[i]));
-	if (findings_lack_read_back(f))
-		paragraph_append(&a, sentences_of(MESSAGE_PLAIN(PAGE_READ_BACK_MISSING)));
-	paragraph_append(&a, story_other_records(f));
 	for (size_t w = 0; w < a.plan->n_workloads; w++)
 		paragraph_append(&a, story_clients(f, w));
-	if (f->replicas.len)
-		paragraph_append(&a, story_replicas(f));
 }
 
 /* " Host a (rack r1): kafka1, kafka2." */
@@ -167,25 +158,6 @@ static void summary_add_nodes(struct tree *tree, const struct description *d,
 	strbuf_release(&text);
 }
 
-static void summary_add_expectations(struct tree *tree, const struct plan *plan,
-				     const struct verdicts *v)
-{
-	struct table table = {.align = "llll"};
-
-	TABLE_ADD(&table, "", "phase", "expected", "observed");
-	for (size_t i = 0; i < v->len; i++) {
-		const struct expect_result *j = &v->expect_result[i];
-		struct message verdict = sentence_verdict(j->verdict),
-			       observed = sentence_observed(j);
-
-		TABLE_ADD(&table, verdict.en, plan_scope_name(plan, j->expect->phase),
-			  j->expected.en, observed.en);
-		message_release(&verdict);
-		message_release(&observed);
-	}
-	tree_add_table(tree, &table);
-}
-
 void report_markdown(const struct findings *f, const struct verdicts *v,
 		     const struct run_tables *tables, struct strbuf *out)
 {
@@ -193,6 +165,7 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	struct message verdict = sentence_verdict(v->overall);
 	struct strbuf setup = STRBUF_INIT, answer = STRBUF_INIT;
 	struct tree tree = {0};
+	const struct report r = {f, v, LANG_EN, DETAIL_SUMMARY, &tree, false};
 
 	summary_setup(f, &setup);
 	summary_answer(f, &answer);
@@ -203,9 +176,8 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	summary_add_paragraph(&tree, "Answer.", strbuf_text(&answer));
 	(void)tree_add(&tree, BLOCK_PARAGRAPH, BOLD_TEXT("Verdict: %s.") " %s",
 		       verdict.en, v->sentence.en);
-	if (v->len)
-		summary_add_expectations(&tree, plan, v);
-	sections_add_titled(&(struct report){f, v, LANG_EN, DETAIL_SUMMARY, &tree}, 3, 0);
+	section_add(&r, SECTION_EXPECTATIONS);
+	sections_add_titled(&r, 3, SECTION_BIT(SECTION_EXPECTATIONS));
 	if (tables->len) {
 		tree_add_heading(&tree, 3, "Nodes", NULL);
 		summary_add_nodes(&tree, &tables->at[0], "when the first phase began");

@@ -516,10 +516,13 @@ const struct metric workload_metrics[] = {
 static struct value metric_lost_records(const struct metric_scope *s)
 {
 	struct subject of = metric_subject(s);
+	struct value v;
 
 	if (of.source != SOURCE_LEDGER || !workload_of(s)->measurable)
 		return value_none;
-	return value_of_damage(of.tally.lost, readback_caveat(s));
+	v = value_of_damage(of.tally.lost, NULL);
+	v.caveat = readback_caveat(s);
+	return v;
 }
 
 /* `of` is the kind of damage. */

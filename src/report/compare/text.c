@@ -6,13 +6,9 @@
 #include "report/compare/parts.h"
 #include "report/timeline/char_timeline.h"
 
-enum { NO_WRAP = 100000 };
-
 struct compare_output {
 	const struct comparison *c;
-	bool colour;
-	size_t width;
-	struct strbuf *out;
+	struct tree *tree;
 };
 
 static const char *const words[] = {
@@ -36,20 +32,6 @@ static const char *const meanings[] = {
 	[DIFFERENCE_WORSE] = "worse than in A by more than the error bars",
 };
 
-static const char *compare_difference_colour(const struct compare_output *p,
-					     enum difference d)
-{
-	if (!p->colour)
-		return "";
-	return d == DIFFERENCE_WORSE ? RED : d == DIFFERENCE_BETTER ? GREEN : "";
-}
-
-static void compare_print_heading(const struct compare_output *p, const char *title)
-{
-	strbuf_addf(p->out, "\n%s%s%s\n", p->colour ? BOLD : "", title,
-		    p->colour ? PLAIN : "");
-}
-
 static void compare_print_runs(const struct compare_output *p)
 {
 	struct table table = {.align = "llll"};
@@ -61,7 +43,7 @@ static void compare_print_runs(const struct compare_output *p)
 		table_add(&table, "%s: %s", verdict_name(run->v.overall),
 			  run->v.sentence.en);
 	}
-	table_print(&table, 0, p->width, p->out);
+	(void)tree_add_table(p->tree, &table);
 }
 
 /* What and a column per run, or per run after the first a second one. Caller frees. */
@@ -71,7 +53,7 @@ static char *compare_column_alignment(const struct compare_output *p, bool diffe
 
 	strbuf_addch(&align, 'l');
 	for (size_t i = 0; i < p->c->len; i++)
-		strbuf_addstr(&align, differences && i ? "rl" : differences ? "r" : "l");
+		strbuf_addstr(&align, differences && i ? "rf" : differences ? "r" : "f");
 	return strbuf_detach(&align);
 }
 
@@ -81,7 +63,6 @@ static void compare_print_settings(const struct compare_output *p)
 	struct table table = {.align = align};
 
 	if (p->c->n_settings) {
-		compare_print_heading(p, "different settings");
 		TABLE_ADD(&table, "");
 		for (size_t i = 0; i < p->c->len; i++)
 			TABLE_ADD(&table, LETTER(i));
@@ -93,8 +74,21 @@ static void compare_print_settings(const struct compare_output *p)
 		for (size_t r = 0; r < p->c->len; r++)
 			TABLE_ADD(&table, s->of[r] ? s->of[r] : "-");
 	}
-	table_print(&table, INDENT, NO_WRAP, p->out);
+	tree_add_heading(p->tree, 1, "different settings", NULL);
+	tree_open(p->tree);
+	if (table.len)
+		(void)tree_add_table(p->tree, &table);
+	tree_close(p->tree);
 	free(align);
+}
+
+static void compare_print_unshared(const struct compare_output *p)
+{
+	tree_add_heading(p->tree, 1, "not compared", NULL);
+	tree_open(p->tree);
+	for (size_t i = 0; i < p->c->n_unshared; i++)
+		(void)tree_add(p->tree, BLOCK_ITEM, "%s", p->c->unshared[i]);
+	tree_close(p->tree);
 }
 
 static void compare_print_row(const struct compare_output *p, struct table *table,
@@ -104,15 +98,16 @@ static void compare_print_row(const struct compare_output *p, struct table *tabl
 	for (size_t i = 0; i < p->c->len; i++) {
 		enum difference d = compared_difference(c, i);
 		const struct value *v = &c->of[i];
+		const char *colour = style_mark(d == DIFFERENCE_WORSE    ? STYLE_BAD
+						: d == DIFFERENCE_BETTER ? STYLE_GOOD
+									 : STYLE_NONE);
 
 		if (v->there && v->caveat)
 			table_add(table, "%s (%s)", v->text, v->caveat);
 		else
 			TABLE_ADD(table, v->there ? v->text : "-");
 		if (i)
-			table_add(table, "%s%s%s", compare_difference_colour(p, d),
-				  words[d],
-				  *compare_difference_colour(p, d) ? PLAIN : "");
+			table_add(table, "%s%s%s", colour, words[d], colour);
 	}
 }
 
@@ -120,7 +115,7 @@ static void compare_print_row(const struct compare_output *p, struct table *tabl
 static void title_row(const struct compare_output *p, struct table *table,
 		      const char *title)
 {
-	table_add(table, "%s%s%s", p->colour ? BOLD : "", title, p->colour ? PLAIN : "");
+	table_add(table, BOLD_TEXT("%s"), title);
 	for (size_t i = 0; i < p->c->len; i++)
 		TABLE_ADD(table, LETTER(i),
 			  i == 0   ? NULL
@@ -134,11 +129,11 @@ static void compare_print_part(const struct compare_output *p,
 	char *align = compare_column_alignment(p, true);
 	struct table table = {.align = align};
 
-	strbuf_addch(p->out, '\n');
+	(void)tree_add(p->tree, BLOCK_RAW, "\n");
 	title_row(p, &table, x->title);
 	for (size_t r = 0; r < x->len; r++)
 		compare_print_row(p, &table, &x->rows[r]);
-	table_print(&table, 0, NO_WRAP, p->out);
+	(void)tree_add_table(p->tree, &table);
 	free(align);
 }
 
@@ -375,8 +370,10 @@ static void compare_print_legend(const struct compare_output *p)
 		if (used)
 			TABLE_ADD(&table, words[d], meanings[d]);
 	}
-	strbuf_addch(p->out, '\n');
-	table_print(&table, INDENT, p->width, p->out);
+	(void)tree_add(p->tree, BLOCK_RAW, "\n");
+	tree_open(p->tree);
+	(void)tree_add_table(p->tree, &table);
+	tree_close(p->tree);
 }
 
 #define BUSIER 0.15 /* of the time */
@@ -386,23 +383,21 @@ static void compare_print_cpu_pressure(const struct compare_output *p, size_t ru
 {
 	double was = p->c->runs[0].f.instrument.contended;
 	double is = p->c->runs[run].f.instrument.contended;
-	char *text;
 
 	if (was < 0 || is < 0 || (is - was < BUSIER && was - is < BUSIER))
 		return;
-	text = xasprintf(
+	(void)tree_add(
+		p->tree, BLOCK_PARAGRAPH,
 		"The machine was busier in %s: programs waited for a CPU %.0f %% of the time, in %s %.0f %%. This may cause differences in times and shares.",
 		LETTER(is > was ? run : 0), 100 * (is > was ? is : was),
 		LETTER(is > was ? 0 : run), 100 * (is > was ? was : is));
-	layout_wrap(p->out, text, 0, 0, p->width);
-	free(text);
 }
 
 static void conclusion(const struct compare_output *p)
 {
 	for (size_t i = 1; i < p->c->len; i++)
-		strbuf_addf(
-			p->out,
+		(void)tree_add(
+			p->tree, BLOCK_RAW,
 			"%s%s compared with A: %zu worse, %zu better beyond the error bars; %zu within them, %zu unclear\n",
 			i == 1 ? "\n" : "", LETTER(i),
 			compare_count_differences(p->c, DIFFERENCE_WORSE, i),
@@ -411,30 +406,28 @@ static void conclusion(const struct compare_output *p)
 			compare_count_differences(p->c, DIFFERENCE_CHANCE, i));
 	for (size_t i = 1; i < p->c->len; i++)
 		compare_print_cpu_pressure(p, i);
-	layout_wrap(
-		p->out,
-		"Error bars show the measurement error of each run. They do not show how much repeated runs differ from each other; for this, compare more runs.",
-		0, 0, p->width);
+	(void)tree_add(
+		p->tree, BLOCK_PARAGRAPH,
+		"Error bars show the measurement error of each run. They do not show how much repeated runs differ from each other; for this, compare more runs.");
 }
 
 void compare_text(const struct comparison *c, int columns, bool colour,
 		  struct strbuf *out)
 {
-	struct compare_output p = {c, colour, layout_columns(columns), out};
-	size_t begin = out->len;
+	struct tree tree = {0};
+	struct compare_output p = {c, &tree};
+	struct strbuf timelines = STRBUF_INIT;
 
 	compare_print_runs(&p);
 	compare_print_settings(&p);
-	if (c->n_unshared)
-		compare_print_heading(&p, "not compared");
-	for (size_t i = 0; i < c->n_unshared; i++) {
-		strbuf_addstr(out, "  ");
-		layout_wrap(out, c->unshared[i], INDENT, INDENT + 2, p.width);
-	}
-	compare_timelines(c, p.width, out);
+	compare_print_unshared(&p);
+	compare_timelines(c, layout_columns(columns), &timelines);
+	(void)tree_add(&tree, BLOCK_RAW, "%s", strbuf_text(&timelines));
 	for (size_t i = 0; i < c->n_parts; i++)
 		compare_print_part(&p, &c->parts[i]);
 	compare_print_legend(&p);
 	conclusion(&p);
-	layout_clean(out, begin);
+	tree_to_terminal(&tree, layout_columns(columns), colour, out);
+	tree_release(&tree);
+	strbuf_release(&timelines);
 }

@@ -95,7 +95,7 @@ static void nodes_down(struct writer *w, int64_t end_ns)
 
 static void served_table(struct writer *w, size_t phase)
 {
-	struct table t = load_table(MSG_T_WORKLOAD, false, w->lang);
+	struct table t = load_table(MSG_T_WORKLOAD, false, false, w->lang);
 	size_t n_titles = t.len;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {

@@ -78,7 +78,9 @@ void w_sentences(struct writer *w, struct sentences all)
 
 void w_section(struct writer *w, enum section_id id, enum detail detail)
 {
-	section_add(&(struct report){w->f, &w->loaded->v, w->lang, detail, w->tree}, id);
+	section_add(
+		&(struct report){w->f, &w->loaded->v, w->lang, detail, w->tree, false},
+		id);
 }
 
 void w_say_text(struct writer *w, const char *text)

@@ -1,6 +1,7 @@
 /* cluster.c - the state of the cluster at the start of each phase, and the changes since the phase before. */
 #include "report/html/html.h"
 
+#include "base/mem.h"
 #include "report/sections/cluster_tables.h"
 
 #include <inttypes.h>
@@ -80,6 +81,57 @@ static void snapshot_clear(struct cluster_snapshot *m)
 	table_clear(&m->topics);
 }
 
+/* The row of `before` with the same first `keys` cells; NULL: it has none. */
+static char **row_like(const struct table *before, char **row, size_t keys)
+{
+	size_t n = strlen(before->align);
+
+	for (size_t i = n; i + n <= before->len; i += n) {
+		bool is_same = true;
+
+		for (size_t k = 0; k < keys; k++)
+			is_same = is_same && strcmp(before->cells[i + k], row[k]) == 0;
+		if (is_same)
+			return &before->cells[i];
+	}
+	return NULL;
+}
+
+/* Marks each cell that differs from `before`, with its old value. Returns how many do. */
+static size_t table_mark_changes(const struct page *p, struct table *t,
+				 const struct table *before, size_t keys)
+{
+	size_t n = strlen(t->align), marked = 0;
+
+	for (size_t i = n; i + n <= t->len; i += n) {
+		char **row = &t->cells[i], **was = row_like(before, row, keys);
+
+		for (size_t c = keys; was && c < n; c++) {
+			char *now = row[c];
+
+			if (strcmp(was[c], now) == 0)
+				continue;
+			row[c] = xasprintf(
+				WARNING_TEXT("◆") " %s " EMPHASIS_TEXT("%s %s"), now,
+				W(p, WAS), *was[c] ? was[c] : "-");
+			free(now);
+			marked++;
+		}
+	}
+	return marked;
+}
+
+/* Takes the cells. */
+static void snapshot_write_table(const struct page *p, struct table *t,
+				 const char *caption)
+{
+	struct tree tree = {0};
+	struct report r = page_report(p, &tree);
+
+	report_add_table(&r, t, caption, true);
+	html_write_tree(p, &tree);
+}
+
 /* Offsets and times of the replicas change all the time, so they are not compared. */
 static void snapshot_write_quorum(const struct page *p, struct cluster_snapshot *now,
 				  const struct cluster_snapshot *before)
@@ -90,28 +142,26 @@ static void snapshot_write_quorum(const struct page *p, struct cluster_snapshot 
 		element(p, "p", "warn", W(p, NO_LEADER));
 		return;
 	}
-	table_write_changed(p, &now->status, is_known ? &before->status : NULL, 1,
-			    "kafka-metadata-quorum --status");
-	table_write_changed(p, &now->quorum, NULL, 1,
-			    "kafka-metadata-quorum --replication");
+	if (is_known)
+		(void)table_mark_changes(p, &now->status, &before->status, 1);
+	snapshot_write_table(p, &now->status, "kafka-metadata-quorum --status");
+	snapshot_write_table(p, &now->quorum, "kafka-metadata-quorum --replication");
 }
 
-static void snapshot_write_topics(const struct page *p, struct cluster_snapshot *now,
-				  const struct cluster_snapshot *before)
+static void snapshot_write_topics(const struct page *p, struct cluster_snapshot *now)
 {
 	if (!now->d->topics_told) {
 		element(p, "p", "warn", W(p, TOPICS_UNREPORTED));
 		return;
 	}
-	table_write_changed(p, &now->topics, before ? &before->topics : NULL, 2,
-			    "kafka-topics --describe");
+	snapshot_write_table(p, &now->topics, "kafka-topics --describe");
 	html_write_left_out(p, now->partitions_left_out, 0);
 	if (now->others)
 		html_write(p, "<p>+ %zu %s</p>\n", now->others, W(p, OTHER_TOPICS));
 }
 
-static void snapshot_write_heading(const struct page *p,
-				   const struct cluster_snapshot *now,
+/* Marks the changes of nodes and topics, and counts them in the heading. */
+static void snapshot_write_heading(const struct page *p, struct cluster_snapshot *now,
 				   const struct cluster_snapshot *before)
 {
 	int phase = now->d->phase;
@@ -122,10 +172,11 @@ static void snapshot_write_heading(const struct page *p,
 		   begins ? phase_name_in(&p->plan->phases[phase], p->t->lang) : "",
 		   W(p, CONTROLLER), page_node(p, now->d->leader));
 	if (before)
-		html_write(p, " · ◆ %zu %s",
-			   table_changes(&now->nodes, &before->nodes, 2) +
-				   table_changes(&now->topics, &before->topics, 2),
-			   W(p, CHANGES));
+		html_write(
+			p, " · ◆ %zu %s",
+			table_mark_changes(p, &now->nodes, &before->nodes, 2) +
+				table_mark_changes(p, &now->topics, &before->topics, 2),
+			W(p, CHANGES));
 	html_write(p, "</summary>\n");
 }
 
@@ -136,15 +187,14 @@ static void snapshot_write(const struct page *p, const struct description *d,
 
 	html_write(p, "<details class=\"moment\">");
 	snapshot_write_heading(p, &now, before);
-	table_write_changed(p, &now.nodes, before ? &before->nodes : NULL, 2,
-			    W(p, NODES));
+	snapshot_write_table(p, &now.nodes, W(p, NODES));
 	for (size_t i = 0; i < d->n_nodes; i++)
 		if (d->nodes[i].why)
 			html_write(p, "<p>%s: <samp>%s</samp></p>\n",
 				   d->nodes[i].name ? d->nodes[i].name : "?",
 				   d->nodes[i].why);
 	snapshot_write_quorum(p, &now, before);
-	snapshot_write_topics(p, &now, before);
+	snapshot_write_topics(p, &now);
 	html_write(p, "</details>\n");
 	snapshot_clear(&now);
 }

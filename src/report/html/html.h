@@ -1,7 +1,7 @@
 /*
- * html.h - the page's own: what its sections share. Escaped text, tables, instants, names.
+ * html.h - the page's own: what its sections share. Escaped text, instants, names.
  *
- * Texts from outside get onto the page only as values of html_write() and as cells of tables: both escape them.
+ * Texts from outside get onto the page only as values of html_write() and as blocks of a tree: both escape them.
  * Owner: page_html(). Threads: one. Fails: never.
  */
 #ifndef REPORT_HTML_HTML_H
@@ -29,29 +29,17 @@ void html_write(const struct page *p, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
 /* <tag class="class">text</tag>; class NULL: none. */
 void element(const struct page *p, const char *tag, const char *class, const char *text);
+struct report page_report(const struct page *p, struct tree *tree);
 /* The blocks of a section that all formats have. */
 struct tree page_section(const struct page *p, enum section_id id, enum detail detail);
 /* Releases it. */
 void html_write_tree(const struct page *p, struct tree *tree);
-/* As a list. Takes them. */
-void html_write_sentences(const struct page *p, struct sentences all);
 /* "+ 12 more": only some of `all` are on the page. Nothing if all are. */
 void html_write_left_out(const struct page *p, size_t all, size_t shown);
 
 /* Begins a section of the run with its heading; ends it. `id` is made unique by the run's number. */
 void section_begin(const struct page *p, const char *id, const char *title);
 void section_end(const struct page *p);
-
-/* Writes a table of cells (base/layout.h), the first row being its heads, and empties it. `caption` names it
- * for screen readers; visible if `shown`. A line end in a cell breaks its line. */
-void table_write(const struct page *p, struct table *t, const char *caption, bool shown);
-
-/* The same, with each cell marked that differs from `before`, in which the row of the same first `keys` columns
- * is looked up; NULL: nothing is. Empties t only. */
-void table_write_changed(const struct page *p, struct table *t,
-			 const struct table *before, size_t keys, const char *caption);
-/* How many cells it marks. */
-size_t table_changes(const struct table *t, const struct table *before, size_t keys);
 
 /* A figure with its unit in the page's language: "3.81 s" or "3,81 с". Returns buf. */
 char *page_figure(const struct page *p, char *buf, size_t cap, const char *fmt, ...)
@@ -82,23 +70,13 @@ void chart_lanes(const struct page *p, size_t workload);
 /* What the script needs of them: {"id": ..., columns} in a JSON array's items, without names from outside. */
 void chart_data(const struct page *p);
 
-/* Phases and actions as tables (phase_section.c). */
-void section_phases(const struct page *p);
-
-/* Windows as a table and their evidence (windows.c, evidence.c). */
-void section_windows(const struct page *p);
-
-/* Demand by phase, and bulk workloads (availability_section.c). */
-void section_availability(const struct page *p);
+/* The evidence for the longest outages, to which the timeline leads (windows.c, evidence.c). */
+void page_write_evidence(const struct page *p);
 
 /* Nodes, quorum and topics at the phases' boundaries (cluster.c). */
 void section_cluster(const struct page *p);
 
-/* Records and replicas (reconciliation_section.c). */
-void section_reconciliation(const struct page *p);
-
-/* Log digest, environment, how to reproduce (setup_section.c). */
-void section_logs(const struct page *p);
+/* Environment, and how to reproduce the run (setup_section.c). */
 void section_setup(const struct page *p);
 
 #endif

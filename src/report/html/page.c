@@ -30,9 +30,10 @@ static void page_write_head(const struct page *p, const char *title)
 }
 
 /* These stand with the verdict or the story; each other one is a section of the page. */
-#define SECTIONS_ABOVE                                                  \
-	(SECTION_BIT(SECTION_REPLACED) | SECTION_BIT(SECTION_CLUSTER) | \
-	 SECTION_BIT(SECTION_APPLICATION) | SECTION_BIT(SECTION_NEXT_STEPS))
+#define SECTIONS_ABOVE                                                          \
+	(SECTION_BIT(SECTION_REPLACED) | SECTION_BIT(SECTION_CLUSTER) |         \
+	 SECTION_BIT(SECTION_APPLICATION) | SECTION_BIT(SECTION_EXPECTATIONS) | \
+	 SECTION_BIT(SECTION_NEXT_STEPS))
 
 static void page_write_link(const struct page *p, const char *anchor, const char *title)
 {
@@ -45,16 +46,11 @@ static void page_write_contents(const struct page *p, const struct tree *section
 		   p->plan->name);
 	page_write_link(p, "timeline", W(p, TIMELINE));
 	page_write_link(p, "story", W(p, HAPPENED));
-	page_write_link(p, "course", W(p, PHASES));
-	page_write_link(p, "windows", W(p, WINDOWS));
-	page_write_link(p, "served", W(p, AVAILABILITY));
-	page_write_link(p, "cluster", W(p, CLUSTER));
-	page_write_link(p, "settled", W(p, RECONCILIATION));
 	for (enum section_id id = 0; id < SECTION_COUNT; id++)
 		if (sections[id].len)
 			page_write_link(p, section_anchor(id),
 					section_title(id, p->t->lang));
-	page_write_link(p, "logs", W(p, LOGS));
+	page_write_link(p, "cluster", W(p, CLUSTER));
 	page_write_link(p, "setup", W(p, ENVIRONMENT));
 	page_write_link(p, "again", W(p, REPRODUCE));
 	html_write(p, "</nav>\n");
@@ -77,19 +73,16 @@ static void page_write_run(const struct page *p)
 	section_verdict(p);
 	section_timeline(p);
 	section_summary(p);
-	section_phases(p);
-	section_windows(p);
-	section_availability(p);
-	section_cluster(p);
-	section_reconciliation(p);
 	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
 		if (!sections[id].len)
 			continue;
 		section_begin(p, section_anchor(id), section_title(id, p->t->lang));
 		html_write_tree(p, &sections[id]);
+		if (id == SECTION_OUTAGES)
+			page_write_evidence(p);
 		section_end(p);
 	}
-	section_logs(p);
+	section_cluster(p);
 	section_setup(p);
 	html_write(p, "</article>\n");
 }

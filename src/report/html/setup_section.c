@@ -1,4 +1,4 @@
-/* setup_section.c - the nodes' logs, the setup, and how to repeat the run. */
+/* setup_section.c - the setup, and how to repeat the run. */
 #include "report/html/html.h"
 
 #include "base/file.h"
@@ -7,34 +7,7 @@
 
 #include <inttypes.h>
 
-enum { DIGEST_SHOWN = 120, SCENARIO_MOST = 256 * 1024 };
-
-void section_logs(const struct page *p)
-{
-	struct table t = {.align = "lllrrr"};
-
-	section_begin(p, "logs", W(p, LOGS));
-	TABLE_ADD(&t, W(p, PHASE), W(p, NODE), W(p, MEANING), W(p, LINES), W(p, FIRST),
-		  W(p, LAST));
-	for (size_t i = 0; i < p->f->n_log_patterns && i < DIGEST_SHOWN; i++) {
-		const struct log_pattern_row *d = &p->f->log_patterns[i];
-
-		TABLE_ADD(&t,
-			  d->phase >= 0 && (size_t)d->phase < p->plan->n_phases
-				  ? phase_name_in(&p->plan->phases[d->phase], p->t->lang)
-				  : "-",
-			  page_node(p, d->node), message_in(&d->words, p->t->lang),
-			  COUNT_TEXT(d->count), WHEN(p, d->first_ns),
-			  WHEN(p, d->last_ns));
-	}
-	if (p->f->n_log_patterns)
-		table_write(p, &t, W(p, LOGS), false);
-	else
-		element(p, "p", NULL, W(p, NOTHING_LOGGED));
-	table_clear(&t);
-	html_write_left_out(p, p->f->n_log_patterns, DIGEST_SHOWN);
-	section_end(p);
-}
+enum { SCENARIO_MOST = 256 * 1024 };
 
 /* The file as it was read; what is longer than any scenario is not shown at all. */
 static void setup_write_scenario(const struct page *p)

@@ -337,10 +337,9 @@ static void summary_write_banner(const struct page *p)
 static void summary_write_section(const struct page *p, enum section_id id)
 {
 	struct tree tree = {0};
+	struct report r = page_report(p, &tree);
 
-	sections_add_titled(
-		&(struct report){p->f, &p->r->v, p->t->lang, DETAIL_FULL, &tree}, 4,
-		~SECTION_BIT(id));
+	sections_add_titled(&r, 4, ~SECTION_BIT(id));
 	if (!tree.len) {
 		tree_release(&tree);
 		return;

@@ -25,10 +25,11 @@ enum style {
 
 /* "" for STYLE_NONE. */
 const char *style_mark(enum style s);
-#define BOLD_TEXT(literal)    "\370" literal "\370"
-#define CODE_TEXT(literal)    "\372" literal "\372"
-#define WARNING_TEXT(literal) "\374" literal "\374"
-#define BAD_TEXT(literal)     "\375" literal "\375"
+#define BOLD_TEXT(literal)     "\370" literal "\370"
+#define EMPHASIS_TEXT(literal) "\371" literal "\371"
+#define CODE_TEXT(literal)     "\372" literal "\372"
+#define WARNING_TEXT(literal)  "\374" literal "\374"
+#define BAD_TEXT(literal)      "\375" literal "\375"
 
 /* Bytes that may be anything, such as a line of a log: those that look like marks become U+FFFD. */
 char *styled_of_plain(const char *text);

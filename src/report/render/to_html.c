@@ -2,10 +2,7 @@
 #include "report/render/escape.h"
 #include "report/render/tree.h"
 
-/* A cell up to this length, such as a number with its unit, is not wrapped. */
-enum { SHORT_CELL = 16 };
-
-static void html_styled(const char *styled, struct strbuf *out)
+void styled_to_html(const char *styled, struct strbuf *out)
 {
 	static const char *const tags[STYLE_COUNT] = {[STYLE_STRONG] = "strong",
 						      [STYLE_EMPHASIS] = "em",
@@ -27,29 +24,8 @@ static void html_begin_text(const char *tag, const struct block *b, struct strbu
 	strbuf_addf(out, "<%s%s>", tag,
 		    b->mood == STYLE_BAD || b->mood == STYLE_WARNING ? " class=\"warn\""
 								     : "");
-	html_styled(b->text, out);
+	styled_to_html(b->text, out);
 	strbuf_addstr(out, block_full_stop(b));
-}
-
-static void html_table(const struct table *t, struct strbuf *out)
-{
-	size_t n = strlen(t->align);
-
-	strbuf_addstr(out, "<table>\n<thead>\n");
-	for (size_t row = 0; row + n <= t->len; row += n) {
-		const char *tag = row ? "td" : "th";
-
-		strbuf_addstr(out, "<tr>");
-		for (size_t i = row; i < row + n; i++) {
-			strbuf_addf(out, "<%s%s>", tag,
-				    strlen(t->cells[i]) <= SHORT_CELL ? " class=\"short\""
-								      : "");
-			html_styled(t->cells[i], out);
-			strbuf_addf(out, "</%s>", tag);
-		}
-		strbuf_addstr(out, row ? "</tr>\n" : "</tr>\n</thead>\n<tbody>\n");
-	}
-	strbuf_addstr(out, "</tbody>\n</table>\n");
 }
 
 /* Appends what stands before its children, and returns what stands behind them. */
@@ -59,7 +35,7 @@ static const char *html_begin(const struct block *b, bool is_for_paper,
 	switch (b->kind) {
 	case BLOCK_HEADING:
 		strbuf_addf(out, "<h%zu>", b->number);
-		html_styled(b->text, out);
+		styled_to_html(b->text, out);
 		strbuf_addf(out, "</h%zu>\n", b->number);
 		break;
 	case BLOCK_FOLD:
@@ -76,7 +52,7 @@ static const char *html_begin(const struct block *b, bool is_for_paper,
 		break;
 	case BLOCK_ITEM:
 	case BLOCK_SENTENCE: html_begin_text("li", b, out); return "</li>\n";
-	case BLOCK_TABLE: html_table(&b->table, out); break;
+	case BLOCK_TABLE: table_to_html(b, is_for_paper, out); break;
 	case BLOCK_CODE:
 		/* On a screen it may have to be scrolled, by keys too. */
 		strbuf_addstr(out, is_for_paper ? "<pre><code>" : "<pre tabindex=\"0\">");

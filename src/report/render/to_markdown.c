@@ -111,7 +111,13 @@ static void markdown_begin(const struct block *b, size_t level, struct strbuf *o
 		strbuf_addf(out, "%*s- ", (int)(2 * level), "");
 		markdown_line(b, out);
 		return;
-	case BLOCK_TABLE: markdown_table(&b->table, out); break;
+	case BLOCK_TABLE:
+		if (b->number) {
+			markdown_line(&(struct block){.text = b->note}, out);
+			strbuf_addch(out, '\n');
+		}
+		markdown_table(&b->table, out);
+		break;
 	case BLOCK_CODE: markdown_fence(b->text, out); break;
 	case BLOCK_FIGURE:
 		strbuf_addstr(out, "![");

@@ -110,7 +110,12 @@ static void terminal_block(const struct terminal *t, size_t i)
 	case BLOCK_SENTENCE:
 	case BLOCK_FOLD: terminal_wrap(t, "", b, indent, indent + STEP); break;
 	case BLOCK_ENTRY: terminal_entry(t, i); break;
-	case BLOCK_TABLE: terminal_table(t, &b->table, indent); break;
+	case BLOCK_TABLE:
+		if (b->number)
+			terminal_wrap(t, "", &(struct block){.text = b->note}, indent,
+				      indent + STEP);
+		terminal_table(t, &b->table, b->number ? indent + STEP : indent);
+		break;
 	case BLOCK_CODE: terminal_code(t, b->text, indent); break;
 	case BLOCK_FIGURE:
 	case BLOCK_PART: break;

@@ -35,7 +35,7 @@ struct block *tree_add_entry(struct tree *t, const char *label, size_t column,
 }
 
 /* The caller's text of the alignment may end before the tree, so the block keeps it as its text. */
-void tree_add_table(struct tree *t, struct table *table)
+struct block *tree_add_table(struct tree *t, struct table *table)
 {
 	struct block *b = tree_add(t, BLOCK_TABLE, "%s", table->align);
 
@@ -43,6 +43,7 @@ void tree_add_table(struct tree *t, struct table *table)
 	b->table.align = b->text;
 	table->cells = NULL;
 	table->len = 0;
+	return b;
 }
 
 void tree_open(struct tree *t)

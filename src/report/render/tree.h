@@ -21,6 +21,7 @@ enum block_kind {
 	BLOCK_SENTENCE,
 	/* On a terminal `note` stands in the margin, and the text and the children from column `number` on. */
 	BLOCK_ENTRY,
+	/* `note` names it; with `number` 1 that is its caption, else only screen readers get it. */
 	BLOCK_TABLE,
 	/* Lines of a file or of a program's output, each with its line end. They have no styles. */
 	BLOCK_CODE,
@@ -62,7 +63,7 @@ void tree_add_heading(struct tree *t, size_t rank, const char *title, const char
 struct block *tree_add_entry(struct tree *t, const char *label, size_t column,
 			     const char *text);
 /* Takes the cells. In Markdown and HTML the first row has the titles. */
-void tree_add_table(struct tree *t, struct table *table);
+struct block *tree_add_table(struct tree *t, struct table *table);
 
 /* The blocks between these two calls are the children of the block before. A heading, an entry without a text or a
  * fold that gets none is removed. */
@@ -90,5 +91,8 @@ bool block_is_item(const struct block *b);
 bool block_is_empty(const struct block *b);
 /* "." for a sentence without one, else "". */
 const char *block_full_stop(const struct block *b);
+void styled_to_html(const char *styled, struct strbuf *out);
+/* On the page, a cell that begins with the colour of a warning is marked. */
+void table_to_html(const struct block *b, bool is_for_paper, struct strbuf *out);
 
 #endif

@@ -1,5 +1,6 @@
 #include "report/sections/section_list.h"
 
+#include "base/mem.h"
 #include "report/sections/application_story.h"
 #include "report/sections/arrival_story.h"
 #include "report/sections/capture_story.h"
@@ -25,10 +26,61 @@ void tree_add_sentences(struct tree *t, struct sentences all, enum lang lang,
 	sentences_release(&all);
 }
 
-static void report_add(const struct report *r, struct sentences all, enum style bad)
+void report_add(const struct report *r, struct sentences all, enum style bad)
 {
 	tree_add_sentences(r->tree, all, r->lang, bad);
 }
+
+void report_add_phrase(const struct report *r, enum msg_id id)
+{
+	(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", phrase_template(id, r->lang));
+}
+
+void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
+		       size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		TABLE_ADD(t, phrase_template(ids[i], r->lang));
+}
+
+void report_add_cell(const struct report *r, struct table *t, struct message m)
+{
+	*GROW(t->cells, t->len) = styled_of_plain(message_in(&m, r->lang));
+	message_release(&m);
+}
+
+void report_add_table(const struct report *r, struct table *t, const char *name,
+		      bool is_caption)
+{
+	size_t n = strlen(t->align);
+	struct block *b;
+
+	for (size_t i = n; r->lang != LANG_EN && i < t->len; i++)
+		if (t->align[i % n] == 'r') {
+			struct message figure = message_units("%s", t->cells[i]);
+
+			free(t->cells[i]);
+			t->cells[i] = xstrdup(message_in(&figure, r->lang));
+			message_release(&figure);
+		}
+	b = tree_add_table(r->tree, t);
+	b->note = styled_of_plain(name);
+	b->number = is_caption;
+}
+
+size_t report_most_rows(const struct report *r)
+{
+	return r->is_narrow ? ROWS_MOST_NARROW : ROWS_MOST;
+}
+
+void report_add_left_out(const struct report *r, size_t all, size_t shown)
+{
+	if (all > shown)
+		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "+ %zu %s", all - shown,
+			       phrase_template(MSG_PAGE_MORE_LEFT_OUT, r->lang));
+}
+
+/* ---- sections that are lists of sentences ---- */
 
 static void section_ids(const struct report *r)
 {
@@ -45,8 +97,7 @@ static void section_capture(const struct report *r)
 	if (!r->f->capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
 		return;
 	if (r->detail == DETAIL_FULL)
-		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s",
-			       phrase_template(MSG_CAPTURED_HELP, r->lang));
+		report_add_phrase(r, MSG_CAPTURED_HELP);
 	report_add(r,
 		   (r->detail == DETAIL_FULL ? story_captured_clients
 					     : story_capture_total)(r->f),
@@ -69,11 +120,8 @@ static void section_yours(const struct report *r)
 		   STYLE_WARNING);
 }
 
-/* On the screen they are lines of the story. */
 static void section_exits(const struct report *r)
 {
-	if (r->detail == DETAIL_SCREEN)
-		return;
 	report_add(r, story_exits(r->f), STYLE_BAD);
 	for (const struct exit_finding *x = NULL;
 	     r->detail == DETAIL_FULL && (x = exit_next_first(r->f, x));) {
@@ -94,11 +142,8 @@ static void section_exits(const struct report *r)
 
 static void section_measurement(const struct report *r)
 {
-	struct sentences all;
+	struct sentences all = story_measurement(r->f);
 
-	if (r->detail != DETAIL_FULL)
-		return;
-	all = story_measurement(r->f);
 	for (size_t i = 0; i < r->f->n_notes; i++)
 		sentences_add(&all, 0, message_copy(&r->f->notes[i]));
 	report_add(r, all, STYLE_BAD);
@@ -130,20 +175,24 @@ static void section_next_steps(const struct report *r)
 	report_add(r, story_next_steps(r->f, r->v), STYLE_BAD);
 }
 
+/* ---- the list ---- */
+
 static const struct {
-	void (*add)(const struct report *r);
+	section_fn *add;
 	const char *anchor, *label;
+	enum detail least;
 	enum msg_id title;
 } section_rows[SECTION_COUNT] = {
-#define SECTION_ROW(id, function, anchor, label, title) \
-	{function, anchor, label, MSG_##title},
+#define SECTION_ROW(id, function, detail, anchor, label, title) \
+	{function, anchor, label, DETAIL_##detail, MSG_##title},
 	SECTIONS(SECTION_ROW)
 #undef SECTION_ROW
 };
 
 void section_add(const struct report *r, enum section_id id)
 {
-	section_rows[id].add(r);
+	if (r->detail >= section_rows[id].least)
+		section_rows[id].add(r);
 }
 
 void sections_add_titled(const struct report *r, size_t rank, unsigned except)
@@ -153,7 +202,7 @@ void sections_add_titled(const struct report *r, size_t rank, unsigned except)
 			continue;
 		tree_add_heading(r->tree, rank, section_title(id, r->lang), NULL);
 		tree_open(r->tree);
-		section_rows[id].add(r);
+		section_add(r, id);
 		tree_close(r->tree);
 	}
 }

@@ -11,20 +11,30 @@
 #include "report/render/tree.h"
 #include "report/sections/sentences.h"
 
-/* In the order of reading: id, function, anchor on the page, label on the last screen, title. */
-#define SECTIONS(X)                                                               \
-	X(IDS, section_ids, "ids", "ids", SECTION_IDS)                            \
-	X(CAPTURE, section_capture, "captured", "capture", CAPTURED_CLIENTS)      \
-	X(REPLACED, section_replaced, "replaced", "replaced", SECTION_REPLACED)   \
-	X(YOURS, section_yours, "yours", "yours", SECTION_YOURS)                  \
-	X(EXITS, section_exits, "exits", "exits", SECTION_EXITS)                  \
-	X(MEASUREMENT, section_measurement, "quality", "quality", PAGE_QUALITY)   \
-	X(CLUSTER, section_whole_cluster, "whole", "cluster", PAGE_WHOLE_CLUSTER) \
-	X(APPLICATION, section_application, "application", "", APP_TITLE)         \
-	X(NEXT_STEPS, section_next_steps, "next", "next step", SECTION_NEXT_STEPS)
+/* In the order of reading: id, function, least detail, anchor on the page, label on the last screen, title. */
+#define SECTIONS(X)                                                                     \
+	X(PHASES, section_phases, FULL, "course", "", PAGE_PHASES)                      \
+	X(ACTIONS, section_actions, FULL, "actions", "", PAGE_ACTIONS)                  \
+	X(OUTAGES, section_outages, FULL, "windows", "", PAGE_WINDOWS)                  \
+	X(AVAILABILITY, section_availability, FULL, "served", "", PAGE_AVAILABILITY)    \
+	X(THROUGHPUT, section_throughput, FULL, "throughput", "", SECTION_THROUGHPUT)   \
+	X(LEADERS, section_leaders, FULL, "leaders", "", SECTION_LEADERS)               \
+	X(LOGS, section_logs, FULL, "logs", "", PAGE_LOGS)                              \
+	X(RECORDS, section_records, SUMMARY, "settled", "", PAGE_RECONCILIATION)        \
+	X(IDS, section_ids, SCREEN, "ids", "ids", SECTION_IDS)                          \
+	X(CAPTURE, section_capture, SCREEN, "captured", "capture", CAPTURED_CLIENTS)    \
+	X(REPLACED, section_replaced, SCREEN, "replaced", "replaced", SECTION_REPLACED) \
+	X(YOURS, section_yours, SCREEN, "yours", "yours", SECTION_YOURS)                \
+	X(EXITS, section_exits, SUMMARY, "exits", "", SECTION_EXITS)                    \
+	X(MEASUREMENT, section_measurement, FULL, "quality", "", PAGE_QUALITY)          \
+	X(CLUSTER, section_whole_cluster, SCREEN, "whole", "cluster",                   \
+	  PAGE_WHOLE_CLUSTER)                                                           \
+	X(APPLICATION, section_application, SCREEN, "application", "", APP_TITLE)       \
+	X(EXPECTATIONS, section_expectations, SUMMARY, "expect", "", PAGE_EXPECTATIONS) \
+	X(NEXT_STEPS, section_next_steps, SCREEN, "next", "next step", SECTION_NEXT_STEPS)
 
 enum section_id {
-#define SECTION_ENUM(id, function, anchor, label, title) SECTION_##id,
+#define SECTION_ENUM(id, function, detail, anchor, label, title) SECTION_##id,
 	SECTIONS(SECTION_ENUM)
 #undef SECTION_ENUM
 		SECTION_COUNT
@@ -46,6 +56,8 @@ struct report {
 	enum lang lang;
 	enum detail detail;
 	struct tree *tree;
+	/* Its tables cannot be scrolled: they have fewer columns and rows. */
+	bool is_narrow;
 };
 
 /* Without its title. Nothing if the run has nothing for it. */
@@ -56,6 +68,36 @@ void sections_add_titled(const struct report *r, size_t rank, unsigned except);
 const char *section_anchor(enum section_id id);
 const char *section_label(enum section_id id);
 const char *section_title(enum section_id id, enum lang lang);
+
+/* ---- for the sections ---- */
+
+/* Those that have a file of their own. */
+typedef void section_fn(const struct report *r);
+section_fn section_phases, section_actions, section_outages, section_availability,
+	section_throughput, section_leaders, section_logs, section_records,
+	section_expectations;
+
+/* Takes them. See tree_add_sentences(). */
+void report_add(const struct report *r, struct sentences all, enum style bad);
+void report_add_phrase(const struct report *r, enum msg_id id);
+void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
+		       size_t n);
+#define TABLE_TITLES(r, t, ...)                                        \
+	report_add_titles(r, t, (const enum msg_id[]){__VA_ARGS__},    \
+			  sizeof((const enum msg_id[]){__VA_ARGS__}) / \
+				  sizeof(enum msg_id))
+/* Takes the message. */
+void report_add_cell(const struct report *r, struct table *t, struct message m);
+/* Takes the cells. Those on the right are figures, which get the language's units. */
+void report_add_table(const struct report *r, struct table *t, const char *name,
+		      bool is_caption);
+/* Of a table of which a run can have any number of rows. */
+enum { ROWS_MOST = 60, ROWS_MOST_NARROW = 12 };
+size_t report_most_rows(const struct report *r);
+/* "+ 12 not shown here"; nothing if all are. */
+void report_add_left_out(const struct report *r, size_t all, size_t shown);
+
+enum style verdict_style(enum verdict v);
 
 /* As a list, with details below their sentences. Takes them. Those with SENTENCE_BAD get the mood `bad`. */
 void tree_add_sentences(struct tree *t, struct sentences all, enum lang lang,

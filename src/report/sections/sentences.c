@@ -9,6 +9,7 @@
 #include "expect/table.h"
 #include "messages/labels.h"
 #include "model/kafka/kafka_error.h"
+#include "report/render/styled.h"
 #include "report/sections/arrival_story.h"
 #include "report/sections/records_story.h"
 
@@ -145,7 +146,8 @@ static void table_add_action(struct table *t, const struct findings *f,
 					: sentence_action(f, a);
 	char *proof = action_outcome_text(a);
 
-	table_add(t, "%s%s", a->is_inner ? "– " : "", message_in(&what, lang));
+	table_add(t, a->failed ? "%s" BAD_TEXT("%s") : "%s%s", a->is_inner ? "– " : "",
+		  message_in(&what, lang));
 	table_add_instant(t, f, a->requested_ns, "-");
 	table_add_instant(t, f, a->effective_ns,
 			  phrase_template(MSG_PAGE_NO_EFFECT, lang));
@@ -283,17 +285,33 @@ double hist_percentile_ms(const struct hist *h, unsigned permyriad)
 	return (double)hist_percentile(h, permyriad) / (double)NS_PER_MS;
 }
 
-struct table load_table(enum msg_id first, bool has_expected, enum lang lang)
+struct table load_table(enum msg_id first, bool is_narrow, bool has_expected,
+			enum lang lang)
 {
-	const enum msg_id titles[] = {
-		first,         MSG_T_DUE,     MSG_T_SERVED,    MSG_T_LATE, MSG_T_REJECTED,
-		MSG_T_UNKNOWN, MSG_T_LONGEST, MSG_T_PREDICTED, MSG_T_ANY,  MSG_T_ALL,
-		MSG_T_P50,     MSG_T_P99,     MSG_T_MAX};
-	struct table t = {.align = has_expected ? "lrrrrrrrrrrrr" : "lrrrrrrrrrrr"};
+	/* wide, narrow; MSG_COUNT: no such column */
+	const enum msg_id titles[][2] = {{first, first},
+					 {MSG_T_DUE, MSG_T_DUE_NARROW},
+					 {MSG_T_SERVED, MSG_T_SERVED},
+					 {MSG_T_LATE, MSG_T_LATE},
+					 {MSG_T_REJECTED, MSG_PAGE_FAILED},
+					 {MSG_T_UNKNOWN, MSG_COUNT},
+					 {MSG_T_LONGEST, MSG_T_LONGEST_NARROW},
+					 {MSG_T_PREDICTED, MSG_T_PREDICTED},
+					 {MSG_T_ANY, MSG_T_ANY_NARROW},
+					 {MSG_T_ALL, MSG_T_ALL_NARROW},
+					 {MSG_T_P50, MSG_T_P50},
+					 {MSG_T_P99, MSG_T_P99},
+					 {MSG_T_MAX, MSG_T_MAX}};
+	static const char *const aligns[] = {"lrrrrrrrrrr", "lrrrrrrrrrrr",
+					     "lrrrrrrrrrrrr"};
+	struct table t = {.align = aligns[has_expected + !is_narrow]};
 
-	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
-		if (has_expected || titles[i] != MSG_T_PREDICTED)
-			TABLE_ADD(&t, phrase_template(titles[i], lang));
+	for (size_t i = 0; i < ARRAY_LEN(titles); i++) {
+		enum msg_id id = titles[i][is_narrow];
+
+		if (id != MSG_COUNT && (has_expected || id != MSG_T_PREDICTED))
+			TABLE_ADD(&t, phrase_template(id, lang));
+	}
 	return t;
 }
 
@@ -357,14 +375,20 @@ char *format_window_length(char *buf, size_t cap, const struct window *w)
 	return buf;
 }
 
-void window_errors(const char *before, const struct error_share errors[WINDOW_ERRORS],
-		   uint64_t others, struct strbuf *out)
+struct message sentence_errors(const struct error_share errors[WINDOW_ERRORS],
+			       uint64_t others)
 {
+	struct message all = MESSAGE_NONE;
+
 	for (size_t i = 0; i < WINDOW_ERRORS && errors[i].count; i++)
-		strbuf_addf(out, "%s%s x%" PRIu64, i ? ", " : before,
-			    kafka_error_name(errors[i].code), errors[i].count);
+		message_append(&all, ", ",
+			       message_textf("%s x%" PRIu64,
+					     kafka_error_name(errors[i].code),
+					     errors[i].count));
 	if (others)
-		strbuf_addf(out, ", others x%" PRIu64, others);
+		message_append(&all, ", ",
+			       MESSAGE(PAGE_OTHER_ERRORS, message_number(others)));
+	return all;
 }
 
 /* ---- evidence for a verdict ---- */
@@ -391,6 +415,16 @@ void verdict_append_line(const struct expect_result *j, struct strbuf *out)
 	if (j->why.en)
 		strbuf_addf(out, "; inconclusive: %s [%s]", j->why.en,
 			    code_text(j->code));
+}
+
+/* Takes them. */
+static void verdict_end_with_errors(const struct verdict_evidence *p,
+				    struct message errors)
+{
+	if (errors.en)
+		strbuf_addf(p->out, "; errors: %s", errors.en);
+	strbuf_addch(p->out, '\n');
+	message_release(&errors);
 }
 
 /* ---- windows ---- */
@@ -429,8 +463,7 @@ static void verdict_print_window(const struct verdict_evidence *p, const struct 
 	free(part);
 	if (w->why.n_evidence)
 		strbuf_addf(p->out, "; %s", w->why.evidence[0].en);
-	window_errors("; errors: ", w->errors, w->other_errors, p->out);
-	strbuf_addch(p->out, '\n');
+	verdict_end_with_errors(p, sentence_errors(w->errors, w->other_errors));
 }
 
 static void verdict_print_windows(const struct verdict_evidence *p)
@@ -470,8 +503,7 @@ static void verdict_print_load(const struct verdict_evidence *p, size_t workload
 		    " late + %" PRIu64 " rejected + %" PRIu64 " unknown",
 		    p->plan->workloads[workload].name, d->due, d->served, d->late,
 		    d->rejected, d->unknown);
-	window_errors("; errors: ", d->errors, 0, p->out);
-	strbuf_addch(p->out, '\n');
+	verdict_end_with_errors(p, sentence_errors(d->errors, 0));
 }
 
 static void verdict_print_loss(const struct verdict_evidence *p, const struct loss *l)

@@ -94,7 +94,8 @@ bool has_expected_outages(const struct findings *f, size_t workload);
 
 /* A table of loads with its titles, of which the first is `first`; a row of it. `expected`: the
  * expected outage, NULL: the table has no such column. */
-struct table load_table(enum msg_id first, bool has_expected, enum lang lang);
+struct table load_table(enum msg_id first, bool is_narrow, bool has_expected,
+			enum lang lang);
 void load_add_row(struct table *t, const char *what, const struct scheduled_load *d,
 		  bool narrow, const char *expected);
 
@@ -121,9 +122,9 @@ struct message sentence_lost_record(const struct findings *f,
 char *format_window_length(char *buf, size_t cap, const struct window *w);
 #define WINDOW_LENGTH_TEXT(w) format_window_length((char[80]){0}, 80, (w))
 
-/* "_MSG_TIMED_OUT x12, others x3", and `before` in front of it; nothing where there are none. */
-void window_errors(const char *before, const struct error_share errors[WINDOW_ERRORS],
-		   uint64_t others, struct strbuf *out);
+/* "_MSG_TIMED_OUT x12, others x3"; none if there are none. */
+struct message sentence_errors(const struct error_share errors[WINDOW_ERRORS],
+			       uint64_t others);
 
 /* ---- evidence for the verdict on an expectation, as lines of plain text ---- */
 

@@ -28,7 +28,7 @@ static void short_print_item(const struct text *t, const char *label, const char
 
 static void short_add_section(const struct text *t, enum section_id id, struct tree *to)
 {
-	section_add(&(struct report){t->f, t->v, LANG_EN, DETAIL_SCREEN, to}, id);
+	section_add(&(struct report){t->f, t->v, LANG_EN, DETAIL_SCREEN, to, false}, id);
 }
 
 /* ---- the forecast ---- */

@@ -160,6 +160,14 @@ static void short_print_legend(const struct text *t, const struct char_timeline 
 	free(keys);
 }
 
+static bool text_any_has_due_times(const struct text *t)
+{
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		if (!t->f->workloads[i].perf)
+			return true;
+	return false;
+}
+
 void short_print_timeline(const struct text *t)
 {
 	size_t width = short_label_width(t), shown = 0, yours = watch_rows_count(t->f);

@@ -249,9 +249,12 @@ START_TEST(a_group_that_stops_committing_never_came_back)
 				      .is_group = true,
 				      .is_active = true,
 				      .is_measured = true,
+				      .is_seen_at_end = true,
+				      .unended = &stall,
 				      .stalls = &stall,
 				      .n_stalls = 1};
-	struct client_group member = {.name = worker};
+	struct client_group member = {.name = worker,
+				      .session_timeout_ms = _i ? 120000 : 45000};
 	struct captured_client *c = add_client(worker);
 
 	c->fetches = true;
@@ -259,7 +262,8 @@ START_TEST(a_group_that_stops_committing_never_came_back)
 	c->n_groups = 1;
 	f.watches = &group;
 	f.n_watches = 1;
-	assert_problems("worker: never-back");
+	assert_problems(_i ? "" : "worker: never-back");
+	ck_assert_int_eq(group.comeback, _i ? COMEBACK_UNKNOWN : COMEBACK_NO);
 }
 END_TEST
 
@@ -494,7 +498,7 @@ START_TEST(with_acks_0_the_ids_and_the_capture_give_one_count)
 	clients[0].records.abandoned = 64;
 	run.header.plan.workloads = &requests;
 	f.arrivals = &ids;
-	f.n_arrivals = 1;
+	run.header.plan.n_workloads = f.n_arrivals = 1;
 	assert_problems("api: acks-1");
 	ck_assert_uint_eq(f.application->clients[0].problems[0].count, 144);
 	ck_assert(story_has(
@@ -558,7 +562,7 @@ static Suite *application_suite(void)
 	tcase_add_test(t, ids_that_are_all_repeated_blame_nobody);
 	tcase_add_test(t, with_acks_0_the_ids_and_the_capture_give_one_count);
 	tcase_add_test(t, duplicates_that_a_later_stage_removes_are_a_risk);
-	tcase_add_test(t, a_group_that_stops_committing_never_came_back);
+	tcase_add_loop_test(t, a_group_that_stops_committing_never_came_back, 0, 2);
 	tcase_add_test(t, a_crash_is_named_once_and_fails);
 	tcase_add_test(t, an_exit_before_the_faults_is_not_blamed_on_kafka);
 	tcase_add_test(t, a_producer_that_finishes_early_proves_nothing);

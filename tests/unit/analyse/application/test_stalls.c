@@ -228,7 +228,7 @@ START_TEST(one_forgotten_partition_is_enough)
 	analyse();
 	assert_told(
 		"worker",
-		"group worker stood still for 40.00 s from +20.00 s; it did not come back; 3 records behind at the end");
+		"group worker stood still for 40.00 s from +20.00 s; it was not back yet when the run ended; 3 records behind at the end");
 	ck_assert_int_eq(verdict_of("stalled", "group", "all", 30), VERDICT_FAIL);
 	ck_assert_int_eq(verdict_of("stalled", "group", "all", 99), VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_FAIL);

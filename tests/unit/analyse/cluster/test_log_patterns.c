@@ -169,11 +169,11 @@ START_TEST(the_summary_tells_them)
 	report_text(&k.f, &k.v, &style, &text);
 	ck_assert_msg(
 		strstr(strbuf_text(&text),
-		       "\nlogs of the nodes\n  outage\n    +21.00 s  .. +23.50 s  kafka2  had to wait, 4 lines\n    +21.00 s               kafka2  was unfenced\n") !=
+		       "\nlogs of the nodes\n  outage\n       first      last  node    lines  meaning\n    +21.00 s  +23.50 s  kafka2      4  had to wait\n    +21.00 s            kafka2      1  was unfenced\n") !=
 			NULL,
 		"%s", strbuf_text(&text));
 	ck_assert_ptr_nonnull(
-		strstr(strbuf_text(&text), "    ... and 3 more (see results.json)\n"));
+		strstr(strbuf_text(&text), "  + 3 not shown here; see results.json\n"));
 	report_kit_end(&k);
 	strbuf_release(&text);
 }

@@ -47,9 +47,14 @@ START_TEST(the_answer_is_one_paragraph_of_what_was_seen)
 		"from +20.30 s, then kafka2 (epoch 5) from +22.80 s. checkout (produce): 96.73 % of 12000 "
 		"served in time; longest outage 3.80 s ± 200 ms (no leader). Replicas in sync: 6 of 6 in "
 		"all topics at the beginning, 4 of 6 at the end. metrics writes with acks=0: nothing is "
-		"acknowledged, so its availability is not measurable. **Records**: checkout: 16000 "
-		"produced = 15988 acked + 0 rejected + 12 unknown; lost 0, duplicated 0, reordered 0, "
-		"unverified 0, unaccounted 0; 3 of the unknown were written all the same.\n");
+		"acknowledged, so its availability is not measurable.\n");
+	strbuf_clear(&text);
+	report_markdown(&k.f, &k.v, &none, &text);
+	ck_assert_ptr_nonnull(strstr(
+		strbuf_text(&text),
+		"\n- checkout: 16000 produced = 15988 acked + 0 rejected + 12 unknown.\n"
+		"  - lost 0, duplicated 0, reordered 0, unverified 0, unaccounted 0.\n"
+		"  - 3 of the unknown were written all the same.\n"));
 }
 END_TEST
 
@@ -107,7 +112,7 @@ START_TEST(each_expectation_is_a_row_of_four_cells)
 	size_t rows = 0, bars = 0;
 
 	report_markdown(&k.f, &k.v, &none, &text);
-	for (const char *at = strstr(strbuf_text(&text), "|  | phase");
+	for (const char *at = strstr(strbuf_text(&text), "| verdict | phase");
 	     !str_starts(at, "\n#") && *at; at++) {
 		bars += *at == '|' && at[-1] != '\\';
 		if (*at != '\n' || at[-1] == '\n')

@@ -325,7 +325,7 @@ START_TEST(without_read_back_nothing_is_said_to_be_kept)
 {
 	k.f.settled = false;
 	has("The read-back is missing or incomplete");
-	has("not read back");
+	has("<strong>?</strong><small>the read-back is missing or incomplete");
 }
 END_TEST
 

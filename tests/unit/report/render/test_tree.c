@@ -96,6 +96,27 @@ START_TEST(a_cell_does_not_end_its_row)
 }
 END_TEST
 
+START_TEST(a_table_has_its_caption_in_each_format)
+{
+	struct table table = {.align = "lr"};
+	struct block *b;
+
+	TABLE_ADD(&table, "node", "n", "a\n<b>", WARNING_TEXT("!") " 2");
+	b = tree_add_table(&tree, &table);
+	b->note = strdup("of \"<c>\"");
+	b->number = 1;
+	ck_assert_ptr_nonnull(strstr(written(TERMINAL), "of \"<c>\"\n  node "));
+	ck_assert_ptr_nonnull(
+		strstr(written(MARKDOWN), "of \"\\<c\\>\"\n\n| node | n |\n"));
+	ck_assert_ptr_nonnull(strstr(
+		written(PAGE),
+		" aria-label=\"of &quot;&lt;c&gt;&quot;\"><table>\n<caption>of &quot;&lt;c&gt;&quot;</caption>"));
+	ck_assert_ptr_nonnull(strstr(
+		written(PAGE),
+		"<th scope=\"row\">a<br>&lt;b&gt;</th><td class=\"r new\">! 2</td>"));
+}
+END_TEST
+
 START_TEST(code_within_a_cell_has_no_bar)
 {
 	struct table table = {.align = "l"};
@@ -175,6 +196,7 @@ static Suite *tree_suite(void)
 	tcase_add_test(tc, one_section_in_each_format);
 	tcase_add_loop_test(tc, text_stays_text, 0, (int)ARRAY_LEN(texts));
 	tcase_add_test(tc, a_cell_does_not_end_its_row);
+	tcase_add_test(tc, a_table_has_its_caption_in_each_format);
 	tcase_add_test(tc, code_within_a_cell_has_no_bar);
 	tcase_add_test(tc, paper_has_nothing_folded);
 	tcase_add_test(tc, a_figure_keeps_its_address_within_the_attribute);

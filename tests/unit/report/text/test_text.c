@@ -73,21 +73,33 @@ END_TEST
 
 static const char *const golden[] = {
 	"\nphases\n"
-	"     phase       from        to  ended by  controller        in sync\n"
-	"  1  steady   +0.00 s  +20.00 s  time      kafka1            6 of 6\n"
-	"  2  outage  +20.00 s  +80.00 s  time      kafka1 -> kafka2  6 -> 4 of 6\n",
+	"  phase         from        to  ended by  controller        in sync\n"
+	"  1 steady   +0.00 s  +20.00 s  time      kafka1            6 of 6\n"
+	"  2 outage  +20.00 s  +80.00 s  time      kafka1 -> kafka2  6 -> 4 of 6\n",
 
 	"\nactions\n"
-	"  +20.00 s  kill kafka1  effective +20.25 s  exited with code 137\n",
+	"  action       requested  took effect      done  reverted  confirmed by\n"
+	"  kill kafka1   +20.00 s     +20.25 s  +20.30 s         -  exited with code 137\n",
 
 	"\ntimeline  (one column is 1.5 s;  █ served  ▒ partly unavailable  ? not measured)\n  seconds               0         15        30        45        60        75\n  phase start           1            2\n  produce checkout      █████████████▒▒▒▒█████████████████████████████████████\n  consume billing       ██████████████████████████████████████████████████████\n  produce metrics       ??????????????????????????????????????????????????????\n  active controller     1111111111111---22222222222222222222222222222222222222\n  minimum ISR payments  333333333333333222222222222222222222222222222222222222\n  nodes running         333333333333333333333333333333333333333333333333333333\n",
 
-	"  produce checkout (payments)\n    partition 0  +20.20 s  ..  +24.20 s  3.80 s ± 200 ms  380 records, 12 never served\n      no leader; kill kafka1, effective at +20.25 s: cluster 2.70 s, client 1.10 s; _MSG_TIMED_OUT\n      x12\n      kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s\n  consume billing (payments): none\n  produce metrics (payments): not measured, because acks=0 has no acknowledgements\n  no leader  the partition had no running leader\n",
+	"  checkout (produce)\n"
+	"    part            from        to           length  scheduled  never served  reason\n"
+	"    payments/0  +20.20 s  +24.20 s  3.80 s ± 200 ms        380            12  no leader\n"
+	"        kill kafka1, effective at +20.25 s: cluster 2.70 s, client 1.10 s; _MSG_TIMED_OUT x12\n"
+	"        kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s\n"
+	"  billing (consume): none\n"
+	"  metrics (produce): not measured, because acks=0 has no acknowledgements\n"
+	"  reason     meaning\n"
+	"  no leader  the partition had no running leader\n",
 
-	"  leader changes of payments (partitions)\n    +22.00 s  kafka1 -> nobody  0\n    +23.00 s  nobody -> kafka2  0\n",
+	"  leader changes of payments\n"
+	"        when  old leader  new leader  partitions\n"
+	"    +22.00 s  kafka1      none        0\n"
+	"    +23.00 s  none        kafka2      0\n",
 
 	"  produce checkout (payments, acks=all, idempotent, 200/s; late is more than 500 ms)\n"
-	"                 due  served in time  late  failed  longest  any out  all out     p50     "
+	"    phase        due  served in time  late  failed  longest  any out  all out     p50     "
 	"p99    max\n"
 	"    steady      4000       100.000 %     0       0        -        -        -  4.0 ms  4.0 "
 	"ms  20 ms\n"
@@ -96,10 +108,11 @@ static const char *const golden[] = {
 	"    whole run  16000        97.550 %   380      12   3.80 s   3.80 s        -  4.0 ms  4.0 "
 	"ms  20 ms\n",
 
-	"\nactive controller\n"
-	"   +0.00 s  ..  +20.30 s  kafka1  node 1, epoch 4\n"
-	"  +20.30 s  ..  +22.80 s  nobody  for 2.50 s\n"
-	"  +22.80 s  ..  +80.00 s  kafka2  node 2, epoch 5\n",
+	"\ncontrollers and leaders\n"
+	"      from        to   length  controller\n"
+	"   +0.00 s  +20.30 s  20.30 s  kafka1 (epoch 4)\n"
+	"  +20.30 s  +22.80 s   2.50 s  none\n"
+	"  +22.80 s  +80.00 s  57.20 s  kafka2 (epoch 5)\n",
 
 	"  checkout: 16000 produced = 15988 acked + 0 rejected + 12 unknown\n"
 	"    lost 0, duplicated 0, reordered 0, unverified 0, unaccounted 0\n"
@@ -133,7 +146,7 @@ END_TEST
 START_TEST(the_summary_is_appended_to_what_is_there)
 {
 	strbuf_addstr(&text, "before");
-	ck_assert(str_starts(print(), "before\nphases"));
+	ck_assert(str_starts(print(), "before\ntimeline"));
 }
 END_TEST
 
@@ -188,7 +201,7 @@ START_TEST(an_inconclusive_expectation_says_why)
 	k.expect_result[0].verdict = VERDICT_INCONCLUSIVE;
 	k.expect_result[0].why.en = why;
 	k.expect_result[0].code = CODE_NO_DEMAND;
-	assert_shows("\n                inconclusive: no demand [K904]\n");
+	assert_shows("at +20.30 s); inconclusive: no demand\n                [K904]\n");
 }
 END_TEST
 
@@ -208,14 +221,15 @@ END_TEST
 START_TEST(a_number_close_to_its_limit_says_so)
 {
 	k.expect_result[1].close = true;
-	assert_shows("observed 0 lost (checkout) (close)\n");
+	assert_shows("observed 0 lost (checkout) (within its error bar of the limit)\n");
 }
 END_TEST
 
 START_TEST(no_expectations_is_said_too)
 {
 	k.v.len = 0;
-	assert_shows("\nexpectations\n  the scenario has none\n");
+	assert_shows(
+		"\nexpectations\n  The scenario has no expectations, so there is no verdict.\n");
 }
 END_TEST
 
@@ -241,7 +255,7 @@ START_TEST(a_long_name_of_a_phase_leaves_the_columns_on_their_line)
 
 	k.run.header.plan.phases[1].name = name;
 	assert_shows(
-		"  2  Останавливаем два узла из…  +20.00 s  +80.00 s  time      kafka1 "
+		"  2 Останавливаем два узла из трёх и ж…  +20.00 s  +80.00 s  time      kafka1 "
 		"-> kafka2  6 -> 4 of 6\n");
 	k.run.header.plan.phases[1].name = was;
 }
@@ -250,21 +264,21 @@ END_TEST
 START_TEST(a_phase_that_did_not_begin_says_so)
 {
 	k.phases[1] = (struct phase_finding){0};
-	assert_shows("  2  outage        -         -  did not start\n");
+	assert_shows("  2 outage        -         -  did not start\n");
 }
 END_TEST
 
 START_TEST(an_open_window_has_no_end)
 {
 	k.windows[0].outage.open = true;
-	assert_shows("partition 0  +20.20 s  ..  the end");
+	assert_shows("payments/0  +20.20 s  open at the end");
 }
 END_TEST
 
 START_TEST(a_window_without_a_begin_has_none)
 {
 	k.windows[0].unstarted = true;
-	assert_shows("partition 0  before  ..  +24.20 s");
+	assert_shows("payments/0  before the measurement  +24.20 s");
 }
 END_TEST
 
@@ -272,7 +286,7 @@ START_TEST(a_window_nobody_can_explain_says_so)
 {
 	k.windows[0].attribution = (struct attribution){0};
 	k.windows[0].outage.action = -1;
-	assert_shows("\n      no leader; unexplained; _MSG_TIMED_OUT x12\n");
+	assert_shows("  no leader\n        unexplained; _MSG_TIMED_OUT x12\n");
 }
 END_TEST
 
@@ -281,7 +295,7 @@ START_TEST(a_split_that_is_not_known_is_not_shown)
 	k.windows[0].attribution.cluster_share_ns = NEVER;
 	k.windows[0].attribution.client_share_ns = NEVER;
 	assert_shows(
-		"\n      no leader; kill kafka1, effective at +20.25 s; _MSG_TIMED_OUT x12\n");
+		"  no leader\n        kill kafka1, effective at +20.25 s; _MSG_TIMED_OUT x12\n");
 }
 END_TEST
 
@@ -303,7 +317,7 @@ START_TEST(windows_with_one_reason_tell_what_it_rests_on_once)
 	k.workloads[0].n_windows = 2;
 	ck_assert_uint_eq(times_shown("was the leader of payments/0"), 1);
 	strbuf_clear(&text);
-	ck_assert_uint_eq(times_shown("      no leader; kill kafka1"), 2);
+	ck_assert_uint_eq(times_shown("  no leader\n        kill kafka1"), 2);
 }
 END_TEST
 
@@ -322,8 +336,9 @@ START_TEST(a_failed_action_stands_out)
 {
 	k.actions[0].failed = true;
 	k.actions[0].effective_ns = NEVER;
+	style.colour = true;
 	assert_shows(
-		"  +20.00 s  kill kafka1  no confirmed effect  FAILED: exited with code 137\n");
+		"  \033[31mkill kafka1 failed\033[0m   +20.00 s  no confirmed effect  ");
 }
 END_TEST
 
@@ -333,7 +348,7 @@ START_TEST(why_an_action_failed_has_its_code)
 
 	k.actions[0].failed = true;
 	k.actions[0].code = code;
-	assert_shows("FAILED: exited with code 137 [K607]\n");
+	assert_shows("  exited with code 137 [K607]\n");
 }
 END_TEST
 
@@ -345,7 +360,7 @@ START_TEST(more_windows_than_are_shown_are_counted)
 		many[i] = k.windows[0];
 	k.workloads[0].windows = many;
 	k.workloads[0].n_windows = ARRAY_LEN(many);
-	assert_shows("    ... and 3 more (see results.json)\n");
+	assert_shows("    + 3 not shown here; see results.json\n");
 }
 END_TEST
 
@@ -367,7 +382,7 @@ END_TEST
 START_TEST(a_read_back_that_was_incomplete_is_admitted)
 {
 	k.f.settled = false;
-	assert_shows("the read-back is missing or incomplete");
+	assert_shows("The read-back is missing or incomplete");
 }
 END_TEST
 

@@ -1,0 +1,160 @@
+/* What is concluded from several sources of evidence together. */
+#include "analyse/application/subject.h"
+#include "report/sections/sentences.h"
+#include "unit.h"
+
+#define AT(s) ((int64_t)(s)*NS_PER_S)
+
+/* A producer of kchaos, requests whose ids go to the topic `orders`, and a captured client that writes this topic. */
+static char probe[] = "probe", users[] = "users", orders[] = "orders", other[] = "other";
+static struct stage_plan stage;
+static struct workload_plan plans[2];
+static struct workload_finding loads[2];
+static struct reconciliation ledger;
+static struct arrival_finding ids;
+static struct client_damage damage;
+static struct captured_client client;
+static struct capture_findings capture;
+static struct run run;
+static struct findings f;
+
+static void begin(void)
+{
+	stage = (struct stage_plan){.kind = STAGE_TOPIC, .target = orders};
+	plans[0] = (struct workload_plan){.name = probe};
+	plans[1] = (struct workload_plan){
+		.name = users, .arrives = &stage, .n_arrives = 1};
+	ledger = (struct reconciliation){.tally = {.sent = 100, .acked = 100}};
+	ids = (struct arrival_finding){.workload = 1, .tally = {.sent = 50, .acked = 50}};
+	damage = (struct client_damage){{.kind = DAMAGE_LOST}, .topic = orders};
+	client = (struct captured_client){.damages = &damage, .n_damages = 1};
+	capture = (struct capture_findings){
+		.clients = &client, .n_clients = 1, .total = {.sent = 50, .acked = 50}};
+	run.header.plan = (struct plan){.workloads = plans, .n_workloads = 2};
+	f = (struct findings){.run = &run,
+			      .end_ns = AT(100),
+			      .workloads = loads,
+			      .reconciliations = &ledger,
+			      .n_reconciliations = 1,
+			      .arrivals = &ids,
+			      .n_arrivals = 1,
+			      .capture = &capture,
+			      .settled = true};
+}
+
+static enum code total_doubt(void)
+{
+	struct doubt d = findings_total_doubt(&f, DAMAGE_LOST);
+
+	message_release(&d.text);
+	return d.code;
+}
+
+START_TEST(a_record_that_two_sources_saw_lost_counts_once)
+{
+	ledger.tally.lost = 1;
+	ids.tally.lost = 20;
+	capture.total.lost = damage.damage.records = 7;
+	damage.topic = _i ? other : orders;
+	ck_assert_uint_eq(findings_total(&f, DAMAGE_LOST, NULL), _i ? 28 : 21);
+	ck_assert_uint_eq(findings_total(&f, DAMAGE_LOST, users), 20);
+	ck_assert_uint_eq(findings_total(&f, DAMAGE_LOST, probe), 1);
+}
+END_TEST
+
+START_TEST(the_doubt_of_any_source_is_a_doubt_of_the_total)
+{
+	static const enum code codes[] = {CODE_READ_BACK, CODE_NOT_DRAINED,
+					  CODE_NOT_CAPTURED};
+	struct subject of;
+
+	ck_assert_int_eq(total_doubt(), CODE_NONE);
+	ledger.tally.unverified = _i == 0;
+	ids.doubt.en = ids.doubt.ru = _i == 1 ? other : NULL;
+	ids.doubt_code = CODE_NOT_DRAINED;
+	capture.lost_doubt.en = capture.lost_doubt.ru = _i == 2 ? other : NULL;
+	of = _i == 2 ? subject_of_capture(&f) : subject_of_workload(&f, (size_t)_i);
+	ck_assert_int_eq(total_doubt(), codes[_i]);
+	ck_assert_int_eq(subject_verdict(&f, &of, false), VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(nothing_acknowledged_is_a_doubt_only_if_nobody_has_counted)
+{
+	ledger.tally.acked = 0;
+	ck_assert_int_eq(total_doubt(), CODE_NONE);
+	f.n_arrivals = 0;
+	f.capture = NULL;
+	ck_assert_int_eq(total_doubt(), CODE_NO_DEMAND);
+	f.n_reconciliations = 0;
+	ck_assert_int_eq(total_doubt(), CODE_NO_DEMAND);
+}
+END_TEST
+
+START_TEST(the_longest_outage_may_be_that_of_a_client_or_a_group)
+{
+	struct application_client reader = {.name = {.en = other, .ru = other},
+					    .still = {AT(10), AT(30)}};
+	struct application application = {.clients = &reader, .n_clients = 1};
+	struct outage stall = {.from_latest_ns = AT(10),
+			       .to_earliest_ns = AT(_i ? 50 : 20)};
+	struct watch_finding group = {
+		.name = orders, .is_group = true, .is_active = true, .longest = &stall};
+	struct message name;
+	struct subject who;
+
+	run.header.plan.n_workloads = 0;
+	f.application = &application;
+	f.watches = &group;
+	f.n_watches = 1;
+	ck_assert_int_eq(findings_longest_outage(&f, &who).ns, AT(_i ? 40 : 20));
+	name = subject_name(&f, &who);
+	ck_assert_str_eq(name.en, _i ? "group orders" : "other");
+	message_release(&name);
+}
+END_TEST
+
+/* Kafka is whole from 20 s until the end at 100 s. */
+static const struct {
+	struct absence absence;
+	enum comeback want;
+} absences[] = {
+	{{.span = {AT(10), AT(100)}}, COMEBACK_NO},
+	{{.span = {AT(60), AT(100)}}, COMEBACK_UNKNOWN},
+	{{.span = {AT(10), AT(65)}}, COMEBACK_UNKNOWN},
+	{{.span = {AT(96), AT(100)}}, COMEBACK_YES},
+	{{.span = {AT(10), AT(100)}, .may_be_idle = true}, COMEBACK_UNKNOWN},
+	{{.span = {AT(10), AT(100)}, .session_ns = AT(90)}, COMEBACK_UNKNOWN},
+	{{.span = {AT(80), AT(100)}, .idle_ns = AT(10)}, COMEBACK_YES},
+	{{.span = {AT(80), AT(100)}, .idle_ns = AT(10), .has_lag = true},
+	 COMEBACK_UNKNOWN},
+};
+
+START_TEST(only_a_long_absence_from_a_whole_cluster_is_no_comeback)
+{
+	struct node_span spans[] = {{0, AT(20), 0, NODE_STOPPED, NULL},
+				    {AT(20), AT(100), 0, NODE_UP, NULL}};
+
+	f.node_spans = spans;
+	f.n_node_spans = ARRAY_LEN(spans);
+	ck_assert_int_eq(comeback_after(&f, absences[_i].absence), absences[_i].want);
+}
+END_TEST
+
+static Suite *subject_suite(void)
+{
+	Suite *s = suite_create("analyse/application/subject");
+	TCase *t = tcase_create("core");
+
+	tcase_add_checked_fixture(t, begin, NULL);
+	tcase_add_loop_test(t, a_record_that_two_sources_saw_lost_counts_once, 0, 2);
+	tcase_add_loop_test(t, the_doubt_of_any_source_is_a_doubt_of_the_total, 0, 3);
+	tcase_add_test(t, nothing_acknowledged_is_a_doubt_only_if_nobody_has_counted);
+	tcase_add_loop_test(t, the_longest_outage_may_be_that_of_a_client_or_a_group, 0,
+			    2);
+	tcase_add_loop_test(t, only_a_long_absence_from_a_whole_cluster_is_no_comeback, 0,
+			    (int)ARRAY_LEN(absences));
+	suite_add_tcase(s, t);
+	return s;
+}
+UNIT_SUITE(subject_suite)
