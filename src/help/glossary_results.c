@@ -67,8 +67,8 @@ const struct glossary_row result_concepts[] = {
 	 "which it was due; availability is the share of these"},
 	{"outage", "out|window|unavailable|longest outage|longest",
 	 "a time in which a partition (for some requests: a broker, or the cluster) served "
-	 "nothing in time: from the last success to the next one. `kchaos report` lists outages "
-	 "as windows, each with its reason"},
+	 "nothing in time: from the last success to the next one. `kchaos report` lists outages, "
+	 "each with its reason"},
 	{"partly unavailable", "any out|at least partly unavailable",
 	 "some partitions of a workload had an outage; `any out` is the time in which at least "
 	 "one had"},
