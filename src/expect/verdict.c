@@ -324,14 +324,12 @@ static void excuse_unserved(struct verdicts *v, const struct plan *plan)
 /* Ids that could not be followed: nothing is known of what the scenario is about. */
 static struct caveat *arrivals_caveat(const struct findings *f)
 {
-	for (struct subject s = {0}; subject_next(f, &s);) {
-		struct doubt d = s.source == SOURCE_IDS
-					 ? subject_doubt(f, &s, DAMAGE_LOST)
-					 : (struct doubt){0};
+	for (struct subject s = {0}; subject_next(f, &s);)
+		if (s.source == SOURCE_IDS && subject_doubt_code(f, &s, DAMAGE_LOST)) {
+			struct doubt d = subject_doubt(f, &s, DAMAGE_LOST);
 
-		if (d.code)
 			return caveat_new(d.code, d.text);
-	}
+		}
 	return NULL;
 }
 

@@ -116,9 +116,9 @@ struct doubt subject_doubt(const struct findings *f, const struct subject *s,
 		return capture_doubt(f->capture, kind);
 	if (s->source != SOURCE_IDS)
 		return ledger_doubt(f, &s->tally, kind);
-	return s->ids->doubt.en
-		       ? (struct doubt){s->ids->doubt_code, message_copy(&s->ids->doubt)}
-		       : (struct doubt){0};
+	if (!s->ids->doubt.en)
+		return (struct doubt){0};
+	return (struct doubt){s->ids->doubt_code, message_copy(&s->ids->doubt)};
 }
 
 enum code subject_doubt_code(const struct findings *f, const struct subject *s,
@@ -148,7 +148,9 @@ struct doubt findings_total_doubt(const struct findings *f, enum damage_kind kin
 		else
 			return subject_doubt(f, &s, kind);
 	}
-	return any_complete ? (struct doubt){0} : subject_doubt(f, &uncounted, kind);
+	if (any_complete)
+		return (struct doubt){0};
+	return subject_doubt(f, &uncounted, kind);
 }
 
 bool findings_have_users_records(const struct findings *f)

@@ -133,6 +133,14 @@ static void records_write_table(struct writer *w, const struct answer_query *q)
 	}
 }
 
+static void answer_users_records(struct writer *w, const struct answer_query *q)
+{
+	for (struct subject s = {0}; subject_next(w->f, &s);)
+		if (!s.ledger && question_means_subject(w, q, &s))
+			w_say_all(w, s.ids ? story_arrival(w->f, s.ids, false)
+					   : story_capture_total(w->f));
+}
+
 void answer_reconciliation(struct writer *w, const struct answer_query *q)
 {
 	struct names intact = {0};
@@ -159,10 +167,7 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 	}
 	if (intact.len)
 		w_say(w, MSG_R_INTACT, VALUES(w_number(w, acked), w_names(w, &intact)));
-	for (struct subject s = {0}; subject_next(w->f, &s);)
-		if (!s.ledger && question_means_subject(w, q, &s))
-			w_say_all(w, s.ids ? story_arrival(w->f, s.ids, false)
-					   : story_capture_total(w->f));
+	answer_users_records(w, q);
 	if (n_asked)
 		records_write_table(w, q);
 }
