@@ -251,8 +251,8 @@ static const struct {
 	char *(*report)(struct fake *k);
 	const char *shown, *not_shown;
 } reports[] = {
-	{1, 12, text_of, "partition 11 ", "partitions 0"},
-	{1, 13, text_of, "partitions 0 to 12\n", "partition 12 "},
+	{1, 12, text_of, "topic00/11 ", "partitions 0"},
+	{1, 13, text_of, "partitions 0 to 12\n", "topic00/12 "},
 	{12, 1, text_of, "produce writer11", "with the same line"},
 	{13, 1, text_of, "produce writer00     +12", "produce writer12  "},
 	{1, 12, page_of, "<div class=\"lane served\">", "<details class=\"group"},

@@ -1,5 +1,6 @@
 /* What is concluded from several sources of evidence together. */
 #include "analyse/application/subject.h"
+#include "base/mem.h"
 #include "report/sections/sentences.h"
 #include "unit.h"
 
@@ -8,7 +9,7 @@
 /* A producer of kchaos, requests whose ids go to the topic `orders`, and a captured client that writes this topic. */
 static char probe[] = "probe", users[] = "users", orders[] = "orders", other[] = "other";
 static struct stage_plan stage;
-static struct workload_plan plans[2];
+static struct workload_plan *plans;
 static struct workload_finding loads[2];
 static struct reconciliation ledger;
 static struct arrival_finding ids;
@@ -21,6 +22,7 @@ static struct findings f;
 static void begin(void)
 {
 	stage = (struct stage_plan){.kind = STAGE_TOPIC, .target = orders};
+	plans = xcalloc(2, sizeof(*plans));
 	plans[0] = (struct workload_plan){.name = probe};
 	plans[1] = (struct workload_plan){
 		.name = users, .arrives = &stage, .n_arrives = 1};
@@ -40,6 +42,11 @@ static void begin(void)
 			      .n_arrivals = 1,
 			      .capture = &capture,
 			      .settled = true};
+}
+
+static void end(void)
+{
+	free(plans);
 }
 
 static enum code total_doubt(void)
@@ -132,8 +139,8 @@ static const struct {
 
 START_TEST(only_a_long_absence_from_a_whole_cluster_is_no_comeback)
 {
-	struct node_span spans[] = {{0, AT(20), 0, NODE_STOPPED, NULL},
-				    {AT(20), AT(100), 0, NODE_UP, NULL}};
+	static struct node_span spans[] = {{0, AT(20), 0, NODE_STOPPED, NULL},
+					   {AT(20), AT(100), 0, NODE_UP, NULL}};
 
 	f.node_spans = spans;
 	f.n_node_spans = ARRAY_LEN(spans);
@@ -146,7 +153,7 @@ static Suite *subject_suite(void)
 	Suite *s = suite_create("analyse/application/subject");
 	TCase *t = tcase_create("core");
 
-	tcase_add_checked_fixture(t, begin, NULL);
+	tcase_add_checked_fixture(t, begin, end);
 	tcase_add_loop_test(t, a_record_that_two_sources_saw_lost_counts_once, 0, 2);
 	tcase_add_loop_test(t, the_doubt_of_any_source_is_a_doubt_of_the_total, 0, 3);
 	tcase_add_test(t, nothing_acknowledged_is_a_doubt_only_if_nobody_has_counted);
