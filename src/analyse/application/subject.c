@@ -119,7 +119,7 @@ struct subject_outage subject_outage_within(const struct findings *f,
 	return o;
 }
 
-/* A group's stalls join the waits of its partitions. Like a workload, it is told by its worst partition. */
+/* The longest outage of a group is that of one partition, as for a workload. A stall may join those of several. */
 static struct subject_outage subject_longest_outage(const struct findings *f,
 						    const struct subject *s)
 {
