@@ -18,10 +18,12 @@ static int github_append_file(const char *path, const struct strbuf *text, struc
 
 static void github_append_summary(const struct loaded_run *run, const char *path)
 {
-	struct strbuf text = STRBUF_INIT;
+	struct strbuf whole = STRBUF_INIT, text = STRBUF_INIT;
 	struct err e = {0};
 
-	github_summary(run, GITHUB_SUMMARY_MOST, &text);
+	github_summary(run, &whole);
+	github_fit_summary(strbuf_text(&whole), GITHUB_SUMMARY_MOST, &text);
+	strbuf_release(&whole);
 	strbuf_addch(&text, '\n');
 	if (github_append_file(path, &text, &e) < 0)
 		log_warning(CODE_SUMMARY, "github",

@@ -28,24 +28,26 @@ static size_t github_find_cut(const char *text, size_t room, bool *inside)
 	return end;
 }
 
-void github_summary(const struct loaded_run *t, size_t most, struct strbuf *out)
+void github_fit_summary(const char *summary, size_t most, struct strbuf *out)
 {
 	static const char fence[] = "```\n";
-	struct run_tables tables = {t->tables, t->n_tables};
-	struct strbuf all = STRBUF_INIT;
-	size_t spare = sizeof(cut_words) + sizeof(fence), end;
+	size_t spare = sizeof(cut_words) + sizeof(fence);
 	bool inside = false;
 
-	report_markdown(&t->f, &t->v, &tables, &all);
-	if (all.len <= most) {
-		strbuf_add(out, strbuf_text(&all), all.len);
-	} else {
-		end = github_find_cut(strbuf_text(&all), most > spare ? most - spare : 0,
-				      &inside);
-		strbuf_add(out, strbuf_text(&all), end);
-		strbuf_addf(out, "%s%s", inside ? fence : "", cut_words);
+	if (strlen(summary) <= most) {
+		strbuf_addstr(out, summary);
+		return;
 	}
-	strbuf_release(&all);
+	strbuf_add(out, summary,
+		   github_find_cut(summary, most > spare ? most - spare : 0, &inside));
+	strbuf_addf(out, "%s%s", inside ? fence : "", cut_words);
+}
+
+void github_summary(const struct loaded_run *t, struct strbuf *out)
+{
+	struct run_tables tables = {t->tables, t->n_tables};
+
+	report_markdown(&t->f, &t->v, &tables, out);
 }
 
 /* ---- annotations ---- */

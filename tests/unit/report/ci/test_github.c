@@ -163,17 +163,17 @@ START_TEST(a_summary_that_is_too_long_is_cut_and_says_so)
 	struct loaded_run run = with_tables();
 	struct strbuf whole = STRBUF_INIT;
 
-	github_summary(&run, SIZE_MAX, &whole);
+	github_summary(&run, &whole);
 	ck_assert_uint_eq(fences(strbuf_text(&whole)), 4);
 	for (size_t most = 200; most < whole.len; most++) {
 		strbuf_clear(&text);
-		github_summary(&run, most, &text);
+		github_fit_summary(strbuf_text(&whole), most, &text);
 		ck_assert_uint_le(text.len, most);
 		ck_assert_uint_eq(fences(strbuf_text(&text)) % 2, 0);
 		HAS(strbuf_text(&text), "*This is cut: ");
 	}
 	strbuf_clear(&text);
-	github_summary(&run, whole.len, &text);
+	github_fit_summary(strbuf_text(&whole), whole.len, &text);
 	ck_assert_str_eq(strbuf_text(&text), strbuf_text(&whole));
 	strbuf_release(&whole);
 }
