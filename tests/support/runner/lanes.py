@@ -48,12 +48,17 @@ def count_unit(lines: list[str]) -> Counter[str]:
     return Counter(passed=int(totals[-1][0]), failed=int(totals[-1][1])) if totals else Counter()
 
 
+def command_of(part: Part) -> list[str]:
+    """Replays take the CPU time that the unit tests leave, which have time limits and mostly wait."""
+    if not part.script:
+        return [str(BUILD / "unit")]
+    return ["nice", "-n", "19", part.script] if part.group == "replay" else [part.script]
+
+
 def execute(part: Part) -> tuple[int | None, list[str]]:
     """The exit code is None if it had to be ended. Output goes to a file, which a process left behind cannot block."""
     with tempfile.TemporaryFile("w+", errors="replace") as log:
-        process = subprocess.Popen(
-            [part.script or BUILD / "unit"], env=environment_of(part), stdin=subprocess.DEVNULL, stdout=log, stderr=log
-        )
+        process = subprocess.Popen(command_of(part), env=environment_of(part), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         try:
             code = process.wait(900 + 5 * part.seconds)
         except subprocess.TimeoutExpired:
@@ -133,8 +138,7 @@ def run(chosen: list[Part]) -> int:
 
     here = [part for part in chosen if part not in of("unit", "replay", "hosts")]
     try:
-        outcomes = run_stage("unit tests", of("unit"), 1)
-        outcomes += run_stage("without a cluster", longest_first(of("replay")), LANES)
+        outcomes = run_stage("without a cluster", of("unit") + longest_first(of("replay")), LANES + 1)
         outcomes += run_stage("alone", [part for part in here if part.is_alone], 1)
         outcomes += run_stage("side by side", longest_first([part for part in here if not part.is_alone]), LANES)
         outcomes += run_on_hosts(of("hosts"))

@@ -49,7 +49,7 @@ class Part:
         return [self.script, *Template(" ".join(lines)).safe_substitute(self.environment).split()]
 
 
-UNIT = Part("", "test", needs=("alone",))
+UNIT = Part("", "test")
 
 
 def replay_scripts() -> list[Part]:
