@@ -95,7 +95,8 @@ static int client_fits(const struct plan *plan, const struct action_plan *a,
 
 	if (!w)
 		return -1;
-	if (client_kind_of(w)->refuses_pause && strcmp(a->kind, "pause-client") == 0)
+	if (client_kind_of(w)->refuses_pause &&
+	    action_type_find(a->kind)->clients == CLIENT_PAUSED)
 		return err_set(e, CODE_ACTION_VALUE, "workload '%s' %s", w->name,
 			       client_kind_of(w)->refuses_pause);
 	if (member < client_most_members(plan, w))
@@ -141,22 +142,13 @@ static int change_clients(struct action_ctx *ctx, const struct client_change *ch
 	return rc;
 }
 
-static enum client_state client_state_after(const char *action)
-{
-	if (strcmp(action, "stop-client") == 0)
-		return CLIENT_STOPPED;
-	if (strcmp(action, "kill-client") == 0)
-		return CLIENT_KILLED;
-	return strcmp(action, "pause-client") == 0 ? CLIENT_PAUSED : CLIENT_RUNNING;
-}
-
 static int client_action(struct action_ctx *ctx, const struct action_plan *a,
 			 struct action_result *r, struct strbuf *text, struct err *e)
 {
 	struct client_change change = {
 		.workload = action_text(a, WORKLOAD_KEY),
 		.member = (int)action_num_or(a, "member", ALL_MEMBERS),
-		.want = client_state_after(a->kind)};
+		.want = action_type_find(a->kind)->clients};
 
 	r->clients = change;
 	r->clients.want = CLIENT_RUNNING;
@@ -190,6 +182,7 @@ static int scale_group_action(struct action_ctx *ctx, const struct action_plan *
 static const struct action_row stop_client_row = {
 	.type.name = "stop-client",
 	.type.traits = ACTION_IS_ORDERLY | ACTION_STOPS_CLIENTS,
+	.type.clients = CLIENT_STOPPED,
 	.type.order = 300,
 	.type.sentence = {"client[member: {member}] of {workload} stopped",
 			  "{workload}: клиент[member: {member}] остановлен"},
@@ -201,6 +194,7 @@ ACTION_REGISTER(stop_client_row)
 static const struct action_row kill_client_row = {
 	.type.name = "kill-client",
 	.type.traits = ACTION_STOPS_CLIENTS,
+	.type.clients = CLIENT_KILLED,
 	.type.order = 310,
 	.type.sentence = {"client[member: {member}] of {workload} killed",
 			  "{workload}: клиент[member: {member}] принудительно завершён"},
@@ -212,6 +206,7 @@ ACTION_REGISTER(kill_client_row)
 static const struct action_row pause_client_row = {
 	.type.name = "pause-client",
 	.type.traits = ACTION_STOPS_CLIENTS,
+	.type.clients = CLIENT_PAUSED,
 	.type.order = 320,
 	.type.fields = end_fields,
 	.type.lasts = true,
@@ -227,6 +222,7 @@ ACTION_REGISTER(pause_client_row)
 static const struct action_row start_client_row = {
 	.type.name = "start-client",
 	.type.traits = ACTION_IS_HARMLESS | ACTION_IS_ORDERLY | ACTION_STARTS_CLIENTS,
+	.type.clients = CLIENT_RUNNING,
 	.type.order = 330,
 	.type.fields = start_client_fields,
 	.type.sentence = {"client[member: {member}] of {workload} started",

@@ -193,6 +193,7 @@ int undo_config(struct undo_job *job, struct err *e)
 
 static const struct action_row configure_row = {
 	.type.name = "configure",
+	.type.traits = ACTION_CONFIGURES_TOPIC,
 	.type.order = 350,
 	.type.fields = configure_fields,
 	.type.lasts = true,

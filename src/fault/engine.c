@@ -54,11 +54,11 @@ static const struct field engine_up_fields[] = {
 
 /* ---- the commands of a host ---- */
 
-static enum engine_change engine_change_of(const char *action)
+static enum engine_change engine_change_of(const struct action_type *type)
 {
-	if (strcmp(action, "start-engine") == 0)
+	if (!type->stops)
 		return ENGINE_STARTED;
-	return strcmp(action, "kill-engine") == 0 ? ENGINE_KILLED : ENGINE_STOPPED;
+	return type->traits & ACTION_KILLS_DAEMON ? ENGINE_KILLED : ENGINE_STOPPED;
 }
 
 static const char *engine_command(const struct host *h, enum engine_change to)
@@ -81,7 +81,7 @@ static const char *engine_command_key(enum engine_change to)
 static int engine_suits(const struct action_row *row, const struct topology *t,
 			const struct ids *may, struct err *e)
 {
-	enum engine_change to = engine_change_of(row->type.name), missing;
+	enum engine_change to = engine_change_of(&row->type), missing;
 
 	if (t->hosts.len == 0)
 		return err_set(
@@ -397,8 +397,10 @@ static int engine_start_nodes(struct engine_action *t, const char *host, struct 
 static int engine_action(struct action_ctx *ctx, const struct action_plan *a,
 			 struct action_result *r, struct strbuf *text, struct err *e)
 {
-	struct engine_action t = {
-		.ctx = ctx, .result = r, .to = engine_change_of(a->kind), .text = text};
+	struct engine_action t = {.ctx = ctx,
+				  .result = r,
+				  .to = engine_change_of(action_type_find(a->kind)),
+				  .text = text};
 	bool starts = t.to == ENGINE_STARTED;
 	int rc = engine_find_hosts(&t, a, e);
 
@@ -468,6 +470,7 @@ ACTION_REGISTER(stop_engine_row)
 
 static const struct action_row kill_engine_row = {
 	.type.name = "kill-engine",
+	.type.traits = ACTION_KILLS_DAEMON,
 	.type.stops = true,
 	.type.order = 260,
 	.type.sentence = {"Docker daemon of {0} killed",

@@ -185,7 +185,8 @@ static int rolling_action(struct action_ctx *ctx, const struct action_plan *a,
 
 static const struct action_row restart_row = {
 	.type.name = "restart",
-	.type.traits = ACTION_IS_ORDERLY | ACTION_STOPS_GRACEFULLY | ACTION_STARTS,
+	.type.traits = ACTION_IS_ORDERLY | ACTION_STOPS_GRACEFULLY | ACTION_STARTS |
+		       ACTION_RESTARTS,
 	.type.stops = true,
 	.type.order = 50,
 	.type.fields = restart_fields,

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/kafka/image_maker.h"
+#include "model/plan/action.h"
 #include "model/run/coordinator.h"
 #include "record/reader.h"
 
@@ -112,13 +113,14 @@ static void add_restart_changes(struct run *run, const struct event *ev)
 
 static void add_action_changes(struct run *run, const struct event *ev)
 {
-	bool is_configure = strcmp(ev->name, "configure") == 0;
+	unsigned traits = action_traits(ev->name);
+	bool is_configure = traits & ACTION_CONFIGURES_TOPIC;
 
 	if (ev->step == STEP_FAILED && is_configure)
 		add_failed_configure(run, ev);
 	else if (ev->step == STEP_EFFECTIVE && is_configure)
 		add_configured(run, ev);
-	else if (ev->step == STEP_EFFECTIVE && strcmp(ev->name, "restart") == 0)
+	else if (ev->step == STEP_EFFECTIVE && traits & ACTION_RESTARTS)
 		add_restart_changes(run, ev);
 	else if (ev->step == STEP_EFFECTIVE || ev->step == STEP_UNDONE)
 		add_reverted(run, ev);

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "model/kafka/image_maker.h"
+#include "model/plan/action.h"
 #include "model/run/effective_settings.h"
 
 #include <inttypes.h>
@@ -343,7 +344,7 @@ static void selector_append_targets(const struct selector_world *w,
 static bool actions_set_min_isr(const struct action_plan *a, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
-		if ((strcmp(a[i].kind, "configure") == 0 &&
+		if ((action_traits(a[i].kind) & ACTION_CONFIGURES_TOPIC &&
 		     params_get(&a[i].params, "config:min.insync.replicas")) ||
 		    actions_set_min_isr(a[i].inner, a[i].n_inner))
 			return true;

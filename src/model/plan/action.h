@@ -9,6 +9,7 @@
 #define MODEL_PLAN_ACTION_H
 
 #include "base/field.h"
+#include "model/plan/client_change.h"
 #include "model/plan/plan.h"
 
 /* What an action does to the nodes that it is applied to. */
@@ -45,6 +46,10 @@ enum action_trait {
 	ACTION_STARTS_CLIENTS = 1 << 15,
 	/* A command of the user, which can do anything. */
 	ACTION_RUNS_COMMAND = 1 << 16,
+	/* The node comes back by itself, with the image and the settings of the action. */
+	ACTION_RESTARTS = 1 << 17,
+	ACTION_CONFIGURES_TOPIC = 1 << 18,
+	ACTION_KILLS_DAEMON = 1 << 19,
 };
 
 struct action_type {
@@ -56,6 +61,8 @@ struct action_type {
 	enum action_effect effect;
 	/* enum action_trait */
 	unsigned traits;
+	/* With ACTION_STOPS_CLIENTS or ACTION_STARTS_CLIENTS: the state in which it leaves them. */
+	enum client_state clients;
 	/* The action that ends it when it is applied to the same node; NULL: none. */
 	const char *reverted_by;
 	/* What was done, with the places of model/plan/action_sentence.h. */

@@ -198,8 +198,9 @@ size_t schedule_storm_limit(const struct action_plan *a, const struct topology *
 struct action_plan schedule_step(const struct action_plan *outer, const char *kind)
 {
 	struct action_plan step = {.kind = xstrdup(kind)};
+	bool restarts = action_traits(kind) & ACTION_RESTARTS;
 
-	for (size_t i = 0; strcmp(kind, "restart") == 0 && i < outer->params.len; i++) {
+	for (size_t i = 0; restarts && i < outer->params.len; i++) {
 		const struct param *p = &outer->params.item[i];
 
 		if (strcmp(p->name, "down_for") == 0 || strcmp(p->name, "image") == 0 ||

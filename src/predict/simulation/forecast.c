@@ -130,7 +130,7 @@ static void play_seen_action(struct simulation *s, const struct seen_action *a,
 static void await_seen_restart(struct simulation *s, const struct seen_action *before,
 			       const struct seen_action *a, int64_t end_ns)
 {
-	if (before->plan != a->plan || !a->step || strcmp(a->step, "restart") != 0 ||
+	if (before->plan != a->plan || !(action_traits(a->step) & ACTION_RESTARTS) ||
 	    !action_text_is(a->plan, "wait", "isr"))
 		return;
 	while (s->now_ns < end_ns &&

@@ -87,7 +87,9 @@ static const char *missing_in_phase(const struct forecast *f, size_t phase, bool
 	missing_rules_begin_phase(m, f->in.seen ? &f->in.seen[phase] : NULL);
 	for (size_t i = 0; i < p->n_actions; i++) {
 		const struct action_plan *a = &p->actions[i];
-		int64_t takes_ns = sim_is_scheduled(a->kind) ? action_num(a, "for") : 0,
+		int64_t takes_ns = sim_schedule_of(a->kind) != SIM_AT_ONCE
+					   ? action_num(a, "for")
+					   : 0,
 			left_ns;
 
 		begins_ns = a->at_ns > begins_ns ? a->at_ns : begins_ns;

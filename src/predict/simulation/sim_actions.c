@@ -267,8 +267,7 @@ static const struct sim_action {
 	sim_action_fn *on_all;
 	/* NULL: all values have a claim. */
 	sim_covers_fn *covers;
-	/* It is played by its schedule, see sim_schedule.c. */
-	bool is_scheduled;
+	enum sim_schedule schedule;
 	/* It begins with its request, and its recorded effect is a later step. */
 	bool is_gradual;
 	/* It is applied and reverted in a helper container, which has to start first. */
@@ -281,9 +280,9 @@ static const struct sim_action {
 	{"start", "", .on_node = sim_start_again},
 	{"restart", "timeout|down_for|image|config", .on_node = sim_restart,
 	 .is_gradual = true, .covers = sim_covers_restart},
-	{"rolling-restart", "wait|timeout|down_for|image|config", .is_scheduled = true,
+	{"rolling-restart", "wait|timeout|down_for|image|config", .schedule = SIM_ROLLING,
 	 .covers = sim_covers_restart},
-	{"crash-loop", "for|after|down_for", .is_scheduled = true},
+	{"crash-loop", "for|after|down_for", .schedule = SIM_CRASH_LOOP},
 	{"pause", "for", .on_node = sim_pause},
 	{"unpause", "", .on_node = sim_unpause},
 	{"partition", "from|listener|for", .on_all = sim_partition_network,
@@ -309,10 +308,10 @@ static const struct sim_action {
 	{"pause-client", "workload|member|for", .on_all = sim_change_clients},
 	{"start-client", "workload|member", .on_all = sim_change_clients},
 	{"scale-group", "workload|members|for", .on_all = sim_change_clients},
-	{"wait", "for|isr|quorum|leaders|nodes|timeout", .is_scheduled = true},
+	{"wait", "for|isr|quorum|leaders|nodes|timeout", .schedule = SIM_WAIT},
 	{"note", .keys = ""},
-	{"repeat", "every|jitter|times|for|until|do", .is_scheduled = true},
-	{"storm", "for|every|jitter|at_once|of", .is_scheduled = true},
+	{"repeat", "every|jitter|times|for|until|do", .schedule = SIM_REPEAT},
+	{"storm", "for|every|jitter|at_once|of", .schedule = SIM_STORM},
 };
 
 /* Keys that change no forecast, as far as sim_action.covers allows a claim. */
@@ -339,9 +338,9 @@ bool sim_has_rule(const char *kind)
 	return sim_action_find(kind) != NULL;
 }
 
-bool sim_is_scheduled(const char *kind)
+enum sim_schedule sim_schedule_of(const char *kind)
 {
-	return sim_has_rule(kind) && sim_action_find(kind)->is_scheduled;
+	return sim_has_rule(kind) ? sim_action_find(kind)->schedule : SIM_AT_ONCE;
 }
 
 static bool sim_lists_key(const char *keys, const char *key)

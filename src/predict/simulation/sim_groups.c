@@ -1,4 +1,5 @@
 /* sim_groups.c - clients that end or return, and consumer groups that give their partitions to others. */
+#include "model/plan/action.h"
 #include "model/plan/client_kind.h"
 #include "model/run/coordinator.h"
 #include "predict/simulation/simulation.h"
@@ -163,13 +164,6 @@ void sim_rescale_group(struct simulation *s, size_t workload)
 	sim_set_members(s, w, w->plan->members);
 }
 
-static enum client_state sim_client_state(const char *action)
-{
-	if (strcmp(action, "kill-client") == 0)
-		return CLIENT_KILLED;
-	return strcmp(action, "pause-client") == 0 ? CLIENT_PAUSED : CLIENT_STOPPED;
-}
-
 static void sim_client_ends(struct simulation *s, struct sim_workload *w, int member,
 			    enum client_state state)
 {
@@ -192,18 +186,19 @@ static void sim_change_workload(struct simulation *s, const struct action_plan *
 	struct sim_workload *w = &s->workloads[workload];
 	int member = (int)action_num_or(a, "member", ALL_MEMBERS);
 	int64_t reverts_ns = sim_revert_time(s, a);
+	const struct action_type *type = action_type_find(a->kind);
 
-	if (strcmp(a->kind, "scale-group") == 0) {
-		sim_set_members(s, w, (int)action_num(a, "members"));
-		if (reverts_ns != NEVER)
-			(void)sim_at(s, reverts_ns, SIM_RESCALE, (int)workload);
-	} else if (strcmp(a->kind, "start-client") == 0) {
-		sim_resume_client(s, workload, member);
-	} else {
-		sim_client_ends(s, w, member, sim_client_state(a->kind));
+	if (type->traits & ACTION_STOPS_CLIENTS) {
+		sim_client_ends(s, w, member, type->clients);
 		if (reverts_ns != NEVER)
 			sim_at(s, reverts_ns, SIM_RESUME_CLIENT, (int)workload)->member =
 				member;
+	} else if (type->traits & ACTION_STARTS_CLIENTS) {
+		sim_resume_client(s, workload, member);
+	} else {
+		sim_set_members(s, w, (int)action_num(a, "members"));
+		if (reverts_ns != NEVER)
+			(void)sim_at(s, reverts_ns, SIM_RESCALE, (int)workload);
 	}
 }
 

@@ -84,7 +84,7 @@ bool sim_condition(const struct simulation *s, const char *kind, const char *wan
 static bool sim_is_busy(const struct simulation *s, const struct action_plan *a,
 			node_set nodes)
 {
-	bool restarts = strcmp(a->kind, "restart") == 0;
+	bool restarts = action_traits(a->kind) & ACTION_RESTARTS;
 
 	for (int i = 0; i < s->n_nodes; i++) {
 		const struct sim_node *n = &s->nodes[i];
@@ -101,7 +101,7 @@ static void sim_await_action(struct simulation *s, const struct action_plan *a,
 			     node_set nodes)
 {
 	/* The time limit of others ends the process itself. */
-	int64_t until_ns = strcmp(a->kind, "kill") == 0
+	int64_t until_ns = action_traits(a->kind) & ACTION_KILLS
 				   ? s->now_ns + action_num(a, "timeout")
 				   : INT64_MAX;
 
@@ -207,20 +207,18 @@ static bool sim_play_schedule(struct simulation *s, const struct action_plan *a,
 	/* Each simulation has another seed, so a forecast holds for all. */
 	if (a->n_inner)
 		schedule.seed = rng_next(&s->rng);
-	if (strcmp(a->kind, "storm") == 0) {
+	switch (sim_schedule_of(a->kind)) {
+	case SIM_STORM:
 		c.is_storm = true;
 		c.at_once = schedule_storm_limit(a, s->topology);
 		rc = schedule_storm(&schedule, a, &e);
 		if (!c.has_played)
 			sim_give_up(s, "a storm that skips all its faults");
-	} else if (strcmp(a->kind, "repeat") == 0) {
-		rc = schedule_repeat(&schedule, a, &seen, &e);
-	} else if (strcmp(a->kind, "crash-loop") == 0) {
-		rc = schedule_crash_loop(&schedule, a, nodes, &e);
-	} else if (strcmp(a->kind, "rolling-restart") == 0) {
-		rc = schedule_rolling_restart(&schedule, a, nodes, &e);
-	} else {
-		rc = schedule_wait(&schedule, a, &seen, &e);
+		break;
+	case SIM_REPEAT: rc = schedule_repeat(&schedule, a, &seen, &e); break;
+	case SIM_CRASH_LOOP: rc = schedule_crash_loop(&schedule, a, nodes, &e); break;
+	case SIM_ROLLING: rc = schedule_rolling_restart(&schedule, a, nodes, &e); break;
+	default: rc = schedule_wait(&schedule, a, &seen, &e); break;
 	}
 	strbuf_release(&seen);
 	return rc == 0 && !schedule.has_failed;
@@ -239,7 +237,7 @@ static bool sim_play(struct simulation *s, const struct action_plan *a,
 		sim_give_up(s, "%s of '%s', which selects no node", a->kind, selector);
 	if (nodes && outer->at_once)
 		ok = (size_t)node_set_count(nodes | sim_under_fault(s)) <= outer->at_once;
-	if (ok && sim_is_scheduled(a->kind)) {
+	if (ok && sim_schedule_of(a->kind) != SIM_AT_ONCE) {
 		ok = sim_play_schedule(s, a, &ids);
 	} else if (ok) {
 		sim_run_until(s, s->now_ns + sim_action_lead_ns(s, a));

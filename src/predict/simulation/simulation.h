@@ -199,7 +199,16 @@ void sim_revert_later(struct simulation *s, const struct action_plan *a,
 		      enum sim_event_kind kind, int what);
 void sim_revert_all(struct simulation *s);
 bool sim_has_rule(const char *kind);
-bool sim_is_scheduled(const char *kind);
+/* The schedule of model/plan/action_schedule.h that plays an action. */
+enum sim_schedule {
+	SIM_AT_ONCE,
+	SIM_WAIT,
+	SIM_REPEAT,
+	SIM_STORM,
+	SIM_CRASH_LOOP,
+	SIM_ROLLING
+};
+enum sim_schedule sim_schedule_of(const char *kind);
 /* Is this key of the action simulated? */
 bool sim_reads_key(const char *kind, const char *key);
 /* Why the key changes no forecast; NULL: it may. */
