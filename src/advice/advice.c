@@ -1,7 +1,6 @@
 /* advice.c - the kinds of advice, and which ones are looked for after which expectation. */
 #include "advice/evidence.h"
 
-#include "analyse/application/application.h"
 #include "analyse/application/subject.h"
 #include "base/mem.h"
 
@@ -193,8 +192,8 @@ static void advise_on_ids(struct advice_search *s)
 
 	if (!is_lost && strcmp(s->x->kind, "duplicated") != 0)
 		return;
-	for (struct subject of = {0}; subject_next(s->f, &of);) {
-		if (of.source == SOURCE_IDS && subject_is_named(s->f, &of, name) &&
+	for (struct subject of = {0}; subject_next_of(s->f, SOURCE_IDS, &of);) {
+		if (subject_is_named(s->f, &of, name) &&
 		    subject_damaged(s->f, &of,
 				    is_lost ? DAMAGE_LOST : DAMAGE_DUPLICATED) > allowed)
 			next_steps_add(

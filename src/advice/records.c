@@ -1,36 +1,30 @@
 /* records.c - advice after records were lost, duplicated or reordered. */
 #include "advice/evidence.h"
 
+#include "analyse/application/subject.h"
 #include "analyse/common/partition_history.h"
-#include "analyse/records/losses.h"
 #include "base/mem.h"
 
-static bool advice_is_about(const struct advice_search *s, size_t workload)
+static const char *advice_workload(const struct advice_search *s)
 {
-	const char *name = params_text(&s->x->params, "workload", NULL);
-
-	return !name || strcmp(name, s->plan->workloads[workload].name) == 0;
+	return params_text(&s->x->params, "workload", NULL);
 }
 
-static uint64_t advice_count(const struct advice_search *s,
-			     const struct reconciliation *r)
+static uint64_t advice_count(const struct advice_search *s, const struct subject *of)
 {
-	if (!advice_is_about(s, r->workload))
-		return 0;
 	if (strcmp(s->x->kind, "lost") == 0)
-		return r->tally.lost;
-	return strcmp(s->x->kind, "duplicated") == 0 ? r->tally.duplicated
-						     : r->tally.reordered;
+		return of->tally.lost;
+	return strcmp(s->x->kind, "duplicated") == 0 ? of->tally.duplicated
+						     : of->tally.reordered;
 }
 
 /* An expectation also fails if there are fewer than it asks for. */
 static bool advice_count_is_too_high(const struct advice_search *s)
 {
-	uint64_t n = 0;
+	struct subject sum = subject_of_producers(s->f, advice_workload(s));
 
-	for (size_t i = 0; i < s->f->n_reconciliations; i++)
-		n += advice_count(s, &s->f->reconciliations[i]);
-	return n > (uint64_t)params_num(&s->x->params, "at_most", INT64_MAX);
+	return advice_count(s, &sum) >
+	       (uint64_t)params_num(&s->x->params, "at_most", INT64_MAX);
 }
 
 static void advise_value(struct advice_search *s, struct next_step step,
@@ -86,20 +80,24 @@ static void advise_on_loss(struct advice_search *s, const struct loss *l)
 
 void advise_on_losses(struct advice_search *s)
 {
-	for (size_t i = 0; advice_count_is_too_high(s) && i < s->f->n_losses; i++)
-		if (advice_is_about(s, s->f->losses[i].workload))
-			advise_on_loss(s, &s->f->losses[i]);
+	if (!advice_count_is_too_high(s))
+		return;
+	for (const struct loss *l = NULL; (l = subject_next_loss(s->f, NULL, l));) {
+		struct subject of = subject_of_workload(s->f, l->workload);
+
+		if (subject_is_named(s->f, &of, advice_workload(s)))
+			advise_on_loss(s, l);
+	}
 }
 
 /* ---- duplicated, reordered ---- */
 
 /* A client sends records again after it got an error or no response, which shows in their latency
  * or in a change of the leader. */
-static bool advice_shows_retries(const struct advice_search *s,
-				 const struct reconciliation *r)
+static bool advice_shows_retries(const struct advice_search *s, const struct subject *of)
 {
-	const struct workload_plan *w = &s->plan->workloads[r->workload];
-	const struct workload_finding *load = &s->f->workloads[r->workload];
+	const struct workload_plan *w = &s->plan->workloads[of->workload];
+	const struct workload_finding *load = &s->f->workloads[of->workload];
 	const char *retries = params_text(
 		&w->config, "retries",
 		params_text(&w->config, "message.send.max.retries", ""));
@@ -113,18 +111,20 @@ static bool advice_shows_retries(const struct advice_search *s,
 
 		has_other_leader |= !step->first && step->from != step->node;
 	}
-	return has_other_leader || load->run.late > 0 || r->duplicated_unanswered > 0;
+	return has_other_leader || load->run.late > 0 ||
+	       of->ledger->duplicated_unanswered > 0;
 }
 
 void advise_on_retries(struct advice_search *s)
 {
-	for (size_t i = 0; advice_count_is_too_high(s) && i < s->f->n_reconciliations;
-	     i++) {
-		const struct reconciliation *r = &s->f->reconciliations[i];
-		const struct workload_plan *w = &s->plan->workloads[r->workload];
+	if (!advice_count_is_too_high(s))
+		return;
+	for (struct subject of = {0}; subject_next_of(s->f, SOURCE_LEDGER, &of);) {
+		const struct workload_plan *w = &s->plan->workloads[of.workload];
 		struct next_step step;
 
-		if (!advice_count(s, r) || !advice_shows_retries(s, r))
+		if (!subject_is_named(s->f, &of, advice_workload(s)) ||
+		    !advice_count(s, &of) || !advice_shows_retries(s, &of))
 			continue;
 		step = next_step_new(ADVICE_IDEMPOTENCE, w->name, xstrdup("false"),
 				     xstrdup("true"));

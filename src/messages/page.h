@@ -9,18 +9,12 @@
 	X(PAGE_INCONCLUSIVE, "Inconclusive", "Недостаточно данных") \
 	X(PAGE_RUNS, "Runs side by side", "Сравнение прогонов") \
 	X(PAGE_RUN, "run", "прогон") \
-	X(PAGE_VERDICT, "verdict", "вердикт") \
 	X(PAGE_SKIP, "Skip to the verdict", "К вердикту") \
 	X(PAGE_CONTENTS, "Contents", "Содержание") \
 	X(PAGE_THEME, "Light or dark", "Светлая или тёмная тема") \
 	X(PAGE_QUESTION, "Question", "Вопрос") \
 	X(PAGE_EXPECTATIONS, "Expectations", "Ожидания") \
-	X(PAGE_NO_EXPECTATIONS, "The scenario has none.", "Не заданы.") \
 	X(PAGE_PHASE, "phase", "фаза") \
-	X(PAGE_EXPECTED, "expected", "ожидалось") \
-	X(PAGE_OBSERVED, "observed", "наблюдалось") \
-	X(PAGE_CLOSE, "close to the limit", "близко к пределу") \
-	X(PAGE_WHOLE_RUN, "whole run", "весь прогон") \
 	X(PAGE_LASTED, "measured for", "длительность измерения") \
 	X(PAGE_LONGEST_OUT, "longest outage", "самый долгий простой") \
 	X(PAGE_LOST, "acknowledged records lost", "потеряно подтверждённых записей") \

@@ -234,6 +234,11 @@ struct span watch_stall_within(const struct watch_finding *w, struct span s)
 	return longest;
 }
 
+bool watch_had_nothing_to_read(const struct watch_finding *w)
+{
+	return w->is_group && !w->records && !w->n_waits;
+}
+
 bool findings_watch_is_partial(const struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;

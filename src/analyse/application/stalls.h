@@ -83,6 +83,9 @@ int64_t watch_lag_within(const struct watch_finding *w, struct span s);
 struct span watch_stall_within(const struct watch_finding *w, struct span s);
 bool watch_is_unseen_within(const struct watch_finding *w, struct span s);
 
+/* A group that neither committed nor had lag. */
+bool watch_had_nothing_to_read(const struct watch_finding *w);
+
 /* Were there more groups or partitions than can be watched? */
 bool findings_watch_is_partial(const struct findings *f);
 

@@ -1,10 +1,16 @@
 #include "analyse/application/subject.h"
 
-#include "analyse/workloads/availability.h"
+bool workload_is_scheduled(const struct workload_finding *w)
+{
+	return w->measurable && !w->perf;
+}
 
 struct subject subject_of_workload(const struct findings *f, size_t workload)
 {
-	struct subject s = {.workload = workload, .ids = findings_arrivals(f, workload)};
+	struct subject s = {.workload = workload,
+			    .is_active = true,
+			    .is_measured = workload_is_scheduled(&f->workloads[workload]),
+			    .ids = findings_arrivals(f, workload)};
 
 	for (size_t i = 0; i < f->n_reconciliations; i++)
 		if (f->reconciliations[i].workload == workload)
@@ -23,7 +29,10 @@ struct subject subject_of_workload(const struct findings *f, size_t workload)
 struct subject subject_of_capture(const struct findings *f)
 {
 	const struct capture_findings *all = f->capture;
-	struct subject s = {.kind = SUBJECT_CAPTURED};
+	struct subject s = {.kind = SUBJECT_CAPTURED,
+			    .is_active = true,
+			    .capture = all,
+			    .application = f->application};
 
 	if (all && (all->total.sent || all->lost_doubt.en || all->duplicated_doubt.en)) {
 		s.source = SOURCE_CAPTURE;
@@ -32,40 +41,94 @@ struct subject subject_of_capture(const struct findings *f)
 	return s;
 }
 
+struct subject subject_of_client(const struct application_client *c)
+{
+	struct subject s = {.kind = SUBJECT_CLIENT,
+			    .is_active = true,
+			    .is_measured = c->seen && !c->seen->is_partly_seen,
+			    .comeback = c->comeback,
+			    .client = c};
+
+	if (c->seen)
+		s.tally = c->seen->records;
+	return s;
+}
+
+struct subject subject_of_watch(const struct watch_finding *w)
+{
+	return (struct subject){.kind = w->is_group ? SUBJECT_GROUP : SUBJECT_TOPIC,
+				.is_active = w->is_active,
+				.is_measured = w->is_measured,
+				.comeback = w->comeback,
+				.watch = w};
+}
+
 struct subject subject_of_producers(const struct findings *f, const char *name)
 {
 	struct subject sum = {0};
 
-	for (struct subject s = {0}; subject_next(f, &s);)
-		if (s.source == SOURCE_LEDGER && subject_is_named(f, &s, name)) {
+	for (struct subject s = {0}; subject_next_of(f, SOURCE_LEDGER, &s);)
+		if (subject_is_named(f, &s, name)) {
 			sum.source = SOURCE_LEDGER;
 			tally_add(&sum.tally, &s.tally);
 		}
 	return sum;
 }
 
-bool subject_next(const struct findings *f, struct subject *s)
+/* Positions: the workloads, the capture, the clients, the groups and topics. */
+static size_t subject_first_client(const struct findings *f)
 {
-	size_t i = s->position;
-	size_t captured = f->run->header.plan.n_workloads, clients = captured + 1;
-	size_t watches = clients + (f->application ? f->application->n_clients : 0);
+	return f->run->header.plan.n_workloads + 1;
+}
 
-	if (i < captured)
+static size_t subject_first_watched(const struct findings *f)
+{
+	return subject_first_client(f) + (f->application ? f->application->n_clients : 0);
+}
+
+static bool subject_next_between(const struct findings *f, size_t first, size_t end,
+				 struct subject *s)
+{
+	size_t i = s->position > first ? s->position : first;
+	size_t clients = subject_first_client(f), watched = subject_first_watched(f);
+
+	if (i >= end || i >= watched + f->n_watches)
+		return false;
+	if (i + 1 < clients)
 		*s = subject_of_workload(f, i);
 	else if (i < clients)
 		*s = subject_of_capture(f);
-	else if (f->application && i < watches)
-		*s = (struct subject){.kind = SUBJECT_CLIENT,
-				      .client = &f->application->clients[i - clients]};
-	else if (i < watches + f->n_watches)
-		*s = (struct subject){.kind = f->watches[i - watches].is_group
-						      ? SUBJECT_GROUP
-						      : SUBJECT_TOPIC,
-				      .watch = &f->watches[i - watches]};
+	else if (f->application && i < watched)
+		*s = subject_of_client(&f->application->clients[i - clients]);
 	else
-		return false;
+		*s = subject_of_watch(&f->watches[i - watched]);
 	s->position = i + 1;
 	return true;
+}
+
+bool subject_next(const struct findings *f, struct subject *s)
+{
+	return subject_next_between(f, 0, SIZE_MAX, s);
+}
+
+bool subject_next_of(const struct findings *f, enum record_source source,
+		     struct subject *s)
+{
+	while (subject_next_between(f, 0, subject_first_client(f), s))
+		if (s->source == source)
+			return true;
+	return false;
+}
+
+bool subject_next_client(const struct findings *f, struct subject *s)
+{
+	return subject_next_between(f, subject_first_client(f), subject_first_watched(f),
+				    s);
+}
+
+bool subject_next_watched(const struct findings *f, struct subject *s)
+{
+	return subject_next_between(f, subject_first_watched(f), SIZE_MAX, s);
 }
 
 struct message subject_name(const struct findings *f, const struct subject *s)
@@ -84,65 +147,4 @@ bool subject_is_named(const struct findings *f, const struct subject *s, const c
 	return !name ||
 	       (s->kind == SUBJECT_WORKLOAD &&
 		strcmp(name, f->run->header.plan.workloads[s->workload].name) == 0);
-}
-
-/* ---- outages ---- */
-
-static struct subject_outage outage_of_span(struct span s)
-{
-	return (struct subject_outage){.ns = span_ns(s), .from_ns = s.from_ns};
-}
-
-struct subject_outage subject_outage_within(const struct findings *f,
-					    const struct subject *s, struct span within)
-{
-	struct subject_outage o = {0};
-	struct setbacks setbacks = {0};
-
-	if (s->watch) {
-		o = outage_of_span(watch_stall_within(s->watch, within));
-		o.bar_ns = o.ns ? STALL_BAR_NS : 0;
-		o.is_partly_seen = !s->watch->is_measured ||
-				   watch_is_unseen_within(s->watch, within);
-	} else if (s->client) {
-		o = outage_of_span(span_within(s->client->still, within));
-		o.is_partly_seen = s->client->seen && s->client->seen->is_partly_seen;
-	} else if (s->kind == SUBJECT_WORKLOAD) {
-		setbacks_add(&setbacks, f, s->workload, within);
-		if (setbacks.outage.window)
-			o = (struct subject_outage){
-				.ns = setbacks.outage.ns,
-				.bar_ns = setbacks.outage.bar_ns,
-				.from_ns = setbacks.outage.window->outage.from_ns,
-				.window = setbacks.outage.window};
-	}
-	return o;
-}
-
-/* The longest outage of a group is that of one partition, as for a workload. A stall may join those of several. */
-static struct subject_outage subject_longest_outage(const struct findings *f,
-						    const struct subject *s)
-{
-	if (!s->watch)
-		return subject_outage_within(f, s, (struct span){f->begin_ns, f->end_ns});
-	return outage_of_span(s->watch->is_active && s->watch->longest
-				      ? outage_sure(s->watch->longest)
-				      : (struct span){0});
-}
-
-struct subject_outage findings_longest_outage(const struct findings *f,
-					      struct subject *out)
-{
-	struct subject_outage longest = {0};
-
-	*out = (struct subject){0};
-	for (struct subject s = {0}; subject_next(f, &s);) {
-		struct subject_outage o = subject_longest_outage(f, &s);
-
-		if (o.ns > longest.ns) {
-			longest = o;
-			*out = s;
-		}
-	}
-	return longest;
 }

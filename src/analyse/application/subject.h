@@ -2,7 +2,7 @@
  * subject.h - one account of a run: who was not served, and what became of whose records.
  *
  * A subject is a view of the findings. Ledgers, ids, the capture and the offsets of groups each fill what they know.
- * Whatever concludes from several of them reads subjects; the evidence is there for details.
+ * Expectations, advice and reports get to these sources only through a subject; `make layers` checks that.
  * Pure. Owner: the caller releases messages; the rest is borrowed from the findings. Threads: any. Fails: never.
  */
 #ifndef ANALYSE_APPLICATION_SUBJECT_H
@@ -11,6 +11,7 @@
 #include "analyse/application/application.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/stalls.h"
+#include "analyse/records/losses.h"
 
 /* In the order of subject_next(). */
 enum subject_kind {
@@ -29,13 +30,21 @@ struct subject {
 	enum subject_kind kind;
 	/* Of a workload: its index in the plan. */
 	size_t workload;
-	/* SOURCE_NONE for a single client: its records are among those of SUBJECT_CAPTURED. */
+	/* False: a group or topic in which nothing happened. */
+	bool is_active;
+	/* Its outages would have been seen. */
+	bool is_measured;
+	/* Of a client, a group or a topic. */
+	enum comeback comeback;
+	/* SOURCE_NONE for a single client: its tally is a part of that of SUBJECT_CAPTURED. */
 	enum record_source source;
 	struct tally tally;
 
-	/* Its evidence; NULL: it has none of this kind. */
+	/* Details that only one source has; NULL: it has none of this kind. */
 	const struct reconciliation *ledger;
 	const struct arrival_finding *ids;
+	const struct capture_findings *capture;
+	const struct application *application;
 	const struct application_client *client;
 	const struct watch_finding *watch;
 
@@ -45,10 +54,22 @@ struct subject {
 
 /* for (struct subject s = {0}; subject_next(f, &s);) */
 bool subject_next(const struct findings *f, struct subject *s);
+/* Only those whose records this source has counted. */
+bool subject_next_of(const struct findings *f, enum record_source source,
+		     struct subject *s);
+/* Only clients; only groups and topics. */
+bool subject_next_client(const struct findings *f, struct subject *s);
+bool subject_next_watched(const struct findings *f, struct subject *s);
+
 struct subject subject_of_workload(const struct findings *f, size_t workload);
 struct subject subject_of_capture(const struct findings *f);
+struct subject subject_of_client(const struct application_client *c);
+struct subject subject_of_watch(const struct watch_finding *w);
 /* kchaos' own producers as one: the one with this name, or with NULL all. SOURCE_NONE: there is none. */
 struct subject subject_of_producers(const struct findings *f, const char *name);
+
+/* Has it due times, and acknowledgements? Otherwise it has neither outages nor shares. */
+bool workload_is_scheduled(const struct workload_finding *w);
 
 /* "checkout", "group worker" */
 struct message subject_name(const struct findings *f, const struct subject *s);
@@ -56,34 +77,60 @@ struct message subject_name(const struct findings *f, const struct subject *s);
 bool subject_is_named(const struct findings *f, const struct subject *s,
 		      const char *name);
 
-/* ---- outages (subject.c) ---- */
+/* Why more may have happened than was seen. */
+struct doubt {
+	/* CODE_NONE: there is no doubt. CODE_NO_DEMAND: there was nothing to count. */
+	enum code code;
+	struct message text;
+};
+
+/* ---- outages (subject_outages.c) ---- */
+
+/* Of a workload those of each partition, of a client its pauses, of a group or topic its stalls. NULL: there are fewer. */
+const struct outage *subject_outage_at(const struct findings *f, const struct subject *s,
+				       size_t i);
 
 struct subject_outage {
 	/* 0: none. Of a client, group or topic it is the certain part. */
 	int64_t ns, bar_ns;
 	int64_t from_ns;
+	/* It has not ended. */
+	bool is_open;
 	/* Of a workload: its partition and its reasons; else NULL. */
 	const struct window *window;
 	/* A part of the time was not observed, so there may have been a longer one. */
 	bool is_partly_seen;
+	/* Only of subject_wait_within(): the most that any wait can have lasted. */
+	int64_t possible_ns;
 };
+
+static inline struct span subject_outage_span(const struct subject_outage *o)
+{
+	return (struct span){o->from_ns, o->from_ns + o->ns};
+}
 
 /* Its longest one; time outside `within` does not count. */
 struct subject_outage subject_outage_within(const struct findings *f,
 					    const struct subject *s, struct span within);
 
+/* The same for a group or topic, but also if it is no longer than its usual wait between two commits. */
+struct subject_outage subject_wait_within(const struct subject *s, struct span within);
+/* Its longest one in the run, and the first one that has not ended. */
+struct subject_outage subject_longest_outage(const struct findings *f,
+					     const struct subject *s);
+struct subject_outage subject_unended_outage(const struct findings *f,
+					     const struct subject *s);
+
 /* The longest one of any subject in the run, and in *out that subject. */
 struct subject_outage findings_longest_outage(const struct findings *f,
 					      struct subject *out);
 
-/* ---- records (total.c) ---- */
+/* The problem that kept a client away; NULL: none. */
+const struct client_problem *subject_absence(const struct subject *s);
+/* Why a client may be gone although none is known to be. */
+struct doubt findings_comeback_doubt(const struct findings *f);
 
-/* Why more records may be lost or duplicated than were counted. */
-struct doubt {
-	/* CODE_NONE: the count is complete. CODE_NO_DEMAND: there was nothing to count. */
-	enum code code;
-	struct message text;
-};
+/* ---- records (total.c) ---- */
 
 /* Lost or duplicated ones. Duplicates on the way to the last stage of ids do not count. */
 uint64_t subject_damaged(const struct findings *f, const struct subject *s,
@@ -94,13 +141,18 @@ struct doubt subject_doubt(const struct findings *f, const struct subject *s,
 enum code subject_doubt_code(const struct findings *f, const struct subject *s,
 			     enum damage_kind kind);
 
+/* The losses of one of kchaos' producers by their cause; with `s` NULL of all. `after` NULL: the first. NULL: no more. */
+const struct loss *subject_next_loss(const struct findings *f, const struct subject *s,
+				     const struct loss *after);
+
 /* Of the workload with this name, or with NULL of the run. A record counts once, however many sources saw it. */
 uint64_t findings_total(const struct findings *f, enum damage_kind kind,
 			const char *workload);
 /* Of the run. That one subject had nothing to count is no doubt, if another one had. */
 struct doubt findings_total_doubt(const struct findings *f, enum damage_kind kind);
 
-/* Were records counted: of any subject; of one that is no producer of kchaos? */
+/* Were records counted: by this source; of any subject; of one that is no producer of kchaos? */
+bool findings_have_source(const struct findings *f, enum record_source source);
 bool findings_have_records(const struct findings *f);
 bool findings_have_users_records(const struct findings *f);
 

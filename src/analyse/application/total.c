@@ -65,6 +65,15 @@ static uint64_t capture_damage_at_stages(const struct findings *f, enum damage_k
 	return records;
 }
 
+const struct loss *subject_next_loss(const struct findings *f, const struct subject *s,
+				     const struct loss *after)
+{
+	for (size_t i = after ? (size_t)(after - f->losses) + 1 : 0; i < f->n_losses; i++)
+		if (!s || f->losses[i].workload == s->workload)
+			return &f->losses[i];
+	return NULL;
+}
+
 uint64_t findings_total(const struct findings *f, enum damage_kind kind,
 			const char *workload)
 {
@@ -109,11 +118,25 @@ static struct doubt capture_doubt(const struct capture_findings *all,
 	return (struct doubt){0};
 }
 
+/* The capture's findings have the reason. */
+static struct doubt client_doubt(const struct captured_client *seen,
+				 enum damage_kind kind)
+{
+	if (seen &&
+	    !(kind == DAMAGE_LOST ? seen->is_lost_open : seen->is_duplicated_open))
+		return (struct doubt){0};
+	return (struct doubt){CODE_NOT_CAPTURED,
+			      kind == DAMAGE_LOST ? MESSAGE_PLAIN(APP_LOSS_OPEN)
+						  : MESSAGE_PLAIN(APP_DOUBLES_OPEN)};
+}
+
 struct doubt subject_doubt(const struct findings *f, const struct subject *s,
 			   enum damage_kind kind)
 {
 	if (s->source == SOURCE_CAPTURE)
 		return capture_doubt(f->capture, kind);
+	if (s->client)
+		return client_doubt(s->client->seen, kind);
 	if (s->source != SOURCE_IDS)
 		return ledger_doubt(f, &s->tally, kind);
 	if (!s->ids->doubt.en)
@@ -153,12 +176,20 @@ struct doubt findings_total_doubt(const struct findings *f, enum damage_kind kin
 	return subject_doubt(f, &uncounted, kind);
 }
 
+bool findings_have_source(const struct findings *f, enum record_source source)
+{
+	struct subject s = {0};
+
+	return subject_next_of(f, source, &s);
+}
+
 bool findings_have_users_records(const struct findings *f)
 {
-	return f->n_arrivals || subject_of_capture(f).source != SOURCE_NONE;
+	return findings_have_source(f, SOURCE_IDS) ||
+	       findings_have_source(f, SOURCE_CAPTURE);
 }
 
 bool findings_have_records(const struct findings *f)
 {
-	return f->n_reconciliations || findings_have_users_records(f);
+	return findings_have_source(f, SOURCE_LEDGER) || findings_have_users_records(f);
 }

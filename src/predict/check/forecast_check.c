@@ -1,5 +1,6 @@
 #include "predict/check/forecast_check.h"
 
+#include "analyse/application/subject.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "model/plan/action.h"
@@ -380,7 +381,7 @@ static struct checked_outage make_cell(const struct forecast_check *o, size_t ph
 }
 
 static struct checked_loss make_loss(const struct forecast_check *o,
-				     const struct reconciliation *r)
+				     const struct subject *r)
 {
 	const struct expected_records *e = o->forecast.records
 						   ? &o->forecast.records[r->workload]
@@ -473,8 +474,8 @@ void forecast_check_make(struct forecast_check *o, struct findings *f,
 	if (in.draws && run_knows_min_isr(f->run))
 		forecast_make(&o->forecast, &in);
 	forecast_check_cells(o, f);
-	for (size_t i = 0; i < f->n_reconciliations; i++)
-		*GROW(o->losses, o->n_losses) = make_loss(o, &f->reconciliations[i]);
+	for (struct subject s = {0}; subject_next_of(f, SOURCE_LEDGER, &s);)
+		*GROW(o->losses, o->n_losses) = make_loss(o, &s);
 }
 
 void forecast_check_release(struct forecast_check *o)

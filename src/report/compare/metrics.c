@@ -215,10 +215,10 @@ static struct value longest_stall(const struct metric_scope *s)
 	const char *caveat = scope_caveat(s);
 	struct subject_outage longest = {.ns = -1};
 
-	for (struct subject of = {0}; subject_next(f, &of);) {
+	for (struct subject of = {0}; subject_next_watched(f, &of);) {
 		struct subject_outage o;
 
-		if (of.kind != s->of || !of.watch || !of.watch->is_active)
+		if (of.kind != s->of || !of.is_active)
 			continue;
 		o = subject_outage_within(f, &of, scope_span(s));
 		if (o.is_partly_seen)
@@ -275,7 +275,7 @@ static struct value lost_with_capture(const struct metric_scope *s)
 	const struct findings *f = findings_of(s);
 	struct doubt doubt;
 
-	if (!f->capture)
+	if (!subject_of_capture(f).capture)
 		return value_none;
 	doubt = findings_total_doubt(f, DAMAGE_LOST);
 	message_release(&doubt.text);

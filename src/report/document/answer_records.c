@@ -4,12 +4,10 @@
 #include "report/sections/capture_story.h"
 #include "report/sections/records_story.h"
 
-#include "analyse/records/losses.h"
-
 /* ---- sent and stored ---- */
 
 static void story_add_lost(struct sentences *list, const char *who,
-			   const struct reconciliation *s)
+			   const struct subject *s)
 {
 	if (s->tally.acked == 0)
 		sentences_add(list, 0, MESSAGE(LOST_NO_ACKS, message_text(who)));
@@ -31,21 +29,20 @@ static void story_add_lost(struct sentences *list, const char *who,
 
 /* Of the largest loss of a producer. */
 static void story_add_loss_cause(struct sentences *list, const struct findings *f,
-				 size_t workload)
+				 const struct subject *s)
 {
 	const struct loss *largest = NULL;
 
-	for (size_t i = 0; i < f->n_losses; i++)
-		if (f->losses[i].workload == workload &&
-		    (!largest || f->losses[i].damage.records > largest->damage.records))
-			largest = &f->losses[i];
+	for (const struct loss *l = NULL; (l = subject_next_loss(f, s, l));)
+		if (!largest || l->damage.records > largest->damage.records)
+			largest = l;
 	if (largest)
 		sentences_add(list, 0,
 			      MESSAGE(WHY_CAUSE, sentence_loss_cause(f, largest)));
 }
 
-struct sentences story_reconciliation(const struct findings *f,
-				      const struct reconciliation *s, bool all)
+struct sentences story_reconciliation(const struct findings *f, const struct subject *s,
+				      bool all)
 {
 	const char *who = f->run->header.plan.workloads[s->workload].name;
 	struct sentences list = {0}, wrong = all ? story_wrong_records(f, s) : list;
@@ -55,7 +52,7 @@ struct sentences story_reconciliation(const struct findings *f,
 		sentences_add(&list, wrong.at[i].flags, message_copy(&wrong.at[i].text));
 	sentences_release(&wrong);
 	if (!all)
-		story_add_loss_cause(&list, f, s->workload);
+		story_add_loss_cause(&list, f, s);
 	if (!all && s->tally.rejected_found)
 		sentences_add(&list, 0,
 			      MESSAGE(STORY_WHY, message_text(who),
@@ -119,25 +116,22 @@ static void records_write_table(struct writer *w, const struct answer_query *q)
 {
 	HEAD(w, MSG_T_CLIENT, MSG_T_PRODUCED, MSG_T_ACKED, MSG_T_LOST, MSG_T_UNVERIFIED,
 	     MSG_T_DUPLICATED, MSG_T_REORDERED);
-	for (size_t i = 0; i < w->f->n_reconciliations; i++) {
-		const struct reconciliation *s = &w->f->reconciliations[i];
-
-		if (question_means(w, q, ANSWER_RECONCILIATION, s->workload))
-			w_table_row(w, VALUES(w_client(w, s->workload),
-					      w_number(w, s->tally.sent),
-					      w_number(w, s->tally.acked),
-					      w_number(w, s->tally.lost),
-					      w_number(w, s->tally.unverified),
-					      w_number(w, s->tally.duplicated),
-					      w_number(w, s->tally.reordered)));
-	}
+	for (struct subject s = {0}; subject_next_of(w->f, SOURCE_LEDGER, &s);)
+		if (question_means(w, q, ANSWER_RECONCILIATION, s.workload))
+			w_table_row(w, VALUES(w_client(w, s.workload),
+					      w_number(w, s.tally.sent),
+					      w_number(w, s.tally.acked),
+					      w_number(w, s.tally.lost),
+					      w_number(w, s.tally.unverified),
+					      w_number(w, s.tally.duplicated),
+					      w_number(w, s.tally.reordered)));
 }
 
 static void answer_users_records(struct writer *w, const struct answer_query *q)
 {
 	for (struct subject s = {0}; subject_next(w->f, &s);)
 		if (!s.ledger && question_means_subject(w, q, &s))
-			w_say_all(w, s.ids ? story_arrival(w->f, s.ids, false)
+			w_say_all(w, s.ids ? story_arrival(w->f, &s, false)
 					   : story_capture_total(w->f));
 }
 
@@ -157,7 +151,7 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 			names_add(w, &intact, w_client(w, s.workload));
 			acked += s.tally.acked;
 		} else {
-			w_say_all(w, story_reconciliation(w->f, s.ledger, false));
+			w_say_all(w, story_reconciliation(w->f, &s, false));
 			if (s.tally.lost)
 				(void)w_first_time(w, "cause of a loss");
 		}

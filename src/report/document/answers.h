@@ -91,8 +91,8 @@ enum msg_id property_meaning(const char *name);
 /* answer_records.c */
 answer_fn answer_reconciliation, answer_replicas, answer_expectations;
 /* What is to be said of the records of one producer; with `all`, also what is not wrong. */
-struct sentences story_reconciliation(const struct findings *f,
-				      const struct reconciliation *s, bool all);
+struct sentences story_reconciliation(const struct findings *f, const struct subject *s,
+				      bool all);
 /* Pass: nothing is lost, and the replicas are identical if the question is about them. `strict`:
  * nothing is lost, duplicated or reordered. */
 enum verdict records_verdict(const struct writer *w, const struct answer_query *q,

@@ -8,16 +8,15 @@ void write_data(struct writer *w)
 
 	w_part_begin(w, "data");
 	w_heading(w, MSG_H_DATA);
-	if (w->f->n_reconciliations)
+	if (findings_have_source(w->f, SOURCE_LEDGER)) {
 		w_paragraph(w, w->f->settled ? MSG_DATA_METHOD : MSG_DATA_UNREAD, NULL);
-	if (w->f->n_reconciliations)
 		w_table(w, &t);
-	else if (!findings_have_records(w->f))
+	} else if (!findings_have_records(w->f)) {
 		w_paragraph(w, MSG_DATA_NO_WRITERS, NULL);
+	}
 	table_clear(&t);
-	for (size_t i = 0; i < w->f->n_reconciliations; i++)
-		w_sentences(w,
-			    story_reconciliation(w->f, &w->f->reconciliations[i], true));
+	for (struct subject s = {0}; subject_next_of(w->f, SOURCE_LEDGER, &s);)
+		w_sentences(w, story_reconciliation(w->f, &s, true));
 	w_sentences(w, story_other_records(w->f));
 	w_section(w, SECTION_IDS, DETAIL_FULL);
 	w_sentences(w, story_replicas(w->f));

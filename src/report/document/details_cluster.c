@@ -69,13 +69,12 @@ void details_log(struct writer *w, const struct answer_query *q)
 
 void details_reconciliation(struct writer *w, const struct answer_query *q)
 {
-	for (size_t i = 0; i < w->f->n_reconciliations; i++)
-		if (answer_means(w, q, w->f->reconciliations[i].workload))
-			w_sentences(w, story_reconciliation(
-					       w->f, &w->f->reconciliations[i], true));
-	for (size_t i = 0; i < w->f->n_arrivals; i++)
-		if (answer_means(w, q, w->f->arrivals[i].workload))
-			w_sentences(w, story_arrival(w->f, &w->f->arrivals[i], true));
+	for (struct subject s = {0}; subject_next_of(w->f, SOURCE_LEDGER, &s);)
+		if (answer_means(w, q, s.workload))
+			w_sentences(w, story_reconciliation(w->f, &s, true));
+	for (struct subject s = {0}; subject_next_of(w->f, SOURCE_IDS, &s);)
+		if (answer_means(w, q, s.workload))
+			w_sentences(w, story_arrival(w->f, &s, true));
 	if (!q->answer->of)
 		w_sentences(w, story_captured_clients(w->f));
 }

@@ -209,12 +209,11 @@ static void lessons_of_whole_cluster(struct writer *w)
 
 static void lessons_of_remarks(struct writer *w)
 {
-	struct message *remarks;
-	size_t n = story_remarks(w->f, &w->loaded->v, &remarks);
+	struct sentences all = story_remarks(w->f, &w->loaded->v);
 
-	for (size_t i = 0; i < n; i++)
-		w_item(w, MSG_C_NOTE, VALUES(w_take(w, remarks[i])));
-	free(remarks);
+	for (size_t i = 0; i < all.len; i++)
+		w_item(w, MSG_C_NOTE, VALUES(w_message(w, &all.at[i].text)));
+	sentences_release(&all);
 }
 
 /* Those sections that neither the set-up, the answers nor other conclusions have. */

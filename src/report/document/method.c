@@ -170,7 +170,7 @@ void write_method(struct writer *w)
 	w_item(w, MSG_METHOD_DUE, NULL);
 	w_item(w, MSG_METHOD_WINDOWS, NULL);
 	w_item(w, w->f->observed ? MSG_METHOD_WHO : MSG_METHOD_UNOBSERVED, NULL);
-	if (w->f->n_reconciliations)
+	if (findings_have_source(w->f, SOURCE_LEDGER))
 		w_item(w, w->f->settled ? MSG_METHOD_SETTLE : MSG_METHOD_NO_SETTLE, NULL);
 	w_sentences(w, story_measurement(w->f));
 	if (!w->f->run->ended)

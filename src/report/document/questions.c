@@ -93,7 +93,7 @@ static bool names_nothing(UNUSED const struct writer *w, const char *of,
 
 bool question_means_capture(const struct writer *w, const struct answer_query *q)
 {
-	return capture_has_records(w->f) &&
+	return findings_have_source(w->f, SOURCE_CAPTURE) &&
 	       question_names(w, q, ANSWER_RECONCILIATION, names_nothing, 0);
 }
 

@@ -60,7 +60,6 @@ const char *page_node(const struct page *p, int32_t id);
 /* Verdict, expectations and next steps; below the timeline figures and story (summary_section.c). */
 void section_verdict(const struct page *p);
 void section_summary(const struct page *p);
-enum msg_id page_verdict_text(enum verdict v);
 const char *page_verdict_class(enum verdict v);
 
 /* Lanes on one time axis (timeline.c), among them the workloads' (served_lanes.c) and each one's charts (charts.c). */

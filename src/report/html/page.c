@@ -113,7 +113,7 @@ static void page_write_run_list(const struct report_request *t, struct strbuf *o
 			&p,
 			"<li><a href=\"#r%zu\">%s</a> <span class=\"badge %s\">%s</span> %s</li>\n",
 			i + 1, p.plan->name, page_verdict_class(v),
-			page_phrase(&p, page_verdict_text(v)),
+			page_phrase(&p, verdict_title(v)),
 			page_message(&p, &t->runs[i].v.sentence));
 	}
 	html_write(&p, "</ul></nav>\n");

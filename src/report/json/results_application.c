@@ -55,7 +55,8 @@ static json_t *client_comeback_json(UNUSED const void *context, const void *come
 
 static json_t *client_sentence_json(const void *context, const void *client)
 {
-	struct message m = sentence_client(&((const struct results *)context)->f, client);
+	struct subject s = subject_of_client(client);
+	struct message m = sentence_client(&((const struct results *)context)->f, &s);
 	json_t *text = value_text(m.en);
 
 	message_release(&m);

@@ -28,6 +28,15 @@ static void html_begin_text(const char *tag, const struct block *b, struct strbu
 	strbuf_addstr(out, block_full_stop(b));
 }
 
+static void html_label(const char *before, const struct block *b, const char *between,
+		       struct strbuf *out)
+{
+	strbuf_addstr(out, before);
+	styled_to_html(b->note, out);
+	strbuf_addstr(out, between);
+	styled_to_html(b->text, out);
+}
+
 /* Appends what stands before its children, and returns what stands behind them. */
 static const char *html_begin(const struct block *b, bool is_for_paper,
 			      struct strbuf *out)
@@ -40,7 +49,6 @@ static const char *html_begin(const struct block *b, bool is_for_paper,
 		break;
 	case BLOCK_FOLD:
 	case BLOCK_PARAGRAPH:
-	case BLOCK_ENTRY:
 		if (b->kind == BLOCK_FOLD && !is_for_paper) {
 			strbuf_addstr(out, "<details>");
 			html_begin_text("summary", b, out);
@@ -50,6 +58,13 @@ static const char *html_begin(const struct block *b, bool is_for_paper,
 		html_begin_text("p", b, out);
 		strbuf_addstr(out, "</p>\n");
 		break;
+	case BLOCK_ENTRY:
+		html_label("<li><b>", b, "</b> <span>", out);
+		return "</span></li>\n";
+	case BLOCK_KEY_FIGURE:
+		html_label("<div><dt>", b, "</dt><dd><strong>", out);
+		strbuf_addstr(out, "</strong>");
+		return "</dd></div>\n";
 	case BLOCK_ITEM:
 	case BLOCK_SENTENCE: html_begin_text("li", b, out); return "</li>\n";
 	case BLOCK_TABLE: table_to_html(b, is_for_paper, out); break;
@@ -67,28 +82,55 @@ static const char *html_begin(const struct block *b, bool is_for_paper,
 	return "";
 }
 
+/* What encloses blocks of one kind that follow each other. */
+struct html_list {
+	const char *begin, *end;
+};
+
+static const struct html_list *html_list_of(const struct block *b)
+{
+	static const struct html_list items = {"<ul>\n", "</ul>\n"};
+	static const struct html_list entries = {"<ol class=\"story\">\n", "</ol>\n"};
+	static const struct html_list figures = {"<dl class=\"figures\">\n", "</dl>\n"};
+
+	if (block_is_entry(b))
+		return b->kind == BLOCK_ENTRY ? &entries : &figures;
+	return block_is_item(b) ? &items : NULL;
+}
+
+static void html_change_list(const struct html_list *from, const struct html_list *to,
+			     struct strbuf *out)
+{
+	if (from && from != to)
+		strbuf_addstr(out, from->end);
+	if (to && from != to)
+		strbuf_addstr(out, to->begin);
+}
+
 static void html_blocks(const struct tree *t, size_t from, size_t to, bool is_for_paper,
 			struct strbuf *out)
 {
-	bool is_in_list = false;
+	const struct html_list *list = NULL;
 
 	for (size_t i = from, next; i < to; i = next) {
+		const struct block *b = &t->at[i];
 		const char *end;
 
-		if (block_is_item(&t->at[i]) != is_in_list)
-			strbuf_addstr(out, is_in_list ? "</ul>\n" : "<ul>\n");
-		is_in_list = block_is_item(&t->at[i]);
+		html_change_list(list, html_list_of(b), out);
+		list = html_list_of(b);
 		next = tree_next(t, i);
-		end = block_is_empty(&t->at[i])
-			      ? ""
-			      : html_begin(&t->at[i], is_for_paper, out);
-		if (is_in_list && next > i + 1)
+		end = block_is_empty(b) ? "" : html_begin(b, is_for_paper, out);
+		if (block_is_item(b) && next > i + 1)
 			strbuf_addch(out, '\n');
-		html_blocks(t, i + 1, next, is_for_paper, out);
+		for (size_t k = i + 1; block_is_entry(b) && k < next; k++) {
+			html_begin_text("small", &t->at[k], out);
+			strbuf_addstr(out, "</small>");
+		}
+		if (!block_is_entry(b))
+			html_blocks(t, i + 1, next, is_for_paper, out);
 		strbuf_addstr(out, end);
 	}
-	if (is_in_list)
-		strbuf_addstr(out, "</ul>\n");
+	html_change_list(list, NULL, out);
 }
 
 void tree_to_html(const struct tree *t, bool is_for_paper, struct strbuf *out)

@@ -20,6 +20,29 @@ static void html_cell_lines(const char *styled, struct strbuf *out)
 	}
 }
 
+static const char *html_verdict_class(const char *cell)
+{
+	return *cell == *style_mark(STYLE_GOOD)  ? "pass"
+	       : *cell == *style_mark(STYLE_BAD) ? "fail"
+						 : "open";
+}
+
+/* A screen reader needs only the word. */
+static void html_verdict_cell(const char *cell, struct strbuf *out)
+{
+	char *sign = xstrndup(cell, strcspn(cell, " "));
+
+	strbuf_addf(
+		out,
+		"<th scope=\"row\"><span class=\"badge %s\"><span aria-hidden=\"true\">",
+		html_verdict_class(cell));
+	styled_to_html(sign, out);
+	strbuf_addstr(out, "</span>");
+	styled_to_html(cell + strlen(sign), out);
+	strbuf_addstr(out, "</span></th>");
+	free(sign);
+}
+
 /* A screen reader takes the first row and the first column for titles. */
 static void html_page_cell(const struct table *t, size_t i, struct strbuf *out)
 {
@@ -53,6 +76,22 @@ static void html_paper_cell(const struct table *t, size_t i, struct strbuf *out)
 	strbuf_addf(out, "</%s>", tag);
 }
 
+static void html_row(const struct table *t, size_t row, bool is_for_paper,
+		     struct strbuf *out)
+{
+	bool has_verdict = *t->align == 'v' && row && !is_for_paper;
+
+	if (has_verdict) {
+		strbuf_addf(out, "<tr class=\"%s\">", html_verdict_class(t->cells[row]));
+		html_verdict_cell(t->cells[row], out);
+	} else {
+		strbuf_addstr(out, "<tr>");
+	}
+	for (size_t i = row + has_verdict; i < row + strlen(t->align); i++)
+		(is_for_paper ? html_paper_cell : html_page_cell)(t, i, out);
+	strbuf_addstr(out, "</tr>\n");
+}
+
 void table_to_html(const struct block *b, bool is_for_paper, struct strbuf *out)
 {
 	const struct table *t = &b->table;
@@ -64,15 +103,13 @@ void table_to_html(const struct block *b, bool is_for_paper, struct strbuf *out)
 		xml_tag(out,
 			"<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"%s\">",
 			name);
-	strbuf_addstr(out, "<table>\n");
+	strbuf_addstr(out, *t->align == 'v' ? "<table class=\"expect\">\n" : "<table>\n");
 	if (b->number)
 		xml_tag(out, "<caption>%s</caption>\n", name);
 	strbuf_addstr(out, "<thead>\n");
 	for (size_t row = 0; row + n <= t->len; row += n) {
-		strbuf_addstr(out, "<tr>");
-		for (size_t i = row; i < row + n; i++)
-			(is_for_paper ? html_paper_cell : html_page_cell)(t, i, out);
-		strbuf_addstr(out, row ? "</tr>\n" : "</tr>\n</thead>\n<tbody>\n");
+		html_row(t, row, is_for_paper, out);
+		strbuf_addstr(out, row ? "" : "</thead>\n<tbody>\n");
 	}
 	strbuf_addstr(out, is_for_paper ? "</tbody>\n</table>\n"
 					: "</tbody>\n</table></div>\n");

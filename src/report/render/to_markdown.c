@@ -104,8 +104,13 @@ static void markdown_begin(const struct block *b, size_t level, struct strbuf *o
 		markdown_text(b->text, false, out);
 		strbuf_addch(out, '\n');
 		break;
-	case BLOCK_PARAGRAPH:
-	case BLOCK_ENTRY: markdown_line(b, out); break;
+	case BLOCK_PARAGRAPH: markdown_line(b, out); break;
+	case BLOCK_ENTRY:
+	case BLOCK_KEY_FIGURE:
+		markdown_text(b->note, false, out);
+		strbuf_addstr(out, *b->note ? ": " : "");
+		markdown_line(b, out);
+		break;
 	case BLOCK_ITEM:
 	case BLOCK_SENTENCE:
 		strbuf_addf(out, "%*s- ", (int)(2 * level), "");

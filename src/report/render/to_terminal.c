@@ -63,14 +63,17 @@ static void terminal_heading(const struct terminal *t, const struct block *b)
 	free(title);
 }
 
+/* Without a text of its own, its children take that place. */
 static void terminal_entry(const struct terminal *t, size_t i)
 {
 	const struct block *entry = &t->tree->at[i];
 	size_t first = *entry->text ? i : i + 1, end = tree_next(t->tree, i);
 
-	for (size_t k = first; k < end; k++)
-		terminal_wrap(t, k == first ? entry->note : "", &t->tree->at[k],
-			      entry->number, entry->number);
+	for (size_t k = first; k < end; k++) {
+		size_t at = entry->number + (*entry->text && k > i ? STEP : 0);
+
+		terminal_wrap(t, k == first ? entry->note : "", &t->tree->at[k], at, at);
+	}
 }
 
 static void terminal_table(const struct terminal *t, const struct table *styled,
@@ -109,7 +112,8 @@ static void terminal_block(const struct terminal *t, size_t i)
 	case BLOCK_ITEM:
 	case BLOCK_SENTENCE:
 	case BLOCK_FOLD: terminal_wrap(t, "", b, indent, indent + STEP); break;
-	case BLOCK_ENTRY: terminal_entry(t, i); break;
+	case BLOCK_ENTRY:
+	case BLOCK_KEY_FIGURE: terminal_entry(t, i); break;
 	case BLOCK_TABLE:
 		if (b->number)
 			terminal_wrap(t, "", &(struct block){.text = b->note}, indent,
@@ -134,7 +138,7 @@ void tree_to_terminal(const struct tree *t, size_t width, bool has_colour,
 	size_t begin = out->len;
 
 	for (size_t i = 0; i < t->len;
-	     i = t->at[i].kind == BLOCK_ENTRY ? tree_next(t, i) : i + 1)
+	     i = block_is_entry(&t->at[i]) ? tree_next(t, i) : i + 1)
 		terminal_block(&terminal, i);
 	layout_clean(out, begin);
 }

@@ -93,6 +93,11 @@ bool block_is_item(const struct block *b)
 	return b->kind == BLOCK_ITEM || b->kind == BLOCK_SENTENCE;
 }
 
+bool block_is_entry(const struct block *b)
+{
+	return b->kind == BLOCK_ENTRY || b->kind == BLOCK_KEY_FIGURE;
+}
+
 bool block_is_empty(const struct block *b)
 {
 	return b->kind == BLOCK_PARAGRAPH && !*b->text;

@@ -19,9 +19,12 @@ enum block_kind {
 	BLOCK_ITEM,
 	/* An item that gets its full stop where items have one. */
 	BLOCK_SENTENCE,
-	/* On a terminal `note` stands in the margin, and the text and the children from column `number` on. */
+	/* `note` is its label. On a terminal that stands in the margin, and the text from column `number` on. */
 	BLOCK_ENTRY,
-	/* `note` names it; with `number` 1 that is its caption, else only screen readers get it. */
+	/* An entry whose text is a value. On a page it is a card. */
+	BLOCK_KEY_FIGURE,
+	/* `note` names it; with `number` 1 that is its caption, else only screen readers get it. If the first column is
+	 * aligned 'v', its cells are verdicts: a sign and a word, in the colour of the row. */
 	BLOCK_TABLE,
 	/* Lines of a file or of a program's output, each with its line end. They have no styles. */
 	BLOCK_CODE,
@@ -87,6 +90,7 @@ void tree_to_html(const struct tree *t, bool is_for_paper, struct strbuf *out);
 /* For them: the index behind the last descendant of block `i`. */
 size_t tree_next(const struct tree *t, size_t i);
 bool block_is_item(const struct block *b);
+bool block_is_entry(const struct block *b);
 /* A paragraph without a text is not written. */
 bool block_is_empty(const struct block *b);
 /* "." for a sentence without one, else "". */

@@ -1,7 +1,6 @@
 #include "report/sections/application_story.h"
 
 #include "advice/libraries.h"
-#include "analyse/application/stalls.h"
 #include "report/sections/whole_cluster.h"
 
 /* A standstill begins with the last success, which may be so long before its fault. */
@@ -29,60 +28,64 @@ static struct message client_topics(const struct captured_client *s)
 	return m;
 }
 
-static struct message client_standstill(const struct findings *f,
-					const struct application_client *c)
+static struct message client_standstill(const struct findings *f, const struct subject *s)
 {
 	static const enum msg_id comebacks[] = {
 		[COMEBACK_UNTESTED] = MSG_APP_UNTESTED,
 		[COMEBACK_YES] = MSG_APP_CAME_BACK,
 		[COMEBACK_UNKNOWN] = MSG_APP_RETURN_UNKNOWN,
 		[COMEBACK_NO] = MSG_APP_DID_NOT_RETURN};
-	int64_t ns = span_ns(c->still);
+	struct subject_outage o = subject_longest_outage(f, s);
+	bool is_seen = s->client->seen != NULL;
 	struct message m = MESSAGE_NONE;
 
-	if (ns)
-		m = message_in_phase(f, MESSAGE(APP_STOOD_STILL, message_duration(ns)),
-				     c->still.from_ns + (ns < 2 * FAULT_WITHIN_NS
-								 ? ns / 2
-								 : FAULT_WITHIN_NS));
-	if (!ns && c->comeback == COMEBACK_YES && c->seen && !c->seen->n_pauses)
+	if (o.ns)
+		m = message_in_phase(f, MESSAGE(APP_STOOD_STILL, message_duration(o.ns)),
+				     o.from_ns + ns_min(o.ns / 2, FAULT_WITHIN_NS));
+	else if (s->comeback == COMEBACK_YES && is_seen && !subject_outage_at(f, s, 0))
 		return MESSAGE_PLAIN(APP_NO_PAUSE);
-	if (c->seen || c->comeback != COMEBACK_UNTESTED)
-		message_append(&m, ", ", message_make(comebacks[c->comeback], NULL));
+	if (is_seen || s->comeback != COMEBACK_UNTESTED)
+		message_append(&m, ", ", message_make(comebacks[s->comeback], NULL));
 	return m;
 }
 
-static struct message client_counts(const struct captured_client *s)
+/* A count of 0 that was not observed is not given. */
+static struct message client_count(const struct findings *f, const struct subject *s,
+				   enum damage_kind kind)
 {
-	const struct tally *r = &s->records;
-	struct message m = s->acks == USED_ACKS_0
-				   ? MESSAGE(APP_UNACKNOWLEDGED, message_number(r->sent))
-				   : MESSAGE(APP_ACKNOWLEDGED, message_number(r->acked));
+	uint64_t n = subject_damaged(f, s, kind);
 
-	message_append(&m, ", ",
-		       s->is_lost_open && !r->lost
-			       ? MESSAGE_PLAIN(APP_LOSS_OPEN)
-			       : MESSAGE(APP_LOST, message_number(r->lost)));
-	message_append(&m, ", ",
-		       s->is_duplicated_open && !r->duplicated
-			       ? MESSAGE_PLAIN(APP_DOUBLES_OPEN)
-			       : MESSAGE(APP_DOUBLED, message_number(r->duplicated)));
-	if (r->abandoned)
+	if (!n && subject_doubt_code(f, s, kind))
+		return subject_doubt(f, s, kind).text;
+	return kind == DAMAGE_LOST ? MESSAGE(APP_LOST, message_number(n))
+				   : MESSAGE(APP_DOUBLED, message_number(n));
+}
+
+static struct message client_counts(const struct findings *f, const struct subject *s)
+{
+	const struct tally *n = &s->tally;
+	struct message m = s->client->seen->acks == USED_ACKS_0
+				   ? MESSAGE(APP_UNACKNOWLEDGED, message_number(n->sent))
+				   : MESSAGE(APP_ACKNOWLEDGED, message_number(n->acked));
+
+	message_append(&m, ", ", client_count(f, s, DAMAGE_LOST));
+	message_append(&m, ", ", client_count(f, s, DAMAGE_DUPLICATED));
+	if (n->abandoned)
 		message_append(&m, ", ",
-			       MESSAGE(APP_ABANDONED, message_number(r->abandoned)));
+			       MESSAGE(APP_ABANDONED, message_number(n->abandoned)));
 	return m;
 }
 
-struct message sentence_client(const struct findings *f,
-			       const struct application_client *c)
+struct message sentence_client(const struct findings *f, const struct subject *s)
 {
+	const struct application_client *c = s->client;
 	struct sentences parts = {0};
 
 	if (c->seen)
 		sentences_add(&parts, 0, client_topics(c->seen));
-	sentences_add(&parts, 0, client_standstill(f, c));
+	sentences_add(&parts, 0, client_standstill(f, s));
 	if (c->seen && c->seen->produces)
-		sentences_add(&parts, 0, client_counts(c->seen));
+		sentences_add(&parts, 0, client_counts(f, s));
 	if (!parts.len)
 		return client_heading(c);
 	return MESSAGE(APP_CLIENT, client_heading(c), sentences_join(parts));
@@ -104,14 +107,14 @@ static void story_add_problems(const struct application_client *c, struct senten
 
 struct sentences story_application(const struct findings *f)
 {
-	const struct application *a = f->application;
+	const struct application *a = subject_of_capture(f).application;
 	struct sentences all = {0}, unseen = {0};
 
 	if (!a || findings_idle_ns(f))
 		return all;
-	for (size_t i = 0; i < a->n_clients; i++) {
-		sentences_add(&all, 0, sentence_client(f, &a->clients[i]));
-		story_add_problems(&a->clients[i], &all);
+	for (struct subject s = {0}; subject_next_client(f, &s);) {
+		sentences_add(&all, 0, sentence_client(f, &s));
+		story_add_problems(s.client, &all);
 	}
 	for (size_t i = 0; i < a->n_unseen; i++)
 		sentences_add(&unseen, 0, message_copy(&a->unseen[i]));

@@ -11,8 +11,7 @@
 struct application_client;
 
 /* "api, kafkajs: writes orders; stood still for up to 21.30 s in 'no majority'; came back; ..." */
-struct message sentence_client(const struct findings *f,
-			       const struct application_client *c);
+struct message sentence_client(const struct findings *f, const struct subject *s);
 
 /* Each client, with its problems and what to change as details; last, what was not seen.
  * Empty if the run had no capture, or no traffic. */

@@ -12,32 +12,33 @@ static const struct workload_plan *arrival_plan(const struct findings *f,
 	return &f->run->header.plan.workloads[a->workload];
 }
 
-struct message arrival_summary(const struct findings *f, const struct arrival_finding *a)
+/* "users: 212 requests accepted, 153 lost, 0 duplicated; 3 refused, of which 1 arrived". Zeros that were not observed
+ * are left out. */
+static struct message arrival_summary(const struct findings *f, const struct subject *s)
 {
-	struct message m = MESSAGE(ARRIVAL_ACCEPTED,
-				   message_text(arrival_plan(f, a)->name),
-				   message_number(a->tally.acked));
-	bool is_known = !a->doubt.en;
+	const struct tally *n = &s->tally;
+	struct message m = MESSAGE(ARRIVAL_ACCEPTED, subject_name(f, s),
+				   message_number(n->acked));
+	bool is_known = !subject_doubt_code(f, s, DAMAGE_LOST);
 
-	if (is_known || a->tally.lost)
-		message_append(&m, ", ",
-			       MESSAGE(ARRIVAL_LOST, message_number(a->tally.lost)));
-	if (is_known || a->tally.duplicated)
+	if (is_known || n->lost)
+		message_append(&m, ", ", MESSAGE(ARRIVAL_LOST, message_number(n->lost)));
+	if (is_known || n->duplicated)
 		message_append(
 			&m, ", ",
-			MESSAGE(ARRIVAL_DUPLICATED, message_number(a->tally.duplicated)));
-	if (a->tally.unverified)
+			MESSAGE(ARRIVAL_DUPLICATED, message_number(n->duplicated)));
+	if (n->unverified)
 		message_append(
 			&m, ", ",
-			MESSAGE(ARRIVAL_UNVERIFIED, message_number(a->tally.unverified)));
-	if (a->tally.rejected && (is_known || a->tally.rejected_found))
+			MESSAGE(ARRIVAL_UNVERIFIED, message_number(n->unverified)));
+	if (n->rejected && (is_known || n->rejected_found))
 		message_append(&m, "; ",
-			       MESSAGE(ARRIVAL_REFUSED, message_number(a->tally.rejected),
-				       message_number(a->tally.rejected_found)));
-	if (a->tally.unknown && (is_known || a->tally.unknown_found))
+			       MESSAGE(ARRIVAL_REFUSED, message_number(n->rejected),
+				       message_number(n->rejected_found)));
+	if (n->unknown && (is_known || n->unknown_found))
 		message_append(&m, "; ",
-			       MESSAGE(ARRIVAL_UNKNOWN, message_number(a->tally.unknown),
-				       message_number(a->tally.unknown_found)));
+			       MESSAGE(ARRIVAL_UNKNOWN, message_number(n->unknown),
+				       message_number(n->unknown_found)));
 	return m;
 }
 
@@ -156,42 +157,36 @@ static struct message arrival_times_hint(const struct workload_plan *w,
 /* ---- all ---- */
 
 static void story_add_arrival(struct sentences *all, const struct findings *f,
-			      const struct arrival_finding *a, bool is_full)
+			      const struct subject *s, bool is_full)
 {
-	struct subject s = subject_of_workload(f, a->workload);
+	const struct arrival_finding *a = s->ids;
 
-	sentences_add(all,
-		      subject_verdict(f, &s, true) == VERDICT_PASS ? 0 : SENTENCE_BAD,
-		      arrival_summary(f, a));
+	sentences_add(all, subject_verdict(f, s, true) == VERDICT_PASS ? 0 : SENTENCE_BAD,
+		      arrival_summary(f, s));
 	if (is_full)
 		story_add_stages(all, arrival_plan(f, a), a);
 	story_add_groups(all, f, a, DAMAGE_LOST, is_full);
 	story_add_groups(all, f, a, DAMAGE_DUPLICATED, is_full);
 	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
-	if (a->doubt.en)
-		sentences_add(all, SENTENCE_DETAIL, message_copy(&a->doubt));
+	sentences_add(all, SENTENCE_DETAIL, subject_doubt(f, s, DAMAGE_LOST).text);
 }
 
-struct sentences story_arrival(const struct findings *f, const struct arrival_finding *a,
+struct sentences story_arrival(const struct findings *f, const struct subject *s,
 			       bool is_full)
 {
 	struct sentences all = {0};
 
-	story_add_arrival(&all, f, a, is_full);
+	story_add_arrival(&all, f, s, is_full);
 	return all;
 }
 
-void story_add_arrivals(struct sentences *all, const struct findings *f, bool is_full)
-{
-	for (size_t i = 0; i < f->n_arrivals && !f->cluster_too_small; i++)
-		story_add_arrival(all, f, &f->arrivals[i], is_full);
-}
-
-struct sentences story_arrivals(const struct findings *f)
+struct sentences story_arrivals(const struct findings *f, bool is_full)
 {
 	struct sentences all = {0};
 
-	story_add_arrivals(&all, f, true);
+	for (struct subject s = {0};
+	     !f->cluster_too_small && subject_next_of(f, SOURCE_IDS, &s);)
+		story_add_arrival(&all, f, &s, is_full);
 	return all;
 }
 
@@ -205,7 +200,7 @@ struct message arrival_unchecked_remark(const struct findings *f)
 		if (!operation_is_of_application(workload_operation(w)) ||
 		    workload_has_ids(w))
 			continue;
-		return p->capture || f->n_arrivals
+		return p->capture || findings_have_source(f, SOURCE_IDS)
 			       ? MESSAGE(ARRIVAL_NOT_FOLLOWED, message_text(w->name))
 			       : MESSAGE(ARRIVAL_NOT_CHECKED, message_text(w->name));
 	}
@@ -233,9 +228,10 @@ static bool topic_is_checked(const struct findings *f, const char *topic)
 uint64_t unchecked_foreign_records(const struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;
+	bool is_any_checked = findings_have_users_records(f);
 	uint64_t checked = 0;
 
-	for (size_t i = 0; (f->n_arrivals || f->capture) && i < t->len; i++) {
+	for (size_t i = 0; is_any_checked && i < t->len; i++) {
 		const struct event *ev = &t->at[i];
 
 		if (ev->kind == EVENT_SETTLED && ev->topic && ev->foreign > 0 &&

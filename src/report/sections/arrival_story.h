@@ -6,12 +6,7 @@
 #ifndef REPORT_SECTIONS_ARRIVAL_STORY_H
 #define REPORT_SECTIONS_ARRIVAL_STORY_H
 
-#include "analyse/application/arrivals.h"
 #include "report/sections/sentences.h"
-
-/* "users: 212 requests accepted, 153 lost, 0 duplicated; 3 refused, of which 1 arrived". Zeros that were not observed
- * are left out. */
-struct message arrival_summary(const struct findings *f, const struct arrival_finding *a);
 
 /* "22 never reached topic orders: sent from +10.01 s to +19.20 s; fault of that time: kill kafka1 at +10.00 s" */
 struct message arrival_group_text(const struct findings *f,
@@ -19,13 +14,10 @@ struct message arrival_group_text(const struct findings *f,
 				  const struct arrival_group *g);
 
 /* Its summary. As details its largest groups, or with `is_full` each stage and group; and what was not observed. */
-struct sentences story_arrival(const struct findings *f, const struct arrival_finding *a,
+struct sentences story_arrival(const struct findings *f, const struct subject *s,
 			       bool is_full);
-/* Appends this for each workload with ids. */
-void story_add_arrivals(struct sentences *all, const struct findings *f, bool is_full);
-
-/* The same in full. */
-struct sentences story_arrivals(const struct findings *f);
+/* The same for each workload with ids. */
+struct sentences story_arrivals(const struct findings *f, bool is_full);
 
 /* That the records of an application were not checked, because its requests have no ids; or none. */
 struct message arrival_unchecked_remark(const struct findings *f);

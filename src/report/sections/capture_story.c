@@ -1,22 +1,17 @@
 #include "report/sections/capture_story.h"
 
-#include "analyse/application/application.h"
 #include "model/kafka/kafka_error.h"
 
 /* results.json has all. */
 enum { CLIENTS_SHOWN = 30, ERRORS_SHOWN = 6, DAMAGES_SHOWN = 8 };
 
-bool capture_has_records(const struct findings *f)
-{
-	return subject_of_capture(f).source != SOURCE_NONE;
-}
-
 bool capture_has_checked_topic(const struct findings *f, const char *topic)
 {
-	for (size_t i = 0;
-	     f->capture && !f->capture->lost_doubt.en && i < f->capture->n_clients; i++)
-		if (!f->capture->clients[i].is_own &&
-		    text_list_has(&f->capture->clients[i].topics_written, topic))
+	const struct capture_findings *all = subject_of_capture(f).capture;
+
+	for (size_t i = 0; all && !all->lost_doubt.en && i < all->n_clients; i++)
+		if (!all->clients[i].is_own &&
+		    text_list_has(&all->clients[i].topics_written, topic))
 			return true;
 	return false;
 }
@@ -247,50 +242,47 @@ static void story_add_client(struct sentences *all, const struct findings *f,
 
 /* ---- all clients ---- */
 
-static struct message capture_total_text(const struct findings *f)
+static bool capture_is_open(const struct findings *f, const struct subject *all,
+			    enum damage_kind kind)
 {
-	const struct capture_findings *all = f->capture;
+	return subject_doubt_code(f, all, kind) == CODE_NOT_CAPTURED;
+}
+
+static struct sentences story_of_total(const struct findings *f,
+				       const struct subject *all)
+{
+	struct sentences story = {0};
 	size_t n = 0;
 
-	for (size_t i = 0; i < all->n_clients; i++)
-		n += !all->clients[i].is_own;
-	if (!capture_has_records(f))
-		return n ? MESSAGE(CAPTURED_TOTAL, message_number(n),
-				   MESSAGE_PLAIN(CAPTURED_NO_WRITES))
-			 : MESSAGE_PLAIN(CAPTURED_NONE);
-	return MESSAGE(CAPTURED_TOTAL, message_number(n),
-		       captured_records_text(&all->total, all->lost_doubt.en != NULL,
-					     all->duplicated_doubt.en != NULL));
-}
-
-static void story_add_total(struct sentences *story, const struct findings *f)
-{
-	struct subject all = subject_of_capture(f);
-	bool is_bad = all.source != SOURCE_NONE &&
-		      subject_verdict(f, &all, true) != VERDICT_PASS;
-
-	sentences_add(story, is_bad ? SENTENCE_BAD : 0, capture_total_text(f));
-}
-
-void story_add_capture_total(struct sentences *story, const struct findings *f)
-{
-	const struct message *doubt;
-
-	if (!f->capture)
-		return;
-	story_add_total(story, f);
-	doubt = f->capture->lost_doubt.en ? &f->capture->lost_doubt
-					  : &f->capture->duplicated_doubt;
-	if (doubt->en)
-		story_add_detail(story, true,
-				 MESSAGE(CAPTURED_UNOBSERVED, message_copy(doubt)));
+	for (size_t i = 0; i < all->capture->n_clients; i++)
+		n += !all->capture->clients[i].is_own;
+	if (all->source == SOURCE_NONE)
+		return sentences_of(n ? MESSAGE(CAPTURED_TOTAL, message_number(n),
+						MESSAGE_PLAIN(CAPTURED_NO_WRITES))
+				      : MESSAGE_PLAIN(CAPTURED_NONE));
+	sentences_add(&story,
+		      subject_verdict(f, all, true) == VERDICT_PASS ? 0 : SENTENCE_BAD,
+		      MESSAGE(CAPTURED_TOTAL, message_number(n),
+			      captured_records_text(
+				      &all->tally, capture_is_open(f, all, DAMAGE_LOST),
+				      capture_is_open(f, all, DAMAGE_DUPLICATED))));
+	return story;
 }
 
 struct sentences story_capture_total(const struct findings *f)
 {
+	struct subject all = subject_of_capture(f);
 	struct sentences story = {0};
+	enum damage_kind kind;
 
-	story_add_capture_total(&story, f);
+	if (!all.capture)
+		return story;
+	story = story_of_total(f, &all);
+	kind = capture_is_open(f, &all, DAMAGE_LOST) ? DAMAGE_LOST : DAMAGE_DUPLICATED;
+	if (capture_is_open(f, &all, kind))
+		story_add_detail(
+			&story, true,
+			MESSAGE(CAPTURED_UNOBSERVED, subject_doubt(f, &all, kind).text));
 	return story;
 }
 
@@ -302,13 +294,14 @@ static int client_rank(const struct captured_client *c)
 
 struct sentences story_captured_clients(const struct findings *f)
 {
-	const struct capture_findings *all = f->capture;
+	struct subject total = subject_of_capture(f);
+	const struct capture_findings *all = total.capture;
 	struct sentences story = {0};
 	size_t shown = 0;
 
 	if (!all)
 		return story;
-	story_add_total(&story, f);
+	story = story_of_total(f, &total);
 	for (size_t i = 0; i < all->n_unobserved; i++)
 		story_add_detail(
 			&story, true,

@@ -7,18 +7,14 @@
 #ifndef REPORT_SECTIONS_CAPTURE_STORY_H
 #define REPORT_SECTIONS_CAPTURE_STORY_H
 
-#include "analyse/capture/captured_clients.h"
 #include "report/sections/sentences.h"
 
 /* "capture: 2 clients, 900 records acknowledged, 0 lost, 3 stored twice", and the first reason
  * why that may not be all. */
 struct sentences story_capture_total(const struct findings *f);
-void story_add_capture_total(struct sentences *story, const struct findings *f);
 /* The total, what limits all clients, and each client with its details. */
 struct sentences story_captured_clients(const struct findings *f);
 
-/* Is there anything to say about records: were some written, or may some have been missed? */
-bool capture_has_records(const struct findings *f);
 /* Did captured clients write to it, and were all their records checked? */
 bool capture_has_checked_topic(const struct findings *f, const char *topic);
 

@@ -1,7 +1,6 @@
 #include "report/sections/records_story.h"
 
 #include "analyse/common/active_faults.h"
-#include "analyse/records/losses.h"
 #include "base/format.h"
 #include "report/sections/arrival_story.h"
 
@@ -19,28 +18,22 @@ struct table records_table(const struct findings *f, enum lang lang)
 
 	for (size_t i = 0; i < ARRAY_LEN(titles); i++)
 		TABLE_ADD(&t, phrase_template(titles[i], lang));
-	for (size_t i = 0; i < f->n_reconciliations; i++) {
-		const struct reconciliation *s = &f->reconciliations[i];
-
-		TABLE_ADD(&t, f->run->header.plan.workloads[s->workload].name,
-			  COUNT_TEXT(s->tally.sent), COUNT_TEXT(s->tally.acked),
-			  COUNT_TEXT(s->tally.rejected), COUNT_TEXT(s->tally.unknown),
-			  COUNT_TEXT(s->tally.unknown_found), COUNT_TEXT(s->tally.lost),
-			  COUNT_TEXT(s->tally.unverified),
-			  COUNT_TEXT(s->tally.duplicated), COUNT_TEXT(s->tally.reordered),
-			  COUNT_TEXT(s->tally.unaccounted));
-	}
+	for (struct subject s = {0}; subject_next_of(f, SOURCE_LEDGER, &s);)
+		TABLE_ADD(&t, f->run->header.plan.workloads[s.workload].name,
+			  COUNT_TEXT(s.tally.sent), COUNT_TEXT(s.tally.acked),
+			  COUNT_TEXT(s.tally.rejected), COUNT_TEXT(s.tally.unknown),
+			  COUNT_TEXT(s.tally.unknown_found), COUNT_TEXT(s.tally.lost),
+			  COUNT_TEXT(s.tally.unverified), COUNT_TEXT(s.tally.duplicated),
+			  COUNT_TEXT(s.tally.reordered), COUNT_TEXT(s.tally.unaccounted));
 	return t;
 }
 
-struct sentences story_record_counts(const struct findings *f,
-				     const struct reconciliation *s)
+struct sentences story_record_counts(const struct findings *f, const struct subject *s)
 {
-	struct sentences all = sentences_of(MESSAGE(
-		RECORDS_SUM,
-		message_text(f->run->header.plan.workloads[s->workload].name),
-		message_number(s->tally.sent), message_number(s->tally.acked),
-		message_number(s->tally.rejected), message_number(s->tally.unknown)));
+	struct sentences all = sentences_of(
+		MESSAGE(RECORDS_SUM, subject_name(f, s), message_number(s->tally.sent),
+			message_number(s->tally.acked), message_number(s->tally.rejected),
+			message_number(s->tally.unknown)));
 
 	sentences_add(&all, SENTENCE_DETAIL | (s->tally.lost ? SENTENCE_BAD : 0),
 		      MESSAGE(RECORDS_DEFECTS, message_number(s->tally.lost),
@@ -127,35 +120,28 @@ struct message sentence_loss_cause(const struct findings *f, const struct loss *
 	return m;
 }
 
-static struct sentences story_losses(const struct findings *f, size_t workload)
+struct sentences story_wrong_records(const struct findings *f, const struct subject *s)
 {
+	const struct reconciliation *ledger = s->ledger;
 	struct sentences all = {0};
 
-	for (size_t i = 0; i < f->n_losses && all.len < LOST_SHOWN; i++)
-		if (f->losses[i].workload == workload)
-			sentences_add(&all, SENTENCE_DETAIL,
-				      MESSAGE(STORY_WHY, sentence_loss(f, &f->losses[i]),
-					      sentence_loss_cause(f, &f->losses[i])));
-	return all;
-}
-
-struct sentences story_wrong_records(const struct findings *f,
-				     const struct reconciliation *s)
-{
-	struct sentences all = story_losses(f, s->workload);
-
+	for (const struct loss *l = NULL;
+	     all.len < LOST_SHOWN && (l = subject_next_loss(f, s, l));)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(STORY_WHY, sentence_loss(f, l),
+				      sentence_loss_cause(f, l)));
 	if (s->tally.rejected_found)
 		sentences_add(&all, SENTENCE_DETAIL,
 			      MESSAGE(RECORDS_CONTRADICTION,
 				      message_number(s->tally.rejected_found)));
-	for (size_t i = 0; i < s->n_first_lost; i++)
-		sentences_add(
-			&all, SENTENCE_DETAIL,
-			MESSAGE(LOST_LINE, sentence_lost_record(f, &s->first_lost[i])));
-	if (s->tally.lost > s->n_first_lost && s->n_first_lost)
+	for (size_t i = 0; i < ledger->n_first_lost; i++)
 		sentences_add(&all, SENTENCE_DETAIL,
-			      MESSAGE(LOST_MORE,
-				      message_number(s->tally.lost - s->n_first_lost)));
+			      MESSAGE(LOST_LINE,
+				      sentence_lost_record(f, &ledger->first_lost[i])));
+	if (s->tally.lost > ledger->n_first_lost && ledger->n_first_lost)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(LOST_MORE, message_number(s->tally.lost -
+								ledger->n_first_lost)));
 	return all;
 }
 

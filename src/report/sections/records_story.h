@@ -13,8 +13,7 @@
 struct table records_table(const struct findings *f, enum lang lang);
 
 /* The counts of one producer, as sentences. */
-struct sentences story_record_counts(const struct findings *f,
-				     const struct reconciliation *s);
+struct sentences story_record_counts(const struct findings *f, const struct subject *s);
 
 /* "hasty (acks=1) lost 400 records of payments/0, acknowledged between +6.01 s and +10.00 s" */
 struct message sentence_loss(const struct findings *f, const struct loss *l);
@@ -22,8 +21,7 @@ struct message sentence_loss(const struct findings *f, const struct loss *l);
 struct message sentence_loss_cause(const struct findings *f, const struct loss *l);
 
 /* Details: its losses with their causes, its first lost records, and rejected ones that were stored. */
-struct sentences story_wrong_records(const struct findings *f,
-				     const struct reconciliation *s);
+struct sentences story_wrong_records(const struct findings *f, const struct subject *s);
 
 /* "copier: 27 transactions committed, 1 aborted, 0 torn; no commit for 3.00 s from +12.00 s" */
 struct message sentence_transactions(const struct findings *f,

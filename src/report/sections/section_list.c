@@ -36,6 +36,16 @@ void report_add_phrase(const struct report *r, enum msg_id id)
 	(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", phrase_template(id, r->lang));
 }
 
+void report_add_paragraph(const struct report *r, struct message m, enum style mood)
+{
+	char *text = m.en ? styled_of_plain(message_in(&m, r->lang)) : NULL;
+
+	if (text)
+		tree_add(r->tree, BLOCK_PARAGRAPH, "%s", text)->mood = mood;
+	free(text);
+	message_release(&m);
+}
+
 void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
 		       size_t n)
 {
@@ -84,17 +94,14 @@ void report_add_left_out(const struct report *r, size_t all, size_t shown)
 
 static void section_ids(const struct report *r)
 {
-	struct sentences all = {0};
-
-	story_add_arrivals(&all, r->f, r->detail == DETAIL_FULL);
-	report_add(r, all, STYLE_BAD);
+	report_add(r, story_arrivals(r->f, r->detail == DETAIL_FULL), STYLE_BAD);
 }
 
 static void section_capture(const struct report *r)
 {
 	struct subject all = subject_of_capture(r->f);
 
-	if (!r->f->capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
+	if (!all.capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
 		return;
 	if (r->detail == DETAIL_FULL)
 		report_add_phrase(r, MSG_CAPTURED_HELP);

@@ -8,6 +8,7 @@
 #ifndef REPORT_SECTIONS_SECTION_LIST_H
 #define REPORT_SECTIONS_SECTION_LIST_H
 
+#include "base/format.h"
 #include "report/render/tree.h"
 #include "report/sections/sentences.h"
 
@@ -16,11 +17,13 @@
 	X(PHASES, section_phases, FULL, "course", "", PAGE_PHASES)                      \
 	X(ACTIONS, section_actions, FULL, "actions", "", PAGE_ACTIONS)                  \
 	X(OUTAGES, section_outages, FULL, "windows", "", PAGE_WINDOWS)                  \
-	X(AVAILABILITY, section_availability, FULL, "served", "", PAGE_AVAILABILITY)    \
-	X(THROUGHPUT, section_throughput, FULL, "throughput", "", SECTION_THROUGHPUT)   \
+	X(AVAILABILITY, section_availability, SCREEN, "served", "predicted",            \
+	  PAGE_AVAILABILITY)                                                            \
+	X(THROUGHPUT, section_throughput, SCREEN, "throughput", "load test",            \
+	  SECTION_THROUGHPUT)                                                           \
 	X(LEADERS, section_leaders, FULL, "leaders", "", SECTION_LEADERS)               \
 	X(LOGS, section_logs, FULL, "logs", "", PAGE_LOGS)                              \
-	X(RECORDS, section_records, SUMMARY, "settled", "", PAGE_RECONCILIATION)        \
+	X(RECORDS, section_records, SCREEN, "settled", "records", PAGE_RECONCILIATION)  \
 	X(IDS, section_ids, SCREEN, "ids", "ids", SECTION_IDS)                          \
 	X(CAPTURE, section_capture, SCREEN, "captured", "capture", CAPTURED_CLIENTS)    \
 	X(REPLACED, section_replaced, SCREEN, "replaced", "replaced", SECTION_REPLACED) \
@@ -30,7 +33,7 @@
 	X(CLUSTER, section_whole_cluster, SCREEN, "whole", "cluster",                   \
 	  PAGE_WHOLE_CLUSTER)                                                           \
 	X(APPLICATION, section_application, SCREEN, "application", "", APP_TITLE)       \
-	X(EXPECTATIONS, section_expectations, SUMMARY, "expect", "", PAGE_EXPECTATIONS) \
+	X(EXPECTATIONS, section_expectations, SCREEN, "expect", "", PAGE_EXPECTATIONS)  \
 	X(NEXT_STEPS, section_next_steps, SCREEN, "next", "next step", SECTION_NEXT_STEPS)
 
 enum section_id {
@@ -42,7 +45,7 @@ enum section_id {
 #define SECTION_BIT(id) (1U << (unsigned)(id))
 
 enum detail {
-	/* What a reader of the verdict must know. */
+	/* What a reader of the verdict must know. Lines without a mood are only shown on a terminal, and so in English. */
 	DETAIL_SCREEN,
 	/* A sentence for each subject. */
 	DETAIL_SUMMARY,
@@ -69,10 +72,29 @@ const char *section_anchor(enum section_id id);
 const char *section_label(enum section_id id);
 const char *section_title(enum section_id id, enum lang lang);
 
+typedef void section_fn(const struct report *r);
+
+/* These sum up the sections of the list, and a format puts them where it wants. */
+/* What happened, in order of time. */
+section_fn section_story;
+/* What could be misunderstood; which parts of the recording are missing; what the verdict alone does not say. */
+section_fn section_remarks, section_gaps, section_caveats;
+/* Longest outage, lost records, and the like. */
+section_fn section_key_figures;
+/* What was asked of which cluster, and what each phase showed; in English. */
+section_fn section_question, section_answer;
+
+/* Where the text behind a time or a label begins on a terminal. */
+enum { ENTRY_COLUMN = CLOCK_WIDTH + 2 };
+/* Of the last screen: the workloads that are listed. */
+enum { ROWS_SHOWN = 8 };
+
+/* Then the lines about its clients take the place of the story on the last screen. */
+bool report_is_about_application(const struct report *r);
+
 /* ---- for the sections ---- */
 
 /* Those that have a file of their own. */
-typedef void section_fn(const struct report *r);
 section_fn section_phases, section_actions, section_outages, section_availability,
 	section_throughput, section_leaders, section_logs, section_records,
 	section_expectations;
@@ -80,6 +102,8 @@ section_fn section_phases, section_actions, section_outages, section_availabilit
 /* Takes them. See tree_add_sentences(). */
 void report_add(const struct report *r, struct sentences all, enum style bad);
 void report_add_phrase(const struct report *r, enum msg_id id);
+/* Takes the message; none: nothing is added. */
+void report_add_paragraph(const struct report *r, struct message m, enum style mood);
 void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
 		       size_t n);
 #define TABLE_TITLES(r, t, ...)                                        \
@@ -98,6 +122,8 @@ size_t report_most_rows(const struct report *r);
 void report_add_left_out(const struct report *r, size_t all, size_t shown);
 
 enum style verdict_style(enum verdict v);
+/* "Pass" */
+enum msg_id verdict_title(enum verdict v);
 
 /* As a list, with details below their sentences. Takes them. Those with SENTENCE_BAD get the mood `bad`. */
 void tree_add_sentences(struct tree *t, struct sentences all, enum lang lang,

@@ -3,7 +3,6 @@
 #include "report/sections/whole_cluster.h"
 
 #include "advice/advice.h"
-#include "analyse/records/losses.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "expect/table.h"
@@ -239,11 +238,6 @@ const struct controller_span *controller_span_at(const struct findings *f, int64
 		if (f->controllers[i].from_ns <= at_ns && f->controllers[i].to_ns > at_ns)
 			return &f->controllers[i];
 	return NULL;
-}
-
-bool workload_is_scheduled(const struct workload_finding *w)
-{
-	return w->measurable && !w->perf;
 }
 
 enum verdict subject_verdict(const struct findings *f, const struct subject *s,
@@ -506,34 +500,28 @@ static void verdict_print_load(const struct verdict_evidence *p, size_t workload
 	verdict_end_with_errors(p, sentence_errors(d->errors, 0));
 }
 
-static void verdict_print_loss(const struct verdict_evidence *p, const struct loss *l)
+static void verdict_print_lost(const struct verdict_evidence *p, const struct subject *s)
 {
-	struct message what = sentence_loss(&p->t->f, l),
-		       why = sentence_loss_cause(&p->t->f, l);
+	const struct findings *f = &p->t->f;
+	const struct loss *l = NULL;
+	size_t n = s->ledger->n_first_lost < LOST_LISTED ? s->ledger->n_first_lost
+							 : LOST_LISTED;
 
-	strbuf_addf(p->out, "loss: %s; %s\n", what.en, why.en);
-	message_release(&what);
-	message_release(&why);
-}
-
-static void verdict_print_lost(const struct verdict_evidence *p,
-			       const struct reconciliation *s)
-{
-	const char *name = p->plan->workloads[s->workload].name;
-	const char *only = params_text(&p->x->params, "workload", NULL);
-	size_t n = s->n_first_lost < LOST_LISTED ? s->n_first_lost : LOST_LISTED;
-
-	if (only && strcmp(only, name) != 0)
+	if (!subject_is_named(f, s, params_text(&p->x->params, "workload", NULL)))
 		return;
-	for (size_t i = 0, shown = 0; i < p->t->f.n_losses && shown < LOST_LISTED; i++)
-		if (p->t->f.losses[i].workload == s->workload) {
-			verdict_print_loss(p, &p->t->f.losses[i]);
-			shown++;
-		}
-	for (size_t i = 0; i < n; i++) {
-		struct message m = sentence_lost_record(&p->t->f, &s->first_lost[i]);
+	for (size_t i = 0; i < LOST_LISTED && (l = subject_next_loss(f, s, l)); i++) {
+		struct message what = sentence_loss(f, l),
+			       why = sentence_loss_cause(f, l);
 
-		strbuf_addf(p->out, "lost: %s, %s\n", name, m.en);
+		strbuf_addf(p->out, "loss: %s; %s\n", what.en, why.en);
+		message_release(&what);
+		message_release(&why);
+	}
+	for (size_t i = 0; i < n; i++) {
+		struct message m = sentence_lost_record(f, &s->ledger->first_lost[i]);
+
+		strbuf_addf(p->out, "lost: %s, %s\n",
+			    p->plan->workloads[s->workload].name, m.en);
 		message_release(&m);
 	}
 	if (s->tally.lost > n)
@@ -588,10 +576,10 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 	if (strcmp(x->kind, "survives") == 0 || strcmp(x->kind, "partitions") == 0)
 		sentences_append_lines(story_whole_cluster(&t->f), out);
 	if (strcmp(x->kind, "lost") == 0)
-		for (size_t i = 0; i < t->f.n_reconciliations; i++)
-			verdict_print_lost(&p, &t->f.reconciliations[i]);
+		for (struct subject s = {0}; subject_next_of(&t->f, SOURCE_LEDGER, &s);)
+			verdict_print_lost(&p, &s);
 	if (strcmp(x->kind, "lost") == 0 || strcmp(x->kind, "duplicated") == 0) {
-		sentences_append_lines(story_arrivals(&t->f), out);
+		sentences_append_lines(story_arrivals(&t->f, true), out);
 		sentences_append_lines(story_captured_clients(&t->f), out);
 	}
 	verdict_print_failed_actions(&p);

@@ -82,9 +82,6 @@ struct message sentence_controller(const struct findings *f,
 /* Which controller was active then, or that none was; NULL: unknown. */
 const struct controller_span *controller_span_at(const struct findings *f, int64_t at_ns);
 
-/* Has it due times, and acknowledgements? Otherwise it has neither outages nor shares. */
-bool workload_is_scheduled(const struct workload_finding *w);
-
 /* Are its records intact? With `is_strict`, duplicated and reordered ones fail, too. */
 enum verdict subject_verdict(const struct findings *f, const struct subject *s,
 			     bool is_strict);

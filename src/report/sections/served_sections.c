@@ -58,10 +58,48 @@ static void availability_add_phases(const struct report *r, size_t workload,
 	tree_close(r->tree);
 }
 
+/* The rules predict by phase, so an outage over several phases has no figure to compare it with. */
+static const struct scheduled_load *phase_of_longest_outage(const struct report *r,
+							    size_t workload)
+{
+	struct longest l = setbacks_of_run(r->f, workload).outage;
+	const struct scheduled_load *phases = r->f->workloads[workload].phases;
+
+	for (size_t i = 0; l.ns > 0 && i < r->f->run->header.plan.n_phases; i++)
+		if (phases[i].expected && llabs(phases[i].longest_ns - l.ns) <= l.bar_ns)
+			return &phases[i];
+	return NULL;
+}
+
+static void availability_add_predicted(const struct report *r)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	for (size_t i = 0; i < r->f->run->header.plan.n_workloads && i < ROWS_SHOWN;
+	     i++) {
+		const struct scheduled_load *d = phase_of_longest_outage(r, i);
+
+		if (!d || (!d->expected->rule && !d->expected->difference.en))
+			continue;
+		strbuf_addf(&b, "%s%s %s", b.len ? ", " : "longest outage: ",
+			    r->f->run->header.plan.workloads[i].name,
+			    d->expected->rule ? d->expected->outage.en : "none");
+		if (d->expected->difference.en)
+			strbuf_addf(&b, " (but it was %s)", DURATION_TEXT(d->longest_ns));
+	}
+	if (b.len)
+		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", strbuf_text(&b));
+	strbuf_release(&b);
+}
+
 void section_availability(const struct report *r)
 {
 	size_t n = 0;
 
+	if (r->detail == DETAIL_SCREEN) {
+		availability_add_predicted(r);
+		return;
+	}
 	availability_add_states(r);
 	for (size_t i = 0; i < r->f->run->header.plan.n_workloads; i++) {
 		const struct workload_finding *w = &r->f->workloads[i];
@@ -131,11 +169,31 @@ static struct sentences story_stored(const struct findings *f)
 	return all;
 }
 
+static void throughput_add_rates(const struct report *r)
+{
+	const struct plan *plan = &r->f->run->header.plan;
+
+	for (size_t i = 0, n = 0; i < plan->n_workloads && n < ROWS_SHOWN; i++) {
+		struct message line = sentence_load_rate(r->f, i);
+
+		if (!line.en)
+			continue;
+		line = MESSAGE(STORY_WHY, message_text(plan->workloads[i].name), line);
+		message_append(&line, "; ", sentence_load_latency(r->f, i));
+		report_add_paragraph(r, line, STYLE_NONE);
+		n++;
+	}
+}
+
 void section_throughput(const struct report *r)
 {
 	const struct plan *plan = &r->f->run->header.plan;
 	size_t n = 0;
 
+	if (r->detail == DETAIL_SCREEN) {
+		throughput_add_rates(r);
+		return;
+	}
 	for (size_t i = 0; i < plan->n_workloads; i++) {
 		const struct perf_finding *b = r->f->workloads[i].perf;
 		struct message title;

@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "report/sections/cluster_story.h"
 #include "report/sections/exit_story.h"
-#include "report/sections/sentences.h"
 #include "report/sections/story_lines.h"
 #include "report/sections/workload_story.h"
 
@@ -321,7 +320,8 @@ static void story_add_outages(struct story *s, const struct findings *f)
 		    story_outage_is_redundant(f, g))
 			continue;
 		/* A loss takes the room of an outage on the screen. */
-		if (n_shown++ + (f->n_losses > 0) >= OUTAGES_SHOWN) {
+		if (n_shown++ + (subject_next_loss(f, NULL, NULL) != NULL) >=
+		    OUTAGES_SHOWN) {
 			for (size_t k = 0; k < g->len; k++)
 				s->left_out += outage_length_ns(&g->windows[k]->outage) >=
 					       least;
@@ -497,20 +497,20 @@ static struct loss_limits loss_limits_of(const struct verdicts *v, const char *w
 }
 
 struct message story_loss_remark(const struct findings *f, const struct verdicts *v,
-				 const struct reconciliation *r)
+				 const struct subject *s)
 {
-	const struct workload_plan *w = &f->run->header.plan.workloads[r->workload];
+	const struct workload_plan *w = &f->run->header.plan.workloads[s->workload];
 	struct loss_limits l = loss_limits_of(v, w->name);
 
-	if (!r->tally.lost || !l.all_hold)
+	if (!s->tally.lost || !l.all_hold)
 		return MESSAGE_NONE;
 	if (l.is_meant)
-		return MESSAGE(REMARK_LOSS_MEANT, message_number(r->tally.lost),
+		return MESSAGE(REMARK_LOSS_MEANT, message_number(s->tally.lost),
 			       message_text(w->name));
 	if (l.at_most < 0)
-		return MESSAGE(REMARK_LOST, message_number(r->tally.lost),
+		return MESSAGE(REMARK_LOST, message_number(s->tally.lost),
 			       message_text(w->name));
-	return MESSAGE(REMARK_LOSS_ALLOWED, message_number(r->tally.lost),
+	return MESSAGE(REMARK_LOSS_ALLOWED, message_number(s->tally.lost),
 		       message_text(w->name), message_text(acks_name(w->acks)),
 		       message_number((uint64_t)l.at_most));
 }
@@ -559,40 +559,31 @@ static struct message remark_open(const struct findings *f, const struct window 
 			 : MESSAGE(REMARK_OUT_AT_END, name);
 }
 
-static void remark_workloads(const struct findings *f, struct message **out, size_t *len)
+struct sentences story_remarks(const struct findings *f, const struct verdicts *v)
 {
-	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++) {
-		const struct workload_finding *w = &f->workloads[i];
-		const struct window *open = NULL;
+	struct sentences all = {0};
 
-		for (size_t k = 0; k < w->n_windows && !open; k++)
-			open = w->windows[k].outage.open ? &w->windows[k] : NULL;
-		if (w->run.redelivered >= REDELIVERED_SHOWN)
-			*GROW(*out, *len) = remark_redelivered(
-				f->run->header.plan.workloads[i].name, &w->run);
+	for (struct subject s = {0}; subject_next_of(f, SOURCE_LEDGER, &s);)
+		sentences_add(&all, 0, story_loss_remark(f, v, &s));
+	for (struct subject s = {0}; subject_next(f, &s) && s.kind == SUBJECT_WORKLOAD;) {
+		const struct scheduled_load *load = &f->workloads[s.workload].run;
+		const struct window *open = subject_unended_outage(f, &s).window;
+
+		if (load->redelivered >= REDELIVERED_SHOWN)
+			sentences_add(
+				&all, 0,
+				remark_redelivered(
+					f->run->header.plan.workloads[s.workload].name,
+					load));
 		if (open)
-			*GROW(*out, *len) = remark_open(f, open);
+			sentences_add(&all, 0, remark_open(f, open));
 	}
-}
-
-size_t story_remarks(const struct findings *f, const struct verdicts *v,
-		     struct message **out)
-{
-	size_t len = 0;
-
-	*out = NULL;
-	for (size_t i = 0; i < f->n_reconciliations; i++) {
-		struct message loss = story_loss_remark(f, v, &f->reconciliations[i]);
-
-		if (loss.en)
-			*GROW(*out, len) = loss;
-	}
-	remark_workloads(f, out, &len);
 	if (has_killed_all(f))
-		*GROW(*out, len) = MESSAGE_PLAIN(REMARK_POWER);
+		sentences_add(&all, 0, MESSAGE_PLAIN(REMARK_POWER));
 	if (f->instrument.contended >= BUSY_SHARE)
-		*GROW(*out, len) = MESSAGE(
-			REMARK_BUSY,
-			message_textf("%.0f", 100 * f->instrument.contended));
-	return len;
+		sentences_add(
+			&all, 0,
+			MESSAGE(REMARK_BUSY,
+				message_textf("%.0f", 100 * f->instrument.contended)));
+	return all;
 }

@@ -10,7 +10,7 @@
 #ifndef REPORT_SECTIONS_STORY_H
 #define REPORT_SECTIONS_STORY_H
 
-#include "expect/verdict.h"
+#include "report/sections/sentences.h"
 
 struct story_line {
 	int64_t at_ns;
@@ -34,10 +34,9 @@ struct message sentence_action_done(const struct findings *f,
 /* Why a loss is no failure: it is meant, allowed, or not judged. None: there is no loss, or the
  * verdict is about it. */
 struct message story_loss_remark(const struct findings *f, const struct verdicts *v,
-				 const struct reconciliation *r);
+				 const struct subject *s);
 
-/* Remarks on unexpected results and on what could be misunderstood. The caller owns *out and its messages. */
-size_t story_remarks(const struct findings *f, const struct verdicts *v,
-		     struct message **out);
+/* Remarks on unexpected results and on what could be misunderstood. */
+struct sentences story_remarks(const struct findings *f, const struct verdicts *v);
 
 #endif

@@ -2,7 +2,6 @@
 #include "report/sections/story_lines.h"
 
 #include "analyse/common/active_faults.h"
-#include "analyse/records/losses.h"
 #include "base/mem.h"
 #include "report/sections/records_story.h"
 #include "report/sections/workload_story.h"
@@ -26,7 +25,7 @@ static size_t story_count_larger_losses(const struct findings *f, const struct l
 {
 	size_t n = 0;
 
-	for (const struct loss *x = f->losses; x < f->losses + f->n_losses; x++)
+	for (const struct loss *x = NULL; (x = subject_next_loss(f, NULL, x));)
 		n += x->damage.records > l->damage.records ||
 		     (x->damage.records == l->damage.records && x < l);
 	return n;
@@ -45,7 +44,7 @@ void story_add_losses(struct story *s, const struct findings *f)
 	int64_t others_ns = INT64_MAX;
 	uint64_t others = 0;
 
-	for (const struct loss *l = f->losses; l < f->losses + f->n_losses; l++) {
+	for (const struct loss *l = NULL; (l = subject_next_loss(f, NULL, l));) {
 		int64_t at_ns = story_loss_ns(l);
 
 		if (story_count_larger_losses(f, l) < LOSSES_SHOWN) {
@@ -63,13 +62,16 @@ void story_add_losses(struct story *s, const struct findings *f)
 
 void story_add_duplicates(struct story *s, const struct findings *f)
 {
-	for (size_t i = 0, n = 0; i < f->n_reconciliations && n < LOSSES_SHOWN; i++) {
-		const struct reconciliation *r = &f->reconciliations[i];
+	size_t n = 0;
+
+	for (struct subject of = {0};
+	     n < LOSSES_SHOWN && subject_next_of(f, SOURCE_LEDGER, &of);) {
+		const struct reconciliation *r = of.ledger;
 
 		if (!r->duplicated_unanswered)
 			continue;
 		story_add(s, r->first_unanswered_ns,
-			  MESSAGE(STORY_DUPLICATES, story_workload(f, r->workload),
+			  MESSAGE(STORY_DUPLICATES, subject_name(f, &of),
 				  message_number(r->duplicated_unanswered)))
 			->why = MESSAGE_PLAIN(STORY_SENT_AGAIN);
 		n++;

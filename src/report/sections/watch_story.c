@@ -5,29 +5,38 @@
 
 enum { STALLS_LISTED = 10, TROUBLES_LISTED = 3, MEMBERS_LISTED = 5 };
 
-static bool watch_is_shown(const struct findings *f, const struct watch_finding *w)
+static bool watch_next_shown(const struct findings *f, struct subject *s)
 {
-	return w->is_active ||
-	       plan_names_watched(&f->run->header.plan, w->name, w->is_group);
+	while (subject_next_watched(f, s))
+		if (s->is_active ||
+		    plan_names_watched(&f->run->header.plan, s->watch->name,
+				       s->watch->is_group))
+			return true;
+	return false;
+}
+
+static size_t programs_count(const struct findings *f)
+{
+	return f->programs ? f->run->header.plan.n_programs : 0;
 }
 
 size_t watch_rows_count(const struct findings *f)
 {
-	size_t n = f->programs ? f->run->header.plan.n_programs : 0;
+	size_t n = programs_count(f);
 
-	for (size_t i = 0; i < f->n_watches; i++)
-		n += watch_is_shown(f, &f->watches[i]);
+	for (struct subject s = {0}; watch_next_shown(f, &s);)
+		n++;
 	return n;
 }
 
-const struct watch_finding *watch_of_row(const struct findings *f, size_t index)
+bool watch_of_row(const struct findings *f, size_t index, struct subject *out)
 {
-	size_t row = f->run->header.plan.n_programs;
+	size_t row = programs_count(f);
 
-	for (size_t i = 0; i < f->n_watches; i++)
-		if (watch_is_shown(f, &f->watches[i]) && row++ == index)
-			return &f->watches[i];
-	return NULL;
+	for (*out = (struct subject){0}; watch_next_shown(f, out);)
+		if (row++ == index)
+			return true;
+	return false;
 }
 
 /* ---- groups and topics ---- */
@@ -42,26 +51,29 @@ static int64_t watch_longest_wait_ns(const struct watch_finding *w)
 	return most_ns;
 }
 
-static struct message watch_progress(const struct findings *f,
-				     const struct watch_finding *w)
+static struct message watch_progress(const struct findings *f, const struct subject *s)
 {
-	const struct outage *told = w->unended ? w->unended : w->longest;
+	const struct watch_finding *w = s->watch;
+	struct subject_outage told = subject_unended_outage(f, s);
 
-	if (!w->is_measured)
-		return MESSAGE(WATCH_NO_COMMITS, watch_subject(w->name, w->is_group));
-	if (!w->records && !w->is_group)
-		return MESSAGE(WATCH_NO_RECORDS, watch_subject(w->name, false));
-	if (!w->records && !w->n_waits)
-		return MESSAGE(WATCH_NOTHING_TO_READ, watch_subject(w->name, true));
-	if (told)
-		return watch_ending_message(w,
-					    watch_stall_message(f, w, outage_sure(told)));
-	return watch_steady_message(w, watch_longest_wait_ns(w));
+	if (!s->is_measured)
+		return MESSAGE(WATCH_NO_COMMITS, subject_name(f, s));
+	if (!w->records && s->kind == SUBJECT_TOPIC)
+		return MESSAGE(WATCH_NO_RECORDS, subject_name(f, s));
+	if (watch_had_nothing_to_read(w))
+		return MESSAGE(WATCH_NOTHING_TO_READ, subject_name(f, s));
+	if (!told.is_open)
+		told = subject_longest_outage(f, s);
+	if (!told.ns)
+		return watch_steady_message(w, watch_longest_wait_ns(w));
+	return watch_ending_message(
+		w, watch_stall_message(f, w, subject_outage_span(&told)));
 }
 
-struct message sentence_watch(const struct findings *f, const struct watch_finding *w)
+struct message sentence_watch(const struct findings *f, const struct subject *s)
 {
-	struct message m = watch_progress(f, w);
+	const struct watch_finding *w = s->watch;
+	struct message m = watch_progress(f, s);
 	int64_t unseen_ns = 0;
 
 	if (w->drained == WATCH_YES && w->records)
@@ -77,19 +89,20 @@ struct message sentence_watch(const struct findings *f, const struct watch_findi
 	return unseen_ns ? MESSAGE(WATCH_UNSEEN, m, message_duration(unseen_ns)) : m;
 }
 
-static bool watch_is_troubled(const struct watch_finding *w)
+static bool watch_is_troubled(const struct subject *s)
 {
-	return w->comeback != COMEBACK_YES || w->drained == WATCH_NO ||
-	       w->stopped_program;
+	return s->comeback != COMEBACK_YES || s->watch->drained == WATCH_NO ||
+	       s->watch->stopped_program;
 }
 
 static void story_add_watch_details(struct sentences *all, const struct findings *f,
-				    const struct watch_finding *w)
+				    const struct subject *of)
 {
+	const struct watch_finding *w = of->watch;
 	struct message members = MESSAGE_NONE;
+	const struct outage *s;
 
-	for (size_t i = 0; i < w->n_stalls && i < STALLS_LISTED; i++) {
-		const struct outage *s = &w->stalls[i];
+	for (size_t i = 0; i < STALLS_LISTED && (s = subject_outage_at(f, of, i)); i++) {
 		struct message m = MESSAGE(WATCH_STALL_FROM,
 					   message_duration(span_ns(outage_sure(s))),
 					   message_at(s->from_latest_ns - f->begin_ns));
@@ -145,65 +158,51 @@ static void story_add_watch_limits(struct sentences *all, const struct findings 
 	const struct plan *plan = &f->run->header.plan;
 	bool is_written = false;
 
-	for (size_t i = 0; i < f->n_watches; i++)
-		is_written |= f->watches[i].records > 0;
+	for (struct subject s = {0}; subject_next_watched(f, &s);)
+		is_written |= s.watch->records > 0;
 	if (plan->watch.all_topics && !is_written && f->end_ns > f->begin_ns)
 		sentences_add(all, SENTENCE_BAD, MESSAGE_PLAIN(WATCH_NO_TOPIC));
 	if (findings_watch_is_partial(f))
 		sentences_add(all, SENTENCE_BAD, MESSAGE_PLAIN(WATCH_TOO_MANY));
-	if (plan->n_programs && !plan->capture && !f->n_arrivals)
+	if (plan->n_programs && !plan->capture && !findings_have_source(f, SOURCE_IDS))
 		sentences_add(all, SENTENCE_BAD, MESSAGE_PLAIN(PROGRAM_NOT_CHECKED));
-}
-
-void story_add_watches(struct sentences *all, const struct findings *f, bool details)
-{
-	for (size_t i = 0, n = watch_rows_count(f); i < n; i++) {
-		const struct watch_finding *w = watch_of_row(f, i);
-
-		if (!w && f->end_ns <= f->begin_ns && !f->programs[i].exits)
-			continue;
-		if (!w) {
-			sentences_add(all, f->programs[i].exits ? SENTENCE_BAD : 0,
-				      sentence_program(f, &f->programs[i]));
-			continue;
-		}
-		sentences_add(all, watch_is_troubled(w) ? SENTENCE_BAD : 0,
-			      sentence_watch(f, w));
-		if (details)
-			story_add_watch_details(all, f, w);
-	}
-	story_add_watch_limits(all, f);
 }
 
 struct sentences story_watches(const struct findings *f, bool details)
 {
 	struct sentences all = {0};
 
-	story_add_watches(&all, f, details);
+	for (size_t i = 0; i < programs_count(f); i++)
+		if (f->end_ns > f->begin_ns || f->programs[i].exits)
+			sentences_add(&all, f->programs[i].exits ? SENTENCE_BAD : 0,
+				      sentence_program(f, &f->programs[i]));
+	for (struct subject s = {0}; watch_next_shown(f, &s);) {
+		sentences_add(&all, watch_is_troubled(&s) ? SENTENCE_BAD : 0,
+			      sentence_watch(f, &s));
+		if (details)
+			story_add_watch_details(&all, f, &s);
+	}
+	story_add_watch_limits(&all, f);
 	return all;
 }
 
-struct sentences story_watches_within(const struct findings *f, struct span s)
+struct sentences story_watches_within(const struct findings *f, struct span within)
 {
 	struct sentences all = {0};
 
-	for (size_t i = 0; i < f->n_watches; i++) {
-		const struct watch_finding *w = &f->watches[i];
-		struct span stall = watch_stall_within(w, s);
+	for (struct subject s = {0}; watch_next_shown(f, &s);) {
+		struct subject_outage o = subject_outage_within(f, &s, within);
 
-		if (!watch_is_shown(f, w))
-			continue;
-		if (span_ns(stall))
-			sentences_add(&all, SENTENCE_BAD,
-				      watch_stall_message(f, w, stall));
-		else if (!w->is_measured || watch_is_unseen_within(w, s))
+		if (o.ns)
+			sentences_add(
+				&all, SENTENCE_BAD,
+				watch_stall_message(f, s.watch, subject_outage_span(&o)));
+		else if (o.is_partly_seen)
 			sentences_add(&all, 0,
-				      MESSAGE(WATCH_PARTLY_SEEN,
-					      watch_subject(w->name, w->is_group)));
+				      MESSAGE(WATCH_PARTLY_SEEN, subject_name(f, &s)));
 		else
 			sentences_add(&all, 0,
-				      MESSAGE(WATCH_NO_STALL,
-					      watch_subject(w->name, w->is_group)));
+				      MESSAGE(WATCH_NO_STALL, subject_name(f, &s)));
 	}
 	return all;
 }
@@ -213,16 +212,14 @@ struct sentences story_watch_troubles(const struct findings *f)
 	struct sentences all = {0};
 	size_t troubled = 0;
 
-	for (size_t i = 0, n = watch_rows_count(f); i < n; i++) {
-		const struct watch_finding *w = watch_of_row(f, i);
-
-		if (w && watch_is_troubled(w) && troubled++ < TROUBLES_LISTED)
-			sentences_add(&all, SENTENCE_BAD, sentence_watch(f, w));
-		if (!w && (f->programs[i].ignored_stop ||
-			   program_finished_early(f, &f->programs[i])))
+	for (size_t i = 0; i < programs_count(f); i++)
+		if (f->programs[i].ignored_stop ||
+		    program_finished_early(f, &f->programs[i]))
 			sentences_add(&all, SENTENCE_BAD,
 				      sentence_program(f, &f->programs[i]));
-	}
+	for (struct subject s = {0}; watch_next_shown(f, &s);)
+		if (watch_is_troubled(&s) && troubled++ < TROUBLES_LISTED)
+			sentences_add(&all, SENTENCE_BAD, sentence_watch(f, &s));
 	if (troubled > TROUBLES_LISTED)
 		sentences_add(
 			&all, SENTENCE_BAD,

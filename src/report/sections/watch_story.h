@@ -6,23 +6,21 @@
 #ifndef REPORT_SECTIONS_WATCH_STORY_H
 #define REPORT_SECTIONS_WATCH_STORY_H
 
-#include "analyse/application/stalls.h"
 #include "report/sections/sentences.h"
 
 /* "group worker stood still for 9.20 s from +10.00 s; it came back; it has caught up" */
-struct message sentence_watch(const struct findings *f, const struct watch_finding *w);
+struct message sentence_watch(const struct findings *f, const struct subject *s);
 
 /* Each program, group and topic; with `details` also each stall with its fault, and the members. */
 struct sentences story_watches(const struct findings *f, bool details);
-void story_add_watches(struct sentences *all, const struct findings *f, bool details);
 /* Each group and topic within a part of the measurement. */
-struct sentences story_watches_within(const struct findings *f, struct span s);
+struct sentences story_watches_within(const struct findings *f, struct span within);
 /* Only what a reader of the verdict must know. */
 struct sentences story_watch_troubles(const struct findings *f);
 
 /* The rows ROW_YOURS are the programs, and then the groups and topics in which something happened. */
 size_t watch_rows_count(const struct findings *f);
-/* NULL: it is the program of this index. */
-const struct watch_finding *watch_of_row(const struct findings *f, size_t index);
+/* False: it is the program of this index. */
+bool watch_of_row(const struct findings *f, size_t index, struct subject *out);
 
 #endif

@@ -114,16 +114,18 @@ static void short_print_row(const struct text *t, const struct char_timeline *s,
 static void short_print_your_row(const struct text *t, const struct char_timeline *s,
 				 size_t i, size_t width, struct strbuf *out)
 {
-	const struct watch_finding *w = watch_of_row(t->f, i);
+	struct subject of;
+	int64_t longest_ns = watch_of_row(t->f, i, &of)
+				     ? subject_longest_outage(t->f, &of).ns
+				     : 0;
 	struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
 	char *label = timeline_row_label(&r, LANG_EN);
 
 	layout_pad(out, label, width);
 	strbuf_addstr(out, "  ");
 	char_timeline_row(s, ROW_YOURS, i, out);
-	if (w && w->longest)
-		strbuf_addf(out, "  " BAD_TEXT("%s"),
-			    DURATION_TEXT(span_ns(outage_sure(w->longest))));
+	if (longest_ns)
+		strbuf_addf(out, "  " BAD_TEXT("%s"), DURATION_TEXT(longest_ns));
 	layout_end_line(out);
 	timeline_row_release(&r);
 	free(label);

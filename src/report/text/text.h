@@ -6,7 +6,6 @@
 #ifndef REPORT_TEXT_TEXT_H
 #define REPORT_TEXT_TEXT_H
 
-#include "base/format.h"
 #include "report/sections/section_list.h"
 #include "report/text/text_report.h"
 
@@ -25,8 +24,7 @@ void text_verdict(const struct text *t);
 
 #define TEXT_PARAGRAPH(t, ...) (void)tree_add((t)->tree, BLOCK_ITEM, __VA_ARGS__)
 
-/* Of the last screen: workloads that are listed, and short_timeline.c. */
-enum { ROWS_SHOWN = 8 };
+/* short_timeline.c */
 void short_print_timeline(const struct text *t);
 
 #endif

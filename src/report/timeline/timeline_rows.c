@@ -235,17 +235,19 @@ static void row_add_moving(struct timeline_row *r, const struct findings *f,
 
 static void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index)
 {
-	const struct watch_finding *w = watch_of_row(f, index);
+	const struct watch_finding *w;
+	const struct outage *s;
 	int64_t from_ns = f->begin_ns;
+	struct subject of;
 
-	if (!w) {
+	if (!watch_of_row(f, index, &of)) {
 		row_of_program(r, f, &f->programs[index]);
 		return;
 	}
+	w = of.watch;
 	r->what = w->is_group ? MESSAGE_PLAIN(LANE_GROUP) : MESSAGE_PLAIN(LANE_TOPIC);
 	r->name = watched_shown_name(w->name);
-	for (size_t i = 0; i < w->n_stalls; i++) {
-		const struct outage *s = &w->stalls[i];
+	for (size_t i = 0; (s = subject_outage_at(f, &of, i)); i++) {
 		struct message length = message_duration(span_ns(outage_sure(s)));
 
 		row_add_moving(r, f, w, (struct span){from_ns, s->from_latest_ns});

@@ -20,6 +20,7 @@ static struct client_connection connections[2];
 static struct node_span spans[5];
 static struct phase_finding phase;
 static struct phase_plan phase_plan;
+static struct workload_finding load;
 static struct expect_plan recovered;
 static struct exit_finding exit_found;
 static struct event service_start;
@@ -82,6 +83,7 @@ static void begin(void)
 			      .begin_ns = AT(10),
 			      .end_ns = AT(140),
 			      .phases = &phase,
+			      .workloads = &load,
 			      .actions = xcalloc(4, sizeof(*f.actions)),
 			      .node_spans = spans,
 			      .exits = &exit_found,

@@ -86,7 +86,7 @@ static void assert_told(const char *words, bool is_there)
 {
 	struct strbuf text = STRBUF_INIT;
 
-	sentences_append_lines(story_arrivals(&k.findings), &text);
+	sentences_append_lines(story_arrivals(&k.findings, true), &text);
 	ck_assert_msg((strstr(text.buf, words) != NULL) == is_there, "'%s' and: %s",
 		      words, text.buf);
 	strbuf_release(&text);

@@ -171,7 +171,8 @@ static enum verdict verdict_of(const char *kind, const char *key, const char *na
 
 static void assert_told(const char *name, const char *text)
 {
-	struct message m = sentence_watch(&f, findings_watch(&f, name, *name == 'w'));
+	struct subject s = subject_of_watch(findings_watch(&f, name, *name == 'w'));
+	struct message m = sentence_watch(&f, &s);
 
 	ck_assert_str_eq(m.en, text);
 	message_release(&m);

@@ -121,6 +121,68 @@ START_TEST(the_longest_outage_may_be_that_of_a_client_or_a_group)
 }
 END_TEST
 
+START_TEST(a_workload_a_client_and_a_group_have_their_outages_alike)
+{
+	const struct outage outages[] = {
+		{AT(10), AT(10), AT(12), AT(12), .action = 0},
+		{AT(70), AT(70), AT(100), AT(100), .open = true}};
+	struct window windows[] = {{.outage = outages[0]}, {.outage = outages[1]}};
+	struct client_pause pauses[] = {{.outage = outages[0]}, {.outage = outages[1]}};
+	struct outage stalls[] = {outages[0], outages[1]};
+	struct application_client reader = {.seen = &client};
+	struct watch_finding group = {
+		.is_group = true, .stalls = stalls, .n_stalls = 2, .unended = &stalls[1]};
+	struct subject s;
+
+	loads[0] = (struct workload_finding){.windows = windows, .n_windows = 2};
+	client = (struct captured_client){.pauses = pauses, .n_pauses = 2};
+	s = _i == 0   ? subject_of_workload(&f, 0)
+	    : _i == 1 ? subject_of_client(&reader)
+		      : subject_of_watch(&group);
+	ck_assert_int_eq(outage_length_ns(subject_outage_at(&f, &s, 0)), AT(2));
+	ck_assert_ptr_null(subject_outage_at(&f, &s, 2));
+	ck_assert(subject_unended_outage(&f, &s).is_open);
+	ck_assert_int_eq(subject_unended_outage(&f, &s).from_ns, AT(70));
+	ck_assert_int_eq(subject_unended_outage(&f, &s).ns, AT(30));
+	loads[0] = (struct workload_finding){0};
+	client = (struct captured_client){0};
+}
+END_TEST
+
+START_TEST(a_group_may_have_waited_all_the_time_that_it_was_not_seen)
+{
+	struct outage wait = {AT(9), AT(10), AT(14), AT(15), .action = -1};
+	struct span unseen = {AT(40), AT(60)};
+	struct watch_finding w = {
+		.is_group = _i, .waits = &wait, .n_waits = 1, .unseen = {&unseen, 1}};
+	struct subject s = subject_of_watch(&w);
+	struct subject_outage o = subject_wait_within(&s, (struct span){AT(11), AT(50)});
+
+	ck_assert_int_eq(o.ns, AT(3));
+	ck_assert_int_eq(o.possible_ns, AT(_i ? 10 : 4));
+}
+END_TEST
+
+START_TEST(the_records_of_a_client_count_only_with_those_of_the_capture)
+{
+	struct application_client writer = {.seen = &client};
+	struct application application = {.clients = &writer, .n_clients = 1};
+	struct subject s = {0};
+
+	f.application = &application;
+	capture.total.lost = client.records.lost = 7;
+	client.is_duplicated_open = true;
+	ck_assert_uint_eq(findings_total(&f, DAMAGE_LOST, NULL), 7);
+	ck_assert(subject_next_client(&f, &s));
+	ck_assert_uint_eq(s.tally.lost, 7);
+	ck_assert_int_eq(subject_doubt_code(&f, &s, DAMAGE_LOST), CODE_NONE);
+	ck_assert_int_eq(subject_doubt_code(&f, &s, DAMAGE_DUPLICATED),
+			 CODE_NOT_CAPTURED);
+	ck_assert(!subject_next_client(&f, &s));
+	f.application = NULL;
+}
+END_TEST
+
 /* Kafka is whole from 20 s until the end at 100 s. */
 static const struct {
 	struct absence absence;
@@ -161,6 +223,11 @@ static Suite *subject_suite(void)
 			    2);
 	tcase_add_loop_test(t, only_a_long_absence_from_a_whole_cluster_is_no_comeback, 0,
 			    (int)ARRAY_LEN(absences));
+	tcase_add_loop_test(t, a_workload_a_client_and_a_group_have_their_outages_alike,
+			    0, 3);
+	tcase_add_loop_test(t, a_group_may_have_waited_all_the_time_that_it_was_not_seen,
+			    0, 2);
+	tcase_add_test(t, the_records_of_a_client_count_only_with_those_of_the_capture);
 	suite_add_tcase(s, t);
 	return s;
 }

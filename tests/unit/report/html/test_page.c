@@ -374,7 +374,7 @@ START_TEST(a_run_without_anything_is_a_page)
 	k.v = (struct verdicts){.overall = VERDICT_INCONCLUSIVE,
 				.sentence = k.v.sentence};
 	has("Inconclusive");
-	has("The scenario has none.");
+	has("The scenario has no expectations");
 	is_whole(page());
 }
 END_TEST

@@ -161,6 +161,37 @@ START_TEST(the_children_of_an_entry_stand_in_its_column)
 }
 END_TEST
 
+START_TEST(an_entry_has_its_label_and_its_details_in_each_format)
+{
+	tree_add_entry(&tree, "<at>", 6, "kill")->kind = _i ? BLOCK_KEY_FIGURE
+							    : BLOCK_ENTRY;
+	tree_open(&tree);
+	(void)tree_add(&tree, BLOCK_PARAGRAPH, "a & b");
+	tree_close(&tree);
+	ck_assert_str_eq(written(TERMINAL), "<at>  kill\n        a & b\n");
+	ck_assert_str_eq(written(MARKDOWN), "\\<at\\>: kill\n\na \\& b\n\n");
+	ck_assert_str_eq(
+		written(PAGE),
+		_i ? "<dl class=\"figures\">\n<div><dt>&lt;at&gt;</dt><dd><strong>kill</strong>"
+		     "<small>a &amp; b</small></dd></div>\n</dl>\n"
+		   : "<ol class=\"story\">\n<li><b>&lt;at&gt;</b> <span>kill"
+		     "<small>a &amp; b</small></span></li>\n</ol>\n");
+}
+END_TEST
+
+START_TEST(a_verdict_gives_its_row_a_colour)
+{
+	struct table t = {.align = "vl"};
+
+	TABLE_ADD(&t, "verdict", "what", BAD_TEXT("x <Fail>"), "lost");
+	(void)tree_add_table(&tree, &t);
+	ck_assert_ptr_nonnull(strstr(
+		written(PAGE),
+		"<tr class=\"fail\"><th scope=\"row\"><span class=\"badge fail\">"
+		"<span aria-hidden=\"true\">x</span> &lt;Fail&gt;</span></th><td>lost</td></tr>\n"));
+}
+END_TEST
+
 START_TEST(a_section_without_content_has_no_heading)
 {
 	tree_add_heading(&tree, 2, "Exits", NULL);
@@ -201,6 +232,9 @@ static Suite *tree_suite(void)
 	tcase_add_test(tc, paper_has_nothing_folded);
 	tcase_add_test(tc, a_figure_keeps_its_address_within_the_attribute);
 	tcase_add_test(tc, the_children_of_an_entry_stand_in_its_column);
+	tcase_add_loop_test(tc, an_entry_has_its_label_and_its_details_in_each_format, 0,
+			    2);
+	tcase_add_test(tc, a_verdict_gives_its_row_a_colour);
 	tcase_add_test(tc, a_section_without_content_has_no_heading);
 	tcase_add_test(tc, only_the_catalogue_has_markup);
 	suite_add_tcase(s, tc);

@@ -274,16 +274,9 @@ static char *remarks(void)
 {
 	const struct findings *f = fake_analyse(&k);
 	struct strbuf all = STRBUF_INIT;
-	struct message *m;
-	size_t len;
 
 	verdicts_make(&verdicts, f, false);
-	len = story_remarks(f, &verdicts, &m);
-	for (size_t i = 0; i < len; i++) {
-		strbuf_addf(&all, "%s\n", m[i].en);
-		message_release(&m[i]);
-	}
-	free(m);
+	sentences_append_lines(story_remarks(f, &verdicts), &all);
 	return strbuf_detach(&all);
 }
 

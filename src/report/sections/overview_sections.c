@@ -1,0 +1,110 @@
+/* overview_sections.c - what stands beside the verdict: the story, remarks and caveats. */
+#include "report/sections/section_list.h"
+#include "report/sections/story.h"
+#include "report/sections/whole_cluster.h"
+
+bool report_is_about_application(const struct report *r)
+{
+	const struct findings *f = r->f;
+	const struct plan *plan = &f->run->header.plan;
+	bool is = false;
+
+	for (size_t i = 0; i < plan->n_expects; i++)
+		is |= strcmp(plan->expects[i].kind, "recovered") == 0;
+	for (size_t i = 0; i < plan->n_workloads; i++)
+		is &= plan->workloads[i].kind == WORKLOAD_REQUEST;
+	/* The end of a node needs the story. */
+	for (size_t i = 0; i < f->n_exits; i++)
+		is &= f->exits[i].program || is_aux_service(f->exits[i].node);
+	return is && subject_of_capture(f).application;
+}
+
+/* `before`: the line above it, or NULL. On the last screen the times line up with those of the progress. */
+static void story_line_add(const struct report *r, const struct story_line *line,
+			   const struct story_line *before)
+{
+	bool is_screen = r->detail == DETAIL_SCREEN;
+	struct message when = message_at(line->at_ns - r->f->begin_ns);
+	char *what = styled_of_plain(message_in(&line->what, r->lang));
+
+	(void)tree_add_entry(r->tree,
+			     is_screen ? CLOCK_TEXT(line->at_ns, r->f->begin_ns)
+				       : message_in(&when, r->lang),
+			     ENTRY_COLUMN, what);
+	tree_open(r->tree);
+	if (is_screen && line->why.en && before && before->why.en &&
+	    strcmp(before->why.en, line->why.en) == 0)
+		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "for the same reason");
+	else
+		report_add_paragraph(r, message_copy(&line->why), STYLE_NONE);
+	tree_close(r->tree);
+	message_release(&when);
+	free(what);
+}
+
+void section_story(const struct report *r)
+{
+	bool is_screen = r->detail == DETAIL_SCREEN;
+	struct story s;
+
+	if (is_screen && report_is_about_application(r))
+		return;
+	story_make(&s, r->f);
+	for (size_t i = 0; i < s.len; i++)
+		story_line_add(r, &s.lines[i], i ? &s.lines[i - 1] : NULL);
+	if (is_screen && s.left_out)
+		(void)tree_add(r->tree, BLOCK_RAW, "%*s%zu shorter outage%s not shown\n",
+			       ENTRY_COLUMN, "", s.left_out, s.left_out == 1 ? "" : "s");
+	else if (is_screen && s.len)
+		(void)tree_add(r->tree, BLOCK_RAW, "\n");
+	story_release(&s);
+}
+
+void section_remarks(const struct report *r)
+{
+	struct sentences all = story_remarks(r->f, r->v);
+
+	for (size_t i = 0; i < all.len; i++)
+		report_add_paragraph(r, message_copy(&all.at[i].text), STYLE_WARNING);
+	sentences_release(&all);
+}
+
+/* On the last screen, the lines about the records and the verdict have the other two. */
+void section_gaps(const struct report *r)
+{
+	if (!r->f->run->ended)
+		report_add_paragraph(r, MESSAGE_PLAIN(PAGE_RUN_CUT_OFF), STYLE_WARNING);
+	if (r->detail == DETAIL_SCREEN)
+		return;
+	if (!r->f->observed)
+		report_add_paragraph(r, MESSAGE_PLAIN(PAGE_NOT_OBSERVED_LONG),
+				     STYLE_WARNING);
+	if (findings_lack_read_back(r->f))
+		report_add_paragraph(r, MESSAGE_PLAIN(PAGE_READ_BACK_MISSING),
+				     STYLE_WARNING);
+}
+
+/* Losses that are allowed, the lines of the last screen that have a colour, and what was not checked. */
+void section_caveats(const struct report *r)
+{
+	const unsigned beside = SECTION_BIT(SECTION_REPLACED) |
+				SECTION_BIT(SECTION_APPLICATION) |
+				SECTION_BIT(SECTION_EXPECTATIONS) |
+				SECTION_BIT(SECTION_NEXT_STEPS);
+	struct message unchecked = sentences_join(story_not_checked(r->f));
+	struct tree lines = {0};
+	const struct report screen = {r->f, r->v, r->lang, DETAIL_SCREEN, &lines, false};
+
+	for (struct subject s = {0}; subject_next_of(r->f, SOURCE_LEDGER, &s);)
+		report_add_paragraph(r, story_loss_remark(r->f, r->v, &s), STYLE_WARNING);
+	for (enum section_id id = 0; id < SECTION_COUNT; id++)
+		if (!(beside & SECTION_BIT(id)))
+			section_add(&screen, id);
+	for (size_t i = 0; i < lines.len; i++)
+		if (lines.at[i].mood)
+			tree_add(r->tree, BLOCK_PARAGRAPH, "%s", lines.at[i].text)->mood =
+				lines.at[i].mood;
+	if (unchecked.en)
+		report_add_paragraph(r, MESSAGE(NOT_CHECKED, unchecked), STYLE_WARNING);
+	tree_release(&lines);
+}
