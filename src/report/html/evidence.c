@@ -19,7 +19,8 @@ char *outage_group_anchor(char *buf, size_t cap, const struct page *p,
 	return buf;
 }
 
-char *page_workload(const struct page *p, size_t workload)
+/* "checkout (produce)". Caller frees. */
+static char *page_workload(const struct page *p, size_t workload)
 {
 	return xasprintf("%s (%s)", p->plan->workloads[workload].name,
 			 operation_name(p->f->workloads[workload].operation));

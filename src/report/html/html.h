@@ -72,9 +72,6 @@ void chart_data(const struct page *p);
 /* The evidence for the longest outages, to which the timeline leads (windows.c, evidence.c). */
 void page_write_evidence(const struct page *p);
 
-/* Nodes, quorum and topics at the phases' boundaries (cluster.c). */
-void section_cluster(const struct page *p);
-
 /* Environment, and how to reproduce the run (setup_section.c). */
 void section_setup(const struct page *p);
 

@@ -56,6 +56,17 @@ static void page_write_contents(const struct page *p, const struct tree *section
 	html_write(p, "</nav>\n");
 }
 
+static void page_write_snapshots(const struct page *p)
+{
+	struct tree tree = {0};
+	struct report r = page_report(p, &tree);
+
+	section_begin(p, "cluster", W(p, CLUSTER));
+	section_snapshots(&r, p->r->tables, p->r->n_tables);
+	html_write_tree(p, &tree);
+	section_end(p);
+}
+
 static void page_write_run(const struct page *p)
 {
 	struct tree sections[SECTION_COUNT] = {0};
@@ -82,7 +93,7 @@ static void page_write_run(const struct page *p)
 			page_write_evidence(p);
 		section_end(p);
 	}
-	section_cluster(p);
+	page_write_snapshots(p);
 	section_setup(p);
 	html_write(p, "</article>\n");
 }

@@ -467,5 +467,5 @@
 	addEventListener("hashchange", unfold);
 	unfold();
 	/* Paper cannot be unfolded. */
-	addEventListener("beforeprint", () => all(document, "details.evidence, [id$=-expect] > details, details.moment, section > details").forEach((d) => { d.open = true; }));
+	addEventListener("beforeprint", () => all(document, "details.evidence, [id$=-expect] > details, section > details").forEach((d) => { d.open = true; }));
 })();

@@ -58,9 +58,10 @@ static struct message arrival_group_defect(const struct workload_plan *w,
 	return MESSAGE(ARRIVAL_VANISHED, n, arrival_stage_name(w, g->stage - 1), stage);
 }
 
-struct message arrival_group_text(const struct findings *f,
-				  const struct arrival_finding *a,
-				  const struct arrival_group *g)
+/* "22 never reached topic orders: sent from +10.01 s to +19.20 s; fault of that time: kill kafka1 at +10.00 s" */
+static struct message arrival_group_text(const struct findings *f,
+					 const struct arrival_finding *a,
+					 const struct arrival_group *g)
 {
 	struct message m = arrival_group_defect(arrival_plan(f, a), a, g), fault;
 	struct message from = message_at(g->damage.from_ns - f->begin_ns);

@@ -8,11 +8,6 @@
 
 #include "report/sections/sentences.h"
 
-/* "22 never reached topic orders: sent from +10.01 s to +19.20 s; fault of that time: kill kafka1 at +10.00 s" */
-struct message arrival_group_text(const struct findings *f,
-				  const struct arrival_finding *a,
-				  const struct arrival_group *g);
-
 /* Its summary. As details its largest groups, or with `is_full` each stage and group; and what was not observed. */
 struct sentences story_arrival(const struct findings *f, const struct subject *s,
 			       bool is_full);

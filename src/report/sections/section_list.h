@@ -83,6 +83,8 @@ section_fn section_remarks, section_gaps, section_caveats;
 section_fn section_key_figures;
 /* What was asked of which cluster, and what each phase showed; in English. */
 section_fn section_question, section_answer;
+/* Nodes, quorum and topics at the boundaries of the phases, which only a loaded run has. */
+void section_snapshots(const struct report *r, const struct description *all, size_t len);
 
 /* Where the text behind a time or a label begins on a terminal. */
 enum { ENTRY_COLUMN = CLOCK_WIDTH + 2 };
