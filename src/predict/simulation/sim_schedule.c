@@ -202,7 +202,7 @@ static bool sim_play_schedule(struct simulation *s, const struct action_plan *a,
 		.ops = &ops, .arg = &c, .topology = s->topology};
 	struct strbuf seen = STRBUF_INIT;
 	struct err e = {0};
-	int rc;
+	int rc = 0;
 
 	/* Each simulation has another seed, so a forecast holds for all. */
 	if (a->n_inner)
@@ -218,7 +218,8 @@ static bool sim_play_schedule(struct simulation *s, const struct action_plan *a,
 	case SIM_REPEAT: rc = schedule_repeat(&schedule, a, &seen, &e); break;
 	case SIM_CRASH_LOOP: rc = schedule_crash_loop(&schedule, a, nodes, &e); break;
 	case SIM_ROLLING: rc = schedule_rolling_restart(&schedule, a, nodes, &e); break;
-	default: rc = schedule_wait(&schedule, a, &seen, &e); break;
+	case SIM_WAIT: rc = schedule_wait(&schedule, a, &seen, &e); break;
+	case SIM_AT_ONCE: break;
 	}
 	strbuf_release(&seen);
 	return rc == 0 && !schedule.has_failed;

@@ -89,7 +89,7 @@ void section_snapshots(const struct report *r, const struct description *all, si
 /* Where the text behind a time or a label begins on a terminal. */
 enum { ENTRY_COLUMN = CLOCK_WIDTH + 2 };
 /* Of the last screen: the workloads that are listed. */
-enum { ROWS_SHOWN = 8 };
+enum { SCREEN_WORKLOADS = 8 };
 
 /* Then the lines about its clients take the place of the story on the last screen. */
 bool report_is_about_application(const struct report *r);

@@ -75,7 +75,7 @@ static void availability_add_predicted(const struct report *r)
 {
 	struct strbuf b = STRBUF_INIT;
 
-	for (size_t i = 0; i < r->f->run->header.plan.n_workloads && i < ROWS_SHOWN;
+	for (size_t i = 0; i < r->f->run->header.plan.n_workloads && i < SCREEN_WORKLOADS;
 	     i++) {
 		const struct scheduled_load *d = phase_of_longest_outage(r, i);
 
@@ -173,7 +173,7 @@ static void throughput_add_rates(const struct report *r)
 {
 	const struct plan *plan = &r->f->run->header.plan;
 
-	for (size_t i = 0, n = 0; i < plan->n_workloads && n < ROWS_SHOWN; i++) {
+	for (size_t i = 0, n = 0; i < plan->n_workloads && n < SCREEN_WORKLOADS; i++) {
 		struct message line = sentence_load_rate(r->f, i);
 
 		if (!line.en)

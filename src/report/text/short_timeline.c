@@ -35,7 +35,7 @@ static size_t short_label_width(const struct text *t)
 		widest = width > widest ? width : widest;
 		free(label);
 	}
-	for (size_t i = 0; i < watch_rows_count(t->f) && i < ROWS_SHOWN; i++) {
+	for (size_t i = 0; i < watch_rows_count(t->f) && i < SCREEN_WORKLOADS; i++) {
 		struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
 		size_t width = layout_width(r.what.en) + 1 + layout_width(r.name);
 
@@ -184,14 +184,14 @@ void short_print_timeline(const struct text *t)
 	short_print_axis(t, &s, width, &lines);
 	short_print_phases(t, &s, width, &lines);
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
-		if (!t->f->workloads[i].perf && shown++ < ROWS_SHOWN)
+		if (!t->f->workloads[i].perf && shown++ < SCREEN_WORKLOADS)
 			short_print_row(t, &s, i, width, &lines);
-	if (shown > ROWS_SHOWN)
-		strbuf_addf(&lines, "and %zu more workloads\n", shown - ROWS_SHOWN);
-	for (size_t i = 0; i < yours && i < ROWS_SHOWN; i++)
+	if (shown > SCREEN_WORKLOADS)
+		strbuf_addf(&lines, "and %zu more workloads\n", shown - SCREEN_WORKLOADS);
+	for (size_t i = 0; i < yours && i < SCREEN_WORKLOADS; i++)
 		short_print_your_row(t, &s, i, width, &lines);
-	if (yours > ROWS_SHOWN)
-		strbuf_addf(&lines, "and %zu more of yours\n", yours - ROWS_SHOWN);
+	if (yours > SCREEN_WORKLOADS)
+		strbuf_addf(&lines, "and %zu more of yours\n", yours - SCREEN_WORKLOADS);
 	short_print_legend(t, &s, width + 2, &lines);
 	(void)tree_add(t->tree, BLOCK_RAW, "%s\n", strbuf_text(&lines));
 	strbuf_release(&lines);
