@@ -73,7 +73,9 @@ START_TEST(a_lost_record_with_an_id_counts_once)
 	struct workload_plan users = {.arrives = &stage, .n_arrives = 1};
 	struct run run = {.header.plan = {.workloads = &users, .n_workloads = 1}};
 	struct arrival_finding ids = {.tally.lost = 2};
-	struct findings f = {.run = &run, .arrivals = &ids, .n_arrivals = 1};
+	struct workload_finding load = {0};
+	struct findings f = {
+		.run = &run, .workloads = &load, .arrivals = &ids, .n_arrivals = 1};
 
 	kit_write(kit_connect("p", 0), "a b c d", 0, 1000);
 	kit_log(0, "a");
