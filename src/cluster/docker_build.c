@@ -18,6 +18,7 @@
 #include "cluster/docker_up.h"
 #include "cluster/helper_image.h"
 #include "compose/build.h"
+#include "compose/words.h"
 #include "docker/build_context.h"
 
 enum { OUTPUT_KEPT = 8192, OUTPUT_LINE_MAX = 200, BUILD_TICK_MS = 200 };
@@ -108,21 +109,20 @@ static int plugin_follow(struct startup *u, pid_t pid, int fd, struct strbuf *ou
 	return spawn_exit_code(spawn_end(pid, is_open ? 0 : 5000));
 }
 
-/* Returns the exit code of `docker compose VERB SERVICE`; -1: there is no `docker`. */
-static int plugin_run(struct startup *u, const struct service *s, const char *const *verb,
-		      struct strbuf *output)
+/* Returns the exit code; -1: there is no `docker`. */
+static int docker_program_run(struct startup *u, const struct text_list *argv,
+			      struct strbuf *output)
 {
-	struct text_list argv = {0}, env = {0};
+	struct text_list env = {0};
 	int ends[2], code = -1;
 	bool is_running;
 	pid_t pid;
 
 	if (os_pipe(ends) < 0)
 		return -1;
-	plugin_arguments(u->compose, s, verb, &argv);
 	plugin_environment(u->compose, &env);
 	is_running = spawn_child(&(struct spawn){.program = "docker",
-						 .argv = argv.items,
+						 .argv = argv->items,
 						 .env = env.items,
 						 .in = -1,
 						 .out = ends[1],
@@ -133,9 +133,39 @@ static int plugin_run(struct startup *u, const struct service *s, const char *co
 	if (is_running)
 		code = plugin_follow(u, pid, ends[0], output);
 	(void)close(ends[0]);
-	text_list_release(&argv);
 	text_list_release(&env);
 	return code;
+}
+
+/* `docker compose VERB SERVICE` */
+static int plugin_run(struct startup *u, const struct service *s, const char *const *verb,
+		      struct strbuf *output)
+{
+	struct text_list argv = {0};
+	int code;
+
+	plugin_arguments(u->compose, s, verb, &argv);
+	code = docker_program_run(u, &argv, output);
+	text_list_release(&argv);
+	return code;
+}
+
+/* Without Buildx, or with DOCKER_BUILDKIT=0, the plugin uses the classic builder. */
+static bool plugin_has_buildkit(struct startup *u)
+{
+	const char *wanted = compose_variable(u->compose, "DOCKER_BUILDKIT");
+	struct strbuf ignored = STRBUF_INIT;
+	struct text_list argv = {0};
+	bool has;
+
+	if (wanted && word_list_has("0 f F false False FALSE", wanted))
+		return false;
+	(void)value_words("docker buildx version", &argv);
+	*GROW(argv.items, argv.len) = NULL;
+	has = docker_program_run(u, &argv, &ignored) == 0;
+	text_list_release(&argv);
+	strbuf_release(&ignored);
+	return has;
 }
 
 /* Is it installed, does it use our engine, and does it accept the file? It refuses one for a service that is left out here.
@@ -191,18 +221,6 @@ static int plugin_build(struct startup *u, const struct service *s, struct err *
 #define PLUGIN_ADVICE \
 	"install Docker's Compose and Buildx plugins, or build the image yourself and set KCHAOS_BUILD=no"
 
-static bool dockerfile_needs_buildkit(const char *text)
-{
-	static const char *const signs[] = {"--mount=",   "--chmod=", "--link",
-					    "RUN <<",     "COPY <<",  "BUILDPLATFORM",
-					    "TARGETARCH", "# syntax"};
-
-	for (size_t i = 0; i < ARRAY_LEN(signs); i++)
-		if (strstr(text, signs[i]))
-			return true;
-	return false;
-}
-
 static int engine_build_text(struct startup *u, const struct service *s, const char *text,
 			     struct err *e)
 {
@@ -247,14 +265,10 @@ static int engine_build(struct startup *u, const struct service *s, struct err *
 		rc = engine_build_text(u, s, strbuf_text(&text), &cause);
 	masked = secret_mask_output(cause.msg); /* before it is cut */
 	if (rc < 0)
-		(void)err_set(
-			e,
-			cause.code == CODE_ENGINE_GONE ? CODE_ENGINE_GONE
-						       : CODE_BUILD_FAILED,
-			"%.300s%s", masked,
-			dockerfile_needs_buildkit(strbuf_text(&text))
-				? "; the Dockerfile may need BuildKit: " PLUGIN_ADVICE
-				: "");
+		(void)err_set(e,
+			      cause.code == CODE_ENGINE_GONE ? CODE_ENGINE_GONE
+							     : CODE_BUILD_FAILED,
+			      "%.300s", masked);
 	free(masked);
 	strbuf_release(&text);
 	return rc;
@@ -278,11 +292,34 @@ static int startup_copy_built(struct startup *u, const struct service *built,
 	return 0;
 }
 
-/* Without Buildx, the plugin takes the file Dockerfile in the place of `dockerfile_inline`. */
-static bool build_suits_plugin(const struct service_build *b)
+/* The classic builder would drop a here-document, succeed, and give a bad image the name of the user's good one.
+ * Without Buildx, the plugin also takes the file Dockerfile in the place of `dockerfile_inline`. */
+static int build_with_fitting_builder(struct startup *u, const struct service *s,
+				      struct err *e)
 {
-	return !b->text || b->is_remote || b->plugin_key ||
-	       dockerfile_needs_buildkit(b->text);
+	const struct service_build *b = s->build;
+	struct strbuf text = STRBUF_INIT;
+	struct err unread = {0}; /* the builder reports it */
+	char *feature = service_build_dockerfile(b, &text, &unread) == 0
+				? dockerfile_buildkit_feature(strbuf_text(&text),
+							      &b->args)
+				: NULL;
+	bool suits_plugin = feature ? plugin_has_buildkit(u)
+				    : !b->text || b->is_remote || b->plugin_key;
+	int rc;
+
+	if (suits_plugin && plugin_is_usable(u, s))
+		rc = plugin_build(u, s, e);
+	else if (feature)
+		rc = err_set(
+			e, CODE_BUILD_FAILED,
+			"its Dockerfile has %.60s, which needs BuildKit; " PLUGIN_ADVICE,
+			feature);
+	else
+		rc = engine_build(u, s, e);
+	strbuf_release(&text);
+	free(feature);
+	return rc;
 }
 
 static int startup_build_service(struct startup *u, const struct service *s,
@@ -295,9 +332,7 @@ static int startup_build_service(struct startup *u, const struct service *s,
 	if (!s->build->is_remote && !path_is_dir(s->build->context))
 		return err_set(e, CODE_BUILD_FAILED, "its context '%s' is no folder",
 			       s->build->context);
-	rc = build_suits_plugin(s->build) && plugin_is_usable(u, s)
-		     ? plugin_build(u, s, e)
-		     : engine_build(u, s, e);
+	rc = build_with_fitting_builder(u, s, e);
 	return rc < 0 ? -1 : startup_copy_built(u, s, e);
 }
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
+#include "base/word_list.h"
 #include "compose/readers.h"
 
 void service_build_free(struct service_build *b)
@@ -14,6 +15,16 @@ void service_build_free(struct service_build *b)
 		   b->plugin_key);
 	pair_list_release(&b->args);
 	free(b);
+}
+
+bool service_lacks_dockerfile(const struct service *s)
+{
+	const struct ynode *policy = ynode_get(s->map, "pull_policy");
+
+	return s->has_build && !s->replica_of && !s->build->is_remote &&
+	       s->build->dockerfile && !file_exists(s->build->dockerfile) &&
+	       (!ynode_get(s->map, "image") ||
+		(policy && word_list_has("never build", policy->text)));
 }
 
 int service_build_dockerfile(const struct service_build *b, struct strbuf *out,

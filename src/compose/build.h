@@ -23,6 +23,9 @@ struct service_build {
 
 void service_build_free(struct service_build *b); /* NULL is fine */
 
+/* Is it to be built from a Dockerfile that is not there, without an `image` to pull instead? */
+bool service_lacks_dockerfile(const struct service *s);
+
 /* Appends the text of the Dockerfile. */
 int service_build_dockerfile(const struct service_build *b, struct strbuf *out,
 			     struct err *e);
@@ -33,5 +36,8 @@ int service_build_dockerfile(const struct service_build *b, struct strbuf *out,
  */
 char *dockerfile_env(const char *text, const char *target, const struct pair_list *args,
 		     struct pair_list *out);
+
+/* The first thing in it that the classic builder refuses or silently drops, such as "RUN --mount"; or NULL. Caller frees. */
+char *dockerfile_buildkit_feature(const char *text, const struct pair_list *args);
 
 #endif

@@ -1,9 +1,11 @@
-/* dockerfile.c - the instructions FROM, ARG and ENV of a Dockerfile. */
+/* dockerfile.c - the variables that a Dockerfile sets, and whether it needs BuildKit. */
+#include <ctype.h>
 #include <strings.h>
 
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "compose/build.h"
 #include "compose/words.h"
 #include "yaml/interpolate.h"
@@ -196,4 +198,86 @@ char *dockerfile_env(const char *text, const char *target, const struct pair_lis
 	free(f.stages);
 	strbuf_release(&line);
 	return base;
+}
+
+/* ---- what only BuildKit builds ---- */
+
+/* A word such as <<EOF, <<-"END" or 3<<X, outside of quotes. */
+static bool has_here_document(const char *text)
+{
+	char quote = 0;
+
+	for (const char *p = text; *p; p++) {
+		if (*p == '\\' && p[1]) {
+			p++;
+		} else if (quote) {
+			quote = (char)(*p == quote ? 0 : quote);
+		} else if (*p == '"' || *p == '\'') {
+			quote = *p;
+		} else if (*p == ' ' || *p == '\t') {
+			const char *word = p + 1 + strspn(p + 1, "0123456789");
+
+			if (str_starts(word, "<<") &&
+			    !strchr("<$=0123456789", word[2 + strspn(word + 2, " \t")]))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* The classic builder leaves these empty. */
+static const char *platform_argument_in(const char *text, const struct pair_list *args)
+{
+	static const char *const names[] = {
+		"BUILDARCH",  "BUILDOS",  "BUILDPLATFORM",  "BUILDVARIANT",
+		"TARGETARCH", "TARGETOS", "TARGETPLATFORM", "TARGETVARIANT"};
+
+	for (size_t i = 0; i < ARRAY_LEN(names); i++) {
+		const char *at = strstr(text, names[i]);
+
+		if (at && at[strlen(names[i])] != '=' && !pair_list_get(args, names[i]))
+			return names[i];
+	}
+	return NULL;
+}
+
+static char *instruction_buildkit_feature(const char *line, const struct pair_list *args)
+{
+	const char *rest = line + strcspn(line, " \t");
+	char verb[8] = "";
+
+	for (size_t i = 0; i + 1 < sizeof(verb) && line + i < rest; i++)
+		verb[i] = (char)toupper((unsigned char)line[i]);
+	if (word_list_has("ARG FROM", verb))
+		return xstrdup_or_null(platform_argument_in(rest, args));
+	if (!word_list_has("ADD COPY RUN", verb))
+		return NULL;
+	if (has_here_document(rest))
+		return xstrdup("a here-document");
+	for (; str_starts(rest += strspn(rest, " \t"), "--");
+	     rest += strcspn(rest, " \t"))
+		if (!str_starts(rest, "--from=") && !str_starts(rest, "--chown="))
+			return xasprintf("%s %.*s", verb, (int)strcspn(rest, "= \t"),
+					 rest);
+	return NULL;
+}
+
+char *dockerfile_buildkit_feature(const char *text, const struct pair_list *args)
+{
+	struct strbuf line = STRBUF_INIT;
+	char *first, *found = NULL;
+
+	text += utf8_mark_length(text, strlen(text));
+	first = xstrndup(text, strcspn(text, "\n"));
+	if (*first == '#' && str_starts(first + strspn(first, "# \t"), "syntax") &&
+	    strchr(first, '=') && !strstr(first, "docker/dockerfile"))
+		found = xstrdup("a frontend in '# syntax'");
+	while (*text && !found) {
+		text = dockerfile_next_instruction(text, &line);
+		found = instruction_buildkit_feature(
+			strbuf_text(&line) + strspn(strbuf_text(&line), " \t"), args);
+	}
+	strbuf_release(&line);
+	free(first);
+	return found;
 }

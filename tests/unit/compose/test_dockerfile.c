@@ -45,6 +45,28 @@ START_TEST(env_is_that_of_the_stage_that_is_built)
 }
 END_TEST
 
+static const char *const features[][2] = {
+	{"# syntax=docker/dockerfile:1\nFROM a\nCOPY --from=b --chown=1 /x /y\n", NULL},
+	{"FROM a\n# RUN <<EOF\nRUN echo 'a <<b' $((1 << 2)) <<<c && ld --link\n", NULL},
+	{"FROM a\nARG TARGETARCH=amd64\n", NULL},
+	{"FROM a\r\nrun true \\\r\n && cat <<-'EOF' >/x\r\nEOF\r\n", "a here-document"},
+	{"FROM a\nCOPY <<EOF /x\nEOF\n", "a here-document"},
+	{"FROM a\nCOPY --chown=1 --chmod=755 x /\n", "COPY --chmod"},
+	{"FROM a\nRUN \\\n --mount=type=cache,target=/c make\n", "RUN --mount"},
+	{"FROM a\nARG TARGETOS\n", "TARGETOS"},
+	{"#syntax = acme/frontend\n", "a frontend in '# syntax'"},
+};
+
+START_TEST(what_needs_buildkit_is_found)
+{
+	char *found = dockerfile_buildkit_feature(features[_i][0],
+						  &(struct pair_list){0});
+
+	ck_assert_pstr_eq(found, features[_i][1]);
+	free(found);
+}
+END_TEST
+
 static Suite *dockerfile_suite(void)
 {
 	Suite *s = suite_create("compose/dockerfile");
@@ -52,6 +74,7 @@ static Suite *dockerfile_suite(void)
 
 	tcase_add_loop_test(tc, env_is_that_of_the_stage_that_is_built, 0,
 			    ARRAY_LEN(cases));
+	tcase_add_loop_test(tc, what_needs_buildkit_is_found, 0, ARRAY_LEN(features));
 	suite_add_tcase(s, tc);
 	return s;
 }
