@@ -110,8 +110,8 @@ static struct caveat *removal_caveat(const struct evaluation *j)
 	for (size_t i = 0; i < j->plan->n_phases; i++) {
 		const struct phase_finding *p = &j->f->phases[i];
 
-		/* "interrupted: the cluster was removed from outside" */
-		if (p->ended_by == PHASE_END_INTERRUPTED && strchr(p->why, ':'))
+		if (p->ended_by == PHASE_END_INTERRUPTED &&
+		    strcmp(p->why, PHASE_WHY_REMOVED) == 0)
 			return caveat_new(CODE_PHASE_UNFINISHED,
 					  MESSAGE(PHASE_WAS,
 						  message_phase_name(&j->plan->phases[i]),

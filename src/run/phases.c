@@ -248,10 +248,9 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	if (rc == 0)
 		rc = phase_wait_end(r, ph, &why, e);
 	phase_event(r, phase, false,
-		    rc == 0 ? why
-		    : e->code == CODE_CLUSTER_REMOVED
-			    ? "interrupted: the cluster was removed from outside"
-			    : "interrupted");
+		    rc == 0                           ? why
+		    : e->code == CODE_CLUSTER_REMOVED ? PHASE_WHY_REMOVED
+						      : "interrupted");
 	return rc;
 }
 

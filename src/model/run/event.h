@@ -192,6 +192,7 @@ enum phase_end {
 	PHASE_END_INTERRUPTED,
 	PHASE_END_OTHER,
 };
+#define PHASE_WHY_REMOVED "interrupted: the cluster was removed from outside"
 enum phase_end phase_end_from(const char *why); /* NULL: OTHER */
 
 /* An event of a client of a workload. */
