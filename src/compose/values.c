@@ -378,8 +378,16 @@ bool compose_read_size(const struct ynode *n, const char *what, int64_t *out,
 bool compose_read_int(const struct ynode *n, const char *what, int64_t min, int64_t max,
 		      int64_t *out, struct diags *d)
 {
-	return value_int(n->text, min, max, out) ||
-	       compose_report_value(n, what, "a number", d);
+	char wanted[48] = "a number";
+	int64_t any;
+
+	if (value_int(n->text, min, max, out))
+		return true;
+	if (value_int(n->text, INT64_MIN, INT64_MAX, &any))
+		(void)snprintf(wanted, sizeof(wanted), "at %s %lld",
+			       any < min ? "least" : "most",
+			       (long long)(any < min ? min : max));
+	return compose_report_value(n, what, wanted, d);
 }
 
 bool compose_read_number(const struct ynode *n, const char *what, int64_t min,
