@@ -165,3 +165,47 @@ char *path_dir(const char *path)
 		return xstrdup(".");
 	return slash == path ? xstrdup("/") : xstrndup(path, (size_t)(slash - path));
 }
+
+/* Without links as far as it exists, and with a slash at its end. Caller frees. */
+static char *folder_real_path(const char *path)
+{
+	char *real = realpath(path, NULL), *trimmed = path_trimmed(path),
+	     *dir = path_dir(trimmed), *whole;
+
+	if (real || strcmp(dir, trimmed) == 0) {
+		whole = xasprintf("%s/", !real ? trimmed : real[1] ? real : "");
+	} else {
+		real = folder_real_path(dir);
+		whole = xasprintf("%s%s/", real, path_last(trimmed));
+	}
+	free(real);
+	free(trimmed);
+	free(dir);
+	return whole;
+}
+
+char *path_from_folder(const char *dir, const char *path)
+{
+	char *trimmed = path_trimmed(path), *parent = path_dir(trimmed);
+	const char *name = path_last(trimmed); /* if it is a link, it stays one */
+	bool is_dots = !name[strspn(name, "./")];
+	char *from = folder_real_path(dir),
+	     *above = folder_real_path(is_dots ? trimmed : parent);
+	char *to = is_dots ? xstrdup(above) : xasprintf("%s%s/", above, name), *way;
+	struct strbuf steps = STRBUF_INIT;
+	size_t shared = 0;
+
+	for (size_t i = 0; from[i] && from[i] == to[i]; i++)
+		shared = from[i] == '/' ? i + 1 : shared;
+	for (const char *p = from + shared; *p; p++)
+		strbuf_addstr(&steps, *p == '/' ? "../" : "");
+	strbuf_addstr(&steps, to + shared);
+	way = path_trimmed(steps.len ? strbuf_text(&steps) : ".");
+	strbuf_release(&steps);
+	free(trimmed);
+	free(parent);
+	free(from);
+	free(above);
+	free(to);
+	return way;
+}

@@ -26,6 +26,9 @@ bool path_is_file(const char *path); /* or a pipe: it exists, and is no director
 /* "dir/name" of two parts, or a copy of `name` when it is absolute or dir is "". Caller frees. */
 char *path_join(const char *dir, const char *name);
 
+/* The way from a folder to a path, such as "../shop/data", or ".". The path need not exist. Caller frees. */
+char *path_from_folder(const char *dir, const char *path);
+
 /* A copy without slashes at its end ("/" stays). Caller frees. */
 char *path_trimmed(const char *path);
 

@@ -247,6 +247,21 @@ START_TEST(the_directory_of_a_path)
 }
 END_TEST
 
+static const char *const ways[][3] = {
+	{"/nowhere/a", "/nowhere/a/", "."},     {"/nowhere/a", "/nowhere/a/b/c", "b/c"},
+	{"/nowhere/a", "/nowhere/ab", "../ab"}, {"/nowhere/a", "/", "../.."},
+	{"/", "/nowhere", "nowhere"},           {"nowhere", "./.env", "../.env"},
+};
+
+START_TEST(the_way_from_a_folder)
+{
+	char *way = path_from_folder(ways[_i][0], ways[_i][1]);
+
+	ck_assert_str_eq(way, ways[_i][2]);
+	free(way);
+}
+END_TEST
+
 static Suite *file_suite(void)
 {
 	Suite *s = suite_create("base/file");
@@ -260,6 +275,7 @@ static Suite *file_suite(void)
 	tcase_add_loop_test(tc, paths_are_joined_unless_the_second_is_absolute, 0,
 			    (int)ARRAY_LEN(joins));
 	tcase_add_loop_test(tc, the_directory_of_a_path, 0, (int)ARRAY_LEN(parents));
+	tcase_add_loop_test(tc, the_way_from_a_folder, 0, (int)ARRAY_LEN(ways));
 	suite_add_tcase(s, tc);
 	tcase_add_checked_fixture(disk, make_dir, remove_dir);
 	tcase_add_test(disk, a_written_file_reads_back);
