@@ -140,6 +140,7 @@ enum code_kind {
 	X(SETTINGS_UNSEEN, 318, WARNING, "a node's settings cannot be read")                 \
 	X(KAFKA_PROTOCOL, 319, MISTAKE, "a listener has no security protocol")               \
 	X(NOT_REPLACEABLE, 350, MISTAKE, "the Compose file's Kafka cannot be replaced")      \
+	X(MAY_BREAK, 351, WARNING, "the replacement of Kafka may break a service")           \
 	/* engine: its machine, images, containers, networks */                              \
 	X(ENGINE_UNREACHABLE, 401, ENVIRONMENT, "the Docker daemon is not reachable")        \
 	X(ENGINE_GONE, 402, ENVIRONMENT,                                                     \
@@ -326,7 +327,8 @@ enum code_kind {
 	X(NOT_CAPTURED, 970, CAVEAT,                                                         \
 	  "the capture does not show all records of a client")                               \
 	X(NO_TRAFFIC, 974, CAVEAT, "the application wrote no records")                       \
-	X(NOT_BACK_YET, 975, CAVEAT, "it is not known whether a client came back")
+	X(NOT_BACK_YET, 975, CAVEAT, "it is not known whether a client came back")           \
+	X(IMPAIRED, 976, CAVEAT, "a service may have failed because Kafka was replaced")
 
 enum code {
 	CODE_NONE = 0,

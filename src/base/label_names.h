@@ -9,6 +9,8 @@
 /* "node", "service", "network", "volume", "helper", "holder", "outpost", "lock" */
 #define LABEL_ROLE            "io.kchaos.role"
 #define LABEL_COMPOSE_PROJECT "com.docker.compose.project"
+/* "false": the service is no node of the tested cluster, whatever its settings are */
+#define LABEL_NODE "io.kchaos.node"
 /* CPU weight and parent cgroup of the container were set by kchaos, not by the user */
 #define LABEL_CPU_PRIORITY "io.kchaos.cpu-priority"
 

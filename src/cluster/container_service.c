@@ -92,6 +92,7 @@ int service_from_container(struct engine *en, struct service *s, const char *nam
 	s->spec.hostname = xstrdup(state->hostname);
 	text_list_copy(&s->spec.entrypoint, &state->entrypoint);
 	text_list_copy(&s->spec.cmd, &state->cmd);
+	pair_list_copy(&s->spec.labels, &state->labels);
 	service_copy_env(s, &state->env);
 	service_copy_ports(s, state);
 	service_copy_mounts(s, state);

@@ -11,7 +11,7 @@
 #include "nodes/settings.h"
 
 /* Voters may be named by all of these. */
-static void service_names(const struct service *s, struct text_list *out)
+static void service_host_entries(const struct service *s, struct text_list *out)
 {
 	text_list_add_once(out, s->name);
 	text_list_add_once(out, s->spec.hostname);
@@ -28,7 +28,7 @@ static void add_names_at(const struct service *s, const char *address,
 {
 	struct text_list names = {0};
 
-	service_names(s, &names);
+	service_host_entries(s, &names);
 	for (size_t i = 0; i < names.len; i++) {
 		char *line = xasprintf("%s:%s", names.items[i], address);
 
@@ -137,7 +137,7 @@ static void renumber_for_all(struct startup *u, const struct service *own, unsig
 	const struct topology *t = &u->cluster->base.topology;
 	struct text_list names = {0};
 
-	service_names(own, &names);
+	service_host_entries(own, &names);
 	for (size_t i = 0; i < t->len; i++)
 		for (size_t k = 0; k < ARRAY_LEN(lists); k++)
 			for (size_t n = 0; n < names.len; n++)

@@ -359,7 +359,11 @@ static char *aux_service_provide_image(struct startup *u, const struct service *
 
 	if (image_is_here(startup_engine(u, s), s->spec.image, e) != 0)
 		return NULL;
-	if (u->cluster->base.wants_all_services && !image_is_local_only(s->spec.image)) {
+	/* Other services may wait for a ZooKeeper that stays for them. */
+	if ((u->cluster->base.wants_all_services ||
+	     replacement_has(&u->compose->topology.replacement, REPLACED_ZOOKEEPER_KEPT,
+			     s->name)) &&
+	    !image_is_local_only(s->spec.image)) {
 		if (image_fetch(startup_engine(u, s), &request, u->progress,
 				&u->cluster->stop, &cause) == 0)
 			return NULL;

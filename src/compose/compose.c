@@ -32,30 +32,41 @@ static void file_objects_free(struct file_object *list, size_t n)
 	free(list);
 }
 
+void compose_forget_services(struct compose *c)
+{
+	for (size_t i = 0; i < c->n_services; i++)
+		service_release(&c->services[i]);
+	free(c->services);
+	c->services = NULL;
+	c->n_services = 0;
+	for (size_t i = 0; i < c->n_volumes; i++)
+		c->volumes[i].is_used = false;
+	for (size_t i = 0; i < c->n_networks; i++)
+		c->networks[i].is_used = false;
+	text_list_release(&c->off);
+	text_list_release(&c->without_replicas);
+	pair_list_release(&c->left_out);
+	topology_release(&c->topology);
+}
+
 void compose_free(struct compose *c)
 {
 	if (!c)
 		return;
-	for (size_t i = 0; i < c->n_services; i++)
-		service_release(&c->services[i]);
-	free(c->services);
+	compose_forget_services(c);
 	resources_free(c->networks, c->n_networks);
 	resources_free(c->volumes, c->n_volumes);
 	file_objects_free(c->file_objects, c->n_file_objects);
-	topology_release(&c->topology);
 	port_reservations_free(c->claims);
 	pair_list_release(&c->given);
 	name_index_release(&c->dotenv_names);
 	pair_list_release(&c->dotenv);
-	pair_list_release(&c->left_out);
 	for (size_t i = 0; i < c->n_files; i++) {
 		yaml_release(c->files[i]);
 		free(c->files[i]);
 	}
 	free(c->files);
 	text_list_release(&c->merged);
-	text_list_release(&c->off);
-	text_list_release(&c->without_replicas);
 	yaml_release(&c->doc);
 	FREE_TEXTS(c->path, c->file, c->dir, c->project, c->own_project);
 	free(c);

@@ -22,14 +22,14 @@
 struct compose;
 
 struct compose_opts {
-	const char *project;            /* instead of the file's name; NULL */
+	const char *project; /* instead of the file's name; NULL */
+	const char *
+		project_suffix; /* without `project`: makes the file's name unique; NULL */
 	const struct params *variables; /* beat the environment's; NULL: none */
 	const struct text_list
 		*more_files; /* merged over the first; NULL or empty: none */
 	/* Adds the "NAME=value" of an image that is on this machine. NULL: images are not asked. */
 	void (*image_env)(const char *image, struct text_list *out);
-	const struct pair_list
-		*faulty; /* services to leave out unread, and why; or NULL */
 	bool no_environment; /* only `variables` and .env count, as for the file of a finished run */
 	const char *image; /* of Kafka nodes, instead of the file's; NULL */
 	const struct replace_plan

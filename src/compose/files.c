@@ -104,15 +104,8 @@ static void prepare_layer(struct file_reader *r, const struct file_scope *s,
 			  struct ynode *layer)
 {
 	struct file_scope lookup = *s; /* not written to: the argument has no const */
-	const struct pair_list *faulty = r->compose->faulty;
-	struct diags known = DIAGS_INIT; /* why they are left out */
 
 	compose_scan_secrets(layer, file_scope_resolve_variable, &lookup);
-	for (size_t i = 0; faulty && i < faulty->len; i++)
-		yaml_interpolate(
-			ynode_get(ynode_get(layer, "services"), faulty->items[i].key),
-			file_scope_resolve_variable, &lookup, &known);
-	diags_release(&known);
 	yaml_interpolate(layer, file_scope_resolve_variable, &lookup, r->diags);
 	if (strcmp(s->dir, r->compose->dir) != 0)
 		model_resolve_paths(layer, s->dir);
@@ -355,7 +348,7 @@ static struct ynode *read_first(struct file_reader *r, const struct file_scope *
 		choose_ports(r, files[i].doc);
 	for (size_t i = 0; i < n; i++)
 		name = compose_find_project_name(files[i].doc, s, r->diags, name);
-	compose_name_project(c, name, opts->project, r->diags);
+	compose_name_project(c, name, opts, r->diags);
 	for (size_t i = 0; i < n; i++)
 		for (size_t k = 0; k < files[i].doc->n_layers; k++)
 			prepare_layer(r, files[i].scope, files[i].doc->layers[k]);

@@ -115,7 +115,11 @@ struct ynode *file_reader_model(struct file_reader *r, const struct file_scope *
 struct ynode *file_reader_extend(struct file_reader *r, const struct file_scope *s,
 				 struct ynode *model);
 
-/* include.c: makes relative paths of the model absolute, as seen from `dir`. */
+/* model_paths.c: the first `len` bytes of the node are a path. A shared node is visited at each use. */
+typedef void model_path_fn(void *arg, struct ynode *n, size_t len);
+void model_each_path(struct ynode *model, model_path_fn *visit, void *arg);
+
+/* Makes relative paths of the model absolute, as seen from `dir`. */
 void model_resolve_paths(struct ynode *model, const char *dir);
 
 /* Sets variables that services only name, as far as the file's own .env has them. */

@@ -40,12 +40,13 @@ static bool is_project_name(const char *name)
 	return true;
 }
 
-void compose_name_project(struct compose *c, const struct ynode *at, const char *wanted,
-			  struct diags *d)
+void compose_name_project(struct compose *c, const struct ynode *at,
+			  const struct compose_opts *opts, struct diags *d)
 {
 	const char *name = compose_variable(c, "COMPOSE_PROJECT_NAME");
+	const char *wanted = opts->project;
 
-	c->is_renamed = wanted != NULL;
+	c->is_renamed = wanted || opts->project_suffix;
 	if (name && *name)
 		at = NULL;
 	else
@@ -63,4 +64,8 @@ void compose_name_project(struct compose *c, const struct ynode *at, const char 
 			"'%s' is no project name: lower case letters, digits, '_' and '-', "
 			"starting with a letter or digit%s",
 			c->project, name ? "" : "; set 'name:' at the top of the file");
+	if (!wanted && opts->project_suffix) {
+		free(c->project);
+		c->project = xasprintf("%s-%s", c->own_project, opts->project_suffix);
+	}
 }

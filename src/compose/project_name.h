@@ -6,7 +6,7 @@
 
 /* The project's name: as wanted, else of the environment, of `at` (the file's `name`, or NULL) or of
  * the folder. */
-void compose_name_project(struct compose *c, const struct ynode *at, const char *wanted,
-			  struct diags *d);
+void compose_name_project(struct compose *c, const struct ynode *at,
+			  const struct compose_opts *opts, struct diags *d);
 
 #endif

@@ -9,9 +9,6 @@
 #include "compose/keys.h"
 #include "compose/readers.h"
 
-/* Far beyond any cluster; keeps every search through them short. */
-enum { SERVICES_MAX = 200 };
-
 static const char *look_up_outside(UNUSED void *arg, const char *name)
 {
 	return environment_get(name);
@@ -170,9 +167,10 @@ static void read_service_or_skip(struct compose_reader *r, const struct yentry *
 			d->list[i].subject = xstrdup(e->key->text);
 }
 
-static void read_services(struct compose_reader *r, const struct ynode *root)
+void compose_read_services(struct compose_reader *r)
 {
-	const struct ynode *services = ynode_get(root, "services");
+	const struct ynode *root = r->compose->doc.root,
+			   *services = ynode_get(root, "services");
 
 	if (!ynode_is_map(services) || services->len == 0) {
 		diags_report(
@@ -190,15 +188,12 @@ static void read_services(struct compose_reader *r, const struct ynode *root)
 		read_service_or_skip(r, e);
 }
 
-struct compose *compose_new(const char *path, const struct compose_opts *opts,
-			    const struct diags *d)
+struct compose *compose_new(const char *path, const struct compose_opts *opts)
 {
 	struct compose *c = xcalloc(1, sizeof(*c));
 	char *file = realpath(path, NULL);
 
-	c->errors_before = diags_count_errors(d);
 	c->client = opts->client;
-	c->faulty = opts->faulty;
 	c->image_env = opts->image_env;
 	c->no_environment = opts->no_environment;
 	c->has_hosts = opts->hosts && opts->hosts->len > 0;
@@ -300,8 +295,8 @@ static const struct ynode *read_merged_tree(struct compose_reader *r, const char
 	return root;
 }
 
-bool compose_read(struct compose_reader *r, const char *text, size_t len,
-		  const struct compose_opts *opts)
+bool compose_read_tree(struct compose_reader *r, const char *text, size_t len,
+		       const struct compose_opts *opts)
 {
 	const struct ynode *root = read_merged_tree(r, text, len, opts);
 
@@ -310,8 +305,5 @@ bool compose_read(struct compose_reader *r, const char *text, size_t len,
 	check_top_level(r, root);
 	read_resources(r, root);
 	read_file_objects(r, root);
-	if (r->rewrite)
-		r->rewrite(r, opts);
-	read_services(r, root);
 	return true;
 }

@@ -74,21 +74,35 @@ const char *service_env(const struct service *s, const char *key,
 	return NULL;
 }
 
+void service_names(const struct service *s, struct text_list *out)
+{
+	text_list_add_once(out, s->name);
+	text_list_add_once(out, s->container);
+	text_list_add_once(out, s->own_name);
+	text_list_add_once(out, s->spec.hostname);
+	for (size_t i = 0; i < s->n_networks; i++) {
+		text_list_copy(out, &s->networks[i].aliases);
+		text_list_add_once(out, s->networks[i].ipv4);
+		text_list_add_once(out, s->networks[i].ipv6);
+	}
+}
+
 bool service_has_name(const struct service *s, const char *host)
 {
-	if (strcmp(host, s->name) == 0 ||
-	    (s->container && strcmp(host, s->container) == 0) ||
-	    (s->own_name && strcmp(host, s->own_name) == 0) ||
-	    (s->spec.hostname && strcmp(host, s->spec.hostname) == 0))
-		return true;
-	for (size_t i = 0; i < s->n_networks; i++) {
-		const struct service_network *n = &s->networks[i];
+	struct text_list names = {0};
+	bool found;
 
-		if (text_list_has(&n->aliases, host) ||
-		    (n->ipv4 && strcmp(host, n->ipv4) == 0) ||
-		    (n->ipv6 && strcmp(host, n->ipv6) == 0))
+	service_names(s, &names);
+	found = text_list_has(&names, host);
+	text_list_release(&names);
+	return found;
+}
+
+bool service_depends_on(const struct service *s, const char *name)
+{
+	for (size_t i = 0; i < s->n_depends; i++)
+		if (strcmp(s->depends[i].service, name) == 0)
 			return true;
-	}
 	return false;
 }
 

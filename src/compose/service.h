@@ -135,7 +135,6 @@ struct compose {
 	char *own_project; /* without the option --project: 'docker compose build' names images by it */
 	bool is_renamed; /* the caller chose the project: names that are fixed in the file would
 			  * make two of them collide, so they become aliases */
-	size_t errors_before; /* in the diags, when reading began */
 	struct pair_list
 		given; /* variables that the caller sets: they beat the environment */
 	bool no_environment;
@@ -143,7 +142,8 @@ struct compose {
 	struct name_index dotenv_names;
 	struct text_list off;              /* services without an active profile */
 	struct text_list without_replicas; /* services with `replicas: 0` */
-	const struct pair_list *faulty;    /* of compose_opts; while it is read */
+	const struct pair_list
+		*faulty;           /* while it is read: services to leave out, and why */
 	struct pair_list left_out; /* services that reading the file left out, and why */
 	struct port_reservations *claims;
 	struct service
@@ -172,8 +172,6 @@ struct compose_reader {
 	const char *image; /* of Kafka nodes, instead of their own; or NULL */
 	/* What is not supported is an error in a node; any other service is left out for it. */
 	bool (*is_node)(const struct service *s);
-	/* May change the tree before its services are read; or NULL. */
-	void (*rewrite)(struct compose_reader *r, const struct compose_opts *opts);
 };
 
 const char *service_env(const struct service *s, const char *key,
@@ -185,8 +183,11 @@ struct resource *compose_volume(const struct compose *c, const char *key);  /* o
 /* Is it in the network of its machine itself (`network_mode: host`)? */
 bool service_is_on_host(const struct service *s);
 
-/* Can other containers reach the service by this name or address? */
+/* The names and addresses by which other containers reach the service. */
+void service_names(const struct service *s, struct text_list *out);
 bool service_has_name(const struct service *s, const char *host);
+
+bool service_depends_on(const struct service *s, const char *name);
 
 /* Has it a `command` or an `entrypoint`? */
 bool service_has_command(const struct service *s);
@@ -202,6 +203,8 @@ struct service_network *service_add_network(struct service *s, const char *key,
 					    const struct ynode *at);
 void service_leave_networks(struct service *s);
 void service_release(struct service *s);
+/* Leaves the tree and its top level, from which the services can be read again. */
+void compose_forget_services(struct compose *c);
 
 /* A variable as Compose sees it: the environment, then .env; COMPOSE_PROJECT_NAME is the project's
  * name, wherever that is from. NULL: unset. */

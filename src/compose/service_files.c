@@ -132,6 +132,11 @@ static void walk_folder(struct folder_walk *w, const char *source, const char *t
 	text_list_release(&names);
 }
 
+void folder_files_list(const char *dir, struct text_list *out)
+{
+	walk_folder(&(struct folder_walk){"", out, SERVICE_FOLDER_MAX}, dir, "", 0);
+}
+
 void service_files_list(const struct service *s, const char *ending,
 			struct text_list *out)
 {

@@ -59,9 +59,9 @@ static void variable_names_add_text(const char *text, struct names_read *out)
 }
 
 /* Comments are not read. */
-static void add_lines(const char *text, struct names_read *out)
+static void add_lines(const char *text /* or NULL */, struct names_read *out)
 {
-	while (*text) {
+	while (text && *text) {
 		size_t len = strcspn(text, "\n");
 		char *line = xstrndup(text, len);
 
@@ -101,10 +101,9 @@ void variables_read_by(const struct compose *c, struct text_list *out)
 	struct names_read names = {.list = out};
 	char *dotenv = path_join(c->dir, ".env");
 
-	add_file(c->file, &names);
+	add_lines(c->doc.source.text, &names);
 	for (size_t i = 0; i < c->n_files; i++)
-		if (c->files[i]->source.path)
-			add_file(c->files[i]->source.path, &names);
+		add_lines(c->files[i]->source.text, &names);
 	add_file(dotenv, &names);
 	free(dotenv);
 	yaml_foreach (s, ynode_get(c->doc.root, "services")) {

@@ -3,15 +3,19 @@
 #include <ctype.h>
 #include <strings.h>
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
 #include "compose/build.h"
 #include "compose/files.h"
+#include "compose/service_files.h"
 #include "yaml/interpolate.h"
+#include "yaml/quote.h"
 
 struct model_writer {
 	const struct compose *compose;
+	const char *dir; /* of the new file */
 	struct strbuf *out;
 	struct text_list *spelled;
 	struct text_list named; /* the variables of the text at hand */
@@ -63,7 +67,7 @@ static char *text_in_file(struct model_writer *w, const struct ynode *n)
 		strbuf_addstr(&out, n->written);
 	else
 		spell_out(w, n->text, &out);
-	for (size_t i = 0; !is_same && *n->text != '/' && i < w->named.len; i++)
+	for (size_t i = 0; !is_same && !strchr("./", *n->text) && i < w->named.len; i++)
 		if (!compose_variable(w->compose, w->named.items[i]))
 			text_list_add_once(w->spelled, w->named.items[i]);
 	text_list_release(&w->named);
@@ -103,19 +107,6 @@ static void write_block(const char *text, int indent, struct strbuf *out)
 	}
 }
 
-static void write_quoted(const char *text, struct strbuf *out)
-{
-	strbuf_addch(out, '"');
-	for (const unsigned char *p = (const unsigned char *)text; *p; p++)
-		if (*p == '\n')
-			strbuf_addstr(out, "\\n");
-		else if (*p < ' ' || *p == 0x7f)
-			strbuf_addf(out, "\\x%02x", *p);
-		else
-			strbuf_addf(out, "%s%c", *p == '"' || *p == '\\' ? "\\" : "", *p);
-	strbuf_addch(out, '"');
-}
-
 static void write_scalar(struct model_writer *w, const struct ynode *n, int indent)
 {
 	char *text = text_in_file(w, n);
@@ -125,12 +116,12 @@ static void write_scalar(struct model_writer *w, const struct ynode *n, int inde
 		strbuf_addstr(out, "null");
 	else if (is_safe_word(text) ||
 		 (n->is_plain && n->written && strcmp(text, n->written) == 0 && *text &&
-		  !strpbrk(text, "\n$")))
+		  !strchr(text, '$') && !yaml_needs_escapes(text)))
 		strbuf_addstr(out, text);
 	else if (fits_block(text))
 		write_block(text, indent, out);
 	else
-		write_quoted(text, out);
+		yaml_add_quoted(out, text);
 	free(text);
 }
 
@@ -144,7 +135,7 @@ static void write_entry(struct model_writer *w, const struct yentry *e, int inde
 	if (e->key && is_safe_word(e->key->text))
 		strbuf_addstr(out, e->key->text);
 	else if (e->key)
-		write_quoted(e->key->text, out);
+		yaml_add_quoted(out, e->key->text);
 	strbuf_addstr(out, e->key ? ":" : "-");
 	if (value->kind == YNODE_SCALAR) {
 		strbuf_addch(out, ' ');
@@ -173,15 +164,52 @@ static void service_stand_alone(struct compose *c, const struct service *s,
 			  ynode_new_text(&c->doc, s->build->context, build));
 }
 
-void compose_write(struct compose *c, const char *name, bool is_elsewhere,
+/* A path that the user wrote as an absolute one stays so, unless it is spelled out and lies in the project. */
+static void make_path_relative(void *arg, struct ynode *n, size_t len)
+{
+	struct model_writer *w = arg;
+	struct strbuf given = STRBUF_INIT;
+	char *path = xstrndup(n->text, len);
+	const char *written = ynode_written(n);
+
+	(void)yaml_interpolate_text(written, writer_look_up, w, NULL, &given, NULL);
+	text_list_release(&w->named);
+	if (*path == '/' && (*strbuf_text(&given) != '/' ||
+			     (*written == '/' && path_below(path, w->compose->dir)))) {
+		char *way = path_from_folder(w->dir, path);
+		bool has_dots = strcmp(way, ".") == 0 || path_below(way, "..");
+		char *text = xasprintf("%s%s%s", has_dots ? "" : "./", way,
+				       n->text + len);
+
+		ynode_set_text(n, text);
+		FREE_TEXTS(way, text);
+	}
+	strbuf_release(&given);
+	free(path);
+}
+
+void compose_write(struct compose *c, const char *name, const char *dir,
 		   struct strbuf *out, struct text_list *spelled)
 {
-	struct model_writer w = {.compose = c, .out = out, .spelled = spelled};
+	struct model_writer w = {
+		.compose = c, .dir = dir, .out = out, .spelled = spelled};
+	char *way = path_from_folder(dir, c->dir);
+	bool is_elsewhere = strcmp(way, ".") != 0;
 
+	free(way);
 	for (size_t i = 0; i < c->n_services; i++)
 		service_stand_alone(c, &c->services[i], is_elsewhere);
 	if (is_elsewhere)
 		model_resolve_paths(c->doc.root, c->dir);
+	model_each_path(c->doc.root, make_path_relative, &w);
+	/* Under a fixed name, a volume would be that of the user's project. */
+	for (size_t i = 0; i < c->n_volumes; i++) {
+		struct ynode *volume = ynode_get(ynode_get(c->doc.root, "volumes"),
+						 c->volumes[i].key);
+
+		if (ynode_is_map(volume) && !c->volumes[i].is_external)
+			ynode_drop(volume, "name");
+	}
 	strbuf_addf(out, "name: %s\n", name);
 	yaml_foreach (e, c->doc.root) {
 		if (!word_list_has("services networks volumes configs secrets",

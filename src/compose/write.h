@@ -12,10 +12,10 @@
 #include "compose/compose.h"
 
 /*
- * Appends the file of the project `name`. `is_elsewhere`: for another folder; the model's paths become absolute.
+ * Appends the file of the project `name` for the folder `dir`, from which the model's paths then start.
  * `spelled` gets the variables whose values, perhaps secrets, had to be written out.
  */
-void compose_write(struct compose *c, const char *name, bool is_elsewhere,
+void compose_write(struct compose *c, const char *name, const char *dir,
 		   struct strbuf *out, struct text_list *spelled);
 
 #endif

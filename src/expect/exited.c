@@ -5,6 +5,11 @@
 enum { EXITS_NAMED = 3 };
 
 /* The whole run includes the time before the first phase and after the last one. */
+static bool exit_is_in_scope(const struct evaluation *j, const struct exit_finding *x)
+{
+	return j->x->phase < 0 || (x->at_ns >= j->from_ns && x->at_ns < j->to_ns);
+}
+
 static size_t exited_count(const struct evaluation *j, struct message *observed)
 {
 	struct message named = MESSAGE_NONE;
@@ -13,7 +18,7 @@ static size_t exited_count(const struct evaluation *j, struct message *observed)
 	for (size_t i = 0; i < j->f->n_exits; i++) {
 		const struct exit_finding *x = &j->f->exits[i];
 
-		if (j->x->phase >= 0 && (x->at_ns < j->from_ns || x->at_ns >= j->to_ns))
+		if (!exit_is_in_scope(j, x))
 			continue;
 		if (n++ < EXITS_NAMED)
 			message_append(&named, ", ",
@@ -28,6 +33,30 @@ static size_t exited_count(const struct evaluation *j, struct message *observed)
 	return n;
 }
 
+/* NULL: there are too many exits also without those that the replacement of Kafka may have caused. */
+static struct caveat *exited_excuse(const struct evaluation *j, double limit)
+{
+	struct message first = MESSAGE_NONE;
+	double unexcused = 0;
+
+	for (size_t i = 0; i < j->f->n_exits; i++) {
+		struct message excuse;
+
+		if (!exit_is_in_scope(j, &j->f->exits[i]))
+			continue;
+		excuse = service_excuse(j->f, j->f->exits[i].node);
+		unexcused += !excuse.en;
+		if (first.en)
+			message_release(&excuse);
+		else
+			first = excuse;
+	}
+	if (first.en && unexcused <= limit)
+		return caveat_new(CODE_IMPAIRED, first);
+	message_release(&first);
+	return NULL;
+}
+
 /* Too many exits are a failure even if the run was cut off or an action failed, perhaps because of them. */
 static void exited_check_limit(struct evaluation *j, const char *limit, bool at_most)
 {
@@ -40,6 +69,8 @@ static void exited_check_limit(struct evaluation *j, const char *limit, bool at_
 				   ? evaluation_scope_caveat(j)
 				   : caveat_new(CODE_NOT_OBSERVED,
 						MESSAGE_PLAIN(EXITS_NOT_OBSERVED));
+	else
+		r.caveat = exited_excuse(j, r.limit);
 	evaluation_add(j, &r);
 }
 

@@ -37,3 +37,21 @@ struct message left_out_sentence(const struct topology *t)
 	}
 	return n ? MESSAGE(SENTENCE_LEFT_OUT, all) : all;
 }
+
+struct message may_break_sentence(const struct replacement *r)
+{
+	struct message all = MESSAGE_NONE;
+	size_t n = 0;
+
+	for (size_t i = 0; i < r->n_changes; i++) {
+		const char *lacks = replacement_change_breaks(&r->changes[i]);
+
+		if (lacks && n++ < CAUSES_SHOWN)
+			message_append(
+				&all, ", ",
+				message_textf("%s (%s)", r->changes[i].subject, lacks));
+	}
+	if (n > CAUSES_SHOWN)
+		all = MESSAGE(REPLACED_MORE, all, message_number(n - CAUSES_SHOWN));
+	return n ? MESSAGE(REPLACED_IMPAIRED, all) : all;
+}

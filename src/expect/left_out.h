@@ -1,4 +1,4 @@
-/* left_out.h - the services of the Compose file that were not started, as the verdict names them. Pure. */
+/* left_out.h - the services of the Compose file that were not started or may be broken, as the verdict names them. Pure. */
 #ifndef EXPECT_LEFT_OUT_H
 #define EXPECT_LEFT_OUT_H
 
@@ -7,5 +7,7 @@
 
 /* "ran without app (its image ... is not here)"; none if all were started. Caller releases. */
 struct message left_out_sentence(const struct topology *t);
+/* "the replacement may break app (kafka:8081)"; or none. Caller releases. */
+struct message may_break_sentence(const struct replacement *r);
 
 #endif

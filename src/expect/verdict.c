@@ -253,11 +253,14 @@ static struct message sentence_of(const struct verdicts *v, const struct finding
 			   : MESSAGE(SENTENCE_ALL, message_number(v->len));
 }
 
-/* The verdict says nothing about a service that was not started. */
+/* The verdict says nothing about a service that was not started, or that lacked what the old Kafka had. */
 static void sentence_add_left_out(struct message *sentence, const struct findings *f)
 {
 	struct message left_out = left_out_sentence(&f->run->header.topology);
+	struct message broken = may_break_sentence(&f->run->header.replacement);
 
+	if (broken.en)
+		message_append(sentence, "; ", broken);
 	if (left_out.en)
 		message_append(sentence, "; ", left_out);
 }

@@ -1,6 +1,7 @@
 #include "help/template.h"
 
 #include "base/mem.h"
+#include "yaml/quote.h"
 
 const struct template_row template_rows[] = {
 	{"minority", "minority-outage", "a minority of the nodes is stopped", true, true},
@@ -95,12 +96,16 @@ static void generalise(struct strbuf *s)
 static void move_compose(struct strbuf *s, const char *compose)
 {
 	const char *key = strstr(strbuf_text(s), "../compose/");
+	struct strbuf value = STRBUF_INIT;
 	char *path;
 
 	if (!key)
 		return;
 	path = xstrndup(key, strcspn(key, " \n"));
-	template_replace(s, path, compose);
+	if (strpbrk(compose, " !\"#$%&'*,:>?@[]`{|}") || yaml_needs_escapes(compose))
+		yaml_add_literal(&value, compose);
+	template_replace(s, path, value.len ? strbuf_text(&value) : compose);
+	strbuf_release(&value);
 	free(path);
 }
 
@@ -136,6 +141,17 @@ void template_add_replicas(int replicas, struct strbuf *scenario)
 
 	template_replace(scenario, "\ncluster:\n", lines);
 	free(lines);
+}
+
+void template_add_kafka(const char *services, struct strbuf *scenario)
+{
+	struct strbuf lines = STRBUF_INIT;
+
+	strbuf_addstr(&lines, "\ncluster:\n  kafka: ");
+	yaml_add_literal(&lines, services);
+	strbuf_addch(&lines, '\n');
+	template_replace(scenario, "\ncluster:\n", strbuf_text(&lines));
+	strbuf_release(&lines);
 }
 
 /* ---- workflows ---- */

@@ -29,6 +29,8 @@ void template_scenario(const char *text, int nodes, const char *compose,
 
 /* Adds `replicas` to the `cluster` of such a scenario. */
 void template_add_replicas(int replicas, struct strbuf *scenario);
+/* The same for the key `kafka`. */
+void template_add_kafka(const char *services, struct strbuf *scenario);
 
 /* A workflow of docs/ci that runs the scenario at `path` instead of shipped ones. Appends. */
 int template_workflow(const char *text, const char *path, struct strbuf *out,

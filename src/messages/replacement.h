@@ -24,8 +24,20 @@
 	  "всего остального, что обслуживал прежний образ, например реестра схем, больше нет: {0}") \
 	X(REPLACED_COMMANDS_LOST, "the old broker's own script is not run, only the topics that it names are created: {0}", \
 	  "собственный скрипт прежнего брокера не выполняется, создаются только названные в нём топики: {0}") \
-	X(REPLACED_NEED_ZOOKEEPER, "services that name ZooKeeper, and do not work if they need it: {0}", \
-	  "сервисы, которые ссылаются на ZooKeeper и не работают, если он им нужен: {0}") \
+	X(REPLACED_NEED_ZOOKEEPER, "services that name ZooKeeper, and do not work if they look for Kafka there: {0}", \
+	  "сервисы, которые ссылаются на ZooKeeper и не работают, если ищут в нём Kafka: {0}") \
+	X(REPLACED_ZOOKEEPERS_KEPT, "ZooKeeper stays for another service: {0}", "ZooKeeper оставлен для другого сервиса: {0}") \
+	X(REPLACED_OTHERS, "Kafka that runs as it is, and is not tested: {0}", "Kafka, которая работает без изменений и не проверяется: {0}") \
+	X(REPLACED_DEAD_ADDRESSES, "services that name an address at which they are not served: {0}", \
+	  "сервисы, которые ссылаются на адрес, где их не обслуживают: {0}") \
+	X(REPLACED_WITHOUT_ACLS, "no service creates ACLs, so the authorizer denies all logins but super users: {0}", \
+	  "ни один сервис не создаёт ACL, поэтому доступ есть только у суперпользователей: {0}") \
+	X(REPLACED_LOGINS_LOST, "of SASL's mechanisms only PLAIN is carried over; others are named by: {0}", \
+	  "из механизмов SASL перенесён только PLAIN; другие указаны в: {0}") \
+	X(REPLACED_EXECS_LOST, "the old broker has no Kafka tools for `docker exec`; use a set-up service for the steps in: {0}", \
+	  "у прежнего брокера нет утилит Kafka для `docker exec`; перенесите в отдельный сервис шаги из: {0}") \
+	X(REPLACED_IMPAIRED, "the replacement may break {0}", "замена может нарушить работу: {0}") \
+	X(REPLACED_EXCUSE, "{0} may have failed because Kafka was replaced ({1})", "сбой {0} мог быть вызван заменой Kafka ({1})") \
 	X(REPLACED_MORE, "{0} and {1} more", "{0} и ещё {1}")
 /* clang-format on */
 

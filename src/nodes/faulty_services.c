@@ -3,7 +3,6 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "compose/files.h"
 #include "model/kafka/image_maker.h"
 #include "nodes/settings.h"
 
@@ -43,31 +42,34 @@ static void faulty_service_add(struct pair_list *out, const char *name,
 	free(cause);
 }
 
-bool faulty_services_find(struct compose *c, const struct diags *d, size_t from,
-			  struct pair_list *out)
+/* The containers of all services count together. */
+static bool error_is_of_file(const struct compose *c, const struct diag *error)
+{
+	const struct service *s = compose_service(c, error->subject);
+
+	return error->code == CODE_TOO_LARGE && s && s->replicas > 1;
+}
+
+bool faulty_services_find(struct compose *c, const struct diags *d, struct pair_list *out)
 {
 	size_t before = out->len;
 	bool is_all = true;
 
-	for (size_t i = from; is_all && i < d->len; i++) {
+	for (size_t i = 0; is_all && i < d->len; i++) {
 		const struct diag *error = &d->list[i];
 		const struct service *s;
-		char *name;
+		const char *name = error->subject;
 
 		if (error->kind != DIAG_ERROR)
 			continue;
-		name = xstrdup_or_null(error->subject);
-		if (!name && error->path)
-			name = compose_service_at(c, error->path, error->line);
 		s = name ? compose_service(c, name) : NULL;
 		/* Without the old broker's service, nothing would listen at its addresses. */
-		is_all = name &&
+		is_all = name && !error_is_of_file(c, error) &&
 			 !replacement_has(&c->topology.replacement, REPLACED_BROKER,
 					  name) &&
 			 (!s || service_may_be_faulty(s, error->code));
 		if (is_all && !pair_list_get(out, name))
 			faulty_service_add(out, name, error);
-		free(name);
 	}
 	return is_all && out->len > before;
 }

@@ -5,10 +5,10 @@
 #include "compose/service.h"
 
 /*
- * Of a model that was read with errors, those from index `from` of `d`: adds the services that have them, each with its
- * first one, for compose_opts.faulty. false: an error is about a node or the file as a whole.
+ * Of a model that was read with errors: adds the services that have them, each with its
+ * first one. false: an error is about a node or the file as a whole.
  */
-bool faulty_services_find(struct compose *c, const struct diags *d, size_t from,
+bool faulty_services_find(struct compose *c, const struct diags *d,
 			  struct pair_list *out);
 
 #endif

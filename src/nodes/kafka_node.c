@@ -323,7 +323,7 @@ bool kafka_node_is(const struct service *s)
 	struct settings settings = {0};
 	bool found;
 
-	if (start_command_is_client(s))
+	if (service_is_excluded(s) || start_command_is_client(s))
 		return false;
 	settings_read(s, &settings, NULL);
 	/* Applications and set-up services have the last two as well. */
@@ -360,7 +360,7 @@ int kafka_node_read(const struct service *s, bool alone, struct kafka_node *out,
 	int rc = 0;
 
 	*out = (struct kafka_node){.service = s, .controller_names = ""};
-	if (start_command_is_client(s))
+	if (service_is_excluded(s) || start_command_is_client(s))
 		return 0;
 	settings_read(s, &out->settings, d);
 	if (alone)

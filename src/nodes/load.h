@@ -16,7 +16,16 @@ struct compose *compose_load(const char *path, const struct compose_opts *opts,
 struct compose *compose_parse(const char *path, const char *text, size_t len,
 			      const struct compose_opts *opts, struct diags *d);
 
-/* 0: the file has at least so many KRaft brokers, and runs as it is. Else `least`, for replace_plan.nodes. */
-int compose_nodes_needed(const char *path, const struct compose_opts *opts, int least);
+struct nodes_wish {
+	int least;
+	bool (*fits)(const void *arg,
+		     const struct compose *c); /* NULL: any cluster does */
+	const void *arg;
+};
+
+/* For advice: the fewest nodes in the place of the file's Kafka that fit; 0: a replacement does not help.
+ * `opts` must have `replace`. */
+int compose_nodes_that_help(const char *path, const struct compose_opts *opts,
+			    const struct nodes_wish *wish);
 
 #endif

@@ -59,14 +59,6 @@ static bool publishes_listener(const struct kafka_node *n)
 	return false;
 }
 
-static bool depends_on(const struct service *s, const struct service *on)
-{
-	for (size_t i = 0; i < s->n_depends; i++)
-		if (strcmp(s->depends[i].service, on->name) == 0)
-			return true;
-	return false;
-}
-
 /* Does it start something else than the node: another image, another command, or once only? */
 static bool runs_otherwise(const struct service *s, const struct service *node)
 {
@@ -87,7 +79,7 @@ static bool is_helper_of(const struct kafka_node *n, const struct kafka_node *ot
 		return s->has_ended;
 	return runs_otherwise(s, other->service) && !is_voter(n) &&
 	       !publishes_listener(n) &&
-	       (is_voter(other) || depends_on(s, other->service));
+	       (is_voter(other) || service_depends_on(s, other->service->name));
 }
 
 static bool is_helper(const struct node_set *set, const struct kafka_node *n)

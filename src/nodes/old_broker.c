@@ -7,8 +7,10 @@
 #include "compose/service_files.h"
 #include "nodes/listeners.h"
 #include "nodes/old_kafka.h"
+#include "nodes/settings_file.h"
+#include "nodes/shell_script.h"
 
-enum { TOPICS_MAX = 500, TOPIC_NAME_MAX = 249 };
+enum { TOPIC_NAME_MAX = 249 };
 
 /* ---- settings that images have under names of their own ---- */
 
@@ -20,6 +22,7 @@ static void alias_variables(struct old_broker *b)
 		{"ADV_HOST", "advertised.host.name"},
 		{"ADVERTISED_PORT", "advertised.port"},
 		{"BROKER_PORT", "port"},
+		{"JMX_PORT", "jmx.port"},
 		{"NUM_PARTITIONS", "num.partitions"},
 		{"AUTO_CREATE_TOPICS", "auto.create.topics.enable"},
 		{"LOG_RETENTION_HOURS", "log.retention.hours"},
@@ -36,7 +39,46 @@ static void alias_variables(struct old_broker *b)
 	}
 }
 
-static void alias_redpanda_options(struct old_broker *b, const struct text_list *words)
+/* "export KAFKA_NUM_PARTITIONS=6" before the image's own start script. */
+static void read_assigned_settings(struct old_broker *b)
+{
+	struct text_list words = {0};
+
+	start_command_words(b->service, &words);
+	for (size_t i = 0; i < words.len; i++) {
+		size_t n = shell_assignment(words.items[i]);
+		char *variable = xstrndup(words.items[i], n),
+		     *key = setting_key(variable);
+
+		if (key)
+			settings_set_by_command(&b->settings, b->service, key,
+						words.items[i] + n + 1);
+		FREE_TEXTS(variable, key);
+	}
+	text_list_release(&words);
+}
+
+/* Its values in "--option a --option=b", with commas. Caller frees. */
+static char *redpanda_option(const struct text_list *words, const char *option)
+{
+	struct strbuf all = STRBUF_INIT;
+
+	for (size_t i = 0; i < words->len; i++) {
+		const char *word = words->items[i], *value;
+
+		word += str_starts(word, "--set=") ? strlen("--set=") : 0;
+		if (!str_starts(word, option))
+			continue;
+		value = word + strlen(option);
+		if (*value == '=' || (!*value && i + 1 < words->len))
+			strbuf_addf(&all, "%s%s", all.len ? "," : "",
+				    *value ? value + 1 : words->items[i + 1]);
+	}
+	return strbuf_detach(&all);
+}
+
+static void alias_redpanda_options(struct old_broker *b,
+				   const struct text_list *of_scripts)
 {
 	static const char *const rows[][2] = {
 		{"--kafka-addr", "listeners"},
@@ -46,12 +88,20 @@ static void alias_redpanda_options(struct old_broker *b, const struct text_list 
 		{"redpanda.kafka_batch_max_bytes", "message.max.bytes"},
 		{"redpanda.enable_sasl", "enable.sasl"},
 	};
+	struct text_list words = {0};
 
-	for (size_t i = 0; i + 1 < words->len; i++)
-		for (size_t k = 0; k < ARRAY_LEN(rows); k++)
-			if (strcmp(words->items[i], rows[k][0]) == 0)
-				settings_add_default(&b->settings, rows[k][1],
-						     words->items[i + 1]);
+	start_command_words(b->service, &words);
+	for (size_t i = 0; i < ARRAY_LEN(rows); i++) {
+		char *own = redpanda_option(&words, rows[i][0]);
+		char *mounted = redpanda_option(of_scripts, rows[i][0]);
+		const char *value = *own ? own : mounted, *last = strrchr(value, ',');
+
+		/* Of a setting that is no list of addresses, the last value counts. */
+		settings_set_by_command(&b->settings, b->service, rows[i][1],
+					last && *rows[i][0] != '-' ? last + 1 : value);
+		FREE_TEXTS(own, mounted);
+	}
+	text_list_release(&words);
 }
 
 /* ---- listeners ---- */
@@ -100,8 +150,10 @@ static void add_old_listener(struct old_broker *b, const struct listener *bound,
 		.name = xstrdup(bound->name),
 		.protocol = old_protocol(b, bound->name),
 		.port = bound->port,
-		.host = xstrdup(strcmp(advertised->host, "0.0.0.0") ? advertised->host
-								    : ""),
+		.host = xstrdup(strcmp(advertised->host, "0.0.0.0") != 0 &&
+						!strchr(advertised->host, '$')
+					? advertised->host
+					: ""),
 		.advertised_port = advertised->port ? advertised->port : bound->port};
 }
 
@@ -118,7 +170,7 @@ static bool looks_like_kafka_port(int port)
 }
 
 /* By the settings from before there were listeners; and the image may have listeners that the file does not show. */
-static void add_listener_of_old_style(struct old_broker *b)
+static void add_listener_of_old_style(struct old_broker *b, const struct ids *asked)
 {
 	const struct container_spec *spec = &b->service->spec;
 	const char *host = settings_get(&b->settings, "advertised.host.name", NULL);
@@ -131,8 +183,9 @@ static void add_listener_of_old_style(struct old_broker *b)
 				    UINT16_MAX, bound.port);
 	add_old_listener(b, &bound, &advertised);
 	*known = '\0';
-	for (size_t i = 0; i < spec->n_ports; i++) {
-		advertised.port = spec->ports[i].container_port;
+	for (size_t i = 0; i < spec->n_ports + asked->len; i++) {
+		advertised.port = i < spec->n_ports ? spec->ports[i].container_port
+						    : asked->id[i - spec->n_ports];
 		if (advertised.port != bound.port &&
 		    looks_like_kafka_port(advertised.port))
 			add_old_listener(b, &advertised, &advertised);
@@ -140,7 +193,7 @@ static void add_listener_of_old_style(struct old_broker *b)
 	FREE_TEXTS(name, known);
 }
 
-static void read_old_listeners(struct old_broker *b)
+static void read_old_listeners(struct old_broker *b, const struct ids *asked)
 {
 	struct listeners bound = {0}, advertised = {0};
 
@@ -157,7 +210,7 @@ static void read_old_listeners(struct old_broker *b)
 		if (!listeners_find(&bound, advertised.items[i].name))
 			add_old_listener(b, &advertised.items[i], &advertised.items[i]);
 	if (b->n_listeners == 0)
-		add_listener_of_old_style(b);
+		add_listener_of_old_style(b, asked);
 	listeners_release(&bound);
 	listeners_release(&advertised);
 }
@@ -178,7 +231,7 @@ static struct old_topic *add_old_topic(struct old_broker *b, const char *const p
 	struct old_topic *t;
 
 	if (!part[0] || !is_made_of(part[0], "._-") || strlen(part[0]) > TOPIC_NAME_MAX ||
-	    b->n_topics == TOPICS_MAX)
+	    b->n_topics > OLD_TOPICS_MAX)
 		return NULL;
 	t = GROW(b->topics, b->n_topics);
 	t->name = xstrdup(part[0]);
@@ -264,17 +317,21 @@ static void read_script_topics(struct old_broker *b, struct text_list *words)
 
 /* ---- a broker ---- */
 
-void old_broker_read(const struct service *s, struct old_broker *out)
+void old_broker_read(const struct service *s, enum old_kind kind, const struct ids *asked,
+		     struct old_broker *out)
 {
 	struct text_list words = {0};
 
-	*out = (struct old_broker){.service = s, .kind = old_kind_of(s)};
+	*out = (struct old_broker){.service = s, .kind = kind};
 	settings_read(s, &out->settings, NULL);
 	service_script_words(s, &words);
 	if (out->kind == OLD_REDPANDA)
 		alias_redpanda_options(out, &words);
+	read_assigned_settings(out);
 	alias_variables(out);
-	read_old_listeners(out);
+	read_old_listeners(out, asked);
+	out->jmx_port = number_in(settings_get(&out->settings, "jmx.port", NULL),
+				  UINT16_MAX, 0);
 	read_topics_variable(out);
 	read_script_topics(out, &words);
 	text_list_release(&words);
@@ -291,40 +348,4 @@ void old_broker_release(struct old_broker *b)
 	free(b->listeners);
 	free(b->topics);
 	settings_release(&b->settings);
-}
-
-static bool lists_share_item(const char *a, const char *b)
-{
-	bool found = false;
-	char *item;
-
-	while ((item = names_next(&a))) {
-		found |= names_has(b, item);
-		free(item);
-	}
-	return found;
-}
-
-static bool is_own_quorum(const struct old_broker *b)
-{
-	const char *text = settings_get(&b->settings, "controller.quorum.voters", NULL);
-	struct voters voters = {0};
-	bool is_own = text && voters_parse(text, &voters) && voters.len == 1 &&
-		      (service_has_name(b->service, voters.items[0].host) ||
-		       word_list_has("localhost 127.0.0.1", voters.items[0].host));
-
-	voters_release(&voters);
-	return is_own;
-}
-
-bool old_brokers_are_apart(const struct old_broker *a, const struct old_broker *b)
-{
-	const char *mine = settings_get(&a->settings, "zookeeper.connect", NULL);
-	const char *its = settings_get(&b->settings, "zookeeper.connect", NULL);
-
-	if (a->kind != b->kind)
-		return a->kind != OLD_UNKNOWN && b->kind != OLD_UNKNOWN;
-	if (a->kind == OLD_WITH_ZOOKEEPER && mine && its)
-		return !lists_share_item(mine, its);
-	return a->kind == OLD_ALL_IN_ONE || (is_own_quorum(a) && is_own_quorum(b));
 }

@@ -1,6 +1,7 @@
 #include "nodes/old_kafka.h"
 
 #include "base/file.h"
+#include "base/label_names.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
@@ -107,12 +108,19 @@ bool words_follow(const struct text_list *words, const char *first, const char *
 	return false;
 }
 
-static bool words_mention(const struct text_list *words, const char *part)
+bool words_mention(const struct text_list *words, const char *part)
 {
 	for (size_t i = 0; i < words->len; i++)
 		if (strstr(words->items[i], part))
 			return true;
 	return false;
+}
+
+bool tool_needs_zookeeper(const struct text_list *words)
+{
+	return text_list_has(words, "--authorizer-properties") ||
+	       (words_mention(words, "--zookeeper") && text_list_has(words, "--alter") &&
+		text_list_has(words, "--config"));
 }
 
 /* ---- which kind of server ---- */
@@ -228,6 +236,11 @@ static enum old_kind kind_of_broker(const struct service *s, const struct settin
 	    service_env(s, "ZOOKEEPER_CONNECT", NULL))
 		return OLD_WITH_ZOOKEEPER;
 	return maker == &maker_apache || maker == &maker_native ? OLD_KRAFT : OLD_UNKNOWN;
+}
+
+bool service_is_excluded(const struct service *s)
+{
+	return pair_list_carries(&s->spec.labels, LABEL_NODE "=false");
 }
 
 enum old_kind old_kind_of(const struct service *s)

@@ -7,9 +7,10 @@
 #ifndef NODES_OLD_KAFKA_H
 #define NODES_OLD_KAFKA_H
 
+#include "base/ids.h"
 #include "nodes/settings.h"
 
-enum { KAFKA_USUAL_PORT = 9092 };
+enum { KAFKA_USUAL_PORT = 9092, OLD_TOPICS_MAX = 500 };
 
 enum old_kind {
 	OLD_NONE, /* no server, though it may have the image or variables of one */
@@ -22,6 +23,9 @@ enum old_kind {
 	OLD_ZOOKEEPER,
 };
 enum old_kind old_kind_of(const struct service *s);
+
+/* Has it the label that keeps it out of the tested cluster? */
+bool service_is_excluded(const struct service *s);
 
 #define OLD_KAFKA_ADVICE ": '--nodes 3' puts one in its place"
 
@@ -52,15 +56,15 @@ struct old_broker {
 	struct old_listener *listeners; /* at least one */
 	size_t n_listeners;
 	struct old_topic *topics;
-	size_t n_topics;
+	size_t n_topics;     /* one more than OLD_TOPICS_MAX: the rest was not read */
+	int jmx_port;        /* 0: none */
 	bool has_own_script; /* it runs Kafka's tools beside the server */
 };
 
-void old_broker_read(const struct service *s, struct old_broker *out);
+/* `asked`: the ports at which other services expect it. They count if the file shows no listeners. */
+void old_broker_read(const struct service *s, enum old_kind kind, const struct ids *asked,
+		     struct old_broker *out);
 void old_broker_release(struct old_broker *b);
-
-/* Do their settings show that they are of two clusters? */
-bool old_brokers_are_apart(const struct old_broker *a, const struct old_broker *b);
 
 /* The words of its command, its health check and the scripts that these name and that are mounted. */
 void service_script_words(const struct service *s, struct text_list *out);
@@ -72,7 +76,13 @@ bool service_add_script_words(const struct service *s, const char *word,
 /* Is `second` right behind `first`, which may have a path? */
 bool words_follow(const struct text_list *words, const char *first, const char *second);
 
+/* Has one of the words this part? */
+bool words_mention(const struct text_list *words, const char *part);
+
 /* "kafka-topics" for "/usr/bin/kafka-topics.sh"; NULL: the word is none of Kafka's tools for clients. */
 const char *kafka_tool_of(const char *word);
+
+/* Have the words of a call options that work only with ZooKeeper? */
+bool tool_needs_zookeeper(const struct text_list *words);
 
 #endif

@@ -214,12 +214,7 @@ static const struct old_listener *listener_at(const struct old_broker *b,
 /* A broker's own: of controllers, ZooKeeper and JMX, or one at which nothing listened. */
 static bool is_port_of_broker(const struct old_broker *b, int port)
 {
-	const char *jmx = service_env(b->service, "KAFKA_JMX_PORT", NULL);
-	int64_t n = 0;
-
-	jmx = jmx ? jmx : service_env(b->service, "JMX_PORT", NULL);
-	return port == ZOOKEEPER_PORT || port % 10000 / 10 == 909 ||
-	       (jmx && str_to_int(jmx, &n) && n == port);
+	return port == ZOOKEEPER_PORT || port % 10000 / 10 == 909 || port == b->jmx_port;
 }
 
 static void keep_ports(struct bootstrap *f)
@@ -288,11 +283,12 @@ static void end_script(struct bootstrap *f)
 	struct ynode *entrypoint = replacing_put_new(f->x, f->service, "entrypoint",
 						     YNODE_LIST);
 
-	if (f->x->has_lost_zookeeper && !ids_has(&f->ports, ZOOKEEPER_PORT))
-		strbuf_addf(
-			&f->script,
-			"socat TCP-LISTEN:%d,fork,reuseaddr EXEC:true 2>/dev/null & # for scripts that wait for ZooKeeper\n",
-			ZOOKEEPER_PORT);
+	for (size_t i = 0; i < f->x->zookeeper_ports.len; i++)
+		if (!ids_has(&f->ports, f->x->zookeeper_ports.id[i]))
+			strbuf_addf(
+				&f->script,
+				"socat TCP-LISTEN:%d,fork,reuseaddr EXEC:true 2>/dev/null & # for scripts that wait for ZooKeeper\n",
+				f->x->zookeeper_ports.id[i]);
 	strbuf_addstr(&f->script, "touch /tmp/ready\nwait\n");
 	replacing_put_text(f->x, entrypoint, NULL, "bash");
 	replacing_put_text(f->x, entrypoint, NULL, "-c");
@@ -301,11 +297,10 @@ static void end_script(struct bootstrap *f)
 
 static bool is_depended_on(const struct replacing *x, const char *name)
 {
-	for (const struct service *s = x->services; s && s < x->services + x->n_services;
-	     s++)
-		for (size_t k = 0; k < s->n_depends && !replacing_broker(x, s->name); k++)
-			if (strcmp(s->depends[k].service, name) == 0)
-				return true;
+	survey_foreach (it, x->survey)
+		if (!replacing_broker(x, it->service->name) &&
+		    service_depends_on(it->service, name))
+			return true;
 	return false;
 }
 
@@ -360,5 +355,5 @@ void replace_add_bootstrap(struct replacing *x, const struct old_broker *b)
 	keep_ports(&f);
 	end_script(&f);
 	strbuf_release(&f.script);
-	ids_release(&f.ports);
+	x->forwarded[b - x->brokers] = f.ports;
 }

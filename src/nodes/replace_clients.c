@@ -1,36 +1,37 @@
 /* replace_clients.c - the other services of a file whose Kafka is replaced. Most need no change. */
 #include <ctype.h>
+#include <limits.h>
 
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/word_list.h"
-#include "compose/readers.h"
-#include "compose/service_files.h"
+#include "model/kafka/image_maker.h"
+#include "nodes/mentions.h"
 #include "nodes/replacing.h"
-
-#define TOOLS_CONFIG "kafka-tool"
 
 struct old_client {
 	struct replacing *x;
 	const struct service *old;
 	struct ynode *service;
-	struct text_list words; /* of its scripts */
-	char *bootstrap;        /* "kafka:9092" */
+	char *bootstrap; /* "kafka:9092" */
 	bool is_adapted;
 };
 
 /* ---- what it waits for ---- */
 
-static void wait_for_broker(struct old_client *c, struct ynode *depends, const char *name)
+static void set_dependency(struct old_client *c, struct ynode *depends, const char *name,
+			   const char *key, const char *value)
 {
 	struct ynode *how = replacing_copy(c->x, ynode_get(depends, name), YNODE_MAP);
 
-	replacing_put_text(c->x, how, "condition", "service_healthy");
+	if (!ynode_get(how, "condition"))
+		replacing_put_text(c->x, how, "condition", "service_started");
+	replacing_put_text(c->x, how, key, "%s", value);
 	replacing_put(c->x, depends, name, how);
 }
 
-/* Several nodes take longer to start than one, so what waited for the broker's start now waits until they serve. */
+/* Several nodes take longer to start than one, so what waited for the broker's start now waits until they serve.
+ * Most services wait for ZooKeeper only because Kafka did, so they also start if its image cannot be had. */
 static void mend_dependencies(struct old_client *c)
 {
 	struct replacing *x = c->x;
@@ -48,9 +49,11 @@ static void mend_dependencies(struct old_client *c)
 		const char *name = c->old->depends[i].service;
 
 		if (replacing_broker(x, name))
-			wait_for_broker(c, depends, name);
+			set_dependency(c, depends, name, "condition", "service_healthy");
 		else if (text_list_has(&x->removed, name))
 			ynode_drop(depends, name);
+		else if (replacement_has(x->done, REPLACED_ZOOKEEPER_KEPT, name))
+			set_dependency(c, depends, name, "required", "false");
 		else
 			continue;
 		is_changed = true;
@@ -114,11 +117,6 @@ static void rewrite_key(struct old_client *c, const char *key, rewrite_fn *fn)
 	ynode_put(c->service, ynode_key(c->service, key), now);
 }
 
-static bool is_part_of_host(char c)
-{
-	return isalnum((unsigned char)c) || c == '.' || c == '-' || c == '_';
-}
-
 /* The length of the foreign address that the text begins with, whose substitute is appended; 0: it has none. */
 static size_t substitute_address(const struct replacing *x, const char *text,
 				 struct strbuf *out)
@@ -163,13 +161,14 @@ static void ask_broker_not_zookeeper(const struct old_client *c, const char *tex
 
 	while ((at = strstr(text, option))) {
 		const char *value = at + strlen(option);
-		size_t gap = strspn(value, " =");
+		size_t gap = strspn(value, " =\t\\\n");
 
 		strbuf_add(out, text, (size_t)((gap ? at : value) - text));
 		text = value + gap;
 		if (gap == 0)
 			continue;
-		strbuf_addf(out, "--bootstrap-server%c%s", *value, c->bootstrap);
+		strbuf_addf(out, "--bootstrap-server%c%s", *value == '=' ? '=' : ' ',
+			    c->bootstrap);
 		if ((*text == '"' || *text == '\'') && strchr(text + 1, *text))
 			text = strchr(text + 1, *text) + 1;
 		else
@@ -191,25 +190,79 @@ static void rewrite_zookeeper_items(struct old_client *c, struct ynode *list)
 	}
 }
 
-static bool uses_kafka_tools(const struct old_client *c)
+/* Kafka's version by a tag such as Confluent's 5.3.1 or wurstmeister's 2.12-2.3.0: 203. Any other counts as new. */
+static int tools_version(const char *image)
 {
-	for (size_t i = 0; i < c->words.len; i++)
-		if (kafka_tool_of(c->words.items[i]))
-			return true;
-	return text_list_has(&c->words, "kafka-ready");
+	const char *tag = image_is_of_kafka(image) || image_is(image, "cp-kafka-rest")
+				  ? strchr(path_last(image), ':')
+				  : NULL;
+	int version = INT_MAX;
+
+	for (; tag; tag = strchr(tag + 1, '-'))
+		if (isdigit((unsigned char)tag[1]) && tag[2] == '.' &&
+		    isdigit((unsigned char)tag[3]))
+			version = (tag[1] - '0') * 100 + tag[3] - '0';
+	if (image && strstr(image, "cp-") && version < 600)
+		return version - 300;
+	return version;
+}
+
+/* Are its --zookeeper options certainly about the replaced brokers, and do its tools take --bootstrap-server? */
+static bool may_ask_broker(const struct old_client *c)
+{
+	struct text_list words = {0};
+	bool may = false;
+
+	if (text_list_has(&c->x->movable, c->old->name))
+		return true;
+	service_script_words(c->old, &words);
+	for (size_t i = 0; i < words.len; i++)
+		may |= kafka_tool_of(words.items[i]) != NULL;
+	may = may && !tool_needs_zookeeper(&words) &&
+	      tools_version(c->old->spec.image) >=
+		      (words_mention(&words, "--if-") ? 206 : 202);
+	text_list_release(&words);
+	return may && !replacement_has(c->x->done, REPLACED_OTHER_KAFKA, NULL);
 }
 
 static struct ynode *set_variable(struct old_client *c, const char *name,
 				  const char *value)
 {
-	const struct ynode *old = ynode_get(c->service, "environment");
-	struct ynode *env = replacing_copy(c->x, old,
-					   ynode_is_list(old) ? YNODE_LIST : YNODE_MAP);
+	c->is_adapted = true;
+	return replacing_set_pair(c->x, c->service, "environment", name, value);
+}
 
-	replacing_put(c->x, c->service, "environment", env);
-	return ynode_is_list(old)
-		       ? replacing_put_text(c->x, env, NULL, "%s=%s", name, value)
-		       : replacing_put_text(c->x, env, name, "%s", value);
+/* With ZooKeeper's address, the start scripts of these images wait until a broker has registered there. */
+static void lead_confluent_server(struct old_client *c)
+{
+	static const struct {
+		const char *image, *zookeeper, *bootstrap;
+	} rows[] = {
+		{"cp-schema-registry", "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL",
+		 "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS"},
+		{"cp-kafka-rest", "KAFKA_REST_ZOOKEEPER_CONNECT",
+		 "KAFKA_REST_BOOTSTRAP_SERVERS"},
+	};
+	char *url = xasprintf("PLAINTEXT://%s", c->bootstrap);
+
+	for (size_t i = 0; i < ARRAY_LEN(rows); i++) {
+		const char *address = service_env(c->old, rows[i].zookeeper, NULL);
+		const char *own = settings_get(&c->x->brokers[0].settings,
+					       "zookeeper.connect", NULL);
+
+		if (!address || !image_is(c->old->spec.image, rows[i].image) ||
+		    (replacement_has(c->x->done, REPLACED_OTHER_KAFKA, NULL) &&
+		     strcmp(address, own ? own : "") != 0))
+			continue;
+		set_variable(c, rows[i].zookeeper, "");
+		/* Before Confluent 6, some endpoints of the REST Proxy ask ZooKeeper. */
+		if (tools_version(c->old->spec.image) < 206)
+			replacement_add(c->x->done, REPLACED_NEEDS_ZOOKEEPER,
+					c->old->name, NULL, NULL);
+		if (!service_env(c->old, rows[i].bootstrap, NULL))
+			set_variable(c, rows[i].bootstrap, url);
+	}
+	free(url);
 }
 
 /* A variable of `env_file` is overridden in `environment`. */
@@ -225,7 +278,6 @@ static void lead_variable_of_file(struct old_client *c, const struct env_var *v)
 			    is_list ? "=" : "", v->key);
 		ynode_set_written(set_variable(c, v->key, strbuf_text(&text)),
 				  strbuf_text(&written));
-		c->is_adapted = true;
 	}
 	strbuf_release(&text);
 	strbuf_release(&written);
@@ -242,186 +294,14 @@ static void rewrite_addresses(struct old_client *c)
 	for (size_t i = 0; i < ARRAY_LEN(commands); i++) {
 		if (!c->old->spec.network_mode)
 			rewrite_key(c, commands[i], lead_foreign_addresses);
-		if (!uses_kafka_tools(c))
+		if (!may_ask_broker(c))
 			continue;
 		rewrite_key(c, commands[i], ask_broker_not_zookeeper);
 		rewrite_zookeeper_items(c, ynode_get(c->service, commands[i]));
 	}
 }
 
-/* ---- set-up services in the image of a broker ---- */
-
-/* One script under all names by which other images have Kafka's tools. */
-static const char tool_script[] =
-	"#!/bin/bash\n"
-	"tool=$(basename \"$0\" .sh) bootstrap=$TOOLS_BOOTSTRAP words=()\n"
-	"if [[ $tool == ?ub ]]; then # Confluent's waiting\n"
-	"  [[ $1 != kafka-ready ]] || until (: <>/dev/tcp/${bootstrap/://}) 2>/dev/null; do sleep 1; done\n"
-	"  exit 0\n"
-	"fi\n"
-	"if [[ $tool == nc ]]; then # not every nc has -z\n"
-	"  [[ \" $*\" =~ \\ -[a-z]*z ]] || exec /usr/bin/nc \"$@\"\n"
-	"  while (($#)); do case $1 in -*w) shift ;; -*) ;; *) words+=(\"$1\") ;; esac; shift; done\n"
-	"  (: <>\"/dev/tcp/${words[0]}/${words[1]}\") 2>/dev/null\n"
-	"  exit\n"
-	"fi\n"
-	"while (($#)); do\n"
-	"  case $1 in\n"
-	"  --zookeeper) words+=(--bootstrap-server $bootstrap); shift ;;\n"
-	"  --zookeeper=*) words+=(--bootstrap-server $bootstrap) ;;\n"
-	"  --broker-list) words+=(--bootstrap-server) ;;\n"
-	"  *) words+=(\"$1\") ;;\n"
-	"  esac\n"
-	"  shift\n"
-	"done\n"
-	"exec /opt/kafka/bin/$tool.sh \"${words[@]}\"\n";
-
-static void define_tool_script(struct old_client *c)
-{
-	struct replacing *x = c->x;
-	struct ynode *root = x->reader->compose->doc.root, *added, *all;
-
-	if (ynode_get(ynode_get(root, "configs"), TOOLS_CONFIG))
-		return;
-	added = replacing_copy(x, NULL, YNODE_MAP);
-	all = replacing_copy(x, ynode_get(root, "configs"), YNODE_MAP);
-	replacing_put_text(x, replacing_put_new(x, all, TOOLS_CONFIG, YNODE_MAP),
-			   "content", "%s", tool_script);
-	replacing_put(x, root, "configs", all);
-	replacing_put(x, replacing_put_new(x, added, "configs", YNODE_MAP), TOOLS_CONFIG,
-		      ynode_get(all, TOOLS_CONFIG));
-	read_file_objects(x->reader, added);
-}
-
-/* The nodes' image may lack what else the old one has. */
-static bool needs_own_image(const struct old_client *c)
-{
-	static const char others[] =
-		"apt apt-get confluent confluent-hub curl dnf dub jq kafkacat kcat keytool "
-		"microdnf openssl pip python python3 yum";
-	static const char other_tools[] =
-		"kafka-dump-log kafka-features kafka-mirror-maker kafka-preferred-replica-election "
-		"kafka-run-class kafka-storage kafka-streams-application-reset kafka-transactions";
-
-	for (size_t i = 0; i < c->words.len; i++) {
-		const char *name = path_last(c->words.items[i]);
-
-		if (word_list_has(others, name) || strstr(name, "-console-") != NULL ||
-		    str_starts(name, "connect-") || str_starts(name, "zookeeper-shell"))
-			if (!kafka_tool_of(name))
-				return true;
-		if (word_list_has("cub ub", name) && i + 1 < c->words.len &&
-		    !word_list_has("kafka-ready zk-ready", c->words.items[i + 1]))
-			return true;
-		if (word_list_has(other_tools, name) ||
-		    (str_starts(name, "kafka-") && str_ends(name, ".sh") &&
-		     !kafka_tool_of(name) && !strchr(c->words.items[i], '/')))
-			return true;
-	}
-	return ynode_get(c->old->map, "build") || c->old->spec.read_only;
-}
-
-static void find_tool_paths(const struct old_client *c, struct text_list *out)
-{
-	for (size_t i = 0; i < c->words.len; i++) {
-		const char *word = c->words.items[i];
-		char *path = *word == '/'
-				     ? xstrdup(word)
-				     : xasprintf("/usr/local/bin/%s", path_last(word));
-
-		if ((kafka_tool_of(word) || word_list_has("cub ub", path_last(word)) ||
-		     strcmp(word, "nc") == 0) &&
-		    !str_starts(path, "/opt/kafka/bin/") &&
-		    !service_mounts(c->old, path) && (*word == '/' || !strchr(word, '/')))
-			text_list_add_once(out, path);
-		free(path);
-	}
-}
-
-static void add_tools(struct old_client *c)
-{
-	struct replacing *x = c->x;
-	struct ynode *configs = replacing_copy(x, ynode_get(c->service, "configs"),
-					       YNODE_LIST);
-	struct text_list paths = {0};
-
-	find_tool_paths(c, &paths);
-	for (size_t i = 0; i < paths.len; i++) {
-		struct ynode *use = replacing_put_new(x, configs, NULL, YNODE_MAP);
-
-		replacing_put_text(x, use, "source", TOOLS_CONFIG);
-		replacing_put_text(x, use, "target", "%s", paths.items[i]);
-		replacing_put_text(x, use, "mode", "0555");
-	}
-	if (paths.len) {
-		define_tool_script(c);
-		replacing_put(x, c->service, "configs", configs);
-	}
-	text_list_release(&paths);
-}
-
-/* Images have Kafka in different folders, which scripts find by a variable or as their working directory. */
-static void set_kafka_home(struct old_client *c)
-{
-	for (size_t i = 0; i < c->words.len; i++) {
-		const char *word = c->words.items[i];
-
-		if (kafka_tool_of(word) && !c->old->spec.working_dir &&
-		    (str_starts(word, "bin/") || str_starts(word, "./bin/")))
-			replacing_put_text(c->x, c->service, "working_dir", "/opt/kafka");
-	}
-	set_variable(c, "KAFKA_HOME", "/opt/kafka");
-}
-
-/* That image is there anyway, and its tools speak to the nodes; the old one is large, and may be gone from its registry. */
-static bool move_to_image_of_nodes(struct old_client *c)
-{
-	const char *image = c->old->spec.image;
-
-	if (!image_is_of_kafka(image) || strcmp(image, c->x->image) == 0 ||
-	    !uses_kafka_tools(c) || needs_own_image(c))
-		return false;
-	replacing_put_image(c->x, c->service);
-	ynode_drop(c->service, "platform");
-	add_tools(c);
-	set_kafka_home(c);
-	set_variable(c, "TOOLS_BOOTSTRAP", c->bootstrap);
-	c->is_adapted = true;
-	return true;
-}
-
 /* ---- the service ---- */
-
-static bool names_zookeeper(const struct old_client *c)
-{
-	for (size_t i = 0; i < c->old->n_env; i++)
-		if (strstr(c->old->env[i].value, ":2181"))
-			return true;
-	for (size_t i = 0; i < c->words.len; i++)
-		if (strstr(c->words.items[i], ":2181") &&
-		    (i == 0 || strcmp(c->words.items[i - 1], "--zookeeper") != 0))
-			return true;
-	return false;
-}
-
-/* In a mounted script, only the tools that add_tools() puts in can take it. */
-static bool passes_zookeeper_option(const struct old_client *c, bool has_moved)
-{
-	const struct text_list *parts[] = {&c->old->spec.entrypoint, &c->old->spec.cmd};
-	bool is_direct = !has_moved;
-
-	for (size_t i = 0; i < ARRAY_LEN(parts); i++)
-		for (size_t k = 0; k < parts[i]->len; k++)
-			if (strstr(parts[i]->items[k], "--zookeeper") &&
-			    uses_kafka_tools(c))
-				return false;
-	for (size_t i = 0; i < c->words.len; i++)
-		is_direct |=
-			kafka_tool_of(c->words.items[i]) &&
-			(strstr(c->words.items[i], "opt/kafka/bin/") ||
-			 (c->words.items[i][0] != '/' && strchr(c->words.items[i], '/')));
-	return is_direct && text_list_has(&c->words, "--zookeeper");
-}
 
 static char *bootstrap_address(const struct replacing *x, const struct service *from)
 {
@@ -438,7 +318,7 @@ static char *bootstrap_address(const struct replacing *x, const struct service *
 static void adapt_client(struct old_client *c)
 {
 	const struct ynode *mode = ynode_get(c->service, "network_mode");
-	bool has_moved;
+	bool is_movable = text_list_has(&c->x->movable, c->old->name);
 
 	mend_dependencies(c);
 	drop_removed_from(c, "links");
@@ -446,16 +326,15 @@ static void adapt_client(struct old_client *c)
 	/* In Docker's own bridge, the nodes have no names. */
 	if (mode && strcmp(mode->text, "bridge") == 0)
 		ynode_drop(c->service, "network_mode");
-	if (c->old->is_off)
+	if (c->old->is_off ||
+	    replacement_has(c->x->done, REPLACED_OTHER_KAFKA, c->old->name))
 		return;
 	rewrite_addresses(c);
-	has_moved = move_to_image_of_nodes(c);
-	if (c->is_adapted)
+	lead_confluent_server(c);
+	if (is_movable)
+		replace_move_setup(c->x, c->old, c->service, c->bootstrap);
+	if (c->is_adapted || is_movable)
 		replacement_add(c->x->done, REPLACED_SERVICE_ADAPTED, c->old->name, NULL,
-				NULL);
-	if (c->x->has_lost_zookeeper &&
-	    ((!has_moved && names_zookeeper(c)) || passes_zookeeper_option(c, has_moved)))
-		replacement_add(c->x->done, REPLACED_NEEDS_ZOOKEEPER, c->old->name, NULL,
 				NULL);
 }
 
@@ -472,8 +351,6 @@ void replace_add_client(struct replacing *x, const struct service *s)
 	c.service = replacing_copy(x, s->map, YNODE_MAP);
 	c.bootstrap = bootstrap_address(x, s);
 	ynode_put(x->tree, s->at, c.service);
-	service_script_words(s, &c.words);
 	adapt_client(&c);
-	text_list_release(&c.words);
 	free(c.bootstrap);
 }

@@ -132,6 +132,11 @@ static bool is_count(const char *key)
 	return false;
 }
 
+bool replace_carries_setting(const char *key)
+{
+	return is_count(key) || matters_to_applications(key);
+}
+
 static void carry_settings(struct replacing *x, struct ynode *env)
 {
 	const struct settings *old = &x->brokers[0].settings;
@@ -230,9 +235,9 @@ static void port_text_put(struct replacing *x, struct ynode *to, const char *key
 
 static bool file_has_host_port(const struct replacing *x, int port)
 {
-	for (size_t i = 0; i < x->n_services; i++)
-		for (size_t k = 0; k < x->services[i].spec.n_ports; k++)
-			if (x->services[i].spec.ports[k].host_port == port)
+	for (size_t i = 0; i < x->survey->len; i++)
+		for (size_t k = 0; k < x->survey->services[i].spec.n_ports; k++)
+			if (x->survey->services[i].spec.ports[k].host_port == port)
 				return true;
 	return false;
 }
@@ -335,9 +340,10 @@ static uint32_t highest_address(const struct replacing *x, const char *network)
 {
 	uint32_t highest = 0;
 
-	for (size_t i = 0; i < x->n_services; i++)
-		for (size_t k = 0; k < x->services[i].n_networks; k++) {
-			const struct service_network *n = &x->services[i].networks[k];
+	for (size_t i = 0; i < x->survey->len; i++)
+		for (size_t k = 0; k < x->survey->services[i].n_networks; k++) {
+			const struct service_network *n =
+				&x->survey->services[i].networks[k];
 			struct in_addr a;
 
 			if (strcmp(n->key, network) == 0 && n->ipv4 &&

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "compose/service_files.h"
 #include "model/kafka/image_maker.h"
+#include "nodes/listeners.h"
 #include "nodes/replacing.h"
 
 enum {
@@ -58,12 +59,30 @@ static const char *listener_setting(const struct old_broker *b,
 	return settings_get(&b->settings, key, NULL);
 }
 
+const char *lost_mechanism_in(const char *text)
+{
+	static const char *const others[] = {"SCRAM-SHA-256", "SCRAM-SHA-512",
+					     "OAUTHBEARER", "GSSAPI"};
+
+	for (size_t i = 0; i < ARRAY_LEN(others); i++)
+		if (strstr(text, others[i]))
+			return others[i];
+	return NULL;
+}
+
+static bool is_of_lost_mechanism(const char *key)
+{
+	return strstr(key, "scram") || strstr(key, "oauthbearer.") ||
+	       strstr(key, "gssapi.") || strstr(key, "kerberos.");
+}
+
 static bool has_foreign_class(const struct old_broker *b)
 {
 	for (size_t i = 0; i < b->settings.len; i++) {
 		const struct kafka_setting *s = &b->settings.items[i];
 
 		if (str_ends(s->key, "handler.class") &&
+		    !strstr(s->key, "oauthbearer.") &&
 		    !str_starts(s->value, "org.apache.kafka."))
 			return true;
 	}
@@ -82,10 +101,10 @@ static const char *listener_obstacle(const struct old_broker *b,
 		return "Bitnami's image makes the logins and finds the certificates itself";
 	if (l->protocol == SECURITY_SSL)
 		return NULL;
-	if (mechanisms && strstr(mechanisms, "SCRAM"))
-		return "the users of SCRAM are in the old cluster's data";
-	if (!mechanisms || strcmp(mechanisms, "PLAIN") != 0)
-		return "of SASL's mechanisms only PLAIN is carried over";
+	if (!mechanisms || !names_has(mechanisms, "PLAIN"))
+		return mechanisms && strstr(mechanisms, "SCRAM")
+			       ? "the users of SCRAM are in the old cluster's data"
+			       : "of SASL's mechanisms only PLAIN is carried over";
 	return has_foreign_class(b) ? "its callback handler is a class of the old image"
 				    : NULL;
 }
@@ -97,6 +116,16 @@ static bool is_among_brokers_only(const struct old_broker *b,
 	const char *name = settings_get(&b->settings, "inter.broker.listener.name", NULL);
 
 	return name && strcmp(name, l->name) == 0 && b->n_listeners > 1;
+}
+
+/* Then a listener that cannot be carried over is left behind, and the closing check names its clients. */
+static bool has_plain_client_listener(const struct old_broker *b)
+{
+	for (size_t i = 0; i < b->n_listeners; i++)
+		if (b->listeners[i].protocol == SECURITY_PLAINTEXT &&
+		    !is_among_brokers_only(b, &b->listeners[i]))
+			return true;
+	return false;
 }
 
 static void add_secure_entrance(struct replacing *x, const struct old_broker *b,
@@ -129,7 +158,7 @@ static void find_secure_entrance(struct replacing *x, const struct old_broker *b
 
 	if (!why)
 		add_secure_entrance(x, b, l);
-	else if (!is_among_brokers_only(b, l) && b == x->brokers)
+	else if (!is_among_brokers_only(b, l) && !has_plain_client_listener(b))
 		diags_report(
 			x->reader->diags, CODE_NOT_REPLACEABLE, b->service->at,
 			"listener '%s' of service '%s' (%s) cannot be carried over to new nodes: %s; test with a PLAINTEXT listener in its place",
@@ -155,9 +184,19 @@ static void put_secure_setting(struct replacing *x, struct ynode *env, const cha
 			       const char *key, const struct kafka_setting *s)
 {
 	char *whole = xasprintf("%s%s", prefix, key);
+	char *variable = setting_variable(maker_apache.prefix, whole);
+	const char *lost = strcmp(key, "sasl.enabled.mechanisms") == 0
+				   ? lost_mechanism_in(s->value)
+				   : NULL;
 
-	replacing_carry(x, env, whole, s);
-	free(whole);
+	if (lost) {
+		replacing_put_text(x, env, variable, "PLAIN");
+		replacement_add(x->done, REPLACED_LOGIN_LOST, x->brokers[0].service->name,
+				lost, NULL);
+	} else if (!is_of_lost_mechanism(key)) {
+		replacing_carry(x, env, whole, s);
+	}
+	FREE_TEXTS(whole, variable);
 }
 
 static void carry_secure_setting(struct replacing *x, struct ynode *env,

@@ -35,6 +35,19 @@ struct ynode *replacing_put_text(struct replacing *x, struct ynode *to, const ch
 	return replacing_put(x, to, key, value);
 }
 
+struct ynode *replacing_set_pair(struct replacing *x, struct ynode *service,
+				 const char *key, const char *name, const char *value)
+{
+	const struct ynode *old = ynode_get(service, key);
+	struct ynode *pairs = replacing_copy(x, old,
+					     ynode_is_list(old) ? YNODE_LIST : YNODE_MAP);
+
+	replacing_put(x, service, key, pairs);
+	return ynode_is_list(old)
+		       ? replacing_put_text(x, pairs, NULL, "%s=%s", name, value)
+		       : replacing_put_text(x, pairs, name, "%s", value);
+}
+
 void replacing_carry(struct replacing *x, struct ynode *env, const char *key,
 		     const struct kafka_setting *s)
 {

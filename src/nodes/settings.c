@@ -112,6 +112,7 @@ static struct kafka_setting *settings_set(struct settings *out, const char *key,
 	free(found->place);
 	found->value = xstrdup(value);
 	found->missing = NULL;
+	found->is_computed = false;
 	found->place = NULL;
 	found->form = form;
 	found->at = at;
@@ -273,11 +274,15 @@ static void read_variables(const struct service *s, struct settings *out)
 	}
 }
 
-static const struct ynode *command_place(const struct service *s)
+void settings_set_by_command(struct settings *out, const struct service *s,
+			     const char *key, const char *value)
 {
-	const struct ynode *at = ynode_get(s->map, "command");
+	const struct ynode *at = ynode_get(s->map,
+					   s->spec.cmd.len ? "command" : "entrypoint");
+	struct kafka_setting *set = settings_set(out, key, value, SETTING_PROPERTY, at);
 
-	return at ? at : s->map ? s->at : NULL;
+	if (set)
+		set->is_computed = strchr(value, '$') != NULL;
 }
 
 static void read_overrides(const struct service *s, struct settings *out)
@@ -300,8 +305,7 @@ static void read_overrides(const struct service *s, struct settings *out)
 		if (!equals)
 			continue;
 		key = xstrndup(pair, (size_t)(equals - pair));
-		(void)settings_set(out, key, equals + 1, SETTING_PROPERTY,
-				   command_place(s));
+		settings_set_by_command(out, s, key, equals + 1);
 		free(key);
 	}
 	text_list_release(&words);

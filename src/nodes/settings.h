@@ -23,6 +23,7 @@ struct kafka_setting {
 	char *key;
 	char *value; /* with the service's variables filled in */
 	char *missing; /* the variable that `value` needs and the service does not set; or NULL */
+	bool is_computed; /* only the shell in the container knows a part of `value` */
 	enum setting_form form;
 	const struct ynode *at; /* NULL: of a cluster known from its containers */
 	struct ynode *place;    /* owned: `at` of one from a file */
@@ -39,6 +40,10 @@ void settings_release(struct settings *s);
 
 /* Adds a setting that is not there yet. */
 void settings_add_default(struct settings *s, const char *key, const char *value);
+
+/* Sets one that is an option in the command of the service. */
+void settings_set_by_command(struct settings *out, const struct service *s,
+			     const char *key, const char *value);
 
 /* apache/kafka without settings is a cluster of one node: its settings, when `out` is empty and the
  * service is such a one. */

@@ -5,22 +5,80 @@
 #include "base/properties.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "compose/service_files.h"
-#include "compose/words.h"
 #include "model/kafka/image_maker.h"
+#include "nodes/shell_script.h"
 
 /* ---- what a service runs ---- */
+
+/* A value that is not known keeps its '$'. Caller frees. */
+static char *word_with_variables(const struct service *scope, const char *word)
+{
+	char *filled = strchr(word, '$') ? placeholders_fill(scope, word, NULL) : NULL;
+
+	return filled ? filled : xstrdup(word);
+}
+
+/* The latest assignment comes first, where it is found. */
+static void scope_assign(struct service *scope, const char *name, size_t len,
+			 const char *value)
+{
+	(void)GROW(scope->env, scope->n_env);
+	memmove(scope->env + 1, scope->env, (scope->n_env - 1) * sizeof(*scope->env));
+	scope->env[0] = (struct env_var){.key = xstrndup(name, len),
+					 .value = xstrdup(value)};
+}
+
+/* With the service's variables, and those that the script sets. */
+static void add_expanded_script(const struct service *s, const char *text,
+				struct text_list *out)
+{
+	enum { ASSIGNED_MAX = 4096 };
+	struct service scope = {
+		.name = xstrdup(s->spec.hostname ? s->spec.hostname : s->name)};
+	struct shell_script script;
+
+	for (size_t i = 0; i < s->n_env; i++)
+		*GROW(scope.env, scope.n_env) = (struct env_var){
+			.key = xstrdup(s->env[i].key), .value = xstrdup(s->env[i].value)};
+	shell_script_read(text, &script);
+	for (size_t i = 0; i < script.n_commands; i++) {
+		const struct text_list *words = &script.commands[i];
+		bool is_conditional = word_list_has("then else do", words->items[0]);
+		bool assigns = true;
+
+		for (size_t k = is_conditional; k < words->len; k++) {
+			char *word = word_with_variables(&scope, words->items[k]);
+			size_t n = shell_assignment(word);
+
+			assigns &= n || strcmp(word, "export") == 0;
+			if (assigns && n)
+				scope_assign(&scope, word, n,
+					     is_conditional || strlen(word) > ASSIGNED_MAX
+						     ? "$"
+						     : word + n + 1);
+			text_list_take(out, word);
+		}
+	}
+	shell_script_release(&script);
+	service_release(&scope);
+}
 
 void start_command_words(const struct service *s, struct text_list *out)
 {
 	const struct text_list *parts[] = {&s->spec.entrypoint, &s->spec.cmd};
+	const char *before = "";
 
 	for (size_t i = 0; i < ARRAY_LEN(parts); i++)
 		for (size_t k = 0; k < parts[i]->len; k++) {
 			const char *word = parts[i]->items[k];
 
-			if (!strpbrk(word, " \n\t") || !value_words(word, out))
+			if (strpbrk(word, " \n\t") && strcmp(before, "--override") != 0)
+				add_expanded_script(s, word, out);
+			else
 				text_list_add(out, word);
+			before = word;
 		}
 }
 

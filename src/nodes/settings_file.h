@@ -32,7 +32,8 @@ bool settings_file_has_roles(const char *text);
 
 /* ---- the command ---- */
 
-/* Entrypoint and command as words; a word that is a shell's whole script is taken apart. */
+/* Entrypoint and command as words; a word that is a shell's whole script is taken apart, and gets the
+ * values of its variables. */
 void start_command_words(const struct service *s, struct text_list *out);
 
 /* The scripts (*.sh) among those words, by their paths in the container. */

@@ -266,7 +266,8 @@ static bool report_other_kafka(const struct compose *c, struct diags *d)
 {
 	for (const struct service *s = c->services; s && s < c->services + c->n_services;
 	     s++) {
-		enum old_kind kind = s->map ? old_kind_of(s) : OLD_NONE;
+		enum old_kind kind = s->map && !service_is_excluded(s) ? old_kind_of(s)
+								       : OLD_NONE;
 		const char *what = kind == OLD_REDPANDA     ? "is Redpanda"
 				   : kind == OLD_ALL_IN_ONE ? "has ZooKeeper inside"
 				   : kind == OLD_WITH_ZOOKEEPER
@@ -291,7 +292,7 @@ void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 
 	node_set_read(&set, false);
 	/* A mistake above may well be the reason for there being none. */
-	if (set.len == 0 && diags_count_errors(d) == c->errors_before)
+	if (set.len == 0 && diags_count_errors(d) == 0)
 		node_set_read(&set, true);
 	node_set_drop_helpers(&set);
 	if (set.len > 0) {
@@ -304,8 +305,7 @@ void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 		out->image = xstrdup(set.nodes[0].service->spec.image
 					     ? set.nodes[0].service->spec.image
 					     : "");
-	} else if (diags_count_errors(d) == c->errors_before &&
-		   !report_other_kafka(c, d)) {
+	} else if (diags_count_errors(d) == 0 && !report_other_kafka(c, d)) {
 		diags_report(
 			d, CODE_KAFKA_NO_NODE, ynode_key(c->doc.root, "services"),
 			"no service is a Kafka node: %s",

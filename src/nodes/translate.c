@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "compose/service_files.h"
 #include "nodes/node_set.h"
+#include "nodes/old_kafka.h"
 #include "nodes/settings.h"
 #include "nodes/settings_file.h"
 #include "nodes/translation.h"
@@ -118,7 +119,7 @@ static void replace_lone_image(struct compose_reader *r, struct service *s)
 	const struct image_maker *to = image_maker_of(r->image);
 	struct settings none = {0};
 
-	if (!settings_of_image(s, &none))
+	if (service_is_excluded(s) || !settings_of_image(s, &none))
 		return;
 	if (to && makers_share_scripts(to, &maker_apache))
 		service_set_image(s, r->image);
@@ -171,7 +172,7 @@ void translate_nodes(struct compose_reader *r)
 		if (t.from != t.to)
 			last = t;
 	}
-	if (last.to && diags_count_errors(r->diags) == r->compose->errors_before)
+	if (last.to && diags_count_errors(r->diags) == 0)
 		summary_report(&last);
 	text_list_release(&helpers);
 	text_list_release(&summary.changes);

@@ -207,6 +207,7 @@ static const struct json_layout question_layout = {sizeof(struct question_plan),
 static const struct json_member replace_rows[] = {
 	MEMBER(INT32, struct replace_plan, nodes),
 	MEMBER(INT32, struct replace_plan, replicas),
+	MEMBER(TEXT, struct replace_plan, kafka),
 	PARAMS_SHOWN(false, struct replace_plan, settings, secret_shown_setting),
 	MEMBER_END};
 static const struct json_layout replace_layout = {sizeof(struct replace_plan),

@@ -30,6 +30,8 @@ static void read_replace_plan(struct build *b, const struct ynode *map,
 		return;
 	out->nodes = (int)params_num(p, "nodes", 0);
 	out->replicas = (int)params_num(p, "replicas", 0);
+	if (*params_text(p, "kafka", ""))
+		out->kafka = xstrdup(params_text(p, "kafka", ""));
 	scenario_read_text_map(b, ynode_get(map, "settings"), "'settings'",
 			       &out->settings);
 }

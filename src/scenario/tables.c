@@ -63,6 +63,8 @@ const struct field cluster_fields[] = {
 	 "image of the Kafka nodes; replaces the image in the Compose file"},
 	{"nodes", FIELD_INT, 0, NULL, NULL,
 	 "number of KRaft nodes that take the place of the Compose file's Kafka"},
+	{"kafka", FIELD_TEXT, 0, NULL, NULL,
+	 "services of the Compose file that are the Kafka to test, with commas; other clusters run as they are"},
 	{"replicas", FIELD_INT, 0, NULL, NULL,
 	 "topics of the project that have fewer replicas get so many; default with nodes: 3; 1: nothing is raised"},
 	{"settings", FIELD_MAP, 0, NULL, NULL,

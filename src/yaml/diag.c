@@ -185,27 +185,18 @@ enum {
 static const char *const kind_names[] = {
 	[DIAG_ERROR] = "error", [DIAG_WARNING] = "warning", [DIAG_NOTE] = "note"};
 
-void diags_rewind(struct diags *d, const struct diags *mark)
-{
-	struct diag *list = d->list;
-
-	for (size_t i = mark->len; i < d->len; i++) {
-		free(list[i].path);
-		free(list[i].message);
-		free(list[i].excerpt);
-		free(list[i].subject);
-	}
-	*d = *mark;
-	d->list = list;
-}
-
 void diags_release(struct diags *d)
 {
 	if (!d)
 		return;
-	diags_rewind(d, &(struct diags)DIAGS_INIT);
+	for (size_t i = 0; i < d->len; i++) {
+		free(d->list[i].path);
+		free(d->list[i].message);
+		free(d->list[i].excerpt);
+		free(d->list[i].subject);
+	}
 	free(d->list);
-	d->list = NULL;
+	*d = (struct diags)DIAGS_INIT;
 }
 
 PRINTF_LIKE(1, 0) static char *render_message(const char *fmt, va_list ap)
@@ -304,6 +295,33 @@ static void diags_append(struct diags *d, enum code code, const struct ypos *at,
 	excerpt_add(&excerpt, at);
 	new.excerpt = strbuf_detach(&excerpt);
 	*GROW(d->list, d->len) = new;
+}
+
+void diags_add_all(struct diags *to, const struct diags *from,
+		   const struct pair_list *without)
+{
+	size_t listed[DIAG_NOTE + 1] = {0};
+
+	for (size_t i = 0; to && i < from->len; i++) {
+		struct diag new = from->list[i];
+		const char *subject = from->list[new.head].subject;
+		bool is_head = new.head == i;
+
+		listed[new.kind]++;
+		to->skip_notes &= !is_head;
+		if ((without && subject && pair_list_get(without, subject)) ||
+		    !diags_should_keep(to, &new))
+			continue;
+		new.file = file_number(to, new.path);
+		new.head = is_head || to->len == 0 ? to->len : to->list[to->len - 1].head;
+		new.path = xstrdup_or_null(new.path);
+		new.message = xstrdup(new.message);
+		new.excerpt = xstrdup(new.excerpt);
+		new.subject = xstrdup_or_null(new.subject);
+		*GROW(to->list, to->len) = new;
+	}
+	for (size_t kind = 0; to && kind < DIAG_NOTE; kind++)
+		to->count[kind] += from->count[kind] - listed[kind];
 }
 
 void diags_report_at(struct diags *d, enum code code, const struct ypos *at,
@@ -429,7 +447,7 @@ void diags_find_subjects(struct diags *d, diag_subject_fn *fn, void *arg)
 	for (size_t i = 0; i < d->len; i++) {
 		struct diag *g = &d->list[i];
 
-		if (g->kind == DIAG_WARNING && g->path && g->line && !g->subject)
+		if (g->kind != DIAG_NOTE && g->path && g->line && !g->subject)
 			g->subject = fn(arg, g->path, g->line);
 	}
 }

@@ -16,6 +16,7 @@
 #ifndef YAML_DIAG_H
 #define YAML_DIAG_H
 
+#include "base/lists.h"
 #include "base/strbuf.h"
 #include "yaml/source.h"
 
@@ -51,8 +52,9 @@ struct diags {
 
 void diags_release(struct diags *d);
 
-/* Forgets what was added since `mark` was copied from *d. */
-void diags_rewind(struct diags *d, const struct diags *mark);
+/* Adds those of `from`, but none whose subject is a key of `without`. */
+void diags_add_all(struct diags *to, const struct diags *from,
+		   const struct pair_list *without /* or NULL */);
 
 /*
  * A warning if the code is one of a warning, else an error: also a code that an err brought from where a value was read.
@@ -75,7 +77,7 @@ void diags_report_at(struct diags *d, enum code code, const struct ypos *at,
 
 /* What a line of a file is about, or NULL; the caller frees it. */
 typedef char *diag_subject_fn(void *arg, const char *path, size_t line);
-/* Calls it for each warning that has no subject yet. */
+/* Calls it for each error and warning that has no subject yet. */
 void diags_find_subjects(struct diags *d, diag_subject_fn *fn, void *arg);
 
 size_t diags_count_errors(const struct diags *d);

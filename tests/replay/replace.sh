@@ -77,7 +77,7 @@ check "an application whose image is called kafka stays" writes others tester ac
 check "so does a script of rpk with the word 'start'" writes others rpk redpandadata/redpanda
 check "a ZooKeeper of others stays" writes others registry zookeeper
 check "so does an application with ZooKeeper's variables" writes others api brainstorm
-check "that of the broker goes" omits others '  zoo:'
+check "that of the broker stays for it" writes others zoo zookeeper
 check "a script that waits for more than Kafka keeps its image" writes others waits confluentinc/cp-kafka
 check "each tool of a moved script is there" writes others elects /usr/local/bin/kafka-leader-election
 
@@ -105,7 +105,8 @@ check "only its owner reads the file" test -n "$(find "$work/variables/new/kafka
 check "an address in an env_file is replaced" writes variables app 'BROKERS: kafka:9092'
 check "an active profile is not needed again" omits variables profiles
 check "an included file keeps the values of its own .env" writes variables more 'TO: kafka:9094'
-check "a path from a variable's default is absolute" writes variables app /variables/data:/data
-check "so is a context that was not named" writes variables app 'context: /'
+check "a path from a variable's default leads back" writes variables app '"../data:/data"'
+check "so does a context that was not named" writes variables app 'context: ".."'
+check "a ZooKeeper that only the broker uses goes" omits variables '  zoo:'
 check "the published port keeps its variable" writes variables kafka "\${PORT:-9092}"
 check "and so does a setting" writes variables kafka1 "\${PARTITIONS:-4}"

@@ -55,6 +55,8 @@ struct application_client {
 	enum comeback comeback;
 	/* why that is unknown */
 	struct message doubt;
+	/* It failed, and the doubt is that the replacement of Kafka may be the cause. */
+	bool is_excused;
 	/* With acks=0: the lost ids beyond the records that the capture saw it send in vain. */
 	uint64_t lost_unseen;
 	struct client_problem *problems;

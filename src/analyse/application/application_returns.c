@@ -409,6 +409,34 @@ static void application_judge_clients(const struct findings *f, struct applicati
 	message_release(&unproven);
 }
 
+/* What it lost or doubled stays its own problem. */
+static void client_excuse(const struct findings *f, struct application_client *c)
+{
+	struct message excuse = service_excuse(f, c->service);
+	size_t kept = 0;
+
+	if (!excuse.en)
+		return;
+	for (size_t i = 0; i < c->n_problems; i++)
+		if (strcmp(problem_expectation(c->problems[i].kind), "recovered") == 0)
+			message_release(&c->problems[i].text);
+		else
+			c->problems[kept++] = c->problems[i];
+	c->is_excused = kept < c->n_problems || c->comeback >= COMEBACK_UNKNOWN;
+	c->n_problems = kept;
+	if (!c->is_excused) {
+		message_release(&excuse);
+		return;
+	}
+	message_release(&c->doubt);
+	c->doubt = excuse;
+	c->comeback = COMEBACK_UNKNOWN;
+	for (size_t i = 0; i < f->n_watches; i++)
+		if (f->watches[i].is_group && f->watches[i].comeback == COMEBACK_NO &&
+		    client_is_member(c, f->watches[i].name))
+			f->watches[i].comeback = COMEBACK_UNKNOWN;
+}
+
 void find_client_returns(const struct findings *f, struct application *a)
 {
 	application_judge_clients(f, a);
@@ -424,4 +452,6 @@ void find_client_returns(const struct findings *f, struct application *a)
 		if (x->exit_code != 0 && (x->program || is_aux_service(x->node)))
 			application_judge_exit(f, a, x);
 	}
+	for (size_t i = 0; i < a->n_clients; i++)
+		client_excuse(f, &a->clients[i]);
 }

@@ -156,7 +156,8 @@ struct doubt findings_comeback_doubt(const struct findings *f)
 				      MESSAGE_PLAIN(EXITS_NOT_OBSERVED)};
 	for (struct subject s = {0}; subject_next_client(f, &s);)
 		if (s.client->doubt.en)
-			return (struct doubt){CODE_NOT_BACK_YET,
+			return (struct doubt){s.client->is_excused ? CODE_IMPAIRED
+								   : CODE_NOT_BACK_YET,
 					      message_copy(&s.client->doubt)};
 	/* A client of which nothing was read may be missing from the list. */
 	if (all->n_unobserved)

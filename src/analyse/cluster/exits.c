@@ -324,6 +324,18 @@ struct message exit_subject(const struct findings *f, const struct exit_finding 
 	return name ? message_text(name) : message_textf("%d", x->node);
 }
 
+struct message service_excuse(const struct findings *f, int32_t service)
+{
+	const struct run_header *h = &f->run->header;
+	const char *name = is_aux_service(service) ? topology_name(&h->topology, service)
+						   : NULL;
+	const char *lacks = replacement_breaks(&h->replacement, name);
+
+	if (!lacks)
+		return MESSAGE_NONE;
+	return MESSAGE(REPLACED_EXCUSE, message_text(name), message_text(lacks));
+}
+
 struct message exit_message(const struct findings *f, const struct exit_finding *x)
 {
 	struct message who = exit_subject(f, x);

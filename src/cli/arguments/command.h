@@ -60,6 +60,8 @@
 	  "template: minority, majority, controller, load, single, homework, ci")     \
 	X(NODES, "nodes", 0, "N",                                                     \
 	  "KRaft nodes in the place of the Compose file's Kafka; init: default 3")    \
+	X(KAFKA, "kafka", 0, "SERVICES",                                              \
+	  "services that are the Kafka to test, with commas; others run as they are") \
 	X(CONTROLLERS, "controllers", 0, "C",                                         \
 	  "controllers: combined with brokers, or dedicated nodes")                   \
 	X(REGRESSION, "fail-on-regression", 0, NULL,                                  \

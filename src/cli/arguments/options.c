@@ -13,7 +13,8 @@ const struct option_row cli_options[OPTION_COUNT] = {
 #define ALWAYS (OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE))
 
 /* Their values are lists with commas. */
-#define LISTS (OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE))
+#define LISTS \
+	(OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE) | OPT(KAFKA))
 
 _Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
 
@@ -23,6 +24,8 @@ bool cli_allows(const struct command *c, size_t option)
 
 	if (may & OPT(IMAGE)) /* the commands that read a Compose file to start it */
 		may |= OPT(PROFILE);
+	if (may & (OPT(IMAGE) | OPT(NODES)))
+		may |= OPT(KAFKA);
 	return (may >> option & 1U) != 0;
 }
 

@@ -169,22 +169,25 @@ static void check_read_project(struct check *c, const char *path)
 {
 	const struct cli *cli = c->cli;
 	struct params variables = {0};
-	struct compose_opts opts = {.more_files = &cli->more_compose,
+	struct replace_plan as_it_is = {
+		.kafka = xstrdup_or_null(cli->value[OPTION_KAFKA])};
+	struct compose_opts opts = {.replace = &as_it_is,
+				    .more_files = &cli->more_compose,
 				    .variables = &variables,
 				    .image = cli->value[OPTION_IMAGE],
 				    .image_env = cluster_image_env};
-	struct diags ignored = {0};
 	struct compose *compose;
 
 	if (cli->value[OPTION_PROFILE])
 		params_set(&variables, "COMPOSE_PROFILES", cli->value[OPTION_PROFILE], 0);
-	c->request.nodes = compose_nodes_needed(path, &opts, CHECK_NODES);
+	compose = compose_load(path, &opts, NULL);
 	/* The old name of a replaced broker leads to every node. */
-	compose = c->request.nodes ? NULL : compose_load(path, &opts, &ignored);
-	if (compose)
+	if (compose && topology_brokers(compose_topology(compose)) >= CHECK_NODES)
 		c->bootstrap_node = check_choose_broker(compose, c->command);
+	else
+		c->request.nodes = CHECK_NODES;
 	compose_free(compose);
-	diags_release(&ignored);
+	replace_plan_release(&as_it_is);
 	params_release(&variables);
 }
 
@@ -203,6 +206,7 @@ static char *check_write_scenario(struct check *c, const char *compose, struct e
 	r->image = cli->value[OPTION_IMAGE];
 	r->client_config = cli->value[OPTION_CLIENT_CONFIG];
 	r->profiles = cli->value[OPTION_PROFILE];
+	r->kafka = cli->value[OPTION_KAFKA];
 	r->url = cli->value[OPTION_URL];
 	r->body = cli->value[OPTION_BODY];
 	r->arrives = cli->arrives;

@@ -41,6 +41,8 @@ struct written_files {
 	const char *scenario;
 	/* the user's Compose file, as a path from the scenario's folder; NULL: none */
 	char *found;
+	/* the name in the file with a replaced Kafka; NULL: none is written */
+	char *project;
 };
 
 static struct written *written_add(struct written_files *files, const struct beginning *b,
@@ -175,7 +177,7 @@ static int cmd_init_add_scenario(const struct beginning *b, struct written_files
 
 		w->is_private = b->given != NULL;
 		rc = b->given ? replaced_compose_text(b->cli, b->given, b->dir, &w->text,
-						      e)
+						      &files->project, e)
 			      : cmd_init_generate_compose(b, path, strbuf_text(&text),
 							  &w->text, e);
 	}
@@ -185,6 +187,8 @@ static int cmd_init_add_scenario(const struct beginning *b, struct written_files
 		template_scenario(strbuf_text(&text), b->nodes, compose, &w->text);
 		if (b->given && b->wants_cluster && b->nodes > 1)
 			template_add_replicas(REPLACE_USUAL_NODES, &w->text);
+		if (!b->wants_cluster && b->cli->value[OPTION_KAFKA])
+			template_add_kafka(b->cli->value[OPTION_KAFKA], &w->text);
 		files->scenario = w->path;
 	}
 	strbuf_release(&text);
@@ -270,14 +274,16 @@ static int cmd_init_write_files(const struct beginning *b,
 	return rc;
 }
 
-static void cmd_init_print_cluster(const struct beginning *b, const char *found)
+/* Without -p, a COMPOSE_PROJECT_NAME would give the new file the user's containers and volumes. */
+static void cmd_init_print_cluster(const struct beginning *b,
+				   const struct written_files *files)
 {
-	char *path = path_join(b->dir, found);
+	char *path = path_join(b->dir, files->found);
 
-	if (b->wants_cluster && b->given)
+	if (files->project)
 		(void)printf(
-			"your %s is unchanged; 'docker compose -f kafka-cluster.yaml up' starts the new file\n",
-			b->given);
+			"your %s is unchanged; 'docker compose -p %s -f kafka-cluster.yaml up' starts the new file\n",
+			b->given, files->project);
 	else if (b->wants_cluster)
 		(void)printf(
 			"the scenario does not test your %s; with --compose it would test your application on such a cluster\n",
@@ -320,11 +326,8 @@ static int cmd_init_find_compose(struct beginning *b, struct written_files *file
 	b->given = compose_find_first(name, e);
 	if (!b->given)
 		return -1;
-	files->found = file_is_in_folder(b->given, b->dir) ? xstrdup(path_last(b->given))
-							   : realpath(b->given, NULL);
-	return files->found ? 0
-			    : err_set_errno(e, CODE_COMPOSE_MISSING, "cannot find '%s'",
-					    b->given);
+	files->found = path_from_folder(b->dir, b->given);
+	return 0;
 }
 
 int command_init(const struct cli *cli, struct err *e)
@@ -347,13 +350,14 @@ int command_init(const struct cli *cli, struct err *e)
 	if (rc == 0 && b.given && b.wants_cluster)
 		rc = link_dotenv(b.given, b.dir, e);
 	if (rc == 0 && !b.is_quiet && files.found)
-		cmd_init_print_cluster(&b, files.found);
+		cmd_init_print_cluster(&b, &files);
 	if (rc == 0 && !b.is_quiet)
 		cmd_init_print_next_steps(files.scenario, is_ci);
 	for (size_t i = 0; i < files.len; i++) {
 		free(files.at[i].path);
 		strbuf_release(&files.at[i].text);
 	}
+	free(files.project);
 	free(files.found);
 	free(b.given);
 	return rc;

@@ -131,10 +131,10 @@ static int cmd_run_open(const struct cli *cli, struct opened *o, struct err *e)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"'--adopt' cannot be combined with '--compose' or '--image': an adopted cluster already runs");
-	if (cli->count[OPTION_NODES])
+	if (cli->count[OPTION_NODES] || cli->count[OPTION_KAFKA])
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
-			"'--adopt' cannot be combined with '--nodes': an adopted cluster already runs");
+			"'--adopt' cannot be combined with '--nodes' or '--kafka': an adopted cluster already runs");
 	return open_adopted(o, cli, e);
 }
 

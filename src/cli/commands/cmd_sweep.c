@@ -32,13 +32,13 @@ static struct compose *sweep_open_compose(const struct cli *cli, const char *pat
 	if (!c) {
 		diags_print(&d);
 		(void)err_set(e, CODE_FILE_INVALID, "'%s' has errors", path);
-		if (!replace.nodes && compose_wants_nodes(path, &opts, &d))
-			advise_nodes(cli, REPLACE_USUAL_NODES);
+		advise_usual_nodes(cli, path, &opts);
 	} else if (!cli->count[OPTION_QUIET]) {
 		print_replacement(&compose_topology(c)->replacement,
 				  compose_topology(c)->image);
 	}
 	diags_release(&d);
+	replace_plan_release(&replace);
 	return c;
 }
 

@@ -34,50 +34,31 @@ static const struct client_config *client_of(const struct plan *plan)
 	return plan->client.dir ? &plan->client : NULL;
 }
 
-/* "kchaos-3" -> "kchaos-3-1f2e3d4c": two runs side by side must not meet. Caller frees. */
-static char *fresh_project(const struct plan *plan, struct diags *d)
+static struct compose_opts compose_opts_of(const struct plan *plan)
 {
-	struct compose_opts opts = {.choose_ports = false,
-				    .variables = &plan->variables,
-				    .more_files = &plan->more_compose,
-				    .image_env = cluster_image_env,
-				    .replace = &plan->replace,
-				    .client = client_of(plan),
-				    .image = plan->image};
-	struct compose *c = compose_load(plan->compose, &opts, d);
-	char *name = NULL;
-
-	if (c)
-		name = xasprintf("%s-%08" PRIx32, compose_project(c),
-				 (uint32_t)rng_fresh_seed());
-	compose_free(c);
-	return name;
+	return (struct compose_opts){.variables = &plan->variables,
+				     .more_files = &plan->more_compose,
+				     .image_env = cluster_image_env,
+				     .client = client_of(plan),
+				     .image = plan->image,
+				     .replace = &plan->replace,
+				     .hosts = &plan->hosts};
 }
 
-/* Loads the Compose file under the name the run will have; NULL with errors in `d`. */
+/* Without `project`, "shop" becomes "shop-1f2e3d4c": two runs side by side must not meet. NULL with errors in `d`. */
 static struct compose *load_compose(const struct plan *plan, const char *project,
 				    bool choose_ports, struct diags *d)
 {
-	struct diags first = {0};
-	char *fresh = project ? NULL : fresh_project(plan, &first);
-	struct compose_opts opts = {
-		.project = project ? project : fresh,
-		.variables = &plan->variables,
-		.more_files = &plan->more_compose,
-		.image_env = cluster_image_env,
-		.client = client_of(plan),
-		.image = plan->image,
-		.replace = &plan->replace,
-		.hosts = &plan->hosts,
-		.choose_ports = choose_ports,
-		.ports_on_other_machine = choose_ports && !plan->hosts.len &&
-					  cluster_ports_on_other_machine()};
-	struct compose *c;
+	struct compose_opts opts = compose_opts_of(plan);
+	char suffix[16];
 
-	diags_release(&first); /* the second reading reports the same */
-	c = compose_load(plan->compose, &opts, d);
-	free(fresh);
-	return c;
+	(void)snprintf(suffix, sizeof(suffix), "%08" PRIx32, (uint32_t)rng_fresh_seed());
+	opts.project = project;
+	opts.project_suffix = suffix;
+	opts.choose_ports = choose_ports;
+	opts.ports_on_other_machine = choose_ports && !plan->hosts.len &&
+				      cluster_ports_on_other_machine();
+	return compose_load(plan->compose, &opts, d);
 }
 
 /* Those of the command line take the place of the scenario's own. */
@@ -135,8 +116,9 @@ static int cli_apply_client_config(const struct cli *cli, struct plan *plan,
 /* Reports contain the command that repeats the run. */
 static void cli_save_options(const struct cli *cli, struct plan *plan)
 {
-	static const enum option noted[] = {OPTION_COMPOSE, OPTION_PROFILE, OPTION_NODES,
-					    OPTION_IMAGE, OPTION_CLIENT_CONFIG};
+	static const enum option noted[] = {OPTION_COMPOSE, OPTION_PROFILE,
+					    OPTION_NODES,   OPTION_KAFKA,
+					    OPTION_IMAGE,   OPTION_CLIENT_CONFIG};
 	struct strbuf text = STRBUF_INIT;
 
 	for (size_t i = 0; i < ARRAY_LEN(noted); i++) {
@@ -274,42 +256,41 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	return rc;
 }
 
-static bool scenario_fits_nodes(const struct cli *cli, const char *name, int nodes)
+struct scenario_trial {
+	const struct scenario *scenario;
+	bool is_other; /* the Compose file is not the scenario's own */
+};
+
+static bool scenario_fits(const void *arg, const struct compose *c)
 {
-	struct cli trial = *cli;
-	char text[] = {(char)('0' + nodes), '\0'};
-	struct diags d = {0};
-	struct err ignored = {0};
-	struct scenario s = {0};
-	struct compose *c;
+	const struct scenario_trial *t = arg;
+	struct diags d = DIAGS_INIT;
 	bool fits;
 
-	trial.value[OPTION_NODES] = text;
-	fits = scenario_load_with_compose(&trial, name, false, &s, &c, &d, &ignored) == 0;
-	compose_free(c);
-	scenario_release(&s);
+	scenario_check_with_compose(t->scenario, c, t->is_other, &d);
+	fits = diags_count_errors(&d) == 0;
 	diags_release(&d);
 	return fits;
 }
 
 /* The fewest nodes, more than the file has, with which the scenario is accepted; 0: that does not help. */
-static int nodes_that_help(const struct cli *cli, const char *name,
-			   const struct plan *plan, const struct compose *c /* or NULL */,
-			   const struct diags *d)
+static int nodes_that_help(const struct cli *cli, const struct scenario *s,
+			   const struct compose *c /* or NULL */, const struct diags *d)
 {
-	struct compose_opts opts = {.variables = &plan->variables,
-				    .more_files = &plan->more_compose};
+	struct compose_opts opts = compose_opts_of(&s->plan);
+	struct scenario_trial trial = {s, cli->value[OPTION_COMPOSE] != NULL};
 	int has = c ? (int)topology_brokers(compose_topology(c)) : 0;
+	struct nodes_wish wish = {has < REPLACE_USUAL_NODES ? REPLACE_USUAL_NODES
+							    : has + 1,
+				  scenario_fits, &trial};
 
-	if (!c && (!plan->compose || plan->replace.nodes ||
-		   !compose_wants_nodes(plan->compose, &opts, d)))
+	if (!c && (!s->plan.compose || s->plan.replace.nodes))
 		return 0;
-	if (has >= REPLACE_USUAL_NODES && !plan->replace.nodes)
-		return 0;
-	for (int n = REPLACE_USUAL_NODES; n <= REPLACE_NODES_MAX; n++)
-		if (n > has && scenario_fits_nodes(cli, name, n))
-			return n;
-	return diags_have_other_kafka(d) ? REPLACE_USUAL_NODES : 0;
+	for (size_t i = 0; !c && i < d->len; i++)
+		if (d->list[i].kind == DIAG_ERROR && d->list[i].path &&
+		    strcmp(d->list[i].path, s->doc.source.path) == 0)
+			return 0; /* the scenario itself has errors */
+	return compose_nodes_that_help(s->plan.compose, &opts, &wish);
 }
 
 static int open_checked(struct opened *o, const struct cli *cli, const char *name,
@@ -324,7 +305,7 @@ static int open_checked(struct opened *o, const struct cli *cli, const char *nam
 	diags_print(&d);
 	if (rc < 0 ? e->code == CODE_FILE_INVALID
 		   : plan_outgrows_cluster(&s.plan, compose_topology(o->compose)))
-		advise_nodes(cli, nodes_that_help(cli, name, &s.plan, o->compose, &d));
+		advise_nodes(cli, nodes_that_help(cli, &s, o->compose, &d));
 	diags_release(&d);
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
@@ -354,6 +335,8 @@ int diagnose_scenario(const struct cli *cli, const char *name, struct diags *out
 
 	if (rc < 0 && e->code != CODE_FILE_INVALID) /* that one only counts */
 		diags_report(out, e->code, NULL, "%s", e->msg);
+	if (compose)
+		warn_of_replacement(compose, out);
 	compose_free(compose);
 	scenario_release(&s);
 	return rc;
@@ -478,8 +461,8 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 		o->compose = compose_load(path, &how, &d);
 		diags_print(&d);
 		rc = diags_check_errors(&d, path, e);
-		if (rc < 0 && !how.replace->nodes && compose_wants_nodes(path, &how, &d))
-			advise_nodes(cli, REPLACE_USUAL_NODES);
+		if (rc < 0)
+			advise_usual_nodes(cli, path, &how);
 	}
 	diags_release(&d);
 	if (rc == 0)

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/shell_word.h"
 #include "base/str.h"
+#include "compose/service.h"
 #include "compose/write.h"
 #include "nodes/load.h"
 #include "report/sections/replacement_story.h"
@@ -15,14 +16,16 @@ int replace_plan_of_option(const struct cli *cli, struct replace_plan *plan,
 			   struct err *e)
 {
 	const char *text = cli->value[OPTION_NODES];
-	int64_t n;
+	int64_t n = plan->nodes;
 
-	if (!text)
-		return 0;
-	if (!str_to_int(text, &n) || n < 1 || n > REPLACE_NODES_MAX)
+	if (text && (!str_to_int(text, &n) || n < 1 || n > REPLACE_NODES_MAX))
 		return err_set(e, CODE_OPTION_VALUE, "--nodes must be 1 to %d, not '%s'",
 			       REPLACE_NODES_MAX, text);
 	plan->nodes = (int)n;
+	if (cli->value[OPTION_KAFKA]) {
+		free(plan->kafka);
+		plan->kafka = xstrdup(cli->value[OPTION_KAFKA]);
+	}
 	return 0;
 }
 
@@ -66,55 +69,36 @@ void advise_nodes(const struct cli *cli, int nodes)
 	strbuf_release(&command);
 }
 
-bool diags_have_other_kafka(const struct diags *d)
+void advise_usual_nodes(const struct cli *cli, const char *path,
+			const struct compose_opts *opts)
 {
-	for (size_t i = 0; i < d->len; i++)
-		if (d->list[i].code == CODE_KAFKA_NO_NODE)
-			return true;
-	return false;
+	const struct nodes_wish any = {.least = REPLACE_USUAL_NODES};
+
+	if (!opts->replace->nodes)
+		advise_nodes(cli, compose_nodes_that_help(path, opts, &any));
 }
 
-/* A KRaft cluster with a mistake is meant to be tested itself. */
-bool compose_wants_nodes(const char *path, const struct compose_opts *opts,
-			 const struct diags *d)
+void warn_of_replacement(const struct compose *c, struct diags *d)
 {
-	struct replace_plan plan = {.nodes = REPLACE_USUAL_NODES};
-	struct compose_opts trial = *opts;
-	struct diags ignored = DIAGS_INIT;
-	const struct replacement *done;
-	size_t brokers = 0;
-	struct compose *c;
+	const struct replacement *r = &compose_topology(c)->replacement;
 
-	trial.replace = &plan;
-	trial.choose_ports = false;
-	c = compose_load(path, &trial, &ignored);
-	diags_release(&ignored);
-	if (!c)
-		return false;
-	done = &compose_topology(c)->replacement;
-	for (size_t i = 0; i < done->n_changes; i++)
-		brokers += done->changes[i].kind == REPLACED_BROKER;
-	compose_free(c);
-	return diags_have_other_kafka(d) || brokers < REPLACE_USUAL_NODES;
-}
+	for (size_t i = 0; i < r->n_changes; i++) {
+		const char *lacks = replacement_change_breaks(&r->changes[i]);
+		const struct service *s = compose_service(c, r->changes[i].subject);
 
-bool file_is_in_folder(const char *path, const char *dir)
-{
-	char *folder = path_dir(path), *from = realpath(folder, NULL);
-	char *to = realpath(dir, NULL);
-	bool is = from && to && strcmp(from, to) == 0;
-
-	free(folder);
-	free(from);
-	free(to);
-	return is;
+		if (lacks && s)
+			diags_report(
+				d, CODE_MAY_BREAK, s->at,
+				"service '%s' may need what the new nodes lack (%s): see 'kchaos explain K351'",
+				s->name, lacks);
+	}
 }
 
 int link_dotenv(const char *path, const char *dir, struct err *e)
 {
 	char *folder = path_dir(path), *beside = path_join(folder, ".env");
-	char *from = realpath(beside, NULL), *to = path_join(dir, ".env");
-	bool is_needed = from && !file_is_in_folder(path, dir);
+	char *from = path_from_folder(dir, beside), *to = path_join(dir, ".env");
+	bool is_needed = file_exists(beside) && strcmp(from, ".env") != 0;
 	int rc = 0;
 
 	if (is_needed && file_exists(to))
@@ -132,28 +116,26 @@ int link_dotenv(const char *path, const char *dir, struct err *e)
 	return rc;
 }
 
-static void append_replaced_file(struct compose *c, const char *path, const char *dir,
+static void append_replaced_file(struct compose *c, const char *name, const char *dir,
 				 struct strbuf *out)
 {
-	char *name = xasprintf("%s-kraft", compose_project(c));
 	struct text_list spelled = {0};
 
 	strbuf_addstr(
 		out,
 		"# Written by 'kchaos init': the project with a KRaft cluster in the place of its Kafka.\n"
 		"# The old brokers' services pass connections to a node that answers, as a load balancer does.\n");
-	compose_write(c, name, !file_is_in_folder(path, dir), out, &spelled);
+	compose_write(c, name, dir, out, &spelled);
 	for (size_t i = 0; i < spelled.len; i++)
 		log_warning(
 			CODE_COMPOSE_IGNORED, "init",
 			"the new file has the value of %s written out: if it is a secret, move it to .env before you share the file",
 			spelled.items[i]);
 	text_list_release(&spelled);
-	free(name);
 }
 
 int replaced_compose_text(const struct cli *cli, const char *path, const char *dir,
-			  struct strbuf *out, struct err *e)
+			  struct strbuf *out, char **out_project, struct err *e)
 {
 	struct replace_plan plan = {0};
 	struct params variables = {0};
@@ -171,13 +153,15 @@ int replaced_compose_text(const struct cli *cli, const char *path, const char *d
 	diags_print(&d);
 	diags_release(&d);
 	params_release(&variables);
+	replace_plan_release(&plan);
 	if (!c)
 		return err_set(e, CODE_FILE_INVALID,
 			       "'%s' has errors; nothing was written", path);
 	if (!cli->count[OPTION_QUIET])
 		print_replacement(&compose_topology(c)->replacement,
 				  compose_topology(c)->image);
-	append_replaced_file(c, path, dir, out);
+	*out_project = xasprintf("%s-kraft", compose_project(c));
+	append_replaced_file(c, *out_project, dir, out);
 	compose_free(c);
 	return 0;
 }

@@ -1,5 +1,5 @@
 /*
- * replace_option.h - `--nodes`: a cluster in the place of a Compose file's Kafka (nodes/replace.h).
+ * replace_option.h - `--nodes` and `--kafka`: a cluster in the place of a Compose file's Kafka (nodes/replace.h).
  * Owner: the caller. Threads: main.
  */
 #ifndef CLI_OPEN_REPLACE_OPTION_H
@@ -8,7 +8,7 @@
 #include "cli/arguments/command.h"
 #include "compose/compose.h"
 
-/* Leaves `plan` as it is without the option. */
+/* Leaves `plan` as it is without the options. */
 int replace_plan_of_option(const struct cli *cli, struct replace_plan *plan,
 			   struct err *e);
 
@@ -18,18 +18,16 @@ void print_replacement(const struct replacement *r, const char *image);
 /* Prints on stderr the user's command with `--nodes`, unless that is 0. */
 void advise_nodes(const struct cli *cli, int nodes);
 
-/* Is one of the errors that the file has no KRaft node? */
-bool diags_have_other_kafka(const struct diags *d);
+/* The same with three nodes, if the file, which was refused as it is, is accepted with them. */
+void advise_usual_nodes(const struct cli *cli, const char *path,
+			const struct compose_opts *opts);
 
-/* Are the file's errors, which are in `d`, of a Kafka that is meant to be replaced, and can it be? */
-bool compose_wants_nodes(const char *path, const struct compose_opts *opts,
-			 const struct diags *d);
+/* A warning at each service that the replacement may break. */
+void warn_of_replacement(const struct compose *c, struct diags *d);
 
-/* The file with such a cluster, as a file for the folder `dir`. Appends. */
+/* The file with such a cluster, as a file for the folder `dir`. Appends. The caller frees the project's name. */
 int replaced_compose_text(const struct cli *cli, const char *path, const char *dir,
-			  struct strbuf *out, struct err *e);
-
-bool file_is_in_folder(const char *path, const char *dir);
+			  struct strbuf *out, char **out_project, struct err *e);
 
 /* Such a file in another folder needs the variables of the .env beside `path`; a copy would spread its secrets. */
 int link_dotenv(const char *path, const char *dir, struct err *e);

@@ -4,37 +4,15 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/plan/request_id.h"
+#include "yaml/quote.h"
 
 #include <inttypes.h>
-
-/* Any text as one YAML scalar, in which no variable is replaced. */
-static void check_add_quoted(struct strbuf *out, const char *text)
-{
-	char quote = '\'';
-
-	for (const char *c = text; *c; c++)
-		if ((unsigned char)*c < ' ')
-			quote = '"';
-	strbuf_addch(out, quote);
-	for (const char *c = text; *c; c++) {
-		if ((unsigned char)*c < ' ') {
-			strbuf_addf(out, "\\x%02x", (unsigned)*c);
-			continue;
-		}
-		if (quote == '"' && (*c == '"' || *c == '\\'))
-			strbuf_addch(out, '\\');
-		else if (*c == '$' || *c == quote)
-			strbuf_addch(out, *c);
-		strbuf_addch(out, *c);
-	}
-	strbuf_addch(out, quote);
-}
 
 static void check_add_value(struct strbuf *out, const char *before, const char *value,
 			    const char *after)
 {
 	strbuf_addstr(out, before);
-	check_add_quoted(out, value);
+	yaml_add_literal(out, value);
 	strbuf_addstr(out, after);
 }
 
@@ -61,6 +39,8 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 	if (r->profiles)
 		check_add_value(out, "  variables: {COMPOSE_PROFILES: ", r->profiles,
 				"}\n");
+	if (r->kafka)
+		check_add_value(out, "  kafka: ", r->kafka, "\n");
 	if (r->nodes)
 		strbuf_addf(out,
 			    "  nodes: %d          # in the place of the file's Kafka\n",

@@ -18,7 +18,7 @@ struct check_request {
 	int nodes;
 	/* the broker that is down while the application starts again; NULL: none */
 	const char *bootstrap_node;
-	const char *image, *client_config, *profiles;
+	const char *image, *client_config, *profiles, *kafka;
 	/* for /bin/sh */
 	const char *command;
 	const char *url, *body;

@@ -186,6 +186,8 @@ static NORETURN void sweep_run_in_child(const struct cli *cli, const char *scena
 	run.value[OPTION_PROJECT] = cli->value[OPTION_PROJECT];
 	run.count[OPTION_NODES] = cli->count[OPTION_NODES];
 	run.value[OPTION_NODES] = cli->value[OPTION_NODES];
+	run.count[OPTION_KAFKA] = cli->count[OPTION_KAFKA];
+	run.value[OPTION_KAFKA] = cli->value[OPTION_KAFKA];
 	run.count[OPTION_NO_CPU_PRIORITY] = cli->count[OPTION_NO_CPU_PRIORITY];
 	run.count[OPTION_QUIET] = cli->count[OPTION_QUIET] || !isatty(STDERR_FILENO);
 	code = command_run(&run, &e);

@@ -8,6 +8,12 @@ const char *const replacement_kind_names[] = {
 #undef REPLACEMENT_NAME
 		NULL};
 
+void replace_plan_release(struct replace_plan *p)
+{
+	params_release(&p->settings);
+	free(p->kafka);
+}
+
 int replace_plan_replicas(const struct replace_plan *p)
 {
 	if (p->replicas > 0)
@@ -39,6 +45,24 @@ void replacement_add(struct replacement *r, enum replacement_kind kind,
 			.subject = xstrdup(subject),
 			.from = xstrdup_or_null(from),
 			.to = xstrdup_or_null(to)};
+}
+
+const char *replacement_change_breaks(const struct replacement_change *c)
+{
+	if (c->kind == REPLACED_DEAD_ADDRESS || c->kind == REPLACED_LOGIN_LOST)
+		return c->from;
+	if (c->kind == REPLACED_NEEDS_ZOOKEEPER)
+		return "ZooKeeper";
+	return c->kind == REPLACED_ACLS_LOST ? "ACL" : NULL;
+}
+
+const char *replacement_breaks(const struct replacement *r, const char *service)
+{
+	for (size_t i = 0; service && i < r->n_changes; i++)
+		if (replacement_change_breaks(&r->changes[i]) &&
+		    strcmp(r->changes[i].subject, service) == 0)
+			return replacement_change_breaks(&r->changes[i]);
+	return NULL;
 }
 
 void replacement_copy(struct replacement *to, const struct replacement *from)

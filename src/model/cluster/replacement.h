@@ -15,7 +15,11 @@ struct replace_plan {
 	int nodes;              /* 0: the file's own Kafka runs */
 	int replicas;           /* 0: not given */
 	struct params settings; /* of the new nodes; they beat all others */
+	/* The services that are the Kafka to test, with commas; NULL: they are recognised. */
+	char *kafka;
 };
+
+void replace_plan_release(struct replace_plan *p);
 
 /* The replicas that each topic of the project shall have at least. */
 int replace_plan_replicas(const struct replace_plan *p);
@@ -25,17 +29,23 @@ int replace_plan_replicas(const struct replace_plan *p);
 	X(BROKER, "broker")   /* a service, now a bootstrap address; from: its image */  \
 	X(REMOVED, "removed") /* a service: ZooKeeper, or a controller */                \
 	X(ADDRESS, "address") /* an old one that leads to the new nodes */               \
-	X(ADDRESS_LOST, "address_lost")     /* one that does not */                      \
-	X(PORT_LOST, "port_lost")           /* "service:port" that was not Kafka's */    \
-	X(COMMAND_LOST, "command_lost")     /* a service whose own script is not run */  \
-	X(SETTING_KEPT, "setting_kept")     /* its name; to */                           \
+	X(ADDRESS_LOST, "address_lost") /* one that does not */                          \
+	X(PORT_LOST, "port_lost")       /* "service:port" that was not Kafka's */        \
+	X(COMMAND_LOST, "command_lost") /* a service whose own script is not run */      \
+	X(EXEC_LOST, "exec_lost")       /* a file that calls tools in the old broker */  \
+	X(SETTING_KEPT, "setting_kept") /* its name; to */                               \
 	X(SETTING_RAISED, "setting_raised") /* its name; from, if it was set; to */      \
 	X(SETTING_GIVEN, "setting_given")   /* by the scenario; to */                    \
 	X(SETUP, "setup") /* a service that creates topics and ends; it is waited for */ \
 	X(TOPIC_CREATED, "topic_created")                                                \
 	X(TOPIC_RAISED, "topic_raised")       /* from, to: its replicas */               \
 	X(SERVICE_ADAPTED, "service_adapted") /* its image or command was changed */     \
-	X(NEEDS_ZOOKEEPER, "needs_zookeeper") /* a service that names the removed one */
+	X(NEEDS_ZOOKEEPER, "needs_zookeeper") /* a service that looks for Kafka in it */ \
+	X(ZOOKEEPER_KEPT, "zookeeper_kept")   /* a service; from: one that uses it */    \
+	X(OTHER_KAFKA, "other_kafka")   /* a server of another cluster; runs as it is */ \
+	X(DEAD_ADDRESS, "dead_address") /* a service; from: what it names in vain */     \
+	X(ACLS_LOST, "acls_lost")   /* a service that may be denied without the ACLs */  \
+	X(LOGIN_LOST, "login_lost") /* a service; from: a SASL mechanism that is gone */
 
 enum replacement_kind {
 #define REPLACEMENT_ENUM(id, name) REPLACED_##id,
@@ -61,6 +71,11 @@ void replacement_add(struct replacement *r, enum replacement_kind kind,
 		     const char *subject, const char *from, const char *to);
 bool replacement_has(const struct replacement *r, enum replacement_kind kind,
 		     const char *subject /* NULL: any */);
+/* What a service may lack after this change, as a name: "kafka:8081", "ZooKeeper", "ACL". NULL: it breaks none. */
+const char *replacement_change_breaks(const struct replacement_change *c);
+/* The first of these for a service; or NULL. */
+const char *replacement_breaks(const struct replacement *r,
+			       const char *service /* or NULL */);
 void replacement_copy(struct replacement *to, const struct replacement *from);
 void replacement_release(struct replacement *r);
 

@@ -112,3 +112,16 @@ int image_kafka_version(const char *image)
 {
 	return image_maker_of(image) ? image_tag_version(image) : 0;
 }
+
+int image_kafka_major(const char *image)
+{
+	const struct image_maker *maker = image_maker_of(image);
+	const char *tag = maker ? image + image_name_length(image) : "";
+	int major;
+
+	if (tag[0] != ':' || !isdigit((unsigned char)tag[1]) ||
+	    isalnum((unsigned char)tag[2]))
+		return 0;
+	major = tag[1] - '0' - (maker == &maker_confluent ? 4 : 0);
+	return major > 0 ? major : 0;
+}

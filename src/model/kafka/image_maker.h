@@ -37,7 +37,10 @@ const struct image_maker *image_maker_of(const char *image /* or NULL */); /* or
 /* By the tag: 309 for Kafka 3.9, which is Confluent's 7.9. 0: unknown. */
 int image_kafka_version(const char *image /* or NULL */);
 
-/* The same, and for an image of an unknown maker a tag that looks like Kafka 3 or 4. */
+/* 3 for Kafka 3.9, also by a tag that has only the major version. 0: unknown. */
+int image_kafka_major(const char *image /* or NULL */);
+
+/* As image_kafka_version(), and for an image of an unknown maker a tag that looks like Kafka 3 or 4. */
 int image_tag_version(const char *image /* or NULL */);
 
 #endif

@@ -132,7 +132,7 @@ void plan_release(struct plan *p)
 	text_list_release(&p->more_compose);
 	free(p->image);
 	free(p->options);
-	params_release(&p->replace.settings);
+	replace_plan_release(&p->replace);
 	client_config_release(&p->client);
 	free(p->client_names);
 	*p = (struct plan){0};

@@ -52,7 +52,7 @@ static void replace_its_kafka(const char *text, size_t size)
 	MUST(c || diags_count_errors(&d) > 0);
 	if (c) {
 		look_at(c);
-		compose_write(c, "fuzz", size % 2, &file, &spelled);
+		compose_write(c, "fuzz", size % 2 ? "/nowhere" : ".", &file, &spelled);
 		MUST(file.len > 0);
 	}
 	compose_free(c);

@@ -16,7 +16,7 @@ void replace_kit_open(void)
 void replace_kit_close(void)
 {
 	compose_kit_close();
-	params_release(&kit_plan.settings);
+	replace_plan_release(&kit_plan);
 }
 
 void replace_kit_load(const char *text)

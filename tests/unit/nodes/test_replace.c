@@ -104,7 +104,7 @@ static const struct {
 	 "apache/kafka:3.9.1", 9092, 9092},
 	{"image: 'strimzi/kafka:0.30.0-kafka-3.2.0', ports: ['9092:9092'], command: [sh, -c,"
 	 "'bin/kafka-server-start.sh config/server.properties --override listeners=$${L}'],"
-	 "environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://localhost:9092'}",
+	 "environment: {L: 'PLAINTEXT://:9092', KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://localhost:9092'}",
 	 "apache/kafka:3.9.1", 9092, 9092},
 	{"image: redpandadata/redpanda, ports: ['19092:19092'], command: [redpanda, start,"
 	 "'--kafka-addr in://0.0.0.0:9092,out://0.0.0.0:19092',"
@@ -357,7 +357,7 @@ START_TEST(the_written_file_is_the_same_model_and_keeps_secrets_in_variables)
 		"    image: bitnami/kafka\n"
 		"    command: [bash, -c, \"kafka-topics.sh --topic $$T\\n\\techo \\\"\\\\\"]\n"
 		"    environment: {A: '${PASSWORD}', B: 'no', C: 0x10, D: '0x10', E: 'a: #b', F: ''}\n"));
-	compose_write(compose, "again", false, &text, &(struct text_list){0});
+	compose_write(compose, "again", "/nowhere/proj", &text, &(struct text_list){0});
 	ck_assert_ptr_null(strstr(text.buf, "hunter2"));
 	kit_opts.replace = NULL;
 	again = compose_parse("/nowhere/proj/again.yaml", text.buf, text.len, &kit_opts,

@@ -2,19 +2,20 @@
 #include "replace_kit.h"
 #include "unit.h"
 
-START_TEST(dependencies_wait_for_the_cluster_and_not_for_zookeeper)
+START_TEST(dependencies_wait_for_the_cluster_and_can_do_without_zookeeper)
 {
 	replace_kit_load(
 		CONFLUENT
 		"  app: {image: app, depends_on: [zookeeper, kafka, db], links: [zookeeper]}\n"
 		"  db: {image: db, depends_on: {zookeeper: {condition: service_healthy}}}\n");
-	ck_assert_uint_eq(service_named("app")->n_depends, 2);
-	ck_assert_str_eq(service_named("app")->depends[0].service, "kafka");
-	ck_assert_int_eq(service_named("app")->depends[0].kind, DEPENDS_HEALTHY);
-	ck_assert_int_eq(service_named("app")->depends[1].kind, DEPENDS_STARTED);
-	ck_assert_uint_eq(service_named("app")->depends[1].at->pos.line,
+	ck_assert_uint_eq(service_named("app")->n_depends, 3);
+	ck_assert(service_named("app")->depends[0].is_optional);
+	ck_assert_str_eq(service_named("app")->depends[1].service, "kafka");
+	ck_assert_int_eq(service_named("app")->depends[1].kind, DEPENDS_HEALTHY);
+	ck_assert_int_eq(service_named("app")->depends[2].kind, DEPENDS_STARTED);
+	ck_assert_uint_eq(service_named("app")->depends[2].at->pos.line,
 			  service_named("app")->at->pos.line);
-	ck_assert_uint_eq(service_named("db")->n_depends, 0);
+	ck_assert_int_eq(service_named("db")->depends[0].kind, DEPENDS_HEALTHY);
 	ck_assert_str_eq(service_named("kafka")->spec.health.test.items[1],
 			 "test -e /tmp/ready");
 }
@@ -48,6 +49,7 @@ START_TEST(a_set_up_service_gets_the_tools_of_the_nodes_under_their_old_names)
 		CONFLUENT
 		"  setup:\n"
 		"    image: confluentinc/cp-kafka:7.5.0\n"
+		"    depends_on: [zookeeper]\n"
 		"    environment: {KAFKA_BROKER_ID: ignored, KAFKA_ZOOKEEPER_CONNECT: ignored}\n"
 		"    command: [sh, -c, 'cub kafka-ready 1 20; /usr/bin/kafka-topics --zookeeper zookeeper:2181/k --create']\n");
 	s = service_named("setup");
@@ -55,6 +57,7 @@ START_TEST(a_set_up_service_gets_the_tools_of_the_nodes_under_their_old_names)
 	ck_assert_str_eq(
 		s->spec.cmd.items[2],
 		"cub kafka-ready 1 20; /usr/bin/kafka-topics --bootstrap-server kafka:29092 --create");
+	ck_assert(NOTED(REMOVED, "zookeeper") && s->n_depends == 0);
 	ck_assert_uint_eq(s->n_copies, 2);
 	ck_assert_str_eq(s->copies[0].path, "/usr/local/bin/cub");
 	ck_assert_str_eq(s->copies[1].path, "/usr/bin/kafka-topics");
@@ -127,7 +130,8 @@ static Suite *replace_clients_suite(void)
 	TCase *tc = tcase_create("replace_clients");
 
 	tcase_add_checked_fixture(tc, replace_kit_open, replace_kit_close);
-	tcase_add_test(tc, dependencies_wait_for_the_cluster_and_not_for_zookeeper);
+	tcase_add_test(tc,
+		       dependencies_wait_for_the_cluster_and_can_do_without_zookeeper);
 	tcase_add_test(tc, a_service_that_only_names_zookeeper_stays_and_is_named);
 	tcase_add_test(tc, zookeeper_stays_for_a_server_that_keeps_data_in_it);
 	tcase_add_test(

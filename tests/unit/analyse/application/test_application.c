@@ -193,6 +193,22 @@ START_TEST(a_client_that_pauses_and_returns_passes)
 }
 END_TEST
 
+START_TEST(only_the_service_that_the_replacement_may_break_is_excused)
+{
+	bool is_excused = _i % 2 == 0;
+
+	replacement_add(&run.header.replacement, REPLACED_DEAD_ADDRESS,
+			is_excused ? api : worker, "kafka:8081", NULL);
+	if (_i < 2)
+		add_pause(20, 140, true);
+	else
+		add_exit(25, 1, "no answer from kafka:8081");
+	assert_problems(is_excused ? "" : _i < 2 ? "api: never-back" : "api: crash");
+	assert_recovered(is_excused ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
+	replacement_release(&run.header.replacement);
+}
+END_TEST
+
 START_TEST(a_client_that_waits_in_vain_never_came_back)
 {
 	add_pause(20, 140, true);
@@ -583,6 +599,8 @@ static Suite *application_suite(void)
 			    (int)ARRAY_LEN(id_cases));
 	tcase_add_loop_test(t, only_python_is_told_the_names_of_python, 0, 2);
 	tcase_add_test(t, kafkajs_is_told_to_use_keys);
+	tcase_add_loop_test(t, only_the_service_that_the_replacement_may_break_is_excused,
+			    0, 4);
 	suite_add_tcase(s, t);
 	return s;
 }
