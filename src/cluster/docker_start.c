@@ -1,6 +1,5 @@
 /* docker_start.c - creates and starts the containers of all services, in the order of their
  * dependencies. */
-#include "base/clock.h"
 #include "base/mem.h"
 #include "cluster/cpu_priority.h"
 #include "cluster/docker_data.h"
@@ -155,8 +154,6 @@ int startup_hold_volumes(struct startup *u, struct err *e)
 
 /* ---- the services ---- */
 
-#define CONDITION_NS (300 * NS_PER_S)
-
 static void startup_tick_services(void *arg)
 {
 	startup_tick(arg);
@@ -229,53 +226,6 @@ static int start_service(void *arg, size_t i, struct err *e)
 	return engines_wrap_error(&u->cluster->engines, (size_t)s->host, e);
 }
 
-/* 1: holds; 0: not yet. */
-static int dependency_holds(struct startup *u, const struct dependency *dep,
-			    const struct service *on, struct err *e)
-{
-	struct container_state s = {0};
-	int rc = -1;
-
-	if (container_inspect(startup_engine(u, on), on->container, &s, e) ==
-	    ENGINE_FAILED)
-		return -1;
-	if (dep->kind == DEPENDS_STARTED)
-		rc = 1;
-	else if (dep->kind == DEPENDS_HEALTHY && s.running)
-		rc = strcmp(s.health, "healthy") == 0;
-	else if (dep->kind == DEPENDS_COMPLETED && (s.running || s.exit_code == 0))
-		rc = !s.running;
-	else
-		(void)err_set(e, CODE_DEPENDENCY, "service '%s' ended with exit code %d",
-			      on->name, s.exit_code);
-	container_state_release(&s);
-	return rc;
-}
-
-static int await_dependency(struct startup *u, const struct service *s,
-			    const struct dependency *dep, struct err *e)
-{
-	const struct service *on = compose_service(u->compose, dep->service);
-	struct clock clock;
-	int rc = 0;
-
-	if (!on || on->left_out || dep->kind == DEPENDS_STARTED)
-		return 0;
-	clock_start(&clock);
-	while ((rc = dependency_holds(u, dep, on, e)) == 0) {
-		if (clock_now(&clock) > CONDITION_NS)
-			return err_set(
-				e, CODE_DEPENDENCY,
-				"service '%s' waits for '%s', which has not come about in "
-				"%d s",
-				s->name, on->name, (int)(CONDITION_NS / NS_PER_S));
-		if (startup_report(u, NULL, e) < 0)
-			return -1;
-		clock_sleep_until(&clock, clock_now(&clock) + 100 * NS_PER_MS);
-	}
-	return rc < 0 ? err_wrap(e, "cannot start service '%s'", s->name) : 0;
-}
-
 /* Collects the services of a wave; returns how many. */
 static size_t startup_collect_wave(struct startup *u, int number, struct strbuf *names)
 {
@@ -295,8 +245,8 @@ static int start_wave(struct startup *u, struct err *e)
 {
 	for (size_t i = 0; i < u->n_wave; i++)
 		for (size_t k = 0; k < u->wave[i]->n_depends; k++)
-			if (await_dependency(u, u->wave[i], &u->wave[i]->depends[k], e) <
-			    0)
+			if (startup_await_dependency(u, u->wave[i],
+						     &u->wave[i]->depends[k], e) < 0)
 				return -1;
 	for (size_t i = 0; i < u->n_wave; i++)
 		for (size_t k = 0; k < u->wave[i]->spec.n_ports; k++)

@@ -126,4 +126,8 @@ char *address_in(const char *subnet, uint32_t n);
 /* Is the address one of the subnet's? False for what is not IPv4, and for names. */
 bool address_is_in(const char *subnet, const char *address);
 
+/* docker_depends.c: waits until the condition of a `depends_on` of the service holds. */
+int startup_await_dependency(struct startup *u, const struct service *s,
+			     const struct dependency *dep, struct err *e);
+
 #endif
