@@ -1,7 +1,7 @@
 #!/bin/bash
-# Five common shapes of Kafka in a Compose file, each replaced by three nodes. An application that knows only the old
+# Common shapes of Kafka in a Compose file, each replaced by three nodes. An application that knows only the old
 # address goes on while the first node is dead, on a topic that the file's set-up service has made. SHAPES names some.
-# Covers: src/nodes/replac src/nodes/old_
+# Covers: src/nodes/replac src/nodes/old_ src/nodes/survey src/nodes/setup_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -13,13 +13,14 @@ cp -r "$applications/shapes" "$shapes"
 
 # scenario_of SHAPE. A command that finds no new round in its time ends the run without a pass.
 scenario_of() {
-	local first=kafka1 app='{service: app}'
+	local first=kafka1 app='{service: app}' kafka=
+	[ "$1" != two ] || kafka=', kafka: east'
 	local next_round="command: {run: python3 $shapes/next_round.py $shapes/journal, timeout: 50s}"
-	[ "$1" != three ] || first=kafka-node1
+	[ "$1" != three ] || first='kafka-node1'
 	[ "$1" != apache ] || app="{program: env BROKER=localhost:9092 JOURNAL=journal PYTHONPATH=$LIBRARIES/python python3 app.py}"
 	cat <<YAML
 name: $1
-cluster: {compose: $1.yaml}
+cluster: {compose: $1.yaml$kafka}
 workloads:
   app: $app
 phases:
@@ -45,13 +46,14 @@ round_while_dead() {
 		awk -v from="$from" -v to="$to" '$1 > from && $1 < to { found = 1 } END { exit !found }' "$shapes/journal"
 }
 
-for shape in ${SHAPES:-confluent wurstmeister bitnami apache three}; do
+for shape in ${SHAPES:-confluent wurstmeister bitnami apache three zookeeper override two}; do
 	: >"$shapes/journal"
 	scenario_of "$shape" >"$shapes/scenario.yaml"
 	run "$shape" --nodes 3 "$shapes/scenario.yaml"
 	check "$shape: three nodes in its place pass" is "$rc" 0 "$shape"
 	check "$shape: new clients found the cluster and were served while a node was dead" round_while_dead "$shape"
 	check "$shape: the result says that Kafka was replaced" grep -q '^replaced  *3 KRaft nodes' "$work/$shape.out"
+	check "$shape: each service ran, and none lacked anything" test -z "$(grep -E 'ran without|may break' "$work/$shape/results.json")"
 	check "$shape: the file is unchanged" cmp -s {"$applications/shapes","$shapes"}/"$shape.yaml"
 	check "$shape: nothing is left" nothing_left
 done

@@ -26,7 +26,8 @@ def write():
 
 
 threading.Thread(target=write, daemon=True).start()
-consumer = Consumer({**settings, "group.id": "app", "auto.offset.reset": "earliest"})
+source = os.environ.get("READ_FROM", os.environ["BROKER"])
+consumer = Consumer({**settings, "bootstrap.servers": source, "group.id": "app", "auto.offset.reset": "earliest"})
 consumer.subscribe(["visits"])
 rounds = collections.defaultdict(set)
 while True:
