@@ -1,11 +1,9 @@
 /* dockerfile.c - the variables that a Dockerfile sets, and whether it needs BuildKit. */
-#include <ctype.h>
 #include <strings.h>
 
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "base/word_list.h"
 #include "compose/build.h"
 #include "compose/words.h"
 #include "yaml/interpolate.h"
@@ -131,6 +129,12 @@ static void dockerfile_read_env(struct build_stage *s, const struct text_list *w
 	strbuf_release(&old_form);
 }
 
+static bool instruction_is(const char *line, const char *verb)
+{
+	return strcspn(line, " \t") == strlen(verb) &&
+	       strncasecmp(line, verb, strlen(verb)) == 0;
+}
+
 static void dockerfile_read_instruction(struct dockerfile *f, const char *line)
 {
 	struct text_list words = {0};
@@ -138,7 +142,7 @@ static void dockerfile_read_instruction(struct dockerfile *f, const char *line)
 
 	line += strspn(line, " \t");
 	rest = line + strcspn(line, " \t");
-	if (rest - line == 4 && strncasecmp(line, "FROM", 4) == 0) {
+	if (instruction_is(line, "FROM")) {
 		(void)value_words(rest, &words); /* an open quote fails in the build */
 		dockerfile_read_from(f, &words);
 	} else if (rest - line == 3 && value_words(rest, &words)) {
@@ -186,7 +190,7 @@ char *dockerfile_env(const char *text, const char *target, const struct pair_lis
 		dockerfile_read_instruction(&f, strbuf_text(&line));
 	}
 	s = target ? dockerfile_stage(&f, target) : &f.stages[f.len - 1];
-	if (s && !*text) {
+	if ((!target || s) && !*text) {
 		pair_list_copy(out, &s->env);
 		base = xstrdup_or_null(s->base);
 	}
@@ -244,21 +248,19 @@ static const char *platform_argument_in(const char *text, const struct pair_list
 static char *instruction_buildkit_feature(const char *line, const struct pair_list *args)
 {
 	const char *rest = line + strcspn(line, " \t");
-	char verb[8] = "";
 
-	for (size_t i = 0; i + 1 < sizeof(verb) && line + i < rest; i++)
-		verb[i] = (char)toupper((unsigned char)line[i]);
-	if (word_list_has("ARG FROM", verb))
+	if (instruction_is(line, "ARG") || instruction_is(line, "FROM"))
 		return xstrdup_or_null(platform_argument_in(rest, args));
-	if (!word_list_has("ADD COPY RUN", verb))
+	if (!instruction_is(line, "ADD") && !instruction_is(line, "COPY") &&
+	    !instruction_is(line, "RUN"))
 		return NULL;
 	if (has_here_document(rest))
 		return xstrdup("a here-document");
 	for (; str_starts(rest += strspn(rest, " \t"), "--");
 	     rest += strcspn(rest, " \t"))
 		if (!str_starts(rest, "--from=") && !str_starts(rest, "--chown="))
-			return xasprintf("%s %.*s", verb, (int)strcspn(rest, "= \t"),
-					 rest);
+			return xasprintf("%.*s %.*s", (int)strcspn(line, " \t"), line,
+					 (int)strcspn(rest, "= \t"), rest);
 	return NULL;
 }
 

@@ -193,16 +193,16 @@ static void rewrite_zookeeper_items(struct old_client *c, struct ynode *list)
 /* Kafka's version by a tag such as Confluent's 5.3.1 or wurstmeister's 2.12-2.3.0: 203. Any other counts as new. */
 static int tools_version(const char *image)
 {
-	const char *tag = image_is_of_kafka(image) || image_is(image, "cp-kafka-rest")
-				  ? strchr(path_last(image), ':')
-				  : NULL;
 	int version = INT_MAX;
 
-	for (; tag; tag = strchr(tag + 1, '-'))
+	if (!image_is_of_kafka(image) && !image_is(image, "cp-kafka-rest"))
+		return version;
+	for (const char *tag = strchr(path_last(image), ':'); tag;
+	     tag = strchr(tag + 1, '-'))
 		if (isdigit((unsigned char)tag[1]) && tag[2] == '.' &&
 		    isdigit((unsigned char)tag[3]))
 			version = (tag[1] - '0') * 100 + tag[3] - '0';
-	if (image && strstr(image, "cp-") && version < 600)
+	if (strstr(image, "cp-") && version < 600)
 		return version - 300;
 	return version;
 }

@@ -276,6 +276,7 @@ static void dockerfiles(const char *text, UNUSED size_t n)
 {
 	struct pair_list args = {0}, env = {0};
 
+	free(dockerfile_buildkit_feature(text, &args));
 	free(dockerfile_env(text, NULL, &args, &env));
 	for (size_t i = 0; i < env.len; i++)
 		MUST(env.items[i].value &&
