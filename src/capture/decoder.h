@@ -14,6 +14,7 @@
 #define CAPTURE_DECODER_H
 
 #include "capture/traffic.h"
+#include "model/run/live_traffic.h"
 #include "record/writer.h"
 
 struct decoder;
@@ -26,34 +27,7 @@ void decoder_finish(struct decoder *d, int64_t at_ns);
 /* Takes NULL. */
 void decoder_free(struct decoder *d);
 
-/* A client during the run: connections with the same origin and client id. */
-struct live_client {
-	/* NULL: not a service */
-	char *service;
-	char *client_id;
-	/* of the last acknowledgement, and of the last fetch without an error; NEVER: none */
-	int64_t acknowledged_ns, fetched_ns;
-};
-
-struct live_broker {
-	int32_t node;
-	uint64_t acknowledged_records;
-	/* of the last heartbeat or commit that it has answered without an error; NEVER: none */
-	int64_t coordinated_ns;
-};
-
-struct live_traffic {
-	/* those that were served, in the order of their first success, which never changes */
-	struct live_client *clients;
-	size_t n_clients;
-	struct live_broker *brokers;
-	size_t n_brokers;
-	/* Connections that could not be read, as with TLS. Those of kchaos may be among them. */
-	uint64_t unread_connections;
-};
-
 /* A copy of the present state, which the caller releases. */
 struct live_traffic decoder_live(struct decoder *d);
-void live_traffic_release(struct live_traffic *t);
 
 #endif

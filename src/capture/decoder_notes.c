@@ -34,7 +34,10 @@ static struct live_client *live_client_of(struct live_traffic *t,
 			c->live_number = i + 1;
 	if (!c->live_number && t->n_clients < LIVE_CLIENTS_MAX) {
 		*GROW(t->clients, t->n_clients) = (struct live_client){
-			xstrdup_or_null(c->service), xstrdup(c->client_id), NEVER, NEVER};
+			.service = xstrdup_or_null(c->service),
+			.client_id = xstrdup(c->client_id),
+			.acknowledged_ns = NEVER,
+			.fetched_ns = NEVER};
 		c->live_number = t->n_clients;
 	}
 	return c->live_number ? &t->clients[c->live_number - 1] : NULL;
@@ -83,17 +86,6 @@ struct live_traffic decoder_live(struct decoder *d)
 	}
 	(void)pthread_mutex_unlock(&d->live_lock);
 	return copy;
-}
-
-void live_traffic_release(struct live_traffic *t)
-{
-	for (size_t i = 0; i < t->n_clients; i++) {
-		free(t->clients[i].service);
-		free(t->clients[i].client_id);
-	}
-	free(t->clients);
-	free(t->brokers);
-	*t = (struct live_traffic){0};
 }
 
 /* ---- notes ---- */

@@ -19,6 +19,7 @@
 #include "model/plan/action.h"
 #include "model/plan/client_change.h"
 #include "model/run/event.h"
+#include "model/run/live_traffic.h"
 #include "selector/selector.h"
 
 #include <stdatomic.h>
@@ -70,6 +71,8 @@ struct action_ctx {
 	int (*running_members)(void *arg, const char *workload); /* of a group */
 	/* Appends the other services that the capture has seen as clients. NULL: there is none. */
 	void (*client_services)(void *arg, struct ids *out);
+	/* The clients that the capture has seen; the action releases them. NULL: there is none. */
+	struct live_traffic (*copy_traffic)(void *arg);
 
 	/* Next number for actions within actions; shared. NULL: such actions are not possible here. */
 	atomic_int *next_action;
@@ -156,6 +159,9 @@ struct action_row {
 	/* Checks whether Docker, kernel and cluster can do it, once before the first phase. NULL: no check. */
 	int (*possible)(struct action_ctx *ctx, const struct action_plan *a,
 			struct err *e);
+	/* Checks whether there is anything to act on now, before an optional phase. Changes nothing. NULL: there is. */
+	int (*has_subject)(struct action_ctx *ctx, const struct action_plan *a,
+			   struct err *e);
 	/* For an action on nodes: changes one node. Returns when the effect is confirmed, or
 	 * fails. */
 	int (*node)(struct node_job *job, struct err *e);

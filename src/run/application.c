@@ -3,6 +3,13 @@
 
 #include "model/plan/program.h"
 
+struct live_traffic running_copy_traffic(void *arg)
+{
+	const struct running_scenario *r = arg;
+
+	return r->capture ? decoder_live(r->capture->decoder) : (struct live_traffic){0};
+}
+
 static bool application_programs_have_ended(const struct running_scenario *r)
 {
 	bool any = false;
@@ -44,10 +51,8 @@ static void application_find_ended(struct running_scenario *r)
 
 static void application_update(struct running_scenario *r)
 {
-	struct live_traffic traffic = {0};
+	struct live_traffic traffic = running_copy_traffic(r);
 
-	if (r->capture)
-		traffic = decoder_live(r->capture->decoder);
 	client_waits_update(&r->client_waits, &traffic, r->view.watched,
 			    clock_now(&r->clock));
 	live_traffic_release(&traffic);
@@ -88,10 +93,8 @@ void running_note_timeout(struct running_scenario *r)
 void running_client_services(void *arg, struct ids *out)
 {
 	const struct running_scenario *r = arg;
-	struct live_traffic traffic = {0};
+	struct live_traffic traffic = running_copy_traffic(arg);
 
-	if (r->capture)
-		traffic = decoder_live(r->capture->decoder);
 	for (size_t i = 0; i < traffic.n_clients; i++) {
 		const char *name = traffic.clients[i].service;
 		const struct node *n = name ? topology_any_by_name(r->topology, name)

@@ -108,7 +108,8 @@ static void action_task_init(struct action_task *t, struct running_scenario *r, 
 				     .add_load = phase_add_load,
 				     .change_clients = phase_change_clients,
 				     .running_members = phase_running_members,
-				     .client_services = running_client_services};
+				     .client_services = running_client_services,
+				     .copy_traffic = running_copy_traffic};
 }
 
 /* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */

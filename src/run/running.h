@@ -148,6 +148,7 @@ bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen)
 void running_note_timeout(struct running_scenario *r);
 /* For action_ctx.client_services; from any thread. */
 void running_client_services(void *arg, struct ids *out);
+struct live_traffic running_copy_traffic(void *arg);
 
 /* ---- checks.c ---- */
 

@@ -94,6 +94,8 @@ struct captured_client {
 	struct message name;
 	/* the service of the Compose file; NULL: none */
 	char *service;
+	/* the program of the plan; NULL: none, or not known */
+	char *program;
 	/* of a client that is neither a service nor on this machine; else NULL */
 	char *address;
 	/* "": it has none; NULL: nothing of it could be read, as with TLS */

@@ -50,6 +50,11 @@ enum action_trait {
 	ACTION_RESTARTS = 1 << 17,
 	ACTION_CONFIGURES_TOPIC = 1 << 18,
 	ACTION_KILLS_DAEMON = 1 << 19,
+	/* Topics refuse writes with an error that clients do not retry. */
+	ACTION_REFUSES_WRITES = 1 << 20,
+	ACTION_FAILS_DATABASE = 1 << 21,
+	ACTION_RESTARTS_APPLICATION = 1 << 22,
+	ACTION_POISONS = 1 << 23,
 };
 
 struct action_type {

@@ -13,7 +13,10 @@ static struct live_traffic traffic;
 static void begin(void)
 {
 	waits = (struct client_waits){.first_action_ns = AT(10)};
-	live[0] = (struct live_client){api, first_id, AT(9), NEVER};
+	live[0] = (struct live_client){.service = api,
+				       .client_id = first_id,
+				       .acknowledged_ns = AT(9),
+				       .fetched_ns = NEVER};
 	traffic = (struct live_traffic){.clients = live, .n_clients = 1};
 	client_waits_begin(&waits, AT(20), AT(25));
 }
@@ -54,7 +57,10 @@ END_TEST
 START_TEST(a_client_that_was_replaced_is_not_awaited)
 {
 	assert_missing(AT(20), NULL, "api has not written");
-	live[traffic.n_clients++] = (struct live_client){api, second_id, AT(21), NEVER};
+	live[traffic.n_clients++] = (struct live_client){.service = api,
+							 .client_id = second_id,
+							 .acknowledged_ns = AT(21),
+							 .fetched_ns = NEVER};
 	assert_missing(AT(21), NULL, "");
 }
 END_TEST
