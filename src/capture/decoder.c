@@ -14,6 +14,7 @@ static void *decoder_on_opened(void *arg, const struct traffic_connection *from,
 	c->service = xstrdup_or_null(from->service);
 	c->address = from->origin == TRAFFIC_FROM_ELSEWHERE ? xstrdup(from->peer) : NULL;
 	c->opened_ns = c->lost_ns = c->now_ns = c->last_request_ns = at_ns;
+	c->progress = FETCH_PROGRESS_NONE;
 	c->is_start_seen = from->is_start_seen;
 	c->from_client.is_lost = c->from_broker.is_lost = !from->is_start_seen;
 	if (from->protocol == SECURITY_SSL || from->protocol == SECURITY_SASL_SSL) {
@@ -64,6 +65,7 @@ static void decoder_on_finished(UNUSED void *arg, void *connection,
 	c->now_ns = at_ns;
 	if (c->ended_by == ENDED_UNSEEN)
 		c->ended_by = from == TRAFFIC_CLIENT ? ENDED_BY_CLIENT : ENDED_BY_BROKER;
+	fetch_end_waiting(c);
 	connection_stop(c);
 }
 
@@ -74,8 +76,10 @@ static void decoder_on_closed(UNUSED void *arg, void *connection,
 
 	if (c->ended_by == ENDED_UNSEEN)
 		c->now_ns = at_ns;
+	fetch_end_waiting(c);
 	connection_stop(c);
 	connection_flush_notes(c);
+	fetch_note_progress(c);
 	if (c->number)
 		connection_note(c, (struct capture_note){.kind = NOTED_CLOSED,
 							 .at_ns = c->now_ns,

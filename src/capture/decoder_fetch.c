@@ -69,12 +69,15 @@ static void fetch_read_topic(struct followed_connection *c, struct fetch_reader 
 /* Returns its error. */
 static int fetch_read_partition(struct fetch_reader *f, struct wire_reader *r)
 {
+	int64_t stable;
 	int code;
 
 	field_skip(r, 4);
 	code = wire_get_i16(r);
-	/* high watermark, last stable offset, start of the log */
-	field_skip(r, r->version >= 5 ? 24 : 16);
+	f->end = wire_get_i64(r);
+	stable = wire_get_i64(r);
+	f->end = stable >= 0 ? stable : f->end;
+	field_skip(r, r->version >= 5 ? 8 : 0); /* start of the log */
 	for (size_t aborted = field_length(r); aborted > 0 && !r->bad; aborted--) {
 		field_skip(r, 16);
 		field_skip_tags(r);
@@ -82,6 +85,7 @@ static int fetch_read_partition(struct fetch_reader *f, struct wire_reader *r)
 	field_skip(r, r->version >= 11 ? 4 : 0); /* preferred replica */
 	f->partitions--;
 	f->record_bytes = field_length(r);
+	f->is_partition_behind = f->record_bytes > 0;
 	f->has_success = f->has_success || !code;
 	f->step = fetch_next_batch(f);
 	return code;
@@ -98,23 +102,38 @@ static size_t fetch_read_batch(struct fetch_reader *f, struct wire_reader *r)
 		size_t length;
 		bool has_records;
 		int32_t records;
+		uint64_t last = (uint64_t)wire_get_i64(r);
 
-		field_skip(r, 8);
 		length = (size_t)(uint32_t)wire_get_i32(r) + BEFORE_LENGTH;
 		field_skip(r, 4);
 		has_records = wire_get_i8(r) == MAGIC;
 		field_skip(r, 4);
 		has_records = !(wire_get_u16(r) & IS_CONTROL) && has_records;
-		field_skip(r, 34);
+		last += (uint32_t)wire_get_i32(r);
+		field_skip(r, 30);
 		records = wire_get_i32(r);
 		if (length >= head && length <= bytes) {
 			bytes = length;
+			f->is_partition_behind = (int64_t)(last + 1) < f->end;
 			f->records += has_records && records > 0 ? (uint64_t)records : 0;
 		}
 	}
 	f->record_bytes -= bytes;
 	f->step = fetch_next_batch(f);
 	return bytes - head;
+}
+
+static void fetch_note_outcome(struct followed_connection *c, const struct exchange *x,
+			       const struct fetch_reader *f)
+{
+	c->was_fetch_served = f->has_success || !f->has_error;
+	if (c->was_fetch_served)
+		connection_note_served(c, x, f->records);
+	if (f->has_error || f->is_behind)
+		c->progress.behind_ns = c->now_ns;
+	else
+		c->progress.at_end_ns = x->sent_ns;
+	live_note_fetch(c);
 }
 
 size_t fetch_read_part(struct followed_connection *c, const struct exchange *x,
@@ -131,6 +150,7 @@ size_t fetch_read_part(struct followed_connection *c, const struct exchange *x,
 	case FETCH_BATCH: skip = fetch_read_batch(&f, r); break;
 	case FETCH_PARTITION_END:
 	case FETCH_TOPIC_END:
+		f.is_behind = f.is_behind || f.is_partition_behind;
 		field_skip_tags(r);
 		f.step = f.step == FETCH_TOPIC_END ? fetch_next_topic(&f)
 						   : fetch_next_partition(&f);
@@ -142,7 +162,34 @@ size_t fetch_read_part(struct followed_connection *c, const struct exchange *x,
 	f.has_error = f.has_error || code;
 	c->fetch = f;
 	connection_note_error(c, x, code);
-	if (f.step == FETCH_DONE && (f.has_success || !f.has_error))
-		connection_note_served(c, x, f.records);
+	if (f.step == FETCH_DONE)
+		fetch_note_outcome(c, x, &f);
 	return skip;
+}
+
+/* A broker reports an error at once, so a fetch that it holds back waits for records. */
+void fetch_end_waiting(struct followed_connection *c)
+{
+	const struct exchange *x = c->waiting;
+	int64_t waited_ns;
+
+	if (!x || !x->type || x->type->key != CAPTURED_FETCH || c->is_unconfirmed)
+		return;
+	waited_ns = c->now_ns - x->sent_ns;
+	if (c->ended_by == ENDED_BY_BROKER || waited_ns > x->wait_ns + LATE_RESPONSE_NS)
+		fetch_note_outcome(c, x, &(struct fetch_reader){.has_error = true});
+	else if (c->was_fetch_served ||
+		 (waited_ns >= LATE_RESPONSE_NS && waited_ns <= x->wait_ns))
+		connection_note_served(c, x, 0);
+}
+
+void fetch_note_progress(struct followed_connection *c)
+{
+	if (c->progress.behind_ns != NEVER)
+		connection_note(c, (struct capture_note){.kind = NOTED_PROGRESS,
+							 .at_ns = c->progress.behind_ns});
+	if (c->progress.at_end_ns != NEVER)
+		connection_note(c, (struct capture_note){.kind = NOTED_PROGRESS,
+							 .at_ns = c->progress.at_end_ns,
+							 .value = 1});
 }

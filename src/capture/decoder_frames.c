@@ -27,8 +27,6 @@ enum {
 	EXCHANGE_BYTES = 1024,
 };
 
-#define LATE_RESPONSE_NS (1 * NS_PER_S)
-
 /* The bytes of a call that are not read yet. */
 struct arrival {
 	const uint8_t *bytes;

@@ -2,90 +2,13 @@
 #include "base/mem.h"
 #include "capture/decoder_parts.h"
 
-enum { LIVE_CLIENTS_MAX = 1024 };
-
 /* Notes are joined over gaps that are well below a pause, and written after a few seconds. */
 #define NOTE_GAP_NS    (500 * NS_PER_MS)
 #define NOTE_LENGTH_NS (5 * NS_PER_S)
 
-static bool optional_texts_equal(const char *a, const char *b)
+bool optional_texts_equal(const char *a, const char *b)
 {
 	return a && b ? strcmp(a, b) == 0 : a == b;
-}
-
-/* ---- during the run ---- */
-
-static struct live_broker *live_broker_of(struct live_traffic *t, int32_t node)
-{
-	for (size_t i = 0; i < t->n_brokers; i++)
-		if (t->brokers[i].node == node)
-			return &t->brokers[i];
-	*GROW(t->brokers, t->n_brokers) = (struct live_broker){node, 0, NEVER};
-	return &t->brokers[t->n_brokers - 1];
-}
-
-/* NULL: there are too many. */
-static struct live_client *live_client_of(struct live_traffic *t,
-					  struct followed_connection *c)
-{
-	for (size_t i = 0; !c->live_number && i < t->n_clients; i++)
-		if (optional_texts_equal(t->clients[i].service, c->service) &&
-		    optional_texts_equal(t->clients[i].client_id, c->client_id))
-			c->live_number = i + 1;
-	if (!c->live_number && t->n_clients < LIVE_CLIENTS_MAX) {
-		*GROW(t->clients, t->n_clients) = (struct live_client){
-			.service = xstrdup_or_null(c->service),
-			.client_id = xstrdup(c->client_id),
-			.acknowledged_ns = NEVER,
-			.fetched_ns = NEVER};
-		c->live_number = t->n_clients;
-	}
-	return c->live_number ? &t->clients[c->live_number - 1] : NULL;
-}
-
-static void live_note_served(struct followed_connection *c, bool is_write,
-			     uint64_t records)
-{
-	struct decoder *d = c->decoder;
-	struct live_client *client;
-
-	(void)pthread_mutex_lock(&d->live_lock);
-	client = live_client_of(&d->live, c);
-	if (client) {
-		int64_t *last_ns = is_write ? &client->acknowledged_ns
-					    : &client->fetched_ns;
-
-		*last_ns = c->now_ns > *last_ns ? c->now_ns : *last_ns;
-	}
-	if (is_write)
-		live_broker_of(&d->live, c->node)->acknowledged_records += records;
-	(void)pthread_mutex_unlock(&d->live_lock);
-}
-
-void connection_note_coordinated(struct followed_connection *c)
-{
-	(void)pthread_mutex_lock(&c->decoder->live_lock);
-	live_broker_of(&c->decoder->live, c->node)->coordinated_ns = c->now_ns;
-	(void)pthread_mutex_unlock(&c->decoder->live_lock);
-}
-
-struct live_traffic decoder_live(struct decoder *d)
-{
-	struct live_traffic copy = {0};
-
-	(void)pthread_mutex_lock(&d->live_lock);
-	copy.unread_connections = d->live.unread_connections;
-	for (size_t i = 0; i < d->live.n_brokers; i++)
-		*GROW(copy.brokers, copy.n_brokers) = d->live.brokers[i];
-	for (size_t i = 0; i < d->live.n_clients; i++) {
-		struct live_client *client = GROW(copy.clients, copy.n_clients);
-
-		*client = d->live.clients[i];
-		client->service = xstrdup_or_null(client->service);
-		client->client_id = xstrdup(client->client_id);
-	}
-	(void)pthread_mutex_unlock(&d->live_lock);
-	return copy;
 }
 
 /* ---- notes ---- */
@@ -174,8 +97,6 @@ void connection_note_served(struct followed_connection *c, const struct exchange
 						      .until_ns = c->now_ns,
 						      .request = x->type->key,
 						      .count = (int64_t)records});
-	if (!c->is_own)
-		live_note_served(c, x->type->key == CAPTURED_PRODUCE, records);
 }
 
 void connection_note_unread(struct followed_connection *c, enum unread_reason why,

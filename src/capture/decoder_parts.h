@@ -7,7 +7,8 @@
  *   decoder_produce.c   writes, their records and their outcome
  *   decoder_fetch.c     fetches, whose responses are read in pieces
  *   decoder_fields.c    fields whose form depends on the version
- *   decoder_notes.c     notes, topics, and the state for decoder_live()
+ *   decoder_live.c      the state for decoder_live()
+ *   decoder_notes.c     notes and topics
  */
 #ifndef CAPTURE_DECODER_PARTS_H
 #define CAPTURE_DECODER_PARTS_H
@@ -25,7 +26,10 @@ enum {
 	/* of all buffers, waiting requests and partitions together */
 	DECODER_MEMORY_MAX = 256 << 20,
 	DECODER_PARTITIONS_MAX = 65536,
+	LIVE_CLIENTS_MAX = 1024,
 };
+
+#define LATE_RESPONSE_NS (1 * NS_PER_S)
 
 /* Where the records of the capture may begin in a partition. */
 struct written_partition {
@@ -65,6 +69,7 @@ struct decoder {
 	struct strbuf decompressed;
 	pthread_mutex_t live_lock;
 	struct live_traffic live;
+	struct fetch_progress live_progress[LIVE_CLIENTS_MAX];
 };
 
 /* A request that waits for its response. */
@@ -120,7 +125,10 @@ struct fetch_reader {
 	/* what is left of each */
 	size_t topics, partitions, record_bytes;
 	uint64_t records;
-	bool has_error, has_success;
+	/* the offset up to which the partition can be read; whether its records end before it */
+	int64_t end;
+	bool is_partition_behind;
+	bool has_error, has_success, is_behind;
 };
 
 enum { OPEN_NOTES = 6 };
@@ -144,6 +152,8 @@ struct followed_connection {
 	/* the request whose body is being collected, or NULL */
 	struct exchange *arriving;
 	struct fetch_reader fetch;
+	struct fetch_progress progress;
+	bool was_fetch_served;
 	/* notes that may still be extended */
 	struct capture_note open[OPEN_NOTES];
 	size_t n_open;
@@ -193,6 +203,10 @@ exchange_fn fetch_read_request;
  * r->bad is set, nothing has changed, and it may be called again with more bytes. */
 size_t fetch_read_part(struct followed_connection *c, const struct exchange *x,
 		       struct wire_reader *r);
+/* When a connection ends, before connection_stop(): notes a fetch that still waits. */
+void fetch_end_waiting(struct followed_connection *c);
+/* Once, after its last fetch. */
+void fetch_note_progress(struct followed_connection *c);
 
 /* decoder_fields.c */
 /* Of bytes or records, and of an array. Null is like empty. */
@@ -207,7 +221,16 @@ void field_skip_tags(struct wire_reader *r);
 struct seen_topic *field_topic(struct followed_connection *c, struct wire_reader *r,
 			       bool is_id);
 
+/* decoder_live.c */
+/* It was acknowledged, or has acks=0. `topic` NULL: only its id is known. */
+void live_note_write(struct followed_connection *c, const struct captured_write *w,
+		     const char *topic);
+void live_note_fetch(struct followed_connection *c);
+void live_note_group(struct followed_connection *c, const char *group);
+void connection_note_coordinated(struct followed_connection *c);
+
 /* decoder_notes.c */
+bool optional_texts_equal(const char *a, const char *b);
 /* Sets its connection. */
 void connection_note(struct followed_connection *c, struct capture_note note);
 /* The same, but notes that differ in time and count only become one, if they are close. */
@@ -218,7 +241,6 @@ void connection_note_error(struct followed_connection *c, const struct exchange 
 			   int code);
 void connection_note_served(struct followed_connection *c, const struct exchange *x,
 			    uint64_t records);
-void connection_note_coordinated(struct followed_connection *c);
 void connection_note_unread(struct followed_connection *c, enum unread_reason why,
 			    const char *what);
 void connection_leave_out(struct followed_connection *c);

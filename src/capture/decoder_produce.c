@@ -157,6 +157,8 @@ static void produce_read_partition(struct followed_connection *c, struct exchang
 		w.topic = decoder_topic_number(c->decoder, topic);
 		*GROW(x->writes, x->n_writes) = w;
 		c->decoder->held += 2 * sizeof(w);
+		if (x->has_no_response)
+			live_note_write(c, &w, topic->name);
 	}
 }
 
@@ -238,6 +240,16 @@ static void write_set_outcome(struct captured_write *w,
 		partition->unreplicated_end = w->offset + w->records;
 }
 
+static void produce_note_outcome(struct followed_connection *c, const struct exchange *x,
+				 const struct captured_write *w, const char *topic)
+{
+	connection_note_error(c, x, w->error);
+	if (w->outcome != WRITE_ACKNOWLEDGED)
+		return;
+	connection_note_served(c, x, w->records);
+	live_note_write(c, w, topic);
+}
+
 void produce_read_response(struct followed_connection *c, struct exchange *x,
 			   struct wire_reader *r)
 {
@@ -258,9 +270,7 @@ void produce_read_response(struct followed_connection *c, struct exchange *x,
 			if (!w)
 				continue;
 			write_set_outcome(w, &answer, &topic->partitions[w->partition]);
-			connection_note_error(c, x, w->error);
-			if (w->outcome == WRITE_ACKNOWLEDGED)
-				connection_note_served(c, x, w->records);
+			produce_note_outcome(c, x, w, topic->name);
 		}
 		field_skip_tags(r);
 	}

@@ -158,6 +158,12 @@ static void heartbeat_read_response(struct followed_connection *c, struct exchan
 		connection_note_coordinated(c);
 }
 
+static void connection_note_join(struct followed_connection *c, struct capture_note note)
+{
+	connection_note(c, note);
+	live_note_group(c, note.name);
+}
+
 static void join_read_request(struct followed_connection *c, struct exchange *x,
 			      struct wire_reader *r)
 {
@@ -168,7 +174,7 @@ static void join_read_request(struct followed_connection *c, struct exchange *x,
 	note.value = wire_get_i32(r);
 	note.other = r->version >= 1 ? wire_get_i32(r) : note.value;
 	if (!r->bad && !c->is_unconfirmed)
-		connection_note(c, note);
+		connection_note_join(c, note);
 	free(note.name);
 }
 
@@ -189,7 +195,7 @@ static void member_read_request(struct followed_connection *c, struct exchange *
 	field_skip_text(r); /* rack */
 	note.other = wire_get_i32(r);
 	if (!r->bad && !c->is_unconfirmed && epoch == 0)
-		connection_note(c, note);
+		connection_note_join(c, note);
 	free(note.name);
 }
 
@@ -231,6 +237,7 @@ static void commit_read_response(struct followed_connection *c, struct exchange 
 						      .until_ns = c->now_ns,
 						      .name = x->group,
 						      .count = 1});
+	live_note_group(c, x->group);
 	connection_note_coordinated(c);
 }
 

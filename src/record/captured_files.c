@@ -24,6 +24,7 @@ static const char *const capture_note_kinds[CAPTURE_NOTE_KINDS + 1] = {
 	[NOTED_PERIOD] = "period",
 	[NOTED_END] = "end",
 	[NOTED_LOG] = "log",
+	[NOTED_PROGRESS] = "progress",
 };
 
 #define NOTE_NUMBER(member) MEMBER_OPTIONAL(SOME64, struct capture_note, member)

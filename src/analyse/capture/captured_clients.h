@@ -108,6 +108,9 @@ struct captured_client {
 	bool is_own;
 
 	bool produces, fetches;
+	/* A fetch was empty or reached the end of its logs, and none has failed or left records
+	 * since it was sent. */
+	bool has_read_to_end;
 	/* USED_ACKS_... */
 	unsigned acks;
 	/* all its writes had a producer id */

@@ -11,6 +11,7 @@
 struct activity {
 	/* Both of writes, then of fetches. Troubles are errors, and requests that waited. */
 	struct spans served[2], troubled[2];
+	struct fetch_progress progress;
 };
 
 /* A connection with neither is mostly that to the coordinator of a group. */
@@ -25,6 +26,12 @@ static bool note_is_of_fetches(const struct capture_note *n,
 	return s->produce < 0 && s->client->fetches;
 }
 
+static struct fetch_progress note_progress(const struct capture_note *n)
+{
+	return n->value ? (struct fetch_progress){n->at_ns, NEVER}
+			: (struct fetch_progress){NEVER, n->at_ns};
+}
+
 static void activities_collect(struct captured_run *run, struct activity *all)
 {
 	for (const struct capture_note *n = run->files.notes;
@@ -34,12 +41,17 @@ static void activities_collect(struct captured_run *run, struct activity *all)
 		struct spans *to;
 
 		if (n->kind != NOTED_SERVED && n->kind != NOTED_WAITING &&
-		    n->kind != NOTED_ERROR)
+		    n->kind != NOTED_ERROR && n->kind != NOTED_PROGRESS)
 			continue;
 		s = captured_connection(run, n->connection);
 		if (!s || !s->client)
 			continue;
 		a = &all[s->client - run->out->clients];
+		if (n->kind == NOTED_PROGRESS) {
+			s->client->has_read_to_end = fetch_progress_add(&a->progress,
+									note_progress(n));
+			continue;
+		}
 		to = (n->kind == NOTED_SERVED ? a->served : a->troubled) +
 		     note_is_of_fetches(n, s);
 		*GROW(to->at, to->len) = (struct span){n->at_ns, n->until_ns};
@@ -133,6 +145,8 @@ void captured_find_pauses(struct captured_run *run)
 {
 	struct activity *all = xcalloc(run->out->n_clients + 1, sizeof(*all));
 
+	for (size_t i = 0; i < run->out->n_clients; i++)
+		all[i].progress = FETCH_PROGRESS_NONE;
 	activities_collect(run, all);
 	for (size_t i = 0; i < run->out->n_clients; i++) {
 		client_read_activity(run, &run->out->clients[i], &all[i]);

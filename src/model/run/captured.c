@@ -21,3 +21,12 @@ const char *captured_request_name(int64_t request)
 	return (uint64_t)request < ARRAY_LEN(names) && names[request] ? names[request]
 								      : "unknown";
 }
+
+bool fetch_progress_add(struct fetch_progress *all, struct fetch_progress more)
+{
+	if (more.at_end_ns > all->at_end_ns)
+		all->at_end_ns = more.at_end_ns;
+	if (more.behind_ns > all->behind_ns)
+		all->behind_ns = more.behind_ns;
+	return all->at_end_ns != NEVER && all->at_end_ns >= all->behind_ns;
+}

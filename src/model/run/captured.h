@@ -55,6 +55,8 @@ enum capture_note_kind {
 	/* topic, partition, value: first offset of the log, other: first one that has a row, count:
 	 * its end; text: why it was not read completely */
 	NOTED_LOG,
+	/* connection; at_ns is of struct fetch_progress: at_end_ns with value 1, else behind_ns */
+	NOTED_PROGRESS,
 	CAPTURE_NOTE_KINDS
 };
 
@@ -98,6 +100,17 @@ struct capture_note {
 	int64_t value, other, count;
 	char *service, *address, *name, *text;
 };
+
+/* Of a connection or a client. NEVER: there was no such fetch. */
+struct fetch_progress {
+	/* when the last fetch was sent whose response was empty or reached the end of its logs */
+	int64_t at_end_ns;
+	/* when the last other one ended: with records left, with an error, or without a response */
+	int64_t behind_ns;
+};
+#define FETCH_PROGRESS_NONE ((struct fetch_progress){NEVER, NEVER})
+/* Returns whether `all` has now read to the end. */
+bool fetch_progress_add(struct fetch_progress *all, struct fetch_progress more);
 
 enum write_outcome {
 	WRITE_ACKNOWLEDGED,

@@ -15,13 +15,16 @@ struct live_client {
 	/* the program of the plan that it runs in; NULL: none, or not known */
 	char *program;
 	char *client_id;
-	/* of the last acknowledgement, and of the last fetch without an error; NEVER: none */
+	/* of the last acknowledgement or write with acks=0, and of the last fetch without an error; NEVER: none */
 	int64_t acknowledged_ns, fetched_ns;
 	/* with an acknowledged write, or one with acks=0 */
 	struct text_list topics_written;
 	/* that it has joined, or committed for */
 	struct text_list groups;
 	bool is_transactional;
+	/* A fetch was empty or reached the end of its logs, and none has failed or left records
+	 * since it was sent. */
+	bool has_read_to_end;
 };
 
 struct live_broker {
@@ -32,7 +35,7 @@ struct live_broker {
 };
 
 struct live_traffic {
-	/* those that were served, in the order of their first success, which never changes */
+	/* in the order of their first write, fetch or join, which never changes */
 	struct live_client *clients;
 	size_t n_clients;
 	struct live_broker *brokers;

@@ -1,0 +1,128 @@
+/* decoder_live.c - the state of the clients during the run, for decoder_live(). */
+#include "base/mem.h"
+#include "capture/decoder_parts.h"
+
+enum { LIVE_NAMES_MAX = 256 };
+
+static struct live_broker *live_broker_of(struct live_traffic *t, int32_t node)
+{
+	for (size_t i = 0; i < t->n_brokers; i++)
+		if (t->brokers[i].node == node)
+			return &t->brokers[i];
+	*GROW(t->brokers, t->n_brokers) = (struct live_broker){node, 0, NEVER};
+	return &t->brokers[t->n_brokers - 1];
+}
+
+/* Returns its number; 0: there are too many. */
+static size_t live_add_client(struct decoder *d, const struct followed_connection *c)
+{
+	if (d->live.n_clients == LIVE_CLIENTS_MAX)
+		return 0;
+	d->live_progress[d->live.n_clients] = FETCH_PROGRESS_NONE;
+	*GROW(d->live.clients, d->live.n_clients) = (struct live_client){
+		.service = xstrdup_or_null(c->service),
+		.client_id = xstrdup(c->client_id),
+		.acknowledged_ns = NEVER,
+		.fetched_ns = NEVER};
+	return d->live.n_clients;
+}
+
+static size_t live_find_client(struct decoder *d, const struct followed_connection *c)
+{
+	for (size_t i = 0; i < d->live.n_clients; i++)
+		if (optional_texts_equal(d->live.clients[i].service, c->service) &&
+		    optional_texts_equal(d->live.clients[i].client_id, c->client_id))
+			return i + 1;
+	return live_add_client(d, c);
+}
+
+/* Takes the lock, also if it returns NULL. */
+static struct live_client *live_lock_client(struct followed_connection *c)
+{
+	struct decoder *d = c->decoder;
+
+	(void)pthread_mutex_lock(&d->live_lock);
+	if (!c->live_number && c->client_id && !c->is_own)
+		c->live_number = live_find_client(d, c);
+	return c->live_number ? &d->live.clients[c->live_number - 1] : NULL;
+}
+
+static void live_add_name(struct text_list *names, const char *name)
+{
+	if (name && names->len < LIVE_NAMES_MAX && !text_list_has(names, name))
+		text_list_add(names, name);
+}
+
+void live_note_write(struct followed_connection *c, const struct captured_write *w,
+		     const char *topic)
+{
+	struct live_client *client = live_lock_client(c);
+
+	if (client) {
+		if (c->now_ns > client->acknowledged_ns)
+			client->acknowledged_ns = c->now_ns;
+		client->is_transactional |= (w->flags & WRITE_TRANSACTIONAL) != 0;
+		live_add_name(&client->topics_written, topic);
+	}
+	if (!c->is_own)
+		live_broker_of(&c->decoder->live, c->node)->acknowledged_records +=
+			w->records;
+	(void)pthread_mutex_unlock(&c->decoder->live_lock);
+}
+
+void live_note_fetch(struct followed_connection *c)
+{
+	struct live_client *client = live_lock_client(c);
+
+	if (client) {
+		if (c->was_fetch_served && c->now_ns > client->fetched_ns)
+			client->fetched_ns = c->now_ns;
+		client->has_read_to_end = fetch_progress_add(
+			&c->decoder->live_progress[c->live_number - 1], c->progress);
+	}
+	(void)pthread_mutex_unlock(&c->decoder->live_lock);
+}
+
+void live_note_group(struct followed_connection *c, const char *group)
+{
+	struct live_client *client = live_lock_client(c);
+
+	if (client)
+		live_add_name(&client->groups, group);
+	(void)pthread_mutex_unlock(&c->decoder->live_lock);
+}
+
+void connection_note_coordinated(struct followed_connection *c)
+{
+	(void)pthread_mutex_lock(&c->decoder->live_lock);
+	live_broker_of(&c->decoder->live, c->node)->coordinated_ns = c->now_ns;
+	(void)pthread_mutex_unlock(&c->decoder->live_lock);
+}
+
+static struct live_client live_client_copy(const struct live_client *from)
+{
+	struct live_client copy = *from;
+
+	copy.service = xstrdup_or_null(from->service);
+	copy.program = xstrdup_or_null(from->program);
+	copy.client_id = xstrdup(from->client_id);
+	copy.topics_written = copy.groups = (struct text_list){0};
+	text_list_copy(&copy.topics_written, &from->topics_written);
+	text_list_copy(&copy.groups, &from->groups);
+	return copy;
+}
+
+struct live_traffic decoder_live(struct decoder *d)
+{
+	struct live_traffic copy = {0};
+
+	(void)pthread_mutex_lock(&d->live_lock);
+	copy.unread_connections = d->live.unread_connections;
+	for (size_t i = 0; i < d->live.n_brokers; i++)
+		*GROW(copy.brokers, copy.n_brokers) = d->live.brokers[i];
+	for (size_t i = 0; i < d->live.n_clients; i++)
+		*GROW(copy.clients,
+		      copy.n_clients) = live_client_copy(&d->live.clients[i]);
+	(void)pthread_mutex_unlock(&d->live_lock);
+	return copy;
+}
