@@ -60,6 +60,19 @@ bool os_signal_session(pid_t session, int signal);
 /* The same with SIGKILL for /bin/sh, with the number in $session. */
 extern const char os_kill_session_script[];
 
+struct os_connection {
+	uint64_t inode;
+	/* bytes so far, without retransmissions */
+	uint64_t sent, received;
+	bool is_to_loopback;
+	/* set by os_find_holders(); 0: none */
+	pid_t session;
+};
+/* The established TCP connections of this machine; none where the system does not list them. Caller frees. */
+struct os_connection *os_connections(size_t *out_len);
+/* Marks those that a process of the session has open. */
+void os_find_holders(pid_t session, struct os_connection *all, size_t len);
+
 /* ---- this machine ---- */
 
 /* How long, since its start, some program has waited for a processor. 0: unknown. */

@@ -22,6 +22,20 @@
 #define HAS_CLOSEFROM 0
 #endif
 
+/* With musl, the kernel's headers are a separate package. */
+#if __has_include(<linux/inet_diag.h>)
+#include <netinet/in.h>
+
+#include <linux/inet_diag.h>
+#include <linux/netlink.h>
+#include <linux/sock_diag.h>
+#include <linux/tcp.h>
+#include <linux/version.h>
+#define HAS_BYTES_SENT (LINUX_VERSION_CODE >= KERNEL_VERSION(4, 19, 0))
+#else
+#define HAS_BYTES_SENT 0
+#endif
+
 int os_pipe(int ends[2])
 {
 	return pipe2(ends, O_CLOEXEC);
@@ -357,3 +371,134 @@ const char os_kill_session_script[] =
 	"kill -s KILL -- \"-$session\"; for f in /proc/[0-9]*/stat; do "
 	"read -r line <\"$f\" || continue; set -- ${line##*\\) }; "
 	"[ \"$4\" != \"$session\" ] || kill -s KILL -- \"-$3\"; done";
+
+#if HAS_BYTES_SENT
+static bool diag_is_to_loopback(const struct inet_diag_msg *m)
+{
+	struct in6_addr to;
+
+	memcpy(&to, m->id.idiag_dst, sizeof(to));
+	if (m->idiag_family == AF_INET)
+		return to.s6_addr[0] == IN_LOOPBACKNET;
+	return IN6_IS_ADDR_LOOPBACK(&to) ||
+	       (IN6_IS_ADDR_V4MAPPED(&to) && to.s6_addr[12] == IN_LOOPBACKNET);
+}
+
+/* A struct inet_diag_msg and its attributes. An older kernel has a shorter tcp_info. */
+static struct os_connection diag_read_socket(const char *bytes, size_t len)
+{
+	struct tcp_info info = {0};
+	struct inet_diag_msg m;
+	struct nlattr a;
+
+	memcpy(&m, bytes, sizeof(m));
+	for (size_t at = sizeof(m); at + sizeof(a) <= len; at += NLMSG_ALIGN(a.nla_len)) {
+		size_t n;
+
+		memcpy(&a, bytes + at, sizeof(a));
+		if (a.nla_len < sizeof(a) || a.nla_len > len - at)
+			break;
+		n = a.nla_len - sizeof(a);
+		if (a.nla_type == INET_DIAG_INFO)
+			memcpy(&info, bytes + at + sizeof(a),
+			       n < sizeof(info) ? n : sizeof(info));
+	}
+	return (struct os_connection){.inode = m.idiag_inode,
+				      .sent = info.tcpi_bytes_sent -
+					      info.tcpi_bytes_retrans,
+				      .received = info.tcpi_bytes_received,
+				      .is_to_loopback = diag_is_to_loopback(&m)};
+}
+
+/* False: the list has ended. */
+static bool diag_read_part(int fd, struct os_connection **all, size_t *len)
+{
+	char bytes[8192];
+	ssize_t n = recv(fd, bytes, sizeof(bytes), MSG_DONTWAIT);
+	struct nlmsghdr h;
+
+	for (size_t at = 0; n > 0 && at + sizeof(h) <= (size_t)n;
+	     at += NLMSG_ALIGN(h.nlmsg_len)) {
+		memcpy(&h, bytes + at, sizeof(h));
+		if (h.nlmsg_type != SOCK_DIAG_BY_FAMILY || h.nlmsg_len > (size_t)n - at ||
+		    h.nlmsg_len < sizeof(h) + sizeof(struct inet_diag_msg))
+			return false;
+		*GROW(*all, *len) = diag_read_socket(bytes + at + sizeof(h),
+						     h.nlmsg_len - sizeof(h));
+	}
+	return n > 0;
+}
+
+static void diag_list(uint8_t family, struct os_connection **all, size_t *len)
+{
+	enum { ESTABLISHED = 1 };
+	const struct {
+		struct nlmsghdr head;
+		struct inet_diag_req_v2 body;
+	} request = {{.nlmsg_len = sizeof(request),
+		      .nlmsg_type = SOCK_DIAG_BY_FAMILY,
+		      .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP},
+		     {.sdiag_family = family,
+		      .sdiag_protocol = IPPROTO_TCP,
+		      .idiag_ext = 1 << (INET_DIAG_INFO - 1),
+		      .idiag_states = 1 << ESTABLISHED}};
+	int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
+
+	if (fd < 0)
+		return;
+	if (send(fd, &request, sizeof(request), 0) > 0)
+		while (diag_read_part(fd, all, len))
+			continue;
+	(void)close(fd);
+}
+#endif
+
+struct os_connection *os_connections(size_t *out_len)
+{
+	struct os_connection *all = NULL;
+
+	*out_len = 0;
+#if HAS_BYTES_SENT
+	diag_list(AF_INET, &all, out_len);
+	diag_list(AF_INET6, &all, out_len);
+#endif
+	return all;
+}
+
+static void process_mark_connections(pid_t pid, pid_t session, struct os_connection *all,
+				     size_t len)
+{
+	char path[64];
+	DIR *files;
+
+	(void)snprintf(path, sizeof(path), "/proc/%d/fd", (int)pid);
+	files = opendir(path);
+	/* NOLINTNEXTLINE(concurrency-mt-unsafe): no other thread has this stream */
+	for (const struct dirent *e; files && (e = readdir(files));) {
+		static const char prefix[] = "socket:[";
+		char target[32] = "";
+		uint64_t inode;
+
+		if (readlinkat(dirfd(files), e->d_name, target, sizeof(target) - 1) < 0 ||
+		    strncmp(target, prefix, strlen(prefix)) != 0)
+			continue;
+		inode = strtoull(target + strlen(prefix), NULL, 10);
+		for (size_t i = 0; i < len; i++)
+			if (all[i].inode == inode)
+				all[i].session = session;
+	}
+	if (files)
+		(void)closedir(files); /* read only */
+}
+
+void os_find_holders(pid_t session, struct os_connection *all, size_t len)
+{
+	DIR *processes = opendir("/proc");
+	pid_t pid;
+
+	while ((pid = proc_next_id(processes)))
+		if (getsid(pid) == session)
+			process_mark_connections(pid, session, all, len);
+	if (processes)
+		(void)closedir(processes); /* read only */
+}

@@ -214,6 +214,17 @@ char *os_process_info(UNUSED pid_t pid, UNUSED const char *name)
 	return xstrdup("");
 }
 
+struct os_connection *os_connections(size_t *out_len)
+{
+	*out_len = 0;
+	return NULL;
+}
+
+void os_find_holders(UNUSED pid_t session, UNUSED struct os_connection *all,
+		     UNUSED size_t len)
+{
+}
+
 bool os_has_containers(void)
 {
 	return false;

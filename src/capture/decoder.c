@@ -15,6 +15,7 @@ static void *decoder_on_opened(void *arg, const struct traffic_connection *from,
 	c->address = from->origin == TRAFFIC_FROM_ELSEWHERE ? xstrdup(from->peer) : NULL;
 	c->opened_ns = c->lost_ns = c->now_ns = c->last_request_ns = at_ns;
 	c->progress = FETCH_PROGRESS_NONE;
+	c->seeks_owner = from->origin == TRAFFIC_FROM_MACHINE && from->is_start_seen;
 	c->is_start_seen = from->is_start_seen;
 	c->from_client.is_lost = c->from_broker.is_lost = !from->is_start_seen;
 	if (from->protocol == SECURITY_SSL || from->protocol == SECURITY_SASL_SSL) {
@@ -22,6 +23,33 @@ static void *decoder_on_opened(void *arg, const struct traffic_connection *from,
 		c->is_ignored = true;
 	}
 	return c;
+}
+
+/* Counts the next `n` bytes, until the program of the connection is known. */
+static void connection_seek_owner(struct followed_connection *c, enum traffic_side from,
+				  size_t n, int64_t at_ns)
+{
+	const char *owner = c->seeks_owner ? socket_owners_find(&c->decoder->owners,
+								&c->owner, at_ns)
+					   : NULL;
+	struct capture_note note;
+
+	*(from == TRAFFIC_CLIENT ? &c->owner.sent : &c->owner.received) += n;
+	if (!owner)
+		return;
+	c->seeks_owner = false;
+	c->program = *owner ? owner : NULL;
+	note = (struct capture_note){.kind = NOTED_PROGRAM,
+				     .at_ns = at_ns,
+				     .name = xstrdup_or_null(c->program)};
+	connection_note(c, note);
+	free(note.name);
+	live_note_program(c);
+}
+
+void decoder_add_sockets(struct decoder *d, struct socket_sample sample)
+{
+	socket_owners_add(&d->owners, sample);
 }
 
 static void decoder_on_bytes(UNUSED void *arg, void *connection, enum traffic_side from,
@@ -32,6 +60,7 @@ static void decoder_on_bytes(UNUSED void *arg, void *connection, enum traffic_si
 	if (c->is_ignored)
 		return;
 	c->now_ns = at_ns;
+	connection_seek_owner(c, from, n, at_ns);
 	connection_read(c, from == TRAFFIC_CLIENT ? &c->from_client : &c->from_broker,
 			bytes, n);
 }
@@ -46,6 +75,7 @@ static void decoder_on_gap(UNUSED void *arg, void *connection, enum traffic_side
 	if (c->is_ignored)
 		return;
 	c->now_ns = at_ns;
+	connection_seek_owner(c, from, n, at_ns);
 	if (n <= f->skip) {
 		f->skip -= n;
 		return;
@@ -62,6 +92,8 @@ static void decoder_on_finished(UNUSED void *arg, void *connection,
 {
 	struct followed_connection *c = connection;
 
+	if (!c->is_ignored)
+		connection_seek_owner(c, from, 0, at_ns);
 	c->now_ns = at_ns;
 	if (c->ended_by == ENDED_UNSEEN)
 		c->ended_by = from == TRAFFIC_CLIENT ? ENDED_BY_CLIENT : ENDED_BY_BROKER;
@@ -91,6 +123,7 @@ static void decoder_on_closed(UNUSED void *arg, void *connection,
 	free(c->service);
 	free(c->address);
 	free(c->client_id);
+	free(c->group);
 	free(c);
 }
 
@@ -128,6 +161,7 @@ struct decoder *decoder_open(struct record *r, bool follows_own, struct err *e)
 	d->follows_own = follows_own;
 	strbuf_limit(&d->decompressed, DECODER_FRAME_MAX);
 	(void)pthread_mutex_init(&d->live_lock, NULL);
+	socket_owners_init(&d->owners);
 	if (getentropy(&d->secret, sizeof(d->secret)) == 0)
 		d->notes = record_stream(r, CAPTURE_NOTES_FILE, e);
 	else
@@ -160,6 +194,7 @@ void decoder_free(struct decoder *d)
 		free(d->topics[i]);
 	}
 	strbuf_release(&d->decompressed);
+	socket_owners_release(&d->owners);
 	live_traffic_release(&d->live);
 	(void)pthread_mutex_destroy(&d->live_lock);
 	mem_wipe(&d->secret, sizeof(d->secret));

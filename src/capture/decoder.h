@@ -13,6 +13,7 @@
 #ifndef CAPTURE_DECODER_H
 #define CAPTURE_DECODER_H
 
+#include "capture/socket_owners.h"
 #include "capture/traffic.h"
 #include "model/run/live_traffic.h"
 #include "record/writer.h"
@@ -26,6 +27,9 @@ struct traffic_sink decoder_sink(struct decoder *d);
 void decoder_finish(struct decoder *d, int64_t at_ns);
 /* Takes NULL. */
 void decoder_free(struct decoder *d);
+
+/* From any thread, as socket_owners_add(). */
+void decoder_add_sockets(struct decoder *d, struct socket_sample sample);
 
 /* A copy of the present state, which the caller releases. */
 struct live_traffic decoder_live(struct decoder *d);

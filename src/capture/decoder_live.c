@@ -13,26 +13,56 @@ static struct live_broker *live_broker_of(struct live_traffic *t, int32_t node)
 	return &t->brokers[t->n_brokers - 1];
 }
 
+static void live_clear_work(struct decoder *d, size_t i)
+{
+	struct live_client *client = &d->live.clients[i];
+
+	text_list_release(&client->topics_written);
+	text_list_release(&client->groups);
+	*client = (struct live_client){.service = client->service,
+				       .program = client->program,
+				       .client_id = client->client_id,
+				       .acknowledged_ns = NEVER,
+				       .fetched_ns = NEVER};
+	d->live_progress[i] = FETCH_PROGRESS_NONE;
+}
+
 /* Returns its number; 0: there are too many. */
 static size_t live_add_client(struct decoder *d, const struct followed_connection *c)
 {
 	if (d->live.n_clients == LIVE_CLIENTS_MAX)
 		return 0;
-	d->live_progress[d->live.n_clients] = FETCH_PROGRESS_NONE;
 	*GROW(d->live.clients, d->live.n_clients) = (struct live_client){
 		.service = xstrdup_or_null(c->service),
-		.client_id = xstrdup(c->client_id),
-		.acknowledged_ns = NEVER,
-		.fetched_ns = NEVER};
+		.program = xstrdup_or_null(c->program),
+		.client_id = xstrdup(c->client_id)};
+	live_clear_work(d, d->live.n_clients - 1);
 	return d->live.n_clients;
 }
 
+/* A client id is one client until a second program turns out to use it. From then on, a connection
+ * counts only when its program is known. Returns the number, or 0. */
 static size_t live_find_client(struct decoder *d, const struct followed_connection *c)
 {
-	for (size_t i = 0; i < d->live.n_clients; i++)
-		if (optional_texts_equal(d->live.clients[i].service, c->service) &&
-		    optional_texts_equal(d->live.clients[i].client_id, c->client_id))
+	size_t n = 0, last = 0;
+
+	for (size_t i = 0; i < d->live.n_clients; i++) {
+		struct live_client *client = &d->live.clients[i];
+
+		if (!optional_texts_equal(client->service, c->service) ||
+		    !optional_texts_equal(client->client_id, c->client_id))
+			continue;
+		if (!client->program)
+			client->program = xstrdup_or_null(c->program);
+		if (optional_texts_equal(client->program, c->program))
 			return i + 1;
+		last = i;
+		n++;
+	}
+	if (n && !c->program)
+		return n == 1 ? last + 1 : 0;
+	if (n == 1) /* it has the work of both */
+		live_clear_work(d, last);
 	return live_add_client(d, c);
 }
 
@@ -42,7 +72,9 @@ static struct live_client *live_lock_client(struct followed_connection *c)
 	struct decoder *d = c->decoder;
 
 	(void)pthread_mutex_lock(&d->live_lock);
-	if (!c->live_number && c->client_id && !c->is_own)
+	c->has_worked = true;
+	if ((!c->live_number || (!c->service && !c->program)) && c->client_id &&
+	    !c->is_own)
 		c->live_number = live_find_client(d, c);
 	return c->live_number ? &d->live.clients[c->live_number - 1] : NULL;
 }
@@ -83,17 +115,33 @@ void live_note_fetch(struct followed_connection *c)
 	(void)pthread_mutex_unlock(&c->decoder->live_lock);
 }
 
-void live_note_group(struct followed_connection *c, const char *group)
+static void live_add_group(struct followed_connection *c)
 {
 	struct live_client *client = live_lock_client(c);
 
 	if (client)
-		live_add_name(&client->groups, group);
+		live_add_name(&client->groups, c->group);
 	(void)pthread_mutex_unlock(&c->decoder->live_lock);
+}
+
+void live_note_group(struct followed_connection *c, const char *group)
+{
+	free(c->group);
+	c->group = xstrdup_or_null(group);
+	live_add_group(c);
+}
+
+void live_note_program(struct followed_connection *c)
+{
+	c->live_number = 0;
+	if (c->has_worked)
+		live_add_group(c);
 }
 
 void connection_note_coordinated(struct followed_connection *c)
 {
+	if (c->group)
+		live_add_group(c);
 	(void)pthread_mutex_lock(&c->decoder->live_lock);
 	live_broker_of(&c->decoder->live, c->node)->coordinated_ns = c->now_ns;
 	(void)pthread_mutex_unlock(&c->decoder->live_lock);

@@ -67,6 +67,7 @@ struct decoder {
 	/* bytes that count towards DECODER_MEMORY_MAX */
 	size_t held;
 	struct strbuf decompressed;
+	struct socket_owners owners;
 	pthread_mutex_t live_lock;
 	struct live_traffic live;
 	struct fetch_progress live_progress[LIVE_CLIENTS_MAX];
@@ -141,6 +142,12 @@ struct followed_connection {
 	char *service, *address, *client_id;
 	int64_t opened_ns, now_ns, last_request_ns, lost_ns;
 	bool is_start_seen, is_own;
+	/* borrowed; NULL: none, or not known */
+	const char *program;
+	struct owner_search owner;
+	bool seeks_owner;
+	/* the last one that it has joined or committed for; or NULL */
+	char *group;
 	/* The start of a request was guessed, after lost_ns, and the broker has answered none since. */
 	bool is_unconfirmed;
 	/* Nothing more of it is decoded. */
@@ -162,6 +169,7 @@ struct followed_connection {
 	uint8_t noted_topics[CAPTURED_TOPICS_MAX / 8 + 1];
 	/* in decoder.live.clients, from 1; 0: not there */
 	size_t live_number;
+	bool has_worked;
 };
 
 /* Reads the body of a request or response. It sets r->bad if that is invalid. */
@@ -225,6 +233,8 @@ struct seen_topic *field_topic(struct followed_connection *c, struct wire_reader
 /* It was acknowledged, or has acks=0. `topic` NULL: only its id is known. */
 void live_note_write(struct followed_connection *c, const struct captured_write *w,
 		     const char *topic);
+/* c->program has become known. */
+void live_note_program(struct followed_connection *c);
 void live_note_fetch(struct followed_connection *c);
 void live_note_group(struct followed_connection *c, const char *group);
 void connection_note_coordinated(struct followed_connection *c);

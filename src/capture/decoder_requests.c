@@ -211,11 +211,12 @@ static void commit_read_response(struct followed_connection *c, struct exchange 
 				 struct wire_reader *r)
 {
 	bool is_plain = x->type->key == CAPTURED_OFFSET_COMMIT;
+	int first_with_ids = is_plain ? 10 : 6;
 	int code = 0;
 
 	field_skip(r, !is_plain || r->version >= 3 ? 4 : 0); /* throttle time */
 	for (size_t topics = field_length(r); topics > 0 && !r->bad; topics--) {
-		if (is_plain && r->version >= 10)
+		if (r->version >= first_with_ids)
 			field_skip(r, sizeof(struct wire_uuid));
 		else
 			field_skip_text(r);
@@ -236,6 +237,7 @@ static void commit_read_response(struct followed_connection *c, struct exchange 
 						      .at_ns = c->now_ns,
 						      .until_ns = c->now_ns,
 						      .name = x->group,
+						      .value = !is_plain,
 						      .count = 1});
 	live_note_group(c, x->group);
 	connection_note_coordinated(c);
@@ -264,7 +266,33 @@ static void end_txn_read_response(struct followed_connection *c, struct exchange
 							 .count = x->commits});
 }
 
-/* The highest versions are those of Kafka 4.3. The response to Fetch is read in parts. */
+/* The leader deletes at once, also if the response is lost or reports a timeout. */
+static void delete_read_request(struct followed_connection *c, UNUSED struct exchange *x,
+				struct wire_reader *r)
+{
+	if (c->is_unconfirmed)
+		return;
+	for (size_t topics = field_length(r); topics > 0 && !r->bad; topics--) {
+		struct seen_topic *topic = field_topic(c, r, false);
+
+		for (size_t n = field_length(r); n > 0 && !r->bad; n--) {
+			struct capture_note note = {.kind = NOTED_DELETES,
+						    .at_ns = c->now_ns,
+						    .partition = wire_get_i32(r)};
+
+			field_skip(r, 8); /* offset */
+			field_skip_tags(r);
+			if (!topic || r->bad)
+				continue;
+			note.topic = decoder_topic_number(c->decoder, topic);
+			connection_note(c, note);
+		}
+		field_skip_tags(r);
+	}
+}
+
+/* The highest versions are those of Kafka 4.3; of ApiVersions and TxnOffsetCommit, those of 4.4.
+ * The response to Fetch is read in parts. */
 static const struct request_type request_types[] = {
 	{CAPTURED_PRODUCE, 3, 13, 9, produce_read_request, produce_read_response, true},
 	{CAPTURED_FETCH, 4, 18, 12, fetch_read_request, NULL, true},
@@ -275,10 +303,11 @@ static const struct request_type request_types[] = {
 	{CAPTURED_HEARTBEAT, 0, 4, 4, NULL, heartbeat_read_response, false},
 	{CAPTURED_SYNC_GROUP, 0, 5, 4, NULL, plain_read_response, false},
 	{CAPTURED_SASL_HANDSHAKE, 0, 1, 2, handshake_read_request, NULL, false},
-	{CAPTURED_API_VERSIONS, 0, 4, 3, versions_read_request, NULL, false},
+	{CAPTURED_API_VERSIONS, 0, 5, 3, versions_read_request, NULL, false},
+	{CAPTURED_DELETE_RECORDS, 0, 2, 2, delete_read_request, NULL, false},
 	{CAPTURED_INIT_PRODUCER_ID, 0, 6, 2, NULL, plain_read_response, false},
 	{CAPTURED_END_TXN, 0, 5, 3, end_txn_read_request, end_txn_read_response, true},
-	{CAPTURED_TXN_OFFSET_COMMIT, 0, 5, 3, commit_read_request, commit_read_response,
+	{CAPTURED_TXN_OFFSET_COMMIT, 0, 6, 3, commit_read_request, commit_read_response,
 	 true},
 	{CAPTURED_GROUP_HEARTBEAT, 0, 1, 0, member_read_request, heartbeat_read_response,
 	 true},

@@ -118,6 +118,8 @@ struct client {
 	atomic_int assigned;
 	/* It has ended by itself, or had a fatal error. This ends the warm-up. */
 	atomic_bool has_died;
+	/* programs: the session of its processes; 0: it does not run */
+	atomic_int session;
 	/* programs: how it first ended, if it was not to; written before `has_died` is set */
 	struct err end;
 	/* consumers: number of records that are not of this run */

@@ -166,6 +166,14 @@ static bool program_is_alive(const struct client *c)
 	return !client_has_ended(c) && !atomic_load(&c->has_died);
 }
 
+int load_program_session(const struct load *l, const char *name)
+{
+	for (size_t i = l->len; i < l->len + l->n_programs; i++)
+		if (strcmp(l->running[i].plan->name, name) == 0)
+			return atomic_load(&l->running[i].clients[0]->session);
+	return 0;
+}
+
 bool load_runs_program_without_role(const struct load *l)
 {
 	for (size_t i = l->len; i < l->len + l->n_programs; i++)

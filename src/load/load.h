@@ -107,6 +107,9 @@ int load_change_clients(struct load *load, const struct client_change *change,
 /* -1: a program of the user has ended by itself, and was not to. */
 int load_check_programs(const struct load *load, struct err *e);
 
+/* The session of the processes of this program; 0: it does not run on this machine. */
+int load_program_session(const struct load *load, const char *name);
+
 /* Does one run that is stopped with the producers although it may be a consumer? */
 bool load_runs_program_without_role(const struct load *load);
 

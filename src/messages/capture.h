@@ -54,6 +54,8 @@
 	X(CAPTURED_DAMAGE_ABANDONED, "{0} {0:record|records} of {1} neither acknowledged, stored nor sent again, from {2}", \
 	  "не подтверждено, не сохранено и не отправлено снова записей в {1}: {0}, с {2}") \
 	X(CAPTURED_UNACKNOWLEDGED, "{0} {0:record|records} stored without an acknowledgement", "сохранено без подтверждения записей: {0}") \
+	X(CAPTURED_REWRITTEN, "{0} {0:record|records} with the same content written again after a restart", \
+	  "после перезапуска снова записано записей с тем же содержимым: {0}") \
 	X(CAPTURED_WITH, "{0} ({1})", "{0} ({1})") \
 	X(CAPTURED_UNOBSERVED, "not observed: {0}", "нет данных: {0}") \
 	X(UNSEEN_TLS, "its connections use TLS", "его соединения используют TLS") \

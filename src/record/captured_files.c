@@ -25,6 +25,8 @@ static const char *const capture_note_kinds[CAPTURE_NOTE_KINDS + 1] = {
 	[NOTED_END] = "end",
 	[NOTED_LOG] = "log",
 	[NOTED_PROGRESS] = "progress",
+	[NOTED_PROGRAM] = "program",
+	[NOTED_DELETES] = "deletes",
 };
 
 #define NOTE_NUMBER(member) MEMBER_OPTIONAL(SOME64, struct capture_note, member)

@@ -1,6 +1,7 @@
 #include "run/run_capture.h"
 
 #include "base/mem.h"
+#include "base/os.h"
 #include "capture/capture.h"
 #include "capture/log_check.h"
 #include "cluster/sidecar.h"
@@ -69,6 +70,43 @@ void running_attach_capture(struct running_scenario *r)
 	atomic_store(&r->capture->engine, r->engine);
 	run_capture_begin(r);
 	capture_attach(r->capture->capture, true);
+}
+
+static void sample_add_sockets(struct socket_sample *sample,
+			       const struct os_connection *all, size_t len, pid_t session,
+			       const char *program)
+{
+	/* Of other processes, only those before Docker's proxy: its own sockets have the same totals. */
+	for (size_t i = 0; i < len; i++)
+		if (all[i].session == session && (session || all[i].is_to_loopback))
+			*GROW(sample->sockets, sample->len) = (struct owned_socket){
+				all[i].sent, all[i].received, program};
+}
+
+void running_sample_sockets(struct running_scenario *r)
+{
+	struct socket_sample sample = {.at_ns = clock_now(&r->clock)};
+	struct os_connection *all = NULL;
+	size_t len = 0;
+
+	if (!r->capture || !r->capture->capture || !r->load ||
+	    sample.at_ns < r->capture->next_sample_ns)
+		return;
+	r->capture->next_sample_ns = sample.at_ns + SOCKET_SAMPLE_EVERY_NS;
+	for (size_t i = 0; i < r->plan->n_programs; i++) {
+		const char *name = r->plan->programs[i].name;
+		pid_t session = load_program_session(r->load, name);
+
+		if (!session)
+			continue;
+		all = all ? all : os_connections(&len);
+		os_find_holders(session, all, len);
+		sample_add_sockets(&sample, all, len, session, name);
+	}
+	sample_add_sockets(&sample, all, len, 0, "");
+	if (sample.len)
+		decoder_add_sockets(r->capture->decoder, sample);
+	free(all);
 }
 
 void running_end_capture(struct running_scenario *r)

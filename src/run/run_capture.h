@@ -13,6 +13,7 @@ struct run_capture {
 	struct decoder *decoder;
 	struct capture *capture; /* NULL: not begun, or ended */
 	bool has_ended;
+	int64_t next_sample_ns;
 	/* for the threads of the capture; NULL: the clocks of the hosts are not compared yet */
 	struct engine_watch *_Atomic engine;
 };
@@ -21,6 +22,8 @@ struct run_capture {
 int running_open_capture(struct running_scenario *r, struct err *e);
 /* When the cluster runs and r->engine watches it. */
 void running_attach_capture(struct running_scenario *r);
+/* At each tick: lets the decoder tell the programs on this machine apart. */
+void running_sample_sockets(struct running_scenario *r);
 /* When the clients have ended, and before r->engine ends. May be repeated. */
 void running_end_capture(struct running_scenario *r);
 /* After its end: reads back what the captured clients have written. */

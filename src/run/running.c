@@ -8,6 +8,7 @@
 #include "base/strbuf.h"
 #include "fault/heal.h"
 #include "run/action_line.h"
+#include "run/run_capture.h"
 #include "selector/condition.h"
 
 enum { MAX_CLIENTS = 256 };
@@ -244,6 +245,7 @@ int running_tick(struct running_scenario *r, struct err *e)
 	int64_t now = clock_now(&r->clock), lost_ns;
 
 	running_write_queued_events(r);
+	running_sample_sockets(r);
 	if (now - r->ticked_ns >= TICK_NS) {
 		running_check_hosts(r);
 		running_update_status(r, now);

@@ -29,6 +29,15 @@ static void connection_read_note(struct seen_connection *s, const struct capture
 		connection_read_version(s, n);
 	} else if (n->kind == NOTED_UNREAD) {
 		s->is_unread = true;
+	} else if (n->kind == NOTED_PROGRAM) {
+		s->program = n->name;
+		s->is_matched = true;
+	} else if (n->kind == NOTED_READS) {
+		s->topic = n->topic;
+	} else if (n->kind == NOTED_COMMIT && n->value) {
+		s->commits_in_transactions = true;
+	} else if (n->kind == NOTED_JOIN || n->kind == NOTED_COMMIT) {
+		s->group = n->name;
 	} else if (n->kind == NOTED_CLOSED) {
 		s->closed_ns = n->at_ns;
 		s->last_request_ns = n->until_ns;
@@ -68,7 +77,8 @@ static void captured_find_connections(struct captured_run *run)
 	}
 	for (size_t i = 0; i < run->n_connections; i++)
 		if (connection_is_forwarded(run, &run->connections[i]))
-			run->connections[i].is_left_out = true;
+			run->connections[i].is_forwarded =
+				run->connections[i].is_left_out = true;
 }
 
 /* A topic that no Metadata response has named is "#" and its number, which no topic can be called. */
@@ -332,6 +342,7 @@ int find_captured_clients(struct findings *f, struct err *e)
 		observations_find_faults(&run.faults, f);
 		captured_find_connections(&run);
 		captured_find_topics(&run);
+		captured_find_processes(&run);
 		captured_find_clients(&run);
 		captured_read_notes(&run);
 		captured_find_pauses(&run);
@@ -356,6 +367,7 @@ static void captured_client_release(struct captured_client *c)
 {
 	message_release(&c->name);
 	free(c->service);
+	free(c->program);
 	free(c->address);
 	free(c->client_id);
 	free(c->library);

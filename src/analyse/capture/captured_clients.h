@@ -116,6 +116,8 @@ struct captured_client {
 	/* all its writes had a producer id */
 	bool is_idempotent;
 	bool is_transactional;
+	/* It commits the offsets of its input in its transactions. */
+	bool commits_in_transactions;
 	struct text_list topics_written, topics_read;
 	struct client_group *groups;
 	size_t n_groups;
@@ -137,6 +139,9 @@ struct captured_client {
 
 	/* Records that were on their way when the capture ended, and those of aborted transactions, are only `sent`. */
 	struct tally records;
+	/* Stored records that a new process of its service or program has stored once more. They are
+	 * not among records.duplicated; they may also be other events with the same content. */
+	uint64_t rewritten;
 	/* records in the responses to its fetches, repetitions included */
 	uint64_t fetched;
 	/* by kind, then by time */
@@ -168,11 +173,11 @@ struct capture_findings {
 	struct text_list topics;
 };
 
-/* Do they run in the same service, or on the same machine? */
+/* Do they run in the same service, or on the same machine and not in two known programs? */
 bool clients_share_origin(const struct captured_client *a,
 			  const struct captured_client *b);
 
-/* Sets f->capture if the run had a capture. After find_actions(). -1: its files are invalid. */
+/* Sets f->capture if the run had a capture. After find_programs(). -1: its files are invalid. */
 int find_captured_clients(struct findings *f, struct err *e);
 void captured_clients_release(struct findings *f);
 

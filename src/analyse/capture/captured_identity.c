@@ -4,6 +4,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 
+#include <ctype.h>
+
 static const struct family_row {
 	const char *name;
 	/* parts of the names that its libraries give in ApiVersions */
@@ -47,27 +49,58 @@ static enum client_family family_of_default_id(const char *id)
 	return strstr(id, "segmentio/kafka-go") ? FAMILY_KAFKA_GO : FAMILY_UNKNOWN;
 }
 
-/* kafkajs 2 gives no name. Old versions of Java's client ask with ApiVersions 2 as well, but none
- * of them has Metadata 6 beside Produce 7 or Fetch 11. */
-static bool client_speaks_like_kafkajs(const struct captured_run *run,
-				       const struct captured_client *c)
-{
-	bool asks = false, has_metadata = false, has_records = false;
+enum { ANY_VERSION = -2, NO_VERSION = -3 };
 
-	for (const struct seen_connection *s = run->connections;
-	     s < run->connections + run->n_connections; s++) {
-		if (s->client != c)
+/* The versions that libraries without a name in ApiVersions use with Kafka 2.4 and later. Old versions
+ * of Java's client ask with ApiVersions 2 as well, but none has Metadata 6 beside Produce 7 or Fetch 11.
+ * aiokafka 0.12 has the same versions as kafka-python 2.0, so it has no row. */
+static const struct dialect {
+	enum client_family family;
+	int api_versions, metadata, produce, fetch;
+	bool has_no_id;
+} dialects[] = {
+	{FAMILY_KAFKAJS, 2, 6, 7, 11, false},
+	{FAMILY_AIOKAFKA, 0, 5, 7, 11, false},
+	/* its Writer */
+	{FAMILY_KAFKA_GO, 0, 8, 8, NO_VERSION, false},
+	{FAMILY_KAFKA_GO, 0, ANY_VERSION, 8, NO_VERSION, true},
+};
+
+static bool version_fits(int64_t seen, int wanted)
+{
+	return seen < 0 || wanted == ANY_VERSION || seen == wanted;
+}
+
+static bool connection_speaks(const struct seen_connection *s, const struct dialect *d)
+{
+	return version_fits(s->api_versions, d->api_versions) &&
+	       version_fits(s->metadata, d->metadata) &&
+	       version_fits(s->produce, d->produce) && version_fits(s->fetch, d->fetch);
+}
+
+/* A library may ask only its bootstrap server for versions and metadata, which may be a forwarder. */
+static bool client_speaks(const struct captured_run *run, const struct captured_client *c,
+			  const struct dialect *d)
+{
+	bool asks = false, has_metadata = d->metadata == ANY_VERSION;
+
+	if (!c->client_id || (d->has_no_id && *c->client_id))
+		return false;
+	for (size_t i = 0; i < run->n_connections; i++) {
+		const struct seen_connection *s = &run->connections[i];
+		bool may_be_its = (s->is_forwarded || s->is_stray) &&
+				  !optional_texts_compare(s->client_id, c->client_id);
+
+		if (s->client != c && !may_be_its)
 			continue;
-		if ((s->api_versions >= 0 && s->api_versions != 2) ||
-		    (s->metadata >= 0 && s->metadata != 6) ||
-		    (s->produce >= 0 && s->produce != 7) ||
-		    (s->fetch >= 0 && s->fetch != 11))
+		if (connection_speaks(s, d)) {
+			asks |= s->api_versions >= 0;
+			has_metadata |= s->metadata >= 0;
+		} else if (s->client == c) {
 			return false;
-		asks = asks || s->api_versions >= 0;
-		has_metadata = has_metadata || s->metadata >= 0;
-		has_records = has_records || s->produce >= 0 || s->fetch >= 0;
+		}
 	}
-	return asks && has_metadata && has_records;
+	return asks && has_metadata && (c->produces || c->fetches);
 }
 
 static void client_find_family(const struct captured_run *run, struct captured_client *c)
@@ -77,20 +110,15 @@ static void client_find_family(const struct captured_run *run, struct captured_c
 		return;
 	}
 	c->family = c->client_id ? family_of_default_id(c->client_id) : FAMILY_UNKNOWN;
-	if (c->family == FAMILY_UNKNOWN && client_speaks_like_kafkajs(run, c))
-		c->family = FAMILY_KAFKAJS;
+	for (size_t i = 0; c->family == FAMILY_UNKNOWN && i < ARRAY_LEN(dialects); i++)
+		if (client_speaks(run, c, &dialects[i]))
+			c->family = dialects[i].family;
 	c->is_library_inferred = c->family != FAMILY_UNKNOWN;
 	c->library = c->is_library_inferred ? xstrdup(client_family_name(c->family))
 					    : NULL;
 }
 
 /* ---- connections to clients ---- */
-
-/* NULL comes first. */
-static int optional_texts_compare(const char *a, const char *b)
-{
-	return a && b ? strcmp(a, b) : (a != NULL) - (b != NULL);
-}
 
 static int connections_compare_ids(const struct seen_connection *a,
 				   const struct seen_connection *b)
@@ -99,6 +127,7 @@ static int connections_compare_ids(const struct seen_connection *a,
 
 	order = order ? order
 		      : optional_texts_compare(a->opened->address, b->opened->address);
+	order = order ? order : optional_texts_compare(a->program, b->program);
 	return order ? order : optional_texts_compare(a->client_id, b->client_id);
 }
 
@@ -134,6 +163,7 @@ static bool connection_begins_client(const struct seen_connection *before,
 static void client_begin(struct captured_client *c, const struct seen_connection *first)
 {
 	c->service = xstrdup_or_null(first->opened->service);
+	c->program = xstrdup_or_null(first->program);
 	c->address = xstrdup_or_null(first->opened->address);
 	c->client_id = xstrdup_or_null(first->client_id);
 	c->library = xstrdup_or_null(connection_library(first));
@@ -151,6 +181,7 @@ static void client_add_connection(struct captured_client *c, struct seen_connect
 		s->opened->value != 0};
 	c->produces = c->produces || s->produce >= 0;
 	c->fetches = c->fetches || s->fetch >= 0;
+	c->commits_in_transactions |= s->commits_in_transactions;
 	if (s->last_request_ns > c->last_request_ns)
 		c->last_request_ns = s->last_request_ns;
 }
@@ -168,39 +199,97 @@ bool clients_share_origin(const struct captured_client *a,
 			  const struct captured_client *b)
 {
 	return !optional_texts_compare(a->service, b->service) &&
+	       (!a->program || !b->program || strcmp(a->program, b->program) == 0) &&
 	       !optional_texts_compare(a->address, b->address);
 }
 
-/* As short as it can be; clients of one origin are neighbours. */
-static struct message client_name(const struct capture_findings *all,
-				  const struct captured_client *c)
+static const char uuid_shape[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+
+static bool text_starts_with_uuid(const char *text)
 {
-	const char *origin = c->service ? c->service : c->address;
+	for (size_t i = 0; uuid_shape[i]; i++)
+		if (uuid_shape[i] == '-' ? text[i] != '-'
+					 : !isxdigit((unsigned char)text[i]))
+			return false;
+	return true;
+}
+
+/* Without UUIDs, and one separator of each. Caller frees. */
+static char *client_short_id(const char *id)
+{
+	char *out = xcalloc(strlen(id) + 1, 1);
+	size_t n = 0;
+
+	while (*id) {
+		if (!text_starts_with_uuid(id)) {
+			out[n++] = *id++;
+			continue;
+		}
+		id += strlen(uuid_shape);
+		if (n && strchr("-_.", out[n - 1]))
+			out[--n] = '\0';
+		else if (!n && *id && strchr("-_.", *id))
+			id++;
+	}
+	return out;
+}
+
+static bool client_is_older(const struct captured_client *a,
+			    const struct captured_client *b)
+{
+	int order = client_connections_compare(a->connections, b->connections);
+
+	return order ? order < 0 : a < b;
+}
+
+/* As short as it can be. Clients that differ only in a UUID are numbered in the order of their start. */
+static struct message client_name(const struct capture_findings *all,
+				  const struct text_list *short_ids, size_t at)
+{
+	const struct captured_client *c = &all->clients[at];
+	const char *known = c->service ? c->service : c->program;
+	const char *origin = known ? known : c->address, *short_id = short_ids->items[at];
+	struct message id = *short_id ? message_text(short_id)
+				      : MESSAGE_PLAIN(CAPTURED_NAMELESS);
 	bool shares_origin = false, shares_id = false;
-	struct message id = c->client_id && *c->client_id
-				    ? message_text(c->client_id)
-				    : MESSAGE_PLAIN(CAPTURED_NAMELESS);
+	uint64_t number = 1;
 
-	for (int side = -1; side <= 1; side += 2) {
-		const struct captured_client *other = c == all->clients && side < 0
-							      ? c
-							      : c + side;
+	for (size_t i = 0; i < all->n_clients; i++) {
+		const struct captured_client *other = &all->clients[i];
 
-		if (other == c || other == all->clients + all->n_clients ||
-		    !clients_share_origin(c, other))
+		if (i == at || !clients_share_origin(c, other) ||
+		    !c->program != !other->program)
 			continue;
 		shares_origin = true;
-		shares_id = shares_id ||
-			    !optional_texts_compare(c->client_id, other->client_id);
+		if (!optional_texts_compare(c->client_id, other->client_id))
+			shares_id = true;
+		else if (strcmp(short_id, short_ids->items[i]) == 0)
+			number += client_is_older(other, c);
 	}
+	if (number > 1)
+		message_append(&id, " #", message_number(number));
 	if (shares_id && c->library)
 		message_append(&id, ", ", message_text(c->library));
 	if (!origin)
 		return MESSAGE(CAPTURED_ON_MACHINE, id);
-	if (shares_origin || !c->service)
+	if (shares_origin || !known)
 		return MESSAGE(CAPTURED_WITH, message_text(origin), id);
 	message_release(&id);
 	return message_text(origin);
+}
+
+static void clients_find_names(struct capture_findings *all)
+{
+	struct text_list short_ids = {0};
+
+	for (size_t i = 0; i < all->n_clients; i++) {
+		const char *id = all->clients[i].client_id;
+
+		*GROW(short_ids.items, short_ids.len) = client_short_id(id ? id : "");
+	}
+	for (size_t i = 0; i < short_ids.len; i++)
+		all->clients[i].name = client_name(all, &short_ids, i);
+	text_list_release(&short_ids);
 }
 
 void captured_find_clients(struct captured_run *run)
@@ -211,7 +300,7 @@ void captured_find_clients(struct captured_run *run)
 	size_t n = 0, n_clients = 0;
 
 	for (size_t i = 0; i < run->n_connections; i++)
-		if (!run->connections[i].is_left_out)
+		if (!run->connections[i].is_left_out && !run->connections[i].is_stray)
 			sorted[n++] = &run->connections[i];
 	qsort(sorted, n, sizeof(struct seen_connection *), connections_compare);
 	for (size_t i = 0; i < n; i++)
@@ -228,7 +317,7 @@ void captured_find_clients(struct captured_run *run)
 		sort_nearly(c->connections, c->n_connections, sizeof(*c->connections),
 			    client_connections_compare);
 		client_find_family(run, c);
-		c->name = client_name(out, c);
 	}
+	clients_find_names(out);
 	free(sorted);
 }

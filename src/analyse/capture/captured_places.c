@@ -28,6 +28,9 @@ struct partition_log {
 	size_t n_free;
 	/* What is before both may be older than the run. */
 	int64_t start_ms, first_acknowledged;
+	/* A captured client deletes its records. A service goes on with that after the capture, so
+	 * the offsets in its requests do not matter. */
+	bool is_purged;
 };
 
 struct partition_logs {
@@ -94,6 +97,28 @@ static void logs_load(struct partition_logs *logs, struct captured_run *run)
 			    sizeof(struct log_entry), entries_compare_offsets);
 }
 
+static void logs_find_purged(struct partition_logs *logs, struct captured_run *run)
+{
+	for (size_t i = 0; i < run->files.n_notes; i++) {
+		const struct capture_note *n = &run->files.notes[i];
+		struct partition_log *log =
+			n->kind == NOTED_DELETES && captured_topic(run, n->topic)
+				? logs_find(logs, run->topics[n->topic - 1], n->partition)
+				: NULL;
+
+		if (log)
+			log->is_purged = true;
+	}
+}
+
+/* Of a log that was not read to its end, the start is not recorded. */
+static bool log_has_deleted(const struct partition_log *log, int64_t offset)
+{
+	return log->is_purged &&
+	       offset < (log->note->text && log->n_entries ? log->entries[0].row.offset
+							   : log->note->value);
+}
+
 /* ---- by offset ---- */
 
 static bool entry_is_send(const struct log_entry *entry, const struct send *s)
@@ -125,6 +150,8 @@ static enum send_place place_at_offset(struct partition_log *log, const struct s
 
 	if (s->offset < log->first_acknowledged)
 		log->first_acknowledged = s->offset;
+	if (!entry && log_has_deleted(log, s->offset))
+		return PLACE_DELETED;
 	if (!entry)
 		return log->note->text                 ? PLACE_NOT_READ
 		       : s->offset >= log->note->count ? PLACE_NONE
@@ -209,10 +236,50 @@ static bool log_has_lost_rows(const struct partition_log *log)
 	       n->count - n->other > (int64_t)log->n_entries;
 }
 
+/* A broker makes these checks before it appends a batch. */
+static bool write_was_rejected(const struct captured_write *w)
+{
+	enum {
+		TOO_LARGE = 10,
+		LIST_TOO_LARGE = 18,
+		INVALID_TIMESTAMP = 32,
+		OUT_OF_ORDER = 45,
+		INVALID_RECORD = 87
+	};
+
+	return w->error == TOO_LARGE || w->error == LIST_TOO_LARGE ||
+	       w->error == INVALID_TIMESTAMP || w->error == OUT_OF_ORDER ||
+	       w->error == INVALID_RECORD;
+}
+
+static bool log_was_read_beyond(const struct partition_log *log,
+				const struct captured_write *w)
+{
+	return w->offset >= 0 && log->n_entries &&
+	       log->entries[log->n_entries - 1].row.offset >= w->offset + w->records;
+}
+
+/* Of a send that has no row. */
+static enum send_place place_of_missing(const struct partition_log *log,
+					const struct captured_write *w)
+{
+	/* An open transaction at the end of a log does not hide that an earlier one was aborted. */
+	if (w->flags & WRITE_TRANSACTIONAL)
+		return log->note->text && !log_was_read_beyond(log, w) ? PLACE_NOT_READ
+								       : PLACE_NONE;
+	if (log->note->text)
+		return PLACE_NOT_READ;
+	if (!log_has_lost_rows(log))
+		return PLACE_NONE;
+	return log->is_purged ? PLACE_DELETED : PLACE_REMOVED;
+}
+
 static enum send_place place_by_content(struct partition_log *log, struct send *s)
 {
 	const struct log_entry *entry;
 
+	if (write_was_rejected(&s->batch->row))
+		return PLACE_NONE;
 	if (!log->free)
 		log_collect_free(log);
 	entry = log_take_free(log, s->hash, s->timestamp_ms);
@@ -222,11 +289,7 @@ static enum send_place place_by_content(struct partition_log *log, struct send *
 		s->may_be_older = entry_seems_older(log, entry);
 		return PLACE_STORED;
 	}
-	if (log->note->text)
-		return PLACE_NOT_READ;
-	return log_has_lost_rows(log) && !(s->batch->row.flags & WRITE_TRANSACTIONAL)
-		       ? PLACE_REMOVED
-		       : PLACE_NONE;
+	return place_of_missing(log, &s->batch->row);
 }
 
 static void batch_find_places(struct sent_batch *b, const struct partition_logs *logs,
@@ -252,6 +315,7 @@ void sends_find_places(struct sends *sends, struct captured_run *run)
 	struct partition_logs logs = {0};
 
 	logs_load(&logs, run);
+	logs_find_purged(&logs, run);
 	/* Of two equal records that were acknowledged with one offset, the later one is there. */
 	for (size_t i = sends->n_batches; i > 0; i--)
 		batch_find_places(&sends->batches[i - 1], &logs, true);

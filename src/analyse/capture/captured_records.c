@@ -191,7 +191,7 @@ struct record_fate {
 	uint64_t copies, unknown_copies;
 	/* not among `copies`, because they may be older than the run */
 	uint64_t old_copies;
-	bool is_stored;
+	bool is_stored, is_deleted;
 };
 
 static struct record_fate record_fate_of(const struct send *first)
@@ -204,6 +204,8 @@ static struct record_fate record_fate_of(const struct send *first)
 				     batches_are_one_write(s->batch, s->again->batch);
 
 		fate.last = s;
+		if (s->batch->is_acknowledged || !fate.acknowledged)
+			fate.is_deleted = s->place == PLACE_DELETED;
 		fate.acknowledged = s->batch->is_acknowledged ? s : fate.acknowledged;
 		fate.unknown = is_unknown ? s : fate.unknown;
 		fate.copies += s->place == PLACE_STORED && !s->may_be_older;
@@ -304,10 +306,14 @@ static void record_count(const struct captured_run *run, const struct send *firs
 				? OPEN_DUPLICATED
 				: 0;
 
+	first->batch->connection->client->rewritten += first->is_rewritten &&
+						       fate.is_stored;
 	n->sent++;
 	n->acked += fate.acknowledged != NULL;
 	if (fate.is_stored) {
 		*(fate.acknowledged ? &n->found : &n->unknown_found) += 1;
+	} else if (fate.is_deleted) {
+		n->found += fate.acknowledged != NULL;
 	} else if (fate.acknowledged && fate.unknown) {
 		n->unverified++;
 		open |= OPEN_LOST;

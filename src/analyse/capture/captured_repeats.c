@@ -46,6 +46,17 @@ static bool batch_is_cut_off(const struct sent_batch *b)
 	       b->connection->closed_ns - b->row.done_ns < TIMEOUT_LEAST_NS;
 }
 
+/* Has the process that sent the first one ended, and its successor sent the other? */
+static bool batch_is_of_new_process(const struct sent_batch *first,
+				    const struct sent_batch *again)
+{
+	const struct seen_connection *a = first->connection, *b = again->connection;
+
+	return b->opened->at_ns >= a->process_end_ns &&
+	       clients_share_origin(a->client, b->client) &&
+	       !batches_are_one_write(first, again);
+}
+
 static bool send_may_be_repeated(const struct send *s, enum repeat_rule rule)
 {
 	switch (rule) {
@@ -226,14 +237,18 @@ static struct habit *habit_of(struct habits *all, const struct sent_batch *b)
 	return &all->at[all->len - 1];
 }
 
-/* How many records it has beyond the first, if the pairs that are of its likeness hold. */
+/* How many records it has beyond the first, if the pairs that are of its likeness hold. What a new
+ * process sends again says nothing about habits. */
 static size_t group_count_equals(struct send_list group)
 {
 	size_t pairs = 0;
 
 	for (size_t i = 0; i < group.len; i++)
-		pairs += group.at[i]->again && group.at[i]->rule < REPEATS_LATE &&
-			 rule_likeness(group.at[i]->rule) >= group.order;
+		pairs += (group.at[i]->again && group.at[i]->rule < REPEATS_LATE &&
+			  rule_likeness(group.at[i]->rule) >= group.order) ||
+			 (i + 1 < group.len &&
+			  batch_is_of_new_process(group.at[i]->batch,
+						  group.at[i + 1]->batch));
 	return group.len - 1 - pairs;
 }
 
@@ -302,6 +317,47 @@ static void sends_doubt_pairs(const struct sends *sends, struct send_list *l,
 	free(habits.at);
 }
 
+/* ---- equal records that are no retries ---- */
+
+/* A record that is stored together with the offsets of its input is not made again. Schema Registry
+ * writes the same empty record whenever it becomes the leader, or a write has failed. */
+static bool batch_explains_equals(const struct sent_batch *b)
+{
+	return (b->row.flags & WRITE_TRANSACTIONAL &&
+		b->connection->client->commits_in_transactions) ||
+	       strcmp(b->topic, "_schemas") == 0;
+}
+
+/* Both are in one transaction, which was committed although the capture has not seen that. */
+static bool pair_is_in_one_transaction(const struct send *s)
+{
+	const struct sent_batch *a = s->batch, *b = s->again->batch;
+
+	return a->row.flags == WRITE_TRANSACTIONAL &&
+	       a->row.outcome == WRITE_ACKNOWLEDGED && s->place == PLACE_STORED &&
+	       !a->is_acknowledged && !b->is_acknowledged &&
+	       a->row.producer_id == b->row.producer_id && a->row.epoch == b->row.epoch &&
+	       !batches_are_one_write(a, b);
+}
+
+/* A new process cannot know what the old one has stored: that is at-least-once delivery. */
+static void send_review_pair(struct send *s)
+{
+	struct send *again = s->again;
+	bool has_copy = s->has_earlier_copy || s->place != PLACE_NONE;
+	bool is_rewritten = has_copy && batch_is_of_new_process(s->batch, again->batch);
+	bool is_explained = batch_explains_equals(s->batch);
+
+	if (!is_rewritten && !(s->is_doubtful && is_explained) &&
+	    !pair_is_in_one_transaction(s)) {
+		again->has_earlier_copy = has_copy;
+		return;
+	}
+	again->is_repetition = s->is_doubtful = false;
+	again->is_rewritten = is_rewritten && !is_explained;
+	s->again = NULL;
+}
+
 void sends_find_repeats(struct sends *sends)
 {
 	struct send_list l = sends_with_equals(sends), group;
@@ -319,6 +375,9 @@ void sends_find_repeats(struct sends *sends)
 	for (size_t i = 0; i < l.len; i++)
 		if (l.at[i]->again && !pair_may_be_certain(l.at[i]))
 			send_doubt_pair(l.at[i], false);
+	for (size_t i = 0; i < sends->len; i++)
+		if (sends->all[i].again)
+			send_review_pair(&sends->all[i]);
 	free(open);
 	free(l.at);
 }

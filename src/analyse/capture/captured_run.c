@@ -18,6 +18,11 @@ const char *captured_topic(struct captured_run *run, int64_t number)
 	return NULL;
 }
 
+int optional_texts_compare(const char *a, const char *b)
+{
+	return a && b ? strcmp(a, b) : (a != NULL) - (b != NULL);
+}
+
 bool fault_corrupts_packets(const struct captured_run *run,
 			    const struct observation *fault)
 {

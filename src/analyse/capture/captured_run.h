@@ -22,6 +22,19 @@ struct seen_connection {
 	/* of its first request of each kind; -1: it had none */
 	int64_t api_versions, metadata, produce, fetch;
 	bool is_left_out, is_unread;
+	/* left out, because it has come through the forwarder of a replaced broker */
+	bool is_forwarded;
+	/* one that it has written or read, and one that it is a member of; 0, NULL: none */
+	int64_t topic;
+	const char *group;
+	bool commits_in_transactions;
+	/* NULL: none, or unknown. `is_matched`: it is not inferred from other connections. */
+	const char *program;
+	bool is_matched;
+	/* It has done no work, and several programs have its client id: it is in no client. */
+	bool is_stray;
+	/* INT64_MAX: its process is not known to have ended */
+	int64_t process_end_ns;
 	/* NULL: it is left out */
 	struct captured_client *client;
 };
@@ -54,6 +67,11 @@ enum open_count { OPEN_LOST = 1, OPEN_DUPLICATED = 2 };
 void captured_add_unobserved(struct captured_run *run, struct captured_client *c,
 			     unsigned open, struct message why);
 
+/* NULL comes first. */
+int optional_texts_compare(const char *a, const char *b);
+
+/* captured_processes.c: `program` and `process_end_ns` of each connection. */
+void captured_find_processes(struct captured_run *run);
 /* captured_identity.c: out->clients with their names and libraries, and the client of each connection. */
 void captured_find_clients(struct captured_run *run);
 /* captured_pauses.c */

@@ -29,6 +29,8 @@ enum send_place {
 	PLACE_STORED,
 	/* at the offset of another send, which the broker has recognised it as */
 	PLACE_SHARED,
+	/* before the start of a log from which a captured client deletes records */
+	PLACE_DELETED,
 	/* Retention or compaction may have removed it. */
 	PLACE_REMOVED,
 	PLACE_NOT_READ,
@@ -68,6 +70,10 @@ struct send {
 	bool is_doubtful;
 	/* it is the `again` of another one, without doubt */
 	bool is_repetition;
+	/* A send that it repeats is or may be in the log. */
+	bool has_earlier_copy;
+	/* A new process has sent what the old one had stored. */
+	bool is_rewritten;
 };
 
 struct sends {

@@ -54,15 +54,18 @@ static int program_start(struct client *c, struct err *e)
 	strbuf_clear(&p->tail);
 	atomic_store(&c->has_died, false);
 	p->process = program_process_start(&spec, e);
+	atomic_store(&c->session, p->process ? program_process_session(p->process) : 0);
 	return p->process ? 0 : -1;
 }
 
 /* Returns its exit code. */
-static int program_remove(struct user_program *p)
+static int program_remove(struct client *c)
 {
+	struct user_program *p = c->data;
 	int exit_code = program_process_free(p->process);
 
 	p->process = NULL;
+	atomic_store(&c->session, 0);
 	service_log_flush(p->log);
 	return exit_code;
 }
@@ -101,7 +104,7 @@ static void program_report_end(struct client *c)
 {
 	struct event ev = EVENT(PROGRAM, 0);
 
-	ev.exit_code = program_remove(c->data);
+	ev.exit_code = program_remove(c);
 	ev.at_ns = control_now(c->control);
 	ev.name = c->plan->name;
 	control_write(c->control, &ev);
@@ -148,7 +151,7 @@ static void program_end(struct client *c, struct client_effect *effect)
 		effect->state = CLIENT_KILLED;
 		strbuf_addstr(&effect->text, PROGRAM_IGNORED_STOP);
 	}
-	(void)program_remove(c->data); /* the exit code is that of the shell */
+	(void)program_remove(c); /* the exit code is that of the shell */
 }
 
 static int program_change(struct client *c, struct client_effect *effect, struct err *e)
@@ -177,7 +180,7 @@ static int64_t program_finish(struct client *c)
 
 	if (p->process) {
 		(void)program_stop(c, PROGRAM_QUIT_NS);
-		(void)program_remove(p);
+		(void)program_remove(c);
 	}
 	return 0;
 }
@@ -187,7 +190,7 @@ static void program_release(struct client *c)
 	struct user_program *p = c->data;
 
 	if (p->process)
-		(void)program_remove(p);
+		(void)program_remove(c);
 	service_log_free(p->log);
 	command_environment_free(p->env);
 	strbuf_release(&p->tail);

@@ -161,6 +161,11 @@ bool program_process_poll(struct program_process *p, int timeout_ms)
 	return !p->has_ended;
 }
 
+int program_process_session(const struct program_process *p)
+{
+	return p->pid;
+}
+
 /* Once the session is empty, its number may be given to another one. */
 void program_process_signal(struct program_process *p, int signal)
 {

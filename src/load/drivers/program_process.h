@@ -35,6 +35,8 @@ bool program_process_poll(struct program_process *p, int timeout_ms);
 /* After that: have the processes that it started ended, too? */
 bool program_process_is_gone(struct program_process *p);
 
+int program_process_session(const struct program_process *p);
+
 /* To all its processes. */
 void program_process_signal(struct program_process *p, int signal);
 

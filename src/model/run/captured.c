@@ -12,6 +12,7 @@ const char *captured_request_name(int64_t request)
 		[CAPTURED_SYNC_GROUP] = "SyncGroup",
 		[CAPTURED_SASL_HANDSHAKE] = "SaslHandshake",
 		[CAPTURED_API_VERSIONS] = "ApiVersions",
+		[CAPTURED_DELETE_RECORDS] = "DeleteRecords",
 		[CAPTURED_INIT_PRODUCER_ID] = "InitProducerId",
 		[CAPTURED_END_TXN] = "EndTxn",
 		[CAPTURED_TXN_OFFSET_COMMIT] = "TxnOffsetCommit",

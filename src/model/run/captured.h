@@ -37,7 +37,7 @@ enum capture_note_kind {
 	NOTED_READS,
 	/* connection, request, name: group, value and other: session and rebalance timeout in ms */
 	NOTED_JOIN,
-	/* connection, name: group, until_ns, count */
+	/* connection, name: group, until_ns, count; value 1: in a transaction */
 	NOTED_COMMIT,
 	/* connection, value: producer id, other: its epoch, count 1: committed, 0: aborted.
 	 * at_ns is the time of the request, which has succeeded. */
@@ -57,6 +57,10 @@ enum capture_note_kind {
 	NOTED_LOG,
 	/* connection; at_ns is of struct fetch_progress: at_end_ns with value 1, else behind_ns */
 	NOTED_PROGRESS,
+	/* connection, name: the program that has its socket; NULL: another process does */
+	NOTED_PROGRAM,
+	/* connection, topic, partition: it has asked to delete records there */
+	NOTED_DELETES,
 	CAPTURE_NOTE_KINDS
 };
 
@@ -82,6 +86,7 @@ enum captured_request {
 	CAPTURED_SYNC_GROUP = 14,
 	CAPTURED_SASL_HANDSHAKE = 17,
 	CAPTURED_API_VERSIONS = 18,
+	CAPTURED_DELETE_RECORDS = 21,
 	CAPTURED_INIT_PRODUCER_ID = 22,
 	CAPTURED_END_TXN = 26,
 	CAPTURED_TXN_OFFSET_COMMIT = 28,

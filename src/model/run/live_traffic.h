@@ -12,7 +12,8 @@
 struct live_client {
 	/* NULL: not a service */
 	char *service;
-	/* the program of the plan that it runs in; NULL: none, or not known */
+	/* the program of the plan that it runs in; NULL: none, or not known yet. When a second program
+	 * turns out to have the same client id, the members below start anew. */
 	char *program;
 	char *client_id;
 	/* of the last acknowledgement or write with acks=0, and of the last fetch without an error; NEVER: none */

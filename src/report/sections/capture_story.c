@@ -183,6 +183,10 @@ static void story_add_writes(struct sentences *all, const struct findings *f,
 		story_add_detail(all, false,
 				 MESSAGE(CAPTURED_UNACKNOWLEDGED,
 					 message_number(n->unknown_found)));
+	if (c->rewritten)
+		story_add_detail(
+			all, false,
+			MESSAGE(CAPTURED_REWRITTEN, message_number(c->rewritten)));
 	story_add_service(all, f, c, false);
 }
 

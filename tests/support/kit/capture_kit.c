@@ -242,6 +242,8 @@ void kit_log(int32_t partition, const char *records)
 			    &(struct capture_note){.kind = NOTED_LOG,
 						   .topic = 1,
 						   .partition = partition,
+						   .value = captured.log_start,
+						   .other = captured.log_start,
 						   .count = offset});
 }
 

@@ -26,6 +26,8 @@ struct capture_kit {
 	struct traffic_period period;
 	/* The timestamps that kit_log() writes are the broker's. */
 	bool has_append_time;
+	/* the first offset of the logs that kit_log() writes */
+	int64_t log_start;
 	struct verdicts verdicts;
 };
 extern struct capture_kit captured;

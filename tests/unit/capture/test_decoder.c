@@ -75,6 +75,16 @@ static void sample_check_hashes(const struct sample *sample, struct hash_secret 
 	captured_files_close(&files);
 }
 
+static void sample_check_live(const struct sample *sample)
+{
+	struct live_traffic live = decoder_live(captured.decoder);
+
+	ck_assert(text_list_has(&live.clients[0].topics_written, sample->file));
+	ck_assert(text_list_has(&live.clients[0].groups, sample->group));
+	ck_assert_int_eq(live.clients[0].is_transactional, sample->family == FAMILY_JAVA);
+	live_traffic_release(&live);
+}
+
 START_TEST(real_clients_are_read_wherever_their_bytes_are_cut)
 {
 	const struct sample *sample = &samples[(size_t)_i / ARRAY_LEN(pieces)];
@@ -82,6 +92,7 @@ START_TEST(real_clients_are_read_wherever_their_bytes_are_cut)
 	const struct captured_client *c;
 
 	sample_play(sample->file, pieces[(size_t)_i % ARRAY_LEN(pieces)]);
+	sample_check_live(sample);
 	ck_assert_msg(kit_analyse()->n_clients == 1, "%s", kit_story());
 	c = kit_analyse()->clients;
 	ck_assert_msg(!c->is_partly_seen, "%s", kit_story());
@@ -122,8 +133,8 @@ static void fetch_add_partition(struct strbuf *b, int error, size_t record_bytes
 	wire_put_i32(b, 1);
 	wire_put_i32(b, 0);
 	wire_put_i16(b, (int16_t)error);
-	wire_put_i64(b, 0);
-	wire_put_i64(b, 0);
+	wire_put_i64(b, 3); /* high watermark */
+	wire_put_i64(b, 2); /* last stable offset */
 	wire_put_i32(b, -1);
 	wire_put_i32(b, (int32_t)record_bytes);
 }
@@ -197,6 +208,58 @@ START_TEST(a_producer_does_not_hide_the_end_of_a_consumer)
 	STORY_HAS(
 		"longest pause 40.00 s from +20.00 s to the end (kill kafka1 at +20.00 s)\n  the run does not show whether it is served again");
 	ck_assert_int_eq(kit_analyse()->clients[0].returns[0].back_ns, MS(32005));
+}
+END_TEST
+
+START_TEST(an_open_fetch_is_no_pause_within_its_own_wait)
+{
+	struct kit_connection *c = kit_connect("c", 0);
+	int64_t last_ms = _i ? 50000 : 56500;
+
+	fetch_nothing(c, 0, last_ms - 5000, last_ms);
+	fetch_ask(c, -1, last_ms);
+	ck_assert_uint_eq(kit_analyse()->clients[0].n_pauses, (size_t)_i);
+}
+END_TEST
+
+enum { READ_ALL, READ_SOME, READ_BESIDE_ERROR, READ_CUT_OFF, READ_CASES };
+
+START_TEST(a_reader_is_at_the_end_only_if_nothing_is_left_or_has_failed)
+{
+	struct kit_connection *c = kit_connect("c", 0);
+	struct strbuf b = STRBUF_INIT, batch = STRBUF_INIT;
+	struct live_traffic live;
+
+	fetch_nothing(c, 6, 100, 110);
+	fetch_ask(c, -1, 1000);
+	if (_i == READ_BESIDE_ERROR)
+		fetch_nothing(kit_connect("c", 0), 6, 1000, 1010);
+	kit_add_batch(&batch, c, _i == READ_SOME ? "a" : "a b");
+	fetch_add_partition(&b, 0, batch.len);
+	strbuf_add(&b, batch.buf, batch.len);
+	kit_response(c, &b, 1100);
+	if (_i == READ_CUT_OFF)
+		fetch_ask(c, -1, 1200);
+	kit_finish(c, TRAFFIC_BROKER, 1300);
+	live = decoder_live(captured.decoder);
+	ck_assert_int_eq(live.clients[0].has_read_to_end, _i == READ_ALL);
+	ck_assert_int_eq(kit_analyse()->clients[0].has_read_to_end, _i == READ_ALL);
+	live_traffic_release(&live);
+	strbuf_release(&batch);
+}
+END_TEST
+
+START_TEST(a_write_with_acks_0_counts_during_the_run)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+	struct live_traffic live;
+
+	c->acks = 0;
+	kit_produce(c, "a", 1000);
+	live = decoder_live(captured.decoder);
+	ck_assert_int_eq(live.clients[0].acknowledged_ns, MS(1000));
+	ck_assert(text_list_has(&live.clients[0].topics_written, "t"));
+	live_traffic_release(&live);
 }
 END_TEST
 
@@ -381,6 +444,11 @@ static Suite *capture_decoder_suite(void)
 	tcase_add_test(tc, a_large_fetch_is_read_without_being_kept);
 	tcase_add_test(tc, memory_does_not_grow_with_the_writes);
 	tcase_add_test(tc, a_producer_does_not_hide_the_end_of_a_consumer);
+	tcase_add_loop_test(tc, an_open_fetch_is_no_pause_within_its_own_wait, 0, 2);
+	tcase_add_loop_test(tc,
+			    a_reader_is_at_the_end_only_if_nothing_is_left_or_has_failed,
+			    0, READ_CASES);
+	tcase_add_test(tc, a_write_with_acks_0_counts_during_the_run);
 	tcase_add_test(tc, nodes_and_kchaos_are_left_out);
 	tcase_add_test(tc, clients_have_names_that_tell_them_apart);
 	tcase_add_loop_test(tc, tls_is_not_observed, 0, 2);

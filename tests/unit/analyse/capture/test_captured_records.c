@@ -382,6 +382,132 @@ START_TEST(only_a_committed_transaction_acknowledges_its_records)
 }
 END_TEST
 
+START_TEST(equal_records_of_a_transaction_whose_commit_was_not_seen_are_no_retry)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->producer_id = 7;
+	c->is_transactional = true;
+	kit_write(c, "a@1", 0, 1000);
+	c->sequence = 1;
+	kit_write(c, "a@2", 1, 1010);
+	kit_log(0, "a@1 a@2 -");
+	kit_expect("0 0 0 pass pass");
+}
+END_TEST
+
+/* TxnOffsetCommit 6, which has the id of the topic. */
+static void commit_in_transaction(struct kit_connection *c, int64_t at_ms)
+{
+	static const char request[] = "\0\3id\2g",
+			  response[] = "\0\0\0\0\0\2sixteen bytes id\2\0\0\0\0\0\0\0\0\0";
+	struct strbuf b = STRBUF_INIT;
+
+	strbuf_add(&b, request, sizeof(request) - 1);
+	kit_request(c, CAPTURED_TXN_OFFSET_COMMIT, 6, &b, at_ms);
+	strbuf_add(&b, response, sizeof(response) - 1);
+	kit_response(c, &b, at_ms + 5);
+}
+
+START_TEST(offsets_in_the_transaction_make_an_equal_record_another_event)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->producer_id = 7;
+	c->is_transactional = true;
+	kit_write(c, "a@1 b c d e f g h i j", 0, 1000);
+	if (_i)
+		commit_in_transaction(c, 1050);
+	end_transaction(c, true, 1100);
+	c->sequence = 10;
+	kit_write(c, "a@2", 11, 40000);
+	end_transaction(c, true, 40100);
+	kit_log(0, "a@1 b c d e f g h i j - a@2 -");
+	kit_expect(_i ? "11 0 0 pass pass" : "11 0 0 pass inconclusive");
+}
+END_TEST
+
+static const struct {
+	int32_t partition;
+	const char *log, *counts;
+} purged[] = {
+	{0, "- b c", "3 0 0 pass pass"},
+	{1, "- b c", "3 0 0 inconclusive pass"},
+	{0, "- - c", "3 0 0 inconclusive pass"},
+	{0, "- b", "3 1 0 fail pass"},
+};
+
+START_TEST(records_that_a_client_has_deleted_are_not_in_doubt)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	kit_write(kit_connect("p", 0), "a b c", 0, 1000);
+	wire_put_i32(&b, 1);
+	wire_put_str16(&b, "t");
+	wire_put_i32(&b, 1);
+	wire_put_i32(&b, purged[_i].partition);
+	wire_put_i64(&b, 1);
+	kit_request(kit_connect("purger", 0), CAPTURED_DELETE_RECORDS, 1, &b, 2000);
+	captured.log_start = 1;
+	kit_log(0, purged[_i].log);
+	kit_expect(purged[_i].counts);
+}
+END_TEST
+
+START_TEST(a_batch_that_was_too_large_has_left_no_copy)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->producer_id = 7;
+	kit_produce(c, "a b", 1000);
+	kit_answer(c, 10, -1, 1005);
+	kit_write(c, "a", 1, 1010);
+	c->sequence = 1;
+	kit_write(c, "b", 2, 1020);
+	kit_log(0, "- a b");
+	kit_expect("2 0 0 pass pass");
+}
+END_TEST
+
+static void service_dies(const char *name, int64_t at_ms)
+{
+	struct node *n = topology_add(&captured.run.run.header.topology);
+	struct event ev = EVENT(ENGINE, MS(at_ms));
+
+	n->name = xstrdup(name);
+	ev.node = n->id = 9;
+	ev.name = xstrdup("die");
+	fake_event(&captured.run, ev);
+}
+
+static const struct {
+	const char *service;
+	int64_t at_ms;
+} deaths[] = {{"app", 25000}, {"other", 25000}, {"app", 40000}};
+
+START_TEST(what_a_new_process_writes_again_is_no_retry)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_write(c, "0 1 2 3 4 5 6 7 8 9 a@1", 0, 1000);
+	kit_write(write_unheard(c, "b@2"), "a@8 b@9", 12, 31000);
+	service_dies(deaths[_i].service, deaths[_i].at_ms);
+	kit_log(0, "0 1 2 3 4 5 6 7 8 9 a@1 b@2 a@8 b@9");
+	kit_expect(_i ? "13 0 1 pass fail" : "13 0 0 pass pass");
+	ck_assert_uint_eq(kit_analyse()->clients[0].rewritten, _i ? 0 : 2);
+}
+END_TEST
+
+START_TEST(a_restart_does_not_hide_an_earlier_retry)
+{
+	kit_write(write_unheard(kit_connect("p", 0), "a@1"), "a@2", 1, 31000);
+	service_dies("app", 40000);
+	kit_write(kit_connect("p", 41000), "a@3", 2, 41000);
+	kit_log(0, "a@1 a@2 a@3");
+	kit_expect("2 0 1 pass fail");
+}
+END_TEST
+
 static const struct {
 	struct traffic_period period;
 	const char *text;
@@ -470,6 +596,17 @@ static Suite *captured_records_suite(void)
 			    2);
 	tcase_add_loop_test(tc, an_incomplete_capture_never_passes, 0,
 			    ARRAY_LEN(limited));
+	tcase_add_test(
+		tc,
+		equal_records_of_a_transaction_whose_commit_was_not_seen_are_no_retry);
+	tcase_add_loop_test(
+		tc, offsets_in_the_transaction_make_an_equal_record_another_event, 0, 2);
+	tcase_add_loop_test(tc, records_that_a_client_has_deleted_are_not_in_doubt, 0,
+			    ARRAY_LEN(purged));
+	tcase_add_test(tc, a_batch_that_was_too_large_has_left_no_copy);
+	tcase_add_loop_test(tc, what_a_new_process_writes_again_is_no_retry, 0,
+			    ARRAY_LEN(deaths));
+	tcase_add_test(tc, a_restart_does_not_hide_an_earlier_retry);
 	tcase_add_test(tc, corrupted_packets_are_no_loss);
 	tcase_add_test(tc, a_loss_fails_in_an_incomplete_capture);
 	return s;
