@@ -297,7 +297,11 @@ static void net_report_undone(struct undo_job *job, const struct net_act *a)
 				 packets == 1 ? " was" : "s were");
 	else if (!is_rules(&w) && net_has_qdiscs(a->seen.was))
 		undo_append_text(job, "no longer %s", strbuf_text(&is));
-	if (rules && w.kind == NET_RESPONSES)
+	if (a->seen.reset_failed)
+		strbuf_addstr(
+			&job->text,
+			"; not all connections could be reset, so responses may arrive late");
+	else if (rules && w.kind == NET_RESPONSES)
 		strbuf_addf(&job->text, "; %zu connection%s with unsent responses reset",
 			    a->seen.resets, a->seen.resets == 1 ? "" : "s");
 	strbuf_release(&is);

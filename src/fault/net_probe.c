@@ -3,7 +3,7 @@
  * namespace of a helper container, where it affects no node.
  */
 #include "fault/job.h"
-#include "fault/net.h"
+#include "fault/net_script.h"
 
 /* `try MODULE COMMAND...`: if the command fails, the message names the kernel module that it needs. */
 static const char frame[] =
@@ -25,14 +25,19 @@ static const char loss[] =
 	"try xt_statistic $ipt -A KCHAOS -m statistic --mode random --probability 0.5 -j "
 	"DROP\n";
 
-/* ss says nothing if the kernel cannot end a connection. An image without socat is not tested. */
+/* Both ends of an idle connection must go. An image without socat is not tested. */
 static const char responses[] =
 	"try xt_length $ipt -A KCHAOS -m length --length 81:65535 -j DROP\n"
 	"has ss\n"
 	"command -v socat >/dev/null || exit 0\n"
-	"socat TCP-LISTEN:9092 /dev/null >/dev/null 2>&1 &\n"
-	"until [ -n \"$(ss -Hlnt)\" ]; do sleep 0.02; done\n"
-	"[ -n \"$(ss -HKlnt 2>/dev/null)\" ] || { echo no-reset; exit 3; }\n";
+	"$ipt -N KCHAOS-OUT\n"
+	"$ipt -A OUTPUT -j KCHAOS-OUT\n"
+	"socat -u TCP4-LISTEN:9092 /dev/null >/dev/null 2>&1 &\n"
+	"socat -u TCP4:127.0.0.1:9092,retry=500,interval=0.02 /dev/null >/dev/null 2>&1 &\n"
+	"connected() { [ -n \"$(ss -Hnt state established)\" ]; }\n"
+	"until connected; do sleep 0.02; done\n"
+	"reset_connections 'sport = :9092' || { echo no-reset; exit 3; }\n"
+	"if connected && sleep 0.5 && connected; then echo no-reset; exit 3; fi\n";
 
 static const char rate[] =
 	"try sch_tbf tc qdisc add dev lo root tbf rate 1mbps burst 32768 latency 400ms\n"
@@ -66,7 +71,7 @@ static int net_probe_fail(const struct strbuf *out, int code, struct err *e)
 	if (strstr(said, "no-reset"))
 		return err_set(
 			e, CODE_KERNEL_MODULE,
-			"the kernel of the Docker host cannot reset connections: it needs the module tcp_diag and the option CONFIG_INET_DIAG_DESTROY");
+			"the kernel of the Docker host cannot reset connections: it needs the module ipt_REJECT, or the option CONFIG_INET_DIAG_DESTROY");
 	if (module)
 		return err_set(
 			e, CODE_KERNEL_MODULE,
@@ -90,7 +95,7 @@ static int net_probe_node(struct action_ctx *ctx, const struct node *node,
 	struct helper_job job = {.caps = "NET_ADMIN NET_RAW"};
 	int code = 0, rc;
 
-	strbuf_addf(&script, "%s%s%s", frame, what, more);
+	strbuf_addf(&script, "%s%s%s%s", frame, net_reset_function, what, more);
 	job.script = strbuf_text(&script);
 	rc = cluster_help(ctx->cluster, node, &job, &code, &out, e);
 	if (rc == 0 && code != 0)

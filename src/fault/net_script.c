@@ -388,8 +388,8 @@ static bool wants_rules(const struct net_plan *p)
 	return false;
 }
 
-/* While the rules are still there. A reset discards what the kernel would send again. ss prints the
- * connections that it has ended: state, bytes received, bytes to send. */
+/* While the rules are still there. A reset discards what the kernel would send again. If it fails, the
+ * rules must go nevertheless. */
 static void add_reset(const struct net_plan *p, const struct net_world *w,
 		      struct strbuf *out)
 {
@@ -397,9 +397,9 @@ static void add_reset(const struct net_plan *p, const struct net_world *w,
 	const char *rest, *a;
 	size_t len;
 
+	strbuf_addstr(out, net_reset_function);
 	strbuf_addf(out,
-		    "case \"$was\" in *kchaos:%" PRId64
-		    ":*)\n  ss -HKnt state connected '(",
+		    "case \"$was\" in *kchaos:%" PRId64 ":*)\n  reset_connections '(",
 		    p->resets_for);
 	for (size_t i = 0; i < l->n_client_ports; i++)
 		strbuf_addf(out, "%s sport = :%d", i ? " or" : "",
@@ -410,11 +410,8 @@ static void add_reset(const struct net_plan *p, const struct net_world *w,
 		while ((a = next_address(&rest, &len)))
 			strbuf_addf(out, " and not dst %.*s", (int)len, a);
 	}
-	strbuf_addstr(
-		out,
-		"' |\n"
-		"    while read -r _ _ unsent _; do [ \"$unsent\" = 0 ] || echo 'kchaos: reset'; done ;;\n"
-		"esac\n");
+	strbuf_addstr(out, "' || echo 'kchaos: not reset' ;;\n"
+			   "esac\n");
 }
 
 static void add_rules(struct net_plan *p, const struct net_world *w, struct strbuf *out)

@@ -26,6 +26,9 @@ void net_rules(struct net_plan *p, const struct net_world *w, struct strbuf *out
 /* Writes the whole script. Calls net_rules(). */
 void net_script(struct net_plan *p, const struct net_world *w, struct strbuf *out);
 
+/* Defines `reset_connections FILTER`, with a filter of ss. It needs $ipt, and may leave rules in KCHAOS-OUT. */
+extern const char net_reset_function[];
+
 /* The tc commands for one interface, $d: "tc qdisc add dev "$d" root ...". */
 void tc_params_write_egress(const struct tc_params *s, const struct net_world *w,
 			    struct strbuf *out);
@@ -37,6 +40,7 @@ struct net_seen {
 	int64_t at_wall_ns; /* time of the change; NEVER: unknown */
 	bool has_devices;   /* the node is connected to a network */
 	size_t resets; /* connections that were reset while they had something to send */
+	bool reset_failed;
 };
 bool net_seen_read(const char *output, struct net_seen *out);
 void net_seen_release(struct net_seen *s);

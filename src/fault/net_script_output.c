@@ -41,6 +41,7 @@ bool net_seen_read(const char *output, struct net_seen *out)
 				 .has_devices = has_devices(a + strlen(at), b),
 				 .was = xstrndup(begin, (size_t)(c - begin)),
 				 .is = xstrdup(c + strlen(is))};
+	out->reset_failed = strstr(output, "kchaos: not reset\n") != NULL;
 	for (const char *r = output; (r = strstr(r, reset)) && r < a; r++)
 		out->resets++;
 	return true;

@@ -128,7 +128,7 @@ static const struct action_row lose_responses_row = {
 	.type.lasts = true,
 	.help = "lost responses: brokers store writes, but what they send to clients is dropped",
 	.needs =
-		"a helper image with iptables and ss; kernel: xt_length, CONFIG_INET_DIAG_DESTROY",
+		"a helper image with iptables, ss and socat; kernel: xt_length, and ipt_REJECT or CONFIG_INET_DIAG_DESTROY",
 	.proven = "the kernel lists the rules in the node's network namespace",
 	.undone =
 		"the clients' connections are reset, so that no response arrives late; then the rules are removed, and dropped packets and connections are counted",

@@ -22,7 +22,7 @@ START_TEST(clients_are_reset_before_the_rules_go)
 	net_wanted.resets_for = 7;
 	net_script(&net_wanted, &net_at, &net_text);
 	reset = strstr(strbuf_text(&net_text),
-		       "ss -HKnt state connected '( sport = :9092 ) and not dst ");
+		       "reset_connections '( sport = :9092 ) and not dst ");
 	ck_assert_ptr_nonnull(reset);
 	ck_assert(reset < strstr(strbuf_text(&net_text), "-D OUTPUT -j KCHAOS-OUT"));
 	check_net_has(" and not dst 10.0.0.2");
