@@ -252,13 +252,20 @@ int node_query_reply(struct queried_node *n, const struct response *m, void *out
 	return -1;
 }
 
+int node_query_exchange(struct node_query *a, struct queried_node *n, enum kapi api,
+			struct strbuf *body)
+{
+	if (node_query_send(a, n, api, body) < 0)
+		return -1;
+	node_query_wait(a);
+	return n->conn.state == KCONN_READY ? 0 : -1;
+}
+
 int node_query_read(struct node_query *a, struct queried_node *n,
 		    const struct response *m, struct strbuf *body, void *out)
 {
-	if (node_query_send(a, n, m->api, body) < 0)
-		return -1;
-	node_query_wait(a);
-	return n->conn.state == KCONN_READY ? node_query_reply(n, m, out) : -1;
+	return node_query_exchange(a, n, m->api, body) < 0 ? -1
+							   : node_query_reply(n, m, out);
 }
 
 bool kafka_error_is_transient(int16_t error)

@@ -58,6 +58,10 @@ bool *node_query_all(struct node_query *a, enum kapi api, struct strbuf *body);
 /* Reads the response to the last request, which has arrived. -1 and n->why: it is invalid, `out` is unchanged. */
 int node_query_reply(struct queried_node *n, const struct response *m, void *out);
 
+/* Sends `body`, and waits until kconn_reply() has the response. -1 and n->why. */
+int node_query_exchange(struct node_query *a, struct queried_node *n, enum kapi api,
+			struct strbuf *body);
+
 /* Sends `body`, waits, and reads the response. -1 and n->why. */
 int node_query_read(struct node_query *a, struct queried_node *n,
 		    const struct response *m, struct strbuf *body, void *out);

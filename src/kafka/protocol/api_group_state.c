@@ -46,13 +46,17 @@ static void group_skip_texts(struct wire_reader *r, size_t n)
 }
 
 /* Java writes an address as "/172.18.0.5". */
-static void group_read_client(struct wire_reader *r, struct group_description *d)
+static void group_read_client(struct wire_reader *r, const char *member,
+			      struct group_description *d)
 {
 	char *id = wire_get_str(r), *host = wire_get_str(r);
 
 	if (id && host)
 		*GROW(d->members.items,
 		      d->members.len) = xasprintf("%s@%s", id, host + (*host == '/'));
+	if (member && id)
+		*GROW(d->client_ids.items, d->client_ids.len) = (struct text_pair){
+			xstrdup(member), xstrdup(id)};
 	free(id);
 	free(host);
 }
@@ -79,11 +83,13 @@ static void group_read_classic_assignment(struct wire_reader r,
 
 static void group_read_classic_member(struct wire_reader *r, struct group_description *d)
 {
+	char *member = wire_get_nullable_str(r);
 	const uint8_t *assignment;
 	uint32_t len;
 
-	group_skip_texts(r, 2); /* member, instance */
-	group_read_client(r, d);
+	wire_skip_bytes(r); /* instance */
+	group_read_client(r, member, d);
+	free(member);
 	wire_skip_bytes(r); /* subscription */
 	len = wire_get_uvarint(r);
 	assignment = len > 1 ? wire_get_bytes(r, len - 1) : NULL;
@@ -106,9 +112,12 @@ static void group_read_assignment(struct wire_reader *r, struct group_descriptio
 
 static void group_read_member(struct wire_reader *r, struct group_description *d)
 {
-	group_skip_texts(r, 3); /* member, instance, rack */
+	char *member = wire_get_nullable_str(r);
+
+	group_skip_texts(r, 2); /* instance, rack */
 	(void)wire_get_i32(r);  /* epoch */
-	group_read_client(r, d);
+	group_read_client(r, member, d);
+	free(member);
 	group_skip_texts(r, wire_get_count(r, 1) + 1); /* topics, and their pattern */
 	group_read_assignment(r, d);
 	group_read_assignment(r, d); /* the one that it is to get */
@@ -150,6 +159,7 @@ void group_description_release(struct group_description *d)
 	}
 	free(d->assigned);
 	free(d->state);
+	pair_list_release(&d->client_ids);
 	text_list_release(&d->members);
 	*d = (struct group_description){0};
 }

@@ -30,6 +30,8 @@ struct group_description {
 	char *state;
 	/* "CLIENT-ID@HOST" for each member */
 	struct text_list members;
+	/* by member id */
+	struct pair_list client_ids;
 	/* of all members; a topic may occur several times */
 	struct assigned_topic *assigned;
 	size_t n_assigned;

@@ -130,6 +130,16 @@ void sync_group_request(struct strbuf *body, const char *group, int32_t generati
 	wire_put_no_tags(body);
 }
 
+static const struct response_field left_member_fields[] = {
+	FIELD_SKIP(TEXT), /* member */
+	FIELD_SKIP(TEXT), /* instance */
+	FIELD(error_only, error), FIELD_END};
+static const struct response_field leave_group_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD(error_only, error), FIELD_AT_MOST_ONE(left_member_fields), FIELD_END};
+const struct response leave_group_response = RESPONSE(LEAVE_GROUP, error_only,
+						      leave_group_fields);
+
 void leave_group_request(struct strbuf *body, const char *group, const char *member)
 {
 	wire_put_str(body, group);

@@ -66,6 +66,7 @@ void sync_group_request(struct strbuf *body, const char *group, int32_t generati
 extern const struct response sync_group_response; /* int16_t */
 
 void leave_group_request(struct strbuf *body, const char *group, const char *member);
+extern const struct response leave_group_response; /* int16_t */
 
 /* ---- offsets ---- */
 

@@ -27,6 +27,7 @@ static const struct response *const messages[] = {
 	&offset_fetch_response,
 	&join_group_response,
 	&sync_group_response,
+	&leave_group_response,
 	&delete_groups_response,
 	&list_groups_response,
 	&describe_acls_response,
