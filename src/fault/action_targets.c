@@ -191,7 +191,8 @@ static int action_filter_targets(struct action_exec *exec, const struct ids *fro
 int action_exec_select_nodes(struct action_exec *exec, struct err *e)
 {
 	struct ids targets = {0};
-	int rc = pick(exec, action_text(exec->plan, "node"), &exec->result->nodes, e);
+	const char *key = action_text(exec->plan, "node") ? "node" : "service";
+	int rc = pick(exec, action_text(exec->plan, key), &exec->result->nodes, e);
 
 	if (rc == 0 && exec->row->targets)
 		rc = select_others(exec, e);

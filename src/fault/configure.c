@@ -1,9 +1,12 @@
 /* configure: changes a topic's configuration, and restores the original value. */
+#include "fault/configure.h"
+
 #include "admin/admin.h"
 #include "base/mem.h"
 #include "fault/job.h"
 #include "fault/override_layer.h"
 #include "fault/undo.h"
+#include "model/run/watched.h"
 
 #define CALL_NS (30 * NS_PER_S)
 #define UNDO_NS (60 * NS_PER_S) /* brokers that were just started respond late */
@@ -129,6 +132,13 @@ static int configure_change_all(struct action_ctx *ctx, const struct action_plan
 	return 0;
 }
 
+int configure_check_topic(const struct plan *plan, const char *topic, struct err *e)
+{
+	if (!plan_topic(plan, topic) && plan_watches_topic(plan, topic))
+		return 0;
+	return action_check_own_topic(plan, topic, ANY_PARTITION_OF, e);
+}
+
 static int configure_fits(const struct plan *plan, const struct action_plan *a,
 			  struct err *e)
 {
@@ -146,7 +156,7 @@ static int configure_fits(const struct plan *plan, const struct action_plan *a,
 	}
 	if (keys == 0)
 		return err_set(e, CODE_ACTION_VALUE, "'config' names nothing to change");
-	return action_check_own_topic(plan, action_text(a, "topic"), ANY_PARTITION_OF, e);
+	return configure_check_topic(plan, action_text(a, "topic"), e);
 }
 
 static int configure_action(struct action_ctx *ctx, const struct action_plan *a,
@@ -160,11 +170,77 @@ static int configure_action(struct action_ctx *ctx, const struct action_plan *a,
 	return rc;
 }
 
+/* ---- several topics: all changes are sent before the brokers are waited for ---- */
+
+/* An entry for each topic, and one with their numbers: "7=1 8=1". */
+static int configure_journal_topics(struct action_ctx *ctx,
+				    const struct text_list *topics,
+				    struct topic_config_key s, const char *value,
+				    struct action_result *r, struct err *e)
+{
+	struct strbuf numbers = STRBUF_INIT;
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < topics->len; i++) {
+		char *thing = xasprintf("%s/%s", topics->items[i], s.key), *now = NULL;
+
+		s.topic = topics->items[i];
+		rc = configure_read_value(&s, &now, e);
+		if (rc == 0)
+			rc = override_layer_add_undo(r, ctx->journal, UNDO_CONFIG, thing,
+						     now, value, e);
+		free(now);
+		free(thing);
+	}
+	for (size_t i = 0; i < r->n_numbers; i++)
+		strbuf_addf(&numbers, "%s%lld=1", i ? " " : "", (long long)r->numbers[i]);
+	if (rc == 0 && topics->len > 1)
+		rc = result_add_undo(r, ctx->journal, UNDO_CONFIGS, NULL,
+				     strbuf_text(&numbers), e);
+	strbuf_release(&numbers);
+	return rc;
+}
+
+int configure_topics(struct action_ctx *ctx, const struct text_list *topics,
+		     const char *key, const char *value, struct action_result *r,
+		     struct err *e)
+{
+	struct topic_config_key s = {
+		.cluster = ctx->cluster, .key = key, .timeout_ns = CALL_NS};
+	int rc;
+
+	node_lock(UNDO_CONFIG, NO_NODE);
+	rc = configure_journal_topics(ctx, topics, s, value, r, e);
+	for (size_t i = 0; rc == 0 && i < topics->len; i++)
+		rc = admin_set_topic_config(ctx->cluster, topics->items[i], key, value,
+					    CALL_NS, e);
+	for (size_t i = 0; rc == 0 && i < topics->len; i++) {
+		s.topic = topics->items[i];
+		rc = configure_wait_value(&s, value, SEEN_NS, e);
+	}
+	node_unlock(UNDO_CONFIG, NO_NODE);
+	return rc;
+}
+
 /* ---- undoing ---- */
 
-int undo_config(struct undo_job *job, struct err *e)
+/* record/run_settings.c reads these sentences. */
+static void configure_report_restored(struct undo_job *job,
+				      const struct topic_config_key *s, const char *value,
+				      const char *was)
 {
-	struct topic_config_key s = {.cluster = job->cluster, .timeout_ns = UNDO_NS};
+	if (value)
+		undo_append_text(job, "topic %s: %s %s again, was %s", s->topic, s->key,
+				 value, config_value_text(was));
+	else
+		undo_append_text(job, "topic %s: %s back to its default", s->topic,
+				 s->key);
+}
+
+static int configure_restore(struct undo_job *job, bool confirms, struct err *e)
+{
+	struct topic_config_key s = {.cluster = job->cluster,
+				     .timeout_ns = confirms ? UNDO_NS : SEEN_NS};
 	struct override_layer o;
 	char *want, *now = NULL, *slash;
 	int rc = override_layer_open(job, &o, &want, e);
@@ -179,16 +255,49 @@ int undo_config(struct undo_job *job, struct err *e)
 	}
 	rc = slash ? configure_read_value(&s, &now, e) : undo_damaged(job, e);
 	if (rc == 0 && !config_value_is_same(now, want)) {
-		rc = configure_set_value(&s, want, e);
+		rc = confirms ? configure_set_value(&s, want, e)
+			      : admin_set_topic_config(s.cluster, s.topic, s.key, want,
+						       s.timeout_ns, e);
 		if (rc == 0)
-			undo_append_text(job, "topic %s: %s %s again, was %s", s.topic,
-					 s.key, config_value_text(want),
-					 config_value_text(now));
+			configure_report_restored(job, &s, want, now);
 	}
 	free(now);
 	free(want);
 	override_layer_release(&o);
 	return rc;
+}
+
+int undo_config(struct undo_job *job, struct err *e)
+{
+	return configure_restore(job, true, e);
+}
+
+/* Only saves time. The entries of the topics are reverted next; they confirm it, and report errors. */
+int undo_configs(struct undo_job *job, UNUSED struct err *e)
+{
+	const struct undo_entry *own = job->undo_entry;
+	/* Brokers learn of changes in order, so only the last one is waited for. */
+	int64_t last = strtoll(own->detail, NULL, 10);
+	struct undo_entries pending;
+	struct err ignored = {0};
+	int rc = 0;
+
+	node_lock(UNDO_CONFIG, NO_NODE);
+	journal_list(job->journal, UNDO_CONFIG, JOURNAL_ANY_NODE, &pending);
+	for (size_t i = pending.len; rc == 0 && i-- > 0;) {
+		char number[24];
+
+		job->undo_entry = &pending.item[i];
+		(void)snprintf(number, sizeof(number), "%lld",
+			       (long long)pending.item[i].number);
+		if (undo_detail_num(own->detail, number, 0))
+			rc = configure_restore(job, pending.item[i].number == last,
+					       &ignored);
+	}
+	job->undo_entry = own;
+	undo_entries_release(&pending);
+	node_unlock(UNDO_CONFIG, NO_NODE);
+	return 0;
 }
 
 static const struct action_row configure_row = {

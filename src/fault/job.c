@@ -112,6 +112,11 @@ int action_sleep(const struct action_ctx *ctx, int64_t until_ns, struct err *e)
 	return 0;
 }
 
+struct live_traffic action_copy_traffic(const struct action_ctx *ctx)
+{
+	return ctx->copy_traffic ? ctx->copy_traffic(ctx->arg) : (struct live_traffic){0};
+}
+
 bool job_cancelled(const struct action_ctx *ctx)
 {
 	return ctx->cancel && atomic_load(ctx->cancel);

@@ -101,6 +101,9 @@ bool action_may_select(const struct action_ctx *ctx, const struct action_plan *a
 /* Sleeps until `until_ns`. If cancelled: -1, ERR_INTERRUPTED. */
 int action_sleep(const struct action_ctx *ctx, int64_t until_ns, struct err *e);
 
+/* Empty without a capture. The caller releases it. */
+struct live_traffic action_copy_traffic(const struct action_ctx *ctx);
+
 bool job_cancelled(const struct action_ctx *ctx);
 
 #endif

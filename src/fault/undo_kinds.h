@@ -18,7 +18,9 @@
 	X(SLOW_DISK, "slow-disk", undo_slow_disk)   \
 	X(LOG_DIR, "log-dir", undo_log_dir)         \
 	X(START, "start", undo_start)               \
+	X(CONFIGS, "configs", undo_configs)         \
 	X(CONFIG, "config", undo_config)            \
+	X(DATABASE, "database", undo_database)      \
 	X(REPLICAS, "replicas", undo_replicas)      \
 	X(COMMAND, "command", undo_command)         \
 	X(ADOPTED, "found", undo_adopted)           \

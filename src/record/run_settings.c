@@ -13,14 +13,15 @@
 
 enum { WORD_MAX = 256 }; /* names of topics have at most 249 characters */
 
-/* `text` is "not" of "not set" if the topic's own value was removed. */
+/* `text` is "back" of "back to its default" if the topic's own value was removed; in older runs, "not". */
 static void add_topic_change(struct run *run, const char *topic, const char *key,
 			     const char *text, int64_t at_ns)
 {
 	struct setting_change c = {.topic = topic,
 				   .id = kafka_setting_of_key(key),
 				   .from_ns = at_ns,
-				   .inherits = strcmp(text, "not") == 0};
+				   .inherits = strcmp(text, "back") == 0 ||
+					       strcmp(text, "not") == 0};
 
 	if (c.id >= SETTINGS_OF_TOPICS)
 		return;

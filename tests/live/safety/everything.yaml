@@ -79,6 +79,9 @@ phases:
       - pause-client: {workload: ledger, member: 0}
       - start-client: ledger
       - restart-application
+      - restart-application: {hang: 10ms}
+      - refuse-writes: {topic: payments, for: 20ms}
+      - fail-database: {service: "db, cache", for: 20ms}
       - scale-group: {workload: ledger, members: 3, for: 10ms}
     for: 1s
   - name: by themselves

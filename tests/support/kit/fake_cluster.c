@@ -353,6 +353,11 @@ struct fake_cluster *fake_cluster_of(const struct topology *t)
 
 struct fake_cluster *fake_cluster_new(int nodes)
 {
+	return fake_cluster_with_services(nodes, (const char *const[]){NULL});
+}
+
+struct fake_cluster *fake_cluster_with_services(int nodes, const char *const *names)
+{
 	struct topology t = {.project = xstrdup("fake"),
 			     .image = xstrdup("apache/kafka:4.3.1")};
 	struct fake_cluster *f;
@@ -366,6 +371,9 @@ struct fake_cluster *fake_cluster_new(int nodes)
 			.broker = {.host = xstrdup("127.0.0.1"), .port = 29090 + i},
 			.controller = {.host = xstrdup("127.0.0.1"), .port = 29190 + i},
 			.listens = {9092, 19092, 9093, {{9092, SECURITY_PLAINTEXT}}, 1}};
+	for (; *names; names++)
+		topology_add_aux_service(&t, *names)->container = xasprintf("fake-%s-1",
+									    *names);
 	f = fake_cluster_of(&t);
 	topology_release(&t);
 	return f;

@@ -21,6 +21,8 @@
 struct fake_cluster;
 
 struct fake_cluster *fake_cluster_new(int nodes);
+/* `names` ends with NULL. */
+struct fake_cluster *fake_cluster_with_services(int nodes, const char *const *names);
 struct fake_cluster *fake_cluster_of(const struct topology *t); /* copied */
 void fake_cluster_free(struct fake_cluster *f);
 

@@ -261,8 +261,8 @@ static void *serve_line(void *arg)
 				    .out = out};
 		enum call call = (enum call)unpack_num(in);
 
-		s.node = topology_by_id(cluster_topology(s.cluster),
-					(int32_t)unpack_num(in));
+		s.node = topology_any_by_id(cluster_topology(s.cluster),
+					    (int32_t)unpack_num(in));
 		out->len = 0;
 		dawdle(line);
 		serve(&s, call);

@@ -4,6 +4,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/rng.h"
+#include "base/str.h"
 #include "fake_disks.h"
 #include "fake_kernel.h"
 #include "fault/action.h"
@@ -25,6 +26,20 @@ static void answer(void *arg, const struct node *node, const struct helper_job *
 	if (!fake_kernel_answer(arg, node, job, out_exit_code, out) &&
 	    !fake_disks_answer(arg, node, job, out_exit_code, out))
 		abort(); /* no fake knows this script: add it to one */
+}
+
+static void answer_as_database(void *arg, const struct node *node,
+			       const char *const *argv, UNUSED int *out_exit_code,
+			       struct strbuf *out)
+{
+	if (strcmp(node->name, "db") != 0)
+		return;
+	if (str_ends(argv[2], "look"))
+		strbuf_addstr(out, "refuses=0 saved=0\n");
+	if (str_ends(argv[2], "refuse"))
+		fake_cluster_mark(arg, node->id, "database", "read-only");
+	if (str_ends(argv[2], "restore"))
+		fake_cluster_mark(arg, node->id, "database", NULL);
 }
 
 /* What waits for time to pass waits for little of it. */
@@ -82,7 +97,8 @@ static void load(struct torture *t)
 
 void torture_begin(struct torture *t)
 {
-	*t = (struct torture){.fake = fake_cluster_new(3)};
+	*t = (struct torture){.fake = fake_cluster_with_services(
+				      3, (const char *const[]){"db", "cache", NULL})};
 	t->dir = xasprintf("%s/kchaos-torture-XXXXXX", folder());
 	ck_assert_ptr_nonnull(mkdtemp(t->dir));
 	t->journal = path_join(t->dir, "p.journal");
@@ -99,6 +115,7 @@ void torture_begin(struct torture *t)
 		(void)snprintf(fake_disk[i].segment, sizeof(fake_disk[i].segment),
 			       "0.log");
 	fake_cluster_on_help(t->fake, answer, t->fake);
+	fake_cluster_on_exec(t->fake, answer_as_database, t->fake);
 }
 
 void torture_end(struct torture *t)

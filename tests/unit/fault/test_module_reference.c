@@ -16,6 +16,7 @@ START_TEST(the_page_of_faults_has_every_action)
 	struct err e = {0};
 
 	ck_assert_int_eq(file_read("docs/faults.md", FILE_MAX, &page, &e), 0);
+	ck_assert_int_eq(file_read("docs/application-faults.md", FILE_MAX, &page, &e), 0);
 	for (size_t i = 0; i < action_count(); i++) {
 		const struct action_row *row = action_row_at(i);
 		char *link = xasprintf("[`%s`](reference.md#%s)", row->type.name,

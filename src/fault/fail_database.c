@@ -1,0 +1,298 @@
+/*
+ * fail-database: PostgreSQL, MySQL and MariaDB refuse writes; any other service is stopped.
+ *
+ * A stopped database often causes no error, because connection pools wait for it. The scripts run in the
+ * service's container and read its passwords there. They use the local socket only, and print only numbers.
+ */
+#include "base/mem.h"
+#include "fault/job.h"
+#include "fault/undo.h"
+
+#define SCRIPT_NS (15 * NS_PER_S)
+#define GRACE_NS  (2 * NS_PER_S)
+#define LOGIN_NS  (30 * NS_PER_S) /* a server that was just started */
+#define POLL_NS   (200 * NS_PER_MS)
+
+static const struct field fail_database_fields[] = {
+	{"service", FIELD_SELECTOR, FIELD_REQUIRED, NULL, NULL,
+	 "names of services of the Compose file"},
+	{"for", FIELD_DURATION, 0, "3s", NULL, "time in which writes fail"},
+	ACTION_AT,
+	FIELD_END,
+};
+
+/* ---- the scripts ---- */
+
+/* `value NAME`: the variable, or the content of the file that NAME_FILE names. */
+static const char database_head[] =
+	"exec 2>/dev/null\n"
+	"value() {\n"
+	"  eval \"v=\\$$1 f=\\$$1_FILE\"\n"
+	"  if [ -z \"$v\" ] && [ -n \"$f\" ]; then cat \"$f\"; else printf %s \"$v\"; fi\n"
+	"}\n";
+
+/*
+ * Each script has these functions:
+ *   login    as an administrator
+ *   look     prints "refuses=0 saved=N"; `restore` gets N in $saved
+ *   refuse, restore
+ *   confirm  succeeds if writes are refused
+ *
+ * In PostgreSQL, open sessions follow the default from their next transaction on. BEGIN READ WRITE overrides it,
+ * so `confirm` also counts transaction ids; one may be autovacuum's.
+ */
+static const char postgres_script[] =
+	"sql() { psql -XAtqw -v ON_ERROR_STOP=1 -c \"$1\"; }\n"
+	"as() {\n"
+	"  export PGUSER=\"${1:-postgres}\" PGPASSWORD=\"$(value $2)\"\n"
+	"  [ \"$(sql 'show is_superuser')\" = on ]\n"
+	"}\n"
+	"login() {\n"
+	"  command -v psql >/dev/null || return\n"
+	"  unset PGHOST PGHOSTADDR PGSERVICE PGOPTIONS PGTARGETSESSIONATTRS\n"
+	"  export PGDATABASE=postgres PGPORT=\"${POSTGRESQL_PORT_NUMBER:-${PGPORT:-5432}}\"\n"
+	"  as \"$(value POSTGRES_USER)\" POSTGRES_PASSWORD ||\n"
+	"    as postgres POSTGRESQL_POSTGRES_PASSWORD ||\n"
+	"    as postgres POSTGRES_POSTGRES_PASSWORD || as postgres POSTGRESQL_PASSWORD\n"
+	"}\n"
+	"key=default_transaction_read_only\n"
+	"look() {\n"
+	"  sql \"select 'refuses=' || current_setting('$key')::bool::int || ' saved=' || count(*)\n"
+	"    from pg_file_settings where name = '$key' and sourcefile like '%.auto.conf'\"\n"
+	"}\n"
+	"alter() { sql \"alter system $1\" && sql 'select pg_reload_conf()' >/dev/null; }\n"
+	"is() { [ \"$(sql \"show $key\")\" = $1 ]; }\n"
+	"next_id() { sql 'select txid_snapshot_xmax(txid_current_snapshot())'; }\n"
+	"refuse() { alter \"set $key = on\"; }\n"
+	"confirm() {\n"
+	"  is on && from=$(next_id) && sql 'select pg_sleep(0.5)' && to=$(next_id) &&\n"
+	"    [ $((to - from)) -lt 2 ]\n"
+	"}\n"
+	"restore() {\n"
+	"  if [ $saved = 0 ]; then alter \"reset $key\"; else alter \"set $key = off\"; fi && is off\n"
+	"}\n";
+
+/*
+ * MariaDB has no super_read_only, and read_only does not hold for administrators. So new sessions are read-only,
+ * and those of administrators are closed. `restore` closes the sessions that began after connection $saved.
+ */
+static const char mysql_script[] =
+	"sql() { \"$client\" --protocol=socket -hlocalhost -u\"$user\" -NBe \"$1\"; }\n"
+	"as() { export MYSQL_PWD=\"$(value $1)\"; sql 'do 1'; }\n"
+	"login() {\n"
+	"  client=$(command -v mariadb || command -v mysql) || return\n"
+	"  user=${MARIADB_ROOT_USER:-${MYSQL_ROOT_USER:-root}}\n"
+	"  as MARIADB_ROOT_PASSWORD || as MYSQL_ROOT_PASSWORD || return\n"
+	"  key=super_read_only\n"
+	"  sql \"do @@$key\" || key=tx_read_only\n"
+	"}\n"
+	"look() {\n"
+	"  sql \"select concat('refuses=', @@read_only or @@global.$key, ' saved=', connection_id())\"\n"
+	"}\n"
+	"close() {\n"
+	"  [ $key = tx_read_only ] || return 0\n"
+	"  ids=$(sql \"select id from information_schema.processlist\n"
+	"    where host like '%:%' and command not like 'Binlog%' and $1\") || return\n"
+	"  for id in $ids; do sql \"kill $id\" || :; done\n"
+	"}\n"
+	"alter() { sql \"set lock_wait_timeout = 2; set global read_only = $1; set global $key = $1\"; }\n"
+	"is() { [ \"$(sql \"select @@global.$key + 0\")\" = $1 ]; }\n"
+	"refuse() {\n"
+	"  alter 1 && close \"exists (select 1 from information_schema.user_privileges\n"
+	"    where privilege_type in ('SUPER', 'READ_ONLY ADMIN')\n"
+	"    and locate(concat(quote(user), '@'), grantee) = 1)\"\n"
+	"}\n"
+	"confirm() { is 1; }\n"
+	"restore() {\n"
+	"  if is 0; then alter 0; else alter 0 && close \"id > $saved\"; fi && is 0\n"
+	"}\n";
+
+/* The journal has the index. */
+static const struct database_kind {
+	const char *name, *script;
+	/* The setting outlasts a restart. */
+	bool persists;
+} database_kinds[] = {
+	{"PostgreSQL", postgres_script, true},
+	{"MySQL or MariaDB", mysql_script, false},
+};
+
+struct database {
+	struct cluster *cluster;
+	const struct node *node;
+	size_t kind;
+	int64_t saved;
+};
+
+/* false also for a container without a shell. */
+static bool database_call(const struct database *d, const char *function,
+			  struct strbuf *out)
+{
+	char *script = xasprintf("%s%ssaved=%lld\nlogin && %s", database_head,
+				 database_kinds[d->kind].script, (long long)d->saved,
+				 function);
+	const char *const argv[] = {"sh", "-c", script, NULL};
+	struct strbuf unused = STRBUF_INIT;
+	struct err ignored = {0};
+	int code = 0;
+	int rc = cluster_exec(d->cluster, d->node, argv, SCRIPT_NS, &code,
+			      out ? out : &unused, &ignored);
+
+	strbuf_release(&unused);
+	free(script);
+	return rc == 0 && code == 0;
+}
+
+/* ---- the action ---- */
+
+/* Sets `kind` and `saved`. 1: it refuses writes; 0: it accepts them; -1: no login. */
+static int64_t database_probe(struct database *d)
+{
+	int64_t refuses = -1;
+
+	for (size_t i = 0; refuses < 0 && i < ARRAY_LEN(database_kinds); i++) {
+		struct strbuf out = STRBUF_INIT;
+
+		d->kind = i;
+		if (database_call(d, "look", &out) && out.len) {
+			out.buf[strcspn(out.buf, "\n")] = '\0';
+			refuses = undo_detail_num(out.buf, "refuses", -1);
+			d->saved = undo_detail_num(out.buf, "saved", 0);
+		}
+		strbuf_release(&out);
+	}
+	return refuses;
+}
+
+static int database_stop(struct node_job *job, const char *cause, struct err *e)
+{
+	struct err said = {0};
+	struct node_state s;
+	int rc;
+
+	if (job_cancelled(job->ctx))
+		return err_set(e, CODE_INTERRUPTED, "interrupted");
+	if (job_add_undo(job, UNDO_START, NULL, e) < 0)
+		return -1;
+	rc = cluster_stop(job->ctx->cluster, job->node, GRACE_NS, &said);
+	if (job_verify(job, PROCESS_EXITED, rc, &said, &s, e) < 0)
+		return -1;
+	job_effect(job, s.finished_wall_ns, "stopped: %s", cause);
+	return 0;
+}
+
+static int fail_database_node(struct node_job *job, struct err *e)
+{
+	struct database d = {.cluster = job->ctx->cluster, .node = job->node};
+	int64_t refuses = database_probe(&d);
+	char detail[64];
+
+	if (refuses < 0)
+		return database_stop(
+			job,
+			"it is no PostgreSQL, MySQL or MariaDB that kchaos can log in to",
+			e);
+	if (refuses)
+		return err_set(e, CODE_NO_EFFECT, "no effect: %s is read-only already",
+			       job->node->name);
+	(void)snprintf(detail, sizeof(detail), "kind=%zu saved=%lld", d.kind,
+		       (long long)d.saved);
+	if (job_add_undo(job, UNDO_DATABASE, detail, e) < 0)
+		return -1;
+	if (database_call(&d, "refuse", NULL)) {
+		job_effect(job, NEVER, "refuses writes (%s, read-only)",
+			   database_kinds[d.kind].name);
+		if (database_call(&d, "confirm", NULL))
+			return 0;
+	}
+	if (database_call(&d, "restore", NULL))
+		journal_done(job->ctx->journal, job->numbers[--job->n_numbers]);
+	return database_stop(job, "making it read-only did not end its writes", e);
+}
+
+int undo_database(struct undo_job *job, struct err *e)
+{
+	const char *detail = job->undo_entry->detail;
+	struct database d = {job->cluster, job->node,
+			     (size_t)undo_detail_num(detail, "kind", -1),
+			     undo_detail_num(detail, "saved", 0)};
+	bool runs = job->before.state == PROCESS_RUNNING;
+	struct clock clock;
+
+	if (!job->node || d.kind >= ARRAY_LEN(database_kinds))
+		return undo_damaged(job, e);
+	if (job->before.state == PROCESS_EXITED && !database_kinds[d.kind].persists)
+		return 0;
+	for (clock_start(&clock); runs && clock_now(&clock) < LOGIN_NS;) {
+		if (database_call(&d, "restore", NULL)) {
+			undo_append_text(job, "accepts writes again");
+			return 0;
+		}
+		clock_sleep_until(&clock, clock_now(&clock) + POLL_NS);
+		if (node_process_runs(job->cluster, job->node, &runs, e) < 0)
+			return -1;
+	}
+	return err_set(
+		e, CODE_STILL_THERE, "%s is still read-only, because it %s; %s",
+		job->node->name, runs ? "does not accept the change" : "is not running",
+		database_kinds[d.kind].persists
+			? "run ALTER SYSTEM RESET default_transaction_read_only in it, and restart it"
+			: "restart it");
+}
+
+/* ---- checks ---- */
+
+static int fail_database_suits(UNUSED const struct action_row *row,
+			       const struct topology *t, const struct ids *may,
+			       struct err *e)
+{
+	for (size_t i = 0; i < may->len; i++)
+		if (!is_aux_service(may->id[i]))
+			return err_set(
+				e, CODE_ACTION_VALUE,
+				"'%s' is a Kafka node: name the service of a database",
+				topology_name(t, may->id[i]));
+	return 0;
+}
+
+static int fail_database_has_subject(struct action_ctx *ctx, const struct action_plan *a,
+				     struct err *e)
+{
+	struct strbuf seen = STRBUF_INIT;
+	struct ids services = {0};
+	bool runs = false;
+	int rc = action_select_nodes(ctx, a, action_text(a, "service"), &services, &seen,
+				     e);
+
+	for (size_t i = 0; rc == 0 && !runs && i < services.len; i++)
+		rc = node_process_runs(ctx->cluster,
+				       topology_any_by_id(ctx->topology, services.id[i]),
+				       &runs, e);
+	ids_release(&services);
+	strbuf_release(&seen);
+	return rc < 0 || runs ? rc
+			      : err_set(e, CODE_NO_EFFECT, "the database is not running");
+}
+
+static const struct action_row fail_database_row = {
+	.type.name = "fail-database",
+	.type.traits = ACTION_FAILS_DATABASE,
+	.type.order = 347,
+	.type.fields = fail_database_fields,
+	.type.lasts = true,
+	.type.sentence = {"database {0} made to fail", "{0}: отказ базы данных"},
+	.help = "let PostgreSQL, MySQL or MariaDB refuse writes, also on open connections; any other service is stopped",
+	.needs =
+		"the administrator's login in the service's environment; without it, the service is stopped",
+	.proven =
+		"the database reports that it is read-only, or Docker that the container has exited",
+	.undone = "the database accepts writes again, or the service is started again",
+	.shorthand = "service",
+	.any_container = true,
+	.goal = PROCESS_EXITED,
+	.lock = UNDO_DATABASE,
+	.suits = fail_database_suits,
+	.has_subject = fail_database_has_subject,
+	.node = fail_database_node,
+};
+ACTION_REGISTER(fail_database_row)
