@@ -127,6 +127,8 @@ struct message library_advice(const struct application_client *c,
 		return library_phrase(MSG_APP_CHANGE_CATCH, errors,
 				      MSG_APP_CHANGE_CATCH_ANY);
 	case PROBLEM_EXIT: break;
+	case PROBLEM_SKIPPED: return MESSAGE_PLAIN(APP_CHANGE_RETRY);
+	case PROBLEM_POISON: return MESSAGE_PLAIN(APP_CHANGE_SET_ASIDE);
 	case PROBLEM_NEVER_BACK:
 		return library_phrase(MSG_APP_CHANGE_GO_ON,
 				      c->seen && c->seen->fetches ? w->consumer_errors

@@ -77,7 +77,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_disks(f);
 	find_log_patterns(f);
 	find_notes(f, records);
-	find_application(f);
+	find_application(f, records);
 	release_records(records, run->header.plan.n_workloads);
 	return 0;
 }

@@ -13,6 +13,8 @@ struct drain_stage {
 	struct err failure;
 	bool is_away;
 	size_t missing;
+	/* It has the counts of a reading that began then; 0: its own. */
+	int64_t as_of_ns;
 };
 
 struct drain {
@@ -89,7 +91,7 @@ static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 }
 
 /* Only a reading that began after the quiet time shows that nothing changed in it. */
-static void drain_read_stages(struct drain *d)
+void drain_read_stages(struct drain *d)
 {
 	int64_t from_ns = clock_now(d->context->clock);
 	bool is_whole = true;
@@ -116,8 +118,14 @@ static void drain_pause(const struct stage_context *c)
 		clock_sleep_until(c->clock, clock_now(c->clock) + DRAIN_GLANCE_NS);
 }
 
-void drain_all(struct drain *const *all, size_t n)
+void drain_all(struct drain *const *all, size_t n, int64_t since_ns)
 {
+	for (size_t i = 0; i < n; i++) {
+		all[i]->began_ns = clock_now(all[i]->context->clock);
+		all[i]->is_over = false;
+		if (all[i]->changed_ns < since_ns)
+			all[i]->changed_ns = since_ns;
+	}
 	while (n > 0 && !atomic_load(all[0]->context->cancel)) {
 		bool is_over = true;
 
@@ -129,6 +137,22 @@ void drain_all(struct drain *const *all, size_t n)
 		if (is_over)
 			return;
 		drain_pause(all[0]->context);
+	}
+}
+
+void drain_fall_back(struct drain *d, const struct drain *earlier)
+{
+	for (size_t i = 0; i < d->plan->n_arrives; i++) {
+		const struct drain_stage *then = &earlier->stages[i];
+		struct drain_stage *s = &d->stages[i];
+
+		if (!s->is_away || then->failure.code ||
+		    d->plan->arrives[i].kind == STAGE_TOPIC)
+			continue;
+		for (size_t seq = 0; seq < then->reader.n_seqs && seq < s->reader.n_seqs;
+		     seq++)
+			s->reader.counts[seq] = then->reader.counts[seq];
+		s->as_of_ns = earlier->began_ns;
 	}
 }
 
@@ -160,6 +184,7 @@ struct event drain_stage_event(const struct drain *d, size_t stage)
 	ev.read = s->reader.read;
 	ev.complete = !s->failure.code;
 	ev.text = s->failure.code ? xstrdup(s->failure.msg) : NULL;
+	ev.offset = s->as_of_ns;
 	ev.up = d->is_drained;
 	ev.late_ns = d->ended_ns - d->began_ns;
 	return ev;

@@ -22,8 +22,11 @@ struct drain *drain_new(const struct stage_context *context,
 			bool *is_accepted, size_t n_seqs);
 void drain_free(struct drain *d); /* takes NULL */
 
-/* Returns when the wait of each one is over, or when it is cancelled. */
-void drain_all(struct drain *const *all, size_t n);
+void drain_read_stages(struct drain *d);
+/* Returns when the wait of each one is over, or when it is cancelled. No quiet time begins before `since_ns`. */
+void drain_all(struct drain *const *all, size_t n, int64_t since_ns);
+/* Stages that cannot be read any more get the counts of an earlier reading. */
+void drain_fall_back(struct drain *d, const struct drain *earlier);
 
 /* Writes a row for each id and stage. */
 void drain_write_rows(const struct drain *d, struct stream *rows);

@@ -276,6 +276,8 @@ enum code_kind {
 	X(TOPIC_LEFT, 714, WARNING, "a topic contains records of an earlier run")            \
 	X(EXISTING_TOPIC, 715, USAGE,                                                        \
 	  "a topic with 'existing: true' is missing or cannot be used")                      \
+	X(REQUEST_REFUSED, 716, ENVIRONMENT, "the application refuses the requests")         \
+	X(NOTHING_TO_CHECK, 717, USAGE, "the project has no application")                    \
 	X(CLIENT_SECURITY, 720, USAGE,                                                       \
 	  "the client properties for a secured cluster are invalid")                         \
 	X(KEYSTORE, 721, USAGE, "certificates or keys cannot be read from the keystore")     \
@@ -328,7 +330,8 @@ enum code_kind {
 	  "the capture does not show all records of a client")                               \
 	X(NO_TRAFFIC, 974, CAVEAT, "the application wrote no records")                       \
 	X(NOT_BACK_YET, 975, CAVEAT, "it is not known whether a client came back")           \
-	X(IMPAIRED, 976, CAVEAT, "a service may have failed because Kafka was replaced")
+	X(IMPAIRED, 976, CAVEAT, "a service may have failed because Kafka was replaced")     \
+	X(ACCEPTED_UNSEEN, 977, CAVEAT, "accepted requests were not followed")
 
 enum code {
 	CODE_NONE = 0,

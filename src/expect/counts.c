@@ -165,6 +165,13 @@ static struct message count_of_subject(const struct findings *f, const struct su
 static void count_add_users(struct count_observed *all, const struct evaluation *j,
 			    enum damage_kind kind)
 {
+	const struct application *a = subject_of_capture(j->f).application;
+
+	/* In a scenario that does not wait for the application's start, this is only a warning. */
+	if (kind == DAMAGE_LOST && a && a->buffered.en && !count_workload(j) &&
+	    plan_start_phase(j->plan) >= 0)
+		all->caveat = caveat_new(CODE_ACCEPTED_UNSEEN,
+					 message_copy(&a->buffered));
 	all->value = findings_total(j->f, kind, count_workload(j));
 	for (struct subject s = {0}; subject_next(j->f, &s);) {
 		struct doubt d;

@@ -112,7 +112,9 @@ static struct caveat *phase_caveat(const struct evaluation *j, size_t phase)
 	if (!p->ended)
 		return caveat_new(CODE_PHASE_UNFINISHED,
 				  MESSAGE(PHASE_NOT_COMPLETED, message_phase_name(plan)));
-	if (p->ended_by == PHASE_END_INTERRUPTED)
+	/* Expectations about the run need one fault at least. */
+	if (p->ended_by == PHASE_END_INTERRUPTED ||
+	    (p->ended_by == PHASE_END_LEFT_OUT && (j->x->phase >= 0 || !j->f->n_actions)))
 		return caveat_new(CODE_PHASE_UNFINISHED,
 				  MESSAGE(PHASE_WAS, message_phase_name(plan),
 					  message_recorded(p->why)));
@@ -178,6 +180,8 @@ struct caveat *evaluation_actions_caveat(const struct evaluation *j, size_t phas
 {
 	struct caveat *caveat = NULL;
 
+	if (j->f->phases[phase].ended_by == PHASE_END_LEFT_OUT)
+		return NULL;
 	for (size_t a = 0; a < j->plan->phases[phase].n_actions && !caveat; a++)
 		caveat = action_caveat(j, phase, a);
 	return caveat ? caveat : inner_caveat(j, phase);

@@ -265,6 +265,27 @@ static void sentence_add_left_out(struct message *sentence, const struct finding
 		message_append(sentence, "; ", left_out);
 }
 
+/* A PASS of an application is no plain one if something was found or not tried. */
+static void sentence_add_checklist(struct message *sentence, const struct findings *f)
+{
+	const struct application *a = subject_of_capture(f).application;
+	size_t warnings = 0, untried = 0;
+
+	if (!a)
+		return;
+	for (struct subject s = {0}; subject_next_client(f, &s);)
+		warnings += s.client->n_problems;
+	for (size_t i = 0; i < a->n_checklist; i++)
+		untried += a->checklist[i].state == BUG_NOT_TRIED;
+	if (warnings)
+		message_append(sentence, "; ",
+			       MESSAGE(SENTENCE_WARNINGS, message_number(warnings)));
+	if (untried)
+		message_append(sentence, "; ",
+			       MESSAGE(SENTENCE_UNTRIED, message_number(untried),
+				       message_number(a->n_checklist)));
+}
+
 /* Does it only require that the load is served in time? */
 static bool wants_service(const struct expect_plan *x)
 {
@@ -382,6 +403,8 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 			     ? VERDICT_INCONCLUSIVE
 			     : VERDICT_PASS;
 	v->sentence = sentence_of(v, f);
+	if (v->overall == VERDICT_PASS)
+		sentence_add_checklist(&v->sentence, f);
 	if (f->run->header.replacement.nodes > 0)
 		message_append(
 			&v->sentence, "; ",

@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "fault/configure.h"
 #include "fault/job.h"
+#include "model/run/client_habits.h"
 
 static const struct field refuse_writes_fields[] = {
 	{"topic", FIELD_TEXT, 0, NULL, NULL,
@@ -50,7 +51,7 @@ static unsigned topic_writer_kinds(const struct plan *plan, const struct live_tr
 			continue;
 		if (c->is_transactional)
 			kinds |= WRITER_TRANSACTIONAL;
-		if (strstr(id, "-StreamThread-"))
+		if (client_id_is_streams(id))
 			kinds |= WRITER_STREAMS;
 		if (writer_is_connect(id, topic))
 			kinds |= WRITER_CONNECT;

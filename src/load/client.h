@@ -94,6 +94,8 @@ struct client_team {
 	struct marks received;
 	/* requests: the next sequence number */
 	atomic_uint_fast32_t next_seq;
+	/* requests: one was served */
+	atomic_bool is_answered;
 };
 
 struct burst_request {
@@ -120,7 +122,7 @@ struct client {
 	atomic_bool has_died;
 	/* programs: the session of its processes; 0: it does not run */
 	atomic_int session;
-	/* programs: how it first ended, if it was not to; written before `has_died` is set */
+	/* programs, requests: why it has died; written before `has_died` is set */
 	struct err end;
 	/* consumers: number of records that are not of this run */
 	int64_t foreign;

@@ -122,9 +122,8 @@ static bool is_warm(const struct load *l, struct strbuf *why)
 	return true;
 }
 
-/* The workload of a client that has ended before the load began, and so will never be ready; or
- * NULL. */
-static const char *ended_workload(const struct load *l)
+/* A client that has ended before the load began, and so will never be ready; or NULL. */
+static const struct client *load_ended_client(const struct load *l)
 {
 	for (size_t i = 0; i < l->len; i++) {
 		const struct running_workload *r = &l->running[i];
@@ -132,7 +131,7 @@ static const char *ended_workload(const struct load *l)
 		for (size_t k = 0; k < r->n_clients; k++)
 			if (atomic_load(&r->clients[k]->has_died) ||
 			    atomic_load(&r->clients[k]->is_done))
-				return r->plan->name;
+				return r->clients[k];
 	}
 	return NULL;
 }
@@ -143,17 +142,19 @@ int load_warm(struct load *l, int64_t until_ns, struct err *e)
 	int rc = 0;
 
 	while (rc == 0 && !is_warm(l, &why)) {
-		const char *ended = ended_workload(l);
+		const struct client *ended = load_ended_client(l);
 
 		if (load_is_interrupted(l))
 			rc = err_set(e, CODE_INTERRUPTED, "interrupted while warming up");
 		else if (load_check_programs(l, e) < 0)
 			rc = -1;
+		else if (ended && ended->end.kind != ERR_NONE)
+			rc = err_set(e, (int)ended->end.code, "%s", ended->end.msg);
 		else if (ended)
 			rc = err_set(
 				e, CODE_NOT_WARM,
 				"a client of workload '%s' has ended during the warm-up (check its 'config'; the log has the cause); first of those not ready: %s",
-				ended, strbuf_text(&why));
+				ended->plan->name, strbuf_text(&why));
 		else if (control_now(&l->control) >= until_ns)
 			rc = err_set(e, CODE_NOT_WARM,
 				     "the clients did not warm up in time: %s",

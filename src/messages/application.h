@@ -43,6 +43,17 @@
 	  "фиксация до обработки: идентификаторы ({0}) есть в {1} и зафиксированы, но их нет в {2}") \
 	X(APP_REPROCESSED, "processed twice: {0} {0:id is|ids are} more often in {1} than in {2}", \
 	  "повторная обработка: идентификаторов в {1} больше, чем в {2}, на {0}") \
+	X(APP_REPROCESSED_ALONE, "processed twice: {0} {0:id is|ids are} repeated", "повторная обработка: повторов идентификаторов: {0}") \
+	X(APP_SKIPPED, "skipped after errors: the reader went on past {0} {0:id that is|ids that are} in {1}, but not in {2}", \
+	  "пропуск после ошибок: читатель прошёл мимо идентификаторов ({0}), которые есть в {1}, но которых нет в {2}") \
+	X(APP_POISON_DIED, "dies of a record that cannot be parsed: {0}", "падает на записи, которую нельзя разобрать: {0}") \
+	X(APP_POISON_ENDED, "ends at a record that cannot be parsed", "завершается на записи, которую нельзя разобрать") \
+	X(APP_POISON_STUCK, "stuck on a record that cannot be parsed: {0} does not get past it", \
+	  "застревает на записи, которую нельзя разобрать: {0} дальше не идёт") \
+	X(APP_BUFFERED, "{0} requests were accepted while nothing reached Kafka; a crash may lose such requests, {1}", \
+	  "запросы ({0}) приняты, пока до Kafka ничего не доходило; при падении такие запросы могут пропасть, {1}") \
+	X(APP_BUFFERED_NO_IDS, "which only ids can show (--arrives topic:NAME)", "что покажут только идентификаторы (--arrives topic:NAME)") \
+	X(APP_BUFFERED_NOT_KILLED, "and the application was not killed in that state", "а в этом состоянии приложение не завершали") \
 	X(APP_CRASH, "crash at an error of Kafka: {0}", "падение при ошибке Kafka: {0}") \
 	X(APP_CRASH_DURING, "crash during a fault: {0}", "падение во время отказа: {0}") \
 	X(APP_ONE_BOOTSTRAP, "one bootstrap server: it starts through {0}, and reached no other broker in {1} without it", \
@@ -66,6 +77,10 @@
 	X(APP_CHANGE_REPLICAS, "make sure that the topic has 3 replicas, min.insync.replicas=2 and no unclean elections; if it has, suspect the library", \
 	  "проверьте, что у топика 3 реплики, min.insync.replicas=2 и нет нечистых выборов; если так, причину ищите в библиотеке") \
 	X(APP_CHANGE_COMMIT, "commit after the work is done: {0}", "фиксируйте смещения после обработки: {0}") \
+	X(APP_CHANGE_RETRY, "repeat the work until it succeeds, or put the record into a dead-letter topic", \
+	  "повторяйте обработку до успеха или кладите запись в топик недоставленных") \
+	X(APP_CHANGE_SET_ASIDE, "catch the parser's error, log the record or put it into a dead-letter topic, and go on", \
+	  "перехватите ошибку разбора, запишите запись в журнал или топик недоставленных и продолжайте") \
 	X(APP_CHANGE_UPSERT, "make the processing repeatable, for example with a unique key on the id", \
 	  "сделайте обработку повторяемой, например уникальным ключом по идентификатору") \
 	X(APP_CHANGE_CATCH, "handle the error and try again: {0}", "обработайте ошибку и повторите попытку: {0}") \
@@ -83,9 +98,36 @@
 	X(APP_UNSEEN_WHERE, "where ids vanished, which needs a topic among the stages", \
 	  "где пропали идентификаторы: для этого среди этапов нужен топик") \
 	X(APP_UNSEEN_LONGER, "outages of more than {0}", "простои дольше {0}") \
-	X(APP_UNSEEN_START, "whether clients know several bootstrap servers", "знают ли клиенты несколько серверов начального подключения") \
-	X(APP_UNSEEN_START_OF, "the number of bootstrap servers of {0}", \
-	  "число серверов начального подключения у {0}") \
+	X(APP_UNSEEN_PHASE, "the phase '{0}' ({1})", "фаза «{0}» ({1})") \
+	X(APP_UNSEEN_IGNORED, "what is left out of the judgement: {0}", "то, что исключено из оценки: {0}") \
+	/* the checklist */ \
+	X(BUGS_FOUND, "found: {0}", "найдено: {0}") \
+	X(BUGS_NOT_FOUND, "tried and not found: {0}", "проверено и не найдено: {0}") \
+	X(BUGS_NOT_TRIED, "not tried:", "не проверено:") \
+	X(BUG_UNCHECKED_SEND, "result of send not checked", "результат отправки не проверяется") \
+	X(BUG_ACKS, "acks=0 or 1", "acks=0 или 1") \
+	X(BUG_RETRIES, "no idempotence", "нет идемпотентности") \
+	X(BUG_EARLY_COMMIT, "commit before processing", "фиксация до обработки") \
+	X(BUG_REPROCESSED, "processed twice", "повторная обработка") \
+	X(BUG_SKIPPED, "skipped after errors", "пропуск после ошибок") \
+	X(BUG_POISON, "stop at a poison record", "остановка на неразборчивой записи") \
+	X(BUG_CRASH, "crash", "падение") \
+	X(BUG_NEVER_BACK, "no recovery", "нет восстановления") \
+	X(BUG_ONE_BOOTSTRAP, "one bootstrap server", "один сервер начального подключения") \
+	X(TRY_IDS, "needs ids: --url, --body and --arrives", "нужны идентификаторы: --url, --body и --arrives") \
+	X(TRY_MORE_IDS, "needs a further --arrives with the reader's results", "нужен ещё один --arrives с результатами читателя") \
+	X(TRY_KILL, "needs a kill of the application, as a service or by --program", "нужно принудительно завершить приложение: как сервис или через --program") \
+	X(TRY_DATABASE, "needs --database SERVICE", "нужен --database SERVICE") \
+	X(TRY_POISON, "needs the action `poison`, and a consumer group", "нужны действие `poison` и группа консьюмеров") \
+	X(TRY_BOOTSTRAP, "needs --try-bootstrap", "нужен --try-bootstrap") \
+	X(TRY_BROKERS, "needs --try-bootstrap, and a Compose file with three brokers", "нужны --try-bootstrap и Compose-файл с тремя брокерами") \
+	X(TRY_NO_WRITER, "no client was seen writing", "пишущих клиентов не видно") \
+	X(TRY_NO_READER, "no client was seen reading", "читающих клиентов не видно") \
+	X(TRY_READER_GONE, "a reader had stopped; mend that first", "читатель остановился; сначала исправьте это") \
+	X(TRY_NO_COMMIT, "no commit shows what a group did with it", "по фиксациям не видно, что с ней сделала группа") \
+	X(TRY_UNCLEAR, "another problem of this run may hide it", "это может скрывать другая проблема прогона") \
+	X(SENTENCE_WARNINGS, "{0} {0:warning|warnings}", "предупреждений: {0}") \
+	X(SENTENCE_UNTRIED, "{0} of {1} known bugs not tried", "не проверено известных ошибок: {0} из {1}") \
 	/* the expectation `recovered` */ \
 	X(EXPECT_RECOVERED, "every client of the application comes back", "каждый клиент приложения возобновляет работу") \
 	X(RECOVERED_ALL, "{0} {0:client|clients} came back", "возобновили работу клиентов: {0}") \

@@ -49,6 +49,12 @@
 	X(ARRIVAL_LOST_OF, "{0} of {1} accepted {1:request|requests} of {2} lost", "потеряно принятых запросов нагрузки {2}: {0} из {1}") \
 	X(ARRIVAL_DUPLICATED_OF, "{0} {0:duplicate|duplicates} of {1} {1:request|requests} of {2}", \
 	  "{0} {0:дубликат|дубликата|дубликатов} на {1} {1:запрос|запроса|запросов} нагрузки {2}") \
+	X(ARRIVAL_EMPTIED, "{0} has no id from before the application's restart; if each start empties it, name a place that lasts, or use --skip restart", \
+	  "в {0} нет идентификаторов, отправленных до перезапуска приложения; если оно очищается при каждом запуске, укажите постоянное хранилище или --skip restart") \
+	X(ARRIVAL_BEFORE_START, "{0} sent before the reader had started {0:is|are} missing, and not judged; auto.offset.reset=earliest would read {0:it|them}", \
+	  "отправлено до запуска читателя, отсутствует и не оценивается: {0}; с auto.offset.reset=earliest они были бы прочитаны") \
+	X(ARRIVAL_BEHIND_POISON, "{0} {0:waits|wait} behind the poison record, and {0:is|are} not judged", \
+	  "ждут за неразборчивой записью и не оцениваются: {0}") \
 	X(ARRIVAL_NOT_CHECKED, "the application's records were not checked: {0} has no `arrives`", \
 	  "записи приложения не проверялись: у нагрузки {0} нет `arrives`")
 /* clang-format on */

@@ -8,6 +8,7 @@
 	X(PHASE_TIME, "From {0} to {1} ({2}).", "С {0} до {1} ({2}).") \
 	X(PHASE_TIMEOUT, "Its end condition was not met in time.", "Условие её окончания не выполнилось за отведённое время.") \
 	X(PHASE_CUT, "It was interrupted by the end of the run.", "Она оборвалась.") \
+	X(PHASE_LEFT_OUT, "The phase was left out: {0}.", "Фаза пропущена: {0}.") \
 	X(PHASE_INTERRUPTED, "It was interrupted.", "Она была прервана.") \
 	X(DONE, "**Actions**", "**Что сделано**") \
 	X(DONE_NOTHING, "**Actions.** None: this phase only measures.", "**Что сделано.** Ничего: за кластером только наблюдали.") \

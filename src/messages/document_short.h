@@ -40,6 +40,7 @@
 	X(DOES_NEW_CLIENT, "connects anew and reads a record", "подключается заново и читает запись") \
 	X(DOES_GROUP, "joins a consumer group and stores its read position", "вступает в группу консьюмеров и сохраняет позицию чтения") \
 	X(DOES_HTTP, "sends HTTP requests to the application", "отправляет приложению HTTP-запросы") \
+	X(DOES_RECORD, "writes a record for the application", "пишет запись для приложения") \
 	X(DOES_COMMAND, "runs a command", "выполняет команду") \
 	/* the phases */ \
 	X(S_TIMES, "All times are seconds since the first phase began.", "Время везде указано в секундах от начала первой фазы.") \

@@ -1,27 +1,53 @@
 /* application.c - what phases and actions need to know about the clients of the user's application. */
 #include "run/run_capture.h"
 
+#include "base/mem.h"
 #include "model/plan/program.h"
+
+/* Without the clients of ignored services. `waits` (or NULL) learns their groups. */
+static struct live_traffic application_traffic(const struct running_scenario *r,
+					       struct client_waits *waits)
+{
+	struct live_traffic t = {0}, ignored = {0};
+	size_t kept = 0;
+
+	if (r->capture)
+		t = decoder_live(r->capture->decoder);
+	for (size_t i = 0; i < t.n_clients; i++)
+		if (plan_ignores(r->plan, t.clients[i].service))
+			*GROW(ignored.clients, ignored.n_clients) = t.clients[i];
+		else
+			t.clients[kept++] = t.clients[i];
+	t.n_clients = kept;
+	for (size_t i = 0; waits && i < ignored.n_clients; i++)
+		client_waits_skip_groups(waits, &ignored.clients[i]);
+	live_traffic_release(&ignored);
+	return t;
+}
 
 struct live_traffic running_copy_traffic(void *arg)
 {
-	const struct running_scenario *r = arg;
-
-	return r->capture ? decoder_live(r->capture->decoder) : (struct live_traffic){0};
+	return application_traffic(arg, NULL);
 }
 
-static bool application_programs_have_ended(const struct running_scenario *r)
+static void application_add_ended_programs(const struct running_scenario *r,
+					   struct text_list *ended)
 {
-	bool any = false;
+	size_t before = ended->len;
+	bool any_runs = false;
 
 	for (size_t i = 0; i < r->plan->n_programs; i++) {
-		if (program_is_service(&r->plan->programs[i]))
+		const struct workload_plan *w = &r->plan->programs[i];
+
+		if (program_is_service(w))
 			continue;
-		if (load_running_members(r->load, r->plan->programs[i].name))
-			return false;
-		any = true;
+		if (load_running_members(r->load, w->name))
+			any_runs = true;
+		else
+			text_list_add(ended, w->name);
 	}
-	return any;
+	if (ended->len > before && !any_runs)
+		text_list_add(ended, "");
 }
 
 /* Docker is asked once a second. If it does not answer, the service is awaited. */
@@ -45,44 +71,71 @@ static void application_find_ended(struct running_scenario *r)
 			text_list_add(ended, n->name);
 	}
 	ids_release(&services);
-	if (application_programs_have_ended(r))
-		text_list_add(ended, "");
+	application_add_ended_programs(r, ended);
 }
 
-static void application_update(struct running_scenario *r)
+void running_note_clients(struct running_scenario *r)
 {
-	struct live_traffic traffic = running_copy_traffic(r);
+	struct live_traffic traffic = application_traffic(r, &r->client_waits);
 
 	client_waits_update(&r->client_waits, &traffic, r->view.watched,
 			    clock_now(&r->clock));
 	live_traffic_release(&traffic);
 }
 
-void running_note_action(struct running_scenario *r)
+void running_note_action(struct running_scenario *r, const struct action_plan *a)
 {
-	if (!r->capture || r->client_waits.first_action_ns)
+	struct client_waits *c = &r->client_waits;
+
+	if (!r->capture)
 		return;
-	application_update(r);
-	r->client_waits.first_action_ns = clock_now(&r->clock);
+	if (!c->first_action_ns) {
+		running_note_clients(r);
+		c->first_action_ns = clock_now(&r->clock);
+	}
+	running_note_clients(r);
+	c->is_restarted |= (action_traits(a->kind) & ACTION_RESTARTS_APPLICATION) != 0;
 }
 
 void running_await_clients(struct running_scenario *r, int64_t timeout_ns)
 {
-	application_update(r);
+	running_note_clients(r);
 	r->ended_seen_ns = 0;
 	client_waits_begin(&r->client_waits, clock_now(&r->clock), timeout_ns);
 }
 
 bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen)
 {
-	application_update(r);
+	running_note_clients(r);
 	application_find_ended(r);
 	return client_waits_hold(&r->client_waits, seen);
 }
 
+static bool plan_needs_reader(const struct plan *p)
+{
+	for (const struct workload_plan *w = p->workloads;
+	     w && w < p->workloads + p->n_workloads; w++)
+		if (w->ask == OPERATION_RECORD ||
+		    (w->n_arrives > 1 &&
+		     w->arrives[w->n_arrives - 2].kind == STAGE_TOPIC) ||
+		    (w->n_arrives && w->arrives[w->n_arrives - 1].kind != STAGE_TOPIC))
+			return true;
+	return false;
+}
+
+bool running_clients_have_started(struct running_scenario *r, struct strbuf *seen)
+{
+	running_note_clients(r);
+	application_find_ended(r);
+	return client_waits_started(&r->client_waits, r->view.watched,
+				    plan_needs_reader(r->plan), clock_now(&r->clock),
+				    seen);
+}
+
 void running_note_timeout(struct running_scenario *r)
 {
-	if (strcmp(r->plan->phases[r->phase].until.kind, "clients") == 0)
+	if (strcmp(r->plan->phases[r->phase].until.kind, "clients") == 0 &&
+	    r->phase != plan_start_phase(r->plan))
 		client_waits_give_up(&r->client_waits);
 	if (!plan_needs_traffic(r->plan, r->phase))
 		return;

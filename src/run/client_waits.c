@@ -1,16 +1,22 @@
 #include "run/client_waits.h"
 
 #include "base/mem.h"
+#include "model/run/client_habits.h"
 
-#define FINISHED_AFTER_NS (3 * NS_PER_S)
+/* The application has started when nothing was new for this time. */
+#define NO_NEWS_NS (5 * NS_PER_S)
 
 enum awaited_work { AWAITED_WRITE, AWAITED_FETCH, AWAITED_COMMIT };
 
 struct awaited_client {
 	enum awaited_work work;
-	/* the service, "" for this machine; or the group */
+	/* the service or program, "" for another client on this machine; or the group */
 	char *origin;
 	char *client_id;
+	/* the first one that it wrote to; NULL: none */
+	char *topic;
+	/* It had worked before the first action; it works all the time, and so is awaited. */
+	bool is_early, is_regular;
 	/* when it was first seen, and when it last did its work */
 	int64_t first_ns, last_ns;
 	/* of a group: records so far, and whether it has none to commit */
@@ -47,22 +53,65 @@ static void awaited_set_last(struct awaited_client *a, int64_t at_ns)
 	a->outlasted_ns = 0;
 }
 
+static bool awaited_do_the_same(const struct awaited_client *a,
+				const struct awaited_client *b)
+{
+	return a->work == b->work && strcmp(a->origin, b->origin) == 0 &&
+	       (!a->topic || !b->topic || strcmp(a->topic, b->topic) == 0);
+}
+
+/* A client that appears later, such as a writer of dead letters, is regular only in the place of a regular one. */
+static bool awaited_is_regular(const struct client_waits *c,
+			       const struct awaited_client *a)
+{
+	if (a->is_early)
+		return c->first_action_ns && !c->is_restarted &&
+		       a->last_ns > c->first_action_ns - START_ONLY_NS;
+	for (const struct awaited_client *b = c->at; b < a; b++)
+		if (b->is_regular && awaited_do_the_same(a, b))
+			return true;
+	return false;
+}
+
 static void client_waits_note(struct client_waits *c, const struct live_client *l,
 			      enum awaited_work work, int64_t now_ns)
 {
 	int64_t at_ns = work == AWAITED_WRITE ? l->acknowledged_ns : l->fetched_ns;
+	const char *origin = l->service ? l->service : l->program;
+	struct awaited_client *a;
 
-	if (at_ns != NEVER)
-		awaited_set_last(client_waits_find(c, work, l->service ? l->service : "",
-						   l->client_id ? l->client_id : "",
-						   now_ns),
-				 at_ns);
+	if (at_ns == NEVER || client_id_restores(l->client_id))
+		return;
+	a = client_waits_find(c, work, origin ? origin : "",
+			      l->client_id ? l->client_id : "", now_ns);
+	awaited_set_last(a, at_ns);
+	if (!a->topic && work == AWAITED_WRITE && l->topics_written.len)
+		a->topic = xstrdup(l->topics_written.items[0]);
+	a->is_early |= !c->first_action_ns || at_ns < c->first_action_ns;
+	a->is_regular |= awaited_is_regular(c, a) ||
+			 (work == AWAITED_FETCH && l->groups.len && c->first_action_ns &&
+			  at_ns > c->first_action_ns);
+}
+
+void client_waits_skip_groups(struct client_waits *c, const struct live_client *l)
+{
+	for (size_t i = 0; i < l->groups.len; i++)
+		if (!text_list_has(&c->unawaited_groups, l->groups.items[i]))
+			text_list_add(&c->unawaited_groups, l->groups.items[i]);
 }
 
 void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 			 const struct watched *w, int64_t now_ns)
 {
+	size_t n_known = t->n_clients + (w ? w->n_groups + w->n_topics : 0);
+
+	if (n_known != c->n_known)
+		c->news_ns = now_ns;
+	c->n_known = n_known;
 	for (size_t i = 0; i < t->n_clients; i++) {
+		/* It commits rarely, and fetches only while it processes. */
+		if (client_id_is_streams(t->clients[i].client_id))
+			client_waits_skip_groups(c, &t->clients[i]);
 		client_waits_note(c, &t->clients[i], AWAITED_WRITE, now_ns);
 		client_waits_note(c, &t->clients[i], AWAITED_FETCH, now_ns);
 	}
@@ -91,8 +140,8 @@ static bool awaited_was_replaced(const struct client_waits *c,
 				 const struct awaited_client *a)
 {
 	for (const struct awaited_client *b = a + 1; b < c->at + c->len; b++)
-		if (b->work == a->work && strcmp(b->origin, a->origin) == 0 &&
-		    b->first_ns > a->first_ns && b->first_ns > a->last_ns)
+		if (awaited_do_the_same(a, b) && b->first_ns > a->first_ns &&
+		    b->first_ns > a->last_ns)
 			return true;
 	return false;
 }
@@ -120,9 +169,9 @@ static bool awaited_is_missing(const struct client_waits *c,
 	    awaited_has_ended(c, a))
 		return false;
 	if (a->work == AWAITED_COMMIT)
-		return !a->is_caught_up;
-	return a->last_ns > c->first_action_ns - FINISHED_AFTER_NS &&
-	       !awaited_was_replaced(c, a);
+		return !a->is_caught_up &&
+		       !text_list_has(&c->unawaited_groups, a->origin);
+	return (a->is_regular || !c->first_action_ns) && !awaited_was_replaced(c, a);
 }
 
 bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
@@ -144,6 +193,42 @@ bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
 	return n == 0;
 }
 
+static bool client_waits_have_reader(const struct client_waits *c)
+{
+	for (size_t i = 0; i < c->len; i++)
+		if (c->at[i].work == AWAITED_FETCH)
+			return true;
+	return false;
+}
+
+bool client_waits_started(const struct client_waits *c, const struct watched *w,
+			  bool needs_reader, int64_t now_ns, struct strbuf *seen)
+{
+	/* A group may never commit, and an application may make a client for each request. */
+	bool may_commit = now_ns - c->news_ns < 2 * AUTO_COMMIT_NS;
+	bool is_restless = now_ns - c->since_ns > 4 * NO_NEWS_NS;
+
+	if (needs_reader && !client_waits_have_reader(c) && !c->ended.len) {
+		strbuf_addstr(seen, "no client reads");
+		return false;
+	}
+	for (size_t i = 0; w && i < w->n_groups; i++) {
+		const struct watched_group *g = &w->groups[i];
+		bool is_due = may_commit && !is_restless && !watched_group_commits(g) &&
+			      watched_lag(g, w) > 0 &&
+			      !text_list_has(&c->unawaited_groups, g->name);
+
+		if (g->is_rebalancing || is_due) {
+			strbuf_addstr(seen, "a group has not begun to commit");
+			return false;
+		}
+	}
+	if (is_restless || now_ns - c->news_ns >= NO_NEWS_NS)
+		return true;
+	strbuf_addstr(seen, "new clients or topics still appear");
+	return false;
+}
+
 void client_waits_give_up(struct client_waits *c)
 {
 	for (size_t i = 0; i < c->len; i++)
@@ -156,8 +241,10 @@ void client_waits_release(struct client_waits *c)
 	for (size_t i = 0; i < c->len; i++) {
 		free(c->at[i].origin);
 		free(c->at[i].client_id);
+		free(c->at[i].topic);
 	}
 	free(c->at);
 	text_list_release(&c->ended);
+	text_list_release(&c->unawaited_groups);
 	*c = (struct client_waits){0};
 }

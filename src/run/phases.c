@@ -119,8 +119,11 @@ static int phase_run_action(struct running_scenario *r, int phase, int action,
 	struct action_task t;
 	int rc;
 
-	running_note_action(r);
 	action_task_init(&t, r, phase, action);
+	running_note_action(r, t.plan);
+	if (action_traits(t.plan->kind) & ACTION_POISONS &&
+	    running_save_arrivals(r, e) < 0)
+		return -1;
 	rc = running_call(r, phase_action_thread, &t, &r->cancel, e);
 	if (t.rc < 0)
 		log_warning(CODE_ACTION_FAILED, "run",
@@ -140,7 +143,9 @@ static bool until_holds(struct running_scenario *r, const struct until_plan *u,
 	if (strcmp(u->kind, "served") == 0)
 		return load_served(r->load, u->want, seen);
 	if (strcmp(u->kind, "clients") == 0)
-		return running_clients_are_served(r, seen);
+		return strcmp(u->want, "started") == 0
+			       ? running_clients_have_started(r, seen)
+			       : running_clients_are_served(r, seen);
 	if (watched_is_condition(u->kind))
 		return running_traffic_holds(r, u->kind, u->want, seen);
 	return running_holds(r, u->kind, u->want, seen);
@@ -228,6 +233,42 @@ static int phase_run_actions(struct running_scenario *r, int phase, struct err *
 	return 0;
 }
 
+static int phase_check_optional(struct running_scenario *r, int phase, struct err *why)
+{
+	struct action_task t;
+
+	for (size_t i = 0; i < r->plan->phases[phase].n_actions; i++) {
+		const struct action_row *row;
+
+		action_task_init(&t, r, phase, (int)i);
+		row = action_find(t.plan->kind);
+		if (action_possible(&t.ctx, t.plan, why) < 0 ||
+		    (row->has_subject && row->has_subject(&t.ctx, t.plan, why) < 0))
+			return -1;
+	}
+	return 0;
+}
+
+/* True: it was recorded as a phase without a length. */
+static bool phase_leave_out(struct running_scenario *r, int phase)
+{
+	const struct phase_plan *ph = &r->plan->phases[phase];
+	struct err why = {0};
+	char *text;
+
+	if (!ph->is_optional || phase_check_optional(r, phase, &why) == 0 ||
+	    why.kind == ERR_INTERRUPTED)
+		return false;
+	text = xasprintf(PHASE_WHY_LEFT_OUT "%s", why.msg);
+	running_stage(r, "phase %d/%zu: %s is %s", phase + 1, r->plan->n_phases, ph->name,
+		      text);
+	phase_event(r, phase, true, ph->name);
+	load_enter_phase(r->load, phase);
+	phase_event(r, phase, false, text);
+	free(text);
+	return true;
+}
+
 static int phase_run(struct running_scenario *r, int phase, struct err *e)
 {
 	const struct phase_plan *ph = &r->plan->phases[phase];
@@ -262,7 +303,8 @@ int running_check_actions(struct running_scenario *r, struct err *e)
 	for (size_t i = 0; i < r->plan->n_phases; i++)
 		for (size_t k = 0; k < r->plan->phases[i].n_actions; k++) {
 			action_task_init(&t, r, (int)i, (int)k);
-			if (action_possible(&t.ctx, t.plan, e) < 0)
+			if (!r->plan->phases[i].is_optional &&
+			    action_possible(&t.ctx, t.plan, e) < 0)
 				return err_wrap(
 					e,
 					"action '%s' (%s:%d) is not possible on this cluster",
@@ -286,6 +328,8 @@ int running_phases(struct running_scenario *r, struct err *e)
 	r->has_timed = true;
 	for (int i = 0; rc == 0 && !r->is_overloaded && i < (int)r->plan->n_phases; i++) {
 		rc = running_raise_later_topics(r, i, e);
+		if (rc == 0 && phase_leave_out(r, i))
+			continue;
 		if (rc == 0)
 			rc = phase_run(r, i, e);
 		if (rc == 0)
@@ -295,7 +339,6 @@ int running_phases(struct running_scenario *r, struct err *e)
 	}
 	observer_snapshot(r->observer);
 	snapshots_take(r->snapshots, (int)r->plan->n_phases);
-	client_waits_release(&r->client_waits);
 	r->phase = NO_PHASE;
 	return rc;
 }

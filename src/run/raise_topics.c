@@ -45,7 +45,7 @@ static int raise_topics(struct running_scenario *r, bool awaits_setup, struct er
 		return 0;
 	cluster_set_cancel(r->cluster, &t.cancel);
 	rc = running_call(r, topic_raising_thread, &t, &t.cancel, e);
-	cluster_set_cancel(r->cluster, NULL);
+	cluster_set_cancel(r->cluster, &r->cancel);
 	if (rc == 0 && r->header.replacement.n_changes > before)
 		rc = record_raised_topics(r, before, e);
 	if (rc < 0 || t.rc == 0)

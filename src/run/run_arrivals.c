@@ -12,7 +12,7 @@ struct arrival_wait {
 	atomic_bool cancel;
 	struct drain **drains;
 	size_t len;
-	int64_t longest_ns;
+	int64_t longest_ns, quiet_since_ns;
 };
 
 static int arrival_wait_add(struct arrival_wait *w, const struct running_scenario *r,
@@ -37,7 +37,6 @@ static int arrival_wait_add(struct arrival_wait *w, const struct running_scenari
 	return 0;
 }
 
-/* Every request has its row by now. */
 static int arrival_wait_prepare(struct arrival_wait *w, struct running_scenario *r,
 				struct err *e)
 {
@@ -54,24 +53,71 @@ static int arrival_wait_prepare(struct arrival_wait *w, struct running_scenario 
 	return rc;
 }
 
+static void arrival_wait_free(struct arrival_wait *w)
+{
+	if (!w)
+		return;
+	for (size_t i = 0; i < w->len; i++)
+		drain_free(w->drains[i]);
+	free(w->drains);
+	free(w);
+}
+
+static int arrival_wait_call(struct arrival_wait *w, struct running_scenario *r,
+			     void (*thread)(void *), struct err *e)
+{
+	int rc;
+
+	cluster_set_cancel(r->cluster, &w->cancel);
+	rc = running_call(r, thread, w, &w->cancel, e);
+	cluster_set_cancel(r->cluster, NULL);
+	return rc;
+}
+
+static void arrival_read_thread(void *arg)
+{
+	const struct arrival_wait *w = arg;
+
+	for (size_t i = 0; i < w->len; i++)
+		drain_read_stages(w->drains[i]);
+}
+
+/* For the requests that have their rows by now, with a first reading of all stages. NULL on failure. */
+static struct arrival_wait *arrival_wait_new(struct running_scenario *r, struct err *e)
+{
+	struct arrival_wait *w = xcalloc(1, sizeof(*w));
+
+	w->context = (struct stage_context){r->cluster, r->topology, &r->clock,
+					    &w->cancel};
+	w->drains = xcalloc(r->plan->n_workloads, sizeof(struct drain *));
+	if (arrival_wait_prepare(w, r, e) == 0 &&
+	    arrival_wait_call(w, r, arrival_read_thread, e) == 0)
+		return w;
+	arrival_wait_free(w);
+	return NULL;
+}
+
 static void arrival_wait_thread(void *arg)
 {
 	const struct arrival_wait *w = arg;
 
-	drain_all(w->drains, w->len);
+	drain_all(w->drains, w->len, w->quiet_since_ns);
 }
 
+/* The quiet time of the ids runs while a group that is stuck is awaited. */
 static int arrival_wait_run(struct arrival_wait *w, struct running_scenario *r,
 			    struct err *e)
 {
-	int rc;
-
+	if (running_await_groups(r, e) < 0)
+		return -1;
+	w->quiet_since_ns = r->groups_moved_ns;
 	running_stage(r, "waiting for the ids of the requests to arrive, at most %s",
 		      DURATION_TEXT(w->longest_ns));
-	cluster_set_cancel(r->cluster, &w->cancel);
-	rc = running_call(r, arrival_wait_thread, w, &w->cancel, e);
-	cluster_set_cancel(r->cluster, NULL);
-	return rc;
+	if (arrival_wait_call(w, r, arrival_wait_thread, e) < 0)
+		return -1;
+	for (size_t i = 0; r->saved_arrivals && i < w->len; i++)
+		drain_fall_back(w->drains[i], r->saved_arrivals->drains[i]);
+	return 0;
 }
 
 /* An event says that its rows are complete, so they are on disk first. */
@@ -104,17 +150,30 @@ static int arrival_wait_record(const struct arrival_wait *w, struct running_scen
 
 int running_await_arrivals(struct running_scenario *r, struct err *e)
 {
-	struct arrival_wait w = {
-		.context = {r->cluster, r->topology, &r->clock, &w.cancel}};
+	struct arrival_wait *w;
 	int rc = -1;
 
 	if (!plan_has_ids(r->plan))
-		return 0;
-	w.drains = xcalloc(r->plan->n_workloads, sizeof(struct drain *));
-	if (arrival_wait_prepare(&w, r, e) == 0 && arrival_wait_run(&w, r, e) == 0)
-		rc = arrival_wait_record(&w, r, e);
-	for (size_t i = 0; i < w.len; i++)
-		drain_free(w.drains[i]);
-	free(w.drains);
+		return running_await_groups(r, e);
+	w = arrival_wait_new(r, e);
+	if (w && arrival_wait_run(w, r, e) == 0)
+		rc = arrival_wait_record(w, r, e);
+	arrival_wait_free(w);
 	return rc;
+}
+
+int running_save_arrivals(struct running_scenario *r, struct err *e)
+{
+	if (!plan_has_ids(r->plan))
+		return 0;
+	running_free_arrivals(r);
+	r->saved_arrivals = arrival_wait_new(r, e);
+	cluster_set_cancel(r->cluster, &r->cancel);
+	return r->saved_arrivals ? 0 : -1;
+}
+
+void running_free_arrivals(struct running_scenario *r)
+{
+	arrival_wait_free(r->saved_arrivals);
+	r->saved_arrivals = NULL;
 }

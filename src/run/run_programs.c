@@ -137,12 +137,12 @@ static int64_t groups_behind(struct running_scenario *r, bool *is_rebalancing)
 	return all;
 }
 
-/* Until they have committed what is written by now, or do not get any farther. */
-static int running_await_groups(struct running_scenario *r, struct err *e)
+int running_await_groups(struct running_scenario *r, struct err *e)
 {
-	int64_t begin_ns = clock_now(&r->clock), moved_ns = begin_ns, last = -1, lag;
+	int64_t begin_ns = clock_now(&r->clock), last = -1, lag;
 	bool is_rebalancing;
 
+	r->groups_moved_ns = begin_ns;
 	running_begin_traffic_wait(r);
 	while ((lag = groups_behind(r, &is_rebalancing)) > 0) {
 		int64_t now_ns = clock_now(&r->clock);
@@ -150,13 +150,15 @@ static int running_await_groups(struct running_scenario *r, struct err *e)
 		if (last < 0)
 			running_stage(r, "waiting for the groups to catch up");
 		if (lag != last || is_rebalancing)
-			moved_ns = now_ns;
+			r->groups_moved_ns = now_ns;
 		last = lag;
-		if (now_ns - begin_ns >= CATCH_UP_NS || now_ns - moved_ns >= NO_COMMIT_NS)
-			break;
+		if (now_ns - begin_ns >= CATCH_UP_NS ||
+		    now_ns - r->groups_moved_ns >= NO_COMMIT_NS)
+			return 0;
 		if (running_wait_until(r, now_ns + LOOK_NS, e) < 0)
 			return -1;
 	}
+	r->groups_moved_ns = clock_now(&r->clock);
 	return 0;
 }
 
@@ -193,7 +195,7 @@ static void stop_consumers_thread(void *arg)
 	load_stop_programs(((struct running_scenario *)arg)->load, true);
 }
 
-int running_drain_programs(struct running_scenario *r, struct err *e)
+int running_stop_producers(struct running_scenario *r, struct err *e)
 {
 	if (!r->offsets && !r->plan->n_programs)
 		return 0;
@@ -207,7 +209,7 @@ int running_drain_programs(struct running_scenario *r, struct err *e)
 		    0)
 		return -1;
 	running_milestone(r, MARK_WRITTEN);
-	return running_await_groups(r, e);
+	return 0;
 }
 
 void running_stop_watch(struct running_scenario *r)

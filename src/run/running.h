@@ -55,6 +55,8 @@ struct running_scenario {
 	struct offset_watch *offsets;
 	struct watched *watched_before;
 	struct client_waits client_waits;
+	struct arrival_wait *saved_arrivals; /* see running_save_arrivals(); or NULL */
+	int64_t groups_moved_ns; /* the last commit that running_await_groups() saw, or its start */
 	int64_t ended_seen_ns; /* when its list of ended services was made */
 	/* the reason for ending the run, found by running_may_continue() */
 	struct err stop;
@@ -140,10 +142,13 @@ int running_raise_later_topics(struct running_scenario *r, int phase, struct err
 /* ---- application.c: the clients that the capture has seen ---- */
 
 /* Before each action. */
-void running_note_action(struct running_scenario *r);
+void running_note_action(struct running_scenario *r, const struct action_plan *a);
+/* Updates r->client_waits. */
+void running_note_clients(struct running_scenario *r);
 /* The condition `clients: served`, since the call of the first function. */
 void running_await_clients(struct running_scenario *r, int64_t timeout_ns);
 bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen);
+bool running_clients_have_started(struct running_scenario *r, struct strbuf *seen);
 /* The condition of the phase was not met in time. Without traffic, sets r->is_overloaded. */
 void running_note_timeout(struct running_scenario *r);
 /* For action_ctx.client_services; from any thread. */
@@ -157,8 +162,11 @@ int running_checks(struct running_scenario *r, int phase, struct err *e);
 
 /* ---- run_arrivals.c ---- */
 
-/* Waits until the applications have drained, and records where the ids of requests are. */
+/* Waits until the groups have caught up and the applications have drained, and records where the ids of requests are. */
 int running_await_arrivals(struct running_scenario *r, struct err *e);
+/* Reads the stages once before a poison record, which may end the service that lists the ids. */
+int running_save_arrivals(struct running_scenario *r, struct err *e);
+void running_free_arrivals(struct running_scenario *r);
 
 /* ---- run_programs.c: the user's programs, groups and topics ---- */
 
@@ -169,8 +177,10 @@ int running_await_watched(struct running_scenario *r, struct err *e);
 void running_begin_traffic_wait(struct running_scenario *r);
 bool running_traffic_holds(struct running_scenario *r, const char *kind, const char *want,
 			   struct strbuf *seen);
-/* After the last phase: stops the producers and lets the groups catch up; then stops the consumers. */
-int running_drain_programs(struct running_scenario *r, struct err *e);
+/* After the last phase: the producers stop, the groups catch up, the consumers stop. */
+int running_stop_producers(struct running_scenario *r, struct err *e);
+/* Until they have committed what is written by now, or do not get any farther. */
+int running_await_groups(struct running_scenario *r, struct err *e);
 int running_stop_programs(struct running_scenario *r, struct err *e);
 void running_stop_watch(struct running_scenario *r);
 

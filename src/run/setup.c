@@ -22,6 +22,8 @@
 #define TOPICS_NS   (60 * NS_PER_S)
 #define SERVICES_NS (500 * NS_PER_MS) /* between two checks of the services */
 #define WARM_NS     (60 * NS_PER_S)
+#define START_NS \
+	(150 * NS_PER_S) /* instead, if the scenario waits for an application's start */
 
 static void describe_host(struct params *env)
 {
@@ -228,7 +230,8 @@ static int setup_check_actions(struct running_scenario *r, struct err *e)
 static int setup_warm_up(struct running_scenario *r, struct service_watch *services,
 			 struct err *e)
 {
-	int64_t until_ns = clock_now(&r->clock) + WARM_NS;
+	int64_t until_ns = clock_now(&r->clock) +
+			   (plan_start_phase(r->plan) >= 0 ? START_NS : WARM_NS);
 
 	for (;;) {
 		int64_t step_ns = clock_now(&r->clock) + SERVICES_NS;

@@ -201,7 +201,7 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 			CODE_UNANSWERED, "run",
 			"%lld records were not acknowledged, so their outcome is unknown",
 			(long long)given_up);
-	if (running_drain_programs(r, e) < 0 || running_await_arrivals(r, e) < 0 ||
+	if (running_stop_producers(r, e) < 0 || running_await_arrivals(r, e) < 0 ||
 	    running_stop_programs(r, e) < 0)
 		return -1;
 	running_end_capture(r);
@@ -217,6 +217,8 @@ static void teardown_stop_load(struct running_scenario *r)
 	r->interruptible = NULL;
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
 	running_stop_watch(r);
+	running_free_arrivals(r);
+	client_waits_release(&r->client_waits);
 	load_stop(r->load);
 	r->load = NULL;
 	running_free_capture(r);

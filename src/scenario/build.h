@@ -16,6 +16,8 @@
 /* Files with more are refused. */
 enum { MAX_TOPICS = 100, MAX_WORKLOADS = 100, MAX_PHASES = 200, MAX_ITEMS = 200 };
 
+enum { KAFKA_TOPIC_MAX = 249 };
+
 struct build {
 	struct plan *plan;
 	struct diags *diags;

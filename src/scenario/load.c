@@ -127,6 +127,23 @@ static void read_descriptions(struct build *b, const struct ynode *root)
 		p->question = xstrdup("");
 }
 
+static void read_ignored(struct build *b, const struct ynode *list)
+{
+	struct strbuf names = STRBUF_INIT;
+
+	yaml_foreach (e, ynode_is_list(list) ? list : NULL)
+		if (ynode_is_scalar(e->value) && !ynode_is_null(e->value))
+			strbuf_addf(&names, "%s%s", names.len ? " " : "", e->value->text);
+		else
+			diags_report(
+				b->diags, CODE_WRONG_SHAPE, e->value,
+				"an item of 'ignore' must be the name of a service, not %s",
+				ynode_kind_name(e->value));
+	if (names.len)
+		b->plan->ignored = strbuf_detach(&names);
+	strbuf_release(&names);
+}
+
 static void read_top(struct build *b, struct scenario *s, const struct ynode *root)
 {
 	struct plan *plan = b->plan;
@@ -137,6 +154,9 @@ static void read_top(struct build *b, struct scenario *s, const struct ynode *ro
 	s->seed_given = params_get(&p, "seed");
 	plan->seed = s->seed_given ? (uint64_t)params_num(&p, "seed", 0) : fresh_seed();
 	plan->capture = params_num(&p, "capture", 0) != 0;
+	plan->allows_redelivery = strcmp(params_text(&p, "delivery", ""),
+					 "at-least-once") == 0;
+	read_ignored(b, ynode_get(root, "ignore"));
 	if (params_get(&p, "name"))
 		scenario_check_name(b, ynode_get(root, "name"), plan->name,
 				    "a scenario's name", NAME_MAX_CHARS);

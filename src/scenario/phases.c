@@ -235,6 +235,7 @@ static void read_phase(struct build *b, const struct ynode *list, size_t i)
 				     : xstrdup("a phase");
 	read_fields(b, map, phase_fields, phase_bounds, what, &p);
 	ph->for_ns = params_num(&p, "for", 0);
+	ph->is_optional = params_num(&p, "optional", 0) != 0;
 	phase_read_texts(b, list, i, ph);
 	check_length(b, map, what);
 	read_until(b, ynode_get(map, "until"), &ph->until, true);

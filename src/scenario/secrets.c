@@ -50,22 +50,20 @@ static void scan_settings(struct scenario_scan *s, const struct ynode *map)
 	}
 }
 
-/* Any other header may be a credential. */
-static bool header_is_public(const struct yentry *e)
+bool header_is_public(const char *name, const char *value)
 {
-	const char *value = e->value->text;
-
-	return !has_variable(value) && (strcasecmp(e->key->text, "Content-Type") == 0 ||
-					strcasecmp(e->key->text, "Accept") == 0 ||
-					strcmp(value, id_placeholder(ID_TEXT)) == 0 ||
-					strcmp(value, id_placeholder(ID_UUID)) == 0 ||
-					strcmp(value, id_placeholder(ID_NUMBER)) == 0);
+	return !has_variable(value) &&
+	       (strcasecmp(name, "Content-Type") == 0 ||
+		strcasecmp(name, "Accept") == 0 || strcmp(name, "__TypeId__") == 0 ||
+		strcmp(value, id_placeholder(ID_TEXT)) == 0 ||
+		strcmp(value, id_placeholder(ID_UUID)) == 0 ||
+		strcmp(value, id_placeholder(ID_NUMBER)) == 0);
 }
 
 static void scan_headers(struct scenario_scan *s, const struct ynode *map)
 {
 	yaml_foreach (e, map) {
-		if (header_is_public(e))
+		if (header_is_public(e->key->text, e->value->text))
 			continue;
 		secret_scan_setting(&s->scan, e->key->text, e->value->text);
 		if (is_written_secret(e))

@@ -9,4 +9,7 @@
 void scenario_expand(struct yaml_doc *doc, yaml_lookup_fn *lookup, void *arg,
 		     struct diags *d);
 
+/* Any other header may be a credential. */
+bool header_is_public(const char *name, const char *value);
+
 #endif

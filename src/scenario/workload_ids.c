@@ -7,7 +7,7 @@
 
 #include <ctype.h>
 
-enum { STAGE_NAME_MAX = 40, KAFKA_TOPIC_MAX = 249 };
+enum { STAGE_NAME_MAX = 40 };
 
 static const struct bound stage_bounds[] = {{"times", 1, 1000, "1 to 1000"}, {0}};
 
@@ -56,7 +56,7 @@ static bool request_has_placeholder(const struct workload_plan *w, enum id_form 
 		if (text_has_placeholder(w->headers.item[i].text, form))
 			return true;
 	return text_has_placeholder(w->target, form) ||
-	       text_has_placeholder(w->body, form);
+	       text_has_placeholder(w->body, form) || text_has_placeholder(w->key, form);
 }
 
 static void request_find_id_form(struct build *b, const struct ynode *map,
@@ -164,11 +164,12 @@ static void request_read_stages(struct build *b, const struct ynode *map,
 	if (list->len == 0)
 		diags_report(b->diags, CODE_EMPTY, list,
 			     "'arrives' needs a stage, such as 'topic: orders'");
-	if (w->id_form == ID_NONE && w->target)
+	if (w->id_form == ID_NONE && (w->target || w->ask == OPERATION_RECORD))
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "arrives"),
 			     "'arrives' needs {id}, {uuid} or {number} in %s",
-			     w->ask == OPERATION_HTTP ? "'url', 'headers' or 'body'"
-						      : "'command'");
+			     w->ask == OPERATION_HTTP     ? "'url', 'headers' or 'body'"
+			     : w->ask == OPERATION_RECORD ? "'key', 'headers' or 'body'"
+							  : "'command'");
 	if (read_count(b, list, STAGES_MAX, "stages"))
 		yaml_foreach (e, list)
 			stage_read_item(b, e->value, w);

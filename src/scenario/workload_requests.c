@@ -3,6 +3,7 @@
 
 #include "base/http_target.h"
 #include "base/mem.h"
+#include "base/word_list.h"
 
 static const struct bound ask_bounds[] = {
 	{"partition", 0, 9999, "0 to 9999"},
@@ -17,7 +18,7 @@ static const struct bound ask_bounds[] = {
 static bool takes_topic(enum operation ask)
 {
 	return ask != OPERATION_DESCRIBE && ask != OPERATION_ADMIN &&
-	       !operation_is_of_application(ask);
+	       (ask == OPERATION_RECORD || !operation_is_of_application(ask));
 }
 
 static void request_read_topic(struct build *b, const struct ynode *map,
@@ -30,6 +31,9 @@ static void request_read_topic(struct build *b, const struct ynode *map,
 	if (takes_topic(w->ask) && !key)
 		diags_report(b->diags, CODE_QUESTION_UNFIT, ynode_key(map, "ask"),
 			     "'ask: %s' needs 'topic': about which one?", operation);
+	else if (w->ask == OPERATION_RECORD)
+		(void)scenario_check_name(b, ynode_get(map, "topic"), w->topic,
+					  "the name of a topic", KAFKA_TOPIC_MAX);
 	else if (takes_topic(w->ask))
 		check_plan_topic(b, ynode_get(map, "topic"), w->topic);
 	else if (key)
@@ -70,14 +74,19 @@ static void check_times(struct build *b, const struct ynode *map,
 /* ---- requests to applications ---- */
 
 static const struct {
-	const char *key;
-	bool http, command;
+	const char *key, *asks;
 } application_keys[] = {
-	{"url", true, false},        {"method", true, false},
-	{"body", true, false},       {"status", true, false},
-	{"command", false, true},    {"contains", true, true},
-	{"headers", true, false},    {"arrives", true, true},
-	{"drain_quiet", true, true}, {"drain_timeout", true, true},
+	{"url", "http"},
+	{"method", "http"},
+	{"body", "http record"},
+	{"key", "record"},
+	{"status", "http"},
+	{"command", "command"},
+	{"contains", "http command"},
+	{"headers", "http record"},
+	{"arrives", "http command record"},
+	{"drain_quiet", "http command record"},
+	{"drain_timeout", "http command record"},
 };
 
 static void request_check_keys(struct build *b, const struct ynode *map,
@@ -85,15 +94,13 @@ static void request_check_keys(struct build *b, const struct ynode *map,
 {
 	for (size_t i = 0; i < ARRAY_LEN(application_keys); i++) {
 		const struct ynode *key = ynode_key(map, application_keys[i].key);
-		bool fits = w->ask == OPERATION_HTTP      ? application_keys[i].http
-			    : w->ask == OPERATION_COMMAND ? application_keys[i].command
-							  : false;
+		const char *asks = application_keys[i].asks;
 
-		if (key && !fits)
+		if (key && !word_list_has(asks, operation_name(w->ask)))
 			diags_report(b->diags, CODE_QUESTION_UNFIT, key,
-				     "'ask: %s' has no '%s'; it belongs to 'ask: %s'",
+				     "'ask: %s' has no '%s'; it belongs to 'ask: %.*s'",
 				     operation_name(w->ask), application_keys[i].key,
-				     application_keys[i].http ? "http" : "command");
+				     (int)strcspn(asks, " "), asks);
 	}
 }
 
@@ -160,6 +167,16 @@ static void request_read_command(struct build *b, const struct ynode *map,
 			     "each request");
 }
 
+static void request_read_record(struct build *b, const struct ynode *map,
+				const struct params *p, struct workload_plan *w)
+{
+	w->body = copy_param(p, "body");
+	w->key = copy_param(p, "key");
+	if (!w->body)
+		diags_report(b->diags, CODE_KEY_MISSING, ynode_key(map, "ask"),
+			     "'ask: record' needs 'body', the value of each record");
+}
+
 static void request_read_application(struct build *b, const struct ynode *map,
 				     const struct params *p, struct workload_plan *w)
 {
@@ -168,6 +185,8 @@ static void request_read_application(struct build *b, const struct ynode *map,
 		request_read_http(b, map, p, w);
 	else if (w->ask == OPERATION_COMMAND)
 		request_read_command(b, map, p, w);
+	else if (w->ask == OPERATION_RECORD)
+		request_read_record(b, map, p, w);
 	if (!operation_is_of_application(w->ask))
 		return;
 	w->contains = copy_param(p, "contains");

@@ -3,6 +3,7 @@
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "model/plan/program.h"
+#include "model/run/client_habits.h"
 #include "model/run/watched.h"
 
 /* Three times the longest usual interval of heartbeats. */
@@ -100,6 +101,55 @@ struct client_problem *client_add_problem(struct application_client *c,
 	return p;
 }
 
+bool client_has_problem(const struct application_client *c, enum problem_kind kind)
+{
+	for (size_t i = 0; i < c->n_problems; i++)
+		if (c->problems[i].kind == kind)
+			return true;
+	return false;
+}
+
+static bool captured_is_member(const struct captured_client *seen, const char *group)
+{
+	char *shown = watched_shown_name(group); /* as the capture has recorded it */
+	bool is_member = false;
+
+	for (size_t i = 0; i < seen->n_groups; i++)
+		is_member |= strcmp(seen->groups[i].name, shown) == 0;
+	free(shown);
+	return is_member;
+}
+
+bool client_is_member(const struct application_client *c, const char *group)
+{
+	return c->seen && captured_is_member(c->seen, group);
+}
+
+bool group_is_ignored(const struct findings *f, const char *group)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < f->capture->n_clients; i++) {
+		const struct captured_client *seen = &f->capture->clients[i];
+
+		if (!captured_is_member(seen, group))
+			continue;
+		if (!plan_ignores(&f->run->header.plan, seen->service))
+			return false;
+		any = true;
+	}
+	return any;
+}
+
+bool findings_have_action(const struct findings *f, unsigned trait)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].traits & trait && !f->actions[i].failed &&
+		    f->actions[i].done_ns != NEVER)
+			return true;
+	return false;
+}
+
 void application_add_unseen(struct application *a, struct message what)
 {
 	for (size_t i = 0; i < a->n_unseen; i++)
@@ -110,7 +160,7 @@ void application_add_unseen(struct application *a, struct message what)
 	*GROW(a->unseen, a->n_unseen) = what;
 }
 
-/* The capture cannot tell several programs on this machine apart. */
+/* For a client on this machine whose program the capture has not found. */
 static const char *plan_only_program(const struct plan *plan)
 {
 	const char *name = NULL;
@@ -133,7 +183,7 @@ static bool member_left_unserved(const struct findings *f,
 	       seen->last_request_ns < f->end_ns - MEMBER_SILENCE_NS;
 }
 
-/* Tools that only ask for metadata are not judged, unless they exit. */
+/* Tools that only ask for metadata are not judged, unless they exit; nor are restore consumers. */
 static void application_add_captured(const struct findings *f, struct application *a,
 				     const struct captured_client *seen)
 {
@@ -141,7 +191,8 @@ static void application_add_captured(const struct findings *f, struct applicatio
 	const struct node *service = NULL;
 	bool has_left = member_left_unserved(f, seen);
 
-	if (seen->is_own || !(seen->produces || seen->fetches || has_left))
+	if (seen->is_unjudged || client_id_restores(seen->client_id) ||
+	    !(seen->produces || seen->fetches || has_left))
 		return;
 	if (seen->service)
 		service = topology_any_by_name(&h->topology, seen->service);
@@ -153,8 +204,9 @@ static void application_add_captured(const struct findings *f, struct applicatio
 					    message_copy(&seen->name))
 				  : MESSAGE_NONE,
 		.service = service ? service->id : NO_NODE,
-		.program = seen->service || seen->address ? NULL
-							  : plan_only_program(&h->plan)};
+		.program = seen->service || seen->address || seen->program
+				   ? seen->program
+				   : plan_only_program(&h->plan)};
 }
 
 /* A client whose timeouts are longer than every outage has met no error. */
@@ -177,14 +229,34 @@ static void application_add_limits(const struct findings *f, struct application 
 	for (size_t i = 0; i < f->capture->n_clients; i++) {
 		const struct captured_client *c = &f->capture->clients[i];
 
-		for (size_t k = 0; !c->is_own && k < c->n_unobserved; k++)
+		for (size_t k = 0; !c->is_unjudged && k < c->n_unobserved; k++)
 			application_add_unseen(a,
 					       MESSAGE(APP_CLIENT, message_copy(&c->name),
 						       message_copy(&c->unobserved[k])));
 	}
 }
 
-void find_application(struct findings *f)
+static void application_add_left_out(const struct findings *f, struct application *a)
+{
+	const struct run_header *h = &f->run->header;
+	struct message ignored = MESSAGE_NONE;
+
+	for (size_t i = 0; i < h->plan.n_phases; i++)
+		if (f->phases[i].ended_by == PHASE_END_LEFT_OUT)
+			application_add_unseen(
+				a, MESSAGE(APP_UNSEEN_PHASE,
+					   message_phase_name(&h->plan.phases[i]),
+					   message_recorded(f->phases[i].why +
+							    strlen(PHASE_WHY_LEFT_OUT))));
+	for (size_t i = 0; i < h->topology.n_aux_services; i++)
+		if (plan_ignores(&h->plan, h->topology.aux_services[i].name))
+			message_append(&ignored, ", ",
+				       message_text(h->topology.aux_services[i].name));
+	if (ignored.en)
+		application_add_unseen(a, MESSAGE(APP_UNSEEN_IGNORED, ignored));
+}
+
+void find_application(struct findings *f, const struct records *records)
 {
 	struct application *a;
 
@@ -194,7 +266,11 @@ void find_application(struct findings *f)
 	for (size_t i = 0; i < f->capture->n_clients; i++)
 		application_add_captured(f, a, &f->capture->clients[i]);
 	find_record_problems(f, a);
+	find_poisoned_readers(f, a);
 	find_client_returns(f, a);
+	find_buffered_requests(f, records, a);
+	find_checklist(f, a);
+	application_add_left_out(f, a);
 	application_add_limits(f, a);
 }
 
@@ -215,6 +291,12 @@ void application_release(struct findings *f)
 	}
 	for (size_t i = 0; i < a->n_unseen; i++)
 		message_release(&a->unseen[i]);
+	for (size_t i = 0; i < a->n_checklist; i++) {
+		message_release(&a->checklist[i].name);
+		message_release(&a->checklist[i].hint);
+	}
+	message_release(&a->buffered);
+	free(a->checklist);
 	free(a->clients);
 	free(a->unseen);
 	free(a);

@@ -24,6 +24,8 @@
 	X(RETRIES, "no-idempotence", "duplicated")     \
 	X(RESENT, "sent-again", "duplicated")          \
 	X(EARLY_COMMIT, "early-commit", "lost")        \
+	X(SKIPPED, "skipped-after-error", "lost")      \
+	X(POISON, "poison", "")                        \
 	X(REPROCESSED, "processed-twice", "duplicated")
 
 enum problem_kind {
@@ -36,7 +38,7 @@ const char *problem_expectation(enum problem_kind kind);
 
 struct client_problem {
 	enum problem_kind kind;
-	/* Its settings allow it, but it did not happen, or a later stage of the ids has undone it. */
+	/* A warning: its settings allow it but it did not happen, a later stage of the ids has undone it, or it is allowed. */
 	bool is_risk;
 	/* records or ids; 0: it is not about them */
 	uint64_t count;
@@ -57,13 +59,32 @@ struct application_client {
 	struct message doubt;
 	/* It failed, and the doubt is that the replacement of Kafka may be the cause. */
 	bool is_excused;
+	/* A reader in its process has stopped at the poison record. */
+	bool is_poisoned;
+	/* The run shows whether it knows more than one broker. */
+	bool is_bootstrap_tried;
 	/* With acks=0: the lost ids beyond the records that the capture saw it send in vain. */
 	uint64_t lost_unseen;
 	struct client_problem *problems;
 	size_t n_problems;
 };
 
+enum bug_state { BUG_FOUND, BUG_NOT_FOUND, BUG_NOT_TRIED };
+
+struct checklist_item {
+	enum problem_kind kind;
+	enum bug_state state;
+	struct message name;
+	/* BUG_NOT_TRIED: why, or the option that would try it */
+	struct message hint;
+};
+
 struct application {
+	/* the known bugs; empty in a run without faults */
+	struct checklist_item *checklist;
+	size_t n_checklist;
+	/* Requests were accepted while nothing reached Kafka, and the run does not show what a crash does to them. */
+	struct message buffered;
 	struct application_client *clients;
 	size_t n_clients;
 	/* what the run could not show */
@@ -71,8 +92,9 @@ struct application {
 	size_t n_unseen;
 };
 
-/* The last step of findings_make(). Sets f->application if the run had a capture. */
-void find_application(struct findings *f);
+/* The last step of findings_make(). Sets f->application if the run had a capture. `records`: of each workload. */
+struct records;
+void find_application(struct findings *f, const struct records *records);
 void application_release(struct findings *f);
 
 /* COMEBACK_UNTESTED if it is no client of the application. */
@@ -89,7 +111,7 @@ int64_t findings_idle_ns(const struct findings *f);
 struct message message_in_phase(const struct findings *f, struct message what,
 				int64_t at_ns);
 
-/* ---- shared by application.c, application_returns.c and application_records.c ---- */
+/* ---- shared by application*.c ---- */
 
 /* The entry of this name without a captured client. Takes `name`. Valid until the next call. */
 struct application_client *application_entry(struct application *a, struct message name);
@@ -100,6 +122,17 @@ struct client_problem *client_add_problem(struct application_client *c,
 /* Takes `what`; a repetition is left out. */
 void application_add_unseen(struct application *a, struct message what);
 
+bool client_has_problem(const struct application_client *c, enum problem_kind kind);
+bool client_is_member(const struct application_client *c, const char *group);
+/* Are all its members in services under `ignore`? */
+bool group_is_ignored(const struct findings *f, const char *group);
+/* Did an action with this trait take effect? */
+bool findings_have_action(const struct findings *f, unsigned trait);
+
+void find_buffered_requests(const struct findings *f, const struct records *records,
+			    struct application *a);
+void find_poisoned_readers(const struct findings *f, struct application *a);
+void find_checklist(const struct findings *f, struct application *a);
 void find_client_returns(const struct findings *f, struct application *a);
 void find_record_problems(const struct findings *f, struct application *a);
 

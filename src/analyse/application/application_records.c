@@ -1,12 +1,18 @@
 /* application_records.c - why the application's clients lost or doubled records. */
 #include "analyse/application/application.h"
 
+#include "analyse/application/application_times.h"
 #include "analyse/application/arrivals.h"
+#include "analyse/application/poisoned.h"
 #include "analyse/application/stalls.h"
 #include "analyse/application/subject.h"
+#include "model/run/client_habits.h"
 
 /* The capture misses the last acknowledgements of a broker that is killed. */
 enum { ACKS_MISSED_LEAST = 3, ACKS_MISSED_SHARE = 10 };
+
+/* For how long a reader may keep a committed record in a queue of its own. */
+#define QUEUED_NS (10 * NS_PER_S)
 
 /* ---- by the capture ---- */
 
@@ -51,7 +57,7 @@ static struct client_problem *client_add_duplicates(struct application_client *c
 static bool ids_end_doubled(const struct findings *f)
 {
 	for (size_t i = 0; i < f->n_arrivals; i++)
-		if (f->arrivals[i].tally.duplicated)
+		if (f->arrivals[i].tally.duplicated > f->arrivals[i].redelivered)
 			return true;
 	return false;
 }
@@ -129,9 +135,10 @@ static struct topic_users topic_users_of(struct application *a, const char *topi
 	for (size_t i = 0; i < a->n_clients; i++) {
 		const struct captured_client *s = a->clients[i].seen;
 
-		if (s &&
-		    (writes ? text_list_has(&s->topics_written, topic)
-			    : text_list_has(&s->topics_read, topic) && client_commits(s)))
+		if (s && (writes ? text_list_has(&s->topics_written, topic)
+				 : text_list_has(&s->topics_read, topic) &&
+					   (client_commits(s) ||
+					    client_id_is_streams(s->client_id))))
 			topic_users_add(&u, &a->clients[i], topic);
 	}
 	return u;
@@ -167,7 +174,7 @@ static void ids_judge_writers(struct application *a, const struct workload_plan 
 		return;
 	if (stage_surplus(w, ids, 0) && !u.duplicated && u.has_one_origin)
 		client_add_duplicates(u.first, stage->duplicated)->is_risk =
-			!ids->tally.duplicated;
+			ids->tally.duplicated == ids->redelivered;
 	/* Without acknowledgements, a client goes on writing to a broker that is gone, where nothing is captured. */
 	if (u.acks == USED_ACKS_0 && u.has_one_origin && stage->lost > u.abandoned)
 		u.first->lost_unseen += stage->lost - u.abandoned;
@@ -179,7 +186,7 @@ static void ids_judge_writers(struct application *a, const struct workload_plan 
 					   arrival_stage_name(w, 0)));
 }
 
-/* Is there a group that reads it, and have all of them committed everything? */
+/* Is there a group that reads it, and have all of them committed everything, up to a poison record? */
 static bool topic_is_committed(const struct findings *f, const char *topic)
 {
 	bool any = false;
@@ -189,11 +196,38 @@ static bool topic_is_committed(const struct findings *f, const char *topic)
 
 		if (!g->is_group || !g->is_measured || !text_list_has(&g->topics, topic))
 			continue;
-		if (g->drained != WATCH_YES)
+		if (g->drained != WATCH_YES && !group_stops_at_poison(f, g))
 			return false;
 		any = true;
 	}
 	return any;
+}
+
+/* Ids that were lost with the end of their reader; it has skipped the others while it ran. */
+static uint64_t stage_lost_with_reader(const struct findings *f,
+				       const struct application_client *reader,
+				       const struct arrival_finding *ids, size_t s)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < ids->n_groups; i++) {
+		const struct damage *d = &ids->groups[i].damage;
+		struct span soon = {d->from_ns, ns_min(d->to_ns + QUEUED_NS, f->end_ns)};
+		bool has_failed = d->action >= 0 &&
+				  action_fails_processing(&f->actions[d->action]);
+		bool is_killed =
+			client_next_touched_ns(f, reader, soon.from_ns) < soon.to_ns ||
+			(d->action >= 0 &&
+			 (ids_has(&f->actions[d->action].nodes, reader->service) ||
+			  f->actions[d->action].traits & ACTION_STOPS_CLIENTS));
+
+		if (has_failed)
+			soon.to_ns = d->to_ns + MOMENT_NS;
+		if (ids->groups[i].stage == s && d->kind == DAMAGE_LOST &&
+		    (client_exit_in(f, reader, soon) || (is_killed && !has_failed)))
+			n += d->records;
+	}
+	return n;
 }
 
 /* Stage `s` follows a topic. What a writer has lost or doubled there is not the reader's fault. */
@@ -205,7 +239,7 @@ static void ids_judge_readers(const struct findings *f, struct application *a,
 	const char *topic = w->arrives[s - 1].target;
 	struct topic_users next = {0}, u = topic_users_of(a, topic, false);
 	struct application_client *c;
-	uint64_t doubled = stage[-1].duplicated;
+	uint64_t doubled = stage[-1].duplicated, early;
 	bool is_skipped;
 
 	if (w->arrives[s].kind == STAGE_TOPIC)
@@ -214,18 +248,25 @@ static void ids_judge_readers(const struct findings *f, struct application *a,
 	is_skipped = stage->lost && !next.lost && topic_is_committed(f, topic);
 	if (!u.first || (!is_skipped && stage_surplus(w, ids, s) <= doubled))
 		return;
+	early = stage_lost_with_reader(f, u.first, ids, s);
 	c = topic_users_blamed(a, &u, topic);
-	if (is_skipped)
-		client_add_problem(c, PROBLEM_EARLY_COMMIT, stage->lost,
-				   MESSAGE(APP_EARLY_COMMIT, message_number(stage->lost),
+	if (is_skipped && early)
+		client_add_problem(c, PROBLEM_EARLY_COMMIT, early,
+				   MESSAGE(APP_EARLY_COMMIT, message_number(early),
 					   arrival_stage_name(w, s - 1),
 					   arrival_stage_name(w, s)));
+	if (is_skipped && stage->lost > early)
+		client_add_problem(
+			c, PROBLEM_SKIPPED, stage->lost - early,
+			MESSAGE(APP_SKIPPED, message_number(stage->lost - early),
+				arrival_stage_name(w, s - 1), arrival_stage_name(w, s)));
 	if (stage_surplus(w, ids, s) > doubled)
 		client_add_problem(c, PROBLEM_REPROCESSED, stage->duplicated - doubled,
 				   MESSAGE(APP_REPROCESSED,
 					   message_number(stage->duplicated - doubled),
 					   arrival_stage_name(w, s),
-					   arrival_stage_name(w, s - 1)));
+					   arrival_stage_name(w, s - 1)))
+			->is_risk = f->run->header.plan.allows_redelivery;
 }
 
 static void ids_judge(const struct findings *f, struct application *a,
@@ -238,6 +279,12 @@ static void ids_judge(const struct findings *f, struct application *a,
 		ids_judge_writers(a, w, ids);
 	else if (ids->stages[0].lost)
 		application_add_unseen(a, MESSAGE_PLAIN(APP_UNSEEN_WHERE));
+	if (w->arrives[0].kind != STAGE_TOPIC && ids->redelivered)
+		client_add_problem(
+			application_entry(a, arrival_stage_name(w, last)),
+			PROBLEM_REPROCESSED, ids->redelivered,
+			MESSAGE(APP_REPROCESSED_ALONE, message_number(ids->redelivered)))
+			->is_risk = true;
 	for (size_t s = 1; s <= last; s++)
 		if (w->arrives[s - 1].kind == STAGE_TOPIC)
 			ids_judge_readers(f, a, ids, s);

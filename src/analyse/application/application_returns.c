@@ -1,8 +1,10 @@
 /* application_returns.c - whether the application's clients came back, and if not, why. */
 #include "analyse/application/application_times.h"
 
+#include "analyse/application/poisoned.h"
 #include "analyse/application/stalls.h"
 #include "analyse/cluster/exits.h"
+#include "model/run/client_habits.h"
 #include "model/run/watched.h"
 
 #include <strings.h>
@@ -30,14 +32,6 @@ static bool exit_mentions_kafka(const struct exit_finding *x)
 }
 
 /* ---- the verdict on one client ---- */
-
-static bool client_has_problem(const struct application_client *c, enum problem_kind kind)
-{
-	for (size_t i = 0; i < c->n_problems; i++)
-		if (c->problems[i].kind == kind)
-			return true;
-	return false;
-}
 
 static void client_set_gone(struct application_client *c, struct message why)
 {
@@ -117,27 +111,11 @@ static int64_t client_successor_ns(const struct application *a,
 	return first == INT64_MAX ? NEVER : first;
 }
 
-/* When its process ended with exit code 0 within `s`; NEVER: it did not. */
-static int64_t client_finished_ns(const struct findings *f,
-				  const struct application_client *c, struct span s)
-{
-	const struct exit_finding *x = client_exit_in(f, c, s);
-	const struct program_finding *p = client_program(f, c);
-
-	if (x && x->exit_code == 0)
-		return x->at_ns;
-	for (size_t i = 0; p && i < p->n_spans; i++)
-		if (p->spans[i].state == PROGRAM_HAS_FINISHED &&
-		    p->spans[i].from_ns >= s.from_ns && p->spans[i].from_ns <= s.to_ns)
-			return p->spans[i].from_ns;
-	return NEVER;
-}
-
 /* Decides whether a client is gone, by a part `s` of an outage that it did not end by itself. `group`: the one whose
  * offsets show the outage; NULL: the capture does. */
 static void client_decide_comeback(const struct findings *f, struct application_client *c,
-				   const struct outage *o, const char *group,
-				   struct span s)
+				   const struct outage *o,
+				   const struct watch_finding *group, struct span s)
 {
 	struct span around = {s.from_ns - MOMENT_NS, s.to_ns};
 	int64_t whole_ns = cluster_whole_ns(f, s);
@@ -147,6 +125,7 @@ static void client_decide_comeback(const struct findings *f, struct application_
 		f, (struct absence){.span = s,
 				    .may_be_idle = o->may_be_idle,
 				    .has_lag = group != NULL,
+				    .commit_ns = group ? stall_threshold_ns(group) : 0,
 				    .idle_ns = client_idle_ns(f, c),
 				    .session_ns = client_session_ns(c)});
 
@@ -167,9 +146,10 @@ static void client_decide_comeback(const struct findings *f, struct application_
 		client_set_doubt(c, MESSAGE(RECOVERED_TOO_SOON, message_copy(&c->name),
 					    message_duration(whole_ns)));
 	else if (group)
-		client_set_gone(c, MESSAGE(APP_GROUP_NEVER_BACK, message_text(group),
-					   message_when(f, s.from_ns),
-					   message_duration(whole_ns)));
+		client_set_gone(c,
+				MESSAGE(APP_GROUP_NEVER_BACK, message_text(group->name),
+					message_when(f, s.from_ns),
+					message_duration(whole_ns)));
 	else
 		client_set_gone(c, MESSAGE(APP_NEVER_BACK, message_when(f, s.from_ns),
 					   message_duration(whole_ns)));
@@ -177,7 +157,7 @@ static void client_decide_comeback(const struct findings *f, struct application_
 
 /* A restart by kchaos ends an outage, but proves nothing: the parts before and after it are judged apart. */
 static void client_judge_outage(const struct findings *f, struct application_client *c,
-				const struct outage *o, const char *group)
+				const struct outage *o, const struct watch_finding *group)
 {
 	struct span s = span_within(outage_sure(o),
 				    (struct span){f->begin_ns, f->end_ns});
@@ -185,6 +165,10 @@ static void client_judge_outage(const struct findings *f, struct application_cli
 	int64_t restarted_ns = client_restarted_ns(f, c);
 	bool is_cut = touched_ns < s.to_ns;
 
+	if (c->is_poisoned &&
+	    o->from_latest_ns > findings_poison_ns(f) -
+					(group ? stall_threshold_ns(group) : MOMENT_NS))
+		return;
 	s.to_ns = ns_min(s.to_ns, touched_ns);
 	/* Refused connections are not seen, so a client may wait without a trace. */
 	if (!o->may_be_idle || span_ns(s) > 2 * client_idle_ns(f, c))
@@ -202,16 +186,72 @@ static void client_judge_outage(const struct findings *f, struct application_cli
 	client_decide_comeback(f, c, o, group, s);
 }
 
+/* Did it write, or fetch, before the first fault, and go on with that? Else it works only at its start, as the producer
+ * of a registry, or only after errors. */
+static bool client_is_regular(const struct findings *f,
+			      const struct application_client *c, bool is_of_fetches)
+{
+	int64_t first_ns = f->actions[0].requested_ns;
+
+	if (!c->seen || !(is_of_fetches ? c->seen->fetches : c->seen->produces) ||
+	    c->seen->first_success_ns == NEVER || c->seen->first_success_ns > first_ns)
+		return false;
+	for (size_t i = 0; i < c->seen->n_pauses; i++) {
+		const struct client_pause *p = &c->seen->pauses[i];
+
+		if (p->is_of_fetches == is_of_fetches &&
+		    p->outage.from_ns < first_ns - START_ONLY_NS &&
+		    p->outage.to_ns >= client_next_touched_ns(f, c, first_ns))
+			return false;
+	}
+	return true;
+}
+
+/* A silence without a failed request, of a client that is not regular and has replaced none that was. If nothing at
+ * all is written, no silence is by design. */
+static bool pause_is_by_design(const struct findings *f, const struct application *a,
+			       const struct application_client *c,
+			       const struct client_pause *p)
+{
+	const struct captured_client *seen = c->seen;
+	bool has_traffic = p->is_of_fetches;
+
+	if (p->is_of_fetches ? seen->n_groups || !seen->has_read_to_end
+			     : !p->outage.may_be_idle)
+		return false;
+	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++)
+		has_traffic |= f->run->header.plan.workloads[i].ask == OPERATION_RECORD;
+	for (size_t i = 0; i < a->n_clients; i++) {
+		const struct captured_client *s = a->clients[i].seen;
+
+		if (!client_is_regular(f, &a->clients[i], p->is_of_fetches))
+			continue;
+		if (clients_share_origin(s, seen) &&
+		    (p->is_of_fetches
+			     ? topics_are_covered(&s->topics_read, &seen->topics_read)
+			     : topics_are_covered(&s->topics_written,
+						  &seen->topics_written)))
+			return false;
+		has_traffic = true;
+	}
+	return has_traffic;
+}
+
 static void client_judge_pauses(const struct findings *f, struct application *a,
 				struct application_client *c)
 {
 	const struct captured_client *seen = c->seen;
+	bool is_idle = false;
 
 	for (size_t i = 0; i < seen->n_pauses; i++) {
 		struct outage o = seen->pauses[i].outage;
 		int64_t next_ns = o.open ? client_successor_ns(a, seen, o.from_ns)
 					 : NEVER;
 
+		if (pause_is_by_design(f, a, c, &seen->pauses[i])) {
+			is_idle |= o.open;
+			continue;
+		}
 		/* A consumer fetches also when there is nothing to read. */
 		o.may_be_idle &= !seen->pauses[i].is_of_fetches;
 		if (next_ns != NEVER) {
@@ -221,6 +261,8 @@ static void client_judge_pauses(const struct findings *f, struct application *a,
 		if (o.to_ns > f->actions[0].requested_ns)
 			client_judge_outage(f, c, &o, NULL);
 	}
+	if (is_idle && c->comeback == COMEBACK_YES && seen->produces != seen->fetches)
+		c->comeback = COMEBACK_UNTESTED;
 }
 
 /* ---- bootstrap servers ---- */
@@ -281,17 +323,6 @@ static bool client_judge_bootstrap(const struct findings *f, const struct applic
 
 /* ---- groups and exits ---- */
 
-static bool client_is_member(const struct application_client *c, const char *group)
-{
-	char *shown = watched_shown_name(group); /* as the capture has recorded it */
-	bool is_member = false;
-
-	for (size_t i = 0; c->seen && i < c->seen->n_groups; i++)
-		is_member |= strcmp(c->seen->groups[i].name, shown) == 0;
-	free(shown);
-	return is_member;
-}
-
 /* A library may go on fetching for an application that has stopped to take the records. */
 static void application_judge_group(const struct findings *f, struct application *a,
 				    struct watch_finding *g)
@@ -311,7 +342,7 @@ static void application_judge_group(const struct findings *f, struct application
 
 		if (o.open)
 			o.to_earliest_ns = o.to_ns = f->end_ns;
-		client_judge_outage(f, c, &o, g->name);
+		client_judge_outage(f, c, &o, g);
 	}
 	/* Of its member, the exit and the session timeout are known, too. */
 	if (g->unended && g->is_seen_at_end)
@@ -343,11 +374,14 @@ static void application_judge_exit(const struct findings *f, struct application 
 				      : topology_name(&f->run->header.topology, x->node);
 	struct application_client *c = NULL;
 
+	if (!x->program && plan_ignores(&f->run->header.plan, name))
+		return;
 	for (size_t i = a->n_clients; i-- > 0;) {
 		if (!exit_is_of_client(x, &a->clients[i]))
 			continue;
 		c = &a->clients[i];
-		if (client_has_problem(c, PROBLEM_CRASH) ||
+		if ((c->is_poisoned && x->at_ns >= findings_poison_ns(f)) ||
+		    client_has_problem(c, PROBLEM_CRASH) ||
 		    client_has_problem(c, PROBLEM_EXIT) ||
 		    (client_has_problem(c, PROBLEM_ONE_BOOTSTRAP) &&
 		     x->at_ns > client_restarted_ns(f, c)))
@@ -377,12 +411,8 @@ static bool client_met_faults(const struct findings *f,
 
 static void application_judge_clients(const struct findings *f, struct application *a)
 {
-	struct message unproven = MESSAGE_NONE;
-	bool any_restarted = false;
-
 	for (size_t i = 0; i < a->n_clients; i++) {
 		struct application_client *c = &a->clients[i];
-		bool is_start_seen;
 
 		if (c->seen && c->seen->first_success_ns == NEVER && f->n_actions &&
 		    c->seen->last_request_ns > f->actions[0].requested_ns)
@@ -391,22 +421,13 @@ static void application_judge_clients(const struct findings *f, struct applicati
 		if (!client_met_faults(f, c->seen))
 			continue;
 		c->comeback = COMEBACK_YES;
-		is_start_seen = client_judge_bootstrap(f, a, c);
+		c->is_bootstrap_tried = client_judge_bootstrap(f, a, c);
 		if (c->seen->is_partly_seen)
 			client_set_doubt(c, MESSAGE(RECOVERED_PARTLY_SEEN,
 						    message_copy(&c->name)));
 		else
 			client_judge_pauses(f, a, c);
-		if (!is_start_seen && c->comeback != COMEBACK_NO)
-			message_append(&unproven, ", ", message_copy(&c->name));
-		any_restarted |= client_restarted_ns(f, c) != NEVER;
 	}
-	if (unproven.en && any_restarted && !f->run->header.replacement.nodes)
-		application_add_unseen(
-			a, MESSAGE(APP_UNSEEN_START_OF, message_copy(&unproven)));
-	else if (unproven.en)
-		application_add_unseen(a, MESSAGE_PLAIN(APP_UNSEEN_START));
-	message_release(&unproven);
 }
 
 /* What it lost or doubled stays its own problem. */
@@ -443,7 +464,8 @@ void find_client_returns(const struct findings *f, struct application *a)
 	for (size_t i = 0; f->n_actions && i < f->n_watches; i++) {
 		struct watch_finding *g = &f->watches[i];
 
-		if (g->is_group && g->is_active && g->is_measured)
+		if (g->is_group && g->is_active && g->is_measured &&
+		    !group_is_ignored(f, g->name))
 			application_judge_group(f, a, g);
 	}
 	for (size_t i = 0; i < f->n_exits; i++) {

@@ -96,3 +96,34 @@ const struct exit_finding *client_exit_in(const struct findings *f,
 			return &f->exits[i];
 	return NULL;
 }
+
+int64_t client_finished_ns(const struct findings *f, const struct application_client *c,
+			   struct span s)
+{
+	const struct exit_finding *x = client_exit_in(f, c, s);
+	const struct program_finding *p = client_program(f, c);
+
+	if (x && x->exit_code == 0)
+		return x->at_ns;
+	for (size_t i = 0; p && i < p->n_spans; i++)
+		if (p->spans[i].state == PROGRAM_HAS_FINISHED &&
+		    p->spans[i].from_ns >= s.from_ns && p->spans[i].from_ns <= s.to_ns)
+			return p->spans[i].from_ns;
+	return NEVER;
+}
+
+bool client_was_killed_in_hang(const struct findings *f,
+			       const struct application_client *c)
+{
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		const struct action_plan *planned = plan_action(&f->run->header.plan,
+								a->phase, a->action);
+
+		if (a->traits & ACTION_RESTARTS_APPLICATION && !a->failed && planned &&
+		    action_num(planned, "hang") &&
+		    client_next_touched_ns(f, c, a->requested_ns) <= a->done_ns)
+			return true;
+	}
+	return false;
+}

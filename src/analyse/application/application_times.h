@@ -1,6 +1,6 @@
 /*
  * application_times.h - when a node was away, and when the process of a client ran. Private to
- * analyse/application/application_returns.c.
+ * analyse/application/.
  *
  * Pure. Results are borrowed from the findings. Threads: any. Fails: never.
  */
@@ -23,8 +23,16 @@ int64_t client_next_touched_ns(const struct findings *f,
 /* When kchaos last started its process again; NEVER: it did not. */
 int64_t client_restarted_ns(const struct findings *f, const struct application_client *c);
 
+/* Did `restart-application` with `hang` kill its process? */
+bool client_was_killed_in_hang(const struct findings *f,
+			       const struct application_client *c);
+
 /* When its process first began, at the earliest. */
 int64_t client_started_ns(const struct findings *f, const struct application_client *c);
+
+/* When its process ended with exit code 0 within `s`; NEVER: it did not. */
+int64_t client_finished_ns(const struct findings *f, const struct application_client *c,
+			   struct span s);
 
 bool exit_is_of_client(const struct exit_finding *x, const struct application_client *c);
 

@@ -1,5 +1,6 @@
 #include "analyse/application/arrivals.h"
 
+#include "analyse/application/poisoned.h"
 #include "analyse/application/stalls.h"
 #include "analyse/common/faults.h"
 #include "analyse/common/records.h"
@@ -19,6 +20,12 @@ struct id_lookup {
 	uint32_t (*counts)[STAGES_MAX];
 	/* EVENT_ARRIVAL of each stage; NULL: it has none */
 	const struct event *events[STAGES_MAX];
+	/* It was read completely: at the end, or else before a poison record. */
+	bool is_read[STAGES_MAX];
+	/* When the first request that is there was sent; INT64_MAX: none is. */
+	int64_t first_sent_ns[STAGES_MAX];
+	/* see poison_horizon_ns() */
+	int64_t horizon_ns;
 	bool is_drained;
 };
 
@@ -87,10 +94,41 @@ static void lookup_read_rows(struct id_lookup *t)
 	}
 }
 
+static void lookup_find_first(struct id_lookup *t, size_t stage)
+{
+	t->first_sent_ns[stage] = INT64_MAX;
+	for (size_t i = 0; i < t->requests->len; i++) {
+		const struct scheduled_record *r = &t->requests->items[i];
+
+		if (t->counts[r->seq][stage])
+			t->first_sent_ns[stage] = ns_min(t->first_sent_ns[stage],
+							 r->sent_ns);
+	}
+}
+
+/* A list in memory, or a table that is created at each start, has nothing of the time before a restart. */
+static bool stage_was_emptied(const struct id_lookup *t, size_t stage)
+{
+	const struct findings *f = t->f;
+
+	if (t->plan->arrives[stage].kind == STAGE_TOPIC ||
+	    plan_start_phase(&f->run->header.plan) < 0)
+		return false;
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].traits & ACTION_RESTARTS_APPLICATION)
+			return t->first_sent_ns[stage] != INT64_MAX &&
+			       t->first_sent_ns[stage] >
+				       ns_max(f->actions[0].requested_ns,
+					      f->actions[i].requested_ns -
+						      2 * FAULT_AHEAD_NS);
+	return false;
+}
+
 /* The events are written after all rows. */
 static void lookup_read_events(struct id_lookup *t)
 {
 	const struct timeline *all = &t->f->run->timeline;
+	bool is_reader_gone = false;
 
 	for (size_t i = 0; i < all->len; i++) {
 		const struct event *ev = &all->at[i];
@@ -105,9 +143,17 @@ static void lookup_read_events(struct id_lookup *t)
 		const struct event *ev = t->events[i];
 
 		t->is_drained = t->is_drained && ev && ev->up;
-		t->out->stages[i].is_observed = ev && ev->complete &&
-						t->out->stages[i].least_times > 0;
+		t->is_read[i] = ev &&
+				(ev->complete ||
+				 (ev->offset > 0 && findings_poison_ns(t->f) != NEVER));
+		is_reader_gone |= t->is_read[i] && !ev->complete;
+		lookup_find_first(t, i);
+		t->out->stages[i].is_observed = t->is_read[i] &&
+						t->out->stages[i].least_times > 0 &&
+						!stage_was_emptied(t, i);
 	}
+	t->horizon_ns = poison_horizon_ns(t->f, ns_max(t->plan->every_ns, 1),
+					  is_reader_gone);
 }
 
 /* ---- the fault of a request ---- */
@@ -125,6 +171,22 @@ static bool action_ends_application(const struct findings *f,
 								    "workload", ""));
 	return action_effect(a->kind) == ACTION_TAKES_DOWN && a->nodes.len &&
 	       is_aux_service(a->nodes.id[0]);
+}
+
+bool action_fails_processing(const struct action_finding *a)
+{
+	return a->is_fault && a->traits & (ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES |
+					   ACTION_POISONS | ACTION_RUNS_COMMAND |
+					   ACTION_CONFIGURES_TOPIC);
+}
+
+/* A reader gets a record a moment after its request. */
+static bool action_reaches_processing(UNUSED const struct findings *f,
+				      const struct action_finding *a,
+				      UNUSED const void *subject, struct span *out)
+{
+	out->from_ns -= NS_PER_S;
+	return action_fails_processing(a);
 }
 
 struct stage_source {
@@ -160,10 +222,11 @@ static bool action_reaches_reader(const struct findings *f,
 	return true;
 }
 
-/* Behind a topic, the end of the application comes before all other faults. Of those, an earlier one counts however
+/* Behind a topic, errors of the reader's work come first, then its end. Of other faults, an earlier one counts however
  * long ago it ended, because an application may never recover. */
 static struct blame request_find_fault(const struct id_lookup *t,
-				       const struct scheduled_record *r, size_t stage)
+				       const struct scheduled_record *r,
+				       enum damage_kind kind, size_t stage)
 {
 	struct span under_way = {r->sent_ns,
 				 r->done_ns == NEVER ? r->sent_ns : r->done_ns};
@@ -176,7 +239,12 @@ static struct blame request_find_fault(const struct id_lookup *t,
 							.reach = action_reaches_reader,
 							.subject = &reader})
 				  .action;
+		struct blame error = fault_behind(
+			t->f, (struct symptom){.onset = under_way,
+					       .reach = action_reaches_processing});
 
+		if (kind == DAMAGE_LOST && error.action >= 0)
+			return error;
 		if (end >= 0)
 			return (struct blame){end, t->f->actions[end].requested_ns <=
 							   under_way.to_ns};
@@ -190,7 +258,7 @@ static void lookup_add_damage(struct id_lookup *t, const struct scheduled_record
 			      enum damage_kind kind, size_t stage, uint64_t count)
 {
 	struct arrival_finding *a = t->out;
-	struct blame blame = request_find_fault(t, r, stage);
+	struct blame blame = request_find_fault(t, r, kind, stage);
 	struct damage more = {kind, count, r->sent_ns, r->sent_ns, blame.action};
 
 	for (size_t i = a->n_groups; i-- > 0;) {
@@ -215,6 +283,24 @@ static int64_t lookup_excess(const struct id_lookup *t, size_t stage, uint32_t s
 	return (int64_t)t->counts[seq][stage] - t->plan->arrives[stage].times;
 }
 
+/* Counts a missing id that no fault has lost. A reader may begin at the end of its topic. */
+static bool lookup_excuse(struct id_lookup *t, const struct scheduled_record *r,
+			  size_t stage)
+{
+	int start = plan_start_phase(&t->f->run->header.plan);
+
+	if (stage == 0 && t->plan->arrives[0].kind == STAGE_TOPIC)
+		return false;
+	if (r->sent_ns >= t->horizon_ns)
+		t->out->behind_poison++;
+	else if (start >= 0 && r->sent_ns < t->f->phases[start].end_ns &&
+		 r->sent_ns - NS_PER_S < t->first_sent_ns[stage])
+		t->out->before_start++;
+	else
+		return false;
+	return true;
+}
+
 static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *r)
 {
 	bool is_everywhere = true, is_lost = false, is_known = t->is_drained;
@@ -227,8 +313,11 @@ static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *
 		stage->found += is_there;
 		is_everywhere = is_everywhere && is_there;
 		/* It may still wait at a stage that cannot be read. */
-		is_known = is_known && t->events[i]->complete;
+		is_known = is_known && t->is_read[i];
 		if (is_there || is_lost || !is_known || !stage->is_observed)
+			continue;
+		is_known = !lookup_excuse(t, r, i);
+		if (!is_known)
 			continue;
 		is_lost = true;
 		stage->lost++;
@@ -237,6 +326,21 @@ static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *
 	t->out->tally.found += is_everywhere;
 	t->out->tally.lost += is_lost;
 	t->out->tally.unverified += !is_lost && !is_everywhere;
+}
+
+/* The part of an id's excess at the last stage that the first topic does not have. Without such a topic, the capture
+ * counts the duplicates of writers. */
+static uint64_t lookup_redelivered(const struct id_lookup *t, uint32_t seq,
+				   int64_t excess)
+{
+	size_t last = t->plan->n_arrives - 1;
+
+	if (!t->f->run->header.plan.allows_redelivery ||
+	    t->out->stages[last].least_times > (uint32_t)t->plan->arrives[last].times)
+		return 0;
+	if (t->plan->arrives[0].kind == STAGE_TOPIC)
+		excess -= ns_max(lookup_excess(t, 0, seq), 0);
+	return (uint64_t)ns_max(excess, 0);
 }
 
 static void lookup_duplicates(struct id_lookup *t, const struct scheduled_record *r)
@@ -254,6 +358,7 @@ static void lookup_duplicates(struct id_lookup *t, const struct scheduled_record
 	if (excess <= 0)
 		return;
 	t->out->tally.duplicated += (uint64_t)excess;
+	t->out->redelivered += lookup_redelivered(t, r->seq, excess);
 	lookup_add_damage(t, r, DAMAGE_DUPLICATED, since, (uint64_t)excess);
 }
 
@@ -306,10 +411,13 @@ static void lookup_doubt_stage(struct id_lookup *t, size_t i)
 	if (!ev)
 		lookup_doubt(t, CODE_STAGE_UNREAD,
 			     MESSAGE(ARRIVAL_NOT_LOOKED_UP, message_text(name)));
-	else if (!ev->complete)
+	else if (!t->is_read[i])
 		lookup_doubt(t, CODE_STAGE_UNREAD,
 			     MESSAGE(ARRIVAL_UNREAD, arrival_stage_name(t->plan, i),
 				     message_recorded(ev->text ? ev->text : "")));
+	else if (stage_was_emptied(t, i))
+		lookup_doubt(t, CODE_STAGE_UNREAD,
+			     MESSAGE(ARRIVAL_EMPTIED, arrival_stage_name(t->plan, i)));
 	else if (!t->out->stages[i].is_observed)
 		lookup_doubt(t, CODE_NO_ID_ARRIVED,
 			     MESSAGE(ARRIVAL_NONE_FOUND, message_text(name),

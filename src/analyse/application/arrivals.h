@@ -39,6 +39,10 @@ struct arrival_finding {
 	/* Of its requests. An accepted one is found if it is at every stage, any other if it is at one. Duplicates are
 	 * occurrences beyond `times` at the last stage. */
 	struct tally tally;
+	/* Of the duplicates: those that a reader made, with `delivery: at-least-once`. */
+	uint64_t redelivered;
+	/* Of the unverified ones: those sent before their reader had started, and those behind a poison record. */
+	uint64_t before_start, behind_poison;
 	/* as the workload's `arrives` */
 	struct arrival_stage_finding *stages;
 	/* losses first, then by stage and time */
@@ -52,6 +56,9 @@ struct arrival_finding {
 /* NULL: the workload has no `arrives`. */
 const struct arrival_finding *findings_arrivals(const struct findings *f,
 						size_t workload);
+
+/* Can it make a reader's work fail, although the reader goes on? */
+bool action_fails_processing(const struct action_finding *a);
 
 /* "topic orders", or the name that the scenario gives the stage. */
 struct message arrival_stage_name(const struct workload_plan *w, size_t stage);

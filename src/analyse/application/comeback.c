@@ -59,7 +59,7 @@ enum comeback comeback_after(const struct findings *f, struct absence a)
 				     a.session_ns + MOMENT_NS);
 	int64_t silent_ns = a.span.to_ns >= f->end_ns ? span_ns(a.span) : whole_ns;
 
-	if (silent_ns <= ns_max(MOMENT_NS, a.has_lag ? 0 : usual_ns))
+	if (silent_ns <= ns_max(MOMENT_NS, a.has_lag ? a.commit_ns : usual_ns))
 		return COMEBACK_YES;
 	return a.may_be_idle || whole_ns < patience_ns ? COMEBACK_UNKNOWN : COMEBACK_NO;
 }

@@ -25,6 +25,8 @@ struct absence {
 	bool has_lag;
 	/* The longest time that it was idle without a fault, and its session timeout; 0: unknown. */
 	int64_t idle_ns, session_ns;
+	/* With lag: the longest time between two commits that is no stall; 0: unknown. */
+	int64_t commit_ns;
 };
 
 /* COMEBACK_YES: the absence is too short to count. */

@@ -4,23 +4,30 @@
 #include "analyse/application/waits.h"
 #include "analyse/common/faults.h"
 #include "base/mem.h"
+#include "model/run/client_habits.h"
 #include "model/run/watched.h"
 
 /* No shorter wait is a stall. */
 #define STALL_LEAST_NS (2 * NS_PER_S)
-/* The usual wait of a group of which none was seen: clients commit every 5 s by default. */
-#define AUTO_COMMIT_NS (5 * NS_PER_S)
 /* A program ends so soon after its last record. */
 #define FINISHED_WITHIN_NS (5 * NS_PER_S)
 
-static int64_t stall_threshold_ns(const struct watch_finding *w)
+/* If no wait of a group was seen before the faults, it has the default of its library. */
+static int64_t watch_usual_ns(const struct watch_finding *w)
 {
-	int64_t usual_ns = w->usual_ns >= 0 ? w->usual_ns
-			   : w->is_group    ? AUTO_COMMIT_NS
-					    : 0;
-	int64_t ns = usual_ns + usual_ns / 4 + NS_PER_S;
+	if (w->usual_ns >= 0 || !w->is_group)
+		return ns_max(w->usual_ns, 0);
+	for (size_t i = 0; i < w->clients.len; i++)
+		if (client_id_is_streams(w->clients.items[i]))
+			return STREAMS_COMMIT_NS;
+	return AUTO_COMMIT_NS;
+}
 
-	return ns > STALL_LEAST_NS ? ns : STALL_LEAST_NS;
+int64_t stall_threshold_ns(const struct watch_finding *w)
+{
+	int64_t usual_ns = watch_usual_ns(w);
+
+	return ns_max(usual_ns + usual_ns / 4 + NS_PER_S, STALL_LEAST_NS);
 }
 
 /* A wait begins with the last progress, which can be up to a usual wait before its fault. */

@@ -58,6 +58,8 @@ struct watch_finding {
 	/* Has it committed all records that were written until the producers were stopped? */
 	enum watch_answer drained;
 	int64_t end_lag;
+	/* the greatest part of that in one partition */
+	int64_t end_partition_lag;
 	/* With lag at the end: a program without `role` that was stopped before; else NULL. */
 	const char *stopped_program;
 	/* each change of its lag */
@@ -75,6 +77,9 @@ void release_watches(struct findings *f);
 /* NULL: the brokers did not report it. */
 const struct watch_finding *findings_watch(const struct findings *f, const char *name,
 					   bool is_group);
+
+/* A longer wait is a stall. */
+int64_t stall_threshold_ns(const struct watch_finding *w);
 
 /* The greatest lag within `s`, including the one that it began with. */
 int64_t watch_lag_within(const struct watch_finding *w, struct span s);

@@ -132,7 +132,7 @@ struct doubt findings_comeback_doubt(const struct findings *f);
 
 /* ---- records (total.c) ---- */
 
-/* Lost or duplicated ones. Duplicates on the way to the last stage of ids do not count. */
+/* Lost or duplicated ones. Duplicates on the way to the last stage of ids do not count, nor do allowed redeliveries. */
 uint64_t subject_damaged(const struct findings *f, const struct subject *s,
 			 enum damage_kind kind);
 struct doubt subject_doubt(const struct findings *f, const struct subject *s,

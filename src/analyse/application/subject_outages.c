@@ -165,7 +165,7 @@ struct doubt findings_comeback_doubt(const struct findings *f)
 				      message_copy(&all->unobserved[0])};
 	for (const struct captured_client *c = all->clients;
 	     c && c < all->clients + all->n_clients; c++)
-		if (!c->is_own && c->is_partly_seen)
+		if (!c->is_unjudged && c->is_partly_seen)
 			return (struct doubt){
 				CODE_NOT_CAPTURED,
 				MESSAGE(RECOVERED_PARTLY_SEEN, message_copy(&c->name))};

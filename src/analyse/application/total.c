@@ -26,7 +26,7 @@ static uint64_t client_damage_at_stages(const struct findings *f,
 {
 	uint64_t records = 0;
 
-	for (size_t i = 0; !c->is_own && i < c->n_damages; i++)
+	for (size_t i = 0; !c->is_unjudged && i < c->n_damages; i++)
 		if (c->damages[i].damage.kind == kind &&
 		    topic_stage_places(&f->run->header.plan, c->damages[i].topic) &
 			    places)
@@ -43,7 +43,7 @@ uint64_t client_duplicates_on_the_way(const struct findings *f,
 uint64_t subject_damaged(const struct findings *f, const struct subject *s,
 			 enum damage_kind kind)
 {
-	uint64_t records = s->tally.duplicated;
+	uint64_t records = s->tally.duplicated - (s->ids ? s->ids->redelivered : 0);
 
 	if (kind == DAMAGE_LOST)
 		return s->tally.lost;

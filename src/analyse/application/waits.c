@@ -231,6 +231,10 @@ static void group_finish(struct wait_replay *r, struct subject_replay *s,
 			subject_add_wait(r, w, p->begin, end, true);
 		if (g->positions[i].is_read && !text_list_has(&w->topics, topic))
 			text_list_add(&w->topics, topic);
+		w->end_partition_lag = ns_max(
+			w->end_partition_lag,
+			watched_position_lag(&g->positions[i],
+					     r->written ? r->written : r->now));
 	}
 	w->records = g->committed.total;
 	w->is_active |= w->records > 0;

@@ -106,6 +106,8 @@ struct captured_client {
 	enum client_family family;
 	/* a producer of kchaos, which is only followed on request and is in no total */
 	bool is_own;
+	/* that, or a client in a service under `ignore` */
+	bool is_unjudged;
 
 	bool produces, fetches;
 	/* A fetch was empty or reached the end of its logs, and none has failed or left records

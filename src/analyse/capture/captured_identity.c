@@ -317,6 +317,8 @@ void captured_find_clients(struct captured_run *run)
 		sort_nearly(c->connections, c->n_connections, sizeof(*c->connections),
 			    client_connections_compare);
 		client_find_family(run, c);
+		c->is_unjudged = c->is_own ||
+				 plan_ignores(&run->f->run->header.plan, c->service);
 	}
 	clients_find_names(out);
 	free(sorted);

@@ -397,7 +397,7 @@ void captured_check_records(struct captured_run *run)
 		text_list_sort(&c->topics_written);
 		sort_nearly(c->damages, c->n_damages, sizeof(*c->damages),
 			    damages_compare);
-		if (!c->is_own)
+		if (!c->is_unjudged)
 			tally_add(&out->total, &c->records);
 	}
 	free(sends.all);

@@ -43,9 +43,9 @@ void captured_add_unobserved(struct captured_run *run, struct captured_client *c
 {
 	c->is_lost_open = c->is_lost_open || open & OPEN_LOST;
 	c->is_duplicated_open = c->is_duplicated_open || open & OPEN_DUPLICATED;
-	if (open & OPEN_LOST && !c->is_own)
+	if (open & OPEN_LOST && !c->is_unjudged)
 		captured_set_doubt(&run->out->lost_doubt, c, &why);
-	if (open & OPEN_DUPLICATED && !c->is_own)
+	if (open & OPEN_DUPLICATED && !c->is_unjudged)
 		captured_set_doubt(&run->out->duplicated_doubt, c, &why);
 	for (size_t i = 0; i < c->n_unobserved; i++)
 		if (c->unobserved[i].id == why.id) {

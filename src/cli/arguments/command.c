@@ -14,9 +14,11 @@ const struct command commands[] = {
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
 	 "find out whether an application loses or doubles records when Kafka fails", 0,
 	 SIZE_MAX,
-	 OPT(URL) | OPT(BODY) | OPT(ARRIVES) | OPT(JSON) | OPT(KEEP) | OPT(STRICT) |
-		 OPT(OUT) | OPT(SEED) | OPT(PROJECT) | OPT(COMPOSE) | OPT(IMAGE) |
-		 OPT(CLIENT_CONFIG) | OPT(RETRY) | OPT(NO_CPU_PRIORITY),
+	 OPT(URL) | OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(PROGRAM) |
+		 OPT(DATABASE) | OPT(EXACTLY_ONCE) | OPT(TRY_BOOTSTRAP) | OPT(SKIP) |
+		 OPT(IGNORE) | OPT(BODY) | OPT(ARRIVES) | OPT(JSON) | OPT(KEEP) |
+		 OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) | OPT(COMPOSE) |
+		 OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(RETRY) | OPT(NO_CPU_PRIORITY),
 	 command_check},
 	{"init", "[DIR]",
 	 "create a scenario from a template, and a Compose file if there is none", 0, 1,

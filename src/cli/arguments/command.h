@@ -43,9 +43,26 @@
 	X(CLIENT_CONFIG, "client-config", 0, "FILE",                                  \
 	  "client.properties file with the credentials of a secured cluster")         \
 	X(URL, "url", 0, "URL", "send requests to this URL of the application")       \
-	X(BODY, "body", 0, "TEXT", "POST this text; {id} becomes a unique id")        \
+	X(TOPIC, "topic", 0, "NAME",                                                  \
+	  "instead of requests: write records into this topic")                       \
+	X(METHOD, "method", 0, "M",                                                   \
+	  "method of the requests (default GET, or POST with a body)")                \
+	X(HEADER, "header", 0, "TEXT", "'Name: value' for each request or record")    \
+	X(KEY, "key", 0, "TEXT", "key of each record; {id} becomes a unique id")      \
+	X(BODY, "body", 0, "TEXT",                                                    \
+	  "content to send, or @FILE; {id} becomes a unique id")                      \
 	X(ARRIVES, "arrives", 0, "PLACE",                                             \
 	  "where ids must arrive: topic:NAME, a URL, command:TEXT or SERVICE:TEXT")   \
+	X(PROGRAM, "program", 0, "COMMAND",                                           \
+	  "run this program of the application on this machine")                      \
+	X(DATABASE, "database", 0, "SERVICES",                                        \
+	  "services that fail for a moment (default: known databases)")               \
+	X(EXACTLY_ONCE, "exactly-once", 0, NULL,                                      \
+	  "fail if a reader processes a record twice")                                \
+	X(TRY_BOOTSTRAP, "try-bootstrap", 0, NULL,                                    \
+	  "also start the application while its first broker is down")                \
+	X(SKIP, "skip", 0, "FAULTS",                                                  \
+	  "leave out: refused-writes, database, restart, poison")                     \
 	X(ADOPT, "adopt", 0, "PROJECT",                                               \
 	  "attach to the existing cluster of this Compose project")                   \
 	X(CAPTURE, "capture", 0, NULL,                                                \
@@ -75,8 +92,8 @@
 	  "nodes that stop or fail afterwards, one after the other")                  \
 	X(WAIT, "wait", 0, "TIME",                                                    \
 	  "ask again until the answer is safe, at most so long: 90s, 10m")            \
-	X(IGNORE, "ignore", 0, "TOPICS",                                              \
-	  "topics that may have an outage: names or patterns, with commas")           \
+	X(IGNORE, "ignore", 0, "NAMES",                                               \
+	  "not judged, with commas: what-if: topics or patterns; check: services")    \
 	X(ORDER, "order", 0, NULL, "print a rolling restart's order, in batches")     \
 	X(REASSIGNMENT, "reassignment", 0, "FILE",                                    \
 	  "write the remedy's plan for kafka-reassign-partitions")                    \
@@ -107,8 +124,8 @@ struct cli {
 	size_t n_args;
 	/* the last ones of them, which follow "--" */
 	size_t n_after_dashes;
-	/* each value of --arrives */
-	struct text_list arrives;
+	/* each value of --arrives, --header and --program */
+	struct text_list arrives, headers, programs;
 	/* `value` of a list that was given in several parts */
 	char *joined[OPTION_COUNT];
 	struct text_list more_compose; /* the values of --compose after the first */

@@ -13,8 +13,9 @@ const struct option_row cli_options[OPTION_COUNT] = {
 #define ALWAYS (OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE))
 
 /* Their values are lists with commas. */
-#define LISTS \
-	(OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE) | OPT(KAFKA))
+#define LISTS                                                                            \
+	(OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE) | OPT(KAFKA) | \
+	 OPT(DATABASE) | OPT(SKIP))
 
 _Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
 
@@ -43,6 +44,10 @@ int cli_add_option(struct cli *cli, size_t option, const char *value, struct err
 
 	if (option == OPTION_ARRIVES) {
 		text_list_add(&cli->arrives, value);
+	} else if (option == OPTION_HEADER) {
+		text_list_add(&cli->headers, value);
+	} else if (option == OPTION_PROGRAM) {
+		text_list_add(&cli->programs, value);
 	} else if (before && option == OPTION_COMPOSE) {
 		text_list_add(&cli->more_compose, value);
 		value = before;
@@ -65,5 +70,7 @@ void cli_release(struct cli *cli)
 		free(cli->joined[o]);
 	text_list_release(&cli->more_compose);
 	text_list_release(&cli->arrives);
+	text_list_release(&cli->headers);
+	text_list_release(&cli->programs);
 	*cli = (struct cli){0};
 }

@@ -1,22 +1,27 @@
 /* cmd_check.c - `kchaos check`: writes a scenario for the user's project, and runs it as `kchaos run` does. */
 #include "base/file.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
+#include "base/utf8.h"
+#include "base/word_list.h"
 #include "cli/arguments/command.h"
+#include "cli/open/check_project.h"
 #include "cli/output/check_text.h"
-#include "cluster/cluster.h"
-#include "compose/service.h"
 #include "nodes/load.h"
 #include "scenario/scenario.h"
 
-enum { CHECK_NODES = 3, CHECK_FILE_MAX = 256 * 1024 };
+#include <ctype.h>
+
+enum { CHECK_FILE_MAX = 256 * 1024, CHECK_BODY_MAX = 32 * 1024 };
 
 static const char shipped_cluster[] = "localhost-3";
 
 struct check {
 	const struct cli *cli;
 	struct check_request request;
-	char *command, *bootstrap_node;
+	struct check_project project;
+	char *body, *method;
 };
 
 /* ---- files ---- */
@@ -94,7 +99,7 @@ static char *check_join_command(const struct cli *cli)
 	return strbuf_detach(&text);
 }
 
-static char *check_find_compose(const struct check *c, struct err *e)
+static char *check_find_compose(struct check *c, struct err *e)
 {
 	const struct cli *cli = c->cli;
 	size_t n = cli->n_args - cli->n_after_dashes;
@@ -110,7 +115,8 @@ static char *check_find_compose(const struct check *c, struct err *e)
 	if (named && !path_is_dir(named))
 		return compose_find(named, e);
 	found = compose_find_in_folder(named ? named : ".");
-	if (found || c->command)
+	c->request.is_shipped = !found && c->request.commands.len;
+	if (found || c->request.is_shipped)
 		return found ? found : check_write_cluster(cli, e);
 	found = compose_find(named ? named : ".", e);
 	if (!found)
@@ -118,101 +124,174 @@ static char *check_find_compose(const struct check *c, struct err *e)
 	return found;
 }
 
-static bool text_names_broker(const char *text, const struct node *n)
+static void check_split_names(const char *names, struct text_list *out)
 {
-	char *inside = xasprintf("%s:", n->name);
-	char *outside = xasprintf(":%d", n->broker.port);
-	bool does = strstr(text, inside) ||
-		    ((strstr(text, "localhost:") || strstr(text, "127.0.0.1:")) &&
-		     strstr(text, outside));
+	char *copy = xstrdup(names ? names : ""), *rest = NULL;
 
-	free(inside);
-	free(outside);
-	return does;
+	for (char *name = strtok_r(copy, ", ", &rest); name;
+	     name = strtok_r(NULL, ", ", &rest))
+		text_list_add(out, name);
+	free(copy);
 }
 
-/* NULL: it names none, or several. */
-static const struct node *text_only_broker(const char *text, const struct topology *t)
+static int check_read_services(const struct check *c, enum option option,
+			       struct text_list *out, struct err *e)
 {
-	const struct node *only = NULL;
+	check_split_names(c->cli->value[option], out);
+	for (size_t i = 0; c->project.is_read && i < out->len; i++)
+		if (!text_list_has(&c->project.services, out->items[i]))
+			return err_set(
+				e, CODE_OPTION_VALUE,
+				"option '--%s': the project has no service '%.100s' beside Kafka",
+				cli_options[option].name, out->items[i]);
+	return 0;
+}
 
-	for (size_t i = 0; i < t->len; i++) {
-		if (!(t->nodes[i].roles & ROLE_BROKER) ||
-		    !text_names_broker(text, &t->nodes[i]))
-			continue;
-		if (only)
-			return NULL;
-		only = &t->nodes[i];
+/* An application that the user starts by hand may be behind the URL, or read the topic. */
+static int check_require_application(const struct check *c, const char *path,
+				     struct err *e)
+{
+	const struct check_request *r = &c->request;
+	struct err none = {0};
+
+	if (!c->project.is_read || c->project.has_application || r->commands.len)
+		return 0;
+	(void)err_set(
+		&none, CODE_NOTHING_TO_CHECK,
+		"'%s' has only Kafka, its tools and databases; name the command that starts your application: 'kchaos check -- COMMAND'",
+		path);
+	if (r->url || r->topic) {
+		log_warning(none.code, "check",
+			    "%s; going on, in case you start it yourself", none.msg);
+		return 0;
 	}
-	return only;
+	*e = none;
+	return -1;
 }
 
-/* The broker that a client is most likely to know alone: one that is named alone, else the first. */
-static char *check_choose_broker(const struct compose *compose, const char *command)
+static int check_read_project(struct check *c, const char *path, struct err *e)
 {
-	const struct topology *t = compose_topology(compose);
-	const struct node *n = command ? text_only_broker(command, t) : NULL;
+	const struct check_project *p = &c->project;
+	struct check_request *r = &c->request;
 
-	for (size_t i = 0; !n && i < compose->n_services; i++) {
-		const struct service *s = &compose->services[i];
-
-		for (size_t k = 0; !n && !s->is_kafka && k < s->n_env; k++)
-			n = s->env[k].value ? text_only_broker(s->env[k].value, t) : NULL;
-	}
-	for (size_t i = 0; !n && i < t->len; i++)
-		n = t->nodes[i].roles & ROLE_BROKER ? &t->nodes[i] : NULL;
-	return n ? xstrdup(n->name) : NULL;
+	check_project_read(&c->project, c->cli, path, &r->commands);
+	if (check_require_application(c, path, e) < 0)
+		return -1;
+	if (check_read_services(c, OPTION_DATABASE, &r->databases, e) < 0 ||
+	    check_read_services(c, OPTION_IGNORE, &r->ignored, e) < 0)
+		return -1;
+	for (size_t i = 0; !c->cli->count[OPTION_DATABASE] && i < p->databases.len; i++)
+		if (!text_list_has(&r->ignored, p->databases.items[i]))
+			text_list_add(&r->databases, p->databases.items[i]);
+	text_list_copy(&r->ignored, &p->tools);
+	r->nodes = p->first_broker ? 0 : REPLACE_USUAL_NODES;
+	if (!c->cli->count[OPTION_TRY_BOOTSTRAP])
+		return 0;
+	r->bootstrap_node = p->first_broker;
+	if (p->is_read && !p->first_broker)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"option '--try-bootstrap' needs a Compose file with three KRaft brokers: the Kafka of '%s' is replaced, and its address leads to every node",
+			path);
+	return 0;
 }
 
-/* What is wrong with the file is reported when the run reads it. */
-static void check_read_project(struct check *c, const char *path)
+/* ---- options ---- */
+
+/* Without a byte order mark and the line break at its end, which editors add. */
+static int check_read_body(struct check *c, const char *path, struct err *e)
 {
-	const struct cli *cli = c->cli;
-	struct params variables = {0};
-	struct replace_plan as_it_is = {
-		.kafka = xstrdup_or_null(cli->value[OPTION_KAFKA])};
-	struct compose_opts opts = {.replace = &as_it_is,
-				    .more_files = &cli->more_compose,
-				    .variables = &variables,
-				    .image = cli->value[OPTION_IMAGE],
-				    .image_env = cluster_image_env};
-	struct compose *compose;
+	struct strbuf text = STRBUF_INIT;
+	int rc = file_read(path, CHECK_BODY_MAX, &text, e);
+	const char *all = strbuf_text(&text);
+	size_t from = utf8_mark_length(all, text.len), to = text.len;
 
-	if (cli->value[OPTION_PROFILE])
-		params_set(&variables, "COMPOSE_PROFILES", cli->value[OPTION_PROFILE], 0);
-	compose = compose_load(path, &opts, NULL);
-	/* The old name of a replaced broker leads to every node. */
-	if (compose && topology_brokers(compose_topology(compose)) >= CHECK_NODES)
-		c->bootstrap_node = check_choose_broker(compose, c->command);
-	else
-		c->request.nodes = CHECK_NODES;
-	compose_free(compose);
-	replace_plan_release(&as_it_is);
-	params_release(&variables);
+	while (to > from && (all[to - 1] == '\n' || all[to - 1] == '\r'))
+		to--;
+	if (rc == 0 &&
+	    (to == from || strlen(all) < text.len || !utf8_is_valid(all, text.len)))
+		rc = err_set(e, CODE_OPTION_VALUE, "'%s' is %s", path,
+			     to == from ? "empty"
+					: "no text in UTF-8; save it in that encoding");
+	c->request.body = c->body = xstrndup(all + from, to - from);
+	strbuf_release(&text);
+	return rc < 0 ? err_wrap(e, "option '--body'") : 0;
 }
 
-static char *check_write_scenario(struct check *c, const char *compose, struct err *e)
+/* The message does not repeat the header, which may be a credential. */
+static int check_read_header(struct check *c, const char *header, struct err *e)
+{
+	const char *colon = strchr(header, ':');
+	const char *value = colon ? colon + 1 + strspn(colon + 1, " \t") : "";
+	struct text_pair pair;
+	char *variable;
+
+	if (!*value || colon == header)
+		return err_set(e, CODE_OPTION_VALUE,
+			       "option '--header' must be 'Name: value'");
+	pair = (struct text_pair){xstrndup(header, (size_t)(colon - header)),
+				  xstrdup(value)};
+	pair_list_set(&c->request.headers, pair.key, pair.value);
+	variable = check_header_variable(&pair);
+	if (variable) /* if this fails, the scenario reports the missing variable */
+		(void)setenv(variable, value, 1);
+	free(variable);
+	free(pair.key);
+	free(pair.value);
+	return 0;
+}
+
+static int check_read_options(struct check *c, struct err *e)
 {
 	const struct cli *cli = c->cli;
 	struct check_request *r = &c->request;
+	char *command = check_join_command(cli);
+
+	c->method = xstrdup_or_null(cli->value[OPTION_METHOD]);
+	for (char *letter = c->method; letter && *letter; letter++)
+		*letter = (char)toupper((unsigned char)*letter);
+	*r = (struct check_request){.image = cli->value[OPTION_IMAGE],
+				    .client_config = cli->value[OPTION_CLIENT_CONFIG],
+				    .profiles = cli->value[OPTION_PROFILE],
+				    .kafka = cli->value[OPTION_KAFKA],
+				    .url = cli->value[OPTION_URL],
+				    .topic = cli->value[OPTION_TOPIC],
+				    .method = c->method,
+				    .key = cli->value[OPTION_KEY],
+				    .body = cli->value[OPTION_BODY],
+				    .arrives = cli->arrives,
+				    .is_exactly_once = cli->count[OPTION_EXACTLY_ONCE] >
+						       0};
+	text_list_copy(&r->commands, &cli->programs);
+	if (command)
+		text_list_add(&r->commands, command);
+	free(command);
+	check_split_names(cli->value[OPTION_SKIP], &r->skipped);
+	for (size_t i = 0; i < r->skipped.len; i++)
+		if (!word_list_has("refused-writes database restart poison",
+				   r->skipped.items[i]))
+			return err_set(
+				e, CODE_OPTION_VALUE,
+				"option '--skip' takes refused-writes, database, restart and poison, not '%.100s'",
+				r->skipped.items[i]);
+	for (size_t i = 0; i < cli->headers.len; i++)
+		if (check_read_header(c, cli->headers.items[i], e) < 0)
+			return -1;
+	return r->body && *r->body == '@' ? check_read_body(c, r->body + 1, e) : 0;
+}
+
+/* ---- the command ---- */
+
+static char *check_write_scenario(struct check *c, const char *compose, struct err *e)
+{
 	struct strbuf text = STRBUF_INIT;
 	char *path = NULL;
 
-	check_read_project(c, compose);
-	text_list_add(&r->compose, compose);
-	text_list_copy(&r->compose, &cli->more_compose);
-	r->bootstrap_node = c->bootstrap_node;
-	r->command = c->command;
-	r->image = cli->value[OPTION_IMAGE];
-	r->client_config = cli->value[OPTION_CLIENT_CONFIG];
-	r->profiles = cli->value[OPTION_PROFILE];
-	r->kafka = cli->value[OPTION_KAFKA];
-	r->url = cli->value[OPTION_URL];
-	r->body = cli->value[OPTION_BODY];
-	r->arrives = cli->arrives;
-	if (check_text_write(r, &text, e) == 0)
-		path = check_write_file(cli, "kchaos-check", strbuf_text(&text), e);
-	text_list_release(&r->compose);
+	text_list_add(&c->request.compose, compose);
+	text_list_copy(&c->request.compose, &c->cli->more_compose);
+	if (check_read_project(c, compose, e) == 0 &&
+	    check_text_write(&c->request, &text, e) == 0)
+		path = check_write_file(c->cli, "kchaos-check", strbuf_text(&text), e);
 	strbuf_release(&text);
 	return path;
 }
@@ -234,14 +313,21 @@ static int check_run_scenario(const struct cli *cli, const char *scenario, struc
 
 int command_check(const struct cli *cli, struct err *e)
 {
-	struct check c = {.cli = cli, .command = check_join_command(cli)};
-	char *compose = check_find_compose(&c, e);
+	struct check c = {.cli = cli};
+	char *compose = check_read_options(&c, e) == 0 ? check_find_compose(&c, e) : NULL;
 	char *scenario = compose ? check_write_scenario(&c, compose, e) : NULL;
 	int rc = scenario ? check_run_scenario(cli, scenario, e) : -1;
 
 	free(scenario);
 	free(compose);
-	free(c.bootstrap_node);
-	free(c.command);
+	free(c.body);
+	free(c.method);
+	check_project_release(&c.project);
+	text_list_release(&c.request.compose);
+	text_list_release(&c.request.commands);
+	text_list_release(&c.request.databases);
+	text_list_release(&c.request.ignored);
+	text_list_release(&c.request.skipped);
+	pair_list_release(&c.request.headers);
 	return rc;
 }

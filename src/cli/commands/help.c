@@ -59,9 +59,9 @@ static void help_of_command(const struct command *c, struct strbuf *out)
 	if (c->run == command_check)
 		strbuf_addstr(
 			out,
-			"It starts the project of the folder (default: this one) and COMMAND, injects faults for a\n"
-			"few minutes, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND\n"
-			"gets a cluster at localhost:9092. --arrives may be given several times, in the order of the way.\n");
+			"It starts the project of the folder (default: this one) and COMMAND, injects faults for\n"
+			"two minutes, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND\n"
+			"gets a cluster at localhost:9092. --program, --header and --arrives may be given several times.\n");
 	help_options(c, out);
 	if (c->run == command_report)
 		help_formats(out);

@@ -4,8 +4,10 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/plan/request_id.h"
+#include "scenario/secrets.h"
 #include "yaml/quote.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 
 static void check_add_value(struct strbuf *out, const char *before, const char *value,
@@ -16,43 +18,65 @@ static void check_add_value(struct strbuf *out, const char *before, const char *
 	strbuf_addstr(out, after);
 }
 
+/* "KEY: [a, b]" of the items from `first` on; nothing without one. */
+static void check_add_list(struct strbuf *out, const char *key, const struct text_list *l,
+			   size_t first)
+{
+	if (first < l->len)
+		strbuf_addf(out, "%s: [", key);
+	for (size_t i = first; i < l->len; i++)
+		check_add_value(out, "", l->items[i], i + 1 < l->len ? ", " : "]\n");
+}
+
 static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 {
-	bool is_list = r->compose.len > 1;
-
 	strbuf_addstr(
 		out,
 		"name: check\n"
-		"title: Does the application lose or double records when Kafka fails?\n\n"
-		"cluster:\n  compose: ");
-	for (size_t i = 0; i < r->compose.len; i++)
-		check_add_value(out,
-				i         ? ", "
-				: is_list ? "["
-					  : "",
-				r->compose.items[i], "");
-	strbuf_addstr(out, is_list ? "]\n" : "\n");
+		"title: Does the application lose or double records when Kafka fails?\n\n");
+	check_add_value(out, "cluster:\n  compose: ", r->compose.items[0], "\n");
+	check_add_list(out, "  merge", &r->compose, 1);
 	if (r->image)
 		check_add_value(out, "  image: ", r->image, "\n");
 	if (r->client_config)
 		check_add_value(out, "  client: ", r->client_config, "\n");
-	if (r->profiles)
+	if (r->is_shipped)
+		strbuf_addstr(
+			out,
+			"  variables: {SESSION_TIMEOUT_MS: 4000, HEARTBEAT_INTERVAL_MS: 500}\n");
+	else if (r->profiles)
 		check_add_value(out, "  variables: {COMPOSE_PROFILES: ", r->profiles,
 				"}\n");
 	if (r->kafka)
 		check_add_value(out, "  kafka: ", r->kafka, "\n");
 	if (r->nodes)
-		strbuf_addf(out,
-			    "  nodes: %d          # in the place of the file's Kafka\n",
-			    r->nodes);
-	strbuf_addstr(
-		out,
-		"  services: all     # also those whose images must be pulled\n\n"
-		"capture: true       # see what the clients send and are answered\n"
-		"watch: all          # follow the offsets of all topics and groups\n\n");
+		strbuf_addf(
+			out,
+			"  nodes: %d          # in the place of the file's Kafka\n"
+			"  settings:         # shorter than Kafka's defaults, to save time\n"
+			"    broker.session.timeout.ms: 4000\n"
+			"    broker.heartbeat.interval.ms: 500\n"
+			"    group.initial.rebalance.delay.ms: 0\n",
+			r->nodes);
+	strbuf_addf(out,
+		    "  services: all     # also those whose images must be pulled\n\n"
+		    "capture: true       # see what the clients send and are answered\n"
+		    "watch: all          # follow the offsets of all topics and groups\n"
+		    "delivery: %s\n",
+		    r->is_exactly_once ? "exactly-once" : "at-least-once");
+	check_add_list(out, "ignore", &r->ignored, 0);
+	strbuf_addch(out, '\n');
 }
 
 /* ---- workloads ---- */
+
+/* "8080/orders" */
+static bool text_is_port_and_path(const char *text)
+{
+	size_t digits = strspn(text, "0123456789");
+
+	return digits && (!text[digits] || text[digits] == '/');
+}
 
 static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 {
@@ -68,6 +92,11 @@ static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 		check_add_value(out, "      - url: ", place, "\n");
 	} else if (str_starts(place, "topic:")) {
 		check_add_value(out, "      - topic: ", colon + 1, "\n");
+	} else if (text_is_port_and_path(colon + 1)) {
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"option '--arrives': a URL needs its scheme, as in 'http://%.100s'",
+			place);
 	} else {
 		check_add_value(out, "      - command: ", colon + 1, "\n");
 		service = xstrndup(place, (size_t)(colon - place));
@@ -80,152 +109,156 @@ static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 
 static bool check_has_id(const struct check_request *r)
 {
-	for (enum id_form form = ID_TEXT; form <= ID_NUMBER; form++)
-		if (text_has_placeholder(r->url, form) ||
-		    text_has_placeholder(r->body, form))
-			return true;
-	return false;
+	bool has = false;
+
+	for (enum id_form form = ID_TEXT; form <= ID_NUMBER; form++) {
+		has |= text_has_placeholder(r->url, form) ||
+		       text_has_placeholder(r->body, form) ||
+		       text_has_placeholder(r->key, form);
+		for (size_t i = 0; i < r->headers.len; i++)
+			has |= text_has_placeholder(r->headers.items[i].value, form);
+	}
+	return has;
 }
 
-static int check_add_requests(const struct check_request *r, struct strbuf *out,
-			      struct err *e)
+char *check_header_variable(const struct text_pair *header)
 {
-	check_add_value(out, "  users:\n    ask: http\n    url: ", r->url, "\n");
-	if (r->body)
-		check_add_value(out, "    method: POST\n    body: ", r->body, "\n");
-	strbuf_addstr(out, "    every: 100ms\n    timeout: 10s\n    late_after: 2s\n");
-	if (!r->arrives.len)
-		return 0;
+	char *name;
+
+	if (header_is_public(header->key, header->value))
+		return NULL;
+	name = xasprintf("KCHAOS_HEADER_%s", header->key);
+	for (char *c = name; *c; c++)
+		*c = (char)(isalnum((unsigned char)*c) ? toupper((unsigned char)*c)
+						       : '_');
+	return name;
+}
+
+static void check_add_headers(const struct pair_list *headers, struct strbuf *out)
+{
+	for (size_t i = 0; i < headers->len; i++) {
+		char *variable = check_header_variable(&headers->items[i]);
+
+		check_add_value(out, i ? "      " : "    headers:\n      ",
+				headers->items[i].key, ": ");
+		if (variable)
+			strbuf_addf(out, "'${%s:?set it to the value of this header}'\n",
+				    variable);
+		else
+			check_add_value(out, "", headers->items[i].value, "\n");
+		free(variable);
+	}
+}
+
+/* The topic that kchaos writes to is the first stage, whether it is named or not. */
+static int check_add_stages(const struct check_request *r, struct strbuf *out,
+			    struct err *e)
+{
+	const char *first = r->arrives.items[0];
+
 	if (!check_has_id(r))
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
-			"option '--arrives' needs an id to look for: write {id}, {uuid} or {number} into '--body' or '--url'");
+			"option '--arrives' needs an id to look for: write {id}, {uuid} or {number} into '--body' or '--%s'",
+			r->url ? "url" : "key");
 	strbuf_addstr(
 		out,
 		"    drain_quiet: 12s    # ids that are missing for so long at the end are lost\n"
 		"    arrives:            # where each id must be found, in turn\n");
+	if (r->topic && !(str_starts(first, "topic:") &&
+			  strcmp(first + strlen("topic:"), r->topic) == 0))
+		check_add_value(out, "      - topic: ", r->topic, "\n");
 	for (size_t i = 0; i < r->arrives.len; i++)
 		if (check_add_stage(r->arrives.items[i], out, e) < 0)
 			return -1;
 	return 0;
 }
 
+static int check_add_requests(const struct check_request *r, struct strbuf *out,
+			      struct err *e)
+{
+	if (r->url)
+		check_add_value(out, "  users:\n    ask: http\n    url: ", r->url, "\n");
+	else
+		check_add_value(out, "  users:\n    ask: record\n    topic: ", r->topic,
+				"\n");
+	if (r->url && (r->method || r->body))
+		check_add_value(out, "    method: ", r->method ? r->method : "POST",
+				"\n");
+	if (r->key)
+		check_add_value(out, "    key: ", r->key, "\n");
+	if (r->body)
+		check_add_value(out, "    body: ", r->body, "\n");
+	check_add_headers(&r->headers, out);
+	strbuf_addstr(out, "    every: 100ms\n    timeout: 10s\n    late_after: 2s\n");
+	if (r->arrives.len)
+		return check_add_stages(r, out, e);
+	if (r->topic && check_has_id(r))
+		check_add_value(out, "    arrives:\n      - topic: ", r->topic, "\n");
+	return 0;
+}
+
+static int check_refuse_options(const struct check_request *r, struct err *e)
+{
+	const char *lone = r->body          ? "body"
+			   : r->arrives.len ? "arrives"
+			   : r->headers.len ? "header"
+					    : NULL;
+
+	if (r->url && r->topic)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"give either '--url' or '--topic'; the topic behind a URL is '--arrives topic:%.100s'",
+			r->topic);
+	if (lone && !r->url && !r->topic)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"option '--%s' is about requests: say with '--url' or '--topic' where they go",
+			lone);
+	if (r->method && !r->url)
+		return err_set(e, CODE_OPTIONS_TOGETHER,
+			       "option '--method' needs '--url'");
+	if (r->key && !r->topic)
+		return err_set(e, CODE_OPTIONS_TOGETHER,
+			       "option '--key' needs '--topic'");
+	if (r->topic && !r->body)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"option '--topic' needs '--body': a value that the application can read, with {id} in it");
+	return 0;
+}
+
 static int check_add_workloads(const struct check_request *r, struct strbuf *out,
 			       struct err *e)
 {
-	if (!r->url && (r->body || r->arrives.len))
-		return err_set(
-			e, CODE_OPTIONS_TOGETHER,
-			"option '--%s' is about requests: say with '--url' where they go",
-			r->body ? "body" : "arrives");
-	if (!r->url && !r->command)
+	bool sends = r->url || r->topic;
+
+	if (!sends && !r->commands.len)
 		return 0;
 	strbuf_addstr(out, "workloads:\n");
-	if (r->command)
-		check_add_value(out, "  app:\n    program: ", r->command,
+	for (size_t i = 0; i < r->commands.len; i++) {
+		strbuf_addstr(out, "  app");
+		if (r->commands.len > 1)
+			strbuf_addf(out, "-%zu", i + 1);
+		check_add_value(out, ":\n    program: ", r->commands.items[i],
 				"\n    finite: true        # exit code 0 is no crash\n");
-	if (r->command && r->url)
-		strbuf_addstr(
-			out,
-			"    role: consumer      # it runs until the last request has arrived\n");
-	if (r->url && check_add_requests(r, out, e) < 0)
+		if (sends)
+			strbuf_addstr(
+				out,
+				"    role: consumer      # it runs until the last request has arrived\n");
+	}
+	if (sends && check_add_requests(r, out, e) < 0)
 		return -1;
 	strbuf_addch(out, '\n');
 	return 0;
 }
 
-/* ---- phases ---- */
-
-static const char check_faults[] =
-	"phases:\n"
-	"  # Without a record in this time, the run ends here and is inconclusive.\n"
-	"  - name: first records\n"
-	"    until: {traffic: any, timeout: 40s}\n"
-	"  - name: steady\n"
-	"    for: 6s\n"
-	"\n"
-	"  - name: orderly restart\n"
-	"    do:\n"
-	"      - restart: leader of busiest partition\n"
-	"      - wait: {nodes: in-sync}\n"
-	"    until: {clients: served, timeout: 12s}\n"
-	"\n"
-	"  # The brokers store writes, and the clients never hear of it. Retries double them.\n"
-	"  - name: lost responses\n"
-	"    do:\n"
-	"      - lose-responses: {node: brokers, for: 2s}\n"
-	"      - wait: 3s\n"
-	"    until: {clients: served, timeout: 12s}\n"
-	"\n"
-	"  # For its last 3 s no follower reaches it: what it acknowledges alone dies with it.\n"
-	"  - name: a leader dies\n"
-	"    do:\n"
-	"      - partition: {node: leader of busiest partition, as: leader}\n"
-	"      - wait: 3s\n"
-	"      - kill: same as leader\n"
-	"      - wait: 7s\n"
-	"      - heal\n"
-	"      - wait: {nodes: in-sync}\n"
-	"    until: {clients: served, timeout: 12s}\n"
-	"\n"
-	"  - name: a coordinator dies\n"
-	"    do:\n"
-	"      - kill: coordinator of busiest group\n"
-	"      - wait: 9s\n"
-	"      - start: stopped\n"
-	"      - wait: {nodes: in-sync}\n"
-	"    until: {clients: served, timeout: 12s}\n"
-	"\n"
-	"  # A client sees an error only if this lasts longer than its timeouts.\n"
-	"  - name: no majority\n"
-	"    do:\n"
-	"      - kill: quorum-breaking\n"
-	"      - wait: 15s\n"
-	"      - start: stopped\n"
-	"    until: {nodes: in-sync, timeout: 75s}\n"
-	"\n"
-	"  # Longer than the session of a consumer group, 45 s.\n"
-	"  - name: recovery\n"
-	"    until: {clients: served, timeout: 52s}\n"
-	"\n";
-
-/* A crash of the application shows commits that come before the work, if ids are followed
- * beyond a topic. Its start shows a single bootstrap server, if that one is down. */
-static void check_add_restart(const struct check_request *r, struct strbuf *out)
-{
-	if (!r->bootstrap_node && r->arrives.len < 2)
-		return;
-	strbuf_addstr(
-		out,
-		"  # What a consumer has committed before processing it is lost now.\n");
-	if (!r->bootstrap_node) {
-		strbuf_addstr(out, "  - name: the application restarts\n"
-				   "    do: [restart-application]\n"
-				   "    until: {clients: served, timeout: 52s}\n\n");
-		return;
-	}
-	check_add_value(out,
-			"  # A client that knows only this broker cannot start.\n"
-			"  - name: the application restarts\n"
-			"    do:\n"
-			"      - stop: ",
-			r->bootstrap_node,
-			"\n      - restart-application\n"
-			"    until: {clients: served, timeout: 15s}\n"
-			"  - name: all brokers again\n"
-			"    do:\n"
-			"      - start: stopped\n"
-			"      - wait: {nodes: in-sync}\n"
-			"    until: {clients: served, timeout: 35s}\n\n");
-}
-
 int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e)
 {
 	check_add_cluster(r, out);
-	if (check_add_workloads(r, out, e) < 0)
+	if (check_refuse_options(r, e) < 0 || check_add_workloads(r, out, e) < 0)
 		return -1;
-	strbuf_addstr(out, check_faults);
-	check_add_restart(r, out);
+	check_add_phases(r, out);
 	strbuf_addstr(
 		out,
 		"expect:\n"

@@ -10,23 +10,36 @@
 #include "base/lists.h"
 #include "base/strbuf.h"
 
-/* Texts are borrowed; NULL: not given. */
+/* Texts and lists are borrowed; NULL: not given. */
 struct check_request {
 	/* as paths from the scenario's folder */
 	struct text_list compose;
 	/* in the place of the file's Kafka; 0: it runs as it is */
 	int nodes;
+	/* The file is kchaos' cluster for programs. */
+	bool is_shipped;
 	/* the broker that is down while the application starts again; NULL: none */
 	const char *bootstrap_node;
 	const char *image, *client_config, *profiles, *kafka;
 	/* for /bin/sh */
-	const char *command;
-	const char *url, *body;
+	struct text_list commands;
+	const char *url, *topic, *method, *key, *body;
+	struct pair_list headers;
 	/* the values of --arrives */
 	struct text_list arrives;
+	/* services, and the words of --skip */
+	struct text_list databases, ignored, skipped;
+	bool is_exactly_once;
 };
 
+/* A header may be a credential, so the scenario takes its value from this variable. NULL: it stands in the file.
+ * Caller frees. */
+char *check_header_variable(const struct text_pair *header);
+
 int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e);
+
+/* A part of that, in check_phases.c. */
+void check_add_phases(const struct check_request *r, struct strbuf *out);
 
 /* Puts a first line with the checksum of `text` before it. */
 void check_text_seal(const char *text, struct strbuf *out);

@@ -122,18 +122,50 @@ void kproducer_free(struct kproducer *p)
 	free(p);
 }
 
+static rd_kafka_resp_err_t kproducer_send_with_headers(struct kproducer *p,
+						       const struct krecord *r,
+						       void *opaque)
+{
+	rd_kafka_headers_t *headers = rd_kafka_headers_new(r->headers->len);
+	const rd_kafka_vu_t parts[] = {
+		{RD_KAFKA_VTYPE_RKT, {.rkt = p->topic}},
+		{RD_KAFKA_VTYPE_PARTITION, {.i32 = r->partition}},
+		{RD_KAFKA_VTYPE_MSGFLAGS, {.i = RD_KAFKA_MSG_F_COPY}},
+		{RD_KAFKA_VTYPE_KEY, {.mem = {client_unconst(r->key), r->key_len}}},
+		{RD_KAFKA_VTYPE_VALUE, {.mem = {client_unconst(r->value), r->value_len}}},
+		{RD_KAFKA_VTYPE_OPAQUE, {.ptr = opaque}},
+		{RD_KAFKA_VTYPE_HEADERS, {.headers = headers}},
+	};
+	rd_kafka_error_t *error;
+	rd_kafka_resp_err_t why;
+
+	for (size_t i = 0; i < r->headers->len; i++)
+		(void)rd_kafka_header_add(headers, r->headers->items[i].key, -1,
+					  r->headers->items[i].value, -1);
+	error = rd_kafka_produceva(p->rk, parts, ARRAY_LEN(parts));
+	if (!error) /* the record has taken the headers */
+		return RD_KAFKA_RESP_ERR_NO_ERROR;
+	why = rd_kafka_error_code(error);
+	rd_kafka_error_destroy(error);
+	rd_kafka_headers_destroy(headers);
+	return why;
+}
+
 enum send_result kproducer_send(struct kproducer *p, const struct krecord *r,
 				int *out_error)
 {
 	union carried c = {.tag = r->tag};
-	int rc = rd_kafka_produce(
-		p->topic, r->partition, r->is_borrowed ? 0 : RD_KAFKA_MSG_F_COPY,
-		client_unconst(r->value), r->value_len, r->key, r->key_len, c.pointer);
-	rd_kafka_resp_err_t why;
+	rd_kafka_resp_err_t why = RD_KAFKA_RESP_ERR_NO_ERROR;
 
-	if (rc == 0)
+	if (r->headers)
+		why = kproducer_send_with_headers(p, r, c.pointer);
+	else if (rd_kafka_produce(p->topic, r->partition,
+				  r->is_borrowed ? 0 : RD_KAFKA_MSG_F_COPY,
+				  client_unconst(r->value), r->value_len, r->key,
+				  r->key_len, c.pointer) != 0)
+		why = rd_kafka_last_error();
+	if (why == RD_KAFKA_RESP_ERR_NO_ERROR)
 		return SEND_OK;
-	why = rd_kafka_last_error();
 	*out_error = (int)why;
 	return why == RD_KAFKA_RESP_ERR__QUEUE_FULL ? SEND_FULL : SEND_ERROR;
 }

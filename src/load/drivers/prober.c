@@ -12,6 +12,7 @@
  * Before the schedule begins, each target (model/kafka/operation.h) gets requests until one is answered
  * (warm-up rows, which do not count as load).
  */
+#include "base/log.h"
 #include "base/mem.h"
 #include "kafka/client/client.h"
 #include "load/client.h"
@@ -20,6 +21,14 @@
 /* Requests to an application do not wait for each other. Those to Kafka do, because a client has
  * one connection. */
 enum { MOST_TURNS = 16 };
+
+/* librdkafka's code for a connection that was refused or closed. */
+enum { TRANSPORT = -195 };
+
+/* For how long an application must repeat a status in the warm-up: until that is reported, and until a status that
+ * may pass with the application's start ends the run. */
+#define REFUSED_NS (3 * NS_PER_S)
+#define FAILING_NS (30 * NS_PER_S)
 
 struct prober {
 	struct request_client ask;
@@ -33,6 +42,10 @@ struct prober {
 	/* number and due time of its next request; NEVER: the load has not begun */
 	int64_t next, due_ns;
 	int64_t given_up;
+	/* http, in the warm-up: the last error, since when it is the same, and whether it was reported */
+	int error;
+	int64_t error_since_ns;
+	bool is_error_reported;
 };
 
 /* ---- which requests are its own ---- */
@@ -41,7 +54,7 @@ static int count_turns(const struct workload_plan *w)
 {
 	int64_t n = (w->timeout_ns + w->every_ns - 1) / w->every_ns;
 
-	if (!operation_is_of_application(w->ask))
+	if (!operation_is_of_application(w->ask) || w->ask == OPERATION_RECORD)
 		return 1;
 	return n < MOST_TURNS ? (int)n : MOST_TURNS;
 }
@@ -116,6 +129,11 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 	row.offset = answer.offset;
 	row.error = (int16_t)answer.error;
 	row.outcome = (uint8_t)answer.outcome;
+	/* The application does not listen yet. */
+	if (warm && a->plan->ask == OPERATION_HTTP && answer.error == TRANSPORT) {
+		row.error = REQUEST_NEVER_SENT;
+		row.outcome = OUTCOME_REJECTED;
+	}
 	stream_produced(a->client->rows, &row);
 	return answer;
 }
@@ -141,6 +159,40 @@ static void prober_write_missed(struct prober *a, int64_t n, int64_t due_ns,
 
 /* ---- its thread ---- */
 
+static bool http_status_may_pass(int status)
+{
+	return status >= 500 || status == 408 || status == 425 || status == 429;
+}
+
+/* Only a scenario that waits for the application's start ends early; others have their whole warm-up. */
+static void prober_note_refusal(struct prober *a, const struct request_result *answer)
+{
+	struct client *c = a->client;
+	struct err e = {0};
+	int64_t lasted_ns;
+
+	if (answer->error != a->error)
+		a->error_since_ns = answer->done_ns;
+	a->error = answer->error;
+	lasted_ns = answer->done_ns - a->error_since_ns;
+	if (a->error < ERROR_HTTP_STATUSES || lasted_ns < REFUSED_NS ||
+	    atomic_load(&c->has_died))
+		return;
+	(void)err_set(
+		&e, CODE_REQUEST_REFUSED,
+		"the application answers each %s of workload '%s' with status %d: '%s'; check URL, method, headers and body",
+		a->plan->method, a->plan->name, a->error, strbuf_text(&a->ask.refusal));
+	if (plan_start_phase(a->control->plan) >= 0 &&
+	    (!http_status_may_pass(a->error) || lasted_ns >= FAILING_NS)) {
+		c->end = e;
+		atomic_store(&c->has_died, true);
+	} else if (!a->is_error_reported) {
+		log_warning(e.code, "load", "%s; waiting, in case it is still starting",
+			    e.msg);
+		a->is_error_reported = true;
+	}
+}
+
 static void prober_warm_up(struct client *c)
 {
 	struct prober *a = c->data;
@@ -149,15 +201,23 @@ static void prober_warm_up(struct client *c)
 	while (!control_warmup_is_over(a->control)) {
 		int64_t now = control_now(a->control);
 		int cold = atomic_load(&c->cold);
+		bool is_http = a->plan->ask == OPERATION_HTTP;
+		/* An application that starts gets the requests of one client only. */
+		bool is_held = is_http && c->member > 0 &&
+			       !atomic_load(&c->team->is_answered);
+		struct request_result answer;
 
-		if (cold == 0 || (again != NEVER && now < again)) {
+		if (cold == 0 || is_held || (again != NEVER && now < again)) {
 			control_sleep(a->control, INT64_MAX);
 			continue;
 		}
 		again = now + WARM_AGAIN_NS;
-		if (prober_send_request(a, a->parts - cold, now, true).outcome !=
-		    OUTCOME_ACKED)
+		answer = prober_send_request(a, a->parts - cold, now, true);
+		if (is_http)
+			prober_note_refusal(a, &answer);
+		if (answer.outcome != OUTCOME_ACKED)
 			continue;
+		atomic_store(&c->team->is_answered, true);
 		again = NEVER;
 		client_note_warm(c);
 	}
@@ -236,6 +296,8 @@ static void prober_release(struct client *c)
 
 static unsigned prober_librdkafka_clients(const struct workload_plan *w)
 {
+	if (w->ask == OPERATION_RECORD)
+		return CLIENT_PRODUCER;
 	return w->ask == OPERATION_NEW_CLIENT ? CLIENT_CONSUMER : 0;
 }
 

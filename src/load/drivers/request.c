@@ -27,7 +27,7 @@ void request_client_open(struct request_client *a, struct control *control,
 		request_http_open(a);
 	else if (plan->ask == OPERATION_COMMAND)
 		request_command_open(a);
-	else if (plan->ask != OPERATION_NEW_CLIENT)
+	else if (plan->ask != OPERATION_NEW_CLIENT && plan->ask != OPERATION_RECORD)
 		add_conns(a, place);
 	a->own = workload_resource_name(plan);
 }
@@ -42,9 +42,25 @@ void request_client_close(struct request_client *a)
 		kconn_release(&a->conns[i]);
 	request_http_close(a);
 	request_command_close(a);
+	request_record_close(a);
+	strbuf_release(&a->refusal);
 	free(a->conns);
 	free(a->own);
 	*a = (struct request_client){0};
+}
+
+struct pair_list request_headers(const struct request_client *a)
+{
+	const struct params *planned = &a->plan->headers;
+	struct pair_list all = {0};
+
+	for (size_t i = 0; i < planned->len; i++) {
+		char *value = request_id_fill(planned->item[i].text, &a->ids, a->seq);
+
+		pair_list_set(&all, planned->item[i].name, value);
+		free(value);
+	}
+	return all;
 }
 
 static void metadata_answer(const struct request_client *a, const struct metadata_view *v,
@@ -132,6 +148,8 @@ void request_run(struct request_client *a, int32_t partition, int64_t until_ns,
 		request_http(a, until_ns, out);
 	else if (a->plan->ask == OPERATION_COMMAND)
 		request_command(a, until_ns, out);
+	else if (a->plan->ask == OPERATION_RECORD)
+		request_record(a, until_ns, out);
 	else
 		request_via_broker(a, until_ns, out);
 	if (out->done_ns == NEVER)

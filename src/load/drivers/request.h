@@ -23,6 +23,7 @@
  *               it is not the expected one or lacks the expected text
  *   command     a command of the user on this machine. offset: its exit code; the error of a failure is
  *               ERROR_EXIT_CODES + exit code
+ *   record      a record into a topic of the application, with acks=all and idempotence. offset: that of the record
  *
  * Owner and thread: one prober. Fails: never; errors are part of the result. A request ends at most
  * LOAD_GLANCE_MS after the load gives up, or a second if it asks Docker for an address.
@@ -58,6 +59,9 @@ struct request_client {
 	bool is_final;                   /* it does not end early any more */
 	struct request_http *http;       /* NULL: another kind */
 	struct request_command *command; /* NULL: another kind */
+	struct request_record *record;   /* NULL: another kind */
+	/* http, in the warm-up: the start of the last response that was not the expected one */
+	struct strbuf refusal;
 	/* group: the member that has not left, or NULL; and one of `conns`, to its coordinator */
 	char *member;
 	struct kconn *coordinator;
@@ -115,7 +119,10 @@ void request_group_leave(struct request_client *a);
 void request_new_client(struct request_client *a, int32_t partition, int64_t until_ns,
 			struct request_result *out);
 
-/* ---- request_http.c, request_command.c ---- */
+/* ---- request_http.c, request_command.c, request_record.c ---- */
+
+/* Those of the plan, with the id of the next request. Caller releases. */
+struct pair_list request_headers(const struct request_client *a);
 
 void request_http_open(struct request_client *a);
 void request_http_close(struct request_client *a);
@@ -129,6 +136,10 @@ void request_command_open(struct request_client *a);
 void request_command_close(struct request_client *a);
 void request_command(struct request_client *a, int64_t until_ns,
 		     struct request_result *out);
+
+void request_record_close(struct request_client *a);
+void request_record(struct request_client *a, int64_t until_ns,
+		    struct request_result *out);
 
 /* `text` NULL: none is needed. The content may have zeros. */
 bool request_has_text(const struct strbuf *content, const char *text);

@@ -1,11 +1,14 @@
 /* request_http.c - an HTTP request to an application, such as a service of the Compose file. */
 #include "base/http_target.h"
 #include "base/mem.h"
+#include "base/secret.h"
+#include "base/utf8.h"
 #include "docker/web_client.h"
 #include "load/drivers/request.h"
 #include "load/drivers/request_service.h"
 
 #include <arpa/inet.h>
+#include <ctype.h>
 
 /* librdkafka's codes for errors that the client itself detects. */
 enum {
@@ -83,6 +86,24 @@ bool request_has_text(const struct strbuf *content, const char *text)
 	return !text || memmem(strbuf_text(content), content->len, text, strlen(text));
 }
 
+/* Masked before it is cut, because an application may echo a header. */
+static void http_keep_refusal(struct request_client *a, const struct strbuf *content)
+{
+	enum { SHOWN_CHARS = 160 };
+	char *text = secret_mask_output(strbuf_text(content));
+	size_t len = 0;
+
+	for (const char *c = text; *c; c++)
+		if (!isspace((unsigned char)*c))
+			text[len++] = *c;
+		else if (len && c[1] && !isspace((unsigned char)c[1]))
+			text[len++] = ' ';
+	text[len] = '\0';
+	strbuf_clear(&a->refusal);
+	utf8_add_escaped(&a->refusal, text, SHOWN_CHARS);
+	free(text);
+}
+
 /* The offset is the status. If the response is not the expected one, the status is the error, too. */
 static void http_answer(const struct request_client *a, const struct web_response *r,
 			struct request_result *out)
@@ -99,20 +120,20 @@ static void http_answer(const struct request_client *a, const struct web_respons
 /* Sends the request with its id. */
 static struct web_response http_send(const struct request_client *a, struct web_request q)
 {
-	const struct params *planned = &a->plan->headers;
+	struct pair_list filled = request_headers(a);
 	char *url = request_id_fill(a->plan->target, &a->ids, a->seq);
 	char *body = request_id_fill(a->plan->body, &a->ids, a->seq);
 	struct text_list headers = {0};
 	struct web_response r;
 
-	for (size_t i = 0; i < planned->len; i++) {
-		char *value = request_id_fill(planned->item[i].text, &a->ids, a->seq);
-		char *line = xasprintf("%s: %s", planned->item[i].name, value);
+	for (size_t i = 0; i < filled.len; i++) {
+		char *line = xasprintf("%s: %s", filled.items[i].key,
+				       filled.items[i].value);
 
 		text_list_add(&headers, line);
 		free(line);
-		free(value);
 	}
+	pair_list_release(&filled);
 	q.url = url;
 	q.body = body;
 	q.headers = &headers;
@@ -144,6 +165,8 @@ void request_http(struct request_client *a, int64_t until_ns, struct request_res
 	r = http_send(a, q);
 	if (r.outcome == WEB_ANSWERED) {
 		http_answer(a, &r, out);
+		if (out->error && !control_warmup_is_over(a->control))
+			http_keep_refusal(a, r.content);
 		return;
 	}
 	out->error = http_error_of(r.outcome);

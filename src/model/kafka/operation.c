@@ -30,5 +30,5 @@ enum operation operation_find(const char *name)
 
 bool operation_is_of_application(enum operation p)
 {
-	return p == OPERATION_HTTP || p == OPERATION_COMMAND;
+	return p == OPERATION_HTTP || p == OPERATION_COMMAND || p == OPERATION_RECORD;
 }

@@ -28,7 +28,8 @@ enum { ERROR_HTTP_STATUSES = 200, ERROR_EXIT_CODES = 1000 };
 	X(NEW_CLIENT, "new-client", TARGETS_PARTITIONS) \
 	X(GROUP, "group", TARGETS_ONE)                  \
 	X(HTTP, "http", TARGETS_ONE)                    \
-	X(COMMAND, "command", TARGETS_ONE)
+	X(COMMAND, "command", TARGETS_ONE)              \
+	X(RECORD, "record", TARGETS_ONE)
 
 enum operation {
 #define OPERATION_ENUM(id, name, parts) OPERATION_##id,
@@ -42,7 +43,7 @@ enum operation_targets operation_targets(enum operation p);
 /* OPERATION_COUNT: the name is unknown. */
 enum operation operation_find(const char *name);
 
-/* Are its requests sent to an application? It may or may not need the cluster. */
+/* Are its requests sent to an application, or into its topic? It may or may not need the cluster. */
 bool operation_is_of_application(enum operation p);
 
 #endif

@@ -1,6 +1,7 @@
 #include "model/plan/plan.h"
 
 #include "base/mem.h"
+#include "base/word_list.h"
 
 #include <strings.h>
 
@@ -35,6 +36,7 @@ static void workload_release(struct workload_plan *w)
 	free(w->target);
 	free(w->method);
 	free(w->body);
+	free(w->key);
 	free(w->status);
 	free(w->contains);
 	params_release(&w->headers);
@@ -132,6 +134,7 @@ void plan_release(struct plan *p)
 	text_list_release(&p->more_compose);
 	free(p->image);
 	free(p->options);
+	free(p->ignored);
 	replace_plan_release(&p->replace);
 	client_config_release(&p->client);
 	free(p->client_names);
@@ -354,4 +357,21 @@ const struct action_plan *plan_action(const struct plan *p, int phase, int actio
 
 	return at && action >= 0 && (size_t)action < at->n_actions ? &at->actions[action]
 								   : NULL;
+}
+
+int plan_start_phase(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n_phases; i++) {
+		const struct until_plan *u = &p->phases[i].until;
+
+		if (u->kind && u->want && strcmp(u->kind, "clients") == 0 &&
+		    strcmp(u->want, "started") == 0)
+			return (int)i;
+	}
+	return -1;
+}
+
+bool plan_ignores(const struct plan *p, const char *service)
+{
+	return service && p->ignored && word_list_has(p->ignored, service);
 }

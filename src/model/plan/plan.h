@@ -166,11 +166,12 @@ struct workload_plan {
 	enum id_form id_form;
 	char *target; /* http: the URL; command: the command; otherwise NULL */
 	char *method; /* http: "GET", ... */
-	char *body;   /* http: content of the request; NULL: none */
+	char *body;   /* http: content of the request, record: its value; NULL: none */
+	char *key;    /* record; NULL: none */
 	char *status; /* http: "200-299" */
 	/* http, command: text that the response must contain; NULL: none */
 	char *contains;
-	/* http: further headers of the request */
+	/* http, record: further headers */
 	struct params headers;
 	/* http, command: where the ids of the requests must arrive, in turn */
 	struct stage_plan *arrives;
@@ -231,6 +232,8 @@ struct phase_plan {
 	/* what happens in the phase; NULL: not said */
 	char *about;
 	char *about_ru;
+	/* It is left out if one of its actions is not possible, or has nothing to act on. */
+	bool is_optional;
 	int64_t for_ns;
 	struct until_plan until;
 	struct action_plan *actions;
@@ -287,6 +290,10 @@ struct plan {
 	struct params variables;
 	uint64_t seed;
 	bool capture; /* the traffic between clients and brokers is observed */
+	/* `delivery: at-least-once`: ids that a reader has processed again are no duplicates */
+	bool allows_redelivery;
+	/* services that are not judged, with spaces between them; NULL: none */
+	char *ignored;
 	struct topic_plan *topics;
 	size_t n_topics;
 	struct workload_plan *workloads;
@@ -382,6 +389,10 @@ int64_t workload_linger_ns(const struct workload_plan *w, const char *otherwise)
 enum operation workload_operation(const struct workload_plan *w);
 /* Does the first action of the plan come after `phase` (NO_PHASE: before the first phase)? */
 bool plan_acts_after(const struct plan *p, int phase);
+/* The first phase that lasts until `clients: started`; -1: none. */
+int plan_start_phase(const struct plan *p);
+/* Is the service under `ignore`? Takes NULL. */
+bool plan_ignores(const struct plan *p, const char *service);
 /* An action of a phase, by its index. NULL: none; actions within other actions have higher
  * numbers. */
 const struct action_plan *plan_action(const struct plan *p, int phase, int action);

@@ -127,6 +127,7 @@ enum phase_end phase_end_from(const char *why)
 		{"timeout", PHASE_END_TIMEOUT},
 		{"time", PHASE_END_TIME},
 		{"until", PHASE_END_UNTIL},
+		{PHASE_WHY_LEFT_OUT, PHASE_END_LEFT_OUT},
 		{"interrupted", PHASE_END_INTERRUPTED}, /* ": why" may follow */
 	};
 

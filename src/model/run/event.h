@@ -33,7 +33,7 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine; thread_wait_ns */ \
 	X(CHECK, "check") /* an expectation `command`: action: its index, late_ns, exit_code, text: output, name: error */ \
 	X(SETTLED, "settled") /* topic, partition, begin..: a partition that was read back */ \
-	X(ARRIVAL, "arrival") /* name, member: workload and stage; read, complete, text: why not; up: drained, after late_ns */ \
+	X(ARRIVAL, "arrival") /* name, member: workload and stage; read, complete, text: why not, offset: the time of an earlier reading in its place; up: drained, after late_ns */ \
 	X(REPLICA, "replica") /* node, topic, partition, leader.., up: equal to the other replicas */ \
 	X(NOTE, "note") /* text */ \
 	/* the observer: observer.jsonl */ \
@@ -190,9 +190,13 @@ enum phase_end {
 	PHASE_END_UNTIL,   /* its condition was met */
 	PHASE_END_TIMEOUT, /* its condition was not met in time */
 	PHASE_END_INTERRUPTED,
+	/* It is optional, and was not possible. */
+	PHASE_END_LEFT_OUT,
 	PHASE_END_OTHER,
 };
-#define PHASE_WHY_REMOVED "interrupted: the cluster was removed from outside"
+/* The reason follows. */
+#define PHASE_WHY_LEFT_OUT "left out: "
+#define PHASE_WHY_REMOVED  "interrupted: the cluster was removed from outside"
 enum phase_end phase_end_from(const char *why); /* NULL: OTHER */
 
 /* An event of a client of a workload. */

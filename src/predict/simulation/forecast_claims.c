@@ -152,7 +152,7 @@ const char *forecast_unknown_workload(const struct workload_plan *w)
 	bool is_random = strcmp(params_text(&w->config, "partitioner", ""), "random") ==
 			 0;
 
-	if (operation == OPERATION_HTTP || operation == OPERATION_COMMAND)
+	if (operation_is_of_application(operation))
 		return "the clients of an application are unknown";
 	if (!workload_has_due_times(w))
 		return "without a rate, outages are not measured";

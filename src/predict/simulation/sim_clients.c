@@ -420,10 +420,10 @@ static void sim_workload_make(struct simulation *s, struct sim_workload *w,
 	*w = (struct sim_workload){
 		.plan = plan,
 		.operation = operation,
-		.is_measured =
-			workload_has_due_times(plan) && operation != OPERATION_HTTP &&
-			operation != OPERATION_COMMAND &&
-			!(operation == OPERATION_PRODUCE && plan->acks == ACKS_NONE),
+		.is_measured = workload_has_due_times(plan) &&
+			       !operation_is_of_application(operation) &&
+			       !(operation == OPERATION_PRODUCE &&
+				 plan->acks == ACKS_NONE),
 		.connections = xcalloc((size_t)s->n_nodes + 1, sizeof(*w->connections)),
 		.timeout_ns = sim_client_timeout_ns(plan),
 		.transaction = {.obstacle = RULE_NONE, .open_until_ns = NEVER},

@@ -35,7 +35,9 @@ static const char *scope_caveat(const struct metric_scope *s)
 	const struct findings *f = findings_of(s);
 	const struct phase_finding *p = s->phase < 0 ? NULL : &f->phases[s->phase];
 
-	if (p ? !p->ended || p->ended_by == PHASE_END_INTERRUPTED : !s->run->run.ended)
+	if (p ? !p->ended || p->ended_by == PHASE_END_INTERRUPTED ||
+			    p->ended_by == PHASE_END_LEFT_OUT
+	      : !s->run->run.ended)
 		return "cut off";
 	for (size_t i = 0; i < f->n_actions; i++)
 		if (f->actions[i].failed && (!p || f->actions[i].phase == s->phase))

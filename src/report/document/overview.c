@@ -132,6 +132,7 @@ static const char *workload_text(struct writer *w, const struct workload_plan *p
 		[OPERATION_GROUP] = MSG_DOES_GROUP,
 		[OPERATION_HTTP] = MSG_DOES_HTTP,
 		[OPERATION_COMMAND] = MSG_DOES_COMMAND,
+		[OPERATION_RECORD] = MSG_DOES_RECORD,
 	};
 
 	if (p->kind == WORKLOAD_PRODUCE)

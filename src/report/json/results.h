@@ -56,7 +56,7 @@ extern const struct json_table whole_cluster_table, partition_outage_table,
 
 /* results_application.c */
 extern const struct json_table application_table, application_client_table,
-	client_problem_table;
+	client_problem_table, checklist_item_table;
 json_make_fn application_json; /* of findings.application */
 
 /* results_advice.c */

@@ -14,9 +14,9 @@ struct advised_problem {
 
 static const struct json_row client_problem_rows[] = {
 	{"kind", VALUE_AT(struct advised_problem, kind),
-	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit or processed-twice"},
+	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, poison or processed-twice"},
 	{"risk", VALUE_AT(struct advised_problem, problem.is_risk),
-	 "the client's settings allow it, but it did not happen, or did no harm"},
+	 "a warning: the client's settings allow it but it did not happen, or it fails no expectation"},
 	{"count", VALUE_AT(struct advised_problem, problem.count),
 	 "records or ids; 0 if it is not about them"},
 	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},
@@ -78,10 +78,39 @@ static const struct json_row application_client_rows[] = {
 const struct json_table application_client_table = {.name = "application_client",
 						    .rows = application_client_rows};
 
+static json_t *checklist_bug_json(UNUSED const void *context, const void *kind)
+{
+	return value_text(problem_kind_name(*(const enum problem_kind *)kind));
+}
+
+static json_t *checklist_state_json(UNUSED const void *context, const void *state)
+{
+	static const char *const names[] = {[BUG_FOUND] = "found",
+					    [BUG_NOT_FOUND] = "not-found",
+					    [BUG_NOT_TRIED] = "not-tried"};
+
+	return value_text(names[*(const enum bug_state *)state]);
+}
+
+static const struct json_row checklist_rows[] = {
+	{"bug", VALUE_BY(struct checklist_item, kind, "s", checklist_bug_json),
+	 "the `kind` of a problem"},
+	{"state", VALUE_BY(struct checklist_item, state, "s", checklist_state_json),
+	 "found, not-found or not-tried"},
+	{"hint", VALUE_OR_NULL(struct checklist_item, hint.en),
+	 "why it was not tried, or the option that would try it"},
+	JSON_ROW_END,
+};
+const struct json_table checklist_item_table = {.name = "checklist_item",
+						.rows = checklist_rows};
+
 static const struct json_row application_rows[] = {
 	{"clients",
 	 VALUE_LIST(struct application, clients, n_clients, &application_client_table),
 	 NULL},
+	{"checklist",
+	 VALUE_LIST(struct application, checklist, n_checklist, &checklist_item_table),
+	 "the known bugs; empty in a run without faults"},
 	{"not_seen", VALUE_MESSAGES(struct application, unseen, n_unseen),
 	 "what the run could not show"},
 	JSON_ROW_END,

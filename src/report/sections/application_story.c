@@ -105,6 +105,48 @@ static void story_add_problems(const struct application_client *c, struct senten
 	}
 }
 
+/* Bugs that were not tried for the same reason share a line. */
+static void story_add_untried(const struct application *a, struct sentences *all)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < a->n_checklist; i++) {
+		const struct message *hint = &a->checklist[i].hint;
+		struct message names = MESSAGE_NONE;
+
+		for (size_t k = 0; hint->en && k < a->n_checklist; k++) {
+			if (!a->checklist[k].hint.en ||
+			    strcmp(a->checklist[k].hint.en, hint->en) != 0)
+				continue;
+			if (k < i)
+				break;
+			message_append(&names, ", ", message_copy(&a->checklist[k].name));
+		}
+		if (!names.en)
+			continue;
+		if (!any)
+			sentences_add(all, 0, MESSAGE_PLAIN(BUGS_NOT_TRIED));
+		any = true;
+		sentences_add(all, SENTENCE_DETAIL,
+			      MESSAGE(APP_CLIENT, names, message_copy(hint)));
+	}
+}
+
+static void story_add_checklist(const struct application *a, struct sentences *all)
+{
+	struct message names[BUG_NOT_TRIED] = {MESSAGE_NONE, MESSAGE_NONE};
+
+	for (size_t i = 0; i < a->n_checklist; i++)
+		if (a->checklist[i].state != BUG_NOT_TRIED)
+			message_append(&names[a->checklist[i].state], ", ",
+				       message_copy(&a->checklist[i].name));
+	if (names[BUG_FOUND].en)
+		sentences_add(all, 0, MESSAGE(BUGS_FOUND, names[BUG_FOUND]));
+	if (names[BUG_NOT_FOUND].en)
+		sentences_add(all, 0, MESSAGE(BUGS_NOT_FOUND, names[BUG_NOT_FOUND]));
+	story_add_untried(a, all);
+}
+
 struct sentences story_application(const struct findings *f)
 {
 	const struct application *a = subject_of_capture(f).application;
@@ -116,6 +158,7 @@ struct sentences story_application(const struct findings *f)
 		sentences_add(&all, 0, sentence_client(f, &s));
 		story_add_problems(s.client, &all);
 	}
+	story_add_checklist(a, &all);
 	for (size_t i = 0; i < a->n_unseen; i++)
 		sentences_add(&unseen, 0, message_copy(&a->unseen[i]));
 	if (unseen.len)

@@ -73,6 +73,11 @@ static struct message arrival_group_text(const struct findings *f,
 	if (g->damage.action < 0)
 		return MESSAGE(ARRIVAL_NO_FAULT, m);
 	fault = sentence_action_at(f, &f->actions[g->damage.action]);
+	/* The name of such an action does not say what it did. */
+	if (f->actions[g->damage.action].traits &
+	    (ACTION_RUNS_COMMAND | ACTION_CONFIGURES_TOPIC))
+		fault = message_in_phase(f, fault,
+					 f->actions[g->damage.action].requested_ns);
 	return g->is_during ? MESSAGE(ARRIVAL_DURING, m, fault)
 			    : MESSAGE(NEAREST_FAULT, m, fault);
 }
@@ -168,6 +173,14 @@ static void story_add_arrival(struct sentences *all, const struct findings *f,
 		story_add_stages(all, arrival_plan(f, a), a);
 	story_add_groups(all, f, a, DAMAGE_LOST, is_full);
 	story_add_groups(all, f, a, DAMAGE_DUPLICATED, is_full);
+	if (a->before_start)
+		sentences_add(
+			all, SENTENCE_DETAIL,
+			MESSAGE(ARRIVAL_BEFORE_START, message_number(a->before_start)));
+	if (a->behind_poison)
+		sentences_add(
+			all, SENTENCE_DETAIL,
+			MESSAGE(ARRIVAL_BEHIND_POISON, message_number(a->behind_poison)));
 	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
 	sentences_add(all, SENTENCE_DETAIL, subject_doubt(f, s, DAMAGE_LOST).text);
 }

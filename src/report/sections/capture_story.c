@@ -10,7 +10,7 @@ bool capture_has_checked_topic(const struct findings *f, const char *topic)
 	const struct capture_findings *all = subject_of_capture(f).capture;
 
 	for (size_t i = 0; all && !all->lost_doubt.en && i < all->n_clients; i++)
-		if (!all->clients[i].is_own &&
+		if (!all->clients[i].is_unjudged &&
 		    text_list_has(&all->clients[i].topics_written, topic))
 			return true;
 	return false;
@@ -259,7 +259,7 @@ static struct sentences story_of_total(const struct findings *f,
 	size_t n = 0;
 
 	for (size_t i = 0; i < all->capture->n_clients; i++)
-		n += !all->capture->clients[i].is_own;
+		n += !all->capture->clients[i].is_unjudged;
 	if (all->source == SOURCE_NONE)
 		return sentences_of(n ? MESSAGE(CAPTURED_TOTAL, message_number(n),
 						MESSAGE_PLAIN(CAPTURED_NO_WRITES))

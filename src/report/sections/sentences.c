@@ -248,7 +248,8 @@ enum verdict subject_verdict(const struct findings *f, const struct subject *s,
 		s->ledger ? findings_transactions(f, s->workload) : NULL;
 
 	if (t->lost || (x && (x->torn || x->aborted_visible || x->not_copied)) ||
-	    (is_strict && (t->duplicated || t->reordered || (x && x->copied_again))))
+	    (is_strict && (t->duplicated > (s->ids ? s->ids->redelivered : 0) ||
+			   t->reordered || (x && x->copied_again))))
 		return VERDICT_FAIL;
 	if (subject_doubt_code(f, s, DAMAGE_LOST) ||
 	    (is_strict && subject_doubt_code(f, s, DAMAGE_DUPLICATED)) ||

@@ -143,7 +143,7 @@ static void drain_command(const char *script)
 	add_stage(STAGE_COMMAND, xasprintf("echo >>%s/n; n=$(($(wc -l <%s/n))); %s",
 					   bench.dir, bench.dir, script));
 	d = drain_new(&context, plan, &series, is_accepted, SEQS);
-	drain_all(&d, 1);
+	drain_all(&d, 1, 0);
 	result = drain_stage_event(d, 0);
 	drain_free(d);
 }

@@ -3,6 +3,7 @@
 #include "analyse/application/arrivals.h"
 #include "analyse/application/stalls.h"
 #include "analyse/application/subject.h"
+#include "analyse/common/records.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
 #include "report/sections/application_story.h"
@@ -12,6 +13,7 @@
 
 /* A run of one phase from 10 s to 140 s, in which kafka1 is down from 20 s to 40 s. */
 static struct run run;
+static struct records sent;
 static struct findings f;
 static struct capture_findings capture;
 static struct captured_client clients[2];
@@ -147,7 +149,7 @@ static void assert_problems(const char *want)
 {
 	struct strbuf got = STRBUF_INIT;
 
-	find_application(&f);
+	find_application(&f, &sent);
 	for (size_t i = 0; i < f.application->n_clients; i++) {
 		const struct application_client *c = &f.application->clients[i];
 

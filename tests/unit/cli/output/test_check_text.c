@@ -19,6 +19,11 @@ static void end(void)
 {
 	text_list_release(&request.compose);
 	text_list_release(&request.arrives);
+	text_list_release(&request.commands);
+	text_list_release(&request.databases);
+	text_list_release(&request.ignored);
+	text_list_release(&request.skipped);
+	pair_list_release(&request.headers);
 	scenario_release(&scenario);
 	strbuf_release(&text);
 }
@@ -78,7 +83,7 @@ START_TEST(a_command_stays_as_it_was_typed)
 {
 	const struct plan *p;
 
-	request.command = commands_typed[_i];
+	text_list_add(&request.commands, commands_typed[_i]);
 	request.bootstrap_node = "kafka1";
 	p = written_plan();
 	ck_assert_str_eq(p->programs[0].target, commands_typed[_i]);

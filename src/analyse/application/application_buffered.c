@@ -1,0 +1,81 @@
+/* application_buffered.c - requests that the application accepted while none of its records reached Kafka. */
+#include "analyse/application/application_times.h"
+#include "analyse/application/arrivals.h"
+#include "analyse/common/records.h"
+
+/* A response may follow its acknowledgement by this time. */
+#define RESPONSE_NS (500 * NS_PER_MS)
+
+enum { BUFFERED_LEAST = 10 };
+
+/* The pause of its writes that includes `s`; or NULL. */
+static const struct outage *writer_pause_around(const struct captured_client *seen,
+						struct span s)
+{
+	for (size_t i = 0;
+	     i < seen->n_pauses && seen->pauses[i].outage.from_ns <= s.from_ns; i++)
+		if (!seen->pauses[i].is_of_fetches &&
+		    seen->pauses[i].outage.to_ns >= s.to_ns)
+			return &seen->pauses[i].outage;
+	return NULL;
+}
+
+/* A writer that waited for Kafka during a request, if no other one was acknowledged; else NULL. */
+static struct application_client *application_waiting_writer(
+	struct application *a, const struct scheduled_record *r)
+{
+	struct span s = {r->sent_ns - RESPONSE_NS, r->done_ns + RESPONSE_NS};
+	struct application_client *waiting = NULL;
+
+	for (size_t i = 0; i < a->n_clients; i++) {
+		const struct captured_client *seen = a->clients[i].seen;
+		const struct outage *o;
+
+		if (!seen || !seen->produces || seen->first_success_ns == NEVER ||
+		    seen->first_success_ns > s.to_ns)
+			continue;
+		o = writer_pause_around(seen, s);
+		if (!o)
+			return NULL;
+		if (!o->may_be_idle && !waiting)
+			waiting = &a->clients[i];
+	}
+	return waiting;
+}
+
+static void workload_judge_buffering(const struct findings *f, size_t workload,
+				     const struct records *requests,
+				     struct application *a)
+{
+	const struct arrival_finding *ids = findings_arrivals(f, workload);
+	struct application_client *writer = NULL;
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < requests->len; i++) {
+		struct application_client *c = requests->items[i].outcome == OUTCOME_ACKED
+						       ? application_waiting_writer(
+								 a, &requests->items[i])
+						       : NULL;
+
+		n += c != NULL;
+		writer = writer ? writer : c;
+	}
+	if (!writer || n < BUFFERED_LEAST ||
+	    (ids && (ids->stages[0].lost || client_was_killed_in_hang(f, writer))))
+		return;
+	a->buffered = MESSAGE(APP_BUFFERED, message_number(n),
+			      ids ? MESSAGE_PLAIN(APP_BUFFERED_NOT_KILLED)
+				  : MESSAGE_PLAIN(APP_BUFFERED_NO_IDS));
+	client_add_problem(writer, PROBLEM_UNCHECKED_SEND, 0, message_copy(&a->buffered))
+		->is_risk = true;
+}
+
+void find_buffered_requests(const struct findings *f, const struct records *records,
+			    struct application *a)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i < plan->n_workloads && !a->buffered.en; i++)
+		if (workload_operation(&plan->workloads[i]) == OPERATION_HTTP)
+			workload_judge_buffering(f, i, &records[i], a);
+}

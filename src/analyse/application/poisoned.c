@@ -1,0 +1,58 @@
+#include "analyse/application/poisoned.h"
+
+#include "model/plan/action.h"
+#include "model/run/client_habits.h"
+
+/* A reader has the records of about this time in hand. */
+#define IN_HAND_NS (2 * NS_PER_S)
+
+int64_t findings_poison_ns(const struct findings *f)
+{
+	for (size_t i = f->n_actions; i-- > 0;)
+		if (f->actions[i].is_fault)
+			return f->actions[i].traits & ACTION_POISONS
+				       ? f->actions[i].requested_ns
+				       : NEVER;
+	return NEVER;
+}
+
+bool group_stops_at_poison(const struct findings *f, const struct watch_finding *g)
+{
+	int64_t poison_ns = findings_poison_ns(f);
+
+	return poison_ns != NEVER && g->is_group && g->end_lag > 0 &&
+	       (!g->unended ||
+		g->unended->from_latest_ns > poison_ns - stall_threshold_ns(g));
+}
+
+/* Its lag right after its last commits before an instant. */
+static int64_t group_backlog_at(const struct watch_finding *g, int64_t at_ns)
+{
+	int64_t least = 0;
+
+	for (size_t i = 0; i < g->n_lags && g->lags[i].at_ns <= at_ns; i++)
+		if (g->lags[i].at_ns <= at_ns - AUTO_COMMIT_NS - NS_PER_S ||
+		    g->lags[i].records < least)
+			least = g->lags[i].records;
+	return least;
+}
+
+int64_t poison_horizon_ns(const struct findings *f, int64_t request_every_ns,
+			  bool is_reader_gone)
+{
+	int64_t poison_ns = findings_poison_ns(f), backlog = 0;
+
+	if (poison_ns == NEVER)
+		return INT64_MAX;
+	for (size_t i = 0; i < f->n_exits; i++)
+		is_reader_gone |= f->exits[i].at_ns >= poison_ns;
+	for (size_t i = 0; i < f->n_watches; i++)
+		if (group_stops_at_poison(f, &f->watches[i])) {
+			is_reader_gone = true;
+			backlog = ns_max(backlog,
+					 group_backlog_at(&f->watches[i], poison_ns));
+		}
+	backlog = ns_min(backlog, (f->end_ns - f->begin_ns) / request_every_ns);
+	return is_reader_gone ? poison_ns - IN_HAND_NS - backlog * request_every_ns
+			      : INT64_MAX;
+}

@@ -1,0 +1,170 @@
+#include "cli/open/check_project.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "base/word_list.h"
+#include "cluster/cluster.h"
+#include "compose/service.h"
+#include "nodes/load.h"
+#include "nodes/mentions.h"
+
+/* The names of their images. */
+#define DATABASE_IMAGES \
+	"postgres postgresql postgis timescaledb pgvector mysql mysql-server mariadb percona mongo mongodb"
+#define TOOL_IMAGES \
+	"schema-registry kafka-ui akhq kafdrop kowl control-center kafka-manager cmak kafka-exporter prometheus grafana pgadmin4 adminer phpmyadmin mongo-express zookeeper"
+
+static bool text_names_broker(const char *text, const struct node *n)
+{
+	char *inside = xasprintf("%s:", n->name);
+	char *outside = xasprintf(":%d", n->broker.port);
+	bool does = strstr(text, inside) ||
+		    ((strstr(text, "localhost:") || strstr(text, "127.0.0.1:")) &&
+		     strstr(text, outside));
+
+	free(inside);
+	free(outside);
+	return does;
+}
+
+/* NULL: it names none, or several. */
+static const struct node *text_only_broker(const char *text, const struct topology *t)
+{
+	const struct node *only = NULL;
+
+	for (size_t i = 0; i < t->len; i++) {
+		if (!(t->nodes[i].roles & ROLE_BROKER) ||
+		    !text_names_broker(text, &t->nodes[i]))
+			continue;
+		if (only)
+			return NULL;
+		only = &t->nodes[i];
+	}
+	return only;
+}
+
+/* The broker that a client is most likely to know alone: one that is named alone, else the first. */
+static char *check_choose_broker(const struct compose *compose,
+				 const struct text_list *programs)
+{
+	const struct topology *t = compose_topology(compose);
+	const struct node *n = NULL;
+
+	for (size_t i = 0; !n && i < programs->len; i++)
+		n = text_only_broker(programs->items[i], t);
+	for (size_t i = 0; !n && i < compose->n_services; i++) {
+		const struct service *s = &compose->services[i];
+
+		for (size_t k = 0; !n && !s->is_kafka && k < s->n_env; k++)
+			n = s->env[k].value ? text_only_broker(s->env[k].value, t) : NULL;
+	}
+	for (size_t i = 0; !n && i < t->len; i++)
+		n = t->nodes[i].roles & ROLE_BROKER ? &t->nodes[i] : NULL;
+	return n ? xstrdup(n->name) : NULL;
+}
+
+/* "confluentinc/cp-schema-registry:7.5" is a "schema-registry". An image that the project builds is none of them. */
+static bool service_is_one_of(const struct service *s, const char *images)
+{
+	static const char *const makers[] = {"cp-", "cp-enterprise-"};
+	const char *slash = s->spec.image ? strrchr(s->spec.image, '/') : NULL;
+	const char *last = slash ? slash + 1 : s->spec.image;
+	char *name = last && !s->has_build ? xstrndup(last, strcspn(last, ":@")) : NULL;
+	bool is = name && word_list_has(images, name);
+
+	for (size_t i = 0; name && !is && i < ARRAY_LEN(makers); i++)
+		is = str_starts(name, makers[i]) &&
+		     word_list_has(images, name + strlen(makers[i]));
+	free(name);
+	return is;
+}
+
+/* Also an image of the user's own that is named after one, and is set up like the official ones. */
+static bool service_is_database(const struct service *s)
+{
+	bool has_login = false;
+
+	for (size_t i = 0; i < s->n_env; i++)
+		has_login |= word_list_has(
+			"POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD MYSQL_ROOT_PASSWORD MARIADB_ROOT_PASSWORD",
+			s->env[i].key);
+	return service_is_one_of(s, DATABASE_IMAGES) ||
+	       (has_login && !s->n_depends && s->spec.image &&
+		(strstr(s->spec.image, "postgres") || strstr(s->spec.image, "mysql") ||
+		 strstr(s->spec.image, "mariadb")));
+}
+
+static bool service_only_sets_up(const struct replacement *changes,
+				 const struct service *s)
+{
+	char *text = service_config_text(s);
+	bool does = replacement_has(changes, REPLACED_SETUP, s->name) &&
+		    !strstr(text, "producer");
+
+	free(text);
+	return does;
+}
+
+static void check_project_add(struct check_project *p, const struct replacement *changes,
+			      const struct service *s)
+{
+	if (s->is_kafka || replacement_has(changes, REPLACED_BROKER, s->name))
+		return;
+	text_list_add(&p->services, s->name);
+	if (service_is_one_of(s, TOOL_IMAGES) ||
+	    (s->spec.image && strstr(s->spec.image, "redpandadata/console")))
+		text_list_add(&p->tools, s->name);
+	else if (!service_is_database(s))
+		p->has_application |= !service_only_sets_up(changes, s);
+	else if (!s->left_out)
+		text_list_add(&p->databases, s->name);
+}
+
+static struct compose *check_project_load(const struct cli *cli, const char *path,
+					  int nodes)
+{
+	struct params variables = {0};
+	struct replace_plan plan = {.nodes = nodes,
+				    .kafka = xstrdup_or_null(cli->value[OPTION_KAFKA])};
+	struct compose_opts opts = {.replace = &plan,
+				    .more_files = &cli->more_compose,
+				    .variables = &variables,
+				    .image = cli->value[OPTION_IMAGE],
+				    .image_env = cluster_image_env};
+	struct compose *compose;
+
+	if (cli->value[OPTION_PROFILE])
+		params_set(&variables, "COMPOSE_PROFILES", cli->value[OPTION_PROFILE], 0);
+	compose = compose_load(path, &opts, NULL);
+	replace_plan_release(&plan);
+	params_release(&variables);
+	return compose;
+}
+
+void check_project_read(struct check_project *out, const struct cli *cli,
+			const char *path, const struct text_list *programs)
+{
+	struct compose *compose = check_project_load(cli, path, 0);
+
+	*out = (struct check_project){0};
+	if (compose &&
+	    topology_brokers(compose_topology(compose)) >= REPLACE_USUAL_NODES) {
+		out->first_broker = check_choose_broker(compose, programs);
+	} else {
+		compose_free(compose);
+		compose = check_project_load(cli, path, REPLACE_USUAL_NODES);
+	}
+	out->is_read = compose != NULL;
+	for (size_t i = 0; compose && i < compose->n_services; i++)
+		check_project_add(out, &compose_topology(compose)->replacement,
+				  &compose->services[i]);
+	compose_free(compose);
+}
+
+void check_project_release(struct check_project *p)
+{
+	free(p->first_broker);
+	text_list_release(&p->services);
+	text_list_release(&p->databases);
+	text_list_release(&p->tools);
+}

@@ -1,0 +1,160 @@
+/* check_phases.c - the phases of the scenario that `kchaos check` writes. */
+#include "cli/output/check_text.h"
+
+#include "base/str.h"
+#include "yaml/quote.h"
+
+static const char check_start[] =
+	"phases:\n"
+	"  # Without a record in this time, the run ends here and is inconclusive.\n"
+	"  - name: first records\n"
+	"    until: {traffic: any, timeout: 40s}\n"
+	"  - name: steady\n"
+	"    until: {clients: started, timeout: 60s}\n"
+	"\n"
+	"  # The brokers store writes, and the clients never hear of it. Retries double them.\n"
+	"  - name: lost responses\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - lose-responses: {node: brokers, for: 1500ms}\n"
+	"      - wait: 2s\n"
+	"    until: {clients: served, timeout: 12s}\n"
+	"\n";
+
+static const char check_leader[] =
+	"  # For its last 2 s no follower reaches it: what it acknowledges alone dies with it.\n"
+	"  - name: a leader dies\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - partition: {node: leader of busiest partition, as: leader}\n"
+	"      - wait: 2s\n"
+	"      - kill: same as leader\n";
+
+/* Of kchaos' three nodes, the second one that goes takes the majority with it. */
+static const char check_own_cluster[] = "      - wait: {leaders: present}\n"
+					"    until: {clients: served, timeout: 12s}\n"
+					"\n"
+					"  - name: coordinator dies, too\n"
+					"    do:\n"
+					"      - kill: coordinator of busiest group\n";
+
+static const char check_any_cluster[] =
+	"      - wait: 8s\n"
+	"      - heal\n"
+	"      - wait: {nodes: in-sync}\n"
+	"    until: {clients: served, timeout: 12s}\n"
+	"\n"
+	"  - name: no majority\n"
+	"    do:\n"
+	"      - kill: coordinator of busiest group, quorum-breaking\n";
+
+static const char check_recovery[] =
+	"      - wait: 8s      # a client sees an error if the outage outlasts its timeouts\n"
+	"      - heal\n"
+	"    until: {nodes: in-sync, timeout: 75s}\n"
+	"\n"
+	"  # The limit is longer than the session of a consumer group, 45 s.\n"
+	"  - name: recovery\n"
+	"    until: {clients: served, timeout: 52s}\n"
+	"\n";
+
+static const char check_refused_writes[] =
+	"  # No client retries this error, so the application has to handle it.\n"
+	"  - name: refused writes\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - refuse-writes: {for: 2s}\n"
+	"      - wait: 2s\n"
+	"    until: {clients: served, timeout: 52s}\n"
+	"\n";
+
+static const char check_kill[] =
+	"  # What a consumer has committed before processing it is lost now.\n"
+	"  - name: application killed\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - restart-application: {evict: true}\n"
+	"    until: {clients: served, timeout: 75s}\n"
+	"\n";
+
+static const char check_kill_in_hang[] =
+	"  # What the application has accepted and keeps in its memory is lost now.\n"
+	"  - name: killed while Kafka hangs\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - restart-application: {hang: 1500ms, evict: true}\n"
+	"    until: {clients: served, timeout: 75s}\n"
+	"\n";
+
+static const char check_poison[] =
+	"  # A reader that stops here gets a warning, as long as this is the last fault.\n"
+	"  - name: poison record\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - poison\n"
+	"    for: 2s\n"
+	"\n";
+
+static void check_add_database(const struct text_list *services, struct strbuf *out)
+{
+	strbuf_addstr(out, "  # A reader must not go on to the next record.\n"
+			   "  - name: database fails\n"
+			   "    optional: true\n"
+			   "    do:\n"
+			   "      - fail-database: {service: [");
+	for (size_t i = 0; i < services->len; i++) {
+		strbuf_addstr(out, i ? ", " : "");
+		yaml_add_literal(out, services->items[i]);
+	}
+	strbuf_addstr(out, "], for: 3s}\n"
+			   "      - wait: 4s\n"
+			   "    until: {clients: served, timeout: 52s}\n\n");
+}
+
+static void check_add_bootstrap(const char *broker, struct strbuf *out)
+{
+	strbuf_addstr(out, "  # A client that knows only this broker cannot start.\n"
+			   "  - name: start without a broker\n"
+			   "    do:\n"
+			   "      - stop: ");
+	yaml_add_literal(out, broker);
+	strbuf_addstr(out, "\n      - restart-application: {evict: true}\n"
+			   "    until: {clients: served, timeout: 15s}\n"
+			   "  - name: all brokers again\n"
+			   "    do:\n"
+			   "      - start: stopped\n"
+			   "      - wait: {nodes: in-sync}\n"
+			   "    until: {clients: served, timeout: 35s}\n\n");
+}
+
+/* Are ids followed to what a reader makes of them? */
+static bool check_follows_reader(const struct check_request *r)
+{
+	return r->arrives.len > 1 ||
+	       (r->arrives.len &&
+		(r->topic || !str_starts(r->arrives.items[0], "topic:")));
+}
+
+/* Without ids a kill of the application shows nothing. */
+void check_add_phases(const struct check_request *r, struct strbuf *out)
+{
+	bool restarts = !text_list_has(&r->skipped, "restart");
+
+	strbuf_addstr(out, check_start);
+	strbuf_addstr(out, check_leader);
+	strbuf_addstr(out,
+		      r->nodes || r->is_shipped ? check_own_cluster : check_any_cluster);
+	strbuf_addstr(out, check_recovery);
+	if (!text_list_has(&r->skipped, "refused-writes"))
+		strbuf_addstr(out, check_refused_writes);
+	if (r->databases.len && !text_list_has(&r->skipped, "database"))
+		check_add_database(&r->databases, out);
+	if (restarts && check_follows_reader(r))
+		strbuf_addstr(out, check_kill);
+	if (restarts && r->arrives.len)
+		strbuf_addstr(out, check_kill_in_hang);
+	if (r->bootstrap_node)
+		check_add_bootstrap(r->bootstrap_node, out);
+	if (!text_list_has(&r->skipped, "poison"))
+		strbuf_addstr(out, check_poison);
+}
