@@ -29,7 +29,7 @@ make_postgres() {
 	unpack postgres postgres postgresql
 	bin=$(tar -tf "$work/root.tar" | sed -n 's,^\.\(/usr/lib/postgresql/.*/bin\)/initdb$,\1,p')
 	docker import -c "ENV PATH=$bin:/usr/bin:/bin PGDATA=/var/lib/postgresql/data" -c 'EXPOSE 5432' \
-		-c 'STOPSIGNAL SIGINT' -c 'ENTRYPOINT ["/entrypoint"]' -c 'CMD ["postgres"]' "$work/root.tar" "$1"
+		-c 'ENTRYPOINT ["/entrypoint"]' -c 'CMD ["postgres"]' "$work/root.tar" "$1"
 }
 
 make_mariadb() {

@@ -23,4 +23,7 @@ if [ ! -e "$PGDATA/PG_VERSION" ]; then
 	for file in /docker-entrypoint-initdb.d/*.sql; do sql -d "$database" -f "$file"; done
 	"${as_postgres[@]}" pg_ctl -w stop
 fi
-exec "${as_postgres[@]}" "$@"
+# The official image has STOPSIGNAL SIGINT, which `docker import` cannot set.
+"${as_postgres[@]}" "$@" &
+trap 'kill -INT $!; wait; exit 0' TERM INT
+wait $!
