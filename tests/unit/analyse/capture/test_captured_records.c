@@ -392,7 +392,7 @@ START_TEST(equal_records_of_a_transaction_whose_commit_was_not_seen_are_no_retry
 	c->sequence = 1;
 	kit_write(c, "a@2", 1, 1010);
 	kit_log(0, "a@1 a@2 -");
-	kit_expect("0 0 0 pass pass");
+	kit_expect("0 0 0 inconclusive pass"); /* nothing was acknowledged */
 }
 END_TEST
 
