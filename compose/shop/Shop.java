@@ -17,13 +17,7 @@ class Shop {
     static final KafkaProducer<byte[], byte[]> PRODUCER = new KafkaProducer<>(Map.of(
         "bootstrap.servers", System.getenv("BOOTSTRAP_SERVERS"),
         "acks", System.getenv("ACKS"),
-        "enable.idempotence", System.getenv("IDEMPOTENCE"),
-        // A customer does not wait for longer than 5 s.
-        "delivery.timeout.ms", 5000,
-        "max.block.ms", 5000,
-        "request.timeout.ms", 3000,
-        "socket.connection.setup.timeout.ms", 1000,
-        "socket.connection.setup.timeout.max.ms", 3000), new ByteArraySerializer(), new ByteArraySerializer());
+        "enable.idempotence", System.getenv("IDEMPOTENCE")), new ByteArraySerializer(), new ByteArraySerializer());
 
     public static void main(String[] arguments) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
