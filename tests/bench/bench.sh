@@ -77,4 +77,5 @@ if [ -x "$BUILD/bench_scale" ]; then
 	done
 fi
 "$top/tests/bench/capture.sh" || failed=1
+"$top/tests/bench/check.sh" || failed=1
 "$top/tests/bench/speed.sh"

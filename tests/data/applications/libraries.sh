@@ -1,15 +1,22 @@
 #!/bin/bash
-# libraries.sh [FOLDER] : installs the four client libraries of the tests' applications, by default into
+# libraries.sh [FOLDER [SET...]] : installs libraries of the tests' applications, by default the first three sets into
 # build/libraries, and prints that folder. What is there already stays.
 #
 #	PYTHONPATH=FOLDER/python                kafka-python and confluent-kafka
 #	NODE_PATH=FOLDER/node/node_modules      kafkajs
 #	CLASSPATH='FOLDER/java/*'               kafka-clients, out of the Kafka image
+#	PYTHONPATH=FOLDER/fastapi               FastAPI, uvicorn, aiokafka and PyMySQL, for the Python of image.sh
+#	CLASSPATH='FOLDER/spring/*'             those of frameworks/spring/pom.xml; needs Maven
+#	CLASSPATH='FOLDER/streams/*'            those of frameworks/streams/pom.xml; needs Maven
 set -euo pipefail
-top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+top=$(cd "$here/../../.." && pwd)
 readonly python_packages=(kafka-python==3.0.13 confluent-kafka==2.16.2) node_package=kafkajs@2.2.4
+readonly fastapi_packages=(fastapi==0.163.2 starlette==1.11.2 pydantic==2.14.4 uvicorn==0.54.0 aiokafka==0.14.0 pymysql==1.2.4)
 
-python_libraries() { python3 -m pip install -q --disable-pip-version-check --no-deps --only-binary :all: --target "$1" "${python_packages[@]}"; }
+pip_install() { python3 -m pip install -q --disable-pip-version-check --no-warn-conflicts --only-binary :all: --target "$@"; }
+
+python_libraries() { pip_install "$1" --no-deps "${python_packages[@]}"; }
 
 node_libraries() { npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$1" $node_package; }
 
@@ -18,13 +25,30 @@ java_libraries() {
 		'cd /opt/kafka/libs && tar -chf - kafka-clients-*.jar slf4j-api-*.jar' | tar -xf - -C "$1"
 }
 
+fastapi_libraries() {
+	local version
+	"$here/image.sh"
+	version=$(docker run --rm --network none kchaos/test-programs:1 python3 -V)
+	pip_install "$1" --python-version "${version#Python }" "${fastapi_packages[@]}"
+}
+
+maven_copy() {
+	mvn -q -B -f "$here/frameworks/$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
+		-DincludeScope=runtime "-DoutputDirectory=$2"
+}
+
+spring_libraries() { maven_copy spring "$1"; }
+
+streams_libraries() { maven_copy streams "$1"; }
+
 mkdir -p "${1:-$top/build/libraries}"
 cd "${1:-$top/build/libraries}"
-for language in python node java; do
-	[ ! -d $language ] || continue
-	rm -rf $language.tmp
-	mkdir $language.tmp
-	"${language}_libraries" "$PWD/$language.tmp" >&2
-	mv $language.tmp $language
+[ $# -gt 1 ] || set -- . python node java
+for set in "${@:2}"; do
+	[ ! -d "$set" ] || continue
+	rm -rf "$set.tmp"
+	mkdir "$set.tmp"
+	"${set}_libraries" "$PWD/$set.tmp" >&2
+	mv "$set.tmp" "$set"
 done
 pwd
