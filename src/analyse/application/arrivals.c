@@ -180,13 +180,17 @@ bool action_fails_processing(const struct action_finding *a)
 					   ACTION_CONFIGURES_TOPIC);
 }
 
-/* A reader gets a record a moment after its request. */
+/* A reader gets a record a moment after its request. Refused writes hit it only if it writes to a topic. */
 static bool action_reaches_processing(UNUSED const struct findings *f,
-				      const struct action_finding *a,
-				      UNUSED const void *subject, struct span *out)
+				      const struct action_finding *a, const void *subject,
+				      struct span *out)
 {
+	const struct stage_plan *stage = subject;
+
 	out->from_ns -= NS_PER_S;
-	return action_fails_processing(a);
+	return action_fails_processing(a) &&
+	       (stage->kind == STAGE_TOPIC ||
+		!(a->traits & (ACTION_REFUSES_WRITES | ACTION_CONFIGURES_TOPIC)));
 }
 
 struct stage_source {
@@ -241,7 +245,8 @@ static struct blame request_find_fault(const struct id_lookup *t,
 				  .action;
 		struct blame error = fault_behind(
 			t->f, (struct symptom){.onset = under_way,
-					       .reach = action_reaches_processing});
+					       .reach = action_reaches_processing,
+					       .subject = &t->plan->arrives[stage]});
 
 		if (kind == DAMAGE_LOST && error.action >= 0)
 			return error;

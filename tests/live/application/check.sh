@@ -1,7 +1,7 @@
 #!/bin/bash
-# `kchaos check` on seven programs in four client libraries (tests/data/applications/planted). With their bugs, each bug
+# A scenario of an earlier `kchaos check`, on seven programs in four client libraries (tests/data/applications/planted). With their bugs, each bug
 # is found and named; without, they pass. Either way the counts are those that the programs keep themselves.
-# Covers: src/cli/commands/cmd_check src/cli/output/check_text src/run/client_waits
+# Covers: src/run/client_waits
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -11,8 +11,7 @@ live "$top/compose/image/helper.sh" || exit 3
 check_planted() {
 	local folder=$work/$1-project status
 	"$planted/prepare.sh" "$1" "$folder" || exit 3
-	(cd "$folder" && "$KCHAOS" check -p "$project" -o "$work/$1" --url http://shop:8080/ --body '{id}' \
-		--arrives topic:orders --arrives "command:cat $folder/journal/worker") >"$work/$1.out" 2>"$work/$1.err"
+	(cd "$folder" && run_live "$1" kchaos-check.yaml)
 	status=$?
 	witness "$1" "$folder/journal"
 	return "$status"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `kchaos check -- COMMAND` in a folder without a Compose file: a program that knows one broker, and one without traffic.
+# `kchaos check -- COMMAND` in a folder without a Compose file: a program that knows one broker (--try-bootstrap), and one without traffic.
 # Covers: src/cli/commands/cmd_check src/load/drivers/program
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
@@ -26,7 +26,7 @@ PY
 check_program() {
 	local name=$1
 	shift
-	"$KCHAOS" check --project "$project" -o "$work/$name" -- "$@" >"$work/$name.out" 2>"$work/$name.err"
+	"$KCHAOS" check --project "$project" -o "$work/$name" --try-bootstrap -- "$@" >"$work/$name.out" 2>"$work/$name.err"
 }
 
 record one-server check_program one-server python3 producer.py

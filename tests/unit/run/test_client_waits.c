@@ -104,6 +104,28 @@ START_TEST(a_group_with_a_backlog_has_to_commit)
 }
 END_TEST
 
+START_TEST(a_writer_of_the_start_is_not_awaited_after_a_restart)
+{
+	live[0].acknowledged_ns = AT(2);
+	assert_missing(AT(11), NULL, "");
+	waits.is_restarted = _i;
+	live[0].acknowledged_ns = AT(15);
+	assert_missing(AT(20), NULL, _i ? "" : "api has not written");
+}
+END_TEST
+
+START_TEST(the_start_needs_five_quiet_seconds_and_the_reader)
+{
+	struct strbuf seen = STRBUF_INIT;
+
+	client_waits_update(&waits, &traffic, NULL, AT(21));
+	ck_assert(!client_waits_started(&waits, NULL, false, AT(25), &seen));
+	ck_assert(client_waits_started(&waits, NULL, false, AT(26), &seen));
+	ck_assert(!client_waits_started(&waits, NULL, true, AT(26), &seen));
+	strbuf_release(&seen);
+}
+END_TEST
+
 static Suite *client_waits_suite(void)
 {
 	Suite *s = suite_create("run/client_waits");
@@ -116,6 +138,9 @@ static Suite *client_waits_suite(void)
 	tcase_add_test(t, only_a_longer_wait_awaits_a_client_again);
 	tcase_add_test(t, a_group_with_a_backlog_has_to_commit);
 	tcase_add_test(t, a_service_that_has_exited_is_not_awaited);
+	tcase_add_loop_test(t, a_writer_of_the_start_is_not_awaited_after_a_restart, 0,
+			    2);
+	tcase_add_test(t, the_start_needs_five_quiet_seconds_and_the_reader);
 	suite_add_tcase(s, t);
 	return s;
 }

@@ -12,6 +12,6 @@ libraries=$("$here/../libraries.sh")
 "$here/../../../../compose/host/packages.sh" image
 mkdir -p "$2/journal"
 chmod 777 "$2/journal"
-cp "$here"/{*.py,*.cjs,compose.yaml} "$2"
+cp "$here"/{*.py,*.cjs,*.yaml} "$2"
 javac --release 11 -cp "$libraries/java/*" -d "$2" "$here/Stock.java"
 printf '%s\n' "LIBRARIES=$libraries" "${settings[@]}" >"$2/.env"

@@ -358,6 +358,83 @@ START_TEST(without_clients_nothing_passes)
 }
 END_TEST
 
+/* ---- clients that are idle by design, ignored, or poisoned ---- */
+
+START_TEST(a_producer_that_writes_only_at_its_start_is_untested_beside_traffic)
+{
+	struct captured_client *other = add_client(worker);
+
+	other->produces = other->is_idempotent = _i;
+	other->fetches = true;
+	add_pause(9, 140, false);
+	assert_problems("");
+	assert_recovered(_i ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+/* A restore consumer; a reader that was done before the faults; one that was not. */
+START_TEST(a_reader_without_a_group_may_stop_at_the_end)
+{
+	char restorer[] = "count-StreamThread-1-restore-consumer";
+
+	add_client(worker)->fetches = true;
+	clients[0].produces = false;
+	clients[0].fetches = clients[0].has_read_to_end = true;
+	clients[0].client_id = _i ? api : restorer;
+	add_pause(_i == 1 ? 9 : 20, 140, false);
+	pauses[0].is_of_fetches = true;
+	assert_problems(_i == 2 ? "api: never-back" : "");
+	assert_recovered(_i == 2 ? VERDICT_FAIL : VERDICT_PASS);
+}
+END_TEST
+
+START_TEST(an_ignored_service_is_named_and_not_judged)
+{
+	add_client(worker)->fetches = true;
+	run.header.plan.ignored = api;
+	clients[0].is_unjudged = true;
+	add_exit(28, 1, "KafkaTimeoutError");
+	assert_problems("");
+	assert_recovered(VERDICT_PASS);
+	ck_assert(story_has("left out of the judgement: api"));
+}
+END_TEST
+
+START_TEST(only_a_reader_dies_of_a_poison_record)
+{
+	char poison[] = "poison";
+
+	add_action(poison, &kafka1, 138);
+	f.actions[1].is_fault = true;
+	clients[0].fetches = _i;
+	add_pause(138.1, 140, false);
+	add_exit(138.2, 1, "JSONDecodeError");
+	assert_problems(_i ? "api: poison?" : "api: crash");
+	assert_recovered(_i ? VERDICT_PASS : VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(requests_that_are_accepted_during_an_outage_are_a_warning)
+{
+	struct workload_plan users = {
+		.name = api, .kind = WORKLOAD_REQUEST, .ask = OPERATION_HTTP};
+	struct scheduled_record requests[10];
+
+	for (int i = 0; i < 10; i++)
+		requests[i] = (struct scheduled_record){.sent_ns = AT(25 + i),
+							.done_ns = _i ? AT(25.01 + i)
+								      : AT(40),
+							.outcome = OUTCOME_ACKED};
+	sent = (struct records){.items = requests, .len = 10};
+	run.header.plan.workloads = &users;
+	run.header.plan.n_workloads = 1;
+	add_pause(20, 40, true);
+	assert_problems(_i ? "api: unchecked-send?" : "");
+	ck_assert(story_has("result of send not checked: needs ids"));
+	sent = (struct records){0};
+}
+END_TEST
+
 /* ---- bootstrap servers ---- */
 
 START_TEST(a_client_that_waits_for_its_first_broker_knows_only_that)
@@ -389,7 +466,7 @@ START_TEST(a_slow_start_is_not_one_bootstrap_server)
 	clients[0].n_connections = 2;
 	add_pause(99.4, 123, false);
 	assert_problems("");
-	ck_assert(story_has("the number of bootstrap servers of api"));
+	ck_assert(story_has("one bootstrap server: needs"));
 }
 END_TEST
 
@@ -458,13 +535,15 @@ END_TEST
 static const struct {
 	uint64_t missing_in_topic, acknowledged_and_lost, missing_in_database;
 	enum watch_answer drained;
+	bool is_reader_killed;
 	const char *problems;
 } id_cases[] = {
-	{20, 0, 0, WATCH_YES, "api: unchecked-send"},
-	{20, 19, 0, WATCH_YES, "api: acks-1"},
-	{60, 19, 0, WATCH_YES, "api: unchecked-send acks-1"},
-	{0, 0, 8, WATCH_YES, "worker: early-commit"},
-	{0, 0, 8, WATCH_NO, ""},
+	{20, 0, 0, WATCH_YES, false, "api: unchecked-send"},
+	{20, 19, 0, WATCH_YES, false, "api: acks-1"},
+	{60, 19, 0, WATCH_YES, false, "api: unchecked-send acks-1"},
+	{0, 0, 8, WATCH_YES, true, "worker: early-commit"},
+	{0, 0, 8, WATCH_YES, false, "worker: skipped-after-error"},
+	{0, 0, 8, WATCH_NO, false, ""},
 };
 
 START_TEST(missing_ids_are_named_by_their_stage)
@@ -475,7 +554,10 @@ START_TEST(missing_ids_are_named_by_their_stage)
 	struct arrival_stage_finding found[] = {
 		{.lost = id_cases[_i].missing_in_topic},
 		{.lost = id_cases[_i].missing_in_database}};
-	struct arrival_finding ids = {.stages = found};
+	struct arrival_group missing = {{DAMAGE_LOST, found[1].lost, AT(58), AT(59), 0},
+					.stage = 1};
+	struct arrival_finding ids = {.stages = found, .groups = &missing, .n_groups = 1};
+	int32_t worker_id = topology_any_by_name(&run.header.topology, worker)->id;
 	struct client_damage lost = {
 		{.kind = DAMAGE_LOST, .records = id_cases[_i].acknowledged_and_lost},
 		.topic = orders};
@@ -487,6 +569,8 @@ START_TEST(missing_ids_are_named_by_their_stage)
 	struct client_group member = {.name = worker, .commits = 5};
 	struct captured_client *reader = add_client(worker);
 
+	if (id_cases[_i].is_reader_killed)
+		add_action(kill_kind, &worker_id, 60);
 	reader->fetches = true;
 	reader->topics_read = group.topics;
 	reader->groups = &member;
@@ -603,6 +687,14 @@ static Suite *application_suite(void)
 	tcase_add_test(t, kafkajs_is_told_to_use_keys);
 	tcase_add_loop_test(t, only_the_service_that_the_replacement_may_break_is_excused,
 			    0, 4);
+	tcase_add_loop_test(
+		t, a_producer_that_writes_only_at_its_start_is_untested_beside_traffic, 0,
+		2);
+	tcase_add_loop_test(t, a_reader_without_a_group_may_stop_at_the_end, 0, 3);
+	tcase_add_test(t, an_ignored_service_is_named_and_not_judged);
+	tcase_add_loop_test(t, only_a_reader_dies_of_a_poison_record, 0, 2);
+	tcase_add_loop_test(t, requests_that_are_accepted_during_an_outage_are_a_warning,
+			    0, 2);
 	suite_add_tcase(s, t);
 	return s;
 }

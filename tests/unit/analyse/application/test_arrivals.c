@@ -315,6 +315,75 @@ START_TEST(requests_without_ids_are_said_to_be_unchecked)
 }
 END_TEST
 
+/* ---- the scenario of `kchaos check` ---- */
+
+static void await_start(void)
+{
+	k.run.header.plan.phases[0].until = (struct until_plan){
+		xstrdup("clients"), xstrdup("started"), MS(60000)};
+}
+
+START_TEST(at_least_once_allows_only_the_duplicates_of_readers)
+{
+	k.run.header.plan.allows_redelivery = _i > 0;
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(21000, OUTCOME_ACKED, _i == 2 ? 2 : 1, 2);
+	ck_assert_uint_eq(judge_drained()->redelivered, _i == 1);
+	ck_assert_int_eq(verdicts.overall, _i == 1 ? VERDICT_PASS : VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(ids_from_before_the_start_of_the_reader_are_not_lost)
+{
+	const struct arrival_finding *a;
+
+	if (_i)
+		await_start();
+	request(500, OUTCOME_ACKED, 0, 0);
+	request(1000, OUTCOME_ACKED, 1, 0);
+	request(2000, OUTCOME_ACKED, 1, 1);
+	request(4000, OUTCOME_ACKED, 1, 0);
+	a = judge_drained();
+	ck_assert_uint_eq(a->before_start, _i ? 1 : 0);
+	ck_assert_uint_eq(a->tally.lost, _i ? 2 : 3);
+}
+END_TEST
+
+/* The reader is stuck; it has gone on; it is stuck, and another fault follows. */
+START_TEST(only_ids_behind_a_last_poison_record_are_not_lost)
+{
+	const struct arrival_finding *a;
+
+	k.run.header.plan.watch.all_groups = true;
+	fake_action(&k, "poison", 1, 50000, 50100);
+	if (_i == 2)
+		fake_action(&k, "kill", 1, 55000, 55100);
+	offset_was_seen(NULL, 200, 49000);
+	offset_was_seen("worker", 190, 49000);
+	offset_was_seen("worker", 200, 49500);
+	offset_was_seen(NULL, 220, 52000);
+	if (_i == 1)
+		offset_was_seen("worker", 220, 52500);
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(45000, OUTCOME_ACKED, 1, 0);
+	request(51000, OUTCOME_ACKED, 1, 0);
+	a = judge_drained();
+	ck_assert_uint_eq(a->behind_poison, _i ? 0 : 1);
+	ck_assert_uint_eq(a->tally.lost, _i ? 2 : 1);
+}
+END_TEST
+
+START_TEST(a_stage_that_a_restart_empties_proves_nothing)
+{
+	await_start();
+	fake_action(&k, "restart-application", 1, 50000, 50100);
+	request(1000, OUTCOME_ACKED, 1, 0);
+	request(55000, OUTCOME_ACKED, 1, 1);
+	(void)judge_drained();
+	assert_inconclusive(CODE_STAGE_UNREAD, "--skip restart");
+}
+END_TEST
+
 static Suite *analyse_arrivals_suite(void)
 {
 	Suite *s = suite_create("analyse/application/arrivals");
@@ -337,6 +406,12 @@ static Suite *analyse_arrivals_suite(void)
 	tcase_add_test(tc, a_run_that_ended_early_has_looked_up_nothing);
 	tcase_add_test(tc, nothing_accepted_is_no_pass);
 	tcase_add_test(tc, requests_without_ids_are_said_to_be_unchecked);
+	tcase_add_loop_test(tc, at_least_once_allows_only_the_duplicates_of_readers, 0,
+			    3);
+	tcase_add_loop_test(tc, ids_from_before_the_start_of_the_reader_are_not_lost, 0,
+			    2);
+	tcase_add_loop_test(tc, only_ids_behind_a_last_poison_record_are_not_lost, 0, 3);
+	tcase_add_test(tc, a_stage_that_a_restart_empties_proves_nothing);
 	suite_add_tcase(s, tc);
 	return s;
 }

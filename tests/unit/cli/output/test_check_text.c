@@ -119,6 +119,7 @@ static const struct {
 	{NULL, "x", NULL, "'--body' is about requests"},
 	{"http://api/", "tea", "topic:orders", "needs an id"},
 	{"http://api/{uuid}", NULL, "orders", "must be topic:NAME"},
+	{"http://api/{id}", NULL, "api:8080/orders", "'http://api:8080/orders'"},
 };
 
 START_TEST(options_that_do_not_fit_are_named)
@@ -131,6 +132,44 @@ START_TEST(options_that_do_not_fit_are_named)
 		text_list_add(&request.arrives, mistakes[_i].place);
 	ck_assert_int_eq(check_text_write(&request, &text, &e), -1);
 	ck_assert_msg(strstr(e.msg, mistakes[_i].error), "%s", e.msg);
+}
+END_TEST
+
+START_TEST(records_go_into_a_topic_that_is_their_first_stage)
+{
+	const struct plan *p;
+
+	request.topic = "orders";
+	request.body = "tea";
+	request.key = "{id}";
+	text_list_add(&request.compose, "more.yaml");
+	text_list_add(&request.commands, "./one");
+	text_list_add(&request.commands, "./two");
+	text_list_add(&request.arrives, "db:psql");
+	text_list_add(&request.databases, "db");
+	text_list_add(&request.ignored, "ui");
+	text_list_add(&request.skipped, _i ? "restart" : "poison");
+	p = written_plan();
+	ck_assert_int_eq(p->workloads[0].ask, OPERATION_RECORD);
+	ck_assert_str_eq(p->workloads[0].arrives[0].target, "orders");
+	ck_assert_uint_eq(p->n_programs, 2);
+	ck_assert_uint_eq(p->more_compose.len, 1);
+	ck_assert(plan_ignores(p, "ui") && p->allows_redelivery);
+	ck_assert_int_eq(plan_restarts_application(p), !_i);
+	ck_assert_int_eq(strstr(text.buf, "- poison") != NULL, _i);
+}
+END_TEST
+
+START_TEST(a_header_that_may_be_secret_is_not_written)
+{
+	struct err e = {0};
+
+	request.url = "http://api/";
+	pair_list_set(&request.headers, "X-Api-Key", "hunter2");
+	pair_list_set(&request.headers, "Content-Type", "text/plain");
+	ck_assert_int_eq(check_text_write(&request, &text, &e), 0);
+	ck_assert(!strstr(text.buf, "hunter2") && strstr(text.buf, "text/plain"));
+	ck_assert_ptr_nonnull(strstr(text.buf, "${KCHAOS_HEADER_X_API_KEY:?"));
 }
 END_TEST
 
@@ -158,6 +197,8 @@ static Suite *check_text_suite(void)
 			    (int)ARRAY_LEN(commands_typed));
 	tcase_add_loop_test(t, options_that_do_not_fit_are_named, 0,
 			    (int)ARRAY_LEN(mistakes));
+	tcase_add_loop_test(t, records_go_into_a_topic_that_is_their_first_stage, 0, 2);
+	tcase_add_test(t, a_header_that_may_be_secret_is_not_written);
 	suite_add_tcase(s, t);
 	return s;
 }
