@@ -40,7 +40,7 @@ def produce():
 
 
 def consume(group):
-    consumer = Consumer({**COMMON, "group.id": group, **GROUPS[group]})
+    consumer = Consumer({**COMMON, "group.id": group, "auto.commit.interval.ms": 500, **GROUPS[group]})
     consumer.subscribe(
         ["a"],
         on_assign=lambda *_: note(f"{group}.{STARTS}", "assigned"),
@@ -77,5 +77,5 @@ if not os.path.exists(f"{FOLDER}/{NAME}.waiting"):
     threading.Thread(target=ask).start()
 for name in GROUPS if NAME == "app" else ["classic"]:
     threading.Thread(target=consume, args=[name]).start()
-if NAME == "app":
+if NAME == "app" and STARTS == 1:
     produce()

@@ -137,7 +137,7 @@ bool fake_disks_link_is_noticed(int32_t node)
 	return is;
 }
 
-static void on_probe(UNUSED void *arg, const struct node *node, const char *const *argv,
+void fake_disks_exec(UNUSED void *arg, const struct node *node, const char *const *argv,
 		     UNUSED int *out_exit_code, struct strbuf *out)
 {
 	const struct fake_disk *d = &fake_disk[node->id % FAKE_DISKS];
@@ -197,5 +197,5 @@ void fake_disks_begin(struct fake_cluster *f)
 						  .cgroup_version = 2,
 						  .segment = "00000000000000000000.log"};
 	fake_cluster_on_help(f, on_help, f);
-	fake_cluster_on_exec(f, on_probe, NULL);
+	fake_cluster_on_exec(f, fake_disks_exec, NULL);
 }

@@ -45,4 +45,7 @@ bool fake_disks_answer(struct fake_cluster *f, const struct node *node,
 /* Would the broker report its log directory as offline? */
 bool fake_disks_link_is_noticed(int32_t node);
 
+/* Answers commands in a node, from fake_disks_begin() on. */
+fake_exec_fn fake_disks_exec;
+
 #endif

@@ -28,10 +28,11 @@ static void answer(void *arg, const struct node *node, const struct helper_job *
 		abort(); /* no fake knows this script: add it to one */
 }
 
-static void answer_as_database(void *arg, const struct node *node,
-			       const char *const *argv, UNUSED int *out_exit_code,
-			       struct strbuf *out)
+static void answer_command(void *arg, const struct node *node, const char *const *argv,
+			   int *out_exit_code, struct strbuf *out)
 {
+	if (!is_aux_service(node->id))
+		fake_disks_exec(arg, node, argv, out_exit_code, out);
 	if (strcmp(node->name, "db") != 0)
 		return;
 	if (str_ends(argv[2], "look"))
@@ -115,7 +116,7 @@ void torture_begin(struct torture *t)
 		(void)snprintf(fake_disk[i].segment, sizeof(fake_disk[i].segment),
 			       "0.log");
 	fake_cluster_on_help(t->fake, answer, t->fake);
-	fake_cluster_on_exec(t->fake, answer_as_database, t->fake);
+	fake_cluster_on_exec(t->fake, answer_command, t->fake);
 }
 
 void torture_end(struct torture *t)
