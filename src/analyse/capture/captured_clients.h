@@ -179,7 +179,7 @@ struct capture_findings {
 bool clients_share_origin(const struct captured_client *a,
 			  const struct captured_client *b);
 
-/* Sets f->capture if the run had a capture. After find_programs(). -1: its files are invalid. */
+/* Sets f->capture if the run had a capture. After find_actions(). -1: its files are invalid. */
 int find_captured_clients(struct findings *f, struct err *e);
 void captured_clients_release(struct findings *f);
 

@@ -1,6 +1,7 @@
 /* captured_processes.c - the program of each connection from this machine, and when the process of a connection ended. */
-#include "analyse/application/programs.h"
 #include "analyse/capture/captured_run.h"
+#include "base/str.h"
+#include "model/plan/program.h"
 
 /* ---- programs ---- */
 
@@ -114,12 +115,22 @@ static void connections_find_programs(struct captured_run *run)
 
 /* ---- ends ---- */
 
-static int64_t program_next_end_ns(const struct program_finding *p, int64_t after_ns)
+static bool event_ends_program(const struct event *ev, const char *name)
 {
-	for (size_t i = 0; i < p->n_spans; i++)
-		if (p->spans[i].from_ns > after_ns && p->spans[i].state != PROGRAM_RUNS &&
-		    p->spans[i].state != PROGRAM_IS_PAUSED)
-			return p->spans[i].from_ns;
+	bool is_end =
+		ev->kind == EVENT_PROGRAM ||
+		(ev->kind == EVENT_WORKLOAD && ev->text &&
+		 (str_starts(ev->text, "stopped") || str_starts(ev->text, "killed")));
+
+	return is_end && !optional_texts_compare(ev->name, name);
+}
+
+static int64_t program_next_end_ns(const struct timeline *t, const char *name,
+				   int64_t after_ns)
+{
+	for (size_t i = 0; i < t->len; i++)
+		if (t->at[i].at_ns > after_ns && event_ends_program(&t->at[i], name))
+			return t->at[i].at_ns;
 	return INT64_MAX;
 }
 
@@ -130,12 +141,13 @@ static int64_t machine_process_end_ns(const struct findings *f,
 	int64_t last_ns = NEVER;
 
 	for (size_t i = 0; i < f->run->header.plan.n_programs; i++) {
-		const struct program_finding *p = &f->programs[i];
+		const struct workload_plan *p = &f->run->header.plan.programs[i];
 
-		if (!program_is_service(p->plan) &&
-		    (!s->program || strcmp(s->program, p->plan->name) == 0))
+		if (!program_is_service(p) &&
+		    (!s->program || strcmp(s->program, p->name) == 0))
 			last_ns = ns_max(last_ns,
-					 program_next_end_ns(p, s->opened->at_ns));
+					 program_next_end_ns(&f->run->timeline, p->name,
+							     s->opened->at_ns));
 	}
 	return last_ns == NEVER ? INT64_MAX : last_ns;
 }

@@ -498,6 +498,24 @@ START_TEST(what_a_new_process_writes_again_is_no_retry)
 }
 END_TEST
 
+START_TEST(a_program_that_was_killed_has_a_new_process)
+{
+	const struct traffic_connection from = {
+		.node = 1, .origin = TRAFFIC_FROM_MACHINE, .is_start_seen = true};
+	struct plan *plan = &captured.run.run.header.plan;
+	struct event ev = EVENT(WORKLOAD, MS(25000));
+
+	GROW(plan->programs, plan->n_programs)->name = xstrdup("app");
+	ev.name = xstrdup("app");
+	ev.text = xstrdup(_i ? "paused" : "killed");
+	fake_event(&captured.run, ev);
+	kit_produce(kit_connect_from(&from, "p", 0), "a@1", 24000);
+	kit_write(kit_connect_from(&from, "p", 31000), "a@2", 1, 31000);
+	kit_log(0, "a@1 a@2");
+	kit_expect(_i ? "1 0 1 pass fail" : "1 0 0 pass pass");
+}
+END_TEST
+
 START_TEST(a_restart_does_not_hide_an_earlier_retry)
 {
 	kit_write(write_unheard(kit_connect("p", 0), "a@1"), "a@2", 1, 31000);
@@ -606,6 +624,7 @@ static Suite *captured_records_suite(void)
 	tcase_add_test(tc, a_batch_that_was_too_large_has_left_no_copy);
 	tcase_add_loop_test(tc, what_a_new_process_writes_again_is_no_retry, 0,
 			    ARRAY_LEN(deaths));
+	tcase_add_loop_test(tc, a_program_that_was_killed_has_a_new_process, 0, 2);
 	tcase_add_test(tc, a_restart_does_not_hide_an_earlier_retry);
 	tcase_add_test(tc, corrupted_packets_are_no_loss);
 	tcase_add_test(tc, a_loss_fails_in_an_incomplete_capture);
