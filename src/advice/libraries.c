@@ -1,6 +1,7 @@
 #include "advice/libraries.h"
 
-/* Code and settings, which are the same in each language. NULL: the library has no such thing. */
+/* Code and settings, which are the same in each language. Each has cured a program, in cures.sh or frameworks.sh of
+ * tests/live/application. NULL: the general sentence is used. */
 struct library_words {
 	const char *acks, *idempotence;
 	/* how the result of a send is learnt */
@@ -9,6 +10,9 @@ struct library_words {
 	/* how errors reach the application, and those that end a consumer */
 	const char *errors, *consumer_errors;
 	const char *bootstrap;
+	/* how failed work is tried again, and how a record that cannot be parsed is passed over */
+	const char *skipped, *poison;
+	const char *exactly_once;
 };
 
 static const struct library_words library_words[CLIENT_FAMILIES] = {
@@ -17,61 +21,83 @@ static const struct library_words library_words[CLIENT_FAMILIES] = {
 			    .commit = "enable.auto.commit=false",
 			    .bootstrap = "bootstrap.servers"},
 	[FAMILY_JAVA] =
-		{"acks=all (Spring: spring.kafka.producer.acks=all)",
-		 "enable.idempotence=true, acks=all (Spring: spring.kafka.producer.properties.enable.idempotence=true)",
-		 "send(record).get()",
-		 "enable.auto.commit=false, commitSync() (Spring: spring.kafka.listener.ack-mode=record)",
-		 "catch (ExecutionException | KafkaException e)",
-		 "try { poll(); commitSync(); } catch (KafkaException e)",
-		 "bootstrap.servers (Spring: spring.kafka.bootstrap-servers)"},
+		{.acks = "acks=all (Spring: spring.kafka.producer.acks=all)",
+		 .idempotence =
+			 "enable.idempotence=true, acks=all (Spring: spring.kafka.producer.properties.enable.idempotence=true)",
+		 .result = "send(record).get()",
+		 .commit =
+			 "enable.auto.commit=false, commitSync() (Spring: spring.kafka.consumer.enable-auto-commit=false, "
+			 "spring.kafka.listener.ack-mode=manual, acknowledge())",
+		 .errors = "catch (ExecutionException | KafkaException e)",
+		 .bootstrap =
+			 "bootstrap.servers (Spring: spring.kafka.bootstrap-servers)",
+		 .skipped =
+			 "@Bean DefaultErrorHandler(new FixedBackOff(1000, UNLIMITED_ATTEMPTS)) (Spring)",
+		 .poison =
+			 "ErrorHandlingDeserializer, spring.deserializer.value.delegate.class (Spring)"},
 	[FAMILY_KAFKA_PYTHON] =
-		{"acks='all'", "enable_idempotence=True, acks='all' (kafka-python 2.2+)",
-		 "producer.send(...).get()",
-		 "enable_auto_commit=False, consumer.commit()",
-		 "except kafka.errors.KafkaError", "except kafka.errors.KafkaError",
-		 "bootstrap_servers"},
-	[FAMILY_AIOKAFKA] = {"acks='all'", "enable_idempotence=True",
-			     "await producer.send_and_wait(...)",
-			     "enable_auto_commit=False, await consumer.commit()",
-			     "except aiokafka.errors.KafkaError",
-			     "except aiokafka.errors.KafkaError", "bootstrap_servers"},
+		{.acks = "acks='all'",
+		 .idempotence = "enable_idempotence=True, acks='all' (kafka-python 2.2+)",
+		 .result = "producer.send(...).get()",
+		 .commit = "enable_auto_commit=False, consumer.commit()",
+		 .errors = "except kafka.errors.KafkaError",
+		 .bootstrap = "bootstrap_servers"},
+	[FAMILY_AIOKAFKA] = {.acks = "acks='all'",
+			     .idempotence = "enable_idempotence=True",
+			     .result = "await producer.send_and_wait(...)",
+			     .commit =
+				     "enable_auto_commit=False, await consumer.commit()",
+			     .errors = "except aiokafka.errors.KafkaError",
+			     .bootstrap = "bootstrap_servers"},
 	[FAMILY_KAFKAJS] =
-		{"producer.send({acks: -1})",
-		 "kafka.producer({idempotent: true, maxInFlightRequests: 1})",
-		 "await producer.send(...)", "eachMessage: async () => { await work() }",
-		 "try { await producer.send(...) } catch",
-		 "consumer.on(consumer.events.CRASH, ...), retry.restartOnFailure",
-		 "new Kafka({brokers})"},
+		{.acks = "producer.send({acks: -1})",
+		 .idempotence = "kafka.producer({idempotent: true})",
+		 .result = "await producer.send(...)",
+		 .commit = "eachMessage: async () => { await work() }",
+		 .errors = "try { await producer.send(...) } catch",
+		 .consumer_errors =
+			 "consumer.on(consumer.events.CRASH, ...), if (!payload.restart) connect(), run()",
+		 .bootstrap = "new Kafka({brokers})"},
 	[FAMILY_SARAMA] =
-		{"Producer.RequiredAcks = sarama.WaitForAll",
-		 "Producer.Idempotent = true, Producer.RequiredAcks = sarama.WaitForAll, Net.MaxOpenRequests = 1",
-		 "Producer.Return.Successes = true, SyncProducer.SendMessage()",
-		 "session.MarkMessage()", "SendMessage(), AsyncProducer.Errors()",
-		 "for { group.Consume(...) }", "sarama.NewClient(addrs, ...)"},
-	[FAMILY_FRANZ_GO] = {"kgo.RequiredAcks(kgo.AllISRAcks())", NULL,
-			     "client.ProduceSync(...).FirstErr()",
-			     "kgo.DisableAutoCommit(), client.CommitRecords(...)",
-			     "ProduceSync(...).FirstErr()", "fetches.Errors()",
-			     "kgo.SeedBrokers(...)"},
-	[FAMILY_KAFKA_GO] = {"Writer.RequiredAcks = kafka.RequireAll", NULL,
-			     "Writer.Async = false, err := WriteMessages(...)",
-			     "FetchMessage(), CommitMessages()",
-			     "err := WriteMessages(...)", "msg, err := FetchMessage(...)",
-			     "kafka.TCP(...), ReaderConfig.Brokers"},
+		{.acks = "Producer.RequiredAcks = sarama.WaitForAll",
+		 .idempotence =
+			 "Producer.Idempotent = true, Producer.RequiredAcks = sarama.WaitForAll, Net.MaxOpenRequests = 1",
+		 .result = "Producer.Return.Successes = true, SyncProducer.SendMessage()",
+		 .commit = "session.MarkMessage()",
+		 .bootstrap = "sarama.NewClient(addrs, ...)"},
+	[FAMILY_FRANZ_GO] = {.acks = "kgo.RequiredAcks(kgo.AllISRAcks())",
+			     .result = "client.ProduceSync(...).FirstErr()",
+			     .commit =
+				     "kgo.DisableAutoCommit(), client.CommitRecords(...)",
+			     .bootstrap = "kgo.SeedBrokers(...)"},
+	[FAMILY_KAFKA_GO] = {.acks = "Writer.RequiredAcks = kafka.RequireAll",
+			     .result = "Writer.Async = false, err := WriteMessages(...)",
+			     .commit = "FetchMessage(), CommitMessages()",
+			     .bootstrap = "kafka.TCP(...), ReaderConfig.Brokers"},
 };
 
 /* The clients on librdkafka share its properties, which are Kafka's, but not their functions. */
 static const struct library_words confluent_python_words = {
-	"acks=all",
-	"enable.idempotence=true",
-	"on_delivery, flush()",
-	"enable.auto.commit=false, commit(message)",
-	"on_delivery, KafkaException, BufferError",
-	"message.error(), KafkaException",
-	"bootstrap.servers"};
+	.acks = "acks=all",
+	.idempotence = "enable.idempotence=true",
+	.result = "on_delivery, flush()",
+	.commit = "enable.auto.commit=false, commit(message)",
+	.bootstrap = "bootstrap.servers"};
+
+/* Kafka Streams sends and commits by itself, and passes Kafka's properties on to its clients. */
+static const struct library_words streams_words = {
+	.acks = "acks=all",
+	.idempotence = "enable.idempotence=true",
+	.bootstrap = "bootstrap.servers",
+	.poison =
+		"deserialization.exception.handler=org.apache.kafka.streams.errors.LogAndContinueExceptionHandler "
+		"(Kafka Streams 3: default.deserialization.exception.handler)",
+	.exactly_once = "processing.guarantee=exactly_once_v2"};
 
 static const struct library_words *library_words_of(const struct captured_client *c)
 {
+	if (c && c->client_id && strstr(c->client_id, "-StreamThread-"))
+		return &streams_words;
 	if (!c || c->family != FAMILY_LIBRDKAFKA)
 		return &library_words[c ? c->family : FAMILY_UNKNOWN];
 	return c->library && strstr(c->library, "python")
@@ -79,12 +105,20 @@ static const struct library_words *library_words_of(const struct captured_client
 		       : &library_words[FAMILY_UNKNOWN];
 }
 
-/* KafkaJS sends a record without a key again to another partition, with the old sequence number. */
+/* KafkaJS sends a record without a key again to another partition, with the old sequence number. And it gives the
+ * number of a failed request to the next one, whose record a broker then drops as a repetition. */
 static struct message kafkajs_needs_keys(void)
 {
 	return message_pair(
-		"give each record a key, so that a retry goes to the same partition",
-		"дайте каждой записи ключ, чтобы повтор шёл в ту же партицию");
+		"give each record a key, and repeat a failed send() before the next one begins",
+		"дайте каждой записи ключ и повторяйте неудавшийся send() до начала следующего");
+}
+
+/* A refused record leaves a gap in its sequence numbers, and brokers refuse all that follow it. */
+static struct message aiokafka_needs_new_producer(void)
+{
+	return message_pair("create a new producer after a failed send",
+			    "после неудачной отправки создавайте новый продюсер");
 }
 
 static struct message library_idempotence(enum client_family family, const char *words)
@@ -100,6 +134,8 @@ static struct message library_idempotence(enum client_family family, const char 
 	m = MESSAGE(APP_CHANGE_SET, message_text(words));
 	if (family == FAMILY_KAFKAJS)
 		message_append(&m, "; ", kafkajs_needs_keys());
+	if (family == FAMILY_AIOKAFKA)
+		message_append(&m, "; ", aiokafka_needs_new_producer());
 	return m;
 }
 
@@ -144,7 +180,8 @@ struct message library_advice(const struct application_client *c,
 	case PROBLEM_RETRIES: return library_idempotence(family, w->idempotence);
 	case PROBLEM_RESENT: return MESSAGE_PLAIN(APP_CHANGE_KEYS);
 	case PROBLEM_EARLY_COMMIT:
-		return MESSAGE(APP_CHANGE_COMMIT, message_text(w->commit));
+		return w->commit ? MESSAGE(APP_CHANGE_COMMIT, message_text(w->commit))
+				 : MESSAGE_NONE;
 	case PROBLEM_REPROCESSED: return MESSAGE_PLAIN(APP_CHANGE_UPSERT);
 	}
 	return MESSAGE_NONE;
