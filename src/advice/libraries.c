@@ -1,4 +1,5 @@
 #include "advice/libraries.h"
+#include "model/run/client_habits.h"
 
 /* Code and settings, which are the same in each language. Each has cured a program, in cures.sh or frameworks.sh of
  * tests/live/application. NULL: the general sentence is used. */
@@ -96,7 +97,7 @@ static const struct library_words streams_words = {
 
 static const struct library_words *library_words_of(const struct captured_client *c)
 {
-	if (c && c->client_id && strstr(c->client_id, "-StreamThread-"))
+	if (c && client_id_is_streams(c->client_id))
 		return &streams_words;
 	if (!c || c->family != FAMILY_LIBRDKAFKA)
 		return &library_words[c ? c->family : FAMILY_UNKNOWN];
@@ -119,6 +120,16 @@ static struct message aiokafka_needs_new_producer(void)
 {
 	return message_pair("create a new producer after a failed send",
 			    "после неудачной отправки создавайте новый продюсер");
+}
+
+static bool client_has_sequence_gap(const struct captured_client *c)
+{
+	enum { OUT_OF_ORDER_SEQUENCE_NUMBER = 45 };
+
+	for (size_t i = 0; i < c->n_errors; i++)
+		if (c->errors[i].code == OUT_OF_ORDER_SEQUENCE_NUMBER)
+			return true;
+	return false;
 }
 
 static struct message library_idempotence(enum client_family family, const char *words)
@@ -147,6 +158,16 @@ static struct message library_phrase(enum msg_id with, const char *words,
 	return message_make(with, (struct message[]){message_text(words), MESSAGE_NONE});
 }
 
+/* The general sentence, and the library's words after it if it has some. */
+static struct message library_example(enum msg_id general, const char *words)
+{
+	struct message m = message_make(general, NULL);
+
+	if (words)
+		message_append(&m, ": ", message_text(words));
+	return m;
+}
+
 struct message library_advice(const struct application_client *c,
 			      const struct client_problem *p)
 {
@@ -158,13 +179,16 @@ struct message library_advice(const struct application_client *c,
 	if (family == FAMILY_KAFKAJS && c->seen->is_idempotent &&
 	    p->kind == PROBLEM_REPLICAS)
 		return kafkajs_needs_keys();
+	if (family == FAMILY_AIOKAFKA && p->kind == PROBLEM_NEVER_BACK &&
+	    client_has_sequence_gap(c->seen))
+		return aiokafka_needs_new_producer();
 	switch (p->kind) {
 	case PROBLEM_CRASH:
 		return library_phrase(MSG_APP_CHANGE_CATCH, errors,
 				      MSG_APP_CHANGE_CATCH_ANY);
 	case PROBLEM_EXIT: break;
-	case PROBLEM_SKIPPED: return MESSAGE_PLAIN(APP_CHANGE_RETRY);
-	case PROBLEM_POISON: return MESSAGE_PLAIN(APP_CHANGE_SET_ASIDE);
+	case PROBLEM_SKIPPED: return library_example(MSG_APP_CHANGE_RETRY, w->skipped);
+	case PROBLEM_POISON: return library_example(MSG_APP_CHANGE_SET_ASIDE, w->poison);
 	case PROBLEM_NEVER_BACK:
 		return library_phrase(MSG_APP_CHANGE_GO_ON,
 				      c->seen && c->seen->fetches ? w->consumer_errors
@@ -180,9 +204,11 @@ struct message library_advice(const struct application_client *c,
 	case PROBLEM_RETRIES: return library_idempotence(family, w->idempotence);
 	case PROBLEM_RESENT: return MESSAGE_PLAIN(APP_CHANGE_KEYS);
 	case PROBLEM_EARLY_COMMIT:
-		return w->commit ? MESSAGE(APP_CHANGE_COMMIT, message_text(w->commit))
-				 : MESSAGE_NONE;
-	case PROBLEM_REPROCESSED: return MESSAGE_PLAIN(APP_CHANGE_UPSERT);
+		return library_example(MSG_APP_CHANGE_COMMIT, w->commit);
+	case PROBLEM_REPROCESSED:
+		return w->exactly_once && !p->is_outside_kafka
+			       ? MESSAGE(APP_CHANGE_SET, message_text(w->exactly_once))
+			       : MESSAGE_PLAIN(APP_CHANGE_UPSERT);
 	}
 	return MESSAGE_NONE;
 }

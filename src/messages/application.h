@@ -76,7 +76,7 @@
 	X(APP_CHANGE_NO_IDEMPOTENCE, "{0} has no idempotent producer; {1}", "в {0} нет идемпотентного продюсера; {1}") \
 	X(APP_CHANGE_REPLICAS, "make sure that the topic has 3 replicas, min.insync.replicas=2 and no unclean elections; if it has, suspect the library", \
 	  "проверьте, что у топика 3 реплики, min.insync.replicas=2 и нет нечистых выборов; если так, причину ищите в библиотеке") \
-	X(APP_CHANGE_COMMIT, "commit after the work is done: {0}", "фиксируйте смещения после обработки: {0}") \
+	X(APP_CHANGE_COMMIT, "commit after the work is done", "фиксируйте смещения после обработки") \
 	X(APP_CHANGE_RETRY, "repeat the work until it succeeds, or put the record into a dead-letter topic", \
 	  "повторяйте обработку до успеха или кладите запись в топик недоставленных") \
 	X(APP_CHANGE_SET_ASIDE, "catch the parser's error, log the record or put it into a dead-letter topic, and go on", \

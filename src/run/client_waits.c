@@ -12,12 +12,13 @@ struct awaited_client {
 	enum awaited_work work;
 	/* the service or program, "" for another client on this machine; or the group */
 	char *origin;
-	char *client_id;
+	/* its index among the captured clients, or among the watched groups */
+	size_t index;
 	/* the first one that it wrote to; NULL: none */
 	char *topic;
 	/* It had worked before the first action; it works all the time, and so is awaited. */
 	bool is_early, is_regular;
-	/* when it was first seen, and when it last did its work */
+	/* when it was first seen at its work, and when it last did it; 0: never */
 	int64_t first_ns, last_ns;
 	/* of a group: records so far, and whether it has none to commit */
 	int64_t committed;
@@ -26,22 +27,24 @@ struct awaited_client {
 	int64_t outlasted_ns;
 };
 
+/* The program of a client may become known later. */
 static struct awaited_client *client_waits_find(struct client_waits *c,
-						enum awaited_work work,
-						const char *origin, const char *client_id,
-						int64_t now_ns)
+						enum awaited_work work, size_t index,
+						const char *origin)
 {
-	struct awaited_client *a;
+	struct awaited_client *a = NULL;
 
-	for (size_t i = 0; i < c->len; i++)
-		if (c->at[i].work == work && strcmp(c->at[i].origin, origin) == 0 &&
-		    strcmp(c->at[i].client_id, client_id) == 0)
-			return &c->at[i];
-	a = GROW(c->at, c->len);
-	*a = (struct awaited_client){.work = work,
-				     .origin = xstrdup(origin),
-				     .client_id = xstrdup(client_id),
-				     .first_ns = now_ns};
+	for (size_t i = 0; i < c->len && !a; i++)
+		if (c->at[i].work == work && c->at[i].index == index)
+			a = &c->at[i];
+	if (!a) {
+		a = GROW(c->at, c->len);
+		*a = (struct awaited_client){.work = work, .index = index};
+	}
+	if (!a->origin || strcmp(a->origin, origin) != 0) {
+		free(a->origin);
+		a->origin = xstrdup(origin);
+	}
 	return a;
 }
 
@@ -74,16 +77,20 @@ static bool awaited_is_regular(const struct client_waits *c,
 }
 
 static void client_waits_note(struct client_waits *c, const struct live_client *l,
-			      enum awaited_work work, int64_t now_ns)
+			      size_t index, enum awaited_work work, int64_t now_ns)
 {
 	int64_t at_ns = work == AWAITED_WRITE ? l->acknowledged_ns : l->fetched_ns;
 	const char *origin = l->service ? l->service : l->program;
-	struct awaited_client *a;
+	struct awaited_client *a = client_waits_find(c, work, index,
+						     origin ? origin : "");
 
-	if (at_ns == NEVER || client_id_restores(l->client_id))
+	/* Work that it seemed to do may turn out to be that of another program. */
+	if (at_ns == NEVER || client_id_restores(l->client_id)) {
+		a->is_regular = false;
+		a->first_ns = a->last_ns = 0;
 		return;
-	a = client_waits_find(c, work, origin ? origin : "",
-			      l->client_id ? l->client_id : "", now_ns);
+	}
+	a->first_ns = a->first_ns ? a->first_ns : now_ns;
 	awaited_set_last(a, at_ns);
 	if (!a->topic && work == AWAITED_WRITE && l->topics_written.len)
 		a->topic = xstrdup(l->topics_written.items[0]);
@@ -112,8 +119,8 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 		/* It commits rarely, and fetches only while it processes. */
 		if (client_id_is_streams(t->clients[i].client_id))
 			client_waits_skip_groups(c, &t->clients[i]);
-		client_waits_note(c, &t->clients[i], AWAITED_WRITE, now_ns);
-		client_waits_note(c, &t->clients[i], AWAITED_FETCH, now_ns);
+		client_waits_note(c, &t->clients[i], i, AWAITED_WRITE, now_ns);
+		client_waits_note(c, &t->clients[i], i, AWAITED_FETCH, now_ns);
 	}
 	for (size_t i = 0; w && i < w->n_groups; i++) {
 		const struct watched_group *g = &w->groups[i];
@@ -121,7 +128,7 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 
 		if (g->committed.total == 0)
 			continue;
-		a = client_waits_find(c, AWAITED_COMMIT, g->name, "", now_ns);
+		a = client_waits_find(c, AWAITED_COMMIT, i, g->name);
 		if (g->committed.total != a->committed)
 			awaited_set_last(a, now_ns);
 		a->committed = g->committed.total;
@@ -155,9 +162,11 @@ static bool awaited_has_ended(const struct client_waits *c,
 	if (a->work != AWAITED_COMMIT)
 		return text_list_has(&c->ended, a->origin);
 	for (const struct awaited_client *b = c->at; b < c->at + c->len; b++) {
-		if (b->work == AWAITED_FETCH && !text_list_has(&c->ended, b->origin))
+		if (b->work != AWAITED_FETCH || !b->last_ns)
+			continue;
+		if (!text_list_has(&c->ended, b->origin))
 			return false;
-		has_reader |= b->work == AWAITED_FETCH;
+		has_reader = true;
 	}
 	return has_reader;
 }
@@ -171,7 +180,8 @@ static bool awaited_is_missing(const struct client_waits *c,
 	if (a->work == AWAITED_COMMIT)
 		return !a->is_caught_up &&
 		       !text_list_has(&c->unawaited_groups, a->origin);
-	return (a->is_regular || !c->first_action_ns) && !awaited_was_replaced(c, a);
+	return (a->is_regular || (a->last_ns && !c->first_action_ns)) &&
+	       !awaited_was_replaced(c, a);
 }
 
 bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
@@ -196,7 +206,7 @@ bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
 static bool client_waits_have_reader(const struct client_waits *c)
 {
 	for (size_t i = 0; i < c->len; i++)
-		if (c->at[i].work == AWAITED_FETCH)
+		if (c->at[i].work == AWAITED_FETCH && c->at[i].last_ns)
 			return true;
 	return false;
 }
@@ -240,7 +250,6 @@ void client_waits_release(struct client_waits *c)
 {
 	for (size_t i = 0; i < c->len; i++) {
 		free(c->at[i].origin);
-		free(c->at[i].client_id);
 		free(c->at[i].topic);
 	}
 	free(c->at);

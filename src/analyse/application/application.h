@@ -40,6 +40,8 @@ struct client_problem {
 	enum problem_kind kind;
 	/* A warning: its settings allow it but it did not happen, a later stage of the ids has undone it, or it is allowed. */
 	bool is_risk;
+	/* The results that were doubled are in no topic, so transactions do not cover them. */
+	bool is_outside_kafka;
 	/* records or ids; 0: it is not about them */
 	uint64_t count;
 	struct message text;

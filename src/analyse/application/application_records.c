@@ -260,13 +260,16 @@ static void ids_judge_readers(const struct findings *f, struct application *a,
 			c, PROBLEM_SKIPPED, stage->lost - early,
 			MESSAGE(APP_SKIPPED, message_number(stage->lost - early),
 				arrival_stage_name(w, s - 1), arrival_stage_name(w, s)));
-	if (stage_surplus(w, ids, s) > doubled)
-		client_add_problem(c, PROBLEM_REPROCESSED, stage->duplicated - doubled,
-				   MESSAGE(APP_REPROCESSED,
-					   message_number(stage->duplicated - doubled),
-					   arrival_stage_name(w, s),
-					   arrival_stage_name(w, s - 1)))
-			->is_risk = f->run->header.plan.allows_redelivery;
+	if (stage_surplus(w, ids, s) > doubled) {
+		uint64_t n = stage->duplicated - doubled;
+		struct client_problem *p = client_add_problem(
+			c, PROBLEM_REPROCESSED, n,
+			MESSAGE(APP_REPROCESSED, message_number(n),
+				arrival_stage_name(w, s), arrival_stage_name(w, s - 1)));
+
+		p->is_risk = f->run->header.plan.allows_redelivery;
+		p->is_outside_kafka = w->arrives[s].kind != STAGE_TOPIC;
+	}
 }
 
 static void ids_judge(const struct findings *f, struct application *a,

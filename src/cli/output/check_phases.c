@@ -31,8 +31,8 @@ static const char check_leader[] =
 	"      - kill: same as leader\n";
 
 /* Of kchaos' three nodes, the second one that goes takes the majority with it. */
-static const char check_own_cluster[] = "      - wait: {leaders: present}\n"
-					"    until: {clients: served, timeout: 12s}\n"
+static const char check_own_cluster[] = "      - wait: 4s\n"
+					"    until: {leaders: present, timeout: 20s}\n"
 					"\n"
 					"  - name: coordinator dies, too\n"
 					"    do:\n"
