@@ -483,7 +483,7 @@ static json_t *shares_json(const void *context, const void *workload)
 static const struct json_row workload_rows[] = {
 	{"name", VALUE_MADE("s", workload_name_json), NULL},
 	{"plane", VALUE_BY(struct workload_finding, operation, "s", operation_json),
-	 "operation: produce, consume, metadata, describe, admin, group, new-client, http or command"},
+	 "operation: produce, consume, metadata, describe, admin, group, new-client, http, command or record"},
 	{"topic", VALUE_MADE("s", workload_topic_json), "empty: none"},
 	{"measurable", WORKLOAD(measurable),
 	 "false: with acks=0 there are no acknowledgements"},
