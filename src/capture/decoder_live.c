@@ -24,7 +24,6 @@ static void live_clear_work(struct decoder *d, size_t i)
 				       .client_id = client->client_id,
 				       .acknowledged_ns = NEVER,
 				       .fetched_ns = NEVER};
-	d->live_progress[i] = FETCH_PROGRESS_NONE;
 }
 
 /* Returns its number; 0: there are too many. */
@@ -106,12 +105,8 @@ void live_note_fetch(struct followed_connection *c)
 {
 	struct live_client *client = live_lock_client(c);
 
-	if (client) {
-		if (c->was_fetch_served && c->now_ns > client->fetched_ns)
-			client->fetched_ns = c->now_ns;
-		client->has_read_to_end = fetch_progress_add(
-			&c->decoder->live_progress[c->live_number - 1], c->progress);
-	}
+	if (client && c->was_fetch_served && c->now_ns > client->fetched_ns)
+		client->fetched_ns = c->now_ns;
 	(void)pthread_mutex_unlock(&c->decoder->live_lock);
 }
 

@@ -70,7 +70,6 @@ struct decoder {
 	struct socket_owners owners;
 	pthread_mutex_t live_lock;
 	struct live_traffic live;
-	struct fetch_progress live_progress[LIVE_CLIENTS_MAX];
 };
 
 /* A request that waits for its response. */

@@ -91,7 +91,7 @@ static int refuse_default_topics(const struct plan *plan, const struct live_traf
 		const struct topic_plan *planned = plan_topic(plan, topic);
 		unsigned kinds;
 
-		if (*topic == '_' || (planned && planned->existing) ||
+		if (topic_is_of_framework(topic) || (planned && planned->existing) ||
 		    text_list_has(out, topic))
 			continue;
 		kinds = topic_writer_kinds(plan, t, topic);

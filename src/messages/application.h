@@ -118,6 +118,9 @@
 	X(TRY_MORE_IDS, "needs a further --arrives with the reader's results", "нужен ещё один --arrives с результатами читателя") \
 	X(TRY_KILL, "needs a kill of the application, as a service or by --program", "нужно принудительно завершить приложение: как сервис или через --program") \
 	X(TRY_DATABASE, "needs --database SERVICE", "нужен --database SERVICE") \
+	X(TRY_ONLY_STOPPED, "the database was only stopped, which a pool may wait out", "база данных была лишь остановлена, а это пул может переждать") \
+	X(TRY_TOPIC, "no request was accepted while the database failed; needs --topic", "пока база данных отказывала, запросы не принимались; нужен --topic") \
+	X(TRY_REFUSED, "needs refused writes", "нужно отклонение записей") \
 	X(TRY_POISON, "needs the action `poison`, and a consumer group", "нужны действие `poison` и группа консьюмеров") \
 	X(TRY_BOOTSTRAP, "needs --try-bootstrap", "нужен --try-bootstrap") \
 	X(TRY_BROKERS, "needs --try-bootstrap, and a Compose file with three brokers", "нужны --try-bootstrap и Compose-файл с тремя брокерами") \

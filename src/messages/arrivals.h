@@ -51,6 +51,8 @@
 	  "{0} {0:дубликат|дубликата|дубликатов} на {1} {1:запрос|запроса|запросов} нагрузки {2}") \
 	X(ARRIVAL_EMPTIED, "{0} has no id from before the application's restart; if each start empties it, name a place that lasts, or use --skip restart", \
 	  "в {0} нет идентификаторов, отправленных до перезапуска приложения; если оно очищается при каждом запуске, укажите постоянное хранилище или --skip restart") \
+	X(ARRIVAL_OLD_BACKLOG, "a reader stopped at the poison record before it had worked off the ids of earlier faults; use --skip poison", \
+	  "читатель остановился на неразборчивой записи, не обработав идентификаторы прежних отказов; укажите --skip poison") \
 	X(ARRIVAL_BEFORE_START, "{0} sent before the reader had started {0:is|are} missing, and not judged; auto.offset.reset=earliest would read {0:it|them}", \
 	  "отправлено до запуска читателя, отсутствует и не оценивается: {0}; с auto.offset.reset=earliest они были бы прочитаны") \
 	X(ARRIVAL_BEHIND_POISON, "{0} {0:waits|wait} behind the poison record, and {0:is|are} not judged", \

@@ -218,7 +218,8 @@ bool client_waits_started(const struct client_waits *c, const struct watched *w,
 	bool may_commit = now_ns - c->news_ns < 2 * AUTO_COMMIT_NS;
 	bool is_restless = now_ns - c->since_ns > 4 * NO_NEWS_NS;
 
-	if (needs_reader && !client_waits_have_reader(c) && !c->ended.len) {
+	if (needs_reader && !client_waits_have_reader(c) &&
+	    !text_list_has(&c->ended, "")) {
 		strbuf_addstr(seen, "no client reads");
 		return false;
 	}

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "model/plan/program.h"
+#include "model/run/client_habits.h"
 #include "model/run/watched.h"
 #include "observe/offset_watch.h"
 
@@ -119,19 +120,34 @@ bool running_traffic_holds(struct running_scenario *r, const char *kind, const c
 
 /* ---- after the last phase ---- */
 
-/* What the groups still have to commit. *is_rebalancing: one of those that are behind does. */
-static int64_t groups_behind(struct running_scenario *r, bool *is_rebalancing)
+/* Kafka Streams commits more rarely than NO_COMMIT_NS, and fetches only while it processes. */
+static bool group_is_working_streams(struct running_scenario *r, const char *group)
+{
+	struct live_traffic t = running_copy_traffic(r);
+	bool is = false;
+
+	for (size_t i = 0; i < t.n_clients; i++)
+		is |= client_id_is_streams(t.clients[i].client_id) &&
+		      text_list_has(&t.clients[i].groups, group) &&
+		      t.clients[i].fetched_ns > clock_now(&r->clock) - 2 * NS_PER_S;
+	live_traffic_release(&t);
+	return is;
+}
+
+/* What the groups still have to commit. *is_busy: one of those that are behind will go on. */
+static int64_t groups_behind(struct running_scenario *r, bool *is_busy)
 {
 	struct watched *now = running_watched(r);
 	int64_t all = 0;
 
-	*is_rebalancing = false;
+	*is_busy = false;
 	for (size_t i = 0; now && i < now->n_groups; i++) {
 		const struct watched_group *g = &now->groups[i];
 		int64_t lag = watched_lag(g, r->watched_before);
 
 		all += lag;
-		*is_rebalancing |= lag > 0 && g->is_rebalancing;
+		*is_busy |= lag > 0 &&
+			    (g->is_rebalancing || group_is_working_streams(r, g->name));
 	}
 	watched_free(now);
 	return all;
@@ -140,16 +156,16 @@ static int64_t groups_behind(struct running_scenario *r, bool *is_rebalancing)
 int running_await_groups(struct running_scenario *r, struct err *e)
 {
 	int64_t begin_ns = clock_now(&r->clock), last = -1, lag;
-	bool is_rebalancing;
+	bool is_busy;
 
 	r->groups_moved_ns = begin_ns;
 	running_begin_traffic_wait(r);
-	while ((lag = groups_behind(r, &is_rebalancing)) > 0) {
+	while ((lag = groups_behind(r, &is_busy)) > 0) {
 		int64_t now_ns = clock_now(&r->clock);
 
 		if (last < 0)
 			running_stage(r, "waiting for the groups to catch up");
-		if (lag != last || is_rebalancing)
+		if (lag != last || is_busy)
 			r->groups_moved_ns = now_ns;
 		last = lag;
 		if (now_ns - begin_ns >= CATCH_UP_NS ||

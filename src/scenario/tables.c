@@ -208,6 +208,8 @@ const struct field request_fields[] = {
 	 "for http: method of the request"},
 	{"body", FIELD_TEXT, 0, NULL, NULL,
 	 "for http: content of the request; for record: its value"},
+	{"body_file", FIELD_TEXT, 0, NULL, NULL,
+	 "instead of `body`: a text file of at most 1 MiB, relative to the scenario file; its content is not recorded"},
 	{"key", FIELD_TEXT, 0, NULL, NULL, "for record: its key; default: none"},
 	{"headers", FIELD_MAP, 0, NULL, NULL,
 	 "for http and record: further headers, such as Idempotency-Key: \"{id}\""},

@@ -1,9 +1,12 @@
 /* workload_requests.c - workloads that send requests (`ask`) on a schedule: metadata, describe, ..., http */
 #include "scenario/build.h"
 
+#include "base/file.h"
 #include "base/http_target.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/word_list.h"
+#include "scenario/body_file.h"
 
 static const struct bound ask_bounds[] = {
 	{"partition", 0, 9999, "0 to 9999"},
@@ -79,6 +82,7 @@ static const struct {
 	{"url", "http"},
 	{"method", "http"},
 	{"body", "http record"},
+	{"body_file", "http record"},
 	{"key", "record"},
 	{"status", "http"},
 	{"command", "command"},
@@ -109,10 +113,37 @@ static char *copy_param(const struct params *p, const char *name)
 	return xstrdup_or_null(params_text(p, name, NULL));
 }
 
+/* NULL: it has none. A file that is not read stands for a body with an id. */
+static char *request_read_body(struct build *b, const struct ynode *map,
+			       const struct params *p)
+{
+	const char *name = params_text(p, "body_file", NULL);
+	struct err e = {0};
+	char *path, *body, *shown;
+
+	if (!name)
+		return copy_param(p, "body");
+	if (params_get(p, "body"))
+		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "body_file"),
+			     "give either 'body' or 'body_file'");
+	path = path_join(b->dir, name);
+	body = b->src->trust_files ? NULL : body_file_read(path, &e);
+	shown = xasprintf("@%s", name);
+	if (body)
+		secret_add(body, shown);
+	else if (e.code)
+		diags_report(b->diags, CODE_WRONG_VALUE, ynode_get(map, "body_file"),
+			     "%s", e.msg);
+	free(shown);
+	free(path);
+	return body ? body : xstrdup("{id}");
+}
+
 static void request_check_body(struct build *b, const struct ynode *map,
 			       const struct workload_plan *w)
 {
-	const struct ynode *key = ynode_key(map, "body");
+	const struct ynode *key = ynode_key(map, ynode_key(map, "body") ? "body"
+									: "body_file");
 
 	if (key && !ynode_key(map, "method"))
 		diags_report(
@@ -136,7 +167,7 @@ static void request_read_http(struct build *b, const struct ynode *map,
 
 	w->target = copy_param(p, "url");
 	w->method = copy_param(p, "method");
-	w->body = copy_param(p, "body");
+	w->body = request_read_body(b, map, p);
 	w->status = copy_param(p, "status");
 	request_check_body(b, map, w);
 	if (!http_statuses_parse(w->status, &statuses))
@@ -170,7 +201,7 @@ static void request_read_command(struct build *b, const struct ynode *map,
 static void request_read_record(struct build *b, const struct ynode *map,
 				const struct params *p, struct workload_plan *w)
 {
-	w->body = copy_param(p, "body");
+	w->body = request_read_body(b, map, p);
 	w->key = copy_param(p, "key");
 	if (!w->body)
 		diags_report(b->diags, CODE_KEY_MISSING, ynode_key(map, "ask"),

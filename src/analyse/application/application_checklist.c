@@ -62,6 +62,8 @@ static enum msg_id trial_of_send(const struct findings *f, const struct applicat
 	why = why == TRIED ? trial_of_ids(f, a, false) : why;
 	if (why != TRIED)
 		return why;
+	if (!findings_have_action(f, ACTION_REFUSES_WRITES))
+		return MSG_TRY_REFUSED;
 	for (size_t i = 0; i < a->n_clients; i++)
 		if (a->clients[i].seen && a->clients[i].seen->produces &&
 		    client_was_killed_in_hang(f, &a->clients[i]))
@@ -99,14 +101,37 @@ static enum msg_id trial_of_restart(const struct findings *f, const struct appli
 	return MSG_TRY_KILL;
 }
 
+/* A pool may wait for a database that is stopped, so that its reader meets no error. */
+static bool database_was_stopped(const struct findings *f, const struct action_finding *a)
+{
+	const struct timeline *t = &f->run->timeline;
+
+	for (size_t i = 0; a->traits & ACTION_FAILS_DATABASE && i < t->len; i++) {
+		const struct event *ev = &t->at[i];
+
+		if (ev->kind == EVENT_ENGINE && ev->name &&
+		    strcmp(ev->name, "die") == 0 && ids_has(&a->nodes, ev->node) &&
+		    ev->at_ns >= a->in_effect.from_ns && ev->at_ns <= a->in_effect.to_ns)
+			return true;
+	}
+	return false;
+}
+
 static enum msg_id trial_of_errors(const struct findings *f, const struct application *a)
 {
 	enum msg_id why = trial_of_reading(a);
 
 	why = why == TRIED ? trial_of_ids(f, a, true) : why;
-	return why != TRIED || findings_have_action(f, ACTION_FAILS_DATABASE)
-		       ? why
-		       : MSG_TRY_DATABASE;
+	if (why != TRIED)
+		return why;
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (database_was_stopped(f, &f->actions[i]))
+			return MSG_TRY_ONLY_STOPPED;
+	for (size_t i = 0; i < f->n_arrivals; i++)
+		if (f->arrivals[i].has_met_failing_database)
+			return TRIED;
+	return findings_have_action(f, ACTION_FAILS_DATABASE) ? MSG_TRY_TOPIC
+							      : MSG_TRY_DATABASE;
 }
 
 static enum msg_id trial_of_poison(const struct findings *f, const struct application *a)

@@ -1,9 +1,11 @@
 /* application_returns.c - whether the application's clients came back, and if not, why. */
 #include "analyse/application/application_times.h"
 
+#include "analyse/application/arrivals.h"
 #include "analyse/application/poisoned.h"
 #include "analyse/application/stalls.h"
 #include "analyse/cluster/exits.h"
+#include "model/plan/action.h"
 #include "model/run/client_habits.h"
 #include "model/run/watched.h"
 
@@ -186,6 +188,19 @@ static void client_judge_outage(const struct findings *f, struct application_cli
 	client_decide_comeback(f, c, o, group, s);
 }
 
+/* A writer that began during the faults of Kafka, before the application had a reason for dead letters. */
+static bool client_began_late(const struct findings *f,
+			      const struct captured_client *seen)
+{
+	enum { STEADY_RECORDS = 5 };
+
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (action_fails_processing(&f->actions[i]) &&
+		    f->actions[i].requested_ns < seen->first_success_ns)
+			return false;
+	return seen->records.sent >= STEADY_RECORDS;
+}
+
 /* Did it write, or fetch, before the first fault, and go on with that? Else it works only at its start, as the producer
  * of a registry, or only after errors. */
 static bool client_is_regular(const struct findings *f,
@@ -194,8 +209,10 @@ static bool client_is_regular(const struct findings *f,
 	int64_t first_ns = f->actions[0].requested_ns;
 
 	if (!c->seen || !(is_of_fetches ? c->seen->fetches : c->seen->produces) ||
-	    c->seen->first_success_ns == NEVER || c->seen->first_success_ns > first_ns)
+	    c->seen->first_success_ns == NEVER)
 		return false;
+	if (c->seen->first_success_ns > first_ns)
+		return !is_of_fetches && client_began_late(f, c->seen);
 	for (size_t i = 0; i < c->seen->n_pauses; i++) {
 		const struct client_pause *p = &c->seen->pauses[i];
 
@@ -349,6 +366,34 @@ static void application_judge_group(const struct findings *f, struct application
 		g->comeback = c->comeback == COMEBACK_NO ? COMEBACK_NO : COMEBACK_UNKNOWN;
 }
 
+/* To end at an error that no retry can mend, and be started again, is a way to lose nothing. */
+static bool exit_is_restart_after_refusal(const struct findings *f,
+					  const struct exit_finding *x)
+{
+	for (size_t i = 0; x->started_ns != NEVER && i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (a->traits & (ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES) &&
+		    x->at_ns >= a->in_effect.from_ns &&
+		    x->at_ns - MOMENT_NS <= a->in_effect.to_ns)
+			return true;
+	}
+	return false;
+}
+
+/* One exit of a process is named; a second one only if the first is a mere warning and the second is not. */
+static bool client_has_exit_like(const struct findings *f,
+				 const struct application_client *c,
+				 const struct exit_finding *x)
+{
+	for (size_t i = 0; i < c->n_problems; i++)
+		if ((c->problems[i].kind == PROBLEM_CRASH ||
+		     c->problems[i].kind == PROBLEM_EXIT) &&
+		    (!c->problems[i].is_risk || exit_is_restart_after_refusal(f, x)))
+			return true;
+	return false;
+}
+
 /* An end before the first fault, or by somebody else's signal, says nothing about Kafka. */
 static void client_add_exit(const struct findings *f, struct application_client *c,
 			    const struct exit_finding *x)
@@ -360,6 +405,9 @@ static void client_add_exit(const struct findings *f, struct application_client 
 		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, message_text(x->cause)));
 	if (!f->n_actions || x->at_ns < f->actions[0].requested_ns || x->from_outside)
 		client_add_problem(c, PROBLEM_EXIT, 0, m);
+	else if (exit_is_restart_after_refusal(f, x))
+		client_add_problem(c, PROBLEM_CRASH, 0, MESSAGE(APP_CRASH_DURING, m))
+			->is_risk = true;
 	else if (exit_mentions_kafka(x))
 		client_add_problem(c, PROBLEM_CRASH, 0, MESSAGE(APP_CRASH, m));
 	else
@@ -381,8 +429,7 @@ static void application_judge_exit(const struct findings *f, struct application 
 			continue;
 		c = &a->clients[i];
 		if ((c->is_poisoned && x->at_ns >= findings_poison_ns(f)) ||
-		    client_has_problem(c, PROBLEM_CRASH) ||
-		    client_has_problem(c, PROBLEM_EXIT) ||
+		    client_has_exit_like(f, c, x) ||
 		    (client_has_problem(c, PROBLEM_ONE_BOOTSTRAP) &&
 		     x->at_ns > client_restarted_ns(f, c)))
 			return;

@@ -2,6 +2,7 @@
 
 #include "analyse/application/poisoned.h"
 #include "analyse/application/stalls.h"
+#include "analyse/capture/captured_clients.h"
 #include "analyse/common/faults.h"
 #include "analyse/common/records.h"
 #include "base/http_target.h"
@@ -26,6 +27,8 @@ struct id_lookup {
 	int64_t first_sent_ns[STAGES_MAX];
 	/* see poison_horizon_ns() */
 	int64_t horizon_ns;
+	/* An id behind the poison record is older than another fault, which may have lost it. */
+	bool has_old_backlog;
 	bool is_drained;
 };
 
@@ -128,7 +131,7 @@ static bool stage_was_emptied(const struct id_lookup *t, size_t stage)
 static void lookup_read_events(struct id_lookup *t)
 {
 	const struct timeline *all = &t->f->run->timeline;
-	bool is_reader_gone = false;
+	int64_t saved_ns = INT64_MAX;
 
 	for (size_t i = 0; i < all->len; i++) {
 		const struct event *ev = &all->at[i];
@@ -146,14 +149,14 @@ static void lookup_read_events(struct id_lookup *t)
 		t->is_read[i] = ev &&
 				(ev->complete ||
 				 (ev->offset > 0 && findings_poison_ns(t->f) != NEVER));
-		is_reader_gone |= t->is_read[i] && !ev->complete;
+		if (t->is_read[i] && !ev->complete)
+			saved_ns = ns_min(saved_ns, ev->offset);
 		lookup_find_first(t, i);
 		t->out->stages[i].is_observed = t->is_read[i] &&
 						t->out->stages[i].least_times > 0 &&
 						!stage_was_emptied(t, i);
 	}
-	t->horizon_ns = poison_horizon_ns(t->f, ns_max(t->plan->every_ns, 1),
-					  is_reader_gone);
+	t->horizon_ns = poison_horizon_ns(t->f, ns_max(t->plan->every_ns, 1), saved_ns);
 }
 
 /* ---- the fault of a request ---- */
@@ -288,6 +291,28 @@ static int64_t lookup_excess(const struct id_lookup *t, size_t stage, uint32_t s
 	return (int64_t)t->counts[seq][stage] - t->plan->arrives[stage].times;
 }
 
+static bool request_precedes_fault(const struct findings *f,
+				   const struct scheduled_record *r)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].is_fault && !(f->actions[i].traits & ACTION_POISONS) &&
+		    r->sent_ns < f->actions[i].requested_ns)
+			return true;
+	return false;
+}
+
+static bool request_meets_failing_database(const struct findings *f,
+					   const struct scheduled_record *r)
+{
+	for (const struct action_finding *a = f->actions;
+	     a && a < f->actions + f->n_actions; a++)
+		if (a->traits & ACTION_FAILS_DATABASE && !a->failed &&
+		    a->effective_ns != NEVER && r->sent_ns > a->effective_ns &&
+		    r->done_ns < a->in_effect.to_ns - NS_PER_S)
+			return true;
+	return false;
+}
+
 /* Counts a missing id that no fault has lost. A reader may begin at the end of its topic. */
 static bool lookup_excuse(struct id_lookup *t, const struct scheduled_record *r,
 			  size_t stage)
@@ -296,6 +321,8 @@ static bool lookup_excuse(struct id_lookup *t, const struct scheduled_record *r,
 
 	if (stage == 0 && t->plan->arrives[0].kind == STAGE_TOPIC)
 		return false;
+	t->has_old_backlog |= r->sent_ns >= t->horizon_ns &&
+			      request_precedes_fault(t->f, r);
 	if (r->sent_ns >= t->horizon_ns)
 		t->out->behind_poison++;
 	else if (start >= 0 && r->sent_ns < t->f->phases[start].end_ns &&
@@ -311,6 +338,7 @@ static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *
 	bool is_everywhere = true, is_lost = false, is_known = t->is_drained;
 
 	t->out->tally.acked++;
+	t->out->has_met_failing_database |= request_meets_failing_database(t->f, r);
 	for (size_t i = 0; i < t->plan->n_arrives; i++) {
 		struct arrival_stage_finding *stage = &t->out->stages[i];
 		bool is_there = lookup_excess(t, i, r->seq) >= 0;
@@ -333,19 +361,32 @@ static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *
 	t->out->tally.unverified += !is_lost && !is_everywhere;
 }
 
-/* The part of an id's excess at the last stage that the first topic does not have. Without such a topic, the capture
- * counts the duplicates of writers. */
+static bool topic_has_doubling_writer(const struct findings *f, const char *topic)
+{
+	for (size_t i = 0; f->capture && i < f->capture->n_clients; i++)
+		if (f->capture->clients[i].records.duplicated &&
+		    text_list_has(&f->capture->clients[i].topics_written, topic))
+			return true;
+	return false;
+}
+
+/* The part of an id's excess at the last stage that no writer explains. In topics that are no stage, the capture counts
+ * the duplicates of writers. */
 static uint64_t lookup_redelivered(const struct id_lookup *t, uint32_t seq,
 				   int64_t excess)
 {
+	const struct stage_plan *stages = t->plan->arrives;
 	size_t last = t->plan->n_arrives - 1;
+	int64_t written = 0;
 
 	if (!t->f->run->header.plan.allows_redelivery ||
-	    t->out->stages[last].least_times > (uint32_t)t->plan->arrives[last].times)
+	    t->out->stages[last].least_times > (uint32_t)stages[last].times)
 		return 0;
-	if (t->plan->arrives[0].kind == STAGE_TOPIC)
-		excess -= ns_max(lookup_excess(t, 0, seq), 0);
-	return (uint64_t)ns_max(excess, 0);
+	for (size_t i = 0; i <= last; i++)
+		if (stages[i].kind == STAGE_TOPIC &&
+		    (i == 0 || topic_has_doubling_writer(t->f, stages[i].target)))
+			written = ns_max(written, lookup_excess(t, i, seq));
+	return (uint64_t)ns_max(excess - written, 0);
 }
 
 static void lookup_duplicates(struct id_lookup *t, const struct scheduled_record *r)
@@ -439,6 +480,8 @@ static void lookup_doubts(struct id_lookup *t)
 			     MESSAGE(ARRIVAL_NONE_ACCEPTED, message_text(name)));
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
 		lookup_doubt_stage(t, i);
+	if (t->has_old_backlog)
+		lookup_doubt(t, CODE_NOT_DRAINED, MESSAGE_PLAIN(ARRIVAL_OLD_BACKLOG));
 	if (!t->is_drained && t->events[0])
 		lookup_doubt(t, CODE_NOT_DRAINED,
 			     MESSAGE(ARRIVAL_STILL_MOVING, message_text(name),

@@ -38,9 +38,10 @@ static int64_t group_backlog_at(const struct watch_finding *g, int64_t at_ns)
 }
 
 int64_t poison_horizon_ns(const struct findings *f, int64_t request_every_ns,
-			  bool is_reader_gone)
+			  int64_t saved_ns)
 {
 	int64_t poison_ns = findings_poison_ns(f), backlog = 0;
+	bool is_reader_gone = saved_ns != INT64_MAX;
 
 	if (poison_ns == NEVER)
 		return INT64_MAX;
@@ -53,6 +54,7 @@ int64_t poison_horizon_ns(const struct findings *f, int64_t request_every_ns,
 					 group_backlog_at(&f->watches[i], poison_ns));
 		}
 	backlog = ns_min(backlog, (f->end_ns - f->begin_ns) / request_every_ns);
-	return is_reader_gone ? poison_ns - IN_HAND_NS - backlog * request_every_ns
+	return is_reader_gone ? ns_min(poison_ns, saved_ns) - IN_HAND_NS -
+					backlog * request_every_ns
 			      : INT64_MAX;
 }

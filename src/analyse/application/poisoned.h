@@ -15,9 +15,9 @@ int64_t findings_poison_ns(const struct findings *f);
 /* Did the group work until the poison record, and leave records uncommitted after it? */
 bool group_stops_at_poison(const struct findings *f, const struct watch_finding *g);
 
-/* Requests from this instant on may wait behind the poison record; INT64_MAX: none does. `is_reader_gone`: that is
- * known already. */
+/* Requests from this instant on may wait behind the poison record; INT64_MAX: none does. `saved_ns`: when a
+ * stage that is gone was last read; INT64_MAX: none is gone. */
 int64_t poison_horizon_ns(const struct findings *f, int64_t request_every_ns,
-			  bool is_reader_gone);
+			  int64_t saved_ns);
 
 #endif

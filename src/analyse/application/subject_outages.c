@@ -142,7 +142,8 @@ const struct client_problem *subject_absence(const struct subject *s)
 	const struct application_client *c = s->client;
 
 	for (size_t i = 0; c && i < c->n_problems; i++)
-		if (strcmp(problem_expectation(c->problems[i].kind), "recovered") == 0)
+		if (!c->problems[i].is_risk &&
+		    strcmp(problem_expectation(c->problems[i].kind), "recovered") == 0)
 			return &c->problems[i];
 	return NULL;
 }

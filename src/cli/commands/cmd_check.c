@@ -3,17 +3,17 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
-#include "base/utf8.h"
 #include "base/word_list.h"
 #include "cli/arguments/command.h"
 #include "cli/open/check_project.h"
 #include "cli/output/check_text.h"
 #include "nodes/load.h"
+#include "scenario/body_file.h"
 #include "scenario/scenario.h"
 
 #include <ctype.h>
 
-enum { CHECK_FILE_MAX = 256 * 1024, CHECK_BODY_MAX = 32 * 1024 };
+enum { CHECK_FILE_MAX = 256 * 1024 };
 
 static const char shipped_cluster[] = "localhost-3";
 
@@ -198,24 +198,12 @@ static int check_read_project(struct check *c, const char *path, struct err *e)
 
 /* ---- options ---- */
 
-/* Without a byte order mark and the line break at its end, which editors add. */
+/* The scenario reads the file again; here it is only searched for an id. */
 static int check_read_body(struct check *c, const char *path, struct err *e)
 {
-	struct strbuf text = STRBUF_INIT;
-	int rc = file_read(path, CHECK_BODY_MAX, &text, e);
-	const char *all = strbuf_text(&text);
-	size_t from = utf8_mark_length(all, text.len), to = text.len;
-
-	while (to > from && (all[to - 1] == '\n' || all[to - 1] == '\r'))
-		to--;
-	if (rc == 0 &&
-	    (to == from || strlen(all) < text.len || !utf8_is_valid(all, text.len)))
-		rc = err_set(e, CODE_OPTION_VALUE, "'%s' is %s", path,
-			     to == from ? "empty"
-					: "no text in UTF-8; save it in that encoding");
-	c->request.body = c->body = xstrndup(all + from, to - from);
-	strbuf_release(&text);
-	return rc < 0 ? err_wrap(e, "option '--body'") : 0;
+	c->request.body_file = path;
+	c->request.body = c->body = body_file_read(path, e);
+	return c->body ? 0 : err_wrap(e, "option '--body'");
 }
 
 /* The message does not repeat the header, which may be a credential. */

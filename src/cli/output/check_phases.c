@@ -8,9 +8,9 @@ static const char check_start[] =
 	"phases:\n"
 	"  # Without a record in this time, the run ends here and is inconclusive.\n"
 	"  - name: first records\n"
-	"    until: {traffic: any, timeout: 40s}\n"
+	"    until: {traffic: any, timeout: 60s}\n"
 	"  - name: steady\n"
-	"    until: {clients: started, timeout: 60s}\n"
+	"    until: {clients: started, timeout: 90s}\n"
 	"\n"
 	"  # The brokers store writes, and the clients never hear of it. Retries double them.\n"
 	"  - name: lost responses\n"
@@ -68,21 +68,13 @@ static const char check_refused_writes[] =
 	"    until: {clients: served, timeout: 52s}\n"
 	"\n";
 
-static const char check_kill[] =
-	"  # What a consumer has committed before processing it is lost now.\n"
-	"  - name: application killed\n"
-	"    optional: true\n"
-	"    do:\n"
-	"      - restart-application: {evict: true}\n"
-	"    until: {clients: served, timeout: 75s}\n"
-	"\n";
-
 static const char check_kill_in_hang[] =
 	"  # What the application has accepted and keeps in its memory is lost now.\n"
 	"  - name: killed while Kafka hangs\n"
 	"    optional: true\n"
 	"    do:\n"
 	"      - restart-application: {hang: 1500ms, evict: true}\n"
+	"      - wait: 3s\n"
 	"    until: {clients: served, timeout: 75s}\n"
 	"\n";
 
@@ -95,20 +87,46 @@ static const char check_poison[] =
 	"    for: 2s\n"
 	"\n";
 
-static void check_add_database(const struct text_list *services, struct strbuf *out)
+static void check_add_services(struct strbuf *out, const char *before,
+			       const struct text_list *services, const char *after)
 {
-	strbuf_addstr(out, "  # A reader must not go on to the next record.\n"
+	if (!services->len)
+		return;
+	for (size_t i = 0; i < services->len; i++) {
+		strbuf_addstr(out, i ? ", " : before);
+		yaml_add_literal(out, services->items[i]);
+	}
+	strbuf_addstr(out, after);
+}
+
+static void check_add_database(const struct text_list *databases, struct strbuf *out)
+{
+	check_add_services(out,
+			   "  # A reader must not go on to the next record.\n"
 			   "  - name: database fails\n"
 			   "    optional: true\n"
 			   "    do:\n"
-			   "      - fail-database: {service: [");
-	for (size_t i = 0; i < services->len; i++) {
-		strbuf_addstr(out, i ? ", " : "");
-		yaml_add_literal(out, services->items[i]);
-	}
-	strbuf_addstr(out, "], for: 3s}\n"
+			   "      - fail-database: {service: [",
+			   databases,
+			   "], for: 3s}\n"
 			   "      - wait: 4s\n"
 			   "    until: {clients: served, timeout: 52s}\n\n");
+}
+
+static void check_add_kill(const struct text_list *databases, struct strbuf *out)
+{
+	strbuf_addstr(
+		out,
+		"  # What a consumer has committed before processing it is lost now.\n"
+		"  - name: application killed\n"
+		"    optional: true\n"
+		"    do:\n");
+	check_add_services(
+		out, "      - pause: {node: [", databases,
+		"], for: 1500ms}\n"
+		"      - wait: 1s      # so that even a fast one has work in hand\n");
+	strbuf_addstr(out, "      - restart-application: {evict: true}\n"
+			   "    until: {clients: served, timeout: 75s}\n\n");
 }
 
 static void check_add_bootstrap(const char *broker, struct strbuf *out)
@@ -139,6 +157,9 @@ static bool check_follows_reader(const struct check_request *r)
 void check_add_phases(const struct check_request *r, struct strbuf *out)
 {
 	bool restarts = !text_list_has(&r->skipped, "restart");
+	struct text_list databases = text_list_has(&r->skipped, "database")
+					     ? (struct text_list){0}
+					     : r->databases;
 
 	strbuf_addstr(out, check_start);
 	strbuf_addstr(out, check_leader);
@@ -147,10 +168,9 @@ void check_add_phases(const struct check_request *r, struct strbuf *out)
 	strbuf_addstr(out, check_recovery);
 	if (!text_list_has(&r->skipped, "refused-writes"))
 		strbuf_addstr(out, check_refused_writes);
-	if (r->databases.len && !text_list_has(&r->skipped, "database"))
-		check_add_database(&r->databases, out);
+	check_add_database(&databases, out);
 	if (restarts && check_follows_reader(r))
-		strbuf_addstr(out, check_kill);
+		check_add_kill(&databases, out);
 	if (restarts && r->arrives.len)
 		strbuf_addstr(out, check_kill_in_hang);
 	if (r->bootstrap_node)

@@ -187,7 +187,9 @@ static int check_add_requests(const struct check_request *r, struct strbuf *out,
 				"\n");
 	if (r->key)
 		check_add_value(out, "    key: ", r->key, "\n");
-	if (r->body)
+	if (r->body_file)
+		check_add_value(out, "    body_file: ", r->body_file, "\n");
+	else if (r->body)
 		check_add_value(out, "    body: ", r->body, "\n");
 	check_add_headers(&r->headers, out);
 	strbuf_addstr(out, "    every: 100ms\n    timeout: 10s\n    late_after: 2s\n");

@@ -24,6 +24,8 @@ struct check_request {
 	/* for /bin/sh */
 	struct text_list commands;
 	const char *url, *topic, *method, *key, *body;
+	/* the file that `body` is from; the scenario has only this name */
+	const char *body_file;
 	struct pair_list headers;
 	/* the values of --arrives */
 	struct text_list arrives;

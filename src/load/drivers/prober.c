@@ -159,9 +159,11 @@ static void prober_write_missed(struct prober *a, int64_t n, int64_t due_ns,
 
 /* ---- its thread ---- */
 
+/* A gateway answers 404 until it knows the route. */
 static bool http_status_may_pass(int status)
 {
-	return status >= 500 || status == 408 || status == 425 || status == 429;
+	return status >= 500 || status == 404 || status == 408 || status == 425 ||
+	       status == 429;
 }
 
 /* Only a scenario that waits for the application's start ends early; others have their whole warm-up. */

@@ -26,7 +26,8 @@ static inline bool client_id_restores(const char *id)
 /* Only Kafka, a registry or Kafka Streams itself writes to it. */
 static inline bool topic_is_of_framework(const char *name)
 {
-	return *name == '_' || str_ends(name, "-repartition") ||
+	return str_starts(name, "__") || str_starts(name, "_schemas") ||
+	       str_starts(name, "_confluent") || str_ends(name, "-repartition") ||
 	       str_ends(name, "-changelog") || strstr(name, "-subscription-re") ||
 	       strstr(name, "-SUBSCRIPTION-RE");
 }

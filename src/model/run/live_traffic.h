@@ -25,7 +25,6 @@ struct live_client {
 	bool is_transactional;
 	/* A fetch was empty or reached the end of its logs, and none has failed or left records
 	 * since it was sent. */
-	bool has_read_to_end;
 };
 
 struct live_broker {

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from recording import ACKED, REJECTED, UNKNOWN, Json, Recording, ledger
 from remarks import Remarks
+from spans import FOREVER, SECOND
 
 NEVER_SENT = -166
 OUTCOMES = {ACKED: "accepted", REJECTED: "refused", UNKNOWN: "unknown"}
@@ -33,7 +34,7 @@ class Stage:
 class Ids:
     """Of one workload."""
 
-    def __init__(self, run: Recording, workload: Json) -> None:
+    def __init__(self, run: Recording, workload: Json, reported: Json) -> None:
         self.workload = workload
         self.requests = {r.seq: r.outcome for r in run.asked(workload) if r.error != NEVER_SENT}
         self.accepted = {seq for seq, outcome in self.requests.items() if outcome == ACKED}
@@ -44,7 +45,34 @@ class Ids:
             copies = {seq: n for seq, n, *place in rows if place == [number, index] and n}
             reads = run.events("arrival", workload=workload["name"], stage=index)
             is_read, is_drained = (any(e[key] for e in reads) for key in ("complete", "drained"))
+            is_read |= any(e.get("as_of_ns") for e in reads)
             self.stages.append(Stage(planned["times"], copies, is_read, is_drained))
+        self.allows_redelivery = bool(run.plan.get("allows_redelivery"))
+        self.excused = self.find_excused(run, reported)
+
+    def find_excused(self, run: Recording, reported: Json) -> set[int]:
+        """As many as are reported: of the missing ids before all faults, and after all but a poison."""
+        sent = {r.seq: r.sent for r in run.asked(self.workload)}
+        actions = run.events("action", step="requested")
+        faults = [e["t"] for e in actions if e["kind"] not in ("poison", "wait", "start", "start-client")]
+        has_poison = any(e["kind"] == "poison" for e in actions)
+        after = max(faults, default=0) - SECOND if has_poison else FOREVER
+        is_first_topic = bool(self.topics(slice(1)))
+        missing = sorted(
+            seq
+            for seq in self.accepted
+            if not all(s.has(seq) for s in self.stages) and (self.stages[0].has(seq) or not is_first_topic)
+        )
+        early = [seq for seq in missing if sent[seq] < min(faults, default=FOREVER)]
+        late = [seq for seq in reversed(missing) if sent[seq] > after]
+        return {*early[: reported.get("before_start", 0)], *late[: reported.get("behind_poison", 0)]}
+
+    def counted(self, member: str) -> int:
+        """What an expectation counts: with at-least-once, only duplicates that the first topic has."""
+        if member != "duplicated" or not self.allows_redelivery:
+            return self.totals()[member]
+        first, last = self.stages[0], self.stages[-1]
+        return sum(min(first.excess(n), last.excess(n)) for n in self.requests if self.topics(slice(1)))
 
     @property
     def is_drained(self) -> bool:
@@ -57,7 +85,7 @@ class Ids:
 
     def lost_by_stage(self) -> list[int]:
         """An id may still wait at a stage that was not read, so later ones prove nothing."""
-        left, is_known, lost = set(self.accepted), self.is_drained, []
+        left, is_known, lost = self.accepted - self.excused, self.is_drained, []
         for stage in self.stages:
             is_known &= stage.is_read
             missing = {seq for seq in left if is_known and stage.copies and not stage.has(seq)}
@@ -106,8 +134,9 @@ def check_workload(ids: Ids, reported: Json, remarks: Remarks) -> None:
 
 
 def check_ids(run: Recording, results: Json, remarks: Remarks) -> dict[str, Ids]:
-    all_ids = {w["name"]: Ids(run, w) for w in run.workloads if w.get("arrives")}
     reported = {arrival["workload"]: arrival for arrival in results.get("arrivals", [])}
+    with_ids = [w for w in run.workloads if w.get("arrives")]
+    all_ids = {w["name"]: Ids(run, w, reported.get(w["name"], {})) for w in with_ids}
     remarks.same("count: the list of workloads with ids", list(reported), list(all_ids))
     for name in reported.keys() & all_ids.keys():
         check_workload(all_ids[name], reported[name], remarks)

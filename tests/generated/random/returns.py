@@ -71,10 +71,12 @@ class Returns:
         """Clients that crashed, and those that worked steadily and then never again."""
         services = {client.service for client in self.capture.clients.values()}
         end = min(self.ends)
+        poisons = [event["t"] for event in self.run.events("action", kind="poison")]
+        judged_until = min([self.run.measurement.end, *poisons])
         absent = [
             f"{name} ended with {code}"
             for name, at, code in self.exits()
-            if code and name in services and self.first_fault < at < self.run.measurement.end
+            if code and name in services and self.first_fault < at < judged_until
         ]
         # A restart soon after an outage leaves a client no time to come back by itself.
         recent = between(end - 2 * MOMENT, end - ACCURACY)

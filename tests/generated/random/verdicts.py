@@ -212,7 +212,7 @@ class Expectation:
 
     def of_application(self, member: str) -> tuple[int, int]:
         """Bounds. In a topic with ids, the larger of the two counts applies."""
-        of_ids = sum(ids.totals()[member] for ids in self.ids)
+        of_ids = sum(ids.counted(member) for ids in self.ids)
         if not self.captured:
             return of_ids, of_ids
         if self.captured.is_corrupted:
