@@ -318,6 +318,9 @@ void tcp_table_add(struct tcp_table *t, const struct segment *s, int64_t at_ns)
 	struct tcp_flow *f = *tcp_table_link(t, &s->ends);
 
 	t->now_ns = at_ns > t->now_ns ? at_ns : t->now_ns;
+	/* fault/net_reset.c sends such a packet to provoke a reset. */
+	if (s->flags & SEGMENT_SYN && s->flags & SEGMENT_ACK && !s->seq && !s->ack)
+		return;
 	if (segment_begins_flow(s, f))
 		f = tcp_table_begin(t, f, s);
 	if (!f || f->is_closed)

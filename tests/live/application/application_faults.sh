@@ -35,9 +35,10 @@ if command -v psql; then
 	repeat "insert into t values (1) returning 'ok';" | psql -Atq -h postgres -U shop >/seen/postgres 2>&1 &
 	repeat 'begin read write; insert into t values (1); commit;' | psql -q -h insistent -U shop &
 else
-	for user in root shop; do
-		repeat "insert into t values (1) returning 'ok';" | mariadb -Nnf --reconnect -h mariadb -u $user shop >/seen/mariadb.$user 2>&1 &
-	done
+	repeat "insert into t values (1) returning 'ok';" | mariadb -Nnf -h mariadb -u shop shop >/seen/mariadb.shop 2>&1 &
+	while sleep 0.3; do
+		repeat "insert into t values (1) returning 'ok';" | mariadb -Nn -h mariadb -u root shop
+	done >/seen/mariadb.root 2>&1 &
 fi
 wait
 SH
@@ -105,6 +106,7 @@ check "a database whose clients override read-only is stopped" same "$(events fa
 check "another service is stopped" same "$(events fail-database 'stopped: it is no')" 1
 check "the password is written nowhere" test -z "$(grep -rl very-secret-word "$work/faults" "$work/faults.out")"
 check "waiting clients are reset, and get no response" same "$(cat "$seen"/*.waiting | xargs)" "reset reset reset"
+check "the capture misses nothing by that" same "$(grep -c 'not observed:' "$work/faults.out")" 0
 for removed in 'classic: 2' 'static: 1' 'newer: 1'; do
 	check "both restarts evict from group $removed" same "$(events restart-application "group $removed member")" 2
 done

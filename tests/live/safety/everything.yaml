@@ -25,6 +25,7 @@ workloads:
 phases:
   - name: limits and cuts
     do:
+      - fail-database: {service: "db, cache", for: 20ms}
       - pause: {node: node 2}
       - cpu: {node: node 1, limit: 0.5, for: 30ms}
       - cpu: {node: node 1, limit: 0.2, for: 20ms}
@@ -81,7 +82,6 @@ phases:
       - restart-application
       - restart-application: {hang: 10ms}
       - refuse-writes: {topic: payments, for: 20ms}
-      - fail-database: {service: "db, cache", for: 20ms}
       - scale-group: {workload: ledger, members: 3, for: 10ms}
     for: 1s
   - name: by themselves
