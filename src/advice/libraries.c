@@ -41,15 +41,17 @@ static const struct library_words library_words[CLIENT_FAMILIES] = {
 		 .idempotence = "enable_idempotence=True, acks='all' (kafka-python 2.2+)",
 		 .result = "producer.send(...).get()",
 		 .commit = "enable_auto_commit=False, consumer.commit()",
-		 .errors = "except kafka.errors.KafkaError",
+		 .errors =
+			 "except kafka.errors.KafkaError: producer = KafkaProducer(...)",
 		 .bootstrap = "bootstrap_servers"},
-	[FAMILY_AIOKAFKA] = {.acks = "acks='all'",
-			     .idempotence = "enable_idempotence=True",
-			     .result = "await producer.send_and_wait(...)",
-			     .commit =
-				     "enable_auto_commit=False, await consumer.commit()",
-			     .errors = "except aiokafka.errors.KafkaError",
-			     .bootstrap = "bootstrap_servers"},
+	[FAMILY_AIOKAFKA] =
+		{.acks = "acks='all'",
+		 .idempotence = "enable_idempotence=True",
+		 .result = "await producer.send_and_wait(...)",
+		 .commit = "enable_auto_commit=False, await consumer.commit()",
+		 .errors =
+			 "except aiokafka.errors.KafkaError: producer = AIOKafkaProducer(...)",
+		 .bootstrap = "bootstrap_servers"},
 	[FAMILY_KAFKAJS] =
 		{.acks = "producer.send({acks: -1})",
 		 .idempotence = "kafka.producer({idempotent: true})",
@@ -115,8 +117,9 @@ static struct message kafkajs_needs_keys(void)
 		"дайте каждой записи ключ и повторяйте неудавшийся send() до начала следующего");
 }
 
-/* A refused record leaves a gap in its sequence numbers, and brokers refuse all that follow it. */
-static struct message aiokafka_needs_new_producer(void)
+/* One refused record ends an idempotent producer: kafka-python calls it fatal, and aiokafka leaves a gap in its
+ * sequence numbers. */
+static struct message python_needs_new_producer(void)
 {
 	return message_pair("create a new producer after a failed send",
 			    "после неудачной отправки создавайте новый продюсер");
@@ -145,8 +148,8 @@ static struct message library_idempotence(enum client_family family, const char 
 	m = MESSAGE(APP_CHANGE_SET, message_text(words));
 	if (family == FAMILY_KAFKAJS)
 		message_append(&m, "; ", kafkajs_needs_keys());
-	if (family == FAMILY_AIOKAFKA)
-		message_append(&m, "; ", aiokafka_needs_new_producer());
+	if (family == FAMILY_AIOKAFKA || family == FAMILY_KAFKA_PYTHON)
+		message_append(&m, "; ", python_needs_new_producer());
 	return m;
 }
 

@@ -13,11 +13,11 @@ phases:
     do: [partition: {node: kafka1}, wait: 2s, kill: kafka1, wait: 6s, heal, wait: {nodes: in-sync}]
     until: {clients: served, timeout: 20s}
   - name: refused writes
-    do: [refuse-writes: {for: 4s}]
-    for: 6s
+    do: [refuse-writes: {for: 3s}, wait: 6s]
+    until: {clients: served, timeout: 12s}
   # For longer than the first start has taken: only that shows who needs kafka1.
   - name: the application restarts
-    do: [stop: kafka1, wait: 6s, restart-application, wait: 28s]
+    do: [stop: kafka1, wait: 6s, restart-application, wait: 20s]
     until: {quorum: present, timeout: 90s}
   - name: all brokers again
     do: [start: kafka1, wait: {nodes: in-sync}, wait: 5s]

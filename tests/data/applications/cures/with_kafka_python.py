@@ -1,3 +1,4 @@
+import threading
 import time
 import uuid
 
@@ -7,13 +8,27 @@ from kafka.errors import KafkaError
 
 shared = {"bootstrap_servers": BROKERS.split(","), "reconnect_backoff_max_ms": 1000}
 safe = CURED or TICKS
-producer = insist(lambda: KafkaProducer(**shared, acks="all" if safe else 1, enable_idempotence=safe), KafkaError)
+replacing = threading.Lock()
+
+
+def new_producer():
+    return insist(lambda: KafkaProducer(**shared, acks="all" if safe else 1, enable_idempotence=safe), KafkaError)
 
 
 def send(value):
-    sent = producer.send(NAME, value, value)
-    if safe:
-        sent.get()
+    global producer
+    with replacing:
+        used = producer
+    try:
+        sent = used.send(NAME, value, value)
+        if safe:
+            sent.get()
+    except KafkaError:
+        with replacing:
+            if CURED and producer is used:
+                producer = new_producer()
+                used.close(timeout=1)
+        raise
 
 
 def read():
@@ -24,6 +39,7 @@ def read():
             consumer.commit()
 
 
+producer = new_producer()
 while TICKS:
     insist(lambda: send(uuid.uuid4().bytes), KafkaError if CURED else ())
     time.sleep(0.5)
