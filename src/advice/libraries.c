@@ -125,12 +125,15 @@ static struct message python_needs_new_producer(void)
 			    "после неудачной отправки создавайте новый продюсер");
 }
 
-static bool client_has_sequence_gap(const struct captured_client *c)
+static bool python_producer_was_refused(const struct captured_client *c)
 {
-	enum { OUT_OF_ORDER_SEQUENCE_NUMBER = 45 };
+	enum { MESSAGE_TOO_LARGE = 10 };
 
+	if (!c || !c->is_idempotent ||
+	    (c->family != FAMILY_AIOKAFKA && c->family != FAMILY_KAFKA_PYTHON))
+		return false;
 	for (size_t i = 0; i < c->n_errors; i++)
-		if (c->errors[i].code == OUT_OF_ORDER_SEQUENCE_NUMBER)
+		if (c->errors[i].code == MESSAGE_TOO_LARGE)
 			return true;
 	return false;
 }
@@ -182,9 +185,8 @@ struct message library_advice(const struct application_client *c,
 	if (family == FAMILY_KAFKAJS && c->seen->is_idempotent &&
 	    p->kind == PROBLEM_REPLICAS)
 		return kafkajs_needs_keys();
-	if (family == FAMILY_AIOKAFKA && p->kind == PROBLEM_NEVER_BACK &&
-	    client_has_sequence_gap(c->seen))
-		return aiokafka_needs_new_producer();
+	if (p->kind == PROBLEM_NEVER_BACK && python_producer_was_refused(c->seen))
+		return python_needs_new_producer();
 	switch (p->kind) {
 	case PROBLEM_CRASH:
 		return library_phrase(MSG_APP_CHANGE_CATCH, errors,

@@ -32,9 +32,24 @@ static bool request_is_of_node(const char *id, int key)
 	return str_starts(id, "broker-") && strstr(id, "-fetcher-");
 }
 
+/* These libraries number their producers, and need a new one after an error. All of them count as the first one.
+ * Caller frees. */
+static char *client_id_of_series(const char *id)
+{
+	static const char *const series[] = {"kafka-python-producer-",
+					     "aiokafka-producer-"};
+	int64_t number;
+
+	for (size_t i = 0; i < ARRAY_LEN(series); i++)
+		if (str_starts(id, series[i]) &&
+		    str_to_int(id + strlen(series[i]), &number))
+			return xasprintf("%s1", series[i]);
+	return xstrdup(id);
+}
+
 void connection_identify(struct followed_connection *c, const struct exchange *x)
 {
-	c->client_id = xstrdup(x->client_id);
+	c->client_id = client_id_of_series(x->client_id);
 	c->is_own = client_id_is_own(c->client_id);
 	if (c->is_own ? !c->decoder->follows_own || strcmp(c->client_id, "kchaos") != 0
 		      : request_is_of_node(c->client_id, x->key))

@@ -77,7 +77,7 @@ static bool awaited_is_regular(const struct client_waits *c,
 }
 
 static void client_waits_note(struct client_waits *c, const struct live_client *l,
-			      size_t index, enum awaited_work work, int64_t now_ns)
+			      size_t index, enum awaited_work work)
 {
 	int64_t at_ns = work == AWAITED_WRITE ? l->acknowledged_ns : l->fetched_ns;
 	const char *origin = l->service ? l->service : l->program;
@@ -90,7 +90,7 @@ static void client_waits_note(struct client_waits *c, const struct live_client *
 		a->first_ns = a->last_ns = 0;
 		return;
 	}
-	a->first_ns = a->first_ns ? a->first_ns : now_ns;
+	a->first_ns = a->first_ns ? a->first_ns : at_ns;
 	awaited_set_last(a, at_ns);
 	if (!a->topic && work == AWAITED_WRITE && l->topics_written.len)
 		a->topic = xstrdup(l->topics_written.items[0]);
@@ -119,8 +119,8 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 		/* It commits rarely, and fetches only while it processes. */
 		if (client_id_is_streams(t->clients[i].client_id))
 			client_waits_skip_groups(c, &t->clients[i]);
-		client_waits_note(c, &t->clients[i], i, AWAITED_WRITE, now_ns);
-		client_waits_note(c, &t->clients[i], i, AWAITED_FETCH, now_ns);
+		client_waits_note(c, &t->clients[i], i, AWAITED_WRITE);
+		client_waits_note(c, &t->clients[i], i, AWAITED_FETCH);
 	}
 	for (size_t i = 0; w && i < w->n_groups; i++) {
 		const struct watched_group *g = &w->groups[i];
@@ -142,13 +142,14 @@ void client_waits_begin(struct client_waits *c, int64_t now_ns, int64_t timeout_
 	c->timeout_ns = timeout_ns;
 }
 
-/* An application may replace a client by one with another id. */
+/* An application may replace a client by one with another id. After a restart it begins with the first id again. */
 static bool awaited_was_replaced(const struct client_waits *c,
 				 const struct awaited_client *a)
 {
-	for (const struct awaited_client *b = a + 1; b < c->at + c->len; b++)
-		if (awaited_do_the_same(a, b) && b->first_ns > a->first_ns &&
-		    b->first_ns > a->last_ns)
+	for (const struct awaited_client *b = c->at; b < c->at + c->len; b++)
+		if (b != a && awaited_do_the_same(a, b) && b->last_ns > c->since_ns &&
+		    (b->first_ns > a->last_ns ||
+		     (c->is_restarted && b->is_early && !a->is_early)))
 			return true;
 	return false;
 }

@@ -93,6 +93,14 @@ static bool topics_are_covered(const struct text_list *old, const struct text_li
 	return old->len == 0;
 }
 
+static bool client_does_work_of(const struct captured_client *s,
+				const struct captured_client *old)
+{
+	return clients_share_origin(s, old) &&
+	       topics_are_covered(&old->topics_written, &s->topics_written) &&
+	       topics_are_covered(&old->topics_read, &s->topics_read);
+}
+
 /* An application may replace a client by one with another id. Returns when the first such one
  * connected; NEVER: none did. */
 static int64_t client_successor_ns(const struct application *a,
@@ -104,10 +112,7 @@ static int64_t client_successor_ns(const struct application *a,
 		const struct captured_client *s = a->clients[i].seen;
 
 		if (s && s->n_connections && s->first_success_ns != NEVER &&
-		    s->connections[0].opened_ns > after_ns &&
-		    clients_share_origin(s, old) &&
-		    topics_are_covered(&old->topics_written, &s->topics_written) &&
-		    topics_are_covered(&old->topics_read, &s->topics_read))
+		    s->connections[0].opened_ns > after_ns && client_does_work_of(s, old))
 			first = ns_min(first, s->connections[0].opened_ns);
 	}
 	return first == INT64_MAX ? NEVER : first;
@@ -254,6 +259,30 @@ static bool pause_is_by_design(const struct findings *f, const struct applicatio
 	return has_traffic;
 }
 
+/* When another client took over the work of one that paused; NEVER: none did. A restart may bring an earlier id back. */
+static int64_t client_relieved_ns(const struct findings *f, const struct application *a,
+				  const struct application_client *c,
+				  const struct outage *o)
+{
+	int64_t touched_ns = client_next_touched_ns(f, c, o->from_ns),
+		next_ns = client_successor_ns(a, c->seen, o->from_ns);
+	int64_t restarted_ns = client_restarted_ns(f, c);
+
+	if (!o->open)
+		return touched_ns < o->to_ns && next_ns < touched_ns ? next_ns : NEVER;
+	for (size_t i = 0;
+	     next_ns == NEVER && restarted_ns > o->from_ns && i < a->n_clients; i++) {
+		const struct captured_client *s = a->clients[i].seen;
+
+		if (s && s != c->seen && s->last_success_ns > restarted_ns &&
+		    s->first_success_ns < c->seen->first_success_ns &&
+		    c->seen->first_success_ns > f->actions[0].requested_ns &&
+		    client_does_work_of(s, c->seen))
+			return restarted_ns + 1;
+	}
+	return next_ns;
+}
+
 static void client_judge_pauses(const struct findings *f, struct application *a,
 				struct application_client *c)
 {
@@ -262,8 +291,7 @@ static void client_judge_pauses(const struct findings *f, struct application *a,
 
 	for (size_t i = 0; i < seen->n_pauses; i++) {
 		struct outage o = seen->pauses[i].outage;
-		int64_t next_ns = o.open ? client_successor_ns(a, seen, o.from_ns)
-					 : NEVER;
+		int64_t next_ns = client_relieved_ns(f, a, c, &o);
 
 		if (pause_is_by_design(f, a, c, &seen->pauses[i])) {
 			is_idle |= o.open;
@@ -462,7 +490,8 @@ static void application_judge_clients(const struct findings *f, struct applicati
 		struct application_client *c = &a->clients[i];
 
 		if (c->seen && c->seen->first_success_ns == NEVER && f->n_actions &&
-		    c->seen->last_request_ns > f->actions[0].requested_ns)
+		    c->seen->last_request_ns > f->actions[0].requested_ns &&
+		    client_successor_ns(a, c->seen, c->seen->last_request_ns) == NEVER)
 			client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
 						    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
 		if (!client_met_faults(f, c->seen))

@@ -109,7 +109,8 @@ static void check_add_database(const struct text_list *databases, struct strbuf 
 			   "      - fail-database: {service: [",
 			   databases,
 			   "], for: 3s}\n"
-			   "      - wait: 4s\n"
+			   "      - wait: 3s\n"
+			   "      - heal\n"
 			   "    until: {clients: served, timeout: 52s}\n\n");
 }
 
