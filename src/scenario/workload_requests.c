@@ -114,8 +114,8 @@ static char *copy_param(const struct params *p, const char *name)
 }
 
 /* NULL: it has none. A file that is not read stands for a body with an id. */
-static char *request_read_body(struct build *b, const struct ynode *map,
-			       const struct params *p)
+static char *request_body_of(struct build *b, const struct ynode *map,
+			     const struct params *p)
 {
 	const char *name = params_text(p, "body_file", NULL);
 	struct err e = {0};
@@ -167,7 +167,7 @@ static void request_read_http(struct build *b, const struct ynode *map,
 
 	w->target = copy_param(p, "url");
 	w->method = copy_param(p, "method");
-	w->body = request_read_body(b, map, p);
+	w->body = request_body_of(b, map, p);
 	w->status = copy_param(p, "status");
 	request_check_body(b, map, w);
 	if (!http_statuses_parse(w->status, &statuses))
@@ -201,7 +201,7 @@ static void request_read_command(struct build *b, const struct ynode *map,
 static void request_read_record(struct build *b, const struct ynode *map,
 				const struct params *p, struct workload_plan *w)
 {
-	w->body = request_read_body(b, map, p);
+	w->body = request_body_of(b, map, p);
 	w->key = copy_param(p, "key");
 	if (!w->body)
 		diags_report(b->diags, CODE_KEY_MISSING, ynode_key(map, "ask"),

@@ -21,6 +21,15 @@ static enum msg_id trial_of_settings(UNUSED const struct findings *f,
 	return why;
 }
 
+/* A writer with acks=0 has no idempotence either, but never retries. */
+static enum msg_id trial_of_retries(const struct findings *f, const struct application *a)
+{
+	for (size_t i = 0; i < a->n_clients; i++)
+		if (a->clients[i].seen && a->clients[i].seen->acks == USED_ACKS_0)
+			return MSG_TRY_UNCLEAR;
+	return trial_of_settings(f, a);
+}
+
 /* Ids count as followed if all stages were observed, and problems explain every loss. `beyond`: past the first topic. */
 static enum msg_id trial_of_ids(const struct findings *f, const struct application *a,
 				bool beyond)
@@ -200,7 +209,7 @@ static const struct known_bug {
 } known_bugs[] = {
 	{PROBLEM_UNCHECKED_SEND, MSG_BUG_UNCHECKED_SEND, trial_of_send},
 	{PROBLEM_ACKS, MSG_BUG_ACKS, trial_of_settings},
-	{PROBLEM_RETRIES, MSG_BUG_RETRIES, trial_of_settings},
+	{PROBLEM_RETRIES, MSG_BUG_RETRIES, trial_of_retries},
 	{PROBLEM_EARLY_COMMIT, MSG_BUG_EARLY_COMMIT, trial_of_restart},
 	{PROBLEM_REPROCESSED, MSG_BUG_REPROCESSED, trial_of_restart},
 	{PROBLEM_SKIPPED, MSG_BUG_SKIPPED, trial_of_errors},
