@@ -60,6 +60,9 @@ enum cpu_priority_level cpu_priority_for_plan(const struct plan *p)
 {
 	int64_t rate_mps = 0;
 
+	/* Docker has to start tcpdump before a broker that is starting listens. */
+	if (p->capture)
+		return CPU_PRIORITY_MODEST;
 	for (size_t i = 0; i < p->n_programs; i++)
 		if (!program_is_service(&p->programs[i]))
 			return CPU_PRIORITY_MODEST;
