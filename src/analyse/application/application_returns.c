@@ -118,6 +118,21 @@ static int64_t client_successor_ns(const struct application *a,
 	return first == INT64_MAX ? NEVER : first;
 }
 
+/* For a member of a group that never commits, and so shows no lag. */
+static bool member_left_records(const struct findings *f,
+				const struct application_client *c, int64_t left_ns)
+{
+	for (size_t i = 0; c->seen && c->seen->n_groups && i < c->seen->topics_read.len;
+	     i++) {
+		const struct watch_finding *t = findings_watch(
+			f, c->seen->topics_read.items[i], false);
+
+		if (t && !c->seen->groups[0].commits && t->moved_ns > left_ns + MOMENT_NS)
+			return true;
+	}
+	return false;
+}
+
 /* Decides whether a client is gone, by a part `s` of an outage that it did not end by itself. `group`: the one whose
  * offsets show the outage; NULL: the capture does. */
 static void client_decide_comeback(const struct findings *f, struct application_client *c,
@@ -136,7 +151,7 @@ static void client_decide_comeback(const struct findings *f, struct application_
 				    .idle_ns = client_idle_ns(f, c),
 				    .session_ns = client_session_ns(c)});
 
-	if (finished_ns != NEVER && group)
+	if (finished_ns != NEVER && (group || member_left_records(f, c, finished_ns)))
 		client_set_gone(
 			c, MESSAGE(APP_CONSUMER_ENDED, message_when(f, finished_ns)));
 	else if (finished_ns != NEVER)

@@ -202,7 +202,7 @@ struct stage_source {
 };
 
 /* When a reader ends, it has the last records in hand, and its backlog. Partitions are not read evenly, so the backlog
- * may reach further back than its size says. */
+ * may reach further back than its size says, though not beyond an earlier restart. */
 static bool action_reaches_reader(const struct findings *f,
 				  const struct action_finding *a, const void *subject,
 				  struct span *out)
@@ -225,6 +225,10 @@ static bool action_reaches_reader(const struct findings *f,
 				    (lag < most ? lag : most) * reader->request_every_ns);
 	}
 	out->from_ns -= FAULT_AHEAD_NS + 2 * backlog_ns;
+	for (const struct action_finding *b = f->actions; b < a; b++)
+		if (b->traits & ACTION_RESTARTS_APPLICATION &&
+		    b->done_ns < a->requested_ns)
+			out->from_ns = ns_max(out->from_ns, b->done_ns);
 	out->to_ns = a->effective_ns == NEVER ? a->requested_ns : a->effective_ns;
 	return true;
 }

@@ -111,6 +111,7 @@ static void check_add_database(const struct text_list *databases, struct strbuf 
 			   "], for: 3s}\n"
 			   "      - wait: 3s\n"
 			   "      - heal\n"
+			   "      - wait: 2s\n"
 			   "    until: {clients: served, timeout: 52s}\n\n");
 }
 

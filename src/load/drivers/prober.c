@@ -204,12 +204,16 @@ static void prober_warm_up(struct client *c)
 		int64_t now = control_now(a->control);
 		int cold = atomic_load(&c->cold);
 		bool is_http = a->plan->ask == OPERATION_HTTP;
-		/* An application that starts gets the requests of one client only. */
+		/* An application that starts gets the requests of one client only; the others follow at the usual rate. */
 		bool is_held = is_http && c->member > 0 &&
 			       !atomic_load(&c->team->is_answered);
 		struct request_result answer;
 
-		if (cold == 0 || is_held || (again != NEVER && now < again)) {
+		if (is_held)
+			again = now + c->member * (a->plan->every_ns < WARM_AGAIN_NS
+							   ? a->plan->every_ns
+							   : WARM_AGAIN_NS);
+		if (cold == 0 || (again != NEVER && now < again)) {
 			control_sleep(a->control, INT64_MAX);
 			continue;
 		}
