@@ -19,6 +19,8 @@ const struct guide_word guide_words[] = {
 	{TERM_OPERATION, "http", NULL, "requesting a URL of your own application"},
 	{TERM_OPERATION, "command", NULL,
 	 "running a command that checks your own application"},
+	{TERM_OPERATION, "record", NULL,
+	 "writing a record into a topic that your own application reads"},
 	{TERM_OUTCOME, "served", NULL,
 	 "completed within the workload's late_after, counted from its scheduled time"},
 	{TERM_OUTCOME, "late", NULL, "completed, but later than late_after"},

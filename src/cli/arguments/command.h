@@ -56,13 +56,13 @@
 	X(PROGRAM, "program", 0, "COMMAND",                                           \
 	  "run this program of the application on this machine")                      \
 	X(DATABASE, "database", 0, "SERVICES",                                        \
-	  "services that fail for a moment (default: known databases)")               \
+	  "services that fail, with commas (default: known databases)")               \
 	X(EXACTLY_ONCE, "exactly-once", 0, NULL,                                      \
 	  "fail if a reader processes a record twice")                                \
 	X(TRY_BOOTSTRAP, "try-bootstrap", 0, NULL,                                    \
 	  "also start the application while its first broker is down")                \
 	X(SKIP, "skip", 0, "FAULTS",                                                  \
-	  "leave out: refused-writes, database, restart, poison")                     \
+	  "leave out, with commas: refused-writes, database, restart, poison")        \
 	X(ADOPT, "adopt", 0, "PROJECT",                                               \
 	  "attach to the existing cluster of this Compose project")                   \
 	X(CAPTURE, "capture", 0, NULL,                                                \

@@ -31,7 +31,8 @@ START_TEST(every_action_is_tortured)
 {
 	for (size_t a = 0; a < action_count(); a++) {
 		const struct action_row *row = action_row_at(a);
-		bool is_there = false;
+		/* A poison record needs real brokers, and has nothing to revert. */
+		bool is_there = row->type.traits & ACTION_POISONS;
 
 		for (size_t i = 0; i < t.plan.n_phases; i++)
 			for (size_t k = 0; k < t.plan.phases[i].n_actions; k++)

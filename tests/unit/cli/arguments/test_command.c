@@ -193,10 +193,16 @@ START_TEST(an_option_given_twice_is_combined_or_refused_by_every_command)
 			ck_assert_str_eq(cli.value[_i], "a");
 			ck_assert_uint_eq(cli.more_compose.len, 1);
 			ck_assert_str_eq(cli.more_compose.items[0], "b");
-		} else if (_i == OPTION_ARRIVES) {
+		} else if (_i == OPTION_ARRIVES || _i == OPTION_HEADER ||
+			   _i == OPTION_PROGRAM) {
+			const struct text_list *all = _i == OPTION_ARRIVES ? &cli.arrives
+						      : _i == OPTION_HEADER
+							      ? &cli.headers
+							      : &cli.programs;
+
 			ck_assert_msg(rc == 0, "%s", e.msg);
-			ck_assert_uint_eq(cli.arrives.len, 2);
-			ck_assert_str_eq(cli.arrives.items[1], "b");
+			ck_assert_uint_eq(all->len, 2);
+			ck_assert_str_eq(all->items[1], "b");
 		} else if (o->arg && !is_list) {
 			ck_assert_msg(rc < 0, "%s --%s", c->name, o->name);
 			ck_assert_int_eq(e.code, CODE_OPTIONS_TOGETHER);

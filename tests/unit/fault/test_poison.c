@@ -1,0 +1,39 @@
+/* poison: when it is refused. tests/live/application/frameworks.sh writes real records. */
+#include "cluster/cluster_ops.h"
+#include "fault_world.h"
+#include "unit.h"
+
+START_TEST(an_adopted_cluster_needs_a_named_topic)
+{
+	struct action_plan a = {.kind = (char[]){"poison"}};
+
+	ctx.cluster->is_adopted = _i > 0;
+	if (_i == 2)
+		params_set(&a.params, "topic", "orders", 0);
+	ck_assert_int_eq(action_possible(&ctx, &a, &why), _i == 1 ? -1 : 0);
+	ctx.cluster->is_adopted = false;
+	params_release(&a.params);
+}
+END_TEST
+
+START_TEST(without_a_reader_it_has_no_subject)
+{
+	struct action_plan a = {.kind = (char[]){"poison"}};
+
+	ck_assert_int_eq(action_find(a.kind)->has_subject(&ctx, &a, &why), -1);
+	ck_assert_str_eq(why.msg, "no consumer group reads a topic");
+}
+END_TEST
+
+static Suite *poison_suite(void)
+{
+	Suite *s = suite_create("fault/poison");
+	TCase *t = tcase_create("refusals");
+
+	tcase_add_checked_fixture(t, topic_set_up, topic_tear_down);
+	tcase_add_loop_test(t, an_adopted_cluster_needs_a_named_topic, 0, 3);
+	tcase_add_test(t, without_a_reader_it_has_no_subject);
+	suite_add_tcase(s, t);
+	return s;
+}
+UNIT_SUITE(poison_suite)
