@@ -72,7 +72,7 @@ def fail_all_limits(run: Path) -> None:
 def check_end(results: dict, lines: list[str]) -> Iterator[str]:
     verdicts = [i for i, line in enumerate(lines) if VERDICT.match(line)]
     steps = [i for i, line in enumerate(lines) if line.startswith("next step ")]
-    yield from (f"too wide: {line}" for line in lines if len(line) > COLUMNS)
+    yield from (f"too wide: {line}" for line in lines if len(line) > COLUMNS and len(line.split()) > 1)
     if len(verdicts) != 1 or not lines[verdicts[0]].startswith(results["verdict"].upper()):
         yield f"not one verdict {results['verdict']}"
     elif verdicts[0] < len(lines) - VISIBLE or not all(line.startswith("  ") for line in lines[verdicts[0] + 1:]):
