@@ -140,11 +140,10 @@ struct followed_connection {
 	int32_t node;
 	char *service, *address, *client_id;
 	int64_t opened_ns, now_ns, last_request_ns, lost_ns;
-	bool is_start_seen, is_own;
+	bool is_start_seen, is_own, seeks_owner, has_worked, was_fetch_served;
 	/* borrowed; NULL: none, or not known */
 	const char *program;
 	struct owner_search owner;
-	bool seeks_owner;
 	/* the last one that it has joined or committed for; or NULL */
 	char *group;
 	/* The start of a request was guessed, after lost_ns, and the broker has answered none since. */
@@ -159,7 +158,6 @@ struct followed_connection {
 	struct exchange *arriving;
 	struct fetch_reader fetch;
 	struct fetch_progress progress;
-	bool was_fetch_served;
 	/* notes that may still be extended */
 	struct capture_note open[OPEN_NOTES];
 	size_t n_open;
@@ -168,7 +166,6 @@ struct followed_connection {
 	uint8_t noted_topics[CAPTURED_TOPICS_MAX / 8 + 1];
 	/* in decoder.live.clients, from 1; 0: not there */
 	size_t live_number;
-	bool has_worked;
 };
 
 /* Reads the body of a request or response. It sets r->bad if that is invalid. */

@@ -22,6 +22,9 @@ const struct glossary_row result_concepts[] = {
 	 "each request to an application can carry an id, which must arrive at the stages under "
 	 "`arrives`. A request that was served is accepted; its id is lost if a stage lacks it "
 	 "after the application has drained"},
+	{"checklist", "tried|not tried|known bugs|poison record",
+	 "each known bug of an application is found, tried and not found, or not tried; PASS says "
+	 "nothing about the last kind. A poison record is one that cannot be parsed"},
 	{"reverted", "undone",
 	 "a fault was ended, and what it had changed was restored"},
 	{"workload", "load",

@@ -103,7 +103,7 @@
 	/* the checklist */ \
 	X(BUGS_FOUND, "found: {0}", "найдено: {0}") \
 	X(BUGS_NOT_FOUND, "tried and not found: {0}", "проверено и не найдено: {0}") \
-	X(BUGS_NOT_TRIED, "not tried:", "не проверено:") \
+	X(BUGS_NOT_TRIED, "not tried in this run", "в этом прогоне не проверено") \
 	X(BUG_UNCHECKED_SEND, "result of send not checked", "результат отправки не проверяется") \
 	X(BUG_ACKS, "acks=0 or 1", "acks=0 или 1") \
 	X(BUG_RETRIES, "no idempotence", "нет идемпотентности") \

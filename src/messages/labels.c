@@ -38,6 +38,7 @@ static const struct {
 	{"time", "по времени"},
 	{"until", "по условию"},
 	{"timeout", "по тайм-ауту"},
+	{"left out", "пропущена"},
 	{"interrupted", "прервана"},
 	{"interrupted: the cluster was removed from outside",
 	 "прервана: кластер удалён извне"},

@@ -84,8 +84,14 @@ def compare_row(bars: list[Bar], row: str, column: float) -> Iterator[str]:
             return
 
 
+def whole_or_cut(label: str) -> str:
+    """A pattern; long labels end in an ellipsis."""
+    cuts = (f"{label[:n]}…" for n in range(18, len(label)))
+    return f"(?:{'|'.join(map(re.escape, (label, *cuts)))})"
+
+
 def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: bool) -> Iterator[str]:
-    named = re.escape(f"{kind} {name}") if is_watched else rf"(?!topic )\S+ {re.escape(name)}"
+    named = whole_or_cut(f"{kind} {name}") if is_watched else rf"(?!topic )\S+ {re.escape(name)}"
     for where, report, label, scale in (
             ("the screen", r.short, named if is_watched else rf"{name} \S*", r"([\d.]+) (s) a column"),
             ("the text", r.text, f"  {named}", r"one column is ([\d.]+) (s)"),
@@ -147,7 +153,7 @@ def compare(r: Reports) -> Iterator[str]:
         if " ".join(line.split()) not in screen and not is_about_application(results):
             yield f"the screen lacks the page's line: {line}"
     headline = re.search(r"<dt>longest outage</dt><dd><strong>(\d[^<]*)", r.page)
-    if headline and not re.search(rf"(; longest outage|stood still for( up to)?) {re.escape(headline[1])}", r.writeup):
+    if headline and not re.search(rf"(; longest outage|stood still for( up to)?|got no records for) {re.escape(headline[1])}", r.writeup):
         yield f"the write-up lacks the page's longest outage, {headline[1]}"
 
 

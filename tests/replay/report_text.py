@@ -92,7 +92,7 @@ def own_names(run, described, results):
     names |= {x["name"] for x in results.get("watched", []) + results.get("programs", [])}
     names |= {name for x in results.get("watched", []) for name in x["clients"]}
     for client in (results.get("capture") or {}).get("clients", []):
-        names |= {client["client_id"], client["library"], client["library_version"], *client["topics_written"],
+        names |= {client["name"], client["client_id"], client["library"], client["library_version"], *client["topics_written"],
                   *client["topics_read"], *(group["name"] for group in client["groups"])}
     names |= {text for x in results["exits"] for text in (x["cause"], *x["log"])}
     for path in Path(run).glob("events.jsonl"):

@@ -23,7 +23,7 @@ from report_text import (
     without,
 )
 
-NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Spring", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
+NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Spring", "Streams", "localhost", "librdkafka", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
 # min.insync.replicas, late_after, --seed, logs/, ISR, NotEnoughReplicasException, p99
 IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|\d+\.log\b|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
 OUTPUTS = [["html"], ["md"], ["md", "--verbose"], ["print"]]
@@ -31,7 +31,7 @@ LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
 # what the user has to type, and a sign in the legend of a timeline
 QUOTED = re.compile(r"`[^`]*`|(?<=  )x(?= [а-я])|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
 # in advice: send(record).get(), except kafka.errors.KafkaError; and the request that an error answered: x2 (Fetch)
-CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
+CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bif (?=\()|\bnew (?=[A-Z])|@Bean|\w+ = (?=[A-Z])|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
 AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
          r"[Пп]роизводител(?!ьн)": "продюсер", r"\b[Зз]ерн[оа]": "начальное значение",
          r"\d вопрос(а|ов)?\b": "запрос", r"\b[Оо]кн[оа] недоступности": "простой",

@@ -30,12 +30,30 @@ static enum msg_id trial_of_retries(const struct findings *f, const struct appli
 	return trial_of_settings(f, a);
 }
 
+/* Those of readers, or else those of acks=1. */
+static uint64_t application_explained_losses(const struct application *a, bool of_readers)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < a->n_clients; i++)
+		for (size_t k = 0; k < a->clients[i].n_problems; k++) {
+			const struct client_problem *p = &a->clients[i].problems[k];
+
+			if (of_readers ? p->kind == PROBLEM_EARLY_COMMIT ||
+						 p->kind == PROBLEM_SKIPPED
+				       : p->kind == PROBLEM_ACKS &&
+						 a->clients[i].seen->acks == USED_ACKS_1)
+				n += p->count;
+		}
+	return n;
+}
+
 /* Ids count as followed if all stages were observed, and problems explain every loss. `beyond`: past the first topic. */
 static enum msg_id trial_of_ids(const struct findings *f, const struct application *a,
 				bool beyond)
 {
 	enum msg_id why = beyond && f->n_arrivals ? MSG_TRY_MORE_IDS : MSG_TRY_IDS;
-	uint64_t lost = 0, explained = 0;
+	uint64_t lost = 0;
 
 	for (size_t i = 0; i < f->n_arrivals; i++) {
 		const struct arrival_finding *ids = &f->arrivals[i];
@@ -51,17 +69,7 @@ static enum msg_id trial_of_ids(const struct findings *f, const struct applicati
 		lost += beyond && has_topic ? ids->tally.lost - ids->stages[0].lost
 					    : ids->stages[0].lost;
 	}
-	for (size_t i = 0; i < a->n_clients; i++)
-		for (size_t k = 0; k < a->clients[i].n_problems; k++) {
-			const struct client_problem *p = &a->clients[i].problems[k];
-
-			if (beyond ? p->kind == PROBLEM_EARLY_COMMIT ||
-					     p->kind == PROBLEM_SKIPPED
-				   : p->kind == PROBLEM_ACKS &&
-					     a->clients[i].seen->acks == USED_ACKS_1)
-				explained += p->count;
-		}
-	return lost > explained ? MSG_TRY_UNCLEAR : why;
+	return lost > application_explained_losses(a, beyond) ? MSG_TRY_UNCLEAR : why;
 }
 
 static enum msg_id trial_of_send(const struct findings *f, const struct application *a)

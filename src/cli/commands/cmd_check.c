@@ -11,8 +11,6 @@
 #include "scenario/body_file.h"
 #include "scenario/scenario.h"
 
-#include <ctype.h>
-
 enum { CHECK_FILE_MAX = 256 * 1024 };
 
 static const char shipped_cluster[] = "localhost-3";
@@ -222,6 +220,7 @@ static int check_read_header(struct check *c, const char *header, struct err *e)
 	pair_list_set(&c->request.headers, pair.key, pair.value);
 	variable = check_header_variable(&pair);
 	if (variable) /* if this fails, the scenario reports the missing variable */
+		/* NOLINTNEXTLINE(concurrency-mt-unsafe): no thread runs yet */
 		(void)setenv(variable, value, 1);
 	free(variable);
 	free(pair.key);
@@ -235,9 +234,7 @@ static int check_read_options(struct check *c, struct err *e)
 	struct check_request *r = &c->request;
 	char *command = check_join_command(cli);
 
-	c->method = xstrdup_or_null(cli->value[OPTION_METHOD]);
-	for (char *letter = c->method; letter && *letter; letter++)
-		*letter = (char)toupper((unsigned char)*letter);
+	c->method = check_capitals(cli->value[OPTION_METHOD]);
 	*r = (struct check_request){.image = cli->value[OPTION_IMAGE],
 				    .client_config = cli->value[OPTION_CLIENT_CONFIG],
 				    .profiles = cli->value[OPTION_PROFILE],

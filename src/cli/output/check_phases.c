@@ -159,10 +159,10 @@ static bool check_follows_reader(const struct check_request *r)
 void check_add_phases(const struct check_request *r, struct strbuf *out)
 {
 	bool restarts = !text_list_has(&r->skipped, "restart");
-	struct text_list databases = text_list_has(&r->skipped, "database")
-					     ? (struct text_list){0}
-					     : r->databases;
+	struct text_list databases = {0};
 
+	if (!text_list_has(&r->skipped, "database"))
+		databases = r->databases;
 	strbuf_addstr(out, check_start);
 	strbuf_addstr(out, check_leader);
 	strbuf_addstr(out,

@@ -121,17 +121,27 @@ static bool check_has_id(const struct check_request *r)
 	return has;
 }
 
+char *check_capitals(const char *text)
+{
+	char *copy = xstrdup_or_null(text);
+
+	for (char *c = copy; c && *c; c++)
+		if (*c >= 'a' && *c <= 'z')
+			*c = (char)(*c - 'a' + 'A');
+		else if (!isalnum((unsigned char)*c))
+			*c = '_';
+	return copy;
+}
+
 char *check_header_variable(const struct text_pair *header)
 {
-	char *name;
+	char *name = check_capitals(header->key);
+	char *variable = header_is_public(header->key, header->value)
+				 ? NULL
+				 : xasprintf("KCHAOS_HEADER_%s", name);
 
-	if (header_is_public(header->key, header->value))
-		return NULL;
-	name = xasprintf("KCHAOS_HEADER_%s", header->key);
-	for (char *c = name; *c; c++)
-		*c = (char)(isalnum((unsigned char)*c) ? toupper((unsigned char)*c)
-						       : '_');
-	return name;
+	free(name);
+	return variable;
 }
 
 static void check_add_headers(const struct pair_list *headers, struct strbuf *out)

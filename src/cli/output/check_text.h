@@ -34,6 +34,9 @@ struct check_request {
 	bool is_exactly_once;
 };
 
+/* "X-Key" becomes "X_KEY". Takes NULL. Caller frees. */
+char *check_capitals(const char *text);
+
 /* A header may be a credential, so the scenario takes its value from this variable. NULL: it stands in the file.
  * Caller frees. */
 char *check_header_variable(const struct text_pair *header);

@@ -198,8 +198,10 @@ void phase_cells_add(struct table *t, const struct findings *f, size_t phase,
 	TABLE_ADD(t, ELAPSED_TEXT(p->begin_ns, f->begin_ns),
 		  ELAPSED_TEXT(p->end_ns, f->begin_ns),
 		  !p->ended ? phrase_template(MSG_PAGE_CUT_OFF, lang)
-		  : p->why  ? label_in(p->why, lang)
-			    : "?");
+		  : p->why  ? label_in(p->ended_by == PHASE_END_LEFT_OUT ? "left out"
+									 : p->why,
+				      lang)
+			   : "?");
 	if (f->observed)
 		table_add_change(t, sentence_node(f, p->controller_begin),
 				 sentence_node(f, p->controller_end), lang);

@@ -106,6 +106,13 @@ class Capture:
         logs = (note for note in self.by_kind["log"] if not note.get("text"))
         return {(self.topics[note["topic"]], note["partition"]): note["count"] for note in logs}
 
+    @cached_property
+    def purged_below(self) -> dict[tuple[str, int], int]:
+        """The starts of the partitions in which a client has deleted records."""
+        purged = {(self.topics[note["topic"]], note["partition"]) for note in self.notes("deletes")}
+        starts = {(self.topics[note["topic"]], note["partition"]): note["value"] for note in self.by_kind["log"]}
+        return {log: start for log, start in starts.items() if log in purged}
+
     def is_acknowledged(self, write: Write) -> bool:
         """In a transaction, its next end must be a commit."""
         if write.outcome != 0 or not write.is_transactional:

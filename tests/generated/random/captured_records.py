@@ -69,7 +69,8 @@ def find_sends(capture: Capture) -> list[Send]:
         end = capture.log_ends.get(log, FOREVER)
         if is_acknowledged and write.offset >= 0:
             place = (*log, write.offset + n)
-            there = capture.stored.get(place)
+            is_purged = write.offset + n < capture.purged_below.get(log, 0)
+            there = content if is_purged else capture.stored.get(place)
             is_unknown = there is None and write.offset + n < end
             return Send(
                 write, content, True, place if there in forms(content) else None, is_unknown

@@ -416,6 +416,8 @@ class Expectation:
         phases = range(len(self.run.plan["phases"])) if self.phase < 0 else [self.phase]
         whys = [self.run.phases[n].why if n < len(self.run.phases) else None for n in phases]
         failed = [e for e in self.run.events("action", step="failed") if e["phase"] in phases]
+        if self.phase < 0:
+            whys = [why for why in whys if not str(why).startswith("left out: ")]
         return bool(failed) or any(why not in ("time", "until", "timeout") for why in whys)
 
     def is_generator_late(self) -> bool:

@@ -1,5 +1,6 @@
 /* poison: when it is refused. tests/live/application/frameworks.sh writes real records. */
 #include "cluster/cluster_ops.h"
+#include "fake_admin.h"
 #include "fault_world.h"
 #include "unit.h"
 
