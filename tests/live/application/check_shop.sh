@@ -24,17 +24,17 @@ is_wrong_request_told() {
 }
 live check "a wrong URL ends the run with the status and the answer" is_wrong_request_told
 
-record shop-bugs check_shop shop-bugs
-check "the shop fails" is "$rc" 1 shop-bugs
-check "its three bugs are named" test "$(problems shop-bugs)" = "api:acks-1 api:no-idempotence api:unchecked-send"
-check "the advice is in the words of Java's client" grep -qF 'send(record).get()' "$work/shop-bugs.out"
+record shop-fails check_shop shop-fails
+check "the shop fails" is "$rc" 1 shop-fails
+check "its three bugs are named" test "$(problems shop-fails)" = "api:acks-1 api:no-idempotence api:unchecked-send"
+check "the advice is in the words of Java's client" grep -qF 'send(record).get()' "$work/shop-fails.out"
 live check "the scenario that is left is valid" "$KCHAOS" validate -q kchaos-check.yaml
 
 echo "# mine" >>kchaos-check.yaml
 sed -i 's/"false"/"true"/; s/ACKS: "1"/ACKS: all/' compose.yaml
-record shop-correct check_shop shop-correct
-check "the mended shop passes" is "$rc" 0 shop-correct
-check "it has no problem" test -z "$(problems shop-correct)"
-check "both clients came back" test "$(comebacks shop-correct)" = "api:yes packing:yes"
+record shop-passes check_shop shop-passes
+check "the mended shop passes" is "$rc" 0 shop-passes
+check "it has no problem" test -z "$(problems shop-passes)"
+check "both clients came back" test "$(comebacks shop-passes)" = "api:yes packing:yes"
 live check "an edited scenario is kept" grep -qx "# mine" kchaos-check.yaml
 live check "nothing is left" nothing_left
