@@ -184,6 +184,15 @@ static void table_add_change(struct table *t, struct message from, struct messag
 	message_release(&to);
 }
 
+static const char *phase_end_label(const struct phase_finding *p, enum lang lang)
+{
+	if (!p->ended)
+		return phrase_template(MSG_PAGE_CUT_OFF, lang);
+	if (p->ended_by == PHASE_END_LEFT_OUT)
+		return label_in("left out", lang);
+	return p->why ? label_in(p->why, lang) : "?";
+}
+
 void phase_cells_add(struct table *t, const struct findings *f, size_t phase,
 		     enum lang lang)
 {
@@ -196,12 +205,7 @@ void phase_cells_add(struct table *t, const struct findings *f, size_t phase,
 		return;
 	}
 	TABLE_ADD(t, ELAPSED_TEXT(p->begin_ns, f->begin_ns),
-		  ELAPSED_TEXT(p->end_ns, f->begin_ns),
-		  !p->ended ? phrase_template(MSG_PAGE_CUT_OFF, lang)
-		  : p->why  ? label_in(p->ended_by == PHASE_END_LEFT_OUT ? "left out"
-									 : p->why,
-				      lang)
-			   : "?");
+		  ELAPSED_TEXT(p->end_ns, f->begin_ns), phase_end_label(p, lang));
 	if (f->observed)
 		table_add_change(t, sentence_node(f, p->controller_begin),
 				 sentence_node(f, p->controller_end), lang);
