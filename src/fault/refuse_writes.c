@@ -59,7 +59,7 @@ static unsigned topic_writer_kinds(const struct plan *plan, const struct live_tr
 	return kinds;
 }
 
-static int refuse_fail_transactions(const char *topic, enum code code, struct err *e)
+static int refuse_fail_transactions(const char *topic, int code, struct err *e)
 {
 	return err_set(
 		e, code,
