@@ -196,6 +196,7 @@ void decoder_free(struct decoder *d)
 	strbuf_release(&d->decompressed);
 	socket_owners_release(&d->owners);
 	live_traffic_release(&d->live);
+	text_list_release(&d->live_client_ids);
 	(void)pthread_mutex_destroy(&d->live_lock);
 	mem_wipe(&d->secret, sizeof(d->secret));
 	free(d);

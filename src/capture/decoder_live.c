@@ -84,6 +84,15 @@ static void live_add_name(struct text_list *names, const char *name)
 		text_list_add(names, name);
 }
 
+void live_note_client_id(struct followed_connection *c)
+{
+	if (c->is_own)
+		return;
+	(void)pthread_mutex_lock(&c->decoder->live_lock);
+	live_add_name(&c->decoder->live_client_ids, c->client_id);
+	(void)pthread_mutex_unlock(&c->decoder->live_lock);
+}
+
 void live_note_write(struct followed_connection *c, const struct captured_write *w,
 		     const char *topic)
 {
@@ -160,6 +169,7 @@ struct live_traffic decoder_live(struct decoder *d)
 	struct live_traffic copy = {0};
 
 	(void)pthread_mutex_lock(&d->live_lock);
+	copy.n_client_ids = d->live_client_ids.len;
 	copy.unread_connections = d->live.unread_connections;
 	for (size_t i = 0; i < d->live.n_brokers; i++)
 		*GROW(copy.brokers, copy.n_brokers) = d->live.brokers[i];

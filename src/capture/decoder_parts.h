@@ -70,6 +70,7 @@ struct decoder {
 	struct socket_owners owners;
 	pthread_mutex_t live_lock;
 	struct live_traffic live;
+	struct text_list live_client_ids;
 };
 
 /* A request that waits for its response. */
@@ -226,6 +227,7 @@ struct seen_topic *field_topic(struct followed_connection *c, struct wire_reader
 			       bool is_id);
 
 /* decoder_live.c */
+void live_note_client_id(struct followed_connection *c);
 /* It was acknowledged, or has acks=0. `topic` NULL: only its id is known. */
 void live_note_write(struct followed_connection *c, const struct captured_write *w,
 		     const char *topic);

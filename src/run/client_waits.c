@@ -110,7 +110,8 @@ void client_waits_skip_groups(struct client_waits *c, const struct live_client *
 void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 			 const struct watched *w, int64_t now_ns)
 {
-	size_t n_known = t->n_clients + (w ? w->n_groups + w->n_topics : 0);
+	size_t n_known = t->n_clients + t->n_client_ids +
+			 (w ? w->n_groups + w->n_topics : 0);
 
 	if (n_known != c->n_known)
 		c->news_ns = now_ns;

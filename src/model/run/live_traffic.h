@@ -23,8 +23,6 @@ struct live_client {
 	/* that it has joined, or committed for */
 	struct text_list groups;
 	bool is_transactional;
-	/* A fetch was empty or reached the end of its logs, and none has failed or left records
-	 * since it was sent. */
 };
 
 struct live_broker {
@@ -38,6 +36,8 @@ struct live_traffic {
 	/* in the order of their first write, fetch or join, which never changes */
 	struct live_client *clients;
 	size_t n_clients;
+	/* Different client ids so far, also of clients that have only connected. */
+	size_t n_client_ids;
 	struct live_broker *brokers;
 	size_t n_brokers;
 	/* Connections that could not be read, as with TLS. Those of kchaos may be among them. */

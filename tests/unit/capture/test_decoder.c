@@ -257,6 +257,7 @@ START_TEST(a_write_with_acks_0_counts_during_the_run)
 	c->acks = 0;
 	kit_produce(c, "a", 1000);
 	live = decoder_live(captured.decoder);
+	ck_assert_uint_eq(live.n_client_ids, 1);
 	ck_assert_int_eq(live.clients[0].acknowledged_ns, MS(1000));
 	ck_assert(text_list_has(&live.clients[0].topics_written, "t"));
 	live_traffic_release(&live);

@@ -126,6 +126,19 @@ START_TEST(the_start_needs_five_quiet_seconds_and_the_reader)
 }
 END_TEST
 
+START_TEST(a_client_that_has_only_connected_delays_the_start)
+{
+	struct strbuf seen = STRBUF_INIT;
+
+	client_waits_update(&waits, &traffic, NULL, AT(21));
+	traffic.n_client_ids++;
+	client_waits_update(&waits, &traffic, NULL, AT(24));
+	ck_assert(!client_waits_started(&waits, NULL, false, AT(28), &seen));
+	ck_assert(client_waits_started(&waits, NULL, false, AT(29), &seen));
+	strbuf_release(&seen);
+}
+END_TEST
+
 static Suite *client_waits_suite(void)
 {
 	Suite *s = suite_create("run/client_waits");
@@ -141,6 +154,7 @@ static Suite *client_waits_suite(void)
 	tcase_add_loop_test(t, a_writer_of_the_start_is_not_awaited_after_a_restart, 0,
 			    2);
 	tcase_add_test(t, the_start_needs_five_quiet_seconds_and_the_reader);
+	tcase_add_test(t, a_client_that_has_only_connected_delays_the_start);
 	suite_add_tcase(s, t);
 	return s;
 }
