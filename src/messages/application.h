@@ -56,6 +56,8 @@
 	X(APP_BUFFERED_NOT_KILLED, "and the application was not killed in that state", "а в этом состоянии приложение не завершали") \
 	X(APP_CRASH, "crash at an error of Kafka: {0}", "падение при ошибке Kafka: {0}") \
 	X(APP_CRASH_DURING, "crash during a fault: {0}", "падение во время отказа: {0}") \
+	X(APP_EXIT_ON_REPLACED, "this may not happen with the file's own Kafka; if a topic was missing, create it before the start", \
+	  "с Kafka из файла этого может не быть; если не было топика, создайте его до запуска") \
 	X(APP_ONE_BOOTSTRAP, "one bootstrap server: it starts through {0}, and reached no other broker in {1} without it", \
 	  "один сервер начального подключения: клиент начинает с {0} и без него не подключился к другим брокерам за {1}") \
 	X(APP_NEVER_BACK, "never came back: not served since {0}, although Kafka was whole again for {1}", \

@@ -443,10 +443,13 @@ static void client_add_exit(const struct findings *f, struct application_client 
 {
 	struct message m = MESSAGE(EXIT_AT, exit_message(f, x),
 				   message_when(f, x->at_ns));
+	bool is_early = !f->n_actions || x->at_ns < f->actions[0].requested_ns;
 
 	if (x->cause)
 		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, message_text(x->cause)));
-	if (!f->n_actions || x->at_ns < f->actions[0].requested_ns || x->from_outside)
+	if (is_early && exit_mentions_kafka(x) && f->run->header.replacement.nodes)
+		message_append(&m, "; ", MESSAGE_PLAIN(APP_EXIT_ON_REPLACED));
+	if (is_early || x->from_outside)
 		client_add_problem(c, PROBLEM_EXIT, 0, m);
 	else if (exit_is_restart_after_refusal(f, x))
 		client_add_problem(c, PROBLEM_CRASH, 0, MESSAGE(APP_CRASH_DURING, m))

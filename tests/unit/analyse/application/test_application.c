@@ -299,9 +299,12 @@ END_TEST
 
 START_TEST(an_exit_before_the_faults_is_not_blamed_on_kafka)
 {
+	run.header.replacement.nodes = _i ? 3 : 0;
 	add_exit(15, 1, "kafka: no such file");
 	assert_problems("api: exit");
 	assert_recovered(VERDICT_FAIL);
+	ck_assert_int_eq(story_has("may not happen with the file's own Kafka"), _i);
+	run.header.replacement.nodes = 0;
 }
 END_TEST
 
@@ -668,7 +671,7 @@ static Suite *application_suite(void)
 	tcase_add_test(t, duplicates_that_a_later_stage_removes_are_a_risk);
 	tcase_add_loop_test(t, a_group_that_stops_committing_never_came_back, 0, 2);
 	tcase_add_test(t, a_crash_is_named_once_and_fails);
-	tcase_add_test(t, an_exit_before_the_faults_is_not_blamed_on_kafka);
+	tcase_add_loop_test(t, an_exit_before_the_faults_is_not_blamed_on_kafka, 0, 2);
 	tcase_add_test(t, a_producer_that_finishes_early_proves_nothing);
 	tcase_add_loop_test(t, a_member_that_never_reads_passes_only_while_it_stands_by,
 			    0, 2);
