@@ -101,13 +101,16 @@ static void decoder_on_finished(UNUSED void *arg, void *connection,
 	connection_stop(c);
 }
 
-static void decoder_on_closed(UNUSED void *arg, void *connection,
-			      UNUSED enum traffic_end how, int64_t at_ns)
+static void decoder_on_closed(UNUSED void *arg, void *connection, enum traffic_end how,
+			      int64_t at_ns)
 {
 	struct followed_connection *c = connection;
 
 	if (c->ended_by == ENDED_UNSEEN)
 		c->now_ns = at_ns;
+	/* Nothing of it was stored or acknowledged. Only a write with acks=0 is lost there. */
+	if (how == TRAFFIC_STALE && !c->has_worked)
+		connection_leave_out(c);
 	fetch_end_waiting(c);
 	connection_stop(c);
 	connection_flush_notes(c);

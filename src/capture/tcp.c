@@ -25,6 +25,7 @@ struct tcp_flow {
 	struct tcp_half half[2]; /* by enum traffic_side */
 	uint32_t first;          /* the number of the client's first byte */
 	bool is_start_seen;
+	bool has_broker_sent;
 	bool is_identified;
 	/* It stays in the table, so that late segments are not taken for another connection. */
 	bool is_closed;
@@ -237,10 +238,14 @@ static void flow_add(struct tcp_table *t, struct tcp_flow *f, const struct segme
 	struct tcp_half *h = &f->half[from];
 
 	if (s->flags & SEGMENT_RST) {
-		flow_finish(t, f, from, true);
+		if (s->is_outgoing && !f->is_start_seen && !f->has_broker_sent)
+			f->how = TRAFFIC_STALE;
+		else
+			flow_finish(t, f, from, true);
 		flow_close(t, f);
 		return;
 	}
+	f->has_broker_sent |= s->is_outgoing;
 	if (s->flags & SEGMENT_ACK)
 		flow_acknowledge(t, f, other, s->ack);
 	/* The number of an empty segment may be that of a keep-alive, which is one too low. */

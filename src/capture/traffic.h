@@ -41,6 +41,9 @@ enum traffic_end {
 	TRAFFIC_CLOSED_BY_BROKER,
 	/* the capture or the node has ended, or there were too many connections */
 	TRAFFIC_UNFOLLOWED,
+	/* Its start was not seen, and the node's only packet was a reset: the client sent on a
+	 * connection from before the node's restart. */
+	TRAFFIC_STALE,
 };
 
 /* A period in which the packets of a node were captured, or in which it ran without that. */

@@ -269,7 +269,10 @@ const struct capture_findings *kit_analyse(void)
 		return captured.run.findings.capture;
 	for (size_t i = 0; i < captured.n_connections; i++) {
 		captured.sink.closed(captured.sink.arg, captured.connections[i]->followed,
-				     TRAFFIC_UNFOLLOWED, MS(61000));
+				     captured.connections[i]->is_stale
+					     ? TRAFFIC_STALE
+					     : TRAFFIC_UNFOLLOWED,
+				     MS(61000));
 		free(captured.connections[i]);
 	}
 	if (captured.period.node) {

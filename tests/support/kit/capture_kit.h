@@ -37,6 +37,7 @@ TCase *capture_case(Suite *s, const char *name);
 
 struct kit_connection {
 	void *followed;
+	bool is_stale;
 	const char *client_id;
 	int32_t asked, answered;
 	/* of the next requests */

@@ -266,6 +266,19 @@ END_TEST
 
 /* ---- who is a client ---- */
 
+START_TEST(a_stale_connection_is_a_doubt_only_with_acks_0)
+{
+	struct kit_connection *c = kit_connect_from(
+		&(struct traffic_connection){.node = 1, .service = "app"}, "p", 0);
+
+	c->acks = _i ? 0 : -1;
+	c->is_stale = true;
+	kit_produce(c, "a", 1000);
+	ck_assert_uint_eq(kit_analyse()->n_clients, (size_t)_i);
+	ck_assert(!_i || kit_analyse()->clients[0].is_partly_seen);
+}
+END_TEST
+
 START_TEST(nodes_and_kchaos_are_left_out)
 {
 	struct live_traffic live;
@@ -451,6 +464,7 @@ static Suite *capture_decoder_suite(void)
 			    0, READ_CASES);
 	tcase_add_test(tc, a_write_with_acks_0_counts_during_the_run);
 	tcase_add_test(tc, nodes_and_kchaos_are_left_out);
+	tcase_add_loop_test(tc, a_stale_connection_is_a_doubt_only_with_acks_0, 0, 2);
 	tcase_add_test(tc, clients_have_names_that_tell_them_apart);
 	tcase_add_loop_test(tc, tls_is_not_observed, 0, 2);
 	tcase_add_loop_test(tc, an_unknown_version_is_not_observed, 0, 2);

@@ -48,7 +48,8 @@ static void on_finished(UNUSED void *arg, UNUSED void *connection, enum traffic_
 static void on_closed(UNUSED void *arg, UNUSED void *connection, enum traffic_end how,
 		      UNUSED int64_t at_ns)
 {
-	static const char *const names[] = {"by-client", "by-broker", "unfollowed"};
+	static const char *const names[] = {"by-client", "by-broker", "unfollowed",
+					    "stale"};
 
 	strbuf_addf(&told, "%s ", names[how]);
 }
@@ -183,6 +184,16 @@ START_TEST(an_older_connection_is_marked)
 }
 END_TEST
 
+START_TEST(a_connection_that_the_node_does_not_know_is_stale)
+{
+	client(ACK, 500, 900, "ask");
+	if (_i)
+		broker(ACK, 900, 503, "");
+	broker(RST, 900, 0, "");
+	check_told(_i ? "join c:ask b-rst by-broker " : "join c:ask stale ");
+}
+END_TEST
+
 START_TEST(a_port_that_is_used_again_is_another_connection)
 {
 	shake_hands();
@@ -266,6 +277,7 @@ static Suite *tcp_suite(void)
 	tcase_add_test(tc, the_acknowledgement_of_a_fin_is_no_byte);
 	tcase_add_test(tc, a_reset_closes_the_connection);
 	tcase_add_test(tc, an_older_connection_is_marked);
+	tcase_add_loop_test(tc, a_connection_that_the_node_does_not_know_is_stale, 0, 2);
 	tcase_add_test(tc, a_port_that_is_used_again_is_another_connection);
 	tcase_add_test(tc, a_node_is_left_out);
 	tcase_add_test(tc, early_segments_are_limited_in_number);
