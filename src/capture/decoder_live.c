@@ -170,7 +170,6 @@ struct live_traffic decoder_live(struct decoder *d)
 
 	(void)pthread_mutex_lock(&d->live_lock);
 	copy.n_client_ids = d->live_client_ids.len;
-	copy.unread_connections = d->live.unread_connections;
 	for (size_t i = 0; i < d->live.n_brokers; i++)
 		*GROW(copy.brokers, copy.n_brokers) = d->live.brokers[i];
 	for (size_t i = 0; i < d->live.n_clients; i++)

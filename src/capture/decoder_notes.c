@@ -107,9 +107,6 @@ void connection_note_unread(struct followed_connection *c, enum unread_reason wh
 
 	if (c->noted_reasons & 1U << why)
 		return;
-	(void)pthread_mutex_lock(&c->decoder->live_lock);
-	c->decoder->live.unread_connections += !c->noted_reasons;
-	(void)pthread_mutex_unlock(&c->decoder->live_lock);
 	c->noted_reasons |= 1U << why;
 	note.text = xstrdup_or_null(what);
 	connection_note(c, note);

@@ -40,8 +40,6 @@ struct live_traffic {
 	size_t n_client_ids;
 	struct live_broker *brokers;
 	size_t n_brokers;
-	/* Connections that could not be read, as with TLS. Those of kchaos may be among them. */
-	uint64_t unread_connections;
 };
 
 void live_traffic_release(struct live_traffic *t);
