@@ -19,6 +19,9 @@ PRODUCERS = ("shop", "meter", "billing", "feed", "stock")
 
 variant, journal = sys.argv[1], pathlib.Path(sys.argv[3])
 results = json.loads(pathlib.Path(sys.argv[2]).read_text())
+notes = map(json.loads, pathlib.Path(sys.argv[2]).with_name("capture").joinpath("notes.jsonl").read_text().splitlines())
+# Each node's packets are read up to this time, and a little further, which differs from node to node.
+capture_end = max(note["until_ns"] for note in notes if note["kind"] == "period")
 failures = []
 
 
@@ -61,7 +64,7 @@ def judge_producer(client):
     """
     name, records, end = client["name"], client["records"], client["last_success_ns"]
     sent = ids(name, "sent", end)
-    heard = ids(name, "acked", end - 10**6)
+    heard = ids(name, "acked", min(end, capture_end) - 10**6)
     most = len(sent & (ids(name, "acked") | stored))
     acknowledged = records["acknowledged"]
     figures = f"kchaos {acknowledged}, own {len(heard)} to {most}"
