@@ -102,12 +102,21 @@ static bool line_is_message(const char *line)
 	return *line && !strchr(" \t\r\n}", *line) && !str_starts(line, "Node.js v");
 }
 
+static bool line_is_info(const char *line)
+{
+	for (; *line && *line != '\n'; line++)
+		if (str_starts(line, " INFO "))
+			return true;
+	return false;
+}
+
 const char *log_last_message(const char *log)
 {
 	const char *last = log;
 
 	for (const char *at = strchr(log, '\n'); at; at = strchr(at + 1, '\n'))
-		if (line_is_message(at + 1))
+		if (line_is_message(at + 1) &&
+		    !(str_starts(last, "Caused by: ") && line_is_info(at + 1)))
 			last = at + 1;
 	return last;
 }

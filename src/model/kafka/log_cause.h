@@ -14,6 +14,7 @@
 void log_cause(const char *log, char *out, size_t cap);
 
 /* The same for any program: the last line that is not indented, as the frames of a stack trace are.
+ * After the cause of a Java exception, lines at INFO are those of the shutdown, and do not count.
  * It ends at the next line break. */
 const char *log_last_message(const char *log);
 

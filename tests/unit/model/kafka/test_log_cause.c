@@ -10,6 +10,9 @@ static const struct {
 	{"Traceback:\n  File \"a.py\"\nKeyError: 1\n", "KeyError: 1\n"},
 	{"started\nKafkaJSError: no leader\n    at send (a.js:1) {\n  retriable: true\n}\n\nNode.js v18.20.4\n",
 	 "KafkaJSError: no leader\n"},
+	{"StreamsException\nCaused by: bad byte\n\tat A.b\n[main] INFO closed\n",
+	 "Caused by: bad byte\n"},
+	{"Caused by: old\n[main] WARN slow\n[main] INFO done\n", "[main] INFO done\n"},
 };
 
 START_TEST(the_last_message_is_the_error_and_not_its_trace)
