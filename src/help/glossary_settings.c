@@ -23,6 +23,11 @@ const struct glossary_row setting_concepts[] = {
 	 "After a crash, writes with acks=all wait about this long"},
 	{"broker.heartbeat.interval.ms", NULL,
 	 "of a broker: the time between two heartbeats to the controller"},
+	{"group.initial.rebalance.delay.ms", NULL,
+	 "of a broker: how long an empty group waits for more members before it assigns partitions"},
+	{"processing.guarantee", NULL,
+	 "of Kafka Streams: with exactly_once_v2 it writes results and offsets in one transaction; "
+	 "by default, a restart repeats the results since the last commit"},
 	{"replica.lag.time.max.ms", NULL,
 	 "of a broker: how long a follower may be behind before the leader takes it out of the "
 	 "ISR"},
