@@ -1,9 +1,12 @@
 #!/bin/bash
 # `kchaos check` names the three bugs of the shipped shop, and passes it after the changes that it advises.
+# BUGS_RUN and CORRECT_RUN name other kept runs for a replay.
 # Covers: src/cli/commands/cmd_check src/cli/output/check_text compose/shop/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
+
+readonly bugs=${BUGS_RUN:-shop-bugs} correct=${CORRECT_RUN:-shop-correct}
 
 cp -R "$top/compose/shop" "$work/shop"
 cd "$work/shop" || exit 3
@@ -24,17 +27,17 @@ is_wrong_request_told() {
 }
 live check "a wrong URL ends the run with the status and the answer" is_wrong_request_told
 
-record shop-fails check_shop shop-fails
-check "the shop fails" is "$rc" 1 shop-fails
-check "its three bugs are named" test "$(problems shop-fails)" = "api:acks-1 api:no-idempotence api:unchecked-send"
-check "the advice is in the words of Java's client" grep -qF 'send(record).get()' "$work/shop-fails.out"
+record "$bugs" check_shop "$bugs"
+check "the shop fails" is "$rc" 1 "$bugs"
+check "its three bugs are named" test "$(problems "$bugs")" = "api:acks-1 api:no-idempotence api:unchecked-send"
+check "the advice is in the words of Java's client" grep -qF 'send(record).get()' "$work/$bugs.out"
 live check "the scenario that is left is valid" "$KCHAOS" validate -q kchaos-check.yaml
 
 echo "# mine" >>kchaos-check.yaml
 sed -i 's/"false"/"true"/; s/ACKS: "1"/ACKS: all/' compose.yaml
-record shop-passes check_shop shop-passes
-check "the mended shop passes" is "$rc" 0 shop-passes
-check "it has no problem" test -z "$(problems shop-passes)"
-check "both clients came back" test "$(comebacks shop-passes)" = "api:yes packing:yes"
+record "$correct" check_shop "$correct"
+check "the mended shop passes" is "$rc" 0 "$correct"
+check "it has no problem" test -z "$(problems "$correct")"
+check "both clients came back" test "$(comebacks "$correct")" = "api:yes packing:yes"
 live check "an edited scenario is kept" grep -qx "# mine" kchaos-check.yaml
 live check "nothing is left" nothing_left
