@@ -204,3 +204,19 @@ struct web_response web_client_request(struct web_client *c, const struct web_re
 	curl_slist_free_all(routes);
 	return r;
 }
+
+bool web_port_is_closed(const struct web_request *q)
+{
+	struct web_client *c = web_client_new();
+	struct curl_slist *routes = web_client_set_route(c->curl, q);
+	enum web_outcome outcome;
+
+	web_client_set_options(c, q);
+	(void)curl_easy_setopt(c->curl, CURLOPT_CONNECT_ONLY, 1L);
+	(void)curl_multi_add_handle(c->multi, c->curl);
+	outcome = web_client_wait(c, q);
+	(void)curl_multi_remove_handle(c->multi, c->curl);
+	web_client_free(c);
+	curl_slist_free_all(routes);
+	return outcome == WEB_NOT_CONNECTED;
+}

@@ -58,4 +58,7 @@ void web_client_free(struct web_client *c); /* NULL is fine */
 
 struct web_response web_client_request(struct web_client *c, const struct web_request *q);
 
+/* Opens a connection for the request and closes it, without sending it. True: it was refused. */
+bool web_port_is_closed(const struct web_request *q);
+
 #endif

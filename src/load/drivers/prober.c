@@ -30,6 +30,9 @@ enum { TRANSPORT = -195 };
 #define REFUSED_NS (3 * NS_PER_S)
 #define FAILING_NS (30 * NS_PER_S)
 
+/* Many applications open their port first, and connect to Kafka in this time. Some die of an earlier request. */
+#define CONNECTING_NS (2 * NS_PER_S)
+
 struct prober {
 	struct request_client ask;
 	struct client *client;
@@ -195,15 +198,37 @@ static void prober_note_refusal(struct prober *a, const struct request_result *a
 	}
 }
 
+/* Sends no request. Returns when the first one is due. */
+static int64_t prober_await_port(struct prober *a)
+{
+	int64_t again = 0;
+
+	a->ask.awaits_port = true;
+	while (a->ask.awaits_port && !control_warmup_is_over(a->control)) {
+		int64_t now = control_now(a->control);
+
+		if (now < again) {
+			control_sleep(a->control, again);
+			continue;
+		}
+		again = now + WARM_AGAIN_NS;
+		(void)prober_send_request(a, 0, now, true);
+	}
+	a->ask.awaits_port = false;
+	return control_now(a->control) + CONNECTING_NS;
+}
+
 static void prober_warm_up(struct client *c)
 {
 	struct prober *a = c->data;
+	bool is_http = a->plan->ask == OPERATION_HTTP;
 	int64_t again = NEVER;
 
+	if (is_http && c->member == 0 && plan_start_phase(a->control->plan) >= 0)
+		again = prober_await_port(a);
 	while (!control_warmup_is_over(a->control)) {
 		int64_t now = control_now(a->control);
 		int cold = atomic_load(&c->cold);
-		bool is_http = a->plan->ask == OPERATION_HTTP;
 		/* An application that starts gets the requests of one client only; the others follow at the usual rate. */
 		bool is_held = is_http && c->member > 0 &&
 			       !atomic_load(&c->team->is_answered);

@@ -62,6 +62,8 @@ struct request_client {
 	struct request_record *record;   /* NULL: another kind */
 	/* http, in the warm-up: the start of the last response that was not the expected one */
 	struct strbuf refusal;
+	/* http: a request only connects, and fails. The first one that finds the port open clears this. */
+	bool awaits_port;
 	/* group: the member that has not left, or NULL; and one of `conns`, to its coordinator */
 	char *member;
 	struct kconn *coordinator;

@@ -144,6 +144,16 @@ static struct web_response http_send(const struct request_client *a, struct web_
 	return r;
 }
 
+static struct web_response http_try_port(struct request_client *a, struct web_request q)
+{
+	char *url = request_id_fill(a->plan->target, &a->ids, a->seq);
+
+	q.url = url;
+	a->awaits_port = web_port_is_closed(&q);
+	free(url);
+	return (struct web_response){.outcome = WEB_NOT_CONNECTED};
+}
+
 void request_http(struct request_client *a, int64_t until_ns, struct request_result *out)
 {
 	struct request_http *h = a->http;
@@ -162,7 +172,7 @@ void request_http(struct request_client *a, int64_t until_ns, struct request_res
 		}
 	}
 	q.timeout_ns = until_ns - control_now(a->control);
-	r = http_send(a, q);
+	r = a->awaits_port ? http_try_port(a, q) : http_send(a, q);
 	if (r.outcome == WEB_ANSWERED) {
 		http_answer(a, &r, out);
 		if (out->error && !control_warmup_is_over(a->control))

@@ -70,6 +70,18 @@ START_TEST(a_response_has_status_and_content)
 }
 END_TEST
 
+START_TEST(a_port_is_tried_without_a_request)
+{
+	struct web_request q = request("POST");
+
+	(void)ask("GET", NULL);
+	ck_assert(!web_port_is_closed(&q));
+	assert_sent("POST", false);
+	q.via = "127.0.0.1:1";
+	ck_assert(web_port_is_closed(&q));
+}
+END_TEST
+
 START_TEST(content_is_sent_with_its_type)
 {
 	(void)ask("POST", "{\"id\": 7}");
@@ -191,6 +203,7 @@ static Suite *web_client_suite(void)
 	tcase_set_timeout(tc, 30);
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, a_response_has_status_and_content);
+	tcase_add_test(tc, a_port_is_tried_without_a_request);
 	tcase_add_test(tc, content_is_sent_with_its_type);
 	tcase_add_test(tc, a_head_request_waits_for_no_content);
 	tcase_add_test(tc, a_redirect_is_a_response);
