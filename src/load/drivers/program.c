@@ -90,6 +90,11 @@ static void program_describe_end(struct client *c, int exit_code)
 	struct strbuf cause = STRBUF_INIT;
 
 	utf8_add_escaped(&cause, line, PROGRAM_CAUSE_CHARS);
+	/* KafkaJS gives up on a topic that KRaft is still creating, but waits with ZooKeeper. */
+	if (c->control->topology->replacement.nodes && strstr(line, "topic"))
+		strbuf_addstr(
+			&cause,
+			"; Kafka was replaced: if a topic was missing, create it before the start");
 	(void)err_set(&c->end, CODE_PROGRAM_ENDED,
 		      "program '%s' ended with exit code %d%s; %s%s", c->plan->name,
 		      exit_code, exit_code ? "" : " (if it may, give it 'finite: true')",
