@@ -46,6 +46,12 @@ static void summary_write_banner(const struct page *p)
 	html_write(p, "</div></div>\n");
 }
 
+/* The account of an application can fill a screen, so it stands above the timeline only if the run did not pass. */
+static bool application_comes_first(const struct page *p)
+{
+	return p->r->v.overall != VERDICT_PASS;
+}
+
 void section_verdict(const struct page *p)
 {
 	struct tree replaced = page_section(p, SECTION_REPLACED, DETAIL_FULL);
@@ -54,7 +60,8 @@ void section_verdict(const struct page *p)
 	summary_write_banner(p);
 	html_write_tree(p, &replaced);
 	summary_write(p, section_gaps);
-	summary_write_titled(p, SECTION_APPLICATION);
+	if (application_comes_first(p))
+		summary_write_titled(p, SECTION_APPLICATION);
 	html_write(p, "<div id=\"r%zu-expect\">\n", p->number);
 	summary_write(p, section_expectations);
 	html_write(p, "</div>\n");
@@ -70,6 +77,8 @@ void section_summary(const struct page *p)
 	if (*plan_question_in(p->plan, p->t->lang))
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n", W(p, QUESTION),
 			   plan_question_in(p->plan, p->t->lang));
+	if (!application_comes_first(p))
+		summary_write_titled(p, SECTION_APPLICATION);
 	summary_write(p, section_key_figures);
 	summary_write(p, section_story);
 	summary_write(p, section_remarks);
