@@ -42,9 +42,9 @@ check "start: takes effect, by 'stopped'" await start 1 effective
 check "start: the engine shows it running" test "$(state)" = "running 0"
 check "pause: takes effect" await pause 1 effective
 check "pause: the engine shows it paused" test "$(state)" = "paused 0"
+address=$(addresses)
 check "pause: ends after its time" await pause 1 undone
 check "pause: the engine shows it running" test "$(state)" = "running 0"
-address=$(addresses)
 check "disconnect: takes effect" await disconnect 1 effective
 check "disconnect: it has no address" test -z "$(addresses)"
 check "disconnect: ends after its time" await disconnect 1 undone
