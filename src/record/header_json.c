@@ -109,6 +109,8 @@ static const struct json_member workload_rows[] = {
 	LOAD_OPTIONAL(TEXT, client),
 	LOAD_OPTIONAL(SOME64, abort_every),
 	LOAD_OPTIONAL(SOME64, abort_ppm),
+	LOAD_OPTIONAL(SOME64, tombstones_ppm),
+	LOAD_OPTIONAL(SOME64, each_record_ns),
 	LOAD_OPTIONAL(TEXT, bootstrap),
 	LOAD_OPTIONAL(IDS, bootstrap_nodes),
 	LIST_OPTIONAL("config_warnings", struct workload_plan, config_warnings,
@@ -484,6 +486,9 @@ static int read_header(struct run_header *h, json_t *root, struct err *e)
 	if (header_check_texts(h, e) < 0 || header_check_phases(&h->plan, e) < 0 ||
 	    header_check_topics(&h->plan, e) < 0)
 		return -1;
+	for (size_t i = 0; i < h->plan.n_workloads; i++)
+		workload_set_tombstones(&h->plan.workloads[i],
+					h->plan.workloads[i].tombstones_ppm);
 	return header_check_plan(&h->plan, e);
 }
 

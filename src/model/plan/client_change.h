@@ -21,6 +21,9 @@ enum client_state {
 
 enum { ALL_MEMBERS = -1 };
 
+/* The range of `each_record`, for a struct bound. */
+#define EACH_RECORD_BOUND "each_record", NS_PER_MS, 600 * NS_PER_S, "1ms to 10m"
+
 struct client_change {
 	const char *workload;   /* NULL: all producing and consuming workloads */
 	int member;             /* from 0, or ALL_MEMBERS */
