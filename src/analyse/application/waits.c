@@ -1,6 +1,7 @@
 #include "analyse/application/waits.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "model/plan/program.h"
 #include "model/run/watched.h"
 
@@ -203,6 +204,7 @@ static void text_list_add_new(struct text_list *l, const char *text, size_t len)
 static void group_add_members(struct watch_finding *w, const struct event *ev)
 {
 	w->is_active |= ev->member > 0;
+	w->is_share_group = ev->text && str_starts(ev->text, SHARE_STATE_PREFIX);
 	for (const char *line = ev->clients ? ev->clients : ""; *line;) {
 		size_t len = strcspn(line, "\n"), host = len;
 

@@ -37,7 +37,9 @@ static const struct kapi_row apis[] = {
 	{"ShareGroupDescribe", KAPI_SHARE_GROUP_DESCRIBE, 0, 1, 1},
 	{"AddRaftVoter", KAPI_ADD_RAFT_VOTER, 0, 0, 0},
 	{"RemoveRaftVoter", KAPI_REMOVE_RAFT_VOTER, 0, 0, 0},
-	{"DescribeShareGroupOffsets", KAPI_DESCRIBE_SHARE_GROUP_OFFSETS, 0, 0, 0},
+	{"StreamsGroupDescribe", KAPI_STREAMS_GROUP_DESCRIBE, 0, 0, 0},
+	/* Version 0 has no lag. */
+	{"DescribeShareGroupOffsets", KAPI_DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, 1},
 };
 
 const struct kapi_row *kapi_row(enum kapi api)
