@@ -1,5 +1,6 @@
 #include "analyse/application/waits.h"
 
+#include "analyse/application/overtaken.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/plan/program.h"
@@ -18,6 +19,7 @@ struct position_wait {
 	/* It has a commit that may be from before an outage, and so ends the wait only if no lag is left. */
 	bool is_doubtful;
 	struct span doubt;
+	struct overtaken overtaken;
 };
 
 struct subject_replay {
@@ -122,6 +124,7 @@ static void group_review_waits(const struct wait_replay *r, struct subject_repla
 		struct position_wait *p = &s->positions[i];
 		bool has_lag = watched_position_lag(&g->positions[i], r->now) > 0;
 
+		overtaken_add_offset(&p->overtaken, g->positions[i].offset, when.to_ns);
 		if (has_lag && !p->is_waiting) {
 			p->is_waiting = true;
 			p->begin = when;
@@ -191,6 +194,22 @@ static void replay_commits(struct wait_replay *r, const struct event *ev,
 	}
 }
 
+static void replay_log_start(const struct wait_replay *r, const struct event *ev)
+{
+	const struct watched_topic *t = watched_topic(r->now, ev->topic);
+
+	for (size_t i = 0; t && i < t->n_readers; i++) {
+		const struct watched_group *g = &r->now->groups[t->readers[i]];
+		struct subject_replay *s = replay_find_subject(r, g->name, true);
+		size_t k = watched_position_index(g, (size_t)(t - r->now->topics),
+						  ev->partition);
+
+		if (s && k < s->n_positions)
+			overtaken_add_log_start(&s->positions[k].overtaken, r->f->run,
+						ev);
+	}
+}
+
 static void text_list_add_new(struct text_list *l, const char *text, size_t len)
 {
 	enum { NAMES_KEPT = 100 };
@@ -233,6 +252,8 @@ static void group_finish(struct wait_replay *r, struct subject_replay *s,
 			subject_add_wait(r, w, p->begin, end, true);
 		if (g->positions[i].is_read && !text_list_has(&w->topics, topic))
 			text_list_add(&w->topics, topic);
+		if (g->positions[i].is_read && w->overtaken < INT64_MAX / 2)
+			w->overtaken += p->overtaken.records;
 		w->end_partition_lag = ns_max(
 			w->end_partition_lag,
 			watched_position_lag(&g->positions[i],
@@ -341,6 +362,8 @@ static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 	} else if (ev->kind == EVENT_GROUP) {
 		group_add_members(&replay_subject(r, ev->name, true, ev->at_ns)->found,
 				  ev);
+	} else if (ev->kind == EVENT_LOG_START && r->now) {
+		replay_log_start(r, ev);
 	} else if (ev->kind == EVENT_WATCHED) {
 		replay_observed(r, ev);
 	} else if (ev->kind == EVENT_RUN && r->now && !r->written && ev->text &&
