@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/plan/action.h"
 #include "model/run/watched.h"
 
 /* ---- names ---- */
@@ -111,10 +112,10 @@ static int selector_check_partition(const struct selector_term *t,
 	topic = find_topic(plan, t->name, e);
 	if (!topic)
 		return -1;
-	if (topic_lacks_partition(topic, t->number))
+	if (t->number >= plan_most_partitions(plan, topic))
 		return err_set(e, CODE_NO_PARTITION,
 			       "'%s' has no partition %d; it has 0 to %d", topic->name,
-			       t->number, topic->partitions - 1);
+			       t->number, plan_most_partitions(plan, topic) - 1);
 	if ((t->kind == SELECT_FOLLOWERS || t->kind == SELECT_LAGGARD) &&
 	    topic->replication == 1)
 		return err_set(e, CODE_SELECTOR_NOBODY,

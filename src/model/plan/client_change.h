@@ -1,6 +1,6 @@
 /*
  * client_change.h - a change of a workload's clients by an action: stopped, killed, paused,
- * started.
+ * slowed, started.
  *
  * Owner: plain data; the workload's name is borrowed. Threads: none. Fails: never.
  */
@@ -30,6 +30,11 @@ struct client_change {
 	enum client_state want; /* RUNNING also resumes a paused client */
 	/* for a group: the number of members that should run; 0: see `want` */
 	int running;
+	/* Instead of a state: consumers take this time for each record; 0: see above. The change of all
+	 * workloads to RUNNING ends all such times. */
+	int64_t each_record_ns;
+	/* It reverts the earlier change with the same member and `each_record_ns`. */
+	bool ends_slowing;
 };
 
 #endif
