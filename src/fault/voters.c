@@ -32,6 +32,16 @@ static int voters_suit(UNUSED const struct action_row *row, const struct topolog
 	return 0;
 }
 
+static bool voter_is_in_view(const struct view *v, const void *id)
+{
+	return view_is_voter(v, *(const int32_t *)id);
+}
+
+static bool voter_is_out_of_view(const struct view *v, const void *id)
+{
+	return !voter_is_in_view(v, id);
+}
+
 /* Kafka changes one voter at a time. */
 static int voters_change(struct action_ctx *ctx, const struct action_plan *a,
 			 enum admin_voter_change how, struct action_result *r,
@@ -52,6 +62,10 @@ static int voters_change(struct action_ctx *ctx, const struct action_plan *a,
 				       text, e) < 0)
 			return -1;
 		r->effective_ns = clock_now(ctx->clock);
+		action_await_view(ctx,
+				  how == ADMIN_ADD_VOTER ? voter_is_in_view
+							 : voter_is_out_of_view,
+				  &n->id);
 	}
 	return 0;
 }
