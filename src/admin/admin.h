@@ -61,7 +61,7 @@ int admin_replicas(struct cluster *c, const char *topic, int32_t partition,
 int admin_reassign(struct cluster *c, const char *topic, int32_t partition,
 		   const struct ids *to /* or NULL */, int64_t timeout_ns, struct err *e);
 
-/* True while it is being reassigned. */
+/* True while it is being reassigned; `topic` NULL: any partition. */
 int admin_is_reassigning(struct cluster *c, const char *topic, int32_t partition,
 			 int64_t timeout_ns, bool *out, struct err *e);
 

@@ -306,9 +306,13 @@ int admin_is_reassigning(struct cluster *c, const char *topic, int32_t partition
 	list_reassignments_request(&body, topic, partition, NODE_TIMEOUT_MS);
 	if (admin_request(c, admin_change_side(c), &list_reassignments_response, &body,
 			  timeout_ns, &v, e) < 0)
-		return err_wrap(e, "cannot determine whether %s/%d is being reassigned",
-				topic, partition);
-	*out = reassignment_view_find(&v, topic, partition) != NULL;
+		return !topic ? err_wrap(e, "cannot list the reassignments")
+			      : err_wrap(
+					e,
+					"cannot determine whether %s/%d is being reassigned",
+					topic, partition);
+	*out = topic ? reassignment_view_find(&v, topic, partition) != NULL
+		     : v.n_topics > 0;
 	response_release(&list_reassignments_response, &v);
 	return 0;
 }

@@ -211,6 +211,23 @@ static int reassign_write_undo(struct action_ctx *ctx,
 	return rc;
 }
 
+struct begun_move {
+	const struct reassigned_partition *of;
+	const struct ids *to;
+};
+
+static bool move_is_in_view(const struct view *v, const void *arg)
+{
+	const struct begun_move *m = arg;
+	const struct partition_view *p = view_partition(v, m->of->topic,
+							m->of->partition);
+
+	for (size_t i = 0; p && i < m->to->len; i++)
+		if (!ids_has(&p->replicas, m->to->id[i]))
+			return false;
+	return true;
+}
+
 static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
 		   const struct ids *to, int64_t limit_ns, struct action_result *r,
 		   struct strbuf *text, struct err *e)
@@ -227,6 +244,8 @@ static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
 	r->effective_ns = clock_now(ctx->clock);
 	if (!p->only_begins)
 		strbuf_addf(text, " in %s", DURATION_TEXT(r->effective_ns - begun));
+	else if (rc == 0)
+		action_await_view(ctx, move_is_in_view, &(struct begun_move){p, to});
 	return rc;
 }
 

@@ -104,6 +104,20 @@ START_TEST(a_move_without_waiting_is_cancelled_at_the_end)
 }
 END_TEST
 
+START_TEST(a_wait_lasts_until_no_reassignment_is_listed)
+{
+	kafka.moving_left = 2;
+	ck_assert_int_eq(run_with("wait", "", "reassignments", "done", 0), 0);
+	ck_assert_int_eq(kafka.calls, 3);
+	kafka.moving_left = -1;
+	ck_assert_int_eq(act("wait", (struct given[]){{"reassignments", "done", 0},
+						      {"timeout", "", 1},
+						      {NULL, NULL, 0}}),
+			 -1);
+	ck_assert_int_eq(why.code, CODE_IN_VAIN);
+}
+END_TEST
+
 static Suite *fault_move_suite(void)
 {
 	Suite *s = suite_create("fault/move");
@@ -119,6 +133,7 @@ static Suite *fault_move_suite(void)
 	tcase_add_test(m, a_partition_that_is_none_is_refused_before_the_run);
 	tcase_add_loop_test(m, a_damaged_entry_of_the_journal_is_told, 0, 2);
 	tcase_add_test(m, a_move_without_waiting_is_cancelled_at_the_end);
+	tcase_add_test(m, a_wait_lasts_until_no_reassignment_is_listed);
 	suite_add_tcase(s, m);
 	return s;
 }
