@@ -121,9 +121,11 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 	if (getenv("RUNS"))
 		add_runs(&all, getenv("RUNS"));
 	claims = all.count[AGREES] + all.count[DIFFERS];
-	(void)fprintf(stderr, "predict: %zu runs; right %zu, wrong %zu, no claim %zu\n",
-		      all.runs, all.count[AGREES], all.count[DIFFERS],
-		      all.count[NO_CLAIM]);
+	(void)fprintf(
+		stderr,
+		"predict: %zu runs; right %zu, wrong %zu, undecided %zu, no claim %zu\n",
+		all.runs, all.count[AGREES], all.count[DIFFERS], all.count[UNDECIDED],
+		all.count[NO_CLAIM]);
 	(void)fprintf(stderr,
 		      "predict: producers with lost records: %zu announced, %zu not; "
 		      "without: %zu announced, %zu not\n",
