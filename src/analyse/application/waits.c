@@ -236,6 +236,17 @@ static void group_add_members(struct watch_finding *w, const struct event *ev)
 	}
 }
 
+static int64_t group_overtaken(const struct subject_replay *s,
+			       const struct watched_group *g)
+{
+	int64_t records = 0;
+
+	for (size_t i = 0; i < s->n_positions && records < INT64_MAX / 2; i++)
+		if (g->positions[i].is_read)
+			records += s->positions[i].overtaken.records;
+	return records;
+}
+
 static void group_finish(struct wait_replay *r, struct subject_replay *s,
 			 const struct watched_group *g)
 {
@@ -252,14 +263,13 @@ static void group_finish(struct wait_replay *r, struct subject_replay *s,
 			subject_add_wait(r, w, p->begin, end, true);
 		if (g->positions[i].is_read && !text_list_has(&w->topics, topic))
 			text_list_add(&w->topics, topic);
-		if (g->positions[i].is_read && w->overtaken < INT64_MAX / 2)
-			w->overtaken += p->overtaken.records;
 		w->end_partition_lag = ns_max(
 			w->end_partition_lag,
 			watched_position_lag(&g->positions[i],
 					     r->written ? r->written : r->now));
 	}
 	w->records = g->committed.total;
+	w->overtaken = group_overtaken(s, g);
 	w->is_active |= w->records > 0;
 	w->end_lag = watched_lag(g, r->written ? r->written : r->now);
 	w->is_measured = watched_group_commits(g) ||
