@@ -93,8 +93,8 @@ void ids_move_to_back(struct ids *s, int32_t id)
 /* Before the run, and in a static quorum, each controller is a voter. */
 static bool selector_is_voter(const struct selector_world *w, const struct node *n)
 {
-	return w->view && w->view->voters.len ? view_is_voter(w->view, n->id)
-					      : (n->roles & ROLE_CONTROLLER) != 0;
+	return n->roles & ROLE_CONTROLLER &&
+	       (!w->view || !w->view->voters.len || view_is_voter(w->view, n->id));
 }
 
 /* Its roles, with ROLE_CONTROLLER only for a voter. */
