@@ -106,7 +106,7 @@ def dynamic_command() -> list[str]:
 def service(cluster: Cluster, node: str) -> Mapping:
     n = cluster.id_of(node)
     roles, listeners, ports = [], [], []
-    settings = cluster.settings | {
+    settings: Mapping = cluster.settings | {
         "node.id": n,
         **quorum_settings(cluster),
         "controller.listener.names": "CONTROLLER",

@@ -398,11 +398,23 @@ static Suite *load_client_groups_suite(void)
 	tcase_add_test(consumers, a_paused_member_keeps_its_partition_and_reads_on);
 	tcase_add_test(consumers, a_group_gets_one_member_more_and_one_less);
 	tcase_add_test(consumers, the_warm_up_waits_until_each_member_has_its_share);
-	tcase_add_test(consumers, a_slow_consumer_takes_its_time_but_not_at_the_end);
-	tcase_add_test(consumers, the_longest_of_overlapping_slowings_counts_until_heal);
 	suite_add_tcase(s, consumers);
+	return s;
+}
+
+static Suite *load_slow_clients_suite(void)
+{
+	Suite *s = suite_create("load/clients:slow");
+	TCase *tc = tcase_create("slow");
+
+	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_set_timeout(tc, 60);
+	tcase_add_test(tc, a_slow_consumer_takes_its_time_but_not_at_the_end);
+	tcase_add_test(tc, the_longest_of_overlapping_slowings_counts_until_heal);
+	suite_add_tcase(s, tc);
 	return s;
 }
 
 UNIT_LONG_SUITE(load_clients_suite)
 UNIT_LONG_SUITE(load_client_groups_suite)
+UNIT_SUITE(load_slow_clients_suite)
