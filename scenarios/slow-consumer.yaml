@@ -69,6 +69,7 @@ expect:
   # Members commit every 5 s; what the slow one had read since may come again.
   - redelivered: {workload: ledger, at_most: 1000}
   - lost: 0
+  - skipped: 0
 
 questions:
   - ask:

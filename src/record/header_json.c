@@ -486,9 +486,7 @@ static int read_header(struct run_header *h, json_t *root, struct err *e)
 	if (header_check_texts(h, e) < 0 || header_check_phases(&h->plan, e) < 0 ||
 	    header_check_topics(&h->plan, e) < 0)
 		return -1;
-	for (size_t i = 0; i < h->plan.n_workloads; i++)
-		workload_set_tombstones(&h->plan.workloads[i],
-					h->plan.workloads[i].tombstones_ppm);
+
 	return header_check_plan(&h->plan, e);
 }
 

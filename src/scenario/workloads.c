@@ -137,7 +137,7 @@ static void read_tombstones(struct build *b, const struct ynode *map,
 {
 	const char *why = NULL;
 
-	workload_set_tombstones(w, params_num(p, "tombstones", 0));
+	w->tombstones_ppm = params_num(p, "tombstones", 0);
 	if (!w->tombstones_ppm || w->is_java) /* refused with its other keys */
 		return;
 	if (workload_is_perf(w))

@@ -22,7 +22,8 @@ const char *loss_cause_name(enum loss_cause c)
 	static const char *const names[] = {[LOSS_UNEXPLAINED] = "unknown",
 					    [LOSS_DAMAGED_LOG] = "damaged log",
 					    [LOSS_UNCLEAN_ELECTION] = "unclean election",
-					    [LOSS_NOT_COPIED] = "not copied"};
+					    [LOSS_NOT_COPIED] = "not copied",
+					    [LOSS_TOPIC_DELETED] = "topic deleted"};
 
 	return names[c];
 }
@@ -131,8 +132,15 @@ static void loss_find_cause(struct lost_series *s)
 {
 	const struct workload_plan *w =
 		&s->f->run->header.plan.workloads[s->loss.workload];
+	const struct cluster_change *deleted = changes_find(
+		&s->f->changes, CHANGE_TOPIC_DELETED, w->topic, -1);
 	const struct partition_step *change = NULL;
 
+	if (deleted && deleted->at_ns >= s->loss.damage.from_ns) {
+		s->loss.cause = LOSS_TOPIC_DELETED;
+		s->loss.cause_ns = deleted->at_ns;
+		return;
+	}
 	for (size_t i = 0; i < s->f->n_actions; i++)
 		if (loss_find_damage(s, i))
 			return;
@@ -152,6 +160,28 @@ static void loss_find_cause(struct lost_series *s)
 	}
 	if (change && w->acks == ACKS_LEADER)
 		loss_set_election(s, change, LOSS_NOT_COPIED);
+}
+
+struct loss_risk partition_loss_risk(const struct findings *f, size_t topic,
+				     int32_t partition)
+{
+	const struct cluster_change *deleted = changes_find(
+		&f->changes, CHANGE_TOPIC_DELETED, f->run->header.plan.topics[topic].name,
+		-1);
+	struct partition_history h = partition_history_of(f, topic, partition);
+	struct loss_risk r = {deleted ? deleted->at_ns : INT64_MIN, INT64_MIN};
+
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (action_damages_logs(&f->actions[i]))
+			r.of_all_ns = ns_max(r.of_all_ns, f->actions[i].effective_ns);
+	for (size_t i = 0; i < h.len; i++) {
+		if (partition_election_is_unclean(h, &h.steps[i]))
+			r.of_all_ns = ns_max(r.of_all_ns, h.steps[i].at_ns);
+		if (partition_step_before(h, &h.steps[i]))
+			r.of_leader_ns = h.steps[i].at_ns + OBSERVED_WITHIN_NS;
+	}
+	r.of_leader_ns = ns_max(r.of_leader_ns, r.of_all_ns);
+	return r;
 }
 
 /* ---- the list ---- */
@@ -224,7 +254,8 @@ static uint64_t losses_of_partition(struct findings *f, size_t workload,
 				s.loss.damage.from_ns = it->done_ns;
 			if (it->done_ns > s.loss.damage.to_ns)
 				s.loss.damage.to_ns = it->done_ns;
-		} else if (s.loss.damage.records && it->outcome == OUTCOME_ACKED) {
+		} else if (s.loss.damage.records && it->outcome == OUTCOME_ACKED &&
+			   !(it->flags & (RECORD_REMOVED | RECORD_DOUBTFUL))) {
 			/* Clients may write to the old and to the new leader at the same time. */
 			s.until_ns = OBSERVED_WITHIN_NS +
 				     (it->done_ns > s.loss.damage.to_ns

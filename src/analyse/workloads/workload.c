@@ -204,6 +204,7 @@ static void workload_analyse(struct findings *f, size_t workload, struct records
 	scheduled_load_count(w, &in);
 	if (p->kind == WORKLOAD_CONSUME)
 		find_end_to_end(f, w, &s);
+	w->never_received = s.never_received;
 	w->rates = workload_has_due_times(p) ? rates_of(f, &s, p->late_after_ns)
 					     : rates_new(f);
 	if (w->measurable)

@@ -150,9 +150,8 @@ struct workload_plan {
 	/* Transactions that are aborted on purpose: each n-th, or parts per million; 0: none. */
 	int64_t abort_every;
 	int64_t abort_ppm;
-	/* Share of the records that have a key and no value: as recorded, and from 0 to 1. */
+	/* Share of the records that have a key and no value. */
 	int64_t tombstones_ppm;
-	double tombstones;
 
 	/* consume */
 	char *group; /* NULL: no group, partitions are assigned manually */
@@ -364,11 +363,6 @@ static inline bool workload_is_transactional(const struct workload_plan *w)
 static inline bool workload_aborts_on_purpose(const struct workload_plan *w)
 {
 	return w->abort_every > 0 || w->abort_ppm > 0;
-}
-static inline void workload_set_tombstones(struct workload_plan *w, int64_t ppm)
-{
-	w->tombstones_ppm = ppm;
-	w->tombstones = (double)ppm / 1e6;
 }
 /* Does it abort its transaction number `n`, counted from 1 after the warm-up? */
 bool workload_aborts_transaction(const struct workload_plan *w, int64_t n);

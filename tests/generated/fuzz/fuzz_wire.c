@@ -3,6 +3,7 @@
 #include "kafka/protocol/api_groups.h"
 #include "kafka/protocol/api_partitions.h"
 #include "kafka/protocol/api_sasl.h"
+#include "kafka/protocol/api_voters.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -33,6 +34,9 @@ static const struct response *const messages[] = {
 	&describe_acls_response,
 	&group_offsets_response,
 	&share_offsets_response,
+	&create_partitions_response,
+	&add_voter_response,
+	&remove_voter_response,
 };
 
 static const enum kapi descriptions[] = {KAPI_CONSUMER_GROUP_DESCRIBE,

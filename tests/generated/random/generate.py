@@ -457,7 +457,7 @@ def state_expectations(dice: Random) -> list[Mapping]:
 
 
 def record_expectations(dice: Random, workloads: Mapping) -> list[Mapping]:
-    kinds = ["lost", "duplicated", "reordered", "unaccounted"]
+    kinds = ["lost", "duplicated", "reordered", "unaccounted", "skipped", "isr_changes"]
     if any("transactional" in keys for keys in workloads.values()):
         kinds += ["torn_transactions", "aborted_visible"]
     return [{kind: 0} for kind in dice.sample(kinds, 3)]

@@ -34,7 +34,7 @@ static int read_with(const char *workload, const char *actions)
 START_TEST(the_plan_has_the_keys)
 {
 	ck_assert_int_eq(read_with("produce: c, keys: 9, tombstones: 25%", NULL), 0);
-	ck_assert_double_eq(s.plan.workloads[0].tombstones, 0.25);
+	ck_assert_int_eq(s.plan.workloads[0].tombstones_ppm, 250000);
 	ck_assert_int_eq(s.plan.workloads[1].each_record_ns, 5 * NS_PER_MS);
 }
 END_TEST
