@@ -44,7 +44,7 @@ const struct advice_row advice_rows[ADVICE_KINDS] = {
 		"the producer sent records again"},
 };
 
-static void advise_on_skips(struct advice_search *s);
+
 
 /* What is looked for after an expectation failed, and where to look if nothing is found. */
 static const struct advice_lookup {
@@ -187,7 +187,7 @@ static const struct advice_lookup *advice_lookup_of(const struct expect_plan *x)
 	return l;
 }
 
-static void advise_in_words(struct advice_search *s, struct message text)
+void advise_in_words(struct advice_search *s, struct message text)
 {
 	next_steps_add(&s->found, (struct next_step){.kind = ADVICE_NONE,
 						     .least_ns = -1,
@@ -226,34 +226,6 @@ static bool advise_on_lost_voter(struct advice_search *s)
 	if (n)
 		advise_in_words(s, MESSAGE(REMEDY_LOST_VOTER, message_text(n->name)));
 	return n != NULL;
-}
-
-static void advise_on_skips(struct advice_search *s)
-{
-	static const enum msg_id remedies[] = {
-		[SKIP_RETENTION] = MSG_NEXT_SKIP_RETENTION,
-		[SKIP_DELETED] = MSG_NEXT_SKIP_DELETED,
-		[SKIP_TOMBSTONE] = MSG_NEXT_SKIP_RETENTION,
-		[SKIP_TRUNCATION] = MSG_NEXT_SKIP_TRUNCATION,
-		[SKIP_RESET] = MSG_NEXT_SKIP_RESET};
-
-	for (size_t i = 0; i < s->f->n_skips; i++) {
-		const struct skipped_records *k = &s->f->skips[i];
-		const char *name = s->plan->workloads[k->workload].name;
-
-		if (strcmp(params_text(&s->x->params, "workload", name), name) == 0)
-			advise_in_words(
-				s,
-				message_make(
-					remedies[k->cause],
-					(struct message[]){
-						message_text(name),
-						message_text(
-							k->setting
-								? k->setting
-								: "kafka-delete-records.sh"),
-						MESSAGE_NONE}));
-	}
 }
 
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)

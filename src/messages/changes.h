@@ -59,6 +59,10 @@
 	  "из подтверждённых удалено из начала лога: {0}, при уплотнении: {1}") \
 	X(REMOVED_UNSEEN, "retention or compaction removed {0} {0:record|records} before the read-back", \
 	  "до контрольного чтения по правилам хранения удалено записей: {0}") \
+	X(KEYS_RETURNED, "deleted keys are back: compaction removed their tombstones while {0} was out of sync, and it leads with the old values", \
+	  "удалённые ключи вернулись: уплотнение убрало отметки об удалении, пока {0} отставал, и он стал лидером со старыми значениями") \
+	X(NEXT_KEYS_RETURNED, "raise delete.retention.ms of {0} above the longest time for which a replica can be away", \
+	  "сделайте delete.retention.ms у {0} больше самого долгого простоя реплики") \
 	X(NEVER_RECEIVED, "{0} never received {1} {1:record|records}", \
 	  "{0} так и не получил {1} {1:запись|записи|записей}") \
 	X(SKIP_RETENTION, "retention deleted them before it read them", \
@@ -92,7 +96,7 @@
 	  "ни одна транзакция не была отменена; для этого есть `abort_every`") \
 	X(NO_SECOND_REPLICA, "no partition had records on two replicas", \
 	  "ни у одной партиции не было записей на двух репликах") \
-	X(UNTIL_NOT_MET, "phase {0} waited {1} in vain for `{2}`", "фаза {0} напрасно ждала {1} условия `{2}`")
+	X(UNTIL_NOT_MET, "phase '{0}' waited {1} in vain for `{2}`", "фаза «{0}» напрасно ждала {1} условия `{2}`")
 /* clang-format on */
 
 #endif

@@ -35,6 +35,8 @@ enum record_flag {
 	RECORD_REMOVED = RECORD_EXPIRED | RECORD_COMPACTED | RECORD_TOMBSTONE_GONE,
 	/* not stored, and it is unknown whether it was removed or lost */
 	RECORD_DOUBTFUL = 1 << 10,
+	/* not stored, as a tombstone deleted its key; but an older value is */
+	RECORD_KEY_RETURNED = 1 << 11,
 };
 
 /* One record that was due; for consumers: one that was acknowledged to its producer. */

@@ -22,6 +22,8 @@ enum loss_cause {
 	LOSS_NOT_COPIED,
 	/* The topic was deleted, and created again. */
 	LOSS_TOPIC_DELETED,
+	/* Compaction removed tombstones that a replica had not copied, and it became the leader with the old values. */
+	LOSS_TOMBSTONE_MISSED,
 };
 const char *loss_cause_name(enum loss_cause c);
 

@@ -188,7 +188,8 @@ static bool tombstone_may_be_gone(const struct cleaned_log *log,
 static void key_mark_compacted(const struct cleaned_log *log, struct keyed_record *first,
 			       size_t n)
 {
-	bool is_stored = false, may_be_deleted = false, is_superseded = false;
+	bool is_stored = false, may_be_deleted = false, is_superseded = false,
+	     is_deleted = false;
 
 	for (size_t i = 0; i < n; i++) {
 		is_stored |= (first[i].it->flags & RECORD_READ_BACK) != 0;
@@ -201,12 +202,14 @@ static void key_mark_compacted(const struct cleaned_log *log, struct keyed_recor
 		is_superseded |= (x->it->flags & RECORD_READ_BACK) != 0;
 		if (!keyed_record_is_missing(x))
 			continue;
+		is_deleted |= tombstone_may_be_gone(log, x);
 		if (x->it->offset < 0 || (!is_superseded && !is_stored && may_be_deleted))
 			x->it->flags |= RECORD_DOUBTFUL;
 		else if (is_superseded)
 			x->it->flags |= RECORD_COMPACTED;
-		else if (!is_stored && tombstone_may_be_gone(log, x))
-			x->it->flags |= RECORD_TOMBSTONE_GONE;
+		else if (is_deleted)
+			x->it->flags |= is_stored ? RECORD_KEY_RETURNED
+						  : RECORD_TOMBSTONE_GONE;
 		is_superseded |= (x->it->flags & RECORD_TOMBSTONE_GONE) != 0;
 	}
 }

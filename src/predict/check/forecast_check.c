@@ -159,24 +159,13 @@ static double machine_slowness(const struct run *run)
 
 /* ---- its settings ---- */
 
-static struct topology run_topology_with_quorum(const struct run_header *h)
-{
-	const char *kind = params_text(&h->environment, "quorum", "");
-	struct topology t = h->topology;
-
-	for (enum quorum_kind k = QUORUM_STATIC; k <= QUORUM_DYNAMIC; k++)
-		if (strcmp(kind, quorum_kind_name(k)) == 0)
-			t.quorum = k;
-	return t;
-}
-
 static void read_run_settings(struct forecast_check *o)
 {
 	const struct run *run = o->findings->run;
 	struct compose *c = run_compose_load(run);
 
 	o->settings.failover = failover_settings_from(&run->settings);
-	o->settings.traits = compose_node_traits(c, &o->topology);
+	o->settings.traits = compose_node_traits(c, &run->header.topology);
 	o->has_settings = failover_timeouts_are_known(&o->settings.failover);
 	o->settings.failover.slowness = machine_slowness(run);
 	failover_settings_set_client(
@@ -248,6 +237,8 @@ static struct message expected_rule(const char *name)
 	} rows[] = {
 		{RULE_NO_LEADER, MSG_RULE_NO_LEADER},
 		{RULE_BELOW_MIN_ISR, MSG_RULE_BELOW_MIN_ISR},
+		{RULE_READ_BELOW_MIN_ISR, MSG_RULE_READ_BELOW_MIN_ISR},
+		{RULE_READ_AWAITS_REPLICA, MSG_RULE_READ_AWAITS_REPLICA},
 		{RULE_SILENT_REPLICA, MSG_RULE_SILENT_REPLICA},
 		{RULE_SHARED_CONNECTION, MSG_RULE_SHARED_CONNECTION},
 		{RULE_NO_CONTROLLER, MSG_RULE_NO_CONTROLLER},
@@ -481,10 +472,9 @@ void forecast_check_make(struct forecast_check *o, struct findings *f,
 			 const struct description *states, size_t n_states)
 {
 	const struct run_header *h = &f->run->header;
-	struct forecast_input in = {.plan = &h->plan, .topology = &o->topology};
+	struct forecast_input in = {.plan = &h->plan, .topology = &h->topology};
 
-	*o = (struct forecast_check){.findings = f,
-				     .topology = run_topology_with_quorum(h)};
+	*o = (struct forecast_check){.findings = f};
 	read_run_settings(o);
 	find_seen_phases(o, states, n_states);
 	in.settings = &o->settings.failover;

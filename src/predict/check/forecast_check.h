@@ -65,8 +65,6 @@ bool phase_ends_in_outage(const struct phase_finding *p, int64_t longest_ns);
 
 struct forecast_check {
 	const struct findings *findings;
-	/* The run's, borrowed, with the kind of quorum that its environment has recorded. */
-	struct topology topology;
 	struct compose_settings settings;
 	bool has_settings; /* false: those of Kafka's defaults */
 	struct seen_phase *seen;

@@ -25,7 +25,7 @@ static const struct json_row loss_rows[] = {
 	{"partitions", VALUE_PLAIN_LIST(struct loss, partitions.id, partitions.len),
 	 "the members below are about the first one"},
 	{"cause", VALUE_BY(struct loss, cause, "s", loss_cause_json),
-	 "damaged log, unclean election, not copied (acks=1), topic deleted or unknown"},
+	 "damaged log, unclean election, not copied (acks=1), topic deleted, tombstone missed or unknown"},
 	{"cause_ns", VALUE_INSTANT(struct loss, cause_ns),
 	 "when the log was damaged, or the leader changed"},
 	{"old_leader", VALUE_KNOWN(struct loss, old_leader), NULL},

@@ -66,18 +66,18 @@ static void asked_append_group(const struct findings *f, size_t i, struct strbuf
 			(x || plan_asks_about(plan, "rebalanc"));
 
 	if (is_asked) {
-		strbuf_addf(out, "; %" PRIu64 " rebalance%s", n, plural_ending(n));
+		strbuf_addf(out, ", %" PRIu64 " rebalance%s", n, plural_ending(n));
 		asked_append_scope(plan, x, out);
 		if (n != w->run.rebalances)
 			strbuf_addf(out, ", %" PRIu64 " in all", w->run.rebalances);
 	}
 	if (is_asked || workload_expectation(f, i, "redelivered"))
-		strbuf_addf(out, "; %" PRIu64 " redelivered", w->run.redelivered);
+		strbuf_addf(out, ", %" PRIu64 " redelivered", w->run.redelivered);
 	if (workload_expectation(f, i, "lag") || plan_asks_about(plan, " lag")) {
 		struct consumer_lag lag = findings_lag(f, i, f->begin_ns, f->end_ns);
 
 		strbuf_addf(out,
-			    "; lag up to %" PRIu64 " record%s and %s, %" PRIu64
+			    ", lag up to %" PRIu64 " record%s and %s, %" PRIu64
 			    " at the end",
 			    lag.records, plural_ending(lag.records),
 			    DURATION_TEXT(lag.ns), lag.end_records);
@@ -91,6 +91,7 @@ static void asked_append_service(const struct findings *f, size_t i, struct strb
 	const struct expect_plan *x = latency ? latency
 					      : workload_expectation(f, i, "available");
 	const struct scheduled_load *d = load_in_scope(&f->workloads[i], x);
+	uint64_t permille = d->due ? 1000 * d->served / d->due : 0;
 	bool wants_latency = latency || plan_asks_about(plan, "latenc");
 	const struct hist *h = latency && params_num(&latency->params, "end_to_end", 0)
 				       ? d->end_to_end
@@ -99,8 +100,7 @@ static void asked_append_service(const struct findings *f, size_t i, struct strb
 	/* The timeline shows all and nothing. */
 	if (!d->due || (!wants_latency && (!x || d->served == d->due || !d->served)))
 		return;
-	strbuf_addf(out, "; %s in time",
-		    format_share((char[32]){0}, 32, d->served, d->due, 1));
+	strbuf_addf(out, ", %.1f %% in time", (double)permille / 10);
 	if (wants_latency && h && h->count)
 		strbuf_addf(out, ", latency p50 %s, p99 %s, max %s",
 			    DURATION_TEXT(hist_percentile(h, 5000)),
@@ -120,6 +120,7 @@ static bool plan_asks_about_isr(const struct plan *plan)
 void section_asked(const struct report *r)
 {
 	enum { WORKLOADS_SHOWN = 3 };
+	struct strbuf all = STRBUF_INIT;
 	const struct findings *f = r->f;
 	const struct plan *plan = &f->run->header.plan;
 
@@ -136,11 +137,14 @@ void section_asked(const struct report *r)
 		if (plan->workloads[i].kind == WORKLOAD_CONSUME)
 			asked_append_group(f, i, &line);
 		if (line.len)
-			(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s:%s",
-				       plan->workloads[i].name, line.buf + 1);
+			strbuf_addf(&all, "%s%s:%s", all.len ? "; " : "",
+				    plan->workloads[i].name, line.buf + 1);
 		shown += line.len > 0;
 		strbuf_release(&line);
 	}
+	if (all.len)
+		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", all.buf);
+	strbuf_release(&all);
 	if (f->observed && plan_asks_about_isr(plan))
 		report_add_paragraph(
 			r,

@@ -114,6 +114,8 @@ struct message sentence_loss_cause(const struct findings *f, const struct loss *
 				message_text(f->run->header.plan.workloads[l->workload]
 						     .topic)),
 			message_at(l->cause_ns - f->begin_ns));
+	case LOSS_TOMBSTONE_MISSED:
+		return MESSAGE(KEYS_RETURNED, sentence_node(f, l->new_leader));
 	case LOSS_NOT_COPIED: return sentence_new_leader(f, l, MSG_LOSS_NOT_COPIED);
 	case LOSS_UNCLEAN_ELECTION:
 		m = sentence_new_leader(f, l, MSG_LOSS_UNCLEAN);

@@ -148,11 +148,22 @@ static bool change_has_sentence(const struct findings *f, const struct cluster_c
 	return c->kind != CHANGE_ISR;
 }
 
+/* After max.poll.interval.ms, librdkafka leaves without giving a reason. */
+static bool consumer_was_slowed(const struct findings *f, int64_t at_ns)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].traits & ACTION_SLOWS_CLIENTS &&
+		    f->actions[i].in_effect.from_ns <= at_ns &&
+		    at_ns < f->actions[i].in_effect.to_ns)
+			return true;
+	return false;
+}
+
 /* Without what clients do every day. */
 static bool change_is_in_story(const struct findings *f, const struct cluster_change *c)
 {
 	if (c->kind == CHANGE_MEMBER_LEFT)
-		return c->cause != CHANGE_BY_REQUEST;
+		return c->cause != CHANGE_BY_REQUEST || consumer_was_slowed(f, c->at_ns);
 	if (c->kind == CHANGE_TOPIC_CREATED)
 		return changes_find(&f->changes, CHANGE_TOPIC_DELETED, c->name, -1);
 	return c->at_ns < f->end_ns && change_has_sentence(f, c);

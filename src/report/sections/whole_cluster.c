@@ -12,7 +12,7 @@ static bool outage_is_mostly(const struct partition_outage *o,
 {
 	return partition_outages_share_partition(worse, o) &&
 	       (o->state != PARTITION_REFUSING ||
-		3 * (worse->to_ns - worse->from_ns) >= 2 * (o->to_ns - o->from_ns));
+		10 * (worse->to_ns - worse->from_ns) >= 9 * (o->to_ns - o->from_ns));
 }
 
 /* Those with a lasting outage in `state`, unless most of it was one in `worse`. */

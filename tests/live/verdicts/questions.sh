@@ -59,6 +59,12 @@ judge_compacted() {
 }
 judge_compacted_java() { judge_compacted; }
 
+judge_tombstones() {
+	fails_by lost
+	says 'deleted keys are back.* raise delete.retention.ms'
+	never_says 'cause not found'
+}
+
 judge_reassignment() {
 	passes
 	says 'reassignment of stock/0 ended, .* after it began .* it waited for kafka'

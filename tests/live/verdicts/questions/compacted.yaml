@@ -7,7 +7,6 @@ topics:
     config: {cleanup.policy: compact, min.insync.replicas: 2, segment.ms: 2s, min.cleanable.dirty.ratio: 0.01, delete.retention.ms: 2s}
 workloads:
   edits: {produce: profiles, rate: 50/s, keys: 20}
-  users: {produce: profiles, rate: 20/s, keys: 200, tombstones: 30%}
   cache: {consume: profiles}
 phases:
   - name: steady
