@@ -66,8 +66,7 @@ static void read_copies(struct copies *c)
 	     seq++) {
 		const struct scheduled_record *copy = records_find(own, seq);
 
-		if (!copy || !(copy->flags &
-			       (RECORD_READ_BACK | RECORD_REMOVED | RECORD_DOUBTFUL)))
+		if (!copy || !(copy->flags & RECORD_READ_BACK))
 			continue;
 		consumed_unpack(&row, p);
 		note_copy(c, &row);

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from recording import Json, Recording
 
-PRODUCE, FETCH, SHARE_FETCH = 0, 1, 78
+PRODUCE, FETCH = 0, 1
 
 
 class Client(NamedTuple):
