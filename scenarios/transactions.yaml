@@ -30,7 +30,7 @@ topics:
 
 workloads:
   # Records wait for commits, which are a second apart.
-  checkout: {produce: orders, rate: 50/s, transactional: {commit_every: 1s}, late_after: 1s}
+  checkout: {produce: orders, rate: 50/s, transactional: {commit_every: 1s, abort_every: 10}, late_after: 1s}
   copier:   {produce: copies, from: orders, late_after: 1s}
   ledger:   {consume: copies, isolation: read_committed, late_after: 3s}
 

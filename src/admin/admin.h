@@ -1,6 +1,6 @@
 /*
  * admin.h - administration of the Kafka cluster, for faults: configuration of topics, elections, reassignments,
- * coordinators, lags.
+ * partitions, voters, coordinators, lags.
  *
  * Reads are sent to the brokers, the one with the most recent metadata first. Changes are sent to the
  * controllers, of which only the active one accepts them. A broker would hold a change back for up to a
@@ -61,9 +61,26 @@ int admin_replicas(struct cluster *c, const char *topic, int32_t partition,
 int admin_reassign(struct cluster *c, const char *topic, int32_t partition,
 		   const struct ids *to /* or NULL */, int64_t timeout_ns, struct err *e);
 
-/* True while it is being reassigned. */
+/* True while it is being reassigned; `topic` NULL: any partition. */
 int admin_is_reassigning(struct cluster *c, const char *topic, int32_t partition,
 			 int64_t timeout_ns, bool *out, struct err *e);
+
+int admin_count_partitions(struct cluster *c, const char *topic, int64_t timeout_ns,
+			   int32_t *out, struct err *e);
+
+/* Adds partitions until the topic has `total`. Kafka refuses it if the topic has as many already. */
+int admin_add_partitions(struct cluster *c, const char *topic, int32_t total,
+			 int64_t timeout_ns, struct err *e);
+
+enum admin_voter_change { ADMIN_ADD_VOTER, ADMIN_REMOVE_VOTER };
+
+/*
+ * Changes a dynamic quorum, and waits until the change is committed. A node is added when it fetches the metadata log.
+ * Appends to `proof`: "directory uqC0Q0bPQ2-3Y0a7kIbmqg; voters now 1,3". CODE_NO_EFFECT: the voters were so before.
+ */
+int admin_change_voter(struct cluster *c, enum admin_voter_change how,
+		       const struct node *node, int64_t timeout_ns, struct strbuf *proof,
+		       struct err *e);
 
 /* The broker that coordinates the consumer group. Waits until there is one. */
 int admin_coordinator(struct cluster *c, const char *group, int64_t timeout_ns,
@@ -97,6 +114,9 @@ struct admin_ops {
 	__typeof__(admin_replicas) *replicas;
 	__typeof__(admin_reassign) *move;
 	__typeof__(admin_is_reassigning) *is_reassigning;
+	__typeof__(admin_count_partitions) *count_partitions;
+	__typeof__(admin_add_partitions) *add_partitions;
+	__typeof__(admin_change_voter) *change_voter;
 	__typeof__(admin_coordinator) *coordinator;
 	__typeof__(admin_replica_lags) *replica_lags;
 	__typeof__(admin_log_dir_is_offline) *log_dir_is_offline;

@@ -6,6 +6,8 @@
 #include "kafka/protocol/api_partitions.h"
 #include "kafka/protocol/api_topics.h"
 
+enum { NODE_TIMEOUT_MS = 3000 };
+
 /* ---- a topic's partitions ---- */
 
 struct topic_question {
@@ -74,6 +76,39 @@ int admin_replicas(struct cluster *c, const char *topic, int32_t partition,
 	if (admin_query(c, SIDE_BROKER, timeout_ns, topic_query_partitions, &q, e) < 0)
 		return err_wrap(e, "cannot read the replicas of %s/%d", topic, partition);
 	*out = q.replicas;
+	return 0;
+}
+
+int admin_count_partitions(struct cluster *c, const char *topic, int64_t timeout_ns,
+			   int32_t *out, struct err *e)
+{
+	if (c->admin)
+		return c->admin->count_partitions(c, topic, timeout_ns, out, e);
+
+	struct ids all = {0};
+	struct topic_question q = {.topic = topic, .partition = -1, .partitions = &all};
+
+	if (admin_query(c, SIDE_BROKER, timeout_ns, topic_query_partitions, &q, e) < 0)
+		return err_wrap(e, "cannot read the partitions of topic '%s'", topic);
+	*out = (int32_t)all.len;
+	ids_release(&all);
+	return 0;
+}
+
+int admin_add_partitions(struct cluster *c, const char *topic, int32_t total,
+			 int64_t timeout_ns, struct err *e)
+{
+	if (c->admin)
+		return c->admin->add_partitions(c, topic, total, timeout_ns, e);
+
+	struct strbuf body = STRBUF_INIT;
+	struct change_result result = {0};
+
+	create_partitions_request(&body, topic, total, NODE_TIMEOUT_MS);
+	if (admin_request(c, admin_change_side(c), &create_partitions_response, &body,
+			  timeout_ns, &result, e) < 0)
+		return err_wrap(e, "cannot add partitions to topic '%s'", topic);
+	response_release(&create_partitions_response, &result);
 	return 0;
 }
 
@@ -265,16 +300,19 @@ int admin_is_reassigning(struct cluster *c, const char *topic, int32_t partition
 	if (c->admin)
 		return c->admin->is_reassigning(c, topic, partition, timeout_ns, out, e);
 
-	enum { NODE_TIMEOUT_MS = 3000 };
 	struct strbuf body = STRBUF_INIT;
 	struct reassignment_view v = {0};
 
 	list_reassignments_request(&body, topic, partition, NODE_TIMEOUT_MS);
 	if (admin_request(c, admin_change_side(c), &list_reassignments_response, &body,
 			  timeout_ns, &v, e) < 0)
-		return err_wrap(e, "cannot determine whether %s/%d is being reassigned",
-				topic, partition);
-	*out = reassignment_view_find(&v, topic, partition) != NULL;
+		return !topic ? err_wrap(e, "cannot list the reassignments")
+			      : err_wrap(
+					e,
+					"cannot determine whether %s/%d is being reassigned",
+					topic, partition);
+	*out = topic ? reassignment_view_find(&v, topic, partition) != NULL
+		     : v.n_topics > 0;
 	response_release(&list_reassignments_response, &v);
 	return 0;
 }

@@ -34,6 +34,8 @@ struct compared_partition {
 	const struct described_partition *p;
 	struct log_span span;
 	int32_t against; /* node whose log was read; -1: none yet */
+	/* the events REPLICA */
+	struct timeline results;
 };
 
 static bool replica_comparison_is_over(void *arg)
@@ -96,12 +98,24 @@ static void broker_query_offsets(const struct replica_comparison *k, struct node
 	free(q);
 }
 
+static void replicas_forget_brokers(struct replica_comparison *k)
+{
+	for (size_t i = 0; i < k->n_brokers; i++) {
+		response_release(&describe_log_dirs_response, &k->brokers[i].dirs);
+		response_release(&list_offsets_response, &k->brokers[i].begins);
+		response_release(&list_offsets_response, &k->brokers[i].ends);
+		response_release(&list_offsets_response, &k->brokers[i].marks);
+	}
+	free(k->brokers);
+}
+
 static void replicas_query_brokers(struct replica_comparison *k)
 {
 	struct node_query a;
 
 	node_query_init(&a, k->cluster, SIDE_BROKER, NULL, ASK_NS);
 	node_query_open(&a);
+	replicas_forget_brokers(k);
 	k->brokers = xcalloc(a.len + 1, sizeof(*k->brokers));
 	k->n_brokers = a.len;
 	for (size_t i = 0; i < a.len; i++) {
@@ -167,7 +181,7 @@ static char *dir_of(const struct broker_replica_info *broker,
 /* ---- one replica ---- */
 
 static void replica_report_result(struct replica_comparison *k,
-				  const struct compared_partition *part, int32_t node,
+				  struct compared_partition *part, int32_t node,
 				  const struct replica_result *found)
 {
 	const struct broker_replica_info *broker = replicas_find_broker(k, node);
@@ -185,11 +199,11 @@ static void replica_report_result(struct replica_comparison *k,
 	ev.up = found->state == REPLICA_SAME;
 	ev.offset = found->at_offset;
 	ev.text = found->what;
-	k->job->publish(k->job->arg, &ev);
+	event_copy(timeline_add(&part->results), &ev);
 }
 
 static void replica_report_unread(struct replica_comparison *k,
-				  const struct compared_partition *part, int32_t node,
+				  struct compared_partition *part, int32_t node,
 				  const char *why)
 {
 	struct replica_result found = {.state = REPLICA_UNREAD, .at_offset = -1};
@@ -231,6 +245,23 @@ static void compare_replica(struct replica_comparison *k, struct compared_partit
 
 /* ---- one partition ---- */
 
+/* The first offset that all replicas have. */
+static int64_t partition_common_start(const struct replica_comparison *k,
+				      const struct compared_partition *part)
+{
+	int64_t start = 0;
+
+	for (size_t i = 0; i < part->p->replicas.len; i++) {
+		const struct broker_replica_info *broker = replicas_find_broker(
+			k, part->p->replicas.id[i]);
+		int64_t begin = broker ? offset_in(&broker->begins, part) : -1;
+
+		if (begin > start)
+			start = begin;
+	}
+	return start;
+}
+
 /* Why it is not to be compared at all, or NULL. */
 static const char *partition_skip_reason(const struct replica_comparison *k,
 					 struct compared_partition *part)
@@ -248,35 +279,62 @@ static const char *partition_skip_reason(const struct replica_comparison *k,
 	part->span.to = leader ? offset_in(&leader->marks, part) : -1;
 	if (part->span.to < 0)
 		return "no leader reported the high watermark";
-	for (size_t i = 0; i < part->p->replicas.len; i++) {
-		const struct broker_replica_info *broker = replicas_find_broker(
-			k, part->p->replicas.id[i]);
-		int64_t begin = broker ? offset_in(&broker->begins, part) : -1;
-
-		if (begin > part->span.from)
-			part->span.from = begin;
-	}
+	part->span.from = partition_common_start(k, part);
 	return NULL;
+}
+
+/* `why` not NULL: they are reported as not compared. */
+static void compare_replicas(struct replica_comparison *k,
+			     struct compared_partition *part, const char *why)
+{
+	const struct described_partition *p = part->p;
+
+	timeline_release(&part->results);
+	part->against = NO_NODE;
+	if (!why && ids_has(&p->replicas, p->leader))
+		compare_replica(k, part, p->leader);
+	for (size_t i = 0; i < p->replicas.len; i++) {
+		int32_t id = p->replicas.id[i];
+
+		if (why)
+			replica_report_unread(k, part, id, why);
+		else if (id != p->leader)
+			compare_replica(k, part, id);
+	}
+}
+
+/* Each broker deletes old segments by itself, also while its log is being read. */
+static bool retention_spoiled_comparison(struct replica_comparison *k,
+					 const struct compared_partition *part)
+{
+	bool all_same = true;
+
+	for (size_t i = 0; i < part->results.len; i++)
+		all_same &= part->results.at[i].up || !part->results.at[i].complete;
+	if (all_same)
+		return false;
+	replicas_query_brokers(k);
+	return partition_common_start(k, part) > part->span.from;
 }
 
 static void compare_partition(struct replica_comparison *k,
 			      const struct described_topic *t,
 			      const struct described_partition *p)
 {
-	struct compared_partition part = {
-		.topic = t, .p = p, .span = {.to = -1}, .against = NO_NODE};
-	const char *why = partition_skip_reason(k, &part);
+	enum { MOST_STARTS = 4 };
+	struct compared_partition part = {.topic = t, .p = p, .span = {.to = -1}};
+	int starts = 0;
 
-	if (!why && ids_has(&p->replicas, p->leader))
-		compare_replica(k, &part, p->leader);
-	for (size_t i = 0; i < p->replicas.len; i++) {
-		int32_t id = p->replicas.id[i];
-
-		if (why)
-			replica_report_unread(k, &part, id, why);
-		else if (id != p->leader)
-			compare_replica(k, &part, id);
-	}
+	do
+		compare_replicas(
+			k, &part,
+			starts++ < MOST_STARTS
+				? partition_skip_reason(k, &part)
+				: "retention kept deleting what was being compared");
+	while (retention_spoiled_comparison(k, &part));
+	for (size_t i = 0; i < part.results.len; i++)
+		k->job->publish(k->job->arg, &part.results.at[i]);
+	timeline_release(&part.results);
 }
 
 /* ---- the whole ---- */
@@ -295,13 +353,7 @@ static void compare_all(struct replica_comparison *k)
 
 static void replica_comparison_release(struct replica_comparison *k)
 {
-	for (size_t i = 0; i < k->n_brokers; i++) {
-		response_release(&describe_log_dirs_response, &k->brokers[i].dirs);
-		response_release(&list_offsets_response, &k->brokers[i].begins);
-		response_release(&list_offsets_response, &k->brokers[i].ends);
-		response_release(&list_offsets_response, &k->brokers[i].marks);
-	}
-	free(k->brokers);
+	replicas_forget_brokers(k);
 	batch_index_free(k->batch_index);
 	description_release(&k->tables);
 }

@@ -44,6 +44,8 @@ const struct advice_row advice_rows[ADVICE_KINDS] = {
 		"the producer sent records again"},
 };
 
+
+
 /* What is looked for after an expectation failed, and where to look if nothing is found. */
 static const struct advice_lookup {
 	const char *expectation;
@@ -67,6 +69,8 @@ static const struct advice_lookup {
 	{"lost", advise_on_losses, MSG_LOOK_AT_RECORDS},
 	{"duplicated", advise_on_retries, MSG_LOOK_AT_RECORDS},
 	{"reordered", advise_on_retries, MSG_LOOK_AT_RECORDS},
+	{"skipped", advise_on_skips, MSG_LOOK_AT_RECORDS},
+	{"isr_changes", NULL, MSG_LOOK_AT_PARTITIONS},
 	{"survives", NULL, MSG_COUNT},
 	{"command", NULL, MSG_LOOK_AT_COMMAND},
 	{"exited", NULL, MSG_LOOK_AT_LOGS},
@@ -183,6 +187,14 @@ static const struct advice_lookup *advice_lookup_of(const struct expect_plan *x)
 	return l;
 }
 
+void advise_in_words(struct advice_search *s, struct message text)
+{
+	next_steps_add(&s->found, (struct next_step){.kind = ADVICE_NONE,
+						     .least_ns = -1,
+						     .most_ns = -1,
+						     .text = text});
+}
+
 /* The cause is in the application's code, so no setting is named. */
 static void advise_on_ids(struct advice_search *s)
 {
@@ -196,16 +208,24 @@ static void advise_on_ids(struct advice_search *s)
 		if (subject_is_named(s->f, &of, name) &&
 		    subject_damaged(s->f, &of,
 				    is_lost ? DAMAGE_LOST : DAMAGE_DUPLICATED) > allowed)
-			next_steps_add(
-				&s->found,
-				(struct next_step){
-					.kind = ADVICE_NONE,
-					.least_ns = -1,
-					.most_ns = -1,
-					.text = is_lost ? MESSAGE_PLAIN(ARRIVAL_NEXT_LOST)
-							: MESSAGE_PLAIN(
-								  ARRIVAL_NEXT_DUPLICATED)});
+			advise_in_words(s,
+					is_lost ? MESSAGE_PLAIN(ARRIVAL_NEXT_LOST)
+						: MESSAGE_PLAIN(ARRIVAL_NEXT_DUPLICATED));
 	}
+}
+
+static bool advise_on_lost_voter(struct advice_search *s)
+{
+	const struct ids *lost = &changes_voters_at(&s->f->changes,
+						    s->f->phases[s->x->phase].end_ns)
+					  ->lost;
+	const struct node *n = lost->len ? topology_by_id(&s->f->run->header.topology,
+							  lost->id[0])
+					 : NULL;
+
+	if (n)
+		advise_in_words(s, MESSAGE(REMEDY_LOST_VOTER, message_text(n->name)));
+	return n != NULL;
 }
 
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)
@@ -220,6 +240,8 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 	/* The lines about the whole cluster name the setting and its remedy. */
 	if (strcmp(x->kind, "partitions") == 0 && f->design.n_weaknesses)
 		return s.found;
+	if (strcmp(x->kind, "quorum") == 0 && x->phase >= 0 && advise_on_lost_voter(&s))
+		return s.found;
 	if (x->phase >= 0)
 		s.scope = (struct span){f->phases[x->phase].begin_ns,
 					f->phases[x->phase].end_ns};
@@ -229,14 +251,8 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 		return s.found;
 	advise_on_ids(&s);
 	if (s.found.len == 0 && lookup->where != MSG_COUNT)
-		next_steps_add(
-			&s.found,
-			(struct next_step){
-				.kind = ADVICE_NONE,
-				.least_ns = -1,
-				.most_ns = -1,
-				.text = MESSAGE(ADVICE_UNKNOWN, message_text(x->kind),
-						message_make(lookup->where, NULL))});
+		advise_in_words(&s, MESSAGE(ADVICE_UNKNOWN, message_text(x->kind),
+					    message_make(lookup->where, NULL)));
 	return s.found;
 }
 

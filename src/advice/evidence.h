@@ -48,10 +48,14 @@ void advise_on_outages(struct advice_search *s);
 void advise_on_quorum(struct advice_search *s);
 
 /* records.c */
+void advise_on_skips(struct advice_search *s);
 void advise_on_losses(struct advice_search *s);
 void advise_on_retries(struct advice_search *s);
 
 /* More replicas for a topic that has one, if there are brokers for them. */
 void advise_replicas(struct advice_search *s, enum advice_kind kind, const char *topic);
+
+/* A step without a value to try. Takes the text. */
+void advise_in_words(struct advice_search *s, struct message text);
 
 #endif

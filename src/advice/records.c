@@ -67,6 +67,8 @@ static void advise_on_loss(struct advice_search *s, const struct loss *l)
 
 	if (l->cause == LOSS_UNCLEAN_ELECTION)
 		advise_on_unclean_election(s, l);
+	else if (l->cause == LOSS_TOMBSTONE_MISSED)
+		advise_in_words(s, MESSAGE(NEXT_KEYS_RETURNED, message_text(w->topic)));
 	else if (l->cause == LOSS_NOT_COPIED)
 		advise_value(
 			s,
@@ -132,5 +134,35 @@ void advise_on_retries(struct advice_search *s)
 			step.changes[step.n_changes++] = (struct advised_setting){
 				"acks", xstrdup(acks_name(w->acks)), xstrdup("all")};
 		advise_value(s, step, MSG_EFFECT_IDEMPOTENT, MSG_PRICE_IDEMPOTENT);
+	}
+}
+
+/* ---- skipped ---- */
+
+void advise_on_skips(struct advice_search *s)
+{
+	static const enum msg_id remedies[] = {
+		[SKIP_RETENTION] = MSG_NEXT_SKIP_RETENTION,
+		[SKIP_DELETED] = MSG_NEXT_SKIP_DELETED,
+		[SKIP_TOMBSTONE] = MSG_NEXT_SKIP_RETENTION,
+		[SKIP_TRUNCATION] = MSG_NEXT_SKIP_TRUNCATION,
+		[SKIP_RESET] = MSG_NEXT_SKIP_RESET};
+
+	for (size_t i = 0; i < s->f->n_skips; i++) {
+		const struct skipped_records *k = &s->f->skips[i];
+		const char *name = s->plan->workloads[k->workload].name;
+
+		if (strcmp(params_text(&s->x->params, "workload", name), name) == 0)
+			advise_in_words(
+				s,
+				message_make(
+					remedies[k->cause],
+					(struct message[]){
+						message_text(name),
+						message_text(
+							k->setting
+								? k->setting
+								: "kafka-delete-records.sh"),
+						MESSAGE_NONE}));
 	}
 }

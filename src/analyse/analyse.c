@@ -41,6 +41,7 @@ static int load_records(struct records **out, const struct run *run, struct err 
 
 int findings_make(struct findings *f, const struct run *run, struct err *e)
 {
+	const struct voters_step *quorum;
 	struct records *records;
 
 	*f = (struct findings){.run = run};
@@ -56,7 +57,6 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 		findings_release(f);
 		return err_wrap(e, "cannot analyse '%s'", run->dir);
 	}
-	cluster_design_make(&f->design, run);
 	f->cluster_too_small = plan_outgrows_cluster(&run->header.plan,
 						     &run->header.topology);
 	find_instrument(f);
@@ -67,9 +67,12 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_groups(f, records);
 	find_perf_workloads(f);
 	find_cluster(f, records);
+	quorum = changes_voters_at(&f->changes, INT64_MAX);
+	cluster_design_make(&f->design, run, &quorum->voters, &quorum->lost);
 	find_watches(f);
 	find_reconciliations(f, records);
 	find_losses(f, records);
+	find_skips(f, records);
 	find_arrivals(f, records);
 	find_transactions(f, records);
 	find_read_back(f);
@@ -157,6 +160,8 @@ void findings_release(struct findings *f)
 	release_watches(f);
 	partition_outages_release(&f->partition_outages);
 	cluster_design_release(&f->design);
+	changes_release(&f->changes);
+	free(f->skips);
 	free(f->phases);
 	free(f->workloads);
 	free(f->topics);

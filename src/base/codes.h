@@ -331,7 +331,9 @@ enum code_kind {
 	X(NO_TRAFFIC, 974, CAVEAT, "the application wrote no records")                       \
 	X(NOT_BACK_YET, 975, CAVEAT, "it is not known whether a client came back")           \
 	X(IMPAIRED, 976, CAVEAT, "a service may have failed because Kafka was replaced")     \
-	X(ACCEPTED_UNSEEN, 977, CAVEAT, "accepted requests were not followed")
+	X(ACCEPTED_UNSEEN, 977, CAVEAT, "accepted requests were not followed")               \
+	X(HAD_NOTHING_TO_CHECK, 978, CAVEAT, "an expectation had nothing to check")          \
+	X(UNTIL_NOT_MET, 979, CAVEAT, "a phase waited in vain for its condition")
 
 enum code {
 	CODE_NONE = 0,

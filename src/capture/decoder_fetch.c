@@ -1,6 +1,6 @@
 /*
- * decoder_fetch.c - Fetch, versions 4 to 18. A response may have 50 MB, so it is read in parts: of
- * each batch only the head is looked at.
+ * decoder_fetch.c - Fetch, versions 4 to 18, and the response to ShareFetch. A response may have 50 MB,
+ * so it is read in parts: of each batch only the head is looked at.
  */
 #include "capture/decoder_parts.h"
 #include "kafka/protocol/batches.h"
@@ -30,7 +30,9 @@ static enum fetch_step fetch_next_partition(const struct fetch_reader *f)
 
 static enum fetch_step fetch_next_batch(const struct fetch_reader *f)
 {
-	return f->record_bytes ? FETCH_BATCH : FETCH_PARTITION_END;
+	if (f->record_bytes)
+		return FETCH_BATCH;
+	return f->is_share ? FETCH_ACQUIRED : FETCH_PARTITION_END;
 }
 
 /* Returns its error. */
@@ -40,7 +42,10 @@ static int fetch_read_head(struct fetch_reader *f, struct wire_reader *r)
 
 	field_skip_tags(r); /* of the header */
 	field_skip(r, 4);   /* throttle time */
-	if (r->version >= 7) {
+	if (f->is_share) {
+		code = share_read_error(r);
+		field_skip(r, 4); /* duration of the locks */
+	} else if (r->version >= 7) {
 		code = wire_get_i16(r);
 		field_skip(r, 4); /* session */
 	}
@@ -52,7 +57,8 @@ static int fetch_read_head(struct fetch_reader *f, struct wire_reader *r)
 static void fetch_read_topic(struct followed_connection *c, struct fetch_reader *f,
 			     struct wire_reader *r)
 {
-	struct seen_topic *topic = field_topic(c, r, r->version >= FETCH_FIRST_WITH_IDS);
+	struct seen_topic *topic = field_topic(
+		c, r, f->is_share || r->version >= FETCH_FIRST_WITH_IDS);
 	uint32_t number = topic ? decoder_topic_number(c->decoder, topic) : 0;
 
 	f->topics--;
@@ -67,12 +73,11 @@ static void fetch_read_topic(struct followed_connection *c, struct fetch_reader 
 }
 
 /* Returns its error. */
-static int fetch_read_partition(struct fetch_reader *f, struct wire_reader *r)
+static int fetch_read_log_state(struct fetch_reader *f, struct wire_reader *r)
 {
 	int64_t stable;
 	int code;
 
-	field_skip(r, 4);
 	code = wire_get_i16(r);
 	f->end = wire_get_i64(r);
 	stable = wire_get_i64(r);
@@ -83,6 +88,29 @@ static int fetch_read_partition(struct fetch_reader *f, struct wire_reader *r)
 		field_skip_tags(r);
 	}
 	field_skip(r, r->version >= 11 ? 4 : 0); /* preferred replica */
+	return code;
+}
+
+/* Returns its error. The end of the log is not told, so only an empty response has reached it. */
+static int fetch_read_share_state(struct fetch_reader *f, struct wire_reader *r)
+{
+	int code = share_read_error(r);
+	int refusal = share_read_error(r);
+
+	share_skip_leader(r);
+	f->refusal = f->refusal ? f->refusal : refusal;
+	f->end = INT64_MAX;
+	f->earlier_records = f->records;
+	return code;
+}
+
+/* Returns its error. */
+static int fetch_read_partition(struct fetch_reader *f, struct wire_reader *r)
+{
+	int code;
+
+	field_skip(r, 4);
+	code = f->is_share ? fetch_read_share_state(f, r) : fetch_read_log_state(f, r);
 	f->partitions--;
 	f->record_bytes = field_length(r);
 	f->is_partition_behind = f->record_bytes > 0;
@@ -123,6 +151,23 @@ static size_t fetch_read_batch(struct fetch_reader *f, struct wire_reader *r)
 	return bytes - head;
 }
 
+/* A batch is sent whole, also if some of its records are for other members. */
+static void fetch_read_acquired(struct fetch_reader *f, struct wire_reader *r)
+{
+	uint64_t acquired = 0;
+
+	for (size_t n = wire_get_count(r, 19); n > 0 && !r->bad; n--) {
+		uint64_t first = (uint64_t)wire_get_i64(r);
+
+		acquired += (uint32_t)((uint64_t)wire_get_i64(r) - first + 1);
+		field_skip(r, 2); /* deliveries */
+		field_skip_tags(r);
+	}
+	if (acquired < f->records - f->earlier_records)
+		f->records = f->earlier_records + acquired;
+	f->step = FETCH_PARTITION_END;
+}
+
 static void fetch_note_outcome(struct followed_connection *c, const struct exchange *x,
 			       const struct fetch_reader *f)
 {
@@ -134,6 +179,9 @@ static void fetch_note_outcome(struct followed_connection *c, const struct excha
 	else
 		c->progress.at_end_ns = x->sent_ns;
 	live_note_fetch(c);
+	connection_note_error(c, x, f->refusal);
+	if (c->was_fetch_served && !f->refusal)
+		share_note_acknowledged(c, x);
 }
 
 size_t fetch_read_part(struct followed_connection *c, const struct exchange *x,
@@ -148,6 +196,7 @@ size_t fetch_read_part(struct followed_connection *c, const struct exchange *x,
 	case FETCH_TOPIC: fetch_read_topic(c, &f, r); break;
 	case FETCH_PARTITION: code = fetch_read_partition(&f, r); break;
 	case FETCH_BATCH: skip = fetch_read_batch(&f, r); break;
+	case FETCH_ACQUIRED: fetch_read_acquired(&f, r); break;
 	case FETCH_PARTITION_END:
 	case FETCH_TOPIC_END:
 		f.is_behind = f.is_behind || f.is_partition_behind;
@@ -173,7 +222,8 @@ void fetch_end_waiting(struct followed_connection *c)
 	const struct exchange *x = c->waiting;
 	int64_t waited_ns;
 
-	if (!x || !x->type || x->type->key != CAPTURED_FETCH || c->is_unconfirmed)
+	if (!x || !x->type || !captured_request_is_fetch(x->type->key) ||
+	    c->is_unconfirmed)
 		return;
 	waited_ns = c->now_ns - x->sent_ns;
 	if (c->ended_by == ENDED_BY_BROKER || waited_ns > x->wait_ns + LATE_RESPONSE_NS)

@@ -172,18 +172,16 @@ static const struct request_type *request_choose_type(struct followed_connection
 						      int key, int version)
 {
 	const struct request_type *type = request_type_find(key);
-	/* differs for all that are decoded */
-	uint32_t bit = 1U << key % 32;
 	char what[48];
 
 	if (!type)
 		return NULL;
-	if (!(c->noted_versions & bit))
+	if (!(c->noted_versions & request_type_bit(type)))
 		connection_note(c, (struct capture_note){.kind = NOTED_VERSION,
 							 .at_ns = c->now_ns,
 							 .request = key,
 							 .value = version});
-	c->noted_versions |= bit;
+	c->noted_versions |= request_type_bit(type);
 	if (version >= type->min_version && version <= type->max_version)
 		return type;
 	(void)snprintf(what, sizeof(what), "%s v%d", captured_request_name(key), version);
@@ -313,11 +311,12 @@ static void response_read_head(struct followed_connection *c, struct arrival *in
 	if (!c->client_id && c->waiting->client_id)
 		connection_identify(c, c->waiting);
 	type = c->waiting->type;
-	if (type && type->key == CAPTURED_FETCH) {
+	if (type && captured_request_is_fetch(type->key)) {
 		frame_end(c->decoder, f, 0);
 		*f = (struct frame_reader){
 			.step = FRAME_FETCH, .left = (size_t)size - 4, .bytes = f->bytes};
-		c->fetch = (struct fetch_reader){0};
+		c->fetch = (struct fetch_reader){.is_share = type->key ==
+							     CAPTURED_SHARE_FETCH};
 	} else if (!frame_begin_body(c, f, (size_t)size - 4, type && type->response)) {
 		oldest_exchange_end(c, false);
 	}

@@ -6,6 +6,7 @@
  *   decoder_requests.c  which requests are decoded; identity, metadata, groups, transactions
  *   decoder_produce.c   writes, their records and their outcome
  *   decoder_fetch.c     fetches, whose responses are read in pieces
+ *   decoder_share.c     acknowledgements of share groups
  *   decoder_fields.c    fields whose form depends on the version
  *   decoder_live.c      the state for decoder_live()
  *   decoder_notes.c     notes and topics
@@ -90,8 +91,9 @@ struct exchange {
 	bool has_no_response;
 	struct captured_write *writes;
 	size_t n_writes;
-	/* of a commit */
+	/* of a commit, or of a request of a share group */
 	char *group;
+	bool acknowledges;
 	/* of the end of a transaction */
 	int64_t producer_id;
 	int16_t epoch;
@@ -116,6 +118,7 @@ enum fetch_step {
 	FETCH_TOPIC,
 	FETCH_PARTITION,
 	FETCH_BATCH,
+	FETCH_ACQUIRED,
 	FETCH_PARTITION_END,
 	FETCH_TOPIC_END,
 	FETCH_DONE
@@ -130,6 +133,10 @@ struct fetch_reader {
 	int64_t end;
 	bool is_partition_behind;
 	bool has_error, has_success, is_behind;
+	/* ShareFetch; `records` before the partition; the error of an acknowledgement */
+	bool is_share;
+	uint64_t earlier_records;
+	int refusal;
 };
 
 enum { OPEN_NOTES = 6 };
@@ -196,6 +203,8 @@ bool client_id_is_own(const char *id);
 void connection_identify(struct followed_connection *c, const struct exchange *x);
 /* NULL: requests of this kind are not decoded. */
 const struct request_type *request_type_find(int key);
+/* Each type has another one. */
+uint32_t request_type_bit(const struct request_type *type);
 
 /* decoder_produce.c */
 exchange_fn produce_read_request, produce_read_response;
@@ -212,6 +221,14 @@ size_t fetch_read_part(struct followed_connection *c, const struct exchange *x,
 void fetch_end_waiting(struct followed_connection *c);
 /* Once, after its last fetch. */
 void fetch_note_progress(struct followed_connection *c);
+
+/* decoder_share.c */
+exchange_fn share_read_request, share_acknowledge_read_response;
+/* A code and its text. */
+int share_read_error(struct wire_reader *r);
+void share_skip_leader(struct wire_reader *r);
+/* The acknowledgements of `x` have succeeded, if it has any. */
+void share_note_acknowledged(struct followed_connection *c, const struct exchange *x);
 
 /* decoder_fields.c */
 /* Of bytes or records, and of an array. Null is like empty. */

@@ -1,5 +1,5 @@
 /*
- * decoder_requests.c - the table of the requests that are decoded, and all of them but Produce and Fetch.
+ * decoder_requests.c - the table of the requests that are decoded, and all of them but writes, fetches and acknowledgements.
  * Each function reads only as far as it needs to.
  */
 #include "base/mem.h"
@@ -203,15 +203,20 @@ static void member_read_request(struct followed_connection *c, struct exchange *
 	struct capture_note note = {.kind = NOTED_JOIN,
 				    .at_ns = c->now_ns,
 				    .request = x->type->key,
-				    .value = -1};
+				    .value = -1,
+				    .other = -1};
 	int32_t epoch;
 
 	note.name = field_text(r);
 	field_skip_text(r); /* member */
 	epoch = wire_get_i32(r);
-	field_skip_text(r); /* instance */
-	field_skip_text(r); /* rack */
-	note.other = wire_get_i32(r);
+	if (x->type->key == CAPTURED_STREAMS_HEARTBEAT)
+		field_skip(r, 4); /* epoch of the endpoints */
+	if (x->type->key != CAPTURED_SHARE_HEARTBEAT) {
+		field_skip_text(r); /* instance */
+		field_skip_text(r); /* rack */
+		note.other = wire_get_i32(r);
+	}
 	if (!r->bad && !c->is_unconfirmed && epoch == 0)
 		connection_note_join(c, note);
 	free(note.name);
@@ -310,7 +315,7 @@ static void delete_read_request(struct followed_connection *c, UNUSED struct exc
 }
 
 /* The highest versions are those of Kafka 4.3; of ApiVersions and TxnOffsetCommit, those of 4.4.
- * The response to Fetch is read in parts. */
+ * The responses to fetches are read in parts. */
 static const struct request_type request_types[] = {
 	{CAPTURED_PRODUCE, 3, 13, 9, produce_read_request, produce_read_response, true},
 	{CAPTURED_FETCH, 4, 18, 12, fetch_read_request, NULL, true},
@@ -329,7 +334,20 @@ static const struct request_type request_types[] = {
 	 true},
 	{CAPTURED_GROUP_HEARTBEAT, 0, 1, 0, member_read_request, heartbeat_read_response,
 	 true},
+	{CAPTURED_SHARE_HEARTBEAT, 1, 1, 0, member_read_request, heartbeat_read_response,
+	 true},
+	{CAPTURED_SHARE_FETCH, 1, 2, 0, share_read_request, NULL, true},
+	{CAPTURED_SHARE_ACKNOWLEDGE, 1, 2, 0, share_read_request,
+	 share_acknowledge_read_response, true},
+	{CAPTURED_STREAMS_HEARTBEAT, 0, 0, 0, member_read_request,
+	 heartbeat_read_response, false},
 };
+_Static_assert(ARRAY_LEN(request_types) <= 32, "a bit for each");
+
+uint32_t request_type_bit(const struct request_type *type)
+{
+	return 1U << (type - request_types);
+}
 
 const struct request_type *request_type_find(int key)
 {

@@ -69,9 +69,16 @@ static struct count_totals count_records(const struct evaluation *j,
 					 const struct count_row *row)
 {
 	struct subject own = subject_of_producers(j->f, count_workload(j));
+	struct doubt doubt = subject_doubt(j->f, &own, count_damage_kind(row));
+	uint64_t removed = own.tally.expired + own.tally.compacted;
+	bool needs_all = row->texts.observed == MSG_DUPLICATED ||
+			 row->texts.observed == MSG_REORDERED;
 
+	if (!doubt.code && removed && (needs_all || !own.tally.found))
+		doubt = (struct doubt){CODE_HAD_NOTHING_TO_CHECK,
+				       MESSAGE(REMOVED_UNSEEN, message_number(removed))};
 	return (struct count_totals){count_at(&own.tally, row->at), own.tally.sent,
-				     subject_doubt(j->f, &own, count_damage_kind(row))};
+				     doubt};
 }
 
 static struct count_totals count_transactions(const struct evaluation *j,
@@ -80,7 +87,7 @@ static struct count_totals count_transactions(const struct evaluation *j,
 	const char *name = count_workload(j);
 	bool is_of_copies = row->texts.observed == MSG_NOT_EXACTLY_ONCE;
 	struct count_totals sum = {0};
-	uint64_t unverified = 0;
+	uint64_t unverified = 0, aborted = 0;
 
 	for (size_t i = 0; i < j->f->n_transactions; i++) {
 		const struct transactions_finding *t = &j->f->transactions[i];
@@ -91,6 +98,7 @@ static struct count_totals count_transactions(const struct evaluation *j,
 		sum.all += is_of_copies ? t->copied + t->not_copied
 					: t->committed + t->aborted + t->in_doubt;
 		unverified += t->unverified;
+		aborted += t->aborted;
 	}
 	if (sum.all == 0)
 		sum.doubt = (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NO_TRANSACTION)};
@@ -101,6 +109,9 @@ static struct count_totals count_transactions(const struct evaluation *j,
 	else if (!j->f->settled)
 		sum.doubt = (struct doubt){CODE_READ_BACK,
 					   MESSAGE_PLAIN(READ_BACK_MISSING)};
+	else if (row->texts.observed == MSG_ABORTED_VISIBLE && !aborted)
+		sum.doubt = (struct doubt){CODE_HAD_NOTHING_TO_CHECK,
+					   MESSAGE_PLAIN(NOTHING_ABORTED)};
 	return sum;
 }
 

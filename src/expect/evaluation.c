@@ -99,7 +99,50 @@ void evaluation_add_caveat(struct evaluation *j, struct caveat *d)
 			      MESSAGE_PLAIN(NOTHING_COUNTS), d);
 }
 
+void evaluation_add_count(struct evaluation *j, uint64_t n, struct message observed,
+			  struct caveat *more)
+{
+	for (int at_most = 0; at_most <= 1; at_most++) {
+		const char *limit = at_most ? "at_most" : "at_least";
+		struct measured_value r = {.value = (double)n,
+					   .limit = (double)evaluation_num(j, limit),
+					   .at_most = at_most};
+
+		if (!evaluation_has(j, limit))
+			continue;
+		r.observed = message_copy(&observed);
+		if (more && (n == 0 || measured_value_passes(&r) == r.at_most))
+			r.caveat = caveat_new(more->code, message_copy(&more->text));
+		evaluation_add(j, &r);
+	}
+	message_release(&observed);
+	caveat_free(more);
+}
+
 /* ---- the scope ---- */
+
+/* `recovered` judges the clients that a phase has waited for in vain. */
+static bool plan_judges_wait(const struct plan *plan, const struct until_plan *until)
+{
+	for (size_t i = 0; i < plan->n_expects; i++)
+		if (strcmp(plan->expects[i].kind, "recovered") == 0)
+			return strcmp(until->kind, "clients") == 0;
+	return false;
+}
+
+struct caveat *evaluation_until_caveat(const struct findings *f, size_t phase)
+{
+	const struct phase_plan *p = &f->run->header.plan.phases[phase];
+
+	if (!f->phases[phase].ended || f->phases[phase].ended_by != PHASE_END_TIMEOUT ||
+	    !p->until.kind || plan_judges_wait(&f->run->header.plan, &p->until))
+		return NULL;
+	return caveat_new(CODE_UNTIL_NOT_MET,
+			  MESSAGE(UNTIL_NOT_MET, message_phase_name(p),
+				  message_duration(p->until.timeout_ns),
+				  message_textf("%s: %s", p->until.kind,
+						p->until.want ? p->until.want : "")));
+}
 
 static struct caveat *phase_caveat(const struct evaluation *j, size_t phase)
 {

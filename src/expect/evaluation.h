@@ -67,6 +67,14 @@ struct caveat *evaluation_scope_caveat(const struct evaluation *j);
 /* The first action of this phase without a confirmed effect, or NULL. Caller frees. */
 struct caveat *evaluation_actions_caveat(const struct evaluation *j, size_t phase);
 
+/* Its `until` timed out; else NULL. Caller frees. */
+struct caveat *evaluation_until_caveat(const struct findings *f, size_t phase);
+
+/* Adds a count for "at_least" and "at_most". What was counted is certain; `more`, why there may be more, only matters
+ * where that could change the result. Takes both. */
+void evaluation_add_count(struct evaluation *j, uint64_t n, struct message observed,
+			  struct caveat *more);
+
 /* One workload that an expectation is about. */
 struct target {
 	size_t workload;
@@ -176,7 +184,7 @@ family_fn evaluate_availability, evaluate_outage, evaluate_latency, evaluate_thr
 	evaluate_exited, evaluate_quorum, evaluate_controller_changes,
 	evaluate_stale_controller, evaluate_isr, evaluate_leaders, evaluate_count,
 	evaluate_replicas, evaluate_group, evaluate_lag, evaluate_rejected;
-family_fn evaluate_stalled, evaluate_group_lag;
+family_fn evaluate_stalled, evaluate_group_lag, evaluate_skipped, evaluate_isr_changes;
 family_fn evaluate_partitions, evaluate_survives, evaluate_recovered, evaluate_command;
 
 #endif

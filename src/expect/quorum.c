@@ -53,9 +53,10 @@ void evaluate_quorum(struct evaluation *j, struct message *expected)
 	int64_t since = quorum_expected_since(j, present);
 	struct measured_value seen = {.bar = quorum_error_bar_ns(present),
 				      .observed = quorum_format_state(j, since, present)};
+	const struct voters_step *q = changes_voters_at(&j->f->changes, j->to_ns);
 	const struct state_needs needs = {
 		SETTING_QUORUM_FETCH_TIMEOUT, present ? ROLE_CONTROLLER : 0,
-		(int64_t)quorum_minority(topology_voters(&j->f->run->header.topology))};
+		(int64_t)quorum_minority(q->voters.len) - (int64_t)q->lost.len};
 	struct message by;
 
 	seen.needs = &needs;

@@ -9,6 +9,14 @@ static const struct event *first_unread(const struct replicas_finding *r)
 	return NULL;
 }
 
+static bool replicas_have_pair(const struct replicas_finding *r)
+{
+	for (size_t i = 0; i < r->len; i++)
+		if (r->all[i]->leader >= 0 && r->all[i]->read > 0)
+			return true;
+	return false;
+}
+
 /* A difference that was found is certain. A caveat only means that there may be more. */
 static struct caveat *replicas_find_caveat(const struct evaluation *j)
 {
@@ -27,6 +35,9 @@ static struct caveat *replicas_find_caveat(const struct evaluation *j)
 				message_number(r->len), message_textf("%d", unread->node),
 				message_textf("%s/%d", unread->topic, unread->partition),
 				message_recorded(unread->text ? unread->text : "?")));
+	if (!replicas_have_pair(r))
+		return caveat_new(CODE_HAD_NOTHING_TO_CHECK,
+				  MESSAGE_PLAIN(NO_SECOND_REPLICA));
 	return evaluation_scope_caveat(j);
 }
 

@@ -33,7 +33,6 @@ static struct message expectation_watched_subject(const struct evaluation *j)
 					  : MESSAGE_PLAIN(WATCH_EACH_TOPIC);
 }
 
-/* An application may have no group, but one without any records was not tested. */
 static void watches_add_none(struct evaluation *j)
 {
 	if (!expectation_is_of_all(j))
@@ -45,9 +44,8 @@ static void watches_add_none(struct evaluation *j)
 		evaluation_add_caveat(
 			j, caveat_new(CODE_NO_DEMAND, MESSAGE_PLAIN(WATCH_NO_TOPIC)));
 	else
-		evaluation_add(j, &(struct measured_value){
-					  .at_most = true,
-					  .observed = MESSAGE_PLAIN(WATCH_NO_GROUP)});
+		evaluation_add_caveat(j, caveat_new(CODE_HAD_NOTHING_TO_CHECK,
+						    MESSAGE_PLAIN(WATCH_NO_GROUP)));
 }
 
 static void watches_check(struct evaluation *j, watch_check_fn *check)
@@ -64,9 +62,10 @@ static void watches_check(struct evaluation *j, watch_check_fn *check)
 		if (!s.is_measured)
 			evaluation_add_caveat(
 				j, caveat_new(CODE_NOT_OBSERVED,
-					      MESSAGE(WATCH_NO_COMMITS,
-						      subject_name(j->f, &s))));
-		else if (!is_of_all && watch_had_nothing_to_read(s.watch))
+					      watch_unmeasured_message(s.watch)));
+		else if (is_of_all && watch_had_nothing_to_read(s.watch))
+			continue;
+		else if (watch_had_nothing_to_read(s.watch))
 			evaluation_add_caveat(
 				j, caveat_new(CODE_NO_DEMAND,
 					      MESSAGE(WATCH_NOTHING_TO_READ,
@@ -171,8 +170,7 @@ static struct caveat *drained_caveat(const struct watch_finding *w, bool is_exce
 				   : NULL;
 	return w->drained == WATCH_UNKNOWN
 		       ? caveat_new(CODE_NOT_OBSERVED,
-				    MESSAGE(WATCH_BLIND_AT_END,
-					    watch_subject(w->name, true)))
+				    MESSAGE(WATCH_BLIND_AT_END, watch_name(w)))
 		       : NULL;
 }
 

@@ -212,6 +212,22 @@ static const struct field rejected[] = {
 	FIELD_END,
 };
 
+static const struct field skipped[] = {
+	{"at_most", FIELD_INT, 0, NULL, NULL, "maximum number of records"},
+	{"at_least", FIELD_INT, 0, NULL, NULL, "minimum number of records"},
+	{"workload", FIELD_TEXT, 0, NULL, NULL,
+	 "only this consuming workload; default: all together"},
+	FIELD_END,
+};
+
+static const struct field isr_changes[] = {
+	{"at_most", FIELD_INT, 0, NULL, NULL, "maximum number of changes"},
+	{"at_least", FIELD_INT, 0, NULL, NULL, "minimum number of changes"},
+	{"topic", FIELD_TEXT, 0, NULL, NULL,
+	 "only this topic; default: all but Kafka's own"},
+	FIELD_END,
+};
+
 #define LIMITS   "at_least|at_most"
 #define ANYWHERE (EXPECT_IN_PHASE | EXPECT_IN_RUN)
 
@@ -386,6 +402,20 @@ const struct expect_row expect_rows[] = {
 	 .shorthand = "at_most",
 	 .some_of = LIMITS,
 	 .example = "rejected: 0"},
+	{.name = "skipped",
+	 .help = "acknowledged records that were not lost, and that a consumer will never receive",
+	 .scope = EXPECT_IN_RUN,
+	 .fields = skipped,
+	 .shorthand = "at_most",
+	 .some_of = LIMITS,
+	 .example = "skipped: 0"},
+	{.name = "isr_changes",
+	 .help = "how often a replica left or joined the ISR of a partition",
+	 .scope = ANYWHERE,
+	 .fields = isr_changes,
+	 .shorthand = "at_most",
+	 .some_of = LIMITS,
+	 .example = "isr_changes: {topic: payments, at_most: 2}"},
 	{0},
 };
 

@@ -62,6 +62,8 @@ static const struct family {
 	{"lag", evaluate_lag, false},
 	{"stalled", evaluate_stalled, false},
 	{"rejected", evaluate_rejected, false},
+	{"skipped", evaluate_skipped, true},
+	{"isr_changes", evaluate_isr_changes, false},
 };
 
 static const struct family *family_of(const char *kind)
@@ -97,6 +99,8 @@ static void evaluate_family(struct evaluation *j, struct expect_result *out)
 		evaluation_add_caveat(j, caveat_new(CODE_NOT_MEASURED,
 						    MESSAGE_PLAIN(NO_WORKLOAD_MATCHES)));
 	caveat = family->own_caveats ? NULL : evaluation_scope_caveat(j);
+	if (!caveat && j->verdict == VERDICT_PASS && j->x->phase >= 0)
+		caveat = evaluation_until_caveat(j->f, (size_t)j->x->phase);
 	if (caveat)
 		verdict_set_inconclusive(j, caveat);
 }
@@ -368,7 +372,28 @@ static struct caveat *experiment_caveat(const struct findings *f)
 	return caveat ? caveat : arrivals_caveat(f);
 }
 
-/* A run does not pass without its faults and its ids, also if no expectation is about them. The expectations get the
+/* The first one; NULL: each `until` was met. */
+static struct caveat *run_until_caveat(const struct findings *f)
+{
+	struct caveat *caveat = NULL;
+
+	for (size_t i = 0; i < f->run->header.plan.n_phases && !caveat; i++)
+		caveat = evaluation_until_caveat(f, i);
+	return caveat;
+}
+
+/* Unless it is the reason of the verdict. */
+static void sentence_add_until(struct verdicts *v, const struct findings *f)
+{
+	const struct expect_result *j = verdicts_find_first(v, v->overall);
+	struct caveat *caveat = findings_idle_ns(f) ? NULL : run_until_caveat(f);
+
+	if (caveat && (!j || j->code != CODE_UNTIL_NOT_MET))
+		message_append(&v->sentence, "; ", message_copy(&caveat->text));
+	caveat_free(caveat);
+}
+
+/* A run does not pass without its faults, conditions and ids, also if no expectation is about them. The expectations get the
  * reason, because the reports for CI consist of them. */
 static void require_actions(struct verdicts *v, const struct findings *f)
 {
@@ -377,6 +402,7 @@ static void require_actions(struct verdicts *v, const struct findings *f)
 	if (f->overloaded || verdicts_count(v, VERDICT_PASS) < v->len)
 		return;
 	caveat = experiment_caveat(f);
+	caveat = caveat ? caveat : run_until_caveat(f);
 	for (size_t i = 0; caveat && i < v->len; i++) {
 		struct expect_result *j = &v->expect_result[i];
 
@@ -403,6 +429,7 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 			     ? VERDICT_INCONCLUSIVE
 			     : VERDICT_PASS;
 	v->sentence = sentence_of(v, f);
+	sentence_add_until(v, f);
 	if (v->overall == VERDICT_PASS)
 		sentence_add_checklist(&v->sentence, f);
 	if (f->run->header.replacement.nodes > 0)

@@ -1,4 +1,5 @@
-/* stop-client, kill-client, pause-client, start-client, scale-group: failures of clients. */
+/* stop-client, kill-client, pause-client, slow-client, start-client, scale-group: failures of clients. */
+#include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "fault/job.h"
@@ -29,6 +30,17 @@ static const struct field start_client_fields[] = {
 	FIELD_END,
 };
 
+static const struct field slow_client_fields[] = {
+	{WORKLOAD_KEY, FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
+	 "name of the consuming workload"},
+	{"each_record", FIELD_DURATION, FIELD_REQUIRED, NULL, NULL,
+	 "time for which a member works on each record before it polls again"},
+	CLIENT_MEMBER,
+	ACTION_FOR,
+	ACTION_AT,
+	FIELD_END,
+};
+
 static const struct field scale_fields[] = {
 	{WORKLOAD_KEY, FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
 	 "name of the workload that reads as a consumer group"},
@@ -43,6 +55,7 @@ static const struct field scale_fields[] = {
 static const struct bound client_bounds[] = {
 	{"member", 0, 1000, "0 or more"},
 	{"members", 1, 1000, "1 or more"},
+	{EACH_RECORD_BOUND},
 	ACTION_BOUNDS,
 };
 
@@ -74,17 +87,9 @@ static const struct workload_plan *client_workload(const struct plan *plan,
 	return NULL;
 }
 
-/* `scale-group` may have added members, at most one per partition. */
 static int client_most_members(const struct plan *plan, const struct workload_plan *w)
 {
-	const struct topic_plan *topic;
-
-	if (w->kind != WORKLOAD_CONSUME)
-		return 1;
-	topic = plan_topic(plan, w->topic);
-	if (!w->group || !topic)
-		return w->members;
-	return topic_is_known(topic) ? topic->partitions : INT32_MAX;
+	return w->kind == WORKLOAD_CONSUME ? plan_most_members(plan, w) : 1;
 }
 
 static int client_fits(const struct plan *plan, const struct action_plan *a,
@@ -106,6 +111,29 @@ static int client_fits(const struct plan *plan, const struct action_plan *a,
 		       w->name, (long long)member, client_most_members(plan, w) - 1);
 }
 
+static int slow_client_fits(const struct plan *plan, const struct action_plan *a,
+			    struct err *e)
+{
+	const struct workload_plan *w = client_workload(plan, a, e);
+
+	if (!w)
+		return -1;
+	if (w->kind != WORKLOAD_CONSUME)
+		return err_set(
+			e, CODE_ACTION_VALUE,
+			"workload '%s' has no 'consume', so it cannot be slowed; pause-client lets it hang",
+			w->name);
+	if (client_kind_of(w)->refuses_slowing)
+		return err_set(e, CODE_ACTION_VALUE, "workload '%s' %s", w->name,
+			       client_kind_of(w)->refuses_slowing);
+	if (action_num(a, "each_record") <= w->each_record_ns)
+		return err_set(
+			e, CODE_ACTION_VALUE,
+			"workload '%s' takes %s for each record anyway: 'each_record' must be longer",
+			w->name, DURATION_TEXT(w->each_record_ns));
+	return client_fits(plan, a, e);
+}
+
 static int scale_fits(const struct plan *plan, const struct action_plan *a, struct err *e)
 {
 	const struct workload_plan *w = client_workload(plan, a, e);
@@ -117,11 +145,12 @@ static int scale_fits(const struct plan *plan, const struct action_plan *a, stru
 		return err_set(e, CODE_ACTION_VALUE,
 			       "workload '%s' is no consumer group: it has no 'group'",
 			       w->name);
-	if (members <= client_most_members(plan, w))
+	if (!topic_lacks_partition(plan_topic(plan, w->topic), members - 1))
 		return 0;
 	return err_set(e, CODE_ACTION_VALUE,
 		       "%lld members cannot share the %d partitions of '%s'",
-		       (long long)members, client_most_members(plan, w), w->topic);
+		       (long long)members, plan_topic(plan, w->topic)->partitions,
+		       w->topic);
 }
 
 /* ---- the actions ---- */
@@ -152,6 +181,19 @@ static int client_action(struct action_ctx *ctx, const struct action_plan *a,
 
 	r->clients = change;
 	r->clients.want = CLIENT_RUNNING;
+	return change_clients(ctx, &change, r, text, e);
+}
+
+static int slow_client_action(struct action_ctx *ctx, const struct action_plan *a,
+			      struct action_result *r, struct strbuf *text, struct err *e)
+{
+	struct client_change change = {
+		.workload = action_text(a, WORKLOAD_KEY),
+		.member = (int)action_num_or(a, "member", ALL_MEMBERS),
+		.each_record_ns = action_num(a, "each_record")};
+
+	r->clients = change;
+	r->clients.ends_slowing = true;
 	return change_clients(ctx, &change, r, text, e);
 }
 
@@ -219,6 +261,26 @@ static const struct action_row pause_client_row = {
 };
 ACTION_REGISTER(pause_client_row)
 
+static const struct action_row slow_client_row = {
+	.type.name = "slow-client",
+	.type.traits = ACTION_SLOWS_CLIENTS,
+	.type.order = 325,
+	.type.fields = slow_client_fields,
+	.type.lasts = true,
+	.type.sentence =
+		{"[member:client {member} of ]{workload} slowed to {each_record} for each record",
+		 "{workload}: клиент[member: {member}] замедлен до {each_record} на запись"},
+	.help = "let consumers take longer for each record, as when the system behind them is slow; heartbeats continue",
+	.needs = "a consuming workload of librdkafka",
+	.proven =
+		"the clients have the new time, which applies from their next record on",
+	.undone = "the clients take their previous time for each record",
+	.bounds = client_bounds,
+	.fits = slow_client_fits,
+	.on_cluster = slow_client_action,
+};
+ACTION_REGISTER(slow_client_row)
+
 static const struct action_row start_client_row = {
 	.type.name = "start-client",
 	.type.traits = ACTION_IS_HARMLESS | ACTION_IS_ORDERLY | ACTION_STARTS_CLIENTS,
@@ -235,7 +297,7 @@ ACTION_REGISTER(start_client_row)
 
 static const struct action_row scale_group_row = {
 	.type.name = "scale-group",
-	.type.traits = ACTION_IS_ORDERLY,
+	.type.traits = ACTION_IS_ORDERLY | ACTION_SCALES_GROUP,
 	.type.order = 340,
 	.type.fields = scale_fields,
 	.type.lasts = true,

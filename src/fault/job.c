@@ -7,6 +7,7 @@
 #include <assert.h>
 
 #define POLL_NS (20 * NS_PER_MS)
+#define VIEW_NS (2 * NS_PER_S)
 
 /* Docker's clock may differ from the clock of kchaos. */
 #define CLOCK_SLACK_NS (50 * NS_PER_MS)
@@ -112,6 +113,25 @@ int action_sleep(const struct action_ctx *ctx, int64_t until_ns, struct err *e)
 	return 0;
 }
 
+void action_await_view(const struct action_ctx *ctx,
+		       bool (*shows)(const struct view *v, const void *arg),
+		       const void *arg)
+{
+	int64_t until = clock_now(ctx->clock) + VIEW_NS;
+
+	while (!job_cancelled(ctx) && clock_now(ctx->clock) < until) {
+		struct view view = {0};
+		bool is_over;
+
+		ctx->copy_view(ctx->arg, &view);
+		is_over = view_freshest(&view) < 0 || shows(&view, arg);
+		view_release(&view);
+		if (is_over)
+			return;
+		clock_sleep_until(ctx->clock, clock_now(ctx->clock) + POLL_NS);
+	}
+}
+
 struct live_traffic action_copy_traffic(const struct action_ctx *ctx)
 {
 	return ctx->copy_traffic ? ctx->copy_traffic(ctx->arg) : (struct live_traffic){0};
@@ -180,7 +200,7 @@ int action_check_topic(const struct plan *plan, const char *topic, int64_t parti
 			       "the scenario has no topic '%s'%s%s%s", topic,
 			       near ? " (did you mean '" : "", near ? near : "",
 			       near ? "'?)" : "");
-	if (partition < ANY_PARTITION_OF || topic_lacks_partition(t, partition))
+	if (partition < ANY_PARTITION_OF || partition >= plan_most_partitions(plan, t))
 		return err_set(e, CODE_NO_PARTITION, "topic '%s' has no partition %lld",
 			       topic, (long long)partition);
 	return 0;

@@ -101,6 +101,12 @@ bool action_may_select(const struct action_ctx *ctx, const struct action_plan *a
 /* Sleeps until `until_ns`. If cancelled: -1, ERR_INTERRUPTED. */
 int action_sleep(const struct action_ctx *ctx, int64_t until_ns, struct err *e);
 
+/* Waits for up to 2 s until the view shows a confirmed change, because the selectors and conditions of the next
+ * action use the view. */
+void action_await_view(const struct action_ctx *ctx,
+		       bool (*shows)(const struct view *v, const void *arg),
+		       const void *arg);
+
 /* Empty without a capture. The caller releases it. */
 struct live_traffic action_copy_traffic(const struct action_ctx *ctx);
 

@@ -19,8 +19,10 @@ static const struct field move_fields[] = {
 	 "partition as TOPIC/PARTITION, such as payments/0"},
 	{"to", FIELD_SELECTOR, FIELD_REQUIRED, NULL, NULL,
 	 "brokers that receive the replicas: a selector; the first one becomes the preferred leader"},
+	{"wait", FIELD_BOOL, 0, "true", NULL,
+	 "false: the next action starts as soon as the reassignment has begun"},
 	{"timeout", FIELD_DURATION, 0, "2m", NULL,
-	 "time limit; the action fails if the reassignment takes longer"},
+	 "time limit of the wait; the action fails if the reassignment takes longer"},
 	ACTION_FOR,
 	ACTION_AT,
 	FIELD_END,
@@ -33,6 +35,8 @@ struct reassigned_partition {
 	int64_t call_ns;           /* of each call */
 	const atomic_bool *cancel; /* NULL: never */
 	struct clock clock;
+	/* The action does not wait for the end. */
+	bool only_begins;
 };
 
 static char *text_of_ids(const struct ids *ids)
@@ -129,6 +133,26 @@ static int reassign_and_wait(const struct reassigned_partition *p, const struct 
 	return -1;
 }
 
+/* A small partition may have arrived before it is seen on its way. */
+static int reassign_begin(const struct reassigned_partition *p, const struct ids *to,
+			  struct err *e)
+{
+	bool is_reassigning = false;
+	char *want;
+	int rc;
+
+	if (admin_reassign(p->cluster, p->topic, p->partition, to, p->call_ns, e) < 0 ||
+	    admin_is_reassigning(p->cluster, p->topic, p->partition, p->call_ns,
+				 &is_reassigning, e) < 0)
+		return -1;
+	if (is_reassigning)
+		return 0;
+	want = text_of_ids(to);
+	rc = wait_until_seen(p, want, SEEN_NS, e);
+	free(want);
+	return rc;
+}
+
 /* ---- the action ---- */
 
 static int move_fits(const struct plan *plan, const struct action_plan *a, struct err *e)
@@ -179,11 +203,29 @@ static int reassign_write_undo(struct action_ctx *ctx,
 		rc = override_layer_add_undo(r, ctx->journal, UNDO_REPLICAS, thing, now,
 					     want, e);
 	if (rc == 0)
-		strbuf_addf(text, "; %s moved from %s to %s", thing, now, want);
+		strbuf_addf(text, "; %s %s from %s to %s", thing,
+			    p->only_begins ? "began to move" : "moved", now, want);
 	free(thing);
 	free(now);
 	free(want);
 	return rc;
+}
+
+struct begun_move {
+	const struct reassigned_partition *of;
+	const struct ids *to;
+};
+
+static bool move_is_in_view(const struct view *v, const void *arg)
+{
+	const struct begun_move *m = arg;
+	const struct partition_view *p = view_partition(v, m->of->topic,
+							m->of->partition);
+
+	for (size_t i = 0; p && i < m->to->len; i++)
+		if (!ids_has(&p->replicas, m->to->id[i]))
+			return false;
+	return true;
 }
 
 static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
@@ -196,18 +238,24 @@ static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
 	node_lock(UNDO_REPLICAS, NO_NODE);
 	rc = reassign_write_undo(ctx, p, to, r, text, e);
 	if (rc == 0)
-		rc = reassign_and_wait(p, to, limit_ns, e);
+		rc = p->only_begins ? reassign_begin(p, to, e)
+				    : reassign_and_wait(p, to, limit_ns, e);
 	node_unlock(UNDO_REPLICAS, NO_NODE);
 	r->effective_ns = clock_now(ctx->clock);
-	strbuf_addf(text, " in %s", DURATION_TEXT(r->effective_ns - begun));
+	if (!p->only_begins)
+		strbuf_addf(text, " in %s", DURATION_TEXT(r->effective_ns - begun));
+	else if (rc == 0)
+		action_await_view(ctx, move_is_in_view, &(struct begun_move){p, to});
 	return rc;
 }
 
 static int move_action(struct action_ctx *ctx, const struct action_plan *a,
 		       struct action_result *r, struct strbuf *text, struct err *e)
 {
-	struct reassigned_partition p = {
-		.cluster = ctx->cluster, .call_ns = CALL_NS, .cancel = ctx->cancel};
+	struct reassigned_partition p = {.cluster = ctx->cluster,
+					 .call_ns = CALL_NS,
+					 .cancel = ctx->cancel,
+					 .only_begins = !action_num(a, "wait")};
 	int rc;
 
 	if (move_fits(ctx->plan, a, e) < 0 ||
@@ -230,6 +278,7 @@ int undo_replicas(struct undo_job *job, struct err *e)
 	struct override_layer o;
 	char *want, *now = NULL;
 	struct ids to = {0};
+	bool is_reassigning = false;
 	int rc = override_layer_open(job, &o, &want, e);
 
 	if (rc <= 0)
@@ -240,7 +289,11 @@ int undo_replicas(struct undo_job *job, struct err *e)
 		rc = reassign_read_replicas(&p, &now, e);
 	else
 		rc = undo_damaged(job, e);
-	if (rc == 0 && now && strcmp(now, want) != 0) {
+	/* A reassignment that only removes replicas has the old ones until its end. */
+	if (rc == 0 && now && strcmp(now, want) == 0)
+		rc = admin_is_reassigning(p.cluster, p.topic, p.partition, p.call_ns,
+					  &is_reassigning, e);
+	if (rc == 0 && now && (is_reassigning || strcmp(now, want) != 0)) {
 		rc = reassign_and_wait(&p, &to, BACK_NS, e);
 		if (rc == 0)
 			undo_append_text(job, "%s/%d moved back to %s", p.topic,
@@ -260,13 +313,14 @@ static const struct action_row move_row = {
 	.type.order = 370,
 	.type.fields = move_fields,
 	.type.lasts = true,
-	.type.sentence = {"{partition} reassigned[0: to {0}]",
-			  "партиция {partition} перенесена[0: на {0}]"},
-	.help = "reassign the replicas of a partition to other brokers and wait for completion",
+	.type.sentence = {"reassignment of {partition}[0: to {0}] requested",
+			  "запрошен перенос партиции {partition}[0: на {0}]"},
+	.help = "reassign the replicas of a partition to other brokers, and wait for completion unless `wait` is false",
 	.needs = "an active controller",
 	.proven =
-		"the brokers report the new replicas, and no reassignment is in progress",
-	.undone = "the partition is reassigned to its previous replicas",
+		"the brokers report the new replicas, and no reassignment is in progress; without `wait`, also: the active controller lists the reassignment",
+	.undone =
+		"a reassignment in progress is cancelled, and the partition is reassigned to its previous replicas",
 	.fits = move_fits,
 	.on_cluster = move_action,
 };

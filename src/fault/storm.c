@@ -22,6 +22,22 @@ static const struct field storm_fields[] = {
 	FIELD_END,
 };
 
+/* The voters of a dynamic quorum may have changed. */
+static size_t storm_limit_now(const struct action_ctx *ctx, const struct action_plan *a)
+{
+	struct view view = {0};
+	size_t spare, lost;
+
+	if (ctx->topology->quorum != QUORUM_DYNAMIC ||
+	    !action_text_is(a, "at_once", "minority"))
+		return schedule_storm_limit(a, ctx->topology);
+	ctx->copy_view(ctx->arg, &view);
+	spare = quorum_minority(view.n_voters);
+	lost = view.lost_voters.len;
+	view_release(&view);
+	return spare > lost ? spare - lost : 1;
+}
+
 static int storm_action(struct action_ctx *ctx, const struct action_plan *a,
 			UNUSED struct action_result *r, struct strbuf *text,
 			struct err *e)
@@ -33,7 +49,7 @@ static int storm_action(struct action_ctx *ctx, const struct action_plan *a,
 	if (chain_begin(&c, ctx, e) < 0)
 		return -1;
 	c.may_skip = true;
-	c.at_once = schedule_storm_limit(a, ctx->topology);
+	c.at_once = storm_limit_now(ctx, a);
 	rc = schedule_storm(&c.schedule, a, e);
 	if (rc == 0)
 		rc = chain_end(&c, e);

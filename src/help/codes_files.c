@@ -350,5 +350,11 @@ const struct code_advice advice_files[] = {
 	{CODE_NOT_DRAINED,
 	 "The application was still working when `drain_timeout` was over, so ids that are missing may only be late.",
 	 "Raise `drain_timeout`, or send fewer requests."},
+	{CODE_HAD_NOTHING_TO_CHECK,
+	 "The run did not have the subject of the expectation: for example, no group was seen, no transaction was aborted, or no replica was compared. So it could not have failed.",
+	 "The message names what was missing. Add the workload or action that brings it about, or remove the expectation."},
+	{CODE_UNTIL_NOT_MET,
+	 "The condition under `until` did not hold within its `timeout`. The run went on from another state than the scenario describes.",
+	 "The message has the state at the time limit. Find out what kept the cluster or the clients from recovering; if they were only slow, raise `timeout`."},
 	{0},
 };

@@ -1,5 +1,6 @@
 #include "load/client.h"
 
+#include "base/format.h"
 #include "base/mem.h"
 
 /* ---- ended, paused and started again ---- */
@@ -61,6 +62,25 @@ static void client_follow_switch(struct client *c, enum client_state want)
 	else
 		client_switch_refuse(&c->client_switch, &why);
 	strbuf_release(&effect.text);
+}
+
+void client_follow_slowings(struct client *c)
+{
+	int64_t ns = c->plan->each_record_ns;
+
+	for (size_t i = 0; i < c->team->n_slowings; i++) {
+		const struct slowing *s = &c->team->slowings[i];
+
+		if ((s->member == ALL_MEMBERS || s->member == c->member) &&
+		    s->each_record_ns > ns)
+			ns = s->each_record_ns;
+	}
+	if (atomic_exchange(&c->each_record_ns, ns) == ns)
+		return;
+	if (ns > c->plan->each_record_ns)
+		client_event(c, "slowed; %s for each record", DURATION_TEXT(ns));
+	else
+		client_event(c, "no longer slowed");
 }
 
 /* ---- the thread ---- */
@@ -147,6 +167,8 @@ int client_init(struct client *c, struct control *control, struct client_team *t
 	*c = (struct client){
 		.control = control, .plan = w, .team = team, .member = member};
 	(void)pthread_mutex_init(&c->lock, NULL); /* cannot fail with these attributes */
+	atomic_init(&c->each_record_ns, w->each_record_ns);
+	client_follow_slowings(c);
 	c->counters = live_counters_new();
 	c->rows = w->kind == WORKLOAD_PROGRAM
 			  ? client_open_log(c, e)

@@ -18,6 +18,7 @@
  *
  * Each change is an event: "killed; 3 records in flight", "stopped; had payments/0,1", "paused;
  * has ...", "resumed", "started again". An ended consumer has no partitions ("revoked ...").
+ * A consumer's speed: "slowed; 50 ms for each record", "no longer slowed".
  *
  * Owner: struct load. Threads: see above; the atomics may be read by any. Fails: client_init() and
  * client_start().
@@ -85,6 +86,14 @@ struct driver {
 	const struct client_ops *ops;
 };
 
+/* A `slow-client` that lasts. */
+struct slowing {
+	/* or ALL_MEMBERS, also those that join later */
+	int member;
+	int64_t each_record_ns;
+};
+enum { SLOWINGS_MAX = 128 };
+
 /* What the clients of a workload share. */
 struct client_team {
 	struct driver driver;
@@ -92,6 +101,9 @@ struct client_team {
 	size_t workload, topic;
 	/* consumers: for each partition, the offset after the last record that any has received */
 	struct marks received;
+	/* consumers; under the lock of clients.c */
+	struct slowing slowings[SLOWINGS_MAX];
+	size_t n_slowings;
 	/* requests: the next sequence number */
 	atomic_uint_fast32_t next_seq;
 	/* requests: one was served */
@@ -118,6 +130,8 @@ struct client {
 	atomic_int cold;
 	/* consumers: number of partitions that it reads now */
 	atomic_int assigned;
+	/* consumers: the time that it must take for each record now */
+	atomic_int_fast64_t each_record_ns;
 	/* It has ended by itself, or had a fatal error. This ends the warm-up. */
 	atomic_bool has_died;
 	/* programs: the session of its processes; 0: it does not run */
@@ -152,6 +166,9 @@ struct client *client_start(struct control *control, struct client_team *team, i
 			    struct err *e);
 /* Waits until the thread has ended (control->quit, or everything done), and frees. */
 void client_join(struct client *c);
+
+/* Sets c->each_record_ns to the longest of the workload's own time and its slowings. */
+void client_follow_slowings(struct client *c);
 
 /* Adds the records of `schedule` until `until_ns`. Any thread. */
 void client_add_burst(struct client *c, const struct schedule *schedule,

@@ -1,7 +1,8 @@
-/* clients.c - ends, pauses and starts clients of running workloads: load_change_clients() of
+/* clients.c - ends, pauses, slows and starts clients of running workloads: load_change_clients() of
  * load.h. */
 #include "load/load.h"
 
+#include "base/format.h"
 #include "base/mem.h"
 #include "load/running.h"
 #include "model/plan/program.h"
@@ -290,6 +291,72 @@ static int group_scale(struct load *l, const struct client_change *change,
 	return rc;
 }
 
+/* ---- slow consumers ---- */
+
+static void slowings_apply(struct running_workload *r, int member, struct strbuf *done)
+{
+	for (size_t m = 0; m < atomic_load(&r->n_clients); m++) {
+		struct client *c = r->clients[m];
+		int64_t ns;
+
+		if (member != ALL_MEMBERS && member != c->member)
+			continue;
+		client_follow_slowings(c);
+		ns = atomic_load(&c->each_record_ns);
+		strbuf_addf(done, "%s%s-%d takes %s for each record",
+			    done->len ? "; " : "", r->plan->name, c->member,
+			    ns ? DURATION_TEXT(ns) : "no time");
+	}
+}
+
+/* False: it has ended already, by `heal`. */
+static bool slowing_remove(struct client_team *t, const struct client_change *change)
+{
+	for (size_t i = 0; i < t->n_slowings; i++) {
+		if (t->slowings[i].member != change->member ||
+		    t->slowings[i].each_record_ns != change->each_record_ns)
+			continue;
+		t->slowings[i] = t->slowings[--t->n_slowings];
+		return true;
+	}
+	return false;
+}
+
+static int clients_slow(struct load *l, const struct client_change *change,
+			struct strbuf *done, int64_t *at_ns, struct err *e)
+{
+	const struct workload_plan *w = plan_workload(l->control.plan, change->workload);
+	struct running_workload *r = w ? &l->running[w - l->control.plan->workloads]
+				       : NULL;
+
+	if (!r || change->member >= (int)atomic_load(&r->n_clients))
+		return err_set(e, CODE_NO_LOAD, "workload '%s' has no client %d",
+			       change->workload, change->member);
+	if (!change->ends_slowing && r->team.n_slowings == SLOWINGS_MAX)
+		return err_set(
+			e, CODE_FAULTS_CLASH,
+			"workload '%s' is slowed by %d actions already: end them with 'for'",
+			change->workload, (int)SLOWINGS_MAX);
+	if (!change->ends_slowing)
+		r->team.slowings[r->team.n_slowings++] = (struct slowing){
+			change->member, change->each_record_ns};
+	else if (!slowing_remove(&r->team, change))
+		return 0;
+	*at_ns = control_now(&l->control);
+	slowings_apply(r, change->member, done);
+	return 0;
+}
+
+static void slowings_end_all(struct load *l, struct strbuf *done)
+{
+	for (size_t i = 0; i < l->len; i++) {
+		if (!l->running[i].team.n_slowings)
+			continue;
+		l->running[i].team.n_slowings = 0;
+		slowings_apply(&l->running[i], ALL_MEMBERS, done);
+	}
+}
+
 int load_change_clients(struct load *l, const struct client_change *change,
 			struct strbuf *done, int64_t *at_ns, struct err *e)
 {
@@ -297,8 +364,14 @@ int load_change_clients(struct load *l, const struct client_change *change,
 
 	*at_ns = NEVER;
 	(void)pthread_mutex_lock(&l->clients_lock); /* fails on misuse only */
-	rc = change->running > 0 ? group_scale(l, change, done, at_ns, e)
-				 : clients_change(l, change, done, at_ns, e);
+	if (!change->workload && change->want == CLIENT_RUNNING)
+		slowings_end_all(l, done);
+	if (change->workload && change->each_record_ns > 0)
+		rc = clients_slow(l, change, done, at_ns, e);
+	else if (change->running > 0)
+		rc = group_scale(l, change, done, at_ns, e);
+	else
+		rc = clients_change(l, change, done, at_ns, e);
 	(void)pthread_mutex_unlock(&l->clients_lock);
 	return rc;
 }

@@ -25,12 +25,16 @@ struct partition_reader {
 	int64_t ended_ns; /* when the end was reached */
 	/* existing topics: the high watermark, up to which it is read; -1: unknown */
 	int64_t until;
-	bool has_gap; /* an offset was missing or repeated */
+	bool has_gap;       /* an offset was missing or repeated */
+	bool has_gone_back; /* one was repeated */
+	bool lacks_start; /* the records at which reading was to go on had been deleted */
 };
 
 struct topic_reader {
 	const struct readback_job *s;
 	size_t topic;
+	/* that of the plan, with the partitions that it has now */
+	struct topic_plan now;
 	struct kconsumer *client;
 	struct stream *rows;
 	/* for workloads without a schedule, instead of rows */
@@ -55,7 +59,7 @@ static int64_t readback_now(const struct topic_reader *t)
 
 static const struct topic_plan *readback_topic_plan(const struct topic_reader *t)
 {
-	return &t->s->plan->topics[t->topic];
+	return &t->now;
 }
 
 static bool readback_has_partition(const struct topic_reader *t, int32_t partition)
@@ -66,7 +70,10 @@ static bool readback_has_partition(const struct topic_reader *t, int32_t partiti
 static bool readback_message_is_ours(const struct readback_job *s,
 				     const struct kmessage *m, struct stamp *out)
 {
-	if (!stamp_read_own(m->value, m->value_len, s->run_id, s->plan->n_workloads, out))
+	size_t len;
+	const void *stamped = kmessage_stamped(m, &len);
+
+	if (!stamp_read_own(stamped, len, s->run_id, s->plan->n_workloads, out))
 		return false;
 	if (s->tool_firsts)
 		out->seq += (uint32_t)marks_get(&s->tool_firsts[out->producer],
@@ -82,6 +89,7 @@ static void readback_write_message(struct topic_reader *t, const struct kmessage
 	if (r->read > 0 &&
 	    (t->open_until_ns ? m->offset < r->next : m->offset != r->next))
 		r->has_gap = true;
+	r->has_gone_back |= r->read > 0 && m->offset < r->next;
 	if (r->begin < 0)
 		r->begin = m->offset;
 	r->next = m->offset + 1;
@@ -118,7 +126,8 @@ static void start_later(struct topic_reader *t, int32_t partition)
 {
 	struct err e = {0};
 
-	t->at[partition].has_gap = true;
+	t->at[partition].has_gap = t->at[partition].lacks_start = true;
+	t->at[partition].begin = -1;
 	(void)kconsumer_assign(t->client, partition, KOFFSET_BEGIN,
 			       &e); /* otherwise its end is never reached */
 }
@@ -275,6 +284,13 @@ static bool is_complete(const struct topic_reader *t, const struct partition_rea
 	       r->read == r->end && high == r->end;
 }
 
+/* Retention and compaction leave gaps. Whether these explain a missing record is for the analysis to say. */
+static bool is_read_to_end(const struct partition_reader *r, int64_t high)
+{
+	return !r->has_gone_back &&
+	       (has_passed_until(r) || (r->end >= r->next && r->end == high));
+}
+
 static bool readback_write_results(struct topic_reader *t)
 {
 	char held_back[] = "an open transaction holds readers back";
@@ -293,14 +309,15 @@ static bool readback_write_results(struct topic_reader *t)
 		ev.read = r->read;
 		ev.foreign = r->foreign;
 		ev.complete = is_complete(t, r, high);
+		ev.up = is_read_to_end(r, high);
 		if (has_passed_until(r))
 			ev.end_offset = ev.high_watermark = r->until;
-		if (t->open_until_ns && !r->has_gap && r->end >= 0 &&
+		if (!r->lacks_start && !r->has_gone_back && r->end >= 0 &&
 		    !readback_topic_plan(t)->existing)
-			ev.begin_offset = 0; /* these records were aborted */
+			ev.begin_offset = 0; /* these records were aborted or compacted */
 		if (readback_is_held_back(t, p))
 			ev.text = held_back;
-		all = all && ev.complete;
+		all = all && (ev.complete || ev.up);
 		stream_event(t->s->events, &ev);
 		if (t->s->on_event)
 			t->s->on_event(t->s->arg, &ev);
@@ -361,7 +378,9 @@ static void existing_find_spans(struct topic_reader *t)
 		struct partition_reader *r = &t->at[p];
 
 		r->until = ends[p];
-		r->next = topic_start_offset(topic, p);
+		r->next = p < t->s->plan->topics[t->topic].partitions
+				  ? topic_start_offset(topic, p)
+				  : 0;
 		if (ends[p] >= 0 && ends[p] < r->next)
 			r->next = ends[p];
 		if (by_time[p] >= 0 && by_time[p] < r->next)
@@ -373,7 +392,7 @@ static void existing_find_spans(struct topic_reader *t)
 
 static int open_reader(struct topic_reader *t, struct err *e)
 {
-	const struct topic_plan *topic = &t->s->plan->topics[t->topic];
+	const struct topic_plan *topic = readback_topic_plan(t);
 	struct kconsumer_params p = {
 		.cluster = t->s->cluster, .topic = topic->name, .is_reader = true};
 
@@ -409,6 +428,15 @@ static int readback_topic(struct topic_reader *t, size_t *ended_before, bool *io
 	return rc;
 }
 
+static struct topic_plan readback_topic_now(const struct readback_job *s, size_t topic)
+{
+	struct topic_plan now = s->plan->topics[topic];
+
+	if (s->view && view_reference_broker(s->view))
+		now.partitions = view_topic_partitions(s->view, now.name);
+	return now;
+}
+
 static int readback_topics(const struct readback_job *s, struct readback_bitmap *copies,
 			   bool *io_complete, struct err *e)
 {
@@ -419,16 +447,19 @@ static int readback_topics(const struct readback_job *s, struct readback_bitmap 
 	if (!rows)
 		return -1;
 	for (size_t i = 0; i < s->plan->n_topics; i++)
-		progress.partitions += (size_t)s->plan->topics[i].partitions;
+		progress.partitions += (size_t)readback_topic_now(s, i).partitions;
 	for (size_t i = 0; i < s->plan->n_topics; i++) {
 		struct topic_reader t = {.s = s,
 					 .topic = i,
+					 .now = readback_topic_now(s, i),
 					 .rows = rows,
 					 .began_ns = began,
 					 .copies = copies,
 					 .progress = &progress};
 
-		if (readback_topic(&t, &progress.at_end, io_complete, e) < 0)
+		if (t.now.partitions == 0) /* it was deleted */
+			*io_complete = false;
+		else if (readback_topic(&t, &progress.at_end, io_complete, e) < 0)
 			return err_wrap(e, "cannot read back topic '%s'",
 					s->plan->topics[i].name);
 	}

@@ -12,6 +12,8 @@
  * READBACK_QUIET_NS after reading began, or have stood still for that long. Records of incomplete partitions that were not found are
  * unverified, not lost.
  *
+ * A partition with gaps, or without its first records, is not complete. Its event says whether it was read to its end (up).
+ *
  * Topics that are written in transactions are read as a consumer with read_committed reads them. Offsets may be
  * missing there (aborted records, and the markers that end a transaction), and reading ends before the first
  * record of an open transaction. If that is not the high watermark, the partition is read on until the
@@ -33,6 +35,7 @@
 #include "base/err.h"
 #include "model/cluster/topology.h"
 #include "model/plan/plan.h"
+#include "model/run/view.h"
 #include "record/writer.h"
 
 /* Twice the longest wait of a follower's fetch (replica.fetch.wait.max.ms, 500 ms): by then a new
@@ -55,6 +58,8 @@ struct marks;
 struct readback_job {
 	const struct plan *plan;
 	const struct topology *cluster;
+	/* has the partitions that were added; NULL: those of the plan are read */
+	const struct view *view;
 	const struct clock *clock;
 	struct record *record;
 	struct stream *events;
@@ -68,7 +73,7 @@ struct readback_job {
 	void *arg;
 };
 
-/* *out_complete: true if every partition is complete. */
+/* *out_complete: true if every partition was read to its end. */
 int readback_run(const struct readback_job *s, bool *out_complete, struct err *e);
 
 #endif

@@ -5,9 +5,11 @@
 bool received_write_row(const struct control *control, struct stream *rows,
 			const struct kmessage *m, int64_t at_ns)
 {
+	size_t len;
+	const void *stamped = kmessage_stamped(m, &len);
 	struct stamp stamp;
 
-	if (!control_read_stamp(control, m->value, m->value_len, &stamp))
+	if (!control_read_stamp(control, stamped, len, &stamp))
 		return false;
 	stream_consumed(rows, &(struct consumed){.received_ns = at_ns,
 						 .offset = m->offset,

@@ -18,6 +18,7 @@
 #include "messages/application.h"
 #include "messages/arrivals.h"
 #include "messages/capture.h"
+#include "messages/changes.h"
 #include "messages/clients.h"
 #include "messages/document_answer.h"
 #include "messages/document_frame.h"
@@ -48,6 +49,7 @@
 	STORY_PHRASES(X)       \
 	CAPTURE_PHRASES(X)     \
 	SCREEN_PHRASES(X)      \
+	CHANGE_PHRASES(X)      \
 	EXIT_PHRASES(X)        \
 	PROGRAM_PHRASES(X)     \
 	APPLICATION_PHRASES(X) \

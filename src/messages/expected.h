@@ -19,6 +19,10 @@
 	/* rules by which a client is without service; predict/rules.c has all of them in detail */ \
 	X(RULE_NO_LEADER, "a partition without a running leader can be neither written nor read", \
 	  "в партицию без работающего лидера нельзя писать и из неё нельзя читать") \
+	X(RULE_READ_BELOW_MIN_ISR, "consumers get no new records while the ISR is smaller than min.insync.replicas", \
+	  "консьюмеры не получают новых записей, пока в ISR меньше реплик, чем min.insync.replicas") \
+	X(RULE_READ_AWAITS_REPLICA, "consumers get no new records until each replica in the ISR has them", \
+	  "консьюмеры не получают новых записей, пока их нет на всех репликах из ISR") \
 	X(RULE_BELOW_MIN_ISR, "writes with acks=all are refused while the ISR is smaller than min.insync.replicas", \
 	  "запись с acks=all отклоняется, пока в ISR меньше реплик, чем min.insync.replicas") \
 	X(RULE_SILENT_REPLICA, "writes with acks=all wait until a replica that does not fetch leaves the ISR", \

@@ -6,6 +6,7 @@
 #define PROGRAM_PHRASES(X) \
 	X(WATCH_HEADING, "Your programs, groups and topics", "Ваши программы, группы и топики") \
 	X(WATCH_GROUP, "group {0}", "группа {0}") \
+	X(WATCH_SHARE_GROUP, "share {0}", "share-{0}") \
 	X(WATCH_TOPIC, "topic {0}", "топик {0}") \
 	X(WATCH_EACH_GROUP, "each group", "каждая группа") \
 	X(WATCH_EACH_TOPIC, "each topic", "каждый топик") \
@@ -31,6 +32,12 @@
 	X(WATCH_UNSEEN, "{0}; not observed for {1}", "{0}; не наблюдалось {1}") \
 	X(WATCH_NO_COMMITS, "{0} committed no offsets, so its progress was not observed", \
 	  "{0} не фиксировала смещений, поэтому её продвижение не наблюдалось") \
+	X(WATCH_NO_ACKNOWLEDGEMENTS, "{0}: the brokers reported no acknowledged record, so its progress was not observed", \
+	  "{0}: брокеры не сообщили о подтверждённых записях, поэтому её продвижение не наблюдалось") \
+	X(WATCH_OVERTAKEN, "{0}; it may have missed up to {1} {1:record|records}, deleted from the log before it had committed that far", \
+	  "{0}; она могла пропустить записи, удалённые из журнала раньше, чем она их зафиксировала: не более {1}") \
+	X(WATCH_SHARE_OVERTAKEN, "{0}; it may have missed up to {1} {1:record|records}, deleted from the log without its acknowledgement", \
+	  "{0}; она могла пропустить записи, удалённые из журнала раньше, чем она их подтвердила: не более {1}") \
 	X(WATCH_NO_RECORDS, "{0} got no records", "{0} не получил записей") \
 	X(WATCH_NOTHING_TO_READ, "{0} had nothing to read", "{0} не имела записей для чтения") \
 	X(WATCH_NO_GROUP, "no group was active", "ни одна группа не работала") \

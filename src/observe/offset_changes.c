@@ -4,6 +4,7 @@
 #include "base/utf8.h"
 #include "model/run/coordinator.h"
 #include "model/run/watched.h"
+#include "observe/offset_shares.h"
 
 /* More members of a group are counted, but not named. */
 enum { MEMBERS_NAMED = 50, CLIENT_CHARS = 200 };
@@ -22,7 +23,7 @@ struct observed_state {
 };
 
 struct reported_partition {
-	int64_t end;
+	int64_t end, asked_ns;
 	struct knowledge known;
 };
 
@@ -33,15 +34,24 @@ struct reported_topic {
 	struct observed_state observed;
 };
 
+struct reported_share {
+	struct share_progress progress;
+	struct knowledge known;
+	/* before the request */
+	struct reported_partition log;
+};
+
 struct reported_commit {
 	size_t topic;
 	int32_t partition;
 	int64_t offset;
 	bool is_assigned;
+	struct reported_share share;
 };
 
 struct reported_group {
 	char *name;
+	enum group_kind kind;
 	/* coordinator, state and members, as one text */
 	char *summary;
 	struct reported_commit *commits;
@@ -148,13 +158,26 @@ static struct reported_group *changes_group(const struct offset_changes *c,
 	return NULL;
 }
 
-void offset_changes_add_group(struct offset_changes *c, const char *name, int64_t now_ns)
+void offset_changes_add_group(struct offset_changes *c, const char *name,
+			      enum group_kind kind, int64_t now_ns)
 {
-	if (changes_group(c, name) || !plan_watches_group(c->plan, name) ||
+	struct reported_group *g = changes_group(c, name);
+
+	if (g) /* an empty group can be taken over */
+		g->kind = kind;
+	if (g || !plan_watches_group(c->plan, name) ||
 	    !changes_have_room(c, c->n_groups, WATCHED_GROUPS_MAX, now_ns))
 		return;
-	*GROW(c->groups, c->n_groups) = (struct reported_group){.name = xstrdup(name),
-								.known.until_ns = NEVER};
+	*GROW(c->groups, c->n_groups) = (struct reported_group){
+		.name = xstrdup(name), .kind = kind, .known.until_ns = NEVER};
+}
+
+enum group_kind offset_changes_group_kind(const struct offset_changes *c,
+					  const char *name)
+{
+	const struct reported_group *g = changes_group(c, name);
+
+	return g ? g->kind : GROUP_OF_CONSUMERS;
 }
 
 struct offset_query *offset_changes_partitions(struct offset_changes *c,
@@ -241,6 +264,7 @@ static void changes_topic_ends(const struct offset_changes *c, struct reported_t
 			offsets_event_add(&ev[p->known.was_closed], row->partition,
 					  row->offset, &p->known);
 		p->end = row->offset;
+		p->asked_ns = at.asked_ns;
 		knowledge_renew(&p->known, at.asked_ns);
 	}
 	for (size_t i = 0; i < ARRAY_LEN(ev); i++) {
@@ -275,7 +299,11 @@ static struct reported_commit *changes_commit(struct offset_changes *c,
 	if (!changes_have_room(c, g->n_commits, WATCHED_PARTITIONS_MAX, now_ns))
 		return NULL;
 	added = GROW(g->commits, g->n_commits);
-	*added = (struct reported_commit){topic, partition, -1, false};
+	*added = (struct reported_commit){
+		.topic = topic,
+		.partition = partition,
+		.offset = -1,
+		.share = {.known.until_ns = NEVER, .log.end = -1}};
 	return added;
 }
 
@@ -312,6 +340,64 @@ void offset_changes_commits(struct offset_changes *c, const char *group,
 	for (size_t i = 0; i < commits->n_topics; i++)
 		changes_topic_commits(c, g, &commits->topics[i], at.answered_ns);
 	knowledge_renew(&g->known, at.asked_ns);
+}
+
+void offset_changes_ask_shares(struct offset_changes *c, const char *group)
+{
+	struct reported_group *g = changes_group(c, group);
+
+	for (size_t i = 0; g && i < g->n_commits; i++) {
+		struct reported_commit *last = &g->commits[i];
+		const struct reported_topic *t = &c->topics[last->topic];
+
+		if ((size_t)last->partition < t->n_partitions)
+			last->share.log = t->partitions[last->partition];
+	}
+}
+
+/* False: the row does not say how far the group is. */
+static bool share_event_add(struct event *ev, struct reported_share *s,
+			    const struct share_offset_row *row, int64_t asked_ns)
+{
+	struct share_answer a = {ev->at_ns, row->start, row->lag, s->log.end,
+				 s->log.asked_ns};
+	bool has_not_begun = row->start < 0 && !s->progress.n_answers;
+
+	if (row->error || (!has_not_begun && (a.start < 0 || a.lag < 0 || a.end < 0)))
+		return false;
+	if (!has_not_begun && share_progress_add(&s->progress, a))
+		offsets_event_add(ev, row->partition, s->progress.position, &s->known);
+	knowledge_renew(&s->known, asked_ns);
+	return true;
+}
+
+void offset_changes_shares(struct offset_changes *c, const char *group,
+			   const struct share_offsets *shares, struct query_time at)
+{
+	struct reported_group *g = changes_group(c, group);
+	bool is_known = true;
+
+	if (!g || shares->error)
+		return;
+	for (size_t i = 0; i < shares->n_topics; i++) {
+		const struct share_offset_topic *of = &shares->topics[i];
+		struct event ev = EVENT(OFFSETS, at.answered_ns);
+		const struct reported_topic *t = changes_enter_topic(c, of->name,
+								     ev.at_ns);
+
+		for (size_t k = 0; t && k < of->n_rows; k++) {
+			struct reported_commit *last = changes_commit(
+				c, g, t, of->rows[k].partition, ev.at_ns);
+
+			is_known &= last && share_event_add(&ev, &last->share,
+							    &of->rows[k], at.asked_ns);
+		}
+		ev.name = g->name;
+		ev.topic = of->name;
+		offsets_event_publish(c, &ev);
+	}
+	if (is_known)
+		knowledge_renew(&g->known, at.asked_ns);
 }
 
 static void changes_assigned(struct offset_changes *c, struct reported_group *g,
@@ -362,7 +448,8 @@ void offset_changes_members(struct offset_changes *c, const char *group,
 		return;
 	ev.name = g->name;
 	ev.node = coordinator;
-	ev.text = d->state;
+	ev.text = xasprintf("%s%s", g->kind == GROUP_OF_SHARES ? SHARE_STATE_PREFIX : "",
+			    d->state);
 	ev.member = (int)d->members.len;
 	ev.clients = group_clients_text(d);
 	summary = xasprintf("%d %s %d %s", ev.node, ev.text, ev.member, ev.clients);
@@ -371,6 +458,7 @@ void offset_changes_members(struct offset_changes *c, const char *group,
 	free(g->summary);
 	g->summary = summary;
 	free(ev.clients);
+	free(ev.text);
 	for (size_t i = 0; i < d->n_assigned; i++)
 		changes_assigned(c, g, &d->assigned[i], now_ns);
 }
@@ -451,10 +539,13 @@ void offset_changes_review(struct offset_changes *c, const struct view *view,
 	for (size_t i = 0; i < c->n_groups; i++) {
 		struct reported_group *g = &c->groups[i];
 		struct event ev = EVENT(WATCHED, g->known.until_ns);
+		/* A share group goes on without its coordinator. */
+		const struct partition_view *needed =
+			g->kind == GROUP_OF_SHARES ? NULL
+						   : coordinator_view(view, g->name);
 
 		ev.name = g->name;
-		ev.up = knowledge_is_fresh(&g->known, view,
-					   coordinator_view(view, g->name), now_ns);
+		ev.up = knowledge_is_fresh(&g->known, view, needed, now_ns);
 		changes_set_observed(c, &g->observed, &ev, now_ns);
 	}
 }

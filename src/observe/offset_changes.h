@@ -23,6 +23,8 @@ struct query_time {
 	int64_t asked_ns, answered_ns;
 };
 
+enum group_kind { GROUP_OF_CONSUMERS, GROUP_OF_STREAMS, GROUP_OF_SHARES };
+
 struct offset_changes;
 
 struct offset_changes *offset_changes_new(const struct plan *plan, probe_fn *publish,
@@ -30,7 +32,11 @@ struct offset_changes *offset_changes_new(const struct plan *plan, probe_fn *pub
 void offset_changes_free(struct offset_changes *c);
 
 /* Follows the group from now on, if the plan watches it. */
-void offset_changes_add_group(struct offset_changes *c, const char *name, int64_t now_ns);
+void offset_changes_add_group(struct offset_changes *c, const char *name,
+			      enum group_kind kind, int64_t now_ns);
+/* Of a group that is followed. */
+enum group_kind offset_changes_group_kind(const struct offset_changes *c,
+					  const char *name);
 
 /* What to ask a broker: the partitions that it leads, and the groups that it coordinates. The caller frees the array,
  * whose names are borrowed from `view`. */
@@ -44,6 +50,10 @@ void offset_changes_ends(struct offset_changes *c, const struct offset_view *end
 			 struct query_time at);
 void offset_changes_commits(struct offset_changes *c, const char *group,
 			    const struct group_offsets *commits, struct query_time at);
+/* The first is called before each request whose answer the second gets. */
+void offset_changes_ask_shares(struct offset_changes *c, const char *group);
+void offset_changes_shares(struct offset_changes *c, const char *group,
+			   const struct share_offsets *shares, struct query_time at);
 void offset_changes_members(struct offset_changes *c, const char *group,
 			    int32_t coordinator, const struct group_description *d,
 			    int64_t now_ns);

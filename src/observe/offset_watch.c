@@ -15,6 +15,8 @@ enum { OFFSETS_CALL_MS = 1000, MEMBERS_EVERY = 2 };
 struct broker_watch {
 	struct offset_watch *all;
 	int32_t node;
+	/* It asks for the offsets of share groups, and for nothing else. */
+	bool is_of_shares;
 	struct kconn conn;
 	pthread_t thread;
 	/* the last failure, for the log */
@@ -25,7 +27,7 @@ struct offset_watch {
 	const struct clock *clock;
 	struct observer *observer;
 	struct stream *stream;
-	atomic_bool stop;
+	atomic_bool stop, has_shares;
 	/* `changes` and `stream` */
 	pthread_mutex_t lock;
 	struct offset_changes *changes;
@@ -102,11 +104,24 @@ static void broker_watch_ends(struct broker_watch *b, const struct view *view)
 	response_release(&list_offsets_response, &ends);
 }
 
-/* Groups of Kafka Connect or of a schema registry, and share groups, commit no offsets. */
-static bool group_protocol_consumes(const char *protocol)
+/* Groups of Kafka Connect or of a schema registry have no offsets. */
+static void offset_watch_add_group(struct offset_watch *w, const struct listed_group *g,
+				   int64_t now_ns)
 {
-	return !*protocol || strcmp(protocol, "consumer") == 0 ||
-	       strcmp(protocol, "streams") == 0;
+	static const struct {
+		const char *protocol;
+		enum group_kind kind;
+	} kinds[] = {{"", GROUP_OF_CONSUMERS},
+		     {"consumer", GROUP_OF_CONSUMERS},
+		     {"streams", GROUP_OF_STREAMS},
+		     {"share", GROUP_OF_SHARES}};
+
+	for (size_t i = 0; i < ARRAY_LEN(kinds); i++)
+		if (strcmp(g->protocol, kinds[i].protocol) == 0)
+			offset_changes_add_group(w->changes, g->name, kinds[i].kind,
+						 now_ns);
+	if (offset_changes_group_kind(w->changes, g->name) == GROUP_OF_SHARES)
+		atomic_store(&w->has_shares, true);
 }
 
 static void broker_watch_find_groups(struct broker_watch *b)
@@ -120,9 +135,7 @@ static void broker_watch_find_groups(struct broker_watch *b)
 		return;
 	now_ns = offset_watch_lock(b->all);
 	for (size_t i = 0; i < list.len; i++)
-		if (group_protocol_consumes(list.rows[i].protocol))
-			offset_changes_add_group(b->all->changes, list.rows[i].name,
-						 now_ns);
+		offset_watch_add_group(b->all, &list.rows[i], now_ns);
 	offset_watch_unlock(b->all);
 	response_release(&list_groups_response, &list);
 }
@@ -139,10 +152,14 @@ static bool broker_watch_describe(struct broker_watch *b, enum kapi api,
 	       group_description_read(api, &reply, out, &b->why) == 0;
 }
 
-static void broker_watch_members(struct broker_watch *b, const char *group)
+static void broker_watch_members(struct broker_watch *b, const char *group,
+				 enum group_kind kind)
 {
+	static const enum kapi apis[] = {[GROUP_OF_CONSUMERS] = KAPI_DESCRIBE_GROUPS,
+					 [GROUP_OF_STREAMS] = KAPI_STREAMS_GROUP_DESCRIBE,
+					 [GROUP_OF_SHARES] = KAPI_SHARE_GROUP_DESCRIBE};
 	struct group_description d = {0};
-	bool is_known = broker_watch_describe(b, KAPI_DESCRIBE_GROUPS, group, &d);
+	bool is_known = broker_watch_describe(b, apis[kind], group, &d);
 
 	if (is_known && strcmp(d.state, "Dead") == 0)
 		is_known = broker_watch_describe(b, KAPI_CONSUMER_GROUP_DESCRIBE, group,
@@ -171,6 +188,42 @@ static void broker_watch_commits(struct broker_watch *b, const char *group)
 	response_release(&group_offsets_response, &commits);
 }
 
+static void broker_watch_shares(struct broker_watch *b, const char *group)
+{
+	struct err unreached = {0}; /* the observer records it */
+	struct strbuf body = STRBUF_INIT;
+	struct share_offsets shares = {0};
+	struct query_time at;
+
+	if (atomic_load(&b->all->stop) ||
+	    kcall_open(&b->conn, OFFSETS_CALL_MS, &unreached) < 0)
+		return;
+	at.asked_ns = offset_watch_lock(b->all);
+	offset_changes_ask_shares(b->all->changes, group);
+	offset_watch_unlock(b->all);
+	share_offsets_request(&body, group);
+	if (!broker_watch_ask(b, &share_offsets_response, &body, &shares))
+		return;
+	at.answered_ns = offset_watch_lock(b->all);
+	offset_changes_shares(b->all->changes, group, &shares, at);
+	offset_watch_unlock(b->all);
+	response_release(&share_offsets_response, &shares);
+}
+
+static void broker_watch_group(struct broker_watch *b, const char *group,
+			       bool with_members)
+{
+	enum group_kind kind;
+
+	(void)offset_watch_lock(b->all);
+	kind = offset_changes_group_kind(b->all->changes, group);
+	offset_watch_unlock(b->all);
+	if (b->is_of_shares == (kind == GROUP_OF_SHARES))
+		(b->is_of_shares ? broker_watch_shares : broker_watch_commits)(b, group);
+	if (with_members)
+		broker_watch_members(b, group, kind);
+}
+
 static void broker_watch_groups(struct broker_watch *b, const struct view *view,
 				bool with_members)
 {
@@ -181,11 +234,8 @@ static void broker_watch_groups(struct broker_watch *b, const struct view *view,
 	(void)offset_watch_lock(b->all);
 	offset_changes_groups(b->all->changes, view, b->node, &groups);
 	offset_watch_unlock(b->all);
-	for (size_t i = 0; i < groups.len; i++) {
-		broker_watch_commits(b, groups.items[i]);
-		if (with_members)
-			broker_watch_members(b, groups.items[i]);
-	}
+	for (size_t i = 0; i < groups.len; i++)
+		broker_watch_group(b, groups.items[i], with_members);
 	text_list_release(&groups);
 }
 
@@ -206,6 +256,16 @@ static void broker_watch_round(struct broker_watch *b, unsigned round)
 	view_release(&view);
 }
 
+static void broker_watch_share_round(struct broker_watch *b)
+{
+	struct view view;
+
+	observer_view(b->all->observer, &view);
+	if (view_node(&view, b->node)->answers[SIDE_BROKER])
+		broker_watch_groups(b, &view, false);
+	view_release(&view);
+}
+
 static void *broker_watch_run(void *arg)
 {
 	struct broker_watch *b = arg;
@@ -213,18 +273,21 @@ static void *broker_watch_run(void *arg)
 	for (unsigned round = 0; !atomic_load(&b->all->stop); round++) {
 		int64_t next_ns = clock_now(b->all->clock) + OFFSET_WATCH_EVERY_NS;
 
-		broker_watch_round(b, round);
+		if (!b->is_of_shares)
+			broker_watch_round(b, round);
+		else if (atomic_load(&b->all->has_shares))
+			broker_watch_share_round(b);
 		clock_sleep_until(b->all->clock, next_ns);
 	}
 	return NULL;
 }
 
 static int offset_watch_add_broker(struct offset_watch *w, const struct topology *t,
-				   const struct node *n, struct err *e)
+				   const struct node *n, bool is_of_shares, struct err *e)
 {
 	struct broker_watch *b = &w->brokers[w->n_brokers];
 
-	*b = (struct broker_watch){.all = w, .node = n->id};
+	*b = (struct broker_watch){.all = w, .node = n->id, .is_of_shares = is_of_shares};
 	node_conn_init(&b->conn, t, n, ROLE_BROKER, "kchaos-watch");
 	if (pthread_create(&b->thread, NULL, broker_watch_run, b) == 0) {
 		w->n_brokers++;
@@ -245,12 +308,17 @@ struct offset_watch *offset_watch_start(const struct plan *plan, const struct to
 	w->observer = observer;
 	(void)pthread_mutex_init(&w->lock, NULL); /* cannot fail with these attributes */
 	w->changes = offset_changes_new(plan, offset_watch_publish, w);
-	w->brokers = xcalloc(t->len, sizeof(*w->brokers));
+	w->brokers = xcalloc(2 * t->len, sizeof(*w->brokers));
 	w->stream = record_stream(record, "watched.jsonl", e);
 	rc = w->stream ? 0 : -1;
-	for (size_t i = 0; rc == 0 && i < t->len; i++)
-		if ((t->nodes[i].roles & ROLE_BROKER) && t->nodes[i].broker.host)
-			rc = offset_watch_add_broker(w, t, &t->nodes[i], e);
+	for (size_t i = 0; rc == 0 && i < t->len; i++) {
+		const struct node *n = &t->nodes[i];
+
+		if ((n->roles & ROLE_BROKER) && n->broker.host &&
+		    (offset_watch_add_broker(w, t, n, false, e) < 0 ||
+		     offset_watch_add_broker(w, t, n, true, e) < 0))
+			rc = -1;
+	}
 	if (rc == 0)
 		return w;
 	offset_watch_stop(w);

@@ -4,6 +4,7 @@
  *
  * Each broker has a thread and a connection, so one that does not respond delays no other. It is asked about the
  * partitions that it leads and the groups that it coordinates, according to the observer, whose view gets the events.
+ * A second thread asks it about share groups, if it has any, because that answer waits for other brokers.
  *
  * Owner: the run; offset_watch_stop() frees. All arguments are borrowed until then. Threads: the main one.
  * Fails: only to start.

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "kafka/protocol/api_cluster.h"
 #include "kafka/protocol/api_topics.h"
+#include "observe/topic_reports.h"
 
 /* ---- the partitions that a broker reports, and the changes since its last report ---- */
 
@@ -155,6 +156,7 @@ struct broker_probe {
 	int64_t registered_due_ns;
 	bool knows_registered;
 	struct ids unfenced, fenced;
+	struct log_start_probe log_starts;
 };
 
 static void *broker_probe_new(void)
@@ -193,6 +195,7 @@ static void broker_probe_free(void *arg)
 	drop_pages(t);
 	partitions_release(&t->partitions);
 	strbuf_release(&t->page);
+	log_start_probe_release(&t->log_starts);
 	ids_release(&t->unfenced);
 	ids_release(&t->fenced);
 	free(t);
@@ -287,6 +290,7 @@ static void broker_probe_update_partitions(struct probe *p, struct topic_list *l
 	partitions_take(&now, list);
 	partitions_compare(&t->partitions, &now, t->reports_all,
 			   broker_probe_report_partition, &report);
+	topics_report_changes(p, &t->partitions.list, &now.list, now_ns);
 	partitions_release(&t->partitions);
 	t->partitions = now;
 	t->wants_partitions = t->reports_all = false;
@@ -441,6 +445,29 @@ static enum probe_reply cluster_reply(struct probe *p, struct wire_reader *r,
 	return PROBE_REPLY_DONE;
 }
 
+static bool wants_log_starts(const struct probe *p, int64_t now_ns)
+{
+	const struct broker_probe *t = p->reported;
+
+	return t->partitions.len && log_starts_are_due(&t->log_starts, now_ns);
+}
+
+static void earliest_request(const struct probe *p, UNUSED int version,
+			     struct strbuf *body)
+{
+	const struct broker_probe *t = p->reported;
+
+	log_starts_request(p->node, &t->partitions.list, body);
+}
+
+static enum probe_reply earliest_reply(struct probe *p, struct wire_reader *r,
+				       int64_t now_ns, struct err *e)
+{
+	struct broker_probe *t = p->reported;
+
+	return log_starts_reply(p, &t->log_starts, r, now_ns, e);
+}
+
 static const struct probe_request probe_requests[] = {
 	{KAPI_API_VERSIONS, 3, 3, NULL, versions_request, versions_reply},
 	{KAPI_DESCRIBE_TOPIC_PARTITIONS, 0, 0, wants_partitions, page_request,
@@ -448,6 +475,7 @@ static const struct probe_request probe_requests[] = {
 	{KAPI_METADATA, 12, 12, wants_partitions, old_metadata_request,
 	 old_metadata_reply},
 	{KAPI_DESCRIBE_CLUSTER, 0, 2, wants_registered, cluster_request, cluster_reply},
+	{KAPI_LIST_OFFSETS, 7, 7, wants_log_starts, earliest_request, earliest_reply},
 };
 
 const struct probe_ops broker_probe_ops = {

@@ -40,6 +40,38 @@ static bool controller_report_is_due(const struct controller_probe *t,
 	       now_ns - t->claim_reported_ns >= OFFSET_REPORT_NS;
 }
 
+/* A node with a new disk fetches as an observer, under another directory id. */
+static bool quorum_has_lost_voter(const struct quorum_view *q,
+				  const struct quorum_replica *voter)
+{
+	for (size_t i = 0; i < q->n_observers; i++)
+		if (q->observers[i].id == voter->id &&
+		    q->observers[i].last_fetch_wall_ms > voter->last_fetch_wall_ms)
+			return true;
+	return false;
+}
+
+/* The voters of a static quorum have no directory ids. */
+static void claim_add_directories(struct event *ev, const struct quorum_view *q)
+{
+	static const struct wire_uuid none;
+	struct strbuf all = STRBUF_INIT;
+
+	for (size_t i = 0; i < q->n_voters; i++) {
+		const struct quorum_replica *voter = &q->voters[i];
+		char *id;
+
+		if (memcmp(&voter->directory, &none, sizeof(none)) == 0)
+			continue;
+		id = wire_uuid_text(voter->directory);
+		strbuf_addf(&all, "%s%d:%s", all.len ? "," : "", voter->id, id);
+		free(id);
+		if (quorum_has_lost_voter(q, voter))
+			ids_add(&ev->ids, voter->id);
+	}
+	ev->text = all.len ? strbuf_detach(&all) : NULL;
+}
+
 static void controller_probe_report(const struct probe *p, const struct quorum_view *q,
 				    int64_t now_ns)
 {
@@ -54,8 +86,9 @@ static void controller_probe_report(const struct probe *p, const struct quorum_v
 	for (size_t i = 0; i < q->n_voters; i++)
 		ev.voters[i] = (struct voter_lag){q->voters[i].id,
 						  q->voters[i].log_end_offset};
+	claim_add_directories(&ev, q);
 	p->publish(p->arg, &ev);
-	free(ev.voters);
+	event_release(&ev);
 }
 
 static void quorum_request(UNUSED const struct probe *p, UNUSED int version,

@@ -53,6 +53,12 @@ struct evidence {
 	bool is_current;
 	/* A text that says nothing about the quorum. The answer holds if it is available. */
 	bool leaves_out_quorum;
+	/* So stopping brokers cannot end it: by the user's word, or Kafka is older than KRaft. */
+	bool brokers_do_not_vote;
+	/* The quorum was asked and did not respond, which no word of the user outweighs. */
+	bool quorum_has_failed;
+	/* By the user. The leader is unknown, and a voter is up if its broker is. */
+	bool voters_are_stated;
 	/* the quorum is reported to have no leader */
 	bool has_no_leader;
 	/* A summary without the times of each voter says that all follow the leader ... */

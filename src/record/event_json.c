@@ -55,16 +55,18 @@ static const struct json_member check_rows[] = {
 	AS("expectation", INT32, action), AS("took_ns", INT64, late_ns),
 	MINE(INT32, exit_code),           MASKED("output"),
 	AS("error", TEXT, name),          MEMBER_END};
-static const struct json_member settled_rows[] = {MINE(TEXT, topic),
-						  MINE(INT32, partition),
-						  AS("begin", INT64, begin_offset),
-						  AS("end", INT64, end_offset),
-						  MINE(INT64, high_watermark),
-						  MINE(INT64, read),
-						  MINE(INT64, foreign),
-						  MINE(BOOL, complete),
-						  MASKED("text"),
-						  MEMBER_END};
+static const struct json_member settled_rows[] = {
+	MINE(TEXT, topic),
+	MINE(INT32, partition),
+	AS("begin", INT64, begin_offset),
+	AS("end", INT64, end_offset),
+	MINE(INT64, high_watermark),
+	MINE(INT64, read),
+	MINE(INT64, foreign),
+	MINE(BOOL, complete),
+	MEMBER_ROW("read_to_end", BOOL, true, offsetof(struct event, up), 0, NULL, NULL),
+	MASKED("text"),
+	MEMBER_END};
 static const struct json_member arrival_rows[] = {
 	MEMBER_ROW("as_of_ns", INT64, true, offsetof(struct event, offset), 0, NULL,
 		   NULL),
@@ -98,6 +100,8 @@ static const struct json_member claim_rows[] = {
 	MINE(INT32, epoch),
 	AS("high_watermark", INT64, offset),
 	LIST_OF("voters", struct event, voters, n_voters, &voter),
+	AS("directories", TEXT, text),
+	MEMBER_ROW("lost_voters", IDS, true, offsetof(struct event, ids), 0, NULL, NULL),
 	MEMBER_END};
 static const struct json_member belief_rows[] = {MINE(INT32, node), MINE(INT32, leader),
 						 MINE(INT32, epoch), MEMBER_END};
@@ -105,6 +109,12 @@ static const struct json_member partition_rows[] = {
 	MINE(INT32, node),   MINE(TEXT, topic),  MINE(INT32, partition),
 	MINE(INT32, leader), MINE(INT32, epoch), MINE(IDS, replicas),
 	MINE(IDS, isr),      MINE(IDS, elr),     MEMBER_END};
+static const struct json_member topic_event_rows[] = {
+	MINE(INT32, node), MINE(TEXT, topic), AS("id", TEXT, name),
+	AS("partitions", INT32, partition), MEMBER_END};
+static const struct json_member log_start_rows[] = {MINE(INT32, node), MINE(TEXT, topic),
+						    MINE(INT32, partition),
+						    MINE(INT64, offset), MEMBER_END};
 static const struct json_member registered_rows[] = {
 	MINE(INT32, node), AS("unfenced", IDS, ids), MINE(IDS, fenced), MEMBER_END};
 static const struct json_member metadata_rows[] = {MINE(INT32, node), MINE(INT64, offset),
@@ -163,6 +173,8 @@ static const struct json_layout kinds[] = {
 	[EVENT_CLAIM] = {sizeof(struct event), claim_rows},
 	[EVENT_BELIEF] = {sizeof(struct event), belief_rows},
 	[EVENT_PARTITION] = {sizeof(struct event), partition_rows},
+	[EVENT_TOPIC] = {sizeof(struct event), topic_event_rows},
+	[EVENT_LOG_START] = {sizeof(struct event), log_start_rows},
 	[EVENT_REGISTERED] = {sizeof(struct event), registered_rows},
 	[EVENT_METADATA] = {sizeof(struct event), metadata_rows},
 	[EVENT_GAP] = {sizeof(struct event), gap_rows},
@@ -198,6 +210,7 @@ static int event_check_texts(const struct event *ev, struct err *e)
 {
 	bool has_topic = ev->kind == EVENT_SETTLED || ev->kind == EVENT_PARTITION ||
 			 ev->kind == EVENT_REPLICA || ev->kind == EVENT_OFFSETS ||
+			 ev->kind == EVENT_TOPIC || ev->kind == EVENT_LOG_START ||
 			 (ev->kind == EVENT_WATCHED && !ev->name);
 
 	if (has_topic && !ev->topic)
@@ -205,7 +218,8 @@ static int event_check_texts(const struct event *ev, struct err *e)
 	if ((ev->kind == EVENT_ENGINE || ev->kind == EVENT_ACTION ||
 	     ev->kind == EVENT_WORKLOAD || ev->kind == EVENT_RESPONSE ||
 	     ev->kind == EVENT_PROGRAM || ev->kind == EVENT_GROUP ||
-	     ev->kind == EVENT_HOST || ev->kind == EVENT_CLOCK) &&
+	     ev->kind == EVENT_TOPIC || ev->kind == EVENT_HOST ||
+	     ev->kind == EVENT_CLOCK) &&
 	    !ev->name)
 		return err_set(e, CODE_RUN_DAMAGED, "the name is missing");
 	return 0;

@@ -109,6 +109,8 @@ static const struct json_member workload_rows[] = {
 	LOAD_OPTIONAL(TEXT, client),
 	LOAD_OPTIONAL(SOME64, abort_every),
 	LOAD_OPTIONAL(SOME64, abort_ppm),
+	LOAD_OPTIONAL(SOME64, tombstones_ppm),
+	LOAD_OPTIONAL(SOME64, each_record_ns),
 	LOAD_OPTIONAL(TEXT, bootstrap),
 	LOAD_OPTIONAL(IDS, bootstrap_nodes),
 	LIST_OPTIONAL("config_warnings", struct workload_plan, config_warnings,
@@ -484,6 +486,10 @@ static int read_header(struct run_header *h, json_t *root, struct err *e)
 	if (header_check_texts(h, e) < 0 || header_check_phases(&h->plan, e) < 0 ||
 	    header_check_topics(&h->plan, e) < 0)
 		return -1;
+	for (enum quorum_kind k = QUORUM_STATIC; k <= QUORUM_DYNAMIC; k++)
+		if (strcmp(params_text(&h->environment, "quorum", ""),
+			   quorum_kind_name(k)) == 0)
+			h->topology.quorum = k;
 	return header_check_plan(&h->plan, e);
 }
 

@@ -54,8 +54,10 @@ static void teardown_forward_event(void *arg, const struct event *ev)
 static int teardown_read_back(struct running_scenario *r, struct err *e)
 {
 	bool complete = false;
+	struct view view;
 	struct readback_job s = {.plan = r->plan,
 				 .cluster = r->topology,
+				 .view = &view,
 				 .clock = &r->clock,
 				 .record = r->record,
 				 .events = r->events,
@@ -69,7 +71,9 @@ static int teardown_read_back(struct running_scenario *r, struct err *e)
 
 	running_stage(r, "reading back all records");
 	running_milestone(r, "drained");
+	observer_view(r->observer, &view);
 	rc = running_reason(r, readback_run(&s, &complete, e), e);
+	view_release(&view);
 	if (rc == 0)
 		running_milestone(r, complete ? "settled" : "not settled");
 	return rc;

@@ -105,6 +105,15 @@ static void read_label(struct build *b, const struct ynode *at, struct action_pl
 	text_list_add(&b->labels, label);
 }
 
+/* Later actions that name the label of an action with an error are not wrong themselves. */
+static void keep_label_of_refused(struct build *b, const struct ynode *action)
+{
+	const struct ynode *label = ynode_get(action, "as");
+
+	if (ynode_is_scalar(label) && !text_list_has(&b->labels, label->text))
+		text_list_add(&b->labels, label->text);
+}
+
 static void check_at(struct build *b, const struct ynode *at, const struct phase_plan *ph,
 		     const struct action_plan *a)
 {
@@ -258,6 +267,7 @@ static void read_action(struct build *b,
 		read_known(b, &it, row, place, a);
 	else
 		a->kind = xstrdup("");
+	keep_label_of_refused(b, it.value ? it.value : n);
 	random_fault_release(&random_fault);
 }
 

@@ -200,14 +200,15 @@ static bool expect_set_operation(struct expect_parser *r, const struct workload_
 	return true;
 }
 
-/* redelivered, rebalances and lag are about workloads that read. */
+/* redelivered, rebalances, lag and skipped are about workloads that read. */
 static bool expect_check_consumer(const struct expect_parser *r,
 				  const struct workload_plan *w)
 {
 	bool rebalances = strcmp(r->row->name, "rebalances") == 0;
 
-	if (!w || (!rebalances && strcmp(r->row->name, "redelivered") != 0 &&
-		   strcmp(r->row->name, "lag") != 0))
+	if (!w ||
+	    (!rebalances && strcmp(r->row->name, "redelivered") != 0 &&
+	     strcmp(r->row->name, "lag") != 0 && strcmp(r->row->name, "skipped") != 0))
 		return true;
 	if (w->kind != WORKLOAD_CONSUME)
 		return expect_report_error(r, "workload", "workload '%s' reads nothing",
@@ -289,7 +290,8 @@ static bool expect_check_workload(struct expect_parser *r)
 {
 	bool ok = true;
 	const struct workload_plan *w = named_workload(r, &ok);
-	bool is_count = r->row->scope == EXPECT_IN_RUN;
+	bool is_count = r->row->scope == EXPECT_IN_RUN &&
+			strcmp(r->row->name, "skipped") != 0;
 
 	if (!ok || !expect_check_consumer(r, w) || !expect_check_transactions(r, w) ||
 	    !expect_check_end_to_end(r, w))
@@ -335,7 +337,8 @@ static bool expect_check_topic(const struct expect_parser *r)
 	strbuf_release(&hint);
 	if (!t)
 		return !name;
-	if (topic_is_known(t) && params_num(&r->p, "at_least", 0) > t->replication)
+	if (strcmp(r->row->name, "isr") == 0 && topic_is_known(t) &&
+	    params_num(&r->p, "at_least", 0) > t->replication)
 		return expect_report_error(
 			r, "at_least",
 			"'%s' has replication %d: there cannot be %s in sync", name,

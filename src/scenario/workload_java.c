@@ -15,6 +15,7 @@ static const struct {
 	{"partition",
 	 "Kafka's tool chooses partitions by key; 'keys: 1' gives a single one"},
 	{"value", "Kafka's tool writes numbers"},
+	{"tombstones", "Kafka's tool gives each record a value"},
 };
 
 /* Java's names for properties that librdkafka calls otherwise, and properties that kchaos depends on. */

@@ -13,6 +13,7 @@ static const struct bound produce_bounds[] = {
 	{"records", 1, PERF_RECORDS_MAX, "1 to 4000000000"},
 	{"rate", 1, INT64_C(1000000) * 1000, "at most 1000000/s"},
 	{"keys", 1, INT64_C(100000000), "1 to 100000000"},
+	{"tombstones", 0, 900000, "0% to 90%"},
 	{"partition", 0, 9999, "0 to 9999"},
 	{"late_after", 10 * NS_PER_MS, 60 * NS_PER_S, "10ms to 60s"},
 	{0},
@@ -20,6 +21,7 @@ static const struct bound produce_bounds[] = {
 
 static const struct bound consume_bounds[] = {
 	{"members", 1, 64, "1 to 64"},
+	{EACH_RECORD_BOUND},
 	{"late_after", 10 * NS_PER_MS, 60 * NS_PER_S, "10ms to 60s"},
 	{0},
 };
@@ -130,6 +132,42 @@ static void read_spread(struct build *b, const struct ynode *map, const struct p
 			     w->partition, t->partitions - 1);
 }
 
+static void read_tombstones(struct build *b, const struct ynode *map,
+			    const struct params *p, struct workload_plan *w)
+{
+	const char *why = NULL;
+
+	w->tombstones_ppm = params_num(p, "tombstones", 0);
+	if (!w->tombstones_ppm || w->is_java) /* refused with its other keys */
+		return;
+	if (workload_is_perf(w))
+		why = "goes with 'rate', not with 'records'";
+	else if (workload_is_transactional(w))
+		why = "does not go with transactions: write them with a second workload";
+	else if (!ynode_key(map, "keys"))
+		why = "needs 'keys', because a tombstone deletes its key: add 'keys: 100'";
+	if (why)
+		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "tombstones"),
+			     "'tombstones' %s", why);
+}
+
+/* The records of Java's client always have keys. */
+static void check_keys_for_compaction(struct build *b, const struct ynode *map,
+				      const struct workload_plan *w)
+{
+	if (!topic_declares_compaction(plan_topic(b->plan, w->topic)) || w->is_java ||
+	    ynode_key(map, "keys"))
+		return;
+	diags_report(
+		b->diags, CODE_WORKLOAD_UNFIT, ynode_get(map, "produce"),
+		"topic '%s' is compacted, so Kafka refuses records without a key: %s",
+		w->topic,
+		workload_is_perf(w) ? "write with 'rate' and 'keys' instead of 'records'"
+		: w->spread == SPREAD_PARTITION
+			? "write 'keys: 100' instead of 'partition'"
+			: "add 'keys: 100'");
+}
+
 static void read_produce(struct build *b, const struct ynode *map, const char *what,
 			 struct workload_plan *w)
 {
@@ -151,6 +189,8 @@ static void read_produce(struct build *b, const struct ynode *map, const char *w
 	read_workload_value(b, map, &p, w);
 	read_perf_workload(b, map, &p, w);
 	read_workload_client(b, map, &p, w);
+	read_tombstones(b, map, &p, w);
+	check_keys_for_compaction(b, map, w);
 	params_release(&p);
 }
 
@@ -182,14 +222,35 @@ static void check_members(struct build *b, const struct ynode *map,
 			     t->name);
 }
 
+/* `rate` gets a message of its own instead of "unknown key". */
+static bool read_consume_fields(struct build *b, const struct ynode *map,
+				const char *what, struct params *out)
+{
+	const struct ynode *rate = ynode_key(map, "rate");
+	struct ynode rest = *map;
+	bool ok;
+
+	if (rate)
+		diags_report(
+			b->diags, CODE_KEY_UNKNOWN, rate,
+			"a consumer has no 'rate', but a time for each record: with 'each_record: 50ms', each member reads at most 20/s");
+	rest.items = xcalloc(map->len, sizeof(*map->items));
+	rest.len = 0;
+	yaml_foreach (e, map)
+		if (e->key != rate)
+			rest.items[rest.len++] = *e;
+	ok = read_fields(b, &rest, consume_fields, consume_bounds, what, out);
+	free(rest.items);
+	return ok;
+}
+
 static void read_consume(struct build *b, const struct ynode *map, const char *what,
 			 struct workload_plan *w)
 {
 	struct params p = {0};
 
 	w->kind = WORKLOAD_CONSUME;
-	b->has_unread_workload |= !read_fields(b, map, consume_fields, consume_bounds,
-					       what, &p);
+	b->has_unread_workload |= !read_consume_fields(b, map, what, &p);
 	w->topic = xstrdup(params_text(&p, "consume", ""));
 	if (params_get(&p, "consume"))
 		check_plan_topic(b, ynode_get(map, "consume"), w->topic);
@@ -198,6 +259,10 @@ static void read_consume(struct build *b, const struct ynode *map, const char *w
 	read_group(b, map, &p, w);
 	check_members(b, map, w);
 	read_workload_client(b, map, &p, w);
+	w->each_record_ns = params_num(&p, "each_record", 0);
+	if (w->each_record_ns && client_kind_of(w)->refuses_slowing)
+		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "each_record"),
+			     "%s %s", what, client_kind_of(w)->refuses_slowing);
 	params_release(&p);
 }
 

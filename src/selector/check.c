@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/plan/action.h"
 #include "model/run/watched.h"
 
 /* ---- names ---- */
@@ -111,10 +112,10 @@ static int selector_check_partition(const struct selector_term *t,
 	topic = find_topic(plan, t->name, e);
 	if (!topic)
 		return -1;
-	if (topic_lacks_partition(topic, t->number))
+	if (t->number >= plan_most_partitions(plan, topic))
 		return err_set(e, CODE_NO_PARTITION,
 			       "'%s' has no partition %d; it has 0 to %d", topic->name,
-			       t->number, topic->partitions - 1);
+			       t->number, plan_most_partitions(plan, topic) - 1);
 	if ((t->kind == SELECT_FOLLOWERS || t->kind == SELECT_LAGGARD) &&
 	    topic->replication == 1)
 		return err_set(e, CODE_SELECTOR_NOBODY,
@@ -174,16 +175,17 @@ static int selector_check_quorum(const struct selector_term *t,
 /* ---- numbers ---- */
 
 /* Does the selection depend on the topology only? */
-static bool selector_is_static(const struct selector_term *t)
+static bool selector_is_static(const struct selector_term *t, const struct topology *topo)
 {
+	bool by_vote = t->kind == SELECT_VOTERS || t->kind == SELECT_OBSERVERS;
 	bool is = t->kind == SELECT_NODE || t->kind == SELECT_NAME ||
 		  t->kind == SELECT_BROKERS || t->kind == SELECT_CONTROLLERS ||
-		  t->kind == SELECT_VOTERS || t->kind == SELECT_OBSERVERS ||
-		  t->kind == SELECT_ALL || selector_kind_is_place(t->kind);
+		  (by_vote && topo->quorum != QUORUM_DYNAMIC) || t->kind == SELECT_ALL ||
+		  selector_kind_is_place(t->kind);
 
 	for (size_t i = 0; is && i < t->n_except; i++)
-		is = selector_is_static(&t->except[i]);
-	return is && (!t->of || selector_is_static(t->of));
+		is = selector_is_static(&t->except[i], topo);
+	return is && (!t->of || selector_is_static(t->of, topo));
 }
 
 /* The nodes that it selects. False: they are not known before the run. */
@@ -194,7 +196,7 @@ static bool selector_resolve_static(const struct selector_term *t,
 	struct selection s = {0};
 	struct err none = {0};
 
-	if (!selector_is_static(t))
+	if (!selector_is_static(t, topo))
 		return false;
 	if (select_term(&w, t, &s, &none) == 0)
 		ids_copy(out, &s.ids);

@@ -94,6 +94,12 @@ static bool nodes_hold(const char *want, const struct condition_state *s,
 	}
 	if (s->controller < 0)
 		return quorum_holds("present", s, seen);
+	if (s->voters_lost && seen)
+		strbuf_addstr(
+			seen,
+			"nodes: a voter has a new disk, and cannot vote before remove-voter and add-voter");
+	if (s->voters_lost)
+		return false;
 	if (s->voters_behind && seen)
 		strbuf_addf(seen, "nodes: %zu %s behind the active controller",
 			    s->voters_behind,
@@ -159,6 +165,7 @@ bool condition_holds(const char *kind, const char *want, const struct condition_
 		     struct strbuf *seen)
 {
 	struct condition_state s = {.any_broker_responds = view_freshest(w->view) >= 0,
+				    .voters_lost = w->view->lost_voters.len,
 				    .nodes = w->topology->len};
 	size_t len;
 	const struct partition_view **all = view_partitions(w->view, &len);

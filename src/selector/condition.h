@@ -56,6 +56,8 @@ struct condition_state {
 	size_t nodes, nodes_up;
 	/* Voters that are not known to have the whole log of the active controller. */
 	size_t voters_behind;
+	/* Voters whose node has another directory id now. */
+	size_t voters_lost;
 };
 
 /* Is the condition true? Appends its state to `seen` (or NULL): "isr full: 47 of 48 partitions". */

@@ -90,6 +90,28 @@ void ids_move_to_back(struct ids *s, int32_t id)
 	}
 }
 
+/* Before the run, and in a static quorum, each controller is a voter. */
+static bool selector_is_voter(const struct selector_world *w, const struct node *n)
+{
+	return n->roles & ROLE_CONTROLLER &&
+	       (!w->view || !w->view->voters.len || view_is_voter(w->view, n->id));
+}
+
+/* Its roles, with ROLE_CONTROLLER only for a voter. */
+static unsigned selector_voting_roles(const struct selector_world *w,
+				      const struct node *n)
+{
+	return (n->roles & ROLE_BROKER) |
+	       (selector_is_voter(w, n) ? ROLE_CONTROLLER : 0U);
+}
+
+static void select_by_vote(const struct selector_world *w, bool votes, struct ids *out)
+{
+	for (size_t i = 0; i < w->topology->len; i++)
+		if (selector_is_voter(w, &w->topology->nodes[i]) == votes)
+			ids_add(out, w->topology->nodes[i].id);
+}
+
 static void select_role(const struct selector_world *w, unsigned roles, struct ids *out)
 {
 	for (size_t i = 0; i < w->topology->len; i++)
@@ -202,19 +224,13 @@ static int selector_intersect_term(const struct selector_world *w,
 static int select_by_role(const struct selector_world *w, const struct selector_term *t,
 			  struct selection *out, struct err *e)
 {
-	struct ids voters = {0};
-	unsigned role = ROLE_CONTROLLER;
-
-	if (t->kind == SELECT_BROKERS || t->kind == SELECT_OBSERVERS)
-		role = ROLE_BROKER;
+	if (t->kind == SELECT_VOTERS || t->kind == SELECT_OBSERVERS)
+		select_by_vote(w, t->kind == SELECT_VOTERS, &out->ids);
 	else if (t->kind == SELECT_ALL)
-		role = 0;
-	select_role(w, role, &out->ids);
-	if (t->kind == SELECT_OBSERVERS) {
-		select_role(w, ROLE_CONTROLLER, &voters);
-		ids_subtract(&out->ids, &voters);
-		ids_release(&voters);
-	}
+		select_role(w, 0, &out->ids);
+	else
+		select_role(w, t->kind == SELECT_BROKERS ? ROLE_BROKER : ROLE_CONTROLLER,
+			    &out->ids);
 	if (!out->ids.len)
 		return err_set(e, CODE_PICKED_NOBODY, "no node is one of '%s'",
 			       selector_title(t->kind));
@@ -342,21 +358,24 @@ static int select_voters(const struct selector_world *w, const struct selector_t
 			 struct selection *out, struct err *e)
 {
 	int32_t controller = view_controller(w->view, w->now_ns, NULL);
-	size_t voters = topology_voters(w->topology);
+	size_t voters = w->view->voters.len ? w->view->voters.len
+					    : topology_voters(w->topology);
 	size_t want = voters_wanted(t->kind, voters), down;
 	struct ids all = {0};
 
-	select_role(w, ROLE_CONTROLLER, &all);
+	select_by_vote(w, true, &all);
 	for (size_t i = 0; i < all.len; i++)
-		if (!selector_node_is_down(w, all.id[i]))
+		if (!selector_node_is_down(w, all.id[i]) &&
+		    !ids_has(&w->view->lost_voters, all.id[i]))
 			ids_add(&out->ids, all.id[i]);
 	ids_release(&all);
 	down = voters - out->ids.len;
 	if (down >= want)
 		return err_set(e, CODE_TOO_MANY_DOWN,
-			       "'%s' of %zu voters is %zu, and %zu %s down already",
+			       "'%s' of %zu voters is %zu, and %zu %s down%s already",
 			       selector_title(t->kind), voters, want, down,
-			       down == 1 ? "is" : "are");
+			       down == 1 ? "is" : "are",
+			       w->view->lost_voters.len ? " or on a new disk" : "");
 	ids_shuffle(&out->ids, w->rng);
 	if (t->kind == SELECT_MINORITY)
 		ids_move_to_back(&out->ids, controller);
@@ -377,7 +396,7 @@ static unsigned selected_roles(const struct selector_world *w, const struct ids 
 	for (size_t i = 0; i < ids->len; i++) {
 		const struct node *n = topology_by_id(w->topology, ids->id[i]);
 
-		roles |= n ? n->roles : 0;
+		roles |= n ? selector_voting_roles(w, n) : 0;
 	}
 	return roles;
 }
@@ -394,7 +413,8 @@ static void select_lacking_roles(const struct selector_world *w, unsigned roles,
 	for (size_t i = 0; i < w->topology->len; i++) {
 		const struct node *n = &w->topology->nodes[i];
 
-		if (n->roles == roles && !selector_node_is_down(w, n->id))
+		if (selector_voting_roles(w, n) == roles &&
+		    !selector_node_is_down(w, n->id))
 			ids_add(&from, n->id);
 	}
 	ids_shuffle(&from, w->rng);

@@ -2,7 +2,7 @@
 """what_if.py KCHAOS: time and memory of `kchaos what-if` for 200 brokers and 200 000 partitions.
 
 The cluster has 10 000 topics with 3 replicas in 3 racks, and 3 separate controllers. The exit code
-is 1 if a figure is over its limit.
+is 1 if a figure is over its limit. Then come 1200 brokers, and texts at the limits of the reader.
 """
 
 import os
@@ -41,6 +41,28 @@ def lines_of_cluster(tight_every: int) -> Iterator[str]:
         yield f"kafka-{broker}:9092 (id: {broker} rack: zone-{broker % 3}) -> (\n)\n"
 
 
+# brokers, topics of one partition, replicas, minimum, length of a name, limit of the table in seconds
+EXTREMES = [
+    (1200, 1200, 3, 2, 1, 2),
+    (10_000, 10_000, 3, 2, 1, 60),
+    (10_000, 390_000, 3, 3, 1, 60),
+    (400, 20_000, 3, 3, 249, 60),
+    (1000, 200_000, 20, 20, 1, 60),
+]
+EXTREME_MB = 2000
+
+
+def lines_of_ring(brokers: int, topics: int, replicas: int, minimum: int, width: int) -> Iterator[str]:
+    for topic in range(topics):
+        name = str(topic).rjust(width, "t")
+        ids = ",".join(str((topic + k) % brokers) for k in range(replicas))
+        yield (
+            f"Topic: {name} PartitionCount: 1 ReplicationFactor: {replicas}"
+            f" Configs: min.insync.replicas={minimum}\n"
+            f"Topic: {name} Partition: 0 Leader: {topic % brokers} Replicas: {ids} Isr: {ids}\n"
+        )
+
+
 def measure(command: list[str], output: Path) -> tuple[int, float, float]:
     """Returns the exit code, CPU seconds and peak memory in MB."""
     with output.open("wb") as out:
@@ -49,6 +71,25 @@ def measure(command: list[str], output: Path) -> tuple[int, float, float]:
     process.returncode = os.waitstatus_to_exitcode(status)
     peak = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
     return process.returncode, usage.ru_utime + usage.ru_stime, peak / 1e6
+
+
+def extremes_fail(kchaos: str, cluster: Path, output: Path) -> bool:
+    failed = False
+    for brokers, topics, replicas, minimum, width, most_s in EXTREMES:
+        with cluster.open("w") as out:
+            out.writelines(lines_of_ring(brokers, topics, replicas, minimum, width))
+        size = cluster.stat().st_size / 1e6
+        print(f"what-if, {size:.0f} MB, {brokers} brokers, {topics} topics, {replicas} replicas:")
+        for options in ([], ["--json", "--order"]):
+            code, seconds, mb = measure([kchaos, "what-if", str(cluster), *options], output)
+            is_fast = bool(options) or seconds < most_s
+            is_good = code == (minimum == replicas) and is_fast and mb < EXTREME_MB
+            print(
+                f"  {' '.join(options) or 'the table':14} {seconds:.2f} s, {mb:.0f} MB,"
+                f" exit code {code}{'' if is_good else '  NOT OK'}"
+            )
+            failed |= not is_good
+    return failed
 
 
 def main(kchaos: str, work: Path) -> int:
@@ -67,7 +108,7 @@ def main(kchaos: str, work: Path) -> int:
                 f" exit code {code}{'' if is_good else '  NOT OK'}"
             )
             failed |= not is_good
-    return failed
+    return extremes_fail(kchaos, cluster, output) or failed
 
 
 if __name__ == "__main__":

@@ -46,6 +46,8 @@ CASES: list[tuple[str, str | None, str, str | None, str]] = [
     ("rebalances", None, "member-returns", None, "1 rebalances"),
     ("lag", "workload=ledger time=1s", "minority-kill", None, "behind"),
     ("rejected", "at_most=0", "transactions-kill", None, "11 records rejected"),
+    ("skipped", "at_most=0", "live-questions-retention", None, "records skipped"),
+    ("isr_changes", "at_most=2", "live-questions-flapping", None, "8 changes of the ISR"),
     ("stalled", "group=mailer at_most=60s", "planted-clients", None, "2 min 11 s"),
     ("recovered", None, "planted-clients", None, "mailer: did not come back"),
 ]

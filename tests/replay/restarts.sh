@@ -47,6 +47,11 @@ echo mine >"$work/notes"
 check "another file is not replaced" gives 2 "$cluster" --stop 4 --reassignment "$work/notes"
 check "and keeps its text" grep -qx mine "$work/notes"
 
+check "a voter with a new directory id" gives 1 "$top/tests/replay/what-if/voter-with-new-disk.txt" --json
+check "is lost, but not down" holds last.out '(j["lost_voters"], j["down"], j["controllers_up"]) == ([3], [], 2)'
+check "facts are stated only for a file" gives 2 "$work/absent" --min-isr 2
+check "as the message says" warns 'require a file'
+
 check "a file is not waited for" gives 2 "$cluster" --stop 4 --wait 1m
 check "a time needs its unit" gives 2 127.0.0.1:1 --stop 4 --wait 60
 check "--order excludes --stop" gives 2 "$cluster" --order --stop 4

@@ -38,8 +38,7 @@ static struct message reader_poison_text(const struct findings *f,
 		return MESSAGE_PLAIN(APP_POISON_ENDED);
 	for (size_t i = 0; i < f->n_watches; i++)
 		if (reader_is_stuck(f, c, &f->watches[i]))
-			return MESSAGE(APP_POISON_STUCK,
-				       watch_subject(f->watches[i].name, true));
+			return MESSAGE(APP_POISON_STUCK, watch_name(&f->watches[i]));
 	return MESSAGE_NONE;
 }
 

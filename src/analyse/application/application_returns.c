@@ -393,7 +393,7 @@ static void application_judge_group(const struct findings *f, struct application
 		if (client_is_member(&a->clients[i], g->name))
 			c = &a->clients[i];
 	if (!c)
-		c = application_entry(a, watch_subject(g->name, true));
+		c = application_entry(a, watch_name(g));
 	if (c->comeback == COMEBACK_UNTESTED && g->comeback == COMEBACK_YES &&
 	    g->moved_ns != NEVER && g->moved_ns > f->actions[0].requested_ns)
 		c->comeback = COMEBACK_YES;

@@ -266,11 +266,17 @@ struct message watch_subject(const char *name, bool is_group)
 	return is_group ? MESSAGE(WATCH_GROUP, m) : MESSAGE(WATCH_TOPIC, m);
 }
 
+struct message watch_name(const struct watch_finding *w)
+{
+	struct message m = watch_subject(w->name, w->is_group);
+
+	return w->is_share_group ? MESSAGE(WATCH_SHARE_GROUP, m) : m;
+}
+
 struct message watch_stall_message(const struct findings *f,
 				   const struct watch_finding *w, struct span s)
 {
-	struct message values[] = {watch_subject(w->name, w->is_group),
-				   message_duration(span_ns(s)),
+	struct message values[] = {watch_name(w), message_duration(span_ns(s)),
 				   message_at(s.from_ns - f->begin_ns), MESSAGE_NONE};
 
 	return message_make(w->is_group ? MSG_WATCH_GROUP_STALL : MSG_WATCH_TOPIC_STALL,
@@ -279,11 +285,17 @@ struct message watch_stall_message(const struct findings *f,
 
 struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns)
 {
-	struct message values[] = {watch_subject(w->name, w->is_group),
-				   message_duration(most_ns), MESSAGE_NONE};
+	struct message values[] = {watch_name(w), message_duration(most_ns),
+				   MESSAGE_NONE};
 
 	return message_make(w->is_group ? MSG_WATCH_GROUP_STEADY : MSG_WATCH_TOPIC_STEADY,
 			    values);
+}
+
+struct message watch_unmeasured_message(const struct watch_finding *w)
+{
+	return w->is_share_group ? MESSAGE(WATCH_NO_ACKNOWLEDGEMENTS, watch_name(w))
+				 : MESSAGE(WATCH_NO_COMMITS, watch_name(w));
 }
 
 struct message watch_ending_message(const struct watch_finding *w, struct message before)

@@ -55,6 +55,10 @@ struct watch_finding {
 
 	/* The rest is of groups. */
 
+	/* It acknowledges records, which count as committed. */
+	bool is_share_group;
+	/* Records that were deleted from the log before it had committed them; it may have read some. */
+	int64_t overtaken;
 	/* Has it committed all records that were written until the producers were stopped? */
 	enum watch_answer drained;
 	int64_t end_lag;
@@ -96,10 +100,14 @@ bool findings_watch_is_partial(const struct findings *f);
 
 /* "group worker" */
 struct message watch_subject(const char *name, bool is_group);
+/* The same, or "share group queue". */
+struct message watch_name(const struct watch_finding *w);
 /* "group worker stood still for 9.20 s from +10.00 s", "... stood still for at most 1.00 s" */
 struct message watch_stall_message(const struct findings *f,
 				   const struct watch_finding *w, struct span s);
 struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns);
+/* Why a group is not measured. */
+struct message watch_unmeasured_message(const struct watch_finding *w);
 /* Takes `before`, and adds "; it came back" or the like. */
 struct message watch_ending_message(const struct watch_finding *w, struct message before);
 

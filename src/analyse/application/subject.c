@@ -134,7 +134,7 @@ bool subject_next_watched(const struct findings *f, struct subject *s)
 struct message subject_name(const struct findings *f, const struct subject *s)
 {
 	if (s->watch)
-		return watch_subject(s->watch->name, s->watch->is_group);
+		return watch_name(s->watch);
 	if (s->client)
 		return message_copy(&s->client->name);
 	return s->kind == SUBJECT_CAPTURED

@@ -1,6 +1,8 @@
 #include "analyse/application/waits.h"
 
+#include "analyse/application/overtaken.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "model/plan/program.h"
 #include "model/run/watched.h"
 
@@ -17,6 +19,7 @@ struct position_wait {
 	/* It has a commit that may be from before an outage, and so ends the wait only if no lag is left. */
 	bool is_doubtful;
 	struct span doubt;
+	struct overtaken overtaken;
 };
 
 struct subject_replay {
@@ -121,6 +124,7 @@ static void group_review_waits(const struct wait_replay *r, struct subject_repla
 		struct position_wait *p = &s->positions[i];
 		bool has_lag = watched_position_lag(&g->positions[i], r->now) > 0;
 
+		overtaken_add_offset(&p->overtaken, g->positions[i].offset, when.to_ns);
 		if (has_lag && !p->is_waiting) {
 			p->is_waiting = true;
 			p->begin = when;
@@ -190,6 +194,22 @@ static void replay_commits(struct wait_replay *r, const struct event *ev,
 	}
 }
 
+static void replay_log_start(const struct wait_replay *r, const struct event *ev)
+{
+	const struct watched_topic *t = watched_topic(r->now, ev->topic);
+
+	for (size_t i = 0; t && i < t->n_readers; i++) {
+		const struct watched_group *g = &r->now->groups[t->readers[i]];
+		struct subject_replay *s = replay_find_subject(r, g->name, true);
+		size_t k = watched_position_index(g, (size_t)(t - r->now->topics),
+						  ev->partition);
+
+		if (s && k < s->n_positions)
+			overtaken_add_log_start(&s->positions[k].overtaken, r->f->run,
+						ev);
+	}
+}
+
 static void text_list_add_new(struct text_list *l, const char *text, size_t len)
 {
 	enum { NAMES_KEPT = 100 };
@@ -203,6 +223,7 @@ static void text_list_add_new(struct text_list *l, const char *text, size_t len)
 static void group_add_members(struct watch_finding *w, const struct event *ev)
 {
 	w->is_active |= ev->member > 0;
+	w->is_share_group = ev->text && str_starts(ev->text, SHARE_STATE_PREFIX);
 	for (const char *line = ev->clients ? ev->clients : ""; *line;) {
 		size_t len = strcspn(line, "\n"), host = len;
 
@@ -213,6 +234,17 @@ static void group_add_members(struct watch_finding *w, const struct event *ev)
 			text_list_add_new(&w->hosts, line + host, len - host);
 		line += len + (line[len] == '\n');
 	}
+}
+
+static int64_t group_overtaken(const struct subject_replay *s,
+			       const struct watched_group *g)
+{
+	int64_t records = 0;
+
+	for (size_t i = 0; i < s->n_positions && records < INT64_MAX / 2; i++)
+		if (g->positions[i].is_read)
+			records += s->positions[i].overtaken.records;
+	return records;
 }
 
 static void group_finish(struct wait_replay *r, struct subject_replay *s,
@@ -237,6 +269,7 @@ static void group_finish(struct wait_replay *r, struct subject_replay *s,
 					     r->written ? r->written : r->now));
 	}
 	w->records = g->committed.total;
+	w->overtaken = group_overtaken(s, g);
 	w->is_active |= w->records > 0;
 	w->end_lag = watched_lag(g, r->written ? r->written : r->now);
 	w->is_measured = watched_group_commits(g) ||
@@ -339,6 +372,8 @@ static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 	} else if (ev->kind == EVENT_GROUP) {
 		group_add_members(&replay_subject(r, ev->name, true, ev->at_ns)->found,
 				  ev);
+	} else if (ev->kind == EVENT_LOG_START && r->now) {
+		replay_log_start(r, ev);
 	} else if (ev->kind == EVENT_WATCHED) {
 		replay_observed(r, ev);
 	} else if (ev->kind == EVENT_RUN && r->now && !r->written && ev->text &&

@@ -13,7 +13,7 @@ static void connection_read_version(struct seen_connection *s,
 		s->metadata = n->value;
 	else if (n->request == CAPTURED_PRODUCE)
 		s->produce = n->value;
-	else if (n->request == CAPTURED_FETCH)
+	else if (captured_request_is_fetch(n->request))
 		s->fetch = n->value;
 }
 
@@ -265,6 +265,8 @@ static void client_add_to_group(struct captured_client *c, const struct capture_
 {
 	struct client_group *g = client_group_of(c, n->name ? n->name : "");
 
+	g->is_share_group |= n->request == CAPTURED_SHARE_HEARTBEAT ||
+			     n->request == CAPTURED_SHARE_ACKNOWLEDGE;
 	if (n->kind == NOTED_COMMIT) {
 		g->commits += (uint64_t)n->count;
 		g->last_commit_ns = n->until_ns > g->last_commit_ns ? n->until_ns
@@ -297,7 +299,7 @@ static void client_read_note(struct captured_run *run, struct captured_client *c
 
 	if (topic && !text_list_has(&c->topics_read, topic)) {
 		text_list_add(&c->topics_read, topic);
-	} else if (n->kind == NOTED_SERVED && n->request == CAPTURED_FETCH) {
+	} else if (n->kind == NOTED_SERVED && captured_request_is_fetch(n->request)) {
 		c->fetched += (uint64_t)n->count;
 	} else if (n->kind == NOTED_ERROR) {
 		client_add_error(c, n);

@@ -73,6 +73,8 @@ struct client_group {
 	int32_t session_timeout_ms, rebalance_timeout_ms;
 	/* ConsumerGroupHeartbeat instead of JoinGroup */
 	bool has_consumer_protocol;
+	/* Its commits are requests that acknowledge records. */
+	bool is_share_group;
 	uint64_t joins, commits;
 	/* NEVER: none */
 	int64_t last_commit_ns;

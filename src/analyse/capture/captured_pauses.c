@@ -19,8 +19,8 @@ static bool note_is_of_fetches(const struct capture_note *n,
 			       const struct seen_connection *s)
 {
 	if (n->kind != NOTED_WAITING &&
-	    (n->request == CAPTURED_PRODUCE || n->request == CAPTURED_FETCH))
-		return n->request == CAPTURED_FETCH;
+	    (n->request == CAPTURED_PRODUCE || captured_request_is_fetch(n->request)))
+		return captured_request_is_fetch(n->request);
 	if (n->request == CAPTURED_INIT_PRODUCER_ID || n->request == CAPTURED_END_TXN)
 		return false;
 	return s->produce < 0 && s->client->fetches;

@@ -14,7 +14,7 @@ struct leaders *leaders_new(const struct replay *r)
 	l->plan = &r->f->run->header.plan;
 	l->last = xcalloc(l->plan->n_topics + 1, sizeof(*l->last));
 	for (size_t t = 0; t < l->plan->n_topics; t++)
-		l->last[t] = xcalloc((size_t)l->plan->topics[t].partitions + 1,
+		l->last[t] = xcalloc((size_t)r->f->topics[t].n_partitions + 1,
 				     sizeof(**l->last));
 	return l;
 }
@@ -47,7 +47,7 @@ void leaders_after(struct leaders *l, const struct replay *r)
 		if (i == 0 || strcmp(all[i]->topic, all[i - 1]->topic) != 0)
 			t = plan_topic_index(l->plan, all[i]->topic);
 		if (t < l->plan->n_topics && all[i]->partition >= 0 &&
-		    all[i]->partition < l->plan->topics[t].partitions)
+		    all[i]->partition < r->f->topics[t].n_partitions)
 			leader_step_append(&r->f->topics[t],
 					   &l->last[t][all[i]->partition], all[i],
 					   r->now_ns);

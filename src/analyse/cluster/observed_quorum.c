@@ -26,7 +26,7 @@ static bool voter_is_seen_down(const struct replay *r, const struct node_view *n
 static void voter_count_add(struct voter_count *c, const struct replay *r,
 			    const struct node_view *n)
 {
-	if (voter_is_seen_down(r, n)) {
+	if (voter_is_seen_down(r, n) || ids_has(&r->view.lost_voters, n->id)) {
 		c->down++;
 		return;
 	}
@@ -54,7 +54,7 @@ static bool quorum_is_seen_leaderless(const struct replay *r)
 	if (!leader)
 		return false;
 	for (size_t i = 0; i < r->view.len; i++)
-		if (r->view.nodes[i].roles & ROLE_CONTROLLER)
+		if (view_is_voter(&r->view, r->view.nodes[i].id))
 			voter_count_add(&c, r, &r->view.nodes[i]);
 	if (c.down + majority > r->view.n_voters)
 		return true;

@@ -342,6 +342,28 @@ static int partition_outage_compare(const void *x, const void *y)
 	return (a->from_ns > b->from_ns) - (a->from_ns < b->from_ns);
 }
 
+/* A broker that is back responds a moment before it reports its partitions. That ends no outage. */
+static void partition_outages_join(struct partition_outages *all)
+{
+	const int64_t moment_ns = 100 * NS_PER_MS;
+	size_t kept = 0;
+
+	for (size_t i = 0; i < all->len; i++) {
+		struct partition_outage *o = &all->at[i],
+					*last = kept ? &all->at[kept - 1] : NULL;
+
+		if (last && o->is_lasting && partition_outages_share_partition(last, o) &&
+		    last->state == o->state && o->from_ns - last->to_ns < moment_ns) {
+			last->to_ns = o->to_ns;
+			last->is_lasting = true;
+			free(o->topic);
+		} else {
+			all->at[kept++] = *o;
+		}
+	}
+	all->len = kept;
+}
+
 void outage_watch_finish(struct outage_watch *w)
 {
 	struct partition_outages *all = &w->f->partition_outages;
@@ -350,6 +372,7 @@ void outage_watch_finish(struct outage_watch *w)
 		open_outage_close(w, &w->open[i], w->f->end_ns);
 	if (all->len)
 		qsort(all->at, all->len, sizeof(*all->at), partition_outage_compare);
+	partition_outages_join(all);
 	ids_release(&w->down);
 	ids_release(&w->doubtful);
 	free(w->open);

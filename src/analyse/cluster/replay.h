@@ -62,6 +62,9 @@ struct node_states *node_states_new(const struct replay *r);
 void node_states_after(struct node_states *n, const struct replay *r);
 void node_states_finish(struct node_states *n); /* takes `n` */
 
+/* Makes findings.topics, with the number of partitions that each came to have. */
+void topics_init(struct findings *f);
+
 /* Replication per topic, one step per change (topics.c). topics_after() and leaders_after() are
  * called only if the partitions have changed. */
 void topics_after(const struct replay *r);
@@ -78,5 +81,18 @@ struct outage_watch *outage_watch_new(const struct replay *r);
 void outage_watch_after(struct outage_watch *w, const struct replay *r, bool changed,
 			bool news);
 void outage_watch_finish(struct outage_watch *w); /* takes `w` */
+
+/* Changes of voters, topics, replicas and log starts (change_watch.c), and those in the logs (logged_changes.c). */
+struct change_watch;
+struct change_watch *change_watch_new(const struct replay *r);
+void change_watch_after(struct change_watch *w, const struct replay *r);
+void change_watch_finish(struct change_watch *w); /* takes `w` */
+void find_logged_changes(struct findings *f);
+/* Not Kafka's own topics, nor those that requests create and delete. */
+bool changes_cover_topic(const struct plan *plan, const char *topic);
+/* A partition has one such change, which grows. NULL: its log begins where it did before the first phase. */
+struct cluster_change *changes_move_log_start(struct findings *f, const char *topic,
+					      int32_t partition, int64_t offset,
+					      int64_t at_ns);
 
 #endif

@@ -57,3 +57,22 @@ void topics_after(const struct replay *r)
 			add_step(&r->f->topics[t], &s);
 	}
 }
+
+void topics_init(struct findings *f)
+{
+	const struct plan *plan = &f->run->header.plan;
+	const struct timeline *all = &f->run->timeline;
+
+	f->topics = xcalloc(plan->n_topics + 1, sizeof(*f->topics));
+	for (size_t t = 0; t < plan->n_topics; t++)
+		f->topics[t].n_partitions = plan->topics[t].partitions;
+	for (size_t i = 0; i < all->len; i++) {
+		const struct event *ev = &all->at[i];
+		size_t t = ev->kind == EVENT_PARTITION ? plan_topic_index(plan, ev->topic)
+						       : plan->n_topics;
+
+		/* A broker reports them in order. */
+		if (t < plan->n_topics && ev->partition == f->topics[t].n_partitions)
+			f->topics[t].n_partitions++;
+	}
+}

@@ -11,16 +11,9 @@ static int lag_compare(const void *a, const void *b)
 	return (*x > *y) - (*x < *y);
 }
 
-/* A record that was never received is received after everything else. */
-static int64_t receipt_ns(const struct scheduled_record *it)
-{
-	return it->done_ns == NEVER ? INT64_MAX : it->done_ns;
-}
-
 static void lag_note_wait(struct consumer_lag *lag, const struct scheduled_record *it,
-			  int64_t from_ns, int64_t to_ns)
+			  int64_t received, int64_t from_ns, int64_t to_ns)
 {
-	int64_t received = receipt_ns(it);
 	int64_t waited = (received < to_ns ? received : to_ns) - it->due_ns;
 
 	if (it->due_ns >= to_ns)
@@ -59,13 +52,14 @@ static struct consumer_lag lag_of_series(const struct workload_series *s, int64_
 {
 	size_t n = s->first[s->n_partitions];
 	int64_t *due = xcalloc(n + 1, sizeof(*due));
-	int64_t *received = xcalloc(n + 1, sizeof(*received));
+	int64_t *received = series_passed_ns(s);
 	struct consumer_lag lag = {0};
 
 	for (size_t i = 0; i < n; i++) {
 		due[i] = s->items[i].due_ns;
-		received[i] = receipt_ns(&s->items[i]);
-		lag_note_wait(&lag, &s->items[i], from_ns, to_ns);
+		if (received[i] == NEVER)
+			received[i] = INT64_MAX;
+		lag_note_wait(&lag, &s->items[i], received[i], from_ns, to_ns);
 	}
 	sort_nearly(due, n, sizeof(*due), lag_compare);
 	sort_nearly(received, n, sizeof(*received), lag_compare);

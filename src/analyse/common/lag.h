@@ -1,6 +1,6 @@
 /*
  * lag.h - how far a consuming workload was behind: records that were acknowledged to a measurable producer of
- * its topic, and that none of its members had received yet.
+ * its topic, and that none of its members had received or skipped yet.
  *
  * Owner: the result is plain data. Fails: never.
  */

@@ -1,6 +1,7 @@
 #include "analyse/common/observations.h"
 
 #include "base/mem.h"
+#include "model/plan/action_sentence.h"
 #include "model/run/coordinator.h"
 
 struct observation *observations_add(struct observations *all, enum observation_kind kind,
@@ -124,7 +125,45 @@ static void observe_responses(struct observations *all, const struct findings *f
 	}
 }
 
-/* ---- log directories ---- */
+/* ---- the logs of the nodes ---- */
+
+/* An address that no host has fails after this time. */
+#define NO_ROUTE_NS (3 * NS_PER_S)
+
+/* Of at most nine digits; -1: there is none. */
+static int32_t log_number_after(const char *line, const char *words)
+{
+	const char *at = strstr(line, words);
+	size_t digits = at ? strspn(at + strlen(words), "0123456789") : 0;
+
+	return digits > 0 && digits <= 9 ? (int32_t)strtol(at + strlen(words), NULL, 10)
+					 : -1;
+}
+
+/* "[ReplicaFetcher replicaId=1, leaderId=3, fetcherId=0] Disconnecting from node 3 due to socket connection setup
+ * timeout. The timeout value is 8567 ms." The follower tries again after its backoff. */
+static void observe_failed_connect(struct observations *all, const struct run *run,
+				   const struct node_log_line *line)
+{
+	struct setting_value backoff;
+	struct observation *x;
+	int64_t timeout_ms;
+
+	if (!strstr(line->text, "[ReplicaFetcher "))
+		return;
+	timeout_ms = log_number_after(line->text, "setup timeout. The timeout value is ");
+	if (timeout_ms < 0 && !strstr(line->text, "could not be established"))
+		return;
+	backoff = node_setting_at(&run->settings, line->node, SETTING_FETCH_BACKOFF,
+				  line->at_ns);
+	x = observations_add(
+		all, SEEN_FAILED_CONNECT,
+		line->at_ns - (timeout_ms < 0 ? NO_ROUTE_NS : timeout_ms * NS_PER_MS),
+		line->at_ns + setting_or_default(backoff, SETTING_FETCH_BACKOFF));
+	x->node = line->node;
+	x->other = log_number_after(line->text, "leaderId=");
+	x->logged_ns = line->at_ns;
+}
 
 /* "Broker 3 stopped fetcher for partitions a-3,b-1 and stopped moving logs for partitions  because they are in the
  * failed log directory /data. (kafka.server.ReplicaManager)" */
@@ -207,7 +246,7 @@ static int observation_order_by_partition(const void *x, const void *y)
 }
 
 /* find_log_patterns() notes it if the logs cannot be read. */
-static void observe_log_dirs(struct observations *all, const struct findings *f)
+static void observe_logs(struct observations *all, const struct findings *f)
 {
 	struct observation_list *found = &all->of[SEEN_FAILED_LOG_DIR];
 	struct err e = {0};
@@ -217,8 +256,10 @@ static void observe_log_dirs(struct observations *all, const struct findings *f)
 	if (!f->run->dir ||
 	    run_log_lines(f->run, f->begin_ns, f->end_ns, &lines, &len, &e) < 0)
 		return;
-	for (size_t i = 0; i < len; i++)
+	for (size_t i = 0; i < len; i++) {
 		observe_log_line(all, f->run, &lines[i]);
+		observe_failed_connect(all, f->run, &lines[i]);
+	}
 	run_log_lines_free(lines, len);
 	if (found->len)
 		qsort(found->at, found->len, sizeof(*found->at),
@@ -335,6 +376,64 @@ static void observe_hanging_requests(struct observations *all, const struct run 
 	}
 }
 
+/* ---- slow consumers ---- */
+
+/* The time for a record: the longest of the workload and of the actions in effect. */
+static int64_t consumer_each_record_ns(const struct findings *f,
+				       const struct workload_plan *w, struct span within)
+{
+	const struct plan *plan = &f->run->header.plan;
+	int64_t ns = w->each_record_ns;
+
+	for (const struct action_finding *a = f->actions;
+	     a && a < f->actions + f->n_actions; a++) {
+		const struct action_plan *planned;
+
+		if (a->in_effect.from_ns > within.to_ns ||
+		    a->in_effect.to_ns <= within.from_ns)
+			continue;
+		planned = a->is_inner ? plan_listed_action(plan, a->phase, a->listed)
+				      : plan_action(plan, a->phase, a->action);
+		if (planned &&
+		    strcmp(params_text(&planned->params, "workload", ""), w->name) == 0)
+			ns = ns_max(ns, params_num(&planned->params, "each_record", 0));
+	}
+	return ns;
+}
+
+static void observe_busy_member(struct observations *all, const struct findings *f,
+				const struct ledger *l)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[l->workload];
+	const int64_t next_record_ns = 20 * NS_PER_MS;
+	struct observation *x = NULL;
+	struct span busy = {0, 0};
+
+	if (!consumer_each_record_ns(f, w, (struct span){f->begin_ns, f->end_ns}))
+		return;
+	for (size_t i = 0; i < l->len; i++) {
+		struct consumed row;
+		int64_t ns;
+
+		consumed_unpack(&row, l->rows + i * l->row_bytes);
+		ns = consumer_each_record_ns(
+			f, w, (struct span){row.received_ns, row.received_ns});
+		if (!ns || row.received_ns > busy.to_ns + next_record_ns) {
+			busy.from_ns = row.received_ns;
+			x = NULL;
+		}
+		busy.to_ns = row.received_ns + ns;
+		if (busy.to_ns - busy.from_ns <= w->late_after_ns)
+			continue;
+		x = x ? x
+		      : observations_add(all, SEEN_BUSY_CONSUMER, busy.from_ns,
+					 busy.to_ns);
+		x->to_ns = busy.to_ns;
+		x->workload = l->workload;
+		x->number = l->member;
+	}
+}
+
 void observations_find(struct observations *all, const struct findings *f,
 		       const struct records *records)
 {
@@ -346,7 +445,10 @@ void observations_find(struct observations *all, const struct findings *f,
 	observations_find_faults(all, f);
 	observe_exits(all, f);
 	observe_responses(all, f);
-	observe_log_dirs(all, f);
+	observe_logs(all, f);
+	for (size_t i = 0; i < f->run->n_ledgers; i++)
+		if (f->run->ledgers[i].kind == LEDGER_CONSUMED)
+			observe_busy_member(all, f, &f->run->ledgers[i]);
 	for (size_t i = 0; i < plan->n_workloads; i++)
 		if (workload_is_transactional(&plan->workloads[i]))
 			observe_transactions(all, f->run, &records[i], i);

@@ -28,10 +28,14 @@ enum observation_kind {
 	SEEN_LOST_RESPONSES,
 	/* `action` had paused or ended the client `number` of `workload`. */
 	SEEN_CLIENT_STOPPED,
+	/* The member `number` of `workload` worked on one record after the other, for `each_record`. */
+	SEEN_BUSY_CONSUMER,
 	/* `node` had ended by itself with the exit code `number`; `text`: the cause in its log, or NULL. */
 	SEEN_EXIT,
 	/* The replica of `topic`/`number` on `node` was in the failed directory `text`. Sorted by partition. */
 	SEEN_FAILED_LOG_DIR,
+	/* The follower `node` tried to connect to its leader `other`, and failed. */
+	SEEN_FAILED_CONNECT,
 	/* `node` had a write of `workload` and had not responded yet. */
 	SEEN_SLOW_RESPONSE,
 	/* A transaction of `workload` with records in `topic`/`number` was open. */
@@ -45,6 +49,8 @@ enum observation_kind {
 
 struct observation {
 	int64_t from_ns, to_ns;
+	/* of SEEN_FAILED_CONNECT: when the attempt failed */
+	int64_t logged_ns;
 	/* NO_NODE: none; `other`: all other nodes */
 	int32_t node, other;
 	bool is_to_clients;

@@ -8,7 +8,7 @@ struct partition_history partition_history_of(const struct findings *f, size_t t
 	const struct plan *plan = &f->run->header.plan;
 
 	if (topic >= plan->n_topics || !f->topics[topic].partitions || partition < 0 ||
-	    partition >= plan->topics[topic].partitions)
+	    partition >= f->topics[topic].n_partitions)
 		return (struct partition_history){0};
 	return f->topics[topic].partitions[partition];
 }
@@ -97,11 +97,11 @@ void partition_histories_update(struct findings *f, const struct view *v, int64_
 		if (i == 0 || strcmp(all[i]->topic, all[i - 1]->topic) != 0)
 			t = plan_topic_index(plan, all[i]->topic);
 		if (t == plan->n_topics || all[i]->partition < 0 ||
-		    all[i]->partition >= plan->topics[t].partitions)
+		    all[i]->partition >= f->topics[t].n_partitions)
 			continue;
 		if (!f->topics[t].partitions)
 			f->topics[t].partitions = xcalloc(
-				(size_t)plan->topics[t].partitions,
+				(size_t)f->topics[t].n_partitions,
 				sizeof(*f->topics[t].partitions));
 		partition_history_append(&f->topics[t].partitions[all[i]->partition],
 					 all[i], now_ns);
@@ -122,7 +122,7 @@ static void partition_history_release(struct partition_history h)
 void partition_histories_release(struct findings *f)
 {
 	for (size_t t = 0; f->topics && t < f->run->header.plan.n_topics; t++) {
-		for (int32_t p = 0; p < f->run->header.plan.topics[t].partitions; p++)
+		for (int32_t p = 0; p < f->topics[t].n_partitions; p++)
 			partition_history_release(partition_history_of(f, t, p));
 		free(f->topics[t].partitions);
 	}

@@ -110,12 +110,13 @@ static void place_row(struct records *r, const struct produced *row)
 		.due_ns = row->due_ns,
 		.sent_ns = row->sent_ns,
 		.done_ns = row->done_ns,
+		.offset = row->offset,
 		.seq = row->seq,
 		.partition = row->partition,
 		.error = row->error,
 		.outcome = is_aborted ? OUTCOME_ACKED : row->outcome,
-		.flags = (uint8_t)((row->warm ? RECORD_WARM : 0) |
-				   (is_aborted ? RECORD_ABORTED : 0))};
+		.flags = (uint16_t)((row->warm ? RECORD_WARM : 0) |
+				    (is_aborted ? RECORD_ABORTED : 0))};
 }
 
 static int by_due(const void *a, const void *b)

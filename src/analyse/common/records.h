@@ -5,7 +5,7 @@
  * Ledgers are in the order of the responses. Here they are grouped by partition with a counting pass, and sorted
  * by due time, without an allocation per row.
  *
- * Owner: the caller of records_load(). Only the flags of the items change later.
+ * Owner: the caller of records_load(). Only flags and offsets of the items change later.
  * Fails: if the sequence numbers are too high for the number of rows (a damaged ledger), kind ERR_USAGE.
  */
 #ifndef ANALYSE_COMMON_RECORDS_H
@@ -26,6 +26,17 @@ enum record_flag {
 	RECORD_ABORTED = 1 << 5,
 	/* acknowledged, but not stored */
 	RECORD_LOST = 1 << 6,
+	/* not stored any more: it was before the start of the log */
+	RECORD_EXPIRED = 1 << 7,
+	/* not stored any more: a later record has its key */
+	RECORD_COMPACTED = 1 << 8,
+	/* the last record of its key, a tombstone, which was removed together with the values */
+	RECORD_TOMBSTONE_GONE = 1 << 9,
+	RECORD_REMOVED = RECORD_EXPIRED | RECORD_COMPACTED | RECORD_TOMBSTONE_GONE,
+	/* not stored, and it is unknown whether it was removed or lost */
+	RECORD_DOUBTFUL = 1 << 10,
+	/* not stored, as a tombstone deleted its key; but an older value is */
+	RECORD_KEY_RETURNED = 1 << 11,
 };
 
 /* One record that was due; for consumers: one that was acknowledged to its producer. */
@@ -33,11 +44,12 @@ struct scheduled_record {
 	int64_t due_ns;
 	int64_t sent_ns;
 	int64_t done_ns; /* when the outcome was known; NEVER: no response */
+	int64_t offset;  /* as read back, else as acknowledged; -1: unknown */
 	uint32_t seq;
 	int32_t partition;
 	int16_t error;
 	uint8_t outcome; /* enum outcome */
-	uint8_t flags;
+	uint16_t flags;
 };
 
 struct records {

@@ -2,6 +2,7 @@
 
 #include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "model/run/record_key.h"
 
 bool workload_measurable(const struct workload_plan *w)
 {
@@ -85,7 +86,8 @@ static void series_fill_from_acks(struct workload_series *s, int64_t late_after_
 			if (acked(&s->items[i]))
 				s->goods[at++] = (struct instant){
 					s->items[i].done_ns,
-					item_served(&s->items[i], late_after_ns)};
+					item_served(&s->items[i], late_after_ns),
+					s->items[i].offset};
 		s->first_good[p + 1] = at;
 	}
 }
@@ -173,7 +175,7 @@ static void place_receipt(struct consumer_series_builder *c, const struct consum
 
 	if (row->partition < c->s->n_partitions)
 		c->s->goods[c->s->first_good[row->partition]++] = (struct instant){
-			row->received_ns, !late};
+			row->received_ns, !late, row->offset};
 }
 
 typedef void feed_fn(struct consumer_series_builder *c, size_t producer,
@@ -184,6 +186,10 @@ static bool consumer_is_to_receive(const struct consumer_series_builder *c,
 				   size_t producer, const struct scheduled_record *it)
 {
 	if (!acked(it) || it->flags & RECORD_ABORTED)
+		return false;
+	/* Kafka's tool does not print the header with the stamp. */
+	if (c->run->header.plan.workloads[c->workload].is_java &&
+	    record_is_tombstone(&c->run->header.plan, (uint16_t)producer, it->seq))
 		return false;
 	return !(c->starts_at_end && it->flags & RECORD_WARM &&
 		 c->received[producer][it->seq] == NEVER);
@@ -224,7 +230,10 @@ static void place_feed(struct consumer_series_builder *c, size_t producer,
 		.seq = it->seq,
 		.partition = it->partition,
 		.outcome = received == NEVER ? OUTCOME_UNKNOWN : OUTCOME_ACKED,
-		.flags = it->flags & RECORD_WARM};
+		.offset = it->offset,
+		.flags = it->flags &
+			 (RECORD_WARM | RECORD_LOST | RECORD_REMOVED | RECORD_DOUBTFUL)};
+	c->s->never_received += received == NEVER;
 }
 
 static void consumer_series_init(struct consumer_series_builder *c)
@@ -312,6 +321,43 @@ void series_of_consumer(struct workload_series *s, const struct run *run, size_t
 	for (size_t w = 0; w < plan->n_workloads; w++)
 		free(c.received[w]);
 	free(c.received);
+}
+
+static void partition_find_passed(const struct workload_series *s, size_t p, int64_t *out)
+{
+	const struct instant *goods = s->goods + s->first_good[p];
+	size_t n = s->first_good[p + 1] - s->first_good[p], after = 0, at = 0;
+	/* from each receipt on */
+	int64_t *highest = xcalloc(n + 1, sizeof(*highest));
+
+	highest[n] = -1;
+	for (size_t i = n; i-- > 0;)
+		highest[i] = goods[i].offset > highest[i + 1] ? goods[i].offset
+							      : highest[i + 1];
+	for (size_t i = s->first[p]; i < s->first[p + 1]; i++) {
+		const struct scheduled_record *it = &s->items[i];
+
+		out[i] = it->done_ns;
+		while (after < n && goods[after].at_ns < it->due_ns)
+			after++;
+		if (it->done_ns != NEVER || it->offset < 0 || highest[after] < it->offset)
+			continue;
+		if (at < after || highest[at] < it->offset)
+			at = after;
+		while (goods[at].offset < it->offset)
+			at++;
+		out[i] = goods[at].at_ns;
+	}
+	free(highest);
+}
+
+int64_t *series_passed_ns(const struct workload_series *s)
+{
+	int64_t *all = xcalloc(s->first[s->n_partitions] + 1, sizeof(*all));
+
+	for (size_t p = 0; p < s->n_partitions; p++)
+		partition_find_passed(s, p, all);
+	return all;
 }
 
 void series_release(struct workload_series *s)

@@ -18,6 +18,7 @@
 struct instant {
 	int64_t at_ns;
 	bool prompt; /* the record was served in time */
+	int64_t offset;
 };
 
 /* A record of the load on its way from the producer to a consumer. */
@@ -38,6 +39,7 @@ struct workload_series {
 	/* consumers only */
 	struct transit *transits;
 	size_t n_transits;
+	uint64_t never_received;
 };
 
 struct measurement {
@@ -51,6 +53,10 @@ void series_of_producer(struct workload_series *s, struct records *r,
 /* `records`: one per workload of the plan; those of consumers are empty. */
 void series_of_consumer(struct workload_series *s, const struct run *run, size_t workload,
 			const struct records *records, const struct measurement *m);
+
+/* For each item of a consumer: when it was received; else when the consumer went on behind it; else NEVER. Caller
+ * frees. */
+int64_t *series_passed_ns(const struct workload_series *s);
 
 void series_release(struct workload_series *s);
 

@@ -33,6 +33,7 @@ struct created_topic {
 struct design_check {
 	struct cluster_design *out;
 	const struct run *run;
+	const struct ids *voters, *lost;
 	/* The topics that exist, by name, then those of `created`. Owns only the array `topics`. */
 	struct description all;
 	struct created_topic created[FUTURE_TOPICS];
@@ -90,7 +91,7 @@ static void design_gather(struct design_check *c)
 
 		design_merge_topics(all, d, &c->run->header.plan);
 		all->topics_told |= d->topics_told;
-		if (!all->n_replicas) {
+		if (d->n_replicas) {
 			all->replicas = d->replicas;
 			all->n_replicas = d->n_replicas;
 		}
@@ -146,6 +147,40 @@ static struct weakness *design_add_weakness(struct design_check *c, struct weakn
 	return &d->weaknesses[d->n_weaknesses - 1];
 }
 
+/* In the last snapshot with a quorum, or later. A node with a new disk is listed again, as an observer. */
+static bool design_voter_is_lost(const struct design_check *c,
+				 const struct described_replica *voter)
+{
+	for (size_t i = 0; i < c->all.n_replicas; i++) {
+		const struct described_replica *x = &c->all.replicas[i];
+
+		if (!x->is_voter && x->id == voter->id &&
+		    x->last_fetch_wall_ms > voter->last_fetch_wall_ms)
+			return true;
+	}
+	return ids_has(c->lost, voter->id);
+}
+
+static void design_check_lost_voters(struct design_check *c, size_t voters)
+{
+	struct weakness w = {.kind = WEAKNESS_LOST_VOTER,
+			     .setting = "directory.id",
+			     .needed = (int64_t)quorum_majority(voters) + 1};
+
+	for (size_t i = 0; i < c->all.n_replicas; i++) {
+		const struct described_replica *x = &c->all.replicas[i];
+		const struct node *n = topology_by_id(&c->run->header.topology, x->id);
+
+		if (x->is_voter && design_voter_is_lost(c, x))
+			text_list_add(&w.nodes, n ? n->name : "?");
+	}
+	w.value = (int64_t)voters - (int64_t)w.nodes.len;
+	if (w.nodes.len && w.value < w.needed)
+		(void)design_add_weakness(c, w);
+	else
+		text_list_release(&w.nodes);
+}
+
 /* A dynamic quorum may have fewer voters than the cluster has controllers, but not more. */
 static void design_check_voters(struct design_check *c)
 {
@@ -157,7 +192,10 @@ static void design_check_voters(struct design_check *c)
 	if (!voters &&
 	    (t->quorum == QUORUM_STATIC || !quorum_minority(topology_voters(t))))
 		voters = topology_voters(t);
+	if (t->quorum == QUORUM_DYNAMIC && c->voters->len < voters)
+		voters = c->voters->len;
 	c->out->n_voters = voters;
+	design_check_lost_voters(c, voters);
 	if (!voters)
 		design_add_unknown(c, MESSAGE_PLAIN(UNKNOWN_VOTERS));
 	else if (quorum_minority(voters) == 0)
@@ -357,7 +395,7 @@ static struct weakness weakness_of_min_isr(const struct design_check *c, const c
 	return w;
 }
 
-static void design_blame_topic(struct design_check *c, size_t index)
+static void design_blame_topic(struct design_check *c, size_t index, bool has_changed)
 {
 	const struct described_topic *t = &c->all.topics[index];
 	struct weakness w = {.replicas = INT64_MAX}, *to;
@@ -369,9 +407,11 @@ static void design_blame_topic(struct design_check *c, size_t index)
 		w.min_isr = described_topic_setting(t, SETTING_MIN_ISR).value;
 	else if (w.replicas > 1) /* the rules have assumed a minimum */
 		return;
-	to = design_add_weakness(c, w.replicas < c->enough
-					    ? weakness_of_replicas(c, t->name, w)
-					    : weakness_of_min_isr(c, t->name, w));
+	w = w.replicas < c->enough ? weakness_of_replicas(c, t->name, w)
+				   : weakness_of_min_isr(c, t->name, w);
+	if (has_changed)
+		w.place = PLACE_TOPIC;
+	to = design_add_weakness(c, w);
 	if (index < c->out->n_topics)
 		text_list_add(&to->topics, t->name);
 	else
@@ -386,7 +426,8 @@ static void design_mark(bool *is_affected, const struct affected *a)
 		is_affected[a->refuse_topics.id[i]] = true;
 }
 
-static void design_check_topics(struct design_check *c)
+/* For each topic: is the loss of some node an outage of it? Caller frees. */
+static bool *design_find_affected(const struct design_check *c)
 {
 	struct failover_settings settings = failover_settings_from(&c->run->settings);
 	bool *is_affected = xcalloc(c->all.n_topics + 1, sizeof(*is_affected));
@@ -397,11 +438,39 @@ static void design_check_topics(struct design_check *c)
 						 .by_design = true});
 	design_mark(is_affected, &w.current);
 	design_mark(is_affected, &w.rolling);
-	for (size_t i = 0; i < c->all.n_topics; i++)
-		if (is_affected[i])
-			design_blame_topic(c, i);
 	what_if_release(&w);
-	free(is_affected);
+	return is_affected;
+}
+
+static void design_take_last_report(const struct run *run, struct described_topic *topic)
+{
+	for (size_t i = run->n_snapshots; i-- > 0;) {
+		const struct described_topic *last = description_topic(&run->snapshots[i],
+								       topic->name);
+
+		if (last && last->configs_told && last->n_partitions) {
+			*topic = *last;
+			return;
+		}
+	}
+}
+
+static void design_check_topics(struct design_check *c)
+{
+	bool *at_first = design_find_affected(c), *at_last;
+
+	for (size_t i = 0; i < c->all.n_topics; i++) {
+		if (at_first[i])
+			design_blame_topic(c, i, false);
+		else if (i < c->out->n_topics)
+			design_take_last_report(c->run, &c->all.topics[i]);
+	}
+	at_last = design_find_affected(c);
+	for (size_t i = 0; i < c->all.n_topics; i++)
+		if (at_last[i] && !at_first[i])
+			design_blame_topic(c, i, true);
+	free(at_first);
+	free(at_last);
 }
 
 /* ---- the whole ---- */
@@ -417,9 +486,10 @@ static void design_check_release(struct design_check *c)
 	free(c->all.topics);
 }
 
-void cluster_design_make(struct cluster_design *d, const struct run *run)
+void cluster_design_make(struct cluster_design *d, const struct run *run,
+			 const struct ids *voters, const struct ids *lost)
 {
-	struct design_check c = {.out = d, .run = run};
+	struct design_check c = {.out = d, .run = run, .voters = voters, .lost = lost};
 
 	*d = (struct cluster_design){0};
 	design_gather(&c);
@@ -437,6 +507,7 @@ void cluster_design_release(struct cluster_design *d)
 {
 	for (size_t i = 0; i < d->n_weaknesses; i++) {
 		text_list_release(&d->weaknesses[i].topics);
+		text_list_release(&d->weaknesses[i].nodes);
 		message_release(&d->weaknesses[i].mistake);
 		message_release(&d->weaknesses[i].effect);
 		message_release(&d->weaknesses[i].remedy);

@@ -3,7 +3,8 @@
  * the replicas and minimums of all topics, and the defaults for topics that do not exist yet.
  *
  * The rules are those of `kchaos what-if`, applied to each node, so the result does not depend on
- * the faults of the run. A topic counts as the first snapshot shows it, with all replicas in sync.
+ * the faults of the run. A topic counts as its first and as its last snapshot show it, with all
+ * replicas in sync. The quorum counts as it was at the end.
  * Owner: the findings. Threads: one, then const. Fails: never; what is unknown is listed.
  */
 #ifndef ANALYSE_DESIGN_DESIGN_H
@@ -15,6 +16,8 @@
 
 enum weakness_kind {
 	WEAKNESS_VOTERS,
+	/* a voter's node has another directory id, and the others have none to spare */
+	WEAKNESS_LOST_VOTER,
 	WEAKNESS_BROKERS,
 	WEAKNESS_REPLICAS,
 	WEAKNESS_MIN_ISR,
@@ -37,6 +40,8 @@ struct weakness {
 	/* of its topics: the fewest replicas of a partition, and min.insync.replicas (0: unknown) */
 	int64_t replicas, min_isr;
 	struct text_list topics;
+	/* the names of lost voters */
+	struct text_list nodes;
 	/* bits 1 << enum future_topic: those that it affects once they are created */
 	unsigned future;
 	/* "offsets.topic.replication.factor is 1, needs 3 (__consumer_offsets)" */
@@ -55,7 +60,9 @@ struct cluster_design {
 	struct text_list other_topics;
 };
 
-void cluster_design_make(struct cluster_design *d, const struct run *run);
+/* `voters` and `lost`: of the last view of the run. */
+void cluster_design_make(struct cluster_design *d, const struct run *run,
+			 const struct ids *voters, const struct ids *lost);
 void cluster_design_release(struct cluster_design *d);
 
 /* Has a snapshot recorded the settings of this topic? */

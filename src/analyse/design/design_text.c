@@ -36,6 +36,10 @@ static struct message weakness_mistake(const struct weakness *w)
 
 	if (w->kind == WEAKNESS_VOTERS)
 		return MESSAGE(FEW_VOTERS, weakness_value(w), needed);
+	if (w->kind == WEAKNESS_LOST_VOTER)
+		return MESSAGE(VOTERS_LEFT,
+			       MESSAGE(VOTER_LOST, message_of_names(&w->nodes)),
+			       weakness_value(w), needed);
 	if (w->kind == WEAKNESS_BROKERS)
 		return MESSAGE(FEW_BROKERS, weakness_value(w), needed);
 	if (w->kind == WEAKNESS_NOT_CREATABLE)
@@ -52,7 +56,7 @@ static struct message weakness_mistake(const struct weakness *w)
 
 static struct message weakness_effect(const struct weakness *w)
 {
-	if (w->kind == WEAKNESS_VOTERS)
+	if (w->kind == WEAKNESS_VOTERS || w->kind == WEAKNESS_LOST_VOTER)
 		return MESSAGE_PLAIN(EFFECT_NO_QUORUM);
 	if (w->kind == WEAKNESS_BROKERS)
 		return MESSAGE_PLAIN(EFFECT_FEW_BROKERS);
@@ -97,6 +101,8 @@ static struct message weakness_remedy(const struct weakness *w)
 	if (w->kind == WEAKNESS_VOTERS)
 		return MESSAGE(REMEDY_VOTERS, weakness_needed(w),
 			       message_text(w->setting));
+	if (w->kind == WEAKNESS_LOST_VOTER)
+		return MESSAGE(REMEDY_LOST_VOTER, message_of_names(&w->nodes));
 	if (w->kind == WEAKNESS_BROKERS)
 		return MESSAGE(REMEDY_BROKERS, weakness_needed(w));
 	if (w->place == PLACE_NODES)

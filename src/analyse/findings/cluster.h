@@ -70,7 +70,9 @@ struct topic_finding {
 	size_t n_steps;
 	struct leader_step *leaders; /* by time; first ones: the first snapshot */
 	size_t n_leaders;
-	/* As many as the plan has; NULL: not observed. Read by partition_history_of(). */
+	/* Those of the plan, and those that were added. */
+	int n_partitions;
+	/* NULL: not observed. Read by partition_history_of(). */
 	struct partition_history *partitions;
 };
 

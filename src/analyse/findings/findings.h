@@ -10,6 +10,7 @@
 
 #include "analyse/design/design.h"
 #include "analyse/findings/actions.h"
+#include "analyse/findings/changes.h"
 #include "analyse/findings/cluster.h"
 #include "analyse/findings/partition_outages.h"
 #include "analyse/findings/records.h"
@@ -61,6 +62,7 @@ struct findings {
 	struct topic_finding *topics; /* as the plan's */
 	/* of all topics of the cluster */
 	struct partition_outages partition_outages;
+	struct cluster_changes changes;
 	struct cluster_design design;
 	/* analyse/application/application.h; NULL: the run had no capture */
 	struct application *application;
@@ -75,6 +77,9 @@ struct findings {
 	/* The lost records by their cause (losses.h). */
 	struct loss *losses;
 	size_t n_losses;
+	/* Records that a consumer will never receive, by consumer and cause. */
+	struct skipped_records *skips;
+	size_t n_skips;
 	struct transactions_finding
 		*transactions; /* one per transactional workload, plan order */
 	size_t n_transactions;

@@ -33,6 +33,9 @@
 	X(FOLLOWER_CUT_OFF, "follower cut off", "реплика отрезана от лидера", \
 	  "a replica in the ISR was running, but was cut off from the leader, so every write waited for it", \
 	  "реплика из ISR работала, но была отрезана от лидера, и каждая запись ждала её") \
+	X(LEADER_NOT_REACHED, "follower not connected", "реплика не подключилась к лидеру", \
+	  "a replica in the ISR could not connect to the running leader, so every write waited for it", \
+	  "реплика из ISR не могла подключиться к работающему лидеру, и каждая запись ждала её") \
 	X(REPLICA_RETURNING, "replica returning", "возвращение реплики", \
 	  "the leader confirmed no write until a replica that was back had caught up", \
 	  "лидер не подтверждал записи, пока вернувшаяся реплика не догнала его") \
@@ -62,6 +65,8 @@
 	  "записи ждали, пока закончится запись в другую партицию: брокер отвечает на запросы соединения по порядку, а транзакции нужны все её партиции; новый клиент отправляет запросы по одному") \
 	X(CLIENT_STOPPED, "client stopped", "клиент остановлен", \
 	  "an action had paused or ended the client", "действие приостановило или завершило клиент") \
+	X(SLOW_CONSUMER, "slow consumer", "медленный консьюмер", \
+	  "the consumer was still working on earlier records", "консьюмер ещё обрабатывал предыдущие записи") \
 	X(BOOTSTRAP_DOWN, "bootstrap servers down", "bootstrap-серверы не работали", \
 	  "a new client knew only brokers that were down", "новый клиент знал только брокеры, которые не работали") \
 	X(APPLICATION, "application error", "ошибка приложения", \

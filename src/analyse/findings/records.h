@@ -62,7 +62,7 @@ struct transactions_finding {
 	uint64_t held_back;
 	/* From the request to the response; -1: none was committed. */
 	int64_t commit_p50_ns, commit_max_ns;
-	/* The longest time in which no transaction could be ended, and its start; 0: none above late_after. */
+	/* The longest time in which no transaction could be committed, and its start; 0: none above late_after. */
 	int64_t blocked_ns, blocked_at_ns;
 	/* Of a workload that copies another topic: the records of that topic, as far as it came. */
 	bool is_copying;
@@ -71,6 +71,30 @@ struct transactions_finding {
 	uint64_t copied_again; /* copies beyond the first */
 	struct broken_transaction first_broken[LOST_SHOWN];
 	size_t n_first_broken;
+};
+
+enum skip_cause {
+	/* They were deleted before the consumer came to them: by retention, or on request. */
+	SKIP_RETENTION,
+	SKIP_DELETED,
+	/* A tombstone was removed, so the consumer did not learn that its key is deleted. */
+	SKIP_TOMBSTONE,
+	/* They got offsets that the consumer had passed before the log lost its end. */
+	SKIP_TRUNCATION,
+	/* They were in the log, and the consumer went on behind them. */
+	SKIP_RESET,
+};
+
+/* Acknowledged records that were not lost, and that a consumer will never receive. */
+struct skipped_records {
+	size_t workload;
+	enum skip_cause cause;
+	uint64_t records;
+	/* when the consumer first went on without them; NEVER: it did not go on */
+	int64_t at_ns;
+	/* The setting that decides, and its value. NULL, "": none, or unknown. */
+	const char *setting;
+	char value[24];
 };
 
 #endif

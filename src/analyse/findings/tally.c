@@ -7,6 +7,8 @@ void tally_add(struct tally *sum, const struct tally *more)
 	sum->rejected += more->rejected;
 	sum->unknown += more->unknown;
 	sum->found += more->found;
+	sum->expired += more->expired;
+	sum->compacted += more->compacted;
 	sum->lost += more->lost;
 	sum->unverified += more->unverified;
 	sum->rejected_found += more->rejected_found;

@@ -14,8 +14,10 @@ struct tally {
 	uint64_t sent;
 	/* By the response. With acks=0 there is none. */
 	uint64_t acked, rejected, unknown;
-	/* acked = found + lost + unverified. Unverified: not found, but not everything was read. */
+	/* acked = found + lost + unverified + expired + compacted. Unverified: not found, but not everything was read. */
 	uint64_t found, lost, unverified;
+	/* Removed as the topic is set up, or on request: before the start of the log, and by compaction. */
+	uint64_t expired, compacted;
 	/* Stored, although the sender was not told so. */
 	uint64_t rejected_found, unknown_found;
 	/* Neither acknowledged, stored nor sent again. */

@@ -72,14 +72,16 @@ struct message evidence_partition(const struct evidence_writer *w)
 /* How many voters had a process at `at_ns`; one that hangs or is cut off counts. */
 static size_t evidence_running_voters(const struct findings *f, int64_t at_ns)
 {
-	size_t running = topology_voters(&f->run->header.topology);
+	const struct voters_step *q = changes_voters_at(&f->changes, at_ns);
+	size_t running = q->voters.len - q->lost.len;
 
 	for (size_t i = 0; i < f->n_node_spans; i++) {
 		const struct node_span *s = &f->node_spans[i];
 
 		running -= s->from_ns <= at_ns && s->to_ns > at_ns &&
 			   (s->state == NODE_STOPPED || s->state == NODE_PAUSED) &&
-			   f->run->header.topology.nodes[s->node].roles & ROLE_CONTROLLER;
+			   voters_step_can_vote(
+				   q, f->run->header.topology.nodes[s->node].id);
 	}
 	return running;
 }
@@ -88,7 +90,7 @@ static size_t evidence_running_voters(const struct findings *f, int64_t at_ns)
 static void evidence_count_voters(const struct findings *f, int64_t at_ns,
 				  struct message *fact)
 {
-	size_t voters = topology_voters(&f->run->header.topology);
+	size_t voters = changes_voters_at(&f->changes, at_ns)->voters.len;
 	size_t running = evidence_running_voters(f, at_ns);
 
 	if (running < quorum_majority(voters))
@@ -103,6 +105,7 @@ static void evidence_append_no_quorum(const struct evidence_writer *w,
 {
 	const struct findings *f = w->reason_ctx->f;
 	int64_t to_ns = x->to_ns < f->end_ns ? x->to_ns : f->end_ns;
+	const struct ids *lost = &changes_voters_at(&f->changes, x->from_ns)->lost;
 	struct message fact;
 
 	if (x->to_ns == NOT_ENDED)
@@ -111,6 +114,9 @@ static void evidence_append_no_quorum(const struct evidence_writer *w,
 		fact = MESSAGE(QUORUM_LEADERLESS, evidence_time(w, x->from_ns),
 			       evidence_time(w, x->to_ns));
 	evidence_count_voters(f, x->from_ns + (to_ns - x->from_ns) / 2, &fact);
+	for (size_t i = 0; i < lost->len; i++)
+		message_append(&fact, "; ",
+			       MESSAGE(VOTER_LOST, evidence_node(w, lost->id[i])));
 	evidence_append(w, fact);
 }
 
@@ -170,6 +176,26 @@ static struct message evidence_slow_fault(const struct evidence_writer *w,
 			       evidence_seen_end(w, x));
 	return MESSAGE(REPLICA_SLOWED, node, evidence_partition(w),
 		       evidence_seen_end(w, x));
+}
+
+static struct message evidence_failed_connect(const struct evidence_writer *w,
+					      const struct observation *x)
+{
+	const struct findings *f = w->reason_ctx->f;
+	struct message fact = MESSAGE(FOLLOWER_NOT_CONNECTED, evidence_node(w, x->node),
+				      evidence_node(w, x->other), evidence_partition(w),
+				      evidence_time(w, x->logged_ns));
+
+	for (size_t i = f->n_actions; i-- > 0;) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (a->requested_ns < x->logged_ns && ids_has(&a->nodes, x->other) &&
+		    a->proof && strstr(a->proof, "with another address"))
+			return MESSAGE(
+				HAD_NEW_ADDRESS, fact,
+				evidence_action(w, evidence_node(w, x->other), (int)i));
+	}
+	return fact;
 }
 
 static struct message evidence_held_write(const struct evidence_writer *w,
@@ -281,6 +307,15 @@ static void evidence_append_interval(const struct evidence_writer *w,
 			w, MESSAGE(RESPONSES_DROPPED,
 				   evidence_action(w, evidence_node(w, p->seen->node),
 						   p->seen->action)));
+		break;
+	case REASON_LEADER_NOT_REACHED:
+		evidence_append(w, evidence_failed_connect(w, p->seen));
+		break;
+	case REASON_SLOW_CONSUMER:
+		evidence_append(w, MESSAGE(CONSUMER_WAS_BUSY,
+					   evidence_workload(w, p->seen->workload),
+					   evidence_time(w, p->seen->from_ns),
+					   evidence_time(w, p->seen->to_ns)));
 		break;
 	case REASON_SLOWED: evidence_append(w, evidence_slow_fault(w, p)); break;
 	case REASON_REPLICA_BACKOFF: evidence_append(w, evidence_held_write(w, p)); break;

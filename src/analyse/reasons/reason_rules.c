@@ -165,6 +165,22 @@ static bool shows_follower_cut_off(struct moment *m)
 	return state_is(m, STATE_FOLLOWER_CUT_OFF);
 }
 
+/* A leader that has failed meanwhile explains the line in the log, but not this moment. */
+static bool is_follower_of_leader(const struct moment *m, const struct observation *x)
+{
+	const struct downtime *down = node_uptime_find_downtime(m->ctx->node_uptime,
+								x->other, x->logged_ns);
+
+	return x->other == m->state->leader && ids_has(&m->state->needed, x->node) &&
+	       !(down && down->from_ns >= x->from_ns);
+}
+
+static bool shows_leader_not_reached(struct moment *m)
+{
+	return can_serve(m) &&
+	       was_observed(m, SEEN_FAILED_CONNECT, is_follower_of_leader);
+}
+
 /* ---- nodes that are down ---- */
 
 /* Silence alone proves nothing. It does if the cluster removed the node from the partition before it responded. */
@@ -320,6 +336,17 @@ static bool is_own_workload(const struct moment *m, const struct observation *x)
 	return x->workload == moment_window(m)->workload;
 }
 
+static bool is_reader_of_window(const struct moment *m, const struct observation *x)
+{
+	return is_own_workload(m, x) &&
+	       (m->state->member < 0 || x->number == m->state->member);
+}
+
+static bool shows_slow_consumer(struct moment *m)
+{
+	return can_serve(m) && was_observed(m, SEEN_BUSY_CONSUMER, is_reader_of_window);
+}
+
 static bool shows_bootstrap_down(struct moment *m)
 {
 	return was_observed(m, SEEN_BOOTSTRAP_DOWN, is_own_workload);
@@ -460,6 +487,10 @@ static const struct reason_rule {
 	 "replica.fetch.backoff.ms and 1 s of the change"},
 	{REASON_SLOWED, SIDE_OF_CLUSTER, shows_slow_fault,
 	 "delay, rate, loss, reordered or corrupt packets, cpu or slow-disk was in effect on a node or link that the request needs"},
+	{REASON_LEADER_NOT_REACHED, SIDE_OF_CLUSTER, shows_leader_not_reached,
+	 "an in-sync replica that the request needs logged that its attempt to connect to the running leader had failed"},
+	{REASON_SLOW_CONSUMER, SIDE_OF_CLIENT, shows_slow_consumer,
+	 "the consumer had a time for each record, and took one record after the other without waiting for any"},
 	{REASON_OTHER_PARTITION, SIDE_OF_CLUSTER, shows_other_partition,
 	 "writes of the same producer to another partition waited for one of these reasons, at the same leader or in the same transaction; or a request of new-client for another partition had no response yet"},
 	{REASON_CONTROLLER_NOT_REACHED, SIDE_OF_CLIENT, shows_controller_not_reached,

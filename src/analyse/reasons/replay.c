@@ -130,6 +130,7 @@ void find_cluster(struct findings *f, const struct records *records)
 	struct replay r = {.f = f, .records = records, .now_ns = NEVER, .last_ns = NEVER};
 	struct controllers *c = controllers_new();
 	struct outage_watch *partitions = outage_watch_new(&r);
+	struct change_watch *changes;
 	struct stales *stale;
 	struct leaders *leaders;
 	struct node_states *states;
@@ -139,7 +140,8 @@ void find_cluster(struct findings *f, const struct records *records)
 
 	view_init(&r.view, &f->run->header.topology);
 	node_uptime_init(&r.node_uptime, &r.view);
-	f->topics = xcalloc(f->run->header.plan.n_topics + 1, sizeof(*f->topics));
+	topics_init(f);
+	changes = change_watch_new(&r);
 	observations_find(&r.seen, f, records);
 	s = attributions_new(&r);
 	why = outage_reasons_new(&r);
@@ -156,6 +158,7 @@ void find_cluster(struct findings *f, const struct records *records)
 		moved = replay_apply_events(&r);
 		controllers_after(c, &r);
 		stales_after(stale, &r);
+		change_watch_after(changes, &r);
 		note_boundaries(&r);
 		news = replay_partitions_changed(&r);
 		changed = news || cluster_changed(&r) || moved;
@@ -177,6 +180,7 @@ void find_cluster(struct findings *f, const struct records *records)
 		outage_reasons_after(why, &r);
 	}
 	note_cut_off(&r);
+	change_watch_finish(changes);
 	controllers_finish(c, &r);
 	stales_finish(stale, &r);
 	attributions_free(s);

@@ -66,7 +66,8 @@ static void read_copies(struct copies *c)
 	     seq++) {
 		const struct scheduled_record *copy = records_find(own, seq);
 
-		if (!copy || !(copy->flags & RECORD_READ_BACK))
+		if (!copy || !(copy->flags &
+			       (RECORD_READ_BACK | RECORD_REMOVED | RECORD_DOUBTFUL)))
 			continue;
 		consumed_unpack(&row, p);
 		note_copy(c, &row);

@@ -15,6 +15,8 @@ struct lost_series {
 	struct loss loss;
 	/* The cause was observed by then: a later record survived. INT64_MAX: none did. */
 	int64_t until_ns;
+	/* those with RECORD_KEY_RETURNED */
+	uint64_t returned;
 };
 
 const char *loss_cause_name(enum loss_cause c)
@@ -22,7 +24,9 @@ const char *loss_cause_name(enum loss_cause c)
 	static const char *const names[] = {[LOSS_UNEXPLAINED] = "unknown",
 					    [LOSS_DAMAGED_LOG] = "damaged log",
 					    [LOSS_UNCLEAN_ELECTION] = "unclean election",
-					    [LOSS_NOT_COPIED] = "not copied"};
+					    [LOSS_NOT_COPIED] = "not copied",
+					    [LOSS_TOPIC_DELETED] = "topic deleted",
+					    [LOSS_TOMBSTONE_MISSED] = "tombstone missed"};
 
 	return names[c];
 }
@@ -127,12 +131,40 @@ static bool loss_follows_change(const struct lost_series *s,
 	return former && s->loss.damage.from_ns <= end_ns + OBSERVED_WITHIN_NS;
 }
 
+/* The read-back has seen the log of the last leader. */
+static void loss_find_missed_tombstones(struct lost_series *s)
+{
+	struct partition_history h = s->history;
+
+	if (s->loss.cause != LOSS_UNEXPLAINED || s->returned < s->loss.damage.records)
+		return;
+	for (size_t i = 1; i < h.len; i++) {
+		int32_t leader = h.steps[h.len - 1].leader;
+
+		if (h.steps[i].at_ns < s->loss.damage.to_ns ||
+		    ids_has(&h.steps[i - 1].isr, leader) ||
+		    !ids_has(&h.steps[i].isr, leader))
+			continue;
+		s->loss.cause = LOSS_TOMBSTONE_MISSED;
+		s->loss.cause_ns = h.steps[i].at_ns;
+		s->loss.new_leader = leader;
+		return;
+	}
+}
+
 static void loss_find_cause(struct lost_series *s)
 {
 	const struct workload_plan *w =
 		&s->f->run->header.plan.workloads[s->loss.workload];
+	const struct cluster_change *deleted = changes_find(
+		&s->f->changes, CHANGE_TOPIC_DELETED, w->topic, -1);
 	const struct partition_step *change = NULL;
 
+	if (deleted && deleted->at_ns >= s->loss.damage.from_ns) {
+		s->loss.cause = LOSS_TOPIC_DELETED;
+		s->loss.cause_ns = deleted->at_ns;
+		return;
+	}
 	for (size_t i = 0; i < s->f->n_actions; i++)
 		if (loss_find_damage(s, i))
 			return;
@@ -154,6 +186,28 @@ static void loss_find_cause(struct lost_series *s)
 		loss_set_election(s, change, LOSS_NOT_COPIED);
 }
 
+struct loss_risk partition_loss_risk(const struct findings *f, size_t topic,
+				     int32_t partition)
+{
+	const struct cluster_change *deleted = changes_find(
+		&f->changes, CHANGE_TOPIC_DELETED, f->run->header.plan.topics[topic].name,
+		-1);
+	struct partition_history h = partition_history_of(f, topic, partition);
+	struct loss_risk r = {deleted ? deleted->at_ns : INT64_MIN, INT64_MIN};
+
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (action_damages_logs(&f->actions[i]))
+			r.of_all_ns = ns_max(r.of_all_ns, f->actions[i].effective_ns);
+	for (size_t i = 0; i < h.len; i++) {
+		if (partition_election_is_unclean(h, &h.steps[i]))
+			r.of_all_ns = ns_max(r.of_all_ns, h.steps[i].at_ns);
+		if (partition_step_before(h, &h.steps[i]))
+			r.of_leader_ns = h.steps[i].at_ns + OBSERVED_WITHIN_NS;
+	}
+	r.of_leader_ns = ns_max(r.of_leader_ns, r.of_all_ns);
+	return r;
+}
+
 /* ---- the list ---- */
 
 static bool losses_are_one(const struct loss *a, const struct loss *b)
@@ -161,6 +215,8 @@ static bool losses_are_one(const struct loss *a, const struct loss *b)
 	if (a->workload != b->workload || a->cause != b->cause ||
 	    a->damage.action != b->damage.action)
 		return false;
+	if (a->cause == LOSS_TOMBSTONE_MISSED)
+		return a->new_leader == b->new_leader;
 	if (a->cause != LOSS_UNEXPLAINED && a->damage.action >= 0)
 		return true;
 	return a->damage.from_ns <= b->damage.to_ns + OBSERVED_WITHIN_NS &&
@@ -203,6 +259,7 @@ static void lost_series_end(struct findings *f, struct lost_series *s, int32_t p
 	if (s->loss.damage.records == 0)
 		return;
 	loss_find_cause(s);
+	loss_find_missed_tombstones(s);
 	losses_add(f, &s->loss, partition);
 	*s = lost_series_new(f, s->loss.workload, partition);
 }
@@ -220,11 +277,13 @@ static uint64_t losses_of_partition(struct findings *f, size_t workload,
 		if (it->flags & RECORD_LOST) {
 			n++;
 			s.loss.damage.records++;
+			s.returned += (it->flags & RECORD_KEY_RETURNED) != 0;
 			if (it->done_ns < s.loss.damage.from_ns)
 				s.loss.damage.from_ns = it->done_ns;
 			if (it->done_ns > s.loss.damage.to_ns)
 				s.loss.damage.to_ns = it->done_ns;
-		} else if (s.loss.damage.records && it->outcome == OUTCOME_ACKED) {
+		} else if (s.loss.damage.records && it->outcome == OUTCOME_ACKED &&
+			   !(it->flags & (RECORD_REMOVED | RECORD_DOUBTFUL))) {
 			/* Clients may write to the old and to the new leader at the same time. */
 			s.until_ns = OBSERVED_WITHIN_NS +
 				     (it->done_ns > s.loss.damage.to_ns

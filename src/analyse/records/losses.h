@@ -20,6 +20,10 @@ enum loss_cause {
 	LOSS_UNCLEAN_ELECTION,
 	/* With acks=1, the leader changed. */
 	LOSS_NOT_COPIED,
+	/* The topic was deleted, and created again. */
+	LOSS_TOPIC_DELETED,
+	/* Compaction removed tombstones that a replica had not copied, and it became the leader with the old values. */
+	LOSS_TOMBSTONE_MISSED,
 };
 const char *loss_cause_name(enum loss_cause c);
 
@@ -39,6 +43,14 @@ struct loss {
 	/* Since when the old leader was alone in the ISR; NEVER: it was not. */
 	int64_t alone_since_ns;
 };
+
+/* Until when one of these causes can have hit the records of a partition; INT64_MIN: none took place. */
+struct loss_risk {
+	/* with acks=all, and with acks=1 */
+	int64_t of_all_ns, of_leader_ns;
+};
+struct loss_risk partition_loss_risk(const struct findings *f, size_t topic,
+				     int32_t partition);
 
 /* A step of findings_make(), after the records were reconciled. */
 void find_losses(struct findings *f, const struct records *records);

@@ -5,6 +5,7 @@
  * reconcile_record(). A record is identified by its producer and sequence number. Its order is checked
  * against the highest sequence number found so far in the producer's partition.
  */
+#include "analyse/records/retention.h"
 #include "analyse/records/steps.h"
 #include "base/mem.h"
 #include "model/plan/client_kind.h"
@@ -17,7 +18,9 @@ struct reconciler {
 	struct reconciliation *of; /* [workload]; those of consumers are not used */
 	int64_t **highest;         /* [workload][partition]: highest seq read so far */
 	bool **verified;           /* [topic][partition]: everything was read */
-	bool any_row_read_back;    /* the read-back reported this partition */
+	/* [topic][partition]: its event SETTLED, if all that its log still had was read */
+	const struct event ***read_to_end;
+	bool any_row_read_back; /* the read-back reported this partition */
 };
 
 static const struct plan *reconcile_get_plan(const struct reconciler *s)
@@ -27,7 +30,7 @@ static const struct plan *reconcile_get_plan(const struct reconciler *s)
 
 static size_t reconcile_count_partitions(const struct reconciler *s, size_t topic)
 {
-	return (size_t)reconcile_get_plan(s)->topics[topic].partitions;
+	return (size_t)s->f->topics[topic].n_partitions;
 }
 
 /* ---- was everything read? ---- */
@@ -44,6 +47,9 @@ static void note_settled(struct reconciler *s, const struct event *ev)
 		return;
 	s->verified[topic][ev->partition] = topic_was_read_back(
 		&reconcile_get_plan(s)->topics[topic], ev);
+	s->read_to_end[topic][ev->partition] = partition_was_read_to_end(s->f->run, ev)
+						       ? ev
+						       : NULL;
 	s->any_row_read_back = true;
 }
 
@@ -53,16 +59,20 @@ static void find_verified(struct reconciler *s)
 	const struct timeline *t = &s->f->run->timeline;
 
 	s->verified = xcalloc(plan->n_topics + 1, sizeof(*s->verified));
-	for (size_t i = 0; i < plan->n_topics; i++)
-		s->verified[i] = xcalloc(reconcile_count_partitions(s, i) + 1,
-					 sizeof(**s->verified));
+	s->read_to_end = xcalloc(plan->n_topics + 1, sizeof(*s->read_to_end));
+	for (size_t i = 0; i < plan->n_topics; i++) {
+		size_t n = reconcile_count_partitions(s, i) + 1;
+
+		s->verified[i] = xcalloc(n, sizeof(**s->verified));
+		s->read_to_end[i] = xcalloc(n, sizeof(struct event *));
+	}
 	for (size_t i = 0; i < t->len; i++)
 		if (t->at[i].kind == EVENT_SETTLED)
 			note_settled(s, &t->at[i]);
 	s->f->settled = s->any_row_read_back;
 	for (size_t i = 0; i < plan->n_topics; i++)
 		for (size_t p = 0; p < reconcile_count_partitions(s, i); p++)
-			s->f->settled = s->f->settled && s->verified[i][p];
+			s->f->settled = s->f->settled && s->read_to_end[i][p];
 }
 
 static bool partition_is_verified(const struct reconciler *s, size_t workload,
@@ -72,7 +82,7 @@ static bool partition_is_verified(const struct reconciler *s, size_t workload,
 
 	return topic < reconcile_get_plan(s)->n_topics && partition >= 0 &&
 	       (size_t)partition < reconcile_count_partitions(s, topic) &&
-	       s->verified[topic][partition];
+	       s->read_to_end[topic][partition];
 }
 
 /* ---- what was found ---- */
@@ -132,9 +142,11 @@ static void note_found(struct reconciler *s, const struct readback_record *row)
 	if (!it) {
 		to->tally.unaccounted++; /* found, but there is no row that it was sent */
 	} else if (it->flags & RECORD_READ_BACK) {
+		it->offset = row->offset;
 		note_duplicate(s->f, it, to);
 	} else {
 		it->flags |= RECORD_READ_BACK;
+		it->offset = row->offset;
 		check_order(s, row);
 	}
 }
@@ -161,7 +173,7 @@ static void reconcile_add_lost(struct reconciliation *to, struct scheduled_recor
 		to->first_lost[to->n_first_lost++] = (struct lost_record){
 			.seq = it->seq,
 			.partition = it->partition,
-			.offset = -1,
+			.offset = it->offset,
 			.due_ns = it->due_ns,
 			.done_ns = it->done_ns};
 }
@@ -180,7 +192,12 @@ static void reconcile_record(struct reconciler *s, size_t workload,
 		to->tally.acked++;
 		if (found)
 			to->tally.found++;
-		else if (partition_is_verified(s, workload, it->partition))
+		else if (it->flags & RECORD_EXPIRED)
+			to->tally.expired++;
+		else if (it->flags & RECORD_REMOVED)
+			to->tally.compacted++;
+		else if (!(it->flags & RECORD_DOUBTFUL) &&
+			 partition_is_verified(s, workload, it->partition))
 			reconcile_add_lost(to, it);
 		else
 			to->tally.unverified++;
@@ -211,29 +228,6 @@ static void reconcile_workload(struct reconciler *s, size_t workload)
 	}
 }
 
-static void reconcile_set_lost_offset(struct reconciliation *to,
-				      const struct produced *row)
-{
-	for (size_t i = 0; i < to->n_first_lost; i++)
-		if (to->first_lost[i].seq == row->seq)
-			to->first_lost[i].offset = row->offset;
-}
-
-/* Offsets are needed for lost records only, so items do not contain them. */
-static void find_offsets(struct reconciler *s, size_t workload)
-{
-	struct ledger_cursor at = {0};
-	struct produced row;
-
-	if (!s->of[workload].n_first_lost)
-		return;
-	for (const uint8_t *p;
-	     (p = ledger_next_row(s->f->run, LEDGER_PRODUCED, workload, &at));) {
-		produced_unpack(&row, p);
-		reconcile_set_lost_offset(&s->of[workload], &row);
-	}
-}
-
 /* A workload without a schedule, except its warm-up. */
 static void reconcile_perf_workload(struct reconciler *s, size_t workload)
 {
@@ -246,7 +240,7 @@ static void reconcile_perf_workload(struct reconciler *s, size_t workload)
 	if (topic == reconcile_get_plan(s)->n_topics)
 		return; /* a garbled plan */
 	b.verified = s->verified[topic];
-	b.partitions = (int)reconcile_count_partitions(s, topic);
+	b.partitions = reconcile_get_plan(s)->topics[topic].partitions;
 	reconcile_perf(&b, &s->of[workload]);
 }
 
@@ -270,10 +264,13 @@ static void reconcile_release(struct reconciler *s)
 {
 	for (size_t w = 0; w < reconcile_get_plan(s)->n_workloads; w++)
 		free(s->highest[w]);
-	for (size_t i = 0; i < reconcile_get_plan(s)->n_topics; i++)
+	for (size_t i = 0; i < reconcile_get_plan(s)->n_topics; i++) {
 		free(s->verified[i]);
+		free(s->read_to_end[i]);
+	}
 	free(s->highest);
 	free(s->verified);
+	free(s->read_to_end);
 	free(s->of);
 }
 
@@ -285,13 +282,17 @@ void find_reconciliations(struct findings *f, struct records *records)
 	reconcile_init(&s);
 	find_verified(&s);
 	read_found(&s);
+	for (size_t w = 0; w < plan->n_workloads; w++)
+		if (!workload_has_due_times(&plan->workloads[w]))
+			reconcile_perf_workload(&s, w);
+	for (size_t t = 0; t < plan->n_topics; t++)
+		for (size_t p = 0; p < reconcile_count_partitions(&s, t); p++)
+			if (s.read_to_end[t][p])
+				partition_mark_removed(f, records, s.read_to_end[t][p]);
 	for (size_t w = 0; w < plan->n_workloads; w++) {
 		if (plan->workloads[w].kind != WORKLOAD_PRODUCE)
 			continue;
-		if (!workload_has_due_times(&plan->workloads[w]))
-			reconcile_perf_workload(&s, w);
 		reconcile_workload(&s, w);
-		find_offsets(&s, w);
 		*GROW(f->reconciliations, f->n_reconciliations) = s.of[w];
 	}
 	reconcile_release(&s);

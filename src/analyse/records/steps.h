@@ -31,4 +31,7 @@ void find_transactions(struct findings *f, const struct records *records);
 void find_copies(const struct findings *f, const struct records *records,
 		 struct transactions_finding *to);
 
+/* What consumers never received (skips.c), after find_reconciliations(). */
+void find_skips(struct findings *f, const struct records *records);
+
 #endif

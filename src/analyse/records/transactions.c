@@ -3,6 +3,7 @@
 #include "analyse/records/steps.h"
 
 #include "analyse/findings/sort.h"
+#include "analyse/records/retention.h"
 #include "base/mem.h"
 
 enum {
@@ -35,8 +36,9 @@ static void transactions_note_partition(struct transaction_reader *r,
 	if (!ev->topic || strcmp(ev->topic, transactions_plan(r)->topic) != 0 ||
 	    ev->partition < 0 || (size_t)ev->partition >= r->records->n_partitions)
 		return;
-	r->verified[ev->partition] = topic_was_read_back(
-		plan_topic(&r->f->run->header.plan, ev->topic), ev);
+	r->verified[ev->partition] =
+		topic_was_read_back(plan_topic(&r->f->run->header.plan, ev->topic), ev) &&
+		!topic_retention(r->f->run, ev->topic).is_compacted;
 	if (ev->end_offset >= 0 && ev->high_watermark > ev->end_offset)
 		r->to->held_back += (uint64_t)(ev->high_watermark - ev->end_offset);
 }
@@ -186,15 +188,29 @@ static int64_t transaction_free_ns(const struct transaction_reader *r, size_t i)
 	return next && next->partition != t->partition ? next->due_ns : t->done_ns;
 }
 
+/* A commit that hangs counts from its request. Transactions that fail count from the commit before them to the one
+ * after them. */
 static void find_blocked(struct transaction_reader *r)
 {
-	for (size_t i = 0; i < r->n_rows; i++) {
-		int64_t ns = transaction_free_ns(r, i) - r->row[i].sent_ns;
+	int64_t failing_since_ns = NEVER;
 
-		if (ns <= transactions_plan(r)->late_after_ns || ns <= r->to->blocked_ns)
-			continue;
-		r->to->blocked_ns = ns;
-		r->to->blocked_at_ns = r->row[i].sent_ns;
+	for (size_t i = 0; i < r->n_rows; i++) {
+		const struct produced *t = &r->row[i];
+		bool has_failed = t->outcome != OUTCOME_ACKED &&
+				  !(r->records->has_aborts &&
+				    produced_is_aborted_on_purpose(t));
+		int64_t from_ns, ns;
+
+		if (has_failed && failing_since_ns == NEVER)
+			failing_since_ns = i ? t[-1].done_ns : t->due_ns;
+		from_ns = failing_since_ns == NEVER ? t->sent_ns : failing_since_ns;
+		ns = transaction_free_ns(r, i) - from_ns;
+		if (ns > transactions_plan(r)->late_after_ns && ns > r->to->blocked_ns) {
+			r->to->blocked_ns = ns;
+			r->to->blocked_at_ns = from_ns;
+		}
+		if (!has_failed)
+			failing_since_ns = NEVER;
 	}
 }
 

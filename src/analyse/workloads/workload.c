@@ -63,8 +63,15 @@ static void partition_find_windows(const struct findings *f, size_t workload, si
 				   .late_after_ns = late_after,
 				   .prompt_ns = prompt_ns(w, late_after),
 				   .linger_ns = linger_ns(f, workload)};
+	const struct plan *plan = &f->run->header.plan;
+	const struct topic_plan *topic = plan_topic(plan,
+						    plan->workloads[workload].topic);
 	size_t before = found->len;
 
+	/* A partition that was added was not out before it had a record. */
+	if (topic && p >= (size_t)topic->partitions && in.n_items &&
+	    operation_targets(w->operation) == TARGETS_PARTITIONS)
+		in.begin_ns = ns_max(in.begin_ns, in.items[0].due_ns);
 	windows_find(&in, found);
 	if (found->len > before)
 		windows_widen(found->at + before, found->len - before, stalls->at,
@@ -204,6 +211,7 @@ static void workload_analyse(struct findings *f, size_t workload, struct records
 	scheduled_load_count(w, &in);
 	if (p->kind == WORKLOAD_CONSUME)
 		find_end_to_end(f, w, &s);
+	w->never_received = s.never_received;
 	w->rates = workload_has_due_times(p) ? rates_of(f, &s, p->late_after_ns)
 					     : rates_new(f);
 	if (w->measurable)

@@ -78,8 +78,8 @@ const struct command commands[] = {
 	 "predict what the failure or restart of nodes would do to a running cluster", 0,
 	 1,
 	 OPT(STOP) | OPT(THEN) | OPT(WAIT) | OPT(IGNORE) | OPT(ORDER) |
-		 OPT(REASSIGNMENT) | OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) |
-		 OPT(JSON),
+		 OPT(REASSIGNMENT) | OPT(VOTERS) | OPT(MIN_ISR) | OPT(PROJECT) |
+		 OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON),
 	 command_what_if},
 	{"logs", "NODE", "print the last log lines of a node", 1, 1,
 	 OPT(PROJECT) | OPT(HOSTS) | OPT(TAIL), command_logs},

@@ -97,6 +97,10 @@
 	X(ORDER, "order", 0, NULL, "print a rolling restart's order, in batches")     \
 	X(REASSIGNMENT, "reassignment", 0, "FILE",                                    \
 	  "write the remedy's plan for kafka-reassign-partitions")                    \
+	X(VOTERS, "voters", 0, "IDS",                                                 \
+	  "for saved output that lacks them: ids with commas, or 'separate'")         \
+	X(MIN_ISR, "min-isr", 0, "N",                                                 \
+	  "for saved output that lacks it: the brokers' min.insync.replicas")         \
 	X(RUN, "run", 0, NULL, "try the failures on real clusters, in -o PATH")       \
 	X(FAULTS, "faults", 0, "NAMES",                                               \
 	  "only these failures, by their names in the table, with commas")

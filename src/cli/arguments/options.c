@@ -15,7 +15,7 @@ const struct option_row cli_options[OPTION_COUNT] = {
 /* Their values are lists with commas. */
 #define LISTS                                                                            \
 	(OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE) | OPT(KAFKA) | \
-	 OPT(DATABASE) | OPT(SKIP))
+	 OPT(DATABASE) | OPT(SKIP) | OPT(VOTERS))
 
 _Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
 

@@ -91,6 +91,11 @@ static int what_if_check_options(const struct cli *cli, int64_t *wait_ns, struct
 			       "--wait requires a cluster, because saved output does not "
 			       "change; give bootstrap servers, or run Kafka's tools and "
 			       "kchaos in a loop");
+	if ((cli->value[OPTION_VOTERS] || cli->value[OPTION_MIN_ISR]) &&
+	    !what_if_source_is_text(cli))
+		return err_set(e, CODE_OPTIONS_TOGETHER,
+			       "--voters and --min-isr require a file with saved output; "
+			       "a running cluster reports both, so omit them");
 	if (plan && !reassignment_may_replace(plan))
 		return err_set(
 			e, CODE_OUTPUT_TAKEN,
@@ -150,6 +155,7 @@ static void what_if_judge(struct what_if_query *q)
 		ignored_topics_find(&q->advice.ignored, in.now,
 				    cli->value[OPTION_IGNORE]);
 	in.ignored = q->advice.ignored.flags;
+	in.lists_pairs = cli->count[OPTION_JSON] > 0;
 	if (cli->count[OPTION_JSON] || (!q->steps.len && !cli->count[OPTION_ORDER]))
 		what_if_make(&q->all, &in);
 	else if (!q->steps.len)

@@ -9,6 +9,7 @@
 #include "cli/open/project.h"
 #include "nodes/settings_file.h"
 #include "predict/input/live_state.h"
+#include "predict/input/stated_facts.h"
 #include "predict/input/tool_output.h"
 
 /* A node that responds does so in a fraction of it. */
@@ -46,6 +47,18 @@ static int what_if_read_file(const char *path, struct cluster_state *out, struct
 	}
 	strbuf_release(&text);
 	return rc;
+}
+
+static int what_if_read_text(const struct cli *cli, struct cluster_state *out,
+			     struct err *e)
+{
+	const char *voters = cli->value[OPTION_VOTERS],
+		   *minimum = cli->value[OPTION_MIN_ISR];
+
+	if (what_if_read_file(cli->args[0], out, e) < 0 ||
+	    (voters && stated_voters_add(out, voters, e) < 0))
+		return -1;
+	return minimum ? stated_min_isr_add(out, minimum, e) : 0;
 }
 
 /* ---- bootstrap servers ---- */
@@ -109,7 +122,7 @@ int what_if_source_read(const struct cli *cli, struct cluster_state *out, struct
 
 	cluster_state_init(out);
 	if (what_if_source_is_text(cli))
-		return what_if_read_file(where, out, e);
+		return what_if_read_text(cli, out, e);
 	if (what_if_source_servers(cli))
 		return what_if_read_servers(cli, where, out, e);
 	if (strchr(where, '/')) /* no project is called that */

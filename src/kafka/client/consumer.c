@@ -278,6 +278,16 @@ bool kmessage_header(const struct kmessage *m, size_t i, const void **value, siz
 	       !rd_kafka_header_get_all(headers, i, &name, value, len);
 }
 
+const void *kmessage_stamped(const struct kmessage *m, size_t *len)
+{
+	const void *header;
+
+	if (!m->value && kmessage_header(m, 0, &header, len))
+		return header;
+	*len = m->value_len;
+	return m->value;
+}
+
 int64_t kmessage_timestamp(const struct kmessage *m, bool *out_is_append_time)
 {
 	rd_kafka_timestamp_type_t type = RD_KAFKA_TIMESTAMP_NOT_AVAILABLE;

@@ -61,6 +61,9 @@ struct kmessage {
 };
 /* Header number `i` of a message, which is borrowed like the message. False: it has no more. */
 bool kmessage_header(const struct kmessage *m, size_t i, const void **value, size_t *len);
+/* Where a record of kchaos has its stamp: the value, or the first header of a tombstone. */
+const void *kmessage_stamped(const struct kmessage *m, size_t *len);
+
 /* In ms since 1970; -1: it has none. *out_is_append_time: the broker has set it. */
 int64_t kmessage_timestamp(const struct kmessage *m, bool *out_is_append_time);
 

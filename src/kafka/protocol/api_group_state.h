@@ -1,6 +1,7 @@
 /*
  * api_group_state.h - the state of a group of others: OffsetFetch v7 for all its partitions, DescribeGroups v5, and
- * ConsumerGroupDescribe v0 for groups of the newer protocol. All are for the coordinator of the group.
+ * ConsumerGroupDescribe v0 for groups of the newer protocol; StreamsGroupDescribe v0; ShareGroupDescribe v1 and
+ * DescribeShareGroupOffsets v1. All are for the coordinator of the group.
  *
  * Owner, threads, failures: response.h.
  */
@@ -18,6 +19,26 @@ struct group_offsets {
 };
 extern const struct response group_offsets_response;
 void group_offsets_request(struct strbuf *body, const char *group);
+
+struct share_offset_row {
+	int32_t partition;
+	int16_t error;
+	/* -1: nothing was acknowledged yet, or the share coordinator did not answer */
+	int64_t start, lag;
+};
+struct share_offset_topic {
+	char *name;
+	struct share_offset_row *rows;
+	size_t n_rows;
+};
+struct share_offsets {
+	int16_t error;
+	struct share_offset_topic *topics;
+	size_t n_topics;
+};
+/* The coordinator asks other brokers for them, and may wait long for one that is down. */
+extern const struct response share_offsets_response;
+void share_offsets_request(struct strbuf *body, const char *group);
 
 struct assigned_topic {
 	char *name;
@@ -37,7 +58,7 @@ struct group_description {
 	size_t n_assigned;
 };
 
-/* The same for both requests. */
+/* The same for all protocols. */
 void describe_group_request(struct strbuf *body, const char *group);
 /* `api`: the request that was sent. The caller releases `out`, also after a failure. */
 int group_description_read(enum kapi api, struct wire_reader *r,

@@ -24,6 +24,7 @@ static const struct kapi_row apis[] = {
 	{"DescribeConfigs", KAPI_DESCRIBE_CONFIGS, 4, 4, 4},
 	{"DescribeLogDirs", KAPI_DESCRIBE_LOG_DIRS, 2, 2, 4},
 	{"SaslAuthenticate", KAPI_SASL_AUTHENTICATE, 2, 2, 2},
+	{"CreatePartitions", KAPI_CREATE_PARTITIONS, 2, 2, 3},
 	{"DeleteGroups", KAPI_DELETE_GROUPS, 2, 2, 2},
 	{"ElectLeaders", KAPI_ELECT_LEADERS, 2, 2, 2},
 	{"IncrementalAlterConfigs", KAPI_INCREMENTAL_ALTER_CONFIGS, 1, 1, 1},
@@ -33,6 +34,12 @@ static const struct kapi_row apis[] = {
 	{"DescribeCluster", KAPI_DESCRIBE_CLUSTER, 0, 0, 2},
 	{"ConsumerGroupDescribe", KAPI_CONSUMER_GROUP_DESCRIBE, 0, 0, 0},
 	{"DescribeTopicPartitions", KAPI_DESCRIBE_TOPIC_PARTITIONS, 0, 0, 0},
+	{"ShareGroupDescribe", KAPI_SHARE_GROUP_DESCRIBE, 0, 1, 1},
+	{"AddRaftVoter", KAPI_ADD_RAFT_VOTER, 0, 0, 0},
+	{"RemoveRaftVoter", KAPI_REMOVE_RAFT_VOTER, 0, 0, 0},
+	{"StreamsGroupDescribe", KAPI_STREAMS_GROUP_DESCRIBE, 0, 0, 0},
+	/* Version 0 has no lag. */
+	{"DescribeShareGroupOffsets", KAPI_DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, 1},
 };
 
 const struct kapi_row *kapi_row(enum kapi api)

@@ -202,6 +202,30 @@ void delete_topics_request(struct strbuf *body, const char *name, int32_t timeou
 	wire_put_no_tags(body);
 }
 
+/* ---- CreatePartitions ---- */
+
+static const struct response_field grown_topic_fields[] = {
+	FIELD_SKIP(TEXT), /* name */
+	FIELD(change_result, error), FIELD_OR_NULL(change_result, message), FIELD_END};
+static const struct response_field create_partitions_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD_ONE(grown_topic_fields), FIELD_END};
+const struct response create_partitions_response = RESPONSE(
+	CREATE_PARTITIONS, change_result, create_partitions_fields);
+
+void create_partitions_request(struct strbuf *body, const char *topic, int32_t total,
+			       int32_t timeout_ms)
+{
+	wire_put_count(body, 1);
+	wire_put_str(body, topic);
+	wire_put_i32(body, total);
+	wire_put_null_array(body); /* the controller chooses the replicas */
+	wire_put_no_tags(body);
+	wire_put_i32(body, timeout_ms);
+	wire_put_bool(body, false); /* validate only */
+	wire_put_no_tags(body);
+}
+
 /* ---- DescribeConfigs, IncrementalAlterConfigs ---- */
 
 enum { RESOURCE_TOPIC = 2, RESOURCE_BROKER = 4 }; /* ConfigResource.Type */

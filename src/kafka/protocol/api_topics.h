@@ -95,6 +95,11 @@ extern const struct response create_topics_response; /* struct change_result */
 void delete_topics_request(struct strbuf *body, const char *name, int32_t timeout_ms);
 extern const struct response delete_topics_response; /* struct change_result */
 
+/* CreatePartitions v2-3. `total` includes the present partitions. */
+void create_partitions_request(struct strbuf *body, const char *topic, int32_t total,
+			       int32_t timeout_ms);
+extern const struct response create_partitions_response; /* struct change_result */
+
 /* ---- settings ---- */
 
 /* The source of a value (DescribeConfigsResponse.ConfigSource); only those that are used here. */

@@ -23,6 +23,7 @@
 #include "load/sent_records.h"
 #include "model/kafka/java_keys.h"
 #include "model/kafka/kafka_error.h"
+#include "model/run/record_key.h"
 
 /* The tool sends the records of 2 ms at once; the rest is for the estimate of its clock. */
 enum { AHEAD_MS = 20 };
@@ -173,6 +174,8 @@ static int java_producer_number(struct java_producer *j, struct err *e)
 	j->first = j->sent.inflight.next;
 	marks_raise(&java_control(j)->tool_firsts[j->client->team->workload], j->starts,
 		    j->first);
+	if (j->first)
+		client_event(j->client, KEYS_RESTART_MARK "%u", (unsigned)j->first);
 	j->starts++;
 	return 0;
 }

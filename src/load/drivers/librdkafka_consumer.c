@@ -22,6 +22,9 @@ struct consumer {
 	bool said_down;
 	/* it has reported that it cannot read any more */
 	bool said_fatal;
+	/* it works on the record that it has taken at `taken_ns` */
+	bool is_working;
+	int64_t taken_ns;
 };
 
 static int consumer_check(const struct workload_plan *w, struct err *e)
@@ -106,6 +109,23 @@ static int consumer_open(struct client *c, struct err *e)
 	return consumer_start(c, e);
 }
 
+/*
+ * Lets a part of `each_record` pass, without a poll, so that max.poll.interval.ms applies. False: the record is done.
+ * Records take no time outside the phases: neither the warm-up nor the end waits for a backlog.
+ */
+static bool consumer_work(struct client *c)
+{
+	struct consumer *k = c->data;
+	int64_t done_ns = k->taken_ns + atomic_load(&c->each_record_ns);
+
+	k->is_working = k->is_working && done_ns > k->taken_ns &&
+			control_is_scheduling(c->control) &&
+			control_now(c->control) < done_ns;
+	if (k->is_working)
+		control_sleep(c->control, done_ns);
+	return k->is_working;
+}
+
 static bool consumer_poll(struct client *c)
 {
 	struct consumer *k = c->data;
@@ -116,10 +136,14 @@ static bool consumer_poll(struct client *c)
 		control_sleep(c->control, INT64_MAX);
 		return true;
 	}
+	if (consumer_work(c))
+		return true;
 	switch (kconsumer_poll(k->handle, WAIT_MS, &m, &error)) {
 	case KPOLL_MESSAGE:
 		k->said_down = false;
-		received_note_record(c, &m, control_now(c->control));
+		k->is_working = true;
+		k->taken_ns = control_now(c->control);
+		received_note_record(c, &m, k->taken_ns);
 		break;
 	case KPOLL_ERROR: consumer_on_error(c, error, "while consuming"); break;
 	case KPOLL_NOTHING:

@@ -1,7 +1,9 @@
 #include "load/drivers/sender.h"
 
+#include "base/lists.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "model/run/record_key.h"
 
 static const int64_t REPLACE_AGAIN_NS = 1 * NS_PER_S;
 static const int64_t WARM_REPEAT_NS = 500 * NS_PER_MS;
@@ -219,13 +221,32 @@ static void sender_reject(struct sender *s, uint32_t seq, int error)
 	sent_records_answer(&s->sent, &row);
 }
 
+static enum send_result sender_send_tombstone(struct sender *s, struct krecord r,
+					      int *out_error)
+{
+	char *stamp = xstrndup(r.value, strcspn(r.value, ";") + 1);
+	struct pair_list headers = {0};
+	enum send_result result;
+
+	pair_list_set(&headers, STAMP_HEADER, stamp);
+	r.headers = &headers;
+	r.value = NULL;
+	r.value_len = 0;
+	result = kproducer_send(s->producer, &r, out_error);
+	pair_list_release(&headers);
+	free(stamp);
+	return result;
+}
+
 static enum send_result sender_hand_to_client(struct sender *s, uint32_t seq,
 					      const struct sent_record *sent,
 					      int *out_error)
 {
-	bool by_key = sent->partition < 0 && s->plan->keys > 0;
+
 	char key_text[KEY_MAX];
-	const char *key = by_key ? value_key(&s->values, s->index, seq, key_text) : NULL;
+	const char *key = s->plan->keys > 0
+				  ? value_key(&s->values, s->index, seq, key_text)
+				  : NULL;
 	const struct strbuf *value = make_value(s, seq, sent, key);
 	struct krecord r = {.partition = sent->partition,
 			    .key = key,
@@ -234,6 +255,8 @@ static enum send_result sender_hand_to_client(struct sender *s, uint32_t seq,
 			    .value_len = value->len,
 			    .tag = seq};
 
+	if (key && record_is_tombstone(s->control->plan, s->index, seq))
+		return sender_send_tombstone(s, r, out_error);
 	return kproducer_send(s->producer, &r, out_error);
 }
 

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/run/record_key.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -253,20 +254,13 @@ void value_maker_release(struct value_maker *m)
 }
 
 /* Each record has its own generator, so that a record does not depend on those before it. */
-static void seed_record(struct rng *r, uint64_t seed, const char *what, uint16_t producer,
-			uint32_t seq)
-{
-	rng_init(r, seed ^ ((uint64_t)producer << 32 | seq), what);
-}
 
 const char *value_key(const struct value_maker *m, uint16_t producer, uint32_t seq,
 		      char out[KEY_MAX])
 {
-	struct rng r;
 
-	seed_record(&r, m->seed, "key", producer, seq);
 	(void)snprintf(out, KEY_MAX, "key-%" PRIu64,
-		       rng_below(&r, (uint64_t)m->plan->keys));
+		       record_key_number(m->plan, m->seed, producer, seq));
 	return out;
 }
 
@@ -277,7 +271,7 @@ const struct strbuf *value_make(struct value_maker *m, const struct value_facts 
 
 	strbuf_clear(&m->text);
 	strbuf_add(&m->text, head, n);
-	seed_record(&m->rng, m->seed, "value", f->stamp.producer, f->stamp.seq);
+	record_rng_init(&m->rng, m->seed, "value", f->stamp.producer, f->stamp.seq);
 	payloads[m->plan->value](m, f);
 	while ((int64_t)m->text.len < m->plan->value_bytes)
 		strbuf_addch(&m->text, ' '); /* the minimum size */

@@ -133,3 +133,51 @@ const char *action_config_key(const struct param *p)
 		       ? p->name + strlen(ACTION_CONFIG_PREFIX)
 		       : NULL;
 }
+
+/* ---- what the actions of a plan add ---- */
+
+/* Actions with `trait` whose key `name_key` is `name` set a number to their key `number_key`. */
+struct planned_growth {
+	unsigned trait;
+	const char *name_key, *name, *number_key;
+};
+
+/* NOLINTNEXTLINE(misc-no-recursion): two levels */
+static int growth_by_actions(const struct action_plan *a, size_t n,
+			     const struct planned_growth *g, int most)
+{
+	for (size_t i = 0; i < n; i++) {
+		if (action_traits(a[i].kind) & g->trait &&
+		    action_text_is(&a[i], g->name_key, g->name) &&
+		    action_num(&a[i], g->number_key) > most)
+			most = (int)action_num(&a[i], g->number_key);
+		most = growth_by_actions(a[i].inner, a[i].n_inner, g, most);
+	}
+	return most;
+}
+
+static int growth_by_plan(const struct plan *p, const struct planned_growth *g, int most)
+{
+	for (size_t i = 0; i < p->n_phases; i++)
+		most = growth_by_actions(p->phases[i].actions, p->phases[i].n_actions, g,
+					 most);
+	return most;
+}
+
+int plan_most_partitions(const struct plan *p, const struct topic_plan *t)
+{
+	if (!topic_is_known(t))
+		return INT32_MAX;
+
+	const struct planned_growth g = {ACTION_ADDS_PARTITIONS, "topic", t->name, "to"};
+
+	return growth_by_plan(p, &g, t->partitions);
+}
+
+int plan_most_members(const struct plan *p, const struct workload_plan *w)
+{
+	const struct planned_growth g = {ACTION_SCALES_GROUP, "workload", w->name,
+					 "members"};
+
+	return growth_by_plan(p, &g, w->members);
+}

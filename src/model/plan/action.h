@@ -55,6 +55,12 @@ enum action_trait {
 	ACTION_FAILS_DATABASE = 1 << 21,
 	ACTION_RESTARTS_APPLICATION = 1 << 22,
 	ACTION_POISONS = 1 << 23,
+	/* The consumers of its `workload` take longer for each record. */
+	ACTION_SLOWS_CLIENTS = 1 << 24,
+	/* Its `workload` has `members` clients afterwards. */
+	ACTION_SCALES_GROUP = 1 << 25,
+	/* Its `topic` has `to` partitions afterwards. */
+	ACTION_ADDS_PARTITIONS = 1 << 26,
 };
 
 struct action_type {
@@ -118,5 +124,12 @@ bool action_sets(const struct action_plan *a, const char *key);
 char *action_param_key(const struct param *p);
 /* The name of the Kafka setting, if this parameter is one of `config`; else NULL. */
 const char *action_config_key(const struct param *p);
+
+/* ---- what the actions of a plan add; while a scenario is read, the actions so far ---- */
+
+/* INT32_MAX: the partitions of the topic are not known. Takes NULL. */
+int plan_most_partitions(const struct plan *p, const struct topic_plan *t);
+/* Of a consuming workload. */
+int plan_most_members(const struct plan *p, const struct workload_plan *w);
 
 #endif

@@ -27,6 +27,8 @@ struct client_kind {
 	/* stop, kill, pause and start it */
 	const char *refuses_change;
 	const char *refuses_pause;
+	/* give a consumer a time for each record */
+	const char *refuses_slowing;
 	/* add records to its schedule */
 	const char *refuses_burst;
 };
@@ -46,7 +48,9 @@ struct client_kind {
 
 #define CONSUMER_KINDS(X) \
 	X(librdkafka_consumer, DEFAULT_CLIENT, CONSUME, .in_container = false) \
-	X(java_consumer, "java", CONSUME, .in_container = true)
+	X(java_consumer, "java", CONSUME, .in_container = true, \
+	  .refuses_slowing = "reads with 'client: java', and Kafka's tool takes no time for a " \
+			     "record; use librdkafka, or pause-client")
 
 /* Chosen by other keys than `client`: by `records`, `program` and `ask`. */
 #define OTHER_KINDS(X) \

@@ -42,6 +42,11 @@ static inline bool topic_lacks_partition(const struct topic_plan *t, int64_t par
 {
 	return topic_is_known(t) && partition >= t->partitions;
 }
+/* Does its `config` ask for compaction? Takes NULL. */
+static inline bool topic_declares_compaction(const struct topic_plan *t)
+{
+	return t && strstr(params_text(&t->config, "cleanup.policy", ""), "compact");
+}
 /* Where the records of this run begin. */
 static inline int64_t topic_start_offset(const struct topic_plan *t, int32_t partition)
 {
@@ -145,10 +150,14 @@ struct workload_plan {
 	/* Transactions that are aborted on purpose: each n-th, or parts per million; 0: none. */
 	int64_t abort_every;
 	int64_t abort_ppm;
+	/* Share of the records that have a key and no value. */
+	int64_t tombstones_ppm;
 
 	/* consume */
 	char *group; /* NULL: no group, partitions are assigned manually */
 	int members; /* number of consumers that share the partitions */
+	/* time for which a member works on each record before it polls again; 0: none */
+	int64_t each_record_ns;
 
 	/* programs: `target` is the command, or the name of the service */
 	enum program_role program_role;

@@ -17,10 +17,19 @@ const char *captured_request_name(int64_t request)
 		[CAPTURED_END_TXN] = "EndTxn",
 		[CAPTURED_TXN_OFFSET_COMMIT] = "TxnOffsetCommit",
 		[CAPTURED_GROUP_HEARTBEAT] = "ConsumerGroupHeartbeat",
+		[CAPTURED_SHARE_HEARTBEAT] = "ShareGroupHeartbeat",
+		[CAPTURED_SHARE_FETCH] = "ShareFetch",
+		[CAPTURED_SHARE_ACKNOWLEDGE] = "ShareAcknowledge",
+		[CAPTURED_STREAMS_HEARTBEAT] = "StreamsGroupHeartbeat",
 	};
 
 	return (uint64_t)request < ARRAY_LEN(names) && names[request] ? names[request]
 								      : "unknown";
+}
+
+bool captured_request_is_fetch(int64_t request)
+{
+	return request == CAPTURED_FETCH || request == CAPTURED_SHARE_FETCH;
 }
 
 bool fetch_progress_add(struct fetch_progress *all, struct fetch_progress more)

@@ -37,7 +37,8 @@ enum capture_note_kind {
 	NOTED_READS,
 	/* connection, request, name: group, value and other: session and rebalance timeout in ms */
 	NOTED_JOIN,
-	/* connection, name: group, until_ns, count; value 1: in a transaction */
+	/* connection, name: group, until_ns, count; value 1: in a transaction; request: ShareAcknowledge for
+	 * the acknowledgements of a share group, also for those in a fetch */
 	NOTED_COMMIT,
 	/* connection, value: producer id, other: its epoch, count 1: committed, 0: aborted.
 	 * at_ns is the time of the request, which has succeeded. */
@@ -91,9 +92,14 @@ enum captured_request {
 	CAPTURED_END_TXN = 26,
 	CAPTURED_TXN_OFFSET_COMMIT = 28,
 	CAPTURED_GROUP_HEARTBEAT = 68,
+	CAPTURED_SHARE_HEARTBEAT = 76,
+	CAPTURED_SHARE_FETCH = 78,
+	CAPTURED_SHARE_ACKNOWLEDGE = 79,
+	CAPTURED_STREAMS_HEARTBEAT = 88,
 };
 /* "Produce" */
 const char *captured_request_name(int64_t request);
+bool captured_request_is_fetch(int64_t request);
 
 /* Connections and topics are numbered from 1, in the order of their first note. */
 enum { CAPTURED_TOPICS_MAX = 16384 };

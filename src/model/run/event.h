@@ -20,6 +20,9 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
  * ended. The reason follows. */
 #define OVERLOAD_MARK "overloaded: "
 
+/* How often each leader is asked for the start of its logs. */
+#define LOG_START_EVERY_NS NS_PER_S
+
 /* clang-format off */
 #define EVENT_KINDS(X) \
 	/* the run itself: events.jsonl */ \
@@ -32,15 +35,17 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(INSTRUMENT, "instrument") /* each second: late_ns, cpu_ns, rss_kib, contended_ns */ \
 	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine; thread_wait_ns */ \
 	X(CHECK, "check") /* an expectation `command`: action: its index, late_ns, exit_code, text: output, name: error */ \
-	X(SETTLED, "settled") /* topic, partition, begin..: a partition that was read back */ \
+	X(SETTLED, "settled") /* topic, partition, begin..: a partition that was read back; up: all that its log still has was read */ \
 	X(ARRIVAL, "arrival") /* name, member: workload and stage; read, complete, text: why not, offset: the time of an earlier reading in its place; up: drained, after late_ns */ \
 	X(REPLICA, "replica") /* node, topic, partition, leader.., up: equal to the other replicas */ \
 	X(NOTE, "note") /* text */ \
 	/* the observer: observer.jsonl */ \
 	X(REACH, "reach") /* node, side, up, text: why not */ \
-	X(CLAIM, "claim") /* node, up: reports to lead the quorum; epoch, offset: high watermark, voters */ \
+	X(CLAIM, "claim") /* node, up: reports to lead the quorum; epoch, offset: high watermark, voters; of a dynamic quorum text: their directory ids, ids: those whose node has another one now */ \
 	X(BELIEF, "belief") /* node, leader, epoch: the leader according to a controller */ \
 	X(PARTITION, "partition") /* node: the broker that reports it; topic, partition, leader, epoch, replicas, isr, elr */ \
+	X(TOPIC, "topic") /* node: the broker that reports it; topic, name: its id, partition: their number, 0 if it was deleted */ \
+	X(LOG_START, "log_start") /* node: the leader; topic, partition, offset: the first one that the log still has */ \
 	X(REGISTERED, "registered") /* node: the broker that reports it; ids: unfenced brokers, fenced: the others */ \
 	X(METADATA, "metadata") /* node, offset: of its metadata image */ \
 	X(GAP, "gap") /* late_ns: time in which the observer sent no queries */ \

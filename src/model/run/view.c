@@ -31,6 +31,9 @@ void view_init(struct view *v, const struct topology *t)
 						 .reported_epoch = -1,
 						 .metadata_offset = -1,
 						 .high_watermark = -1};
+	for (size_t i = 0; i < t->len; i++)
+		if (t->nodes[i].roles & ROLE_CONTROLLER)
+			ids_add(&v->voters, t->nodes[i].id);
 }
 
 static void node_view_release(struct node_view *n)
@@ -46,6 +49,8 @@ void view_release(struct view *v)
 	for (size_t i = 0; i < v->len; i++)
 		node_view_release(&v->nodes[i]);
 	free(v->nodes);
+	ids_release(&v->voters);
+	ids_release(&v->lost_voters);
 	watched_free(v->watched);
 	*v = (struct view){0};
 }
@@ -62,6 +67,8 @@ static void node_view_copy(struct node_view *to, const struct node_view *from)
 void view_copy(struct view *to, const struct view *from)
 {
 	*to = *from;
+	ids_copy(&to->voters, &from->voters);
+	ids_copy(&to->lost_voters, &from->lost_voters);
 	to->watched = watched_copy(from->watched);
 	to->nodes = xcalloc(from->len, sizeof(*to->nodes));
 	for (size_t i = 0; i < from->len; i++)
@@ -116,6 +123,30 @@ static void apply_succession(struct view *v, const struct event *ev)
 		v->former_claimant = v->claimant;
 	v->claimant = ev->node;
 	v->claimant_epoch = ev->epoch;
+}
+
+/* A new leader knows nothing of a lost voter until its node has fetched from it. */
+static void apply_voters(struct view *v, const struct event *ev)
+{
+	struct ids lost = {0};
+
+	if (!ev->up || !ev->text || !ev->n_voters || ev->epoch < v->claimant_epoch)
+		return;
+	ids_release(&v->voters);
+	for (const struct voter_lag *x = ev->voters; x < ev->voters + ev->n_voters; x++) {
+		ids_add(&v->voters, x->id);
+		if (ids_has(&ev->ids, x->id) ||
+		    (x->log_end_offset < 0 && ids_has(&v->lost_voters, x->id)))
+			ids_add(&lost, x->id);
+	}
+	ids_release(&v->lost_voters);
+	v->lost_voters = lost;
+	v->n_voters = v->voters.len;
+}
+
+bool view_is_voter(const struct view *v, int32_t id)
+{
+	return ids_has(&v->voters, id);
 }
 
 static void apply_registered(struct node_view *n, const struct event *ev)
@@ -182,6 +213,7 @@ void view_apply(struct view *v, const struct event *ev)
 	case EVENT_CLAIM:
 		apply_claim(n, ev);
 		apply_succession(v, ev);
+		apply_voters(v, ev);
 		break;
 	case EVENT_BELIEF:
 		n->reported_leader = ev->leader;
@@ -282,6 +314,15 @@ const struct partition_view **view_partitions(const struct view *v, size_t *out_
 		out[i] = n->partitions.at[i];
 	*out_len = len;
 	return out;
+}
+
+int view_topic_partitions(const struct view *v, const char *topic)
+{
+	int n = 0;
+
+	while (view_partition(v, topic, n))
+		n++;
+	return n;
 }
 
 struct isr_count view_isr(const struct view *v, const char *topic)

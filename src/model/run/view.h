@@ -47,7 +47,11 @@ struct view {
 	int64_t now_ns;          /* time of the last event applied */
 	struct node_view *nodes; /* in the order of the topology */
 	size_t len;
+	/* As the leader of a dynamic quorum last reported them; else all controllers. */
+	struct ids voters;
 	size_t n_voters;
+	/* Voters whose node has another directory id now. They count for the majority, and cannot vote. */
+	struct ids lost_voters;
 	int32_t claimant; /* the node that claimed the highest epoch so far; -1: none yet */
 	int32_t claimant_epoch;
 	int32_t former_claimant; /* the last other node before that; -1: none */
@@ -72,6 +76,9 @@ struct node_view *view_node(const struct view *v, int32_t id); /* or NULL */
 #define CLAIM_HOLDS_NS (1500 * NS_PER_MS)
 int32_t view_controller(const struct view *v, int64_t now_ns, int32_t *out_epoch);
 
+/* Is it among the voters, lost ones included? */
+bool view_is_voter(const struct view *v, int32_t id);
+
 /* The previous active controller; while there is none, the last one. -1: unknown. */
 int32_t view_former_controller(const struct view *v, int64_t now_ns);
 
@@ -91,6 +98,9 @@ const struct partition_view *view_partition(const struct view *v, const char *to
 
 /* All partitions according to view_reference_broker(). The caller frees the array. */
 const struct partition_view **view_partitions(const struct view *v, size_t *out_len);
+
+/* How many partitions the topic has according to view_reference_broker(). */
+int view_topic_partitions(const struct view *v, const char *topic);
 
 struct isr_count {
 	size_t in_sync; /* in-sync replicas of all partitions */

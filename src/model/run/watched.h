@@ -22,6 +22,10 @@ enum { WATCHED_GROUPS_MAX = 100, WATCHED_PARTITIONS_MAX = 2000 };
 /* In an OFFSETS event of a group: a member was given the partition. */
 enum { OFFSET_ASSIGNED = -1 };
 
+/* In a GROUP event, the state of a share group begins with this. Its offsets are the end minus its lag, or a little
+ * less, so an OFFSETS event may tell of progress with the same offset. */
+#define SHARE_STATE_PREFIX "share: "
+
 /* As a name in conditions and expectations: each group or topic. */
 #define WATCHED_ALL "all"
 #define WATCHED_ANY "any"

@@ -188,11 +188,11 @@ static bool run_knows_min_isr(const struct run *run)
 
 /* ---- an expected outage, as reports show it ---- */
 
-/* "8-11 s"; short ones with a decimal. */
-static struct message expected_range(struct range ns)
+/* "8-11 s"; with a decimal if it is short, or if the observed value is just outside it. */
+static struct message expected_range(struct range ns, bool is_near)
 {
 	double least = ns_to_s(ns.least), most = ns_to_s(ns.most);
-	int decimals = most < 3;
+	int decimals = most < 3 || is_near;
 
 	if (least < 0.5)
 		return MESSAGE(EXPECTED_RANGE, message_text("0"),
@@ -204,7 +204,7 @@ static struct message expected_range(struct range ns)
 		       message_units("%.*f", decimals, most));
 }
 
-static struct message expected_length(const struct expected_outage *e)
+static struct message expected_length(const struct expected_outage *e, bool is_near)
 {
 	if (e->to_end > 0.97)
 		return MESSAGE_PLAIN(EXPECTED_TO_END);
@@ -213,10 +213,11 @@ static struct message expected_length(const struct expected_outage *e)
 	if (e->to_end > 0.3)
 		return MESSAGE(EXPECTED_AT_LEAST,
 			       message_textf("%.0f", ns_to_s(e->ns.least)));
-	return expected_range(e->ns);
+	return expected_range(e->ns, is_near);
 }
 
-static struct expected_finding expected_outage_finding(const struct expected_outage *e)
+static struct expected_finding expected_outage_finding(const struct expected_outage *e,
+						       bool is_near)
 {
 	if (e->ns.most < 500 * NS_PER_MS || e->why == RULE_NONE)
 		return (struct expected_finding){.outage = MESSAGE_PLAIN(EXPECTED_NONE)};
@@ -224,7 +225,7 @@ static struct expected_finding expected_outage_finding(const struct expected_out
 					 .most_ns = e->ns.most,
 					 .to_end = e->to_end,
 					 .rule = rules[e->why].name,
-					 .outage = expected_length(e)};
+					 .outage = expected_length(e, is_near)};
 }
 
 /* The rules by which a client can be without service. */
@@ -236,6 +237,8 @@ static struct message expected_rule(const char *name)
 	} rows[] = {
 		{RULE_NO_LEADER, MSG_RULE_NO_LEADER},
 		{RULE_BELOW_MIN_ISR, MSG_RULE_BELOW_MIN_ISR},
+		{RULE_READ_BELOW_MIN_ISR, MSG_RULE_READ_BELOW_MIN_ISR},
+		{RULE_READ_AWAITS_REPLICA, MSG_RULE_READ_AWAITS_REPLICA},
 		{RULE_SILENT_REPLICA, MSG_RULE_SILENT_REPLICA},
 		{RULE_SHARED_CONNECTION, MSG_RULE_SHARED_CONNECTION},
 		{RULE_NO_CONTROLLER, MSG_RULE_NO_CONTROLLER},
@@ -268,7 +271,9 @@ static struct message observed_outage(const struct workload_plan *w,
 		return MESSAGE(EXPECTED_LATE, message_textf("%.0f", c->late * 100));
 	if (c->observed_ns <= w->late_after_ns || !c->window)
 		return MESSAGE_PLAIN(EXPECTED_NO_OUTAGE);
-	length = message_duration(c->observed_ns);
+	length = c->bar_decides ? message_units("%.2f ±%.2f s", ns_to_s(c->observed_ns),
+						ns_to_s(c->bar_ns))
+				: message_duration(c->observed_ns);
 	return MESSAGE(EXPECTED_OBSERVED, length,
 		       message_pair(reason_name_in(c->window->why.reason, LANG_EN),
 				    reason_name_in(c->window->why.reason, LANG_RU)));
@@ -299,24 +304,29 @@ bool checked_outage_is_late(const struct checked_outage *c, const struct workloa
 	return c->observed_ns == 0 && c->late > 0.5 && w->kind == WORKLOAD_PRODUCE;
 }
 
-static enum agreement compare(const struct expected_outage *e,
-			      const struct checked_outage *c,
-			      const struct workload_plan *w)
+void checked_outage_compare(struct checked_outage *c, const struct expected_outage *e,
+			    const struct workload_plan *w)
 {
-	int64_t off = TOLERANCE_NS + c->bar_ns;
 	/* What is shorter than `late_after` is served. */
+	int64_t ns = c->observed_ns > w->late_after_ns ? c->observed_ns
+						       : w->late_after_ns;
 	int64_t most_ns = e->ns.most > w->late_after_ns ? e->ns.most : w->late_after_ns;
+	int64_t below_ns = e->ns.least - ns, above_ns = ns - most_ns;
+	/* negative: it is within the range */
+	int64_t off_ns = below_ns > above_ns ? below_ns : above_ns;
 
-	if (checked_outage_is_late(c, w) && e->ns.most == 0)
-		return DIFFERS;
-	if (c->observed_ns >= e->ns.least - off && c->observed_ns <= most_ns + off)
-		return AGREES;
-	if (c->is_to_end && e->to_end > 0.3)
-		return AGREES;
-	return c->observed_ns <= w->late_after_ns &&
-			       e->ns.least <= w->late_after_ns + TOLERANCE_NS
-		       ? AGREES
-		       : DIFFERS;
+	if (checked_outage_is_late(c, w) && e->ns.most == 0) {
+		c->agreement = DIFFERS;
+	} else if (c->is_to_end && e->to_end > 0.3) {
+		c->agreement = AGREES;
+	} else if (off_ns <= TOLERANCE_NS) {
+		c->agreement = AGREES;
+		c->is_near = off_ns > 0;
+		c->bar_decides = off_ns + c->bar_ns > TOLERANCE_NS;
+	} else {
+		c->bar_decides = off_ns - c->bar_ns <= TOLERANCE_NS;
+		c->agreement = c->bar_decides ? UNDECIDED : DIFFERS;
+	}
 }
 
 bool phase_ends_in_outage(const struct phase_finding *p, int64_t longest_ns)
@@ -367,14 +377,14 @@ static struct checked_outage make_cell(const struct forecast_check *o, size_t ph
 	if (!e || !e->workloads[workload].has_claim ||
 	    (!o->has_settings && needs_settings(&e->workloads[workload])))
 		return c;
-	c.agreement = compare(&e->workloads[workload], &c,
-			      &f->run->header.plan.workloads[workload]);
+	checked_outage_compare(&c, &e->workloads[workload],
+			       &f->run->header.plan.workloads[workload]);
 	if (c.agreement == DIFFERS && excess_is_of_machine(&e->workloads[workload], &c)) {
 		c.agreement = NO_CLAIM;
 		return c;
 	}
-	c.expected = expected_outage_finding(&e->workloads[workload]);
-	if (c.agreement == DIFFERS)
+	c.expected = expected_outage_finding(&e->workloads[workload], c.is_near);
+	if (c.agreement != AGREES)
 		c.expected.difference = expected_outage_difference(&f->run->header.plan,
 								   phase, workload, &c);
 	return c;
@@ -453,7 +463,7 @@ static void forecast_check_cells(struct forecast_check *o, struct findings *f)
 			*c = make_cell(o, p, w);
 			o->count[c->agreement]++;
 			o->count_early[c->agreement] += p < o->first_phase;
-			if (c->agreement == AGREES || c->agreement == DIFFERS)
+			if (c->agreement != NO_CLAIM && c->agreement != NOT_SHOWN)
 				f->workloads[w].phases[p].expected = &c->expected;
 		}
 }

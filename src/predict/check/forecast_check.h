@@ -20,17 +20,24 @@
 enum agreement {
 	AGREES,
 	DIFFERS,
+	/* the observed value differs, but its error bar reaches the prediction */
+	UNDECIDED,
 	NO_CLAIM, /* there is no rule for what was done, or a busy machine made the difference */
 	NOT_SHOWN, /* nothing was due in this phase, or acks=0 proves nothing */
 };
 
-const char *agreement_name(enum agreement a); /* "right", "wrong", "no claim", "-" */
+/* "right", "wrong", "undecided", "no claim", "-" */
+const char *agreement_name(enum agreement a);
 
 struct checked_outage {
 	enum agreement agreement;
 	int64_t observed_ns; /* longest outage of one partition; 0: served */
 	int64_t bar_ns;      /* its error bar */
 	bool is_to_end;
+	/* It agrees only by the tolerance of 0.5 s. */
+	bool is_near;
+	/* Another value within the error bar would have another result. */
+	bool bar_decides;
 	/* The share of the records that were not served in time. */
 	double late;
 	const struct window *window;      /* NULL: served */
@@ -44,6 +51,10 @@ struct checked_loss {
 	bool may_lose;
 	uint64_t lost;
 };
+
+/* Sets `agreement`, `is_near` and `bar_decides` from what `c` has observed. */
+void checked_outage_compare(struct checked_outage *c, const struct expected_outage *e,
+			    const struct workload_plan *w);
 
 /* There was no outage, but most records were not served in time. */
 bool checked_outage_is_late(const struct checked_outage *c,

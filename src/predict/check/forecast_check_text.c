@@ -11,6 +11,7 @@ const char *agreement_name(enum agreement a)
 {
 	static const char *const names[] = {[AGREES] = "right",
 					    [DIFFERS] = "wrong",
+					    [UNDECIDED] = "undecided",
 					    [NO_CLAIM] = "no claim",
 					    [NOT_SHOWN] = "-"};
 
@@ -26,6 +27,9 @@ static void observed_text(const struct checked_outage *c, const struct workload_
 		strbuf_addf(out, "%.0f %% late", c->late * 100);
 	else if (c->observed_ns <= w->late_after_ns)
 		strbuf_addstr(out, "served");
+	else if (c->bar_decides)
+		strbuf_addf(out, "%.2f +-%.2f s", ns_to_s(c->observed_ns),
+			    ns_to_s(c->bar_ns));
 	else if (c->is_to_end)
 		strbuf_addf(out, "out, %.0f s", ns_to_s(c->observed_ns));
 	else
@@ -37,12 +41,15 @@ static void checked_expected_text(const struct forecast_check *o, size_t phase,
 {
 	const struct expected_phase *p = o->forecast.phases ? &o->forecast.phases[phase]
 							    : NULL;
+	const struct checked_outage *c =
+		&o->cells[phase * o->findings->run->header.plan.n_workloads + workload];
 
 	if (!p)
 		strbuf_addstr(out, "no claim (too large)");
-	else if (o->cells[phase * o->findings->run->header.plan.n_workloads + workload]
-			 .agreement == NO_CLAIM)
+	else if (c->agreement == NO_CLAIM)
 		strbuf_addstr(out, "no claim");
+	else if (c->is_near && c->expected.rule)
+		strbuf_addstr(out, c->expected.outage.en);
 	else
 		expected_outage_text(&p->workloads[workload], out);
 }
@@ -60,7 +67,7 @@ static void checked_outage_text(const struct forecast_check *o, size_t phase,
 	observed_text(c, w, &observed);
 	strbuf_addf(out, "%-*.*s  %-12.12s %-20s %-17s %s\n", NAME_WIDTH, NAME_WIDTH,
 		    phase_name, w->name, strbuf_text(&expected), strbuf_text(&observed),
-		    agreement_name(c->agreement));
+		    c->is_near ? "right within 0.5 s" : agreement_name(c->agreement));
 	strbuf_release(&expected);
 	strbuf_release(&observed);
 }
@@ -90,10 +97,16 @@ static void wrong_losses_text(const struct forecast_check *o, struct strbuf *out
 				    COUNTED(o->losses[i].lost, "acknowledged record"));
 }
 
+static size_t checked_claims(const size_t *count)
+{
+	return count[AGREES] + count[DIFFERS] + count[UNDECIDED];
+}
+
 void forecast_check_text(const struct forecast_check *o, struct strbuf *out)
 {
 	const struct plan *plan = &o->findings->run->header.plan;
-	size_t claims = o->count[AGREES] + o->count[DIFFERS];
+	size_t claims = checked_claims(o->count), early = checked_claims(o->count_early);
+	size_t undecided = o->count[UNDECIDED] - o->count_early[UNDECIDED];
 
 	strbuf_addf(out, "%-*s  %-12s %-20s %s\n", NAME_WIDTH, "phase", "workload",
 		    "predicted", "observed");
@@ -112,10 +125,17 @@ void forecast_check_text(const struct forecast_check *o, struct strbuf *out)
 		}
 	strbuf_addf(out,
 		    "\nThe rules are right in %zu of %zu cases; %zu without a claim\n",
-		    o->count[AGREES] - o->count_early[AGREES],
-		    claims - o->count_early[AGREES] - o->count_early[DIFFERS],
+		    o->count[AGREES] - o->count_early[AGREES], claims - early,
 		    o->count[NO_CLAIM] - o->count_early[NO_CLAIM]);
+	if (undecided)
+		strbuf_addf(
+			out,
+			"Undecided, as only the error bar reaches the prediction: %zu\n",
+			undecided);
 	wrong_losses_text(o, out);
 	strbuf_addf(out, "Before the first action: %zu of %zu\n", o->count_early[AGREES],
-		    o->count_early[AGREES] + o->count_early[DIFFERS]);
+		    early);
+	strbuf_addstr(
+		out,
+		"Predicted for the nodes and times of this run; the scenario alone can give other ranges\n");
 }

@@ -1,7 +1,9 @@
 #include "predict/input/compose_settings.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "compose/service.h"
+#include "nodes/listeners.h"
 #include "nodes/settings.h"
 
 #include <string.h>
@@ -69,6 +71,61 @@ static int service_rack(const struct service *s, const struct host *host,
 	return number;
 }
 
+static bool settings_name_initial_voter(const struct settings *all, int32_t id)
+{
+	const char *text = settings_get(all, "initial.controllers", NULL);
+	struct voters voters = {0};
+	bool is_named = false;
+
+	if (text && initial_voters_parse(text, &voters))
+		for (size_t i = 0; i < voters.len; i++)
+			is_named |= voters.items[i].id == id;
+	voters_release(&voters);
+	return is_named;
+}
+
+/* 0: it is not set, or sets no limit. */
+static int64_t settings_limit(const struct settings *all, const char *key)
+{
+	const char *text = settings_get(all, key, NULL);
+	int64_t n = 0;
+
+	return text && str_to_int(text, &n) && n > 0 ? n : 0;
+}
+
+static int64_t settings_retention_ms(const struct settings *all)
+{
+	static const struct {
+		const char *key;
+		int64_t ms;
+	} units[] = {{"log.retention.ms", 1},
+		     {"log.retention.minutes", 60000},
+		     {"log.retention.hours", 3600000}};
+
+	for (size_t i = 0; i < ARRAY_LEN(units); i++) {
+		int64_t n = settings_limit(all, units[i].key);
+
+		if (settings_get(all, units[i].key, NULL))
+			return n <= INT32_MAX ? n * units[i].ms : 0;
+	}
+	return 0;
+}
+
+static void service_add_traits(const struct service *s, const struct topology *t,
+			       const struct node *n, struct node_traits *to)
+{
+	struct settings all = service_read_settings(s);
+	const char *policy = settings_get(&all, "log.cleanup.policy", NULL);
+
+	to->may_lack_vote = t->quorum == QUORUM_DYNAMIC && (n->roles & ROLE_CONTROLLER) &&
+			    topology_voters(t) > 1 &&
+			    !settings_name_initial_voter(&all, n->id);
+	to->compacts = policy && strstr(policy, "compact");
+	to->limits_bytes = settings_limit(&all, "log.retention.bytes") > 0;
+	to->retention_ms = settings_retention_ms(&all);
+	settings_release(&all);
+}
+
 struct node_traits *compose_node_traits(const struct compose *c, const struct topology *t)
 {
 	struct node_traits *traits = xcalloc(t->len + 1, sizeof(*traits));
@@ -78,9 +135,10 @@ struct node_traits *compose_node_traits(const struct compose *c, const struct to
 		const struct service *s = c ? compose_service(c, t->nodes[i].name) : NULL;
 
 		traits[i].grace_ns = service_grace_ns(s);
-		if (s)
-			traits[i].rack = service_rack(s, topology_host(t, &t->nodes[i]),
-						      &racks);
+		if (!s)
+			continue;
+		service_add_traits(s, t, &t->nodes[i], &traits[i]);
+		traits[i].rack = service_rack(s, topology_host(t, &t->nodes[i]), &racks);
 	}
 	text_list_release(&racks);
 	return traits;

@@ -146,7 +146,7 @@ static bool tool_continue_record(struct tool_reader *r, const char *text,
 
 /* ---- other text ---- */
 
-static bool text_has_any(const char *text, const char *const *parts)
+bool tool_text_has_any(const char *text, const char *const *parts)
 {
 	for (; *parts; parts++)
 		if (strstr(text, *parts))
@@ -156,13 +156,11 @@ static bool text_has_any(const char *text, const char *const *parts)
 
 static int tool_find_errors(struct tool_reader *r, const char *text, bool is_log)
 {
-	static const char *const of_quorum[] = {"describeMetadataQuorum",
-						"MetadataQuorumCommand",
-						"ClusterAuthorizationException",
-						"TimeoutException",
-						"metadata-quorum.sh:",
-						"metadata-quorum:",
-						NULL};
+	static const char *const of_quorum[] = {
+		"describeMetadataQuorum", "MetadataQuorumCommand",
+		"ClusterAuthorizationException", "TimeoutException",
+
+		NULL};
 	size_t line = r->text.line_number;
 
 	if (r->noise.len > NOISE_KEPT)
@@ -175,9 +173,14 @@ static int tool_find_errors(struct tool_reader *r, const char *text, bool is_log
 	if (!r->quorum_error_line && strstr(text, "Exception") &&
 	    strstr(text, "describeMetadataQuorum"))
 		r->quorum_error_line = line;
+	if (!r->quorum_tool_line && strstr(strbuf_text(&r->noise), "metadata-quorum"))
+		r->quorum_tool_line = line;
+	r->has_no_quorum_api |= strstr(strbuf_text(&r->noise), "UnsupportedVersion") !=
+				NULL;
 	if (is_log)
 		strbuf_clear(&r->noise);
-	else if (!r->quorum_error_line && text_has_any(strbuf_text(&r->noise), of_quorum))
+	else if (!r->quorum_error_line &&
+		 tool_text_has_any(strbuf_text(&r->noise), of_quorum))
 		r->quorum_error_line = line;
 	return 0;
 }
@@ -315,6 +318,8 @@ static void tool_reader_release(struct tool_reader *r)
 	tool_table_release(r);
 	strbuf_release(&r->broker);
 	free(r->broker_host);
+	ids_release(&r->replica_nodes);
+	ids_release(&r->status_observers);
 }
 
 int tool_output_read(struct cluster_state *out, const char *text, size_t len,
@@ -331,6 +336,8 @@ int tool_output_read(struct cluster_state *out, const char *text, size_t len,
 	if (rc == 0)
 		rc = tool_finish(&r);
 	tool_reader_release(&r);
+	if (rc < 0 && !out->now.n_topics)
+		tool_name_foreign(text, len, name, e);
 	if (rc < 0)
 		cluster_state_release(out);
 	return rc;

@@ -27,6 +27,8 @@ enum {
 	/* of a partition */
 	TOOL_OUTPUT_REPLICAS_MAX = 200,
 	TOOL_OUTPUT_NODES_MAX = 10000,
+	/* of all partitions together */
+	TOOL_OUTPUT_ALL_REPLICAS_MAX = 4000000,
 };
 
 /* `text` is UTF-8; `name` is for messages. */

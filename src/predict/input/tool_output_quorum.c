@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#define REPLICATION "'kafka-metadata-quorum describe --replication'"
-
 static const char *record_value(const struct tool_reader *r)
 {
 	return strchr(r->record.buf, ':') + 1;
@@ -133,10 +131,8 @@ static bool list_to_ids(const char *at, struct ids *out)
 	return true;
 }
 
-struct described_replica *tool_voter(struct tool_reader *r, int32_t id)
+struct described_replica *tool_voter(struct description *d, int32_t id)
 {
-	struct description *d = &r->out->now;
-
 	for (size_t i = 0; i < d->n_replicas; i++)
 		if (d->replicas[i].is_voter && d->replicas[i].id == id)
 			return &d->replicas[i];
@@ -157,8 +153,10 @@ static int tool_nodes_end(struct tool_reader *r, bool are_voters)
 	bool is_read = list_to_ids(record_value(r), &ids);
 
 	for (size_t i = 0; is_read && i < ids.len; i++)
-		is_read = are_voters ? tool_voter(r, ids.id[i]) != NULL
+		is_read = are_voters ? tool_voter(&r->out->now, ids.id[i]) != NULL
 				     : tool_broker(r, ids.id[i]) != NULL;
+	if (!are_voters)
+		ids_merge(&r->status_observers, &ids);
 	ids_release(&ids);
 	return is_read ? 0
 		       : tool_refuse_value(
@@ -177,26 +175,71 @@ int tool_observers_end(struct tool_reader *r)
 
 /* ---- the whole ---- */
 
+static char *tool_quorum_cause(const struct tool_reader *r)
+{
+	if (r->quorum_error_line)
+		return xasprintf("a tool failed in line %zu", r->quorum_error_line);
+	if (r->mentions_quorum)
+		return xstrdup("the text lacks LeaderId or CurrentVoters");
+	if (r->quorum_tool_line)
+		return xasprintf("a tool failed in line %zu, or its output is left out",
+				 r->quorum_tool_line);
+	return xstrdup("if the brokers are controllers too, no majority may be left");
+}
+
 static void tool_explain_quorum(struct tool_reader *r)
 {
-	char *cause = r->quorum_error_line
-			      ? xasprintf("a tool failed in line %zu",
-					  r->quorum_error_line)
-			      : xstrdup("the text lacks LeaderId or CurrentVoters");
+	char *cause = tool_quorum_cause(r);
 
-	cluster_state_explain(r->out, MISSING_QUORUM, cause,
-			      "add the output of " REPLICATION ", which needs an active "
-			      "controller, and Describe on the cluster");
+	cluster_state_explain(
+		r->out, MISSING_QUORUM, cause,
+		r->out->evidence.quorum_has_failed || r->out->now.n_replicas
+			? "add the output of " QUORUM_COMMAND ", which needs an active "
+			  "controller, and Describe on the cluster"
+			: "add the output of " QUORUM_COMMAND ", or state the voters: "
+			  "--voters IDS, or --voters separate if dedicated controllers or "
+			  "ZooKeeper are available");
 	free(cause);
-	if (r->table_line)
+}
+
+/* Without times, it is unknown which of a node's two directories is the present one. */
+static char *tool_status_cause(const struct tool_reader *r)
+{
+	const struct description *d = &r->out->now;
+
+	for (size_t i = 0; i < d->n_replicas; i++)
+		if (ids_has(&r->status_observers, d->replicas[i].id))
+			return xasprintf(
+				"node %d is voter and observer, so it may have a new "
+				"directory id and no vote",
+				d->replicas[i].id);
+	return xstrdup("--status shows only the controller that lags most");
+}
+
+static void tool_explain_nodes(struct tool_reader *r)
+{
+	if (r->table_line) {
 		cluster_state_explain(
 			r->out, MISSING_NODE_STATES,
 			"the table of the quorum lacks the row or its times",
-			"save the output of " REPLICATION " again");
-	else
-		cluster_state_explain(r->out, MISSING_NODE_STATES,
-				      "--status shows only the controller that lags most",
-				      "add the output of " REPLICATION);
+			"save the output of " QUORUM_COMMAND " again");
+	} else if (r->out->now.n_replicas) {
+		char *cause = tool_status_cause(r);
+
+		cluster_state_explain(r->out, MISSING_NODE_STATES, cause,
+				      "add the output of " QUORUM_COMMAND);
+		free(cause);
+	}
+}
+
+/* A voter that is listed as an observer, too, need not be a broker. */
+static void tool_unmark_controllers(struct description *d)
+{
+	for (size_t i = 0; i < d->n_replicas; i++)
+		for (size_t k = 0; d->replicas[i].is_voter && k < d->n_nodes; k++)
+			if (d->nodes[k].id == d->replicas[i].id && !d->nodes[k].host &&
+			    !d->nodes[k].rack && !d->nodes[k].registered)
+				d->nodes[k].is_broker = false;
 }
 
 void tool_quorum_finish(struct tool_reader *r)
@@ -204,9 +247,14 @@ void tool_quorum_finish(struct tool_reader *r)
 	struct evidence *e = &r->out->evidence;
 	int64_t timeout_ms = r->out->settings.quorum_fetch_ns / NS_PER_MS;
 
-	e->leaves_out_quorum = !r->mentions_quorum && !r->quorum_error_line;
+	e->leaves_out_quorum = !r->mentions_quorum && !r->quorum_error_line &&
+			       !r->quorum_tool_line;
+	e->brokers_do_not_vote = !r->has_topic_ids && !r->has_elr;
+	e->quorum_has_failed = r->quorum_error_line && !r->has_no_quorum_api;
 	e->missing_voters = r->has_lag_time && r->lag_ms >= timeout_ms;
 	e->voters_follow = r->has_lag_time && !e->missing_voters &&
 			   r->lag_ms < NODE_SILENT_MS;
 	tool_explain_quorum(r);
+	tool_explain_nodes(r);
+	tool_unmark_controllers(&r->out->now);
 }

@@ -15,6 +15,8 @@
 /* The lines that a row of the quorum's table may be wrapped into. */
 enum { ROW_LINES_MAX = 3 };
 
+#define QUORUM_COMMAND "'kafka-metadata-quorum describe --replication'"
+
 struct tool_reader;
 
 struct tool_record {
@@ -51,13 +53,22 @@ struct tool_reader {
 	bool has_elr;
 	/* of the last topic */
 	bool promotes_observers;
-	/* a topic is listed in a form that may leave out the settings of the brokers */
-	bool may_inherit_min_isr;
+	/* Kafka has them since 2.8, as it has KRaft. */
+	bool has_topic_ids;
+	/* the nodes that have a replica, sorted */
+	struct ids replica_nodes;
+	size_t n_replicas;
 
 	/* ---- the quorum ---- */
 	bool mentions_quorum;
+	/* its tool failed as it does with ZooKeeper */
+	bool has_no_quorum_api;
 	/* 0: none */
 	size_t quorum_error_line, table_line;
+	/* where its tool is named, in a command or by a shell that did not find it; 0: nowhere */
+	size_t quorum_tool_line;
+	/* CurrentObservers */
+	struct ids status_observers;
 	bool has_lag, has_lag_time;
 	int64_t lag, lag_ms;
 	bool follows_row, has_leader_row;
@@ -77,6 +88,8 @@ struct tool_reader {
 
 int tool_refuse(struct tool_reader *r, size_t line, const char *fmt, ...)
 	PRINTF_LIKE(3, 4);
+/* `parts` ends with NULL. */
+bool tool_text_has_any(const char *text, const char *const *parts);
 
 /* ---- tool_output_topics.c ---- */
 
@@ -86,6 +99,13 @@ int tool_topic_end(struct tool_reader *r);
 bool tool_topic_is_in_configs(const struct tool_reader *r);
 bool text_has_part_of_min_isr(const char *text);
 int tool_topics_finish(struct tool_reader *r);
+/* Gives the brokers' minimum to the topics that list none. False: there are none. */
+bool tool_fill_min_isr(struct description *d, int64_t minimum);
+
+/* ---- tool_output_foreign.c ---- */
+
+/* For a text without topics: if it is the output of another tool, `e` says so instead. */
+void tool_name_foreign(const char *text, size_t len, const char *name, struct err *e);
 
 /* ---- tool_output_quorum.c ---- */
 
@@ -97,7 +117,7 @@ int tool_lag_time_end(struct tool_reader *r);
 int tool_voters_end(struct tool_reader *r);
 int tool_observers_end(struct tool_reader *r);
 /* NULL: there are too many. */
-struct described_replica *tool_voter(struct tool_reader *r, int32_t id);
+struct described_replica *tool_voter(struct description *d, int32_t id);
 void tool_quorum_finish(struct tool_reader *r);
 
 /* ---- tool_output_table.c ---- */

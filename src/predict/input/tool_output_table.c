@@ -23,6 +23,8 @@ static const char *const row_statuses[ROW_STATUSES] = {"Leader", "Follower", "Ob
 struct quorum_row {
 	struct described_replica replica;
 	enum row_status status;
+	/* "": the row has none */
+	char directory[DIRECTORY_CHARS + 1];
 	/* other words stand before it */
 	bool has_prefix;
 };
@@ -61,6 +63,13 @@ static bool row_take_time(struct row_words *w, int64_t *out)
 	return true;
 }
 
+static bool text_is_directory_id(const char *text)
+{
+	return strlen(text) == DIRECTORY_CHARS &&
+	       strspn(text, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+			    "0123456789-_") == DIRECTORY_CHARS;
+}
+
 static bool row_parse(const char *text, struct quorum_row *out)
 {
 	struct row_words w = {.text = text, .len = strlen(text)};
@@ -78,14 +87,25 @@ static bool row_parse(const char *text, struct quorum_row *out)
 	    !str_to_int(row_take_word(&w), &lag) ||
 	    !str_to_int(row_take_word(&w), &r->log_end))
 		return false;
-	if (!str_to_int(row_take_word(&w), &id))
-		(void)row_take_word(&w); /* that was the directory */
+	if (!str_to_int(row_take_word(&w), &id)) {
+		if (text_is_directory_id(w.word))
+			memcpy(out->directory, w.word, DIRECTORY_CHARS);
+		(void)row_take_word(&w);
+	}
 	if (!str_to_int(w.word, &id))
 		return false;
 	r->id = (int32_t)(id & INT32_MAX);
 	r->is_voter = out->status != ROW_OBSERVER;
 	out->has_prefix = w.len > 0;
 	return r->id == id;
+}
+
+static struct described_replica row_replica(const struct quorum_row *row)
+{
+	struct described_replica r = row->replica;
+
+	r.directory = *row->directory ? xstrdup(row->directory) : NULL;
+	return r;
 }
 
 static int tool_add_observer(struct tool_reader *r, const struct quorum_row *row)
@@ -95,7 +115,7 @@ static int tool_add_observer(struct tool_reader *r, const struct quorum_row *row
 	if (d->n_replicas >= TOOL_OUTPUT_NODES_MAX || !tool_broker(r, row->replica.id))
 		return tool_refuse(r, r->text.line_number, "there are more than %d nodes",
 				   TOOL_OUTPUT_NODES_MAX);
-	*GROW(d->replicas, d->n_replicas) = row->replica;
+	*GROW(d->replicas, d->n_replicas) = row_replica(row);
 	return 0;
 }
 
@@ -113,14 +133,14 @@ static int tool_add_row(struct tool_reader *r, const struct quorum_row *row)
 	r->follows_row = true;
 	if (row->status == ROW_OBSERVER)
 		return tool_add_observer(r, row);
-	voter = tool_voter(r, row->replica.id);
+	voter = tool_voter(&r->out->now, row->replica.id);
 	if (!voter || ids_has(&r->table_voters, voter->id) ||
 	    (row->status == ROW_LEADER && r->has_leader_row))
 		return tool_refuse(
 			r, r->text.line_number,
 			"the table of the quorum has this voter or a leader twice; "
 			"save one output of kafka-metadata-quorum");
-	*voter = row->replica;
+	*voter = row_replica(row);
 	ids_add(&r->table_voters, voter->id);
 	if (row->status == ROW_LEADER) {
 		r->out->now.leader = voter->id;

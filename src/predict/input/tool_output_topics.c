@@ -278,12 +278,8 @@ static int tool_add_topic(struct tool_reader *r, const struct topic_values *v)
 	t = GROW(d->topics, d->n_topics);
 	t->name = xstrndup(v->of[TOPIC_NAME].at, v->of[TOPIC_NAME].len);
 	t->configs_told = true;
-	if (tool_topic_configs(r, t, v->of[TOPIC_CONFIGS]) < 0)
-		return -1;
-	r->may_inherit_min_isr |= !v->of[TOPIC_ID].at &&
-				  !described_config(
-					  t, kafka_setting_rows[SETTING_MIN_ISR].key);
-	return 0;
+	r->has_topic_ids |= v->of[TOPIC_ID].at != NULL;
+	return tool_topic_configs(r, t, v->of[TOPIC_CONFIGS]);
 }
 
 /* ---- the line of a partition ---- */
@@ -373,6 +369,41 @@ static int tool_partition_values(struct tool_reader *r, const struct topic_value
 	return tool_ids(r, v->of[TOPIC_LAST_ELR], &p->last_known_elr);
 }
 
+static void sorted_ids_add_once(struct ids *s, int32_t id)
+{
+	size_t from = 0, to = s->len;
+
+	while (from < to) {
+		size_t middle = (from + to) / 2;
+
+		if (s->id[middle] == id)
+			return;
+		if (s->id[middle] < id)
+			from = middle + 1;
+		else
+			to = middle;
+	}
+	ids_add(s, id);
+	memmove(s->id + from + 1, s->id + from, (s->len - 1 - from) * sizeof(id));
+	s->id[from] = id;
+}
+
+static int tool_count_replicas(struct tool_reader *r, const struct ids *replicas)
+{
+	for (size_t i = 0; i < replicas->len; i++)
+		sorted_ids_add_once(&r->replica_nodes, replicas->id[i]);
+	r->n_replicas += replicas->len;
+	if (r->replica_nodes.len > TOOL_OUTPUT_NODES_MAX)
+		return tool_refuse(r, r->record_line, "there are more than %d nodes",
+				   TOOL_OUTPUT_NODES_MAX);
+	if (r->n_replicas > TOOL_OUTPUT_ALL_REPLICAS_MAX)
+		return tool_refuse(
+			r, r->record_line,
+			"there are more than %d replicas; ask about fewer topics at a time",
+			TOOL_OUTPUT_ALL_REPLICAS_MAX);
+	return 0;
+}
+
 static int tool_add_partition(struct tool_reader *r, const struct topic_values *v)
 {
 	struct described_topic *t = tool_last_topic(r);
@@ -386,7 +417,8 @@ static int tool_add_partition(struct tool_reader *r, const struct topic_values *
 			"a partition without the line of its topic above it; " SAVE_AGAIN);
 	p = GROW(t->partitions, t->n_partitions);
 	p->epoch = -1;
-	if (tool_partition_values(r, v, p) < 0)
+	if (tool_partition_values(r, v, p) < 0 ||
+	    tool_count_replicas(r, &p->replicas) < 0)
 		return -1;
 	defect = partition_defect(p, v);
 	/* Only the field behind it shows that an Isr is whole. */
@@ -417,23 +449,42 @@ static int described_topic_order(const void *x, const void *y)
 	return strcmp(a->name, b->name);
 }
 
-/* With --zookeeper, the tool listed only a topic's own settings. */
+static bool topic_lists_min_isr(const struct described_topic *t)
+{
+	return described_config(t, kafka_setting_rows[SETTING_MIN_ISR].key) != NULL;
+}
+
+bool tool_fill_min_isr(struct description *d, int64_t minimum)
+{
+	bool is_used = false;
+
+	for (size_t i = 0; i < d->n_topics; i++) {
+		if (topic_lists_min_isr(&d->topics[i]))
+			continue;
+		topic_add_config(&d->topics[i], SETTING_MIN_ISR,
+				 xasprintf("%lld", (long long)minimum));
+		is_used = true;
+	}
+	return is_used;
+}
+
+/* Through a broker, the tool lists each setting that is not Kafka's default. With --zookeeper, up to
+ * Kafka 2.8, it listed only a topic's own. Elr and a quorum rule that out; TopicId does not. */
 static void tool_inherit_min_isr(struct tool_reader *r)
 {
 	struct cluster_state *s = r->out;
 
-	if (s->settings.assumed & 1U << SETTING_MIN_ISR) {
-		if (r->may_inherit_min_isr)
-			cluster_state_assume(s, "min.insync.replicas is taken as 1 where "
-						"Configs lacks it");
+	if (!(s->settings.assumed & 1U << SETTING_MIN_ISR))
+		(void)tool_fill_min_isr(&s->now, s->settings.min_insync);
+	if (r->has_elr || r->mentions_quorum)
 		return;
-	}
 	for (size_t i = 0; i < s->now.n_topics; i++)
-		if (!described_config(&s->now.topics[i],
-				      kafka_setting_rows[SETTING_MIN_ISR].key))
-			topic_add_config(
-				&s->now.topics[i], SETTING_MIN_ISR,
-				xasprintf("%lld", (long long)s->settings.min_insync));
+		s->now.topics[i].configs_told = topic_lists_min_isr(&s->now.topics[i]);
+	cluster_state_explain(
+		s, MISSING_MIN_ISR,
+		"Configs lacks it, and older tools leave out the brokers' value",
+		"add the output of 'kafka-configs --describe --all --entity-type "
+		"brokers --entity-name ID', or state that value with --min-isr N");
 }
 
 static void tool_sort_observers(struct cluster_state *s)

@@ -298,6 +298,19 @@ static enum rule_id main_rule(const struct draws *d, size_t phase, size_t worklo
 	return best;
 }
 
+/* What keeps writes with acks=all back also stops consumers and coordinators, by other rules. */
+static enum rule_id rule_for_operation(enum rule_id id, enum operation operation)
+{
+	bool awaits = id == RULE_SILENT_REPLICA || id == RULE_REPLICA_RETRIES ||
+		      id == RULE_RETURNING_REPLICA;
+
+	if (!awaits && id != RULE_BELOW_MIN_ISR)
+		return id;
+	if (operation == OPERATION_CONSUME)
+		return awaits ? RULE_READ_AWAITS_REPLICA : RULE_READ_BELOW_MIN_ISR;
+	return operation == OPERATION_GROUP ? RULE_NO_COORDINATOR : id;
+}
+
 static struct expected_outage expect_outage(const struct draws *d, size_t phase,
 					    size_t workload, const struct simulation *s)
 {
@@ -311,7 +324,8 @@ static struct expected_outage expect_outage(const struct draws *d, size_t phase,
 		.n_targets = (int)s->workloads[workload].n_targets,
 		.ns = draws_range(d, &first->longest_ns, step, UNUSUAL),
 		.targets = draws_range(d, &first->targets, step, UNUSUAL),
-		.why = main_rule(d, phase, workload)};
+		.why = rule_for_operation(main_rule(d, phase, workload),
+					  s->workloads[workload].operation)};
 
 	for (size_t i = 0; i < d->n; i++)
 		e.to_end += first[i * per_draw].is_to_end;

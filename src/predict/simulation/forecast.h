@@ -104,7 +104,13 @@ void forecast_release(struct forecast *f);
 void forecast_mark_unknown(struct forecast *f);
 
 /* Why nothing is said about the outages of this workload, in any phase. NULL: something is. */
-const char *forecast_unknown_workload(const struct workload_plan *w);
+const char *forecast_unknown_workload(const struct forecast *f,
+				      const struct workload_plan *w);
+/* The same about the loss of its records. */
+const char *forecast_unknown_records(const struct forecast *f,
+				     const struct workload_plan *w);
+/* Is each controller a voter at the start, as the simulation takes it? */
+bool forecast_knows_voters(const struct forecast_input *in);
 
 /* ---- forecast_text.c ---- */
 

@@ -79,9 +79,10 @@ static void forecast_cluster_text(const struct forecast *f, struct strbuf *out)
 	if (failover_version_is_known(s))
 		strbuf_addf(out, "Kafka %d.%d, ", (int)(s->version / 100),
 			    (int)(s->version % 100));
-	strbuf_addf(out, "%s, %s (%zu can fail)",
-		    COUNTED(topology_brokers(f->in.topology), "broker"),
-		    COUNTED(voters, "controller"), quorum_minority(voters));
+	strbuf_addf(out, "%s, %s", COUNTED(topology_brokers(f->in.topology), "broker"),
+		    COUNTED(voters, "controller"));
+	if (forecast_knows_voters(&f->in))
+		strbuf_addf(out, " (%zu can fail)", quorum_minority(voters));
 	for (size_t i = 0; i < f->in.plan->n_topics; i++) {
 		const struct topic_plan *p = &f->in.plan->topics[i];
 
@@ -218,22 +219,34 @@ void forecast_unknown_text(const struct forecast *f, struct strbuf *out)
 		last = what ? what : last;
 	}
 	for (size_t i = 0; i < plan->n_workloads; i++) {
-		const char *why = forecast_unknown_workload(&plan->workloads[i]);
+		const struct workload_plan *w = &plan->workloads[i];
+		const char *why = forecast_unknown_workload(f, w);
+		const char *removal = forecast_unknown_records(f, w);
+		char *records = xasprintf("the records of %s", w->name);
 
 		if (why)
-			no_claim_line(plan->workloads[i].name, why, "", &lines, out);
+			no_claim_line(w->name, why, "", &lines, out);
+		if (removal)
+			no_claim_line(records, removal, "", &lines, out);
+		free(records);
 	}
+	for (size_t i = 0; i < plan->n_programs; i++)
+		no_claim_line(
+			plan->programs[i].name,
+			"there is no rule for a program's clients, groups or share groups",
+			"", &lines, out);
 }
 
 /* Whose rules were applied to the producers and consumers. */
-static void clients_text(const struct plan *plan, struct strbuf *out)
+static void clients_text(const struct forecast *f, struct strbuf *out)
 {
+	const struct plan *plan = f->in.plan;
 	bool has_java = false, has_default = false;
 
 	for (size_t i = 0; i < plan->n_workloads; i++) {
 		const struct workload_plan *w = &plan->workloads[i];
 
-		if (w->kind != WORKLOAD_REQUEST && !forecast_unknown_workload(w))
+		if (w->kind != WORKLOAD_REQUEST && !forecast_unknown_workload(f, w))
 			*(w->is_java ? &has_java : &has_default) = true;
 	}
 	if (has_java || has_default)
@@ -300,5 +313,5 @@ void forecast_text(const struct forecast *f, struct strbuf *out)
 		strbuf_addstr(
 			out,
 			"Longest outage of a partition; 2/6: of two of six partitions; out: to the end of the phase\n");
-	clients_text(f->in.plan, out);
+	clients_text(f, out);
 }

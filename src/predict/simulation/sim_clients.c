@@ -360,6 +360,7 @@ static void sim_add_target(struct sim_workload *w, int at)
 						  .recorded = RULE_NONE,
 						  .unread_why = RULE_NONE,
 						  .reader = CLIENT_RUNNING,
+						  .reader_why = RULE_NO_MEMBER,
 						  .moved_ns = NEVER,
 						  .ready_ns = NEVER};
 }

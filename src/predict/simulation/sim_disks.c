@@ -72,6 +72,11 @@ void sim_corrupt(struct simulation *s, const struct action_plan *a, int node)
 
 void sim_wipe_disk(struct simulation *s, UNUSED const struct action_plan *a, int node)
 {
+	/* Whether it keeps its directory id depends on how the image formats the disk. */
+	if (s->topology->quorum == QUORUM_DYNAMIC && s->nodes[node].is_voter)
+		sim_give_up(
+			s,
+			"wipe-disk of a voter in a dynamic quorum, which may lose its vote");
 	sim_crash(s, node);
 	sim_damage(s, node, NULL);
 	s->nodes[node].lacks_metadata = true;

@@ -68,7 +68,9 @@ static void sim_member_ends(struct simulation *s, struct sim_workload *w, int me
 	enum rule_id why = state == CLIENT_STOPPED ? RULE_MEMBER_STOPS
 						   : RULE_MEMBER_KILLED;
 
-	if (!g.is_group || g.is_static || state == CLIENT_PAUSED)
+	if (!g.is_group || state == CLIENT_PAUSED)
+		why = RULE_READER_AWAY;
+	else if (g.is_static)
 		why = RULE_STATIC_MEMBER;
 	for (size_t i = 0; i < w->n_targets; i++) {
 		struct sim_target *t = &w->targets[i];
@@ -76,6 +78,7 @@ static void sim_member_ends(struct simulation *s, struct sim_workload *w, int me
 		if (!sim_member_has(w, member, i))
 			continue;
 		t->reader = state;
+		t->reader_why = why;
 		t->expires_ns = expires_ns;
 		sim_leave_unread(t, expires_ns, why);
 	}
@@ -103,7 +106,7 @@ static void sim_members_join(struct simulation *s, struct sim_workload *w)
 		struct sim_target *t = &w->targets[i];
 
 		if (t->unread_why == RULE_NO_MEMBER)
-			sim_leave_unread(t, t->expires_ns, RULE_MEMBER_KILLED);
+			sim_leave_unread(t, t->expires_ns, t->reader_why);
 		if (t->unread_until_ns < s->now_ns + takes_ns)
 			sim_leave_unread(t, s->now_ns + takes_ns, RULE_MEMBER_JOINS);
 	}
@@ -122,9 +125,9 @@ static void sim_members_return(struct simulation *s, struct sim_workload *w, int
 		if (!sim_member_has(w, member, i) || t->reader == CLIENT_RUNNING)
 			continue;
 		if (s->now_ns < t->expires_ns && t->reader == CLIENT_PAUSED)
-			sim_leave_unread(t, s->now_ns, RULE_STATIC_MEMBER);
+			sim_leave_unread(t, s->now_ns, t->reader_why);
 		else if (s->now_ns < t->expires_ns && (!g.is_group || g.is_static))
-			sim_leave_unread(t, back_ns, RULE_STATIC_MEMBER);
+			sim_leave_unread(t, back_ns, t->reader_why);
 		else
 			joins = true;
 		w->needs_bootstrap |= t->reader != CLIENT_PAUSED;

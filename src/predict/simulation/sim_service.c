@@ -84,7 +84,7 @@ static enum rule_id sim_former_leader(struct simulation *s, const struct sim_par
 		return RULE_NONE; /* clients left it at once: its port was closed */
 	if (reads && p->leader != NO_INDEX && n->process == PROCESS_RUNNING &&
 	    sim_before(s, s->link_back_ns[p->former_leader * s->n_nodes + p->leader]))
-		return RULE_RETURNING_REPLICA;
+		return RULE_CONNECTIONS_RETRY;
 	return RULE_NONE;
 }
 

@@ -212,6 +212,7 @@ struct sim_target {
 	/* Of a consumer: the state of the member that reads the partition, and when the group
 	 * gives up on that member. */
 	enum client_state reader;
+	enum rule_id reader_why;
 	int64_t expires_ns;
 	/* No member of the group reads the partition until then. */
 	int64_t unread_until_ns;

@@ -247,7 +247,8 @@ static void sim_add_nodes(struct simulation *s, const struct node_traits *traits
 			.is_voter = (s->topology->nodes[i].roles & ROLE_CONTROLLER) != 0,
 			.process = PROCESS_RUNNING,
 			.traits = traits ? traits[i]
-					 : (struct node_traits){10 * NS_PER_S, 0},
+					 : (struct node_traits){.grace_ns = 10 *
+									    NS_PER_S},
 			.settings = *s->settings,
 			.moves_ns = NEVER,
 			.ends_ns = NEVER,

@@ -59,6 +59,9 @@ void restart_order_text(const struct what_if_answer *a, const struct restart_ord
 		strbuf_addstr(out,
 			      "The controllers are unknown: one broker at a time, and "
 			      "restart the active controller last.\n");
+	else if (w->in.evidence.voters_are_stated)
+		strbuf_addstr(out,
+			      "The active controller is unknown: restart it last.\n");
 	what_if_verdict_text(a, out);
 }
 
@@ -255,7 +258,7 @@ static void awaited_voters_text(const struct what_if *w, struct strbuf *out)
 	for (size_t i = 0; i < d->n_replicas; i++) {
 		int32_t id = d->replicas[i].id;
 
-		if (d->replicas[i].is_voter &&
+		if (d->replicas[i].is_voter && !ids_has(&w->lost_voters, id) &&
 		    (ids_has(&w->down, id) || ids_has(&w->behind, id)))
 			ids_add_once(&voters, id);
 	}
@@ -283,7 +286,8 @@ static void awaited_nodes_text(const struct what_if_answer *a,
 {
 	size_t from = out->len;
 
-	if (answer_loses_quorum(a, advice) && quorum_lacks_voters(a->all))
+	if (answer_loses_quorum(a, advice) &&
+	    (what_if_voters_away(a->all) || a->all->in.evidence.has_no_leader))
 		awaited_voters_text(a->all, out);
 	if (advice->remedy.n_awaiting) {
 		strbuf_addstr(out, out->len > from ? "; " : "");
@@ -300,6 +304,33 @@ static bool stop_is_too_large(const struct what_if_answer *a,
 	       (answer_loses_quorum(a, advice) && !quorum_lacks_voters(a->all));
 }
 
+static void lost_voters_text(const struct what_if *w, const struct restart_advice *advice,
+			     struct strbuf *out)
+{
+	const struct description *d = w->in.now;
+	/* add-controller takes the node's identity from this file */
+	const struct restart_advice on_node = {.servers = advice->servers,
+					       .client_config = "NODE.properties"};
+
+	for (size_t i = 0; i < d->n_replicas; i++) {
+		const struct described_replica *r = &d->replicas[i];
+
+		if (!r->is_voter || !r->directory || !ids_has(&w->lost_voters, r->id))
+			continue;
+		strbuf_addf(
+			out,
+			"- Make node %d a voter again; run the second command there, with its settings:\n    ",
+			r->id);
+		tool_command("kafka-metadata-quorum.sh", advice, out);
+		strbuf_addf(
+			out,
+			" remove-controller --controller-id %d --controller-directory-id %s\n    ",
+			r->id, r->directory);
+		tool_command("kafka-metadata-quorum.sh", &on_node, out);
+		strbuf_addstr(out, " add-controller\n");
+	}
+}
+
 static void remedy_steps_text(const struct what_if_answer *a,
 			      const struct restart_advice *advice, struct strbuf *out)
 {
@@ -310,6 +341,8 @@ static void remedy_steps_text(const struct what_if_answer *a,
 	if (awaited.len)
 		strbuf_addf(out, "- Start what is down, and wait (--wait TIME) for %s.\n",
 			    awaited.buf);
+	if (answer_loses_quorum(a, advice))
+		lost_voters_text(a->all, advice, out);
 	if (answer_loses_quorum(a, advice) && a->all->n_voters && a->all->n_voters < 3)
 		strbuf_addstr(
 			out,
@@ -369,6 +402,12 @@ void awaited_text(const struct what_if_answer *a, const struct restart_advice *a
 		return;
 	}
 	awaited_nodes_text(a, advice, out);
+	if (a->all->lost_voters.len && answer_loses_quorum(a, advice)) {
+		strbuf_addf(out, "%sremove-controller and add-controller for ",
+			    out->len > from ? "; " : "");
+		what_if_nodes_text(a->all, &a->all->lost_voters, out);
+		strbuf_addstr(out, " (time alone does not help)");
+	}
 	if (r->topics.len) {
 		strbuf_addf(out, "%sa change of ", out->len > from ? "; " : "");
 		what_if_topics_text(a->all->in.now, &r->topics, TOPICS_NAMED, out);

@@ -88,6 +88,9 @@ void node_loss_release(struct node_loss *l);
 /* Is it known to be an outage for some client if the nodes are stopped in an orderly way? */
 bool node_loss_is_outage(const struct node_loss *l);
 
+/* Does their crash leave an outage until one of them is back? */
+bool node_loss_lasts(const struct node_loss *l);
+
 /* The outages as things stand. */
 void model_current_outages(struct cluster_model *m, struct affected *out);
 

@@ -5,10 +5,6 @@
 
 #include <string.h>
 
-/* The pairs of 200 nodes can name tens of millions of topics. Above this number, each of their
- * lists has only the first few. */
-enum { PAIR_TOPICS_MOST = 300000, PAIR_TOPICS_KEPT = 3 };
-
 /* ---- as things stand ---- */
 
 static void what_if_count_brokers(struct what_if *w, const struct cluster_model *m)
@@ -35,6 +31,8 @@ static void what_if_current(struct what_if *w, struct cluster_model *m)
 	for (size_t i = 0; i < m->n_nodes; i++) {
 		const struct model_node *n = &m->nodes[i];
 
+		if (n->has_lost_vote)
+			ids_add(&w->lost_voters, n->id);
 		if (model_node_is_down(n))
 			ids_add(&w->down, n->id);
 		else if (n->is_behind)
@@ -64,44 +62,6 @@ static void what_if_nodes(struct what_if *w, struct cluster_model *m)
 		node_loss_judge(m, l);
 		w->n_nodes++;
 	}
-}
-
-static size_t affected_topics(const struct affected *a)
-{
-	return a->refuse_topics.len + a->offline_topics.len;
-}
-
-/* False: they list more than `most` topics, and some are not judged. */
-static bool what_if_judge_pairs(struct what_if *w, struct cluster_model *m, size_t most)
-{
-	size_t listed = 0;
-
-	for (size_t i = 0; i < w->n_nodes; i++)
-		for (size_t k = i + 1; k < w->n_nodes; k++) {
-			struct node_loss *l = &w->pairs[w->n_pairs++];
-
-			ids_add(&l->nodes, w->nodes[i].nodes.id[0]);
-			ids_add(&l->nodes, w->nodes[k].nodes.id[0]);
-			l->name = xasprintf("%s + %s", w->nodes[i].name,
-					    w->nodes[k].name);
-			node_loss_judge(m, l);
-			listed += affected_topics(&l->crash) + affected_topics(&l->stop);
-			if (listed > most)
-				return false;
-		}
-	return true;
-}
-
-static void what_if_pairs(struct what_if *w, struct cluster_model *m)
-{
-	w->pairs = xcalloc(w->n_nodes * (w->n_nodes + 1) / 2 + 1, sizeof(*w->pairs));
-	if (what_if_judge_pairs(w, m, PAIR_TOPICS_MOST))
-		return;
-	while (w->n_pairs)
-		node_loss_release(&w->pairs[--w->n_pairs]);
-	m->topics_listed_most = PAIR_TOPICS_KEPT;
-	(void)what_if_judge_pairs(w, m, SIZE_MAX);
-	m->topics_listed_most = SIZE_MAX;
 }
 
 static struct node_loss *what_if_rack(struct what_if *w, const char *rack)
@@ -254,6 +214,7 @@ void what_if_release(struct what_if *w)
 	affected_release(&w->rolling);
 	ids_release(&w->down);
 	ids_release(&w->behind);
+	ids_release(&w->lost_voters);
 	ids_release(&w->uncertain);
 	ids_release(&w->one_replica);
 	ids_release(&w->no_spare);

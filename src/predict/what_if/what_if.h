@@ -27,11 +27,17 @@ struct what_if {
 	size_t not_in_sync;
 	/* ids of the nodes that are down, of voters that lag, and of nodes in an unknown state */
 	struct ids down, behind, uncertain;
+	/* ids of the voters that came back with a new directory id */
+	struct ids lost_voters;
 	bool awaits_fencing;
 
 	/* ---- the table ---- */
 	struct node_loss *nodes, *racks, *pairs;
 	size_t n_nodes, n_racks, n_pairs;
+	/* If `pairs` has fewer than all, it has the first ones with a lasting outage. */
+	size_t n_all_pairs, n_lasting_pairs;
+	/* further pairs may have one */
+	bool pairs_are_uncertain;
 	/* index in `nodes`; n_nodes: none */
 	size_t worst;
 	/* while each node is stopped and started in turn */
@@ -58,6 +64,12 @@ void what_if_make_steps(struct what_if *w, const struct what_if_input *in,
 /* Would stopping and starting each node in turn be known to be an outage, as things stand? */
 bool what_if_rolling_is_outage(const struct what_if *w);
 
+/* The number of voters that are down or behind, and so may come back by themselves. */
+static inline size_t what_if_voters_away(const struct what_if *w)
+{
+	return w->n_voters - w->n_voters_up - w->lost_voters.len;
+}
+
 /* The answer to one call. Everything is borrowed. */
 struct what_if_answer {
 	const struct what_if *all;
@@ -73,6 +85,14 @@ struct what_if_answer {
 
 struct what_if_answer what_if_answer_of(const struct what_if *all,
 					const struct node_loss *steps, size_t n);
+
+/* ---- what_if_pairs.c ---- */
+
+/* So many pairs always have a row. */
+enum { PAIRS_SHOWN = 6 };
+
+/* The step of what_if_make() behind the single nodes. */
+void what_if_pairs(struct what_if *w, struct cluster_model *m);
 
 /* ---- what_if_text.c ---- */
 

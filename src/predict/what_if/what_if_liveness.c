@@ -1,4 +1,5 @@
 /* what_if_liveness.c - which nodes of a described cluster are up, down, or in an unknown state. */
+#include "base/mem.h"
 #include "predict/what_if/what_if_model.h"
 
 #include <string.h>
@@ -70,22 +71,49 @@ static bool voter_lags_too_long(const struct cluster_model *m,
 		       m->in->settings->quorum_fetch_ns / NS_PER_MS;
 }
 
+/* The row of the observer that the voter's node has become with a new directory id; or NULL. After
+ * the voter was replaced, its old directory is listed as an observer, with an earlier fetch. */
+static const struct described_replica *voter_successor(
+	const struct description *d, const struct described_replica *voter)
+{
+	const struct described_replica *latest = voter;
+
+	for (size_t i = 0;
+	     voter->directory && voter->id != d->leader && i < d->n_replicas; i++) {
+		const struct described_replica *r = &d->replicas[i];
+
+		if (r->id == voter->id && r->directory &&
+		    strcmp(r->directory, voter->directory) != 0 &&
+		    r->last_fetch_wall_ms > latest->last_fetch_wall_ms)
+			latest = r;
+	}
+	return latest == voter ? NULL : latest;
+}
+
+static void model_mark_voter(struct cluster_model *m, struct model_node *n)
+{
+	if (!n->is_voter)
+		*GROW(m->voters, m->n_voters) = (uint32_t)(n - m->nodes);
+	n->is_voter = true;
+}
+
 static void model_add_voters(struct cluster_model *m)
 {
 	const struct description *d = m->in->now;
 	const struct described_replica *leader = quorum_leader(d);
 
 	for (size_t i = 0; i < d->n_replicas; i++) {
-		const struct described_replica *r = &d->replicas[i];
+		const struct described_replica *r = &d->replicas[i], *successor;
 		struct model_node *n;
 
 		if (!r->is_voter)
 			continue;
 		n = &m->nodes[model_index(m, r->id)];
-		m->n_voters += !n->is_voter;
-		n->is_voter = true;
-		n->liveness = replica_liveness(r, leader);
-		n->is_behind = n->liveness == LIVENESS_UP &&
+		model_mark_voter(m, n);
+		successor = voter_successor(d, r);
+		n->has_lost_vote = successor != NULL;
+		n->liveness = replica_liveness(successor ? successor : r, leader);
+		n->is_behind = !successor && n->liveness == LIVENESS_UP &&
 			       voter_lags_too_long(m, r, leader);
 		if (n->liveness == LIVENESS_UNKNOWN && m->in->evidence.voters_follow &&
 		    quorum_time_ms(leader) < 0)
@@ -103,9 +131,8 @@ static void model_add_controllers(struct cluster_model *m)
 
 		if (!d->nodes[i].is_controller || n->is_voter)
 			continue;
-		n->is_voter = true;
+		model_mark_voter(m, n);
 		n->liveness = LIVENESS_UNKNOWN;
-		m->n_voters++;
 	}
 }
 
@@ -135,11 +162,13 @@ static void model_add_other_brokers(struct cluster_model *m)
 	for (size_t i = 0; i < m->n_nodes; i++) {
 		struct model_node *n = &m->nodes[i];
 
-		if (n->is_voter || n->liveness != LIVENESS_UNKNOWN)
+		if ((n->is_voter && !m->in->evidence.voters_are_stated) ||
+		    n->liveness != LIVENESS_UNKNOWN)
 			continue;
 		if (model_node_is_out_of_sync(n))
 			n->liveness = LIVENESS_DOWN;
-		else if (!m->in->evidence.lists_all_brokers)
+		else if (n->is_voter ? n->is_in_live_isr
+				     : !m->in->evidence.lists_all_brokers)
 			n->liveness = LIVENESS_UP;
 	}
 }
@@ -167,7 +196,7 @@ static void model_find_missing_voters(struct cluster_model *m)
 	for (size_t i = 0; i < m->n_nodes && m->missing_voters; i++)
 		m->missing_voters -= m->nodes[i].is_voter &&
 				     (model_node_is_down(&m->nodes[i]) ||
-				      m->nodes[i].is_behind);
+				      !model_node_votes(&m->nodes[i]));
 	for (size_t i = 0; i < m->n_nodes && m->missing_voters; i++) {
 		struct model_node *n = &m->nodes[i];
 

@@ -89,6 +89,11 @@ bool model_node_is_down(const struct model_node *n)
 	return n->liveness == LIVENESS_DOWN || n->liveness == LIVENESS_STUCK;
 }
 
+bool model_node_votes(const struct model_node *n)
+{
+	return n->is_voter && !n->is_behind && !n->has_lost_vote;
+}
+
 static bool model_node_serves(const struct model_node *n, enum outlook outlook)
 {
 	return !n->is_lost && (n->liveness == LIVENESS_UP ||
@@ -160,8 +165,12 @@ static void model_add_partition(struct cluster_model *m, struct model_partition 
 	p.isr_len = model_add_members(m, isr, from);
 	expected = replicas - model_add_observer_replicas(m, &p);
 	m->not_in_sync += expected > p.isr_len ? expected - p.isr_len : 0;
-	for (uint32_t i = 0; i < p.isr_len; i++)
-		m->nodes[m->members[p.members_from + i]].in_isr++;
+	for (uint32_t i = 0; i < p.isr_len; i++) {
+		struct model_node *n = &m->nodes[m->members[p.members_from + i]];
+
+		n->in_isr++;
+		n->is_in_live_isr |= p.leader != NO_MODEL_NODE;
+	}
 	m->partitions[m->n_partitions++] = p;
 }
 
@@ -327,6 +336,7 @@ void cluster_model_make(struct cluster_model *m, const struct what_if_input *in)
 void cluster_model_release(struct cluster_model *m)
 {
 	free(m->nodes);
+	free(m->voters);
 	free(m->partitions);
 	free(m->members);
 	free(m->replicas);
@@ -342,10 +352,10 @@ size_t model_voters_up(const struct cluster_model *m, enum outlook outlook)
 {
 	size_t up = 0, missing = m->missing_voters;
 
-	for (size_t i = 0; i < m->n_nodes; i++) {
-		const struct model_node *n = &m->nodes[i];
+	for (size_t i = 0; i < m->n_voters; i++) {
+		const struct model_node *n = &m->nodes[m->voters[i]];
 
-		if (!n->is_voter || n->is_behind)
+		if (!model_node_votes(n))
 			continue;
 		if (model_node_serves(n, outlook))
 			up++;

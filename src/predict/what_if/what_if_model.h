@@ -20,6 +20,8 @@ struct what_if_input {
 	const bool *ignored;
 	/* As if all nodes were up and all replicas in sync. The result has no pairs. */
 	bool by_design;
+	/* Each pair of nodes gets a row, as far as memory allows; otherwise most are only counted. */
+	bool lists_pairs;
 };
 
 /* The result borrows from `s`. */
@@ -65,6 +67,10 @@ struct model_node {
 	bool observes;
 	/* a voter that lags, so that it does not count towards the majority */
 	bool is_behind;
+	/* A voter that came back with a new directory id. `liveness` is that of its new process. */
+	bool has_lost_vote;
+	/* It is in the ISR of a partition that has a leader; without one, a dead node stays there. */
+	bool is_in_live_isr;
 	/* by the loss that is being looked at */
 	bool is_lost;
 	/* numbers of partitions */
@@ -94,6 +100,8 @@ struct cluster_model {
 	/* Those of node i, without ignored topics: replicas[node_from[i]] up to node_from[i + 1]. */
 	struct model_replica *replicas;
 	uint32_t *node_from;
+	/* indices in `nodes` */
+	uint32_t *voters;
 	size_t n_voters;
 	/* down, but unknown which */
 	size_t missing_voters;
@@ -116,6 +124,8 @@ void cluster_model_release(struct cluster_model *m);
 uint32_t model_index(const struct cluster_model *m, int32_t id);
 
 bool model_node_is_down(const struct model_node *n);
+/* Does it count towards the majority while it is up? */
+bool model_node_votes(const struct model_node *n);
 
 /* The members of its ISR that are up and not lost. */
 uint32_t partition_in_sync(const struct cluster_model *m, const struct model_partition *p,

@@ -10,8 +10,6 @@
 enum {
 	NAMES_SHOWN = 3,  /* topics in a row of the table */
 	TOPICS_SHOWN = 8, /* in a list of their own */
-	PAIRS_SHOWN = 6,  /* as rows; more are summed up */
-	PAIRS_NAMED = 6,
 	NODES_SHOWN = 12, /* of more, those with the same result share a row */
 };
 
@@ -101,13 +99,22 @@ static void current_outages_text(const struct what_if *w, struct strbuf *out)
 
 void what_if_current_text(const struct what_if *w, struct strbuf *out)
 {
+	size_t away = what_if_voters_away(w);
+
 	current_outages_text(w, out);
 	what_if_nodes_line(w, "now: down or starting: ", &w->down, out);
 	what_if_nodes_line(w, "now: behind the active controller: ", &w->behind, out);
-	if (w->n_voters_up < w->n_voters)
+	if (w->lost_voters.len) {
+		strbuf_addstr(out, "now: no vote, because of a new directory id: ");
+		what_if_nodes_text(w, &w->lost_voters, out);
+		strbuf_addstr(
+			out,
+			"\n   to mend it: kafka-metadata-quorum remove-controller, then add-controller\n");
+	}
+	if (away)
 		strbuf_addf(out, "now: %s%s down or behind\n",
 			    w->uncertain.len ? "at least " : "",
-			    COUNTED(w->n_voters - w->n_voters_up, "controller"));
+			    COUNTED(away, "controller"));
 	if (w->not_in_sync)
 		strbuf_addf(out, "now: %s not in sync\n",
 			    COUNTED(w->not_in_sync, "replica"));
@@ -234,7 +241,7 @@ static void node_losses_text(const struct what_if *w, size_t width, struct strbu
 
 static void losses_text(const struct what_if *w, struct strbuf *out)
 {
-	size_t n_pairs = w->n_pairs <= PAIRS_SHOWN ? w->n_pairs : 0;
+	size_t n_pairs = w->n_all_pairs <= PAIRS_SHOWN ? w->n_pairs : 0;
 	size_t width = losses_width(w->pairs, n_pairs,
 				    w->n_nodes > NODES_SHOWN ? 18 : 10);
 
@@ -255,27 +262,18 @@ static void losses_text(const struct what_if *w, struct strbuf *out)
 
 /* ---- what follows from it ---- */
 
-static bool node_loss_lasts(const struct node_loss *l)
-{
-	return !l->has_quorum || l->crash.refuse || l->crash.offline || l->prolonged;
-}
-
 static void pairs_text(const struct what_if *w, struct strbuf *out)
 {
-	size_t bad = 0, named = 0;
-	bool is_unknown = false;
+	size_t bad = w->n_lasting_pairs, named = 0;
 
-	for (size_t i = 0; i < w->n_pairs; i++) {
-		bad += node_loss_lasts(&w->pairs[i]);
-		is_unknown |= w->pairs[i].safety == SAFETY_UNKNOWN;
-	}
-	if (w->n_pairs <= PAIRS_SHOWN)
+	if (w->n_all_pairs <= PAIRS_SHOWN)
 		return;
 	strbuf_addf(
 		out,
 		"Pairs of nodes: %s%zu of %zu can crash together without a lasting outage",
-		is_unknown ? "at most " : "", w->n_pairs - bad, w->n_pairs);
-	for (size_t i = 0; i < w->n_pairs && bad <= PAIRS_NAMED; i++)
+		w->pairs_are_uncertain ? "at most " : "", w->n_all_pairs - bad,
+		w->n_all_pairs);
+	for (size_t i = 0; i < w->n_pairs && bad <= PAIRS_SHOWN; i++)
 		if (node_loss_lasts(&w->pairs[i]))
 			strbuf_addf(out, "%s%s", named++ ? ", " : "; not ",
 				    w->pairs[i].name);

@@ -26,12 +26,13 @@ static const char *controller_name(struct writer *w, const struct controller_spa
 static const char *quorum_shortage(struct writer *w, int64_t at_ns)
 {
 	const struct topology *t = &w->f->run->header.topology;
-	size_t voters = topology_voters(t), running = 0;
+	const struct voters_step *q = changes_voters_at(&w->f->changes, at_ns);
+	size_t voters = q->voters.len, running = 0;
 
 	for (size_t i = 0; i < t->len; i++) {
 		enum node_state state = node_state_before(w->f, i, at_ns);
 
-		running += (t->nodes[i].roles & ROLE_CONTROLLER) &&
+		running += voters_step_can_vote(q, t->nodes[i].id) &&
 			   state != NODE_STOPPED && state != NODE_PAUSED;
 	}
 	if (running >= quorum_majority(voters))

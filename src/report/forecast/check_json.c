@@ -25,7 +25,9 @@ static const struct json_row checked_rows[] = {
 	{"late_after_s", VALUE_SECONDS(struct checked_case_json, late_after_ns),
 	 "what is shorter is no outage"},
 	{"before_actions", CHECKED(is_early), "the phase is before the first action"},
-	{"result", CHECKED(result), "right, wrong, no claim, or - (nothing to compare)"},
+	{"result", CHECKED(result),
+	 "right, wrong, undecided (only the error bar reaches the prediction), no claim, "
+	 "or - (nothing to compare)"},
 	JSON_ROW_END,
 };
 static const struct json_table checked_table = {.name = "checked_case",
@@ -50,7 +52,7 @@ static const struct json_table checked_loss_table = {.name = "checked_loss",
 						     .rows = checked_loss_rows};
 
 struct check_json {
-	size_t right, wrong, no_claim;
+	size_t right, wrong, undecided, no_claim;
 	struct checked_case_json *cases;
 	size_t n_cases;
 	struct checked_loss_json *records;
@@ -61,6 +63,7 @@ struct check_json {
 static const struct json_row check_rows[] = {
 	{"right", CHECK(right), "number of cases, from the first action on"},
 	{"wrong", CHECK(wrong), NULL},
+	{"undecided", CHECK(undecided), NULL},
 	{"no_claim", CHECK(no_claim), NULL},
 	{"cases", VALUE_LIST(struct check_json, cases, n_cases, &checked_table),
 	 "each phase with each workload"},
@@ -97,6 +100,8 @@ void forecast_check_json(const struct forecast_check *o, struct strbuf *out)
 	const struct plan *plan = &o->findings->run->header.plan;
 	struct check_json j = {.right = o->count[AGREES] - o->count_early[AGREES],
 			       .wrong = o->count[DIFFERS] - o->count_early[DIFFERS],
+			       .undecided = o->count[UNDECIDED] -
+					    o->count_early[UNDECIDED],
 			       .no_claim = o->count[NO_CLAIM] - o->count_early[NO_CLAIM],
 			       .n_cases = plan->n_phases * plan->n_workloads};
 

@@ -1,7 +1,10 @@
 #include "report/forecast/what_if_json.h"
 
+#include "base/mem.h"
 #include "report/forecast/forecast_json.h"
 #include "report/forecast/remedy_json.h"
+
+#include <string.h>
 
 /* The context of all tables here is an array with the name of each topic. All lists share these
  * values, because a large cluster has millions of entries. */
@@ -25,7 +28,8 @@ static const struct json_row affected_rows[] = {
 	{"partitions", VALUE_AT(struct affected_json, partitions), NULL},
 	{"topics", VALUE_BY(struct affected_json, topics, "[s]", topic_names_json), NULL},
 	{"topics_left_out", VALUE_BY(struct affected_json, left_out, "~i", left_out_json),
-	 "number of further topics; only in pairs, if these have over 300 000 names together"},
+	 "number of further topics; in pairs, if these have over 300 000 names together, "
+	 "and wherever the names of one list of losses exceed 64 MiB"},
 	JSON_ROW_END,
 };
 static const struct json_table affected_table = {.name = "affected",
@@ -94,6 +98,41 @@ static const struct json_row loss_rows[] = {
 };
 static const struct json_table loss_table = {.name = "loss", .rows = loss_rows};
 
+/* The names of topics in one list of losses, each with its indentation. */
+enum { LOSS_NAMES_BYTES = 64 << 20, NAME_INDENT_BYTES = 16 };
+
+static void topics_fit(const struct description *d, struct ids *topics, size_t *left_out,
+		       size_t *bytes)
+{
+	size_t n = 0;
+
+	for (; n < topics->len && *bytes < LOSS_NAMES_BYTES; n++)
+		*bytes += strlen(d->topics[topics->id[n]].name) + NAME_INDENT_BYTES;
+	*left_out += topics->len - n;
+	topics->len = n;
+}
+
+static void affected_fit(const struct description *d, struct affected *a, size_t *bytes)
+{
+	topics_fit(d, &a->offline_topics, &a->offline_left_out, bytes);
+	topics_fit(d, &a->refuse_topics, &a->refuse_left_out, bytes);
+}
+
+/* A copy that borrows as many topics as fit. Caller frees. */
+static struct node_loss *losses_fit(const struct description *d,
+				    const struct node_loss *from, size_t n)
+{
+	struct node_loss *l = xcalloc(n + 1, sizeof(*l));
+	size_t bytes = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		l[i] = from[i];
+		affected_fit(d, &l[i].crash, &bytes);
+		affected_fit(d, &l[i].stop, &bytes);
+	}
+	return l;
+}
+
 /* ---- what is missing ---- */
 
 struct missing_json {
@@ -138,6 +177,7 @@ struct what_if_json {
 	struct what_if all;
 	struct what_if_answer answer;
 	const char *worst;
+	size_t pairs_left_out;
 	struct restart_advice advice;
 };
 
@@ -156,6 +196,9 @@ static const struct json_row what_if_rows[] = {
 	 "why the verdict is unknown"},
 	{"down", VALUE_PLAIN_LIST(struct what_if_json, all.down.id, all.down.len),
 	 "ids of the nodes that are down or starting"},
+	{"lost_voters",
+	 VALUE_PLAIN_LIST(struct what_if_json, all.lost_voters.id, all.lost_voters.len),
+	 "ids of the voters that have a new directory id, and so no vote"},
 	{"brokers", WHAT_IF(all.n_brokers), NULL},
 	{"controllers", WHAT_IF(all.n_voters), "0: unknown"},
 	{"controllers_up", WHAT_IF(all.n_voters_up), NULL},
@@ -175,7 +218,11 @@ static const struct json_row what_if_rows[] = {
 	 "topics with as many replicas as min.insync.replicas"},
 	{"nodes", WHAT_IF_LOSSES(all.nodes, all.n_nodes), NULL},
 	{"racks", WHAT_IF_LOSSES(all.racks, all.n_racks), NULL},
-	{"pairs", WHAT_IF_LOSSES(all.pairs, all.n_pairs), NULL},
+	{"pairs", WHAT_IF_LOSSES(all.pairs, all.n_pairs),
+	 "with over 400 nodes, only the first 1000 with a lasting outage"},
+	{"pairs_left_out", WHAT_IF(pairs_left_out), "number of further pairs"},
+	{"pairs_lasting", WHAT_IF(all.n_lasting_pairs),
+	 "number of all pairs whose crash leaves an outage until a node is back"},
 	{"steps", WHAT_IF_LOSSES(answer.steps, answer.n_steps), "of --stop and --then"},
 	{"batches", WHAT_IF_LOSSES(advice.order.batches, advice.order.len),
 	 "of --order: the nodes that are restarted together, in this order"},
@@ -200,12 +247,22 @@ void what_if_json(const struct what_if_answer *a, const struct restart_advice *a
 		  struct strbuf *out)
 {
 	const struct what_if *w = a->all;
-	struct what_if_json j = {
-		*w, *a, w->worst < w->n_nodes ? w->nodes[w->worst].name : NULL, *advice};
+	struct what_if_json j = {*w, *a,
+				 w->worst < w->n_nodes ? w->nodes[w->worst].name : NULL,
+				 w->n_all_pairs - w->n_pairs, *advice};
 	json_t *names = json_array();
 
 	for (size_t i = 0; i < w->in.now->n_topics; i++)
 		value_push(names, value_text(w->in.now->topics[i].name));
+	j.all.nodes = losses_fit(w->in.now, w->nodes, w->n_nodes);
+	j.all.racks = losses_fit(w->in.now, w->racks, w->n_racks);
+	j.all.pairs = losses_fit(w->in.now, w->pairs, w->n_pairs);
+	j.advice.order.batches = losses_fit(w->in.now, advice->order.batches,
+					    advice->order.len);
 	value_dump(json_table_object(&what_if_table, &j, names), out);
+	free(j.all.nodes);
+	free(j.all.racks);
+	free(j.all.pairs);
+	free(j.advice.order.batches);
 	json_decref(names);
 }

@@ -54,12 +54,17 @@ json_make_fn capture_json; /* of a struct findings */
 extern const struct json_table whole_cluster_table, partition_outage_table,
 	weakness_table;
 
+/* results_changes.c */
+extern const struct json_table change_table, skip_table;
+
 /* results_application.c */
 extern const struct json_table application_table, application_client_table,
 	client_problem_table, checklist_item_table;
 json_make_fn application_json; /* of findings.application */
 
 /* results_advice.c */
+/* The name of a workload, by its index in the plan. */
+json_make_fn workload_index_json;
 extern const struct json_table loss_table, next_step_table, advised_setting_table;
 json_make_fn next_steps_json; /* of a struct expect_result */
 

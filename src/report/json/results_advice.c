@@ -4,7 +4,7 @@
 #include "advice/advice.h"
 #include "analyse/records/losses.h"
 
-static json_t *loss_workload_json(const void *context, const void *workload)
+json_t *workload_index_json(const void *context, const void *workload)
 {
 	const struct results *r = context;
 
@@ -17,7 +17,7 @@ static json_t *loss_cause_json(UNUSED const void *context, const void *cause)
 }
 
 static const struct json_row loss_rows[] = {
-	{"workload", VALUE_BY(struct loss, workload, "s", loss_workload_json), NULL},
+	{"workload", VALUE_BY(struct loss, workload, "s", workload_index_json), NULL},
 	{"records", VALUE_AT(struct loss, damage.records), "number"},
 	{"from_ns", VALUE_AT(struct loss, damage.from_ns),
 	 "when the first one was acknowledged; bulk: the start of the load"},
@@ -25,7 +25,7 @@ static const struct json_row loss_rows[] = {
 	{"partitions", VALUE_PLAIN_LIST(struct loss, partitions.id, partitions.len),
 	 "the members below are about the first one"},
 	{"cause", VALUE_BY(struct loss, cause, "s", loss_cause_json),
-	 "damaged log, unclean election, not copied (acks=1) or unknown"},
+	 "damaged log, unclean election, not copied (acks=1), topic deleted, tombstone missed or unknown"},
 	{"cause_ns", VALUE_INSTANT(struct loss, cause_ns),
 	 "when the log was damaged, or the leader changed"},
 	{"old_leader", VALUE_KNOWN(struct loss, old_leader), NULL},

@@ -67,6 +67,8 @@ const struct json_table client_error_table = {.name = "client_error",
 static const struct json_row client_group_rows[] = {
 	{"name", GROUP(name), NULL},
 	{"consumer_protocol", GROUP(has_consumer_protocol), "group.protocol=consumer"},
+	{"share_group", GROUP(is_share_group),
+	 "its commits are requests that acknowledge records"},
 	{"session_timeout_ms", VALUE_KNOWN(struct client_group, session_timeout_ms),
 	 NULL},
 	{"rebalance_timeout_ms", VALUE_KNOWN(struct client_group, rebalance_timeout_ms),

@@ -47,6 +47,7 @@ static json_t *partition_outages_json(const void *context, const void *at)
 static json_t *weakness_kind_json(UNUSED const void *context, const void *kind)
 {
 	static const char *const names[] = {[WEAKNESS_VOTERS] = "voters",
+					    [WEAKNESS_LOST_VOTER] = "lost-voter",
 					    [WEAKNESS_BROKERS] = "brokers",
 					    [WEAKNESS_REPLICAS] = "replicas",
 					    [WEAKNESS_MIN_ISR] = "min-isr",
@@ -63,7 +64,7 @@ static json_t *weakness_future_json(UNUSED const void *context, const void *futu
 #define WEAKNESS(member) VALUE_AT(struct weakness, member)
 static const struct json_row weakness_rows[] = {
 	{"kind", VALUE_BY(struct weakness, kind, "s", weakness_kind_json),
-	 "voters, brokers, replicas, min-isr or not-creatable"},
+	 "voters, lost-voter, brokers, replicas, min-isr or not-creatable"},
 	{"setting", WEAKNESS(setting), "the setting to change"},
 	{"value", WEAKNESS(value), "its value; or the number of voters or brokers"},
 	{"needed", WEAKNESS(needed), NULL},

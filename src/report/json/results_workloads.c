@@ -363,7 +363,7 @@ static const struct json_row transactions_rows[] = {
 	{"commit_p50_ns", TRANSACTIONS_NS(commit_p50_ns), "duration of the commits"},
 	{"commit_max_ns", TRANSACTIONS_NS(commit_max_ns), NULL},
 	{"blocked_ns", TRANSACTIONS(blocked_ns),
-	 "longest time in which no transaction could be ended"},
+	 "longest time in which no transaction could be committed"},
 	{"blocked_at_ns", VALUE_INSTANT(struct transactions_finding, blocked_at_ns),
 	 "its start"},
 	{"first_broken",

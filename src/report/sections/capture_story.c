@@ -192,9 +192,11 @@ static void story_add_writes(struct sentences *all, const struct findings *f,
 
 static struct message client_group_text(const struct client_group *g)
 {
-	struct message text = MESSAGE(CAPTURED_GROUP, message_text(g->name),
-				      message_number(g->joins),
-				      message_number(g->commits));
+	struct message values[] = {message_text(g->name), message_number(g->joins),
+				   message_number(g->commits), MESSAGE_NONE};
+	struct message text = message_make(g->is_share_group ? MSG_CAPTURED_SHARE_GROUP
+							     : MSG_CAPTURED_GROUP,
+					   values);
 
 	return g->session_timeout_ms < 0
 		       ? text

@@ -26,10 +26,6 @@ static void paragraph_append(const struct report_paragraph *a, struct sentences 
 }
 
 /* "", or the ending of a plural. */
-static const char *plural_ending(uint64_t n)
-{
-	return n == 1 ? "" : "s";
-}
 
 static void paragraph_append_workloads(const struct report_paragraph *a, size_t phase)
 {

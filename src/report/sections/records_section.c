@@ -47,7 +47,7 @@ static void records_add_sum(const struct report *r)
 	const struct findings *f = r->f;
 	struct tally sum = subject_of_producers(f, NULL).tally;
 	struct strbuf b = STRBUF_INIT;
-	uint64_t unasked = 0;
+	uint64_t unasked = 0, skipped = 0;
 
 	for (struct subject s = {0}; subject_next_of(f, SOURCE_LEDGER, &s);)
 		if (!f->workloads[s.workload].measurable)
@@ -60,9 +60,21 @@ static void records_add_sum(const struct report *r)
 	records_append_count(&b, sum.unknown - unasked, "without a response");
 	records_append_count(&b, unasked, "sent with acks=0");
 	records_append_count(&b, sum.unverified, "not verified");
-	if (f->replicas.len)
+	records_append_count(&b, sum.expired, "deleted from the start of the log");
+	records_append_count(&b, sum.compacted, "compacted");
+	if (sum.compacted && !sum.lost && !sum.unverified)
+		strbuf_addstr(&b, " (each key has its last value)");
+	for (size_t i = 0; i < f->n_skips; i++)
+		skipped += f->skips[i].records;
+	if (skipped)
+		strbuf_addf(&b, "; " BAD_TEXT("%" PRIu64 " skipped by consumers"),
+			    skipped);
+	if (f->replicas.unread < f->replicas.len)
 		strbuf_addf(&b, "; %zu of %zu replicas identical", f->replicas.same,
-			    f->replicas.len);
+			    f->replicas.len - f->replicas.unread);
+	if (f->replicas.unread)
+		strbuf_addf(&b, "; %zu replica%s not compared", f->replicas.unread,
+			    f->replicas.unread == 1 ? "" : "s");
 	(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", strbuf_text(&b));
 	strbuf_release(&b);
 }
@@ -107,7 +119,8 @@ void section_records(const struct report *r)
 		report_add_table(r, &t, section_title(SECTION_RECORDS, r->lang), false);
 	}
 	for (struct subject s = {0}; subject_next_of(f, SOURCE_LEDGER, &s);) {
-		if (!has_table || s.tally.lost || s.tally.rejected_found)
+		if (!has_table || s.tally.lost || s.tally.rejected_found ||
+		    s.tally.expired || s.tally.compacted)
 			report_add(r, story_record_counts(f, &s), STYLE_BAD);
 		if (r->detail == DETAIL_FULL)
 			report_add(r, story_wrong_records(f, &s), STYLE_BAD);

@@ -41,6 +41,10 @@ struct sentences story_record_counts(const struct findings *f, const struct subj
 			      message_number(s->tally.reordered),
 			      message_number(s->tally.unverified),
 			      message_number(s->tally.unaccounted)));
+	if (s->tally.expired || s->tally.compacted)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(RECORDS_REMOVED, message_number(s->tally.expired),
+				      message_number(s->tally.compacted)));
 	if (s->tally.unknown_found)
 		sentences_add(
 			&all, SENTENCE_DETAIL,
@@ -103,6 +107,15 @@ struct message sentence_loss_cause(const struct findings *f, const struct loss *
 			       sentence_action_at(f, &f->actions[l->damage.action]),
 			       sentence_node(f, l->new_leader),
 			       findings_target(f, l->workload, l->partitions.id[0]));
+	case LOSS_TOPIC_DELETED:
+		return MESSAGE(
+			EXIT_AT,
+			MESSAGE(TOPIC_DELETED,
+				message_text(f->run->header.plan.workloads[l->workload]
+						     .topic)),
+			message_at(l->cause_ns - f->begin_ns));
+	case LOSS_TOMBSTONE_MISSED:
+		return MESSAGE(KEYS_RETURNED, sentence_node(f, l->new_leader));
 	case LOSS_NOT_COPIED: return sentence_new_leader(f, l, MSG_LOSS_NOT_COPIED);
 	case LOSS_UNCLEAN_ELECTION:
 		m = sentence_new_leader(f, l, MSG_LOSS_UNCLEAN);
@@ -143,6 +156,31 @@ struct sentences story_wrong_records(const struct findings *f, const struct subj
 			      MESSAGE(LOST_MORE, message_number(s->tally.lost -
 								ledger->n_first_lost)));
 	return all;
+}
+
+/* ---- never received ---- */
+
+struct message sentence_skip(const struct findings *f, const struct skipped_records *k)
+{
+	return MESSAGE(NEVER_RECEIVED,
+		       message_text(f->run->header.plan.workloads[k->workload].name),
+		       message_number(k->records));
+}
+
+struct message sentence_skip_cause(const struct skipped_records *k)
+{
+	static const enum msg_id causes[] = {[SKIP_RETENTION] = MSG_SKIP_RETENTION,
+					     [SKIP_DELETED] = MSG_SKIP_DELETED,
+					     [SKIP_TOMBSTONE] = MSG_SKIP_TOMBSTONE,
+					     [SKIP_TRUNCATION] = MSG_SKIP_TRUNCATION,
+					     [SKIP_RESET] = MSG_SKIP_RESET};
+	struct message why = message_make(causes[k->cause], NULL);
+
+	if (*k->value)
+		message_append(
+			&why, "",
+			MESSAGE(ABOUT, message_textf("%s=%s", k->setting, k->value)));
+	return why;
 }
 
 /* ---- transactions ---- */
@@ -225,6 +263,10 @@ struct sentences story_other_records(const struct findings *f)
 				&all, SENTENCE_DETAIL,
 				sentence_broken_transaction(f, &x->first_broken[k]));
 	}
+	for (size_t i = 0; i < f->n_skips; i++)
+		sentences_add(&all, SENTENCE_BAD,
+			      MESSAGE(STORY_WHY, sentence_skip(f, &f->skips[i]),
+				      sentence_skip_cause(&f->skips[i])));
 	sentences_add(&all, 0, arrival_unchecked_remark(f));
 	if (unchecked_foreign_records(f))
 		sentences_add(

@@ -38,4 +38,8 @@ struct message sentence_disks(const struct findings *f);
 /* "kafka1 966 MiB" */
 struct message sentence_disk(const struct findings *f, int32_t node, int64_t bytes);
 
+/* "ingest never received 610 records", and why. */
+struct message sentence_skip(const struct findings *f, const struct skipped_records *k);
+struct message sentence_skip_cause(const struct skipped_records *k);
+
 #endif

@@ -22,6 +22,8 @@
 	X(THROUGHPUT, section_throughput, SCREEN, "throughput", "load test",            \
 	  SECTION_THROUGHPUT)                                                           \
 	X(LEADERS, section_leaders, FULL, "leaders", "", SECTION_LEADERS)               \
+	X(CHANGES, section_changes, FULL, "changes", "", SECTION_CHANGES)               \
+	X(ASKED, section_asked, SCREEN, "asked", "asked", SECTION_ASKED)                \
 	X(LOGS, section_logs, FULL, "logs", "", PAGE_LOGS)                              \
 	X(RECORDS, section_records, SCREEN, "settled", "records", PAGE_RECONCILIATION)  \
 	X(IDS, section_ids, SCREEN, "ids", "ids", SECTION_IDS)                          \
@@ -99,7 +101,7 @@ bool report_is_about_application(const struct report *r);
 /* Those that have a file of their own. */
 section_fn section_phases, section_actions, section_outages, section_availability,
 	section_throughput, section_leaders, section_logs, section_records,
-	section_expectations;
+	section_expectations, section_changes, section_asked;
 
 /* Takes them. See tree_add_sentences(). */
 void report_add(const struct report *r, struct sentences all, enum style bad);

@@ -136,4 +136,9 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 void verdict_append_lines(const struct loaded_run *t, const struct expect_result *j,
 			  struct strbuf *out);
 
+static inline const char *plural_ending(uint64_t n)
+{
+	return n == 1 ? "" : "s";
+}
+
 #endif

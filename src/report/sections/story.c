@@ -261,6 +261,8 @@ static struct message story_outage_what(const struct findings *f,
 {
 	struct message names = story_names(f, who, sum), what;
 	struct message length = story_outage_length(f, sum->longest);
+	const struct outage *o = &sum->longest->outage;
+	int64_t waited_ns = o->to_ns - o->from_latest_ns;
 
 	if (window_is_silent_broker(f, sum->longest))
 		what = MESSAGE(STORY_WHY, names, story_silence(f, who, sum, length));
@@ -268,6 +270,10 @@ static struct message story_outage_what(const struct findings *f,
 		what = MESSAGE(STORY_OUTAGE, names, length, story_parts(f, sum));
 	else
 		what = MESSAGE(STORY_OUTAGE_TOO, names, length, story_parts(f, sum));
+	if (sum->longest->operation == OPERATION_CONSUME &&
+	    story_outage_is_vague(sum->longest) && !sum->longest->outage.open &&
+	    2 * waited_ns < o->to_ns - o->from_ns)
+		what = MESSAGE(RECORDS_WAITED_ONLY, what, message_duration(waited_ns));
 	return story_lasts_to_the_end(f, sum->longest) ? MESSAGE(STORY_TO_THE_END, what)
 						       : what;
 }
@@ -444,7 +450,9 @@ void story_make(struct story *s, const struct findings *f)
 	story_add_outages(s, f);
 	story_add_slow_loads(s, f);
 	story_add_elections(s, f);
+	story_add_changes(s, f);
 	story_add_losses(s, f);
+	story_add_skips(s, f);
 	story_add_duplicates(s, f);
 	story_add_fatal_errors(s, f);
 	if (f->observed)

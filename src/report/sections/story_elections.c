@@ -28,7 +28,7 @@ static int64_t story_next_election_ns(const struct findings *f, election_fn *is_
 	int64_t next_ns = f->end_ns;
 
 	for (size_t t = 0; t < plan->n_topics; t++)
-		for (int32_t p = 0; p < plan->topics[t].partitions; p++) {
+		for (int32_t p = 0; p < f->topics[t].n_partitions; p++) {
 			struct partition_history h = partition_history_of(f, t, p);
 
 			for (size_t i = 0; i < h.len && h.steps[i].at_ns < next_ns; i++)
@@ -65,7 +65,7 @@ static void story_add_election(struct story *s, const struct findings *f,
 	struct story_election e = {.at_ns = at_ns, .partitions = MESSAGE_NONE};
 
 	for (size_t t = 0; t < plan->n_topics; t++)
-		for (int32_t p = 0; p < plan->topics[t].partitions; p++)
+		for (int32_t p = 0; p < f->topics[t].n_partitions; p++)
 			story_election_add(&e, f, is_kind, t, p);
 	if (e.n_partitions > NAMES_SHOWN)
 		e.partitions = MESSAGE(STORY_MORE, e.partitions,

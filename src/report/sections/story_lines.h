@@ -29,4 +29,12 @@ void story_add_duplicates(struct story *s, const struct findings *f);
 void story_add_fatal_errors(struct story *s, const struct findings *f);
 void story_add_slow_loads(struct story *s, const struct findings *f);
 
+void story_add_skips(struct story *s, const struct findings *f);
+
+/* story_changes.c */
+void story_add_changes(struct story *s, const struct findings *f);
+/* Whose transaction timed out; NULL: it is another change, or about the user's client. */
+const struct workload_plan *change_transactional_workload(const struct findings *f,
+							  const struct cluster_change *c);
+
 #endif

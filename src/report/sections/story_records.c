@@ -78,7 +78,31 @@ void story_add_duplicates(struct story *s, const struct findings *f)
 	}
 }
 
+void story_add_skips(struct story *s, const struct findings *f)
+{
+	for (size_t i = 0; i < f->n_skips && i < LOSSES_SHOWN; i++) {
+		const struct skipped_records *k = &f->skips[i];
+
+		story_add(s, k->at_ns == NEVER ? f->end_ns : k->at_ns,
+			  sentence_skip(f, k))
+			->why = sentence_skip_cause(k);
+	}
+}
+
 /* ---- fatal errors ---- */
+
+/* librdkafka speaks of a newer instance also where the transaction has timed out. */
+static struct message story_fatal_cause(const struct findings *f,
+					const struct workload_plan *w, const char *error,
+					int64_t at_ns)
+{
+	FOR_EACH_CHANGE (c, &f->changes)
+		if (c->at_ns <= at_ns && change_transactional_workload(f, c) == w &&
+		    (strstr(error, "fenced") || strstr(error, "epoch")))
+			return MESSAGE(FENCED_BY_TIMEOUT,
+				       message_at(c->at_ns - f->begin_ns));
+	return message_text(error);
+}
 
 static bool event_is_fatal_of(const struct event *ev, const char *workload)
 {
@@ -105,7 +129,7 @@ static bool story_add_fatal_error(struct story *s, const struct findings *f,
 		return false;
 	error = client_fatal_error(first, &is_replaced);
 	what = MESSAGE(STORY_FATAL, message_text(w->name), message_number(n));
-	why = message_text(error);
+	why = story_fatal_cause(f, w, error, first->at_ns);
 	if (is_replaced)
 		what = MESSAGE(STORY_REPLACED, what);
 	story_add(s, first->at_ns, what)->why = why;

@@ -57,7 +57,7 @@ static struct message watch_progress(const struct findings *f, const struct subj
 	struct subject_outage told = subject_unended_outage(f, s);
 
 	if (!s->is_measured)
-		return MESSAGE(WATCH_NO_COMMITS, subject_name(f, s));
+		return watch_unmeasured_message(w);
 	if (!w->records && s->kind == SUBJECT_TOPIC)
 		return MESSAGE(WATCH_NO_RECORDS, subject_name(f, s));
 	if (watch_had_nothing_to_read(w))
@@ -84,6 +84,12 @@ struct message sentence_watch(const struct findings *f, const struct subject *s)
 		message_append(
 			&m, "; ",
 			MESSAGE(WATCH_STOPPED_EARLY, message_text(w->stopped_program)));
+	if (w->overtaken)
+		m = message_make(
+			w->is_share_group ? MSG_WATCH_SHARE_OVERTAKEN
+					  : MSG_WATCH_OVERTAKEN,
+			(struct message[]){m, message_number((uint64_t)w->overtaken),
+					   MESSAGE_NONE});
 	for (size_t i = 0; i < w->unseen.len; i++)
 		unseen_ns += span_ns(w->unseen.at[i]);
 	return unseen_ns ? MESSAGE(WATCH_UNSEEN, m, message_duration(unseen_ns)) : m;
@@ -92,7 +98,7 @@ struct message sentence_watch(const struct findings *f, const struct subject *s)
 static bool watch_is_troubled(const struct subject *s)
 {
 	return s->comeback != COMEBACK_YES || s->watch->drained == WATCH_NO ||
-	       s->watch->stopped_program;
+	       s->watch->stopped_program || s->watch->overtaken;
 }
 
 static void story_add_watch_details(struct sentences *all, const struct findings *f,
@@ -153,10 +159,23 @@ static struct message sentence_program(const struct findings *f,
 
 /* ---- all of them ---- */
 
+/* Then the user's programs need no topic of their own. */
+static bool plan_feeds_consumers(const struct plan *plan)
+{
+	bool produces = false;
+
+	for (size_t i = 0; i < plan->n_programs; i++)
+		if (plan->programs[i].program_role != PROGRAM_CONSUMER)
+			return false;
+	for (size_t i = 0; i < plan->n_workloads; i++)
+		produces |= plan->workloads[i].kind == WORKLOAD_PRODUCE;
+	return produces && plan->n_programs;
+}
+
 static void story_add_watch_limits(struct sentences *all, const struct findings *f)
 {
 	const struct plan *plan = &f->run->header.plan;
-	bool is_written = false;
+	bool is_written = plan_feeds_consumers(plan);
 
 	for (struct subject s = {0}; subject_next_watched(f, &s);)
 		is_written |= s.watch->records > 0;

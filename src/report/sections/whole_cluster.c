@@ -7,7 +7,15 @@ enum { REMEDIES_SHOWN = 3 };
 
 /* ---- partitions ---- */
 
-/* Those with a lasting outage in `state`, unless they have one in `worse` as well. */
+static bool outage_is_mostly(const struct partition_outage *o,
+			     const struct partition_outage *worse)
+{
+	return partition_outages_share_partition(worse, o) &&
+	       (o->state != PARTITION_REFUSING ||
+		10 * (worse->to_ns - worse->from_ns) >= 9 * (o->to_ns - o->from_ns));
+}
+
+/* Those with a lasting outage in `state`, unless most of it was one in `worse`. */
 static struct message partitions_that_stayed(const struct findings *f,
 					     enum partition_state state,
 					     enum partition_state worse)
@@ -22,7 +30,7 @@ static struct message partitions_that_stayed(const struct findings *f,
 		if (o->is_lasting && o->state == worse)
 			last_worse = o;
 		if (!o->is_lasting || o->state != state ||
-		    partition_outages_share_partition(last_worse, o))
+		    outage_is_mostly(o, last_worse))
 			continue;
 		partition_sum_add(&sum, o, last, o->from_ns, o->to_ns);
 		last = o;

@@ -429,13 +429,23 @@ char *timeline_row_label(const struct timeline_row *r, enum lang lang)
 	return xstrdup(r->name ? r->name : message_in(&r->what, lang));
 }
 
+/* They look alike, and "idle" stands for both. */
+static bool state_is_idle(enum msg_id state)
+{
+	return state == MSG_STATE_IDLE || state == MSG_STATE_NOTHING_TO_READ;
+}
+
 static void legend_insert(struct legend *l, const struct row_bar *b)
 {
 	size_t at;
 
 	for (at = 0; at < l->len; at++)
-		if (l->key[at].state == b->state)
+		if (l->key[at].state == b->state ||
+		    (state_is_idle(b->state) && state_is_idle(l->key[at].state))) {
+			if (b->state == MSG_STATE_IDLE)
+				l->key[at].state = b->state;
 			return;
+		}
 	if (l->len == ARRAY_LEN(l->key))
 		return;
 	for (l->len++; at > 0 && l->key[at - 1].look > b->look; at--)

@@ -63,13 +63,12 @@ def result_of(expected: Mapping | None, case: Mapping) -> str:
     """As `kchaos plan RUN` decides it."""
     if not expected:
         return "no claim"
-    off, late, observed = TOLERANCE_S + case["bar_s"], case["late_after_s"], case["observed_s"]
-    is_right = (
-        expected["least_s"] - off <= observed <= max(expected["most_s"], late) + off
-        or (case["to_end"] and expected["to_end"] > 0.3)
-        or (observed <= late and expected["least_s"] <= late + TOLERANCE_S)
-    )
-    return "right" if is_right else "wrong"
+    late = case["late_after_s"]
+    observed = max(case["observed_s"], late)
+    off = max(expected["least_s"] - observed, observed - max(expected["most_s"], late))
+    if off <= TOLERANCE_S or (case["to_end"] and expected["to_end"] > 0.3):
+        return "right"
+    return "undecided" if off - case["bar_s"] <= TOLERANCE_S else "wrong"
 
 
 def add_run(kchaos: str, run: Path, of_run: Score, of_scenario: Score) -> None:
@@ -95,8 +94,8 @@ def share(part: int, whole: int) -> str:
 def show(title: str, score: Score) -> None:
     print(f"\n{title}")
     for group, n in score.cases.items():
-        right, unknown = share(n["right"], n["right"] + n["wrong"]), share(n["no claim"], n.total())
-        print(f"  cases {group}: right {right}; no claim {unknown}")
+        right, unknown = share(n["right"], n.total() - n["no claim"]), share(n["no claim"], n.total())
+        print(f"  cases {group}: right {right}; undecided {n['undecided']}; no claim {unknown}")
     if score.widths:
         print(f"  median width of the range, with an outage: {statistics.median(score.widths):.1f} s")
     for claim in ("none lost", "may be lost", "no claim"):

@@ -111,6 +111,7 @@ static void analyse(struct cluster_state *s, struct strbuf *text)
 	struct what_if_answer a;
 	struct what_if w;
 
+	in.lists_pairs = true;
 	what_if_make(&w, &in);
 	for (size_t i = 0; i < w.n_nodes; i++) {
 		must_be_possible(&w, &w.nodes[i]);

@@ -3,6 +3,7 @@
 #include "kafka/protocol/api_groups.h"
 #include "kafka/protocol/api_partitions.h"
 #include "kafka/protocol/api_sasl.h"
+#include "kafka/protocol/api_voters.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -32,7 +33,15 @@ static const struct response *const messages[] = {
 	&list_groups_response,
 	&describe_acls_response,
 	&group_offsets_response,
+	&share_offsets_response,
+	&create_partitions_response,
+	&add_voter_response,
+	&remove_voter_response,
 };
+
+static const enum kapi descriptions[] = {KAPI_CONSUMER_GROUP_DESCRIBE,
+					 KAPI_SHARE_GROUP_DESCRIBE, KAPI_DESCRIBE_GROUPS,
+					 KAPI_STREAMS_GROUP_DESCRIBE};
 
 /* What callers do with a message. */
 static void use(const struct response *m, void *read)
@@ -115,9 +124,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (i < ARRAY_LEN(messages))
 		rc = read_message(messages[i], &r, data[0] >> 6, &e);
 	else if (i == ARRAY_LEN(messages) + 2)
-		rc = described(data[0] >> 7 ? KAPI_DESCRIBE_GROUPS
-					    : KAPI_CONSUMER_GROUP_DESCRIBE,
-			       &r, &e);
+		rc = described(descriptions[data[0] >> 6], &r, &e);
 	else
 		rc = i == ARRAY_LEN(messages) ? handshake(&r, &e) : authenticated(&r, &e);
 	if (rc == 0 ? e.kind != ERR_NONE : e.kind != ERR_ENVIRONMENT)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from recording import Json, Recording
 
-PRODUCE, FETCH = 0, 1
+PRODUCE, FETCH, SHARE_FETCH = 0, 1, 78
 
 
 class Client(NamedTuple):

@@ -16,6 +16,7 @@ from collections import Counter
 from pathlib import Path
 
 from captured_records import check_capture
+from changes import check_changes
 from ids import check_ids
 from read_back import check_read_back
 from reasons import WITHOUT_CAUSE, check_controllers, check_exits, check_reasons
@@ -45,6 +46,7 @@ def check(run: Recording, results: Json, exit_code: int | None) -> Remarks:
     check_verdicts(Facts(cluster, scheduled, read_back, windows, ids, captured), results, remarks)
     check_reasons(cluster, scheduled, results, remarks)
     check_controllers(cluster, results, remarks)
+    check_changes(cluster, scheduled, results, remarks)
     check_exits(cluster, results, remarks)
     return remarks
 

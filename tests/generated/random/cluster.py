@@ -179,11 +179,25 @@ class Cluster:
 
     def with_majority(self, node: int, epoch: int) -> Spans:
         """The leader ran, and so did enough voters that followed it."""
-        follows = [
-            where(steps, lambda role: role == ("FollowerState", epoch)) - self.down[voter]
+        follows = {
+            voter: where(steps, lambda role: role == ("FollowerState", epoch)) - self.down[voter]
             for voter, steps in self.roles.items()
-        ]
-        return (self.terms[node, epoch] - self.down[node]) & at_least(len(self.roles) // 2, follows)
+        }
+        return (self.terms[node, epoch] - self.down[node]) & union(
+            spans & at_least(size // 2, (follows[voter] for voter in voting))
+            for spans, (size, voting) in lasting(self.voters)
+        )
+
+    @cached_property
+    def voters(self) -> list[tuple[int, tuple[int, set[int]]]]:
+        """The size of the quorum, and those that can vote."""
+        steps = [(-FOREVER, (len(self.roles), set(self.roles)))]
+        for claim in self.run.events("claim", leads=True):
+            ids = {voter["id"] for voter in claim["voters"]}
+            state = (len(ids), ids - set(claim.get("lost_voters", [])))
+            if "directories" in claim and state != steps[-1][1]:
+                steps.append((claim["t"], state))
+        return steps
 
     @cached_property
     def maybe_quorum(self) -> Spans:

@@ -3,10 +3,12 @@
 
 The same seed gives the same files. The limits of the expectations are random, too, so that runs
 pass and fail. A run is short: sessions expire early, and the faults have one phase of 8 s.
+Every action occurs, except those on the Docker daemons of several hosts.
 """
 
 import json
 import sys
+import textwrap
 from dataclasses import dataclass
 from pathlib import Path
 from random import Random
@@ -16,6 +18,9 @@ Mapping = dict[str, Any]
 
 TOPIC = "orders"
 DATA = "/var/lib/kafka/data"
+IMAGE = "${KAFKA_IMAGE:-apache/kafka:4.3.1}"
+LEADER = f"leader of {TOPIC}/0"
+DYNAMIC_COMPOSE = Path(__file__).resolve().parents[3] / "compose" / "dynamic-3.yaml"
 
 
 @dataclass
@@ -28,6 +33,7 @@ class Cluster:
     has_small_disks: bool
     # The kernel has sch_netem.
     can_delay: bool
+    is_dynamic: bool
 
     @property
     def has_two_disks(self) -> bool:
@@ -73,16 +79,36 @@ def choose_cluster(dice: Random, can_delay: bool) -> Cluster:
     settings["log.dirs"] = f"{DATA}/a,{DATA}/b" if has_two_disks else DATA
     # A failed directory is noticed at the next checkpoint.
     settings["replica.high.watermark.checkpoint.interval.ms"] = 1000
-    return Cluster(brokers, controllers, settings, has_small_disks, can_delay)
+    # Compaction and retention act within the run.
+    settings["log.cleaner.backoff.ms"] = settings["log.retention.check.interval.ms"] = 1000
+    settings["log.initial.task.delay.ms"] = 1000
+    settings["log.cleaner.dedupe.buffer.size"] = 8 << 20
+    is_dynamic = not n_controllers and chance(dice, 0.35)
+    return Cluster(brokers, controllers, settings, has_small_disks, can_delay, is_dynamic)
+
+
+def quorum_settings(cluster: Cluster) -> Mapping:
+    voters = [f"{cluster.id_of(name)}@{name}:9093" for name in cluster.controllers]
+    if not cluster.is_dynamic:
+        return {"controller.quorum.voters": ",".join(voters)}
+    return {
+        "controller.quorum.bootstrap.servers": ",".join(voter.split("@")[1] for voter in voters),
+        "initial.controllers": ",".join(f"{v}:kchaosAAQACAAAAAAAAA{v[0]}A" for v in voters),
+    }
+
+
+def dynamic_command() -> list[str]:
+    """The start of a node in the shipped file."""
+    script = DYNAMIC_COMPOSE.read_text(encoding="utf-8").split("- |\n")[1].split("\n\n")[0]
+    return ["bash", "-c", textwrap.dedent(script)]
 
 
 def service(cluster: Cluster, node: str) -> Mapping:
     n = cluster.id_of(node)
-    voters = ",".join(f"{cluster.id_of(name)}@{name}:9093" for name in cluster.controllers)
     roles, listeners, ports = [], [], []
-    settings = cluster.settings | {
+    settings: Mapping = cluster.settings | {
         "node.id": n,
-        "controller.quorum.voters": voters,
+        **quorum_settings(cluster),
         "controller.listener.names": "CONTROLLER",
         "inter.broker.listener.name": "INSIDE",
         "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,INSIDE:PLAINTEXT,HOST:PLAINTEXT",
@@ -103,10 +129,13 @@ def service(cluster: Cluster, node: str) -> Mapping:
         roles.append("controller")
         listeners.append("CONTROLLER://:9093")
         ports.append(f"127.0.0.1:${{CONTROLLER{n}_PORT:-{29190 + n}}}:9093")
+    if cluster.is_dynamic:
+        settings["advertised.listeners"] += f",CONTROLLER://{node}:9093"
     settings |= {"process.roles": ",".join(roles), "listeners": ",".join(listeners)}
     variables = {"KAFKA_" + key.upper().replace(".", "_"): value for key, value in settings.items()}
     return {
-        "image": "${KAFKA_IMAGE:-apache/kafka:4.3.1}",
+        "image": IMAGE,
+        **({"command": dynamic_command()} if cluster.is_dynamic else {}),
         "hostname": node,
         "stop_grace_period": "5s",
         "ports": ports,
@@ -130,6 +159,10 @@ def choose_topic(dice: Random, cluster: Cluster) -> Mapping:
         config["unclean.leader.election.enable"] = "true"
     if not cluster.has_small_disks and chance(dice, 0.15):
         config["flush.messages"] = 1
+    compacted = {"cleanup.policy": "compact", "min.cleanable.dirty.ratio": 0.01}
+    cleanups: list[Mapping] = [compacted, {"retention.ms": dice.choice([2000, 5000])}]
+    if chance(dice, 0.25):
+        config |= dice.choice(cleanups) | {"segment.ms": 1000}
     return {"partitions": dice.randint(1, 4), "replication": replicas, "config": config}
 
 
@@ -149,19 +182,30 @@ def choose_producer(dice: Random, may_go_unanswered: bool) -> Mapping:
     return {"produce": TOPIC, "rate": f"{rate}/s", "late_after": late} | kind
 
 
-def choose_workloads(dice: Random, n_partitions: int) -> Mapping:
+def choose_keys(dice: Random, producer: Mapping) -> Mapping:
+    deletes = "transactional" not in producer and chance(dice, 0.6)
+    keys: Mapping = {"keys": dice.choice([20, 200])}
+    return keys | ({"tombstones": "10%"} if deletes else {})
+
+
+def choose_workloads(dice: Random, of_topic: Mapping) -> Mapping:
     workloads = {"writer": choose_producer(dice, may_go_unanswered=False)}
     if chance(dice, 0.5):
         workloads["second"] = choose_producer(dice, may_go_unanswered=True)
+    if "cleanup.policy" in of_topic["config"] or chance(dice, 0.15):
+        workloads = {name: keys | choose_keys(dice, keys) for name, keys in workloads.items()}
     if chance(dice, 0.2):
         workloads["writer"]["bootstrap"] = "kafka1"
     if chance(dice, 0.8):
         session = {"session.timeout.ms": 4000, "heartbeat.interval.ms": 500}
-        members = min(dice.randint(1, 2), n_partitions)
+        session["max.poll.interval.ms"] = dice.choice([4000, 300000])
+        members = min(dice.randint(1, 2), of_topic["partitions"])
         group = {"group": "readers", "members": members, "config": session}
         workloads["reader"] = {"consume": TOPIC, "late_after": "1500ms"} | dice.choice(
             [group, group, {}, {"isolation": "read_uncommitted"}]
         )
+        if chance(dice, 0.2):
+            workloads["reader"]["each_record"] = dice.choice(["2ms", "10ms", "30ms"])
     if chance(dice, 0.6):
         ask = dice.choice(["metadata", "describe", "admin", "group", "new-client"])
         topic = {} if ask in ("describe", "admin") else {"topic": TOPIC}
@@ -170,7 +214,7 @@ def choose_workloads(dice: Random, n_partitions: int) -> Mapping:
 
 
 def choose_nodes(dice: Random, cluster: Cluster) -> str:
-    selectors = [f"leader of {TOPIC}/0"] * 3 + ["controller"] * 2 + ["majority", "random 2"]
+    selectors = [LEADER] * 3 + ["controller"] * 2 + ["majority", "random 2"]
     return dice.choice(selectors + cluster.brokers)
 
 
@@ -191,6 +235,9 @@ def node_faults(dice: Random, cluster: Cluster, node: str) -> list[tuple[str, Ma
         ("rate", {"per_second": dice.choice(["8KiB", "32KiB"])}),
         ("cpu", {"limit": dice.choice([0.02, 0.1])}),
     ]
+    if cluster.can_delay:
+        damage = dice.choice(["reorder-packets", "duplicate-packets", "corrupt-packets"])
+        faults.append((damage, {"percent": "20%"}))
     return (
         faults + [("fill-disk", {"leave": "0B"}), ("read-only", {})] * 5 * cluster.has_small_disks
     )
@@ -198,7 +245,7 @@ def node_faults(dice: Random, cluster: Cluster, node: str) -> list[tuple[str, Ma
 
 def choose_disk_fault(dice: Random, cluster: Cluster, topic: Mapping) -> Mapping | None:
     """One that only this cluster or this topic allows."""
-    leader = {"node": f"leader of {TOPIC}/0"}
+    leader = {"node": LEADER}
     if cluster.has_two_disks and chance(dice, 0.6):
         return {"fail-log-dir": leader | {"holding": f"{TOPIC}/0"}}
     if "flush.messages" in topic["config"] and chance(dice, 0.6):
@@ -230,6 +277,144 @@ def choose_actions(dice: Random, cluster: Cluster, workloads: Mapping) -> list[M
             keys["for"] = f"{dice.randint(2, 4)}s"
         actions.append({kind: keys})
     return actions
+
+
+def node_procedures(dice: Random) -> list[list[Mapping]]:
+    """Lists of actions that belong together."""
+    first, again = {"node": LEADER, "as": "first"}, "same as first"
+    down, up = dice.choice([("kill", "start"), ("pause", "unpause"), ("disconnect", "connect")])
+    damage = {"node": again, "what": f"{TOPIC}/0", "how": dice.choice(["garble", "truncate"])}
+    pause = {"pause": {"node": "random 1", "for": "1s"}}
+    cut = {"partition": {"node": "random 1", "for": "1s"}}
+    return [
+        [{down: first}, {"wait": "3s"}, {up: again}, {"note": "back"}],
+        [{"restart": {"node": LEADER, "new_address": chance(dice, 0.3)}}],
+        [{"rolling-restart": {"node": "random 2 of brokers", "wait": "no"}}],
+        [{"crash-loop": {"node": LEADER, "for": "4s"}}],
+        [{"power-cut": {"node": LEADER, "unflushed": "1s", "for": "2s"}}],
+        [{"wipe-disk": LEADER}],
+        [{"kill": first}, {"corrupt": damage}, {"start": again}],
+        [{"memory": {"node": LEADER, "limit": "150MiB", "restart": True, "for": "4s"}}],
+        [{"lose-responses": {"node": LEADER, "for": "3s"}}],
+        [{"repeat": {"every": "3s", "times": 2, "do": [pause]}}],
+        [{"storm": {"for": "6s", "every": "2s", "of": [pause, cut]}}],
+    ]
+
+
+def voter_procedures(dice: Random) -> list[list[Mapping]]:
+    first = {"node": dice.choice(["minority", "controller"]), "as": "first"}
+    again = "same as first"
+    return [
+        [{"remove-voter": first}, {"wait": "2s"}, {"add-voter": again}],
+        [{"remove-voter": first}, {"kill": {"node": "random 1 of voters", "for": "3s"}}],
+        [{"wipe-disk": first}, {"remove-voter": again}, {"add-voter": again}],
+        [{"wipe-disk": first}],
+    ]
+
+
+def topic_procedures(dice: Random, cluster: Cluster, topic: Mapping) -> list[list[Mapping]]:
+    has_spare = topic["replication"] < len(cluster.brokers)
+    others = f"brokers except {'replicas' if has_spare else 'leader'} of {TOPIC}/0"
+    move = {"partition": f"{TOPIC}/0", "to": f"same as target, {LEADER}", "wait": False}
+    hold = {"pause": {"node": others, "as": "target", "for": "3s"}}
+    grow = {"add-partitions": {"topic": TOPIC, "to": topic["partitions"] + dice.randint(1, 2)}}
+    swap = {"partition": f"{TOPIC}/0", "to": f"followers of {TOPIC}/0, {LEADER}"}
+    procedures: list[list[Mapping]] = [
+        [grow],
+        [grow, {"kill": {"node": f"leader of {TOPIC}/{topic['partitions']}", "at": "3s"}}],
+        [hold, {"move": move}, {"wait": {"reassignments": "done", "timeout": "20s"}}],
+        [{"stop": {"node": others, "as": "target"}}, {"move": move}],
+    ]
+    if topic["replication"] > 1:
+        procedures.append([{"move": swap}, {"elect": {"type": "preferred", "topic": TOPIC}}])
+    return procedures
+
+
+def by_tool(tool: str, options: str, plan: Mapping | None = None) -> Mapping:
+    """One of Kafka's tools in a broker; the last option takes the file with `plan`."""
+    run = f"/opt/kafka/bin/kafka-{tool}.sh --bootstrap-server kafka1:19092 {options}"
+    if plan:
+        text = json.dumps({"version": 1, "partitions": [{"topic": TOPIC, "partition": 0} | plan]})
+        run = f"echo '{text}' >/tmp/plan.json && {run} /tmp/plan.json"
+    return {"command": {"run": run, "on": "kafka1"}}
+
+
+def tool_procedures(dice: Random, cluster: Cluster, topic: Mapping) -> list[list[Mapping]]:
+    """Changes that kchaos knows only from the cluster, some with a fault after them."""
+    brokers = dice.sample(cluster.brokers, dice.randint(1, len(cluster.brokers)))
+    replicas = {"replicas": [cluster.id_of(name) for name in brokers]}
+    setting = dice.choice(
+        ["min.insync.replicas=1", "min.insync.replicas=3", "retention.ms=1000,segment.ms=1000"]
+    )
+    changes = [
+        by_tool("topics", f"--alter --topic {TOPIC} --partitions {topic['partitions'] + 2}"),
+        by_tool("reassign-partitions", "--execute --reassignment-json-file", replicas),
+        by_tool(
+            "configs", f"--alter --entity-type topics --entity-name {TOPIC} --add-config {setting}"
+        ),
+    ]
+    if "cleanup.policy" not in topic["config"]:
+        changes.append(by_tool("delete-records", "--offset-json-file", {"offset": -1}))
+    fault: list[Mapping] = [{"kill": {"node": LEADER, "for": "3s"}}] * chance(dice, 0.4)
+    return [[change, *fault] for change in changes]
+
+
+def client_procedures(dice: Random, topic: Mapping, workloads: Mapping) -> list[list[Mapping]]:
+    name = "reader" if "reader" in workloads else "writer"
+    members = workloads[name].get("members", 0)
+    slow = {"workload": name, "each_record": dice.choice(["50ms", "300ms", "6s"])}
+    procedures: list[list[Mapping]] = [
+        [{"burst": {"workload": "writer", "rate": "500/s", "for": "3s"}}],
+        [{"stop-client": name}, {"wait": "6s"}, {"start-client": name}],
+    ]
+    if name == "reader":
+        procedures += [[{"slow-client": slow}], [{"slow-client": slow | {"for": "5s"}}]] * 2
+    if members and topic["partitions"] > 1:
+        procedures.append([{"scale-group": {"workload": name, "members": 3 - members}}])
+    if not any("transactional" in keys for keys in workloads.values()):
+        procedures.append([{"refuse-writes": {"topic": TOPIC}}])
+    return procedures
+
+
+def application_procedures() -> list[list[Mapping]]:
+    """add_subjects() adds what they act on."""
+    return [
+        [{"fail-database": "store"}],
+        [{"restart-application": {"hang": "2s"}}],
+        [by_tool("topics", "--create --topic mail"), {"wait": "3s"}, {"poison": "mail"}],
+    ]
+
+
+def choose_procedure(
+    dice: Random, cluster: Cluster, topic: Mapping, workloads: Mapping
+) -> list[Mapping]:
+    """Empty: the phase has plain faults."""
+    if cluster.is_dynamic and chance(dice, 0.6):
+        return dice.choice(voter_procedures(dice))
+    families = [
+        node_procedures(dice),
+        topic_procedures(dice, cluster, topic),
+        tool_procedures(dice, cluster, topic),
+        client_procedures(dice, topic, workloads),
+        application_procedures(),
+    ]
+    family = dice.choices(families, weights=[4, 4, 4, 4, 1])[0]
+    return dice.choice(family) if chance(dice, 0.55) else []
+
+
+def add_subjects(dice: Random, scenario: Mapping, compose: Mapping) -> None:
+    """What the chosen actions need beside the cluster and the load."""
+    actions = json.dumps(scenario["phases"][1]["do"])
+    if ("add-partitions" in actions or "--partitions" in actions) and chance(dice, 0.8):
+        for keys in (keys for keys in scenario["workloads"].values() if "ask" not in keys):
+            keys.setdefault("config", {})["topic.metadata.refresh.interval.ms"] = 2000
+    if "fail-database" in actions:
+        store = {"image": IMAGE, "entrypoint": ["sleep", "600"], "stop_grace_period": "1s"}
+        compose["services"]["store"] = store
+    if "restart-application" in actions:
+        scenario["workloads"]["idler"] = {"program": "sleep 600"}
+    if "poison" in actions:
+        scenario["watch"] = "all"
 
 
 def bound(dice: Random, most: list[Any], least: list[Any]) -> Mapping:
@@ -272,7 +457,7 @@ def state_expectations(dice: Random) -> list[Mapping]:
 
 
 def record_expectations(dice: Random, workloads: Mapping) -> list[Mapping]:
-    kinds = ["lost", "duplicated", "reordered", "unaccounted"]
+    kinds = ["lost", "duplicated", "reordered", "unaccounted", "skipped", "isr_changes"]
     if any("transactional" in keys for keys in workloads.values()):
         kinds += ["torn_transactions", "aborted_visible"]
     return [{kind: 0} for kind in dice.sample(kinds, 3)]
@@ -291,7 +476,9 @@ def choose_phases(
     dice: Random, cluster: Cluster, topic: Mapping, workloads: Mapping
 ) -> list[Mapping]:
     disk_fault = choose_disk_fault(dice, cluster, topic)
-    actions = [disk_fault] if disk_fault else choose_actions(dice, cluster, workloads)
+    actions = choose_procedure(dice, cluster, topic, workloads) or (
+        [disk_fault] if disk_fault else choose_actions(dice, cluster, workloads)
+    )
     expect = dice.sample(service_expectations(dice, workloads) + state_expectations(dice), 2)
     phases: list[Mapping] = [
         {"name": "steady", "for": "2s"},
@@ -310,7 +497,7 @@ def files(seed: int, can_delay: bool) -> dict[str, Mapping]:
     dice = Random(seed)
     cluster = choose_cluster(dice, can_delay)
     topic = choose_topic(dice, cluster)
-    workloads = choose_workloads(dice, topic["partitions"])
+    workloads = choose_workloads(dice, topic)
     scenario: Mapping = {
         "name": f"random-{seed}",
         "seed": seed,
@@ -322,7 +509,9 @@ def files(seed: int, can_delay: bool) -> dict[str, Mapping]:
         + dice.sample(service_expectations(dice, workloads), 1),
     }
     scenario["expect"] += cluster_expectations(dice, cluster)
-    return {"scenario.yaml": scenario, "compose.yaml": compose_file(cluster)}
+    compose = compose_file(cluster)
+    add_subjects(dice, scenario, compose)
+    return {"scenario.yaml": scenario, "compose.yaml": compose}
 
 
 def as_yaml(value: object, indent: str = "") -> str:

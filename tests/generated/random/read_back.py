@@ -13,6 +13,7 @@ from recording import (
     is_bulk,
 )
 from remarks import Remarks
+from retention import is_compacted, missing_records, read_to_end
 
 RECORDS = (
     "produced",
@@ -20,8 +21,6 @@ RECORDS = (
     "rejected",
     "unknown",
     "acked_found",
-    "lost",
-    "unverified",
     "unknown_found",
     "rejected_found",
     "duplicated",
@@ -38,15 +37,22 @@ def complete_partitions(run: Recording, topic: str) -> set[int]:
 
 
 def is_complete(run: Recording, topic: str) -> bool:
+    """All was read that its logs still had."""
     counts = [planned["partitions"] for planned in run.plan["topics"] if planned["name"] == topic]
-    return len(complete_partitions(run, topic)) >= max([1, *counts])
+    counts += [event["partition"] + 1 for event in run.events("partition", topic=topic)]
+    return len(read_to_end(run, topic)) >= max([1, *counts])
+
+
+def keeps_everything(run: Recording, topic: str) -> bool:
+    is_whole = complete_partitions(run, topic) == read_to_end(run, topic).keys()
+    return is_complete(run, topic) and is_whole and not is_compacted(run, topic)
 
 
 def count_records(run: Recording, producer: Json) -> Counter[str]:
     number = run.workloads.index(producer)
     found = sorted(row for row in run.found if row.producer == number)
     copies = Counter(row.seq for row in found)
-    complete = complete_partitions(run, producer["topic"])
+    fates = missing_records(run, producer["topic"])
     rows = run.produced(producer)
     counts = Counter(duplicated=len(found) - len(copies))
     for row in rows:
@@ -59,7 +65,7 @@ def count_records(run: Recording, producer: Json) -> Counter[str]:
         if row.seq in copies:
             counts[f"{name}_found"] += 1
         elif outcome == ACKED:
-            counts["lost" if row.partition in complete else "unverified"] += 1
+            counts[fates[number, row.seq].replace("tombstone", "compacted")] += 1
     highest: dict[int, int] = {}
     seen = set()
     recorded = {row.seq for row in rows}
@@ -83,8 +89,19 @@ def count_transactions(run: Recording, producer: Json) -> Counter[str]:
         if row.outcome == REJECTED:
             counts["aborted_visible"] += n_found
         elif n_found < len(records) and (n_found or row.outcome == ACKED):
-            counts["torn"] += is_complete(run, producer["topic"])
+            counts["torn"] += keeps_everything(run, producer["topic"])
     return counts
+
+
+def check_missing(name: str, counts: Counter[str], said: Json, remarks: Remarks) -> None:
+    """Where records were removed, kchaos may leave open what became of some. `counts` follows it."""
+    fates = ("lost", "expired", "compacted")
+    if counts["expired"] or counts["compacted"]:
+        for fate in fates:
+            doubted = max(0, counts[fate] - said.get(fate, 0))
+            counts.update({fate: -doubted, "unverified": doubted})
+    for fate in (*fates, "unverified"):
+        remarks.same(f"count: {name}, read back: {fate}", said.get(fate, 0), counts[fate])
 
 
 def check_read_back(run: Recording, results: Json, remarks: Remarks) -> dict[str, Counter[str]]:
@@ -96,6 +113,7 @@ def check_read_back(run: Recording, results: Json, remarks: Remarks) -> dict[str
         if producer["kind"] != "produce" or is_bulk(producer):
             continue
         counts = all_counts[name] = count_records(run, producer)
+        check_missing(name, counts, settlements.get(name, {}), remarks)
         for member in RECORDS:
             said = settlements.get(name, {}).get(member)
             remarks.same(f"count: {name}, read back: {member}", said, counts[member])

@@ -174,6 +174,24 @@ class Claims:
 
         return only_if(self.needs_isr, self.when(self.needed, cut_off) - self.proven(("all",)))
 
+    def follower_not_connected(self) -> Spans:
+        """The leader or the link had been away, and a follower's fetcher has logged trouble since."""
+
+        def trying(state: Json) -> Spans:
+            lines = (line for node in state["isr"] for line in self.run.logs[node])
+            failures = Spans(
+                (at, at + 1)
+                for at, text in lines
+                if f"leaderId={state['leader']}," in text and "NetworkClient" in text
+            )
+            return failures.grown(AFTERMATH, SECOND) - self.cluster.down.get(state["leader"], ALWAYS)
+
+        return only_if(self.needs_isr, self.when(self.needed, trying) - self.proven(("all",)))
+
+    def slow_consumer(self) -> Spans:
+        slowed = self.cluster.under(("slow-client",)).grown(0, AFTERMATH)
+        return only_if(self.plane == "consume", only_if(self.workload.get("each_record_ns")) | slowed)
+
     def replica_returning(self) -> Spans:
         def returning(state: Json) -> Spans:
             outside = set(state["replicas"]) - set(state["isr"])
@@ -378,6 +396,8 @@ CLAIMS: dict[str, Callable[[Claims], Spans]] = {
     "dead node in the ISR": Claims.dead_node_in_isr,
     "leader cut off": Claims.replica_cut_off,
     "follower cut off": Claims.replica_cut_off,
+    "follower not connected": Claims.follower_not_connected,
+    "slow consumer": Claims.slow_consumer,
     "replica returning": Claims.replica_returning,
     "replica backoff": Claims.replica_backoff,
     "below min ISR": Claims.below_min_isr,

@@ -9,7 +9,7 @@ from collections.abc import Hashable, Iterator
 
 from spans import FOREVER, SECOND, Spans, between, union
 
-from capture import FETCH, Capture
+from capture import FETCH, SHARE_FETCH, Capture
 from cluster import ACCURACY, Cluster
 
 # A client that is silent for so long has not come back. A shorter silence than a moment is none.
@@ -46,7 +46,7 @@ class Returns:
         for note in self.capture.notes("served"):
             client = self.capture.clients[note["connection"]]
             who = client._replace(client_id="any") if by_origin else client
-            name = f"{who}, {'fetches' if note['request'] == FETCH else 'writes'}"
+            name = f"{who}, {'fetches' if note['request'] in (FETCH, SHARE_FETCH) else 'writes'}"
             spans[name].append((note["at_ns"], note["until_ns"] + 1))
         return {name: Spans(found) for name, found in spans.items()}
 

@@ -21,6 +21,7 @@ from recording import (
     setting,
 )
 from remarks import Remarks
+from retention import is_tombstone
 from spans import FOREVER, MS, SECOND
 
 
@@ -69,10 +70,18 @@ class Service:
             for row in self.run.produced(producer):
                 if row.outcome != ACKED or has_no_acks(producer):
                     continue
+                if self.workload.get("is_java") and is_tombstone(self.run, (number, row.seq)):
+                    continue
                 at = first.get((number, row.seq))
                 done, outcome = (FOREVER, UNKNOWN) if at is None else (at, ACKED)
                 rows.append(row._replace(due=row.done, sent=row.done, done=done, outcome=outcome))
         return rows
+
+    def passed_at(self, row: Sent, acknowledged: int) -> int:
+        """When the consumer went on behind a record."""
+        later = self.receipts[bisect_left(self.receipts, (acknowledged,)) :]
+        behind = (r.at for r in later if r.partition == row.partition and r.offset >= row.offset >= 0)
+        return next(behind, FOREVER)
 
     def fate(self, row: Sent) -> str:
         if self.has_no_acks and row.outcome == ACKED:

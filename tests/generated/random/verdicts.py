@@ -7,8 +7,9 @@ from itertools import pairwise
 from math import ceil, inf
 
 from captured_records import CapturedRecords
+from changes import count_isr_changes, lost_voters, never_received, own_topics, voters_of
 from ids import Ids
-from read_back import is_complete
+from read_back import is_complete, keeps_everything
 from recording import ACKED, Json, Period, Sent, has_transactions
 from remarks import Remarks
 from returns import Returns
@@ -175,10 +176,10 @@ class Expectation:
     def lag(self, service: Service) -> Allowed:
         period = self.period
         rows = [
-            row
+            row._replace(done=service.passed_at(row, row.due)) if row.done == FOREVER else row
             for row in service.rows
-            if not row.warm and row.due < period.end and row.done > period.begin
         ]
+        rows = [r for r in rows if not r.warm and r.due < period.end and r.done > period.begin]
         if self.text.get("at") == "end":
             rows = [row for row in rows if row.done > period.end]
         behind = most = 0
@@ -228,6 +229,31 @@ class Expectation:
             max(of_ids, both.high[member]) + alone.high[member],
         )
 
+    def lacks_subject(self, member: str, producers: list[Json]) -> bool:
+        total = sum((self.facts.read_back[w["name"]] for w in producers), Counter[str]())
+        if member in ("torn", "aborted_visible"):
+            return member == "aborted_visible" and not total["aborted"]
+        needs_all = member in ("duplicated", "reordered") or not total["acked_found"]
+        return bool(total["unverified"] or (needs_all and total["expired"] + total["compacted"]))
+
+    def skipped(self) -> Allowed:
+        if not self.facts.services.keys() >= set(self.names("consume")):
+            raise NotCheckedError
+        counts = [never_received(self.facts.services[name]) for name in self.names("consume")]
+        high = sum(high for _, high in counts)
+        allowed = self.within_limits(sum(low for low, _ in counts), high)
+        allowed.may_pass &= bool(counts) and high <= self.number.get("at_most", inf)
+        return allowed
+
+    def isr_changes(self) -> Allowed:
+        topics = [self.text["topic"]] if "topic" in self.text else own_topics(self.run)
+        period = between(self.period.begin, self.period.end)
+        low, high = (
+            count_isr_changes(self.cluster, topics, period.grown(by, by))
+            for by in (-ACCURACY, ACCURACY)
+        )
+        return self.within_limits(low, high)
+
     def counted(self, member: str) -> Allowed:
         """Of read-back, ids and capture. While one is incomplete, the count may be higher."""
         names = self.names("produce")
@@ -242,6 +268,7 @@ class Expectation:
         has_writes = self.captured and self.captured.counts
         if (
             not all(is_complete(self.run, w["topic"]) for w in producers)
+            or self.lacks_subject(member, producers)
             or not all(ids.is_complete for ids in self.ids)
             or (self.captured and self.captured.is_open(member))
             or not (producers or self.ids or has_writes)
@@ -263,6 +290,7 @@ class Expectation:
         replicas = self.run.events("replica")
         differ = sum(replica["complete"] and not replica["same"] for replica in replicas)
         is_whole = bool(replicas) and all(replica["complete"] for replica in replicas)
+        is_whole &= any(replica["against"] >= 0 and replica["read"] for replica in replicas)
         return Allowed(is_whole and not differ, differ > 0, f"{differ} differ")
 
     def exited(self) -> Allowed:
@@ -336,7 +364,15 @@ class Expectation:
             replicas = min(len(partition["replicas"]) for partition in topic["partitions"])
             spare[topic["name"]] = replicas - lowest([topic], "min.insync.replicas", minimum)
         weak = [name for name, count in spare.items() if count < 1]
-        weak += ["the quorum"] * (len(self.run.ids("controller")) < 3)
+        for topic in self.run.snapshots[-1]["topics"]:
+            replicas = min(len(partition["replicas"]) for partition in topic["partitions"])
+            if topic["name"] in spare and replicas <= lowest([topic], "min.insync.replicas", 1):
+                weak.append(topic["name"])
+        last = [first, *(snapshot for snapshot in self.run.snapshots if snapshot["replicas"])][-1]
+        voters = voters_of(last) or set(self.run.ids("controller"))
+        claims = self.run.events("claim", leads=True)[-1:]
+        lost = lost_voters(last).union(*(claim.get("lost_voters", []) for claim in claims))
+        weak += ["the quorum"] * (len(voters - lost) - 1 <= len(voters) // 2)
         return Allowed(not weak, bool(weak), f"nothing to spare: {weak}")
 
     def controller_changes(self) -> Allowed:
@@ -517,9 +553,11 @@ class Expectation:
             "K905": lambda: self.has_unanswered() if self.kind == "latency" else self.is_thin(),
             "K906": self.is_generator_late,
             "K908": lambda: self.run.events("gap"),
-            "K909": lambda: union(self.cluster.maybe_down.values())
+            "K909": lambda: (self.kind == "skipped" and allowed.value != "0")
+            or union(self.cluster.maybe_down.values())
             | union(map(self.cluster.failed_directory, self.cluster.ids)),
-            "K910": lambda: is_open,
+            "K910": lambda: is_open
+            or not all(keeps_everything(self.run, topic) for topic in own_topics(self.run)),
             "K911": lambda: is_open,
             "K913": self.is_overloaded,
             "K914": lambda: self.kind not in EXACT and self.is_machine_busy(),
@@ -529,6 +567,8 @@ class Expectation:
             "K970": self.may_miss_records,
             "K974": lambda: is_open,
             "K975": self.may_not_be_back,
+            "K978": lambda: is_open,
+            "K979": lambda: self.run.events("phase", text="timeout"),
         }
         if code not in grounds:
             raise NotCheckedError
@@ -561,6 +601,8 @@ KINDS: dict[str, Callable[[Expectation], Allowed]] = {
     "controller_changes": Expectation.controller_changes,
     "stale_controller": Expectation.stale_controller,
     "quorum": Expectation.quorum,
+    "skipped": Expectation.skipped,
+    "isr_changes": Expectation.isr_changes,
     "isr": Expectation.isr,
     "leaders": Expectation.leaders,
 }
@@ -588,6 +630,12 @@ def check_verdicts(facts: Facts, results: Json, remarks: Remarks) -> None:
     planned = facts.cluster.run.plan["expects"]
     said = [expectation["text"] for expectation in results["expectations"]]
     remarks.same("verdict: the list of expectations", said, [plan["text"] for plan in planned])
+    run = facts.cluster.run
+    in_vain = [run.plan["phases"][e["phase"]]["until"] for e in run.events("phase", text="timeout")]
+    remarks.hold(
+        results["verdict"] != "pass" or all(until["kind"] == "clients" for until in in_vain),
+        "verdict: pass, but a phase waited in vain",
+    )
     for index, reported in enumerate(results["expectations"][: len(planned)]):
         try:
             check_expectation(Expectation(facts, index), reported, remarks)

@@ -1,7 +1,7 @@
 name: everything
 about: Every action there is, on top of each other; the torture tests run it on a cluster in memory.
 cluster:
-  compose: ../../../compose/combined-3.yaml
+  compose: ../../../compose/dynamic-3.yaml
   hosts:
     a:
       engine: unix:///run/a.sock
@@ -72,12 +72,17 @@ phases:
       - configure: {topic: payments, config: {min.insync.replicas: 1}, for: 20ms}
       - move: {partition: payments/0, to: "node 3, node 1"}
       - elect: {type: preferred, topic: payments}
+      - move: {partition: payments/0, to: "node 2, node 1", wait: false}
+      - add-partitions: {topic: payments, to: 4}
+      - remove-voter: node 3
+      - add-voter: node 3
       - command: {run: touch $KCHAOS_TORTURE, undo: rm -f $KCHAOS_TORTURE}
       - command: {run: "true", on: node 1, undo: "true"}
       - burst: {workload: checkout, rate: 10/s, for: 10ms}
       - stop-client: {workload: checkout, for: 10ms}
       - kill-client: {workload: ledger, member: 1, for: 10ms}
       - pause-client: {workload: ledger, member: 0}
+      - slow-client: {workload: ledger, each_record: 50ms, for: 10ms}
       - start-client: ledger
       - restart-application
       - restart-application: {hang: 10ms}

@@ -42,6 +42,10 @@ struct says {
 	int16_t uncreated;    /* what becomes of a topic that is to be created */
 	int16_t undeleted;    /* what becomes of a group that is to be deleted */
 	int16_t elected[2];   /* what becomes of the elections of t/0 and t/1 */
+	/* of the node, whose controller listener is called C; NULL: not reported */
+	const char *listeners;
+	/* Writes the reply instead, in the listener's thread, if it returns true. */
+	bool (*own_reply)(struct strbuf *b, int api);
 };
 
 /* Appends the reply to a request of that api; `error`: what it has to say to this one. */

@@ -28,6 +28,9 @@ static void put_versions(struct strbuf *b, const struct says *s)
 					 KAPI_CREATE_TOPICS,
 					 KAPI_LIST_GROUPS,
 					 KAPI_DELETE_TOPICS,
+					 KAPI_CREATE_PARTITIONS,
+					 KAPI_ADD_RAFT_VOTER,
+					 KAPI_REMOVE_RAFT_VOTER,
 					 KAPI_DELETE_GROUPS};
 
 	wire_put_i16(b, 0);
@@ -66,7 +69,12 @@ static void put_config(struct strbuf *b, const struct says *s, int16_t error)
 	wire_put_str(b, error ? s->message : NULL);
 	wire_put_i8(b, 2);
 	wire_put_str(b, s->config_owner ? s->config_owner : "t");
-	wire_put_count(b, (s->value ? 1U : 0U) + (s->policy ? 1U : 0U));
+	wire_put_count(b, (s->value ? 1U : 0U) + (s->policy ? 1U : 0U) +
+				  (s->listeners ? 2U : 0U));
+	if (s->listeners) {
+		put_setting(b, s, "controller.listener.names", "C,D");
+		put_setting(b, s, "listeners", s->listeners);
+	}
 	if (s->value)
 		put_setting(b, s, "min.insync.replicas", s->value);
 	if (s->policy)
@@ -326,6 +334,15 @@ static void put_created_topic(struct strbuf *b, const struct says *s, int16_t er
 	wire_put_no_tags(b);
 }
 
+static void put_grown_topic(struct strbuf *b, const struct says *s, int16_t error)
+{
+	wire_put_count(b, 1);
+	wire_put_str(b, "t");
+	wire_put_i16(b, error);
+	wire_put_str(b, s->message);
+	wire_put_no_tags(b);
+}
+
 static void put_groups(struct strbuf *b, const struct says *s, int16_t error)
 {
 	wire_put_i16(b, error);
@@ -343,6 +360,8 @@ void admin_kit_reply(struct strbuf *b, int api, const struct says *s, int16_t er
 		put_versions(b, s);
 		return;
 	}
+	if (s->own_reply && s->own_reply(b, api))
+		return;
 	if (api != KAPI_DESCRIBE_QUORUM)
 		wire_put_i32(b, 0); /* throttle time */
 	switch (api) {
@@ -354,6 +373,7 @@ void admin_kit_reply(struct strbuf *b, int api, const struct says *s, int16_t er
 	case KAPI_LIST_PARTITION_REASSIGNMENTS: put_moving(b, s, error); break;
 	case KAPI_FIND_COORDINATOR: put_coordinator(b, s, error); break;
 	case KAPI_CREATE_TOPICS: put_created_topic(b, s, error); break;
+	case KAPI_CREATE_PARTITIONS: put_grown_topic(b, s, error); break;
 	case KAPI_LIST_GROUPS: put_groups(b, s, error); break;
 	case KAPI_DELETE_TOPICS: put_deleted_topic(b, error); break;
 	case KAPI_DELETE_GROUPS: put_deleted_group(b, s); break;

@@ -198,6 +198,44 @@ static int log_dir_is_offline(struct cluster *c, int32_t broker, const char *dir
 	return end(rc);
 }
 
+static int count_partitions(struct cluster *c, const char *topic UNUSED,
+			    int64_t timeout_ns UNUSED, int32_t *out, struct err *e)
+{
+	bool acts;
+	int rc;
+	struct fake_admin *a = begin(c, &acts, &rc, e);
+
+	if (rc == 0)
+		*out = a->partitions;
+	return end(rc);
+}
+
+static int add_partitions(struct cluster *c, const char *topic UNUSED, int32_t total,
+			  int64_t timeout_ns UNUSED, struct err *e)
+{
+	bool acts;
+	int rc;
+	struct fake_admin *a = begin(c, &acts, &rc, e);
+
+	if (acts)
+		a->partitions = total;
+	return end(rc);
+}
+
+static int change_voter(struct cluster *c, enum admin_voter_change how,
+			const struct node *node, int64_t timeout_ns UNUSED,
+			struct strbuf *proof, struct err *e)
+{
+	bool acts;
+	int rc;
+	struct fake_admin *a = begin(c, &acts, &rc, e);
+
+	strbuf_addf(&a->said, "%s voter %d\n", how == ADMIN_ADD_VOTER ? "add" : "remove",
+		    node->id);
+	strbuf_addstr(proof, "committed");
+	return end(rc);
+}
+
 static const struct admin_ops ops = {
 	.log_dir_is_offline = log_dir_is_offline,
 	.topic_config = topic_config,
@@ -207,12 +245,16 @@ static const struct admin_ops ops = {
 	.elect = elect,
 	.replicas = replicas,
 	.move = move,
+	.count_partitions = count_partitions,
+	.add_partitions = add_partitions,
+	.change_voter = change_voter,
 	.is_reassigning = is_reassigning,
 };
 
 void fake_admin_init(struct fake_admin *a, struct cluster *c)
 {
-	*a = (struct fake_admin){.fail_at = -1, .lie_at = -1, .elected = 1};
+	*a = (struct fake_admin){
+		.fail_at = -1, .lie_at = -1, .elected = 1, .partitions = 3};
 	c->admin = &ops;
 	c->admin_arg = a;
 }

@@ -22,6 +22,7 @@ struct fake_admin {
 	struct ids replicas; /* of every partition there is */
 	int moving_looks;    /* a move is under way for so many looks (-1: for ever) */
 	int moving_left;
+	int32_t partitions; /* of every topic */
 
 	size_t elected; /* partitions that get a leader, once ... */
 	int in_vain;    /* so many elections came to nothing */

@@ -382,6 +382,33 @@ static int remote_log_dir_is_offline(UNUSED struct cluster *c, UNUSED int32_t br
 	return 0;
 }
 
+/* Partitions and voters are never reverted, so the other process need not know them. */
+static int32_t remote_partitions;
+
+static int remote_count_partitions(UNUSED struct cluster *c, UNUSED const char *topic,
+				   UNUSED int64_t timeout_ns, int32_t *out,
+				   UNUSED struct err *e)
+{
+	*out = remote_partitions;
+	return 0;
+}
+
+static int remote_add_partitions(UNUSED struct cluster *c, UNUSED const char *topic,
+				 int32_t total, UNUSED int64_t timeout_ns,
+				 UNUSED struct err *e)
+{
+	remote_partitions = total;
+	return 0;
+}
+
+static int remote_change_voter(UNUSED struct cluster *c,
+			       UNUSED enum admin_voter_change how,
+			       UNUSED const struct node *node, UNUSED int64_t timeout_ns,
+			       UNUSED struct strbuf *proof, UNUSED struct err *e)
+{
+	return 0;
+}
+
 static const struct admin_ops remote_admin = {
 	.log_dir_is_offline = remote_log_dir_is_offline,
 	.topic_config = remote_config,
@@ -389,6 +416,9 @@ static const struct admin_ops remote_admin = {
 	.elect = remote_elect,
 	.replicas = remote_replicas,
 	.move = remote_move,
+	.count_partitions = remote_count_partitions,
+	.add_partitions = remote_add_partitions,
+	.change_voter = remote_change_voter,
 	.is_reassigning = remote_moving,
 };
 

@@ -105,12 +105,12 @@ static struct topology kit_topology(void)
 
 	for (int32_t id = 1; id <= 3; id++) {
 		n = topology_add(&t);
-		*n = (struct node){.id = id,
-				   .name = xasprintf("kafka%d", id),
-				   .container = xasprintf("kc-kafka%d-1", id),
-				   .roles = id == 3 ? ROLE_BROKER
-						    : ROLE_BROKER | ROLE_CONTROLLER,
-				   .broker = {xstrdup("127.0.0.1"), 19090 + id}};
+		*n = (struct node){
+			.id = id,
+			.name = xasprintf("kafka%d", id),
+			.container = xasprintf("kc-kafka%d-1", id),
+			.roles = id == 3 ? ROLE_BROKER : ROLE_BROKER | ROLE_CONTROLLER,
+			.broker = {.host = xstrdup("127.0.0.1"), .port = 19090 + id}};
 		if (id < 3)
 			n->controller = (struct address){.host = xstrdup("127.0.0.1"),
 							 .port = 19190 + id};

@@ -176,12 +176,16 @@ static void begin_demand(struct report_kit *k)
 
 static void begin_cluster(struct report_kit *k)
 {
+	static int32_t voters[] = {1, 2, 3};
+	static struct voters_step quorum = {.voters = {.id = voters, .len = 3}};
+
+	k->f.changes = (struct cluster_changes){.quorums = &quorum, .n_quorums = 1};
 	k->controllers[0] = (struct controller_span){SEC(5), SEC(25.3), 1, 4};
 	k->controllers[1] = (struct controller_span){SEC(25.3), SEC(27.8), -1, -1};
 	k->controllers[2] = (struct controller_span){SEC(27.8), SEC(85), 2, 5};
 	k->steps[0] = (struct isr_step){SEC(4), 3, 0, 6, 6, false, 2, 2};
 	k->steps[1] = (struct isr_step){SEC(28), 2, 0, 4, 6, false, 2, 1};
-	k->topics[0] = (struct topic_finding){k->steps, 2, k->leaders, 4, NULL};
+	k->topics[0] = (struct topic_finding){k->steps, 2, k->leaders, 4, 2, NULL};
 	k->leaders[0] = (struct leader_step){SEC(4), 0, 1, 3, true, -1, true};
 	k->leaders[1] = (struct leader_step){SEC(4), 1, 2, 3, true, -1, true};
 	k->leaders[2] = (struct leader_step){SEC(27), 0, -1, 3, false, 1, false};
@@ -216,7 +220,6 @@ void report_kit_begin(struct report_kit *k)
 	begin_phases(k);
 	begin_demand(k);
 	begin_windows(k);
-	begin_cluster(k);
 	begin_verdicts(k);
 	k->f = (struct findings){
 		.run = &k->run,
@@ -238,6 +241,7 @@ void report_kit_begin(struct report_kit *k)
 		.gaps = k->gaps,
 		.notes = k->notes,
 	};
+	begin_cluster(k);
 }
 
 struct loaded_run report_kit_told(const struct report_kit *k)

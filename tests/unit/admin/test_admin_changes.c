@@ -365,6 +365,22 @@ START_TEST(a_cluster_that_never_had_groups_is_not_asked_for_a_coordinator)
 }
 END_TEST
 
+START_TEST(the_active_controller_adds_partitions)
+{
+	int32_t n = 0;
+
+	only_active(2);
+	ck_assert_int_eq(
+		admin_count_partitions(admin_kit_cluster(kit), "t", PATIENCE, &n, &why),
+		0);
+	ck_assert_int_eq(n, 2);
+	ck_assert_int_eq(
+		admin_add_partitions(admin_kit_cluster(kit), "t", 5, PATIENCE, &why), 0);
+	ck_assert_str_eq(admin_kit_request(kit, 2, SIDE_CONTROLLER),
+			 "02027400000005000000000bb80000");
+}
+END_TEST
+
 static Suite *admin_change_suite(void)
 {
 	Suite *s = suite_create("admin/admin_changes");
@@ -388,6 +404,7 @@ static Suite *admin_change_suite(void)
 	tcase_add_test(tc,
 		       a_cluster_that_never_had_groups_is_not_asked_for_a_coordinator);
 	tcase_add_test(tc, a_move_that_cannot_be_is_refused_in_the_controllers_words);
+	tcase_add_test(tc, the_active_controller_adds_partitions);
 	suite_add_tcase(s, tc);
 	return s;
 }

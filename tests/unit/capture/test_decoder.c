@@ -149,6 +149,87 @@ static void fetch_nothing(struct kit_connection *c, int error, int64_t from_ms,
 	kit_response(c, &b, to_ms);
 }
 
+/* Each of these bytes is a null, the end of a struct, or part of a number. */
+static void put_zeros(struct strbuf *b, int n)
+{
+	while (n-- > 0)
+		wire_put_i8(b, 0);
+}
+
+static void share_put_partition(struct strbuf *b)
+{
+	wire_put_count(b, 1);
+	wire_put_uuid(b, (struct wire_uuid){{1}});
+	wire_put_count(b, 1);
+	wire_put_i32(b, 0);
+}
+
+/* It accepts one record. */
+static void share_ask(struct kit_connection *c, int key, int version, int64_t at_ms)
+{
+	struct strbuf b = STRBUF_INIT;
+
+	wire_put_no_tags(&b);
+	wire_put_str(&b, "queue");
+	put_zeros(&b, key == CAPTURED_SHARE_FETCH ? 23 + 2 * version : 4 + version);
+	share_put_partition(&b);
+	wire_put_count(&b, 1);
+	put_zeros(&b, 16);
+	wire_put_count(&b, 1);
+	wire_put_i8(&b, 1);
+	put_zeros(&b, 5);
+	kit_request(c, key, version, &b, at_ms);
+}
+
+/* Of a batch of three records, it gets two. */
+static void share_fetch(struct kit_connection *c, int version, int16_t refusal,
+			int64_t at_ms)
+{
+	struct strbuf b = STRBUF_INIT, batch = STRBUF_INIT;
+
+	share_ask(c, CAPTURED_SHARE_FETCH, version, at_ms);
+	kit_add_batch(&batch, c, "a b c");
+	put_zeros(&b, 12);
+	share_put_partition(&b);
+	put_zeros(&b, 3);
+	wire_put_i16(&b, refusal);
+	put_zeros(&b, 10);
+	wire_put_count(&b, batch.len);
+	strbuf_add(&b, batch.buf, batch.len);
+	wire_put_count(&b, 1);
+	wire_put_i64(&b, 1);
+	wire_put_i64(&b, 2);
+	put_zeros(&b, 7);
+	kit_response(c, &b, at_ms);
+	strbuf_release(&batch);
+}
+
+START_TEST(a_share_consumer_has_the_records_that_it_acquired)
+{
+	enum { INVALID_RECORD_STATE = 121 };
+	struct kit_connection *c = kit_connect("c", 0);
+	const struct captured_client *seen;
+	struct strbuf b = STRBUF_INIT;
+
+	share_fetch(c, _i, 0, 1000);
+	share_fetch(c, _i, INVALID_RECORD_STATE, 9000);
+	share_ask(c, CAPTURED_SHARE_ACKNOWLEDGE, _i, 9100);
+	put_zeros(&b, 4 + 4 * _i);
+	share_put_partition(&b);
+	put_zeros(&b, 16);
+	kit_response(c, &b, 9100);
+	seen = kit_analyse()->clients;
+	ck_assert(seen->fetches && !seen->is_partly_seen && !seen->has_read_to_end);
+	ck_assert_uint_eq(seen->fetched, 4);
+	ck_assert_str_eq(seen->groups[0].name, "queue");
+	ck_assert(seen->groups[0].is_share_group);
+	ck_assert_uint_eq(seen->groups[0].commits, 2);
+	ck_assert_int_eq(seen->errors[0].code, INVALID_RECORD_STATE);
+	ck_assert(seen->pauses[0].is_of_fetches);
+	ck_assert_int_eq(span_ns(outage_sure(&seen->pauses[0].outage)), 8 * NS_PER_S);
+}
+END_TEST
+
 START_TEST(a_large_fetch_is_read_without_being_kept)
 {
 	enum { BATCHES = 5000, CUT_OFF = 100 };
@@ -463,6 +544,7 @@ static Suite *capture_decoder_suite(void)
 			    a_reader_is_at_the_end_only_if_nothing_is_left_or_has_failed,
 			    0, READ_CASES);
 	tcase_add_test(tc, a_write_with_acks_0_counts_during_the_run);
+	tcase_add_loop_test(tc, a_share_consumer_has_the_records_that_it_acquired, 1, 3);
 	tcase_add_test(tc, nodes_and_kchaos_are_left_out);
 	tcase_add_loop_test(tc, a_stale_connection_is_a_doubt_only_with_acks_0, 0, 2);
 	tcase_add_test(tc, clients_have_names_that_tell_them_apart);

@@ -46,7 +46,8 @@ START_TEST(a_group_from_latest_does_not_lag_by_the_warm_up_that_it_skipped)
 	params_set(&reader->config, "auto.offset.reset", _i ? "latest" : "earliest", 0);
 	params_set(p, "workload", "reader", 0);
 	verdict_duration(p, "time", 1000);
-	verdict_expect(_i ? VERDICT_PASS : VERDICT_FAIL);
+	verdict_expect(VERDICT_PASS);
+	ck_assert_uint_eq(judged_run.findings.workloads[index].never_received, !_i);
 }
 END_TEST
 

@@ -160,14 +160,15 @@ START_TEST(a_topic_of_the_scenario_is_named_as_such)
 }
 END_TEST
 
-START_TEST(a_topic_counts_as_it_was_first_seen)
+START_TEST(a_topic_counts_as_it_was_first_and_last_seen)
 {
 	cluster_with(NULL, NULL);
 	topic_with("changed", "123", "2");
 	cluster_with(NULL, NULL);
 	topic_with("changed", "123", "3");
 	topic_with("late", "1", "2");
-	check_mistakes("replication.factor is 1, needs 3 (late)");
+	check_mistakes(
+		"replication.factor is 1, needs 3 (late); min.insync.replicas is 3, needs 2 (changed)");
 }
 END_TEST
 
@@ -265,7 +266,7 @@ static Suite *survives_suite(void)
 	tcase_add_test(tc, a_topics_own_minimum_is_changed_at_the_topic);
 	tcase_add_test(tc, an_inherited_minimum_is_changed_once);
 	tcase_add_test(tc, a_topic_of_the_scenario_is_named_as_such);
-	tcase_add_test(tc, a_topic_counts_as_it_was_first_seen);
+	tcase_add_test(tc, a_topic_counts_as_it_was_first_and_last_seen);
 	tcase_add_test(tc, two_voters_fail_and_nothing_else_is_judged);
 	tcase_add_test(tc, too_few_brokers_fail_even_without_a_snapshot);
 	tcase_add_test(tc, before_kafka_4_3_a_broker_applies_its_own_default);

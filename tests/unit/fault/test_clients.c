@@ -177,8 +177,8 @@ START_TEST(a_scenario_cannot_name_clients_that_are_not_there)
 	} rows[] = {
 		{"kill-client", "ledgr", NULL, 0,
 		 "no workload is called 'ledgr' (did you mean 'ledger'?)"},
-		{"kill-client", "ledger", "member", 3,
-		 "workload 'ledger' has no client 3; they are numbered from 0 to 2"},
+		{"kill-client", "ledger", "member", 2,
+		 "workload 'ledger' has no client 2; they are numbered from 0 to 1"},
 		{"kill-client", "reader", "member", 2,
 		 "workload 'reader' has no client 2; they are numbered from 0 to 1"},
 		{"pause-client", "checkout", "member", 1,
@@ -210,6 +210,18 @@ START_TEST(a_scenario_cannot_name_clients_that_are_not_there)
 }
 END_TEST
 
+START_TEST(a_slowing_ends_after_its_time)
+{
+	ck_assert_int_eq(act("slow-client", (struct given[]){{"workload", "ledger", 0},
+							     {"each_record", "", 50},
+							     {"for", "1s", NS_PER_S},
+							     {NULL, NULL, 0}}),
+			 0);
+	ck_assert(asked.change.each_record_ns == 50 && !asked.change.ends_slowing);
+	ck_assert(later.change.each_record_ns == 50 && later.change.ends_slowing);
+}
+END_TEST
+
 static Suite *fault_clients_suite(void)
 {
 	Suite *s = suite_create("fault/clients");
@@ -222,6 +234,7 @@ static Suite *fault_clients_suite(void)
 	tcase_add_test(tc, an_action_without_a_change_has_no_effect);
 	tcase_add_test(tc, heal_starts_clients_again);
 	tcase_add_test(tc, a_scenario_cannot_name_clients_that_are_not_there);
+	tcase_add_test(tc, a_slowing_ends_after_its_time);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -86,6 +86,38 @@ START_TEST(a_damaged_entry_of_the_journal_is_told)
 }
 END_TEST
 
+START_TEST(a_move_without_waiting_is_cancelled_at_the_end)
+{
+	kafka.moving_looks = -1;
+	ck_assert_int_eq(act("move", (struct given[]){{"partition", "payments/0", 0},
+						      {"to", "kafka1", 0},
+						      {"wait", "false", 0},
+						      {NULL, NULL, 0}}),
+			 0);
+	ck_assert_ptr_nonnull(
+		strstr(result.text, "payments/0 began to move from 1,2 to 1"));
+	ids_add(&kafka.replicas, 2); /* it stays a replica until the end */
+	kafka.moving_looks = 0;
+	ck_assert_int_eq(heal_all(NULL), 0);
+	ck_assert_str_eq(strbuf_text(&kafka.said),
+			 "move payments/0 1\nmove payments/0 1,2\n");
+}
+END_TEST
+
+START_TEST(a_wait_lasts_until_no_reassignment_is_listed)
+{
+	kafka.moving_left = 2;
+	ck_assert_int_eq(run_with("wait", "", "reassignments", "done", 0), 0);
+	ck_assert_int_eq(kafka.calls, 3);
+	kafka.moving_left = -1;
+	ck_assert_int_eq(act("wait", (struct given[]){{"reassignments", "done", 0},
+						      {"timeout", "", 1},
+						      {NULL, NULL, 0}}),
+			 -1);
+	ck_assert_int_eq(why.code, CODE_IN_VAIN);
+}
+END_TEST
+
 static Suite *fault_move_suite(void)
 {
 	Suite *s = suite_create("fault/move");
@@ -100,6 +132,8 @@ static Suite *fault_move_suite(void)
 	tcase_add_loop_test(m, overlapping_moves_may_end_in_any_order, 0, 2);
 	tcase_add_test(m, a_partition_that_is_none_is_refused_before_the_run);
 	tcase_add_loop_test(m, a_damaged_entry_of_the_journal_is_told, 0, 2);
+	tcase_add_test(m, a_move_without_waiting_is_cancelled_at_the_end);
+	tcase_add_test(m, a_wait_lasts_until_no_reassignment_is_listed);
 	suite_add_tcase(s, m);
 	return s;
 }

@@ -323,6 +323,48 @@ START_TEST(the_warm_up_waits_until_each_member_has_its_share)
 }
 END_TEST
 
+START_TEST(a_slow_consumer_takes_its_time_but_not_at_the_end)
+{
+	bench_producer(&bench, "w", PER_S);
+	bench_consumer(&bench, "r")->each_record_ns = 600 * NS_PER_S;
+	begin();
+	bench_await(&bench, "w", (struct bench_counts){.acked = 50});
+	changed_ns = clock_now(&bench.clock);
+	(void)bench_end(&bench, 8000);
+	ck_assert_uint_le(count_received("r-0", bench.begin_ns, changed_ns), 1);
+	ck_assert_uint_ge(count_received("r-0", changed_ns, INT64_MAX), 49);
+}
+END_TEST
+
+static const char *slow(int64_t ms, bool ends)
+{
+	const struct client_change c = {.workload = "r",
+					.member = ALL_MEMBERS,
+					.each_record_ns = ms * NS_PER_MS,
+					.ends_slowing = ends};
+
+	ck_assert_msg(change(&c) == 0, "%s", failure.msg);
+	return strbuf_text(&done);
+}
+
+START_TEST(the_longest_of_overlapping_slowings_counts_until_heal)
+{
+	bench_producer(&bench, "w", PER_S);
+	bench_consumer(&bench, "r");
+	begin();
+	ck_assert_str_eq(slow(90, false), "r-0 takes 90 ms for each record");
+	ck_assert_str_eq(slow(50, false), "r-0 takes 90 ms for each record");
+	ck_assert_str_eq(slow(90, true), "r-0 takes 50 ms for each record");
+	bench_await(&bench, "r", (struct bench_counts){.acked = 6});
+	ck_assert_int_ge(clock_now(&bench.clock) - changed_ns, 200 * NS_PER_MS);
+	set(NULL, ALL_MEMBERS, CLIENT_RUNNING);
+	ck_assert_str_eq(strbuf_text(&done), "r-0 takes no time for each record");
+	ck_assert_str_eq(slow(50, true), "");
+	(void)bench_end(&bench, 8000);
+	check_event("no longer slowed");
+}
+END_TEST
+
 static Suite *load_clients_suite(void)
 {
 	Suite *s = suite_create("load/clients");
@@ -360,5 +402,19 @@ static Suite *load_client_groups_suite(void)
 	return s;
 }
 
+static Suite *load_slow_clients_suite(void)
+{
+	Suite *s = suite_create("load/clients:slow");
+	TCase *tc = tcase_create("slow");
+
+	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_set_timeout(tc, 60);
+	tcase_add_test(tc, a_slow_consumer_takes_its_time_but_not_at_the_end);
+	tcase_add_test(tc, the_longest_of_overlapping_slowings_counts_until_heal);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
 UNIT_LONG_SUITE(load_clients_suite)
 UNIT_LONG_SUITE(load_client_groups_suite)
+UNIT_SUITE(load_slow_clients_suite)

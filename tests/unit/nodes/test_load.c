@@ -294,6 +294,7 @@ static const struct {
 	{"compose/dedicated-3c3b.yaml", 6, 3, 3},
 	{"compose/dedicated-3c6b.yaml", 9, 3, 6},
 	{"compose/small-disks-3.yaml", 3, 3, 3},
+	{"compose/dynamic-3.yaml", 3, 3, 3},
 	{"compose/throughput-3.yaml", 3, 3, 3},
 };
 
@@ -310,7 +311,8 @@ START_TEST(a_shipped_file_is_read_without_a_word)
 	ck_assert_uint_eq(t->len, shipped[_i].nodes);
 	ck_assert_uint_eq(topology_voters(t), shipped[_i].voters);
 	ck_assert_uint_eq(topology_brokers(t), shipped[_i].brokers);
-	ck_assert_int_eq(t->quorum, QUORUM_STATIC);
+	ck_assert_int_eq(t->quorum, strstr(shipped[_i].file, "dynamic") ? QUORUM_DYNAMIC
+									: QUORUM_STATIC);
 	for (size_t i = 0; i < t->len; i++) {
 		ck_assert_int_eq((t->nodes[i].roles & ROLE_BROKER) != 0,
 				 t->nodes[i].broker.host != NULL);

@@ -107,6 +107,35 @@ START_TEST(a_partition_whose_leader_is_dead_cannot_change)
 }
 END_TEST
 
+static void share_answer(int64_t ms, struct share_offset_row row)
+{
+	struct share_offset_topic t = {(char[]){"payments"}, &row, 1};
+
+	answer(ms, NULL, 10);
+	offset_changes_ask_shares(changes, "q");
+	offset_changes_shares(changes, "q", &(struct share_offsets){0, &t, 1},
+			      (struct query_time){at_ms(ms), at_ms(ms)});
+	review_until(ms, ms);
+}
+
+START_TEST(a_share_group_without_its_state_is_not_observed)
+{
+	static const struct share_offset_row unknown[] = {
+		{.error = 6}, {.start = -1, .lag = -1}, {.start = 4, .lag = -1}};
+
+	offset_changes_add_group(changes, "q", GROUP_OF_SHARES, 0);
+	for (int64_t ms = 1000; ms <= 1500; ms += 250)
+		share_answer(ms, (struct share_offset_row){.start = 4, .lag = 2});
+	ck_assert_int_eq(watched_group(kit_view.watched, "q")->positions[0].offset, 8);
+	ck_assert(last()->up);
+	for (int64_t ms = 1750; ms < 5000; ms += 250)
+		share_answer(ms, unknown[_i]);
+	ck_assert_str_eq(last()->name, "q");
+	ck_assert(last()->kind == EVENT_WATCHED && !last()->up);
+	ck_assert_int_eq(last()->at_ns, at_ms(1500));
+}
+END_TEST
+
 START_TEST(too_many_groups_are_noted_once)
 {
 	size_t before = told.len;
@@ -114,7 +143,7 @@ START_TEST(too_many_groups_are_noted_once)
 	for (int i = 0; i < WATCHED_GROUPS_MAX + 5; i++) {
 		char *name = xasprintf("g%d", i);
 
-		offset_changes_add_group(changes, name, 0);
+		offset_changes_add_group(changes, name, GROUP_OF_CONSUMERS, 0);
 		free(name);
 	}
 	ck_assert_uint_eq(told.len, before + 1);
@@ -126,7 +155,7 @@ START_TEST(conditions_count_from_the_begin_of_the_wait)
 {
 	struct watched *then;
 
-	offset_changes_add_group(changes, "g", 0);
+	offset_changes_add_group(changes, "g", GROUP_OF_CONSUMERS, 0);
 	answer(1000, "g", 4);
 	answer(1250, "g", 5);
 	answer(1250, NULL, 20);
@@ -149,8 +178,8 @@ START_TEST(the_busiest_group_is_that_of_the_last_seconds)
 
 	ck_assert_ptr_null(
 		watched_busiest_topic(kit_view.watched, at_ms(1000), &partition));
-	offset_changes_add_group(changes, "early", 0);
-	offset_changes_add_group(changes, "late", 0);
+	offset_changes_add_group(changes, "early", GROUP_OF_CONSUMERS, 0);
+	offset_changes_add_group(changes, "late", GROUP_OF_CONSUMERS, 0);
 	answer(1000, "early", 0);
 	answer(1000, "late", 0);
 	answer(2000, "early", 900);
@@ -179,6 +208,7 @@ static Suite *suite(void)
 	tcase_add_test(tc, too_many_groups_are_noted_once);
 	tcase_add_test(tc, conditions_count_from_the_begin_of_the_wait);
 	tcase_add_test(tc, the_busiest_group_is_that_of_the_last_seconds);
+	tcase_add_loop_test(tc, a_share_group_without_its_state_is_not_observed, 0, 3);
 	suite_add_tcase(s, tc);
 	return s;
 }

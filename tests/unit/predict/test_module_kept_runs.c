@@ -121,9 +121,11 @@ START_TEST(the_rules_are_right_about_the_kept_runs)
 	if (getenv("RUNS"))
 		add_runs(&all, getenv("RUNS"));
 	claims = all.count[AGREES] + all.count[DIFFERS];
-	(void)fprintf(stderr, "predict: %zu runs; right %zu, wrong %zu, no claim %zu\n",
-		      all.runs, all.count[AGREES], all.count[DIFFERS],
-		      all.count[NO_CLAIM]);
+	(void)fprintf(
+		stderr,
+		"predict: %zu runs; right %zu, wrong %zu, undecided %zu, no claim %zu\n",
+		all.runs, all.count[AGREES], all.count[DIFFERS], all.count[UNDECIDED],
+		all.count[NO_CLAIM]);
 	(void)fprintf(stderr,
 		      "predict: producers with lost records: %zu announced, %zu not; "
 		      "without: %zu announced, %zu not\n",
@@ -205,6 +207,20 @@ START_TEST(a_loss_that_was_called_impossible_is_wrong)
 }
 END_TEST
 
+START_TEST(the_kind_of_quorum_is_the_recorded_one)
+{
+	struct loaded_run run;
+
+	open_kept(&run, "disk-replaced");
+	ck_assert_ptr_null(run.forecast.forecast.phases[1].no_claim);
+	params_set(&run.run.header.environment, "quorum", "dynamic", 0);
+	forecast_check_release(&run.forecast);
+	forecast_check_make(&run.forecast, &run.f, run.tables, run.n_tables);
+	ck_assert_ptr_nonnull(run.forecast.forecast.phases[1].no_claim);
+	loaded_run_close(&run);
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *suite = suite_create("predict/module_kept_runs");
@@ -217,6 +233,7 @@ static Suite *suite(void)
 		a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum);
 	tcase_add_test(c, a_claim_returns_only_if_the_cluster_was_whole_again);
 	tcase_add_test(c, a_loss_that_was_called_impossible_is_wrong);
+	tcase_add_test(c, the_kind_of_quorum_is_the_recorded_one);
 	suite_add_tcase(suite, c);
 	return suite;
 }

@@ -414,6 +414,23 @@ START_TEST(a_pick_can_follow_a_word_in_the_record)
 }
 END_TEST
 
+START_TEST(voters_are_those_that_the_quorum_reports)
+{
+	struct kit own;
+
+	kit_init(&own, 4);
+	ids_remove(&own.view.voters, 3);
+	kit_check_pick(&own, "voters", "1,2,4");
+	kit_check_pick(&own, "observers", "3");
+	ids_add(&own.view.lost_voters, 1);
+	kit_check_pick(&own, "majority", "2");
+	kit_check_pick(
+		&own, "minority",
+		"! 'minority' of 3 voters is 1, and 1 is down or on a new disk already");
+	kit_release(&own);
+}
+END_TEST
+
 static Suite *selector_pick_suite(void)
 {
 	Suite *s = suite_create("selector/select_nodes");
@@ -445,6 +462,7 @@ static Suite *selector_pick_suite(void)
 	tcase_add_test(tc, the_former_controller_is_the_previous_leader);
 	tcase_add_test(tc, before_any_controller_was_seen_there_is_no_former_one);
 	tcase_add_test(tc, a_pick_can_follow_a_word_in_the_record);
+	tcase_add_test(tc, voters_are_those_that_the_quorum_reports);
 	suite_add_tcase(s, tc);
 	return s;
 }

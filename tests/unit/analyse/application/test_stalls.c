@@ -207,6 +207,51 @@ START_TEST(a_group_stands_still_from_its_first_lag_to_its_next_commit)
 }
 END_TEST
 
+static void log_begins(double at_s, int64_t offset)
+{
+	struct event ev = EVENT(LOG_START, AT(at_s));
+
+	ev.node = 1;
+	ev.topic = xstrdup("orders");
+	ev.partition = 0;
+	ev.offset = offset;
+	put(&ev);
+}
+
+/* It stops at offset 56. The last deletion that overtakes it is seen after its next commit. */
+START_TEST(records_that_are_deleted_before_their_commit_count_once)
+{
+	traffic(6, 20, true);
+	traffic(20, 30, false);
+	traffic(30, 61, true);
+	log_begins(19, 30);
+	log_begins(26, 60);
+	log_begins(27, 60);
+	log_begins(30.5, 70);
+	log_begins(50, 150);
+	analyse();
+	ck_assert_int_eq(findings_watch(&f, "worker", true)->overtaken, 14);
+}
+END_TEST
+
+START_TEST(records_that_were_gone_before_the_watch_are_not_missed)
+{
+	struct event ev = EVENT(GROUP, AT(7));
+
+	log_begins(2, 40);
+	ev.name = xstrdup("worker");
+	ev.text = xstrdup(SHARE_STATE_PREFIX "Stable");
+	put(&ev);
+	traffic(6, 61, false);
+	log_begins(30, 45);
+	analyse();
+	assert_told(
+		"worker",
+		"share group worker: the brokers reported no acknowledged record, so its progress was not observed; "
+		"it may have missed up to 5 records, deleted from the log without its acknowledgement");
+}
+END_TEST
+
 START_TEST(a_group_without_lag_does_not_stand_still)
 {
 	traffic(6, 20, true);
@@ -441,6 +486,8 @@ static Suite *stalls_suite(void)
 	tcase_add_test(tc, the_name_of_a_group_does_not_act_on_the_terminal);
 	tcase_add_loop_test(tc, the_time_until_the_first_record_counts_only_after_a_fault,
 			    0, 2);
+	tcase_add_test(tc, records_that_are_deleted_before_their_commit_count_once);
+	tcase_add_test(tc, records_that_were_gone_before_the_watch_are_not_missed);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -80,7 +80,7 @@ START_TEST(a_committed_transaction_is_whole_and_an_aborted_one_unseen)
 	ck_assert_uint_eq(x->in_doubt + x->torn + x->aborted_visible + x->unverified, 0);
 	ck_assert_uint_eq(x->n_first_broken, 0);
 	ck_assert_uint_eq(k.findings.reconciliations[0].tally.lost, 0);
-	ck_assert_int_eq(x->blocked_ns, 0);
+	ck_assert_int_eq(x->blocked_ns, MS(1000));
 }
 END_TEST
 
@@ -188,8 +188,8 @@ START_TEST(the_longest_time_without_a_commit_includes_the_start_of_a_new_client)
 	(void)transaction(4, OUTCOME_REJECTED, 100, FENCED, 0);
 	found(transaction(9, OUTCOME_ACKED, 30, 0, 1), EACH);
 	x = settle(true);
-	ck_assert_int_eq(x->blocked_at_ns, MS(4900));
-	ck_assert_int_eq(x->blocked_ns, MS(4100));
+	ck_assert_int_eq(x->blocked_at_ns, MS(3900));
+	ck_assert_int_eq(x->blocked_ns, MS(6030));
 	ck_assert_int_ge(x->commit_max_ns, MS(2900));
 }
 END_TEST

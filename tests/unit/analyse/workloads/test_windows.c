@@ -39,7 +39,7 @@ static size_t goods_of(const struct scheduled_record *items, size_t n,
 		if (items[i].outcome == OUTCOME_ACKED)
 			goods[n_goods++] = (struct instant){
 				items[i].done_ns,
-				item_served(&items[i], MS(LATE_AFTER_MS))};
+				item_served(&items[i], MS(LATE_AFTER_MS)), 0};
 	if (n_goods)
 		qsort(goods, n_goods, sizeof(*goods), by_time);
 	return n_goods;

@@ -1,4 +1,4 @@
-/* The members of a group and their partitions, in both protocols. */
+/* The members of a group and their partitions, in all protocols. */
 #include "kafka/protocol/api_group_state.h"
 #include "unit.h"
 
@@ -20,43 +20,46 @@ static void put_classic_assignment(void)
 	strbuf_add(&b, bytes, sizeof(bytes) - 1);
 }
 
-static void put_assignment(void)
+static void put_field(char sign)
 {
-	wire_put_count(&b, 1);
-	put_texts(2, "orders");
-	wire_put_count(&b, 1);
-	wire_put_uuid(&b, (struct wire_uuid){{1}});
-	put_texts(1, "orders");
-	wire_put_count(&b, 1);
-	wire_put_i32(&b, 4);
-	wire_put_no_tags(&b);
-	wire_put_no_tags(&b);
-	wire_put_count(&b, 0);
-	wire_put_no_tags(&b);
+	static const char *const texts[] = {['t'] = "text",
+					    ['o'] = "orders",
+					    ['c'] = "shop",
+					    ['h'] = "/10.0.0.5",
+					    ['S'] = "Stable"};
+
+	switch (sign) {
+	case ' ': break;
+	case '[': wire_put_count(&b, 1); break;
+	case '-': wire_put_count(&b, 0); break;
+	case '.': wire_put_no_tags(&b); break;
+	case '1': wire_put_i8(&b, 1); break;
+	case '2': wire_put_i16(&b, 0); break;
+	case '4': wire_put_i32(&b, 4); break;
+	case 'u': wire_put_uuid(&b, (struct wire_uuid){{1}}); break;
+	case 'A': put_classic_assignment(); break;
+	case 'n': wire_put_str(&b, NULL); break;
+	default: wire_put_str(&b, texts[(unsigned char)sign]);
+	}
 }
 
-static void put_group(bool is_classic)
+static void put_fields(const char *signs)
 {
-	wire_put_i32(&b, 0);
-	wire_put_count(&b, 1);
-	wire_put_i16(&b, 0);
-	put_texts(is_classic ? 1 : 2, "g");
-	put_texts(1, "Stable");
-	if (!is_classic)
-		wire_put_i64(&b, 7);
-	put_texts(is_classic ? 2 : 1, "range");
-	wire_put_count(&b, 1);
-	put_texts(is_classic ? 2 : 3, NULL);
-	if (!is_classic)
-		wire_put_i32(&b, 7);
-	put_texts(1, "shop");
-	put_texts(1, "/10.0.0.5");
-	(is_classic ? put_classic_assignment : put_assignment)();
-	wire_put_no_tags(&b);
-	wire_put_i32(&b, 0);
-	wire_put_no_tags(&b);
-	wire_put_no_tags(&b);
+	for (; *signs; signs++)
+		put_field(*signs);
 }
+
+/* The fields are the signs of put_field(). */
+static const struct {
+	enum kapi api;
+	const char *group, *member;
+} protocols[] = {
+	{KAPI_DESCRIBE_GROUPS, "tS tt", "nn ch A"},
+	{KAPI_CONSUMER_GROUP_DESCRIBE, "ntS 44 t", "nnn4 ch [oo [uo[4.. -."},
+	{KAPI_SHARE_GROUP_DESCRIBE, "ntS 44 t", "tn4 ch [o [uo[4.."},
+	{KAPI_STREAMS_GROUP_DESCRIBE, "ntS 44 14[t [o [t [t42[tt.. [t42-. ..",
+	 "t4nn ch 4t 1t2. [tt. [t444. - [t[4.[t[4.-. ---. 1"},
+};
 
 static void begin(void)
 {
@@ -70,20 +73,23 @@ static void end(void)
 
 START_TEST(a_member_is_read_and_every_shorter_response_refused)
 {
-	put_group(_i);
+	put_fields("4[2");
+	put_fields(protocols[_i].group);
+	put_fields("[");
+	put_fields(protocols[_i].member);
+	put_fields(".4..");
 	for (size_t len = 0; len <= b.len; len++) {
 		struct wire_reader r = wire_reader_of(b.buf, len);
 		struct group_description d = {0};
 		struct err e = {0};
-		int rc = group_description_read(_i ? KAPI_DESCRIBE_GROUPS
-						   : KAPI_CONSUMER_GROUP_DESCRIBE,
-						&r, &d, &e);
+		int rc = group_description_read(protocols[_i].api, &r, &d, &e);
 
 		ck_assert_int_eq(rc, len == b.len ? 0 : -1);
 		if (rc == 0) {
 			ck_assert_str_eq(d.state, "Stable");
 			ck_assert_str_eq(d.members.items[0], "shop@10.0.0.5");
 			ck_assert_str_eq(d.assigned[0].name, "orders");
+			ck_assert_uint_eq(d.assigned[0].partitions.len, 1);
 			ck_assert_int_eq(d.assigned[0].partitions.id[0], 4);
 		}
 		group_description_release(&d);
@@ -98,7 +104,7 @@ static Suite *suite(void)
 
 	tcase_add_checked_fixture(tc, begin, end);
 	tcase_add_loop_test(tc, a_member_is_read_and_every_shorter_response_refused, 0,
-			    2);
+			    ARRAY_LEN(protocols));
 	suite_add_tcase(s, tc);
 	return s;
 }

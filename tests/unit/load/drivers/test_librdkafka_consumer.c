@@ -313,7 +313,7 @@ START_TEST(a_partition_that_cannot_be_read_is_not_complete)
 }
 END_TEST
 
-START_TEST(a_log_that_does_not_begin_at_0_is_read_and_not_complete)
+START_TEST(a_log_that_does_not_begin_at_0_is_read_to_its_end)
 {
 	enum { BIG = 100000, N = 70 }; /* the mock keeps the last 5 MB of a partition */
 	char *text = xcalloc(1, BIG + 1);
@@ -328,7 +328,7 @@ START_TEST(a_log_that_does_not_begin_at_0_is_read_and_not_complete)
 		plant(0, text);
 	}
 	free(text);
-	ck_assert(!settle_for(8000, NULL));
+	ck_assert(settle_for(8000, NULL));
 	found = bench_found(&bench, &n);
 	ck_assert_uint_gt(n, 10);
 	ck_assert_uint_lt(n, N);
@@ -408,7 +408,7 @@ static Suite *load_read_back_suite(void)
 	tcase_add_test(settle, foreign_records_are_counted_and_not_trusted);
 	tcase_add_test(settle, an_empty_topic_is_complete);
 	tcase_add_test(settle, a_partition_that_cannot_be_read_is_not_complete);
-	tcase_add_test(settle, a_log_that_does_not_begin_at_0_is_read_and_not_complete);
+	tcase_add_test(settle, a_log_that_does_not_begin_at_0_is_read_to_its_end);
 	tcase_add_test(settle, reading_back_can_be_stopped);
 	tcase_add_test(settle, a_whole_run_is_found_again);
 	suite_add_tcase(s, settle);

@@ -93,6 +93,11 @@ static const struct rule_case cases[] = {
 	 "[{name: a, for: 5s, do: [stop: random 2 of brokers]}, {name: p, for: 10s}]",
 	 9900, 10100, ANY, ANY, true},
 	{RULE_SILENT_REPLICA, "combined-3", WRITE, KILL_ONE, 6900, 12500, ANY, ANY, true},
+	{RULE_READ_BELOW_MIN_ISR, "dedicated-1c3b", "{consume: t}, x: " WRITE_1,
+	 "[{name: a, for: 5s, do: [stop: random 2 of brokers]}, {name: p, for: 10s}]",
+	 9900, 10100, ANY, ANY, true},
+	{RULE_READ_AWAITS_REPLICA, "combined-3", "{consume: t}, x: " WRITE_1, KILL_ONE,
+	 6900, 13500, ANY, ANY, true},
 	{RULE_NO_CONTROLLER, "dedicated-1c3b", "{ask: admin, every: 500ms}",
 	 "[{name: p, for: 10s, do: [stop: controllers]}]", 9000, ANY, ANY, ANY, true},
 	{RULE_BROKER_DOWN, "combined-3", "{ask: metadata, topic: t, every: 500ms}",
@@ -121,7 +126,7 @@ static const struct rule_case cases[] = {
 	 "{consume: t, group: g, members: 3, config: {group.instance.id: i}}",
 	 "[{name: p, for: 15s, do: [kill-client: {workload: w, member: 1, for: 5s}]}]",
 	 4900, 7000, ANY, ANY, true},
-	{RULE_STATIC_MEMBER, "combined-3",
+	{RULE_READER_AWAY, "combined-3",
 	 "{consume: t, group: g, members: 3, client: java}",
 	 "[{name: p, do: [pause-client: {workload: w, member: 1}], until: {served: all, timeout: 90s}}]",
 	 39000, 49000, 41000, 53000, true},
@@ -559,11 +564,11 @@ END_TEST
 /* Three replicas in three racks: one is lost with each rack. */
 START_TEST(replicas_are_spread_over_racks)
 {
-	static const struct node_traits in_racks[] = {{NS_PER_S, 1},
-						      {NS_PER_S, 1},
-						      {NS_PER_S, 2},
-						      {NS_PER_S, 2},
-						      {NS_PER_S, 3}};
+	static const struct node_traits in_racks[] = {{.grace_ns = NS_PER_S, .rack = 1},
+						      {.grace_ns = NS_PER_S, .rack = 1},
+						      {.grace_ns = NS_PER_S, .rack = 2},
+						      {.grace_ns = NS_PER_S, .rack = 2},
+						      {.grace_ns = NS_PER_S, .rack = 3}};
 
 	load("combined-5", TOPIC, WRITE,
 	     "[{name: p, for: 25s, do: [kill: \"kafka1, kafka2\"]}]");
@@ -599,6 +604,100 @@ START_TEST(the_same_scenario_has_the_same_forecast)
 }
 END_TEST
 
+/* What the consumer `w` and the records of its producer have no claim for; NULL: they have one. */
+static const struct {
+	const char *config, *cause;
+	int64_t broker_ms;
+} removals[] = {
+	{"cleanup.policy: compact", "compaction removes", 0},
+	{"retention.ms: 5s", "retention removes", 0},
+	{"retention.bytes: 1MiB", "retention removes", 0},
+	{"cleanup.policy: delete", "retention removes", 5000},
+	{"retention.ms: -1", NULL, 5000},
+	{"retention.ms: 1h", NULL, 0},
+};
+
+START_TEST(there_is_no_claim_about_records_that_kafka_removes)
+{
+	char *topic = xasprintf("{partitions: 3, config: {%s}}", removals[_i].config);
+	static struct node_traits brokers[3];
+
+	brokers[1].retention_ms = removals[_i].broker_ms;
+	traits = brokers;
+	load("combined-3", topic, "{consume: t}, x: {produce: t, rate: 9/s, keys: 20}",
+	     KILL_ONE);
+	free(topic);
+	ck_assert_int_eq(last_phase()->workloads[0].has_claim, !removals[_i].cause);
+	ck_assert(forecast.phases[0].workloads[1].has_claim);
+	ck_assert_int_eq(forecast.records[1].loss_is_unknown, removals[_i].cause != NULL);
+	check_text_has(removals[_i].cause ? removals[_i].cause : "may be lost: none");
+}
+END_TEST
+
+START_TEST(a_slow_consumer_has_no_claim_and_its_producer_has_one)
+{
+	load("combined-3", TOPIC, "{consume: t, group: g, each_record: 50ms}", KILL_ONE);
+	ck_assert(!last_phase()->workloads[0].has_claim);
+	ck_assert(forecast.phases[0].workloads[1].has_claim);
+	check_text_has("with each_record");
+}
+END_TEST
+
+static const struct {
+	const char *phases, *no_claim;
+	bool lacks_vote;
+} dynamic_courses[] = {
+	{BETWEEN_PHASES("kill: controller"), NULL, false},
+	{BETWEEN_PHASES("wipe-disk: random 1 of brokers"), NULL, false},
+	{BETWEEN_PHASES("wipe-disk: controller"),
+	 "wipe-disk of a voter in a dynamic quorum, which may lose its vote", false},
+	{BETWEEN_PHASES("kill: controller"),
+	 "a dynamic quorum in which some controller may have no vote", true},
+};
+
+START_TEST(a_dynamic_quorum_has_a_claim_while_its_voters_are_known)
+{
+	struct node_traits nodes[6] = {{.may_lack_vote = dynamic_courses[_i].lacks_vote}};
+	struct topology t;
+
+	load("dedicated-3c3b", TOPIC, WRITE, dynamic_courses[_i].phases);
+	t = *compose_topology(compose);
+	t.quorum = QUORUM_DYNAMIC;
+	forecast_make(&forecast, &(struct forecast_input){.plan = &scenario.plan,
+							  .topology = &t,
+							  .settings = &settings,
+							  .traits = nodes,
+							  .draws = 4});
+	ck_assert_ptr_null(forecast.phases[0].no_claim);
+	ck_assert_pstr_eq(forecast.phases[2].no_claim, dynamic_courses[_i].no_claim);
+}
+END_TEST
+
+START_TEST(a_recorded_change_that_no_action_made_ends_the_claim)
+{
+	char name[] = "t";
+	struct described_replica voters[] = {{.id = 1, .is_voter = true},
+					     {.id = 2, .is_voter = true}};
+	struct described_topic topic = {.name = name};
+	struct description states[] = {{.replicas = voters, .n_replicas = 2},
+				       {.topics = &topic, .n_topics = 1}};
+	struct seen_phase seen[] = {{.length_ns = NS_PER_S},
+				    {.length_ns = NS_PER_S, .state = &states[_i]}};
+	struct topology t;
+
+	load("combined-3", TOPIC, WRITE, "[{name: a, for: 1s}, {name: p, for: 1s}]");
+	t = *compose_topology(compose);
+	t.quorum = QUORUM_DYNAMIC;
+	forecast_make(&forecast, &(struct forecast_input){.plan = &scenario.plan,
+							  .topology = &t,
+							  .settings = &settings,
+							  .seen = seen,
+							  .draws = 1});
+	ck_assert_ptr_null(forecast.phases[0].no_claim);
+	check_text_has(_i ? "other partitions" : "other voters");
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *suite = suite_create("predict/simulation/forecast");
@@ -618,6 +717,13 @@ static Suite *suite(void)
 	tcase_add_test(c,
 		       a_hanging_transaction_ends_at_the_first_check_after_its_timeout);
 	tcase_add_test(c, every_rule_has_a_test);
+	tcase_add_loop_test(c, there_is_no_claim_about_records_that_kafka_removes, 0,
+			    (int)ARRAY_LEN(removals));
+	tcase_add_test(c, a_slow_consumer_has_no_claim_and_its_producer_has_one);
+	tcase_add_loop_test(c, a_dynamic_quorum_has_a_claim_while_its_voters_are_known, 0,
+			    (int)ARRAY_LEN(dynamic_courses));
+	tcase_add_loop_test(c, a_recorded_change_that_no_action_made_ends_the_claim, 0,
+			    2);
 	tcase_add_loop_test(c, there_is_no_claim_from_an_unknown_course_on, 0,
 			    (int)ARRAY_LEN(unknown_courses));
 	tcase_add_test(c, there_is_no_claim_about_failures_in_an_unknown_version);

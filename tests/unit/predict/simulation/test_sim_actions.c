@@ -335,6 +335,10 @@ END_TEST
 static const struct {
 	const char *actions, *what;
 } missing_rules[] = {
+	{"add-voter: kafka1, heal", "add-voter"},
+	{"remove-voter: kafka1, heal", "remove-voter"},
+	{"add-partitions: {topic: t, to: 9}, heal", "add-partitions"},
+	{"slow-client: {workload: g, each_record: 50ms, for: 10s}", "slow-client"},
 	{"partition: {node: kafka1, listener: controller, for: 5s}",
 	 "partition with listener: controller"},
 	{"kill: {node: kafka1, signal: SIGQUIT}, heal", "kill with signal: SIGQUIT"},

@@ -74,6 +74,17 @@ static enum safety ask_steps(const struct what_if *w, const unsigned *nodes, siz
 	return a.safety;
 }
 
+static void check_count_of_pairs(const struct what_if *w)
+{
+	size_t lasting = 0;
+
+	for (size_t i = 0; i < w->n_pairs; i++)
+		lasting += node_loss_lasts(&w->pairs[i]);
+	if (lasting != w->n_lasting_pairs || w->n_pairs != w->n_all_pairs)
+		ck_abort_msg("seed %d: %zu pairs leave an outage, not %zu", seed, lasting,
+			     w->n_lasting_pairs);
+}
+
 static struct reply ask(const struct strbuf *from)
 {
 	unsigned later = stopped & (stopped - 1);
@@ -87,7 +98,9 @@ static struct reply ask(const struct strbuf *from)
 	if (tool_output_read(&s, strbuf_text(from), from->len, "text", &e) < 0)
 		return (struct reply){.is_refused = true, .text = xstrdup(e.msg)};
 	in = what_if_input_of(&s);
+	in.lists_pairs = true;
 	what_if_make(&w, &in);
+	check_count_of_pairs(&w);
 	r.together = ask_steps(&w, &stopped, 1, &text);
 	r.in_turn = ask_steps(&w, (const unsigned[]){stopped ^ later, later}, 2, &text);
 	r.rolling = what_if_answer_of(&w, NULL, 0).safety;
@@ -179,6 +192,8 @@ END_TEST
 
 START_TEST(with_only_topics_the_answer_is_about_them_and_says_so)
 {
+	int safe = 0;
+
 	for (seed = 0; seed < 1000; seed++) {
 		struct reply r;
 		bool is_safe;
@@ -186,11 +201,17 @@ START_TEST(with_only_topics_the_answer_is_about_them_and_says_so)
 		make_case(0, true);
 		r = ask(&clean);
 		is_safe = oracle_partitions_survive(&cluster, stopped);
-		must(r.together == safety_of(is_safe), "together", &clean, r.text);
-		must(!is_safe || strstr(r.text, "if the controllers are available"),
+		must((r.together != SAFETY_UNSAFE) == is_safe, "together", &clean,
+		     r.text);
+		must(r.together != SAFETY_UNKNOWN || strstr(r.text, "--voters"), "option",
+		     &clean, r.text);
+		safe += r.together == SAFETY_SAFE;
+		must(r.together != SAFETY_SAFE ||
+			     strstr(r.text, "if the controllers are available"),
 		     "condition", &clean, r.text);
 		free(r.text);
 	}
+	ck_assert_int_gt(safe, 100);
 }
 END_TEST
 

@@ -72,7 +72,7 @@ static void rack(int32_t id, const char *name)
 
 static void ask(void)
 {
-	struct what_if_input in = {.now = &d, .settings = &s};
+	struct what_if_input in = {.now = &d, .settings = &s, .lists_pairs = true};
 
 	what_if_make(&w, &in);
 }
@@ -340,6 +340,30 @@ START_TEST(the_pairs_of_a_large_cluster_count_the_topics_that_they_do_not_list)
 }
 END_TEST
 
+/* In a ring, each broker shares a partition with the two before it and the two behind it. */
+START_TEST(the_pairs_of_1200_brokers_are_counted_and_few_are_listed)
+{
+	struct described_topic *t;
+
+	setup();
+	t = topic("ring", "2");
+	for (int32_t i = 0; i < 1200; i++) {
+		struct described_partition *p = GROW(t->partitions, t->n_partitions);
+
+		for (int32_t k = 0; k < 3; k++)
+			ids_add(&p->replicas, (i + k) % 1200);
+		ids_copy(&p->isr, &p->replicas);
+		p->leader = i;
+	}
+	ask();
+	ck_assert_uint_eq(w.n_all_pairs, 719400);
+	ck_assert_uint_eq(w.n_lasting_pairs, 2400);
+	ck_assert_uint_eq(w.n_pairs, 1000);
+	ck_assert_uint_eq(PAIR("node 0 + node 1")->crash.refuse, 2);
+	teardown();
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *suite = suite_create("predict/what_if/what_if");
@@ -363,6 +387,7 @@ static Suite *suite(void)
 	tcase_add_test(
 		size,
 		the_pairs_of_a_large_cluster_count_the_topics_that_they_do_not_list);
+	tcase_add_test(size, the_pairs_of_1200_brokers_are_counted_and_few_are_listed);
 	suite_add_tcase(suite, size);
 	return suite;
 }

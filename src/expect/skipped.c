@@ -1,0 +1,63 @@
+/* skipped - records that a consumer will never receive, although they were not lost. */
+#include "analyse/application/stalls.h"
+#include "analyse/application/subject.h"
+#include "expect/evaluation.h"
+
+static bool skipped_is_about(const struct evaluation *j, size_t workload)
+{
+	const struct workload_plan *w = &j->plan->workloads[workload];
+
+	return w->kind == WORKLOAD_CONSUME &&
+	       strcmp(params_text(&j->x->params, "workload", w->name), w->name) == 0;
+}
+
+/* Of the user's groups only the commits are seen. */
+static struct caveat *skipped_watch_caveat(const struct evaluation *j)
+{
+	for (struct subject s = {0}; subject_next_watched(j->f, &s);)
+		if (s.watch->overtaken > 0)
+			return caveat_new(
+				CODE_NOT_OBSERVED,
+				MESSAGE(MAY_HAVE_SKIPPED, subject_name(j->f, &s),
+					message_number((uint64_t)s.watch->overtaken)));
+	return NULL;
+}
+
+static struct caveat *skipped_caveat(const struct evaluation *j)
+{
+	struct caveat *caveat = evaluation_scope_caveat(j);
+	uint64_t due = 0;
+
+	if (!caveat && !evaluation_has(j, "workload"))
+		caveat = skipped_watch_caveat(j);
+	for (size_t i = 0; !caveat && i < j->plan->n_workloads; i++) {
+		const struct workload_finding *w = &j->f->workloads[i];
+
+		if (!skipped_is_about(j, i))
+			continue;
+		due += w->run.due;
+		if (w->unread)
+			caveat = caveat_new(
+				CODE_NOT_OBSERVED,
+				MESSAGE(STILL_UNREAD,
+					message_text(j->plan->workloads[i].name),
+					message_number(w->unread)));
+	}
+	return caveat || due ? caveat
+			     : caveat_new(CODE_HAD_NOTHING_TO_CHECK,
+					  MESSAGE_PLAIN(NO_CONSUMER_SEEN));
+}
+
+void evaluate_skipped(struct evaluation *j, struct message *expected)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < j->f->n_skips; i++)
+		if (skipped_is_about(j, j->f->skips[i].workload))
+			n += j->f->skips[i].records;
+	*expected = MESSAGE(EXPECT_SKIPPED, evaluation_limits(j, evaluation_count),
+			    evaluation_has(j, "workload") ? evaluation_subject(j)
+							  : message_text(""));
+	evaluation_add_count(j, n, MESSAGE(SKIPPED, message_number(n)),
+			     skipped_caveat(j));
+}

@@ -1,0 +1,102 @@
+/* changes.h - sentences about changes in the cluster, and about the records that they removed. */
+#ifndef MESSAGES_CHANGES_H
+#define MESSAGES_CHANGES_H
+
+/* clang-format off */
+#define CHANGE_PHRASES(X) \
+	X(SECTION_CHANGES, "Changes in the cluster", "Изменения в кластере") \
+	X(SECTION_ASKED, "What was asked", "О чём спрашивали") \
+	X(VOTER_LOST, "{0} has a new directory id and no longer votes", \
+	  "у {0} новый идентификатор каталога, и он больше не голосует") \
+	X(VOTERS_LEFT, "{0}, which leaves {1} {1:voter|voters}, needs {2}", \
+	  "{0}: голосующих осталось {1}, а нужно {2}") \
+	X(REMEDY_LOST_VOTER, "make {0} a voter again: `kafka-metadata-quorum.sh remove-controller`, then `add-controller`; in a scenario `remove-voter`, then `add-voter`", \
+	  "верните {0} в кворум: `kafka-metadata-quorum.sh remove-controller`, затем `add-controller`; в сценарии — `remove-voter`, затем `add-voter`") \
+	X(VOTERS_NOW, "the quorum has {0} {0:voter|voters} now: {1}", \
+	  "теперь в кворуме {0} {0:голосующий контроллер|голосующих контроллера|голосующих контроллеров}: {1}") \
+	X(TOPIC_CREATED, "topic {0} was created with {1} {1:partition|partitions}", "создан топик {0}, партиций: {1}") \
+	X(TOPIC_DELETED, "topic {0} was deleted", "топик {0} удалён") \
+	X(PARTITIONS_NOW, "{0} has {1} partitions now, instead of {2}", \
+	  "у {0} теперь {1} {1:партиция|партиции|партиций} вместо {2}") \
+	X(REASSIGNED, "the reassignment of {0} ended", "перенос {0} завершён") \
+	X(REASSIGNED_AFTER, "the reassignment of {0} ended, {1} after it began at {2}", \
+	  "перенос {0} завершён через {1} после начала в {2}") \
+	X(REASSIGNMENT_CANCELLED, "the reassignment of {0} was cancelled, {1} after it began at {2}", \
+	  "перенос {0} отменён через {1} после начала в {2}") \
+	X(REASSIGNMENT_OPEN, "a reassignment of {0} began, and did not end in the run", \
+	  "перенос {0} начался и до конца прогона не завершился") \
+	X(REPLICA_ADDED, "new replica on {0}", "новая реплика на {0}") \
+	X(REPLICA_REMOVED, "replica removed from {0}", "реплика удалена с {0}") \
+	X(WAITED_FOR_NODE, "it waited for {0}, which was not up until {1}", "он ждал {0}, который не работал до {1}") \
+	X(ISR_FLAPPED, "{0} left the ISR of {1} {2} times from here on, and joined it {3} {3:time|times}", \
+	  "с этого момента {0} выходил из ISR {1} {2} {2:раз|раза|раз} и возвращался {3} {3:раз|раза|раз}") \
+	X(RETENTION_BEGAN, "retention began to delete the oldest records of {0}", \
+	  "по сроку или объёму хранения начали удаляться самые старые записи {0}") \
+	X(RECORDS_DELETED, "the oldest records of {0} were deleted on request", \
+	  "самые старые записи {0} удалены по запросу") \
+	X(LOG_START_MOVED, "the oldest records of {0} are gone", "самых старых записей {0} больше нет") \
+	X(MEMBER_LEFT, "a member left group {0} at its own request", \
+	  "участник вышел из группы {0} по собственному запросу") \
+	X(MEMBER_SILENT, "group {0} lost a member that sent no heartbeat within its session timeout", \
+	  "из группы {0} исключён участник, у которого истекла сессия") \
+	X(MEMBER_NO_POLL, "group {0} lost a member that did not poll within max.poll.interval.ms", \
+	  "из группы {0} вышел участник, не запросивший записи за max.poll.interval.ms") \
+	X(MEMBER_NO_JOIN, "group {0} lost a member that did not take part in a rebalance in time", \
+	  "из группы {0} исключён участник, не успевший пройти ребалансировку") \
+	X(TRANSACTION_TIMED_OUT, "the coordinator aborted a transaction of {0} after transaction.timeout.ms", \
+	  "координатор отменил транзакцию {0} по истечении transaction.timeout.ms") \
+	X(FENCED_BY_TIMEOUT, "it was fenced when its transaction timed out at {0}", \
+	  "он был отстранён в {0}, когда истёк срок его транзакции") \
+	X(AND_MORE_LIKE_IT, "{0} (and {1} more like it)", "{0} (и ещё подобных: {1})") \
+	X(FOLLOWER_NOT_CONNECTED, "{0} could not connect to {1}, the leader of {2}: an attempt failed at {3}", \
+	  "{0} не мог подключиться к {1}, лидеру {2}: попытка не удалась в {3}") \
+	X(HAD_NEW_ADDRESS, "{0}; {1} had a new address", "{0}; у {1} был новый адрес") \
+	X(CONSUMER_WAS_BUSY, "{0} worked on other records without a break from {1} to {2}", \
+	  "{0} без перерыва обрабатывал другие записи с {1} до {2}") \
+	X(RECORDS_WAITED_ONLY, "{0}, but had records to read for only {1} of it", \
+	  "{0}, но записи для чтения были лишь {1} из этого времени") \
+	X(RECORDS_REMOVED, "of the acknowledged ones, {0} were deleted from the start of the log and {1} removed by compaction", \
+	  "из подтверждённых удалено из начала лога: {0}, при уплотнении: {1}") \
+	X(REMOVED_UNSEEN, "retention or compaction removed {0} {0:record|records} before the read-back", \
+	  "до контрольного чтения по правилам хранения удалено записей: {0}") \
+	X(KEYS_RETURNED, "deleted keys are back: compaction removed their tombstones while {0} was out of sync, and it leads with the old values", \
+	  "удалённые ключи вернулись: уплотнение убрало отметки об удалении, пока {0} отставал, и он стал лидером со старыми значениями") \
+	X(NEXT_KEYS_RETURNED, "raise delete.retention.ms of {0} above the longest time for which a replica can be away", \
+	  "сделайте delete.retention.ms у {0} больше самого долгого простоя реплики") \
+	X(NEVER_RECEIVED, "{0} never received {1} {1:record|records}", \
+	  "{0} так и не получил {1} {1:запись|записи|записей}") \
+	X(SKIP_RETENTION, "retention deleted them before it read them", \
+	  "они удалены по правилам хранения раньше, чем он их прочитал") \
+	X(SKIP_DELETED, "they were deleted on request before it read them", \
+	  "они удалены по запросу раньше, чем он их прочитал") \
+	X(SKIP_TOMBSTONE, "they were tombstones, which compaction removed before it read them", \
+	  "это отметки об удалении, и уплотнение убрало их раньше, чем он их прочитал") \
+	X(SKIP_TRUNCATION, "the log was truncated, and they got offsets that it had passed already", \
+	  "лог был усечён, и они получили смещения, которые он уже прошёл") \
+	X(SKIP_RESET, "they were in the log, but its offset was reset to a later one", \
+	  "они были в логе, но его смещение было сброшено на более позднее") \
+	X(NEXT_SKIP_RETENTION, "raise {1} of the topic above what {0} can fall behind; the brokers then need more disk space", \
+	  "увеличьте {1} топика с запасом на отставание {0}; брокерам понадобится больше места на диске") \
+	X(NEXT_SKIP_DELETED, "use {1} only up to the offsets that {0} has committed", \
+	  "применяйте {1} только до смещений, которые {0} уже зафиксировал") \
+	X(NEXT_SKIP_TRUNCATION, "keep the log from losing what {0} has read: {1}=false, and at least two replicas in sync", \
+	  "не давайте логу терять то, что {0} уже прочитал: {1}=false и не менее двух синхронных реплик") \
+	X(NEXT_SKIP_RESET, "with {1}=earliest, {0} reads all that the log still has; if it has that, look for a tool that set the offsets of its group", \
+	  "с {1}=earliest {0} читает всё, что осталось в логе; если это уже так, ищите программу, изменившую смещения его группы") \
+	X(EXPECT_SKIPPED, "{0} records skipped by consumers{1}", "записей, пропущенных консьюмерами: {0}{1}") \
+	X(SKIPPED, "{0} {0:record|records} skipped", "пропущено записей: {0}") \
+	X(STILL_UNREAD, "{0} had not received {1} {1:record|records} when the run ended", \
+	  "к концу прогона {0} не получил {1} {1:запись|записи|записей}") \
+	X(MAY_HAVE_SKIPPED, "{1} {1:record was|records were} deleted that {0} had not committed", \
+	  "удалено записей, которые {0} не зафиксировала: {1}") \
+	X(NO_CONSUMER_SEEN, "no consuming workload had a record to read", "ни у одной читающей нагрузки не было записей") \
+	X(EXPECT_ISR_CHANGES, "{0} changes of the ISR{1}", "изменений ISR: {0}{1}") \
+	X(ISR_CHANGES, "{0} {0:change|changes} of the ISR", "{0} {0:изменение|изменения|изменений} ISR") \
+	X(NOTHING_ABORTED, "no transaction was aborted; `abort_every` aborts some", \
+	  "ни одна транзакция не была отменена; для этого есть `abort_every`") \
+	X(NO_SECOND_REPLICA, "no partition had records on two replicas", \
+	  "ни у одной партиции не было записей на двух репликах") \
+	X(UNTIL_NOT_MET, "phase '{0}' waited {1} in vain for `{2}`", "фаза «{0}» напрасно ждала {1} условия `{2}`")
+/* clang-format on */
+
+#endif

@@ -1,0 +1,156 @@
+/*
+ * asked_section.c - the figures that the last screen has only if the scenario asks for them, by an expectation or by a
+ * word in a question. The other formats have them in their tables.
+ */
+#include "analyse/common/lag.h"
+#include "base/format.h"
+#include "report/sections/section_list.h"
+
+#include <inttypes.h>
+#include <strings.h>
+
+static bool text_mentions(const char *text, const char *word)
+{
+	for (; text && *text; text++)
+		if (strncasecmp(text, word, strlen(word)) == 0)
+			return true;
+	return false;
+}
+
+static bool plan_asks_about(const struct plan *plan, const char *word)
+{
+	for (size_t i = 0; i < plan->n_questions; i++)
+		if (text_mentions(plan->questions[i].ask, word))
+			return true;
+	return text_mentions(plan->question, word);
+}
+
+/* The first one of this kind about the workload, but for the check of the load before the first action; or NULL. */
+static const struct expect_plan *workload_expectation(const struct findings *f,
+						      size_t workload, const char *kind)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i < plan->n_expects; i++) {
+		const struct expect_plan *x = &plan->expects[i];
+
+		if (strcmp(x->kind, kind) == 0 && expectation_is_about(f, x, workload) &&
+		    (x->phase < 0 ||
+		     (f->phases[x->phase].begun && !plan_acts_after(plan, x->phase))))
+			return x;
+	}
+	return NULL;
+}
+
+/* `x` NULL: of the whole run. */
+static const struct scheduled_load *load_in_scope(const struct workload_finding *w,
+						  const struct expect_plan *x)
+{
+	return x && x->phase >= 0 ? &w->phases[x->phase] : &w->run;
+}
+
+static void asked_append_scope(const struct plan *plan, const struct expect_plan *x,
+			       struct strbuf *out)
+{
+	if (x && x->phase >= 0)
+		strbuf_addf(out, " in '%s'", plan->phases[x->phase].name);
+}
+
+static void asked_append_group(const struct findings *f, size_t i, struct strbuf *out)
+{
+	const struct plan *plan = &f->run->header.plan;
+	const struct expect_plan *x = workload_expectation(f, i, "rebalances");
+	const struct workload_finding *w = &f->workloads[i];
+	uint64_t n = load_in_scope(w, x)->rebalances;
+	bool is_asked = plan->workloads[i].group &&
+			(x || plan_asks_about(plan, "rebalanc"));
+
+	if (is_asked) {
+		strbuf_addf(out, ", %" PRIu64 " rebalance%s", n, plural_ending(n));
+		asked_append_scope(plan, x, out);
+		if (n != w->run.rebalances)
+			strbuf_addf(out, ", %" PRIu64 " in all", w->run.rebalances);
+	}
+	if (is_asked || workload_expectation(f, i, "redelivered"))
+		strbuf_addf(out, ", %" PRIu64 " redelivered", w->run.redelivered);
+	if (workload_expectation(f, i, "lag") || plan_asks_about(plan, " lag")) {
+		struct consumer_lag lag = findings_lag(f, i, f->begin_ns, f->end_ns);
+
+		strbuf_addf(out,
+			    ", lag up to %" PRIu64 " record%s and %s, %" PRIu64
+			    " at the end",
+			    lag.records, plural_ending(lag.records),
+			    DURATION_TEXT(lag.ns), lag.end_records);
+	}
+}
+
+static void asked_append_service(const struct findings *f, size_t i, struct strbuf *out)
+{
+	const struct plan *plan = &f->run->header.plan;
+	const struct expect_plan *latency = workload_expectation(f, i, "latency");
+	const struct expect_plan *x = latency ? latency
+					      : workload_expectation(f, i, "available");
+	const struct scheduled_load *d = load_in_scope(&f->workloads[i], x);
+	uint64_t permille = d->due ? 1000 * d->served / d->due : 0;
+	bool wants_latency = latency || plan_asks_about(plan, "latenc");
+	const struct hist *h = latency && params_num(&latency->params, "end_to_end", 0)
+				       ? d->end_to_end
+				       : d->latency;
+
+	/* The timeline shows all and nothing. */
+	if (!d->due || (!wants_latency && (!x || d->served == d->due || !d->served)))
+		return;
+	strbuf_addf(out, ", %.1f %% in time", (double)permille / 10);
+	if (wants_latency && h && h->count)
+		strbuf_addf(out, ", latency p50 %s, p99 %s, max %s",
+			    DURATION_TEXT(hist_percentile(h, 5000)),
+			    DURATION_TEXT(hist_percentile(h, 9900)),
+			    DURATION_TEXT(hist_percentile(h, 10000)));
+	asked_append_scope(plan, x, out);
+}
+
+static bool plan_asks_about_isr(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n_expects; i++)
+		if (strcmp(plan->expects[i].kind, "isr_changes") == 0)
+			return true;
+	return plan_asks_about(plan, " ISR");
+}
+
+void section_asked(const struct report *r)
+{
+	enum { WORKLOADS_SHOWN = 3 };
+	struct strbuf all = STRBUF_INIT;
+	const struct findings *f = r->f;
+	const struct plan *plan = &f->run->header.plan;
+
+	if (r->detail != DETAIL_SCREEN || f->overloaded || f->end_ns <= f->begin_ns)
+		return;
+	for (size_t i = 0, shown = 0; i < plan->n_workloads && shown < WORKLOADS_SHOWN;
+	     i++) {
+		struct strbuf line = STRBUF_INIT;
+
+		if (f->workloads[i].perf || !f->workloads[i].measurable ||
+		    !f->workloads[i].run.due)
+			continue;
+		asked_append_service(f, i, &line);
+		if (plan->workloads[i].kind == WORKLOAD_CONSUME)
+			asked_append_group(f, i, &line);
+		if (line.len)
+			strbuf_addf(&all, "%s%s:%s", all.len ? "; " : "",
+				    plan->workloads[i].name, line.buf + 1);
+		shown += line.len > 0;
+		strbuf_release(&line);
+	}
+	if (all.len)
+		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", all.buf);
+	strbuf_release(&all);
+	if (f->observed && plan_asks_about_isr(plan))
+		report_add_paragraph(
+			r,
+			MESSAGE(ISR_CHANGES,
+				message_number(changes_count_isr(
+					&f->changes, NULL,
+					(struct span){f->begin_ns, f->end_ns}))),
+			STYLE_NONE);
+}

@@ -1,0 +1,107 @@
+#!/bin/bash
+# Questions from public issue trackers, each a scenario in questions/: the last screen has the true answer, and the
+# independent checker agrees with the results. QUESTIONS=a,b selects some.
+# Covers: src/analyse/cluster/change src/analyse/cluster/logged src/analyse/records/retention src/analyse/records/skips src/observe/topic_reports
+set -uo pipefail
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../lib.sh"
+export PROGRAM=$KCHAOS ANSWER=$work/what-if.txt
+
+screen_has() { grep -qE -- "$1" <<<"$("$KCHAOS" report "$work/$name" --format short | tr -s ' \n' ' ')"; }
+lacks() { ! "$@"; }
+says() { check "$name: the screen says '$1'" screen_has "$1"; }
+never_says() { check "$name: the screen does not say '$1'" lacks screen_has "$1"; }
+holds() { check "$name: $1" test "$(field "$name" "$2")" = True; }
+passes() { check "$name: the run passes" is "$rc" 0 "$name"; }
+fails_by() { holds "it fails by $1 alone" "' '.join(x['kind'] for x in r['expectations'] if x['verdict'] != 'pass') == '$1' and $rc == 1"; }
+
+judge_new_protocol() {
+	passes
+	says "workers: 0 rebalances in 'coordinator dies'.* 0 redelivered"
+}
+
+judge_min_isr() {
+	fails_by outage
+	says 'board unavailable .* below min ISR'
+}
+
+judge_last_replica() {
+	passes
+	says '0 lost'
+	says 'partition refusing'
+}
+
+judge_lost_voter() {
+	fails_by 'quorum survives'
+	says 'has a new directory id and no longer votes'
+	says 'remove-controller.*add-controller'
+	never_says 'no setting that decides'
+}
+
+judge_unnoticed_voter() {
+	live witness "$name" "$ANSWER"
+	fails_by survives
+	says 'no longer votes.*in vain for .nodes: in-sync'
+	check "$name: what-if names the remedy" grep -q add-controller "$work/$name/witness/what-if.txt"
+	check "$name: and takes no broker for down" lacks grep -q 'down or starting' "$work/$name/witness/what-if.txt"
+}
+
+# Whether the followers try the old address depends on the age of their DNS cache.
+judge_new_address() {
+	holds "no long outage is the client's" \
+		'all(w["reason"] == "follower not connected" for x in r["workloads"] for w in x["windows"] if w["to_ns"] - w["from_ns"] > 5e9 and w["partition"] == 0)'
+	[ "$rc" = 0 ] || says 'follower not connected: .* had a new address'
+}
+
+judge_compacted() {
+	passes
+	says '0 lost.* compacted \(each key has its last value\); 3 replicas not compared'
+}
+judge_compacted_java() { judge_compacted; }
+
+judge_tombstones() {
+	fails_by lost
+	says 'deleted keys are back.* raise delete.retention.ms'
+	never_says 'cause not found'
+}
+
+judge_reassignment() {
+	passes
+	says 'reassignment of stock/0 ended, .* after it began .* it waited for kafka'
+	never_says 'stock/0 reassigned'
+}
+
+judge_flapping() {
+	passes
+	says 'left the ISR of trades/0 4 times.* 8 changes of the ISR'
+}
+
+judge_retention() {
+	fails_by skipped
+	says 'ingest never received [0-9]+ records .*retention.ms=5000'
+	says 'raise retention.ms'
+}
+
+judge_packet_loss() {
+	says "app: [0-9.]+ ?% in time, latency p50 .* in 'lossy link'.* 0 lost"
+}
+
+judge_processor_stalls() {
+	passes
+	holds "nothing was committed during the pause" 'r["workloads"][1]["transactions"]["blocked_ns"] > 22e9'
+	says 'coordinator aborted a transaction of stream'
+	never_says 'newer instance'
+}
+
+judge_operator() {
+	passes
+	says 'orders has 3 partitions now.* deleted on request before it read them.* 9 of 9 replicas identical'
+}
+
+names=${QUESTIONS:-$(basename -s .yaml "$here"/questions/*.yaml)}
+for name in ${names//,/ }; do
+	run "$name" "$here/questions/$name.yaml"
+	"judge_${name//-/_}"
+	python3 "$top/tests/generated/random/check.py" "$work/$name" || failed=1
+done
+live check "nothing of it is left" nothing_left
