@@ -19,6 +19,9 @@ enum {
 	PAIR_TOPICS_KEPT = 3,
 };
 
+/* Steps in which all pairs can be judged within seconds. */
+#define PAIRS_LISTED_STEPS 4e9
+
 /* ---- what cannot be spared once a node is lost ---- */
 
 /* `is_needed`: by index in the model. */
@@ -81,12 +84,25 @@ static struct node_loss pair_of(const struct node_loss *a, const struct node_los
 	return l;
 }
 
+/* Judging a pair reads all replicas of each partition on its nodes. */
+static bool pairs_are_all_listed(const struct what_if *w, const struct cluster_model *m)
+{
+	double steps = 0;
+
+	for (size_t i = 0; i < m->n_partitions; i++) {
+		double replicas = m->partitions[i].isr_len + m->partitions[i].standby_len;
+
+		steps += replicas * replicas * (double)w->n_nodes;
+	}
+	return w->n_all_pairs <= PAIRS_SHOWN ||
+	       (w->in.lists_pairs && w->n_nodes <= PAIRS_LISTED_NODES &&
+		steps <= PAIRS_LISTED_STEPS);
+}
+
 /* The pairs of row `first` with the later rows. `index`: of each row's node in the model. */
 static void pairs_count_row(struct what_if *w, size_t first, const uint32_t *index,
-			    const bool *is_needed)
+			    const bool *is_needed, bool lists_all)
 {
-	bool lists_all = w->n_all_pairs <= PAIRS_SHOWN ||
-			 (w->in.lists_pairs && w->n_nodes <= PAIRS_LISTED_NODES);
 	size_t most = w->in.lists_pairs ? LASTING_PAIRS_LISTED : PAIRS_SHOWN;
 
 	for (size_t k = first + 1; k < w->n_nodes; k++) {
@@ -104,6 +120,7 @@ static void pairs_count(struct what_if *w, struct cluster_model *m)
 	uint32_t *index = xcalloc(w->n_nodes, sizeof(*index));
 	bool *lasts_alone = xcalloc(m->n_nodes, sizeof(bool));
 	bool *is_needed = xcalloc(m->n_nodes, sizeof(bool));
+	bool lists_all = pairs_are_all_listed(w, m);
 
 	for (size_t i = 0; i < w->n_nodes; i++) {
 		index[i] = model_index(m, w->nodes[i].nodes.id[0]);
@@ -113,7 +130,7 @@ static void pairs_count(struct what_if *w, struct cluster_model *m)
 		memcpy(is_needed, lasts_alone, m->n_nodes * sizeof(bool));
 		if (!lasts_alone[index[i]])
 			model_mark_needed(m, index[i], is_needed);
-		pairs_count_row(w, i, index, is_needed);
+		pairs_count_row(w, i, index, is_needed, lists_all);
 	}
 	free(index);
 	free(lasts_alone);

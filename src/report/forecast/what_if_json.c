@@ -219,7 +219,7 @@ static const struct json_row what_if_rows[] = {
 	{"nodes", WHAT_IF_LOSSES(all.nodes, all.n_nodes), NULL},
 	{"racks", WHAT_IF_LOSSES(all.racks, all.n_racks), NULL},
 	{"pairs", WHAT_IF_LOSSES(all.pairs, all.n_pairs),
-	 "with over 400 nodes, only the first 1000 with a lasting outage"},
+	 "with over 400 nodes or very many replicas, only the first 1000 with a lasting outage"},
 	{"pairs_left_out", WHAT_IF(pairs_left_out), "number of further pairs"},
 	{"pairs_lasting", WHAT_IF(all.n_lasting_pairs),
 	 "number of all pairs whose crash leaves an outage until a node is back"},
