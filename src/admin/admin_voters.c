@@ -133,19 +133,6 @@ static int voter_ask_listener(struct cluster *c, struct voter_change *q,
 
 /* ---- the change ---- */
 
-/* Of the node's directories, the one that has fetched last; or NULL. */
-static const struct quorum_replica *voter_find_replica(const struct quorum_replica *all,
-						       size_t n, int32_t id)
-{
-	const struct quorum_replica *found = NULL;
-
-	for (size_t i = 0; i < n; i++)
-		if (all[i].id == id &&
-		    (!found || all[i].last_fetch_wall_ms > found->last_fetch_wall_ms))
-			found = &all[i];
-	return found;
-}
-
 static enum query_result voter_send(struct node_query *a, struct queried_node *n,
 				    struct voter_change *q,
 				    const struct quorum_replica *replica, struct err *e)
@@ -203,11 +190,11 @@ static enum query_result voter_next_step(struct node_query *a, struct queried_no
 					 struct voter_change *q,
 					 const struct quorum_view *v, struct err *e)
 {
-	const struct quorum_replica *leader = voter_find_replica(v->voters, v->n_voters,
-								 v->leader);
-	const struct quorum_replica *voter = voter_find_replica(v->voters, v->n_voters,
-								q->node->id);
-	const struct quorum_replica *observer = voter_find_replica(
+	const struct quorum_replica *leader = quorum_replica_of_node(
+		v->voters, v->n_voters, v->leader);
+	const struct quorum_replica *voter = quorum_replica_of_node(
+		v->voters, v->n_voters, q->node->id);
+	const struct quorum_replica *observer = quorum_replica_of_node(
 		v->observers, v->n_observers, q->node->id);
 
 	if (!leader)

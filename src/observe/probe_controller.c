@@ -44,11 +44,10 @@ static bool controller_report_is_due(const struct controller_probe *t,
 static bool quorum_has_lost_voter(const struct quorum_view *q,
 				  const struct quorum_replica *voter)
 {
-	for (size_t i = 0; i < q->n_observers; i++)
-		if (q->observers[i].id == voter->id &&
-		    q->observers[i].last_fetch_wall_ms > voter->last_fetch_wall_ms)
-			return true;
-	return false;
+	const struct quorum_replica *observer = quorum_replica_of_node(
+		q->observers, q->n_observers, voter->id);
+
+	return observer && observer->last_fetch_wall_ms > voter->last_fetch_wall_ms;
 }
 
 /* The voters of a static quorum have no directory ids. */

@@ -179,6 +179,18 @@ const struct response describe_quorum_response = {
 					     .high_watermark = -1},
 	.check = quorum_view_check};
 
+const struct quorum_replica *quorum_replica_of_node(const struct quorum_replica *all,
+						    size_t n, int32_t id)
+{
+	const struct quorum_replica *found = NULL;
+
+	for (size_t i = 0; i < n; i++)
+		if (all[i].id == id &&
+		    (!found || all[i].last_fetch_wall_ms > found->last_fetch_wall_ms))
+			found = &all[i];
+	return found;
+}
+
 void describe_quorum_request(struct strbuf *body)
 {
 	wire_put_count(body, 1);

@@ -106,6 +106,10 @@ struct quorum_view {
 };
 extern const struct response describe_quorum_response;
 
+/* Of the node's directories, the one that has fetched last; or NULL. */
+const struct quorum_replica *quorum_replica_of_node(const struct quorum_replica *all,
+						    size_t n, int32_t id);
+
 /* For controllers: only the leader sends data, the others respond with NOT_LEADER_OR_FOLLOWER. For about 3 s after a
  * network partition, two nodes may report to be the leader: the higher epoch counts. A broker forwards the request, and
  * delays it for up to 60 s without a leader. */
