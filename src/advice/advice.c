@@ -44,8 +44,6 @@ const struct advice_row advice_rows[ADVICE_KINDS] = {
 		"the producer sent records again"},
 };
 
-
-
 /* What is looked for after an expectation failed, and where to look if nothing is found. */
 static const struct advice_lookup {
 	const char *expectation;

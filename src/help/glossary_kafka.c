@@ -27,6 +27,10 @@ const struct glossary_row kafka_concepts[] = {
 	{"voter", "CurrentVoters|DirectoryId",
 	 "a controller that has a vote in the quorum; it is known by its node id and the id of "
 	 "its metadata directory"},
+	{"dynamic quorum", "add-controller|remove-controller",
+	 "a quorum whose voters can change while it runs, by add-controller and remove-controller "
+	 "of kafka-metadata-quorum.sh. A voter that gets a new disk has no vote until it is "
+	 "removed and added"},
 	{"observer", "CurrentObservers",
 	 "in the quorum: a node that copies the metadata but has no vote, as every dedicated "
 	 "broker does. In evidence: the part of kchaos that asks the nodes for their state"},
@@ -133,6 +137,10 @@ const struct glossary_row kafka_concepts[] = {
 	 "partition works again, but loses the records that this replica lacks"},
 	{"reassignment", NULL,
 	 "moving replicas of a partition to other brokers"},
+	{"compaction", "compacted",
+	 "with cleanup.policy=compact, Kafka removes a record when a later one has the same key"},
+	{"tombstone", NULL,
+	 "a record with a key and no value; in a compacted topic it deletes that key"},
 	{"retention", NULL,
 	 "how long, or up to which size, a partition keeps its records"},
 	{"truncation", "truncated",
@@ -177,12 +185,16 @@ const struct glossary_row kafka_concepts[] = {
 	 "batch.size"},
 	{"request type",
 	 "ApiVersions|SaslHandshake|InitProducerId|EndTxn|TxnOffsetCommit|OffsetCommit|JoinGroup|"
-	 "SyncGroup|ConsumerGroupHeartbeat",
+	 "SyncGroup|ConsumerGroupHeartbeat|StreamsGroupHeartbeat|ShareGroupHeartbeat|ShareFetch|"
+	 "ShareAcknowledge",
 	 "the name of a request in Kafka's protocol. A client asks what a broker supports "
 	 "(ApiVersions) and logs in (SaslHandshake). A producer gets its id (InitProducerId), "
 	 "writes (Produce) and ends transactions (EndTxn). A consumer takes its place in a group "
 	 "(JoinGroup and SyncGroup, or ConsumerGroupHeartbeat), reads (Fetch) and commits "
-	 "(OffsetCommit, or TxnOffsetCommit in a transaction)"},
+	 "(OffsetCommit, or TxnOffsetCommit in a transaction). A share group has requests of its "
+	 "own, whose names begin with Share"},
+	{"share group", NULL,
+	 "consumers that read the same partitions as a queue, and acknowledge single records"},
 	{"consumer group", "group|member",
 	 "consumers (members) that share the partitions of a topic, so that each is read by one "
 	 "of them, and that store how far they have read"},

@@ -11,6 +11,12 @@ const struct glossary_row setting_concepts[] = {
 	{"unclean.leader.election.enable", NULL,
 	 "of a topic: may a replica that is not in the ISR become the leader? true ends an "
 	 "outage at the price of lost records"},
+	{"retention.ms", "retention.bytes",
+	 "of a topic: the age, or the size of a partition, beyond which the oldest records are "
+	 "deleted, whether or not a consumer has read them"},
+	{"delete.retention.ms", NULL,
+	 "of a compacted topic: how long a tombstone stays. A consumer or replica that is away "
+	 "for longer may miss it, and keep the deleted key"},
 	/* of nodes */
 	{"process.roles", NULL,
 	 "of a node: broker, controller, or both"},

@@ -35,7 +35,7 @@
 	X(CAPTURED_READS, "reads {0}: {1} {1:record|records} fetched", "читает {0}: получено записей: {1}") \
 	X(CAPTURED_GROUP, "group {0}: {1} {1:join|joins}, {2} {2:commit|commits}", "группа {0}: вступлений: {1}, коммитов: {2}") \
 	X(CAPTURED_SHARE_GROUP, "share group {0}: {1} {1:join|joins}, {2} {2:request|requests} with acknowledgements", \
-	  "share-группа {0}: вступлений: {1}, запросов с подтверждениями: {2}") \
+	  "общая группа {0}: вступлений: {1}, запросов с подтверждениями: {2}") \
 	X(CAPTURED_SESSION, "{0}, session timeout {1}", "{0}, тайм-аут сессии {1}") \
 	X(CAPTURED_FIRST_NODE, "first connected to {0}", "первое соединение: {0}") \
 	X(CAPTURED_ERRORS, "errors: {0}", "ошибки: {0}") \

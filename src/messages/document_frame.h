@@ -63,6 +63,8 @@
 	X(P_EVERY, "{0}: request interval ({1})", "{0}: интервал запросов ({1})") \
 	X(P_LATE, "{0}: late after", "{0}: порог опоздания") \
 	X(P_QUORUM, "quorum", "кворум") \
+	X(P_QUORUM_STATIC, "static", "статический") \
+	X(P_QUORUM_DYNAMIC, "dynamic", "динамический") \
 	X(P_IMAGE, "image", "образ") \
 	X(PER_SECOND, "{0}/s", "{0}/с") \
 	/* method */ \

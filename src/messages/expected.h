@@ -23,6 +23,22 @@
 	  "консьюмеры не получают новых записей, пока в ISR меньше реплик, чем min.insync.replicas") \
 	X(RULE_READ_AWAITS_REPLICA, "consumers get no new records until each replica in the ISR has them", \
 	  "консьюмеры не получают новых записей, пока их нет на всех репликах из ISR") \
+	X(RULE_MEMBER_KILLED, "the partitions of a killed member are not read until its session has ended", \
+	  "партиции убитого участника группы не читаются, пока не истечёт его сессия") \
+	X(RULE_READER_AWAY, "the partitions of a consumer that is away are not read until it is back or replaced", \
+	  "партиции консьюмера не читаются, пока он не вернётся или его не заменят") \
+	X(RULE_NO_MEMBER, "nothing is read while all members have ended or hang", \
+	  "ничего не читается, пока все участники завершены или зависли") \
+	X(RULE_TRANSACTION_WAITS, "all later records of a producer wait while its transaction cannot be committed", \
+	  "пока транзакцию нельзя зафиксировать, ждут все следующие записи продюсера") \
+	X(RULE_NO_BOOTSTRAP, "a client finds no broker while none of its bootstrap servers responds", \
+	  "клиент не находит брокеров, пока не отвечает ни один из его bootstrap-серверов") \
+	X(RULE_SESSION_EXPIRES, "members whose session has expired read nothing until they have joined again", \
+	  "участники, у которых истекла сессия, ничего не читают, пока снова не войдут в группу") \
+	X(RULE_MEMBER_MOVES, "a partition is not read while it moves to another member", \
+	  "партиция не читается, пока переходит к другому участнику группы") \
+	X(RULE_OPEN_TRANSACTION, "an open transaction holds up consumers with read_committed", \
+	  "открытая транзакция задерживает консьюмеров с read_committed") \
 	X(RULE_BELOW_MIN_ISR, "writes with acks=all are refused while the ISR is smaller than min.insync.replicas", \
 	  "запись с acks=all отклоняется, пока в ISR меньше реплик, чем min.insync.replicas") \
 	X(RULE_SILENT_REPLICA, "writes with acks=all wait until a replica that does not fetch leaves the ISR", \

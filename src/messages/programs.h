@@ -6,7 +6,7 @@
 #define PROGRAM_PHRASES(X) \
 	X(WATCH_HEADING, "Your programs, groups and topics", "Ваши программы, группы и топики") \
 	X(WATCH_GROUP, "group {0}", "группа {0}") \
-	X(WATCH_SHARE_GROUP, "share {0}", "share-{0}") \
+	X(WATCH_SHARE_GROUP, "share {0}", "общая {0}") \
 	X(WATCH_TOPIC, "topic {0}", "топик {0}") \
 	X(WATCH_EACH_GROUP, "each group", "каждая группа") \
 	X(WATCH_EACH_TOPIC, "each topic", "каждый топик") \

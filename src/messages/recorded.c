@@ -46,6 +46,7 @@ static const struct recorded_row {
 	 "у координатора группы {0} одна реплика, на {1}; пока {2} не работает, нельзя войти в группу и зафиксировать смещения"},
 	{"the bytes of the batch of offsets * to * (*, byte *) do not have its checksum",
 	 "у пакета с офсетами от {0} до {1} ({2}, байт {3}) неверная контрольная сумма"},
+	{"the topic is compacted, by each replica for itself", "топик уплотняется, и каждая реплика делает это сама"},
 	/* Fatal errors of clients. */
 	{"fatal: *; replaced the producer by one with the same transactional id",
 	 "фатальная ошибка {0}; создан новый продюсер с тем же transactional.id"},

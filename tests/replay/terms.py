@@ -32,7 +32,7 @@ SENTENCES = ["src/messages/*.h", "src/analyse/findings/reason.h", "src/advice/*.
 WORD = re.compile(r"[a-z]+(?:-[a-z]+)*")
 NAME = re.compile(r"\b(?:[a-z]+(?:\.[a-z]+)+(?!\.?\w)|_*[a-z]+(?:_[a-z]+)+|_?[A-Z]{3,}[A-Z_]*|(?:[A-Z][a-z]+){2,}|acks=\w+)\b")
 # and variables in the commands of a user
-FILE = re.compile(r"\S*\.(?:md|html|json|jsonl|yaml|sh|svg|png|xml|docx|log|properties|txt)\b(?!\.\w)|\S*/\S*|\$\w+")
+FILE = re.compile(r"\S*\.(?:md|html|json|jsonl|yaml|sh|svg|png|xml|docx|log|properties|txt)\b(?!\.\w)|\S*/\S*|\$\{?\w+")
 # Russian, and the alignments of tables
 NO_ENGLISH = re.compile("[а-я]|^[lrq]+$")
 REPEATED = 3

@@ -6,7 +6,7 @@
 #ifndef ANALYSE_APPLICATION_OVERTAKEN_H
 #define ANALYSE_APPLICATION_OVERTAKEN_H
 
-#include "record/reader.h"
+#include "analyse/findings/findings.h"
 
 /* More than are seen between two looks at the start of a log. */
 enum { OVERTAKEN_OFFSETS_KEPT = 12 };

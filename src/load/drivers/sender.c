@@ -242,7 +242,6 @@ static enum send_result sender_hand_to_client(struct sender *s, uint32_t seq,
 					      const struct sent_record *sent,
 					      int *out_error)
 {
-
 	char key_text[KEY_MAX];
 	const char *key = s->plan->keys > 0
 				  ? value_key(&s->values, s->index, seq, key_text)

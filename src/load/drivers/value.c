@@ -253,12 +253,9 @@ void value_maker_release(struct value_maker *m)
 	strbuf_release(&m->text);
 }
 
-/* Each record has its own generator, so that a record does not depend on those before it. */
-
 const char *value_key(const struct value_maker *m, uint16_t producer, uint32_t seq,
 		      char out[KEY_MAX])
 {
-
 	(void)snprintf(out, KEY_MAX, "key-%" PRIu64,
 		       record_key_number(m->plan, m->seed, producer, seq));
 	return out;

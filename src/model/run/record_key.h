@@ -17,7 +17,7 @@
 /* In a WORKLOAD event, before a sequence number: Kafka's tool begins with its first key again. */
 #define KEYS_RESTART_MARK "keys begin again at record "
 
-/* The random numbers for one purpose of one record. */
+/* The random numbers for one purpose of one record. They do not depend on the records before it. */
 void record_rng_init(struct rng *r, uint64_t seed, const char *what, uint16_t producer,
 		     uint32_t seq);
 

@@ -123,8 +123,11 @@ static void document_write_cluster(struct writer *w)
 			      w_text(w, MSG_WHY_IMAGE, NULL));
 	if (t->quorum != QUORUM_UNKNOWN)
 		setup_add_row(w, w_text(w, MSG_P_QUORUM, NULL),
-			      quorum_kind_name(t->quorum), MSG_ORIGIN_COMPOSE,
-			      w_text(w, MSG_WHY_QUORUM, NULL));
+			      w_text(w,
+				     t->quorum == QUORUM_STATIC ? MSG_P_QUORUM_STATIC
+								: MSG_P_QUORUM_DYNAMIC,
+				     NULL),
+			      MSG_ORIGIN_COMPOSE, w_text(w, MSG_WHY_QUORUM, NULL));
 }
 
 void write_parameters(struct writer *w)

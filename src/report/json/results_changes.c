@@ -37,7 +37,7 @@ static const struct json_row change_rows[] = {
 	 "cancelled, retention, request, session timeout, poll timeout or rebalance timeout"},
 	JSON_ROW_END,
 };
-const struct json_table change_table = {.name = "change", .rows = change_rows};
+const struct json_table change_table = {.name = "cluster_change", .rows = change_rows};
 
 static json_t *skip_cause_json(UNUSED const void *context, const void *cause)
 {

@@ -25,8 +25,6 @@ static void paragraph_append(const struct report_paragraph *a, struct sentences 
 	sentences_release(&all);
 }
 
-/* "", or the ending of a plural. */
-
 static void paragraph_append_workloads(const struct report_paragraph *a, size_t phase)
 {
 	for (size_t w = 0; w < a->plan->n_workloads; w++) {

@@ -136,6 +136,7 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 void verdict_append_lines(const struct loaded_run *t, const struct expect_result *j,
 			  struct strbuf *out);
 
+/* "", or the ending of a plural. */
 static inline const char *plural_ending(uint64_t n)
 {
 	return n == 1 ? "" : "s";

@@ -207,6 +207,9 @@ static struct message story_client_proof(const char *proof)
 		{" had ", " читал "},
 		{" has ", " читает "},
 		{" joins", " входит в группу"},
+		{" takes no time for each record", " не тратит времени на запись"},
+		{" takes ", " тратит "},
+		{" for each record", " на каждую запись"},
 		{" runs again", " снова работает"},
 		{" records in flight", " зап. без ответа"}};
 	struct strbuf russian = STRBUF_INIT;

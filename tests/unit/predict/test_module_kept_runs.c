@@ -213,9 +213,9 @@ START_TEST(the_kind_of_quorum_is_the_recorded_one)
 
 	open_kept(&run, "disk-replaced");
 	ck_assert_ptr_null(run.forecast.forecast.phases[1].no_claim);
-	params_set(&run.run.header.environment, "quorum", "dynamic", 0);
-	forecast_check_release(&run.forecast);
-	forecast_check_make(&run.forecast, &run.f, run.tables, run.n_tables);
+	loaded_run_close(&run);
+	open_kept(&run, "live-questions-lost-voter");
+	ck_assert_int_eq(run.run.header.topology.quorum, QUORUM_DYNAMIC);
 	ck_assert_ptr_nonnull(run.forecast.forecast.phases[1].no_claim);
 	loaded_run_close(&run);
 }
