@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <strings.h>
 
 struct str_unit {
 	const char *name;
@@ -181,6 +182,14 @@ bool str_starts(const char *text, const char *prefix)
 	for (; *prefix && *text == *prefix; prefix++)
 		text++;
 	return !*prefix;
+}
+
+bool str_mentions(const char *text, const char *word)
+{
+	for (; text && *text; text++)
+		if (strncasecmp(text, word, strlen(word)) == 0)
+			return true;
+	return false;
 }
 
 bool str_ends(const char *text, const char *suffix)

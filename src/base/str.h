@@ -30,6 +30,8 @@ bool str_to_int(const char *text, int64_t *out);
 
 bool str_starts(const char *text, const char *prefix);
 bool str_ends(const char *text, const char *suffix);
+/* Does `text`, which may be NULL, contain `word`, whatever the case? */
+bool str_mentions(const char *text, const char *word);
 
 /* The last line that is not blank, without white space at its end; "" if there is none. */
 const char *str_last_line(const char *text, size_t *out_len);

@@ -5,31 +5,22 @@
 #include "analyse/application/poisoned.h"
 #include "analyse/application/stalls.h"
 #include "analyse/cluster/exits.h"
+#include "base/str.h"
 #include "model/plan/action.h"
 #include "model/run/client_habits.h"
 #include "model/run/watched.h"
-
-#include <strings.h>
 
 static struct message message_when(const struct findings *f, int64_t at_ns)
 {
 	return message_in_phase(f, message_at(at_ns - f->begin_ns), at_ns);
 }
 
-static bool text_mentions(const char *text, const char *word)
-{
-	for (; text && *text; text++)
-		if (strncasecmp(text, word, strlen(word)) == 0)
-			return true;
-	return false;
-}
-
 static bool exit_mentions_kafka(const struct exit_finding *x)
 {
-	bool does = text_mentions(x->cause, "kafka") || text_mentions(x->cause, "broker");
+	bool does = str_mentions(x->cause, "kafka") || str_mentions(x->cause, "broker");
 
 	for (size_t i = 0; i < x->log.len; i++)
-		does |= text_mentions(x->log.items[i], "kafka");
+		does |= str_mentions(x->log.items[i], "kafka");
 	return does;
 }
 

@@ -149,13 +149,13 @@ struct workload_finding {
 	size_t n_windows;
 	struct span *any, *all; /* unions and intersections over partitions */
 	size_t n_any, n_all;
-	int64_t steady_p99_ns;     /* p99 latency before the first action; -1: unknown */
-	bool late_after_too_small; /* less than 3 x steady p99: outages may be noise */
+	int64_t steady_p99_ns; /* p99 latency before the first action; -1: unknown */
 	/* consumers: acknowledged records that it had not come to when the run ended */
 	uint64_t unread;
 	/* and all that it was to receive and did not */
 	uint64_t never_received;
-	bool measurable; /* false: acks=0 proves nothing */
+	bool late_after_too_small; /* less than 3 x steady p99: outages may be noise */
+	bool measurable;           /* false: acks=0 proves nothing */
 };
 
 #endif

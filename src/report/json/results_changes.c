@@ -3,7 +3,7 @@
 
 #define NAME_OF(id, name) name,
 
-static json_t *change_kind_json(UNUSED const void *context, const void *kind)
+static json_t *cluster_change_kind_json(UNUSED const void *context, const void *kind)
 {
 	static const char *const names[] = {CHANGE_KINDS(NAME_OF)};
 
@@ -18,7 +18,7 @@ static json_t *change_cause_json(UNUSED const void *context, const void *cause)
 }
 
 static const struct json_row change_rows[] = {
-	{"kind", VALUE_BY(struct cluster_change, kind, "s", change_kind_json),
+	{"kind", VALUE_BY(struct cluster_change, kind, "s", cluster_change_kind_json),
 	 "voters, voter lost, topic created, topic deleted, partitions, reassignment, isr, log start, member left or transaction timeout"},
 	{"at_ns", VALUE_AT(struct cluster_change, at_ns), NULL},
 	{"end_ns", VALUE_INSTANT(struct cluster_change, end_ns),

@@ -4,25 +4,35 @@
  */
 #include "analyse/common/lag.h"
 #include "base/format.h"
+#include "base/str.h"
 #include "report/sections/section_list.h"
 
 #include <inttypes.h>
-#include <strings.h>
 
-static bool text_mentions(const char *text, const char *word)
+enum asked_figure { ASKED_REBALANCES, ASKED_LAG, ASKED_LATENCY, ASKED_SHARE, ASKED_ISR };
+
+static bool question_is_about(const char *question, enum asked_figure figure)
 {
-	for (; text && *text; text++)
-		if (strncasecmp(text, word, strlen(word)) == 0)
+	static const char *const words[][3] = {
+		[ASKED_REBALANCES] = {"rebalanc", "ребаланс"},
+		[ASKED_LAG] = {" lag", "behind", "отста"},
+		[ASKED_LATENCY] = {"latenc", "задержк"},
+		[ASKED_SHARE] = {"share of", "percent", "доля"},
+		[ASKED_ISR] = {" ISR", "in-sync replica"},
+	};
+
+	for (size_t i = 0; i < ARRAY_LEN(*words) && words[figure][i]; i++)
+		if (str_mentions(question, words[figure][i]))
 			return true;
 	return false;
 }
 
-static bool plan_asks_about(const struct plan *plan, const char *word)
+static bool plan_asks_about(const struct plan *plan, enum asked_figure figure)
 {
 	for (size_t i = 0; i < plan->n_questions; i++)
-		if (text_mentions(plan->questions[i].ask, word))
+		if (question_is_about(plan->questions[i].ask, figure))
 			return true;
-	return text_mentions(plan->question, word);
+	return question_is_about(plan->question, figure);
 }
 
 /* The first one of this kind about the workload, but for the check of the load before the first action; or NULL. */
@@ -63,7 +73,7 @@ static void asked_append_group(const struct findings *f, size_t i, struct strbuf
 	const struct workload_finding *w = &f->workloads[i];
 	uint64_t n = load_in_scope(w, x)->rebalances;
 	bool is_asked = plan->workloads[i].group &&
-			(x || plan_asks_about(plan, "rebalanc"));
+			(x || plan_asks_about(plan, ASKED_REBALANCES));
 
 	if (is_asked) {
 		strbuf_addf(out, ", %" PRIu64 " rebalance%s", n, plural_ending(n));
@@ -73,7 +83,7 @@ static void asked_append_group(const struct findings *f, size_t i, struct strbuf
 	}
 	if (is_asked || workload_expectation(f, i, "redelivered"))
 		strbuf_addf(out, ", %" PRIu64 " redelivered", w->run.redelivered);
-	if (workload_expectation(f, i, "lag") || plan_asks_about(plan, " lag")) {
+	if (workload_expectation(f, i, "lag") || plan_asks_about(plan, ASKED_LAG)) {
 		struct consumer_lag lag = findings_lag(f, i, f->begin_ns, f->end_ns);
 
 		strbuf_addf(out,
@@ -92,13 +102,15 @@ static void asked_append_service(const struct findings *f, size_t i, struct strb
 					      : workload_expectation(f, i, "available");
 	const struct scheduled_load *d = load_in_scope(&f->workloads[i], x);
 	uint64_t permille = d->due ? 1000 * d->served / d->due : 0;
-	bool wants_latency = latency || plan_asks_about(plan, "latenc");
+	bool wants_latency = latency || plan_asks_about(plan, ASKED_LATENCY);
 	const struct hist *h = latency && params_num(&latency->params, "end_to_end", 0)
 				       ? d->end_to_end
 				       : d->latency;
-
 	/* The timeline shows all and nothing. */
-	if (!d->due || (!wants_latency && (!x || d->served == d->due || !d->served)))
+	bool wants_share = plan_asks_about(plan, ASKED_SHARE) ||
+			   (x && d->served && d->served < d->due);
+
+	if (!d->due || (!wants_latency && !wants_share))
 		return;
 	strbuf_addf(out, ", %.1f %% in time", (double)permille / 10);
 	if (wants_latency && h && h->count)
@@ -114,7 +126,7 @@ static bool plan_asks_about_isr(const struct plan *plan)
 	for (size_t i = 0; i < plan->n_expects; i++)
 		if (strcmp(plan->expects[i].kind, "isr_changes") == 0)
 			return true;
-	return plan_asks_about(plan, " ISR");
+	return plan_asks_about(plan, ASKED_ISR);
 }
 
 void section_asked(const struct report *r)

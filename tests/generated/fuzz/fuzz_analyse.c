@@ -117,6 +117,7 @@ static void claim(struct event *ev, struct bytes *in)
 		ev->voters[i].id = small(in, 5);
 		ev->voters[i].log_end_offset = offset(in);
 	}
+	ev->ids = ids(in); /* lost voters, if the text makes the quorum dynamic */
 }
 
 static void partition(struct event *ev, struct bytes *in)
@@ -185,7 +186,10 @@ static void fill(struct event *ev, struct bytes *in)
 		ev->exit_code = take_byte(in);
 		ev->late_ns = step(in, take_byte(in));
 		break;
-	case EVENT_SETTLED: settled(ev, in); return;
+	case EVENT_SETTLED:
+		settled(ev, in);
+		ev->up = take_byte(in) % 2;
+		return;
 	case EVENT_ARRIVAL:
 		ev->member = small(in, 3);
 		ev->complete = take_byte(in) % 2;
@@ -211,6 +215,14 @@ static void fill(struct event *ev, struct bytes *in)
 		ev->epoch = small(in, 8);
 		break;
 	case EVENT_PARTITION: partition(ev, in); return;
+	case EVENT_TOPIC:
+		ev->name = word(in);
+		/* fall through */
+	case EVENT_LOG_START:
+		ev->topic = word(in);
+		ev->partition = small(in, 5);
+		ev->offset = offset(in);
+		return;
 	case EVENT_REGISTERED:
 		ev->ids = ids(in);
 		ev->fenced = ids(in);

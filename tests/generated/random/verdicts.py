@@ -7,7 +7,13 @@ from itertools import pairwise
 from math import ceil, inf
 
 from captured_records import CapturedRecords
-from changes import count_isr_changes, lost_voters, never_received, own_topics, voters_of
+from changes import (
+    count_isr_changes,
+    lost_voters,
+    never_received,
+    own_topics,
+    voters_of,
+)
 from ids import Ids
 from read_back import is_complete, keeps_everything
 from recording import ACKED, Json, Period, Sent, has_transactions
