@@ -1,5 +1,4 @@
-# Three combined nodes as in combined-3, for load instead of for quick starts: the JVM may compile all it
-# has, and has room for large requests.
+# Three combined nodes as in combined-3, with room in the heap for large requests.
 name: kchaos-throughput-3
 
 x-node: &node
@@ -38,7 +37,9 @@ x-environment: &environment
   # Consumers of a run come one by one; waiting for more would only delay its start.
   KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
   KAFKA_HEAP_OPTS: -Xms512m -Xmx512m
-  KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC
+  # In a run of minutes on few cores, the optimising compiler takes more CPU time than it saves. For long runs on
+  # many cores, set JIT_LEVEL=4.
+  KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=${JIT_LEVEL:-1}
   # Changes of leaders in the container's log. Kafka 3 would silence the controller if it were named here.
   KAFKA_LOG4J_LOGGERS: state.change.logger=INFO
   # Log times are read as UTC.
