@@ -36,6 +36,7 @@ workloads:
     acks: 1
     phase: "4: load test"
     config: {linger.ms: 50, batch.size: 16384}
+    join_batches: true   # requests as large as those of kafka-producer-perf-test
 
 phases:
   - name: {en: "2: all is well", ru: "2: всё в порядке"}

@@ -24,6 +24,7 @@ workloads:
     acks: 1
     phase: load test
     config: {linger.ms: 50, batch.size: 16384}
+    join_batches: true   # requests as large as those of kafka-producer-perf-test
 
 phases:
   - name: {en: idle, ru: без нагрузки}

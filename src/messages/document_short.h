@@ -193,6 +193,8 @@
 	  "клиент копит записи не дольше указанного числа миллисекунд, чтобы отправить их одним пакетом: запросов меньше, а задержка больше") \
 	X(WHY_BATCH_SIZE, "a batch for one partition holds at most that many bytes, and a full one is sent at once", \
 	  "пакет для одной партиции вмещает не больше указанного числа байт, а заполненный отправляется сразу") \
+	X(WHY_JOINED_BATCHES, "Kafka's Java client gathers that many bytes for a partition, and sends all batches for a broker in one request; kchaos sent requests of this size, up to {0} bytes, each as one batch", \
+	  "Java-клиент Kafka копит для партиции указанное число байт и отправляет брокеру все пакеты одним запросом; kchaos отправлял запросы такого же размера, до {0} байт, но каждый одним пакетом") \
 	X(WHY_COMPRESSION, "batches are compressed in this way, which saves network and disk and costs CPU time", \
 	  "пакеты сжимаются этим способом: меньше нагрузка на сеть и диск, больше на процессор") \
 	X(WHY_IN_FLIGHT, "at most that many requests to a broker wait for their responses at a time", \

@@ -13,6 +13,8 @@
 	  "задержка: медиана {0}, 99 % не дольше {1}, наибольшая {2}") \
 	X(LOAD_TEST_QUEUED, "{0}, including the wait in the client's queue", \
 	  "{0}, включая ожидание в очереди клиента") \
+	X(LOAD_TEST_JOINED, "batches had up to {0} bytes instead of {1}, the size of a request of Kafka's Java client", \
+	  "в пакетах было до {0} байт вместо {1}, как в одном запросе Java-клиента Kafka") \
 	X(LOAD_TEST_LIMITED, "{0}; kchaos could not send faster, the cluster may take more", \
 	  "{0}; быстрее не мог отправлять сам kchaos, кластер может выдержать больше") \
 	/* losses that an expectation asks for, or allows */ \

@@ -102,6 +102,7 @@ static const struct json_member workload_rows[] = {
 	LOAD_OPTIONAL(INT64, records),
 	LOAD_OPTIONAL(INT32, begin_phase),
 	LOAD_OPTIONAL(INT32, records_per_turn),
+	LOAD_OPTIONAL(BOOL, join_batches),
 	LOAD_OPTIONAL(TEXT, source),
 	LOAD_OPTIONAL(INT64, commit_every_ns),
 	LOAD_OPTIONAL(INT64, commit_records),

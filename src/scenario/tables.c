@@ -146,6 +146,8 @@ const struct field produce_fields[] = {
 	 "instead of a rate: number of records to send, as fast as the client accepts them"},
 	{"phase", FIELD_TEXT, 0, NULL, NULL,
 	 "with `records`: phase in which the workload starts; default: the first phase"},
+	{"join_batches", FIELD_BOOL, 0, "false", NULL,
+	 "with `records` and a `batch.size`: a request holds as much as one of Kafka's Java client, which has a batch for each partition of the broker"},
 	{"acks", FIELD_CHOICE, 0, "all", "all|-1|1|0",
 	 "required acknowledgements: all or -1 (every in-sync replica), 1 (the leader) or 0 (none)"},
 	{"idempotent", FIELD_BOOL, 0, "false", NULL,

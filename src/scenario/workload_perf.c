@@ -42,6 +42,10 @@ static void check_rest(struct build *b, const struct ynode *map,
 						     : ynode_key(map, "records"),
 			     "'records' requires a value of a fixed size, such as "
 			     "'value: {size: 1000B}'");
+	if (w->join_batches && !ynode_get(ynode_get(map, "config"), "batch.size"))
+		diags_report(
+			b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "join_batches"),
+			"'join_batches' needs the size of one batch, such as 'config: {batch.size: 16384}'");
 }
 
 void read_perf_workload(struct build *b, const struct ynode *map, const struct params *p,
@@ -53,10 +57,16 @@ void read_perf_workload(struct build *b, const struct ynode *map, const struct p
 				b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "phase"),
 				"'phase' goes with 'records': a 'rate' is due in all "
 				"phases");
+		if (params_num(p, "join_batches", 0))
+			diags_report(
+				b->diags, CODE_KEYS_TOGETHER,
+				ynode_key(map, "join_batches"),
+				"'join_batches' goes with 'records': at a 'rate', 'linger.ms' decides what a request holds");
 		return;
 	}
 	w->records = params_num(p, "records", 0);
 	w->records_per_turn = perf_records_per_turn(w->records);
+	w->join_batches = params_num(p, "join_batches", 0);
 	w->rate_mps = 0;
 	perf_check_keys(b, map, w);
 	check_rest(b, map, w);

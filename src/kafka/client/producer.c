@@ -70,6 +70,12 @@ static rd_kafka_conf_t *kproducer_make_conf(const struct kproducer_params *p,
 		return NULL;
 	client_conf_set(conf, "acks", acks_name(p->acks));
 	client_conf_set(conf, "enable.idempotence", p->idempotent ? "true" : "false");
+	if (p->batch_bytes) {
+		char *bytes = xasprintf("%lld", (long long)p->batch_bytes);
+
+		client_conf_set(conf, "batch.size", bytes);
+		free(bytes);
+	}
 	if (p->transactional_id)
 		client_conf_set(conf, "transactional.id", p->transactional_id);
 	rd_kafka_conf_set_dr_msg_cb(conf, on_message);

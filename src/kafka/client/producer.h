@@ -45,6 +45,8 @@ struct kproducer_params {
 	bool idempotent;
 	const char *transactional_id; /* NULL: no transactions; else idempotent */
 	const struct params *config;  /* the user's properties, or NULL */
+	/* takes the place of batch.size in `config`; 0: none */
+	int64_t batch_bytes;
 	delivery_fn *on_delivery;
 	client_error_fn *on_error;          /* or NULL */
 	slow_response_fn *on_slow_response; /* or NULL */

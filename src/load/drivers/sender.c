@@ -3,6 +3,7 @@
 #include "base/lists.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "model/plan/joined_batches.h"
 #include "model/run/record_key.h"
 
 static const int64_t REPLACE_AGAIN_NS = 1 * NS_PER_S;
@@ -107,6 +108,8 @@ static struct kproducer *new_client(struct sender *s, struct err *e)
 		.idempotent = s->plan->idempotent,
 		.transactional_id = s->is_transactional ? id : NULL,
 		.config = &s->plan->config,
+		.batch_bytes = workload_joined_batch_bytes(s->control->plan,
+							   s->control->topology, s->plan),
 		.on_delivery = on_delivery,
 		.on_error = sender_on_error,
 		.on_slow_response = sender_on_slow_response,

@@ -12,20 +12,16 @@
 
 #include "load/drivers/value.h"
 
-enum {
-	/* Large enough that a slow node's partitions do not delay the others at once, and that records of a
-	 * thousand bytes are limited by SLOTS_MOST. With acks=all, a smaller value would limit the throughput. */
-	SLOTS_BYTES = 128 * 1024 * 1024,
-	SLOTS_MOST = 100000, /* as the default of queue.buffering.max.messages */
-	SLOTS_LEAST = 64,
-};
-
 struct slots {
 	char *bytes;
 	size_t size;  /* of each */
 	char **spare; /* last in, first out, because these are still in the CPU cache */
 	size_t n_spare, n;
 };
+
+/* How many records may wait for their response: 32 MiB of values, as in Kafka's own client, so that latencies can be
+ * compared. The workload's queue.buffering.max.kbytes and queue.buffering.max.messages take the place of that. */
+size_t slots_count(const struct workload_plan *w);
 
 /* `maker`: of a workload whose values have a size. */
 void slots_init(struct slots *s, struct value_maker *maker, const struct stamp *like);

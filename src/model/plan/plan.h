@@ -133,8 +133,10 @@ struct workload_plan {
 	int begin_phase; /* perf: index of the phase in which it begins */
 	/* perf: records in a row for one partition; 0: PERF_TURN_SMALL */
 	int records_per_turn;
-	enum acks acks;
+	/* perf: see workload_joined_batch_bytes() */
+	bool join_batches;
 	bool idempotent;
+	enum acks acks;
 	enum spread spread; /* how records are distributed over the partitions */
 	int64_t keys;       /* SPREAD_KEY: number of distinct keys; 0: none */
 	int partition;
@@ -155,9 +157,9 @@ struct workload_plan {
 
 	/* consume */
 	char *group; /* NULL: no group, partitions are assigned manually */
-	int members; /* number of consumers that share the partitions */
 	/* time for which a member works on each record before it polls again; 0: none */
 	int64_t each_record_ns;
+	int members; /* number of consumers that share the partitions */
 
 	/* programs: `target` is the command, or the name of the service */
 	enum program_role program_role;

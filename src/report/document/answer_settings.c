@@ -1,4 +1,5 @@
 /* answer_settings.c - what the settings of the cluster and of a workload mean. */
+#include "model/plan/joined_batches.h"
 #include "report/document/answers.h"
 #include "report/sections/cluster_story.h"
 
@@ -11,7 +12,7 @@ enum msg_id acks_meaning(enum acks acks)
 	return meanings[acks];
 }
 
-enum msg_id property_meaning(const char *name)
+static enum msg_id property_meaning(const char *name)
 {
 	static const struct {
 		const char *name;
@@ -34,19 +35,31 @@ enum msg_id property_meaning(const char *name)
 	return MSG_WHY_OTHER;
 }
 
+const char *property_meaning_text(struct writer *w, const struct workload_plan *p,
+				  const char *name)
+{
+	int64_t joined = workload_joined_batch_bytes(w->plan, &w->f->run->header.topology,
+						     p);
+
+	if (joined && property_meaning(name) == MSG_WHY_BATCH_SIZE)
+		return w_text(w, MSG_WHY_JOINED_BATCHES,
+			      VALUES(w_number(w, (uint64_t)joined)));
+	return w_text(w, property_meaning(name), NULL);
+}
+
 static void setting_say(struct writer *w, const char *name, const char *value,
-			enum msg_id meaning)
+			const char *meaning)
 {
 	w_say(w, MSG_R_SETTING,
-	      VALUES(w_quote(w, w_keepf(w, "%s=%s", name, value)),
-		     w_text(w, meaning, NULL)));
+	      VALUES(w_quote(w, w_keepf(w, "%s=%s", name, value)), meaning));
 }
 
 /* Those that kchaos has words for, with the values that applied. */
 static void settings_say_workload(struct writer *w, const struct workload_plan *p)
 {
 	if (p->kind == WORKLOAD_PRODUCE)
-		setting_say(w, "acks", acks_name(p->acks), acks_meaning(p->acks));
+		setting_say(w, "acks", acks_name(p->acks),
+			    w_text(w, acks_meaning(p->acks), NULL));
 	for (size_t i = 0; i < p->config.len; i++) {
 		const struct param *x = &p->config.item[i];
 		const struct config_warning *change = workload_config_change(p, x->name);
@@ -54,7 +67,7 @@ static void settings_say_workload(struct writer *w, const struct workload_plan *
 		if (property_meaning(x->name) != MSG_WHY_OTHER &&
 		    !(change && change->is_ignored))
 			setting_say(w, x->name, change ? change->effective : x->text,
-				    property_meaning(x->name));
+				    property_meaning_text(w, p, x->name));
 	}
 }
 

@@ -85,8 +85,9 @@ enum verdict health_at_end(struct writer *w, const struct answer_query *q);
 /* answer_settings.c */
 answer_fn answer_settings;
 enum msg_id acks_meaning(enum acks acks);
-/* Of a property of clients; MSG_WHY_OTHER: kchaos has no words for it. */
-enum msg_id property_meaning(const char *name);
+/* Of a property in the `config` of a workload. */
+const char *property_meaning_text(struct writer *w, const struct workload_plan *p,
+				  const char *name);
 
 /* answer_records.c */
 answer_fn answer_reconciliation, answer_replicas, answer_expectations;

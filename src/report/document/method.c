@@ -106,11 +106,10 @@ static void document_write_workload(struct writer *w, const struct workload_plan
 		setup_add(w, MSG_P_LATE, p->name, w_length(w, p->late_after_ns),
 			  MSG_WHY_LATE);
 	for (size_t i = 0; i < p->config.len; i++)
-		setup_add_setting(
-			w, p->name, p->config.item[i].name,
-			setup_property_value(w, p, &p->config.item[i]),
-			MSG_ORIGIN_SCENARIO,
-			w_text(w, property_meaning(p->config.item[i].name), NULL));
+		setup_add_setting(w, p->name, p->config.item[i].name,
+				  setup_property_value(w, p, &p->config.item[i]),
+				  MSG_ORIGIN_SCENARIO,
+				  property_meaning_text(w, p, p->config.item[i].name));
 }
 
 static void document_write_cluster(struct writer *w)

@@ -1,4 +1,5 @@
 /* served_sections.c - how well the workloads were served: by phase if they have a schedule, else their throughput. */
+#include "model/plan/joined_batches.h"
 #include "report/sections/records_story.h"
 #include "report/sections/section_list.h"
 #include "report/sections/workload_story.h"
@@ -169,17 +170,32 @@ static struct sentences story_stored(const struct findings *f)
 	return all;
 }
 
+/* None: they had the size that the scenario names. */
+static struct message sentence_joined_batches(const struct findings *f, size_t workload)
+{
+	const struct run_header *h = &f->run->header;
+	const struct workload_plan *w = &h->plan.workloads[workload];
+	int64_t bytes = workload_joined_batch_bytes(&h->plan, &h->topology, w);
+
+	return bytes ? MESSAGE(LOAD_TEST_JOINED, message_number((uint64_t)bytes),
+			       message_text(params_text(&w->config, "batch.size", "")))
+		     : MESSAGE_NONE;
+}
+
 static void throughput_add_rates(const struct report *r)
 {
 	const struct plan *plan = &r->f->run->header.plan;
 
 	for (size_t i = 0, n = 0; i < plan->n_workloads && n < SCREEN_WORKLOADS; i++) {
-		struct message line = sentence_load_rate(r->f, i);
+		struct message line = sentence_load_rate(r->f, i), joined;
 
 		if (!line.en)
 			continue;
 		line = MESSAGE(STORY_WHY, message_text(plan->workloads[i].name), line);
 		message_append(&line, "; ", sentence_load_latency(r->f, i));
+		joined = sentence_joined_batches(r->f, i);
+		if (joined.en)
+			message_append(&line, "; ", joined);
 		report_add_paragraph(r, line, STYLE_NONE);
 		n++;
 	}
@@ -210,6 +226,7 @@ void section_throughput(const struct report *r)
 		if (b->from_ns != NEVER)
 			throughput_add_tool_line(r, &plan->workloads[i], b);
 		report_add(r, story_throughput(r->f, i, true), STYLE_BAD);
+		report_add(r, sentences_of(sentence_joined_batches(r->f, i)), STYLE_BAD);
 		tree_close(r->tree);
 	}
 	if (n)

@@ -13,6 +13,8 @@ workloads:
   early: {produce: small, rate: 10/s, phase: second}
   reader: {consume: big}
   good: {produce: big, records: 100, value: {size: 1000B}, phase: second}
+  joined: {produce: small, rate: 10/s, join_batches: true}
+  sizeless: {produce: big, records: 100, value: {size: 1000B}, join_batches: true}
 phases:
   - name: first
     until: {written: good, timeout: 1m}

@@ -1,0 +1,46 @@
+/* How much waits in the client of a workload without a schedule. */
+#include "load/drivers/slots.h"
+#include "unit.h"
+
+static const struct queue_case {
+	int64_t records, value_bytes;
+	const char *kib, *messages;
+	size_t slots;
+} queue_cases[] = {
+	{1000000, 1000, NULL, NULL, 33554},
+	{1000000, INT64_C(900) * 1024, NULL, NULL, 36},
+	{500, 1000, NULL, NULL, 500},
+	{1000000, 1024, "131072", NULL, 131072},
+	{1000000, 1000, NULL, "100000", 100000},
+	{1000000, 1024, "100", "5000", 100},
+	{1000000, 4096, "1", NULL, 1},
+	{4000000000, 64, "2147483647", "0", 1000000},
+	{4000000000, 4096, NULL, "0", 262144},
+};
+
+START_TEST(the_queue_is_that_of_kafkas_tool_unless_the_scenario_sets_one)
+{
+	const struct queue_case *c = &queue_cases[_i];
+	struct workload_plan w = {.records = c->records, .value_bytes = c->value_bytes};
+
+	if (c->kib)
+		params_set(&w.config, "queue.buffering.max.kbytes", c->kib, 0);
+	if (c->messages)
+		params_set(&w.config, "queue.buffering.max.messages", c->messages, 0);
+	ck_assert_uint_eq(slots_count(&w), c->slots);
+	params_release(&w.config);
+}
+END_TEST
+
+static Suite *suite(void)
+{
+	Suite *s = suite_create("load/drivers/slots");
+	TCase *tc = tcase_create("queue");
+
+	tcase_add_loop_test(tc,
+			    the_queue_is_that_of_kafkas_tool_unless_the_scenario_sets_one,
+			    0, ARRAY_LEN(queue_cases));
+	suite_add_tcase(s, tc);
+	return s;
+}
+UNIT_SUITE(suite)
