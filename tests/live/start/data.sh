@@ -17,6 +17,7 @@ ended_by_sigterm() {
 
 name=data
 run $name "$here/data.yaml"
-check "no record is lost, and the replicas are read" is "$rc" 0 $name
+check "no record is lost" is "$rc" 0 $name
+check "the replicas are read" test "$(field $name '0 < r["replicas"]["identical"] == r["replicas"]["replicas"]')" = True
 check "the starting node ends by SIGTERM" ended_by_sigterm
 check "nothing is left" nothing_left

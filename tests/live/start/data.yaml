@@ -15,4 +15,3 @@ phases:
     until: {isr: full, timeout: 120s}
 expect:
   - lost: 0
-  - replicas: identical
