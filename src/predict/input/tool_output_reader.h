@@ -49,15 +49,15 @@ struct tool_reader {
 	/* ---- topics ---- */
 	int64_t partitions_due;
 	size_t topic_line;
+	/* the nodes that have a replica, sorted */
+	struct ids replica_nodes;
+	size_t n_replicas;
 	/* of the first partition of the last topic */
 	bool has_elr;
 	/* of the last topic */
 	bool promotes_observers;
 	/* Kafka has them since 2.8, as it has KRaft. */
 	bool has_topic_ids;
-	/* the nodes that have a replica, sorted */
-	struct ids replica_nodes;
-	size_t n_replicas;
 
 	/* ---- the quorum ---- */
 	bool mentions_quorum;
@@ -69,8 +69,8 @@ struct tool_reader {
 	size_t quorum_tool_line;
 	/* CurrentObservers */
 	struct ids status_observers;
-	bool has_lag, has_lag_time;
 	int64_t lag, lag_ms;
+	bool has_lag, has_lag_time;
 	bool follows_row, has_leader_row;
 	/* voters that have a row */
 	struct ids table_voters;

@@ -10,7 +10,7 @@ enum { REMEDIES_SHOWN = 3 };
 static bool outage_is_mostly(const struct partition_outage *o,
 			     const struct partition_outage *worse)
 {
-	return partition_outages_share_partition(worse, o) &&
+	return worse && partition_outages_share_partition(worse, o) &&
 	       (o->state != PARTITION_REFUSING ||
 		10 * (worse->to_ns - worse->from_ns) >= 9 * (o->to_ns - o->from_ns));
 }
