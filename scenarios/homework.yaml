@@ -27,7 +27,8 @@ workloads:
   # What one looks at besides: can somebody still list the topic, describe the quorum, create a topic?
   lister:  {ask: metadata, topic: critical_data, every: 500ms, late_after: 1s}
   tools:   {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
-  office:  {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
+  # Not more often: while one node is left, each topic that is deleted holds up that broker's metadata for 5 s.
+  office:  {ask: admin, every: 2s, timeout: 4s, late_after: 1s}
   # Step 4, with kafka-producer-perf-test's settings; it has the cluster to itself but for the events.
   perf:
     produce: test_topic
@@ -74,8 +75,8 @@ phases:
     expect:
       - quorum: {leader: absent}
       - available: {workload: events, at_most: 10%}
-      - available: {plane: admin, at_most: 5%}      # a broker may answer once more from what it knows
-      - available: {plane: describe, at_most: 5%}
+      - available: {plane: admin, at_most: 5%}
+      - available: {plane: describe, at_most: 5%}   # a broker may answer once more from what it knows
 
   - name: {en: "5c: the first one back", ru: "5c: возвращение первого"}
     do:
