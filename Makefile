@@ -150,7 +150,7 @@ image:
 
 SLOW_TOOLS := test package witness hosts
 define run_tests
-+$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit
++$(Q)$(MAKE) $(WITH_IMAGE) all $(BUILD)/unit $(2)
 $(Q)compose/image/helper.sh
 $(Q)BUILD=$(BUILD) tests/run.sh $(1)
 endef
@@ -171,7 +171,7 @@ test:                                   ## set up and run unit tests, tests on k
 
 test-all:                               ## also a test of each subject on real clusters, with packages and several hosts; root
 	$(call prepare,$(SLOW_TOOLS))
-	$(call run_tests,all)
+	$(call run_tests,all,$(BENCHES))
 
 test-soak:                              ## the other variants of those, and each shipped scenario five times; root
 	$(call prepare,$(SLOW_TOOLS))
@@ -179,7 +179,7 @@ test-soak:                              ## the other variants of those, and each
 
 test-slice:                             ## seven minutes of the slow tests, first those that cover the last commits; root
 	$(call prepare,$(SLOW_TOOLS))
-	$(call run_tests,slice)
+	$(call run_tests,slice,$(BENCHES))
 
 test-random:                            ## RUNS (10) generated scenarios from SEED on; results are held against the recordings
 	$(call prepare,test)

@@ -91,6 +91,8 @@ static void make_plan(struct plan *p, char **argv)
 	w->late_after_ns = NS_PER_S;
 	params_set(&w->config, "linger.ms", "50", 0);
 	params_set(&w->config, "batch.size", batch ? batch : "16384", 0);
+	/* as in the plain loop */
+	params_set(&w->config, "queue.buffering.max.messages", "100000", 0);
 	ph->name = xstrdup("load");
 }
 

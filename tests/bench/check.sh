@@ -1,5 +1,6 @@
 #!/bin/bash
 # How long `kchaos check` takes on the shipped shop and on a Spring Boot service, from the first record to its exit.
+# ONLY_SHOP=1 leaves out Spring Boot.
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
@@ -21,5 +22,7 @@ measure() {
 
 cp -R "$top/compose/shop" "$work/shop-project"
 measure shop 1 check_project shop --url http://api:8080/orders --body 'order {id}' --arrives topic:orders || failed=1
-measure spring-bugs 1 check_framework spring bugs || failed=1
-measure spring-correct 0 check_framework spring correct || failed=1
+if [ -z "${ONLY_SHOP:-}" ]; then
+	measure spring-bugs 1 check_framework spring bugs || failed=1
+	measure spring-correct 0 check_framework spring correct || failed=1
+fi

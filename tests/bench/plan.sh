@@ -1,5 +1,6 @@
 #!/bin/bash
 # The time that `kchaos plan` needs for a topic with more and more partitions. No cluster is started.
+# SIZES: each is PARTITIONS:LIMIT, in seconds of CPU time.
 set -uo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
 KCHAOS=${KCHAOS:-$top/build/release/kchaos}
@@ -8,7 +9,7 @@ trap 'rm -rf "$work"' EXIT
 TIMEFORMAT='%U %S'
 failed=0
 
-for size in 6: 600:1 10000:15; do
+for size in ${SIZES:-6: 600:1 10000:15}; do
 	partitions=${size%:*} limit=${size#*:}
 	cat >"$work/large.yaml" <<YAML
 name: large

@@ -1,4 +1,6 @@
 #!/bin/bash
+# The limit, on a warm cluster; fresh.sh has what users meet.
+#
 # How fast a bulk workload is beside kafka-producer-perf-test and a plain librdkafka loop, and reading back and
 # settling beside kafka-consumer-perf-test. All of them use the published ports of one cluster: Kafka's own tools run
 # in a container with the host's network, with the JVM options of Kafka's own scripts.
@@ -13,6 +15,8 @@
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
+# shellcheck source=tests/bench/kafka_tools.sh
+. "$here/kafka_tools.sh"
 BUILD=${BUILD:-$top/build/release}
 ROUNDS=${ROUNDS:-3}
 PERF_ROUNDS=${PERF_ROUNDS:-$ROUNDS} # of kafka-producer-perf-test, which takes longest
@@ -24,30 +28,16 @@ export BATCH=${BATCH:-1000000}     # of kchaos and the plain loop: librdkafka's
 TOOL_BATCH=${TOOL_BATCH:-16384} # of kafka-producer-perf-test: Kafka's
 WARM_TURNS=${WARM_TURNS:-8} # turns before the first round
 COMPOSE=${COMPOSE:-$top/compose/throughput-3.yaml}
+export JIT_LEVEL=4
 readonly bytes=1000 partitions=8
-
-java_opts="-server -Xmx512M -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 \
--XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true"
-
-# kafka_tool CLASS ARGUMENT... : one of Kafka's own tools, beside the cluster
-kafka_tool() {
-	# shellcheck disable=SC2086 # options are words
-	docker run --rm --network host --label io.kchaos.test=bench --entrypoint java "$image" \
-		$java_opts -cp '/opt/kafka/libs/*' "$@"
-}
-
-# records_per_s FILE : of the last line of kafka-producer-perf-test
-records_per_s() { sed -n 's/.* records sent, \([0-9.]*\) records\/sec.*/\1/p' "$1" | tail -n 1; }
 
 # keep WHAT ACKS RATE : to $work/WHAT.ACKS, a line per turn
 keep() { echo "$round $3" >>"$work/$1.$2"; }
 
 # One turn each.
-perf_test() { # ACKS TOPIC
-	kafka_tool org.apache.kafka.tools.ProducerPerformance --topic "$2" --num-records "$RECORDS" \
-		--record-size "$bytes" --throughput -1 --producer-props "bootstrap.servers=$brokers" \
-		"acks=$1" linger.ms=50 batch.size="$TOOL_BATCH" >"$work/tool.out" 2>&1
-	keep perf-test "$1" "$(records_per_s "$work/tool.out")"
+producer_test() { # ACKS TOPIC
+	local figures
+	figures=$(perf_test host "$brokers" "$2" "$RECORDS" "$1" "$TOOL_BATCH") && keep perf-test "$1" "${figures% *}"
 }
 
 plain() { keep plain "$1" "$("$BUILD/plain_loop" "$brokers" "$2" "$RECORDS" "$bytes" "$1")"; }
@@ -65,7 +55,7 @@ bulk() { # ACKS TOPIC [NAME]
 
 # What is there was written by the turn before: the same records that were just read back.
 consumer_test() {
-	kafka_tool org.apache.kafka.tools.ConsumerPerformance --bootstrap-server "$brokers" --topic "$2" \
+	kafka_tool host ConsumerPerformance --bootstrap-server "$brokers" --topic "$2" \
 		--num-records "$RECORDS" --timeout 60000 >"$work/tool.out" 2>&1
 	keep consumer-test "$1" "$(awk -F', *' 'NR > 1 && $6 + 0 > 0 { rate = $6 } END { print rate }' "$work/tool.out")"
 }
@@ -115,16 +105,15 @@ row() {
 
 # In memory, and gone soon after a topic was deleted.
 cluster() {
-	sed -e 's|^  stop_grace_period: .*|&\n  tmpfs: /var/lib/kafka/data|' \
+	sed -e 's|^  stop_grace_period: .*|&\n  tmpfs: "/var/lib/kafka/data:uid=1000,gid=1000"|' \
 		-e 's|^  KAFKA_MIN_INSYNC_REPLICAS: .*|&\n  KAFKA_LOG_SEGMENT_DELETE_DELAY_MS: 500|' "$COMPOSE"
 }
 
 turns=0
 round=0
-image=$("$top/compose/image/get.sh" --print)
 cluster >"$work/cluster.yaml"
-"$KCHAOS" up -q -p "$project" "$work/cluster.yaml" >/dev/null || exit 1
-brokers=$(for i in 1 2 3; do docker port "$project-kafka$i-1" 9092/tcp | head -n 1; done | paste -sd,)
+"$KCHAOS" up -q -p "$project" "$work/cluster.yaml" >/dev/null || exit 3
+brokers=$(published_brokers)
 for _ in $(seq "$WARM_TURNS"); do turn all plain consumer_test; done
 rm -f "$work"/plain.* "$work"/consumer-test.*
 
@@ -144,7 +133,7 @@ compare() {
 
 for round in $(seq "$PERF_ROUNDS"); do
 	for acks in $ACKS; do
-		turn "$acks" perf_test
+		turn "$acks" producer_test
 		turn "$acks" bulk_beside_tools consumer_test
 	done
 done

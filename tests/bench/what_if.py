@@ -3,6 +3,7 @@
 
 The cluster has 10 000 topics with 3 replicas in 3 racks, and 3 separate controllers. The exit code
 is 1 if a figure is over its limit. Then come 1200 brokers, and texts at the limits of the reader.
+DIVIDE=N takes an Nth of the topics.
 """
 
 import os
@@ -13,7 +14,8 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-BROKERS, TOPICS, PARTITIONS = 200, 10_000, 20
+DIVIDE = int(os.environ.get("DIVIDE", "1"))
+BROKERS, TOPICS, PARTITIONS = 200, 10_000 // DIVIDE, 20
 MOST_MB = 300
 # options, and the limit of CPU time in seconds
 QUESTIONS = [(["--stop", "5"], 0.5), ([], 3.0), (["--json"], 6.0), (["--order"], 1.5)]
@@ -79,7 +81,7 @@ def extremes_fail(kchaos: str, cluster: Path, output: Path) -> bool:
     failed = False
     for brokers, topics, replicas, minimum, width, most_s in EXTREMES:
         with cluster.open("w") as out:
-            out.writelines(lines_of_ring(brokers, topics, replicas, minimum, width))
+            out.writelines(lines_of_ring(brokers, topics // DIVIDE, replicas, minimum, width))
         size = cluster.stat().st_size / 1e6
         print(f"what-if, {size:.0f} MB, {brokers} brokers, {topics} topics, {replicas} replicas:")
         for options in ([], ["--json", "--order"]):
