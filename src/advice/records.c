@@ -69,6 +69,8 @@ static void advise_on_loss(struct advice_search *s, const struct loss *l)
 		advise_on_unclean_election(s, l);
 	else if (l->cause == LOSS_TOMBSTONE_MISSED)
 		advise_in_words(s, MESSAGE(NEXT_KEYS_RETURNED, message_text(w->topic)));
+	else if (l->cause == LOSS_TOPIC_DELETED)
+		advise_in_words(s, MESSAGE(NEXT_TOPIC_DELETED, message_text(w->topic)));
 	else if (l->cause == LOSS_NOT_COPIED)
 		advise_value(
 			s,
@@ -139,30 +141,29 @@ void advise_on_retries(struct advice_search *s)
 
 /* ---- skipped ---- */
 
+static struct message skip_remedy(const struct skipped_records *k, const char *consumer)
+{
+	struct message name = message_text(consumer);
+
+	if (k->cause == SKIP_DELETED)
+		return MESSAGE(NEXT_SKIP_DELETED, name,
+			       message_text("kafka-delete-records.sh"));
+	if (!k->setting)
+		return MESSAGE(NEXT_SKIP_MOVED, name);
+	if (k->cause == SKIP_TRUNCATION)
+		return MESSAGE(NEXT_SKIP_TRUNCATION, name, message_text(k->setting));
+	if (k->cause == SKIP_RESET)
+		return MESSAGE(NEXT_SKIP_RESET, name, message_text(k->setting));
+	return MESSAGE(NEXT_SKIP_RETENTION, name, message_text(k->setting));
+}
+
 void advise_on_skips(struct advice_search *s)
 {
-	static const enum msg_id remedies[] = {
-		[SKIP_RETENTION] = MSG_NEXT_SKIP_RETENTION,
-		[SKIP_DELETED] = MSG_NEXT_SKIP_DELETED,
-		[SKIP_TOMBSTONE] = MSG_NEXT_SKIP_RETENTION,
-		[SKIP_TRUNCATION] = MSG_NEXT_SKIP_TRUNCATION,
-		[SKIP_RESET] = MSG_NEXT_SKIP_RESET};
-
 	for (size_t i = 0; i < s->f->n_skips; i++) {
 		const struct skipped_records *k = &s->f->skips[i];
 		const char *name = s->plan->workloads[k->workload].name;
 
 		if (strcmp(params_text(&s->x->params, "workload", name), name) == 0)
-			advise_in_words(
-				s,
-				message_make(
-					remedies[k->cause],
-					(struct message[]){
-						message_text(name),
-						message_text(
-							k->setting
-								? k->setting
-								: "kafka-delete-records.sh"),
-						MESSAGE_NONE}));
+			advise_in_words(s, skip_remedy(k, name));
 	}
 }

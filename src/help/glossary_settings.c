@@ -22,6 +22,8 @@ const struct glossary_row setting_concepts[] = {
 	 "of a node: broker, controller, or both"},
 	{"controller.quorum.voters", "controller.quorum.bootstrap.servers",
 	 "of a node: the controllers of the quorum, and their addresses"},
+	{"delete.topic.enable", NULL,
+	 "of a node: with false, requests to delete a topic are refused"},
 	{"broker.rack", NULL,
 	 "of a broker: the name of its rack"},
 	{"broker.session.timeout.ms", NULL,

@@ -12,10 +12,15 @@
 	  "{0}: голосующих осталось {1}, а нужно {2}") \
 	X(REMEDY_LOST_VOTER, "make {0} a voter again: `kafka-metadata-quorum.sh remove-controller`, then `add-controller`; in a scenario `remove-voter`, then `add-voter`", \
 	  "верните {0} в кворум: `kafka-metadata-quorum.sh remove-controller`, затем `add-controller`; в сценарии — `remove-voter`, затем `add-voter`") \
+	X(REMEDY_NO_VOTER, "make {0} a voter: `kafka-metadata-quorum.sh add-controller`; in a scenario `add-voter`", \
+	  "добавьте {0} в кворум: `kafka-metadata-quorum.sh add-controller`; в сценарии — `add-voter`") \
 	X(VOTERS_NOW, "the quorum has {0} {0:voter|voters} now: {1}", \
 	  "теперь в кворуме {0} {0:голосующий контроллер|голосующих контроллера|голосующих контроллеров}: {1}") \
 	X(TOPIC_CREATED, "topic {0} was created with {1} {1:partition|partitions}", "создан топик {0}, партиций: {1}") \
 	X(TOPIC_DELETED, "topic {0} was deleted", "топик {0} удалён") \
+	X(TOPIC_WAS_MISSING, "there was no topic {0} from {1} {2}", "топика {0} не было с {1} {2}") \
+	X(NEXT_TOPIC_DELETED, "no setting keeps the records of a deleted topic: allow the deletion of {0} to fewer logins, or set delete.topic.enable=false", \
+	  "записи удалённого топика не сохранит ни одна настройка: ограничьте право удалять {0} или задайте delete.topic.enable=false") \
 	X(PARTITIONS_NOW, "{0} has {1} partitions now, instead of {2}", \
 	  "у {0} теперь {1} {1:партиция|партиции|партиций} вместо {2}") \
 	X(REASSIGNED, "the reassignment of {0} ended", "перенос {0} завершён") \
@@ -81,8 +86,10 @@
 	  "применяйте {1} только до смещений, которые {0} уже зафиксировал") \
 	X(NEXT_SKIP_TRUNCATION, "keep the log from losing what {0} has read: {1}=false, and at least two replicas in sync", \
 	  "не давайте логу терять то, что {0} уже прочитал: {1}=false и не менее двух синхронных реплик") \
-	X(NEXT_SKIP_RESET, "with {1}=earliest, {0} reads all that the log still has; if it has that, look for a tool that set the offsets of its group", \
-	  "с {1}=earliest {0} читает всё, что осталось в логе; если это уже так, ищите программу, изменившую смещения его группы") \
+	X(NEXT_SKIP_RESET, "with {1}=earliest, {0} reads all that the log still has, unless a tool sets the offsets of its group", \
+	  "с {1}=earliest {0} читает всё, что осталось в логе, если смещения его группы не изменит другая программа") \
+	X(NEXT_SKIP_MOVED, "look for what set the offsets of the group of {0}, such as `kafka-consumer-groups.sh --reset-offsets`", \
+	  "найдите, что изменило смещения группы {0}, например `kafka-consumer-groups.sh --reset-offsets`") \
 	X(EXPECT_SKIPPED, "{0} records skipped by consumers{1}", "записей, пропущенных консьюмерами: {0}{1}") \
 	X(SKIPPED, "{0} {0:record|records} skipped", "пропущено записей: {0}") \
 	X(STILL_UNREAD, "{0} had not received {1} {1:record|records} when the run ended", \

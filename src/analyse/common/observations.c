@@ -376,6 +376,32 @@ static void observe_hanging_requests(struct observations *all, const struct run 
 	}
 }
 
+/* ---- deleted topics ---- */
+
+/* Each broker reports the deletion, some of them after another has reported the new topic. */
+static void observe_deletions(struct observations *all, const struct run *run,
+			      const char *topic)
+{
+	struct observation *x = NULL;
+	const char *deleted_id = "";
+
+	for (size_t i = 0; i < run->timeline.len; i++) {
+		const struct event *ev = &run->timeline.at[i];
+
+		if (ev->kind != EVENT_TOPIC || strcmp(ev->topic, topic) != 0 ||
+		    strcmp(ev->name, deleted_id) == 0)
+			continue;
+		if (!x && ev->partition == 0) {
+			x = observations_add(all, SEEN_NO_TOPIC, ev->at_ns, NOT_ENDED);
+			x->topic = topic;
+			deleted_id = ev->name;
+		} else if (x && ev->partition > 0) {
+			x->to_ns = ev->at_ns;
+			x = NULL;
+		}
+	}
+}
+
 /* ---- slow consumers ---- */
 
 /* The time for a record: the longest of the workload and of the actions in effect. */
@@ -446,6 +472,8 @@ void observations_find(struct observations *all, const struct findings *f,
 	observe_exits(all, f);
 	observe_responses(all, f);
 	observe_logs(all, f);
+	for (size_t i = 0; i < plan->n_topics; i++)
+		observe_deletions(all, f->run, plan->topics[i].name);
 	for (size_t i = 0; i < f->run->n_ledgers; i++)
 		if (f->run->ledgers[i].kind == LEDGER_CONSUMED)
 			observe_busy_member(all, f, &f->run->ledgers[i]);

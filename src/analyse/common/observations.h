@@ -34,6 +34,8 @@ enum observation_kind {
 	SEEN_EXIT,
 	/* The replica of `topic`/`number` on `node` was in the failed directory `text`. Sorted by partition. */
 	SEEN_FAILED_LOG_DIR,
+	/* `topic`, one of the scenario, had been deleted, and no broker reported a new one. */
+	SEEN_NO_TOPIC,
 	/* The follower `node` tried to connect to its leader `other`, and failed. */
 	SEEN_FAILED_CONNECT,
 	/* `node` had a write of `workload` and had not responded yet. */

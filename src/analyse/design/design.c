@@ -181,6 +181,19 @@ static void design_check_lost_voters(struct design_check *c, size_t voters)
 		text_list_release(&w.nodes);
 }
 
+/* The controllers of a dynamic quorum that could be added to it, if that is enough. */
+static struct text_list design_spare_controllers(const struct design_check *c)
+{
+	const struct topology *t = &c->run->header.topology;
+	struct text_list names = {0};
+
+	for (size_t i = 0; topology_voters(t) >= LEAST_VOTERS && i < t->len; i++)
+		if (t->nodes[i].roles & ROLE_CONTROLLER &&
+		    !ids_has(c->voters, t->nodes[i].id))
+			text_list_add(&names, t->nodes[i].name);
+	return names;
+}
+
 /* A dynamic quorum may have fewer voters than the cluster has controllers, but not more. */
 static void design_check_voters(struct design_check *c)
 {
@@ -205,6 +218,7 @@ static void design_check_voters(struct design_check *c)
 					  .setting = t->quorum == QUORUM_DYNAMIC
 							     ? "--initial-controllers"
 							     : "controller.quorum.voters",
+					  .nodes = design_spare_controllers(c),
 					  .value = (int64_t)voters,
 					  .needed = LEAST_VOTERS});
 }

@@ -40,7 +40,7 @@ struct weakness {
 	/* of its topics: the fewest replicas of a partition, and min.insync.replicas (0: unknown) */
 	int64_t replicas, min_isr;
 	struct text_list topics;
-	/* the names of lost voters */
+	/* the names of lost voters, or of controllers that are no voters */
 	struct text_list nodes;
 	/* bits 1 << enum future_topic: those that it affects once they are created */
 	unsigned future;

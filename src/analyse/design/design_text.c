@@ -98,6 +98,8 @@ static struct message remedy_on_nodes(const struct weakness *w)
 
 static struct message weakness_remedy(const struct weakness *w)
 {
+	if (w->kind == WEAKNESS_VOTERS && w->nodes.len)
+		return MESSAGE(REMEDY_NO_VOTER, message_of_names(&w->nodes));
 	if (w->kind == WEAKNESS_VOTERS)
 		return MESSAGE(REMEDY_VOTERS, weakness_needed(w),
 			       message_text(w->setting));

@@ -16,6 +16,8 @@
 	  "a broker that was needed had ended by itself", "нужный брокер завершился сам") \
 	X(FAILED_LOG_DIR, "failed log directory", "отказ каталога данных", \
 	  "a replica that was needed was in a log directory that had failed", "нужная реплика находилась в отказавшем каталоге данных") \
+	X(TOPIC_DELETED, "topic deleted", "топик удалён", \
+	  "the topic had been deleted, and was not created again yet", "топик был удалён и ещё не создан заново") \
 	X(NO_QUORUM, "no quorum", "нет кворума", \
 	  "there was no active controller, so no new leader could be elected", "активного контроллера не было, и новых лидеров некому было выбрать") \
 	X(NO_LEADER, "no leader", "нет лидера", \

@@ -311,6 +311,12 @@ static void evidence_append_interval(const struct evidence_writer *w,
 	case REASON_LEADER_NOT_REACHED:
 		evidence_append(w, evidence_failed_connect(w, p->seen));
 		break;
+	case REASON_TOPIC_DELETED:
+		evidence_append(w,
+				MESSAGE(TOPIC_WAS_MISSING, message_text(p->seen->topic),
+					evidence_time(w, p->seen->from_ns),
+					evidence_seen_end(w, p->seen)));
+		break;
 	case REASON_SLOW_CONSUMER:
 		evidence_append(w, MESSAGE(CONSUMER_WAS_BUSY,
 					   evidence_workload(w, p->seen->workload),

@@ -181,6 +181,17 @@ static bool shows_leader_not_reached(struct moment *m)
 	       was_observed(m, SEEN_FAILED_CONNECT, is_follower_of_leader);
 }
 
+static bool is_own_topic(const struct moment *m, const struct observation *x)
+{
+	return strcmp(x->topic, moment_workload(m, moment_window(m)->workload)->topic) ==
+	       0;
+}
+
+static bool shows_deleted_topic(struct moment *m)
+{
+	return was_observed(m, SEEN_NO_TOPIC, is_own_topic);
+}
+
 /* ---- nodes that are down ---- */
 
 /* Silence alone proves nothing. It does if the cluster removed the node from the partition before it responded. */
@@ -449,6 +460,8 @@ static const struct reason_rule {
 	 "Docker reported the end of a broker that the request needs, and no action had stopped it"},
 	{REASON_NODE_DOWN, SIDE_OF_CLUSTER, shows_node_down,
 	 "the queried broker, every broker, or the container of the application was seen down"},
+	{REASON_TOPIC_DELETED, SIDE_OF_CLUSTER, shows_deleted_topic,
+	 "a broker had stopped reporting the topic, and none reported a new one of this name"},
 	{REASON_NO_QUORUM, SIDE_OF_CLUSTER, shows_no_quorum,
 	 "the request needed a controller, an election or a smaller ISR; and too many voters were seen down, or "
 	 "the last leader of the quorum was seen down, was cut off from the majority or said that it did not lead"},

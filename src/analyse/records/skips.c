@@ -63,6 +63,9 @@ static void skip_find_setting(const struct skip_search *s, struct skipped_record
 		break;
 	case SKIP_TRUNCATION: k->setting = "unclean.leader.election.enable"; break;
 	case SKIP_RESET:
+		/* With another value than latest, a group does not jump ahead by itself. */
+		if (s->plan->group && workload_group_start(s->plan) != GROUP_START_LATEST)
+			break;
 		k->setting = "auto.offset.reset";
 		(void)snprintf(k->value, sizeof(k->value), "%s",
 			       params_text(&s->plan->config, k->setting, "earliest"));

@@ -80,7 +80,7 @@ def check_changes(
         return
     said = {(change["kind"], change["name"]) for change in results["changes"]}
     for first, second in pairwise(run.snapshots):
-        missing = differences(run, first, second) - said
+        missing = {x for x in differences(run, first, second) - said if ("topic created", x[1]) not in said}
         remarks.hold(not missing, f"story: the snapshots show {missing}, the changes do not")
     for change in results["changes"]:
         if change["kind"] == "isr":

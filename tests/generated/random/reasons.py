@@ -188,6 +188,15 @@ class Claims:
 
         return only_if(self.needs_isr, self.when(self.needed, trying) - self.proven(("all",)))
 
+    def topic_deleted(self) -> Spans:
+        """Until the last broker has the next topic of this name."""
+        reports = self.run.events("topic", topic=self.workload["topic"])
+        return Spans(
+            (gone["t"], next((r["t"] for r in reports[n + 1 :] if r["node"] == gone["node"]), FOREVER))
+            for n, gone in enumerate(reports)
+            if not gone["partitions"]
+        )
+
     def slow_consumer(self) -> Spans:
         slowed = self.cluster.under(("slow-client",)).grown(0, AFTERMATH)
         return only_if(self.plane == "consume", only_if(self.workload.get("each_record_ns")) | slowed)
@@ -397,6 +406,7 @@ CLAIMS: dict[str, Callable[[Claims], Spans]] = {
     "leader cut off": Claims.replica_cut_off,
     "follower cut off": Claims.replica_cut_off,
     "follower not connected": Claims.follower_not_connected,
+    "topic deleted": Claims.topic_deleted,
     "slow consumer": Claims.slow_consumer,
     "replica returning": Claims.replica_returning,
     "replica backoff": Claims.replica_backoff,

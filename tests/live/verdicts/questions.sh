@@ -98,6 +98,33 @@ judge_operator() {
 	says 'orders has 3 partitions now.* deleted on request before it read them.* 9 of 9 replicas identical'
 }
 
+judge_new_partitions() {
+	fails_by skipped
+	says 'books never received [0-9]+ records .*auto.offset.reset=latest'
+}
+
+judge_offsets_reset() {
+	fails_by skipped
+	says 'books never received [0-9]+ records .* --reset-offsets'
+	never_says 'auto.offset.reset'
+}
+
+judge_recreated() {
+	fails_by 'lost survives'
+	says 'topic deleted: there was no topic orders .* replication is 1, needs 3 .* delete.topic.enable'
+	never_says 'no setting that decides'
+}
+
+judge_two_voters() {
+	fails_by survives
+	says 'the quorum has 2 voters now.* make kafka[1-3] a voter: .*add-controller'
+}
+
+judge_minimum_raised() {
+	holds "skipped and survives fail" '{x["kind"] for x in r["expectations"] if x["verdict"] == "fail"} == {"skipped", "survives"}'
+	says 'retention.ms=3000.* min.insync.replicas is 3, needs 2'
+}
+
 names=${QUESTIONS:-$(basename -s .yaml "$here"/questions/*.yaml)}
 for name in ${names//,/ }; do
 	run "$name" "$here/questions/$name.yaml"
