@@ -30,13 +30,16 @@ workloads:
 phases:
   - {name: steady, for: 15s}
   # Longer than the locks of its records last, whose end is no progress.
-  - {name: a consumer hangs, do: [pause-client: {workload: queue, for: 35s}], for: 39s}
+  - name: a consumer hangs
+    do: [pause-client: {workload: queue, for: 35s}]
+    for: 39s
+    # Not of the whole run: a share group may be unobserved while Kafka creates the topic for its state.
+    expect: [lag: {group: queue, records: 100}]
 expect:
   - lost: 0
   - stalled: {group: healthy, at_most: 10s}
   - lag: {group: all, records: 0, at: end}
   - stalled: {group: all, at_most: 10s}
-  - lag: {group: queue, records: 100}
 YAML
 
 run run "$work/share-group.yaml"
@@ -45,12 +48,13 @@ printed() { grep -c 'Offset:[0-9]' "$work/run/logs/$1.log"; }
 clients='r["capture"]["clients"]'
 
 check "the run fails" is "$rc" 1 run
-check "by the group that hung" gives '" ".join(x["verdict"] for x in r["expectations"])' "pass pass pass fail fail"
+check "by the group that hung" gives 'sorted((x["text"], x["verdict"]) for x in r["expectations"] if x["verdict"] != "pass")' \
+	"[('lag: {group: queue, records: 100}', 'fail'), ('stalled: {group: all, at_most: 10s}', 'fail')]"
 check "both are share groups with a member, and have caught up" \
 	gives '[(x["name"], x["share_group"], len(x["clients"]), x["drained"]) for x in r["watched"]]' \
 	"[('healthy', True, 1, True), ('queue', True, 1, True)]"
 check "the stall is as long as the pause" gives '33e9 < r["watched"][1]["longest_stall_ns"] < 38e9' True
-check "the screen has it" grep -q 'share group queue stood still' "$work/run.out"
+check "the screen has it" grep -q 'share group queue stood still' <<<"$(tr -s ' \n' ' ' <"$work/run.out")"
 check "and misses no records" test -z "$(grep 'no topic of yours' "$work/run.out")"
 check "each client was captured with its group" \
 	gives "[(g['name'], g['share_group'], g['joins'] > 0, g['commits'] > 0) for c in $clients for g in c['groups']]" \
