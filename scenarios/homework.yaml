@@ -27,8 +27,8 @@ workloads:
   # What one looks at besides: can somebody still list the topic, describe the quorum, create a topic?
   lister:  {ask: metadata, topic: critical_data, every: 500ms, late_after: 1s}
   tools:   {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
-  # Not more often: while one node is left, each topic that is deleted holds up that broker's metadata for 5 s.
-  office:  {ask: admin, every: 2s, timeout: 4s, late_after: 1s}
+  # Its deleted topics can delay the return of writes in step 5c by 5 s each: see docs/limits.md.
+  office:  {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
   # Step 4, with kafka-producer-perf-test's settings; it has the cluster to itself but for the events.
   perf:
     produce: test_topic
