@@ -205,7 +205,7 @@ FACTS = {"Actions": actions, "Longest outage": outages, "Throughput": throughput
 
 
 def wrapped(text, indent=""):
-    return textwrap.fill(text, 100, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
+    return textwrap.fill(text, 120, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
 
 
 def facts(run):
