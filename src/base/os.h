@@ -50,6 +50,9 @@ void os_name_process(const char *name);                  /* for lists of process
 void os_spare_memory(void);                              /* before the first thread */
 int64_t os_memory_kib(void);                             /* 0: unknown */
 
+/* The file of the running program, without symbolic links. NULL: unknown. Caller frees. */
+char *os_program_path(void);
+
 /* Content of /proc/PID/NAME (pid 0: this process). "": none. Caller frees. */
 char *os_process_info(pid_t pid, const char *name);
 

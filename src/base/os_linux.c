@@ -276,6 +276,15 @@ void os_each_thread_wait(const struct text_list *ids, os_thread_fn *fn, void *ar
 
 enum { PROCESS_INFO_MAX = 4 * 1024 * 1024 };
 
+/* Not realpath(), which fails once an upgrade has replaced the file. */
+char *os_program_path(void)
+{
+	char path[4096];
+	ssize_t n = readlink("/proc/self/exe", path, sizeof(path));
+
+	return n > 0 && (size_t)n < sizeof(path) ? xstrndup(path, (size_t)n) : NULL;
+}
+
 char *os_process_info(pid_t pid, const char *name)
 {
 	char *path = pid ? xasprintf("/proc/%d/%s", (int)pid, name)

@@ -11,6 +11,9 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#ifdef __APPLE__
+#include <mach-o/dyld.h>
+#endif
 
 static void keep_to_us(UNUSED void *arg, int fd)
 {
@@ -207,6 +210,18 @@ int64_t os_container_cpu_ns(UNUSED const char *id)
 void os_each_thread_wait(UNUSED const struct text_list *ids, UNUSED os_thread_fn *fn,
 			 UNUSED void *arg)
 {
+}
+
+char *os_program_path(void)
+{
+#ifdef __APPLE__
+	char path[4096];
+	uint32_t size = sizeof(path);
+
+	return _NSGetExecutablePath(path, &size) == 0 ? realpath(path, NULL) : NULL;
+#else
+	return realpath("/proc/self/exe", NULL);
+#endif
 }
 
 char *os_process_info(UNUSED pid_t pid, UNUSED const char *name)

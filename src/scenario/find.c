@@ -4,26 +4,34 @@
 #include "base/file.h"
 #include "base/lists.h"
 #include "base/mem.h"
+#include "base/shipped.h"
 #include "base/str.h"
 #include "base/strbuf.h"
 
 #include <dirent.h>
 
-#ifndef KCHAOS_DATADIR
-#define KCHAOS_DATADIR "/usr/local/share/kchaos"
-#endif
-
-/* Directories with the shipped files of one kind: in a clone of the repository, and after an installation. */
+/* Files of one kind: in `folder` of the current folder, and in the one of that name that comes with kchaos. */
 struct shipped {
 	const char *what; /* "scenario" */
-	const char *folders[2];
+	const char *folder;
 	enum code missing;
 };
 
-static const struct shipped scenarios = {
-	"scenario", {"scenarios", KCHAOS_DATADIR "/scenarios"}, CODE_SCENARIO_NOT_FOUND};
-static const struct shipped compose_files = {
-	"Compose file", {"compose", KCHAOS_DATADIR "/compose"}, CODE_COMPOSE_MISSING};
+static const struct shipped scenarios = {"scenario", "scenarios", CODE_SCENARIO_NOT_FOUND};
+static const struct shipped compose_files = {"Compose file", "compose", CODE_COMPOSE_MISSING};
+
+static struct text_list folders_to_search(const struct shipped *of)
+{
+	struct text_list folders = {0};
+	char *shipped = shipped_path(of->folder), *here = realpath(of->folder, NULL);
+
+	text_list_add(&folders, of->folder);
+	if (strcmp(shipped, of->folder) != 0 && (!here || strcmp(shipped, here) != 0))
+		text_list_add(&folders, shipped);
+	free(here);
+	free(shipped);
+	return folders;
+}
 
 static char *try_path(char *path)
 {
@@ -59,12 +67,12 @@ static void scenario_append_names(struct text_list *out, const char *folder)
 static void set_not_found(const struct shipped *of, const char *name, struct err *e)
 {
 	struct strbuf where = STRBUF_INIT;
-	struct text_list known = {0};
+	struct text_list known = {0}, folders = folders_to_search(of);
 	const char *near;
 
-	for (size_t i = 0; i < ARRAY_LEN(of->folders); i++) {
-		scenario_append_names(&known, of->folders[i]);
-		strbuf_addf(&where, " nor in %s/", of->folders[i]);
+	for (size_t i = 0; i < folders.len; i++) {
+		scenario_append_names(&known, folders.items[i]);
+		strbuf_addf(&where, " nor in %s/", folders.items[i]);
 	}
 	near = known.len ? str_nearest(name, known.items, known.len, sizeof(*known.items))
 			 : NULL;
@@ -73,16 +81,19 @@ static void set_not_found(const struct shipped *of, const char *name, struct err
 	err_set(e, (int)of->missing, "there is no %s '%s', neither as a file%s", of->what,
 		name, strbuf_text(&where));
 	text_list_release(&known);
+	text_list_release(&folders);
 	strbuf_release(&where);
 }
 
 static char *find_shipped(const struct shipped *of, const char *name)
 {
+	struct text_list folders = folders_to_search(of);
 	char *found = NULL;
 
-	for (size_t i = 0; i < ARRAY_LEN(of->folders) && !found && !strchr(name, '/');
+	for (size_t i = 0; i < folders.len && !found && !strchr(name, '/');
 	     i++)
-		found = try_folder(of->folders[i], name);
+		found = try_folder(folders.items[i], name);
+	text_list_release(&folders);
 	return found;
 }
 
@@ -97,15 +108,16 @@ char *scenario_find(const char *name, struct err *e)
 
 struct text_list scenario_names(void)
 {
-	struct text_list all = {0}, names = {0};
+	struct text_list all = {0}, names = {0}, folders = folders_to_search(&scenarios);
 
-	for (size_t i = 0; i < ARRAY_LEN(scenarios.folders); i++)
-		scenario_append_names(&all, scenarios.folders[i]);
+	for (size_t i = 0; i < folders.len; i++)
+		scenario_append_names(&all, folders.items[i]);
 	text_list_sort(&all);
 	for (size_t i = 0; i < all.len; i++)
 		if (i == 0 || strcmp(all.items[i - 1], all.items[i]) != 0)
 			text_list_add(&names, all.items[i]);
 	text_list_release(&all);
+	text_list_release(&folders);
 	return names;
 }
 

@@ -10,44 +10,26 @@
 
 #include <glob.h>
 
-/* Names of files that match, without folder and ending. */
-static void cmd_completion_append_files(const char *pattern, bool whole,
-					struct strbuf *out)
-{
-	glob_t found;
-
-	// NOLINTNEXTLINE(concurrency-mt-unsafe): the only thread
-	if (glob(pattern, 0, NULL, &found) != 0)
-		return;
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		const char *path = found.gl_pathv[i], *name = strrchr(path, '/');
-
-		name = name && !whole ? name + 1 : path;
-		strbuf_addf(out, "%.*s\n",
-			    whole ? (int)strlen(name) : (int)strcspn(name, "."), name);
-	}
-	globfree(&found);
-}
-
 static void cmd_completion_append_scenarios(struct strbuf *out)
 {
-	cmd_completion_append_files("scenarios/*.yaml", false, out);
-	if (out->len == 0)
-		cmd_completion_append_files(KCHAOS_DATADIR "/scenarios/*.yaml", false,
-					    out);
+	struct text_list names = scenario_names();
+
+	for (size_t i = 0; i < names.len; i++)
+		strbuf_addf(out, "%s\n", names.items[i]);
+	text_list_release(&names);
 }
 
 /* Directories with a run in them. */
 static void cmd_completion_append_runs(struct strbuf *out)
 {
-	struct strbuf found = STRBUF_INIT;
+	glob_t found;
 
-	cmd_completion_append_files("runs/*/run.json", true, &found);
-	for (char *line = found.buf, *end; line && (end = strchr(line, '\n'));
-	     line = end + 1)
-		strbuf_addf(out, "%.*s\n", (int)(end - line) - (int)strlen("/run.json"),
-			    line);
-	strbuf_release(&found);
+	// NOLINTNEXTLINE(concurrency-mt-unsafe): the only thread
+	if (glob("runs/*/run.json", 0, NULL, &found) != 0)
+		return;
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		strbuf_addf(out, "%.*s\n", (int)(strlen(found.gl_pathv[i]) - strlen("/run.json")), found.gl_pathv[i]);
+	globfree(&found);
 }
 
 static void nodes_of(const char *project, struct strbuf *out)

@@ -215,7 +215,7 @@ static void manual_format_program(struct strbuf *out)
 	mdoc_begin_list(out);
 	mdoc_append_item("Pa", "runs/NAME-TIME", "run directories; see kchaos-run(5)",
 			 out);
-	mdoc_append_item("Pa", KCHAOS_DATADIR "/scenarios", "the scenarios of kchaos",
+	mdoc_append_item("Pa", "PREFIX/share/kchaos/scenarios", "the scenarios of kchaos",
 			 out);
 	mdoc_end_list(out);
 	mdoc_append_section("EXIT STATUS", out);
