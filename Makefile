@@ -77,12 +77,15 @@ link     = mkdir -p $(@D); echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LI
 
 .PHONY: all setup image system-librdkafka run test test-all test-soak test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         tidy-tests cppcheck shellcheck lint-python lint-javascript actionlint \
-        page install uninstall deb dist container clean help FORCE
+        page install uninstall archive deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
 all: $(BUILD)/kchaos                    ## build the program (MODE=release|debug|asan|tsan|cov; PORTABLE=1: as on macOS)
 
-$(BUILD)/kchaos: $(call obj,$(SRC) $(ASSETS) $(BUILDID))
+# Packages link the same objects without symbols. RPATH, unlike RUNPATH, also holds for the libraries of libraries.
+build/package/kchaos: LDFLAGS_ALL += -s
+build/package/kchaos-bundled: LDFLAGS_ALL += -s -Wl,--disable-new-dtags,-rpath,'$$ORIGIN/../lib/kchaos'
+$(BUILD)/kchaos build/package/kchaos build/package/kchaos-bundled: $(call obj,$(SRC) $(ASSETS) $(BUILDID))
 	$(Q)$(link)
 
 $(BUILD)/unit: $(call obj,$(LIBSRC) $(TESTSRC)) | test-files
@@ -294,6 +297,7 @@ fuzz:                                   ## run each libFuzzer target for FUZZ_SE
 
 fuzzers: $(FUZZERS)
 
+PROGRAM := $(BUILD)/kchaos
 ROOT    := $(DESTDIR)$(PREFIX)
 SHARE   := $(ROOT)/share/kchaos
 MANUAL  := $(ROOT)/share/doc/kchaos
@@ -302,8 +306,8 @@ ZSHDIR  ?= share/zsh/site-functions
 PAGES   := man1/kchaos.1 man5/kchaos-scenario.5 man5/kchaos-run.5
 SHELLS  := bash:share/bash-completion/completions/kchaos zsh:$(ZSHDIR)/_kchaos \
            fish:share/fish/vendor_completions.d/kchaos.fish
-install: all                            ## install under PREFIX (default /usr/local), staged in DESTDIR
-	$(Q)install -d $(ROOT)/bin && install -m755 $(BUILD)/kchaos $(ROOT)/bin/
+install: $(PROGRAM)                     ## install under PREFIX (default /usr/local), staged in DESTDIR
+	$(Q)install -d $(ROOT)/bin && install -m755 $(PROGRAM) $(ROOT)/bin/kchaos
 	$(Q)install -d $(SHARE)/scenarios/hosts $(SHARE)/compose/image $(SHARE)/compose/host $(SHARE)/compose/shop
 	$(Q)install -m644 scenarios/*.yaml scenarios/*.json $(SHARE)/scenarios/
 	$(Q)install -m644 scenarios/hosts/*.yaml $(SHARE)/scenarios/hosts/
@@ -313,17 +317,22 @@ install: all                            ## install under PREFIX (default /usr/lo
 	$(Q)install -m755 compose/host/*.sh $(SHARE)/compose/host/
 	$(Q)set -e; for licences in $(RDKAFKA:%=%/LICENSES.txt); do \
 	  if [ -e $$licences ]; then install -m644 $$licences $(SHARE)/; fi; done
-	$(Q)if [ -d docs/ci ]; then install -d $(SHARE)/ci && install -m644 docs/ci/* $(SHARE)/ci/; fi
+	$(Q)set -e; for file in $(filter-out %.pyc,$(call below,docs/ci src/fixtures,*)); do to=$(SHARE)/$${file#*/}; \
+	  install -d $${to%/*}; install -m644 $$file $$to; done
 	$(Q)set -e; for page in README.md $$(find docs -type f ! -path 'docs/ci/*'); do to=$(MANUAL)/$$page; \
 	  install -d $${to%/*}; install -m644 $$page $$to; done
 	$(Q)set -e; for page in $(PAGES); do name=$${page#*/}; to=$(ROOT)/share/man/$$page; \
-	  install -d $${to%/*}; $(BUILD)/kchaos manual $${name%.*} > $$to; chmod 644 $$to; done
+	  install -d $${to%/*}; $(PROGRAM) manual $${name%.*} > $$to; chmod 644 $$to; done
 	$(Q)set -e; for shell in $(SHELLS); do to=$(ROOT)/$${shell#*:}; \
-	  install -d $${to%/*}; $(BUILD)/kchaos completion $${shell%%:*} > $$to; chmod 644 $$to; done
+	  install -d $${to%/*}; $(PROGRAM) completion $${shell%%:*} > $$to; chmod 644 $$to; done
 
 uninstall:                              ## remove what `make install` installed
 	$(Q)rm -f $(addprefix $(ROOT)/,bin/kchaos $(addprefix share/man/,$(PAGES)) $(foreach s,$(SHELLS),$(lastword $(subst :, ,$s))))
 	$(Q)rm -rf $(SHARE) $(MANUAL)
+
+archive:                                ## build/package/kchaos-linux-ARCH.tar.gz, which needs only glibc and Docker
+	$(Q)compose/host/packages.sh build
+	$(Q)src/packaging/archive.sh $(VERSION)
 
 deb:                                    ## build/package/kchaos_VERSION_ARCH.deb, for Debian and its kin
 	$(Q)compose/host/packages.sh build package

@@ -18,7 +18,7 @@ copy_linked() {
 	local root=$1 program=$2 library
 	while read -r library; do
 		install -D -m755 "$library" "$root$library"
-	done < <(ldd "$program" | grep -o '/[^ ]*')
+	done < <(linked_libraries "$program")
 }
 
 # Names of hosts and users: the C library loads these when they are asked for, where they are not in it.
@@ -30,11 +30,9 @@ copy_name_services() {
 	done
 }
 
-# Keystores of Java 8 are encrypted with algorithms that OpenSSL has in a module of their own.
 copy_old_algorithms() {
-	local root=$1 folder module
-	folder=$(dirname "$(readlink -f "$(ldd "$root/usr/bin/kchaos" | grep -om1 '/[^ ]*/libcrypto\.so\.3')")")
-	module=$folder/ossl-modules/legacy.so
+	local root=$1 module
+	module=$(legacy_provider "$root/usr/bin/kchaos")
 	if [ -e "$module" ]; then install -D -m755 "$module" "$root$module"; fi
 }
 
@@ -96,10 +94,9 @@ main() {
 	begin "$@"
 	root=$work/root
 	older=$(docker image inspect -f '{{.Id}}' "kchaos:$version" 2>/dev/null || true)
-	stage "$root"
+	stage "$root/usr" kchaos
 	fill "$root"
-	tar -C "$root" --owner=0 --group=0 --numeric-owner --sort=name --mtime="@$(committed_at)" \
-		-cf "$work/root.tar" .
+	pack "$root" . >"$work/root.tar"
 	import "$work/root.tar" >"$work/log" 2>&1 ||
 		fail "cannot import the image: $(tail -n 1 "$work/log"); next step: see whether the engine answers (docker info)"
 	docker tag "kchaos:$version" kchaos:latest

@@ -80,7 +80,7 @@ main() {
 	epoch=$(committed_at)
 	root=$work/root
 	package=$out/kchaos_${version}_$(dpkg --print-architecture).deb
-	stage "$root"
+	stage "$root/usr" kchaos ZSHDIR=share/zsh/vendor-completions
 	documents "$root"
 	mkdir "$root/DEBIAN"
 	control "$root" >"$root/DEBIAN/control"

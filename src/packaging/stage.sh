@@ -1,10 +1,9 @@
 # shellcheck shell=bash
-# What deb.sh, dist.sh and container.sh have in common. Sourced by them; they have set -euo pipefail and
+# What archive.sh, deb.sh, dist.sh and container.sh have in common. Sourced by them; they have set -euo pipefail and
 # `name`, what their messages begin with.
 #
 #	begin VERSION     sets version, and work: a folder that goes when the script ends
 #	committed_at      the time that all files of a package get, in seconds
-#	stage DIR         builds kchaos for /usr, in a build tree of its own, and installs it in DIR
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 readonly top
 readonly out=$top/build/package
@@ -41,16 +40,27 @@ committed_at() {
 	fi
 }
 
-# Of a make that called us, only what we say is wanted. The folder's name is no part of what is built.
+# stage PREFIX PROGRAM [NAME=VALUE...] : links build/package/PROGRAM from the objects of build/release, and installs it
+# below PREFIX. That is given to make as ROOT, because another PREFIX would compile everything again.
 stage() {
 	local log=$work/make.log
-	say "building kchaos $version for /usr"
-	if ! env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS make -C "$top" -j"$(nproc)" BUILD=build/package MODE=release \
-		PREFIX=/usr DESTDIR="$1" ZSHDIR=share/zsh/vendor-completions \
-		CFLAGS="-ffile-prefix-map=$top=." install >"$log" 2>&1; then
+	say "building kchaos $version"
+	if ! env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS make -C "$top" -j"$(nproc)" MODE=release PORTABLE= \
+		ROOT="$1" PROGRAM="build/package/$2" "${@:3}" install >"$log" 2>&1; then
 		tail -n 15 "$log" >&2
 		fail "cannot build kchaos $version: see above; next step: make all, or make setup when something is missing"
 	fi
-	strip --strip-unneeded --remove-section=.comment --remove-section=.note "$1/usr/bin/kchaos"
+	strip --remove-section=.comment --remove-section=.note "$1/bin/kchaos"
 	chmod -R u+rwX,go+rX,go-w "$1"
 }
+
+# linked_libraries PROGRAM : their paths, and the loader's
+linked_libraries() { ldd "$1" | sed -n 's,^[^/]*\(/.*\) (0x[0-9a-f]*)$,\1,p'; }
+
+# legacy_provider PROGRAM : the path of OpenSSL's module with the algorithms of Java 8's keystores
+legacy_provider() {
+	echo "$(dirname "$(readlink -f "$(linked_libraries "$1" | grep '/libcrypto\.so')")")/ossl-modules/legacy.so"
+}
+
+# pack DIR NAME : prints a tar file that is the same whoever writes it, and whenever
+pack() { tar -C "$1" --owner=0 --group=0 --numeric-owner --sort=name --mtime="@$(committed_at)" -cf - "$2"; }
