@@ -220,7 +220,7 @@ char *os_program_path(void)
 
 	return _NSGetExecutablePath(path, &size) == 0 ? realpath(path, NULL) : NULL;
 #else
-	return realpath("/proc/self/exe", NULL);
+	return NULL;
 #endif
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/os.h"
+#include "base/system_ca.h"
 
 struct http {
 	CURL *curl;
@@ -34,6 +35,16 @@ void http_init_curl(void)
 	(void)pthread_once(&once, init_curl); /* cannot fail for a static one */
 }
 
+void http_trust_system(CURL *curl)
+{
+	const char *file = system_ca_file(), *folder = system_ca_folder();
+
+	if (file || folder)
+		(void)curl_easy_setopt(curl, CURLOPT_CAINFO, file);
+	if (folder)
+		(void)curl_easy_setopt(curl, CURLOPT_CAPATH, folder);
+}
+
 void http_prepare(CURL *curl, const struct engine_where *w, struct tunnels *tunnels)
 {
 	tunnels_use(tunnels, curl);
@@ -52,6 +63,8 @@ void http_prepare(CURL *curl, const struct engine_where *w, struct tunnels *tunn
 	if (w->ca_file) { /* certificates of other authorities are not trusted, as with docker */
 		(void)curl_easy_setopt(curl, CURLOPT_CAINFO, w->ca_file);
 		(void)curl_easy_setopt(curl, CURLOPT_CAPATH, NULL);
+	} else if (!w->socket_path) {
+		http_trust_system(curl);
 	}
 	if (w->cert_file)
 		(void)curl_easy_setopt(curl, CURLOPT_SSLCERT, w->cert_file);

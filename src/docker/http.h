@@ -94,6 +94,9 @@ int http_finish(struct http *h, CURLcode code, struct err *e);
 /* Before the first handle of curl; any number of times. */
 void http_init_curl(void);
 
+/* Makes a handle trust the authorities of base/system_ca.h. */
+void http_trust_system(CURL *curl);
+
 /* Sets a handle up for an engine's address: all that requests and streams have in common. */
 void http_prepare(CURL *curl, const struct engine_where *where, struct tunnels *tunnels);
 

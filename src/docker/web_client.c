@@ -142,6 +142,8 @@ static void web_client_set_options(struct web_client *c, const struct web_reques
 	(void)curl_easy_setopt(c->curl, CURLOPT_FORBID_REUSE, (long)q->is_sent_once);
 	if (q->ca_pem)
 		web_client_set_trust(c->curl, q->ca_pem);
+	else if (strncasecmp(q->url, "https:", strlen("https:")) == 0)
+		http_trust_system(c->curl);
 }
 
 static enum web_outcome web_outcome_of(CURLcode code)

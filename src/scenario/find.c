@@ -17,8 +17,10 @@ struct shipped {
 	enum code missing;
 };
 
-static const struct shipped scenarios = {"scenario", "scenarios", CODE_SCENARIO_NOT_FOUND};
-static const struct shipped compose_files = {"Compose file", "compose", CODE_COMPOSE_MISSING};
+static const struct shipped scenarios = {"scenario", "scenarios",
+					 CODE_SCENARIO_NOT_FOUND};
+static const struct shipped compose_files = {"Compose file", "compose",
+					     CODE_COMPOSE_MISSING};
 
 static struct text_list folders_to_search(const struct shipped *of)
 {
@@ -90,8 +92,7 @@ static char *find_shipped(const struct shipped *of, const char *name)
 	struct text_list folders = folders_to_search(of);
 	char *found = NULL;
 
-	for (size_t i = 0; i < folders.len && !found && !strchr(name, '/');
-	     i++)
+	for (size_t i = 0; i < folders.len && !found && !strchr(name, '/'); i++)
 		found = try_folder(folders.items[i], name);
 	text_list_release(&folders);
 	return found;

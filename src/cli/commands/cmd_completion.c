@@ -28,7 +28,9 @@ static void cmd_completion_append_runs(struct strbuf *out)
 	if (glob("runs/*/run.json", 0, NULL, &found) != 0)
 		return;
 	for (size_t i = 0; i < found.gl_pathc; i++)
-		strbuf_addf(out, "%.*s\n", (int)(strlen(found.gl_pathv[i]) - strlen("/run.json")), found.gl_pathv[i]);
+		strbuf_addf(out, "%.*s\n",
+			    (int)(strlen(found.gl_pathv[i]) - strlen("/run.json")),
+			    found.gl_pathv[i]);
 	globfree(&found);
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/system_ca.h"
 #include "kafka/security/certificates.h"
 
 /* The value may be a secret: it is in no message, and librdkafka puts none into `why`. */
@@ -72,9 +73,11 @@ static int set_tls(rd_kafka_conf_t *conf, const struct client_security *s, struc
 	const struct client_key *key = client_keys_best(&s->keys);
 	char *known = known_certificates(s->ca_pem, key);
 	const char *checks_name = s->any_host_name ? "none" : "https";
+	const char *ca_file = known ? NULL : system_ca_file_for_openssl();
 	int rc = 0;
 
 	if (set_property(conf, "ssl.ca.pem", known, e) < 0 ||
+	    set_property(conf, "ssl.ca.location", ca_file, e) < 0 ||
 	    set_property(conf, "ssl.certificate.pem", key ? key->chain_pem : NULL, e) <
 		    0 ||
 	    set_property(conf, "ssl.key.pem", key ? key->key_pem : NULL, e) < 0 ||

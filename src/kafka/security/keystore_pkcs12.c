@@ -5,6 +5,8 @@
  */
 #include "kafka/security/keystore_parts.h"
 
+#include "base/shipped.h"
+
 #include <openssl/pkcs12.h>
 #include <openssl/provider.h>
 
@@ -20,6 +22,17 @@ struct pkcs12_reader {
 
 /* ---- old algorithms ---------------------------------------------------------------------- */
 
+/* The archive has an OpenSSL of its own, and the module that goes with it. */
+static OSSL_PROVIDER *load_legacy_provider(OSSL_LIB_CTX *context)
+{
+	char *bundled = shipped_below_prefix("lib/kchaos/ossl-modules");
+
+	if (bundled && OSSL_PROVIDER_set_default_search_path(context, bundled) != 1)
+		abort(); /* out of memory */
+	free(bundled);
+	return OSSL_PROVIDER_load(context, "legacy");
+}
+
 /* Decrypts a safe with OpenSSL's old algorithms; nothing of them is needed behind it. */
 static STACK_OF(PKCS12_SAFEBAG) * unpack_old(PKCS7 *safe, const struct pkcs12_reader *r)
 {
@@ -29,7 +42,7 @@ static STACK_OF(PKCS12_SAFEBAG) * unpack_old(PKCS7 *safe, const struct pkcs12_re
 
 	if (!context)
 		abort(); /* out of memory */
-	legacy = OSSL_PROVIDER_load(context, "legacy");
+	legacy = load_legacy_provider(context);
 	standard = OSSL_PROVIDER_load(context, "default");
 	before = OSSL_LIB_CTX_set0_default(context); /* of this thread */
 	bags = PKCS12_unpack_p7encdata(safe, r->password, r->password_len);

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/strbuf.h"
+#include "base/system_ca.h"
 #include "kafka/security/certificates.h"
 
 #include <arpa/inet.h>
@@ -104,12 +105,25 @@ static BIO *new_bio(struct tls_socket *t)
 
 /* ---- the owner of a certificate --------------------------------------------------------------- */
 
+static void tls_append_common_name(const X509 *x, struct strbuf *out)
+{
+	const X509_NAME *subject = X509_get_subject_name(x);
+	int at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
+	const X509_NAME_ENTRY *entry = at < 0 ? NULL : X509_NAME_get_entry(subject, at);
+	unsigned char *text = NULL;
+
+	if (entry && ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(entry)) > 0)
+		strbuf_addf(out, "%.63s", (const char *)text);
+	else
+		strbuf_addstr(out, "nobody");
+	OPENSSL_free(text);
+}
+
 /* "kafka1, localhost": the first names that a certificate is for. */
 static void tls_append_certificate_names(const X509 *x, struct strbuf *out)
 {
 	enum { MOST = 3 };
 	GENERAL_NAMES *names = X509_get_ext_d2i(x, NID_subject_alt_name, NULL, NULL);
-	char common[64] = "nobody";
 	int n = 0;
 
 	for (int i = 0; i < sk_GENERAL_NAME_num(names) && n < MOST; i++) {
@@ -120,11 +134,8 @@ static void tls_append_certificate_names(const X509 *x, struct strbuf *out)
 				    (const char *)ASN1_STRING_get0_data(g->d.dNSName));
 	}
 	GENERAL_NAMES_free(names);
-	if (n > 0)
-		return;
-	(void)X509_NAME_get_text_by_NID(X509_get_subject_name(x), NID_commonName, common,
-					sizeof(common));
-	strbuf_addstr(out, common);
+	if (n == 0)
+		tls_append_common_name(x, out);
 }
 
 /* OpenSSL's callback for each certificate that it has checked. */
@@ -182,6 +193,15 @@ static bool trust(SSL_CTX *ctx, const char *pem)
 	}
 	BIO_free(bio);
 	return any && X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN) == 1;
+}
+
+static bool tls_trust_system(SSL_CTX *ctx)
+{
+	const char *file = system_ca_file_for_openssl();
+
+	if (file)
+		return SSL_CTX_load_verify_file(ctx, file) == 1;
+	return SSL_CTX_set_default_verify_paths(ctx) == 1;
 }
 
 static bool use_chain(SSL *ssl, const char *pem)
@@ -257,7 +277,7 @@ static const char *tls_configure_context(SSL_CTX *ctx, const struct client_secur
 			   tls_note_certificate);
 	if (s->ca_pem && !trust(ctx, s->ca_pem))
 		return "the certificates to be trusted cannot be read";
-	if (!s->ca_pem && SSL_CTX_set_default_verify_paths(ctx) != 1)
+	if (!s->ca_pem && !tls_trust_system(ctx))
 		return "the authorities of this machine cannot be read";
 	if ((s->tls12_ciphers && SSL_CTX_set_cipher_list(ctx, s->tls12_ciphers) != 1) ||
 	    (s->tls13_ciphers && SSL_CTX_set_ciphersuites(ctx, s->tls13_ciphers) != 1))
