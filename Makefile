@@ -76,7 +76,7 @@ obj      = $(patsubst %.c,$(OBJECTS)/%.o,$(1))
 link     = mkdir -p $(@D); echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 .PHONY: all setup image system-librdkafka run test test-all test-soak test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
-        tidy-tests cppcheck shellcheck lint-python lint-javascript actionlint \
+        tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript actionlint \
         page install uninstall archive deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
@@ -254,6 +254,7 @@ $(BUILD)/tidy/%.ok: %.c .clang-tidy $(OBJECTS)/flags | compile_commands.json
 # lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/support/tools/lint-files
 lint     = files=$$(tests/support/tools/lint-files $(1)) && { [ -z "$$files" ] || printf '%s\n' $$files | $(2); }
 LINTER  := tests/support/tools/linter
+libraries = tests/data/applications/libraries.sh build/libraries $(1) >/dev/null
 
 tidy-tests: compile_commands.json       ## clang-tidy on the C files under tests/, but for the old ones
 	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs -r -P $(JOBS) -n 1 env $(TIDY) \
@@ -268,7 +269,13 @@ shellcheck:
 lint-python:                            ## ruff; for what is no test also annotations and mypy
 	$(Q)$(call lint,python,xargs $(LINTER) ruff check --quiet --no-cache)
 	$(Q)$(call lint,python-types,xargs $(LINTER) ruff check --quiet --no-cache --select ANN)
-	$(Q)$(call lint,python-types,xargs -n 1 $(LINTER) mypy --strict --no-error-summary --cache-dir build/tools/mypy-cache)
+	$(Q)$(call libraries,pytest)
+	$(Q)$(call lint,python-types,PYTHONPATH=build/libraries/pytest xargs -n 1 $(LINTER) mypy --strict --no-error-summary --cache-dir build/tools/mypy-cache)
+
+lint-java:                              ## javac with all warnings on the JUnit extension
+	$(Q)$(call libraries,junit)
+	$(Q)javac --release 17 -Xlint:all -Werror -cp 'build/libraries/junit/*' -d build/tools/classes \
+	  src/fixtures/junit/*.java tests/live/application/fixtures/*.java
 
 lint-javascript:                        ## eslint; for what is no test also tsc
 	$(Q)$(call lint,javascript,xargs $(LINTER) eslint --config tests/support/lint/eslint.config.mjs --max-warnings 0)
@@ -281,7 +288,7 @@ actionlint:
 # The quick ones first, and the many short jobs of tidy last: no processor is idle at the end.
 lint:                                   ## everything that reads the code without running it
 	$(Q)compose/host/packages.sh build lint
-	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-javascript actionlint \
+	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-java lint-javascript actionlint \
 	  shellcheck headers syntax cppcheck tidy-tests tidy
 	$(Q)echo "lint: clean"
 

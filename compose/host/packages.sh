@@ -177,8 +177,14 @@ group_helper() {
 	is_root || need uidmap has newuidmap
 }
 
+group_java() {
+	need maven has mvn
+	need default-jdk-headless has javac
+}
+
 group_lint() {
 	local tool
+	group_java
 	group_unit
 	for tool in clang clang-tidy clang-format cppcheck shellcheck npm; do
 		need "$tool" has "$tool"

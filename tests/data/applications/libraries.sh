@@ -8,15 +8,20 @@
 #	PYTHONPATH=FOLDER/fastapi               FastAPI, uvicorn, aiokafka and PyMySQL, for the Python of image.sh
 #	CLASSPATH='FOLDER/spring/*'             those of frameworks/spring/pom.xml; needs Maven
 #	CLASSPATH='FOLDER/streams/*'            those of frameworks/streams/pom.xml; needs Maven
+#	PYTHONPATH=FOLDER/pytest                pytest and pytest-xdist, and the set python
+#	CLASSPATH='FOLDER/junit/*'              those of src/fixtures/junit/pom.xml; needs Maven
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 top=$(cd "$here/../../.." && pwd)
 readonly python_packages=(kafka-python==3.0.13 confluent-kafka==2.16.2) node_package=kafkajs@2.2.4
 readonly fastapi_packages=(fastapi==0.163.2 starlette==1.11.2 pydantic==2.14.4 uvicorn==0.54.0 aiokafka==0.14.0 pymysql==1.2.4)
+readonly pytest_packages=(pytest==9.2.0 pytest-xdist==3.9.0)
 
 pip_install() { python3 -m pip install -q --disable-pip-version-check --no-warn-conflicts --only-binary :all: --target "$@"; }
 
 python_libraries() { pip_install "$1" --no-deps "${python_packages[@]}"; }
+
+pytest_libraries() { pip_install "$1" "${pytest_packages[@]}" "${python_packages[@]}"; }
 
 node_libraries() { npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$1" $node_package; }
 
@@ -32,14 +37,17 @@ fastapi_libraries() {
 	pip_install "$1" --python-version "${version#Python }" "${fastapi_packages[@]}"
 }
 
+# maven_copy PROJECT SCOPE FOLDER
 maven_copy() {
-	mvn -q -B -f "$here/frameworks/$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
-		-DincludeScope=runtime "-DoutputDirectory=$2"
+	mvn -q -B -f "$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
+		"-DincludeScope=$2" "-DoutputDirectory=$3"
 }
 
-spring_libraries() { maven_copy spring "$1"; }
+spring_libraries() { maven_copy "$here/frameworks/spring" runtime "$1"; }
 
-streams_libraries() { maven_copy streams "$1"; }
+streams_libraries() { maven_copy "$here/frameworks/streams" runtime "$1"; }
+
+junit_libraries() { maven_copy "$top/src/fixtures/junit" test "$1"; }
 
 mkdir -p "${1:-$top/build/libraries}"
 cd "${1:-$top/build/libraries}"
