@@ -42,7 +42,7 @@ jobs:
       - uses: actions/checkout@v4
       - name: Install the libraries
         run: |
-          brew install make pkgconf openssl@3 librdkafka jansson libyaml libpcap curl check
+          brew install make pkgconf openssl@4 librdkafka jansson libyaml libpcap curl check
           echo "PKG_CONFIG_PATH=$(brew --prefix curl)/lib/pkgconfig:$(brew --prefix libpcap)/lib/pkgconfig" >>"$GITHUB_ENV"
       - run: compose/host/packages.sh build unit
       - run: gmake -j"$(getconf _NPROCESSORS_ONLN)" all build/release/unit

@@ -36,7 +36,7 @@ libjansson-dev        jansson-devel           jansson
 libpcap-dev           libpcap-devel           libpcap
 librdkafka-dev        librdkafka-devel        librdkafka
 librsvg2-bin          librsvg2-tools          librsvg
-libssl-dev            openssl-devel           openssl@3
+libssl-dev            openssl-devel           openssl@4
 libxml2-utils         libxml2                 libxml2
 libyaml-dev           libyaml-devel           libyaml
 libzstd-dev           libzstd-devel           zstd
@@ -140,6 +140,8 @@ group_build() {
 	libraries zlib1g-dev:zlib libzstd-dev:libzstd
 	if is_linux && [ "${LIBRDKAFKA:-}" != system ]; then
 		need curl has curl
+		# Debian's curl only recommends them.
+		if has dpkg; then need ca-certificates test -s "${SSL_CERT_FILE:-/etc/ssl/certs/ca-certificates.crt}"; fi
 	else
 		libraries librdkafka-dev:rdkafka
 	fi

@@ -19,14 +19,17 @@ lacking 'check|rdkafka' Linux apt-get
 check "make run needs no test library, system librdkafka, npm or mmdebstrap" said 0 ''
 lacking 'jansson|openssl|libpcap' Linux apt-get
 check "one line for apt" said 3 'packages: some are missing; run: sudo apt-get install -y --no-install-recommends libjansson-dev libpcap-dev libssl-dev'
+machine Linux apt-get dpkg make cc curl pkg-config
+there SSL_CERT_FILE="$work/none" $packages build
+check "the download of librdkafka needs certificates" said 3 '*recommends ca-certificates'
 lacking 'jansson|openssl' Linux dnf
 check "one line for dnf" said 3 'packages: some are missing; run: sudo dnf install -y jansson-devel openssl-devel'
 there $packages helper
 check "a package that dnf lacks is not given to it" said 3 '*install -y shadow-utils # *: mmdebstrap'
 lacking 'rdkafka|openssl|libzstd' Darwin brew
-check "one line for Homebrew" said 3 'packages: some are missing; run: brew install librdkafka openssl@3 zstd'
+check "one line for Homebrew" said 3 'packages: some are missing; run: brew install librdkafka openssl@4 zstd'
 lacking openssl Linux
-check "all three for another package manager" said 3 "*apt-get*libssl-dev*dnf*openssl-devel*brew*openssl@3'"
+check "all three for another package manager" said 3 "*apt-get*libssl-dev*dnf*openssl-devel*brew*openssl@4'"
 machine Linux apt-get mmdebstrap
 there $packages helper
 check "without root, mmdebstrap needs uidmap" said 3 '*recommends uidmap'
