@@ -73,7 +73,7 @@ static const struct service *docker_own_service(const struct docker_cluster *d,
 
 	if (!s)
 		err_set(e, CODE_NOT_ADOPTED,
-			"project '%s' is adopted, and 'image', 'config' and 'new_address' would replace its containers; let kchaos start its own cluster for this action, without --adopt",
+			"'image', 'config' and 'new_address' replace containers, which needs the Compose file, but project '%s' was running already; use them in a scenario, with `kchaos run` and without --adopt",
 			d->base.topology.project);
 	return s;
 }

@@ -50,6 +50,8 @@ struct action_ctx {
 	struct rng *rng;           /* only for this action */
 	const atomic_bool *cancel; /* ends waiting; NULL: never */
 	int phase, action;         /* written into the events */
+	/* It is no part of a run: conditions are about all topics of the cluster, which may be none. */
+	bool is_single;
 
 	void *arg; /* of the functions below */
 	/* Copies the current view of the cluster into `out`; the action releases it. */

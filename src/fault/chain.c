@@ -134,7 +134,8 @@ static bool chain_holds(void *arg, const char *kind, const char *want,
 	const struct action_ctx *ctx = ((struct chain *)arg)->ctx;
 	struct view view = {0};
 	struct condition_world w = {.topology = ctx->topology,
-				    .plan = ctx->plan,
+				    .plan = ctx->is_single ? NULL : ctx->plan,
+				    .may_have_no_topics = ctx->is_single,
 				    .view = &view,
 				    .now_ns = clock_now(ctx->clock)};
 	bool holds;

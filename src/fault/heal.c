@@ -228,6 +228,40 @@ int heal_machine(struct cluster *c, struct journal *j, heal_fn *on_step, void *a
 	return rc;
 }
 
+int heal_due(struct cluster *c, struct journal *j, int64_t wall_ns, struct err *e)
+{
+	struct undo_entries pending;
+	int64_t *numbers = NULL;
+	size_t n = 0;
+	int rc;
+
+	journal_list(j, UNDO_NONE, JOURNAL_ANY_NODE, &pending);
+	for (size_t i = 0; i < pending.len; i++)
+		if (pending.item[i].due_wall_ns > 0 &&
+		    pending.item[i].due_wall_ns <= wall_ns)
+			*GROW(numbers, n) = pending.item[i].number;
+	undo_entries_release(&pending);
+	rc = n ? heal_these(c, j, numbers, n, NULL, NULL, e) : 0;
+	free(numbers);
+	return rc;
+}
+
+int64_t heal_next_due(struct journal *j)
+{
+	struct undo_entries pending;
+	int64_t next = 0;
+
+	journal_list(j, UNDO_NONE, JOURNAL_ANY_NODE, &pending);
+	for (size_t i = 0; i < pending.len; i++) {
+		int64_t due = pending.item[i].due_wall_ns;
+
+		if (due > 0 && (!next || due < next))
+			next = due;
+	}
+	undo_entries_release(&pending);
+	return next;
+}
+
 int join_network(struct cluster *c, struct journal *j, struct err *e)
 {
 	char *line = NULL;

@@ -48,6 +48,12 @@ int heal_machine(struct cluster *c, struct journal *j, heal_fn *on_step, void *a
 int heal_these(struct cluster *c, struct journal *j, const int64_t *numbers, size_t n,
 	       heal_fn *on_step, void *arg, struct err *e);
 
+/* As heal(), for the entries that are due at `wall_ns` (journal_set_due()). */
+int heal_due(struct cluster *c, struct journal *j, int64_t wall_ns, struct err *e);
+
+/* When the next entry is due, ns since 1970. 0: none has such a time. */
+int64_t heal_next_due(struct journal *j);
+
 /* Appends the hosts (by number) whose Docker daemon was stopped by an action and not started again. */
 void heal_ended_hosts(struct cluster *c, struct journal *j, struct ids *out);
 

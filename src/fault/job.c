@@ -196,9 +196,8 @@ int action_check_topic(const struct plan *plan, const char *topic, int64_t parti
 				       sizeof(*plan->topics));
 
 	if (!t && !str_starts(topic, "__")) /* Kafka has internal topics, too */
-		return err_set(e, CODE_NAME_UNKNOWN,
-			       "the scenario has no topic '%s'%s%s%s", topic,
-			       near ? " (did you mean '" : "", near ? near : "",
+		return err_set(e, CODE_NAME_UNKNOWN, "there is no topic '%s'%s%s%s",
+			       topic, near ? " (did you mean '" : "", near ? near : "",
 			       near ? "'?)" : "");
 	if (partition < ANY_PARTITION_OF || partition >= plan_most_partitions(plan, t))
 		return err_set(e, CODE_NO_PARTITION, "topic '%s' has no partition %lld",

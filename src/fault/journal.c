@@ -125,7 +125,7 @@ static void read_intent(struct journal *j, int64_t number, char *rest)
 	*GROW(j->entries, j->len) = new;
 }
 
-/* "intent 3 start 2 kc-kafka2-1", "applied 3", "reverted 3", "owner 4711" */
+/* "intent 3 start 2 kc-kafka2-1", "applied 3", "due 3 1798...", "reverted 3", "owner 4711" */
 static void journal_parse_line(void *arg, const char *line)
 {
 	struct journal *j = arg;
@@ -140,6 +140,9 @@ static void journal_parse_line(void *arg, const char *line)
 			read_intent(j, number, rest);
 		else if (known && strcmp(verb, "applied") == 0)
 			known->undo_entry.in_doubt = false;
+		else if (known && strcmp(verb, "due") == 0)
+			(void)str_to_int(next_word(&rest),
+					 &known->undo_entry.due_wall_ns);
 		else if (known && strcmp(verb, "reverted") == 0)
 			known->pending = false;
 	}
@@ -226,7 +229,7 @@ static int64_t add_intent(struct journal *j, enum undo undo, const struct node *
 	if (rc < 0)
 		return -1;
 	*GROW(j->entries, j->len) = (struct journal_entry){
-		.undo_entry = {number, undo, id, xstrdup(detail), false},
+		.undo_entry = {number, undo, id, xstrdup(detail), false, 0},
 		.pending = true};
 	return number;
 }
@@ -258,6 +261,21 @@ int journal_applied(struct journal *j, int64_t number, struct err *e)
 
 	(void)pthread_mutex_lock(&j->lock);
 	rc = journal_file_append(&j->file, e, "applied %" PRId64, number);
+	(void)pthread_mutex_unlock(&j->lock);
+	return rc;
+}
+
+int journal_set_due(struct journal *j, int64_t number, int64_t wall_ns, struct err *e)
+{
+	struct journal_entry *known;
+	int rc;
+
+	(void)pthread_mutex_lock(&j->lock);
+	known = find_entry(j, number);
+	rc = journal_file_append(&j->file, e, "due %" PRId64 " %" PRId64, number,
+				 wall_ns);
+	if (rc == 0 && known)
+		known->undo_entry.due_wall_ns = wall_ns;
 	(void)pthread_mutex_unlock(&j->lock);
 	return rc;
 }
@@ -313,8 +331,8 @@ void journal_list(struct journal *j, enum undo undo, int32_t node,
 
 		if (journal_entry_matches(&j->entries[i], undo, node))
 			*GROW(out->item, out->len) = (struct undo_entry){
-				in->number, in->undo, in->node, xstrdup(in->detail),
-				in->in_doubt};
+				in->number,          in->undo,     in->node,
+				xstrdup(in->detail), in->in_doubt, in->due_wall_ns};
 	}
 	(void)pthread_mutex_unlock(&j->lock);
 }

@@ -36,9 +36,10 @@ const char *undo_name(enum undo u);
 struct undo_entry {
 	int64_t number;
 	enum undo undo;
-	int32_t node;  /* NO_NODE: about the whole cluster, or this machine */
-	char *detail;  /* what is needed to revert it; "" */
-	bool in_doubt; /* its process died before the effect was observed */
+	int32_t node;        /* NO_NODE: about the whole cluster, or this machine */
+	char *detail;        /* what is needed to revert it; "" */
+	bool in_doubt;       /* its process died before the effect was observed */
+	int64_t due_wall_ns; /* when to revert it, ns since 1970; 0: not noted */
 };
 struct undo_entries {
 	struct undo_entry *item;
@@ -69,6 +70,9 @@ int64_t journal_add_undo(struct journal *j, enum undo undo, const struct node *n
 
 /* Notes that the fault took effect. This is for people who read the file; heal() inspects the node itself. */
 int journal_applied(struct journal *j, int64_t number, struct err *e);
+
+/* Notes when the fault is to be reverted, for a fault that outlasts its process. */
+int journal_set_due(struct journal *j, int64_t number, int64_t wall_ns, struct err *e);
 
 /* Notes that all pending entries of this kind on this node are reverted; there may be none. On a full disk they
  * count as reverted, too, but this is not written, and a warning says so. */

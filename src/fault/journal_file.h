@@ -6,6 +6,7 @@
  *     owner 4711 ~5d0c9a31
  *     intent 1 start 2 kc-kafka2-1 ~...     node 2 must be started again; synced before it is stopped
  *     applied 1 ~...
+ *     due 1 1798512000000000000 ~...        `kchaos do --for`: when to revert it, ns since 1970
  *     intent 2 net 3 kc-kafka3-1 drop from 1 2 ~...    '%7e' and the like replace bytes that are
  *                                                      not allowed in a line
  *     reverted 1 ~...

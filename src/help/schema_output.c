@@ -1,6 +1,7 @@
 /* schema_output.c - schema.h: of what kchaos writes, from the tables that write it. */
 #include "base/mem.h"
 #include "help/checks.h"
+#include "help/cluster_json.h"
 #include "help/schema_json.h"
 #include "help/status.h"
 #include "help/validated.h"
@@ -175,6 +176,8 @@ const struct schema_row schema_rows[] = {
 	 "What `kchaos describe --json` prints, and a line of snapshots.jsonl",
 	 .make = schema_of_description},
 	{"doctor", "What `kchaos doctor --json` prints", .list_of = &check_table},
+	{"up", "What `kchaos up --json` prints", .table = &started_cluster_table},
+	{"do", "What `kchaos do --json` prints", .table = &done_action_table},
 	{"status", "What `kchaos status --json` prints", .table = &status_table},
 	{"plan", "What `kchaos plan SCENARIO --json` prints", .table = &forecast_table},
 	{"plan-run", "What `kchaos plan RUN --json` prints",

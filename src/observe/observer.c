@@ -46,6 +46,15 @@ void observer_view(struct observer *o, struct view *out)
 	(void)pthread_mutex_unlock(&o->lock);
 }
 
+bool observer_has_asked_all(struct observer *o, const struct ids *without)
+{
+	for (size_t i = 0; i < o->n_probes; i++)
+		if (!atomic_load(&o->probes[i].has_asked) &&
+		    !ids_has(without, o->probes[i].node))
+			return false;
+	return true;
+}
+
 static void observer_wake(struct observer *o)
 {
 	/* This fails only if the pipe is full of wake-ups. */
@@ -157,7 +166,7 @@ static void add_probe(struct observer *o, const struct topology *t, const struct
 }
 
 static void add_probes(struct observer *o, const struct topology *t,
-		       const struct probe_timing *pace)
+		       const struct probe_timing *pace, int64_t spread_ns)
 {
 	int64_t now = clock_now(o->clock);
 
@@ -171,7 +180,7 @@ static void add_probes(struct observer *o, const struct topology *t,
 	}
 	for (size_t i = 0; i < o->n_probes; i++)
 		probe_first(&o->probes[i],
-			    now + (int64_t)i * pace->every_ns / (int64_t)o->n_probes);
+			    now + (int64_t)i * spread_ns / (int64_t)o->n_probes);
 	o->polled = xcalloc(o->n_probes + 1, sizeof(*o->polled));
 }
 
@@ -226,7 +235,7 @@ struct observer *observer_start(const struct topology *t, const struct clock *c,
 	o->clock = c;
 	(void)pthread_mutex_init(&o->lock, NULL); /* cannot fail on Linux */
 	view_init(&o->view, t);
-	add_probes(o, t, &pace);
+	add_probes(o, t, &pace, opts && opts->begins_at_once ? 0 : pace.every_ns);
 	o->wake[0] = o->wake[1] = -1;
 	if (r)
 		o->stream = record_stream(r, "observer.jsonl", e);

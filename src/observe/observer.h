@@ -30,6 +30,7 @@ struct observer_opts {
 	int64_t every_ns; /* interval between two queries on each listener; 100 ms */
 	int64_t registered_every_ns; /* interval for the list of registered brokers; 500 ms */
 	int64_t timeout_ns; /* without a response in this time, the node is down, "timed out"; 1 s */
+	bool begins_at_once; /* the queries to the listeners are not spread over the interval */
 };
 
 struct observer *observer_start(const struct topology *t, const struct clock *c,
@@ -40,6 +41,9 @@ void observer_stop(struct observer *o); /* takes NULL */
 
 /* Copies the current view of the cluster. `out` is overwritten, and the caller calls view_release(). */
 void observer_view(struct observer *o, struct view *out);
+
+/* Has each node, except those of `without`, answered every query once, or failed to? */
+bool observer_has_asked_all(struct observer *o, const struct ids *without);
 
 /* Adds an event of another source (engine_watch.h) to the view, without recording it. */
 void observer_apply(struct observer *o, const struct event *ev);

@@ -73,6 +73,7 @@ static void probe_report_down(struct probe *p, enum kconn_reason reason, const c
 	p->publish(p->arg, &ev);
 	p->reach = REACH_DOWN;
 	p->reason = reason;
+	atomic_store(&p->has_asked, true);
 	p->ops->forget(
 		p->reported); /* its next answers are reported, even if they are the same */
 }
@@ -126,6 +127,7 @@ static void ask_from(struct probe *p, size_t from, int64_t now_ns)
 		send_ask(p, now_ns);
 		return;
 	}
+	atomic_store(&p->has_asked, true);
 }
 
 static void on_reply(struct probe *p, int64_t now_ns)

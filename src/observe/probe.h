@@ -20,6 +20,8 @@
 #include "model/cluster/topology.h"
 #include "model/run/event.h"
 
+#include <stdatomic.h>
+
 /* Called with every change. Data that the event points to is borrowed for the call. */
 typedef void probe_fn(void *arg, const struct event *ev);
 
@@ -39,6 +41,8 @@ struct probe {
 	struct probe_timing pace;
 	probe_fn *publish;
 	void *arg;
+	/* A round of requests has ended, or the node was reported as down. For any thread. */
+	atomic_bool has_asked;
 
 	/* Private to probe.c. */
 	struct kconn conn;

@@ -113,7 +113,7 @@ static void watchdog_call_handler(struct watched_run *w, watchdog_fn *fn)
 {
 	char *path = path_join(w->dir, "watchdog.log");
 
-	if (w->begun)
+	if (w->begun && *w->dir)
 		w->log = fopen(path, "ae");
 	fn(w);
 	if (w->log)
@@ -223,6 +223,13 @@ void watchdog_adopted(struct watchdog *w)
 void watchdog_forget(struct watchdog *w)
 {
 	watchdog_send(w, WATCHDOG_END, "");
+}
+
+void watchdog_hand_over(struct watchdog *w)
+{
+	if (w)
+		(void)close(w->fd);
+	free(w);
 }
 
 void watchdog_end(struct watchdog *w)

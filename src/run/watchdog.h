@@ -21,7 +21,7 @@
 /* What kchaos had written to the pipe before it died. Borrowed for the call. */
 struct watched_run {
 	const char *project;
-	const char *dir; /* the run directory */
+	const char *dir; /* the run directory; "": the cluster is not of a run */
 	bool begun;      /* the start of the cluster had begun */
 	bool keep;       /* the cluster was up, and is to be kept (--keep) */
 	bool adopted; /* the cluster is adopted: its original state is to be restored */
@@ -43,6 +43,8 @@ void watchdog_keep(struct watchdog *w);
 void watchdog_adopted(struct watchdog *w);
 /* The run has cleaned up. The watchdog stays for the next one, because no other can be forked once there are threads. */
 void watchdog_forget(struct watchdog *w);
+/* Lets the watchdog call its function, as if kchaos had died, and does not wait for it. */
+void watchdog_hand_over(struct watchdog *w);
 void watchdog_end(struct watchdog *w); /* waits until the process has ended */
 
 #endif

@@ -236,6 +236,25 @@ int scenario_parse(struct scenario *s, const struct scenario_source *src, struct
 	return diags_count_errors(d) > before ? -1 : 0;
 }
 
+int scenario_parse_action(struct scenario *s, const char *text, const struct topology *t,
+			  struct diags *d)
+{
+	const struct scenario_source src = {.path = "action", .is_adopted = true};
+	struct build b = {.plan = &s->plan, .diags = d, .src = &src, .dir = xstrdup(".")};
+	char *whole = xasprintf("phases: [{do: [{%s}]}]", text);
+	struct phase_plan *phase = GROW(s->plan.phases, s->plan.n_phases);
+
+	s->plan.seed = fresh_seed();
+	s->plan.watch.all_groups = s->plan.watch.all_topics = true;
+	if (yaml_parse(&s->doc, src.path, whole, strlen(whole), d) == 0)
+		yaml_foreach (e, ynode_get(s->doc.root, "phases"))
+			read_actions(&b, ynode_get(e->value, "do"), phase);
+	text_list_release(&b.labels);
+	free(b.dir);
+	free(whole);
+	return diags_count_errors(d) ? -1 : scenario_check(s, t, d);
+}
+
 const char *scenario_environment(void *arg UNUSED, const char *name)
 {
 	return environment_get(name);

@@ -51,6 +51,13 @@ struct scenario_source {
 int scenario_parse(struct scenario *s, const struct scenario_source *src,
 		   struct diags *d);
 
+/*
+ * Reads one action, "stop: {node: kafka1}", as the only one of a new phase, and checks it against the cluster. `s` has
+ * nothing but the topics of that cluster. Variables are not replaced.
+ */
+int scenario_parse_action(struct scenario *s, const char *text, const struct topology *t,
+			  struct diags *d);
+
 void scenario_release(struct scenario *s);
 
 /* Second stage, with the cluster's nodes. Returns -1 when it added errors. */

@@ -62,6 +62,14 @@ static bool partitions_hold(const char *kind, const char *want,
 	       due = s->planned > s->n_partitions ? s->planned : s->n_partitions;
 	bool isr = strcmp(kind, "isr") == 0;
 
+	if (s->has_no_topics) {
+		if (seen)
+			strbuf_addf(
+				seen,
+				"%s %s: there are no topics; %zu of %zu nodes respond",
+				kind, want, s->nodes_up, s->nodes);
+		return strcmp(want, "full") != 0 || s->nodes_up == s->nodes;
+	}
 	for (size_t i = 0; i < s->n_partitions; i++)
 		good += isr ? is_in_sync(&s->partitions[i], want)
 			    : is_led(&s->partitions[i], want);
@@ -161,6 +169,15 @@ static struct condition_partition condition_partition_of(const struct view *v,
 	return out;
 }
 
+/* A broker is asked for the registered brokers after its partitions. */
+static bool any_broker_has_reported(const struct view *v)
+{
+	for (size_t i = 0; i < v->len; i++)
+		if (v->nodes[i].answers[SIDE_BROKER] && v->nodes[i].unfenced.len)
+			return true;
+	return false;
+}
+
 bool condition_holds(const char *kind, const char *want, const struct condition_world *w,
 		     struct strbuf *seen)
 {
@@ -171,6 +188,8 @@ bool condition_holds(const char *kind, const char *want, const struct condition_
 	const struct partition_view **all = view_partitions(w->view, &len);
 	bool holds;
 
+	s.has_no_topics = w->may_have_no_topics && !len &&
+			  any_broker_has_reported(w->view);
 	s.controller = view_controller(w->view, w->now_ns, &s.epoch);
 	for (size_t i = 0; i < s.nodes; i++) {
 		const struct node *n = &w->topology->nodes[i];

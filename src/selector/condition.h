@@ -51,6 +51,8 @@ struct condition_state {
 	/* The number of partitions that must exist. 0: unknown. */
 	size_t planned;
 	bool any_broker_responds;
+	/* A broker reports that there are none, and none are expected. */
+	bool has_no_topics;
 	/* The id of the active controller; -1: none. */
 	int32_t controller, epoch;
 	size_t nodes, nodes_up;
@@ -70,6 +72,7 @@ struct condition_world {
 		*plan; /* only its topics count; NULL or none: all topics of the view */
 	const struct view *view;
 	int64_t now_ns;
+	bool may_have_no_topics;
 };
 
 /* The same by a view of the cluster. */

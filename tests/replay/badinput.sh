@@ -46,6 +46,14 @@ wants 2 "meant for controllers apart from the brokers.*\[K241\]$" validate "$top
 wants 0 "ok" validate "$top/scenarios/minority-outage.yaml" --compose "$top/compose/combined-5.yaml" --image some/kafka:1
 wants 2 "cannot open.*\[K801\]$" validate minority-outage --client-config "$work/no-such.properties"
 wants 2 "cannot be combined.*\[K105\]$" run minority-outage --adopt x --compose y
+wants 2 "unknown action 'kil' \(did you mean 'kill'\?\) \[K217\]$" "do" kil controller
+wants 2 "has no option '--timout' \(did you mean '--timeout'\?\) \[K102\]$" "do" stop kafka1 --timout 1s
+wants 2 "'node' is given twice.*\[K105\]$" "do" stop kafka1 --node kafka2
+wants 2 "'--at' needs a scenario.*\[K102\]$" "do" stop kafka1 --at 1s
+wants 2 "takes only options, not 'shop'.*\[K104\]$" "do" heal shop
+wants 2 "requires NAME=VALUE.*\[K103\]$" "do" configure --topic t --config retention.ms
+wants 2 "requires an action such as.*\[K103\]$" "do" repeat --do 'heal], times: [1'
+wants 2 "acts on the clients of a run.*\[K224\]$" "do" kill-client ledger
 wants 0 "usage: kchaos" --help
 wants 0 "librdkafka" --version
 

@@ -22,7 +22,9 @@ const struct command commands[] = {
 	 command_check},
 	{"init", "[DIR]",
 	 "create a scenario from a template, and a Compose file if there is none", 0, 1,
-	 OPT(TEMPLATE) | OPT(NODES) | OPT(CONTROLLERS) | OPT(COMPOSE) | OPT(PROFILE),
+	 OPT(TEMPLATE) | OPT(NODES) | OPT(CONTROLLERS) | OPT(COMPOSE) | OPT(URL) |
+		 OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(BODY) |
+		 OPT(ARRIVES) | OPT(EXACTLY_ONCE) | OPT(IMAGE) | OPT(CLIENT_CONFIG),
 	 command_init},
 	{"validate", "FILE...", "check scenario files; does not require Docker", 1,
 	 SIZE_MAX,
@@ -65,8 +67,12 @@ const struct command commands[] = {
 	 command_show},
 	{"up", "COMPOSE...", "start a cluster and wait until it is ready", 1, SIZE_MAX,
 	 OPT(PROJECT) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(NODES) |
-		 OPT(NO_CPU_PRIORITY),
+		 OPT(NO_CPU_PRIORITY) | OPT(JSON) | OPT(RM),
 	 command_up},
+	{"do", "ACTION [VALUE]",
+	 "run one action on a running cluster: do kill controller", 1, SIZE_MAX,
+	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) | OPT(SEED),
+	 command_do},
 	{"status", "[PROJECT]",
 	 "show nodes, quorum, lag, ISR and leaders of a running cluster", 0, 1,
 	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON), command_status},
@@ -83,8 +89,8 @@ const struct command commands[] = {
 	 command_what_if},
 	{"logs", "NODE", "print the last log lines of a node", 1, 1,
 	 OPT(PROJECT) | OPT(HOSTS) | OPT(TAIL), command_logs},
-	{"heal", "[PROJECT]", "revert the faults that a killed run left active", 0, 1,
-	 OPT(PROJECT) | OPT(HOSTS) | OPT(FORCE), command_heal},
+	{"heal", "[PROJECT]", "revert the faults of `kchaos do`, or of a killed run", 0,
+	 1, OPT(PROJECT) | OPT(HOSTS) | OPT(FORCE), command_heal},
 	{"down", "[PROJECT]",
 	 "remove a cluster with its containers, networks and volumes", 0, 1,
 	 OPT(PROJECT) | OPT(HOSTS) | OPT(VOLUMES) | OPT(FORCE), command_down},
@@ -140,6 +146,20 @@ static int set_option(struct cli *cli, size_t o, const char *value, char **argv,
 	return cli_add_option(cli, o, value, e);
 }
 
+/* "--for 10s", "--for=10s", "--new-address" */
+static void cli_parse_key(struct cli *cli, char **argv, int argc, int *i)
+{
+	const char *name = argv[*i] + 2, *value = "true";
+	size_t len = strcspn(name, "=");
+
+	if (name[len])
+		value = name + len + 1;
+	else if (*i + 1 < argc && argv[*i + 1][0] != '-')
+		value = argv[++*i];
+	*GROW(cli->keys.items, cli->keys.len) = xstrndup(name, len);
+	text_list_add(&cli->key_values, value);
+}
+
 /* "--out DIR", "--out=DIR" */
 static int cli_parse_long_option(struct cli *cli, char **argv, int argc, int *i,
 				 struct err *e)
@@ -148,6 +168,11 @@ static int cli_parse_long_option(struct cli *cli, char **argv, int argc, int *i,
 	size_t len = equals ? (size_t)(equals - name) : strlen(name);
 	size_t o = find_option(name, len);
 
+	if (cli_takes_keys(cli->command) &&
+	    (o == OPTION_COUNT || !cli_allows(cli->command, o))) {
+		cli_parse_key(cli, argv, argc, i);
+		return 0;
+	}
 	if (o == OPTION_COUNT)
 		return unknown_option(name, len, e);
 	return set_option(cli, o, equals ? equals + 1 : NULL, argv, argc, i, e);

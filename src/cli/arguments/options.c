@@ -3,6 +3,7 @@
 #include "cli/arguments/command.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 
 const struct option_row cli_options[OPTION_COUNT] = {
 #define OPTION_ROW(id, name, letter, arg, help) [OPTION_##id] = {name, letter, arg, help},
@@ -64,6 +65,25 @@ int cli_add_option(struct cli *cli, size_t option, const char *value, struct err
 	return 0;
 }
 
+bool cli_takes_keys(const struct command *c)
+{
+	return c && c->run == command_do;
+}
+
+int cli_apply_seed(const struct cli *cli, uint64_t *seed, struct err *e)
+{
+	int64_t n;
+
+	if (!cli->count[OPTION_SEED])
+		return 0;
+	if (!str_to_int(cli->value[OPTION_SEED], &n) || n < 0)
+		return err_set(e, CODE_OPTION_VALUE,
+			       "option '--seed' must be a whole number, not '%s'",
+			       cli->value[OPTION_SEED]);
+	*seed = (uint64_t)n;
+	return 0;
+}
+
 void cli_release(struct cli *cli)
 {
 	for (size_t o = 0; o < OPTION_COUNT; o++)
@@ -72,5 +92,7 @@ void cli_release(struct cli *cli)
 	text_list_release(&cli->arrives);
 	text_list_release(&cli->headers);
 	text_list_release(&cli->programs);
+	text_list_release(&cli->keys);
+	text_list_release(&cli->key_values);
 	*cli = (struct cli){0};
 }

@@ -1,23 +1,17 @@
-/* cmd_cluster.c - `kchaos up`, `down`, `heal`, `logs`: a cluster without a run. */
-#include "admin/raise_replicas.h"
+/* cmd_cluster.c - `kchaos down`, `heal`, `logs`: a cluster without a run. */
+#include "cli/commands/cmd_cluster.h"
+
 #include "base/clock.h"
 #include "base/format.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/open/hosts.h"
-#include "cli/open/node_access.h"
-#include "cli/open/nodes.h"
-#include "cli/open/open.h"
 #include "cli/open/project.h"
-#include "cli/open/replace_option.h"
 #include "cluster/cluster.h"
 #include "cluster/project.h"
-#include "compose/compose.h"
 #include "fault/heal.h"
-#include "run/signals.h"
 
-#define READY_NS (120 * NS_PER_S)
 #define HOSTS_NS (30 * NS_PER_S)
 
 static bool cmd_cluster_print_progress(void *arg, const char *text)
@@ -27,104 +21,6 @@ static bool cmd_cluster_print_progress(void *arg, const char *text)
 	if (text && !*quiet)
 		(void)fprintf(stderr, "%s\n", text);
 	return true;
-}
-
-/* A start that Ctrl-C ends takes back what it made, on whatever host that is. */
-struct up_progress {
-	struct signals signals;
-	atomic_bool cancel;
-	bool quiet;
-};
-
-static bool cmd_up_print_progress(void *arg, const char *text)
-{
-	struct up_progress *s = arg;
-
-	return cmd_cluster_print_progress(&s->quiet, text) && !signals_seen(&s->signals);
-}
-
-static void cmd_up_on_signal(void *arg)
-{
-	struct up_progress *s = arg;
-
-	atomic_store(&s->cancel,
-		     true); /* the start itself looks several times a second */
-}
-
-static int cmd_up_raise_topics(struct opened *o, struct up_progress *s, struct err *e)
-{
-	const struct topology *t = compose_topology(o->compose);
-	struct replacement done = {0};
-	int rc;
-
-	replacement_copy(&done, &t->replacement);
-	cluster_set_cancel(o->cluster, &s->cancel);
-	rc = admin_await_setup(o->cluster, &done, e);
-	if (rc == 0)
-		rc = admin_raise_replicas(o->cluster, &o->plan, &done, e);
-	cluster_set_cancel(o->cluster, NULL);
-	if (rc == 0 && !s->quiet)
-		print_replacement(&done, t->image);
-	replacement_release(&done);
-	return rc;
-}
-
-static int cmd_up_await_ready(struct opened *o, struct up_progress *s, struct err *e)
-{
-	struct cluster *c = o->cluster;
-	char *line = NULL;
-	int rc = node_access_join(c, &line, e);
-
-	if (rc == 0)
-		rc = cluster_ready(c, READY_NS, cmd_up_print_progress, s, e);
-	if (rc == 0 && o->plan.replace.nodes)
-		rc = cmd_up_raise_topics(o, s, e);
-	node_access_leave(c, line);
-	return rc;
-}
-
-static int cmd_up_start_cluster(struct opened *o, struct up_progress *s, struct err *e)
-{
-	const char *project = cluster_topology(o->cluster)->project;
-	char *leftover = xasprintf(
-		"kchaos: ended immediately; 'kchaos down %s' removes the cluster\n",
-		project);
-	int rc = signals_begin(&s->signals, cmd_up_on_signal, s, e);
-
-	if (rc == 0) {
-		atomic_store(&s->signals.leftover, leftover);
-		rc = cluster_up(o->cluster, cmd_up_print_progress, s, e);
-		if (rc == 0)
-			rc = cmd_up_await_ready(o, s, e);
-		signals_end(&s->signals);
-	}
-	free(leftover);
-	return rc;
-}
-
-int command_up(const struct cli *cli, struct err *e)
-{
-	struct up_progress s = {.quiet = cli->count[OPTION_QUIET] > 0};
-	struct opened o;
-	int rc = open_compose(&o, cli, e);
-
-	if (rc == 0)
-		rc = cmd_up_start_cluster(&o, &s, e);
-	if (rc == 0) {
-		const struct topology *t = cluster_topology(o.cluster);
-		char *bootstrap = topology_bootstrap(t);
-
-		(void)printf("%s: %zu nodes ready at %s\n", t->project, t->len,
-			     bootstrap);
-		if (!s.quiet)
-			print_hosts(stdout, t);
-		free(bootstrap);
-	} else if (o.cluster) {
-		hosts_forget_gone(compose_project(o.compose),
-				  &compose_topology(o.compose)->hosts);
-	}
-	opened_release(&o);
-	return rc;
 }
 
 static void cmd_heal_print_progress(void *arg, int32_t node, bool is_error,
@@ -181,10 +77,9 @@ static int cmd_down_check_not_adopted(const struct cli *cli, const char *project
 		project, project);
 }
 
-static int cmd_down_remove_project(const struct cli *cli, const char *project,
-				   struct err *e)
+int cmd_down_remove_project(const struct cli *cli, const char *project, struct err *e)
 {
-	bool quiet = cli->count[OPTION_QUIET] > 0;
+	bool quiet = cli->count[OPTION_QUIET] || cli->count[OPTION_JSON];
 	struct project_removed removed = {0};
 	char *engine;
 	struct err left = {0};

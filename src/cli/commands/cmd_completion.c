@@ -1,6 +1,7 @@
 /* cmd_completion.c - `kchaos completion`: a shell's script, or the names it asks for. */
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/open/action_arguments.h"
 #include "cli/open/hosts.h"
 #include "cli/output/completion.h"
 #include "cluster/cluster.h"
@@ -81,6 +82,14 @@ static void cmd_completion_append_terms(struct strbuf *out)
 	terms_release(&all);
 }
 
+static void cmd_completion_append_actions(struct strbuf *out)
+{
+	char *names = action_arguments_names("\n");
+
+	strbuf_addf(out, "%s\n", names);
+	free(names);
+}
+
 static const struct {
 	const char *name; /* first member: str_nearest() walks these */
 	void (*write)(struct strbuf *out);
@@ -92,6 +101,7 @@ static const struct {
 	{"runs", cmd_completion_append_runs},
 	{"nodes", cmd_completion_append_nodes},
 	{"terms", cmd_completion_append_terms},
+	{"actions", cmd_completion_append_actions},
 	{"projects", cmd_completion_append_projects},
 };
 

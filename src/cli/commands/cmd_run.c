@@ -2,7 +2,6 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "cli/open/hosts.h"
 #include "cli/open/nodes.h"
 #include "cli/open/open.h"
@@ -33,20 +32,6 @@ static char *fresh_dir(const char *name)
 		dir = xasprintf("runs/%s-%s-%d", name, stamp, i);
 	}
 	return dir;
-}
-
-static int apply_seed(const struct cli *cli, struct plan *plan, struct err *e)
-{
-	int64_t seed;
-
-	if (!cli->count[OPTION_SEED])
-		return 0;
-	if (!str_to_int(cli->value[OPTION_SEED], &seed) || seed < 0)
-		return err_set(e, CODE_OPTION_VALUE,
-			       "option '--seed' must be a whole number, not '%s'",
-			       cli->value[OPTION_SEED]);
-	plan->seed = (uint64_t)seed;
-	return 0;
 }
 
 /* To be called before any thread is created. A run without a watchdog works, but is not cleaned up if it is
@@ -159,7 +144,7 @@ static int cmd_run_prepare(const struct cli *cli, struct plan *plan, struct atte
 			   struct err *e)
 {
 	if (a->repeats == 0) {
-		if (apply_seed(cli, plan, e) < 0)
+		if (cli_apply_seed(cli, &plan->seed, e) < 0)
 			return -1;
 		a->seed = plan->seed;
 		a->dir = cli->value[OPTION_OUT] ? xstrdup(cli->value[OPTION_OUT])

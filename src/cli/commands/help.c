@@ -1,6 +1,7 @@
 /* help.c - `kchaos --help` and `kchaos COMMAND --help`. */
 #include "base/layout.h"
 #include "cli/arguments/command.h"
+#include "cli/open/action_arguments.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
 #include "help/explain.h"
@@ -15,7 +16,8 @@ static const struct {
 	{"run an experiment", {"run", "init", "validate", "doctor"}},
 	{"read its results", {"report", "show", "runs", "compare", "analyse"}},
 	{"predict what a failure would do", {"what-if", "plan", "sweep"}},
-	{"work with a cluster", {"up", "status", "describe", "logs", "heal", "down"}},
+	{"work with a cluster",
+	 {"up", "do", "status", "describe", "logs", "heal", "down"}},
 	{"look something up", {"explain", "manual", "schema", "completion"}},
 };
 
@@ -48,6 +50,22 @@ static void help_formats(struct strbuf *out)
 	table_print(&t, 2, HELP_WIDTH, out);
 }
 
+static void help_actions(struct strbuf *out)
+{
+	char *names = action_arguments_names(", ");
+
+	strbuf_addstr(
+		out,
+		"\nThe keys of the action are options; `kchaos explain ACTION` lists them.\n"
+		"  kchaos do stop \"leader of orders/0\" --for 10s\n"
+		"  kchaos do configure --topic orders --config min.insync.replicas=3\n"
+		"  kchaos do wait --isr full\n"
+		"  kchaos do heal\n"
+		"\nactions:\n  ");
+	layout_wrap(out, names, 2, 2, HELP_WIDTH);
+	free(names);
+}
+
 static void help_of_command(const struct command *c, struct strbuf *out)
 {
 	strbuf_addf(out, "usage: kchaos %s [options] %s\n\n%s\n", c->name, c->args,
@@ -62,6 +80,8 @@ static void help_of_command(const struct command *c, struct strbuf *out)
 			"It starts the project of the folder (default: this one) and COMMAND, injects faults for\n"
 			"two minutes, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND\n"
 			"gets a cluster at localhost:9092. --program, --header and --arrives may be given several times.\n");
+	if (c->run == command_do)
+		help_actions(out);
 	help_options(c, out);
 	if (c->run == command_report)
 		help_formats(out);

@@ -42,7 +42,7 @@ int hosts_of_option(const struct cli *cli, struct hosts *out, struct err *e)
 /* Those that use only kchaos's own connections, and these for a moment. */
 static bool command_takes_tokens(const struct command *c)
 {
-	return c && word_list_has("what-if status describe", c->name);
+	return c && word_list_has("what-if status describe do", c->name);
 }
 
 int client_config_of_option(const struct cli *cli, struct client_config *out,

@@ -6,10 +6,9 @@
 #define CLI_OPEN_NODES_H
 
 #include "cluster/cluster.h"
+#include "help/cluster_json.h"
 
 #include <stdio.h>
-
-const char *node_roles(const struct node *n); /* "broker,controller" */
 
 /* Its process_state_name() as Docker reports it now; "unknown": no report. */
 const char *node_process(struct cluster *c, const struct node *n);

@@ -45,16 +45,24 @@ static struct compose_opts compose_opts_of(const struct plan *plan)
 				     .hosts = &plan->hosts};
 }
 
-/* Without `project`, "shop" becomes "shop-1f2e3d4c": two runs side by side must not meet. NULL with errors in `d`. */
+enum { SUFFIX_SIZE = 16 };
+
+/* Without --project, "shop" becomes "shop-1f2e3d4c": two runs side by side must not meet. */
+static const char *fresh_project_suffix(char suffix[SUFFIX_SIZE])
+{
+	(void)snprintf(suffix, SUFFIX_SIZE, "%08" PRIx32, (uint32_t)rng_fresh_seed());
+	return suffix;
+}
+
+/* NULL with errors in `d`. */
 static struct compose *load_compose(const struct plan *plan, const char *project,
 				    bool choose_ports, struct diags *d)
 {
 	struct compose_opts opts = compose_opts_of(plan);
-	char suffix[16];
+	char suffix[SUFFIX_SIZE];
 
-	(void)snprintf(suffix, sizeof(suffix), "%08" PRIx32, (uint32_t)rng_fresh_seed());
 	opts.project = project;
-	opts.project_suffix = suffix;
+	opts.project_suffix = fresh_project_suffix(suffix);
 	opts.choose_ports = choose_ports;
 	opts.ports_on_other_machine = choose_ports && !plan->hosts.len &&
 				      cluster_ports_on_other_machine();
@@ -430,13 +438,17 @@ static int open_noted(struct opened *o, const struct hosts *hosts,
 int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 {
 	struct hosts hosts = {0};
-	struct compose_opts how = {.project = cli->value[OPTION_PROJECT],
-				   .image = cli->value[OPTION_IMAGE],
-				   .hosts = &hosts,
-				   .choose_ports = true};
+	char suffix[SUFFIX_SIZE];
+	struct compose_opts how = {
+		.project = cli->value[OPTION_PROJECT],
+		.project_suffix = cli->count[OPTION_RM] ? fresh_project_suffix(suffix)
+							: NULL,
+		.image = cli->value[OPTION_IMAGE],
+		.hosts = &hosts,
+		.choose_ports = true};
 	/* Modest, because the programs that will use this cluster are unknown. */
 	struct cluster_opts opts = {
-		.reuse = true,
+		.reuse = !cli->count[OPTION_RM],
 		.cpu_priority = cli_cpu_priority(cli, CPU_PRIORITY_MODEST)};
 	struct diags d = {0};
 	char *path = compose_find_first(cli->args[0], e);

@@ -9,10 +9,14 @@
 #include "cluster/project.h"
 #include "fault/heal.h"
 
-static int list_projects(const struct cli *cli, struct project_list *out, struct err *e)
+#define JOURNAL_WAIT_NS (180 * NS_PER_S)
+
+/* On the hosts of `project`; NULL: on those of --hosts. */
+static int list_projects(const struct cli *cli, const char *project,
+			 struct project_list *out, struct err *e)
 {
 	struct hosts hosts;
-	int rc = hosts_of_option(cli, &hosts, e);
+	int rc = hosts_of_project(cli, project, &hosts, e);
 
 	if (rc == 0)
 		rc = project_list(NULL, &hosts, out, e);
@@ -46,7 +50,7 @@ static char *only_project_of(const struct cli *cli, const char *owner, struct er
 	struct project_list l = {0};
 	size_t n;
 
-	if (list_projects(cli, &l, e) < 0)
+	if (list_projects(cli, NULL, &l, e) < 0)
 		return NULL;
 	n = sort_by_owner(&l, owner, &mine, &others);
 	if (n == 1)
@@ -75,7 +79,8 @@ char *only_project(const struct cli *cli, const char *given, struct err *e)
 
 static const char *given_project(const struct cli *cli)
 {
-	return cli->n_args ? cli->args[0] : cli->value[OPTION_PROJECT];
+	return cli->n_args && !cli_takes_keys(cli->command) ? cli->args[0]
+							    : cli->value[OPTION_PROJECT];
 }
 
 char *choose_own_project(const struct cli *cli, struct err *e)
@@ -86,6 +91,17 @@ char *choose_own_project(const struct cli *cli, struct err *e)
 
 	free(owner);
 	return name;
+}
+
+int project_is_ours(const struct cli *cli, const char *project, struct err *e)
+{
+	struct project_list l = {0};
+	int rc = list_projects(cli, project, &l, e);
+
+	for (size_t i = 0; rc == 0 && i < l.len; i++)
+		rc = strcmp(l.items[i].name, project) == 0;
+	project_list_release(&l);
+	return rc;
 }
 
 struct journal *attach_with_journal(const struct cli *cli, const char *project,
@@ -115,7 +131,8 @@ static int check_journal(const struct cli *cli, const char *project, struct err 
 	return -1;
 }
 
-/* By its lock on the engine; where none could be made, a process of this user holds the undo journal. */
+/* By its lock on the engine; where none could be made, a process of this user holds the undo journal.
+ * `verb` NULL: the caller has no --force, and waits for the journal. */
 static int check_once(const struct cli *cli, const struct hosts *hosts,
 		      const char *project, const char *verb, struct err *e)
 {
@@ -125,13 +142,16 @@ static int check_once(const struct cli *cli, const struct hosts *hosts,
 
 	if (project_locked(NULL, hosts, project, &holder, &unseen) > 0) {
 		char *text = project_lock_text(&holder);
+		char *force = verb ? xasprintf(", or 'kchaos %s %s --force'", verb,
+					       project)
+				   : xstrdup("");
 
 		rc = err_set(e, CODE_CLUSTER_IN_USE,
-			     "project '%s' is in use by %s; wait for its end, or 'kchaos "
-			     "%s %s --force'",
-			     project, text, verb, project);
+			     "project '%s' is in use by %s; wait for its end%s", project,
+			     text, force);
+		free(force);
 		free(text);
-	} else {
+	} else if (verb) {
 		rc = check_journal(cli, project, e);
 	}
 	project_lock_release(&holder);
@@ -158,6 +178,11 @@ int check_unused(const struct cli *cli, const char *project, const char *verb,
 	} while (rc < 0 && clock_now(&clock) < LOCK_GONE_WITHIN_NS);
 	hosts_release(&hosts);
 	return rc;
+}
+
+int check_no_run(const struct cli *cli, const char *project, struct err *e)
+{
+	return check_unused(cli, project, NULL, e);
 }
 
 struct cluster *attach_to_see(const struct cli *cli, const char *project, struct err *e)
@@ -195,6 +220,21 @@ struct journal *project_journal(const char *engine_id, const char *project, stru
 	struct journal *j = path ? journal_open(path, e) : NULL;
 
 	free(path);
+	return j;
+}
+
+struct journal *project_await_journal(const char *engine_id, const char *project,
+				      struct err *e)
+{
+	struct clock clock;
+	struct journal *j;
+
+	clock_start(&clock);
+	while (!(j = project_journal(engine_id, project, e)) &&
+	       e->code == CODE_JOURNAL_HELD && clock_now(&clock) < JOURNAL_WAIT_NS) {
+		*e = (struct err){0};
+		clock_sleep_until(&clock, clock_now(&clock) + 20 * NS_PER_MS);
+	}
 	return j;
 }
 

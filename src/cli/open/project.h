@@ -16,6 +16,12 @@ char *only_project(const struct cli *cli /* or NULL */, const char *given, struc
 /* The same for what is removed or healed: without a name, only what this user started on this machine is meant. */
 char *choose_own_project(const struct cli *cli, struct err *e);
 
+/* 1: kchaos has started this project, and something of it is left; 0: not. */
+int project_is_ours(const struct cli *cli, const char *project, struct err *e);
+
+/* -1 when a run has the project's lock. One that is just ending is waited for. */
+int check_no_run(const struct cli *cli, const char *project, struct err *e);
+
 /* -1 when a run is under way on the project, or a watchdog is cleaning it up, for any owner; with the owner, and
  * "'kchaos VERB PROJECT --force' ...". One that is just ending is waited for. With --force it is not looked at. */
 int check_unused(const struct cli *cli, const char *project, const char *verb,
@@ -33,6 +39,10 @@ int inspect_project(const struct cli *cli, inspect_fn *fn, void *arg, struct err
 
 struct journal *project_journal(const char *engine_id, const char *project,
 				struct err *e);
+
+/* The same, but waits for up to three minutes while another process has it. */
+struct journal *project_await_journal(const char *engine_id, const char *project,
+				      struct err *e);
 
 bool has_journal(const char *engine_id, const char *project);
 

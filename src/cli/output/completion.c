@@ -20,6 +20,7 @@ enum completion_kind {
 	COMPLETE_NODES,
 	COMPLETE_PROJECTS, /* ours that are there */
 	COMPLETE_TERMS,
+	COMPLETE_ACTIONS,
 };
 
 struct completion_values {
@@ -49,6 +50,7 @@ static struct completion_values completion_values_of(const char *arg)
 		{"[PROJECT]", {COMPLETE_PROJECTS, NULL}},
 		{"NAME", {COMPLETE_PROJECTS, NULL}},
 		{"[NAME...]", {COMPLETE_TERMS, NULL}},
+		{"ACTION [VALUE]", {COMPLETE_ACTIONS, NULL}},
 		{"SHELL", {COMPLETE_WORDS, "bash zsh fish"}},
 		{"[PAGE]", {COMPLETE_WORDS, "kchaos kchaos-scenario kchaos-run"}},
 		{"[WHAT]", {COMPLETE_SCHEMAS, NULL}},
@@ -73,6 +75,7 @@ static const char *completion_list_name(struct completion_values w)
 	case COMPLETE_NODES: return "nodes";
 	case COMPLETE_PROJECTS: return "projects";
 	case COMPLETE_TERMS: return "terms";
+	case COMPLETE_ACTIONS: return "actions";
 	case COMPLETE_NOTHING:
 	case COMPLETE_WORDS:
 	case COMPLETE_FORMATS:

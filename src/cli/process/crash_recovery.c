@@ -220,8 +220,10 @@ static void recovery_finish_removed(struct crash_recovery *r)
 			"not all effects of 'command' actions on this machine are reverted; 'kchaos heal %s' tries again",
 			r->w->project);
 	}
-	watched_run_log(r->w, CODE_NONE, "'kchaos analyse %s' shows the recorded results",
-			r->w->dir);
+	if (*r->w->dir)
+		watched_run_log(r->w, CODE_NONE,
+				"'kchaos analyse %s' shows the recorded results",
+				r->w->dir);
 }
 
 /* The line has its code already. */

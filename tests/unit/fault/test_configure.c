@@ -147,9 +147,8 @@ START_TEST(a_topic_that_is_not_the_scenarios_is_refused)
 
 	ck_assert_int_eq(act("configure", of_payment), -1);
 	ck_assert_int_eq(why.kind, ERR_USAGE);
-	ck_assert_str_eq(
-		why.msg,
-		"the scenario has no topic 'payment' (did you mean 'payments'?)");
+	ck_assert_str_eq(why.msg,
+			 "there is no topic 'payment' (did you mean 'payments'?)");
 	ck_assert_int_eq(act("configure", of_kafka), 0);
 }
 END_TEST

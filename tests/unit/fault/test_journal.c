@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
+#include "fault/heal.h"
 #include "scratch.h"
 #include "unit.h"
 
@@ -84,6 +85,24 @@ START_TEST(what_is_pending_survives_the_process)
 	j = open_journal();
 	check_nodes(j, UNDO_START, "2");
 	check_nodes(j, UNDO_UNPAUSE, "3");
+	journal_close(j);
+}
+END_TEST
+
+START_TEST(the_end_of_a_duration_survives_the_process)
+{
+	struct journal *j = open_journal();
+	int64_t late = intend(j, UNDO_START, 1), early = intend(j, UNDO_START, 2);
+
+	ck_assert_int_eq(heal_next_due(j), 0);
+	ck_assert_int_eq(journal_set_due(j, late, 2000, &(struct err){0}), 0);
+	ck_assert_int_eq(journal_set_due(j, early, 1000, &(struct err){0}), 0);
+	journal_close(j);
+	j = open_journal();
+	ck_assert_int_eq(heal_next_due(j), 1000);
+	journal_done(j, early);
+	(void)intend(j, UNDO_START, 2);
+	ck_assert_int_eq(heal_next_due(j), 2000);
 	journal_close(j);
 }
 END_TEST
@@ -325,6 +344,7 @@ static Suite *journal_suite(void)
 	tcase_add_checked_fixture(tc, make_place, forget_place);
 	tcase_add_test(tc, an_intent_is_on_disk_before_anything_is_done);
 	tcase_add_test(tc, what_is_pending_survives_the_process);
+	tcase_add_test(tc, the_end_of_a_duration_survives_the_process);
 	tcase_add_test(tc, what_was_reverted_stays_reverted);
 	tcase_add_test(tc, a_node_stopped_again_is_pending_again);
 	tcase_add_test(tc, a_pending_intent_is_used_again);

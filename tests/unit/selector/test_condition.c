@@ -147,6 +147,27 @@ START_TEST(an_isr_that_is_no_longer_reported_does_not_count)
 }
 END_TEST
 
+START_TEST(a_cluster_has_no_topics_only_if_a_broker_says_so)
+{
+	struct event registered = EVENT(REGISTERED, NS_PER_S);
+
+	world.plan = NULL;
+	world.may_have_no_topics = true;
+	tell_all_up();
+	ck_assert(!condition_holds("isr", "full", &world, NULL));
+	registered.node = 1;
+	ids_add(&registered.ids, 1);
+	view_apply(&view, &registered);
+	event_release(&registered);
+	ck_assert(condition_holds("isr", "full", &world, NULL));
+	tell_reach(2, SIDE_BROKER, false);
+	ck_assert(!condition_holds("isr", "full", &world, NULL));
+	ck_assert(condition_holds("leaders", "present", &world, NULL));
+	world.may_have_no_topics = false;
+	ck_assert(!condition_holds("leaders", "present", &world, NULL));
+}
+END_TEST
+
 START_TEST(the_quorum_is_present_while_it_has_a_leader)
 {
 	struct event ev = EVENT(CLAIM, NS_PER_S);
@@ -247,6 +268,7 @@ static Suite *condition_suite(void)
 	tcase_add_test(tc, a_leader_that_does_not_answer_is_none);
 	tcase_add_test(tc, an_unreported_partition_is_not_in_sync);
 	tcase_add_test(tc, an_isr_that_is_no_longer_reported_does_not_count);
+	tcase_add_test(tc, a_cluster_has_no_topics_only_if_a_broker_says_so);
 	tcase_add_test(tc, the_quorum_is_present_while_it_has_a_leader);
 	tcase_add_test(tc, nodes_are_up_when_they_answer_on_every_side);
 	tcase_add_test(tc, nodes_are_in_sync_when_voters_and_replicas_have_caught_up);

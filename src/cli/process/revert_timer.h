@@ -1,0 +1,17 @@
+/*
+ * revert_timer.h - what the watchdog of `kchaos do` does after that command has ended: it reverts each fault of the
+ * project whose duration is over, and ends when none is left to wait for.
+ *
+ * It has the undo journal only while it reverts. Threads: the only one of the watchdog.
+ * Fails: silently; the fault stays in the journal, and the next `kchaos do` tries again and warns.
+ */
+#ifndef CLI_PROCESS_REVERT_TIMER_H
+#define CLI_PROCESS_REVERT_TIMER_H
+
+#include "cli/arguments/command.h"
+#include "run/watchdog.h"
+
+/* To be called before any thread is created. `cli` has the hosts and the credentials of the cluster. */
+struct watchdog *revert_timer_start(const struct cli *cli, struct err *e);
+
+#endif
