@@ -23,6 +23,7 @@ check "what-if" prints '10000 brokers, .* 200 replicas' ./what_if.py "$KCHAOS"
 check "analysis" prints '[0-9] ms' "$BUILD/bench_analyse" 10000
 check "ids" prints '[0-9]' "$BUILD/bench_ids"
 check "plan" prints 'plan with 6 partitions: [0-9]' env SIZES=6: ./plan.sh
+check "do" prints 'its own: -?[0-9.]+ s' ./do.sh
 check "overhead" prints 'produced and consumed .* [0-9.]+ % of a core' env SIZES=3:30:1 ./overhead.sh
 check "cost of a scenario" prints '^\| short \| [0-9.]+ s .* exit code 0' ./cost.py "$work/short.yaml"
 check "replaced cluster" prints 'ready in [0-9.]+ times' ./replaced.sh
