@@ -11,6 +11,7 @@
 #include "cluster/helper_image.h"
 #include "cluster/labels.h"
 #include "cluster/parallel.h"
+#include "cluster/reach.h"
 #include "docker/engineclock.h"
 
 /* Of what three nodes of the shipped Compose files take, with room for the rest. */
@@ -256,6 +257,8 @@ void checkup_engine(struct checkup *c, const char *image)
 
 	c->has_other_kernel = checkup_inspect_engine(c, en, &e, image, &info) &&
 			      !checkup_shares_kernel(en, &info);
+	if (c->has_other_kernel && reach_check_engine(en, &e) < 0)
+		checkup_add_err(c, CHECK_MISSING, "nodes", &e, NULL);
 	if (c->has_other_kernel)
 		checkup_add(
 			c, CHECK_WARNING, "kernel",

@@ -5,6 +5,7 @@
 #include "cluster/labels.h"
 #include "cluster/log_dirs.h"
 #include "cluster/project.h"
+#include "cluster/reach.h"
 #include "compose/variable_names.h"
 
 /* ---- the description for the run record ---- */
@@ -398,6 +399,15 @@ static int not_found(const struct docker_cluster *d, const char *project, struct
 			: "");
 }
 
+static int docker_check_reach(struct docker_cluster *d, struct err *e)
+{
+	struct engine *en = engines_take(&d->engines, 0, e);
+	int rc = en ? reach_check_nodes(en, &d->base.topology, true, e) : -1;
+
+	pool_put(&d->engines.pools[0], en);
+	return rc;
+}
+
 static int docker_attach_project(struct docker_cluster *d, const char *project,
 				 struct err *e)
 {
@@ -413,6 +423,8 @@ static int docker_attach_project(struct docker_cluster *d, const char *project,
 	note_missing(d);
 	if (nodes == 0 && !opts->may_be_gone)
 		return not_found(d, project, e);
+	if (nodes > 0 && opts->adopt && !d->engines.hosts.len)
+		return docker_check_reach(d, e);
 	return nodes > 0 || (nodes == 0 && opts->may_be_gone) ? 0 : -1;
 }
 

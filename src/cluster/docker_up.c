@@ -8,6 +8,7 @@
 #include "base/rng.h"
 #include "cluster/cpu_priority.h"
 #include "cluster/project.h"
+#include "cluster/reach.h"
 
 static int startup_interrupted(struct err *e)
 {
@@ -375,6 +376,8 @@ int docker_up(struct cluster *c, const struct progress *p, struct err *e)
 	u.wave = xcalloc(d->compose->n_services, sizeof(struct service *));
 	atomic_store(&d->stop, false);
 	rc = take_engines(&u, e);
+	if (rc == 0 && !d->engines.hosts.len)
+		rc = reach_check_nodes(u.engines[0], &c->topology, false, e);
 	if (rc == 0)
 		rc = make_all(&u, e);
 	startup_release(&u);
