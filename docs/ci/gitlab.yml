@@ -1,31 +1,28 @@
-# Runs scenarios against a real cluster on GitLab CI. Copy it to .gitlab-ci.yml, and say where kchaos is: a CI/CD
-# variable KCHAOS_REPOSITORY (an address that git clones). In the matrix, a path such as chaos/outage.yaml is a
-# file of your repository. A plain name is a shipped scenario, which tests a shipped cluster, not yours.
-#
-# It needs a runner tagged "kchaos" on a machine with a Docker engine. With the shell executor that is all; with the docker
-# executor its jobs need the engine's socket (config.toml: volumes = ["/var/run/docker.sock:/var/run/docker.sock", "/cache"]) and an
-# image of Debian (image: debian:12, and apt-get install -y git before the clone): kchaos then joins the nodes' network from
-# the job's container. As root the job installs missing packages; else it prints the command for an administrator.
-stages: [outages]
-
+# For .gitlab-ci.yml. Set the CI/CD variable KCHAOS_IMAGE to the container image of a kchaos release.
+# The nodes can be reached only on the machine of the Docker daemon, so kchaos runs in a container there.
 kafka-outages:
-  stage: outages
-  tags: [kchaos]
+  image: docker:28
+  services: ["docker:28-dind"]
+  variables:
+    DOCKER_HOST: tcp://docker:2376
+    DOCKER_TLS_CERTDIR: /certs
+    DOCKER_TLS_VERIFY: "1"
+    DOCKER_CERT_PATH: /certs/client
   timeout: 45 minutes
-  parallel:
-    matrix:
-      - SCENARIO: [minority-outage, controller-outage]
-  before_script:
-    - rm -rf kchaos-source
-    - git clone --depth 1 "$KCHAOS_REPOSITORY" kchaos-source
-    - kchaos-source/compose/host/packages.sh build
-    - make -C kchaos-source install -j"$(nproc)" PREFIX="$PWD/kchaos-source/installed"
   script:
-    - kchaos-source/installed/bin/kchaos run "$SCENARIO" --retry 2 -o "runs/$(basename "$SCENARIO" .yaml)"
+    # The Compose file gets the job's variables, except those that describe the job's own container.
+    - |
+      kchaos() {
+        awk 'BEGIN { for (name in ENVIRON) print name }' |
+          grep -vxE 'PATH|HOME|HOSTNAME|TMPDIR|XDG_.*|DOCKER_(HOST|CONTEXT|CONFIG|TLS.*|CERT_PATH)' |
+          docker run --rm --env-file /dev/stdin --network host -v /var/run/docker.sock:/var/run/docker.sock \
+            -v "$PWD:$PWD" -w "$PWD" "${KCHAOS_IMAGE:?set it to the container image of kchaos}" "$@"
+      }
+    - |
+      kchaos run minority-outage --retry 2 -o runs/kchaos
   artifacts:
     when: always
     expire_in: 4 weeks
-    paths:
-      - runs/
+    paths: [runs/]
     reports:
       junit: runs/*/junit.xml

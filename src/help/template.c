@@ -1,6 +1,7 @@
 #include "help/template.h"
 
 #include "base/mem.h"
+#include "base/shell_word.h"
 #include "yaml/quote.h"
 
 const struct template_row template_rows[] = {
@@ -15,6 +16,8 @@ const struct template_row template_rows[] = {
 	{"homework", "homework", "a course assignment, step by step", false, false},
 	{"ci", "minority-outage", "as minority, with jobs for GitHub Actions and GitLab",
 	 true, true},
+	{"pytest", NULL, "a fixture for your own tests", false, false},
+	{"junit", NULL, "an extension for your own tests", false, false},
 	{0},
 };
 
@@ -154,25 +157,91 @@ void template_add_kafka(const char *services, struct strbuf *scenario)
 	strbuf_release(&lines);
 }
 
-/* ---- workflows ---- */
-
-int template_workflow(const char *text, const char *path, struct strbuf *out,
-		      struct err *e)
+void template_add_project(int nodes, const struct text_list *merge,
+			  struct strbuf *scenario)
 {
-	static const char shipped[] = "[minority-outage, controller-outage]";
-	struct strbuf list = STRBUF_INIT;
+	struct strbuf lines = STRBUF_INIT;
 
-	if (!strstr(text, shipped))
-		return err_set(
-			e, CODE_WRONG_SHAPE,
-			"the shipped workflow has no list %s: install kchaos again",
-			shipped);
-	strbuf_addstr(&list, "['");
-	template_append_replaced(path, "'", "''", &list);
-	strbuf_addstr(&list, "']");
-	template_append_replaced(text, shipped, strbuf_text(&list), out);
-	strbuf_release(&list);
-	return 0;
+	strbuf_addstr(
+		&lines,
+		"\ncluster:\n  services: all    # also those whose images must be pulled\n");
+	if (nodes)
+		strbuf_addf(&lines,
+			    "  nodes: %d         # in the place of the file's Kafka\n",
+			    nodes);
+	for (size_t i = 0; i < merge->len; i++) {
+		strbuf_addstr(&lines, i ? "" : "  merge: [");
+		yaml_add_literal(&lines, merge->items[i]);
+		strbuf_addstr(&lines, i + 1 < merge->len ? ", " : "]\n");
+	}
+	template_replace(scenario, "\ncluster:\n", strbuf_text(&lines));
+	strbuf_release(&lines);
+}
+
+/* ---- CI jobs ---- */
+
+/* Releases `own`. */
+static int template_replace_step(struct strbuf *text, const char *shipped,
+				 struct strbuf *own, struct err *e)
+{
+	bool has = strstr(strbuf_text(text), shipped) != NULL;
+
+	template_replace(text, shipped, strbuf_text(own));
+	strbuf_release(own);
+	return has ? 0
+		   : err_set(e, CODE_WRONG_SHAPE,
+			     "the shipped job has no '%s': install kchaos again",
+			     shipped);
+}
+
+int template_github(const struct template_job *job, struct strbuf *text, struct err *e)
+{
+	struct strbuf own = STRBUF_INIT;
+
+	strbuf_addstr(&own, job->is_check ? "check: " : "scenario: ");
+	yaml_add_quoted(&own, job->path);
+	if (job->options.len)
+		strbuf_addstr(&own, "\n          options: |");
+	for (size_t i = 0; i < job->options.len; i++)
+		strbuf_addf(&own, "\n            %s", job->options.items[i]);
+	return template_replace_step(text, "scenario: minority-outage", &own, e);
+}
+
+static void template_add_build(const struct template_job *job, struct strbuf *out)
+{
+	if (job->profiles) {
+		strbuf_addstr(out, "COMPOSE_PROFILES=");
+		shell_append_quoted(out, job->profiles);
+		strbuf_addch(out, ' ');
+	}
+	strbuf_addstr(out, "docker compose");
+	for (size_t i = 0; i < job->files.len; i++) {
+		strbuf_addstr(out, " -f ");
+		shell_append_quoted(out, job->files.items[i]);
+	}
+	strbuf_addstr(
+		out,
+		" build\n    - export KCHAOS_BUILD=no    # the container of kchaos has no BuildKit\n    - |\n      ");
+}
+
+int template_gitlab(const struct template_job *job, struct strbuf *text, struct err *e)
+{
+	struct strbuf own = STRBUF_INIT;
+
+	if (job->needs_buildkit)
+		template_add_build(job, &own);
+	strbuf_addstr(&own, job->is_check ? "kchaos check --compose " : "kchaos run ");
+	shell_append_quoted(&own, job->path);
+	for (size_t i = 0; i < job->options.len; i++) {
+		const char *option = job->options.items[i], *blank = strchr(option, ' ');
+
+		strbuf_addstr(&own, " \\\n        ");
+		strbuf_add(&own, option,
+			   blank ? (size_t)(blank + 1 - option) : strlen(option));
+		if (blank)
+			shell_append_quoted(&own, blank + 1);
+	}
+	return template_replace_step(text, "kchaos run minority-outage", &own, e);
 }
 
 /* ---- Compose files ---- */

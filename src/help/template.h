@@ -9,13 +9,14 @@
 #define HELP_TEMPLATE_H
 
 #include "base/err.h"
+#include "base/lists.h"
 #include "base/strbuf.h"
 
 enum { TEMPLATE_LEAST = 3, TEMPLATE_MOST = 9 };
 
 struct template_row {
-	const char *name; /* first member: str_nearest() walks these */
-	const char *scenario;
+	const char *name;     /* first member: str_nearest() walks these */
+	const char *scenario; /* NULL: a fixture; these rows are the last */
 	const char *about;
 	bool any_number; /* holds of other numbers of nodes than three */
 	bool dedicated;  /* holds where the controllers are nodes of their own */
@@ -31,10 +32,26 @@ void template_scenario(const char *text, int nodes, const char *compose,
 void template_add_replicas(int replicas, struct strbuf *scenario);
 /* The same for the key `kafka`. */
 void template_add_kafka(const char *services, struct strbuf *scenario);
+/* The same for a project as it is: all its services, the files of `merge`, and `nodes` unless that is 0. */
+void template_add_project(int nodes, const struct text_list *merge,
+			  struct strbuf *scenario);
 
-/* A workflow of docs/ci that runs the scenario at `path` instead of shipped ones. Appends. */
-int template_workflow(const char *text, const char *path, struct strbuf *out,
-		      struct err *e);
+/* What a CI job runs. No text has a control character. */
+struct template_job {
+	bool is_check;
+	/* of the Compose file for `check`, or else of the scenario */
+	char *path;
+	/* "--name value", without quotes */
+	struct text_list options;
+	/* The container of kchaos cannot build these Compose files with these profiles (or NULL). */
+	bool needs_buildkit;
+	struct text_list files;
+	const char *profiles;
+};
+
+/* Change the text of a file of docs/ci, so that it runs the job instead of a shipped scenario. */
+int template_github(const struct template_job *job, struct strbuf *text, struct err *e);
+int template_gitlab(const struct template_job *job, struct strbuf *text, struct err *e);
 
 /* A Compose file of three combined nodes kafka1 to kafka3, for `nodes`. Appends. */
 int template_compose(const char *text, int nodes, struct strbuf *out, struct err *e);

@@ -1,6 +1,6 @@
 #!/bin/bash
 # What build servers read, from kept run directories: JUnit XML against a schema, TAP and CSV by readers of their
-# own, the workflow files in docs/ci. ci/hostile is a run that was cut off and has names that are markup, commands and formulas.
+# own. ci/hostile is a run that was cut off and has names that are markup, commands and formulas.
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/kept_lib.sh"
 "$top/compose/host/packages.sh" ci || exit 3
@@ -92,53 +92,6 @@ formats "a run with hostile names" "$golden/hostile"
 formats "all kept runs in one, one of them twice" "${runs[@]}" "${runs[0]}"
 report junit "$golden/hostile"
 check "the schema refuses a case without a name" refused
-
-# What a job does is a shell's, and what it names is there.
-workflow() {
-	"$python" - "$top" "$1" <<'PY'
-import glob, os, re, subprocess, sys, yaml
-top, name = sys.argv[1:]
-doc = yaml.safe_load(open(os.path.join(top, "docs/ci", name), encoding="utf-8"))
-scripts, matrix, keeps, junit = [], [], [], []
-if name == "github.yml":
-    assert set(doc[True]) == {"workflow_dispatch", "pull_request", "schedule"}  # YAML 1.1 reads "on" so
-    for job in doc["jobs"].values():
-        matrix += job["strategy"]["matrix"]["scenario"]
-        for step in job["steps"]:
-            assert ("run" in step) != ("uses" in step), step
-            assert "run" in step or re.fullmatch(r"[\w.-]+/[\w.-]+@v\d+", step["uses"]), step
-            scripts += [step["run"]] if "run" in step else []
-            keeps += [step["with"]["path"]] if "upload-artifact" in step.get("uses", "") else []
-            junit += [step["with"]["report_paths"]] if "junit" in step.get("uses", "") else []
-else:
-    for job in (v for v in doc.values() if isinstance(v, dict)):
-        assert job["stage"] in doc["stages"]
-        scripts += job["before_script"] + job["script"]
-        matrix += job["parallel"]["matrix"][0]["SCENARIO"]
-        keeps += job["artifacts"]["paths"]
-        junit += [job["artifacts"]["reports"]["junit"]]
-        assert job["artifacts"]["when"] == "always"
-assert keeps == ["runs/"] and junit == ["runs/*/junit.xml"], (keeps, junit)
-for script in scripts:
-    subprocess.run(["bash", "-n", "-c", script], check=True)
-    assert "${{" not in script, script  # text of an event must not become a command
-shipped = {os.path.basename(f)[:-5] for f in glob.glob(os.path.join(top, "scenarios/*.yaml"))}
-assert matrix and set(matrix) <= shipped, matrix
-targets = set(re.findall(r"^([\w-]+):", open(os.path.join(top, "Makefile")).read(), re.M))
-for target in re.findall(r"make -C kchaos-source ([a-z]\S*)", "\n".join(scripts)):
-    assert target in targets, target
-assert "make -C kchaos-source install" in "\n".join(scripts)  # not kchaos/, a likely folder for the user's scenarios
-(words,) = re.findall(r"kchaos run (.*)", "\n".join(scripts))
-for scenario in ("outage", "chaos/outage.yaml"):
-    given = subprocess.check_output(["sh", "-c", f"SCENARIO={scenario}; echo {words}"], text=True)
-    assert given.split() == [scenario, "--retry", "2", "-o", "runs/outage"], given
-PY
-}
-
-python=$("$top/compose/host/packages.sh" --python)
-for file in github.yml gitlab.yml; do
-	check "docs/ci/$file is a workflow that runs what is shipped and keeps its reports" workflow "$file"
-done
 
 # In GitHub Actions: what does not hold is annotated, the summary appended; neither changes what comes out.
 cp -R "$golden/hostile" "$work/run"

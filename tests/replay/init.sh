@@ -23,6 +23,7 @@ refuses() {
 }
 
 for template in $templates; do
+	[[ $template != @(pytest|junit) ]] || continue # they write no scenario
 	made=0
 	for shape in "${shapes[@]}"; do
 		read -ra words <<<"$shape"
@@ -86,11 +87,11 @@ python=$("$top/compose/host/packages.sh" --python)
 # jobs_run DIR PATH : both workflows in DIR run the scenario PATH and no other
 jobs_run() {
 	"$python" - "$@" <<'PY'
-import sys, yaml
+import shlex, sys, yaml
 folder, path = sys.argv[1:]
-github = yaml.safe_load(open(folder + "/github-workflow.yml"))["jobs"]["outages"]["strategy"]["matrix"]["scenario"]
-gitlab = yaml.safe_load(open(folder + "/gitlab-ci.yml"))["kafka-outages"]["parallel"]["matrix"][0]["SCENARIO"]
-assert github == gitlab == [path], (github, gitlab)
+github = yaml.safe_load(open(folder + "/github-workflow.yml"))["jobs"]["outages"]["steps"][-1]["with"]["scenario"]
+gitlab = shlex.split(yaml.safe_load(open(folder + "/gitlab-ci.yml"))["kafka-outages"]["script"][-1])[2]
+assert github == gitlab == path, (github, gitlab)
 PY
 }
 
@@ -102,9 +103,7 @@ for folder in chaos "tests/it's [odd], #1"; do
 	check "and it tests the repository's cluster" \
 		tests_it "$work/shop/$folder/minority-outage.yaml" "$work/shop/docker-compose.yml"
 done
-mkdir -p "$work/plain/docs"
-ln -s "$top/scenarios" "$top/compose" "$work/plain/"
-ln -s "$top/docs/ci" "$work/plain/docs/"
+mkdir "$work/plain"
 (cd "$work/plain" && "$KCHAOS" init -q chaos --template ci)
 check "before there is a repository, the current folder is its root" jobs_run "$work/plain/chaos" ./chaos/minority-outage.yaml
 "$KCHAOS" init "$work/shop/\$HOME" --template ci >/dev/null 2>&1

@@ -6,6 +6,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/arguments/command.h"
+#include "cli/commands/init_ci.h"
+#include "cli/commands/init_fixture.h"
 #include "cli/open/open.h"
 #include "cli/open/project_folder.h"
 #include "cli/open/replace_option.h"
@@ -22,6 +24,8 @@ struct beginning {
 	/* an option asks for a cluster of a certain shape */
 	bool wants_cluster;
 	bool is_quiet;
+	bool is_ci;
+	struct init_ci ci;
 	const struct cli *cli;
 	/* the file of --compose; NULL: none is given */
 	char *given;
@@ -104,7 +108,7 @@ static int cmd_init_parse_options(const struct cli *cli, struct beginning *b,
 	if (!b->row)
 		return err_set(
 			e, CODE_WORD_UNKNOWN,
-			"there is no template '%s': minority, majority, controller, load, single, homework or ci",
+			"there is no template '%s': minority, majority, controller, load, single, homework, ci, pytest or junit",
 			name);
 	if (controllers && !b->dedicated && strcmp(controllers, "combined") != 0)
 		return err_set(e, CODE_OPTION_VALUE,
@@ -197,50 +201,31 @@ static int cmd_init_add_scenario(const struct beginning *b, struct written_files
 	return rc;
 }
 
-/* `shipped`: a file of docs/ci, of a clone or as it was installed. */
-static int cmd_init_generate_workflow(const char *shipped, const char *scenario,
-				      struct strbuf *out, struct err *e)
+/* A job tests the user's file itself: a copy with other nodes would not follow its changes. */
+static int cmd_init_read_ci_project(struct beginning *b, const char *found, struct err *e)
 {
-	char *clone = path_join("docs/ci", shipped);
-	char *installed = path_join(KCHAOS_DATADIR "/ci", shipped);
-	struct strbuf text = STRBUF_INIT;
-	int rc = file_read(file_exists(clone) ? clone : installed, FILE_MAX, &text, e);
+	const char *tested = b->dedicated ? NULL : found;
 
-	if (rc == 0)
-		rc = template_workflow(strbuf_text(&text), scenario, out, e);
-	strbuf_release(&text);
-	free(installed);
-	free(clone);
-	return rc;
+	b->wants_cluster = b->wants_cluster && !tested;
+	return init_ci_read_project(&b->ci, b->cli, b->dir, tested, b->nodes, e);
 }
 
-/* GitHub and GitLab replace what begins with '$', and have no escape in common. */
-static bool is_plain_in_workflows(const char *path)
+static int cmd_init_add_jobs(struct beginning *b, struct written_files *files,
+			     struct err *e)
 {
-	for (const char *c = path; *c; c++)
-		if (*c == '$' || (unsigned char)*c < ' ')
-			return false;
-	return true;
-}
+	const struct text_list *more = &b->cli->more_compose;
+	struct written *scenario = &files->at[files->len - 1];
+	struct written *github = written_add(files, b, "github-workflow.yml");
+	struct written *gitlab = written_add(files, b, "gitlab-ci.yml");
+	struct text_list merge = {0};
 
-static int cmd_init_add_workflows(const struct beginning *b, struct written_files *files,
-				  struct err *e)
-{
-	static const char *const names[][2] = {{"github.yml", "github-workflow.yml"},
-					       {"gitlab.yml", "gitlab-ci.yml"}};
-	char *path = project_path_from_root(b->dir, path_last(files->scenario));
-	int rc = 0;
-
-	if (!is_plain_in_workflows(path))
-		rc = err_set(
-			e, CODE_OPTION_VALUE,
-			"a CI job cannot name '%s', which has a '$' or a control character: choose another directory",
-			path);
-	for (size_t i = 0; rc == 0 && i < ARRAY_LEN(names); i++)
-		rc = cmd_init_generate_workflow(
-			names[i][0], path, &written_add(files, b, names[i][1])->text, e);
-	free(path);
-	return rc;
+	for (size_t i = 0; i < more->len; i++)
+		*GROW(merge.items, merge.len) = path_from_folder(b->dir, more->items[i]);
+	if (b->ci.compose)
+		template_add_project(b->ci.nodes, &merge, &scenario->text);
+	text_list_release(&merge);
+	return init_ci_write_jobs(&b->ci, scenario->path, strbuf_text(&scenario->text),
+				  &github->text, &gitlab->text, e);
 }
 
 /* A file that is there is the user's. */
@@ -299,14 +284,11 @@ static void cmd_init_print_cluster(const struct beginning *b,
 	free(path);
 }
 
-static void cmd_init_print_next_steps(const char *scenario, bool is_ci)
+static void cmd_init_print_next_steps(const char *scenario)
 {
 	(void)printf(
 		"next: kchaos validate %s\n      kchaos explain %s\n      kchaos run %s\n",
 		scenario, scenario, scenario);
-	if (is_ci)
-		(void)printf(
-			"      move github-workflow.yml to .github/workflows/, or gitlab-ci.yml to .gitlab-ci.yml\n");
 }
 
 /* The file of --compose, or else the folder's own, as a path from the folder. */
@@ -319,7 +301,7 @@ static int cmd_init_find_compose(struct beginning *b, struct written_files *file
 		files->found = project_find_compose(b->dir);
 		return 0;
 	}
-	if (b->cli->more_compose.len && !b->wants_cluster)
+	if (b->cli->more_compose.len && !b->wants_cluster && !b->is_ci)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"several files are only merged with --nodes: give the first one, and add the others to 'compose' in the scenario");
@@ -334,25 +316,33 @@ int command_init(const struct cli *cli, struct err *e)
 {
 	struct written_files files = {0};
 	struct beginning b = {0};
-	bool is_ci;
+	const char *name = cli->value[OPTION_TEMPLATE];
 	int rc;
 
+	b.is_ci = name && strcmp(name, "ci") == 0;
+	if (!b.is_ci && init_ci_refuse_options(cli, e) < 0)
+		return -1;
+	if (init_is_fixture(name))
+		return init_fixture(cli, e);
 	if (cmd_init_parse_options(cli, &b, e) < 0 || file_make_dirs(b.dir, e) < 0)
 		return -1;
-	is_ci = strcmp(b.row->name, "ci") == 0;
 	rc = cmd_init_find_compose(&b, &files, e);
+	if (rc == 0 && b.is_ci)
+		rc = cmd_init_read_ci_project(&b, files.found, e);
 	if (rc == 0)
 		rc = cmd_init_add_scenario(&b, &files, e);
-	if (rc == 0 && is_ci)
-		rc = cmd_init_add_workflows(&b, &files, e);
+	if (rc == 0 && b.is_ci)
+		rc = cmd_init_add_jobs(&b, &files, e);
 	if (rc == 0)
 		rc = cmd_init_write_files(&b, &files, e);
 	if (rc == 0 && b.given && b.wants_cluster)
 		rc = link_dotenv(b.given, b.dir, e);
-	if (rc == 0 && !b.is_quiet && files.found)
+	if (rc == 0 && !b.is_quiet && b.is_ci)
+		init_ci_print(&b.ci);
+	else if (rc == 0 && !b.is_quiet && files.found)
 		cmd_init_print_cluster(&b, &files);
 	if (rc == 0 && !b.is_quiet)
-		cmd_init_print_next_steps(files.scenario, is_ci);
+		cmd_init_print_next_steps(files.scenario);
 	for (size_t i = 0; i < files.len; i++) {
 		free(files.at[i].path);
 		strbuf_release(&files.at[i].text);
@@ -360,5 +350,6 @@ int command_init(const struct cli *cli, struct err *e)
 	free(files.project);
 	free(files.found);
 	free(b.given);
+	init_ci_release(&b.ci);
 	return rc;
 }

@@ -55,29 +55,36 @@ static bool folder_is_repository(const char *folder)
 	return is;
 }
 
-/* The number of bytes of `resolved` that name the root. */
-static size_t project_root_length(const char *resolved)
+char *project_root(const char *dir, const char *compose)
 {
-	char *folder = xstrdup(resolved), *current = folder_resolve(".");
-	size_t len = strlen(resolved);
+	char *folder = folder_resolve(dir), *root = xstrdup(folder);
+	char *parent = compose ? path_dir(compose) : xstrdup(".");
+	char *current = folder_resolve("."), *project = folder_resolve(parent);
+	size_t len = strlen(root);
 	bool is_root;
 
 	do {
 		is_root = folder_is_repository(folder);
-		if (is_root || strcmp(folder, current) == 0)
+		if (is_root || strcmp(folder, current) == 0 ||
+		    strcmp(folder, project) == 0)
 			len = strlen(folder);
 	} while (!is_root && folder_go_up(folder));
-	free(current);
 	free(folder);
-	return len;
+	free(parent);
+	free(current);
+	free(project);
+	folder = len ? xstrndup(root, len) : xstrdup("/");
+	free(root);
+	return folder;
 }
 
-char *project_path_from_root(const char *dir, const char *name)
+char *project_path_from_root(const char *root, const char *path)
 {
-	char *folder = folder_resolve(dir);
-	/* With "./", a file that is missing is not looked for among the shipped scenarios. */
-	char *path = xasprintf(".%s/%s", folder + project_root_length(folder), name);
+	char *way = path_from_folder(root, path);
+	bool is_outside = strcmp(way, "..") == 0 || str_starts(way, "../");
+	/* With "./", a file that is missing is not looked for among the shipped ones. */
+	char *inside = is_outside ? NULL : xasprintf("./%s", way);
 
-	free(folder);
-	return path;
+	free(way);
+	return inside;
 }

@@ -11,8 +11,11 @@
  * `dir`: "../docker-compose.yml". NULL: none. */
 char *project_find_compose(const char *dir);
 
-/* The path of the file `name` in `dir` from the root of the Git repository: "./chaos/outage.yaml".
- * Without a repository the root is the current folder if `dir` is in it, otherwise `dir`. */
-char *project_path_from_root(const char *dir, const char *name);
+/* The root of the Git repository that has `dir`. Without one, it is the highest of `dir`, the current folder and the
+ * folder of the file `compose` (or NULL) that has `dir` in it. */
+char *project_root(const char *dir, const char *compose);
+
+/* "./chaos/outage.yaml". NULL: `path` is outside of `root`. */
+char *project_path_from_root(const char *root, const char *path);
 
 #endif

@@ -110,7 +110,7 @@ END_TEST
 /* As a user would have it: both files in one folder, read with nothing else there. */
 START_TEST(every_template_is_a_valid_scenario)
 {
-	for (const struct template_row *r = template_rows; r->name; r++)
+	for (const struct template_row *r = template_rows; r->scenario; r++)
 		for (int n = TEMPLATE_LEAST; n <= (r->any_number ? 6 : TEMPLATE_LEAST);
 		     n++) {
 			char *dir = scratch_dir(), *path = path_join(dir, "s.yaml");

@@ -1,0 +1,383 @@
+#include "cli/commands/init_ci.h"
+
+#include <unistd.h>
+
+#include "base/file.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/shipped.h"
+#include "base/str.h"
+#include "cli/open/check_project.h"
+#include "cli/open/open.h"
+#include "cli/open/project_folder.h"
+#include "cli/output/check_text.h"
+#include "compose/build.h"
+#include "nodes/load.h"
+#include "scenario/body_file.h"
+#include "scenario/secrets.h"
+#include "yaml/quote.h"
+
+enum { JOB_FILE_MAX = 256 * 1024 };
+
+#define CHECK_OPTIONS                                                               \
+	(OPT(URL) | OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(BODY) | \
+	 OPT(ARRIVES) | OPT(EXACTLY_ONCE))
+#define JOB_OPTIONS (CHECK_OPTIONS | OPT(IMAGE) | OPT(CLIENT_CONFIG))
+
+static int ci_refuse_any(const struct cli *cli, uint64_t options, const char *needs,
+			 struct err *e)
+{
+	for (size_t i = 0; i < OPTION_COUNT; i++)
+		if (cli->count[i] && (options >> i & 1U))
+			return err_set(e, CODE_OPTIONS_TOGETHER, "option '--%s' needs %s",
+				       cli_options[i].name, needs);
+	return 0;
+}
+
+int init_ci_refuse_options(const struct cli *cli, struct err *e)
+{
+	return ci_refuse_any(cli, JOB_OPTIONS, "'--template ci': add that, or omit it",
+			     e);
+}
+
+int init_ci_read_project(struct init_ci *out, const struct cli *cli, const char *dir,
+			 const char *compose, int nodes, struct err *e)
+{
+	const struct text_list no_programs = {0};
+	struct check_project project = {0};
+
+	*out = (struct init_ci){.cli = cli, .dir = dir};
+	if (compose) {
+		out->compose = path_join(dir, compose);
+		check_project_read(&project, cli, out->compose, &no_programs);
+		out->nodes = project.first_broker && !cli->count[OPTION_NODES] ? 0
+									       : nodes;
+		out->job.is_check = project.has_application &&
+				    nodes == REPLACE_USUAL_NODES;
+		check_project_release(&project);
+	}
+	out->root = project_root(dir, out->compose);
+	if (out->job.is_check || (compose && !project.is_read))
+		return 0;
+	return ci_refuse_any(
+		cli, CHECK_OPTIONS,
+		"jobs that run 'kchaos check': name a Compose file that has your application with --compose, and omit --nodes and --controllers",
+		e);
+}
+
+/* ---- paths and options ---- */
+
+/* GitHub replaces "${{", and each value has one line of the action's input. */
+static bool ci_is_plain(const char *text)
+{
+	size_t len = strlen(text);
+
+	return len && *text != ' ' && text[len - 1] != ' ' && !strstr(text, "${{") &&
+	       !strpbrk(text, "\t\n\r") && !yaml_needs_escapes(text);
+}
+
+/* Caller frees. */
+static char *ci_path(const struct init_ci *ci, const char *path, struct err *e)
+{
+	char *inside = project_path_from_root(ci->root, path);
+
+	if (inside && ci_is_plain(inside) && !strchr(inside, '$'))
+		return inside;
+	if (inside)
+		(void)err_set(
+			e, CODE_OPTION_VALUE,
+			"a CI job cannot name '%s', which has a '$' or a control character: choose another directory",
+			inside);
+	else
+		(void)err_set(
+			e, CODE_OPTION_VALUE,
+			"'%s' is outside the repository '%s', so a CI job would not have it: move it there",
+			path, ci->root);
+	free(inside);
+	return NULL;
+}
+
+static int ci_read_header(const char *header, struct pair_list *out, struct err *e)
+{
+	size_t len = strcspn(header, ":");
+	const char *value = header + len + strspn(header + len, ": ");
+	char *name = xstrndup(header, len);
+	int rc = 0;
+
+	if (!len || !*value)
+		rc = err_set(e, CODE_OPTION_VALUE,
+			     "option '--header' must be 'Name: value'");
+	else if (!header_is_public(name, value))
+		rc = err_set(
+			e, CODE_OPTION_VALUE,
+			"header '%.100s' may be a secret, which must not stand in a job: omit it, and add it to the job from a secret of your CI system",
+			name);
+	else
+		pair_list_set(out, name, value);
+	free(name);
+	return rc;
+}
+
+static int ci_check_value(size_t option, const char *value, struct err *e)
+{
+	if (!ci_is_plain(value))
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"option '--%s' cannot stand in a job: give one line without '${{' and without blanks at its ends%s",
+			cli_options[option].name,
+			option == OPTION_BODY ? ", or @FILE" : "");
+	if (option == OPTION_ARRIVES && str_starts(value, "command:"))
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"option '--arrives': the GitLab job has no programs for 'command:'; run it in a service, as SERVICE:COMMAND");
+	return 0;
+}
+
+static int ci_add_option(struct init_ci *ci, size_t option, const char *value,
+			 struct err *e)
+{
+	bool is_body_file = option == OPTION_BODY && *value == '@';
+	char *path = NULL;
+
+	if (is_body_file || option == OPTION_COMPOSE || option == OPTION_CLIENT_CONFIG) {
+		path = ci_path(ci, value + is_body_file, e);
+		if (!path)
+			return -1;
+	} else if (ci_check_value(option, value, e) < 0) {
+		return -1;
+	}
+	*GROW(ci->job.options.items, ci->job.options.len) = xasprintf(
+		"--%s %s%s", cli_options[option].name, is_body_file ? "@" : "",
+		path ? path : value);
+	free(path);
+	return 0;
+}
+
+static int ci_add_each(struct init_ci *ci, size_t option, const struct text_list *values,
+		       struct err *e)
+{
+	for (size_t i = 0; i < values->len; i++)
+		if (ci_add_option(ci, option, values->items[i], e) < 0)
+			return -1;
+	return 0;
+}
+
+static int ci_add_options(struct init_ci *ci, struct err *e)
+{
+	static const enum option single[] = {
+		OPTION_PROFILE,       OPTION_KAFKA, OPTION_IMAGE,
+		OPTION_CLIENT_CONFIG, OPTION_URL,   OPTION_TOPIC,
+		OPTION_METHOD,        OPTION_KEY,   OPTION_BODY};
+	const struct cli *cli = ci->cli;
+
+	if (ci->job.is_check &&
+	    ci_add_each(ci, OPTION_COMPOSE, &cli->more_compose, e) < 0)
+		return -1;
+	for (size_t i = 0; i < ARRAY_LEN(single); i++)
+		if (cli->value[single[i]] &&
+		    ci_add_option(ci, single[i], cli->value[single[i]], e) < 0)
+			return -1;
+	if (cli->count[OPTION_EXACTLY_ONCE])
+		text_list_add(&ci->job.options, "--exactly-once");
+	if (ci_add_each(ci, OPTION_HEADER, &cli->headers, e) < 0)
+		return -1;
+	return ci_add_each(ci, OPTION_ARRIVES, &cli->arrives, e);
+}
+
+/* ---- would it run in a checkout? ---- */
+
+/* The scenario of `kchaos check`, as far as these options can make it invalid. */
+static int ci_check_text(const struct init_ci *ci, struct strbuf *out, struct err *e)
+{
+	const struct cli *cli = ci->cli;
+	char *method = check_capitals(cli->value[OPTION_METHOD]), *body = NULL;
+	struct check_request r = {.nodes = ci->nodes,
+				  .url = cli->value[OPTION_URL],
+				  .topic = cli->value[OPTION_TOPIC],
+				  .method = method,
+				  .key = cli->value[OPTION_KEY],
+				  .body = cli->value[OPTION_BODY],
+				  .arrives = cli->arrives};
+	int rc = 0;
+
+	*GROW(r.compose.items, r.compose.len) = path_from_folder(ci->dir, ci->compose);
+	for (size_t i = 0; i < cli->more_compose.len; i++)
+		*GROW(r.compose.items, r.compose.len) = path_from_folder(
+			ci->dir, cli->more_compose.items[i]);
+	for (size_t i = 0; rc == 0 && i < cli->headers.len; i++)
+		rc = ci_read_header(cli->headers.items[i], &r.headers, e);
+	if (rc == 0 && r.body && *r.body == '@') {
+		r.body = body = body_file_read(r.body + 1, e);
+		rc = body ? 0 : err_wrap(e, "option '--body'");
+	}
+	if (rc == 0)
+		rc = check_text_write(&r, out, e);
+	text_list_release(&r.compose);
+	pair_list_release(&r.headers);
+	FREE_TEXTS(method, body);
+	return rc;
+}
+
+/* A job may get it from another checkout, so this is no error. */
+static void ci_warn_if_outside(const struct init_ci *ci, const struct service *s,
+			       const char *path)
+{
+	char *inside = project_path_from_root(ci->root, path);
+
+	if (!inside && !str_starts(path, "/var/run/") && !str_starts(path, "/etc/"))
+		log_warning(
+			CODE_COMPOSE_IGNORED, "init",
+			"service '%s' needs '%s', which is outside the repository: move it there, or let the job provide it",
+			s->name, path);
+	free(inside);
+}
+
+static bool ci_needs_buildkit(const struct service_build *b)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct err unread = {0};
+	char *feature = !b->is_remote && service_build_dockerfile(b, &text, &unread) == 0
+				? dockerfile_buildkit_feature(strbuf_text(&text),
+							      &b->args)
+				: NULL;
+	bool needs = feature || b->is_remote || b->plugin_key;
+
+	strbuf_release(&text);
+	free(feature);
+	return needs;
+}
+
+static int ci_add_compose_file(struct init_ci *ci, const char *path, struct err *e)
+{
+	char *inside = ci_path(ci, path, e);
+
+	if (!inside)
+		return -1;
+	*GROW(ci->job.files.items, ci->job.files.len) = inside;
+	return 0;
+}
+
+/* A job that is green without a part of the application would be believed. */
+static int ci_review_project(struct init_ci *ci, const struct compose *c, struct err *e)
+{
+	int rc = ci_add_compose_file(ci, ci->compose, e);
+
+	for (size_t i = 0; rc == 0 && i < c->merged.len; i++)
+		rc = ci_add_compose_file(ci, c->merged.items[i], e);
+	if (rc == 0 && c->left_out.len)
+		return err_set(
+			e, CODE_FILE_INVALID,
+			"the jobs would run without service '%s' (%.250s): correct that, or give the service a profile that is not active",
+			c->left_out.items[0].key, c->left_out.items[0].value);
+	for (const struct service *s = c->services;
+	     rc == 0 && s < c->services + c->n_services; s++) {
+		if (service_lacks_dockerfile(s))
+			return err_set(
+				e, CODE_FILE_INVALID,
+				"the jobs would run without service '%s', which has no Dockerfile: add it, or give the service a profile that is not active",
+				s->name);
+		if (s->build && !s->build->is_remote)
+			ci_warn_if_outside(ci, s, s->build->context);
+		for (size_t i = 0; i < s->spec.n_mounts; i++)
+			if (s->spec.mounts[i].kind == MOUNT_BIND)
+				ci_warn_if_outside(ci, s, s->spec.mounts[i].source);
+		ci->job.needs_buildkit |= s->build && ci_needs_buildkit(s->build);
+	}
+	ci->has_dotenv = c->dotenv.len > 0;
+	return rc;
+}
+
+/* From a file in the scenario's folder, where its paths start. */
+static int ci_validate(struct init_ci *ci, const char *text, struct err *e)
+{
+	char *path = xasprintf("%s/.kchaos-job-%d.yaml", ci->dir, (int)getpid());
+	struct cli job = *ci->cli;
+	struct opened o = {0};
+	int rc = file_write_atomic(path, text, strlen(text), e);
+
+	job.count[OPTION_QUIET] = 1;
+	job.value[OPTION_COMPOSE] = NULL;
+	job.more_compose = (struct text_list){0};
+	if (rc == 0)
+		rc = check_scenario(&o, &job, path, e);
+	(void)unlink(path);
+	if (rc < 0 && e->code == CODE_FILE_INVALID) {
+		*e = (struct err){0};
+		(void)err_set(
+			e, CODE_FILE_INVALID,
+			"the jobs would end with the errors above; nothing was written");
+	}
+	if (rc == 0)
+		rc = ci_review_project(ci, o.compose, e);
+	opened_release(&o);
+	free(path);
+	return rc;
+}
+
+/* ---- the jobs ---- */
+
+static int ci_read_shipped(const char *name, struct strbuf *out, struct err *e)
+{
+	char *path = shipped_path(name);
+	int rc = file_read(path, JOB_FILE_MAX, out, e);
+
+	free(path);
+	return rc;
+}
+
+int init_ci_write_jobs(struct init_ci *ci, const char *scenario, const char *text,
+		       struct strbuf *github, struct strbuf *gitlab, struct err *e)
+{
+	struct template_job *job = &ci->job;
+	struct strbuf check = STRBUF_INIT;
+	int rc;
+
+	job->profiles = ci->cli->value[OPTION_PROFILE];
+	job->path = ci_path(ci, job->is_check ? ci->compose : scenario, e);
+	rc = job->path ? ci_add_options(ci, e) : -1;
+	if (rc == 0 && job->is_check)
+		rc = ci_check_text(ci, &check, e);
+	if (rc == 0 && ci->compose)
+		rc = ci_validate(ci, job->is_check ? strbuf_text(&check) : text, e);
+	strbuf_release(&check);
+	if (rc < 0 || ci_read_shipped("docs/ci/github.yml", github, e) < 0 ||
+	    ci_read_shipped("docs/ci/gitlab.yml", gitlab, e) < 0 ||
+	    template_github(job, github, e) < 0)
+		return -1;
+	return template_gitlab(job, gitlab, e);
+}
+
+void init_ci_print(const struct init_ci *ci)
+{
+	const struct cli *cli = ci->cli;
+
+	if (ci->job.is_check)
+		(void)printf(
+			"the jobs run 'kchaos check' on the application of your %s; the scenario is for limits on outages, as a further step\n",
+			ci->job.path);
+	else if (ci->compose)
+		(void)printf(
+			"the jobs run the scenario, which tests your %s with test clients, and judges no records of an application\n",
+			ci->job.files.items[0]);
+	else
+		(void)printf(
+			"the jobs test a separate cluster, not your application; for that, give only --compose FILE\n");
+	if (ci->nodes)
+		(void)printf("%d KRaft nodes take the place of the file's Kafka\n",
+			     ci->nodes);
+	if (ci->job.is_check && !cli->count[OPTION_URL] && !cli->count[OPTION_TOPIC])
+		(void)printf(
+			"if the application writes no records by itself, the jobs need --url or --topic, as 'kchaos check' does\n");
+	if (ci->has_dotenv)
+		(void)printf("if .env is not committed, set its variables in the jobs\n");
+	(void)printf(
+		"GitHub: move github-workflow.yml to .github/workflows/, and set the variables KCHAOS_REPOSITORY and KCHAOS_VERSION\n"
+		"GitLab: move gitlab-ci.yml to .gitlab-ci.yml, and set the variable KCHAOS_IMAGE\n");
+}
+
+void init_ci_release(struct init_ci *ci)
+{
+	FREE_TEXTS(ci->root, ci->compose, ci->job.path);
+	text_list_release(&ci->job.options);
+	text_list_release(&ci->job.files);
+}
