@@ -71,7 +71,7 @@ FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/generated/fuzz/*.c)))
 BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_ids bench_load bench_scale plain_loop topic)
 BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 CFILES  := $(call below,src tests,*.[ch])
-SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,src compose tests,*.sh)))
+SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,.github src compose tests,*.sh)))
 obj      = $(patsubst %.c,$(OBJECTS)/%.o,$(1))
 link     = mkdir -p $(@D); echo "  LINK  $@"; $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
