@@ -437,11 +437,11 @@ static int forecast_check_draws(const struct forecast_check *o)
 	for (size_t i = 0; i < f->run->header.plan.n_topics; i++)
 		partitions += f->run->header.plan.topics[i].partitions;
 	draws = WORK_MOST / (partitions * seconds);
-	if (draws >= FORECAST_DRAWS)
+	if (draws >= (double)FORECAST_DRAWS)
 		return FORECAST_DRAWS;
-	if (draws >= DRAWS_LEAST)
+	if (draws >= (double)DRAWS_LEAST)
 		return (int)draws;
-	return draws * 10 >= DRAWS_LEAST ? DRAWS_LEAST : 0;
+	return draws * 10 >= (double)DRAWS_LEAST ? DRAWS_LEAST : 0;
 }
 
 static void find_seen_phases(struct forecast_check *o, const struct description *states,

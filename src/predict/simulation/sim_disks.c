@@ -15,9 +15,9 @@ enum { METADATA_BYTES = 150 };
 void sim_fill_disk(struct simulation *s, const struct action_plan *a, int node)
 {
 	struct sim_node *n = &s->nodes[node];
-	double per_ns = (sim_inflow(s, node) + METADATA_BYTES) / (double)NS_PER_S;
+	double per_ns = (sim_inflow(s, node) + (double)METADATA_BYTES) / (double)NS_PER_S;
 	int64_t full_ns = (int64_t)((double)action_num(a, "leave") / per_ns);
-	int64_t most_ns = (int64_t)(DISK_PAGE_BYTES / per_ns);
+	int64_t most_ns = (int64_t)((double)DISK_PAGE_BYTES / per_ns);
 
 	if (n->is_broker && most_ns > CHECKPOINT_NS)
 		most_ns = CHECKPOINT_NS;

@@ -234,7 +234,7 @@ double sim_inflow(const struct simulation *s, int node)
 void sim_limit_link(struct simulation *s, int node, double bytes_per_s)
 {
 	struct sim_node *n = &s->nodes[node];
-	double demand = sim_inflow(s, node) + IDLE_BYTES;
+	double demand = sim_inflow(s, node) + (double)IDLE_BYTES;
 	struct sim_cut stall = {
 		.these = node_bit(node), .others = ~node_bit(node), .clients = true};
 

@@ -83,8 +83,8 @@ void canvas_panel(struct canvas *c, int height, bool numbered)
 		     "set tmargin at screen %.6f\nset bmargin at screen %.6f\n"
 		     "set xrange [0:%.6f]\nset xtics nomirror out scale 0.5 format %s\n"
 		     "set border 3 lc rgb '#8c959f'\n",
-		     (double)CHART_LEFT / CHART_WIDTH,
-		     (double)(CHART_WIDTH - CHART_RIGHT) / CHART_WIDTH,
+		     (double)CHART_LEFT / (double)CHART_WIDTH,
+		     (double)(CHART_WIDTH - CHART_RIGHT) / (double)CHART_WIDTH,
 		     canvas_screen_y(c, c->top), canvas_screen_y(c, c->top + height),
 		     canvas_span(c), numbered ? "%g" : "");
 }

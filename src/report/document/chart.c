@@ -74,7 +74,7 @@ static void chart_draw_title(struct canvas *c)
 		c->w->n_runs > 1
 			? w_keepf(c->w, "%s — %s", title, loaded_run_name(c->w->loaded))
 			: title,
-		16.0 / CHART_WIDTH, canvas_screen_y(c, c->top + 16));
+		16.0 / (double)CHART_WIDTH, canvas_screen_y(c, c->top + 16));
 	c->top += TITLE;
 }
 
@@ -86,13 +86,15 @@ static int legend_item(const struct canvas *c, int x, const char *ink, enum msg_
 		c,
 		"set object rect from screen %.6f, screen %.6f to screen %.6f, screen %.6f "
 		"front fc rgb %s fs solid 1 noborder\n",
-		(double)x / CHART_WIDTH, canvas_screen_y(c, c->top + 4),
-		(double)(x + 12) / CHART_WIDTH, canvas_screen_y(c, c->top + 14), ink);
+		(double)x / (double)CHART_WIDTH, canvas_screen_y(c, c->top + 4),
+		(double)(x + 12) / (double)CHART_WIDTH, canvas_screen_y(c, c->top + 14),
+		ink);
 	canvas_write(
 		c,
 		"set label %s at screen %.6f, screen %.6f left front noenhanced font "
 		"',10'\n",
-		text, (double)(x + 18) / CHART_WIDTH, canvas_screen_y(c, c->top + 9));
+		text, (double)(x + 18) / (double)CHART_WIDTH,
+		canvas_screen_y(c, c->top + 9));
 	return x + 18 + ((int)canvas_text_width(text) + 2) * LETTER;
 }
 
@@ -104,7 +106,7 @@ static void chart_draw_keys(struct canvas *c, enum msg_id rows, const struct leg
 	canvas_write(
 		c,
 		"set label %s at screen %.6f, screen %.6f left noenhanced font ',10'\n",
-		w_text(c->w, rows, NULL), 16.0 / CHART_WIDTH,
+		w_text(c->w, rows, NULL), 16.0 / (double)CHART_WIDTH,
 		canvas_screen_y(c, c->top + 9));
 	for (size_t i = 0; i < l->len; i++)
 		x = legend_item(c, x, lane_ink(l->key[i].look), l->key[i].state);
@@ -136,7 +138,8 @@ static void chart_draw_notes(struct canvas *c)
 		canvas_write(
 			c,
 			"set label %s at screen %.6f, screen %.6f left noenhanced font ',10'\n",
-			line, 16.0 / CHART_WIDTH, canvas_screen_y(c, c->top + NOTE / 2));
+			line, 16.0 / (double)CHART_WIDTH,
+			canvas_screen_y(c, c->top + NOTE / 2));
 		c->top += NOTE;
 	}
 	strbuf_release(&all);

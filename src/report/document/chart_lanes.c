@@ -107,7 +107,7 @@ static size_t action_row_for(const double ends_s[ACTION_LANES], double from_s)
 static void chart_draw_actions(const struct canvas *c)
 {
 	double ends_s[ACTION_LANES] = {0};
-	double letter_s = canvas_span(c) * LETTER /
+	double letter_s = canvas_span(c) * (double)LETTER /
 			  (CHART_WIDTH - CHART_LEFT - CHART_RIGHT);
 	double right_s = canvas_span(c) + 3 * letter_s;
 

@@ -212,7 +212,7 @@ static double chart_scale_y(const struct scale *s, double v)
 					log10(s->high / s->low)
 			      : v / s->high;
 
-	return HEIGHT * (1 - share);
+	return (double)HEIGHT * (1 - share);
 }
 
 /* A line that ends where there is nothing; a lone point is a short one. */

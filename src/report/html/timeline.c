@@ -14,7 +14,7 @@ enum { TICKS = 10, ACTIONS_SHOWN = 300 };
 /* A round number of seconds between ticks. */
 static double tick_step(double span)
 {
-	double least = span / TICKS, ten = pow(10, floor(log10(least)));
+	double least = span / (double)TICKS, ten = pow(10, floor(log10(least)));
 
 	for (int i = 0; i < 3; i++) {
 		double step = ten * (double[]){1, 2, 5}[i];

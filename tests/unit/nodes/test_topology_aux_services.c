@@ -81,12 +81,15 @@ END_TEST
 START_TEST(it_is_called_by_its_name)
 {
 	const struct topology *t = ctx.topology;
+	const struct node *service = topology_any_by_id(t, ui),
+			  *node = topology_by_id(t, 2);
+	struct node_text titles[] = {node_title(service), node_title(node)};
+	struct node_text names[] = {node_short_name(service), node_short_name(node)};
 
-	ck_assert_str_eq(node_title(topology_any_by_id(t, ui)).text, "companion web-ui");
-	ck_assert_str_eq(node_short_name(topology_any_by_id(t, ui)).text,
-			 "companion web-ui");
-	ck_assert_str_eq(node_title(topology_by_id(t, 2)).text, "node 2 (kafka2)");
-	ck_assert_str_eq(node_short_name(topology_by_id(t, 2)).text, "node 2");
+	ck_assert_str_eq(titles[0].text, "companion web-ui");
+	ck_assert_str_eq(names[0].text, "companion web-ui");
+	ck_assert_str_eq(titles[1].text, "node 2 (kafka2)");
+	ck_assert_str_eq(names[1].text, "node 2");
 }
 END_TEST
 
