@@ -15,50 +15,19 @@ set -euo pipefail
 name=archive
 # shellcheck source=src/packaging/stage.sh
 . "$(dirname "${BASH_SOURCE[0]}")/stage.sh"
+# shellcheck source=src/packaging/licenses.sh
+. "$top/src/packaging/licenses.sh"
 
 # Those of glibc have to match the system's loader.
 libraries_to_bundle() {
 	linked_libraries "$1" | grep -vE '/(ld-linux[^/]*|lib(c|m|dl|rt|pthread|resolv))\.so\.[0-9]+$'
 }
 
-# dpkg knows a file by one name only: with or without /usr.
-package_of() {
-	local real
-	real=$(readlink -f "$1")
-	{ dpkg-query -S "$real" || dpkg-query -S "${real#/usr}"; } 2>/dev/null | sed -n '$s/: .*//p'
-}
-
 # bundle FILE NAME : copies a library and its licence
 bundle() {
-	local package source source_version copyright
-	package=$(package_of "$1") ||
-		fail "cannot tell the licence of $1: it belongs to no package of dpkg; next step: make archive on Debian or Ubuntu, with their libraries"
-	copyright=/usr/share/doc/${package%:*}/copyright
-	[ -s "$copyright" ] || fail "the licence of $1 is missing: $copyright; next step: apt-get reinstall $package"
-	read -r source source_version < <(dpkg-query -W -f '${source:Package} ${source:Version}\n' "$package")
+	add_license "$1" ||
+		fail "cannot find the licence of $1: no package of dpkg has it in /usr/share/doc; next step: build with the distribution's libraries, or reinstall that one"
 	install -D -m644 "$1" "$root/lib/kchaos/$2"
-	cp "$copyright" "$licenses/$source.txt"
-	printf '%-26s %-20s %s\n' "$2" "$source.txt" "$source=$source_version" >>"$licenses/INDEX.txt"
-}
-
-# shellcheck disable=SC1091 # the system's
-distribution() (. /etc/os-release && echo "$PRETTY_NAME")
-
-begin_licenses() {
-	local uplot=$top/build/page/npm/node_modules/uplot/LICENSE librdkafka=$root/share/kchaos/LICENSES.txt
-	mkdir "$licenses"
-	cp "$top/LICENSE" "$root/"
-	cp -RL /usr/share/common-licenses "$licenses/"
-	if [ -e "$uplot" ]; then cp "$uplot" "$licenses/uplot.txt"; fi
-	if [ -e "$librdkafka" ]; then mv "$librdkafka" "$licenses/librdkafka.txt"; fi
-	cat >"$licenses/INDEX.txt" <<-END
-		The files in lib/kchaos are unchanged copies from $(distribution).
-		You may replace them. On that system, "apt-get source SOURCE" downloads their source code.
-		The texts that their licences refer to are in common-licenses/.
-		Licences that are not listed here are those of code inside bin/kchaos.
-
-		LIBRARY                    LICENCE              SOURCE
-	END
 }
 
 bundle_libraries() {
@@ -99,13 +68,13 @@ readme() {
 main() {
 	local tarball glibc
 	begin "$@"
-	command -v dpkg-query >/dev/null ||
+	has_licenses ||
 		fail "the licences of the libraries come from dpkg, which this system lacks; next step: make archive on Debian or Ubuntu, or make install"
 	root=$work/kchaos-$version
-	licenses=$root/share/kchaos/licenses
 	tarball=$out/kchaos-linux-$(uname -m).tar.gz
 	stage "$root" kchaos-bundled
-	begin_licenses
+	cp "$top/LICENSE" "$root/"
+	begin_licenses "$root"
 	bundle_libraries
 	check_self_contained
 	glibc=$(oldest_glibc)

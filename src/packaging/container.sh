@@ -12,6 +12,8 @@ set -euo pipefail
 name=container
 # shellcheck source=src/packaging/stage.sh
 . "$(dirname "${BASH_SOURCE[0]}")/stage.sh"
+# shellcheck source=src/packaging/licenses.sh
+. "$top/src/packaging/licenses.sh"
 
 # The loader looks for names, so each library lies where it was found, without the links on the way.
 copy_linked() {
@@ -49,6 +51,19 @@ copy_certificates() {
 	fi
 }
 
+# An image for one's own use needs none, so a missing one is only a warning.
+copy_licenses() {
+	local root=$1 file
+	if ! has_licenses; then
+		say "without the licences of its libraries, which come from dpkg; build it on Debian or Ubuntu to publish it"
+		return
+	fi
+	begin_licenses "$root/usr"
+	while read -r file; do
+		add_license "$file" || say "without the licence of $file; add it before you publish the image"
+	done < <(linked_libraries "$root/usr/bin/kchaos" && echo /bin/sh)
+}
+
 write_tables() {
 	local root=$1
 	mkdir -p "$root"/{etc,root,work,proc,sys,dev,var/run}
@@ -67,6 +82,7 @@ fill() {
 	copy_name_services "$root"
 	copy_old_algorithms "$root"
 	copy_certificates "$root"
+	copy_licenses "$root"
 	write_tables "$root"
 	# Pages and completions are for machines on which one types.
 	rm -rf "$root"/usr/share/{doc,man,bash-completion,zsh,fish}

@@ -42,10 +42,11 @@ committed_at() {
 
 # stage PREFIX PROGRAM [NAME=VALUE...] : links build/package/PROGRAM from the objects of build/release, and installs it
 # below PREFIX. That is given to make as ROOT, because another PREFIX would compile everything again.
+# The lock is for `make -j archive deb`, whose makes would write the same files.
 stage() {
 	local log=$work/make.log
 	say "building kchaos $version"
-	if ! env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS make -C "$top" -j"$(nproc)" MODE=release PORTABLE= \
+	if ! flock "$out/lock" env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS make -C "$top" -j"$(nproc)" MODE=release PORTABLE= \
 		ROOT="$1" PROGRAM="build/package/$2" "${@:3}" install >"$log" 2>&1; then
 		tail -n 15 "$log" >&2
 		fail "cannot build kchaos $version: see above; next step: make all, or make setup when something is missing"
