@@ -387,5 +387,6 @@ int action_possible(struct action_ctx *ctx, const struct action_plan *a, struct 
 		return -1;
 	if (row->possible && row->possible(ctx, a, e) < 0)
 		return -1;
-	return action_check_data_survives(ctx, a, e);
+	/* This asks every node, which takes longer than a kill. `kchaos up` has done it. */
+	return ctx->is_single ? 0 : action_check_data_survives(ctx, a, e);
 }

@@ -33,14 +33,26 @@ static bool poison_aims_at(const struct action_plan *a, const struct watched *w,
 	return topic_has_reader(w, t) && !topic_is_of_framework(t->name);
 }
 
+static int poison_write(const struct action_ctx *ctx, const struct action_plan *a,
+			const char *topic, size_t partitions, struct strbuf *text,
+			struct err *e)
+{
+	struct record_to_write record = {
+		.topic = topic,
+		.partitions = partitions,
+		.key = "kchaos-poison",
+		.value = params_text(&a->params, "value", unparsable),
+		.cancel = ctx->cancel};
+
+	strbuf_addf(text, "%s%s", text->len ? ", " : "written to each partition of ",
+		    topic);
+	return admin_write_record(ctx->topology, &record, e);
+}
+
 /* With `text` NULL it only looks for the topics. */
 static int poison_topics(struct action_ctx *ctx, const struct action_plan *a,
 			 struct strbuf *text, struct err *e)
 {
-	struct record_to_write record = {
-		.key = "kchaos-poison",
-		.value = params_text(&a->params, "value", unparsable),
-		.cancel = ctx->cancel};
 	struct view view;
 	size_t n = 0;
 	int rc = 0;
@@ -54,11 +66,7 @@ static int poison_topics(struct action_ctx *ctx, const struct action_plan *a,
 		n++;
 		if (!text)
 			break;
-		record.topic = t->name;
-		record.partitions = t->n_partitions;
-		rc = admin_write_record(ctx->topology, &record, e);
-		strbuf_addf(text, "%s%s", n > 1 ? ", " : "written to each partition of ",
-			    t->name);
+		rc = poison_write(ctx, a, t->name, t->n_partitions, text, e);
 	}
 	view_release(&view);
 	if (n == 0 && action_text(a, "topic"))
@@ -71,7 +79,13 @@ static int poison_action(struct action_ctx *ctx, const struct action_plan *a,
 			 UNUSED struct action_result *r, struct strbuf *text,
 			 struct err *e)
 {
-	return poison_topics(ctx, a, text, e);
+	const char *name = action_text(a, "topic");
+	/* Only a run watches topics. */
+	const struct topic_plan *t = ctx->is_single && name ? plan_topic(ctx->plan, name)
+							    : NULL;
+
+	return t ? poison_write(ctx, a, name, (size_t)t->partitions, text, e)
+		 : poison_topics(ctx, a, text, e);
 }
 
 static int poison_has_subject(struct action_ctx *ctx, const struct action_plan *a,

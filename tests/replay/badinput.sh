@@ -53,6 +53,7 @@ wants 2 "'--at' needs a scenario.*\[K102\]$" "do" stop kafka1 --at 1s
 wants 2 "takes only options, not 'shop'.*\[K104\]$" "do" heal shop
 wants 2 "requires NAME=VALUE.*\[K103\]$" "do" configure --topic t --config retention.ms
 wants 2 "requires an action such as.*\[K103\]$" "do" repeat --do 'heal], times: [1'
+wants 2 "name one, as in 'kchaos do poison orders' \[K104\]$" "do" poison
 wants 2 "acts on the clients of a run.*\[K224\]$" "do" kill-client ledger
 wants 0 "usage: kchaos" --help
 wants 0 "librdkafka" --version

@@ -92,6 +92,9 @@ static int cmd_up_await_ready(struct opened *o, struct up_progress *s, struct er
 		rc = cluster_ready(c, READY_NS, cmd_up_print_progress, s, e);
 	if (rc == 0 && o->plan.replace.nodes)
 		rc = cmd_up_raise_topics(o, s, e);
+	/* Warns of data that would not survive `kchaos do stop`. */
+	for (size_t i = 0; rc == 0 && i < cluster_topology(c)->len; i++)
+		rc = cluster_can(c, &cluster_topology(c)->nodes[i], CAN_STOP, e);
 	node_access_leave(c, line);
 	return rc;
 }

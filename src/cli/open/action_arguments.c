@@ -8,6 +8,8 @@
 #include "yaml/quote.h"
 #include "yaml/tree.h"
 
+enum { FINDS_TOPICS_IN_RUNS = ACTION_POISONS | ACTION_REFUSES_WRITES };
+
 static bool action_needs_run(const struct action_row *row)
 {
 	return field_find(row->type.fields, "workload") ||
@@ -196,6 +198,12 @@ static int argument_add_keys(const struct cli *cli, const struct action_row *row
 		if (values.len) {
 			strbuf_addf(out, "%s%s: ", out->len ? ", " : "", f->name);
 			rc = argument_add_values(f, &values, out, e);
+		} else if (f == argument_main_field(row) &&
+			   (row->type.traits & FINDS_TOPICS_IN_RUNS)) {
+			rc = err_set(
+				e, CODE_ARGUMENTS,
+				"only a run knows the topics of your application: name one, as in 'kchaos do %s orders'",
+				row->type.name);
 		}
 		text_list_release(&values);
 	}

@@ -67,7 +67,7 @@ durations() {
 }
 
 refusals() {
-	check "an unknown topic" refuses 2 "did you mean 'orders'" configure --topic order --config retention.ms=1
+	check "an unknown topic" refuses 2 "did you mean 'orders'" add-partitions --topic order --to 3
 	check "a wrong value" refuses 2 "soon" stop kafka1 --for soon
 	check "an unknown node" refuses 2 "kafka9" stop kafka9
 	"$KCHAOS" up "$top/compose/combined-3.yaml" --project "$project" --rm </dev/null >"$work/again.out" 2>"$work/again.err"
@@ -127,7 +127,7 @@ part_others() {
 		heal
 	EOF
 	topics --describe >"$work/described"
-	check "Kafka has the new partition and replicas" grep -qzE 'PartitionCount: 3.*Partition: 0[^R]*Replicas: 1,3,2' "$work/described"
+	check "Kafka has the new partition, and the old replicas again" grep -qzE 'PartitionCount: 3.*Partition: 0[^R]*Replicas: 2,3,1' "$work/described"
 	check "and no changed setting" test "$(grep -cE '777777|max.message' "$work/described")" = 0
 	check "a new container needs a scenario" refuses 2 'use them in a scenario' restart kafka1 --new-address
 	does command --run "touch $work/marker" --undo "rm $work/marker"
