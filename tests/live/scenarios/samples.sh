@@ -8,5 +8,5 @@ set -uo pipefail
 cd "$top" || exit 3
 compose/host/packages.sh witness || exit 3
 project=tutorial # of docs/tutorial.md; taken down at the end if a sample did not
-python3 tests/replay/samples.py --live "$KCHAOS" README.md docs/*.md || failed=1
+python3 tests/replay/samples.py --live "$KCHAOS" README.md docs/*.md docs/guides/*.md || failed=1
 check "nothing of them is left" nothing_left
