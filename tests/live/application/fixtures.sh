@@ -13,10 +13,10 @@ prepare_pytest() {
 	export PYTHONPATH
 	runner=(python3 -m pytest)
 	example=(test_failover.py)
-	in_turn=(-k 'not hangs')
+	in_turn=(-vv -k 'not hangs')
 	side_by_side=(-k hangs -n 2 --max-worker-restart 0)
 	summary=' 4 passed, 2 deselected, 1 error '
-	culprit='ERROR at teardown of test_step2'
+	culprit='^ERROR .*test_step2.* kchaos do heal ended with exit code 3'
 	cp "$here/fixtures/test_lifecycle.py" .
 }
 
@@ -27,7 +27,7 @@ prepare_junit() {
 	in_turn=('-Dtest=FailoverTest,LifecycleTest#step*')
 	side_by_side=('-Dtest=LifecycleTest#hangs' -Djunit.jupiter.execution.parallel.{enabled=true,config.strategy=fixed,config.fixed.parallelism=2})
 	summary='Tests run: 4, Failures: 0, Errors: 1, Skipped: 0'
-	culprit='step2.*Kchaos.* kchaos do heal'
+	culprit='step2.*Kchaos.* kchaos do heal ended with exit code 3'
 	cp "$here/fixtures/LifecycleTest.java" src/test/java/kchaos/
 }
 
@@ -35,7 +35,7 @@ prepare_junit() {
 tests() { timeout 400 "${runner[@]}" "${@:2}" >"$work/$1.out" 2>&1; }
 
 # said NAME PATTERN
-said() { grep -qE "$2" "$work/$1.out" || { tail -n 60 "$work/$1.out" | sed 's/^/# /' && false; }; }
+said() { grep -qE "$2" "$work/$1.out" || { tail -n 60 "$work/$1.out" | awk '{ print "# " $0 }' && false; }; }
 
 # The tests write their project and their process into `seen`.
 projects() { cut -d ' ' -f 1 seen; }
