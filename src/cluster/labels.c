@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/layout.h"
 #include "base/mem.h"
 #include "cluster/project.h"
 
@@ -137,6 +138,8 @@ void labels_service(const struct label_set *l, const struct service *s,
 	config_hash(s, hash);
 	pair_list_copy(out, &s->spec.labels);
 	own_labels(l, is_node ? "node" : "service", out);
+	if (is_node)
+		pair_list_set(out, LABEL_NODES, COUNT_TEXT(l->compose->topology.len));
 	pair_list_set(out, LABEL_COMPOSE_SERVICE, s->name);
 	pair_list_set(out, "com.docker.compose.container-number", "1");
 	pair_list_set(out, LABEL_COMPOSE_ONEOFF, "False");

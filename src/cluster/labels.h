@@ -16,6 +16,8 @@
 #define LABEL_OWNER \
 	"io.kchaos.owner" /* user and machine that started it: "alice@build-7" */
 #define LABEL_STARTED "io.kchaos.started" /* when: "2026-12-18T04:00:32Z" */
+/* On a node: how many nodes were started with it. */
+#define LABEL_NODES "io.kchaos.nodes"
 /* On a project's lock: of the process that has it (docker_lock.c). */
 #define LABEL_PROCESS "io.kchaos.process"
 #define LABEL_RUN_DIR "io.kchaos.run-dir"

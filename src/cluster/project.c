@@ -1,6 +1,7 @@
 #include "cluster/project.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/labels.h"
 #include "cluster/parallel.h"
@@ -53,6 +54,7 @@ static int add_containers(struct engine *en, struct project_list *out, struct er
 	for (size_t i = 0; i < list.len; i++) {
 		const struct container_item *c = &list.items[i];
 		const char *role = pair_list_get(&c->labels, LABEL_ROLE);
+		const char *started = pair_list_get(&c->labels, LABEL_NODES);
 		struct project *p = project_of(out, &c->labels);
 
 		project_replace_text(&p->compose,
@@ -60,6 +62,8 @@ static int add_containers(struct engine *en, struct project_list *out, struct er
 		project_replace_text(&p->run_id, pair_list_get(&c->labels, LABEL_RUN_ID));
 		if (!role || strcmp(role, "node") != 0)
 			continue;
+		if (started)
+			(void)str_to_int(started, &p->started_nodes);
 		p->nodes++;
 		p->running += c->status == CONTAINER_RUNNING;
 	}

@@ -16,7 +16,8 @@ struct project {
 	char *run_id;  /* "" when it was not a run */
 	char *owner; /* user and machine that started it: "alice@build-7"; "": an older release started it */
 	size_t nodes;
-	size_t running; /* of them */
+	size_t running;        /* of them */
+	int64_t started_nodes; /* with those that were removed since; 0: unknown */
 	size_t networks;
 	size_t volumes;
 };

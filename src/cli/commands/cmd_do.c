@@ -108,19 +108,14 @@ static int cmd_do_until_signal(const struct cli *cli, const char *text, struct c
 static struct cluster *cmd_do_attach(const struct cli *cli, const char *project,
 				     struct err *e)
 {
-	int is_ours;
-
 	if (check_no_run(cli, project, e) < 0)
 		return NULL;
 	if ((action_traits(cli->args[0]) & ACTION_REVERTS_ALL) &&
 	    hosts_are_noted(project))
 		project_start_engines(cli, project, NULL, NULL);
-	is_ours = project_is_ours(cli, project, e);
-	if (is_ours == 0)
-		err_set(e, CODE_WHICH_CLUSTER,
-			"kchaos has not started a project '%s', and `kchaos do` changes no other: start it with 'kchaos up', or run a scenario with --adopt",
-			project);
-	return is_ours > 0 ? attach_to_see(cli, project, e) : NULL;
+	return check_own_and_whole(cli, project, e) < 0
+		       ? NULL
+		       : attach_project(cli, project, &(struct cluster_opts){0}, e);
 }
 
 /* A wait leaves the journal to other commands, which may bring about what it waits for. */

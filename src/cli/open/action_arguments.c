@@ -134,20 +134,25 @@ static int argument_add_pair(const struct field *f, const char *pair, struct str
 	return 0;
 }
 
-/* "kill: {node: random 1, for: 2s}". It is parsed alone first, so that it cannot end the list. */
-static int argument_add_action(const struct field *f, const char *action,
-			       struct strbuf *out, struct err *e)
+/* Is it one item of a list in YAML, which cannot end that list? */
+static bool argument_is_yaml(const char *text)
 {
-	char *list = xasprintf("[%s]", action);
+	char *list = xasprintf("[%s]", text);
 	struct yaml_doc doc = {0};
 	struct diags d = DIAGS_INIT;
-	bool is_item = yaml_parse(&doc, f->name, list, strlen(list), &d) == 0 &&
-		       *action != '[';
+	bool is = yaml_parse(&doc, "", list, strlen(list), &d) == 0 &&
+		  ynode_is_list(doc.root) && doc.root->len == 1;
 
 	diags_release(&d);
 	yaml_release(&doc);
 	free(list);
-	if (!is_item)
+	return is;
+}
+
+static int argument_add_action(const struct field *f, const char *action,
+			       struct strbuf *out, struct err *e)
+{
+	if (!argument_is_yaml(action))
 		return err_set(
 			e, CODE_OPTION_VALUE,
 			"option '--%s' requires an action such as 'kill: {node: random 1, for: 2s}'; repeat it for several",
@@ -161,6 +166,13 @@ static int argument_add_values(const struct field *f, const struct text_list *va
 {
 	bool is_map = f->type == FIELD_MAP;
 
+	/* a whole mapping or list, as programs write it in JSON */
+	if ((is_map || f->type == FIELD_LIST || f->type == FIELD_SELECTOR) &&
+	    values->len == 1 && values->items[0][0] == (is_map ? '{' : '[') &&
+	    argument_is_yaml(values->items[0])) {
+		strbuf_addstr(out, values->items[0]);
+		return 0;
+	}
 	if (!is_map && f->type != FIELD_LIST) {
 		yaml_add_quoted(out, values->items[0]);
 		return values->len == 1

@@ -93,13 +93,42 @@ char *choose_own_project(const struct cli *cli, struct err *e)
 	return name;
 }
 
+static const struct project *project_in_list(const struct project_list *l,
+					     const char *name)
+{
+	for (size_t i = 0; i < l->len; i++)
+		if (strcmp(l->items[i].name, name) == 0)
+			return &l->items[i];
+	return NULL;
+}
+
 int project_is_ours(const struct cli *cli, const char *project, struct err *e)
 {
 	struct project_list l = {0};
-	int rc = list_projects(cli, project, &l, e);
+	int rc = list_projects(cli, project, &l, e) < 0
+			 ? -1
+			 : project_in_list(&l, project) != NULL;
 
-	for (size_t i = 0; rc == 0 && i < l.len; i++)
-		rc = strcmp(l.items[i].name, project) == 0;
+	project_list_release(&l);
+	return rc;
+}
+
+int check_own_and_whole(const struct cli *cli, const char *project, struct err *e)
+{
+	struct project_list l = {0};
+	int rc = list_projects(cli, project, &l, e);
+	const struct project *p = project_in_list(&l, project);
+
+	if (rc == 0 && (!p || !p->nodes))
+		rc = err_set(
+			e, CODE_WHICH_CLUSTER,
+			"no cluster that kchaos has started is named '%s': start it with 'kchaos up', or test a project of your own with 'kchaos run --adopt'",
+			project);
+	else if (rc == 0 && (int64_t)p->nodes < p->started_nodes)
+		rc = err_set(
+			e, CODE_CONTAINER_GONE,
+			"project '%s' has only %zu of its %lld nodes, because containers were removed: run 'kchaos down %s', and start it again",
+			project, p->nodes, (long long)p->started_nodes, project);
 	project_list_release(&l);
 	return rc;
 }

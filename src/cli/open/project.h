@@ -19,6 +19,9 @@ char *choose_own_project(const struct cli *cli, struct err *e);
 /* 1: kchaos has started this project, and something of it is left; 0: not. */
 int project_is_ours(const struct cli *cli, const char *project, struct err *e);
 
+/* -1 unless kchaos has started it, and each of its nodes still has a container. */
+int check_own_and_whole(const struct cli *cli, const char *project, struct err *e);
+
 /* -1 when a run has the project's lock. One that is just ending is waited for. */
 int check_no_run(const struct cli *cli, const char *project, struct err *e);
 

@@ -69,6 +69,7 @@ durations() {
 refusals() {
 	check "an unknown topic" refuses 2 "did you mean 'orders'" add-partitions --topic order --to 3
 	check "a wrong value" refuses 2 "soon" stop kafka1 --for soon
+	project=$project-other check "a project that kchaos has not started" refuses 2 K108 kill kafka1
 	check "an unknown node" refuses 2 "kafka9" stop kafka9
 	"$KCHAOS" up "$top/compose/combined-3.yaml" --project "$project" --rm </dev/null >"$work/again.out" 2>"$work/again.err"
 	check "--rm refuses a project that is there" is $? 3 again
@@ -95,6 +96,8 @@ part_usual() {
 	durations
 	refusals
 	does kill kafka3 --for 1h
+	docker rm -fv "$project-kafka2-1" >/dev/null
+	check "a cluster that has lost a container is not called healed" refuses 3 'only 2 of its 3 nodes' heal
 	exec 7>&-
 	wait "$owner"
 	check "up --rm ends with its input" is $? 0 up
@@ -108,6 +111,7 @@ part_others() {
 		check "do $line" does "$@" </dev/null
 	done <<-'EOF'
 		configure --topic orders --config retention.ms=777777 --config min.insync.replicas=1
+		configure --topic orders --config '{"segment.ms": 777777}'
 		add-partitions --topic orders --to 3
 		move --partition orders/0 --to "kafka1, kafka3, kafka2"
 		elect --type preferred --topic orders
