@@ -75,7 +75,7 @@ is_accepted() {
 }
 
 variant_reach() {
-	local beside=(nsenter --net="/run/netns/$dind")
+	local proxy beside=(nsenter --net="/run/netns/$dind")
 	check "kchaos in the job itself refuses a run at once" is_refused run minority-outage
 	check "so does check" is_refused check
 	check "and up" is_refused up combined-3
@@ -85,6 +85,14 @@ variant_reach() {
 	check "so is 127.0.0.1" is_accepted at_dind DOCKER_HOST=tcp://127.0.0.1:2376 "${beside[@]}" "$KCHAOS"
 	check "and a container of that daemon that asks it by TCP" is_accepted at_dind docker run --rm --add-host docker:192.0.2.1 \
 		-e DOCKER_HOST -e DOCKER_TLS_VERIFY -e DOCKER_CERT_PATH -v "$work/dind:$work/dind:ro" "$image"
+	at_dind docker run -d --name proxy -v /var/run/docker.sock:/socket "$("$top/compose/image/helper.sh" --print)" \
+		socat TCP-LISTEN:2375,fork UNIX-CONNECT:/socket >/dev/null
+	proxy=$(at_dind docker inspect -f '{{.NetworkSettings.Networks.bridge.IPAddress}}' proxy)
+	check "and a proxy that leads back to this machine" is_accepted in_job DOCKER_CERT_PATH= DOCKER_HOST="tcp://$proxy:2375" "${beside[@]}" "$KCHAOS"
+	at_dind docker rm -f proxy >/dev/null
+	echo "hosts: {dind: {engine: 'tcp://docker:2376', tls: dind, address: 192.0.2.1}}" >"$work/hosts.yaml"
+	check "with a hosts file, the job reaches the nodes" in_job "$KCHAOS" up -q combined-1 --project "$project" --hosts "$work/hosts.yaml"
+	in_job "$KCHAOS" down -q "$project"
 	at_dind "${beside[@]}" "$KCHAOS" up -q combined-1 --project "$project" >/dev/null
 	check "a cluster that runs there is not adopted" is_refused run one-broker --adopt "$project"
 	check "but can be removed" at_dind "$KCHAOS" down -q "$project"
@@ -93,7 +101,7 @@ variant_reach() {
 "prepare_$job" || exit 3
 cp -R "$top/tests/data/applications/zookeeper-shop" "$work/author"
 cp "$top/compose/shop/Shop.base64" "$work/author/api/"
-check "init writes the jobs" "$KCHAOS" init -q "$work/author/chaos" --template ci \
+check "init writes the jobs" "$KCHAOS" init -q "$work/author/chaos" --template ci --image "$SHOP_BASE" \
 	--url http://api:8080/orders --body 'order {id}' --arrives topic:orders
 commit "$work/author" && git clone -q "$work/author" "$work/builds/$project" && rm -rf "$work/author" || exit 3
 cd "$work/builds/$project" || exit 3
