@@ -132,13 +132,20 @@ static bool workload_is_served(const struct load *l, struct running_workload *r,
 	return is_good;
 }
 
+/* Nothing shows whether such a producer is served, so `all` cannot wait for it. */
+static bool gets_no_responses(const struct workload_plan *w)
+{
+	return w->kind == WORKLOAD_PRODUCE && w->acks == ACKS_NONE;
+}
+
 bool load_served(struct load *l, const char *workload, struct strbuf *seen)
 {
 	int64_t now = control_now(&l->control);
 	bool all = strcmp(workload, "all") == 0, are_served = true;
 
 	for (size_t i = 0; i < l->len; i++)
-		if (all || strcmp(l->running[i].plan->name, workload) == 0)
+		if (all ? !gets_no_responses(l->running[i].plan)
+			: strcmp(l->running[i].plan->name, workload) == 0)
 			are_served &= workload_is_served(l, &l->running[i], now, seen);
 	return are_served;
 }

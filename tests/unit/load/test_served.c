@@ -107,6 +107,15 @@ START_TEST(who_does_not_run_demands_nothing)
 }
 END_TEST
 
+START_TEST(all_does_not_wait_for_a_producer_with_acks_0)
+{
+	bench_producer(&bench, "none", PER_S)->acks = ACKS_NONE;
+	begin();
+	await_served("all");
+	ck_assert(!is_served("none"));
+}
+END_TEST
+
 static Suite *load_served_suite(void)
 {
 	Suite *s = suite_create("load/served");
@@ -118,6 +127,7 @@ static Suite *load_served_suite(void)
 	tcase_add_test(tc, open_records_are_waited_for);
 	tcase_add_test(tc, unread_records_are_waited_for);
 	tcase_add_test(tc, who_does_not_run_demands_nothing);
+	tcase_add_test(tc, all_does_not_wait_for_a_producer_with_acks_0);
 	suite_add_tcase(s, tc);
 	return s;
 }
