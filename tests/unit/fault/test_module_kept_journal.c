@@ -72,22 +72,22 @@ static void check_ids(const struct ids *ids, const char *want)
 
 /* Entry 5 was reverted. */
 static const struct undo_entry kept[] = {
-	{1, UNDO_JOIN_NETWORK, NO_NODE, NULL, false},
-	{2, UNDO_ADOPTED, NO_NODE, NULL, true},
-	{3, UNDO_TOPIC, NO_NODE, NULL, true},
-	{4, UNDO_GROUP, NO_NODE, NULL, true},
-	{6, UNDO_START, 2, NULL, false},
-	{7, UNDO_UNPAUSE, 3, NULL, false},
-	{8, UNDO_NET, 3, NULL, false},
-	{9, UNDO_RECONNECT, 1, NULL, false},
-	{10, UNDO_CPU, 2, NULL, false},
-	{11, UNDO_MEMORY, 3, NULL, false},
-	{12, UNDO_DISK_FILLER, 2, NULL, false},
-	{13, UNDO_READONLY, 3, NULL, false},
-	{14, UNDO_CONFIG, NO_NODE, NULL, false},
-	{15, UNDO_REPLICAS, NO_NODE, NULL, false},
-	{16, UNDO_COMMAND, 2, NULL, false},
-	{17, UNDO_ENGINE, NO_NODE, NULL, true},
+	{1, UNDO_JOIN_NETWORK, NO_NODE, NULL, false, 0},
+	{2, UNDO_ADOPTED, NO_NODE, NULL, true, 0},
+	{3, UNDO_TOPIC, NO_NODE, NULL, true, 0},
+	{4, UNDO_GROUP, NO_NODE, NULL, true, 0},
+	{6, UNDO_START, 2, NULL, false, 0},
+	{7, UNDO_UNPAUSE, 3, NULL, false, 0},
+	{8, UNDO_NET, 3, NULL, false, 0},
+	{9, UNDO_RECONNECT, 1, NULL, false, 0},
+	{10, UNDO_CPU, 2, NULL, false, 0},
+	{11, UNDO_MEMORY, 3, NULL, false, 0},
+	{12, UNDO_DISK_FILLER, 2, NULL, false, 0},
+	{13, UNDO_READONLY, 3, NULL, false, 0},
+	{14, UNDO_CONFIG, NO_NODE, NULL, false, 0},
+	{15, UNDO_REPLICAS, NO_NODE, NULL, false, 0},
+	{16, UNDO_COMMAND, 2, NULL, false, 0},
+	{17, UNDO_ENGINE, NO_NODE, NULL, true, 0},
 };
 
 START_TEST(every_entry_is_pending_with_its_kind_and_node)
