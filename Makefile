@@ -208,12 +208,12 @@ test-user:                              ## `make run`, or TARGET, in a fresh clo
 	$(Q)$(MAKE) $(WITH_IMAGE) $(RDKAFKA:%=%/libs)
 	$(Q)tests/live/user/run.sh $(or $(TARGET),run)
 
-bench: setup                            ## print the measured figures of docs/performance.md
+bench: setup                            ## print the measured figures of docs/explanation/performance.md
 	$(Q)compose/host/packages.sh witness
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all $(BENCHES)
 	$(Q)BUILD=$(CURDIR)/$(BUILD) KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/bench/bench.sh
 
-experiments: setup                      ## run all scenarios, or those in ONLY, and write docs/experiments.md
+experiments: setup                      ## run all scenarios, or those in ONLY, and write docs/reference/scenarios.md
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all
 	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos tests/bench/experiments.sh $(ONLY)
 

@@ -27,7 +27,7 @@ workloads:
   # What one looks at besides: can somebody still list the topic, describe the quorum, create a topic?
   lister:  {ask: metadata, topic: critical_data, every: 500ms, late_after: 1s}
   tools:   {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
-  # Its deleted topics can delay the return of writes in step 5c by 5 s each: see docs/limits.md.
+  # Its deleted topics can delay the return of writes in step 5c by 5 s each: see docs/explanation/limits.md.
   office:  {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
   # Step 4, with kafka-producer-perf-test's settings; it has the cluster to itself but for the events.
   perf:
@@ -115,7 +115,7 @@ expect:
   - unaccounted: 0
   - replicas: identical
 
-# What `kchaos report RUN --format md` answers, in this order; docs/scenario.md has the answers there are.
+# What `kchaos report RUN --format md` answers, in this order; docs/reference/scenario.md has the answers there are.
 questions:
   - id: "2"
     ask:

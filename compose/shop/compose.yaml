@@ -1,5 +1,5 @@
 # A small shop as people develop one: a single broker, a service that takes orders by HTTP, and one
-# that reads them. It loses and doubles orders; docs/check-shop.md finds out why with `kchaos check`.
+# that reads them. It loses and doubles orders; docs/getting-started/find-bugs.md finds out why with `kchaos check`.
 name: shop
 
 services:

@@ -4,7 +4,7 @@
  * A family has one cause and one next step, whatever the words of its messages; help/codes.c has both in full. The kind of
  * an error follows from its row, so a call site names one thing. By hundreds: 0 general, 1 command line, 2 scenario file,
  * 3 Compose file, 4 engine, 5 cluster, 6 faults and the undo journal, 7 Kafka, 8 files and run directories, 9 verdict.
- * A number is never given to another family, also when its own has gone: see docs/compatibility.md.
+ * A number is never given to another family, also when its own has gone: see docs/reference/compatibility.md.
  * Threads: const tables, pure functions. Fails: never.
  */
 #ifndef BASE_CODES_H

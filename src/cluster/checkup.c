@@ -322,7 +322,7 @@ static void checkup_append_host(struct checkup *c, struct checkup *of_host,
 	free(of_host->at);
 }
 
-/* Two names for one engine, or machines copied with their engine's key: docs/hosts.md. */
+/* Two names for one engine, or machines copied with their engine's key: docs/guides/hosts.md. */
 static void same_engine(struct checkup *c, const struct hosts_checkup *l, size_t i)
 {
 	const struct host *h = l->engines->hosts.at;
@@ -355,7 +355,7 @@ static void swarm(struct checkup *c, const struct hosts_checkup *l)
 				xasprintf(
 					"'%s' is not in a Docker swarm: the nodes use the hosts' own network, where network faults are not possible",
 					s->hosts.at[i].name),
-				xstrdup("docker swarm init, docker swarm join: docs/hosts.md"));
+				xstrdup("docker swarm init, docker swarm join: docs/guides/hosts.md"));
 			return;
 		}
 		managers += w->is_manager;

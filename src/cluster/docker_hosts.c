@@ -84,7 +84,7 @@ static int check_ports(const struct service *s, const struct listeners *mine,
 					"'%s' and '%s' are on one host and both listen on port "
 					"%d: in the host's own network each needs ports of "
 					"its own; give them other ports, or join the engines "
-					"to a swarm (docs/hosts.md)",
+					"to a swarm (docs/guides/hosts.md)",
 					s->name, other->name, mine->items[i].port);
 	listeners_release(&its);
 	return rc;
@@ -293,7 +293,7 @@ static int check_apart(const struct startup *u, const struct membership *m, stru
 					e, CODE_HOST_ENTRY,
 					"hosts '%s' and '%s' have one and the same engine (%s): "
 					"each needs one of its own; machines copied from one "
-					"image need another id and name, see docs/hosts.md",
+					"image need another id and name, see docs/guides/hosts.md",
 					host_at(u, k)->name, host_at(u, i)->name,
 					m[i].engine);
 	return 0;
@@ -417,7 +417,7 @@ static int host_network_choose(struct startup *u, const struct membership *m,
 		rc = err_set(
 			e, CODE_NO_OVERLAY,
 			"there is no overlay network for these hosts: %s; 'docker swarm init' "
-			"and 'docker swarm join' make one, see docs/hosts.md",
+			"and 'docker swarm join' make one, see docs/guides/hosts.md",
 			strbuf_text(&why));
 	else
 		rc = startup_use_host_network(u, e);

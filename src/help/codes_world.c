@@ -60,7 +60,7 @@ const struct code_advice advice_world[] = {
 	 "No action is necessary, unless the node gets another address; then see K416."},
 	{CODE_HOST_NETWORK,
 	 "Without an overlay network, nodes use the network of their host. Each node then requires its own ports, and the hosts must reach each other.",
-	 "Follow the message, or add the hosts to a Docker swarm: docs/hosts.md."},
+	 "Follow the message, or add the hosts to a Docker swarm: docs/guides/hosts.md."},
 	{CODE_NO_OVERLAY,
 	 "An overlay network requires that all hosts are in one swarm. The message names the hosts that are not in it, or says that none of them is a manager.",
 	 "`docker swarm init` on one host and `docker swarm join` on the others; or `network: host`."},

@@ -2,7 +2,7 @@
  * errors.c - for each error of Kafka or librdkafka: what it affects, and what ends it.
  *
  * The texts are by class of error; errors that are frequent in outages have their own. Sources:
- * docs/reasons.md; Kafka's protocol guide for the codes.
+ * docs/explanation/measuring.md; Kafka's protocol guide for the codes.
  */
 #include "help/term.h"
 #include "model/kafka/kafka_error.h"

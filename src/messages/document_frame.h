@@ -98,7 +98,7 @@
 	X(BUT, "{0}; inconclusive: {1} [{2}]", "{0}; результат не определён: {1} [{2}]") \
 	X(T_WHAT, "what", "что") \
 	X(MADE_BY, "Written by kchaos {0}; the run began at {1} UTC.", "Отчёт составлен kchaos {0} по данным прогона, начатого {1} UTC.") \
-	X(DEFINITIONS, "Definitions of all values: `docs/measuring.md` of kchaos.", "Точные определения чисел: `docs/measuring.md` в kchaos.") \
+	X(DEFINITIONS, "Definitions of all values: `docs/explanation/measuring.md` of kchaos.", "Точные определения чисел: `docs/explanation/measuring.md` в kchaos.") \
 	/* charts */ \
 	X(CHART_ALT, "Timeline of the run", "Ход прогона на шкале времени") \
 	X(CHART_STRIP, "There is no chart here, because {0}. A column is {1}; digits are phases, nodes and replicas; {2}:", \

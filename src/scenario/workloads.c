@@ -98,7 +98,7 @@ static enum acks acks_from(const char *word)
 					: ACKS_ALL;
 }
 
-/* Not idempotent by default, because such a client uses much CPU time in an outage (docs/performance.md). So
+/* Not idempotent by default, because such a client uses much CPU time in an outage (docs/explanation/performance.md). So
  * retries may duplicate records or change their order. */
 static void read_acks(struct build *b, const struct ynode *map, const struct params *p,
 		      struct workload_plan *w)

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The figures of docs/performance.md, measured now. Exit code 1: a benchmark has missed its limit, or did not run.
+# The figures of docs/explanation/performance.md, measured now. Exit code 1: a benchmark has missed its limit, or did not run.
 # tests/live/scenarios/benchmarks.sh runs each of them at a tiny size.
 set -uo pipefail
 here=$(cd "$(dirname "$0")" && pwd)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the results of runs into docs/experiments.md and docs/experiments-details.md: experiments.py RUN...
+"""Writes the results of runs into docs/reference/scenarios.md and docs/reference/scenarios.md: experiments.py RUN...
 
 Each scenario in scenarios/ has a row in the first page, and a section with its `about` in the second. Only those of the
 given runs are written anew.
@@ -14,8 +14,8 @@ import sys
 import textwrap
 
 KCHAOS = os.environ.get("KCHAOS", "build/release/kchaos")
-PAGE = "docs/experiments.md"
-DETAILS = "docs/experiments-details.md"
+PAGE = "docs/reference/scenarios.md"
+DETAILS = "docs/reference/scenarios.md"
 FAILURES_SHOWN = 3
 NOT_SERVED = "K913"
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the shipped scenarios and writes their results into docs/experiments.md (experiments.py).
+# Runs the shipped scenarios and writes their results into docs/reference/scenarios.md (experiments.py).
 #
 #	experiments.sh [NAME...]   all of scenarios/, or those named; the others' results are kept
 #

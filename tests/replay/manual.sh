@@ -38,15 +38,15 @@ named kchaos-run outcome reason state
 for name in $("$KCHAOS" --help | awk '/^(examples|options):/ {next} /^[a-z].*:$/ {on = 1; next} /^$/ {on = 0} on && /^  [a-z]/ {print $1}'); do
 	grep -qE "^ +$name( |$)" "$work/kchaos.txt" || { echo "not ok - kchaos(1) does not name $name" && bad=1; }
 done
-# docs/reference.md is the same pages, as Markdown.
+# docs/reference/commands.md is the same pages, as Markdown.
 {
 	echo '<!-- made of the tables of the program: KCHAOS_ACCEPT=1 tests/replay/manual.sh -->'
 	for page in kchaos kchaos-scenario kchaos-run; do mandoc -T markdown <"$work/$page"; done
 } | sed '/^Debian - /d; s/[[:space:]]*$//' | cat -s >"$work/reference.md"
-[ ! "${KCHAOS_ACCEPT:-}" ] || cp "$work/reference.md" docs/reference.md
-if diff -u docs/reference.md "$work/reference.md" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then
-	echo "ok - docs/reference.md is what the tables say"
+[ ! "${KCHAOS_ACCEPT:-}" ] || cp "$work/reference.md" docs/reference/commands.md
+if diff -u docs/reference/commands.md "$work/reference.md" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then
+	echo "ok - docs/reference/commands.md is what the tables say"
 else
-	echo "not ok - docs/reference.md is not what the tables say (KCHAOS_ACCEPT=1 writes it)" && bad=1
+	echo "not ok - docs/reference/commands.md is not what the tables say (KCHAOS_ACCEPT=1 writes it)" && bad=1
 fi
 exit "$bad"

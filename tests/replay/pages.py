@@ -15,7 +15,7 @@ from urllib.parse import unquote
 
 MOST_LINES = 420
 # The reference is generated, and the examples are reports of kchaos.
-GENERATED = ("docs/reference.md", "docs/examples/")
+GENERATED = ("docs/reference/commands.md", "docs/examples/")
 
 FENCE = re.compile(r"^ *```.*?^ *```", re.MULTILINE | re.DOTALL)
 CODE = re.compile(r"`[^`\n]+`")

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The options of what-if for restarts, without a cluster. The samples of docs/restarts.md show their text.
+# The options of what-if for restarts, without a cluster. The samples of docs/guides/restarts.md show their text.
 # shellcheck disable=SC2317 # check calls the functions
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -3,4 +3,4 @@
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/kept_lib.sh"
 compose/host/packages.sh witness writeup || exit 3
-python3 tests/replay/samples.py "$KCHAOS" README.md docs/*.md docs/guides/*.md docs/internals/*.md
+python3 tests/replay/samples.py "$KCHAOS" README.md docs/{getting-started,guides,reference,explanation,internals}/*.md

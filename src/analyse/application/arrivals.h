@@ -2,7 +2,7 @@
  * arrivals.h - what became of the ids of a workload's requests at the stages under `arrives`.
  *
  * An accepted id is lost at the first stage that lacks it. Duplicates count at the last stage only, because an
- * application may remove them on the way. Warm-up requests are included. Rules: docs/ids.md.
+ * application may remove them on the way. Warm-up requests are included. Rules: docs/guides/application-scenarios.md.
  * Owner: the findings. Threads: const after findings_make(). Fails: never.
  */
 #ifndef ANALYSE_APPLICATION_ARRIVALS_H

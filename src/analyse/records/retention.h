@@ -1,6 +1,6 @@
 /*
  * retention.h - which of the acknowledged records that were not read back were removed by retention or compaction.
- * Rules: docs/retention.md.
+ * Rules: docs/explanation/verdicts.md.
  *
  * Threads: one. Fails: never.
  */

@@ -35,7 +35,7 @@
 	  "seed of all random choices; replaces the scenario's seed")                    \
 	X(PROJECT, "project", 'p', "NAME", "Compose project name of the cluster")        \
 	X(HOSTS, "hosts", 0, "FILE",                                                     \
-	  "hosts file: the machines that run the nodes; see docs/hosts.md")              \
+	  "hosts file: the machines that run the nodes; see docs/guides/hosts.md")       \
 	X(COMPOSE, "compose", 0, "FILE",                                                 \
 	  "Compose file instead of the scenario's; several are merged")                  \
 	X(PROFILE, "profile", 0, "NAME",                                                 \

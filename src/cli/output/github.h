@@ -1,5 +1,5 @@
 /*
- * github.h - writes the results of a run for GitHub Actions, if it runs there (docs/reports.md).
+ * github.h - writes the results of a run for GitHub Actions, if it runs there (docs/reference/reports.md).
  *
  * Threads: one. Fails: never; if writing fails, this is a warning, because the verdict is more important.
  */

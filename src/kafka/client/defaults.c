@@ -15,7 +15,7 @@ enum {
 /*
  * Only what measuring needs. Time-outs, back-offs and retries of the workloads stay as
  * librdkafka has them: they are part of what is measured, and a user who sets them says so in
- * the scenario (facts about each: docs/measuring.md).
+ * the scenario (facts about each: docs/explanation/measuring.md).
  */
 static const struct client_default defaults[] = {
 	{"client.id", "kchaos", ALL, "the name in the brokers' logs, metrics and quotas"},

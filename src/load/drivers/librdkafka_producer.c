@@ -103,7 +103,7 @@ static void send_due(struct producer *p)
  * The client waits in whole milliseconds. Rounding up sends records up to 1 ms late, but avoids a
  * busy loop. Above 500/s, records are sent every 2 ms, or, if the client holds them back anyway
  * (linger.ms), every tenth of that time, at most 5 ms: each wake-up costs CPU time
- * (docs/performance.md).
+ * (docs/explanation/performance.md).
  */
 static int producer_wait_ms(const struct producer *p)
 {

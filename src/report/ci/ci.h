@@ -1,7 +1,7 @@
 /*
  * ci.h - reports for build servers and spreadsheets: JUnit XML, TAP 13, CSV.
  *
- * docs/reports.md describes their content. Names from users' files cannot become markup, commands or formulas.
+ * docs/reference/reports.md describes their content. Names from users' files cannot become markup, commands or formulas.
  */
 #ifndef REPORT_CI_CI_H
 #define REPORT_CI_CI_H
@@ -16,7 +16,7 @@ report_fn report_tap;
 
 /* A row per workload and bucket of time. */
 report_fn report_csv;
-/* Its columns as a Markdown table, for docs/reports.md. */
+/* Its columns as a Markdown table, for docs/reference/reports.md. */
 void report_csv_reference(struct strbuf *out);
 
 #endif

@@ -2,7 +2,7 @@
  * csv.c - the CSV report: the results of each workload over time, a row per workload and time interval (RFC
  * 4180).
  *
- * The columns are a table, from which docs/reports.md has its list. A value that was not measured is an empty cell, not a zero.
+ * The columns are a table, from which docs/reference/reports.md has its list. A value that was not measured is an empty cell, not a zero.
  */
 #include "report/ci/ci.h"
 #include "report/render/escape.h"
@@ -40,7 +40,7 @@ enum csv_kind { CSV_TEXT, CSV_COUNT, CSV_SECONDS, CSV_MILLISECONDS };
 
 #define CSV(member) offsetof(struct csv_row, member)
 
-/* New columns are added at the end (docs/compatibility.md). */
+/* New columns are added at the end (docs/reference/compatibility.md). */
 static const struct csv_column {
 	const char *name;
 	enum csv_kind kind;

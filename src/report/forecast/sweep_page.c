@@ -120,7 +120,7 @@ void sweep_page(const struct sweep_table *t, struct strbuf *out)
 		"a cell is the [prediction](predict.md), the **second** what a run measured. These commands make\n"
 		"the runs and write this page:\n\n"
 		"```sh\nkchaos sweep --run -o runs/atlas\n"
-		"kchaos sweep -o runs/atlas --format md >docs/atlas.md\n```\n\n"
+		"kchaos sweep -o runs/atlas --format md >docs/explanation/kafka.md\n```\n\n"
 		"The topic has %d partitions, %d replicas and `min.insync.replicas` 2. The clusters are those in\n"
 		"`compose/`, with Kafka's default timeouts. The producers are librdkafka's.\n\n",
 		ns_to_s(SWEEP_PHASE_NS), SWEEP_PARTITIONS, SWEEP_REPLICAS);

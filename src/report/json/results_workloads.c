@@ -74,7 +74,7 @@ static const struct json_row expected_rows[] = {
 	{"most_ns", EXPECTED(most_ns), "at most; 0: no outage"},
 	{"to_end", EXPECTED(to_end), "probability that it lasts to the end of the phase"},
 	{"rule", VALUE_OR_NULL(struct expected_finding, rule),
-	 "the rule that explains most of it, see docs/predict.md; null: no outage"},
+	 "the rule that explains most of it, see docs/explanation/predictions.md; null: no outage"},
 	{"difference", VALUE_OR_NULL(struct expected_finding, difference.en),
 	 "sentence on what was observed instead; null: the outage was as expected"},
 	JSON_ROW_END,

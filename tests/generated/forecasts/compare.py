@@ -3,7 +3,7 @@
 
 It counts twice: for `kchaos plan RUN`, which knows whom the actions hit and when, and for
 `kchaos plan SCENARIO` with the scenario and Compose file of the run, which knows only these.
-docs/predict.md defines a case. Exit code 1: records were lost although a forecast said none.
+docs/explanation/predictions.md defines a case. Exit code 1: records were lost although a forecast said none.
 """
 
 import json

@@ -21,7 +21,7 @@ check "everything is below PREFIX" test -z "$(files | grep -v '^\./opt/some/')"
 check "the program starts" "$root/opt/some/bin/kchaos" --version
 for path in man/man1/kchaos.1 man/man5/kchaos-scenario.5 man/man5/kchaos-run.5 bash-completion/completions/kchaos \
 	zsh/site-functions/_kchaos fish/vendor_completions.d/kchaos.fish kchaos/scenarios/minority-outage.yaml \
-	kchaos/compose/combined-3.yaml doc/kchaos/README.md doc/kchaos/docs/tutorial.md \
+	kchaos/compose/combined-3.yaml doc/kchaos/README.md doc/kchaos/docs/getting-started/tutorial.md \
 	kchaos/compose/image/get.sh kchaos/compose/host/engine.sh kchaos/ci/github.yml kchaos/fixtures/pytest/kchaos_fixture.py; do
 	check "$path is installed" test -s "$root/opt/some/share/$path"
 done

@@ -1,5 +1,5 @@
 name: restart-loop
-about: The loop of docs/restarts.md restarts all nodes under load. restart_loop.sh provides its command.
+about: The loop of docs/guides/restarts.md restarts all nodes under load. restart_loop.sh provides its command.
 
 cluster:
   compose: ../../../compose/dedicated-3c3b.yaml

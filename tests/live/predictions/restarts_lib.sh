@@ -1,4 +1,4 @@
-# restarts_lib.sh - for the tests of docs/restarts.md: its blocks as files, and Kafka's tools as commands.
+# restarts_lib.sh - for the tests of docs/guides/restarts.md: its blocks as files, and Kafka's tools as commands.
 # Sourced after lib.sh. The tests work in $work, which the tools see, too.
 # shellcheck shell=bash disable=SC2154
 image=$("$top/compose/image/get.sh" --print) || exit 1
@@ -46,8 +46,8 @@ chmod +x bin/kafka-* bin/container-of bin/restart-nodes
 
 # documented NAME : writes the block behind <!-- file: NAME --> to the file NAME
 documented() {
-	awk -v mark="<!-- file: $1 -->" '$0 == mark { at = NR + 1 } at && NR > at { if (/^```/) exit; print }' "$top/docs/restarts.md" >"$1"
-	[ -s "$1" ] || not_ok "docs/restarts.md has no block '$1'"
+	awk -v mark="<!-- file: $1 -->" '$0 == mark { at = NR + 1 } at && NR > at { if (/^```/) exit; print }' "$top/docs/guides/restarts.md" >"$1"
+	[ -s "$1" ] || not_ok "docs/guides/restarts.md has no block '$1'"
 }
 
 # call NAME COMMAND... : its output into NAME.out and NAME.err; sets rc

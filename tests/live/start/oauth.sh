@@ -1,5 +1,5 @@
 #!/bin/bash
-# what-if logs in to a broker with OAUTHBEARER, and needs the ACLs of docs/restarts.md and no others.
+# what-if logs in to a broker with OAUTHBEARER, and needs the ACLs of docs/guides/restarts.md and no others.
 # Covers: src/kafka/oauth/
 # shellcheck disable=SC2317 # check and trap call the functions
 set -uo pipefail

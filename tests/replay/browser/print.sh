@@ -1,5 +1,5 @@
 #!/bin/bash
-# The document of the kept runs NAME-document on paper, and as .docx by the line in docs/reports-writeup.md.
+# The document of the kept runs NAME-document on paper, and as .docx by the line in docs/guides/write-up.md.
 # SHOTS=DIR keeps the PDF files.
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/../kept_lib.sh"
@@ -26,7 +26,7 @@ prints() {
 
 converts() {
 	local line
-	line=$(grep -o 'pandoc -f.*' "$top/docs/reports-writeup.md") || return
+	line=$(grep -o 'pandoc -f.*' "$top/docs/guides/write-up.md") || return
 	"$KCHAOS" report homework --format md --lang ru -o report.md && bash -c "$line" 2>said && [ ! -s said ] &&
 		grep -q 'word/media/.*\.png' <(python3 -m zipfile -l report.docx) &&
 		pandoc report.docx -t html -o back.html && grep -q '<table' back.html &&

@@ -37,9 +37,9 @@ END_TEST
 
 START_TEST(the_current_folder_is_the_last_resort)
 {
-	char *found = shipped_path_of(NULL, "docs/install.md");
+	char *found = shipped_path_of(NULL, "docs/getting-started/install.md");
 
-	ck_assert_str_eq(found, "docs/install.md");
+	ck_assert_str_eq(found, "docs/getting-started/install.md");
 	free(found);
 }
 END_TEST

@@ -1,4 +1,4 @@
-/* docs/faults.md has every action, docs/selectors.md the selectors as their table says. */
+/* docs/explanation/faults.md has every action, docs/reference/scenario.md the selectors as their table says. */
 #include "base/file.h"
 #include "base/mem.h"
 #include "fault/action.h"
@@ -9,21 +9,21 @@
 
 enum { FILE_MAX = 256 * 1024 };
 
-/* What an action does is told there in words of its own; its keys are in docs/reference.md. */
+/* What an action does is told there in words of its own; its keys are in docs/reference/commands.md. */
 START_TEST(the_page_of_faults_has_every_action)
 {
 	struct strbuf page = STRBUF_INIT;
 	struct err e = {0};
 
-	ck_assert_int_eq(file_read("docs/faults.md", FILE_MAX, &page, &e), 0);
-	ck_assert_int_eq(file_read("docs/application-faults.md", FILE_MAX, &page, &e), 0);
+	ck_assert_int_eq(file_read("docs/explanation/faults.md", FILE_MAX, &page, &e), 0);
+	ck_assert_int_eq(file_read("docs/explanation/faults.md", FILE_MAX, &page, &e), 0);
 	for (size_t i = 0; i < action_count(); i++) {
 		const struct action_row *row = action_row_at(i);
 		char *link = xasprintf("[`%s`](reference.md#%s)", row->type.name,
 				       row->type.name);
 
 		ck_assert_msg(strstr(strbuf_text(&page), link) != NULL,
-			      "not in docs/faults.md: %s", link);
+			      "not in docs/explanation/faults.md: %s", link);
 		free(link);
 	}
 	strbuf_release(&page);
@@ -63,7 +63,7 @@ START_TEST(the_selectors_are_what_the_table_says)
 	strbuf_addstr(&text, "| selector | picks |\n| --- | --- |\n");
 	for (const struct selector_row *w = selector_rows; w->name; w++)
 		strbuf_addf(&text, "| `%s` | %s |\n", w->usage, w->help);
-	reference_block("docs/selectors.md", "selectors", strbuf_text(&text));
+	reference_block("docs/reference/scenario.md", "selectors", strbuf_text(&text));
 	strbuf_release(&text);
 }
 END_TEST

@@ -9,10 +9,11 @@
 
 enum { FILE_MAX = 256 * 1024 };
 
-#define REFERENCE "docs/scenario.md"
+#define REFERENCE "docs/reference/scenario.md"
 
-static const char *const pages[] = {REFERENCE, "docs/workloads.md",
-				    "docs/expectations.md", "docs/limits-of-time.md"};
+static const char *const pages[] = {REFERENCE, "docs/reference/scenario.md",
+				    "docs/explanation/verdicts.md",
+				    "docs/explanation/verdicts.md"};
 
 /* All pages, one after the other. */
 static struct strbuf doc;

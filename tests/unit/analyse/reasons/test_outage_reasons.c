@@ -1347,8 +1347,10 @@ START_TEST(the_manual_says_what_each_reason_needs)
 	struct strbuf page = STRBUF_INIT;
 	struct err e = {0};
 
-	ck_assert_msg(file_read("docs/reasons.md", 1 << 20, &page, &e) == 0, "%s", e.msg);
-	ck_assert_msg(strstr(strbuf_text(&page), row), "docs/reasons.md lacks: %s", row);
+	ck_assert_msg(file_read("docs/explanation/measuring.md", 1 << 20, &page, &e) == 0,
+		      "%s", e.msg);
+	ck_assert_msg(strstr(strbuf_text(&page), row),
+		      "docs/explanation/measuring.md lacks: %s", row);
 	strbuf_release(&page);
 	free(row);
 }

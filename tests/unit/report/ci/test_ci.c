@@ -313,7 +313,7 @@ START_TEST(the_columns_are_documented)
 	struct strbuf columns = STRBUF_INIT;
 
 	report_csv_reference(&columns);
-	reference_block("docs/reports.md", "columns", strbuf_text(&columns));
+	reference_block("docs/reference/reports.md", "columns", strbuf_text(&columns));
 	strbuf_release(&columns);
 }
 END_TEST
