@@ -17,7 +17,7 @@ cat >README.md <<'END'
 
     tests/old.sh --all
 END
-{ printf '%s\n' '# Twice' '# Twice' '```' '# In a block' '```' && seq 500; } >docs/long.md
+{ printf '%s\n' '# Twice' '# Twice' '```' '# In a block' '```' && seq 60000 | xargs -n 120; } >docs/long.md
 echo '[itself](#alone)' >docs/alone.md
 "$top/tests/replay/pages.py" >found
 check "pages with mistakes fail" test $? = 1
@@ -30,4 +30,5 @@ not ok - README.md:3: there is no tests/gone/
 not ok - README.md:5: there is no tests/old.sh
 not ok - docs/long.md has 505 lines; move a topic to a page of its own
 not ok - no page links to docs/alone.md
+not ok - the manual has more than 60000 words; shorten it, or move details to docs/internals/
 END

@@ -16,6 +16,7 @@ The commands of a page run in the order of the page in a folder with the shipped
 the kept runs of tests/data/runs/. In a block a line "..." stands for any lines; a first line "$ COMMAND" is for readers, who
 do not see marks, and must be part of the mark's. A block that has no mark and either no
 language or a line "$ kchaos ..." at its begin is a fault: nobody would run what it shows. KCHAOS_ACCEPT=1 writes blocks without "..." anew, and draws pictures.
+A sample of an inconclusive run is a fault, also if the block leaves the verdict out.
 """
 import os
 import re
@@ -29,6 +30,7 @@ import kept
 MARK = re.compile(r"^<!-- (?P<kind>sample|sample exact|sample live|file|prepare|picture): (?P<what>.*) -->$")
 MISTAKEN = re.compile(r"^<!-- *(sample|file|prepare|picture)\b")
 SHOWN = re.compile(r"^!\[.+\]\((?P<file>[^)]+\.svg)\)$")
+INCONCLUSIVE = re.compile(r"^INCONCLUSIVE\b|^\S+: inconclusive: |Verdict: inconclusive")
 LIMIT = {False: 60, True: 300}  # seconds for a command; with a cluster
 
 
@@ -173,6 +175,12 @@ class Bench:
         with open(self.at(path), "w", encoding="utf-8") as f:
             f.write("\n".join(lines) + "\n")
 
+    def is_inconclusive(self, command, got):
+        """By what it printed, or by the verdict of a run that it names."""
+        runs = [word for word in re.findall(r"[\w./-]+", command) if os.path.exists(self.at(word, "run.json"))]
+        verdicts = [line for run in runs for line in self.run(f"kchaos report {run} --format short")[0]]
+        return any(INCONCLUSIVE.search(line) for line in got + verdicts)
+
     def sample(self, block, text):
         """-> what is wrong with it or None, and what it printed; nothing when it was not its turn."""
         if block.kind == "sample live" and not self.live:
@@ -180,6 +188,8 @@ class Bench:
         got, _ = self.run(block.what)
         if self.live and block.kind != "sample live":
             return None, None  # done for those below it
+        if self.is_inconclusive(block.what, got):
+            return f"`{block.what}` shows an inconclusive run: record it again on a quiet machine", None
         head = text[:1] if text and text[0].startswith("$ ") else []
         if head and head[0][2:] not in block.what:
             return f"`{head[0]}` is not what is run: `{block.what}`", None
@@ -192,6 +202,8 @@ class Bench:
         if not shown:
             return "no line ![...](FILE.svg) behind it"
         path = os.path.join(os.path.dirname(page), shown["file"])
+        if self.is_inconclusive(block.what, []):
+            return f"`{block.what}` draws an inconclusive run: record it again on a quiet machine"
         made = "\n".join(self.run(block.what)[0]) + "\n"
         if os.environ.get("KCHAOS_ACCEPT"):
             with open(path, "w", encoding="utf-8") as f:
