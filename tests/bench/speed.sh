@@ -23,9 +23,9 @@ PERF_ROUNDS=${PERF_ROUNDS:-$ROUNDS} # of kafka-producer-perf-test, which takes l
 PAIRS=${PAIRS:-9} # of turns of the plain loop and the bulk workload in a round
 RECORDS=${RECORDS:-500000}
 ACKS=${ACKS:-1 all}
-# Each client's own batch.size is what it is used with; the same for both tells what the clients themselves are worth.
-export BATCH=${BATCH:-1000000}     # of kchaos and the plain loop: librdkafka's
-TOOL_BATCH=${TOOL_BATCH:-16384} # of kafka-producer-perf-test: Kafka's
+# batch.size: the defaults of Kafka's client and of librdkafka. Both clients are measured with both.
+readonly small=16384 large=1000000
+export BATCH=$large
 WARM_TURNS=${WARM_TURNS:-8} # turns before the first round
 COMPOSE=${COMPOSE:-$top/compose/throughput-3.yaml}
 export JIT_LEVEL=4
@@ -37,20 +37,20 @@ keep() { echo "$round $3" >>"$work/$1.$2"; }
 # One turn each.
 producer_test() { # ACKS TOPIC
 	local figures
-	figures=$(perf_test host "$brokers" "$2" "$RECORDS" "$1" "$TOOL_BATCH") && keep perf-test "$1" "${figures% *}"
+	figures=$(perf_test host "$brokers" "$2" "$RECORDS" "$1" "$BATCH") && keep "perf-test-$BATCH" "$1" "${figures% *}"
 }
 
 plain() { keep plain "$1" "$("$BUILD/plain_loop" "$brokers" "$2" "$RECORDS" "$bytes" "$1")"; }
 
 # Beside Kafka's tools, it is no part of the pairs.
-bulk_beside_tools() { bulk "$1" "$2" bulk-beside-tools; }
+bulk_beside_tools() { bulk "$1" "$2" "bulk-$BATCH"; }
 
 bulk() { # ACKS TOPIC [NAME]
 	local line
 	rm -rf "$work/run"
 	line=$("$BUILD/bench_load" "$brokers" "$2" "$partitions" "$RECORDS" "$bytes" "$1" "$work/run") || return 1
 	keep "${3:-bulk}" "$1" "$(cut -d' ' -f1 <<<"$line")"
-	keep "settle${3:+-beside-tools}" "$1" "$(cut -d' ' -f2 <<<"$line")"
+	keep "settle${3:+-$BATCH}" "$1" "$(cut -d' ' -f2 <<<"$line")"
 }
 
 # What is there was written by the turn before: the same records that were just read back.
@@ -133,6 +133,8 @@ compare() {
 
 for round in $(seq "$PERF_ROUNDS"); do
 	for acks in $ACKS; do
+		BATCH=$small turn "$acks" producer_test
+		BATCH=$small turn "$acks" bulk_beside_tools
 		turn "$acks" producer_test
 		turn "$acks" bulk_beside_tools consumer_test
 	done
@@ -140,16 +142,19 @@ done
 for round in $(seq "$ROUNDS"); do
 	for acks in $ACKS; do compare "$acks"; done
 done
-echo "$RECORDS records of $bytes bytes a turn, batch.size $BATCH and $TOOL_BATCH (Kafka's tool), $ROUNDS rounds of $PAIRS pairs; $(nproc) cores, $(free -g | awk 'NR == 2 { print $2 }') GiB"
+echo "$RECORDS records of $bytes bytes a turn, $ROUNDS rounds of $PAIRS pairs; $(nproc) cores, $(free -g | awk 'NR == 2 { print $2 }') GiB"
 echo '| what | kchaos | the other | ratio in a round | aim | |'
 echo '| --- | --- | --- | --- | --- | --- |'
 for acks in $ACKS; do
-	row "acks=$acks: bulk workload, kafka-producer-perf-test" "bulk-beside-tools.$acks" "perf-test.$acks" 3
+	for batch in $small $large; do
+		row "acks=$acks, batch.size $batch: bulk workload, kafka-producer-perf-test" "bulk-$batch.$acks" "perf-test-$batch.$acks" 1
+	done
+	row "acks=$acks, default batches: bulk workload, kafka-producer-perf-test" "bulk-$large.$acks" "perf-test-$small.$acks" 3
 	row "acks=$acks: bulk workload, plain librdkafka loop" "bulk.$acks" "plain.$acks" 0.95
-	row "acks=$acks: read back and settled, kafka-consumer-perf-test" "settle-beside-tools.$acks" "consumer-test.$acks" 1.5
+	row "acks=$acks: verification, kafka-consumer-perf-test" "settle-$large.$acks" "consumer-test.$acks" 1.5
 done
 for acks in $ACKS; do
-	for what in bulk-beside-tools perf-test settle-beside-tools consumer-test bulk plain; do
+	for what in {bulk,perf-test}-{"$small","$large"} "settle-$large" consumer-test bulk plain; do
 		[ ! -e "$work/$what.$acks" ] || echo "# acks=$acks, $what, turn by turn: $(cut -d' ' -f2 "$work/$what.$acks" | paste -sd' ')"
 	done
 done
