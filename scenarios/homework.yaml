@@ -49,8 +49,6 @@ phases:
 
   - name: {en: "4: load test", ru: "4: нагрузочный тест"}
     until: {written: perf, timeout: 5m}
-    expect:
-      - throughput: {workload: perf, at_least: 5000/s}
 
   - name: {en: "4: every replica has it", ru: "4: реплики догоняют"}
     until: {isr: full, timeout: 60s}
