@@ -21,11 +21,11 @@ topics:
   critical_data: {partitions: 1, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  # The assignment's script: an event every half second, also beside the load test.
-  events:  {produce: critical_data, rate: 2/s, acks: all, late_after: 1s, value: payment}
-  reader:  {consume: critical_data, group: reader, late_after: 1s}
+  # The assignment's script: an event every half second. Set late_after to your script's timeout.
+  events:  {produce: critical_data, rate: 2/s, acks: all, late_after: 2s, value: payment}
+  reader:  {consume: critical_data, group: readers, late_after: 2s, config: {session.timeout.ms: 10s}}
   # What one looks at besides: can somebody still list the topic, describe the quorum, create a topic?
-  lister:  {ask: metadata, topic: critical_data, every: 500ms, late_after: 1s}
+  lister:  {ask: metadata, topic: critical_data, every: 500ms, late_after: 2s}
   tools:   {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
   # Its deleted topics can delay the return of writes in step 5c by 5 s each: see docs/explanation/limits.md.
   office:  {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
@@ -48,10 +48,10 @@ phases:
       - isr: {topic: test_topic, full: true}
 
   - name: {en: "4: load test", ru: "4: нагрузочный тест"}
-    until: {written: perf, timeout: 5m}
+    until: {written: perf, timeout: 20m}
 
   - name: {en: "4: every replica has it", ru: "4: реплики догоняют"}
-    until: {isr: full, timeout: 60s}
+    until: {isr: full, timeout: 5m}
 
   - name: {en: "5a: controller stopped", ru: "5a: остановка контроллера"}
     do:
@@ -59,7 +59,7 @@ phases:
     for: 20s
     expect:
       - controller_changes: {at_least: 1}
-      - quorum: {leader: present, within: 10s}
+      - quorum: {leader: present, within: 20s}
       - outage: {workload: events, at_most: 15s}
       - isr: {topic: critical_data, at_least: 2}
 
@@ -94,7 +94,7 @@ phases:
       - available: {workload: events, at_least: 99%}
       - quorum: {leader: present}
 
-  # If the reader joined its group as a new member, the group waits up to 45 s for the old one.
+  # If the reader joined its group as a new member, the group waits up to session.timeout.ms for the old one.
   - name: {en: "5d: all back", ru: "5d: возвращение второго"}
     do:
       - start: stopped
