@@ -22,15 +22,15 @@ topics:
 
 workloads:
   # The assignment's script: an event every half second. Set late_after to your script's timeout.
-  events:  {produce: critical_data, rate: 2/s, acks: all, late_after: 2s, value: payment}
-  reader:  {consume: critical_data, group: readers, late_after: 2s, config: {session.timeout.ms: 10s}}
-  # What one looks at besides: can somebody still list the topic, describe the quorum, create a topic?
-  lister:  {ask: metadata, topic: critical_data, every: 500ms, late_after: 2s}
-  tools:   {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
+  event-writer:   {produce: critical_data, rate: 2/s, acks: all, late_after: 2s, value: payment}
+  event-reader:   {consume: critical_data, group: readers, late_after: 2s, config: {session.timeout.ms: 10s}}
+  # Can one still list the topic, describe the quorum, create a topic?
+  topic-lister:   {ask: metadata, topic: critical_data, every: 500ms, late_after: 2s}
+  quorum-checker: {ask: describe, every: 500ms, timeout: 4s, late_after: 2s}
   # Its deleted topics can delay the return of writes in step 5c by 5 s each: see docs/explanation/limits.md.
-  office:  {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
+  topic-creator:  {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
   # Step 4, with kafka-producer-perf-test's settings; it has the cluster to itself but for the events.
-  perf:
+  perf-test:
     produce: test_topic
     records: 1000000
     value: {size: 1000B}
@@ -43,14 +43,14 @@ phases:
   - name: {en: "2: all is well", ru: "2: всё в порядке"}
     for: 8s
     expect:
-      - available: {workload: events, at_least: 99%}
+      - available: {workload: event-writer, at_least: 99%}
       - leaders: {topic: test_topic, are: preferred}
       - isr: {topic: test_topic, full: true}
 
   - name: {en: "4: load test", ru: "4: нагрузочный тест"}
-    until: {written: perf, timeout: 20m}
+    until: {written: perf-test, timeout: 20m}
 
-  - name: {en: "4: every replica has it", ru: "4: реплики догоняют"}
+  - name: {en: "4: replicas catch up", ru: "4: реплики догоняют"}
     until: {isr: full, timeout: 5m}
 
   - name: {en: "5a: controller stopped", ru: "5a: остановка контроллера"}
@@ -60,7 +60,7 @@ phases:
     expect:
       - controller_changes: {at_least: 1}
       - quorum: {leader: present, within: 20s}
-      - outage: {workload: events, at_most: 15s}
+      - outage: {workload: event-writer, at_most: 15s}
       - isr: {topic: critical_data, at_least: 2}
 
   - name: {en: "5b: the next one stopped", ru: "5b: остановка следующего"}
@@ -72,7 +72,7 @@ phases:
     for: 15s
     expect:
       - quorum: {leader: absent}
-      - available: {workload: events, at_most: 10%}
+      - available: {workload: event-writer, at_most: 10%}
       - available: {plane: admin, at_most: 5%}
       - available: {plane: describe, at_most: 5%}   # a broker may answer once more from what it knows
 
@@ -86,30 +86,30 @@ phases:
   - name: {en: "5c: it catches up", ru: "5c: он догоняет лидера"}
     do:
       - wait: {isr: 2}
-    until: {served: events, timeout: 90s}
+    until: {served: event-writer, timeout: 90s}
 
   - name: {en: "5c: two nodes of three", ru: "5c: два узла из трёх"}
     for: 10s
     expect:
-      - available: {workload: events, at_least: 99%}
+      - available: {workload: event-writer, at_least: 99%}
       - quorum: {leader: present}
 
   # If the reader joined its group as a new member, the group waits up to session.timeout.ms for the old one.
-  - name: {en: "5d: all back", ru: "5d: возвращение второго"}
+  - name: {en: "5d: the second one back", ru: "5d: возвращение второго"}
     do:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: {en: "5d: as before", ru: "5d: все три узла"}
+  - name: {en: "5d: all three nodes", ru: "5d: все три узла"}
     for: 8s
     expect:
-      - available: {workload: events, at_least: 99%}
-      - available: {workload: reader, at_least: 99%}
+      - available: {workload: event-writer, at_least: 99%}
+      - available: {workload: event-reader, at_least: 99%}
       - isr: {topic: test_topic, full: true}
 
 expect:
-  - lost: {workload: events, at_most: 0}
+  - lost: {workload: event-writer, at_most: 0}
   - unaccounted: 0
   - replicas: identical
 
@@ -142,26 +142,26 @@ questions:
     ask:
       en: How fast does the cluster take records, and what do the figures mean?
       ru: С какой скоростью кластер принимает записи и что означают эти числа?
-    phases: ["4: load test", "4: every replica has it"]
-    answer: [throughput: perf]
+    phases: ["4: load test", "4: replicas catch up"]
+    answer: [throughput: perf-test]
   - id: "4.2"
     ask:
       en: What do the settings of the load test mean?
       ru: Что означают настройки нагрузочного теста?
-    answer: [settings: perf]
+    answer: [settings: perf-test]
   - id: "4.3"
     ask:
       en: Did every replica get all the records?
       ru: Дошли ли все записи до каждой реплики?
-    phases: ["4: load test", "4: every replica has it"]
-    answer: [settlement: perf, replicas, sizes]
+    phases: ["4: load test", "4: replicas catch up"]
+    answer: [settlement: perf-test, replicas, sizes]
     yes_if: intact
   - id: "5a.1"
     ask:
       en: The active controller is stopped. Do writing and reading go on?
       ru: Активный контроллер остановлен. Продолжаются ли запись и чтение?
     phase: "5a: controller stopped"
-    answer: [outage: events, outage: reader, errors: events]
+    answer: [outage: event-writer, outage: event-reader, errors: event-writer]
     yes_if: served
   - id: "5a.2"
     ask:
@@ -174,7 +174,7 @@ questions:
       en: One node of three is left. Does writing go on? If not, why, and with which error?
       ru: Остался один узел из трёх. Продолжается ли запись? Если нет, то почему и с какой ошибкой?
     phases: ["5b: the next one stopped", "5b: one node of three"]
-    answer: [outage: events, errors: events]
+    answer: [outage: event-writer, errors: event-writer]
     yes_if: served
   - id: "5b.2"
     ask:
@@ -194,13 +194,13 @@ questions:
       en: What still works?
       ru: Что ещё работает?
     phases: ["5b: the next one stopped", "5b: one node of three"]
-    answer: [outage: reader, outage: lister, outage: tools, outage: office]
+    answer: [outage: event-reader, outage: topic-lister, outage: quorum-checker, outage: topic-creator]
   - id: "5c.1"
     ask:
       en: The first node is back. Does writing go on, and does the error go away?
       ru: Первый узел вернулся. Возобновилась ли запись и исчезла ли ошибка?
     phases: ["5c: the first one back", "5c: it catches up", "5c: two nodes of three"]
-    answer: [outage: events, errors: events]
+    answer: [outage: event-writer, errors: event-writer]
     yes_if: served
   - id: "5c.2"
     ask:
@@ -213,22 +213,22 @@ questions:
     ask:
       en: The second node is back. Is all well?
       ru: Вернулся и второй узел. Всё ли в порядке?
-    phases: ["5d: all back", "5d: as before"]
+    phases: ["5d: the second one back", "5d: all three nodes"]
     answer: [health]
     yes_if: healthy
   - id: "5d.2"
     ask:
       en: Do writing and reading go on?
       ru: Продолжаются ли запись и чтение?
-    phases: ["5d: all back", "5d: as before"]
-    answer: [outage: events, outage: reader]
+    phases: ["5d: the second one back", "5d: all three nodes"]
+    answer: [outage: event-writer, outage: event-reader]
     yes_if: served
   - id: "5d.3"
     ask:
       en: Is every event still there, and is the data the same on all nodes?
       ru: Сохранились ли все события и одинаковы ли данные на всех узлах?
-    phases: ["5d: all back", "5d: as before"]
-    answer: [settlement: events, replicas]
+    phases: ["5d: the second one back", "5d: all three nodes"]
+    answer: [settlement: event-writer, replicas]
     yes_if: intact
 
 # yaml-language-server: $schema=scenario.schema.json
