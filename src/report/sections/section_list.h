@@ -77,6 +77,9 @@ const char *section_title(enum section_id id, enum lang lang);
 typedef void section_fn(const struct report *r);
 
 /* These sum up the sections of the list, and a format puts them where it wants. */
+/* What follows the verdict: the findings in order of damage, each with its "Fix:" as a child. It stands for
+ * SECTION_NEXT_STEPS. */
+section_fn section_findings;
 /* What happened, in order of time. */
 section_fn section_story;
 /* What could be misunderstood; which parts of the recording are missing; what the verdict alone does not say. */
