@@ -38,6 +38,18 @@ struct message left_out_sentence(const struct topology *t)
 	return n ? MESSAGE(SENTENCE_LEFT_OUT, all) : all;
 }
 
+struct message left_out_unignored(const struct topology *t, const struct plan *plan)
+{
+	for (size_t i = 0; i < t->n_aux_services; i++) {
+		const struct node *s = &t->aux_services[i];
+
+		if (s->left_out && !plan_ignores(plan, s->name))
+			return MESSAGE(RECOVERED_LEFT_OUT, message_text(s->name),
+				       left_out_cause(s->left_out));
+	}
+	return MESSAGE_NONE;
+}
+
 struct message may_break_sentence(const struct replacement *r)
 {
 	struct message all = MESSAGE_NONE;

@@ -4,9 +4,12 @@
 
 #include "messages/message.h"
 #include "model/cluster/topology.h"
+#include "model/plan/plan.h"
 
 /* "ran without app (its image ... is not here)"; none if all were started. Caller releases. */
 struct message left_out_sentence(const struct topology *t);
+/* The first of them that the plan does not ignore, with the next step; or none. Caller releases. */
+struct message left_out_unignored(const struct topology *t, const struct plan *plan);
 /* "the replacement may break app (kafka:8081)"; or none. Caller releases. */
 struct message may_break_sentence(const struct replacement *r);
 

@@ -1,6 +1,7 @@
 /* recovered - every client of the user's application came back, and nothing of it crashed. */
 #include "analyse/application/subject.h"
 #include "expect/evaluation.h"
+#include "expect/left_out.h"
 
 /* The lines about the clients have the details. */
 static struct message absence_label(enum problem_kind kind)
@@ -15,10 +16,14 @@ static struct message absence_label(enum problem_kind kind)
 static struct caveat *recovered_caveat(const struct evaluation *j, size_t back)
 {
 	struct caveat *caveat = evaluation_scope_caveat(j);
+	struct message absent;
 	struct doubt doubt;
 
 	if (caveat)
 		return caveat;
+	absent = left_out_unignored(&j->f->run->header.topology, j->plan);
+	if (absent.en)
+		return caveat_new(CODE_NOT_BACK_YET, absent);
 	doubt = findings_comeback_doubt(j->f);
 	if (doubt.code)
 		return caveat_new(doubt.code, doubt.text);

@@ -137,6 +137,8 @@
 	X(EXPECT_RECOVERED, "every client of the application comes back", "каждый клиент приложения возобновляет работу") \
 	X(RECOVERED_ALL, "{0} {0:client|clients} came back", "возобновили работу клиентов: {0}") \
 	X(RECOVERED_NO_CAPTURE, "the run has no capture", "в прогоне нет захвата трафика") \
+	X(RECOVERED_LEFT_OUT, "service {0} did not run ({1}); fix that, or pass `--ignore {0}`", \
+	  "сервис {0} не запускался ({1}); исправьте это или укажите `--ignore {0}`") \
 	X(RECOVERED_NOBODY, "no client of the application was seen working during the faults", \
 	  "во время отказов не видно работы ни одного клиента приложения") \
 	X(RECOVERED_TOO_SOON, "{0} was not back yet, but Kafka had been whole for only {1}", \

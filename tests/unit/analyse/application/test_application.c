@@ -185,6 +185,17 @@ static bool story_has(const char *part)
 
 /* ---- coming back ---- */
 
+START_TEST(a_service_that_did_not_run_is_no_pass_unless_ignored)
+{
+	run.header.topology.aux_services[1].left_out = xstrdup("its build failed");
+	add_pause(20, 31, true);
+	assert_problems("");
+	assert_recovered(VERDICT_INCONCLUSIVE);
+	run.header.plan.ignored = worker;
+	assert_recovered(VERDICT_PASS);
+}
+END_TEST
+
 START_TEST(a_client_that_pauses_and_returns_passes)
 {
 	add_pause(20, 31, true);
@@ -659,6 +670,7 @@ static Suite *application_suite(void)
 	tcase_add_checked_fixture(t, begin, end);
 	tcase_add_test(t, a_client_that_pauses_and_returns_passes);
 	tcase_add_test(t, a_client_that_waits_in_vain_never_came_back);
+	tcase_add_test(t, a_service_that_did_not_run_is_no_pass_unless_ignored);
 	tcase_add_test(t, a_silent_producer_may_be_idle);
 	tcase_add_test(t, a_client_has_the_time_of_a_session_to_return);
 	tcase_add_test(t, a_restart_by_kchaos_is_no_return);
