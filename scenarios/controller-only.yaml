@@ -5,7 +5,7 @@ title:
 about:
   en: >-
     The only controller of three brokers is stopped. Producers and consumers continue, but cluster
-    descriptions, topic creation and the orderly shutdown of a broker wait for a controller. A
+    descriptions, topic creation and the graceful shutdown of a broker wait for a controller. A
     broker that fails meanwhile stays in the ISR, and its partitions get no new leader.
   ru: >-
     Останавливается единственный контроллер кластера из трёх брокеров. Продюсеры и консьюмеры

@@ -57,7 +57,7 @@ phases:
 
   - name: {en: three of four down, ru: отключены три узла}
     do:
-      - kill: {node: random 1, as: third}            # no quorum would let it leave in order
+      - kill: {node: random 1, as: third}            # no quorum would let it shut down gracefully
     for: 3s
 
   - name: {en: one left, ru: остался один узел}

@@ -5,7 +5,7 @@ title:
 about:
   en: >-
     Kafka's Java client and librdkafka write to the same partitions, and read them, while a broker
-    is killed, and while another one is stopped in order. Both have their default settings.
+    is killed, and while another one is shut down gracefully. Both have their default settings.
   ru: >-
     Клиент Kafka для Java и librdkafka пишут в одни и те же партиции и читают их, пока один брокер
     аварийно завершается, а затем другой останавливается штатно. У обоих клиентов настройки по
@@ -46,7 +46,7 @@ phases:
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
 
-  - name: {en: stopped in order, ru: штатная остановка}
+  - name: {en: shut down gracefully, ru: штатная остановка}
     do:
       - stop: leader of orders/0
     for: 15s
@@ -75,8 +75,8 @@ questions:
       ru: Как долго каждый клиент не может писать после аварии брокера?
     phase: killed
     answer: [outage: java, outage: librdkafka, leaders]
-  - ask: {en: "And after an orderly stop?", ru: "А после штатной остановки?"}
-    phase: stopped in order
+  - ask: {en: "And after a graceful shutdown?", ru: "А после штатной остановки?"}
+    phase: shut down gracefully
     answer: [outage: java, outage: librdkafka, leaders]
 
 # yaml-language-server: $schema=scenario.schema.json

@@ -5,7 +5,7 @@ title:
 about:
   en: >-
     Two groups of three members read the same topic, one with Kafka's Java client and one with
-    librdkafka. A member of each is killed, and started again; later one is stopped in order. Both
+    librdkafka. A member of each is killed, and started again; later one is shut down gracefully. Both
     groups have the classic protocol and their default settings.
   ru: >-
     Две группы по три участника читают один топик: одна с помощью клиента Kafka для Java, другая с
@@ -53,7 +53,7 @@ phases:
       - start-client: librdkafka
     for: 20s
 
-  - name: {en: stopped in order, ru: штатная остановка}
+  - name: {en: shut down gracefully, ru: штатная остановка}
     do:
       - stop-client: {workload: java, member: 1}
       - stop-client: {workload: librdkafka, member: 1}
@@ -80,8 +80,8 @@ questions:
       ru: Сколько времени никто не читает партиции упавшего консьюмера?
     phase: killed
     answer: [outage: java, outage: librdkafka]
-  - ask: {en: "And when it is stopped in order?", ru: "А если он остановлен штатно?"}
-    phase: stopped in order
+  - ask: {en: "And when it is shut down gracefully?", ru: "А если он остановлен штатно?"}
+    phase: shut down gracefully
     answer: [outage: java, outage: librdkafka]
 
 # yaml-language-server: $schema=scenario.schema.json

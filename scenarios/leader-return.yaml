@@ -51,7 +51,7 @@ phases:
       - wait: {leaders: preferred}
     until: {served: all, timeout: 90s}
     expect:
-      # Leaders that move in order cost a client about a second.
+      # Leaders that are handed over cost a client about a second.
       - outage: {plane: produce, at_most: 3s}
 
   - name: {en: as before, ru: после восстановления}

@@ -4,7 +4,7 @@ title:
   ru: Остановка одного узла из трёх
 about:
   en: >-
-    One of three nodes is stopped in an orderly way: it hands over its partitions first, so the
+    One of three nodes is shut down gracefully: it hands over its partitions first, so the
     outage is short. Where controllers are nodes of their own, a broker and a controller are
     stopped.
   ru: >-
@@ -36,7 +36,7 @@ phases:
       - stop: broker-and-voter           # SIGTERM, as docker stop; kill: is SIGKILL
     until: {served: all, timeout: 20s}   # a phase lasts a time, or until something is true
     expect:
-      - outage: {plane: produce, at_most: 5s}    # the longest window of any workload and partition
+      - outage: {plane: produce, at_most: 5s}    # the longest outage of any workload and partition
       - outage: {plane: consume, at_most: 10s}
       - outage: {plane: group, at_most: 10s}
 

@@ -4,8 +4,8 @@ title:
   ru: Авария демона Docker на хосте
 about:
   en: >-
-    The Docker engine of one host crashes and is started again. Its containers keep running, and so
-    does Kafka, until the engine is back and stops them. No node may be reported as down before
+    The Docker daemon of one host crashes and is started again. Its containers keep running, and so
+    does Kafka, until the daemon is back and stops them. No node may be reported as down before
     that.
   ru: >-
     Демон Docker на одном хосте аварийно завершается и запускается снова. Его контейнеры, а с ними и

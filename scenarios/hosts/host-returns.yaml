@@ -4,7 +4,7 @@ title:
   ru: Отказ и возвращение хоста
 about:
   en: >-
-    A host fails together with its Docker engine and returns half a minute later: first the engine,
+    A host fails together with its Docker daemon and returns half a minute later: first the daemon,
     then its nodes, which copy the records that they missed.
   ru: >-
     Хост отказывает вместе со своим демоном Docker и возвращается через полминуты: сначала демон,

@@ -281,7 +281,7 @@ enum code_kind {
 	X(CLIENT_SECURITY, 720, USAGE,                                                       \
 	  "the client properties for a secured cluster are invalid")                         \
 	X(KEYSTORE, 721, USAGE, "certificates or keys cannot be read from the keystore")     \
-	X(KAFKA_LOGIN, 722, ENVIRONMENT, "the login to a node failed")                       \
+	X(KAFKA_LOGIN, 722, ENVIRONMENT, "authentication with a node failed")                \
 	X(TOKEN_UNAVAILABLE, 726, ENVIRONMENT, "the token endpoint is not available")        \
 	X(TOKEN_REFUSED, 727, ENVIRONMENT,                                                   \
 	  "the endpoint, command or file gave no token")                                     \
@@ -333,7 +333,7 @@ enum code_kind {
 	X(IMPAIRED, 976, CAVEAT, "a service may have failed because Kafka was replaced")     \
 	X(ACCEPTED_UNSEEN, 977, CAVEAT, "accepted requests were not followed")               \
 	X(HAD_NOTHING_TO_CHECK, 978, CAVEAT, "an expectation had nothing to check")          \
-	X(UNTIL_NOT_MET, 979, CAVEAT, "a phase waited in vain for its condition")
+	X(UNTIL_NOT_MET, 979, CAVEAT, "a phase timed out waiting for its condition")
 
 enum code {
 	CODE_NONE = 0,

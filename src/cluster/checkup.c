@@ -56,7 +56,8 @@ static char *no_engine_advice(const struct err *e)
 		return xstrdup(
 			"start Docker Desktop or another program that provides the Docker API");
 	if (strstr(e->msg, "ermission"))
-		return xstrdup("sudo usermod -aG docker \"$USER\", then log in again");
+		return xstrdup(
+			"sudo usermod -aG docker \"$USER\", then start a new session");
 	return xasprintf("sudo systemctl start docker (if Docker is not installed: %s)",
 			 shipped_script_find("compose/host/engine.sh").text);
 }

@@ -391,8 +391,8 @@ static int not_found(const struct docker_cluster *d, const char *project, struct
 			project, missing ? "; " : "", missing ? missing : "");
 	return err_set(
 		e, CODE_CLUSTER_NOT_FOUND,
-		"there is no Kafka node of a project '%s' on the engine at %s%s", project,
-		d->engines.pools[0].where.url,
+		"there is no Kafka node of a project '%s' on the Docker daemon at %s%s",
+		project, d->engines.pools[0].where.url,
 		d->opts.adopt
 			? "; a container's project is its label " LABEL_COMPOSE_PROJECT
 			  ", 'docker ps -a' lists containers"

@@ -43,9 +43,9 @@ static int docker_check_cgroups(struct engine *en, struct err *e)
 	if (rc == 0 && strcmp(info.cgroup_driver, "none") == 0)
 		rc = err_set(
 			e, CODE_ENGINE_REFUSED,
-			"the engine at %s has no cgroups for its containers (rootless, "
+			"the Docker daemon at %s has no cgroups for its containers (rootless, "
 			"cgroup version %s), without which no container is paused or "
-			"limited: use an engine that runs as root, or boot with cgroup "
+			"limited: use a Docker daemon that runs as root, or boot with cgroup "
 			"version 2",
 			engine_url(en), info.cgroup_version);
 	engine_info_release(&info);
@@ -60,7 +60,8 @@ static int docker_check_update(struct engine *en, const struct node *n, struct e
 	if (docker_result_to_rc(container_update(en, n->container, &none, e), n, e) == 0)
 		return 0;
 	return err_wrap(
-		e, "the engine at %s cannot change the limits of existing containers",
+		e,
+		"the Docker daemon at %s cannot change the limits of existing containers",
 		engine_url(en));
 }
 
@@ -145,7 +146,7 @@ static int host_memory(struct engine *en, int64_t *out, struct err *e)
 	if (*out > 0)
 		return 0;
 	return err_set(e, CODE_HOST_MEMORY,
-		       "the Docker engine at %s does not report the memory of its host",
+		       "the Docker daemon at %s does not report the memory of its host",
 		       engine_url(en));
 }
 

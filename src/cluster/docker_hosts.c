@@ -83,7 +83,7 @@ static int check_ports(const struct service *s, const struct listeners *mine,
 					e, CODE_HOST_NETWORK,
 					"'%s' and '%s' are on one host and both listen on port "
 					"%d: in the host's own network each needs ports of "
-					"its own; give them other ports, or join the engines "
+					"its own; give them other ports, or join the Docker daemons "
 					"to a swarm (docs/guides/hosts.md)",
 					s->name, other->name, mine->items[i].port);
 	listeners_release(&its);
@@ -291,7 +291,7 @@ static int check_apart(const struct startup *u, const struct membership *m, stru
 			    strcmp(m[i].engine, m[k].engine) == 0)
 				return err_set(
 					e, CODE_HOST_ENTRY,
-					"hosts '%s' and '%s' have one and the same engine (%s): "
+					"hosts '%s' and '%s' have one and the same Docker daemon (%s): "
 					"each needs one of its own; machines copied from one "
 					"image need another id and name, see docs/guides/hosts.md",
 					host_at(u, k)->name, host_at(u, i)->name,
@@ -326,10 +326,11 @@ static void swarm_search_add_engine(struct search *s, const struct membership *m
 	const char *semicolon = s->why->len ? "; " : "";
 
 	if (!m->is_member)
-		strbuf_addf(s->why, "%sthe engine of host '%s' is in no swarm", semicolon,
-			    host);
+		strbuf_addf(s->why, "%sthe Docker daemon of host '%s' is in no swarm",
+			    semicolon, host);
 	else if (s->swarm && *m->swarm && strcmp(s->swarm, m->swarm) != 0)
-		strbuf_addf(s->why, "%sthe engine of host '%s' is in another swarm",
+		strbuf_addf(s->why,
+			    "%sthe Docker daemon of host '%s' is in another swarm",
 			    semicolon, host);
 	if (m->is_manager && i < s->manager)
 		s->manager = i;
@@ -345,9 +346,10 @@ static bool find_swarm(struct startup *u, const struct membership *m, struct str
 	for (size_t i = 0; i < u->n_engines; i++)
 		swarm_search_add_engine(&s, &m[i], i, host_at(u, i)->name);
 	if (why->len == 0 && s.manager == u->n_engines)
-		strbuf_addstr(why,
-			      "no host's engine is a manager of the swarm, and only a "
-			      "manager makes networks");
+		strbuf_addstr(
+			why,
+			"no host's Docker daemon is a manager of the swarm, and only a "
+			"manager makes networks");
 	u->manager = s.manager < u->n_engines ? s.manager : 0;
 	return why->len == 0;
 }

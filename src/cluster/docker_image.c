@@ -300,8 +300,9 @@ int image_choose(struct engine *en, const struct image_request *request,
 						  : image_fail_missing(en, request, e);
 	found = image_find_named(en, request->named, out, e);
 	if (found == 0)
-		return err_set(e, CODE_IMAGE_MISSING,
-			       "image '%s' was fetched, but the engine does not know it",
-			       request->named);
+		return err_set(
+			e, CODE_IMAGE_MISSING,
+			"image '%s' was fetched, but the Docker daemon does not know it",
+			request->named);
 	return found < 0 ? -1 : 0;
 }

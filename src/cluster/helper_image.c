@@ -239,7 +239,7 @@ static int helper_image_obtain(struct docker_cluster *d, struct engine *en,
 	if (found == 0)
 		return err_set(
 			e, CODE_IMAGE_MISSING,
-			"the Docker engine at %s reported no error, but does not have it",
+			"the Docker daemon at %s reported no error, but does not have it",
 			engine_url(en));
 	return found;
 }

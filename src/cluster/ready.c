@@ -72,14 +72,15 @@ int docker_check_names(struct docker_cluster *d, const struct node *n, struct er
 	if (!other || cluster_inspect(&d->base, other, &is, &ignored) < 0 ||
 	    is.state != PROCESS_RUNNING)
 		return 0;
-	return err_set(e, CODE_NAMES_UNRESOLVED,
-		       "%s cannot resolve the name '%s' of a running node: the engine "
-		       "does not resolve names of containers%s",
-		       node_title(n).text, name,
-		       docker_is_podman(d, n)
-			       ? "; Podman needs the package aardvark-dns for that: "
-				 "install it, and restart Podman's service"
-			       : "");
+	return err_set(
+		e, CODE_NAMES_UNRESOLVED,
+		"%s cannot resolve the name '%s' of a running node: the Docker daemon "
+		"does not resolve names of containers%s",
+		node_title(n).text, name,
+		docker_is_podman(d, n)
+			? "; Podman needs the package aardvark-dns for that: "
+			  "install it, and restart Podman's service"
+			: "");
 }
 
 /* ---- do they answer? ---- */
@@ -337,11 +338,12 @@ static int check_logins(const struct readiness *r, struct err *e)
 
 		if (l->refused_ns != NEVER &&
 		    clock_now(&r->clock) - l->refused_ns >= REFUSED_NS)
-			return err_set(e, CODE_KAFKA_LOGIN,
-				       "cannot log in to the %s of %s at %s:%u: %s",
-				       l->is_controller ? "controller" : "broker",
-				       node_title(l->node).text, l->conn.host,
-				       (unsigned)l->conn.port, l->conn.why);
+			return err_set(
+				e, CODE_KAFKA_LOGIN,
+				"cannot authenticate with the %s of %s at %s:%u: %s",
+				l->is_controller ? "controller" : "broker",
+				node_title(l->node).text, l->conn.host,
+				(unsigned)l->conn.port, l->conn.why);
 	}
 	return 0;
 }

@@ -15,7 +15,7 @@ static int create_refused(struct engine *en, const struct call *c,
 		char *advice = image_advice(s->image);
 
 		(void)err_set(e, CODE_IMAGE_MISSING,
-			      "image '%s' is not on the Docker engine at %s: %s",
+			      "image '%s' is not on the Docker daemon at %s: %s",
 			      s->image, engine_url(en), advice);
 		free(advice);
 		return -1;
@@ -61,7 +61,7 @@ static int check_subpaths(const struct engine *en, const struct container_spec *
 			return err_set(
 				e, CODE_ENGINE_VERSION,
 				"a folder of a volume ('subpath: %s') can be mounted "
-				"by Docker 26 or newer only, and the engine at %s is "
+				"by Docker 26 or newer only, and the Docker daemon at %s is "
 				"older",
 				spec->mounts[i].subpath, engine_url(en));
 	return 0;
@@ -420,7 +420,7 @@ static int await_answer(struct container_held *h, struct engine *en, struct err 
 				       h->call.req.what);
 		if (clock_now(&since) > ANSWER_MS * NS_PER_MS)
 			return err_set(e, CODE_ENGINE_GONE,
-				       "the Docker engine at %s does not answer %s",
+				       "the Docker daemon at %s does not answer %s",
 				       engine_url(en), h->call.req.what);
 		transfer_wait(&h->transfer, GLANCE_MS);
 	}

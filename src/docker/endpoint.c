@@ -64,7 +64,7 @@ static int where_unix(const char *path, struct engine_where *out, struct err *e)
 		path = DEFAULT_PATH;
 	if (strlen(path) >= sizeof(un.sun_path))
 		return err_set(e, CODE_ENGINE_ADDRESS,
-			       "the Docker engine's socket path '%s' is longer than %zu "
+			       "the Docker daemon's socket path '%s' is longer than %zu "
 			       "bytes: use a shorter one, such as a symbolic link",
 			       path, sizeof(un.sun_path) - 1);
 	*out = (struct engine_where){.url = xasprintf("unix://%s", path),
@@ -154,7 +154,7 @@ static int address_check_parts(const char *scheme, const struct parts *p, struct
 	if (!wrong)
 		return 0;
 	return err_set(e, CODE_ENGINE_ADDRESS,
-		       "the Docker engine's address %s://%s%s cannot be used: %s", scheme,
+		       "the Docker daemon's address %s://%s%s cannot be used: %s", scheme,
 		       *p->user ? "...@" : "", p->host, wrong);
 }
 
@@ -196,11 +196,11 @@ static int where_ssh(const struct parts *p, struct engine_where *out, struct err
 
 	if (!n)
 		return err_set(e, CODE_ENGINE_ADDRESS,
-			       "the Docker engine's address ssh:// names no host: write "
+			       "the Docker daemon's address ssh:// names no host: write "
 			       "ssh://user@host");
 	if (!all_of(socket, PATH_CHARS))
 		return err_set(e, CODE_ENGINE_ADDRESS,
-			       "the Docker engine's address ssh://%s cannot be used: the "
+			       "the Docker daemon's address ssh://%s cannot be used: the "
 			       "path of its socket has a character that is not taken",
 			       p->host);
 	*out = (struct engine_where){
@@ -246,7 +246,7 @@ static int address_parse(const char *text, const char *tls_dir, struct engine_wh
 	if (!strstr(text, "://"))
 		return where_remote("tcp", text, tls_dir, out, e);
 	return err_set(e, CODE_ENGINE_ADDRESS,
-		       "the Docker engine's address '%s' is neither unix:///path nor "
+		       "the Docker daemon's address '%s' is neither unix:///path nor "
 		       "tcp://host:port nor ssh://user@host: check DOCKER_HOST",
 		       text);
 }
@@ -258,7 +258,7 @@ static int check_tls(const char *endpoint, const char *dir, struct err *e)
 
 	if (!str_starts(endpoint, "tcp://"))
 		return err_set(e, CODE_ENDPOINT,
-			       "TLS files are given for the Docker engine at '%s', but "
+			       "TLS files are given for the Docker daemon at '%s', but "
 			       "only tcp:// endpoints use them",
 			       endpoint);
 	for (size_t i = 0; rc == 0 && i < ARRAY_LEN(tls_names); i++) {
@@ -266,7 +266,7 @@ static int check_tls(const char *endpoint, const char *dir, struct err *e)
 
 		if (!file_exists(path))
 			rc = err_set(e, CODE_ENGINE_ADDRESS,
-				     "there is no '%s', which TLS with the Docker engine "
+				     "there is no '%s', which TLS with the Docker daemon "
 				     "at '%s' needs (ca.pem, cert.pem and key.pem)",
 				     path, endpoint);
 		free(path);
@@ -291,23 +291,23 @@ static int check_scheme(const char *endpoint, struct err *e)
 
 	if (has_password(endpoint))
 		return err_set(e, CODE_ENDPOINT,
-			       "a Docker engine's address has a password, and passwords "
+			       "a Docker daemon's address has a password, and passwords "
 			       "are not taken: use a key (ssh) or certificates (TLS)");
 	if (is_unix && endpoint[strlen("unix://")] != '/')
 		return err_set(
 			e, CODE_ENDPOINT,
-			"the Docker engine's socket in '%s' requires an absolute path, as "
+			"the Docker daemon's socket in '%s' requires an absolute path, as "
 			"in unix:///run/docker.sock",
 			endpoint);
 	if (!is_unix && !str_starts(endpoint, "tcp://") &&
 	    !str_starts(endpoint, "ssh://"))
 		return err_set(e, CODE_ENDPOINT,
-			       "the Docker engine's address '%s' is neither unix:///path "
+			       "the Docker daemon's address '%s' is neither unix:///path "
 			       "nor tcp://host:port nor ssh://user@host",
 			       endpoint);
 	if (!is_unix && (!rest[3] || rest[3] == ':' || rest[3] == '/'))
 		return err_set(e, CODE_ENDPOINT,
-			       "the Docker engine's address '%s' names no host",
+			       "the Docker daemon's address '%s' names no host",
 			       endpoint);
 	return 0;
 }

@@ -156,22 +156,22 @@ static int engine_choose_api(struct engine *en, int min, int max, const char *wa
 		if (api < min || api > max)
 			return err_set(
 				e, CODE_ENGINE_VERSION,
-				"the Docker engine at %s (version %s) speaks API 1.%d "
+				"the Docker daemon at %s (version %s) speaks API 1.%d "
 				"to 1.%d, not DOCKER_API_VERSION=%s: unset it",
 				en->where.url, name, min, max, wanted);
 	}
 	if (api < API_OLDEST)
 		return err_set(
 			e, CODE_ENGINE_VERSION,
-			"the Docker engine at %s (version %s) speaks API 1.%d; kchaos "
+			"the Docker daemon at %s (version %s) speaks API 1.%d; kchaos "
 			"needs 1.%d: use Docker 20.10 or newer%s",
 			en->where.url, name, api, API_OLDEST,
 			*wanted ? " and unset DOCKER_API_VERSION" : "");
 	if (api < min)
 		return err_set(
 			e, CODE_ENGINE_VERSION,
-			"the Docker engine at %s (version %s) requires API 1.%d or newer; "
-			"kchaos knows up to 1.%d: use an older engine or set its "
+			"the Docker daemon at %s (version %s) requires API 1.%d or newer; "
+			"kchaos knows up to 1.%d: use an older Docker daemon or set its "
 			"min-api-version",
 			en->where.url, name, min, API_NEWEST);
 	en->api = api;
@@ -203,13 +203,13 @@ static int negotiate(struct engine *en, struct err *e)
 	if (max == API_UNKNOWN)
 		return err_set(
 			e, CODE_ENGINE_OTHER,
-			"what listens at %s is no Docker engine: its /version does not "
+			"what listens at %s is no Docker daemon: its /version does not "
 			"name an API version",
 			en->where.url);
 	if (strcmp(js_text(en->version, "Os"), "windows") == 0)
 		return err_set(
 			e, CODE_ENGINE_OTHER,
-			"the Docker engine at %s runs Windows containers: switch it to "
+			"the Docker daemon at %s runs Windows containers: switch it to "
 			"Linux containers",
 			en->where.url);
 	return engine_choose_api(en, min == API_UNKNOWN ? 12 : min, max, wanted, e);

@@ -142,8 +142,9 @@ static int engine_clock_sleep_until(void *en, int64_t at_ns, struct err *e)
 		struct timespec ts = {.tv_nsec = (long)nap};
 
 		if (engine_is_cancelled(en))
-			return err_set(e, ERR_INTERRUPTED,
-				       "measuring the engine's clock: interrupted");
+			return err_set(
+				e, ERR_INTERRUPTED,
+				"measuring the Docker daemon's clock: interrupted");
 		(void)nanosleep(&ts, NULL); /* shorter is fine */
 	}
 	return 0;
@@ -184,7 +185,7 @@ static int engine_clock_info(void *en, struct clock_answer *out, struct err *e)
 		return 0;
 	return err_set(
 		e, CODE_ENGINE_GARBLED,
-		"the Docker engine at %s does not report its time (/info has no SystemTime)",
+		"the Docker daemon at %s does not report its time (/info has no SystemTime)",
 		engine_url(en));
 }
 

@@ -264,13 +264,13 @@ int http_finish(struct http *h, CURLcode code, struct err *e)
 	if (out->body.overflow)
 		return err_set(
 			e, CODE_ENGINE_GARBLED,
-			"the Docker engine at %s: %s: the answer is longer than %zu "
+			"the Docker daemon at %s: %s: the answer is longer than %zu "
 			"bytes",
 			h->where->url, h->q->what, out->body.max);
 	if (code == CURLE_ABORTED_BY_CALLBACK && is_given_up(h) && !http_is_cancelled(h))
 		return err_set(
 			e, CODE_ENGINE_GONE,
-			"the Docker engine at %s does not respond any more; kchaos does not wait for %s",
+			"the Docker daemon at %s does not respond any more; kchaos does not wait for %s",
 			h->where->url, h->q->what);
 	return http_failure(&(struct http_broken){.curl = h->curl,
 						  .code = code,
@@ -293,9 +293,10 @@ int http_do(struct http *h, const struct http_request *q, struct http_reply *out
 static const char *next_step(const struct engine_where *w, CURLcode code, int cause)
 {
 	if (code == CURLE_SSL_CONNECT_ERROR || code == CURLE_PEER_FAILED_VERIFICATION)
-		return w->is_named ? "do the endpoint's TLS files fit the engine's?"
-				   : "do the certificates in DOCKER_CERT_PATH fit the "
-				     "engine's?";
+		return w->is_named
+			       ? "do the endpoint's TLS files fit the Docker daemon's?"
+			       : "do the certificates in DOCKER_CERT_PATH fit the "
+				 "Docker daemon's?";
 	if (cause == EACCES || cause == EPERM)
 		return "may you use it? (be root, or in the group 'docker')";
 	if (w->is_named)
@@ -323,7 +324,7 @@ static int unreachable(const struct http_broken *b, struct err *e)
 		why = text;
 	}
 	return err_set(e, CODE_ENGINE_UNREACHABLE,
-		       "cannot reach the Docker engine at %s: %s; %s", b->where->url, why,
+		       "cannot reach the Docker daemon at %s: %s; %s", b->where->url, why,
 		       next_step(b->where, b->code, (int)cause));
 }
 
@@ -334,7 +335,7 @@ static int ssh_failed(const struct http_broken *b, struct err *e)
 
 	return err_set(
 		e, CODE_ENGINE_UNREACHABLE,
-		"cannot reach the Docker engine at %s: %s; does 'ssh%s%s %s%s%s docker "
+		"cannot reach the Docker daemon at %s: %s; does 'ssh%s%s %s%s%s docker "
 		"version' work, without asking for anything?",
 		w->url, tunnels_stderr(b->tunnels), w->ssh_port ? " -p " : "",
 		w->ssh_port ? w->ssh_port : "", w->ssh_user ? w->ssh_user : "",
@@ -353,13 +354,13 @@ static int too_slow(const struct http_broken *b, struct err *e)
 	if (sent == 0 && !b->where->ssh_host)
 		return err_set(
 			e, CODE_ENGINE_UNREACHABLE,
-			"cannot reach the Docker engine at %s: nothing answered "
+			"cannot reach the Docker daemon at %s: nothing answered "
 			"within %.1f s; is the host up, and does no firewall stand "
 			"between?",
 			b->where->url, seconds);
 	return err_set(
 		e, CODE_ENGINE_GONE,
-		"the Docker engine at %s did not answer %s within %.1f s%s%s%s; is "
+		"the Docker daemon at %s did not answer %s within %.1f s%s%s%s; is "
 		"it stuck, or its host?",
 		b->where->url, b->what, seconds, *words ? " (ssh: " : "", words,
 		*words ? ")" : "");
@@ -378,7 +379,7 @@ int http_failure(const struct http_broken *b, struct err *e)
 	    b->code == CURLE_PEER_FAILED_VERIFICATION)
 		return unreachable(b, e);
 	return err_set(e, CODE_ENGINE_GONE,
-		       "the connection to the Docker engine at %s was lost during %s: %s",
+		       "the connection to the Docker daemon at %s was lost during %s: %s",
 		       b->where->url, b->what,
 		       *b->detail ? b->detail : curl_easy_strerror(b->code));
 }

@@ -79,7 +79,7 @@ bool steps_feed(void *arg, const char *bytes, size_t n)
 	if (json_split_feed(&s->split, bytes, n, on_step, s) == 0)
 		return true;
 	free(s->failure);
-	s->failure = xstrdup("the engine's progress report is garbled");
+	s->failure = xstrdup("the Docker daemon's progress report is garbled");
 	return false;
 }
 

@@ -233,7 +233,7 @@ static int download_wait(struct download *d, struct err *e)
 				       d->call->req.what);
 		if (clock_now(&since) > limit_ns)
 			return err_set(e, CODE_ENGINE_GONE,
-				       "the Docker engine at %s sent nothing of %s for "
+				       "the Docker daemon at %s sent nothing of %s for "
 				       "%s",
 				       engine_url(d->en), d->call->req.what,
 				       DURATION_TEXT(limit_ns));
@@ -441,7 +441,7 @@ enum engine_result image_copy(struct engine *from, struct engine *to, const char
 	if (strchr(ref, '@'))
 		(void)err_set(e, CODE_IMAGE_COPY,
 			      "a digest does not go over with a copy: give the image a "
-			      "tag ('docker tag'), or let each engine pull it");
+			      "tag ('docker tag'), or let each Docker daemon pull it");
 	else
 		result = image_copy_and_verify(&c, e);
 	if (result == ENGINE_FAILED)

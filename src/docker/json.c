@@ -15,7 +15,7 @@ json_t *js_parse(const char *text, size_t n, struct err *e)
 		o = json_loadb(text, n, JSON_DECODE_INT_AS_REAL, &why);
 	if (!o)
 		(void)err_set(e, CODE_ENGINE_GARBLED,
-			      "the Docker engine's answer is not JSON: %s", why.text);
+			      "the Docker daemon's answer is not JSON: %s", why.text);
 	return o;
 }
 
@@ -160,7 +160,7 @@ char *js_body(json_t *take, struct err *e)
 	if (!text)
 		(void)err_set(
 			e, CODE_ENGINE_REFUSED,
-			"cannot ask the Docker engine: a name or value is not UTF-8");
+			"cannot ask the Docker daemon: a name or value is not UTF-8");
 	return text;
 }
 

@@ -199,10 +199,11 @@ static int network_refused(const struct engine *en, const char *name,
 	free(text);
 	(void)call_refused(c, e);
 	if (not_here)
-		return err_wrap(e,
-				"network '%s' spans hosts, which is for the engine of a "
-				"swarm manager to make and remove, and %s is none",
-				name, engine_url(en));
+		return err_wrap(
+			e,
+			"network '%s' spans hosts, which is for the Docker daemon of a "
+			"swarm manager to make and remove, and %s is none",
+			name, engine_url(en));
 	if (in_use)
 		return err_wrap(e,
 				"network '%s' is still used by containers of a host in "

@@ -105,9 +105,10 @@ static bool credential_program_query(struct program *p, const char *server,
 
 static void credential_program_warn(const char *name, const char *server, const char *why)
 {
-	log_warn("docker",
-		 "no login for %s from docker-credential-%s, continuing without it: %s",
-		 server, name, why);
+	log_warn(
+		"docker",
+		"no credentials for %s from docker-credential-%s, continuing without it: %s",
+		server, name, why);
 }
 
 /* Such a program prints its error instead of the JSON. Output with JSON in it may hold the secret, and is not shown. */
@@ -119,8 +120,8 @@ static void credential_program_failed(const char *name, const char *server, int 
 	if (strstr(output, "credentials not found"))
 		return;
 	line = xstrndup(output, strchr(output, '{') ? 0 : strcspn(output, "\r\n\033"));
-	why = xasprintf("exit code %d%s%.200s; 'docker login' renews a login", exit_code,
-			*line ? ", " : "", line);
+	why = xasprintf("exit code %d%s%.200s; 'docker login' renews credentials",
+			exit_code, *line ? ", " : "", line);
 	credential_program_warn(name, server, why);
 	FREE_TEXTS(line, why);
 }

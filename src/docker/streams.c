@@ -320,7 +320,7 @@ static void engine_stream_notify_failure(struct engine_stream *st)
 
 	if (st->broken)
 		(void)err_set(&e, CODE_ENGINE_GARBLED,
-			      "%s of the Docker engine at %s: %s", what, w->url,
+			      "%s of the Docker daemon at %s: %s", what, w->url,
 			      st->broken);
 	else if (st->code != CURLE_OK)
 		(void)http_failure(&(struct http_broken){.curl = st->curl,
@@ -332,7 +332,7 @@ static void engine_stream_notify_failure(struct engine_stream *st)
 				   &e);
 	else {
 		text = call_message(&st->pending);
-		(void)err_set(&e, CODE_ENGINE_REFUSED, "Docker engine: %s: %ld %s", what,
+		(void)err_set(&e, CODE_ENGINE_REFUSED, "Docker daemon: %s: %ld %s", what,
 			      st->status, text);
 	}
 	engine_stream_notify(st, STREAM_FAILED, e.msg);
@@ -409,7 +409,7 @@ int streams_run_once(struct streams *s, int timeout_ms, struct err *e)
 		code = pump(s);
 	if (code != CURLM_OK)
 		return err_set(e, CODE_ENGINE_GONE,
-			       "cannot wait for the Docker engine: %s",
+			       "cannot wait for the Docker daemon: %s",
 			       curl_multi_strerror(code));
 	return (int)s->len;
 }

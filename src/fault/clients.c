@@ -228,7 +228,7 @@ static const struct action_row stop_client_row = {
 	.type.order = 300,
 	.type.sentence = {"client[member: {member}] of {workload} stopped",
 			  "{workload}: клиент[member: {member}] остановлен"},
-	.help = "end clients of a workload in order: a consumer commits and leaves its group, a producer waits for its acknowledgements",
+	.help = "shut down clients of a workload gracefully: a consumer commits and leaves its group, a producer waits for its acknowledgements",
 	CLIENT_END_ROW,
 };
 ACTION_REGISTER(stop_client_row)

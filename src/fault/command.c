@@ -154,10 +154,10 @@ int undo_command(struct undo_job *job, struct err *e)
 	host_tail(&script, command);
 	free(command);
 	if (rc == 0)
-		undo_append_text(job, "command undone by '%s': %s", strbuf_text(&script),
-				 strbuf_text(&said));
+		undo_append_text(job, "command reverted by '%s': %s",
+				 strbuf_text(&script), strbuf_text(&said));
 	else
-		err_wrap(e, "cannot undo by '%s'", strbuf_text(&script));
+		err_wrap(e, "cannot revert by '%s'", strbuf_text(&script));
 	strbuf_release(&script);
 	strbuf_release(&said);
 	return rc;

@@ -98,7 +98,7 @@ static int engine_suits(const struct action_row *row, const struct topology *t,
 				"host '%s' has no '%s': add the command to it, in the hosts file or under 'cluster: hosts'%s",
 				h->name, engine_command_key(missing),
 				missing == ENGINE_STARTED
-					? "; kchaos must be able to start the engine again"
+					? "; kchaos must be able to start the Docker daemon again"
 					: "");
 	}
 	return 0;
@@ -178,7 +178,7 @@ static int engine_change(struct engine_task *t, struct err *e)
 		if (clock_now(t->clock) >= until && rc == 0)
 			return err_set(
 				e, CODE_NO_EFFECT,
-				"no effect: the engine of host '%s' %s %s after '%s'",
+				"no effect: the Docker daemon of host '%s' %s %s after '%s'",
 				t->name,
 				t->to == ENGINE_STARTED ? "does not answer"
 							: "still answers",
@@ -270,7 +270,8 @@ static void engine_add_task(struct engine_action *t, int32_t host, int64_t timeo
 		if (t->tasks[i].host == host)
 			return;
 	if (cluster_engine_answers(t->ctx->cluster, host) == (t->to == ENGINE_STARTED)) {
-		strbuf_addf(t->text, "; the engine of host '%s' is so already", h->name);
+		strbuf_addf(t->text, "; the Docker daemon of host '%s' is so already",
+			    h->name);
 		return;
 	}
 	*GROW(t->tasks, t->len) = (struct engine_task){.cluster = t->ctx->cluster,
@@ -318,7 +319,7 @@ static int engine_run_tasks(struct engine_action *t, struct err *e)
 
 		if (!task->is_done)
 			continue;
-		strbuf_addf(t->text, "; the engine of host '%s' %s", task->name,
+		strbuf_addf(t->text, "; the Docker daemon of host '%s' %s", task->name,
 			    t->to == ENGINE_STARTED ? "answers"
 						    : "does not answer any more");
 		if (task->effective_ns > t->result->effective_ns) /* NEVER is the least */
@@ -442,7 +443,8 @@ int undo_engine(struct undo_job *job, struct err *e)
 	if (start.host == NO_HOST || !cluster_engine_answers(job->cluster, start.host)) {
 		rc = engine_change(&start, e);
 		if (rc == 0)
-			undo_append_text(job, "the engine of host '%s' started again",
+			undo_append_text(job,
+					 "the Docker daemon of host '%s' started again",
 					 in.host);
 	}
 	engine_undo_entry_release(&in);

@@ -190,7 +190,7 @@ static int fail_database_node(struct node_job *job, struct err *e)
 	if (refuses < 0)
 		return database_stop(
 			job,
-			"it is no PostgreSQL, MySQL or MariaDB that kchaos can log in to",
+			"it is no PostgreSQL, MySQL or MariaDB that kchaos has credentials for",
 			e);
 	if (refuses)
 		return err_set(e, CODE_NO_EFFECT, "no effect: %s is read-only already",
@@ -283,7 +283,7 @@ static const struct action_row fail_database_row = {
 	.type.sentence = {"database {0} made to fail", "{0}: отказ базы данных"},
 	.help = "let PostgreSQL, MySQL or MariaDB refuse writes, also on open connections; any other service is stopped",
 	.needs =
-		"the administrator's login in the service's environment; without it, the service is stopped",
+		"the administrator's credentials in the service's environment; without them, the service is stopped",
 	.proven =
 		"the database reports that it is read-only, or Docker that the container has exited",
 	.undone = "the database accepts writes again, or the service is started again",

@@ -52,11 +52,11 @@ static int heal_call_undo(struct healing *h, struct undo_job *job, struct err *e
 
 	if (!n && in->node != NO_NODE) /* it may be on a host that does not respond */
 		return missing ? err_set(e, CODE_STILL_TO_UNDO,
-					 "still to undo: '%s' of node %d: %s",
+					 "still to revert: '%s' of node %d: %s",
 					 undo_name(in->undo), (int)in->node, missing)
 			       : 0;
 	if (n && ids_has(&h->away, n->host))
-		rc = err_set(e, CODE_STILL_TO_UNDO, "its engine does not answer");
+		rc = err_set(e, CODE_STILL_TO_UNDO, "its Docker daemon does not answer");
 	else if (n && cluster_inspect(h->cluster, n, &job->before, e) < 0)
 		rc = -1;
 	else
@@ -65,7 +65,7 @@ static int heal_call_undo(struct healing *h, struct undo_job *job, struct err *e
 		return rc;
 	if (cluster_engine_is_away(e))
 		ids_add(&h->away, n->host);
-	return err_wrap(e, "still to undo: '%s' of %s on host %s", undo_name(in->undo),
+	return err_wrap(e, "still to revert: '%s' of %s on host %s", undo_name(in->undo),
 			node_short_name(n).text, host->name);
 }
 
@@ -337,7 +337,7 @@ void heal_await_inflight(struct cluster *c, struct journal *j, heal_fn *on_step,
 	if (ns <= 0)
 		return;
 	(void)snprintf(text, sizeof(text),
-		       "waiting for the last requests to the Docker engine, at most %s",
+		       "waiting for the last requests to the Docker daemon, at most %s",
 		       DURATION_TEXT(ns));
 	if (on_step)
 		on_step(arg, NO_NODE, false, text);

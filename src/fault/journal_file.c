@@ -265,7 +265,7 @@ void journal_file_close(struct journal_file *f, bool remove)
 {
 	if (remove && unlink(f->path) != 0)
 		log_warning(CODE_JOURNAL_BEHIND, "journal",
-			    "cannot remove '%s', continuing; nothing is left to undo",
+			    "cannot remove '%s', continuing; nothing is left to revert",
 			    f->path);
 	(void)close(f->fd); /* each line was synced when it was written */
 	free(f->path);

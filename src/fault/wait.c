@@ -34,7 +34,7 @@ static int wait_for_reassignments(const struct action_ctx *ctx, int64_t limit_ns
 		if (clock_now(ctx->clock) >= until)
 			return err_set(
 				e, CODE_IN_VAIN,
-				"waited %s in vain: a reassignment is in progress; one of its brokers is down or slow",
+				"timed out after %s: a reassignment is in progress; one of its brokers is down or slow",
 				DURATION_TEXT(limit_ns));
 		if (action_sleep(ctx, clock_now(ctx->clock) + POLL_NS, e) < 0)
 			break;

@@ -49,10 +49,10 @@ const struct glossary_row client_exceptions[] = {
 	{"AuthenticationException",
 	 "SslAuthenticationException|AuthenticationFailedError|"
 	 "AuthenticationMethodNotSupported",
-	 "the login or the TLS handshake failed; check the mechanism, the credentials and the "
+	 "authentication or the TLS handshake failed; check the mechanism, the credentials and the "
 	 "certificates"},
 	{"AuthorizationException", "AuthorizationError",
-	 "the login has no permission for this request"},
+	 "the user has no permission for this request"},
 	{"SerializationException", "RecordDeserializationException",
 	 "Java: a key or value could not be turned into bytes, or back; this does not depend on "
 	 "the cluster"},

@@ -61,7 +61,7 @@ static const struct advice {
 	 "a repair of the disk and a restart of the broker; other replicas take over in the meantime"},
 	{"_MSG_TIMED_OUT",
 	 "producing: no acknowledgement within message.timeout.ms; the record may be written",
-	 "a leader that responds; the read-back at the end of the run shows which of these records exist"},
+	 "a leader that responds; the verification at the end of the run shows which of these records exist"},
 	{"_TRANSPORT",
 	 "all pending requests of the connection; they may have been executed",
 	 "the client, which reconnects with increasing pauses between its attempts"},

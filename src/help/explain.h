@@ -27,7 +27,8 @@ void explain_all(const struct terms *t, int width, struct strbuf *out);
 /* What a run of the scenario does, in the order in which it does it. */
 void explain_plan(const struct plan *p, int width, struct strbuf *out);
 
-/* Name and `about` of each scenario that can be run by its name. Reads their files. */
-void explain_known_scenarios(int width, struct strbuf *out);
+/* The scenarios that can be run by their names: the first ones to try with their titles, the others
+ * by name; or `in_full`, each with its `about`. Reads their files. */
+void explain_known_scenarios(int width, bool in_full, struct strbuf *out);
 
 #endif

@@ -112,7 +112,8 @@ static void explain_selector(const struct plan_printer *t, const char *text,
 	for (size_t i = 0; i < s.len; i++)
 		for (const struct selector_row *w = selector_rows; w->name; w++)
 			if (w->kind == s.terms[i].kind) {
-				explain_print(t, indent, "%s: %s", w->usage, w->help);
+				explain_print(t, indent, "%s: %s",
+					      selector_title(w->kind), w->help);
 				break;
 			}
 	selector_release(&s);
@@ -161,7 +162,11 @@ static void explain_phase_length(const struct phase_plan *p, struct strbuf *out)
 {
 	const struct until_plan *u = &p->until;
 
-	if (u->kind)
+	if (u->kind && strcmp(u->kind, "served") == 0)
+		strbuf_addf(out, "until %s %s available again, at most %s", u->want,
+			    strcmp(u->want, "all") == 0 ? "clients are" : "is",
+			    DURATION_TEXT(u->timeout_ns));
+	else if (u->kind)
 		strbuf_addf(out, "until %s %s, at most %s", u->kind, u->want,
 			    DURATION_TEXT(u->timeout_ns));
 	else

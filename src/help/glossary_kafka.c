@@ -19,7 +19,7 @@ const struct glossary_row kafka_concepts[] = {
 	 "replaced"},
 	{"ZooKeeper", NULL,
 	 "the servers that kept a cluster's metadata before KRaft; Kafka 4 has dropped them. "
-	 "--nodes puts a KRaft cluster in the place of brokers that use ZooKeeper"},
+	 "--nodes puts a KRaft cluster instead of brokers that use ZooKeeper"},
 	{"quorum", "KRaft|Raft",
 	 "the controllers, which elect the active controller and store each change of the "
 	 "metadata by majority. Three controllers survive the loss of one, five the loss of two. "
@@ -64,8 +64,8 @@ const struct glossary_row kafka_concepts[] = {
 	 "brokers send heartbeats to the controller, consumers to their coordinator. One that "
 	 "sends none for the length of its session counts as dead: by default 9 s for a broker, "
 	 "45 s for a consumer"},
-	{"controlled shutdown", "shutdown|orderly|clean shutdown",
-	 "how a broker ends on SIGTERM: the controller first moves its leaderships to other "
+	{"graceful shutdown", "controlled shutdown|graceful|gracefully|shutdown|orderly|clean shutdown",
+	 "Kafka's controlled shutdown, on SIGTERM: the controller first moves its leaderships to other "
 	 "brokers, so clients hardly wait. A killed broker cannot do this"},
 	{"rack", NULL,
 	 "a group of nodes that may fail together (broker.rack); Kafka spreads the replicas of a "
@@ -188,7 +188,7 @@ const struct glossary_row kafka_concepts[] = {
 	 "SyncGroup|ConsumerGroupHeartbeat|StreamsGroupHeartbeat|ShareGroupHeartbeat|ShareFetch|"
 	 "ShareAcknowledge",
 	 "the name of a request in Kafka's protocol. A client asks what a broker supports "
-	 "(ApiVersions) and logs in (SaslHandshake). A producer gets its id (InitProducerId), "
+	 "(ApiVersions) and authenticates (SaslHandshake). A producer gets its id (InitProducerId), "
 	 "writes (Produce) and ends transactions (EndTxn). A consumer takes its place in a group "
 	 "(JoinGroup and SyncGroup, or ConsumerGroupHeartbeat), reads (Fetch) and commits "
 	 "(OffsetCommit, or TxnOffsetCommit in a transaction). A share group has requests of its "
@@ -227,12 +227,12 @@ const struct glossary_row kafka_concepts[] = {
 	{"fatal error", "fatal",
 	 "an error after which a client cannot go on and must be replaced by a new one"},
 	{"SASL", "TLS|SSL",
-	 "TLS (in settings: SSL) encrypts the connections to Kafka; SASL is how a client logs in"},
-	{"login", "OAUTHBEARER|SCRAM|PLAIN",
+	 "TLS (in settings: SSL) encrypts the connections to Kafka; SASL is how a client authenticates"},
+	{"authentication", "login|credentials|OAUTHBEARER|SCRAM|PLAIN",
 	 "the credentials with which kchaos connects to a secured cluster (--client-config): a "
 	 "certificate, a password (PLAIN, SCRAM) or a token (OAUTHBEARER)"},
 	{"ACL", "DescribeConfigs",
-	 "a right of a login. To read a cluster's state, kchaos needs Describe and "
+	 "a right of a user. To read a cluster's state, kchaos needs Describe and "
 	 "DescribeConfigs on the cluster and its topics"},
 	{"backoff", NULL,
 	 "the pause before something that has failed is tried again; it often grows with each "

@@ -20,17 +20,17 @@ const struct glossary_row result_concepts[] = {
 	 "such as a container that has exited"},
 	{"ids", "id|stage|accepted|refused|arrived|drained",
 	 "each request to an application can carry an id, which must arrive at the stages under "
-	 "`arrives`. A request that was served is accepted; its id is lost if a stage lacks it "
+	 "`arrives`. A request that succeeded is accepted; its id is lost if a stage lacks it "
 	 "after the application has drained"},
 	{"checklist", "tried|not tried|known bugs|poison record",
 	 "each known bug of an application is found, tried and not found, or not tried; PASS says "
 	 "nothing about the last kind. A poison record is one that cannot be parsed"},
-	{"reverted", "undone",
+	{"reverted", "revert|undone",
 	 "a fault was ended, and what it had changed was restored"},
 	{"workload", "load",
 	 "a producer, a consumer, or a client that sends requests, which uses the cluster during "
 	 "a run and is measured"},
-	{"plane", "operation",
+	{"operation", "plane",
 	 "the kind of request that a workload sends, such as produce, consume or admin; each can "
 	 "fail while the others work"},
 	{"selector", NULL,
@@ -44,17 +44,17 @@ const struct glossary_row result_concepts[] = {
 	{"Compose file", "Compose|project",
 	 "the file of `docker compose` that defines the cluster; its containers share the name "
 	 "of a project"},
-	{"engine", "Docker daemon|daemon|host",
-	 "the Docker daemon that runs the containers; a host is a machine that has one"},
+	{"Docker daemon", "engine|daemon|host",
+	 "the program that runs the containers; a host is a machine that has one"},
 	{"SIGKILL", "SIGTERM",
-	 "SIGTERM asks a process to end in order (stop); SIGKILL ends it at once, as a crash "
+	 "SIGTERM asks a process to shut down gracefully (stop); SIGKILL ends it at once, as a crash "
 	 "does (kill)"},
 	{"crash", NULL,
 	 "a process ends at once, without handing anything over; `kill` does this"},
 	{"warm-up", NULL,
 	 "before the first phase the workloads run until their latency is stable; this time is "
 	 "not measured"},
-	{"companion", NULL,
+	{"other service", "companion",
 	 "a service of the Compose file that is no Kafka node, such as your application"},
 	{"ledger", NULL,
 	 "the file in which kchaos notes each record of a workload: when it was due, and what "
@@ -65,11 +65,11 @@ const struct glossary_row result_concepts[] = {
 	{"due", "scheduled|demand|schedule",
 	 "records and requests are due at fixed times, whatever the cluster does; so an outage "
 	 "cannot hide by slowing down the load"},
-	{"served in time", "in time|availability|available",
-	 "a record or request is served in time if it succeeds within late_after of the time at "
+	{"succeeded in time", "served|served in time|in time|availability|available",
+	 "a record or request succeeded in time if it completed within late_after of the time at "
 	 "which it was due; availability is the share of these"},
 	{"outage", "out|window|unavailable|longest outage|longest",
-	 "a time in which a partition (for some requests: a broker, or the cluster) served "
+	 "a time in which a partition (for some requests: a broker, or the cluster) completed "
 	 "nothing in time: from the last success to the next one. `kchaos report` lists outages, "
 	 "each with its reason"},
 	{"partly unavailable", "any out|at least partly unavailable",
@@ -79,7 +79,7 @@ const struct glossary_row result_concepts[] = {
 	 "the time in which all partitions of a workload had an outage"},
 	{"some brokers silent", NULL,
 	 "one broker did not answer requests while another did, so a client that knows several "
-	 "was served"},
+	 "kept working"},
 	{"idle", NULL,
 	 "nothing was due for a workload in this time, so it shows neither an outage nor that "
 	 "the cluster worked"},
@@ -110,11 +110,14 @@ const struct glossary_row result_concepts[] = {
 	 "leader`; the cause is the action that led to this state; the evidence is what was "
 	 "observed"},
 	{"share", NULL,
-	 "the parts of an outage: first the cluster cannot serve, then the client needs time to "
-	 "notice that it can again"},
-	{"artefact", NULL,
+	 "the parts of an outage: first the cluster is unavailable, then the client needs time to "
+	 "notice that it is back"},
+	{"known defect", "artefact",
 	 "a known defect or delay of the client library, which shows in the results although "
 	 "the cluster is not its cause"},
+	{"recovery of a client", "client recovery",
+	 "the rest of an outage after the cluster is available again; in JSON and CSV this reason "
+	 "is `client artefact`"},
 	{"load generator", "generator",
 	 "the part of kchaos that sends records and requests; if it cannot keep up, the results "
 	 "say nothing about the cluster"},
@@ -133,12 +136,17 @@ const struct glossary_row result_concepts[] = {
 	 "the time from the start of the first phase to the end of the last one; results cover "
 	 "only this time"},
 	/* records */
-	{"settlement", "settled|reconciliation",
+	{"verification", "verified|settlement|read-back|settled|reconciliation",
 	 "the comparison of all records that were sent with those that are in the topics at the "
 	 "end. It finds lost, duplicated and reordered records"},
-	{"read-back", NULL,
-	 "after all faults are reverted, kchaos reads each partition from its first to its last "
-	 "record, for the settlement"},
+	{"abandoned", "given up",
+	 "a record that was not acknowledged, not sent again by its client, and is not in the log"},
+	{"duplicate", "doubled|stored twice|processed twice",
+	 "a further copy of a record: a producer sent it again, or a consumer processed it again"},
+	{"finding", "bug",
+	 "a problem that a run has shown; findings are listed in order of damage"},
+	{"not seen", NULL,
+	 "what `kchaos check` could not observe; a PASS says nothing about it"},
 	{"identical", NULL,
 	 "the log files of a partition's replicas are equal byte for byte, up to the high "
 	 "watermark"},
@@ -181,8 +189,8 @@ const struct glossary_row result_concepts[] = {
 	{"blocking", "blocked|block",
 	 "the partitions that make a stop unsafe, because they would be offline or refuse "
 	 "acks=all"},
-	{"remedy", NULL,
-	 "the change after which an unsafe stop is safe, such as one more replica or a lower "
+	{"fix", "remedy",
+	 "the change that removes a finding or makes a stop safe, such as one more replica or a lower "
 	 "min.insync.replicas"},
 	{"restart order", "order|batch|batches",
 	 "`kchaos what-if --order` lists the nodes in batches that can be down together, the "

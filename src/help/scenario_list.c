@@ -4,7 +4,12 @@
 #include "scenario/scenario.h"
 #include "yaml/diag.h"
 
-static void scenario_list_add(struct table *t, const char *name)
+static const char first_scenarios[] =
+	"acks-compare|acks1-loss|chaos-storm|consumer-dies|controller-outage|disk-full|"
+	"homework|leader-kill|load-test|majority-outage|minority-kill|minority-outage|"
+	"one-broker|power-cut|rolling-restart|slow-network|split-brain|transactions";
+
+static void scenario_list_add(struct table *t, const char *name, bool in_full)
 {
 	struct err ignored = {0};
 	char *path = scenario_find(name, &ignored);
@@ -17,21 +22,26 @@ static void scenario_list_add(struct table *t, const char *name)
 	if (scenario_load_adopted(&s, path, &d) < 0)
 		table_add(t, "has errors; `kchaos validate %s` lists them", name);
 	else
-		TABLE_ADD(t,
-			  *s.plan.about ? s.plan.about : plan_title_in(&s.plan, LANG_EN));
+		TABLE_ADD(t, in_full && *s.plan.about ? s.plan.about
+						      : plan_title_in(&s.plan, LANG_EN));
 	scenario_release(&s);
 	diags_release(&d);
 	free(path);
 }
 
-void explain_known_scenarios(int width, struct strbuf *out)
+void explain_known_scenarios(int width, bool in_full, struct strbuf *out)
 {
 	struct text_list names = scenario_names();
 	struct table t = {.align = "ll"};
+	struct strbuf others = STRBUF_INIT;
 	size_t begin = out->len;
 
 	for (size_t i = 0; i < names.len; i++)
-		scenario_list_add(&t, names.items[i]);
+		if (in_full || term_names_have(first_scenarios, names.items[i]))
+			scenario_list_add(&t, names.items[i], in_full);
+		else
+			strbuf_addf(&others, "%s%s", others.len ? ", " : "",
+				    names.items[i]);
 	if (t.len) {
 		strbuf_addstr(
 			out,
@@ -39,6 +49,12 @@ void explain_known_scenarios(int width, struct strbuf *out)
 		table_print(&t, 2, layout_columns(width), out);
 		strbuf_addch(out, '\n');
 	}
+	if (others.len) {
+		strbuf_addstr(out, "more (`kchaos run -v` describes all):\n  ");
+		layout_wrap(out, strbuf_text(&others), 2, 2, layout_columns(width));
+		strbuf_addch(out, '\n');
+	}
+	strbuf_release(&others);
 	layout_clean(out, begin);
 	text_list_release(&names);
 }

@@ -166,8 +166,7 @@ void template_add_project(int nodes, const struct text_list *merge,
 		&lines,
 		"\ncluster:\n  services: all    # also those whose images must be pulled\n");
 	if (nodes)
-		strbuf_addf(&lines,
-			    "  nodes: %d         # in the place of the file's Kafka\n",
+		strbuf_addf(&lines, "  nodes: %d         # instead of the file's Kafka\n",
 			    nodes);
 	for (size_t i = 0; i < merge->len; i++) {
 		strbuf_addstr(&lines, i ? "" : "  merge: [");

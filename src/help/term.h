@@ -18,7 +18,8 @@
 	X(EXPECTATION, "expectation",                                                    \
 	  "a condition that decides the verdict, under `expect:`")                       \
 	X(SECTION, "section", "a mapping of the scenario file, with its keys")           \
-	X(OPERATION, "plane", "a type of client operation that is measured separately")  \
+	X(OPERATION, "operation",                                                        \
+	  "what a client does, measured separately; key `plane`")                        \
 	X(ANSWER, "answer", "what answers a question of the scenario, under `answer:`")  \
 	X(SETTING, "setting", "a setting of Kafka or of its clients")                    \
 	X(REASON, "reason", "the cause of an outage")                                    \

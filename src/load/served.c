@@ -127,7 +127,7 @@ static bool workload_is_served(const struct load *l, struct running_workload *r,
 	if (!is_good && seen && why.len)
 		strbuf_addstr(seen, strbuf_text(&why));
 	else if (!is_good && seen)
-		strbuf_addf(seen, "served again for %s only", DURATION_TEXT(calm_ns));
+		strbuf_addf(seen, "available again for %s only", DURATION_TEXT(calm_ns));
 	strbuf_release(&why);
 	return is_good;
 }

@@ -27,7 +27,7 @@ enum old_kind old_kind_of(const struct service *s);
 /* Has it the label that keeps it out of the tested cluster? */
 bool service_is_excluded(const struct service *s);
 
-#define OLD_KAFKA_ADVICE ": '--nodes 3' puts one in its place"
+#define OLD_KAFKA_ADVICE ": '--nodes 3' starts one instead"
 
 /* Is the image one of a broker, which has Kafka's tools? */
 bool image_is_of_kafka(const char *image /* or NULL */);

@@ -98,7 +98,7 @@ static const char *listener_obstacle(const struct old_broker *b,
 	if (b->kind == OLD_REDPANDA)
 		return "Redpanda keeps its users itself";
 	if (image_maker_of(b->service->spec.image) == &maker_bitnami)
-		return "Bitnami's image makes the logins and finds the certificates itself";
+		return "Bitnami's image sets up authentication and finds the certificates itself";
 	if (l->protocol == SECURITY_SSL)
 		return NULL;
 	if (!mechanisms || !names_has(mechanisms, "PLAIN"))
@@ -161,7 +161,7 @@ static void find_secure_entrance(struct replacing *x, const struct old_broker *b
 	else if (!is_among_brokers_only(b, l) && !has_plain_client_listener(b))
 		diags_report(
 			x->reader->diags, CODE_NOT_REPLACEABLE, b->service->at,
-			"listener '%s' of service '%s' (%s) cannot be carried over to new nodes: %s; test with a PLAINTEXT listener in its place",
+			"listener '%s' of service '%s' (%s) cannot be carried over to new nodes: %s; test with a PLAINTEXT listener instead",
 			l->name, b->service->name, security_protocol_name(l->protocol),
 			why);
 }

@@ -232,11 +232,12 @@ static int security_add_user(struct node_files *files, const struct kafka_node *
 		pair_list_set(settings, "sasl.username", found.username);
 		pair_list_set(settings, "sasl.password", found.password);
 	} else {
-		rc = err_set(e, CODE_CLIENT_SECURITY,
-			     "listener '%s' of service '%s' asks for a login, and the "
-			     "node's settings name no user: name a client configuration "
-			     "with --client-config FILE or 'cluster: client:'",
-			     listener, n->service->name);
+		rc = err_set(
+			e, CODE_CLIENT_SECURITY,
+			"listener '%s' of service '%s' requires authentication, and the "
+			"node's settings name no user: name a client configuration "
+			"with --client-config FILE or 'cluster: client:'",
+			listener, n->service->name);
 	}
 	client_security_release(&found);
 	return rc;
@@ -333,7 +334,7 @@ static int find_controller_login(const struct node_set *set, const struct kafka_
 	    0)
 		return err_wrap(
 			e,
-			"the controller's settings have no login that kchaos can read");
+			"the controller's settings have no credentials that kchaos can read");
 	return 0;
 }
 

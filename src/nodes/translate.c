@@ -214,7 +214,7 @@ int service_check_next_image(const struct service *s, const char *image, struct 
 		return 0;
 	return err_set(
 		e, CODE_ACTION_VALUE,
-		"a node of '%s' cannot restart with '%s': %s; start the cluster with an image of that maker (--image)",
+		"a node of '%s' cannot restart with '%s': %s; start the cluster with an image of that vendor (--image)",
 		s->spec.image, image, why);
 }
 

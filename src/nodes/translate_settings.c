@@ -395,7 +395,7 @@ static void refuse_secured_in(struct translation *t, const struct kafka_node *n,
 		    protocol != SECURITY_PLAINTEXT)
 			translation_refuse(
 				t,
-				"listener '%.40s' has TLS or a login, which each image sets up in its own way; write the file for the new image",
+				"listener '%.40s' has TLS or authentication, which each image sets up in its own way; write the file for the new image",
 				name);
 		free(name);
 	}

@@ -18,7 +18,7 @@ void translation_refuse(struct translation *t, const char *fmt, ...)
 	va_end(ap);
 	diags_report(
 		t->reader->diags, CODE_COMPOSE_UNSUPPORTED, translation_place(t),
-		"cannot translate from %s to %s: %s, or take an image of the same maker",
+		"cannot translate from %s to %s: %s, or take an image of the same vendor",
 		t->from->images[0], t->to->images[0], strbuf_text(&why));
 	strbuf_release(&why);
 }

@@ -40,7 +40,7 @@ static int engine_watch_start_hosts(struct engine_watch *w,
 	}
 	for (size_t i = 0; i < n; i++)
 		if (host_watch_wait(w->hosts[i], e) < 0)
-			return err_wrap(e, "cannot watch the engine");
+			return err_wrap(e, "cannot watch the Docker daemon");
 	return 0;
 }
 
@@ -83,7 +83,7 @@ char *engine_watch_list_unresponsive(struct engine_watch *w)
 		if (!host_watch_is_unresponsive(w->hosts[i]))
 			continue;
 		strbuf_addf(&out, "%s%s%s", out.len ? ", " : "",
-			    hosts->len ? "host " : "the engine",
+			    hosts->len ? "host " : "the Docker daemon",
 			    hosts->len ? hosts->at[i].name : "");
 	}
 	return out.len ? strbuf_detach(&out) : NULL;

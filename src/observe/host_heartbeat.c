@@ -187,9 +187,9 @@ int host_heartbeat_start(struct host_heartbeat *p, struct err *e)
 	host_heartbeat_measure_clock(p);
 	errno = pthread_create(&p->thread, NULL, host_heartbeat_run, p);
 	p->is_running = errno == 0;
-	return p->is_running
-		       ? 0
-		       : err_set_errno(e, CODE_NO_RESOURCE, "cannot ask the engine");
+	return p->is_running ? 0
+			     : err_set_errno(e, CODE_NO_RESOURCE,
+					     "cannot ask the Docker daemon");
 }
 
 void host_heartbeat_free(struct host_heartbeat *p)

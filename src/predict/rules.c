@@ -221,7 +221,7 @@ const struct rule rules[RULE_COUNT] = {
 		"a member of a consumer group is killed", "it is not static",
 		"its partitions are not read until its session has ended and others get them"},
 	[RULE_MEMBER_STOPS] = {"member-stops", TAKES_MS(100, 3000), "GroupMetadataManager", RULE_SEEN,
-		"a member of a consumer group is stopped in an orderly way", "it is not static",
+		"a member of a consumer group is shut down gracefully", "it is not static",
 		"others get its partitions"},
 	[RULE_MEMBER_JOINS] = {"member-joins", FOLLOWS(after_member_joins), "GroupMetadataManager", RULE_SEEN,
 		"a member joins a consumer group", "",
@@ -261,7 +261,7 @@ const struct rule rules[RULE_COUNT] = {
 		"records are late; the slower it is, the likelier its connections stall as in a network partition"},
 	[RULE_CONNECTIONS_RETRY] = {"connections-retry", FOLLOWS(after_packet_loss), "TCP", RULE_KNOWN,
 		"a network partition ends", "data was on its way when it began",
-		"connections work again at this time, doubled for each retry"},
+		"connections work again at this time, twice as long for each retry"},
 	[RULE_RETURNING_REPLICA] = {"returning-replica", AT_ONCE, "Partition", RULE_KNOWN,
 		"a broker that was cut off is unfenced", "the network partition was shorter than replica.lag.time.max.ms",
 		"acks=all waits until its connections work again"},
@@ -343,7 +343,7 @@ static void series_markdown(struct strbuf *out)
 {
 	strbuf_addstr(
 		out,
-		"| Kafka | eligible leader replicas | a broker restarted after an orderly stop waits for its old session | a dead broker is fenced after |\n"
+		"| Kafka | eligible leader replicas | a broker restarted after a graceful shutdown waits for its old session | a dead broker is fenced after |\n"
 		"| --- | --- | --- | --- |\n");
 	for (size_t i = 0; i < KAFKA_SERIES; i++) {
 		const struct kafka_series_row *row = &kafka_series_rows[i];

@@ -112,7 +112,7 @@ int running_end_in_sync(struct running_scenario *r, struct err *e)
 	else if (rc == 0 && missing.len > 0)
 		log_warning(
 			CODE_ISR_INCOMPLETE, "run",
-			"not all replicas were in sync within %g s; the read-back starts nevertheless",
+			"not all replicas were in sync within %g s; the verification starts nevertheless",
 			ns_to_s(AFTER_NS));
 	strbuf_release(&missing);
 	return rc;

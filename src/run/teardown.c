@@ -136,7 +136,7 @@ static int wait_for_replicas(struct running_scenario *r, bool is_healed, struct 
 		return running_end_in_sync(r, e);
 	log_warning(
 		CODE_ISR_INCOMPLETE, "run",
-		"not all faults could be reverted, because %s does not respond; the read-back starts nevertheless",
+		"not all faults could be reverted, because %s does not respond; the verification starts nevertheless",
 		unresponsive);
 	free(unresponsive);
 	return 0;

@@ -105,7 +105,7 @@ static bool await_engines(struct timed_task *task)
 			return false;
 		clock_sleep_until(clock, clock_now(clock) + UNRESPONSIVE_POLL_NS);
 	}
-	strbuf_addf(&task->text, "%s%s too late, for an engine did not answer",
+	strbuf_addf(&task->text, "%s%s too late, for a Docker daemon did not answer",
 		    task->text.len ? "; " : "",
 		    DURATION_TEXT(clock_now(clock) - task->at_ns));
 	return true;

@@ -61,7 +61,7 @@ static int existing_await(struct running_scenario *r, size_t index, struct err *
 	return is_there
 		       ? 0
 		       : err_set(e, CODE_EXISTING_TOPIC,
-				 "topic '%s' has 'existing: true', but project '%s' has no such topic, or the login may not see it: correct the name, or leave out 'existing' to let the run create it",
+				 "topic '%s' has 'existing: true', but project '%s' has no such topic, or the user may not see it: correct the name, or leave out 'existing' to let the run create it",
 				 name, r->topology->project);
 }
 
@@ -97,7 +97,7 @@ static int existing_describe(struct running_scenario *r, size_t index, struct er
 	rc = found && found->n_partitions && found->configs_told
 		     ? existing_read(r, t, found, e)
 		     : err_set(e, CODE_EXISTING_TOPIC,
-			       "no broker reports the partitions and settings of topic '%s': check that the login may describe it",
+			       "no broker reports the partitions and settings of topic '%s': check that the user may describe it",
 			       t->name);
 	description_release(&d);
 	return rc;

@@ -96,7 +96,7 @@ static bool check_plane_has_users(const struct expect_parser *r, const char *ope
 			"'%s' requires a workload with a 'rate', but the producing workload has 'records'",
 			r->row->name);
 	return expect_report_error(
-		r, "plane", "no workload measures the plane '%s'%s", operation,
+		r, "plane", "no workload measures the operation '%s'%s", operation,
 		strcmp(operation, "produce") == 0 ? " (acks 0 is never answered)" : "");
 }
 
@@ -117,7 +117,8 @@ static bool expect_check_node(const struct expect_parser *r)
 	if (operation != OPERATION_COUNT && operation_targets(operation) == TARGETS_NODES)
 		return true;
 	return expect_report_error(
-		r, "node", "the plane '%s' does not ask each broker for itself", name);
+		r, "node", "the operation '%s' does not ask each broker for itself",
+		name);
 }
 
 static bool expect_check_partition(const struct expect_parser *r,
@@ -134,7 +135,7 @@ static bool expect_check_partition(const struct expect_parser *r,
 	if (operation_targets(workload_operation(w)) != TARGETS_PARTITIONS)
 		return expect_report_error(
 			r, "partition",
-			"workload '%s' is about the plane '%s', which has no "
+			"workload '%s' is about the operation '%s', which has no "
 			"partitions",
 			w->name, workload_operation_name(w));
 	t = plan_topic(r->b->plan, w->topic);
@@ -182,7 +183,7 @@ static bool expect_set_operation(struct expect_parser *r, const struct workload_
 	if (ynode_get(r->value, "plane") &&
 	    strcmp(operation, workload_operation_name(w)) != 0)
 		return expect_report_error(
-			r, "plane", "workload '%s' is about the plane '%s', not '%s'",
+			r, "plane", "workload '%s' is about the operation '%s', not '%s'",
 			w->name, workload_operation_name(w), operation);
 	if (!is_measured(w))
 		return expect_report_error(

@@ -36,18 +36,18 @@ static void check_engine(struct build *b, const struct ynode *map, const struct 
 	    strchr(h->engine, ' '))
 		diags_report(
 			b->diags, CODE_HOST_ENTRY, at,
-			"'%s' is no engine's address: unix:///PATH, tcp://HOST:PORT or "
+			"'%s' is no Docker daemon's address: unix:///PATH, tcp://HOST:PORT or "
 			"ssh://[USER@]HOST[:PORT]",
 			h->engine);
 	for (size_t i = 0; i < others->len; i++)
 		if (others->at[i].engine && strcmp(others->at[i].engine, h->engine) == 0)
 			diags_report(
 				b->diags, CODE_HOST_ENTRY, at,
-				"host '%s' has the same Docker engine: each host requires its own",
+				"host '%s' has the same Docker daemon: each host requires its own",
 				others->at[i].name);
 	if (h->tls && !str_starts(h->engine, "tcp://"))
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_get(map, "tls"),
-			     "'tls' is for engines at tcp://, this one is at '%s'",
+			     "'tls' is for Docker daemons at tcp://, this one is at '%s'",
 			     h->engine);
 }
 

@@ -95,7 +95,7 @@ static bool check_aux_services(struct diags *d, const struct ynode *n,
 			continue;
 		can = aux_service_list_actions();
 		why = xasprintf(
-			"'%s' is for Kafka nodes, and '%.60s' is a companion; what "
+			"'%s' is for Kafka nodes, and '%.60s' is another service; what "
 			"can be done to those is %s",
 			row->type.name, aux_service->name, can);
 		ok = selector_report_error(

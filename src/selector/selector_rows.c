@@ -42,7 +42,7 @@ const struct selector_row selector_rows[] = {
 	 NULL},
 	{"broker-and-voter", "broker-and-voter [of SELECTOR]", SELECT_BROKER_AND_VOTER,
 	 SYNTAX_ROLE,
-	 "one broker and one voter, which are one node if a running node has both roles; the active controller is chosen last; of SELECTOR: its nodes, and a node that has only the role that they lack",
+	 "one broker and one voter, which are one node if a running node has both roles; the active controller is chosen last; with `of`: those nodes, and a node that has only the role that they lack",
 	 NULL},
 	{"isr-below-min", "isr-below-min of TOPIC", SELECT_ISR_BELOW_MIN, SYNTAX_TOPIC,
 	 "the smallest set of brokers whose failure puts a partition of the topic below min.insync.replicas; brokers already down count; the leader is chosen last",

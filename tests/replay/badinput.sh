@@ -33,10 +33,10 @@ scenario() { # NAME COMPOSE : a small valid scenario on a Compose file
 wants 2 "unknown command 'runn' \(did you mean 'run'\?\) \[K101\]$" runn x
 wants 2 "unknown option '--kepe' \(did you mean '--keep'\?\) \[K102\]$" run --kepe x
 wants 2 "requires SCENARIO.*\[K104\]$" run
-(cd "$top" && "$KCHAOS" run >"$work/out" 2>/dev/null)
+(cd "$top" && "$KCHAOS" run -v >"$work/out" 2>/dev/null)
 for file in "$top"/scenarios/*.yaml; do
 	name=$(basename "$file" .yaml)
-	check "run alone lists $name with its description" grep -qE "^  $name  +[A-Z]([^ ]* ){4}" "$work/out"
+	check "run -v lists $name with its description" grep -qE "^  $name  +[A-Z]([^ ]* ){4}" "$work/out"
 done
 wants 2 "no-such-scenario.*\[K202\]$" run no-such-scenario
 wants 2 "did you mean|minority-outage" run minority-outag
@@ -79,7 +79,7 @@ wants 2 "wrong.yaml:2:1: error: unknown key 'phasen'.*did you mean 'phases'.*\[K
 scenario fine "$top/compose/combined-3.yaml"
 export DOCKER_HOST=unix://$work/no-engine.sock
 wants 0 "ok" validate "$work/fine.yaml"
-wants 3 "cannot reach the Docker engine at unix://.*no-engine.sock.*\[K401\]$" run -o "$work/r1" "$work/fine.yaml"
+wants 3 "cannot reach the Docker daemon at unix://.*no-engine.sock.*\[K401\]$" run -o "$work/r1" "$work/fine.yaml"
 unset DOCKER_HOST
 export KAFKA_IMAGE=127.0.0.1:9/none:1
 wants 3 "127.0.0.1:9/none:1.*\[K408\]$" run -o "$work/r2" --project "$project" "$work/fine.yaml"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The manual pages are what mandoc has nothing against, and name every command, option, action and expectation.
+# The generated pages of docs/reference are up to date; KCHAOS_ACCEPT=1 writes them.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
 KCHAOS=${KCHAOS:-build/release/kchaos}
@@ -10,7 +11,7 @@ bad=0
 for page in kchaos kchaos-scenario kchaos-run; do
 	"$KCHAOS" manual "$page" >"$work/$page"
 	# Pages that are not installed are not found. As input: of a file's name mandoc takes what is behind a dot for a section.
-	if mandoc -T lint <"$work/$page" | grep -v 'referenced manual not found'; then
+	if { mandoc -T lint <"$work/$page" || true; } | grep -v 'referenced manual not found'; then
 		echo "not ok - $page has faults" && bad=1
 	else
 		echo "ok - mandoc has nothing against $page"
@@ -38,15 +39,19 @@ named kchaos-run outcome reason state
 for name in $("$KCHAOS" --help | awk '/^(examples|options):/ {next} /^[a-z].*:$/ {on = 1; next} /^$/ {on = 0} on && /^  [a-z]/ {print $1}'); do
 	grep -qE "^ +$name( |$)" "$work/kchaos.txt" || { echo "not ok - kchaos(1) does not name $name" && bad=1; }
 done
-# docs/reference/commands.md is the same pages, as Markdown.
-{
-	echo '<!-- made of the tables of the program: KCHAOS_ACCEPT=1 tests/replay/manual.sh -->'
-	for page in kchaos kchaos-scenario kchaos-run; do mandoc -T markdown <"$work/$page"; done
-} | sed '/^Debian - /d; s/[[:space:]]*$//' | cat -s >"$work/reference.md"
-[ ! "${KCHAOS_ACCEPT:-}" ] || cp "$work/reference.md" docs/reference/commands.md
-if diff -u docs/reference/commands.md "$work/reference.md" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then
-	echo "ok - docs/reference/commands.md is what the tables say"
+for page in {commands,keys,actions,expectations,selectors,glossary,messages}.md; do
+	"$KCHAOS" manual "$page" >"$work/$page" || exit 1
+	[ ! "${KCHAOS_ACCEPT:-}" ] || cp "$work/$page" "docs/reference/$page"
+	if diff -u "docs/reference/$page" "$work/$page" | head -n 20; then
+		echo "ok - docs/reference/$page is what the tables say"
+	else
+		echo "not ok - docs/reference/$page is not what the tables say (KCHAOS_ACCEPT=1 writes it)" && bad=1
+	fi
+done
+words=$(cat "$work"/*.md | wc -w)
+if [ "$words" -le 19000 ]; then
+	echo "ok - the generated reference has $words words"
 else
-	echo "not ok - docs/reference/commands.md is not what the tables say (KCHAOS_ACCEPT=1 writes it)" && bad=1
+	echo "not ok - the generated reference has $words words, more than 19000" && bad=1
 fi
 exit "$bad"

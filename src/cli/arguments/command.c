@@ -3,97 +3,93 @@
 #include "base/mem.h"
 #include "base/str.h"
 
+#define LATEST_RUN "Without RUN, it reads the latest run in runs/."
+
 const struct command commands[] = {
-	{"run", "SCENARIO", "run a scenario on a Kafka cluster and print the verdict", 1,
-	 1,
+	{"run", "SCENARIO", "run a scenario and print the verdict", 1, 1,
 	 OPT(JSON) | OPT(KEEP) | OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) |
 		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) |
 		 OPT(HOSTS) | OPT(CAPTURE) | OPT(NODES) | OPT(RETRY) |
 		 OPT(NO_CPU_PRIORITY),
-	 command_run},
+	 command_run,
+	 "SCENARIO is a file or a name; `kchaos run` alone lists the names."},
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
-	 "find out whether an application loses or doubles records when Kafka fails", 0,
-	 SIZE_MAX,
+	 "find lost and duplicated records when Kafka fails", 0, SIZE_MAX,
 	 OPT(URL) | OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(PROGRAM) |
 		 OPT(DATABASE) | OPT(EXACTLY_ONCE) | OPT(TRY_BOOTSTRAP) | OPT(SKIP) |
 		 OPT(IGNORE) | OPT(BODY) | OPT(ARRIVES) | OPT(JSON) | OPT(KEEP) |
 		 OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) | OPT(COMPOSE) |
 		 OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(RETRY) | OPT(NO_CPU_PRIORITY),
-	 command_check},
-	{"init", "[DIR]",
-	 "create a scenario from a template, and a Compose file if there is none", 0, 1,
+	 command_check,
+	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for two minutes, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --header and --arrives."},
+	{"init", "[DIR]", "create a scenario from a template", 0, 1,
 	 OPT(TEMPLATE) | OPT(NODES) | OPT(CONTROLLERS) | OPT(COMPOSE) | OPT(URL) |
 		 OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(BODY) |
 		 OPT(ARRIVES) | OPT(EXACTLY_ONCE) | OPT(IMAGE) | OPT(CLIENT_CONFIG),
-	 command_init},
+	 command_init, "It also writes a Compose file if there is none."},
 	{"validate", "FILE...", "check scenario files; does not require Docker", 1,
 	 SIZE_MAX,
 	 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) |
 		 OPT(NODES),
-	 command_validate},
-	{"plan", "SCENARIO|RUN",
-	 "predict a scenario's outages, or check the prediction against a run", 1, 1,
+	 command_validate, NULL},
+	{"plan", "SCENARIO|RUN", "predict the outages of a scenario", 1, 1,
 	 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) |
 		 OPT(NODES),
-	 command_plan},
-	{"sweep", "[COMPOSE...]",
-	 "compare clusters: predict the outages of usual failures, or measure them", 0,
+	 command_plan, "For a run, it compares the prediction with what was observed."},
+	{"sweep", "[COMPOSE...]", "compare clusters under the usual failures", 0,
 	 SIZE_MAX,
 	 OPT(RUN) | OPT(FAULTS) | OPT(OUT) | OPT(PROJECT) | OPT(JSON) | OPT(FORMAT) |
 		 OPT(NODES) | OPT(NO_CPU_PRIORITY),
-	 command_sweep},
-	{"analyse", "RUN", "repeat the analysis of a finished run", 1, 1,
-	 OPT(JSON) | OPT(STRICT), command_analyse},
-	{"report", "RUN...",
-	 "print the results of runs: as text, a web page, a write-up, JUnit, ...", 1,
-	 SIZE_MAX, OPT(FORMAT) | OPT(LANG) | OPT(OUT) | OPT(STRICT), command_report},
-	{"explain", "[NAME...]",
-	 "explain a term of Kafka or kchaos, an error, an action or a scenario", 0,
-	 SIZE_MAX, 0, command_explain},
+	 command_sweep, "It predicts the outages; with --run it measures them."},
+	{"analyse", "[RUN]", "repeat the analysis of a finished run", 0, 1,
+	 OPT(JSON) | OPT(STRICT), command_analyse, LATEST_RUN},
+	{"report", "[RUN...]", "print results: text, web page, write-up, JUnit", 0,
+	 SIZE_MAX, OPT(FORMAT) | OPT(LANG) | OPT(OUT) | OPT(STRICT), command_report,
+	 LATEST_RUN},
+	{"explain", "[NAME...]", "explain a term, error, action, command or scenario", 0,
+	 SIZE_MAX, 0, command_explain, NULL},
 	{"doctor", "", "check the requirements of kchaos", 0, 0, OPT(JSON) | OPT(HOSTS),
-	 command_doctor},
-	{"schema", "[WHAT]", "print a JSON Schema: of scenarios, results, events, ...", 0,
-	 1, 0, command_schema},
+	 command_doctor, NULL},
+	{"schema", "[WHAT]", "print a JSON Schema: scenario, results, events", 0, 1, 0,
+	 command_schema, NULL},
 	{"completion", "SHELL", "print the completion script for bash, zsh or fish", 1, 1,
-	 0, command_completion},
+	 0, command_completion, NULL},
 	{"manual", "[PAGE]", "print a manual page: kchaos manual | man -l -", 0, 1, 0,
-	 command_manual},
-	{"compare", "RUN RUN...",
-	 "compare runs with the first one; differences have error bars", 2, SIZE_MAX,
-	 OPT(JSON) | OPT(STRICT) | OPT(REGRESSION), command_compare},
-	{"runs", "[DIR]", "list the runs in a directory (default runs/), newest first", 0,
-	 1, OPT(JSON), command_runs},
-	{"show", "RUN", "summarise a run: question, verdict, environment, files", 1, 1, 0,
-	 command_show},
+	 command_manual,
+	 "PAGE is kchaos, kchaos-scenario or kchaos-run; or a page of the reference as Markdown, such as actions.md."},
+	{"compare", "[RUN RUN...]", "compare runs with the first one", 0, SIZE_MAX,
+	 OPT(JSON) | OPT(STRICT) | OPT(REGRESSION), command_compare,
+	 "Without RUN, it compares the latest two runs in runs/. Differences have error bars."},
+	{"runs", "[DIR]", "list the runs in DIR (default runs/), newest first", 0, 1,
+	 OPT(JSON), command_runs, NULL},
+	{"show", "[RUN]", "summarise a run: verdict, environment, files", 0, 1, 0,
+	 command_show, LATEST_RUN},
 	{"up", "COMPOSE...", "start a cluster and wait until it is ready", 1, SIZE_MAX,
 	 OPT(PROJECT) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(NODES) |
 		 OPT(NO_CPU_PRIORITY) | OPT(JSON) | OPT(RM),
-	 command_up},
-	{"do", "ACTION [VALUE]",
-	 "run one action on a running cluster: do kill controller", 1, SIZE_MAX,
-	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) | OPT(SEED),
-	 command_do},
-	{"status", "[PROJECT]",
-	 "show nodes, quorum, lag, ISR and leaders of a running cluster", 0, 1,
-	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON), command_status},
+	 command_up, NULL},
+	{"do", "ACTION [VALUE]", "run one action, as in `do kill controller`", 1,
+	 SIZE_MAX, OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) | OPT(SEED),
+	 command_do, NULL},
+	{"status", "[PROJECT]", "show nodes, quorum, lag, ISR and leaders", 0, 1,
+	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON), command_status,
+	 NULL},
 	{"describe", "[PROJECT|RUN]",
 	 "print topics, quorum and nodes of a cluster or a run", 0, 1,
 	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) | OPT(PHASE),
-	 command_describe},
-	{"what-if", "[CLUSTER]",
-	 "predict what the failure or restart of nodes would do to a running cluster", 0,
-	 1,
+	 command_describe, NULL},
+	{"what-if", "[CLUSTER]", "tell whether it is safe to stop or restart nodes", 0, 1,
 	 OPT(STOP) | OPT(THEN) | OPT(WAIT) | OPT(IGNORE) | OPT(ORDER) |
 		 OPT(REASSIGNMENT) | OPT(VOTERS) | OPT(MIN_ISR) | OPT(PROJECT) |
 		 OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON),
-	 command_what_if},
+	 command_what_if,
+	 "It reads a running cluster, or the saved output of Kafka's tools, and changes nothing."},
 	{"logs", "NODE", "print the last log lines of a node", 1, 1,
-	 OPT(PROJECT) | OPT(HOSTS) | OPT(TAIL), command_logs},
+	 OPT(PROJECT) | OPT(HOSTS) | OPT(TAIL), command_logs, NULL},
 	{"heal", "[PROJECT]", "revert the faults of `kchaos do`, or of a killed run", 0,
-	 1, OPT(PROJECT) | OPT(HOSTS) | OPT(FORCE), command_heal},
-	{"down", "[PROJECT]",
-	 "remove a cluster with its containers, networks and volumes", 0, 1,
-	 OPT(PROJECT) | OPT(HOSTS) | OPT(VOLUMES) | OPT(FORCE), command_down},
+	 1, OPT(PROJECT) | OPT(HOSTS) | OPT(FORCE), command_heal, NULL},
+	{"down", "[PROJECT]", "remove a cluster, its networks and volumes", 0, 1,
+	 OPT(PROJECT) | OPT(HOSTS) | OPT(VOLUMES) | OPT(FORCE), command_down, NULL},
 	{0},
 };
 
@@ -205,21 +201,62 @@ static int cli_parse_option(struct cli *cli, char **argv, int argc, int *i, stru
 				  : cli_parse_short_option(cli, argv, argc, i, e);
 }
 
-static int find_command(struct cli *cli, const char *name, struct err *e)
+const struct command *cli_find_command(const char *name)
+{
+	if (strcmp(name, "analyze") == 0)
+		name = "analyse";
+	for (const struct command *c = commands; c->name; c++)
+		if (strcmp(c->name, name) == 0)
+			return c;
+	return NULL;
+}
+
+/* "rnu" and "run" */
+static bool has_two_letters_swapped(const char *a, const char *b)
+{
+	for (; *a && *a == *b; a++)
+		b++;
+	return *a && *b && a[0] == b[1] && a[1] == b[0] && strcmp(a + 2, b + 2) == 0;
+}
+
+/* For a typing mistake, or a command of other tools; NULL: none. */
+static const char *suggest_command(const char *name)
+{
+	static const struct {
+		const char *typed, *meant;
+	} habits[] = {
+		{"list", "runs"},      {"ls", "runs"},       {"ps", "status"},
+		{"test", "check"},     {"start", "up"},      {"stop", "do stop"},
+		{"kill", "do kill"},   {"rm", "down"},       {"new", "init"},
+		{"diff", "compare"},   {"lint", "validate"}, {"man", "manual"},
+		{"results", "report"}, {"revert", "heal"},
+	};
+
+	for (size_t i = 0; i < ARRAY_LEN(habits); i++)
+		if (strcmp(habits[i].typed, name) == 0)
+			return habits[i].meant;
+	for (const struct command *c = commands; c->name; c++)
+		if (has_two_letters_swapped(name, c->name))
+			return c->name;
+	return str_nearest(name, commands, ARRAY_LEN(commands) - 1, sizeof(commands[0]));
+}
+
+static int cli_parse_command(struct cli *cli, const char *name, struct err *e)
 {
 	const char *near;
-	size_t n = 0;
 
-	for (; commands[n].name; n++)
-		if (strcmp(commands[n].name, name) == 0)
-			cli->command = &commands[n];
+	cli->command = cli_find_command(name);
 	if (cli->command)
 		return 0;
 	if (strcmp(name, "help") == 0) { /* "kchaos help run": people try it */
 		cli->count[OPTION_HELP]++;
 		return 0;
 	}
-	near = str_nearest(name, commands, n, sizeof(commands[0]));
+	if (strcmp(name, "version") == 0) {
+		cli->count[OPTION_VERSION]++;
+		return 0;
+	}
+	near = suggest_command(name);
 	if (near)
 		return err_set(e, CODE_COMMAND_UNKNOWN,
 			       "unknown command '%s' (did you mean '%s'?)", name, near);
@@ -278,7 +315,7 @@ int cli_parse(struct cli *cli, int argc, char **argv, struct err *e)
 			if (cli_parse_option(cli, argv, argc, &i, e) < 0)
 				return -1;
 		} else if (!cli->command) {
-			if (find_command(cli, argv[i], e) < 0)
+			if (cli_parse_command(cli, argv[i], e) < 0)
 				return -1;
 		} else {
 			argv[kept++] = argv[i];

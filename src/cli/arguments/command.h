@@ -78,7 +78,7 @@
 	X(TEMPLATE, "template", 0, "T",                                                  \
 	  "minority, majority, controller, load, single, homework, ci, pytest or junit") \
 	X(NODES, "nodes", 0, "N",                                                        \
-	  "KRaft nodes in the place of the Compose file's Kafka; init: default 3")       \
+	  "KRaft nodes instead of the Compose file's Kafka; init: default 3")            \
 	X(KAFKA, "kafka", 0, "SERVICES",                                                 \
 	  "services that are the Kafka to test, with commas; others run as they are")    \
 	X(CONTROLLERS, "controllers", 0, "C",                                            \
@@ -95,10 +95,10 @@
 	X(WAIT, "wait", 0, "TIME",                                                       \
 	  "ask again until the answer is safe, at most so long: 90s, 10m")               \
 	X(IGNORE, "ignore", 0, "NAMES",                                                  \
-	  "not judged, with commas: what-if: topics or patterns; check: services")       \
+	  "services (check) or topic patterns (what-if) not to judge, with commas")      \
 	X(ORDER, "order", 0, NULL, "print a rolling restart's order, in batches")        \
 	X(REASSIGNMENT, "reassignment", 0, "FILE",                                       \
-	  "write the remedy's plan for kafka-reassign-partitions")                       \
+	  "write the plan of the fix for kafka-reassign-partitions")                     \
 	X(VOTERS, "voters", 0, "IDS",                                                    \
 	  "for saved output that lacks them: ids with commas, or 'separate'")            \
 	X(MIN_ISR, "min-isr", 0, "N",                                                    \
@@ -121,6 +121,9 @@ struct option_row {
 	const char *help;
 };
 extern const struct option_row cli_options[OPTION_COUNT];
+
+/* "-o, --out PATH". Caller frees. */
+char *cli_option_usage(size_t option);
 
 struct cli {
 	const struct command *command;
@@ -146,11 +149,15 @@ struct command {
 	size_t min_args, max_args;
 	uint64_t options; /* bits of enum option, besides help, quiet, verbose */
 	int (*run)(const struct cli *cli, struct err *e);
+	const char *details; /* sentences for its own help; or NULL */
 };
 
 #define OPT(id) (UINT64_C(1) << OPTION_##id)
 
 extern const struct command commands[]; /* ends with a NULL name */
+
+/* NULL: there is none of this name. */
+const struct command *cli_find_command(const char *name);
 
 /* Reads argv into `cli`; -1: usage error. Borrowed from argv, which is reordered. */
 int cli_parse(struct cli *cli, int argc, char **argv, struct err *e);

@@ -20,6 +20,15 @@ const struct option_row cli_options[OPTION_COUNT] = {
 
 _Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
 
+char *cli_option_usage(size_t option)
+{
+	const struct option_row *row = &cli_options[option];
+	const char letter[] = {'-', row->letter, ',', ' ', 0};
+
+	return xasprintf("%s--%s%s%s", row->letter ? letter : "", row->name,
+			 row->arg ? " " : "", row->arg ? row->arg : "");
+}
+
 bool cli_allows(const struct command *c, size_t option)
 {
 	uint64_t may = ALWAYS | (c ? c->options : 0);

@@ -1,6 +1,7 @@
 /* cmd_analyse.c - `kchaos analyse`, and the last step of `kchaos run`: the same code. */
 #include "base/layout.h"
 #include "cli/arguments/command.h"
+#include "cli/open/latest_runs.h"
 #include "cli/output/formats.h"
 #include "cli/output/github.h"
 #include "cli/output/live.h"
@@ -86,6 +87,12 @@ int command_analyse(const struct cli *cli, struct err *e)
 	struct verdict_opts opts = {.strict = cli->count[OPTION_STRICT] > 0,
 				    .json = cli->count[OPTION_JSON] > 0,
 				    .quiet = cli->count[OPTION_QUIET] > 0};
+	struct text_list dirs;
+	int rc;
 
-	return verdict_of_run(cli->args[0], &opts, e);
+	if (runs_named_or_latest(cli, 1, &dirs, e) < 0)
+		return -1;
+	rc = verdict_of_run(dirs.items[0], &opts, e);
+	text_list_release(&dirs);
+	return rc;
 }

@@ -1,6 +1,7 @@
 /* cmd_compare.c - `kchaos compare`: run directories side by side. */
 #include "base/mem.h"
 #include "cli/arguments/command.h"
+#include "cli/open/latest_runs.h"
 #include "cli/output/live.h"
 #include "report/compare/compare.h"
 
@@ -29,12 +30,21 @@ static int cmd_compare_print(const struct cli *cli, const struct loaded_run *run
 int command_compare(const struct cli *cli, struct err *e)
 {
 	struct loaded_run *runs;
-	int rc = loaded_runs_open(&runs, cli->args, cli->n_args,
-				  cli->count[OPTION_STRICT] > 0, e);
+	struct text_list dirs;
+	int rc;
 
+	if (cli->n_args == 1)
+		return err_set(
+			e, CODE_ARGUMENTS,
+			"'kchaos compare' requires RUN RUN..., or no argument for the latest two runs");
+	if (runs_named_or_latest(cli, 2, &dirs, e) < 0)
+		return -1;
+	rc = loaded_runs_open(&runs, (const char *const *)dirs.items, dirs.len,
+			      cli->count[OPTION_STRICT] > 0, e);
 	if (rc == 0) {
-		rc = cmd_compare_print(cli, runs, cli->n_args);
-		loaded_runs_close(runs, cli->n_args);
+		rc = cmd_compare_print(cli, runs, dirs.len);
+		loaded_runs_close(runs, dirs.len);
 	}
+	text_list_release(&dirs);
 	return rc;
 }

@@ -1,5 +1,7 @@
 /* cmd_explain.c - `kchaos explain`: what a word of the tool means, or what a scenario does. */
 #include "base/file.h"
+#include "base/layout.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "cli/arguments/command.h"
 #include "cli/output/live.h"
@@ -44,6 +46,22 @@ static int cmd_explain_fail_unknown(const struct terms *all, const char *name,
 		name);
 }
 
+static bool cmd_explain_command(const char *name, bool follows_term, struct strbuf *out)
+{
+	const struct command *c = cli_find_command(name);
+	char *text;
+
+	if (!c)
+		return false;
+	text = xasprintf("%s (command): %s. %s%s`kchaos %s --help` lists its options.",
+			 c->name, c->summary, c->details ? c->details : "",
+			 c->details ? " " : "", c->name);
+	strbuf_addstr(out, follows_term ? "\n" : "");
+	layout_wrap(out, text, 0, 2, (size_t)live_columns());
+	free(text);
+	return true;
+}
+
 /* A scenario's file; or a term and a shipped scenario, which may share a name (transactions). */
 static int explain(const struct terms *all, const char *name, struct strbuf *out,
 		   struct err *e)
@@ -56,6 +74,7 @@ static int explain(const struct terms *all, const char *name, struct strbuf *out
 	if (is_a_file(name))
 		return cmd_explain_scenario(name, out, e);
 	found = explain_name(all, name, live_columns(), out);
+	found |= cmd_explain_command(name, found, out);
 	path = found && file_exists(name) ? NULL : scenario_find(name, &ignored);
 	if (path) {
 		strbuf_addstr(out, found ? "\n" : "");

@@ -275,7 +275,7 @@ static void cmd_init_print_cluster(const struct beginning *b,
 			path);
 	else if (b->given)
 		(void)printf(
-			"the scenario tests your %s; --nodes 3 would put a cluster in the place of its Kafka\n",
+			"the scenario tests your %s; --nodes 3 would put a cluster instead of its Kafka\n",
 			b->given);
 	else
 		(void)printf(

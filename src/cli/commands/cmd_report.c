@@ -1,5 +1,6 @@
 /* cmd_report.c - `kchaos report`: prints the results of finished runs in one of several formats. */
 #include "cli/arguments/command.h"
+#include "cli/open/latest_runs.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
 
@@ -25,12 +26,17 @@ static int cmd_report_write(const struct cli *cli, const struct loaded_run *runs
 int command_report(const struct cli *cli, struct err *e)
 {
 	struct loaded_run *runs;
-	int rc = loaded_runs_open(&runs, cli->args, cli->n_args,
-				  cli->count[OPTION_STRICT] > 0, e);
+	struct text_list dirs;
+	int rc;
 
+	if (runs_named_or_latest(cli, 1, &dirs, e) < 0)
+		return -1;
+	rc = loaded_runs_open(&runs, (const char *const *)dirs.items, dirs.len,
+			      cli->count[OPTION_STRICT] > 0, e);
 	if (rc == 0) {
-		rc = cmd_report_write(cli, runs, cli->n_args, e);
-		loaded_runs_close(runs, cli->n_args);
+		rc = cmd_report_write(cli, runs, dirs.len, e);
+		loaded_runs_close(runs, dirs.len);
 	}
+	text_list_release(&dirs);
 	return rc;
 }

@@ -1,6 +1,7 @@
 /* cmd_runs.c - `kchaos runs` and `kchaos show`: lists finished runs, and shows a summary of one. */
 #include "base/layout.h"
 #include "cli/arguments/command.h"
+#include "cli/open/latest_runs.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
 #include "report/run_summary.h"
@@ -40,10 +41,14 @@ static void cmd_show_append_formats(const char *dir, struct strbuf *out)
 int command_show(const struct cli *cli, struct err *e)
 {
 	struct strbuf out = STRBUF_INIT;
+	struct text_list dirs;
 	struct run_summary b;
 	int rc = 0;
 
-	run_summary_read(&b, cli->args[0]);
+	if (runs_named_or_latest(cli, 1, &dirs, e) < 0)
+		return -1;
+	run_summary_read(&b, dirs.items[0]);
+	text_list_release(&dirs);
 	if (b.why) {
 		rc = err_set(e, (int)b.code, "%s", b.why);
 	} else {

@@ -196,8 +196,8 @@ static void what_if_full_text(const struct what_if_query *q, struct strbuf *out)
 	if (q->steps.len || q->advice.order.len || q->advice.reassignment_file)
 		remedy_text(&q->answer, &q->advice, out);
 	else if (q->advice.remedy.n_blocking)
-		strbuf_addstr(
-			out, "--order lists the partitions that block, and the remedy\n");
+		strbuf_addstr(out,
+			      "--order lists the partitions that block, and the fix\n");
 }
 
 /* Scripts loop over these lines, so anything else goes to standard error. */

@@ -1,12 +1,12 @@
 /* help.c - `kchaos --help` and `kchaos COMMAND --help`. */
 #include "base/layout.h"
+#include "base/mem.h"
 #include "cli/arguments/command.h"
 #include "cli/open/action_arguments.h"
 #include "cli/output/formats.h"
-#include "cli/output/live.h"
 #include "help/explain.h"
 
-enum { HELP_WIDTH = 100, USAGE_WIDTH = 22, GROUP_MOST = 8 };
+enum { HELP_WIDTH = 80, HELP_INDENT = 26, GROUP_MOST = 8 };
 
 static const struct {
 	const char *title;
@@ -21,22 +21,26 @@ static const struct {
 	{"look something up", {"explain", "manual", "schema", "completion"}},
 };
 
+/* A usage that is too long for its column gets a line of its own. */
+static void help_row(int indent, const char *usage, const char *text, struct strbuf *out)
+{
+	int room = HELP_INDENT - indent - (int)strlen(usage);
+
+	strbuf_addf(out, "%*s%s%s%*s", indent, "", usage, room < 2 ? "\n" : "",
+		    room < 2 ? HELP_INDENT : room, "");
+	layout_wrap(out, text, HELP_INDENT, HELP_INDENT, HELP_WIDTH);
+}
+
 static void help_options(const struct command *c, struct strbuf *out)
 {
 	strbuf_addstr(out, "\noptions:\n");
 	for (size_t o = 0; o < OPTION_COUNT; o++) {
-		const struct option_row *row = &cli_options[o];
-		char left[40];
+		char *usage = cli_option_usage(o);
 
-		if (!cli_allows(c, o))
-			continue;
-		(void)snprintf(left, sizeof(left), "--%s%s%s", row->name,
-			       row->arg ? " " : "", row->arg ? row->arg : "");
-		if (row->letter)
-			strbuf_addf(out, "  -%c, %-18s %s\n", row->letter, left,
-				    row->help);
-		else
-			strbuf_addf(out, "      %-18s %s\n", left, row->help);
+		if (cli_allows(c, o))
+			help_row(cli_options[o].letter ? 2 : 6, usage,
+				 cli_options[o].help, out);
+		free(usage);
 	}
 }
 
@@ -70,16 +74,8 @@ static void help_of_command(const struct command *c, struct strbuf *out)
 {
 	strbuf_addf(out, "usage: kchaos %s [options] %s\n\n%s\n", c->name, c->args,
 		    c->summary);
-	if (c->run == command_run)
-		strbuf_addstr(
-			out,
-			"SCENARIO is a file or a name; `kchaos run` alone lists the names.\n");
-	if (c->run == command_check)
-		strbuf_addstr(
-			out,
-			"It starts the project of the folder (default: this one) and COMMAND, injects faults for\n"
-			"two minutes, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND\n"
-			"gets a cluster at localhost:9092. --program, --header and --arrives may be given several times.\n");
+	if (c->details)
+		layout_wrap(out, c->details, 0, 0, HELP_WIDTH);
 	if (c->run == command_do)
 		help_actions(out);
 	help_options(c, out);
@@ -89,16 +85,11 @@ static void help_of_command(const struct command *c, struct strbuf *out)
 
 static void help_command_line(const char *name, struct strbuf *out)
 {
-	for (const struct command *c = commands; c->name; c++) {
-		int room = USAGE_WIDTH - (int)strlen(c->name);
+	const struct command *c = cli_find_command(name);
+	char *usage = xasprintf("%s %s", c->name, c->args);
 
-		if (strcmp(c->name, name) != 0)
-			continue;
-		strbuf_addf(out, "  %s %-*s", c->name, room, c->args);
-		if ((int)strlen(c->args) > room)
-			strbuf_addf(out, "\n   %*s", USAGE_WIDTH, "");
-		strbuf_addf(out, " %s\n", c->summary);
-	}
+	help_row(2, usage, c->summary, out);
+	free(usage);
 }
 
 static void help_of_program(struct strbuf *out)
@@ -107,13 +98,13 @@ static void help_of_program(struct strbuf *out)
 		out,
 		"usage: kchaos COMMAND [options] ...\n\n"
 		"examples:\n"
-		"  kchaos check                          test the application of this folder against Kafka's failures\n"
-		"  kchaos run minority-outage -o first   stop one of three nodes under load, and judge the outage\n"
-		"  kchaos report first --format md       write this run up; --lang ru: in Russian\n"
-		"  kchaos explain ISR                    look up a term or an error\n\n"
-		"kchaos injects faults into a Kafka cluster under load and measures when, for how long and for\n"
-		"which clients the cluster was unavailable, and whether records were lost. `kchaos run` alone\n"
-		"lists the scenarios; `kchaos COMMAND --help` shows the options of a command.\n");
+		"  kchaos check                 test the application in this folder\n"
+		"  kchaos run minority-outage   stop one of three nodes under load\n"
+		"  kchaos report --format md    write up the latest run; --lang ru: in Russian\n"
+		"  kchaos explain ISR           look up a term or an error\n\n"
+		"kchaos injects faults into a Kafka cluster under load, and measures outages\n"
+		"and lost records. `kchaos run` alone lists the scenarios;\n"
+		"`kchaos COMMAND --help` shows the options of a command.\n");
 	for (size_t g = 0; g < ARRAY_LEN(command_groups); g++) {
 		strbuf_addf(out, "\n%s:\n", command_groups[g].title);
 		for (size_t i = 0; i < GROUP_MOST && command_groups[g].commands[i]; i++)
@@ -122,9 +113,10 @@ static void help_of_program(struct strbuf *out)
 	help_options(NULL, out);
 	strbuf_addstr(
 		out,
-		"\nexit codes: 0 every expectation holds, 1 an expectation failed, 2 incorrect usage or\n"
-		"scenario, 3 problem of the environment, 4 inconclusive, 130 interrupted (faults are\n"
-		"reverted)\nmessage codes such as [K414]: kchaos explain K414\n");
+		"\nexit codes: 0 every expectation holds, 1 an expectation failed,\n"
+		"2 incorrect usage or scenario, 3 problem of the environment, 4 inconclusive,\n"
+		"130 interrupted (faults are reverted)\n"
+		"message codes such as [K414]: kchaos explain K414\n");
 }
 
 void cli_help(FILE *out, const struct command *command)
@@ -146,7 +138,7 @@ void cli_help_missing_argument(const struct cli *cli)
 	if (!cli->command || cli->command->run != command_run || cli->n_args ||
 	    cli->count[OPTION_JSON] || cli->count[OPTION_QUIET])
 		return;
-	explain_known_scenarios(live_columns(), &list);
+	explain_known_scenarios(HELP_WIDTH, cli->count[OPTION_VERBOSE] > 0, &list);
 	cli_print(&list);
 	(void)fflush(stdout); /* before the error */
 }

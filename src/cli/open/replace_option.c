@@ -64,7 +64,7 @@ void advise_nodes(const struct cli *cli, int nodes)
 		append_option(&command, OPTION_COMPOSE, cli->more_compose.items[i]);
 	(void)fprintf(
 		stderr,
-		"kchaos: to test the application on %d KRaft nodes in the place of the file's Kafka:\n  kchaos %s%s --nodes %d\n",
+		"kchaos: to test the application on %d KRaft nodes instead of the file's Kafka:\n  kchaos %s%s --nodes %d\n",
 		nodes, cli->command->name, strbuf_text(&command), nodes);
 	strbuf_release(&command);
 }
@@ -123,7 +123,7 @@ static void append_replaced_file(struct compose *c, const char *name, const char
 
 	strbuf_addstr(
 		out,
-		"# Written by 'kchaos init': the project with a KRaft cluster in the place of its Kafka.\n"
+		"# Written by 'kchaos init': the project with a KRaft cluster instead of its Kafka.\n"
 		"# The old brokers' services pass connections to a node that answers, as a load balancer does.\n");
 	compose_write(c, name, dir, out, &spelled);
 	for (size_t i = 0; i < spelled.len; i++)

@@ -90,6 +90,8 @@ const struct format *format_find(const char *name, struct err *e)
 	struct strbuf all = STRBUF_INIT;
 	const struct format *found = NULL;
 
+	if (strcmp(name, "markdown") == 0)
+		name = "md";
 	for (const struct format *f = formats; f->name; f++) {
 		strbuf_addf(&all, "%s%s",
 			    f == formats ? ""

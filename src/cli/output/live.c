@@ -209,7 +209,7 @@ static struct node_text silent_host(const struct topology *t, const struct node 
 	struct node_text out;
 
 	(void)snprintf(out.text, sizeof(out.text), "%s%.120s does not respond",
-		       h ? "host " : "the engine", h ? h->name : "");
+		       h ? "host " : "the Docker daemon", h ? h->name : "");
 	return out;
 }
 

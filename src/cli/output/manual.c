@@ -2,7 +2,8 @@
 
 #include "base/layout.h"
 #include "base/mem.h"
-#include "cli/arguments/command.h"
+#include "base/str.h"
+#include "cli/output/manual_lists.h"
 #include "help/codes.h"
 #include "help/term.h"
 
@@ -72,16 +73,15 @@ static void mdoc_append_section(const char *title, struct strbuf *out)
 	strbuf_addf(out, ".Sh %s\n", title);
 }
 
-static void mdoc_append_item(const char *macro, const char *name, const char *help,
-			     struct strbuf *out)
+static void mdoc_append_item(const char *name, const char *help, struct strbuf *out)
 {
-	strbuf_addf(out, ".It %s ", macro);
+	strbuf_addstr(out, ".It Cm ");
 	mdoc_append_quoted(name, out);
 	strbuf_addch(out, '\n');
 	mdoc_append_text(help, out);
 }
 
-static void mdoc_begin_list(struct strbuf *out)
+static void mdoc_begin_list(UNUSED const char *columns, struct strbuf *out)
 {
 	strbuf_addstr(out, ".Bl -tag -width Ds\n");
 }
@@ -91,109 +91,60 @@ static void mdoc_end_list(struct strbuf *out)
 	strbuf_addstr(out, ".El\n");
 }
 
+static void mdoc_append_heading(const char *name, struct strbuf *out)
+{
+	strbuf_addf(out, ".Ss \"%s\\&\"\n", name); /* a "]" at the end is no delimiter */
+}
+
+/* A heading begins a paragraph by itself. */
+static void mdoc_append_paragraph(const char *text, struct strbuf *out)
+{
+	size_t len;
+
+	if (!str_starts(str_last_line(strbuf_text(out), &len), ".S"))
+		strbuf_addstr(out, ".Pp\n");
+	mdoc_append_text(text, out);
+}
+
+static void mdoc_append_key(const struct field *f, struct strbuf *out)
+{
+	strbuf_addstr(out, ".It Cm ");
+	mdoc_append_quoted(f->name, out);
+	if (f->fallback) {
+		strbuf_addstr(out, " Pq default: ");
+		mdoc_append_quoted(f->fallback, out);
+	} else if (f->flags & FIELD_REQUIRED) {
+		strbuf_addstr(out, " Pq required");
+	}
+	strbuf_addch(out, '\n');
+	mdoc_append_text(f->help, out);
+	if (f->type == FIELD_CHOICE)
+		mdoc_append_text(f->choices, out);
+}
+
+static const struct markup mdoc = {mdoc_append_heading, mdoc_append_paragraph,
+				   mdoc_begin_list,     mdoc_append_item,
+				   mdoc_append_key,     mdoc_end_list};
+
 /* ---- kchaos(1) ---- */
-
-static void list_commands(struct strbuf *out)
-{
-	mdoc_begin_list(out);
-	for (const struct command *c = commands; c->name; c++) {
-		strbuf_addf(out, ".It Cm %s", c->name);
-		if (*c->args) {
-			strbuf_addstr(out, " Ar ");
-			mdoc_append_quoted(c->args, out);
-		}
-		strbuf_addch(out, '\n');
-		mdoc_append_text(c->summary, out);
-		for (size_t o = 0, any = 0; o < OPTION_COUNT; o++)
-			if (c->options >> o & 1U)
-				strbuf_addf(out, "%s.Fl \\-%s\n",
-					    any++ ? "" : ".br\nTakes\n",
-					    cli_options[o].name);
-	}
-	mdoc_end_list(out);
-}
-
-static void list_options(struct strbuf *out)
-{
-	mdoc_begin_list(out);
-	for (size_t o = 0; o < OPTION_COUNT; o++) {
-		strbuf_addstr(out, ".It ");
-		if (cli_options[o].letter)
-			strbuf_addf(out, "Fl %c , ", cli_options[o].letter);
-		strbuf_addf(out, "Fl \\-%s", cli_options[o].name);
-		if (cli_options[o].arg)
-			strbuf_addf(out, " Ar %s", cli_options[o].arg);
-		strbuf_addch(out, '\n');
-		mdoc_append_text(cli_options[o].help, out);
-	}
-	mdoc_end_list(out);
-}
-
-static void list_terms(const struct terms *all, enum term_kind kind, const char *macro,
-		       struct strbuf *out)
-{
-	mdoc_begin_list(out);
-	for (size_t i = 0; i < all->len; i++)
-		if (all->at[i].kind == kind)
-			mdoc_append_item(macro,
-					 all->at[i].usage && kind != TERM_EXPECTATION
-						 ? all->at[i].usage
-						 : all->at[i].name,
-					 all->at[i].help, out);
-	mdoc_end_list(out);
-}
 
 /* With what to do: the page is read where kchaos cannot be asked. */
 static void list_messages(struct strbuf *out)
 {
-	mdoc_begin_list(out);
+	mdoc_begin_list(NULL, out);
 	for (const struct code_row *r = code_rows; r->text; r++) {
 		const struct code_advice *a = code_advice(r->code);
 		char *all = xasprintf("%s (%s). %s %s", r->meaning,
 				      code_kind_name(r->kind), a->why, a->mend);
 
-		mdoc_append_item("Li", r->text, all, out);
+		mdoc_append_item(r->text, all, out);
 		free(all);
 	}
 	mdoc_end_list(out);
 }
 
-static void manual_append_environment(struct strbuf *out)
-{
-	static const struct {
-		const char *name, *help;
-	} rows[] = {
-		{"DOCKER_HOST",
-		 "address of the Docker daemon; default: the current Docker context, then /var/run/docker.sock"},
-		{"KAFKA_IMAGE",
-		 "image of the Kafka nodes in the Compose files of kchaos"},
-		{"KCHAOS_BUILD",
-		 "how images of services with `build` are made: `engine` without the Compose plugin, `no` not at all"},
-		{"KCHAOS_HELPER_IMAGE",
-		 "image of the helper containers for network and disk faults"},
-		{"KCHAOS_HELPER_BASE",
-		 "Debian image from which kchaos builds the helper image when a fault needs it"},
-		{"KCHAOS_SSH",
-		 "program that is called in place of ssh to reach a Docker daemon"},
-		{"DOCKER_AUTH_CONFIG",
-		 "registry logins as in config.json of Docker, used before those of that file"},
-		{"NO_COLOR", "disables colours in the terminal"},
-		{"GITHUB_STEP_SUMMARY",
-		 "file to which kchaos appends the summary of a run"},
-	};
-
-	mdoc_append_section("ENVIRONMENT", out);
-	mdoc_begin_list(out);
-	for (size_t i = 0; i < ARRAY_LEN(rows); i++)
-		mdoc_append_item("Ev", rows[i].name, rows[i].help, out);
-	mdoc_end_list(out);
-}
-
 static void manual_format_program(struct strbuf *out)
 {
-	struct terms all;
-
-	terms_all(&all);
 	mdoc_append_header("kchaos", 1,
 			   "fault injection and availability tests for Kafka clusters",
 			   out);
@@ -203,23 +154,18 @@ static void manual_format_program(struct strbuf *out)
 	mdoc_append_text(
 		"Starts a Kafka cluster in containers, loads it, injects the faults of a scenario, and reports when, for how long and for which clients the cluster was unavailable, and whether records were lost.",
 		out);
-	strbuf_addstr(out, ".Pp\nCommands:\n");
-	list_commands(out);
-	strbuf_addstr(out, ".Pp\nOptions:\n");
-	list_options(out);
-	strbuf_addstr(
-		out, ".Pp\nAn option that takes a list may be repeated, and adds to it.\n"
-		     "Two different values of any other option are an error.\n");
-	manual_append_environment(out);
+	manual_list_commands(&mdoc, out);
+	mdoc_append_heading("Options", out);
+	manual_list_options(&mdoc, out);
+	mdoc_append_section("ENVIRONMENT", out);
+	manual_list_environment(&mdoc, out);
 	mdoc_append_section("FILES", out);
-	mdoc_begin_list(out);
-	mdoc_append_item("Pa", "runs/NAME-TIME", "run directories; see kchaos-run(5)",
-			 out);
-	mdoc_append_item("Pa", "PREFIX/share/kchaos/scenarios", "the scenarios of kchaos",
-			 out);
+	mdoc_begin_list(NULL, out);
+	mdoc_append_item("runs/NAME-TIME", "run directories; see kchaos-run(5)", out);
+	mdoc_append_item("PREFIX/share/kchaos/scenarios", "the scenarios of kchaos", out);
 	mdoc_end_list(out);
 	mdoc_append_section("EXIT STATUS", out);
-	list_terms(&all, TERM_EXIT_CODE, "Li", out);
+	manual_list_terms(&mdoc, TERM_EXIT_CODE, out);
 	mdoc_append_section("EXAMPLES", out);
 	strbuf_addstr(
 		out,
@@ -227,7 +173,7 @@ static void manual_format_program(struct strbuf *out)
 		".Dl kchaos explain NOT_ENOUGH_REPLICAS\n"
 		".Dl kchaos report runs/minority-outage-20261122-101500 \\-\\-format md\n");
 	mdoc_append_section("TERMS", out);
-	list_terms(&all, TERM_CONCEPT, "Sy", out);
+	manual_list_terms(&mdoc, TERM_CONCEPT, out);
 	mdoc_append_section("DIAGNOSTICS", out);
 	mdoc_append_text(
 		"Errors, warnings and reasons for an inconclusive verdict end with a code in brackets. For each code, this list has its meaning, the cause and how to fix it. kchaos explain CODE prints the same.",
@@ -235,68 +181,34 @@ static void manual_format_program(struct strbuf *out)
 	list_messages(out);
 	mdoc_append_section("SEE ALSO", out);
 	strbuf_addstr(out, ".Xr kchaos-run 5 ,\n.Xr kchaos-scenario 5\n");
-	terms_release(&all);
 }
 
 /* ---- kchaos-scenario(5) ---- */
 
-static void manual_append_keys(const struct field *f, struct strbuf *out)
-{
-	mdoc_begin_list(out);
-	for (; f->name; f++) {
-		strbuf_addstr(out, ".It Cm ");
-		mdoc_append_quoted(f->name, out);
-		if (f->fallback) {
-			strbuf_addstr(out, " Pq default: ");
-			mdoc_append_quoted(f->fallback, out);
-		} else if (f->flags & FIELD_REQUIRED) {
-			strbuf_addstr(out, " Pq required");
-		}
-		strbuf_addch(out, '\n');
-		mdoc_append_text(f->help, out);
-		if (f->type == FIELD_CHOICE)
-			mdoc_append_text(f->choices, out);
-	}
-	mdoc_end_list(out);
-}
-
-static void manual_append_terms(const struct terms *all, enum term_kind kind,
-				const char *title, struct strbuf *out)
+static void manual_append_terms(enum term_kind kind, const char *title,
+				struct strbuf *out)
 {
 	mdoc_append_section(title, out);
 	mdoc_append_text(term_kind_help(kind), out);
-	for (size_t i = 0; i < all->len; i++) {
-		if (all->at[i].kind != kind)
-			continue;
-		strbuf_addstr(out, ".Ss ");
-		mdoc_append_quoted(all->at[i].name, out);
-		strbuf_addstr(out, kind == TERM_SECTION ? " mapping\n" : "\n");
-		mdoc_append_text(all->at[i].help, out);
-		if (all->at[i].fields && all->at[i].fields->name)
-			manual_append_keys(all->at[i].fields, out);
-	}
+	manual_list_keys(&mdoc, kind, out);
 }
 
 static void manual_format_scenario(struct strbuf *out)
 {
-	struct terms all;
-
-	terms_all(&all);
 	mdoc_append_header("kchaos-scenario", 5, "format of scenario files", out);
 	mdoc_append_section("DESCRIPTION", out);
 	mdoc_append_text(
 		"A scenario is a YAML file. It defines a cluster, topics, workloads, phases with actions, and expectations. kchaos checks the whole file before it starts anything.",
 		out);
-	manual_append_terms(&all, TERM_SECTION, "THE FILE", out);
-	manual_append_terms(&all, TERM_ACTION, "ACTIONS OF A PHASE", out);
+	manual_append_terms(TERM_SECTION, "THE FILE", out);
+	manual_append_terms(TERM_ACTION, "ACTIONS OF A PHASE", out);
 	mdoc_append_section("SELECTORS", out);
-	list_terms(&all, TERM_SELECTOR, "Cm", out);
-	manual_append_terms(&all, TERM_EXPECTATION, "EXPECTATIONS", out);
+	manual_list_terms(&mdoc, TERM_SELECTOR, out);
+	manual_append_terms(TERM_EXPECTATION, "EXPECTATIONS", out);
 	mdoc_append_section("VALUES", out);
-	list_terms(&all, TERM_UNIT, "Li", out);
+	manual_list_terms(&mdoc, TERM_UNIT, out);
 	mdoc_append_section("SEE ALSO", out);
 	strbuf_addstr(out, ".Xr kchaos 1 ,\n.Xr kchaos-run 5\n");
-	terms_release(&all);
 }
 
 /* ---- kchaos-run(5) ---- */
@@ -311,7 +223,7 @@ static void manual_format_run_dir(struct strbuf *out)
 		{"scenario.yaml, compose.yaml",
 		 "copies of the scenario and the Compose file"},
 		{"events.jsonl",
-		 "events of the run: phases, actions, workloads, read-back"},
+		 "events of the run: phases, actions, workloads, verification"},
 		{"observer.jsonl", "cluster state as reported by each node"},
 		{"engine.jsonl", "events of the Docker daemon about the nodes"},
 		{"load.jsonl",
@@ -320,7 +232,7 @@ static void manual_format_run_dir(struct strbuf *out)
 		{"instrument.jsonl", "delays and CPU usage of kchaos itself"},
 		{"load/",
 		 "one row for each record sent, record received or request; for throughput workloads, one row for many records"},
-		{"settle/", "results of the read-back at the end of the run"},
+		{"settle/", "results of the verification at the end of the run"},
 		{"logs/",
 		 "logs of the nodes, with times relative to the start of the run"},
 		{"kchaos.log", "log of kchaos"},
@@ -328,30 +240,27 @@ static void manual_format_run_dir(struct strbuf *out)
 		{"report.html, report.md, junit.xml",
 		 "reports that a run writes automatically"},
 	};
-	struct terms all;
 
-	terms_all(&all);
 	mdoc_append_header("kchaos-run", 5, "format of run directories", out);
 	mdoc_append_section("DESCRIPTION", out);
 	mdoc_append_text(
 		"A run directory contains everything that a run recorded. Analysis, verdict and reports use only this data, so they can be repeated with identical results. Times are nanoseconds since the start of the run (monotonic clock).",
 		out);
 	mdoc_append_section("FILES", out);
-	mdoc_begin_list(out);
+	mdoc_begin_list(NULL, out);
 	for (size_t i = 0; i < ARRAY_LEN(rows); i++)
-		mdoc_append_item("Pa", rows[i].name, rows[i].help, out);
+		mdoc_append_item(rows[i].name, rows[i].help, out);
 	mdoc_end_list(out);
 	mdoc_append_section("OUTCOMES", out);
-	list_terms(&all, TERM_OUTCOME, "Cm", out);
+	manual_list_terms(&mdoc, TERM_OUTCOME, out);
 	mdoc_append_section("REASONS", out);
 	mdoc_append_text(term_kind_help(TERM_REASON), out);
-	list_terms(&all, TERM_REASON, "Cm", out);
+	manual_list_terms(&mdoc, TERM_REASON, out);
 	mdoc_append_section("STATES", out);
 	mdoc_append_text(term_kind_help(TERM_STATE), out);
-	list_terms(&all, TERM_STATE, "Cm", out);
+	manual_list_terms(&mdoc, TERM_STATE, out);
 	mdoc_append_section("SEE ALSO", out);
 	strbuf_addstr(out, ".Xr kchaos 1 ,\n.Xr kchaos-scenario 5\n");
-	terms_release(&all);
 }
 
 const struct manual_page manual_pages[] = {

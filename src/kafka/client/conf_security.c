@@ -132,14 +132,14 @@ int client_login_check(enum security_protocol protocol, const struct client_secu
 	if (security_has_sasl(protocol) && s->is_token)
 		return err_set(
 			e, CODE_CLIENT_SECURITY,
-			"librdkafka, which carries the load, cannot log in with a delegation token (tokenauth in sasl.jaas.config): use a user's name and password");
+			"librdkafka, which carries the load, cannot authenticate with a delegation token (tokenauth in sasl.jaas.config): use a user's name and password");
 	if (!security_has_sasl(protocol) || !s->mechanism ||
 	    !str_starts(s->mechanism, "SCRAM") || rd_kafka_version() >= SCRAM_MENDED ||
 	    !is_kafka_4(node))
 		return 0;
 	return err_set(
 		e, CODE_CLIENT_SECURITY,
-		"librdkafka %s cannot log in to Kafka 4 with %s (librdkafka#4895, "
+		"librdkafka %s cannot authenticate to Kafka 4 with %s (librdkafka#4895, "
 		"fixed in 2.6.1): use that version, or a listener with SSL or PLAIN",
 		client_version(), s->mechanism);
 }

@@ -182,7 +182,7 @@ static enum kconn_event after_handshake(struct kconn *c, struct wire_reader *r)
 				 "the listener takes no user names: its protocol is %s",
 				 c->tls ? "SSL" : "PLAINTEXT");
 	else
-		got = kconn_fail(c, KCONN_LOGIN_REFUSED, "login refused: %s",
+		got = kconn_fail(c, KCONN_LOGIN_REFUSED, "authentication failed: %s",
 				 KERR_TEXT(h.error));
 	sasl_handshake_release(&h);
 	return got;
@@ -261,7 +261,7 @@ static enum kconn_event after_message(struct kconn *c, const struct sasl_answer 
 			return send_message(c, &message);
 		strbuf_release(&message);
 		return kconn_fail(c, KCONN_GARBAGE,
-				  "what the node says in the login is not %s",
+				  "what the node says during authentication is not %s",
 				  c->security->mechanism);
 	}
 	if (!scram_check(&l->scram, a->bytes, a->len))
@@ -292,7 +292,7 @@ static enum kconn_event after_authenticate(struct kconn *c, struct wire_reader *
 				 "wrong user name or password (user '%.40s', %s)",
 				 c->security->username, c->security->mechanism);
 	else
-		got = kconn_fail(c, KCONN_LOGIN_REFUSED, "login refused: %s",
+		got = kconn_fail(c, KCONN_LOGIN_REFUSED, "authentication failed: %s",
 				 KERR_TEXT(a.error));
 	sasl_answer_release(&a);
 	return got;

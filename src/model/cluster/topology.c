@@ -150,7 +150,7 @@ struct node_text node_short_name(const struct node *n)
 	struct node_text t;
 
 	if (is_aux_service(n->id))
-		(void)snprintf(t.text, sizeof(t.text), "companion %.140s", n->name);
+		(void)snprintf(t.text, sizeof(t.text), "service %.140s", n->name);
 	else
 		(void)snprintf(t.text, sizeof(t.text), "node %d", (int)n->id);
 	return t;

@@ -63,7 +63,7 @@ static int client_config_check_protocol(const struct pair_list *l, struct err *e
 		if (is_foreign_security(&l->items[i]))
 			return err_set(
 				e, CODE_CLIENT_SECURITY,
-				"'%.60s' seems to ask for TLS or a login, but security.protocol is not set: write it and the other properties under Kafka's own names, without a prefix",
+				"'%.60s' seems to ask for TLS or authentication, but security.protocol is not set: write it and the other properties under Kafka's own names, without a prefix",
 				l->items[i].key);
 	return 0;
 }
@@ -120,7 +120,7 @@ int client_config_check_java(const struct client_config *c, const char *protocol
 		return 0;
 	return err_set(
 		e, CODE_CLIENT_SECURITY,
-		"the client configuration asks for %s, but 'client: java' does not use it and would connect with %s: remove 'client: java', or put a login for the brokers' own listener into its 'config'",
+		"the client configuration asks for %s, but 'client: java' does not use it and would connect with %s: remove 'client: java', or put credentials for the brokers' own listener into its 'config'",
 		security_protocol_name(wanted), security_protocol_name(own));
 }
 

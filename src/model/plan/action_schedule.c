@@ -70,7 +70,7 @@ static int schedule_await(const struct action_schedule *s, struct awaited_condit
 
 	while (!schedule_holds(s, c, seen)) {
 		if (schedule_now(s) >= until_ns)
-			return err_set(e, CODE_IN_VAIN, "waited %s in vain: %s",
+			return err_set(e, CODE_IN_VAIN, "timed out after %s: %s",
 				       DURATION_TEXT(limit_ns), strbuf_text(seen));
 		if (schedule_sleep(s, schedule_now(s) + CONDITION_POLL_NS, e) < 0)
 			return -1;
@@ -138,7 +138,7 @@ static int schedule_await_round(const struct action_schedule *s, struct round_ti
 		return 0;
 	if (schedule_now(s) - t->begin_ns < limit_ns)
 		return 1;
-	return err_set(e, CODE_IN_VAIN, "repeated for %g s in vain: %s",
+	return err_set(e, CODE_IN_VAIN, "timed out after repeating for %g s: %s",
 		       ns_to_s(limit_ns), strbuf_text(seen));
 }
 

@@ -18,7 +18,7 @@ enum answer_kind answer_find(const char *name)
 const char *answer_of_text(enum answer_of of)
 {
 	switch (of) {
-	case OF_SERVED: return "a workload or a plane";
+	case OF_SERVED: return "a workload or an operation";
 	case OF_WORKLOAD: return "a workload";
 	case OF_WRITER: return "a workload that writes";
 	case OF_READER: return "a workload that reads in a group";

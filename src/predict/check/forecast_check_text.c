@@ -26,7 +26,7 @@ static void observed_text(const struct checked_outage *c, const struct workload_
 	else if (checked_outage_is_late(c, w))
 		strbuf_addf(out, "%.0f %% late", c->late * 100);
 	else if (c->observed_ns <= w->late_after_ns)
-		strbuf_addstr(out, "served");
+		strbuf_addstr(out, "available");
 	else if (c->bar_decides)
 		strbuf_addf(out, "%.2f +-%.2f s", ns_to_s(c->observed_ns),
 			    ns_to_s(c->bar_ns));

@@ -66,7 +66,7 @@ static void live_state_check_topics(struct cluster_state *s)
 	if (d->topics_hidden)
 		cluster_state_explain(
 			s, MISSING_TOPICS,
-			"the login may not describe every topic, or the log directories",
+			"the user may not describe every topic, or the log directories",
 			"allow it Describe on the cluster and on all topics, and deny it "
 			"none: kafka-acls --add --allow-principal User:NAME --operation "
 			"Describe --operation DescribeConfigs --topic '*' --cluster");
@@ -100,7 +100,7 @@ static void live_state_check_configs(struct cluster_state *s, const char *failur
 		cause = xasprintf("the settings of topic '%.100s' could not be read",
 				  d->topics[i].name);
 		cluster_state_explain(s, MISSING_MIN_ISR, cause,
-				      "allow the login DescribeConfigs on all topics: "
+				      "allow the user DescribeConfigs on all topics: "
 				      "kafka-acls --add --allow-principal User:NAME "
 				      "--operation DescribeConfigs --topic '*'");
 		cluster_state_assume(s, "min.insync.replicas is unknown for some topics");
@@ -137,7 +137,7 @@ void live_state_of_project(struct cluster_state *s, const struct topology *t)
 		cluster_state_explain(
 			s, MISSING_QUORUM, "no node reports to be the active controller",
 			"ask again when one is elected; 'kchaos status' shows the "
-			"controllers. The login needs Describe on the cluster");
+			"controllers. The user needs Describe on the cluster");
 	if (!failover_timeouts_are_known(&s->settings))
 		cluster_state_assume(s, "timeouts are Kafka's defaults");
 }
@@ -210,7 +210,7 @@ static int query_settled_quorum(struct node_query *a, struct quorum_view *v,
 static const char *quorum_remedy(const struct node_query *a, const struct quorum_view *v)
 {
 	if (v->error == KERR_CLUSTER_AUTHORIZATION_FAILED)
-		return "allow the login Describe on the cluster: kafka-acls --add "
+		return "allow the user Describe on the cluster: kafka-acls --add "
 		       "--allow-principal User:NAME --operation Describe --cluster";
 	if (a->nodes->conn.state == KCONN_READY &&
 	    kconn_version(&a->nodes->conn, KAPI_DESCRIBE_QUORUM, INT16_MAX) < 0)
@@ -362,7 +362,7 @@ static void live_state_read_settings(struct cluster_state *s, struct node_query 
 		cluster_state_assume(s, "timeouts are Kafka's defaults (node %d: %s)",
 				     row->id, n->why);
 	else if (!row->configs_told)
-		cluster_state_assume(s, "timeouts are Kafka's defaults (the login needs "
+		cluster_state_assume(s, "timeouts are Kafka's defaults (the user needs "
 					"DescribeConfigs on the cluster)");
 	else if (!description_has_voter(&s->now, row->id))
 		cluster_state_assume(s,

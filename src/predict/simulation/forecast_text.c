@@ -22,13 +22,8 @@ char *forecast_count(char *buf, size_t cap, size_t n, const char *noun)
 
 static void targets_text(const struct expected_outage *o, struct strbuf *out)
 {
-	if (o->n_targets < 2 || o->targets.least == o->n_targets)
-		return;
-	if (o->targets.least == o->targets.most)
-		strbuf_addf(out, " %lld/%d", (long long)o->targets.most, o->n_targets);
-	else
-		strbuf_addf(out, " %lld-%lld/%d", (long long)o->targets.least,
-			    (long long)o->targets.most, o->n_targets);
+	if (o->n_targets > 1 && o->targets.most < o->n_targets)
+		strbuf_addf(out, " (%lld/%d)", (long long)o->targets.most, o->n_targets);
 }
 
 /* "8-11 s"; short ones with a decimal. */
@@ -52,7 +47,7 @@ void expected_outage_text(const struct expected_outage *o, struct strbuf *out)
 {
 	const char *word = !o->has_claim                  ? "no claim"
 			   : o->is_short                  ? "-"
-			   : o->ns.most < 500 * NS_PER_MS ? "served"
+			   : o->ns.most < 500 * NS_PER_MS ? "available"
 							  : NULL;
 
 	if (word) {
@@ -94,6 +89,12 @@ static void forecast_cluster_text(const struct forecast *f, struct strbuf *out)
 				    COUNTED((size_t)p->replication, "replica"));
 	}
 	strbuf_addch(out, '\n');
+	if (failover_version_is_known(s) &&
+	    s->version < failover_settings_of(KAFKA_3_9).version)
+		strbuf_addf(
+			out,
+			"The rules are those of Kafka %s; this older version may behave differently\n",
+			kafka_series_rows[KAFKA_3_9].name);
 }
 
 /* Those with a claim; *from: where to go on. */
@@ -306,12 +307,12 @@ void forecast_text(const struct forecast *f, struct strbuf *out)
 	forecast_unknown_text(f, out);
 	strbuf_addstr(out, "\nAcknowledged records may be lost: ");
 	names_text(f, true, out);
-	strbuf_addstr(out, "; written twice: ");
+	strbuf_addstr(out, "; duplicated: ");
 	names_text(f, false, out);
 	strbuf_addch(out, '\n');
 	if (shown)
 		strbuf_addstr(
 			out,
-			"Longest outage of a partition; 2/6: of two of six partitions; out: to the end of the phase\n");
+			"Longest outage of a partition; (2/6): at most 2 of 6 partitions; out: to the end of the phase\n");
 	clients_text(f, out);
 }

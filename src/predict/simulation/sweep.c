@@ -215,13 +215,13 @@ bool sweep_has_results(const struct sweep_table *t)
 void sweep_outage_text(const struct sweep_outage *o, struct strbuf *out)
 {
 	if (o->ns <= SWEEP_LATE_NS)
-		strbuf_addstr(out, "served");
+		strbuf_addstr(out, "available");
 	else if (o->is_to_end)
 		strbuf_addstr(out, "out");
 	else
 		strbuf_addf(out, "%.1f s", ns_to_s(o->ns));
 	if (o->ns > SWEEP_LATE_NS && o->targets < SWEEP_PARTITIONS)
-		strbuf_addf(out, " %d/%d", o->targets, SWEEP_PARTITIONS);
+		strbuf_addf(out, " (%d/%d)", o->targets, SWEEP_PARTITIONS);
 }
 
 void sweep_cell_text(const struct sweep_cell *c, const char *star, struct strbuf *out)
@@ -346,7 +346,7 @@ void sweep_text(const struct sweep_table *t, struct strbuf *out)
 	strbuf_addf(
 		out,
 		"\nLongest outage of a partition within %.0f s, of %d partitions with %d replicas and "
-		"min.insync.replicas %d;\n2/6: two of six partitions have one; out: to the end; "
+		"min.insync.replicas %d;\n(2/6): at most 2 of 6 partitions; out: to the end; "
 		"*: acknowledged records may be lost%s\n"
 		"The times are those of librdkafka; other clients may differ\n",
 		ns_to_s(SWEEP_PHASE_NS), SWEEP_PARTITIONS, SWEEP_REPLICAS, SWEEP_MIN_ISR,

@@ -109,7 +109,7 @@ void what_if_current_text(const struct what_if *w, struct strbuf *out)
 		what_if_nodes_text(w, &w->lost_voters, out);
 		strbuf_addstr(
 			out,
-			"\n   to mend it: kafka-metadata-quorum remove-controller, then add-controller\n");
+			"\n   Fix: kafka-metadata-quorum remove-controller, then add-controller\n");
 	}
 	if (away)
 		strbuf_addf(out, "now: %s%s down or behind\n",
@@ -353,7 +353,7 @@ static void orderly_stop_text(const struct description *d, const struct node_los
 	if (adds || l->prolonged)
 		return;
 	if (!l->has_quorum)
-		strbuf_addstr(out, "clients are served as before");
+		strbuf_addstr(out, "clients work as before");
 	else if (l->delays_fencing)
 		strbuf_addstr(out, "acks=all waits longer for the broker that is down");
 	else
@@ -363,7 +363,7 @@ static void orderly_stop_text(const struct description *d, const struct node_los
 static void step_text(const struct what_if_input *in, const struct node_loss *l,
 		      struct strbuf *out)
 {
-	strbuf_addstr(out, "   orderly stop: ");
+	strbuf_addstr(out, "   graceful shutdown: ");
 	orderly_stop_text(in->now, l, out);
 	strbuf_addstr(out, "\n   crash: ");
 	if (l->waits.most_ns) {

@@ -117,10 +117,10 @@ void sweep_page(const struct sweep_table *t, struct strbuf *out)
 		out,
 		"# What usual failures cost\n\n"
 		"The longest outage of a partition within %.0f s after a failure, for producers. The first line of\n"
-		"a cell is the [prediction](predict.md), the **second** what a run measured. These commands make\n"
+		"a cell is the prediction, the **second** what a run measured. These commands make\n"
 		"the runs and write this page:\n\n"
 		"```sh\nkchaos sweep --run -o runs/atlas\n"
-		"kchaos sweep -o runs/atlas --format md >docs/explanation/kafka.md\n```\n\n"
+		"kchaos sweep -o runs/atlas --format md >sweep.md\n```\n\n"
 		"The topic has %d partitions, %d replicas and `min.insync.replicas` 2. The clusters are those in\n"
 		"`compose/`, with Kafka's default timeouts. The producers are librdkafka's.\n\n",
 		ns_to_s(SWEEP_PHASE_NS), SWEEP_PARTITIONS, SWEEP_REPLICAS);
@@ -129,15 +129,16 @@ void sweep_page(const struct sweep_table *t, struct strbuf *out)
 	strbuf_addstr(
 		out,
 		"\n| text | meaning |\n| --- | --- |\n"
-		"| served | no outage of 0.5 s or longer |\n"
-		"| 2/6 | two of the six partitions had an outage; without it: all |\n"
+		"| available | no outage of 0.5 s or longer |\n"
+		"| (2/6) | two of the six partitions had an outage; without it: all |\n"
 		"| out | to the end of the 45 s |\n"
 		"| \\* | acknowledged records may be lost (`uncopied-records`); measured: were lost |\n");
 	for (size_t a = 0; a < SWEEP_ACKS; a++) {
 		strbuf_addf(out, "\n## Producers with %s\n\n", titles[a]);
 		page_table(t, a, out);
 	}
-	strbuf_addstr(out,
-		      "\nThe rules are explained in [predict.md](predict.md#rules).\n");
+	strbuf_addstr(
+		out,
+		"\nThe rules are explained in kchaos' docs/internals/prediction-rules.md.\n");
 	page_environments(t, out);
 }

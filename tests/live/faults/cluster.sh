@@ -71,7 +71,7 @@ check "command: the file is gone" test ! -e "$KCHAOS_TEST_MARK"
 kcat -b "$(bootstrap_of run)" -C -t orders -e -q -f '%T\n' >"$work/times" 2>/dev/null
 wait "$pid"
 check "the run is inconclusive, for the command that failed" is "$?" 4 run
-check "the rest was undone" grep -q "kafka2.*command undone by 'rm /tmp/mark'" "$work/run.err"
+check "the rest was undone" grep -q "kafka2.*command reverted by 'rm /tmp/mark'" "$work/run.err"
 check "nothing is left" nothing_left
 counted=$(python3 - "$work/run" "$work/times" <<'PY'
 import json, sys
@@ -110,7 +110,7 @@ check "down: nobody undoes it yet" test -e "$KCHAOS_TEST_MARK"
 "$KCHAOS" down "$project" >"$work/down.out" 2>"$work/down.err"
 rc=$?
 check "down: succeeds" is "$rc" 0 down
-check "down: says that the command was undone" grep -q 'command undone by' "$work/down.err"
+check "down: says that the command was undone" grep -q 'command reverted by' "$work/down.err"
 check "down: its file is gone" test ! -e "$KCHAOS_TEST_MARK"
 check "down: nothing is left" nothing_left
 check "down: no journal is left" test -z "$(find "$XDG_STATE_HOME" -name '*.journal')"

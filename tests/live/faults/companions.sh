@@ -60,12 +60,12 @@ check "cpu: ends after its time" await cpu 1 undone
 check "memory: ends after its time" await memory 1 undone
 check "until here no node was touched" test "$(nodes)" = "$before"
 check "kill: takes effect on node and companion" await kill 1 'done'
-check "kill: both, by their names" grep -q 'companion idle exited (137)' <<<"$(step kill 1 'done')"
+check "kill: both, by their names" grep -q 'service idle exited (137)' <<<"$(step kill 1 'done')"
 check "kill: ends after its time" await kill 1 undone
 check "kill: the last one takes effect" await kill 2 effective
 wait "$pid"
 check "the run passes" is "$?" 0 run
-check "what was left was undone in the end" grep -q 'companion idle started again' "$work/run.err"
+check "what was left was undone in the end" grep -q 'service idle started again' "$work/run.err"
 check "what has no image here was left out" grep -q 'leaving out absent: its image' "$work/run.err"
 check "nothing is left" nothing_left
 "$KCHAOS" report "$work/run" >"$work/run.report"
@@ -95,7 +95,7 @@ check "after a crash: it stays so" test "$(state)" = "exited 7"
 "$KCHAOS" heal "$project" >"$work/heal.out" 2>"$work/heal.err"
 rc=$?
 check "after a crash: heal succeeds" is "$rc" 0 heal
-check "after a crash: heal says that it started it" grep -q 'companion idle started again' "$work/heal.err"
+check "after a crash: heal says that it started it" grep -q 'service idle started again' "$work/heal.err"
 check "after a crash: it runs" test "$(state)" = "running 0"
 check "its log can be read by its name" "$KCHAOS" logs --project "$project" idle
 "$KCHAOS" down "$project" >/dev/null 2>&1

@@ -82,7 +82,7 @@ beyond_the_end() {
 	check "and is done where the engine answers" events '[a for a in of("pause", "effective") if a["t"] - begin(1) < 21e9]'
 	check "the next action is on time" events '[a for a in of("pause", "effective") if 22e9 <= a["t"] - begin(1) < 22.5e9]'
 	check "the way out waits" says "$work/beyond/kchaos.log" "waiting for host c, at most"
-	check "and says what is still to undo, and where" says "$work/beyond.err" "still to undo: 'start' of"
+	check "and says what is still to revert, and where" says "$work/beyond.err" "still to revert: 'start' of"
 	check "and how to do it later" says "$work/beyond/events.jsonl" "run 'kchaos heal $project' when it responds again"
 	check "nothing is lost" test "$(field beyond '[x["observed"] for x in r["expectations"]][0][:27]')" = "0 acknowledged records lost"
 	check "the journal is kept" test -s "$journals"
@@ -90,7 +90,7 @@ beyond_the_end() {
 	check "status ends with 3, and soon" ended 3 30 "$KCHAOS" status "$project"
 	check "and says that c may have nodes" says "$work/said" "on any host that answers; host 'c'"
 	check "heal waits, and ends with 3" ended 3 90 "$KCHAOS" heal "$project"
-	check "it says what is still to undo" says "$work/said" "still to undo: 'start' of node"
+	check "it says what is still to revert" says "$work/said" "still to revert: 'start' of node"
 	check "and for whom it waited" says "$work/said" " for host 'c'"
 	check "the journal is still kept" test -s "$journals"
 	thaw

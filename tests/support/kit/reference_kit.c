@@ -6,53 +6,6 @@
 
 enum { FILE_MAX = 256 * 1024 };
 
-static const char *type_name(enum field_type type)
-{
-	static const char *const names[] = {
-		[FIELD_TEXT] = "text",
-		[FIELD_INT] = "number",
-		[FIELD_BOOL] = "true, false",
-		[FIELD_DURATION] = "duration",
-		[FIELD_SIZE] = "size",
-		[FIELD_RATE] = "rate",
-		[FIELD_PERCENT] = "percentage",
-		[FIELD_CHOICE] = "",
-		[FIELD_SELECTOR] = "selector",
-		[FIELD_LIST] = "list",
-		[FIELD_MAP] = "mapping",
-		[FIELD_ANY] = "text or mapping",
-		[FIELD_PROSE] = "text or {en, ru}",
-		[FIELD_CPUS] = "CPUs",
-	};
-
-	return names[type];
-}
-
-static void add_choices(struct strbuf *out, const char *choices)
-{
-	for (const char *p = choices; p && *p; p++)
-		strbuf_addstr(out, *p == '|' ? ", " : (char[2]){*p, '\0'});
-}
-
-static void add_type(struct strbuf *out, const struct field *f)
-{
-	strbuf_addstr(out, type_name(f->type));
-	if (f->type == FIELD_SELECTOR && f->choices)
-		strbuf_addstr(out, ", ");
-	add_choices(out, f->choices);
-}
-
-void reference_field(const struct field *f, struct strbuf *out)
-{
-	strbuf_addf(out, "| `%s` | ", f->name);
-	add_type(out, f);
-	if (f->fallback)
-		strbuf_addf(out, " | `%s` | %s |\n", f->fallback, f->help);
-	else
-		strbuf_addf(out, " | %s | %s |\n",
-			    f->flags & FIELD_REQUIRED ? "required" : "", f->help);
-}
-
 /* Where the block's text begins and ends. */
 static void find_block(const char *page, const char *name, const char **begin,
 		       const char **end)

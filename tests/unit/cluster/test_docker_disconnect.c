@@ -87,7 +87,7 @@ START_TEST(one_network_that_fails_does_not_spare_the_others)
 	canned_on("POST", "/networks/net/disconnect", 200, NULL);
 	ck_assert_int_lt(disconnect(), 0);
 	ck_assert_str_eq(canned.err.msg,
-			 "cannot unplug node 1 (kafka1): Docker engine: POST "
+			 "cannot unplug node 1 (kafka1): Docker daemon: POST "
 			 "/networks/also/disconnect: 500 no");
 	ck_assert(canned_was_asked("POST /v1.41/networks/net/disconnect"));
 }

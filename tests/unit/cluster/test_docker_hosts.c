@@ -110,8 +110,9 @@ START_TEST(one_engine_at_two_addresses_is_no_second_host)
 	engine_is(1, "ID", "box");
 	ck_assert_int_eq(up(""), -1);
 	ck_assert_int_eq(e.code, CODE_HOST_ENTRY);
-	ck_assert_msg(strstr(e.msg, "hosts 'a' and 'b' have one and the same engine "
-				    "(ID, box)"),
+	ck_assert_msg(strstr(e.msg,
+			     "hosts 'a' and 'b' have one and the same Docker daemon "
+			     "(ID, box)"),
 		      "%s", e.msg);
 	ck_assert(!was_asked(0, "POST "));
 }

@@ -182,7 +182,7 @@ START_TEST(a_container_half_made_is_removed_again)
 	on("DELETE", "/containers/c1", 204, NULL);
 	ck_assert_int_eq(container_create(en, &s, &id, &e), -1);
 	ck_assert_str_eq(e.msg,
-			 "Docker engine: POST /networks/n2/connect: 404 network n2 "
+			 "Docker daemon: POST /networks/n2/connect: 404 network n2 "
 			 "not found");
 	ck_assert_str_eq(fake_engine_request(f, 3),
 			 "DELETE /v1.41/containers/c1?force=1&v=1 ");
@@ -231,7 +231,7 @@ START_TEST(a_missing_image_says_how_to_get_it)
 
 	on("POST", "/containers/create", 404, "{\"message\":\"No such image: x:1\"}");
 	ck_assert_int_eq(container_create(en, &s, &id, &e), -1);
-	ck_assert_ptr_nonnull(strstr(e.msg, "image 'x:1' is not on the Docker engine"));
+	ck_assert_ptr_nonnull(strstr(e.msg, "image 'x:1' is not on the Docker daemon"));
 	container_spec_release(&s);
 }
 END_TEST

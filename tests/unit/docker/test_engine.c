@@ -49,7 +49,7 @@ static const struct {
 	{"20.10.24", "1.41", "1.12", "1.30", NULL, "and unset DOCKER_API_VERSION"},
 	{"20.10.24", "1.41", "1.12", "new", NULL,
 	 "DOCKER_API_VERSION must be a version such as 1.41, not 'new'"},
-	{"?", "", "", NULL, NULL, "is no Docker engine"},
+	{"?", "", "", NULL, NULL, "is no Docker daemon"},
 };
 
 START_TEST(the_api_version_suits_both_sides_or_the_error_says_why)
@@ -299,7 +299,7 @@ START_TEST(a_missing_socket_is_reported_with_advice)
 
 	(void)setenv("DOCKER_HOST", "unix:///nonexistent/docker.sock", 1);
 	ck_assert_ptr_null(engine_open(NULL, &e));
-	ck_assert_str_eq(e.msg, "cannot reach the Docker engine at "
+	ck_assert_str_eq(e.msg, "cannot reach the Docker daemon at "
 				"unix:///nonexistent/docker.sock: no such file or "
 				"directory; is Docker installed and running? (or set "
 				"DOCKER_HOST)");
@@ -344,7 +344,7 @@ START_TEST(refusals_are_quoted_whether_json_or_plain_text)
 	fake_engine_on(f, "POST", "/containers/c1/start", &replies[_i]);
 	ck_assert_int_eq(container_start(en, "c1", &e), ENGINE_FAILED);
 	ck_assert_str_eq(e.msg,
-			 "Docker engine: POST /containers/c1/start: 500 disk on fire");
+			 "Docker daemon: POST /containers/c1/start: 500 disk on fire");
 	engine_close(en);
 	fake_engine_free(f);
 }
@@ -359,7 +359,7 @@ START_TEST(ids_in_errors_are_short)
 	struct engine *en = open_fake(f, &e);
 
 	ck_assert_int_eq(container_start(en, id, &e), ENGINE_FAILED);
-	ck_assert_str_eq(e.msg, "Docker engine: POST /containers/0123456789ab/start: 404 "
+	ck_assert_str_eq(e.msg, "Docker daemon: POST /containers/0123456789ab/start: 404 "
 				"page not found");
 	engine_close(en);
 	fake_engine_free(f);

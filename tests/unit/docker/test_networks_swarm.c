@@ -103,7 +103,8 @@ START_TEST(a_network_over_hosts_is_made_and_looked_at)
 }
 END_TEST
 
-#define NO_MANAGER "is for the engine of a swarm manager to make and remove, and unix://"
+#define NO_MANAGER \
+	"is for the Docker daemon of a swarm manager to make and remove, and unix://"
 
 static const struct {
 	int status;
@@ -126,8 +127,8 @@ static const struct {
 	 "{\"message\":\"rpc error: code = FailedPrecondition desc = network b8y is in "
 	 "use by task s2s\"}",
 	 "network 'ov' is still used by containers of a host in the swarm: remove those "
-	 "first: Docker engine: "},
-	{500, "{\"message\":\"disk on fire\"}", "Docker engine: "},
+	 "first: Docker daemon: "},
+	{500, "{\"message\":\"disk on fire\"}", "Docker daemon: "},
 };
 
 START_TEST(refusals_of_a_swarm_are_explained)

@@ -154,7 +154,7 @@ START_TEST(a_broken_stream_fails_after_delivering_its_data)
 	run_until(NULL);
 	ck_assert_str_eq(
 		strbuf_text(&received),
-		"failed: Docker engine: a stream of logs: 404 No such container|");
+		"failed: Docker daemon: a stream of logs: 404 No such container|");
 }
 END_TEST
 
@@ -168,7 +168,7 @@ START_TEST(an_engine_that_dies_fails_its_streams)
 	run_until("failed: ");
 	strbuf_clear(&received);
 	(void)streams_events(s, NULL, on_event, NULL);
-	run_until("failed: cannot reach the Docker engine");
+	run_until("failed: cannot reach the Docker daemon");
 }
 END_TEST
 

@@ -189,7 +189,7 @@ START_TEST(the_message_of_ssh_is_the_error)
 {
 	begin("refuse");
 	ck_assert_ptr_null(engine_open(&w, &e));
-	ck_assert_msg(strstr(e.msg, "cannot reach the Docker engine at "
+	ck_assert_msg(strstr(e.msg, "cannot reach the Docker daemon at "
 				    "ssh://me@h:22/run/d.sock: ") != NULL,
 		      "%s", e.msg);
 	ck_assert_msg(strstr(e.msg, " ssh: connect to host h port 22: Connection "

@@ -38,7 +38,7 @@ START_TEST(the_next_one_waits_until_every_replica_is_in_sync)
 	all_in_sync();
 	tell_partition(1, 1, 0, 1, "12");
 	ck_assert_int_eq(run_plan(a), -1);
-	ck_assert_str_eq(why.msg, "after node 1's restart: waited 100 ms in vain: isr "
+	ck_assert_str_eq(why.msg, "after node 1's restart: timed out after 100 ms: isr "
 				  "full: 0 of 1 partitions");
 	check_hits("restart", "1");
 }
@@ -221,7 +221,7 @@ START_TEST(a_condition_that_does_not_come_fails_the_repetition)
 	shorten(a, "every", 500);
 	shorten(a, "until:timeout", 2000);
 	ck_assert_int_eq(run_plan(a), -1);
-	ck_assert_str_eq(why.msg, "repeated for 2 s in vain: quorum: no leader");
+	ck_assert_str_eq(why.msg, "timed out after repeating for 2 s: quorum: no leader");
 	ck_assert_uint_ge(count_hits("restart"), 2);
 }
 END_TEST

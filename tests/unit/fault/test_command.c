@@ -127,7 +127,7 @@ START_TEST(an_undo_that_fails_is_told_and_tried_again)
 {
 	ck_assert_int_eq(command("true", "echo cannot; [ -e mark ]"), 0);
 	ck_assert_int_eq(heal_all(NULL), -1);
-	ck_assert_ptr_nonnull(strstr(why.msg, "cannot undo by '"));
+	ck_assert_ptr_nonnull(strstr(why.msg, "cannot revert by '"));
 	ck_assert_ptr_nonnull(strstr(why.msg, "ended with exit code 1: cannot"));
 	ck_assert_uint_eq(journal_pending(journal), 1);
 	ck_assert_int_eq(command("touch mark", NULL), 0);

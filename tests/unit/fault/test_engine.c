@@ -69,8 +69,8 @@ START_TEST(an_engine_is_ended_and_its_nodes_are_to_be_started)
 	ck_assert_msg(run(_i ? "kill-engine" : "stop-engine", "host b") == 0, "%s",
 		      why.msg);
 	ck_assert(file_exists(away[1]));
-	ck_assert_ptr_nonnull(
-		strstr(result.text, "the engine of host 'b' does not answer any more"));
+	ck_assert_ptr_nonnull(strstr(
+		result.text, "the Docker daemon of host 'b' does not answer any more"));
 	ck_assert_uint_eq(result.nodes.len, 1);
 	ck_assert_int_ge(result.effective_ns, result.requested_ns);
 	ck_assert_int_eq(state(2), PROCESS_EXITED);
@@ -111,7 +111,8 @@ START_TEST(an_engine_that_is_so_already_is_no_effect)
 {
 	ck_assert_int_eq(run("start-engine", "host a"), -1);
 	ck_assert_ptr_nonnull(strstr(why.msg, "no effect: "));
-	ck_assert_ptr_nonnull(strstr(why.msg, "the engine of host 'a' is so already"));
+	ck_assert_ptr_nonnull(
+		strstr(why.msg, "the Docker daemon of host 'a' is so already"));
 	ck_assert_int_eq(run("stop-engine", "host a"), 0);
 	ck_assert_int_eq(run("kill-engine", "host a"), -1);
 	check_heals();
@@ -146,7 +147,7 @@ START_TEST(an_engine_that_goes_on_answering_is_no_effect)
 	ck_assert_int_eq(run_with("stop-engine", "host a", "timeout", "", 3 * NS_PER_S),
 			 -1);
 	ck_assert_str_eq(why.msg,
-			 "no effect: the engine of host 'a' still answers 3.00 s "
+			 "no effect: the Docker daemon of host 'a' still answers 3.00 s "
 			 "after 'engine_stop'");
 	check_heals();
 }
@@ -248,7 +249,7 @@ START_TEST(healing_asks_a_host_that_is_away_once)
 	ck_assert_uint_eq(count_calls("inspect 3"), before + 1);
 	ck_assert_ptr_nonnull(strstr(
 		e.msg,
-		"2 faults could not be reverted: still to undo: 'unpause' of node 3 on host c: "));
+		"2 faults could not be reverted: still to revert: 'unpause' of node 3 on host c: "));
 	ck_assert_int_eq(state(1), PROCESS_RUNNING);
 	check_pending(UNDO_START, "3");
 }
@@ -299,7 +300,7 @@ START_TEST(a_host_needs_its_commands)
 	ck_assert_str_eq(e.msg,
 			 "host 'c' has no 'engine_start': add the command to it, in "
 			 "the hosts file or under 'cluster: hosts'; kchaos "
-			 "must be able to start the engine again");
+			 "must be able to start the Docker daemon again");
 	params_release(&a.params);
 	free(a.kind);
 }

@@ -157,7 +157,7 @@ START_TEST(a_wait_is_told)
 	die(2);
 	heal_await_inflight(fake_cluster(fake), j, note_and_end, text);
 	ck_assert_ptr_nonnull(strstr(
-		text, "waiting for the last requests to the Docker engine, at most"));
+		text, "waiting for the last requests to the Docker daemon, at most"));
 }
 END_TEST
 

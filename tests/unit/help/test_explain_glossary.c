@@ -50,7 +50,7 @@ static const struct {
 	{"idle", "idle (term): "},
 	{"window", "outage (term): "},
 	{"windows", "outage (term): "},
-	{"settlement", "settlement (term): "},
+	{"settlement", "verification (term): "},
 	{"high watermark", "high watermark (term): "},
 	{"HighWatermark", "high watermark (term): "},
 	{"predicted", "predicted (term): "},

@@ -64,7 +64,7 @@ START_TEST(clients_are_served_when_nothing_was_late_for_a_while)
 {
 	begin();
 	ck_assert(!is_served("all"));
-	ck_assert_msg(strstr(strbuf_text(&seen), "w: served again for ") != NULL, "%s",
+	ck_assert_msg(strstr(strbuf_text(&seen), "w: available again for ") != NULL, "%s",
 		      strbuf_text(&seen));
 	await_served("all");
 }

@@ -86,8 +86,8 @@ START_TEST(it_is_called_by_its_name)
 	struct node_text titles[] = {node_title(service), node_title(node)};
 	struct node_text names[] = {node_short_name(service), node_short_name(node)};
 
-	ck_assert_str_eq(titles[0].text, "companion web-ui");
-	ck_assert_str_eq(names[0].text, "companion web-ui");
+	ck_assert_str_eq(titles[0].text, "service web-ui");
+	ck_assert_str_eq(names[0].text, "service web-ui");
 	ck_assert_str_eq(titles[1].text, "node 2 (kafka2)");
 	ck_assert_str_eq(names[1].text, "node 2");
 }
@@ -125,14 +125,14 @@ static int do_it(size_t i)
 
 START_TEST(it_is_hurt_when_it_is_named)
 {
-	char *want = xasprintf("companion web-ui %s\n", deeds[_i].fault), *got;
+	char *want = xasprintf("service web-ui %s\n", deeds[_i].fault), *got;
 
 	ck_assert_msg(do_it((size_t)_i) == 0, "%s", why.msg);
 	got = fake_cluster_faults(fake);
 	ck_assert_str_eq(got, want);
 	ck_assert_uint_eq(count_steps(STEP_EFFECTIVE), 1);
 	ck_assert_int_eq(world_told.at[1].node, ui);
-	ck_assert_ptr_nonnull(strstr(result.text, "companion web-ui"));
+	ck_assert_ptr_nonnull(strstr(result.text, "service web-ui"));
 	free(got);
 	free(want);
 }
@@ -141,7 +141,7 @@ END_TEST
 /* As after a crash: the journal is read again. */
 START_TEST(it_is_put_back_by_what_the_journal_says)
 {
-	char *want = xasprintf("companion web-ui %s", deeds[_i].undone), *left;
+	char *want = xasprintf("service web-ui %s", deeds[_i].undone), *left;
 	struct strbuf said = STRBUF_INIT;
 
 	ck_assert_msg(do_it((size_t)_i) == 0, "%s", why.msg);
@@ -321,9 +321,8 @@ START_TEST(an_adopted_one_that_does_not_run_is_left_so)
 	s.state = PROCESS_EXITED;
 	fake_cluster_set(fake, ui, &s);
 	ck_assert_int_eq(run("start", "web-ui"), -1);
-	ck_assert_ptr_nonnull(strstr(why.msg,
-				     "companion web-ui does not run, by no doing "
-				     "of this run, and is left so"));
+	ck_assert_ptr_nonnull(strstr(why.msg, "service web-ui does not run, by no doing "
+					      "of this run, and is left so"));
 	ck_assert_int_eq(state(ui), PROCESS_EXITED);
 }
 END_TEST
@@ -332,7 +331,7 @@ START_TEST(one_that_is_gone_fails_the_action)
 {
 	fake_cluster_set(fake, ui, &(struct node_state){0});
 	ck_assert_int_eq(run("stop", "web-ui"), -1);
-	ck_assert_str_eq(why.msg, "companion web-ui is gone");
+	ck_assert_str_eq(why.msg, "service web-ui is gone");
 }
 END_TEST
 

@@ -53,8 +53,8 @@ static const struct example translated[] = {
 };
 
 static const struct example refused[] = {
-	{BITNAMI, APACHE, "KAFKA_CFG_" SECURED, "", "'CONTROLLER' has TLS or a login", "translated"},
-	{CONFLUENT, BITNAMI, "KAFKA_" SECURED, "", "has TLS or a login", NULL},
+	{BITNAMI, APACHE, "KAFKA_CFG_" SECURED, "", "'CONTROLLER' has TLS or authentication", "translated"},
+	{CONFLUENT, BITNAMI, "KAFKA_" SECURED, "", "has TLS or authentication", NULL},
 	{BITNAMI, APACHE, "KAFKA_NODE_ID_COMMAND: x", "", "nothing like KAFKA_NODE_ID_COMMAND", NULL},
 	{BITNAMI, APACHE, "", "command: sh -c x", "'entrypoint' of its own", NULL},
 	{BITNAMI, APACHE, "", "user: '1001'", "remove 'user'", NULL},

@@ -283,7 +283,7 @@ START_TEST(an_engine_that_is_silent_is_waited_for)
 	ck_assert_int_eq(told.at[0].step, STEP_UNDONE);
 	ck_assert_ptr_nonnull(strstr(
 		told.at[0].text,
-		" too late, for an engine did not answer; node 1 (kafka1) started"));
+		" too late, for a Docker daemon did not answer; node 1 (kafka1) started"));
 	ck_assert_int_eq(state(1), PROCESS_RUNNING);
 	ck_assert_uint_eq(journal_pending(journal), 0);
 }

@@ -1341,16 +1341,17 @@ END_TEST
 /* For each reason: its number is _i. */
 START_TEST(the_manual_says_what_each_reason_needs)
 {
-	char *row = xasprintf("| %s | %s | %s |\n", reason_name((enum reason)_i),
+	char *row = xasprintf("|`%s`|%s. Given only if: %s|\n",
+			      reason_name_in((enum reason)_i, LANG_EN),
 			      reason_meaning((enum reason)_i),
 			      reason_needs((enum reason)_i));
 	struct strbuf page = STRBUF_INIT;
 	struct err e = {0};
 
-	ck_assert_msg(file_read("docs/explanation/measuring.md", 1 << 20, &page, &e) == 0,
+	ck_assert_msg(file_read("docs/reference/glossary.md", 1 << 20, &page, &e) == 0,
 		      "%s", e.msg);
 	ck_assert_msg(strstr(strbuf_text(&page), row),
-		      "docs/explanation/measuring.md lacks: %s", row);
+		      "docs/reference/glossary.md lacks: %s", row);
 	strbuf_release(&page);
 	free(row);
 }

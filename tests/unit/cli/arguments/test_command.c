@@ -285,7 +285,7 @@ START_TEST(the_help_begins_with_three_examples_and_groups_the_commands)
 		ck_assert_msg(str_starts(line, "  kchaos "), "%s", line);
 	}
 	ck_assert_ptr_nonnull(strstr(text, "\nrun an experiment:\n  run SCENARIO "));
-	ck_assert_ptr_nonnull(strstr(text, "\nread its results:\n  report RUN... "));
+	ck_assert_ptr_nonnull(strstr(text, "\nread its results:\n  report [RUN...] "));
 }
 END_TEST
 

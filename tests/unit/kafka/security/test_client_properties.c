@@ -135,10 +135,10 @@ static const struct {
 	{"security.protocol=SASL_SSL\nsasl.mechanism=PLAIN",
 	 "security.protocol is SASL_SSL, and nothing says as which user"},
 	{"security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI",
-	 "cannot log in with GSSAPI, only with PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512"},
+	 "cannot authenticate with GSSAPI, only with PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512"},
 	{"security.protocol=SASL_SSL\nsasl.jaas.config="
 	 "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true;",
-	 "cannot log in with GSSAPI"},
+	 "cannot authenticate with GSSAPI"},
 	{"security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER", "with OAUTHBEARER"},
 	{"security.protocol=SASL_SSL\nsasl.mechanism=AWS_MSK_IAM", "| kchaos what-if -"},
 	{"security.protocol=SSL\nssl.truststore.location=/no/such/file", "/no/such/file"},

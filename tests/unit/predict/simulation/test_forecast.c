@@ -531,7 +531,7 @@ START_TEST(a_producer_without_a_rate_has_a_table_and_may_write_twice)
 	(void)last_phase();
 	check_text_has("length   controller in sync\n");
 	check_text_has("No claim for w: without a rate");
-	check_text_has("written twice: w\n");
+	check_text_has("duplicated: w\n");
 }
 END_TEST
 

@@ -82,7 +82,7 @@ START_TEST(the_only_broker_is_missed)
 			 14 * NS_PER_S);
 	ck_assert(!cell(SWEEP_ALL, "kill two brokers")->outage.has_claim);
 	sweep_text(&(struct sweep_table){&s, 1, SWEEP_ALL_FAULTS}, &out);
-	ck_assert_ptr_null(strstr(strbuf_text(&out), "served"));
+	ck_assert_ptr_null(strstr(strbuf_text(&out), "available"));
 	ck_assert_ptr_nonnull(
 		strstr(strbuf_text(&out), "kill two brokers          no claim\n"));
 	ck_assert_ptr_nonnull(
