@@ -3,4 +3,8 @@
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/kept_lib.sh"
 compose/host/packages.sh witness writeup || exit 3
-python3 tests/replay/samples.py "$KCHAOS" README.md docs/{getting-started,guides,reference,explanation,internals}/*.md
+python3 tests/replay/samples.py "$KCHAOS" README.md docs/{getting-started,guides,reference,explanation,internals}/*.md || bad=1
+
+printf '%s\n' '<!-- sample: kchaos report runs/live-overload | wc -l -->' '```' 1 '```' >"$work/busy.md"
+check "a sample of an inconclusive run is refused" grep -q '^not ok .* shows an inconclusive run' \
+	<(python3 tests/replay/samples.py "$KCHAOS" "$work/busy.md")
