@@ -253,35 +253,3 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 					    message_make(lookup->where, NULL)));
 	return s.found;
 }
-
-enum { RANK_NEW_KIND, RANK_SAME_KIND, RANK_WHERE_TO_LOOK, RANKS };
-
-static int next_step_rank(const struct next_steps *firsts, const struct next_step *step)
-{
-	if (step->kind == ADVICE_NONE)
-		return RANK_WHERE_TO_LOOK;
-	for (size_t i = 0; i < firsts->len; i++)
-		if (firsts->at[i].kind == step->kind)
-			return RANK_SAME_KIND;
-	return RANK_NEW_KIND;
-}
-
-struct next_steps next_steps_of_run(const struct findings *f, const struct verdicts *v)
-{
-	struct next_steps by_rank[RANKS] = {0};
-
-	for (size_t i = 0; i < v->len; i++) {
-		struct next_steps own = next_steps_of(f, &v->expect_result[i]);
-
-		for (size_t k = 0; k < own.len; k++)
-			next_steps_add(&by_rank[next_step_rank(by_rank, &own.at[k])],
-				       own.at[k]);
-		free(own.at);
-	}
-	for (size_t rank = 1; rank < RANKS; rank++) {
-		for (size_t i = 0; i < by_rank[rank].len; i++)
-			next_steps_add(by_rank, by_rank[rank].at[i]);
-		free(by_rank[rank].at);
-	}
-	return by_rank[RANK_NEW_KIND];
-}

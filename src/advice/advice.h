@@ -71,9 +71,8 @@ struct next_steps {
 /* For one expectation; none unless it failed. */
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j);
 
-/* For all expectations, each setting once: one of each kind first, and last where to look. */
-struct next_steps next_steps_of_run(const struct findings *f, const struct verdicts *v);
-
+/* Takes the step, and drops it if the list has one about the same setting. */
+void next_steps_add(struct next_steps *all, struct next_step step);
 void next_steps_release(struct next_steps *all);
 
 /* "broker.session.timeout.ms, if ...; replica.lag.time.max.ms, if ...": the settings that belong

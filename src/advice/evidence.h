@@ -22,9 +22,6 @@ struct advice_search {
 struct next_step next_step_new(enum advice_kind kind, const char *of, char *value,
 			       char *advised);
 
-/* Takes the step, and drops it if the list has one about the same setting. */
-void next_steps_add(struct next_steps *all, struct next_step step);
-
 /* "min.insync.replicas of orders is 3; with 2 ...; the price is ...". Takes the messages. */
 struct message next_step_sentence(const struct next_step *step, struct message effect,
 				  struct message price);

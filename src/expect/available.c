@@ -42,6 +42,8 @@ static void availability_check_limit(struct evaluation *j, const struct target *
 			       MESSAGE(HIT_BY_ACTION, message_number(hit)));
 	if (s.due)
 		r.value = (double)s.served * 1e6 / (double)s.due;
+	r.brief = MESSAGE(FAILED_AVAILABLE, message_text(t->plan->name),
+			  message_units("%.5g %%", r.value / 1e4));
 	if (s.served > 0 && s.served < s.due) /* one record more or less */
 		r.bar = 1e6 / (double)s.due;
 	if (at_most && !r.caveat)

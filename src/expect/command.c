@@ -71,4 +71,7 @@ void evaluate_command(struct evaluation *j, struct message *expected)
 							    message_recorded(ev->name))));
 	else
 		check_add(j, ev);
+	j->brief = MESSAGE(FAILED_COMMAND,
+			   check_name(params_text(&j->x->params, "run", "")),
+			   message_copy(&j->observed));
 }

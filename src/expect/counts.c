@@ -156,7 +156,8 @@ static struct message count_of_subject(const struct findings *f, const struct su
 {
 	bool is_lost = kind == DAMAGE_LOST;
 	uint64_t n = subject_damaged(f, s, kind),
-		 of = is_lost ? s->tally.acked : s->tally.sent;
+		 of = is_lost ? s->tally.acked
+			      : s->tally.sent - (s->ids ? s->ids->before_up : 0);
 
 	if (s->source == SOURCE_IDS)
 		return message_make(
@@ -227,6 +228,33 @@ static struct count_observed count_all_sources(const struct evaluation *j,
 	return all;
 }
 
+/* A record that was lost with its request counts as that request. */
+static struct message count_lost_brief(const struct evaluation *j, uint64_t lost)
+{
+	uint64_t requests = 0, accepted = 0, acked = 0;
+	struct message m;
+
+	for (struct subject s = {0}; subject_next(j->f, &s);) {
+		if (s.source == SOURCE_NONE ||
+		    !subject_is_named(j->f, &s, count_workload(j)))
+			continue;
+		if (s.source == SOURCE_IDS) {
+			requests += subject_damaged(j->f, &s, DAMAGE_LOST);
+			accepted += s.tally.acked;
+		} else {
+			acked += s.tally.acked;
+		}
+	}
+	if (!requests && acked)
+		return MESSAGE(FAILED_RECORDS_LOST, message_number(lost),
+			       message_number(acked));
+	m = MESSAGE(FAILED_REQUESTS_LOST, message_number(requests),
+		    message_number(accepted));
+	return lost > requests
+		       ? MESSAGE(FAILED_OTHERS_LOST, m, message_number(lost - requests))
+		       : m;
+}
+
 /* A count that was observed is certain: a caveat only means that there may be more. But the rows of the last records are
  * missing after an interrupted run, so these are unaccounted for. */
 static void count_check_limit(struct evaluation *j, const struct count_row *row,
@@ -241,6 +269,12 @@ static void count_check_limit(struct evaluation *j, const struct count_row *row,
 				   .at_most = at_most,
 				   .observed = sum.text};
 
+	if (row->texts.observed == MSG_LOST)
+		r.brief = count_lost_brief(j, sum.value);
+	if (row->texts.observed == MSG_DUPLICATED)
+		r.brief = MESSAGE(FAILED_DUPLICATED, message_number(sum.value));
+	if (r.brief.en && count_workload(j))
+		r.brief = MESSAGE(APP_CLIENT, message_text(count_workload(j)), r.brief);
 	if (row->texts.observed == MSG_UNACCOUNTED && !j->f->run->ended && s->value)
 		r.caveat = caveat_new(CODE_PHASE_UNFINISHED,
 				      MESSAGE_PLAIN(LAST_RECORDS_MISSING));

@@ -42,25 +42,30 @@ static int rank(enum verdict v)
 
 /* Keeps the worse of what is there and what comes; takes the texts. */
 static void evaluation_keep_worst(struct evaluation *j, enum verdict v, bool close,
-				  double excess, struct message observed,
-				  struct caveat *caveat)
+				  double excess, struct measured_value r)
 {
 	bool worse = !j->any || rank(v) > rank(j->verdict) ||
 		     (v == j->verdict && excess > j->excess);
 
 	if (!worse) {
-		message_release(&observed);
-		caveat_free(caveat);
+		message_release(&r.observed);
+		message_release(&r.brief);
+		caveat_free(r.caveat);
 		return;
 	}
 	message_release(&j->observed);
+	message_release(&j->brief);
 	caveat_free(j->caveat);
 	j->any = true;
 	j->verdict = v;
 	j->close = close;
 	j->excess = excess;
-	j->observed = observed;
-	j->caveat = caveat;
+	j->observed = r.observed;
+	j->brief = r.brief;
+	j->value = r.value;
+	j->limit = r.limit;
+	j->at_most = r.at_most;
+	j->caveat = r.caveat;
 }
 
 static double measured_value_excess(const struct measured_value *r)
@@ -83,20 +88,21 @@ void evaluation_add(struct evaluation *j, const struct measured_value *r)
 	double over = measured_value_excess(r);
 	bool close = r->bar > 0 && (over < 0 ? -over : over) <= r->bar;
 	enum verdict v = over <= 0 ? VERDICT_PASS : VERDICT_FAIL;
-	struct caveat *caveat = r->caveat;
+	struct measured_value kept = *r;
 
-	if (!caveat && close && j->strict)
-		caveat = caveat_new(CODE_WITHIN_BAR, MESSAGE_PLAIN(WITHIN_BAR));
-	if (caveat)
+	if (!kept.caveat && close && j->strict)
+		kept.caveat = caveat_new(CODE_WITHIN_BAR, MESSAGE_PLAIN(WITHIN_BAR));
+	if (kept.caveat)
 		v = VERDICT_INCONCLUSIVE;
-	evaluation_keep_worst(j, v, close, over / (r->limit > 0 ? r->limit : 1),
-			      r->observed, caveat);
+	evaluation_keep_worst(j, v, close, over / (r->limit > 0 ? r->limit : 1), kept);
 }
 
 void evaluation_add_caveat(struct evaluation *j, struct caveat *d)
 {
-	evaluation_keep_worst(j, VERDICT_INCONCLUSIVE, false, 0,
-			      MESSAGE_PLAIN(NOTHING_COUNTS), d);
+	evaluation_keep_worst(
+		j, VERDICT_INCONCLUSIVE, false, 0,
+		(struct measured_value){.observed = MESSAGE_PLAIN(NOTHING_COUNTS),
+					.caveat = d});
 }
 
 void evaluation_add_count(struct evaluation *j, uint64_t n, struct message observed,

@@ -25,7 +25,9 @@ struct evaluation {
 	enum verdict verdict;
 	bool close;
 	double excess;
-	struct message observed;
+	struct message observed, brief;
+	double value, limit;
+	bool at_most;
 	struct caveat *caveat; /* inconclusive: why; else NULL */
 	/* as expect_result.output */
 	const char *output;
@@ -47,6 +49,8 @@ struct measured_value {
 	struct caveat *caveat;   /* taken; NULL: none */
 	/* for evaluation_since(); NULL: a busy machine explains nothing */
 	const struct state_needs *needs;
+	/* as expect_result.brief; taken */
+	struct message brief;
 };
 void evaluation_add(struct evaluation *j, const struct measured_value *r);
 /* Would it be added as a failure, or as a pass? Neither if it has a caveat. */

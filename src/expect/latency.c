@@ -52,6 +52,8 @@ static void latency_check_limit(struct evaluation *j, const struct target *t,
 		return;
 	}
 	r.bar = latency_error_bar(point, ns);
+	r.brief = MESSAGE(FAILED_LATENCY, message_text(t->plan->name),
+			  message_text(points[point].name), message_duration(ns));
 	r.observed = never ? MESSAGE(LATENCY_SEEN_SOME, message_text(points[point].name),
 				     message_duration(ns), message_text(t->plan->name),
 				     message_number(never))

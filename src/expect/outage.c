@@ -95,6 +95,9 @@ static void outage_check_limit(struct evaluation *j, const struct target *t,
 				   .observed = outage_format_longest(j, t, &l),
 				   .caveat = evaluation_target_caveat(j, t)};
 
+	if (l.window)
+		r.brief = MESSAGE(FAILED_OUTAGE, message_text(t->plan->name),
+				  message_duration(l.ns));
 	outage_widen_by_lag(&r, t);
 	if (!r.caveat && !(at_most && r.value > r.limit))
 		r.caveat = outage_find_sparse_load(j, t, limit_ns, at_most);

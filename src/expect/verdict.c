@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "expect/evaluation.h"
+#include "expect/headline.h"
 #include "expect/left_out.h"
 
 const char *verdict_name(enum verdict v)
@@ -150,6 +151,10 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 	out->close = j.close;
 	out->observed = j.observed;
 	out->output = j.output;
+	out->brief = j.brief;
+	out->value = j.value;
+	out->limit = j.limit;
+	out->is_upper_limit = j.at_most;
 	if (j.caveat) {
 		out->why = message_copy(&j.caveat->text);
 		out->code = j.caveat->code;
@@ -193,14 +198,6 @@ static size_t verdicts_count_close(const struct verdicts *v)
 	return n;
 }
 
-static struct message scope_name(const struct findings *f, const struct expect_result *j)
-{
-	return j->expect->phase < 0
-		       ? MESSAGE_PLAIN(THE_WHOLE_RUN)
-		       : message_phase_name(
-				 &f->run->header.plan.phases[j->expect->phase]);
-}
-
 /* What was seen instead of a load that is served: the run recorded it as text, of which an expectation that did not
  * hold is made anew, in both languages. */
 static struct message overload_message(const struct verdicts *v, const struct findings *f)
@@ -224,31 +221,29 @@ static struct message overload_message(const struct verdicts *v, const struct fi
 	return message_recorded(f->overloaded);
 }
 
-static struct message sentence_of(const struct verdicts *v, const struct findings *f)
+/* Sets the remark and the fix of a run that ended early. */
+static struct message sentence_of(struct verdicts *v, const struct findings *f)
 {
-	size_t failed = verdicts_count(v, VERDICT_FAIL),
-	       open = verdicts_count(v, VERDICT_INCONCLUSIVE);
 	const struct expect_result *j = verdicts_find_first(v, v->overall);
 
-	if (verdicts_design_failure(v))
-		j = verdicts_design_failure(v);
-	if (f->overloaded && v->overall != VERDICT_FAIL)
-		return MESSAGE(SENTENCE_OVERLOADED, overload_message(v, f),
+	if (v->overall == VERDICT_FAIL)
+		return headline_of_failures(v, f);
+	if (f->overloaded) {
+		v->remark = overload_message(v, f);
+		v->fix = MESSAGE_PLAIN(FIX_OVERLOADED);
+		return MESSAGE(SENTENCE_OVERLOADED,
 			       message_text(code_text(CODE_OVERLOADED)));
-	if (findings_idle_ns(f) && v->overall != VERDICT_FAIL)
+	}
+	if (findings_idle_ns(f)) {
+		v->fix = MESSAGE_PLAIN(FIX_NO_TRAFFIC);
 		return MESSAGE(SENTENCE_NO_TRAFFIC,
 			       message_units("%.0f s", ns_to_s(findings_idle_ns(f))),
 			       message_text(code_text(CODE_NO_TRAFFIC)));
+	}
 	if (v->len == 0)
 		return MESSAGE_PLAIN(SENTENCE_NONE);
-	if (v->overall == VERDICT_FAIL)
-		return MESSAGE(SENTENCE_FAILED, message_number(failed),
-			       message_number(v->len), scope_name(f, j),
-			       message_copy(&j->expected), message_copy(&j->observed));
 	if (v->overall == VERDICT_INCONCLUSIVE)
-		return MESSAGE(SENTENCE_INCONCLUSIVE, message_number(open),
-			       message_number(v->len), scope_name(f, j),
-			       message_copy(&j->expected), message_copy(&j->why),
+		return MESSAGE(SENTENCE_INCONCLUSIVE, message_copy(&j->why),
 			       message_text(code_text(j->code)));
 	if (verdicts_count_close(v))
 		return MESSAGE(SENTENCE_CLOSE, message_number(v->len),
@@ -383,13 +378,13 @@ static struct caveat *run_until_caveat(const struct findings *f)
 }
 
 /* Unless it is the reason of the verdict. */
-static void sentence_add_until(struct verdicts *v, const struct findings *f)
+static void remark_add_until(struct verdicts *v, const struct findings *f)
 {
 	const struct expect_result *j = verdicts_find_first(v, v->overall);
 	struct caveat *caveat = findings_idle_ns(f) ? NULL : run_until_caveat(f);
 
 	if (caveat && (!j || j->code != CODE_UNTIL_NOT_MET))
-		message_append(&v->sentence, "; ", message_copy(&caveat->text));
+		message_append(&v->remark, "; ", message_copy(&caveat->text));
 	caveat_free(caveat);
 }
 
@@ -429,10 +424,10 @@ void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
 			     ? VERDICT_INCONCLUSIVE
 			     : VERDICT_PASS;
 	v->sentence = sentence_of(v, f);
-	sentence_add_until(v, f);
+	remark_add_until(v, f);
 	if (v->overall == VERDICT_PASS)
 		sentence_add_checklist(&v->sentence, f);
-	if (f->run->header.replacement.nodes > 0)
+	if (v->overall == VERDICT_PASS && f->run->header.replacement.nodes > 0)
 		message_append(
 			&v->sentence, "; ",
 			MESSAGE(REPLACED_VERDICT,
@@ -506,8 +501,11 @@ void verdicts_release(struct verdicts *v)
 		message_release(&v->expect_result[i].expected);
 		message_release(&v->expect_result[i].observed);
 		message_release(&v->expect_result[i].why);
+		message_release(&v->expect_result[i].brief);
 	}
 	free(v->expect_result);
 	message_release(&v->sentence);
+	message_release(&v->remark);
+	message_release(&v->fix);
 	*v = (struct verdicts){0};
 }

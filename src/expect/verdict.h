@@ -24,6 +24,10 @@ struct expect_result {
 	enum code code;          /* of that reason; else CODE_NONE */
 	/* The last lines of the user's command, if it did not pass; else NULL. Borrowed from the run. */
 	const char *output;
+	/* Of the value that decided, for headline.h. `brief` is `observed` in fewer words; none: that is short. */
+	struct message brief;
+	double value, limit;
+	bool is_upper_limit;
 };
 
 struct verdicts {
@@ -32,6 +36,8 @@ struct verdicts {
 	struct message sentence; /* one sentence of what happened and why this verdict */
 	struct expect_result *expect_result; /* as the plan's expectations */
 	size_t len;
+	/* What the sentence has no room for, and what to do about a run that ended early; or none. */
+	struct message remark, fix;
 };
 
 /* `strict`: a number within its bar of the limit is inconclusive instead of close. */

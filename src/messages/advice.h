@@ -4,8 +4,7 @@
 
 /* clang-format off */
 #define ADVICE_PHRASES(X) \
-	X(NEXT_STEP, "Next step", "Следующий шаг") \
-	X(ADVICE, "{0} is {1}; with {2}, {3}; the price is {4}", "{0} равно {1}; при значении {2} {3}; недостаток: {4}") \
+	X(ADVICE, "change {0} from {1} to {2}: {3}; the price is {4}", "измените {0} с {1} на {2}: {3}; недостаток: {4}") \
 	X(ADVICE_SETTING_OF, "{0} of {1}", "{0} у {1}") \
 	X(ADVICE_AND, "{0} (and {1} {2})", "{0} (и {1} {2})") \
 	X(ADVICE_ABOUT, "about {0} to {1} (here {2})", "{0}–{1} (в этом прогоне {2})") \
@@ -30,7 +29,7 @@
 	  "через {0} координатор отменяет открытую транзакцию, и чтение продолжается") \
 	X(PRICE_ABORTED, "that a transaction that takes longer than {0} fails, also during a failover", \
 	  "транзакция длиннее {0} завершается ошибкой, в том числе во время смены лидера") \
-	X(EFFECT_SMALLER_ISR, "the partitions are served with {0} of {1} replicas in sync", \
+	X(EFFECT_SMALLER_ISR, "the partitions are available with {0} of {1} replicas in sync", \
 	  "партиции доступны, даже если {0:синхронна|синхронны|синхронны} только {0} из {1} реплик") \
 	X(PRICE_FEWER_COPIES, "that an acknowledged record may have only {0} copies", \
 	  "у подтверждённой записи может быть всего {0} {0:копия|копии|копий}") \
@@ -51,8 +50,8 @@
 	X(EFFECT_CLEAN, "only a replica with all acknowledged records becomes the leader", \
 	  "лидером становится только реплика со всеми подтверждёнными записями") \
 	X(PRICE_CLEAN, "an outage until such a replica is back", "простой, пока такая реплика не вернётся") \
-	X(EFFECT_IDEMPOTENT, "which is `idempotent: true` in the scenario, a record that is sent again is stored once and in order", \
-	  "(в сценарии `idempotent: true`) повторно отправленная запись сохраняется один раз и по порядку") \
+	X(EFFECT_IDEMPOTENT, "with `idempotent: true` in the scenario, a record that is sent again is stored once and in order", \
+	  "с `idempotent: true` в сценарии повторно отправленная запись сохраняется один раз и по порядку") \
 	X(PRICE_IDEMPOTENT, "at most 5 requests in flight, and a fatal error of the producer if a broker loses its records", \
 	  "одновременно отправляется не больше 5 запросов, а если брокер потеряет записи продюсера, тот получит фатальную ошибку") \
 	/* where to look */ \

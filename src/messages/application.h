@@ -11,8 +11,8 @@
 	X(APP_WRITES, "writes {0}", "пишет в {0}") \
 	X(APP_READS, "reads {0}", "читает {0}") \
 	X(APP_IN_PHASE, "{0} in '{1}'", "{0} в фазе «{1}»") \
-	X(APP_STOOD_STILL, "stood still for up to {0}", "простой до {0}") \
-	X(APP_NO_PAUSE, "never stood still for a second", "простоев дольше секунды не было") \
+	X(APP_STOOD_STILL, "stalled for up to {0}", "простой до {0}") \
+	X(APP_NO_PAUSE, "never stalled for a second", "простоев дольше секунды не было") \
 	X(APP_CAME_BACK, "came back", "работа возобновилась") \
 	X(APP_DID_NOT_RETURN, "did not come back", "работа не возобновилась") \
 	X(APP_RETURN_UNKNOWN, "not seen whether it came back", "возобновилась ли работа, не видно") \
@@ -21,9 +21,9 @@
 	X(APP_UNACKNOWLEDGED, "{0} sent with acks=0", "отправлено с acks=0: {0}") \
 	X(APP_LOST, "{0} lost", "потеряно: {0}") \
 	X(APP_LOSS_OPEN, "losses not observed", "потери не наблюдались") \
-	X(APP_DOUBLED, "{0} stored twice", "записано дважды: {0}") \
+	X(APP_DOUBLED, "{0} duplicated", "дубликатов: {0}") \
 	X(APP_DOUBLES_OPEN, "duplicates not observed", "дубликаты не наблюдались") \
-	X(APP_ABANDONED, "{0} given up", "брошено: {0}") \
+	X(APP_ABANDONED, "{0} abandoned", "брошено: {0}") \
 	/* what is wrong */ \
 	X(APP_UNCHECKED, "result of send not checked: {0} accepted {0:request is|requests are} not in {1}, and Kafka had not acknowledged {0:it|them}", \
 	  "результат отправки не проверяется: принятых запросов нет в {1} ({0}), и Kafka их не подтверждала") \
@@ -33,12 +33,12 @@
 	  "с acks={0} при аварии лидера записи могут теряться; в этом прогоне таких потерь не видно") \
 	X(APP_LOST_WITH_ALL, "{0} {0:record was|records were} lost although written with acks=all", \
 	  "потеряно записей: {0}, хотя они записаны с acks=all") \
-	X(APP_RETRIES, "retries without idempotence: {0} {0:record was|records were} stored twice", \
-	  "повторы без идемпотентности: записано дважды: {0}") \
-	X(APP_RETRIES_RISK, "without idempotence a retry can store a record twice; this run shows none", \
+	X(APP_RETRIES, "retries without idempotence: {0} {0:record was|records were} duplicated", \
+	  "повторы без идемпотентности: дубликатов: {0}") \
+	X(APP_RETRIES_RISK, "without idempotence a retry can duplicate a record; this run shows none", \
 	  "без идемпотентности повтор может записать запись дважды; в этом прогоне этого не видно") \
-	X(APP_RESENT, "sent again by the application, which idempotence does not cover: {0} {0:record was|records were} stored twice", \
-	  "повторная отправка самим приложением, от которой идемпотентность не защищает: записано дважды: {0}") \
+	X(APP_RESENT, "sent again by the application, which idempotence does not cover: {0} {0:record was|records were} duplicated", \
+	  "повторная отправка самим приложением, от которой идемпотентность не защищает: дубликатов: {0}") \
 	X(APP_EARLY_COMMIT, "commit before processing: {0} {0:id is|ids are} in {1} and committed, but not in {2}", \
 	  "фиксация до обработки: идентификаторы ({0}) есть в {1} и зафиксированы, но их нет в {2}") \
 	X(APP_REPROCESSED, "processed twice: {0} {0:id is|ids are} more often in {1} than in {2}", \
@@ -60,14 +60,25 @@
 	  "с Kafka из файла этого может не быть; если не было топика, создайте его до запуска") \
 	X(APP_ONE_BOOTSTRAP, "one bootstrap server: it starts through {0}, and reached no other broker in {1} without it", \
 	  "один сервер начального подключения: клиент начинает с {0} и без него не подключился к другим брокерам за {1}") \
-	X(APP_NEVER_BACK, "never came back: not served since {0}, although Kafka was whole again for {1}", \
+	X(APP_NEVER_BACK, "never came back: unavailable since {0}, although Kafka was healthy again for {1}", \
 	  "работа не возобновилась: обслуживания нет с {0}, хотя Kafka была исправна уже {1}") \
-	X(APP_GROUP_NEVER_BACK, "never came back: group {0} committed nothing since {1}, although records waited and Kafka was whole again for {2}", \
+	X(APP_GROUP_NEVER_BACK, "never came back: group {0} committed nothing since {1}, although records waited and Kafka was healthy again for {2}", \
 	  "работа не возобновилась: группа {0} ничего не фиксирует с {1}, хотя записи ждут, а Kafka была исправна уже {2}") \
 	X(APP_CONSUMER_ENDED, "never came back: the consumer ended with exit code 0 at {0}", \
 	  "работа не возобновилась: консьюмер завершился с кодом 0 в {0}") \
+	/* as a finding below the verdict */ \
+	X(FOUND_LOST, "{0} lost by {1}: {2}", \
+	  "{0} {0:запись потеряна|записи потеряны|записей потеряно} в {1}: {2}") \
+	X(FOUND_DUPLICATED, "{0} duplicated by {1}: {2}", "{0} {0:дубликат|дубликата|дубликатов} в {1}: {2}") \
+	X(FOUND_REST, "{0}: not traced to a client", "{0}; из-за какого клиента, не установлено") \
+	X(FOUND_WARNING, "warning: {0}", "предупреждение: {0}") \
+	X(FOUND_DESPITE_ACKS, "despite acks=all", "несмотря на acks=all") \
+	X(FOUND_RETRIES, "retries without idempotence", "повторы без идемпотентности") \
+	X(FOUND_RESENT, "sent again by the application", "повторная отправка самим приложением") \
+	X(FIX_REST, "fix the other findings first; `kchaos report` shows where and when", \
+	  "сначала исправьте остальное; где и когда это случилось, показывает `kchaos report`") \
+	X(APP_CLIENTS, "{0} clients", "{0} {0:клиент|клиента|клиентов}") \
 	/* what to change */ \
-	X(APP_CHANGE, "change: {0}", "что изменить: {0}") \
 	X(APP_CHANGE_SET, "set {0}", "задайте {0}") \
 	X(APP_CHANGE_REMOVE, "remove {0}", "уберите {0}") \
 	X(APP_CHANGE_WAIT, "report success only after the result: {0}", "сообщайте об успехе только после результата: {0}") \
@@ -128,7 +139,7 @@
 	X(TRY_BROKERS, "needs --try-bootstrap, and a Compose file with three brokers", "нужны --try-bootstrap и Compose-файл с тремя брокерами") \
 	X(TRY_NO_WRITER, "no client was seen writing", "пишущих клиентов не видно") \
 	X(TRY_NO_READER, "no client was seen reading", "читающих клиентов не видно") \
-	X(TRY_READER_GONE, "a reader had stopped; mend that first", "читатель остановился; сначала исправьте это") \
+	X(TRY_READER_GONE, "a reader had stopped; fix that first", "читатель остановился; сначала исправьте это") \
 	X(TRY_NO_COMMIT, "no commit shows what a group did with it", "по фиксациям не видно, что с ней сделала группа") \
 	X(TRY_UNCLEAR, "another problem of this run may hide it", "это может скрывать другая проблема прогона") \
 	X(SENTENCE_WARNINGS, "{0} {0:warning|warnings}", "предупреждений: {0}") \
@@ -141,7 +152,7 @@
 	  "сервис {0} не запускался ({1}); исправьте это или укажите `--ignore {0}`") \
 	X(RECOVERED_NOBODY, "no client of the application was seen working during the faults", \
 	  "во время отказов не видно работы ни одного клиента приложения") \
-	X(RECOVERED_TOO_SOON, "{0} was not back yet, but Kafka had been whole for only {1}", \
+	X(RECOVERED_TOO_SOON, "{0} was not back yet, but Kafka had been healthy for only {1}", \
 	  "{0} ещё не работает, но Kafka была исправна лишь {1}") \
 	X(RECOVERED_ENDED, "{0} ended with exit code 0 at {1}, before the faults were over; it has to keep running", \
 	  "{0}: процесс завершился с кодом 0 в {1}, до конца отказов; он должен работать всё время") \
@@ -149,8 +160,10 @@
 	  "{0}: клиент вошёл в группу и замолчал, не прочитав ни одной записи; см. его журнал") \
 	X(RECOVERED_PARTLY_SEEN, "the traffic of {0} was not read completely", "трафик {0} прочитан не полностью") \
 	X(NO_TRAFFIC, "no record was written before the first fault", "до первого отказа не записано ни одной записи") \
-	X(SENTENCE_NO_TRAFFIC, "the application wrote no record in {0}, so no fault was injected; give it traffic: `kchaos check --url URL --body TEXT` sends requests, `kchaos check -- COMMAND` runs a program [{1}]", \
-	  "приложение не записало ни одной записи за {0}, поэтому отказов не было; дайте ему трафик: `kchaos check --url URL --body TEXT` отправляет запросы, `kchaos check -- COMMAND` запускает программу [{1}]")
+	X(SENTENCE_NO_TRAFFIC, "the application wrote no record in {0}, so no fault was injected [{1}]", \
+	  "приложение не записало ни одной записи за {0}, поэтому отказов не было [{1}]") \
+	X(FIX_NO_TRAFFIC, "give it traffic: `kchaos check --url URL --body TEXT` sends requests, `kchaos check -- COMMAND` runs a program", \
+	  "дайте ему трафик: `kchaos check --url URL --body TEXT` отправляет запросы, `kchaos check -- COMMAND` запускает программу")
 /* clang-format on */
 
 #endif

@@ -17,12 +17,12 @@
 	X(CAPTURED_LOST, "{0} lost", "потеряно: {0}") \
 	X(CAPTURED_LOST_LEAST, "at least {0} lost", "потеряно не менее {0}") \
 	X(CAPTURED_LOST_OPEN, "losses not observed", "о потерях нет полных данных") \
-	X(CAPTURED_TWICE, "{0} stored twice", "сохранено дважды: {0}") \
-	X(CAPTURED_TWICE_LEAST, "at least {0} stored twice", "сохранено дважды не менее {0}") \
+	X(CAPTURED_TWICE, "{0} duplicated", "сохранено дважды: {0}") \
+	X(CAPTURED_TWICE_LEAST, "at least {0} duplicated", "сохранено дважды не менее {0}") \
 	X(CAPTURED_TWICE_OPEN, "duplicates not observed", "о дубликатах нет полных данных") \
 	X(CAPTURED_LOST_OF, "{0} of {1} acknowledged {1:record|records} of captured clients lost", \
 	  "клиенты в захваченном трафике: потеряно {0} из {1} подтверждённых записей") \
-	X(CAPTURED_TWICE_OF, "{0} of {1} {1:record|records} of captured clients stored twice", \
+	X(CAPTURED_TWICE_OF, "{0} of {1} {1:record|records} of captured clients duplicated", \
 	  "клиенты в захваченном трафике: сохранено дважды {0} из {1} записей") \
 	X(CAPTURED_COUNT_OPEN, "{0} for captured clients", "клиенты в захваченном трафике: {0}") \
 	X(CAPTURED_MORE, "and {0} more in results.json", "и ещё {0} в results.json") \
@@ -45,13 +45,13 @@
 	  "{0}; запросы не ждали и не завершались ошибкой, возможно, клиент бездействовал") \
 	X(CAPTURED_NO_PAUSE, "no pause of 1 s or more", "пауз от 1 с не было") \
 	X(CAPTURED_NEVER_SERVED, "none of its writes or fetches succeeded", "ни одна запись и ни одно чтение не удались") \
-	X(CAPTURED_BACK, "served again after each fault", "после каждого сбоя снова обслуживался") \
-	X(CAPTURED_NOT_BACK, "not served again after {0}", "больше не обслуживался после сбоя: {0}") \
-	X(CAPTURED_BACK_UNKNOWN, "the run does not show whether it is served again after {0}", \
+	X(CAPTURED_BACK, "available again after each fault", "после каждого сбоя снова обслуживался") \
+	X(CAPTURED_NOT_BACK, "not available again after {0}", "больше не обслуживался после сбоя: {0}") \
+	X(CAPTURED_BACK_UNKNOWN, "the run does not show whether it is available again after {0}", \
 	  "по этому прогону не видно, вернулся ли он после сбоя: {0}") \
 	X(CAPTURED_DAMAGE_LOST, "{0} acknowledged {0:record|records} of {1} lost, sent from {2}", \
 	  "потеряно подтверждённых записей в {1}: {0}, отправлены с {2}") \
-	X(CAPTURED_DAMAGE_TWICE, "{0} {0:record|records} of {1} stored twice, sent from {2}", \
+	X(CAPTURED_DAMAGE_TWICE, "{0} {0:record|records} of {1} duplicated, sent from {2}", \
 	  "сохранено дважды записей в {1}: {0}, отправлены с {2}") \
 	X(CAPTURED_DAMAGE_ABANDONED, "{0} {0:record|records} of {1} neither acknowledged, stored nor sent again, from {2}", \
 	  "не подтверждено, не сохранено и не отправлено снова записей в {1}: {0}, с {2}") \
@@ -69,11 +69,11 @@
 	X(UNSEEN_LIMIT, "its traffic exceeded a limit of the capture, first at {0}", \
 	  "его трафик превысил предел захвата, впервые в {0}") \
 	X(UNSEEN_ACKS_0, "with acks=0 nothing is acknowledged", "при acks=0 ничто не подтверждается") \
-	X(UNSEEN_NOT_READ, "{0} was not read back completely: {1}", "{0}: контрольное чтение не завершено: {1}") \
-	X(UNSEEN_NO_READ_BACK, "the run ended before its records were read back", "прогон закончился до контрольного чтения его записей") \
+	X(UNSEEN_NOT_READ, "{0} was not verified completely: {1}", "{0}: контрольное чтение не завершено: {1}") \
+	X(UNSEEN_NO_READ_BACK, "the run ended before its records were verified", "прогон закончился до контрольного чтения его записей") \
 	X(UNSEEN_REMOVED, "{0} {0:record|records} of {1} may have been removed by retention or compaction", \
 	  "записи в {1} ({0}) могли быть удалены по сроку хранения или при компактификации") \
-	X(UNSEEN_EQUAL, "{0} {0:record|records} may be stored twice, or be other events with the same content", \
+	X(UNSEEN_EQUAL, "{0} {0:record|records} may be duplicated, or be other events with the same content", \
 	  "записи ({0}) могут быть дубликатами или другими событиями с тем же содержимым") \
 	X(UNSEEN_DROPPED, "{0} {0:packet|packets} of {1} {0:was|were} dropped by the capture", "при захвате на {1} отброшено пакетов: {0}") \
 	X(UNSEEN_DROPS_UNKNOWN, "the capture of {0} ended without saying whether it dropped packets", \

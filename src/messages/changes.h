@@ -19,7 +19,7 @@
 	X(TOPIC_CREATED, "topic {0} was created with {1} {1:partition|partitions}", "создан топик {0}, партиций: {1}") \
 	X(TOPIC_DELETED, "topic {0} was deleted", "топик {0} удалён") \
 	X(TOPIC_WAS_MISSING, "there was no topic {0} from {1} {2}", "топика {0} не было с {1} {2}") \
-	X(NEXT_TOPIC_DELETED, "no setting keeps the records of a deleted topic: allow the deletion of {0} to fewer logins, or set delete.topic.enable=false", \
+	X(NEXT_TOPIC_DELETED, "no setting keeps the records of a deleted topic: allow the deletion of {0} to fewer users, or set delete.topic.enable=false", \
 	  "записи удалённого топика не сохранит ни одна настройка: ограничьте право удалять {0} или задайте delete.topic.enable=false") \
 	X(PARTITIONS_NOW, "{0} has {1} partitions now, instead of {2}", \
 	  "у {0} теперь {1} {1:партиция|партиции|партиций} вместо {2}") \
@@ -62,7 +62,7 @@
 	  "{0}, но записи для чтения были лишь {1} из этого времени") \
 	X(RECORDS_REMOVED, "of the acknowledged ones, {0} were deleted from the start of the log and {1} removed by compaction", \
 	  "из подтверждённых удалено из начала лога: {0}, при уплотнении: {1}") \
-	X(REMOVED_UNSEEN, "retention or compaction removed {0} {0:record|records} before the read-back", \
+	X(REMOVED_UNSEEN, "retention or compaction removed {0} {0:record|records} before the verification", \
 	  "до контрольного чтения по правилам хранения удалено записей: {0}") \
 	X(KEYS_RETURNED, "deleted keys are back: compaction removed their tombstones while {0} was out of sync, and it leads with the old values", \
 	  "удалённые ключи вернулись: уплотнение убрало отметки об удалении, пока {0} отставал, и он стал лидером со старыми значениями") \
@@ -103,7 +103,7 @@
 	  "ни одна транзакция не была отменена; для этого есть `abort_every`") \
 	X(NO_SECOND_REPLICA, "no partition had records on two replicas", \
 	  "ни у одной партиции не было записей на двух репликах") \
-	X(UNTIL_NOT_MET, "phase '{0}' waited {1} in vain for `{2}`", "фаза «{0}» напрасно ждала {1} условия `{2}`")
+	X(UNTIL_NOT_MET, "phase '{0}' timed out after {1} waiting for `{2}`", "фаза «{0}» напрасно ждала {1} условия `{2}`")
 /* clang-format on */
 
 #endif

@@ -10,7 +10,7 @@
 	X(EXIT_CODE, "exit code {0}", "код выхода {0}") \
 	X(EXIT_CODE_UNKNOWN, "exit code unknown", "код выхода неизвестен") \
 	X(EXIT_OUT_OF_MEMORY, "{0}, out of memory", "{0}, не хватило памяти") \
-	X(EXIT_AT, "{0} at {1}", "{0} в {1}") \
+	X(EXIT_AT, "{0} at {1}", "{0} на отметке {1}") \
 	X(EXIT_REPEATED, "{0}, and {1} more {1:time|times} until {2}", "{0} и ещё {1} {1:раз|раза|раз} до {2}") \
 	X(EXIT_STARTED_AGAIN, "{0}; started again at {1}", "{0}; снова запущен в {1}") \
 	X(EXIT_STAYED_DOWN, "{0}; it stayed down", "{0}; больше не запускался") \

@@ -15,7 +15,7 @@
 	X(EXPECTED_DIFFERS, "{0}, {1}: predicted outage {2}, because {3}; observed: {4}", "{0}, {1}: ожидался простой {2}, потому что {3}; наблюдалось: {4}") \
 	X(EXPECTED_OBSERVED, "{0} ({1})", "{0} ({1})") \
 	X(EXPECTED_NO_OUTAGE, "none", "простоя не было") \
-	X(EXPECTED_LATE, "none, but {0} % of the records were not served in time", "простоя не было, но {0} % записей не обслужены вовремя") \
+	X(EXPECTED_LATE, "none, but {0} % of the records did not succeed in time", "простоя не было, но {0} % записей не обслужены вовремя") \
 	/* rules by which a client is without service; predict/rules.c has all of them in detail */ \
 	X(RULE_NO_LEADER, "a partition without a running leader can be neither written nor read", \
 	  "в партицию без работающего лидера нельзя писать и из неё нельзя читать") \

@@ -8,7 +8,7 @@
 	X(UNTIL, "until {0}", "до {0}") \
 	X(BEYOND, "beyond {0}", "и после {0}") \
 	X(UNKNOWN_NODE, "an unknown node", "неизвестный узел") \
-	X(NODE_AFTER_ACTION, "{0} ({1} at {2})", "{0} ({1} в {2})") \
+	X(NODE_AFTER_ACTION, "{0} ({1} at {2})", "{0} ({1} на отметке {2})") \
 	X(NODE_UNRESPONSIVE, "{0} (no response from {1} on)", "{0} (не отвечает с {1})") \
 	X(ANY_BROKER, "any broker", "любой брокер") \
 	X(SHARE_IN_PHASE, " ({0}: {1} %)", " ({0}: {1} %)") \
@@ -57,13 +57,13 @@
 	X(NO_MONITORING_AT, "monitoring has no data at {0}", "на момент {0} данных наблюдения нет") \
 	X(STATE_NOT_REPORTED, "no broker reported the state of this partition", \
 	  "ни один брокер не сообщил о состоянии этой партиции") \
-	X(NO_CAUSE_OBSERVED, "no cause was observed, yet {0} of {1} failed", \
+	X(NO_CAUSE_OBSERVED, "{0} of {1} failed, and no cause was observed", \
 	  "причина не обнаружена, но не обслужено {0} из {1}") \
 	X(ALL_ANSWERED_LATE, "the cause was not found; all {0} received a response", "причина не найдена; ответы пришли на все запросы ({0})") \
 	X(NO_CAUSE_BETWEEN, "no cause was found for the time from {0} to {1}", \
 	  "для промежутка с {0} до {1} причина не найдена") \
 	X(ACTIVE_FAULTS, "active: {0}", "действовали: {0}") \
-	X(FAULT_AT, "{0} at {1}", "{0} в {1}") \
+	X(FAULT_AT, "{0} at {1}", "{0} на отметке {1}") \
 	X(NODE_SILENT_AT, "{0} did not respond to the observer at {1}", "{0} не отвечал на запросы kchaos в {1}") \
 	X(RESPONSE_TOOK, "{0} took {1} to respond to the write of {2}", \
 	  "{0} ответил на запись, отправленную в {2}, через {1}") \
@@ -100,7 +100,7 @@
 	X(OTHER_ERRORS, "{0} other errors", "{0} {0:другая ошибка|другие ошибки|других ошибок}") \
 	/* clocks of the hosts */ \
 	X(CLOCK_OF_HOST, "of host {0}", "хоста {0}") \
-	X(CLOCK_OF_ENGINE, "of the engine", "машины с Docker") \
+	X(CLOCK_OF_ENGINE, "of the Docker daemon", "машины с Docker") \
 	X(CLOCK_NOT_MEASURED, "the clock {0} could not be measured: its times prove nothing", \
 	  "часы {0} сверить не удалось, поэтому на их показания полагаться нельзя") \
 	X(CLOCK_INEXACT, "the clock {0} is known to within {1} only", "часы {0} сверены лишь с точностью до {1}") \
@@ -117,7 +117,7 @@
 	  "в {0} {0:файле|файлах|файлах} учёта записей последняя строка неполная; она не учтена") \
 	X(NOTE_NEW_EVENTS, "{0} events have a type that this version of kchaos does not know and were ignored", \
 	  "{0} {0:событие не учтено|события не учтены|событий не учтено}: эта версия kchaos не знает такого типа") \
-	X(NOTE_ACTION_FAILED, "'{0}' at {1} failed: {2}", "действие {0} в {1} не удалось: {2}") \
+	X(NOTE_ACTION_FAILED, "'{0}' at {1} failed: {2}", "действие {0} на отметке {1} не удалось: {2}") \
 	X(NOTE_LATE_AFTER, "{0}: late_after ({1}) is less than three times the normal p99 ({2}): short outages may be noise", \
 	  "{0}: late_after ({1}) меньше утроенной обычной задержки p99 ({2}), поэтому короткие простои могут быть шумом") \
 	X(NOTE_MISSING_ROWS, "{0}: {1} records have no outcome row; they count as unknown", \
@@ -139,8 +139,8 @@
 	X(NOTE_WALL_CLOCK, "the wall clock moved by {0} relative to the monotonic clock; times from Docker and from the logs of the nodes can be wrong by this amount", \
 	  "системные часы сдвинулись на {0} относительно монотонных; на столько же может ошибаться время в событиях Docker и в логах узлов") \
 	X(THE_END, "the end", "конца") \
-	X(ENGINE, "the engine", "Docker") \
-	X(ENGINE_OF_HOST, "the engine of host {0}", "Docker на хосте {0}") \
+	X(ENGINE, "the Docker daemon", "Docker") \
+	X(ENGINE_OF_HOST, "the Docker daemon of host {0}", "Docker на хосте {0}") \
 	X(NO_REASON_GIVEN, "no reason given", "причина не названа") \
 	X(NOTE_HOST_SILENT, "{0} did not answer from {1} to {2}: whether its nodes ran is unknown, but for what they answered themselves ({3})", \
 	  "{0}: нет ответа с {1} до {2}; работали ли его узлы, известно только по их собственным ответам ({3})") \

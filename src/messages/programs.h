@@ -10,14 +10,14 @@
 	X(WATCH_TOPIC, "topic {0}", "топик {0}") \
 	X(WATCH_EACH_GROUP, "each group", "каждая группа") \
 	X(WATCH_EACH_TOPIC, "each topic", "каждый топик") \
-	X(WATCH_GROUP_STALL, "{0} stood still for {1} from {2}", "{0} стояла {1}, начиная с {2}") \
+	X(WATCH_GROUP_STALL, "{0} stalled for {1} from {2}", "{0} стояла {1}, начиная с {2}") \
 	X(WATCH_TOPIC_STALL, "{0} got no records for {1} from {2}", "{0} не получал записей {1}, начиная с {2}") \
 	X(WATCH_STALL_FROM, "{0} from {1}", "{0}, начиная с {1}") \
 	X(WATCH_LAG_UP_TO, "lag up to {0}", "отставание до {0}") \
 		X(WATCH_NO_STALL, "{0} had no stall", "{0}: простоя не было") \
 	X(LOOK_AT_PROGRAMS, "`kchaos report` lists each stall with its fault; your programs' output is in logs/ of the run directory", \
 	  "`kchaos report` перечисляет все простои и их сбои; вывод ваших программ — в logs/ каталога прогона") \
-	X(WATCH_GROUP_STEADY, "{0} stood still for at most {1}", "{0} стояла не дольше {1}") \
+	X(WATCH_GROUP_STEADY, "{0} stalled for at most {1}", "{0} стояла не дольше {1}") \
 	X(WATCH_TOPIC_STEADY, "{0} was without records for at most {1}", "{0} оставался без записей не дольше {1}") \
 	X(WATCH_GROUP_BACK, "{0}; it came back", "{0}; она возобновила работу") \
 	X(WATCH_TOPIC_BACK, "{0}; writing came back", "{0}; запись возобновилась") \
@@ -73,7 +73,7 @@
 	X(LANE_PROGRAM_FINISHED, "finished", "закончила работу") \
 	X(LANE_PROGRAM_EXITED, "exited by itself", "завершилась сама") \
 	X(LANE_WATCH_MOVES, "moving", "продвигается") \
-	X(LANE_WATCH_STALLED, "standing still", "стоит")
+	X(LANE_WATCH_STALLED, "stalled", "стоит")
 /* clang-format on */
 
 #endif

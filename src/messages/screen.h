@@ -29,7 +29,7 @@
 	X(SECTION_REPLACED, "Replaced", "Что заменено") \
 	X(SECTION_YOURS, "Your programs, groups and topics", "Ваши программы, группы и топики") \
 	X(SECTION_EXITS, "Exits", "Завершившиеся процессы") \
-	X(SECTION_NEXT_STEPS, "Next steps", "Следующие шаги") \
+	X(SECTION_NEXT_STEPS, "Findings", "Что обнаружено") \
 	/* the page */ \
 	X(PAGE_HAPPENED, "What happened", "Что произошло") \
 	X(PAGE_WHOLE_CLUSTER, "The whole cluster", "Кластер в целом") \

@@ -20,7 +20,7 @@
 	  "{0}; ещё у {1} {1:нагрузки|нагрузок|нагрузок} простой был короче") \
 	X(STORY_BEGAN_WITH, "began with {0}; {1}", "началось с {0}; {1}") \
 	X(STORY_FIRST, "first {0} for {1}{2}; then {3}", "сначала {0} — {1}{2}; затем {3}") \
-	X(STORY_LATE, "{0}: most records were served late for {1}, after up to {2}", \
+	X(STORY_LATE, "{0}: most records were late for {1}, after up to {2}", \
 	  "{0}: в течение {1} большинство записей обслуживалось с опозданием, до {2}") \
 	X(STORY_PERF, "{0}: {1} {1:record|records} acknowledged in {2}, {3}/s", \
 	  "{0}: {1:подтверждена|подтверждены|подтверждено} {1} {1:запись|записи|записей} за {2}, {3} в секунду") \
@@ -44,7 +44,7 @@
 	X(LOSS_DAMAGED, "damaged log: after {0}, {1} led {2} with what was left of its log", \
 	  "повреждённый лог: после {0} узел {1} стал лидером {2} с тем, что осталось от его лога") \
 	X(LOSS_UNCLEAN, "unclean election: {0} was not in the ISR of {1}, and replaced {2} at {3}", \
-	  "«нечистые» выборы: {0} не входил в ISR партиции {1} и сменил {2} в {3}") \
+	  "«нечистые» выборы: {0} не входил в ISR партиции {1} и сменил {2} на отметке {3}") \
 	X(LOSS_ALONE, "ISR of one: only {0} was in sync from {1} on; {2}", "ISR из одной реплики: с {1} синхронным был только {0}; {2}") \
 	X(LOSS_NOT_COPIED, "not yet copied when the leader changed: {0} replaced {2} as the leader of {1} at {3}", \
 	  "записи не успели скопироваться до смены лидера: в {3} лидером {1} вместо {2} стал {0}") \
@@ -64,7 +64,7 @@
 	X(STORY_TO_THE_END, "{0}, until the end of the run", "{0}, до конца прогона") \
 	X(STORY_WITH_BAR, "{0} ± {1}", "{0} ± {1}") \
 	X(STORY_NOTHING_TO_READ, "nothing to read from {0} to {1}", "нечего читать с {0} до {1}") \
-	X(STORY_SERVED, "{0} of {1} served in time", "вовремя обслужено {0} из {1}") \
+	X(STORY_SERVED, "{0} of {1} succeeded in time", "вовремя обслужено {0} из {1}") \
 	X(STORY_NOTHING_DUE, "nothing was due", "ничего не было запланировано") \
 	X(STORY_NO_OUTAGE, "no outage", "простоев не было") \
 	X(STORY_LONGEST, "longest outage {0} ({1})", "самый долгий простой {0} ({1})") \

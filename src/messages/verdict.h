@@ -17,13 +17,13 @@
 	X(ABOUT_TARGET, " ({0}, {1})", " ({0}, {1})") \
 	X(PARTITION_NUMBER, "partition {0}", "партиция {0}") \
 	/* what was expected, and what was observed */ \
-	X(EXPECT_SERVED, "{0}% of scheduled records served in time{1}", "вовремя обслужено {0} % запланированного{1}") \
+	X(EXPECT_SERVED, "{0}% of scheduled records succeeded in time{1}", "вовремя обслужено {0} % запланированного{1}") \
 	X(SERVED_SHARE, "{0}% ({1}, {2} of {3} in time)", "{0} % ({1}, {2} из {3} вовремя)") \
 	X(NO_DEMAND, "no demand ({0})", "ничего не было запланировано ({0})") \
 	X(EXPECT_CHANGES, "{0} changes of the active controller", "смен активного контроллера: {0}") \
 	X(CHANGES, "{0} {0:change|changes} of the active controller", "{0} {0:смена|смены|смен} активного контроллера") \
 	X(EXPECT_REBALANCES, "{0} rebalances ({1})", "ребалансировок: {0} ({1})") \
-	X(REBALANCES, "{0} rebalances ({1})", "{0} {0:ребалансировка|ребалансировки|ребалансировок} ({1})") \
+	X(REBALANCES, "{0} {0:rebalance|rebalances} ({1})", "{0} {0:ребалансировка|ребалансировки|ребалансировок} ({1})") \
 	X(EXPECT_REDELIVERED, "{0} records delivered again ({1})", "повторно доставленных записей: {0} ({1})") \
 	X(REDELIVERED, "{0} records delivered again ({1})", "{0} {0:запись доставлена|записи доставлены|записей доставлено} повторно ({1})") \
 	X(EXPECT_IN_PARTITIONS, "{0} in every partition of {1} {2}", "{0} в каждой партиции {1} {2}") \
@@ -43,12 +43,12 @@
 	X(EXPECT_OUTAGE, "longest outage {0}{1}", "самый долгий простой {0}{1}") \
 	X(OUTAGE, "{0} ({1}, {2}, at {3})", "{0} ({1}, {2}, с {3})") \
 	X(NO_OUTAGE, "no outage ({0})", "простоя не было ({0})") \
-	X(NONE_SERVED, "none was served ({0})", "ничего не обслужено ({0})") \
+	X(NONE_SERVED, "none succeeded ({0})", "ничего не обслужено ({0})") \
 	X(LATENCY_LIMIT, "{0} {1}", "{0} {1}") \
 	X(LATENCY_SEEN, "{0} {1} ({2})", "{0} {1} ({2})") \
-	X(LATENCY_SEEN_SOME, "{0} {1} ({2}; {3} records never served do not count)", \
+	X(LATENCY_SEEN_SOME, "{0} {1} ({2}; {3} failed records do not count)", \
 	  "{0} {1} ({2}; без учёта {3} {3:необслуженной записи|необслуженных записей|необслуженных записей})") \
-	X(EXPECT_RATE, "{0}/s served{1}", "обслужено {0} записей в секунду{1}") \
+	X(EXPECT_RATE, "{0}/s succeeded{1}", "обслужено {0} записей в секунду{1}") \
 	X(RATE, "{0}/s ({1}, {2} records in {3} s)", "{0} в секунду ({1}, {2} {2:запись|записи|записей} за {3} с)") \
 	X(QUORUM_PRESENT, "quorum leader present {0}", "у кворума есть лидер {0}") \
 	X(QUORUM_ABSENT, "quorum leader absent {0}", "у кворума нет лидера {0}") \
@@ -106,7 +106,7 @@
 	  "{0}: на партицию приходилась одна запись за {1}, поэтому простой дольше предела мог остаться незамеченным") \
 	X(NOT_EVALUATED, "this version of kchaos cannot evaluate '{0}'", "эта версия kchaos не умеет оценивать «{0}»") \
 	X(NO_WORKLOAD_MATCHES, "no measurable workload matches", "нет подходящей нагрузки, которую можно измерить") \
-	X(NOT_SERVED_BEFORE, "the load was not served before anything was done to the cluster", \
+	X(NOT_SERVED_BEFORE, "the cluster could not handle the load before anything was done to it", \
 	  "кластер не справлялся с нагрузкой ещё до первого действия") \
 	X(NO_MONITORING, "there is no monitoring data", "данных наблюдения нет") \
 	X(NO_MONITORING_TOPIC, "there is no monitoring data for the topic", "данных наблюдения за топиком нет") \
@@ -115,15 +115,15 @@
 	X(PHASE_TOO_SHORT, "the phase ended before the time limit of {0}", "фаза закончилась раньше, чем истёк срок в {0}") \
 	X(NO_GROUP, "{0}: the workload has no consumer group", "{0}: у нагрузки нет группы консьюмеров") \
 	X(NO_RECORDS_SCHEDULED, "{0}: no records were scheduled", "{0}: не было запланировано ни одной записи") \
-	X(NO_RECORD_SERVED, "{0}: no record was served", "{0}: не обслужено ни одной записи") \
+	X(NO_RECORD_SERVED, "{0}: no record succeeded", "{0}: не обслужено ни одной записи") \
 	X(NO_RECORD_PRODUCED, "no record was produced", "не отправлено ни одной записи") \
-	X(UNVERIFIED, "the read-back was incomplete, {0} acknowledged records are unverified", \
+	X(UNVERIFIED, "the verification was incomplete, {0} acknowledged records are unverified", \
 	  "контрольное чтение было неполным, {0} {0:подтверждённая запись не проверена|подтверждённые записи не проверены|подтверждённых записей не проверено}") \
 	X(NO_TRANSACTION, "there was no transaction", "транзакций не было") \
-	X(UNVERIFIED_TRANSACTIONS, "{0} transactions could not be verified, because the read-back was incomplete", \
+	X(UNVERIFIED_TRANSACTIONS, "{0} transactions could not be verified, because the verification was incomplete", \
 	  "не удалось проверить {0} {0:транзакцию|транзакции|транзакций}: контрольное чтение было неполным") \
-	X(READ_BACK_MISSING, "the read-back is missing or incomplete", "контрольного чтения не было, или оно неполное") \
-	X(READ_BACK_NOTE, "the read-back is missing or incomplete: records that were not read are unverified, not lost", \
+	X(READ_BACK_MISSING, "the verification is missing or incomplete", "контрольного чтения не было, или оно неполное") \
+	X(READ_BACK_NOTE, "the verification is missing or incomplete: records that were not read are unverified, not lost", \
 	  "контрольного чтения не было, или оно неполное: непрочитанные записи считаются непроверенными, а не потерянными") \
 	X(LAST_RECORDS_MISSING, "the run was interrupted, and its last records are missing", \
 	  "прогон был прерван, и последних записей не хватает") \
@@ -137,7 +137,7 @@
 	X(OUTAGE_OUTLASTS, "{0}: an outage that began at {1} was not over when the measured time ended", \
 	  "{0}: простой, начавшийся в {1}, не закончился к концу измеряемого времени") \
 	X(WORKLOAD_DIED, "{0}: the client failed at {1} and sent nothing more", "{0}: клиент отказал в {1} и больше ничего не отправлял") \
-	X(MANY_UNSERVED, "{0}: {1} of {2} records were never served, so their latency is unknown", \
+	X(MANY_UNSERVED, "{0}: {1} of {2} records never succeeded, so their latency is unknown", \
 	  "{0}: не обслужено {1} из {2} {2:записи|записей|записей}, поэтому их задержка неизвестна") \
 	X(NONE_RECEIVED, "{0}: no record was received", "{0}: не получено ни одной записи") \
 	X(NONE_ACKNOWLEDGED, "no record was acknowledged", "не подтверждено ни одной записи") \
@@ -153,20 +153,39 @@
 	X(CHECK_MISSING, "the run ended before the command", "прогон закончился раньше команды") \
 	/* the verdict */ \
 	X(UNSERVED_IN, "in '{0}' it expected {1}, and observed {2}", "в фазе «{0}» ожидалось: {1}; наблюдалось: {2}") \
-	X(SENTENCE_OVERLOADED, "the run ended before the first fault, because the cluster did not serve the load: {0}; close other programs, lower the rates or use fewer nodes [{1}]", \
-	  "прогон завершён до первого отказа, потому что кластер не справлялся с нагрузкой: {0}; закройте другие программы, уменьшите нагрузку или число узлов [{1}]") \
+	X(SENTENCE_OVERLOADED, "the cluster could not handle the load before the first fault [{0}]", \
+	  "кластер не справлялся с нагрузкой ещё до первого отказа [{0}]") \
+	X(FIX_OVERLOADED, "close other programs, lower the rates or use fewer nodes", \
+	  "закройте другие программы, уменьшите нагрузку или число узлов") \
 	X(SENTENCE_LEFT_OUT, "ran without {0}", "не запускались: {0}") \
 	X(LEFT_OUT_NEEDS, "it needs {0}", "зависит от {0}") \
 	X(SENTENCE_NONE, "the scenario has no expectations, so there is no verdict", "в сценарии нет ожиданий, поэтому нет и вердикта") \
-	X(SENTENCE_FAILED, "{0} of {1} expectations failed; in {2}: expected {3}, observed {4}", \
-	  "не выполнено {0} из {1} {1:ожидания|ожиданий|ожиданий}; {2}: ожидалось — {3}; наблюдалось — {4}") \
-	X(SENTENCE_INCONCLUSIVE, "{0} of {1} expectations are inconclusive; in {2}: expected {3}, but {4} [{5}]", \
-	  "не хватает данных для {0} из {1} {1:ожидания|ожиданий|ожиданий}; {2}: ожидалось — {3}, но {4} [{5}]") \
+	X(FAILED_MORE, "{0}; {1} more {1:expectation|expectations} failed", \
+	  "{0}; не {1:выполнено|выполнены|выполнено} ещё {1} {1:ожидание|ожидания|ожиданий}") \
+	X(FAILED_LIMIT, "{0} (limit {1})", "{0} (предел {1})") \
+	X(FAILED_EXPECTED, "{0} (expected {1})", "{0} (ожидалось: {1})") \
+	X(FAILED_OUTAGE, "{0} unavailable for {1}", "простой {0} длился {1}") \
+	X(FAILED_AVAILABLE, "{0} was {1} available", "доступность {0} составила {1}") \
+	X(FAILED_LATENCY, "{0} had a {1} latency of {2}", "задержка {1} у {0} составила {2}") \
+	X(FAILED_RATE, "{0} reached {1} records/s", "скорость {0} составила {1} записей/с") \
+	X(FAILED_COMMAND, "command '{0}' failed: {1}", "команда `{0}` не удалась: {1}") \
+	X(FAILED_REQUESTS_LOST, "{0} of {1} accepted {1:request|requests} lost", \
+	  "{0:потерян|потеряны|потеряно} {0} из {1} {1:принятого запроса|принятых запросов|принятых запросов}") \
+	X(FAILED_RECORDS_LOST, "{0} of {1} acknowledged {1:record|records} lost", \
+	  "{0:потеряна|потеряны|потеряно} {0} из {1} {1:подтверждённой записи|подтверждённых записей|подтверждённых записей}") \
+	X(FAILED_OTHERS_LOST, "{0}, {1} other {1:record|records} lost", "{0} и ещё {1} {1:запись|записи|записей}") \
+	X(FAILED_DUPLICATED, "{0} {0:record|records} duplicated", \
+	  "{0:найден|найдены|найдено} {0} {0:дубликат|дубликата|дубликатов}") \
+	X(FAILED_AND_DUPLICATED, "{0}, {1} duplicated", \
+	  "{0}, {1:найден|найдены|найдено} {1} {1:дубликат|дубликата|дубликатов}") \
+	X(UNDECIDED, "undecided: {0}", "не удалось оценить: {0}") \
+	X(UNDECIDED_WHY, "{0}; {1} [{2}]", "{0}; {1} [{2}]") \
+	X(FIX, "Fix: {0}", "Как исправить: {0}") \
+	X(SENTENCE_INCONCLUSIVE, "{0} [{1}]", "{0} [{1}]") \
 	X(SENTENCE_CLOSE, "all {0} expectations hold, {1} of them within their error bar of the limit", \
 	  "выполнены все ожидания ({0}); у {1} из них отличие от предела меньше погрешности") \
 	X(SENTENCE_ONE, "the expectation holds: {0}", "ожидание выполнено: {0}") \
-	X(SENTENCE_ALL, "all {0} expectations hold", "выполнены все ожидания ({0})") \
-	X(THE_WHOLE_RUN, "the whole run", "весь прогон")
+	X(SENTENCE_ALL, "all {0} expectations hold", "выполнены все ожидания ({0})")
 /* clang-format on */
 
 #endif

@@ -6,7 +6,7 @@
 #define DESIGN_PHRASES(X) \
 	/* partitions of all topics */ \
 	X(PARTITIONS_OUT, "{0} {0:partition|partitions} {1} for up to {2} from {3} ({4})", \
-	  "{0} {0:партиция|партиции|партиций} {1} в течение не более {2}, начиная с {3} ({4})") \
+	  "{0} {0:партиция|партиции|партиций} {1} не дольше {2}, начиная с {3} ({4})") \
 	X(ARE_OFFLINE, "offline", "без лидера") \
 	X(ARE_REFUSING, "refusing acks=all", "без записи с acks=all") \
 	X(ARE_UNKNOWN, "in an unknown state", "в неизвестном состоянии") \
@@ -64,7 +64,7 @@
 	X(NOT_CHECKED, "not checked: {0}", "не проверено: {0}") \
 	X(UNKNOWN_TOPICS, "the replicas of the topics (not recorded)", "реплики топиков (данные не сохранены)") \
 	X(UNKNOWN_PARTITIONS, "the state of the partitions (not recorded)", "состояние партиций (данные не сохранены)") \
-	X(UNKNOWN_HIDDEN_TOPICS, "topics that the login may not describe", \
+	X(UNKNOWN_HIDDEN_TOPICS, "topics that the credentials may not describe", \
 	  "топики, на описание которых у учётной записи нет прав") \
 	X(UNKNOWN_MIN_ISR, "min.insync.replicas of {0} (not reported)", "min.insync.replicas у {0} (кластер не сообщил)") \
 	X(UNKNOWN_VOTERS, "the voters (not reported)", "голосующие контроллеры (кластер не сообщил)") \

@@ -46,7 +46,7 @@ check "no value meets this limit" steps minority-kill "$session"
 check "which is said" says minority-kill short "which alone may not meet the limit of 1.00 s"
 for format in short text junit tap summary html json; do
 	check "$format has setting, value, rule and price" says minority-kill $format \
-		"is 9000; with 4000 (and broker.heartbeat.interval.ms 1000), a dead broker is fenced after about 3 to 4.5 s"
+		"from 9000 to 4000 (and broker.heartbeat.interval.ms 1000): a dead broker is fenced after about 3 to 4.5 s"
 done
 expecting minority-kill 1 outage workload=checkout at_least=20$s
 check "an outage that is too short is not shortened" steps minority-kill look
@@ -59,7 +59,7 @@ check "so does the longest latency" steps minority-kill "$session"
 expecting minority-kill 1 latency workload=checkout p50=1
 check "but not the median" steps minority-kill look
 expecting minority-kill 1 lag workload=ledger time=1
-check "a lag has a next step" says minority-kill short "next step"
+check "a lag has a next step" says minority-kill short "Fix: "
 expecting minority-kill 1 outage workload=checkout at_most=1$s
 rm "$work"/minority-kill/{compose.yaml,snapshots.jsonl}
 check "a value that is unknown is not guessed" steps minority-kill look

@@ -20,7 +20,7 @@ from agreement_phases import IDLE, OUT, compare_phases
 SIGNS = {"idle": "·", "nothing to read": "·", "served": "█", "late": "▓", "some brokers silent": "▄",
          "partly unavailable": "▒", "unavailable": "░", "not measured": "?",
          # of a topic or group of the user's application
-         "moving": "█", "standing still": "░", "not observed": "?"}
+         "moving": "█", "stalled": "░", "not observed": "?"}
 EVENTS = ("nothing to read", "some brokers silent", "partly unavailable", "unavailable")
 ROW = "[" + "".join(set(SIGNS.values())) + "]+"
 ROUNDING = 0.001  # of the page's seconds
@@ -97,6 +97,8 @@ def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: 
             ("the text", r.text, f"  {named}", r"one column is ([\d.]+) (s)"),
             ("the write-up", r.writeup, named, r"A column is ([\d.]+) (m?s)")):
         row, column = re.search(rf"^{label} +({ROW})", report, re.MULTILINE), re.search(scale, report)
+        if where == "the screen" and not column and is_about_application(json.loads(r.results)):
+            continue  # the findings took its room
         if not row or not column:
             yield f"{where} has no row of {name}"
             continue
@@ -121,18 +123,20 @@ def compare_longest(r: Reports, name: str) -> Iterator[str]:
         yield f"the page lacks the write-up's conclusion: {sentence[1]}"
     longest = re.search(r"longest outage (.*?)( ±| \()", sentence[1])
     shown = re.search(rf"^{name} \S* +{ROW}  (≤?)(.*?) out", r.short, re.MULTILINE)
+    if " s a column" not in r.short:
+        return  # compare_rows() judges that
     if bool(longest) != bool(shown) or (longest and shown and not shown[1] and shown[2] != longest[1]):
         yield f"{name}: the screen has {shown and shown[2]} out, the write-up: {sentence[1]}"
 
 
 def is_about_application(results: dict) -> bool:
-    """Its screen has a paragraph for each client in the place of the story."""
+    """Its screen has a paragraph for each client instead of the story."""
     return any(x["kind"] == "recovered" for x in results["expectations"]) and bool(results.get("application"))
 
 
 def compare_clients(r: Reports, results: dict) -> Iterator[str]:
     """What is said of each client of the application, and of its problems."""
-    reports = {"screen": r.short, "text": r.text, "page": r.page, "write-up": r.document}
+    reports = {"text": r.text, "page": r.page, "write-up": r.document}
     for client in (results.get("application") or {}).get("clients", []):
         for line in (client["text"], *(problem["text"] for problem in client["problems"])):
             yield from (f"the {where} lacks: {line}" for where, report in reports.items()
@@ -153,7 +157,7 @@ def compare(r: Reports) -> Iterator[str]:
         if " ".join(line.split()) not in screen and not is_about_application(results):
             yield f"the screen lacks the page's line: {line}"
     headline = re.search(r"<dt>longest outage</dt><dd><strong>(\d[^<]*)", r.page)
-    if headline and not re.search(rf"(; longest outage|stood still for( up to)?|got no records for) {re.escape(headline[1])}", r.writeup):
+    if headline and not re.search(rf"(; longest outage|stalled for( up to)?|got no records for) {re.escape(headline[1])}", r.writeup):
         yield f"the write-up lacks the page's longest outage, {headline[1]}"
 
 
@@ -192,10 +196,10 @@ def compare_findings(name: str) -> Iterator[str]:
         yield "JUnit has other failures"
     yield from compare_csv(results, told["en.csv"])
     yield from compare_languages(told["en.md"], told["ru.md"])
-    denied = [r"(nearest (action|fault)|fault of that time): (wait|note|start|heal)\b"]
+    denied = [r"(nearest (action|fault):|; during) (wait|note|start|heal)\b"]
     if not results["settlement"]:
         denied.append("read-back (is missing|was incomplete|of all records is missing)")
-    if any(x["stalls"] for x in results.get("watched", [])) or "stood still for up to" in told["en.text"]:
+    if any(x["stalls"] for x in results.get("watched", [])) or "stalled for up to" in told["en.text"]:
         denied += ["No client had an outage", "<dt>longest outage</dt><dd><strong>none"]
     for shape, text in told.items():
         found = re.search("|".join(denied), " ".join(text.split()))
@@ -263,7 +267,7 @@ def main(runs: list[Path]) -> int:
         print(f"{'not ok' if problems else 'ok'} - the reports of {name} agree")
         failed |= bool(problems)
     print(f"{'ok' if n_lanes else 'not ok'} - {n_lanes} workloads were compared")
-    counts = [sum(state in states for state in seen) for states in (("served",), IDLE, OUT)]
+    counts = [sum(state in states for state in seen) for states in (("available",), IDLE, OUT)]
     print(f"{'ok' if all(counts) else 'not ok'} - of {len(seen)} phases of workloads, "
           f"{counts[0]} were served, {counts[1]} idle and {counts[2]} out")
     return int(failed or not n_lanes or not all(counts))

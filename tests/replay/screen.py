@@ -17,11 +17,16 @@ import kept
 COLUMNS, LINES = 80, 24
 # The prompt takes a line, and `kchaos run` names the page and the details in two more.
 VISIBLE = LINES - 3
+# Of `check` with up to three clients, without the line that names the page; and for each further client.
+CHECK_LINES, CLIENT_LINES = 29, 4
+FIX = "    Fix: "
 VERDICT = re.compile(r"(PASS|FAIL|INCONCLUSIVE)  ")
 # An action that is told by its keyword: "+6.0 s  rate kafka3".
 KEYWORD = re.compile(r"^ *\+[\d.]+ s  (rate|loss|cpu|corrupt|configure|elect|repeat|storm|partition|stop|kill)( kafka|$)")
 
 SENTENCES = {
+    "shop-fails": [r"FAIL 852 of 1807 accepted requests lost, 3 duplicated ✗ 814 lost by api: .* ✗ 38 lost .* ✗ 3 dup"],
+    "shop-correct": [r"not tried commit before .* not seen what becomes .* hold; 4 of 10 .* instead of the file's Kafka"],
     "slow-follower": [r"network of kafka\d limited to \d+ KiB/s"],
     "slow-network": [r"\d+ % of the packets of kafka\d dropped"],
     "cpu-starved-broker": [r"kafka\d limited to 0\.\d+ CPU"],
@@ -69,20 +74,46 @@ def fail_all_limits(run: Path) -> None:
     (run / "run.json").write_text(json.dumps(header), encoding="utf-8")
 
 
+def is_check(results: dict) -> bool:
+    return bool(results.get("application")) and any(x["kind"] == "recovered" for x in results["expectations"])
+
+
+def check_application(results: dict, lines: list[str]) -> Iterator[str]:
+    clients, sentence, text = results["application"]["clients"], results["sentence"], joined(lines)
+    if len(lines) > CHECK_LINES + CLIENT_LINES * max(len(clients) - 3, 0):
+        yield f"{len(lines)} lines for {len(clients)} clients"
+    if results["verdict"] == "fail" and len(clients) <= 3 and len(f"FAIL  {sentence}") > COLUMNS:
+        yield f"the verdict takes more than a line: {sentence}"
+    for word in ("lost", "duplicated"):
+        total = sum(map(int, re.findall(rf"(\d+) (?:of \d+ )?(?:[a-z]+ )*{word}", sentence)))
+        parts = [int(n) for n in re.findall(rf"✗ (\d+) {word}", text)]
+        if total != sum(parts):
+            yield f"{parts} {word} do not add up to {total}"
+    if " lost" in sentence and "lost in '" not in text:
+        yield "the losses name no phase"
+    if sum(line.startswith(FIX) for line in lines) < sum(len(client["problems"]) for client in clients):
+        yield "a problem has no fix on a line of its own"
+    if re.search(r"[0-9a-f]{8}-[0-9a-f]{4}-", text):
+        yield "a generated id"
+
+
 def check_end(results: dict, lines: list[str]) -> Iterator[str]:
     verdicts = [i for i, line in enumerate(lines) if VERDICT.match(line)]
-    steps = [i for i, line in enumerate(lines) if line.startswith("next step ")]
+    steps = [i for i, line in enumerate(lines) if line.startswith(FIX)]
     yield from (f"too wide: {line}" for line in lines if len(line) > COLUMNS and len(line.split()) > 1)
     if len(verdicts) != 1 or not lines[verdicts[0]].startswith(results["verdict"].upper()):
         yield f"not one verdict {results['verdict']}"
-    elif verdicts[0] < len(lines) - VISIBLE or not all(line.startswith("  ") for line in lines[verdicts[0] + 1:]):
+    elif (verdicts[0] < len(lines) - (LINES - 1) and not is_check(results)) or not all(line.startswith("  ") for line in lines[verdicts[0] + 1:]):
         yield "the screen does not end with the verdict"
-    if any(x["next_steps"] for x in results["expectations"]) and (not steps or steps[0] < len(lines) - (LINES - 1)):
-        yield "the next steps are not on the screen"
+    if any(x["next_steps"] for x in results["expectations"]) and (not steps or steps[0] < max(verdicts, default=0)):
+        yield "no fix follows the verdict"
 
 
 def check_words(name: str, lines: list[str]) -> Iterator[str]:
     yield from (f"an action as a keyword: {line}" for line in lines if KEYWORD.match(line))
+    signs = re.findall(r"([█▓▒░▄·?]) [a-z]", "\n".join(lines).partition(" s a column")[2].partition("\n\n")[0])
+    if len(signs) != len(set(signs)):
+        yield f"a sign stands twice in the legend: {signs}"
     if lines and any(line.startswith("PASS") for line in lines) and "expected" in joined(lines):
         yield "'expected' is no limit here"
     yield from (f"missing: {x}" for x in SENTENCES.get(name, []) if not re.search(x, joined(lines)))
@@ -105,16 +136,18 @@ def main(runs: list[Path]) -> int:
     for run in runs:
         lines = on_terminal(str(kept.PROGRAM), "report", "--format", "short", str(run))
         problems = [*check_end(kept.results(run.name), lines), *check_words(run.name, lines)]
+        if is_check(kept.results(run.name)):
+            problems += check_application(kept.results(run.name), lines)
         results, lines = with_limits_of_0(run.name)
         problems += [f"with limits of 0: {x}" for x in check_end(results, lines)]
-        n_steps += any(line.startswith("next step ") for line in lines)
+        n_steps += any(line.startswith(FIX) for line in lines)
         for problem in problems:
             print(f"# {problem}")
         print(f"{'not ok' if problems else 'ok'} - the screen of {run.name} ends with the verdict, also after a failure")
         failed |= bool(problems)
     absent = (SENTENCES.keys() | ENDINGS.keys()) - {run.name for run in runs}
     is_complete = n_steps > 0 and not absent
-    print(f"{'ok' if is_complete else 'not ok'} - {n_steps} screens had next steps, and {len(absent)} runs are missing")
+    print(f"{'ok' if is_complete else 'not ok'} - {n_steps} screens had fixes, and {len(absent)} runs are missing")
     return int(failed or not is_complete)
 
 

@@ -209,6 +209,20 @@ static void application_add_captured(const struct findings *f, struct applicatio
 				   : plan_only_program(&h->plan)};
 }
 
+/* Many clients with the same gap are counted, not named. */
+static struct message unobserved_clients(const struct capture_findings *all,
+					 const struct captured_client *one,
+					 const char *what)
+{
+	size_t n = 0;
+
+	for (const struct captured_client *c = all->clients;
+	     c < all->clients + all->n_clients; c++)
+		for (size_t k = 0; !c->is_unjudged && k < c->n_unobserved; k++)
+			n += strcmp(c->unobserved[k].en, what) == 0;
+	return n > 2 ? MESSAGE(APP_CLIENTS, message_number(n)) : message_copy(&one->name);
+}
+
 /* A client whose timeouts are longer than every outage has met no error. */
 static void application_add_limits(const struct findings *f, struct application *a)
 {
@@ -230,9 +244,11 @@ static void application_add_limits(const struct findings *f, struct application 
 		const struct captured_client *c = &f->capture->clients[i];
 
 		for (size_t k = 0; !c->is_unjudged && k < c->n_unobserved; k++)
-			application_add_unseen(a,
-					       MESSAGE(APP_CLIENT, message_copy(&c->name),
-						       message_copy(&c->unobserved[k])));
+			application_add_unseen(
+				a, MESSAGE(APP_CLIENT,
+					   unobserved_clients(f->capture, c,
+							      c->unobserved[k].en),
+					   message_copy(&c->unobserved[k])));
 	}
 }
 

@@ -429,6 +429,8 @@ static void lookup_request(struct id_lookup *t, const struct scheduled_record *r
 	} else {
 		a->tally.unknown++;
 		a->tally.unknown_found += is_found;
+		a->before_up += !is_found && !a->tally.acked && t->f->n_actions &&
+				r->sent_ns < t->f->actions[0].requested_ns;
 	}
 }
 

@@ -43,6 +43,8 @@ struct arrival_finding {
 	uint64_t redelivered;
 	/* Of the unverified ones: those sent before their reader had started, and those behind a poison record. */
 	uint64_t before_start, behind_poison;
+	/* Of those without a response: sent before the first accepted one and the first fault, and found nowhere. */
+	uint64_t before_up;
 	/* A request was accepted while a database failed, so its reader had work then. */
 	bool has_met_failing_database;
 	/* as the workload's `arrives` */

@@ -28,6 +28,11 @@ const char *reason_name(enum reason r)
 	return reason_name_in(r, LANG_EN);
 }
 
+const char *reason_key(enum reason r)
+{
+	return r == REASON_CLIENT_ARTEFACT ? "client artefact" : reason_name(r);
+}
+
 const char *reason_meaning(enum reason r)
 {
 	return reason_meaning_in(r, LANG_EN);

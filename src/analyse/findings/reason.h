@@ -76,7 +76,7 @@
 	X(BUSY_MACHINE, "busy machine", "машина занята", \
 	  "other programs used the CPUs, and the nodes or the clients had to wait for them", \
 	  "процессоры были заняты другими программами, и узлам или клиентам приходилось ждать") \
-	X(CLIENT_ARTEFACT, "client artefact", "задержка на стороне клиента", \
+	X(CLIENT_ARTEFACT, "client recovery", "задержка на стороне клиента", \
 	  "the cluster was available again; the rest is the time the client needed to detect this, reconnect and retry", \
 	  "кластер уже работал; остальное — время, за которое клиент заметил это, соединился и повторил запрос") \
 	X(ANSWERS_LATE, "answers late", "ответы с опозданием", \
@@ -92,6 +92,8 @@ enum reason {
 		REASON_COUNT
 };
 const char *reason_name(enum reason r);
+/* Its value in results.json. */
+const char *reason_key(enum reason r);
 const char *reason_meaning(enum reason r);
 const char *reason_name_in(enum reason r, enum lang lang);
 const char *reason_meaning_in(enum reason r, enum lang lang);

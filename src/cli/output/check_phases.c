@@ -12,7 +12,7 @@ static const char check_start[] =
 	"  - name: steady\n"
 	"    until: {clients: started, timeout: 90s}\n"
 	"\n"
-	"  # The brokers store writes, and the clients never hear of it. Retries double them.\n"
+	"  # The brokers store writes, and the clients never hear of it. Retries duplicate them.\n"
 	"  - name: lost responses\n"
 	"    optional: true\n"
 	"    do:\n"

@@ -33,7 +33,7 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 	strbuf_addstr(
 		out,
 		"name: check\n"
-		"title: Does the application lose or double records when Kafka fails?\n\n");
+		"title: Does the application lose or duplicate records when Kafka fails?\n\n");
 	check_add_value(out, "cluster:\n  compose: ", r->compose.items[0], "\n");
 	check_add_list(out, "  merge", &r->compose, 1);
 	if (r->image)
@@ -52,7 +52,7 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 	if (r->nodes)
 		strbuf_addf(
 			out,
-			"  nodes: %d          # in the place of the file's Kafka\n"
+			"  nodes: %d          # instead of the file's Kafka\n"
 			"  settings:         # shorter than Kafka's defaults, to save time\n"
 			"    broker.session.timeout.ms: 4000\n"
 			"    broker.heartbeat.interval.ms: 500\n"

@@ -232,10 +232,12 @@ static void junit_append_exits(struct junit *j, const struct findings *f)
 	strbuf_release(&text);
 }
 
-static void junit_append_cluster(struct junit *j, const struct findings *f)
+static void junit_append_cluster(struct junit *j, const struct findings *f,
+				 const struct verdicts *v)
 {
 	struct strbuf text = STRBUF_INIT;
 
+	sentences_append_lines(story_findings(f, v), &text);
 	sentences_append_lines(story_application(f), &text);
 	sentences_append_lines(story_whole_cluster(f), &text);
 	strbuf_addch(j->out, '\n');
@@ -269,7 +271,7 @@ static void suite(struct junit *j, const struct suite *s)
 		strbuf_addstr(j->out, "    <system-out>");
 		xml_text(j->out, s->run->v.sentence.en);
 		junit_append_exits(j, f);
-		junit_append_cluster(j, f);
+		junit_append_cluster(j, f, &s->run->v);
 		strbuf_addstr(j->out, "</system-out>\n");
 	}
 	strbuf_addstr(j->out, "  </testsuite>\n");

@@ -74,7 +74,7 @@ static struct value value_of_count(uint64_t n, const char *caveat)
 
 /* ---- the cluster, in a phase or the run ---- */
 
-/* What the observer may be late by (docs/explanation/measuring.md, "Verdicts"). */
+/* What the observer may be late by (docs/internals/verdict-rules.md). */
 #define SEEN_LATE_NS (200 * NS_PER_MS)
 
 static struct value controller_changes(const struct metric_scope *s)
@@ -332,7 +332,7 @@ static const char *load_caveat(const struct metric_scope *s)
 
 static const char *readback_caveat(const struct metric_scope *s)
 {
-	return findings_of(s)->settled ? NULL : "read-back incomplete";
+	return findings_of(s)->settled ? NULL : "verification incomplete";
 }
 
 /* ---- a workload in a phase or the run ---- */

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 
-enum { LOSSES_OF_NODES_TOLD = 6, EXPECTATIONS_TOLD = 5 };
+enum { EXPECTATIONS_TOLD = 5 };
 
 /* An answer as an item, without its evidence. */
 static void lesson_of_answer(struct writer *w, answer_fn *answer,
@@ -16,95 +16,6 @@ static void lesson_of_answer(struct writer *w, answer_fn *answer,
 	answer(w, q);
 	tree_cut(w->tree, before);
 	w_said_item(w);
-}
-
-/* ---- with nodes down ---- */
-
-static struct ids nodes_down_after(const struct writer *w, size_t phase)
-{
-	const struct topology *t = &w->f->run->header.topology;
-	struct ids down = {0};
-
-	for (size_t i = 0;
-	     phase < w->plan->n_phases && w->f->phases[phase].begun && i < t->len; i++)
-		if (node_state_before(w->f, i, w->f->phases[phase].end_ns) ==
-		    NODE_STOPPED)
-			ids_add(&down, t->nodes[i].id);
-	return down;
-}
-
-/* Since when exactly these nodes were stopped. */
-static int64_t nodes_down_since_ns(const struct findings *f, int64_t until_ns)
-{
-	int64_t since_ns = f->begin_ns;
-
-	for (size_t i = 0; i < f->n_node_spans; i++) {
-		const struct node_span *s = &f->node_spans[i];
-		int64_t change_ns = s->to_ns < until_ns ? s->to_ns : s->from_ns;
-
-		if (s->state == NODE_STOPPED && change_ns < until_ns &&
-		    change_ns > since_ns)
-			since_ns = change_ns;
-	}
-	return since_ns;
-}
-
-/* "`events` was not served, but `lister` was served" at the end of `s`; "": nothing was measured. */
-static const char *clients_at_end_text(struct writer *w, struct span s)
-{
-	struct names out = {0}, served = {0};
-	const char *bad, *good;
-
-	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		enum availability state = availability_at_end(w->f, i, s);
-
-		if (availability_is_out(state))
-			names_add(
-				w, &out,
-				state == AVAILABILITY_PARTLY
-					? w_text(w, MSG_C_IN_PART, VALUES(w_client(w, i)))
-					: w_client(w, i));
-		else if (state == AVAILABILITY_SERVED || state == AVAILABILITY_LATE ||
-			 state == AVAILABILITY_BROKER_SILENT)
-			names_add(w, &served, w_client(w, i));
-	}
-	bad = w_text(w, MSG_R_STILL_OUT, VALUES(w_names(w, &out), w_form(out.len)));
-	good = w_text(w, MSG_C_DOWN_SERVED,
-		      VALUES(w_names(w, &served), w_form(served.len)));
-	if (out.len && served.len)
-		return w_text(w, MSG_C_STILL_SERVED, VALUES(bad, good));
-	return out.len ? bad : served.len ? good : "";
-}
-
-/* False: the same was seen before with as many nodes down. */
-static bool lesson_of_nodes_down(struct writer *w, const struct ids *down,
-				 int64_t until_ns)
-{
-	struct span s = {nodes_down_since_ns(w->f, until_ns), until_ns};
-	const char *clients = clients_at_end_text(w, s);
-
-	if (!*clients || !w_first_time(w, w_keepf(w, "down %zu %s", down->len, clients)))
-		return false;
-	w_item(w, MSG_C_DOWN_OUT,
-	       VALUES(w_length(w, s.to_ns - s.from_ns), w_number(w, down->len),
-		      w_number(w, w->f->run->header.topology.len), w_node_names(w, down),
-		      clients));
-	return true;
-}
-
-/* At the end of each row of phases in which the same nodes were down. */
-static void lessons_of_nodes_down(struct writer *w)
-{
-	for (size_t i = 0, n = 0; i < w->plan->n_phases && n < LOSSES_OF_NODES_TOLD;
-	     i++) {
-		struct ids down = nodes_down_after(w, i),
-			   next = nodes_down_after(w, i + 1);
-
-		if (down.len && !ids_same(&down, &next))
-			n += lesson_of_nodes_down(w, &down, w->f->phases[i].end_ns);
-		ids_release(&down);
-		ids_release(&next);
-	}
 }
 
 /* ---- the whole run ---- */
@@ -137,6 +48,38 @@ static void lesson_of_longest_outage(struct writer *w, const struct answer_query
 	w_said_item(w);
 }
 
+static bool scenario_asks_for_errors(const struct writer *w, size_t workload)
+{
+	for (size_t i = 0; i < w->plan->n_questions; i++)
+		if (question_means(
+			    w, &(struct answer_query){.question = &w->plan->questions[i]},
+			    ANSWER_ERRORS, workload))
+			return true;
+	return false;
+}
+
+/* kchaos' producers wait out an outage; the script of an assignment does not. */
+static void lesson_of_script(struct writer *w)
+{
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		const struct workload_plan *p = &w->plan->workloads[i];
+		struct longest outage;
+
+		if (p->kind != WORKLOAD_PRODUCE || !w->f->workloads[i].run.late ||
+		    !scenario_asks_for_errors(w, i))
+			continue;
+		outage = setbacks_of_run(w->f, i).outage;
+		if (!outage.window || outage.ns - outage.bar_ns <= p->late_after_ns)
+			continue;
+		w_item(w, MSG_C_SCRIPT,
+		       VALUES(w_client(w, i), w_length(w, p->late_after_ns),
+			      outage.window->why.reason == REASON_BELOW_MIN_ISR
+				      ? w_text(w, MSG_C_SCRIPT_REFUSED, NULL)
+				      : ""));
+		return;
+	}
+}
+
 /* In sums, where they say it all. */
 static void lesson_of_records(struct writer *w, const struct answer_query *q)
 {
@@ -149,6 +92,8 @@ static void lesson_of_records(struct writer *w, const struct answer_query *q)
 	    w->f->n_transactions || findings_have_users_records(w->f) ||
 	    (sum.tally.lost && w_first_time(w, "cause of a loss")))
 		lesson_of_answer(w, answer_reconciliation, q);
+	else if (records_verdict(w, q, true) == VERDICT_PASS)
+		w_item(w, MSG_C_INTACT, VALUES(w_number(w, sum.tally.acked)));
 	else
 		w_item(w, MSG_C_RECORDS,
 		       VALUES(w_number(w, sum.tally.acked), w_number(w, sum.tally.lost),
@@ -166,6 +111,7 @@ static void lessons_of_run(struct writer *w)
 
 		q.is_whole = true;
 		lesson_of_longest_outage(w, &q);
+		lesson_of_script(w);
 		lesson_of_records(w, &q);
 		if (w->f->replicas.differ)
 			lesson_of_answer(w, answer_replicas, &q);
@@ -195,7 +141,7 @@ static void lessons_of_expectations(struct writer *w, enum verdict verdict)
 /* What a reader must know beside the verdict; the details have all of it. */
 static void lessons_of_whole_cluster(struct writer *w)
 {
-	struct sentences all = story_whole_cluster_short(w->f, &w->loaded->v);
+	struct sentences all = story_whole_cluster_short(w->f, &w->loaded->v, true);
 	struct message unchecked = sentences_join(story_not_checked(w->f));
 
 	for (size_t i = 0; i < all.len; i++)
@@ -236,6 +182,19 @@ static void lessons_of_sections(struct writer *w)
 								       : DETAIL_SUMMARY);
 }
 
+/* Without an application, the answers and the other conclusions have the findings. */
+static void lessons_of_application(struct writer *w)
+{
+	size_t findings_at = w->tree->len, application_at;
+
+	section_findings(&(struct report){w->f, &w->loaded->v, w->lang, DETAIL_FULL,
+					  w->tree, false});
+	application_at = w->tree->len;
+	w_section(w, SECTION_APPLICATION, DETAIL_FULL);
+	if (w->tree->len == application_at)
+		tree_cut(w->tree, findings_at);
+}
+
 void write_lessons(struct writer *w)
 {
 	size_t not_held = 0;
@@ -247,7 +206,7 @@ void write_lessons(struct writer *w)
 		lessons_of_expectations(w, VERDICT_FAIL);
 		lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
 	}
-	w_section(w, SECTION_APPLICATION, DETAIL_FULL);
+	lessons_of_application(w);
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);
 	lessons_of_sections(w);

@@ -1,5 +1,5 @@
 /*
- * sweep_page.h - the table of `kchaos sweep` as a page in Markdown: docs/explanation/kafka.md.
+ * sweep_page.h - the table of `kchaos sweep` as a page in Markdown.
  * Everything is borrowed. Threads: any. Fails: never.
  */
 #ifndef REPORT_FORECAST_SWEEP_PAGE_H

@@ -257,7 +257,7 @@ static const struct json_row results_rows[] = {
 	{"application",
 	 VALUE_BY(struct results, f.application, "~application", application_json),
 	 "with a capture: what each client of the application went through, and what to change"},
-	{"settled", FOUND(settled), "the read-back was complete"},
+	{"settled", FOUND(settled), "the verification was complete"},
 	{"settlement", FOUND_LIST(reconciliations, &reconciliation_table),
 	 "comparison of sent and stored records, for each producer"},
 	{"losses", FOUND_LIST(losses, &loss_table), "the lost records by their cause"},

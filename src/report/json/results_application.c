@@ -68,7 +68,7 @@ static const struct json_row application_client_rows[] = {
 	 "of a captured client, or else of a service, program, group or topic"},
 	{"text", VALUE_MADE("s", client_sentence_json), "its line on the screen"},
 	{"still_ns", VALUE_BY(struct application_client, still, "i", client_still_json),
-	 "its longest standstill; 0: none"},
+	 "its longest stall; 0: none"},
 	{"came_back",
 	 VALUE_BY(struct application_client, comeback, "s", client_comeback_json),
 	 "yes, no, unknown, or untested: it had no traffic during the faults"},

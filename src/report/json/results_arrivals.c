@@ -104,7 +104,7 @@ static json_t *arrival_workload_json(const void *context, const void *workload)
 static const struct json_row arrival_rows[] = {
 	{"workload",
 	 VALUE_BY(struct arrival_finding, workload, "s", arrival_workload_json), NULL},
-	{"accepted", ARRIVAL(tally.acked), "requests that were served, warm-up included"},
+	{"accepted", ARRIVAL(tally.acked), "requests that succeeded, warm-up included"},
 	{"refused", ARRIVAL(tally.rejected), "requests with another response"},
 	{"unknown", ARRIVAL(tally.unknown), "requests without a response"},
 	{"lost", ARRIVAL(tally.lost), "accepted, and missing at a stage"},

@@ -23,7 +23,7 @@ const struct json_table replacement_change_table = {.name = "change",
 
 static const struct json_row replacement_rows[] = {
 	{"nodes", VALUE_AT(struct replacement, nodes),
-	 "in the place of the Compose file's Kafka; 0: only topics were raised"},
+	 "instead of the Compose file's Kafka; 0: only topics were raised"},
 	{"changes",
 	 VALUE_LIST(struct replacement, changes, n_changes, &replacement_change_table),
 	 NULL},

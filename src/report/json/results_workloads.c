@@ -160,7 +160,7 @@ static const struct json_row cause_rows[] = {
 	{"leader_seen_ns", CAUSE_NS(leader_ns),
 	 "when the partition had a leader that was up"},
 	{"cluster_share_ns", CAUSE_NS(cluster_share_ns),
-	 "time until the cluster could serve again"},
+	 "time until the cluster was available again"},
 	{"client_share_ns", CAUSE_NS(client_share_ns),
 	 "time from then to the first success"},
 	JSON_ROW_END,
@@ -193,7 +193,7 @@ static json_t *reasons_json(const void *context, const void *ns)
 	json_t *list = json_array();
 
 	for (unsigned r = 0; r < REASON_COUNT; r++) {
-		struct reason_result one = {reason_name((enum reason)r), shares[r]};
+		struct reason_result one = {reason_key((enum reason)r), shares[r]};
 
 		if (shares[r])
 			value_push(list, json_table_object(&reason_table, &one, context));
@@ -203,7 +203,7 @@ static json_t *reasons_json(const void *context, const void *ns)
 
 static json_t *reason_json(UNUSED const void *context, const void *reason)
 {
-	return value_text(reason_name(*(const enum reason *)reason));
+	return value_text(reason_key(*(const enum reason *)reason));
 }
 
 static json_t *target_json(const void *context, const void *window)
@@ -232,7 +232,7 @@ static const struct json_row window_rows[] = {
 	{"widened", WINDOW(widened),
 	 "kchaos was delayed at the start or the end; the error bars include it"},
 	{"records", WINDOW(records), "due during the outage"},
-	{"unserved", WINDOW(unserved), "those that were never served"},
+	{"unserved", WINDOW(unserved), "those that never succeeded"},
 	{"errors", VALUE_BY(struct window, errors, "[error]", errors_json),
 	 "the most frequent ones"},
 	{"other_errors", WINDOW(other_errors), "number of all others"},
@@ -341,7 +341,7 @@ static const struct json_row transactions_rows[] = {
 	{"aborted_on_purpose", TRANSACTIONS(aborted_on_purpose),
 	 "of the aborted ones: by abort_every or abort_share"},
 	{"records_aborted_on_purpose", TRANSACTIONS(records_aborted_on_purpose),
-	 "their records, which the settlement does not count"},
+	 "their records, which the verification does not count"},
 	{"in_doubt", TRANSACTIONS(in_doubt),
 	 "the producer was lost while it waited for the commit"},
 	{"torn", TRANSACTIONS(torn),
@@ -349,7 +349,7 @@ static const struct json_row transactions_rows[] = {
 	{"aborted_visible", TRANSACTIONS(aborted_visible),
 	 "records of aborted transactions that can be read"},
 	{"unverified", TRANSACTIONS(unverified),
-	 "transactions that the read-back did not read completely"},
+	 "transactions that the verification did not read completely"},
 	{"fenced", TRANSACTIONS(fenced),
 	 "producers that were refused: another one has their transactional id, or their transaction timed out"},
 	{"is_copying", TRANSACTIONS(is_copying),

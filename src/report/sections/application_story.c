@@ -1,6 +1,5 @@
 #include "report/sections/application_story.h"
 
-#include "advice/libraries.h"
 #include "report/sections/whole_cluster.h"
 
 /* A standstill begins with the last success, which may be so long before its fault. */
@@ -91,17 +90,20 @@ struct message sentence_client(const struct findings *f, const struct subject *s
 	return MESSAGE(APP_CLIENT, client_heading(c), sentences_join(parts));
 }
 
+struct message sentence_client_brief(const struct findings *f, const struct subject *s)
+{
+	struct message name = message_copy(&s->client->name), m = client_standstill(f, s);
+
+	return m.en ? MESSAGE(APP_CLIENT, name, m) : name;
+}
+
 static void story_add_problems(const struct application_client *c, struct sentences *all)
 {
 	for (size_t i = 0; i < c->n_problems; i++) {
 		const struct client_problem *p = &c->problems[i];
-		struct message text = message_copy(&p->text),
-			       change = library_advice(c, p);
 
-		if (change.en)
-			message_append(&text, "; ", MESSAGE(APP_CHANGE, change));
 		sentences_add(all, SENTENCE_DETAIL | (p->is_risk ? 0 : SENTENCE_BAD),
-			      text);
+			      message_copy(&p->text));
 	}
 }
 

@@ -12,8 +12,10 @@ struct application_client;
 
 /* "api, kafkajs: writes orders; stood still for up to 21.30 s in 'no majority'; came back; ..." */
 struct message sentence_client(const struct findings *f, const struct subject *s);
+/* Without its library, topics and counts. */
+struct message sentence_client_brief(const struct findings *f, const struct subject *s);
 
-/* Each client, with its problems and what to change as details; last, what was not seen.
+/* Each client, with the evidence of its problems as details; last, what was not seen.
  * Empty if the run had no capture, or no traffic. */
 struct sentences story_application(const struct findings *f);
 

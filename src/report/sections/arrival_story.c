@@ -35,9 +35,10 @@ static struct message arrival_summary(const struct findings *f, const struct sub
 		message_append(&m, "; ",
 			       MESSAGE(ARRIVAL_REFUSED, message_number(n->rejected),
 				       message_number(n->rejected_found)));
-	if (n->unknown && (is_known || n->unknown_found))
+	if (n->unknown > s->ids->before_up && (is_known || n->unknown_found))
 		message_append(&m, "; ",
-			       MESSAGE(ARRIVAL_UNKNOWN, message_number(n->unknown),
+			       MESSAGE(ARRIVAL_UNKNOWN,
+				       message_number(n->unknown - s->ids->before_up),
 				       message_number(n->unknown_found)));
 	return m;
 }
@@ -72,12 +73,8 @@ static struct message arrival_group_text(const struct findings *f,
 			      message_at(g->damage.to_ns - f->begin_ns));
 	if (g->damage.action < 0)
 		return MESSAGE(ARRIVAL_NO_FAULT, m);
-	fault = sentence_action_at(f, &f->actions[g->damage.action]);
-	/* The name of such an action does not say what it did. */
-	if (f->actions[g->damage.action].traits &
-	    (ACTION_RUNS_COMMAND | ACTION_CONFIGURES_TOPIC))
-		fault = message_in_phase(f, fault,
-					 f->actions[g->damage.action].requested_ns);
+	fault = message_in_phase(f, sentence_action_at(f, &f->actions[g->damage.action]),
+				 f->actions[g->damage.action].requested_ns);
 	return g->is_during ? MESSAGE(ARRIVAL_DURING, m, fault)
 			    : MESSAGE(NEAREST_FAULT, m, fault);
 }
@@ -162,6 +159,23 @@ static struct message arrival_times_hint(const struct workload_plan *w,
 
 /* ---- all ---- */
 
+static void story_add_unjudged(struct sentences *all, const struct findings *f,
+			       const struct subject *s)
+{
+	const struct arrival_finding *a = s->ids;
+
+	if (a->before_start)
+		sentences_add(
+			all, SENTENCE_DETAIL,
+			MESSAGE(ARRIVAL_BEFORE_START, message_number(a->before_start)));
+	if (a->behind_poison)
+		sentences_add(
+			all, SENTENCE_DETAIL,
+			MESSAGE(ARRIVAL_BEHIND_POISON, message_number(a->behind_poison)));
+	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
+	sentences_add(all, SENTENCE_DETAIL, subject_doubt(f, s, DAMAGE_LOST).text);
+}
+
 static void story_add_arrival(struct sentences *all, const struct findings *f,
 			      const struct subject *s, bool is_full)
 {
@@ -173,16 +187,7 @@ static void story_add_arrival(struct sentences *all, const struct findings *f,
 		story_add_stages(all, arrival_plan(f, a), a);
 	story_add_groups(all, f, a, DAMAGE_LOST, is_full);
 	story_add_groups(all, f, a, DAMAGE_DUPLICATED, is_full);
-	if (a->before_start)
-		sentences_add(
-			all, SENTENCE_DETAIL,
-			MESSAGE(ARRIVAL_BEFORE_START, message_number(a->before_start)));
-	if (a->behind_poison)
-		sentences_add(
-			all, SENTENCE_DETAIL,
-			MESSAGE(ARRIVAL_BEHIND_POISON, message_number(a->behind_poison)));
-	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
-	sentences_add(all, SENTENCE_DETAIL, subject_doubt(f, s, DAMAGE_LOST).text);
+	story_add_unjudged(all, f, s);
 }
 
 struct sentences story_arrival(const struct findings *f, const struct subject *s,
@@ -201,6 +206,19 @@ struct sentences story_arrivals(const struct findings *f, bool is_full)
 	for (struct subject s = {0};
 	     !f->cluster_too_small && subject_next_of(f, SOURCE_IDS, &s);)
 		story_add_arrival(&all, f, &s, is_full);
+	return all;
+}
+
+struct sentences story_arrivals_brief(const struct findings *f, bool has_failed)
+{
+	struct sentences all = {0};
+
+	for (struct subject s = {0};
+	     !f->cluster_too_small && subject_next_of(f, SOURCE_IDS, &s);) {
+		if (!has_failed || !(s.tally.lost + s.tally.duplicated))
+			sentences_add(&all, 0, arrival_summary(f, &s));
+		story_add_unjudged(&all, f, &s);
+	}
 	return all;
 }
 

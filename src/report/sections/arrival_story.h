@@ -13,6 +13,8 @@ struct sentences story_arrival(const struct findings *f, const struct subject *s
 			       bool is_full);
 /* The same for each workload with ids. */
 struct sentences story_arrivals(const struct findings *f, bool is_full);
+/* Without groups. With `has_failed` the verdict has the counts of the damage, so they are left out. */
+struct sentences story_arrivals_brief(const struct findings *f, bool has_failed);
 
 /* That the records of an application were not checked, because its requests have no ids; or none. */
 struct message arrival_unchecked_remark(const struct findings *f);

@@ -1,9 +1,11 @@
 /* course_sections.c - how the run went: its phases and actions, the controllers and leaders, the nodes' logs. */
+#include "report/render/phase_title.h"
 #include "report/sections/cluster_story.h"
 #include "report/sections/section_list.h"
 
 #include "analyse/findings/phase_name.h"
 #include "base/format.h"
+#include "base/mem.h"
 
 enum { ACTIONS_SHOWN = 300 };
 
@@ -15,16 +17,18 @@ void section_phases(const struct report *r)
 	TABLE_TITLES(r, &t, MSG_PAGE_PHASE, MSG_PAGE_FROM, MSG_PAGE_TO, MSG_PAGE_ENDED_BY,
 		     MSG_PAGE_CONTROLLER, MSG_PAGE_IN_SYNC);
 	for (size_t i = 0; i < plan->n_phases; i++) {
-		table_add(&t, "%zu %s", i + 1, phase_name_in(&plan->phases[i], r->lang));
+		*GROW(t.cells, t.len) = phase_title_text(plan, i, r->lang);
 		phase_cells_add(&t, r->f, i, r->lang);
 	}
 	report_add_table(r, &t, section_title(SECTION_PHASES, r->lang), false);
-	for (size_t i = 0; i < plan->n_phases; i++)
+	for (size_t i = 0; i < plan->n_phases; i++) {
+		char *title = phase_title_text(plan, i, r->lang);
+
 		if (*phase_about_in(&plan->phases[i], r->lang))
-			(void)tree_add(r->tree, BLOCK_PARAGRAPH,
-				       BOLD_TEXT("%zu %s.") " %s", i + 1,
-				       phase_name_in(&plan->phases[i], r->lang),
-				       phase_about_in(&plan->phases[i], r->lang));
+			(void)tree_add(r->tree, BLOCK_PARAGRAPH, BOLD_TEXT("%s.") " %s",
+				       title, phase_about_in(&plan->phases[i], r->lang));
+		free(title);
+	}
 }
 
 void section_actions(const struct report *r)

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 
 /* Of those that do not hold. On the page more would push the timeline off the first screen. */
-enum { RESULTS_SHOWN = 4, RESULTS_UNFOLDED = 3 };
+enum { RESULTS_UNFOLDED = 3 };
 
 enum style verdict_style(enum verdict v)
 {
@@ -22,48 +22,6 @@ enum msg_id verdict_title(enum verdict v)
 }
 
 /* ---- the last screen ---- */
-
-/* If the run ended before the first fault, the verdict's sentence has the reason for all expectations. */
-static bool expectation_is_told(const struct report *r, const struct expect_result *j)
-{
-	return j->verdict == VERDICT_PASS || j->code == CODE_NOT_RUN ||
-	       j->code == CODE_NO_TRAFFIC ||
-	       (r->f->overloaded && j->code == CODE_OVERLOADED);
-}
-
-/* Expectations that do not hold; the verdict's sentence has the first one. */
-static void expectations_add_failures(const struct report *r)
-{
-	size_t shown = 0, all = 0, explained = 0;
-
-	for (size_t i = 0; i < r->v->len; i++) {
-		const struct expect_result *j = &r->v->expect_result[i];
-
-		all += !expectation_is_told(r, j);
-		explained += j->verdict == VERDICT_FAIL &&
-			     application_explains(r->f, j->expect);
-	}
-	if (all < 2 || (all == explained && report_is_about_application(r)))
-		return;
-	(void)tree_add(r->tree, BLOCK_RAW, "\n");
-	for (size_t i = 0; i < r->v->len && shown < RESULTS_SHOWN; i++) {
-		const struct expect_result *j = &r->v->expect_result[i];
-		const char *mark;
-
-		if (expectation_is_told(r, j))
-			continue;
-		shown++;
-		mark = style_mark(verdict_style(j->verdict));
-		(void)tree_add(r->tree, BLOCK_ITEM, "%s%s%s  %s: expected %s; %s%s", mark,
-			       verdict_mark(j->verdict), mark,
-			       plan_scope_name(&r->f->run->header.plan, j->expect->phase),
-			       j->expected.en, j->why.en ? "" : "observed ",
-			       j->why.en ? j->why.en : j->observed.en);
-	}
-	if (all > shown)
-		(void)tree_add(r->tree, BLOCK_RAW, "   and %zu more that do not hold\n",
-			       all - shown);
-}
 
 /* The last lines of the user's commands that did not succeed. */
 static void expectations_add_outputs(const struct report *r)
@@ -212,7 +170,6 @@ static void expectations_add_in_order(const struct report *r)
 void section_expectations(const struct report *r)
 {
 	if (r->detail == DETAIL_SCREEN) {
-		expectations_add_failures(r);
 		expectations_add_outputs(r);
 	} else if (r->v->len == 0) {
 		report_add_phrase(r, MSG_NO_EXPECTATIONS);

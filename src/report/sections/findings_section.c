@@ -1,7 +1,229 @@
 /* findings_section.c - what follows the verdict: the findings in order of damage, each with its fix. */
 #include "report/sections/section_list.h"
 
+#include "advice/advice.h"
+#include "advice/libraries.h"
+#include "base/mem.h"
+#include "expect/headline.h"
+
+enum { DESIGN_FIXES_SHOWN = 3 };
+
+/* A problem of a client, or else an expectation that failed. */
+struct ranked_finding {
+	const struct application_client *client;
+	const struct client_problem *problem;
+	const struct expect_result *result;
+	size_t rank;
+	uint64_t count;
+};
+
+struct ranked_findings {
+	struct ranked_finding *at;
+	size_t len;
+};
+
+static void ranked_insert(struct ranked_findings *all, struct ranked_finding x)
+{
+	struct ranked_finding *at = GROW(all->at, all->len);
+
+	for (; at > all->at &&
+	       (at[-1].rank != x.rank ? at[-1].rank > x.rank : at[-1].count < x.count);
+	     at--)
+		*at = at[-1];
+	*at = x;
+}
+
+static struct ranked_findings findings_ranked(const struct findings *f,
+					      const struct verdicts *v)
+{
+	struct ranked_findings all = {0};
+
+	for (struct subject s = {0}; !findings_idle_ns(f) && subject_next_client(f, &s);)
+		for (size_t i = 0; i < s.client->n_problems; i++) {
+			const struct client_problem *p = &s.client->problems[i];
+			size_t rank = p->is_risk ? SIZE_MAX
+						 : 1 + failure_rank(problem_expectation(
+							       p->kind));
+
+			ranked_insert(&all, (struct ranked_finding){s.client, p, NULL,
+								    rank, p->count});
+		}
+	for (size_t i = 0; i < v->len; i++) {
+		const struct expect_result *j = &v->expect_result[i];
+		struct ranked_finding x = {.result = j};
+
+		if (j->verdict != VERDICT_FAIL)
+			continue;
+		if (!headline_states(v, j) || application_explains(f, j->expect))
+			x.rank = 1 + failure_rank(j->expect->kind);
+		ranked_insert(&all, x);
+	}
+	return all;
+}
+
+/* Takes it; none: nothing is added. */
+static void story_add_fix(struct sentences *all, struct message fix)
+{
+	if (fix.en)
+		sentences_add(all, SENTENCE_DETAIL, MESSAGE(FIX, fix));
+}
+
+/* ---- problems of clients ---- */
+
+/* Of one with a count. The section about the application has the evidence. */
+static struct message problem_cause(const struct application_client *c,
+				    const struct client_problem *p)
+{
+	static const struct {
+		enum problem_kind kind;
+		enum msg_id cause;
+	} rows[] = {
+		{PROBLEM_UNCHECKED_SEND, MSG_BUG_UNCHECKED_SEND},
+		{PROBLEM_REPLICAS, MSG_FOUND_DESPITE_ACKS},
+		{PROBLEM_RETRIES, MSG_FOUND_RETRIES},
+		{PROBLEM_RESENT, MSG_FOUND_RESENT},
+		{PROBLEM_EARLY_COMMIT, MSG_BUG_EARLY_COMMIT},
+		{PROBLEM_SKIPPED, MSG_BUG_SKIPPED},
+		{PROBLEM_REPROCESSED, MSG_BUG_REPROCESSED},
+	};
+
+	if (p->kind == PROBLEM_ACKS)
+		return message_text(c->seen->acks & USED_ACKS_0 ? "acks=0" : "acks=1");
+	for (size_t i = 0; i < ARRAY_LEN(rows); i++)
+		if (rows[i].kind == p->kind)
+			return message_make(rows[i].cause, NULL);
+	return message_copy(&p->text);
+}
+
+static void story_add_problem(struct sentences *all, const struct application_client *c,
+			      const struct client_problem *p)
+{
+	struct message m = message_copy(&c->name);
+
+	if (!p->count)
+		m = MESSAGE(APP_CLIENT, m, message_copy(&p->text));
+	else if (strcmp(problem_expectation(p->kind), "lost") == 0)
+		m = MESSAGE(FOUND_LOST, message_number(p->count), m, problem_cause(c, p));
+	else
+		m = MESSAGE(FOUND_DUPLICATED, message_number(p->count), m,
+			    problem_cause(c, p));
+	sentences_add(all, p->is_risk ? 0 : SENTENCE_BAD,
+		      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
+	story_add_fix(all, library_advice(c, p));
+}
+
+/* ---- expectations ---- */
+
+/* What the problems of clients leave of its count, so that the findings add up to it; or none. */
+static struct message failure_rest(const struct ranked_findings *ranked,
+				   const struct ranked_finding *x)
+{
+	uint64_t traced = 0, total = (uint64_t)x->result->value;
+	struct message n;
+
+	for (size_t i = 0; i < ranked->len; i++)
+		traced += ranked->at[i].rank == x->rank ? ranked->at[i].count : 0;
+	if (!traced || traced >= total)
+		return MESSAGE_NONE;
+	n = message_number(total - traced);
+	return MESSAGE(FOUND_REST, strcmp(x->result->expect->kind, "lost") == 0
+					   ? MESSAGE(APP_LOST, n)
+					   : MESSAGE(APP_DOUBLED, n));
+}
+
+/* A fix that stands above is not repeated. Returns how many the failure has. */
+static size_t story_add_steps(struct sentences *all, const struct findings *f,
+			      const struct expect_result *j, struct next_steps *told)
+{
+	struct next_steps own = next_steps_of(f, j);
+	size_t from = told->len;
+
+	for (size_t i = 0; i < own.len; i++)
+		next_steps_add(told, own.at[i]);
+	for (size_t i = from; i < told->len; i++)
+		story_add_fix(all, message_copy(&told->at[i].text));
+	if (strcmp(j->expect->kind, "survives") == 0)
+		for (size_t i = 0; i < f->design.n_weaknesses && i < DESIGN_FIXES_SHOWN;
+		     i++)
+			story_add_fix(all, message_copy(&f->design.weaknesses[i].remedy));
+	free(own.at);
+	return own.len;
+}
+
+/* If the run ended before the first fault, the verdict's sentence has the reason for all expectations. */
+static bool result_is_undecided(const struct findings *f, const struct expect_result *j)
+{
+	return j->verdict == VERDICT_INCONCLUSIVE && j->why.en &&
+	       j->code != CODE_NOT_RUN && !findings_idle_ns(f) &&
+	       !(f->overloaded && j->code == CODE_OVERLOADED);
+}
+
+/* Those with the same reason share a line. */
+static void story_add_undecided(struct sentences *all, const struct findings *f,
+				const struct verdicts *v, const struct expect_result *j)
+{
+	struct message m;
+	size_t more = 0;
+
+	for (const struct expect_result *k = v->expect_result;
+	     k < v->expect_result + v->len; k++) {
+		if (k == j || !result_is_undecided(f, k) ||
+		    strcmp(k->why.en, j->why.en) != 0)
+			continue;
+		if (k < j)
+			return;
+		more++;
+	}
+	m = message_in_scope(f, message_copy(&j->expected), j->expect);
+	if (more)
+		m = MESSAGE(STORY_MORE, m, message_number(more));
+	if (!strstr(v->sentence.en, j->why.en))
+		m = MESSAGE(UNDECIDED_WHY, m, message_copy(&j->why),
+			    message_text(code_text(j->code)));
+	sentences_add(all, 0, MESSAGE(UNDECIDED, m));
+}
+
+struct sentences story_findings(const struct findings *f, const struct verdicts *v)
+{
+	struct ranked_findings ranked = findings_ranked(f, v);
+	struct next_steps told = {0};
+	struct sentences all = {0};
+
+	for (size_t i = 0; i < ranked.len; i++) {
+		const struct ranked_finding *x = &ranked.at[i];
+		struct message m = MESSAGE_NONE;
+
+		if (x->problem) {
+			story_add_problem(&all, x->client, x->problem);
+			continue;
+		}
+		if (application_explains(f, x->result->expect))
+			m = failure_rest(&ranked, x);
+		else if (x->rank)
+			m = failure_sentence(f, x->result);
+		sentences_add(&all, SENTENCE_BAD, m);
+		if (!story_add_steps(&all, f, x->result, &told) && m.id == MSG_FOUND_REST)
+			story_add_fix(&all, MESSAGE_PLAIN(FIX_REST));
+	}
+	for (size_t i = 0; i < v->len; i++)
+		if (result_is_undecided(f, &v->expect_result[i]))
+			story_add_undecided(&all, f, v, &v->expect_result[i]);
+	sentences_add(&all, 0, message_copy(&v->remark));
+	story_add_fix(&all, message_copy(&v->fix));
+	next_steps_release(&told);
+	free(ranked.at);
+	return all;
+}
+
 void section_findings(const struct report *r)
 {
-	report_add(r, story_next_steps(r->f, r->v), STYLE_BAD);
+	struct sentences all = story_findings(r->f, r->v);
+	size_t from = r->tree->len;
+
+	for (size_t i = 0; i < all.len && all.at[i].flags == SENTENCE_DETAIL; i++)
+		all.at[i].flags = 0;
+	report_add(r, all, STYLE_BAD);
+	/* A full stop would read as a part of the code that a fix ends with. */
+	for (size_t i = from; i < r->tree->len; i++)
+		r->tree->at[i].kind = BLOCK_ITEM;
 }

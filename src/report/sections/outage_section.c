@@ -61,12 +61,12 @@ static void outage_add_row(const struct report *r, struct table *t,
 			sum.n > 1 ? MESSAGE(PAGE_OUTAGE_COUNT, message_number(sum.n))
 				  : findings_target(r->f, w->workload, w->partition));
 	TABLE_ADD(t,
-		  sum.first->unstarted
-			  ? phrase_template(MSG_PAGE_BEFORE_BEGIN, r->lang)
-			  : ELAPSED_TEXT(sum.first->outage.from_ns, r->f->begin_ns),
-		  sum.last->outage.open
-			  ? phrase_template(MSG_PAGE_OPEN_END, r->lang)
-			  : ELAPSED_TEXT(sum.last->outage.to_ns, r->f->begin_ns),
+		  sum.first->unstarted ? phrase_template(MSG_PAGE_BEFORE_BEGIN, r->lang)
+				       : ELAPSED_TEXT(outage_start_ns(&sum.first->outage),
+						      r->f->begin_ns),
+		  sum.last->outage.open ? phrase_template(MSG_PAGE_OPEN_END, r->lang)
+					: ELAPSED_TEXT(outage_end_ns(&sum.last->outage),
+						       r->f->begin_ns),
 		  WINDOW_LENGTH_TEXT(w), COUNT_TEXT(sum.records),
 		  COUNT_TEXT(sum.unserved));
 	report_add_cell(r, t, outage_explanation(r->f, &sum, before));

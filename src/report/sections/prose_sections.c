@@ -1,4 +1,4 @@
-/* prose_sections.c - the question of a run and its answer, a paragraph each, in English. */
+/* prose_sections.c - the question of a run and its set-up, a paragraph each, in English. */
 #include "report/sections/cluster_story.h"
 #include "report/sections/section_list.h"
 #include "report/sections/workload_story.h"
@@ -23,64 +23,6 @@ static void paragraph_append(const struct report_paragraph *a, struct sentences 
 			    goes_on ? ";" : sentence_stop(&s->text));
 	}
 	sentences_release(&all);
-}
-
-static void paragraph_append_workloads(const struct report_paragraph *a, size_t phase)
-{
-	for (size_t w = 0; w < a->plan->n_workloads; w++) {
-		const struct workload_finding *x = &a->f->workloads[w];
-
-		/* That a consumer had nothing to read is worth saying. */
-		if (workload_is_scheduled(x) &&
-		    (x->phases[phase].due ||
-		     (x->operation == OPERATION_CONSUME && x->run.due)))
-			paragraph_append(a, sentences_of(sentence_availability(
-						    a->f, w, (int)phase)));
-	}
-}
-
-static void paragraph_append_phase(const struct report_paragraph *a, size_t i)
-{
-	const struct phase_finding *p = &a->f->phases[i];
-
-	strbuf_addf(a->out, "%s" BOLD_TEXT("%s"), i ? " " : "", a->plan->phases[i].name);
-	if (!p->begun) {
-		strbuf_addstr(a->out, " did not start.");
-		return;
-	}
-	strbuf_addf(a->out, " (%+.1f to %+.1f s):", ns_to_s(p->begin_ns - a->f->begin_ns),
-		    ns_to_s(p->end_ns - a->f->begin_ns));
-	for (size_t k = 0; k < a->f->n_actions; k++)
-		if (a->f->actions[k].phase == (int)i)
-			paragraph_append(a, sentences_of(sentence_action_effect(
-						    a->f, &a->f->actions[k])));
-	paragraph_append(a, sentences_of(sentence_controllers(
-				    a->f, (struct span){p->begin_ns, p->end_ns})));
-	paragraph_append_workloads(a, i);
-	paragraph_append(a, story_isr(a->f, i));
-	if (!p->ended)
-		strbuf_addstr(a->out, " It was cut off.");
-}
-
-/* The results of each phase. */
-static void prose_answer(const struct findings *f, struct strbuf *out)
-{
-	struct report_paragraph a = {f, &f->run->header.plan, out};
-
-	for (size_t i = 0; i < a.plan->n_phases; i++)
-		paragraph_append_phase(&a, i);
-	for (size_t w = 0; w < a.plan->n_workloads; w++) {
-		if (f->workloads[w].perf)
-			paragraph_append(&a, story_throughput(f, w, true));
-		/* Left out above, where it could be taken for one that was served. */
-		if (!f->workloads[w].measurable)
-			paragraph_append(
-				&a, sentences_of(MESSAGE(
-					    NOT_MEASURABLE,
-					    message_text(a.plan->workloads[w].name))));
-	}
-	for (size_t w = 0; w < a.plan->n_workloads; w++)
-		paragraph_append(&a, story_clients(f, w));
 }
 
 /* " Host a (rack r1): kafka1, kafka2." */
@@ -148,13 +90,4 @@ void section_question(const struct report *r)
 	prose_add(r->tree, "Question.", plan->question);
 	prose_add(r->tree, "Set-up.", strbuf_text(&setup));
 	strbuf_release(&setup);
-}
-
-void section_answer(const struct report *r)
-{
-	struct strbuf answer = STRBUF_INIT;
-
-	prose_answer(r->f, &answer);
-	prose_add(r->tree, "Answer.", strbuf_text(&answer));
-	strbuf_release(&answer);
 }

@@ -92,9 +92,19 @@ void report_add_left_out(const struct report *r, size_t all, size_t shown)
 
 /* ---- sections that are lists of sentences ---- */
 
+/* There the verdict and the findings have the counts of a failure, and each count stands once. */
+static bool report_is_check_screen(const struct report *r)
+{
+	return r->detail == DETAIL_SCREEN && report_is_about_application(r);
+}
+
 static void section_ids(const struct report *r)
 {
-	report_add(r, story_arrivals(r->f, r->detail == DETAIL_FULL), STYLE_BAD);
+	report_add(r,
+		   report_is_check_screen(r)
+			   ? story_arrivals_brief(r->f, r->v->overall == VERDICT_FAIL)
+			   : story_arrivals(r->f, r->detail == DETAIL_FULL),
+		   STYLE_BAD);
 }
 
 static void section_capture(const struct report *r)
@@ -102,6 +112,9 @@ static void section_capture(const struct report *r)
 	struct subject all = subject_of_capture(r->f);
 
 	if (!all.capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
+		return;
+	if (report_is_check_screen(r) &&
+	    (r->v->overall == VERDICT_FAIL || findings_have_source(r->f, SOURCE_IDS)))
 		return;
 	if (r->detail == DETAIL_FULL)
 		report_add_phrase(r, MSG_CAPTURED_HELP);
@@ -114,12 +127,26 @@ static void section_capture(const struct report *r)
 
 static void section_replaced(const struct report *r)
 {
-	report_add(r, story_replacement_of(r->f, r->detail == DETAIL_SCREEN),
-		   STYLE_WARNING);
+	struct sentences all = story_replacement_of(r->f, r->detail == DETAIL_SCREEN);
+	const struct run_header *h = &r->f->run->header;
+
+	if (report_is_check_screen(r) && h->replacement.nodes > 0) {
+		message_release(&all.at->text);
+		/* The sentence of a PASS says it. */
+		if (r->v->overall == VERDICT_PASS)
+			memmove(all.at, all.at + 1, --all.len * sizeof(*all.at));
+		else
+			all.at->text = MESSAGE(
+				REPLACED_VERDICT,
+				message_number((uint64_t)h->replacement.nodes));
+	}
+	report_add(r, all, STYLE_WARNING);
 }
 
 static void section_yours(const struct report *r)
 {
+	if (report_is_check_screen(r) && r->v->overall == VERDICT_FAIL)
+		return;
 	report_add(r,
 		   r->detail == DETAIL_SCREEN
 			   ? story_watch_troubles(r->f)
@@ -165,7 +192,7 @@ static void section_whole_cluster(const struct report *r)
 		report_add(r, story_whole_cluster(r->f), STYLE_BAD);
 		return;
 	}
-	all = story_whole_cluster_short(r->f, r->v);
+	all = story_whole_cluster_short(r->f, r->v, !report_is_check_screen(r));
 	unchecked = sentences_join(story_not_checked(r->f));
 	if (unchecked.en)
 		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
@@ -175,11 +202,6 @@ static void section_whole_cluster(const struct report *r)
 static void section_application(const struct report *r)
 {
 	report_add(r, story_application(r->f), STYLE_BAD);
-}
-
-static void section_next_steps(const struct report *r)
-{
-	report_add(r, story_next_steps(r->f, r->v), STYLE_BAD);
 }
 
 /* ---- the list ---- */

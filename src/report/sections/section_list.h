@@ -36,7 +36,7 @@
 	  PAGE_WHOLE_CLUSTER)                                                           \
 	X(APPLICATION, section_application, SCREEN, "application", "", APP_TITLE)       \
 	X(EXPECTATIONS, section_expectations, SCREEN, "expect", "", PAGE_EXPECTATIONS)  \
-	X(NEXT_STEPS, section_next_steps, SCREEN, "next", "next step", SECTION_NEXT_STEPS)
+	X(NEXT_STEPS, section_findings, SCREEN, "next", "", SECTION_NEXT_STEPS)
 
 enum section_id {
 #define SECTION_ENUM(id, function, detail, anchor, label, title) SECTION_##id,
@@ -77,7 +77,7 @@ const char *section_title(enum section_id id, enum lang lang);
 typedef void section_fn(const struct report *r);
 
 /* These sum up the sections of the list, and a format puts them where it wants. */
-/* What follows the verdict: the findings in order of damage, each with its "Fix:" as a child. It stands for
+/* What follows the verdict: the findings in order of damage, each with its "Fix:" as a child. It is
  * SECTION_NEXT_STEPS. */
 section_fn section_findings;
 /* What happened, in order of time. */
@@ -86,8 +86,8 @@ section_fn section_story;
 section_fn section_remarks, section_gaps, section_caveats;
 /* Longest outage, lost records, and the like. */
 section_fn section_key_figures;
-/* What was asked of which cluster, and what each phase showed; in English. */
-section_fn section_question, section_answer;
+/* What was asked of which cluster; in English. */
+section_fn section_question;
 /* Nodes, quorum and topics at the boundaries of the phases, which only a loaded run has. */
 void section_snapshots(const struct report *r, const struct description *all, size_t len);
 

@@ -66,22 +66,12 @@ struct message sentence_observed(const struct expect_result *j)
 {
 	struct message m = message_copy(&j->observed);
 
-	if (j->close)
+	/* With few records the error bar is wide, but 80 % is not close to 99 %. */
+	if (j->close && (j->is_upper_limit || j->value >= 0.9 * j->limit))
 		m = MESSAGE(CLOSE_CALL, m);
 	return j->why.en ? MESSAGE(BUT, m, message_copy(&j->why),
 				   message_text(code_text(j->code)))
 			 : m;
-}
-
-struct sentences story_next_steps(const struct findings *f, const struct verdicts *v)
-{
-	struct next_steps steps = next_steps_of_run(f, v);
-	struct sentences all = {0};
-
-	for (size_t i = 0; i < steps.len; i++)
-		sentences_add(&all, 0, message_copy(&steps.at[i].text));
-	next_steps_release(&steps);
-	return all;
 }
 
 struct message sentence_action(const struct findings *f, const struct action_finding *a)
@@ -455,7 +445,7 @@ static void verdict_print_window(const struct verdict_evidence *p, const struct 
 	char *part = findings_target_name(&p->t->f, w->workload, w->partition);
 	int64_t begin_ns = p->t->f.begin_ns;
 
-	strbuf_addf(p->out, "window: %s, %s, from %s to %s: %s, %s",
+	strbuf_addf(p->out, "outage: %s, %s, from %s to %s: %s, %s",
 		    p->plan->workloads[w->workload].name, part,
 		    w->unstarted ? "before the measurement"
 				 : ELAPSED_TEXT(w->outage.from_ns, begin_ns),
@@ -485,7 +475,7 @@ static void verdict_print_windows(const struct verdict_evidence *p)
 	for (size_t i = 0; i < c.n_kept; i++)
 		verdict_print_window(p, c.window[i]);
 	if (c.n_found > c.n_kept)
-		strbuf_addf(p->out, "... and %zu window%s not longer than these\n",
+		strbuf_addf(p->out, "... and %zu outage%s not longer than these\n",
 			    c.n_found - c.n_kept, c.n_found - c.n_kept == 1 ? "" : "s");
 }
 
@@ -500,8 +490,9 @@ static void verdict_print_load(const struct verdict_evidence *p, size_t workload
 	if (d->due == 0)
 		return;
 	strbuf_addf(p->out,
-		    "demand: %s, %" PRIu64 " due = %" PRIu64 " served in time + %" PRIu64
-		    " late + %" PRIu64 " rejected + %" PRIu64 " unknown",
+		    "demand: %s, %" PRIu64 " due = %" PRIu64
+		    " succeeded in time + %" PRIu64 " late + %" PRIu64
+		    " rejected + %" PRIu64 " unknown",
 		    p->plan->workloads[workload].name, d->due, d->served, d->late,
 		    d->rejected, d->unknown);
 	verdict_end_with_errors(p, sentence_errors(d->errors, 0));
@@ -555,7 +546,7 @@ static void verdict_print_next_steps(const struct verdict_evidence *p,
 	struct next_steps steps = next_steps_of(&p->t->f, j);
 
 	for (size_t i = 0; i < steps.len; i++)
-		strbuf_addf(p->out, "next step: %s\n", steps.at[i].text.en);
+		strbuf_addf(p->out, "Fix: %s\n", steps.at[i].text.en);
 	next_steps_release(&steps);
 }
 

@@ -47,8 +47,9 @@ struct message sentence_verdict(enum verdict v);
 /* What was observed, whether that was close to the limit, and why it is inconclusive. */
 struct message sentence_observed(const struct expect_result *j);
 
-/* What to change after the expectations that failed, or where to look (advice/advice.h). */
-struct sentences story_next_steps(const struct findings *f, const struct verdicts *v);
+/* What follows the verdict, in order of damage, with each "Fix:" as a detail. A failure that the verdict's
+ * sentence states has only its fixes, which come first. */
+struct sentences story_findings(const struct findings *f, const struct verdicts *v);
 
 /* "kill kafka1, kafka2" */
 struct message sentence_action(const struct findings *f, const struct action_finding *a);

@@ -1,5 +1,7 @@
 /* served_sections.c - how well the workloads were served: by phase if they have a schedule, else their throughput. */
+#include "base/mem.h"
 #include "model/plan/joined_batches.h"
+#include "report/render/phase_title.h"
 #include "report/sections/records_story.h"
 #include "report/sections/section_list.h"
 #include "report/sections/workload_story.h"
@@ -25,7 +27,7 @@ static void availability_add_states(const struct report *r)
 	for (size_t i = 0; i < plan->n_workloads; i++)
 		TABLE_ADD(&t, plan->workloads[i].name);
 	for (size_t k = 0; k < plan->n_phases; k++) {
-		table_add(&t, "%zu %s", k + 1, phase_name_in(&plan->phases[k], r->lang));
+		*GROW(t.cells, t.len) = phase_title_text(plan, k, r->lang);
 		for (size_t i = 0; i < plan->n_workloads; i++) {
 			enum availability state = availability_in_phase(r->f, i, k).state;
 

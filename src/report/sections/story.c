@@ -111,7 +111,10 @@ static int64_t story_outage_begin_ns(const struct findings *f, const struct wind
 		asked = window_earlier_cause(f, w)->requested_ns;
 	else if (w->outage.action >= 0)
 		asked = f->actions[w->outage.action].requested_ns;
-	return asked > start && asked < latest ? asked : start;
+	return asked > start &&
+			       asked < (vague ? latest : ns_min(latest, start + NS_PER_S))
+		       ? asked
+		       : start;
 }
 
 /* Within the run, as in the verdict and in the timeline. */

@@ -3,8 +3,6 @@
 #include "report/sections/arrival_story.h"
 #include "report/sections/capture_story.h"
 
-enum { REMEDIES_SHOWN = 3 };
-
 /* ---- partitions ---- */
 
 static bool outage_is_mostly(const struct partition_outage *o,
@@ -159,17 +157,15 @@ struct sentences story_whole_cluster(const struct findings *f)
 }
 
 struct sentences story_whole_cluster_short(const struct findings *f,
-					   const struct verdicts *v)
+					   const struct verdicts *v, bool has_partitions)
 {
 	const struct cluster_design *d = &f->design;
-	struct sentences all = story_partitions(f);
+	struct sentences all = has_partitions ? story_partitions(f)
+					      : (struct sentences){0};
 
 	if (f->cluster_too_small)
 		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));
-	if (verdicts_design_failure(v))
-		for (size_t i = 0; i < d->n_weaknesses && i < REMEDIES_SHOWN; i++)
-			sentences_add(&all, 0, message_copy(&d->weaknesses[i].remedy));
-	else if (d->n_weaknesses)
+	if (d->n_weaknesses && !verdicts_design_failure(v))
 		sentences_add(&all, SENTENCE_BAD,
 			      MESSAGE(ONE_NODE_IS_OUTAGE, cluster_design_mistakes(d)));
 	else if (design_is_sound(d) && all.len == 1 && !all.at->flags)

@@ -15,7 +15,7 @@ struct sentences story_whole_cluster(const struct findings *f);
 /* For the screen: one sentence for a sound cluster, and nothing that the verdict says already.
  * Without what was not checked. */
 struct sentences story_whole_cluster_short(const struct findings *f,
-					   const struct verdicts *v);
+					   const struct verdicts *v, bool has_partitions);
 
 /* One item each. */
 struct sentences story_not_checked(const struct findings *f);

@@ -1,8 +1,21 @@
-/* short.c - the last screen of a run: which sections it has, with their labels, so that it ends with the verdict. */
+/* short.c - the last screen of a run: which sections it has, with their labels, and what gives way so that it fits. */
 #include "report/text/text.h"
 
 /* Of a terminal of 24, with a prompt below them. */
 enum { SCREEN_LINES = 23 };
+/* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add. */
+enum { CHECK_LINES = 30, CHECK_CLIENTS = 3, CLIENT_LINES = 4 };
+
+/* What a screen may do without. Of two sets, the larger number is the better one. */
+enum { WITH_CLIENTS = 1, WITH_TIMELINE = 2 };
+
+struct screen {
+	const char *dir;
+	bool is_check;
+	unsigned with;
+	struct sentences findings;
+	size_t n_shown;
+};
 
 static struct report short_report(const struct text *t, struct tree *to)
 {
@@ -49,72 +62,71 @@ static void short_print_notes(const struct text *t)
 	tree_release(&notes);
 }
 
-/* Each client has the whole width, and its problems have marks. */
-static void short_print_application(const struct text *t)
-{
-	struct tree all = {0};
-
-	short_add_section(t, SECTION_APPLICATION, &all);
-	if (all.len)
-		(void)tree_add(t->tree, BLOCK_RAW, "\n");
-	for (size_t i = 0; i < all.len; i++) {
-		const struct block *b = &all.at[i];
-
-		if (b->depth == 0)
-			TEXT_PARAGRAPH(t, "%s", b->text);
-		else
-			tree_add_entry(t->tree, b->mood ? "  " BAD_TEXT("✗") : "  -", 4,
-				       b->text)
-				->mood = b->mood;
-	}
-	tree_release(&all);
-}
-
 /* A path is not wrapped, so that it can be copied. */
-static void short_print_files(const struct text *t, const char *dir)
+static void short_print_files(const struct text *t, const struct screen *s)
 {
-	if (dir)
+	if (s->dir)
 		(void)tree_add(t->tree, BLOCK_RAW,
 			       "%-*s%s/report.html\n%-*skchaos report %s\n", ENTRY_COLUMN,
-			       "page", dir, ENTRY_COLUMN, "details", dir);
+			       "page", s->dir, ENTRY_COLUMN, "details", s->dir);
+	else if (s->is_check)
+		(void)tree_add_entry(t->tree, "details", ENTRY_COLUMN, "kchaos report");
 }
 
-static void short_print_last(const struct text *t, const struct tree *steps,
-			     size_t n_shown)
+static void short_print_body(const struct text *t, const struct screen *s)
 {
-	if (steps->len)
-		(void)tree_add(t->tree, BLOCK_RAW, "\n");
-	short_print_blocks(t, BOLD_TEXT("next step"), steps, n_shown);
-	if (steps->len > n_shown)
-		(void)tree_add(t->tree, BLOCK_RAW, "%*sand %zu more in `kchaos report`\n",
-			       ENTRY_COLUMN, "", steps->len - n_shown);
-	text_verdict(t);
+	const struct report r = short_report(t, t->tree);
+
+	/* The progress above has times in the same column. */
+	if (s->dir && !s->is_check)
+		tree_add_heading(t->tree, 1, "what happened", NULL);
+	section_story(&r);
+	if (s->with & WITH_TIMELINE)
+		short_print_timeline(t);
+	if (s->with & WITH_CLIENTS)
+		short_print_clients(t);
+	short_print_sections(t);
+	short_print_coverage(t);
+	short_print_notes(t);
+	short_print_files(t, s);
+	section_add(&r, SECTION_EXPECTATIONS);
 }
 
-/* As many next steps as a terminal shows together with the verdict, and at least one. */
-static void short_print_verdict(const struct text *t)
+/* Of `check` the whole screen must fit, of other runs the verdict and what follows it. */
+static bool screen_fits(const struct text *t, const struct screen *s)
 {
-	struct tree steps = {0};
-	size_t n;
+	struct strbuf text = STRBUF_INIT;
+	struct tree tree = {0};
+	const struct text trial = {t->f, t->v, t->plan, t->width, &tree};
+	size_t lines = 0, most = SCREEN_LINES, clients = 0;
 
-	short_add_section(t, SECTION_NEXT_STEPS, &steps);
-	for (n = steps.len; n > 1; n--) {
-		struct strbuf text = STRBUF_INIT;
-		struct tree trial = {0};
-		size_t lines = 0;
-
-		short_print_last(&(struct text){t->f, t->v, t->plan, t->width, &trial},
-				 &steps, n);
-		tree_to_terminal(&trial, t->width, false, &text);
-		for (size_t i = 0; i < text.len; i++)
-			lines += text.buf[i] == '\n';
-		strbuf_release(&text);
-		tree_release(&trial);
-		if (lines <= SCREEN_LINES)
-			break;
+	if (s->is_check) {
+		/* The line "page" is counted in any case, so a stored run shows the same. */
+		most = s->dir ? CHECK_LINES : CHECK_LINES - 1;
+		for (struct subject c = {0}; subject_next_client(t->f, &c);)
+			most += ++clients > CHECK_CLIENTS ? CLIENT_LINES : 0;
+		short_print_body(&trial, s);
 	}
-	short_print_last(t, &steps, n);
-	tree_release(&steps);
+	text_verdict(&trial, NULL, &s->findings, s->n_shown);
+	tree_to_terminal(&tree, t->width, false, &text);
+	for (size_t i = 0; i < text.len; i++)
+		lines += text.buf[i] == '\n';
+	strbuf_release(&text);
+	tree_release(&tree);
+	return lines <= most;
+}
+
+/* Findings give way last, from the least one up, each together with its first fix. */
+static void screen_fit(const struct text *t, struct screen *s)
+{
+	while (s->is_check && s->with && !screen_fits(t, s))
+		s->with--;
+	while (s->n_shown > 2 && !screen_fits(t, s)) {
+		const struct sentence *cut = &s->findings.at[--s->n_shown];
+
+		if (cut->flags & SENTENCE_DETAIL && !(cut[-1].flags & SENTENCE_DETAIL))
+			s->n_shown--;
+	}
 }
 
 void report_text_short(const struct findings *f, const struct verdicts *v,
@@ -124,18 +136,16 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	const struct text t = {f, v, &f->run->header.plan, layout_columns(style->width),
 			       &tree};
 	const struct report r = short_report(&t, &tree);
+	struct screen s = {style->dir, report_is_about_application(&r),
+			   WITH_TIMELINE | WITH_CLIENTS, story_findings(f, v), 0};
 
-	/* The progress above has times in the same column. */
-	if (style->dir)
-		tree_add_heading(&tree, 1, "what happened", NULL);
-	section_story(&r);
-	short_print_timeline(&t);
-	short_print_sections(&t);
-	short_print_notes(&t);
-	short_print_files(&t, style->dir);
-	section_add(&r, SECTION_EXPECTATIONS);
-	short_print_application(&t);
-	short_print_verdict(&t);
+	s.n_shown = s.findings.len;
+	screen_fit(&t, &s);
+	if (s.dir && s.is_check)
+		(void)tree_add(&tree, BLOCK_RAW, "\n");
+	short_print_body(&t, &s);
+	text_verdict(&t, NULL, &s.findings, s.n_shown);
 	tree_to_terminal(&tree, t.width, style->colour, out);
+	sentences_release(&s.findings);
 	tree_release(&tree);
 }

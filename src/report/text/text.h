@@ -19,12 +19,17 @@ struct text {
 	struct tree *tree;
 };
 
-/* "PASS  minority-outage: ...", behind an empty line. */
-void text_verdict(const struct text *t);
+/* The verdict behind an empty line, and the first `n` of its findings and fixes. `name`: of the scenario, or NULL. */
+void text_verdict(const struct text *t, const char *name,
+		  const struct sentences *findings, size_t n);
 
 #define TEXT_PARAGRAPH(t, ...) (void)tree_add((t)->tree, BLOCK_ITEM, __VA_ARGS__)
 
 /* short_timeline.c */
 void short_print_timeline(const struct text *t);
+
+/* short_application.c: a line for each client; the phases of the losses, and what was not tried or seen. */
+void short_print_clients(const struct text *t);
+void short_print_coverage(const struct text *t);
 
 #endif

@@ -21,8 +21,8 @@ struct text_style {
 void report_text(const struct findings *f, const struct verdicts *v,
 		 const struct text_style *style, struct strbuf *out);
 
-/* The same in short: what happened, timeline, records. The next step after a failure and the
- * verdict come last, so that a terminal of 24 lines shows them. Appends. */
+/* The same in short: what happened, timeline, records. The verdict and its
+ * findings come last, so that a terminal of 24 lines shows them. Appends. */
 void report_text_short(const struct findings *f, const struct verdicts *v,
 		       const struct text_style *style, struct strbuf *out);
 

@@ -49,7 +49,7 @@ phases:
 expect: [exited: 0]
 YAML
 run registry registry.yaml
-check "an address that is gone is named before the run" says registry.err "not served: app (redpanda:8081)"
+check "an address that is gone is named before the run" says registry.err "does not work for them: app (redpanda:8081)"
 check "the end of that service is no FAIL, and no PASS" is "$rc" 4 registry
 check "the verdict says why" says registry.out "app may have failed because Kafka was replaced (redpanda:8081)"
 check "nothing is left" nothing_left

@@ -96,7 +96,7 @@ check "both expectations fail" test "$(field broken '[x["verdict"] for x in r["e
 check "the counts are its own" same_counts broken
 check "the screen has what never reached Kafka" names "$work/broken.out" 'never reached topic orders: sent from'
 check "and what the worker skipped" names "$work/broken.out" 'reached topic orders, but not database'
-check "and the fault" names "$work/broken.out" 'fault of that time: kill'
+check "and the fault" names "$work/broken.out" 'during kill'
 for format in text html md junit; do
 	"$KCHAOS" report --format "$format" -o "$work/report.$format" "$work/broken" >/dev/null 2>&1
 	check "$format has the duplicates" names "$work/report.$format" '2 duplicates, first seen in database'

@@ -54,7 +54,7 @@ check "both are share groups with a member, and have caught up" \
 	gives '[(x["name"], x["share_group"], len(x["clients"]), x["drained"]) for x in r["watched"]]' \
 	"[('healthy', True, 1, True), ('queue', True, 1, True)]"
 check "the stall is as long as the pause" gives '33e9 < r["watched"][1]["longest_stall_ns"] < 38e9' True
-check "the screen has it" grep -q 'share group queue stood still' <<<"$(tr -s ' \n' ' ' <"$work/run.out")"
+check "the screen has it" grep -q 'share group queue stalled' <<<"$(tr -s ' \n' ' ' <"$work/run.out")"
 check "and misses no records" test -z "$(grep 'no topic of yours' "$work/run.out")"
 check "each client was captured with its group" \
 	gives "[(g['name'], g['share_group'], g['joins'] > 0, g['commits'] > 0) for c in $clients for g in c['groups']]" \

@@ -84,7 +84,7 @@ lacks() { ! grep -rqF -- "$1" "${@:2}"; }
 
 run replaced --keep "$dir/scenario.yaml"
 check "the run passes" is "$rc" 0 replaced
-check "before the run it says what is replaced" has "$work/replaced.err" '^3 KRaft nodes of apache/kafka:3.9.1 in the place of kafka'
+check "before the run it says what is replaced" has "$work/replaced.err" '^3 KRaft nodes of apache/kafka:3.9.1 instead of kafka'
 check "the script's topic and the broker's are raised" test \
 	"$(field replaced '[c["subject"] for c in r["replaced"]["changes"] if c["kind"] == "topic_raised"]')" = "['prices', 'visits', 'orders']"
 for format in text html md junit tap summary; do

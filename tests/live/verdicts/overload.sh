@@ -10,7 +10,8 @@ check "a steady phase that misses what it expects ends inconclusive" is "$rc" 4 
 if [ "$(field overload 'r["expectations"][0]["code"]')" = K914 ]; then
 	check "on a busy machine the run goes on to its fault" test "$(field overload 'len(r["actions"])')" = 1
 else
-	check "and says what to do" test "$(field overload '"[K913]" in r["sentence"] and "lower the rates" in r["sentence"]')" = True
+	check "with its code" test "$(field overload '"[K913]" in r["sentence"]')" = True
+	check "and says what to do" grep -q 'Fix: .*lower the rates' "$work/overload.out"
 	check "no action was asked for" test "$(field overload 'len(r["actions"])')" = 0
 fi
 live check "nothing of it is left" nothing_left

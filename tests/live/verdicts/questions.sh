@@ -41,7 +41,7 @@ judge_lost_voter() {
 judge_unnoticed_voter() {
 	live witness "$name" "$ANSWER"
 	fails_by survives
-	says 'no longer votes.*in vain for .nodes: in-sync'
+	says 'no longer votes.*timed out after .* waiting for .nodes: in-sync'
 	check "$name: what-if names the remedy" grep -q add-controller "$work/$name/witness/what-if.txt"
 	check "$name: and takes no broker for down" lacks grep -q 'down or starting' "$work/$name/witness/what-if.txt"
 }

@@ -285,9 +285,10 @@ START_TEST(a_producer_does_not_hide_the_end_of_a_consumer)
 			kit_write(producer, "a", ms, ms);
 	ck_assert_uint_eq(kit_analyse()->clients[0].n_pauses, 2);
 	STORY_HAS("longest pause 12.00 s from +20.0");
-	STORY_HAS("so it may have been idle\n  served again after each fault\n  reads t");
 	STORY_HAS(
-		"longest pause 40.00 s from +20.00 s to the end (kill kafka1 at +20.00 s)\n  the run does not show whether it is served again");
+		"so it may have been idle\n  available again after each fault\n  reads t");
+	STORY_HAS(
+		"longest pause 40.00 s from +20.00 s to the end (kill kafka1 at +20.00 s)\n  the run does not show whether it is available again");
 	ck_assert_int_eq(kit_analyse()->clients[0].returns[0].back_ns, MS(32005));
 }
 END_TEST

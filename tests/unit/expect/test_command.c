@@ -21,7 +21,7 @@ static const struct {
 	const char *error, *sentence;
 } results[] = {
 	{0, VERDICT_PASS, NULL, "exit code 0"},
-	{1, VERDICT_FAIL, NULL, "of 'python3 check.py ...', observed exit code 1"},
+	{1, VERDICT_FAIL, NULL, "command 'python3 check.py ...' failed: exit code 1"},
 	{137, VERDICT_FAIL, NULL, "exit code 137"},
 	{-1, VERDICT_FAIL, NULL, "so it was killed"},
 	{127, VERDICT_INCONCLUSIVE, NULL, "did not find"},

@@ -63,7 +63,9 @@ START_TEST(a_wait_in_vain_is_no_pass_and_excuses_no_failure)
 	verdict_duration(fake_expect(&judged_run, "outage", RUN), "at_most",
 			 _i ? 1000 : 9000);
 	verdict_expect(_i ? VERDICT_FAIL : VERDICT_INCONCLUSIVE);
-	ck_assert_ptr_nonnull(strstr(said.sentence.en, "in vain for `isr: full`"));
+	ck_assert_ptr_nonnull(
+		strstr(said.overall == VERDICT_FAIL ? said.remark.en : said.sentence.en,
+		       "waiting for `isr: full`"));
 }
 END_TEST
 

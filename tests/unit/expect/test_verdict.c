@@ -378,8 +378,8 @@ START_TEST(fail_beats_inconclusive)
 	verdict_duration(fake_expect(&judged_run, "outage", STEADY), "at_most", 1000);
 	(void)verdict_judge(false);
 	ck_assert_int_eq(said.overall, VERDICT_FAIL);
-	ck_assert_ptr_nonnull(
-		strstr(said.sentence.en, "1 of 3 expectations failed; in fault:"));
+	ck_assert_str_eq(said.sentence.en,
+			 "w unavailable for 3.00 s in 'fault' (limit 1 s)");
 }
 END_TEST
 
@@ -390,8 +390,7 @@ START_TEST(inconclusive_beats_pass)
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	(void)verdict_judge(false);
 	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
-	ck_assert_ptr_nonnull(strstr(said.sentence.en,
-				     "expectations are inconclusive; in the whole run:"));
+	ck_assert_str_eq(said.sentence.en, "x");
 }
 END_TEST
 

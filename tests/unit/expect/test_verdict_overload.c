@@ -19,8 +19,8 @@ START_TEST(a_miss_before_the_first_action_is_no_failure)
 	ck_assert_int_eq(said.expect_result[0].code, CODE_OVERLOADED);
 	ck_assert_ptr_nonnull(
 		strstr(said.expect_result[0].observed.en, "in time")); /* still shown */
-	ck_assert_ptr_nonnull(strstr(said.sentence.en, "took up to 9 s"));
-	ck_assert_ptr_nonnull(strstr(said.sentence.en, "lower the rates"));
+	ck_assert_ptr_nonnull(strstr(said.remark.en, "took up to 9 s"));
+	ck_assert_ptr_nonnull(strstr(said.fix.en, "lower the rates"));
 	ck_assert_ptr_nonnull(strstr(said.sentence.en, "[K913]"));
 }
 END_TEST

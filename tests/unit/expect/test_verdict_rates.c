@@ -8,7 +8,7 @@ START_TEST(the_share_of_records_in_time_is_judged)
 	verdict_number(fake_expect(&judged_run, "available", FAULT), "at_least", 850000);
 	verdict_expect(VERDICT_PASS);
 	ck_assert_str_eq(said.expect_result[0].expected.en,
-			 "at least 85% of scheduled records served in time (produce)");
+			 "at least 85% of scheduled records succeeded in time (produce)");
 	ck_assert_str_eq(said.expect_result[0].observed.en,
 			 "90.000% (checkout, 360 of 400 in time)");
 }

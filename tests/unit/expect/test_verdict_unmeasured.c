@@ -46,7 +46,7 @@ START_TEST(records_without_a_response_have_no_low_latency)
 	if (_i)
 		verdict_expect(VERDICT_PASS);
 	else
-		expect_inconclusive("60 of 600 records were never served");
+		expect_inconclusive("60 of 600 records never succeeded");
 }
 END_TEST
 

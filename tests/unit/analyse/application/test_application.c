@@ -178,6 +178,7 @@ static bool story_has(const char *part)
 	bool has;
 
 	sentences_append_lines(story_application(&f), &text);
+	sentences_append_lines(story_findings(&f, &(struct verdicts){0}), &text);
 	has = strstr(strbuf_text(&text), part) != NULL;
 	strbuf_release(&text);
 	return has;
@@ -201,7 +202,7 @@ START_TEST(a_client_that_pauses_and_returns_passes)
 	add_pause(20, 31, true);
 	assert_problems("");
 	assert_recovered(VERDICT_PASS);
-	ck_assert(story_has("stood still for up to 11.00 s"));
+	ck_assert(story_has("stalled for up to 11.00 s"));
 	ck_assert(story_has("which needs ids"));
 }
 END_TEST
@@ -334,7 +335,7 @@ START_TEST(an_earlier_outage_does_not_excuse_a_silence)
 	add_pause(100, 140, true);
 	assert_problems("");
 	assert_recovered(VERDICT_INCONCLUSIVE);
-	ck_assert(story_has("stood still for up to 40.00 s"));
+	ck_assert(story_has("stalled for up to 40.00 s"));
 }
 END_TEST
 
@@ -493,8 +494,8 @@ START_TEST(losses_and_duplicates_are_named_by_the_settings)
 	clients[0].family = FAMILY_SARAMA;
 	clients[0].records = (struct tally){.acked = 90, .lost = 7};
 	assert_problems("api: acks-1 no-idempotence?");
-	ck_assert(story_has("90 acknowledged, 7 lost, 0 stored twice"));
-	ck_assert(story_has("change: set Producer.RequiredAcks = sarama.WaitForAll"));
+	ck_assert(story_has("90 acknowledged, 7 lost, 0 duplicated"));
+	ck_assert(story_has("Fix: set Producer.RequiredAcks = sarama.WaitForAll"));
 }
 END_TEST
 

@@ -147,7 +147,7 @@ START_TEST(duplicates_behind_a_topic_belong_to_the_end_of_its_reader)
 	assert_told(
 		"2 duplicates, first seen in db: sent from +21.00 s to +22.00 s; nearest fault: kill worker",
 		has_backlog);
-	assert_told("fault of that time: kill", !has_backlog);
+	assert_told("during kill", !has_backlog);
 }
 END_TEST
 
@@ -165,7 +165,7 @@ START_TEST(a_loss_has_its_stage_and_its_fault)
 	ck_assert_int_eq(verdicts.expect_result[0].verdict, VERDICT_FAIL);
 	ck_assert_int_eq(verdicts.expect_result[1].verdict, VERDICT_PASS);
 	assert_told(
-		"2 never reached topic orders: sent from +19.90 s to +25.00 s; fault of that time: kill",
+		"2 never reached topic orders: sent from +19.90 s to +25.00 s; during kill",
 		true);
 	assert_told(
 		"1 reached topic orders, but not db: sent at +55.00 s; nearest fault: kill",

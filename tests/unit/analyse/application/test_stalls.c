@@ -1,4 +1,4 @@
-/* How long the user's groups and topics stood still, and the verdicts on it. */
+/* How long the user's groups and topics stalled, and the verdicts on it. */
 #include "analyse/analyse.h"
 #include "analyse/application/programs.h"
 #include "base/mem.h"
@@ -190,7 +190,7 @@ START_TEST(a_group_stands_still_from_its_first_lag_to_its_next_commit)
 	w = findings_watch(&f, "worker", true);
 	assert_told(
 		"worker",
-		"group worker stood still for 9.75 s from +10.00 s; it came back; it has caught up");
+		"group worker stalled for 9.75 s from +10.00 s; it came back; it has caught up");
 	assert_told("orders", "topic orders was without records for at most 1.00 s");
 	ck_assert_int_eq(w->stalls[0].action, 0);
 	ck_assert_uint_eq(w->hosts.len, 1);
@@ -202,7 +202,7 @@ START_TEST(a_group_stands_still_from_its_first_lag_to_its_next_commit)
 			 VERDICT_INCONCLUSIVE);
 	row = timeline_row_make(&f, ROW_YOURS, 2);
 	ck_assert_uint_eq(row.len, 3);
-	ck_assert_str_eq(row.bars[1].text.en, "standing still 9.75 s, lag up to 40");
+	ck_assert_str_eq(row.bars[1].text.en, "stalled 9.75 s, lag up to 40");
 	timeline_row_release(&row);
 }
 END_TEST
@@ -274,7 +274,7 @@ START_TEST(one_forgotten_partition_is_enough)
 	analyse();
 	assert_told(
 		"worker",
-		"group worker stood still for 40.00 s from +20.00 s; it was not back yet when the run ended; 3 records behind at the end");
+		"group worker stalled for 40.00 s from +20.00 s; it was not back yet when the run ended; 3 records behind at the end");
 	ck_assert_int_eq(verdict_of("stalled", "group", "all", 30), VERDICT_FAIL);
 	ck_assert_int_eq(verdict_of("stalled", "group", "all", 99), VERDICT_INCONCLUSIVE);
 	ck_assert_int_eq(verdict_of("lag", "group", "all", 0), VERDICT_FAIL);
@@ -340,7 +340,7 @@ START_TEST(unless_no_lag_is_left)
 	analyse();
 	assert_told(
 		"worker",
-		"group worker stood still for 8.75 s from +10.00 s; it came back; it has caught up");
+		"group worker stalled for 8.75 s from +10.00 s; it came back; it has caught up");
 }
 END_TEST
 
@@ -443,7 +443,7 @@ START_TEST(the_name_of_a_group_does_not_act_on_the_terminal)
 	analyse();
 	assert_told(
 		"w\x1b[8m",
-		"group w\\x1b[8m stood still for at most 1.00 s; not observed for 50.00 s");
+		"group w\\x1b[8m stalled for at most 1.00 s; not observed for 50.00 s");
 	row = timeline_row_make(&f, ROW_YOURS, 1);
 	ck_assert_str_eq(row.name, "w\\x1b[8m");
 	timeline_row_release(&row);

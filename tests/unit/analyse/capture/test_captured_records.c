@@ -1,4 +1,4 @@
-/* Which records of captured clients are lost or stored twice, and when that is not known. */
+/* Which records of captured clients are lost or duplicated, and when that is not known. */
 #include "capture_kit.h"
 
 #include "base/mem.h"
@@ -90,7 +90,7 @@ START_TEST(a_retry_is_found_in_other_batches_and_partitions_with_new_timestamps)
 	kit_log(0, "a@1 b@1 c@1 a@7 d@7");
 	kit_log(1, "b@8 c@8");
 	kit_expect("4 0 3 pass fail");
-	STORY_HAS("3 records of t stored twice, sent from +20.05 s (kill kafka1");
+	STORY_HAS("3 records of t duplicated, sent from +20.05 s (kill kafka1");
 }
 END_TEST
 

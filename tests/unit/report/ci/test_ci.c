@@ -126,12 +126,12 @@ START_TEST(a_failure_says_what_was_expected_observed_and_why)
 	HAS(strbuf_text(&text),
 	    ">expected longest outage at most 5.00 s (produce)\nobserved 3.80 s ±0.20 (checkout, payments/0, at +20.30 s) (within its error bar of the limit)\n");
 	HAS(strbuf_text(&text),
-	    "demand: checkout, 12000 due = 11608 served in time + 380 late + 0 rejected + "
+	    "demand: checkout, 12000 due = 11608 succeeded in time + 380 late + 0 rejected + "
 	    "12 unknown; errors: _MSG_TIMED_OUT x12\n");
 	HAS(strbuf_text(&text),
-	    "window: checkout, payments/0, from +20.20 s to +24.20 s: 3.80 s ± 200 ms, no "
+	    "outage: checkout, payments/0, from +20.20 s to +24.20 s: 3.80 s ± 200 ms, no "
 	    "leader; kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s; "
-	    "errors: _MSG_TIMED_OUT x12\nnext step: `outage`: the run shows no setting that "
+	    "errors: _MSG_TIMED_OUT x12\nFix: `outage`: the run shows no setting that "
 	    "decides this; `kchaos report` lists each outage with its evidence and errors\n"
 	    "</failure>");
 }

@@ -203,7 +203,7 @@ START_TEST(what_was_lost_is_counted_and_what_was_doubled_may_be_chance)
 	ck_assert_int_eq(said("whole run, produce checkout", "acknowledged and lost"),
 			 DIFFERENCE_CAVEAT);
 	ck_assert(!is_worse());
-	HAS(told(), "1 (read-back incomplete)  not judged");
+	HAS(told(), "1 (verification incomplete)  not judged");
 }
 END_TEST
 

@@ -74,6 +74,29 @@ START_TEST(languages_tell_the_same_values)
 }
 END_TEST
 
+/* A mistyped example would leave the digit. */
+START_TEST(each_numeral_of_a_phrase_is_known)
+{
+	static const char *const ones[] = {"1", "1", "1", "1", "1",
+					   "1", "1", "1", "1", NULL};
+
+	for (unsigned i = 0; i < MSG_COUNT * LANG_COUNT; i++) {
+		const char *p = phrase_template((enum msg_id)(i / LANG_COUNT),
+						(enum lang)(i % LANG_COUNT));
+
+		for (; (p = strchr(p, '{')); p++) {
+			struct strbuf rest = STRBUF_INIT;
+
+			if (p[2] != '=')
+				continue;
+			phrase_fill(&rest, p, LANG_RU, ones);
+			ck_assert_msg(rest.buf[0] != '1', "%s", p);
+			strbuf_release(&rest);
+		}
+	}
+}
+END_TEST
+
 static size_t forms_at(const char *place)
 {
 	size_t n = 1;
@@ -105,13 +128,13 @@ END_TEST
 static const struct {
 	const char *number, *en, *ru;
 } plurals[] = {
-	{"0", "0 duplicates were found", "найдено 0 дубликатов; они"},
-	{"1", "1 duplicate was found", "найден 1 дубликат; они"},
-	{"2", "2 duplicates were found", "найдены 2 дубликата; они"},
-	{"5", "5 duplicates were found", "найдено 5 дубликатов; они"},
-	{"11", "11 duplicates were found", "найдено 11 дубликатов; они"},
+	{"0", "0 duplicates were found", "найдено 0 дубликатов; так"},
+	{"1", "1 duplicate was found", "найден один дубликат; так"},
+	{"2", "2 duplicates were found", "найдены два дубликата; так"},
+	{"5", "5 duplicates were found", "найдено пять дубликатов; так"},
+	{"11", "11 duplicates were found", "найдено 11 дубликатов; так"},
 	{"12", "12 duplicates", "найдено 12 дубликатов"},
-	{"21", "21 duplicates were found", "найден 21 дубликат; они"},
+	{"21", "21 duplicates were found", "найден 21 дубликат; так"},
 	{"22", "22 duplicates", "найдены 22 дубликата"},
 	{"111", "111 duplicates", "найдено 111 дубликатов"},
 	{"101", "101 duplicates", "найден 101 дубликат;"},
@@ -214,7 +237,7 @@ START_TEST(its_reason_and_its_evidence_are_told)
 {
 	check_says(LANG_EN, "no leader. Meaning: the partition had no running leader");
 	check_says(LANG_EN, "Cause: kill kafka1, effective at +20.25 s: cluster 2.70 s");
-	check_says(LANG_RU, "Причина: kill kafka1, подействовало в +20,25 с: ");
+	check_says(LANG_RU, "Причина: kill kafka1, подействовало на отметке +20,25 с: ");
 	check_says(LANG_RU,
 		   "kafka1 (kill в +20,00 с) числился лидером payments/0 до +23,00 с");
 }
@@ -238,17 +261,17 @@ START_TEST(rejected_records_without_an_outage_are_not_called_served)
 	k.scheduled_load[0][0].rejected = 6;
 	k.scheduled_load[0][0].errors[0] = (struct error_share){19, 6};
 	check_says(LANG_EN,
-		   "There was no outage, but not everything was served in time:\n\n"
-		   "- checkout (produce): 99.85 % of 4000 served in time.\n"
+		   "There was no outage, but not everything succeeded in time:\n\n"
+		   "- checkout (produce): 99.85 % of 4000 succeeded in time.\n"
 		   "- checkout: 6 × `NOT_ENOUGH_REPLICAS`");
-	check_silent(LANG_EN, "all measured requests were served in time");
+	check_silent(LANG_EN, "all measured requests succeeded in time");
 }
 END_TEST
 
 START_TEST(all_reasons_of_an_outage_stand_before_their_evidence)
 {
 	check_says(LANG_EN,
-		   "  - Reasons in this time: no leader 2.70 s, client artefact 1.10 s.\n"
+		   "  - Reasons in this time: no leader 2.70 s, client recovery 1.10 s.\n"
 		   "  - Observed: ");
 }
 END_TEST
@@ -377,7 +400,7 @@ START_TEST(messages_say_the_same_in_both_languages)
 		      "*evil* 1.5 s числился в ISR партиции a_b/0 до +1,00 с");
 	check_message(MESSAGE(EXPECT_SERVED, MESSAGE(AT_LEAST, message_units("%g", 99.5)),
 			      MESSAGE(ABOUT, message_text("produce"))),
-		      "at least 99.5% of scheduled records served in time (produce)",
+		      "at least 99.5% of scheduled records succeeded in time (produce)",
 		      "вовремя обслужено не менее 99,5 % запланированного (produce)");
 	check_message(MESSAGE(SENTENCE_ALL, message_number(21)),
 		      "all 21 expectations hold", "выполнены все ожидания (21)");
@@ -427,6 +450,7 @@ static Suite *writeup_suite(void)
 
 	tcase_add_checked_fixture(tc, begin, end);
 	tcase_add_test(tc, languages_tell_the_same_values);
+	tcase_add_test(tc, each_numeral_of_a_phrase_is_known);
 	tcase_add_test(tc, each_language_has_its_number_of_forms);
 	tcase_add_loop_test(tc, words_go_with_their_number, 0, ARRAY_LEN(plurals));
 	tcase_add_test(tc, a_fraction_has_a_form_of_its_own);

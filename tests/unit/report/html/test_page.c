@@ -324,8 +324,8 @@ END_TEST
 START_TEST(without_read_back_nothing_is_said_to_be_kept)
 {
 	k.f.settled = false;
-	has("The read-back is missing or incomplete");
-	has("<strong>?</strong><small>the read-back is missing or incomplete");
+	has("The verification is missing or incomplete");
+	has("<strong>?</strong><small>the verification is missing or incomplete");
 }
 END_TEST
 

@@ -28,7 +28,7 @@ START_TEST(the_first_sentence_says_what_the_result_is_about)
 	ck_assert_uint_eq(told.len, 3);
 	ck_assert_str_eq(
 		told.at[0].text.en,
-		"3 KRaft nodes of apache/kafka:3.9.1 in the place of kafka (wurstmeister/kafka), without zookeeper: "
+		"3 KRaft nodes of apache/kafka:3.9.1 instead of kafka (wurstmeister/kafka), without zookeeper: "
 		"the result is about the application on such a cluster, not about the file's own Kafka");
 	ck_assert_str_eq(told.at[1].text.ru,
 			 "повышены настройки: min.insync.replicas с 1 до 2");

@@ -100,7 +100,7 @@ START_TEST(clients_that_come_back_late_are_told_beside_the_reason)
 	kill_3(18900);
 	story_make(&story, fake_analyse(&k));
 	ck_assert_msg(strstr(line(1)->why.en,
-			     "until +18.90 s; also client artefact for ") != NULL,
+			     "until +18.90 s; also client recovery for ") != NULL,
 		      "%s", line(1)->why.en);
 }
 END_TEST
@@ -262,9 +262,8 @@ START_TEST(late_records_are_told_with_the_active_faults)
 	fake_healthy(&k, 3, -1000);
 	fake_action(&k, "delay", 1, 9900, 9950);
 	story_make(&story, fake_analyse(&k));
-	ck_assert_msg(
-		str_starts(line(1)->what.en, "checkout: most records were served late"),
-		"%s", line(1)->what.en);
+	ck_assert_msg(str_starts(line(1)->what.en, "checkout: most records were late"),
+		      "%s", line(1)->what.en);
 	ck_assert_str_eq(line(1)->why.en, "active: delay kafka1 at +9.90 s");
 }
 END_TEST

@@ -1,0 +1,158 @@
+#include "expect/headline.h"
+
+#include "analyse/findings/phase_name.h"
+
+/* How the limit is told. BOUND_STATE: in the words of the expectation. BOUND_NONE: it goes without saying. */
+enum bound_form { BOUND_STATE, BOUND_NONE, BOUND_COUNT, BOUND_TIME, BOUND_SHARE };
+
+/* In order of damage. `survives` explains the outages below it. */
+static const struct {
+	const char *kind;
+	enum bound_form form;
+} failure_rows[] = {
+	{"lost", BOUND_COUNT},
+	{"survives", BOUND_NONE},
+	{"torn_transactions", BOUND_COUNT},
+	{"aborted_visible", BOUND_COUNT},
+	{"not_exactly_once", BOUND_COUNT},
+	{"skipped", BOUND_COUNT},
+	{"replicas", BOUND_NONE},
+	{"recovered", BOUND_NONE},
+	{"exited", BOUND_COUNT},
+	{"duplicated", BOUND_COUNT},
+	{"reordered", BOUND_COUNT},
+	{"unaccounted", BOUND_COUNT},
+	{"command", BOUND_NONE},
+	{"outage", BOUND_TIME},
+	{"stalled", BOUND_TIME},
+	{"available", BOUND_SHARE},
+	{"rejected", BOUND_COUNT},
+	{"partitions", BOUND_STATE},
+	{"quorum", BOUND_STATE},
+	{"leaders", BOUND_STATE},
+	{"isr", BOUND_STATE},
+	{"stale_controller", BOUND_STATE},
+	{"lag", BOUND_COUNT},
+	{"latency", BOUND_TIME},
+	{"throughput", BOUND_COUNT},
+	{"redelivered", BOUND_COUNT},
+	{"rebalances", BOUND_COUNT},
+	{"controller_changes", BOUND_COUNT},
+	{"isr_changes", BOUND_COUNT},
+	/* all others */
+	{NULL, BOUND_STATE},
+};
+
+size_t failure_rank(const char *kind)
+{
+	size_t i = 0;
+
+	while (failure_rows[i].kind && strcmp(failure_rows[i].kind, kind) != 0)
+		i++;
+	return i;
+}
+
+struct message message_in_scope(const struct findings *f, struct message what,
+				const struct expect_plan *x)
+{
+	if (x->phase < 0)
+		return what;
+	return MESSAGE(APP_IN_PHASE, what,
+		       message_phase_name(&f->run->header.plan.phases[x->phase]));
+}
+
+static bool failure_is(const struct expect_result *j, const char *kind)
+{
+	return j->verdict == VERDICT_FAIL && strcmp(j->expect->kind, kind) == 0;
+}
+
+static struct message failure_limit(const struct expect_result *j, enum bound_form form)
+{
+	/* `lag` has a limit of either form. */
+	if (form == BOUND_TIME ||
+	    params_num(&j->expect->params, "time", -1) == (int64_t)j->limit)
+		return j->limit < 1e9 ? message_units("%g ms", j->limit / 1e6)
+				      : message_units("%g s", j->limit / 1e9);
+	return form == BOUND_SHARE ? message_units("%g %%", j->limit / 1e4)
+				   : message_units("%.12g", j->limit);
+}
+
+struct message failure_sentence(const struct findings *f, const struct expect_result *j)
+{
+	enum bound_form form = failure_rows[failure_rank(j->expect->kind)].form;
+	struct message m = message_in_scope(
+		f, message_copy(j->brief.en ? &j->brief : &j->observed), j->expect);
+
+	if (form == BOUND_STATE)
+		return MESSAGE(FAILED_EXPECTED, m, message_copy(&j->expected));
+	if (form == BOUND_NONE || (form == BOUND_COUNT && j->limit <= 0))
+		return m;
+	return j->is_upper_limit ? MESSAGE(FAILED_LIMIT, m, failure_limit(j, form))
+				 : MESSAGE(FAILED_EXPECTED, m,
+					   MESSAGE(AT_LEAST, failure_limit(j, form)));
+}
+
+static double failure_size(const struct expect_result *j)
+{
+	return j->is_upper_limit ? j->value : -j->value;
+}
+
+static bool failure_is_worse(const struct expect_result *a, const struct expect_result *b)
+{
+	size_t x = failure_rank(a->expect->kind), y = failure_rank(b->expect->kind);
+
+	return x != y ? x < y : failure_size(a) > failure_size(b);
+}
+
+/* Of this kind, or with NULL of all. NULL: none failed. */
+static const struct expect_result *failure_worst(const struct verdicts *v,
+						 const char *kind)
+{
+	const struct expect_result *worst = NULL;
+
+	for (size_t i = 0; i < v->len; i++) {
+		const struct expect_result *j = &v->expect_result[i];
+
+		if (failure_is(j, kind ? kind : j->expect->kind) &&
+		    (!worst || failure_is_worse(j, worst)))
+			worst = j;
+	}
+	return worst;
+}
+
+/* Duplicates share the sentence with the losses of the same workloads. */
+static const struct expect_result *headline_duplicates(const struct verdicts *v)
+{
+	const struct expect_result *lost = failure_worst(v, "lost");
+	const struct expect_result *twice = failure_worst(v, "duplicated");
+
+	if (!lost || !twice || !twice->is_upper_limit ||
+	    strcmp(params_text(&lost->expect->params, "workload", ""),
+		   params_text(&twice->expect->params, "workload", "")) != 0)
+		return NULL;
+	return twice;
+}
+
+bool headline_states(const struct verdicts *v, const struct expect_result *j)
+{
+	return j == failure_worst(v, NULL) || j == headline_duplicates(v);
+}
+
+struct message headline_of_failures(const struct verdicts *v, const struct findings *f)
+{
+	const struct expect_result *worst = failure_worst(v, NULL),
+				   *twice = headline_duplicates(v);
+	struct message m;
+	size_t others = 0;
+
+	if (!worst)
+		return MESSAGE_NONE;
+	m = failure_sentence(f, worst);
+	if (twice)
+		m = MESSAGE(FAILED_AND_DUPLICATED, m,
+			    message_number((uint64_t)twice->value));
+	for (const struct expect_result *j = v->expect_result;
+	     j < v->expect_result + v->len; j++)
+		others += j->verdict == VERDICT_FAIL && j != worst && j != twice;
+	return others ? MESSAGE(FAILED_MORE, m, message_number(others)) : m;
+}

@@ -1,0 +1,26 @@
+/*
+ * headline.h - failed expectations in the user's terms, in order of damage.
+ *
+ * Pure. Owner: the caller releases messages. Threads: any. Fails: never.
+ */
+#ifndef EXPECT_HEADLINE_H
+#define EXPECT_HEADLINE_H
+
+#include "expect/verdict.h"
+
+/* Of a kind of expectation; 0 is the worst. */
+size_t failure_rank(const char *kind);
+
+/* "checkout unavailable for 13.50 s in 'one node down' (limit 8 s)" */
+struct message failure_sentence(const struct findings *f, const struct expect_result *j);
+
+/* Of a run that failed: its worst failure, and the number of the others. */
+struct message headline_of_failures(const struct verdicts *v, const struct findings *f);
+/* Does that sentence state this failure? */
+bool headline_states(const struct verdicts *v, const struct expect_result *j);
+
+/* `what`, and the phase of the expectation if it has one. Takes `what`. */
+struct message message_in_scope(const struct findings *f, struct message what,
+				const struct expect_plan *x);
+
+#endif

@@ -1,0 +1,75 @@
+/* short_application.c - the lines of the last screen about the user's application. */
+#include "report/text/text.h"
+
+#include "base/mem.h"
+#include "report/sections/application_story.h"
+
+/* Takes the message; none: nothing is added. */
+static void short_print_entry(const struct text *t, const char *label, struct message m)
+{
+	char *text = m.en ? styled_of_plain(m.en) : NULL;
+
+	if (text)
+		(void)tree_add_entry(t->tree, label, ENTRY_COLUMN, text);
+	free(text);
+	message_release(&m);
+}
+
+void short_print_clients(const struct text *t)
+{
+	size_t n = 0;
+
+	for (struct subject s = {0};
+	     !findings_idle_ns(t->f) && subject_next_client(t->f, &s);)
+		short_print_entry(t, n++ ? "" : "clients",
+				  sentence_client_brief(t->f, &s));
+}
+
+static bool damage_is_loss_in(const struct findings *f, const struct damage *d,
+			      size_t phase)
+{
+	if (d->kind != DAMAGE_LOST)
+		return false;
+	if (d->action >= 0)
+		return f->actions[d->action].phase == (int)phase;
+	return f->phases[phase].begun && d->from_ns < f->phases[phase].end_ns &&
+	       d->to_ns >= f->phases[phase].begin_ns;
+}
+
+static bool phase_has_lost(const struct findings *f, size_t phase)
+{
+	bool has = false;
+
+	for (struct subject s = {0}; subject_next(f, &s);) {
+		const struct captured_client *c = s.client ? s.client->seen : NULL;
+
+		for (size_t i = 0; s.ids && i < s.ids->n_groups; i++)
+			has |= damage_is_loss_in(f, &s.ids->groups[i].damage, phase);
+		for (size_t i = 0; c && i < c->n_damages; i++)
+			has |= damage_is_loss_in(f, &c->damages[i].damage, phase);
+	}
+	return has;
+}
+
+void short_print_coverage(const struct text *t)
+{
+	const struct application *a = subject_of_capture(t->f).application;
+	struct message phases = MESSAGE_NONE, untried = MESSAGE_NONE,
+		       unseen = MESSAGE_NONE;
+
+	if (!a || findings_idle_ns(t->f))
+		return;
+	for (size_t i = 0; i < t->plan->n_phases; i++)
+		if (phase_has_lost(t->f, i))
+			message_append(&phases, ", ",
+				       message_textf("'%s'", t->plan->phases[i].name));
+	for (size_t i = 0; i < a->n_checklist; i++)
+		if (a->checklist[i].state == BUG_NOT_TRIED)
+			message_append(&untried, ", ",
+				       message_copy(&a->checklist[i].name));
+	for (size_t i = 0; i < a->n_unseen; i++)
+		message_append(&unseen, "; ", message_copy(&a->unseen[i]));
+	short_print_entry(t, "lost in", phases);
+	short_print_entry(t, "not tried", untried);
+	short_print_entry(t, "not seen", unseen);
+}
