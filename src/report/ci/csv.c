@@ -54,7 +54,7 @@ static const struct csv_column {
 	{"length_s", CSV_SECONDS, CSV(length_ns), "length of the bucket"},
 	{"phase", CSV_TEXT, CSV(phase), "phase in which the bucket starts"},
 	{"workload", CSV_TEXT, CSV(workload), "name of the workload"},
-	{"plane", CSV_TEXT, CSV(operation), "[operation](measuring.md#glossary)"},
+	{"plane", CSV_TEXT, CSV(operation), "[operation](glossary.md#operations)"},
 	{"topic", CSV_TEXT, CSV(topic), "empty: none"},
 	{"measurable", CSV_TEXT, CSV(measurable),
 	 "`no` with `acks=0`: then only `due` is known"},
