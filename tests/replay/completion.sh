@@ -1,6 +1,6 @@
 #!/bin/bash
 # The three shells complete what the tables have, each tried as itself: bash by its function, zsh in a terminal (complete.zsh), fish
-# by `complete -C`. A cluster's names are told by a stand-in; docs/getting-started/tutorial.md asks a real one (tests/live/scenarios/samples.sh).
+# by `complete -C`. A cluster's names are told by a stand-in; docs/guides/restarts.md asks a real one (tests/live/scenarios/samples.sh).
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
 compose/host/packages.sh shells || exit 3
