@@ -115,7 +115,7 @@ const struct glossary_row result_concepts[] = {
 	{"known defect", "artefact",
 	 "a known defect or delay of the client library, which shows in the results although "
 	 "the cluster is not its cause"},
-	{"recovery of a client", "client recovery",
+	{"client recovery", NULL,
 	 "the rest of an outage after the cluster is available again; in JSON and CSV this reason "
 	 "is `client artefact`"},
 	{"load generator", "generator",
@@ -145,6 +145,18 @@ const struct glossary_row result_concepts[] = {
 	 "a further copy of a record: a producer sent it again, or a consumer processed it again"},
 	{"finding", "bug",
 	 "a problem that a run has shown; findings are listed in order of damage"},
+	{"warning", NULL,
+	 "a risk or a remark that does not change the verdict"},
+	{"lost in", NULL,
+	 "the phases whose faults lost records"},
+	{"not traced", NULL,
+	 "records that were counted, although the run does not show which client is the cause"},
+	{"undecided", NULL,
+	 "an expectation that is inconclusive"},
+	{"replaced", NULL,
+	 "the run used KRaft nodes of kchaos instead of the Kafka of the Compose file (--nodes)"},
+	{"details", NULL,
+	 "where the full results of a run are; `kchaos report` prints them"},
 	{"not seen", NULL,
 	 "what `kchaos check` could not observe; a PASS says nothing about it"},
 	{"identical", NULL,
@@ -170,9 +182,6 @@ const struct glossary_row result_concepts[] = {
 	{"by design", "design",
 	 "what follows from the cluster's settings alone, whichever node fails: for example, a "
 	 "topic with one replica"},
-	{"next step", NULL,
-	 "advice after a failed expectation: the setting that decides, another value, and its "
-	 "price"},
 	/* what-if */
 	{"safe", "unsafe",
 	 "the answer of `kchaos what-if`. A stop is safe (exit code 0) if the partitions and the "
@@ -189,7 +198,7 @@ const struct glossary_row result_concepts[] = {
 	{"blocking", "blocked|block",
 	 "the partitions that make a stop unsafe, because they would be offline or refuse "
 	 "acks=all"},
-	{"fix", "remedy",
+	{"fix", "remedy|next step",
 	 "the change that removes a finding or makes a stop safe, such as one more replica or a lower "
 	 "min.insync.replicas"},
 	{"restart order", "order|batch|batches",

@@ -87,9 +87,9 @@ static void add_sections(struct terms *t)
 static void add_reasons(struct terms *t)
 {
 	for (enum reason r = 0; r < REASON_COUNT; r++)
-		terms_add(t, (struct term){reason_name_in(r, LANG_EN), TERM_REASON, NULL,
+		terms_add(t, (struct term){reason_name(r), TERM_REASON, NULL,
 					   reason_meaning(r), NULL, reason_needs(r),
-					   reason_name(r)});
+					   reason_key(r)});
 }
 
 static void terms_add_words(struct terms *t, enum term_kind kind)

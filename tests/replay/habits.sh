@@ -31,6 +31,7 @@ done
 check "compare takes the latest two, the older first" gives 0 err 'latest runs: runs/c runs/b$' compare
 check "a named run is taken" gives 0 out runs/a show runs/a
 check "without a remark" test ! -s err
+check "several short reports are told apart" gives 0 out '^runs/c$' report runs/a runs/c --format short
 check "markdown is md" gives 0 out '^# ' report --format markdown
 started cut 1700000400
 sed -i '6,$d' runs/cut/events.jsonl
@@ -58,7 +59,8 @@ done
 
 mapfile -t terms <"$top/tests/replay/explained_terms.txt"
 check "explain knows the ${#terms[@]} terms of earlier versions" gives 0 out . explain -- "${terms[@]}"
-check "and the words of check" gives 0 out . explain 'given up' abandoned 'not seen' 'not tried' stalled fix 'client recovery'
+check "and the words of check" gives 0 out . explain 'given up' abandoned 'not seen' 'not tried' stalled fix \
+	'client recovery' 'lost in' 'not traced' undecided replaced finding warning
 check "unaccounted is explained" gives 0 out 'recorded no outcome' explain unaccounted
 check "and is not unknown" lacks 'unknown outcome'
 check "scenarios are explained" gives 0 out 'broker-and-voter: one broker' explain "$top"/scenarios/*.yaml

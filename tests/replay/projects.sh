@@ -50,7 +50,7 @@ try override-variables
 check "an unset one is refused with its line" says "yaml:11:7: error: the command of service 'kafka' takes 'num.partitions'"
 try scripts
 check "variables that a broker's command exports count" says 'num.partitions=6'
-check "a host that it computes is its own" says 'a node: kafka:29092'
+check "a host that it computes is its own" says 'a node is down: kafka:29092'
 check "a line may end behind --zookeeper" has lines '--bootstrap-server kafka:29092 --topic a'
 check "tools that know only ZooKeeper are named" says 'ok, but the replacement may break old (ZooKeeper)'
 

@@ -48,7 +48,7 @@ check "an avoided word is found" finds "$work/planted"
 check "help has the usual words" avoids "$work"/help/*
 check "the reference has them" avoids docs/reference/{commands,keys,actions,expectations,selectors,glossary,messages}.md
 
-# A report quotes what its run has recorded, such as the names of phases; these words are left out.
+# A report quotes what its run has recorded, such as log lines and names of phases; these words are left out.
 any="\\b($(IFS='|' && echo "${!usual[*]}"))\\b"
 for file in tests/replay/reports/*.en.{short,text,summary,md,details}; do
 	name=${file##*/}
@@ -56,6 +56,6 @@ for file in tests/replay/reports/*.en.{short,text,summary,md,details}; do
 	grep -qiP "$any" "$file" || continue
 	tar -xJOf "tests/data/runs/${name%.en.*}.tar.xz" --wildcards '*/run.json' '*/events.jsonl' |
 		grep -oiP "(?<!\")$any|$any(?!\")" | sort -u | sed 's|.*|s/&//g|' >"$work/recorded.sed"
-	sed -f "$work/recorded.sed" "$file" >"$work/reports/$name"
+	sed -e 's/its log says: .*//' -f "$work/recorded.sed" "$file" >"$work/reports/$name"
 done
 check "the accepted reports have them" avoids "$work"/reports/*

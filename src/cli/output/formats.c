@@ -30,6 +30,8 @@ static int as_short_text(const struct report_request *t, struct strbuf *out,
 	for (size_t i = 0; i < t->len; i++) {
 		if (i)
 			strbuf_addch(out, '\n');
+		if (t->len > 1)
+			strbuf_addf(out, "%s\n", t->runs[i].dir);
 		style.dir = t->names_files ? t->runs[i].dir : NULL;
 		report_text_short(&t->runs[i].f, &t->runs[i].v, &style, out);
 	}

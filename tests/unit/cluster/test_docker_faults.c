@@ -101,7 +101,7 @@ START_TEST(a_limit_the_kernel_refuses_comes_with_its_words_and_advice)
 	ck_assert_ptr_nonnull(
 		strstr(canned.err.msg,
 		       "cannot limit the memory of node 1 (kafka1): Docker "
-		       "engine: POST /containers/proj-kafka1-1/update: 500 "
+		       "daemon: POST /containers/proj-kafka1-1/update: 500 "
 		       "unable to set memory limit (current usage: 7): unknown"));
 	ck_assert_int_eq(strstr(canned.err.msg, "set it while the node is stopped") !=
 				 NULL,

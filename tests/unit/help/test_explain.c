@@ -220,8 +220,7 @@ START_TEST(a_scenario_is_explained_in_its_order)
 	stop = strstr(text, "- stop broker-and-voter");
 	start = strstr(text, "- start stopped");
 	ck_assert(stop != NULL && start != NULL && stop < start);
-	ck_assert_ptr_nonnull(
-		strstr(text, "broker-and-voter [of SELECTOR]: one broker and one voter"));
+	ck_assert_ptr_nonnull(strstr(text, "broker-and-voter: one broker and one voter"));
 	ck_assert_ptr_nonnull(strstr(text, "1. \"steady\", for 8.00 s:"));
 	ck_assert_ptr_nonnull(
 		strstr(text, "writes 50 records a second to payments, acks=all"));

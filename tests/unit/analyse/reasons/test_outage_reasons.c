@@ -1026,7 +1026,7 @@ START_TEST(what_was_never_answered_while_all_was_well_is_unknown)
 	leads(2, 2, -500, 40000);
 	why = only_why(w);
 	assert_reason(why, REASON_UNKNOWN);
-	assert_evidence(why, 0, "no cause was observed, yet 80 of 81 failed");
+	assert_evidence(why, 0, "80 of 81 failed, and no cause was observed");
 }
 END_TEST
 
