@@ -246,9 +246,11 @@ int scenario_parse_action(struct scenario *s, const char *text, const struct top
 
 	s->plan.seed = fresh_seed();
 	s->plan.watch.all_groups = s->plan.watch.all_topics = true;
-	if (yaml_parse(&s->doc, src.path, whole, strlen(whole), d) == 0)
+	if (yaml_parse(&s->doc, src.path, whole, strlen(whole), d) == 0) {
+		scenario_expand(&s->doc, scenario_environment, NULL, d);
 		yaml_foreach (e, ynode_get(s->doc.root, "phases"))
 			read_actions(&b, ynode_get(e->value, "do"), phase);
+	}
 	text_list_release(&b.labels);
 	free(b.dir);
 	free(whole);

@@ -53,7 +53,7 @@ int scenario_parse(struct scenario *s, const struct scenario_source *src,
 
 /*
  * Reads one action, "stop: {node: kafka1}", as the only one of a new phase, and checks it against the cluster. `s` has
- * nothing but the topics of that cluster. Variables are not replaced.
+ * nothing but the topics of that cluster.
  */
 int scenario_parse_action(struct scenario *s, const char *text, const struct topology *t,
 			  struct diags *d);

@@ -1,16 +1,18 @@
 /* cmd_do.c - `kchaos do`: one action of the scenario language on a running cluster. */
 #include "base/layout.h"
+#include "base/log.h"
 #include "base/secret.h"
 #include "cli/open/action_arguments.h"
 #include "cli/open/hosts.h"
 #include "cli/open/node_access.h"
 #include "cli/open/project.h"
+#include "cli/process/pid1.h"
 #include "cli/process/revert_timer.h"
 #include "help/cluster_json.h"
 #include "run/single_action.h"
 #include "scenario/scenario.h"
 
-/* The user has not seen `text`, so only the message of its first error is of use. */
+/* The user has not seen `text`, so only the messages are of use. */
 static int cmd_do_read_action(struct scenario *scenario, const char *text,
 			      const struct topology *t, struct err *e)
 {
@@ -20,6 +22,8 @@ static int cmd_do_read_action(struct scenario *scenario, const char *text,
 	for (size_t i = 0; i < d.len && e->kind == ERR_NONE; i++)
 		if (d.list[i].kind == DIAG_ERROR)
 			(void)err_set(e, (int)d.list[i].code, "%s", d.list[i].message);
+		else if (d.list[i].kind == DIAG_WARNING)
+			log_warning(d.list[i].code, "do", "%s", d.list[i].message);
 	diags_release(&d);
 	return rc;
 }
@@ -83,7 +87,6 @@ static int cmd_do_until_signal(const struct cli *cli, const char *text, struct c
 	atomic_bool cancel = false;
 	struct single_action s = {.cluster = c, .journal = j, .cancel = &cancel};
 	struct signals signals = {0};
-	char *joined = NULL;
 	int rc;
 
 	if (signals_begin(&signals, cmd_do_on_signal, &cancel, e) < 0)
@@ -92,12 +95,11 @@ static int cmd_do_until_signal(const struct cli *cli, const char *text, struct c
 		     "kchaos: ended immediately; 'kchaos heal' reverts the faults\n");
 	cluster_set_cancel(c, &cancel);
 	cluster_set_progress(c, cmd_do_print_progress, &cancel);
-	rc = node_access_join(c, &joined, e);
+	rc = node_access_join_and_stay(c, e);
 	if (rc == 0)
 		rc = cmd_do_act(cli, text, &s, e);
 	cluster_set_progress(c, NULL, NULL);
 	cluster_set_cancel(c, NULL);
-	node_access_leave(c, joined);
 	signals_end(&signals);
 	if (rc < 0 && e->kind == ERR_INTERRUPTED && j && journal_pending(j))
 		return err_wrap(e, "faults stay active until 'kchaos heal %s'",
@@ -147,6 +149,10 @@ int command_do(const struct cli *cli, struct err *e)
 		watchdog_follow(timer, project, "");
 		rc = cmd_do_on_project(cli, text, project, &needs_timer, e);
 	}
+	if (needs_timer && pid1_is_standing_by())
+		log_warning(
+			CODE_WARNING, "do",
+			"this container runs until the fault is reverted; to test meanwhile, omit --for, or start the container with -d");
 	if (needs_timer)
 		watchdog_hand_over(timer);
 	else

@@ -1,6 +1,5 @@
 /* cmd_up.c - `kchaos up`: starts a cluster without a run; with --rm, for as long as its caller lives. */
 #include "admin/raise_replicas.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "cli/commands/cmd_cluster.h"
 #include "cli/open/hosts.h"
@@ -120,13 +119,11 @@ static int cmd_up_remove(const struct cli *cli, const struct opened *o, struct e
 {
 	const char *project = compose_project(o->compose),
 		   *engine = cluster_engine_id(o->cluster);
-	struct err first = {0};
 
-	if (cmd_down_remove_project(cli, project, &first) == 0 &&
-	    !has_journal(engine, project))
+	if (cmd_down_remove_project(cli, project, e) < 0)
+		return -1;
+	if (!has_journal(engine, project))
 		return 0;
-	if (first.kind != ERR_NONE)
-		log_warning(CODE_CLUSTER_MAY_STAY, "up", "%s; trying again", first.msg);
 	journal_close(project_await_journal(engine, project, &(struct err){0}));
 	return cmd_down_remove_project(cli, project, e);
 }

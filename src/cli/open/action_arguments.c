@@ -1,7 +1,6 @@
 #include "cli/open/action_arguments.h"
 
 #include "base/mem.h"
-#include "base/secret.h"
 #include "base/str.h"
 #include "fault/action.h"
 #include "yaml/diag.h"
@@ -126,7 +125,6 @@ static int argument_add_pair(const struct field *f, const char *pair, struct str
 			       "option '--%s' requires NAME=VALUE; repeat it for several",
 			       f->name);
 	name = xstrndup(pair, (size_t)(equals - pair));
-	secret_add_setting(name, equals + 1);
 	yaml_add_quoted(out, name);
 	strbuf_addstr(out, ": ");
 	yaml_add_quoted(out, equals + 1);

@@ -9,6 +9,15 @@ int node_access_join(struct cluster *c, char **out_line, struct err *e)
 	return *out_line ? cluster_join_network(c, *out_line, e) : 0;
 }
 
+int node_access_join_and_stay(struct cluster *c, struct err *e)
+{
+	char *line = NULL;
+	int rc = node_access_join(c, &line, e);
+
+	free(line);
+	return rc;
+}
+
 void node_access_leave(struct cluster *c, char *line)
 {
 	struct strbuf did = STRBUF_INIT;

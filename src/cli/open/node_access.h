@@ -24,4 +24,7 @@ int node_access_end(struct node_access *v, struct err *e);
 int node_access_join(struct cluster *c, char **out_line, struct err *e);
 void node_access_leave(struct cluster *c, char *line);
 
+/* For commands that overlap, where the first to leave would cut the others off. `kchaos down` disconnects. */
+int node_access_join_and_stay(struct cluster *c, struct err *e);
+
 #endif

@@ -10,6 +10,8 @@
 /* A shell's exit code of a process that a signal ended is this and its number. */
 enum { SIGNALLED = 128 };
 
+static bool has_first_process;
+
 /* Signals from a terminal are sent to its whole foreground group, so kchaos gets them without the first
  * process. */
 static bool signal_is_from_process(const siginfo_t *info)
@@ -59,6 +61,7 @@ void pid1_stand_by(void)
 	child = fork();
 	if (child > 0)
 		pid1_wait_for_children(child, &set);
+	has_first_process = child == 0;
 	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
 }
 
@@ -66,4 +69,9 @@ void pid1_start(void)
 {
 	if (getpid() == 1)
 		pid1_stand_by();
+}
+
+bool pid1_is_standing_by(void)
+{
+	return has_first_process;
 }

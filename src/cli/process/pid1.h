@@ -12,10 +12,15 @@
 #ifndef CLI_PROCESS_PID1_H
 #define CLI_PROCESS_PID1_H
 
+#include <stdbool.h>
+
 /* Returns in what is to be kchaos: at once, or in a child when this is a container's first process. */
 void pid1_start(void);
 
 /* The same for any process id, for tests: a subreaper receives orphaned processes, too. */
 void pid1_stand_by(void);
+
+/* Does such a first process wait for this one and its children? */
+bool pid1_is_standing_by(void);
 
 #endif

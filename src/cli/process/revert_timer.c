@@ -7,6 +7,8 @@
 #include <unistd.h>
 
 #define POLL_NS (50 * NS_PER_MS)
+/* Reverting may need a node that another fault keeps down. */
+#define AGAIN_NS (5 * NS_PER_S)
 
 /* The watchdog has a copy of the memory of kchaos. */
 static const struct cli *revert_timer_cli;
@@ -36,16 +38,15 @@ static int64_t revert_timer_revert(struct cluster *c, const char *project)
 	struct err e = {0};
 	struct journal *j = project_await_journal(cluster_engine_id(c), project, &e);
 	int64_t now = revert_timer_now(), next;
-	char *joined = NULL;
 
 	if (!j)
 		return e.code == CODE_JOURNAL_HELD ? now : 0;
 	next = heal_next_due(j);
 	if (next && next <= now) {
 		/* Most faults are reverted without a request to a node. */
-		(void)node_access_join(c, &joined, &(struct err){0});
-		next = heal_due(c, j, now, &e) == 0 ? heal_next_due(j) : 0;
-		node_access_leave(c, joined);
+		(void)node_access_join_and_stay(c, &(struct err){0});
+		next = heal_due(c, j, now, &e) == 0 ? heal_next_due(j)
+						    : revert_timer_now() + AGAIN_NS;
 	}
 	journal_close(j);
 	return next;

@@ -3,7 +3,7 @@
  * project whose duration is over, and ends when none is left to wait for.
  *
  * It has the undo journal only while it reverts. Threads: the only one of the watchdog.
- * Fails: silently; the fault stays in the journal, and the next `kchaos do` tries again and warns.
+ * Fails: silently. It tries again as long as Docker has the cluster; the next `kchaos do` tries, too, and warns.
  */
 #ifndef CLI_PROCESS_REVERT_TIMER_H
 #define CLI_PROCESS_REVERT_TIMER_H

@@ -134,7 +134,10 @@ part_others() {
 	check "Kafka has the new partition, and the old replicas again" grep -qzE 'PartitionCount: 3.*Partition: 0[^R]*Replicas: 2,3,1' "$work/described"
 	check "and no changed setting" test "$(grep -cE '777777|max.message' "$work/described")" = 0
 	check "a new container needs a scenario" refuses 2 'use them in a scenario' restart kafka1 --new-address
-	does command --run "touch $work/marker" --undo "rm $work/marker"
+	does command --run true --undo "mkdir $work/first && exit 1; touch $work/second" --for 1s
+	check "the timer tries again if reverting fails" soon test -e "$work/second"
+	TOKEN=hidden-4711 does command --run "touch $work/marker; echo \${TOKEN}" --undo "rm $work/marker"
+	check "the value of a variable is not printed" test "$(grep -c hidden-4711 "$work/do.out")" = 0
 	check "a command runs" test -e "$work/marker"
 	kill -KILL "$owner"
 	wait "$owner" 2>/dev/null
