@@ -6,7 +6,7 @@
 #define PAGE_PHRASES(X) \
 	X(PAGE_PASS, "Pass", "Пройдено") \
 	X(PAGE_FAIL, "Fail", "Не пройдено") \
-	X(PAGE_INCONCLUSIVE, "Inconclusive", "Недостаточно данных") \
+	X(PAGE_INCONCLUSIVE, "Inconclusive", "Результат не определён") \
 	X(PAGE_RUNS, "Runs side by side", "Сравнение прогонов") \
 	X(PAGE_RUN, "run", "прогон") \
 	X(PAGE_SKIP, "Skip to the verdict", "К вердикту") \
@@ -53,7 +53,7 @@
 	X(PAGE_PER_SECOND, "/s", "/с") \
 	X(PAGE_LATENCY, "latency", "задержка") \
 	X(PAGE_DUE, "scheduled", "запланировано") \
-	X(PAGE_SERVED, "served", "обслужено") \
+	X(PAGE_SERVED, "succeeded", "обслужено") \
 	X(PAGE_LATE, "late", "с опозданием") \
 	X(PAGE_FAILED, "failed", "с ошибкой") \
 	X(PAGE_NOT_MEASURED, "not measured, because acks=0 has no acknowledgements", \
@@ -71,7 +71,7 @@
 	X(PAGE_TO, "to", "до") \
 	X(PAGE_LENGTH, "length", "длительность") \
 	X(PAGE_RECORDS, "scheduled", "запланировано") \
-	X(PAGE_NEVER_SERVED, "never served", "не обслужено") \
+	X(PAGE_NEVER_SERVED, "never succeeded", "не обслужено") \
 	X(PAGE_REASON, "reason", "причина") \
 	X(PAGE_CAUSE, "cause", "чем вызван") \
 	X(PAGE_UNEXPLAINED, "unexplained", "не установлено") \
@@ -101,7 +101,7 @@
 	X(T_ALL_NARROW, "all out", "всё") \
 	X(PAGE_THROUGHPUT_HELP, "Records were sent as fast as possible. Latency is the time until the acknowledgement. MB is 2^20 bytes.", \
 	  "Записи отправлялись с максимальной скоростью. Задержка — время до подтверждения. Мегабайт здесь — 2^20 байт.") \
-	X(PAGE_READ_BACK_RATE, "read back: {0} {0:record|records} in {1}, {2} records/s", \
+	X(PAGE_READ_BACK_RATE, "verified: {0} {0:record|records} in {1}, {2} records/s", \
 	  "контрольное чтение: {0} {0:запись|записи|записей} за {1}, {2} записей/с") \
 	X(PAGE_LEADER_CHANGES, "leader changes of {0}", "смены лидеров топика {0}") \
 	X(PAGE_PREFERRED, "{0} (preferred)", "{0} (предпочтительный лидер)") \
@@ -126,7 +126,7 @@
 	  "After recovery, all partitions were read completely and compared with the list of sent records.", \
 	  "После восстановления все партиции были прочитаны целиком и сверены со списком отправленных записей.") \
 	X(PAGE_READ_BACK_MISSING, \
-	  "The read-back is missing or incomplete: unverified records are not necessarily lost.", \
+	  "The verification is missing or incomplete: unverified records are not necessarily lost.", \
 	  "Контрольного чтения не было, или оно неполное: непроверенные записи не обязательно потеряны.") \
 	X(PAGE_LOGS, "Logs of the nodes", "Логи узлов") \
 	X(PAGE_NOTHING_LOGGED, "No known messages were found.", "Известных сообщений не найдено.") \

@@ -6,6 +6,7 @@
 #define TIMELINE_PHRASES(X) \
 	X(ROW_SECONDS, "seconds", "секунды") \
 	X(ROW_PHASE_START, "phase start", "начало фазы") \
+	X(ROW_ACTIONS, "actions", "действия") \
 	X(ROW_CONTROLLER, "active controller", "активный контроллер") \
 	X(ROW_ISR, "minimum ISR", "мин. ISR") \
 	X(ROW_NODES_RUNNING, "nodes running", "узлов работает") \
@@ -14,7 +15,7 @@
 	/* of a workload */ \
 	X(STATE_IDLE, "idle", "нет нагрузки") \
 	X(STATE_NOTHING_TO_READ, "nothing to read", "нечего читать") \
-	X(STATE_SERVED, "served", "обслуживается") \
+	X(STATE_SERVED, "available", "доступно") \
 	X(STATE_UNSCHEDULED, "sent as fast as possible, without a schedule", "с максимальной скоростью, без расписания") \
 	X(STATE_LATE, "late", "с опозданием") \
 	X(STATE_BROKER_SILENT, "some brokers silent", "часть брокеров не отвечает") \
@@ -29,6 +30,10 @@
 	X(STATE_PAUSED, "paused", "приостановлен") \
 	X(STATE_STOPPED, "stopped", "остановлен") \
 	X(STATE_HOST_SILENT, "unknown: the host does not respond", "неизвестно: хост не отвечает") \
+	/* in a legend, for several states that look the same */ \
+	X(STATE_WORKING, "working", "работает") \
+	X(STATE_OUT_OR_STALLED, "unavailable or stalled", "недоступно или стоит") \
+	X(STATE_HIT_OR_EXITED, "under fault or exited", "под действием отказа или завершился") \
 	/* of the cluster */ \
 	X(STATE_NO_CONTROLLER, "none", "нет") \
 	X(STATE_LEADERLESS, "{0} without a leader", "без лидера: {0}") \

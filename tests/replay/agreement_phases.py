@@ -57,7 +57,7 @@ def check_results(case: Case, state: str) -> Iterator[str]:
     is_open = any(window["open"] for window in case.workload["windows"])
     if ((state not in OUT and out > case.reach) or (state in OUT and out == 0 and not is_open)
             or (state == "partly unavailable" and total > case.reach)
-            or (state == "served" and length > PAUSE and load["served"] == 0)):
+            or (state == "available" and length > PAUSE and load["served"] == 0)):
         yield f"results.json has {out:g} s out, {total:g} s of it total, {load['served']} of {load['due']} served"
 
 
@@ -78,11 +78,14 @@ def compare_phases(screen: str, page: str, writeup: str, results: dict[str, Any]
     for i, case in cases(results, plan):
         name = case.workload["name"]
         row = re.search(rf"^{re.escape(name)} \S* +(\S+)", screen, re.MULTILINE)
-        if not row or not column or i >= min(len(on_page), len(in_writeup)):
+        has_no_room = not column and results.get("application")
+        if not ((row and column) or has_no_room) or i >= min(len(on_page), len(in_writeup)):
             yield f"{name} in phase {i + 1}: a report lacks it"
             continue
-        state, written = on_page[i][name], in_writeup[i].get(name, "served")
+        state, written = on_page[i][name], in_writeup[i].get(name, "available")
         seen.append(state)
-        problems = [*check_screen(case, state, row[1], float(column[1])), *check_results(case, state)]
+        problems = [*check_results(case, state)]
+        if row and column:
+            problems += check_screen(case, state, row[1], float(column[1]))
         problems += [f"the write-up has {written}"] if written != state else []
         yield from (f"{name} in phase {i + 1} is {state} on the page, but {x}" for x in problems)

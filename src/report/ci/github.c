@@ -1,6 +1,7 @@
 #include "report/ci/github.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 
 #include "report/ci/summary.h"
 #include "report/render/escape.h"
@@ -12,35 +13,52 @@ static const char cut_words[] =
 	"\n*This is cut: the whole report is too long for a job's summary. `kchaos report RUN --format "
 	"summary` shows it.*\n";
 
-/* The end of the last whole line within `room` bytes; *inside: it is in a block of code. */
-static size_t github_find_cut(const char *text, size_t room, bool *inside)
-{
-	size_t end = 0;
+static const char fence[] = "```\n", fold_end[] = "\n</details>\n";
 
-	*inside = false;
-	for (size_t next; text[end]; end = next) {
-		next = end + strcspn(text + end, "\n") + 1;
-		if (next > room)
+/* A place between two lines, and what is open there. */
+struct summary_cut {
+	size_t at, folds;
+	bool is_in_code;
+};
+
+/* The last one that leaves room to close its folds. */
+static struct summary_cut github_find_cut(const char *text, size_t room)
+{
+	struct summary_cut cut = {0};
+
+	while (text[cut.at]) {
+		const char *line = text + cut.at;
+		struct summary_cut next = cut;
+
+		next.at += strcspn(line, "\n") + 1;
+		if (str_starts(line, "```"))
+			next.is_in_code = !cut.is_in_code;
+		else if (!cut.is_in_code && str_starts(line, "<details>"))
+			next.folds++;
+		else if (!cut.is_in_code && cut.folds && str_starts(line, "</details>"))
+			next.folds--;
+		if (next.at + next.folds * sizeof(fold_end) > room)
 			break;
-		if (strncmp(text + end, "```", 3) == 0)
-			*inside = !*inside;
+		cut = next;
 	}
-	return end;
+	return cut;
 }
 
 void github_fit_summary(const char *summary, size_t most, struct strbuf *out)
 {
-	static const char fence[] = "```\n";
 	size_t spare = sizeof(cut_words) + sizeof(fence);
-	bool inside = false;
+	struct summary_cut cut;
 
 	if (strlen(summary) <= most) {
 		strbuf_addstr(out, summary);
 		return;
 	}
-	strbuf_add(out, summary,
-		   github_find_cut(summary, most > spare ? most - spare : 0, &inside));
-	strbuf_addf(out, "%s%s", inside ? fence : "", cut_words);
+	cut = github_find_cut(summary, most > spare ? most - spare : 0);
+	strbuf_add(out, summary, cut.at);
+	strbuf_addstr(out, cut.is_in_code ? fence : "");
+	for (size_t i = 0; i < cut.folds; i++)
+		strbuf_addstr(out, fold_end);
+	strbuf_addstr(out, cut_words);
 }
 
 void github_summary(const struct loaded_run *t, struct strbuf *out)

@@ -1,6 +1,7 @@
 #include "report/html/lane.h"
 
 #include "base/mem.h"
+#include "report/render/phase_title.h"
 
 struct bar *lane_add(const struct page *p, struct lane *l, int64_t from_ns, int64_t to_ns,
 		     int rank, const char *class, const char *fmt, ...)
@@ -45,22 +46,20 @@ struct lane lane_of_row(const struct page *p, const struct timeline_row *r)
 	for (size_t i = 0; i < r->len; i++) {
 		const struct row_bar *b = &r->bars[i];
 		const char *text = page_message(p, &b->text);
+		bool is_odd = r->kind == ROW_CONTROLLER && b->look == LOOK_NAMED && i % 2;
+		char *title = r->kind == ROW_PHASES
+				      ? phase_title_text(p->plan, (size_t)b->value - 1,
+							 p->t->lang)
+				      : NULL;
 
-		if (r->kind == ROW_PHASES)
+		if (title)
 			(void)lane_add(p, &l, b->from_ns, b->to_ns, b->rank,
-				       i % 2 ? "phase odd" : "phase", "%d %s", b->value,
-				       text);
-		else if (r->kind == ROW_ACTIONS)
-			(void)lane_add(p, &l, b->from_ns, b->to_ns, b->rank,
-				       b->look == LOOK_DOWN ? "flag failed" : "flag",
-				       "▼ %s", text);
+				       i % 2 ? "phase odd" : "phase", "%s", title);
 		else
 			(void)lane_add(p, &l, b->from_ns, b->to_ns, b->rank,
-				       r->kind == ROW_CONTROLLER &&
-						       b->look == LOOK_NAMED && i % 2
-					       ? "who odd"
-					       : lane_class(b->look),
-				       "%s", text);
+				       is_odd ? "who odd" : lane_class(b->look), "%s",
+				       text);
+		free(title);
 	}
 	return l;
 }

@@ -45,6 +45,7 @@ static void page_write_contents(const struct page *p, const struct tree *section
 	html_write(p, "<nav class=\"contents\" aria-label=\"%s: %s\">", W(p, CONTENTS),
 		   p->plan->name);
 	page_write_link(p, "timeline", W(p, TIMELINE));
+	page_write_link(p, "expect", W(p, EXPECTATIONS));
 	page_write_link(p, "story", W(p, HAPPENED));
 	for (enum section_id id = 0; id < SECTION_COUNT; id++)
 		if (sections[id].len)

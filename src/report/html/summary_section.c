@@ -1,4 +1,4 @@
-/* summary_section.c - above the timeline: verdict and expectations; below it: figures and story. */
+/* summary_section.c - above the timeline: verdict, findings and figures; below it: expectations and story. */
 #include "report/html/html.h"
 
 const char *page_verdict_class(enum verdict v)
@@ -40,48 +40,35 @@ static void summary_write_banner(const struct page *p)
 		"<div><p class=\"sentence\">%s</p>\n",
 		page_verdict_class(v), verdict_mark(v), page_phrase(p, verdict_title(v)),
 		page_message(p, &p->r->v.sentence));
-	if (*plan_about_in(p->plan, p->t->lang))
-		element(p, "p", "about", plan_about_in(p->plan, p->t->lang));
 	summary_write(p, section_caveats);
 	html_write(p, "</div></div>\n");
 }
 
-/* The account of an application can fill a screen, so it stands above the timeline only if the run did not pass. */
-static bool application_comes_first(const struct page *p)
-{
-	return p->r->v.overall != VERDICT_PASS;
-}
-
 void section_verdict(const struct page *p)
 {
-	struct tree replaced = page_section(p, SECTION_REPLACED, DETAIL_FULL);
-	struct tree steps = page_section(p, SECTION_NEXT_STEPS, DETAIL_FULL);
-
 	summary_write_banner(p);
-	html_write_tree(p, &replaced);
-	summary_write(p, section_gaps);
-	if (application_comes_first(p))
-		summary_write_titled(p, SECTION_APPLICATION);
-	html_write(p, "<div id=\"r%zu-expect\">\n", p->number);
-	summary_write(p, section_expectations);
+	html_write(p, "<div class=\"findings\">\n");
+	summary_write(p, section_findings);
 	html_write(p, "</div>\n");
-	for (size_t i = 0; i < steps.len; i++)
-		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n",
-			   page_phrase(p, MSG_NEXT_STEP), steps.at[i].text);
-	tree_release(&steps);
+	summary_write(p, section_gaps);
+	summary_write(p, section_key_figures);
 }
 
 void section_summary(const struct page *p)
 {
+	section_begin(p, "expect", W(p, EXPECTATIONS));
+	summary_write(p, section_expectations);
+	section_end(p);
 	section_begin(p, "story", W(p, HAPPENED));
+	if (*plan_about_in(p->plan, p->t->lang))
+		element(p, "p", "about", plan_about_in(p->plan, p->t->lang));
 	if (*plan_question_in(p->plan, p->t->lang))
 		html_write(p, "<p class=\"question\"><b>%s.</b> %s</p>\n", W(p, QUESTION),
 			   plan_question_in(p->plan, p->t->lang));
-	if (!application_comes_first(p))
-		summary_write_titled(p, SECTION_APPLICATION);
-	summary_write(p, section_key_figures);
+	summary_write_titled(p, SECTION_APPLICATION);
 	summary_write(p, section_story);
 	summary_write(p, section_remarks);
+	summary_write_titled(p, SECTION_REPLACED);
 	summary_write_titled(p, SECTION_CLUSTER);
 	section_end(p);
 }

@@ -7,7 +7,7 @@
 
 #include <math.h>
 
-enum { TICKS = 10, ACTIONS_SHOWN = 300 };
+enum { TICKS = 10, ACTIONS_SHOWN = 300, ACTION_LANES = 5 };
 
 /* ---- what lies under all lanes ---- */
 
@@ -48,8 +48,9 @@ static void timeline_write_background(const struct page *p)
 				   page_seconds(p, p->f->phases[i].begin_ns),
 				   page_seconds(p, p->f->phases[i].end_ns));
 	for (size_t i = 0; i < p->f->n_actions && i < ACTIONS_SHOWN; i++)
-		html_write(p, "<i class=\"act\" style=\"--a:%.3f\"></i>",
-			   page_seconds(p, p->f->actions[i].requested_ns));
+		if (timeline_shows_action(p->f, i))
+			html_write(p, "<i class=\"act\" style=\"--a:%.3f\"></i>",
+				   page_seconds(p, p->f->actions[i].requested_ns));
 	html_write(p, "</div>\n");
 }
 
@@ -75,19 +76,46 @@ static void timeline_write_row(const struct page *p, struct lane_group *g,
 	timeline_row_release(&r);
 }
 
+/* Where the text of its last flag ends, on a usual screen and without zoom. */
+static int64_t flags_end_ns(const struct page *p, const struct lane *l)
+{
+	enum { LETTERS_ACROSS = 115 };
+	const struct bar *b = l->len ? &l->bars[l->len - 1] : NULL;
+	int64_t letter_ns = (p->f->end_ns - p->f->begin_ns) / LETTERS_ACROSS;
+
+	return b ? b->from_ns + (int64_t)layout_width(b->text) * letter_ns : INT64_MIN;
+}
+
+/* Into the first lane in which it covers no text; else where it covers least. A flag lasts until the next. */
+static void flags_add(const struct page *p, struct lane lanes[ACTION_LANES],
+		      const struct row_bar *b)
+{
+	struct lane *l = lanes;
+
+	for (size_t i = 1; i < ACTION_LANES && flags_end_ns(p, l) > b->from_ns; i++)
+		if (flags_end_ns(p, &lanes[i]) < flags_end_ns(p, l))
+			l = &lanes[i];
+	if (l->len && l->bars[l->len - 1].from_ns <= b->from_ns)
+		l->bars[l->len - 1].to_ns = b->from_ns;
+	(void)lane_add(p, l, b->from_ns, p->f->end_ns, b->rank,
+		       b->look == LOOK_DOWN ? "flag failed" : "flag", "▼ %s",
+		       page_message(p, &b->text));
+}
+
 static void timeline_write_actions(const struct page *p)
 {
-	struct timeline_row r = timeline_row_make(p->f, ROW_ACTIONS, 0), first = r;
-	char *left_out = NULL;
-	struct lane l;
+	struct timeline_row r = timeline_row_make(p->f, ROW_ACTIONS, 0);
+	struct lane lanes[ACTION_LANES] = {0};
+	char *left_out = r.len > ACTIONS_SHOWN
+				 ? xasprintf("+ %zu %s", r.len - ACTIONS_SHOWN,
+					     W(p, MORE_LEFT_OUT))
+				 : NULL;
 
-	if (r.len > ACTIONS_SHOWN) {
-		first.len = ACTIONS_SHOWN;
-		left_out = xasprintf("+ %zu %s", r.len - first.len, W(p, MORE_LEFT_OUT));
-	}
-	l = lane_of_row(p, &first);
-	if (l.len)
-		lane_write(p, &l, "actions", page_message(p, &r.what), left_out);
+	for (size_t i = 0; i < r.len && i < ACTIONS_SHOWN; i++)
+		flags_add(p, lanes, &r.bars[i]);
+	for (size_t i = 0; i < ACTION_LANES && lanes[i].len; i++)
+		lane_write(p, &lanes[i], "actions", i ? "" : page_message(p, &r.what),
+			   i ? NULL : left_out);
 	free(left_out);
 	timeline_row_release(&r);
 }

@@ -2,6 +2,7 @@
 
 #include "base/layout.h"
 #include "base/mem.h"
+#include "report/render/phase_title.h"
 
 #define HOUR (3600 * NS_PER_S)
 
@@ -102,11 +103,40 @@ static void char_add_worst(const struct timeline_row *r, size_t first, struct sp
 						      : b->value);
 }
 
+/* The scenario's own numbers, each where it first begins, or as soon after as there is room. */
+static void char_add_own_numbers(const struct char_timeline *s,
+				 const struct timeline_row *r, struct strbuf *out)
+{
+	char *last = xstrdup("");
+	size_t used = 0;
+
+	for (size_t i = 0; i < r->len; i++) {
+		char *number = phase_number_text(&s->f->run->header.plan,
+						 (size_t)r->bars[i].value - 1, LANG_EN);
+		size_t at = (size_t)((r->bars[i].from_ns - s->from_ns) / s->cell_ns);
+
+		at = used && at <= used ? used + 1 : at;
+		if (strcmp(number, last) != 0 && at + layout_width(number) <= s->cells) {
+			strbuf_addf(out, "%*s%s", (int)(at - used), "", number);
+			used = at + layout_width(number);
+		}
+		free(last);
+		last = number;
+	}
+	free(last);
+	strbuf_addf(out, "%*s", (int)(s->cells - used), "");
+}
+
 static void char_add_cells(const struct char_timeline *s, const struct timeline_row *r,
 			   struct strbuf *out)
 {
 	size_t first = 0;
 
+	if (r->kind == ROW_PHASES &&
+	    phases_have_own_numbers(&s->f->run->header.plan, LANG_EN)) {
+		char_add_own_numbers(s, r, out);
+		return;
+	}
 	for (size_t i = 0; i < s->cells; i++) {
 		int64_t from_ns = s->from_ns + (int64_t)i * s->cell_ns;
 		struct span cell = {from_ns, from_ns + s->cell_ns};
@@ -213,6 +243,56 @@ static void char_line_write(struct char_line *l, size_t n, size_t indent, size_t
 	layout_end_line(out);
 }
 
+/* "^ kafka1 killed" with the mark in column `at`; where the line ends too soon, "kafka1 killed ^". False: no room. */
+static bool char_action_add(struct strbuf *line, size_t columns, size_t at,
+			    const char *text)
+{
+	size_t used = layout_width(strbuf_text(line)), len = layout_width(text) + 2;
+	bool is_left = at + len > columns && at + 1 >= len;
+	size_t from = is_left ? at + 1 - len : at;
+
+	if (used && from < used + 2)
+		return false;
+	strbuf_addf(line, "%*s%s", (int)(from - used), "", is_left ? "" : "^ ");
+	layout_pad(line, text,
+		   from + len > columns && columns > from + 2 ? columns - from - 2
+							      : len - 2);
+	strbuf_addstr(line, is_left ? " ^" : "");
+	return true;
+}
+
+static void char_actions_write(const struct char_timeline *s, size_t indent,
+			       size_t margin, size_t width, enum lang lang,
+			       struct strbuf *out)
+{
+	enum { LINES = 8 };
+	struct timeline_row r = timeline_row_make(s->f, ROW_ACTIONS, 0);
+	struct strbuf lines[LINES + 1] = {0};
+	size_t left_out = 0;
+
+	for (size_t i = 0; i < r.len; i++) {
+		size_t at = (size_t)((r.bars[i].from_ns - s->from_ns) / s->cell_ns),
+		       k = 0;
+
+		while (k < LINES &&
+		       !char_action_add(&lines[k], width - indent - margin, at,
+					message_in(&r.bars[i].text, lang)))
+			k++;
+		left_out += k == LINES;
+	}
+	if (left_out)
+		strbuf_addf(&lines[LINES], "+ %zu %s", left_out,
+			    phrase_template(MSG_PAGE_MORE_LEFT_OUT, lang));
+	for (size_t k = 0; k <= LINES && lines[k].len; k++) {
+		strbuf_addf(out, "%*s", (int)indent, "");
+		layout_pad(out, k ? "" : phrase_template(MSG_ROW_ACTIONS, lang), margin);
+		strbuf_addstr(out, strbuf_text(&lines[k]));
+		layout_end_line(out);
+		strbuf_release(&lines[k]);
+	}
+	timeline_row_release(&r);
+}
+
 struct char_chart char_chart_make(const struct findings *f, size_t indent, size_t width,
 				  enum lang lang)
 {
@@ -246,6 +326,7 @@ struct char_chart char_chart_make(const struct findings *f, size_t indent, size_
 		free(lines[i].label);
 	}
 	free(lines);
+	char_actions_write(&s, indent, label + 2, width, lang, &text);
 	legend_add(&legend, f, ROW_WORKLOAD);
 	legend_add(&legend, f, ROW_YOURS);
 	keys = char_timeline_legend(&legend, lang);

@@ -31,7 +31,7 @@ void char_timeline_axis(const struct char_timeline *s, struct strbuf *out);
 void char_timeline_row(const struct char_timeline *s, enum row_kind kind, size_t index,
 		       struct strbuf *out);
 
-/* "█ served  ░ unavailable". Caller frees. */
+/* "█ available  ░ unavailable". Caller frees. */
 char *char_timeline_legend(const struct legend *l, enum lang lang);
 
 /* All rows with their labels. The caller frees both texts. */
@@ -41,6 +41,7 @@ struct char_chart {
 	int64_t cell_ns;
 	char *lines, *legend;
 };
+/* Below the rows stand the actions, each with a mark at its time. */
 struct char_chart char_chart_make(const struct findings *f, size_t indent, size_t width,
 				  enum lang lang);
 

@@ -62,23 +62,38 @@ static void row_of_phases(struct timeline_row *r, const struct findings *f,
 	}
 }
 
+bool timeline_shows_action(const struct findings *f, size_t action)
+{
+	const int64_t short_ns = 10 * NS_PER_S;
+	const struct action_finding *all = f->actions;
+	size_t first = action, last = action;
+
+	if (all[action].traits & ACTION_WAITS || all[action].requested_ns == NEVER)
+		return false;
+	while (first > 0 && all[first].is_inner)
+		first--;
+	while (last + 1 < f->n_actions && all[last + 1].is_inner)
+		last++;
+	return first == action ||
+	       all[last].requested_ns > all[first].requested_ns + short_ns;
+}
+
 static void row_of_actions(struct timeline_row *r, const struct findings *f,
 			   UNUSED size_t index)
 {
 	r->what = MESSAGE_PLAIN(PAGE_ACTIONS);
 	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
-		int64_t to_ns = i + 1 < f->n_actions ? a[1].requested_ns : f->end_ns;
-		struct message text = a->failed ? sentence_action(f, a)
-						: sentence_action_done(f, a);
+		struct message text;
 
+		if (!timeline_shows_action(f, i))
+			continue;
+		text = a->failed ? sentence_action(f, a) : sentence_action_done(f, a);
 		if (a->failed)
 			message_append(&text, " ", message_text("✗"));
-		(void)row_add(
-			r, f,
-			(struct span){a->requested_ns,
-				      to_ns > a->requested_ns ? to_ns : a->requested_ns},
-			a->failed ? LOOK_DOWN : LOOK_NAMED, (int32_t)a->nodes.len, text);
+		(void)row_add(r, f, (struct span){a->requested_ns, a->requested_ns},
+			      a->failed ? LOOK_DOWN : LOOK_NAMED, (int32_t)a->nodes.len,
+			      text);
 	}
 }
 
@@ -429,10 +444,21 @@ char *timeline_row_label(const struct timeline_row *r, enum lang lang)
 	return xstrdup(r->name ? r->name : message_in(&r->what, lang));
 }
 
-/* They look alike, and "idle" stands for both. */
-static bool state_is_idle(enum msg_id state)
+/* For different states that have one look. */
+static enum msg_id legend_common_state(struct legend_key first)
 {
-	return state == MSG_STATE_IDLE || state == MSG_STATE_NOTHING_TO_READ;
+	static const struct legend_key common[] = {
+		{LOOK_IDLE, MSG_STATE_IDLE},
+		{LOOK_FINE, MSG_STATE_WORKING},
+		{LOOK_SILENT, MSG_STATE_UNRESPONSIVE},
+		{LOOK_HIT, MSG_STATE_HIT_OR_EXITED},
+		{LOOK_DOWN, MSG_STATE_OUT_OR_STALLED},
+	};
+
+	for (size_t i = 0; i < ARRAY_LEN(common); i++)
+		if (common[i].look == first.look)
+			return common[i].state;
+	return first.state;
 }
 
 static void legend_insert(struct legend *l, const struct row_bar *b)
@@ -440,14 +466,11 @@ static void legend_insert(struct legend *l, const struct row_bar *b)
 	size_t at;
 
 	for (at = 0; at < l->len; at++)
-		if (l->key[at].state == b->state ||
-		    (state_is_idle(b->state) && state_is_idle(l->key[at].state))) {
-			if (b->state == MSG_STATE_IDLE)
-				l->key[at].state = b->state;
+		if (l->key[at].look == b->look) {
+			if (l->key[at].state != b->state)
+				l->key[at].state = legend_common_state(l->key[at]);
 			return;
 		}
-	if (l->len == ARRAY_LEN(l->key))
-		return;
 	for (l->len++; at > 0 && l->key[at - 1].look > b->look; at--)
 		l->key[at] = l->key[at - 1];
 	l->key[at] = (struct legend_key){b->look, b->state};

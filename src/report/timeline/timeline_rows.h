@@ -13,7 +13,7 @@
 enum row_kind {
 	/* (the phase's number, from 1) */
 	ROW_PHASES,
-	/* Each lasts from its request to the next one (the number of its nodes). */
+	/* The moments of their requests, without waits (the number of its nodes). */
 	ROW_ACTIONS,
 	ROW_NODE,
 	/* (their number) */
@@ -72,6 +72,9 @@ struct timeline_row {
 	size_t len;
 };
 
+/* Not waits, nor the steps of a short action, which would cover it. */
+bool timeline_shows_action(const struct findings *f, size_t action);
+
 size_t timeline_rows_count(const struct findings *f, enum row_kind kind);
 struct timeline_row timeline_row_make(const struct findings *f, enum row_kind kind,
 				      size_t index);
@@ -83,12 +86,12 @@ char *timeline_row_label(const struct timeline_row *r, enum lang lang);
 /* "broker, controller" */
 const char *node_roles_text(const struct node *n);
 
-/* The states that some rows have, in the order of their looks. */
+/* The states that some rows have, one for each look, in the order of the looks. */
 struct legend {
 	struct legend_key {
 		enum bar_look look;
 		enum msg_id state;
-	} key[24];
+	} key[LOOK_COUNT];
 	size_t len;
 };
 

@@ -84,11 +84,15 @@ async function firstScreen(page, good, hasLanes) {
 		good(box && box.y + box.height <= 900, what + " is not on the first screen");
 	}
 	good(await page.locator("tr.pass:visible").count() === 0, "expectations that hold are not folded");
-	if (await page.locator(".banner.fail").count()) {
-		/* The problems of an application's clients come before the expectations. */
-		const box = await page.locator("tr.fail, h4:text-is('The application')").first().boundingBox();
-		good(box && box.y + box.height <= 900, "no failed expectation is on the first screen");
-	}
+	const top = async (what) => (await page.locator(what).first().boundingBox()).y;
+	if (await page.locator(".findings li").count())
+		good(await top(".findings li") < Math.min(850, await top("#r1-timeline")), "no finding is on the first screen");
+	good(await top("#r1-timeline") < await top("#r1-expect"), "the expectations are above the timeline");
+	if (await page.locator(".banner.fail").count())
+		good(await page.locator("#r1-expect tr.fail:visible").count() > 0, "failed expectations are folded");
+	const signs = await page.locator("#r1 .legend i").evaluateAll((all) => all.map((i) => i.className));
+	good(new Set(signs).size === signs.length, "the legend has a sign twice: " + signs);
+	good(await page.locator(".flag", { hasText: /^▼ wait/ }).count() === 0, "a wait is shown as a fault");
 	const fold = page.locator("details:has(tr.pass) > summary").first();
 	if (await fold.count() === 0)
 		return;

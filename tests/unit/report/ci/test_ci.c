@@ -131,8 +131,8 @@ START_TEST(a_failure_says_what_was_expected_observed_and_why)
 	HAS(strbuf_text(&text),
 	    "outage: checkout, payments/0, from +20.20 s to +24.20 s: 3.80 s ± 200 ms, no "
 	    "leader; kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s; "
-	    "errors: _MSG_TIMED_OUT x12\nFix: `outage`: the run shows no setting that "
-	    "decides this; `kchaos report` lists each outage with its evidence and errors\n"
+	    "errors: _MSG_TIMED_OUT x12\nFix: the run shows no setting that "
+	    "decides `outage`; `kchaos report` lists each outage with its evidence and errors\n"
 	    "</failure>");
 }
 END_TEST
@@ -171,7 +171,7 @@ START_TEST(the_longest_windows_are_the_evidence)
 	HAS(strstr(strbuf_text(&text), ": 4.00 s,"), "to +28.00 s: 3.00 s, no leader");
 	HAS(strstr(strbuf_text(&text), ": 3.00 s,"), "to +27.00 s: 2.00 s, no leader");
 	ck_assert_ptr_null(strstr(strbuf_text(&text), ": 1.00 s,"));
-	HAS(strbuf_text(&text), "... and 1 window not longer than these\n");
+	HAS(strbuf_text(&text), "... and 1 outage not longer than these\n");
 }
 END_TEST
 

@@ -164,12 +164,14 @@ START_TEST(a_summary_that_is_too_long_is_cut_and_says_so)
 	struct strbuf whole = STRBUF_INIT;
 
 	github_summary(&run, &whole);
-	ck_assert_uint_eq(fences(strbuf_text(&whole)), 4);
+	ck_assert_uint_eq(fences(strbuf_text(&whole)), 6);
 	for (size_t most = 200; most < whole.len; most++) {
 		strbuf_clear(&text);
 		github_fit_summary(strbuf_text(&whole), most, &text);
 		ck_assert_uint_le(text.len, most);
 		ck_assert_uint_eq(fences(strbuf_text(&text)) % 2, 0);
+		ck_assert(!strstr(strbuf_text(&text), "<details>") ==
+			  !strstr(strbuf_text(&text), "</details>"));
 		HAS(strbuf_text(&text), "*This is cut: ");
 	}
 	strbuf_clear(&text);

@@ -35,21 +35,44 @@ static void write_paragraph(const char *title)
 	strbuf_release(&all);
 }
 
-START_TEST(the_answer_is_one_paragraph_of_what_was_seen)
+START_TEST(verdict_timeline_and_expectations_come_before_the_details)
 {
-	write_paragraph("**Answer.** ");
-	ck_assert_str_eq(
-		strbuf_text(&text),
-		"**steady** (+0.0 to +20.0 s): The active controller was kafka1 (epoch 4) all the time. "
-		"checkout (produce): 100.00 % of 4000 served in time. Replicas in sync: 6 of 6 in all "
-		"topics, at the beginning and at the end. **outage** (+20.0 to +80.0 s): kill kafka1 took "
-		"effect at +20.25 s. The active controller was kafka1 (epoch 4), then none for 2.50 s "
-		"from +20.30 s, then kafka2 (epoch 5) from +22.80 s. checkout (produce): 96.73 % of 12000 "
-		"served in time; longest outage 3.80 s ± 200 ms (no leader). Replicas in sync: 6 of 6 in "
-		"all topics at the beginning, 4 of 6 at the end. metrics writes with acks=0: nothing is "
-		"acknowledged, so its availability is not measurable.\n");
-	strbuf_clear(&text);
+	static const char *const parts[] = {"\n\n**Verdict: ", "```\nseconds ",
+					    "^ kafka1 killed", "| verdict | phase",
+					    "<details>",       "**Set-up.**"};
+	const char *at;
+
 	report_markdown(&k.f, &k.v, &none, &text);
+	at = strchr(strbuf_text(&text), '\n');
+	ck_assert(str_starts(at, parts[0]));
+	for (size_t i = 0; i < ARRAY_LEN(parts); i++) {
+		at = strstr(at, parts[i]);
+		ck_assert_msg(at, "not in its place: %s", parts[i]);
+	}
+}
+END_TEST
+
+START_TEST(a_wait_is_not_shown_as_a_fault)
+{
+	k.f.actions[0].traits |= ACTION_WAITS;
+	report_markdown(&k.f, &k.v, &none, &text);
+	ck_assert_ptr_null(strstr(strbuf_text(&text), "^ "));
+	ck_assert_ptr_null(strstr(strbuf_text(&text), "took effect"));
+}
+END_TEST
+
+START_TEST(each_phase_is_a_list_of_what_was_seen)
+{
+	report_markdown(&k.f, &k.v, &none, &text);
+	ck_assert_ptr_nonnull(strstr(
+		strbuf_text(&text),
+		"**2 outage** (+20.0 to +80.0 s)\n\n- kill kafka1 took effect at +20.25 s.\n"
+		"- The active controller was kafka1 (epoch 4), then none for 2.50 s "
+		"from +20.30 s, then kafka2 (epoch 5) from +22.80 s.\n"
+		"- checkout (produce): 96.73 % of 12000 succeeded in time; longest outage 3.80 s ± 200 ms (no leader).\n"
+		"- Replicas in sync: 6 of 6 in all topics at the beginning, 4 of 6 at the end.\n\n"
+		"### Workloads\n\n- metrics writes with acks=0: nothing is "
+		"acknowledged, so its availability is not measurable.\n"));
 	ck_assert_ptr_nonnull(strstr(
 		strbuf_text(&text),
 		"\n- checkout: 16000 produced = 15988 acked + 0 rejected + 12 unknown.\n"
@@ -62,7 +85,7 @@ START_TEST(what_is_measured_is_not_said_to_be_without)
 {
 	for (size_t w = 0; w < k.f.run->header.plan.n_workloads; w++)
 		k.f.workloads[w].measurable = true;
-	write_paragraph("**Answer.** ");
+	report_markdown(&k.f, &k.v, &none, &text);
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "not measurable"));
 }
 END_TEST
@@ -70,8 +93,8 @@ END_TEST
 START_TEST(what_nobody_observed_is_not_answered)
 {
 	k.f.observed = false;
-	write_paragraph("**Answer.** ");
-	ck_assert_ptr_null(strstr(strbuf_text(&text), "active controller"));
+	report_markdown(&k.f, &k.v, &none, &text);
+	ck_assert_ptr_null(strstr(strbuf_text(&text), "active controller was"));
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "in sync"));
 	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), "96.73 %"));
 }
@@ -113,7 +136,7 @@ START_TEST(each_expectation_is_a_row_of_four_cells)
 
 	report_markdown(&k.f, &k.v, &none, &text);
 	for (const char *at = strstr(strbuf_text(&text), "| verdict | phase");
-	     !str_starts(at, "\n#") && *at; at++) {
+	     !str_starts(at, "\n<details>") && *at; at++) {
 		bars += *at == '|' && at[-1] != '\\';
 		if (*at != '\n' || at[-1] == '\n')
 			continue;
@@ -132,7 +155,7 @@ START_TEST(the_same_findings_give_the_same_section)
 	report_markdown(&k.f, &k.v, &none, &text);
 	report_markdown(&k.f, &k.v, &none, &again);
 	ck_assert_str_eq(strbuf_text(&text), strbuf_text(&again));
-	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), "**Answer.** **steady**"));
+	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), "**1 steady**"));
 	strbuf_release(&again);
 }
 END_TEST
@@ -143,7 +166,9 @@ static Suite *report_markdown_suite(void)
 	TCase *tc = tcase_create("markdown");
 
 	tcase_add_checked_fixture(tc, begin, end);
-	tcase_add_test(tc, the_answer_is_one_paragraph_of_what_was_seen);
+	tcase_add_test(tc, verdict_timeline_and_expectations_come_before_the_details);
+	tcase_add_test(tc, a_wait_is_not_shown_as_a_fault);
+	tcase_add_test(tc, each_phase_is_a_list_of_what_was_seen);
 	tcase_add_test(tc, what_is_measured_is_not_said_to_be_without);
 	tcase_add_test(tc, what_nobody_observed_is_not_answered);
 	tcase_add_test(tc, the_set_up_says_how_much_may_fail);

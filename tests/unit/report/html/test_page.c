@@ -200,7 +200,7 @@ START_TEST(rates_are_a_picture_and_numbers)
 {
 	with_rates();
 	has("<svg viewBox=\"0 0 80.000 100\"");
-	has("{\"class\":\"served\",\"rare\":false,\"name\":\"served\",\"values\":[0,2,0,2,0,2,0,2]}");
+	has("{\"class\":\"served\",\"rare\":false,\"name\":\"succeeded\",\"values\":[0,2,0,2,0,2,0,2]}");
 	has("\"name\":\"p50\",\"values\":[null,4,null,4,");
 	is_whole(page());
 }
