@@ -51,6 +51,37 @@ static void phrase_add_form(struct strbuf *out, const char *place, enum lang lan
 	strbuf_add(out, p, (size_t)((stop ? stop : end) - p));
 }
 
+/* One to ten, in each case and gender that a phrase needs. */
+static const char *const numerals[] = {
+	"one two three four five six seven eight nine ten",
+	"один два три четыре пять шесть семь восемь девять десять",
+	"одна две три четыре пять шесть семь восемь девять десять",
+	"одного двух трёх четырёх пяти шести семи восьми девяти десяти",
+	"одной двух трёх четырёх пяти шести семи восьми девяти десяти",
+	"одном двух трёх четырёх пяти шести семи восьми девяти десяти",
+};
+
+/* The place has the first word of a row of numerals. Other values stay as they are. */
+static void phrase_add_numeral(struct strbuf *out, const char *place, const char *value)
+{
+	const char *one = place + 3;
+	size_t len = strcspn(one, "}");
+	char *end;
+	unsigned long long n = strtoull(value, &end, 10);
+
+	for (size_t i = 0; !*end && n >= 1 && n <= 10 && i < ARRAY_LEN(numerals); i++) {
+		const char *word = numerals[i];
+
+		if (strncmp(word, one, len) != 0 || word[len] != ' ')
+			continue;
+		while (--n)
+			word += strcspn(word, " ") + 1;
+		strbuf_add(out, word, strcspn(word, " "));
+		return;
+	}
+	strbuf_addstr(out, value);
+}
+
 void phrase_fill(struct strbuf *out, const char *template, enum lang lang,
 		 const char *const *values)
 {
@@ -67,6 +98,8 @@ void phrase_fill(struct strbuf *out, const char *template, enum lang lang,
 		value = values[p[1] - '0'];
 		if (p[2] == ':')
 			phrase_add_form(out, p, lang, value);
+		else if (p[2] == '=')
+			phrase_add_numeral(out, p, value);
 		else
 			strbuf_addstr(out, value);
 		p = strchr(p, '}') + 1;

@@ -3,6 +3,7 @@
  *
  * "{0}" is the first value; "{0:record|records}" is the form of the word that goes with its number: of two
  * forms in English, of three in Russian (one, 2 to 4, 5 and more). Languages share the values, not their order.
+ * "{0=one}" and "{0=одного}" write a number from 1 to 10 as a word, in the case and gender of that example.
  * Sentences that belong to a row of another table stand there in both languages, too: reasons of outages
  * (analyse/findings/reason.h), lines of node logs (analyse/cluster/log_patterns.c), errors of Kafka (model/kafka/kafka_error.c).
  * Russian uses the words of those who run Kafka: партиция, брокер, запрос, продюсер, консьюмер,

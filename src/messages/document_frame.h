@@ -23,7 +23,7 @@
 	X(GOAL_QUESTION, "**Question.** {0}", "**Вопрос.** {0}") \
 	/* set-up */ \
 	X(SETUP_NODES, "{0} {0:node|nodes}: {1} {1:broker|brokers}, {2} {2:voter|voters}. The quorum survives the failure of {3} of {2} {2:voter|voters}; if more fail, no controller can be elected.", \
-	  "{0} {0:узел|узла|узлов}: {1} {1:брокер|брокера|брокеров}, {2} {2:участник|участника|участников} кворума. Кворум выдерживает отказ {3} из {2} {2:участника|участников|участников}; если откажет больше, выбрать контроллер невозможно.") \
+	  "{0} {0:узел|узла|узлов}: {1} {1:брокер|брокера|брокеров}, {2} {2:участник|участника|участников} кворума. Кворум выдерживает отказ {3=одного} {3:участника|участников|участников} из {2=одного}; если откажет больше, выбрать контроллер невозможно.") \
 	X(SETUP_ADOPTED, "kchaos did not start the cluster, but attached to the existing project {0}.", "Кластер запущен не kchaos: взят работающий проект {0}.") \
 	X(SETUP_TABLES, "State at the start of the first phase; counts of replicas include Kafka's own topics, such as `__consumer_offsets`:", \
 	  "К началу первой фазы; в числе реплик учтены и служебные топики Kafka, такие как `__consumer_offsets`:") \
@@ -39,7 +39,7 @@
 	  "у каждой партиции свой лидер, и отказать она может отдельно от других") \
 	X(WHY_REPLICATION, "number of brokers that store a copy of each record", "на стольких брокерах лежит копия каждой записи") \
 	X(WHY_MIN_ISR, "minimum number of in-sync replicas for acks=all; writes work while at most {0} of a partition's {1} brokers are down", \
-	  "если синхронных реплик меньше, запись с acks=all отклоняется; она работает, пока из {1} брокеров партиции не работает не больше {0}") \
+	  "если синхронных реплик меньше, запись с acks=all отклоняется; она работает, пока из {1=одного} {1:брокера|брокеров|брокеров} партиции отказало не больше {0=одного}") \
 	X(WHY_ACKS_ALL, "a record is acknowledged when every in-sync replica has stored it", "запись подтверждается, когда она есть у всех синхронных реплик") \
 	X(WHY_ACKS_ONE, "a record is acknowledged when the leader has stored it; it can be lost if the leader fails before replicating it", \
 	  "запись подтверждается, как только её сохранил лидер; она может потеряться, если лидер откажет раньше, чем её скопируют") \
@@ -68,9 +68,9 @@
 	X(P_IMAGE, "image", "образ") \
 	X(PER_SECOND, "{0}/s", "{0}/с") \
 	/* method */ \
-	X(METHOD_DUE, "The load is open-loop: each record or request has a scheduled time, and latency is measured from it, so that a blocked client does not hide missing requests. *Served in time* means that the response arrived within the workload's time limit, *late* that it arrived afterwards; *rejected* records were certainly not written; for *unknown* ones there was no response.", \
+	X(METHOD_DUE, "The load is open-loop: each record or request has a scheduled time, and latency is measured from it, so that a blocked client does not hide missing requests. *Succeeded in time* means that the response arrived within the workload's time limit, *late* that it arrived afterwards; *rejected* records were certainly not written; for *unknown* ones there was no response.", \
 	  "У каждой записи и каждого запроса есть плановое время отправки, и задержка считается от него, поэтому зависший клиент не скрывает пропусков. *Вовремя* — ответ пришёл в пределах срока, заданного для клиента; *поздно* — позже; *отклонено* — точно не записано; *неизвестно* — ответа не было.") \
-	X(METHOD_WINDOWS, "An outage window is the time between two successful responses of one partition (or broker) in which at least one scheduled request was not served in time. The exact moment of a failure cannot be observed: the error bar (±) is the distance between the neighbouring observations.", \
+	X(METHOD_WINDOWS, "An outage is the time between two successful responses of one partition (or broker) in which at least one scheduled request did not succeed in time. The exact moment of a failure cannot be observed: the error bar (±) is the distance between the neighbouring observations.", \
 	  "Простой — это время между двумя успешными ответами одной партиции (или брокера), в которое хотя бы один запрос не был обслужен вовремя. Точный момент отказа увидеть нельзя: погрешность (±) — это расстояние между соседними наблюдениями.") \
 	X(METHOD_WHO, "Leaders, ISR and active controller are reported by the nodes themselves, which kchaos queries about ten times per second. Node states come from events of the Docker daemon.", \
 	  "Лидеров, ISR и активный контроллер сообщают сами узлы: kchaos опрашивает их около десяти раз в секунду. Состояния узлов взяты из событий Docker.") \
@@ -78,7 +78,7 @@
 	  "В этом прогоне нет данных наблюдения за кластером, поэтому контроллеры, лидеры и ISR неизвестны.") \
 	X(METHOD_SETTLE, "After recovery, all partitions were read completely and compared with the list of sent records.", \
 	  "После восстановления все партиции прочитаны целиком и сверены со списком отправленных записей.") \
-	X(METHOD_NO_SETTLE, "The final read-back of all records is missing or incomplete: records that were not read are unverified, not lost.", \
+	X(METHOD_NO_SETTLE, "The verification of all records is missing or incomplete: records that were not read are unverified, not lost.", \
 	  "Контрольного чтения не было или оно неполное: непрочитанные записи считаются непроверенными, а не потерянными.") \
 	X(METHOD_INSTRUMENT, "kchaos used {0} % of a CPU core and {1} MiB of memory; its longest delay was {2}, its longest gap in monitoring {3}", \
 	  "kchaos занимал {0} % ядра процессора и {1} МиБ памяти; его наибольшая задержка — {2}, наибольший перерыв в наблюдении — {3}") \

@@ -35,11 +35,11 @@
 	X(CONTROLLER_STALE_SILENT, "the node did not respond during this time", "узел в это время не отвечал") \
 	X(THEN, ", then ", ", затем ") \
 	X(LEADERS_MOVED, "Leaders of {0} moved: {1}.", "Лидеры партиций {0} сменились: {1}.") \
-	X(LEADERS_MOVE, "from {0} to {1}: {2:partition|partitions} {3} (first at {4})", "с {0} на {1}: {2:партиция|партиции|партиции} {3} (впервые в {4})") \
+	X(LEADERS_MOVE, "from {0} to {1}: {2:partition|partitions} {3} (first at {4})", "с {0} на {1}: {2:партиция|партиции|партиции} {3} (впервые на отметке {4})") \
 	X(LEADERS_GONE, "from {0} to none: {1:partition|partitions} {2} (first at {3})", \
-	  "{0} больше не лидер, и никто вместо него: {1:партиция|партиции|партиции} {2} (впервые в {3})") \
+	  "{0} больше не лидер, и никто вместо него: {1:партиция|партиции|партиции} {2} (впервые на отметке {3})") \
 	X(LEADERS_CAME, "from none to {0}: {1:partition|partitions} {2} (first at {3})", \
-	  "снова есть лидер, {0}: {1:партиция|партиции|партиции} {2} (впервые в {3})") \
+	  "снова есть лидер, {0}: {1:партиция|партиции|партиции} {2} (впервые на отметке {3})") \
 	X(LEADERS_STAYED, "No partition of {0} got another leader.", "Ни у одной партиции {0} лидер не сменился.") \
 	X(ISR_SAME, "Replicas in sync: {0} of {1} in all topics, at the beginning and at the end.", \
 	  "Синхронных реплик во всех топиках: {0} из {1}, в начале и в конце.") \
@@ -54,7 +54,7 @@
 	X(NODES_DOWN, "Not up at the end: {0}.", "В конце не работали: {0}.") \
 	X(T_WORKLOAD, "workload", "нагрузка") \
 	X(T_DUE, "scheduled", "всего") \
-	X(T_SERVED, "served in time", "вовремя") \
+	X(T_SERVED, "succeeded in time", "вовремя") \
 	X(T_LATE, "late", "поздно") \
 	X(T_REJECTED, "rejected", "отклонено") \
 	X(T_UNKNOWN, "unknown", "неизвестно") \
@@ -80,9 +80,9 @@
 	  "Очередь клиента была заполнена {0} % времени: узким местом был кластер.") \
 	X(STALE_ANSWERS, "{0} {0:response|responses} to {1} {0:was|were} stale: older than the state that the cluster had reported before.", "{0} {0:ответ|ответа|ответов} для {1} {0:устарел|устарели|устарели}: старше того, что кластер уже сообщал.") \
 	X(WHY, "**Causes**", "**Почему**") \
-	X(WHY_NOTHING, "**Causes.** There was no outage: all measured requests were served in time, or none were scheduled.", \
+	X(WHY_NOTHING, "**Causes.** There was no outage: all measured requests succeeded in time, or none were scheduled.", \
 	  "**Почему.** Простоев не было: все запросы обслужены вовремя или их не было.") \
-	X(WHY_NOT_ALL_SERVED, "**Causes.** There was no outage, but not everything was served in time:", "**Почему.** Простоев не было, но не всё обслужено вовремя:") \
+	X(WHY_NOT_ALL_SERVED, "**Causes.** There was no outage, but not everything succeeded in time:", "**Почему.** Простоев не было, но не всё обслужено вовремя:") \
 	X(WHY_NOTHING_NEW, "**Causes.** Outages that overlap this phase are described in the phase in which they started or in which their cause lies.", \
 	  "**Почему.** Простои, которые захватывают эту фазу, описаны в той фазе, где они начались или где их причина.") \
 	X(WHY_GROUP_OF, "**{0}**, {1}: {2}. Meaning: {3}.", "**{0}**, {1}: {2} — {3}.") \
@@ -94,11 +94,11 @@
 	X(WHY_CAUSE, "Cause: {0}.", "Причина: {0}.") \
 	X(WHY_UNEXPLAINED, "No action of the scenario explains it.", "Ни одно действие сценария этого не объясняет.") \
 	X(WHY_SHARES, "{0}: cluster {1}, client {2}", "{0}: на кластер приходится {1}, на клиента {2}") \
-	X(WHY_ACTION, "{0}, effective at {1}", "{0}, подействовало в {1}") \
-	X(ACTION_EFFECTIVE, "{0} took effect at {1}", "{0}: подействовало в {1}") \
+	X(WHY_ACTION, "{0}, effective at {1}", "{0}, подействовало на отметке {1}") \
+	X(ACTION_EFFECTIVE, "{0} took effect at {1}", "{0}: подействовало на отметке {1}") \
 	X(WHY_EVIDENCE, "Observed: {0}.", "Наблюдалось: {0}.") \
 	X(WHY_PARTS, "Affected: {0}. {1}", "Затронуто: {0}. {1}") \
-	X(WHY_UNSERVED, "{0} {0:request was|requests were} scheduled during these outages; {1} {1:was|were} never served.", \
+	X(WHY_UNSERVED, "{0} {0:request was|requests were} scheduled during these outages; {1} never succeeded.", \
 	  "За эти простои записей или запросов по плану: {0}; так и не обслужено: {1}.") \
 	X(LOGS, "**Logs of the nodes** (for explanation only; no measured value depends on them)", \
 	  "**Логи узлов** (только для пояснения: измерения от них не зависят)") \
@@ -123,9 +123,9 @@
 	X(E_SERVED, "{0}: fully available again", "{0}: снова обслуживается полностью") \
 	X(E_NEVER_SERVED, "{0}: not fully available again before the end of the measurement", "{0}: до конца измерения полностью не восстановилось") \
 	/* data */ \
-	X(DATA_METHOD, "Every record contains its producer and a number. All sent records, including those of the warm-up, were compared with the records found in the final read-back.", \
+	X(DATA_METHOD, "Every record contains its producer and a number. All sent records, including those of the warm-up, were compared with the records found by the verification.", \
 	  "В каждой записи указаны её продюсер и номер. Все отправленные записи, включая прогрев, сверены с найденными при контрольном чтении.") \
-	X(DATA_UNREAD, "The final read-back was incomplete, so it is unknown whether “unverified” records are lost.", \
+	X(DATA_UNREAD, "The verification was incomplete, so it is unknown whether “unverified” records are lost.", \
 	  "Полного контрольного чтения не было, поэтому нельзя сказать ни что записи потеряны, ни что они сохранены: «не проверено» — ни то ни другое.") \
 	X(T_PRODUCED, "sent", "отправлено") \
 	X(T_ACKED, "acknowledged", "подтверждено") \
@@ -137,7 +137,7 @@
 	X(T_UNACCOUNTED, "not recorded", "без исхода") \
 	X(DATA_NO_WRITERS, "No workload wrote anything.", "Ни одна нагрузка ничего не писала.") \
 	X(LOST_NONE, "{0}: none of the {1} acknowledged {1:record|records} was lost.", "{0}: ни одной записи не потеряно; подтверждено {1}.") \
-	X(LOST_SOME, "{0}: {1} of {2} acknowledged {2:record|records} {1:was|were} lost.", "{0}: {1:потеряна|потеряны|потеряно} {1} {1:запись|записи|записей} из {2} подтверждённых.") \
+	X(LOST_SOME, "{0}: {1} of {2} acknowledged {2:record|records} {1:was|were} lost.", "{0}: {1:потеряна|потеряны|потеряно} {1=одна} {1:запись|записи|записей} из {2} подтверждённых.") \
 	X(LOST_NOBODY_KNOWS, "{0}: of {1} acknowledged {1:record|records} {2} could not be verified.", "{0}: из {1} подтверждённых записей не удалось проверить {2}.") \
 	X(LOST_NO_ACKS, "{0}: no record was acknowledged, so no acknowledged record could be lost.", "{0}: ничего не было подтверждено, поэтому нечему было и потеряться.") \
 	X(RECORDS_SUM, "{0}: {1} produced = {2} acked + {3} rejected + {4} unknown", \
@@ -147,7 +147,7 @@
 	X(RECORDS_WRITTEN, "{0} of the unknown were written all the same", "из неизвестных всё же записано: {0}") \
 	X(RECORDS_CONTRADICTION, "contradiction: {0} rejected records are in the topic", "противоречие: в топике есть отклонённые записи ({0})") \
 	X(LOST_LINE, "lost: {0}", "потеряна: {0}") \
-	X(LOST_ACKED, "{0}, acknowledged {1} at offset {2}", "{0}, подтверждена в {1} с офсетом {2}") \
+	X(LOST_ACKED, "{0}, acknowledged {1} at offset {2}", "{0}, подтверждена на отметке {1} с офсетом {2}") \
 	X(LOST_MORE, "... and {0} more lost", "... и потеряно ещё {0}") \
 	X(REPLICA_DIFFERS, "{0}, from offset {1} on: {2}", "{0}, начиная с офсета {1}: {2}") \
 	X(REPLICA_AGAINST, "compared with {0}", "в сравнении с {0}") \
@@ -155,10 +155,10 @@
 	X(REPLICAS_MORE, "... and {0} more", "... и ещё {0}") \
 	X(LOST_RECORD, "record {0}, partition {1}", "запись {0} партиции {1}") \
 	X(DOUBLED_NONE, "{0}: no duplicates.", "{0}: ни одна запись не записана дважды.") \
-	X(DOUBLED_SOME, "{1}: {0} {0:duplicate was|duplicates were} found; a client retry after a lost response causes them.", \
-	  "{1}: {0:найден|найдены|найдено} {0} {0:дубликат|дубликата|дубликатов}; они появляются, когда клиент повторяет запрос после потерянного ответа.") \
+	X(DOUBLED_SOME, "{1}: {0} {0:duplicate was|duplicates were} found; this happens when a client retries after a lost response.", \
+	  "{1}: {0:найден|найдены|найдено} {0=один} {0:дубликат|дубликата|дубликатов}; так бывает, когда клиент повторяет запрос после потерянного ответа.") \
 	X(REORDERED_NONE, "{0}: all records are in order.", "{0}: все записи идут по порядку.") \
-	X(REORDERED_SOME, "{1}: {0} {0:record is|records are} stored after a later one.", "{1}: {0} {0:запись стоит|записи стоят|записей стоит} после более поздней.") \
+	X(REORDERED_SOME, "{1}: {0} {0:record is|records are} stored after a later one.", "{1}: {0=одна} {0:запись стоит|записи стоят|записей стоит} после более поздней.") \
 	X(FOREIGN, "{0} {0:record|records} in the topics {0:does|do} not belong to this run and {0:was|were} not counted.", "{0} {0:запись|записи|записей} в топиках не из этого прогона и не {0:учтена|учтены|учтены}.") \
 	X(REPLICAS_SAME, "All {0} replicas of the scenario's topics are identical; after the run their records were compared byte for byte.", \
 	  "Все реплики топиков сценария ({0}) одинаковы: после прогона их записи сравнены побайтно.") \

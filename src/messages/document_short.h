@@ -6,7 +6,7 @@
 /* clang-format off */
 #define SHORT_PHRASES(X) \
 	/* set-up; it explains the terms that answers use */ \
-	X(S_CLUSTER, "**Cluster:** {0} {0:node|nodes}{1}.", "**Кластер:** {0} {0:узел|узла|узлов}{1}.") \
+	X(S_CLUSTER, "**Cluster:** {0} {0:node|nodes}{1}.", "**Кластер:** {0=один} {0:узел|узла|узлов}{1}.") \
 	X(S_IMAGE, ", image {0}", ", образ {0}") \
 	X(S_COMBINED, "Each is a *broker*, which stores records, and a voter of the *quorum*, which elects by majority the *active controller*, the node that manages the cluster.", \
 	  "Каждый узел — *брокер*, то есть хранит записи, и участник *кворума*, который большинством голосов выбирает *активный контроллер* — узел, управляющий кластером.") \
@@ -14,11 +14,11 @@
 	  "*Брокеры* ({0}) хранят записи. Участники *кворума* ({1}) большинством голосов выбирают *активный контроллер* — узел, управляющий кластером.") \
 	X(S_TOPICS, "**Topics:** {0}.", "**Топики:** {0}.") \
 	X(S_TOPIC_FIRST, "{0} has {1} *{1:partition|partitions}* (parts that are stored separately) with {2} *{2:replica|replicas}* (copies) each", \
-	  "в {0} {1} *{1:партиция|партиции|партиций}* (части, которые хранятся отдельно), у каждой {2} *{2:реплика|реплики|реплик}* (копии)") \
-	X(S_TOPIC, "{0} has {1} {1:partition|partitions} with {2} {2:replica|replicas}", "в {0} {1} {1:партиция|партиции|партиций} и {2} {2:реплика|реплики|реплик}") \
+	  "в {0} {1=одна} *{1:партиция|партиции|партиций}* (части, которые хранятся отдельно), у каждой {2=одна} *{2:реплика|реплики|реплик}* (копии)") \
+	X(S_TOPIC, "{0} has {1} {1:partition|partitions} with {2} {2:replica|replicas}", "в {0} {1=одна} {1:партиция|партиции|партиций} и {2=одна} {2:реплика|реплики|реплик}") \
 	X(S_TERMS, "One replica is the *leader* and serves the clients; those that keep up with it are the *ISR* (in-sync replicas).", \
 	  "Одна из реплик — *лидер*, с ней работают клиенты; реплики, которые не отстают от лидера, образуют *ISR* (список синхронных реплик).") \
-	X(S_CLIENTS, "**Clients:** *producers* write, *consumers* read. A record or request is *served in time* if it succeeds within the limit below; while none does, the client has an *outage*.", \
+	X(S_CLIENTS, "**Clients:** *producers* write, *consumers* read. A record or request is *late* if it takes longer than the limit below; while none succeeds in time, the client has an *outage*.", \
 	  "**Клиенты:** *продюсеры* пишут, *консьюмеры* читают. Запись или запрос обслужены *вовремя*, если уложились в срок из таблицы; пока этого не происходит, у клиента *простой*.") \
 	X(S_ACKS_ALL, "A write with `acks=all` waits for the whole ISR, which must have at least `min.insync.replicas` members.", \
 	  "Запись с `acks=all` ждёт все реплики из ISR, и их должно быть не меньше `min.insync.replicas`.") \
@@ -32,8 +32,9 @@
 	X(DOES_COPY, "copies the records of {0} to {1}", "копирует записи из {0} в {1}") \
 	X(DOES_IN_TRANSACTIONS, "{0}, in transactions", "{0}, транзакциями") \
 	X(DOES_READ, "reads {0}", "читает {0}") \
+	X(DOES_READ_ALONE, "reads {0} as the only member of a consumer *group*", "читает {0} как единственный участник *группы* консьюмеров") \
 	X(DOES_READ_IN_GROUP, "reads {0} in a *group* of {1}, whose members share the partitions", \
-	  "читает {0} в *группе* из {1} {1:консьюмера|консьюмеров|консьюмеров} (её участники делят партиции)") \
+	  "читает {0} в *группе* из {1=одного} {1:консьюмера|консьюмеров|консьюмеров} (её участники делят партиции)") \
 	X(DOES_METADATA, "asks each broker for the leaders of the partitions", "запрашивает у каждого брокера лидеров партиций") \
 	X(DOES_DESCRIBE, "asks each broker for the status of the quorum", "запрашивает у каждого брокера состояние кворума") \
 	X(DOES_ADMIN, "creates and deletes a topic", "создаёт и удаляет топик") \
@@ -48,7 +49,7 @@
 	X(T_DONE, "what was done", "что сделано") \
 	X(T_CLIENTS, "clients", "клиенты") \
 	X(S_LOAD_BEGAN, "{0} started", "запуск {0}") \
-	X(S_ALL_SERVED, "all served", "все обслуживаются") \
+	X(S_ALL_SERVED, "all available", "все работают") \
 	X(S_STATES, "Clients: {0}.", "Клиенты: {0}.") \
 	/* questions */ \
 	X(Q_PHASE, "What happened in the phase “{0}”?", "Что произошло в фазе «{0}»?") \
@@ -58,33 +59,37 @@
 	X(ANSWER_NO, "**No.**", "**Нет.**") \
 	X(ANSWER_AFTER_PAUSE, "**Yes, after a pause.**", "**Да, после перерыва.**") \
 	X(ANSWER_PARTLY, "**Only in part.**", "**Только частично.**") \
+	X(ANSWER_ONLY_REORDERED, "**No loss, but records out of order.**", "**Потерь нет, но нарушен порядок.**") \
+	X(ANSWER_ONLY_DUPLICATED, "**No loss, but duplicates.**", "**Потерь нет, но есть дубликаты.**") \
 	X(ANSWER_NOT_KNOWN, "**Not known.**", "**Неизвестно.**") \
 	/* clients */ \
 	X(WHO_PRODUCERS, "{1:The producer|The producers} {0}", "{1:Продюсер|Продюсеры|Продюсеры} {0}") \
 	X(WHO_CONSUMERS, "{1:The consumer|The consumers} {0}", "{1:Консьюмер|Консьюмеры|Консьюмеры} {0}") \
 	X(WHO_CLIENTS, "{1:The client|The clients} {0}", "{1:Клиент|Клиенты|Клиенты} {0}") \
-	X(R_SERVED, "{0} {1:was|were} served without interruption.", "{0} {1:работал|работали|работали} без перерыва.") \
-	X(R_NOT_ALL_IN_TIME, "{0} had no outage, but {1:was|were} not always served in time.", "{0} {1:работал|работали|работали} без простоя, но не всё было обслужено вовремя.") \
+	X(R_SERVED, "{0} {1:was|were} available without interruption.", "{0} {1:работал|работали|работали} без перерыва.") \
+	X(R_NOT_ALL_IN_TIME, "{0} had no outage, but {1:was|were} sometimes late or unsuccessful.", "{0} {1:работал|работали|работали} без простоя, но не всё было обслужено вовремя.") \
 	X(R_SOME_BROKERS, "{0} {1:was|were} still answered, though not by every broker.", "{0} по-прежнему {1:получал|получали|получали} ответы, хотя и не от всех брокеров.") \
 	X(R_NOTHING_TO_READ, "{0} {1:was|were} without records from {2} to {3}: {4}.", "{0} ничего не {1:получал|получали|получали} (от {2} до {3}): {4}.") \
 	X(R_NONE_ACKED, "no new one was acknowledged", "не было новых подтверждённых записей") \
+	X(R_START_UNSEEN, "{0} (the start is uncertain, as there was nothing new to read)", \
+	  "{0} (начало известно неточно, так как новых записей не было)") \
 	X(R_IDLE, "{0} {1:was|were} idle, so nothing was measured.", "{0} ничего не {1:делал|делали|делали}, поэтому измерений нет.") \
 	X(R_NO_WRITES, "{0} {1:was|were} unable to write", "{0} не {1:мог|могли|могли} писать") \
 	X(R_SOME_WRITES, "{0} {1:was|were} unable to write to some partitions", "{0} не {1:мог|могли|могли} писать в часть партиций") \
 	X(R_NO_READS, "{0} {1:was|were} unable to read", "{0} не {1:мог|могли|могли} читать") \
 	X(R_SOME_READS, "{0} {1:was|were} unable to read some partitions", "{0} не {1:мог|могли|могли} читать часть партиций") \
-	X(R_NO_ANSWERS, "{0} {1:was|were} not served", "{0} не {1:обслуживался|обслуживались|обслуживались}") \
-	X(R_NOT_IN_TIME, "{0} {1:was|were} not served in time", "{0} не {1:получал|получали|получали} ответов вовремя") \
-	X(R_OUT, "{0} for {1}, from {2} to {3}: {4}.", "{0} {1} (от {2} до {3}): {4}.") \
+	X(R_NO_ANSWERS, "{0} {1:was|were} unavailable", "{0} не {1:работал|работали|работали}") \
+	X(R_NOT_IN_TIME, "{0} {1:was|were} not answered in time", "{0} не {1:получал|получали|получали} ответов вовремя") \
+	X(R_OUT, "{0} for {1}, from {2} to {3}: {4}.", "{0}: {4}; простой длился {1} (от {2} до {3}).") \
 	X(R_OUT_OPEN, "{0} from {1} to the end of the run: {2}.", "{0} от отметки {1} и до конца прогона: {2}.") \
-	X(R_UP_TO, "up to {0}", "до {0} подряд") \
-	X(R_RESUMED, "{0} {1:was|were} served again {1:at|by} {2}, after an outage of {3} in which {4}.", \
+	X(R_UP_TO, "up to {0}", "не дольше {0}") \
+	X(R_RESUMED, "{0} {1:was|were} available again {1:at|by} {2}, after an outage of {3} in which {4}.", \
 	  "{0} снова {1:заработал на|заработали к|заработали к} отметке {2}; простой длился {3}, в это время {4}.") \
 	X(R_FIRST_THEN, "at first {0}; then {1}", "сначала {0}; затем {1}") \
 	X(R_BELOW_MIN_ISR, "the ISR had only {0} {0:replica|replicas}, while `min.insync.replicas` is {1}", \
-	  "в ISR {0:оставалась|оставалось|оставалось} только {0} {0:реплика|реплики|реплик} при `min.insync.replicas`, равном {1}") \
+	  "в ISR {0:оставалась|оставалось|оставалось} только {0=одна} {0:реплика|реплики|реплик} при `min.insync.replicas={1}`") \
 	X(R_NO_CONTROLLER, "there was no active controller", "не было активного контроллера") \
-	X(R_REBALANCE, "the consumer group was sharing out its partitions anew (a rebalance)", "группа консьюмеров заново распределяла партиции (ребалансировка)") \
+	X(R_REBALANCE, "the consumer group was reassigning its partitions (a rebalance)", "группа консьюмеров заново распределяла партиции (ребалансировка)") \
 	X(R_NO_COORDINATOR, "no broker acted as the coordinator, which manages a consumer group or transactions", \
 	  "не было координатора — брокера, который управляет группой консьюмеров или транзакциями") \
 	X(R_CLIENT_SLOW, "the cluster was ready, but the client had yet to notice it and retry", \
@@ -94,18 +99,19 @@
 	X(R_OF, "{0} of {1}", "{0} из {1}") \
 	X(R_ERROR, "{0} got {1} {2} {2:time|times}: {3}.", "{0} {2} {2:раз|раза|раз} получил ошибку {1}: {3}.") \
 	X(R_NO_ERRORS, "{0} got no error.", "Ошибок у {0} не было.") \
-	X(R_RETRIED, "{0} got no error: the client library retries by itself, and {1} {1:record was|records were} acknowledged late.", \
-	  "До {0} ошибки не доходили: клиентская библиотека сама повторяет запросы, и {1} {1:запись была подтверждена|записи были подтверждены|записей были подтверждены} с опозданием.") \
+	X(R_RETRIED, "The client library of {0} retries silently, so {1} {1:record was|records were} acknowledged late; a script with that time limit would presumably have timed out{2}.", \
+	  "Библиотека клиента {0} не сообщает об ошибке, а повторяет запрос, поэтому {1=одна} {1:запись подтверждена|записи подтверждены|записей подтверждено} с опозданием; скрипт с таким сроком ожидания, вероятно, получал бы ошибку тайм-аута{2}.") \
+	X(R_UNTIL_RESUMED, " until writing resumed", ", пока запись не возобновилась") \
 	X(R_REFUSED, "By {0:its log|their logs}, {1} refused writes {2} {2:time|times} in these phases with {3}: the ISR was too small.", \
 	  "Судя по {0:логу|логам|логам}, {1} за эти фазы {2} {2:раз|раза|раз} {0:отклонил|отклонили|отклонили} запись с ошибкой {3}: в ISR было слишком мало реплик.") \
-	X(R_REFUSED_LAST, "The last {0}, a write refused because the ISR was too small, is in the log of {1} at {2}.", \
-	  "Последняя ошибка {0} (отказ в записи из-за нехватки реплик в ISR) появилась в логе {1} на отметке {2}.") \
+	X(R_REFUSED_LAST, "The last {0} (ISR too small) is in the log of {1} at {2}.", \
+	  "Последняя ошибка {0} (мало реплик в ISR) появилась в логе {1} на отметке {2}.") \
 	X(T_ERROR, "error", "ошибка") \
 	X(T_TIMES, "times", "сколько раз") \
 	X(R_THROUGHPUT, "{0} wrote {1} {1:record|records} in {2}, on average {3} a second ({4} MiB/s).", \
-	  "{0} записал {1} {1:запись|записи|записей} за {2}, в среднем {3} в секунду ({4} МиБ/с).") \
+	  "{0} отправил {1} {1:запись|записи|записей} за {2}, в среднем {3} в секунду ({4} МиБ/с).") \
 	X(R_LATENCY, "Half of the records were acknowledged within {0} (the median, p50) and 99 % within {1} (p99).", \
-	  "Половина записей подтверждена не позже чем через {0} (медиана, p50), 99 % — не позже чем через {1} (p99).") \
+	  "Половина записей подтверждена в пределах {0} (медиана, p50), 99 % — в пределах {1} (p99).") \
 	X(R_QUEUE_FULL, "This is not the time of a single write: it includes waiting in the client's own queue, which was full {0} % of the time, because the cluster took records more slowly than they were offered.", \
 	  "Это не время одной записи: сюда входит ожидание в очереди самого клиента, а она была заполнена {0} % времени, потому что кластер принимал записи медленнее, чем они поступали.") \
 	X(T_PER_SECOND, "records/s", "записей/с") \
@@ -122,28 +128,28 @@
 	X(R_NONE_TO_THE_END, "There was no active controller from {0} to the end of the run{1}.", \
 	  "Активного контроллера не было от отметки {0} и до конца прогона{1}.") \
 	X(R_FEW_VOTERS, ": an election needs {2} of {1} {1:voter|voters}, and {0} {0:was|were} running", \
-	  ": для выборов нужно {2} из {1} {1:участника|участников|участников} кворума, а {0:работал|работали|работало} {0}") \
-	X(R_CONTROLLERS, "The active controller changed {0} times; the last one was {1}.", "Активный контроллер менялся {0} {0:раз|раза|раз}; последним был {1}.") \
+	  ": для выборов {2:нужен|нужны|нужны} {2=один} {2:участник|участника|участников} кворума из {1=одного}, а {0:работал|работали|работало} {0=один}") \
+	X(R_CONTROLLERS, "The active controller changed {0} times; the last one was {1}.", "Активный контроллер менялся {0=один} {0:раз|раза|раз}; последним был {1}.") \
 	X(T_FROM, "from", "от") \
 	X(T_TO, "to", "до") \
 	X(R_QUORUM_STATUS, "The quorum at {0}, as in `kafka-metadata-quorum.sh describe --status`:", \
 	  "Кворум на отметке {0}, в формате `kafka-metadata-quorum.sh describe --status`:") \
 	X(R_TOPIC_STATUS, "The topic at {0}, as in `kafka-topics.sh --describe`:", "Топик на отметке {0}, в формате `kafka-topics.sh --describe`:") \
-	X(R_LEADERS_MOVED, "The leader changed in {0} of {1} {1:partition|partitions}.", "Лидер сменился у {0} из {1} {1:партиции|партиций|партиций}.") \
+	X(R_LEADERS_MOVED, "The leader changed in {0} of {1} {1:partition|partitions}.", "Лидер сменился у {0=одной} из {1=одной} {1:партиции|партиций|партиций}.") \
 	X(R_LEADERS_STAYED, "No partition got another leader.", "Ни у одной партиции лидер не сменился.") \
 	X(T_TOPIC, "topic", "топик") \
 	X(T_PARTITIONS, "partitions", "партиции") \
 	X(T_OLD_LEADER, "old leader", "прежний лидер") \
 	X(T_NEW_LEADER, "new leader", "новый лидер") \
 	X(R_ISR_SAME, "{2:The|The smallest} ISR had {0} {0:replica|replicas} throughout", \
-	  "{2:В|В наименьшем|В наименьшем} ISR всё время {0:была|было|было} {0} {0:реплика|реплики|реплик}") \
+	  "{2:В|В наименьшем|В наименьшем} ISR всё время {0:была|было|было} {0=одна} {0:реплика|реплики|реплик}") \
 	X(R_ISR_DIPPED, "{2:The|The smallest} ISR fell to {0} {0:replica|replicas} and had {1} in the end", \
-	  "{2:ISR|Наименьший ISR|Наименьший ISR} сокращался до {0} {0:реплики|реплик|реплик}, а в конце в нём было {1}") \
+	  "{2:ISR|Наименьший ISR|Наименьший ISR} сокращался до {0=одной} {0:реплики|реплик|реплик}, а в конце в нём {1:была|было|было} {1=одна}") \
 	X(R_ISR_SHRANK, "{2:The|The smallest} ISR shrank from {0} to {1} {1:replica|replicas}", \
-	  "{2:ISR|Наименьший ISR|Наименьший ISR} сократился с {0} до {1} {1:реплики|реплик|реплик}") \
+	  "{2:ISR|Наименьший ISR|Наименьший ISR} сократился с {0=одной} до {1=одной} {1:реплики|реплик|реплик}") \
 	X(R_ISR_GREW, "{2:The|The smallest} ISR grew from {0} to {1} {1:replica|replicas}", \
-	  "{2:ISR|Наименьший ISR|Наименьший ISR} вырос с {0} до {1} {1:реплики|реплик|реплик}") \
-	X(R_ISR_MISSING, " (out of sync: {0})", " (не синхронны: {0})") \
+	  "{2:ISR|Наименьший ISR|Наименьший ISR} вырос с {0=одной} до {1=одной} {1:реплики|реплик|реплик}") \
+	X(R_ISR_MISSING, " (out of sync: {0})", " (вне ISR: {0})") \
 	X(R_ISR_FROZEN, "; without an active controller it cannot change, even if a member is down", \
 	  "; без активного контроллера он не меняется, даже если входящая в него реплика не работает") \
 	X(R_ISR_STALE, "; this is the last known state, as no broker answered", "; это последние известные данные, брокеры не отвечали") \
@@ -167,26 +173,28 @@
 	X(R_UNHEALTHY, "At {0} {1}.", "На отметке {0} {1}.") \
 	X(R_NODES_NOT_UP, "{0} {1:was|were} not fully up", "{0} не {1:работал|работали|работали} в полной мере") \
 	X(R_OUT_OF_SYNC, "{0} of {1} replicas {0:was|were} out of sync", "несинхронных реплик было {0} из {1}") \
-	X(R_STILL_OUT, "{0} {1:was|were} not served", "{0} не {1:обслуживался|обслуживались|обслуживались}") \
+	X(R_STILL_OUT, "{0} {1:was|were} unavailable", "{0} не {1:работал|работали|работали}") \
 	X(R_UNEVEN, "The leadership is uneven: {0} led {1} of {2} partitions, and {3} {3:was|were} not led by the preferred replica, the first in the list. Kafka moves leaders back only periodically (`leader.imbalance.check.interval.seconds`, 300 by default).", \
-	  "Лидерство распределено неравномерно: {0} — лидер {1} из {2} партиций, и у {3} из них лидером стала не предпочтительная реплика (первая в списке). Kafka возвращает лидеров на место не сразу, а периодически (`leader.imbalance.check.interval.seconds`, по умолчанию 300).") \
+	  "Лидерство распределено неравномерно: {0} — лидер {1} из {2} партиций, и у {3} из них лидером стала не предпочтительная реплика (первая в списке). Kafka возвращает лидеров на место лишь периодически (`leader.imbalance.check.interval.seconds`, по умолчанию раз в 300 с).") \
 	/* what the settings mean */ \
 	X(R_PARTITIONS, "The {1} partitions of {0} are written and read in parallel: up to {1} consumers of a group can share them{2}.", \
-	  "В {0} {1} {1:партиция|партиции|партиций}, их можно писать и читать параллельно: работу могут поделить до {1} {1:консьюмера|консьюмеров|консьюмеров} одной группы{2}.") \
-	X(R_LED_BY, ", and {0} brokers share the load as their leaders", ", а нагрузку делят {0} {0:брокер|брокера|брокеров} с лидерами партиций") \
+	  "В {0} {1=одна} {1:партиция|партиции|партиций}, их можно писать и читать параллельно: работу могут поделить до {1=одного} {1:консьюмера|консьюмеров|консьюмеров} одной группы{2}.") \
+	X(R_LED_BY, ", and {0} brokers share the load as their leaders", ", а нагрузку делят {0=один} {0:брокер|брокера|брокеров} с лидерами партиций") \
 	X(R_IF_ONE_PARTITION, "With one partition, one leader would take all writes and only one consumer of a group could read. The price is that records keep their order only within a partition.", \
-	  "С одной партицией всю запись принимал бы один лидер, а читать мог бы только один консьюмер группы. Зато при нескольких партициях порядок записей сохраняется только внутри каждой.") \
+	  "С одной партицией всю запись принимал бы один лидер, а читать мог бы только один консьюмер группы. Цена параллельности: порядок записей сохраняется только внутри партиции.") \
 	X(R_ONE_PARTITION, "{0} has one partition, so all its records are in one order; one leader takes all writes, and only one consumer of a group can read.", \
 	  "В {0} одна партиция, поэтому у всех записей общий порядок; всю запись принимает один лидер, а читать может только один консьюмер группы.") \
 	X(R_REPLICATION, "Each partition of {0} is stored on {1} brokers, so a copy is left if {2} of them {2:fails|fail}; with one replica, a partition would be offline while its broker is down.", \
-	  "Каждая партиция {0} хранится на {1} {1:брокере|брокерах|брокерах}, поэтому копия останется и после отказа {2} из них; с одной репликой партиция была бы недоступна, пока её брокер не работает.") \
+	  "Каждая партиция {0} хранится на {1=одном} {1:брокере|брокерах|брокерах}, поэтому копия останется и после отказа {2=одного} из них; с одной репликой партиция была бы недоступна, пока её брокер не работает.") \
 	X(R_ONE_REPLICA, "{0} has one replica, so a partition is offline while its broker is down.", "У {0} одна реплика, поэтому партиция недоступна, пока её брокер не работает.") \
 	X(R_ISR_IS, "The ISR lists the replicas that keep up with the leader: one that stops or falls behind is removed until it has caught up, and when the leader fails, the controller chooses the new one from this list.", \
 	  "ISR — это список реплик, которые не отстают от лидера: остановленная или отставшая реплика выбывает из него, пока не догонит, а при отказе лидера контроллер выбирает нового из этого списка.") \
 	X(R_MIN_ISR, "With `min.insync.replicas={0}`, a write with `acks=all` is acknowledged only when at least {0} {0:broker has|brokers have} it.", \
-	  "При `min.insync.replicas={0}` запись с `acks=all` подтверждается, только когда она есть хотя бы на {0} {0:брокере|брокерах|брокерах}.") \
+	  "При `min.insync.replicas={0}` запись с `acks=all` подтверждается, только когда она есть хотя бы на {0=одном} {0:брокере|брокерах|брокерах}.") \
 	X(R_QUORUM_NEEDS, "An election needs a majority, {0} of the {1} {1:voter|voters}, so {2} may fail; with more down there is no active controller, and no partition can get a new leader.", \
-	  "Для выборов нужно большинство — {0} из {1} {1:участника|участников|участников} кворума, поэтому допустим отказ {2} из них; если откажет больше, активного контроллера не будет, и партиции не смогут получить новых лидеров.") \
+	  "Для выборов нужно большинство кворума — {0=один} {0:узел|узла|узлов} из {1=одного}, поэтому отказать {2:может|могут|могут} {2=один}; если откажет больше, активного контроллера не будет, и партиции не смогут получить новых лидеров.") \
+	X(R_QUORUM_NEEDS_ALL, "An election needs every voter of this quorum, so none may fail; without an active controller, no partition can get a new leader.", \
+	  "Для выборов нужен каждый участник этого кворума, поэтому отказать не может ни один; без активного контроллера партиции не получат новых лидеров.") \
 	X(R_BY_SETTINGS, "For the clients, the settings mean:", "Для клиентов из настроек следует:") \
 	X(R_SETTING, "With {0}, {1}.", "При {0} {1}.") \
 	X(WHY_LINGER, "the client waits up to that many milliseconds to send records together as a batch, which saves requests and adds latency", \
@@ -199,32 +207,50 @@
 	  "пакеты сжимаются этим способом: меньше нагрузка на сеть и диск, больше на процессор") \
 	X(WHY_IN_FLIGHT, "at most that many requests to a broker wait for their responses at a time", \
 	  "ответа от брокера одновременно ждёт не больше указанного числа запросов") \
-	X(WHY_MESSAGE_TIMEOUT, "the client gives up a record that is not acknowledged within that many milliseconds", \
+	X(WHY_MESSAGE_TIMEOUT, "the client abandons a record that is not acknowledged within that many milliseconds", \
 	  "клиент отказывается от записи, не подтверждённой за столько миллисекунд") \
 	X(WHY_SESSION_TIMEOUT, "the group waits that many milliseconds for a silent member before it shares out its partitions", \
 	  "группа столько миллисекунд ждёт замолчавшего участника, прежде чем раздать его партиции") \
 	/* records */ \
-	X(R_INTACT, "All {0} acknowledged {0:record|records} of {1} (warm-up included) {0:was|were} read back: none is lost, duplicated or out of order.", \
+	X(R_INTACT, "All {0} acknowledged {0:record|records} of {1} (warm-up included) {0:was|were} verified: none is lost, duplicated or out of order.", \
 	  "Все подтверждённые записи {1} ({0}, считая прогрев) прочитаны после прогона: потерь, дубликатов и нарушений порядка нет.") \
 	X(R_UNACCOUNTED, "{0}: the outcome of {1} {1:record|records} was not recorded.", "{0}: записей с неизвестным исходом, не попавших в учёт: {1}.") \
 	/* conclusions */ \
-	X(C_DOWN_SERVED, "{0} {1:was|were} served", "{0} {1:продолжал|продолжали|продолжали} работать") \
-	X(C_DOWN_OUT, "After {0} with {1} of {2} nodes down ({3}), {4}.", "Через {0} после того, как кластер остался без {1} из {2} узлов ({3}), {4}.") \
+	X(C_DOWN_SERVED, "{0} {1:was|were} available", "{0} {1:работал|работали|работали}") \
+	X(C_DOWN_OUT, "After {0} in this state, {1}.", "Спустя {0} в таком состоянии {1}.") \
+	X(C_ALL_AVAILABLE, "all test clients were available", "работали все тестовые клиенты") \
+	X(C_DOWN, "**With {0=one} of {1=one} {1:node|nodes} down ({2}){3}.**", \
+	  "**Без {0=одного} {0:узла|узлов|узлов} из {1=одного} ({2}){3}.**") \
+	X(C_WRITES, ", writing worked", " запись работала") \
+	X(C_NO_WRITES, ", writing stopped", " запись остановилась") \
+	X(C_MAJORITY, "The quorum kept its majority, {0=one} of {1=one}, so there was an active controller to choose leaders.", \
+	  "В кворуме осталось большинство, {0=один} из {1=одного}, поэтому был активный контроллер, который назначает лидеров.") \
+	X(C_NO_MAJORITY, "The quorum lost its majority, which is {0=one} of {1=one}, so there was no active controller to choose leaders.", \
+	  "Кворум потерял большинство (это {0=один} из {1=одного}), поэтому активного контроллера не было, и назначать лидеров было некому.") \
+	X(C_ISR_ENOUGH, "{0} kept {1=one} in-sync {1:replica|replicas}, enough for `min.insync.replicas={2}`.", \
+	  "У {0} {1:осталась|остались|осталось} {1=одна} {1:синхронная реплика|синхронные реплики|синхронных реплик}: при `min.insync.replicas={2}` этого достаточно.") \
+	X(C_ISR_TOO_SMALL, "{0} was down to {1=one} in-sync {1:replica|replicas}, too few for `acks=all` with `min.insync.replicas={2}`.", \
+	  "У {0} {1:осталась|остались|осталось} {1=одна} {1:синхронная реплика|синхронные реплики|синхронных реплик}: для записи с `acks=all` при `min.insync.replicas={2}` этого мало.") \
+	X(C_SCRIPT, "**What a script would have shown** (inferred, not measured). During the outage of {0}, kafka-python with the same settings and a timeout of {1} would have raised `KafkaTimeoutError`{2}. A record that timed out may still be written, so sending it again can duplicate it.", \
+	  "**Что показал бы скрипт** (предположение, а не измерение). Во время простоя {0} продюсер на kafka-python с теми же настройками и тайм-аутом {1} получал бы `KafkaTimeoutError`{2}. После тайм-аута запись ещё может сохраниться, поэтому повторная отправка грозит дубликатом.") \
+	X(C_SCRIPT_REFUSED, ", or `NotEnoughReplicasError` without retries", ", а без повторных попыток — `NotEnoughReplicasError`") \
+	X(C_INTACT, "**No acknowledged record was lost**, duplicated or out of order ({0} verified).", \
+	  "**Ни одна подтверждённая запись не потеряна**, дубликатов и нарушений порядка нет (проверено: {0}).") \
 	X(C_IN_PART, "{0} (some partitions)", "{0} (часть партиций)") \
 	X(C_STILL_SERVED, "{0}, but {1}", "{0}, но {1}") \
 	X(C_NO_OUTAGE, "No client had an outage.", "Ни у одного клиента не было простоя.") \
 	X(C_LONGEST, "**The longest outage.**", "**Самый долгий простой.**") \
 	X(C_LONGEST_TOLD, "The longest outage was that of {0}: {1}.", "Самый долгий простой был у {0}: {1}.") \
-	X(C_RECORDS, "Reading back {0} acknowledged {0:record|records} showed {1} lost, {2} duplicated and {3} out of order.", \
+	X(C_RECORDS, "Verifying {0} acknowledged {0:record|records} showed {1} lost, {2} duplicated and {3} out of order.", \
 	  "Подтверждённых записей: {0}; потеряно {1}, дубликатов {2}, не по порядку {3}.") \
 	X(C_NOT_HELD, "**{0}** ({1}): expected {2}; observed {3}.", "**{0}** ({1}): ожидалось: {2}; получено: {3}.") \
-	X(C_WHOLE_CLUSTER, "In the whole cluster: {0}.", "По кластеру в целом: {0}.") \
+	X(C_WHOLE_CLUSTER, "In the whole cluster, by the brokers' metadata: {0}.", "По метаданным брокеров, во всём кластере: {0}.") \
 	X(C_NOTE, "Note: {0}.", "Примечание: {0}.") \
 	X(H_PARAMETERS, "All parameters", "Все параметры") \
 	X(H_PHASES, "The phases in detail", "Фазы подробно") \
 	X(H_REPEAT, "How to repeat it", "Как повторить") \
 	X(REPEAT_COMMANDS, "In the same folder, these commands repeat the run and write all details:", \
-	  "Эти команды, запущенные из того же каталога, повторяют прогон и составляют подробный отчёт:")
+	  "В том же каталоге эти команды повторяют прогон и составляют подробный отчёт:")
 /* clang-format on */
 
 #endif

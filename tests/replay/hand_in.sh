@@ -1,5 +1,5 @@
 #!/bin/bash
-# The document of the kept runs NAME-document can be handed in: it is short, answers what was asked, and its
+# The document of two kept runs can be handed in: it is short, answers what was asked, and its
 # commands work. docs/examples has it; KCHAOS_ACCEPT=1 writes that anew. tests/replay/browser/print.sh counts its pages.
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/kept_lib.sh"
@@ -8,8 +8,11 @@ hand_in() { python3 "$top/tests/replay/writeup/hand_in.py" "$@"; }
 
 mkdir "$work/runs" "$work/bin"
 cd "$work" || exit 3
-for name in homework minority-outage; do unpack "$name-document" "runs/$name"; done
-"$KCHAOS" analyse -q runs/homework >/dev/null
+unpack homework-example runs/homework
+unpack homework-document runs/busy
+unpack minority-outage-document runs/minority-outage
+passes() { "$KCHAOS" analyse -q "$1" >/dev/null; }
+check "the run of the examples passes" passes runs/homework
 
 for limit in homework:1800 minority-outage:600; do
 	name=${limit%:*}
@@ -23,6 +26,14 @@ done
 check "each question of the assignment has its answer" hand_in homework homework.en.md runs/homework
 check "quoted lines are those of the logs" hand_in quotes homework.en.md runs/homework
 
+has_one_length() {
+	"$KCHAOS" report "runs/$1" --format md >lengths.md && "$KCHAOS" report "runs/$1" --format short >screen &&
+		hand_in lengths lengths.md screen
+}
+for name in homework busy minority-outage; do check "an outage of $name has one length" has_one_length $name; done
+check "small numbers are words in Russian" grep -q 'Без двух узлов из трёх' homework.ru.md
+check "the examples have at most 6600 words" test "$(cat homework.{en,ru}.md | LC_ALL=C.UTF-8 wc -w)" -le 6600
+
 has_one_numbering() {
 	grep -q '>5a<\|>5a: ' charts/homework.en.svg && ! grep -q '[0-9] — [0-9]\|>11<' charts/homework.en.svg &&
 		grep -q '\*\*phase 5a: controller stopped\*\*' <("$KCHAOS" report runs/homework --format md --verbose)
@@ -34,17 +45,18 @@ check "the picture names each size of the ISR" shows_each_isr
 # A run would take minutes: `validate` reads the same file.
 cat >bin/kchaos <<SCRIPT
 #!/bin/bash
-[ "\$1" != run ] || { echo "\$*" >"$work/ran"; cd "$top" && exec "$KCHAOS" validate "\$2"; }
+[ "\$1" != run ] || { echo "\$*" >"$work/ran"; exec "$KCHAOS" validate "\$2"; }
 exec "$KCHAOS" "\$@"
 SCRIPT
 chmod +x bin/kchaos
+"$KCHAOS" init --template homework >/dev/null 2>&1
 commands_work() {
 	local seed
 	seed=$(python3 -c 'import json; print(json.load(open("runs/homework/run.json"))["plan"]["seed"])')
 	cp -R runs/homework "runs/it's mine"
 	"$KCHAOS" report "runs/it's mine" --format md | grep '^kchaos \(run\|report\) ' >commands &&
 		PATH=$work/bin:$PATH bash -e commands >/dev/null &&
-		[ "$(cat ran)" = "run scenarios/homework.yaml --seed $seed" ] && grep -q '^## Chronology' details.md
+		[ "$(cat ran)" = "run homework.yaml --seed $seed" ] && grep -q '^## Chronology' details.md
 }
 check "its commands work when they are pasted" commands_work
 
@@ -62,4 +74,5 @@ for lang in en ru; do
 	fi
 	check "docs/examples has homework.$lang; else look, then KCHAOS_ACCEPT=1 tests/replay/hand_in.sh" \
 		diff "$top/docs/examples/homework.$lang.md" "homework.$lang.md"
+	check "its verdict is a pass" grep -qE '^\*\*(Verdict: pass|Итог: пройдено)\*\*' "$top/docs/examples/homework.$lang.md"
 done

@@ -97,6 +97,7 @@ static void errors_say_none(struct writer *w, const struct answer_query *q)
 	struct error_share all[ERRORS_MOST];
 	struct names who = {0};
 	uint64_t late = 0;
+	bool has_resumed = true;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		struct scheduled_load load;
@@ -106,12 +107,15 @@ static void errors_say_none(struct writer *w, const struct answer_query *q)
 		load = answer_load_sum(w, q, i);
 		if (load.due)
 			names_add(w, &who, w_client(w, i));
-		if (w->plan->workloads[i].kind == WORKLOAD_PRODUCE)
-			late += load.late;
+		if (w->plan->workloads[i].kind != WORKLOAD_PRODUCE || !load.late)
+			continue;
+		late += load.late;
+		has_resumed &= availability_at_end(w->f, i, q->s) == AVAILABILITY_SERVED;
 	}
 	if (who.len)
 		w_say(w, late ? MSG_R_RETRIED : MSG_R_NO_ERRORS,
-		      VALUES(w_names(w, &who), w_number(w, late)));
+		      VALUES(w_names(w, &who), w_number(w, late),
+			     has_resumed ? w_text(w, MSG_R_UNTIL_RESUMED, NULL) : ""));
 }
 
 /* Only writes with acks=all are refused for a small ISR. */

@@ -21,6 +21,18 @@ static struct period period_at_end(const struct findings *f, size_t workload,
 	return last;
 }
 
+/* Has a consumer had nothing to read for no longer than a pause between two records? */
+static bool period_is_pause_so_far(const struct findings *f, size_t workload,
+				   struct period p, int64_t until_ns)
+{
+	struct setbacks seen = {0};
+
+	if (p.state != AVAILABILITY_NOTHING_TO_READ)
+		return false;
+	setbacks_add(&seen, f, workload, (struct span){p.from_ns, until_ns});
+	return !span_ns(seen.nothing_to_read);
+}
+
 /* `s` without the outage at its end that availability_within() counts to what follows. */
 static struct span span_without_next_outage(const struct findings *f, size_t workload,
 					    struct span s)
@@ -28,6 +40,10 @@ static struct span span_without_next_outage(const struct findings *f, size_t wor
 	struct period last = period_at_end(f, workload, s);
 	struct availability_sum with, without;
 
+	if (last.from_ns > s.from_ns &&
+	    period_is_pause_so_far(f, workload, last, s.to_ns))
+		return span_without_next_outage(f, workload,
+						(struct span){s.from_ns, last.from_ns});
 	if (!availability_is_out(last.state) || last.from_ns <= s.from_ns)
 		return s;
 	with = availability_within(f, workload, s);
@@ -56,6 +72,8 @@ struct course {
 	int64_t length_ns, bar_ns;
 	/* Other partitions were served for a part of that outage; for most of it. */
 	bool is_uneven, is_partial;
+	/* Length and extent are upper bounds. */
+	bool is_vague;
 	/* Of that outage, or of the time without anything to read. */
 	struct span extent;
 	const char *why;
@@ -168,20 +186,38 @@ static void course_take_longest(struct course *c, const struct findings *f, stru
 	}
 }
 
-/* When did a consumer cease to get records, if it had none to read until its outage? Then nobody
- * saw the start of the outage. NEVER: it had some. */
-static int64_t course_starved_since_ns(const struct findings *f, const struct course *c)
+/* Had a consumer nothing to read until its outage? Then nobody saw the start. */
+static bool course_start_is_unseen(const struct findings *f, const struct course *c)
 {
 	struct span before = {f->begin_ns, c->extent.from_ns};
-	struct period p = period_at_end(f, c->workload, before);
 
-	return p.state == AVAILABILITY_NOTHING_TO_READ ? p.from_ns : NEVER;
+	return period_at_end(f, c->workload, before).state ==
+	       AVAILABILITY_NOTHING_TO_READ;
+}
+
+/* As on the last screen, a vague outage is given by the most that it can have covered. */
+static void course_widen_if_vague(struct course *c)
+{
+	const struct outage *o = &c->window->outage;
+
+	c->is_vague = !o->open && length_is_vague(c->length_ns, c->bar_ns);
+	if (!c->is_vague)
+		return;
+	c->length_ns += c->bar_ns;
+	c->extent.from_ns -= outage_start_ns(o) - o->from_ns;
+	c->extent.to_ns = c->extent.from_ns + c->length_ns;
+}
+
+static const char *course_length_text(struct writer *w, const struct course *c)
+{
+	return c->is_vague ? w_text(w, MSG_R_UP_TO, VALUES(w_length(w, c->length_ns)))
+			   : w_take(w, sentence_length(c->length_ns, c->bar_ns));
 }
 
 static void course_set_outage(struct writer *w, struct course *c, struct span s,
 			      const struct setbacks *worst)
 {
-	int64_t late_ns = w->plan->workloads[c->workload].late_after_ns, starved_ns;
+	int64_t late_ns = w->plan->workloads[c->workload].late_after_ns;
 
 	c->window = worst->outage.window;
 	c->extent = worst->extent;
@@ -193,23 +229,16 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 	c->is_partial = c->is_uneven &&
 			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
 	c->length_ns = c->extent.to_ns - c->extent.from_ns;
-	starved_ns = c->is_partial || c->window->outage.open
-			     ? NEVER
-			     : course_starved_since_ns(w->f, c);
-	if (starved_ns != NEVER) {
-		c->what = MSG_R_NOTHING_TO_READ;
-		c->extent.from_ns = starved_ns;
-		c->why = w_text(w, MSG_R_FIRST_THEN,
-				VALUES(w_text(w, MSG_R_NONE_ACKED, NULL),
-				       reason_in_plain_words(w, c->window,
+	if (course_start_is_unseen(w->f, c))
+		c->why = w_text(w, MSG_R_START_UNSEEN,
+				VALUES(reason_in_plain_words(w, c->window,
 							     c->window->why.reason)));
-		return;
-	}
 	if (c->extent.from_ns + late_ns < s.from_ns && c->extent.to_ns <= s.to_ns &&
 	    !c->window->outage.open)
 		c->what = MSG_R_RESUMED;
 	else
 		c->what = outage_effect(c->window, c->is_partial);
+	course_widen_if_vague(c);
 }
 
 static struct course course_of(struct writer *w, const struct answer_query *q, size_t i)
@@ -250,8 +279,7 @@ static bool course_is_open(const struct course *c)
 /* Is its sentence of the form "could not ... for ..."? */
 static bool course_is_told_as_outage(const struct course *c)
 {
-	return c->window && c->what != MSG_COUNT && c->what != MSG_R_RESUMED &&
-	       c->what != MSG_R_NOTHING_TO_READ;
+	return c->window && c->what != MSG_COUNT && c->what != MSG_R_RESUMED;
 }
 
 /* Outages with one reason share a sentence, whatever each workload could not do. */
@@ -269,8 +297,7 @@ static bool courses_match(const struct course *a, const struct course *b)
 struct course_group {
 	/* With the effect that they have in common. */
 	struct course longest;
-	/* All their outages lie in it. */
-	struct span extent;
+	int64_t last_end_ns;
 	struct ids workloads;
 	/* Their names, with a remark where only some partitions were out. */
 	struct names remarked;
@@ -288,19 +315,16 @@ static void course_group_add(struct writer *w, struct course_group *g,
 	if (c->length_ns > g->longest.length_ns)
 		g->longest = *c;
 	g->longest.what = what;
-	if (c->extent.from_ns < g->extent.from_ns)
-		g->extent.from_ns = c->extent.from_ns;
-	if (c->extent.to_ns > g->extent.to_ns)
-		g->extent.to_ns = c->extent.to_ns;
+	if (c->extent.to_ns > g->last_end_ns)
+		g->last_end_ns = c->extent.to_ns;
 }
 
 static const char *course_group_length(struct writer *w, const struct course_group *g)
 {
 	const struct course *c = &g->longest;
-	bool is_vague = length_is_vague(c->length_ns, c->bar_ns);
-	const char *length = w_length(w, c->length_ns + (is_vague ? c->bar_ns : 0));
+	const char *length = w_length(w, c->length_ns);
 
-	return is_vague || c->is_uneven || g->workloads.len > 1
+	return c->is_vague || c->is_uneven || g->workloads.len > 1
 		       ? w_text(w, MSG_R_UP_TO, VALUES(length))
 		       : length;
 }
@@ -309,7 +333,7 @@ static void course_group_say(struct writer *w, const struct course_group *g)
 {
 	const struct course *c = &g->longest;
 	const char *n = w_form(g->workloads.len), *effect;
-	const char *from = w_when(w, g->extent.from_ns), *to = w_when(w, g->extent.to_ns);
+	const char *from = w_when(w, c->extent.from_ns), *to = w_when(w, c->extent.to_ns);
 	const char *subject = c->what == MSG_R_NO_ANSWERS
 				      ? w_text(w, MSG_WHO_CLIENTS,
 					       VALUES(w_names(w, &g->remarked), n))
@@ -317,7 +341,8 @@ static void course_group_say(struct writer *w, const struct course_group *g)
 
 	if (c->what == MSG_R_RESUMED) {
 		w_say(w, c->what,
-		      VALUES(subject, n, to, course_group_length(w, g), c->why));
+		      VALUES(subject, n, w_when(w, g->last_end_ns),
+			     course_group_length(w, g), c->why));
 		return;
 	}
 	effect = w_text(w, c->what, VALUES(subject, n, from, to, c->why));
@@ -341,7 +366,7 @@ static const char *course_key(struct writer *w, const struct course *c)
 static void courses_say_first(struct writer *w, struct course *all, size_t len)
 {
 	const struct course first = all[0];
-	struct course_group g = {.longest = first, .extent = first.extent};
+	struct course_group g = {.longest = first, .last_end_ns = first.extent.to_ns};
 
 	for (struct course *c = all; c < all + len; c++)
 		if (courses_match(&first, c)) {
@@ -367,9 +392,7 @@ static void courses_write_table(struct writer *w, const struct answer_query *q,
 				      w_out_of(w, load.served, load.due),
 				      w_number(w, load.late),
 				      w_number(w, load.rejected + load.unknown),
-				      c->window ? w_take(w, sentence_length(c->length_ns,
-									    c->bar_ns))
-						: "—"));
+				      c->window ? course_length_text(w, c) : "—"));
 	}
 }
 
@@ -425,8 +448,7 @@ void answer_longest_outage(struct writer *w, const struct answer_query *q,
 
 	if (c.window && !w_first_time(w, course_key(w, &c))) {
 		w_say(w, MSG_C_LONGEST_TOLD,
-		      VALUES(w_client(w, workload),
-			     w_take(w, sentence_length(c.length_ns, c.bar_ns))));
+		      VALUES(w_client(w, workload), course_length_text(w, &c)));
 		return;
 	}
 	w_say(w, MSG_C_LONGEST, NULL);

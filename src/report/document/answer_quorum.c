@@ -22,19 +22,27 @@ static const char *controller_name(struct writer *w, const struct controller_spa
 		      VALUES(w_node_name(w, c->node), w_keepf(w, "%d", c->epoch)));
 }
 
-/* "": a majority may have been running. */
-static const char *quorum_shortage(struct writer *w, int64_t at_ns)
+size_t voters_running_before(const struct findings *f, int64_t at_ns)
 {
-	const struct topology *t = &w->f->run->header.topology;
-	const struct voters_step *q = changes_voters_at(&w->f->changes, at_ns);
-	size_t voters = q->voters.len, running = 0;
+	const struct topology *t = &f->run->header.topology;
+	const struct voters_step *q = changes_voters_at(&f->changes, at_ns);
+	size_t running = 0;
 
 	for (size_t i = 0; i < t->len; i++) {
-		enum node_state state = node_state_before(w->f, i, at_ns);
+		enum node_state state = node_state_before(f, i, at_ns);
 
 		running += voters_step_can_vote(q, t->nodes[i].id) &&
 			   state != NODE_STOPPED && state != NODE_PAUSED;
 	}
+	return running;
+}
+
+/* "": a majority may have been running. */
+static const char *quorum_shortage(struct writer *w, int64_t at_ns)
+{
+	size_t voters = changes_voters_at(&w->f->changes, at_ns)->voters.len;
+	size_t running = voters_running_before(w->f, at_ns);
+
 	if (running >= quorum_majority(voters))
 		return "";
 	return w_text(w, MSG_R_FEW_VOTERS,

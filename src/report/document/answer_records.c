@@ -84,8 +84,8 @@ static enum verdict replicas_verdict(const struct replicas_finding *r)
 				      : VERDICT_INCONCLUSIVE;
 }
 
-static bool question_means_subject(const struct writer *w, const struct answer_query *q,
-				   const struct subject *s)
+bool question_means_subject(const struct writer *w, const struct answer_query *q,
+			    const struct subject *s)
 {
 	if (s->source == SOURCE_CAPTURE)
 		return question_means_capture(w, q);

@@ -76,7 +76,7 @@ static void settings_say_tolerance(struct writer *w)
 	size_t list_at = w->tree->len,
 	       voters = topology_voters(&w->f->run->header.topology);
 
-	w_say(w, MSG_R_QUORUM_NEEDS,
+	w_say(w, quorum_minority(voters) ? MSG_R_QUORUM_NEEDS : MSG_R_QUORUM_NEEDS_ALL,
 	      VALUES(w_number(w, quorum_majority(voters)), w_number(w, voters),
 		     w_number(w, quorum_minority(voters))));
 	for (size_t i = 0; i < w->plan->n_workloads; i++)

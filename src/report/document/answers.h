@@ -64,6 +64,8 @@ size_t answer_collect_errors(const struct writer *w, const struct answer_query *
 
 /* answer_quorum.c */
 answer_fn answer_controller;
+/* How many voters were neither stopped nor paused. */
+size_t voters_running_before(const struct findings *f, int64_t at_ns);
 /* Who was the active controller at the end of `s`; NULL: it was not observed. */
 const struct controller_span *controller_at_end(const struct findings *f, struct span s);
 
@@ -91,6 +93,8 @@ const char *property_meaning_text(struct writer *w, const struct workload_plan *
 
 /* answer_records.c */
 answer_fn answer_reconciliation, answer_replicas, answer_expectations;
+bool question_means_subject(const struct writer *w, const struct answer_query *q,
+			    const struct subject *s);
 /* What is to be said of the records of one producer; with `all`, also what is not wrong. */
 struct sentences story_reconciliation(const struct findings *f, const struct subject *s,
 				      bool all);
@@ -98,6 +102,9 @@ struct sentences story_reconciliation(const struct findings *f, const struct sub
  * nothing is lost, duplicated or reordered. */
 enum verdict records_verdict(const struct writer *w, const struct answer_query *q,
 			     bool strict);
+
+/* lessons_nodes.c: what worked with how many nodes down, and why. */
+void lessons_of_nodes_down(struct writer *w);
 
 /* yes_no.c: "**Yes.**" or the like, by the question's `yes_if`; nothing without one. */
 void answer_yes_or_no(struct writer *w, const struct answer_query *q);

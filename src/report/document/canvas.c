@@ -130,6 +130,11 @@ bool canvas_label(const struct canvas *c, double from_s, double to_s, double y,
 	return true;
 }
 
+bool canvas_shows_action(const struct findings *f, const struct action_finding *a)
+{
+	return !a->failed && timeline_shows_action(f, (size_t)(a - f->actions));
+}
+
 void canvas_backdrop(const struct canvas *c)
 {
 	const struct findings *f = c->w->f;
@@ -149,8 +154,7 @@ void canvas_backdrop(const struct canvas *c)
 	for (size_t i = 0; i < f->n_actions; i++) {
 		double s = canvas_seconds(c, f->actions[i].requested_ns);
 
-		if (!f->actions[i].failed && f->actions[i].nodes.len &&
-		    f->actions[i].requested_ns != NEVER)
+		if (canvas_shows_action(f, &f->actions[i]))
 			canvas_write(
 				c,
 				"set arrow from first %.6f, graph 0 to first %.6f, graph 1 nohead "

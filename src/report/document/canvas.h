@@ -73,6 +73,7 @@ bool canvas_label(const struct canvas *c, double from_s, double to_s, double y,
 
 /* Phases shaded, actions as lines: behind each panel. */
 void canvas_backdrop(const struct canvas *c);
+bool canvas_shows_action(const struct findings *f, const struct action_finding *a);
 
 /* chart_lanes.c, chart_curves.c: heights, and the panels themselves. */
 const char *lane_ink(enum bar_look look);

@@ -78,10 +78,8 @@ static void chart_draw_title(struct canvas *c)
 	c->top += TITLE;
 }
 
-static int legend_item(const struct canvas *c, int x, const char *ink, enum msg_id word)
+static int legend_item(const struct canvas *c, int x, const char *ink, const char *text)
 {
-	const char *text = w_text(c->w, word, NULL);
-
 	canvas_write(
 		c,
 		"set object rect from screen %.6f, screen %.6f to screen %.6f, screen %.6f "
@@ -108,8 +106,21 @@ static void chart_draw_keys(struct canvas *c, enum msg_id rows, const struct leg
 		"set label %s at screen %.6f, screen %.6f left noenhanced font ',10'\n",
 		w_text(c->w, rows, NULL), 16.0 / (double)CHART_WIDTH,
 		canvas_screen_y(c, c->top + 9));
-	for (size_t i = 0; i < l->len; i++)
-		x = legend_item(c, x, lane_ink(l->key[i].look), l->key[i].state);
+	for (size_t i = 0; i < l->len; i++) {
+		const char *ink = lane_ink(l->key[i].look);
+		struct names states = {0};
+		size_t last = i;
+
+		/* Some looks share a colour. */
+		for (size_t k = 0; k < l->len; k++)
+			if (strcmp(lane_ink(l->key[k].look), ink) == 0) {
+				names_add(c->w, &states,
+					  w_text(c->w, l->key[k].state, NULL));
+				last = k;
+			}
+		if (last == i)
+			x = legend_item(c, x, ink, w_names_with(c->w, &states, ", "));
+	}
 	c->top += LEGEND / 3;
 }
 

@@ -32,7 +32,7 @@ static const struct {
 };
 
 /* Above the rows: the phases, and the actions. */
-enum { ACTION_LANES = 3, HEAD_LANES = 1 + ACTION_LANES };
+enum { ACTION_LANES = 4, HEAD_LANES = 1 + ACTION_LANES };
 
 static const enum row_kind lane_kinds[] = {ROW_NODE, ROW_CONTROLLER, ROW_WORKLOAD,
 					   ROW_YOURS, ROW_ISR};
@@ -102,7 +102,7 @@ static size_t action_row_for(const double ends_s[ACTION_LANES], double from_s)
 	return best;
 }
 
-/* Those that affected nodes: beside their line, or as far right as there is room.
+/* Beside their line, or as far right as there is room.
  * One that would cover another is left to the table of phases. */
 static void chart_draw_actions(const struct canvas *c)
 {
@@ -118,7 +118,7 @@ static void chart_draw_actions(const struct canvas *c)
 		double from_s, width_s;
 		size_t row;
 
-		if (a->failed || !a->nodes.len || a->requested_ns == NEVER)
+		if (!canvas_shows_action(c->w->f, a))
 			continue;
 		m = sentence_action_done(c->w->f, a);
 		text = w_keepf(c->w, "%s", message_in(&m, c->w->lang));
@@ -254,7 +254,7 @@ void draw_lanes(struct canvas *c)
 	int height = lanes_height(c->w);
 	size_t lane = HEAD_LANES;
 
-	canvas_panel(c, height, false);
+	canvas_panel(c, height, curves_height(c->w) == 0);
 	canvas_backdrop(c);
 	chart_draw_phases(c);
 	chart_draw_actions(c);

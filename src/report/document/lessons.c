@@ -58,22 +58,26 @@ static bool scenario_asks_for_errors(const struct writer *w, size_t workload)
 	return false;
 }
 
-/* kchaos' producers wait out an outage; the script of an assignment does not. */
+/* kchaos' producers wait out an outage; the script of an assignment does not. Only an outage of all
+ * partitions is sure to hit it. */
 static void lesson_of_script(struct writer *w)
 {
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		const struct workload_plan *p = &w->plan->workloads[i];
-		struct longest outage;
+		struct setbacks worst;
 
 		if (p->kind != WORKLOAD_PRODUCE || !w->f->workloads[i].run.late ||
 		    !scenario_asks_for_errors(w, i))
 			continue;
-		outage = setbacks_of_run(w->f, i).outage;
-		if (!outage.window || outage.ns - outage.bar_ns <= p->late_after_ns)
+		worst = setbacks_of_run(w->f, i);
+		if (!worst.outage.window ||
+		    window_total_ns(w->f, worst.outage.window, worst.extent) -
+				    worst.outage.bar_ns <=
+			    p->late_after_ns)
 			continue;
 		w_item(w, MSG_C_SCRIPT,
 		       VALUES(w_client(w, i), w_length(w, p->late_after_ns),
-			      outage.window->why.reason == REASON_BELOW_MIN_ISR
+			      worst.outage.window->why.reason == REASON_BELOW_MIN_ISR
 				      ? w_text(w, MSG_C_SCRIPT_REFUSED, NULL)
 				      : ""));
 		return;

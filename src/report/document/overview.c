@@ -139,7 +139,10 @@ static const char *workload_text(struct writer *w, const struct workload_plan *p
 		return producer_text(w, p);
 	if (p->kind == WORKLOAD_CONSUME)
 		return w_text(
-			w, p->group ? MSG_DOES_READ_IN_GROUP : MSG_DOES_READ,
+			w,
+			!p->group         ? MSG_DOES_READ
+			: p->members == 1 ? MSG_DOES_READ_ALONE
+					  : MSG_DOES_READ_IN_GROUP,
 			VALUES(w_quote(w, p->topic), w_number(w, (uint64_t)p->members)));
 	return w_text(w, requests[p->ask], NULL);
 }
@@ -215,9 +218,9 @@ const char *phase_actions_text(struct writer *w, size_t phase)
 	return all.len ? w_names_with(w, &all, "; ") : NULL;
 }
 
-/* Those in one state; of an outage with its time in the phase. */
+/* Those in one state; `with_time`: with the part of an outage that lies in the phase. */
 static struct names workloads_in_state(struct writer *w, size_t phase,
-				       enum availability state)
+				       enum availability state, bool with_time)
 {
 	struct names who = {0};
 
@@ -227,9 +230,10 @@ static struct names workloads_in_state(struct writer *w, size_t phase,
 
 		if (sum.state == state && !w->f->workloads[i].perf)
 			names_add(w, &who,
-				  out_ns ? w_keepf(w, "%s (%s)", w_client(w, i),
-						   w_length(w, out_ns))
-					 : w_client(w, i));
+				  out_ns && with_time
+					  ? w_keepf(w, "%s (%s)", w_client(w, i),
+						    w_length(w, out_ns))
+					  : w_client(w, i));
 	}
 	return who;
 }
@@ -259,17 +263,17 @@ static void phase_add_stalls(struct writer *w, size_t phase, struct names *all)
 					w_names_with(w, &who, ", "))));
 }
 
-const char *phase_states_text(struct writer *w, size_t phase, bool with_served)
+const char *phase_states_text(struct writer *w, size_t phase, bool is_detailed)
 {
 	struct names all = {0};
 	bool any_served = false;
 
 	for (unsigned s = AVAILABILITY_COUNT; s-- > 0;) {
 		enum availability state = (enum availability)s;
-		struct names who = workloads_in_state(w, phase, state);
+		struct names who = workloads_in_state(w, phase, state, is_detailed);
 
 		any_served |= who.len && state == AVAILABILITY_SERVED;
-		if (who.len && (with_served || state != AVAILABILITY_SERVED))
+		if (who.len && (is_detailed || state != AVAILABILITY_SERVED))
 			names_add(w, &all,
 				  w_text(w, MSG_P_OF,
 					 VALUES(w_text(w, availability_name(state), NULL),

@@ -20,7 +20,7 @@ void write_course(struct writer *w);
 /* "kafka1 stopped"; NULL: nothing was done in the phase. */
 const char *phase_actions_text(struct writer *w, size_t phase);
 /* "unavailable: `events` (15.00 s); nothing to read: `reader`", by availability_in_phase(). */
-const char *phase_states_text(struct writer *w, size_t phase, bool with_served);
+const char *phase_states_text(struct writer *w, size_t phase, bool is_detailed);
 
 /* questions.c */
 void write_questions(struct writer *w);

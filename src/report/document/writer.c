@@ -3,6 +3,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "messages/recorded.h"
+#include "report/render/phase_title.h"
 
 #include <inttypes.h>
 
@@ -256,41 +257,18 @@ const char *w_phase_name(struct writer *w, size_t phase)
 	return w_name(w, phase_name_in(&w->plan->phases[phase], w->lang));
 }
 
-/* Of "5a: controller stopped" or "2. load": 2 and 1. 0: the name does not begin with a number. */
-static size_t own_number_length(const char *name)
-{
-	size_t len = strspn(name, "0123456789");
-
-	if (len)
-		len += strcspn(name + len, " :)");
-	if (len && name[len - 1] == '.')
-		return len - 1;
-	return name[len] == ':' || name[len] == ')' ? len : 0;
-}
-
-/* Phases without a number of their own among those that have one are not counted. */
-static bool phases_have_own_numbers(const struct writer *w)
-{
-	for (size_t i = 0; i < w->plan->n_phases; i++)
-		if (own_number_length(phase_name_in(&w->plan->phases[i], w->lang)))
-			return true;
-	return false;
-}
-
 const char *w_phase_number(struct writer *w, size_t phase)
 {
-	const char *name = phase_name_in(&w->plan->phases[phase], w->lang);
-
-	return phases_have_own_numbers(w)
-		       ? w_keepf(w, "%.*s", (int)own_number_length(name), name)
-		       : w_number(w, phase + 1);
+	return w_keep(w, phase_number_text(w->plan, phase, w->lang));
 }
 
 const char *w_phase_title(struct writer *w, size_t phase)
 {
 	const char *name = phase_name_in(&w->plan->phases[phase], w->lang);
 
-	return phases_have_own_numbers(w) ? name : w_keepf(w, "%zu. %s", phase + 1, name);
+	return phases_have_own_numbers(w->plan, w->lang)
+		       ? name
+		       : w_keepf(w, "%zu. %s", phase + 1, name);
 }
 
 /* The list moves whenever its length is a power of two; the writer frees all its places. */

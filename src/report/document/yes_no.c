@@ -44,6 +44,24 @@ static enum msg_id word_if_served(const struct writer *w, const struct answer_qu
 	return paused ? MSG_ANSWER_AFTER_PAUSE : MSG_ANSWER_YES;
 }
 
+/* A bare yes would be read as a loss. */
+static enum msg_id word_if_defects(const struct writer *w, const struct answer_query *q)
+{
+	enum msg_id word = word_of_verdict(records_verdict(w, q, true), false);
+
+	if (word != MSG_ANSWER_YES || records_verdict(w, q, false) != VERDICT_PASS)
+		return word;
+	for (struct subject s = {0}; subject_next(w->f, &s);) {
+		if (!question_means_subject(w, q, &s))
+			continue;
+		if (s.tally.duplicated)
+			return MSG_ANSWER_ONLY_DUPLICATED;
+		if (s.tally.reordered)
+			word = MSG_ANSWER_ONLY_REORDERED;
+	}
+	return word;
+}
+
 static enum verdict quorum_at_end(const struct writer *w, const struct answer_query *q)
 {
 	const struct controller_span *active = controller_at_end(w->f, q->s);
@@ -63,7 +81,7 @@ void answer_yes_or_no(struct writer *w, const struct answer_query *q)
 	else if (strcmp(condition, "intact") == 0)
 		w_say(w, word_of_verdict(records_verdict(w, q, false), true), NULL);
 	else if (strcmp(condition, "defects") == 0)
-		w_say(w, word_of_verdict(records_verdict(w, q, true), false), NULL);
+		w_say(w, word_if_defects(w, q), NULL);
 	else if (!is_of_quorum && strcmp(condition, "healthy") != 0)
 		return;
 	else if (!phases_have_ended(w, q))

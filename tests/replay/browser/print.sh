@@ -1,5 +1,5 @@
 #!/bin/bash
-# The document of the kept runs NAME-document on paper, and as .docx by the line in docs/guides/write-up.md.
+# The document of two kept runs on paper, and as .docx by the line in docs/guides/write-up.md.
 # SHOTS=DIR keeps the PDF files.
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/../kept_lib.sh"
@@ -7,7 +7,8 @@
 browser=$(command -v chromium || command -v chromium-browser || command -v google-chrome)
 
 cd "$work" || exit 3
-for name in homework minority-outage; do unpack "$name-document" "$name"; done
+unpack homework-example homework
+unpack minority-outage-document minority-outage
 
 # prints RUN LANG MOST_PAGES : from a folder with nothing but the HTML file
 prints() {

@@ -5,6 +5,7 @@
     russian MD RUN          no English but names of the run, settings and quoted lines
     quotes MD RUN           quoted lines are in the logs, as often as the document says
     homework MD RUN         its answers have the values of results.json
+    lengths MD SCREEN       an outage is as long in its sentence as between its times, in its table and on the screen
     same HTML HTML          two renderings have the same elements and words
 """
 import json
@@ -17,7 +18,7 @@ from pathlib import Path
 FENCE = re.compile(r"^```\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 STANCE = re.compile(r"^\*\*[^*]+\*\* ")
 # Names of products, settings and codes, and the scenario's words for an operation and an action.
-KEPT_IN_RUSSIAN = re.compile(r"Kafka|kchaos|ISR|UTC|acks|all|\w+(\.\w+)+|p\d\d|K\d\d\d|_\.\.\._|produce|stop")
+KEPT_IN_RUSSIAN = re.compile(r"Kafka|kafka-python|Java-клиент|kchaos|ISR|UTC|acks|all|\w+(\.\w+)+|p\d\d|K\d\d\d|_\.\.\._|produce|stop")
 
 
 def read(path: str) -> str:
@@ -79,8 +80,8 @@ def quotes(md: str, run: str) -> Iterator[str]:
 def homework(md: str, run: str) -> Iterator[str]:
     results = json.loads(read(f"{run}/results.json"))
     workloads = {workload["name"]: workload for workload in results["workloads"]}
-    rate = f"{workloads['perf']['bulk']['per_s']:.0f}"
-    outage = f"{workloads['events']['run']['longest_outage_ns'] / 1e9:.2f} s"
+    rate = f"{workloads['perf-test']['bulk']['per_s']:.0f}"
+    outage = f"{workloads['event-writer']['run']['longest_outage_ns'] / 1e9:.2f} s"
     found = answers(md)
     for name, wanted in {
         "2": ["The active controller was kafka", "All 57 replicas were in sync.", "LeaderId:", "`__consumer_offsets`"],
@@ -88,14 +89,14 @@ def homework(md: str, run: str) -> Iterator[str]:
         "3.2": ["stored on 3 brokers", "The ISR lists the replicas"],
         "3.3": ["2 of the 3 voters, so 1 may fail"],
         "4.1": [f"on average {rate} a second", "the client's own queue"],
-        "4.2": ["With `linger.ms=50`, the client waits", "With `batch.size=16384`, a batch"],
+        "4.2": ["With `linger.ms=50`, the client waits", "With `batch.size=16384`, Kafka's Java client"],
         "4.3": ["**Yes.**", "All 27 replicas of the scenario's topics are identical"],
-        "5a.1": ["**Yes"],
+        "5a.1": ["**Yes.**", "without interruption"],
         "5a.2": ["the active controller", "shrank from 3 to 2 replicas"],
-        "5b.1": ["**No.**", f"`events` was unable to write for {outage}", "`NotEnoughReplicasException`"],
+        "5b.1": ["**No.**", f"`event-writer` was unable to write for {outage}", "`NotEnoughReplicasException`"],
         "5b.2": ["**No.**", "an election needs 2 of 3 voters, and 1 was running"],
         "5b.3": ["NotEnoughReplicasException: ", "could not connect to a node"],
-        "5b.4": ["`reader` was without records", "`lister` was still answered", "there was no active controller"],
+        "5b.4": ["`event-reader` was without records", "`topic-lister` was still answered", "there was no active controller"],
         "5c.1": ["**Yes, after a pause.**", f"after an outage of {outage}", "The last `NotEnoughReplicasException`"],
         "5c.2": ["**Yes.**", "became the active controller"],
         "5d.1": ["**Yes.**", "The leadership is uneven"],
@@ -104,6 +105,36 @@ def homework(md: str, run: str) -> Iterator[str]:
         yield from (f"{name} lacks: {words}" for words in wanted if words not in found.get(name, ""))
     if "without interruption" in found["5b.4"]:
         yield "5b.4 calls a client uninterrupted"
+    conclusions = read(md).partition("## Conclusions")[2]
+    for pattern in (r"one of three nodes down .*writing worked.*kept its majority.*two in-sync replicas, enough",
+                    r"two of three nodes down .*writing stopped.*lost its majority.*one in-sync replica, too few",
+                    r"inferred, not measured.*`KafkaTimeoutError`", "No acknowledged record was lost"):
+        if not re.search(pattern, conclusions):
+            yield f"the conclusions lack: {pattern}"
+
+
+def seconds(length: str) -> float:
+    number, unit = length.split()
+    return float(number) / (1000 if unit == "ms" else 1)
+
+
+def lengths(md: str, screen: str) -> Iterator[str]:
+    longest: dict[str, str] = {}
+    n_told = 0
+    for answer in read(md).partition("## Conclusions")[0].split("\n### "):
+        table = dict(re.findall(r"^\| `(\S+)` \| \d+ of .*\| (?:up to )?([\d.]+ m?s)[^|]*\|$", answer, re.MULTILINE))
+        for length, start, end in re.findall(r"for (?:up to )?([\d.]+ m?s), from (\S+ s) to (\S+ s)", answer):
+            n_told += 1
+            # Each of the three is rounded to 10 ms.
+            if abs(seconds(end) - seconds(start) - seconds(length)) > 0.015 or length not in table.values():
+                yield f"{length} from {start} to {end}; the table has {table}"
+        for name, length in table.items():
+            longest[name] = max(length, longest.get(name, length), key=seconds)
+    if not n_told:
+        yield "no outage is described"
+    for name, length in longest.items():
+        if not re.search(rf"^{name} .*[ ≤]{length}", read(screen), re.MULTILINE):
+            yield f"the screen lacks {length} for {name}"
 
 
 class Outline(HTMLParser):
@@ -132,7 +163,7 @@ def same(one: str, other: str) -> Iterator[str]:
 
 
 if __name__ == "__main__":
-    checks = {check.__name__: check for check in (words, sentences, russian, quotes, homework, same)}
+    checks = {check.__name__: check for check in (words, sentences, russian, quotes, homework, lengths, same)}
     problems = list(checks[sys.argv[1]](*sys.argv[2:]))
     for problem in problems:
         print(f"# {problem}")

@@ -67,7 +67,9 @@ START_TEST(an_outage_is_one_sentence_with_its_reason)
 		"What?\n\n**Yes, after a pause.** The producer `checkout` was unable to write to some partitions for up to 3.80 s, from +20.30 s to +24.10 s: at first the partition had no running leader; then the cluster was ready, but the client had yet to notice it and retry.\n\n");
 	check_says(
 		LANG_RU,
-		"**Да, после перерыва.** Продюсер `checkout` не мог писать в часть партиций до 3,80 с подряд (от +20,30 с до +24,10 с): ");
+		"**Да, после перерыва.** Продюсер `checkout` не мог писать в часть партиций: сначала ");
+	check_says(LANG_RU,
+		   "; простой длился не дольше 3,80 с (от +20,30 с до +24,10 с).");
 }
 END_TEST
 
@@ -131,7 +133,7 @@ static const struct {
 	{3, 0, 0, "**No.** checkout: 3 of 15988 acknowledged records were lost.",
 	 "**Yes.** checkout: 3"},
 	{0, 2, 0, "**Yes.** checkout: none of the 15988",
-	 "**Yes.** checkout: none of the 15988"},
+	 "**No loss, but duplicates.** checkout: none of the 15988"},
 	{0, 0, 7, "**Not known.** checkout: of 15988",
 	 "**Not known.** checkout: of 15988"},
 };

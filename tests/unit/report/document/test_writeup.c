@@ -308,9 +308,9 @@ START_TEST(nobody_changed_the_controller)
 	k.f.controller_changes = 1;
 	check_says(LANG_EN, "The active controller changed 1 time.");
 	k.f.controller_changes = 2;
-	check_says(LANG_RU, "Активный контроллер сменился 2 раза.");
+	check_says(LANG_RU, "Активный контроллер сменился два раза.");
 	k.f.controller_changes = 5;
-	check_says(LANG_RU, "Активный контроллер сменился 5 раз.");
+	check_says(LANG_RU, "Активный контроллер сменился пять раз.");
 }
 END_TEST
 

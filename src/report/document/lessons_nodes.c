@@ -1,0 +1,170 @@
+/* lessons_nodes.c - conclusions: what worked with how many nodes down, and why. */
+#include "report/document/answers.h"
+
+enum { LOSSES_OF_NODES_TOLD = 6 };
+
+static struct ids nodes_down_after(const struct writer *w, size_t phase)
+{
+	const struct topology *t = &w->f->run->header.topology;
+	struct ids down = {0};
+
+	for (size_t i = 0;
+	     phase < w->plan->n_phases && w->f->phases[phase].begun && i < t->len; i++)
+		if (node_state_before(w->f, i, w->f->phases[phase].end_ns) ==
+		    NODE_STOPPED)
+			ids_add(&down, t->nodes[i].id);
+	return down;
+}
+
+/* Since when exactly these nodes were stopped. */
+static int64_t nodes_down_since_ns(const struct findings *f, int64_t until_ns)
+{
+	int64_t since_ns = f->begin_ns;
+
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+		int64_t change_ns = s->to_ns < until_ns ? s->to_ns : s->from_ns;
+
+		if (s->state == NODE_STOPPED && change_ns < until_ns &&
+		    change_ns > since_ns)
+			since_ns = change_ns;
+	}
+	return since_ns;
+}
+
+/* "`events` was unavailable, but `lister` was available" at the end of `s`; "": nothing was measured. */
+static const char *clients_at_end_text(struct writer *w, struct span s)
+{
+	struct names out = {0}, served = {0};
+	const char *bad, *good;
+	size_t n_clients = 0;
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		enum availability state = availability_at_end(w->f, i, s);
+
+		n_clients += !w->f->workloads[i].perf;
+		if (availability_is_out(state))
+			names_add(
+				w, &out,
+				state == AVAILABILITY_PARTLY
+					? w_text(w, MSG_C_IN_PART, VALUES(w_client(w, i)))
+					: w_client(w, i));
+		else if (state == AVAILABILITY_SERVED || state == AVAILABILITY_LATE ||
+			 state == AVAILABILITY_BROKER_SILENT)
+			names_add(w, &served, w_client(w, i));
+	}
+	if (served.len > 2 && served.len == n_clients)
+		return w_text(w, MSG_C_ALL_AVAILABLE, NULL);
+	bad = w_text(w, MSG_R_STILL_OUT, VALUES(w_names(w, &out), w_form(out.len)));
+	good = w_text(w, MSG_C_DOWN_SERVED,
+		      VALUES(w_names(w, &served), w_form(served.len)));
+	if (out.len && served.len)
+		return w_text(w, MSG_C_STILL_SERVED, VALUES(bad, good));
+	return out.len ? bad : served.len ? good : "";
+}
+
+static bool is_measured_producer(const struct writer *w, size_t workload)
+{
+	return w->plan->workloads[workload].kind == WORKLOAD_PRODUCE &&
+	       workload_is_scheduled(&w->f->workloads[workload]);
+}
+
+/* "": the producers differ, or there are none. */
+static const char *writes_at_end_text(struct writer *w, struct span s)
+{
+	size_t n = 0, in_state[AVAILABILITY_COUNT] = {0};
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		if (is_measured_producer(w, i)) {
+			in_state[availability_at_end(w->f, i, s)]++;
+			n++;
+		}
+	if (n && in_state[AVAILABILITY_SERVED] == n)
+		return w_text(w, MSG_C_WRITES, NULL);
+	return n && in_state[AVAILABILITY_NONE] == n ? w_text(w, MSG_C_NO_WRITES, NULL)
+						     : "";
+}
+
+/* Only if voters were down, and their number explains what was observed. */
+static void lesson_say_quorum(struct writer *w, struct span s)
+{
+	const struct controller_span *active = controller_at_end(w->f, s);
+	size_t voters, running;
+
+	if (!active)
+		return;
+	voters = changes_voters_at(&w->f->changes, s.to_ns)->voters.len;
+	running = voters_running_before(w->f, s.to_ns);
+	if (active->node < 0 && running < quorum_majority(voters))
+		w_say(w, MSG_C_NO_MAJORITY,
+		      VALUES(w_number(w, quorum_majority(voters)), w_number(w, voters)));
+	else if (active->node >= 0 && running >= quorum_majority(voters) &&
+		 running < voters)
+		w_say(w, MSG_C_MAJORITY,
+		      VALUES(w_number(w, running), w_number(w, voters)));
+}
+
+/* False: the ISR does not explain the producer's state; without a controller it may list nodes that are down. */
+static bool lesson_say_isr_of(struct writer *w, struct span s, size_t workload)
+{
+	size_t topic = w->f->workloads[workload].topic;
+	const struct topic_plan *t = &w->plan->topics[topic];
+	const struct isr_step *isr = isr_step_at(&w->f->topics[topic], s.to_ns);
+	struct setting_value least = topic_min_isr_at(&w->f->run->settings, t->name,
+						      (size_t)t->replication, s.to_ns);
+	enum availability state = availability_at_end(w->f, workload, s);
+	bool is_enough;
+
+	if (!isr || isr->stale || !isr->min_isr || !least.source)
+		return false;
+	is_enough = isr->min_isr >= least.value;
+	if (is_enough ? state != AVAILABILITY_SERVED : !availability_is_out(state))
+		return false;
+	w_say(w, is_enough ? MSG_C_ISR_ENOUGH : MSG_C_ISR_TOO_SMALL,
+	      VALUES(w_topic(w, topic), w_number(w, isr->min_isr),
+		     w_number(w, (uint64_t)least.value)));
+	return true;
+}
+
+/* For the first producer with acks=all whose state it explains. */
+static void lesson_say_isr(struct writer *w, struct span s)
+{
+	for (size_t i = 0; controller_at_end(w->f, s) && i < w->plan->n_workloads; i++)
+		if (is_measured_producer(w, i) &&
+		    w->plan->workloads[i].acks == ACKS_ALL && lesson_say_isr_of(w, s, i))
+			return;
+}
+
+/* False: the same was seen before with as many nodes down. */
+static bool lesson_of_nodes_down(struct writer *w, const struct ids *down,
+				 int64_t until_ns)
+{
+	struct span s = {nodes_down_since_ns(w->f, until_ns), until_ns};
+	const char *clients = clients_at_end_text(w, s);
+
+	if (!*clients || !w_first_time(w, w_keepf(w, "down %zu %s", down->len, clients)))
+		return false;
+	w_say(w, MSG_C_DOWN,
+	      VALUES(w_number(w, down->len), w_number(w, w->f->run->header.topology.len),
+		     w_node_names(w, down), writes_at_end_text(w, s)));
+	lesson_say_quorum(w, s);
+	lesson_say_isr(w, s);
+	w_say(w, MSG_C_DOWN_OUT, VALUES(w_length(w, span_ns(s)), clients));
+	w_said_item(w);
+	return true;
+}
+
+/* At the end of each row of phases in which the same nodes were down. */
+void lessons_of_nodes_down(struct writer *w)
+{
+	for (size_t i = 0, n = 0; i < w->plan->n_phases && n < LOSSES_OF_NODES_TOLD;
+	     i++) {
+		struct ids down = nodes_down_after(w, i),
+			   next = nodes_down_after(w, i + 1);
+
+		if (down.len && !ids_same(&down, &next))
+			n += lesson_of_nodes_down(w, &down, w->f->phases[i].end_ns);
+		ids_release(&down);
+		ids_release(&next);
+	}
+}
