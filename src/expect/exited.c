@@ -10,8 +10,10 @@ static bool exit_is_in_scope(const struct evaluation *j, const struct exit_findi
 	return j->x->phase < 0 || (x->at_ns >= j->from_ns && x->at_ns < j->to_ns);
 }
 
-static size_t exited_count(const struct evaluation *j, struct message *observed)
+static size_t exited_count(const struct evaluation *j, struct message *observed,
+			   struct message *brief)
 {
+	const struct exit_finding *first = NULL;
 	struct message named = MESSAGE_NONE;
 	size_t n = 0;
 
@@ -20,6 +22,7 @@ static size_t exited_count(const struct evaluation *j, struct message *observed)
 
 		if (!exit_is_in_scope(j, x))
 			continue;
+		first = first ? first : x;
 		if (n++ < EXITS_NAMED)
 			message_append(&named, ", ",
 				       MESSAGE(EXIT_AT, exit_message(j->f, x),
@@ -27,6 +30,9 @@ static size_t exited_count(const struct evaluation *j, struct message *observed)
 	}
 	if (n > EXITS_NAMED)
 		named = MESSAGE(STORY_MORE, named, message_number(n - EXITS_NAMED));
+	if (n > 1)
+		*brief = MESSAGE(FAILED_EXITS, message_number(n),
+				 exit_subject(j->f, first));
 	*observed = n > 1 ? MESSAGE(EXITS_FIRST, message_number(n), named)
 		    : n   ? named
 			  : MESSAGE_PLAIN(EXITS_NONE);
@@ -63,7 +69,7 @@ static void exited_check_limit(struct evaluation *j, const char *limit, bool at_
 	struct measured_value r = {.limit = (double)evaluation_num(j, limit),
 				   .at_most = at_most};
 
-	r.value = (double)exited_count(j, &r.observed);
+	r.value = (double)exited_count(j, &r.observed, &r.brief);
 	if (!at_most || r.value <= r.limit)
 		r.caveat = j->f->exits_observed
 				   ? evaluation_scope_caveat(j)

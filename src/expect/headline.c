@@ -27,7 +27,7 @@ static const struct {
 	{"stalled", BOUND_TIME},
 	{"available", BOUND_SHARE},
 	{"rejected", BOUND_COUNT},
-	{"partitions", BOUND_STATE},
+	{"partitions", BOUND_COUNT},
 	{"quorum", BOUND_STATE},
 	{"leaders", BOUND_STATE},
 	{"isr", BOUND_STATE},

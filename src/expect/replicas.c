@@ -52,6 +52,8 @@ void evaluate_replicas(struct evaluation *j, struct message *expected)
 							     message_number(r->len)),
 					 .caveat = replicas_find_caveat(j)};
 
+	reading.brief = MESSAGE(FAILED_REPLICAS, message_number(r->differ),
+				message_number(r->len));
 	evaluation_add(j, &reading);
 	*expected = MESSAGE_PLAIN(EXPECT_REPLICAS);
 }

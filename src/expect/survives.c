@@ -19,6 +19,10 @@ void evaluate_survives(struct evaluation *j, struct message *expected)
 	*expected = MESSAGE_PLAIN(EXPECT_SURVIVES);
 	if (d->n_weaknesses) {
 		r.observed = MESSAGE(DOES_NOT_SURVIVE, cluster_design_mistakes(d));
+		r.brief = MESSAGE(FAILED_DESIGN, message_copy(&d->weaknesses[0].mistake));
+		if (d->n_weaknesses > 1)
+			r.brief = MESSAGE(STORY_MORE, r.brief,
+					  message_number(d->n_weaknesses - 1));
 	} else if (d->n_unknown) {
 		evaluation_add_caveat(j, survives_caveat(d));
 		return;

@@ -55,8 +55,8 @@
 	X(PRICE_IDEMPOTENT, "at most 5 requests in flight, and a fatal error of the producer if a broker loses its records", \
 	  "одновременно отправляется не больше 5 запросов, а если брокер потеряет записи продюсера, тот получит фатальную ошибку") \
 	/* where to look */ \
-	X(ADVICE_UNKNOWN, "`{0}`: the run shows no setting that decides this; {1}", \
-	  "`{0}`: по прогону не видно, от какой настройки это зависит; {1}") \
+	X(ADVICE_UNKNOWN, "the run shows no setting that decides `{0}`; {1}", \
+	  "по прогону не видно, от какой настройки зависит `{0}`; {1}") \
 	X(LOOK_AT_OUTAGES, "`kchaos report` lists each outage with its evidence and errors", \
 	  "`kchaos report` перечисляет все простои с наблюдениями и ошибками") \
 	X(LOOK_AT_LOAD, "report.html shows rate and latency over time, beside the faults", \

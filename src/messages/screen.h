@@ -38,6 +38,7 @@
 	X(PAGE_HOLDING, "{0} {0:expectation holds|expectations hold}", \
 	  "{0} {0:ожидание выполнено|ожидания выполнены|ожиданий выполнено}") \
 	X(PAGE_MORE_NOT_HOLDING, "{0} more that {0:does|do} not hold", "ещё не выполнено или не доказано: {0}") \
+	X(T_SERVED_NARROW, "in time", "вовремя") \
 	X(T_PREDICTED, "predicted", "прогноз")
 /* clang-format on */
 

@@ -66,18 +66,18 @@
 	X(DUPLICATED, "{0} records duplicated, of {1}", \
 	  "{0} {0:дубликат|дубликата|дубликатов} на {1} {1:запись|записи|записей}") \
 	X(EXPECT_REORDERED, "{0} records reordered{1}", "записей не по порядку: {0}{1}") \
-	X(REORDERED, "{0} records reordered, of {1}", "не по порядку {0} из {1} {1:записи|записей|записей}") \
+	X(REORDERED, "{0} of {1} records reordered", "не по порядку {0} из {1} {1:записи|записей|записей}") \
 	X(EXPECT_UNACCOUNTED, "{0} records unaccounted for{1}", "неучтённых записей: {0}{1}") \
-	X(UNACCOUNTED, "{0} records unaccounted for, of {1}", "не учтено {0} из {1} {1:записи|записей|записей}") \
+	X(UNACCOUNTED, "{0} of {1} records unaccounted for", "не учтено {0} из {1} {1:записи|записей|записей}") \
 	X(EXPECT_TORN, "{0} torn transactions{1}", "частично видимых транзакций: {0}{1}") \
-	X(TORN, "{0} torn transactions, of {1}", "частично {0:видна|видны|видно} {0} из {1} {1:транзакции|транзакций|транзакций}") \
+	X(TORN, "{0} of {1} transactions torn", "частично {0:видна|видны|видно} {0} из {1} {1:транзакции|транзакций|транзакций}") \
 	X(EXPECT_ABORTED_VISIBLE, "{0} records of aborted transactions visible{1}", \
 	  "видимых записей из отменённых транзакций: {0}{1}") \
-	X(ABORTED_VISIBLE, "{0} records of aborted transactions visible", \
+	X(ABORTED_VISIBLE, "{0} {0:record|records} of aborted transactions visible", \
 	  "{0:видна|видны|видно} {0} {0:запись|записи|записей} из отменённых транзакций") \
 	X(EXPECT_NOT_EXACTLY_ONCE, "{0} records not copied exactly once{1}", \
 	  "записей, скопированных не ровно один раз: {0}{1}") \
-	X(NOT_EXACTLY_ONCE, "{0} records not copied exactly once, of {1}", \
+	X(NOT_EXACTLY_ONCE, "{0} of {1} records not copied exactly once", \
 	  "не ровно один раз {0:скопирована|скопированы|скопировано} {0} из {1} {1:записи|записей|записей}") \
 	X(EXPECT_REPLICAS, "identical replicas", "все реплики совпадают") \
 	X(REPLICAS, "{0} of {1} replicas identical", "{0:совпадает|совпадают|совпадают} {0} из {1} {1:реплики|реплик|реплик}") \
@@ -120,7 +120,7 @@
 	X(UNVERIFIED, "the verification was incomplete, {0} acknowledged records are unverified", \
 	  "контрольное чтение было неполным, {0} {0:подтверждённая запись не проверена|подтверждённые записи не проверены|подтверждённых записей не проверено}") \
 	X(NO_TRANSACTION, "there was no transaction", "транзакций не было") \
-	X(UNVERIFIED_TRANSACTIONS, "{0} transactions could not be verified, because the verification was incomplete", \
+	X(UNVERIFIED_TRANSACTIONS, "{0} transactions could not be verified, because the topic was not read completely", \
 	  "не удалось проверить {0} {0:транзакцию|транзакции|транзакций}: контрольное чтение было неполным") \
 	X(READ_BACK_MISSING, "the verification is missing or incomplete", "контрольного чтения не было, или оно неполное") \
 	X(READ_BACK_NOTE, "the verification is missing or incomplete: records that were not read are unverified, not lost", \
@@ -178,6 +178,11 @@
 	  "{0:найден|найдены|найдено} {0} {0:дубликат|дубликата|дубликатов}") \
 	X(FAILED_AND_DUPLICATED, "{0}, {1} duplicated", \
 	  "{0}, {1:найден|найдены|найдено} {1} {1:дубликат|дубликата|дубликатов}") \
+	X(FAILED_DESIGN, "losing one node causes an outage: {0}", "отказ одного узла приводит к простою: {0}") \
+	X(FAILED_EXITS, "{0} unexpected exits, the first of {1}", \
+	  "{0} {0:самопроизвольное завершение|самопроизвольных завершения|самопроизвольных завершений}, первое у {1}") \
+	X(FAILED_REPLICAS, "{0} of {1} replicas {0:differs|differ}", \
+	  "{0:отличается|отличаются|отличаются} {0} из {1} {1:реплики|реплик|реплик}") \
 	X(UNDECIDED, "undecided: {0}", "не удалось оценить: {0}") \
 	X(UNDECIDED_WHY, "{0}; {1} [{2}]", "{0}; {1} [{2}]") \
 	X(FIX, "Fix: {0}", "Как исправить: {0}") \

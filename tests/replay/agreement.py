@@ -17,7 +17,7 @@ import kept
 from agreement_phases import IDLE, OUT, compare_phases
 
 # The states of a workload as the page names them, from good to bad, with their signs.
-SIGNS = {"idle": "·", "nothing to read": "·", "served": "█", "late": "▓", "some brokers silent": "▄",
+SIGNS = {"idle": "·", "nothing to read": "·", "available": "█", "late": "▓", "some brokers silent": "▄",
          "partly unavailable": "▒", "unavailable": "░", "not measured": "?",
          # of a topic or group of the user's application
          "moving": "█", "stalled": "░", "not observed": "?"}
@@ -198,7 +198,7 @@ def compare_findings(name: str) -> Iterator[str]:
     yield from compare_languages(told["en.md"], told["ru.md"])
     denied = [r"(nearest (action|fault):|; during) (wait|note|start|heal)\b"]
     if not results["settlement"]:
-        denied.append("read-back (is missing|was incomplete|of all records is missing)")
+        denied.append("verification (is missing|was incomplete|of all records is missing)")
     if any(x["stalls"] for x in results.get("watched", [])) or "stalled for up to" in told["en.text"]:
         denied += ["No client had an outage", "<dt>longest outage</dt><dd><strong>none"]
     for shape, text in told.items():
@@ -246,7 +246,7 @@ def compare_each_phase(run: Path, r: Reports, seen: list[str]) -> Iterator[str]:
     if run.name != "homework":
         return
     for where, planted in (("screen", (r.short.replace("░", "█"), r.page, writeup)),
-                           ("page", (r.short, r.page.replace(">nothing to read<", ">served<"), writeup)),
+                           ("page", (r.short, r.page.replace(">nothing to read<", ">available<"), writeup)),
                            ("write-up", (r.short, r.page, writeup.replace("nothing to read: ", "unavailable: ")))):
         if not any(compare_phases(*planted, *facts, [])):
             yield f"a wrong state in the {where} is not noticed"

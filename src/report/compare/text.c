@@ -94,7 +94,9 @@ static void compare_print_unshared(const struct compare_output *p)
 static void compare_print_row(const struct compare_output *p, struct table *table,
 			      const struct compared *c)
 {
-	TABLE_ADD(table, c->what);
+	/* JSON keeps the name of this metric. */
+	TABLE_ADD(table,
+		  strcmp(c->what, "served in time") == 0 ? "succeeded in time" : c->what);
 	for (size_t i = 0; i < p->c->len; i++) {
 		enum difference d = compared_difference(c, i);
 		const struct value *v = &c->of[i];

@@ -6,8 +6,6 @@
 #include "base/mem.h"
 #include "expect/headline.h"
 
-enum { DESIGN_FIXES_SHOWN = 3 };
-
 /* A problem of a client, or else an expectation that failed. */
 struct ranked_finding {
 	const struct application_client *client;
@@ -143,8 +141,7 @@ static size_t story_add_steps(struct sentences *all, const struct findings *f,
 	for (size_t i = from; i < told->len; i++)
 		story_add_fix(all, message_copy(&told->at[i].text));
 	if (strcmp(j->expect->kind, "survives") == 0)
-		for (size_t i = 0; i < f->design.n_weaknesses && i < DESIGN_FIXES_SHOWN;
-		     i++)
+		for (size_t i = 0; i < f->design.n_weaknesses; i++)
 			story_add_fix(all, message_copy(&f->design.weaknesses[i].remedy));
 	free(own.at);
 	return own.len;

@@ -282,7 +282,7 @@ struct table load_table(enum msg_id first, bool is_narrow, bool has_expected,
 	/* wide, narrow; MSG_COUNT: no such column */
 	const enum msg_id titles[][2] = {{first, first},
 					 {MSG_T_DUE, MSG_T_DUE_NARROW},
-					 {MSG_T_SERVED, MSG_T_SERVED},
+					 {MSG_T_SERVED, MSG_T_SERVED_NARROW},
 					 {MSG_T_LATE, MSG_T_LATE},
 					 {MSG_T_REJECTED, MSG_PAGE_FAILED},
 					 {MSG_T_UNKNOWN, MSG_COUNT},

@@ -165,7 +165,8 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 
 	if (f->cluster_too_small)
 		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));
-	if (d->n_weaknesses && !verdicts_design_failure(v))
+	/* A failure of `survives` names the first one. */
+	if (d->n_weaknesses > (verdicts_design_failure(v) ? 1 : 0))
 		sentences_add(&all, SENTENCE_BAD,
 			      MESSAGE(ONE_NODE_IS_OUTAGE, cluster_design_mistakes(d)));
 	else if (design_is_sound(d) && all.len == 1 && !all.at->flags)

@@ -111,7 +111,7 @@ judge_offsets_reset() {
 
 judge_recreated() {
 	fails_by 'lost survives'
-	says 'topic deleted: there was no topic orders .* replication is 1, needs 3 .* delete.topic.enable'
+	says 'topic deleted: there was no topic orders .* delete.topic.enable.* replication is 1, needs 3'
 	never_says 'no setting that decides'
 }
 

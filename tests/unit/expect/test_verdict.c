@@ -379,7 +379,7 @@ START_TEST(fail_beats_inconclusive)
 	(void)verdict_judge(false);
 	ck_assert_int_eq(said.overall, VERDICT_FAIL);
 	ck_assert_str_eq(said.sentence.en,
-			 "w unavailable for 3.00 s in 'fault' (limit 1 s)");
+			 "checkout unavailable for 2.87 s in 'fault' (limit 1 s)");
 }
 END_TEST
 
@@ -390,7 +390,9 @@ START_TEST(inconclusive_beats_pass)
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	(void)verdict_judge(false);
 	ck_assert_int_eq(said.overall, VERDICT_INCONCLUSIVE);
-	ck_assert_str_eq(said.sentence.en, "x");
+	ck_assert_str_eq(
+		said.sentence.en,
+		"the verification was incomplete, 600 acknowledged records are unverified [K910]");
 }
 END_TEST
 

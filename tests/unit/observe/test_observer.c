@@ -38,7 +38,7 @@ static const struct fake_words leading = {
 
 static struct rig *rig_within(const struct fake_words *says, int64_t timeout_ns)
 {
-	const struct observer_opts quick = {EVERY_NS, 2 * EVERY_NS, timeout_ns};
+	const struct observer_opts quick = {EVERY_NS, 2 * EVERY_NS, timeout_ns, false};
 	struct rig *r = xcalloc(1, sizeof(*r));
 	struct err e = {0};
 	struct node *n;

@@ -247,14 +247,14 @@ static void expect_verdict(const char *kind, enum verdict want, const char *obse
 START_TEST(whole_transactions_meet_the_expectation)
 {
 	found(transaction(0, OUTCOME_ACKED, 20, 0, 0), EACH);
-	expect_verdict("torn_transactions", VERDICT_PASS, "0 torn transactions, of 1");
+	expect_verdict("torn_transactions", VERDICT_PASS, "0 of 1 transactions torn");
 }
 END_TEST
 
 START_TEST(a_torn_transaction_fails_the_run)
 {
 	found(transaction(0, OUTCOME_ACKED, 20, 0, 0), 3);
-	expect_verdict("torn_transactions", VERDICT_FAIL, "1 torn transactions, of 1");
+	expect_verdict("torn_transactions", VERDICT_FAIL, "1 of 1 transactions torn");
 }
 END_TEST
 
@@ -269,7 +269,7 @@ END_TEST
 START_TEST(without_transactions_nothing_is_proven)
 {
 	expect_verdict("torn_transactions", VERDICT_INCONCLUSIVE,
-		       "0 torn transactions, of 0");
+		       "0 of 0 transactions torn");
 }
 END_TEST
 
@@ -343,7 +343,7 @@ START_TEST(a_second_copy_is_found)
 	verdicts_make(&v, &k.findings, false);
 	ck_assert_int_eq(v.overall, VERDICT_FAIL);
 	ck_assert_str_eq(v.expect_result[0].observed.en,
-			 "1 records not copied exactly once, of 10");
+			 "1 of 10 records not copied exactly once");
 	verdicts_release(&v);
 }
 END_TEST

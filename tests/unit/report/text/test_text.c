@@ -81,11 +81,11 @@ static const char *const golden[] = {
 	"  action       requested  took effect      done  reverted  confirmed by\n"
 	"  kill kafka1   +20.00 s     +20.25 s  +20.30 s         -  exited with code 137\n",
 
-	"\ntimeline  (one column is 1.5 s;  █ served  ▒ partly unavailable  ? not measured)\n  seconds               0         15        30        45        60        75\n  phase start           1            2\n  produce checkout      █████████████▒▒▒▒█████████████████████████████████████\n  consume billing       ██████████████████████████████████████████████████████\n  produce metrics       ??????????????????????????????????????????????????????\n  active controller     1111111111111---22222222222222222222222222222222222222\n  minimum ISR payments  333333333333333222222222222222222222222222222222222222\n  nodes running         333333333333333333333333333333333333333333333333333333\n",
+	"\ntimeline  (one column is 1.5 s;  █ available  ▒ partly unavailable  ? not measured)\n  seconds               0         15        30        45        60        75\n  phase start           1            2\n  produce checkout      █████████████▒▒▒▒█████████████████████████████████████\n  consume billing       ██████████████████████████████████████████████████████\n  produce metrics       ??????????????????????????????????????????????????????\n  active controller     1111111111111---22222222222222222222222222222222222222\n  minimum ISR payments  333333333333333222222222222222222222222222222222222222\n  nodes running         333333333333333333333333333333333333333333333333333333\n",
 
 	"  checkout (produce)\n"
-	"    part            from        to           length  scheduled  never served  reason\n"
-	"    payments/0  +20.20 s  +24.20 s  3.80 s ± 200 ms        380            12  no leader\n"
+	"    part            from        to           length  scheduled  never succeeded  reason\n"
+	"    payments/0  +20.30 s  +24.10 s  3.80 s ± 200 ms        380               12  no leader\n"
 	"        kill kafka1, effective at +20.25 s: cluster 2.70 s, client 1.10 s; _MSG_TIMED_OUT x12\n"
 	"        kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s\n"
 	"  billing (consume): none\n"
@@ -99,13 +99,13 @@ static const char *const golden[] = {
 	"    +23.00 s  none        kafka2      0\n",
 
 	"  produce checkout (payments, acks=all, idempotent, 200/s; late is more than 500 ms)\n"
-	"    phase        due  served in time  late  failed  longest  any out  all out     p50     "
+	"    phase        due    in time  late  failed  longest  any out  all out     p50     "
 	"p99    max\n"
-	"    steady      4000       100.000 %     0       0        -        -        -  4.0 ms  4.0 "
+	"    steady      4000  100.000 %     0       0        -        -        -  4.0 ms  4.0 "
 	"ms  20 ms\n"
-	"    outage     12000        96.733 %   380      12   3.80 s   3.80 s        -  4.0 ms  4.0 "
+	"    outage     12000   96.733 %   380      12   3.80 s   3.80 s        -  4.0 ms  4.0 "
 	"ms  20 ms\n"
-	"    whole run  16000        97.550 %   380      12   3.80 s   3.80 s        -  4.0 ms  4.0 "
+	"    whole run  16000   97.550 %   380      12   3.80 s   3.80 s        -  4.0 ms  4.0 "
 	"ms  20 ms\n",
 
 	"\ncontrollers and leaders\n"
@@ -207,14 +207,17 @@ END_TEST
 
 START_TEST(a_run_that_ended_before_the_first_fault_says_so_once)
 {
+	static char why[] = "no demand";
+
 	for (size_t i = 0; i < k.v.len; i++) {
 		k.expect_result[i].verdict = VERDICT_INCONCLUSIVE;
 		k.expect_result[i].code = _i ? CODE_OVERLOADED : CODE_NO_DEMAND;
+		k.expect_result[i].why.en = why;
 	}
 	k.f.overloaded = _i ? "slow" : NULL;
 	report_text_short(&k.f, &k.v, &style, &text);
-	ck_assert_msg((strstr(strbuf_text(&text), "\n?  ") == NULL) == _i, "%s",
-		      strbuf_text(&text));
+	ck_assert_msg((strstr(strbuf_text(&text), "\n  ! undecided: ") == NULL) == _i,
+		      "%s", strbuf_text(&text));
 }
 END_TEST
 
@@ -271,14 +274,14 @@ END_TEST
 START_TEST(an_open_window_has_no_end)
 {
 	k.windows[0].outage.open = true;
-	assert_shows("payments/0  +20.20 s  open at the end");
+	assert_shows("payments/0  +20.30 s  open at the end");
 }
 END_TEST
 
 START_TEST(a_window_without_a_begin_has_none)
 {
 	k.windows[0].unstarted = true;
-	assert_shows("payments/0  before the measurement  +24.20 s");
+	assert_shows("payments/0  before the measurement  +24.10 s");
 }
 END_TEST
 
@@ -382,7 +385,7 @@ END_TEST
 START_TEST(a_read_back_that_was_incomplete_is_admitted)
 {
 	k.f.settled = false;
-	assert_shows("The read-back is missing or incomplete");
+	assert_shows("The verification is missing or incomplete");
 }
 END_TEST
 
