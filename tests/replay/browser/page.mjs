@@ -200,7 +200,7 @@ async function themes(page, good) {
 
 async function withoutScript(browser, file, good) {
 	const page = await open(browser, file, { javaScriptEnabled: false });
-	good(await page.locator("section table").first().isVisible(), "no table");
+	good(await page.locator("section:not(#r1-expect) table").first().isVisible(), "no table");
 	good(await page.locator(".lane").first().isVisible(), "no lanes");
 	good(!await page.locator(".tools").first().isVisible(), "buttons that do nothing are shown");
 	if (await page.locator("a.bar").count()) {

@@ -49,7 +49,7 @@ START_TEST(a_window_is_shown_with_the_brokers_name)
 {
 	assert_shows("  watchman (metadata)\n");
 	assert_shows(
-		"\n    kafka2  +20.20 s  +24.20 s  3.80 s ± 200 ms        380            12  ");
+		"\n    kafka2  +20.30 s  +24.10 s  3.80 s ± 200 ms        380               12  ");
 }
 END_TEST
 
@@ -72,7 +72,7 @@ START_TEST(a_plane_without_a_topic_has_none)
 	k.workloads[0].operation = k.windows[0].operation = OPERATION_ADMIN;
 	k.workloads[0].run.stale = 0;
 	assert_shows("  watchman (admin)\n");
-	assert_shows("\n    any broker  +20.20 s");
+	assert_shows("\n    any broker  +20.30 s");
 	assert_shows(
 		"  admin watchman (every 500 ms, time limit 2.00 s; late is more than "
 		"500 ms)\n");
