@@ -248,6 +248,8 @@ static struct message sentence_of(struct verdicts *v, const struct findings *f)
 	if (verdicts_count_close(v))
 		return MESSAGE(SENTENCE_CLOSE, message_number(v->len),
 			       message_number(verdicts_count_close(v)));
+	if (v->len == 2)
+		return MESSAGE_PLAIN(SENTENCE_BOTH);
 	return v->len == 1 ? MESSAGE(SENTENCE_ONE, message_copy(&j->observed))
 			   : MESSAGE(SENTENCE_ALL, message_number(v->len));
 }

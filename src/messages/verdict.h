@@ -190,6 +190,7 @@
 	X(SENTENCE_CLOSE, "all {0} expectations hold, {1} of them within their error bar of the limit", \
 	  "выполнены все ожидания ({0}); у {1} из них отличие от предела меньше погрешности") \
 	X(SENTENCE_ONE, "the expectation holds: {0}", "ожидание выполнено: {0}") \
+	X(SENTENCE_BOTH, "both expectations hold", "выполнены оба ожидания") \
 	X(SENTENCE_ALL, "all {0} expectations hold", "выполнены все ожидания ({0})")
 /* clang-format on */
 
