@@ -55,7 +55,7 @@ for file in tests/replay/reports/*.en.{short,text,summary,md,details}; do
 	cp "$file" "$work/reports/"
 	grep -qiP "$any" "$file" || continue
 	tar -xJOf "tests/data/runs/${name%.en.*}.tar.xz" --wildcards '*/run.json' '*/events.jsonl' |
-		grep -oiP "(?<!\")$any|$any(?!\")" | sort -u | sed 's|.*|s/&//g|' >"$work/recorded.sed"
+		grep -oiP "$any(?!\":)" | sort -u | sed 's|.*|s/&//g|' >"$work/recorded.sed"
 	sed -e 's/its log says: .*//' -f "$work/recorded.sed" "$file" >"$work/reports/$name"
 done
 check "the accepted reports have them" avoids "$work"/reports/*
