@@ -283,12 +283,18 @@ class Expectation:
             allowed.may_fail &= "at_most" in self.number
         return allowed
 
+    def lacks_service(self) -> bool:
+        """A service did not run, and the scenario does not ignore it."""
+        ignored = (self.run.plan.get("ignored") or "").replace(",", " ").split()
+        return any(s.get("left_out") and s["name"] not in ignored for s in self.run.companions)
+
     def recovered(self) -> Allowed:
         if not self.facts.captured:
             return Allowed(False, False, "there is no capture")
         returns = Returns(self.cluster, self.facts.captured.capture)
         absent = returns.surely_absent()
         is_observed = returns.has_traffic() and not self.facts.captured.misses_traffic()
+        is_observed = is_observed and not self.lacks_service()
         value = ", ".join(absent) or ("all came back" if is_observed else "not all was observed")
         return Allowed(is_observed and not absent, returns.may_be_absent(), value)
 
@@ -572,7 +578,7 @@ class Expectation:
             "K960": lambda: any(not s.is_drained for s in stages),
             "K970": self.may_miss_records,
             "K974": lambda: is_open,
-            "K975": self.may_not_be_back,
+            "K975": lambda: self.lacks_service() or self.may_not_be_back(),
             "K978": lambda: is_open,
             "K979": lambda: self.run.events("phase", text="timeout"),
         }
