@@ -65,7 +65,7 @@
 	X(APP_GROUP_NEVER_BACK, "never came back: group {0} committed nothing since {1}, although records waited and Kafka was healthy again for {2}", \
 	  "работа не возобновилась: группа {0} ничего не фиксирует с {1}, хотя записи ждут, а Kafka была исправна уже {2}") \
 	X(APP_CONSUMER_ENDED, "never came back: the consumer ended with exit code 0 at {0}", \
-	  "работа не возобновилась: консьюмер завершился с кодом 0 в {0}") \
+	  "работа не возобновилась: консьюмер завершился с кодом 0 на отметке {0}") \
 	/* as a finding below the verdict */ \
 	X(FOUND_LOST, "{0} lost by {1}: {2}", \
 	  "{0} {0:запись потеряна|записи потеряны|записей потеряно} в {1}: {2}") \
@@ -155,7 +155,7 @@
 	X(RECOVERED_TOO_SOON, "{0} was not back yet, but Kafka had been healthy for only {1}", \
 	  "{0} ещё не работает, но Kafka была исправна лишь {1}") \
 	X(RECOVERED_ENDED, "{0} ended with exit code 0 at {1}, before the faults were over; it has to keep running", \
-	  "{0}: процесс завершился с кодом 0 в {1}, до конца отказов; он должен работать всё время") \
+	  "{0}: процесс завершился с кодом 0 на отметке {1}, до конца отказов; он должен работать всё время") \
 	X(RECOVERED_NEVER_READ, "{0} joined its group and fell silent without reading a record; see its log", \
 	  "{0}: клиент вошёл в группу и замолчал, не прочитав ни одной записи; см. его журнал") \
 	X(RECOVERED_PARTLY_SEEN, "the traffic of {0} was not read completely", "трафик {0} прочитан не полностью") \

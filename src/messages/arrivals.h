@@ -18,7 +18,7 @@
 	X(ARRIVAL_NEVER_REACHED, "{0} never reached {1}", "{0} не {0:дошёл|дошли|дошли} до этапа «{1}»") \
 	X(ARRIVAL_VANISHED, "{0} reached {1}, but not {2}", "{0} {0:дошёл|дошли|дошли} до этапа «{1}», но не до этапа «{2}»") \
 	X(ARRIVAL_DOUBLED, "{0} {0:duplicate|duplicates}, first seen in {1}", "{0} {0:дубликат|дубликата|дубликатов}, начиная с этапа «{1}»") \
-	X(ARRIVAL_SENT_AT, "{0}: sent at {1}", "{0}: отправка в {1}") \
+	X(ARRIVAL_SENT_AT, "{0}: sent at {1}", "{0}: отправка на отметке {1}") \
 	X(ARRIVAL_SENT_BETWEEN, "{0}: sent from {1} to {2}", "{0}: отправка с {1} по {2}") \
 	X(ARRIVAL_DURING, "{0}; during {1}", "{0}; сбой в это время: {1}") \
 	X(NEAREST_FAULT, "{0}; nearest fault: {1}", "{0}; ближайший сбой: {1}") \

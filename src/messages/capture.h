@@ -62,12 +62,12 @@
 	X(CAPTURED_UNOBSERVED, "not observed: {0}", "нет данных: {0}") \
 	X(UNSEEN_TLS, "its connections use TLS", "его соединения используют TLS") \
 	X(UNSEEN_GAP, "bytes of its connections are missing in the capture, first at {0}", \
-	  "в захваченном трафике не хватает байтов его соединений, впервые в {0}") \
+	  "в захваченном трафике не хватает байтов его соединений, впервые на отметке {0}") \
 	X(UNSEEN_VERSION, "kchaos cannot read {0}", "kchaos не умеет читать {0}") \
 	X(UNSEEN_GARBLED, "some of its traffic could not be read as Kafka's protocol, first at {0}", \
-	  "часть его трафика не удалось прочитать как протокол Kafka, впервые в {0}") \
+	  "часть его трафика не удалось прочитать как протокол Kafka, впервые на отметке {0}") \
 	X(UNSEEN_LIMIT, "its traffic exceeded a limit of the capture, first at {0}", \
-	  "его трафик превысил предел захвата, впервые в {0}") \
+	  "его трафик превысил предел захвата, впервые на отметке {0}") \
 	X(UNSEEN_ACKS_0, "with acks=0 nothing is acknowledged", "при acks=0 ничто не подтверждается") \
 	X(UNSEEN_NOT_READ, "{0} was not verified completely: {1}", "{0}: контрольное чтение не завершено: {1}") \
 	X(UNSEEN_NO_READ_BACK, "the run ended before its records were verified", "прогон закончился до контрольного чтения его записей") \

@@ -25,9 +25,9 @@
 	  "у {0} теперь {1} {1:партиция|партиции|партиций} вместо {2}") \
 	X(REASSIGNED, "the reassignment of {0} ended", "перенос {0} завершён") \
 	X(REASSIGNED_AFTER, "the reassignment of {0} ended, {1} after it began at {2}", \
-	  "перенос {0} завершён через {1} после начала в {2}") \
+	  "перенос {0} завершён через {1} после начала на отметке {2}") \
 	X(REASSIGNMENT_CANCELLED, "the reassignment of {0} was cancelled, {1} after it began at {2}", \
-	  "перенос {0} отменён через {1} после начала в {2}") \
+	  "перенос {0} отменён через {1} после начала на отметке {2}") \
 	X(REASSIGNMENT_OPEN, "a reassignment of {0} began, and did not end in the run", \
 	  "перенос {0} начался и до конца прогона не завершился") \
 	X(REPLICA_ADDED, "new replica on {0}", "новая реплика на {0}") \
@@ -51,10 +51,10 @@
 	X(TRANSACTION_TIMED_OUT, "the coordinator aborted a transaction of {0} after transaction.timeout.ms", \
 	  "координатор отменил транзакцию {0} по истечении transaction.timeout.ms") \
 	X(FENCED_BY_TIMEOUT, "it was fenced when its transaction timed out at {0}", \
-	  "он был отстранён в {0}, когда истёк срок его транзакции") \
+	  "он был отстранён на отметке {0}, когда истёк срок его транзакции") \
 	X(AND_MORE_LIKE_IT, "{0} (and {1} more like it)", "{0} (и ещё подобных: {1})") \
 	X(FOLLOWER_NOT_CONNECTED, "{0} could not connect to {1}, the leader of {2}: an attempt failed at {3}", \
-	  "{0} не мог подключиться к {1}, лидеру {2}: попытка не удалась в {3}") \
+	  "{0} не мог подключиться к {1}, лидеру {2}: попытка не удалась на отметке {3}") \
 	X(HAD_NEW_ADDRESS, "{0}; {1} had a new address", "{0}; у {1} был новый адрес") \
 	X(CONSUMER_WAS_BUSY, "{0} worked on other records without a break from {1} to {2}", \
 	  "{0} без перерыва обрабатывал другие записи с {1} до {2}") \

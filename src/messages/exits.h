@@ -12,7 +12,7 @@
 	X(EXIT_OUT_OF_MEMORY, "{0}, out of memory", "{0}, не хватило памяти") \
 	X(EXIT_AT, "{0} at {1}", "{0} на отметке {1}") \
 	X(EXIT_REPEATED, "{0}, and {1} more {1:time|times} until {2}", "{0} и ещё {1} {1:раз|раза|раз} до {2}") \
-	X(EXIT_STARTED_AGAIN, "{0}; started again at {1}", "{0}; снова запущен в {1}") \
+	X(EXIT_STARTED_AGAIN, "{0}; started again at {1}", "{0}; снова запущен на отметке {1}") \
 	X(EXIT_STAYED_DOWN, "{0}; it stayed down", "{0}; больше не запускался") \
 	X(EXIT_CAUSE, "its log says: {0}", "в его логе: «{0}»") \
 	X(EXIT_NO_LOG, "no line of its log was recorded", "его лог не сохранён") \

@@ -25,7 +25,7 @@
 	X(REPLICA_NOT_CAUGHT_UP, "{0} was running again, but not yet in the ISR of {1} {2}", \
 	  "{0} снова работал, но ещё не входил в ISR партиции {1} {2}") \
 	X(HELD_WRITE, "{0} had become a leader; it received writes at {1} and confirmed them at {2}, when all replicas had copied them", \
-	  "{0} стал лидером; он получил записи в {1}, а подтвердил их в {2}, когда их скопировали все реплики") \
+	  "{0} стал лидером; он получил записи на отметке {1}, а подтвердил их на отметке {2}, когда их скопировали все реплики") \
 	X(ONLY_REPLICA, "{0} has only one replica, on {1}", "у {0} только одна реплика, на {1}") \
 	X(NOT_ELIGIBLE, "{0} was running, but could not become the leader of {1}: only {2} had all records", \
 	  "{0} работал, но не мог стать лидером {1}: все записи были только у {2}") \
@@ -64,13 +64,13 @@
 	  "для промежутка с {0} до {1} причина не найдена") \
 	X(ACTIVE_FAULTS, "active: {0}", "действовали: {0}") \
 	X(FAULT_AT, "{0} at {1}", "{0} на отметке {1}") \
-	X(NODE_SILENT_AT, "{0} did not respond to the observer at {1}", "{0} не отвечал на запросы kchaos в {1}") \
+	X(NODE_SILENT_AT, "{0} did not respond to the observer at {1}", "{0} не отвечал на запросы kchaos на отметке {1}") \
 	X(RESPONSE_TOOK, "{0} took {1} to respond to the write of {2}", \
 	  "{0} ответил на запись, отправленную в {2}, через {1}") \
-	X(ENDED_BY_ITSELF, "{0} ended by itself at {1}", "{0} завершился сам в {1}") \
+	X(ENDED_BY_ITSELF, "{0} ended by itself at {1}", "{0} завершился сам на отметке {1}") \
 	X(WITH_EXIT_CODE, "{0}, with exit code {1}", "{0}, с кодом {1}") \
 	X(NODE_LOGGED, "the log of {0} says: {1}", "в логе {0}: «{1}»") \
-	X(LOG_DIR_FAILED, "{0} had its replica of {1} in {2}, which failed at {3}", "у {0} реплика {1} находилась в каталоге {2}, который отказал в {3}") \
+	X(LOG_DIR_FAILED, "{0} had its replica of {1} in {2}, which failed at {3}", "у {0} реплика {1} находилась в каталоге {2}, который отказал на отметке {3}") \
 	X(LEADER_WAS_CUT_OFF, "{0} led {1}, but could not reach {2} in its ISR {3}", \
 	  "{0} был лидером {1}, но не мог связаться с {2} из своего ISR {3}") \
 	X(LEADER_DISCONNECTED, "{0} led {1}, but was in no network {2}", "{0} был лидером {1}, но был отключён от сети {2}") \
@@ -108,7 +108,7 @@
 	  "часы {0} сдвинулись на {1} между {2} и {3}: погрешность их показаний там составляет {4}, а при погрешности больше {5} на них полагаться нельзя") \
 	/* notes */ \
 	X(RECORDED, "{0}", "{0}") \
-	X(RECORDED_AT, "{0} (at {1})", "{0} (в {1})") \
+	X(RECORDED_AT, "{0} (at {1})", "{0} (на отметке {1})") \
 	X(NOTE_INTERRUPTED, "the run was interrupted: the analysis covers the data recorded until then; the last second may be missing", \
 	  "прогон был прерван: проанализировано то, что записано до этого; последней секунды может не хватать") \
 	X(NOTE_TORN_STREAMS, "{0} event streams end with an incomplete line, which was ignored", \
@@ -133,9 +133,9 @@
 	X(NOTE_PERF_GENERATOR, "{0}: the load generator was the bottleneck, because the client's queue was rarely full; the cluster may support a higher rate", \
 	  "{0}: узким местом был генератор нагрузки, так как очередь клиента редко заполнялась; возможно, кластер выдержит и большую скорость") \
 	X(MONITORING_GAP, "monitoring had a gap of {0}", "наблюдение прерывалось на {0}") \
-	X(MONITORING_GAP_AT, "monitoring had a gap of {0} at {1}", "в {1} наблюдение прервалось на {0}") \
+	X(MONITORING_GAP_AT, "monitoring had a gap of {0} at {1}", "на отметке {1} наблюдение прервалось на {0}") \
 	X(NOTE_OUT_OF_MEMORY, "{0} was killed because it ran out of memory (at {1})", \
-	  "{0} аварийно завершён из-за нехватки памяти (в {1})") \
+	  "{0} аварийно завершён из-за нехватки памяти (на отметке {1})") \
 	X(NOTE_WALL_CLOCK, "the wall clock moved by {0} relative to the monotonic clock; times from Docker and from the logs of the nodes can be wrong by this amount", \
 	  "системные часы сдвинулись на {0} относительно монотонных; на столько же может ошибаться время в событиях Docker и в логах узлов") \
 	X(THE_END, "the end", "конца") \

@@ -58,8 +58,8 @@
 	X(EXPECT_GROUP_LAG, "{0} at most {1} {1:record|records} behind", "{0} отстаёт не более чем на {1} {1:запись|записи|записей}") \
 	X(EXPECT_GROUP_LAG_END, "{0} at the end", "{0} в конце") \
 	X(PROGRAM_RAN, "{0} did not exit by itself", "программа {0} сама не завершалась") \
-	X(PROGRAM_FINISHED, "{0} finished at {1}", "программа {0} закончила работу в {1}") \
-	X(PROGRAM_FINISHED_EARLY, "{0} finished at {1}, before the first fault", "программа {0} закончила работу в {1}, до первого сбоя") \
+	X(PROGRAM_FINISHED, "{0} finished at {1}", "программа {0} закончила работу на отметке {1}") \
+	X(PROGRAM_FINISHED_EARLY, "{0} finished at {1}, before the first fault", "программа {0} закончила работу на отметке {1}, до первого сбоя") \
 	X(PROGRAM_ENDED, "{0} exited by itself", "программа {0} завершилась сама") \
 	X(PROGRAM_NOT_STOPPED, "{0}; it did not react to SIGTERM and was killed", "{0}; она не ответила на SIGTERM и завершена принудительно") \
 	X(PROGRAM_NOT_CHECKED, "the records of your programs were not checked for losses and duplicates; `capture: true` does that", \

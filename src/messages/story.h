@@ -9,7 +9,7 @@
 	X(WAS_CONTROLLER, "the active controller", "активный контроллер") \
 	X(LED_PARTITIONS, "leader of {0} {0:partition|partitions}", "лидер {0} {0:партиции|партиций|партиций}") \
 	X(LED_NAMED, "leader of {0}", "лидер {0}") \
-	X(UNDONE_AT, "reverted at {0}", "отменено в {0}") \
+	X(UNDONE_AT, "reverted at {0}", "отменено на отметке {0}") \
 	X(DOWN_FROM, "down from {0}", "не работает с {0}") \
 	X(WAS_COORDINATOR, "coordinator of {0}", "координатор {0}") \
 	X(NOT_CONFIRMED, "its effect was not confirmed", "результат не подтверждён") \
@@ -39,7 +39,7 @@
 	/* losses */ \
 	X(LOSS, "{0} (acks={1}) lost {2} {2:record|records} of {3}, acknowledged {4}", \
 	  "{0} (acks={1}): в {3} {2:потеряна|потеряны|потеряно} {2} {2:запись, подтверждённая|записи, подтверждённые|записей, подтверждённых} {4}") \
-	X(LOSS_AT, "at {0}", "в {0}") \
+	X(LOSS_AT, "at {0}", "на отметке {0}") \
 	X(LOSS_BETWEEN, "between {0} and {1}", "между {0} и {1}") \
 	X(LOSS_DAMAGED, "damaged log: after {0}, {1} led {2} with what was left of its log", \
 	  "повреждённый лог: после {0} узел {1} стал лидером {2} с тем, что осталось от его лога") \
@@ -47,7 +47,7 @@
 	  "«нечистые» выборы: {0} не входил в ISR партиции {1} и сменил {2} на отметке {3}") \
 	X(LOSS_ALONE, "ISR of one: only {0} was in sync from {1} on; {2}", "ISR из одной реплики: с {1} синхронным был только {0}; {2}") \
 	X(LOSS_NOT_COPIED, "not yet copied when the leader changed: {0} replaced {2} as the leader of {1} at {3}", \
-	  "записи не успели скопироваться до смены лидера: в {3} лидером {1} вместо {2} стал {0}") \
+	  "записи не успели скопироваться до смены лидера: на отметке {3} лидером {1} вместо {2} стал {0}") \
 	X(LOSS_UNEXPLAINED, "cause not found", "причина не найдена") \
 	X(STORY_DUPLICATES, "{0}: {1} {1:duplicate|duplicates} stored", \
 	  "{0}: {1:записан|записано|записано} {1} {1:дубликат|дубликата|дубликатов}") \

@@ -135,8 +135,8 @@
 	X(ATTEMPT, "attempt {0}, repeated because the machine was busy", "попытка {0}, прогон повторён из-за занятой машины") \
 	X(BUSY_UNTIL, "the condition of phase '{0}' was not met in time, and {1}", "условие фазы «{0}» не выполнилось вовремя, а {1}") \
 	X(OUTAGE_OUTLASTS, "{0}: an outage that began at {1} was not over when the measured time ended", \
-	  "{0}: простой, начавшийся в {1}, не закончился к концу измеряемого времени") \
-	X(WORKLOAD_DIED, "{0}: the client failed at {1} and sent nothing more", "{0}: клиент отказал в {1} и больше ничего не отправлял") \
+	  "{0}: простой, начавшийся на отметке {1}, не закончился к концу измеряемого времени") \
+	X(WORKLOAD_DIED, "{0}: the client failed at {1} and sent nothing more", "{0}: клиент отказал на отметке {1} и больше ничего не отправлял") \
 	X(MANY_UNSERVED, "{0}: {1} of {2} records never succeeded, so their latency is unknown", \
 	  "{0}: не обслужено {1} из {2} {2:записи|записей|записей}, поэтому их задержка неизвестна") \
 	X(NONE_RECEIVED, "{0}: no record was received", "{0}: не получено ни одной записи") \
