@@ -44,12 +44,17 @@ static void story_line_add(const struct report *r, const struct story_line *line
 
 void section_story(const struct report *r)
 {
+	section_story_within(r, STORY_OUTAGES);
+}
+
+void section_story_within(const struct report *r, size_t most_outages)
+{
 	bool is_screen = r->detail == DETAIL_SCREEN;
 	struct story s;
 
 	if (is_screen && report_is_about_application(r))
 		return;
-	story_make(&s, r->f);
+	story_make_within(&s, r->f, most_outages);
 	for (size_t i = 0; i < s.len; i++)
 		story_line_add(r, &s.lines[i], i ? &s.lines[i - 1] : NULL);
 	if (is_screen && s.left_out)

@@ -10,7 +10,6 @@
 #include <stdlib.h>
 
 enum {
-	OUTAGES_SHOWN = 5,
 	CONTROLLERS_SHOWN = 3,
 	REDELIVERED_SHOWN = 10, /* records; fewer are no surprise after an outage */
 };
@@ -312,7 +311,7 @@ static bool story_outage_is_redundant(const struct findings *f,
 	       story_silence_has_outage(f, w);
 }
 
-static void story_add_outages(struct story *s, const struct findings *f)
+static void story_add_outages(struct story *s, const struct findings *f, size_t most)
 {
 	struct outage_groups all = outage_groups_of_run(f);
 	int64_t longest_ns = all.len ? outage_length_ns(&all.at[0].windows[0]->outage)
@@ -329,8 +328,7 @@ static void story_add_outages(struct story *s, const struct findings *f)
 		    story_outage_is_redundant(f, g))
 			continue;
 		/* A loss takes the room of an outage on the screen. */
-		if (n_shown++ + (subject_next_loss(f, NULL, NULL) != NULL) >=
-		    OUTAGES_SHOWN) {
+		if (n_shown++ + (subject_next_loss(f, NULL, NULL) != NULL) >= most) {
 			for (size_t k = 0; k < g->len; k++)
 				s->left_out += outage_length_ns(&g->windows[k]->outage) >=
 					       least;
@@ -443,6 +441,11 @@ static struct message story_in_sync(const struct findings *f)
 
 void story_make(struct story *s, const struct findings *f)
 {
+	story_make_within(s, f, STORY_OUTAGES);
+}
+
+void story_make_within(struct story *s, const struct findings *f, size_t most_outages)
+{
 	int64_t in_sync_ns = f->observed ? story_in_sync_ns(f) : NEVER;
 
 	*s = (struct story){0};
@@ -450,7 +453,7 @@ void story_make(struct story *s, const struct findings *f)
 	for (const struct exit_finding *x = NULL; (x = exit_next_first(f, x));)
 		story_add(s, x->at_ns, sentence_exit(f, x, false))->why =
 			sentence_exit_cause(x);
-	story_add_outages(s, f);
+	story_add_outages(s, f, most_outages);
 	story_add_slow_loads(s, f);
 	story_add_elections(s, f);
 	story_add_changes(s, f);

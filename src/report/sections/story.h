@@ -24,7 +24,11 @@ struct story {
 	size_t left_out; /* outages that are shorter than those shown */
 };
 
+enum { STORY_OUTAGES = 5 };
+
 void story_make(struct story *s, const struct findings *f);
+/* With fewer than STORY_OUTAGES. */
+void story_make_within(struct story *s, const struct findings *f, size_t most_outages);
 void story_release(struct story *s);
 
 /* "network of kafka3 limited to 200 KiB/s" */

@@ -1,8 +1,12 @@
 /* short.c - the last screen of a run: which sections it has, with their labels, and what gives way so that it fits. */
 #include "report/text/text.h"
 
+#include "report/sections/story.h"
+
 /* Of a terminal of 24, with a prompt below them. */
 enum { SCREEN_LINES = 23 };
+/* All of the screen of a scenario that has passed, at the usual width; and the outages that it keeps in any case. */
+enum { PASS_LINES = 38, LEAST_OUTAGES = 2 };
 /* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add. */
 enum { CHECK_LINES = 30, CHECK_CLIENTS = 3, CLIENT_LINES = 4 };
 
@@ -14,7 +18,7 @@ struct screen {
 	bool is_check;
 	unsigned with;
 	struct sentences findings;
-	size_t n_shown;
+	size_t n_shown, n_outages;
 };
 
 static struct report short_report(const struct text *t, struct tree *to)
@@ -80,7 +84,7 @@ static void short_print_body(const struct text *t, const struct screen *s)
 	/* The progress above has times in the same column. */
 	if (s->dir && !s->is_check)
 		tree_add_heading(t->tree, 1, "what happened", NULL);
-	section_story(&r);
+	section_story_within(&r, s->n_outages);
 	if (s->with & WITH_TIMELINE)
 		short_print_timeline(t);
 	if (s->with & WITH_CLIENTS)
@@ -92,33 +96,54 @@ static void short_print_body(const struct text *t, const struct screen *s)
 	section_add(&r, SECTION_EXPECTATIONS);
 }
 
-/* Of `check` the whole screen must fit, of other runs the verdict and what follows it. */
-static bool screen_fits(const struct text *t, const struct screen *s)
+static size_t screen_count_lines(const struct text *t, const struct screen *s,
+				 size_t width, bool with_body)
 {
 	struct strbuf text = STRBUF_INIT;
 	struct tree tree = {0};
-	const struct text trial = {t->f, t->v, t->plan, t->width, &tree};
-	size_t lines = 0, most = SCREEN_LINES, clients = 0;
+	const struct text trial = {t->f, t->v, t->plan, width, &tree};
+	size_t lines = 0;
+
+	if (with_body)
+		short_print_body(&trial, s);
+	text_verdict(&trial, NULL, &s->findings, s->n_shown);
+	tree_to_terminal(&tree, width, false, &text);
+	for (size_t i = 0; i < text.len; i++)
+		lines += text.buf[i] == '\n';
+	strbuf_release(&text);
+	tree_release(&tree);
+	return lines;
+}
+
+/* Of `check` the whole screen must fit, of other runs the verdict and what follows it. */
+static bool screen_fits(const struct text *t, const struct screen *s)
+{
+	size_t most = SCREEN_LINES, clients = 0;
 
 	if (s->is_check) {
 		/* The line "page" is counted in any case, so a stored run shows the same. */
 		most = s->dir ? CHECK_LINES : CHECK_LINES - 1;
 		for (struct subject c = {0}; subject_next_client(t->f, &c);)
 			most += ++clients > CHECK_CLIENTS ? CLIENT_LINES : 0;
-		short_print_body(&trial, s);
 	}
-	text_verdict(&trial, NULL, &s->findings, s->n_shown);
-	tree_to_terminal(&tree, t->width, false, &text);
-	for (size_t i = 0; i < text.len; i++)
-		lines += text.buf[i] == '\n';
-	strbuf_release(&text);
-	tree_release(&tree);
-	return lines <= most;
+	return screen_count_lines(t, s, t->width, s->is_check) <= most;
+}
+
+/* The same on every terminal, and for the stored run. */
+static size_t screen_outages_of_pass(const struct text *t, struct screen s)
+{
+	s.dir = NULL;
+	while (s.n_outages > LEAST_OUTAGES &&
+	       screen_count_lines(t, &s, layout_columns(0), true) > PASS_LINES)
+		s.n_outages--;
+	return s.n_outages;
 }
 
 /* Findings give way last, from the least one up, each together with its first fix. */
 static void screen_fit(const struct text *t, struct screen *s)
 {
+	if (!s->is_check && t->v->overall == VERDICT_PASS)
+		s->n_outages = screen_outages_of_pass(t, *s);
 	while (s->is_check && s->with && !screen_fits(t, s))
 		s->with--;
 	while (s->n_shown > 2 && !screen_fits(t, s)) {
@@ -136,8 +161,12 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	const struct text t = {f, v, &f->run->header.plan, layout_columns(style->width),
 			       &tree};
 	const struct report r = short_report(&t, &tree);
-	struct screen s = {style->dir, report_is_about_application(&r),
-			   WITH_TIMELINE | WITH_CLIENTS, story_findings(f, v), 0};
+	struct screen s = {style->dir,
+			   report_is_about_application(&r),
+			   WITH_TIMELINE | WITH_CLIENTS,
+			   story_findings(f, v),
+			   0,
+			   STORY_OUTAGES};
 
 	s.n_shown = s.findings.len;
 	screen_fit(&t, &s);
