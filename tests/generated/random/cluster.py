@@ -218,6 +218,9 @@ class Cluster:
                 b["t"] for a, b in pairwise(claims) if b["high_watermark"] > a["high_watermark"]
             ]
             advances += [(a, b) for a, b in pairwise(steps) if b - a < SECOND]
+            # A leader that commits nothing for so long is not active, whatever its log says.
+            expiry = 3 * SECOND // 2
+            disturbed |= Spans((a + expiry, b) for a, b in pairwise(steps) if b - a > expiry)
         return self.maybe_quorum & (~disturbed | Spans(advances))
 
     def read_states(self, topic: str, partition: int) -> list[tuple[int, Json]]:
