@@ -41,7 +41,7 @@ AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "па
 def scenario_words(program):
     """Actions and kinds of workloads, which reports call as the scenario does."""
     listed = dict(re.findall(r"^([a-z ]+):.*\n((?: .*\n)+)", kchaos(program, "explain").stdout, re.MULTILINE))
-    return set(re.findall(r"[\w-]+", listed["action"] + listed["plane"]))
+    return set(re.findall(r"[\w-]+", listed["action"] + listed["operation"]))
 
 
 def give_russian_texts(run):
