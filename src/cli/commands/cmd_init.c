@@ -291,6 +291,16 @@ static void cmd_init_print_next_steps(const char *scenario)
 		scenario, scenario, scenario);
 }
 
+static void cmd_init_print_result(const struct beginning *b,
+				  const struct written_files *files)
+{
+	if (b->is_ci)
+		init_ci_print(&b->ci);
+	else if (files->found)
+		cmd_init_print_cluster(b, files);
+	cmd_init_print_next_steps(files->scenario);
+}
+
 /* The file of --compose, or else the folder's own, as a path from the folder. */
 static int cmd_init_find_compose(struct beginning *b, struct written_files *files,
 				 struct err *e)
@@ -337,12 +347,8 @@ int command_init(const struct cli *cli, struct err *e)
 		rc = cmd_init_write_files(&b, &files, e);
 	if (rc == 0 && b.given && b.wants_cluster)
 		rc = link_dotenv(b.given, b.dir, e);
-	if (rc == 0 && !b.is_quiet && b.is_ci)
-		init_ci_print(&b.ci);
-	else if (rc == 0 && !b.is_quiet && files.found)
-		cmd_init_print_cluster(&b, &files);
 	if (rc == 0 && !b.is_quiet)
-		cmd_init_print_next_steps(files.scenario);
+		cmd_init_print_result(&b, &files);
 	for (size_t i = 0; i < files.len; i++) {
 		free(files.at[i].path);
 		strbuf_release(&files.at[i].text);
