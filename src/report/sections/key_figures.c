@@ -40,7 +40,10 @@ static void key_figure_add_outage(const struct report *r)
 			operation_targets(o.window->operation) == TARGETS_NODES
 				? MESSAGE_PLAIN(ALL_BROKERS)
 				: findings_target(r->f, s.workload, o.window->partition));
-	message_append(&note, ", ", message_at(o.from_ns - r->f->begin_ns));
+	message_append(
+		&note, ", ",
+		message_at((o.window ? outage_start_ns(&o.window->outage) : o.from_ns) -
+			   r->f->begin_ns));
 	if (o.window)
 		message_append(&note, ": ", sentence_reason(o.window->why.reason));
 	key_figure_add(r, MSG_PAGE_LONGEST_OUT, sentence_length(o.ns, o.bar_ns), note);
