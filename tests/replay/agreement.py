@@ -143,6 +143,15 @@ def compare_clients(r: Reports, results: dict) -> Iterator[str]:
                         if "".join(line.split()) not in "".join(report.split()))
 
 
+def gave_way(line: str, screen: str, results: dict) -> bool:
+    """To fit, the screen of a pass may count an outage instead, if it shows two longer ones. One silent broker is less than any."""
+    length = re.compile(r"unavailable for ([\d.]+) s")
+    outage = length.search(line)
+    if results["verdict"] != "pass" or not re.search(r"shorter outages? not shown", screen) or not (outage or "no answer from" in line):
+        return False
+    return sum(float(shown) > (float(outage[1]) if outage else 0) for shown in length.findall(screen)) >= 2
+
+
 def compare(r: Reports) -> Iterator[str]:
     results = json.loads(r.results)
     watched = {(x["name"], x["kind"]) for x in results.get("watched", [])}
@@ -154,7 +163,7 @@ def compare(r: Reports) -> Iterator[str]:
     yield from compare_clients(r, results)
     screen = " ".join(r.short.split())
     for line in re.findall(r"<li><b>[^<]*</b> <span>([^<]*)", r.page):
-        if " ".join(line.split()) not in screen and not is_about_application(results):
+        if " ".join(line.split()) not in screen and not is_about_application(results) and not gave_way(line, screen, results):
             yield f"the screen lacks the page's line: {line}"
     headline = re.search(r"<dt>longest outage</dt><dd><strong>(\d[^<]*)", r.page)
     if headline and not re.search(rf"(; longest outage|stalled for( up to)?|got no records for) {re.escape(headline[1])}", r.writeup):
