@@ -73,13 +73,16 @@ phases:
       - available: {plane: consume, at_most: 20%}
       - outage: {workload: newcomer, at_least: 8s}        # led to the dead broker
 
-  - name: {en: controller back, ru: контроллер вернулся}
+  # How long Docker and the JVM take to start depends on the machine, and is not judged.
+  - name: {en: controller starts, ru: запуск контроллера}
     do:
       - start: controllers
-      - wait: {quorum: present, timeout: 30s}
+    until: {quorum: present, timeout: 30s}
+
+  - name: {en: controller back, ru: контроллер вернулся}
     until: {served: checkout, timeout: 60s}      # the dead broker's session ends 9 s after
     expect:
-      - outage: {workload: checkout, at_most: 20s}
+      - outage: {workload: checkout, at_most: 15s}
 
   - name: {en: two brokers and a controller, ru: два брокера и контроллер}
     for: 6s
