@@ -89,6 +89,10 @@ static bool answers_are_good(const struct load *l, struct running_workload *r,
 	size_t n = load_counters(l, (size_t)(r - l->running), t, CLIENTS_MAX);
 	int64_t failures = 0, before = r->served.failures;
 
+	if (!workload_measurable(r->plan)) {
+		strbuf_addstr(why, "with acks=0 it gets no responses");
+		return false;
+	}
 	for (size_t i = 0; i < n && i < CLIENTS_MAX; i++)
 		failures += counter_read(&t[i]->rejected) + counter_read(&t[i]->unknown);
 	r->served.failures = failures;
@@ -132,19 +136,14 @@ static bool workload_is_served(const struct load *l, struct running_workload *r,
 	return is_good;
 }
 
-/* Nothing shows whether such a producer is served, so `all` cannot wait for it. */
-static bool gets_no_responses(const struct workload_plan *w)
-{
-	return w->kind == WORKLOAD_PRODUCE && w->acks == ACKS_NONE;
-}
-
+/* `all` leaves out the workloads of which nothing shows whether they are served. */
 bool load_served(struct load *l, const char *workload, struct strbuf *seen)
 {
 	int64_t now = control_now(&l->control);
 	bool all = strcmp(workload, "all") == 0, are_served = true;
 
 	for (size_t i = 0; i < l->len; i++)
-		if (all ? !gets_no_responses(l->running[i].plan)
+		if (all ? workload_measurable(l->running[i].plan)
 			: strcmp(l->running[i].plan->name, workload) == 0)
 			are_served &= workload_is_served(l, &l->running[i], now, seen);
 	return are_served;

@@ -61,12 +61,6 @@ static const char *workload_operation_name(const struct workload_plan *w)
 	return operation_name(workload_operation(w));
 }
 
-/* With acks=0 there are no responses, so nothing is measured. */
-static bool is_measured(const struct workload_plan *w)
-{
-	return w->kind != WORKLOAD_PRODUCE || w->acks != ACKS_NONE;
-}
-
 /* Without due times nothing is served in time or not. */
 static bool expect_needs_due_times(const struct expect_parser *r)
 {
@@ -82,7 +76,8 @@ static bool check_plane_has_users(const struct expect_parser *r, const char *ope
 	for (size_t i = 0; i < p->n_workloads; i++) {
 		const struct workload_plan *w = &p->workloads[i];
 
-		if (strcmp(workload_operation_name(w), operation) != 0 || !is_measured(w))
+		if (strcmp(workload_operation_name(w), operation) != 0 ||
+		    !workload_measurable(w))
 			continue;
 		if (workload_has_due_times(w) || !expect_needs_due_times(r))
 			return true;
@@ -185,7 +180,7 @@ static bool expect_set_operation(struct expect_parser *r, const struct workload_
 		return expect_report_error(
 			r, "plane", "workload '%s' is about the operation '%s', not '%s'",
 			w->name, workload_operation_name(w), operation);
-	if (!is_measured(w))
+	if (!workload_measurable(w))
 		return expect_report_error(
 			r, "workload",
 			"workload '%s' has acks 0, which is never answered: not measured",
@@ -312,7 +307,7 @@ static bool expect_check_workload(struct expect_parser *r)
 			r, "workload", "workload '%s' writes nothing that could be %s",
 			w->name,
 			expect_is_about_transactions(r) ? "committed" : r->row->name);
-	if (w && !is_count && !is_measured(w))
+	if (w && !is_count && !workload_measurable(w))
 		return expect_report_error(
 			r, "workload",
 			"workload '%s' has acks 0, which is never answered: not measured",

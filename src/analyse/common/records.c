@@ -3,6 +3,7 @@
 #include "analyse/common/series.h"
 #include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "model/plan/client_kind.h"
 
 #include <inttypes.h>
 

@@ -2,12 +2,8 @@
 
 #include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "model/plan/client_kind.h"
 #include "model/run/record_key.h"
-
-bool workload_measurable(const struct workload_plan *w)
-{
-	return w->kind != WORKLOAD_PRODUCE || w->acks != ACKS_NONE;
-}
 
 bool item_served(const struct scheduled_record *it, int64_t late_after_ns)
 {

@@ -60,9 +60,6 @@ int64_t *series_passed_ns(const struct workload_series *s);
 
 void series_release(struct workload_series *s);
 
-/* False for acks=0, where nothing proves that a record was written. */
-bool workload_measurable(const struct workload_plan *w);
-
 /* True if it was answered within late_after. */
 bool item_served(const struct scheduled_record *it, int64_t late_after_ns);
 

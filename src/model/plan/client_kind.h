@@ -76,6 +76,12 @@ const struct client_kind *client_kind_of(const struct workload_plan *w);
 /* The client as reports name it: "java". NULL: the default, which they do not mention. */
 const char *workload_client_name(const struct workload_plan *w);
 
+/* False for acks=0, where nothing proves that a record was written. */
+static inline bool workload_measurable(const struct workload_plan *w)
+{
+	return w->kind != WORKLOAD_PRODUCE || w->acks != ACKS_NONE;
+}
+
 /* Does each record or request have a due time and a row? */
 static inline bool workload_has_due_times(const struct workload_plan *w)
 {

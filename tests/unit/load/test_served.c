@@ -112,7 +112,7 @@ START_TEST(all_does_not_wait_for_a_producer_with_acks_0)
 	bench_producer(&bench, "none", PER_S)->acks = ACKS_NONE;
 	begin();
 	await_served("all");
-	ck_assert(!is_served("none"));
+	ck_assert(is_unserved_because("none", "acks=0"));
 }
 END_TEST
 
