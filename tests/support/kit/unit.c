@@ -148,12 +148,15 @@ static void await_suite(void)
 		i++;
 	must(i < n_suites, "a runner that was not started");
 	suites[i].runner = 0;
-	show_output(&suites[i]);
-	if (results[i].is_complete && status == 0)
-		return;
-	(void)printf("unit: the process that ran a suite of %s ended with status %#x\n",
-		     suites[i].file, (unsigned)status);
-	results[i].failed++;
+	if (!results[i].is_complete || status != 0) {
+		(void)fprintf(
+			suites[i].output,
+			"unit: the process that ran a suite of %s ended with status %#x\n",
+			suites[i].file, (unsigned)status);
+		results[i].failed++;
+	}
+	if (!results[i].failed)
+		show_output(&suites[i]);
 }
 
 /* The long ones begin first: none of them is then waited for alone at the end. */
@@ -173,6 +176,10 @@ static void run_side_by_side(void)
 	}
 	while (running--)
 		await_suite();
+	/* Failures come last, so that the end of a log has all of them. */
+	for (size_t i = 0; i < n_suites; i++)
+		if (results[i].failed)
+			show_output(&suites[i]);
 }
 
 static void run_all(void)
