@@ -1,55 +1,16 @@
 #include "expect/headline.h"
 
 #include "analyse/findings/phase_name.h"
+#include "expect/table.h"
 
-/* How the limit is told. BOUND_STATE: in the words of the expectation. BOUND_NONE: it goes without saying. */
-enum bound_form { BOUND_STATE, BOUND_NONE, BOUND_COUNT, BOUND_TIME, BOUND_SHARE };
-
-/* In order of damage. `survives` explains the outages below it. */
-static const struct {
-	const char *kind;
-	enum bound_form form;
-} failure_rows[] = {
-	{"lost", BOUND_COUNT},
-	{"survives", BOUND_NONE},
-	{"torn_transactions", BOUND_COUNT},
-	{"aborted_visible", BOUND_COUNT},
-	{"not_exactly_once", BOUND_COUNT},
-	{"skipped", BOUND_COUNT},
-	{"replicas", BOUND_NONE},
-	{"recovered", BOUND_NONE},
-	{"exited", BOUND_COUNT},
-	{"duplicated", BOUND_COUNT},
-	{"reordered", BOUND_COUNT},
-	{"unaccounted", BOUND_COUNT},
-	{"command", BOUND_NONE},
-	{"outage", BOUND_TIME},
-	{"stalled", BOUND_TIME},
-	{"available", BOUND_SHARE},
-	{"rejected", BOUND_COUNT},
-	{"partitions", BOUND_COUNT},
-	{"quorum", BOUND_STATE},
-	{"leaders", BOUND_STATE},
-	{"isr", BOUND_STATE},
-	{"stale_controller", BOUND_STATE},
-	{"lag", BOUND_COUNT},
-	{"latency", BOUND_TIME},
-	{"throughput", BOUND_COUNT},
-	{"redelivered", BOUND_COUNT},
-	{"rebalances", BOUND_COUNT},
-	{"controller_changes", BOUND_COUNT},
-	{"isr_changes", BOUND_COUNT},
-	/* all others */
-	{NULL, BOUND_STATE},
-};
-
+/* A stored run may name a kind that this release does not know. */
 size_t failure_rank(const char *kind)
 {
-	size_t i = 0;
+	const struct expect_row *row = expect_row_find(kind);
+	size_t n = expect_row_count();
 
-	while (failure_rows[i].kind && strcmp(failure_rows[i].kind, kind) != 0)
-		i++;
-	return i;
+	return row ? (size_t)row->harm * n + (size_t)(row - expect_rows)
+		   : (size_t)HARM_COUNT * n;
 }
 
 struct message message_in_scope(const struct findings *f, struct message what,
@@ -79,7 +40,8 @@ static struct message failure_limit(const struct expect_result *j, enum bound_fo
 
 struct message failure_sentence(const struct findings *f, const struct expect_result *j)
 {
-	enum bound_form form = failure_rows[failure_rank(j->expect->kind)].form;
+	const struct expect_row *row = expect_row_find(j->expect->kind);
+	enum bound_form form = row ? row->bound : BOUND_STATE;
 	struct message m = message_in_scope(
 		f, message_copy(j->brief.en ? &j->brief : &j->observed), j->expect);
 

@@ -8,7 +8,7 @@
 
 #include "expect/verdict.h"
 
-/* Of a kind of expectation; 0 is the worst. */
+/* Of a kind of expectation; the lower, the worse. */
 size_t failure_rank(const char *kind);
 
 /* "checkout unavailable for 13.50 s in 'one node down' (limit 8 s)" */

@@ -13,8 +13,29 @@
 
 enum { EXPECT_IN_PHASE = 1 << 0, EXPECT_IN_RUN = 1 << 1 };
 
+/* What a failure means for the user, worst first. A weak design explains the outages below it. */
+enum harm {
+	HARM_LOSS,
+	HARM_DESIGN,
+	HARM_INTEGRITY,
+	HARM_NO_RECOVERY,
+	HARM_CRASH,
+	HARM_RECORDS,
+	HARM_OUTAGE,
+	HARM_ERRORS,
+	HARM_CLUSTER_STATE,
+	HARM_SLOW,
+	HARM_CHURN,
+	HARM_COUNT,
+};
+
+/* How a failure states the limit. BOUND_STATE: in the words of the expectation. BOUND_NONE: not at all. */
+enum bound_form { BOUND_STATE, BOUND_NONE, BOUND_COUNT, BOUND_TIME, BOUND_SHARE };
+
 struct expect_row {
 	const char *name; /* first member: str_nearest() walks these */
+	enum harm harm;
+	enum bound_form bound;
 	const char *help;
 	unsigned scope;
 	const struct field *fields;
