@@ -440,6 +440,10 @@ static struct value metric_latency_percentile(const struct metric_scope *s,
 	if (at < 0)
 		return value_none;
 	all = metric_latency_over_time(s, permyriad, &n);
+	/* A late percentile lies in an outage. The latency at other times says nothing about its error. */
+	if (metric_has_scheduled_load(s) && demand_of(s)->longest_ns > 0 &&
+	    at > metric_workload_plan(s)->late_after_ns)
+		n = 0;
 	i = interval_percentile(h, permyriad, all, n);
 	free(all);
 	return value_between(i.lo, (double)at, i.hi, xstrdup(DURATION_TEXT(at)), caveat);

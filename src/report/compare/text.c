@@ -91,12 +91,18 @@ static void compare_print_unshared(const struct compare_output *p)
 	tree_close(p->tree);
 }
 
+/* JSON keeps the older names of these metrics. */
+static const char *compare_metric_label(const char *name)
+{
+	if (strcmp(name, "served in time") == 0)
+		return "succeeded in time";
+	return strcmp(name, "of unknown fate") == 0 ? "outcome unknown" : name;
+}
+
 static void compare_print_row(const struct compare_output *p, struct table *table,
 			      const struct compared *c)
 {
-	/* JSON keeps the name of this metric. */
-	TABLE_ADD(table,
-		  strcmp(c->what, "served in time") == 0 ? "succeeded in time" : c->what);
+	TABLE_ADD(table, compare_metric_label(c->what));
 	for (size_t i = 0; i < p->c->len; i++) {
 		enum difference d = compared_difference(c, i);
 		const struct value *v = &c->of[i];
