@@ -100,6 +100,17 @@ static void assert_inconclusive(enum code code, const char *words)
 	assert_told(" lost", false);
 }
 
+START_TEST(requests_before_the_application_is_up_are_no_failures)
+{
+	request(100, OUTCOME_UNKNOWN, 0, 0);
+	request(200, OUTCOME_UNKNOWN, 0, 0);
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(2000, OUTCOME_UNKNOWN, 0, 0);
+	ck_assert_uint_eq(judge_drained()->before_up, 2);
+	assert_told("; 1 without a response", true);
+}
+END_TEST
+
 START_TEST(an_application_that_keeps_all_passes_without_a_producer)
 {
 	request(1000, OUTCOME_ACKED, 1, 1);
@@ -394,6 +405,7 @@ static Suite *analyse_arrivals_suite(void)
 	tcase_add_test(tc, a_loss_has_its_stage_and_its_fault);
 	tcase_add_loop_test(tc, duplicates_behind_a_topic_belong_to_the_end_of_its_reader,
 			    0, 2);
+	tcase_add_test(tc, requests_before_the_application_is_up_are_no_failures);
 	tcase_add_test(tc, duplicates_count_at_the_last_stage);
 	tcase_add_test(tc, an_output_that_repeats_each_id_gets_a_hint);
 	tcase_add_test(tc, fewer_than_times_is_a_loss);
