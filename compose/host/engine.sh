@@ -39,18 +39,18 @@ answers() { ask >/dev/null; }
 fail_unless_ours() {
 	local context
 	if [ -n "${DOCKER_HOST:-}" ]; then
-		fail "cannot reach the engine at DOCKER_HOST=$DOCKER_HOST: $1; next step: start it, or unset DOCKER_HOST"
+		fail "cannot reach the Docker daemon at DOCKER_HOST=$DOCKER_HOST: $1; next step: start it, or unset DOCKER_HOST"
 	fi
 	context=${DOCKER_CONTEXT:-$(docker context inspect -f '{{.Name}}' 2>/dev/null || docker context show 2>/dev/null || true)}
 	context=${context//$'\n'/}
 	if [ "${context:-default}" != default ]; then
-		fail "cannot reach the engine of the Docker context '$context': $1; next step: start it, or choose another of 'docker context ls'"
+		fail "cannot reach the Docker daemon of the Docker context '$context': $1; next step: start it, or choose another of 'docker context ls'"
 	elif [ "$(uname -s)" != Linux ]; then
-		fail "cannot reach an engine: $1; next step: start Docker Desktop, or another program that provides one"
+		fail "cannot reach a Docker daemon: $1; next step: start Docker Desktop, or another program that provides one"
 	elif [[ $1 == *"permission denied"* ]]; then
-		fail "cannot use the engine at $socket: permission denied; next step: sudo usermod -aG docker $(id -un), and log in again"
+		fail "cannot use the Docker daemon at $socket: permission denied; next step: sudo usermod -aG docker $(id -un), and log in again"
 	elif [ "$(id -u)" != 0 ]; then
-		fail "cannot reach an engine at $socket and not root: next step: start Docker (sudo $here/engine.sh) or set DOCKER_HOST"
+		fail "cannot reach a Docker daemon at $socket and not root: next step: start Docker (sudo $here/engine.sh) or set DOCKER_HOST"
 	fi
 }
 
@@ -102,7 +102,7 @@ reason() {
 
 give_up() {
 	tail -n 10 "$1" >&2 || true
-	fail "cannot start an engine: $2; next step: see $1, or set DOCKER_HOST to one that runs"
+	fail "cannot start a Docker daemon: $2; next step: see $1, or set DOCKER_HOST to one that runs"
 }
 
 start_locked() {
