@@ -31,14 +31,17 @@ void partition_sum_add(struct partition_sum *s, const struct partition_outage *o
 	s->partitions += !partition_outages_share_partition(before, o);
 }
 
+struct message partition_state_text(enum partition_state state)
+{
+	return state == PARTITION_OFFLINE    ? MESSAGE_PLAIN(ARE_OFFLINE)
+	       : state == PARTITION_REFUSING ? MESSAGE_PLAIN(ARE_REFUSING)
+					     : MESSAGE_PLAIN(ARE_UNKNOWN);
+}
+
 struct message partition_sum_text(const struct partition_sum *s,
 				  enum partition_state state, int64_t begin_ns)
 {
-	struct message how = state == PARTITION_OFFLINE    ? MESSAGE_PLAIN(ARE_OFFLINE)
-			     : state == PARTITION_REFUSING ? MESSAGE_PLAIN(ARE_REFUSING)
-							   : MESSAGE_PLAIN(ARE_UNKNOWN);
-
-	return MESSAGE(PARTITIONS_OUT, message_number(s->partitions), how,
-		       message_duration(s->longest_ns), message_at(s->from_ns - begin_ns),
-		       message_of_names(&s->topics));
+	return MESSAGE(PARTITIONS_OUT, message_number(s->partitions),
+		       partition_state_text(state), message_duration(s->longest_ns),
+		       message_at(s->from_ns - begin_ns), message_of_names(&s->topics));
 }

@@ -58,6 +58,8 @@ void partition_sum_add(struct partition_sum *s, const struct partition_outage *o
 /* "5 partitions offline for up to 21.0 s from +10.02 s (orders)"; `begin_ns`: of the measurement. */
 struct message partition_sum_text(const struct partition_sum *s,
 				  enum partition_state state, int64_t begin_ns);
+/* "offline" */
+struct message partition_state_text(enum partition_state state);
 
 bool partition_outages_share_partition(const struct partition_outage *a,
 				       const struct partition_outage *b);

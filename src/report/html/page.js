@@ -231,11 +231,12 @@
 		cross.className = "cross";
 		sel.className = "sel";
 
+		// The last 4 % have no room for a label.
 		function ticks() {
 			const least = state.span / 10, ten = 10 ** Math.floor(Math.log10(least));
 			const step = [1, 2, 5, 10].map((m) => m * ten).find((s) => s >= least * 0.9999);
 			all(axis, ".tick").forEach((t) => t.remove());
-			for (let k = Math.ceil(state.from / step); k * step <= state.from + state.span; k++) {
+			for (let k = Math.ceil(state.from / step); k * step <= state.from + state.span * 0.96; k++) {
 				const tick = axis.appendChild(document.createElement("span"));
 				tick.className = "tick";
 				tick.style.setProperty("--a", k * step);

@@ -30,7 +30,8 @@ static void timeline_write_axis(const struct page *p, double span)
 	double step = tick_step(span);
 
 	lane_begin(p, "axis", W(p, TIME), NULL);
-	for (int i = 0; step * i <= span; i++)
+	/* The last 4 % have no room for a label. */
+	for (int i = 0; step * i <= span * 0.96; i++)
 		html_write(p, "<span class=\"tick\" style=\"--a:%.3f\">%s</span>",
 			   step * i, FIGURE(p, "%g s", step * i));
 	lane_end(p);

@@ -13,10 +13,30 @@ static bool outage_is_mostly(const struct partition_outage *o,
 		10 * (worse->to_ns - worse->from_ns) >= 9 * (o->to_ns - o->from_ns));
 }
 
+/* The brokers and a client see the same outage at slightly different times. A short report gives it one length,
+ * the client's. */
+static struct message partition_sum_brief(const struct findings *f,
+					  const struct partition_sum *sum,
+					  enum partition_state state)
+{
+	const struct span span = {sum->from_ns, sum->to_ns};
+
+	for (struct subject s = {0}; subject_next(f, &s) && s.kind == SUBJECT_WORKLOAD;) {
+		int64_t ns = subject_outage_within(f, &s, span).ns;
+
+		if (ns > 0 && ns >= span.to_ns - span.from_ns - NS_PER_S)
+			return MESSAGE(PARTITIONS_OUT_DURING,
+				       message_number(sum->partitions),
+				       partition_state_text(state), subject_name(f, &s),
+				       message_of_names(&sum->topics));
+	}
+	return partition_sum_text(sum, state, f->begin_ns);
+}
+
 /* Those with a lasting outage in `state`, unless most of it was one in `worse`. */
 static struct message partitions_that_stayed(const struct findings *f,
 					     enum partition_state state,
-					     enum partition_state worse)
+					     enum partition_state worse, bool is_brief)
 {
 	const struct partition_outage *last = NULL, *last_worse = NULL;
 	struct partition_sum sum = {0};
@@ -34,7 +54,8 @@ static struct message partitions_that_stayed(const struct findings *f,
 		last = o;
 	}
 	if (sum.partitions)
-		text = partition_sum_text(&sum, state, f->begin_ns);
+		text = is_brief ? partition_sum_brief(f, &sum, state)
+				: partition_sum_text(&sum, state, f->begin_ns);
 	text_list_release(&sum.topics);
 	return text;
 }
@@ -58,17 +79,19 @@ static bool partitions_were_observed(const struct findings *f)
 	return f->partition_outages.observed_from_ns != NEVER && f->end_ns > f->begin_ns;
 }
 
-static struct sentences story_partitions(const struct findings *f)
+static struct sentences story_partitions(const struct findings *f, bool is_brief)
 {
 	struct sentences all = {0};
 
-	sentences_add(&all, SENTENCE_BAD,
-		      partitions_that_stayed(f, PARTITION_OFFLINE, PARTITION_STATES));
-	sentences_add(&all, SENTENCE_BAD,
-		      partitions_that_stayed(f, PARTITION_REFUSING, PARTITION_OFFLINE));
 	sentences_add(
-		&all, 0,
-		partitions_that_stayed(f, PARTITION_MAYBE_REFUSING, PARTITION_REFUSING));
+		&all, SENTENCE_BAD,
+		partitions_that_stayed(f, PARTITION_OFFLINE, PARTITION_STATES, is_brief));
+	sentences_add(&all, SENTENCE_BAD,
+		      partitions_that_stayed(f, PARTITION_REFUSING, PARTITION_OFFLINE,
+					     is_brief));
+	sentences_add(&all, 0,
+		      partitions_that_stayed(f, PARTITION_MAYBE_REFUSING,
+					     PARTITION_REFUSING, false));
 	if (!all.len && partitions_were_observed(f))
 		sentences_add(&all, 0, MESSAGE_PLAIN(NONE_STAYED_OUT));
 	return all;
@@ -132,7 +155,7 @@ static bool design_is_sound(const struct cluster_design *d)
 struct sentences story_whole_cluster(const struct findings *f)
 {
 	const struct cluster_design *d = &f->design;
-	struct sentences all = story_partitions(f);
+	struct sentences all = story_partitions(f, false);
 	struct message unchecked = sentences_join(story_not_checked(f));
 
 	if (longest_failover_ns(f))
@@ -160,7 +183,7 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 					   const struct verdicts *v, bool has_partitions)
 {
 	const struct cluster_design *d = &f->design;
-	struct sentences all = has_partitions ? story_partitions(f)
+	struct sentences all = has_partitions ? story_partitions(f, true)
 					      : (struct sentences){0};
 
 	if (f->cluster_too_small)
