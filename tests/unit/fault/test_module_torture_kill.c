@@ -12,6 +12,9 @@
 #include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 static struct torture t;
 
@@ -69,6 +72,19 @@ static bool has_ended(pid_t pid)
 	       info.si_pid != 0;
 }
 
+/* A shell command outlives the process that started it, and may still take effect. kchaos waits a fixed time for that
+ * before it heals (heal_await_inflight); this process inherits such commands, and waits for their end. */
+static void kill_and_await_commands(pid_t pid)
+{
+#ifdef __linux__
+	ck_assert_int_eq(prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0), 0);
+#endif
+	(void)kill(pid, SIGKILL); /* it may have ended */
+	ck_assert_int_eq(waitpid(pid, NULL, 0), pid);
+	while (wait(NULL) > 0)
+		;
+}
+
 /* Kills it within a few milliseconds after so many calls, and heals; how many things were pending. */
 static int kill_after(size_t calls, uint64_t seed)
 {
@@ -81,9 +97,7 @@ static int kill_after(size_t calls, uint64_t seed)
 	r = fake_remote_new(t.fake, seed);
 	pid = begin(r, TIMERS_BESIDE);
 	AWAIT(fake_cluster_count(t.fake) >= calls || has_ended(pid));
-	(void)kill(pid,
-		   SIGKILL); /* it may have ended: then all must be in order anyway */
-	ck_assert_int_eq(waitpid(pid, NULL, 0), pid);
+	kill_and_await_commands(pid);
 	fake_remote_free(r);
 	found = torture_heal(&t);
 	left = torture_leftovers(&t);
