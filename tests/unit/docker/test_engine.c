@@ -410,9 +410,11 @@ START_TEST(an_answer_that_is_too_long_is_refused)
 	struct err e = {0};
 	struct engine *en = open_fake(f, &e);
 	struct container_state s;
+	char part[10001] = {0};
 
+	memset(part, '0', sizeof(part) - 1);
 	fake_engine_on(f, "GET", "/containers/c1/json",
-		       &(struct fake_reply){.body = "0123456789", .repeat = 10000000});
+		       &(struct fake_reply){.body = part, .repeat = 10000});
 	ck_assert_int_eq(container_inspect(en, "c1", &s, &e), ENGINE_FAILED);
 	ck_assert_msg(strstr(e.msg, "the answer is longer than 16777216 bytes") != NULL,
 		      "%s", e.msg);
