@@ -7,8 +7,8 @@
 	/* partitions of all topics */ \
 	X(PARTITIONS_OUT, "{0} {0:partition|partitions} {1} for up to {2} from {3} ({4})", \
 	  "{0} {0:партиция|партиции|партиций} {1} не дольше {2}, начиная с {3} ({4})") \
-	X(PARTITIONS_OUT_DURING, "{0} {0:partition|partitions} {1} during the outage of {2} ({3})", \
-	  "{0} {0:партиция|партиции|партиций} {1} во время простоя {2} ({3})") \
+	X(PARTITIONS_OUT_DURING, "{0} {0:partition|partitions} {1} during the outage of client {2} ({3})", \
+	  "{0} {0:партиция|партиции|партиций} {1} во время простоя клиента {2} ({3})") \
 	X(ARE_OFFLINE, "offline", "без лидера") \
 	X(ARE_REFUSING, "refusing acks=all", "без записи с acks=all") \
 	X(ARE_UNKNOWN, "in an unknown state", "в неизвестном состоянии") \
