@@ -41,7 +41,7 @@ phases:
       - outage: {plane: produce, at_most: 20s}
       - outage: {plane: group, at_most: 24s}
 
-  - name: {en: served without it, ru: работа без него}
+  - name: {en: running without it, ru: работа без него}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -52,7 +52,7 @@ phases:
       - stop: random 1 of voters except same as replaced
     until: {served: all, timeout: 40s}
 
-  - name: {en: served with the new voter, ru: работа с новым участником}
+  - name: {en: running with the new voter, ru: работа с новым участником}
     for: 5s
     expect:
       - quorum: {leader: present}

@@ -44,7 +44,7 @@ phases:
       - stop: random 1 of brokers except same as replaced
     until: {served: all, timeout: 40s}
 
-  - name: {en: served from the new disk, ru: работа с новым диском}
+  - name: {en: running on the new disk, ru: работа с новым диском}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -37,7 +37,7 @@ phases:
       # The broker's session (9 s) must end first; longer when the node was the active controller too.
       - outage: {workload: till, at_most: 20s}
 
-  - name: {en: served without it, ru: работа без него}
+  - name: {en: running without it, ru: работа без него}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

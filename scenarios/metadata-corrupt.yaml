@@ -54,7 +54,7 @@ phases:
   - name: {en: clients recover, ru: клиенты восстанавливаются}
     until: {served: all, timeout: 40s}
 
-  - name: {en: served by two, ru: работа на двух узлах}
+  - name: {en: running on two, ru: работа на двух узлах}
     for: 4s
     expect:
       - available: {plane: produce, at_least: 99%}

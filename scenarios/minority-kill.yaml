@@ -41,7 +41,7 @@ phases:
       - outage: {plane: consume, at_most: 16s}
       - outage: {plane: group, at_most: 20s}
 
-  - name: {en: served without it, ru: работа без него}
+  - name: {en: running without it, ru: работа без него}
     for: 5s
     expect:
       - available: {plane: produce, at_least: 99%}

@@ -40,7 +40,7 @@ phases:
       - outage: {plane: consume, at_most: 10s}
       - outage: {plane: group, at_most: 10s}
 
-  - name: {en: served without it, ru: работа без него}
+  - name: {en: running without it, ru: работа без него}
     for: 8s
     expect:
       - available: {plane: produce, at_least: 99%}
@@ -76,11 +76,11 @@ expect:                                  # about the whole run
 
 questions:                               # what the write-up answers (kchaos report RUN --format md)
   - ask: {en: "Do writes and reads go on?", ru: "Продолжаются ли запись и чтение?"}
-    phases: [one node down, served without it]
+    phases: [one node down, running without it]
     answer: [outage: produce, outage: consume, errors: produce]
     yes_if: served
   - ask: {en: "Which brokers are the leaders now?", ru: "Какие брокеры стали лидерами партиций?"}
-    phases: [one node down, served without it]
+    phases: [one node down, running without it]
     answer: [controller, leaders, isr]
   - ask:
       en: Was anything lost, duplicated or reordered?

@@ -31,7 +31,7 @@ phases:
     expect:
       - available: {plane: produce, at_least: 99%}
 
-  - name: {en: engine gone, ru: авария демона Docker}
+  - name: {en: daemon gone, ru: авария демона Docker}
     do:
       - kill-engine: hosts of leader of payments/0
     for: 15s
@@ -40,7 +40,7 @@ phases:
       - available: {plane: produce, at_least: 99%}
       - quorum: {leader: present, within: 2s}
 
-  - name: {en: engine back, ru: демон Docker вернулся}
+  - name: {en: daemon back, ru: демон Docker вернулся}
     do:
       - heal
       - wait: {nodes: in-sync, timeout: 120s}

@@ -75,7 +75,7 @@ static void generalise(struct strbuf *s)
 		{"One of three nodes is", "A minority of the nodes is"},
 		{"Two of three nodes are", "A majority of the nodes is"},
 		{"one node down", "a minority down"},
-		{"served without it", "served without them"},
+		{"running without it", "running without them"},
 		{"two nodes down", "a majority down"},
 		{"Three combined nodes", "Combined nodes"},
 		{"three nodes", "the nodes"},
