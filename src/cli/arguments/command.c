@@ -21,7 +21,7 @@ const struct command commands[] = {
 		 OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) | OPT(COMPOSE) |
 		 OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(RETRY) | OPT(NO_CPU_PRIORITY),
 	 command_check,
-	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for two minutes, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --header and --arrives."},
+	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for a minute or two, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --header and --arrives."},
 	{"init", "[DIR]", "create a scenario from a template", 0, 1,
 	 OPT(TEMPLATE) | OPT(NODES) | OPT(CONTROLLERS) | OPT(COMPOSE) | OPT(URL) |
 		 OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(BODY) |

@@ -248,7 +248,7 @@ static void losses_text(const struct what_if *w, struct strbuf *out)
 	width = losses_width(w->racks, w->n_racks,
 			     losses_width(w->nodes, w->n_nodes, width));
 	strbuf_addf(out, "\n%-*s %-10s  %-15s  %-7s  %s\n", (int)width, "if it",
-		    "acks=all", "then partitions", "quorum", "orderly");
+		    "acks=all", "then partitions", "quorum", "graceful");
 	strbuf_addf(out, "%-*s %-10s  %7s %7s  %-7s  %-8s%s\n", (int)width, "crashes",
 		    "waits", "refuse", "offline", "", "stop", "topics");
 	node_losses_text(w, width, out);

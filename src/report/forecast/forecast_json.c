@@ -19,7 +19,7 @@ static json_t *rule_json_make(UNUSED const void *context, const void *at)
 #define EXPECTED(member) VALUE_AT(struct expected_outage, member)
 static const struct json_row expected_rows[] = {
 	{"least_s", VALUE_SECONDS(struct expected_outage, ns.least),
-	 "longest outage of one partition; 0: served"},
+	 "longest outage of one partition; 0: none"},
 	{"most_s", VALUE_SECONDS(struct expected_outage, ns.most), NULL},
 	{"to_end", EXPECTED(to_end),
 	 "share of the simulations in which it lasted to the end of the phase"},
@@ -27,7 +27,7 @@ static const struct json_row expected_rows[] = {
 	{"targets_most", EXPECTED(targets.most), NULL},
 	{"targets", EXPECTED(n_targets), "number of all partitions"},
 	{"rule", VALUE_BY(struct expected_outage, why, "s?", rule_json_make),
-	 "the rule that explains most of it; null: served"},
+	 "the rule that explains most of it; null: no outage"},
 	JSON_ROW_END,
 };
 const struct json_table expected_table = {.name = "expected", .rows = expected_rows};

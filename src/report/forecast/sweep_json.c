@@ -6,7 +6,7 @@
 #define MEASURED(member) VALUE_AT(struct sweep_outage, member)
 static const struct json_row measured_rows[] = {
 	{"outage_s", VALUE_SECONDS(struct sweep_outage, ns),
-	 "longest outage of one partition; 0: served"},
+	 "longest outage of one partition; 0: none"},
 	{"bar_s", VALUE_SECONDS(struct sweep_outage, bar_ns), "its error bar"},
 	{"to_end", MEASURED(is_to_end), "it lasted to the end of the phase"},
 	{"targets", MEASURED(targets), "number of partitions with an outage"},
