@@ -72,7 +72,6 @@
 	X(LANE_PROGRAM_RUNS, "running", "работает") \
 	X(LANE_PROGRAM_FINISHED, "finished", "закончила работу") \
 	X(LANE_PROGRAM_EXITED, "exited by itself", "завершилась сама") \
-	X(LANE_WATCH_MOVES, "moving", "продвигается") \
 	X(LANE_WATCH_STALLED, "stalled", "стоит")
 /* clang-format on */
 

@@ -20,7 +20,7 @@ from agreement_phases import IDLE, OUT, compare_phases
 SIGNS = {"idle": "·", "nothing to read": "·", "available": "█", "late": "▓", "some brokers silent": "▄",
          "partly unavailable": "▒", "unavailable": "░", "not measured": "?",
          # of a topic or group of the user's application
-         "moving": "█", "stalled": "░", "not observed": "?"}
+         "working": "█", "stalled": "░", "not observed": "?"}
 EVENTS = ("nothing to read", "some brokers silent", "partly unavailable", "unavailable")
 ROW = "[" + "".join(set(SIGNS.values())) + "]+"
 ROUNDING = 0.001  # of the page's seconds

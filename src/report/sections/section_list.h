@@ -23,7 +23,7 @@
 	  SECTION_THROUGHPUT)                                                           \
 	X(LEADERS, section_leaders, FULL, "leaders", "", SECTION_LEADERS)               \
 	X(CHANGES, section_changes, FULL, "changes", "", SECTION_CHANGES)               \
-	X(ASKED, section_asked, SCREEN, "asked", "asked", SECTION_ASKED)                \
+	X(ASKED, section_asked, SCREEN, "asked", "measured", SECTION_ASKED)             \
 	X(LOGS, section_logs, FULL, "logs", "", PAGE_LOGS)                              \
 	X(RECORDS, section_records, SCREEN, "settled", "records", PAGE_RECONCILIATION)  \
 	X(IDS, section_ids, SCREEN, "ids", "ids", SECTION_IDS)                          \

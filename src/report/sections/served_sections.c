@@ -74,6 +74,7 @@ static const struct scheduled_load *phase_of_longest_outage(const struct report 
 	return NULL;
 }
 
+/* The observed length stands only in the timeline: a phase may have a part of the outage. */
 static void availability_add_predicted(const struct report *r)
 {
 	struct strbuf b = STRBUF_INIT;
@@ -88,7 +89,7 @@ static void availability_add_predicted(const struct report *r)
 			    r->f->run->header.plan.workloads[i].name,
 			    d->expected->rule ? d->expected->outage.en : "none");
 		if (d->expected->difference.en)
-			strbuf_addf(&b, " (but it was %s)", DURATION_TEXT(d->longest_ns));
+			strbuf_addstr(&b, " (did not hold)");
 	}
 	if (b.len)
 		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", strbuf_text(&b));

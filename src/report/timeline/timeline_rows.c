@@ -220,7 +220,7 @@ static void row_add_progress(struct timeline_row *r, const struct findings *f,
 static void row_add_moving(struct timeline_row *r, const struct findings *f,
 			   const struct watch_finding *w, struct span s)
 {
-	static const struct legend_key moves = {LOOK_FINE, MSG_LANE_WATCH_MOVES},
+	static const struct legend_key moves = {LOOK_FINE, MSG_STATE_WORKING},
 				       idle = {LOOK_IDLE, MSG_STATE_IDLE},
 				       unseen = {LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED};
 	const struct legend_key key = !w->is_measured ? unseen
