@@ -219,6 +219,39 @@ int64_t watch_lag_within(const struct watch_finding *w, struct span s)
 	return most;
 }
 
+/* Takes `all`. A topic that is not watched (NULL) has no stalls. */
+static struct spans spans_within_stalls(struct spans all,
+					const struct watch_finding *topic)
+{
+	struct spans parts = {0};
+
+	for (size_t i = 0; topic && i < all.len; i++)
+		for (size_t k = 0; k < topic->n_stalls; k++) {
+			struct span part = span_within(all.at[i],
+						       outage_sure(&topic->stalls[k]));
+
+			if (span_ns(part) > STALL_LEAST_NS)
+				*GROW(parts.at, parts.len) = part;
+		}
+	free(all.at);
+	return parts;
+}
+
+struct spans watch_idle_spans(const struct findings *f, const struct watch_finding *w)
+{
+	struct spans idle = {0};
+
+	for (size_t i = 0; w->topics.len && i < w->n_lags; i++)
+		if (w->lags[i].records == 0)
+			*GROW(idle.at, idle.len) = (struct span){
+				w->lags[i].at_ns,
+				i + 1 < w->n_lags ? w->lags[i + 1].at_ns : NOT_ENDED};
+	for (size_t i = 0; i < w->topics.len; i++)
+		idle = spans_within_stalls(idle,
+					   findings_watch(f, w->topics.items[i], false));
+	return idle;
+}
+
 bool watch_is_unseen_within(const struct watch_finding *w, struct span s)
 {
 	for (size_t i = 0; i < w->unseen.len; i++)

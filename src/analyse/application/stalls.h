@@ -92,6 +92,9 @@ int64_t watch_lag_within(const struct watch_finding *w, struct span s);
 struct span watch_stall_within(const struct watch_finding *w, struct span s);
 bool watch_is_unseen_within(const struct watch_finding *w, struct span s);
 
+/* The times in which a group had no lag and all its topics were stalled; by time. The caller frees `at`. */
+struct spans watch_idle_spans(const struct findings *f, const struct watch_finding *w);
+
 /* A group that neither committed nor had lag. */
 bool watch_had_nothing_to_read(const struct watch_finding *w);
 

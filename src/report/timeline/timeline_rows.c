@@ -216,16 +216,34 @@ static void row_add_progress(struct timeline_row *r, const struct findings *f,
 	row_add_state(r, f, s, key, key.look == LOOK_FINE ? ", " : " ", detail);
 }
 
+/* A group without lag does not stall, but neither does it work while its topics get no records. */
+static void row_add_working(struct timeline_row *r, const struct findings *f,
+			    const struct watch_finding *w, struct span s)
+{
+	static const struct legend_key works = {LOOK_FINE, MSG_STATE_WORKING},
+				       waits = {LOOK_IDLE, MSG_STATE_NOTHING_TO_READ};
+	struct spans idle = watch_idle_spans(f, w);
+
+	for (size_t i = 0; i < idle.len; i++) {
+		struct span part = span_within(idle.at[i], s);
+
+		if (!span_ns(part))
+			continue;
+		row_add_progress(r, f, w, (struct span){s.from_ns, part.from_ns}, works,
+				 MESSAGE_NONE);
+		row_add_state(r, f, part, waits, "", MESSAGE_NONE);
+		s.from_ns = part.to_ns;
+	}
+	row_add_progress(r, f, w, s, works, MESSAGE_NONE);
+	free(idle.at);
+}
+
 /* A time without a stall. */
 static void row_add_moving(struct timeline_row *r, const struct findings *f,
 			   const struct watch_finding *w, struct span s)
 {
-	static const struct legend_key moves = {LOOK_FINE, MSG_STATE_WORKING},
-				       idle = {LOOK_IDLE, MSG_STATE_IDLE},
+	static const struct legend_key idle = {LOOK_IDLE, MSG_STATE_IDLE},
 				       unseen = {LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED};
-	const struct legend_key key = !w->is_measured ? unseen
-				      : w->records    ? moves
-						      : idle;
 
 	for (size_t i = 0; i <= w->unseen.len && span_ns(s); i++) {
 		struct span gap = i < w->unseen.len ? w->unseen.at[i]
@@ -237,12 +255,11 @@ static void row_add_moving(struct timeline_row *r, const struct findings *f,
 			      : gap.from_ns < s.to_ns ? gap.from_ns
 						      : s.to_ns;
 		gap.to_ns = gap.to_ns < s.to_ns ? gap.to_ns : s.to_ns;
-		if (key.look == LOOK_FINE)
-			row_add_progress(r, f, w, (struct span){s.from_ns, gap.from_ns},
-					 key, MESSAGE_NONE);
+		if (w->is_measured && w->records)
+			row_add_working(r, f, w, (struct span){s.from_ns, gap.from_ns});
 		else
-			row_add_state(r, f, (struct span){s.from_ns, gap.from_ns}, key,
-				      "", MESSAGE_NONE);
+			row_add_state(r, f, (struct span){s.from_ns, gap.from_ns},
+				      w->is_measured ? idle : unseen, "", MESSAGE_NONE);
 		row_add_state(r, f, gap, unseen, "", MESSAGE_NONE);
 		s.from_ns = gap.to_ns;
 	}

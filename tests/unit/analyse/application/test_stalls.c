@@ -265,6 +265,25 @@ START_TEST(a_group_without_lag_does_not_stand_still)
 }
 END_TEST
 
+START_TEST(a_group_is_idle_while_its_topic_stalls_unless_it_has_lag)
+{
+	const bool is_read = _i;
+	struct spans idle;
+
+	traffic(6, 19, true);
+	traffic(19, 20, is_read);
+	traffic(40, 61, true);
+	analyse();
+	idle = watch_idle_spans(&f, findings_watch(&f, "worker", true));
+	ck_assert_uint_eq(idle.len, is_read);
+	ck_assert_int_eq(spans_covered(idle.at, idle.len, (struct span){AT(21), AT(39)}),
+			 is_read ? AT(18) : 0);
+	ck_assert_int_eq(spans_covered(idle.at, idle.len, (struct span){AT(41), AT(60)}),
+			 0);
+	free(idle.at);
+}
+END_TEST
+
 START_TEST(one_forgotten_partition_is_enough)
 {
 	offset_event(5, NULL, 1, 7, 0, false);
@@ -467,6 +486,8 @@ static Suite *stalls_suite(void)
 	tcase_add_checked_fixture(tc, begin, end);
 	tcase_add_test(tc, a_group_stands_still_from_its_first_lag_to_its_next_commit);
 	tcase_add_test(tc, a_group_without_lag_does_not_stand_still);
+	tcase_add_loop_test(tc, a_group_is_idle_while_its_topic_stalls_unless_it_has_lag,
+			    0, 2);
 	tcase_add_test(tc, one_forgotten_partition_is_enough);
 	tcase_add_test(tc, an_old_commit_in_a_partition_that_is_not_read_is_no_lag);
 	tcase_add_test(tc, what_was_not_observed_neither_passes_nor_fails);
