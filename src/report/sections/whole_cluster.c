@@ -20,11 +20,12 @@ static struct message partition_sum_brief(const struct findings *f,
 					  enum partition_state state)
 {
 	const struct span span = {sum->from_ns, sum->to_ns};
+	const int64_t slack_ns = ns_max(2 * NS_PER_S, span_ns(span) / 10);
 
 	for (struct subject s = {0}; subject_next(f, &s) && s.kind == SUBJECT_WORKLOAD;) {
 		int64_t ns = subject_outage_within(f, &s, span).ns;
 
-		if (ns > 0 && ns >= span.to_ns - span.from_ns - NS_PER_S)
+		if (ns > 0 && ns >= span_ns(span) - slack_ns)
 			return MESSAGE(PARTITIONS_OUT_DURING,
 				       message_number(sum->partitions),
 				       partition_state_text(state), subject_name(f, &s),
