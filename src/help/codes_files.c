@@ -214,7 +214,7 @@ const struct code_advice advice_files[] = {
 	 "Correct the line that the message names; quotes must be closed."},
 	{CODE_KAFKA_NO_NODE,
 	 "kchaos recognises a Kafka node by KAFKA_PROCESS_ROLES in its environment, or by process.roles in a mounted properties file; a cluster with ZooKeeper has neither.",
-	 "To test the application, add `--nodes 3`: a KRaft cluster takes the place of the file's Kafka (docs/guides/cluster.md). To test the cluster itself, run it in KRaft mode, as in compose/combined-3.yaml."},
+	 "To test the application, add `--nodes 3`: a KRaft cluster replaces the file's Kafka (docs/guides/cluster.md). To test the cluster itself, run it in KRaft mode, as in compose/combined-3.yaml."},
 	{CODE_NOT_REPLACEABLE,
 	 "`--nodes` puts one KRaft cluster under the names and ports of the file's Kafka. This file has something that such a cluster cannot take over.",
 	 "Change what the message names, in a copy of the file if you like. docs/guides/cluster.md lists the limits."},

@@ -66,7 +66,7 @@ const struct field cluster_fields[] = {
 	{"image", FIELD_TEXT, 0, NULL, NULL,
 	 "image of the Kafka nodes; replaces the image in the Compose file"},
 	{"nodes", FIELD_INT, 0, NULL, NULL,
-	 "number of KRaft nodes that take the place of the Compose file's Kafka"},
+	 "number of KRaft nodes that replace the Compose file's Kafka"},
 	{"kafka", FIELD_TEXT, 0, NULL, NULL,
 	 "services of the Compose file that are the Kafka to test, with commas; other clusters run as they are"},
 	{"replicas", FIELD_INT, 0, NULL, NULL,

@@ -363,8 +363,7 @@ void init_ci_print(const struct init_ci *ci)
 		(void)printf(
 			"the jobs test a separate cluster, not your application; for that, give only --compose FILE\n");
 	if (ci->nodes)
-		(void)printf("%d KRaft nodes take the place of the file's Kafka\n",
-			     ci->nodes);
+		(void)printf("%d KRaft nodes replace the file's Kafka\n", ci->nodes);
 	if (ci->job.is_check && !cli->count[OPTION_URL] && !cli->count[OPTION_TOPIC])
 		(void)printf(
 			"if the application writes no records by itself, the jobs need --url or --topic, as 'kchaos check' does\n");

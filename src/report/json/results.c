@@ -238,7 +238,7 @@ static const struct json_row results_rows[] = {
 	 NULL},
 	{"replaced",
 	 VALUE_BY(struct results, header.replacement, "~replacement", replacement_json),
-	 "what took the place of the Compose file's Kafka, and what was raised"},
+	 "what replaced the Compose file's Kafka, and what was raised"},
 	{"exits", FOUND_LIST(exits, &exit_table),
 	 "nodes and other services that ended although no action stopped them"},
 	{"programs", VALUE_BY(struct results, f, "~[program]", programs_json),
