@@ -314,11 +314,11 @@ enum code_kind {
 	X(OBSERVER_GAP, 908, CAVEAT,                                                         \
 	  "monitoring had a gap that is longer than the evaluated time")                     \
 	X(NOT_OBSERVED, 909, CAVEAT, "monitoring has no data for the expectation")           \
-	X(READ_BACK, 910, CAVEAT, "not all written records were read back")                  \
+	X(READ_BACK, 910, CAVEAT, "not all written records were verified")                   \
 	X(NOT_COMPARED, 911, CAVEAT, "not all replicas were compared")                       \
 	X(CLOCK_UNSURE, 912, CAVEAT, "a host's clock moved, or could not be compared")       \
 	X(OVERLOADED, 913, CAVEAT,                                                           \
-	  "the cluster did not serve the load even before the first fault")                  \
+	  "responses were late or missing even before the first fault")                      \
 	X(MACHINE_BUSY, 914, CAVEAT,                                                         \
 	  "other programs used the CPUs, which can explain the delay")                       \
 	X(NOT_RUN, 918, CAVEAT, "the cluster is too small, so the phases did not run")       \

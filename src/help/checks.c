@@ -1,7 +1,15 @@
 #include "help/checks.h"
 
+#include <string.h>
+
 #include "base/layout.h"
 #include "report/render/json_table.h"
+
+/* JSON keeps the name that scripts select by. */
+static const char *check_label(const struct checkup_line *k)
+{
+	return strcmp(k->what, "engine") == 0 ? "Docker" : k->what;
+}
 
 void checks_text(const struct checkup *c, int width, struct strbuf *out)
 {
@@ -12,7 +20,7 @@ void checks_text(const struct checkup *c, int width, struct strbuf *out)
 		const struct checkup_line *k = &c->at[i];
 
 		table_add(&table, "%s", check_state_name(k->state));
-		table_add(&table, "%s%s%s", k->what, k->host ? " of " : "",
+		table_add(&table, "%s%s%s", check_label(k), k->host ? " of " : "",
 			  k->host ? k->host : "");
 		table_add(&table, "%s%s%s%s%s%s", k->found, k->code ? " [" : "",
 			  code_text(k->code), k->code ? "]" : "",

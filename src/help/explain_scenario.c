@@ -231,6 +231,6 @@ void explain_plan(const struct plan *p, int width, struct strbuf *out)
 		explain_phase(&t, i);
 	strbuf_addstr(
 		out,
-		"\nAt the end all faults are reverted, and all records are read back and compared.\n");
+		"\nAt the end all faults are reverted, and all records are verified.\n");
 	explain_expectations(&t, -1);
 }

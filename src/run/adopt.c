@@ -38,7 +38,8 @@ int running_adopt(struct running_scenario *r, struct err *e)
 		running_note(
 			r,
 			"cluster.variables of the scenario have no effect, because the cluster is adopted and keeps its settings");
-	running_stage(r, "adopted project '%s': %zu nodes%s%s", t->project, t->len,
+	running_stage(r, "adopted project '%s': %zu node%s%s%s", t->project, t->len,
+		      t->len == 1 ? "" : "s",
 		      beside ? "; other services, unchanged unless an action names them: "
 			     : "",
 		      beside ? beside : "");

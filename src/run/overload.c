@@ -45,8 +45,7 @@ static void overload_end_run(struct running_scenario *r, const char *what)
 	overload_append_cpu_pressure(r, &text);
 	running_milestone(r, strbuf_text(&text));
 	running_stage(
-		r,
-		"the cluster does not serve the load; the run ends before the first fault");
+		r, "responses are late or missing; the run ends before the first fault");
 	strbuf_release(&text);
 	r->is_overloaded = true;
 }

@@ -137,7 +137,7 @@ int running_check_captured(struct running_scenario *r, struct err *e)
 
 	if (!r->capture || !log_check_is_needed(r->capture->decoder))
 		return 0;
-	running_stage(r, "reading back the records of captured clients");
+	running_stage(r, "verifying the records of captured clients");
 	return running_reason(r, log_check_run(r->capture->decoder, &job, e), e);
 }
 

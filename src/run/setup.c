@@ -207,7 +207,8 @@ static int setup_cluster(struct running_scenario *r, struct service_watch *servi
 		return -1;
 	if (setup_await_ready(r, services, e) < 0)
 		return -1;
-	running_stage(r, "%zu nodes ready after %.1f s", r->topology->len,
+	running_stage(r, "%zu node%s ready after %.1f s", r->topology->len,
+		      r->topology->len == 1 ? "" : "s",
 		      ns_to_s(clock_now(&r->clock) - before));
 	running_milestone(r, "ready");
 	return 0;

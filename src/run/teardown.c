@@ -38,7 +38,7 @@ static bool teardown_readback_progress(void *arg,
 {
 	struct running_scenario *r = arg;
 
-	r->stage = "reading back all records";
+	r->stage = "verifying the records";
 	return running_may_continue(r);
 }
 
@@ -69,7 +69,7 @@ static int teardown_read_back(struct running_scenario *r, struct err *e)
 				 .arg = r};
 	int rc;
 
-	running_stage(r, "reading back all records");
+	running_stage(r, "verifying the records");
 	running_milestone(r, "drained");
 	observer_view(r->observer, &view);
 	rc = running_reason(r, readback_run(&s, &complete, e), e);

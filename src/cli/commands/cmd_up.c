@@ -106,8 +106,8 @@ static void cmd_up_print(const struct cli *cli, const struct topology *t)
 	if (cli->count[OPTION_JSON])
 		started_cluster_json(t, &out);
 	else
-		strbuf_addf(&out, "%s: %zu nodes ready at %s\n", t->project, t->len,
-			    bootstrap);
+		strbuf_addf(&out, "%s: %zu node%s ready at %s\n", t->project, t->len,
+			    t->len == 1 ? "" : "s", bootstrap);
 	cli_print(&out);
 	if (!cli->count[OPTION_JSON] && !cli->count[OPTION_QUIET])
 		print_hosts(stdout, t);

@@ -45,7 +45,7 @@ restart kafka1: requested
 stop kafka2: undone
 phase 3/3
 waiting for all replicas
-reading back all records
+verifying the records
 END
 
 # too_late NAME : all is recorded, the cluster is being removed: Ctrl-C changes nothing

@@ -43,6 +43,16 @@ START_TEST(a_line_has_state_finding_and_remedy)
 }
 END_TEST
 
+START_TEST(the_daemon_is_docker_for_people_and_engine_for_scripts)
+{
+	checkup_add(&c, CHECK_OK, "engine", xstrdup("20.10.24"), NULL);
+	checks_text(&c, 100, &out);
+	ck_assert_str_eq(strbuf_text(&out), "ok  Docker  20.10.24\n");
+	checks_json(&c, &out);
+	ck_assert_ptr_nonnull(strstr(strbuf_text(&out), "\"engine\""));
+}
+END_TEST
+
 /* An engine tells what it likes. */
 START_TEST(a_finding_cannot_break_json_or_terminal)
 {
@@ -115,7 +125,7 @@ START_TEST(each_host_has_its_lines_and_a_silent_one_is_named)
 	ck_assert_int_eq(line("engine", "b")->state, CHECK_MISSING);
 	ck_assert_int_eq(line("engine", "b")->code, CODE_ENGINE_UNREACHABLE);
 	checks_text(&c, 200, &out);
-	ck_assert_ptr_nonnull(strstr(strbuf_text(&out), "engine of b"));
+	ck_assert_ptr_nonnull(strstr(strbuf_text(&out), "Docker of b"));
 	two_end();
 }
 END_TEST
@@ -196,6 +206,7 @@ static Suite *checkup_suite(void)
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_add_test(tc, a_missing_engine_is_the_only_engine_finding);
 	tcase_add_test(tc, a_line_has_state_finding_and_remedy);
+	tcase_add_test(tc, the_daemon_is_docker_for_people_and_engine_for_scripts);
 	tcase_add_test(tc, a_finding_cannot_break_json_or_terminal);
 	tcase_add_test(tc, each_host_has_its_lines_and_a_silent_one_is_named);
 	tcase_add_test(tc, a_host_outside_the_swarm_is_named);
