@@ -1,6 +1,6 @@
 #!/bin/bash
-# What kchaos itself costs: validating, the start of a cluster beside the engine's own time, 1000 records a second for
-# STEADY_S (30) seconds, and monitoring at the SIZES NODES:PARTITIONS:WORKLOADS.
+# What kchaos itself costs: validating, the start of a cluster beside Docker's own time, 1 and 1000 records a second
+# for STEADY_S (30) seconds, and monitoring at the SIZES NODES:PARTITIONS:WORKLOADS.
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
@@ -35,21 +35,38 @@ engine_alone() {
 	docker rm -f -v $ids >/dev/null
 }
 
-bench_up() {
-	local began took
+# start_ms NODES : until all are registered
+start_ms() {
+	local began
 	began=$(date +%s%N)
-	"$KCHAOS" up -q -p "$project" "$top/compose/combined-3.yaml" >/dev/null || return 1
-	took=$(ms_since "$began")
-	"$KCHAOS" down -q "$project"
-	echo "3 nodes up and registered: $took ms (limit 12000 ms); three idle containers of the same image by the engine alone: $(engine_alone) ms"
+	"$KCHAOS" up -q -p "$project" "$top/compose/combined-$1.yaml" >/dev/null || return 1
+	ms_since "$began"
+	"$KCHAOS" down -q "$project" >&2
 }
 
-# bench_load SCENARIO WHAT : kchaos itself, observer on
-bench_load() {
+bench_up() {
+	local three five
+	three=$(start_ms 3) && five=$(start_ms 5) || return 1
+	echo "3 nodes up and registered: $three ms (limit 12000 ms); three idle containers of the same image by Docker alone: $(engine_alone) ms"
+	echo "5 nodes up and registered: $five ms"
+}
+
+# run_steady SCENARIO [SED-SCRIPT]
+run_steady() {
 	rm -rf "$work/load"
-	sed "s/for: 30s/for: ${STEADY_S:-30}s/; s|compose: \.\./\.\./|compose: $top/|" "$here/$1.yaml" >"$work/load.yaml"
+	sed "s/for: 30s/for: ${STEADY_S:-30}s/; s|compose: \.\./\.\./|compose: $top/|; ${2:-}" "$here/$1.yaml" >"$work/load.yaml"
 	run load "$work/load.yaml"
-	is "$rc" 0 load || return 1
+	is "$rc" 0 load
+}
+
+bench_monitoring() {
+	run_steady thousand 's|rate: 1000/s|rate: 1/s|' || return 1
+	field load '"monitoring of 3 nodes, with 1 record a second: %.1f %% of a core" % (100 * r["instrument"]["cpu_share"])'
+}
+
+# bench_load SCENARIO WHAT [SED-SCRIPT] : kchaos itself, observer on
+bench_load() {
+	run_steady "$1" "${3:-}" || return 1
 	field load '"'"$2"', the observer on: %.1f %% of a core, peak memory %.1f MiB (limit 40 MB), clock tick at worst %.1f ms late" % (100 * r["instrument"]["cpu_share"], r["instrument"]["peak_rss_kib"] / 1024, r["instrument"]["worst_tick_late_ns"] / 1e6)'
 	field load '"produced %d, lost %d; produce p50 %.2f ms, p99 %.2f ms; schedule lag at worst %.2f ms" % (r["settlement"][0]["produced"], r["settlement"][0]["lost"], r["workloads"][0]["run"]["latency"]["p50_ns"] / 1e6, r["workloads"][0]["run"]["latency"]["p99_ns"] / 1e6, r["workloads"][0]["run"]["worst_schedule_lag_ns"] / 1e6)'
 }
@@ -60,8 +77,9 @@ bench_scale() {
 	"$BUILD/bench_scale" "$1" "$2" "$3" "${STEADY_S:-10}" "$work/scale"
 }
 
-bench_validate && bench_up &&
+bench_validate && bench_up && bench_monitoring &&
 	bench_load thousand "1000 records a second produced (limit 5 %% of a core)" &&
+	bench_load thousand "the same with linger.ms=5" 's/linger.ms: 50/linger.ms: 5/' &&
 	bench_load thousand-read "1000 records a second produced and consumed (twice the work)" || exit 3
 for size in ${SIZES:-3:30:1 10:300:10 30:1000:50}; do
 	IFS=: read -r nodes partitions workloads <<<"$size"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# How long `kchaos up` takes with three nodes in the place of a broker with ZooKeeper, beside combined-3.yaml.
+# How long `kchaos up` takes with three nodes instead of a broker with ZooKeeper, beside combined-3.yaml.
 # Both have the same Kafka. They take turns, each of them first in every second pair, and the medians are compared.
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,5 +1,5 @@
 name: stops
-about: Each node is restarted three times, to see how long clients wait after an orderly stop.
+about: Each node is restarted three times, to see how long clients wait after a graceful shutdown.
 cluster:
   compose: ../../compose/combined-3.yaml
 topics:
