@@ -50,11 +50,15 @@ phases:
   - name: {en: "4: load test", ru: "4: нагрузочный тест"}
     until: {written: perf-test, timeout: 20m}
 
+  # A busy controller may not respond for a moment, and cannot be selected then. So each stop waits for it.
   - name: {en: "4: replicas catch up", ru: "4: реплики догоняют"}
-    until: {isr: full, timeout: 5m}
+    do:
+      - wait: {isr: full, timeout: 5m}
+    until: {quorum: present, timeout: 60s}
 
   - name: {en: "5a: controller stopped", ru: "5a: остановка контроллера"}
     do:
+      - wait: {quorum: present}
       - stop: {node: controller, as: first}
     for: 20s
     expect:
@@ -65,6 +69,7 @@ phases:
 
   - name: {en: "5b: the next one stopped", ru: "5b: остановка следующего"}
     do:
+      - wait: {quorum: present}
       - stop: {node: controller, as: second}
     until: {quorum: absent, timeout: 60s}
 
