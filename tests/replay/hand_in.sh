@@ -8,7 +8,7 @@ hand_in() { python3 "$top/tests/replay/writeup/hand_in.py" "$@"; }
 
 mkdir "$work/runs" "$work/bin"
 cd "$work" || exit 3
-unpack homework-example runs/homework
+unpack homework-waits runs/homework
 unpack homework-document runs/busy
 unpack minority-outage-document runs/minority-outage
 passes() { "$KCHAOS" analyse -q "$1" >/dev/null; }

@@ -7,7 +7,7 @@
 browser=$(command -v chromium || command -v chromium-browser || command -v google-chrome)
 
 cd "$work" || exit 3
-unpack homework-example homework
+unpack homework-waits homework
 unpack minority-outage-document minority-outage
 
 # prints RUN LANG MOST_PAGES : from a folder with nothing but the HTML file
