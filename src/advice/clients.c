@@ -124,15 +124,18 @@ static bool member_event_is_in(const struct findings *f, const struct workload_p
 }
 
 /* "cooperative-sticky", or the name of Java's class. */
+static bool assignor_is_cooperative(const struct workload_plan *w)
+{
+	return strstr(params_text(&w->config, "partition.assignment.strategy", ""),
+		      "ooperative");
+}
+
 struct message remedy_usual_for_rebalance(const struct workload_plan *w)
 {
-	const char *assignor = params_text(&w->config, "partition.assignment.strategy",
-					   "");
-
 	if (workload_has_new_group_protocol(w))
 		return remedy_of(MSG_USUAL_HANDOVER,
 				 "group.consumer.heartbeat.interval.ms");
-	return strstr(assignor, "ooperative")
+	return assignor_is_cooperative(w)
 		       ? remedy_of(MSG_USUAL_HANDOVER, "heartbeat.interval.ms")
 		       : MESSAGE_PLAIN(USUAL_REBALANCE);
 }
@@ -156,6 +159,27 @@ static struct message remedy_for_idle_member(const struct findings *f,
 				       : MESSAGE_NONE;
 }
 
+/* A member asks for a rebalance when a topic gets partitions, or with client.rack when the racks of its replicas change. */
+static struct message remedy_for_new_metadata(const struct findings *f,
+					      const struct workload_plan *w,
+					      struct span s)
+{
+	const struct cluster_change *grown = changes_find(&f->changes, CHANGE_PARTITIONS,
+							  w->topic, -1);
+
+	FOR_EACH_CHANGE (c, &f->changes) {
+		if (c->kind != CHANGE_REBALANCE || !w->group ||
+		    strcmp(c->name, w->group) != 0 ||
+		    c->at_ns < s.from_ns - SAME_CHANGE_NS || c->at_ns > s.to_ns)
+			continue;
+		if (grown && grown->at_ns <= c->at_ns + SAME_CHANGE_NS)
+			return MESSAGE_NONE;
+		if (params_get(&w->config, "client.rack"))
+			return remedy_of(MSG_REMEDY_RACK_REBALANCE, w->name);
+	}
+	return MESSAGE_NONE;
+}
+
 /* By what the group waited for. A dead member is a matter of its timeout (outages.c). */
 struct message remedy_for_rebalance(const struct findings *f, const struct window *x)
 {
@@ -163,6 +187,7 @@ struct message remedy_for_rebalance(const struct findings *f, const struct windo
 	const struct topic_plan *topic = plan_topic(&f->run->header.plan, w->topic);
 	struct span s = outage_possible(&x->outage);
 	bool is_static = params_get(&w->config, "group.instance.id") != NULL;
+	struct message remedy;
 
 	if (topic && x->partition >= topic->partitions && x->unstarted)
 		return remedy_of(MSG_REMEDY_FIND_PARTITIONS, w->name);
@@ -173,7 +198,8 @@ struct message remedy_for_rebalance(const struct findings *f, const struct windo
 		return remedy_of(is_static ? MSG_REMEDY_STATIC_STAYS
 					   : MSG_REMEDY_INITIAL_DELAY,
 				 w->name);
-	return remedy_for_idle_member(f, w, s);
+	remedy = remedy_for_idle_member(f, w, s);
+	return remedy.en ? remedy : remedy_for_new_metadata(f, w, s);
 }
 
 static struct message remedy_by_load(const struct workload_plan *w,
@@ -235,7 +261,10 @@ static struct message remedy_for_redelivery(const struct advice_search *s,
 	if (offsets_have_expired(s, w, l))
 		return remedy_of(MSG_REMEDY_OFFSETS_EXPIRED, w->name);
 	if (workload_commits_by_hand(w))
-		return remedy_of(MSG_REMEDY_COMMIT_BY_HAND, w->name);
+		return remedy_of(strcmp(l->how, "killed") == 0
+					 ? MSG_REMEDY_KILLED_BEFORE_COMMIT
+					 : MSG_REMEDY_COMMIT_BY_HAND,
+				 w->name);
 	if (strcmp(l->how, "stopped") == 0)
 		return remedy_of(MSG_REMEDY_AFTER_REBALANCE, w->name);
 	return MESSAGE(REMEDY_UNCOMMITTED, message_text(w->name),
@@ -272,23 +301,38 @@ static struct message remedy_for_commits(const struct advice_search *s, size_t w
 		return MESSAGE_NONE;
 	for (size_t i = 0; i < ARRAY_LEN(of_rebalance); i++)
 		if (strcmp(kafka_error_name(c.error.code), of_rebalance[i]) == 0)
-			return remedy_of(MSG_REMEDY_COMMIT_IN_REBALANCE, w->name);
+			return remedy_of(assignor_is_cooperative(w)
+						 ? MSG_REMEDY_COMMIT_COOPERATIVE
+						 : MSG_REMEDY_COMMIT_IN_REBALANCE,
+					 w->name);
 	return remedy_by_deciding_settings(w, &c.error);
+}
+
+static void advise_on_lost_members(struct advice_search *s, size_t workload)
+{
+	struct client_losses losses = client_losses_find(s->f, workload);
+
+	for (size_t i = 0; i < losses.len && !s->found.len; i++)
+		advise_in_words(s, remedy_for_member(s, &s->plan->workloads[workload],
+						     &losses.at[i]));
+	client_losses_free(&losses);
 }
 
 static void advise_on_group(struct advice_search *s, size_t workload)
 {
 	const struct workload_plan *w = &s->plan->workloads[workload];
-	struct client_losses losses = client_losses_find(s->f, workload);
 	bool was_silent = false;
 
-	for (size_t i = 0; i < losses.len && !s->found.len; i++)
-		advise_in_words(s, remedy_for_member(s, w, &losses.at[i]));
+	for (size_t i = 0; i < s->plan->n_workloads; i++)
+		if (workloads_read_together(w, &s->plan->workloads[i]))
+			advise_on_lost_members(s, i);
 	FOR_EACH_CHANGE (c, &s->f->changes)
 		was_silent |= c->cause == CHANGE_BY_SESSION_TIMEOUT &&
 			      strcmp(c->name, w->group) == 0;
 	if (!s->found.len && was_silent)
 		advise_in_words(s, remedy_of(MSG_REMEDY_LONGER_SESSION, w->name));
+	if (!s->found.len)
+		advise_in_words(s, remedy_for_new_metadata(s->f, w, s->scope));
 	if (!s->found.len)
 		advise_in_words(s, remedy_for_commits(s, workload));
 	if (!s->found.len && advice_load(s, workload)->rebalances &&
@@ -297,7 +341,6 @@ static void advise_on_group(struct advice_search *s, size_t workload)
 						     ? MSG_REMEDY_COMMIT_BY_HAND
 						     : MSG_REMEDY_AFTER_REBALANCE,
 					     w->name));
-	client_losses_free(&losses);
 }
 
 void advise_on_groups(struct advice_search *s)

@@ -287,13 +287,16 @@ static void advise_on_min_isr(struct advice_search *s, const struct failed_outag
 /* ---- a client fails ---- */
 
 /* With group.protocol=consumer the timeout is not the client's. */
-static void advise_on_members(struct advice_search *s, const struct failed_outage *o)
+static void advise_on_members(struct advice_search *s, const struct failed_outage *o,
+			      size_t workload)
 {
+	const struct workload_plan *w = &s->plan->workloads[workload];
 	struct client_losses losses;
 
-	if (!o->workload->group || workload_has_new_group_protocol(o->workload))
+	if (!w->group || !workloads_read_together(w, o->workload) ||
+	    workload_has_new_group_protocol(w))
 		return;
-	losses = client_losses_find(s->f, o->w->workload);
+	losses = client_losses_find(s->f, workload);
 	for (const struct client_loss *l = losses.at; l < losses.at + losses.len; l++)
 		if (strcmp(l->how, "killed") == 0 &&
 		    ids_has(&l->partitions, o->w->partition) &&
@@ -301,7 +304,7 @@ static void advise_on_members(struct advice_search *s, const struct failed_outag
 		    l->at_ns <= o->w->outage.from_latest_ns + SAME_CHANGE_NS &&
 		    (outage_is_much_of(o, REASON_REBALANCE) ||
 		     outage_is_much_of(o, REASON_CLIENT_STOPPED)))
-			advise_wait(s, o, ADVICE_MEMBER_SESSION, o->workload, o->span);
+			advise_wait(s, o, ADVICE_MEMBER_SESSION, w, o->span);
 	client_losses_free(&losses);
 }
 
@@ -454,7 +457,8 @@ static int64_t advise_on_timeouts(struct advice_search *s, const struct failed_o
 	advise_on_isr_changes(&t, o);
 	advise_on_coordinator(&t, o);
 	advise_on_election(&t, o);
-	advise_on_members(&t, o);
+	for (size_t i = 0; i < s->plan->n_workloads; i++)
+		advise_on_members(&t, o, i);
 	advise_on_transaction(&t, o);
 	left_ns = o->ns - t.gain_ns;
 	if (o->limit_ns < 0 || left_ns <= o->limit_ns) {

@@ -51,6 +51,10 @@ struct load *load_start_drivers(const struct plan *plan, const struct topology *
 /* Starts one more client of workload `i`. */
 int load_add_member(struct load *l, size_t i, struct err *e);
 
+/* The offset after the last record that the workload's group has received. */
+int64_t load_received(const struct load *l, const struct running_workload *r,
+		      int partition);
+
 /* Have the consumers received all acknowledged records; with `only_first`, one from each partition with
  * records? */
 bool load_has_everything(const struct load *l, const struct running_workload *r,

@@ -33,7 +33,7 @@ static bool partition_is_read(const struct load *l, const struct running_workloa
 {
 	struct read_watch *w = &r->served.reads[p];
 
-	if (marks_get(&r->team.received, p) >= w->want) {
+	if (load_received(l, r, p) >= w->want) {
 		w->want = marks_get(&l->control.acked[r->team.topic], p);
 		w->since_ns = now;
 	}

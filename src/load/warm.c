@@ -8,6 +8,18 @@
 
 static const int64_t LOOK_AGAIN_NS = 10 * NS_PER_MS;
 
+int64_t load_received(const struct load *l, const struct running_workload *r,
+		      int partition)
+{
+	int64_t most = 0;
+
+	for (const struct running_workload *x = l->running; x < l->running + l->len; x++)
+		if (workloads_read_together(r->plan, x->plan) &&
+		    marks_get(&x->team.received, partition) > most)
+			most = marks_get(&x->team.received, partition);
+	return most;
+}
+
 bool load_has_everything(const struct load *l, const struct running_workload *r,
 			 bool only_first)
 {
@@ -16,7 +28,7 @@ bool load_has_everything(const struct load *l, const struct running_workload *r,
 	for (int p = 0; p < acked->len; p++) {
 		int64_t want = marks_get(acked, p);
 
-		if (marks_get(&r->team.received, p) < (only_first && want > 1 ? 1 : want))
+		if (load_received(l, r, p) < (only_first && want > 1 ? 1 : want))
 			return false;
 	}
 	return true;
@@ -33,13 +45,24 @@ void load_pause(const struct load *l)
 	clock_sleep_until(l->control.clock, control_now(&l->control) + LOOK_AGAIN_NS);
 }
 
-static int assigned_of(const struct running_workload *r)
-{
-	int n = 0;
+struct group_size {
+	int members, partitions;
+};
 
-	for (size_t i = 0; i < r->n_clients; i++)
-		n += atomic_load(&r->clients[i]->assigned);
-	return n;
+/* Of the workload and those that read together with it. */
+static struct group_size group_size_of(const struct load *l,
+				       const struct running_workload *r)
+{
+	struct group_size size = {0};
+
+	for (const struct running_workload *x = l->running; x < l->running + l->len;
+	     x++) {
+		if (x->plan->starts_late || !workloads_read_together(r->plan, x->plan))
+			continue;
+		for (size_t i = 0; i < x->n_clients; i++, size.members++)
+			size.partitions += atomic_load(&x->clients[i]->assigned);
+	}
+	return size;
 }
 
 /* With the newer group protocol, the first member gets all partitions, and they are moved when
@@ -72,40 +95,27 @@ static bool is_unanswered(const struct load *l, const struct running_workload *r
 	return cold > 0;
 }
 
-static bool group_is_shared(const struct plan *p, const struct workload_plan *w)
-{
-	for (const struct workload_plan *other = p->workloads;
-	     w->group && other < p->workloads + p->n_workloads; other++)
-		if (other != w && other->group && strcmp(other->group, w->group) == 0 &&
-		    strcmp(other->topic, w->topic) == 0)
-			return true;
-	return false;
-}
-
 /* True if the workload is not ready for the first phase; `why` gets the reason. */
 static bool is_cold(const struct load *l, const struct running_workload *r,
 		    struct strbuf *why)
 {
 	int all = r->team.received.len;
+	struct group_size group = group_size_of(l, r);
 
 	if (r->plan->starts_late)
 		return false;
 	if (!workload_consumes(r))
 		return is_unanswered(l, r, why);
-	if (assigned_of(r) < all) {
+	if (group.partitions < all) {
 		strbuf_addf(why, "%d of %d partitions of '%s' are assigned",
-			    assigned_of(r), all, r->plan->topic);
-		if (group_is_shared(l->control.plan, r->plan))
-			strbuf_addstr(
-				why,
-				"; another workload is in its group, and a partition goes to one member only: use 'members', or another group");
-		else if (r->plan->group && assigned_of(r) == 0)
+			    group.partitions, all, r->plan->topic);
+		if (r->plan->group && group.partitions == 0)
 			strbuf_addstr(
 				why,
 				"; the first group needs a cluster of as many brokers as offsets.topic.replication.factor");
 		return true;
 	}
-	if (member_without_share(r) >= 0) {
+	if (group.members <= all && member_without_share(r) >= 0) {
 		strbuf_addf(why, "its client %d has no partition of '%s'",
 			    member_without_share(r), r->plan->topic);
 		return true;

@@ -44,6 +44,12 @@
 	X(COMMITS_FAILED_SO_AGAIN, "{0}, so records were delivered again", "{0}, поэтому записи доставлены повторно") \
 	X(REMEDY_COMMIT_IN_REBALANCE, "{0} committed during or after a rebalance, which Kafka refuses: that can happen whenever a member joins or leaves. Make the processing repeatable, and allow it with at_most", \
 	  "{0} фиксировал смещения во время или после перераспределения, а это Kafka отклоняет: такое возможно при любом входе или выходе участника. Сделайте обработку повторяемой и разрешите это с помощью at_most") \
+	X(REMEDY_COMMIT_COOPERATIVE, "{0} reads on during a cooperative rebalance, and Kafka refuses its commits then: use group.protocol=consumer, or partition.assignment.strategy=range, which pauses all partitions instead", \
+	  "{0} продолжает читать во время кооперативного перераспределения, а Kafka в это время отклоняет его фиксации: задайте group.protocol=consumer или partition.assignment.strategy=range, при которой приостанавливаются все партиции") \
+	X(REMEDY_KILLED_BEFORE_COMMIT, "{0} was killed between a record and its commit: close it gracefully. After a crash that record always comes again, so make the processing repeatable", \
+	  "{0} был завершён между записью и её фиксацией: закрывайте его штатно. После сбоя такая запись всегда приходит снова, поэтому сделайте обработку повторяемой") \
+	X(REMEDY_RACK_REBALANCE, "remove client.rack from {0}: with it, the group rebalances whenever the racks of its replicas change, and a broker that is down has no rack. It then reads only from leaders", \
+	  "уберите client.rack у {0}: с этой настройкой группа перераспределяется при каждой смене стоек её реплик, а у остановленного брокера стойки нет. Чтение тогда идёт только с лидеров") \
 	X(REMEDY_COMMIT_BY_HAND, "{0} commits after its work, so a record whose commit has not arrived is read again: make the processing repeatable, and allow it with at_most", \
 	  "{0} фиксирует смещения после обработки, поэтому запись, чья фиксация не дошла, читается снова: сделайте обработку повторяемой и разрешите это с помощью at_most") \
 	X(REMEDY_OFFSETS_EXPIRED, "{0} read everything again, so its committed offsets were gone: those of an empty group expire after offsets.retention.minutes; raise it above the longest downtime", \

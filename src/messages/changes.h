@@ -74,6 +74,8 @@
 	  "из группы {0} вышел участник, не запросивший записи за max.poll.interval.ms") \
 	X(MEMBER_NO_JOIN, "group {0} lost a member that did not take part in a rebalance in time", \
 	  "из группы {0} исключён участник, не успевший пройти ребалансировку") \
+	X(REBALANCE_BY_METADATA, "a member of {0} asked for a rebalance, because the metadata of its topics had changed", \
+	  "участник группы {0} запросил перераспределение, так как изменились метаданные его топиков") \
 	X(TRANSACTION_TIMED_OUT, "the coordinator aborted a transaction of {0} after transaction.timeout.ms", \
 	  "координатор отменил транзакцию {0} по истечении transaction.timeout.ms") \
 	X(FENCED_BY_TIMEOUT, "it was fenced when its transaction timed out at {0}", \

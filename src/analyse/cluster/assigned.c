@@ -29,6 +29,16 @@ static struct holding *assignment_of_member(struct assigned *a, size_t workload,
 	return &a->at[a->len - 1];
 }
 
+/* A member that was fenced, or that hangs, does not report what it has lost. */
+static void assigned_take_from_group(struct assigned *a, const struct plan *plan,
+				     size_t workload, int32_t partition)
+{
+	for (size_t i = 0; i < a->len; i++)
+		if (workloads_read_together(&plan->workloads[workload],
+					    &plan->workloads[a->at[i].workload]))
+			ids_remove(&a->at[i].partitions, partition);
+}
+
 void assigned_apply(struct assigned *a, const struct plan *plan, const struct event *ev)
 {
 	enum fact_id id = fact_id(&ev->fact);
@@ -50,22 +60,28 @@ void assigned_apply(struct assigned *a, const struct plan *plan, const struct ev
 	fact_partitions(&ev->fact, &listed);
 	for (size_t i = 0; i < listed.len; i++) {
 		ids_remove(&h->partitions, listed.id[i]);
-		if (id == FACT_ASSIGNED)
-			ids_add(&h->partitions, listed.id[i]);
+		if (id != FACT_ASSIGNED)
+			continue;
+		assigned_take_from_group(a, plan, workload, listed.id[i]);
+		ids_add(&h->partitions, listed.id[i]);
 	}
 	ids_release(&listed);
 }
 
-int assigned_member(const struct assigned *a, size_t workload, int32_t partition)
+struct assignee assigned_member(const struct assigned *a, const struct plan *plan,
+				size_t workload, int32_t partition)
 {
 	int member = MEMBER_UNKNOWN;
 
 	for (size_t i = 0; i < a->len; i++) {
-		if (a->at[i].workload != workload)
+		const struct holding *h = &a->at[i];
+
+		if (!workloads_read_together(&plan->workloads[workload],
+					     &plan->workloads[h->workload]))
 			continue;
-		if (ids_has(&a->at[i].partitions, partition))
-			return a->at[i].member;
+		if (ids_has(&h->partitions, partition))
+			return (struct assignee){h->workload, h->member};
 		member = MEMBER_NONE;
 	}
-	return member;
+	return (struct assignee){workload, member};
 }

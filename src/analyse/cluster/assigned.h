@@ -23,8 +23,16 @@ struct assigned {
 void assigned_release(struct assigned *a);
 void assigned_apply(struct assigned *a, const struct plan *plan, const struct event *ev);
 
-/* The member that has the partition now. MEMBER_UNKNOWN: no member has reported an assignment. */
+/* MEMBER_UNKNOWN: no member has reported an assignment. */
 enum { MEMBER_NONE = -1, MEMBER_UNKNOWN = -2 };
-int assigned_member(const struct assigned *a, size_t workload, int32_t partition);
+
+struct assignee {
+	size_t workload;
+	int member;
+};
+
+/* Who has the partition now, in the group of `workload`. Without a member, it names that workload. */
+struct assignee assigned_member(const struct assigned *a, const struct plan *plan,
+				size_t workload, int32_t partition);
 
 #endif

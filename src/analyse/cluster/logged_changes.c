@@ -30,6 +30,8 @@ static const struct logged_change {
 	 CHANGE_MEMBER_LEFT, CHANGE_BY_SESSION_TIMEOUT},
 	{"from the group because it failed to transition", "[GroupId ", "] ",
 	 CHANGE_MEMBER_LEFT, CHANGE_BY_REBALANCE_TIMEOUT},
+	{"client reason: cached metadata has changed", "Preparing to rebalance group ",
+	 " in state ", CHANGE_REBALANCE, CHANGE_BY_NONE},
 	{"Completed rollback of ongoing transaction", "transactionalId ",
 	 " due to timeout", CHANGE_TRANSACTION_TIMEOUT, CHANGE_BY_NONE},
 	{" due to segment deletion", "partition=", ",", CHANGE_LOG_START,

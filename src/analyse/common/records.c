@@ -26,16 +26,11 @@ typedef void row_fn(struct records *r, const struct produced *row);
 
 bool ledger_is_of(const struct run *run, const struct ledger *l, size_t workload)
 {
-	const struct workload_plan *own, *other;
+	const struct workload_plan *all = run->header.plan.workloads;
 
-	if (workload == ANY_WORKLOAD || l->workload == workload)
-		return true;
-	if (l->kind != LEDGER_CONSUMED)
-		return false;
-	own = &run->header.plan.workloads[workload];
-	other = &run->header.plan.workloads[l->workload];
-	return own->group && other->group && strcmp(own->group, other->group) == 0 &&
-	       strcmp(own->topic, other->topic) == 0;
+	return workload == ANY_WORKLOAD || l->workload == workload ||
+	       (l->kind == LEDGER_CONSUMED &&
+		workloads_read_together(&all[workload], &all[l->workload]));
 }
 
 const uint8_t *ledger_next_row(const struct run *run, enum ledger_kind kind,

@@ -22,6 +22,7 @@
 	X(ISR, "isr") /* name, partition, added, removed; before, after: its size */ \
 	X(LOG_START, "log start") /* name, partition; before, after: offsets; end_ns: its last move; cause, logged */ \
 	X(MEMBER_LEFT, "member left") /* name: of the group; cause */ \
+	X(REBALANCE, "rebalance by metadata") /* name: of the group */ \
 	X(TRANSACTION_TIMEOUT, "transaction timeout") /* name: the transactional id */
 
 #define CHANGE_CAUSES(X) \

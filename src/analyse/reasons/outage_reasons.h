@@ -16,6 +16,7 @@
 #ifndef ANALYSE_REASONS_OUTAGE_REASONS_H
 #define ANALYSE_REASONS_OUTAGE_REASONS_H
 
+#include "analyse/cluster/assigned.h"
 #include "analyse/cluster/prerequisites.h"
 #include "analyse/common/observations.h"
 #include "analyse/common/records.h"
@@ -67,7 +68,7 @@ struct state_interval {
 	int32_t other;
 	int action;
 	/* of a consumer: the member that has the partition (assigned.h) */
-	int member;
+	struct assignee holder;
 };
 
 struct state_history {

@@ -5,6 +5,7 @@
 #include "analyse/reasons/outage_reasons.h"
 
 #include "analyse/cluster/machine.h"
+#include "analyse/common/series.h"
 #include "analyse/workloads/group.h"
 #include "base/mem.h"
 
@@ -323,35 +324,51 @@ static bool shows_replica_backoff(struct moment *m)
 
 /* ---- clients ---- */
 
-/* Without a holder of the partition, only the absence of all clients explains that nobody reads it. */
-static bool is_client_of_window(const struct moment *m, const struct observation *x)
+static bool has_holder(const struct moment *m)
 {
-	const struct workload_plan *w = moment_workload(m, x->workload);
-	int stopped = 0;
-
-	if (x->workload != moment_window(m)->workload)
-		return false;
-	if (m->state && m->state->member >= 0)
-		return x->number == m->state->member;
-	FOR_EACH_OBSERVATION (y, &m->history->seen, SEEN_CLIENT_STOPPED)
-		stopped += y->workload == x->workload && observation_holds(y, m->at_ns);
-	return w->kind != WORKLOAD_CONSUME || stopped >= w->members;
+	return m->state && m->state->holder.member >= 0;
 }
 
-static bool shows_stopped_client(struct moment *m)
-{
-	return was_observed(m, SEEN_CLIENT_STOPPED, is_client_of_window);
-}
-
+/* In a shared group, it is the workload whose member has the partition. */
 static bool is_own_workload(const struct moment *m, const struct observation *x)
 {
-	return x->workload == moment_window(m)->workload;
+	return x->workload ==
+	       (has_holder(m) ? m->state->holder.workload : moment_window(m)->workload);
 }
 
 static bool is_reader_of_window(const struct moment *m, const struct observation *x)
 {
 	return is_own_workload(m, x) &&
-	       (m->state->member < 0 || x->number == m->state->member);
+	       (!has_holder(m) || x->number == m->state->holder.member);
+}
+
+static bool group_is_stopped(const struct moment *m, const struct workload_plan *w)
+{
+	const struct run *run = m->ctx->f->run;
+	int running = 0;
+
+	for (size_t i = 0; i < run->header.plan.n_workloads; i++)
+		if (workloads_read_together(w, moment_workload(m, i)) &&
+		    workload_started_ns(run, i) <= m->at_ns)
+			running += moment_workload(m, i)->members;
+	FOR_EACH_OBSERVATION (y, &m->history->seen, SEEN_CLIENT_STOPPED)
+		running -= workloads_read_together(w, moment_workload(m, y->workload)) &&
+			   observation_holds(y, m->at_ns);
+	return running <= 0;
+}
+
+/* Without a holder of the partition, only the absence of all clients explains that nobody reads it. */
+static bool is_client_of_window(const struct moment *m, const struct observation *x)
+{
+	const struct workload_plan *w = moment_workload(m, x->workload);
+
+	return is_reader_of_window(m, x) &&
+	       (has_holder(m) || w->kind != WORKLOAD_CONSUME || group_is_stopped(m, w));
+}
+
+static bool shows_stopped_client(struct moment *m)
+{
+	return was_observed(m, SEEN_CLIENT_STOPPED, is_client_of_window);
 }
 
 static bool shows_slow_consumer(struct moment *m)
@@ -393,7 +410,7 @@ static bool shows_start_at_end(struct moment *m)
 	const struct window *w = moment_window(m);
 	const struct workload_plan *p = moment_workload(m, w->workload);
 
-	return can_serve(m) && m->state->member >= 0 && w->unstarted && w->unserved &&
+	return can_serve(m) && has_holder(m) && w->unstarted && w->unserved &&
 	       p->starts_late && workload_group_start(p) == GROUP_START_LATEST;
 }
 

@@ -124,7 +124,7 @@ static struct state_interval state_interval_new(enum outage_state state, int32_t
 				       .silent = NO_NODE,
 				       .other = NO_NODE,
 				       .action = -1,
-				       .member = MEMBER_UNKNOWN};
+				       .holder.member = MEMBER_UNKNOWN};
 }
 
 /* A replica that runs may not lead unless it has every record that was acknowledged. */
@@ -333,8 +333,9 @@ static void note_needed_replicas(const struct replay *r, const struct partition_
 static struct state_interval outage_state_now(const struct replay *r,
 					      struct state_history *c, int64_t at_ns)
 {
-	int member = assigned_member(&r->assigned, c->window->workload,
-				     c->window->partition);
+	struct assignee holder = assigned_member(&r->assigned, &r->f->run->header.plan,
+						 c->window->workload,
+						 c->window->partition);
 	const struct partition_view *p;
 	struct state_interval m;
 
@@ -352,8 +353,9 @@ static struct state_interval outage_state_now(const struct replay *r,
 		return state_interval_new(STATE_UNREPORTED, NO_NODE);
 	c->partition = p->partition;
 	m = outage_state_of_coordinator(
-		r, c, member, outage_state_of_partition(r, &c->prerequisites, p, at_ns));
-	m.member = member;
+		r, c, holder.member,
+		outage_state_of_partition(r, &c->prerequisites, p, at_ns));
+	m.holder = holder;
 	note_needed_replicas(r, p, c->prerequisites.all_replicas, &m);
 	return m;
 }
@@ -386,7 +388,9 @@ void state_history_update(const struct replay *r, struct state_history *c,
 	m.from_ns = from_ns;
 	m.began_ns = goes_on ? last->began_ns : from_ns;
 	if (goes_on && last->leader == m.leader && last->silent == m.silent &&
-	    last->member == m.member && ids_same(&last->needed, &m.needed) &&
+	    last->holder.workload == m.holder.workload &&
+	    last->holder.member == m.holder.member &&
+	    ids_same(&last->needed, &m.needed) &&
 	    ids_same(&last->outside_isr, &m.outside_isr))
 		state_interval_release(&m);
 	else

@@ -305,6 +305,13 @@ int64_t workload_transaction_timeout_ns(const struct workload_plan *w)
 	return (int64_t)(strtod(text, NULL) * (double)NS_PER_MS);
 }
 
+bool workloads_read_together(const struct workload_plan *a, const struct workload_plan *b)
+{
+	return a == b || (a->kind == WORKLOAD_CONSUME && b->kind == WORKLOAD_CONSUME &&
+			  a->group && b->group && strcmp(a->group, b->group) == 0 &&
+			  strcmp(a->topic, b->topic) == 0);
+}
+
 bool workload_has_new_group_protocol(const struct workload_plan *w)
 {
 	return strcasecmp(params_text(&w->config, "group.protocol", ""), "consumer") == 0;

@@ -436,6 +436,9 @@ int64_t workload_transaction_timeout_ns(const struct workload_plan *w);
 bool workload_reads_committed(const struct workload_plan *w);
 /* Has its group `group.protocol: consumer`, whose timeouts are settings of the brokers? */
 bool workload_has_new_group_protocol(const struct workload_plan *w);
+/* Are they the same, or do they read one topic in one group? What one of them receives then counts for both. */
+bool workloads_read_together(const struct workload_plan *a,
+			     const struct workload_plan *b);
 /* Does a workload write to the topic within transactions? */
 bool plan_topic_has_transactions(const struct plan *p, const char *topic);
 /* Data rate of `per_s` records per second. */

@@ -19,7 +19,7 @@ static json_t *change_cause_json(UNUSED const void *context, const void *cause)
 
 static const struct json_row change_rows[] = {
 	{"kind", VALUE_BY(struct cluster_change, kind, "s", cluster_change_kind_json),
-	 "voters, voter lost, topic created, topic deleted, partitions, reassignment, isr, log start, member left or transaction timeout"},
+	 "voters, voter lost, topic created, topic deleted, partitions, reassignment, isr, log start, member left, rebalance by metadata or transaction timeout"},
 	{"at_ns", VALUE_AT(struct cluster_change, at_ns), NULL},
 	{"end_ns", VALUE_INSTANT(struct cluster_change, end_ns),
 	 "the end of a reassignment; the last move of a log start"},

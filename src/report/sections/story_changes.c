@@ -128,6 +128,7 @@ static struct message sentence_change(const struct findings *f,
 	case CHANGE_REASSIGNMENT: return sentence_reassignment(f, c);
 	case CHANGE_TRANSACTION_TIMEOUT:
 		return MESSAGE(TRANSACTION_TIMED_OUT, change_name(f, c));
+	case CHANGE_REBALANCE: return MESSAGE(REBALANCE_BY_METADATA, change_name(f, c));
 	case CHANGE_ISR: return MESSAGE_NONE;
 	case CHANGE_LOG_START:
 	case CHANGE_MEMBER_LEFT: break;

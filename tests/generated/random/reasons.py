@@ -310,7 +310,7 @@ class Claims:
         """This client, or one whose records it reads. It connects anew afterwards."""
         writers = self.run.producers(self.workload["topic"]) if self.plane == "consume" else []
         steps: dict[tuple[str, int], list[tuple[int, bool]]] = {}
-        for workload in [self.workload, *writers]:
+        for workload in [*self.run.group_of(self.workload), *writers]:
             for event in self.run.events("workload", name=workload["name"]):
                 is_stop = event["text"].startswith(("killed", "stopped", "paused"))
                 if is_stop or event["text"].startswith(("resumed", "started again")):

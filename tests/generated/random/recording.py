@@ -113,8 +113,16 @@ class Recording:
     def asked(self, workload: Json) -> list[Sent]:
         return [Sent(*row) for row in self.rows(workload, "asked", "<qqqqIihBB")]
 
+    def group_of(self, workload: Json) -> list[Json]:
+        """The workload, and those that read its topic in its group."""
+        if not workload.get("group"):
+            return [workload]
+        keys = ("kind", "topic", "group")
+        return [w for w in self.workloads if all(w.get(k) == workload.get(k) for k in keys)]
+
     def received(self, workload: Json) -> list[Received]:
-        return sorted(Received(*row) for row in self.rows(workload, "consumed", "<qqIHH"))
+        rows = (self.rows(w, "consumed", "<qqIHH") for w in self.group_of(workload))
+        return sorted(Received(*row) for of_one in rows for row in of_one)
 
     @cached_property
     def found(self) -> list[Found]:

@@ -11,7 +11,7 @@ set -uo pipefail
 # fixed_by SED_SCRIPT
 fixed_by() {
 	is_live || return 0
-	for file in "$name" racks offsets two-replicas three-replicas short-offsets; do
+	for file in "$name" racks offsets two-replicas three-replicas short-offsets small-disk; do
 		sed -e "s#\.\./\.\./\.\./\.\.#$top#g" -e "$1" "$here/causes/$file.yaml" >"$work/$file.yaml"
 	done
 	name=$name-fixed
@@ -197,7 +197,39 @@ judge_expired() {
 	fixed_by 's/MINUTES: 1,/MINUTES: 10,/'
 }
 
-names=${CAUSES:-zone,queue-full,shutdown-order,quota,follower,prefetch,large-batch,uncommitted,added-partitions,early-commit,dead-member,same-id,no-offset,impatient,no-volume,one-coordinator,never-commits,two-offset-replicas,idle-member,handover,lost-majority,first-group,late-reader,late-commit,late-writer,expired}
+judge_rack_rebalance() {
+	fails_by rebalances
+	says 'a member of g asked for a rebalance.*Fix: remove client.rack from c'
+	fixed_by 's/client.rack: east, //'
+}
+
+# 3 MiB/s for the six minutes of Kafka's defaults.
+judge_full_disk() {
+	fails_by exited
+	says 'Fix: free space.*all that is written within log.retention.check.interval.ms'
+	fixed_by 's/size=30m/size=1200m/'
+}
+
+judge_commit_in_rebalance() {
+	fails_by failed_commits
+	says 'Fix: c reads on during a cooperative rebalance.*strategy=range'
+	fixed_by 's/cooperative-sticky/range/'
+}
+
+judge_in_hand() {
+	fails_by redelivered
+	says 'Fix: c was killed between a record and its commit: close it gracefully'
+	fixed_by 's/kill-client/stop-client/'
+}
+
+judge_shared_group() {
+	fails_by outage
+	says "rebalance: no member of 'g'.*Fix: change session.timeout.ms of green"
+	session=$(field "$name" "r['expectations'][0]['next_steps'][0]['changes'][0]['to']")
+	fixed_by "s/session.timeout.ms: 18s/session.timeout.ms: $session/"
+}
+
+names=${CAUSES:-zone,queue-full,shutdown-order,quota,follower,prefetch,large-batch,uncommitted,added-partitions,early-commit,dead-member,same-id,no-offset,impatient,no-volume,one-coordinator,never-commits,two-offset-replicas,idle-member,handover,lost-majority,first-group,late-reader,late-commit,late-writer,expired,rack-rebalance,full-disk,commit-in-rebalance,in-hand,shared-group}
 for name in ${names//,/ }; do
 	run "$name" "$here/causes/$name.yaml"
 	never_says 'no setting that decides'
