@@ -225,7 +225,7 @@ judge_in_hand() {
 judge_shared_group() {
 	fails_by outage
 	says "rebalance: no member of 'g'.*Fix: change session.timeout.ms of green"
-	session=$(field "$name" "r['expectations'][0]['next_steps'][0]['changes'][0]['to']")
+	session=$(field "$name" "r['expectations'][0]['next_steps'][0]['changes'][0]['advised']")
 	fixed_by "s/session.timeout.ms: 18s/session.timeout.ms: $session/"
 }
 
