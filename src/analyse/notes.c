@@ -4,6 +4,7 @@
 #include "analyse/cluster/lapsed_fault.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
+#include "base/spill.h"
 #include "base/str.h"
 
 /* Shorter observer gaps and clock drifts are not noted. */
@@ -118,7 +119,7 @@ static int64_t partition_rows_end_ns(const struct findings *f, const struct reco
 	const struct scheduled_record *rows = n > 1 ? &r->items[r->first[p]] : NULL;
 	int64_t usual_ns = 0;
 
-	for (size_t i = 1; i < n; i++)
+	for (size_t i = 1; i < n; i++, spill_step())
 		usual_ns = ns_max(usual_ns, rows[i].due_ns - rows[i - 1].due_ns);
 	return rows && f->end_ns - rows[n - 1].due_ns >
 				       UNWRITTEN_NS + usual_ns + late_after_ns

@@ -391,11 +391,28 @@ static void existing_find_spans(struct topic_reader *t)
 	free(ends);
 }
 
+static bool topic_has_small_records(const struct plan *plan,
+				    const struct topic_plan *topic)
+{
+	enum { SMALL_BYTES = 256 };
+
+	for (const struct workload_plan *w = plan->workloads;
+	     w < plan->workloads + plan->n_workloads; w++)
+		if (w->kind == WORKLOAD_PRODUCE && strcmp(w->topic, topic->name) == 0 &&
+		    (w->value_bytes > SMALL_BYTES || w->value == VALUE_FILE ||
+		     !workload_has_due_times(w)))
+			return false;
+	return !topic->existing;
+}
+
 static int open_reader(struct topic_reader *t, struct err *e)
 {
 	const struct topic_plan *topic = readback_topic_plan(t);
 	struct kconsumer_params p = {
-		.cluster = t->s->cluster, .topic = topic->name, .is_reader = true};
+		.cluster = t->s->cluster,
+		.topic = topic->name,
+		.is_reader = true,
+		.has_small_records = topic_has_small_records(t->s->plan, topic)};
 
 	t->client = kconsumer_new(&p, e);
 	if (!t->client)

@@ -115,7 +115,9 @@ static bool is_cold(const struct load *l, const struct running_workload *r,
 				"; the first group needs a cluster of as many brokers as offsets.topic.replication.factor");
 		return true;
 	}
-	if (group.members <= all && member_without_share(r) >= 0) {
+	/* Workloads that share a group may have more members than it has partitions. */
+	if ((group.members <= all || group.members == (int)r->n_clients) &&
+	    member_without_share(r) >= 0) {
 		strbuf_addf(why, "its client %d has no partition of '%s'",
 			    member_without_share(r), r->plan->topic);
 		return true;

@@ -1,8 +1,9 @@
 #include "record/mapped.h"
 
+#include "base/spill.h"
+
 #include <errno.h>
 #include <fcntl.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -17,8 +18,8 @@ static int map(struct mapped *m, int fd, const char *path, struct err *e)
 		return err_set(e, CODE_FILE_READ, "'%s' is no regular file", path);
 	if (st.st_size == 0)
 		return 0; /* an empty file cannot be mapped */
-	at = mmap(NULL, (size_t)st.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
-	if (at == MAP_FAILED)
+	at = spill_map_file(fd, (size_t)st.st_size);
+	if (!at)
 		return err_set_errno(e, CODE_FILE_READ, "cannot read '%s'", path);
 	*m = (struct mapped){.bytes = at, .len = (size_t)st.st_size, .map = at};
 	return 0;
@@ -42,7 +43,7 @@ int mapped_open(struct mapped *m, const char *path, struct err *e)
 void mapped_release(struct mapped *m)
 {
 	if (m->map)
-		(void)munmap(m->map, m->len); /* a valid mapping */
+		spill_unmap_file(m->map, m->len);
 	*m = (struct mapped){0};
 }
 
@@ -52,6 +53,7 @@ bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *o
 
 	if (*at >= m->len)
 		return false;
+	spill_step();
 	from = m->bytes + *at;
 	end = memchr(from, '\n', m->len - *at);
 	if (!end)

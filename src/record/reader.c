@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/spill.h"
 #include "model/run/ledger.h"
 #include "record/description_json.h"
 #include "record/event_json.h"
@@ -49,6 +50,12 @@ out:
 }
 
 /* ---- ledgers ---- */
+
+const uint8_t *ledger_row(const struct ledger *l, size_t i)
+{
+	spill_step();
+	return l->rows + i * l->row_bytes;
+}
 
 static void ledger_set_rows(struct ledger *l, const struct mapped *m)
 {
@@ -171,7 +178,7 @@ static int check_rows(const struct ledger *l, struct err *e)
 	struct row_order order = {.to_ns = -SPAN_MOST};
 
 	for (size_t i = 0; i < l->len; i++)
-		if (!ledger_row_is_valid(l->kind, &order, l->rows + i * l->row_bytes))
+		if (!ledger_row_is_valid(l->kind, &order, ledger_row(l, i)))
 			return err_set(e, CODE_RUN_DAMAGED, "row %zu is damaged", i);
 	return 0;
 }
@@ -355,7 +362,11 @@ static int run_add_event_line(struct run *run, const char *line, size_t n, struc
 	}
 	if (ev.kind == EVENT_RUN && ev.text && strcmp(ev.text, "end") == 0)
 		run->ended = true;
-	*timeline_add(&run->timeline) = ev;
+	ev.order = run->timeline.len + run->samples.len;
+	if (event_samples_add(&run->samples, &ev, line, n))
+		event_release(&ev);
+	else
+		*timeline_add(&run->timeline) = ev;
 	return 0;
 }
 
@@ -367,45 +378,75 @@ static int run_add_snapshot_line(struct run *run, const char *line, size_t n,
 
 typedef int line_read_fn(struct run *run, const char *line, size_t n, struct err *e);
 
-/* Returns 1 if the last line is incomplete. */
-static int run_read_stream(struct run *run, const char *name, line_read_fn *add,
-			   struct err *e)
+static int run_map_stream(const struct run *run, const char *name, struct mapped *out,
+			  struct err *e)
 {
 	char *path = path_join(run->dir, name);
-	struct mapped m = {0};
-	size_t at = 0, n, number = 0;
-	const char *line;
-	int rc = mapped_open(&m, path, e);
+	int rc = mapped_open(out, path, e);
 
-	while (rc == 0 && mapped_line(&m, &at, &line, &n)) {
-		number++;
-		rc = add(run, line, n, e);
-		if (rc < 0)
-			err_wrap(e, "%s:%zu", path, number);
-	}
-	if (rc == 0 && at < m.len)
-		rc = 1;
-	mapped_release(&m);
 	free(path);
 	return rc;
 }
 
-static int run_read_files(struct run *run, struct err *e)
+/* Returns 1 if the last line is incomplete. */
+static int run_read_lines(struct run *run, const char *name, const struct mapped *m,
+			  line_read_fn *add, struct err *e)
 {
-	if (run_read_header(&run->header, run->dir, e) < 0)
-		return -1;
+	size_t at = 0, n;
+	const char *line;
+
+	for (size_t number = 1; mapped_line(m, &at, &line, &n); number++)
+		if (add(run, line, n, e) < 0) {
+			char *path = path_join(run->dir, name);
+
+			err_wrap(e, "%s:%zu", path, number);
+			free(path);
+			return -1;
+		}
+	return at < m->len;
+}
+
+static int run_read_events(struct run *run, struct err *e)
+{
+	struct event_samples *s = &run->samples;
+
+	for (size_t i = 0; i < ARRAY_LEN(event_streams); i++)
+		if (run_map_stream(run, event_streams[i], GROW(s->files, s->n_files), e) <
+		    0)
+			return -1;
+	event_samples_reserve(s);
 	for (size_t i = 0; i < ARRAY_LEN(event_streams); i++) {
-		int rc = run_read_stream(run, event_streams[i], run_add_event_line, e);
+		int rc = run_read_lines(run, event_streams[i], &s->files[i],
+					run_add_event_line, e);
 
 		if (rc < 0)
 			return -1;
 		run->torn_lines += (size_t)rc;
 	}
+	event_samples_sort(s);
 	timeline_sort(&run->timeline);
 	timeline_upgrade(&run->timeline);
-	topology_upgrade(&run->header.topology);
-	if (run_read_stream(run, "snapshots.jsonl", run_add_snapshot_line, e) < 0)
+	return 0;
+}
+
+static int run_read_snapshots(struct run *run, struct err *e)
+{
+	static const char name[] = "snapshots.jsonl";
+	struct mapped m;
+	int rc = run_map_stream(run, name, &m, e);
+
+	if (rc == 0)
+		rc = run_read_lines(run, name, &m, run_add_snapshot_line, e);
+	mapped_release(&m);
+	return rc;
+}
+
+static int run_read_files(struct run *run, struct err *e)
+{
+	if (run_read_header(&run->header, run->dir, e) < 0 ||
+	    run_read_events(run, e) < 0 || run_read_snapshots(run, e) < 0)
 		return -1;
+	topology_upgrade(&run->header.topology);
 	run_find_settings(run);
 	return ledgers_open(run, e);
 }
@@ -427,6 +468,7 @@ void run_close(struct run *run)
 		description_release(&run->snapshots[i]);
 	free(run->snapshots);
 	timeline_release(&run->timeline);
+	event_samples_release(&run->samples);
 	run_header_release(&run->header);
 	free(run->dir);
 	*run = (struct run){0};

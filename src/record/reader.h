@@ -15,6 +15,7 @@
 #include "model/run/event.h"
 #include "model/run/header.h"
 #include "model/run/ledger.h"
+#include "record/samples.h"
 
 enum ledger_kind {
 	LEDGER_PRODUCED,
@@ -34,13 +35,15 @@ struct ledger {
 	enum ledger_kind kind;
 	size_t workload; /* index in the plan; unused for records that were read back */
 	int member;
-	const uint8_t *rows; /* mapped memory; row i is at rows + i * row_bytes */
+	const uint8_t *rows; /* mapped memory; see ledger_row() */
 	size_t row_bytes;
 	size_t len;
 	size_t torn_bytes;
 	void *map; /* only for reader.c */
 	size_t map_bytes;
 };
+
+const uint8_t *ledger_row(const struct ledger *l, size_t i);
 
 struct node_log_line {
 	int64_t at_ns;
@@ -52,7 +55,9 @@ struct node_log_line {
 struct run {
 	char *dir;
 	struct run_header header;
-	struct timeline timeline; /* all streams merged by time */
+	/* all streams merged by time, without the samples */
+	struct timeline timeline;
+	struct event_samples samples;
 	/* of the cluster at the start and end of phases, in order; runs of earlier versions
 	 * have none */
 	struct description *snapshots;

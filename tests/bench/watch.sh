@@ -1,12 +1,13 @@
 #!/bin/bash
-# What `kchaos watch` costs on three brokers, over STEADY_S seconds, and on 30 simulated ones.
+# What `kchaos watch` costs on three brokers, over STEADY_S seconds, and on 30 simulated ones; and the analysis of
+# that run when LONG_S seconds are added to it.
 # Exit code 1: over 3 % of a core or 60 MiB, or its memory grows.
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
 # shellcheck source=tests/live/external/processes_lib.sh
 . "$top/tests/live/external/processes_lib.sh"
-readonly seconds=${STEADY_S:-60}
+readonly seconds=${STEADY_S:-60} long=${LONG_S:-86400}
 
 ticks() { awk '{ print $14 + $15 }' "/proc/$pid/stat"; }
 kib() { awk '/^VmRSS/ { print $2 }' "/proc/$pid/status"; }
@@ -30,5 +31,9 @@ rc=$?
 passes
 nodes down
 echo "watch of 3 brokers: $((permille / 10)).$((permille % 10)) % of a core; KiB after each quarter of $seconds s: ${memory[*]}; at most ${peak:=0}, with the analysis"
+"$top/tests/support/tools/lengthen_watch.py" "$work/run" "$long" >/dev/null || exit 3
+began=$SECONDS
+analysis=$("$top/tests/support/tools/peak_memory.py" "$KCHAOS" analyse -q "$work/run") || exit 3
+echo "its analysis with $long s more: $analysis KiB, $((SECONDS - began)) s"
 "${BUILD:-$top/build/release}/bench_scale" 30 30 1 $((seconds < 10 ? seconds : 10)) "$work/simulated" external || exit 3
-((permille < 30 && peak < 60 * 1024 && memory[3] - memory[0] < 1024))
+((permille < 30 && peak < 60 * 1024 && analysis <= peak && memory[3] - memory[0] < 1024))

@@ -1,6 +1,6 @@
 #include "analyse/capture/captured_run.h"
-#include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "base/sort.h"
 
 /* ---- connections and topics ---- */
 

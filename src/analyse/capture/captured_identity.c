@@ -1,7 +1,7 @@
 /* captured_identity.c - which connections are one client, its library, and its name in reports. */
 #include "analyse/capture/captured_run.h"
-#include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "base/sort.h"
 #include "base/str.h"
 
 #include <ctype.h>

@@ -1,8 +1,8 @@
 /* captured_pauses.c - when a captured client was not served, and whether it came back after each fault. */
 #include "analyse/capture/captured_run.h"
 #include "analyse/common/faults.h"
-#include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "base/sort.h"
 
 /* A client's last success may be a little before or after the fault that stops it. */
 #define PAUSE_FAULT_SLACK_NS (500 * NS_PER_MS)

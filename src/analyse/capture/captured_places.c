@@ -4,8 +4,8 @@
  */
 #include "analyse/capture/captured_sends.h"
 #include "analyse/common/log_starts.h"
-#include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "base/sort.h"
 
 enum { CLOCKS_DIFFER_MS = 1000 };
 

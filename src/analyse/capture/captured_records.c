@@ -1,8 +1,8 @@
 /* captured_records.c - the records of captured clients: acknowledged, lost, stored twice, abandoned. */
 #include "analyse/capture/captured_sends.h"
 #include "analyse/common/faults.h"
-#include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "base/sort.h"
 
 /* A record that was acknowledged this shortly before a fault is taken for its victim. */
 #define BEFORE_FAULT_NS (2 * NS_PER_S)

@@ -32,61 +32,50 @@ static void note_second(struct findings *f, const struct event *ev)
 		m->peak_rss_kib = ev->rss_kib;
 }
 
-/* The first and the last line of the instrument within [from, to]; NULL: none. */
-struct instrument_interval {
-	const struct event *first, *last;
+/* Of the time between the first and the last line of the instrument within [from, to]. */
+struct instrument_shares {
+	double cpu;
+	/* -1: unknown */
+	double contended;
 };
 
-static struct instrument_interval instrument_interval_find(const struct timeline *t,
-							   int64_t from_ns, int64_t to_ns)
+static struct instrument_shares instrument_shares_in(const struct run *run,
+						     int64_t from_ns, int64_t to_ns)
 {
-	struct instrument_interval s = {0};
+	struct instrument_shares s = {.contended = -1};
+	struct event_cursor at = {.run = run};
+	struct event first = EVENT(INSTRUMENT, NEVER), ev;
 
-	for (size_t i = 0; i < t->len; i++) {
-		const struct event *ev = &t->at[i];
+	while (event_cursor_next_second(&at, &ev) && ev.at_ns <= to_ns) {
+		double ns;
 
-		if (ev->kind != EVENT_INSTRUMENT || ev->at_ns < from_ns ||
-		    ev->at_ns > to_ns)
+		if (first.at_ns == NEVER && ev.at_ns >= from_ns)
+			first = ev;
+		if (first.at_ns == NEVER || ev.at_ns == first.at_ns)
 			continue;
-		s.first = s.first ? s.first : ev;
-		s.last = ev;
+		ns = (double)(ev.at_ns - first.at_ns);
+		s.cpu = (double)(ev.cpu_ns - first.cpu_ns) / ns;
+		s.contended = ev.contended_ns
+				      ? (double)(ev.contended_ns - first.contended_ns) /
+						ns
+				      : -1;
 	}
 	return s;
 }
 
-static bool is_empty(struct instrument_interval s)
-{
-	return !s.first || s.last->at_ns <= s.first->at_ns;
-}
-
-static double cpu_share(struct instrument_interval s)
-{
-	return is_empty(s) ? 0
-			   : (double)(s.last->cpu_ns - s.first->cpu_ns) /
-				     (double)(s.last->at_ns - s.first->at_ns);
-}
-
-static double cpu_pressure_share(struct instrument_interval s)
-{
-	return is_empty(s) || !s.last->contended_ns
-		       ? -1
-		       : (double)(s.last->contended_ns - s.first->contended_ns) /
-				 (double)(s.last->at_ns - s.first->at_ns);
-}
-
 static void find_shares(struct findings *f)
 {
-	const struct timeline *t = &f->run->timeline;
-	struct instrument_interval whole = instrument_interval_find(t, f->begin_ns,
-								    f->end_ns);
+	struct instrument_shares whole = instrument_shares_in(f->run, f->begin_ns,
+							      f->end_ns);
 
-	f->instrument.cpu_share = cpu_share(whole);
-	f->instrument.contended = cpu_pressure_share(whole);
+	f->instrument.cpu_share = whole.cpu;
+	f->instrument.contended = whole.contended;
 	for (size_t i = 0; i < f->run->header.plan.n_phases; i++) {
 		struct phase_finding *p = &f->phases[i];
 
-		p->contended = p->begun ? cpu_pressure_share(instrument_interval_find(
-						  t, p->begin_ns, p->end_ns))
+		p->contended = p->begun ? instrument_shares_in(f->run, p->begin_ns,
+							       p->end_ns)
+						  .contended
 					: -1;
 	}
 }
@@ -94,18 +83,20 @@ static void find_shares(struct findings *f)
 void find_instrument(struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;
+	struct event_cursor at = {.run = f->run};
+	struct event second;
 
+	f->observed = run_has_event(f->run, EVENT_REACH) ||
+		      run_has_event(f->run, EVENT_CLAIM);
 	for (size_t i = 0; i < t->len; i++) {
 		const struct event *ev = &t->at[i];
 
 		if (ev->kind == EVENT_GAP)
 			observer_gap_append(f, ev);
-		if (ev->kind == EVENT_REACH || ev->kind == EVENT_CLAIM)
-			f->observed = true;
-		if (ev->kind == EVENT_INSTRUMENT)
-			note_second(f, ev);
 		if (ev->kind == EVENT_CPU)
 			*GROW(f->instrument.cpu, f->instrument.n_cpu) = ev;
 	}
+	while (event_cursor_next_second(&at, &second))
+		note_second(f, &second);
 	find_shares(f);
 }

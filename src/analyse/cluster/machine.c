@@ -71,16 +71,14 @@ static void cpu_rates_limit_after_command(const struct findings *f, int64_t to_n
 static int64_t machine_stalled_ns(const struct findings *f, int64_t from_ns,
 				  int64_t to_ns)
 {
-	const struct timeline *t = &f->run->timeline;
+	struct event_cursor at = {.run = f->run};
+	struct event ev;
 	int64_t ns = 0;
 
-	for (size_t i = 0; i < t->len && ns < to_ns - from_ns; i++) {
-		const struct event *ev = &t->at[i];
-
-		if (ev->kind == EVENT_INSTRUMENT && ev->late_ns > 0 &&
-		    ev->at_ns > from_ns && ev->at_ns - NS_PER_S - ev->late_ns < to_ns)
-			ns += ev->late_ns;
-	}
+	while (ns < to_ns - from_ns && event_cursor_next_second(&at, &ev))
+		if (ev.late_ns > 0 && ev.at_ns > from_ns &&
+		    ev.at_ns - NS_PER_S - ev.late_ns < to_ns)
+			ns += ev.late_ns;
 	return ns;
 }
 

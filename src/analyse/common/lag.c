@@ -1,8 +1,9 @@
 #include "analyse/common/lag.h"
 
 #include "analyse/common/series.h"
-#include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "base/sort.h"
+#include "base/spill.h"
 
 static int lag_compare(const void *a, const void *b)
 {
@@ -35,7 +36,7 @@ static uint64_t lag_find_most(const int64_t *due, const int64_t *received, size_
 	size_t gone = 0;
 	uint64_t most = 0;
 
-	for (size_t i = 0; i < n && due[i] < to_ns; i++) {
+	for (size_t i = 0; i < n && due[i] < to_ns; i++, spill_step()) {
 		int64_t at = due[i] > from_ns ? due[i] : from_ns;
 
 		while (gone < n && received[gone] <= at)
@@ -51,11 +52,11 @@ static struct consumer_lag lag_of_series(const struct workload_series *s, int64_
 					 int64_t to_ns)
 {
 	size_t n = s->first[s->n_partitions];
-	int64_t *due = xcalloc(n + 1, sizeof(*due));
+	int64_t *due = spill_new(n + 1, sizeof(*due));
 	int64_t *received = series_passed_ns(s);
 	struct consumer_lag lag = {0};
 
-	for (size_t i = 0; i < n; i++) {
+	for (size_t i = 0; i < n; i++, spill_step()) {
 		due[i] = s->items[i].due_ns;
 		if (received[i] == NEVER)
 			received[i] = INT64_MAX;
@@ -64,8 +65,8 @@ static struct consumer_lag lag_of_series(const struct workload_series *s, int64_
 	sort_nearly(due, n, sizeof(*due), lag_compare);
 	sort_nearly(received, n, sizeof(*received), lag_compare);
 	lag.records = lag_find_most(due, received, n, from_ns, to_ns);
-	free(due);
-	free(received);
+	spill_free(due);
+	spill_free(received);
 	return lag;
 }
 

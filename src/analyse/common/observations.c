@@ -441,7 +441,7 @@ static void observe_busy_member(struct observations *all, const struct findings 
 		struct consumed row;
 		int64_t ns;
 
-		consumed_unpack(&row, l->rows + i * l->row_bytes);
+		consumed_unpack(&row, ledger_row(l, i));
 		/* The work is cut short when a `slow-client` is reverted. */
 		if (x && row.received_ns < x->to_ns)
 			x->to_ns = row.received_ns;

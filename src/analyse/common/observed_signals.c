@@ -2,6 +2,7 @@
 #include "analyse/common/observations.h"
 
 #include "base/mem.h"
+#include "base/spill.h"
 
 /* The last one of the workload about the same partition, or else the same node; NULL: none. */
 static struct observation *signal_last(struct observations *all,
@@ -111,7 +112,7 @@ void records_mark_full_queues(struct records *records, const struct run *run)
 	for (size_t w = 0; w < run->header.plan.n_workloads; w++) {
 		struct spans full = observations_spans(&seen, SEEN_QUEUE_FULL, w);
 
-		for (size_t i = 0; full.len && i < records[w].len; i++) {
+		for (size_t i = 0; full.len && i < records[w].len; i++, spill_step()) {
 			struct scheduled_record *it = &records[w].items[i];
 			const struct span *s = spans_first_until(&full, it->due_ns);
 

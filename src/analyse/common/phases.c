@@ -4,13 +4,6 @@
 #include "base/mem.h"
 #include "base/str.h"
 
-static int64_t last_event_ns(const struct run *run)
-{
-	const struct timeline *t = &run->timeline;
-
-	return t->len ? t->at[t->len - 1].at_ns : 0;
-}
-
 static void note_phase(struct findings *f, const struct event *ev)
 {
 	struct phase_finding *p = &f->phases[ev->phase];
@@ -88,7 +81,7 @@ void find_phases(struct findings *f)
 	}
 	for (size_t i = 0; i < n; i++)
 		if (f->phases[i].begun && !f->phases[i].ended)
-			f->phases[i].end_ns = last_event_ns(f->run);
+			f->phases[i].end_ns = run_last_event_ns(f->run);
 	find_measurement(f);
 	find_user_waits(f);
 }

@@ -1,8 +1,9 @@
 #include "analyse/common/records.h"
 
 #include "analyse/common/series.h"
-#include "analyse/findings/sort.h"
 #include "base/mem.h"
+#include "base/sort.h"
+#include "base/spill.h"
 #include "model/plan/client_kind.h"
 
 #include <inttypes.h>
@@ -40,7 +41,7 @@ const uint8_t *ledger_next_row(const struct run *run, enum ledger_kind kind,
 		const struct ledger *l = &run->ledgers[at->ledger];
 
 		if (l->kind == kind && at->row < l->len && ledger_is_of(run, l, workload))
-			return l->rows + at->row++ * l->row_bytes;
+			return ledger_row(l, at->row++);
 	}
 	return NULL;
 }
@@ -176,7 +177,7 @@ static void records_group_by_partition(struct records *r, const struct run *run,
 {
 	size_t buckets = r->n_partitions + 1;
 
-	r->items = xcalloc(r->len + 1, sizeof(*r->items));
+	r->items = spill_new(r->len + 1, sizeof(*r->items));
 	for (size_t b = 0; b < buckets; b++)
 		r->first[b + 1] += r->first[b];
 	each_row(r, run, workload, place_row);
@@ -188,8 +189,8 @@ static void records_group_by_partition(struct records *r, const struct run *run,
 
 static void index_seqs(struct records *r)
 {
-	r->by_seq = xcalloc(r->n_seqs + 1, sizeof(*r->by_seq));
-	for (size_t i = 0; i < r->len; i++) {
+	r->by_seq = spill_new(r->n_seqs + 1, sizeof(*r->by_seq));
+	for (size_t i = 0; i < r->len; i++, spill_step()) {
 		uint32_t *slot = &r->by_seq[r->items[i].seq];
 
 		if (*slot) {
@@ -217,16 +218,16 @@ static int check_size(const struct records *r, struct err *e)
 /* With acks=0 the client's word is not an acknowledgement. */
 static void records_discard_acks(struct records *r)
 {
-	for (size_t i = 0; i < r->len; i++)
+	for (size_t i = 0; i < r->len; i++, spill_step())
 		if (r->items[i].outcome == OUTCOME_ACKED)
 			r->items[i].outcome = OUTCOME_UNKNOWN;
 }
 
 void records_release(struct records *r)
 {
-	free(r->items);
+	spill_free(r->items);
 	free(r->first);
-	free(r->by_seq);
+	spill_free(r->by_seq);
 	*r = (struct records){0};
 }
 
@@ -267,5 +268,6 @@ struct scheduled_record *records_find(const struct records *r, uint32_t seq)
 {
 	uint32_t at = seq < r->n_seqs ? r->by_seq[seq] : 0;
 
+	spill_step();
 	return at ? &r->items[at - 1] : NULL;
 }

@@ -3,7 +3,7 @@
  * target, model/kafka/operation.h) and due time, and by sequence number.
  *
  * Ledgers are in the order of the responses. Here they are grouped by partition with a counting pass, and sorted
- * by due time, without an allocation per row.
+ * by due time, in arrays of base/spill.h.
  *
  * Owner: the caller of records_load(). Only flags and offsets of the items change later.
  * Fails: if the sequence numbers are too high for the number of rows (a damaged ledger), kind ERR_USAGE.

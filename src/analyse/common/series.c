@@ -1,8 +1,9 @@
 #include "analyse/common/series.h"
 
-#include "analyse/findings/sort.h"
 #include "analyse/findings/span.h"
 #include "base/mem.h"
+#include "base/sort.h"
+#include "base/spill.h"
 #include "model/plan/client_kind.h"
 #include "model/run/record_key.h"
 
@@ -59,7 +60,7 @@ static void mark_demand(struct workload_series *s, const struct measurement *m,
 {
 	size_t n = s->first[s->n_partitions + 1];
 
-	for (size_t i = 0; i < n; i++) {
+	for (size_t i = 0; i < n; i++, spill_step()) {
 		struct scheduled_record *it = &s->items[i];
 
 		if (!(it->flags & (RECORD_WARM | RECORD_DUPLICATE)) &&
@@ -79,7 +80,7 @@ static void series_fill_from_acks(struct workload_series *s, int64_t late_after_
 	for (size_t p = 0; p < s->n_partitions; p++) {
 		size_t at = s->first_good[p];
 
-		for (size_t i = s->first[p]; i < s->first[p + 1]; i++)
+		for (size_t i = s->first[p]; i < s->first[p + 1]; i++, spill_step())
 			if (acked(&s->items[i]))
 				s->goods[at++] = (struct instant){
 					s->items[i].done_ns,
@@ -94,7 +95,7 @@ void series_of_producer(struct workload_series *s, struct records *r,
 {
 	*s = (struct workload_series){
 		.items = r->items, .first = r->first, .n_partitions = r->n_partitions};
-	s->goods = xcalloc(r->len + 1, sizeof(*s->goods));
+	s->goods = spill_new(r->len + 1, sizeof(*s->goods));
 	s->first_good = xcalloc(r->n_partitions + 1, sizeof(*s->first_good));
 	mark_demand(s, m, m->end_ns, late_after_ns);
 	series_fill_from_acks(s, late_after_ns);
@@ -218,7 +219,7 @@ static void each_feed(struct consumer_series_builder *c, feed_fn *fn)
 
 		if (!workload_feeds_consumer(c, w))
 			continue;
-		for (size_t i = 0; i < r->first[r->n_partitions]; i++)
+		for (size_t i = 0; i < r->first[r->n_partitions]; i++, spill_step())
 			if (consumer_is_to_receive(c, w, &r->items[i]))
 				fn(c, w, &r->items[i]);
 	}
@@ -267,8 +268,8 @@ static void consumer_series_init(struct consumer_series_builder *c)
 			continue;
 		if (r->n_partitions > n)
 			n = r->n_partitions;
-		c->received[w] = xcalloc(r->n_seqs + 1, sizeof(**c->received));
-		for (size_t i = 0; i < r->n_seqs; i++)
+		c->received[w] = spill_new(r->n_seqs + 1, sizeof(**c->received));
+		for (size_t i = 0; i < r->n_seqs; i++, spill_step())
 			c->received[w][i] = NEVER;
 	}
 	c->s->n_partitions = n;
@@ -282,7 +283,7 @@ static void place_receipts(struct consumer_series_builder *c)
 
 	consumer_series_each_receipt(c, note_receipt);
 	series_counts_to_starts(s->first_good, s->n_partitions);
-	s->goods = xcalloc(s->first_good[s->n_partitions] + 1, sizeof(*s->goods));
+	s->goods = spill_new(s->first_good[s->n_partitions] + 1, sizeof(*s->goods));
 	consumer_series_each_receipt(c, place_receipt);
 	series_restore_starts(s->first_good, s->n_partitions);
 	sort_goods(s);
@@ -294,8 +295,8 @@ static void place_feeds(struct consumer_series_builder *c)
 
 	each_feed(c, count_feed);
 	series_counts_to_starts(s->own_first, s->n_partitions);
-	s->own_items = xcalloc(s->own_first[s->n_partitions] + 1, sizeof(*s->items));
-	s->transits = xcalloc(s->own_first[s->n_partitions] + 1, sizeof(*s->transits));
+	s->own_items = spill_new(s->own_first[s->n_partitions] + 1, sizeof(*s->items));
+	s->transits = spill_new(s->own_first[s->n_partitions] + 1, sizeof(*s->transits));
 	each_feed(c, place_feed);
 	series_restore_starts(s->own_first, s->n_partitions);
 	s->own_first[s->n_partitions + 1] = s->own_first[s->n_partitions];
@@ -338,7 +339,7 @@ void series_of_consumer(struct workload_series *s, const struct run *run, size_t
 	mark_demand(s, m, consumer_observed_until(&c, m),
 		    plan->workloads[workload].late_after_ns);
 	for (size_t w = 0; w < plan->n_workloads; w++)
-		free(c.received[w]);
+		spill_free(c.received[w]);
 	free(c.received);
 }
 
@@ -347,13 +348,13 @@ static void partition_find_passed(const struct workload_series *s, size_t p, int
 	const struct instant *goods = s->goods + s->first_good[p];
 	size_t n = s->first_good[p + 1] - s->first_good[p], after = 0, at = 0;
 	/* from each receipt on */
-	int64_t *highest = xcalloc(n + 1, sizeof(*highest));
+	int64_t *highest = spill_new(n + 1, sizeof(*highest));
 
 	highest[n] = -1;
-	for (size_t i = n; i-- > 0;)
+	for (size_t i = n; i-- > 0; spill_step())
 		highest[i] = goods[i].offset > highest[i + 1] ? goods[i].offset
 							      : highest[i + 1];
-	for (size_t i = s->first[p]; i < s->first[p + 1]; i++) {
+	for (size_t i = s->first[p]; i < s->first[p + 1]; i++, spill_step()) {
 		const struct scheduled_record *it = &s->items[i];
 
 		out[i] = it->done_ns;
@@ -367,12 +368,12 @@ static void partition_find_passed(const struct workload_series *s, size_t p, int
 			at++;
 		out[i] = goods[at].at_ns;
 	}
-	free(highest);
+	spill_free(highest);
 }
 
 int64_t *series_passed_ns(const struct workload_series *s)
 {
-	int64_t *all = xcalloc(s->first[s->n_partitions] + 1, sizeof(*all));
+	int64_t *all = spill_new(s->first[s->n_partitions] + 1, sizeof(*all));
 
 	for (size_t p = 0; p < s->n_partitions; p++)
 		partition_find_passed(s, p, all);
@@ -381,10 +382,10 @@ int64_t *series_passed_ns(const struct workload_series *s)
 
 void series_release(struct workload_series *s)
 {
-	free(s->goods);
+	spill_free(s->goods);
 	free(s->first_good);
-	free(s->own_items);
+	spill_free(s->own_items);
 	free(s->own_first);
-	free(s->transits);
+	spill_free(s->transits);
 	*s = (struct workload_series){0};
 }

@@ -54,8 +54,8 @@ void series_of_producer(struct workload_series *s, struct records *r,
 void series_of_consumer(struct workload_series *s, const struct run *run, size_t workload,
 			const struct records *records, const struct measurement *m);
 
-/* For each item of a consumer: when it was received; else when the consumer went on behind it; else NEVER. Caller
- * frees. */
+/* For each item of a consumer: when it was received; else when the consumer went on behind it; else NEVER. The
+ * caller calls spill_free(). */
 int64_t *series_passed_ns(const struct workload_series *s);
 
 void series_release(struct workload_series *s);

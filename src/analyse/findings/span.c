@@ -1,6 +1,6 @@
 #include "analyse/findings/span.h"
 
-#include "analyse/findings/sort.h"
+#include "base/sort.h"
 
 int span_compare(const void *left, const void *right)
 {

@@ -5,6 +5,7 @@
 #include "analyse/common/errors.h"
 #include "analyse/reasons/outage_reasons.h"
 #include "base/mem.h"
+#include "base/spill.h"
 
 enum { TIMED_OUT = -185, TIMED_OUT_QUEUE = -166, REQUEST_TIMED_OUT = 7 };
 
@@ -77,7 +78,7 @@ static void count_errors(const struct reason_ctx *reason_ctx,
 	n = r->first[w->partition + 1] - r->first[w->partition];
 	first = items_from(items, n, w->outage.from_ns);
 	end = items_from(items, n, w->outage.to_ns);
-	for (size_t i = first; i < end; i++)
+	for (size_t i = first; i < end; i++, spill_step())
 		error_mix_add_record(reason_intervals, kinds, &items[i], mixes);
 }
 

@@ -9,9 +9,9 @@
 #include "analyse/cluster/replay.h"
 #include "analyse/common/faults.h"
 #include "analyse/common/steps.h"
-#include "analyse/findings/sort.h"
 #include "analyse/reasons/steps.h"
 #include "base/mem.h"
+#include "base/sort.h"
 #include "model/run/coordinator.h"
 
 /* For this long after the end of an outage, the end of its obstacle is searched. */

@@ -46,16 +46,6 @@ static void note_boundaries(const struct replay *r)
 	}
 }
 
-/* The events at the same instant as the one at `first`. */
-static size_t instant_len(const struct timeline *t, size_t first)
-{
-	size_t n = 1;
-
-	while (first + n < t->len && t->at[first + n].at_ns == t->at[first].at_ns)
-		n++;
-	return n;
-}
-
 /* True if the partitions assigned to consumers may have changed. */
 static bool replay_apply_events(struct replay *r)
 {
@@ -124,7 +114,7 @@ static void note_cut_off(const struct replay *r)
 
 void find_cluster(struct findings *f, const struct records *records)
 {
-	const struct timeline *t = &f->run->timeline;
+	struct event_cursor at = {.run = f->run};
 	struct replay r = {.f = f, .records = records, .now_ns = NEVER, .last_ns = NEVER};
 	struct controllers *c = controllers_new();
 	struct outage_watch *partitions = outage_watch_new(&r);
@@ -146,11 +136,11 @@ void find_cluster(struct findings *f, const struct records *records)
 	stale = stales_new(&r);
 	leaders = leaders_new(&r);
 	states = node_states_new(&r);
-	for (size_t i = 0; i < t->len; i += r.n_events) {
-		r.events = &t->at[i];
-		r.n_events = instant_len(t, i);
+	while (event_cursor_next_instant(&at)) {
+		r.events = at.instant.at;
+		r.n_events = at.instant.len;
 		r.last_ns = r.now_ns;
-		r.now_ns = t->at[i].at_ns;
+		r.now_ns = r.events->at_ns;
 		controllers_before(c, &r);
 		outage_reasons_before(why, &r);
 		moved = replay_apply_events(&r);
@@ -177,6 +167,7 @@ void find_cluster(struct findings *f, const struct records *records)
 		attributions_after(s, &r);
 		outage_reasons_after(why, &r);
 	}
+	r.n_events = 0;
 	note_cut_off(&r);
 	change_watch_finish(changes);
 	controllers_finish(c, &r);

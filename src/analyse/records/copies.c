@@ -7,6 +7,7 @@
  */
 #include "analyse/records/steps.h"
 #include "base/mem.h"
+#include "base/spill.h"
 #include "model/plan/client_kind.h"
 
 struct copies {
@@ -117,11 +118,11 @@ void find_copies(const struct findings *f, const struct records *records,
 	c.n = xcalloc(plan->n_workloads + 1, sizeof(*c.n));
 	for (size_t w = 0; w < plan->n_workloads; w++)
 		if (writes_source(&c, w))
-			c.n[w] = xcalloc(records[w].n_seqs + 1, sizeof(**c.n));
+			c.n[w] = spill_new(records[w].n_seqs + 1, sizeof(**c.n));
 	read_copies(&c);
 	check_source(&c);
 	for (size_t w = 0; w < plan->n_workloads; w++)
-		free(c.n[w]);
+		spill_free(c.n[w]);
 	free(c.n);
 	free(c.end);
 }

@@ -3,6 +3,7 @@
 #include "analyse/common/faults.h"
 #include "analyse/common/partition_history.h"
 #include "base/mem.h"
+#include "base/spill.h"
 #include "model/plan/action.h"
 
 /* The observer sees a change at most this much later than a client. */
@@ -271,7 +272,8 @@ static uint64_t losses_of_partition(struct findings *f, size_t workload,
 	struct lost_series s = lost_series_new(f, workload, (int32_t)partition);
 	uint64_t n = 0;
 
-	for (size_t i = r->first[partition]; i < r->first[partition + 1]; i++) {
+	for (size_t i = r->first[partition]; i < r->first[partition + 1];
+	     i++, spill_step()) {
 		const struct scheduled_record *it = &r->items[i];
 
 		if (it->flags & RECORD_LOST) {

@@ -1,7 +1,8 @@
 #include "analyse/records/retention.h"
 
 #include "analyse/records/losses.h"
-#include "base/mem.h"
+#include "base/sort.h"
+#include "base/spill.h"
 #include "base/str.h"
 #include "model/run/record_key.h"
 
@@ -118,13 +119,13 @@ static void cleaned_log_add(struct cleaned_log *log, size_t producer,
 	struct ids restarts = tool_restarts(log->f->run, &plan->workloads[producer]);
 	size_t p = (size_t)log->settled->partition;
 
-	for (size_t i = r->first[p]; i < r->first[p + 1]; i++) {
+	for (size_t i = r->first[p]; i < r->first[p + 1]; i++, spill_step()) {
 		struct scheduled_record *it = &r->items[i];
 
 		if (it->flags & RECORD_READ_BACK ||
 		    (it->outcome != OUTCOME_REJECTED &&
 		     !(it->flags & (RECORD_ABORTED | RECORD_DUPLICATE))))
-			*GROW(log->all, log->len) = (struct keyed_record){
+			log->all[log->len++] = (struct keyed_record){
 				it, producer,
 				record_key_of(plan, producer, &restarts, it->seq), false};
 	}
@@ -160,8 +161,9 @@ static int keyed_record_by_key(const void *x, const void *y)
 
 static void cleaned_log_mark_overwritten(struct cleaned_log *log)
 {
-	qsort(log->all, log->len, sizeof(*log->all), keyed_record_by_offset);
-	for (struct keyed_record *x = log->all; x + 1 < log->all + log->len; x++)
+	sort_nearly(log->all, log->len, sizeof(*log->all), keyed_record_by_offset);
+	for (struct keyed_record *x = log->all; x + 1 < log->all + log->len;
+	     x++, spill_step())
 		x->is_overwritten = x->it->offset >= 0 &&
 				    x->it->offset == x[1].it->offset;
 }
@@ -215,8 +217,8 @@ static void key_mark_compacted(const struct cleaned_log *log, struct keyed_recor
 
 static void cleaned_log_mark_compacted(struct cleaned_log *log)
 {
-	qsort(log->all, log->len, sizeof(*log->all), keyed_record_by_key);
-	for (size_t from = 0, to = 0; from < log->len; from = to) {
+	sort_nearly(log->all, log->len, sizeof(*log->all), keyed_record_by_key);
+	for (size_t from = 0, to = 0; from < log->len; from = to, spill_step()) {
 		while (to < log->len && log->all[to].key == log->all[from].key)
 			to++;
 		if (log->all[from].key)
@@ -235,7 +237,8 @@ static void cleaned_log_mark_expired(struct cleaned_log *log, int64_t start)
 	struct loss_risk risk = partition_loss_risk(
 		log->f, plan_topic_index(plan, ev->topic), ev->partition);
 
-	for (struct keyed_record *x = log->all; x < log->all + log->len; x++) {
+	for (struct keyed_record *x = log->all; x < log->all + log->len;
+	     x++, spill_step()) {
 		bool is_explained = log->retention.bytes >= 0 ||
 				    record_is_older(log, x, log->retention.ms) ||
 				    (moved && x->it->offset < moved->logged);
@@ -251,6 +254,19 @@ static void cleaned_log_mark_expired(struct cleaned_log *log, int64_t start)
 	}
 }
 
+static size_t cleaned_log_count(const struct cleaned_log *log, size_t workload,
+				const struct records *r)
+{
+	const struct workload_plan *w = &log->f->run->header.plan.workloads[workload];
+	size_t p = (size_t)log->settled->partition;
+
+	return w->kind == WORKLOAD_PRODUCE &&
+			       strcmp(w->topic, log->settled->topic) == 0 &&
+			       p < r->n_partitions
+		       ? r->first[p + 1] - r->first[p]
+		       : 0;
+}
+
 void partition_mark_removed(const struct findings *f, struct records *records,
 			    const struct event *settled)
 {
@@ -258,20 +274,20 @@ void partition_mark_removed(const struct findings *f, struct records *records,
 	struct cleaned_log log = {f, settled, topic_retention(f->run, settled->topic),
 				  NULL, 0};
 	int64_t start = settled->complete ? 0 : settled->begin_offset;
+	size_t most = 0;
 
 	if (start <= 0 && !log.retention.is_compacted)
 		return;
 	for (size_t w = 0; w < plan->n_workloads; w++)
-		if (plan->workloads[w].kind == WORKLOAD_PRODUCE &&
-		    strcmp(plan->workloads[w].topic, settled->topic) == 0 &&
-		    (size_t)settled->partition < records[w].n_partitions)
+		most += cleaned_log_count(&log, w, &records[w]);
+	log.all = spill_new(most, sizeof(*log.all));
+	for (size_t w = 0; w < plan->n_workloads; w++)
+		if (cleaned_log_count(&log, w, &records[w]))
 			cleaned_log_add(&log, w, &records[w]);
-	if (!log.all)
-		return;
 	cleaned_log_mark_overwritten(&log);
 	if (log.retention.is_compacted)
 		cleaned_log_mark_compacted(&log);
 	if (start > 0)
 		cleaned_log_mark_expired(&log, start);
-	free(log.all);
+	spill_free(log.all);
 }

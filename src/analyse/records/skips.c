@@ -5,6 +5,7 @@
 #include "analyse/common/series.h"
 #include "analyse/records/retention.h"
 #include "base/mem.h"
+#include "base/spill.h"
 #include "base/str.h"
 
 #include <inttypes.h>
@@ -106,7 +107,7 @@ static void skip_search_partition(struct skip_search *s,
 					   : SKIP_RETENTION;
 	size_t p = (size_t)s->partition, good = all->first_good[p];
 
-	for (size_t i = all->first[p]; i < all->first[p + 1]; i++) {
+	for (size_t i = all->first[p]; i < all->first[p + 1]; i++, spill_step()) {
 		const struct scheduled_record *it = &all->items[i];
 
 		for (;
@@ -141,7 +142,7 @@ static struct consumed skip_next_receipt(const struct skip_search *s, int64_t fr
 		for (size_t i = 0; l->kind == LEDGER_CONSUMED &&
 				   ledger_is_of(run, l, s->workload) && i < l->len;
 		     i++) {
-			consumed_unpack(&row, l->rows + i * l->row_bytes);
+			consumed_unpack(&row, ledger_row(l, i));
 			if (row.partition != s->partition || row.received_ns <= from_ns)
 				continue;
 			if (next.received_ns == NEVER ||
@@ -194,7 +195,7 @@ void find_skips(struct findings *f, const struct records *records)
 				&(struct skip_search){f, w, &plan->workloads[w],
 						      (int32_t)p, -1, 0, NEVER},
 				&all, passed_ns);
-		free(passed_ns);
+		spill_free(passed_ns);
 		series_release(&all);
 	}
 }

@@ -2,9 +2,10 @@
  * latency. */
 #include "analyse/records/steps.h"
 
-#include "analyse/findings/sort.h"
 #include "analyse/records/retention.h"
 #include "base/mem.h"
+#include "base/sort.h"
+#include "base/spill.h"
 
 enum {
 	INVALID_PRODUCER_EPOCH = 47,
@@ -58,7 +59,7 @@ static void transactions_read_receipts(struct transaction_reader *r)
 	const struct plan *plan = &r->f->run->header.plan;
 	struct consumed row;
 
-	r->seen = xcalloc(r->records->n_seqs + 1, sizeof(*r->seen));
+	r->seen = spill_new(r->records->n_seqs + 1, sizeof(*r->seen));
 	for (size_t w = 0; w < plan->n_workloads; w++) {
 		struct ledger_cursor at = {0};
 
@@ -261,7 +262,7 @@ static void read_transactions(struct transaction_reader *r)
 	find_blocked(r);
 	find_commit_latency(r);
 	free(r->verified);
-	free(r->seen);
+	spill_free(r->seen);
 	free(r->row);
 }
 

@@ -6,6 +6,7 @@
 
 #include "analyse/workloads/steps.h"
 #include "base/mem.h"
+#include "base/spill.h"
 #include "base/str.h"
 
 struct receipts {
@@ -83,14 +84,14 @@ static void find_redelivered(struct findings *f, const struct records *records,
 	for (size_t w = 0; w < plan->n_workloads; w++) {
 		if (plan->workloads[w].kind != WORKLOAD_PRODUCE)
 			continue;
-		r.first[w] = xcalloc(records[w].n_seqs + 1, sizeof(**r.first));
-		for (size_t i = 0; i < records[w].n_seqs; i++)
+		r.first[w] = spill_new(records[w].n_seqs + 1, sizeof(**r.first));
+		for (size_t i = 0; i < records[w].n_seqs; i++, spill_step())
 			r.first[w][i] = NEVER;
 	}
 	receipts_each(&r, note_first);
 	receipts_each(&r, redelivery_count_receipt);
 	for (size_t w = 0; w < plan->n_workloads; w++)
-		free(r.first[w]);
+		spill_free(r.first[w]);
 	free(r.first);
 }
 
@@ -311,14 +312,14 @@ static bool member_reads_within(const struct ledger *l, int32_t partition, struc
 	for (size_t end = l->len; at < end;) {
 		size_t middle = at + (end - at) / 2;
 
-		consumed_unpack(&row, l->rows + middle * l->row_bytes);
+		consumed_unpack(&row, ledger_row(l, middle));
 		if (row.received_ns < s.from_ns)
 			at = middle + 1;
 		else
 			end = middle;
 	}
 	for (; at < l->len; at++) {
-		consumed_unpack(&row, l->rows + at * l->row_bytes);
+		consumed_unpack(&row, ledger_row(l, at));
 		if (row.received_ns >= s.to_ns || row.partition == partition)
 			return row.received_ns < s.to_ns;
 	}

@@ -7,6 +7,7 @@
 #include "analyse/workloads/scheduled_load.h"
 #include "analyse/workloads/steps.h"
 #include "base/mem.h"
+#include "base/spill.h"
 
 enum { BUCKETS_MOST = 600 };
 
@@ -79,7 +80,7 @@ static void count_bucket(const struct workload_series *s, size_t *next, int64_t 
 			 struct rate *to, struct hist *h, int64_t late_after_ns)
 {
 	for (size_t p = 0; p <= s->n_partitions; p++)
-		for (; next[p] < s->first[p + 1]; next[p]++) {
+		for (; next[p] < s->first[p + 1]; next[p]++, spill_step()) {
 			const struct scheduled_record *it = &s->items[next[p]];
 
 			if (it->due_ns >= until_ns)

@@ -2,6 +2,7 @@
 
 #include "analyse/common/errors.h"
 #include "base/mem.h"
+#include "base/spill.h"
 
 enum {
 	QUEUE_FULL = -184,    /* librdkafka's word for its own full queue */
@@ -167,7 +168,7 @@ static void count_partition(struct counter *c, size_t first, size_t end)
 	const struct findings *f = c->in->f;
 	size_t phase = c->n_phases;
 
-	for (size_t i = first; i < end; i++) {
+	for (size_t i = first; i < end; i++, spill_step()) {
 		const struct scheduled_record *it = &c->in->series->items[i];
 
 		count_answered(c, it);

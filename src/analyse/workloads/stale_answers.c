@@ -87,7 +87,7 @@ static void mark_rows(const struct known *k, const struct ledger *l,
 	struct produced row;
 
 	for (size_t i = 0; i < l->len; i++) {
-		produced_unpack(&row, l->rows + i * l->row_bytes);
+		produced_unpack(&row, ledger_row(l, i));
 		if (row.outcome == OUTCOME_ACKED && row.offset < known_at(k, row.sent_ns))
 			stale_response_mark(records, &row, must_be_fresh);
 	}

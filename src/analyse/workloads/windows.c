@@ -1,9 +1,10 @@
 #include "analyse/workloads/windows.h"
 
 #include "analyse/common/errors.h"
-#include "analyse/findings/sort.h"
 #include "analyse/workloads/steps.h"
 #include "base/mem.h"
+#include "base/sort.h"
+#include "base/spill.h"
 
 static int64_t clamp(int64_t v, int64_t low, int64_t high)
 {
@@ -61,8 +62,8 @@ static void windows_add_late_record(struct finder *f, const struct scheduled_rec
 	const struct windows_input *in = f->in;
 	int64_t from, to;
 
-	while (f->next < in->n_goods && in->goods[f->next].at_ns <= it->due_ns)
-		f->next++;
+	for (; f->next < in->n_goods && in->goods[f->next].at_ns <= it->due_ns; f->next++)
+		spill_step();
 	from = f->next ? in->goods[f->next - 1].at_ns : in->begin_ns;
 	from = from < in->begin_ns ? in->begin_ns : from;
 	to = f->next < in->n_goods ? in->goods[f->next].at_ns : in->end_ns;
@@ -129,7 +130,7 @@ static void window_count_records(const struct windows_input *in, struct window *
 	size_t end = items_from(in->items, in->n_items, w->outage.to_ns);
 	struct error_count errors = {0};
 
-	for (size_t i = first; i < end; i++) {
+	for (size_t i = first; i < end; i++, spill_step()) {
 		const struct scheduled_record *it = &in->items[i];
 
 		if (!(it->flags & RECORD_SCHEDULED))
@@ -149,7 +150,7 @@ void windows_find(const struct windows_input *in, struct windows *out)
 {
 	struct finder f = {.in = in, .out = out, .before = out->len};
 
-	for (size_t i = 0; i < in->n_items; i++)
+	for (size_t i = 0; i < in->n_items; i++, spill_step())
 		if (is_late(&f, &in->items[i]))
 			windows_add_late_record(&f, &in->items[i]);
 	for (size_t i = f.before; i < out->len; i++)

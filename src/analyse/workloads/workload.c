@@ -4,6 +4,7 @@
 #include "analyse/workloads/steps.h"
 #include "analyse/workloads/windows.h"
 #include "base/mem.h"
+#include "base/spill.h"
 #include "model/plan/client_kind.h"
 
 /* A ticker this late is a stall, not the scheduler's everyday. */
@@ -17,15 +18,13 @@ struct stalls {
 /* An event has the longest delay of the second before it. */
 static void find_stalls(const struct findings *f, struct stalls *out)
 {
-	const struct timeline *t = &f->run->timeline;
+	struct event_cursor at = {.run = f->run};
+	struct event ev;
 
-	for (size_t i = 0; i < t->len; i++) {
-		const struct event *ev = &t->at[i];
-
-		if (ev->kind == EVENT_INSTRUMENT && ev->late_ns > STALL_NS)
-			*GROW(out->at, out->len) = (struct stall){ev->at_ns - NS_PER_S,
-								  ev->at_ns, ev->late_ns};
-	}
+	while (event_cursor_next_second(&at, &ev))
+		if (ev.late_ns > STALL_NS)
+			*GROW(out->at, out->len) = (struct stall){ev.at_ns - NS_PER_S,
+								  ev.at_ns, ev.late_ns};
 }
 
 int64_t prompt_ns(const struct workload_finding *w, int64_t late_after_ns)
@@ -184,7 +183,7 @@ static void find_end_to_end(const struct findings *f, struct workload_finding *w
 	w->run.end_to_end = xcalloc(1, sizeof(struct hist));
 	for (size_t i = 0; i < n_phases; i++)
 		w->phases[i].end_to_end = xcalloc(1, sizeof(struct hist));
-	for (size_t i = 0; i < s->n_transits; i++) {
+	for (size_t i = 0; i < s->n_transits; i++, spill_step()) {
 		const struct transit *t = &s->transits[i];
 		size_t phase = findings_phase_at(f, t->due_ns);
 		/* The due times of Java's producer are estimates. */

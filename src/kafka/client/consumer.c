@@ -113,6 +113,18 @@ static void kconsumer_on_commit(UNUSED rd_kafka_t *rk, rd_kafka_resp_err_t err,
 	}
 }
 
+/* librdkafka adds about 500 bytes to each fetched record, and its limits in bytes do not count them. */
+static void kconsumer_limit_prefetch(rd_kafka_conf_t *conf)
+{
+	/* Earlier versions pause for a second whenever the queue is full. */
+	enum { HAS_QUEUE_BACKOFF = 0x02020000 };
+
+	if (rd_kafka_version() < HAS_QUEUE_BACKOFF)
+		return;
+	client_conf_set(conf, "queued.min.messages", "2000");
+	client_conf_set(conf, "fetch.message.max.bytes", "262144");
+}
+
 static rd_kafka_conf_t *kconsumer_make_conf(const struct kconsumer_params *p,
 					    struct kconsumer *self, struct err *e)
 {
@@ -127,6 +139,8 @@ static rd_kafka_conf_t *kconsumer_make_conf(const struct kconsumer_params *p,
 		client_conf_set(conf, "group.id", p->group);
 		rd_kafka_conf_set_rebalance_cb(conf, kconsumer_on_rebalance);
 	}
+	if (p->has_small_records)
+		kconsumer_limit_prefetch(conf);
 	if (p->group && p->on_commit_failed)
 		rd_kafka_conf_set_offset_commit_cb(conf, kconsumer_on_commit);
 	if (p->commit == COMMIT_SYNC || p->commit == COMMIT_ASYNC)

@@ -27,6 +27,8 @@ struct kconsumer_params {
 	const char *topic;
 	const char *group; /* NULL: partitions are assigned by kconsumer_assign */
 	bool is_reader;    /* reports the end of a partition: KPOLL_END */
+	/* of a reader: fetches little at a time */
+	bool has_small_records;
 	/* COMMIT_SYNC, COMMIT_ASYNC: a record is committed by the next kconsumer_poll(). With COMMIT_SYNC, polls give
 	 * nothing until the commit has a result. */
 	enum commit_mode commit;

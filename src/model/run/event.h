@@ -118,6 +118,8 @@ struct partition_offset {
  * are 0. */
 struct event {
 	int64_t at_ns;
+	/* of an event that was read from a run: the number of those read before it */
+	size_t order;
 	enum event_kind kind;
 	int32_t node; /* NO_NODE: none */
 	int phase;    /* index in the plan; NO_PHASE */

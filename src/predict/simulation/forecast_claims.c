@@ -299,6 +299,15 @@ static bool workload_load_starts_late(const struct plan *plan,
 	return w->starts_late;
 }
 
+static bool workload_shares_group(const struct plan *plan, const struct workload_plan *w)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < plan->n_workloads; i++)
+		n += workloads_read_together(w, &plan->workloads[i]);
+	return n > 1;
+}
+
 /* The rules know librdkafka and Kafka's Java client, if they write to each partition whatever its
  * state. */
 const char *forecast_unknown_workload(const struct forecast *f,
@@ -320,6 +329,8 @@ const char *forecast_unknown_workload(const struct forecast *f,
 		return "there is no rule for a client that chooses the partition";
 	if (workload_load_starts_late(f->in.plan, w))
 		return "there is no rule for load that begins with start-client";
+	if (workload_shares_group(f->in.plan, w))
+		return "there is no rule for a group of several workloads";
 	if (w->commit == COMMIT_SYNC)
 		return "there is no rule for a consumer that waits for its commits";
 	if (w->each_record_ns)

@@ -12,7 +12,7 @@ name=same-instance
 run "$name" "$here/$name.yaml"
 fails_by outage
 says 'fenced'
-says 'old unavailable for [^:]*client stopped: new'
-never_says 'cause was not found'
+says 'old, new unavailable for [^:]*client stopped: the client of new'
+never_says 'cause was not found|did not hold'
 never_says 'skipped by|never received'
 check "nothing is left" nothing_left

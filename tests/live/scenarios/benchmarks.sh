@@ -5,7 +5,7 @@ set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 export KCHAOS BUILD=${BUILD:-$top/build/release}
-export PAIRS=1 ROUNDS=1 WARM_TURNS=1 ACKS=all RECORDS=5000 RATE=200 STEADY_S=4 DIVIDE=1000 ONLY_SHOP=1
+export PAIRS=1 ROUNDS=1 WARM_TURNS=1 ACKS=all RECORDS=5000 RATE=200 STEADY_S=4 DIVIDE=1000 ONLY_SHOP=1 LONG_S=60
 cd "$top/tests/bench" || exit 3
 
 # prints PATTERN COMMAND... : exit code 1 is a missed limit

@@ -181,11 +181,22 @@ void kit_close(struct kit *k)
 	k->record = NULL;
 }
 
+/* Its timeline gets the samples, too. */
 void kit_open(const struct kit *k, struct run *run)
 {
+	struct event_cursor at = {.run = run};
+	struct timeline all = {0};
 	struct err e = {0};
 
 	ck_assert_msg(run_open(run, k->dir, &e) == 0, "%s", e.msg);
+	while (event_cursor_next_instant(&at))
+		for (size_t i = 0; i < at.instant.len; i++)
+			event_copy(timeline_add(&all), &at.instant.at[i]);
+	effective_settings_release(&run->settings);
+	event_samples_release(&run->samples);
+	timeline_release(&run->timeline);
+	run->timeline = all;
+	run_find_settings(run);
 }
 
 static bool kit_find_event(const struct kit *k, kit_match_fn *matches, const void *arg,

@@ -1,6 +1,6 @@
 #include "analyse/analyse.h"
-#include "analyse/findings/sort.h"
 #include "base/rng.h"
+#include "base/sort.h"
 #include "fake_run.h"
 #include "unit.h"
 

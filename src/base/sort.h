@@ -4,8 +4,8 @@
  * A stable merge sort that skips ordered parts: n comparisons for sorted input, at most
  * n log n for any other. Pure; no allocation for sorted input.
  */
-#ifndef ANALYSE_FINDINGS_SORT_H
-#define ANALYSE_FINDINGS_SORT_H
+#ifndef BASE_SORT_H
+#define BASE_SORT_H
 
 #include "base/base.h"
 

@@ -1,6 +1,6 @@
-#include "analyse/findings/sort.h"
+#include "base/sort.h"
 
-#include "base/mem.h"
+#include "base/spill.h"
 
 struct sorter {
 	char *base;
@@ -34,10 +34,12 @@ static size_t already_in_place(const struct sorter *s, size_t low, size_t mid)
 static void set_aside(struct sorter *s, size_t from, size_t n)
 {
 	if (!s->spare || n > s->spare_len) {
-		s->spare = xrealloc(s->spare, n, s->size);
-		s->spare_len = n;
+		spill_free(s->spare);
+		s->spare_len = n > 2 * s->spare_len ? n : 2 * s->spare_len;
+		s->spare = spill_new(s->spare_len, s->size);
 	}
-	memcpy(s->spare, item_at(s, from), n * s->size);
+	for (size_t i = 0; i < n; i++, spill_step())
+		memcpy(s->spare + i * s->size, item_at(s, from + i), s->size);
 }
 
 /* Merges the sorted neighbours [low, mid) and [mid, high); equal items keep their order. */
@@ -50,7 +52,7 @@ static void sort_merge_runs(struct sorter *s, size_t low, size_t mid, size_t hig
 	low += already_in_place(s, low, mid);
 	n = mid - low;
 	set_aside(s, low, n);
-	for (size_t to = low; left < n; to++) {
+	for (size_t to = low; left < n; to++, spill_step()) {
 		const char *l = s->spare + left * s->size;
 		bool take_right = right < high && s->cmp(item_at(s, right), l) < 0;
 
@@ -60,18 +62,16 @@ static void sort_merge_runs(struct sorter *s, size_t low, size_t mid, size_t hig
 	}
 }
 
+/* Runs are merged as soon as they are complete, so that an array on disk is read once. */
 void sort_nearly(void *base, size_t n, size_t size, compare_fn *cmp)
 {
 	struct sorter s = {.base = base, .size = size, .cmp = cmp};
 
-	for (size_t width = 1; width < n; width *= 2)
-		for (size_t low = 0; n - low > width; low += 2 * width) {
-			size_t rest = n - low - width;
-
-			sort_merge_runs(&s, low, low + width,
-					low + width + (rest < width ? rest : width));
-			if (rest <= width)
-				break;
-		}
-	free(s.spare);
+	for (size_t end = 1; end <= n; end++, spill_step())
+		for (size_t width = 1; !(end & width); width *= 2)
+			sort_merge_runs(&s, end - 2 * width, end - width, end);
+	/* One run is left for each bit of n. */
+	for (size_t mid = n & (n - 1); mid > 0; mid &= mid - 1)
+		sort_merge_runs(&s, mid & (mid - 1), mid, n);
+	spill_free(s.spare);
 }
