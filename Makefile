@@ -76,7 +76,11 @@ BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 TOOLSRC := tests/replay/many_reports.c
 CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,.github src compose tests,*.sh)))
-obj      = $(patsubst %.c,$(OBJECTS)/%.o,$(1))
+# A release compiles each folder of src/ as one file, and so reads the headers 50 times instead of 900. The other MODEs
+# notice a missing #include, and have the two warnings that are wrong across files.
+JOINED  := $(if $(filter release,$(MODE)),$(filter-out src/cli/main.c src/base/os_%,$(ALLSRC)))
+folders  = $(patsubst %/,%,$(sort $(dir $(filter $(JOINED),$(1)))))
+obj      = $(patsubst %,$(OBJECTS)/joined/%.o,$(call folders,$(1))) $(patsubst %.c,$(OBJECTS)/%.o,$(filter-out $(JOINED),$(1)))
 # progress WHAT : one line for the whole build, and a count on a terminal
 progress = $(if $(V),,$(eval STEPS += .)$(if $(word 2,$(STEPS)),,echo "make: compiling into $(BUILD); V=1 shows each command";) \
            [ ! -t 2 ] || printf '\033[K%s\r' "$(1)" >&2;)
@@ -121,25 +125,25 @@ $(FUZZERS): $(BUILD)/%: $(OBJECTS)/tests/generated/fuzz/%.o $(call obj,$(LIBSRC)
 $(OBJECTS)/tests/%.o: CFLAGS_ALL += -Itests/support/kit $(shell $(PKG_CONFIG) --cflags check 2>/dev/null) -Wno-pedantic
 # Only these see librdkafka's headers. The others are compiled while it is downloaded and configured.
 KAFKASRC := $(filter src/admin/% src/external/% src/kafka/client/% src/load/drivers/%,$(SRC)) $(filter tests/%.c,$(CFILES))
-$(call obj,$(KAFKASRC)): $(RDKAFKA:%=%/libs)
-# These wait for Docker, or read or write a file once. -O1 compiles in three quarters of the time.
-COLDSRC := $(foreach d,admin advice cli cluster compose docker external fault help messages nodes report run scenario selector,src/$(d)/%)
-levelled = $(if $(filter $(COLDSRC),$<),$(patsubst -O2,-O1,$(CFLAGS_ALL)),$(CFLAGS_ALL))
-cflags   = $(if $(filter $<,$(KAFKASRC)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
-compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $<) $(CC) $(cflags) -MMD -MP -c -o $@ $<
+KAFKAOBJ := $(call obj,$(KAFKASRC))
+$(KAFKAOBJ): $(RDKAFKA:%=%/libs)
+# Only code that handles each record or packet gains by -O2. Code that waits for Docker, or reads or writes a file once,
+# gets -Og, which compiles in half the time.
+objects_in = $(call obj,$(filter $(foreach d,$(1),src/$(d)/%),$(SRC)))
+HOTOBJ  := $(call objects_in,base capture kafka/protocol model/run record analyse/common analyse/workloads predict/what_if)
+COLDOBJ := $(call objects_in,admin advice cli cluster compose docker expect external fault help kafka/oauth kafka/security messages nodes \
+             report run scenario selector)
+level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
+levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
+cflags   = $(if $(filter $@,$(KAFKAOBJ)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
+compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(CC) $(cflags) -MMD -MP -c -o $@ $<
 $(OBJECTS)/%.o: %.c $(OBJECTS)/flags
-	$(Q)$(compile) $(patsubst %.gch,-include %,$(filter %.gch,$^))
-
-# These folders share most headers, which gcc then reads only once. The other MODEs notice a missing #include.
-ifeq ($(MODE)$(CLANG),release)
-$(OBJECTS)/common.h: FORCE
-	$(Q)mkdir -p $(@D); text=$$(printf '#include "%s.h"\n' base/mem base/str model/plan/plan model/run/view model/run/ledger); \
-	  echo "$$text" | cmp -s - $@ || echo "$$text" > $@
-$(OBJECTS)/common.h.gch: $(OBJECTS)/common.h $(OBJECTS)/flags
 	$(Q)$(compile)
-$(call obj,$(filter $(foreach d,advice analyse cli expect fault load observe predict report run scenario selector,src/$(d)/%),$(SRC))): $(OBJECTS)/common.h.gch
--include $(OBJECTS)/common.h.d
-endif
+
+$(call obj,$(JOINED)): $(OBJECTS)/joined/%.o: $(OBJECTS)/joined/%.c $(OBJECTS)/flags
+	$(Q)$(compile) -Wno-shadow -Wno-null-dereference
+$(patsubst %.o,%.c,$(call obj,$(JOINED))): $(OBJECTS)/joined/%.c: FORCE
+	$(Q)src/packaging/join.sh $@ $(filter $(wildcard $*/*.c),$(JOINED))
 
 # What the page carries. npm is asked when its lock changes, and only then.
 UPLOT   := build/page/npm/node_modules/uplot

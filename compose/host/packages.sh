@@ -32,6 +32,7 @@ libc6-dev             glibc-devel             -
 libclang-rt-dev       compiler-rt             llvm
 libcurl4-openssl-dev  libcurl-devel           curl
 libjansson-dev        jansson-devel           jansson
+liblz4-dev            lz4-devel               lz4
 libpcap-dev           libpcap-devel           libpcap
 librdkafka-dev        librdkafka-devel        librdkafka
 librsvg2-bin          librsvg2-tools          librsvg
@@ -140,6 +141,7 @@ group_build() {
 	libraries zlib1g-dev:zlib libzstd-dev:libzstd
 	if is_linux && [ "${LIBRDKAFKA:-}" != system ]; then
 		need curl has curl
+		libraries liblz4-dev:liblz4
 		# Debian's curl only recommends them.
 		if has dpkg; then need ca-certificates test -s "${SSL_CERT_FILE:-/etc/ssl/certs/ca-certificates.crt}"; fi
 	else

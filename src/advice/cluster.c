@@ -44,7 +44,7 @@ void advise_on_exits(struct advice_search *s)
 }
 
 /* At the end of the scope. */
-static enum node_state advice_node_state(const struct advice_search *s, int32_t id)
+static enum node_condition advice_node_state(const struct advice_search *s, int32_t id)
 {
 	size_t node = topology_index(&s->f->run->header.topology, id);
 
@@ -58,7 +58,7 @@ static enum node_state advice_node_state(const struct advice_search *s, int32_t 
 	return NODE_UNKNOWN;
 }
 
-static bool state_is_down(enum node_state state)
+static bool state_is_down(enum node_condition state)
 {
 	return state == NODE_STOPPED || state == NODE_PAUSED || state == NODE_HIT;
 }
@@ -77,7 +77,7 @@ static void advise_on_partition(struct advice_search *s, const char *topic,
 	     i++) {
 		int32_t id = p->replicas.id[i];
 		const char *name = topology_name(&s->f->run->header.topology, id);
-		enum node_state state = advice_node_state(s, id);
+		enum node_condition state = advice_node_state(s, id);
 
 		if (name && !ids_has(&p->isr, id) &&
 		    (state == NODE_UP || state_is_down(state)))

@@ -6,7 +6,7 @@
 /* ---- connections to one engine ---- */
 
 /* Enough for an engine that is well, also a busy one; ssh has to log in first. */
-enum { PROBE_MS = 2000, SOON_MS = 5000, LOGIN_MS = 5000 };
+enum { ENGINE_PROBE_MS = 2000, SOON_MS = 5000, LOGIN_MS = 5000 };
 
 int pool_init(struct engine_pool *p, const char *host, struct err *e)
 {
@@ -51,7 +51,7 @@ static struct engine *open_within(struct engine_pool *p, int64_t ms,
 static struct engine *take_given_up(struct engine_pool *p, const atomic_bool *cancel,
 				    struct err *e)
 {
-	struct engine *en = open_within(p, PROBE_MS, cancel, e);
+	struct engine *en = open_within(p, ENGINE_PROBE_MS, cancel, e);
 
 	if (en)
 		atomic_store(&p->given_up, false);

@@ -6,7 +6,7 @@
 #include "kafka/client/call.h"
 #include "nodes/settings.h"
 
-enum { ASK_MS = 3000 };
+enum { LOG_DIRS_ASK_MS = 3000 };
 
 static const char *const keys[] = {"log.dirs", "log.dir", "metadata.log.dir"};
 
@@ -139,7 +139,7 @@ static void ask_configs(struct kconn *c, const struct node *n, struct log_dirs *
 	struct config_view v = {0};
 	struct err ignored = {0};
 
-	if (kcall_node_configs(c, n->id, &v, ASK_MS, &ignored) < 0)
+	if (kcall_node_configs(c, n->id, &v, LOG_DIRS_ASK_MS, &ignored) < 0)
 		return;
 	for (size_t i = 0; i < ARRAY_LEN(keys); i++) {
 		const struct config_row *row = config_view_find(&v, keys[i]);
@@ -161,7 +161,7 @@ static void ask_log_dirs(struct kconn *c, struct log_dirs *l)
 	struct log_dir_view v = {0};
 	struct err ignored = {0};
 
-	if (kcall_log_dirs(c, &v, ASK_MS, &ignored) < 0)
+	if (kcall_log_dirs(c, &v, LOG_DIRS_ASK_MS, &ignored) < 0)
 		return;
 	for (size_t i = 0; i < v.len; i++)
 		if (v.dirs[i].path)
@@ -187,7 +187,7 @@ static void ask_node(const struct topology *t, const struct node *n, struct log_
 		return;
 	node_conn_init(&c, t, n, is_broker ? ROLE_BROKER : ROLE_CONTROLLER,
 		       "kchaos-admin");
-	if (kcall_open(&c, ASK_MS, &ignored) == 0) {
+	if (kcall_open(&c, LOG_DIRS_ASK_MS, &ignored) == 0) {
 		ask_configs(&c, n, l);
 		if (is_broker)
 			ask_log_dirs(&c, l);

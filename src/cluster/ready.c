@@ -11,7 +11,7 @@
 #define NAMES_NS   (20 * NS_PER_S) /* by then all have started, and are known */
 
 enum {
-	CALL_MS = 1000,
+	READY_CALL_MS = 1000,
 	ROUND_MS = 50,
 	INSPECT_MS = 500, /* how soon a container that ended is noticed */
 	TAIL_LINES = 60,
@@ -130,7 +130,7 @@ static void readiness_query_broker(struct readiness *r, struct listener_check *l
 	struct err ignored = {0}; /* the error of the connection is reported */
 
 	l->unfenced = 0;
-	if (kcall_cluster(&l->conn, ENDPOINT_BROKERS, &view, CALL_MS, &ignored) < 0)
+	if (kcall_cluster(&l->conn, ENDPOINT_BROKERS, &view, READY_CALL_MS, &ignored) < 0)
 		return;
 	for (size_t i = 0; i < view.nodes.len; i++)
 		l->unfenced += !view.nodes.rows[i].is_fenced &&
@@ -145,7 +145,7 @@ static void readiness_query_controller(struct listener_check *l)
 	struct err ignored = {0};
 
 	l->leads = false;
-	if (kcall_quorum_view(&l->conn, &view, CALL_MS, &ignored) < 0)
+	if (kcall_quorum_view(&l->conn, &view, READY_CALL_MS, &ignored) < 0)
 		return;
 	l->leads = view.error == 0 && view.high_watermark > 0;
 	response_release(&describe_quorum_response, &view);
@@ -155,7 +155,7 @@ static void readiness_check_listener(struct readiness *r, struct listener_check 
 {
 	struct err ignored = {0};
 
-	l->answers = kcall_open(&l->conn, CALL_MS, &ignored) == 0;
+	l->answers = kcall_open(&l->conn, READY_CALL_MS, &ignored) == 0;
 	if (!kconn_reason_is_security(l->conn.reason) || l->answers)
 		l->refused_ns = NEVER;
 	else if (l->refused_ns == NEVER)

@@ -9,7 +9,7 @@
 #include "yaml/interpolate.h"
 
 /* Far beyond any Dockerfile; what is above is not read. */
-enum { STAGES_MAX = 100, STAGE_VARIABLES_MAX = 1000, VARIABLE_BYTES_MAX = 4096 };
+enum { BUILD_STAGES_MAX = 100, STAGE_VARIABLES_MAX = 1000, VARIABLE_BYTES_MAX = 4096 };
 
 struct build_stage {
 	char *name; /* or NULL */
@@ -185,7 +185,7 @@ char *dockerfile_env(const char *text, const char *target, const struct pair_lis
 
 	(void)GROW(f.stages, f.len);
 	text += utf8_mark_length(text, strlen(text));
-	while (*text && f.len <= STAGES_MAX) {
+	while (*text && f.len <= BUILD_STAGES_MAX) {
 		text = dockerfile_next_instruction(text, &line);
 		dockerfile_read_instruction(&f, strbuf_text(&line));
 	}

@@ -191,7 +191,7 @@ int image_follow_call(struct engine *en, struct call *c, const struct image_pull
 
 /* ---- a body that is read piece by piece ---- */
 
-enum { WAITING_MAX = 256 * 1024, GLANCE_MS = 200 };
+enum { WAITING_MAX = 256 * 1024, PULL_GLANCE_MS = 200 };
 
 /* What was received and not read yet is limited: the engine then has to wait. The engine may be silent for the call's
  * timeout while the reader waits; the whole may take any time. */
@@ -239,7 +239,7 @@ static int download_wait(struct download *d, struct err *e)
 				       "%s",
 				       engine_url(d->en), d->call->req.what,
 				       DURATION_TEXT(limit_ns));
-		transfer_wait(&d->transfer, GLANCE_MS);
+		transfer_wait(&d->transfer, PULL_GLANCE_MS);
 	}
 	return 0;
 }

@@ -8,7 +8,7 @@
 enum {
 	PENDING_MAX = 8 * 1024 * 1024, /* bytes of one stream between two looks */
 	SEEN = 512,                    /* twice what the engine can replay */
-	ANSWER_MS = 30 * 1000,         /* the engine sends a stream's headers at once */
+	STREAM_ANSWER_MS = 30 * 1000,  /* the engine sends a stream's headers at once */
 };
 
 struct engine_stream {
@@ -55,7 +55,7 @@ struct streams *streams_new(const struct engine_where *where, struct err *e)
 		return NULL;
 	s = xcalloc(1, sizeof(*s));
 	s->en = en;
-	s->answer_ms = ANSWER_MS;
+	s->answer_ms = STREAM_ANSWER_MS;
 	s->tunnels = tunnels_new(engine_where(en));
 	s->multi = curl_multi_init();
 	if (!s->multi)

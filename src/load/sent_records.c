@@ -2,7 +2,6 @@
 
 #include "base/format.h"
 #include "base/mem.h"
-#include "model/plan/action.h"
 
 void sent_records_init(struct sent_records *s, struct client *c)
 {

@@ -1,10 +1,9 @@
 #include "load/topic_scan.h"
 
 #include "base/mem.h"
+#include "model/kafka/kafka_error.h"
 
 enum { SCAN_POLL_MS = 50, SCAN_ASK_MS = 5000 };
-/* librdkafka's codes for records that it skips */
-enum { SCAN_BAD_MSG = -199, SCAN_BAD_COMPRESSION = -198, SCAN_NOT_IMPLEMENTED = -170 };
 
 /* Without any record for this long, a partition is given up. */
 #define SCAN_STALL_NS (10 * NS_PER_S)
@@ -140,8 +139,8 @@ static int scan_prepare(struct topic_scan *s, struct err *e)
 
 static bool scan_error_skips(int error)
 {
-	return error == SCAN_BAD_MSG || error == SCAN_BAD_COMPRESSION ||
-	       error == SCAN_NOT_IMPLEMENTED || error == CLIENT_ERR_NO_START;
+	return error == CLIENT_ERR_BAD_MSG || error == CLIENT_ERR_BAD_COMPRESSION ||
+	       error == CLIENT_ERR_NOT_IMPLEMENTED || error == CLIENT_ERR_NO_START;
 }
 
 static void scan_on_message(void *arg, enum kpoll what, const struct kmessage *m,

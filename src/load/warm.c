@@ -6,7 +6,7 @@
 #include "load/running.h"
 #include "model/kafka/kafka_error.h"
 
-static const int64_t LOOK_AGAIN_NS = 10 * NS_PER_MS;
+static const int64_t LOAD_PAUSE_NS = 10 * NS_PER_MS;
 
 int64_t load_received(const struct load *l, const struct running_workload *r,
 		      int partition)
@@ -42,7 +42,7 @@ bool load_is_interrupted(const struct load *l)
 /* The threads report by flags and marks only, so the caller polls. */
 void load_pause(const struct load *l)
 {
-	clock_sleep_until(l->control.clock, control_now(&l->control) + LOOK_AGAIN_NS);
+	clock_sleep_until(l->control.clock, control_now(&l->control) + LOAD_PAUSE_NS);
 }
 
 struct group_size {

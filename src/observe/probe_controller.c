@@ -212,22 +212,22 @@ static enum probe_reply opinion_reply(struct probe *p, struct wire_reader *r,
 	return PROBE_REPLY_DONE;
 }
 
-static const struct probe_request probe_requests[] = {
+static const struct probe_request controller_requests[] = {
 	{KAPI_DESCRIBE_QUORUM, 0, 2, NULL, quorum_request, quorum_reply},
 	/* From 13 on the topic is named by id, as the metadata topic must be. */
 	{KAPI_FETCH, 13, 13, NULL, opinion_request, opinion_reply},
 };
 
 const struct probe_ops controller_probe_ops = {
-	.probe_requests = probe_requests,
-	.n_probe_requests = ARRAY_LEN(probe_requests),
+	.probe_requests = controller_requests,
+	.n_probe_requests = ARRAY_LEN(controller_requests),
 	.new_state = controller_probe_new,
 	.free_state = free,
 	.forget = controller_probe_reset,
 };
 
 const struct probe_ops relay_probe_ops = {
-	.probe_requests = probe_requests,
+	.probe_requests = controller_requests,
 	.n_probe_requests = 1,
 	.new_state = controller_probe_new,
 	.free_state = free,

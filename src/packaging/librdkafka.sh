@@ -22,10 +22,12 @@ readonly npm_package=@confluentinc/kafka-javascript@1.11.1
 readonly npm_checksum=9cd471605c9704625581c3b71d56d0d2af20793ef0d51a9a79549b654332716b
 readonly keyring=/usr/share/keyrings/debian-archive-keyring.gpg
 readonly oldest=2.0.0 # the first with rd_kafka_conf_set_resolve_cb()
-# Without --enable, configure leaves out silently what it finds no headers for.
-options=(--enable-ssl --enable-zlib --enable-zstd --disable-curl --disable-gssapi --disable-lz4-ext --disable-syslog)
-# Its own tests, its mock brokers and telemetry, and requests that are made once: to optimise them takes a third of its build.
-readonly unoptimised='rdunittest%o rdkafka_mock%o rdkafka_telemetry%o nanopb/%.o rdkafka_admin.o rdkafka_%_assignor.o'
+# Without --enable, configure leaves out silently what it finds no headers for. Without those of LZ4, it builds its own copy.
+options=(--enable-ssl --enable-zlib --enable-zstd --disable-curl --disable-gssapi --disable-syslog)
+# These do no work for a single record: tests, mock brokers, telemetry, configuration, authentication, groups, and the fields of requests.
+readonly unoptimised='rdunittest%o rdkafka_mock%o rdkafka_telemetry%o nanopb/%.o cJSON.o rdhdrhistogram.o rdkafka_admin.o rdkafka_aux.o
+	rdkafka_%assignor.o rdkafka_assignor.o rdkafka_assignment.o rdkafka_cgrp.o rdkafka_coord.o rdkafka_conf.o rdkafka_cert.o rdkafka_sasl%o
+	rdkafka_feature.o rdkafka_metadata.o rdkafka_pattern.o rdkafka_share%o rdkafka_request.o'
 
 readonly dir=${1:?usage: $0 DIR [SOURCE]} given=${2:-}
 readonly pkg_config=${0%/*}/../../compose/host/pkg-config.sh
@@ -114,15 +116,27 @@ version_of() {
 	echo "$((16#${hex:0:2})).$((16#${hex:2:2})).$((16#${hex:4:2}))"
 }
 
+# Rules that shorten the build. gcc reads the common header once for each level; other compilers ignore the result.
+tuning() {
+	echo "${unoptimised//$'\n'/}: private CFLAGS += -O0"
+	cat <<-'END'
+		COMMON := $(patsubst %.c,%.o,$(shell grep -Ls 'define _.*_SOURCE' /dev/null $$(grep -ls 'include "rdkafka_int.h"' rd*.c)))
+		$(COMMON): common.h.gch/O0 common.h.gch/O2
+		$(COMMON): private CFLAGS += -include common.h
+		common.h: ; echo '#include "rdkafka_int.h"' >$@
+		common.h.gch/%: common.h ; mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -$* -o $@ $<
+	END
+}
+
 # Only the C library, with the plain compiler, whatever make was told. Its configure asks for a C++
 # compiler, but nothing is compiled with it.
 compile() (
 	unset MAKEFLAGS MFLAGS MAKELEVEL CPPFLAGS LDFLAGS
-	export CC=cc CXX=cc CFLAGS=-g0
+	export CC=cc CXX=cc CFLAGS='-g0 -w -pipe'
 	cd "$1" &&
 		./configure "${options[@]}" </dev/null &&
-		echo "$unoptimised: CFLAGS += -O0" >>Makefile.config &&
-		make -j"$(getconf _NPROCESSORS_ONLN)" -C src librdkafka.a
+		tuning >src/tuning.mk &&
+		make -j"$(getconf _NPROCESSORS_ONLN)" -C src -f Makefile -f tuning.mk librdkafka.a
 )
 
 link_shared() {

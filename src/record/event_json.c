@@ -101,7 +101,7 @@ static const struct json_member cpu_rows[] = {
 	MINE(INT64, contended_ns),
 	MEMBER_OPTIONAL(INT64, struct event, thread_wait_ns),
 	MEMBER_END};
-static const struct json_member check_rows[] = {
+static const struct json_member check_event_rows[] = {
 	AS("expectation", INT32, action), AS("took_ns", INT64, late_ns),
 	MINE(INT32, exit_code),           MASKED("output"),
 	AS("error", TEXT, name),          MEMBER_END};
@@ -132,19 +132,19 @@ static const struct json_member arrival_rows[] = {
 		   NULL),
 	MEMBER_ROW("grown", SOME64, true, offsetof(struct event, foreign), 0, NULL, NULL),
 	MEMBER_END};
-static const struct json_member replica_rows[] = {MINE(INT32, node),
-						  MINE(TEXT, topic),
-						  MINE(INT32, partition),
-						  AS("same", BOOL, up),
-						  AS("against", INT32, leader),
-						  AS("begin", INT64, begin_offset),
-						  AS("end", INT64, end_offset),
-						  MINE(INT64, high_watermark),
-						  MINE(INT64, read),
-						  MINE(BOOL, complete),
-						  MINE(INT64, offset),
-						  MASKED("text"),
-						  MEMBER_END};
+static const struct json_member replica_event_rows[] = {MINE(INT32, node),
+							MINE(TEXT, topic),
+							MINE(INT32, partition),
+							AS("same", BOOL, up),
+							AS("against", INT32, leader),
+							AS("begin", INT64, begin_offset),
+							AS("end", INT64, end_offset),
+							MINE(INT64, high_watermark),
+							MINE(INT64, read),
+							MINE(BOOL, complete),
+							MINE(INT64, offset),
+							MASKED("text"),
+							MEMBER_END};
 static const struct json_member reach_rows[] = {
 	MINE(INT32, node), MEMBER_OF("side", ENUM, struct event, side, sides),
 	MINE(BOOL, up),    MASKED("text"),
@@ -163,7 +163,7 @@ static const struct json_member claim_rows[] = {
 	MEMBER_END};
 static const struct json_member belief_rows[] = {MINE(INT32, node), MINE(INT32, leader),
 						 MINE(INT32, epoch), MEMBER_END};
-static const struct json_member partition_rows[] = {
+static const struct json_member partition_event_rows[] = {
 	MINE(INT32, node),   MINE(TEXT, topic),  MINE(INT32, partition),
 	MINE(INT32, leader), MINE(INT32, epoch), MINE(IDS, replicas),
 	MINE(IDS, isr),      MINE(IDS, elr),     MEMBER_END};
@@ -223,15 +223,15 @@ static const struct json_layout kinds[] = {
 	[EVENT_SIGNAL] = {sizeof(struct event), signal_rows},
 	[EVENT_INSTRUMENT] = {sizeof(struct event), instrument_rows},
 	[EVENT_CPU] = {sizeof(struct event), cpu_rows},
-	[EVENT_CHECK] = {sizeof(struct event), check_rows},
+	[EVENT_CHECK] = {sizeof(struct event), check_event_rows},
 	[EVENT_SETTLED] = {sizeof(struct event), settled_rows},
 	[EVENT_ARRIVAL] = {sizeof(struct event), arrival_rows},
-	[EVENT_REPLICA] = {sizeof(struct event), replica_rows},
+	[EVENT_REPLICA] = {sizeof(struct event), replica_event_rows},
 	[EVENT_NOTE] = {sizeof(struct event), text_rows},
 	[EVENT_REACH] = {sizeof(struct event), reach_rows},
 	[EVENT_CLAIM] = {sizeof(struct event), claim_rows},
 	[EVENT_BELIEF] = {sizeof(struct event), belief_rows},
-	[EVENT_PARTITION] = {sizeof(struct event), partition_rows},
+	[EVENT_PARTITION] = {sizeof(struct event), partition_event_rows},
 	[EVENT_TOPIC] = {sizeof(struct event), topic_event_rows},
 	[EVENT_LOG_START] = {sizeof(struct event), log_start_rows},
 	[EVENT_REGISTERED] = {sizeof(struct event), registered_rows},

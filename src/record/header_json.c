@@ -38,14 +38,15 @@ static const char *const role_words[] = {"broker", "controller", NULL}; /* bit 0
 _Static_assert(ROLE_BROKER == 1 && ROLE_CONTROLLER == 2, "in the order of role_words");
 
 #define TOPIC(kind, member) MEMBER(kind, struct topic_plan, member)
-static const struct json_member topic_rows[] = {
+static const struct json_member topic_plan_rows[] = {
 	TOPIC(TEXT, name),
 	TOPIC(INT32, partitions),
 	TOPIC(INT32, replication),
 	PARAMS_SHOWN(false, struct topic_plan, config, secret_shown_setting),
 	MEMBER_OPTIONAL(BOOL, struct topic_plan, existing),
 	MEMBER_END};
-static const struct json_layout topic_layout = {sizeof(struct topic_plan), topic_rows};
+static const struct json_layout topic_layout = {sizeof(struct topic_plan),
+						topic_plan_rows};
 
 #define WARNING(kind, member) MEMBER(kind, struct config_warning, member)
 static const struct json_member config_warning_rows[] = {
@@ -87,7 +88,7 @@ static const struct json_layout stage_layout = {sizeof(struct stage_plan), stage
 #define LOAD_OPTIONAL(kind, member) MEMBER_OPTIONAL(kind, struct workload_plan, member)
 #define LOAD_ENUM(name, member, words) \
 	MEMBER_OF(name, ENUM, struct workload_plan, member, words)
-static const struct json_member workload_rows[] = {
+static const struct json_member workload_plan_rows[] = {
 	LOAD(TEXT, name),
 	LOAD_ENUM("kind", kind, workload_words),
 	LOAD(TEXT, topic),
@@ -141,7 +142,7 @@ static const struct json_member workload_rows[] = {
 	MEMBER_END,
 };
 static const struct json_layout workload_layout = {sizeof(struct workload_plan),
-						   workload_rows};
+						   workload_plan_rows};
 
 static const char *const program_kinds[] = {[WORKLOAD_PRODUCE] = "produce",
 					    [WORKLOAD_CONSUME] = "consume",
@@ -152,7 +153,7 @@ static const char *const program_roles[] = {[PROGRAM_ROLE_UNKNOWN] = "unknown",
 					    [PROGRAM_PRODUCER] = "producer",
 					    [PROGRAM_CONSUMER] = "consumer",
 					    NULL};
-static const struct json_member program_rows[] = {
+static const struct json_member program_plan_rows[] = {
 	LOAD(TEXT, name),
 	LOAD_ENUM("kind", kind, program_kinds),
 	LOAD(TEXT, client),
@@ -163,7 +164,7 @@ static const struct json_member program_rows[] = {
 	LOAD(IDS, bootstrap_nodes),
 	MEMBER_END};
 static const struct json_layout program_layout = {sizeof(struct workload_plan),
-						  program_rows};
+						  program_plan_rows};
 
 static const struct json_member watched_name_rows[] = {
 	MEMBER(TEXT, struct watched_name, name),
@@ -173,7 +174,7 @@ static const struct json_layout watched_name_layout = {sizeof(struct watched_nam
 
 #define ACTION(kind, member) MEMBER(kind, struct action_plan, member)
 static const struct json_layout action_layout; /* actions can contain actions */
-static const struct json_member action_rows[] = {
+static const struct json_member action_plan_rows[] = {
 	ACTION(TEXT, kind),
 	ACTION(TEXT, label),
 	PARAMS_SHOWN(false, struct action_plan, params, action_param_shown),
@@ -182,7 +183,8 @@ static const struct json_member action_rows[] = {
 	MEMBER_OPTIONAL(INT64, struct action_plan, weight),
 	LIST_OPTIONAL("inner", struct action_plan, inner, n_inner, &action_layout),
 	MEMBER_END};
-static const struct json_layout action_layout = {sizeof(struct action_plan), action_rows};
+static const struct json_layout action_layout = {sizeof(struct action_plan),
+						 action_plan_rows};
 
 #define EXPECT(kind, member) MEMBER(kind, struct expect_plan, member)
 static const struct json_member expect_rows[] = {
@@ -200,7 +202,7 @@ static const struct json_member until_rows[] = {UNTIL(TEXT, kind), UNTIL(TEXT, w
 static const struct json_layout until_layout = {sizeof(struct until_plan), until_rows};
 
 #define PHASE(kind, member) MEMBER(kind, struct phase_plan, member)
-static const struct json_member phase_rows[] = {
+static const struct json_member phase_plan_rows[] = {
 	PHASE(TEXT, name),
 	PHASE(TEXT, name_ru),
 	PHASE(TEXT, about),
@@ -210,7 +212,8 @@ static const struct json_member phase_rows[] = {
 	PART_OF("until", struct phase_plan, until, &until_layout),
 	LIST_OF("actions", struct phase_plan, actions, n_actions, &action_layout),
 	MEMBER_END};
-static const struct json_layout phase_layout = {sizeof(struct phase_plan), phase_rows};
+static const struct json_layout phase_layout = {sizeof(struct phase_plan),
+						phase_plan_rows};
 
 static const struct json_member answer_rows[] = {MEMBER(TEXT, struct answer_plan, kind),
 						 MEMBER(TEXT, struct answer_plan, of),
@@ -294,7 +297,7 @@ static const struct json_member endpoint_rows[] = {MEMBER(TEXT, struct address, 
 						   MEMBER_END};
 static const struct json_layout endpoint_layout = {sizeof(struct address), endpoint_rows};
 
-static const struct json_member node_rows[] = {
+static const struct json_member topology_node_rows[] = {
 	MEMBER(INT32, struct node, id),
 	MEMBER(TEXT, struct node, name),
 	MEMBER(TEXT, struct node, container),
@@ -305,7 +308,7 @@ static const struct json_member node_rows[] = {
 	MEMBER(TEXT, struct node, rack),
 	MEMBER_END,
 };
-static const struct json_layout node_layout = {sizeof(struct node), node_rows};
+static const struct json_layout node_layout = {sizeof(struct node), topology_node_rows};
 
 static const struct json_member aux_service_rows[] = {
 	MEMBER(INT32, struct node, id),
@@ -319,9 +322,9 @@ static const struct json_layout aux_service_layout = {sizeof(struct node),
 						      aux_service_rows};
 
 #define HOST(member) MEMBER(TEXT, struct host, member)
-static const struct json_member host_rows[] = {HOST(name), HOST(engine), HOST(rack),
-					       HOST(address), MEMBER_END};
-static const struct json_layout host_layout = {sizeof(struct host), host_rows};
+static const struct json_member topology_host_rows[] = {
+	HOST(name), HOST(engine), HOST(rack), HOST(address), MEMBER_END};
+static const struct json_layout host_layout = {sizeof(struct host), topology_host_rows};
 
 static const struct json_member topology_rows[] = {
 	MEMBER(TEXT, struct topology, project),

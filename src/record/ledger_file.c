@@ -10,7 +10,7 @@ static const struct {
 	const char *suffix;
 	size_t row_bytes;
 	uint8_t letter;
-} kinds[] = {
+} ledger_kinds[] = {
 	[LEDGER_PRODUCED] = {".produced", PRODUCED_BYTES, 'p'},
 	[LEDGER_CONSUMED] = {".consumed", CONSUMED_BYTES, 'c'},
 	[LEDGER_READBACK] = {"settle/found", READBACK_RECORD_BYTES, 'f'},
@@ -27,9 +27,9 @@ void ledger_header_write(uint8_t out[LEDGER_HEADER_BYTES], enum ledger_kind kind
 {
 	memset(out, 0, LEDGER_HEADER_BYTES);
 	memcpy(out, magic, sizeof(magic) - 1);
-	out[7] = kinds[kind].letter;
+	out[7] = ledger_kinds[kind].letter;
 	out[8] = LEDGER_VERSION;
-	out[9] = (uint8_t)kinds[kind].row_bytes;
+	out[9] = (uint8_t)ledger_kinds[kind].row_bytes;
 }
 
 int ledger_header_read(const uint8_t in[LEDGER_HEADER_BYTES], enum ledger_kind kind,
@@ -43,7 +43,8 @@ int ledger_header_read(const uint8_t in[LEDGER_HEADER_BYTES], enum ledger_kind k
 			"a ledger file of version %u; this kchaos reads versions up to %d: use a "
 			"newer one",
 			in[8], LEDGER_VERSION);
-	if (in[7] != kinds[kind].letter || in[8] < 1 || in[9] != kinds[kind].row_bytes)
+	if (in[7] != ledger_kinds[kind].letter || in[8] < 1 ||
+	    in[9] != ledger_kinds[kind].row_bytes)
 		return err_set(e, CODE_RUN_DAMAGED,
 			       "a ledger file with a damaged header");
 	return 0;
@@ -51,7 +52,7 @@ int ledger_header_read(const uint8_t in[LEDGER_HEADER_BYTES], enum ledger_kind k
 
 size_t ledger_row_bytes(enum ledger_kind kind)
 {
-	return kinds[kind].row_bytes;
+	return ledger_kinds[kind].row_bytes;
 }
 
 bool ledger_is_readback(enum ledger_kind kind)
@@ -62,8 +63,8 @@ bool ledger_is_readback(enum ledger_kind kind)
 
 bool ledger_kind_of(const char *file, enum ledger_kind *out)
 {
-	for (unsigned k = 0; k < ARRAY_LEN(kinds); k++)
-		if (str_ends(file, kinds[k].suffix)) {
+	for (unsigned k = 0; k < ARRAY_LEN(ledger_kinds); k++)
+		if (str_ends(file, ledger_kinds[k].suffix)) {
 			*out = (enum ledger_kind)k;
 			return true;
 		}

@@ -8,7 +8,7 @@
 
 enum { TOPIC_NAME_MAX = 249 }; /* Kafka's own limit */
 
-static const struct bound bounds[] = {
+static const struct bound topic_bounds[] = {
 	{"partitions", 1, 10000, "1 to 10000"},
 	{"replication", 1, 100, "1 to 100"},
 	{0},
@@ -67,7 +67,7 @@ static void scenario_read_topic(struct build *b, const struct yentry *e)
 
 	t->name = xstrdup(name);
 	scenario_check_name(b, e->key, name, "a topic's name", TOPIC_NAME_MAX);
-	read_fields(b, e->value, topic_fields, bounds, what, &p);
+	read_fields(b, e->value, topic_fields, topic_bounds, what, &p);
 	t->existing = params_num(&p, "existing", 0);
 	if (t->existing)
 		refuse_keys_of_new_topic(b, e->value);

@@ -8,7 +8,7 @@ static const char *const names[NODE_STATES] = {
 	[NODE_STOPPED] = "stopped", [NODE_UNKNOWN] = "unknown",
 };
 
-const char *node_state_name(enum node_state s)
+const char *node_state_name(enum node_condition s)
 {
 	return (unsigned)s < NODE_STATES ? names[s] : "unknown";
 }

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/sort.h"
 #include "base/spill.h"
+#include "model/kafka/kafka_error.h"
 #include "model/plan/client_kind.h"
 
 #include <inttypes.h>
@@ -13,8 +14,6 @@ enum {
 	/* More sequence numbers than this to a row: not gaps, but damage. */
 	SEQS_PER_ROW = 64,
 	SEQS_AT_LEAST = 1 << 20,
-	/* librdkafka's code after message.timeout.ms */
-	RECORD_TIMED_OUT = -192,
 };
 
 /* The kind of ledger that has the rows of this workload. */
@@ -60,7 +59,7 @@ static void row_assign_partition(struct produced *row, struct recent_partitions 
 
 	if (row->partition >= 0 && !row->warm)
 		recent->at[recent->n++ % ARRAY_LEN(recent->at)] = row->partition;
-	else if (row->partition < 0 && row->error == RECORD_TIMED_OUT && n > 0)
+	else if (row->partition < 0 && row->error == CLIENT_ERR_MSG_TIMED_OUT && n > 0)
 		row->partition = recent->at[row->seq % n];
 }
 

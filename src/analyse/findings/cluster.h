@@ -9,7 +9,7 @@
 #include "model/run/event.h"
 
 /* State of a node, by Docker, its responses and the actions; if several apply, the worst one. */
-enum node_state {
+enum node_condition {
 	NODE_UP,           /* it responds */
 	NODE_UNRESPONSIVE, /* its process runs, but does not respond (it starts or hangs) */
 	NODE_HIT, /* its process runs, but an action affects it: cut off, about to stop */
@@ -19,12 +19,12 @@ enum node_state {
 	NODE_STATES
 };
 /* "up", "silent", "hit", "paused", "stopped", "unknown" */
-const char *node_state_name(enum node_state s);
+const char *node_state_name(enum node_condition s);
 
 struct node_span {
 	int64_t from_ns, to_ns;
 	size_t node; /* index in the topology */
-	enum node_state state;
+	enum node_condition state;
 	/* the action that caused the state (text of the timeline); NULL: none */
 	const char *by;
 };

@@ -47,7 +47,7 @@ char *action_outcome_text(const struct action_finding *a)
 			 a->code ? " [" : "", a->code ? a->code : "", a->code ? "]" : "");
 }
 
-bool node_state_seen(const struct findings *f, enum node_state s)
+bool node_state_seen(const struct findings *f, enum node_condition s)
 {
 	for (size_t i = 0; i < f->n_node_spans; i++)
 		if (f->node_spans[i].state == s)

@@ -109,7 +109,7 @@ struct findings {
 };
 
 /* Did any node have this state? */
-bool node_state_seen(const struct findings *f, enum node_state s);
+bool node_state_seen(const struct findings *f, enum node_condition s);
 
 /* The time of a RUN event; NEVER: there is none. */
 int64_t run_mark_ns(const struct findings *f, const char *text);

@@ -6,8 +6,9 @@
 #include "analyse/reasons/outage_reasons.h"
 #include "base/mem.h"
 #include "base/spill.h"
+#include "model/kafka/kafka_error.h"
 
-enum { TIMED_OUT = -185, TIMED_OUT_QUEUE = -166, REQUEST_TIMED_OUT = 7 };
+enum { REQUEST_TIMED_OUT = 7 };
 
 /* The errors in all undecided intervals of one kind. */
 struct mix {
@@ -34,7 +35,7 @@ static void error_mix_add(struct mix *m, int code)
 		return;
 	m->sum.all++;
 	m->of[reason_of_error(code)]++;
-	m->sum.timed_out += code == TIMED_OUT || code == TIMED_OUT_QUEUE ||
+	m->sum.timed_out += code == CLIENT_ERR_TIMED_OUT || code == REQUEST_NEVER_SENT ||
 			    code == REQUEST_TIMED_OUT;
 }
 

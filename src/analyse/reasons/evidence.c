@@ -7,8 +7,6 @@
 #include "model/kafka/kafka_error.h"
 #include "model/kafka/quota.h"
 
-enum { NEVER_ASKED = -166 }; /* load/drivers/prober.c */
-
 static bool evidence_has_text(const struct outage_reason *why, const char *text)
 {
 	for (size_t i = 0; i < why->n_evidence; i++)
@@ -296,7 +294,7 @@ static struct message evidence_busy_machine(const struct evidence_writer *w,
 /* Requests of one client follow each other: what is due while the previous one hangs is never sent. */
 struct message error_meaning(const struct workload_plan *w, int code)
 {
-	if (code == NEVER_ASKED && w->kind == WORKLOAD_REQUEST)
+	if (code == REQUEST_NEVER_SENT && w->kind == WORKLOAD_REQUEST)
 		return MESSAGE_PLAIN(NOT_SENT_YET);
 	return message_pair(kafka_error_find(code)->meaning,
 			    kafka_error_find(code)->russian);

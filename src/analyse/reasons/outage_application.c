@@ -8,15 +8,8 @@
 #include "analyse/reasons/steps.h"
 #include "base/http_target.h"
 #include "base/mem.h"
+#include "model/kafka/kafka_error.h"
 #include "model/plan/action.h"
-
-enum {
-	BAD_MSG = -199,
-	TRANSPORT = -195,
-	RESOLVE = -193,
-	TIMED_OUT = -185,
-	NEVER_ASKED = -166
-};
 
 static const struct workload_plan *application_plan(const struct reason_ctx *reason_ctx,
 						    const struct window *w)
@@ -205,16 +198,16 @@ static const struct {
 	int code;
 	const char *name, *name_ru, *meaning, *meaning_ru;
 } application_errors[] = {
-	{BAD_MSG, "garbled response", "неразборчивый ответ", "it was no HTTP",
+	{CLIENT_ERR_BAD_MSG, "garbled response", "неразборчивый ответ", "it was no HTTP",
 	 "это не HTTP"},
-	{TRANSPORT, "no connection", "нет соединения",
+	{CLIENT_ERR_TRANSPORT, "no connection", "нет соединения",
 	 "the application refused or closed it, or its container was down",
 	 "приложение отказало в нём или закрыло его, или контейнер не работал"},
-	{RESOLVE, "unknown host", "неизвестное имя", "the name in the URL has no address",
-	 "у имени в URL нет адреса"},
-	{TIMED_OUT, "no response", "нет ответа",
+	{CLIENT_ERR_RESOLVE, "unknown host", "неизвестное имя",
+	 "the name in the URL has no address", "у имени в URL нет адреса"},
+	{CLIENT_ERR_TIMED_OUT, "no response", "нет ответа",
 	 "the application did not respond in time", "приложение не ответило вовремя"},
-	{NEVER_ASKED, "not sent", "не отправлено",
+	{REQUEST_NEVER_SENT, "not sent", "не отправлено",
 	 "the previous request had no response yet",
 	 "на предыдущий запрос ещё не было ответа"},
 };
@@ -302,7 +295,7 @@ void application_write_errors(const struct reason_ctx *reason_ctx, struct window
 
 	application_drop_kafka(&w->why);
 	for (size_t i = 0; i < WINDOW_ERRORS && w->errors[i].count; i++)
-		if (w->errors[i].code == NEVER_ASKED)
+		if (w->errors[i].code == REQUEST_NEVER_SENT)
 			unsent = &w->errors[i];
 		else if (!application_append_error(&w->why, p, &w->errors[i]))
 			others += w->errors[i].count;

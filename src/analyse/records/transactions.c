@@ -6,11 +6,11 @@
 #include "base/mem.h"
 #include "base/sort.h"
 #include "base/spill.h"
+#include "model/kafka/kafka_error.h"
 
 enum {
 	INVALID_PRODUCER_EPOCH = 47,
 	PRODUCER_FENCED = 90,
-	CLIENT_FENCED = -144, /* librdkafka's word for both */
 };
 
 /* One workload's transactions. */
@@ -232,7 +232,7 @@ static void find_commit_latency(struct transaction_reader *r)
 
 static bool is_fenced(const struct produced *t)
 {
-	return t->error == CLIENT_FENCED || t->error == PRODUCER_FENCED ||
+	return t->error == CLIENT_ERR_FENCED || t->error == PRODUCER_FENCED ||
 	       t->error == INVALID_PRODUCER_EPOCH;
 }
 

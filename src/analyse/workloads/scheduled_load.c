@@ -3,9 +3,9 @@
 #include "analyse/common/errors.h"
 #include "base/mem.h"
 #include "base/spill.h"
+#include "model/kafka/kafka_error.h"
 
 enum {
-	QUEUE_FULL = -184,    /* librdkafka's word for its own full queue */
 	STEADY_SAMPLES = 100, /* a hundredth needs a hundred */
 };
 
@@ -146,7 +146,8 @@ static void scheduled_load_add_record(struct counter *c, size_t phase,
 {
 	struct scheduled_load *d = &c->scheduled_loads[phase];
 	int64_t lag = it->sent_ns - it->due_ns;
-	bool is_saturated = lag > c->in->plan->late_after_ns || it->error == QUEUE_FULL;
+	bool is_saturated = lag > c->in->plan->late_after_ns ||
+			    it->error == CLIENT_ERR_QUEUE_FULL;
 	bool served = item_served(it, c->in->plan->late_after_ns);
 
 	d->due++;

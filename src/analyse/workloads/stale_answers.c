@@ -7,8 +7,7 @@
  */
 #include "analyse/workloads/steps.h"
 #include "base/mem.h"
-
-enum { OUTDATED = -167 }; /* librdkafka's code for an outdated response */
+#include "model/kafka/kafka_error.h"
 
 struct known_step {
 	int64_t at_ns;
@@ -78,7 +77,7 @@ static void stale_response_mark(struct records *records, const struct produced *
 	if (!must_be_fresh)
 		return;
 	it->outcome = OUTCOME_REJECTED;
-	it->error = OUTDATED;
+	it->error = CLIENT_ERR_OUTDATED;
 }
 
 static void mark_rows(const struct known *k, const struct ledger *l,

@@ -16,7 +16,7 @@
 #include "help/template.h"
 #include "scenario/scenario.h"
 
-enum { FILE_MAX = 256 * 1024 };
+enum { INIT_FILE_MAX = 256 * 1024 };
 
 struct beginning {
 	const struct template_row *row;
@@ -127,7 +127,7 @@ static int read_beside(const char *scenario, const char *file, struct strbuf *ou
 		       struct err *e)
 {
 	char *dir = path_dir(scenario), *path = path_join(dir, file);
-	int rc = file_read(path, FILE_MAX, out, e);
+	int rc = file_read(path, INIT_FILE_MAX, out, e);
 
 	free(dir);
 	free(path);
@@ -214,7 +214,7 @@ static int cmd_init_add_scenario(const struct beginning *b, struct written_files
 	char *path = scenario_find(b->row->scenario, e);
 	char *name = xasprintf("%s.yaml", b->row->scenario);
 	struct strbuf text = STRBUF_INIT;
-	int rc = path ? file_read(path, FILE_MAX, &text, e) : -1;
+	int rc = path ? file_read(path, INIT_FILE_MAX, &text, e) : -1;
 
 	if (rc == 0 && compose != files->found) {
 		struct written *w = written_add(files, b, compose);

@@ -16,6 +16,7 @@
 #include "base/params.h"
 #include "kafka/protocol/api_cluster.h"
 #include "model/cluster/topology.h"
+#include "model/kafka/kafka_error.h"
 #include "model/kafka/security.h"
 #include "model/plan/plan.h"
 
@@ -61,17 +62,6 @@ const char *client_version(void);
 
 /* "_MSG_TIMED_OUT", "NOT_ENOUGH_REPLICAS"; a static text. Negative codes are librdkafka's own. */
 const char *client_error_name(int code);
-
-/* Codes that the workloads must distinguish. */
-enum {
-	CLIENT_ERR_NONE = 0,
-	CLIENT_ERR_QUEUE_FULL = -184,
-	CLIENT_ERR_ALL_BROKERS_DOWN = -187,
-	CLIENT_ERR_FATAL = -150,
-	CLIENT_ERR_MAX_POLL = -147,
-	CLIENT_ERR_PURGE_INFLIGHT = -151,
-	CLIENT_ERR_NO_START = -140, /* a reader's start offset is not in the log */
-};
 
 /* True while a client is still ending on a thread of its own. Then the process must end with _exit(). */
 bool client_is_any_closing(void);

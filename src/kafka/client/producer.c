@@ -18,7 +18,7 @@ struct kproducer {
 	bool is_stuck; /* a call does not come back: the client cannot be ended */
 };
 
-enum { PATIENCE_MS = 2000 };
+enum { PRODUCER_PATIENCE_MS = 2000 };
 
 /* The tag of a record is stored in librdkafka's pointer for the application. */
 union carried {
@@ -333,7 +333,7 @@ static bool offsets_call_wait(struct offsets_call *c)
 	bool has_ended;
 
 	clock_start(&clock);
-	until = clock_abstime(&clock, (c->timeout_ms + PATIENCE_MS) * NS_PER_MS);
+	until = clock_abstime(&clock, (c->timeout_ms + PRODUCER_PATIENCE_MS) * NS_PER_MS);
 	(void)pthread_mutex_lock(&c->lock);
 	while (!c->has_ended && os_cond_wait(&c->changed, &c->lock, &until) == 0)
 		continue;

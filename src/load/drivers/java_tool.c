@@ -11,7 +11,7 @@
 #define CONFIG_FILE "/tmp/kchaos-client.properties"
 
 enum { CALL_MS = 20 * 1000 };
-static const int64_t OPEN_AGAIN_NS = 200 * NS_PER_MS;
+static const int64_t TOOL_OPEN_AGAIN_NS = 200 * NS_PER_MS;
 
 /*
  * Images of different makers have the script in different folders. $0 is the option for the
@@ -357,7 +357,7 @@ static void java_open_log(struct java_tool *t)
 
 	if (control_now(t->control) < t->not_before_ns)
 		return;
-	t->not_before_ns = control_now(t->control) + OPEN_AGAIN_NS;
+	t->not_before_ns = control_now(t->control) + TOOL_OPEN_AGAIN_NS;
 	if (is_first)
 		t->streams = streams_new(engine_where(t->engine), &ignored);
 	if (!is_first) {

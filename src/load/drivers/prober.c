@@ -17,13 +17,11 @@
 #include "kafka/client/client.h"
 #include "load/client.h"
 #include "load/drivers/request.h"
+#include "model/kafka/kafka_error.h"
 
 /* Requests to an application do not wait for each other. Those to Kafka do, because a client has
  * one connection. */
 enum { MOST_TURNS = 16 };
-
-/* librdkafka's code for a connection that was refused or closed. */
-enum { TRANSPORT = -195 };
 
 /* For how long an application must repeat a status in the warm-up: until that is reported, and until a status that
  * may pass with the application's start ends the run. */
@@ -133,7 +131,8 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 	row.error = (int16_t)answer.error;
 	row.outcome = (uint8_t)answer.outcome;
 	/* The application does not listen yet. */
-	if (warm && a->plan->ask == OPERATION_HTTP && answer.error == TRANSPORT) {
+	if (warm && a->plan->ask == OPERATION_HTTP &&
+	    answer.error == CLIENT_ERR_TRANSPORT) {
 		row.error = REQUEST_NEVER_SENT;
 		row.outcome = OUTCOME_REJECTED;
 	}

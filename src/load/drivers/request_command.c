@@ -8,6 +8,7 @@
 #include "base/spawn.h"
 #include "load/drivers/request.h"
 #include "model/cluster/command_environment.h"
+#include "model/kafka/kafka_error.h"
 #include "model/kafka/operation.h"
 
 #include <errno.h>
@@ -17,7 +18,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { NO_RESOURCE = -194, TIMED_OUT = -185 }; /* librdkafka's */
 enum { OUTPUT_MAX = 1024 * 1024 };
 
 struct request_command {
@@ -119,7 +119,7 @@ static void request_command_run(struct request_client *a, const int ends[2],
 
 	if (fcntl(ends[0], F_SETFL, O_NONBLOCK) < 0 || !command_start(a, ends[1], &pid)) {
 		out->outcome = OUTCOME_REJECTED; /* nothing was run */
-		out->error = NO_RESOURCE;
+		out->error = CLIENT_ERR_NO_RESOURCE;
 		(void)close(ends[1]);
 		return;
 	}
@@ -130,7 +130,7 @@ static void request_command_run(struct request_client *a, const int ends[2],
 	if (has_ended)
 		command_answer(a, code, out);
 	else
-		out->error = request_must_end(a) ? 0 : TIMED_OUT;
+		out->error = request_must_end(a) ? 0 : CLIENT_ERR_TIMED_OUT;
 }
 
 void request_command(struct request_client *a, int64_t until_ns,
@@ -141,7 +141,7 @@ void request_command(struct request_client *a, int64_t until_ns,
 	strbuf_clear(&a->command->output);
 	if (os_pipe(ends) < 0) {
 		out->outcome = OUTCOME_REJECTED;
-		out->error = NO_RESOURCE;
+		out->error = CLIENT_ERR_NO_RESOURCE;
 		return;
 	}
 	request_command_run(a, ends, until_ns, out);

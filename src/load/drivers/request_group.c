@@ -9,9 +9,8 @@
 #include "base/str.h"
 #include "kafka/protocol/api_groups.h"
 #include "load/drivers/request.h"
+#include "model/kafka/kafka_error.h"
 
-/* librdkafka's code for a response that refers to an earlier state */
-enum { OUTDATED = -167 };
 enum { SESSION_MS = 6000, REBALANCE_MS = 500 }; /* the minimum that brokers allow */
 enum { PARTITION = 0 };                         /* of the topic; any partition would do */
 
@@ -164,7 +163,8 @@ static void group_member_fetch(struct group_member *m, int64_t offset)
 		return;
 	rc = response_read(&offset_fetch_response, &r, &got, &e);
 	if (group_member_may_continue(m, rc, got.error))
-		request_set_answered(m->out, got.offset == offset ? 0 : OUTDATED,
+		request_set_answered(m->out,
+				     got.offset == offset ? 0 : CLIENT_ERR_OUTDATED,
 				     got.offset);
 }
 

@@ -6,18 +6,10 @@
 #include "docker/web_client.h"
 #include "load/drivers/request.h"
 #include "load/drivers/request_service.h"
+#include "model/kafka/kafka_error.h"
 
 #include <arpa/inet.h>
 #include <ctype.h>
-
-/* librdkafka's codes for errors that the client itself detects. */
-enum {
-	BAD_MSG = -199,
-	TRANSPORT = -195,
-	RESOLVE = -193,
-	TIMED_OUT = -185,
-	TLS_FAILED = -181
-};
 
 struct request_http {
 	struct web_client *web;
@@ -69,16 +61,16 @@ static bool request_http_must_end(const void *arg)
 static int http_error_of(enum web_outcome outcome)
 {
 	switch (outcome) {
-	case WEB_TIMED_OUT: return TIMED_OUT;
-	case WEB_UNRESOLVED: return RESOLVE;
-	case WEB_TLS_FAILED: return TLS_FAILED;
-	case WEB_GARBLED: return BAD_MSG;
+	case WEB_TIMED_OUT: return CLIENT_ERR_TIMED_OUT;
+	case WEB_UNRESOLVED: return CLIENT_ERR_RESOLVE;
+	case WEB_TLS_FAILED: return CLIENT_ERR_SSL;
+	case WEB_GARBLED: return CLIENT_ERR_BAD_MSG;
 	case WEB_ANSWERED:
 	case WEB_ENDED: return 0;
 	case WEB_NOT_CONNECTED:
 	case WEB_LOST: break;
 	}
-	return TRANSPORT;
+	return CLIENT_ERR_TRANSPORT;
 }
 
 bool request_has_text(const struct strbuf *content, const char *text)
@@ -167,7 +159,7 @@ void request_http(struct request_client *a, int64_t until_ns, struct request_res
 		q.via = request_service_find(h->service,
 					     until_ns - control_now(a->control));
 		if (!q.via) {
-			out->error = TRANSPORT;
+			out->error = CLIENT_ERR_TRANSPORT;
 			return;
 		}
 	}

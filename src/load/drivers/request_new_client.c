@@ -1,8 +1,7 @@
 /* request_new_client.c - a new client without any state: bootstrap, metadata, the first record. */
 #include "kafka/client/consumer.h"
 #include "load/drivers/request.h"
-
-enum { TIMED_OUT = -185, CLIENT_FAILS = -196 };
+#include "model/kafka/kafka_error.h"
 
 /* The last error that the client reported. The client retries by itself. */
 static void new_client_on_error(void *arg, int code, UNUSED const char *text)
@@ -48,9 +47,9 @@ void request_new_client(struct request_client *a, int32_t partition, int64_t unt
 	 * itself. */
 	if (!client || kconsumer_assign(client, partition, start, &e) < 0) {
 		out->outcome = OUTCOME_REJECTED; /* no request was sent */
-		out->error = CLIENT_FAILS;
+		out->error = CLIENT_ERR_FAIL;
 	} else if (!new_client_receive(a, client, until_ns, out) && !out->error) {
-		out->error = request_must_end(a) ? 0 : TIMED_OUT;
+		out->error = request_must_end(a) ? 0 : CLIENT_ERR_TIMED_OUT;
 	}
 	out->done_ns = control_now(a->control);
 	kconsumer_free(client); /* closing it is not part of the response */

@@ -2,8 +2,7 @@
 #include "base/mem.h"
 #include "kafka/client/producer.h"
 #include "load/drivers/request.h"
-
-enum { TIMED_OUT = -185, CLIENT_FAILS = -196 };
+#include "model/kafka/kafka_error.h"
 
 struct request_record {
 	struct kproducer *producer;
@@ -82,7 +81,7 @@ static int request_record_send(struct request_client *a)
 void request_record(struct request_client *a, int64_t until_ns,
 		    struct request_result *out)
 {
-	int error = request_record_connect(a) ? request_record_send(a) : CLIENT_FAILS;
+	int error = request_record_connect(a) ? request_record_send(a) : CLIENT_ERR_FAIL;
 	const struct request_record *r = a->record;
 
 	if (error) {
@@ -93,7 +92,7 @@ void request_record(struct request_client *a, int64_t until_ns,
 	       control_now(a->control) < until_ns)
 		(void)kproducer_poll(r->producer, LOAD_GLANCE_MS);
 	if (!r->is_delivered)
-		out->error = request_must_end(a) ? 0 : TIMED_OUT;
+		out->error = request_must_end(a) ? 0 : CLIENT_ERR_TIMED_OUT;
 	else if (r->delivery.status == DELIVERY_POSSIBLY_WRITTEN)
 		out->error = r->delivery.error;
 	else

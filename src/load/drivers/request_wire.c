@@ -1,27 +1,17 @@
 /* request_wire.c - connections of requests: connecting, sending, waiting for the response. */
 #include "load/drivers/request.h"
+#include "model/kafka/kafka_error.h"
 
 #include <poll.h>
-
-/* librdkafka's codes for errors that the client itself detects. */
-enum {
-	BAD_MSG = -199,
-	TRANSPORT = -195,
-	NO_RESOURCE = -194,
-	TIMED_OUT = -185,
-	TLS_FAILED = -181,
-	LOGIN_REFUSED = -169,
-	UNSUPPORTED = -165,
-};
 
 static int request_error_code(enum kconn_reason reason)
 {
 	switch (reason) {
-	case KCONN_TIMED_OUT: return TIMED_OUT;
-	case KCONN_GARBAGE: return BAD_MSG;
-	case KCONN_LOCAL: return NO_RESOURCE;
-	case KCONN_TLS_FAILED: return TLS_FAILED;
-	case KCONN_LOGIN_REFUSED: return LOGIN_REFUSED;
+	case KCONN_TIMED_OUT: return CLIENT_ERR_TIMED_OUT;
+	case KCONN_GARBAGE: return CLIENT_ERR_BAD_MSG;
+	case KCONN_LOCAL: return CLIENT_ERR_NO_RESOURCE;
+	case KCONN_TLS_FAILED: return CLIENT_ERR_SSL;
+	case KCONN_LOGIN_REFUSED: return CLIENT_ERR_AUTHENTICATION;
 	case KCONN_NO_FAILURE:
 	case KCONN_REFUSED:
 	case KCONN_NOT_SERVED:
@@ -29,7 +19,7 @@ static int request_error_code(enum kconn_reason reason)
 	case KCONN_RESET:
 	case KCONN_UNREACHABLE: break;
 	}
-	return TRANSPORT;
+	return CLIENT_ERR_TRANSPORT;
 }
 
 /* The time limit for poll() in ms, rounded up, at most LOAD_GLANCE_MS. */
@@ -93,7 +83,7 @@ bool request_exchange(struct request_client *a, struct kconn *c, enum kapi api,
 
 	if (version < 0) {
 		out->outcome = OUTCOME_REJECTED;
-		out->error = UNSUPPORTED;
+		out->error = CLIENT_ERR_UNSUPPORTED;
 	} else {
 		ok = request_wait(a, c,
 				  kconn_send(c, api, version, body,
@@ -111,7 +101,7 @@ void request_fail_unreadable(struct kconn *c, struct request_result *out)
 {
 	kconn_close(c);
 	out->outcome = OUTCOME_UNKNOWN;
-	out->error = BAD_MSG;
+	out->error = CLIENT_ERR_BAD_MSG;
 }
 
 void request_next_broker(struct request_client *a)

@@ -4,14 +4,13 @@
 #include "base/log.h"
 #include "base/mem.h"
 
+#include "model/kafka/kafka_error.h"
 #include "model/plan/joined_batches.h"
 #include "model/run/record_key.h"
 
 static const int64_t REPLACE_AGAIN_NS = 1 * NS_PER_S;
 static const int64_t WARM_REPEAT_NS = 500 * NS_PER_MS;
 static const int64_t COPY_ROOM_NS = 2 * NS_PER_S;
-/* librdkafka's code for a record that was never sent */
-enum { PURGED_FROM_QUEUE = -152 };
 
 enum outcome sender_outcome(const struct sender *s, const struct delivery *d)
 {
@@ -427,7 +426,7 @@ static void sender_drop_records(struct sender *s)
 	if (s->is_transactional) {
 		sender_lose_transaction(s, CLIENT_ERR_PURGE_INFLIGHT);
 		while (s->sent.inflight.n_open > 0)
-			sender_reject(s, s->sent.inflight.oldest, PURGED_FROM_QUEUE);
+			sender_reject(s, s->sent.inflight.oldest, CLIENT_ERR_PURGE_QUEUE);
 		return;
 	}
 	(void)kproducer_purge(s->producer, SENDER_PURGE_MS);

@@ -1,13 +1,14 @@
 #include "load/drivers/transaction.h"
 
+#include "model/kafka/kafka_error.h"
+
 /*
  * The client executes these calls in another thread. If a call times out before that thread has
  * started it, it is still executed, in the next transaction. So the time limit is much longer than
  * a thread ever waits for a CPU.
  */
 enum {
-	CALL_MS = 2000,
-	TIMED_OUT = -185, /* librdkafka's code for a call that exceeded its time limit */
+	TRANSACTION_CALL_MS = 2000,
 };
 
 /* Calls with shorter intervals count as one period in which no record is sent. */
@@ -159,8 +160,8 @@ static enum transact_result transaction_call(struct transaction *t,
 
 	if (now - t->blocked_to_ns > SAME_BLOCK_NS)
 		t->blocked_from_ns = now;
-	result = kproducer_transact(client, call, CALL_MS, out_error);
-	if (result != TRANSACT_DONE && *out_error != TIMED_OUT)
+	result = kproducer_transact(client, call, TRANSACTION_CALL_MS, out_error);
+	if (result != TRANSACT_DONE && *out_error != CLIENT_ERR_TIMED_OUT)
 		(void)kproducer_poll(client, LOAD_GLANCE_MS);
 	t->blocked_to_ns = control_now(t->control);
 	return result;

@@ -11,6 +11,32 @@
 
 #include "base/base.h"
 
+/* librdkafka's own codes. Ledgers have them for all kinds of clients. */
+enum {
+	CLIENT_ERR_NONE = 0,
+	CLIENT_ERR_BAD_MSG = -199,
+	CLIENT_ERR_BAD_COMPRESSION = -198,
+	CLIENT_ERR_FAIL = -196,
+	CLIENT_ERR_TRANSPORT = -195,
+	CLIENT_ERR_NO_RESOURCE = -194,
+	CLIENT_ERR_RESOLVE = -193,
+	CLIENT_ERR_MSG_TIMED_OUT = -192,
+	CLIENT_ERR_ALL_BROKERS_DOWN = -187,
+	CLIENT_ERR_TIMED_OUT = -185,
+	CLIENT_ERR_QUEUE_FULL = -184,
+	CLIENT_ERR_SSL = -181,
+	CLIENT_ERR_NOT_IMPLEMENTED = -170,
+	CLIENT_ERR_AUTHENTICATION = -169,
+	CLIENT_ERR_OUTDATED = -167,
+	CLIENT_ERR_UNSUPPORTED = -165,
+	CLIENT_ERR_PURGE_QUEUE = -152,
+	CLIENT_ERR_PURGE_INFLIGHT = -151,
+	CLIENT_ERR_FATAL = -150,
+	CLIENT_ERR_MAX_POLL = -147,
+	CLIENT_ERR_FENCED = -144,
+	CLIENT_ERR_NO_START = -140, /* a reader's start offset is not in the log */
+};
+
 /* What an error says about the availability of the service. */
 #define ERROR_CLASSES(X)              \
 	X(AVAILABLE, "available")     \

@@ -129,8 +129,6 @@ const char *action_config_key(const struct param *p);
 
 /* ---- what the actions of a plan add; while a scenario is read, the actions so far ---- */
 
-/* INT32_MAX: the partitions of the topic are not known. Takes NULL. */
-int plan_most_partitions(const struct plan *p, const struct topic_plan *t);
 /* Of a consuming workload. */
 int plan_most_members(const struct plan *p, const struct workload_plan *w);
 

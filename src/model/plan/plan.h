@@ -439,6 +439,8 @@ bool workload_has_new_group_protocol(const struct workload_plan *w);
 /* Are they the same, or do they read one topic in one group? What one of them receives then counts for both. */
 bool workloads_read_together(const struct workload_plan *a,
 			     const struct workload_plan *b);
+/* INT32_MAX: the partitions of the topic are not known. Takes NULL. */
+int plan_most_partitions(const struct plan *p, const struct topic_plan *t);
 /* Does a workload write to the topic within transactions? */
 bool plan_topic_has_transactions(const struct plan *p, const char *topic);
 /* Data rate of `per_s` records per second. */

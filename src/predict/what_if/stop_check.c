@@ -19,7 +19,7 @@ enum safety safety_of_both(enum safety a, enum safety b)
 /* ---- partitions with an outage ---- */
 
 void affected_add(struct cluster_model *m, struct affected *a, uint32_t topic,
-		  enum service s)
+		  enum service_level s)
 {
 	bool offline = s == SERVICE_OFFLINE;
 	uint32_t *seen = &m->topic_visit[offline][topic];
@@ -79,7 +79,7 @@ static size_t partition_in_sync_before(const struct cluster_model *m,
 }
 
 static void walk_add_blocking(const struct partition_walk *w,
-			      const struct model_partition *p, enum service after)
+			      const struct model_partition *p, enum service_level after)
 {
 	const struct described_topic *t = &w->m->in->now->topics[p->topic];
 	bool is_known = described_topic_setting(t, SETTING_MIN_ISR).source !=
@@ -108,7 +108,8 @@ static unsigned partition_missing(const struct cluster_model *m,
 
 static void walk_visit(const struct partition_walk *w, const struct model_partition *p)
 {
-	enum service after = partition_service(w->m, p, w->isr_is_frozen, BEST_CASE);
+	enum service_level after = partition_service(w->m, p, w->isr_is_frozen,
+						     BEST_CASE);
 	struct node_loss *l = w->loss;
 
 	if (after > p->now)

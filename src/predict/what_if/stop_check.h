@@ -46,7 +46,7 @@ struct blocking_partition {
 	/* members of its ISR that are up, before and after the stop */
 	size_t in_sync, in_sync_after;
 	/* the same if it has an outage already, which the stop deepens or prolongs */
-	enum service now, after;
+	enum service_level now, after;
 };
 
 /* Some nodes are lost at the same time. Numbers are those of the best case. */
@@ -96,7 +96,7 @@ void model_current_outages(struct cluster_model *m, struct affected *out);
 
 /* Counts a partition; a topic is listed once for each value of `m->visits`. */
 void affected_add(struct cluster_model *m, struct affected *a, uint32_t topic,
-		  enum service s);
+		  enum service_level s);
 void affected_release(struct affected *a);
 
 /* "kafka1 + kafka2". Caller frees. */

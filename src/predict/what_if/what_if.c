@@ -116,14 +116,14 @@ static bool node_loss_is_worse(const struct node_loss *a, const struct node_loss
 }
 
 /* The worst that happens to the partition while one of its replicas is down. */
-static enum service partition_worst_service(struct cluster_model *m,
-					    const struct model_partition *p)
+static enum service_level partition_worst_service(struct cluster_model *m,
+						  const struct model_partition *p)
 {
-	enum service worst = SERVICE_FULL;
+	enum service_level worst = SERVICE_FULL;
 
 	for (uint32_t k = 0; k < p->isr_len; k++) {
 		uint32_t node = m->members[p->members_from + k];
-		enum service s;
+		enum service_level s;
 
 		m->nodes[node].is_lost = true;
 		s = partition_service(m, p, false, BEST_CASE);
@@ -138,7 +138,7 @@ static void what_if_rolling(struct what_if *w, struct cluster_model *m)
 	m->visits++;
 	for (size_t i = 0; i < m->n_partitions; i++) {
 		const struct model_partition *p = &m->partitions[i];
-		enum service worst = partition_worst_service(m, p);
+		enum service_level worst = partition_worst_service(m, p);
 
 		if (worst > p->now)
 			affected_add(m, &w->rolling, p->topic, worst);

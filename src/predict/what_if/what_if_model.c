@@ -248,9 +248,9 @@ static bool model_node_is_stuck(const struct model_node *n, bool isr_is_frozen)
 	return n->liveness == LIVENESS_STUCK || (isr_is_frozen && n->is_lost);
 }
 
-enum service partition_service(const struct cluster_model *m,
-			       const struct model_partition *p, bool isr_is_frozen,
-			       enum outlook outlook)
+enum service_level partition_service(const struct cluster_model *m,
+				     const struct model_partition *p, bool isr_is_frozen,
+				     enum outlook outlook)
 {
 	uint32_t in_sync = 0;
 	bool waits = false;

@@ -27,7 +27,7 @@ struct what_if_input {
 /* The result borrows from `s`. */
 struct what_if_input what_if_input_of(const struct cluster_state *s);
 
-enum service { SERVICE_FULL, SERVICE_REFUSES, SERVICE_OFFLINE };
+enum service_level { SERVICE_FULL, SERVICE_REFUSES, SERVICE_OFFLINE };
 
 /* How unknown values are filled in. */
 enum outlook { BEST_CASE, WORST_CASE };
@@ -55,7 +55,7 @@ struct model_partition {
 	/* by enum outlook; they differ if min.insync.replicas is unknown */
 	uint32_t min_insync[2];
 	/* before the loss, in the best case */
-	enum service now;
+	enum service_level now;
 	bool is_ignored;
 };
 
@@ -133,9 +133,9 @@ uint32_t partition_in_sync(const struct cluster_model *m, const struct model_par
 
 /* What clients get from it without the lost nodes. `isr_is_frozen`: no controller can change its
  * ISR or its leader. */
-enum service partition_service(const struct cluster_model *m,
-			       const struct model_partition *p, bool isr_is_frozen,
-			       enum outlook outlook);
+enum service_level partition_service(const struct cluster_model *m,
+				     const struct model_partition *p, bool isr_is_frozen,
+				     enum outlook outlook);
 
 /* Without the lost nodes. */
 size_t model_voters_up(const struct cluster_model *m, enum outlook outlook);

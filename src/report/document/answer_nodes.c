@@ -5,7 +5,8 @@
 
 #include "base/mem.h"
 
-enum node_state node_state_before(const struct findings *f, size_t node, int64_t at_ns)
+enum node_condition node_state_before(const struct findings *f, size_t node,
+				      int64_t at_ns)
 {
 	for (size_t i = 0; i < f->n_node_spans; i++) {
 		const struct node_span *s = &f->node_spans[i];
@@ -67,7 +68,7 @@ static void faults_add_nodes(struct writer *w, struct names *faults, int64_t at_
 	struct names nodes = {0};
 
 	for (size_t i = 0; i < t->len; i++) {
-		enum node_state state = node_state_before(w->f, i, at_ns);
+		enum node_condition state = node_state_before(w->f, i, at_ns);
 
 		if (state != NODE_UP && state != NODE_UNKNOWN)
 			names_add(w, &nodes, w_name(w, t->nodes[i].name));

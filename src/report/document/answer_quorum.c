@@ -31,7 +31,7 @@ size_t voters_running_before(const struct findings *f, int64_t at_ns)
 	size_t running = 0;
 
 	for (size_t i = 0; i < t->len; i++) {
-		enum node_state state = node_state_before(f, i, at_ns);
+		enum node_condition state = node_state_before(f, i, at_ns);
 
 		running += voters_step_can_vote(q, t->nodes[i].id) &&
 			   state != NODE_STOPPED && state != NODE_PAUSED;

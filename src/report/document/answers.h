@@ -96,7 +96,8 @@ answer_fn answer_nodes, answer_sizes, answer_health, answer_recovery, answer_log
 bool answer_means_node(const struct writer *w, const struct answer_query *q,
 		       const struct answer_plan *a, size_t node);
 /* NODE_UNKNOWN also if nothing was recorded. `node`: index in the topology. */
-enum node_state node_state_before(const struct findings *f, size_t node, int64_t at_ns);
+enum node_condition node_state_before(const struct findings *f, size_t node,
+				      int64_t at_ns);
 /* Pass: all was well at the end of the question's phases; inconclusive: that is not known. */
 enum verdict health_at_end(struct writer *w, const struct answer_query *q);
 

@@ -7,13 +7,13 @@
 
 /* ---- tables of the cluster, in the form of Kafka's own tools ---- */
 
-enum { COLUMNS = 140, PARTITIONS_SHOWN = 64 };
+enum { PHASE_COLUMNS = 140, PARTITIONS_SHOWN = 64 };
 
 void write_nodes_table(struct writer *w, const struct description *d)
 {
 	struct strbuf text = STRBUF_INIT;
 
-	report_nodes(d, COLUMNS, &text);
+	report_nodes(d, PHASE_COLUMNS, &text);
 	w_fence(w, strbuf_text(&text));
 	strbuf_release(&text);
 }
@@ -44,7 +44,7 @@ static void write_tables(struct writer *w, const struct description *d)
 
 	if (partitions > PARTITIONS_SHOWN)
 		own.n_topics = 0;
-	report_description_of(d, &own, COLUMNS, &text);
+	report_description_of(d, &own, PHASE_COLUMNS, &text);
 	while (text.len > 1 && text.buf[text.len - 2] == '\n')
 		text.buf[--text.len] = '\0';
 	w_fence(w, strbuf_text(&text));

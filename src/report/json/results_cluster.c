@@ -5,7 +5,7 @@
 
 static json_t *node_state_json(UNUSED const void *context, const void *state)
 {
-	return value_text(node_state_name(*(const enum node_state *)state));
+	return value_text(node_state_name(*(const enum node_condition *)state));
 }
 
 #define STATE(member) VALUE_AT(struct node_span, member)

@@ -8,7 +8,7 @@ static json_t *change_kind_json(UNUSED const void *context, const void *kind)
 }
 
 #define CHANGE(member) VALUE_AT(struct replacement_change, member)
-static const struct json_row change_rows[] = {
+static const struct json_row replacement_change_rows[] = {
 	{"kind", VALUE_BY(struct replacement_change, kind, "s", change_kind_json),
 	 "broker, removed, address, setting_raised, topic_raised, ...; see docs/reference/replacement.md"},
 	{"subject", CHANGE(subject), "a service, an address, a setting or a topic"},
@@ -19,7 +19,7 @@ static const struct json_row change_rows[] = {
 	JSON_ROW_END,
 };
 const struct json_table replacement_change_table = {.name = "change",
-						    .rows = change_rows};
+						    .rows = replacement_change_rows};
 
 static const struct json_row replacement_rows[] = {
 	{"nodes", VALUE_AT(struct replacement, nodes),

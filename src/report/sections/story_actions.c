@@ -11,7 +11,7 @@
 #include "model/run/watched.h"
 #include "report/sections/sentences.h"
 
-enum { ACTIONS_SHOWN = 8 };
+enum { STORY_ACTIONS_SHOWN = 8 };
 
 /* An orderly stop takes less. */
 #define LATE_STOP_NS (4500 * NS_PER_MS)
@@ -400,7 +400,7 @@ void story_add_actions(struct story *s, const struct findings *f)
 
 			if (a->is_inner != is_inner || !story_tells_action(f, i))
 				continue;
-			if (n_shown++ < ACTIONS_SHOWN) {
+			if (n_shown++ < STORY_ACTIONS_SHOWN) {
 				story_add_action(s, f, a);
 				continue;
 			}

@@ -6,7 +6,7 @@
 
 enum {
 	/* of each kind, in the story */
-	CHANGES_SHOWN = 2,
+	STORY_CHANGES_SHOWN = 2,
 	/* A replica that leaves an ISR this often flaps. */
 	FLAPS_FROM = 3,
 };
@@ -191,11 +191,12 @@ static void story_add_changes_of(struct story *s, const struct findings *f,
 	size_t n = 0;
 
 	FOR_EACH_CHANGE (c, &f->changes)
-		if (c->kind == kind && change_is_in_story(f, c) && n++ < CHANGES_SHOWN)
+		if (c->kind == kind && change_is_in_story(f, c) &&
+		    n++ < STORY_CHANGES_SHOWN)
 			last = story_add(s, change_told_ns(c), sentence_change(f, c));
-	if (last && n > CHANGES_SHOWN)
+	if (last && n > STORY_CHANGES_SHOWN)
 		last->what = MESSAGE(AND_MORE_LIKE_IT, last->what,
-				     message_number(n - CHANGES_SHOWN));
+				     message_number(n - STORY_CHANGES_SHOWN));
 }
 
 /* ---- a replica that flaps ---- */

@@ -94,7 +94,7 @@ START_TEST(every_row_of_the_tables_is_a_term)
 		(void)term(TERM_OPERATION, operation_name(p));
 	for (enum verdict v = VERDICT_PASS; v <= VERDICT_INCONCLUSIVE; v++)
 		(void)term(TERM_VERDICT, verdict_name(v));
-	for (enum node_state s = 0; s < NODE_STATES; s++)
+	for (enum node_condition s = 0; s < NODE_STATES; s++)
 		(void)term(TERM_STATE, node_state_name(s));
 	(void)kafka_errors(&n);
 	for (size_t i = 0; i < n; i++)

@@ -43,7 +43,7 @@ static void add_action(char *kind, int32_t *node, double at_s)
 	a->undone_ns = NEVER;
 }
 
-static void add_span(enum node_state state, double from_s, double to_s)
+static void add_span(enum node_condition state, double from_s, double to_s)
 {
 	spans[f.n_node_spans++] = (struct node_span){AT(from_s), AT(to_s), 0, state,
 						     NULL};

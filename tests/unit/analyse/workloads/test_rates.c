@@ -159,7 +159,7 @@ static const struct node_span *spans_of(const struct findings *f, size_t node,
 }
 
 static void expect_state(const struct node_span *s, int64_t from_ms, int64_t to_ms,
-			 enum node_state state, const char *by)
+			 enum node_condition state, const char *by)
 {
 	ck_assert_int_eq(s->from_ns, MS(from_ms));
 	ck_assert_int_eq(s->to_ns, MS(to_ms));
