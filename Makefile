@@ -12,6 +12,8 @@ OBJECTS := $(BUILD:%-portable=%)
 Q       := $(if $(V),,@)
 JOBS    := $(shell getconf _NPROCESSORS_ONLN)
 SYSTEM  := $(shell uname -s)
+# With these settings of glibc's malloc, gcc takes a seventh less time, and clang's analyzer a quarter.
+MALLOC  := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000
 PKG_CONFIG := compose/host/pkg-config.sh
 
 # What Linux has on top of POSIX stays in os_linux.c; elsewhere, and by PORTABLE=1 on Linux, too, kchaos is built without.
@@ -76,7 +78,7 @@ BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 TOOLSRC := tests/replay/many_reports.c
 CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,.github src compose tests,*.sh)))
-# A release compiles each folder of src/ as one file, and so reads the headers 50 times instead of 900. The other MODEs
+# A release compiles each folder of src/ as one file, and so reads the headers 60 times instead of 900. The other MODEs
 # notice a missing #include, and have the two warnings that are wrong across files.
 JOINED  := $(if $(filter release,$(MODE)),$(filter-out src/cli/main.c src/base/os_%,$(ALLSRC)))
 folders  = $(patsubst %/,%,$(sort $(dir $(filter $(JOINED),$(1)))))
@@ -130,13 +132,13 @@ $(KAFKAOBJ): $(RDKAFKA:%=%/libs)
 # Only code that handles each record or packet gains by -O2. Code that waits for Docker, or reads or writes a file once,
 # gets -Og, which compiles in half the time.
 objects_in = $(call obj,$(filter $(foreach d,$(1),src/$(d)/%),$(SRC)))
-HOTOBJ  := $(call objects_in,base capture kafka/protocol model/run record analyse/common analyse/workloads predict/what_if)
+HOTOBJ  := $(call objects_in,base capture kafka/protocol model/run record analyse/common analyse/workloads predict/simulation predict/what_if)
 COLDOBJ := $(call objects_in,admin advice cli cluster compose docker expect external fault help kafka/oauth kafka/security messages nodes \
-             report run scenario selector)
+             run scenario selector)
 level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
 levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
 cflags   = $(if $(filter $@,$(KAFKAOBJ)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
-compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(CC) $(cflags) -MMD -MP -c -o $@ $<
+compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(MALLOC) $(CC) $(cflags) -MMD -MP -c -o $@ $<
 $(OBJECTS)/%.o: %.c $(OBJECTS)/flags
 	$(Q)$(compile)
 
@@ -168,7 +170,7 @@ FORCE:
 
 ifdef RDKAFKA
 $(RDKAFKA)/libs: FORCE
-	$(Q)src/packaging/librdkafka.sh $(RDKAFKA) '$(LIBRDKAFKA)'
+	$(Q)$(MALLOC) src/packaging/librdkafka.sh $(RDKAFKA) '$(LIBRDKAFKA)'
 else
 $(OBJECTS)/flags: | system-librdkafka
 system-librdkafka:
@@ -289,8 +291,7 @@ layers:                                 ## includes point downwards only, names 
 compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
 
-# The analyzer takes nearly all of the time of `make lint`; with these settings of glibc's malloc a quarter less.
-TIDY    := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000 clang-tidy --quiet -p .
+TIDY    := $(MALLOC) clang-tidy --quiet -p .
 LINTED  := $(shell tests/support/tools/linted read 2>/dev/null)
 TIDIED  := $(patsubst %.c,$(BUILD)/tidy/%.ok,$(ALLSRC))
 was_linted = tests/support/tools/unchanged-since $(LINTED) .clang-tidy $$(grep -o ' src/[^ ]*' $(@:.ok=.d))

@@ -27,7 +27,8 @@ options=(--enable-ssl --enable-zlib --enable-zstd --disable-curl --disable-gssap
 # These do no work for a single record: tests, mock brokers, telemetry, configuration, authentication, groups, and the fields of requests.
 readonly unoptimised='rdunittest%o rdkafka_mock%o rdkafka_telemetry%o nanopb/%.o cJSON.o rdhdrhistogram.o rdkafka_admin.o rdkafka_aux.o
 	rdkafka_%assignor.o rdkafka_assignor.o rdkafka_assignment.o rdkafka_cgrp.o rdkafka_coord.o rdkafka_conf.o rdkafka_cert.o rdkafka_sasl%o
-	rdkafka_feature.o rdkafka_metadata.o rdkafka_pattern.o rdkafka_share%o rdkafka_request.o'
+	rdkafka_feature.o rdkafka_metadata.o rdkafka_pattern.o rdkafka_share%o rdkafka_request.o rdkafka_txnmgr.o rdkafka_idempotence.o
+	rdkafka_subscription.o rdkafka_plugin.o rdkafka_background.o'
 
 readonly dir=${1:?usage: $0 DIR [SOURCE]} given=${2:-}
 readonly pkg_config=${0%/*}/../../compose/host/pkg-config.sh
@@ -120,6 +121,7 @@ version_of() {
 tuning() {
 	echo "${unoptimised//$'\n'/}: private CFLAGS += -O0"
 	cat <<-'END'
+		rdkafka.o rdkafka_fetcher.o rdkafka_metadata_cache.o rdkafka_offset.o rdkafka_ssl.o: private CFLAGS += -O1
 		COMMON := $(patsubst %.c,%.o,$(shell grep -Ls 'define _.*_SOURCE' /dev/null $$(grep -ls 'include "rdkafka_int.h"' rd*.c)))
 		$(COMMON): common.h.gch/O0 common.h.gch/O2
 		$(COMMON): private CFLAGS += -include common.h
