@@ -7,7 +7,13 @@
 #include "model/plan/client_kind.h"
 #include "model/run/view_answers.h"
 
-enum { POLL_MS = 100, PROGRESS_MS = 250, ASK_MS = 1000, ASK_NEW_CLIENT_MS = 5000 };
+enum {
+	READ_MS = 20,
+	POLL_MS = 100,
+	PROGRESS_MS = 250,
+	ASK_MS = 1000,
+	ASK_NEW_CLIENT_MS = 5000
+};
 
 /* A coordinator looks for transactions that have timed out every 10 s. */
 #define TIMED_OUT_AFTER_NS (15 * NS_PER_S)
@@ -185,7 +191,7 @@ static void readback_on_message(void *arg, enum kpoll what, const struct kmessag
 static void read_some(struct topic_reader *t)
 {
 	t->has_moved = false;
-	(void)kconsumer_read(t->client, POLL_MS, readback_on_message, t);
+	(void)kconsumer_read(t->client, READ_MS, readback_on_message, t);
 	if (t->has_moved)
 		t->moved_ns = readback_now(t);
 }

@@ -7,7 +7,7 @@
  * Sends, drains, reads everything back, settles it, and works it out of the run directory DIR. Prints: records a
  * second acknowledged, records a second read back and settled (the second of silence at the end included),
  * and CPU seconds of sending and of reading back. Fails when a record is lost, doubled or unaccounted for.
- * BATCH in the environment is batch.size; 16384 when it is not there.
+ * BATCH in the environment is batch.size; 16384 when it is not there. JOIN=1 sets join_batches.
  */
 #include "analyse/analyse.h"
 #include "analyse/findings/findings.h"
@@ -88,6 +88,7 @@ static void make_plan(struct plan *p, char **argv)
 	w->value_bytes = number(argv[5]);
 	w->acks = strcmp(argv[6], "all") == 0 ? ACKS_ALL : ACKS_LEADER;
 	w->members = 1;
+	w->join_batches = getenv("JOIN") != NULL;
 	w->late_after_ns = NS_PER_S;
 	params_set(&w->config, "linger.ms", "50", 0);
 	params_set(&w->config, "batch.size", batch ? batch : "16384", 0);

@@ -35,6 +35,8 @@ static const struct client_default defaults[] = {
 	 "a log that does not begin where it should is a finding, not a reason to start elsewhere"},
 	{"enable.partition.eof", "true", CLIENT_READER,
 	 "the reader must know when it is done"},
+	{"fetch.wait.max.ms", "50", CLIENT_READER,
+	 "the end of a partition is reported only after a fetch that finds nothing"},
 	{"check.crcs", "true", CLIENT_READER, "a damaged record must not count as found"},
 	/* A queue of only four answers' length stands still most of the time: a third of the speed. */
 	{"queued.max.messages.kbytes", "16384", CLIENT_READER,
