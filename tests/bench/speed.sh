@@ -40,9 +40,11 @@ producer_test() { # ACKS TOPIC
 	figures=$(perf_test host "$brokers" "$2" "$RECORDS" "$1" "$BATCH") && keep "perf-test-$BATCH" "$1" "${figures% *}"
 }
 
-plain() { keep plain "$1" "$("$BUILD/plain_loop" "$brokers" "$2" "$RECORDS" "$bytes" "$1")"; }
+plain() { keep "${3:-plain}" "$1" "$("$BUILD/plain_loop" "$brokers" "$2" "$RECORDS" "$bytes" "$1")"; }
 
-# Beside Kafka's tools, it is no part of the pairs.
+# Beside Kafka's tools, these are no part of the pairs.
+plain_beside_tools() { plain "$1" "$2" "plain-$BATCH"; }
+joined_beside_tools() { JOIN=1 bulk "$1" "$2" "joined-$BATCH"; }
 bulk_beside_tools() { bulk "$1" "$2" "bulk-$BATCH"; }
 
 bulk() { # ACKS TOPIC [NAME]
@@ -135,7 +137,7 @@ compare() {
 for round in $(seq "$PERF_ROUNDS"); do
 	for acks in $ACKS; do
 		BATCH=$small turn "$acks" producer_test
-		BATCH=$small turn "$acks" bulk_beside_tools
+		for client in joined bulk plain; do BATCH=$small turn "$acks" "${client}_beside_tools"; done
 		turn "$acks" producer_test
 		turn "$acks" bulk_beside_tools consumer_test
 	done
@@ -147,15 +149,17 @@ echo "$RECORDS records of $bytes bytes a turn, $ROUNDS rounds of $PAIRS pairs; $
 echo '| what | kchaos | the other | ratio in a round | aim | |'
 echo '| --- | --- | --- | --- | --- | --- |'
 for acks in $ACKS; do
-	for batch in $small $large; do
-		row "acks=$acks, batch.size $batch: bulk workload, kafka-producer-perf-test" "bulk-$batch.$acks" "perf-test-$batch.$acks" 1
-	done
+	# librdkafka sends a request for each batch, Kafka's client one for each broker. So without join_batches the floor is
+	# the plain loop's, and the aim is that of instrument.sh: at most 1.5 times its time.
+	row "acks=$acks, batch.size $small: bulk workload, plain librdkafka loop" "bulk-$small.$acks" "plain-$small.$acks" 0.67
+	row "acks=$acks, batch.size $small: with join_batches, kafka-producer-perf-test" "joined-$small.$acks" "perf-test-$small.$acks" 1
+	row "acks=$acks, batch.size $large: bulk workload, kafka-producer-perf-test" "bulk-$large.$acks" "perf-test-$large.$acks" 1
 	row "acks=$acks, default batches: bulk workload, kafka-producer-perf-test" "bulk-$large.$acks" "perf-test-$small.$acks" 3
 	row "acks=$acks: bulk workload, plain librdkafka loop" "bulk.$acks" "plain.$acks" 0.95
 	row "acks=$acks: verification, kafka-consumer-perf-test" "settle-$large.$acks" "consumer-test.$acks" 1.5
 done
 for acks in $ACKS; do
-	for what in {bulk,perf-test}-{"$small","$large"} "settle-$large" consumer-test bulk plain; do
+	for what in {bulk,perf-test}-{"$small","$large"} {joined,plain}-"$small" "settle-$large" consumer-test bulk plain; do
 		[ ! -e "$work/$what.$acks" ] || echo "# acks=$acks, $what, turn by turn: $(cut -d' ' -f2 "$work/$what.$acks" | paste -sd' ')"
 	done
 done
