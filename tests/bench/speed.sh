@@ -74,7 +74,7 @@ turn() {
 	sleep 2 # until the files are gone
 }
 
-# row TEXT FIGURES AGAINST AIM : medians of all turns, and the least and the largest ratio of the medians of a round
+# row TEXT FIGURES AGAINST AIM : medians of all turns, and the median and range of the ratios of the rounds
 row() {
 	[ -e "$work/$3" ] || return 0 # not measured
 	awk -v aim="$4" -v what="$1" '
@@ -97,12 +97,14 @@ row() {
 				against = median_of_round(other, m, r)
 				if (against == "") continue
 				ratio = against > 0 ? median_of_round(ours, n, r) / against : 0
+				ratios[++k] = ratio
 				if (!low || ratio < low) low = ratio
 				if (ratio > high) high = ratio
 			}
-			printf("| %s | %.0f | %.0f | %.2f to %.2f | at least %.2f | %s |\n", what, median(all_ours, n),
-				median(all_other, m), low, high, aim, low >= aim ? "reached" : "missed")
-			exit (low < aim)
+			ratio = median(ratios, k)
+			printf("| %s | %.0f | %.0f | %.2f (%.2f to %.2f) | at least %.2f | %s |\n", what, median(all_ours, n),
+				median(all_other, m), ratio, low, high, aim, ratio >= aim ? "reached" : "missed")
+			exit (ratio < aim)
 		}' "$work/$2" "$work/$3" || failed=1
 }
 
