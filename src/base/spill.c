@@ -99,6 +99,7 @@ static void *spill_new_in(const char *folder, size_t bytes)
 void *spill_new(size_t n, size_t size)
 {
 	/* On many systems /tmp is in memory. */
+	/* NOLINTNEXTLINE(concurrency-mt-unsafe): the environment changes only before the first thread */
 	const char *folders[] = {getenv("TMPDIR"), "/var/tmp", "/tmp"};
 	bool is_large = size && n <= SIZE_MAX / size && n * size >= SPILL_FROM_BYTES;
 	void *array = NULL;
