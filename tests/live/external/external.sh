@@ -7,7 +7,7 @@ set -uo pipefail
 # shellcheck source=tests/live/external/processes_lib.sh
 . "$here/processes_lib.sh"
 live nodes_up
-readonly handover="'no leader', 'coordinator gone', 'replica backoff', 'replica returning', 'stale metadata', 'client artefact'"
+readonly handover="'no leader', 'coordinator gone', 'replica backoff', 'behind another partition', 'replica returning', 'stale metadata', 'client artefact'"
 
 live check "faults need the cluster's id" refused "add ${allow:-}" run minority-outage --cluster cluster.yaml
 live check "and not another one" refused "nothing was changed" run minority-outage --cluster cluster.yaml --allow-faults other
