@@ -306,6 +306,9 @@ int running_reason(struct running_scenario *r, int rc, struct err *e)
 
 int running_wait_until(struct running_scenario *r, int64_t at_ns, struct err *e)
 {
+	/* Wake-ups are most of the CPU time of a light load, and a watch may take hours. */
+	int64_t poll_ns = r->plan->external.servers ? TICK_NS / 2 : POLL_NS;
+
 	for (;;) {
 		int64_t now = clock_now(&r->clock);
 
@@ -314,7 +317,7 @@ int running_wait_until(struct running_scenario *r, int64_t at_ns, struct err *e)
 		if (now >= at_ns)
 			return 0;
 		clock_sleep_until(&r->clock,
-				  at_ns - now < POLL_NS ? at_ns : now + POLL_NS);
+				  at_ns - now < poll_ns ? at_ns : now + poll_ns);
 	}
 }
 

@@ -62,6 +62,7 @@ static size_t watch_count_partitions(const struct cluster *c)
 	return brokers;
 }
 
+/* Records of a partition are too far apart to share a batch, so lingering would only cost a wake-up each. */
 static void watch_add_load(const struct cluster *c, struct strbuf *out)
 {
 	size_t brokers = watch_count_brokers(c, NULL),
@@ -81,7 +82,7 @@ static void watch_add_load(const struct cluster *c, struct strbuf *out)
 		"    replication: %zu\n"
 		"    config: {min.insync.replicas: %d, cleanup.policy: delete, retention.ms: 172800000}\n"
 		"workloads:\n"
-		"  writer: {produce: watch, rate: %zu/s, acks: all, idempotent: true}\n"
+		"  writer: {produce: watch, rate: %zu/s, acks: all, idempotent: true, config: {linger.ms: 0}}\n"
 		"  reader: {consume: watch, group: watch}\n",
 		(unsigned)(rng_fresh_seed() & 0xffffff), partitions,
 		brokers < USUAL_REPLICAS ? brokers : USUAL_REPLICAS, min_isr,
