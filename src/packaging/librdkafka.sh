@@ -117,7 +117,7 @@ version_of() {
 	echo "$((16#${hex:0:2})).$((16#${hex:2:2})).$((16#${hex:4:2}))"
 }
 
-# Rules that shorten the build. gcc reads the common header once for each level; other compilers ignore the result.
+# Rules that shorten the build. The common header is compiled once with and once without optimisation.
 tuning() {
 	echo "${unoptimised//$'\n'/}: private CFLAGS += -O0"
 	cat <<-'END'
