@@ -116,6 +116,9 @@ static void evaluation_release(struct evaluation *j)
 /* Until when a phase went as planned: to the end of a wait in vain, or of the last action that worked. NEVER: none has failed. */
 static int64_t phase_as_planned_until(const struct findings *f, int phase)
 {
+	if (!f->n_actions)
+		return NEVER;
+
 	const struct action_finding *first = NULL, *end = f->actions + f->n_actions;
 	int64_t until_ns = f->phases[phase].begin_ns;
 

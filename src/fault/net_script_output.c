@@ -84,8 +84,11 @@ size_t net_count_rules(const char *look, int64_t number, int64_t *out_packets)
 		if (!line_has(line, len, mark))
 			continue;
 		n++;
-		if (*line == '[')
-			*out_packets += strtoll(line + 1, NULL, 10);
+
+		int64_t packets = *line == '[' ? strtoll(line + 1, NULL, 10) : 0;
+
+		if (packets > 0 && packets <= INT64_MAX - *out_packets)
+			*out_packets += packets;
 	}
 	return n;
 }

@@ -168,7 +168,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct view view;
 	struct probe p = {.node = 1,
 			  .side = take_byte(&node.in) % 2 ? SIDE_CONTROLLER : SIDE_BROKER,
-			  .pace = {100 * NS_PER_MS, NS_PER_S, 2 * NS_PER_S},
+			  .pace = {100 * NS_PER_MS, NS_PER_S, 2 * NS_PER_S, 0},
 			  .publish = on_event,
 			  .arg = &view};
 
