@@ -10,7 +10,10 @@ measure() {
 }
 
 measure careful watch "$BOOTSTRAP" -- sh -c 'kubectl rollout restart sts/kafka && kubectl rollout status sts/kafka'
-measure careless watch "$BOOTSTRAP" -- sh -c 'kubectl delete pod kafka-0 kafka-1 && kubectl rollout status sts/kafka'
+# Two pods stay away for the default limit on outages, however fast this machine starts them.
+measure careless watch "$BOOTSTRAP" -- sh -ec 'kubectl scale sts/kafka --replicas 1
+	kubectl wait --for delete --timeout 60s pod/kafka-1 pod/kafka-2; sleep 10
+	kubectl scale sts/kafka --replicas 3; kubectl rollout status sts/kafka'
 
 "$KCHAOS" init -q --template kubernetes
 sed -i "s/kafka:9092/$BOOTSTRAP/" cluster.yaml
