@@ -72,9 +72,8 @@ check "a busy controller is no loss of the quorum" lacks homework 'quorum had no
 check "nor is it out of reach" has homework '^office any broker \| - \| - \| unknown \| unknown \|'
 check "a controller that stops in order leads until it ends" has homework \
 	'^office .* the quorum had no leader from \+62.24 s'
-check "a retry is not a new controller" lacks homework 'follows the new controller'
-check "the cluster is never called available without a cause" \
-	[ "$(cat "$work"/*.outages | grep -c 'available the whole time')" = 0 ]
+check "a retry is not a new controller" has homework 'tried [^ ]+ as the controller'
+check "an outage without a cause says so" grep -q 'the cause was not found; all .* received a response' "$work"/*.outages
 
 screen_has() { grep -Eq -- "$2" <<<"$(tr -s ' \n' ' ' <"$kept/reports/$1/en.short")"; }
 check "a consumer that ended before there was lag did not come back" screen_has consumer-ends 'broken: never came back'

@@ -43,7 +43,7 @@ of() { field run "next($2 for w in r['workloads'] if w['name'] == '$1')"; }
 run run "$work/java.yaml"
 check "the run passes" is "$rc" 0 run
 due="sum(p['due'] for p in w['phases'][:2])"
-check "due are as many records as of librdkafka" test $(($(of java "$due") - $(of library "$due"))) -lt 5
+check "as many records are due as of librdkafka" test "$(of java "$due > 100 and abs($due - $(of library "$due")) < 5")" = True
 check "a producer that does not run demands nothing" test $(($(of library "w['run']['due']") - $(of java "w['run']['due']"))) -gt 60
 check "the partitions of the killed member were unread until its session had ended" \
 	test "$(of reader "4e9 < w['client_losses'][0]['unread_ns'] < 20e9")" = True
