@@ -23,7 +23,7 @@ copy_headers() {
 
 # build NAME CC FLAGS [NAME=VALUE...] TARGET
 build() {
-	make -j"$(nproc)" MODE=debug WERROR=1 PKGS= BUILD="$work/$1" CC="$2" RDKAFKA_CFLAGS= \
+	make -j"$(nproc)" MODE=release WERROR=1 PKGS= BUILD="$work/$1" CC="$2" RDKAFKA_CFLAGS= \
 		CFLAGS="-g0 -isystem $work/include $3" "${@:4}" >"$work/$1.out" 2>&1 && return
 	tail -n 60 "$work/$1.out" | sed 's/^/# /'
 	return 1
@@ -56,7 +56,7 @@ with_gcc() {
 	command -v micromamba >/dev/null || { skip "a current gcc" "it is installed with micromamba, which is not here" && return; }
 	[ -d "$prefix" ] || micromamba create -q -y -p "$prefix" --override-channels -c conda-forge \
 		"gcc_impl_linux-64=$gcc_version" "sysroot_linux-64>=2.34" >/dev/null || exit 3
-	printf '#!/bin/sh\ncase " $* " in *" -c "* | *" --version "*) exec "%s" "$@" ;; esac\nexec cc -no-pie "$@"\n' \
+	printf '#!/bin/sh\ncase " $* " in *" -c "* | *" --version "*) exec "%s" "$@" ;; esac\nexec cc "$@"\n' \
 		"$prefix/bin/x86_64-conda-linux-gnu-gcc" >"$work/gcc-new"
 	chmod +x "$work/gcc-new"
 	check "it compiles with gcc $gcc_version, and with the unsigned char of arm64 Linux" build gcc "$work/gcc-new" -funsigned-char \
