@@ -38,6 +38,19 @@ for template in $templates; do
 	done
 	check "init --template $template: $made of ${#shapes[@]} shapes" test "$made" -ge "$([[ $template =~ homework|single ]] && echo 1 || echo 3)"
 done
+
+# is_shipped TEMPLATE : so the live test of the shipped scenario holds for it
+is_shipped() {
+	local written shipped
+	written=$("$KCHAOS" init "$work/shipped-$1" --template "$1" | sed -n 's/^ *kchaos run //p')
+	shipped=$top/scenarios/${written##*/}
+	diff -B -I '^  compose: ' -I '^# yaml-language-server' "$written" "$shipped" &&
+		cmp "$work/shipped-$1/compose.yaml" "$top/scenarios/$(awk '$1 == "compose:" { print $2 }' "$shipped")"
+}
+for template in minority majority controller load single homework ci; do
+	check "init --template $template writes a shipped scenario and its cluster" is_shipped $template
+done
+
 for template in kubernetes systemd; do
 	"$KCHAOS" init -q "$work/$template" --template $template
 	check "init --template $template writes a cluster for shipped scenarios" \

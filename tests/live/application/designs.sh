@@ -43,7 +43,6 @@ design outbox outbox bill-once "table invoices"
 design dual-write dual-write bill-once "table invoices" api:dual-write
 design no-deduplication outbox bill-each "table invoices" api:sent-again
 design dead-letters send dead-letters "table invoices"
-design gives-up send gives-up "table invoices" billing:skipped-after-error
 design chain send forward "topic invoices"
 design broken-chain send forward-or-drop "topic invoices" billing:unchecked-send
 design own-ids own-ids gives-up "table invoices" billing:skipped-after-error

@@ -75,7 +75,6 @@ plant() {
 		settings kafka3 PROCESS_ROLES=controller LISTENERS=CONTROLLER://:9093
 		echo '      KAFKA_ADVERTISED_LISTENERS: !reset null'
 		;;
-	sound-combined) ;;
 	sound-dedicated) base=dedicated-3c3b ;;
 	# What the shipped files change only to start faster.
 	sound-defaults) everywhere GROUP_INITIAL_REBALANCE_DELAY_MS=3000 OFFSETS_TOPIC_NUM_PARTITIONS=50 ;;
@@ -101,7 +100,7 @@ print(*sorted("+".join(n["roles"]) for n in nodes if n["id"] in ids))
 PY
 }
 
-for cluster in ${CLUSTERS:-$(sed -n 's/^scenarios.planted.sh .*CLUSTERS=//p' "$here/../parts.txt" | sort -u)}; do
+for cluster in ${CLUSTERS:-$(sed -nE 's/^scenarios.(planted|busy).sh .*CLUSTERS=//p' "$here/../parts.txt" | tr , '\n' | sort -u)}; do
 	dir=$work/$cluster-files
 	mkdir "$dir"
 	plant "$cluster" >"$dir/services" || { not_ok "there is a cluster $cluster" && continue; }

@@ -1,14 +1,13 @@
 #!/bin/bash
-# Every template of `kchaos init` passes as it is written, on a real cluster; so do those of other shapes. TEMPLATES, with commas
-# between them, names some: TEMPLATES="load,majority --nodes 4" tests/live/scenarios/templates.sh
+# Templates of `kchaos init` for other shapes pass as they are written. Without options they are the shipped scenarios
+# (tests/replay/init.sh). TEMPLATES names others: TEMPLATES="load,majority --nodes 4"
 # Covers: src/help/template
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
 shapes="minority --nodes 5,majority --nodes 4,controller --controllers dedicated"
-wanted=${TEMPLATES:-minority,majority,controller,load,single,homework,ci,shapes}
-IFS=, read -ra templates <<<"${wanted/shapes/$shapes}"
+IFS=, read -ra templates <<<"${TEMPLATES:-$shapes}"
 for template in "${templates[@]}"; do
 	name=${template// /}
 	read -ra words <<<"$template"
