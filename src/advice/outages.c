@@ -297,7 +297,8 @@ static void advise_on_members(struct advice_search *s, const struct failed_outag
 	    workload_has_new_group_protocol(w))
 		return;
 	losses = client_losses_find(s->f, workload);
-	for (const struct client_loss *l = losses.at; l < losses.at + losses.len; l++)
+	for (const struct client_loss *l = losses.at; l && l < losses.at + losses.len;
+	     l++)
 		if (strcmp(l->how, "killed") == 0 &&
 		    ids_has(&l->partitions, o->w->partition) &&
 		    l->at_ns >= o->w->outage.from_ns - SAME_CHANGE_NS &&
@@ -479,12 +480,14 @@ static void advise_without_remedy(struct advice_search *s, const struct failed_o
 
 	if (r == REASON_UNKNOWN || r == REASON_ANSWERS_LATE)
 		return;
-	name = message_pair(reason_name(r), reason_name_in(r, LANG_RU));
-	if (left_ns < o->ns && r == REASON_REBALANCE)
+	if (left_ns < o->ns && r == REASON_REBALANCE) {
 		advise_in_words(s, MESSAGE(REMEDY_DEAD_MEMBER,
 					   message_text(o->workload->name),
 					   message_duration(o->limit_ns)));
-	else if (left_ns < o->ns)
+		return;
+	}
+	name = message_pair(reason_name(r), reason_name_in(r, LANG_RU));
+	if (left_ns < o->ns)
 		advise_in_words(s,
 				MESSAGE(REMEDY_NO_TIMEOUT, message_duration(o->limit_ns),
 					message_duration(left_ns), name));

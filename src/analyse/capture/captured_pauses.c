@@ -35,7 +35,7 @@ static struct fetch_progress note_progress(const struct capture_note *n)
 static void activities_collect(struct captured_run *run, struct activity *all)
 {
 	for (const struct capture_note *n = run->files.notes;
-	     n < run->files.notes + run->files.n_notes; n++) {
+	     n && n < run->files.notes + run->files.n_notes; n++) {
 		const struct seen_connection *s;
 		struct activity *a;
 		struct spans *to;

@@ -54,8 +54,8 @@ static const struct downtime *downtime_as_long_as_outage(const struct evidence_w
 	const struct findings *f = w->reason_ctx->f;
 	const struct window *o = w->c->window;
 
-	for (const struct downtime *x = all->downtimes; x < all->downtimes + all->len;
-	     x++) {
+	for (const struct downtime *x = all->downtimes;
+	     x && x < all->downtimes + all->len; x++) {
 		const struct node *n = topology_by_id(&f->run->header.topology, x->node);
 
 		if (x->seen_ns == NEVER || !n || !(n->roles & ROLE_BROKER) ||

@@ -114,8 +114,8 @@ static void note_duplicate(const struct findings *f, const struct scheduled_reco
 			   struct reconciliation *to)
 {
 	to->tally.duplicated++;
-	for (const struct action_finding *a = f->actions; a < f->actions + f->n_actions;
-	     a++) {
+	for (const struct action_finding *a = f->actions;
+	     a && a < f->actions + f->n_actions; a++) {
 		if (a->first_effective_ns == NEVER ||
 		    !(a->traits & ACTION_LOSES_RESPONSES) ||
 		    (it->done_ns != NEVER && it->done_ns < a->first_effective_ns) ||
