@@ -139,7 +139,7 @@ static enum reason reason_beside(const struct window *x, enum reason first)
 static const char *outage_in_plain_words(struct writer *w, const struct window *x)
 {
 	int64_t length_ns = outage_length_ns(&x->outage);
-	enum reason first = 10 * x->why.first_ns >= length_ns ? x->why.first
+	enum reason first = x->why.first_ns >= length_ns / 10 ? x->why.first
 							      : x->why.reason;
 	enum reason then = first == x->why.reason ? reason_beside(x, first)
 						  : x->why.reason;
@@ -232,8 +232,8 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 	course_take_longest(c, w->f, s, worst->outage.ns);
 	c->bar_ns = outage_bar_ns(&c->window->outage);
 	c->why = outage_in_plain_words(w, c->window);
-	c->is_uneven = 10 * window_total_ns(w->f, c->window, c->extent) <
-		       9 * (c->extent.to_ns - c->extent.from_ns);
+	c->is_uneven = window_total_ns(w->f, c->window, c->extent) <
+		       (c->extent.to_ns - c->extent.from_ns) / 10 * 9;
 	c->is_partial = c->is_uneven &&
 			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
 	c->length_ns = c->extent.to_ns - c->extent.from_ns;

@@ -311,7 +311,7 @@ static bool story_outage_is_redundant(const struct findings *f,
 	const struct window *w = g->windows[0];
 	int64_t total_ns = window_total_ns(f, w, (struct span){f->begin_ns, f->end_ns});
 
-	return g->is_silence && 10 * total_ns >= 9 * outage_length_ns(&w->outage) &&
+	return g->is_silence && total_ns >= outage_length_ns(&w->outage) / 10 * 9 &&
 	       story_silence_has_outage(f, w);
 }
 

@@ -10,7 +10,7 @@ static bool outage_is_mostly(const struct partition_outage *o,
 {
 	return worse && partition_outages_share_partition(worse, o) &&
 	       (o->state != PARTITION_REFUSING ||
-		10 * (worse->to_ns - worse->from_ns) >= 9 * (o->to_ns - o->from_ns));
+		worse->to_ns - worse->from_ns >= (o->to_ns - o->from_ns) / 10 * 9);
 }
 
 /* The brokers and a client see the same outage at slightly different times. A short report gives it one length,
