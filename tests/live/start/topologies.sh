@@ -6,9 +6,9 @@ set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-# up FILE : sets rc
+# up ARGS... : sets rc
 up() {
-	"$KCHAOS" up --project "$project" "$1" >"$work/up.out" 2>"$work/up.err"
+	"$KCHAOS" up --project "$project" "$@" >"$work/up.out" 2>"$work/up.err"
 	rc=$?
 }
 
@@ -21,9 +21,9 @@ status_has() {
 }
 
 sed '/CONTROLLER1_PORT/d' "$top/compose/dedicated-1c3b.yaml" >"$work/inside.yaml"
-up "$work/inside.yaml"
+up --verbose "$work/inside.yaml"
 check "a controller that publishes no port comes up" is "$rc" 0 up
-check "that it is published is told" grep -q "service 'controller1' .listener CONTROLLER. is published on 127.0.0.1" "$work/up.err"
+check "--verbose says that it is published" grep -q "service 'controller1' .listener CONTROLLER. is published on 127.0.0.1" "$work/up.err"
 check "it is seen to be active, in a static quorum" status_has 'static quorum, active controller node 11'
 "$KCHAOS" status --json "$project" >"$work/status.json"
 python3 -W ignore "$top/tests/replay/schema.py" --answer "$KCHAOS" status "$work/status.json" || failed=1
