@@ -304,8 +304,8 @@ int admin_is_reassigning(struct cluster *c, const char *topic, int32_t partition
 	struct reassignment_view v = {0};
 
 	list_reassignments_request(&body, topic, partition, NODE_TIMEOUT_MS);
-	if (admin_request(c, admin_change_side(c), &list_reassignments_response, &body,
-			  timeout_ns, &v, e) < 0)
+	if (admin_read_active(c, &list_reassignments_response, &body, timeout_ns, &v, e) <
+	    0)
 		return !topic ? err_wrap(e, "cannot list the reassignments")
 			      : err_wrap(
 					e,

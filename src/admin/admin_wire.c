@@ -82,6 +82,56 @@ int admin_request(struct cluster *c, enum side side, const struct response *m,
 	return rc;
 }
 
+/* A former leader may still claim, so the highest epoch counts. NULL: none claims. */
+static struct queried_node *admin_find_active(struct node_query *a)
+{
+	struct strbuf body = STRBUF_INIT;
+	struct queried_node *active = NULL;
+	int32_t epoch = -1;
+	bool *responded;
+
+	describe_quorum_request(&body);
+	responded = node_query_all(a, KAPI_DESCRIBE_QUORUM, &body);
+	for (size_t i = 0; i < a->len; i++) {
+		struct queried_node *n = &a->nodes[i];
+		struct quorum_view v = {0};
+
+		if (!responded[i] ||
+		    node_query_reply(n, &describe_quorum_response, &v) < 0)
+			continue;
+		if (v.error) {
+			(void)snprintf(n->why, sizeof(n->why), "%s", KERR_TEXT(v.error));
+		} else if (v.epoch > epoch) {
+			epoch = v.epoch;
+			active = n;
+		}
+		response_release(&describe_quorum_response, &v);
+	}
+	free(responded);
+	return active;
+}
+
+static enum query_result admin_read_active_once(struct node_query *a,
+						struct queried_node *n, void *arg,
+						struct err *e)
+{
+	/* A broker forwards the request. */
+	struct queried_node *asked = a->side == SIDE_BROKER ? n : admin_find_active(a);
+
+	return asked ? admin_request_once(a, asked, arg, e) : QUERY_TRY_NEXT;
+}
+
+int admin_read_active(struct cluster *c, const struct response *m, struct strbuf *body,
+		      int64_t timeout_ns, void *out, struct err *e)
+{
+	struct admin_exchange x = {m, body, out};
+	int rc = admin_query(c, admin_change_side(c), timeout_ns, admin_read_active_once,
+			     &x, e);
+
+	strbuf_release(body);
+	return rc;
+}
+
 /* ---- a topic's configuration ---- */
 
 /* The value, and where it is set. Caller frees *out; NULL: none. */

@@ -23,6 +23,11 @@ int admin_query(struct cluster *c, enum side side, int64_t timeout_ns,
 int admin_request(struct cluster *c, enum side side, const struct response *m,
 		  struct strbuf *body, int64_t timeout_ns, void *out, struct err *e);
 
+/* The same for a read that only the active controller may answer. The others refuse changes, but answer reads from
+ * their own state, which may be old. */
+int admin_read_active(struct cluster *c, const struct response *m, struct strbuf *body,
+		      int64_t timeout_ns, void *out, struct err *e);
+
 /* The result for an error code in a response; `message` (or NULL): text of the node. */
 enum query_result admin_check_error(struct queried_node *n, int16_t error,
 				    const char *message, struct err *e);

@@ -234,6 +234,7 @@ START_TEST(a_reassignment_is_requested_and_polled)
 	bool moves = false;
 
 	only_active(2);
+	controller(2)->leads = true;
 	controller(2)->moves = true;
 	ck_assert_int_eq(admin_reassign(admin_kit_cluster(kit), "t", 0, &to_four_one,
 					PATIENCE, &why),
