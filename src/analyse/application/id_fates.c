@@ -161,7 +161,7 @@ static enum id_fate lookup_dead_letter(const struct id_lookup *t, uint32_t seq,
 						     : FATE_SET_ASIDE;
 }
 
-/* A backlog of other records holds up the last ids only. */
+/* A backlog of other records holds up the last ids only. Until its response, a later request may overtake one. */
 static enum stage_excuse lookup_excuse(const struct id_lookup *t,
 				       const struct scheduled_record *r, size_t stage)
 {
@@ -171,8 +171,10 @@ static enum stage_excuse lookup_excuse(const struct id_lookup *t,
 		return EXCUSE_RECREATED;
 	if (t->is_compacted[stage])
 		return EXCUSE_COMPACTED;
-	return ev && ev->foreign > 0 && r->sent_ns > t->last_sent_ns[stage] ? EXCUSE_BUSY
-									    : EXCUSE_NONE;
+	if (ev && ev->foreign > 0 &&
+	    ns_max(r->sent_ns, r->done_ns) > t->last_sent_ns[stage])
+		return EXCUSE_BUSY;
+	return EXCUSE_NONE;
 }
 
 /* Of an id that a stage lacks. A reader may begin at the end of its topic, and a relay may die with a reader. */

@@ -6,18 +6,19 @@ static const struct lacking_topic {
 	/* of three ids, sent at 11, 12 and 13 s */
 	uint32_t missing;
 	const char *policy;
-	int64_t offsets, grown, recreated_ms;
+	int64_t offsets, grown, recreated_ms, response_ms;
 	/* NULL: the id is lost */
 	const char *doubt;
 } topics[] = {
-	{1, "compact", 3, 0, 0, "compaction has removed"},
-	{1, "compact", 2, 0, 0, NULL},
-	{1, "delete", 3, 0, 0, NULL},
-	{0, "delete", 2, 0, 11500, "created again"},
-	{1, "delete", 2, 0, 11500, NULL},
-	{2, "delete", 2, 5, 0, "raise `drain_quiet`"},
-	{1, "delete", 2, 5, 0, NULL},
-	{2, "delete", 2, 0, 0, NULL},
+	{1, "compact", 3, 0, 0, 5, "compaction has removed"},
+	{1, "compact", 2, 0, 0, 5, NULL},
+	{1, "delete", 3, 0, 0, 5, NULL},
+	{0, "delete", 2, 0, 11500, 5, "created again"},
+	{1, "delete", 2, 0, 11500, 5, NULL},
+	{2, "delete", 2, 5, 0, 5, "raise `drain_quiet`"},
+	{1, "delete", 2, 5, 0, 900, NULL},
+	{1, "delete", 2, 5, 0, 1100, "raise `drain_quiet`"},
+	{2, "delete", 2, 0, 0, 5, NULL},
 };
 
 static void topic_gets_id(const char *id, int64_t at_ms)
@@ -44,7 +45,7 @@ static size_t users_send_ids(const struct lacking_topic *t)
 	for (uint32_t seq = 0; seq < 3; seq++) {
 		int64_t at_ms = 11000 + 1000 * (int64_t)seq;
 
-		(void)fake_acked(&judged_run, users, 0, at_ms, at_ms + 5);
+		(void)fake_acked(&judged_run, users, 0, at_ms, at_ms + t->response_ms);
 		arrived_pack(row, &(struct arrived){.seq = seq,
 						    .count = seq != t->missing,
 						    .workload = (uint16_t)users});
