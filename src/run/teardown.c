@@ -386,8 +386,10 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 	more = (struct err){0};
 	if (teardown_cluster(r, rc < 0 ? &more : e) < 0)
 		rc = -1;
-	if (more.code == CODE_FAULT_STORED) /* the repair must be the last message */
+	if (more.code == CODE_FAULT_STORED) { /* the repair must be the last message */
+		log_failure(e->code, "run", "%s", e->msg);
 		*e = more;
+	}
 	more = (struct err){0};
 	if (r->record && close_record(r, rc < 0 ? &more : e) < 0)
 		rc = -1;
