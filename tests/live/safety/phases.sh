@@ -1,6 +1,6 @@
 #!/bin/bash
 # Ctrl-C in each phase of a real run, twice as well; SIGKILL with --keep; a run directory on a disk that
-# becomes full: exit codes, nothing left, and never a pass.
+# becomes full: exit codes, nothing left, and no pass without a complete verification.
 # Covers: src/run/signals src/run/teardown src/run/setup src/fault/journal
 set -uo pipefail
 # shellcheck source=tests/live/safety/lib.sh
@@ -12,6 +12,9 @@ is_over() { is "$rc" "$1" "$2" && watchdog_ends && clean; }
 # What is there can be read and is no pass; before a run directory is complete there is nothing to read.
 no_pass() { [ ! -e "$work/$1/run.json" ] || judged "$1"; }
 
+# is_verified NAME : all three partitions were read to their end, so the expectations have all their evidence
+is_verified() { [ "$(grep -sc '"event":"settled".*"complete":true,"read_to_end":true' "$work/$1/events.jsonl")" = 3 ]; }
+
 # interrupted NAME TEXT : Ctrl-C as soon as the run says so
 interrupted() {
 	begin "$1"
@@ -19,7 +22,8 @@ interrupted() {
 	kill -INT "$pid"
 	wait "$pid"
 	rc=$?
-	is_over 130 "$1" && no_pass "$1"
+	is_over 130 "$1" || return 1
+	if is_verified "$1"; then "$KCHAOS" analyse -q "$work/$1" >/dev/null; else no_pass "$1"; fi
 }
 
 i=0
