@@ -55,6 +55,7 @@ struct topic_reader {
 	int64_t began_ns; /* start of the first topic */
 	int64_t reported_ns;
 	struct readback_progress *progress;
+	struct timeline *results;
 	bool is_stopped;
 	bool has_asked; /* for the final ends */
 };
@@ -298,7 +299,7 @@ static bool is_read_to_end(const struct partition_reader *r, int64_t high)
 	       (has_passed_until(r) || (r->end >= r->next && r->end == high));
 }
 
-static bool readback_write_results(struct topic_reader *t)
+static bool readback_add_results(struct topic_reader *t)
 {
 	char held_back[] = "an open transaction holds readers back";
 	bool all = true;
@@ -325,7 +326,7 @@ static bool readback_write_results(struct topic_reader *t)
 		if (readback_is_held_back(t, p))
 			ev.text = held_back;
 		all = all && (ev.complete || ev.up);
-		stream_event(t->s->events, &ev);
+		event_copy(timeline_add(t->results), &ev);
 		if (t->s->on_event)
 			t->s->on_event(t->s->arg, &ev);
 	}
@@ -443,7 +444,7 @@ static int readback_topic(struct topic_reader *t, size_t *ended_before, bool *io
 
 	if (rc == 0) {
 		readback_read_topic(t, *ended_before);
-		if (!readback_write_results(t))
+		if (!readback_add_results(t))
 			*io_complete = false;
 		*ended_before += count_ended(t);
 	}
@@ -463,7 +464,7 @@ static struct topic_plan readback_topic_now(const struct readback_job *s, size_t
 }
 
 static int readback_topics(const struct readback_job *s, struct readback_bitmap *copies,
-			   bool *io_complete, struct err *e)
+			   struct timeline *results, bool *io_complete, struct err *e)
 {
 	struct stream *rows = record_stream(s->record, "settle/found", e);
 	struct readback_progress progress = {0};
@@ -480,7 +481,8 @@ static int readback_topics(const struct readback_job *s, struct readback_bitmap 
 					 .rows = rows,
 					 .began_ns = began,
 					 .copies = copies,
-					 .progress = &progress};
+					 .progress = &progress,
+					 .results = results};
 
 		if (t.now.partitions == 0) /* it was deleted */
 			*io_complete = false;
@@ -518,10 +520,17 @@ int readback_run(const struct readback_job *s, bool *out_complete, struct err *e
 {
 	struct readback_bitmap *copies = readback_bitmap_new(s->plan);
 	bool complete = true;
-	int rc = readback_topics(s, copies, &complete, e);
+	struct timeline results = {0};
+	struct err later = {0};
+	int rc = readback_topics(s, copies, &results, &complete, e);
 
-	if (rc == 0)
-		rc = write_copies(s, copies, e);
+	/* The results say that the rows are complete, so they come last. */
+	if (write_copies(s, copies, rc < 0 ? &later : e) < 0)
+		rc = -1;
+	else
+		for (size_t i = 0; i < results.len; i++)
+			stream_event(s->events, &results.at[i]);
+	timeline_release(&results);
 	readback_bitmap_free(copies);
 	if (rc == 0)
 		*out_complete = complete;

@@ -21,6 +21,9 @@
  * that to the file, while the threads continue. So a slow disk delays a workload only if its rows
  * of one second need more than WRITE_OUT_BYTES, and a file ends with an incomplete line or row only
  * if a write was interrupted.
+ *
+ * Newer streams are written first, and none after the first failure. So an event that calls a ledger
+ * complete does not reach a full disk without the ledger's rows, which would count as lost records.
  */
 enum { WRITE_OUT_BYTES = 1024 * 1024 };
 
@@ -29,9 +32,8 @@ struct stream {
 	struct stream *next; /* const after it was added to the record's list */
 	char *name;          /* path in the run directory */
 	int fd;
-	pthread_mutex_t lock; /* for `fresh` and `failed` */
+	pthread_mutex_t lock; /* for `fresh` */
 	struct strbuf fresh;
-	bool failed; /* no more data is written, because the file would have a gap */
 	pthread_mutex_t io; /* for `going` and `fd`; locked before `lock` */
 	struct strbuf going;
 };
@@ -126,13 +128,9 @@ static void stream_write_out(struct stream *s)
 	s->going = s->fresh;
 	s->fresh = swap;
 	record_mutex_unlock(&s->lock);
-	if (s->going.len > 0 && !file_write_all(s->fd, s->going.buf, s->going.len)) {
+	if (s->going.len > 0 && !record_failed(s->record, &(struct err){0}) &&
+	    !file_write_all(s->fd, s->going.buf, s->going.len))
 		record_set_failure(s->record, s->name, errno);
-		record_mutex_lock(&s->lock);
-		s->failed = true;
-		strbuf_clear(&s->fresh);
-		record_mutex_unlock(&s->lock);
-	}
 	strbuf_clear(&s->going);
 	record_mutex_unlock(&s->io);
 }
@@ -142,8 +140,7 @@ static void stream_add(struct stream *s, const void *bytes, size_t n)
 	bool is_much;
 
 	record_mutex_lock(&s->lock);
-	if (!s->failed)
-		strbuf_add(&s->fresh, bytes, n);
+	strbuf_add(&s->fresh, bytes, n);
 	is_much = s->fresh.len >= WRITE_OUT_BYTES;
 	record_mutex_unlock(&s->lock);
 	if (is_much)

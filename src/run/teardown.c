@@ -46,7 +46,7 @@ static bool teardown_readback_progress(void *arg,
 	return running_may_continue(r);
 }
 
-/* The read-back has written the event to the record. */
+/* The read-back itself writes the event to the record. */
 static void teardown_forward_event(void *arg, const struct event *ev)
 {
 	const struct running_scenario *r = arg;
@@ -310,15 +310,11 @@ static int teardown_own_cluster(struct running_scenario *r, struct err *why)
 static int close_record(struct running_scenario *r, struct err *e)
 {
 	int64_t drift = clock_wall_drift(&r->clock);
-	struct err full = {0};
 	int rc;
 
 	if (r->events && llabs(drift) > DRIFT_NS)
 		running_note(r, FACT(CLOCK_MOVED, DURATION_TEXT(drift)));
-	/* An incomplete record has no event "end", so its verdict cannot be a pass. */
-	if (r->record)
-		record_flush(r->record);
-	if (r->events && !record_failed(r->record, &full))
+	if (r->events)
 		running_milestone(r, "end");
 	rc = record_close(r->record, e);
 	r->record = NULL;

@@ -99,19 +99,19 @@ point "SIGKILL with --keep while nodes are down" kept keep2 "kill kafka3: effect
 point "SIGKILL with --keep while one restarts" kept keep3 "restart kafka1: requested"
 point "SIGKILL with --keep while rules are made" kept keep4 "partition kafka1: requested"
 
-# on_full_disk NAME COMMAND... : its run directory is on a disk of its own, which becomes full
+# on_full_disk NAME COMMAND [TEXT] : its run directory is on a disk of its own, which becomes full when the run says TEXT
 on_full_disk() {
 	local disk=$work/$1
 	mkdir -p "$disk"
 	mount -t tmpfs -o size=8m tmpfs "$disk" || return 1
-	fill_and "$2" "$1/run" "$disk"
+	fill_and "$2" "$1/run" "$disk" "${3:-stop kafka2: requested}"
 	local ok=$?
 	umount -l "$disk"
 	return "$ok"
 }
 fill_and() {
 	begin "$2"
-	reaches "$2" "stop kafka2: requested" || return 1
+	reaches "$2" "$4" || return 1
 	dd if=/dev/zero of="$3/ballast" bs=64k >/dev/null 2>&1
 	if "$1" "$2"; then
 		rm "$3/ballast" # the verdict needs a little room
@@ -134,6 +134,7 @@ is_killed() {
 if [ "$(id -u)" = 0 ] && mount -t tmpfs tmpfs /mnt 2>/dev/null && umount /mnt; then
 	point "the disk of the run directory becomes full" on_full_disk full1 ends_by_itself
 	point "and a SIGKILL while it is full" on_full_disk full2 is_killed
+	point "it becomes full just before the verification" on_full_disk full3 ends_by_itself "waiting for the last responses"
 else
 	skip "the disk of the run directory becomes full" "a disk of its own needs root"
 fi

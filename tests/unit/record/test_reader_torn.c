@@ -517,6 +517,30 @@ START_TEST(nothing_is_written_behind_a_failed_write)
 }
 END_TEST
 
+/* A full disk may still have room for a short line. */
+START_TEST(no_event_is_written_without_the_rows_before_it)
+{
+	struct kit k = kit_new();
+	struct stream *events = kit_stream(&k, "events.jsonl");
+	struct stream *rows = kit_stream(&k, "settle/found");
+	struct event ev = EVENT(GAP, 1);
+	struct err e = {0};
+	struct run run;
+
+	limit_files(512);
+	for (int i = 0; i < 100; i++)
+		stream_readback_record(rows, &(struct readback_record){0});
+	stream_event(events, &ev);
+	record_flush(k.record);
+	limit_files(1 << 20);
+	ck_assert_int_eq(record_close(k.record, &e), -1);
+	kit_open(&k, &run);
+	ck_assert_uint_eq(run.timeline.len, 0);
+	run_close(&run);
+	kit_remove(&k);
+}
+END_TEST
+
 START_TEST(two_million_rows_are_written_and_read)
 {
 	enum { ROWS = 2000000 };
@@ -575,6 +599,7 @@ static Suite *record_torn_suite(void)
 	tcase_set_tags(disk, "dies"); /* limits its process: needs fork */
 	tcase_add_test(disk, a_full_disk_is_remembered_and_names_the_file);
 	tcase_add_test(disk, nothing_is_written_behind_a_failed_write);
+	tcase_add_test(disk, no_event_is_written_without_the_rows_before_it);
 	tcase_set_timeout(disk, 60);
 	tcase_add_test(disk, two_million_rows_are_written_and_read);
 	suite_add_tcase(s, disk);
