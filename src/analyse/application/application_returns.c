@@ -441,19 +441,25 @@ static void application_judge_group(const struct findings *f, struct application
 		g->comeback = c->comeback == COMEBACK_NO ? COMEBACK_NO : COMEBACK_UNKNOWN;
 }
 
-/* To end at an error that no retry can mend, and be started again, is a way to lose nothing. */
-static bool exit_is_restart_after_refusal(const struct findings *f,
-					  const struct exit_finding *x)
+static bool exit_is_during(const struct findings *f, const struct exit_finding *x,
+			   unsigned traits)
 {
-	for (size_t i = 0; x->started_ns != NEVER && i < f->n_actions; i++) {
+	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
 
-		if (a->traits & (ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES) &&
-		    x->at_ns >= a->in_effect.from_ns &&
+		if (a->traits & traits && x->at_ns >= a->in_effect.from_ns &&
 		    x->at_ns - MOMENT_NS <= a->in_effect.to_ns)
 			return true;
 	}
 	return false;
+}
+
+/* To end at an error that no retry can mend, and be started again, is a way to lose nothing. */
+static bool exit_is_restart_after_refusal(const struct findings *f,
+					  const struct exit_finding *x)
+{
+	return x->started_ns != NEVER &&
+	       exit_is_during(f, x, ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES);
 }
 
 /* One exit of a process is named; a second one only if the first is a mere warning and the second is not. */
@@ -486,8 +492,11 @@ static void client_add_exit(const struct findings *f, struct application_client 
 	else if (exit_is_restart_after_refusal(f, x))
 		client_add_problem(c, PROBLEM_CRASH, 0, MESSAGE(APP_CRASH_DURING, m))
 			->is_risk = true;
-	else if (exit_mentions_kafka(x))
-		client_add_problem(c, PROBLEM_CRASH, 0, MESSAGE(APP_CRASH, m));
+	else if (exit_mentions_kafka(x)) /* a client may wrap the database's error */
+		client_add_problem(c, PROBLEM_CRASH, 0,
+				   exit_is_during(f, x, ACTION_FAILS_DATABASE)
+					   ? MESSAGE(APP_CRASH_DURING, m)
+					   : MESSAGE(APP_CRASH, m));
 	else
 		client_add_problem(c, c->seen ? PROBLEM_CRASH : PROBLEM_EXIT, 0,
 				   MESSAGE(APP_CRASH_DURING, m))

@@ -309,6 +309,21 @@ START_TEST(a_crash_is_named_once_and_fails)
 }
 END_TEST
 
+START_TEST(a_crash_while_the_database_fails_is_not_blamed_on_kafka)
+{
+	static char kind[] = "fail-database";
+
+	add_action(kind, &api_id, 50);
+	f.actions[1].in_effect.from_ns = AT(50);
+	f.actions[1].in_effect.to_ns = AT(53);
+	add_pause(50, 140, true);
+	add_exit(52, 1, "KafkaJSNonRetriableError: connect ECONNREFUSED");
+	assert_problems("api: crash");
+	assert_recovered(VERDICT_FAIL);
+	ck_assert(story_has("crash during a fault"));
+}
+END_TEST
+
 START_TEST(an_exit_before_the_faults_is_not_blamed_on_kafka)
 {
 	run.header.replacement.nodes = _i ? 3 : 0;
@@ -684,6 +699,7 @@ static Suite *application_suite(void)
 	tcase_add_test(t, duplicates_that_a_later_stage_removes_are_a_risk);
 	tcase_add_loop_test(t, a_group_that_stops_committing_never_came_back, 0, 2);
 	tcase_add_test(t, a_crash_is_named_once_and_fails);
+	tcase_add_test(t, a_crash_while_the_database_fails_is_not_blamed_on_kafka);
 	tcase_add_loop_test(t, an_exit_before_the_faults_is_not_blamed_on_kafka, 0, 2);
 	tcase_add_test(t, a_producer_that_finishes_early_proves_nothing);
 	tcase_add_loop_test(t, a_member_that_never_reads_passes_only_while_it_stands_by,
