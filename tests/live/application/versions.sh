@@ -24,13 +24,23 @@ check_versions() {
 
 failures() { field "$1" "' '.join(p['kind'] for c in r['application']['clients'] for p in c['problems'] if not p['risk'] and '$2' in c['name'])"; }
 
+# Sarama's hang needs a race inside the client, so its program says whether there was one to find.
+has_escaped() {
+	local log=$work/broken/logs/$1.program.log
+	[ "$1" = sarama-muted-broken ] && [ "$(grep -c 'a call hangs' "$log")" -eq "$(grep -c 'the call returned' "$log")" ]
+}
+
 for variant in ${VARIANTS:-broken fixed}; do
 	record "$variant" check_versions "$variant"
 	if [ "$variant" = broken ]; then wanted=(1 -n); else wanted=(0 -z); fi
 	check "$variant: the verdict" is "$rc" "${wanted[0]}" "$variant"
 	for pair in "${pairs[@]}"; do
 		found=$(failures "$variant" "$pair")
-		check "$pair-$variant: ${found:-no failure}" test "${wanted[1]}" "$found"
+		if has_escaped "$pair-$variant"; then
+			check "$pair-$variant did not hang: ${found:-no failure}" test -z "$found"
+		else
+			check "$pair-$variant: ${found:-no failure}" test "${wanted[1]}" "$found"
+		fi
 	done
 	live check "$variant: nothing is left" nothing_left
 done

@@ -1,5 +1,6 @@
 // reader NAME: for each record of `orders`, an idempotent producer sends two events in one call.
 // Records that failed are sent again, and the order is marked afterwards.
+// It logs "hangs" if a call has not returned after 30 s, and "returned" if it then does.
 package main
 
 import (
@@ -14,10 +15,19 @@ import (
 	"github.com/IBM/sarama"
 )
 
+func sendOnce(producer sarama.SyncProducer, records []*sarama.ProducerMessage) error {
+	alarm := time.AfterFunc(30*time.Second, func() { log.Print("a call hangs") })
+	err := producer.SendMessages(records)
+	if !alarm.Stop() {
+		log.Print("the call returned")
+	}
+	return err
+}
+
 func send(producer sarama.SyncProducer, records ...*sarama.ProducerMessage) {
 	for {
 		var failures sarama.ProducerErrors
-		if !errors.As(producer.SendMessages(records), &failures) {
+		if !errors.As(sendOnce(producer, records), &failures) {
 			return
 		}
 		records = nil
