@@ -1,5 +1,5 @@
 // writer NAME: an idempotent producer that may retry for a minute, and wait five for a leader.
-// A record that Kafka refuses is sent again. A connection error that outlasts the retries ends the program.
+// A record that Kafka refuses for good is sent again. An error that outlasts the retries ends the program.
 package main
 
 import (
@@ -13,13 +13,18 @@ import (
 	"github.com/IBM/sarama"
 )
 
+func wasRetried(err error) bool {
+	var code sarama.KError
+	return !errors.As(err, &code) || code == sarama.ErrNotLeaderForPartition || code == sarama.ErrNotEnoughReplicas
+}
+
 func send(producer sarama.SyncProducer, topic string, unique sarama.StringEncoder) {
 	for {
 		_, _, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Key: unique, Value: unique})
 		if err == nil {
 			return
 		}
-		if !errors.As(err, new(sarama.KError)) {
+		if wasRetried(err) {
 			log.Fatal("retries are used up: ", err)
 		}
 		log.Print("sending again: ", err)
