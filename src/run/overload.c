@@ -60,6 +60,8 @@ int running_await_settling(struct running_scenario *r, struct err *e)
 	int rc = 0;
 
 	running_stage(r, "waiting for the latency of the load to become stable");
+	/* The first snapshot is expensive for new brokers, and would delay the load of the first phase. */
+	snapshots_take(r->snapshots, NO_PHASE);
 	running_measure_contention(r);
 	settling_begin(&s, r->plan, clock_now(&r->clock));
 	while (rc == 0 && state == SETTLING) {

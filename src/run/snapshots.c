@@ -94,7 +94,8 @@ static void snapshots_take_oldest(struct snapshots *s)
 	(void)pthread_mutex_lock(&s->lock);
 	while (s->written != number)
 		(void)pthread_cond_wait(&s->changed, &s->lock);
-	stream_description(s->stream, &d);
+	if (r.phase != NO_PHASE)
+		stream_description(s->stream, &d);
 	s->written++;
 	(void)pthread_cond_broadcast(&s->changed);
 	description_release(&d);

@@ -22,7 +22,7 @@ struct snapshots *snapshots_begin(struct cluster *cluster, struct observer *obse
 				  struct err *e);
 
 /* Requests a snapshot and returns at once. Four can be in progress, and four more can wait. If more are
- * requested, the oldest waiting one is dropped. */
+ * requested, the oldest waiting one is dropped. With NO_PHASE it is not recorded. */
 void snapshots_take(struct snapshots *s, int phase);
 
 /* Completes all requested snapshots. This takes a few seconds at most, and less if the cluster's cancel flag

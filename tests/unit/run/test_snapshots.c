@@ -62,6 +62,7 @@ START_TEST(what_was_asked_for_is_there_in_the_end)
 {
 	int first, last;
 
+	snapshots_take(snapshots, NO_PHASE); /* is not recorded */
 	snapshots_take(snapshots, 7);
 	snapshots_end(snapshots);
 	ck_assert_uint_eq(recorded(&first, &last), 1);
