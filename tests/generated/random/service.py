@@ -139,12 +139,12 @@ class Service:
                 joined.discard(member)
         return max(surely.values(), default=0), max(maybe.values(), default=0)
 
-    def outages_of(self, partition: int) -> list[Outage]:
+    def outages_of(self, partition: int, with_young: bool = False) -> list[Outage]:
         """A record for which the client found no partition is missed in each."""
         rows = [row for row in self.rows if row.partition in (partition, -1)]
         measured = range(self.run.measurement.begin, self.run.measurement.end)
         missed = [row for row in rows if not row.warm and row.due in measured]
-        missed = [row for row in missed if self.fate(row) != "served" and not self.is_young(row)]
+        missed = [row for row in missed if self.fate(row) != "served" and (with_young or not self.is_young(row))]
         missed_at = [row.due for row in missed]
         served_at = sorted(row.done for row in rows if self.fate(row) == "served")
         successes = [row.done for row in rows if row.outcome == ACKED]
@@ -245,6 +245,9 @@ def check_outages(service: Service, windows: list[Json], remarks: Remarks) -> No
         if window:
             left.remove(window)
     for window in left:
+        possible = service.outages_of(window["partition"], with_young=True)
+        if any(all(map(service.is_young, o.missed)) and is_reported_as(service, o, window) for o in possible):
+            continue
         remarks.wrong.append(
             f"outage: {service.name} {window['part']} from {time(window['from_ns'])} to "
             f"{time(window['to_ns'])} is not in the ledger"
