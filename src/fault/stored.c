@@ -140,7 +140,7 @@ static int stored_faults_report(struct cluster *c, struct journal *j,
 		*e = (struct err){0};
 		(void)err_set(
 			e, CODE_FAULT_STORED,
-			"%s is still stored with your data; start your project and run: %s",
+			"%s is still stored with the project's data; start the project and run: %s",
 			left > 1 ? "beside the above, one more fault" : "a fault",
 			repair);
 		free(repair);
