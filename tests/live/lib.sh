@@ -46,7 +46,19 @@ keep_failed() {
 	rmdir "$to" 2>/dev/null || echo "# its runs are in $to"
 }
 
+# A build server may keep nothing but the end of the log, where the runner repeats these lines.
+print_inconclusive() {
+	local file name
+	for file in "$work"/*/results.json; do
+		name=$(basename "${file%/*}")
+		[ "$(field "$name" 'r["verdict"]' 2>/dev/null)" = inconclusive ] || continue
+		echo "# inconclusive: $name: $(field "$name" 'r["sentence"]')" \
+			"$(grep -so 'overloaded: [^"]*' "$work/$name/events.jsonl")"
+	done
+}
+
 end() {
+	[ "$failed" = 0 ] || print_inconclusive
 	live "$KCHAOS" down --force "$project" >/dev/null 2>&1
 	if [ "$failed" = 0 ] && [ -n "${KEEP:-}" ]; then live keep_recorded; fi
 	if [ "$failed" != 0 ] && [ -n "${KEEP_FAILED:-}" ]; then keep_failed; fi

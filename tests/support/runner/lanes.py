@@ -141,6 +141,9 @@ def summarise(outcomes: list[Outcome], seconds: float, remark: str) -> int:
         if outcome.counts["failed"]:
             part = outcome.part
             print("# failed:", f"SEED={os.environ['SEED']}", *part.settings, "tests/run.sh", part.script or "unit")
+            for line in outcome.lines:
+                if line.startswith("# inconclusive:"):
+                    print(line)
     if remark:
         print(f"# {remark}")
     total = sum((outcome.counts for outcome in outcomes), Counter[str]())
