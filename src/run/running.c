@@ -191,6 +191,16 @@ static void running_count_workload(struct running_scenario *r, size_t i, int64_t
 	}
 }
 
+void running_count_workloads(struct running_scenario *r, int64_t now_ns)
+{
+	bool second_over = now_ns - r->counted_ns >= NS_PER_S;
+
+	for (size_t i = 0; r->load && i < r->plan->n_workloads; i++)
+		running_count_workload(r, i, now_ns, second_over);
+	if (second_over)
+		r->counted_ns = now_ns;
+}
+
 static void running_update_status(struct running_scenario *r, int64_t now_ns)
 {
 	struct run_status s = {.plan = r->plan,
@@ -203,13 +213,9 @@ static void running_update_status(struct running_scenario *r, int64_t now_ns)
 			       .stage = r->stage,
 			       .workloads = r->workloads,
 			       .n_workloads = r->load ? r->plan->n_workloads : 0};
-	bool second_over = now_ns - r->counted_ns >= NS_PER_S;
 
 	r->ticked_ns = now_ns;
-	for (size_t i = 0; i < s.n_workloads; i++)
-		running_count_workload(r, i, now_ns, second_over);
-	if (second_over)
-		r->counted_ns = now_ns;
+	running_count_workloads(r, now_ns);
 	if (!r->observer || !r->opts->watch.tick)
 		return;
 	view_release(&r->view);

@@ -112,6 +112,9 @@ void running_set_leftover(struct running_scenario *r, enum code code, const char
 /* To be called before the first request that creates something in Docker. */
 void running_cluster_starting(struct running_scenario *r);
 
+/* Updates r->workloads. running_tick() does so only as often as the display needs it, and misses short waits. */
+void running_count_workloads(struct running_scenario *r, int64_t now_ns);
+
 /* Updates the display, writes to disk and handles queued events. -1 if the run must stop now: a signal, a full
  * disk, a cluster removed by others, Docker not responding. */
 int running_tick(struct running_scenario *r, struct err *e);

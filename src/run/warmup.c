@@ -3,10 +3,14 @@
 #include "base/mem.h"
 #include "model/plan/client_kind.h"
 
-#define CALM_NS             (3 * NS_PER_S) /* settled if nothing was nearly late in this time */
-#define BLOCK_NS            (5 * NS_PER_S) /* shares are computed for blocks of this length */
-#define ACCEPT_FEW_AFTER_NS (15 * NS_PER_S) /* then a few late responses are accepted */
-#define GIVE_UP_AFTER_NS    (45 * NS_PER_S)
+#define CALM_MIN_NS (3 * NS_PER_S)
+#define CALM_MAX_NS (10 * NS_PER_S)
+#define BLOCK_NS    (5 * NS_PER_S) /* shares are computed for blocks of this length */
+
+/* From these times on, responses may be nearly late, a few may be late, and the warm-up ends anyway. */
+#define ACCEPT_SLOW_AFTER_NS (15 * NS_PER_S)
+#define ACCEPT_FEW_AFTER_NS  (30 * NS_PER_S)
+#define GIVE_UP_AFTER_NS     (45 * NS_PER_S)
 
 /* Limits for the share of a block in which a response was overdue. */
 #define ACCEPTED_LATE_SHARE   0.05
@@ -17,6 +21,7 @@ void settling_begin(struct settling *s, const struct plan *plan, int64_t now_ns)
 	*s = (struct settling){.plan = plan,
 			       .begin_ns = now_ns,
 			       .calm_since_ns = now_ns,
+			       .in_time_since_ns = now_ns,
 			       .block_ns = now_ns};
 	s->late = xcalloc(plan->n_workloads + 1, sizeof(*s->late));
 	s->longest_ns = xcalloc(plan->n_workloads + 1, sizeof(*s->longest_ns));
@@ -38,7 +43,10 @@ static void settling_update_workload(struct settling *s, size_t i,
 		s->calm_since_ns = now_ns;
 	if (!workload_has_due_times(p)) /* without a schedule there are no due times */
 		return;
-	s->late[i] += w->waiting_ns > p->late_after_ns;
+	if (w->waiting_ns > p->late_after_ns) {
+		s->late[i]++;
+		s->in_time_since_ns = now_ns;
+	}
 	if (w->waiting_ns > s->longest_ns[i])
 		s->longest_ns[i] = w->waiting_ns;
 }
@@ -70,6 +78,17 @@ static bool settling_is_slow_application(const struct settling *s)
 	       plan_start_phase(s->plan) >= 0;
 }
 
+/* A cluster that took long to catch up has little CPU time to spare, and often falls behind again. So a good state must
+ * last as long as it took to reach. */
+static bool settling_has_lasted(const struct settling *s, int64_t since_ns,
+				int64_t now_ns)
+{
+	int64_t lasted_ns = now_ns - since_ns;
+
+	return lasted_ns >= CALM_MAX_NS ||
+	       (lasted_ns >= CALM_MIN_NS && lasted_ns >= since_ns - s->begin_ns);
+}
+
 enum settling_state settling_update(struct settling *s,
 				    const struct workload_status *workloads,
 				    int64_t now_ns)
@@ -79,7 +98,11 @@ enum settling_state settling_update(struct settling *s,
 	s->looks++;
 	for (size_t i = 0; i < s->plan->n_workloads; i++)
 		settling_update_workload(s, i, &workloads[i], now_ns);
-	if (now_ns - s->calm_since_ns >= CALM_NS)
+	if (settling_has_lasted(s,
+				now_ns - s->begin_ns < ACCEPT_SLOW_AFTER_NS
+					? s->calm_since_ns
+					: s->in_time_since_ns,
+				now_ns))
 		return SETTLED;
 	if (now_ns - s->block_ns < BLOCK_NS)
 		return SETTLING;

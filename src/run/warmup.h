@@ -23,6 +23,8 @@ struct settling {
 	int64_t begin_ns;
 	/* since then, no response took longer than half of late_after */
 	int64_t calm_since_ns;
+	/* since then, no response took longer than late_after */
+	int64_t in_time_since_ns;
 	int64_t block_ns; /* start of the block for which shares are computed */
 	int64_t looks;    /* number of calls of settling_update() in the block */
 	/* for each workload: number of calls at which a response was overdue */

@@ -48,6 +48,22 @@ static int64_t at_first(int64_t now_ms)
 	return now_ms < 20000 ? now_ms : 10;
 }
 
+static int64_t briefly(int64_t now_ms)
+{
+	return now_ms < 2000 ? 2 * LATE_MS : 10;
+}
+
+/* Catches up after 6 s, and falls behind again 4 s later. */
+static int64_t twice(int64_t now_ms)
+{
+	return now_ms < 6000 || (now_ms >= 10000 && now_ms < 12000) ? 2 * LATE_MS : 10;
+}
+
+static int64_t nearly_late(UNUSED int64_t now_ms)
+{
+	return LATE_MS - 1;
+}
+
 /* One answer of fifty is late, so nothing is ever calm for 3 s. */
 static int64_t now_and_then(int64_t now_ms)
 {
@@ -70,8 +86,11 @@ static const struct {
 	int64_t from_ms, to_ms;
 } loads[] = {
 	{never, SETTLED, 3000, 3100},
-	{at_first, SETTLED, 23000, 23100},
-	{now_and_then, SETTLED, 15000, 15100},
+	{briefly, SETTLED, 5000, 5100},
+	{twice, SETTLED, 22000, 22100},
+	{at_first, SETTLED, 30000, 30100},
+	{nearly_late, SETTLED, 15000, 15100},
+	{now_and_then, SETTLED, 30000, 30100},
 	{one_in_four, UNSTABLE, 45000, 45400},
 	{later_and_later, OVERLOADED, 45000, 45400},
 };
