@@ -1,11 +1,12 @@
 #!/bin/bash
 # The long form of what the unit tests do on a cluster in memory: every action there is, with each call
-# of the engine failing or lying in turn; and SIGKILL at KILLS random moments (default 200).
+# of the engine failing or lying in turn; and SIGKILL at KILLS random moments (default 100).
+# CALLS chooses a half of the calls: even or odd.
 # Covers: src/fault/undo src/fault/journal src/fault/heal
 set -uo pipefail
 cd "$(dirname "$0")/../../.." || exit 3
 unit=${BUILD:-build/release}/unit
-export KCHAOS_TORTURE_ALL=1 KCHAOS_KILLS=${KILLS:-200}
+export KCHAOS_TORTURE_CALLS=${CALLS:-even} KCHAOS_KILLS=${KILLS:-100}
 
 for suite in fault/module_torture fault/module_torture_kill; do
 	out=$(CK_RUN_SUITE=$suite "$unit" 2>/dev/null)

@@ -64,10 +64,17 @@ START_TEST(without_healing_something_is_left)
 }
 END_TEST
 
-/* All the points take minutes: `make test-all`. Here each 31st, others in each run. */
+/* All the points take minutes: `make test-soak`, in two halves. Here each 31st, others in each run. */
 static int stride(void)
 {
-	return getenv("KCHAOS_TORTURE_ALL") ? 1 : 31;
+	return getenv("KCHAOS_TORTURE_CALLS") ? 2 : 31;
+}
+
+static int first_point(void)
+{
+	const char *calls = getenv("KCHAOS_TORTURE_CALLS");
+
+	return calls ? strcmp(calls, "odd") == 0 : (int)getpid() % stride();
 }
 
 typedef void spoil_fn(int i);
@@ -104,7 +111,7 @@ static const struct {
 /* A run that has no i-th call was the last. */
 START_TEST(whatever_call_goes_wrong_nothing_is_left)
 {
-	int i = (int)getpid() % stride(), points = 0;
+	int i = first_point(), points = 0;
 	bool was_reached = true;
 
 	torture_end(&t);
