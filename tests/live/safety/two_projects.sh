@@ -19,7 +19,7 @@ nodes() { docker ps -q --filter "label=io.kchaos.project=$1" --filter label=io.k
 # engine_saw NAME WORD : how many such events of its nodes the run's engine stream has
 engine_saw() { grep -c "\"what\": *\"$2\"" "$work/$1/engine.jsonl"; }
 
-begin "$project" frozen "$top/tests/live/verdicts/pause-all.yaml"
+begin "$project" frozen "$here/pause-all.yaml"
 first=$!
 begin "$other" calm "$here/undisturbed.yaml"
 second=$!

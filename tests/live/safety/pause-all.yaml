@@ -1,5 +1,5 @@
 name: pause-all
-about: Every node is frozen for 5 s; what is reported must be what the engine did.
+about: Every node is frozen for 5 s.
 cluster:
   compose: ../../../compose/combined-3.yaml
 topics:

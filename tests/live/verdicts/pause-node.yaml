@@ -1,0 +1,22 @@
+name: pause-node
+about: The only node is frozen for 5 s; what is reported must be what the engine did.
+cluster:
+  compose: ../../../compose/combined-1.yaml
+topics:
+  truth: {partitions: 1, replication: 1}
+workloads:
+  leader-only: {produce: truth, rate: 100/s, acks: 1}
+phases:
+  - name: steady
+    for: 4s
+  - name: frozen
+    do:
+      - pause: all
+    for: 5s
+  - name: thawed
+    do:
+      - unpause: paused
+    for: 6s
+expect:
+  - outage: {operation: produce, at_least: 4500ms}
+  - lost: 0
