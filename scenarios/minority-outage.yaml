@@ -19,8 +19,9 @@ topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  checkout:  {produce: payments, rate: 50/s, acks: all, value: payment}
-  fire-hose: {produce: payments, rate: 50/s, acks: 1, value: {size: 1KiB}}
+  # Two records a second for each partition: light enough for two cores. For limits below 2s, raise the rates.
+  checkout:  {produce: payments, rate: 12/s, acks: all, value: payment}
+  fire-hose: {produce: payments, rate: 12/s, acks: 1, value: {size: 1KiB}}
   ledger:    {consume: payments, group: ledger, members: 2}
   # Each second a new member joins a group and commits an offset.
   desk:      {ask: group, topic: payments, every: 1s, timeout: 5s, late_after: 1500ms}
@@ -68,10 +69,10 @@ expect:                                  # about the whole run
   - exited: 0                            # no node or service ended by itself
   - lost: {workload: checkout, at_most: 0}
   # Without idempotence a repeat after a lost connection may be written twice, or behind a later one.
-  - duplicated: {workload: checkout, at_most: 50}
-  - reordered: {workload: checkout, at_most: 50}
+  - duplicated: {workload: checkout, at_most: 12}
+  - reordered: {workload: checkout, at_most: 12}
   # With acks 1, what the old leader had not yet passed on may go.
-  - lost: {workload: fire-hose, at_most: 50}
+  - lost: {workload: fire-hose, at_most: 12}
   - unaccounted: 0
 
 questions:                               # what the write-up answers (kchaos report RUN --format md)

@@ -15,8 +15,8 @@ check "no record that all replicas had acknowledged is lost" \
 	test "$(field minority '[s["lost"] for s in r["settlement"] if s["workload"] == "checkout"]')" = "[0]"
 check "every record is accounted for" \
 	test "$(field minority 'sum(s["unaccounted"] + s["unverified"] for s in r["settlement"])')" = 0
-check "records were produced, found again and settled" \
-	test "$(field minority 'r["settled"] and all(s["acked_found"] > 1000 for s in r["settlement"])')" = True
+check "the records of more than 20 s were produced, found again and settled" \
+	test "$(field minority 'r["settled"] and all(s["acked_found"] > 20 * 12 for s in r["settlement"])')" = True
 check "the stop is proven and its node left the ISR" \
 	test "$(field minority 'r["actions"][0]["effective_ns"] > r["actions"][0]["requested_ns"] and min(s["min_isr"] for s in r["topics"][0]["isr"]) == 2')" = True
 

@@ -223,7 +223,7 @@ START_TEST(a_scenario_is_explained_in_its_order)
 	ck_assert_ptr_nonnull(strstr(text, "broker-and-voter: one broker and one voter"));
 	ck_assert_ptr_nonnull(strstr(text, "1. \"steady\", for 8.00 s:"));
 	ck_assert_ptr_nonnull(
-		strstr(text, "writes 50 records a second to payments, acks=all"));
+		strstr(text, "writes 12 records a second to payments, acks=all"));
 	plan_release(&plan);
 }
 END_TEST
