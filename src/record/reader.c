@@ -9,6 +9,7 @@
 #include "record/header_json.h"
 #include "record/ledger_file.h"
 #include "record/mapped.h"
+#include "record/readback_rows.h"
 #include "record/upgrade.h"
 
 #include <dirent.h>
@@ -406,6 +407,41 @@ static int run_read_lines(struct run *run, const char *name, const struct mapped
 	return at < m->len;
 }
 
+/* The time of the last complete line; 0: there is none. */
+static int64_t stream_last_event_ns(const struct mapped *m)
+{
+	const char *line, *last = NULL;
+	size_t at = 0, n, last_n = 0;
+	struct err ignored = {0}; /* each line was read before */
+	struct event ev;
+	int64_t at_ns;
+
+	while (mapped_line(m, &at, &line, &n)) {
+		last = line;
+		last_n = n;
+	}
+	if (!last || event_from_json(&ev, last, last_n, &ignored) != EVENT_LINE_OK)
+		return 0;
+	at_ns = ev.at_ns;
+	event_release(&ev);
+	return at_ns;
+}
+
+/* The observer records only changes. If its file is cut off, the last state would seem to last until the end. */
+static void run_add_final_gap(struct run *run, const struct mapped *observed)
+{
+	int64_t from_ns = stream_last_event_ns(observed);
+	struct event gap = EVENT(GAP, from_ns);
+
+	for (size_t i = 0; i < run->timeline.len; i++)
+		if (run->timeline.at[i].at_ns > gap.at_ns)
+			gap.at_ns = run->timeline.at[i].at_ns;
+	gap.late_ns = gap.at_ns - from_ns;
+	gap.order = run->timeline.len + run->samples.len;
+	if (gap.late_ns > 0)
+		*timeline_add(&run->timeline) = gap;
+}
+
 static int run_read_events(struct run *run, struct err *e)
 {
 	struct event_samples *s = &run->samples;
@@ -422,6 +458,8 @@ static int run_read_events(struct run *run, struct err *e)
 		if (rc < 0)
 			return -1;
 		run->torn_lines += (size_t)rc;
+		if (rc && run->ended && strcmp(event_streams[i], "observer.jsonl") == 0)
+			run_add_final_gap(run, &s->files[i]);
 	}
 	event_samples_sort(s);
 	timeline_sort(&run->timeline);
@@ -448,7 +486,10 @@ static int run_read_files(struct run *run, struct err *e)
 		return -1;
 	topology_upgrade(&run->header.topology);
 	run_find_settings(run);
-	return ledgers_open(run, e);
+	if (ledgers_open(run, e) < 0)
+		return -1;
+	run_check_readback_rows(run);
+	return 0;
 }
 
 int run_open(struct run *run, const char *dir, struct err *e)

@@ -17,7 +17,8 @@ check "it passes" [ $? = 0 ]
 check "all records are counted" [ "$(count acked_found)" = $((before + added)) ]
 check "it takes $long KiB, against $short KiB" [ "$long" -lt $((short * 3 / 2)) ]
 
-# The last seven records were neither received nor read back.
+# The last seven records were neither received nor read back: the log has those of others instead.
+sed -i '0,/"foreign":0/s//"foreign":7/' "$run/events.jsonl"
 truncate -s -$((7 * 18)) "$run/settle/found"
 truncate -s -$((7 * 24)) "$run/load/reader-0.consumed"
 long=$(analyse)
