@@ -37,9 +37,9 @@ x-environment: &environment
   KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"
   # Consumers of a run come one by one; waiting for more would only delay its start.
   KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: 0
-  # Small, quick to start, with short pauses. For sustained throughput leave out Xmn and TieredStopAtLevel.
+  # Small, with short pauses, and compiled early. For sustained throughput leave out Xmn and TieredStopAtLevel.
   KAFKA_HEAP_OPTS: -Xms256m -Xmx256m -Xmn20m
-  KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+  KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.1
   # With Kafka's 128 MiB the heap is always nearly full, and each garbage collection looks like an outage.
   KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 8388608
   # Changes of leaders in the container's log. Kafka 3 would silence the controller if it were named here.
