@@ -113,4 +113,10 @@ check "a change makes the rows due that cover it" test "$(due)" = b.sh
 check "and a long target begins anew" runs ab some
 rm a.works
 check "a failure takes back a pass" eval 'runs a some --again --only "a\.sh" && test "$(due)" = a.sh'
+mkdir compose && echo 1 >compose/used.yaml && echo 'cluster: {compose: ../compose/used.yaml}' >src/a.yaml
+echo '# Covers: src/a.yaml' >>tests/live/some/a.sh
+touch a.works
+check "a change of another cluster leaves a pass" eval 'runs a due && echo 1 >compose/other.yaml && test -z "$(due)"'
+echo 2 >compose/used.yaml
+check "a row covers the cluster of its scenario" test "$(due)" = a.sh
 exit $bad

@@ -17,6 +17,13 @@ class Mistake(Exception):
     """In the command line or the table."""
 
 
+def clusters_of(path: Path) -> list[str]:
+    """The shipped Compose files that a scenario names; none for any other path."""
+    if path.suffix != ".yaml" or not path.is_file():
+        return []
+    return re.findall(r"\.\./(compose/[\w-]+\.yaml)", path.read_text())
+
+
 @dataclass(frozen=True)
 class Part:
     """One run of a script. Without a script it is the program of the unit tests."""
@@ -45,9 +52,10 @@ class Part:
         return {name: value for name, _, value in (setting.partition("=") for setting in self.settings)}
 
     def covered(self) -> list[str]:
-        """The beginnings of the paths whose change it tests: its script, and those of its line `# Covers:`."""
+        """The beginnings of the paths whose change it tests: its script, those of its line `# Covers:`, and their clusters."""
         lines = re.findall(r"^# Covers: (.*)", Path(self.script).read_text(), re.MULTILINE)
-        return [self.script, *Template(" ".join(lines)).safe_substitute(self.environment).split()]
+        paths = Template(" ".join(lines)).safe_substitute(self.environment).split()
+        return [self.script, *paths, *(cluster for path in paths for cluster in clusters_of(Path(path)))]
 
 
 UNIT = Part("", "test")
