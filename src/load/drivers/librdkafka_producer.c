@@ -14,7 +14,7 @@
  *   killed    records that were not sent or not acknowledged have the outcome unknown, and do not
  *             count as load
  *   stopped   the client first waits for its acknowledgements, at most for CLIENT_STOP_NS
- *   paused    it sends nothing, and acknowledgements still arrive
+ *   paused    it sends nothing, and acknowledgements still arrive; a transaction stays open
  */
 #include "base/mem.h"
 #include "load/drivers/sender.h"
@@ -26,6 +26,8 @@ enum {
 	FAST_WAIT_MS = 2,
 	LAZY_WAIT_MS = 5,
 };
+
+static const int64_t ENTER_TRANSACTION_NS = 2 * NS_PER_S;
 
 struct producer {
 	struct sender sender;
@@ -46,6 +48,12 @@ static int64_t producer_now(const struct producer *p)
 static int64_t producer_end_ns(const struct producer *p)
 {
 	return control_end_ns(p->sender.control);
+}
+
+/* False: the load has ended during the warm-up. */
+static bool producer_has_begun(const struct producer *p)
+{
+	return p->due.own.start_ns != NEVER;
 }
 
 /* ---- sending ---- */
@@ -136,6 +144,19 @@ static void producer_end_client(struct producer *p, struct client_effect *effect
 	sender_stop_client(&p->sender);
 }
 
+/* A pause between two transactions blocks no reader and times nothing out. So that chance does not
+ * decide what is tested, the producer first sends the next record. */
+static void producer_enter_transaction(struct producer *p)
+{
+	int64_t until = producer_now(p) + ENTER_TRANSACTION_NS;
+
+	while (!transaction_holds_records(&p->sender.transaction) &&
+	       producer_now(p) < until && !control_must_give_up(p->sender.control)) {
+		sender_poll(&p->sender, producer_wait_ms(p));
+		send_due(p);
+	}
+}
+
 /* Drops the records that are due while the application does not run. */
 static void producer_drop_due(struct producer *p, int64_t until_ns)
 {
@@ -158,6 +179,10 @@ static int producer_change(struct client *c, struct client_effect *effect, struc
 		p->not_due = 0;
 	} else if (effect->state != CLIENT_PAUSED) {
 		producer_end_client(p, effect);
+	} else if (p->sender.is_transactional && client_state_of(c) == CLIENT_RUNNING &&
+		   producer_has_begun(p)) {
+		producer_enter_transaction(p);
+		effect->at_ns = producer_now(p);
 	}
 	return 0;
 }
@@ -183,12 +208,6 @@ static void producer_warm_up(struct client *c)
 
 	sender_warm_up(&p->sender);
 	p->due.own.start_ns = atomic_load(&c->control->begin_ns);
-}
-
-/* False: the load has ended during the warm-up. */
-static bool producer_has_begun(const struct producer *p)
-{
-	return p->due.own.start_ns != NEVER;
 }
 
 static bool producer_poll(struct client *c)

@@ -84,6 +84,11 @@ void transaction_note_response(struct transaction *t, int error)
 		t->error = error;
 }
 
+bool transaction_holds_records(const struct transaction *t)
+{
+	return t->state == TRANSACTION_OPEN && t->next != t->first;
+}
+
 /* Will no more records be added to the transaction? */
 static bool transaction_is_last(const struct transaction *t)
 {

@@ -73,6 +73,9 @@ bool transaction_accept(struct transaction *t, struct kproducer *client, uint32_
 void transaction_note_sent(struct transaction *t, uint32_t seq);
 void transaction_note_response(struct transaction *t, int error);
 
+/* Is a transaction with records open, whose end has not been asked for? */
+bool transaction_holds_records(const struct transaction *t);
+
 /* The time at which a record that is sent now would have been sent without transactions. */
 int64_t transaction_sent_ns(const struct transaction *t, int64_t due_ns);
 

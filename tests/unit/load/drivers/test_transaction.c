@@ -262,6 +262,44 @@ START_TEST(a_paused_client_commits_only_after_it_is_resumed)
 }
 END_TEST
 
+/* Returns when the change took effect. */
+static int64_t change_writer(enum client_state want)
+{
+	const struct client_change change = {.workload = "w", .want = want};
+	struct strbuf text = STRBUF_INIT;
+	struct err e = {0};
+	int64_t at_ns = NEVER;
+
+	ck_assert_msg(load_change_clients(bench.load, &change, &text, &at_ns, &e) == 0,
+		      "%s", e.msg);
+	strbuf_release(&text);
+	return at_ns;
+}
+
+/* This producer is between two transactions nearly all the time. */
+START_TEST(a_pause_begins_inside_a_transaction)
+{
+	struct bench_rows t;
+	int64_t paused_ns, resumed_ns;
+	int spanning = 0;
+
+	writer->rate_mps = 5000;
+	writer->commit_every_ns = 0;
+	writer->commit_records = 1;
+	bench_start(&bench);
+	bench_begin(&bench);
+	bench_await(&bench, "w", (struct bench_counts){.acked = 2});
+	paused_ns = change_writer(CLIENT_PAUSED);
+	resumed_ns = change_writer(CLIENT_RUNNING);
+	ck_assert_int_eq(bench_end(&bench, 10000), 0);
+	t = bench_asked(&bench, "w", 0);
+	for (size_t i = 0; i < t.len; i++)
+		spanning += t.at[i].due_ns <= paused_ns && t.at[i].sent_ns >= resumed_ns;
+	ck_assert_int_eq(spanning, 1);
+	free(t.at);
+}
+END_TEST
+
 START_TEST(a_crashed_client_leaves_no_record_without_a_row_and_the_next_goes_on)
 {
 	struct alone a;
@@ -529,6 +567,7 @@ static Suite *load_transactions_suite(void)
 		after_a_failed_record_the_transaction_is_aborted_and_the_next_one_works);
 	tcase_add_test(tc, a_fenced_producer_is_replaced_and_said_to_be);
 	tcase_add_test(tc, a_paused_client_commits_only_after_it_is_resumed);
+	tcase_add_test(tc, a_pause_begins_inside_a_transaction);
 	tcase_add_test(
 		tc, a_crashed_client_leaves_no_record_without_a_row_and_the_next_goes_on);
 	tcase_add_test(tc, a_commit_that_nobody_waits_for_any_more_is_in_doubt);
