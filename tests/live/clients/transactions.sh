@@ -73,5 +73,7 @@ run coordinator "$here/transactions-coordinator.yaml"
 check "a run without a coordinator of the transactions passes" is "$rc" 0 coordinator
 longest='max(r["workloads"][0]["windows"], key=lambda w: w["to_ns"] - w["from_ns"])'
 echo "# $(field coordinator "[(x['name'], x['ns']) for x in ${longest}['reasons']]")"
-check "its commits waited for the coordinator" test "$(field coordinator "${longest}['reason']")" = "coordinator gone"
+# The client's reconnect backoff then lasts up to 10 s by chance, so its part may be the longer one.
+check "its commits waited for the coordinator" test "$(field coordinator \
+	"max((x['ns'], x['name']) for x in ${longest}['reasons'] if x['name'] != 'client artefact')[1]")" = "coordinator gone"
 live check "nothing is left" nothing_left
