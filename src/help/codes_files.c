@@ -274,7 +274,7 @@ const struct code_advice advice_files[] = {
 	 "This version of kchaos does not support the format of the run directory.",
 	 "Use the version that the message names, or a newer one."},
 	{CODE_RUN_DAMAGED,
-	 "A line or row has an invalid format: the file was changed or copied incompletely, or is another file. kchaos can read runs that were interrupted.",
+	 "A line or row has an invalid format, or a file is cut off or missing: it was changed or copied incompletely, or is another file. kchaos can read runs that were interrupted.",
 	 "Copy the directory again, or repeat the run; the message names the file and the line."},
 	{CODE_RUN_HAS_NOT,
 	 "The run ended before this phase, was recorded by an earlier version, or does not have this phase.",

@@ -8,6 +8,7 @@
 #include "record/event_json.h"
 #include "record/header_json.h"
 #include "record/ledger_file.h"
+#include "record/lengths.h"
 #include "record/mapped.h"
 #include "record/readback_rows.h"
 #include "record/upgrade.h"
@@ -349,6 +350,7 @@ static bool line_is_blank(const char *line, size_t n)
 static int run_add_event_line(struct run *run, const char *line, size_t n, struct err *e)
 {
 	struct event ev;
+	bool is_end;
 
 	if (line_is_blank(line, n))
 		return 0;
@@ -357,12 +359,13 @@ static int run_add_event_line(struct run *run, const char *line, size_t n, struc
 	case EVENT_LINE_NEW: run->new_lines++; return 0;
 	case EVENT_LINE_OK: break;
 	}
-	if (check_indices(&ev, &run->header.plan, e) < 0) {
+	is_end = ev.kind == EVENT_RUN && ev.text && strcmp(ev.text, "end") == 0;
+	if (check_indices(&ev, &run->header.plan, e) < 0 ||
+	    (is_end && lengths_check(run->dir, line, n, e) < 0)) {
 		event_release(&ev);
 		return -1;
 	}
-	if (ev.kind == EVENT_RUN && ev.text && strcmp(ev.text, "end") == 0)
-		run->ended = true;
+	run->ended |= is_end;
 	ev.order = run->timeline.len + run->samples.len;
 	if (event_samples_add(&run->samples, &ev, line, n))
 		event_release(&ev);

@@ -3,7 +3,8 @@
  *
  * A run that was killed is readable: an incomplete last line or row is skipped and counted, and a
  * missing stream counts as empty. Errors, all with kind ERR_USAGE: a newer format, an invalid
- * header, an invalid complete line (the text has file and line number).
+ * header, an invalid complete line (the text has file and line number), a file of a complete run
+ * that is shorter than it was written.
  * Owner: the caller of run_open(). The data is const afterwards.
  */
 #ifndef RECORD_READER_H

@@ -8,6 +8,7 @@
 #include "record/description_json.h"
 #include "record/header_json.h"
 #include "record/ledger_file.h"
+#include "record/lengths.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -32,9 +33,10 @@ struct stream {
 	struct stream *next; /* const after it was added to the record's list */
 	char *name;          /* path in the run directory */
 	int fd;
-	pthread_mutex_t lock; /* for `fresh` */
+	pthread_mutex_t lock; /* for `fresh` and the two counts */
 	struct strbuf fresh;
-	pthread_mutex_t io; /* for `going` and `fd`; locked before `lock` */
+	size_t bytes, entries; /* added so far; an entry is a line or a row */
+	pthread_mutex_t io;    /* for `going` and `fd`; locked before `lock` */
 	struct strbuf going;
 };
 
@@ -141,21 +143,28 @@ static void stream_add(struct stream *s, const void *bytes, size_t n)
 
 	record_mutex_lock(&s->lock);
 	strbuf_add(&s->fresh, bytes, n);
+	s->bytes += n;
+	s->entries++;
 	is_much = s->fresh.len >= WRITE_OUT_BYTES;
 	record_mutex_unlock(&s->lock);
 	if (is_much)
 		stream_write_out(s);
 }
 
-void record_flush(struct record *r)
+/* The list can be walked without the lock: streams are added only before this one. */
+static struct stream *record_newest_stream(struct record *r)
 {
 	struct stream *s;
 
-	record_mutex_lock(
-		&r->lock); /* not during writing, because streams may be added */
+	record_mutex_lock(&r->lock);
 	s = r->streams;
 	record_mutex_unlock(&r->lock);
-	for (; s; s = s->next)
+	return s;
+}
+
+void record_flush(struct record *r)
+{
+	for (struct stream *s = record_newest_stream(r); s; s = s->next)
 		stream_write_out(s);
 }
 
@@ -285,6 +294,23 @@ static void stream_add_line(struct stream *s, char *json)
 void stream_event(struct stream *s, const struct event *ev)
 {
 	stream_add_line(s, event_to_json(ev));
+}
+
+void stream_last_event(struct stream *events, const struct event *ev)
+{
+	struct lengths lengths = {0};
+	char *line = event_to_json(ev);
+
+	for (struct stream *s = record_newest_stream(events->record); s; s = s->next) {
+		record_mutex_lock(&s->lock);
+		if (s != events)
+			lengths_add(&lengths, s->name, s->bytes, s->entries);
+		record_mutex_unlock(&s->lock);
+	}
+	record_flush(events->record);
+	stream_add_line(events, lengths_extend_line(&lengths, line));
+	lengths_release(&lengths);
+	free(line);
 }
 
 void stream_description(struct stream *s, const struct description *d)

@@ -46,7 +46,7 @@ static bool teardown_readback_progress(void *arg,
 	return running_may_continue(r);
 }
 
-/* The read-back itself writes the event to the record. */
+/* For events that are written to the record elsewhere. */
 static void teardown_forward_event(void *arg, const struct event *ev)
 {
 	const struct running_scenario *r = arg;
@@ -307,6 +307,16 @@ static int teardown_own_cluster(struct running_scenario *r, struct err *why)
 	return reverted;
 }
 
+static void teardown_record_end(struct running_scenario *r)
+{
+	struct event ev = EVENT(RUN, clock_now(&r->clock));
+
+	ev.text = xstrdup("end");
+	stream_last_event(r->events, &ev);
+	teardown_forward_event(r, &ev);
+	event_release(&ev);
+}
+
 static int close_record(struct running_scenario *r, struct err *e)
 {
 	int64_t drift = clock_wall_drift(&r->clock);
@@ -315,7 +325,7 @@ static int close_record(struct running_scenario *r, struct err *e)
 	if (r->events && llabs(drift) > DRIFT_NS)
 		running_note(r, FACT(CLOCK_MOVED, DURATION_TEXT(drift)));
 	if (r->events)
-		running_milestone(r, "end");
+		teardown_record_end(r);
 	rc = record_close(r->record, e);
 	r->record = NULL;
 	log_set_file(NULL, NULL);

@@ -1,0 +1,159 @@
+#include "base/file.h"
+#include "base/mem.h"
+#include "record_kit.h"
+#include "unit.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#define GAP_LINE "{\"t\":1,\"event\":\"gap\",\"late_ns\":0}"
+
+/* Two lines or rows in each file. */
+static struct kit complete_run(void)
+{
+	struct kit k = kit_new();
+	struct stream *events = kit_stream(&k, "events.jsonl");
+	struct stream *observer = kit_stream(&k, "observer.jsonl");
+	struct stream *rows = kit_stream(&k, "load/checkout-0.produced");
+	struct stream *log = kit_stream(&k, "logs/kafka1.log");
+	struct event gap = EVENT(GAP, 1), end = EVENT(RUN, 2);
+
+	for (uint32_t i = 0; i < 2; i++) {
+		stream_event(observer, &gap);
+		stream_produced(rows, &(struct produced){.seq = i, .offset = -1});
+		stream_log_line(log, 1, false, "started");
+	}
+	end.text = xstrdup("end");
+	stream_last_event(events, &end);
+	event_release(&end);
+	kit_close(&k);
+	return k;
+}
+
+enum { REMOVED = -1 };
+
+static void cut(const struct kit *k, const char *file, off_t keep)
+{
+	char *path = path_join(k->dir, file);
+
+	ck_assert_int_eq(keep == REMOVED ? unlink(path) : truncate(path, keep), 0);
+	free(path);
+}
+
+static void replace(const struct kit *k, const char *file, const char *text)
+{
+	char *path = path_join(k->dir, file);
+
+	ck_assert_int_eq(file_write_atomic(path, text, strlen(text), &(struct err){0}),
+			 0);
+	free(path);
+}
+
+static void assert_opens(struct kit *k)
+{
+	struct run run;
+
+	kit_open(k, &run);
+	ck_assert(run.ended);
+	ck_assert_uint_eq(run.new_lines, 0);
+	run_close(&run);
+	kit_remove(k);
+}
+
+static void assert_refused(struct kit *k, const char *message)
+{
+	struct err e = {0};
+	struct run run;
+
+	ck_assert_int_eq(run_open(&run, k->dir, &e), -1);
+	ck_assert_int_eq(e.code, CODE_RUN_DAMAGED);
+	ck_assert_msg(strstr(e.msg, message) != NULL, "%s", e.msg);
+	kit_remove(k);
+}
+
+static const struct {
+	const char *file;
+	off_t keep;
+	const char *message;
+} cuts[] = {
+	{"observer.jsonl", sizeof(GAP_LINE),
+	 "observer.jsonl is cut off: it has 1 of the 2 lines"},
+	{"observer.jsonl", 2 * sizeof(GAP_LINE) - 2,
+	 "observer.jsonl is cut off: it has 1 of the 2 lines"},
+	{"observer.jsonl", REMOVED, "observer.jsonl is missing"},
+	{"load/checkout-0.produced", 16 + PRODUCED_BYTES,
+	 "load/checkout-0.produced is cut off: it has 60 of the 104 bytes"},
+	{"load/checkout-0.produced", REMOVED, "load/checkout-0.produced is missing"},
+};
+
+START_TEST(a_complete_run_with_a_shorter_file_is_refused)
+{
+	struct kit k = complete_run();
+
+	cut(&k, cuts[_i].file, cuts[_i].keep);
+	assert_refused(&k, cuts[_i].message);
+}
+END_TEST
+
+START_TEST(logs_may_be_removed)
+{
+	struct kit k = complete_run();
+
+	cut(&k, "logs/kafka1.log", REMOVED);
+	assert_opens(&k);
+}
+END_TEST
+
+START_TEST(text_may_be_saved_again)
+{
+	struct kit k = complete_run();
+
+	replace(&k, "observer.jsonl", "\xEF\xBB\xBF" GAP_LINE "\r\n" GAP_LINE "\r\n\r\n");
+	assert_opens(&k);
+}
+END_TEST
+
+START_TEST(a_run_of_an_earlier_version_has_no_lengths)
+{
+	struct kit k = complete_run();
+
+	replace(&k, "events.jsonl", "{\"t\":2,\"event\":\"run\",\"text\":\"end\"}\n");
+	cut(&k, "observer.jsonl", REMOVED);
+	assert_opens(&k);
+}
+END_TEST
+
+static const char *const foreign_files[] = {
+	"{\"length\":1}", "{\"file\":\"/other\",\"length\":1}",
+	"{\"file\":\"load/../../other\",\"length\":1}"};
+
+START_TEST(no_file_outside_the_run_is_read)
+{
+	struct kit k = complete_run();
+	char *line = xasprintf(
+		"{\"t\":2,\"event\":\"run\",\"text\":\"end\",\"files\":[%s]}\n",
+		foreign_files[_i]);
+
+	replace(&k, "events.jsonl", line);
+	free(line);
+	assert_refused(&k, "files[0] is not in the run directory");
+}
+END_TEST
+
+static Suite *lengths_suite(void)
+{
+	Suite *s = suite_create("record/lengths");
+	TCase *t = tcase_create("lengths");
+
+	tcase_add_loop_test(t, a_complete_run_with_a_shorter_file_is_refused, 0,
+			    ARRAY_LEN(cuts));
+	tcase_add_test(t, logs_may_be_removed);
+	tcase_add_test(t, text_may_be_saved_again);
+	tcase_add_test(t, a_run_of_an_earlier_version_has_no_lengths);
+	tcase_add_loop_test(t, no_file_outside_the_run_is_read, 0,
+			    ARRAY_LEN(foreign_files));
+	suite_add_tcase(s, t);
+	return s;
+}
+
+UNIT_SUITE(lengths_suite)
