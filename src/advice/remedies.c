@@ -6,6 +6,7 @@
 #include "analyse/common/roles.h"
 #include "model/kafka/quota.h"
 #include "model/run/coordinator.h"
+#include "predict/failover_settings.h"
 
 /* A client that was throttled for less than this share of the time has other troubles. */
 #define THROTTLED_SHARE 0.05
@@ -135,6 +136,26 @@ static struct message remedy_for_transactions(const struct findings *f,
 	return MESSAGE_NONE;
 }
 
+/* librdkafka asks for the new coordinator of transactions only after its next attempt at the old one. */
+static bool producer_backs_off_from_coordinator(const struct workload_plan *plan,
+						const struct window *w)
+{
+	return workload_is_transactional(plan) && w->why.ns[REASON_COORDINATOR_GONE] &&
+	       workload_first_backoff_ns(plan) <= NS_PER_S &&
+	       workload_longest_backoff_ns(plan) > NS_PER_S;
+}
+
+static struct message remedy_for_recovery(const struct workload_plan *plan,
+					  const struct window *w)
+{
+	struct message own = remedy_by_settings(plan, SYMPTOM_RECOVERY,
+						w->why.ns[REASON_CLIENT_ARTEFACT]);
+
+	return !own.en && producer_backs_off_from_coordinator(plan, w)
+		       ? remedy_of(MSG_REMEDY_COORDINATOR_BACKOFF, plan->name)
+		       : own;
+}
+
 static struct message remedy_in_client(const struct advice_search *s,
 				       const struct window *w)
 {
@@ -159,7 +180,7 @@ static struct message remedy_in_client(const struct advice_search *s,
 	if (r == REASON_BACKLOG || r == REASON_SLOWED)
 		return remedy_by_settings(plan, SYMPTOM_SLOW, w->why.ns[r]);
 	if (r == REASON_CLIENT_ARTEFACT)
-		return remedy_by_settings(plan, SYMPTOM_RECOVERY, w->why.ns[r]);
+		return remedy_for_recovery(plan, w);
 	return workload_is_transactional(plan) ? remedy_for_transactions(s->f, plan, w)
 					       : MESSAGE_NONE;
 }

@@ -64,6 +64,8 @@
 	  "{0} получил {1} ({2}); это зависит от {3}") \
 	X(REMEDY_LONGER_TRANSACTIONS, "raise transaction.timeout.ms of {0} above its longest transaction; the price is that readers wait longer for one that hangs", \
 	  "поднимите transaction.timeout.ms у {0} выше самой долгой транзакции; цена — столько читатели будут ждать зависшую") \
+	X(REMEDY_COORDINATOR_BACKOFF, "set reconnect.backoff.max.ms of {0} to 1000: it looks for the new coordinator only after its next attempt to connect to the old one; the price is more attempts", \
+	  "задайте reconnect.backoff.max.ms=1000 у {0}: он ищет нового координатора только после очередной попытки соединиться с прежним; цена — больше попыток") \
 	X(REMEDY_OWN_ID, "give each instance of {0} a transactional.id of its own: a newer producer fences the older one with the same id", \
 	  "дайте каждому экземпляру {0} свой transactional.id: новый продюсер вытесняет прежнего с тем же идентификатором") \
 	X(REMEDY_FIND_PARTITIONS, "lower topic.metadata.refresh.interval.ms of {0} (Java: metadata.max.age.ms): only then does it learn of added partitions", \

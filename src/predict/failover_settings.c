@@ -177,3 +177,14 @@ int64_t workload_setting_ns(const struct workload_plan *w, const char *key,
 	(void)str_to_int(params_text(&w->config, key, ""), &ms);
 	return ms * NS_PER_MS;
 }
+
+int64_t workload_first_backoff_ns(const struct workload_plan *w)
+{
+	return workload_setting_ns(w, "reconnect.backoff.ms", w->is_java ? 50 : 100);
+}
+
+int64_t workload_longest_backoff_ns(const struct workload_plan *w)
+{
+	return workload_setting_ns(w, "reconnect.backoff.max.ms",
+				   w->is_java ? 1000 : 10000);
+}

@@ -107,5 +107,8 @@ bool failover_settings_set(struct failover_settings *s, const char *key,
 /* A setting of the workload's client. */
 int64_t workload_setting_ns(const struct workload_plan *w, const char *key,
 			    int64_t otherwise_ms);
+/* reconnect.backoff.ms and reconnect.backoff.max.ms, or the defaults of its client. */
+int64_t workload_first_backoff_ns(const struct workload_plan *w);
+int64_t workload_longest_backoff_ns(const struct workload_plan *w);
 
 #endif

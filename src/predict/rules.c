@@ -240,7 +240,7 @@ const struct rule rules[RULE_COUNT] = {
 		"the members read nothing until the coordinator is available and they have joined again"},
 	[RULE_COMMIT_WAITS] = {"commit-waits", TAKES_MS(0, 2000), "TransactionCoordinator", RULE_SEEN,
 		"a producer commits a transaction", "its partition of __transaction_state is not available",
-		"the commit and all later records of this producer wait; mostly 0.3 s longer than the partition"},
+		"the commit and all later records of this producer wait; mostly 0.3 s longer than the partition, and after a crash of the coordinator also for the reconnect back-off, up to 10 s"},
 	[RULE_WHOLE_TRANSACTION] = {"whole-transaction", AT_ONCE, "librdkafka", RULE_SEEN,
 		"a record of a transaction waits", "",
 		"the commit and all later records of this producer wait"},

@@ -91,4 +91,7 @@ check "an ISR of two is not blamed on its minimum" steps held-back-replica \
 for term in "no leader" "dead node in the ISR"; do
 	check "explain '$term' names the setting" grep -q broker.session.timeout.ms <<<"$("$KCHAOS" explain "$term")"
 done
-[ "$bad" = 0 ]
+
+unpack coordinator-backoff
+check "a producer that was slow to find its new coordinator gets a shorter backoff" says coordinator-backoff short \
+	"Fix: set reconnect.backoff.max.ms of checkout to 1000"

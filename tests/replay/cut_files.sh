@@ -33,3 +33,13 @@ jq -c "select(.t < $stopped)" "$run/observer.jsonl" | head -c -9 >"$work/observe
 mv "$work/observed" "$run/observer.jsonl"
 check "the observer's last state does not last until the end" \
 	grep -q '^INCONCLUSIVE .*K908' <("$KCHAOS" report "$run" --format short)
+
+# A run that lists its files at its end.
+for file in observer.jsonl load/checkout-0.produced settle/found; do
+	rm -rf "$run"
+	unpack coordinator-backoff "$run"
+	if [[ $file == *.jsonl ]]; then sed -i '$d' "$run/$file"; else truncate -s 16 "$run/$file"; fi
+	"$KCHAOS" analyse "$run" >"$work/out" 2>&1
+	check "a run is refused if $file ends early, at the end of a line or row" test $? = 2
+	check "and the message names the file" grep -q "$file is cut off" <(tr -s ' \n' ' ' <"$work/out")
+done

@@ -1,5 +1,4 @@
 /* sim_adopt.c - gives the simulated cluster the state that a real one had. */
-#include "model/run/coordinator.h"
 #include "predict/simulation/simulation.h"
 
 #include <string.h>
@@ -112,23 +111,6 @@ static void sim_adopt_controller(struct simulation *s, const struct description 
 			leader, NO_INDEX, NEVER};
 }
 
-/* The run has fixed its transactional ids, and so their coordinators. */
-static void sim_adopt_coordinators(struct simulation *s)
-{
-	for (size_t i = 0; i < s->n_workloads; i++) {
-		struct sim_workload *w = &s->workloads[i];
-		char *id;
-
-		if (!workload_is_transactional(w->plan))
-			continue;
-		id = workload_transactional_id(s->plan, w->plan);
-		w->transaction.transactions_at = sim_coordinator_of(s, TRANSACTIONS_TOPIC,
-								    id);
-		w->transaction.offsets_at = sim_coordinator_of(s, OFFSETS_TOPIC, id);
-		free(id);
-	}
-}
-
 void sim_adopt_state(struct simulation *s, const struct description *d)
 {
 	if (!d->topics_told)
@@ -138,6 +120,5 @@ void sim_adopt_state(struct simulation *s, const struct description *d)
 	for (size_t t = 0; t < d->n_topics; t++)
 		sim_adopt_topic(s, &d->topics[t]);
 	sim_adopt_controller(s, d);
-	sim_adopt_coordinators(s);
 	s->changed_ns = s->now_ns;
 }

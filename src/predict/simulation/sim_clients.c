@@ -24,10 +24,8 @@ static int64_t sim_next_attempt(struct simulation *s, const struct workload_plan
 	if (leader->crashed_ns == NEVER || leader->ended_orderly ||
 	    leader->crashed_ns > s->now_ns - NS_PER_S)
 		return NEVER;
-	wait = workload_setting_ns(client, "reconnect.backoff.ms",
-				   client->is_java ? 50 : 100);
-	most = workload_setting_ns(client, "reconnect.backoff.max.ms",
-				   client->is_java ? 1000 : 10000);
+	wait = workload_first_backoff_ns(client);
+	most = workload_longest_backoff_ns(client);
 	if (wait <= 0 || most <= 0)
 		return NEVER;
 	for (at = leader->crashed_ns; at < leader->unfenced_ns;) {
@@ -403,9 +401,12 @@ static void sim_find_coordinators(struct simulation *s, struct sim_workload *w)
 
 	w->coordinator_at = name ? sim_coordinator_of(s, OFFSETS_TOPIC, name) : NO_INDEX;
 	if (workload_is_transactional(w->plan)) {
+		char *id = workload_transactional_id(s->plan, w->plan);
+
 		w->transaction.transactions_at = sim_coordinator_of(s, TRANSACTIONS_TOPIC,
-								    NULL);
-		w->transaction.offsets_at = sim_coordinator_of(s, OFFSETS_TOPIC, NULL);
+								    id);
+		w->transaction.offsets_at = sim_coordinator_of(s, OFFSETS_TOPIC, id);
+		free(id);
 	}
 	free(name);
 }
@@ -427,7 +428,9 @@ static void sim_workload_make(struct simulation *s, struct sim_workload *w,
 				 plan->acks == ACKS_NONE),
 		.connections = xcalloc((size_t)s->n_nodes + 1, sizeof(*w->connections)),
 		.timeout_ns = sim_client_timeout_ns(plan),
-		.transaction = {.obstacle = RULE_NONE, .open_until_ns = NEVER},
+		.transaction = {.coordinator = NO_INDEX,
+				.obstacle = RULE_NONE,
+				.open_until_ns = NEVER},
 		.members = plan->members,
 		.reads_committed = strcmp(isolation, "read_committed") == 0,
 		.session = {NEVER, NEVER},

@@ -226,8 +226,7 @@ int sim_coordinator_of(struct simulation *s, const char *topic, const char *name
 		}
 	if (!n)
 		return NO_INDEX;
-	return first + (name ? coordinator_partition(name, n)
-			     : (int)rng_below(&s->rng, (uint64_t)n));
+	return first + coordinator_partition(name, n);
 }
 
 /* RULE_SESSION_EXPIRES. Heartbeats need only the coordinator; to join again, members also need

@@ -243,6 +243,9 @@ struct sim_session {
 struct sim_transaction {
 	/* The partitions of the producer's coordinators. */
 	int transactions_at, offsets_at;
+	/* The node that last coordinated its commits, and when; NO_INDEX: none. */
+	int coordinator;
+	int64_t coordinated_ns;
 	/* Why it cannot commit; RULE_NONE: it can from `commits_ns` on. */
 	enum rule_id obstacle, last_obstacle;
 	int64_t commits_ns;

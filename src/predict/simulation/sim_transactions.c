@@ -46,6 +46,20 @@ void sim_abandon_transaction(struct simulation *s, struct sim_workload *w)
 	w->transaction.open_until_ns = s->now_ns + sim_between(s, d.least_ns, d.most_ns);
 }
 
+/* RULE_COMMIT_WAITS: after a crash, librdkafka asks for the new coordinator only when its next attempt to
+ * connect to the old one has failed. Each wait is about three times as long as all before it. */
+static int64_t sim_coordinator_backoff(struct simulation *s, const struct sim_workload *w)
+{
+	const struct sim_transaction *t = &w->transaction;
+	int64_t most_ns = workload_longest_backoff_ns(w->plan), wait_ns;
+
+	if (t->coordinator == NO_INDEX ||
+	    s->nodes[t->coordinator].crashed_ns < t->coordinated_ns)
+		return 0;
+	wait_ns = 3 * (s->now_ns - s->nodes[t->coordinator].crashed_ns);
+	return sim_between(s, 0, wait_ns < most_ns ? wait_ns : most_ns);
+}
+
 /* While a commit waits, the producer sends nothing to any partition. */
 void sim_transaction_look(struct simulation *s, struct sim_workload *w)
 {
@@ -56,7 +70,12 @@ void sim_transaction_look(struct simulation *s, struct sim_workload *w)
 		sim_abandon_transaction(s, w);
 	if (why == RULE_NONE && t->obstacle != RULE_NONE) {
 		t->last_obstacle = t->obstacle;
-		t->commits_ns = s->now_ns + sim_short_delay(s, RULE_COMMIT_WAITS);
+		t->commits_ns = s->now_ns + sim_coordinator_backoff(s, w);
+		t->commits_ns += sim_short_delay(s, RULE_COMMIT_WAITS);
+	}
+	if (why == RULE_NONE && t->transactions_at != NO_INDEX) {
+		t->coordinator = s->partitions[t->transactions_at].leader;
+		t->coordinated_ns = s->now_ns;
 	}
 	t->obstacle = why;
 	if (why == RULE_NONE && sim_before(s, t->commits_ns))

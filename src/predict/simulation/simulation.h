@@ -160,7 +160,7 @@ void sim_resume_client(struct simulation *s, size_t workload, int member);
 /* The group has its planned size again. */
 void sim_rescale_group(struct simulation *s, size_t workload);
 void sim_session_look(struct simulation *s, struct sim_workload *w);
-/* The partition of the topic that coordinates this group or transactional id; NULL: a random one. */
+/* The partition of the topic that coordinates this group or transactional id. */
 int sim_coordinator_of(struct simulation *s, const char *topic, const char *name);
 
 /* ---- sim_transactions.c ---- */

@@ -134,8 +134,8 @@ static const struct rule_case cases[] = {
 	 "[{name: p, for: 5s, do: [kill: replicas of __transaction_state/0]}]", 4000, ANY,
 	 ANY, ANY, false},
 	{RULE_WHOLE_TRANSACTION, "combined-3", TRANSACTIONS,
-	 "[{name: p, for: 25s, do: [kill: leader of t/0]}]", 6900, 18000, ANY, ANY,
-	 false},
+	 "[{name: p, for: 25s, do: [kill: random 1 of brokers except coordinator of w]}]",
+	 6900, 18000, ANY, ANY, false},
 	{RULE_STALE_LEADER, "combined-5", WRITE,
 	 "[{name: a, for: 12s, do: [partition: leader of t/0]}, {name: p, for: 10s}]",
 	 9900, 10100, ANY, ANY, true},
@@ -341,6 +341,28 @@ START_TEST(a_killed_leader_is_found_late_when_it_leads_again)
 	     "{name: p, for: 15s, do: [elect: {type: preferred}]}]");
 	ck_assert_int_gt(last_phase()->workloads[0].ns.most, 4 * NS_PER_S);
 	ck_assert_int_le(forecast.phases[2].workloads[0].ns.most, 11 * NS_PER_S);
+}
+END_TEST
+
+#define KILL_COORDINATOR \
+	"[{name: a, for: 2s}, {name: p, for: 40s, do: [kill: coordinator of w]}]"
+
+/* The cluster needs at most 12.5 s, or 17 s if the coordinator was the controller. The backoff may add little. */
+START_TEST(a_new_coordinator_of_transactions_is_found_after_the_backoff)
+{
+	load("combined-3", TOPIC, TRANSACTIONS, KILL_COORDINATOR);
+	ck_assert_int_gt(last_phase()->workloads[0].ns.most, 18 * NS_PER_S);
+	ck_assert_int_le(forecast.phases[1].workloads[0].ns.most, 29 * NS_PER_S);
+	ck_assert_int_lt(forecast.phases[1].workloads[0].ns.least, 12500 * NS_PER_MS);
+}
+END_TEST
+
+START_TEST(a_short_backoff_finds_the_new_coordinator_soon)
+{
+	load("combined-3", TOPIC,
+	     "{produce: t, rate: 100/s, transactional: true, config: {reconnect.backoff.max.ms: 200}}",
+	     KILL_COORDINATOR);
+	ck_assert_int_le(last_phase()->workloads[0].ns.most, 18 * NS_PER_S);
 }
 END_TEST
 
@@ -709,6 +731,8 @@ static Suite *suite(void)
 	tcase_add_test(c, an_eligible_replica_leads_although_it_left_the_isr);
 	tcase_add_test(c, an_unclean_leader_is_fast_and_loses_records);
 	tcase_add_test(c, a_killed_leader_is_found_late_when_it_leads_again);
+	tcase_add_test(c, a_new_coordinator_of_transactions_is_found_after_the_backoff);
+	tcase_add_test(c, a_short_backoff_finds_the_new_coordinator_soon);
 	tcase_add_test(c, a_leader_that_is_replaced_after_the_run_loses_records);
 	tcase_add_test(c, a_leader_that_comes_back_as_leader_loses_nothing);
 	tcase_add_test(c, a_power_cut_of_all_nodes_loses_records_of_all_producers);
