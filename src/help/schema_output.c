@@ -7,7 +7,6 @@
 #include "help/validated.h"
 #include "record/description_json.h"
 #include "record/event_json.h"
-#include "record/lengths.h"
 #include "report/compare/compare.h"
 #include "report/forecast/check_json.h"
 #include "report/forecast/forecast_json.h"
@@ -116,6 +115,7 @@ static json_t *schema_value_type(const struct json_member *row)
 	case MEMBER_SOME_PARAMS:
 	case MEMBER_PARAMS: return schema_type("object");
 	case MEMBER_PART: return schema_of_layout(row->part);
+	case MEMBER_SOME_LIST:
 	case MEMBER_LIST: return schema_list(schema_of_layout(row->part), 0);
 	}
 	return json_object();
@@ -143,9 +143,6 @@ static json_t *schema_of_event(enum event_kind k)
 	json_t *properties = json_object_get(o, "properties");
 	json_t *required = json_object_get(o, "required");
 
-	if (k == EVENT_RUN)
-		schema_put(properties, lengths_layout.rows->name,
-			   schema_value_type(lengths_layout.rows));
 	schema_put(properties, "t", schema_type("integer"));
 	schema_put(properties, "event", json_pack("{s:s}", "const", event_name(k)));
 	schema_push(required, json_string("t"));

@@ -63,6 +63,17 @@ static char *fact_value_masked(UNUSED const char *name, const char *text)
 			0, NULL, NULL, NULL, fact_value_masked                           \
 	}
 
+static const struct json_member file_length_rows[] = {
+	MEMBER(TEXT, struct file_length, file), MEMBER(INT64, struct file_length, length),
+	MEMBER_END};
+static const struct json_layout file_length_layout = {sizeof(struct file_length),
+						      file_length_rows};
+
+static const struct json_member run_event_rows[] = {
+	MASKED("text"), WITH_FACT,
+	MEMBER_ROW("files", SOME_LIST, true, offsetof(struct event, files),
+		   offsetof(struct event, n_files), &file_length_layout, NULL),
+	MEMBER_END};
 static const struct json_member text_rows[] = {MASKED("text"), WITH_FACT, MEMBER_END};
 static const struct json_member phase_rows[] = {MINE(INT32, phase), AS("begin", BOOL, up),
 						MASKED("text"), WITH_FACT, MEMBER_END};
@@ -215,7 +226,7 @@ static const struct json_member clock_rows[] = {
 	AS("host", TEXT, name), MINE(INT64, offset), MINE(INT64, unsure_ns), MEMBER_END};
 
 static const struct json_layout kinds[] = {
-	[EVENT_RUN] = {sizeof(struct event), text_rows},
+	[EVENT_RUN] = {sizeof(struct event), run_event_rows},
 	[EVENT_PHASE] = {sizeof(struct event), phase_rows},
 	[EVENT_ACTION] = {sizeof(struct event), action_rows},
 	[EVENT_WORKLOAD] = {sizeof(struct event), workload_rows},

@@ -189,6 +189,7 @@ static void json_append_member(struct strbuf *out, const struct json_member *row
 		json_layout_append(row->part, at, out);
 		strbuf_addch(out, '}');
 		break;
+	case MEMBER_SOME_LIST:
 	case MEMBER_LIST:
 		strbuf_addch(out, '[');
 		json_append_list(out, row->part, json_pointer_at(at),
@@ -205,6 +206,8 @@ void json_layout_append(const struct json_layout *s, const void *from, struct st
 	for (const struct json_member *row = s->rows; row->name; row++) {
 		if ((row->type == MEMBER_TEXT && !json_pointer_at(base + row->at)) ||
 		    (row->type == MEMBER_SOME64 && !TAKE(int64_t, base + row->at)) ||
+		    (row->type == MEMBER_SOME_LIST &&
+		     !TAKE(size_t, base + row->len_at)) ||
 		    (row->type == MEMBER_SOME_PARAMS &&
 		     !TAKE(size_t, base + row->at + offsetof(struct params, len))))
 			continue;
@@ -427,6 +430,7 @@ static int json_layout_read_member(const struct json_member *row, json_t *v, cha
 	case MEMBER_SOME_PARAMS:
 	case MEMBER_PARAMS: return json_layout_read_params(v, at, e);
 	case MEMBER_PART: return json_layout_read(row->part, v, at, e);
+	case MEMBER_SOME_LIST:
 	case MEMBER_LIST: return json_layout_read_list(row, v, base, e);
 	}
 	return 0;

@@ -42,6 +42,8 @@ enum json_member_type {
 	MEMBER_PART,
 	/* an array of structs with the layout `part`; their number is at `len_at` (size_t) */
 	MEMBER_LIST,
+	/* the same, but left out if it is empty */
+	MEMBER_SOME_LIST,
 };
 
 struct json_member {

@@ -361,7 +361,7 @@ static int run_add_event_line(struct run *run, const char *line, size_t n, struc
 	}
 	is_end = ev.kind == EVENT_RUN && ev.text && strcmp(ev.text, "end") == 0;
 	if (check_indices(&ev, &run->header.plan, e) < 0 ||
-	    (is_end && lengths_check(run->dir, line, n, e) < 0)) {
+	    (is_end && lengths_check(&ev, run->dir, e) < 0)) {
 		event_release(&ev);
 		return -1;
 	}

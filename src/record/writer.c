@@ -296,21 +296,15 @@ void stream_event(struct stream *s, const struct event *ev)
 	stream_add_line(s, event_to_json(ev));
 }
 
-void stream_last_event(struct stream *events, const struct event *ev)
+void stream_list_others(struct stream *events, struct event *end)
 {
-	struct lengths lengths = {0};
-	char *line = event_to_json(ev);
-
 	for (struct stream *s = record_newest_stream(events->record); s; s = s->next) {
 		record_mutex_lock(&s->lock);
 		if (s != events)
-			lengths_add(&lengths, s->name, s->bytes, s->entries);
+			lengths_add(end, s->name, s->bytes, s->entries);
 		record_mutex_unlock(&s->lock);
 	}
 	record_flush(events->record);
-	stream_add_line(events, lengths_extend_line(&lengths, line));
-	lengths_release(&lengths);
-	free(line);
 }
 
 void stream_description(struct stream *s, const struct description *d)

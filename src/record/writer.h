@@ -53,8 +53,8 @@ int record_file(struct record *r, const char *name, const void *bytes, size_t n,
 struct stream *record_stream(struct record *r, const char *name, struct err *e);
 
 void stream_event(struct stream *s, const struct event *ev);
-/* The event "end", with the lengths of the other streams (lengths.h). It is written after their contents. */
-void stream_last_event(struct stream *events, const struct event *ev);
+/* Writes all other streams out, and adds their lengths to the event (lengths.h). */
+void stream_list_others(struct stream *events, struct event *end);
 void stream_description(struct stream *s, const struct description *d);
 void stream_produced(struct stream *s, const struct produced *row); /* also requests */
 void stream_consumed(struct stream *s, const struct consumed *row);

@@ -46,7 +46,7 @@ static bool teardown_readback_progress(void *arg,
 	return running_may_continue(r);
 }
 
-/* For events that are written to the record elsewhere. */
+/* The read-back itself writes the event to the record. */
 static void teardown_forward_event(void *arg, const struct event *ev)
 {
 	const struct running_scenario *r = arg;
@@ -312,8 +312,8 @@ static void teardown_record_end(struct running_scenario *r)
 	struct event ev = EVENT(RUN, clock_now(&r->clock));
 
 	ev.text = xstrdup("end");
-	stream_last_event(r->events, &ev);
-	teardown_forward_event(r, &ev);
+	stream_list_others(r->events, &ev);
+	running_event(r, &ev);
 	event_release(&ev);
 }
 

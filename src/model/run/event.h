@@ -114,6 +114,11 @@ struct partition_offset {
 	int64_t offset;
 };
 
+struct file_length {
+	char *file; /* path in the run directory */
+	int64_t length;
+};
+
 /* One struct for all kinds. Each uses the members that its row in EVENT_KINDS names; the others
  * are 0. */
 struct event {
@@ -145,6 +150,10 @@ struct event {
 	struct ids others;
 	struct effect effect; /* ACTION */
 	struct fact fact;     /* RUN, PHASE, WORKLOAD, NOTE, REACH */
+
+	/* RUN "end": see record/lengths.h */
+	struct file_length *files;
+	size_t n_files;
 
 	char *topic; /* PARTITION, SETTLED, REPLICA */
 	int32_t partition;

@@ -16,7 +16,7 @@ static struct kit complete_run(void)
 	struct stream *observer = kit_stream(&k, "observer.jsonl");
 	struct stream *rows = kit_stream(&k, "load/checkout-0.produced");
 	struct stream *log = kit_stream(&k, "logs/kafka1.log");
-	struct event gap = EVENT(GAP, 1), end = EVENT(RUN, 2);
+	struct event gap = EVENT(GAP, 1), end = EVENT(RUN, 2), copy;
 
 	for (uint32_t i = 0; i < 2; i++) {
 		stream_event(observer, &gap);
@@ -24,8 +24,11 @@ static struct kit complete_run(void)
 		stream_log_line(log, 1, false, "started");
 	}
 	end.text = xstrdup("end");
-	stream_last_event(events, &end);
+	stream_list_others(events, &end);
+	event_copy(&copy, &end);
 	event_release(&end);
+	stream_event(events, &copy);
+	event_release(&copy);
 	kit_close(&k);
 	return k;
 }
