@@ -103,7 +103,8 @@ static int capture_notes_read(struct captured_files *files, const char *dir,
 	size_t at = 0, len;
 	int rc = captured_file_map(&text, dir, CAPTURE_NOTES_FILE, e);
 
-	for (size_t number = 1; rc == 0 && mapped_line(&text, &at, &line, &len); number++)
+	for (size_t number = 1; rc == 0 && mapped_json_line(&text, &at, &line, &len);
+	     number++)
 		if (capture_note_read(files, line, len, e) < 0)
 			rc = err_wrap(e, "%s:%zu", CAPTURE_NOTES_FILE, number);
 	mapped_release(&text);

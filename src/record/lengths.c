@@ -24,7 +24,7 @@ static size_t length_count_lines(const struct mapped *m)
 	size_t at = 0, lines = 0, n;
 	const char *line;
 
-	while (mapped_line(m, &at, &line, &n))
+	while (mapped_json_line(m, &at, &line, &n))
 		lines++;
 	return lines;
 }

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <jansson.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -61,5 +62,24 @@ bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *o
 	*out = (const char *)from;
 	*out_len = (size_t)(end - from);
 	*at += *out_len + 1;
+	return true;
+}
+
+bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
+		      size_t *out_len)
+{
+	json_t *whole;
+
+	if (*at >= m->len)
+		return false;
+	if (mapped_line(m, at, out, out_len))
+		return true;
+	whole = json_loadb((const char *)m->bytes + *at, m->len - *at, 0, NULL);
+	if (!whole)
+		return false;
+	json_decref(whole);
+	*out = (const char *)m->bytes + *at;
+	*out_len = m->len - *at;
+	*at = m->len;
 	return true;
 }

@@ -399,7 +399,7 @@ static int run_read_lines(struct run *run, const char *name, const struct mapped
 	size_t at = 0, n;
 	const char *line;
 
-	for (size_t number = 1; mapped_line(m, &at, &line, &n); number++)
+	for (size_t number = 1; mapped_json_line(m, &at, &line, &n); number++)
 		if (add(run, line, n, e) < 0) {
 			char *path = path_join(run->dir, name);
 
@@ -419,7 +419,7 @@ static int64_t stream_last_event_ns(const struct mapped *m)
 	struct event ev;
 	int64_t at_ns;
 
-	while (mapped_line(m, &at, &line, &n)) {
+	while (mapped_json_line(m, &at, &line, &n)) {
 		last = line;
 		last_n = n;
 	}

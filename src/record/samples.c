@@ -30,7 +30,7 @@ void event_samples_reserve(struct event_samples *s)
 	const char *line;
 
 	for (size_t i = 0; i < s->n_files; i++)
-		for (size_t at = 0; mapped_line(&s->files[i], &at, &line, &n);)
+		for (size_t at = 0; mapped_json_line(&s->files[i], &at, &line, &n);)
 			lines++;
 	s->at = spill_new(lines, sizeof(*s->at));
 }

@@ -107,11 +107,14 @@ START_TEST(logs_may_be_removed)
 }
 END_TEST
 
+static const char *const saved_again[] = {
+	"\xEF\xBB\xBF" GAP_LINE "\r\n" GAP_LINE "\r\n\r\n", GAP_LINE "\n" GAP_LINE};
+
 START_TEST(text_may_be_saved_again)
 {
 	struct kit k = complete_run();
 
-	replace(&k, "observer.jsonl", "\xEF\xBB\xBF" GAP_LINE "\r\n" GAP_LINE "\r\n\r\n");
+	replace(&k, "observer.jsonl", saved_again[_i]);
 	assert_opens(&k);
 }
 END_TEST
@@ -151,7 +154,7 @@ static Suite *lengths_suite(void)
 	tcase_add_loop_test(t, a_complete_run_with_a_shorter_file_is_refused, 0,
 			    ARRAY_LEN(cuts));
 	tcase_add_test(t, logs_may_be_removed);
-	tcase_add_test(t, text_may_be_saved_again);
+	tcase_add_loop_test(t, text_may_be_saved_again, 0, ARRAY_LEN(saved_again));
 	tcase_add_test(t, a_run_of_an_earlier_version_has_no_lengths);
 	tcase_add_loop_test(t, no_file_outside_the_run_is_read, 0,
 			    ARRAY_LEN(foreign_files));

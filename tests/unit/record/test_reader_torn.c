@@ -33,6 +33,21 @@ START_TEST(a_line_torn_at_any_byte_is_dropped_and_counted)
 }
 END_TEST
 
+START_TEST(a_whole_last_line_needs_no_newline)
+{
+	struct kit k = kit_new();
+	struct run run;
+
+	kit_put(&k, "observer.jsonl", lines, strlen(lines) - 1);
+	kit_close(&k);
+	kit_open(&k, &run);
+	ck_assert_uint_eq(run.timeline.len, 3);
+	ck_assert_uint_eq(run.torn_lines, 0);
+	run_close(&run);
+	kit_remove(&k);
+}
+END_TEST
+
 /* As an editor saves them: with a byte-order mark in front and an empty line behind. */
 START_TEST(a_record_that_was_opened_in_an_editor_is_read)
 {
@@ -573,7 +588,8 @@ static Suite *record_torn_suite(void)
 	tcase_set_timeout(torn, 60); /* each length of a header */
 	tcase_add_test(torn, a_record_that_was_opened_in_an_editor_is_read);
 	tcase_add_loop_test(torn, a_line_torn_at_any_byte_is_dropped_and_counted, 0,
-			    LINE_BYTES);
+			    LINE_BYTES - 1);
+	tcase_add_test(torn, a_whole_last_line_needs_no_newline);
 	tcase_add_loop_test(torn, a_row_torn_at_any_byte_is_dropped_and_counted, 0,
 			    PRODUCED_BYTES);
 	tcase_add_loop_test(torn, a_ledger_torn_in_its_head_is_empty, 0, 16);
