@@ -48,7 +48,8 @@ void mapped_release(struct mapped *m)
 	*m = (struct mapped){0};
 }
 
-bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *out_len)
+static bool mapped_until(const struct mapped *m, char line_end, size_t *at,
+			 const char **out, size_t *out_len)
 {
 	const uint8_t *from, *end;
 
@@ -56,13 +57,18 @@ bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *o
 		return false;
 	spill_step();
 	from = m->bytes + *at;
-	end = memchr(from, '\n', m->len - *at);
+	end = memchr(from, line_end, m->len - *at);
 	if (!end)
 		return false;
 	*out = (const char *)from;
 	*out_len = (size_t)(end - from);
 	*at += *out_len + 1;
 	return true;
+}
+
+bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *out_len)
+{
+	return mapped_until(m, '\n', at, out, out_len);
 }
 
 bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
@@ -72,7 +78,7 @@ bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
 
 	if (*at >= m->len)
 		return false;
-	if (mapped_line(m, at, out, out_len))
+	if (mapped_until(m, m->bytes[m->len - 1] == '\r' ? '\r' : '\n', at, out, out_len))
 		return true;
 	whole = json_loadb((const char *)m->bytes + *at, m->len - *at, 0, NULL);
 	if (!whole)

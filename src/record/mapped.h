@@ -21,7 +21,8 @@ void mapped_release(struct mapped *m);
 /* Gets the next line from *at on, without its newline, and moves *at behind it. False: there is
  * no complete line. An incomplete one may be left. */
 bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *out_len);
-/* The same, but the last line needs no newline if it is a whole JSON object: editors may remove it. */
+/* The same, however an editor saved the file: if it ends with a carriage return, so do its lines;
+ * and the last line needs no end if it is a whole JSON object. */
 bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
 		      size_t *out_len);
 

@@ -108,7 +108,8 @@ START_TEST(logs_may_be_removed)
 END_TEST
 
 static const char *const saved_again[] = {
-	"\xEF\xBB\xBF" GAP_LINE "\r\n" GAP_LINE "\r\n\r\n", GAP_LINE "\n" GAP_LINE};
+	"\xEF\xBB\xBF" GAP_LINE "\r\n" GAP_LINE "\r\n\r\n", GAP_LINE "\n" GAP_LINE,
+	GAP_LINE "\r" GAP_LINE "\r", GAP_LINE "\r\n" GAP_LINE "\r"};
 
 START_TEST(text_may_be_saved_again)
 {
