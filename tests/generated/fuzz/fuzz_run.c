@@ -22,6 +22,11 @@ static const char *const names[] = {
 	"load/checkout-0.outcomes",
 	"settle/copies",
 	"settle/order",
+	"snapshots.jsonl",
+	"load/desk-0.asked",
+	"load/watchman-0.asked",
+	"load/watchman-1.asked",
+	"load/watchman-2.asked",
 };
 
 /* What of the last input is still there. */

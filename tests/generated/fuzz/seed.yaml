@@ -17,14 +17,14 @@ phases:
       - available: {plane: produce, at_least: 98%}
   - name: hurt
     do:
-      - kill: {node: controller, as: first}
       - storm:
           for: 4s
           every: 2s
           of:
             - {pause: {node: random 1 of brokers, for: 500ms}, weight: 3}
             - {kill: {node: random 1, for: 500ms}}
-    for: 8s
+      - kill: {node: controller, as: first}
+    for: 12s
     expect:
       - outage: {workload: checkout, at_most: 16s}
       - quorum: {leader: present, within: 5s}
