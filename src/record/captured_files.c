@@ -105,7 +105,8 @@ static int capture_notes_read(struct captured_files *files, const char *dir,
 
 	for (size_t number = 1; rc == 0 && mapped_json_line(&text, &at, &line, &len);
 	     number++)
-		if (capture_note_read(files, line, len, e) < 0)
+		if (!mapped_line_is_blank(line, len) &&
+		    capture_note_read(files, line, len, e) < 0)
 			rc = err_wrap(e, "%s:%zu", CAPTURE_NOTES_FILE, number);
 	mapped_release(&text);
 	return rc;

@@ -89,3 +89,10 @@ bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
 	*at = m->len;
 	return true;
 }
+
+bool mapped_line_is_blank(const char *line, size_t n)
+{
+	while (n && strchr(" \t\r\n", line[n - 1]))
+		n--;
+	return n == 0;
+}

@@ -25,5 +25,7 @@ bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *o
  * and the last line needs no end if it is a whole JSON object. */
 bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
 		      size_t *out_len);
+/* Editors may add empty lines to a file. */
+bool mapped_line_is_blank(const char *line, size_t n);
 
 #endif

@@ -339,21 +339,11 @@ static int check_indices(const struct event *ev, const struct plan *p, struct er
 	return 0;
 }
 
-/* Editors may add empty lines at the end of a file. */
-static bool line_is_blank(const char *line, size_t n)
-{
-	while (n && strchr(" \t\r", line[n - 1]))
-		n--;
-	return n == 0;
-}
-
 static int run_add_event_line(struct run *run, const char *line, size_t n, struct err *e)
 {
 	struct event ev;
 	bool is_end;
 
-	if (line_is_blank(line, n))
-		return 0;
 	switch (event_from_json(&ev, line, n, e)) {
 	case EVENT_LINE_BAD: return -1;
 	case EVENT_LINE_NEW: run->new_lines++; return 0;
@@ -400,7 +390,7 @@ static int run_read_lines(struct run *run, const char *name, const struct mapped
 	const char *line;
 
 	for (size_t number = 1; mapped_json_line(m, &at, &line, &n); number++)
-		if (add(run, line, n, e) < 0) {
+		if (!mapped_line_is_blank(line, n) && add(run, line, n, e) < 0) {
 			char *path = path_join(run->dir, name);
 
 			err_wrap(e, "%s:%zu", path, number);
