@@ -381,6 +381,7 @@ void forecast_make(struct forecast *f, const struct forecast_input *in)
 			  .n_phases = plan->n_phases,
 			  .n_workloads = plan->n_workloads};
 	struct simulation s = {0};
+	struct plan drawn = *plan;
 
 	*f = (struct forecast){.in = *in};
 	f->phases = xcalloc(plan->n_phases + 1, sizeof(*f->phases));
@@ -389,7 +390,10 @@ void forecast_make(struct forecast *f, const struct forecast_input *in)
 	d.outages = xcalloc(d.n * d.n_phases * d.n_workloads + 1, sizeof(*d.outages));
 	for (size_t draw = 0; draw < d.n; draw++) {
 		simulation_release(&s);
-		simulation_make(&s, plan, in->topology, in->settings, in->traits,
+		/* Transactional ids follow from the seed, which only a run has fixed. */
+		if (!in->seen)
+			drawn.seed = draw + 1;
+		simulation_make(&s, &drawn, in->topology, in->settings, in->traits,
 				draw + 1);
 		play(&s, in, &d.phases[draw * d.n_phases]);
 		find_outages(&s, &d.phases[draw * d.n_phases],

@@ -366,6 +366,20 @@ START_TEST(a_short_backoff_finds_the_new_coordinator_soon)
 }
 END_TEST
 
+/* A scenario without a seed gets a new one whenever it is read, and the transactional id follows from it. */
+START_TEST(the_seed_of_a_scenario_does_not_change_its_forecast)
+{
+	struct range first;
+
+	load("combined-3", TOPIC, TRANSACTIONS, KILL_COORDINATOR);
+	scenario.plan.seed = 0;
+	first = last_phase()->workloads[0].ns;
+	scenario.plan.seed = (uint64_t)_i;
+	ck_assert_int_eq(last_phase()->workloads[0].ns.least, first.least);
+	ck_assert_int_eq(forecast.phases[1].workloads[0].ns.most, first.most);
+}
+END_TEST
+
 #define KILL_MAJORITY "[{name: p, for: 20s, do: [kill: majority]}]"
 
 /* Without a controller, no new leader is elected until the nodes are started again after the last phase. */
@@ -733,6 +747,7 @@ static Suite *suite(void)
 	tcase_add_test(c, a_killed_leader_is_found_late_when_it_leads_again);
 	tcase_add_test(c, a_new_coordinator_of_transactions_is_found_after_the_backoff);
 	tcase_add_test(c, a_short_backoff_finds_the_new_coordinator_soon);
+	tcase_add_loop_test(c, the_seed_of_a_scenario_does_not_change_its_forecast, 1, 4);
 	tcase_add_test(c, a_leader_that_is_replaced_after_the_run_loses_records);
 	tcase_add_test(c, a_leader_that_comes_back_as_leader_loses_nothing);
 	tcase_add_test(c, a_power_cut_of_all_nodes_loses_records_of_all_producers);
