@@ -25,7 +25,7 @@ static size_t length_count_lines(const struct mapped *m)
 	const char *line;
 
 	while (mapped_json_line(m, &at, &line, &n))
-		lines++;
+		lines += !mapped_line_is_blank(line, n);
 	return lines;
 }
 

@@ -98,6 +98,15 @@ START_TEST(a_complete_run_with_a_shorter_file_is_refused)
 }
 END_TEST
 
+START_TEST(empty_lines_do_not_replace_lost_ones)
+{
+	struct kit k = complete_run();
+
+	replace(&k, "observer.jsonl", GAP_LINE "\n\n");
+	assert_refused(&k, "observer.jsonl is cut off: it has 1 of the 2 lines");
+}
+END_TEST
+
 START_TEST(logs_may_be_removed)
 {
 	struct kit k = complete_run();
@@ -154,6 +163,7 @@ static Suite *lengths_suite(void)
 
 	tcase_add_loop_test(t, a_complete_run_with_a_shorter_file_is_refused, 0,
 			    ARRAY_LEN(cuts));
+	tcase_add_test(t, empty_lines_do_not_replace_lost_ones);
 	tcase_add_test(t, logs_may_be_removed);
 	tcase_add_loop_test(t, text_may_be_saved_again, 0, ARRAY_LEN(saved_again));
 	tcase_add_test(t, a_run_of_an_earlier_version_has_no_lengths);
