@@ -36,15 +36,26 @@ const struct action_finding *window_earlier_cause(const struct findings *f,
 	return NULL;
 }
 
+/* As spans_covered(), but it looks only at the spans within the bounds: it is called for each of thousands of windows. */
+static int64_t joined_covered(struct spans joined, struct span bounds)
+{
+	const struct span *first = spans_first_until(&joined, bounds.from_ns);
+	const struct span *last = spans_first_until(&joined, bounds.to_ns);
+
+	if (!first || !span_ns(bounds))
+		return 0;
+	if (!last)
+		last = &joined.at[joined.len - 1];
+	return spans_covered(first, (size_t)(last - first) + 1, bounds);
+}
+
 int64_t window_total_ns(const struct findings *f, const struct window *w,
 			struct span within)
 {
 	const struct workload_finding *load = &f->workloads[w->workload];
-	struct span s = span_within(outage_span(&w->outage), within);
 
-	return span_ns(s) ? spans_covered(load->all, load->n_all,
-					  (struct span){s.from_ns, s.to_ns})
-			  : 0;
+	return joined_covered((struct spans){load->all, load->n_all},
+			      span_within(outage_span(&w->outage), within));
 }
 
 /* Brokers that fall silent together do so within the error bars of each other. */
@@ -111,36 +122,43 @@ static void layer_add_failures(struct period_layer *l, const struct findings *f,
 		struct span s = {at_ns, at_ns + f->bucket_ns};
 
 		if (2 * ((uint64_t)r->rejected + r->unknown) > r->due &&
-		    !spans_covered(w->any, w->n_any, s))
+		    !joined_covered((struct spans){w->any, w->n_any}, s))
 			layer_add(l, s.from_ns, s.to_ns);
 	}
 }
 
-/* Of the windows in which an outage ends at `at_ns`: has any of them no end, or has none one? */
-static bool outage_is_open(const struct workload_finding *w, int64_t at_ns, bool of_all)
+/* The time of the windows that have no end, or of those that have one. */
+static struct spans windows_joined(const struct workload_finding *w, bool are_open)
 {
-	size_t n_open = 0, n_closed = 0;
+	struct spans all = {0};
 
 	for (size_t i = 0; i < w->n_windows; i++) {
-		const struct window *x = &w->windows[i];
+		const struct outage *o = &w->windows[i].outage;
 
-		if (outage_start_ns(&x->outage) < at_ns &&
-		    outage_end_ns(&x->outage) >= at_ns)
-			++*(x->outage.open ? &n_open : &n_closed);
+		if (o->open == are_open && span_ns(outage_span(o)))
+			*GROW(all.at, all.len) = outage_span(o);
 	}
-	return n_open > 0 && !(of_all && n_closed > 0);
+	spans_join(&all);
+	return all;
 }
 
 /* A window without an end is measured to the middle of its error bar, but nothing was served
- * behind that. */
+ * behind that. An outage of all targets ends with the first window that has an end. */
 static void layer_add_outages(struct period_layer *l, const struct findings *f,
 			      const struct workload_finding *w, bool of_all)
 {
 	const struct span *s = of_all ? w->all : w->any;
+	struct spans open = windows_joined(w, true);
+	struct spans closed = of_all ? windows_joined(w, false) : (struct spans){0};
 
-	for (size_t i = 0; i < (of_all ? w->n_all : w->n_any); i++)
-		layer_add(l, s[i].from_ns,
-			  outage_is_open(w, s[i].to_ns, of_all) ? f->end_ns : s[i].to_ns);
+	for (size_t i = 0; i < (of_all ? w->n_all : w->n_any); i++) {
+		struct span end = {s[i].to_ns - 1, s[i].to_ns};
+		bool is_open = joined_covered(open, end) && !joined_covered(closed, end);
+
+		layer_add(l, s[i].from_ns, is_open ? f->end_ns : s[i].to_ns);
+	}
+	free(open.at);
+	free(closed.at);
 }
 
 /* The period gets the layer's state if that applies at its start, and ends where that changes. */

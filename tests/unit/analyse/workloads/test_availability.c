@@ -6,7 +6,10 @@
 #include "report/sections/cluster_story.h"
 #include "report/sections/workload_story.h"
 #include "report/timeline/timeline_rows.h"
+#include "sanitizer.h"
 #include "unit.h"
+
+#include <time.h>
 
 static struct fake k;
 
@@ -209,6 +212,60 @@ START_TEST(the_minimum_isr_of_the_brokers_counts_where_the_topic_has_none)
 }
 END_TEST
 
+/* The processor time for `n` short outages, of which the last has no end. */
+static clock_t time_of_outages(const struct findings *analysed, size_t n)
+{
+	struct window *windows = xcalloc(n, sizeof(*windows));
+	struct span *spans = xcalloc(n, sizeof(*spans));
+	struct workload_finding w = analysed->workloads[0];
+	struct findings f = *analysed;
+	int64_t total_ns = 0;
+	struct period *periods;
+	clock_t took;
+
+	for (size_t i = 0; i < n; i++) {
+		int64_t from_ns = f.begin_ns + 20 * (int64_t)i, to_ns = from_ns + 10;
+
+		spans[i] = (struct span){from_ns, to_ns};
+		windows[i].outage = (struct outage){.from_ns = from_ns,
+						    .from_latest_ns = from_ns,
+						    .to_earliest_ns = to_ns,
+						    .to_ns = to_ns,
+						    .open = i == n - 1};
+	}
+	w.windows = windows;
+	w.any = w.all = spans;
+	w.n_windows = w.n_any = w.n_all = n;
+	f.workloads = &w;
+	took = -clock();
+	ck_assert_uint_eq(availability_periods(&f, 0, &periods), 2 * n - 1);
+	for (size_t i = 0; i < n; i++)
+		total_ns += window_total_ns(&f, &windows[i],
+					    (struct span){f.begin_ns, f.end_ns});
+	took += clock();
+	ck_assert(periods[2 * n - 2].is_open);
+	ck_assert_int_eq(total_ns, 10 * (int64_t)n);
+	free(periods);
+	free(spans);
+	free(windows);
+	return took;
+}
+
+START_TEST(many_outages_cost_no_more_each_than_few)
+{
+	const struct findings *f;
+	clock_t few;
+
+	fake_load(&k, fake_producer(&k, "events", "t", ACKS_ALL), 0, 0, 40000, 50, 5);
+	f = fake_analyse(&k);
+	few = time_of_outages(f, 5000);
+	/* Ten times as many; twice that is allowed for caches and busy machines. */
+	if (!UNIT_IS_SANITIZED)
+		ck_assert_int_lt(time_of_outages(f, 50000),
+				 20 * few + CLOCKS_PER_SEC / 2);
+}
+END_TEST
+
 static Suite *availability_suite(void)
 {
 	Suite *s = suite_create("analyse/workloads/availability");
@@ -225,6 +282,7 @@ static Suite *availability_suite(void)
 	tcase_add_test(tc, an_outage_that_begins_at_the_end_belongs_to_what_follows);
 	tcase_add_test(tc,
 		       the_minimum_isr_of_the_brokers_counts_where_the_topic_has_none);
+	tcase_add_test(tc, many_outages_cost_no_more_each_than_few);
 	suite_add_tcase(s, tc);
 	return s;
 }
