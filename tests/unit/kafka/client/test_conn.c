@@ -1,3 +1,4 @@
+#include "base/mem.h"
 #include "kafka/client/conn.h"
 #include "node.h"
 #include "unit.h"
@@ -28,11 +29,12 @@ static enum kconn_event open_to(struct kconn *c, uint16_t port)
 
 static enum kconn_event ask(struct kconn *c, size_t body_size)
 {
+	char *zeros = xcalloc(body_size, 1);
 	struct strbuf body = STRBUF_INIT;
 	enum kconn_event got;
 
-	for (size_t i = 0; i < body_size; i++)
-		strbuf_addch(&body, 'x');
+	strbuf_add(&body, zeros, body_size);
+	free(zeros);
 	got = kconn_send(c, KAPI_METADATA, 12, &body, 0, NS_PER_S);
 	strbuf_release(&body);
 	return drive(c, got, 0);
