@@ -1,6 +1,7 @@
 #include "unit.h"
 #include "base/base.h"
 #include "base/err.h"
+#include "sanitizer.h"
 #include "scratch.h"
 
 #include <signal.h>
@@ -191,8 +192,8 @@ static void run_all(void)
 			run_suite(i);
 		return;
 	}
-	/* Time limits are for tests that hang; on a busy machine others take long, too. */
-	(void)setenv("CK_TIMEOUT_MULTIPLIER", "4", 0);
+	/* Time limits are for tests that hang; on a busy machine or with a sanitizer, others take long, too. */
+	(void)setenv("CK_TIMEOUT_MULTIPLIER", UNIT_IS_SANITIZED ? "12" : "4", 0);
 	on_end(end_runners);
 	run_side_by_side();
 }
