@@ -22,6 +22,7 @@ covers_nothing() { xargs sed -n 's/^# Covers: //p' <"$work/scripts" | xargs -n 1
 	compgen -G "$path*" >/dev/null || echo "# there is no $path"
 done | grep .; }
 check "which exists" eval '! covers_nothing'
+check "each source that acts on a cluster is covered by a row" python3 tests/support/runner/uncovered.py
 shipped=(scenarios/*.yaml)
 check "the soak test runs each shipped scenario five times" \
 	test "$(list soak | grep -c 'TIMES=5 tests/live/scenarios/shipped.sh')" = ${#shipped[@]}
@@ -119,4 +120,7 @@ touch a.works
 check "a change of another cluster leaves a pass" eval 'runs a due && echo 1 >compose/other.yaml && test -z "$(due)"'
 echo 2 >compose/used.yaml
 check "a row covers the cluster of its scenario" test "$(due)" = a.sh
+mkdir src/{fault,report} && touch src/{fault,report}/new.c
+check "a new source needs a row, unless its module only computes" \
+	test "$(python3 tests/support/runner/uncovered.py | cut -d : -f 1)" = "# src/fault/new.c"
 exit $bad

@@ -3,6 +3,7 @@
 # PARTS, with commas: guards, stored, or a `kchaos check` as MODE:SIGNAL:ACTION, which gets the signal during that
 # action; MODE alone runs to its end.
 # Covers: src/cluster/own_data src/cluster/storage src/fault/stored src/nodes/data_store
+# Covers: src/fault/poison src/admin/write_record
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

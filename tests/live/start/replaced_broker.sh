@@ -2,6 +2,7 @@
 # What --nodes carries over from one broker with ZooKeeper: its topics and those of a set-up script, with more replicas;
 # TLS and a login; its addresses, also while a node is paused and another is dead. Then the same as a file of `init`.
 # Covers: src/nodes/replac src/nodes/old_ src/run/raise_topics src/admin/raise_replicas
+# Covers: src/cli/open/replace_option
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

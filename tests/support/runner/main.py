@@ -80,6 +80,7 @@ def main() -> int:
     if not chosen:
         print(f"# there is nothing to run; {describe_due(passes)}")
         return 0
+    passes.read_sources()
     return lanes.run(chosen, passes.note, lambda: describe_due(passes))
 
 

@@ -71,10 +71,20 @@ def name_of(part: Part) -> str:
 class Passes:
     def __init__(self, rows: list[Part]) -> None:
         self.rows = {name_of(row): row for row in rows if row.target != "replay"}
-        self.covered = {name: sum_of(*row.covered()) for name, row in self.rows.items()}
-        self.sources = sum_of(*SOURCES)
         self.own_list = BUILD / "passed.txt"
         self.is_usual = not any(os.environ.get(name) for name in OTHER_INPUT)
+
+    @functools.cached_property
+    def covered(self) -> dict[str, str]:
+        return {name: sum_of(*row.covered()) for name, row in self.rows.items()}
+
+    @functools.cached_property
+    def sources(self) -> str:
+        return sum_of(*SOURCES)
+
+    def read_sources(self) -> None:
+        """Before the first test whose pass is noted."""
+        _ = self.covered, self.sources
 
     def has_passed_here(self, part: Part) -> bool:
         return self.is_usual and read(self.own_list).get(str(part), ("", ""))[1] == self.sources
