@@ -5,12 +5,18 @@
 #     tests/replay/compose_go.sh            are the recorded answers right?
 #     tests/replay/compose_go.sh --write    record them anew, after a case was added or the module updated
 #
-# Needs Go and the module; it is skipped without them.
+# The module is pinned, so it is asked only if a file of that folder has changed since --write. That needs Go and the
+# module; it is skipped without them.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 3
 folder=tests/replay/compose-go
 scratch=$(mktemp -d) || exit 3
 trap 'rm -rf "$scratch"' EXIT
+sums() { (cd "$folder" && sha256sum -- *.{go,mod,sum,txt,jsonl} | LC_ALL=C sort -k 2); }
+if [ $# = 0 ] && sums | cmp -s - "$folder/recorded"; then
+	echo "ok - module, cases and answers are as when compose-go was asked"
+	exit 0
+fi
 if ! command -v go >/dev/null; then
 	echo "ok - compose-go gives the recorded answers # SKIP Go is not installed"
 	exit 0
@@ -32,4 +38,5 @@ for cases in "$folder"/*.txt; do
 		head -n 20 "$scratch/diff"
 	fi
 done
+[ "${1:-}" != --write ] || sums >"$folder/recorded"
 exit "$bad"
