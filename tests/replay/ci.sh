@@ -5,8 +5,9 @@
 . "$(dirname "$0")/kept_lib.sh"
 "$top/compose/host/packages.sh" ci || exit 3
 golden=$top/tests/replay/ci
-all_kept
-runs=("$golden/hostile" "$kept"/runs/*)
+all_kept en.junit
+sample_of_kept
+runs=("$golden/hostile" "${sample[@]}")
 
 # report FORMAT RUN... : to $work/report
 report() { "$KCHAOS" report --format "$1" -o "$work/report" "${@:2}"; }
@@ -89,7 +90,8 @@ formats() {
 	check "CSV of $1 has whole rows" cells "${@:2}"
 }
 formats "a run with hostile names" "$golden/hostile"
-formats "all kept runs in one, one of them twice" "${runs[@]}" "${runs[0]}"
+formats "the sample of the kept runs in one, with one of them twice" "${runs[@]}" "${runs[0]}"
+check "JUnit XML of each kept run is valid" xmllint --quiet --noout --schema "$golden/junit.xsd" "$kept"/reports/*/en.junit
 report junit "$golden/hostile"
 check "the schema refuses a case without a name" refused
 

@@ -46,7 +46,7 @@ def unpack(name, folder):
 @functools.cache
 def cache():
     key = hashlib.sha256(" ".join(names()).encode())
-    for path in (PROGRAM, Path(__file__), *sorted(ARCHIVES.glob("*.tar.xz"))):
+    for path in (PROGRAM, Path(__file__), Path(__file__).with_name("kept_sample.py"), *sorted(ARCHIVES.glob("*.tar.xz"))):
         key.update(path.read_bytes())
     folder = BUILD / "kept" / key.hexdigest()[:16]
     for part in ("runs", "reports", "locks"):

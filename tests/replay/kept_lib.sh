@@ -32,3 +32,12 @@ unpack() {
 # all_kept [SHAPE...] : sets `kept` to the folder with runs/NAME and reports/NAME/SHAPE of all kept runs: see kept.py
 # shellcheck disable=SC2120
 all_kept() { kept=$(python3 "$top/tests/replay/kept.py" "$@") || exit 3; }
+
+# sample_of_kept : sets `sample` to the folders of a few kept runs that have every kind of element: see kept_sample.py
+sample_of_kept() {
+	local names
+	all_kept
+	names=$(python3 "$top/tests/replay/kept_sample.py") || exit 3
+	mapfile -t sample <<<"$names"
+	sample=("${sample[@]/#/$kept/runs/}")
+}

@@ -11,9 +11,10 @@ import sys
 from pathlib import Path
 
 import kept
+import kept_sample
 
 ACCEPTED = Path(__file__).parent / "reports"
-# Of every run. russian.sh, writeup.sh and ci.sh make the other formats of all runs, and read them.
+# Of every run. russian.sh and agreement.sh read the other formats of all runs.
 SHAPES = ("en.text", "en.short", "en.summary", "en.json", "en.html", "en.md", "en.details", "en.junit")
 MORE_SHAPES = ("ru.html", "ru.md", "ru.details", "en.tap", "en.csv")
 WHOLE_RUNS = ("minority-outage", "majority-outage", "homework", "shop-fails")
@@ -81,7 +82,7 @@ def main():
     names = [run.name for run in kept.runs(*SHAPES)]
     files = files_now()
     if os.environ.get("KCHAOS_ACCEPT"):
-        if not conclude("every report is the same twice", told_otherwise(names)):
+        if not conclude("each report of the sample is the same twice", told_otherwise(kept_sample.names())):
             return 1
         accept(files)
     return not all([

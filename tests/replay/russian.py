@@ -13,6 +13,7 @@ import sys
 import tempfile
 
 import kept
+import kept_sample
 from report_text import (
     Page,
     header_of,
@@ -25,7 +26,9 @@ from report_text import (
 NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Spring", "Streams", "localhost", "librdkafka", "kafka-python", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
 # min.insync.replicas, late_after, --seed, logs/, ISR, NotEnoughReplicasException, p99
 IDENTIFIER = re.compile(r"(?<!\w)--?[a-z][a-z-]*|\d+\.log\b|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
-SHAPES = ("ru.html", "ru.md", "ru.details", "ru.print")
+SHAPES = ("ru.html", "ru.md", "ru.details")
+# It has the sentences of ru.md, and takes longest.
+SHAPES_OF_SAMPLE = (*SHAPES, "ru.print")
 LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
 # what the user has to type, and a sign in the legend of a timeline
 QUOTED = re.compile(r"`[^`]*`|(?<=  )x(?= [а-я])|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
@@ -77,7 +80,7 @@ def check_run(run, allowed):
     # true, consumer: values of settings
     values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
     allowed = allowed | values | {"true", "false"}
-    for shape, path in kept.tell_many(run, SHAPES, run.parent).items():
+    for shape, path in kept.tell_many(run, SHAPES_OF_SAMPLE if run.name in kept_sample.names() else SHAPES, run.parent).items():
         text = path.read_text(encoding="utf-8")
         if "Заголовок" not in text or "Описание" not in text:
             yield f"{shape}: no Russian title or description"

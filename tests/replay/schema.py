@@ -21,6 +21,7 @@ from typing import Any
 
 import jsonschema
 import kept
+import kept_sample
 import yaml
 
 
@@ -33,6 +34,8 @@ Loader.yaml_implicit_resolvers = {
     for first, rows in yaml.SafeLoader.yaml_implicit_resolvers.items()
 }
 Loader.add_implicit_resolver("tag:yaml.org,2002:bool", __import__("re").compile(r"^(true|false)$"), list("tf"))
+
+COMPARED = ("minority-kill", "minority-outage", "load-test")
 
 failed = 0
 
@@ -117,7 +120,7 @@ def answers(kchaos, where):
     for name in names:
         bad += list(tables.iter_errors(thinned(told("describe", "--json", os.path.join(where, name)))))
     report(not bad, f"describe --json of {len(names)} runs is as its schema says {[e.message[:100] for e in bad][:2] or ''}".rstrip())
-    compare, held = judge_of(kchaos, "compare"), told("compare", "--json", *(os.path.join(where, n) for n in ("minority-kill", "minority-outage", "load-test")))
+    compare, held = judge_of(kchaos, "compare"), told("compare", "--json", *(os.path.join(where, n) for n in COMPARED))
     report(compare.is_valid(held), f"compare --json is as its schema says {[e.message[:100] for e in compare.iter_errors(held)][:2] or ''}".rstrip())
     said = {word for part in held["parts"] for number in part["numbers"] for word in number["against_first"]}
     report(held["worse"] and len(held["runs"]) == 3 and {"better", "worse", "same", "within"} <= said <= {"none", "not judged", "same", "within", "chance", "differs", "better", "worse"},
@@ -220,7 +223,7 @@ def machine(kchaos, runs):
     report(not limits, f"the digits of a number and the length of a list do not matter to these schemas {limits or ''}".rstrip())
     with tempfile.TemporaryDirectory() as where:
         for run_name in runs:
-            run, made = kept.copy(run_name, where), kept.results(run_name)
+            run, made = kept.run(run_name), kept.results(run_name)
             for e in list(results.iter_errors(thinned(made)))[:2]:
                 report(False, f"results of {os.path.basename(run)}: {e.json_path}: {e.message[:150]}")
             told += 1
@@ -230,6 +233,8 @@ def machine(kchaos, runs):
                     seen.add(line["event"])
                     for e in list(kinds[line["event"]].iter_errors(line))[:1]:
                         report(False, f"{name}.jsonl:{number} of {run_name}: {e.message[:150]}")
+        for run_name in {*kept_sample.names(), *COMPARED}:
+            kept.copy(run_name, where)
         answers(kchaos, where)
     report(told == len(runs) > 0, f"the results of {told} kept runs are as their schema says")
     report(seen >= {"run", "phase", "action", "claim", "partition", "engine", "instrument"}, f"lines of {len(seen)} kinds are as theirs says")

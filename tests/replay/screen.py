@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import kept
+import kept_sample
 
 COLUMNS, LINES = 80, 24
 # The prompt takes a line, and `kchaos run` names the page and the details in two more.
@@ -140,12 +141,13 @@ def main(runs: list[Path]) -> int:
         problems = [*check_end(kept.results(run.name), lines), *check_words(run.name, lines)]
         if is_check(kept.results(run.name)):
             problems += check_application(kept.results(run.name), lines)
-        results, lines = with_limits_of_0(run.name)
-        problems += [f"with limits of 0: {x}" for x in check_end(results, lines)]
+        if run.name in kept_sample.names():
+            results, lines = with_limits_of_0(run.name)
+            problems += [f"with limits of 0: {x}" for x in check_end(results, lines)]
         n_steps += any(line.startswith(FIX) for line in lines)
         for problem in problems:
             print(f"# {problem}")
-        print(f"{'not ok' if problems else 'ok'} - the screen of {run.name} ends with the verdict, also after a failure")
+        print(f"{'not ok' if problems else 'ok'} - the screen of {run.name} ends with the verdict")
         failed |= bool(problems)
     absent = (SENTENCES.keys() | ENDINGS.keys()) - {run.name for run in runs}
     is_complete = n_steps > 0 and not absent

@@ -1,7 +1,8 @@
 #!/bin/bash
-# The write-up and its pictures of kept runs (all, and those in RUNS), one of them with
+# The write-up and its pictures of kept runs (the sample, and those in RUNS), one of them with
 # hostile names: rendered as GitHub does, nothing broken, nothing let through, the same bytes twice, with and without gnuplot.
-# First: it draws three pictures of each kept run.
+# Of every kept run, the write-up with all details is rendered, and one picture is read.
+# First: it reads reports of each kept run.
 # shellcheck source=tests/replay/kept_lib.sh
 . "$(dirname "$0")/kept_lib.sh"
 "$top/compose/host/packages.sh" writeup || exit 3
@@ -47,16 +48,18 @@ without_gnuplot() {
 		grep -q "There is no chart here, because there is no gnuplot" "$work/plain.md" && grep -q "█" "$work/plain.md"
 }
 
-all_kept
+all_kept en.details en.print
+sample_of_kept
 plain=$kept/runs/acks1-loss
 unpack acks1-loss "$work/hostile"
 looks spoil "$work/hostile"
-runs=("$work/hostile" "$kept"/runs/*)
+runs=("$work/hostile" "${sample[@]}")
 for run in ${RUNS:-}; do
 	[ ! -e "$run/run.json" ] || runs+=("$run")
 done
 if command -v cmark-gfm >/dev/null; then
 	documents "$work" "${runs[@]}"
+	documents --made "$work" "$kept"/reports/*
 	documents --verbose "$work" "$plain" "$work/hostile"
 	for run in "$plain" "$work/hostile"; do
 		check "write-up of $(basename "$run") for paper" printed "$run" en

@@ -65,7 +65,7 @@ def document(md, page, lang):
         fail("elements that nobody wrote: %s" % (set(parser.seen) - TAGS))
     if tables(md) != len(parser.seen["table"]):
         fail("%d tables are written, %d are rendered" % (tables(md), len(parser.seen["table"])))
-    for image in parser.seen["img"]:
+    for image in parser.seen.get("img", []):
         if not image["src"].startswith("charts/"):
             fail("a picture from elsewhere: %s" % image["src"])
     text = open(md, encoding="utf-8").read()
