@@ -36,9 +36,9 @@ WARN    += $(if $(WERROR),-Werror)
 HARDEN  := -fstack-protector-strong -fPIE
 FLAGS_release := -O2 -D_FORTIFY_SOURCE=2 $(HARDEN)
 FLAGS_debug   := -DKCHAOS_STRICT -O0 -g3
-FLAGS_asan    := -DKCHAOS_STRICT -O1 -g3 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
-FLAGS_tsan    := -DKCHAOS_STRICT -O1 -g3 -fsanitize=thread -fno-omit-frame-pointer
-FLAGS_cov     := -DKCHAOS_STRICT -O0 -g3 --coverage
+FLAGS_asan    := -DKCHAOS_STRICT -Og -g3 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
+FLAGS_tsan    := -DKCHAOS_STRICT -Og -g3 -fsanitize=thread -fno-omit-frame-pointer
+FLAGS_cov     := -DKCHAOS_STRICT -O0 --coverage -fprofile-update=atomic
 FLAGS_fuzz    := -DKCHAOS_STRICT -O1 -g -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined,float-cast-overflow \
                  -fno-sanitize-recover=all
 LINK_linux    := -Wl,-z,relro,-z,now
@@ -70,7 +70,11 @@ SRC     := $(filter-out src/base/os_$(OTHEROS).c,$(ALLSRC))
 ASSETS  := build/page/assets.c
 BUILDID := build/build_id.c
 LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS) $(BUILDID)
-TESTSRC := $(call below,tests/unit tests/support/kit,*.c)
+ALLTEST := $(call below,tests/unit tests/support/kit,*.c)
+# tests_with PATTERN : the kit, and the tests of each module that has the pattern in a source or a test
+tests_with = $(filter tests/support/% $(shell grep -rlE '$(1)' src tests/unit | sed -E 's,^(src|tests/unit)/([^/]*).*,tests/unit/\2/%,' | sort -u),$(ALLTEST))
+# These two builds differ from the others only where there are threads, or calls of base/os.h.
+TESTSRC := $(if $(filter tsan,$(MODE)),$(call tests_with,pthread_|atomic_|fake_node),$(if $(PORTABLE),$(call tests_with,base/os\.h),$(ALLTEST)))
 FUZZSRC := $(sort $(wildcard tests/generated/fuzz/fuzz_*.c))
 FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/generated/fuzz/*.c)))
 BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_ids bench_load bench_scale paced_loop plain_loop topic)
@@ -78,9 +82,9 @@ BENCHSRC := $(patsubst $(BUILD)/%,tests/bench/%.c,$(BENCHES))
 TOOLSRC := tests/replay/many_reports.c
 CFILES  := $(call below,src tests,*.[ch])
 SCRIPTS := $(filter-out %.py,$(sort $(wildcard .ci/* tests/support/tools/*) $(call below,.github src compose tests,*.sh)))
-# A release compiles each folder of src/ as one file, and so reads the headers 60 times instead of 900. The other MODEs
-# notice a missing #include, and have the two warnings that are wrong across files.
-JOINED  := $(if $(filter release,$(MODE)),$(filter-out src/cli/main.c src/base/os_%,$(ALLSRC)))
+# Each folder of src/ is compiled as one file, which reads the headers 60 times instead of 900. `make sources` and the MODEs
+# debug and fuzz take each file alone: they notice a missing #include, and have the two warnings that are wrong across files.
+JOINED  := $(if $(filter-out debug fuzz,$(MODE)),$(filter-out src/cli/main.c src/base/os_%,$(ALLSRC)))
 folders  = $(patsubst %/,%,$(sort $(dir $(filter $(JOINED),$(1)))))
 obj      = $(patsubst %,$(OBJECTS)/joined/%.o,$(call folders,$(1))) $(patsubst %.c,$(OBJECTS)/%.o,$(filter-out $(JOINED),$(1)))
 # progress WHAT : one line for the whole build, and a count on a terminal
@@ -88,8 +92,8 @@ progress = $(if $(V),,$(eval STEPS += .)$(if $(word 2,$(STEPS)),,echo "make: com
            [ ! -t 2 ] || printf '\033[K%s\r' "$(1)" >&2;)
 link     = mkdir -p $(@D); $(if $(V),,[ ! -t 2 ] || printf '\033[K' >&2;) $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
-.PHONY: all setup image system-librdkafka run test test-all test-soak test-due test-slice test-random test-unit test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
-        tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript actionlint \
+.PHONY: all setup image system-librdkafka run test test-all test-soak test-due test-slice test-random test-unit test-kept coverage test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
+        sources tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript actionlint \
         page install uninstall archive deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
@@ -137,6 +141,8 @@ COLDOBJ := $(call objects_in,admin advice cli cluster compose docker expect exte
              run scenario selector)
 level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
 levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
+# A unit test runs once, so optimising it costs more than it saves. Its own lines are not counted.
+$(OBJECTS)/tests/unit/%.o: levelled = $(filter-out -O% -D_FORTIFY_SOURCE=2 --coverage,$(CFLAGS_ALL))
 cflags   = $(if $(filter $@,$(KAFKAOBJ)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
 compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(MALLOC) $(CC) $(cflags) -MMD -MP -c -o $@ $<
 $(OBJECTS)/%.o: %.c $(OBJECTS)/flags
@@ -217,6 +223,7 @@ else
 	$(Q)BUILD=$(BUILD) tests/run.sh test
 endif
 
+test-all: export ALL_KEPT = 1
 test-all:                               ## also a test of each subject on real clusters, with packages and several hosts; root
 	$(call prepare,$(SLOW_TOOLS))
 	$(call run_tests,all,$(BENCHES))
@@ -242,7 +249,20 @@ test-random:                            ## RUNS (10) generated scenarios from SE
 test-unit: $(BUILD)/unit                ## unit tests only; no Docker, no network
 	$(Q)TSAN_OPTIONS="suppressions=$(CURDIR)/tests/support/tsan.supp $(TSAN_OPTIONS)" ./$<
 
-test-browser:                           ## the HTML report in a real browser: of RUNS, or of kept runs
+test-kept: $(BUILD)/many_reports        ## read each kept run and write it in every format; meant for MODE=asan
+	$(Q)BUILD=$(BUILD) python3 -B tests/replay/every_format.py
+
+coverage:                               ## which lines the unit tests and kept runs execute, or else TESTS of tests/run.sh
+	$(Q)compose/host/packages.sh build unit coverage
+	$(Q)$(MAKE) --no-print-directory -j$(JOBS) MODE=cov build/cov/unit build/cov/many_reports
+	$(Q)find build/cov -name '*.gcda' -delete
+	-$(Q)$(if $(TESTS),BUILD=build/cov tests/run.sh $(TESTS),$(MAKE) --no-print-directory -k MODE=cov test-unit test-kept)
+	$(Q)mkdir -p build/cov/report
+	$(Q)gcovr --filter src/ --sort-uncovered --print-summary --txt build/cov/report/lines.txt \
+	  $(if $(HTML),--html-details build/cov/report/index.html) build/cov/joined build/cov/src
+	$(Q)echo "coverage: build/cov/report/lines.txt has the missed lines of each source; HTML=1 writes pages beside it"
+
+test-browser:                           ## the HTML report in a real browser: of RUNS, or of a sample of the kept runs
 	$(Q)compose/host/packages.sh build unit browser
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) all $(BUILD)/bench_scale
 	$(Q)KCHAOS=$(CURDIR)/$(BUILD)/kchaos SCALE=$(CURDIR)/$(BUILD)/bench_scale tests/replay/browser/run.sh
@@ -274,11 +294,14 @@ headers: $(RDKAFKA:%=%/libs)            ## each header compiles alone
 	$(Q)for h in $(filter src/%.h,$(CFILES)); do printf '#include "%s"\ntypedef int not_empty;\n' "$${h#src/}" | \
 	  $(CC) $(CFLAGS_ALL) -fsyntax-only -x c - || exit 1; done
 
+sources: $(RDKAFKA:%=%/libs)            ## each source compiles alone and without a warning; meant for CC=clang
+	$(Q)printf '%s\n' $(ALLSRC) | xargs -P $(JOBS) -n 50 $(CC) $(CFLAGS_ALL) -Werror -fsyntax-only
+
 syntax: $(RDKAFKA:%=%/libs)             ## what tests do not build compiles, too: fuzz targets and benchmarks
 	$(Q)$(CC) $(CFLAGS_ALL) -Werror -Itests/support/kit -fsyntax-only $(FUZZSRC) $(FUZZKIT) $(BENCHSRC)
 
 test-files:                             ## each C file under tests/ is built, and each unit test file has a suite
-	$(Q)tests/support/tools/check-test-files $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC) $(TOOLSRC)
+	$(Q)tests/support/tools/check-test-files $(ALLTEST) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC) $(TOOLSRC)
 
 codes:                                  ## each code of a message is used, and hardly any message has none
 	$(Q)tests/support/tools/check-codes
@@ -292,13 +315,10 @@ compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
 
 TIDY    := $(MALLOC) clang-tidy --quiet -p .
-LINTED  := $(shell tests/support/tools/linted read 2>/dev/null)
-TIDIED  := $(patsubst %.c,$(BUILD)/tidy/%.ok,$(ALLSRC))
-was_linted = tests/support/tools/unchanged-since $(LINTED) .clang-tidy $$(grep -o ' src/[^ ]*' $(@:.ok=.d))
-tidy: $(TIDIED)                         ## clang-tidy on src/: the files that changed since they were clean, here or in the last `make lint`
-$(BUILD)/tidy/%.ok: %.c .clang-tidy $(OBJECTS)/flags | compile_commands.json
-	$(Q)mkdir -p $(@D); $(CC) $(CFLAGS_ALL) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
-	$(Q){ $(if $(LINTED),$(was_linted) ||) $(TIDY) $<; } >$@ 2>&1 || { cat $@; exit 1; }
+# analyse NAME,COMMAND : runs COMMAND for each of the files on its input that has changed since it was clean
+analyse  = xargs tests/support/tools/lint_changed.py --stamps $(BUILD)/$(1) --run "$(2)"
+tidy: compile_commands.json             ## clang-tidy on src/: the files that changed since they were clean, here or in the last `make lint`
+	$(Q)echo $(ALLSRC) | $(call analyse,tidy,$(TIDY))
 
 # lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/support/tools/lint-files
 lint     = files=$$(tests/support/tools/lint-files $(1)) && { [ -z "$$files" ] || printf '%s\n' $$files | $(2); }
@@ -306,11 +326,11 @@ LINTER  := tests/support/tools/linter
 libraries = tests/data/applications/libraries.sh build/libraries $(1) >/dev/null
 
 tidy-tests: compile_commands.json       ## clang-tidy on the C files under tests/, but for the old ones
-	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs -r -P $(JOBS) -n 1 env $(TIDY) \
-	  --header-filter="$$(printf '%s|' $$files)src/.*")
+	$(Q)$(call lint,c-tests,grep '\.c$$' | $(call analyse,tidy,$(TIDY) --header-filter='$$(printf '%s|' $$files)src/.*'))
 
+CPPCHECK := cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc
 cppcheck:
-	$(Q)cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc src
+	$(Q)echo $(ALLSRC) | $(call analyse,cppcheck,$(CPPCHECK))
 
 shellcheck:
 	$(Q)shellcheck -x $(SCRIPTS)
@@ -334,7 +354,7 @@ lint-javascript:                        ## eslint; for what is no test also tsc
 actionlint:
 	$(Q)$(LINTER) actionlint .github/workflows/*.yml docs/ci/github.yml
 
-# The quick ones first, and the many short jobs of tidy last: no processor is idle at the end.
+# The quick ones first, and those that use all processors last.
 lint:                                   ## everything that reads the code without running it
 	$(Q)compose/host/packages.sh build lint
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-java lint-javascript actionlint \
@@ -405,4 +425,4 @@ clean:                                  ## remove build/
 help:                                   ## this list
 	@awk -F ':.*## ' '/^[a-z_.-]*:.*## / {printf "  %-22s%s\n", $$1, $$2}' Makefile
 
--include $(patsubst %.o,%.d,$(call obj,$(SRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC) $(TOOLSRC))) $(TIDIED:.ok=.d)
+-include $(patsubst %.o,%.d,$(call obj,$(SRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC) $(TOOLSRC)))

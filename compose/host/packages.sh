@@ -199,6 +199,11 @@ group_lint() {
 	done
 }
 
+group_coverage() {
+	need gcovr has gcovr
+	need xz-utils has xz
+}
+
 group_fuzz() {
 	need clang has clang
 	clang_runtime >/dev/null 2>&1 || missing+=("$(clang_runtime_package)")

@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+"""Runs a static analyzer on each C file that has changed since it was clean. Exit code 1: it has found something.
+
+A file is clean if it, its headers and the analyzer's settings are as in the commit that `linted` names, or as when it
+last passed in this build tree.
+"""
+
+import argparse
+import functools
+import hashlib
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+INCLUDE = re.compile(r'^#\s*include "([^"]+)"', re.MULTILINE)
+SEARCHED = (Path("src"), Path("tests/support/kit"))
+# Nearly every source includes the tables of sentences and of message codes, and a new row changes nothing for them.
+TABLE = re.compile(r"^#define (\w*PHRASES|CODES)\(X\)", re.MULTILINE)
+
+
+@functools.cache
+def text_of(path: Path) -> str:
+    return path.read_text(encoding="utf-8")
+
+
+@functools.cache
+def included_by(path: Path) -> list[Path]:
+    places = (folder / name for name in INCLUDE.findall(text_of(path)) for folder in (path.parent, *SEARCHED))
+    return [Path(os.path.normpath(place)) for place in places if place.is_file()]
+
+
+@functools.cache
+def is_table(path: Path) -> bool:
+    return bool(TABLE.search(text_of(path)))
+
+
+def inputs_of(source: Path) -> list[Path]:
+    """A table counts only for the sources of its own folder."""
+    found, unread = {source}, [source]
+    while unread:
+        new = set(included_by(unread.pop())) - found
+        found |= new
+        unread += new
+    settings = [path for folder in source.parents if (path := folder / ".clang-tidy").exists()]
+    return sorted(path for path in found if path.parent == source.parent or not is_table(path)) + settings
+
+
+def output_of(*command: str) -> list[str]:
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout.splitlines()
+
+
+def as_linted() -> set[Path]:
+    """The files that are as in the commit that passed last."""
+    commit = output_of(str(Path(__file__).with_name("linted")), "read")
+    if not commit:
+        return set()
+    changed = output_of("git", "diff", "--name-only", "--no-renames", *commit)
+    return set(map(Path, set(output_of("git", "ls-tree", "-r", "--name-only", *commit)).difference(changed)))
+
+
+def analyse(command: str, stamps: Path, source: Path) -> bool:
+    digest = hashlib.sha256("\0".join((command, *map(text_of, inputs_of(source)))).encode()).hexdigest()
+    stamp = stamps / source.with_suffix(".ok")
+    if stamp.exists() and stamp.read_text() == digest:
+        return True
+    done = subprocess.run(["env", *shlex.split(command), source], capture_output=True, text=True, check=False)
+    if done.returncode:
+        print(done.stdout, done.stderr, sep="", end="", flush=True)
+        return False
+    stamp.parent.mkdir(parents=True, exist_ok=True)
+    stamp.write_text(digest)
+    return True
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--run", required=True, metavar="COMMAND", help="gets a file as its last argument")
+    parser.add_argument("--stamps", required=True, type=Path, metavar="FOLDER", help="remembers the files that have passed")
+    parser.add_argument("sources", nargs="*", type=Path)
+    arguments = parser.parse_args()
+    unchanged = as_linted()
+    changed = [source for source in arguments.sources if not unchanged.issuperset(inputs_of(source))]
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        results = list(pool.map(functools.partial(analyse, arguments.run, arguments.stamps), changed))
+    return int(not all(results))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
