@@ -45,6 +45,7 @@ phases:
   - name: {en: controller stopped, ru: остановка контроллера}
     do:
       - stop: controllers
+    settle: true
     for: 4s
     expect:
       - quorum: {leader: absent, within: 4s}
@@ -63,7 +64,8 @@ phases:
     do:
       # It asks the controller first, and waits for its answer until SIGKILL ends it.
       - stop: {node: leader of payments/0, timeout: 8s, as: first}
-    for: 10s
+    settle: true
+    for: 2s
 
   - name: {en: a dead broker nobody replaces, ru: брокер некому заменить}
     for: 12s

@@ -35,6 +35,7 @@ phases:
   - name: {en: without its controller, ru: авария контроллера}
     do:
       - kill: broker-and-voter of controller
+    settle: true
     until: {served: all, timeout: 40s}
     expect:
       - controller_changes: {at_least: 1}

@@ -56,6 +56,7 @@ phases:
   - name: {en: "5a: controller stopped", ru: "5a: остановка контроллера"}
     do:
       - stop: {node: controller, as: first}
+    settle: true
     for: 20s
     expect:
       - controller_changes: {at_least: 1}
@@ -66,6 +67,7 @@ phases:
   - name: {en: "5b: the next one stopped", ru: "5b: остановка следующего"}
     do:
       - stop: {node: controller, as: second}
+    settle: true
     until: {quorum: absent, timeout: 60s}
 
   - name: {en: "5b: one node of three", ru: "5b: один узел из трёх"}
@@ -89,6 +91,7 @@ phases:
     until: {served: event-writer, timeout: 90s}
 
   - name: {en: "5c: two nodes of three", ru: "5c: два узла из трёх"}
+    settle: true
     for: 10s
     expect:
       - available: {workload: event-writer, at_least: 99%}

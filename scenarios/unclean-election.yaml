@@ -31,6 +31,7 @@ phases:
   - name: {en: one replica is left, ru: осталась одна реплика}
     do:
       - pause: {node: followers of payments/0, as: behind}
+    settle: true
     for: 18s
     expect:
       - isr: {topic: payments, full: false}
@@ -40,6 +41,7 @@ phases:
       - kill: {node: leader of payments/0, as: ahead}
       - unpause: same as behind
       - elect: {type: unclean, topic: payments, timeout: 40s}
+    settle: true
     until: {served: all, timeout: 60s}   # and it is written to again
 
   - name: {en: the one that was ahead returns, ru: прежний лидер возвращается}

@@ -171,6 +171,8 @@ static void explain_phase_length(const struct phase_plan *p, struct strbuf *out)
 			    DURATION_TEXT(u->timeout_ns));
 	else
 		strbuf_addf(out, "for %s", DURATION_TEXT(p->for_ns));
+	if (p->settles)
+		strbuf_addstr(out, ", or longer if the cluster has not settled");
 }
 
 static void explain_expectations(const struct plan_printer *t, int phase)

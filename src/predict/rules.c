@@ -378,3 +378,18 @@ void rules_markdown(struct strbuf *out)
 	strbuf_addch(out, '\n');
 	series_markdown(out);
 }
+
+int64_t rule_failover_limit_ns(const struct failover_settings *s)
+{
+	const int64_t least_ns = 15 * NS_PER_S,
+		      by_rules_ns = rule_crash_delay(s, true).most_ns;
+
+	return by_rules_ns > least_ns ? by_rules_ns : least_ns;
+}
+
+int64_t rule_settling_limit_ns(const struct failover_settings *s)
+{
+	const int64_t request_timeout_ns = 30 * NS_PER_S;
+
+	return rule_failover_limit_ns(s) + request_timeout_ns;
+}

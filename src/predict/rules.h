@@ -124,6 +124,10 @@ struct delay rule_delay(enum rule_id id, const struct failover_settings *s);
 /* How long acks=all waits for nodes that crash: until their sessions have ended. */
 struct delay rule_crash_delay(const struct failover_settings *s,
 			      bool has_active_controller);
+/* The longest time that still counts as a failover. */
+int64_t rule_failover_limit_ns(const struct failover_settings *s);
+/* The longest wait for a cluster and its clients to settle: a failover, and then a request that times out. */
+int64_t rule_settling_limit_ns(const struct failover_settings *s);
 
 /* "8 to 11 s", "0.1 to 0.5 s", "10 s" */
 void rule_delay_text(struct delay d, struct strbuf *out);

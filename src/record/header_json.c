@@ -208,6 +208,7 @@ static const struct json_member phase_plan_rows[] = {
 	PHASE(TEXT, about),
 	PHASE(TEXT, about_ru),
 	MEMBER_OPTIONAL(BOOL, struct phase_plan, is_optional),
+	MEMBER_OPTIONAL(BOOL, struct phase_plan, settles),
 	PHASE(INT64, for_ns),
 	PART_OF("until", struct phase_plan, until, &until_layout),
 	LIST_OF("actions", struct phase_plan, actions, n_actions, &action_layout),

@@ -195,6 +195,11 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 	int64_t deadline = r->phase_begin_ns + ph->until.timeout_ns;
 	struct strbuf seen = STRBUF_INIT;
 
+	if (ph->settles) {
+		if (running_await_failover(r, ph, e) < 0)
+			return -1;
+		deadline = clock_now(&r->clock) + ph->until.timeout_ns;
+	}
 	if (!ph->until.kind) {
 		*why = FACT_TIME;
 		return phase_wait_time(r, r->phase_begin_ns + ph->for_ns, e);
@@ -325,7 +330,8 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	atomic_store(&r->next_action, (int)ph->n_actions);
 	r->stage = ph->name;
 	r->phase_begin_ns = clock_now(&r->clock);
-	r->phase_end_ns = ph->until.kind ? NEVER : r->phase_begin_ns + ph->for_ns;
+	r->phase_end_ns = ph->until.kind || ph->settles ? NEVER
+							: r->phase_begin_ns + ph->for_ns;
 	phase_record_begin(r, phase);
 	running_stage(r, "phase %d/%zu: %s%s", phase + 1, r->plan->n_phases, ph->name,
 		      ph->is_interruptible && !ph->n_actions

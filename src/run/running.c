@@ -373,20 +373,26 @@ int running_call(struct running_scenario *r, void (*fn)(void *arg), void *arg,
 	return rc;
 }
 
+struct condition_world running_world(struct running_scenario *r, struct view *out_view)
+{
+	struct condition_world world = {.topology = r->topology,
+					.plan = r->plan,
+					.view = out_view,
+					.absent = cluster_absent_nodes(r->cluster),
+					.now_ns = clock_now(&r->clock)};
+
+	observer_view(r->observer, out_view);
+	view_add_known_faults(out_view, r->journal);
+	return world;
+}
+
 bool running_holds(struct running_scenario *r, const char *kind, const char *want,
 		   struct strbuf *seen)
 {
 	struct view view;
-	struct condition_world world = {.topology = r->topology,
-					.plan = r->plan,
-					.view = &view,
-					.absent = cluster_absent_nodes(r->cluster),
-					.now_ns = clock_now(&r->clock)};
-	bool holds;
+	struct condition_world world = running_world(r, &view);
+	bool holds = condition_holds(kind, want, &world, seen);
 
-	observer_view(r->observer, &view);
-	view_add_known_faults(&view, r->journal);
-	holds = condition_holds(kind, want, &world, seen);
 	view_release(&view);
 	return holds;
 }

@@ -30,6 +30,7 @@
 #include "run/snapshots.h"
 #include "run/undo_timers.h"
 #include "run/watchdog.h"
+#include "selector/condition.h"
 
 struct running_scenario {
 	/* changed by workload_setup.c only, before the load starts */
@@ -128,6 +129,8 @@ int running_wait_until(struct running_scenario *r, int64_t at_ns, struct err *e)
  * meanwhile. If the run must stop, sets *cancel, still waits for the thread, and returns -1. */
 int running_call(struct running_scenario *r, void (*fn)(void *arg), void *arg,
 		 atomic_bool *cancel, struct err *e);
+/* The cluster as it is now. The caller releases the view. */
+struct condition_world running_world(struct running_scenario *r, struct view *out_view);
 /* Does a condition (selector/condition.h) hold now? Its state is appended to `seen` (or NULL). */
 bool running_holds(struct running_scenario *r, const char *kind, const char *want,
 		   struct strbuf *seen);
@@ -137,6 +140,11 @@ bool running_holds(struct running_scenario *r, const char *kind, const char *wan
 int running_await_settling(struct running_scenario *r, struct err *e);
 void running_measure_contention(struct running_scenario *r);      /* from now on */
 void running_check_served(struct running_scenario *r, int phase); /* it has ended */
+
+/* ---- failover_wait.c: after the actions of a phase with `settle`; it includes the time of `for` ---- */
+
+int running_await_failover(struct running_scenario *r, const struct phase_plan *phase,
+			   struct err *e);
 
 /* ---- user_wait.c: with --step, after a phase that ends a step ---- */
 

@@ -31,6 +31,8 @@ struct snapshots {
 	bool is_ending;
 	/* snapshots; they are written in the order of their start */
 	size_t begun, written;
+	/* as the snapshots so far report them */
+	struct effective_settings settings;
 };
 
 /* The states of the processes, from Docker's events. */
@@ -96,6 +98,7 @@ static void snapshots_take_oldest(struct snapshots *s)
 		(void)pthread_cond_wait(&s->changed, &s->lock);
 	if (r.phase != NO_PHASE)
 		stream_description(s->stream, &d);
+	effective_settings_add_description(&s->settings, &d, false);
 	s->written++;
 	(void)pthread_cond_broadcast(&s->changed);
 	description_release(&d);
@@ -120,6 +123,7 @@ static void snapshots_free(struct snapshots *s)
 {
 	(void)pthread_cond_destroy(&s->changed);
 	(void)pthread_mutex_destroy(&s->lock);
+	effective_settings_release(&s->settings);
 	free(s);
 }
 
@@ -158,6 +162,16 @@ void snapshots_take(struct snapshots *s, int phase)
 								   clock_now(s->clock)};
 	/* to all threads, because some of them wait to write */
 	(void)pthread_cond_broadcast(&s->changed);
+	(void)pthread_mutex_unlock(&s->lock);
+}
+
+void snapshots_add_settings(struct snapshots *s, struct effective_settings *to)
+{
+	if (!s)
+		return;
+	(void)pthread_mutex_lock(&s->lock);
+	for (size_t i = 0; i < s->settings.len; i++)
+		effective_settings_add(to, s->settings.changes[i]);
 	(void)pthread_mutex_unlock(&s->lock);
 }
 

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/err.h"
 #include "cluster/cluster.h"
+#include "model/run/effective_settings.h"
 #include "observe/observer.h"
 #include "record/writer.h"
 
@@ -24,6 +25,9 @@ struct snapshots *snapshots_begin(struct cluster *cluster, struct observer *obse
 /* Requests a snapshot and returns at once. Four can be in progress, and four more can wait. If more are
  * requested, the oldest waiting one is dropped. With NO_PHASE it is not recorded. */
 void snapshots_take(struct snapshots *s, int phase);
+
+/* Adds the settings of nodes that the snapshots so far report. */
+void snapshots_add_settings(struct snapshots *s, struct effective_settings *to);
 
 /* Completes all requested snapshots. This takes a few seconds at most, and less if the cluster's cancel flag
  * is set. Takes NULL. */

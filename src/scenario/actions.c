@@ -114,7 +114,7 @@ static void keep_label_of_refused(struct build *b, const struct ynode *action)
 static void check_at(struct build *b, const struct ynode *at, const struct phase_plan *ph,
 		     const struct action_plan *a)
 {
-	if (at && ph->for_ns && a->at_ns > ph->for_ns)
+	if (at && ph->for_ns && !ph->settles && a->at_ns > ph->for_ns)
 		diags_report(b->diags, CODE_TOO_LATE, at,
 			     "'at: %.40s' is after the end of the phase, which lasts %s",
 			     at->text, DURATION_TEXT(ph->for_ns));

@@ -240,6 +240,7 @@ static void read_phase(struct build *b, const struct ynode *list, size_t i)
 		diags_report(b->diags, CODE_WRONG_SHAPE, ynode_key(map, "interruptible"),
 			     "'interruptible' is for a phase with 'for'");
 	ph->is_optional = params_num(&p, "optional", 0) != 0;
+	ph->settles = params_num(&p, "settle", 0) != 0;
 	phase_read_texts(b, list, i, ph);
 	check_length(b, map, what);
 	read_until(b, ynode_get(map, "until"), &ph->until, true);

@@ -348,6 +348,8 @@ const struct field phase_fields[] = {
 	 "duration of the phase; it must include its actions"},
 	{"until", FIELD_MAP, 0, NULL, NULL,
 	 "instead of a duration: condition that ends the phase after its actions"},
+	{"settle", FIELD_BOOL, 0, "false", NULL,
+	 "true: the phase also waits until a failover is over, and the time of its actions is not deducted from `for` or the timeout"},
 	{"interruptible", FIELD_BOOL, 0, "false", NULL,
 	 "true: Ctrl-C ends the wait of `for`, and the run goes on"},
 	{"optional", FIELD_BOOL, 0, "false", NULL,

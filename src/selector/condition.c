@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/cluster/quorum_report.h"
+#include "model/plan/client_kind.h"
 #include "model/run/view_answers.h"
 
 static bool isr_is_valid(const char *want)
@@ -132,6 +133,33 @@ bool condition_holds_in(const char *kind, const char *want,
 	return strcmp(kind, "nodes") == 0 && nodes_hold(want, state, seen);
 }
 
+enum failover_stage condition_settling_in(const struct condition_state *state)
+{
+	enum failover_stage found = FAILOVER_IS_OVER;
+
+	if (state->controller < 0 && !state->is_quorum_hidden)
+		return state->can_elect || state->is_leader_resigning
+			       ? FAILOVER_GOES_ON
+			       : FAILOVER_LEFT_DEGRADED;
+	if (!state->any_broker_responds)
+		return state->has_no_broker ? FAILOVER_LEFT_DEGRADED : FAILOVER_GOES_ON;
+	for (size_t i = 0; i < state->n_partitions; i++) {
+		const struct condition_partition *p = &state->partitions[i];
+
+		if (p->has_leader && p->silent_in_sync)
+			return FAILOVER_GOES_ON;
+		if (!p->has_leader || p->is_below_min_isr)
+			found = FAILOVER_LEFT_DEGRADED;
+	}
+	return found;
+}
+
+bool settling_awaits(const struct phase_plan *phase, const struct workload_plan *w)
+{
+	return !phase->until.kind && workload_measurable(w) &&
+	       operation_targets(workload_operation(w)) != TARGETS_NODES;
+}
+
 /* ---- the state by a view ---- */
 
 static bool condition_node_responds(const struct view *v, int32_t id, enum side side)
@@ -164,9 +192,10 @@ static bool voter_is_behind(const struct view *v, int32_t controller, int32_t id
 	return false;
 }
 
-static struct condition_partition condition_partition_of(const struct view *v,
+static struct condition_partition condition_partition_of(const struct condition_world *w,
 							 const struct partition_view *p)
 {
+	const struct view *v = w->view;
 	struct condition_partition out = {
 		.has_leader = p->leader >= 0,
 		.leader_responds = condition_node_responds(v, p->leader, SIDE_BROKER),
@@ -177,6 +206,14 @@ static struct condition_partition condition_partition_of(const struct view *v,
 	for (size_t i = 0; i < p->replicas.len; i++)
 		out.responding += condition_node_responds(v, p->replicas.id[i],
 							  SIDE_BROKER);
+	for (size_t i = 0; i < p->isr.len; i++)
+		out.silent_in_sync += !condition_node_responds(v, p->isr.id[i],
+							       SIDE_BROKER);
+	out.is_below_min_isr = w->settings &&
+			       (int64_t)p->isr.len <
+				       topic_min_isr_at(w->settings, p->topic,
+							p->replicas.len, w->now_ns)
+					       .value;
 	return out;
 }
 
@@ -189,22 +226,23 @@ static bool any_broker_has_reported(const struct view *v)
 	return false;
 }
 
-bool condition_holds(const char *kind, const char *want, const struct condition_world *w,
-		     struct strbuf *seen)
+/* The caller frees its partitions. */
+static struct condition_state condition_state_of(const struct condition_world *w)
 {
+	const struct quorum_answer quorum = view_quorum(w->view, w->now_ns);
 	struct condition_state s = {.any_broker_responds = view_knows_partitions(w->view),
+				    .has_no_broker = true,
+				    .can_elect = quorum.can_elect,
 				    .voters_lost = w->view->lost_voters.len,
 				    .is_quorum_hidden = w->view->is_quorum_relayed &&
 							!w->view->n_voters};
 	size_t len;
 	const struct partition_view **all = view_partitions(w->view, &len);
-	bool holds;
 
 	s.has_no_topics = w->may_have_no_topics && !len &&
 			  any_broker_has_reported(w->view);
 	s.controller = view_controller(w->view, w->now_ns, &s.epoch);
-	s.is_controller_unknown = view_quorum(w->view, w->now_ns).has_controller ==
-				  TRUTH_UNKNOWN;
+	s.is_controller_unknown = quorum.has_controller == TRUTH_UNKNOWN;
 	s.is_leader_resigning = view_awaits_resignation(w->view, w->now_ns);
 	for (size_t i = 0; i < w->topology->len; i++) {
 		const struct node *n = &w->topology->nodes[i];
@@ -212,6 +250,8 @@ bool condition_holds(const char *kind, const char *want, const struct condition_
 		if (w->absent && ids_has(w->absent, n->id))
 			continue;
 		s.nodes++;
+		s.has_no_broker &= !(n->roles & ROLE_BROKER) ||
+				   view_responds(w->view, n->id, SIDE_BROKER) == TRUTH_NO;
 		s.nodes_up += node_is_up(w->view, n->id);
 		s.voters_behind += voter_is_behind(w->view, s.controller, n->id);
 	}
@@ -220,12 +260,32 @@ bool condition_holds(const char *kind, const char *want, const struct condition_
 	s.partitions = xcalloc(len + 1, sizeof(*s.partitions));
 	for (size_t i = 0; i < len; i++)
 		if (!w->plan || !w->plan->n_topics || plan_topic(w->plan, all[i]->topic))
-			s.partitions[s.n_partitions++] = condition_partition_of(w->view,
+			s.partitions[s.n_partitions++] = condition_partition_of(w,
 										all[i]);
-	holds = condition_holds_in(kind, want, &s, seen);
-	free(s.partitions);
 	free(all);
+	return s;
+}
+
+bool condition_holds(const char *kind, const char *want, const struct condition_world *w,
+		     struct strbuf *seen)
+{
+	struct condition_state s = condition_state_of(w);
+	bool holds = condition_holds_in(kind, want, &s, seen);
+
+	free(s.partitions);
 	return holds;
+}
+
+enum failover_stage condition_settling(const struct condition_world *w)
+{
+	struct condition_state s = condition_state_of(w);
+	enum failover_stage found;
+
+	/* Where no wait makes the controller known, the partitions show the failover. */
+	s.is_quorum_hidden |= s.can_elect && view_hides_voters(w->view);
+	found = condition_settling_in(&s);
+	free(s.partitions);
+	return found;
 }
 
 /* ---- between the steps of a rolling restart ---- */

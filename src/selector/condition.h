@@ -13,6 +13,7 @@
 #include "base/strbuf.h"
 #include "model/cluster/topology.h"
 #include "model/plan/plan.h"
+#include "model/run/effective_settings.h"
 #include "model/run/view.h"
 
 /* The conditions isr, quorum, leaders and nodes. */
@@ -42,6 +43,9 @@ struct condition_partition {
 	bool has_leader, leader_responds, leader_is_preferred;
 	/* Numbers of its replicas: all, those in the ISR, those whose brokers respond. */
 	size_t replicas, in_sync, responding;
+	/* Members of the ISR whose brokers do not respond. */
+	size_t silent_in_sync;
+	bool is_below_min_isr;
 };
 
 /* What the conditions depend on, in a real cluster or in a simulated one. */
@@ -54,12 +58,16 @@ struct condition_state {
 	/* The number of partitions that must exist. 0: unknown. */
 	size_t planned;
 	bool any_broker_responds;
+	/* Each one is known to be down. */
+	bool has_no_broker;
 	/* A broker reports that there are none, and none are expected. */
 	bool has_no_topics;
 	/* The id of the active controller; -1: none. */
 	int32_t controller, epoch;
 	/* Then neither `present` nor `absent` holds. */
 	bool is_controller_unknown, is_leader_resigning;
+	/* Enough voters may be up to elect a controller. */
+	bool can_elect;
 	size_t nodes, nodes_up;
 	/* Voters that are not known to have the whole log of the active controller. */
 	size_t voters_behind;
@@ -71,6 +79,20 @@ struct condition_state {
 bool condition_holds_in(const char *kind, const char *want,
 			const struct condition_state *state, struct strbuf *seen);
 
+/* How far a cluster has got with a fault. */
+enum failover_stage {
+	/* It has yet to elect a controller, or to take a silent broker out of an ISR. */
+	FAILOVER_GOES_ON,
+	/* It has done what it can, but lacks a quorum, a leader or in-sync replicas. */
+	FAILOVER_LEFT_DEGRADED,
+	/* It can serve every client. */
+	FAILOVER_IS_OVER,
+};
+enum failover_stage condition_settling_in(const struct condition_state *state);
+
+/* Does a phase with `settle` wait for this client of a cluster that serves? Not if it also asks brokers that are down. */
+bool settling_awaits(const struct phase_plan *phase, const struct workload_plan *w);
+
 struct condition_world {
 	const struct topology *topology;
 	/* only its topics count; NULL or none: all topics of the view */
@@ -80,11 +102,15 @@ struct condition_world {
 	bool may_have_no_topics;
 	/* down before this run, and not awaited; NULL: none */
 	const struct ids *absent;
+	/* only for condition_settling() */
+	const struct effective_settings *settings;
 };
 
 /* The same by a view of the cluster. */
 bool condition_holds(const char *kind, const char *want, const struct condition_world *w,
 		     struct strbuf *seen);
+
+enum failover_stage condition_settling(const struct condition_world *w);
 
 /* Before a restart: do enough other voters keep up, by quorum_allows_restart()? */
 bool condition_quorum_spares(int32_t node, const struct condition_world *w,

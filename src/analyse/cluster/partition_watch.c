@@ -4,9 +4,6 @@
 #include "base/mem.h"
 #include "predict/rules.h"
 
-/* A failover may take this long, or longer if the cluster's timeouts say so. */
-#define FAILOVER_NS (15 * NS_PER_S)
-
 /* Metadata may show an election or a new topic without a leader for so long. */
 #define ELECTION_NS (2 * NS_PER_S)
 
@@ -48,11 +45,10 @@ struct outage_watch {
 struct outage_watch *outage_watch_new(const struct replay *r)
 {
 	struct failover_settings s = failover_settings_from(&r->f->run->settings);
-	int64_t by_rules_ns = rule_crash_delay(&s, true).most_ns;
 	struct outage_watch *w = xcalloc(1, sizeof(*w));
 
 	w->f = r->f;
-	w->failover_ns = by_rules_ns > FAILOVER_NS ? by_rules_ns : FAILOVER_NS;
+	w->failover_ns = rule_failover_limit_ns(&s);
 	r->f->partition_outages.observed_from_ns = NEVER;
 	return w;
 }

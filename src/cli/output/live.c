@@ -181,7 +181,10 @@ static void header_line(const struct live *l, const struct run_status *s,
 	else
 		strbuf_addf(&text, "%.0f %%  phase %d/%zu %s  ", progress_percent(s),
 			    s->phase + 1, s->plan->n_phases, ph->name);
-	if (ph && s->phase_end_ns == NEVER)
+	if (ph && ph->settles && s->phase_end_ns == NEVER)
+		strbuf_addf(&text, "until the cluster has settled, %.1f s",
+			    ns_to_s(s->now_ns - s->phase_begin_ns));
+	else if (ph && s->phase_end_ns == NEVER)
 		strbuf_addf(&text, "until %s %s, %.1f s (at most %s)", ph->until.kind,
 			    ph->until.want, ns_to_s(s->now_ns - s->phase_begin_ns),
 			    DURATION_TEXT(ph->until.timeout_ns));

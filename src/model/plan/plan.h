@@ -270,6 +270,8 @@ struct phase_plan {
 	bool is_optional;
 	/* Ctrl-C ends it, and not the run. Not recorded. */
 	bool is_interruptible;
+	/* It lasts until the cluster has settled, and its times count from the end of its actions. */
+	bool settles;
 	int64_t for_ns;
 	struct until_plan until;
 	struct action_plan *actions;

@@ -59,10 +59,14 @@ static void play_planned(struct simulation *s, const struct phase_plan *p,
 		sim_run_until(s, begin_ns + p->actions[i].at_ns);
 		sim_play_action(s, &p->actions[i]);
 	}
+	if (p->settles)
+		sim_settle(s, p);
 	if (!u->kind) {
 		sim_run_until(s, begin_ns + p->for_ns);
 		return;
 	}
+	if (p->settles)
+		begin_ns = s->now_ns;
 	if (until_has_no_rule(u)) {
 		sim_run_until(s, begin_ns + UNKNOWN_LENGTH_NS);
 		return;

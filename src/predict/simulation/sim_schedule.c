@@ -26,28 +26,34 @@ static int32_t sim_controller_id(const struct simulation *s)
 static struct condition_partition sim_condition_partition(const struct simulation *s,
 							  const struct sim_partition *p)
 {
-	struct condition_partition out = {.has_leader = p->leader != NO_INDEX,
-					  .leader_responds = sim_responds(s, p->leader),
-					  .leader_is_preferred = p->leader ==
-								 p->replicas[0].node,
-					  .replicas = (size_t)p->n_replicas,
-					  .in_sync = (size_t)node_set_count(p->isr)};
+	struct condition_partition out = {
+		.has_leader = p->leader != NO_INDEX,
+		.leader_responds = sim_responds(s, p->leader),
+		.leader_is_preferred = p->leader == p->replicas[0].node,
+		.replicas = (size_t)p->n_replicas,
+		.in_sync = (size_t)node_set_count(p->isr),
+		.is_below_min_isr = node_set_count(p->isr) < p->min_insync};
 
-	for (int i = 0; i < p->n_replicas; i++)
-		out.responding += sim_responds(s, p->replicas[i].node);
+	for (int i = 0; i < p->n_replicas; i++) {
+		int node = p->replicas[i].node;
+
+		out.responding += sim_responds(s, node);
+		out.silent_in_sync += !sim_responds(s, node) && (p->isr & node_bit(node));
+	}
 	return out;
 }
 
-static bool sim_cluster_holds(const struct simulation *s, const char *kind,
-			      const char *want)
+/* The caller frees its partitions. */
+static struct condition_state sim_condition_state(const struct simulation *s)
 {
 	struct condition_state state = {.partitions = xcalloc((size_t)s->n_partitions + 1,
 							      sizeof(*state.partitions)),
 					.controller = sim_controller_id(s),
 					.nodes = (size_t)s->n_nodes};
-	bool holds;
+	size_t voters = 0;
 
 	for (int i = 0; i < s->n_nodes; i++) {
+		voters += s->nodes[i].is_voter && s->nodes[i].process == PROCESS_RUNNING;
 		state.nodes_up += sim_responds(s, i);
 		state.any_broker_responds |= s->nodes[i].is_broker && sim_responds(s, i);
 	}
@@ -55,7 +61,17 @@ static bool sim_cluster_holds(const struct simulation *s, const char *kind,
 		if (s->partitions[i].is_planned)
 			state.partitions[state.n_partitions++] = sim_condition_partition(
 				s, &s->partitions[i]);
-	holds = condition_holds_in(kind, want, &state, NULL);
+	state.can_elect = voters >= quorum_majority(topology_voters(s->topology));
+	state.has_no_broker = !state.any_broker_responds;
+	return state;
+}
+
+static bool sim_cluster_holds(const struct simulation *s, const char *kind,
+			      const char *want)
+{
+	struct condition_state state = sim_condition_state(s);
+	bool holds = condition_holds_in(kind, want, &state, NULL);
+
 	free(state.partitions);
 	return holds;
 }
@@ -78,6 +94,28 @@ bool sim_condition(const struct simulation *s, const char *kind, const char *wan
 {
 	return strcmp(kind, "served") == 0 ? sim_clients_are_served(s, want)
 					   : sim_cluster_holds(s, kind, want);
+}
+
+static bool sim_has_settled(const struct simulation *s, const struct phase_plan *phase)
+{
+	struct condition_state state = sim_condition_state(s);
+	enum failover_stage found = condition_settling_in(&state);
+
+	free(state.partitions);
+	for (size_t i = 0; found == FAILOVER_IS_OVER && i < s->n_workloads; i++)
+		if (settling_awaits(phase, s->workloads[i].plan) &&
+		    !sim_clients_are_served(s, s->workloads[i].plan->name))
+			return false;
+	return found != FAILOVER_GOES_ON;
+}
+
+void sim_settle(struct simulation *s, const struct phase_plan *phase)
+{
+	const int64_t deadline_ns = s->now_ns + rule_settling_limit_ns(s->settings);
+
+	sim_run_until(s, s->now_ns + phase->for_ns);
+	while (s->now_ns < deadline_ns && !sim_has_settled(s, phase))
+		sim_step(s);
 }
 
 /* ---- one action ---- */

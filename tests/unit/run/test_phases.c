@@ -4,6 +4,8 @@
 #include "unit.h"
 
 #define STEADY "phases:\n- {name: steady, for: 2s, expect: [quorum: {leader: present}]}\n"
+#define AFTER_FAILOVER \
+	"- {name: b, for: 2s, expect: [isr: {topic: orders, full: false}, leaders: {topic: orders, are: elsewhere}]}\n"
 #define ROLL(nodes)                                                   \
 	"phases:\n- {name: roll, do: [rolling-restart: {node: " nodes \
 	", down_for: 200ms}], "                                       \
@@ -34,6 +36,20 @@ static const struct {
 	  .is_dedicated = true},
 	 "kill 4; kill 5; ",
 	 "pf"},
+	{"a phase ends by the clock, also during a failover",
+	 {.text = STEADY "- {name: a, do: [kill: controller], for: 1s}\n" AFTER_FAILOVER},
+	 "kill 1; ",
+	 "pff"},
+	{"unless it is to settle",
+	 {.text = STEADY
+	  "- {name: a, do: [kill: controller], settle: true, for: 1s}\n" AFTER_FAILOVER},
+	 "kill 1; ",
+	 "ppp"},
+	{"the failover is not deducted from its timeout",
+	 {.text = STEADY
+	  "- {name: a, do: [kill: controller], settle: true, until: {leaders: present, timeout: 2s}}\n" AFTER_FAILOVER},
+	 "kill 1; ",
+	 "ppp"},
 	{"a minority spares the controller",
 	 {.text = STEADY
 	  "- {name: a, do: [stop: minority], for: 3s, expect: [quorum: {leader: present, within: 1s}, controller_changes: {at_most: 0}]}\n"},
