@@ -255,9 +255,48 @@
 	X(C_LONGEST_TOLD, "The longest outage was that of {0}: {1}.", "Самый долгий простой был у {0}: {1}.") \
 	X(C_RECORDS, "Verifying {0} acknowledged {0:record|records} showed {1} lost, {2} duplicated and {3} out of order.", \
 	  "Подтверждённых записей: {0}; потеряно {1}, дубликатов {2}, не по порядку {3}.") \
-	X(C_NOT_HELD, "**{0}** ({1}): expected {2}; observed {3}.", "**{0}** ({1}): ожидалось: {2}; получено: {3}.") \
-	X(C_WHOLE_CLUSTER, "For the whole cluster, the brokers' metadata showed: {0}.", "По метаданным брокеров, во всём кластере: {0}.") \
-	X(C_NOTE, "Note: {0}.", "Примечание: {0}.") \
+	X(C_WERE_DOWN, "**For a while, {0=one} of {1=one} {1:node|nodes} {0:was|were} down ({2}){3}.**", \
+	  "**Некоторое время кластер был без {0=одного} {0:узла|узлов|узлов} из {1=одного} ({2}){3}.**") \
+	X(C_WRITES_PAUSED, ", writing went on after a pause of {0}", \
+	  " запись продолжилась после перерыва в {0}") \
+	X(C_WRITES_RESUMED, ", writing resumed", \
+	  " запись возобновилась") \
+	X(C_SOME_WRITES, ", only some writes succeeded", \
+	  " запись работала лишь частично") \
+	X(C_WRITES_UNKNOWN, ", the run does not show whether writing goes on", \
+	  " прогон не показал, продолжится ли запись") \
+	X(R_CUT_SHORT, "This step was cut short: it ended {0} into a failover that was still going on.", \
+	  "Этот шаг оборвался: он закончился через {0} после начала переключения, которое ещё шло.") \
+	X(R_CLIENTS_CUT_SHORT, "This step was cut short: it ended after {0} in this state, before every client had had time to recover.", \
+	  "Этот шаг оборвался: он закончился спустя {0} в таком состоянии, и не у всех клиентов было время восстановиться.") \
+	X(C_OF_RUN, "the whole run", \
+	  "всего прогона") \
+	X(C_OF_PHASE, "the phase “{0}”", \
+	  "фазы «{0}»") \
+	X(C_NOT_HELD, "**An expectation for {0} failed.** It was “{1}”, and the result was “{2}”.", \
+	  "**Ожидание для {0} не выполнено.** Ожидалось «{1}», а получено «{2}».") \
+	X(C_NOT_DECIDED, "**An expectation for {0} could not be decided.** It was “{1}”, and the result was “{2}”.", \
+	  "**Ожидание для {0} не удалось проверить.** Ожидалось «{1}», а получено «{2}».") \
+	X(C_TOPIC_STALLED, "Writing to the topic {0} stalled for up to {1}{2}.", \
+	  "Перерыв записи в топик {0} доходил до {1}{2}.") \
+	X(C_GROUP_STALLED, "The consumer group {0} stalled for up to {1}{2}.", \
+	  "Перерыв в работе группы {0} доходил до {1}{2}.") \
+	X(C_RECOVERED, ", and then went on", \
+	  ", затем работа продолжилась") \
+	X(C_NOT_RECOVERED, ", and did not recover", \
+	  ", и работа не возобновилась") \
+	X(C_EXITED, "Without any action of the scenario, {0} exited.", \
+	  "Без участия сценария завершилась работа {0}.") \
+	X(C_OFFLINE, "In the whole cluster, {0} {0:partition|partitions} (of {1}) had no running leader for a part of the run.", \
+	  "Во всём кластере {0} {0:партиция|партиции|партиций} ({1}) часть прогона {0:оставалась|оставались|оставались} без работающего лидера.") \
+	X(C_REFUSING, "For a time, {0} {0:partition|partitions} (of {1}) had a leader, but could not acknowledge writes with `acks=all`.", \
+	  "Некоторое время у {0} {0:партиции|партиций|партиций} ({1}) был лидер, но запись с `acks=all` не подтверждалась.") \
+	X(C_WEAK, "With the settings of this cluster, the loss of a single node can cause an outage: {0}.", \
+	  "При настройках этого кластера к простою может привести отказ даже одного узла: {0}.") \
+	X(C_NOT_CHECKED, "This experiment did not check {0}.", \
+	  "Этот эксперимент не проверял следующее: {0}.") \
+	X(H_OTHER_FINDINGS, "Other observations", \
+	  "Прочие наблюдения") \
 	X(H_PARAMETERS, "All parameters", "Все параметры") \
 	X(H_PHASES, "The phases in detail", "Фазы подробно") \
 	X(H_REPEAT, "How to repeat it", "Как повторить") \

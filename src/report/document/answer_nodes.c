@@ -5,18 +5,6 @@
 
 #include "base/mem.h"
 
-enum node_condition node_state_before(const struct findings *f, size_t node,
-				      int64_t at_ns)
-{
-	for (size_t i = 0; i < f->n_node_spans; i++) {
-		const struct node_span *s = &f->node_spans[i];
-
-		if (s->node == node && s->from_ns < at_ns && s->to_ns >= at_ns)
-			return s->state;
-	}
-	return NODE_UNKNOWN;
-}
-
 /* Of the user's topics and Kafka's own, as kafka-topics would list them. */
 void answer_nodes(struct writer *w, const struct answer_query *q)
 {

@@ -24,21 +24,6 @@ static const char *controller_name(struct writer *w, const struct controller_spa
 		      VALUES(w_node_name(w, c->node), w_keepf(w, "%d", c->epoch)));
 }
 
-size_t voters_running_before(const struct findings *f, int64_t at_ns)
-{
-	const struct topology *t = &f->run->header.topology;
-	const struct voters_step *q = changes_voters_at(&f->changes, at_ns);
-	size_t running = 0;
-
-	for (size_t i = 0; i < t->len; i++) {
-		enum node_condition state = node_state_before(f, i, at_ns);
-
-		running += voters_step_can_vote(q, t->nodes[i].id) &&
-			   state != NODE_STOPPED && state != NODE_PAUSED;
-	}
-	return running;
-}
-
 /* "": a majority may have been running. */
 static const char *quorum_shortage(struct writer *w, int64_t at_ns)
 {

@@ -7,6 +7,7 @@
 #ifndef REPORT_DOCUMENT_ANSWERS_H
 #define REPORT_DOCUMENT_ANSWERS_H
 
+#include "analyse/cluster/failover.h"
 #include "model/plan/answer_kind.h"
 #include "report/document/writer.h"
 
@@ -52,6 +53,17 @@ void answer_longest_outage(struct writer *w, const struct answer_query *q,
 enum availability availability_at_end(const struct findings *f, size_t workload,
 				      struct span s);
 
+/* step_outcome.c */
+struct step_outcome {
+	/* Not measured, if it was cut short. */
+	enum availability state;
+	/* The step ended during a failover. The workload was served soon afterwards, or something else was done first. */
+	bool came_later, is_cut_short;
+};
+struct step_outcome step_outcome_of(const struct findings *f, size_t workload,
+				    struct span s);
+void step_say_cut_short(struct writer *w, int64_t end_ns);
+
 /* answer_load.c */
 answer_fn answer_errors, answer_latency, answer_throughput, answer_group;
 /* The sums of a workload over the question's phases: counts only. */
@@ -80,8 +92,6 @@ bool programs_may_write(const struct writer *w);
 
 /* answer_quorum.c */
 answer_fn answer_controller;
-/* How many voters were neither stopped nor paused. */
-size_t voters_running_before(const struct findings *f, int64_t at_ns);
 /* Who was the active controller at the end of `s`; NULL: it was not observed. */
 const struct controller_span *controller_at_end(const struct findings *f, struct span s);
 
@@ -95,9 +105,6 @@ answer_fn answer_nodes, answer_sizes, answer_health, answer_recovery, answer_log
 /* Is an answer `log` about this node: by its name, or because it ran all the time? */
 bool answer_means_node(const struct writer *w, const struct answer_query *q,
 		       const struct answer_plan *a, size_t node);
-/* NODE_UNKNOWN also if nothing was recorded. `node`: index in the topology. */
-enum node_condition node_state_before(const struct findings *f, size_t node,
-				      int64_t at_ns);
 /* Pass: all was well at the end of the question's phases; inconclusive: that is not known. */
 enum verdict health_at_end(struct writer *w, const struct answer_query *q);
 
@@ -125,6 +132,9 @@ enum verdict records_verdict(const struct writer *w, const struct answer_query *
 
 /* lessons_nodes.c: what worked with how many nodes down, and why. */
 void lessons_of_nodes_down(struct writer *w);
+
+/* lessons_cluster.c: the user's topics and groups, exits, all partitions, the design, and what was not checked. */
+void lessons_of_whole_cluster(struct writer *w);
 
 /* yes_no.c: "**Yes.**" or the like, by the question's `yes_if`; nothing without one. */
 void answer_yes_or_no(struct writer *w, const struct answer_query *q);

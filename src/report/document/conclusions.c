@@ -95,6 +95,7 @@ static void conclusion_write_details(struct writer *w)
 void write_conclusions(struct writer *w)
 {
 	w_part_begin(w, "conclusions");
+	write_other_findings(w);
 	w_heading(w, MSG_H_CONCLUSIONS);
 	write_lessons(w);
 	if (w->is_verbose)

@@ -1,7 +1,6 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
 #include "report/document/sections.h"
 #include "report/sections/story.h"
-#include "report/sections/whole_cluster.h"
 
 #include "base/mem.h"
 
@@ -134,37 +133,18 @@ static void lessons_of_expectations(struct writer *w, enum verdict verdict)
 		const struct expect_result *j = &v->expect_result[i];
 
 		if (j->verdict == verdict && n++ < EXPECTATIONS_TOLD)
-			w_item(w, MSG_C_NOT_HELD,
-			       VALUES(w_take(w, sentence_verdict(verdict)),
-				      expectation_scope(w, j), w_message(w, &j->expected),
+			w_item(w,
+			       verdict == VERDICT_FAIL ? MSG_C_NOT_HELD
+						       : MSG_C_NOT_DECIDED,
+			       VALUES(j->expect->phase < 0
+					      ? w_text(w, MSG_C_OF_RUN, NULL)
+					      : w_text(w, MSG_C_OF_PHASE,
+						       VALUES(expectation_scope(w, j))),
+				      w_message(w, &j->expected),
 				      w_take(w, sentence_observed(j))));
 	}
 	if (n > EXPECTATIONS_TOLD)
 		w_item(w, MSG_LEFT_OUT, VALUES(w_number(w, n - EXPECTATIONS_TOLD)));
-}
-
-/* What a reader must know beside the verdict; the details have all of it. */
-static void lessons_of_whole_cluster(struct writer *w)
-{
-	struct sentences all = story_whole_cluster_short(w->f, &w->loaded->v, true);
-	struct message unchecked = sentences_join(story_not_checked(w->f));
-
-	for (size_t i = 0; i < all.len; i++)
-		if (all.at[i].flags & SENTENCE_BAD)
-			w_item(w, MSG_C_WHOLE_CLUSTER,
-			       VALUES(w_message(w, &all.at[i].text)));
-	sentences_release(&all);
-	if (unchecked.en)
-		w_item(w, MSG_C_NOTE, VALUES(w_take(w, MESSAGE(NOT_CHECKED, unchecked))));
-}
-
-static void lessons_of_remarks(struct writer *w)
-{
-	struct sentences all = story_remarks(w->f, &w->loaded->v);
-
-	for (size_t i = 0; i < all.len; i++)
-		w_item(w, MSG_C_NOTE, VALUES(w_message(w, &all.at[i].text)));
-	sentences_release(&all);
 }
 
 /* Those sections that neither the set-up, the answers nor other conclusions have. */
@@ -200,24 +180,26 @@ static void lessons_of_application(struct writer *w)
 		tree_cut(w->tree, findings_at);
 }
 
+void write_other_findings(struct writer *w)
+{
+	size_t heading_at = w->tree->len, items_at;
+
+	w_heading(w, MSG_H_OTHER_FINDINGS);
+	items_at = w->tree->len;
+	lessons_of_application(w);
+	lessons_of_sections(w);
+	w_sentences(w, story_remarks(w->f, &w->loaded->v));
+	if (w->tree->len == items_at)
+		tree_cut(w->tree, heading_at);
+}
+
 void write_lessons(struct writer *w)
 {
-	size_t not_held = 0;
-
-	for (size_t i = 0; i < w->loaded->v.len; i++)
-		not_held += w->loaded->v.expect_result[i].verdict != VERDICT_PASS;
-	/* The verdict's own sentence is about one of them. */
-	if (not_held > 1) {
-		lessons_of_expectations(w, VERDICT_FAIL);
-		lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
-	}
-	lessons_of_application(w);
+	lessons_of_expectations(w, VERDICT_FAIL);
+	lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);
-	lessons_of_sections(w);
-	if (!w->is_verbose)
-		lessons_of_whole_cluster(w);
-	lessons_of_remarks(w);
+	lessons_of_whole_cluster(w);
 	if (!w->f->run->ended && !w->is_verbose)
 		w_item(w, MSG_METHOD_CUT, NULL);
 }

@@ -16,22 +16,6 @@ static struct ids nodes_down_after(const struct writer *w, size_t phase)
 	return down;
 }
 
-/* Since when exactly these nodes were stopped. */
-static int64_t nodes_down_since_ns(const struct findings *f, int64_t until_ns)
-{
-	int64_t since_ns = f->begin_ns;
-
-	for (size_t i = 0; i < f->n_node_spans; i++) {
-		const struct node_span *s = &f->node_spans[i];
-		int64_t change_ns = s->to_ns < until_ns ? s->to_ns : s->from_ns;
-
-		if (s->state == NODE_STOPPED && change_ns < until_ns &&
-		    change_ns > since_ns)
-			since_ns = change_ns;
-	}
-	return since_ns;
-}
-
 /* "`events` was unavailable, but `lister` was available" at the end of `s`; "": nothing was measured. */
 static const char *clients_at_end_text(struct writer *w, struct span s)
 {
@@ -69,22 +53,68 @@ static bool is_measured_producer(const struct writer *w, size_t workload)
 	       workload_is_scheduled(&w->f->workloads[workload]);
 }
 
-/* "": the producers differ, or there are none. */
+/* The whole length of the longest outage that a producer had in `s`; 0: none. */
+static int64_t writes_paused_ns(struct writer *w, struct span s, bool *out_began_before)
+{
+	struct setbacks worst = {0};
+
+	for (size_t i = 0; i < w->plan->n_workloads; i++)
+		if (is_measured_producer(w, i) &&
+		    availability_is_out(availability_within(w->f, i, s).state))
+			setbacks_add(&worst, w->f, i, s);
+	*out_began_before = worst.outage.window &&
+			    worst.extent.from_ns < s.from_ns - NS_PER_S;
+	return worst.outage.window ? span_ns(worst.extent) : 0;
+}
+
+static const char *writes_served_text(struct writer *w, struct span s)
+{
+	bool began_before;
+	int64_t paused_ns = writes_paused_ns(w, s, &began_before);
+
+	if (!paused_ns)
+		return w_text(w, MSG_C_WRITES, NULL);
+	return began_before
+		       ? w_text(w, MSG_C_WRITES_RESUMED, NULL)
+		       : w_text(w, MSG_C_WRITES_PAUSED, VALUES(w_length(w, paused_ns)));
+}
+
 static const char *writes_at_end_text(struct writer *w, struct span s)
 {
 	size_t n = 0, in_state[AVAILABILITY_COUNT] = {0};
 	struct program_progress programs = programs_progress(w, s, false);
+	bool is_cut_short = false;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (is_measured_producer(w, i)) {
-			in_state[availability_at_end(w->f, i, s)]++;
+			struct step_outcome outcome = step_outcome_of(w->f, i, s);
+
+			in_state[outcome.state]++;
+			is_cut_short |= outcome.is_cut_short ||
+					(outcome.came_later && programs.stopped);
 			n++;
 		}
+	if (is_cut_short)
+		return w_text(w, MSG_C_WRITES_UNKNOWN, NULL);
 	if (n && in_state[AVAILABILITY_SERVED] == n && !programs.stopped)
-		return w_text(w, MSG_C_WRITES, NULL);
-	return n && in_state[AVAILABILITY_NONE] == n && !programs.going
-		       ? w_text(w, MSG_C_NO_WRITES, NULL)
+		return writes_served_text(w, s);
+	if (n && in_state[AVAILABILITY_NONE] == n && !programs.going)
+		return w_text(w, MSG_C_NO_WRITES, NULL);
+	return in_state[AVAILABILITY_PARTLY] || (in_state[AVAILABILITY_SERVED] &&
+						 in_state[AVAILABILITY_NONE])
+		       ? w_text(w, MSG_C_SOME_WRITES, NULL)
 		       : "";
+}
+
+static bool step_ended_early(const struct writer *w, struct span s)
+{
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		struct step_outcome outcome = step_outcome_of(w->f, i, s);
+
+		if (outcome.is_cut_short || outcome.came_later)
+			return true;
+	}
+	return false;
 }
 
 /* Only if voters were down, and their number explains what was observed. */
@@ -141,17 +171,21 @@ static void lesson_say_isr(struct writer *w, struct span s)
 static bool lesson_of_nodes_down(struct writer *w, const struct ids *down,
 				 int64_t until_ns)
 {
-	struct span s = {nodes_down_since_ns(w->f, until_ns), until_ns};
-	const char *clients = clients_at_end_text(w, s);
+	struct span s = {same_nodes_down(w->f, until_ns).from_ns, until_ns};
+	const char *clients = clients_at_end_text(w, s),
+		   *writes = writes_at_end_text(w, s);
 
 	if (!*clients || !w_first_time(w, w_keepf(w, "down %zu %s", down->len, clients)))
 		return false;
-	w_say(w, MSG_C_DOWN,
+	w_say(w, *writes ? MSG_C_DOWN : MSG_C_WERE_DOWN,
 	      VALUES(w_number(w, down->len), w_number(w, w->f->run->header.topology.len),
-		     w_node_names(w, down), writes_at_end_text(w, s)));
+		     w_node_names(w, down), writes));
 	lesson_say_quorum(w, s);
 	lesson_say_isr(w, s);
-	w_say(w, MSG_C_DOWN_OUT, VALUES(w_length(w, span_ns(s)), clients));
+	if (step_ended_early(w, s))
+		step_say_cut_short(w, s.to_ns);
+	else
+		w_say(w, MSG_C_DOWN_OUT, VALUES(w_length(w, span_ns(s)), clients));
 	w_said_item(w);
 	return true;
 }

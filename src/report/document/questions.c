@@ -135,6 +135,14 @@ static const char *question_phase_names(struct writer *w, const struct question_
 
 /* ---- its answers ---- */
 
+static bool question_is_about_state(const struct answer_query *q)
+{
+	return question_has_answer(q, ANSWER_OUTAGE) ||
+	       question_has_answer(q, ANSWER_CONTROLLER) ||
+	       question_has_answer(q, ANSWER_LEADERS) ||
+	       question_has_answer(q, ANSWER_ISR);
+}
+
 /* The sentences as one paragraph, then their evidence. */
 static void question_write_answers(struct writer *w, const struct answer_query *q)
 {
@@ -143,6 +151,8 @@ static void question_write_answers(struct writer *w, const struct answer_query *
 
 	(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", "");
 	answer_yes_or_no(w, q);
+	if (question_is_about_state(q) && failover_goes_on(w->f, q->s.to_ns))
+		step_say_cut_short(w, q->s.to_ns);
 	for (size_t i = 0; i < q->question->n_answers; i++) {
 		enum answer_kind kind = answer_find(q->question->answers[i].kind);
 		size_t before = w->said.len + w->tree->len;

@@ -35,6 +35,8 @@ void write_appendix(struct writer *w);
 const char *expectation_scope(struct writer *w, const struct expect_result *j);
 /* lessons.c: the items that the conclusions begin with. */
 void write_lessons(struct writer *w);
+/* What the other formats list, and no answer has: the application, programs, exits, remarks. */
+void write_other_findings(struct writer *w);
 
 /* chart.c: the timeline as a picture, drawn by gnuplot; and as characters where there is none. Kind ERR_ENVIRONMENT: gnuplot is missing, failed or took too long. */
 enum picture { PICTURE_SVG, PICTURE_PNG };

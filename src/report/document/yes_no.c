@@ -18,26 +18,31 @@ static enum msg_id word_of_verdict(enum verdict v, bool is_yes_if_passed)
 /* Of those that a question is about, by their state at its end. */
 struct served_count {
 	size_t n, stopped, partly, paused, unknown;
-	bool has_consumer;
+	bool has_consumer, is_cut_short, is_passing;
 };
 
 static void served_count_workload(struct served_count *c, const struct writer *w,
 				  struct span s, size_t i)
 {
 	struct availability_sum sum = availability_within(w->f, i, s);
-	enum availability end = availability_at_end(w->f, i, s);
+	struct step_outcome outcome = step_outcome_of(w->f, i, s);
+	enum availability end = outcome.state;
 
+	c->is_cut_short |= outcome.is_cut_short;
+	c->is_passing |= outcome.is_cut_short || outcome.came_later;
 	c->n++;
 	c->has_consumer |= w->plan->workloads[i].kind == WORKLOAD_CONSUME;
 	c->stopped += end == AVAILABILITY_NONE || end == AVAILABILITY_NOTHING_TO_READ;
 	c->partly += end == AVAILABILITY_PARTLY;
-	c->paused += availability_is_out(sum.state) ||
+	c->paused += outcome.came_later || availability_is_out(sum.state) ||
 		     sum.state == AVAILABILITY_NOTHING_TO_READ;
 	c->unknown += end == AVAILABILITY_NOT_MEASURED || end == AVAILABILITY_IDLE;
 }
 
 static enum msg_id word_of_count(struct served_count c)
 {
+	if (c.is_cut_short && c.stopped + c.unknown >= c.n)
+		return MSG_ANSWER_NOT_KNOWN;
 	if (c.stopped || c.partly)
 		return c.stopped == c.n ? MSG_ANSWER_NO : MSG_ANSWER_PARTLY;
 	if (!c.n || c.unknown)
@@ -59,9 +64,14 @@ static void answer_if_served(struct writer *w, const struct answer_query *q)
 	of_workloads = word_of_count(c);
 	programs = programs_progress(w, q->s, c.has_consumer || !c.n);
 	c.n += programs.going + programs.stopped;
-	c.stopped += programs.stopped;
+	if (c.is_passing || failover_goes_on(w->f, q->s.to_ns))
+		c.unknown += programs.stopped;
+	else
+		c.stopped += programs.stopped;
 	c.paused += programs.paused;
 	w_say(w, word_of_count(c), NULL);
+	if (c.is_cut_short && !failover_goes_on(w->f, q->s.to_ns))
+		step_say_cut_short(w, q->s.to_ns);
 	if (word_of_count(c) != of_workloads)
 		programs_say_stalls(w, q);
 }
@@ -88,9 +98,10 @@ static enum verdict quorum_at_end(const struct writer *w, const struct answer_qu
 {
 	const struct controller_span *active = controller_at_end(w->f, q->s);
 
-	return !active            ? VERDICT_INCONCLUSIVE
-	       : active->node < 0 ? VERDICT_FAIL
-				  : VERDICT_PASS;
+	if (active && active->node >= 0)
+		return VERDICT_PASS;
+	return !active || failover_goes_on(w->f, q->s.to_ns) ? VERDICT_INCONCLUSIVE
+							     : VERDICT_FAIL;
 }
 
 void answer_yes_or_no(struct writer *w, const struct answer_query *q)

@@ -34,14 +34,12 @@ static struct message partition_sum_brief(const struct findings *f,
 	return partition_sum_text(sum, state, f->begin_ns);
 }
 
-/* Those with a lasting outage in `state`, unless most of it was one in `worse`. */
-static struct message partitions_that_stayed(const struct findings *f,
-					     enum partition_state state,
-					     enum partition_state worse, bool is_brief)
+struct partition_sum lasting_partition_sum(const struct findings *f,
+					   enum partition_state state,
+					   enum partition_state worse)
 {
 	const struct partition_outage *last = NULL, *last_worse = NULL;
 	struct partition_sum sum = {0};
-	struct message text = MESSAGE_NONE;
 
 	for (size_t i = 0; i < f->partition_outages.len; i++) {
 		const struct partition_outage *o = &f->partition_outages.at[i];
@@ -54,6 +52,16 @@ static struct message partitions_that_stayed(const struct findings *f,
 		partition_sum_add(&sum, o, last, o->from_ns, o->to_ns);
 		last = o;
 	}
+	return sum;
+}
+
+static struct message partitions_that_stayed(const struct findings *f,
+					     enum partition_state state,
+					     enum partition_state worse, bool is_brief)
+{
+	struct partition_sum sum = lasting_partition_sum(f, state, worse);
+	struct message text = MESSAGE_NONE;
+
 	if (sum.partitions)
 		text = is_brief ? partition_sum_brief(f, &sum, state)
 				: partition_sum_text(&sum, state, f->begin_ns);
