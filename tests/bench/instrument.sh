@@ -4,22 +4,13 @@
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
+# shellcheck source=tests/bench/ratios.sh
+. "$here/ratios.sh"
 # shellcheck source=tests/bench/kafka_tools.sh
 . "$here/kafka_tools.sh"
 BUILD=${BUILD:-$top/build/release}
 readonly seconds=${STEADY_S:-15} pairs=${PAIRS:-3}
 IFS=: read -ra size <<<"${SIZE:-30:1000:50}"
-
-# judge WHAT MOST FILE : the median of the ratios of its lines "KCHAOS LOOP"
-judge() {
-	awk '{ print $1 / $2, $1, $2 }' "$3" | sort -g | awk -v what="$1" -v most="$2" '
-		{ ratio[NR] = $1; pairs = pairs sprintf(" %.1f/%.1f", $2, $3) }
-		END {
-			median = ratio[int(NR / 2) + 1]
-			printf "%s: %.2f times the plain loop (at most %.2f); kchaos/loop:%s\n", what, median, most, pairs
-			exit !(NR && median <= most)
-		}' || failed=1
-}
 
 cpu_pair() {
 	local loop
@@ -42,6 +33,6 @@ brokers=$(published_brokers)
 "$BUILD/topic" "$brokers" create plain 8 3 || exit 3
 for pair in $(seq "$pairs"); do cpu_pair "$pair"; done >"$work/cpu"
 "$KCHAOS" down -q "$project" >&2
-judge "% of a core at 1000 records/s" 1.5 "$work/cpu"
+judge "% of a core at 1000 records/s" "the plain loop" 1.5 "$work/cpu"
 for pair in $(seq "$pairs"); do memory_pair "$pair"; done >"$work/memory"
-judge "MiB for ${size[0]} nodes, ${size[1]} partitions and ${size[2]} producers" 1.5 "$work/memory"
+judge "MiB for ${size[0]} nodes, ${size[1]} partitions and ${size[2]} producers" "the plain loop" 1.5 "$work/memory"
