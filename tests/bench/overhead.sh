@@ -4,6 +4,8 @@
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
+# shellcheck source=tests/bench/ratios.sh
+. "$here/ratios.sh"
 BUILD=${BUILD:-$top/build/release}
 
 ms_since() { echo $((($(date +%s%N) - $1) / 1000000)); }
@@ -23,8 +25,8 @@ best_us() {
 bench_validate() {
 	local all start
 	all=$(best_us validate -q "$top/scenarios/minority-outage.yaml") && start=$(best_us --version) || return 1
-	echo "validate a scenario: $all us, of which $start us load the libraries (best of 20; limit for the rest 10000 us)"
-	((all - start <= 10000)) || failed=1
+	echo "$all $start" >"$work/validate"
+	judge "validate a scenario, best of 20 in us" "--version, which only loads the libraries" 1.5 "$work/validate"
 }
 
 # What the engine alone needs to start three containers of this image that do nothing.
