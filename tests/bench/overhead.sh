@@ -1,14 +1,12 @@
 #!/bin/bash
-# What kchaos itself costs: validating, the start of a cluster beside Docker's own time, 1 and 1000 records a second
-# for STEADY_S (30) seconds, and monitoring at the SIZES NODES:PARTITIONS:WORKLOADS. Exit code 1: a limit is missed.
+# What kchaos itself costs: validating, 1 and 1000 records a second for STEADY_S (30) seconds,
+# and monitoring at the SIZES NODES:PARTITIONS:WORKLOADS. Exit code 1: a limit is missed.
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
 # shellcheck source=tests/bench/ratios.sh
 . "$here/ratios.sh"
 BUILD=${BUILD:-$top/build/release}
-
-ms_since() { echo $((($(date +%s%N) - $1) / 1000000)); }
 
 # best_us ARGUMENTS... : of 20 calls of kchaos
 best_us() {
@@ -27,38 +25,6 @@ bench_validate() {
 	all=$(best_us validate -q "$top/scenarios/minority-outage.yaml") && start=$(best_us --version) || return 1
 	echo "$all $start" >"$work/validate"
 	judge "validate a scenario, best of 20 in us" "--version, which only loads the libraries" 1.5 "$work/validate"
-}
-
-# What the engine alone needs to start three containers of this image that do nothing.
-engine_alone() {
-	local began image ids i
-	image=$("$top/compose/image/get.sh" --print)
-	began=$(date +%s%N)
-	for i in 1 2 3; do
-		docker run -d --label io.kchaos.test=bench --name "bench-$$-$i" --entrypoint sleep "$image" 60 >/dev/null
-	done
-	ms_since "$began"
-	ids=$(docker ps -aq --filter label=io.kchaos.test=bench)
-	# The ids are separate words on purpose.
-	# shellcheck disable=SC2086
-	docker rm -f -v $ids >/dev/null
-}
-
-# start_ms NODES : until all are registered
-start_ms() {
-	local began
-	began=$(date +%s%N)
-	"$KCHAOS" up -q -p "$project" "$top/compose/combined-$1.yaml" >/dev/null || return 1
-	ms_since "$began"
-	"$KCHAOS" down -q "$project" >&2
-}
-
-bench_up() {
-	local three five
-	three=$(start_ms 3) && five=$(start_ms 5) || return 1
-	echo "3 nodes up and registered: $three ms (limit 12000 ms); three idle containers of the same image by Docker alone: $(engine_alone) ms"
-	echo "5 nodes up and registered: $five ms"
-	((three <= 12000)) || failed=1
 }
 
 # run_steady SCENARIO [SED-SCRIPT]
@@ -95,7 +61,7 @@ bench_scale() {
 	"$BUILD/bench_scale" "$1" "$2" "$3" "${STEADY_S:-10}" "$work/scale"
 }
 
-bench_validate && bench_up && bench_monitoring &&
+bench_validate && bench_monitoring &&
 	bench_load thousand "1000 records a second produced" && judge_memory &&
 	bench_load thousand "the same with linger.ms=5" 's/linger.ms: 50/linger.ms: 5/' &&
 	bench_load thousand-read "1000 records a second produced and consumed (twice the work)" && judge_memory || exit 3

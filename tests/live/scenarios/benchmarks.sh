@@ -30,6 +30,7 @@ bench cost "analysis" '[0-9] ms' "$BUILD/bench_analyse" 10000
 bench cost "ids" '[0-9]' "$BUILD/bench_ids"
 bench cost "plan" 'plan with 6 partitions: [0-9]' env SIZES=6: ./plan.sh
 bench cost "do" '[0-9.]+ times Docker alone' ./do.sh
+bench cost "start" 'start of 5 nodes: [0-9.]+ s' ./start.sh
 bench cost "overhead" 'produced and consumed .* [0-9.]+ % of a core' env SIZES=3:30:1 ./overhead.sh
 bench cost "against a plain loop" 'MiB for 3 nodes.* [0-9.]+ times' env SIZE=3:30:1 ./instrument.sh
 bench cost "cost of a scenario" '^\| short \| [0-9.]+ s .* exit code 0' ./cost.py "$work/short.yaml"
