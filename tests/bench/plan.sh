@@ -1,15 +1,23 @@
 #!/bin/bash
 # The time that `kchaos plan` needs for a topic with more and more partitions. No cluster is started.
-# SIZES: each is PARTITIONS:LIMIT, in seconds of CPU time.
+# SIZES: each is PARTITIONS:LIMIT, in multiples of the CPU time of reference.py.
 set -uo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
+here=$top/tests/bench
 KCHAOS=${KCHAOS:-$top/build/release/kchaos}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 TIMEFORMAT='%U %S'
 failed=0
+# shellcheck source=tests/bench/ratios.sh
+. "$here/ratios.sh"
 
-for size in ${SIZES:-6: 600:1 10000:15}; do
+plan_seconds() {
+	{ time "$KCHAOS" plan -q "$work/large.yaml" >/dev/null 2>"$work/errors"; } 2>&1 | awk '{ print $1 + $2 }' ||
+		{ cat "$work/errors" >&2; return 1; }
+}
+
+for size in ${SIZES:-6: 600:2 10000:30}; do
 	partitions=${size%:*} limit=${size#*:}
 	cat >"$work/large.yaml" <<YAML
 name: large
@@ -24,11 +32,6 @@ phases:
   - {name: back, do: [start: stopped], for: 15s}
   - {name: second, do: [kill: leader of t/0], for: 15s}
 YAML
-	{ time "$KCHAOS" plan -q "$work/large.yaml" 2>"$work/errors"; } 2>"$work/time" ||
-		{ cat "$work/errors" >&2; exit 1; }
-	awk -v n="$partitions" -v limit="$limit" '{
-		printf("plan with %d partitions: %.2f s of CPU%s\n", n, $1 + $2, limit ? " (limit " limit " s)" : "")
-		exit limit && $1 + $2 >= limit
-	}' "$work/time" || failed=1
+	judge_cpu "plan with $partitions partitions" "$limit" plan_seconds
 done
-exit $failed
+[ "$failed" = 0 ]

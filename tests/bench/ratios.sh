@@ -1,4 +1,4 @@
-# ratios.sh - limits that do not depend on the speed of the machine. Sourced after live/lib.sh.
+# ratios.sh - limits that do not depend on the speed of the machine. Sourced; the caller has set `here` and `work`.
 # shellcheck shell=bash disable=SC2034,SC2154
 
 # judge WHAT REFERENCE MOST FILE : each line of FILE has a figure, and that of the reference measured beside it.
@@ -18,4 +18,14 @@ judge() {
 				most == "" ? "no limit" : "at most " most, pairs, is_over ? "  NOT OK" : "")
 			exit is_over
 		}' || failed=1
+}
+
+# judge_cpu WHAT MOST COMMAND... : COMMAND prints its seconds; it alternates with reference.py, PAIRS (3) times
+judge_cpu() {
+	local own reference
+	for _ in $(seq "${PAIRS:-3}"); do
+		reference=$("$here/reference.py") && own=$("${@:3}") || exit 3
+		echo "$own $reference"
+	done >"$work/pairs"
+	judge "$1, in s" "the reference sort" "$2" "$work/pairs"
 }
