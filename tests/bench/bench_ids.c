@@ -1,7 +1,7 @@
 /*
  * bench_ids.c - how long a million ids take: the search in the outputs of two stages, their rows, and all findings and
  * verdicts. The run is made up in memory, with a fault each minute. The first stage lacks each 100th id, and the second
- * one has each 50th twice. Fails if a count is wrong, or if it takes more than 2 s.
+ * one has each 50th twice. Fails if a count is wrong; ids.sh judges the time.
  */
 #include "analyse/analyse.h"
 #include "analyse/application/arrivals.h"
@@ -13,7 +13,6 @@
 enum { IDS = 1000000, STAGES = 2, PIECE = 16384, LOST_EACH = 100, DOUBLED_EACH = 50 };
 
 #define EVERY_NS (10 * NS_PER_MS)
-#define LIMIT_NS (2 * NS_PER_S)
 
 static char name[] = "users", nothing[] = "", fault[] = "kill", lost[] = "lost";
 static const struct id_series series = {ID_TEXT, 0x5f3a9c01, 0};
@@ -137,12 +136,11 @@ static int measure(struct run *run, const struct strbuf outputs[STAGES], uint8_t
 	searched_ns = clock_now(&clock);
 	is_right = judge(run);
 	all_ns = clock_now(&clock);
-	(void)printf(
-		"%d ids at %d stages: %.2f s (limit 2 s), of which %.2f s search %zu MB%s\n",
-		IDS, STAGES, ns_to_s(all_ns), ns_to_s(searched_ns),
-		(outputs[0].len + outputs[1].len) / 1000000,
-		is_right ? "" : "; THE COUNTS ARE WRONG");
-	return !is_right || all_ns > LIMIT_NS;
+	(void)printf("%d ids at %d stages: %.2f s, of which %.2f s search %zu MB%s\n",
+		     IDS, STAGES, ns_to_s(all_ns), ns_to_s(searched_ns),
+		     (outputs[0].len + outputs[1].len) / 1000000,
+		     is_right ? "" : "; THE COUNTS ARE WRONG");
+	return !is_right;
 }
 
 int main(void)

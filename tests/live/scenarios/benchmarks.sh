@@ -27,7 +27,7 @@ bench() {
 sed "s/for: 30s/for: ${STEADY_S}s/; s|compose: \.\./\.\./|compose: $top/|" thousand.yaml >"$work/short.yaml"
 bench cost "what-if" '10000 brokers, .* 200 replicas' ./what_if.py "$KCHAOS"
 bench cost "analysis" '[0-9] ms' "$BUILD/bench_analyse" 10000
-bench cost "ids" '[0-9]' "$BUILD/bench_ids"
+bench cost "ids" 'ids, in s: [0-9.]+ times' ./ids.sh
 bench cost "plan" 'plan with 6 partitions, in s: [0-9]' env SIZES=6: ./plan.sh
 bench cost "do" '[0-9.]+ times Docker alone' ./do.sh
 bench cost "start" 'start of 5 nodes: [0-9.]+ s' ./start.sh
