@@ -3,7 +3,8 @@
 
 The cluster has 10 000 topics with 3 replicas in 3 racks, and 3 separate controllers. The exit code
 is 1 if a figure is over its limit. Then come 1200 brokers, and texts at the limits of the reader.
-DIVIDE=N takes an Nth of the topics.
+Limits on CPU time are in sorts: multiples of the time of reference.py, measured beside them.
+DIVIDE=N takes an Nth of the topics. ROUNDS (3): how often the first cluster is measured.
 """
 
 import os
@@ -13,12 +14,14 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
+from statistics import median
 
 DIVIDE = int(os.environ.get("DIVIDE", "1"))
+ROUNDS = int(os.environ.get("ROUNDS", "3"))
 BROKERS, TOPICS, PARTITIONS = 200, 10_000 // DIVIDE, 20
 MOST_MB = 300
-# options, and the limit of CPU time in seconds
-QUESTIONS = [(["--stop", "5"], 0.5), ([], 3.0), (["--json"], 6.0), (["--order"], 1.5)]
+# options, and the limit of CPU time in sorts
+QUESTIONS = [(["--stop", "5"], 1.2), ([], 7.0), (["--json"], 14.0), (["--order"], 3.5)]
 
 
 def lines_of_cluster(tight_every: int) -> Iterator[str]:
@@ -43,15 +46,15 @@ def lines_of_cluster(tight_every: int) -> Iterator[str]:
         yield f"kafka-{broker}:9092 (id: {broker} rack: zone-{broker % 3}) -> (\n)\n"
 
 
-# brokers, topics of one partition, replicas, minimum, length of a name, limit of the table in seconds
+# brokers, topics of one partition, replicas, minimum, length of a name, limit of the table in sorts
 EXTREMES = [
-    (1200, 1200, 3, 2, 1, 2),
-    (10_000, 10_000, 3, 2, 1, 60),
-    (10_000, 390_000, 3, 3, 1, 60),
-    (400, 20_000, 3, 3, 249, 60),
-    (1000, 200_000, 20, 20, 1, 60),
-    (400, 20_000, 200, 200, 1, 60),
-    (10_000, 20_000, 200, 200, 1, 60),
+    (1200, 1200, 3, 2, 1, 4),
+    (10_000, 10_000, 3, 2, 1, 120),
+    (10_000, 390_000, 3, 3, 1, 120),
+    (400, 20_000, 3, 3, 249, 120),
+    (1000, 200_000, 20, 20, 1, 120),
+    (400, 20_000, 200, 200, 1, 120),
+    (10_000, 20_000, 200, 200, 1, 120),
 ]
 EXTREME_MB = 2000
 
@@ -77,20 +80,45 @@ def measure(command: list[str], output: Path) -> tuple[int, float, float]:
     return process.returncode, usage.ru_utime + usage.ru_stime, peak / 1e6
 
 
+def sort_seconds() -> float:
+    return float(subprocess.check_output(Path(__file__).resolve().with_name("reference.py")))
+
+
+def questions_fail(command: list[str], output: Path, expected_code: int) -> bool:
+    """Judges the median of each question over the rounds, because their limits are narrow."""
+    sort_times, rounds = [], []
+    for _ in range(ROUNDS):
+        sort_times.append(sort_seconds())
+        rounds.append([(*measure(command + options, output), output.stat().st_size) for options, _ in QUESTIONS])
+    failed = False
+    for i, (options, most) in enumerate(QUESTIONS):
+        codes, times, mbs, sizes = zip(*(answers[i] for answers in rounds), strict=True)
+        sorts = median(times) / median(sort_times)
+        is_good = set(codes) == {expected_code} and sorts < most and max(mbs) < MOST_MB
+        print(
+            f"  {' '.join(options) or 'the table':10} {median(times):.2f} s, {sorts:.2f} sorts (limit {most}),"
+            f" {max(mbs):.0f} MB (limit {MOST_MB} MB), prints {max(sizes) / 1e6:.1f} MB,"
+            f" exit code {max(codes, key=abs)}{'' if is_good else '  NOT OK'}"
+        )
+        failed |= not is_good
+    return failed
+
+
 def extremes_fail(kchaos: str, cluster: Path, output: Path) -> bool:
     failed = False
-    for brokers, topics, replicas, minimum, width, most_s in EXTREMES:
+    for brokers, topics, replicas, minimum, width, most in EXTREMES:
         with cluster.open("w") as out:
             out.writelines(lines_of_ring(brokers, topics // DIVIDE, replicas, minimum, width))
         size = cluster.stat().st_size / 1e6
         print(f"what-if, {size:.0f} MB, {brokers} brokers, {topics} topics, {replicas} replicas:")
+        sort_s = sort_seconds()
         for options in ([], ["--json", "--order"]):
             code, seconds, mb = measure([kchaos, "what-if", str(cluster), *options], output)
-            is_fast = bool(options) or seconds < most_s
+            is_fast = bool(options) or seconds < most * sort_s
             is_good = code == (minimum == replicas) and is_fast and mb < EXTREME_MB
             print(
-                f"  {' '.join(options) or 'the table':14} {seconds:.2f} s, {mb:.0f} MB,"
-                f" exit code {code}{'' if is_good else '  NOT OK'}"
+                f"  {' '.join(options) or 'the table':14} {seconds:.2f} s, {seconds / sort_s:.2f} sorts"
+                f"{'' if options else f' (limit {most})'}, {mb:.0f} MB, exit code {code}{'' if is_good else '  NOT OK'}"
             )
             failed |= not is_good
     return failed
@@ -103,15 +131,7 @@ def main(kchaos: str, work: Path) -> int:
         with cluster.open("w") as out:
             out.writelines(lines_of_cluster(tight_every))
         print(f"what-if, {cluster.stat().st_size / 1e6:.0f} MB, {what} without a spare replica:")
-        for options, most_s in QUESTIONS:
-            code, seconds, mb = measure([kchaos, "what-if", str(cluster), *options], output)
-            is_good = code == bool(tight_every) and seconds < most_s and mb < MOST_MB
-            print(
-                f"  {' '.join(options) or 'the table':10} {seconds:.2f} s (limit {most_s} s),"
-                f" {mb:.0f} MB (limit {MOST_MB} MB), prints {output.stat().st_size / 1e6:.1f} MB,"
-                f" exit code {code}{'' if is_good else '  NOT OK'}"
-            )
-            failed |= not is_good
+        failed |= questions_fail([kchaos, "what-if", str(cluster)], output, int(tight_every > 0))
     return extremes_fail(kchaos, cluster, output) or failed
 
 
