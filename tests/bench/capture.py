@@ -60,7 +60,7 @@ def ratio(what: str, without: float, captured: float) -> float:
 
 def steady_pair(without: Path, captured: Path, rate: float) -> tuple[float, float, bool]:
     """The share of the rate that is left, the growth of memory by the capture, and whether it saw everything."""
-    share = ratio(f"at a fixed rate (aim {LEAST_RATIO})", served_per_s(without), served_per_s(captured))
+    share = ratio(f"at {rate:.0f} records/s (aim {LEAST_RATIO})", served_per_s(without), served_per_s(captured))
     is_whole = is_complete(captured)
     growth = {}
     for name, run in ("without", without), ("with", captured):
