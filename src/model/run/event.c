@@ -1,6 +1,7 @@
 #include "model/run/event.h"
 
 #include "base/mem.h"
+#include "base/sort.h"
 
 static const char *const event_names[] = {
 #define EVENT_NAME(id, name) [EVENT_##id] = (name),
@@ -94,43 +95,17 @@ struct event *timeline_add(struct timeline *t)
 	return GROW(t->at, t->len);
 }
 
-/* Merges the sorted halves [0, mid) and [mid, n) of `from` into `to`. Events with equal times
- * keep their order. */
-static void timeline_merge(struct event *to, const struct event *from, size_t mid,
-			   size_t n)
+static int event_time_compare(const void *a, const void *b)
 {
-	size_t a = 0, b = mid;
+	const struct event *x = a, *y = b;
 
-	for (size_t i = 0; i < n; i++) {
-		bool left = a < mid && (b >= n || from[a].at_ns <= from[b].at_ns);
-
-		to[i] = left ? from[a++] : from[b++];
-	}
+	return (x->at_ns > y->at_ns) - (x->at_ns < y->at_ns);
 }
 
-/* Merge sort, because events with equal times must keep their order. */
+/* Events with equal times must keep their order. */
 void timeline_sort(struct timeline *t)
 {
-	struct event *other, *at = t->at;
-	size_t cap = 1;
-
-	while (cap < t->len) /* GROW() requires a power of two */
-		cap *= 2;
-	other = xcalloc(cap, sizeof(*other));
-	for (size_t width = 1; width < t->len; width *= 2) {
-		struct event *swap = at;
-
-		for (size_t i = 0; i < t->len; i += 2 * width) {
-			size_t n = t->len - i < 2 * width ? t->len - i : 2 * width;
-
-			timeline_merge(other + i, at + i, width < n ? width : n, n);
-		}
-		at = other;
-		other = swap;
-	}
-	if (t->at != at)
-		t->at = at;
-	free(other);
+	sort_nearly(t->at, t->len, sizeof(*t->at), event_time_compare);
 }
 
 enum phase_end phase_end_from(const struct fact *why)
