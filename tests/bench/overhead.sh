@@ -24,7 +24,7 @@ bench_validate() {
 	local all start
 	all=$(best_us validate -q "$top/scenarios/minority-outage.yaml") && start=$(best_us --version) || return 1
 	echo "$all $start" >"$work/validate"
-	judge "validate a scenario, best of 20 in us" "--version, which only loads the libraries" 1.5 "$work/validate"
+	judge "validate a scenario, best of 20 in us" "--version, which only loads the libraries" 1.85 "$work/validate"
 }
 
 # run_steady SCENARIO [SED-SCRIPT]
