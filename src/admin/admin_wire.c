@@ -439,7 +439,7 @@ static int group_delete_until(struct cluster *c, struct admin_removal *q,
 		if (group_delete_at_coordinator(c, q, left < ROUND_NS ? left : ROUND_NS,
 						&why) == 0)
 			return 0;
-		if (why.kind == ERR_INTERRUPTED ||
+		if (why.kind == ERR_INTERRUPTED || why.code == CODE_KAFKA_REFUSED ||
 		    timeout_ns - clock_now(&clock) < LEAST_NS) {
 			*e = why;
 			return -1;
