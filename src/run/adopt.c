@@ -96,16 +96,29 @@ static int adopt_write_undo(struct running_scenario *r, struct err *e)
 	return rc;
 }
 
-/* The topic exists, but this run did not create it, so it must not delete it. */
-static void adopt_drop_topic_undo(struct running_scenario *r, const char *topic)
+/* Topics are created in the order of the plan. */
+static bool adopt_created_before(const struct plan *plan, const char *topic,
+				 const char *foreign)
+{
+	for (const struct topic_plan *t = plan->topics; strcmp(t->name, foreign) != 0;
+	     t++)
+		if (strcmp(t->name, topic) == 0)
+			return true;
+	return false;
+}
+
+/* Whoever has just created `foreign`, such as the same scenario on another machine, may use the other names, too. So this
+ * run deletes only what it has created. */
+static void adopt_drop_uncreated(struct running_scenario *r, const char *foreign)
 {
 	struct undo_entries claimed;
 
 	journal_list(r->journal, UNDO_TOPIC, NO_NODE, &claimed);
 	for (size_t i = 0; i < claimed.len; i++)
-		if (strcmp(claimed.item[i].detail, topic) == 0)
+		if (!adopt_created_before(r->plan, claimed.item[i].detail, foreign))
 			journal_done(r->journal, claimed.item[i].number);
 	undo_entries_release(&claimed);
+	journal_reverted(r->journal, UNDO_GROUP, NO_NODE);
 }
 
 int running_make_topics(struct running_scenario *r, int64_t timeout_ns, struct err *e)
@@ -116,7 +129,7 @@ int running_make_topics(struct running_scenario *r, int64_t timeout_ns, struct e
 	if (rc == 0)
 		rc = admin_create_topics(r->cluster, r->plan, timeout_ns, &foreign, e);
 	if (foreign)
-		adopt_drop_topic_undo(r, foreign);
+		adopt_drop_uncreated(r, foreign);
 	return rc;
 }
 
