@@ -324,7 +324,7 @@ static void answer(struct peer *p, int api, int32_t correlation,
 
 	if (w->mood == FAKE_BABBLES && p->negotiated)
 		strbuf_addstr(&body, "\x7f\x7f\x7f\x7f\x7f");
-	else
+	else if (!w->own_reply || !w->own_reply(&body, w->id, api, r))
 		put_answer(&body, p, api, w, r);
 	p->negotiated = true;
 	wire_put_i32(&frame, (int32_t)(4 + tags + body.len));

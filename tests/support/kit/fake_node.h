@@ -44,6 +44,9 @@ struct fake_access {
 	int32_t crashed;
 };
 
+struct strbuf;
+struct wire_reader;
+
 struct fake_words {
 	enum fake_mood mood;
 	bool leads; /* DescribeQuorum without error */
@@ -60,6 +63,9 @@ struct fake_words {
 	int32_t coordinator;
 	bool forgets; /* what was committed */
 	struct fake_access access;
+	/* Writes the reply instead, in the node's thread, if it returns true. It gets `id`. */
+	bool (*own_reply)(struct strbuf *b, int32_t id, int api, struct wire_reader *r);
+	int32_t id;
 };
 
 struct fake_node;
