@@ -278,6 +278,8 @@ static struct server_reply answer(struct world *w, const char *method, char *pat
 			return logs(w, name);
 		if (name && i > 0 && !find(w, kinds[i], name))
 			return reply_text(404, "{\"message\":\"not found\"}");
+		if (name && strcmp(kind, "volumes") == 0)
+			return reply_json(200, listed(find(w, kind, name)));
 		return list(w, kinds[i], query);
 	}
 	return reply_text(404, "{\"message\":\"page not found\"}");

@@ -77,6 +77,47 @@ START_TEST(what_docker_does_not_report_is_in_doubt)
 }
 END_TEST
 
+#define BIND(source, target, writes)                                             \
+	"{\"Type\":\"bind\",\"Source\":\"" source "\",\"Destination\":\"" target \
+	"\",\"RW\":" #writes "}"
+
+static const struct {
+	const char *mounts;
+	enum data_owner of_service, of_node;
+} owners[] = {
+	{"", DATA_OF_KCHAOS, DATA_OF_KCHAOS},
+	{BIND("/nowhere", "/var/lib/mysql", false), DATA_OF_KCHAOS, DATA_OF_KCHAOS},
+	{BIND("/dev/null", "/var/lib/mysql/f", true), DATA_OF_KCHAOS, DATA_OF_KCHAOS},
+	{"{\"Type\":\"tmpfs\",\"Destination\":\"/var/lib/mysql\"}", DATA_OF_KCHAOS,
+	 DATA_OF_KCHAOS},
+	{BIND("/nowhere", "/a", true), DATA_IN_DOUBT, DATA_OF_KCHAOS},
+	{BIND("/nowhere", "/other", true) "," BIND("/nowhere", "/a", true), DATA_OF_USER,
+	 DATA_OF_USER},
+	{VOLUME("broken"), DATA_IN_DOUBT, DATA_IN_DOUBT},
+};
+
+START_TEST(any_folder_of_a_service_counts_and_only_the_logs_of_a_node)
+{
+	char *state = xasprintf("\"Mounts\":[%s]", owners[_i].mounts);
+	struct node service = *canned.node;
+
+	service.id = AUX_SERVICE_IDS;
+	canned_state(false, state);
+	canned_on("GET", "/volumes/broken", 500, "{}");
+	ck_assert_int_eq(cluster_data_owner(canned.cluster, &service),
+			 owners[_i].of_service);
+	ck_assert_int_eq(cluster_data_owner(canned.cluster, canned.node),
+			 owners[_i].of_node);
+	free(state);
+}
+END_TEST
+
+START_TEST(a_container_that_cannot_be_inspected_is_in_doubt)
+{
+	ck_assert_int_eq(cluster_data_owner(canned.cluster, canned.node), DATA_IN_DOUBT);
+}
+END_TEST
+
 static Suite *cluster_storage_suite(void)
 {
 	Suite *s = suite_create("cluster/storage");
@@ -86,6 +127,10 @@ static Suite *cluster_storage_suite(void)
 	tcase_add_loop_test(tc, only_plain_volumes_of_the_project_are_ours, 0,
 			    (int)ARRAY_LEN(volumes));
 	tcase_add_test(tc, what_docker_does_not_report_is_in_doubt);
+	tcase_add_loop_test(tc,
+			    any_folder_of_a_service_counts_and_only_the_logs_of_a_node, 0,
+			    ARRAY_LEN(owners));
+	tcase_add_test(tc, a_container_that_cannot_be_inspected_is_in_doubt);
 	suite_add_tcase(s, tc);
 	return s;
 }
