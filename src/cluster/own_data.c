@@ -202,6 +202,46 @@ static int own_data_add(struct startup *u, struct own_data *d, const struct user
 	return storage_find_user(en, p->place, &p->user, e);
 }
 
+static bool data_place_has_in_data(const struct data_place *p, const char *place)
+{
+	const char *inside = path_below(place, p->place);
+
+	for (size_t i = 0; inside && i < p->folders.len; i++)
+		if (path_below(inside, p->folders.items[i]))
+			return true;
+	return false;
+}
+
+/* Adds its folders of data that are in a place inside it, as paths from there. */
+static void data_place_folders_in(const struct data_place *p, const char *place,
+				  struct text_list *out)
+{
+	const char *inside = path_below(place, p->place);
+
+	for (size_t i = 0; inside && i < p->folders.len; i++)
+		text_list_add_once(out, path_below(p->folders.items[i], inside));
+}
+
+/* The server will see the volume of a mount that has a whole folder of its data, so that is its data, too. */
+static void own_data_add_part(const struct compose *c, struct own_data *d,
+			      const struct user_mount *m)
+{
+	for (size_t i = 0; !m->mount.is_read_only && i < d->len && !own_data_find(d, m);
+	     i++) {
+		const struct service *server = d->places[i].service;
+		struct text_list folders = {0};
+		struct data_place *part;
+
+		if (server->host == m->service->host)
+			data_place_folders_in(&d->places[i], m->storage.place, &folders);
+		if (!folders.len)
+			continue;
+		part = own_data_new_place(c, d, m);
+		part->service = server;
+		part->folders = folders;
+	}
+}
+
 /* Through a folder inside the data, or one that a copied store links to, the run would still reach the original. */
 static void own_data_add_linked(const struct compose *c, struct own_data *d,
 				const struct user_mount *m)
@@ -217,8 +257,7 @@ static void own_data_add_linked(const struct compose *c, struct own_data *d,
 			continue;
 		if (path_below(p->place, m->storage.place))
 			return;
-		is_linked |= (text_list_has(&p->folders, "") &&
-			      path_below(m->storage.place, p->place)) ||
+		is_linked |= data_place_has_in_data(p, m->storage.place) ||
 			     (p->folders.len && p->service == m->service &&
 			      !m->service->is_kafka && data_store_may_link(&m->mount));
 	}
@@ -257,6 +296,8 @@ static void own_data_add_volumes(struct startup *u, struct own_data *d,
 {
 	struct compose *c = u->compose;
 
+	for (size_t i = 0; i < all->len; i++)
+		own_data_add_part(c, d, &all->items[i]);
 	for (size_t i = 0; i < all->len; i++)
 		own_data_add_linked(c, d, &all->items[i]);
 
@@ -314,7 +355,7 @@ static void user_mount_cover_data(const struct own_data *d, const struct user_mo
 			continue;
 		target = path_join(m->mount.target, below + 1);
 		there = mounts_find(spec->mounts, spec->n_mounts, target);
-		if (there && strcmp(there->target, m->mount.target) != 0)
+		if (there && !path_below(m->mount.target, there->target))
 			free(target);
 		else
 			*GROW(spec->mounts, spec->n_mounts) = (struct mount_map){
