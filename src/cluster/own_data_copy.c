@@ -104,12 +104,32 @@ static int data_copy_create(const struct data_copy *c, const char *image, char *
 	return data_copy_create(c, image, out_id, e);
 }
 
+/* A busy or distant Docker daemon does not begin to respond in so short a wait. An inspection gives it the usual time. */
+static enum engine_result data_copy_poll(const struct data_copy *c, const char *id,
+					 int *out_code, struct err *e)
+{
+	struct container_state state = {0};
+	enum engine_result result = container_wait(c->engine, id, COPY_POLL_MS, out_code,
+						   e);
+
+	if (result != ENGINE_FAILED || e->code == CODE_ENGINE_REFUSED ||
+	    e->kind == ERR_INTERRUPTED)
+		return result;
+	*e = (struct err){0};
+	result = container_inspect(c->engine, id, &state, e);
+	if (result == ENGINE_DONE && state.running)
+		result = ENGINE_TIMED_OUT;
+	else if (result == ENGINE_DONE)
+		*out_code = state.exit_code;
+	container_state_release(&state);
+	return result;
+}
+
 static int data_copy_wait(const struct data_copy *c, const char *id, int *out_code,
 			  struct err *e)
 {
 	for (int ms = 0; ms < COPY_MAX_MS; ms += COPY_POLL_MS) {
-		enum engine_result result = container_wait(c->engine, id, COPY_POLL_MS,
-							   out_code, e);
+		enum engine_result result = data_copy_poll(c, id, out_code, e);
 
 		if (result != ENGINE_TIMED_OUT)
 			return result == ENGINE_FAILED ? -1 : 0;
