@@ -9,6 +9,8 @@ START_TEST(a_status_is_a_whole_column)
 	ck_assert(!row_marks_failure("7\tkc1\tPENDING"));
 	ck_assert(!row_marks_failure("7\t{\"error\":null}\tno error"));
 	ck_assert(!row_marks_failure(""));
+	ck_assert(row_marks_failure("FAILED_AND_OF_31_CHARACTERS_ALL"));
+	ck_assert(!row_marks_failure("FAILED_AND_OF_32_CHARACTERS_LONG"));
 }
 END_TEST
 
