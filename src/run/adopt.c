@@ -153,7 +153,11 @@ int running_restore_adopted(struct running_scenario *r, struct err *e)
 	int rc;
 
 	running_stage(r, "restoring the original state of %s '%s'", kind, project);
-	rc = heal_and_restore(r->cluster, r->journal, running_log_heal, r, e);
+	/* A tunnel or a name may lead to another cluster by now, with topics of the same names. */
+	rc = topology_is_external(r->topology) ? external_check_identity(r->topology, e)
+					       : 0;
+	if (rc == 0)
+		rc = heal_and_restore(r->cluster, r->journal, running_log_heal, r, e);
 	cluster_unlock(r->cluster); /* or project_sweep() would remove the lock, too */
 	adopt_remove_leftovers(r);
 	if (rc < 0)

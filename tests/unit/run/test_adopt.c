@@ -65,6 +65,26 @@ START_TEST(a_run_that_loses_a_race_leaves_the_names_of_the_winner)
 }
 END_TEST
 
+START_TEST(nothing_is_deleted_in_a_cluster_that_has_taken_the_address)
+{
+	struct running_scenario r = {.opts = &(struct run_opts){0},
+				     .cluster = site.cluster,
+				     .topology = &site.cluster->topology,
+				     .journal = site.journal};
+
+	clock_start(&r.clock);
+	ck_assert_int_ge(journal_add_undo(site.journal, UNDO_TOPIC, NULL, "a", &site.e),
+			 0);
+	site_says.cluster_id = "other";
+	SITE_FAILS(running_restore_adopted(&r, &site.e), CODE_CLUSTER_UNFIT,
+		   "now belongs to cluster other");
+	ck_assert_str_eq(site_changes(), "");
+	site_says.cluster_id = "ours";
+	SITE_OK(running_restore_adopted(&r, &site.e));
+	ck_assert_str_eq(site_changes(), "delete a;");
+}
+END_TEST
+
 static Suite *run_adopt_suite(void)
 {
 	Suite *s = suite_create("run/adopt");
@@ -74,6 +94,7 @@ static Suite *run_adopt_suite(void)
 	tcase_add_test(tc, nothing_is_changed_if_a_name_is_taken);
 	tcase_add_test(tc, nothing_is_created_that_could_not_be_deleted);
 	tcase_add_test(tc, a_run_that_loses_a_race_leaves_the_names_of_the_winner);
+	tcase_add_test(tc, nothing_is_deleted_in_a_cluster_that_has_taken_the_address);
 	return s;
 }
 
