@@ -3,104 +3,64 @@
 #include "base/mem.h"
 #include "base/str.h"
 
-#define FITTING    (OPT(PROGRAM) | OPT(CREATE_TOPIC) | OPT(RECORDS))
 #define LATEST_RUN "Without RUN, it reads the latest run in runs/."
 
 const struct command commands[] = {
-	{"run", "SCENARIO", "run a scenario and print the verdict", 1, 1,
-	 OPT(JSON) | OPT(KEEP) | OPT(STRICT) | OPT(OUT) | OPT(SEED) | OPT(PROJECT) |
-		 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(ADOPT) |
-		 OPT(HOSTS) | OPT(CAPTURE) | OPT(NODES) | OPT(RETRY) | OPT(DATA) |
-		 FITTING | OPT(CLUSTER) | OPT(ALLOW_FAULTS) | OPT(STEP) | OPT(LANG) |
-		 OPT(NO_CPU_PRIORITY),
-	 command_run,
+	{"run", "SCENARIO", "run a scenario and print the verdict", 1, 1, command_run,
 	 "SCENARIO is a file or a name; `kchaos run` alone lists the names. You can repeat --program. With -o FILE.md, .pdf or .docx, that file gets the write-up."},
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
-	 "find lost and duplicated records when Kafka fails", 0, SIZE_MAX,
-	 OPT(URL) | OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(PROGRAM) |
-		 OPT(DATABASE) | OPT(EXACTLY_ONCE) | OPT(TRY_BOOTSTRAP) | OPT(ID_FROM) |
-		 OPT(SLOW_FAULTS) | OPT(SKIP) | OPT(IGNORE) | OPT(BODY) | OPT(ARRIVES) |
-		 OPT(JSON) | OPT(KEEP) | OPT(STRICT) | OPT(OUT) | OPT(SEED) |
-		 OPT(PROJECT) | OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) |
-		 OPT(RETRY) | OPT(DATA) | OPT(YES) | OPT(NO_CPU_PRIORITY),
-	 command_check,
+	 "find lost and duplicated records when Kafka fails", 0, SIZE_MAX, command_check,
 	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for a minute or two, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --header and --arrives."},
 	{"watch", "SERVERS [-- COMMAND]", "measure any cluster during a maintenance", 1,
-	 SIZE_MAX,
-	 OPT(FOR) | OPT(MAX_OUTAGE) | OPT(CLIENT_CONFIG) | OPT(JSON) | OPT(STRICT) |
-		 OPT(OUT) | OPT(LANG),
-	 command_watch,
+	 SIZE_MAX, command_watch,
 	 "It writes and reads a topic of its own while COMMAND runs, or for --for, or until Ctrl-C. It needs no Docker, and leaves its scenario in kchaos-watch.yaml."},
-	{"init", "[DIR]", "create a scenario from a template", 0, 1,
-	 OPT(TEMPLATE) | OPT(NODES) | OPT(CONTROLLERS) | OPT(COMPOSE) | OPT(URL) |
-		 OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(BODY) |
-		 OPT(ARRIVES) | OPT(EXACTLY_ONCE) | OPT(IMAGE) | FITTING |
-		 OPT(CLIENT_CONFIG),
-	 command_init, "It also writes a Compose file if there is none."},
+	{"init", "[DIR]", "create a scenario from a template", 0, 1, command_init,
+	 "It also writes a Compose file if there is none."},
 	{"validate", "FILE...", "check scenario files; does not require Docker", 1,
-	 SIZE_MAX,
-	 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) |
-		 OPT(CLUSTER) | FITTING | OPT(NODES),
-	 command_validate, NULL},
-	{"plan", "SCENARIO|RUN", "predict the outages of a scenario", 1, 1,
-	 OPT(COMPOSE) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) |
-		 OPT(NODES),
-	 command_plan, "For a run, it compares the prediction with what was observed."},
+	 SIZE_MAX, command_validate, NULL},
+	{"plan", "SCENARIO|RUN", "predict the outages of a scenario", 1, 1, command_plan,
+	 "For a run, it compares the prediction with what was observed."},
 	{"sweep", "[COMPOSE...]", "compare clusters under the usual failures", 0,
-	 SIZE_MAX,
-	 OPT(RUN) | OPT(FAULTS) | OPT(OUT) | OPT(PROJECT) | OPT(JSON) | OPT(FORMAT) |
-		 OPT(NODES) | OPT(DATA) | OPT(NO_CPU_PRIORITY),
-	 command_sweep, "It predicts the outages; with --run it measures them."},
+	 SIZE_MAX, command_sweep,
+	 "It predicts the outages; with --run it measures them."},
 	{"analyse", "[RUN]", "repeat the analysis of a finished run", 0, 1,
-	 OPT(JSON) | OPT(STRICT), command_analyse, LATEST_RUN},
+	 command_analyse, LATEST_RUN},
 	{"report", "[RUN...]", "print results: text, web page, write-up, JUnit", 0,
-	 SIZE_MAX, OPT(FORMAT) | OPT(LANG) | OPT(OUT) | OPT(STRICT), command_report,
-	 LATEST_RUN},
+	 SIZE_MAX, command_report, LATEST_RUN},
 	{"explain", "[NAME...]", "explain a term, error, action, command or scenario", 0,
-	 SIZE_MAX, 0, command_explain, NULL},
-	{"doctor", "", "check the requirements of kchaos", 0, 0, OPT(JSON) | OPT(HOSTS),
-	 command_doctor, NULL},
-	{"schema", "[WHAT]", "print a JSON Schema: scenario, results, events", 0, 1, 0,
+	 SIZE_MAX, command_explain, NULL},
+	{"doctor", "", "check the requirements of kchaos", 0, 0, command_doctor, NULL},
+	{"schema", "[WHAT]", "print a JSON Schema: scenario, results, events", 0, 1,
 	 command_schema, NULL},
 	{"completion", "SHELL", "print the completion script for bash, zsh or fish", 1, 1,
-	 0, command_completion, NULL},
-	{"manual", "[PAGE]", "print a manual page: kchaos manual | man -l -", 0, 1, 0,
+	 command_completion, NULL},
+	{"manual", "[PAGE]", "print a manual page: kchaos manual | man -l -", 0, 1,
 	 command_manual,
 	 "PAGE is kchaos, kchaos-scenario or kchaos-run; or a page of the reference as Markdown, such as actions.md."},
 	{"compare", "[RUN RUN...]", "compare runs with the first one", 0, SIZE_MAX,
-	 OPT(JSON) | OPT(STRICT) | OPT(REGRESSION), command_compare,
+	 command_compare,
 	 "Without RUN, it compares the latest two runs in runs/. Differences have error bars."},
 	{"runs", "[DIR]", "list the runs in DIR (default runs/), newest first", 0, 1,
-	 OPT(JSON), command_runs, NULL},
-	{"show", "[RUN]", "summarise a run: verdict, environment, files", 0, 1, 0,
+	 command_runs, NULL},
+	{"show", "[RUN]", "summarise a run: verdict, environment, files", 0, 1,
 	 command_show, LATEST_RUN},
 	{"up", "[COMPOSE...]", "start a cluster and wait until it is ready", 0, SIZE_MAX,
-	 OPT(PROJECT) | OPT(IMAGE) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(NODES) |
-		 OPT(NO_CPU_PRIORITY) | OPT(JSON) | OPT(RM) | OPT(DATA) |
-		 OPT(CREATE_TOPIC),
 	 command_up, "Without COMPOSE, it starts the Compose file of this folder."},
 	{"do", "ACTION [VALUE]", "run one action, as in `do kill controller`", 1,
-	 SIZE_MAX, OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) | OPT(SEED),
-	 command_do, NULL},
+	 SIZE_MAX, command_do, NULL},
 	{"status", "[PROJECT]", "show nodes, quorum, lag, ISR and leaders", 0, 1,
-	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON), command_status,
-	 NULL},
+	 command_status, NULL},
 	{"describe", "[PROJECT|RUN]",
-	 "print topics, quorum and nodes of a cluster or a run", 0, 1,
-	 OPT(PROJECT) | OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON) | OPT(PHASE),
-	 command_describe, NULL},
+	 "print topics, quorum and nodes of a cluster or a run", 0, 1, command_describe,
+	 NULL},
 	{"what-if", "[CLUSTER]", "tell whether it is safe to stop or restart nodes", 0, 1,
-	 OPT(STOP) | OPT(THEN) | OPT(WAIT) | OPT(IGNORE) | OPT(ORDER) |
-		 OPT(REASSIGNMENT) | OPT(VOTERS) | OPT(MIN_ISR) | OPT(PROJECT) |
-		 OPT(CLIENT_CONFIG) | OPT(HOSTS) | OPT(JSON),
 	 command_what_if,
 	 "It reads a running cluster, or the saved output of Kafka's tools, and changes nothing."},
-	{"logs", "NODE", "print the last log lines of a node", 1, 1,
-	 OPT(PROJECT) | OPT(HOSTS) | OPT(TAIL), command_logs, NULL},
+	{"logs", "NODE", "print the last log lines of a node", 1, 1, command_logs, NULL},
 	{"heal", "[PROJECT]", "revert the faults of `kchaos do`, or of a killed run", 0,
-	 1, OPT(PROJECT) | OPT(HOSTS) | OPT(FORCE), command_heal, NULL},
+	 1, command_heal, NULL},
 	{"down", "[PROJECT]", "remove a cluster, its networks and volumes", 0, 1,
-	 OPT(PROJECT) | OPT(HOSTS) | OPT(VOLUMES) | OPT(FORCE), command_down, NULL},
+	 command_down, NULL},
 	{0},
 };
 

@@ -1,7 +1,7 @@
 /*
  * command.h - what the user can type: commands and options as rows.
  *
- * Parsing, --help and "did you mean" come from these tables. A command's function returns the
+ * Parsing, --help and "did you mean" come from these tables and usage.h. A command's function returns the
  * exit code; it has filled `e` when it returns -1 (the kind decides the code). Only main() prints
  * errors and exits.
  */
@@ -13,15 +13,13 @@
 #include "base/strbuf.h"
 
 #define OPTIONS(X)                                                                                            \
-	X(HELP, "help", 'h', NULL,                                                                            \
-	  "show help; after a command: the help of this command")                                             \
+	X(HELP, "help", 'h', NULL, "show this help")                                                          \
 	X(VERSION, "version", 'V', NULL,                                                                      \
 	  "print the versions of kchaos and its libraries")                                                   \
 	X(QUIET, "quiet", 'q', NULL, "print only the verdict")                                                \
 	X(VERBOSE, "verbose", 'v', NULL,                                                                      \
 	  "print more progress messages; twice: all of them")                                                 \
-	X(JSON, "json", 0, NULL,                                                                              \
-	  "print JSON: events while a run is active, or the result")                                          \
+	X(JSON, "json", 0, NULL, "print the result as JSON")                                                  \
 	X(KEEP, "keep", 0, NULL, "keep the cluster running after the run")                                    \
 	X(RM, "rm", 0, NULL,                                                                                  \
 	  "stay until Ctrl-C or the end of piped input, then remove the cluster")                             \
@@ -29,26 +27,21 @@
 	  "inconclusive if a value is closer to its limit than its error bar")                                \
 	X(RETRY, "retry", 0, "N",                                                                             \
 	  "repeat, at most N times, a run that a busy machine or a missed query spoilt")                      \
-	X(OUT, "out", 'o', "PATH",                                                                            \
-	  "output path: of the run directory (default runs/NAME-TIME) or the report")                         \
-	X(SEED, "seed", 0, "N",                                                                               \
-	  "seed of all random choices; replaces the scenario's seed")                                         \
+	X(OUT, "out", 'o', "PATH", "where the results are written")                                           \
+	X(SEED, "seed", 0, "N", "seed of random choices, instead of the scenario's")                          \
 	X(PROJECT, "project", 'p', "NAME", "Compose project name of the cluster")                             \
 	X(HOSTS, "hosts", 0, "FILE",                                                                          \
 	  "hosts file: the machines that run the nodes; see docs/guides/hosts.md")                            \
 	X(COMPOSE, "compose", 0, "FILE",                                                                      \
 	  "Compose file instead of the scenario's; several are merged")                                       \
-	X(PROFILE, "profile", 0, "NAME",                                                                      \
-	  "Compose profiles whose services start, too, with commas")                                          \
-	X(IMAGE, "image", 0, "REF",                                                                           \
-	  "image of the Kafka nodes; replaces the Compose file's image")                                      \
+	X(PROFILE, "profile", 0, "NAME", "Compose profiles to activate, with commas")                         \
+	X(IMAGE, "image", 0, "REF", "Kafka image instead of the Compose file's")                              \
 	X(CLIENT_CONFIG, "client-config", 0, "FILE",                                                          \
-	  "client.properties file with the credentials of a secured cluster")                                 \
+	  "client.properties with the cluster's credentials")                                                 \
 	X(URL, "url", 0, "URL", "send requests to this URL of the application")                               \
 	X(TOPIC, "topic", 0, "NAME",                                                                          \
 	  "instead of requests: write records into this topic")                                               \
-	X(METHOD, "method", 0, "M",                                                                           \
-	  "method of the requests (default GET, or POST with a body)")                                        \
+	X(METHOD, "method", 0, "M", "HTTP method (default GET, or POST with a body)")                         \
 	X(HEADER, "header", 0, "TEXT", "'Name: value' for each request or record")                            \
 	X(KEY, "key", 0, "TEXT", "key of each record; {id} becomes a unique id")                              \
 	X(BODY, "body", 0, "TEXT",                                                                            \
@@ -98,8 +91,7 @@
 	X(LANG, "lang", 0, "L", "language of the report: en or ru")                                           \
 	X(TEMPLATE, "template", 0, "T",                                                                       \
 	  "minority, majority, controller, load, single, homework, ci, pytest, junit, kubernetes or systemd") \
-	X(NODES, "nodes", 0, "N",                                                                             \
-	  "KRaft nodes instead of the Compose file's Kafka; init: default 3")                                 \
+	X(NODES, "nodes", 0, "N", "KRaft nodes instead of the Compose file's Kafka")                          \
 	X(KAFKA, "kafka", 0, "SERVICES",                                                                      \
 	  "services that are the Kafka to test, with commas; others run as they are")                         \
 	X(CONTROLLERS, "controllers", 0, "C",                                                                 \
@@ -115,8 +107,7 @@
 	  "nodes that stop or fail afterwards, one after the other")                                          \
 	X(WAIT, "wait", 0, "TIME",                                                                            \
 	  "ask again until the answer is safe, at most so long: 90s, 10m")                                    \
-	X(IGNORE, "ignore", 0, "NAMES",                                                                       \
-	  "services (check) or topic patterns (what-if) not to judge, with commas")                           \
+	X(IGNORE, "ignore", 0, "NAMES", "what is not to be judged, with commas")                              \
 	X(ORDER, "order", 0, NULL, "print a rolling restart's order, in batches")                             \
 	X(REASSIGNMENT, "reassignment", 0, "FILE",                                                            \
 	  "write the plan of the fix for kafka-reassign-partitions")                                          \
@@ -175,7 +166,6 @@ struct command {
 	const char *args;    /* "SCENARIO" */
 	const char *summary; /* one line */
 	size_t min_args, max_args;
-	uint64_t options; /* bits of enum option, besides help, quiet, verbose */
 	int (*run)(const struct cli *cli, struct err *e);
 	const char *details; /* sentences for its own help; or NULL */
 };

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/arguments/usage.h"
 
 const struct option_row cli_options[OPTION_COUNT] = {
 #define OPTION_ROW(id, name, letter, arg, help) [OPTION_##id] = {name, letter, arg, help},
@@ -18,7 +19,7 @@ const struct option_row cli_options[OPTION_COUNT] = {
 	(OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE) | OPT(KAFKA) | \
 	 OPT(DATABASE) | OPT(SKIP) | OPT(VOTERS) | OPT(CREATE_TOPIC))
 
-_Static_assert(OPTION_COUNT <= 64, "a command's options are bits of a uint64_t");
+_Static_assert(OPTION_COUNT <= 64, "sets of options are bits of a uint64_t");
 
 char *cli_option_usage(size_t option)
 {
@@ -31,13 +32,7 @@ char *cli_option_usage(size_t option)
 
 bool cli_allows(const struct command *c, size_t option)
 {
-	uint64_t may = ALWAYS | (c ? c->options : 0);
-
-	if (may & OPT(IMAGE)) /* the commands that read a Compose file to start it */
-		may |= OPT(PROFILE);
-	if (may & (OPT(IMAGE) | OPT(NODES)))
-		may |= OPT(KAFKA);
-	return (may >> option & 1U) != 0;
+	return (ALWAYS >> option & 1U) != 0 || cli_option_use(c, option);
 }
 
 static const char *cli_join_option(struct cli *cli, size_t option, const char *value)

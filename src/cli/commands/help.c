@@ -1,7 +1,7 @@
 /* help.c - `kchaos --help` and `kchaos COMMAND --help`. */
 #include "base/layout.h"
 #include "base/mem.h"
-#include "cli/arguments/command.h"
+#include "cli/arguments/usage.h"
 #include "cli/open/action_arguments.h"
 #include "cli/output/formats.h"
 #include "help/explain.h"
@@ -31,17 +31,30 @@ static void help_row(int indent, const char *usage, const char *text, struct str
 	layout_wrap(out, text, HELP_INDENT, HELP_INDENT, HELP_WIDTH);
 }
 
-static void help_options(const struct command *c, struct strbuf *out)
+static void help_option(const struct command *c, size_t option, struct strbuf *out)
 {
-	strbuf_addstr(out, "\noptions:\n");
-	for (size_t o = 0; o < OPTION_COUNT; o++) {
-		char *usage = cli_option_usage(o);
+	char *usage = cli_option_usage(option);
 
-		if (cli_allows(c, o))
-			help_row(cli_options[o].letter ? 2 : 6, usage,
-				 cli_options[o].help, out);
-		free(usage);
+	help_row(cli_options[option].letter ? 2 : 6, usage, cli_option_help(c, option),
+		 out);
+	free(usage);
+}
+
+static void help_own_options(const struct command *c, struct strbuf *out)
+{
+	for (const struct option_group *g = cli_usage(c)->groups; g->title; g++) {
+		strbuf_addf(out, "\n%s:\n", g->title);
+		for (const struct option_use *u = g->uses; u->option; u++)
+			help_option(c, u->option, out);
 	}
+}
+
+static void help_common_options(const char *title, struct strbuf *out)
+{
+	strbuf_addf(out, "\n%s:\n", title);
+	for (size_t o = 0; o < OPTION_COUNT; o++)
+		if (cli_allows(NULL, o))
+			help_option(NULL, o, out);
 }
 
 static void help_formats(struct strbuf *out)
@@ -61,10 +74,6 @@ static void help_actions(struct strbuf *out)
 	strbuf_addstr(
 		out,
 		"\nThe keys of the action are options; `kchaos explain ACTION` lists them.\n"
-		"  kchaos do stop \"leader of orders/0\" --for 10s\n"
-		"  kchaos do configure --topic orders --config min.insync.replicas=3\n"
-		"  kchaos do wait --isr full\n"
-		"  kchaos do heal\n"
 		"\nactions:\n  ");
 	layout_wrap(out, names, 2, 2, HELP_WIDTH);
 	free(names);
@@ -72,15 +81,19 @@ static void help_actions(struct strbuf *out)
 
 static void help_of_command(const struct command *c, struct strbuf *out)
 {
-	strbuf_addf(out, "usage: kchaos %s [options] %s\n\n%s\n", c->name, c->args,
-		    c->summary);
+	strbuf_addf(out, "usage: kchaos %s [options] %s\n\nexamples:\n", c->name,
+		    c->args);
+	for (const char *const *x = cli_usage(c)->examples; *x; x++)
+		strbuf_addf(out, "  kchaos %s\n", *x);
+	strbuf_addf(out, "\n%s\n", c->summary);
 	if (c->details)
 		layout_wrap(out, c->details, 0, 0, HELP_WIDTH);
 	if (c->run == command_do)
 		help_actions(out);
-	help_options(c, out);
+	help_own_options(c, out);
 	if (c->run == command_report)
 		help_formats(out);
+	help_common_options("with every command", out);
 }
 
 static void help_command_line(const char *name, struct strbuf *out)
@@ -109,7 +122,7 @@ static void help_of_program(struct strbuf *out)
 		for (size_t i = 0; i < GROUP_MOST && command_groups[g].commands[i]; i++)
 			help_command_line(command_groups[g].commands[i], out);
 	}
-	help_options(NULL, out);
+	help_common_options("options", out);
 	strbuf_addstr(
 		out,
 		"\nexit codes: 0 every expectation holds, 1 an expectation failed,\n"

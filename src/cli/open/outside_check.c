@@ -87,9 +87,8 @@ static bool outside_may_ask(const struct cli *cli)
 	/* NOLINTNEXTLINE(concurrency-mt-unsafe): nothing changes the environment meanwhile */
 	const char *ci = getenv("CI");
 
-	return cli->command && (cli->command->options & OPT(YES)) &&
-	       !cli->count[OPTION_YES] && !(ci && *ci) && isatty(STDIN_FILENO) &&
-	       isatty(STDERR_FILENO);
+	return cli_allows(cli->command, OPTION_YES) && !cli->count[OPTION_YES] &&
+	       !(ci && *ci) && isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
 }
 
 static bool outside_read_yes(void)

@@ -1,7 +1,7 @@
 #include "cli/output/completion.h"
 
 #include "base/mem.h"
-#include "cli/arguments/command.h"
+#include "cli/arguments/usage.h"
 #include "cli/output/formats.h"
 #include "help/schema.h"
 #include "help/template.h"
@@ -249,7 +249,7 @@ static void zsh_options(const struct command *c, struct strbuf *out)
 				    letter, name, equals);
 		else
 			strbuf_addf(out, "'--%s%s[", name, equals);
-		zsh_text(cli_options[o].help, out);
+		zsh_text(cli_option_help(c, o), out);
 		strbuf_addch(out, ']');
 		if (cli_options[o].arg) {
 			strbuf_addf(out, ":%s:", cli_options[o].arg);
@@ -348,7 +348,7 @@ static void fish_options(const struct command *c, const char *when, struct strbu
 		if (cli_options[o].arg)
 			strbuf_addstr(out, " -r");
 		strbuf_addstr(out, " -d ");
-		fish_text(cli_options[o].help, out);
+		fish_text(cli_option_help(c, o), out);
 		if (cli_options[o].arg)
 			fish_words(completion_values_of(cli_options[o].arg), out);
 		strbuf_addch(out, '\n');

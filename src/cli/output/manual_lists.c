@@ -1,7 +1,7 @@
 #include "cli/output/manual_lists.h"
 
 #include "base/mem.h"
-#include "cli/arguments/command.h"
+#include "cli/arguments/usage.h"
 #include "expect/table.h"
 #include "fault/action.h"
 #include "model/plan/answer_kind.h"
@@ -32,6 +32,22 @@ static void manual_flush(const struct markup *m, struct strbuf *text, struct str
 	strbuf_release(text);
 }
 
+/* What an option means for all commands is said once, by manual_list_options(). */
+static void manual_list_group(const struct markup *m, const struct option_group *g,
+			      struct strbuf *out)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	strbuf_addf(&text, "%c%s:", toupper((unsigned char)*g->title), g->title + 1);
+	for (const struct option_use *u = g->uses; u->option; u++) {
+		strbuf_addf(&text, "%s `--%s`", u == g->uses ? "" : ",",
+			    cli_options[u->option].name);
+		if (u->help)
+			strbuf_addf(&text, " (%s)", u->help);
+	}
+	manual_flush(m, &text, out);
+}
+
 void manual_list_commands(const struct markup *m, struct strbuf *out)
 {
 	for (const struct command *c = commands; c->name; c++) {
@@ -45,12 +61,12 @@ void manual_list_commands(const struct markup *m, struct strbuf *out)
 		if (c->details)
 			strbuf_addf(&text, " %s", c->details);
 		manual_flush(m, &text, out);
-		for (size_t o = 0; o < OPTION_COUNT; o++)
-			if (cli_allows(c, o) && !cli_allows(NULL, o))
-				strbuf_addf(
-					&text, "%s `--%s`",
-					text.len ? "," : "Options:", cli_options[o].name);
+		for (const char *const *x = cli_usage(c)->examples; *x; x++)
+			strbuf_addf(&text, "%s `kchaos %s`",
+				    text.len ? " or" : "Example:", *x);
 		manual_flush(m, &text, out);
+		for (const struct option_group *g = cli_usage(c)->groups; g->title; g++)
+			manual_list_group(m, g, out);
 	}
 }
 

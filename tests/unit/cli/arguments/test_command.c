@@ -1,12 +1,12 @@
 #include "base/str.h"
 #include "base/strbuf.h"
-#include "cli/arguments/command.h"
+#include "cli/arguments/usage.h"
 #include "cli/output/formats.h"
 #include "unit.h"
 
 enum { PAGE_TEXTS = 12 };
 
-/* A command line as an argv that may be reordered; words are separated by single spaces. */
+/* A command line as an argv that may be reordered; words are separated by single spaces, and may be quoted. */
 struct line {
 	char text[400];
 	char *argv[PAGE_TEXTS + 2];
@@ -22,13 +22,15 @@ static void split(struct line *l, const char *words)
 	l->argv[0] = program;
 	l->argc = 1;
 	while (*p) {
-		char *space = strchr(p, ' ');
+		char end[2] = " ";
 
+		if (*p == '"' || *p == '\'')
+			end[0] = *p++;
 		l->argv[l->argc++] = p;
-		if (!space)
-			break;
-		*space = '\0';
-		p = space + 1;
+		p += strcspn(p, end);
+		if (*p)
+			*p++ = '\0';
+		p += *p == ' ';
 	}
 	l->argv[l->argc] = NULL;
 }
@@ -242,17 +244,63 @@ static void help_text(const struct command *c, char *out, size_t cap)
 START_TEST(help_of_a_command_lists_its_own_options_and_no_others)
 {
 	const struct command *c = &commands[_i];
-	char text[4000] = "", with[40];
+	char text[8000] = "", with[40];
 
 	help_text(c, text, sizeof(text));
 	ck_assert_ptr_nonnull(strstr(text, c->summary));
 	(void)snprintf(with, sizeof(with), "usage: kchaos %s [options] ", c->name);
 	ck_assert_ptr_nonnull(strstr(text, with));
 	ck_assert_ptr_nonnull(strstr(text, "-h, --help"));
-	ck_assert_int_eq(strstr(text, "--out PATH") != NULL,
-			 (c->options & OPT(OUT)) != 0);
+	ck_assert_int_eq(strstr(text, "--out PATH") != NULL, cli_allows(c, OPTION_OUT));
 	ck_assert_int_eq(strstr(text, "--keep-volumes") != NULL,
-			 (c->options & OPT(VOLUMES)) != 0);
+			 cli_allows(c, OPTION_VOLUMES));
+}
+END_TEST
+
+START_TEST(help_of_a_command_begins_with_examples_that_it_accepts)
+{
+	const struct command *c = &commands[_i];
+	char text[8000] = "";
+
+	help_text(c, text, sizeof(text));
+	ck_assert(str_starts(text + strcspn(text, "\n"), "\n\nexamples:\n  kchaos "));
+	for (const char *const *x = cli_usage(c)->examples; *x; x++) {
+		struct err e = {0};
+		struct line l;
+		struct cli cli;
+
+		split(&l, *x);
+		ck_assert_msg(cli_parse(&cli, l.argc, l.argv, &e) == 0, "%s: %s", *x,
+			      e.msg);
+		ck_assert_ptr_eq(cli.command, c);
+		cli_release(&cli);
+	}
+}
+END_TEST
+
+START_TEST(the_lists_of_a_command_end_and_name_each_option_once)
+{
+	const struct command_usage *usage = cli_usage(&commands[_i]);
+
+	ck_assert(!usage->examples[USAGE_EXAMPLES] && !usage->groups[USAGE_GROUPS].title);
+	for (const struct option_group *g = usage->groups; g->title; g++) {
+		ck_assert(!g->uses[USAGE_GROUP_OPTIONS].option);
+		for (const struct option_use *u = g->uses; u->option; u++)
+			ck_assert_ptr_eq(cli_option_use(&commands[_i], u->option), u);
+	}
+}
+END_TEST
+
+START_TEST(options_stand_in_groups_and_in_the_words_of_their_command)
+{
+	char text[8000] = "";
+
+	help_text(cli_find_command("check"), text, sizeof(text));
+	ck_assert_ptr_nonnull(strstr(text, ".\n\nwhat to send:\n      --url URL"));
+	ck_assert_ptr_nonnull(strstr(text, "services to leave out of the verdict"));
+	ck_assert_ptr_null(strstr(text, "what-if"));
+	help_text(cli_find_command("what-if"), text, sizeof(text));
+	ck_assert_ptr_nonnull(strstr(text, "patterns of topics"));
 }
 END_TEST
 
@@ -261,7 +309,7 @@ START_TEST(the_help_lists_every_command_and_every_exit_code)
 	static const char *const codes[] = {"0 every",        "1 an expectation",
 					    "2 incorrect",    "3 problem",
 					    "4 inconclusive", "130 interrupted"};
-	char text[4000] = "";
+	char text[8000] = "";
 
 	help_text(NULL, text, sizeof(text));
 	for (const struct command *c = commands; c->name; c++)
@@ -273,7 +321,7 @@ END_TEST
 
 START_TEST(the_help_begins_with_three_examples_and_groups_the_commands)
 {
-	char text[4000] = "";
+	char text[8000] = "";
 	const char *line;
 
 	help_text(NULL, text, sizeof(text));
@@ -292,7 +340,7 @@ END_TEST
 START_TEST(the_help_of_report_names_every_format)
 {
 	const struct command *c = commands;
-	char text[4000] = "", line[40];
+	char text[8000] = "", line[40];
 
 	while (c->run != command_report)
 		c++;
@@ -306,7 +354,7 @@ END_TEST
 
 START_TEST(help_fits_a_terminal_of_100_columns)
 {
-	char text[4000] = "";
+	char text[8000] = "";
 
 	help_text(_i < 0 ? NULL : &commands[_i], text, sizeof(text));
 	for (const char *p = text; *p; p += strcspn(p, "\n") + 1)
@@ -341,6 +389,11 @@ static Suite *cli_suite(void)
 	tcase_add_test(tc, the_help_begins_with_three_examples_and_groups_the_commands);
 	tcase_add_test(tc, the_help_of_report_names_every_format);
 	tcase_add_loop_test(tc, help_fits_a_terminal_of_100_columns, -1, n_commands());
+	tcase_add_loop_test(tc, help_of_a_command_begins_with_examples_that_it_accepts, 0,
+			    n_commands());
+	tcase_add_loop_test(tc, the_lists_of_a_command_end_and_name_each_option_once, 0,
+			    n_commands());
+	tcase_add_test(tc, options_stand_in_groups_and_in_the_words_of_their_command);
 	suite_add_tcase(s, tc);
 	return s;
 }
