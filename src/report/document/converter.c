@@ -1,15 +1,26 @@
 #include "report/document/converter.h"
 
+#include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
 #include "base/spawn.h"
 #include "base/str.h"
+#include "base/utf8.h"
 
 #include <ftw.h>
+#include <signal.h>
+#include <stdatomic.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
-enum { CONVERTER_MS = 120 * 1000, CONVERTED_BYTES = 256 << 20, COMPLAINT_BYTES = 200 };
+enum {
+	CONVERTER_MS = 120 * 1000,
+	CONVERTER_POLL_MS = 20,
+	CONVERTER_EXIT_MS = 1000,
+	CONVERTED_BYTES = 256 << 20,
+	COMPLAINT_CHARS = 200
+};
 
 /* Markdown has no widths of columns, and LibreOffice makes them all equal. */
 static const char widths_filter[] =
@@ -35,6 +46,8 @@ static const struct converter {
 	const char *arguments;
 	/* the text of filter.lua; or NULL */
 	const char *filter;
+	/* the last line of a complete output; NULL: only the exit code tells */
+	const char *last_line;
 } converters[] = {
 	{"pdf",
 	 "in.html",
@@ -46,14 +59,16 @@ static const struct converter {
 	  "/Applications/Chromium.app/Contents/MacOS/Chromium"},
 	 "--headless --disable-gpu --disable-dev-shm-usage --no-first-run --use-mock-keychain --user-data-dir=\"$PWD/profile\" "
 	 "--disable-background-networking --no-proxy-server '--host-resolver-rules=MAP * ~NOTFOUND' --no-pdf-header-footer --print-to-pdf=\"$PWD/out.pdf\" ./in.html",
-	 NULL},
+	 NULL,
+	 "%%EOF"},
 	{"docx",
 	 "in.md",
 	 "out.docx",
 	 "a Word file needs pandoc: 'apt install pandoc' or 'brew install pandoc'",
 	 {"pandoc"},
-	 "-f gfm --lua-filter filter.lua in.md -o out.docx",
-	 widths_filter},
+	 "-f gfm-emoji --lua-filter filter.lua in.md -o out.docx",
+	 widths_filter,
+	 NULL},
 };
 
 static const struct converter *converter_of(const char *format)
@@ -109,15 +124,85 @@ static int converter_fail(const char *program, const char *dir, struct err *e)
 	(void)err_set(
 		e, CODE_CONVERTER,
 		"%s made no file (%.*s); try '--format print', and print that from a browser",
-		program, len < COMPLAINT_BYTES ? (int)len : COMPLAINT_BYTES, line);
+		program, (int)utf8_skip(line, len, COMPLAINT_CHARS), line);
 	strbuf_release(&log);
 	free(path);
 	return -1;
 }
 
+/* The program has its own process group, so these signals do not reach it. */
+static const int converter_signals[] = {SIGINT, SIGTERM, SIGHUP};
+static atomic_bool converter_is_interrupted;
+
+static void converter_on_signal(UNUSED int number)
+{
+	atomic_store(&converter_is_interrupted, true);
+}
+
+/* An ignored signal stays ignored, as under nohup. */
+static void converter_catch_signals(struct sigaction *before)
+{
+	struct sigaction noting = {.sa_handler = converter_on_signal,
+				   .sa_flags = SA_RESTART};
+
+	atomic_store(&converter_is_interrupted, false);
+	(void)sigemptyset(&noting.sa_mask);
+	for (size_t i = 0; i < ARRAY_LEN(converter_signals); i++)
+		if (sigaction(converter_signals[i], NULL, &before[i]) == 0 &&
+		    before[i].sa_handler != SIG_IGN)
+			(void)sigaction(converter_signals[i], &noting, NULL);
+}
+
+static void converter_restore_signals(const struct sigaction *before)
+{
+	for (size_t i = 0; i < ARRAY_LEN(converter_signals); i++)
+		(void)sigaction(converter_signals[i], &before[i], NULL);
+}
+
+static bool converter_is_complete(const struct converter *c, const char *output)
+{
+	FILE *f = c->last_line ? fopen(output, "rb") : NULL;
+	char tail[16] = "";
+	size_t n = 0;
+
+	if (!f)
+		return false;
+	if (fseek(f, -(long)(strlen(c->last_line) + strlen("\r\n")), SEEK_END) == 0)
+		n = fread(tail, 1, sizeof(tail) - 1, f);
+	(void)fclose(f);
+	return n > 0 && strstr(tail, c->last_line);
+}
+
+/* Leaves the exit status to spawn_end(). */
+static bool converter_has_exited(pid_t pid)
+{
+	siginfo_t info = {0};
+
+	return waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) < 0 ||
+	       info.si_pid == pid;
+}
+
+/* Chrome on macOS may stay after it has written the file. Ends the program; true: the file is complete. */
+static bool converter_await(const struct converter *c, pid_t pid, const char *output)
+{
+	struct clock clock;
+	int status;
+
+	clock_start(&clock);
+	while (!atomic_load(&converter_is_interrupted) && !converter_has_exited(pid) &&
+	       !converter_is_complete(c, output) &&
+	       clock_now(&clock) < CONVERTER_MS * NS_PER_MS)
+		clock_sleep_until(&clock,
+				  clock_now(&clock) + CONVERTER_POLL_MS * NS_PER_MS);
+	status = spawn_end(pid, converter_is_complete(c, output) ? CONVERTER_EXIT_MS : 0);
+	(void)kill(-pid, SIGKILL); /* its children would go on writing into the folder */
+	return c->last_line ? converter_is_complete(c, output)
+			    : status == 0 && file_exists(output);
+}
+
 /* Chromium refuses to start its sandbox as root. */
 static bool converter_execute(const struct converter *c, const char *program,
-			      const char *dir)
+			      const char *dir, const char *output)
 {
 	struct strbuf script = STRBUF_INIT;
 	bool has_worked;
@@ -132,7 +217,7 @@ static bool converter_execute(const struct converter *c, const char *program,
 		    c->arguments);
 	has_worked = spawn_shell(strbuf_text(&script), environ, STDERR_FILENO, &pid) ==
 			     0 &&
-		     spawn_end(pid, CONVERTER_MS) == 0;
+		     converter_await(c, pid, output);
 	strbuf_release(&script);
 	return has_worked;
 }
@@ -156,7 +241,7 @@ static int converter_run_in(const struct converter *c, const char *program,
 		rc = file_write_atomic(filter, c->filter, strlen(c->filter), e);
 
 	if (rc == 0)
-		rc = converter_execute(c, program, dir) && file_exists(output)
+		rc = converter_execute(c, program, dir, output)
 			     ? file_read(output, CONVERTED_BYTES, out, e)
 			     : converter_fail(program, dir, e);
 	/* NOLINTNEXTLINE(concurrency-mt-unsafe): it does not change the current folder */
@@ -175,12 +260,19 @@ int converter_run(const char *format, const struct strbuf *source, const char *f
 	const char *program = c ? converter_program(c, e) : NULL;
 	char *beside = path_dir(file ? file : ""),
 	     *dir = path_join(beside, "kchaos-XXXXXX");
+	struct sigaction before[ARRAY_LEN(converter_signals)];
 	int rc = -1;
 
+	converter_catch_signals(before);
 	if (program)
 		rc = mkdtemp(dir) ? converter_run_in(c, program, dir, source, out, e)
 				  : err_set_errno(e, CODE_FILE_WRITE,
 						  "cannot write into '%s'", beside);
+	converter_restore_signals(before);
+	if (atomic_load(&converter_is_interrupted)) {
+		*e = (struct err){0}; /* a missing file is only its consequence */
+		rc = err_set(e, CODE_INTERRUPTED, "interrupted");
+	}
 	free(dir);
 	free(beside);
 	return rc;

@@ -31,6 +31,12 @@ converts() { # COMMAND
 		grep -q NotEnoughReplicasException back.html && grep -q 'Выводы' back.html && ! grep -q 'kchaos:begin' back.html
 }
 
+keeps_colons() {
+	unpack minority-outage-document colons && sed -i 's/"steady"/"steady :x:"/g' colons/run.json &&
+		"$KCHAOS" report colons -o colons.docx && grep -q ':x:' <(pandoc colons.docx -t plain)
+}
+
+check ":x: in a name does not become an emoji in Word" keeps_colons
 for lang in en ru; do
 	check "homework.$lang prints on at most 7 pages of A4, with its picture" prints homework $lang 7
 	check "with scripts on at most 9" prints scripts $lang 9
