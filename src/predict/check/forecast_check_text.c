@@ -65,8 +65,9 @@ static void checked_outage_text(const struct forecast_check *o, size_t phase,
 
 	checked_expected_text(o, phase, workload, &expected);
 	observed_text(c, w, &observed);
-	strbuf_addf(out, "%-*.*s  %-12.12s %-20s %-17s %s\n", NAME_WIDTH, NAME_WIDTH,
-		    phase_name, w->name, strbuf_text(&expected), strbuf_text(&observed),
+	layout_pad(out, phase_name, NAME_WIDTH);
+	strbuf_addf(out, "  %-12.12s %-20s %-17s %s\n", w->name, strbuf_text(&expected),
+		    strbuf_text(&observed),
 		    c->is_near ? "right within 0.5 s" : agreement_name(c->agreement));
 	strbuf_release(&expected);
 	strbuf_release(&observed);

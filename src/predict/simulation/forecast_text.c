@@ -151,8 +151,8 @@ static void phase_text(const struct forecast *f, size_t phase, const size_t *wor
 	else
 		(void)snprintf(length, sizeof(length), "%.0f-%.0f s", ns_to_s(least),
 			       ns_to_s(most));
-	strbuf_addf(out, "%-*.*s %-8s ", PHASE_WIDTH, PHASE_WIDTH,
-		    f->in.plan->phases[phase].name, length);
+	layout_pad(out, f->in.plan->phases[phase].name, PHASE_WIDTH);
+	strbuf_addf(out, " %-8s ", length);
 	for (size_t i = 0; i < n; i++) {
 		struct strbuf cell = STRBUF_INIT;
 

@@ -321,7 +321,7 @@ static const char *sweep_title(const struct sweep *s)
 {
 	const char *slash = strrchr(s->name, '/');
 
-	return slash && strlen(s->name) > SWEEP_WIDTH ? slash + 1 : s->name;
+	return slash && layout_width(s->name) > SWEEP_WIDTH ? slash + 1 : s->name;
 }
 
 void sweep_text(const struct sweep_table *t, struct strbuf *out)
@@ -330,9 +330,10 @@ void sweep_text(const struct sweep_table *t, struct strbuf *out)
 
 	for (size_t a = 0; a < SWEEP_ACKS; a++) {
 		strbuf_addf(out, "%s%-*s", a ? "\n" : "", FAULT_WIDTH, titles[a]);
-		for (size_t i = 0; i < t->n; i++)
-			strbuf_addf(out, " %-*.*s", SWEEP_WIDTH, SWEEP_WIDTH,
-				    sweep_title(&t->clusters[i]));
+		for (size_t i = 0; i < t->n; i++) {
+			strbuf_addch(out, ' ');
+			layout_pad(out, sweep_title(&t->clusters[i]), SWEEP_WIDTH);
+		}
 		layout_end_line(out);
 		for (size_t f = 0; f < sweep_fault_count(); f++) {
 			if (!sweep_shows(t, f))
