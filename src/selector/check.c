@@ -20,7 +20,14 @@ static int no_such_id(const struct topology *t, int32_t id, struct err *e)
 	return -1;
 }
 
-/* A name with a digit means one node, so no selector of several is suggested for it. */
+/* "kafka9", "node-a" and "broker_b" mean one node, so no selector is suggested for them. */
+static bool name_means_one_node(const char *name)
+{
+	const char *mark = strpbrk(name, "-_.");
+
+	return strpbrk(name, "0123456789") || (mark && strlen(mark + 1) <= 2);
+}
+
 static int no_such_name(const struct topology *t, const char *name, struct err *e)
 {
 	enum { NODES_LISTED = 12 };
@@ -29,8 +36,10 @@ static int no_such_name(const struct topology *t, const char *name, struct err *
 	const struct node *node;
 	const char *near;
 
-	for (size_t i = 0; !strpbrk(name, "0123456789") && i < selector_row_count(); i++)
-		text_list_add(&names, selector_rows[i].name);
+	for (size_t i = 0; !name_means_one_node(name) && i < selector_row_count(); i++)
+		if (strcmp(selector_rows[i].name, "node") !=
+		    0) /* it selects nothing by itself */
+			text_list_add(&names, selector_rows[i].name);
 	for (size_t i = 0; (node = topology_each(t, i)); i++)
 		text_list_add(&names, node->name);
 	near = str_nearest(name, names.items, names.len, sizeof(*names.items));
