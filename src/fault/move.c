@@ -196,10 +196,6 @@ static int reassign_write_undo(struct action_ctx *ctx,
 	char *want = text_of_ids(to);
 	int rc = reassign_read_replicas(p, &now, e);
 
-	if (rc == 0 && strcmp(now, want) == 0)
-		rc = err_set(e, CODE_NO_EFFECT,
-			     "no effect: the partition already has these replicas: %s",
-			     strbuf_text(text));
 	if (rc == 0)
 		rc = override_layer_add_undo(r, ctx->journal, UNDO_REPLICAS, thing, now,
 					     want, e);
@@ -210,6 +206,33 @@ static int reassign_write_undo(struct action_ctx *ctx,
 	free(now);
 	free(want);
 	return rc;
+}
+
+/* A reassignment in progress lists the old replicas, too, and ends with others. */
+static int reassign_is_needed(const struct reassigned_partition *p, const struct ids *to,
+			      bool *out, struct err *e)
+{
+	char *want = text_of_ids(to), *now = NULL;
+	int rc = reassign_read_replicas(p, &now, e);
+
+	*out = true;
+	if (rc == 0 && strcmp(now, want) == 0)
+		rc = admin_is_reassigning(p->cluster, p->topic, p->partition, p->call_ns,
+					  out, e);
+	free(now);
+	free(want);
+	return rc;
+}
+
+/* The result names no changed nodes: see action_was_unneeded(). */
+static void move_say_unneeded(const struct reassigned_partition *p,
+			      struct action_result *r, struct strbuf *text)
+{
+	strbuf_clear(text);
+	strbuf_addf(text, "%s/%d was not moved, because its replicas are already ",
+		    p->topic, p->partition);
+	ids_text(&r->nodes, text);
+	ids_release(&r->nodes);
 }
 
 struct begun_move {
@@ -234,10 +257,18 @@ static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
 		   struct strbuf *text, struct err *e)
 {
 	int64_t begun = clock_now(ctx->clock);
+	bool is_needed;
 	int rc;
 
 	node_lock(UNDO_REPLICAS, NO_NODE);
-	rc = reassign_write_undo(ctx, p, to, r, text, e);
+	rc = reassign_is_needed(p, to, &is_needed, e);
+	if (rc == 0 && !is_needed) {
+		node_unlock(UNDO_REPLICAS, NO_NODE);
+		move_say_unneeded(p, r, text);
+		return 0;
+	}
+	if (rc == 0)
+		rc = reassign_write_undo(ctx, p, to, r, text, e);
 	if (rc == 0)
 		rc = p->only_begins ? reassign_begin(p, to, e)
 				    : reassign_and_wait(p, to, limit_ns, e);

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "model/plan/action_schedule.h"
 #include "model/plan/action_sentence.h"
+#include "model/plan/action_unneeded.h"
 
 /* "kafka1, kafka2". Caller frees. */
 static char *action_line_names(const struct topology *t, const struct ids *ids)
@@ -82,6 +83,8 @@ char *action_line(const struct plan *plan, const struct topology *t,
 {
 	char *nodes, *line = NULL;
 
+	if (ev->step == STEP_DONE && action_was_unneeded(ev->name, &ev->ids))
+		return xstrdup_or_null(ev->text);
 	if (ev->step == STEP_EFFECTIVE || ev->step == STEP_DONE)
 		return NULL;
 	nodes = action_line_names(t, &ev->ids);

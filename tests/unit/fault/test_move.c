@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "fake_admin.h"
 #include "fault_world.h"
+#include "model/plan/action_unneeded.h"
 #include "unit.h"
 
 START_TEST(a_partition_is_moved_proven_and_moved_back)
@@ -32,10 +33,22 @@ END_TEST
 
 START_TEST(where_it_is_already_it_is_not_moved)
 {
-	ck_assert_int_eq(move_to("kafka1, kafka2", NS_PER_S), -1);
-	ck_assert_ptr_nonnull(
-		strstr(why.msg, "no effect: the partition already has these replicas"));
+	ck_assert_int_eq(move_to("kafka1, kafka2", NS_PER_S), 0);
+	ck_assert_str_eq(
+		result.text,
+		"payments/0 was not moved, because its replicas are already 1,2");
+	ck_assert(action_was_unneeded("move", &result.nodes));
+	ck_assert_str_eq(strbuf_text(&kafka.said), "");
 	ck_assert_uint_eq(journal_pending(journal), 0);
+}
+END_TEST
+
+START_TEST(replicas_that_are_being_moved_away_are_not_in_place)
+{
+	kafka.moving_left = 2;
+	ck_assert_int_eq(move_to("kafka1, kafka2", NS_PER_S), 0);
+	ck_assert(!action_was_unneeded("move", &result.nodes));
+	ck_assert_str_eq(strbuf_text(&kafka.said), "move payments/0 1,2\n");
 }
 END_TEST
 
@@ -128,6 +141,7 @@ static Suite *fault_move_suite(void)
 	tcase_add_test(m, a_partition_is_moved_proven_and_moved_back);
 	tcase_add_test(m, a_move_that_does_not_arrive_fails_and_is_taken_back);
 	tcase_add_test(m, where_it_is_already_it_is_not_moved);
+	tcase_add_test(m, replicas_that_are_being_moved_away_are_not_in_place);
 	tcase_add_test(m, another_preferred_leader_is_a_move);
 	tcase_add_loop_test(m, overlapping_moves_may_end_in_any_order, 0, 2);
 	tcase_add_test(m, a_partition_that_is_none_is_refused_before_the_run);
