@@ -1,5 +1,7 @@
 #include "analyse/common/faults.h"
 
+#include "model/plan/action_unneeded.h"
+
 /* Does its effect last until something reverts it? */
 static bool action_needs_reverting(const struct findings *f,
 				   const struct action_finding *a)
@@ -48,6 +50,8 @@ static bool action_is_fault(const struct action_finding *a)
 {
 	const struct action_type *type = action_type_find(a->kind);
 
+	if (a->effective_ns != NEVER && action_was_unneeded(a->kind, &a->nodes))
+		return false;
 	return a->action >= 0 && a->requested_ns != NEVER &&
 	       !(a->traits & ACTION_IS_HARMLESS) &&
 	       !(type && (type->is_chain || type->effect == ACTION_BRINGS_BACK));

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "messages/recorded.h"
 #include "model/plan/action_sentence.h"
+#include "model/plan/action_unneeded.h"
 #include "model/run/coordinator.h"
 #include "model/run/watched.h"
 #include "report/sections/sentences.h"
@@ -67,6 +68,8 @@ struct message sentence_action_done(const struct findings *f,
 
 	if (!did.en && a->is_inner)
 		did = story_action_sentence(f, a, story_only_listed(f, a));
+	if (did.en && a->effective_ns != NEVER && action_was_unneeded(a->kind, &a->nodes))
+		return MESSAGE(MOVE_UNNEEDED, did);
 	return did.en ? did : sentence_action(f, a);
 }
 

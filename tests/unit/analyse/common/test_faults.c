@@ -80,6 +80,20 @@ START_TEST(an_orderly_fault_does_not_hide_a_sudden_one)
 }
 END_TEST
 
+START_TEST(a_move_that_changed_no_node_is_no_fault)
+{
+	fake_release(&k);
+	fake_init(&k);
+	(void)fake_phase(&k, "all", 0, 60000);
+	fake_action(&k, "move", NO_NODE, 10000, 10100);
+	for (size_t i = 0; i < k.run.timeline.len; i++)
+		ids_release(&k.run.timeline.at[i].ids);
+	fake_action(&k, "move", 2, 10200, 10300);
+	(void)fake_analyse(&k);
+	ck_assert(!k.findings.actions[0].is_fault && k.findings.actions[1].is_fault);
+}
+END_TEST
+
 START_TEST(only_a_fault_on_the_node_is_behind_its_downtime)
 {
 	ck_assert_int_eq(fault_behind_downtime(&k.findings, 1, MS(25000), 0), PAUSE);
@@ -101,6 +115,7 @@ static Suite *analyse_faults_suite(void)
 	tcase_add_loop_test(t, the_fault_behind_an_onset, 0, ARRAY_LEN(onsets));
 	tcase_add_test(t, an_orderly_fault_does_not_hide_a_sudden_one);
 	tcase_add_test(t, only_a_fault_on_the_node_is_behind_its_downtime);
+	tcase_add_test(t, a_move_that_changed_no_node_is_no_fault);
 	suite_add_tcase(s, t);
 	return s;
 }
