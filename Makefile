@@ -141,8 +141,9 @@ COLDOBJ := $(call objects_in,admin advice cli cluster compose docker expect exte
              run scenario selector)
 level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
 levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
-# A unit test runs once, so optimising it costs more than it saves. Its own lines are not counted.
+# A unit test runs once, so optimising it costs more than it saves. gcov counts no lines of tests.
 $(OBJECTS)/tests/unit/%.o: levelled = $(filter-out -O% -D_FORTIFY_SOURCE=2 --coverage,$(CFLAGS_ALL))
+$(OBJECTS)/tests/support/%.o: levelled = $(filter-out --coverage,$(CFLAGS_ALL:-O2=-O1))
 cflags   = $(if $(filter $@,$(KAFKAOBJ)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
 compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(MALLOC) $(CC) $(cflags) -MMD -MP -c -o $@ $<
 $(OBJECTS)/%.o: %.c $(OBJECTS)/flags
@@ -312,7 +313,7 @@ layers:                                 ## includes point downwards only, names 
 	$(Q)tests/support/tools/check_test_names.py
 
 compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
-	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(CFLAGS_ALL) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
+	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(filter-out -Werror,$(CFLAGS_ALL)) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
 
 TIDY    := $(MALLOC) clang-tidy --quiet -p .
 # analyse NAME,COMMAND : runs COMMAND for each of the files on its input that has changed since it was clean

@@ -42,6 +42,7 @@ wants 2 "no-such-scenario.*\[K202\]$" run no-such-scenario
 wants 2 "did you mean|minority-outage" run minority-outag
 wants 2 "has no option '--keep'.*\[K102\]$" validate --keep x
 wants 2 "'combined3'.*did you mean 'combined-3'.*\[K301\]$" up combined3
+DOCKER_HOST=unix://$work/none.sock wants 3 "\[K401\]" up combined-3
 wants 2 "meant for controllers apart from the brokers.*\[K241\]$" validate "$top/scenarios/controller-only.yaml" --compose "$top/compose/combined-3.yaml"
 wants 0 "ok" validate "$top/scenarios/minority-outage.yaml" --compose "$top/compose/combined-5.yaml" --image some/kafka:1
 wants 2 "cannot open.*\[K801\]$" validate minority-outage --client-config "$work/no-such.properties"
