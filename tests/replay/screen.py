@@ -19,7 +19,7 @@ COLUMNS, LINES = 80, 24
 # The prompt takes a line, and `kchaos run` names the page and the details in two more.
 VISIBLE = LINES - 3
 # Of `check` with up to three clients, without the line that names the page; and for each further client.
-CHECK_LINES, CLIENT_LINES = 29, 4
+CHECK_LINES, CLIENT_LINES = 32, 4
 FIX = "    Fix: "
 VERDICT = re.compile(r"(PASS|FAIL|INCONCLUSIVE)  ")
 # An action that is told by its keyword: "+6.0 s  rate kafka3".
