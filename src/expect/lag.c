@@ -33,6 +33,10 @@ static void lag_check_limit(struct evaluation *j, const struct target *t,
 			j, is_records ? message_number(records) : message_duration(ns),
 			is_records)};
 
+	r.brief = is_records ? MESSAGE(FAILED_LAG_RECORDS, message_text(t->plan->name),
+				       message_number(records))
+			     : MESSAGE(FAILED_LAG_TIME, message_text(t->plan->name),
+				       message_duration(ns));
 	/* Of producers with `records` or acks=0, only those of the warm-up are known. */
 	if (lag->due == 0 || t->finding->run.due == 0)
 		r.caveat = caveat_new(CODE_NO_DEMAND,

@@ -150,6 +150,31 @@ static struct caveat *outage_find_hidden_end(const struct evaluation *j,
 		       : NULL;
 }
 
+/* Only the part within a phase is judged. Reports tell the whole outage, by the partition that was out longest. */
+static struct message outage_brief(const struct evaluation *j, const struct target *t,
+				   const struct longest *l)
+{
+	const struct span own = outage_span(&l->window->outage),
+			  phase = {j->from_ns, j->to_ns},
+			  run = {j->f->begin_ns, j->f->end_ns};
+	int32_t only = evaluation_partition(j);
+	int64_t whole_ns = 0;
+
+	for (size_t i = 0; j->x->phase >= 0 && i < t->finding->n_windows; i++) {
+		const struct window *w = &t->finding->windows[i];
+		struct span s = span_within(outage_span(&w->outage), run);
+
+		if ((only == ANY_PARTITION || only == w->partition) &&
+		    span_ns(span_within(span_within(s, own), phase)) >= l->ns / 10 * 9)
+			whole_ns = ns_max(whole_ns, span_ns(s));
+	}
+	if (whole_ns - l->ns < 10 * NS_PER_MS || findings_user_wait_ns(j->f, phase))
+		return MESSAGE(FAILED_OUTAGE, message_text(t->plan->name),
+			       message_duration(l->ns));
+	return MESSAGE(FAILED_OUTAGE_PART, message_text(t->plan->name),
+		       message_duration(whole_ns), message_duration(l->ns));
+}
+
 static void outage_check_limit(struct evaluation *j, const struct target *t,
 			       const char *limit, bool at_most)
 {
@@ -164,8 +189,7 @@ static void outage_check_limit(struct evaluation *j, const struct target *t,
 				   .caveat = evaluation_target_caveat(j, t)};
 
 	if (l.window)
-		r.brief = MESSAGE(FAILED_OUTAGE, message_text(t->plan->name),
-				  message_duration(l.ns));
+		r.brief = outage_brief(j, t, &l);
 	outage_widen_by_lag(&r, t);
 	if (!r.caveat && !(at_most && r.value > r.limit))
 		r.caveat = outage_find_sparse_load(j, t, limit_ns, at_most);

@@ -393,7 +393,8 @@ static void sentence_add_checklist(struct message *sentence, const struct findin
 			       MESSAGE(SENTENCE_WARNINGS, message_number(warnings)));
 	if (untried)
 		message_append(sentence, "; ",
-			       MESSAGE(SENTENCE_UNTRIED, message_number(untried),
+			       MESSAGE(SENTENCE_TRIED,
+				       message_number(a->n_checklist - untried),
 				       message_number(a->n_checklist)));
 }
 

@@ -42,7 +42,7 @@ const struct glossary_row kafka_concepts[] = {
 	 "a number that rises with each election: of the active controller, or of a partition's "
 	 "leader. Requests with an older epoch are refused, so a former leader cannot overwrite "
 	 "its successor"},
-	{"election", "elected|candidate|resigned",
+	{"election", "elected|candidate|resigned|controller election",
 	 "the choice of a new active controller by the voters, among those that stand as "
 	 "candidates; or of a partition's leader by the active controller. A controller that "
 	 "resigns starts an election"},
@@ -101,7 +101,7 @@ const struct glossary_row kafka_concepts[] = {
 	{"follower", "fetch|fetches|LastFetchTimestamp|LastCaughtUpTimestamp",
 	 "a replica that is not the leader, or a voter that is not the active controller. It "
 	 "fetches new records from the leader, and has caught up when it has all of them"},
-	{"ISR", "in-sync replicas|in-sync|minimum ISR|sync",
+	{"ISR", "in-sync replicas|in-sync|smallest ISR|minimum ISR|sync",
 	 "in-sync replicas: the leader of a partition and the followers that keep up with it. A "
 	 "write with acks=all is acknowledged when all of them have it, and is refused if they "
 	 "are fewer than min.insync.replicas. A replica leaves the ISR when its broker is "

@@ -149,7 +149,7 @@
 	X(APP_UNSEEN_AFTER, "what becomes of records after {0}", "что происходит с записями после {0}") \
 	X(APP_UNSEEN_WHERE, "where ids vanished, which needs a topic among the stages", \
 	  "где пропали идентификаторы: для этого среди этапов нужен топик") \
-	X(APP_UNSEEN_LONGER, "outages of more than {0}", "простои дольше {0}") \
+	X(APP_UNSEEN_LONGER, "Kafka down for longer than {0}", "отказ Kafka дольше {0}") \
 	X(APP_UNSEEN_LATE, "what the faults before {1} do to {0}, which began to work only then", \
 	  "как {0} переносит отказы, которые были до отметки {1}: он начал работать лишь тогда") \
 	X(APP_UNSEEN_PARTITION, "whether {0} can still write to {1} (since {2} it wrote only to other partitions)", \
@@ -186,7 +186,7 @@
 	X(TRY_NO_COMMIT, "no commit shows what a group did with it", "по фиксациям не видно, что с ней сделала группа") \
 	X(TRY_UNCLEAR, "another problem of this run may hide it", "это может скрывать другая проблема прогона") \
 	X(SENTENCE_WARNINGS, "{0} {0:warning|warnings}", "предупреждений: {0}") \
-	X(SENTENCE_UNTRIED, "{0} of {1} known bugs not tried", "не проверено известных ошибок: {0} из {1}") \
+	X(SENTENCE_TRIED, "{0} of {1} checks ran", "выполнено проверок: {0} из {1}") \
 	/* the expectation `recovered` */ \
 	X(EXPECT_RECOVERED, "every client of the application comes back", "каждый клиент приложения возобновляет работу") \
 	X(RECOVERED_ALL, "{0} {0:client|clients} came back", "возобновили работу клиентов: {0}") \

@@ -7,6 +7,12 @@
 	X(AMONG_THEM, "among them: {0}", "среди них: {0}") \
 	X(STORY_CONTROLLER_BRIEFLY, "{0} became the active controller, but only for {1}", \
 	  "{0} стал активным контроллером, но лишь на {1}") \
+	X(SCREEN_ONE_NODE, "there is only one node, so its loss is an outage", "узел всего один, поэтому его отказ означает простой") \
+	X(SCREEN_NOT_TRIED, "faults not tried: {0}", "не проверены отказы: {0}") \
+	/* failed expectations */ \
+	X(FAILED_OUTAGE_PART, "{0} unavailable for {1}, {2} of it", "простой {0} длился {1}, из них {2}") \
+	X(FAILED_LAG_TIME, "consumer {0} lagged by {1}", "консьюмер {0} отставал на {1}") \
+	X(FAILED_LAG_RECORDS, "consumer {0} lagged by {1} {1:record|records}", "консьюмер {0} отставал на {1} {1:запись|записи|записей}") \
 	/* load tests */ \
 	X(LOAD_TEST_RATE, "{0} records/s ({1} MiB/s)", "{0} записей/с ({1} МиБ/с)") \
 	X(LOAD_TEST_LATENCY, "latency: median {0}, 99 % within {1}, at most {2}", \

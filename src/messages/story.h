@@ -16,10 +16,9 @@
 	X(MORE_ACTIONS, "{0} more {0:action|actions} from here on", "далее ещё {0} {0:действие|действия|действий}") \
 	/* what happened */ \
 	X(STORY_OUTAGE_TOO, "{0} for {1}{2}", "{0}: {1}{2}") \
-	X(STORY_OTHER_WORKLOADS, "{0}; {1} more {1:workload|workloads} for a shorter time", \
-	  "{0}; ещё у {1} {1:нагрузки|нагрузок|нагрузок} простой был короче") \
+	X(STORY_OTHER_WORKLOADS, "{0}; {1} more {1:workload|workloads} as well", \
+	  "{0}; простой был ещё у {1} {1:нагрузки|нагрузок|нагрузок}") \
 	X(STORY_BEGAN_WITH, "began with {0}; {1}", "началось с {0}; {1}") \
-	X(STORY_FIRST, "first {0} for {1}{2}; then {3}", "сначала {0} — {1}{2}; затем {3}") \
 	X(STORY_LATE, "{0}: most records were late for {1}, after up to {2}", \
 	  "{0}: в течение {1} большинство записей обслуживалось с опозданием, до {2}") \
 	X(STORY_PERF, "{0}: {1} {1:record|records} acknowledged in {2}, {3}/s", \
@@ -36,6 +35,29 @@
 	  "реплики топиков сценария снова синхронны, а реплики {0} — нет") \
 	X(STORY_STALE_SILENT, "{0}, the former controller, did not respond for {1}", \
 	  "{0}, прежний контроллер, не отвечал в течение {1}") \
+	/* the stages of an outage */ \
+	X(STAGE_FIRST, "first {0} for {1}{2}", "сначала {0} — {1}{2}") \
+	X(STAGE_THEN, "then {0} for {1}", "затем {0} — {1}") \
+	X(STAGE_THEN_MAIN, "then {0}", "затем {0}") \
+	X(STAGE_ELECTION, "controller election", "выборы контроллера") \
+	X(STAGE_FAILOVER, "failover", "переключение на другие реплики") \
+	X(STAGE_NODE_DOWN, " ({0} was down)", " ({0} не работал)") \
+	X(STAGE_KEPT_LEADER, "{0} {0:partition|partitions} still had a leader, but acks=all waited for {1}, which only a controller can remove from the ISR", \
+	  "у {0} {0:партиции|партиций|партиций} лидер остался, но запись с acks=all ждала узел {1}, убрать который из ISR может только контроллер") \
+	/* and in the words of the write-up */ \
+	X(PLAIN_THEN, "{0}; then {1}", "{0}; затем {1}") \
+	X(PLAIN_ELECTION, "a new active controller was being elected", "шли выборы нового активного контроллера") \
+	X(PLAIN_STUCK_IN_ISR, "the leader waited for a replica that was down, and there was no active controller to remove it from the ISR", \
+	  "лидер ждал неработающую реплику, а убрать её из ISR без активного контроллера было некому") \
+	X(PLAIN_STUCK_BOTH, "there was no active controller, so some partitions got no new leader, and others waited for a replica that was down but stayed in the ISR", \
+	  "активного контроллера не было, поэтому одни партиции не получили нового лидера, а другие ждали неработающую реплику, которая оставалась в ISR") \
+	X(PLAIN_FAILOVER, "some partitions had no running leader, and others waited for a replica that was down but still in the ISR", \
+	  "у одних партиций не было работающего лидера, а другие ждали неработающую реплику, которая ещё числилась в ISR") \
+	X(PLAIN_NOT_NOTICED, "a controller was active, but had yet to notice that the node was down", \
+	  "контроллер уже работал, но ещё не заметил отказа узла") \
+	X(PLAIN_BROKER_DOWN, "the broker that the client needed was down", "нужный клиенту брокер не работал") \
+	X(PLAIN_BROKERS_DOWN, "all brokers were down", "ни один брокер не работал") \
+	X(PLAIN_CONTAINER_DOWN, "the container of the application was down", "контейнер приложения не работал") \
 	/* losses */ \
 	X(LOSS, "{0} (acks={1}) lost {2} {2:record|records} of {3}, acknowledged {4}", \
 	  "{0} (acks={1}): в {3} {2:потеряна|потеряны|потеряно} {2} {2:запись, подтверждённая|записи, подтверждённые|записей, подтверждённых} {4}") \
@@ -80,7 +102,6 @@
 	X(STORY_PARTS, " ({0} of {1} partitions)", " ({0} из {1} {1:партиции|партиций|партиций})") \
 	X(STORY_MORE, "{0} and {1} more", "{0} и ещё {1}") \
 	X(STORY_WHY, "{0}: {1}", "{0}: {1}") \
-	X(STORY_ALSO, "{0}; also {1} for {2}", "{0}; также {1} — {2}") \
 	X(STORY_CONTROLLER, "{0} became the active controller", "{0} стал активным контроллером") \
 	X(STORY_CONTROLLER_AFTER, "{0} became the active controller, after {1} without one", \
 	  "{0} стал активным контроллером после {1} без контроллера") \

@@ -8,7 +8,7 @@
 	X(ROW_PHASE_START, "phase start", "начало фазы") \
 	X(ROW_ACTIONS, "actions", "действия") \
 	X(ROW_CONTROLLER, "active controller", "активный контроллер") \
-	X(ROW_ISR, "minimum ISR", "мин. ISR") \
+	X(ROW_ISR, "smallest ISR", "наим. ISR") \
 	X(ROW_NODES_RUNNING, "nodes running", "узлов работает") \
 	X(ROW_MONITORING, "monitoring", "наблюдение") \
 	X(ROWS_MERGED, "+N: N more with the same line", "+N: ещё N таких же строк") \

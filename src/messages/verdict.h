@@ -35,7 +35,7 @@
 	X(ISR_FULL, "ISR full", "полный ISR") \
 	X(ISR_NOT_FULL, "ISR not full", "неполный ISR") \
 	X(ISR_AT_LEAST, "ISR at least {0}", "размер ISR не меньше {0}") \
-	X(ISR_STATE, "minimum ISR {0}, {1} of {2} replicas in sync", \
+	X(ISR_STATE, "smallest ISR {0}, {1} of {2} replicas in sync", \
 	  "наименьший размер ISR {0}, {1:синхронна|синхронны|синхронны} {1} из {2} {2:реплики|реплик|реплик}") \
 	X(LEADER_PREFERRED, "the preferred leader", "предпочтительный лидер") \
 	X(LEADER_ELSEWHERE, "a leader, not everywhere the preferred one,", "есть лидер (не везде предпочтительный)") \

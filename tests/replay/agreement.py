@@ -146,15 +146,19 @@ def compare_clients(r: Reports, results: dict) -> Iterator[str]:
 
 
 def gave_way(line: str, screen: str, results: dict) -> bool:
-    """To fit, the screen of a pass may count an outage instead, if it shows two longer ones. One silent broker is less than any."""
-    length = re.compile(r"unavailable for ([\d.]+) s")
+    """To fit, the screen of a pass may count an outage instead, if it shows two that matter more: longer ones, or any
+    instead of a probe's. An action never gives way."""
+    length = re.compile(r"unavailable for (?:at most )?([\d.]+) (m?s)")
     outage = length.search(line)
     is_terse = results["verdict"] == "pass" and " controller |" in screen and " predicted " not in screen
-    if is_terse and re.search(r"^[\w, -]+ (stopped|started)|became the active controller|in sync again", line):
+    if is_terse and re.search(r"became the active controller|in sync again", line):
         return True  # the rows of the cluster show it
-    if results["verdict"] != "pass" or not re.search(r"shorter outages? not shown", screen) or not (outage or "no answer from" in line):
+    if results["verdict"] != "pass" or not re.search(r"more outages? not shown", screen) or not (outage or "no answer from" in line):
         return False
-    return sum(float(shown) > (float(outage[1]) if outage else 0) for shown in length.findall(screen)) >= 2
+    probes = {x["name"] for x in results["workloads"] if x["plane"] in ("metadata", "describe", "admin", "group", "new-client")}
+    seconds = {"s": 1, "ms": 0.001}
+    least = float(outage[1]) * seconds[outage[2]] if outage and re.split("[ ,:]", line)[0] not in probes else 0
+    return sum(float(shown) * seconds[unit] > least for shown, unit in length.findall(screen)) >= 2
 
 
 def compare(r: Reports) -> Iterator[str]:

@@ -27,7 +27,7 @@ CASES: list[tuple[str, str | None, str, str | None, str]] = [
     ("quorum", "leader=present", "majority-outage", "without a majority", "no active controller"),
     ("controller_changes", "at_most=0", "controller-outage", None, "of the active controller"),
     ("stale_controller", "at_most=100ms", "pause-controller", None, "in epoch"),
-    ("isr", "topic=payments at_least=3", "minority-outage", "one node down", "minimum ISR 2"),
+    ("isr", "topic=payments at_least=3", "minority-outage", "one node down", "smallest ISR 2"),
     ("leaders", "topic=payments are=preferred", "minority-outage", "one node down", "4 of 6"),
     ("partitions", "offline=0 within=5s", "planted", None, "9 partitions offline"),
     ("survives", "loss_of=any-node", "planted", None, "single"),

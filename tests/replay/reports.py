@@ -20,7 +20,7 @@ MORE_SHAPES = ("ru.html", "ru.md", "ru.details", "en.tap", "en.csv")
 WHOLE_RUNS = ("minority-outage", "majority-outage", "homework", "shop-fails")
 WHOLE_SHAPES = ("en.text", "en.summary", "en.md", "ru.md", "en.details", "en.junit", "en.tap")
 # What a run prints at its end, with the two lines that follow it.
-SCREEN = 38
+SCREEN = 46
 # Style, scripts and the chart library, which a build may have to do without.
 CARRIED = re.compile(r"^<(style|script|footer)>.*?</(style|script|footer)>[^\n]*\n", re.MULTILINE | re.DOTALL)
 

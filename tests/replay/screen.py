@@ -19,7 +19,7 @@ COLUMNS, LINES = 80, 24
 # The prompt takes a line, and `kchaos run` names the page and the details in two more.
 VISIBLE = LINES - 3
 # Of `check` with up to three clients, without the line that names the page; and for each further client.
-CHECK_LINES, CLIENT_LINES = 29, 4
+CHECK_LINES, CLIENT_LINES = 32, 4
 FIX = "    Fix: "
 VERDICT = re.compile(r"(PASS|FAIL|INCONCLUSIVE)  ")
 # An action that is told by its keyword: "+6.0 s  rate kafka3".
@@ -27,7 +27,7 @@ KEYWORD = re.compile(r"^ *\+[\d.]+ s  (rate|loss|cpu|corrupt|configure|elect|rep
 
 SENTENCES = {
     "shop-fails": [r"FAIL 852 of 1807 accepted requests lost, 3 duplicated ✗ 814 lost by api: .* ✗ 38 lost .* ✗ 3 dup"],
-    "shop-correct": [r"not tried commit before .* not seen what becomes .* hold; 4 of 10 .* instead of the file's Kafka"],
+    "shop-correct": [r"not tried commit before .* not seen what becomes .* hold; 6 of 10 checks ran.* instead of the file's Kafka"],
     "slow-follower": [r"network of kafka\d limited to \d+ KiB/s"],
     "slow-network": [r"\d+ % of the packets of kafka\d dropped"],
     "cpu-starved-broker": [r"kafka\d limited to 0\.\d+ CPU"],

@@ -32,7 +32,7 @@ check "the page has them, too" grep -q "<li.*$logged with KafkaTimeoutError" pag
 check "a script is running or prints errors, and is never available" grep -qE '^program producer.py +(─)+!+(─)+$' screen
 check "the screen shows the nodes that were down" grep -qE '^nodes down .*\|k1,k2' screen
 check "and the time without a controller" grep -qE '^controller .*\|none' screen
-check "and the ISR" grep -qE '^minimum ISR +\|3-+\|2-+\|1-+\|2-+\|3' screen
+check "and the ISR" grep -qE '^smallest ISR +\|3-+\|2-+1\|1\?-+1\|2-+\|3' screen
 
 for missing in pdf:chromium docx:pandoc; do
 	PATH=/nonexistent "$KCHAOS" report runs/homework -o "report.${missing%:*}" 2>said

@@ -33,6 +33,20 @@ struct attribution {
 	int64_t client_share_ns;  /* from then to the first success */
 };
 
+enum { OUTAGE_STAGES = 4 };
+
+/* A part of an outage with one reason. */
+struct outage_stage {
+	enum reason reason;
+	/* Without a controller: the obstacle that only a controller could remove. Else, or without one: `reason`. */
+	enum reason obstacle;
+	/* The node that was in the way; -1: none. */
+	int32_t node;
+	/* There was no controller, but a majority of the voters was there to elect one. */
+	bool is_election;
+	int64_t ns;
+};
+
 /* The reasons of an outage, by the observer's data and the errors. */
 struct outage_reason {
 	enum reason reason; /* the one with the largest share */
@@ -42,6 +56,9 @@ struct outage_reason {
 	int64_t ns[REASON_COUNT]; /* together outage_end_ns() - outage_start_ns() */
 	struct message *evidence; /* of the first reason first */
 	size_t n_evidence;
+	/* In order of time, without those that explain little. One has the main reason. None: it is the only one. */
+	struct outage_stage stages[OUTAGE_STAGES];
+	size_t n_stages;
 };
 
 /* An outage of one partition: from the last success before it to the first one after it. */

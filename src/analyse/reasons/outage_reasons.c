@@ -397,6 +397,7 @@ static void outage_decide_reason(const struct reason_ctx *reason_ctx,
 		outage_set_shares(reason_ctx, c, &intervals);
 	if (longest)
 		outage_find_lasting_cause(reason_ctx, w, longest);
+	write_stages(reason_ctx, c, &intervals);
 	write_evidence(reason_ctx, c, &intervals);
 	observations_release_copy(&c->seen);
 	free(intervals.at);

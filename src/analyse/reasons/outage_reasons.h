@@ -206,6 +206,10 @@ bool application_decide_by_service(const struct reason_ctx *reason_ctx, struct w
 /* Replaces Kafka's words for the errors in window->why by those for an application. */
 void application_write_errors(const struct reason_ctx *reason_ctx, struct window *w);
 
+/* Writes the stages into window->why, which has its main reason (stages.c). */
+void write_stages(const struct reason_ctx *reason_ctx, const struct state_history *c,
+		  const struct reason_intervals *intervals);
+
 /* Writes the evidence into window->why, that of the main reason first (evidence.c). */
 void write_evidence(const struct reason_ctx *reason_ctx, const struct state_history *c,
 		    const struct reason_intervals *reason_intervals);

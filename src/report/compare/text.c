@@ -298,7 +298,7 @@ static void compare_draw_yours(const struct lanes *l, size_t index)
 
 static void compare_draw_topic(const struct lanes *l, const char *topic)
 {
-	char *what = xasprintf("minimum ISR %s", topic);
+	char *what = xasprintf("smallest ISR %s", topic);
 
 	for (size_t i = 0; i < l->c->len; i++) {
 		const struct plan *plan = &l->c->runs[i].run.header.plan;

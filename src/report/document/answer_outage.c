@@ -5,6 +5,7 @@
 #include "analyse/common/partition_history.h"
 #include "analyse/workloads/spans.h"
 #include "base/mem.h"
+#include "report/sections/outage_story.h"
 
 /* ---- the end of a span ---- */
 
@@ -102,53 +103,92 @@ static const char *reason_below_min_isr(struct writer *w, const struct window *x
 		VALUES(w_number(w, s->isr.len), w_number(w, (uint64_t)least.value)));
 }
 
-/* Its meaning, in other words where that has a term which the document has not explained. */
-static const char *reason_in_plain_words(struct writer *w, const struct window *x,
-					 enum reason r)
+/* The sentence is about all partitions of the workload, of which some may have kept their leader. MSG_COUNT: the
+ * meaning of the reason fits. */
+static enum msg_id stage_words_of_failover(const struct findings *f,
+					   const struct window *x,
+					   const struct outage_stage *s)
 {
-	const char *isr = r == REASON_BELOW_MIN_ISR ? reason_below_min_isr(w, x) : NULL;
+	struct hit_partitions hit = partitions_hit_with(f, x);
+	bool is_mixed = hit.leaderless && hit.waiting;
+
+	if (is_mixed && s->reason != REASON_NO_QUORUM && s == &x->why.stages[1] &&
+	    s[-1].obstacle != s[-1].reason && !s[-1].is_election)
+		return MSG_PLAIN_NOT_NOTICED;
+	if (s->reason != REASON_NO_QUORUM)
+		return is_mixed ? MSG_PLAIN_FAILOVER : MSG_COUNT;
+	if (s->is_election)
+		return MSG_PLAIN_ELECTION;
+	if (operation_targets(x->operation) != TARGETS_PARTITIONS ||
+	    s->obstacle == REASON_NO_QUORUM)
+		return MSG_R_NO_CONTROLLER;
+	if (is_mixed)
+		return MSG_PLAIN_STUCK_BOTH;
+	return s->obstacle == REASON_DEAD_IN_ISR ? MSG_PLAIN_STUCK_IN_ISR : MSG_COUNT;
+}
+
+static enum msg_id stage_words(const struct findings *f, const struct window *x,
+			       const struct outage_stage *s)
+{
+	enum reason r = s->reason;
+
+	if (r == REASON_NO_QUORUM || r == REASON_NO_LEADER || r == REASON_DEAD_IN_ISR)
+		return stage_words_of_failover(f, x, s);
+	if (r == REASON_NODE_DOWN)
+		return s->node == NO_NODE ? MSG_PLAIN_BROKERS_DOWN
+					  : MSG_PLAIN_BROKER_DOWN;
+	if (r == REASON_REBALANCE)
+		return MSG_R_REBALANCE;
+	if (r == REASON_COORDINATOR_GONE)
+		return MSG_R_NO_COORDINATOR;
+	return r == REASON_CLIENT_ARTEFACT ? MSG_R_CLIENT_SLOW : MSG_COUNT;
+}
+
+/* The meaning of its reason, in other words where that is too wide or has a term which the document has not explained. */
+static const char *stage_in_plain_words(struct writer *w, const struct window *x,
+					const struct outage_stage *s)
+{
+	const char *isr = s->reason == REASON_BELOW_MIN_ISR ? reason_below_min_isr(w, x)
+							    : NULL;
+	enum msg_id id = stage_words(w->f, x, s);
 
 	if (isr)
 		return isr;
-	if (r == REASON_NO_QUORUM &&
-	    operation_targets(x->operation) != TARGETS_PARTITIONS)
-		return w_text(w, MSG_R_NO_CONTROLLER, NULL);
-	if (r == REASON_REBALANCE)
-		return w_text(w, MSG_R_REBALANCE, NULL);
-	if (r == REASON_COORDINATOR_GONE)
-		return w_text(w, MSG_R_NO_COORDINATOR, NULL);
-	if (r == REASON_CLIENT_ARTEFACT)
-		return w_text(w, MSG_R_CLIENT_SLOW, NULL);
-	return w_name(w, reason_meaning_in(r, w->lang));
+	return id == MSG_COUNT ? w_name(w, reason_meaning_in(s->reason, w->lang))
+			       : w_text(w, id, NULL);
 }
 
-/* The reason with the most time beside `first` and the one that the outage began with. */
-static enum reason reason_beside(const struct window *x, enum reason first)
+/* An outage that the application's own container explains has no stages. */
+static const char *main_reason_in_plain_words(struct writer *w, const struct window *x)
 {
-	enum reason most = first;
-
-	for (unsigned r = 0; r < REASON_COUNT; r++)
-		if (r != first && r != x->why.first &&
-		    (most == first || x->why.ns[r] > x->why.ns[most]))
-			most = (enum reason)r;
-	return most;
+	return x->why.reason == REASON_NODE_DOWN
+		       ? w_text(w, MSG_PLAIN_CONTAINER_DOWN, NULL)
+		       : w_name(w, reason_meaning_in(x->why.reason, w->lang));
 }
 
-/* The main reason; before it the first one if that took a tenth of the time, or else after it the
- * next one if that took a quarter. */
+/* In order of time: the first stage, the main one, and those that took a quarter of the time. */
 static const char *outage_in_plain_words(struct writer *w, const struct window *x)
 {
-	int64_t length_ns = outage_length_ns(&x->outage);
-	enum reason first = x->why.first_ns >= length_ns / 10 ? x->why.first
-							      : x->why.reason;
-	enum reason then = first == x->why.reason ? reason_beside(x, first)
-						  : x->why.reason;
+	const char *all = NULL, *last = "";
+	enum msg_id joint = MSG_R_FIRST_THEN;
 
-	if (then == first || (then != x->why.reason && 4 * x->why.ns[then] < length_ns))
-		return reason_in_plain_words(w, x, first);
-	return w_text(w, MSG_R_FIRST_THEN,
-		      VALUES(reason_in_plain_words(w, x, first),
-			     reason_in_plain_words(w, x, then)));
+	for (size_t i = 0; i < x->why.n_stages; i++) {
+		const struct outage_stage *s = &x->why.stages[i];
+		const char *words;
+
+		if (i && s != window_main_stage(x) &&
+		    4 * s->ns < outage_length_ns(&x->outage))
+			continue;
+		words = stage_in_plain_words(w, x, s);
+		if (!all) {
+			all = words;
+		} else if (strcmp(words, last) != 0) {
+			all = w_text(w, joint, VALUES(all, words));
+			joint = MSG_PLAIN_THEN;
+		}
+		last = words;
+	}
+	return all ? all : main_reason_in_plain_words(w, x);
 }
 
 static enum msg_id outage_effect(const struct window *x, bool is_partial)
@@ -238,9 +278,7 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
 	c->length_ns = c->extent.to_ns - c->extent.from_ns;
 	if (course_start_is_unseen(w->f, c))
-		c->why = w_text(w, MSG_R_START_UNSEEN,
-				VALUES(reason_in_plain_words(w, c->window,
-							     c->window->why.reason)));
+		c->why = w_text(w, MSG_R_START_UNSEEN, VALUES(c->why));
 	if (c->extent.from_ns + late_ns < s.from_ns && c->extent.to_ns <= s.to_ns &&
 	    !c->window->outage.open)
 		c->what = MSG_R_RESUMED;

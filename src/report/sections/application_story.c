@@ -149,10 +149,25 @@ static void story_add_checklist(const struct application *a, struct sentences *a
 	story_add_untried(a, all);
 }
 
+struct message sentence_application_gaps(const struct application *a, bool are_faults)
+{
+	struct message all = MESSAGE_NONE;
+
+	for (size_t i = 0; i < a->n_unseen; i++) {
+		enum msg_id id = a->unseen[i].id;
+
+		if ((id == MSG_APP_UNSEEN_SLOW || id == MSG_APP_UNSEEN_LONGER) ==
+		    are_faults)
+			message_append(&all, "; ", message_copy(&a->unseen[i]));
+	}
+	return all;
+}
+
 struct sentences story_application(const struct findings *f)
 {
 	const struct application *a = subject_of_capture(f).application;
-	struct sentences all = {0}, unseen = {0};
+	struct sentences all = {0};
+	struct message untried, unseen;
 
 	if (!a || findings_idle_ns(f))
 		return all;
@@ -161,9 +176,11 @@ struct sentences story_application(const struct findings *f)
 		story_add_problems(s.client, &all);
 	}
 	story_add_checklist(a, &all);
-	for (size_t i = 0; i < a->n_unseen; i++)
-		sentences_add(&unseen, 0, message_copy(&a->unseen[i]));
-	if (unseen.len)
-		sentences_add(&all, 0, MESSAGE(APP_NOT_SEEN, sentences_join(unseen)));
+	untried = sentence_application_gaps(a, true);
+	unseen = sentence_application_gaps(a, false);
+	if (untried.en)
+		sentences_add(&all, 0, MESSAGE(SCREEN_NOT_TRIED, untried));
+	if (unseen.en)
+		sentences_add(&all, 0, MESSAGE(APP_NOT_SEEN, unseen));
 	return all;
 }

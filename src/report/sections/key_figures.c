@@ -3,6 +3,7 @@
 #include "report/sections/workload_story.h"
 
 #include "base/clock.h"
+#include "report/sections/outage_story.h"
 
 /* Takes the messages. */
 static void key_figure_add(const struct report *r, enum msg_id what, struct message value,
@@ -45,7 +46,7 @@ static void key_figure_add_outage(const struct report *r)
 		message_at((o.window ? outage_start_ns(&o.window->outage) : o.from_ns) -
 			   r->f->begin_ns));
 	if (o.window)
-		message_append(&note, ": ", sentence_reason(o.window->why.reason));
+		message_append(&note, ": ", sentence_main_reason(o.window));
 	key_figure_add(r, MSG_PAGE_LONGEST_OUT, sentence_length(o.ns, o.bar_ns), note);
 }
 

@@ -62,8 +62,10 @@ void section_story_within(const struct report *r, size_t most_outages, bool with
 			before = &s.lines[i];
 		}
 	if (is_screen && s.left_out)
-		(void)tree_add(r->tree, BLOCK_RAW, "%*s%zu shorter outage%s not shown\n",
-			       ENTRY_COLUMN, "", s.left_out, s.left_out == 1 ? "" : "s");
+		(void)tree_add(
+			r->tree, BLOCK_RAW,
+			"%*s%zu more outage%s not shown; `kchaos report` has all\n",
+			ENTRY_COLUMN, "", s.left_out, s.left_out == 1 ? "" : "s");
 	else if (is_screen && s.len)
 		(void)tree_add(r->tree, BLOCK_RAW, "\n");
 	story_release(&s);

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "report/sections/cluster_story.h"
 #include "report/sections/exit_story.h"
+#include "report/sections/outage_story.h"
 #include "report/sections/story_lines.h"
 #include "report/sections/workload_story.h"
 
@@ -56,7 +57,7 @@ struct story_share {
 	bool is_told;
 };
 
-/* Who was affected: the workload with the longest outage first. */
+/* Who was affected: the workload that the line is about first. */
 struct story_affected {
 	struct story_share *shares;
 	size_t len;
@@ -75,21 +76,47 @@ static struct story_share *story_share_of(struct story_affected *who, size_t wor
 	return &who->shares[who->len - 1];
 }
 
+/* It only asks the cluster something, while the others write, read or use the application. */
+static bool story_is_probe(const struct window *w)
+{
+	return w->operation != OPERATION_PRODUCE && w->operation != OPERATION_CONSUME &&
+	       !operation_is_of_application(w->operation);
+}
+
+static void story_affected_add(struct story_affected *who, const struct findings *f,
+			       const struct window *w)
+{
+	const struct span run = {f->begin_ns, f->end_ns};
+	struct outage_sum *sum = &story_share_of(who, w->workload)->sum;
+	const struct window *longest = sum->longest;
+
+	if (window_total_ns(f, w, run) > who->total_ns) {
+		who->total_ns = window_total_ns(f, w, run);
+		who->total = w;
+	}
+	outage_sum_add(sum, w);
+	/* Within the run, as in the verdict and in the timeline. */
+	if (longest)
+		sum->longest =
+			span_ns(span_within(outage_span(&w->outage), run)) >
+					span_ns(span_within(outage_span(&longest->outage),
+							    run))
+				? w
+				: longest;
+}
+
 static struct story_affected story_affected_by(const struct findings *f,
-					       const struct outage_group *g)
+					       const struct outage_group *g,
+					       bool has_probes_first)
 {
 	struct story_affected out = {0};
-	const struct span run = {f->begin_ns, f->end_ns};
 
-	for (size_t i = 0; i < g->len; i++) {
-		const struct window *w = g->windows[i];
-
-		if (window_total_ns(f, w, run) > out.total_ns) {
-			out.total_ns = window_total_ns(f, w, run);
-			out.total = w;
-		}
-		outage_sum_add(&story_share_of(&out, w->workload)->sum, w);
-	}
+	for (size_t i = 0; i < g->len; i++)
+		if (story_is_probe(g->windows[i]) == has_probes_first)
+			story_affected_add(&out, f, g->windows[i]);
+	for (size_t i = 0; i < g->len; i++)
+		if (story_is_probe(g->windows[i]) != has_probes_first)
+			story_affected_add(&out, f, g->windows[i]);
 	return out;
 }
 
@@ -129,48 +156,6 @@ static struct message story_outage_length(const struct findings *f,
 			       message_duration(w->outage.to_ns - w->outage.from_ns));
 	return message_duration(outage_length_ns(&w->outage) -
 				(past_ns > 0 ? past_ns : 0));
-}
-
-/* How long there was no controller has lines of its own. */
-static bool story_tells_first_reason(const struct findings *f, const struct window *w)
-{
-	return w->why.first != w->why.reason && !story_outage_is_vague(w) &&
-	       w->why.first_ns >= NS_PER_S &&
-	       (w->why.first != REASON_NO_QUORUM || window_earlier_cause(f, w));
-}
-
-/* Takes `why`, which may be about a later fault, and puts before it how the outage began. */
-static struct message story_outage_first_cause(const struct findings *f,
-					       const struct window *w, struct message why)
-{
-	const struct action_finding *a = window_earlier_cause(f, w);
-
-	if (story_tells_first_reason(f, w))
-		return MESSAGE(STORY_FIRST, sentence_reason(w->why.first),
-			       message_duration(w->why.first_ns),
-			       a ? MESSAGE(ABOUT, sentence_action_at(f, a))
-				 : message_text(""),
-			       why);
-	return a ? MESSAGE(STORY_BEGAN_WITH, sentence_action_at(f, a), why) : why;
-}
-
-/* The first reason, the main one with its first fact, and what else took a good part of the outage, such as clients
- * that came back late. How long there was no controller has lines of its own. */
-static struct message story_outage_why(const struct findings *f, const struct window *w)
-{
-	struct message why = sentence_reason(w->why.reason);
-	int64_t least = outage_length_ns(&w->outage) / 5;
-
-	least = least < NS_PER_S ? NS_PER_S : least;
-	if (w->why.n_evidence)
-		why = MESSAGE(STORY_WHY, why, message_copy(&w->why.evidence[0]));
-	for (unsigned r = 0; r < REASON_COUNT && !story_outage_is_vague(w); r++)
-		if (r != w->why.reason && r != REASON_NO_QUORUM &&
-		    w->why.ns[r] >= least &&
-		    (r != w->why.first || !story_tells_first_reason(f, w)))
-			why = MESSAGE(STORY_ALSO, why, sentence_reason((enum reason)r),
-				      message_duration(w->why.ns[r]));
-	return story_outage_first_cause(f, w, why);
 }
 
 static bool story_lasts_to_the_end(const struct findings *f, const struct window *w)
@@ -280,13 +265,17 @@ static struct message story_outage_what(const struct findings *f,
 	    story_outage_is_vague(sum->longest) && !sum->longest->outage.open &&
 	    2 * waited_ns < o->to_ns - o->from_ns)
 		what = MESSAGE(RECORDS_WAITED_ONLY, what, message_duration(waited_ns));
-	return story_lasts_to_the_end(f, sum->longest) ? MESSAGE(STORY_TO_THE_END, what)
-						       : what;
+	return story_lasts_to_the_end(f, windows_are_equally_long(sum->last, sum->longest)
+						 ? sum->last
+						 : sum->longest)
+		       ? MESSAGE(STORY_TO_THE_END, what)
+		       : what;
 }
 
 /* Takes what `who` has. */
 static void story_add_outage(struct story *s, const struct findings *f,
-			     const struct window *w, struct story_affected *who)
+			     const struct outage_group *g, const struct window *w,
+			     struct story_affected *who)
 {
 	struct message what = MESSAGE_NONE;
 	size_t n_told = 0, n_others = 0;
@@ -298,7 +287,8 @@ static void story_add_outage(struct story *s, const struct findings *f,
 			n_others += !x->is_told;
 	if (n_others)
 		what = MESSAGE(STORY_OTHER_WORKLOADS, what, message_number(n_others));
-	story_add(s, story_outage_begin_ns(f, w), what)->why = story_outage_why(f, w);
+	story_add(s, story_outage_begin_ns(f, w), what)->why = sentence_outage_causes(
+		f, g, w);
 	for (size_t i = 0; i < who->len; i++)
 		ids_release(&who->shares[i].sum.targets);
 	free(who->shares);
@@ -315,32 +305,61 @@ static bool story_outage_is_redundant(const struct findings *f,
 	       story_silence_has_outage(f, w);
 }
 
+/* Its longest outage of a probe, or of another workload; NULL: none. */
+static const struct window *story_longest_of(const struct outage_group *g, bool is_probe)
+{
+	for (size_t i = 0; i < g->len; i++)
+		if (story_is_probe(g->windows[i]) == is_probe)
+			return g->windows[i];
+	return NULL;
+}
+
+/* From which length an outage is told. The long outage of a probe hides none of writing or reading. */
+static int64_t story_least_ns(const struct outage_groups *all, bool is_probe)
+{
+	int64_t longest_ns = 0;
+
+	for (size_t i = 0; i < all->len && !(i && all->at[i].is_silence); i++) {
+		const struct window *w = is_probe ? all->at[i].windows[0]
+						  : story_longest_of(&all->at[i], false);
+
+		if (w)
+			longest_ns = ns_max(longest_ns, outage_length_ns(&w->outage));
+	}
+	return ns_max((int64_t)(WORTH_SHOWING * (double)longest_ns), WORTH_SHOWING_NS);
+}
+
+/* Of probes, or of the other workloads. Empties the groups that it tells or counts. */
+static void story_add_outages_of(struct story *s, const struct findings *f,
+				 struct outage_groups *all, bool is_probe, size_t most)
+{
+	int64_t least = story_least_ns(all, is_probe);
+
+	for (struct outage_group *g = all->at; g < all->at + all->len; g++) {
+		const struct window *w = story_longest_of(g, is_probe);
+
+		if (!w || outage_length_ns(&w->outage) < least ||
+		    story_outage_is_redundant(f, g))
+			continue;
+		if (s->n_outages < most) {
+			struct story_affected who = story_affected_by(f, g, is_probe);
+
+			story_add_outage(s, f, g, w, &who);
+			s->n_outages++;
+			s->n_of_probes += is_probe;
+		} else {
+			s->left_out++;
+		}
+		g->len = 0;
+	}
+}
+
 static void story_add_outages(struct story *s, const struct findings *f, size_t most)
 {
 	struct outage_groups all = outage_groups_of_run(f);
-	int64_t longest_ns = all.len ? outage_length_ns(&all.at[0].windows[0]->outage)
-				     : 0;
-	int64_t least = ns_max((int64_t)(WORTH_SHOWING * (double)longest_ns),
-			       WORTH_SHOWING_NS);
-	size_t n_shown = 0;
 
-	for (size_t i = 0; i < all.len; i++) {
-		const struct outage_group *g = &all.at[i];
-		struct story_affected who;
-
-		if (outage_length_ns(&g->windows[0]->outage) < least ||
-		    story_outage_is_redundant(f, g))
-			continue;
-		/* A loss takes the room of an outage on the screen. */
-		if (n_shown++ + (subject_next_loss(f, NULL, NULL) != NULL) >= most) {
-			for (size_t k = 0; k < g->len; k++)
-				s->left_out += outage_length_ns(&g->windows[k]->outage) >=
-					       least;
-			continue;
-		}
-		who = story_affected_by(f, g);
-		story_add_outage(s, f, g->windows[0], &who);
-	}
+	story_add_outages_of(s, f, &all, false, most);
+	story_add_outages_of(s, f, &all, true, most);
 	outage_groups_release(&all);
 }
 

@@ -2,7 +2,8 @@
  * story.h - what happened in a run, as lines in order of time: actions, outages with their reasons, and
  * recoveries.
  *
- * If there are too many outages, the longest ones are shown. A group of outages (report/outage_groups.h) is
+ * If there are too many outages, those of writing and reading come before those of probes, and then the longest ones.
+ * A group of outages (report/outage_groups.h) is
  * one line. The one-screen result and the HTML page show the same lines; their sentences are in
  * messages/story.h.
  * Owner: the caller, story_release(). Threads: one. Fails: never.
@@ -22,7 +23,8 @@ struct story_line {
 struct story {
 	struct story_line *lines;
 	size_t len;
-	size_t left_out; /* outages that are shorter than those shown */
+	/* Lines about outages; those of them that are about probes; those that had no room. */
+	size_t n_outages, n_of_probes, left_out;
 };
 
 enum { STORY_OUTAGES = 5 };

@@ -11,6 +11,7 @@
 #include "model/run/watched.h"
 #include "report/sections/sentences.h"
 
+/* A repetition or a storm gets lines only while the story has fewer actions than this. */
 enum { STORY_ACTIONS_SHOWN = 8 };
 
 /* An orderly stop takes less. */
@@ -344,9 +345,7 @@ static void story_add_action(struct story *s, const struct findings *f,
 	story_append_course(&details, f, a);
 	if (details.en)
 		message_append(&what, "", MESSAGE(ABOUT, details));
-	story_add(s, a->requested_ns, what)->is_drawn =
-		f->observed && a->traits & (ACTION_STOPS_GRACEFULLY | ACTION_STARTS) &&
-		a->nodes.len && !is_aux_service(a->nodes.id[0]);
+	(void)story_add(s, a->requested_ns, what);
 }
 
 static bool story_has_list(const struct action_finding *a)
@@ -387,8 +386,7 @@ static void story_add_kills(struct story *s, const struct findings *f)
 	}
 }
 
-/* Of many actions the first ones, those of the phases before those of a list; the timeline has them
- * all. */
+/* Every action of a phase, and the first ones of its lists; the timeline has them all. */
 void story_add_actions(struct story *s, const struct findings *f)
 {
 	size_t n_shown = 0, n_others = 0;
@@ -400,7 +398,7 @@ void story_add_actions(struct story *s, const struct findings *f)
 
 			if (a->is_inner != is_inner || !story_tells_action(f, i))
 				continue;
-			if (n_shown++ < STORY_ACTIONS_SHOWN) {
+			if (n_shown++ < STORY_ACTIONS_SHOWN || !is_inner) {
 				story_add_action(s, f, a);
 				continue;
 			}

@@ -190,6 +190,15 @@ struct sentences story_whole_cluster(const struct findings *f)
 	return all;
 }
 
+/* That nothing is wrong with the cluster is said only if the run has asked, and has passed. */
+static bool pass_rests_on(const struct verdicts *v, const char *kind)
+{
+	for (size_t i = 0; v->overall == VERDICT_PASS && i < v->len; i++)
+		if (strcmp(v->expect_result[i].expect->kind, kind) == 0)
+			return true;
+	return false;
+}
+
 struct sentences story_whole_cluster_short(const struct findings *f,
 					   const struct verdicts *v, bool has_partitions)
 {
@@ -197,13 +206,19 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 	struct sentences all = has_partitions ? story_partitions(f, true)
 					      : (struct sentences){0};
 
+	if (all.len == 1 && all.at->text.id == MSG_NONE_STAYED_OUT &&
+	    !pass_rests_on(v, "partitions"))
+		sentences_release(&all);
 	if (f->cluster_too_small)
 		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));
+	if (d->n_weaknesses && f->run->header.topology.len == 1 &&
+	    !f->cluster_too_small && !verdicts_design_failure(v))
+		sentences_add(&all, SENTENCE_BAD, MESSAGE_PLAIN(SCREEN_ONE_NODE));
 	/* A failure of `survives` names the first one. */
-	if (d->n_weaknesses > (verdicts_design_failure(v) ? 1 : 0))
+	else if (d->n_weaknesses > (verdicts_design_failure(v) ? 1 : 0))
 		sentences_add(&all, SENTENCE_BAD,
 			      MESSAGE(ONE_NODE_IS_OUTAGE, cluster_design_mistakes(d)));
-	else if (design_is_sound(d) && all.len == 1 && !all.at->flags)
-		message_append(&all.at->text, "; ", MESSAGE_PLAIN(ANY_NODE_CAN_FAIL));
+	else if (design_is_sound(d) && has_partitions && pass_rests_on(v, "survives"))
+		sentences_add(&all, 0, MESSAGE_PLAIN(ANY_NODE_CAN_FAIL));
 	return all;
 }

@@ -4,6 +4,7 @@
 #include "analyse/workloads/group.h"
 #include "base/format.h"
 #include "model/plan/client_kind.h"
+#include "report/sections/outage_story.h"
 
 /* ---- availability ---- */
 
@@ -38,7 +39,7 @@ struct message sentence_lesser_setbacks(const struct findings *f,
 			     sentence_length(s->silence.ns, s->silence.bar_ns),
 			     s->all_silent_ns,
 			     f->run->header.plan.workloads[w->workload].name);
-	message_append(&m, "", MESSAGE(ABOUT, sentence_reason(w->why.reason)));
+	message_append(&m, "", MESSAGE(ABOUT, sentence_main_reason(w)));
 	return m;
 }
 
@@ -65,7 +66,7 @@ struct message sentence_availability(const struct findings *f, size_t workload, 
 		       : MESSAGE_PLAIN(STORY_NOTHING_DUE));
 	if (s.outage.window) {
 		struct message length = sentence_length(s.outage.ns, s.outage.bar_ns);
-		struct message why = sentence_reason(s.outage.window->why.reason);
+		struct message why = sentence_main_reason(s.outage.window);
 
 		message_append(&m, "; ",
 			       s.outage.window->outage.open

@@ -5,10 +5,11 @@
 
 /* Of a terminal of 24, with a prompt below them. */
 enum { SCREEN_LINES = 23 };
-/* All of the screen of a scenario that has passed, at the usual width; and the outages that it keeps in any case. */
-enum { PASS_LINES = 38, LEAST_OUTAGES = 2 };
+/* All of the screen of a scenario that has passed, at the usual width; what it may take to tell the outages of writing
+ * and reading; and the outages that it keeps in any case. */
+enum { PASS_LINES = 38, PASS_LINES_MOST = 46, LEAST_OUTAGES = 2 };
 /* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add. */
-enum { CHECK_LINES = 30, CHECK_CLIENTS = 3, CLIENT_LINES = 4 };
+enum { CHECK_LINES = 33, CHECK_CLIENTS = 3, CLIENT_LINES = 4 };
 
 /* What a screen may do without. Of two sets, the larger number is the better one. */
 enum { WITH_CLUSTER = 1, WITH_CLIENTS = 2, WITH_TIMELINE = 4 };
@@ -133,20 +134,35 @@ static bool screen_fits(const struct text *t, const struct screen *s)
 }
 
 /* The same on every terminal, and for the stored run. */
-static bool screen_of_pass_fits(const struct text *t, struct screen s)
+static bool screen_of_pass_fits(const struct text *t, struct screen s, size_t most)
 {
 	s.dir = NULL;
-	return screen_count_lines(t, &s, layout_columns(0), true) <= PASS_LINES;
+	return screen_count_lines(t, &s, layout_columns(0), true) <= most;
+}
+
+/* Probes give way first, then details, then the outages of writing and reading. Actions never do. */
+static void screen_fit_pass(const struct text *t, struct screen *s)
+{
+	struct story all;
+
+	story_make(&all, t->f);
+	s->n_outages = all.n_outages;
+	while (s->n_outages > LEAST_OUTAGES &&
+	       s->n_outages > all.n_outages - all.n_of_probes &&
+	       !screen_of_pass_fits(t, *s, PASS_LINES))
+		s->n_outages--;
+	s->is_terse = !screen_of_pass_fits(t, *s, PASS_LINES);
+	while (s->is_terse && s->n_outages > LEAST_OUTAGES &&
+	       !screen_of_pass_fits(t, *s, PASS_LINES_MOST))
+		s->n_outages--;
+	story_release(&all);
 }
 
 /* Findings give way last, from the least one up, each together with its first fix. */
 static void screen_fit(const struct text *t, struct screen *s)
 {
-	if (!s->is_check && t->v->overall == VERDICT_PASS) {
-		while (s->n_outages > LEAST_OUTAGES && !screen_of_pass_fits(t, *s))
-			s->n_outages--;
-		s->is_terse = !screen_of_pass_fits(t, *s);
-	}
+	if (!s->is_check && t->v->overall == VERDICT_PASS)
+		screen_fit_pass(t, s);
 	while (s->is_check && s->with && !screen_fits(t, s))
 		s->with--;
 	while (s->n_shown > 2 && !screen_fits(t, s)) {

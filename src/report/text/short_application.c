@@ -54,8 +54,7 @@ static bool phase_has_lost(const struct findings *f, size_t phase)
 void short_print_coverage(const struct text *t)
 {
 	const struct application *a = subject_of_capture(t->f).application;
-	struct message phases = MESSAGE_NONE, untried = MESSAGE_NONE,
-		       unseen = MESSAGE_NONE;
+	struct message phases = MESSAGE_NONE, untried = MESSAGE_NONE, faults;
 
 	if (!a || findings_idle_ns(t->f))
 		return;
@@ -67,9 +66,10 @@ void short_print_coverage(const struct text *t)
 		if (a->checklist[i].state == BUG_NOT_TRIED)
 			message_append(&untried, ", ",
 				       message_copy(&a->checklist[i].name));
-	for (size_t i = 0; i < a->n_unseen; i++)
-		message_append(&unseen, "; ", message_copy(&a->unseen[i]));
+	faults = sentence_application_gaps(a, true);
+	if (faults.en)
+		message_append(&untried, "; ", faults);
 	short_print_entry(t, "lost in", phases);
 	short_print_entry(t, "not tried", untried);
-	short_print_entry(t, "not seen", unseen);
+	short_print_entry(t, "not seen", sentence_application_gaps(a, false));
 }

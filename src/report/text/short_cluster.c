@@ -62,10 +62,26 @@ static void cluster_fill_controller(const struct char_timeline *s,
 	timeline_row_release(&r);
 }
 
+/* Without a controller no ISR changes, so it still counts replicas that are dead. */
+static void cluster_cell_set_isr(struct cluster_cell *c, int32_t isr,
+				 const struct row_bar *controller)
+{
+	if (isr < 0) {
+		strbuf_addch(&c->text, '?');
+	} else if (controller && controller->look == LOOK_DOWN &&
+		   controller->to_ns - controller->from_ns >= NS_PER_S) {
+		strbuf_addf(&c->text, "%d (stale)", isr);
+		strbuf_addf(&c->brief, "%d?", isr);
+	} else {
+		strbuf_addf(&c->text, "%d", isr);
+	}
+}
+
 static void cluster_fill_isr(const struct char_timeline *s, struct cluster_cell *cells)
 {
 	size_t n = timeline_rows_count(s->f, ROW_ISR);
 	struct timeline_row *rows = xcalloc(n + 1, sizeof(*rows));
+	struct timeline_row controller = timeline_row_make(s->f, ROW_CONTROLLER, 0);
 
 	for (size_t i = 0; i < n; i++)
 		rows[i] = timeline_row_make(s->f, ROW_ISR, i);
@@ -78,11 +94,10 @@ static void cluster_fill_isr(const struct char_timeline *s, struct cluster_cell 
 
 			least = isr < least ? isr : least;
 		}
-		if (least < 0)
-			strbuf_addch(&cells[k].text, '?');
-		else
-			strbuf_addf(&cells[k].text, "%d", least);
+		cluster_cell_set_isr(&cells[k], least,
+				     char_timeline_bar(s, &controller, k));
 	}
+	timeline_row_release(&controller);
 	for (size_t i = 0; i < n; i++)
 		timeline_row_release(&rows[i]);
 	free(rows);
@@ -99,6 +114,11 @@ static void cluster_add_stretch(const struct cluster_cell *c, size_t width,
 
 	if (!c->text.len || (width == 1 && c->text.len == 1)) {
 		layout_pad(out, strbuf_text(&c->text), width);
+		return;
+	}
+	/* A stale value without room for its number. */
+	if (!*text && strchr(strbuf_text(&c->brief), '?')) {
+		layout_pad(out, width > 1 ? "|?" : "?", width);
 		return;
 	}
 	strbuf_addf(out, "|%s", text);
@@ -141,7 +161,7 @@ void short_print_cluster(const struct char_timeline *s, size_t label_width,
 	} rows[] = {
 		{"nodes down", cluster_fill_nodes},
 		{"controller", cluster_fill_controller},
-		{"minimum ISR", cluster_fill_isr},
+		{"smallest ISR", cluster_fill_isr},
 	};
 
 	for (size_t i = 0; s->f->observed && i < ARRAY_LEN(rows); i++) {

@@ -4,13 +4,14 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/utf8.h"
+#include "report/render/phase_title.h"
 #include "report/sections/story.h"
 #include "report/sections/watch_story.h"
 #include "report/sections/workload_story.h"
 #include "report/timeline/char_timeline.h"
 
 enum {
-	LABEL_LEAST = 11, /* "minimum ISR" */
+	LABEL_LEAST = 12, /* "smallest ISR" */
 
 	LABEL_MOST = 22,
 	AFTER_ROW = 14, /* "  ≤19.60 s out" */
@@ -59,33 +60,41 @@ static void short_pad_name(struct strbuf *out, const char *label, size_t width)
 	strbuf_addstr(out, end);
 }
 
-/* "|steady   |one node down": each name from the column its phase begins in, as far as there is room. */
-static void short_print_phases(const struct text *t, const struct char_timeline *s,
-			       size_t width, struct strbuf *out)
+/* A name that has no room gives way to its number, which is added to `key` unless the scenario has chosen it. */
+static void short_print_phase(const struct text *t, size_t phase, size_t room,
+			      struct strbuf *key, struct strbuf *out)
 {
-	size_t at = 0, last = SIZE_MAX;
+	const char *name = t->plan->phases[phase].name, *shown = name;
+	char *number = phase_number_text(t->plan, phase, LANG_EN);
+
+	if (layout_width(name) > room)
+		shown = layout_width(number) <= room ? number : "";
+	if (shown == number && !phases_have_own_numbers(t->plan, LANG_EN))
+		strbuf_addf(key, "%s%s %s", key->len ? "; " : "", number, name);
+	strbuf_addf(out, "|%s%*s", shown, (int)(room - layout_width(shown)), "");
+	free(number);
+}
+
+/* "|1  |one node down": each phase from the column that it begins in. */
+static void short_print_phases(const struct text *t, const struct char_timeline *s,
+			       size_t width, struct strbuf *key, struct strbuf *out)
+{
+	size_t at = 0;
 
 	layout_pad(out, "phase", width + 2);
-	for (size_t i = 0; i < t->plan->n_phases; i++) {
+	for (size_t i = 0; i < t->plan->n_phases && t->f->phases[i].begun; i++) {
 		const struct phase_finding *p = &t->f->phases[i];
-		const struct phase_finding *next = i + 1 < t->plan->n_phases && p[1].begun
-							   ? &p[1]
-							   : NULL;
-		size_t from, to;
+		size_t from = (size_t)((p->begin_ns - t->f->begin_ns) / s->cell_ns);
+		size_t to = i + 1 < t->plan->n_phases && p[1].begun
+				    ? (size_t)((p[1].begin_ns - t->f->begin_ns) /
+					       s->cell_ns)
+				    : s->cells + AFTER_ROW;
 
-		if (!p->begun)
-			break;
-		from = (size_t)((p->begin_ns - t->f->begin_ns) / s->cell_ns);
-		to = next ? (size_t)((next->begin_ns - t->f->begin_ns) / s->cell_ns)
-			  : s->cells + AFTER_ROW;
-		if (from == last || to <= from)
+		if (from < at || to <= from)
 			continue;
-		last = from;
-		strbuf_addf(out, "%*s", (int)(from > at ? from - at : 0), "");
-		strbuf_addstr(out, "|");
-		if (to - from > 2)
-			layout_pad(out, t->plan->phases[i].name, to - from - 1);
-		at = to - from > 2 ? to : from + 1;
+		strbuf_addf(out, "%*s", (int)(from - at), "");
+		short_print_phase(t, i, to - from - 1, key, out);
+		at = to;
 	}
 	layout_end_line(out);
 }
@@ -145,16 +154,51 @@ static void short_print_your_row(const struct text *t, const struct char_timelin
 	free(label);
 }
 
+static void short_mark_looks(const struct char_timeline *s, enum row_kind kind,
+			     bool is_drawn[LOOK_COUNT])
+{
+	for (size_t i = 0, shown = 0;
+	     i < timeline_rows_count(s->f, kind) && shown < SCREEN_WORKLOADS; i++) {
+		struct timeline_row r;
+
+		if (kind == ROW_WORKLOAD && s->f->workloads[i].perf)
+			continue;
+		r = timeline_row_make(s->f, kind, i);
+		for (size_t k = 0; k < s->cells; k++) {
+			const struct row_bar *b = char_timeline_bar(s, &r, k);
+
+			if (b)
+				is_drawn[b->look] = true;
+		}
+		timeline_row_release(&r);
+		shown++;
+	}
+}
+
+/* Without the states that a worse one hides in every column. */
+static struct legend short_legend(const struct char_timeline *s)
+{
+	struct legend all = {0}, drawn = {0};
+	bool is_drawn[LOOK_COUNT] = {false};
+
+	legend_add(&all, s->f, ROW_WORKLOAD);
+	legend_add(&all, s->f, ROW_YOURS);
+	short_mark_looks(s, ROW_WORKLOAD, is_drawn);
+	short_mark_looks(s, ROW_YOURS, is_drawn);
+	for (size_t i = 0; i < all.len; i++)
+		if (is_drawn[all.key[i].look])
+			drawn.key[drawn.len++] = all.key[i];
+	return drawn;
+}
+
 /* Below the rows, or farther left if one line is enough then. A key is never broken. */
 static void short_print_legend(const struct text *t, const struct char_timeline *s,
 			       size_t indent, struct strbuf *out)
 {
-	struct legend all = {0};
+	struct legend all = short_legend(s);
 	char *keys, *scale = xasprintf("%g s a column", ns_to_s(s->cell_ns));
 	size_t width, at;
 
-	legend_add(&all, t->f, ROW_WORKLOAD);
-	legend_add(&all, t->f, ROW_YOURS);
 	keys = char_timeline_legend(&all, LANG_EN);
 	width = strlen(scale) + 2 + layout_width(keys);
 	if (indent + width > t->width && width <= t->width)
@@ -187,7 +231,7 @@ static bool text_any_has_due_times(const struct text *t)
 void short_print_timeline(const struct text *t, bool with_cluster)
 {
 	size_t width = short_label_width(t), shown = 0, yours = watch_rows_count(t->f);
-	struct strbuf lines = STRBUF_INIT;
+	struct strbuf lines = STRBUF_INIT, key = STRBUF_INIT;
 	struct char_timeline s;
 
 	if ((!text_any_has_due_times(t) && !yours) || t->f->end_ns <= t->f->begin_ns)
@@ -196,7 +240,7 @@ void short_print_timeline(const struct text *t, bool with_cluster)
 	if (s.cells == 0)
 		return;
 	short_print_axis(t, &s, width, &lines);
-	short_print_phases(t, &s, width, &lines);
+	short_print_phases(t, &s, width, &key, &lines);
 	if (with_cluster)
 		short_print_cluster(&s, width, &lines);
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
@@ -210,5 +254,12 @@ void short_print_timeline(const struct text *t, bool with_cluster)
 		strbuf_addf(&lines, "and %zu more of yours\n", yours - SCREEN_WORKLOADS);
 	short_print_legend(t, &s, width + 2, &lines);
 	(void)tree_add(t->tree, BLOCK_RAW, "%s\n", strbuf_text(&lines));
+	if (key.len) {
+		char *text = styled_of_plain(strbuf_text(&key));
+
+		(void)tree_add_entry(t->tree, "phases", ENTRY_COLUMN, text);
+		free(text);
+	}
+	strbuf_release(&key);
 	strbuf_release(&lines);
 }

@@ -67,7 +67,7 @@ struct row_bar {
 
 struct timeline_row {
 	enum row_kind kind;
-	/* "produce", "minimum ISR", "broker" */
+	/* "produce", "smallest ISR", "broker" */
 	struct message what;
 	/* Of the workload, topic or node; NULL: there is one row of this kind. */
 	char *name;

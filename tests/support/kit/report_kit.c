@@ -129,6 +129,13 @@ static void begin_windows(struct report_kit *k)
 		.why = {.reason = REASON_NO_LEADER,
 			.ns = {[REASON_NO_LEADER] = SEC(2.7),
 			       [REASON_CLIENT_ARTEFACT] = SEC(1.1)},
+			.stages = {{.reason = REASON_NO_LEADER,
+				    .obstacle = REASON_NO_LEADER,
+				    .ns = SEC(2.7)},
+				   {.reason = REASON_CLIENT_ARTEFACT,
+				    .obstacle = REASON_CLIENT_ARTEFACT,
+				    .ns = SEC(1.1)}},
+			.n_stages = 2,
 			.evidence = evidences,
 			.n_evidence = 1}};
 	k->any[0] = (struct span){SEC(25.3), SEC(29.1)};

@@ -205,7 +205,7 @@ START_TEST(an_isr_that_is_too_small_at_the_end_fails)
 	verdict_expect(VERDICT_FAIL);
 	ck_assert_str_eq(
 		said.expect_result[0].observed.en,
-		"minimum ISR 2, 5 of 6 replicas in sync (t, at the phase's end)");
+		"smallest ISR 2, 5 of 6 replicas in sync (t, at the phase's end)");
 }
 END_TEST
 

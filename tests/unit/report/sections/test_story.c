@@ -100,7 +100,7 @@ START_TEST(clients_that_come_back_late_are_told_beside_the_reason)
 	kill_3(18900);
 	story_make(&story, fake_analyse(&k));
 	ck_assert_msg(strstr(line(1)->why.en,
-			     "until +18.90 s; also client recovery for ") != NULL,
+			     "until +18.90 s; then client recovery for ") != NULL,
 		      "%s", line(1)->why.en);
 }
 END_TEST

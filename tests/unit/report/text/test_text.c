@@ -81,7 +81,7 @@ static const char *const golden[] = {
 	"  action       requested  took effect      done  reverted  confirmed by\n"
 	"  kill kafka1   +20.00 s     +20.25 s  +20.30 s         -  exited with code 137\n",
 
-	"\ntimeline  (one column is 1.5 s;  █ available  ▒ partly unavailable  ? not measured)\n  seconds               0         15        30        45        60        75\n  phase start           1            2\n  produce checkout      █████████████▒▒▒▒█████████████████████████████████████\n  consume billing       ██████████████████████████████████████████████████████\n  produce metrics       ??????????????????????????????????????????????????????\n  active controller     1111111111111---22222222222222222222222222222222222222\n  minimum ISR payments  333333333333333222222222222222222222222222222222222222\n  nodes running         333333333333333333333333333333333333333333333333333333\n",
+	"\ntimeline  (one column is 1.5 s;  █ available  ▒ partly unavailable  ? not measured)\n  seconds                0         15        30        45        60        75\n  phase start            1            2\n  produce checkout       █████████████▒▒▒▒█████████████████████████████████████\n  consume billing        ██████████████████████████████████████████████████████\n  produce metrics        ??????????????????????????????????????????????????????\n  active controller      1111111111111---22222222222222222222222222222222222222\n  smallest ISR payments  333333333333333222222222222222222222222222222222222222\n  nodes running          333333333333333333333333333333333333333333333333333333\n",
 
 	"  checkout (produce)\n"
 	"    part            from        to           length  scheduled  never succeeded  reason\n"
