@@ -51,7 +51,6 @@ struct outage_stage {
 struct outage_reason {
 	enum reason reason; /* the one with the largest share */
 	enum reason first;  /* the one that it began with */
-	int64_t first_ns;   /* how long that lasted */
 	int first_action;   /* what it began with: index in findings.actions; -1: none */
 	int64_t ns[REASON_COUNT]; /* together outage_end_ns() - outage_start_ns() */
 	struct message *evidence; /* of the first reason first */

@@ -234,11 +234,6 @@ static void outage_reason_sum(struct outage_reason *why,
 	for (size_t i = 0; i < reason_intervals->len; i++)
 		why->ns[reason_intervals->at[i].reason] +=
 			reason_intervals->at[i].to_ns - reason_intervals->at[i].from_ns;
-	for (size_t i = 0;
-	     i < reason_intervals->len && reason_intervals->at[i].reason == why->first;
-	     i++)
-		why->first_ns = reason_intervals->at[i].to_ns -
-				reason_intervals->at[0].from_ns;
 	for (unsigned r = 0; r < REASON_COUNT; r++)
 		if (why->ns[r] > why->ns[why->reason])
 			why->reason = (enum reason)r;
