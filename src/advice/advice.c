@@ -125,19 +125,32 @@ struct next_step next_step_new(enum advice_kind kind, const char *of, char *valu
 		.most_ns = -1};
 }
 
+static struct message next_step_owner(const struct next_step *step)
+{
+	if (!step->of)
+		return MESSAGE_PLAIN(ADVICE_ON_NODES);
+	if (advice_rows[step->kind].scope == ADVICE_OF_TOPIC)
+		return MESSAGE(ADVICE_ON_TOPIC, message_text(step->of));
+	if (step->kind == ADVICE_MEMBER_SESSION)
+		return MESSAGE(ADVICE_ON_CONSUMER, message_text(step->of));
+	return MESSAGE(ADVICE_ON_PRODUCER, message_text(step->of));
+}
+
 struct message next_step_sentence(const struct next_step *step, struct message effect,
 				  struct message price)
 {
 	const struct advised_setting *c = step->changes;
-	struct message name = message_text(c->setting),
-		       advised = message_text(c->advised);
+	struct message advised = message_textf("`%s=%s`", c->setting, c->advised), now;
 
-	if (step->of)
-		name = MESSAGE(ADVICE_SETTING_OF, name, message_text(step->of));
-	if (step->n_changes > 1)
-		advised = MESSAGE(ADVICE_AND, advised, message_text(c[1].setting),
-				  message_text(c[1].advised));
-	return MESSAGE(ADVICE, name, message_text(c->value), advised, effect, price);
+	if (!effect.en)
+		return MESSAGE(ADVICE_BRIEF, advised, next_step_owner(step), price);
+	now = message_text(c->value);
+	if (step->n_changes > 1) {
+		advised = MESSAGE(ADVICE_AND, advised,
+				  message_textf("`%s=%s`", c[1].setting, c[1].advised));
+		now = MESSAGE(ADVICE_AND, now, message_text(c[1].value));
+	}
+	return MESSAGE(ADVICE, advised, next_step_owner(step), now, effect, price);
 }
 
 static void next_step_release(struct next_step *step)

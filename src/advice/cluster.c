@@ -71,7 +71,7 @@ static void advise_on_partition(struct advice_search *s, const char *topic,
 		return;
 	}
 	if (p->leader < 0)
-		advise_in_words(s, remedy_usual(REASON_NO_LEADER));
+		advise_in_words(s, remedy_for_no_leader(s, topic));
 	for (size_t i = 0;
 	     i < p->replicas.len && !s->found.len && strcmp(s->x->kind, "leaders") != 0;
 	     i++) {

@@ -33,7 +33,7 @@ struct advice_search {
 struct next_step next_step_new(enum advice_kind kind, const char *of, char *value,
 			       char *advised);
 
-/* "min.insync.replicas of orders is 3; with 2 ...; the price is ...". Takes the messages. */
+/* "set `min.insync.replicas=2` on topic orders (now 3). Then ... Cost: ...". Takes the messages; `effect` may be none. */
 struct message next_step_sentence(const struct next_step *step, struct message effect,
 				  struct message price);
 
@@ -91,6 +91,8 @@ const struct scheduled_load *advice_load(const struct advice_search *s, size_t w
 /* remedies.c */
 struct message remedy_of(enum msg_id id, const char *name);
 struct message remedy_usual(enum reason r);
+/* The same for a partition without a leader, by the settings that the topic has; `topic` may be NULL. */
+struct message remedy_for_no_leader(const struct advice_search *s, const char *topic);
 void advise_on_leaders(struct advice_search *s);
 
 /* cluster.c */

@@ -50,7 +50,7 @@ static const struct library_words library_words[CLIENT_FAMILIES] = {
 		 .commit = "eachMessage: async () => { await work() }",
 		 .errors = "try { await producer.send(...) } catch",
 		 .consumer_errors =
-			 "consumer.on(consumer.events.CRASH, ...), if (!payload.restart) connect(), run()",
+			 "\nconsumer.on(consumer.events.CRASH, e => e.payload.restart || consumer.run({eachMessage}))",
 		 .bootstrap = "new Kafka({brokers})"},
 	[FAMILY_SARAMA] =
 		{.acks = "Producer.RequiredAcks = sarama.WaitForAll",
@@ -188,6 +188,12 @@ static struct message library_phrase(enum msg_id with, const char *words,
 {
 	if (!words)
 		return message_make(without, NULL);
+	if (*words == '\n') { /* code on a line of its own */
+		struct message m = message_make(without, NULL);
+
+		message_append(&m, ":", message_text(words));
+		return m;
+	}
 	return message_make(with, (struct message[]){message_text(words), MESSAGE_NONE});
 }
 

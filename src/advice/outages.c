@@ -1,6 +1,7 @@
 /* outages.c - what an outage waited for, and which setting ended the wait or made it necessary. */
 #include "advice/evidence.h"
 
+#include "analyse/common/missed_stop.h"
 #include "analyse/common/observations.h"
 #include "analyse/common/partition_history.h"
 #include "analyse/workloads/group.h"
@@ -476,7 +477,7 @@ static void advise_without_remedy(struct advice_search *s, const struct failed_o
 				  int64_t left_ns)
 {
 	enum reason r = o->w->why.reason;
-	struct message name;
+	struct message name, usual;
 
 	if (r == REASON_UNKNOWN || r == REASON_ANSWERS_LATE)
 		return;
@@ -487,19 +488,39 @@ static void advise_without_remedy(struct advice_search *s, const struct failed_o
 		return;
 	}
 	name = message_pair(reason_name(r), reason_name_in(r, LANG_RU));
-	if (left_ns < o->ns)
+	if (left_ns < o->ns) {
 		advise_in_words(s,
 				MESSAGE(REMEDY_NO_TIMEOUT, message_duration(o->limit_ns),
 					message_duration(left_ns), name));
+		return;
+	}
+	if (r == REASON_NO_LEADER)
+		usual = remedy_for_no_leader(s, o->workload->topic);
 	else
-		advise_in_words(s,
-				MESSAGE(REMEDY_LONGEST_CAUSE,
-					message_text(o->workload->name), name,
-					message_pair(reason_meaning(r),
-						     reason_meaning_in(r, LANG_RU)),
-					r == REASON_REBALANCE
-						? remedy_usual_for_rebalance(o->workload)
-						: remedy_usual(r)));
+		usual = r == REASON_REBALANCE ? remedy_usual_for_rebalance(o->workload)
+					      : remedy_usual(r);
+	if (usual.id == MSG_PECULIAR_UNCLEAN_FIX) /* the peculiarity tells the cause */
+		message_release(&name);
+	else
+		usual = MESSAGE(
+			REMEDY_LONGEST_CAUSE, message_text(o->workload->name), name,
+			message_pair(reason_meaning(r), reason_meaning_in(r, LANG_RU)),
+			usual);
+	advise_in_words(s, usual);
+}
+
+/* Would a graceful shutdown have handed the work over? */
+static bool outage_follows_missed_stop(const struct advice_search *s,
+				       const struct failed_outage *o)
+{
+	const struct partition_step *then = partition_step_at(o->history,
+							      o->span.from_ns);
+	enum reason r = o->w->why.reason;
+
+	return (r == REASON_NO_LEADER || r == REASON_DEAD_IN_ISR ||
+		r == REASON_COORDINATOR_GONE) &&
+	       (!then || then->isr.len > 1) && o->w->outage.action >= 0 &&
+	       stop_missed_kafka(s->f, &s->f->actions[o->w->outage.action]);
 }
 
 /* Returns what timeouts leave of it. */
@@ -507,6 +528,10 @@ static int64_t advise_on_outage(struct advice_search *s, const struct failed_out
 {
 	int64_t left_ns;
 
+	if (outage_follows_missed_stop(s, o)) {
+		advise_in_words(s, MESSAGE_PLAIN(PECULIAR_SIGTERM_FIX));
+		return o->ns;
+	}
 	if (advise_on_cause(s, o->w))
 		return o->ns;
 	advise_on_single_replica(s, o);

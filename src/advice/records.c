@@ -30,8 +30,9 @@ static bool advice_count_is_too_high(const struct advice_search *s)
 static void advise_value(struct advice_search *s, struct next_step step,
 			 enum msg_id effect, enum msg_id price)
 {
-	step.text = next_step_sentence(&step, message_make(effect, NULL),
-				       message_make(price, NULL));
+	step.text = next_step_sentence(
+		&step, effect == MSG_COUNT ? MESSAGE_NONE : message_make(effect, NULL),
+		message_make(price, NULL));
 	next_steps_add(&s->found, step);
 }
 
@@ -78,7 +79,7 @@ static void advise_on_loss(struct advice_search *s, const struct loss *l)
 		advise_value(
 			s,
 			next_step_new(ADVICE_ACKS, w->name, xstrdup("1"), xstrdup("all")),
-			MSG_EFFECT_ACKS, MSG_PRICE_ACKS);
+			MSG_COUNT, MSG_PRICE_ACKS);
 	/* More replicas do not help if all brokers were damaged. */
 	else if (l->cause == LOSS_DAMAGED_LOG && then && then->replicas.len == 1 &&
 		 s->f->actions[l->damage.action].nodes.len == 1 && w->acks == ACKS_ALL)

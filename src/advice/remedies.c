@@ -1,6 +1,7 @@
 /* remedies.c - next steps that are not one value of a setting: placement, the order of steps, quotas and queues. */
 #include "advice/evidence.h"
 
+#include "analyse/cluster/peculiarities.h"
 #include "analyse/common/observations.h"
 #include "analyse/common/partition_history.h"
 #include "analyse/common/roles.h"
@@ -29,7 +30,6 @@ static const struct {
 	enum msg_id hint;
 } usual_remedies[] = {
 	{REASON_NO_QUORUM, MSG_USUAL_NO_QUORUM},
-	{REASON_NO_LEADER, MSG_USUAL_NO_LEADER},
 	{REASON_BROKER_EXITED, MSG_USUAL_BROKER_EXITED},
 	{REASON_FAILED_LOG_DIR, MSG_USUAL_FAILED_LOG_DIR},
 	{REASON_OPEN_TRANSACTION, MSG_USUAL_OPEN_TRANSACTION},
@@ -45,6 +45,23 @@ struct message remedy_usual(enum reason r)
 		if (usual_remedies[i].reason == r)
 			return message_make(usual_remedies[i].hint, NULL);
 	return MESSAGE_PLAIN(LOOK_AT_OUTAGES);
+}
+
+struct message remedy_for_no_leader(const struct advice_search *s, const char *topic)
+{
+	const struct run *run = s->f->run;
+	struct peculiarity p;
+	struct message m;
+
+	if (topic && topic_setting_at(&run->settings, topic, SETTING_UNCLEAN_ELECTION,
+				      s->scope.to_ns)
+			     .value)
+		return MESSAGE_PLAIN(USUAL_ALREADY_UNCLEAN);
+	p = peculiarity_of_setting(&run->settings, &run->header.topology,
+				   SETTING_UNCLEAN_ELECTION, SOURCE_CLUSTER);
+	m = p.nodes.len ? message_copy(&p.fix) : MESSAGE_PLAIN(USUAL_NO_LEADER);
+	peculiarity_release(&p);
+	return m;
 }
 
 struct message remedy_of(enum msg_id id, const char *name)

@@ -7,6 +7,8 @@
 #include "cluster/project.h"
 #include "cluster/reach.h"
 #include "compose/variable_names.h"
+#include "model/run/peculiar_setup.h"
+#include "nodes/container_habits.h"
 #include "observe/engine_watch.h"
 
 /* ---- the description for the run record ---- */
@@ -65,6 +67,21 @@ static void params_set_merged(struct params *out, size_t n)
 	free(text);
 }
 
+static void describe_added_volumes(const struct compose *c, struct params *out)
+{
+	struct strbuf names = STRBUF_INIT;
+
+	for (size_t i = 0; i < c->topology.len; i++) {
+		const struct service *s = compose_service(c, c->topology.nodes[i].name);
+
+		if (s && service_lacks_data_volume(s))
+			strbuf_addf(&names, "%s%s", names.len ? " " : "", s->name);
+	}
+	if (names.len)
+		params_set(out, ADDED_VOLUMES, strbuf_text(&names), 0);
+	strbuf_release(&names);
+}
+
 static void docker_describe(struct cluster *c, struct params *out)
 {
 	struct docker_cluster *d = docker_cluster_of(c);
@@ -84,6 +101,8 @@ static void docker_describe(struct cluster *c, struct params *out)
 		params_set_merged(out, d->compose->merged.len);
 	if (d->compose)
 		variables_describe(d->compose, out);
+	if (d->compose && c->uses_log_volumes && !c->is_adopted)
+		describe_added_volumes(d->compose, out);
 	describe_engines(d, out);
 }
 

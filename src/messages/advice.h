@@ -4,22 +4,27 @@
 
 /* clang-format off */
 #define ADVICE_PHRASES(X) \
-	X(ADVICE, "change {0} from {1} to {2}: {3}; the price is {4}", "измените {0} с {1} на {2}: {3}; недостаток: {4}") \
-	X(ADVICE_SETTING_OF, "{0} of {1}", "{0} у {1}") \
-	X(ADVICE_AND, "{0} (and {1} {2})", "{0} (и {1} {2})") \
+	X(ADVICE, "set {0} on {1} (now {2}). Then {3}. Cost: {4}", \
+	  "задайте {0} {1} (сейчас {2}). Тогда {3}. Недостаток: {4}") \
+	X(ADVICE_BRIEF, "set {0} on {1}. Cost: {2}", "задайте {0} {1}. Недостаток: {2}") \
+	X(ADVICE_ON_NODES, "all nodes", "на всех узлах") \
+	X(ADVICE_ON_TOPIC, "topic {0}", "топику {0}") \
+	X(ADVICE_ON_PRODUCER, "producer {0}", "продюсеру {0}") \
+	X(ADVICE_ON_CONSUMER, "consumer {0}", "консьюмеру {0}") \
+	X(ADVICE_AND, "{0} and {1}", "{0} и {1}") \
 	X(ADVICE_ABOUT, "about {0} to {1} (here {2})", "{0}–{1} (в этом прогоне {2})") \
 	X(ADVICE_NOT_ENOUGH, "{0}, which alone may not meet the limit of {1}", \
 	  "{0}, но одного этого может не хватить, чтобы уложиться в {1}") \
 	/* what another value gives, and its price */ \
 	X(EFFECT_FENCED, "a dead broker is fenced after {0}", "неработающий брокер исключается через {0}") \
-	X(PRICE_FENCED, "that a broker that stalls for {0}, as in a long garbage collection, loses its partitions", \
+	X(PRICE_FENCED, "a broker that stalls for {0}, as in a long garbage collection, loses its partitions", \
 	  "брокер, зависший на {0}, например при долгой сборке мусора, теряет свои партиции") \
 	X(EFFECT_ELECTED, "another controller is active after {0}", "другой контроллер становится активным через {0}") \
 	X(PRICE_ELECTED, "an election whenever the controller or its network stalls for {0}", \
 	  "выборы начинаются всякий раз, когда контроллер или его сеть зависают на {0}") \
 	X(EFFECT_OUT_OF_SYNC, "a replica that falls behind leaves the ISR after {0}", \
 	  "отставшая реплика выходит из ISR через {0}") \
-	X(PRICE_OUT_OF_SYNC, "that the ISR also shrinks when a burst of writes keeps a replica behind for {0}", \
+	X(PRICE_OUT_OF_SYNC, "the ISR also shrinks when a burst of writes keeps a replica behind for {0}", \
 	  "ISR сокращается и тогда, когда из-за всплеска нагрузки реплика отстаёт на {0}") \
 	X(EFFECT_REBALANCED, "others get the partitions of a dead member after {0}", \
 	  "партиции упавшего участника переходят к другим через {0}") \
@@ -27,23 +32,21 @@
 	  "ребалансировка начинается всякий раз, когда участник или его сеть зависают на {0}") \
 	X(EFFECT_ABORTED, "the coordinator aborts an open transaction, and readers go on, after {0}", \
 	  "через {0} координатор отменяет открытую транзакцию, и чтение продолжается") \
-	X(PRICE_ABORTED, "that a transaction that takes longer than {0} fails, also during a failover", \
+	X(PRICE_ABORTED, "a transaction that takes longer than {0} fails, also during a failover", \
 	  "транзакция длиннее {0} завершается ошибкой, в том числе во время смены лидера") \
 	X(EFFECT_SMALLER_ISR, "the partitions are available with {0} of {1} replicas in sync", \
 	  "партиции доступны, даже если {0:синхронна|синхронны|синхронны} только {0} из {1} реплик") \
-	X(PRICE_FEWER_COPIES, "that an acknowledged record may have only {0} copies", \
+	X(PRICE_FEWER_COPIES, "an acknowledged record may have only {0} copies", \
 	  "у подтверждённой записи может быть всего {0} {0:копия|копии|копий}") \
-	X(PRICE_ONE_COPY, "that an acknowledged record may have one copy, and is lost with it; more replicas on more brokers avoid both", \
+	X(PRICE_ONE_COPY, "an acknowledged record may have one copy, and is lost with it; more replicas on more brokers avoid both", \
 	  "у подтверждённой записи может быть одна копия, и тогда запись пропадёт вместе с ней; обеих проблем нет, если реплик и брокеров больше") \
 	X(EFFECT_OTHER_LEADS, "another replica leads while a broker is away", \
 	  "пока брокер не работает, лидером служит другая реплика") \
 	X(EFFECT_OTHER_KEEPS, "the other replicas keep what one broker loses", "другие реплики сохраняют то, что потерял один брокер") \
 	X(PRICE_REPLICAS, "{0} times the disk space, and the traffic of replication", \
 	  "нужно в {0} {0:раз|раза|раз} больше места на дисках, и появляется трафик репликации") \
-	X(EFFECT_ACKS, "a record is acknowledged only when all replicas in the ISR have it, so the next leader has it", \
-	  "запись подтверждается, только когда она есть у всех реплик в ISR, а значит, и у следующего лидера") \
-	X(PRICE_ACKS, "more latency, and that writes wait while a dead replica is in the ISR", \
-	  "задержка больше, и запись останавливается, пока неработающая реплика числится в ISR") \
+	X(PRICE_ACKS, "slower writes", \
+	  "запись медленнее") \
 	X(EFFECT_TWO_COPIES, "a leader that is alone in the ISR refuses writes instead of acknowledging them", \
 	  "лидер, оставшийся в ISR один, отклоняет записи, а не подтверждает их") \
 	X(PRICE_TWO_COPIES, "an outage until a second replica is in sync", "простой, пока не станет синхронной вторая реплика") \

@@ -30,6 +30,7 @@
 #include "messages/expected.h"
 #include "messages/findings.h"
 #include "messages/page.h"
+#include "messages/peculiarities.h"
 #include "messages/programs.h"
 #include "messages/replacement.h"
 #include "messages/screen.h"
@@ -56,6 +57,7 @@
 	EXIT_PHRASES(X)        \
 	PROGRAM_PHRASES(X)     \
 	APPLICATION_PHRASES(X) \
+	PECULIAR_PHRASES(X)    \
 	ADVICE_PHRASES(X)      \
 	TIMELINE_PHRASES(X)    \
 	PAGE_PHRASES(X)        \

@@ -120,6 +120,8 @@
 	  "дайте __transaction_state 3 реплики, чтобы {0} мог координировать другой брокер: задайте transaction.state.log.replication.factor до первого запуска или переназначьте партиции") \
 	X(USUAL_NO_QUORUM, "keep a majority of the voters running and connected: 3 bear the loss of one, 5 that of two", \
 	  "держите большинство голосующих узлов в работе и на связи: 3 переносят потерю одного, 5 — двух") \
+	X(USUAL_ALREADY_UNCLEAN, "bring a replica back; unclean elections are already allowed, but the controller may wait for unclean.leader.election.interval.ms", \
+	  "верните одну из реплик; выбирать несинхронную уже разрешено, но контроллер может ждать unclean.leader.election.interval.ms") \
 	X(USUAL_NO_LEADER, "only a replica that was in sync may lead, so bring one back; unclean.leader.election.enable=true lets any other lead, at the price of lost records", \
 	  "лидером может стать только реплика, которая была синхронной, поэтому верните такую; unclean.leader.election.enable=true допускает любую ценой потери записей") \
 	X(USUAL_BROKER_EXITED, "remove the cause that its log names, and start it again", \

@@ -28,8 +28,8 @@
 	  "до самого конца ни один брокер не пропадал, поэтому перезапуск не измерен") \
 	X(SKIP_UNFINISHED, "a member was killed before it had finished a record that it had committed already", \
 	  "участник был завершён, не обработав запись, смещение которой уже зафиксировал") \
-	X(NEXT_SKIP_UNFINISHED, "with {1}=false, {0} stores an offset for the next commit only after its work; the price is that the record comes again after a crash", \
-	  "с {1}=false {0} сохраняет смещение для фиксации только после обработки; цена: после сбоя запись придёт снова") \
+	X(NEXT_SKIP_UNFINISHED, "set `{1}=false` on consumer {0}, and store each offset after processing. Cost: a record may come again after a crash", \
+	  "задайте `{1}=false` консьюмеру {0} и сохраняйте каждое смещение после обработки. Недостаток: после сбоя запись может прийти снова") \
 	X(SECTION_CHANGES, "Changes in the cluster", "Изменения в кластере") \
 	X(SECTION_ASKED, "What was asked", "О чём спрашивали") \
 	X(VOTER_LOST, "{0} has a new directory id and no longer votes", \

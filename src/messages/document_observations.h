@@ -26,6 +26,10 @@
 	X(CONTROLLER_WAS, "The active controller was {0}.", "Активный контроллер: {0}.") \
 	X(CONTROLLER_SAME, "The active controller was {0} all the time.", "Активным контроллером всё время был {0}.") \
 	X(CONTROLLER_SPAN, "{0} (epoch {1})", "{0} (эпоха {1})") \
+	X(ELECTIONS_COUNTED, "The controller was elected {0=one} times.", "Контроллер выбирался {0=один} {0:раз|раза|раз}.") \
+	X(ELECTIONS_LAST, "The last one was {0}.", "Последним был {0}.") \
+	X(ELECTIONS_NONE_LEFT, "In the end, none was active.", "В конце активного контроллера не было.") \
+	X(ELECTIONS_UNSEEN, "For a part of the time, the quorum was not observed.", "Часть времени кворум не наблюдался.") \
 	X(CONTROLLER_GAP, "none for {0}", "{0} без контроллера") \
 	X(CONTROLLER_OPEN_GAP, "none from {0} until the end of the measurement", "с {0} и до конца измерения без контроллера") \
 	X(CONTROLLER_FROM, "{0} from {1}", "{0} с {1}") \

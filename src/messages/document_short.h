@@ -129,7 +129,8 @@
 	  "Активного контроллера не было от отметки {0} и до конца прогона{1}.") \
 	X(R_FEW_VOTERS, ": an election needs {2} of {1} {1:voter|voters}, and {0} {0:was|were} running", \
 	  ": для выборов {2:нужен|нужны|нужны} {2=один} {2:участник|участника|участников} кворума из {1=одного}, а {0:работал|работали|работало} {0=один}") \
-	X(R_CONTROLLERS, "The active controller changed {0} times; the last one was {1}.", "Активный контроллер менялся {0=один} {0:раз|раза|раз}; последним был {1}.") \
+	X(R_CONTROLLERS, "The controller was elected {0=one} times; the last one was {1}.", \
+	  "Контроллер выбирался {0=один} {0:раз|раза|раз}; последним был {1}.") \
 	X(T_FROM, "from", "от") \
 	X(T_TO, "to", "до") \
 	X(R_QUORUM_STATUS, "The quorum at {0}, as in `kafka-metadata-quorum.sh describe --status`:", \

@@ -47,6 +47,7 @@ static const struct {
 	{"cpus", "процессоров"},
 	{"memory_mib", "память, МиБ"},
 	{"image", "образ"},
+	{"volumes added", "добавлены тома"},
 	{"image used", "использованный образ"},
 	{"image id", "идентификатор образа"},
 	{"quorum", "кворум"},

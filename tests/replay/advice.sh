@@ -47,7 +47,9 @@ check "which is said" says minority-kill short "no shorter timeout meets the lim
 expecting minority-kill 1 outage workload=checkout at_most=7$s
 for format in short text junit tap summary html json; do
 	check "$format has setting, value, rule and price" says minority-kill $format \
-		"from 9000 to 4000 (and broker.heartbeat.interval.ms 1000): a dead broker is fenced after about 3 to 4.5 s"
+		"on all nodes (now 9000 and 2000). Then a dead broker is fenced after about 3 to 4.5 s"
+	check "$format has the advised value" says minority-kill $format broker.session.timeout.ms=4000
+	check "$format has its heartbeat" says minority-kill $format broker.heartbeat.interval.ms=1000
 done
 expecting minority-kill 1 outage workload=checkout at_least=20$s
 check "an outage that is too short is not shortened" steps minority-kill look
@@ -79,6 +81,7 @@ check "a slow follower leaves the ISR by its lag" steps slow-follower "replica-l
 
 expecting acks1-loss -1 lost at_most=0
 check "acks=1 lost records" steps acks1-loss "acks:hasty acks=1>all"
+check "which is said briefly" says acks1-loss short "Fix: set \`acks=all\` on producer hasty. Cost: slower writes"
 expecting acks1-loss -1 lost at_least=1000
 check "too few lost records get no advice" steps acks1-loss look
 expecting unclean-election -1 lost at_most=0

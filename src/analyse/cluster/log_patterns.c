@@ -4,6 +4,7 @@
  * The texts are those of Kafka 3.3 to 4.4. Lines that are not in the table are ignored, because most lines of
  * a log do not report a problem. These rows only explain: no number and no verdict depends on them.
  */
+#include "analyse/cluster/peculiarities.h"
 #include "analyse/cluster/steps.h"
 #include "base/mem.h"
 #include "model/plan/probe_topic.h"
@@ -70,6 +71,9 @@ static const struct log_pattern {
 	{LOG_ABOUT_QUORUM, "Completed transition to CandidateState",
 	 "became a candidate for quorum leader",
 	 "выдвинулся на выборы лидера кворума"},
+	{LOG_ABOUT_CONNECTION, LOOKUP_FAILURE,
+	 "could not look up a name, because the name server failed",
+	 "не смог найти адрес по имени из-за сбоя сервера имён"},
 	{LOG_ABOUT_CONNECTION, "could not be established. ",
 	 "could not connect to a node",
 	 "не мог соединиться с узлом кластера"},

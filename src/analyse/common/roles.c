@@ -1,5 +1,6 @@
 #include "analyse/common/roles.h"
 
+#include "analyse/common/missed_stop.h"
 #include "model/run/coordinator.h"
 
 const char *nodes_rack(const struct findings *f, const struct ids *nodes)
@@ -64,7 +65,7 @@ bool stop_lacked_controller(const struct findings *f, const struct action_findin
 		    c->from_ns <=
 			    a->requested_ns + (a->effective_ns - a->requested_ns) / 2 &&
 		    c->to_ns >= a->effective_ns)
-			return true;
+			return !stop_missed_kafka(f, a);
 	}
 	return false;
 }

@@ -4,6 +4,7 @@
 #include "cli/arguments/command.h"
 #include "cli/open/open.h"
 #include "cli/open/outside_check.h"
+#include "cli/open/peculiar_files.h"
 #include "compose/build.h"
 #include "expect/left_out.h"
 #include "help/validated.h"
@@ -77,6 +78,15 @@ static void cmd_validate_print_ok(const char *name, const struct opened *o,
 	message_release(&broken);
 }
 
+static void cmd_validate_print_peculiar(const struct opened *o)
+{
+	struct diags found = DIAGS_INIT;
+
+	peculiar_files_diagnose(o->compose, &o->plan, &found);
+	diags_print(&found);
+	diags_release(&found);
+}
+
 static int cmd_validate_print_text(const struct cli *cli, struct err *e)
 {
 	int rc = 0;
@@ -96,6 +106,7 @@ static int cmd_validate_print_text(const struct cli *cli, struct err *e)
 		} else {
 			bool leaves = outside_warn(&o);
 
+			cmd_validate_print_peculiar(&o);
 			if (!cli->count[OPTION_QUIET])
 				cmd_validate_print_ok(cli->args[i], &o, leaves);
 		}

@@ -10,6 +10,7 @@
 #include "cli/open/hosts.h"
 #include "cli/open/nodes.h"
 #include "cli/open/outside_check.h"
+#include "cli/open/peculiar_files.h"
 #include "cli/open/plan_options.h"
 #include "cli/open/replace_option.h"
 #include "cli/open/running_cluster.h"
@@ -343,8 +344,10 @@ int diagnose_scenario(const struct cli *cli, const char *name, struct diags *out
 		diags_report(out, e->code, NULL, "%s", e->msg);
 	if (compose)
 		warn_of_replacement(compose, out);
-	if (rc == 0 && compose)
+	if (rc == 0 && compose) {
 		outside_diagnose(compose, &s.plan, out);
+		peculiar_files_diagnose(compose, &s.plan, out);
+	}
 	compose_free(compose);
 	scenario_release(&s);
 	return rc;

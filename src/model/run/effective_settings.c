@@ -227,6 +227,22 @@ static void add_reported_setting(struct effective_settings *s, struct setting_ch
 	effective_settings_add(s, c);
 }
 
+/* A broker reports its own value for a topic that has none, although the controller's counts. */
+static bool topic_echoes_broker(const struct effective_settings *s,
+				const struct setting_change *c)
+{
+	const struct setting_change *own;
+	struct setting_value broker, controller;
+
+	if (kafka_setting_rows[c->id].role != ROLE_CONTROLLER)
+		return false;
+	own = last_setting_change(s, c->topic, NO_NODE, c->id, c->from_ns);
+	broker = role_setting_at(s, ROLE_BROKER, c->id, c->from_ns);
+	controller = role_setting_at(s, ROLE_CONTROLLER, c->id, c->from_ns);
+	return (!own || own->inherits) && broker.source && controller.source &&
+	       c->to.value == broker.value && broker.value != controller.value;
+}
+
 void effective_settings_add_description(struct effective_settings *s,
 					const struct description *d, bool with_topics)
 {
@@ -248,7 +264,8 @@ void effective_settings_add_description(struct effective_settings *s,
 		c.topic = d->topics[i].name;
 		for (c.id = 0; c.id < SETTINGS_OF_TOPICS; c.id++) {
 			c.to = described_topic_setting(&d->topics[i], c.id);
-			add_reported_setting(s, c);
+			if (!topic_echoes_broker(s, &c))
+				add_reported_setting(s, c);
 		}
 	}
 }

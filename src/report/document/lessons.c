@@ -2,6 +2,7 @@
 #include "report/document/sections.h"
 #include "report/sections/story.h"
 
+#include "analyse/cluster/peculiarities.h"
 #include "base/mem.h"
 
 enum { EXPECTATIONS_TOLD = 5 };
@@ -193,12 +194,30 @@ void write_other_findings(struct writer *w)
 		tree_cut(w->tree, heading_at);
 }
 
+/* With the evidence, if no answer had it. */
+static void lessons_of_peculiarities(struct writer *w)
+{
+	struct peculiarities all = peculiarities_find(w->f);
+
+	for (size_t i = 0; i < all.len; i++) {
+		const struct peculiarity *p = &all.at[i];
+
+		w_item(w, MSG_PECULIAR_LESSON,
+		       VALUES(w_take_marked(w, w_first_time(w, p->text.en)
+						       ? peculiarity_told(p)
+						       : message_copy(&p->text)),
+			      w_take_marked(w, message_copy(&p->fix))));
+	}
+	peculiarities_release(&all);
+}
+
 void write_lessons(struct writer *w)
 {
 	lessons_of_expectations(w, VERDICT_FAIL);
 	lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);
+	lessons_of_peculiarities(w);
 	lessons_of_whole_cluster(w);
 	if (!w->f->run->ended && !w->is_verbose)
 		w_item(w, MSG_METHOD_CUT, NULL);

@@ -228,6 +228,9 @@ const char *phase_actions_text(struct writer *w, size_t phase)
 		    n++ >= NAMES_SHOWN)
 			continue;
 		text = w_take(w, sentence_action_done(w->f, a));
+		if (a->killed.len)
+			text = w_text(w, MSG_PECULIAR_KILLED,
+				      VALUES(text, w_node_names(w, &a->killed)));
 		names_add(w, &all,
 			  a->failed ? w_text(w, MSG_ACTION_FAILED, VALUES(text)) : text);
 	}

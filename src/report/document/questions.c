@@ -2,6 +2,7 @@
 #include "report/document/sections.h"
 #include "report/sections/capture_story.h"
 
+#include "analyse/cluster/peculiarities.h"
 #include "base/mem.h"
 
 static const struct {
@@ -143,6 +144,36 @@ static bool question_is_about_state(const struct answer_query *q)
 	       question_has_answer(q, ANSWER_ISR);
 }
 
+static bool question_is_affected(const struct findings *f, const struct answer_query *q,
+				 const struct peculiarity *p)
+{
+	if (p->at_ns == NEVER || p->at_ns >= q->s.to_ns)
+		return false;
+	if (p->kind == PECULIAR_LOOKUP)
+		return question_has_answer(q, ANSWER_CONTROLLER) &&
+		       findings_controller_changes(f, ns_max(p->at_ns, q->s.from_ns),
+						   q->s.to_ns) > 1;
+	if (p->kind == PECULIAR_VOLUME)
+		return question_has_answer(q, ANSWER_RECONCILIATION);
+	return p->at_ns >= q->s.from_ns &&
+	       (question_is_about_state(q) || question_has_answer(q, ANSWER_ERRORS) ||
+		question_has_answer(q, ANSWER_RECOVERY));
+}
+
+/* Each in the first answer that it affects. */
+static void question_say_peculiarities(struct writer *w, const struct answer_query *q)
+{
+	struct peculiarities all = peculiarities_find(w->f);
+
+	for (size_t i = 0; i < all.len; i++)
+		if (question_is_affected(w->f, q, &all.at[i]) &&
+		    w_first_time(w, all.at[i].text.en))
+			w_say_text(w, w_keepf(w, "%s.",
+					      w_take_marked(
+						      w, peculiarity_told(&all.at[i]))));
+	peculiarities_release(&all);
+}
+
 /* The sentences as one paragraph, then their evidence. */
 static void question_write_answers(struct writer *w, const struct answer_query *q)
 {
@@ -168,6 +199,7 @@ static void question_write_answers(struct writer *w, const struct answer_query *
 			lacks_data = true;
 		}
 	}
+	question_say_peculiarities(w, q);
 	free(w->tree->at[paragraph_at].text);
 	w->tree->at[paragraph_at].text = strbuf_detach(&w->said);
 	answer_programs(w, q);

@@ -84,6 +84,11 @@ void w_section(struct writer *w, enum section_id id, enum detail detail)
 		id);
 }
 
+const char *w_take_marked(struct writer *w, struct message m)
+{
+	return w_keep(w, styled_of_markup(w_take(w, m)));
+}
+
 void w_say_text(struct writer *w, const char *text)
 {
 	strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", text);

@@ -88,6 +88,8 @@ const char *w_name(struct writer *w, const char *text); /* as it is; NULL: "?" *
 const char *w_message(struct writer *w, const struct message *m);
 const char *w_take(struct writer *w, struct message m);  /* the same; takes it */
 const char *w_quote(struct writer *w, const char *text); /* as code, on one line */
+/* As w_take(), with `words` as code. */
+const char *w_take_marked(struct writer *w, struct message m);
 /* What a run has recorded in English; a document in another language quotes it. */
 const char *w_recorded(struct writer *w, const char *english);
 const char *w_node_name(struct writer *w, int32_t id);

@@ -67,6 +67,8 @@ json_make_fn application_json; /* of findings.application */
 json_make_fn workload_index_json;
 extern const struct json_table loss_table, next_step_table, advised_setting_table;
 json_make_fn next_steps_json; /* of a struct expect_result */
+extern const struct json_table peculiarity_table;
+json_make_fn peculiarities_json; /* of the findings; NULL if there are none */
 
 json_make_fn verdict_json; /* of an enum verdict */
 

@@ -2,6 +2,7 @@
 #include "report/json/results.h"
 
 #include "advice/advice.h"
+#include "analyse/cluster/peculiarities.h"
 #include "analyse/records/losses.h"
 
 json_t *workload_index_json(const void *context, const void *workload)
@@ -87,5 +88,35 @@ json_t *next_steps_json(const void *context, const void *expect_result)
 				       sizeof(*steps.at), context);
 
 	next_steps_release(&steps);
+	return list;
+}
+
+static json_t *peculiarity_kind_json(UNUSED const void *context, const void *kind)
+{
+	return value_text(peculiarity_name(*(const enum peculiarity_kind *)kind));
+}
+
+static const struct json_row peculiarity_rows[] = {
+	{"kind", VALUE_BY(struct peculiarity, kind, "s", peculiarity_kind_json),
+	 "sigterm-missed, wrong-role, added-volume or slow-lookup"},
+	{"nodes", VALUE_PLAIN_LIST(struct peculiarity, nodes.id, nodes.len), NULL},
+	{"at_ns", VALUE_INSTANT(struct peculiarity, at_ns),
+	 "when it first affected the run; null: it was not seen to"},
+	{"text", VALUE_AT(struct peculiarity, text.en), NULL},
+	{"evidence", VALUE_AT(struct peculiarity, evidence.en), NULL},
+	{"fix", VALUE_AT(struct peculiarity, fix.en), NULL},
+	JSON_ROW_END,
+};
+const struct json_table peculiarity_table = {.name = "peculiarity",
+					     .rows = peculiarity_rows};
+
+json_t *peculiarities_json(const void *context, const void *findings)
+{
+	struct peculiarities all = peculiarities_find(findings);
+	json_t *list = all.len ? json_table_list(&peculiarity_table, all.at, all.len,
+						 sizeof(*all.at), context)
+			       : NULL;
+
+	peculiarities_release(&all);
 	return list;
 }

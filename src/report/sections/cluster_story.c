@@ -28,6 +28,29 @@ static struct message sentence_controller_span(const struct findings *f,
 		       : m;
 }
 
+/* More states than these are summed up. */
+enum { CONTROLLER_STATES_TOLD = 5 };
+
+static struct message sentence_many_elections(const struct findings *f, struct span s,
+					      const struct controller_span *last)
+{
+	size_t elections = findings_controller_changes(f, s.from_ns, s.to_ns);
+	bool has_gaps = spans_covered(f->gaps, f->n_gaps, s) > 0;
+	struct message m = MESSAGE(ELECTIONS_COUNTED, message_number(elections));
+
+	for (const struct controller_span *c = f->controllers; c <= last; c++)
+		has_gaps |= c->is_unknown && c->to_ns > s.from_ns;
+	if (last->node >= 0)
+		message_append(
+			&m, " ",
+			MESSAGE(ELECTIONS_LAST, sentence_controller_span(f, last, s)));
+	else if (!last->is_unknown)
+		message_append(&m, " ", MESSAGE_PLAIN(ELECTIONS_NONE_LEFT));
+	if (has_gaps)
+		message_append(&m, " ", MESSAGE_PLAIN(ELECTIONS_UNSEEN));
+	return m;
+}
+
 struct message sentence_controllers(const struct findings *f, struct span s)
 {
 	const struct controller_span *last = NULL;
@@ -43,6 +66,11 @@ struct message sentence_controllers(const struct findings *f, struct span s)
 		if (n++)
 			message_append(&all, "", MESSAGE_PLAIN(THEN));
 		message_append(&all, "", sentence_controller_span(f, c, s));
+	}
+	if (n > CONTROLLER_STATES_TOLD &&
+	    findings_controller_changes(f, s.from_ns, s.to_ns) > 1) {
+		message_release(&all);
+		return sentence_many_elections(f, s, last);
 	}
 	if (n != 1 || last->is_unknown ||
 	    spans_covered(f->gaps, f->n_gaps, (struct span){s.from_ns, s.to_ns}))

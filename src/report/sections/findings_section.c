@@ -3,6 +3,7 @@
 
 #include "advice/advice.h"
 #include "advice/libraries.h"
+#include "analyse/cluster/peculiarities.h"
 #include "base/mem.h"
 #include "expect/headline.h"
 
@@ -180,6 +181,27 @@ static void story_add_undecided(struct sentences *all, const struct findings *f,
 	sentences_add(all, 0, MESSAGE(UNDECIDED, m));
 }
 
+/* Those that affected the run. A fix that stands above is not repeated. */
+static void story_add_peculiarities(struct sentences *all, const struct findings *f,
+				    const struct next_steps *told)
+{
+	struct peculiarities found = peculiarities_find(f);
+
+	for (size_t i = 0; i < found.len; i++) {
+		const struct peculiarity *p = &found.at[i];
+		bool is_told = false;
+
+		if (p->at_ns == NEVER)
+			continue;
+		for (size_t k = 0; k < told->len; k++)
+			is_told |= strcmp(told->at[k].text.en, p->fix.en) == 0;
+		sentences_add(all, 0, peculiarity_told(p));
+		if (!is_told)
+			story_add_fix(all, message_copy(&p->fix));
+	}
+	peculiarities_release(&found);
+}
+
 struct sentences story_findings(const struct findings *f, const struct verdicts *v)
 {
 	struct ranked_findings ranked = findings_ranked(f, v);
@@ -202,11 +224,16 @@ struct sentences story_findings(const struct findings *f, const struct verdicts 
 		if (!story_add_steps(&all, f, x->result, &told) && m.id == MSG_FOUND_REST)
 			story_add_fix(&all, MESSAGE_PLAIN(FIX_REST));
 	}
+	if (!v->fix.en)
+		story_add_peculiarities(&all, f, &told);
 	for (size_t i = 0; i < v->len; i++)
 		if (result_is_undecided(f, &v->expect_result[i]))
 			story_add_undecided(&all, f, v, &v->expect_result[i]);
 	sentences_add(&all, 0, message_copy(&v->remark));
 	story_add_fix(&all, message_copy(&v->fix));
+	/* The fix of the verdict must not seem to be theirs. */
+	if (v->fix.en)
+		story_add_peculiarities(&all, f, &told);
 	next_steps_release(&told);
 	free(ranked.at);
 	return all;

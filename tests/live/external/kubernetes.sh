@@ -29,7 +29,7 @@ says 'kafka2 stopped responding.*kafka1 stopped responding.*kafka0 stopped respo
 take careless
 check "two pods at once fail" is "$rc" 1 careless
 says 'writer unavailable.*(below min ISR|no quorum)'
-never_says 'FAIL [^:]*: change min.insync.replicas'
+never_says 'FAIL [^:]*: set .min.insync.replicas'
 
 take controller
 passes

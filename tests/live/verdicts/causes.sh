@@ -23,7 +23,7 @@ fixed_by() {
 judge_zone() {
 	fails_by outage
 	says 'killed \(in rack east'
-	says 'Fix: 2 of the 3 replicas of orders are in rack east.*Fix: change min.insync.replicas'
+	says 'Fix: 2 of the 3 replicas of orders are in rack east.*Fix: set .min.insync.replicas'
 	fixed_by '/kafka2/s/east/north/'
 }
 
@@ -40,7 +40,7 @@ judge_shutdown_order() {
 	fails_by outage
 	says 'kafka1 stopped \(.*got SIGKILL after 15\.'
 	says 'Fix: stop brokers before controllers'
-	never_says 'change broker.session.timeout.ms'
+	never_says 'set .broker.session.timeout.ms'
 	fixed_by 's/node: controllers, timeout: 5s/node: kafka1/; s/node: kafka1, timeout: 15s/node: controllers/'
 }
 
@@ -87,14 +87,14 @@ judge_added_partitions() {
 judge_early_commit() {
 	fails_by skipped
 	says 'FAIL 1 record skipped'
-	says 'Fix: with enable.auto.offset.store=false'
+	says 'Fix: set .enable.auto.offset.store=false'
 	fixed_by 's/store: true/store: false/'
 }
 
 judge_dead_member() {
 	fails_by outage
 	says 'waited session.timeout.ms for a killed member.*group.instance.id'
-	never_says 'change session.timeout.ms'
+	never_says 'set .session.timeout.ms'
 	fixed_by 's/session.timeout.ms/group.instance.id: c, &/'
 }
 
@@ -113,7 +113,7 @@ judge_no_offset() {
 judge_impatient() {
 	fails_by rejected
 	says 'Fix: message.timeout.ms of writer is 2000; try 300000'
-	never_says 'Fix: (retries|change broker.session)'
+	never_says 'Fix: (retries|set .broker.session)'
 	fixed_by 's/timeout.ms: 2s/timeout.ms: 300000/'
 }
 
@@ -159,7 +159,7 @@ judge_handover() {
 judge_lost_majority() {
 	fails_by outage
 	says 'Fix: .*keep a majority of the voters running'
-	never_says 'change broker.session.timeout.ms'
+	never_says 'set .broker.session.timeout.ms'
 	fixed_by 's/kill: majority/kill: minority/'
 }
 
@@ -224,7 +224,7 @@ judge_in_hand() {
 
 judge_shared_group() {
 	fails_by outage
-	says "rebalance: no member of 'g'.*Fix: change session.timeout.ms of green"
+	says "rebalance: no member of 'g'.*Fix: set .session.timeout.ms=[^(]* on consumer green"
 	session=$(field "$name" "r['expectations'][0]['next_steps'][0]['changes'][0]['advised']")
 	fixed_by "s/session.timeout.ms: 18s/session.timeout.ms: $session/"
 }

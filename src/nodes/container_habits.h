@@ -1,0 +1,18 @@
+/*
+ * container_habits.h - what the files show about a node's container: how it starts Kafka, and where its data lies.
+ *
+ * Nothing is run. What the files do not show counts as ordinary.
+ * Threads: any. Fails: never.
+ */
+#ifndef NODES_CONTAINER_HABITS_H
+#define NODES_CONTAINER_HABITS_H
+
+#include "compose/service.h"
+
+/* Does a shell stay between Docker and Kafka, without passing signals on? */
+bool service_starts_without_exec(const struct service *s);
+
+/* Is a log directory on nothing that the Compose file mounts? */
+bool service_lacks_data_volume(const struct service *s);
+
+#endif
