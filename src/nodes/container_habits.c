@@ -214,9 +214,15 @@ bool service_starts_without_exec(const struct service *s)
 
 /* ---- data ---- */
 
+/* The vendors' images declare these as volumes, which Compose hands on to a new container. */
+static bool dir_is_image_volume(const char *dir)
+{
+	return path_below(dir, "/var/lib/kafka/data") ||
+	       path_below(dir, "/bitnami/kafka");
+}
+
 /* `dirs`: with commas. */
-static bool service_has_dir_mounted(const struct service *s, const char *dirs,
-				    bool is_mounted)
+static bool service_has_bare_dir(const struct service *s, const char *dirs)
 {
 	bool has = false;
 
@@ -224,8 +230,8 @@ static bool service_has_dir_mounted(const struct service *s, const char *dirs,
 		size_t n = strcspn(dirs, ", ");
 		char *dir = xstrndup(dirs, n);
 
-		has |= (mounts_find(s->spec.mounts, s->spec.n_mounts, dir) != NULL) ==
-		       is_mounted;
+		has |= !mounts_find(s->spec.mounts, s->spec.n_mounts, dir) &&
+		       !dir_is_image_volume(dir);
 		free(dir);
 		dirs += n + strspn(dirs + n, ", ");
 	}
@@ -234,11 +240,9 @@ static bool service_has_dir_mounted(const struct service *s, const char *dirs,
 
 bool service_lacks_data_volume(const struct service *s)
 {
-	static const char defaults[] =
-		"/tmp/kafka-logs,/tmp/kraft-combined-logs,/var/lib/kafka/data,/bitnami/kafka/data";
 	struct settings all = {0};
 	const char *key, *dirs;
-	bool lacks = !s->spec.n_mounts;
+	bool lacks = false;
 
 	if (s->spec.volumes_from.len || s->spec.read_only)
 		return false;
@@ -246,9 +250,11 @@ bool service_lacks_data_volume(const struct service *s)
 	key = settings_find(&all, "log.dirs") ? "log.dirs" : "log.dir";
 	dirs = settings_get(&all, key, NULL);
 	if (dirs)
-		lacks |= service_has_dir_mounted(s, dirs, false);
-	else if (!settings_find(&all, key) && settings_are_whole(s, &all))
-		lacks = !service_has_dir_mounted(s, defaults, true);
+		lacks = service_has_bare_dir(s, dirs);
+	else if (!settings_find(&all, key) && s->spec.image &&
+		 strstr(s->spec.image, "apache/kafka"))
+		lacks = service_has_bare_dir(s, "/tmp/kafka-logs") &&
+			service_has_bare_dir(s, "/tmp/kraft-combined-logs");
 	settings_release(&all);
 	return lacks;
 }

@@ -12,7 +12,7 @@
 /* Does a shell stay between Docker and Kafka, without passing signals on? */
 bool service_starts_without_exec(const struct service *s);
 
-/* Is a log directory on nothing that the Compose file mounts? */
+/* Is a log directory neither on a mount of the Compose file nor on a volume of the vendors' images? */
 bool service_lacks_data_volume(const struct service *s);
 
 #endif

@@ -51,7 +51,7 @@ with_keys() { # PATTERN KEYS
 	validates "$1" homework --compose compose/combined-3.yaml --compose "$work/more.yaml"
 }
 
-check "shipped scenarios get no warning" validates "" scenarios/*.yaml
+check "shipped scenarios get no warning" validates "" homework rolling-upgrade controller-only controller-replaced
 check "validate finds the wrong role" validates 'has no effect on b1' "$work/wrong-role/scenario.yaml" --compose "$work/wrong-role/compose.yaml"
 check "and the missing volume, also in JSON" validates 'on no volume' --json "$work/added-volume/scenario.yaml" --compose "$work/added-volume/compose.yaml"
 check "and dns" with_keys '`dns:` is set on kafka1' 'dns: 127.0.0.9'

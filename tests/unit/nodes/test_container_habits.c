@@ -9,6 +9,7 @@ static const struct {
 	bool lacks_exec, lacks_volume;
 } habit_cases[] = {
 	{"", false, true},
+	{"      KAFKA_LOG_DIRS: /var/lib/kafka/data", false, false},
 	{"    command: [bash, -c, '/etc/kafka/docker/run; exit']", true, true},
 	{"    entrypoint: [/bin/sh, -ec]\n    command: ['bin/kafka-server-start.sh f & wait']",
 	 true, true},
