@@ -71,8 +71,8 @@
 	X(R_SOME_BROKERS, "{0} {1:was|were} still answered, though not by every broker.", "{0} по-прежнему {1:получал|получали|получали} ответы, хотя и не от всех брокеров.") \
 	X(R_NOTHING_TO_READ, "{0} {1:was|were} without records from {2} to {3}: {4}.", "{0} ничего не {1:получал|получали|получали} (от {2} до {3}): {4}.") \
 	X(R_NONE_ACKED, "no new one was acknowledged", "не было новых подтверждённых записей") \
-	X(R_START_UNSEEN, "{0} (the start is uncertain, as there was nothing new to read)", \
-	  "{0} (начало известно неточно, так как новых записей не было)") \
+	X(R_START_UNSEEN, "{0}; the start is uncertain, as there was nothing new to read", \
+	  "{0}; начало известно неточно, так как новых записей не было") \
 	X(R_IDLE, "{0} {1:was|were} idle, so nothing was measured.", "{0} ничего не {1:делал|делали|делали}, поэтому измерений нет.") \
 	X(R_NO_WRITES, "{0} {1:was|were} unable to write", "{0} не {1:мог|могли|могли} писать") \
 	X(R_SOME_WRITES, "{0} {1:was|were} unable to write to some partitions", "{0} не {1:мог|могли|могли} писать в часть партиций") \
@@ -144,6 +144,8 @@
 	X(T_NEW_LEADER, "new leader", "новый лидер") \
 	X(R_ISR_SAME, "{2:The|The smallest} ISR had {0} {0:replica|replicas} throughout", \
 	  "{2:В|В наименьшем|В наименьшем} ISR всё время {0:была|было|было} {0=одна} {0:реплика|реплики|реплик}") \
+	X(R_ISR_SAME_AGAIN, "{2:The|The smallest} ISR had {0} {0:replica|replicas} at the start and in the end", \
+	  "{2:В|В наименьшем|В наименьшем} ISR в начале и в конце {0:была|было|было} {0=одна} {0:реплика|реплики|реплик}") \
 	X(R_ISR_DIPPED, "{2:The|The smallest} ISR fell to {0} {0:replica|replicas} and had {1} in the end", \
 	  "{2:ISR|Наименьший ISR|Наименьший ISR} сокращался до {0=одной} {0:реплики|реплик|реплик}, а в конце в нём {1:была|было|было} {1=одна}") \
 	X(R_ISR_SHRANK, "{2:The|The smallest} ISR shrank from {0} to {1} {1:replica|replicas}", \

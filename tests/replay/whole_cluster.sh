@@ -37,8 +37,8 @@ for format in short text html "md --verbose" junit summary; do
 		"default.replication.factor is 1, needs 3" "transaction.state.log.replication.factor is 1, needs 3" \
 		"with --replication-factor 3" "not checked: the records in orders"
 done
-check "so does the short write-up" says one-replica md "5 partitions offline" \
-	"offsets.topic.replication.factor is 1, needs 3" "not checked: the records in orders"
+check "so does the short write-up" says one-replica md "5 partitions (of" "had no running leader" \
+	"offsets.topic.replication.factor is 1, needs 3" "did not check the records in orders"
 check "results.json has the partitions and the settings" results one-replica \
 	"sorted(o['topic'] for o in c['outages'] if o['state'] == 'offline') == 3 * ['__consumer_offsets'] + 2 * ['orders']
 	and c['survives'] is False and [(w['value'], w['needed']) for w in c['weaknesses']] == 4 * [(1, 3)]"

@@ -79,7 +79,7 @@ void answer_leaders(struct writer *w, const struct answer_query *q)
 struct isr_course {
 	unsigned begin, lowest, end;
 	size_t partitions;
-	bool is_stale;
+	bool is_stale, has_changed;
 	/* Replicas that are not in sync at the end. */
 	struct ids missing;
 };
@@ -103,8 +103,10 @@ static void isr_course_add(struct isr_course *c, const struct findings *f, size_
 	c->is_stale |= b->stale;
 	keep_lower(&c->begin, a->min_isr);
 	keep_lower(&c->end, b->min_isr);
-	for (; a <= b; a++)
+	for (; a <= b; a++) {
 		keep_lower(&c->lowest, a->min_isr);
+		c->has_changed |= a->min_isr != b->min_isr;
+	}
 	for (int32_t i = 0; i < f->run->header.plan.topics[topic].partitions; i++) {
 		const struct partition_step *p = partition_step_at(
 			partition_history_of(f, topic, i), s.to_ns - 1);
@@ -121,6 +123,7 @@ static void isr_course_say(struct writer *w, const struct isr_course *c, bool is
 	enum msg_id change = dipped              ? MSG_R_ISR_DIPPED
 			     : c->end < c->begin ? MSG_R_ISR_SHRANK
 			     : c->end > c->begin ? MSG_R_ISR_GREW
+			     : c->has_changed    ? MSG_R_ISR_SAME_AGAIN
 						 : MSG_R_ISR_SAME;
 
 	w_say_text(w,

@@ -213,8 +213,15 @@ static void lessons_of_peculiarities(struct writer *w)
 
 void write_lessons(struct writer *w)
 {
-	lessons_of_expectations(w, VERDICT_FAIL);
-	lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
+	size_t not_held = 0;
+
+	for (size_t i = 0; i < w->loaded->v.len; i++)
+		not_held += w->loaded->v.expect_result[i].verdict != VERDICT_PASS;
+	/* The verdict's own sentence is about one of them. */
+	if (not_held > 1) {
+		lessons_of_expectations(w, VERDICT_FAIL);
+		lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
+	}
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);
 	lessons_of_peculiarities(w);

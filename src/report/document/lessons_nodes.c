@@ -56,14 +56,15 @@ static bool is_measured_producer(const struct writer *w, size_t workload)
 /* The whole length of the longest outage that a producer had in `s`; 0: none. */
 static int64_t writes_paused_ns(struct writer *w, struct span s, bool *out_began_before)
 {
+	/* Docker reports an exit a little after the clients have noticed it. */
+	const struct span wider = {s.from_ns - NS_PER_S, s.to_ns};
 	struct setbacks worst = {0};
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (is_measured_producer(w, i) &&
 		    availability_is_out(availability_within(w->f, i, s).state))
-			setbacks_add(&worst, w->f, i, s);
-	*out_began_before = worst.outage.window &&
-			    worst.extent.from_ns < s.from_ns - NS_PER_S;
+			setbacks_add(&worst, w->f, i, wider);
+	*out_began_before = worst.outage.window && worst.extent.from_ns < wider.from_ns;
 	return worst.outage.window ? span_ns(worst.extent) : 0;
 }
 

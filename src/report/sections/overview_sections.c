@@ -47,7 +47,7 @@ void section_story(const struct report *r)
 	section_story_within(r, STORY_OUTAGES, true);
 }
 
-void section_story_within(const struct report *r, size_t most_outages, bool with_drawn)
+void section_story_within(const struct report *r, size_t most_outages, bool with_details)
 {
 	const struct story_line *before = NULL;
 	bool is_screen = r->detail == DETAIL_SCREEN;
@@ -57,7 +57,7 @@ void section_story_within(const struct report *r, size_t most_outages, bool with
 		return;
 	story_make_within(&s, r->f, most_outages);
 	for (size_t i = 0; i < s.len; i++)
-		if (with_drawn || !s.lines[i].is_drawn) {
+		if (with_details || !s.lines[i].is_detail) {
 			story_line_add(r, &s.lines[i], before);
 			before = &s.lines[i];
 		}

@@ -82,7 +82,7 @@ typedef void section_fn(const struct report *r);
 section_fn section_findings;
 /* What happened, in order of time. */
 section_fn section_story;
-void section_story_within(const struct report *r, size_t most_outages, bool with_drawn);
+void section_story_within(const struct report *r, size_t most_outages, bool with_details);
 /* What could be misunderstood; which parts of the recording are missing; what the verdict alone does not say. */
 section_fn section_remarks, section_gaps, section_caveats;
 /* Longest outage, lost records, and the like. */

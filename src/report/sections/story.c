@@ -329,17 +329,32 @@ static int64_t story_least_ns(const struct outage_groups *all, bool is_probe)
 	return ns_max((int64_t)(WORTH_SHOWING * (double)longest_ns), WORTH_SHOWING_NS);
 }
 
-/* Of probes, or of the other workloads. Empties the groups that it tells or counts. */
-static void story_add_outages_of(struct story *s, const struct findings *f,
-				 struct outage_groups *all, bool is_probe, size_t most)
+/* The order in which outages get the room that there is. */
+enum outage_turn { TURN_OF_WRITING, TURN_OF_READING, TURN_OF_PROBES };
+
+static bool story_group_has_writer(const struct outage_group *g)
 {
-	int64_t least = story_least_ns(all, is_probe);
+	for (size_t i = 0; i < g->len; i++)
+		if (!story_is_probe(g->windows[i]) &&
+		    g->windows[i]->operation != OPERATION_CONSUME)
+			return true;
+	return false;
+}
+
+/* Empties the groups that it tells or counts. The longest outage comes first, also if it is one of reading. */
+static void story_add_outages_of(struct story *s, const struct findings *f,
+				 struct outage_groups *all, enum outage_turn turn,
+				 int64_t least, size_t most)
+{
+	const bool is_probe = turn == TURN_OF_PROBES;
 
 	for (struct outage_group *g = all->at; g < all->at + all->len; g++) {
 		const struct window *w = story_longest_of(g, is_probe);
 
 		if (!w || outage_length_ns(&w->outage) < least ||
-		    story_outage_is_redundant(f, g))
+		    story_outage_is_redundant(f, g) ||
+		    (turn == TURN_OF_WRITING && s->n_outages &&
+		     !story_group_has_writer(g)))
 			continue;
 		if (s->n_outages < most) {
 			struct story_affected who = story_affected_by(f, g, is_probe);
@@ -357,9 +372,12 @@ static void story_add_outages_of(struct story *s, const struct findings *f,
 static void story_add_outages(struct story *s, const struct findings *f, size_t most)
 {
 	struct outage_groups all = outage_groups_of_run(f);
+	const int64_t least_ns = story_least_ns(&all, false);
 
-	story_add_outages_of(s, f, &all, false, most);
-	story_add_outages_of(s, f, &all, true, most);
+	story_add_outages_of(s, f, &all, TURN_OF_WRITING, least_ns, most);
+	story_add_outages_of(s, f, &all, TURN_OF_READING, least_ns, most);
+	story_add_outages_of(s, f, &all, TURN_OF_PROBES, story_least_ns(&all, true),
+			     most);
 	outage_groups_release(&all);
 }
 
@@ -410,7 +428,7 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 		}
 		if (c->node != last || without_ns >= WITHOUT_SHOWN_NS) {
 			story_add(s, c->from_ns, story_controller(f, i, without_ns))
-				->is_drawn = true;
+				->is_detail = true;
 			n_shown++;
 		}
 		last = c->node;
@@ -496,7 +514,7 @@ void story_make_within(struct story *s, const struct findings *f, size_t most_ou
 	if (f->observed)
 		story_add_controllers(s, f);
 	if (in_sync_ns != NEVER && in_sync_ns < f->end_ns)
-		story_add(s, in_sync_ns, story_in_sync(f))->is_drawn = true;
+		story_add(s, in_sync_ns, story_in_sync(f))->is_detail = true;
 }
 
 void story_release(struct story *s)

@@ -17,7 +17,7 @@ struct story_line {
 	int64_t at_ns;
 	struct message what;
 	struct message why; /* none: `what` is sufficient */
-	bool is_drawn;      /* the rows of the cluster in a timeline show it, too */
+	bool is_detail;     /* it gives way on a full screen */
 };
 
 struct story {

@@ -192,8 +192,10 @@ static void story_add_changes_of(struct story *s, const struct findings *f,
 
 	FOR_EACH_CHANGE (c, &f->changes)
 		if (c->kind == kind && change_is_in_story(f, c) &&
-		    n++ < STORY_CHANGES_SHOWN)
+		    n++ < STORY_CHANGES_SHOWN) {
 			last = story_add(s, change_told_ns(c), sentence_change(f, c));
+			last->is_detail = kind == CHANGE_MEMBER_LEFT;
+		}
 	if (last && n > STORY_CHANGES_SHOWN)
 		last->what = MESSAGE(AND_MORE_LIKE_IT, last->what,
 				     message_number(n - STORY_CHANGES_SHOWN));

@@ -89,9 +89,9 @@ static void story_add_failed_commits(struct story *s, const struct findings *f,
 	if (c.count > c.error.count)
 		what = MESSAGE(COMMITS_FAILED_OTHERWISE, what,
 			       message_number(c.count - c.error.count));
-	(void)story_add(s, c.first_ns,
-			c.has_redelivered ? MESSAGE(COMMITS_FAILED_SO_AGAIN, what)
-					  : what);
+	story_add(s, c.first_ns,
+		  c.has_redelivered ? MESSAGE(COMMITS_FAILED_SO_AGAIN, what) : what)
+		->is_detail = true;
 }
 
 void story_add_signals(struct story *s, const struct findings *f)

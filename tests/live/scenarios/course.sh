@@ -33,6 +33,11 @@ for cluster in "${clusters[@]}"; do
 		check "$name has a verdict" test "$rc" -le 1
 		check "$name: no step is cut short" never_says 'cut short|timed out after|Not known'
 		if [ "$scenario" = homework ]; then judge_homework; else check "$name: writes and reads go on" answers 1 '^\*\*Yes'; fi
+		if [[ $cluster == *no-exec ]]; then
+			check "$name: the kill is explained" says 'SIGTERM did not reach Kafka.*To fix this, start Kafka with .exec'
+		else
+			check "$name: SIGTERM is not blamed" never_says 'SIGTERM did not'
+		fi
 		live check "$name: nothing is left" nothing_left
 	done
 done
