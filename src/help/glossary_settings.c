@@ -19,7 +19,7 @@ const struct glossary_row setting_concepts[] = {
 	{"unclean.leader.election.enable", NULL,
 	 "of a topic: may a replica that is not in the ISR become the leader? true ends an "
 	 "outage at the price of lost records"},
-	{"retention.ms", "retention.bytes",
+	{"retention.ms", "retention.bytes|log.retention.hours",
 	 "of a topic: the age, or the size of a partition, beyond which the oldest records are "
 	 "deleted, whether or not a consumer has read them"},
 	{"log.retention.check.interval.ms", "file.delete.delay.ms",

@@ -5,7 +5,7 @@
 /* clang-format off */
 #define ANSWER_PHRASES(X) \
 	X(QUESTION_SCOPE, "*Phases: {0}.*", "*Фазы: {0}.*") \
-	X(QUESTION_UNREACHED, "No answer: the run ended before {0}.", "Ответа нет: прогон закончился раньше, чем начались фазы: {0}.") \
+	X(QUESTION_UNREACHED, "No answer: the run ended before the phases of this question ({0}).", "Ответа нет: прогон закончился раньше, чем начались фазы: {0}.") \
 	X(NO_DATA, "No answer: the run has no such measurements.", "Ответа нет: в прогоне нет таких измерений.") \
 	X(NOT_OBSERVED, "No answer: the run has no monitoring data.", "Ответа нет: в прогоне нет данных наблюдения за кластером.") \
 	X(A_SERVED_ALL, "{0} ({1}): yes, without interruption: everything due succeeded in time ({2}).", "{0} ({1}): да, без перерыва: всё, что требовалось, обслужено вовремя ({2}).") \

@@ -278,8 +278,9 @@
 	  "фазы «{0}»") \
 	X(C_NOT_HELD, "**An expectation for {0} failed.** It was “{1}”, and the result was “{2}”.", \
 	  "**Ожидание для {0} не выполнено.** Ожидалось «{1}», а получено «{2}».") \
-	X(C_NOT_DECIDED, "**An expectation for {0} could not be decided.** It was “{1}”, and the result was “{2}”.", \
-	  "**Ожидание для {0} не удалось проверить.** Ожидалось «{1}», а получено «{2}».") \
+	X(C_MORE_NOT_HELD, "In all, {0} expectations failed.", "Всего не выполнено ожиданий: {0}.") \
+	X(C_NOT_DECIDED, "**The run could not decide {0=one} {0:expectation|expectations}**, {3:namely|such as} “{1}”: {2}.", \
+	  "**Не удалось проверить {0} {0:ожидание|ожидания|ожиданий}**, {3:а именно|например|например} «{1}»: {2}.") \
 	X(C_TOPIC_STALLED, "Writing to the topic {0} stalled for up to {1}{2}.", \
 	  "Перерыв записи в топик {0} доходил до {1}{2}.") \
 	X(C_GROUP_STALLED, "The consumer group {0} stalled for up to {1}{2}.", \

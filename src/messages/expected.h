@@ -19,6 +19,8 @@
 	/* rules by which a client is without service; predict/rules.c has all of them in detail */ \
 	X(RULE_NO_LEADER, "a partition without a running leader can be neither written nor read", \
 	  "в партицию без работающего лидера нельзя писать и из неё нельзя читать") \
+	X(RULE_REPLICA_RETRIES, "a replica waits replica.fetch.backoff.ms if its new leader is not ready", \
+	  "реплика ждёт replica.fetch.backoff.ms, если её новый лидер ещё не готов") \
 	X(RULE_READ_BELOW_MIN_ISR, "consumers get no new records while the ISR is smaller than min.insync.replicas", \
 	  "консьюмеры не получают новых записей, пока в ISR меньше реплик, чем min.insync.replicas") \
 	X(RULE_READ_AWAITS_REPLICA, "consumers get no new records until each replica in the ISR has them", \

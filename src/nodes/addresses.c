@@ -293,6 +293,23 @@ static bool check_replication(struct node_set *set, const struct kafka_node *n)
 	return false;
 }
 
+/* Clients may have a listener that works, and topics with one replica do, so this is no error. */
+static void warn_of_shared_replication(struct node_set *set, const struct kafka_node *n)
+{
+	const struct listener *l = listeners_find(&n->advertised,
+						  kafka_node_replication(n));
+	const struct kafka_node *other = l ? find_same_address(set, n, l) : NULL;
+
+	if (other && strcmp(listener_advertised_host(n, l), n->service->name) != 0)
+		diags_report(
+			set->diags, CODE_WARNING,
+			kafka_node_place(n, "advertised.listeners"),
+			"services '%s' and '%s' both advertise '%s:%d' to other brokers, so one of them cannot be replicated from: advertise '%s:%d' here",
+			n->service->name, other->service->name,
+			listener_advertised_host(n, l), l->port, n->service->name,
+			bound_port(n, l));
+}
+
 static const struct kafka_node *find_broker_without(const struct node_set *set,
 						    const char *listener)
 {
@@ -362,6 +379,7 @@ void node_set_find_broker(struct node_set *set, struct kafka_node *n, struct nod
 		report_no_listener(set, n);
 		return;
 	}
+	warn_of_shared_replication(set, n);
 	reach_port(set, n, l->name, bound_port(n, l), &out->broker);
 	if (!out->broker.host)
 		return;

@@ -61,6 +61,8 @@ struct failover_settings {
 struct node_traits {
 	int64_t grace_ns; /* of an orderly stop, then it is killed */
 	int rack;         /* nodes with the same number are in one rack; 0: none */
+	/* SIGTERM does not reach Kafka, which works on until it is killed. */
+	bool ignores_sigterm;
 	/* a controller of a dynamic quorum that is not known to be one of its first voters */
 	bool may_lack_vote;
 	/* Its defaults for topics: compaction, a limit of bytes, and the retention; 0: Kafka's. */

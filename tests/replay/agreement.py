@@ -153,6 +153,8 @@ def gave_way(line: str, screen: str, results: dict) -> bool:
     is_terse = results["verdict"] == "pass" and " controller |" in screen and " predicted " not in screen
     if is_terse and re.search(r"became the active controller|in sync again", line):
         return True  # the rows of the cluster show it
+    if is_terse and re.search(r"^group \S+ lost a member|^\d+ commits? of \S+ failed", line):
+        return True  # details of an outage
     if results["verdict"] != "pass" or not re.search(r"more outages? not shown", screen) or not (outage or "no answer from" in line):
         return False
     probes = {x["name"] for x in results["workloads"] if x["plane"] in ("metadata", "describe", "admin", "group", "new-client")}

@@ -55,6 +55,8 @@ check "shipped scenarios get no warning" validates "" homework rolling-upgrade c
 check "validate finds the wrong role" validates 'has no effect on b1' "$work/wrong-role/scenario.yaml" --compose "$work/wrong-role/compose.yaml"
 check "and the missing volume, also in JSON" validates 'on no volume' --json "$work/added-volume/scenario.yaml" --compose "$work/added-volume/compose.yaml"
 check "and dns" with_keys '`dns:` is set on kafka1' 'dns: 127.0.0.9'
+check "and an address that was copied from another broker" with_keys "both advertise 'kafka3:19092'.*advertise 'kafka1:19092'" \
+	'environment: {KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka3:19092,PLAINTEXT_HOST://127.0.0.1:29091"}'
 mounted="command: /start.sh, volumes: ['$work/start.sh:/start.sh']"
 printf 'FROM apache/kafka:4.3.1\nCOPY start.sh /opt/run.sh\nCMD ["bash", "/opt/run.sh"]\n' >"$work/Dockerfile"
 echo '"$KAFKA_HOME"/bin/kafka-server-start.sh server.properties' >"$work/start.sh"

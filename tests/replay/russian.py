@@ -33,7 +33,7 @@ LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
 # what the user has to type, and a sign in the legend of a timeline
 QUOTED = re.compile(r"`[^`]*`|(?<=  )x(?= [а-я])|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
 # in advice: send(record).get(), except kafka.errors.KafkaError; and the request that an error answered: x2 (Fetch)
-CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bif (?=\()|\bnew (?=[A-Z])|\bawait (?=[a-z])|@Bean|\w+ = (?=[A-Z])|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
+CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bif (?=\()|\bnew (?=[A-Z])|\bawait (?=[a-z])|\b[a-z] =>|@Bean|\w+ = (?=[A-Z])|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
 AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
          r"[Пп]роизводител(?!ьн)": "продюсер", r"\b[Зз]ерн[оа]": "начальное значение",
          r"\d вопрос(а|ов)?\b": "запрос", r"\b[Оо]кн[оа] недоступности": "простой",

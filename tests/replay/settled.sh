@@ -23,6 +23,8 @@ check "the screen has both outages of the writer" \
 	test "$("$KCHAOS" report "$work/live-course-no-exec-homework" --format short | grep -c 's  event-writer unavailable')" = 2
 
 write_up live-course-no-exec-minority
+check "the prediction knows that a stop is a crash" \
+	grep -qE '^predicted .* checkout [5-9]-1[0-9] s,' <("$KCHAOS" report "$work/live-course-no-exec-minority" --format short)
 check "a pause has one length" test "$(part Conclusions | grep -c '10\.91 s')" = 2
 
 write_up homework-scripts

@@ -53,7 +53,7 @@ sample_of_kept
 plain=$kept/runs/acks1-loss
 unpack acks1-loss "$work/hostile"
 looks spoil "$work/hostile"
-runs=("$work/hostile" "${sample[@]}")
+runs=("$work/hostile" "$plain" "${sample[@]}")
 for run in ${RUNS:-}; do
 	[ ! -e "$run/run.json" ] || runs+=("$run")
 done

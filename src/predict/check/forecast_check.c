@@ -1,6 +1,7 @@
 #include "predict/check/forecast_check.h"
 
 #include "analyse/application/subject.h"
+#include "analyse/cluster/peculiarities.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "model/plan/action.h"
@@ -159,6 +160,19 @@ static double machine_slowness(const struct run *run)
 
 /* ---- its settings ---- */
 
+/* A run has no start scripts, but its logs show what they did. */
+static void note_ignored_sigterm(const struct findings *f, struct node_traits *traits)
+{
+	const struct topology *t = &f->run->header.topology;
+	struct peculiarities all = peculiarities_find(f);
+
+	for (size_t k = 0; k < all.len; k++)
+		for (size_t i = 0; all.at[k].kind == PECULIAR_SIGTERM && i < t->len; i++)
+			traits[i].ignores_sigterm |= ids_has(&all.at[k].nodes,
+							     t->nodes[i].id);
+	peculiarities_release(&all);
+}
+
 static void read_run_settings(struct forecast_check *o)
 {
 	const struct run *run = o->findings->run;
@@ -166,6 +180,7 @@ static void read_run_settings(struct forecast_check *o)
 
 	o->settings.failover = failover_settings_from(&run->settings);
 	o->settings.traits = compose_node_traits(c, &run->header.topology);
+	note_ignored_sigterm(o->findings, o->settings.traits);
 	o->has_settings = failover_timeouts_are_known(&o->settings.failover);
 	o->settings.failover.slowness = machine_slowness(run);
 	failover_settings_set_client(
@@ -241,6 +256,7 @@ static struct message expected_rule(const char *name)
 		{RULE_READ_AWAITS_REPLICA, MSG_RULE_READ_AWAITS_REPLICA},
 		{RULE_SILENT_REPLICA, MSG_RULE_SILENT_REPLICA},
 		{RULE_SHARED_CONNECTION, MSG_RULE_SHARED_CONNECTION},
+		{RULE_REPLICA_RETRIES, MSG_RULE_REPLICA_RETRIES},
 		{RULE_NO_CONTROLLER, MSG_RULE_NO_CONTROLLER},
 		{RULE_OLD_CONTROLLER, MSG_RULE_OLD_CONTROLLER},
 		{RULE_BROKER_DOWN, MSG_RULE_BROKER_DOWN},

@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "compose/service.h"
+#include "nodes/container_habits.h"
 #include "nodes/listeners.h"
 #include "nodes/settings.h"
 
@@ -175,6 +176,11 @@ void compose_settings_read(struct compose_settings *out, const struct compose *c
 	effective_settings_add_compose(&all, c, t);
 	*out = (struct compose_settings){failover_settings_from(&all),
 					 compose_node_traits(c, t)};
+	for (size_t i = 0; c && i < t->len; i++) {
+		const struct service *s = compose_service(c, t->nodes[i].name);
+
+		out->traits[i].ignores_sigterm = s && service_starts_without_exec(s);
+	}
 	out->failover.from = NULL;
 	out->failover.invalid_key = compose_invalid_key(c, t);
 	effective_settings_release(&all);

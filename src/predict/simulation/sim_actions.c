@@ -42,7 +42,10 @@ static void sim_terminate(struct simulation *s, int node, int64_t killed_ns,
 		n->killed_ns = killed_ns;
 	if (n->process != PROCESS_RUNNING || n->ends_ns != NEVER)
 		return;
-	if (n->is_broker) {
+	if (n->traits.ignores_sigterm) {
+		n->moves_ns = NEVER;
+		n->ends_ns = killed_ns;
+	} else if (n->is_broker) {
 		n->moves_ns = s->now_ns + sim_delay(s, RULE_BROKER_STOPS);
 		n->ends_ns = s->now_ns + sim_delay(s, RULE_STOP_TAKES);
 		n->closes_before_ns = sim_between(s, 0, 1200 * NS_PER_MS);
@@ -91,7 +94,7 @@ static void sim_stop(struct simulation *s, const struct action_plan *a, int node
 		return;
 	n->ends_ns = n->killed_ns = sim_between(s, s->recorded.first_effect_ns,
 						s->recorded.last_effect_ns);
-	if (n->moves_ns > n->ends_ns)
+	if (n->moves_ns != NEVER && n->moves_ns > n->ends_ns)
 		n->moves_ns = n->ends_ns;
 }
 

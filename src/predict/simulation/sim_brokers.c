@@ -161,7 +161,8 @@ static void sim_broker_step(struct simulation *s, int node)
 	}
 	reaches = is_up && sim_linked(s, node, s->controller) &&
 		  s->now_ns >= n->heartbeats_back_ns;
-	if (n->is_registered && reaches && n->ends_ns == NEVER) {
+	if (n->is_registered && reaches &&
+	    (n->ends_ns == NEVER || n->traits.ignores_sigterm)) {
 		if (n->is_fenced)
 			sim_unfence(s, node, 0);
 		else if (sim_ticked(s, n->heartbeat_offset_ns, s->settings->heartbeat_ns))
@@ -183,6 +184,6 @@ void sim_brokers_step(struct simulation *s)
 		if (n->is_broker)
 			sim_broker_step(s, i);
 		else if (n->ends_ns != NEVER && s->now_ns >= n->ends_ns)
-			sim_end_orderly(s, i);
+			sim_end(s, i, !n->traits.ignores_sigterm);
 	}
 }

@@ -125,7 +125,7 @@ static void lessons_of_run(struct writer *w)
 	free(list);
 }
 
-static void lessons_of_expectations(struct writer *w, enum verdict verdict)
+static void lessons_of_failed(struct writer *w)
 {
 	const struct verdicts *v = &w->loaded->v;
 	size_t n = 0;
@@ -133,10 +133,8 @@ static void lessons_of_expectations(struct writer *w, enum verdict verdict)
 	for (size_t i = 0; i < v->len; i++) {
 		const struct expect_result *j = &v->expect_result[i];
 
-		if (j->verdict == verdict && n++ < EXPECTATIONS_TOLD)
-			w_item(w,
-			       verdict == VERDICT_FAIL ? MSG_C_NOT_HELD
-						       : MSG_C_NOT_DECIDED,
+		if (j->verdict == VERDICT_FAIL && n++ < EXPECTATIONS_TOLD)
+			w_item(w, MSG_C_NOT_HELD,
 			       VALUES(j->expect->phase < 0
 					      ? w_text(w, MSG_C_OF_RUN, NULL)
 					      : w_text(w, MSG_C_OF_PHASE,
@@ -145,7 +143,28 @@ static void lessons_of_expectations(struct writer *w, enum verdict verdict)
 				      w_take(w, sentence_observed(j))));
 	}
 	if (n > EXPECTATIONS_TOLD)
-		w_item(w, MSG_LEFT_OUT, VALUES(w_number(w, n - EXPECTATIONS_TOLD)));
+		w_item(w, MSG_C_MORE_NOT_HELD, VALUES(w_number(w, n)));
+}
+
+/* One sentence for each kind of reason. */
+static void lessons_of_undecided(struct writer *w)
+{
+	const struct verdicts *v = &w->loaded->v;
+
+	for (size_t i = 0; i < v->len; i++) {
+		const struct expect_result *j = &v->expect_result[i];
+		size_t n = 0;
+
+		if (j->verdict != VERDICT_INCONCLUSIVE || !j->why.en ||
+		    !w_first_time(w, w_keepf(w, "undecided %d", (int)j->code)))
+			continue;
+		for (size_t k = i; k < v->len; k++)
+			n += v->expect_result[k].verdict == j->verdict &&
+			     v->expect_result[k].code == j->code;
+		w_item(w, MSG_C_NOT_DECIDED,
+		       VALUES(w_number(w, n), w_message(w, &j->expected),
+			      w_message(w, &j->why), w_form(n)));
+	}
 }
 
 /* Those sections that neither the set-up, the answers nor other conclusions have. */
@@ -219,8 +238,8 @@ void write_lessons(struct writer *w)
 		not_held += w->loaded->v.expect_result[i].verdict != VERDICT_PASS;
 	/* The verdict's own sentence is about one of them. */
 	if (not_held > 1) {
-		lessons_of_expectations(w, VERDICT_FAIL);
-		lessons_of_expectations(w, VERDICT_INCONCLUSIVE);
+		lessons_of_failed(w);
+		lessons_of_undecided(w);
 	}
 	lessons_of_nodes_down(w);
 	lessons_of_run(w);

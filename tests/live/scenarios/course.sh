@@ -30,6 +30,11 @@ for cluster in "${clusters[@]}"; do
 		[[ $cluster != dedicated* ]] || options=(--compose dedicated-1c3b.yaml)
 		[ "$scenario" != homework ] || options+=(--records 10000)
 		run "$name" "$scenario" "${options[@]}" --compose "$cluster.yaml"
+		if [ "$name" = dedicated-no-exec-minority ]; then
+			check "$name: one voter has no minority" says '^\*\*Verdict: FAIL.*the quorum has 1 voter'
+			check "$name: nothing is said of writing" answers 1 '^No answer'
+			continue
+		fi
 		check "$name has a verdict" test "$rc" -le 1
 		check "$name: no step is cut short" never_says 'cut short|timed out after|Not known'
 		if [ "$scenario" = homework ]; then judge_homework; else check "$name: writes and reads go on" answers 1 '^\*\*Yes'; fi

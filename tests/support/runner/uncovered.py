@@ -12,7 +12,7 @@ WITHOUT_CLUSTER = (
                                       "messages", "model", "nodes", "predict", "report", "scenario", "yaml")),
     *(f"src/cli/commands/cmd_{name}.c" for name in ("analyse", "compare", "completion", "explain", "init", "manual", "plan",
                                                     "report", "schema", "validate")),
-    "src/cli/commands/help.c", "src/cli/commands/init_fit.c", "src/cli/open/latest_runs.c",
+    "src/cli/commands/help.c", "src/cli/commands/init_fit.c", "src/cli/open/latest_runs.c", "src/cli/open/peculiar_files.c",
 )
 
 

@@ -254,7 +254,7 @@ static const struct {
 	{1, 12, text_of, "topic00/11 ", "partitions 0"},
 	{1, 13, text_of, "partitions 0 to 12\n", "topic00/12 "},
 	{12, 1, text_of, "produce writer11", "with the same line"},
-	{13, 1, text_of, "produce writer00     +12", "produce writer12  "},
+	{13, 1, text_of, "produce writer00      +12", "produce writer12  "},
 	{1, 12, page_of, "<div class=\"lane served\">", "<details class=\"group"},
 	{1, 13, page_of, "13 / 13: ", "type=\"search\""},
 	{1, 13, page_of, "<span>topic00/12</span>", "<span>topic00/13</span>"},

@@ -150,7 +150,8 @@ START_TEST(a_phase_that_was_not_reached_is_no_answer)
 {
 	k.phases[1].begun = false;
 	ask("outage", "checkout", true, LANG_EN);
-	check_says("No answer: the run ended before outage.");
+	check_says(
+		"No answer: the run ended before the phases of this question (outage).");
 }
 END_TEST
 
