@@ -24,10 +24,10 @@
 	  "верните {0} или перенесите его реплики через kafka-reassign-partitions.sh: сама Kafka реплику не заменяет") \
 	X(REMEDY_REPLICA_BEHIND, "{0} runs, but has not caught up with the leader: check its network, disk and replication throttles, or allow more time; a replica leaves the ISR after replica.lag.time.max.ms", \
 	  "{0} работает, но не догнал лидера: проверьте сеть, диск и ограничения скорости репликации или дайте больше времени; реплика покидает ISR через replica.lag.time.max.ms") \
-	X(REMEDY_ELECTIONS, "raise controller.quorum.fetch.timeout.ms above the time that a controller is stalled or cut off; the price is a slower failover", \
-	  "сделайте controller.quorum.fetch.timeout.ms больше времени, на которое контроллер зависает или теряет связь; цена: более долгое переключение") \
-	X(REMEDY_NO_OFFSET, "with auto.offset.reset=earliest, {0} goes on when its offset is no longer in the log; the price is that it skips the removed records without an error", \
-	  "с auto.offset.reset=earliest {0} продолжает чтение, когда его смещения уже нет в логе; цена: удалённые записи пропускаются без ошибки") \
+	X(REMEDY_ELECTIONS, "raise controller.quorum.fetch.timeout.ms above the time that a controller is stalled or cut off. Cost: a slower failover", \
+	  "сделайте controller.quorum.fetch.timeout.ms больше времени, на которое контроллер зависает или теряет связь. Цена: более долгое переключение") \
+	X(REMEDY_NO_OFFSET, "with auto.offset.reset=earliest, {0} goes on when its offset is no longer in the log. Cost: it skips the removed records without an error", \
+	  "с auto.offset.reset=earliest {0} продолжает чтение, когда его смещения уже нет в логе. Цена: удалённые записи пропускаются без ошибки") \
 	X(HAD_NO_OFFSET, "{0} had no valid offset from {1} on, and auto.offset.reset does not allow another", \
 	  "с {1} у {0} нет допустимого смещения, а auto.offset.reset не разрешает выбрать другое") \
 	X(BEGAN_AT_END, "the group had no offset in {0}, and with auto.offset.reset=latest it began after the last record at {1}", \
@@ -36,7 +36,7 @@
 	  "это первая группа, и контроллер ещё не создал __consumer_offsets") \
 	X(OFFSETS_LACK_BROKERS, "__consumer_offsets cannot be created on fewer than {0} brokers (offsets.topic.replication.factor)", \
 	  "__consumer_offsets нельзя создать, пока брокеров меньше {0} (offsets.topic.replication.factor)") \
-	X(REMEDY_FIRST_GROUP, "{0} is the first group, and __consumer_offsets is to be created with {1} replicas: run that many brokers, or lower offsets.topic.replication.factor; the price is fewer copies of the offsets", \
+	X(REMEDY_FIRST_GROUP, "{0} is the first group, and __consumer_offsets is to be created with {1} replicas: run that many brokers, or lower offsets.topic.replication.factor. Cost: fewer copies of the offsets", \
 	  "{0} — первая группа, и для создания __consumer_offsets нужно брокеров: {1}; запустите столько или уменьшите offsets.topic.replication.factor; цена — меньше копий смещений") \
 	X(COMMITS_FAILED, "{1} {1:commit|commits} of {0} failed with {2} ({3})", \
 	  "{0}: {1} {1:фиксация не удалась|фиксации не удались|фиксаций не удалось}, ошибка {2} ({3})") \
@@ -62,9 +62,9 @@
 	  "{0} работает медленнее, чем приходят записи, и на каждую партицию уже есть участник: добавьте партиций и участников или сократите работу на запись") \
 	X(REMEDY_ERROR_SETTINGS, "{0} got {1} ({2}), which depends on {3}", \
 	  "{0} получил {1} ({2}); это зависит от {3}") \
-	X(REMEDY_LONGER_TRANSACTIONS, "raise transaction.timeout.ms of {0} above its longest transaction; the price is that readers wait longer for one that hangs", \
+	X(REMEDY_LONGER_TRANSACTIONS, "raise transaction.timeout.ms of {0} above its longest transaction. Cost: readers wait longer for one that hangs", \
 	  "поднимите transaction.timeout.ms у {0} выше самой долгой транзакции; цена — столько читатели будут ждать зависшую") \
-	X(REMEDY_COORDINATOR_BACKOFF, "set reconnect.backoff.max.ms of {0} to 1000: it looks for the new coordinator only after its next attempt to connect to the old one; the price is more attempts", \
+	X(REMEDY_COORDINATOR_BACKOFF, "set reconnect.backoff.max.ms of {0} to 1000: it looks for the new coordinator only after its next attempt to connect to the old one. Cost: more attempts", \
 	  "задайте reconnect.backoff.max.ms=1000 у {0}: он ищет нового координатора только после очередной попытки соединиться с прежним; цена — больше попыток") \
 	X(REMEDY_OWN_ID, "give each instance of {0} a transactional.id of its own: a newer producer fences the older one with the same id", \
 	  "дайте каждому экземпляру {0} свой transactional.id: новый продюсер вытесняет прежнего с тем же идентификатором") \
@@ -108,9 +108,9 @@
 	  "участник {0} перестал работать в {1}, и всё после его последней фиксации прочитано снова: закрывайте его штатно, уменьшите auto.commit.interval.ms или сделайте обработку повторяемой") \
 	X(REMEDY_NEVER_COMMITS, "set enable.auto.commit=true for {0}, or commit in the program: without either, not even a graceful shutdown commits", \
 	  "задайте для {0} enable.auto.commit=true или фиксируйте смещения в программе: иначе их не фиксирует даже штатная остановка") \
-	X(REMEDY_STATIC_MEMBERS, "a group rebalances whenever a member leaves or joins: give those of {0} a group.instance.id, and restart them within session.timeout.ms; the price is that their partitions wait meanwhile", \
+	X(REMEDY_STATIC_MEMBERS, "a group rebalances whenever a member leaves or joins: give those of {0} a group.instance.id, and restart them within session.timeout.ms. Cost: their partitions wait meanwhile", \
 	  "группа перераспределяет партиции при каждом входе и выходе: задайте участникам {0} group.instance.id и перезапускайте их быстрее session.timeout.ms; цена — их партиции в это время ждут") \
-	X(REMEDY_LONGER_SESSION, "raise session.timeout.ms of {0} above the time that a member is away or cut off; the price is that a dead one is noticed later", \
+	X(REMEDY_LONGER_SESSION, "raise session.timeout.ms of {0} above the time that a member is away or cut off. Cost: a dead one is noticed later", \
 	  "поднимите session.timeout.ms у {0} выше времени, на которое участник пропадает; цена — отказ заметят позже") \
 	X(REMEDY_AFTER_REBALANCE, "after a rebalance, {0} went on at its last commit: lower auto.commit.interval.ms, or make the processing repeatable", \
 	  "после перераспределения {0} продолжил с последней фиксации: уменьшите auto.commit.interval.ms или сделайте обработку повторяемой") \
@@ -132,7 +132,7 @@
 	  "не читаются только переходящие партиции, пока новый участник не обратится к координатору в очередной раз: уменьшите {0}") \
 	X(REMEDY_IDLE_MEMBER, "a rebalance waits up to max.poll.interval.ms for a member of {0} that does not poll: keep every member polling, or close it", \
 	  "перераспределение ждёт до max.poll.interval.ms участника {0}, который не запрашивает записи: пусть каждый участник запрашивает их постоянно, либо закройте его") \
-	X(REMEDY_FAIL_SOONER, "{0} reports no error until {1} has run out: for an error instead of a late success, set it below {2}; the price is that those records fail", \
+	X(REMEDY_FAIL_SOONER, "{0} reports no error until {1} has run out: for an error instead of a late success, set it below {2}. Cost: those records fail", \
 	  "{0} не сообщает об ошибке, пока не истечёт {1}: чтобы получать ошибку вместо запоздалого успеха, задайте его меньше {2}; цена — эти записи не будут записаны") \
 	X(USUAL_REBALANCE, "a rebalance waits for its slowest member; with partition.assignment.strategy=cooperative-sticky or group.protocol=consumer, members keep reading during a rebalance", \
 	  "перераспределение ждёт самого медленного участника; с partition.assignment.strategy=cooperative-sticky или group.protocol=consumer участники продолжают читать во время перераспределения") \
@@ -142,13 +142,13 @@
 	  "при acks=all каждая запись ждёт самую медленную реплику в ISR; та покидает его только через replica.lag.time.max.ms") \
 	X(REMEDY_PREFERRED, "a broker that is in sync again gets its leaders back only every leader.imbalance.check.interval.seconds (300), with auto.leader.rebalance.enable; elect them sooner with kafka-leader-election.sh", \
 	  "брокер, который снова синхронен, получает лидерство обратно лишь раз в leader.imbalance.check.interval.seconds (300), при auto.leader.rebalance.enable; ускорить это можно через kafka-leader-election.sh") \
-	X(REMEDY_ISR_CHURN, "a replica leaves the ISR when it lags for replica.lag.time.max.ms, or its broker stops or is silent for broker.session.timeout.ms: raise these above the length of a hiccup; the price is that writes wait longer for that replica", \
+	X(REMEDY_ISR_CHURN, "a replica leaves the ISR when it lags for replica.lag.time.max.ms, or its broker stops or is silent for broker.session.timeout.ms: raise these above the length of a hiccup. Cost: writes wait longer for that replica", \
 	  "реплика покидает ISR, если отстаёт дольше replica.lag.time.max.ms или её брокер остановлен либо молчит дольше broker.session.timeout.ms: поднимите их выше длины заминки; цена — столько её будут ждать записи") \
 	X(REMEDY_TIMEOUT_TOO_LITTLE, "no usual value of {0} meets the limit of {1}: about {2} would remain; avoid that fault, or raise the limit", \
 	  "ни одно обычное значение {0} не укладывается в предел {1}: останется около {2}; избегайте этого отказа или поднимите предел") \
 	X(REMEDY_NEVER_BACK, "{0} stalled at {1} and did not come back: see whether its program still ran, and its last lines in logs/", \
 	  "{0}: простой начался в {1} и не закончился; проверьте, работала ли программа, и её последние строки в logs/") \
-	X(REMEDY_LINGER, "raise linger.ms of {0} to 100: its small batches queue up, because the slowed broker answers one request after the other; the price is that delay for each record", \
+	X(REMEDY_LINGER, "raise linger.ms of {0} to 100: its small batches queue up, because the slowed broker answers one request after the other. Cost: delay for each record", \
 	  "поднимите linger.ms у {0} до 100: мелкие пакеты скапливаются, потому что замедленный брокер отвечает на запросы по одному; цена — такая задержка каждой записи") \
 	X(WAS_THROTTLED, "{0} throttled {1} from {2} {3} ({4}, or request_percentage)", \
 	  "{0} ограничивал {1} с {2} {3} ({4} или request_percentage)") \
@@ -178,17 +178,17 @@
 	  "{0}: ожидание кластера. {1}. Этой партиции нужны работающие реплики и большинство голосующих") \
 	X(REMEDY_THROTTLED, "raise the quota {1} of {0}, or lower its load; a quota counts for each broker, so it must suffice for one that has taken over partitions", \
 	  "увеличьте квоту {1} для {0} или снизьте нагрузку; квота действует на каждом брокере отдельно, и её должно хватать, когда брокер принял чужие партиции") \
-	X(REMEDY_QUEUE_FULL, "give the queue of {0} room for {1} more records (queue.buffering.max.messages and queue.buffering.max.kbytes): then one broker holds up only its own partitions; the price is memory", \
+	X(REMEDY_QUEUE_FULL, "give the queue of {0} room for {1} more records (queue.buffering.max.messages and queue.buffering.max.kbytes): then one broker holds up only its own partitions. Cost: memory", \
 	  "добавьте в очередь {0} место ещё для {1} записей (queue.buffering.max.messages и queue.buffering.max.kbytes): тогда один брокер задержит только свои партиции; недостаток: расход памяти") \
-	X(REMEDY_FOLLOWER_READ, "remove client.rack from {0}, so that it reads from leaders; the price is traffic between racks", \
+	X(REMEDY_FOLLOWER_READ, "remove client.rack from {0}, so that it reads from leaders. Cost: traffic between racks", \
 	  "уберите client.rack у {0}, чтобы он читал с лидеров; недостаток: трафик между стойками") \
-	X(REMEDY_POLL_OVERDUE, "raise max.poll.interval.ms of {0} above its longest time between two polls; the price is that a hung member keeps its partitions longer", \
+	X(REMEDY_POLL_OVERDUE, "raise max.poll.interval.ms of {0} above its longest time between two polls. Cost: a hung member keeps its partitions longer", \
 	  "задайте для {0} max.poll.interval.ms больше самой долгой паузы между запросами записей; недостаток: столько же зависший участник удерживает партиции") \
 	X(REMEDY_SLOW_CONSUMER, "{0} works more slowly than records arrive: give it more members, up to one for each partition, or less work for each record", \
 	  "{0} не успевает за потоком записей: добавьте участников (не больше, чем партиций) или сократите обработку записи") \
 	X(REMEDY_BOOTSTRAP, "give {0} more brokers as bootstrap servers than can be down at once", \
 	  "укажите для {0} больше bootstrap-серверов, чем может отказать одновременно") \
-	X(REMEDY_BACKOFF, "{0} waited for replica.fetch.backoff.ms: lower it on the brokers; the price is more requests while a leader is missing", \
+	X(REMEDY_BACKOFF, "{0} waited for replica.fetch.backoff.ms: lower it on the brokers. Cost: more requests while a leader is missing", \
 	  "{0} ждал replica.fetch.backoff.ms: уменьшите его на брокерах; недостаток: больше запросов, пока нет лидера") \
 	X(REMEDY_UNREACHABLE, "stop the broker that {0} cannot reach, or move its leaders: Kafka replaces no broker that still reaches the controller", \
 	  "остановите брокер, недоступный для {0}, или перенесите с него лидеров: Kafka не заменяет брокер, у которого есть связь с контроллером") \

@@ -6,8 +6,8 @@
 /* Of a terminal of 24, with a prompt below them. */
 enum { SCREEN_LINES = 23 };
 /* All of the screen of a scenario that has passed, at the usual width; what it may take to tell the outages of writing
- * and reading; and the outages that it keeps in any case. */
-enum { PASS_LINES = 38, PASS_LINES_MOST = 46, LEAST_OUTAGES = 2 };
+ * and reading; and the outages that it keeps in any case: at all, and of writing and reading. */
+enum { PASS_LINES = 38, PASS_LINES_MOST = 46, LEAST_OUTAGES = 2, LEAST_OF_CLIENTS = 3 };
 /* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add. */
 enum { CHECK_LINES = 33, CHECK_CLIENTS = 3, CLIENT_LINES = 4 };
 
@@ -152,7 +152,7 @@ static void screen_fit_pass(const struct text *t, struct screen *s)
 	       !screen_of_pass_fits(t, *s, PASS_LINES))
 		s->n_outages--;
 	s->is_terse = !screen_of_pass_fits(t, *s, PASS_LINES);
-	while (s->is_terse && s->n_outages > LEAST_OUTAGES &&
+	while (s->is_terse && s->n_outages > LEAST_OF_CLIENTS &&
 	       !screen_of_pass_fits(t, *s, PASS_LINES_MOST))
 		s->n_outages--;
 	story_release(&all);
