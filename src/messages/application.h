@@ -108,6 +108,7 @@
 	X(FOUND_LOST, "{0} lost by {1}: {2}", \
 	  "{0} {0:запись потеряна|записи потеряны|записей потеряно} в {1}: {2}") \
 	X(FOUND_DUPLICATED, "{0} duplicated by {1}: {2}", "{0} {0:дубликат|дубликата|дубликатов} в {1}: {2}") \
+	X(FOUND_OWN, "{0} by the scenario's own producers", "{0} у продюсеров самого сценария") \
 	X(FOUND_REST, "{0}: not traced to a client", "{0}; из-за какого клиента, не установлено") \
 	X(FOUND_WARNING, "warning: {0}", "предупреждение: {0}") \
 	X(FOUND_DESPITE_ACKS, "despite acks=all", "несмотря на acks=all") \

@@ -62,7 +62,7 @@
 	X(ALL_ANSWERED_LATE, "the cause was not found; all {0} received a response", "причина не найдена; ответы пришли на все запросы ({0})") \
 	X(NO_CAUSE_BETWEEN, "no cause was found for the time from {0} to {1}", \
 	  "для промежутка с {0} до {1} причина не найдена") \
-	X(ACTIVE_FAULTS, "active: {0}", "действовали: {0}") \
+	X(ACTIVE_FAULTS, "in effect then: {0}", "действовали: {0}") \
 	X(FAULT_AT, "{0} at {1}", "{0} на отметке {1}") \
 	X(NODE_SILENT_AT, "{0} did not respond to the observer at {1}", "{0} не отвечал на запросы kchaos на отметке {1}") \
 	X(RESPONSE_TOOK, "{0} took {1} to respond to the write of {2}", \

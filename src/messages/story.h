@@ -116,6 +116,8 @@
 	  "{1}: {0:потеряна|потеряны|потеряно} {0} {0:подтверждённая запись|подтверждённые записи|подтверждённых записей}; ни одно ожидание этого не проверяет") \
 	X(REMARK_REDELIVERED, "{0} received {1} {1:record|records} again", \
 	  "{0}: {1} {1:запись получена|записи получены|записей получено} повторно") \
+	X(REMARK_DUPLICATES, "{0} stored {1} {1:duplicate|duplicates}: it has no idempotence, so a retry can store a record again", \
+	  "{0}: дубликатов: {1}; без идемпотентности повторная попытка может сохранить запись ещё раз") \
 	X(REMARK_REBALANCED, "{0}; its group had {1} {1:rebalance|rebalances}", \
 	  "{0}; в группе {1:была|было|было} {1} {1:ребалансировка|ребалансировки|ребалансировок}") \
 	X(REMARK_OUT_AT_END, "{0} was still unavailable when the run ended", "{0}: простой не закончился до конца прогона") \

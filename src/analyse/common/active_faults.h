@@ -8,7 +8,7 @@
 
 #include "analyse/common/observations.h"
 
-/* "active: delay kafka2 at +8.00 s", the latest ones first. None if the list is empty. */
+/* "in effect then: delay kafka2 at +8.00 s", the latest ones first. None if the list is empty. */
 struct message active_faults_text(const struct findings *f,
 				  const struct observation_list *faults);
 

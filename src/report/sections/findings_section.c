@@ -114,10 +114,13 @@ static void story_add_problem(struct sentences *all, const struct application_cl
 /* ---- expectations ---- */
 
 /* What the problems of clients leave of its count, so that the findings add up to it; or none. */
-static struct message failure_rest(const struct ranked_findings *ranked,
+static struct message failure_rest(const struct findings *f,
+				   const struct ranked_findings *ranked,
 				   const struct ranked_finding *x)
 {
 	uint64_t traced = 0, total = (uint64_t)x->result->value;
+	const bool is_loss = strcmp(x->result->expect->kind, "lost") == 0;
+	const struct tally own = subject_of_producers(f, NULL).tally;
 	struct message n;
 
 	for (size_t i = 0; i < ranked->len; i++)
@@ -125,9 +128,10 @@ static struct message failure_rest(const struct ranked_findings *ranked,
 	if (!traced || traced >= total)
 		return MESSAGE_NONE;
 	n = message_number(total - traced);
-	return MESSAGE(FOUND_REST, strcmp(x->result->expect->kind, "lost") == 0
-					   ? MESSAGE(APP_LOST, n)
-					   : MESSAGE(APP_DOUBLED, n));
+	n = is_loss ? MESSAGE(APP_LOST, n) : MESSAGE(APP_DOUBLED, n);
+	return total - traced == (is_loss ? own.lost : own.duplicated)
+		       ? MESSAGE(FOUND_OWN, n)
+		       : MESSAGE(FOUND_REST, n);
 }
 
 /* A fix that stands above is not repeated. Returns how many the failure has. */
@@ -217,7 +221,7 @@ struct sentences story_findings(const struct findings *f, const struct verdicts 
 			continue;
 		}
 		if (application_explains(f, x->result->expect))
-			m = failure_rest(&ranked, x);
+			m = failure_rest(f, &ranked, x);
 		else if (x->rank)
 			m = failure_sentence(f, x->result);
 		sentences_add(&all, SENTENCE_BAD, m);

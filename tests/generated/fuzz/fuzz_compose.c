@@ -5,6 +5,7 @@
 #include "base/secret.h"
 #include "compose/redact.h"
 #include "compose/write.h"
+#include "nodes/container_habits.h"
 #include "nodes/load.h"
 #include "nodes/store_addresses.h"
 #include "yaml/tree.h"
@@ -16,6 +17,12 @@ static void look_at(const struct compose *c)
 
 	MUST(compose_project(c)[0] && t->len > 0);
 	for (size_t i = 0; i < t->len; i++) {
+		const struct service *s = compose_service(c, t->nodes[i].name);
+
+		if (s) {
+			(void)service_starts_without_exec(s);
+			(void)service_lacks_data_volume(s);
+		}
 		MUST(t->nodes[i].name && t->nodes[i].roles);
 		MUST(topology_by_id(t, t->nodes[i].id) == &t->nodes[i]);
 	}

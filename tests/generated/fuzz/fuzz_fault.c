@@ -130,8 +130,8 @@ static void selectors(const char *text, UNUSED size_t n)
 static void conditions(const char *text, UNUSED size_t n)
 {
 	struct world *w = world();
-	struct condition_world now = {&w->topology, &w->plan, &w->view,
-				      NS_PER_S,     false,    NULL};
+	struct condition_world now = {&w->topology, &w->plan, &w->view, NS_PER_S,
+				      false,        NULL,     NULL};
 	size_t len = strcspn(text, " ");
 	char *kind = xstrndup(text, len);
 	const char *want = text + len + (text[len] == ' ');

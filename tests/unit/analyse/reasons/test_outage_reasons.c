@@ -233,7 +233,7 @@ START_TEST(with_an_unknown_minimum_the_client_is_not_blamed)
 	assert_reason(why, REASON_UNKNOWN);
 	assert_evidence(
 		why, 0,
-		"the ISR of t/0 had 2 members, and min.insync.replicas is unknown; active: kill kafka3 at +10.00 s");
+		"the ISR of t/0 had 2 members, and min.insync.replicas is unknown; in effect then: kill kafka3 at +10.00 s");
 	ck_assert_int_eq(k.findings.workloads[0].windows[0].attribution.client_share_ns,
 			 NEVER);
 }
@@ -1060,7 +1060,7 @@ START_TEST(while_the_observer_did_not_look_nothing_is_known)
 	assert_reason(why, REASON_UNKNOWN);
 	assert_evidence(
 		why, 0,
-		"monitoring has no data at +12.00 s; active: kill kafka3 at +10.00 s");
+		"monitoring has no data at +12.00 s; in effect then: kill kafka3 at +10.00 s");
 }
 END_TEST
 
@@ -1148,7 +1148,7 @@ START_TEST(a_full_disk_is_no_dead_node_while_the_node_runs)
 	assert_reason(why, REASON_ANSWERS_LATE);
 	assert_evidence(
 		why, 0,
-		"the cause was not found; all 40 received a response; active: fill-disk kafka3 at +10.00 s");
+		"the cause was not found; all 40 received a response; in effect then: fill-disk kafka3 at +10.00 s");
 	ck_assert_int_eq(shares_of(w)->client_share_ns, NEVER);
 }
 END_TEST

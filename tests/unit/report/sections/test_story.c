@@ -225,7 +225,7 @@ START_TEST(a_loss_without_evidence_has_a_time_and_no_cause)
 	ck_assert_str_eq(line(0)->what.en, "hasty (acks=1) lost 2 records of t/2, "
 					   "acknowledged between +5.01 s and +5.06 s");
 	ck_assert_str_eq(line(0)->why.en,
-			 "cause not found; active: kill kafka3 at +10.00 s");
+			 "cause not found; in effect then: kill kafka3 at +10.00 s");
 }
 END_TEST
 
@@ -264,7 +264,7 @@ START_TEST(late_records_are_told_with_the_active_faults)
 	story_make(&story, fake_analyse(&k));
 	ck_assert_msg(str_starts(line(1)->what.en, "checkout: most records were late"),
 		      "%s", line(1)->what.en);
-	ck_assert_str_eq(line(1)->why.en, "active: delay kafka1 at +9.90 s");
+	ck_assert_str_eq(line(1)->why.en, "in effect then: delay kafka1 at +9.90 s");
 }
 END_TEST
 
