@@ -3,11 +3,13 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/shipped.h"
 #include "cli/open/running_cluster.h"
 #include "external/stop_marks.h"
 #include "external_kit.h"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static const struct {
@@ -128,8 +130,11 @@ static const char *prefix_of(const char *path, const char *cluster)
 
 START_TEST(only_shipped_scenarios_get_a_prefix)
 {
-	char *shipped = scenario_find("minority-outage", &site.e);
+	char *shipped;
 
+	/* Where the program cannot find itself, shipped files are looked for in the current folder. */
+	ck_assert_int_eq(mkdir("scenarios", 0700), 0);
+	shipped = shipped_path("scenarios/minority-outage.yaml");
 	write_scenario("note: hello");
 	ck_assert_pstr_eq(prefix_of(shipped, "c.yaml"), "kchaos-");
 	ck_assert_pstr_eq(prefix_of(shipped, NULL), NULL);
