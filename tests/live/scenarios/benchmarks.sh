@@ -34,7 +34,7 @@ bench cost "start" 'start of 5 nodes: [0-9.]+ s' ./start.sh
 bench cost "overhead" 'produced and consumed .* [0-9.]+ % of a core' env SIZES=3:30:1 ./overhead.sh
 bench cost "against a plain loop" 'MiB for 3 nodes.* [0-9.]+ times' env SIZE=3:30:1 ./instrument.sh
 bench cost "cost of a scenario" '^\| short \| [0-9.]+ s .* exit code 0' ./cost.py "$work/short.yaml"
-bench cost "replaced cluster" 'ready in [0-9.]+ times' ./replaced.sh
+bench clients "replaced cluster" 'ready in [0-9.]+ times' ./replaced.sh
 bench throughput "CPU priority" 'has [0-9.]+ times the throughput' ./priority.sh
 bench clients "capture" 'as fast as possible .* [1-9][0-9]* with it' ./capture.sh
 bench clients "check" 'check of shop: [0-9]+ s' ./check.sh
