@@ -5,6 +5,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "report/loaded_run.h"
+#include "sanitizer.h"
 #include "scratch.h"
 #include "unit.h"
 
@@ -227,7 +228,9 @@ static Suite *suite(void)
 	TCase *c = tcase_create("kept runs");
 
 	tcase_set_timeout(c, 300);
-	tcase_add_test(c, the_rules_are_right_about_the_kept_runs);
+	/* `make test-kept` makes the same forecasts under the sanitizers. */
+	if (!UNIT_IS_SANITIZED)
+		tcase_add_test(c, the_rules_are_right_about_the_kept_runs);
 	tcase_add_test(
 		c,
 		a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum);
