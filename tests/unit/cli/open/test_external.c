@@ -130,17 +130,19 @@ static const char *prefix_of(const char *path, const char *cluster)
 
 START_TEST(only_shipped_scenarios_get_a_prefix)
 {
-	char *shipped;
+	char *folder, *shipped;
 
 	/* Where the program cannot find itself, shipped files are looked for in the current folder. */
 	ck_assert_int_eq(mkdir("scenarios", 0700), 0);
-	shipped = shipped_path("scenarios/minority-outage.yaml");
+	folder = shipped_path("scenarios");
+	shipped = path_join(folder, "minority-outage.yaml");
 	write_scenario("note: hello");
 	ck_assert_pstr_eq(prefix_of(shipped, "c.yaml"), "kchaos-");
 	ck_assert_pstr_eq(prefix_of(shipped, NULL), NULL);
 	ck_assert_pstr_eq(prefix_of("s.yaml", "c.yaml"), NULL);
 	ck_assert_pstr_eq(prefix_of(NULL, "c.yaml"), NULL);
 	free(shipped);
+	free(folder);
 }
 END_TEST
 
