@@ -222,6 +222,8 @@ static struct message library_usual_advice(const struct application_client *c,
 	case PROBLEM_EXIT: break;
 	case PROBLEM_NO_FAILOVER: return MESSAGE_PLAIN(APP_CHANGE_FAILOVER);
 	case PROBLEM_DUAL_WRITE: return MESSAGE_PLAIN(APP_CHANGE_OUTBOX);
+	case PROBLEM_WIPED: return MESSAGE_PLAIN(APP_CHANGE_KEEP_DATA);
+	case PROBLEM_COPIES: return MESSAGE_PLAIN(APP_CHANGE_SEND_ONCE);
 	case PROBLEM_UNCHECKED_WRITE: return MESSAGE_PLAIN(APP_CHANGE_PASS_ERROR);
 	case PROBLEM_SKIPPED: return library_example(MSG_APP_CHANGE_RETRY, w->skipped);
 	case PROBLEM_POISON: return library_example(MSG_APP_CHANGE_SET_ASIDE, w->poison);

@@ -11,6 +11,7 @@
 #include "analyse/common/observations.h"
 #include "analyse/common/partition_history.h"
 #include "analyse/common/steps.h"
+#include "analyse/coverage/coverage.h"
 #include "analyse/notes.h"
 #include "analyse/reasons/steps.h"
 #include "analyse/records/losses.h"
@@ -85,6 +86,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_log_patterns(f);
 	find_notes(f, records);
 	find_application(f, records);
+	find_coverage(f);
 	release_records(records, run->header.plan.n_workloads);
 	return 0;
 }
@@ -137,6 +139,7 @@ static void release_actions(struct findings *f)
 
 void findings_release(struct findings *f)
 {
+	coverage_release(f);
 	application_release(f);
 	const struct plan *plan = f->run ? &f->run->header.plan : NULL;
 

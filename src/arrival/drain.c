@@ -69,15 +69,14 @@ void drain_free(struct drain *d)
 
 /* ---- waiting ---- */
 
-/* A table on the way may be emptied, and the stages after it show what is missing. */
+/* What a stage has passed on is missed at those after it. */
 static bool drain_lacks(const struct drain *d, const struct drain_stage *s, size_t seq)
 {
 	const struct stage_plan *plan = s->reader.plan;
 
 	return d->requests.at[seq].is_accepted &&
 	       s->reader.counts[seq] < (uint32_t)plan->times &&
-	       (plan->kind != STAGE_TABLE ||
-		stage_is_last(d->plan, (size_t)(s - d->stages)));
+	       plan->role != STAGE_PASSES_ON;
 }
 
 /* Returns a number that changes with any count, and is 0 without ids. */
@@ -116,16 +115,22 @@ static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 	return was_away || s->digest != before;
 }
 
-/* A table that has lost older ids is an outbox, and has yet to pass this one on. */
+/* A table that has begun to delete its rows only during the faults may be an outbox, too. */
 static bool drain_has_in_outbox(const struct drain *d, size_t stage, size_t seq)
 {
 	const struct stage_reader *r = &d->stages[stage].reader;
+	bool is_awaited = false;
 	size_t first = 0;
 
+	if (!r->counts[seq] || !stage_may_be_outbox(d->plan, stage))
+		return false;
 	while (first < seq && !d->requests.at[first].is_accepted)
 		first++;
-	return r->plan->kind == STAGE_TABLE && !stage_is_last(d->plan, stage) &&
-	       r->counts[seq] && !r->counts[first];
+	for (size_t i = stage + 1; i < d->plan->n_arrives; i++)
+		is_awaited |= stage_parent(d->plan, i) == (int)stage &&
+			      !d->stages[i].reader.counts[seq];
+	return r->plan->role == STAGE_PASSES_ON ||
+	       (!r->plan->is_role_given && is_awaited && !r->counts[first]);
 }
 
 static void drain_find_uncommitted(struct drain *d, const struct watched *w, size_t seq)
@@ -147,12 +152,25 @@ static void drain_find_uncommitted(struct drain *d, const struct watched *w, siz
 	}
 }
 
+/* A topic of dead letters may not exist before it gets one. */
+static void drain_add_dead_letters(struct drain *d, const struct watched *w)
+{
+	for (size_t i = 0; i < d->plan->n_dead_letters; i++) {
+		const struct stage_plan *s = &d->plan->dead_letters[i];
+
+		if (s->kind != STAGE_TOPIC || !d->context->watches_all_topics ||
+		    watched_topic(w, s->target))
+			places_add(&d->beside, s);
+	}
+}
+
 /* `w` is older than the readings, so that an id is not missed between two topics. */
 static void drain_read_beside(struct drain *d, const struct watched *w, bool is_whole)
 {
 	uint64_t before = d->ids_beside;
 
 	if (!is_whole) {
+		drain_add_dead_letters(d, w);
 		places_add_topics(&d->beside, w, d->plan);
 		d->ids_beside = places_read(&d->beside);
 	}
@@ -297,6 +315,7 @@ static struct event *drain_add_event(const struct drain *d, size_t stage,
 	ev->name = xstrdup(d->plan->name);
 	ev->member = (int)stage;
 	ev->read = r->read;
+	ev->dead_letters = r->dead_letters;
 	ev->complete = !failure->code;
 	ev->text = failure->code ? xstrdup(failure->msg) : NULL;
 	ev->up = d->is_drained;
@@ -310,7 +329,7 @@ void drain_add_events(const struct drain *d, struct timeline *out)
 		const struct place *p = d->beside.at[i];
 
 		drain_add_event(d, ARRIVED_BESIDE + i, &p->reader, &p->failure, out)
-			->topic = xstrdup(p->plan.target);
+			->topic = stage_beside_name(&p->plan);
 	}
 	for (size_t i = 0; i < d->plan->n_arrives; i++) {
 		const struct drain_stage *s = &d->stages[i];

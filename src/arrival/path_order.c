@@ -2,6 +2,7 @@
 #include "arrival/path_survey.h"
 
 #include "base/mem.h"
+#include "base/word_list.h"
 #include "model/plan/path.h"
 
 static bool client_has_group_in(const struct live_client *c, const struct watched *w,
@@ -32,6 +33,19 @@ void path_survey_name_clients(struct path_survey *s, const struct live_traffic *
 		}
 }
 
+void path_survey_name_writer(struct path_survey *s, const char *service,
+			     const char *addresses)
+{
+	for (struct surveyed_place *p = s->at; p < s->at + s->len; p++) {
+		bool is_its = p->writers.len && !p->plan.by;
+
+		for (size_t i = 0; i < p->writers.len; i++)
+			is_its &= word_list_has(addresses, p->writers.items[i]);
+		if (is_its)
+			p->plan.by = xstrdup(service);
+	}
+}
+
 /* Kafka Streams keeps timestamps. Then the topic that kchaos writes comes first, and one that nobody reads last. */
 static bool topic_is_earlier(const struct surveyed_place *a,
 			     const struct surveyed_place *b)
@@ -52,7 +66,8 @@ static bool topic_may_feed(const struct path_survey *s, size_t topic,
 	if (t->plan.kind != STAGE_TOPIC || t == p)
 		return false;
 	if (p->plan.kind != STAGE_TOPIC)
-		return t->readers.len && !(p->delayed_topics & 1U << topic);
+		return t->readers.len && !(p->delayed_topics & 1U << topic) &&
+		       (!p->plan.by || text_list_has(&t->readers, p->plan.by));
 	if (!topic_is_earlier(t, p))
 		return false;
 	return !p->plan.by || !t->plan.by ||
@@ -88,7 +103,7 @@ static int survey_parent(const struct path_survey *s, const struct surveyed_plac
 	for (size_t i = 0; i < s->len; i++)
 		if (s->at[i].delays_responses &&
 		    s->at[i].delayed_topics & 1U << (p - s->at) &&
-		    (parent < 0 || !s->at[parent].is_emptied))
+		    (parent < 0 || s->at[parent].plan.role != STAGE_PASSES_ON))
 			parent = (int)i;
 	return parent;
 }
@@ -131,7 +146,8 @@ static void arrangement_add_after(struct arrangement *a, int parent)
 		a->stage[i] = (int)a->out->n_arrives;
 		arrangement_add(a, stage_plan_copy(&s->at[i].plan), parent);
 		arrangement_add_after(a, (int)i);
-		if (s->at[i].is_emptied && a->stage[i] + 1 == (int)a->out->n_arrives)
+		if (s->at[i].plan.role == STAGE_PASSES_ON &&
+		    a->stage[i] + 1 == (int)a->out->n_arrives)
 			stage_plan_release(&a->out->arrives[--a->out->n_arrives]);
 	}
 }

@@ -1,12 +1,10 @@
 #include "arrival/path_survey.h"
 
+#include "arrival/stage_roles.h"
 #include "arrival/table_script.h"
 #include "base/log.h"
 #include "model/plan/path.h"
 
-/* The wait for a place that has only some of the ids; relays of outboxes often run every 5 or 10 s. */
-#define SURVEY_NS       (12 * NS_PER_S)
-#define SURVEY_PAUSE_NS (500 * NS_PER_MS)
 /* The times of a hold are known to within this. */
 #define HOLD_ERROR_NS (150 * NS_PER_MS)
 
@@ -40,14 +38,6 @@ static struct sample place_sample(const struct place *p, const struct sent_reque
 	return s;
 }
 
-static bool place_has_ids(const struct place *p)
-{
-	for (size_t seq = 0; seq < p->reader.n_seqs; seq++)
-		if (p->reader.counts[seq])
-			return true;
-	return false;
-}
-
 /* A topic with a reader has the sample, and no place has only a part of it. */
 static bool survey_is_settled(const struct places *all, const struct watched *w)
 {
@@ -60,7 +50,7 @@ static bool survey_is_settled(const struct places *all, const struct watched *w)
 				? watched_topic(w, all->at[i]->plan.target)
 				: NULL;
 
-		if (s.found < s.ids && place_has_ids(all->at[i]))
+		if (s.found < s.ids && place_count_ids(all->at[i]))
 			return false;
 		has_topic |= s.found && t && t->n_readers;
 	}
@@ -106,24 +96,26 @@ static void path_survey_take(struct path_survey *s, const struct place *p,
 {
 	struct sample found = place_sample(p, sent);
 	bool is_table = p->plan.kind == STAGE_TABLE;
-	struct surveyed_place taken = {.is_emptied = !place_has_ids(p),
-				       .sum_ms = found.sum_ms};
+	bool is_emptied = !place_count_ids(p);
+	struct surveyed_place taken = {.sum_ms = found.sum_ms};
 	const char *why_not = s->len == room ? "the path is too long" : NULL;
 
 	if (p->failure.code)
 		why_not = p->failure.msg;
-	else if (taken.is_emptied && !is_table)
+	else if (is_emptied && !is_table)
 		return;
-	else if (!taken.is_emptied && (!found.ids || found.found < found.ids))
+	else if (!is_emptied && (!found.ids || found.found < found.ids))
 		why_not = "it has only some of the ids";
 	if (why_not) {
 		place_warn(p, "is not judged", why_not);
 		return;
 	}
 	taken.plan = stage_plan_copy(&p->plan);
-	taken.plan.times = taken.is_emptied ? 1 : (int)found.least_times;
+	taken.plan.times = is_emptied ? 1 : (int)found.least_times;
+	stage_set_role(&taken.plan, is_emptied ? STAGE_PASSES_ON : STAGE_KEEPS, p, sent);
 	taken.plan.is_unsure = found.least_times < found.most_times;
-	taken.held_until_ns = is_table ? stage_hold_table(&p->reader) : NEVER;
+	taken.held_until_ns = is_table ? stage_hold_table(&p->reader, &taken.writers)
+				       : NEVER;
 	if (is_table && taken.held_until_ns == NEVER) {
 		place_warn(p, "may be out of order", "it could not be locked");
 		taken.plan.is_unsure = true;
@@ -199,6 +191,7 @@ void path_survey_release(struct path_survey *s)
 	for (size_t i = 0; i < s->len; i++) {
 		stage_plan_release(&s->at[i].plan);
 		text_list_release(&s->at[i].readers);
+		text_list_release(&s->at[i].writers);
 	}
 	s->len = 0;
 }

@@ -20,8 +20,8 @@ struct surveyed_place {
 	int64_t held_until_ns;
 	bool delays_responses;
 	unsigned delayed_topics;
-	/* It has only the newest ids. */
-	bool is_emptied;
+	/* the addresses of those who waited */
+	struct text_list writers;
 };
 
 struct path_survey {
@@ -38,6 +38,9 @@ void path_survey_time(struct path_survey *s, const struct stage_context *c,
 /* path_order.c, pure. */
 void path_survey_name_clients(struct path_survey *s, const struct live_traffic *t,
 			      const struct watched *w);
+/* For the tables for which only these addresses, with spaces between them, have waited. */
+void path_survey_name_writer(struct path_survey *s, const char *service,
+			     const char *addresses);
 /* Puts the places before the stages that the workload has. */
 void path_survey_arrange(const struct path_survey *s, struct workload_plan *w);
 

@@ -90,18 +90,35 @@ int places_add_tables(struct places *all, const char *service, struct err *e)
 	return rc;
 }
 
+static uint64_t place_read(struct place *p)
+{
+	uint64_t n = 0;
+
+	p->failure = (struct err){0};
+	(void)stage_read(&p->reader, PLACE_READ_NS, &p->failure);
+	for (size_t seq = 0; seq < p->reader.n_seqs; seq++)
+		n += p->reader.counts[seq];
+	return n;
+}
+
+/* Topics come first, so that an outbox has deleted the ids that they have. */
 uint64_t places_read(struct places *all)
 {
 	uint64_t n = 0;
 
-	for (size_t i = 0; i < all->len; i++) {
-		struct place *p = all->at[i];
+	for (size_t i = 0; i < all->len; i++)
+		n += all->at[i]->plan.kind == STAGE_TOPIC ? place_read(all->at[i]) : 0;
+	for (size_t i = 0; i < all->len; i++)
+		n += all->at[i]->plan.kind != STAGE_TOPIC ? place_read(all->at[i]) : 0;
+	return n;
+}
 
-		p->failure = (struct err){0};
-		(void)stage_read(&p->reader, PLACE_READ_NS, &p->failure);
-		for (size_t seq = 0; seq < p->reader.n_seqs; seq++)
-			n += p->reader.counts[seq];
-	}
+size_t place_count_ids(const struct place *p)
+{
+	size_t n = 0;
+
+	for (size_t seq = 0; seq < p->reader.n_seqs; seq++)
+		n += p->reader.counts[seq] > 0;
 	return n;
 }
 

@@ -30,6 +30,9 @@ struct place {
 	struct err failure;
 };
 
+/* Each counts once. */
+size_t place_count_ids(const struct place *p);
+
 struct places {
 	/* borrowed */
 	const struct stage_context *context;

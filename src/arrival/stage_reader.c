@@ -1,5 +1,6 @@
 #include "arrival/stage_reader.h"
 
+#include "arrival/table_row.h"
 #include "arrival/table_script.h"
 #include "base/http_target.h"
 #include "base/mem.h"
@@ -8,6 +9,7 @@
 #include "fault/host.h"
 #include "load/drivers/request_service.h"
 #include "load/topic_scan.h"
+#include "model/run/client_habits.h"
 
 #define FIND_SERVICE_NS (5 * NS_PER_S)
 #define HOLD_LIMIT_NS   (10 * NS_PER_S)
@@ -23,8 +25,12 @@ static void stage_on_id(void *arg, uint32_t seq)
 
 	if (seq >= r->n_seqs || (r->last_record && r->last_record[seq] == r->read))
 		return;
-	if (r->last_record)
+	if (r->last_record) {
+		r->identical_copies += r->counts[seq] && r->last_digest[seq] == r->digest;
 		r->last_record[seq] = r->read;
+		r->last_digest[seq] = r->digest;
+	}
+	r->dead_letters += r->is_dead_letter;
 	r->counts[seq] += r->counts[seq] < UINT32_MAX;
 	if (r->positions)
 		r->positions[seq] = r->position;
@@ -41,10 +47,13 @@ void stage_reader_init(struct stage_reader *r, const struct stage_context *conte
 	*r = (struct stage_reader){.context = context,
 				   .plan = plan,
 				   .counts = xcalloc(n_seqs + 1, sizeof(*r->counts)),
-				   .n_seqs = n_seqs};
+				   .n_seqs = n_seqs,
+				   .series = *series};
 	id_search_init(&r->search, series, stage_on_id, r);
-	if (plan->kind == STAGE_TOPIC || plan->kind == STAGE_TABLE)
+	if (plan->kind == STAGE_TOPIC || plan->kind == STAGE_TABLE) {
 		r->last_record = xcalloc(n_seqs + 1, sizeof(*r->last_record));
+		r->last_digest = xcalloc(n_seqs + 1, sizeof(*r->last_digest));
+	}
 	if (plan->kind == STAGE_TABLE)
 		r->is_marked_failed = xcalloc(n_seqs + 1, sizeof(bool));
 	if (plan->kind != STAGE_TOPIC)
@@ -57,6 +66,7 @@ void stage_reader_release(struct stage_reader *r)
 {
 	topic_scan_free(r->topic);
 	free(r->last_record);
+	free(r->last_digest);
 	free(r->counts);
 	free(r->positions);
 	free(r->is_marked_failed);
@@ -74,12 +84,46 @@ static bool stage_is_cancelled(const void *arg)
 
 /* ---- a topic ---- */
 
-static void stage_search_part(struct stage_reader *r, const void *bytes, size_t n)
+static uint64_t stage_digest(uint64_t digest, const void *bytes, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		digest = (digest ^ ((const unsigned char *)bytes)[i]) *
+			 UINT64_C(0x100000001b3);
+	return digest;
+}
+
+static void stage_search_text(struct stage_reader *r, const void *bytes, size_t n)
 {
 	id_search_feed(&r->search, bytes, n);
 	id_search_break(&r->search);
 	if (r->assigned)
 		assigned_ids_search(r->assigned, bytes, n, stage_on_id, r);
+}
+
+/* A key, value, header or column. */
+static void stage_search_part(struct stage_reader *r, const void *bytes, size_t n)
+{
+	struct strbuf uuids = STRBUF_INIT;
+
+	stage_search_text(r, bytes, n);
+	if (n != BINARY_UUID_BYTES)
+		return;
+	uuid_add_readings(&uuids, bytes);
+	stage_search_text(r, uuids.buf, uuids.len);
+	strbuf_release(&uuids);
+}
+
+static bool record_is_dead_letter(const struct kmessage *m, const char *topic)
+{
+	const char *name;
+	bool is = false;
+
+	for (size_t i = 0; (name = kmessage_header_name(m, i)); i++) {
+		if (str_starts(name, RETRY_HEADERS))
+			return header_marks_dead_letter(name, topic);
+		is |= header_marks_dead_letter(name, topic);
+	}
+	return is;
 }
 
 static void stage_on_record(void *arg, const struct kmessage *m)
@@ -92,6 +136,11 @@ static void stage_on_record(void *arg, const struct kmessage *m)
 	r->read++;
 	r->position = (struct id_position){m->partition, m->offset,
 					   kmessage_timestamp(m, &is_append_time)};
+	r->is_dead_letter = record_is_dead_letter(m, r->plan->target);
+	r->digest = stage_digest(stage_digest(1, m->key, m->key_len), m->value,
+				 m->value_len);
+	for (size_t i = 0; kmessage_header(m, i, &header, &len); i++)
+		r->digest = stage_digest(r->digest, header, len);
 	stage_search_part(r, m->key, m->key_len);
 	stage_search_part(r, m->value, m->value_len);
 	for (size_t i = 0; kmessage_header(m, i, &header, &len); i++)
@@ -153,6 +202,19 @@ const struct watched_group *stage_awaits_group(const struct stage_reader *r,
 
 /* ---- a table ---- */
 
+static void stage_search_row(struct stage_reader *r, const char *row, size_t n)
+{
+	struct strbuf column = STRBUF_INIT;
+
+	r->read++;
+	r->row_is_failed = row_marks_failure(row);
+	r->digest = stage_digest(1, row, n);
+	stage_search_text(r, row, n);
+	while ((row = row_next_binary(row, &column)))
+		stage_search_part(r, strbuf_text(&column), column.len);
+	strbuf_release(&column);
+}
+
 static void stage_end_row(struct stage_reader *r)
 {
 	const char *line = strbuf_text(&r->line);
@@ -161,9 +223,7 @@ static void stage_end_row(struct stage_reader *r)
 		free(r->table);
 		r->table = xstrdup(line + strlen(TABLE_MARK));
 	} else {
-		r->read++;
-		r->row_is_failed = row_marks_failure(line);
-		stage_search_part(r, line, r->line.len);
+		stage_search_row(r, line, r->line.len);
 	}
 	strbuf_clear(&r->line);
 }
@@ -197,6 +257,7 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 			    struct streamed_command command, int *out_code,
 			    struct strbuf *errors, struct err *e)
 {
+	struct table_filter filter = table_filter_make(&r->series, r->assigned);
 	char *script = table_script();
 	const char *const argv[] = {"sh",
 				    "-c",
@@ -204,41 +265,71 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 				    "sh",
 				    function,
 				    r->plan->database ? r->plan->database : "",
-				    r->plan->target,
+				    r->plan->target ? r->plan->target : "",
+				    filter.form,
+				    filter.keys,
+				    filter.part,
 				    NULL};
 	int rc;
 
 	command.argv = argv;
 	rc = stage_run_in_service(r, &command, out_code, errors, e);
+	free(filter.keys);
 	free(script);
 	return rc;
 }
 
-struct table_hold {
+struct table_answer {
 	const struct clock *clock;
 	int64_t ended_ns;
+	struct strbuf text;
 };
 
-static void stage_on_release(void *arg, UNUSED const char *bytes, UNUSED size_t n)
+static void stage_on_answer(void *arg, const char *bytes, size_t n)
 {
-	struct table_hold *h = arg;
+	struct table_answer *a = arg;
 
-	h->ended_ns = clock_now(h->clock);
+	a->ended_ns = clock_now(a->clock);
+	if (a->text.len < STAGE_LINE_MAX)
+		strbuf_add(&a->text, bytes, n);
 }
 
-int64_t stage_hold_table(const struct stage_reader *r)
+/* Adds the lines that are not empty. Returns when the last one came; NEVER: it failed. */
+static int64_t stage_ask_table(const struct stage_reader *r, const char *function,
+			       struct text_list *out)
 {
-	struct table_hold h = {r->context->clock, NEVER};
+	struct table_answer a = {r->context->clock, clock_now(r->context->clock),
+				 STRBUF_INIT};
 	struct strbuf errors = STRBUF_INIT;
-	struct err ignored = {0};
 	int code = 0,
 	    rc = stage_call_table(
-		    r, "hold",
-		    (struct streamed_command){NULL, HOLD_LIMIT_NS, stage_on_release, &h},
-		    &code, &errors, &ignored);
+		    r, function,
+		    (struct streamed_command){NULL, HOLD_LIMIT_NS, stage_on_answer, &a},
+		    &code, &errors, &(struct err){0});
+	char *text = strbuf_detach(&a.text), *rest = text;
 
+	for (const char *line; (line = strsep(&rest, "\n"));)
+		if (*line)
+			text_list_add(out, line);
+	free(text);
 	strbuf_release(&errors);
-	return rc == 0 && code == 0 ? h.ended_ns : NEVER;
+	return rc == 0 && code == 0 ? a.ended_ns : NEVER;
+}
+
+int64_t stage_hold_table(const struct stage_reader *r, struct text_list *out_writers)
+{
+	return stage_ask_table(r, "hold", out_writers);
+}
+
+bool service_list_writes(const struct stage_context *c, const char *service,
+			 struct text_list *out)
+{
+	struct stage_plan plan = {.kind = STAGE_TABLE, .service = xstrdup(service)};
+	int64_t at_ns = stage_ask_table(
+		&(struct stage_reader){.context = c, .plan = &plan}, "writes", out);
+
+	free(plan.service);
+	return at_ns != NEVER;
 }
 
 /* ---- a URL ---- */
@@ -366,6 +457,7 @@ static void stage_forget(struct stage_reader *r)
 		memset(r->is_marked_failed, 0, r->n_seqs * sizeof(bool));
 	strbuf_clear(&r->line);
 	r->read = 0;
+	r->identical_copies = 0;
 	id_search_break(&r->search);
 }
 

@@ -22,6 +22,7 @@ struct stage_context {
 	/* The groups and topics as they are now, or NULL; the caller frees them. NULL: nothing is watched. */
 	struct watched *(*copy_watched)(void *arg);
 	void *arg;
+	bool watches_all_topics;
 };
 
 /* The last record of a topic that has an id. */
@@ -42,19 +43,26 @@ struct stage_reader {
 	struct id_position *positions;
 	/* of a table, by sequence number: see row_marks_failure() */
 	bool *is_marked_failed;
+	/* Records or rows with the same bytes as the one before them with that id. */
+	uint64_t identical_copies;
+	/* of a topic: records with an id for which header_marks_dead_letter() holds */
+	int64_t dead_letters;
 	/* Set by the caller; NULL: none. */
 	const struct assigned_ids *assigned;
 	/* A table without a name stands for all of its service. Those with an id: database, tab and name. */
 	struct text_list tables;
 
 	/* Only for stage_reader.c. */
+	struct id_series series;
 	struct id_search search;
 	struct topic_scan *topic;
 	/* by sequence number: the last record that had the id, from 1 */
 	int64_t *last_record;
+	/* of that record, and of the current one */
+	uint64_t *last_digest, digest;
 	struct id_position position;
 	struct strbuf line;
-	bool row_is_failed;
+	bool row_is_failed, is_dead_letter;
 	char *table;
 };
 
@@ -76,8 +84,11 @@ int64_t stage_offsets_read(const struct stage_reader *r);
 const struct watched_group *stage_awaits_group(const struct stage_reader *r,
 					       const struct watched *w, size_t seq);
 
-/* Keeps the writers of a table waiting for TABLE_HOLD_NS. Returns when that ended; NEVER: it failed. */
-int64_t stage_hold_table(const struct stage_reader *r);
+/* Keeps the writers of a table waiting for TABLE_HOLD_NS, and adds their addresses. Returns when that ended; NEVER: it failed. */
+int64_t stage_hold_table(const struct stage_reader *r, struct text_list *out_writers);
+/* Adds the lines of `writes` (table_script.h). False: the service has no tables that can be read. */
+bool service_list_writes(const struct stage_context *c, const char *service,
+			 struct text_list *out);
 
 /* Ends early if the work is cancelled. */
 void stage_pause(const struct stage_context *c, int64_t ns);

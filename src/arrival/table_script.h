@@ -1,18 +1,17 @@
 /*
  * table_script.h - the shell script that reads tables of PostgreSQL, MySQL or MariaDB, in the container of their service.
  *
- * Its arguments are one of these, a database or "", and a table:
- *   rows   prints a line for each row
- *   all    does so for all tables below 64 MiB, each after a line of TABLE_MARK, its database, a tab and its name
- *   hold   keeps the table's writers waiting for TABLE_HOLD_NS, and prints a line when that is over
+ * Its arguments are one of these, a database or "", a table, and the three members of a table_filter:
+ *   rows    prints a line for each row (table_row.h); of a large table only those that the filter finds
+ *   all     does so for all tables, each after a line of TABLE_MARK, its database, a tab and its name
+ *   hold    keeps the table's writers waiting for TABLE_HOLD_NS, then prints an empty line and their addresses
+ *   writes  prints database, name and a value that changes with each write, with tabs, of each table that was written to
  * It changes nothing.
  */
 #ifndef ARRIVAL_TABLE_SCRIPT_H
 #define ARRIVAL_TABLE_SCRIPT_H
 
-#include <stdbool.h>
-
-#include "base/base.h"
+#include "model/plan/assigned_ids.h"
 
 /* No row begins with it, because both clients double a backslash. */
 #define TABLE_MARK    "\\T"
@@ -21,7 +20,17 @@
 /* Caller frees. */
 char *table_script(void);
 
-/* Has this line of `rows` a column that is only a status, such as SEND_FAILED or cancelled? */
-bool row_marks_failure(const char *row);
+struct table_filter {
+	/* "text", "uuid" or "number"; "": there are no keys */
+	const char *form;
+	/* The end of a condition on a column that has only the id. The caller frees it. */
+	char *keys;
+	/* Hexadecimal digits that every id has; "": there are none. */
+	char part[9];
+};
+
+/* `assigned` may be NULL. */
+struct table_filter table_filter_make(const struct id_series *series,
+				      const struct assigned_ids *assigned);
 
 #endif

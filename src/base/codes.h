@@ -356,7 +356,10 @@ enum code_kind {
 	X(IMPAIRED, 976, CAVEAT, "a service may have failed because Kafka was replaced")     \
 	X(ACCEPTED_UNSEEN, 977, CAVEAT, "accepted requests were not followed")               \
 	X(HAD_NOTHING_TO_CHECK, 978, CAVEAT, "an expectation had nothing to check")          \
-	X(UNTIL_NOT_MET, 979, CAVEAT, "a phase timed out waiting for its condition")
+	X(UNTIL_NOT_MET, 979, CAVEAT, "a phase timed out waiting for its condition")         \
+	X(INCOMPLETE, 980, CAVEAT,                                                           \
+	  "something that took part in the run was not checked")                             \
+	X(ROLE_UNKNOWN, 981, CAVEAT, "it is not known whether a place may lack ids")
 
 enum code {
 	CODE_NONE = 0,

@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "capture/decoder_parts.h"
 #include "capture/decompress.h"
+#include "model/run/poison_record.h"
 
 enum { PRODUCE_FIRST_WITH_IDS = 13, DUPLICATE_SEQUENCE_NUMBER = 46 };
 
@@ -33,8 +34,19 @@ static struct wire_reader record_read_bytes(struct wire_reader *r)
 		.bytes = bytes, .len = bytes && n > 0 ? (size_t)n : 0, .bad = !bytes};
 }
 
+/* A wrapper may have it inside. The limit keeps the search cheap for large records. */
+static bool record_part_has(struct wire_reader part, const char *text)
+{
+	enum { SEARCHED_BYTES = 1024 };
+
+	return part.len &&
+	       memmem(part.bytes, part.len < SEARCHED_BYTES ? part.len : SEARCHED_BYTES,
+		      text, strlen(text));
+}
+
 static bool record_read(const struct decoder *d, struct wire_reader *records,
-			int64_t base_ms, struct captured_record *out)
+			int64_t base_ms, struct captured_write *w,
+			struct captured_record *out)
 {
 	struct wire_reader r = record_read_bytes(records), key, value;
 
@@ -45,17 +57,19 @@ static bool record_read(const struct decoder *d, struct wire_reader *records,
 	key = record_read_bytes(&r);
 	value = record_read_bytes(&r);
 	out->hash = record_hash(d->secret, key.bytes, key.len, value.bytes, value.len);
+	if (record_part_has(key, POISON_KEY) || record_part_has(value, POISON_TEXT))
+		w->flags |= WRITE_OF_POISON;
 	return !r.bad;
 }
 
-static bool batch_read_records(struct decoder *d, const struct captured_write *w,
+static bool batch_read_records(struct decoder *d, struct captured_write *w,
 			       struct wire_reader records, int64_t base_ms,
 			       struct written_partition *partition)
 {
 	for (uint32_t i = 0; i < w->records; i++) {
 		struct captured_record row;
 
-		if (!record_read(d, &records, base_ms, &row))
+		if (!record_read(d, &records, base_ms, w, &row))
 			return false;
 		if (row.timestamp_ms < partition->lowest_timestamp_ms)
 			partition->lowest_timestamp_ms = row.timestamp_ms;

@@ -53,7 +53,8 @@ static struct node topology_copy_node(const struct node *n)
 			     .missing_service = xstrdup_or_null(n->missing_service),
 			     .missing_image = xstrdup_or_null(n->missing_image),
 			     .rack = xstrdup_or_null(n->rack),
-			     .host = n->host};
+			     .host = n->host,
+			     .is_store = n->is_store};
 }
 
 void topology_copy_into(struct topology *to, const struct topology *from)

@@ -33,11 +33,12 @@ static void add_argv(struct exec_command *k)
 }
 
 /* The engine does not end a command: timeout(1) in the container does. */
-static void limit_time(struct exec_command *k)
+static void limit_time(struct exec_command *k, bool has_grace)
 {
 	text_list_add(&k->spec.cmd, "timeout");
-	text_list_add(&k->spec.cmd, "-k");
-	text_list_take(&k->spec.cmd, xasprintf("%d", GRACE_S));
+	text_list_add(&k->spec.cmd, has_grace ? "-k" : "-s");
+	text_list_take(&k->spec.cmd,
+		       has_grace ? xasprintf("%d", GRACE_S) : xstrdup("KILL"));
 	text_list_take(&k->spec.cmd, xasprintf("%" PRId64, k->timeout_s));
 }
 
@@ -62,6 +63,15 @@ static bool lacks_timeout(const struct exec_command *k)
 	       strstr(strbuf_text(&k->result.out), "exec: \"timeout\"");
 }
 
+/* BusyBox has -k only since 1.35. */
+static bool timeout_lacks_grace(const struct exec_command *k)
+{
+	const char *said = strbuf_text(k->spec.mixes ? &k->result.out : &k->result.err);
+
+	return k->result.exit_code == 1 && str_starts(said, "timeout: ") &&
+	       strstr(said, "BusyBox");
+}
+
 /* Ended by a signal, or by the timeout as coreutils report it. */
 static bool was_ended(const struct exec_command *k)
 {
@@ -76,11 +86,13 @@ static int exec_command_run(struct exec_command *k, struct engine *en,
 	struct clock clock;
 
 	clock_start(&clock);
-	limit_time(k);
+	limit_time(k, true);
 	add_argv(k);
 	if (exec_command_run_once(k, en, n, e) < 0)
 		return -1;
-	if (lacks_timeout(k)) {
+	if (lacks_timeout(k) || timeout_lacks_grace(k)) {
+		if (timeout_lacks_grace(k))
+			limit_time(k, false);
 		exec_result_release(&k->result);
 		add_argv(k);
 		if (exec_command_run_once(k, en, n, e) < 0)

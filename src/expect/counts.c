@@ -163,6 +163,9 @@ static struct message count_of_subject(const struct findings *f, const struct su
 			is_lost ? MSG_ARRIVAL_LOST_OF : MSG_ARRIVAL_DUPLICATED_OF,
 			(struct message[]){message_number(n), message_number(of),
 					   subject_name(f, s), MESSAGE_NONE});
+	if (is_lost && subject_lost_unacknowledged(s))
+		return MESSAGE(CAPTURED_COUNT_OPEN,
+			       MESSAGE(LOST_AT_LEAST, message_number(n)));
 	if (!n && subject_doubt_code(f, s, kind) == CODE_NOT_CAPTURED)
 		return MESSAGE(CAPTURED_COUNT_OPEN,
 			       is_lost ? MESSAGE_PLAIN(CAPTURED_LOST_OPEN)
@@ -230,7 +233,7 @@ static struct count_observed count_all_sources(const struct evaluation *j,
 /* A record that was lost with its request counts as that request. */
 static struct message count_lost_brief(const struct evaluation *j, uint64_t lost)
 {
-	uint64_t requests = 0, accepted = 0, acked = 0;
+	uint64_t requests = 0, accepted = 0, acked = 0, unacknowledged = 0;
 	struct message m;
 
 	for (struct subject s = {0}; subject_next(j->f, &s);) {
@@ -242,8 +245,11 @@ static struct message count_lost_brief(const struct evaluation *j, uint64_t lost
 			accepted += s.tally.acked;
 		} else {
 			acked += s.tally.acked;
+			unacknowledged += subject_lost_unacknowledged(&s);
 		}
 	}
+	if (!requests && unacknowledged)
+		return MESSAGE(LOST_AT_LEAST, message_number(lost));
 	if (!requests && acked)
 		return MESSAGE(FAILED_RECORDS_LOST, message_number(lost),
 			       message_number(acked));

@@ -39,7 +39,7 @@ void evaluate_dual_writes(struct evaluation *j, struct message *expected)
 {
 	struct measured_value r = {.limit = (double)evaluation_num(j, "at_most"),
 				   .at_most = true};
-	bool has_two = false;
+	bool has_two = false, is_tried = false;
 	struct doubt doubt = dual_writes_plan_doubt(j->plan, &has_two);
 	uint64_t n = 0;
 
@@ -47,13 +47,17 @@ void evaluate_dual_writes(struct evaluation *j, struct message *expected)
 
 	for (struct subject s = {0}; subject_next_of(j->f, SOURCE_IDS, &s);) {
 		n += s.ids->dual_writes;
+		is_tried |= s.ids->is_dual_write_tried;
 		if (!doubt.code)
 			doubt = subject_doubt(j->f, &s, DAMAGE_LOST);
 	}
 	r.value = (double)n;
-	r.observed = has_two || doubt.code || n
-			     ? MESSAGE(DUAL_WRITES_SEEN, message_number(n))
-			     : MESSAGE_PLAIN(DUAL_WRITES_ONE_PLACE);
+	j->is_idle = !is_tried && !doubt.code && !n;
+	if (j->is_idle)
+		r.observed = has_two ? MESSAGE_PLAIN(DUAL_WRITES_NONE_FAILED)
+				     : MESSAGE_PLAIN(DUAL_WRITES_ONE_PLACE);
+	else
+		r.observed = MESSAGE(DUAL_WRITES_SEEN, message_number(n));
 	if (r.value <= r.limit)
 		r.caveat = doubt.code ? caveat_new(doubt.code, message_copy(&doubt.text))
 				      : evaluation_scope_caveat(j);

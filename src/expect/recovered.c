@@ -32,6 +32,15 @@ static struct caveat *recovered_caveat(const struct evaluation *j, size_t back)
 	return back ? NULL : caveat_new(CODE_NO_TRAFFIC, MESSAGE_PLAIN(RECOVERED_NOBODY));
 }
 
+/* With TLS, the requests must at least have been served again. */
+static bool recovery_is_left_to_ids(const struct findings *f)
+{
+	for (struct subject s = {0}; subject_next_of(f, SOURCE_IDS, &s);)
+		if (subject_unended_outage(f, &s).ns)
+			return false;
+	return findings_leave_tls_to_ids(f);
+}
+
 void evaluate_recovered(struct evaluation *j, struct message *expected)
 {
 	struct measured_value r = {.at_most = true};
@@ -57,5 +66,13 @@ void evaluate_recovered(struct evaluation *j, struct message *expected)
 		r.observed = MESSAGE(RECOVERED_ALL, message_number(back));
 	if (r.value < 1)
 		r.caveat = recovered_caveat(j, back);
+	j->is_idle = r.caveat && r.caveat->code == CODE_NOT_CAPTURED &&
+		     recovery_is_left_to_ids(j->f);
+	if (j->is_idle) {
+		caveat_free(r.caveat);
+		message_release(&r.observed);
+		r = (struct measured_value){.at_most = true,
+					    .observed = MESSAGE_PLAIN(RECOVERED_TLS)};
+	}
 	evaluation_add(j, &r);
 }

@@ -3,6 +3,7 @@
 #include "analyse/application/application.h"
 #include "analyse/application/subject.h"
 #include "analyse/cluster/machine.h"
+#include "analyse/coverage/coverage.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -225,7 +226,8 @@ static bool is_failure_under_any_load(const struct expect_plan *x, enum verdict 
 {
 	return is_design_failure(x, v) ||
 	       (v == VERDICT_FAIL &&
-		(strcmp(x->kind, "exited") == 0 || strcmp(x->kind, "command") == 0));
+		((strcmp(x->kind, "lost") == 0 && !params_get(&x->params, "at_least")) ||
+		 strcmp(x->kind, "exited") == 0 || strcmp(x->kind, "command") == 0));
 }
 
 static void evaluate_expectation(struct expect_result *out, const struct findings *f,
@@ -257,6 +259,7 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 			&j, caveat_new(CODE_NO_TRAFFIC, MESSAGE_PLAIN(NO_TRAFFIC)));
 	out->verdict = j.verdict;
 	out->close = j.close;
+	out->is_idle = j.is_idle && j.verdict == VERDICT_PASS;
 	out->observed = j.observed;
 	out->output = j.output;
 	out->brief = j.brief;
@@ -306,6 +309,61 @@ static size_t verdicts_count_close(const struct verdicts *v)
 	return n;
 }
 
+static size_t verdicts_count_idle(const struct verdicts *v)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < v->len; i++)
+		n += v->expect_result[i].is_idle;
+	return n;
+}
+
+static struct message sentence_of_held(const struct verdicts *v)
+{
+	size_t held = v->len - verdicts_count_idle(v);
+	struct message m;
+
+	if (verdicts_count_close(v))
+		m = MESSAGE(SENTENCE_CLOSE, message_number(held),
+			    message_number(verdicts_count_close(v)));
+	else if (held < v->len)
+		m = MESSAGE(PAGE_HOLDING, message_number(held));
+	else if (held == 1)
+		m = MESSAGE(SENTENCE_ONE, message_copy(&v->expect_result[0].observed));
+	else
+		m = held == 2 ? MESSAGE_PLAIN(SENTENCE_BOTH)
+			      : MESSAGE(SENTENCE_ALL, message_number(held));
+	for (size_t i = 0; i < v->len; i++)
+		if (v->expect_result[i].is_idle)
+			m = MESSAGE(COVERAGE_IDLE, m,
+				    message_text(v->expect_result[i].expect->kind));
+	return m;
+}
+
+/* None: everything was checked. */
+static struct message sentence_of_unchecked(const struct findings *f)
+{
+	enum { UNCHECKED_SHOWN = 3 };
+	struct message all = coverage_unchecked(f, UNCHECKED_SHOWN);
+
+	return all.en ? MESSAGE(NOT_CHECKED, all) : all;
+}
+
+/* "up to topic orders; not checked: ...; all 3 expectations hold". Without such a topic, what holds comes first. */
+static struct message sentence_of_pass(const struct verdicts *v, const struct findings *f)
+{
+	struct message m = coverage_boundary(f), unchecked = sentence_of_unchecked(f);
+	bool has_boundary = m.en != NULL;
+
+	if (!has_boundary)
+		m = sentence_of_held(v);
+	if (unchecked.en)
+		message_append(&m, "; ", unchecked);
+	if (has_boundary)
+		message_append(&m, "; ", sentence_of_held(v));
+	return m;
+}
+
 /* What was seen instead of a load that is served: the run recorded it as text, of which an expectation that did not
  * hold is made anew, in both languages. */
 static struct message overload_message(const struct verdicts *v, const struct findings *f)
@@ -353,13 +411,7 @@ static struct message sentence_of(struct verdicts *v, const struct findings *f)
 	if (v->overall == VERDICT_INCONCLUSIVE)
 		return MESSAGE(SENTENCE_INCONCLUSIVE, message_copy(&j->why),
 			       message_text(code_text(j->code)));
-	if (verdicts_count_close(v))
-		return MESSAGE(SENTENCE_CLOSE, message_number(v->len),
-			       message_number(verdicts_count_close(v)));
-	if (v->len == 2)
-		return MESSAGE_PLAIN(SENTENCE_BOTH);
-	return v->len == 1 ? MESSAGE(SENTENCE_ONE, message_copy(&j->observed))
-			   : MESSAGE(SENTENCE_ALL, message_number(v->len));
+	return sentence_of_pass(v, f);
 }
 
 /* The verdict says nothing about a service that was not started, or that lacked what the old Kafka had. */
@@ -502,9 +554,20 @@ static void remark_add_until(struct verdicts *v, const struct findings *f)
 	caveat_free(caveat);
 }
 
+static struct caveat *coverage_caveat(const struct verdicts *v, const struct findings *f,
+				      unsigned rigour)
+{
+	if (v->len && verdicts_count_idle(v) == v->len)
+		return caveat_new(CODE_HAD_NOTHING_TO_CHECK,
+				  message_copy(&v->expect_result[0].observed));
+	if (rigour & JUDGE_COMPLETE && coverage_next(f, COVERAGE_NOT_CHECKED, NULL))
+		return caveat_new(CODE_INCOMPLETE, sentence_of_unchecked(f));
+	return NULL;
+}
+
 /* A run does not pass without its faults, conditions and ids, also if no expectation is about them. The expectations get the
  * reason, because the reports for CI consist of them. */
-static void require_actions(struct verdicts *v, const struct findings *f)
+static void require_actions(struct verdicts *v, const struct findings *f, unsigned rigour)
 {
 	struct caveat *caveat;
 
@@ -512,10 +575,12 @@ static void require_actions(struct verdicts *v, const struct findings *f)
 		return;
 	caveat = experiment_caveat(f);
 	caveat = caveat ? caveat : run_until_caveat(f);
+	caveat = caveat ? caveat : coverage_caveat(v, f, rigour);
 	for (size_t i = 0; caveat && i < v->len; i++) {
 		struct expect_result *j = &v->expect_result[i];
 
 		j->verdict = VERDICT_INCONCLUSIVE;
+		j->is_idle = false;
 		j->code = caveat->code;
 		message_release(&j->why);
 		j->why = message_copy(&caveat->text);
@@ -523,16 +588,17 @@ static void require_actions(struct verdicts *v, const struct findings *f)
 	caveat_free(caveat);
 }
 
-void verdicts_make(struct verdicts *v, const struct findings *f, bool strict)
+void verdicts_make(struct verdicts *v, const struct findings *f, unsigned rigour)
 {
 	const struct plan *plan = &f->run->header.plan;
 
 	*v = (struct verdicts){.len = plan->n_expects};
 	v->expect_result = xcalloc(v->len + 1, sizeof(*v->expect_result));
 	for (size_t i = 0; i < v->len; i++)
-		evaluate_expectation(&v->expect_result[i], f, &plan->expects[i], strict);
+		evaluate_expectation(&v->expect_result[i], f, &plan->expects[i],
+				     rigour & JUDGE_STRICT);
 	excuse_unserved(v, plan);
-	require_actions(v, f);
+	require_actions(v, f, rigour);
 	v->overall = verdicts_count(v, VERDICT_FAIL) ? VERDICT_FAIL
 		     : verdicts_count(v, VERDICT_INCONCLUSIVE) || !v->len || f->overloaded
 			     ? VERDICT_INCONCLUSIVE

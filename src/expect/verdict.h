@@ -17,7 +17,9 @@ const char *verdict_name(enum verdict v);
 struct expect_result {
 	const struct expect_plan *expect; /* borrowed from the plan */
 	enum verdict verdict;
-	bool close;              /* within its error bar of the limit */
+	bool close; /* within its error bar of the limit */
+	/* It had nothing to judge: it fails nothing, but does not count as held. */
+	bool is_idle;
 	struct message expected; /* "longest outage at most 5.00 s (produce)" */
 	struct message observed; /* "0.41 s ±0.02 (checkout, payments/3, at +10.31 s)" */
 	struct message why;      /* inconclusive: the reason; else none */
@@ -40,8 +42,9 @@ struct verdicts {
 	struct message remark, fix;
 };
 
-/* `strict`: a number within its bar of the limit is inconclusive instead of close. */
-void verdicts_make(struct verdicts *v, const struct findings *f, bool strict);
+/* What makes a run inconclusive on request: a number within its bar of the limit; something that was not checked. */
+enum { JUDGE_STRICT = 1, JUDGE_COMPLETE = 2 };
+void verdicts_make(struct verdicts *v, const struct findings *f, unsigned rigour);
 void verdicts_release(struct verdicts *v);
 
 /* Is the run inconclusive because other programs delayed it, and for no other reason? Only such a run is repeated. */

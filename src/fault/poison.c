@@ -3,11 +3,11 @@
 #include "fault/job.h"
 #include "fault/stored.h"
 #include "model/run/client_habits.h"
+#include "model/run/poison_record.h"
 #include "model/run/watched.h"
 
 /* Neither UTF-8, JSON, Avro, Protobuf nor a number. */
-static const char unparsable[] =
-	"\xff\xff{ written by kchaos: this record cannot be parsed";
+static const char unparsable[] = "\xff\xff{ " POISON_TEXT;
 
 static const struct field poison_fields[] = {
 	{"topic", FIELD_TEXT, 0, NULL, NULL,
@@ -41,7 +41,7 @@ static int poison_write(const struct action_ctx *ctx, const struct action_plan *
 	struct record_to_write record = {
 		.topic = topic,
 		.partitions = partitions,
-		.key = "kchaos-poison",
+		.key = POISON_KEY,
 		.value = params_text(&a->params, "value", unparsable),
 		.cancel = ctx->cancel};
 

@@ -157,6 +157,8 @@ const struct glossary_row result_concepts[] = {
 	 "the run used KRaft nodes of kchaos instead of the Kafka of the Compose file (--nodes)"},
 	{"details", NULL,
 	 "where the full results of a run are; `kchaos report` prints them"},
+	{"coverage", "not checked|up to|not judged",
+	 "the producers, groups, topics and stores that a verdict is about. A PASS names those that were not checked"},
 	{"not seen", NULL,
 	 "what `kchaos check` could not observe; a PASS says nothing about it"},
 	{"identical", NULL,

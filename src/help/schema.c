@@ -92,6 +92,8 @@ static json_t *structured(const struct field *f)
 		return schema_list(schema_refer("phase"), 1);
 	if (strcmp(f->name, "arrives") == 0)
 		return schema_list(schema_refer("stage"), 1);
+	if (strcmp(f->name, "dead_letters") == 0)
+		return schema_list(schema_refer("stage"), 0);
 	if (strcmp(f->name, "expect") == 0)
 		return schema_list(schema_refer("expectation"), 0);
 	if (strcmp(f->name, "do") == 0)

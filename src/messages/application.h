@@ -27,8 +27,8 @@
 	  "двойная запись") \
 	X(TRY_OTHER_BROKER, "not every client was seen to leave the broker that stayed down", \
 	  "не про каждого клиента видно, что он ушёл с неработающего брокера") \
-	X(TRY_TWO_PLACES, "needs failed requests of a service that writes to two places", \
-	  "нужны неудавшиеся запросы к сервису, который пишет в два места") \
+	X(TRY_TWO_PLACES, "needs failed requests, and their ids in two places that kchaos reads", \
+	  "нужны неудавшиеся запросы и их идентификаторы в двух местах, которые читает kchaos") \
 	X(TRY_NOT_REFUSED, "no refused write was seen to reach the application", \
 	  "не видно, чтобы отказ в записи дошёл до приложения") \
 	X(APP_UNSEEN_SLOW, "rolling restarts, new addresses and long outages (--slow-faults)", \
@@ -65,6 +65,20 @@
 	/* what is wrong */ \
 	X(APP_UNCHECKED, "result of send not checked: {0} accepted {0:request is|requests are} not in {1}, and Kafka had not acknowledged {0:it|them}", \
 	  "результат отправки не проверяется: принятых запросов нет в {1} ({0}), и Kafka их не подтверждала") \
+	X(APP_WIPED, "{0} no longer has what it had before the first fault", \
+	  "на этапе «{0}» больше нет того, что было там до первого отказа") \
+	X(APP_COPIES, "{0} gets identical copies of each request, also without a fault", \
+	  "на этап «{0}» каждый запрос попадает в одинаковых копиях, даже без отказов") \
+	X(APP_CHANGE_KEEP_DATA, "keep its data on a volume; if old rows are deleted by design, give the stage `role: passes-on`", \
+	  "храните данные на томе; если старые строки удаляются намеренно, укажите для этапа `role: passes-on`") \
+	X(APP_CHANGE_SEND_ONCE, "write each event once; look for a handler that is registered twice", \
+	  "записывайте каждое событие один раз; проверьте, не зарегистрирован ли обработчик дважды") \
+	X(TRY_NO_STORE, "its results are in no database that failed", \
+	  "его результаты не лежат в базе данных, которая отказывала") \
+	X(RECOVERED_TLS, "TLS hides whether each client came back; requests were served at the end", \
+	  "из-за TLS не видно, возобновил ли работу каждый клиент; в конце запросы обслуживались") \
+	X(LOST_AT_LEAST, "at least {0} {0:record|records} lost", \
+	  "потеряно записей: не меньше {0}") \
 	X(APP_ACKS_LOST, "acks={0}: {1} {1:record was|records were} lost", "acks={0}: потеряно записей: {1}") \
 	X(APP_PARTLY_CAPTURED, "{0}, of which {1} never reached a broker", "{0}, из них не дошло до брокера: {1}") \
 	X(APP_ACKS_RISK, "acks={0} can lose records when a leader dies; this run shows no such loss", \
@@ -146,7 +160,7 @@
 	X(APP_NOT_SEEN, "not seen: {0}", "не видно: {0}") \
 	X(APP_UNSEEN_INSIDE, "records dropped inside a client or after the fetch, which needs ids (--url, --body, --arrives)", \
 	  "записи, пропавшие внутри клиента или после чтения: для этого нужны идентификаторы (--url, --body, --arrives)") \
-	X(APP_UNSEEN_EMPTIED, "whether {0} lost rows (it was emptied, like an outbox)", "потеряла ли строки {0} (она была очищена, как outbox)") \
+	X(APP_UNSEEN_EMPTIED, "whether {0} lost rows (it passes them on, like an outbox)", "потеряла ли строки {0} (она передаёт их дальше, как таблица исходящих)") \
 	X(APP_UNSEEN_AFTER, "what becomes of records after {0}", "что происходит с записями после {0}") \
 	X(APP_UNSEEN_WHERE, "where ids vanished, which needs a topic among the stages", \
 	  "где пропали идентификаторы: для этого среди этапов нужен топик") \

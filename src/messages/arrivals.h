@@ -6,12 +6,20 @@
 #define ARRIVAL_PHRASES(X) \
 	X(DUAL_WRITES_NO_TOPIC, "the path of {0} has no topic to compare with", \
 	  "на пути {0} нет топика для сравнения") \
-	X(DUAL_WRITES_ONE_PLACE, "a request writes to only one place of its path", \
-	  "запрос пишет лишь в одно место своего пути") \
+	X(DUAL_WRITES_ONE_PLACE, "only one place is known to which a request writes", \
+	  "известно лишь одно место, куда пишет запрос") \
 	X(ARRIVAL_UNCLEAR_LETTERS, "several places lack ids that only one reader has set aside; check them one by one, with --arrives", \
 	  "в нескольких местах нет идентификаторов, которые отложил лишь один читатель; проверьте места по одному через --arrives") \
 	X(ARRIVAL_LATE_READER, "the reader of {0} started after the search for the path; name its results with --arrives", \
 	  "читатель ({0}) запустился после поиска пути; укажите его результаты через --arrives") \
+	X(ARRIVAL_PURGED, "{0} lacks its oldest ids; if it is an outbox, give this stage `role: passes-on`, or else `role: keeps`", \
+	  "на этапе «{0}» нет самых старых идентификаторов; если это таблица исходящих, укажите для этапа `role: passes-on`, иначе `role: keeps`") \
+	X(ARRIVAL_UNPROVEN_LETTERS, "missing ids are in topic {0}, but nothing proves that it holds dead letters; if it does, list it under `dead_letters`", \
+	  "недостающие идентификаторы есть в топике {0}, но не доказано, что он предназначен для отложенных записей; если это так, укажите его в `dead_letters`") \
+	X(ARRIVAL_NONE_KEEPS, "no stage of {0} keeps its ids", \
+	  "ни один этап нагрузки {0} не хранит идентификаторы") \
+	X(DUAL_WRITES_NONE_FAILED, "no failed request could be compared in two places", \
+	  "ни один неудавшийся запрос не удалось сравнить в двух местах") \
 	X(ARRIVAL_TABLE, "table {0}", \
 	  "таблица {0}") \
 	X(ARRIVAL_SET_ASIDE, "{0} set aside in {1}", \
@@ -62,8 +70,6 @@
 	X(ARRIVAL_STILL_MOVING, "ids of {0} were still arriving when the wait ended after {1}", \
 	  "идентификаторы нагрузки {0} ещё поступали, когда ожидание закончилось через {1}") \
 	X(ARRIVAL_NONE_ACCEPTED, "no request of {0} was accepted", "ни один запрос нагрузки {0} не принят") \
-	X(ARRIVAL_NOT_FOLLOWED, "what became of the requests of {0} was not checked: it has no `arrives`", \
-	  "судьба запросов нагрузки {0} не проверялась: у неё нет `arrives`") \
 	X(ARRIVAL_LOST_OF, "{0} of {1} accepted {1:request|requests} of {2} lost", "потеряно принятых запросов нагрузки {2}: {0} из {1}") \
 	X(ARRIVAL_DUPLICATED_OF, "{0} {0:duplicate|duplicates} of {1} {1:request|requests} of {2}", \
 	  "{0} {0:дубликат|дубликата|дубликатов} на {1} {1:запрос|запроса|запросов} нагрузки {2}") \
@@ -80,9 +86,7 @@
 	X(ARRIVAL_BEFORE_START, "{0} sent before the reader had started {0:is|are} missing, and not judged; auto.offset.reset=earliest would read {0:it|them}", \
 	  "отправлено до запуска читателя, отсутствует и не оценивается: {0}; с auto.offset.reset=earliest они были бы прочитаны") \
 	X(ARRIVAL_BEHIND_POISON, "{0} {0:waits|wait} behind the poison record, and {0:is|are} not judged", \
-	  "ждут за неразборчивой записью и не оцениваются: {0}") \
-	X(ARRIVAL_NOT_CHECKED, "the application's records were not checked: {0} has no `arrives`", \
-	  "записи приложения не проверялись: у нагрузки {0} нет `arrives`")
+	  "ждут за неразборчивой записью и не оцениваются: {0}")
 /* clang-format on */
 
 #endif

@@ -22,6 +22,7 @@
 #include "messages/causes.h"
 #include "messages/changes.h"
 #include "messages/clients.h"
+#include "messages/coverage.h"
 #include "messages/document_answer.h"
 #include "messages/document_frame.h"
 #include "messages/document_observations.h"
@@ -61,6 +62,7 @@
 	ADVICE_PHRASES(X)      \
 	TIMELINE_PHRASES(X)    \
 	PAGE_PHRASES(X)        \
+	COVERAGE_PHRASES(X)    \
 	EXPECTED_PHRASES(X)    \
 	CLIENT_PHRASES(X)
 

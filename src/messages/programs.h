@@ -65,8 +65,6 @@
 	  "программа {0} запускалась {1} {1:раз|раза|раз}") \
 	X(PROGRAM_ENDED, "{0} exited by itself", "программа {0} завершилась сама") \
 	X(PROGRAM_NOT_STOPPED, "{0}; it did not react to SIGTERM and was killed", "{0}; она не ответила на SIGTERM и завершена принудительно") \
-	X(PROGRAM_NOT_CHECKED, "your programs' records were not checked for losses and duplicates; --capture does that", \
-	  "записи ваших программ не проверялись на потери и дубликаты; это делает --capture") \
 	X(OUTPUT_LINES, "{0} printed {1} {1:line|lines}", \
 	  "программа {0} вывела {1} {1:строку|строки|строк}") \
 	X(OUTPUT_NOTHING, "{0} printed nothing", \

@@ -8,6 +8,7 @@
 #include "nodes/old_kafka.h"
 #include "nodes/quorum.h"
 #include "nodes/security.h"
+#include "nodes/service_kind.h"
 
 /* ---- protocols of listeners ---- */
 
@@ -248,8 +249,10 @@ static void add_aux_services(const struct compose *c, struct topology *out,
 
 		if (!topology_by_name(out, s->name))
 			n = add_aux_service(out, s->name, s->at, d);
-		if (n)
-			n->container = xstrdup(s->container);
+		if (!n)
+			continue;
+		n->container = xstrdup(s->container);
+		n->is_store = service_is_store(c, s);
 	}
 	for (size_t i = 0; i < c->left_out.len; i++) {
 		const struct text_pair *left = &c->left_out.items[i];

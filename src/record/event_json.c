@@ -141,6 +141,7 @@ static const struct json_member arrival_rows[] = {
 	AS("waited_ns", INT64, late_ns),
 	MEMBER_ROW("offsets", SOME64, true, offsetof(struct event, end_offset), 0, NULL,
 		   NULL),
+	MEMBER_OPTIONAL(SOME64, struct event, dead_letters),
 	MEMBER_ROW("grown", SOME64, true, offsetof(struct event, foreign), 0, NULL, NULL),
 	MEMBER_END};
 static const struct json_member replica_event_rows[] = {MINE(INT32, node),

@@ -4,6 +4,7 @@
 #include "base/secret.h"
 #include "base/utf8.h"
 #include "model/cluster/topology.h"
+#include "model/plan/path.h"
 #include "model/plan/plan.h"
 #include "model/run/ledger.h"
 #include "record/json_layout.h"
@@ -81,6 +82,11 @@ static const struct json_member stage_rows[] = {
 	MEMBER(TEXT, struct stage_plan, database),
 	MEMBER(TEXT, struct stage_plan, by),
 	MEMBER_OPTIONAL(INT32, struct stage_plan, skips),
+	MEMBER(TEXT, struct stage_plan, group),
+	ENUM_OPTIONAL("role", struct stage_plan, role, stage_role_names),
+	MEMBER_OPTIONAL(BOOL, struct stage_plan, is_role_given),
+	MEMBER_OPTIONAL(UINT32, struct stage_plan, whole_from),
+	MEMBER_OPTIONAL(BOOL, struct stage_plan, has_identical_copies),
 	MEMBER_END};
 static const struct json_layout stage_layout = {sizeof(struct stage_plan), stage_rows};
 
@@ -117,6 +123,9 @@ static const struct json_member workload_plan_rows[] = {
 	ENUM_OPTIONAL("id_form", struct workload_plan, id_form, id_form_words),
 	LIST_OPTIONAL("arrives", struct workload_plan, arrives, n_arrives, &stage_layout),
 	LOAD_OPTIONAL(BOOL, finds_path),
+	LOAD_OPTIONAL(BOOL, names_dead_letters),
+	LIST_OPTIONAL("dead_letters", struct workload_plan, dead_letters, n_dead_letters,
+		      &stage_layout),
 	LOAD(TEXT, id_from),
 	LOAD_OPTIONAL(SOME64, drain_quiet_ns),
 	LOAD_OPTIONAL(SOME64, drain_timeout_ns),
@@ -318,6 +327,7 @@ static const struct json_member aux_service_rows[] = {
 	MEMBER(TEXT, struct node, left_out),
 	MEMBER(TEXT, struct node, missing_service),
 	MEMBER(TEXT, struct node, missing_image),
+	MEMBER_OPTIONAL(BOOL, struct node, is_store),
 	MEMBER_END};
 static const struct json_layout aux_service_layout = {sizeof(struct node),
 						      aux_service_rows};
@@ -409,6 +419,9 @@ static bool header_stages_are_valid(const struct workload_plan *w)
 	for (size_t i = 0; i < w->n_arrives; i++)
 		if (!w->arrives[i].target || w->arrives[i].times < 1 ||
 		    w->arrives[i].skips < 0 || w->arrives[i].skips > (int)i)
+			return false;
+	for (size_t i = 0; i < w->n_dead_letters; i++)
+		if (!w->dead_letters[i].target)
 			return false;
 	return w->n_arrives <= (w->kind == WORKLOAD_REQUEST ? STAGES_MAX : 0);
 }

@@ -6,24 +6,24 @@
 #include "predict/check/run_compose.h"
 #include "record/reader.h"
 
-static int work_out(struct loaded_run *t, bool strict, struct err *e)
+static int work_out(struct loaded_run *t, unsigned rigour, struct err *e)
 {
 	run_add_compose_settings(&t->run);
 	t->tables = t->run.snapshots;
 	t->n_tables = t->run.n_snapshots;
 	if (findings_make(&t->f, &t->run, e) < 0)
 		return -1;
-	verdicts_make(&t->v, &t->f, strict);
+	verdicts_make(&t->v, &t->f, rigour);
 	forecast_check_make(&t->forecast, &t->f, t->tables, t->n_tables);
 	return 0;
 }
 
-int loaded_run_open(struct loaded_run *t, const char *dir, bool strict, struct err *e)
+int loaded_run_open(struct loaded_run *t, const char *dir, unsigned rigour, struct err *e)
 {
 	*t = (struct loaded_run){0};
 	if (run_open(&t->run, dir, e) < 0)
 		return -1;
-	if (work_out(t, strict, e) < 0) {
+	if (work_out(t, rigour, e) < 0) {
 		run_close(&t->run);
 		return -1;
 	}
@@ -49,12 +49,12 @@ void loaded_runs_close(struct loaded_run *runs, size_t n)
 }
 
 int loaded_runs_open(struct loaded_run **out, const char *const *dirs, size_t n,
-		     bool strict, struct err *e)
+		     unsigned rigour, struct err *e)
 {
 	struct loaded_run *runs = xcalloc(n, sizeof(*runs));
 
 	for (size_t i = 0; i < n; i++)
-		if (loaded_run_open(&runs[i], dirs[i], strict, e) < 0) {
+		if (loaded_run_open(&runs[i], dirs[i], rigour, e) < 0) {
 			loaded_runs_close(runs, i);
 			return -1;
 		}

@@ -22,14 +22,15 @@ struct loaded_run {
 	struct forecast_check forecast; /* compared with `f` */
 };
 
-/* Reads and judges `dir`, of which nothing is changed; `strict` as in verdicts_make(). -1: nothing is
+/* Reads and judges `dir`, of which nothing is changed; `rigour` as in verdicts_make(). -1: nothing is
  * left to close. */
-int loaded_run_open(struct loaded_run *t, const char *dir, bool strict, struct err *e);
+int loaded_run_open(struct loaded_run *t, const char *dir, unsigned rigour,
+		    struct err *e);
 void loaded_run_close(struct loaded_run *t);
 
 /* The same of several; *out is the caller's, for loaded_runs_close(). -1: nothing is left to close. */
 int loaded_runs_open(struct loaded_run **out, const char *const *dirs, size_t n,
-		     bool strict, struct err *e);
+		     unsigned rigour, struct err *e);
 void loaded_runs_close(struct loaded_run *runs, size_t n);
 
 /* The name of the run: the last part of its directory. Borrowed. */

@@ -205,10 +205,11 @@ bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
 	return n == 0;
 }
 
+/* With TLS only its commits are seen. */
 static bool client_waits_have_reader(const struct client_waits *c)
 {
 	for (size_t i = 0; i < c->len; i++)
-		if (c->at[i].work == AWAITED_FETCH && c->at[i].last_ns)
+		if (c->at[i].work != AWAITED_WRITE && c->at[i].last_ns)
 			return true;
 	return false;
 }

@@ -11,7 +11,7 @@ static char *unserved(const struct findings *f, int phase)
 	const struct expect_result *j;
 	char *text = NULL;
 
-	verdicts_make(&v, f, false);
+	verdicts_make(&v, f, 0);
 	j = verdicts_unserved(&v, phase);
 	if (j) {
 		struct message m = message_unserved(f, phase, j);

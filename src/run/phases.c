@@ -325,6 +325,8 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	enum fact_id why = FACT_INTERRUPTED;
 	int rc;
 
+	if (phase == 0 && running_find_paths(r, -1, e) < 0)
+		return -1;
 	atomic_store(&r->signals.may_end_phase, ph->is_interruptible);
 	r->phase = phase;
 	atomic_store(&r->next_action, (int)ph->n_actions);
@@ -348,8 +350,8 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 		rc = phase_wait_end(r, ph, &why, e);
 	atomic_store(&r->signals.may_end_phase, false);
 	atomic_store(&r->signals.has_ended_phase, false);
-	if (rc == 0 && phase == plan_start_phase(r->plan) && !r->is_overloaded)
-		rc = running_find_paths(r, e);
+	if (rc == 0)
+		rc = running_find_paths(r, phase, e);
 	if (rc < 0)
 		why = e->code == CODE_CLUSTER_REMOVED ? FACT_CLUSTER_REMOVED
 						      : FACT_INTERRUPTED;

@@ -19,8 +19,13 @@ struct arrival_wait {
 struct stage_context running_stage_context(struct running_scenario *r,
 					   const atomic_bool *cancel)
 {
-	return (struct stage_context){r->cluster, r->topology,     &r->clock,
-				      cancel,     running_watched, r};
+	return (struct stage_context){r->cluster,
+				      r->topology,
+				      &r->clock,
+				      cancel,
+				      running_watched,
+				      r,
+				      r->plan->watch.all_topics};
 }
 
 static void sent_requests_read_assigned(struct sent_requests *s, const struct timeline *t,
@@ -194,7 +199,7 @@ int running_await_arrivals(struct running_scenario *r, struct err *e)
 	if (w && arrival_wait_run(w, r, e) == 0)
 		rc = arrival_wait_record(w, r, e);
 	arrival_wait_free(w);
-	return rc;
+	return rc < 0 ? -1 : running_note_writes(r, e);
 }
 
 int running_save_arrivals(struct running_scenario *r, struct err *e)

@@ -1,5 +1,5 @@
 /*
- * run_ids.h - what run_arrivals.c and run_path.c share.
+ * run_ids.h - what run_arrivals.c, run_path.c and run_tables.c share.
  */
 #ifndef RUN_RUN_IDS_H
 #define RUN_RUN_IDS_H
@@ -12,5 +12,9 @@ struct stage_context running_stage_context(struct running_scenario *r,
 /* Those that have their rows by now. */
 int running_sent_requests(struct running_scenario *r, size_t workload,
 			  struct sent_requests *out, struct err *e);
+
+/* Before the first fault; and at the end, to record the tables that were written to since then. */
+int running_list_writes(struct running_scenario *r, struct err *e);
+int running_note_writes(struct running_scenario *r, struct err *e);
 
 #endif

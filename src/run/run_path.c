@@ -1,9 +1,11 @@
-/* run_path.c - before the first fault: finds the path of each workload's requests, and warns of a place without ids. */
+/* run_path.c - before the first fault: finds the path of each workload's requests, and the role of each stage. */
 #include "run/run_ids.h"
 
 #include "arrival/path_survey.h"
+#include "arrival/stage_roles.h"
 #include "base/log.h"
 #include "model/plan/path.h"
+#include "model/plan/program.h"
 
 struct path_search {
 	struct stage_context context;
@@ -17,22 +19,7 @@ static void path_check_thread(void *arg)
 {
 	const struct path_search *s = arg;
 
-	for (size_t i = 0; i < s->plan->n_arrives; i++) {
-		struct places one = {.context = &s->context, .requests = &s->sent};
-		char *name = stage_text(&s->plan->arrives[i]);
-		bool may_be_empty = s->plan->arrives[i].kind == STAGE_TABLE &&
-				    !stage_is_last(s->plan, i);
-
-		places_add(&one, &s->plan->arrives[i]);
-		if (!places_read(&one) && (!may_be_empty || one.at[0]->failure.code))
-			log_warning(
-				CODE_NO_ID_ARRIVED, s->plan->name,
-				"no id has reached stage %zu (%s) so far%s%s; unless the application is only slow, the run cannot pass",
-				i + 1, name, one.at[0]->failure.code ? ": " : "",
-				one.at[0]->failure.msg);
-		free(name);
-		places_release(&one);
-	}
+	stages_decide_roles(&s->context, s->plan, &s->sent);
 }
 
 static void path_find_thread(void *arg)
@@ -60,11 +47,30 @@ static int path_search_call(struct path_search *s, struct running_scenario *r,
 	return rc;
 }
 
+/* Only clients of Kafka count, so that a pool or proxy is not taken for the writer of a table. */
+static void path_search_name_writers(struct path_search *s, struct running_scenario *r)
+{
+	struct ids services = {0};
+
+	running_client_services(r, &services);
+	for (size_t i = 0; s->plan->databases.len && i < r->topology->n_aux_services;
+	     i++) {
+		const struct node *n = &r->topology->aux_services[i];
+		struct strbuf addresses = STRBUF_INIT;
+
+		if (ids_has(&services, n->id) &&
+		    cluster_addresses(r->cluster, n, &addresses, &(struct err){0}) == 0)
+			path_survey_name_writer(&s->survey, n->name,
+						strbuf_text(&addresses));
+		strbuf_release(&addresses);
+	}
+	ids_release(&services);
+}
+
 static int path_search_find(struct path_search *s, struct running_scenario *r,
 			    struct err *e)
 {
 	struct live_traffic traffic;
-	char *text;
 
 	if (path_search_call(s, r, path_find_thread, e) < 0 ||
 	    path_search_call(s, r, path_time_thread, e) < 0)
@@ -72,32 +78,51 @@ static int path_search_find(struct path_search *s, struct running_scenario *r,
 	traffic = running_copy_traffic(r);
 	path_survey_name_clients(&s->survey, &traffic, r->view.watched);
 	live_traffic_release(&traffic);
+	path_search_name_writers(s, r);
 	path_survey_arrange(&s->survey, s->plan);
-	text = path_text(s->plan);
-	if (*text)
-		running_stage(r, "path: %s", text);
 	if (!path_first_topic(s->plan))
 		log_warning(
 			CODE_NO_ID_ARRIVED, s->plan->name,
 			"no topic has the ids of all requests; if the server assigns its own, name their member of the response with '--id-from'");
-	free(text);
-	return running_write_header(r, e);
+	return 0;
 }
 
-int running_find_paths(struct running_scenario *r, struct err *e)
+static int path_search_run(struct running_scenario *r, size_t workload, struct err *e)
 {
-	int rc = 0;
+	struct path_search s = {.context = running_stage_context(r, &r->cancel),
+				.workload = workload,
+				.plan = &r->plan->workloads[workload]};
+	int rc = s.plan->n_arrives ? path_search_call(&s, r, path_check_thread, e) : 0;
+	char *text;
 
-	for (size_t i = 0; rc == 0 && i < r->plan->n_workloads; i++) {
-		struct path_search s = {.context = running_stage_context(r, &r->cancel),
-					.workload = i,
-					.plan = &r->plan->workloads[i]};
-
-		if (s.plan->n_arrives)
-			rc = path_search_call(&s, r, path_check_thread, e);
-		if (rc == 0 && s.plan->finds_path)
-			rc = path_search_find(&s, r, e);
-		path_survey_release(&s.survey);
-	}
+	if (rc == 0 && s.plan->finds_path)
+		rc = path_search_find(&s, r, e);
+	path_survey_release(&s.survey);
+	text = path_text(s.plan);
+	if (rc == 0 && *text)
+		running_stage(r, "path: %s", text);
+	free(text);
 	return rc;
+}
+
+/* A scenario that does not wait for its application is held up only for tables, whose role is open. */
+static bool plan_surveys_after(const struct plan *p, int phase)
+{
+	if (plan_start_phase(p) >= 0)
+		return phase == plan_start_phase(p) && plan_has_ids(p);
+	if (!plan_has_table_in(p, NULL))
+		return false;
+	return plan_acts_after(p, -1)
+		       ? plan_acts_after(p, phase) && !plan_acts_after(p, phase + 1)
+		       : phase == 0;
+}
+
+int running_find_paths(struct running_scenario *r, int phase, struct err *e)
+{
+	if (r->is_overloaded || !plan_surveys_after(r->plan, phase))
+		return 0;
+	for (size_t i = 0; i < r->plan->n_workloads; i++)
+		if (path_search_run(r, i, e) < 0)
+			return -1;
+	return running_list_writes(r, e) < 0 ? -1 : running_write_header(r, e);
 }

@@ -56,6 +56,8 @@ struct running_scenario {
 	struct offset_watch *offsets;
 	struct watched *watched_before;
 	struct client_waits client_waits;
+	/* of each other service, before the first fault (run_tables.c); or NULL */
+	struct table_writes *table_writes;
 	struct arrival_wait *saved_arrivals; /* see running_save_arrivals(); or NULL */
 	int64_t groups_moved_ns; /* the last commit that running_await_groups() saw, or its start */
 	int64_t ended_seen_ns; /* when its list of ended services was made */
@@ -185,6 +187,7 @@ int running_await_arrivals(struct running_scenario *r, struct err *e);
 /* Reads the stages once before a poison record, which may end the service that lists the ids. */
 int running_save_arrivals(struct running_scenario *r, struct err *e);
 void running_free_arrivals(struct running_scenario *r);
+void running_free_writes(struct running_scenario *r);
 
 /* ---- run_programs.c: the user's programs, groups and topics ---- */
 
@@ -238,8 +241,8 @@ struct fact group_remark(const struct topology *t, const struct view *view,
 /* Again after each change of the plan or the header. */
 int running_write_header(struct running_scenario *r, struct err *e);
 
-/* run_path.c: when the application has started. */
-int running_find_paths(struct running_scenario *r, struct err *e);
+/* run_path.c: at the end of each phase, and with -1 before the first. It acts once, before the first fault. */
+int running_find_paths(struct running_scenario *r, int phase, struct err *e);
 /* Of a running scenario; any thread. NULL: nothing was seen yet. The caller calls watched_free(). */
 struct watched *running_watched(void *arg);
 

@@ -241,6 +241,7 @@ static void teardown_stop_load(struct running_scenario *r)
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
 	running_stop_watch(r);
 	running_free_arrivals(r);
+	running_free_writes(r);
 	client_waits_release(&r->client_waits);
 	load_stop(r->load);
 	r->load = NULL;

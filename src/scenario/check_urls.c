@@ -45,6 +45,19 @@ static bool stage_check_service(const struct ynode *map, const struct stage_plan
 	return false;
 }
 
+static bool stage_check_writer(const struct ynode *map, const char *by,
+			       const struct plan *plan, const struct topology *t,
+			       struct diags *d)
+{
+	bool is_known = !by || topology_any_by_name(t, by);
+
+	for (size_t i = 0; !is_known && i < plan->n_programs; i++)
+		is_known = strcmp(plan->programs[i].name, by) == 0;
+	if (!is_known)
+		url_report_service(ynode_get(map, "by"), by, false, t, d);
+	return is_known;
+}
+
 static bool path_check_needs(const struct ynode *map, const struct plan *plan,
 			     const struct workload_plan *w, const struct topology *t,
 			     struct diags *d)
@@ -79,7 +92,13 @@ int scenario_check_urls(const struct scenario *s, const struct topology *t,
 		ok &= path_check_needs(map, &s->plan, w, t, d);
 		for (size_t k = 0; k < w->n_arrives; k++)
 			ok &= stage_check_service(stages->items[k].value, &w->arrives[k],
-						  t, d);
+						  t, d) &&
+			      stage_check_writer(stages->items[k].value, w->arrives[k].by,
+						 &s->plan, t, d);
+		stages = ynode_get(map, "dead_letters");
+		for (size_t k = 0; k < w->n_dead_letters; k++)
+			ok &= stage_check_service(stages->items[k].value,
+						  &w->dead_letters[k], t, d);
 	}
 	return ok ? 0 : -1;
 }

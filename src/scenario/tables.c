@@ -265,6 +265,8 @@ const struct field request_fields[] = {
 	 "look for the ids in all topics and `databases` when the application has started, and put these places before `arrives`; needs a phase with `until: {clients: started}`"},
 	{"databases", FIELD_LIST, 0, NULL, NULL,
 	 "with `find_path`: services with PostgreSQL, MySQL or MariaDB"},
+	{"dead_letters", FIELD_LIST, 0, NULL, NULL,
+	 "places, written like stages, in which an id counts as set aside and not as lost; default: the topics for which the run has evidence"},
 	{"id_from", FIELD_TEXT, 0, NULL, NULL,
 	 "for http: JSON member of the response with an id that the server assigns, which is followed, too; `.` is the whole response"},
 	{"drain_quiet", FIELD_DURATION, 0, "60s", NULL,
@@ -290,6 +292,11 @@ const struct field stage_fields[] = {
 	 "number of the stage that it follows, from 1, or 0 for the request; default: the one before it"},
 	{"name", FIELD_TEXT, 0, NULL, NULL, "name of the stage in the reports"},
 	{"times", FIELD_INT, 0, "1", NULL, "how often each id belongs there, 1 to 1000"},
+	{"role", FIELD_CHOICE, 0, NULL, "keeps|passes-on",
+	 "whether it keeps every id, or deletes those that it has passed on, as an outbox does; default: as seen before the first fault"},
+	{"by", FIELD_TEXT, 0, NULL, NULL, "service or program that puts the ids there"},
+	{"group", FIELD_TEXT, 0, NULL, NULL,
+	 "consumer group whose results it has; default: the only one that fits"},
 	FIELD_END,
 };
 

@@ -102,12 +102,35 @@ static void stage_check_target(struct build *b, const struct ynode *at,
 			s->target, wrong);
 }
 
-static void stage_fill(struct build *b, const struct ynode *map, const struct params *p,
-		       struct workload_plan *w)
+static void stage_fill_role(const struct params *p, struct stage_plan *s)
 {
-	int64_t before = (int64_t)w->n_arrives, after = params_num(p, "after", before);
-	struct stage_plan *s = GROW(w->arrives, w->n_arrives);
+	const char *role = params_text(p, "role", NULL);
 
+	s->by = xstrdup_or_null(params_text(p, "by", NULL));
+	s->group = xstrdup_or_null(params_text(p, "group", NULL));
+	s->is_role_given = role != NULL;
+	s->whole_from = UINT32_MAX;
+	if (role)
+		s->role = strcmp(role, stage_role_names[STAGE_KEEPS]) == 0
+				  ? STAGE_KEEPS
+				  : STAGE_PASSES_ON;
+}
+
+/* A list of the workload that is being read. */
+struct stage_list {
+	const char *what;
+	struct stage_plan **at;
+	size_t *len;
+	enum id_form id_form;
+};
+
+static void stage_fill(struct build *b, const struct ynode *map, const struct params *p,
+		       const struct stage_list *to)
+{
+	int64_t before = (int64_t)*to->len, after = params_num(p, "after", before);
+	struct stage_plan *s = GROW(*to->at, *to->len);
+
+	stage_fill_role(p, s);
 	s->kind = params_get(p, "topic")   ? STAGE_TOPIC
 		  : params_get(p, "url")   ? STAGE_URL
 		  : params_get(p, "table") ? STAGE_TABLE
@@ -117,7 +140,7 @@ static void stage_fill(struct build *b, const struct ynode *map, const struct pa
 	s->name = xstrdup_or_null(params_text(p, "name", NULL));
 	s->database = xstrdup_or_null(params_text(p, "database", NULL));
 	s->times = (int)params_num(p, "times", 1);
-	stage_check_target(b, ynode_get(map, stage_kind_name(s->kind)), s, w->id_form);
+	stage_check_target(b, ynode_get(map, stage_kind_name(s->kind)), s, to->id_form);
 	if (s->name)
 		(void)scenario_check_name(b, ynode_get(map, "name"), s->name,
 					  "the name of a stage", STAGE_NAME_MAX);
@@ -138,9 +161,9 @@ static void stage_fill(struct build *b, const struct ynode *map, const struct pa
 }
 
 static void stage_read_item(struct build *b, const struct ynode *map,
-			    struct workload_plan *w)
+			    const struct stage_list *to)
 {
-	static const char what[] = "a stage of 'arrives'";
+	const char *what = to->what;
 	struct params p = {0};
 
 	if (!ynode_is_map(map))
@@ -148,8 +171,35 @@ static void stage_read_item(struct build *b, const struct ynode *map,
 			     "%s must be a mapping, such as 'topic: orders'", what);
 	else if (read_fields(b, map, stage_fields, stage_bounds, what, &p) &&
 		 read_one_of(b, map, map, "topic|url|command|table", what))
-		stage_fill(b, map, &p, w);
+		stage_fill(b, map, &p, to);
 	params_release(&p);
+}
+
+static void stages_read(struct build *b, const struct ynode *list,
+			const struct stage_list *to)
+{
+	if (list && read_count(b, list, STAGES_MAX, "stages"))
+		yaml_foreach (e, list)
+			stage_read_item(b, e->value, to);
+}
+
+static void request_read_dead_letters(struct build *b, const struct ynode *list,
+				      struct workload_plan *w)
+{
+	static const char *const of_path[] = {"after", "times", "role", "by", "group"};
+
+	w->names_dead_letters = list != NULL;
+	stages_read(b, list,
+		    &(struct stage_list){"a place of 'dead_letters'", &w->dead_letters,
+					 &w->n_dead_letters, w->id_form});
+	yaml_foreach (e, list)
+		for (size_t i = 0; i < ARRAY_LEN(of_path); i++)
+			if (ynode_get(e->value, of_path[i]))
+				diags_report(
+					b->diags, CODE_KEYS_TOGETHER,
+					ynode_key(e->value, of_path[i]),
+					"'%s' is for a stage of 'arrives', not for dead letters; remove it",
+					of_path[i]);
 }
 
 static void request_read_drain(struct build *b, const struct ynode *map,
@@ -183,9 +233,10 @@ static void request_read_stages(struct build *b, const struct ynode *map,
 			     w->ask == OPERATION_HTTP     ? "'url', 'headers' or 'body'"
 			     : w->ask == OPERATION_RECORD ? "'key', 'headers' or 'body'"
 							  : "'command'");
-	if (list && read_count(b, list, STAGES_MAX, "stages"))
-		yaml_foreach (e, list)
-			stage_read_item(b, e->value, w);
+	stages_read(b, list,
+		    &(struct stage_list){"a stage of 'arrives'", &w->arrives,
+					 &w->n_arrives, w->id_form});
+	request_read_dead_letters(b, ynode_get(map, "dead_letters"), w);
 	request_read_drain(b, map, p, w);
 }
 
@@ -219,6 +270,7 @@ void read_request_ids(struct build *b, const struct ynode *map, const struct par
 	request_find_id_form(b, map, w);
 	request_read_path(b, map, p, w);
 	drain = drain ? drain : ynode_key(map, "drain_timeout");
+	drain = drain ? drain : ynode_key(map, "dead_letters");
 	if (ynode_get(map, "arrives") || w->finds_path)
 		request_read_stages(b, map, p, w);
 	else if (drain)

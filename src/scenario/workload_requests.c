@@ -91,6 +91,7 @@ static const struct {
 	{"arrives", "http command record"},
 	{"find_path", "http command record"},
 	{"databases", "http command record"},
+	{"dead_letters", "http command record"},
 	{"id_from", "http"},
 	{"drain_quiet", "http command record"},
 	{"drain_timeout", "http command record"},

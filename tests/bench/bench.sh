@@ -7,7 +7,7 @@ BUILD=${BUILD:-$here/../../build/release}
 failed=0
 
 "$here/what_if.py" "${KCHAOS:-$BUILD/kchaos}" || failed=1
-for program in "$BUILD/bench_analyse" "$here"/{ids,plan,do,start,overhead,instrument,replaced,priority,capture,check,watch,fresh,speed}.sh; do
+for program in "$BUILD/bench_analyse" "$here"/{ids,plan,do,start,overhead,instrument,replaced,priority,capture,check,tables,watch,fresh,speed}.sh; do
 	"$program" || failed=1
 done
 exit $failed

@@ -109,7 +109,7 @@ bool client_has_problem(const struct application_client *c, enum problem_kind ki
 	return false;
 }
 
-static bool captured_is_member(const struct captured_client *seen, const char *group)
+bool captured_is_member(const struct captured_client *seen, const char *group)
 {
 	char *shown = watched_shown_name(group); /* as the capture has recorded it */
 	bool is_member = false;
@@ -139,6 +139,15 @@ bool group_is_ignored(const struct findings *f, const char *group)
 		any = true;
 	}
 	return any;
+}
+
+bool service_was_made_to_fail(const struct findings *f, int32_t service)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].traits & ACTION_FAILS_DATABASE &&
+		    ids_has(&f->actions[i].nodes, service))
+			return true;
+	return false;
 }
 
 bool findings_have_action(const struct findings *f, unsigned trait)
@@ -346,8 +355,10 @@ void application_release(struct findings *f)
 	for (size_t i = 0; i < a->n_clients; i++) {
 		struct application_client *c = &a->clients[i];
 
-		for (size_t k = 0; k < c->n_problems; k++)
+		for (size_t k = 0; k < c->n_problems; k++) {
 			message_release(&c->problems[k].text);
+			message_release(&c->problems[k].place);
+		}
 		free(c->problems);
 		message_release(&c->name);
 		message_release(&c->doubt);
@@ -357,6 +368,9 @@ void application_release(struct findings *f)
 	for (size_t i = 0; i < a->n_checklist; i++) {
 		message_release(&a->checklist[i].name);
 		message_release(&a->checklist[i].hint);
+		for (size_t k = 0; k < a->checklist[i].n_untried_clients; k++)
+			message_release(&a->checklist[i].untried_clients[k]);
+		free(a->checklist[i].untried_clients);
 	}
 	message_release(&a->buffered);
 	free(a->checklist);

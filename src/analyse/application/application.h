@@ -27,6 +27,8 @@
 	X(EARLY_COMMIT, "early-commit", "lost")        \
 	X(SKIPPED, "skipped-after-error", "lost")      \
 	X(UNCHECKED_WRITE, "unchecked-write", "lost")  \
+	X(WIPED, "emptied-store", "lost")              \
+	X(COPIES, "identical-copies", "")              \
 	X(DUAL_WRITE, "dual-write", "dual_writes")     \
 	X(POISON, "poison", "")                        \
 	X(REPROCESSED, "processed-twice", "duplicated")
@@ -50,6 +52,8 @@ struct client_problem {
 	/* records or ids; 0: it is not about them */
 	uint64_t count;
 	struct message text;
+	/* On a path with branches: the stage that has the damage; else none. */
+	struct message place;
 };
 
 enum framework {
@@ -82,6 +86,8 @@ struct application_client {
 	bool is_failover_tried;
 	/* With acks=0: the lost ids beyond the records that the capture saw it send in vain. */
 	uint64_t lost_unseen;
+	/* The records that it has lost beyond one for each lost request. */
+	uint64_t lost_further_copies;
 	struct client_problem *problems;
 	size_t n_problems;
 };
@@ -92,8 +98,11 @@ struct checklist_item {
 	enum problem_kind kind;
 	enum bug_state state;
 	struct message name;
-	/* BUG_NOT_TRIED: why, or the option that would try it */
+	/* Why it was not tried for some client, or the option that would try it; none: it was for all. */
 	struct message hint;
+	/* Those clients, if it was tried for others. */
+	struct message *untried_clients;
+	size_t n_untried_clients;
 };
 
 struct application {
@@ -109,7 +118,7 @@ struct application {
 	size_t n_unseen;
 };
 
-/* The last step of findings_make(). Sets f->application if the run had a capture. `records`: of each workload. */
+/* A step of findings_make(). Sets f->application if the run had a capture. `records`: of each workload. */
 struct records;
 void find_application(struct findings *f, const struct records *records);
 void application_release(struct findings *f);
@@ -140,6 +149,7 @@ struct client_problem *client_add_problem(struct application_client *c,
 void application_add_unseen(struct application *a, struct message what);
 
 bool client_has_problem(const struct application_client *c, enum problem_kind kind);
+bool captured_is_member(const struct captured_client *seen, const char *group);
 bool client_is_member(const struct application_client *c, const char *group);
 /* Has `s` the origin of `old`, and some of its topics? */
 bool client_does_work_of(const struct captured_client *s,
@@ -148,12 +158,17 @@ bool client_does_work_of(const struct captured_client *s,
 bool client_began_late(const struct findings *f, const struct captured_client *seen);
 /* Are all its members in services under `ignore`? */
 bool group_is_ignored(const struct findings *f, const char *group);
+/* Has `fail-database` hit it? */
+bool service_was_made_to_fail(const struct findings *f, int32_t service);
 /* Did an action with this trait take effect? */
 bool findings_have_action(const struct findings *f, unsigned trait);
 
 void find_buffered_requests(const struct findings *f, const struct records *records,
 			    struct application *a);
 void find_poisoned_readers(const struct findings *f, struct application *a);
+/* Has its process written a poison record to another topic? */
+bool client_sets_poison_aside(const struct findings *f,
+			      const struct captured_client *seen);
 void find_checklist(const struct findings *f, struct application *a);
 void find_client_returns(const struct findings *f, struct application *a);
 void find_frameworks(const struct findings *f, struct application *a);

@@ -1,6 +1,7 @@
-/* application_checklist.c - for each known bug: was it found, not found, or not tried? */
+/* application_checklist.c - for each known bug and client: was it found, not found, or not tried? */
 #include "analyse/application/application_times.h"
 #include "analyse/application/poisoned.h"
+#include "analyse/application/readers.h"
 #include "analyse/application/subject.h"
 #include "base/mem.h"
 #include "model/plan/action.h"
@@ -21,15 +22,6 @@ static enum msg_id trial_of_settings(UNUSED const struct findings *f,
 	return why;
 }
 
-/* A writer with acks=0 has no idempotence either, but never retries. */
-static enum msg_id trial_of_retries(const struct findings *f, const struct application *a)
-{
-	for (size_t i = 0; i < a->n_clients; i++)
-		if (a->clients[i].seen && a->clients[i].seen->acks == USED_ACKS_0)
-			return MSG_TRY_UNCLEAR;
-	return trial_of_settings(f, a);
-}
-
 /* Those of readers, or else those of acks=1. */
 static uint64_t application_explained_losses(const struct application *a, bool of_readers)
 {
@@ -40,7 +32,8 @@ static uint64_t application_explained_losses(const struct application *a, bool o
 			const struct client_problem *p = &a->clients[i].problems[k];
 
 			if (of_readers ? p->kind == PROBLEM_EARLY_COMMIT ||
-						 p->kind == PROBLEM_SKIPPED
+						 p->kind == PROBLEM_SKIPPED ||
+						 p->kind == PROBLEM_WIPED
 				       : p->kind == PROBLEM_ACKS &&
 						 a->clients[i].seen->acks == USED_ACKS_1)
 				n += p->count;
@@ -71,19 +64,6 @@ static enum msg_id trial_of_ids(const struct findings *f, const struct applicati
 	return lost > application_explained_losses(a, beyond) ? MSG_TRY_UNCLEAR : why;
 }
 
-/* Older Java clients split a refused batch and send it again, so that the application sees no error. */
-static bool application_met_refusal(const struct application *a)
-{
-	for (size_t i = 0; i < a->n_clients; i++) {
-		const struct captured_client *c = a->clients[i].seen;
-
-		if (c && client_was_refused(c) &&
-		    (c->family != FAMILY_JAVA || c->records.abandoned))
-			return true;
-	}
-	return false;
-}
-
 static enum msg_id trial_of_send(const struct findings *f, const struct application *a)
 {
 	enum msg_id why = trial_of_settings(f, a);
@@ -91,15 +71,7 @@ static enum msg_id trial_of_send(const struct findings *f, const struct applicat
 	why = why == TRIED ? trial_of_ids(f, a, false) : why;
 	if (why != TRIED)
 		return why;
-	if (!findings_have_action(f, ACTION_REFUSES_WRITES))
-		return MSG_TRY_REFUSED;
-	if (!application_met_refusal(a))
-		return MSG_TRY_NOT_REFUSED;
-	for (size_t i = 0; i < a->n_clients; i++)
-		if (a->clients[i].seen && a->clients[i].seen->produces &&
-		    client_was_killed_in_hang(f, &a->clients[i]))
-			return a->buffered.en ? MSG_TRY_KILL : TRIED;
-	return MSG_TRY_KILL;
+	return findings_have_action(f, ACTION_REFUSES_WRITES) ? TRIED : MSG_TRY_REFUSED;
 }
 
 static enum msg_id trial_of_reading(const struct application *a)
@@ -118,18 +90,11 @@ static enum msg_id trial_of_reading(const struct application *a)
 	return has_reader ? TRIED : MSG_TRY_NO_READER;
 }
 
-static enum msg_id trial_of_restart(const struct findings *f, const struct application *a)
+static enum msg_id trial_of_results(const struct findings *f, const struct application *a)
 {
 	enum msg_id why = trial_of_reading(a);
 
-	why = why == TRIED ? trial_of_ids(f, a, true) : why;
-	if (why != TRIED)
-		return why;
-	for (size_t i = 0; i < a->n_clients; i++)
-		if (a->clients[i].seen && a->clients[i].seen->fetches &&
-		    client_restarted_ns(f, &a->clients[i]) != NEVER)
-			return TRIED;
-	return MSG_TRY_KILL;
+	return why == TRIED ? trial_of_ids(f, a, true) : why;
 }
 
 /* A pool may wait for a database that is stopped, so that its reader meets no error. */
@@ -150,9 +115,8 @@ static bool database_was_stopped(const struct findings *f, const struct action_f
 
 static enum msg_id trial_of_errors(const struct findings *f, const struct application *a)
 {
-	enum msg_id why = trial_of_reading(a);
+	enum msg_id why = trial_of_results(f, a);
 
-	why = why == TRIED ? trial_of_ids(f, a, true) : why;
 	if (why != TRIED)
 		return why;
 	for (size_t i = 0; i < f->n_actions; i++)
@@ -174,16 +138,7 @@ static enum msg_id trial_of_poison(const struct findings *f, const struct applic
 
 	if (why != TRIED)
 		return why;
-	if (!findings_have_action(f, ACTION_POISONS))
-		return MSG_TRY_POISON;
-	for (size_t i = 0; i < f->n_watches; i++) {
-		const struct watch_finding *g = &f->watches[i];
-
-		if (g->is_group && g->is_active && g->drained != WATCH_YES &&
-		    !group_is_ignored(f, g->name))
-			return MSG_TRY_NO_COMMIT;
-	}
-	return TRIED;
+	return findings_have_action(f, ACTION_POISONS) ? TRIED : MSG_TRY_POISON;
 }
 
 static enum msg_id trial_of_crash(const struct findings *f, const struct application *a)
@@ -211,38 +166,9 @@ static enum msg_id trial_of_return(const struct findings *f, const struct applic
 }
 
 static enum msg_id trial_of_bootstrap(const struct findings *f,
-				      const struct application *a)
+				      UNUSED const struct application *a)
 {
-	enum msg_id why = MSG_TRY_BOOTSTRAP;
-
-	if (f->run->header.replacement.nodes)
-		return MSG_TRY_BROKERS;
-	for (size_t i = 0; i < a->n_clients; i++) {
-		if (!a->clients[i].seen || a->clients[i].comeback != COMEBACK_YES)
-			continue;
-		if (!a->clients[i].is_bootstrap_tried)
-			return MSG_TRY_BOOTSTRAP;
-		why = TRIED;
-	}
-	return why;
-}
-
-static enum msg_id trial_of_failover(const struct findings *f,
-				     const struct application *a)
-{
-	enum msg_id why = MSG_TRY_UNCLEAR;
-
-	for (size_t i = 0; i < a->n_clients; i++) {
-		const struct application_client *c = &a->clients[i];
-
-		if (!c->seen || c->comeback != COMEBACK_YES ||
-		    c->seen->first_success_ns > f->actions[0].requested_ns)
-			continue;
-		if (!c->is_failover_tried)
-			return MSG_TRY_OTHER_BROKER;
-		why = TRIED;
-	}
-	return why;
+	return f->run->header.replacement.nodes ? MSG_TRY_BROKERS : TRIED;
 }
 
 static bool plan_has_assigned_ids(const struct plan *p)
@@ -272,60 +198,222 @@ static bool bug_is_listed(const struct findings *f, enum problem_kind kind)
 	return kind != PROBLEM_NO_FAILOVER || findings_try_failover(f);
 }
 
+/* ---- for one client, in a run that tries the bug ---- */
+
+struct client_trial {
+	const struct findings *f;
+	const struct application *a;
+	struct topic_readers readers;
+	/* It was captured. */
+	const struct application_client *c;
+};
+
+/* The bug is not one that this client can have. */
+#define NOT_ITS MSG_APP_UNTESTED
+
+typedef enum msg_id client_trial_fn(const struct client_trial *t);
+
+/* A writer with acks=0 has no idempotence either, but never retries. */
+static enum msg_id client_trial_of_retries(const struct client_trial *t)
+{
+	if (!t->c->seen->produces)
+		return NOT_ITS;
+	return t->c->seen->acks == USED_ACKS_0 ? MSG_TRY_UNCLEAR : TRIED;
+}
+
+/* Older Java clients split a refused batch and send it again, so that the application sees no error. */
+static bool client_met_refusal(const struct captured_client *c)
+{
+	return client_was_refused(c) && (c->family != FAMILY_JAVA ||
+					 c->records.abandoned || c->has_refused_record);
+}
+
+/* A client that has taken its place runs the same code. One that writes only after errors is not judged. */
+static enum msg_id client_trial_of_send(const struct client_trial *t)
+{
+	const struct captured_client *seen = t->c->seen;
+	bool is_followed = false, is_refused = false;
+
+	for (size_t i = 0; i < seen->topics_written.len; i++)
+		is_followed |= plan_follows_ids_in(&t->f->run->header.plan,
+						   seen->topics_written.items[i]);
+	for (size_t i = 0; i < t->f->n_arrivals; i++)
+		is_followed |= !path_first_topic(
+			&t->f->run->header.plan.workloads[t->f->arrivals[i].workload]);
+	for (size_t i = 0; i < t->a->n_clients; i++) {
+		const struct captured_client *twin = t->a->clients[i].seen;
+
+		is_refused |= twin && client_does_work_of(twin, seen) &&
+			      client_met_refusal(twin);
+	}
+	if (!seen->produces ||
+	    (!is_followed && (t->c->comeback == COMEBACK_UNTESTED ||
+			      seen->first_success_ns > t->f->actions[0].requested_ns)))
+		return NOT_ITS;
+	if (!is_followed || !is_refused)
+		return is_followed ? MSG_TRY_NOT_REFUSED : MSG_TRY_IDS;
+	return client_was_killed_in_hang(t->f, t->c) && !t->a->buffered.en ? TRIED
+									   : MSG_TRY_KILL;
+}
+
+static enum msg_id client_trial_of_results(const struct client_trial *t, bool needs_store)
+{
+	enum msg_id why = NOT_ITS;
+
+	for (size_t i = 0; i < t->readers.len; i++) {
+		const struct topic_reader *r = &t->readers.at[i];
+
+		if (!r->has_work || !reader_has_client(r, t->c->seen))
+			continue;
+		if (r->unfollowed || (needs_store && !r->has_store))
+			return r->unfollowed ? MSG_TRY_MORE_IDS : MSG_TRY_NO_STORE;
+		why = TRIED;
+	}
+	return why;
+}
+
+static enum msg_id client_trial_of_restart(const struct client_trial *t)
+{
+	enum msg_id why = client_trial_of_results(t, false);
+
+	return why == TRIED && client_restarted_ns(t->f, t->c) == NEVER ? MSG_TRY_KILL
+									: why;
+}
+
+static enum msg_id client_trial_of_errors(const struct client_trial *t)
+{
+	return client_trial_of_results(t, true);
+}
+
+static enum msg_id client_trial_of_poison(const struct client_trial *t)
+{
+	if (!t->c->seen->fetches)
+		return NOT_ITS;
+	if (client_sets_poison_aside(t->f, t->c->seen))
+		return TRIED;
+	for (size_t i = 0; i < t->f->n_watches; i++) {
+		const struct watch_finding *g = &t->f->watches[i];
+
+		if (g->is_group && g->drained != WATCH_YES &&
+		    client_is_member(t->c, g->name))
+			return MSG_TRY_NO_COMMIT;
+	}
+	return t->c->seen->n_groups ? TRIED : MSG_TRY_POISON;
+}
+
+static enum msg_id client_trial_of_bootstrap(const struct client_trial *t)
+{
+	if (t->c->comeback != COMEBACK_YES)
+		return NOT_ITS;
+	return t->c->is_bootstrap_tried ? TRIED : MSG_TRY_BOOTSTRAP;
+}
+
+static enum msg_id client_trial_of_failover(const struct client_trial *t)
+{
+	if (t->c->comeback != COMEBACK_YES ||
+	    t->c->seen->first_success_ns > t->f->actions[0].requested_ns)
+		return NOT_ITS;
+	return t->c->is_failover_tried ? TRIED : MSG_TRY_OTHER_BROKER;
+}
+
+/* ---- the list ---- */
+
 static const struct known_bug {
 	enum problem_kind kind;
 	enum msg_id name;
+	/* What the run needs, and what each client needs; NULL: nothing. */
 	bug_trial_fn *trial;
+	client_trial_fn *of_client;
 } known_bugs[] = {
-	{PROBLEM_UNCHECKED_SEND, MSG_BUG_UNCHECKED_SEND, trial_of_send},
-	{PROBLEM_ACKS, MSG_BUG_ACKS, trial_of_settings},
-	{PROBLEM_RETRIES, MSG_BUG_RETRIES, trial_of_retries},
-	{PROBLEM_EARLY_COMMIT, MSG_BUG_EARLY_COMMIT, trial_of_restart},
-	{PROBLEM_REPROCESSED, MSG_BUG_REPROCESSED, trial_of_restart},
-	{PROBLEM_SKIPPED, MSG_BUG_SKIPPED, trial_of_errors},
-	{PROBLEM_POISON, MSG_BUG_POISON, trial_of_poison},
-	{PROBLEM_CRASH, MSG_BUG_CRASH, trial_of_crash},
-	{PROBLEM_NEVER_BACK, MSG_BUG_NEVER_BACK, trial_of_return},
-	{PROBLEM_ONE_BOOTSTRAP, MSG_BUG_ONE_BOOTSTRAP, trial_of_bootstrap},
-	{PROBLEM_NO_FAILOVER, MSG_BUG_NO_FAILOVER, trial_of_failover},
-	{PROBLEM_DUAL_WRITE, MSG_BUG_DUAL_WRITE, trial_of_dual_write},
+	{PROBLEM_UNCHECKED_SEND, MSG_BUG_UNCHECKED_SEND, trial_of_send,
+	 client_trial_of_send},
+	{PROBLEM_ACKS, MSG_BUG_ACKS, trial_of_settings, NULL},
+	{PROBLEM_RETRIES, MSG_BUG_RETRIES, trial_of_settings, client_trial_of_retries},
+	{PROBLEM_EARLY_COMMIT, MSG_BUG_EARLY_COMMIT, trial_of_results,
+	 client_trial_of_restart},
+	{PROBLEM_REPROCESSED, MSG_BUG_REPROCESSED, trial_of_results,
+	 client_trial_of_restart},
+	{PROBLEM_SKIPPED, MSG_BUG_SKIPPED, trial_of_errors, client_trial_of_errors},
+	{PROBLEM_POISON, MSG_BUG_POISON, trial_of_poison, client_trial_of_poison},
+	{PROBLEM_CRASH, MSG_BUG_CRASH, trial_of_crash, NULL},
+	{PROBLEM_NEVER_BACK, MSG_BUG_NEVER_BACK, trial_of_return, NULL},
+	{PROBLEM_ONE_BOOTSTRAP, MSG_BUG_ONE_BOOTSTRAP, trial_of_bootstrap,
+	 client_trial_of_bootstrap},
+	{PROBLEM_NO_FAILOVER, MSG_BUG_NO_FAILOVER, NULL, client_trial_of_failover},
+	{PROBLEM_DUAL_WRITE, MSG_BUG_DUAL_WRITE, trial_of_dual_write, NULL},
 };
 
 /* Requests that were only seen to be buffered may be safe in an outbox. */
-static bool application_has_bug(const struct application *a, enum problem_kind kind)
+static bool client_has_bug(const struct application_client *c, enum problem_kind kind)
 {
-	for (size_t i = 0; i < a->n_clients; i++)
-		for (size_t k = 0; k < a->clients[i].n_problems; k++) {
-			const struct client_problem *p = &a->clients[i].problems[k];
-
-			if (p->kind == kind &&
-			    !(kind == PROBLEM_UNCHECKED_SEND && p->is_risk))
-				return true;
-		}
+	for (size_t i = 0; i < c->n_problems; i++)
+		if (c->problems[i].kind == kind &&
+		    !(kind == PROBLEM_UNCHECKED_SEND && c->problems[i].is_risk))
+			return true;
 	return false;
+}
+
+static enum msg_id bug_trial_of_client(const struct known_bug *bug, struct client_trial t,
+				       size_t client)
+{
+	t.c = &t.a->clients[client];
+	if (client_has_bug(t.c, bug->kind) ||
+	    (bug->kind == PROBLEM_POISON && t.c->is_poisoned))
+		return TRIED;
+	return t.c->seen ? bug->of_client(&t) : NOT_ITS;
+}
+
+/* Returns the reason of the first client for which it was not tried. */
+static enum msg_id checklist_try_clients(struct checklist_item *item,
+					 const struct known_bug *bug,
+					 const struct client_trial *t)
+{
+	enum msg_id first = TRIED;
+	bool is_any_tried = false;
+
+	for (size_t i = 0; i < t->a->n_clients; i++)
+		is_any_tried |= bug_trial_of_client(bug, *t, i) == TRIED;
+	for (size_t i = 0; i < t->a->n_clients; i++) {
+		enum msg_id why = bug_trial_of_client(bug, *t, i);
+
+		if (why == TRIED || why == NOT_ITS)
+			continue;
+		first = first == TRIED ? why : first;
+		if (is_any_tried)
+			*GROW(item->untried_clients, item->n_untried_clients) =
+				message_copy(&t->a->clients[i].name);
+	}
+	return first == TRIED && !is_any_tried ? MSG_TRY_UNCLEAR : first;
+}
+
+static struct checklist_item checklist_item_make(const struct known_bug *bug,
+						 const struct client_trial *t)
+{
+	const struct findings *f = t->f;
+	struct checklist_item item = {.kind = bug->kind,
+				      .name = message_make(bug->name, NULL)};
+	enum msg_id why = bug->trial ? bug->trial(f, t->a) : TRIED;
+
+	if (!f->run->ended || !f->phases[f->run->header.plan.n_phases - 1].ended)
+		why = MSG_TRY_UNCLEAR;
+	if (why == TRIED && bug->of_client)
+		why = checklist_try_clients(&item, bug, t);
+	item.state = why == TRIED ? BUG_NOT_FOUND : BUG_NOT_TRIED;
+	for (size_t i = 0; i < t->a->n_clients; i++)
+		if (client_has_bug(&t->a->clients[i], bug->kind))
+			item.state = BUG_FOUND;
+	if (item.state == BUG_NOT_TRIED || item.n_untried_clients)
+		item.hint = message_make(why, NULL);
+	return item;
 }
 
 void find_checklist(const struct findings *f, struct application *a)
 {
-	for (size_t i = 0; f->n_actions && a->n_clients && i < ARRAY_LEN(known_bugs);
-	     i++) {
-		const struct known_bug *bug = &known_bugs[i];
-		enum msg_id why =
-			f->run->ended && f->phases[f->run->header.plan.n_phases - 1].ended
-				? bug->trial(f, a)
-				: MSG_TRY_UNCLEAR;
-		struct checklist_item item = {.kind = bug->kind};
+	struct client_trial t = {f, a, findings_readers(f), NULL};
 
-		if (!bug_is_listed(f, bug->kind))
-			continue;
-		item.name = message_make(bug->name, NULL);
-
-		if (application_has_bug(a, bug->kind))
-			item.state = BUG_FOUND;
-		else
-			item.state = why == TRIED ? BUG_NOT_FOUND : BUG_NOT_TRIED;
-		if (item.state == BUG_NOT_TRIED)
-			item.hint = message_make(why, NULL);
-		*GROW(a->checklist, a->n_checklist) = item;
-	}
+	for (size_t i = 0; f->n_actions && a->n_clients && i < ARRAY_LEN(known_bugs); i++)
+		if (bug_is_listed(f, known_bugs[i].kind))
+			*GROW(a->checklist,
+			      a->n_checklist) = checklist_item_make(&known_bugs[i], &t);
+	free(t.readers.at);
 }

@@ -7,6 +7,16 @@
 /* Longer than the longest usual fetch, which is kafka-go's. */
 #define READER_SILENCE_NS (10 * NS_PER_S)
 
+bool client_sets_poison_aside(const struct findings *f,
+			      const struct captured_client *seen)
+{
+	for (size_t i = 0; i < f->capture->n_clients; i++)
+		if (f->capture->clients[i].has_passed_poison_on &&
+		    clients_share_origin(&f->capture->clients[i], seen))
+			return true;
+	return false;
+}
+
 /* A group that commits rarely shows no stall in time, but its member stops to fetch. A reader that skips a record
  * need not commit it, so one record of lag proves nothing. */
 static bool reader_is_stuck(const struct findings *f, const struct application_client *c,
@@ -14,7 +24,8 @@ static bool reader_is_stuck(const struct findings *f, const struct application_c
 {
 	int64_t end_ns = run_mark_ns(f, g->stopped_program ? MARK_STOPPING : MARK_READ);
 
-	if (!client_is_member(c, g->name) || !group_stops_at_poison(f, g))
+	if (!client_is_member(c, g->name) || !group_stops_at_poison(f, g) ||
+	    client_sets_poison_aside(f, c->seen))
 		return false;
 	return (g->unended && g->end_partition_lag > 1) ||
 	       (end_ns != NEVER && c->seen->last_success_ns < end_ns - READER_SILENCE_NS);

@@ -4,6 +4,7 @@
 #include "analyse/application/application_times.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/poisoned.h"
+#include "analyse/application/readers.h"
 #include "analyse/application/stalls.h"
 #include "analyse/application/subject.h"
 #include "model/run/client_habits.h"
@@ -22,20 +23,22 @@ static void client_judge_losses(struct application_client *c)
 	const char *acks = s->acks & USED_ACKS_0 ? "0" : "1";
 	uint64_t captured = s->records.lost +
 			    (s->acks == USED_ACKS_0 ? s->records.abandoned : 0);
-	uint64_t lost = captured + c->lost_unseen;
+	uint64_t lost = captured + c->lost_unseen,
+		 count = lost > c->lost_further_copies ? lost - c->lost_further_copies
+						       : lost;
 
 	if (c->lost_unseen)
-		client_add_problem(c, PROBLEM_ACKS, lost,
+		client_add_problem(c, PROBLEM_ACKS, count,
 				   MESSAGE(APP_PARTLY_CAPTURED,
 					   MESSAGE(APP_ACKS_LOST, message_text(acks),
 						   message_number(lost)),
 					   message_number(c->lost_unseen)));
 	else if (s->acks == USED_ACKS_ALL && lost)
-		client_add_problem(c, PROBLEM_REPLICAS, lost,
+		client_add_problem(c, PROBLEM_REPLICAS, count,
 				   MESSAGE(APP_LOST_WITH_ALL, message_number(lost)));
 	else if (lost)
 		client_add_problem(
-			c, PROBLEM_ACKS, lost,
+			c, PROBLEM_ACKS, count,
 			MESSAGE(APP_ACKS_LOST, message_text(acks), message_number(lost)));
 	else if (s->acks & (USED_ACKS_0 | USED_ACKS_1))
 		client_add_problem(c, PROBLEM_ACKS, 0,
@@ -144,9 +147,9 @@ static bool client_commits(const struct captured_client *s)
 	return false;
 }
 
-/* `beside`: only those of its service or program; NULL: all. */
+/* `to`: the stage for which they read; NULL: they write. `beside`: only those of its service or program; NULL: all. */
 static struct topic_users topic_users_of(struct application *a, const char *topic,
-					 bool writes,
+					 const struct stage_plan *to,
 					 const struct captured_client *beside)
 {
 	struct topic_users u = {.has_one_origin = true, .are_acks_seen = true};
@@ -155,10 +158,11 @@ static struct topic_users topic_users_of(struct application *a, const char *topi
 		const struct captured_client *s = a->clients[i].seen;
 
 		if (s && (!beside || clients_share_origin(s, beside)) &&
-		    (writes ? text_list_has(&s->topics_written, topic)
-			    : text_list_has(&s->topics_read, topic) &&
-				      (client_commits(s) ||
-				       client_id_is_streams(s->client_id))))
+		    (!to ? text_list_has(&s->topics_written, topic)
+			 : text_list_has(&s->topics_read, topic) &&
+				     stage_may_be_of(to, s) &&
+				     (client_commits(s) ||
+				      client_id_is_streams(s->client_id))))
 			topic_users_add(&u, &a->clients[i], topic);
 	}
 	return u;
@@ -222,6 +226,16 @@ static void hop_add_unchecked(const struct hop *h, uint64_t n)
 		->has_usual_fix = waits;
 }
 
+/* The lost requests that so many lost records stand for. */
+static uint64_t stage_requests_of(const struct arrival_stage_finding *s, uint64_t records)
+{
+	if (s->lost_copies <= s->lost)
+		return records;
+	if (records >= s->lost_copies)
+		return s->lost + records - s->lost_copies;
+	return (records * s->lost + s->lost_copies - 1) / s->lost_copies;
+}
+
 /* Returns the lost ids that are theirs. Behind a reader, these are the ones that were refused. */
 static uint64_t hop_judge_writers(const struct hop *h)
 {
@@ -229,7 +243,10 @@ static uint64_t hop_judge_writers(const struct hop *h)
 	const struct topic_users *u = &h->writers;
 	uint64_t lost = h->source == FROM_REQUEST ? stage->lost
 						  : hop_lost_to(h, ACTION_REFUSES_WRITES);
-	uint64_t by_kafka = h->source == FROM_REQUEST ? u->lost : 0;
+	uint64_t by_kafka = h->source == FROM_REQUEST ? stage_requests_of(stage, u->lost)
+						      : 0;
+	uint64_t captured = u->acks == USED_ACKS_0 ? u->abandoned : u->lost,
+		 in_vain = stage_requests_of(stage, captured);
 	uint64_t explained = by_kafka ? by_kafka + by_kafka / ACKS_MISSED_SHARE +
 						ACKS_MISSED_LEAST
 				      : 0;
@@ -239,8 +256,9 @@ static uint64_t hop_judge_writers(const struct hop *h)
 		client_add_duplicates(u->first, stage->duplicated)->is_risk =
 			h->ids->tally.duplicated == h->ids->redelivered;
 	/* Without acknowledgements, a client goes on writing to a broker that is gone, where nothing is captured. */
-	if (u->acks == USED_ACKS_0 && u->has_one_origin && lost > u->abandoned)
-		u->first->lost_unseen += lost - u->abandoned;
+	if (u->acks == USED_ACKS_0 && u->has_one_origin && lost > in_vain)
+		u->first->lost_unseen += lost - in_vain;
+	u->first->lost_further_copies += captured - in_vain;
 	if (u->are_acks_seen && lost > explained)
 		hop_add_unchecked(h, lost - by_kafka);
 	return lost;
@@ -290,19 +308,27 @@ static uint64_t stage_lost_with_reader(const struct findings *f,
 	return n;
 }
 
+static struct message hop_branch(const struct hop *h)
+{
+	return path_has_branches(h->w) ? arrival_stage_name(h->w, h->to) : MESSAGE_NONE;
+}
+
 static void hop_add_reader_problem(const struct hop *h, struct application_client *c,
 				   enum problem_kind kind, enum msg_id text, uint64_t n)
 {
-	if (n)
-		client_add_problem(
-			c, kind, n,
-			message_make(text,
-				     (struct message[]){
-					     message_number(n),
-					     arrival_stage_name(h->w, (size_t)h->source),
-					     arrival_stage_name(h->w, h->to),
-					     MESSAGE_NONE}))
-			->has_usual_fix = kind == PROBLEM_SKIPPED && h->ids->set_aside;
+	struct client_problem *p;
+
+	if (!n)
+		return;
+	p = client_add_problem(
+		c, kind, n,
+		message_make(text,
+			     (struct message[]){
+				     message_number(n),
+				     arrival_stage_name(h->w, (size_t)h->source),
+				     arrival_stage_name(h->w, h->to), MESSAGE_NONE}));
+	p->has_usual_fix = kind == PROBLEM_SKIPPED && h->ids->set_aside;
+	p->place = hop_branch(h);
 }
 
 /* What a writer has lost or doubled at the next stage is not the reader's fault. `writer`: its only one, or NULL. */
@@ -310,7 +336,7 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 			      uint64_t lost)
 {
 	const char *topic = h->w->arrives[h->source].target;
-	struct topic_users u = topic_users_of(h->a, topic, false, writer);
+	struct topic_users u = topic_users_of(h->a, topic, &h->w->arrives[h->to], writer);
 	uint64_t doubled = h->ids->stages[stage_parent(h->w, h->to)].duplicated +
 			   h->writers.duplicated;
 	uint64_t surplus = stage_surplus(h->ids, h->to), early;
@@ -320,7 +346,7 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 	if (h->writers.lost || !topic_is_committed(h->f, topic))
 		lost = 0;
 	if (!u.first)
-		u = topic_users_of(h->a, topic, false, NULL);
+		u = topic_users_of(h->a, topic, &h->w->arrives[h->to], NULL);
 	if (!u.first || (!lost && surplus <= doubled))
 		return;
 	early = stage_lost_with_reader(h->f, u.first, h->ids, h->to);
@@ -335,6 +361,7 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 				       arrival_stage_name(h->w, h->to),
 				       arrival_stage_name(h->w, (size_t)h->source)));
 	p->is_risk = h->f->run->header.plan.allows_redelivery;
+	p->place = hop_branch(h);
 	p->is_outside_kafka = h->w->arrives[h->to].kind != STAGE_TOPIC;
 }
 
@@ -343,20 +370,46 @@ static struct application_client *path_entry(struct application *a,
 					     const struct workload_plan *w)
 {
 	const char *topic = path_first_topic(w);
-	struct topic_users u = topic_users_of(a, topic, true, NULL);
+	struct topic_users u = topic_users_of(a, topic, NULL, NULL);
 
 	return u.first ? topic_users_blamed(a, &u, topic)
 		       : application_entry(a, message_text(w->name));
+}
+
+/* What is wrong with the stage itself. Copies are named where they begin. */
+static void hop_judge_stage(const struct hop *h)
+{
+	const struct stage_plan *s = &h->w->arrives[h->to];
+	int parent = stage_parent(h->w, h->to);
+	struct message name = arrival_stage_name(h->w, h->to);
+	struct topic_users u = topic_users_of(
+		h->a, s->kind == STAGE_TOPIC ? s->target : "", NULL, NULL);
+
+	if (s->has_identical_copies &&
+	    (parent == FROM_REQUEST || !h->w->arrives[parent].has_identical_copies))
+		client_add_problem(u.first ? topic_users_blamed(h->a, &u, s->target)
+					   : application_entry(h->a, message_copy(&name)),
+				   PROBLEM_COPIES, 0,
+				   MESSAGE(APP_COPIES, message_copy(&name)))
+			->is_risk = true;
+	if (h->ids->stages[h->to].wiped)
+		client_add_problem(
+			application_entry(h->a, s->service ? message_text(s->service)
+							   : message_copy(&name)),
+			PROBLEM_WIPED, h->ids->stages[h->to].wiped,
+			MESSAGE(APP_WIPED, message_copy(&name)));
+	message_release(&name);
 }
 
 static void hop_judge(struct hop *h)
 {
 	const struct stage_plan *to = &h->w->arrives[h->to];
 	const struct captured_client *writer = NULL;
-	uint64_t lost = h->ids->stages[h->to].lost;
+	uint64_t lost = h->ids->stages[h->to].lost - h->ids->stages[h->to].wiped;
 
+	hop_judge_stage(h);
 	if (to->kind == STAGE_TOPIC)
-		h->writers = topic_users_of(h->a, to->target, true, NULL);
+		h->writers = topic_users_of(h->a, to->target, NULL, NULL);
 	if (h->writers.first) {
 		writer = h->writers.has_one_origin ? h->writers.first->seen : NULL;
 		lost -= hop_judge_writers(h);

@@ -544,14 +544,27 @@ static bool client_met_faults(const struct findings *f,
 		seen->last_success_ns > f->actions[0].requested_ns - NS_PER_S);
 }
 
+/* With acks=0 no response shows a success. A stored record proves its return, unless kchaos had restarted it by then. */
+static bool client_is_back_by_records(const struct findings *f,
+				      const struct application_client *c)
+{
+	return c->seen && c->seen->first_success_ns == NEVER && !c->seen->fetches &&
+	       c->seen->stored_again_ns &&
+	       c->seen->stored_again_ns <
+		       client_next_touched_ns(f, c, f->actions[0].requested_ns);
+}
+
 static void application_judge_clients(const struct findings *f, struct application *a)
 {
 	for (size_t i = 0; i < a->n_clients; i++) {
 		struct application_client *c = &a->clients[i];
 
-		if (c->seen && c->seen->first_success_ns == NEVER && f->n_actions &&
-		    c->seen->last_request_ns > f->actions[0].requested_ns &&
-		    client_successor_ns(a, c->seen, c->seen->last_request_ns) == NEVER)
+		if (client_is_back_by_records(f, c))
+			c->comeback = COMEBACK_YES;
+		else if (c->seen && c->seen->first_success_ns == NEVER && f->n_actions &&
+			 c->seen->last_request_ns > f->actions[0].requested_ns &&
+			 client_successor_ns(a, c->seen, c->seen->last_request_ns) ==
+				 NEVER)
 			client_set_doubt(c, MESSAGE(APP_CLIENT, message_copy(&c->name),
 						    MESSAGE_PLAIN(APP_RETURN_UNKNOWN)));
 		if (!client_met_faults(f, c->seen))

@@ -133,13 +133,49 @@ static void lookup_find_removals(struct id_lookup *t, size_t stage)
 				 topic_retention(t->f->run, s->target).is_compacted;
 }
 
+static bool application_restarts_between(const struct findings *f, int64_t from_ns,
+					 int64_t to_ns)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].traits & ACTION_RESTARTS_APPLICATION &&
+		    f->actions[i].requested_ns > from_ns &&
+		    f->actions[i].requested_ns < to_ns && to_ns != INT64_MAX)
+			return true;
+	return false;
+}
+
+/* Has the database of the stage ended and come back? What it lacks then was not deleted by the application. */
+static bool stage_store_has_died(const struct id_lookup *t, size_t stage)
+{
+	const struct stage_plan *s = &t->plan->arrives[stage];
+	const struct run *run = t->f->run;
+	const struct node *n = s->service ? topology_any_by_name(&run->header.topology,
+								 s->service)
+					  : NULL;
+
+	if (!n || s->role != STAGE_KEEPS || (s->kind != STAGE_TABLE && !n->is_store))
+		return false;
+	for (size_t i = 0; i < run->timeline.len; i++) {
+		const struct event *ev = &run->timeline.at[i];
+
+		if (ev->kind == EVENT_ENGINE && ev->node == n->id && ev->name &&
+		    strcmp(ev->name, "die") == 0 && ev->at_ns > t->f->begin_ns &&
+		    ev->at_ns < t->f->end_ns &&
+		    ev->at_ns - 2 * FAULT_AHEAD_NS < t->first_sent_ns[stage] &&
+		    !application_restarts_between(t->f, ev->at_ns,
+						  t->first_sent_ns[stage]))
+			return true;
+	}
+	return false;
+}
+
 /* A list in memory, or a table that is created at each start, has nothing of the time before a restart. */
 static bool stage_was_emptied(const struct id_lookup *t, size_t stage)
 {
 	const struct findings *f = t->f;
 
 	if (t->plan->arrives[stage].kind == STAGE_TOPIC ||
-	    plan_start_phase(&f->run->header.plan) < 0)
+	    plan_start_phase(&f->run->header.plan) < 0 || stage_store_has_died(t, stage))
 		return false;
 	for (size_t i = 0; i < f->n_actions; i++)
 		if (f->actions[i].traits & ACTION_RESTARTS_APPLICATION)
@@ -151,20 +187,33 @@ static bool stage_was_emptied(const struct id_lookup *t, size_t stage)
 	return false;
 }
 
-/* Before a reader, it lacks the first ids that another stage has. Behind one, it lacks those by which it was found. */
-static bool table_is_emptied(const struct id_lookup *t, size_t stage)
+/* A stage without any id may be the wrong place, or have gone with a process that has crashed. */
+static bool stage_is_due_to_have_ids(const struct id_lookup *t, size_t stage)
 {
-	bool is_first = stage_source(t->plan, stage) == FROM_REQUEST, is = false;
+	const struct stage_plan *s = &t->plan->arrives[stage];
 
-	if (t->plan->arrives[stage].kind != STAGE_TABLE || !t->is_read[stage])
+	if (s->role != STAGE_KEEPS || s->whole_from == UINT32_MAX)
 		return false;
+	return stage_store_has_died(t, stage) ||
+	       (s->kind == STAGE_TABLE && !t->f->n_exits);
+}
+
+/* An outbox that is cleaned once a minute still had its rows before the first fault. Without a role, any row may be deleted. */
+static int64_t stage_purged_ns(const struct id_lookup *t, size_t stage)
+{
+	const struct stage_plan *s = &t->plan->arrives[stage];
+	bool lacks_oldest = false;
+
+	if (s->is_role_given || !stage_may_be_outbox(t->plan, stage) ||
+	    stage_store_has_died(t, stage))
+		return 0;
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		is |= (stage_parent(t->plan, i) == (int)stage ||
-		       (is_first && t->out->stages[stage].least_times)) &&
-		      t->first_sent_ns[i] < t->first_sent_ns[stage];
-	return is || (t->plan->finds_path && t->f->n_actions &&
-		      t->first_sent_ns[stage] > t->f->actions[0].requested_ns &&
-		      !stage_was_emptied(t, stage));
+		lacks_oldest |= (stage_parent(t->plan, i) == (int)stage ||
+				 stage_source(t->plan, stage) == FROM_REQUEST) &&
+				t->first_sent_ns[i] < t->first_sent_ns[stage];
+	if (!lacks_oldest)
+		return 0;
+	return s->role == STAGE_KEEPS ? t->first_sent_ns[stage] : INT64_MAX;
 }
 
 /* The events are written after all rows. */
@@ -204,13 +253,16 @@ static void lookup_read_events(struct id_lookup *t)
 			saved_ns = ns_min(saved_ns, ev->offset);
 		lookup_find_first(t, i);
 		lookup_find_removals(t, i);
-		t->out->stages[i].is_observed = t->is_read[i] &&
-						t->out->stages[i].least_times > 0 &&
-						!stage_was_emptied(t, i);
 	}
 	for (size_t i = 0; i < t->plan->n_arrives; i++) {
-		t->out->stages[i].is_emptied = table_is_emptied(t, i);
-		t->out->stages[i].is_observed &= !t->out->stages[i].is_emptied;
+		struct arrival_stage_finding *s = &t->out->stages[i];
+
+		s->is_emptied = t->is_read[i] &&
+				t->plan->arrives[i].role == STAGE_PASSES_ON;
+		s->is_observed = t->is_read[i] && !s->is_emptied &&
+				 !stage_was_emptied(t, i) &&
+				 (s->least_times > 0 || stage_is_due_to_have_ids(t, i));
+		t->purged_ns[i] = stage_purged_ns(t, i);
 	}
 	t->horizon_ns = poison_horizon_ns(t->f, ns_max(t->plan->every_ns, 1), saved_ns);
 }
@@ -275,11 +327,29 @@ static void lookup_doubt_stage(struct id_lookup *t, size_t i)
 	else if (stage_was_emptied(t, i))
 		lookup_doubt(t, CODE_STAGE_UNREAD,
 			     MESSAGE(ARRIVAL_EMPTIED, arrival_stage_name(t->plan, i)));
+	else if (!t->out->stages[i].is_observed && t->purged_ns[i] &&
+		 !stage_is_last(t->plan, i))
+		lookup_doubt(t, CODE_ROLE_UNKNOWN,
+			     MESSAGE(ARRIVAL_PURGED, arrival_stage_name(t->plan, i)));
 	else if (!t->out->stages[i].is_observed)
 		lookup_doubt(t, CODE_NO_ID_ARRIVED,
 			     MESSAGE(ARRIVAL_NONE_FOUND, message_text(name),
 				     arrival_stage_name(t->plan, i),
 				     stage_content_text(&t->plan->arrives[i], ev->read)));
+}
+
+static void lookup_doubt_stages(struct id_lookup *t)
+{
+	bool keeps_any = false;
+
+	for (size_t i = 0; i < t->plan->n_arrives; i++)
+		if (!t->out->stages[i].is_emptied) {
+			keeps_any = true;
+			lookup_doubt_stage(t, i);
+		}
+	if (!keeps_any)
+		lookup_doubt(t, CODE_HAD_NOTHING_TO_CHECK,
+			     MESSAGE(ARRIVAL_NONE_KEEPS, message_text(t->plan->name)));
 }
 
 static void lookup_doubt_excuse(struct id_lookup *t)
@@ -291,6 +361,8 @@ static void lookup_doubt_excuse(struct id_lookup *t)
 	stage = arrival_stage_name(t->plan, t->excused_stage);
 	if (t->excuse == EXCUSE_BUSY)
 		lookup_doubt(t, CODE_NOT_DRAINED, MESSAGE(ARRIVAL_BUSY, stage));
+	else if (t->excuse == EXCUSE_PURGED)
+		lookup_doubt(t, CODE_ROLE_UNKNOWN, MESSAGE(ARRIVAL_PURGED, stage));
 	else if (t->excuse == EXCUSE_COMPACTED)
 		lookup_doubt(t, CODE_STAGE_UNREAD, MESSAGE(ARRIVAL_COMPACTED, stage));
 	else
@@ -304,9 +376,7 @@ static void lookup_doubts(struct id_lookup *t)
 	if (t->out->tally.acked == 0)
 		lookup_doubt(t, CODE_NO_DEMAND,
 			     MESSAGE(ARRIVAL_NONE_ACCEPTED, message_text(name)));
-	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		if (!t->out->stages[i].is_emptied)
-			lookup_doubt_stage(t, i);
+	lookup_doubt_stages(t);
 	if (t->unread_beside && t->out->tally.unverified)
 		lookup_doubt(t, CODE_STAGE_UNREAD,
 			     MESSAGE(ARRIVAL_UNREAD,
@@ -316,6 +386,10 @@ static void lookup_doubts(struct id_lookup *t)
 							      ? t->unread_beside->text
 							      : "")));
 	lookup_doubt_excuse(t);
+	if (t->unproven_topic)
+		lookup_doubt(t, CODE_ROLE_UNKNOWN,
+			     MESSAGE(ARRIVAL_UNPROVEN_LETTERS,
+				     message_text(t->unproven_topic)));
 	if (t->has_unclear_letters)
 		lookup_doubt(t, CODE_STAGE_UNREAD,
 			     MESSAGE_PLAIN(ARRIVAL_UNCLEAR_LETTERS));

@@ -14,15 +14,17 @@
 struct arrival_stage_finding {
 	/* accepted ids that are there */
 	uint64_t found;
-	/* accepted ids that are lost at this stage */
-	uint64_t lost;
+	/* Accepted ids that are lost at this stage, also if another branch has lost them, too; their missing occurrences. */
+	uint64_t lost, lost_copies;
+	/* The part of `lost` that has gone with all that the stage had before the first fault. */
+	uint64_t wiped;
 	/* occurrences beyond `times`, of all ids */
 	uint64_t duplicated;
 	/* the fewest occurrences of an id that is there; 0: none is */
 	uint32_t least_times;
-	/* It was read completely, and has ids: what it lacks is missing. */
+	/* It was read completely, and has or had ids: what it lacks is missing. */
 	bool is_observed;
-	/* A table on the way that keeps no id, such as an outbox: it loses nothing. */
+	/* Its role is to pass ids on: it loses nothing. */
 	bool is_emptied;
 	/* How often an id belongs there. On a path that the run has found: as often as before the first fault. */
 	uint32_t least_due, most_due;

@@ -2,17 +2,14 @@
 #include "analyse/application/id_lookup.h"
 
 #include "analyse/application/poisoned.h"
-#include "analyse/application/stalls.h"
 #include "analyse/capture/captured_clients.h"
-#include "base/str.h"
 
 /* A request of this age has arrived before the first fault. */
 #define SETTLED_NS (3 * NS_PER_S)
 
 /* ---- what is usual ---- */
 
-static bool request_is_undisturbed(const struct id_lookup *t,
-				   const struct scheduled_record *r)
+bool request_is_undisturbed(const struct id_lookup *t, const struct scheduled_record *r)
 {
 	return r->outcome == OUTCOME_ACKED &&
 	       (!t->f->n_actions ||
@@ -43,36 +40,14 @@ static void lookup_find_times(struct id_lookup *t, size_t i)
 		s->most_due = most;
 }
 
-/* It has no reader, or is named like a dead-letter topic. A retry topic must pass its records on. */
-static bool topic_is_dead_end(const struct findings *f, const char *topic)
-{
-	static const char *const words[] = {"dlt",   "dlq",  "dead",
-					    "error", "fail", "park"};
-
-	for (size_t i = 0; i < ARRAY_LEN(words); i++)
-		if (str_mentions(topic, words[i]))
-			return true;
-	for (size_t i = 0; i < f->n_watches; i++)
-		if (f->watches[i].is_group && text_list_has(&f->watches[i].topics, topic))
-			return false;
-	return true;
-}
-
 void lookup_find_usual(struct id_lookup *t)
 {
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
 		lookup_find_times(t, i);
-	for (size_t i = 0; i < TOPICS_BESIDE_MAX; i++)
-		if (t->beside_events[i] &&
-		    topic_is_dead_end(t->f, t->beside_events[i]->topic))
-			t->dead_letters |= UINT64_C(1) << i;
-	/* A topic that also gets the ids that arrive is another branch, and excuses nothing. */
+	lookup_find_dead_letters(t);
 	for (size_t k = 0; k < t->requests->len; k++) {
 		const struct scheduled_record *r = &t->requests->items[k];
 
-		if (request_is_undisturbed(t, r) &&
-		    t->counts[r->seq][t->plan->n_arrives - 1])
-			t->dead_letters &= ~t->beside[r->seq];
 		if (request_is_undisturbed(t, r))
 			t->usually_failed |= t->marked_failed[r->seq];
 	}
@@ -111,56 +86,6 @@ static bool request_meets_failing_database(const struct findings *f,
 	return false;
 }
 
-/* Of an id at a stage. The last one that applies to a stage is that of the id. */
-enum id_fate {
-	FATE_ARRIVED,
-	FATE_SET_ASIDE,
-	FATE_UNKNOWN,
-	FATE_BEFORE_START,
-	FATE_BEHIND_POISON,
-	FATE_MAYBE_SET_ASIDE,
-	FATE_EXCUSED,
-	FATE_ON_ITS_WAY,
-	FATE_LOST
-};
-
-static bool topic_is_written_by(const struct findings *f, const char *topic,
-				const char *origin)
-{
-	for (size_t i = 0; f->capture && i < f->capture->n_clients; i++) {
-		const struct captured_client *c = &f->capture->clients[i];
-		const char *own = c->service ? c->service : c->program;
-
-		if (text_list_has(&c->topics_written, topic) &&
-		    (!own || strcmp(own, origin) == 0))
-			return true;
-	}
-	return false;
-}
-
-/* The dead letter of one reader excuses no other one. FATE_LOST: the id has none for this stage. */
-static enum id_fate lookup_dead_letter(const struct id_lookup *t, uint32_t seq,
-				       size_t stage)
-{
-	const char *by = t->plan->arrives[stage].by;
-	int source = stage_source(t->plan, stage);
-	size_t letters = 0, lacking = 0, groups = 0;
-
-	for (size_t i = 0; i < TOPICS_BESIDE_MAX; i++)
-		letters += t->beside[seq] & t->dead_letters & UINT64_C(1) << i &&
-			   (!by ||
-			    topic_is_written_by(t->f, t->beside_events[i]->topic, by));
-	if (!letters || by || source == FROM_REQUEST)
-		return letters ? FATE_SET_ASIDE : FATE_LOST;
-	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		lacking += stage_parent(t->plan, i) == source && !t->counts[seq][i];
-	for (size_t i = 0; i < t->f->n_watches; i++)
-		groups += text_list_has(&t->f->watches[i].topics,
-					t->plan->arrives[source].target);
-	return lacking > letters && groups > letters ? FATE_MAYBE_SET_ASIDE
-						     : FATE_SET_ASIDE;
-}
-
 /* A backlog of other records holds up the last ids only. Until its response, a later request may overtake one. */
 static enum stage_excuse lookup_excuse(const struct id_lookup *t,
 				       const struct scheduled_record *r, size_t stage)
@@ -169,6 +94,8 @@ static enum stage_excuse lookup_excuse(const struct id_lookup *t,
 
 	if (t->recreated_ns[stage] != NEVER && r->sent_ns < t->recreated_ns[stage])
 		return EXCUSE_RECREATED;
+	if (t->purged_ns[stage] && r->sent_ns < t->purged_ns[stage])
+		return EXCUSE_PURGED;
 	if (t->is_compacted[stage])
 		return EXCUSE_COMPACTED;
 	if (ev && ev->foreign > 0 &&
@@ -177,11 +104,52 @@ static enum stage_excuse lookup_excuse(const struct id_lookup *t,
 	return EXCUSE_NONE;
 }
 
-/* Of an id that a stage lacks. A reader may begin at the end of its topic, and a relay may die with a reader. */
+/* When the last of the readers that began before the faults first fetched; INT64_MAX: the capture does not show one. */
+static int64_t readers_started_ns(const struct findings *f)
+{
+	int64_t last_ns = NEVER;
+
+	for (size_t i = 0; f->capture && f->n_actions && i < f->capture->n_clients; i++) {
+		const struct captured_client *c = &f->capture->clients[i];
+
+		if (c->fetches && c->produces)
+			return INT64_MAX;
+		if (c->fetches && c->first_success_ns < f->actions[0].requested_ns)
+			last_ns = ns_max(last_ns, c->first_success_ns);
+	}
+	return last_ns == NEVER ? INT64_MAX : last_ns;
+}
+
+/* A reader may begin at the end of its topic. What was at the stage before the first fault was not missed in that way. */
+static bool request_precedes_reader(const struct id_lookup *t,
+				    const struct scheduled_record *r, size_t stage)
+{
+	const struct stage_plan *s = &t->plan->arrives[stage];
+	int start = plan_start_phase(&t->f->run->header.plan);
+
+	if (start < 0 || r->sent_ns >= t->f->phases[start].end_ns ||
+	    r->sent_ns - NS_PER_S >= t->first_sent_ns[stage])
+		return false;
+	if (s->role == STAGE_KEEPS)
+		return r->seq < s->whole_from;
+	return !t->purged_ns[stage] && r->sent_ns - NS_PER_S < readers_started_ns(t->f);
+}
+
+/* The stage had ids before the first fault, and now has none that is as old as this one, or as that fault. */
+static bool request_was_wiped(const struct id_lookup *t, const struct scheduled_record *r,
+			      size_t stage)
+{
+	const struct stage_plan *s = &t->plan->arrives[stage];
+
+	return s->role == STAGE_KEEPS && s->kind != STAGE_TOPIC && t->f->n_actions &&
+	       t->first_sent_ns[stage] >
+		       ns_max(r->sent_ns, t->f->actions[0].requested_ns);
+}
+
+/* Of an id that a stage lacks. A relay may die with a reader. */
 static enum id_fate lookup_missing(const struct id_lookup *t,
 				   const struct scheduled_record *r, size_t stage)
 {
-	int start = plan_start_phase(&t->f->run->header.plan);
 	enum id_fate as_letter = lookup_dead_letter(t, r->seq, stage);
 	enum id_fate gone = lookup_excuse(t, r, stage) ? FATE_EXCUSED : FATE_LOST;
 
@@ -199,15 +167,23 @@ static enum id_fate lookup_missing(const struct id_lookup *t,
 			       : FATE_BEHIND_POISON;
 	if (r->sent_ns >= t->horizon_ns)
 		return FATE_BEHIND_POISON;
-	if (start >= 0 && r->sent_ns < t->f->phases[start].end_ns &&
-	    r->sent_ns - NS_PER_S < t->first_sent_ns[stage])
-		return FATE_BEFORE_START;
-	return gone;
+	return request_precedes_reader(t, r, stage) ? FATE_BEFORE_START : gone;
 }
 
-/* *out_stage: the first one with that fate. */
-static enum id_fate lookup_fate(const struct id_lookup *t,
-				const struct scheduled_record *r, size_t *out_stage)
+static void lookup_count_loss(struct id_lookup *t, const struct scheduled_record *r,
+			      size_t stage)
+{
+	struct arrival_stage_finding *s = &t->out->stages[stage];
+
+	s->lost++;
+	s->lost_copies += (uint64_t)-lookup_excess(t, stage, r->seq);
+	s->wiped += request_was_wiped(t, r, stage);
+	lookup_add_damage(t, r, DAMAGE_LOST, stage, 1);
+}
+
+/* Counts it on each branch that has lost it. *out_stage: the first one with that fate. */
+static enum id_fate lookup_fate(struct id_lookup *t, const struct scheduled_record *r,
+				size_t *out_stage)
 {
 	/* It has stopped there or earlier, or may still wait at a stage that cannot be read. */
 	bool has_stopped[STAGES_MAX] = {false};
@@ -225,25 +201,16 @@ static enum id_fate lookup_fate(const struct id_lookup *t,
 			continue;
 		if (t->is_drained && !has_stopped[i] && s->is_observed) {
 			fate = lookup_missing(t, r, i);
-			has_stopped[i] = true;
+			has_stopped[i] = lookup_excuse(t, r, i) != EXCUSE_PURGED;
 		}
+		if (fate == FATE_LOST)
+			lookup_count_loss(t, r, i);
 		if (fate > worst) {
 			worst = fate;
 			*out_stage = i;
 		}
 	}
 	return worst;
-}
-
-static void lookup_set_aside(struct id_lookup *t, uint32_t seq)
-{
-	struct text_list *topics = &t->out->dead_letter_topics;
-
-	t->out->set_aside++;
-	for (size_t i = 0; i < TOPICS_BESIDE_MAX; i++)
-		if (t->beside[seq] & t->dead_letters & UINT64_C(1) << i &&
-		    !text_list_has(topics, t->beside_events[i]->topic))
-			text_list_add(topics, t->beside_events[i]->topic);
 }
 
 static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *r)
@@ -268,13 +235,9 @@ static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *
 		t->excuse = lookup_excuse(t, r, stage);
 		t->excused_stage = stage;
 	}
-	if (fate == FATE_SET_ASIDE)
-		lookup_set_aside(t, r->seq);
-	if (fate != FATE_LOST)
-		return;
-	a->tally.lost++;
-	a->stages[stage].lost++;
-	lookup_add_damage(t, r, DAMAGE_LOST, stage, 1);
+	a->set_aside += fate == FATE_SET_ASIDE;
+	a->tally.lost += fate == FATE_LOST;
+	lookup_note_letters(t, r->seq, fate);
 }
 
 /* ---- other requests ---- */
@@ -299,7 +262,8 @@ static void lookup_dual_write(struct id_lookup *t, const struct scheduled_record
 				(!is_first || t->plan->arrives[i].kind == STAGE_TOPIC);
 		if (t->counts[r->seq][i])
 			has = i;
-		else if (is_first && lookup_missing(t, r, i) == FATE_LOST)
+		else if (is_first && !request_was_wiped(t, r, i) &&
+			 lookup_missing(t, r, i) == FATE_LOST)
 			lacks = i;
 	}
 	a->is_dual_write_tried |= n > 1;

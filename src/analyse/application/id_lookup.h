@@ -1,5 +1,5 @@
 /*
- * id_lookup.h - what arrivals.c, id_faults.c and id_fates.c share.
+ * id_lookup.h - what arrivals.c and id_*.c share.
  */
 #ifndef ANALYSE_APPLICATION_ID_LOOKUP_H
 #define ANALYSE_APPLICATION_ID_LOOKUP_H
@@ -11,7 +11,13 @@
 #define FAULT_AHEAD_NS (5 * NS_PER_S)
 
 /* Why an id that a stage lacks may not be lost. */
-enum stage_excuse { EXCUSE_NONE, EXCUSE_RECREATED, EXCUSE_COMPACTED, EXCUSE_BUSY };
+enum stage_excuse {
+	EXCUSE_NONE,
+	EXCUSE_RECREATED,
+	EXCUSE_COMPACTED,
+	EXCUSE_BUSY,
+	EXCUSE_PURGED
+};
 
 /* One workload while it is judged. */
 struct id_lookup {
@@ -32,6 +38,8 @@ struct id_lookup {
 	/* Of topics: see topic_recreated_ns(); and whether compaction has left offsets without a record. */
 	int64_t recreated_ns[STAGES_MAX];
 	bool is_compacted[STAGES_MAX];
+	/* A table lacks the ids that were sent before this, and may be an outbox that deletes them late; else 0. */
+	int64_t purged_ns[STAGES_MAX];
 	/* The first accepted id that is unverified for such a reason, and its stage. */
 	enum stage_excuse excuse;
 	size_t excused_stage;
@@ -50,11 +58,36 @@ struct id_lookup {
 	const struct event *beside_events[TOPICS_BESIDE_MAX];
 	/* One that could not be read, or NULL. */
 	const struct event *unread_beside;
-	/* Those that get dead letters, as bits. */
-	uint64_t dead_letters;
+	/* Those that get dead letters, and those that may, as bits. */
+	uint64_t dead_letters, unproven_letters;
+	/* One of the latter that has an id which is missing; or NULL. */
+	const char *unproven_topic;
 	/* Several readers lack an id, and fewer have set it aside. */
 	bool has_unclear_letters;
 };
+
+/* Of an id at a stage. The last one that applies to a stage is that of the id. */
+enum id_fate {
+	FATE_ARRIVED,
+	FATE_SET_ASIDE,
+	FATE_UNKNOWN,
+	FATE_BEFORE_START,
+	FATE_BEHIND_POISON,
+	FATE_MAYBE_SET_ASIDE,
+	FATE_IN_UNPROVEN_TOPIC,
+	FATE_EXCUSED,
+	FATE_ON_ITS_WAY,
+	FATE_LOST
+};
+
+/* Was it accepted so long before the first fault that it has arrived by then? */
+bool request_is_undisturbed(const struct id_lookup *t, const struct scheduled_record *r);
+
+/* id_dead_letters.c. First which places have dead letters; then whether they have this id. FATE_LOST: they do not. */
+void lookup_find_dead_letters(struct id_lookup *t);
+enum id_fate lookup_dead_letter(const struct id_lookup *t, uint32_t seq, size_t stage);
+/* Notes the places of an id with such a fate. */
+void lookup_note_letters(struct id_lookup *t, uint32_t seq, enum id_fate fate);
 
 /* id_faults.c: adds the id to the group of its stage and fault. */
 void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,

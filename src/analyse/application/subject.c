@@ -34,7 +34,9 @@ struct subject subject_of_capture(const struct findings *f)
 			    .capture = all,
 			    .application = f->application};
 
-	if (all && (all->total.sent || all->lost_doubt.en || all->duplicated_doubt.en)) {
+	if (all &&
+	    (all->total.sent || ((all->lost_doubt.en || all->duplicated_doubt.en) &&
+				 !findings_leave_tls_to_ids(f)))) {
 		s.source = SOURCE_CAPTURE;
 		s.tally = all->total;
 	}

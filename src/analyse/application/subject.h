@@ -138,6 +138,8 @@ struct doubt findings_comeback_doubt(const struct findings *f);
 /* Lost or duplicated ones. Duplicates on the way to the last stage of ids do not count, nor do allowed redeliveries. */
 uint64_t subject_damaged(const struct findings *f, const struct subject *s,
 			 enum damage_kind kind);
+/* Of the lost ones: those that clients have sent with acks=0. */
+uint64_t subject_lost_unacknowledged(const struct subject *s);
 struct doubt subject_doubt(const struct findings *f, const struct subject *s,
 			   enum damage_kind kind);
 /* The same without its text. */
@@ -153,6 +155,9 @@ uint64_t findings_total(const struct findings *f, enum damage_kind kind,
 			const char *workload);
 /* Of the run. That one subject had nothing to count is no doubt, if another one had. */
 struct doubt findings_total_doubt(const struct findings *f, enum damage_kind kind);
+
+/* Only TLS limits the capture, and ids are followed. Then such clients are a boundary of the verdict, and no doubt. */
+bool findings_leave_tls_to_ids(const struct findings *f);
 
 /* Were records counted: by this source; of any subject; of one that is no producer of kchaos? */
 bool findings_have_source(const struct findings *f, enum record_source source);

@@ -27,7 +27,7 @@ static uint64_t client_damage_at_stages(const struct findings *f,
 	uint64_t records = 0;
 
 	for (size_t i = 0; !c->is_unjudged && i < c->n_damages; i++)
-		if (c->damages[i].damage.kind == kind &&
+		if (client_damage_is(c, &c->damages[i], kind) &&
 		    topic_stage_places(&f->run->header.plan, c->damages[i].topic) &
 			    places)
 			records += c->damages[i].damage.records;
@@ -42,13 +42,24 @@ uint64_t client_allowed_duplicates(const struct findings *f,
 	return client_damage_at_stages(f, c, DAMAGE_DUPLICATED, STAGE_ON_THE_WAY);
 }
 
+uint64_t subject_lost_unacknowledged(const struct subject *s)
+{
+	uint64_t records = 0;
+
+	for (size_t i = 0; s->source == SOURCE_CAPTURE && i < s->capture->n_clients; i++)
+		if (!s->capture->clients[i].is_unjudged &&
+		    s->capture->clients[i].acks == USED_ACKS_0)
+			records += s->capture->clients[i].records.abandoned;
+	return records;
+}
+
 uint64_t subject_damaged(const struct findings *f, const struct subject *s,
 			 enum damage_kind kind)
 {
 	uint64_t records = s->tally.duplicated - (s->ids ? s->ids->redelivered : 0);
 
 	if (kind == DAMAGE_LOST)
-		return s->tally.lost;
+		return s->tally.lost + subject_lost_unacknowledged(s);
 	for (size_t i = 0; s->source == SOURCE_CAPTURE && i < f->capture->n_clients; i++)
 		records -= client_allowed_duplicates(f, &f->capture->clients[i]);
 	return records;
@@ -76,16 +87,37 @@ const struct loss *subject_next_loss(const struct findings *f, const struct subj
 	return NULL;
 }
 
+/* The records that lost requests had in topics, beyond one each. */
+static uint64_t ids_lost_further_copies(const struct findings *f)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < f->n_arrivals; i++) {
+		const struct arrival_finding *ids = &f->arrivals[i];
+		const struct workload_plan *w =
+			&f->run->header.plan.workloads[ids->workload];
+		uint64_t records = 0;
+
+		for (size_t k = 0; ids->stages && k < w->n_arrives; k++)
+			records += w->arrives[k].kind == STAGE_TOPIC
+					   ? ids->stages[k].lost_copies
+					   : 0;
+		n += records > ids->tally.lost ? records - ids->tally.lost : 0;
+	}
+	return n;
+}
+
 uint64_t findings_total(const struct findings *f, enum damage_kind kind,
 			const char *workload)
 {
-	uint64_t of[SOURCE_CAPTURE + 1] = {0}, both;
+	uint64_t of[SOURCE_CAPTURE + 1] = {0}, both, most;
 
 	for (struct subject s = {0}; subject_next(f, &s);)
 		if (subject_is_named(f, &s, workload))
 			of[s.source] += subject_damaged(f, &s, kind);
 	both = of[SOURCE_CAPTURE] ? capture_damage_at_stages(f, kind) : 0;
-	both = both < of[SOURCE_IDS] ? both : of[SOURCE_IDS];
+	most = of[SOURCE_IDS] + (kind == DAMAGE_LOST ? ids_lost_further_copies(f) : 0);
+	both = both < most ? both : most;
 	return of[SOURCE_LEDGER] + of[SOURCE_IDS] +
 	       (of[SOURCE_CAPTURE] > both ? of[SOURCE_CAPTURE] - both : 0);
 }
@@ -105,6 +137,24 @@ static struct doubt ledger_doubt(const struct findings *f, const struct tally *t
 	if (!f->settled)
 		return (struct doubt){CODE_READ_BACK, MESSAGE_PLAIN(READ_BACK_MISSING)};
 	return (struct doubt){0};
+}
+
+bool findings_leave_tls_to_ids(const struct findings *f)
+{
+	bool has_tls = false;
+
+	if (!f->capture || f->capture->n_unobserved || !f->n_arrivals)
+		return false;
+	for (size_t i = 0; i < f->capture->n_clients; i++) {
+		const struct captured_client *c = &f->capture->clients[i];
+
+		if (c->is_unjudged || !(c->is_lost_open || c->is_duplicated_open))
+			continue;
+		if (c->n_unobserved != 1 || c->unobserved[0].id != MSG_UNSEEN_TLS)
+			return false;
+		has_tls = true;
+	}
+	return has_tls;
 }
 
 static struct doubt capture_doubt(const struct capture_findings *all,
@@ -136,7 +186,8 @@ struct doubt subject_doubt(const struct findings *f, const struct subject *s,
 			   enum damage_kind kind)
 {
 	if (s->source == SOURCE_CAPTURE)
-		return capture_doubt(f->capture, kind);
+		return findings_leave_tls_to_ids(f) ? (struct doubt){0}
+						    : capture_doubt(f->capture, kind);
 	if (s->client)
 		return client_doubt(s->client->seen, kind);
 	if (s->source != SOURCE_IDS)

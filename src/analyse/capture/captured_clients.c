@@ -244,10 +244,8 @@ static void client_add_error(struct captured_client *c, const struct capture_not
 
 bool client_was_refused(const struct captured_client *c)
 {
-	enum { MESSAGE_TOO_LARGE = 10 };
-
 	for (size_t i = 0; i < c->n_errors; i++)
-		if (c->errors[i].code == MESSAGE_TOO_LARGE)
+		if (c->errors[i].code == REFUSED_AS_TOO_LARGE)
 			return true;
 	return false;
 }

@@ -131,6 +131,10 @@ struct captured_client {
 	bool is_transactional;
 	/* It commits the offsets of its input in its transactions. */
 	bool commits_in_transactions;
+	/* Kafka has acknowledged its copy of a poison record. */
+	bool has_passed_poison_on;
+	/* `refuse-writes` has hit a batch of one record, which no client can split and send again. */
+	bool has_refused_record;
 	/* of its first transaction; NULL: none, or not recorded */
 	char *transactional_id;
 	struct text_list topics_written, topics_read;
@@ -146,6 +150,8 @@ struct captured_client {
 	/* Acknowledgements, and fetches without an error, also empty ones. NEVER: none. */
 	int64_t first_success_ns, last_success_ns;
 	int64_t last_request_ns;
+	/* With acks=0: when it first sent a record that is in the log, after the last node had been taken down; 0: never. */
+	int64_t stored_again_ns;
 	/* by their start */
 	struct client_pause *pauses;
 	size_t n_pauses;
@@ -200,7 +206,23 @@ static inline bool client_may_send_again(const struct findings *f,
 	return f->run->header.plan.allows_redelivery && c->is_idempotent;
 }
 
-/* Has it met the error of `refuse-writes`? */
+/* Its service or program; NULL: unknown. */
+static inline const char *client_origin(const struct captured_client *c)
+{
+	return c->service ? c->service : c->program;
+}
+
+/* With acks=0 a client takes for stored whatever it has sent. */
+static inline bool client_damage_is(const struct captured_client *c,
+				    const struct client_damage *d, enum damage_kind kind)
+{
+	return d->damage.kind == kind ||
+	       (kind == DAMAGE_LOST && d->damage.kind == DAMAGE_ABANDONED &&
+		c->acks == USED_ACKS_0);
+}
+
+/* The error of `refuse-writes`, and whether the client has met it. */
+enum { REFUSED_AS_TOO_LARGE = 10 };
 bool client_was_refused(const struct captured_client *c);
 
 /* Sets f->capture if the run had a capture. After find_actions(). -1: its files are invalid. */

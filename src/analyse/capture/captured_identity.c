@@ -120,15 +120,42 @@ static void client_find_family(const struct captured_run *run, struct captured_c
 
 /* ---- connections to clients ---- */
 
-static int connections_compare_ids(const struct seen_connection *a,
-				   const struct seen_connection *b)
+static int connections_compare_origins(const struct seen_connection *a,
+				       const struct seen_connection *b)
 {
 	int order = optional_texts_compare(a->opened->service, b->opened->service);
 
 	order = order ? order
 		      : optional_texts_compare(a->opened->address, b->opened->address);
-	order = order ? order : optional_texts_compare(a->program, b->program);
+	return order ? order : optional_texts_compare(a->program, b->program);
+}
+
+static int connections_compare_ids(const struct seen_connection *a,
+				   const struct seen_connection *b)
+{
+	int order = connections_compare_origins(a, b);
+
 	return order ? order : optional_texts_compare(a->client_id, b->client_id);
+}
+
+/* If the start of a connection was not seen, only a response confirms its client id, and acks=0 gets none. It belongs to
+ * the only writer of its origin. NULL: there is no such one. */
+static const char *connection_writer_id(const struct captured_run *run,
+					const struct seen_connection *s)
+{
+	const char *id = NULL;
+
+	for (size_t i = 0; i < run->n_connections; i++) {
+		const struct seen_connection *other = &run->connections[i];
+
+		if (other->is_left_out || !other->client_id || other->produce < 0 ||
+		    connections_compare_origins(s, other))
+			continue;
+		if (id && strcmp(id, other->client_id) != 0)
+			return NULL;
+		id = other->client_id;
+	}
+	return id;
 }
 
 static const char *connection_library(const struct seen_connection *s)
@@ -247,7 +274,7 @@ static struct message client_name(const struct capture_findings *all,
 				  const struct text_list *short_ids, size_t at)
 {
 	const struct captured_client *c = &all->clients[at];
-	const char *known = c->service ? c->service : c->program;
+	const char *known = client_origin(c);
 	const char *origin = known ? known : c->address, *short_id = short_ids->items[at];
 	struct message id = *short_id ? message_text(short_id)
 				      : MESSAGE_PLAIN(CAPTURED_NAMELESS);
@@ -302,6 +329,9 @@ void captured_find_clients(struct captured_run *run)
 	for (size_t i = 0; i < run->n_connections; i++)
 		if (!run->connections[i].is_left_out && !run->connections[i].is_stray)
 			sorted[n++] = &run->connections[i];
+	for (size_t i = 0; i < n; i++)
+		if (!sorted[i]->client_id && sorted[i]->produce >= 0)
+			sorted[i]->client_id = connection_writer_id(run, sorted[i]);
 	qsort(sorted, n, sizeof(struct seen_connection *), connections_compare);
 	for (size_t i = 0; i < n; i++)
 		n_clients += connection_begins_client(i ? sorted[i - 1] : NULL,

@@ -177,6 +177,9 @@ static void client_note_settings(struct captured_client *c, const struct sent_ba
 		   : b->row.acks == 1 ? USED_ACKS_1
 				      : USED_ACKS_ALL;
 	c->is_transactional = c->is_transactional || b->row.flags & WRITE_TRANSACTIONAL;
+	c->has_passed_poison_on |= b->row.flags & WRITE_OF_POISON && b->is_acknowledged;
+	c->has_refused_record |= b->row.error == REFUSED_AS_TOO_LARGE &&
+				 b->row.records == 1;
 	if (!text_list_has(&c->topics_written, b->topic))
 		text_list_add(&c->topics_written, b->topic);
 }
@@ -379,6 +382,28 @@ static int damages_compare(const void *left, const void *right)
 		       : ORDER_OF(a->damage.from_ns, b->damage.from_ns);
 }
 
+static void sends_find_returns(const struct sends *sends, const struct findings *f)
+{
+	int64_t down_ns = INT64_MAX;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (action_effect(a->kind) == ACTION_TAKES_DOWN && a->nodes.len &&
+		    !is_aux_service(a->nodes.id[0]) && a->done_ns != NEVER)
+			down_ns = a->done_ns;
+	}
+	for (size_t i = 0; i < sends->len; i++) {
+		const struct captured_write *w = &sends->all[i].batch->row;
+		int64_t *first_ns =
+			&sends->all[i].batch->connection->client->stored_again_ns;
+
+		if (!w->acks && sends->all[i].place == PLACE_STORED &&
+		    w->sent_ns > down_ns && (!*first_ns || w->sent_ns < *first_ns))
+			*first_ns = w->sent_ns;
+	}
+}
+
 void captured_check_records(struct captured_run *run)
 {
 	struct capture_findings *out = run->out;
@@ -388,6 +413,7 @@ void captured_check_records(struct captured_run *run)
 	sends_load(&sends, run);
 	sends_find_places(&sends, run);
 	sends_find_repeats(&sends);
+	sends_find_returns(&sends, run->f);
 	sends_find_left_partitions(&sends, run);
 	for (size_t i = 0; i < sends.n_batches; i++)
 		client_note_settings(sends.batches[i].connection->client,

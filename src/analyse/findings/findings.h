@@ -70,6 +70,8 @@ struct findings {
 	struct cluster_design design;
 	/* analyse/application/application.h; NULL: the run had no capture */
 	struct application *application;
+	/* what was checked, and what was not (analyse/coverage/coverage.h) */
+	struct coverage *coverage;
 	/* no load ran and no fault was injected (model/plan/survival.h) */
 	bool cluster_too_small;
 	/* one per producing workload, plan order */
@@ -141,6 +143,11 @@ size_t findings_controller_changes(const struct findings *f, int64_t from_ns,
 /* The longest time within [from, to) that a controller was stale; *out: this controller; NULL: none. */
 int64_t findings_stale_ns(const struct findings *f, int64_t from_ns, int64_t to_ns,
 			  const struct stale_controller **out);
+
+static inline bool partitions_were_observed(const struct findings *f)
+{
+	return f->partition_outages.observed_from_ns != NEVER && f->end_ns > f->begin_ns;
+}
 
 /* The part of `s` in which the run waited for the user. */
 static inline int64_t findings_user_wait_ns(const struct findings *f, struct span s)

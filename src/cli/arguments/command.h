@@ -25,6 +25,8 @@
 	  "stay until Ctrl-C or the end of piped input, then remove the cluster")                             \
 	X(STRICT, "strict", 0, NULL,                                                                          \
 	  "inconclusive if a value is closer to its limit than its error bar")                                \
+	X(COMPLETE, "complete", 0, NULL,                                                                      \
+	  "inconclusive if something that took part was not checked")                                         \
 	X(RETRY, "retry", 0, "N",                                                                             \
 	  "repeat, at most N times, a run that a busy machine or a missed query spoilt")                      \
 	X(OUT, "out", 'o', "PATH", "where the results are written")                                           \
@@ -170,8 +172,6 @@ struct command {
 	const char *details; /* sentences for its own help; or NULL */
 };
 
-#define OPT(id) (UINT64_C(1) << OPTION_##id)
-
 extern const struct command commands[]; /* ends with a NULL name */
 
 /* NULL: there is none of this name. */
@@ -192,6 +192,9 @@ bool cli_takes_keys(const struct command *c);
 
 /* Adds the items of an option whose value is a list with commas. */
 void cli_split_list(const struct cli *cli, enum option option, struct text_list *out);
+
+/* --strict and --complete, for verdicts_make(). */
+unsigned cli_rigour(const struct cli *cli);
 
 /* The value of --seed; *seed stays without it. */
 int cli_apply_seed(const struct cli *cli, uint64_t *seed, struct err *e);

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/arguments/usage.h"
+#include "expect/verdict.h"
 
 const struct option_row cli_options[OPTION_COUNT] = {
 #define OPTION_ROW(id, name, letter, arg, help) [OPTION_##id] = {name, letter, arg, help},
@@ -12,14 +13,17 @@ const struct option_row cli_options[OPTION_COUNT] = {
 #undef OPTION_ROW
 };
 
-#define ALWAYS (OPT(HELP) | OPT(VERSION) | OPT(QUIET) | OPT(VERBOSE))
+static const bool options_of_all[OPTION_COUNT] = {[OPTION_HELP] = true,
+						  [OPTION_VERSION] = true,
+						  [OPTION_QUIET] = true,
+						  [OPTION_VERBOSE] = true};
 
 /* Their values are lists with commas. */
-#define LISTS                                                                            \
-	(OPT(STOP) | OPT(THEN) | OPT(IGNORE) | OPT(FAULTS) | OPT(PROFILE) | OPT(KAFKA) | \
-	 OPT(DATABASE) | OPT(SKIP) | OPT(VOTERS) | OPT(CREATE_TOPIC))
-
-_Static_assert(OPTION_COUNT <= 64, "sets of options are bits of a uint64_t");
+static const bool options_with_lists[OPTION_COUNT] = {
+	[OPTION_STOP] = true,        [OPTION_THEN] = true,    [OPTION_IGNORE] = true,
+	[OPTION_FAULTS] = true,      [OPTION_PROFILE] = true, [OPTION_KAFKA] = true,
+	[OPTION_DATABASE] = true,    [OPTION_SKIP] = true,    [OPTION_VOTERS] = true,
+	[OPTION_CREATE_TOPIC] = true};
 
 char *cli_option_usage(size_t option)
 {
@@ -32,7 +36,7 @@ char *cli_option_usage(size_t option)
 
 bool cli_allows(const struct command *c, size_t option)
 {
-	return (ALWAYS >> option & 1U) != 0 || cli_option_use(c, option);
+	return options_of_all[option] || cli_option_use(c, option);
 }
 
 static const char *cli_join_option(struct cli *cli, size_t option, const char *value)
@@ -56,7 +60,7 @@ int cli_add_option(struct cli *cli, size_t option, const char *value, struct err
 	} else if (before && option == OPTION_COMPOSE) {
 		text_list_add(&cli->more_compose, value);
 		value = before;
-	} else if (before && (LISTS >> option & 1U))
+	} else if (before && options_with_lists[option])
 		value = cli_join_option(cli, option, value);
 	else if (before && strcmp(before, value) != 0)
 		return err_set(
@@ -82,6 +86,12 @@ void cli_split_list(const struct cli *cli, enum option option, struct text_list 
 bool cli_takes_keys(const struct command *c)
 {
 	return c && c->run == command_do;
+}
+
+unsigned cli_rigour(const struct cli *cli)
+{
+	return (cli->count[OPTION_STRICT] ? JUDGE_STRICT : 0U) |
+	       (cli->count[OPTION_COMPLETE] ? JUDGE_COMPLETE : 0U);
 }
 
 int cli_apply_seed(const struct cli *cli, uint64_t *seed, struct err *e)

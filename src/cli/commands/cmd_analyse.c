@@ -75,7 +75,7 @@ int verdict_of_run(const char *dir, const struct verdict_opts *opts, struct err 
 	struct loaded_run run;
 	int rc;
 
-	if (loaded_run_open(&run, dir, opts->strict, e) < 0)
+	if (loaded_run_open(&run, dir, opts->rigour, e) < 0)
 		return -1;
 	rc = verdict_of_loaded_run(&run, opts, e);
 	loaded_run_close(&run);
@@ -84,7 +84,7 @@ int verdict_of_run(const char *dir, const struct verdict_opts *opts, struct err 
 
 int command_analyse(const struct cli *cli, struct err *e)
 {
-	struct verdict_opts opts = {.strict = cli->count[OPTION_STRICT] > 0,
+	struct verdict_opts opts = {.rigour = cli_rigour(cli),
 				    .json = cli->count[OPTION_JSON] > 0,
 				    .quiet = cli->count[OPTION_QUIET] > 0};
 	struct text_list dirs;

@@ -40,7 +40,7 @@ int command_compare(const struct cli *cli, struct err *e)
 	if (runs_named_or_latest(cli, 2, &dirs, e) < 0)
 		return -1;
 	rc = loaded_runs_open(&runs, (const char *const *)dirs.items, dirs.len,
-			      cli->count[OPTION_STRICT] > 0, e);
+			      cli_rigour(cli), e);
 	if (rc == 0) {
 		rc = cmd_compare_print(cli, runs, dirs.len);
 		loaded_runs_close(runs, dirs.len);

@@ -34,7 +34,7 @@ int command_report(const struct cli *cli, struct err *e)
 	if (runs_named_or_latest(cli, 1, &dirs, e) < 0)
 		return -1;
 	rc = loaded_runs_open(&runs, (const char *const *)dirs.items, dirs.len,
-			      cli->count[OPTION_STRICT] > 0, e);
+			      cli_rigour(cli), e);
 	if (rc == 0) {
 		rc = cmd_report_write(cli, runs, dirs.len, e);
 		loaded_runs_close(runs, dirs.len);

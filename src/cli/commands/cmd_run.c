@@ -101,9 +101,8 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 		cli->after_run(cli->after_run_arg, &o->plan);
 	if (rc < 0 && recorded) {
 		struct err ignored = {0};
-		struct verdict_opts how = {.strict = cli->count[OPTION_STRICT] > 0,
-					   .stream = json,
-					   .quiet = true};
+		struct verdict_opts how = {
+			.rigour = cli_rigour(cli), .stream = json, .quiet = true};
 
 		(void)verdict_of_run(dir, &how,
 				     &ignored); /* what there is; the error is the news */
@@ -220,7 +219,7 @@ static int cmd_run_attempt(const struct cli *cli, struct attempts *a, struct err
 
 int command_run(const struct cli *cli, struct err *e)
 {
-	struct verdict_opts how = {.strict = cli->count[OPTION_STRICT] > 0,
+	struct verdict_opts how = {.rigour = cli_rigour(cli),
 				   .stream = cli->count[OPTION_JSON] > 0,
 				   .quiet = cli->count[OPTION_QUIET] > 0,
 				   .brief = cli->count[OPTION_VERBOSE] == 0};

@@ -19,20 +19,23 @@
 
 enum { JOB_FILE_MAX = 256 * 1024 };
 
-#define CHECK_OPTIONS                                                               \
-	(OPT(URL) | OPT(TOPIC) | OPT(METHOD) | OPT(HEADER) | OPT(KEY) | OPT(BODY) | \
-	 OPT(ARRIVES) | OPT(EXACTLY_ONCE))
-#define JOB_OPTIONS (CHECK_OPTIONS | OPT(IMAGE) | OPT(CLIENT_CONFIG))
+#define CHECK_OPTIONS                                                       \
+	[OPTION_URL] = true, [OPTION_TOPIC] = true, [OPTION_METHOD] = true, \
+	[OPTION_HEADER] = true, [OPTION_KEY] = true, [OPTION_BODY] = true,  \
+	[OPTION_ARRIVES] = true, [OPTION_EXACTLY_ONCE] = true
+static const bool ci_check_options[OPTION_COUNT] = {CHECK_OPTIONS};
+static const bool ci_job_options[OPTION_COUNT] = {
+	CHECK_OPTIONS, [OPTION_IMAGE] = true, [OPTION_CLIENT_CONFIG] = true};
 
 /* No account can have this name, so an unedited job runs nobody's code. */
 #define NO_REPOSITORY "<owner>/<name>"
 #define ACTION_PATH   "/.github/actions/kchaos@"
 
-static int ci_refuse_any(const struct cli *cli, uint64_t options, const char *needs,
+static int ci_refuse_any(const struct cli *cli, const bool *options, const char *needs,
 			 struct err *e)
 {
 	for (size_t i = 0; i < OPTION_COUNT; i++)
-		if (cli->count[i] && (options >> i & 1U))
+		if (cli->count[i] && options[i])
 			return err_set(e, CODE_OPTIONS_TOGETHER, "option '--%s' needs %s",
 				       cli_options[i].name, needs);
 	return 0;
@@ -40,7 +43,7 @@ static int ci_refuse_any(const struct cli *cli, uint64_t options, const char *ne
 
 int init_ci_refuse_options(const struct cli *cli, struct err *e)
 {
-	return ci_refuse_any(cli, JOB_OPTIONS, "'--template ci': add that, or omit it",
+	return ci_refuse_any(cli, ci_job_options, "'--template ci': add that, or omit it",
 			     e);
 }
 
@@ -64,7 +67,7 @@ int init_ci_read_project(struct init_ci *out, const struct cli *cli, const char 
 	if (out->job.is_check || (compose && !project.is_read))
 		return 0;
 	return ci_refuse_any(
-		cli, CHECK_OPTIONS,
+		cli, ci_check_options,
 		"jobs that run 'kchaos check': name a Compose file that has your application with --compose, and omit --nodes and --controllers",
 		e);
 }

@@ -2,18 +2,11 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/word_list.h"
 #include "cluster/cluster.h"
 #include "compose/service.h"
 #include "nodes/load.h"
 #include "nodes/mentions.h"
-
-/* The names of their images. */
-#define DATABASE_IMAGES \
-	"postgres postgresql postgis timescaledb pgvector mysql mysql-server mariadb percona mongo mongodb"
-#define KAFKA_UI_IMAGES "kafka-ui akhq kafdrop kowl control-center kafka-manager cmak"
-#define TOOL_IMAGES \
-	"schema-registry kafka-exporter prometheus grafana pgadmin4 adminer phpmyadmin mongo-express zookeeper"
+#include "nodes/service_kind.h"
 
 static bool text_names_broker(const char *text, const struct node *n)
 {
@@ -64,37 +57,6 @@ static char *check_choose_broker(const struct compose *compose,
 	return n ? xstrdup(n->name) : NULL;
 }
 
-/* "confluentinc/cp-schema-registry:7.5" is a "schema-registry". An image that the project builds is none of them. */
-static bool service_is_one_of(const struct service *s, const char *images)
-{
-	static const char *const makers[] = {"cp-", "cp-enterprise-"};
-	const char *slash = s->spec.image ? strrchr(s->spec.image, '/') : NULL;
-	const char *last = slash ? slash + 1 : s->spec.image;
-	char *name = last && !s->has_build ? xstrndup(last, strcspn(last, ":@")) : NULL;
-	bool is = name && word_list_has(images, name);
-
-	for (size_t i = 0; name && !is && i < ARRAY_LEN(makers); i++)
-		is = str_starts(name, makers[i]) &&
-		     word_list_has(images, name + strlen(makers[i]));
-	free(name);
-	return is;
-}
-
-/* Also an image of the user's own that is named after one, and is set up like the official ones. */
-static bool service_is_database(const struct service *s)
-{
-	bool has_login = false;
-
-	for (size_t i = 0; i < s->n_env; i++)
-		has_login |= word_list_has(
-			"POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD MYSQL_ROOT_PASSWORD MARIADB_ROOT_PASSWORD",
-			s->env[i].key);
-	return service_is_one_of(s, DATABASE_IMAGES) ||
-	       (has_login && !s->n_depends && s->spec.image &&
-		(strstr(s->spec.image, "postgres") || strstr(s->spec.image, "mysql") ||
-		 strstr(s->spec.image, "mariadb")));
-}
-
 static bool service_only_sets_up(const struct replacement *changes,
 				 const struct service *s)
 {
@@ -106,17 +68,6 @@ static bool service_only_sets_up(const struct replacement *changes,
 	return does;
 }
 
-/* A migration has the image of its database, and ends. */
-static bool service_is_awaited_to_end(const struct compose *c, const struct service *s)
-{
-	for (size_t i = 0; i < c->n_services; i++)
-		for (size_t k = 0; k < c->services[i].n_depends; k++)
-			if (c->services[i].depends[k].kind == DEPENDS_COMPLETED &&
-			    strcmp(c->services[i].depends[k].service, s->name) == 0)
-				return true;
-	return false;
-}
-
 static void check_project_add(struct check_project *p, const struct compose *c,
 			      const struct service *s)
 {
@@ -125,7 +76,7 @@ static void check_project_add(struct check_project *p, const struct compose *c,
 	if (s->is_kafka || replacement_has(changes, REPLACED_BROKER, s->name))
 		return;
 	text_list_add(&p->services, s->name);
-	if (service_is_one_of(s, TOOL_IMAGES) || service_is_kafka_ui(s))
+	if (service_is_tool(s))
 		text_list_add(&p->tools, s->name);
 	else if (!service_is_database(s))
 		p->has_application |= !service_only_sets_up(changes, s);
@@ -179,10 +130,4 @@ void check_project_release(struct check_project *p)
 	text_list_release(&p->services);
 	text_list_release(&p->databases);
 	text_list_release(&p->tools);
-}
-
-bool service_is_kafka_ui(const struct service *s)
-{
-	return service_is_one_of(s, KAFKA_UI_IMAGES) ||
-	       (s->spec.image && strstr(s->spec.image, "redpandadata/console"));
 }

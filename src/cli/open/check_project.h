@@ -24,7 +24,4 @@ void check_project_read(struct check_project *out, const struct cli *cli,
 			const char *path, const struct text_list *programs);
 void check_project_release(struct check_project *p);
 
-struct service;
-bool service_is_kafka_ui(const struct service *s);
-
 #endif

@@ -2,8 +2,8 @@
 
 #include "base/word_list.h"
 #include "cli/arguments/command.h"
-#include "cli/open/check_project.h"
 #include "compose/service.h"
+#include "nodes/service_kind.h"
 
 #include <poll.h>
 #include <termios.h>

@@ -187,6 +187,12 @@ static void check_add_found(const struct workload_plan *w, struct strbuf *out)
 			strbuf_addf(out, "        after: %d\n", stage_parent(w, i) + 1);
 		if (s->times > 1)
 			strbuf_addf(out, "        times: %d\n", s->times);
+		if (s->by)
+			check_add_value(out, "        by: ", s->by, "\n");
+		if (s->role == STAGE_PASSES_ON)
+			strbuf_addstr(
+				out,
+				"        role: passes-on   # it deletes its rows; else: keeps\n");
 	}
 }
 

@@ -37,7 +37,7 @@ int run_document_write(const struct cli *cli, const char *dir, struct err *e)
 	if (!run_document_is_wanted(cli))
 		return 0;
 	if (format_lang(cli->value[OPTION_LANG], &t.lang, e) < 0 ||
-	    loaded_run_open(&run, dir, cli->count[OPTION_STRICT] > 0, e) < 0)
+	    loaded_run_open(&run, dir, cli_rigour(cli), e) < 0)
 		return -1;
 	rc = format_write_report(format_of_file(t.file), &t, e);
 	loaded_run_close(&run);

@@ -5,7 +5,7 @@
 #include "base/err.h"
 
 struct verdict_opts {
-	bool strict;
+	unsigned rigour;
 	bool json;   /* print results.json instead of the summary */
 	bool stream; /* the same on one line, the last one of a stream of events */
 	bool quiet;  /* print the verdict's line only */
@@ -16,7 +16,7 @@ struct verdict_opts {
  * -1 with an error. */
 int verdict_of_run(const char *dir, const struct verdict_opts *opts, struct err *e);
 
-/* The same of a run that is open; `opts->strict` is not used. */
+/* The same of a run that is open; `opts->rigour` is not used. */
 struct loaded_run;
 int verdict_of_loaded_run(const struct loaded_run *run, const struct verdict_opts *opts,
 			  struct err *e);

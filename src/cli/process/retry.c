@@ -100,7 +100,7 @@ int retry_or_verdict(const char *dir, const struct verdict_opts *opts, int most_
 	char *aside;
 	int rc;
 
-	if (loaded_run_open(&run, dir, opts->strict, e) < 0)
+	if (loaded_run_open(&run, dir, opts->rigour, e) < 0)
 		return -1;
 	aside = run.run.header.repeats < most_repeats ? retry_set_aside(&run) : NULL;
 	if (aside && !opts->quiet)

@@ -392,6 +392,19 @@ bool kmessage_header(const struct kmessage *m, size_t i, const void **value, siz
 	       !rd_kafka_header_get_all(headers, i, &name, value, len);
 }
 
+const char *kmessage_header_name(const struct kmessage *m, size_t i)
+{
+	rd_kafka_headers_t *headers;
+	const void *value;
+	const char *name;
+	size_t len;
+
+	if (!m->message || rd_kafka_message_headers(m->message, &headers) ||
+	    rd_kafka_header_get_all(headers, i, &name, &value, &len))
+		return NULL;
+	return name;
+}
+
 const void *kmessage_stamped(const struct kmessage *m, size_t *len)
 {
 	const void *header;

@@ -71,6 +71,8 @@ struct kmessage {
 };
 /* Header number `i` of a message, which is borrowed like the message. False: it has no more. */
 bool kmessage_header(const struct kmessage *m, size_t i, const void **value, size_t *len);
+/* NULL: it has fewer headers. */
+const char *kmessage_header_name(const struct kmessage *m, size_t i);
 /* Where a record of kchaos has its stamp: the value, or the first header of a tombstone. */
 const void *kmessage_stamped(const struct kmessage *m, size_t *len);
 

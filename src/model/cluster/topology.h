@@ -63,6 +63,8 @@ struct node {
 	/* broker.rack of its settings; NULL: none */
 	char *rack;
 	int32_t host; /* index in the topology's hosts; 0 when there are none */
+	/* another service in which an application may keep its results: a database, a cache, an index */
+	bool is_store;
 };
 
 /*

@@ -4,8 +4,6 @@
 
 #include <ctype.h>
 
-enum { LONG_ID_LEAST = 12 };
-
 static size_t id_word_length(const char *at, const char *end)
 {
 	size_t n = 0;
@@ -83,7 +81,7 @@ void assigned_ids_sort(struct assigned_ids *all)
 		all->has_repetitions |= strcmp(all->at[i - 1].text, all->at[i].text) == 0;
 }
 
-static void assigned_ids_look_up(const struct assigned_ids *all, const char *text,
+static bool assigned_ids_look_up(const struct assigned_ids *all, const char *text,
 				 id_found_fn *found, void *arg)
 {
 	const struct assigned_id *id = bsearch(text, all->at, all->len, sizeof(*all->at),
@@ -91,6 +89,38 @@ static void assigned_ids_look_up(const struct assigned_ids *all, const char *tex
 
 	if (id)
 		found(arg, id->seq);
+	return id != NULL;
+}
+
+/* A number that goes on is another one: "ORD-20270101-1" is not in "ORD-20270101-19". Ids of one length may be followed by
+ * any byte, as in Avro. */
+static bool assigned_id_goes_on(const struct assigned_ids *all, const char *at,
+				size_t len, size_t word)
+{
+	size_t end = len;
+
+	while (end < word && isdigit((unsigned char)at[end]))
+		end++;
+	return end > len && end <= ASSIGNED_ID_MAX && all->has_length[end];
+}
+
+/* Finds the longest id that begins there, and returns its length; 0: none does. */
+static size_t assigned_ids_match(const struct assigned_ids *all, const char *at,
+				 const char *end, id_found_fn *found, void *arg)
+{
+	size_t word = id_word_length(at, end);
+	char text[ASSIGNED_ID_MAX + 1];
+
+	for (size_t len = word < ASSIGNED_ID_MAX ? word : ASSIGNED_ID_MAX;
+	     len >= LONG_ID_LEAST; len--) {
+		if (!all->has_length[len] || assigned_id_goes_on(all, at, len, word))
+			continue;
+		memcpy(text, at, len);
+		text[len] = '\0';
+		if (assigned_ids_look_up(all, text, found, arg))
+			return len;
+	}
+	return 0;
 }
 
 void assigned_ids_search(const struct assigned_ids *all, const char *bytes, size_t n,
@@ -103,15 +133,9 @@ void assigned_ids_search(const struct assigned_ids *all, const char *bytes, size
 	if ((assigned_id_take(bytes, n, ".", text) ||
 	     assigned_id_take(bytes, n, all->member, text)) &&
 	    strlen(text) < LONG_ID_LEAST)
-		assigned_ids_look_up(all, text, found, arg);
-	for (size_t len = LONG_ID_LEAST; len <= ASSIGNED_ID_MAX; len++)
-		for (size_t i = 0; all->has_length[len] && i + len <= n; i++) {
-			if (id_word_length(bytes + i, bytes + i + len) < len)
-				continue;
-			memcpy(text, bytes + i, len);
-			text[len] = '\0';
-			assigned_ids_look_up(all, text, found, arg);
-		}
+		(void)assigned_ids_look_up(all, text, found, arg);
+	for (size_t i = 0, len; i < n; i += len ? len : 1)
+		len = assigned_ids_match(all, bytes + i, bytes + n, found, arg);
 }
 
 void assigned_ids_release(struct assigned_ids *all)

@@ -10,7 +10,7 @@
 
 #include "model/plan/request_id.h"
 
-enum { ASSIGNED_ID_MAX = 64 };
+enum { LONG_ID_LEAST = 12, ASSIGNED_ID_MAX = 64 };
 
 struct assigned_id {
 	/* first member: they are compared as texts */

@@ -27,6 +27,21 @@ bool stage_is_last(const struct workload_plan *w, size_t stage)
 	return true;
 }
 
+bool stage_may_be_outbox(const struct workload_plan *w, size_t stage)
+{
+	return w->arrives[stage].kind == STAGE_TABLE &&
+	       (!stage_is_last(w, stage) ||
+		(stage_source(w, stage) == FROM_REQUEST && path_first_topic(w)));
+}
+
+bool path_has_branches(const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (w->arrives[i].skips)
+			return true;
+	return false;
+}
+
 const char *path_first_topic(const struct workload_plan *w)
 {
 	for (size_t i = 0; i < w->n_arrives; i++)
@@ -54,6 +69,22 @@ bool plan_follows_ids_in(const struct plan *p, const char *topic)
 				return true;
 		}
 	return false;
+}
+
+bool plan_has_table_in(const struct plan *p, const char *service)
+{
+	bool has = false;
+
+	for (size_t i = 0; i < p->n_workloads; i++) {
+		const struct workload_plan *w = &p->workloads[i];
+
+		has |= service ? text_list_has(&w->databases, service)
+			       : w->databases.len > 0;
+		for (size_t k = 0; k < w->n_arrives; k++)
+			has |= w->arrives[k].kind == STAGE_TABLE &&
+			       (!service || strcmp(w->arrives[k].service, service) == 0);
+	}
+	return has;
 }
 
 const char *stage_kind_name(enum stage_kind kind)
@@ -84,6 +115,27 @@ char *stage_text(const struct stage_plan *s)
 	return strbuf_detach(&out);
 }
 
+char *stage_beside_name(const struct stage_plan *s)
+{
+	return s->kind == STAGE_TOPIC ? xstrdup(s->target) : stage_text(s);
+}
+
+const char *const stage_role_names[] = {[STAGE_UNDECIDED] = "undecided",
+					[STAGE_KEEPS] = "keeps",
+					[STAGE_PASSES_ON] = "passes-on",
+					NULL};
+
+/* That a topic keeps its records goes without saying. */
+static void path_add_role(struct strbuf *out, const struct stage_plan *s)
+{
+	if (s->times > 1)
+		strbuf_addf(out, " ×%d", s->times);
+	if (s->role == STAGE_PASSES_ON)
+		strbuf_addstr(out, " (passes on)");
+	else if (s->role == STAGE_KEEPS && s->kind != STAGE_TOPIC)
+		strbuf_addstr(out, " (keeps)");
+}
+
 char *path_text(const struct workload_plan *w)
 {
 	struct strbuf out = STRBUF_INIT;
@@ -103,6 +155,12 @@ char *path_text(const struct workload_plan *w)
 			      strcmp(from->by, s->by) != 0))
 			strbuf_addf(&out, "%s → ", s->by);
 		path_add_place(&out, s);
+		path_add_role(&out, s);
+	}
+	for (size_t i = 0; i < w->n_dead_letters; i++) {
+		strbuf_addstr(&out, "; ");
+		path_add_place(&out, &w->dead_letters[i]);
+		strbuf_addstr(&out, " (dead letters)");
 	}
 	return strbuf_detach(&out);
 }
@@ -115,6 +173,7 @@ struct stage_plan stage_plan_copy(const struct stage_plan *s)
 	copy.service = xstrdup_or_null(s->service);
 	copy.database = xstrdup_or_null(s->database);
 	copy.by = xstrdup_or_null(s->by);
+	copy.group = xstrdup_or_null(s->group);
 	copy.name = xstrdup_or_null(s->name);
 	return copy;
 }
@@ -125,5 +184,6 @@ void stage_plan_release(struct stage_plan *s)
 	free(s->service);
 	free(s->database);
 	free(s->by);
+	free(s->group);
 	free(s->name);
 }

@@ -23,18 +23,27 @@ int stage_parent(const struct workload_plan *w, size_t stage);
 /* The nearest topic before it; FROM_REQUEST: there is none, so that no reader is involved. */
 int stage_source(const struct workload_plan *w, size_t stage);
 bool stage_is_last(const struct workload_plan *w, size_t stage);
+/* A table that another stage follows, or that is written beside the first topic. */
+bool stage_may_be_outbox(const struct workload_plan *w, size_t stage);
 
+bool path_has_branches(const struct workload_plan *w);
 /* NULL: it has none. */
 const char *path_first_topic(const struct workload_plan *w);
 /* Does a stage have the results of a reader? Without a topic, a URL or a command may. */
 bool path_has_reader(const struct workload_plan *w);
 bool plan_follows_ids_in(const struct plan *p, const char *topic);
+/* Is a table of this service, or with NULL of any, a stage, or searched for one? */
+bool plan_has_table_in(const struct plan *p, const char *service);
 
 /* "topic", "url", ...: its key in a scenario. */
 const char *stage_kind_name(enum stage_kind kind);
 /* "topic orders", "command". Caller frees. */
 char *stage_text(const struct stage_plan *s);
-/* "api → table outbox → topic orders → billing → table invoices". Caller frees. */
+/* The name under which a place beside the path is recorded: that of its topic, or else stage_text(). Caller frees. */
+char *stage_beside_name(const struct stage_plan *s);
+/* By enum stage_role, as in a scenario; NULL ends them. */
+extern const char *const stage_role_names[];
+/* "api → table outbox (passes on) → topic orders ×2 → billing → table invoices (keeps)". Caller frees. */
 char *path_text(const struct workload_plan *w);
 
 struct stage_plan stage_plan_copy(const struct stage_plan *s);

@@ -44,6 +44,9 @@ static void workload_release(struct workload_plan *w)
 	params_release(&w->headers);
 	for (size_t i = 0; i < w->n_arrives; i++)
 		stage_plan_release(&w->arrives[i]);
+	for (size_t i = 0; i < w->n_dead_letters; i++)
+		stage_plan_release(&w->dead_letters[i]);
+	free(w->dead_letters);
 	text_list_release(&w->databases);
 	free(w->id_from);
 	free(w->arrives);

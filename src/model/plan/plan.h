@@ -100,6 +100,9 @@ enum id_form { ID_NONE, ID_TEXT, ID_UUID, ID_NUMBER };
 enum stage_kind { STAGE_TOPIC, STAGE_URL, STAGE_COMMAND, STAGE_TABLE };
 enum { STAGES_MAX = 8 };
 
+/* Decided before the first fault. A stage that passes ids on, as an outbox does, cannot be seen to lose one. */
+enum stage_role { STAGE_UNDECIDED, STAGE_KEEPS, STAGE_PASSES_ON };
+
 /* A place at which the ids of a workload's requests must arrive (request_id.h). */
 struct stage_plan {
 	enum stage_kind kind;
@@ -111,10 +114,19 @@ struct stage_plan {
 	char *database;
 	/* the service or program that puts the ids there; NULL: unknown */
 	char *by;
+	/* the consumer group whose results it has; NULL: the scenario does not say */
+	char *group;
+	enum stage_role role;
+	/* Before the first fault it lacked earlier requests than this one, as behind a reader that begins at the end.
+	 * UINT32_MAX: no id was seen there. */
+	uint32_t whole_from;
 	/* how many stages lie between it and the one that it follows (path.h) */
 	int skips;
 	/* The run has found it, but `skips` or `times` are not fit for a scenario. Not recorded. */
 	bool is_unsure;
+	bool is_role_given;
+	/* Before the first fault, most ids were there in several records or rows with the same bytes. */
+	bool has_identical_copies;
 	/* for reports; NULL: none */
 	char *name;
 	/* how often each id belongs there */
@@ -192,6 +204,8 @@ struct workload_plan {
 	bool fresh;         /* a stale response counts as an error */
 	/* The run adds topics and tables to `arrives`, before its first fault. */
 	bool finds_path;
+	/* The scenario has `dead_letters`, so no other place counts as such. */
+	bool names_dead_letters;
 	/* http, command: the placeholder in the request */
 	enum id_form id_form;
 	char *target; /* http: the URL; command: the command; otherwise NULL */
@@ -206,6 +220,8 @@ struct workload_plan {
 	/* http, command: where the ids of the requests must arrive, in turn */
 	struct stage_plan *arrives;
 	size_t n_arrives;
+	struct stage_plan *dead_letters;
+	size_t n_dead_letters;
 	/* with `finds_path`: the services whose tables are searched */
 	struct text_list databases;
 	/* http: the JSON member of the response with the id that the server has assigned; NULL: none */

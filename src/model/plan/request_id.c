@@ -5,7 +5,7 @@
 #include <inttypes.h>
 
 /* At the shortest interval of requests, 8 digits last for 57 days. */
-enum { SEQ_DIGITS = 8, SEQS = 100000000, SEARCH_BLOCK = 4096 };
+enum { SEQ_DIGITS = 8, SEQS = REQUEST_SEQ_LAST + 1, SEARCH_BLOCK = 4096 };
 
 const char *id_placeholder(enum id_form form)
 {

@@ -15,7 +15,7 @@
 
 #include "model/plan/plan.h"
 
-enum { REQUEST_ID_MAX = 40 };
+enum { REQUEST_ID_MAX = 40, REQUEST_SEQ_LAST = 99999999 };
 
 /* The ids of one workload in one run. */
 struct id_series {

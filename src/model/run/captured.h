@@ -134,6 +134,8 @@ enum write_flag {
 	WRITE_TRANSACTIONAL = 1,
 	/* The response had an error for another partition. Some clients then repeat the request. */
 	WRITE_BESIDE_ERROR = 2,
+	/* It passes on a record of the action `poison`. */
+	WRITE_OF_POISON = 4,
 };
 
 struct captured_write {

@@ -32,4 +32,27 @@ static inline bool topic_is_of_framework(const char *name)
 	       strstr(name, "-SUBSCRIPTION-RE");
 }
 
+/* How the headers begin that Spring gives to a record which it retries. */
+#define RETRY_HEADERS "retry_topic-"
+
+/* As Spring names the last topic of its retries. */
+static inline bool topic_has_dlt_suffix(const char *name)
+{
+	return str_ends(name, "-dlt") || str_ends(name, ".DLT") || str_ends(name, ".dlt");
+}
+
+/* Spring, Spring Cloud Stream, Quarkus, Connect and Kafka Streams add these to a record that they give up. Topics for
+ * retries get the same headers, so the name can speak against them. */
+static inline bool header_marks_dead_letter(const char *header, const char *topic)
+{
+	if (str_starts(header, RETRY_HEADERS) || str_mentions(topic, "retry"))
+		return topic_has_dlt_suffix(topic) &&
+		       (str_starts(header, RETRY_HEADERS) ||
+			str_starts(header, "kafka_dlt-"));
+	return str_starts(header, "kafka_dlt-") || str_starts(header, "x-exception-") ||
+	       str_starts(header, "dead-letter-") ||
+	       str_starts(header, "__connect.errors.") ||
+	       str_starts(header, "__streams.errors.");
+}
+
 #endif

@@ -35,7 +35,7 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(CPU, "cpu") /* every 2 s, totals so far: cpu_ns of the run; used_ns, idle_ns, contended_ns of the machine; thread_wait_ns */ \
 	X(CHECK, "check") /* an expectation `command`: action: its index, late_ns, exit_code, text: output, name: error */ \
 	X(SETTLED, "settled") /* topic, partition, begin..: a partition that was read back; up: all that its log still has was read */ \
-	X(ARRIVAL, "arrival") /* name, member: workload and stage, topic: of one beside the path; read, complete, text: why not, offset: the time of an earlier reading in its place; up: drained, after late_ns; end_offset: number of offsets that were read; foreign: growth of `read` in the second half of the quiet time */ \
+	X(ARRIVAL, "arrival") /* name, member: workload and stage, topic: of one beside the path; read, complete, text: why not, offset: the time of an earlier reading in its place; up: drained, after late_ns; end_offset: number of offsets that were read; foreign: growth of `read` in the second half of the quiet time; dead_letters */ \
 	X(REPLICA, "replica") /* node, topic, partition, leader.., up: equal to the other replicas */ \
 	X(NOTE, "note") /* text */ \
 	/* the observer: observer.jsonl */ \
@@ -188,6 +188,8 @@ struct event {
 	int64_t used_ns, idle_ns;
 	/* CPU: the longest that one thread of the run has waited for a CPU since the last sample; 0: unknown */
 	int64_t thread_wait_ns;
+	/* ARRIVAL: records with an id that a framework has marked as dead letters */
+	int64_t dead_letters;
 
 	/* SETTLED, REPLICA: offsets of the partition, and number of records read */
 	int64_t begin_offset, end_offset, high_watermark, read, foreign;

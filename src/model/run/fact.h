@@ -46,6 +46,9 @@
 	  "у координатора группы {group} одна реплика, на {node}; пока {node} не работает, нельзя войти в группу и зафиксировать смещения") \
 	X(LEADS_NOTHING, "leads_nothing", "{node} leads no partition of this run, so its clients are not measured", \
 	  "{node} не лидер ни одной партиции прогона, поэтому его клиенты не измеряются") \
+	/* notes for the account of what was checked */ \
+	X(TABLES_LISTED, "tables_listed", "the tables of {service} were listed", NULL) \
+	X(TABLE_WRITTEN, "table_written", "table {table} of database {database} in {service} was written to", NULL) \
 	/* a client cannot go on */ \
 	X(FATAL_SAME_ID, "fatal_same_id", "fatal: {error}; replaced the producer by one with the same transactional id", \
 	  "фатальная ошибка {error}; создан новый продюсер с тем же transactional.id") \

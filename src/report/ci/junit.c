@@ -9,6 +9,7 @@
 #include "report/ci/ci.h"
 #include "report/render/escape.h"
 #include "report/sections/application_story.h"
+#include "report/sections/coverage_story.h"
 #include "report/sections/exit_story.h"
 #include "report/sections/replacement_story.h"
 #include "report/sections/sentences.h"
@@ -32,7 +33,7 @@ struct suite {
 };
 
 struct junit_counts {
-	size_t tests, failures, errors;
+	size_t tests, failures, errors, skipped;
 };
 
 static void junit_count_verdict(struct junit_counts *t, enum verdict v)
@@ -42,6 +43,12 @@ static void junit_count_verdict(struct junit_counts *t, enum verdict v)
 	t->errors += v == VERDICT_INCONCLUSIVE;
 }
 
+static void junit_count_result(struct junit_counts *t, const struct expect_result *x)
+{
+	junit_count_verdict(t, x->verdict);
+	t->skipped += x->is_idle;
+}
+
 /* Of a phase, or of the whole run. */
 static struct junit_counts junit_suite_counts(const struct suite *s)
 {
@@ -49,7 +56,7 @@ static struct junit_counts junit_suite_counts(const struct suite *s)
 
 	for (size_t i = 0; i < s->run->v.len; i++)
 		if (s->run->v.expect_result[i].expect->phase == s->phase)
-			junit_count_verdict(&t, s->run->v.expect_result[i].verdict);
+			junit_count_result(&t, &s->run->v.expect_result[i]);
 	if (s->phase == WHOLE_RUN && s->run->v.len == 0)
 		junit_count_verdict(&t, VERDICT_INCONCLUSIVE);
 	return t;
@@ -132,6 +139,8 @@ static void junit_append_case(struct junit *j, const struct suite *s,
 		   x->expect->line);
 	verdict_append_lines(s->run, x, &lines);
 	verdict_append_line(x, &line);
+	if (x->is_idle)
+		xml_tag(j->out, "      <skipped message=\"%s\"/>\n", x->observed.en);
 	xml_tag(j->out, "      <%s", element);
 	if (x->verdict != VERDICT_PASS)
 		xml_tag(j->out, " type=\"%s\" message=\"%s\"",
@@ -210,8 +219,8 @@ static void junit_append_counts(struct junit *j, const struct junit_counts *t,
 				int64_t length_ns)
 {
 	xml_tag(j->out,
-		" tests=\"%zu\" failures=\"%zu\" errors=\"%zu\" skipped=\"0\" time=\"%.3f\"",
-		t->tests, t->failures, t->errors, ns_to_s(length_ns));
+		" tests=\"%zu\" failures=\"%zu\" errors=\"%zu\" skipped=\"%zu\" time=\"%.3f\"",
+		t->tests, t->failures, t->errors, t->skipped, ns_to_s(length_ns));
 }
 
 static void cases(struct junit *j, const struct suite *s)
@@ -240,6 +249,7 @@ static void junit_append_cluster(struct junit *j, const struct findings *f,
 	sentences_append_lines(story_findings(f, v), &text);
 	sentences_append_lines(story_application(f), &text);
 	sentences_append_lines(story_whole_cluster(f), &text);
+	sentences_append_lines(story_coverage(f, false), &text);
 	strbuf_addch(j->out, '\n');
 	xml_text(j->out, strbuf_text(&text));
 	strbuf_release(&text);
@@ -286,7 +296,7 @@ static void junit_begin_root(struct junit *j)
 		const struct loaded_run *run = &j->all->runs[i];
 
 		for (size_t k = 0; k < run->v.len; k++)
-			junit_count_verdict(&sum, run->v.expect_result[k].verdict);
+			junit_count_result(&sum, &run->v.expect_result[k]);
 		if (run->v.len == 0)
 			junit_count_verdict(&sum, VERDICT_INCONCLUSIVE);
 		length += run->f.end_ns - run->f.begin_ns;

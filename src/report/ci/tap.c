@@ -3,6 +3,7 @@
 #include "report/ci/ci.h"
 #include "report/render/escape.h"
 #include "report/render/json_table.h"
+#include "report/sections/coverage_story.h"
 #include "report/sections/replacement_story.h"
 #include "report/sections/sentences.h"
 
@@ -103,6 +104,8 @@ static void tap_append_point(const struct report_request *t, const struct loaded
 	tap_append_description(out, j->expect->text ? j->expect->text : j->expect->kind);
 	if (j->verdict == VERDICT_INCONCLUSIVE)
 		strbuf_addstr(out, ", inconclusive");
+	if (j->is_idle)
+		strbuf_addstr(out, " # SKIP nothing to judge");
 	strbuf_addch(out, '\n');
 	tap_append_diagnostics(run, j, out);
 }
@@ -133,10 +136,9 @@ static void tap_append_left_out(const struct loaded_run *run, struct strbuf *out
 	message_release(&left_out);
 }
 
-static void tap_append_replacement(const struct loaded_run *run, struct strbuf *out)
+/* Takes them. */
+static void tap_append_comments(struct sentences all, struct strbuf *out)
 {
-	struct sentences all = story_replacement_of(&run->f, false);
-
 	for (size_t i = 0; i < all.len; i++) {
 		strbuf_addstr(out, "# ");
 		tap_append_description(out, all.at[i].text.en);
@@ -157,7 +159,8 @@ int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct
 
 		for (size_t k = 0; k < run->v.len; k++)
 			tap_append_point(t, run, &run->v.expect_result[k], ++number, out);
-		tap_append_replacement(run, out);
+		tap_append_comments(story_replacement_of(&run->f, false), out);
+		tap_append_comments(story_coverage(&run->f, false), out);
 		if (run->v.len == 0)
 			tap_append_empty_run(run, ++number, out);
 		else

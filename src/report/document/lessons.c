@@ -178,7 +178,8 @@ static void lessons_of_sections(struct writer *w)
 		SECTION_BIT(SECTION_EXPECTATIONS) | SECTION_BIT(SECTION_REPLACED) |
 		SECTION_BIT(SECTION_IDS) | SECTION_BIT(SECTION_CAPTURE) |
 		SECTION_BIT(SECTION_MEASUREMENT) | SECTION_BIT(SECTION_CLUSTER) |
-		SECTION_BIT(SECTION_APPLICATION) | SECTION_BIT(SECTION_NEXT_STEPS);
+		SECTION_BIT(SECTION_APPLICATION) | SECTION_BIT(SECTION_COVERAGE) |
+		SECTION_BIT(SECTION_NEXT_STEPS);
 
 	for (enum section_id id = 0; id < SECTION_COUNT; id++)
 		if (!(placed & SECTION_BIT(id)))
@@ -198,6 +199,8 @@ static void lessons_of_application(struct writer *w)
 	w_section(w, SECTION_APPLICATION, DETAIL_FULL);
 	if (w->tree->len == application_at)
 		tree_cut(w->tree, findings_at);
+	else
+		w_section(w, SECTION_COVERAGE, DETAIL_SUMMARY);
 }
 
 void write_other_findings(struct writer *w)

@@ -1,4 +1,5 @@
 /* lessons_cluster.c - conclusions beyond kchaos' own clients. */
+#include "analyse/coverage/coverage.h"
 #include "report/document/answers.h"
 #include "report/sections/whole_cluster.h"
 
@@ -55,7 +56,7 @@ static void lesson_say_partitions(struct writer *w, enum partition_state state,
 
 static void lesson_of_unchecked(struct writer *w)
 {
-	struct message unchecked = sentences_join(story_not_checked(w->f));
+	struct message unchecked = coverage_unchecked(w->f, SIZE_MAX);
 
 	if (unchecked.en)
 		w_item(w, MSG_C_NOT_CHECKED, VALUES(w_take(w, unchecked)));

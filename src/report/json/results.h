@@ -76,4 +76,8 @@ json_make_fn verdict_json; /* of an enum verdict */
 extern const struct json_table replacement_table, replacement_change_table;
 json_t *replacement_json(const void *context, const void *replacement);
 
+/* results_coverage.c */
+extern const struct json_table coverage_item_table;
+json_t *coverage_json(const void *context, const void *findings);
+
 #endif

@@ -14,7 +14,7 @@ struct advised_problem {
 
 static const struct json_row client_problem_rows[] = {
 	{"kind", VALUE_AT(struct advised_problem, kind),
-	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, poison or processed-twice"},
+	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, unchecked-write, emptied-store, identical-copies, dual-write, no-failover, poison or processed-twice"},
 	{"risk", VALUE_AT(struct advised_problem, problem.is_risk),
 	 "a warning: the client's settings allow it but it did not happen, or it fails no expectation"},
 	{"count", VALUE_AT(struct advised_problem, problem.count),
@@ -99,6 +99,9 @@ static const struct json_row checklist_rows[] = {
 	 "found, not-found or not-tried"},
 	{"hint", VALUE_OR_NULL(struct checklist_item, hint.en),
 	 "why it was not tried, or the option that would try it"},
+	{"not_tried_for",
+	 VALUE_MESSAGES(struct checklist_item, untried_clients, n_untried_clients),
+	 "clients, if it was tried for others"},
 	JSON_ROW_END,
 };
 const struct json_table checklist_item_table = {.name = "checklist_item",

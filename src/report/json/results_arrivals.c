@@ -5,7 +5,7 @@
 
 /* A stage with what the plan says of it. */
 struct json_arrival_stage {
-	const char *name, *kind, *topic;
+	const char *name, *kind, *role, *topic;
 	struct arrival_stage_finding found;
 	int after;
 };
@@ -14,15 +14,18 @@ struct json_arrival_stage {
 static const struct json_row arrival_stage_rows[] = {
 	{"name", STAGE(name), "as in the reports"},
 	{"kind", STAGE(kind), "topic, table, url or command"},
+	{"role", STAGE(role),
+	 "keeps or passes-on, as decided before the first fault; or undecided"},
 	{"topic", VALUE_OR_NULL(struct json_arrival_stage, topic), NULL},
 	{"after", VALUE_KNOWN(struct json_arrival_stage, after),
 	 "index of the stage that it follows; null: the request"},
 	{"emptied", STAGE(found.is_emptied),
 	 "a table on the way that keeps no id, and so loses none"},
-	{"observed", STAGE(found.is_observed), "it was read completely, and has ids"},
+	{"observed", STAGE(found.is_observed),
+	 "it was read completely, and has or had ids"},
 	{"found", STAGE(found.found), "accepted ids that are there"},
 	{"lost", STAGE(found.lost),
-	 "accepted ids for which it is the first stage that lacks them"},
+	 "accepted ids for which it is the first stage of its branch that lacks them"},
 	{"duplicated", STAGE(found.duplicated), "occurrences beyond `times`"},
 	JSON_ROW_END,
 };
@@ -39,10 +42,13 @@ static json_t *arrival_stages_json(const void *context, const void *finding)
 	for (size_t i = 0; i < w->n_arrives; i++) {
 		const struct stage_plan *s = &w->arrives[i];
 		struct message name = arrival_stage_name(w, i);
-		struct json_arrival_stage stage = {name.en, stage_kind_name(s->kind),
+		struct json_arrival_stage stage = {name.en,
+						   stage_kind_name(s->kind),
+						   stage_role_names[s->role],
 						   s->kind == STAGE_TOPIC ? s->target
 									  : NULL,
-						   a->stages[i], stage_parent(w, i)};
+						   a->stages[i],
+						   stage_parent(w, i)};
 
 		value_push(list,
 			   json_table_object(&arrival_stage_table, &stage, context));

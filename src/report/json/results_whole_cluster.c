@@ -1,4 +1,5 @@
 /* results_whole_cluster.c - the tables of results.json for all topics and the cluster's design. */
+#include "analyse/coverage/coverage.h"
 #include "report/json/results.h"
 #include "report/sections/whole_cluster.h"
 
@@ -92,12 +93,16 @@ static json_t *failover_json(UNUSED const void *context, const void *findings)
 
 static json_t *not_checked_json(UNUSED const void *context, const void *findings)
 {
-	struct sentences all = story_not_checked(findings);
 	json_t *list = json_array();
 
-	for (size_t i = 0; i < all.len; i++)
-		value_push(list, value_text(all.at[i].text.en));
-	sentences_release(&all);
+	for (const struct coverage_item *x = NULL;
+	     (x = coverage_next(findings, COVERAGE_NOT_CHECKED, x));) {
+		struct message what = coverage_what(findings, x);
+
+		if (what.en)
+			value_push(list, value_text(what.en));
+		message_release(&what);
+	}
 	return list;
 }
 

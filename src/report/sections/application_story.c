@@ -41,7 +41,9 @@ static struct message client_standstill(const struct findings *f, const struct s
 	if (o.ns)
 		m = message_in_phase(f, MESSAGE(APP_STOOD_STILL, message_duration(o.ns)),
 				     o.from_ns + ns_min(o.ns / 2, FAULT_WITHIN_NS));
-	else if (s->comeback == COMEBACK_YES && is_seen && !subject_outage_at(f, s, 0))
+	else if (s->comeback == COMEBACK_YES && is_seen &&
+		 s->client->seen->first_success_ns != NEVER &&
+		 !subject_outage_at(f, s, 0))
 		return MESSAGE_PLAIN(APP_NO_PAUSE);
 	if (is_seen || s->comeback != COMEBACK_UNTESTED)
 		message_append(&m, ", ", message_make(comebacks[s->comeback], NULL));
@@ -107,33 +109,6 @@ static void story_add_problems(const struct application_client *c, struct senten
 	}
 }
 
-/* Bugs that were not tried for the same reason share a line. */
-static void story_add_untried(const struct application *a, struct sentences *all)
-{
-	bool any = false;
-
-	for (size_t i = 0; i < a->n_checklist; i++) {
-		const struct message *hint = &a->checklist[i].hint;
-		struct message names = MESSAGE_NONE;
-
-		for (size_t k = 0; hint->en && k < a->n_checklist; k++) {
-			if (!a->checklist[k].hint.en ||
-			    strcmp(a->checklist[k].hint.en, hint->en) != 0)
-				continue;
-			if (k < i)
-				break;
-			message_append(&names, ", ", message_copy(&a->checklist[k].name));
-		}
-		if (!names.en)
-			continue;
-		if (!any)
-			sentences_add(all, 0, MESSAGE_PLAIN(BUGS_NOT_TRIED));
-		any = true;
-		sentences_add(all, SENTENCE_DETAIL,
-			      MESSAGE(APP_CLIENT, names, message_copy(hint)));
-	}
-}
-
 static void story_add_checklist(const struct application *a, struct sentences *all)
 {
 	struct message names[BUG_NOT_TRIED] = {MESSAGE_NONE, MESSAGE_NONE};
@@ -146,28 +121,12 @@ static void story_add_checklist(const struct application *a, struct sentences *a
 		sentences_add(all, 0, MESSAGE(BUGS_FOUND, names[BUG_FOUND]));
 	if (names[BUG_NOT_FOUND].en)
 		sentences_add(all, 0, MESSAGE(BUGS_NOT_FOUND, names[BUG_NOT_FOUND]));
-	story_add_untried(a, all);
-}
-
-struct message sentence_application_gaps(const struct application *a, bool are_faults)
-{
-	struct message all = MESSAGE_NONE;
-
-	for (size_t i = 0; i < a->n_unseen; i++) {
-		enum msg_id id = a->unseen[i].id;
-
-		if ((id == MSG_APP_UNSEEN_SLOW || id == MSG_APP_UNSEEN_LONGER) ==
-		    are_faults)
-			message_append(&all, "; ", message_copy(&a->unseen[i]));
-	}
-	return all;
 }
 
 struct sentences story_application(const struct findings *f)
 {
 	const struct application *a = subject_of_capture(f).application;
 	struct sentences all = {0};
-	struct message untried, unseen;
 
 	if (!a || findings_idle_ns(f))
 		return all;
@@ -176,11 +135,5 @@ struct sentences story_application(const struct findings *f)
 		story_add_problems(s.client, &all);
 	}
 	story_add_checklist(a, &all);
-	untried = sentence_application_gaps(a, true);
-	unseen = sentence_application_gaps(a, false);
-	if (untried.en)
-		sentences_add(&all, 0, MESSAGE(SCREEN_NOT_TRIED, untried));
-	if (unseen.en)
-		sentences_add(&all, 0, MESSAGE(APP_NOT_SEEN, unseen));
 	return all;
 }

@@ -19,7 +19,4 @@ struct message sentence_client_brief(const struct findings *f, const struct subj
  * Empty if the run had no capture, or no traffic. */
 struct sentences story_application(const struct findings *f);
 
-/* The faults that were not tried, or else what could not be observed. None: nothing. */
-struct message sentence_application_gaps(const struct application *a, bool are_faults);
-
 #endif

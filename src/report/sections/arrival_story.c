@@ -2,7 +2,6 @@
 
 #include "base/mem.h"
 #include "model/plan/request_id.h"
-#include "report/sections/capture_story.h"
 
 enum { ARRIVAL_GROUPS_BRIEF = 2, ARRIVAL_GROUPS_FULL = 40 };
 
@@ -226,53 +225,4 @@ struct sentences story_arrivals_brief(const struct findings *f, bool has_failed)
 		story_add_unjudged(&all, f, &s);
 	}
 	return all;
-}
-
-struct message arrival_unchecked_remark(const struct findings *f)
-{
-	const struct plan *p = &f->run->header.plan;
-
-	for (size_t i = 0; i < p->n_workloads; i++) {
-		const struct workload_plan *w = &p->workloads[i];
-
-		if (!operation_is_of_application(workload_operation(w)) || w->n_arrives)
-			continue;
-		return p->capture || findings_have_source(f, SOURCE_IDS)
-			       ? MESSAGE(ARRIVAL_NOT_FOLLOWED, message_text(w->name))
-			       : MESSAGE(ARRIVAL_NOT_CHECKED, message_text(w->name));
-	}
-	return MESSAGE_NONE;
-}
-
-static bool topic_is_checked(const struct findings *f, const char *topic)
-{
-	return plan_follows_ids_in(&f->run->header.plan, topic) ||
-	       capture_has_checked_topic(f, topic);
-}
-
-uint64_t unchecked_foreign_records(const struct findings *f)
-{
-	const struct timeline *t = &f->run->timeline;
-	bool is_any_checked = findings_have_users_records(f);
-	uint64_t checked = 0;
-
-	for (size_t i = 0; is_any_checked && i < t->len; i++) {
-		const struct event *ev = &t->at[i];
-
-		if (ev->kind == EVENT_SETTLED && ev->topic && ev->foreign > 0 &&
-		    topic_is_checked(f, ev->topic))
-			checked += (uint64_t)ev->foreign;
-	}
-	return f->foreign > checked ? f->foreign - checked : 0;
-}
-
-struct text_list unchecked_other_topics(const struct findings *f)
-{
-	const struct text_list *all = &f->design.other_topics;
-	struct text_list some = {0};
-
-	for (size_t i = 0; i < all->len; i++)
-		if (!topic_is_checked(f, all->items[i]))
-			text_list_add(&some, all->items[i]);
-	return some;
 }

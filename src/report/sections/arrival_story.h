@@ -16,11 +16,4 @@ struct sentences story_arrivals(const struct findings *f, bool is_full);
 /* Without groups. With `has_failed` the verdict has the counts of the damage, so they are left out. */
 struct sentences story_arrivals_brief(const struct findings *f, bool has_failed);
 
-/* That the records of an application were not checked, because its requests have no ids; or none. */
-struct message arrival_unchecked_remark(const struct findings *f);
-
-/* Of the records that kchaos did not write, and of the topics that are not in the plan: those of no stage. */
-uint64_t unchecked_foreign_records(const struct findings *f);
-struct text_list unchecked_other_topics(const struct findings *f);
-
 #endif

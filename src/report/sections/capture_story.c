@@ -5,17 +5,6 @@
 /* results.json has all. */
 enum { CLIENTS_SHOWN = 30, ERRORS_SHOWN = 6, DAMAGES_SHOWN = 8 };
 
-bool capture_has_checked_topic(const struct findings *f, const char *topic)
-{
-	const struct capture_findings *all = subject_of_capture(f).capture;
-
-	for (size_t i = 0; all && !all->lost_doubt.en && i < all->n_clients; i++)
-		if (!all->clients[i].is_unjudged &&
-		    text_list_has(&all->clients[i].topics_written, topic))
-			return true;
-	return false;
-}
-
 /* ---- records ---- */
 
 static struct message captured_records_text(const struct tally *n, bool is_lost_open,

@@ -15,7 +15,4 @@ struct sentences story_capture_total(const struct findings *f);
 /* The total, what limits all clients, and each client with its details. */
 struct sentences story_captured_clients(const struct findings *f);
 
-/* Did captured clients write to it, and were all their records checked? */
-bool capture_has_checked_topic(const struct findings *f, const char *topic);
-
 #endif

@@ -58,7 +58,10 @@ static void expectation_add_narrow_row(const struct report *r, struct table *t,
 
 	if (j->output)
 		message_append(&both, "\n", message_text(j->output));
-	table_add(t, "%s%s%s", colour, verdict_mark(j->verdict), colour);
+	if (j->is_idle)
+		table_add(t, "-");
+	else
+		table_add(t, "%s%s%s", colour, verdict_mark(j->verdict), colour);
 	report_add_cell(r, t, expectation_scope_name(r, j));
 	report_add_cell(r, t, both);
 }
@@ -86,7 +89,9 @@ static void expectation_add_row(const struct report *r, struct table *t,
 {
 	const char *colour = style_mark(verdict_style(j->verdict));
 
-	if (r->detail == DETAIL_FULL)
+	if (j->is_idle)
+		report_add_cell(r, t, MESSAGE_PLAIN(COVERAGE_NOT_JUDGED));
+	else if (r->detail == DETAIL_FULL)
 		table_add(t, "%s%s %s%s", colour, verdict_mark(j->verdict),
 			  phrase_template(verdict_title(j->verdict), r->lang), colour);
 	else
@@ -110,6 +115,11 @@ static struct table expectations_table(const struct report *r)
 	return t;
 }
 
+static enum verdict result_shown_as(const struct expect_result *j)
+{
+	return j->is_idle ? VERDICT_INCONCLUSIVE : j->verdict;
+}
+
 /* The results from `first` to before `last`, in the order failed, inconclusive, passed. */
 static void expectations_add_sorted(const struct report *r, size_t first, size_t last,
 				    const char *name)
@@ -120,7 +130,8 @@ static void expectations_add_sorted(const struct report *r, size_t first, size_t
 
 	for (size_t o = 0, n = 0; o < ARRAY_LEN(order); o++)
 		for (size_t i = 0; i < r->v->len && n < last; i++)
-			if (r->v->expect_result[i].verdict == order[o] && n++ >= first)
+			if (result_shown_as(&r->v->expect_result[i]) == order[o] &&
+			    n++ >= first)
 				expectation_add_row(r, &t, &r->v->expect_result[i]);
 	report_add_table(r, &t, name, false);
 }
@@ -148,7 +159,7 @@ static void expectations_add_worst_first(const struct report *r)
 	size_t n_bad = 0, n_shown;
 
 	for (size_t i = 0; i < r->v->len; i++)
-		n_bad += r->v->expect_result[i].verdict != VERDICT_PASS;
+		n_bad += result_shown_as(&r->v->expect_result[i]) != VERDICT_PASS;
 	n_shown = n_bad < RESULTS_UNFOLDED ? n_bad : RESULTS_UNFOLDED;
 	if (n_shown)
 		expectations_add_sorted(r, 0, n_shown,

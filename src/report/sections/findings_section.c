@@ -106,6 +106,8 @@ static void story_add_problem(struct sentences *all, const struct application_cl
 	else
 		m = MESSAGE(FOUND_DUPLICATED, message_number(p->count), m,
 			    problem_cause(c, p));
+	if (p->place.en)
+		message_append(&m, "", MESSAGE(ABOUT, message_copy(&p->place)));
 	sentences_add(all, p->is_risk ? 0 : SENTENCE_BAD,
 		      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
 	story_add_fix(all, library_advice(c, p));

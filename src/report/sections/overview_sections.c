@@ -95,14 +95,13 @@ void section_gaps(const struct report *r)
 				     STYLE_WARNING);
 }
 
-/* Losses that are allowed, the lines of the last screen that have a colour, and what was not checked. */
+/* Losses that are allowed, and the lines of the last screen that have a colour. */
 void section_caveats(const struct report *r)
 {
 	const unsigned beside = SECTION_BIT(SECTION_REPLACED) |
 				SECTION_BIT(SECTION_APPLICATION) |
 				SECTION_BIT(SECTION_EXPECTATIONS) |
 				SECTION_BIT(SECTION_NEXT_STEPS);
-	struct message unchecked = sentences_join(story_not_checked(r->f));
 	struct tree lines = {0};
 	const struct report screen = {r->f, r->v, r->lang, DETAIL_SCREEN, &lines, false};
 
@@ -115,7 +114,5 @@ void section_caveats(const struct report *r)
 		if (lines.at[i].mood)
 			tree_add(r->tree, BLOCK_PARAGRAPH, "%s", lines.at[i].text)->mood =
 				lines.at[i].mood;
-	if (unchecked.en)
-		report_add_paragraph(r, MESSAGE(NOT_CHECKED, unchecked), STYLE_WARNING);
 	tree_release(&lines);
 }

@@ -96,7 +96,6 @@ static void records_add_briefly(const struct report *r)
 				     x->torn || x->aborted_visible ? STYLE_BAD
 								   : STYLE_NONE);
 	}
-	report_add_paragraph(r, arrival_unchecked_remark(f), STYLE_WARNING);
 }
 
 void section_records(const struct report *r)

@@ -1,6 +1,7 @@
 #include "report/sections/records_story.h"
 
 #include "analyse/common/active_faults.h"
+#include "analyse/coverage/coverage.h"
 #include "base/format.h"
 #include "report/sections/arrival_story.h"
 
@@ -268,7 +269,6 @@ struct sentences story_other_records(const struct findings *f)
 		sentences_add(&all, SENTENCE_BAD,
 			      MESSAGE(STORY_WHY, sentence_skip(f, &f->skips[i]),
 				      sentence_skip_cause(&f->skips[i])));
-	sentences_add(&all, 0, arrival_unchecked_remark(f));
 	if (unchecked_foreign_records(f))
 		sentences_add(
 			&all, 0,

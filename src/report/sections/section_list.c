@@ -5,6 +5,7 @@
 #include "report/sections/arrival_story.h"
 #include "report/sections/capture_story.h"
 #include "report/sections/cluster_story.h"
+#include "report/sections/coverage_story.h"
 #include "report/sections/exit_story.h"
 #include "report/sections/replacement_story.h"
 #include "report/sections/watch_story.h"
@@ -185,18 +186,31 @@ static void section_measurement(const struct report *r)
 
 static void section_whole_cluster(const struct report *r)
 {
-	struct sentences all;
-	struct message unchecked;
-
-	if (r->detail != DETAIL_SCREEN) {
+	if (r->detail == DETAIL_SCREEN)
+		report_add(
+			r,
+			story_whole_cluster_short(r->f, r->v, !report_is_check_screen(r)),
+			STYLE_WARNING);
+	else
 		report_add(r, story_whole_cluster(r->f), STYLE_BAD);
-		return;
-	}
-	all = story_whole_cluster_short(r->f, r->v, !report_is_check_screen(r));
-	unchecked = sentences_join(story_not_checked(r->f));
-	if (unchecked.en)
-		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
-	report_add(r, all, STYLE_WARNING);
+}
+
+/* The verdict of a pass names all, so the screen adds how to include the first. In `check`, producers have lines of their own. */
+static void section_coverage(const struct report *r)
+{
+	const struct coverage_item *first = coverage_next(r->f, COVERAGE_NOT_CHECKED,
+							  NULL);
+
+	if (r->detail != DETAIL_SCREEN)
+		report_add(r, story_coverage(r->f, r->detail == DETAIL_FULL),
+			   STYLE_WARNING);
+	else if (r->v->overall == VERDICT_PASS ||
+		 (r->v->len && r->v->expect_result[0].code == CODE_INCOMPLETE))
+		report_add(r, story_not_checked(r->f, report_is_check_screen(r)),
+			   STYLE_WARNING);
+	else if (first && (first->kind != COVERED_PRODUCER || !report_is_check_screen(r)))
+		report_add_paragraph(r, MESSAGE(NOT_CHECKED, coverage_unchecked(r->f, 2)),
+				     STYLE_NONE);
 }
 
 static void section_application(const struct report *r)

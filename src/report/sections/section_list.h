@@ -35,6 +35,7 @@
 	X(CLUSTER, section_whole_cluster, SCREEN, "whole", "cluster",                   \
 	  PAGE_WHOLE_CLUSTER)                                                           \
 	X(APPLICATION, section_application, SCREEN, "application", "", APP_TITLE)       \
+	X(COVERAGE, section_coverage, SCREEN, "coverage", "coverage", COVERAGE_TITLE)   \
 	X(EXPECTATIONS, section_expectations, SCREEN, "expect", "", PAGE_EXPECTATIONS)  \
 	X(NEXT_STEPS, section_findings, SCREEN, "next", "", SECTION_NEXT_STEPS)
 

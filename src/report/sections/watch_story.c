@@ -178,14 +178,10 @@ static struct message sentence_program(const struct findings *f,
 
 static void story_add_watch_limits(struct sentences *all, const struct findings *f)
 {
-	const struct plan *plan = &f->run->header.plan;
-
 	if (findings_lack_traffic(f))
 		sentences_add(all, SENTENCE_BAD, MESSAGE_PLAIN(WATCH_NO_TOPIC));
 	if (findings_watch_is_partial(f))
 		sentences_add(all, SENTENCE_BAD, MESSAGE_PLAIN(WATCH_TOO_MANY));
-	if (plan->n_programs && !plan->capture && !findings_have_source(f, SOURCE_IDS))
-		sentences_add(all, SENTENCE_BAD, MESSAGE_PLAIN(PROGRAM_NOT_CHECKED));
 }
 
 struct sentences story_watches(const struct findings *f, bool details)

@@ -83,11 +83,6 @@ int64_t longest_failover_ns(const struct findings *f)
 	return longest_ns;
 }
 
-static bool partitions_were_observed(const struct findings *f)
-{
-	return f->partition_outages.observed_from_ns != NEVER && f->end_ns > f->begin_ns;
-}
-
 static struct sentences story_partitions(const struct findings *f, bool is_brief)
 {
 	struct sentences all = {0};
@@ -105,44 +100,6 @@ static struct sentences story_partitions(const struct findings *f, bool is_brief
 	    !(topology_is_external(&f->run->header.topology) &&
 	      run_has_hidden_topics(f->run)))
 		sentences_add(&all, 0, MESSAGE_PLAIN(NONE_STAYED_OUT));
-	return all;
-}
-
-/* ---- what was not checked ---- */
-
-static bool run_has_application(const struct run_header *h)
-{
-	for (size_t i = 0; i < h->plan.n_workloads; i++)
-		if (operation_is_of_application(
-			    workload_operation(&h->plan.workloads[i])))
-			return true;
-	for (size_t i = 0; i < h->topology.n_aux_services; i++)
-		if (!h->topology.aux_services[i].left_out)
-			return true;
-	return false;
-}
-
-struct sentences story_not_checked(const struct findings *f)
-{
-	const struct cluster_design *d = &f->design;
-	struct text_list topics = unchecked_other_topics(f);
-	uint64_t foreign = unchecked_foreign_records(f);
-	struct sentences all = {0};
-
-	if (foreign)
-		sentences_add(&all, 0,
-			      MESSAGE(UNCHECKED_FOREIGN, message_number(foreign)));
-	else if (!topics.len && !findings_have_users_records(f) &&
-		 run_has_application(&f->run->header))
-		sentences_add(&all, 0, MESSAGE_PLAIN(UNCHECKED_APPLICATION));
-	if (topics.len)
-		sentences_add(&all, 0,
-			      MESSAGE(UNCHECKED_TOPICS, message_of_names(&topics)));
-	text_list_release(&topics);
-	if (f->end_ns > f->begin_ns && !partitions_were_observed(f))
-		sentences_add(&all, 0, MESSAGE_PLAIN(UNKNOWN_PARTITIONS));
-	for (size_t i = 0; i < d->n_unknown; i++)
-		sentences_add(&all, 0, message_copy(&d->unknown[i]));
 	return all;
 }
 
@@ -167,7 +124,6 @@ struct sentences story_whole_cluster(const struct findings *f)
 {
 	const struct cluster_design *d = &f->design;
 	struct sentences all = story_partitions(f, false);
-	struct message unchecked = sentences_join(story_not_checked(f));
 
 	if (longest_failover_ns(f))
 		sentences_add(
@@ -185,8 +141,6 @@ struct sentences story_whole_cluster(const struct findings *f)
 				      message_copy(&w->mistake)));
 		sentences_add(&all, SENTENCE_DETAIL, message_copy(&w->remedy));
 	}
-	if (unchecked.en)
-		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, unchecked));
 	return all;
 }
 

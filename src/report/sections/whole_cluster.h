@@ -1,6 +1,6 @@
 /*
  * whole_cluster.h - what every report says beside the verdict about the whole cluster: partitions of
- * any topic that stayed out, weaknesses of the design, and what was not checked.
+ * any topic that stayed out, and weaknesses of the design.
  *
  * Pure. Owner: the caller releases the result. Threads: any. Fails: never.
  */
@@ -9,11 +9,10 @@
 
 #include "report/sections/sentences.h"
 
-/* Each weakness has its remedy as a detail; what was not checked comes last. */
+/* Each weakness has its remedy as a detail. */
 struct sentences story_whole_cluster(const struct findings *f);
 
-/* For the screen: one sentence for a sound cluster, and nothing that the verdict says already.
- * Without what was not checked. */
+/* For the screen: one sentence for a sound cluster, and nothing that the verdict says already. */
 struct sentences story_whole_cluster_short(const struct findings *f,
 					   const struct verdicts *v, bool has_partitions);
 
@@ -21,9 +20,6 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 struct partition_sum lasting_partition_sum(const struct findings *f,
 					   enum partition_state state,
 					   enum partition_state worse);
-
-/* One item each. */
-struct sentences story_not_checked(const struct findings *f);
 
 /* Takes the items, and joins them with "; ". None: there are no items. */
 struct message sentences_join(struct sentences items);

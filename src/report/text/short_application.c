@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "report/sections/application_story.h"
+#include "report/sections/coverage_story.h"
 
 /* Takes the message; none: nothing is added. */
 static void short_print_entry(const struct text *t, const char *label, struct message m)
@@ -54,7 +55,7 @@ static bool phase_has_lost(const struct findings *f, size_t phase)
 void short_print_coverage(const struct text *t)
 {
 	const struct application *a = subject_of_capture(t->f).application;
-	struct message phases = MESSAGE_NONE, untried = MESSAGE_NONE, faults;
+	struct message phases = MESSAGE_NONE, untried, faults;
 
 	if (!a || findings_idle_ns(t->f))
 		return;
@@ -62,14 +63,13 @@ void short_print_coverage(const struct text *t)
 		if (phase_has_lost(t->f, i))
 			message_append(&phases, ", ",
 				       message_textf("'%s'", t->plan->phases[i].name));
-	for (size_t i = 0; i < a->n_checklist; i++)
-		if (a->checklist[i].state == BUG_NOT_TRIED)
-			message_append(&untried, ", ",
-				       message_copy(&a->checklist[i].name));
-	faults = sentence_application_gaps(a, true);
+	untried = sentence_of_covered(t->f, COVERED_BUG, COVERAGE_NOT_TRIED);
+	faults = sentence_of_covered(t->f, COVERED_FAULT, COVERAGE_NOT_TRIED);
 	if (faults.en)
 		message_append(&untried, "; ", faults);
 	short_print_entry(t, "lost in", phases);
 	short_print_entry(t, "not tried", untried);
-	short_print_entry(t, "not seen", sentence_application_gaps(a, false));
+	short_print_entry(
+		t, "not seen",
+		sentence_of_covered(t->f, COVERED_APPLICATION, COVERAGE_NOT_SEEN));
 }

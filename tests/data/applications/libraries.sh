@@ -6,6 +6,7 @@
 #	NODE_PATH=FOLDER/node/node_modules      kafkajs
 #	CLASSPATH='FOLDER/java/*'               kafka-clients, out of the Kafka image
 #	PYTHONPATH=FOLDER/fastapi               FastAPI, uvicorn, aiokafka and PyMySQL, for the Python of image.sh
+#	PYTHONPATH=FOLDER/stores                confluent-kafka, pg8000 and PyMySQL, for the same
 #	CLASSPATH='FOLDER/spring/*'             those of frameworks/spring/pom.xml; needs Maven
 #	CLASSPATH='FOLDER/streams/*'            those of frameworks/streams/pom.xml; needs Maven
 #	PYTHONPATH=FOLDER/pytest                pytest and pytest-xdist, and the set python
@@ -30,12 +31,17 @@ java_libraries() {
 		'cd /opt/kafka/libs && tar -chf - kafka-clients-*.jar slf4j-api-*.jar' | tar -xf - -C "$1"
 }
 
-fastapi_libraries() {
+# install_for_image FOLDER PACKAGE...
+install_for_image() {
 	local version
 	"$here/image.sh"
 	version=$(docker run --rm --network none kchaos/test-programs:1 python3 -V)
-	pip_install "$1" --python-version "${version#Python }" "${fastapi_packages[@]}"
+	pip_install "$1" --python-version "${version#Python }" "${@:2}"
 }
+
+fastapi_libraries() { install_for_image "$1" "${fastapi_packages[@]}"; }
+
+stores_libraries() { install_for_image "$1" "${python_packages[1]}" pg8000==1.31.8 pymysql==1.2.4; }
 
 # maven_copy PROJECT SCOPE FOLDER
 maven_copy() {

@@ -17,6 +17,7 @@ from spans import FOREVER, SECOND, Spans, between
 from capture import Capture, Client, Content, Write
 from cluster import Cluster
 
+UNREAD_TLS = 0
 MEMBERS = ("sent", "acknowledged", "found", "lost", "unverified", "duplicated")
 
 
@@ -111,7 +112,7 @@ def is_one_record(sends: list[Send]) -> bool:
 def count_one(sends: list[Send]) -> Bounds:
     copies = len({send.place for send in sends} - {None})
     is_unknown = any(send.is_unknown for send in sends)
-    counts = Counter(sent=1, duplicated=max(0, copies - 1))
+    counts = Counter(sent=1, duplicated=max(0, copies - 1), abandoned=int(not copies and sends[0].write.acks == 0))
     if any(send.is_acknowledged for send in sends):
         counts.update(
             ["acknowledged", "found" if copies else "unverified" if is_unknown else "lost"]
@@ -133,6 +134,7 @@ def count_undecided(sends: list[Send]) -> Bounds:
         unverified=len(acknowledged) if any(send.is_unknown for send in sends) else 0,
         duplicated=as_one["duplicated"],
         undecided=1,
+        abandoned=sum(send.write.acks == 0 and not send.place for send in sends),
     )
     low = Counter({member: as_one[member] for member in ("sent", "acknowledged", "lost")})
     low["found"] = int(bool(places))
@@ -198,6 +200,10 @@ class CapturedRecords:
             or self.not_captured()
             or self.capture.notes("unread")
         )
+
+    def misses_only_tls(self) -> bool:
+        unread = self.capture.notes("unread")
+        return bool(unread) and all(note["value"] == UNREAD_TLS for note in unread)
 
     def may_miss_traffic(self) -> bool:
         notes = self.capture.by_kind

@@ -19,13 +19,28 @@ class Stage:
     copies: dict[int, int]
     is_read: bool
     is_drained: bool
+    planned: Json
+    # None: the request.
+    parent: "Stage | None"
+
+    @property
+    def passes_on(self) -> bool:
+        return self.planned.get("role") == "passes-on"
 
     @property
     def is_observed(self) -> bool:
-        return self.is_read and bool(self.copies)
+        had_ids = self.planned.get("role") == "keeps" and self.planned.get("place") == "table"
+        return self.is_read and not self.passes_on and (bool(self.copies) or had_ids)
 
     def has(self, seq: int) -> bool:
         return self.copies.get(seq, 0) >= self.times
+
+    def lacks(self, seq: int) -> bool:
+        return not self.passes_on and not self.has(seq)
+
+    def branch(self) -> list["Stage"]:
+        """From the request to this stage."""
+        return [*(self.parent.branch() if self.parent else []), self]
 
     def excess(self, seq: int) -> int:
         return max(0, self.copies.get(seq, 0) - self.times)
@@ -46,11 +61,14 @@ class Ids:
             reads = run.events("arrival", workload=workload["name"], stage=index)
             is_read, is_drained = (any(e[key] for e in reads) for key in ("complete", "drained"))
             is_read |= any(e.get("as_of_ns") for e in reads)
-            self.stages.append(Stage(planned["times"], copies, is_read, is_drained))
+            parent = [None, *self.stages][index - planned.get("skips", 0)]
+            self.stages.append(Stage(planned["times"], copies, is_read, is_drained, planned, parent))
+        self.last_stages = [s for s in self.stages if not any(other.parent is s for other in self.stages)]
         self.allows_redelivery = bool(run.plan.get("allows_redelivery"))
         self.excused = self.find_excused(run, reported)
         reads = run.events("arrival", workload=workload["name"])
-        dead = [[number, e["stage"]] for e in reads if e.get("topic", "").lower().endswith("dlt")]
+        named = [place["target"] for place in workload.get("dead_letters", [])]
+        dead = [[number, e["stage"]] for e in reads if e.get("topic") in named or e.get("topic", "").lower().endswith("dlt")]
         letters = self.accepted & {seq for seq, _, *place in rows if place in dead}
         self.set_aside = {seq for seq in letters if not self.stages[-1].has(seq)}
 
@@ -65,7 +83,7 @@ class Ids:
         missing = sorted(
             seq
             for seq in self.accepted
-            if not all(s.has(seq) for s in self.stages) and (self.stages[0].has(seq) or not is_first_topic)
+            if any(s.lacks(seq) for s in self.stages) and (self.stages[0].has(seq) or not is_first_topic)
         )
         early = [seq for seq in missing if sent[seq] < min(faults, default=FOREVER)]
         late = [seq for seq in reversed(missing) if sent[seq] > after]
@@ -75,8 +93,11 @@ class Ids:
         """What an expectation counts: with at-least-once, only duplicates that the first topic has."""
         if member != "duplicated" or not self.allows_redelivery:
             return self.totals()[member]
-        first, last = self.stages[0], self.stages[-1]
-        return sum(min(first.excess(n), last.excess(n)) for n in self.requests if self.topics(slice(1)))
+        first = next((s for s in self.stages if s.planned["kind"] == "topic"), None)
+        return sum(min(first.excess(n), self.last_excess(n)) for n in self.requests if first)
+
+    def last_excess(self, seq: int) -> int:
+        return max(stage.excess(seq) for stage in self.last_stages)
 
     @property
     def is_drained(self) -> bool:
@@ -85,17 +106,19 @@ class Ids:
     @property
     def is_complete(self) -> bool:
         """Nothing more can be lost or duplicated than is counted."""
-        return bool(self.accepted) and self.is_drained and all(s.is_observed for s in self.stages)
+        return bool(self.accepted) and self.is_drained and all(s.is_observed or s.passes_on for s in self.stages)
+
+    def lost_at(self, last: Stage) -> set[int]:
+        """An id may still wait at a stage that was not read, so later ones prove nothing."""
+        left, is_known, missing = self.accepted - self.excused - self.set_aside, self.is_drained, set[int]()
+        for stage in last.branch():
+            is_known &= stage.is_read
+            missing = {seq for seq in left if is_known and stage.is_observed and stage.lacks(seq)}
+            left -= missing
+        return missing
 
     def lost_by_stage(self) -> list[int]:
-        """An id may still wait at a stage that was not read, so later ones prove nothing."""
-        left, is_known, lost = self.accepted - self.excused - self.set_aside, self.is_drained, []
-        for stage in self.stages:
-            is_known &= stage.is_read
-            missing = {seq for seq in left if is_known and stage.copies and not stage.has(seq)}
-            left -= missing
-            lost.append(len(missing))
-        return lost
+        return [len(self.lost_at(stage)) for stage in self.stages]
 
     def duplicated(self, stage: Stage) -> int:
         return sum(map(stage.excess, self.requests))
@@ -104,11 +127,11 @@ class Ids:
         counts = Counter(OUTCOMES[outcome] for outcome in self.requests.values())
         for seq, outcome in self.requests.items():
             counts[f"{OUTCOMES[outcome]}_found"] += any(seq in s.copies for s in self.stages)
-        missing = sum(not all(s.has(seq) for s in self.stages) for seq in self.accepted)
-        counts["lost"] = sum(self.lost_by_stage())
+        missing = sum(any(s.lacks(seq) for s in self.stages) for seq in self.accepted)
+        counts["lost"] = len({seq for stage in self.stages for seq in self.lost_at(stage)})
         counts["unverified"] = missing - counts["lost"] - len(self.set_aside)
         counts["set_aside"] = len(self.set_aside)
-        counts["duplicated"] = self.duplicated(self.stages[-1])
+        counts["duplicated"] = sum(map(self.last_excess, self.requests))
         return counts
 
     def topics(self, stages: slice) -> set[str]:
@@ -133,9 +156,9 @@ def check_workload(ids: Ids, reported: Json, remarks: Remarks) -> None:
         }
         for member, value in recorded.items():
             remarks.same(f"{label} at stage {number}: {member}", said[member], value)
-    for defect in ("lost", "duplicated"):
+    for defect, count in (("lost", sum(ids.lost_by_stage())), ("duplicated", totals["duplicated"])):
         in_groups = sum(group["count"] for group in reported["groups"] if group["defect"] == defect)
-        remarks.same(f"{label}: the sum of the groups of {defect} ones", in_groups, totals[defect])
+        remarks.same(f"{label}: the sum of the groups of {defect} ones", in_groups, count)
 
 
 def check_ids(run: Recording, results: Json, remarks: Remarks) -> dict[str, Ids]:

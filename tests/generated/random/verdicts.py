@@ -231,9 +231,12 @@ class Expectation:
         others = {topic for _, topic in self.captured.counts} - with_ids
         both = self.captured.in_topics(with_ids if member == "lost" else with_ids - before_last)
         alone = self.captured.in_topics(others)
+        times = max((stage.times for ids in self.ids for stage in ids.stages), default=1)
+        # With acks=0, a client takes for stored what it has sent.
+        is_blind = member == "lost" and any(write.acks == 0 for write in self.captured.capture.writes)
         return (
-            max(of_ids, both.low[member]) + alone.low[member],
-            max(of_ids, both.high[member]) + alone.high[member],
+            max(of_ids, both.low[member] // times) + alone.low[member],
+            max(of_ids, both.high[member]) + alone.high[member] + is_blind * self.captured.total.high["abandoned"],
         )
 
     def lacks_subject(self, member: str, producers: list[Json]) -> bool:
@@ -277,12 +280,15 @@ class Expectation:
             not all(is_complete(self.run, w["topic"]) for w in producers)
             or self.lacks_subject(member, producers)
             or not all(ids.is_complete for ids in self.ids)
-            or (self.captured and self.captured.is_open(member))
+            or (self.captured and self.captured.is_open(member) and not self.leaves_tls_to_ids())
             or not (producers or self.ids or has_writes)
         ):
             allowed.may_pass &= "at_most" not in self.number
             allowed.may_fail &= "at_most" in self.number
         return allowed
+
+    def leaves_tls_to_ids(self) -> bool:
+        return bool(self.ids and self.facts.captured and self.facts.captured.misses_only_tls())
 
     def lacks_service(self) -> bool:
         """A service did not run, and the scenario does not ignore it."""
@@ -295,7 +301,7 @@ class Expectation:
         returns = Returns(self.cluster, self.facts.captured.capture)
         absent = returns.surely_absent()
         is_observed = returns.has_traffic() and not self.facts.captured.misses_traffic()
-        is_observed = is_observed and not self.lacks_service()
+        is_observed = (is_observed or self.leaves_tls_to_ids()) and not self.lacks_service()
         value = ", ".join(absent) or ("all came back" if is_observed else "not all was observed")
         return Allowed(is_observed and not absent, returns.may_be_absent(), value)
 

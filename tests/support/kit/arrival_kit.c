@@ -197,10 +197,10 @@ void arrival_kit_open(void)
 	static struct cluster cluster = {.ops = &ops};
 	struct topology *t = &arrival.bench.topology;
 
-	arrival = (struct arrival_kit){
-		.context = {&cluster, t, &clock, &arrival.cancel, copy_watched, NULL},
-		.watched = xcalloc(1, sizeof(struct watched)),
-		.step_ns = NS_PER_S};
+	arrival = (struct arrival_kit){.context = {&cluster, t, &clock, &arrival.cancel,
+						   copy_watched, NULL, true},
+				       .watched = xcalloc(1, sizeof(struct watched)),
+				       .step_ns = NS_PER_S};
 	bench_open(&arrival.bench);
 	t->nodes[0].name = xstrdup("kafka1");
 	t->nodes[1].name = xstrdup("db");

@@ -186,13 +186,15 @@ static const struct {
 } relays[] = {
 	{"12", "1", "1@0 1@1 2@0 ", 6},      {"12", "2", "1@0 2@0 2@1 ", 6},
 	{"12 2", "1", "1@1 2@0 2@200 ", 51}, {"12 .", "1", "1@1 ", 7},
-	{"12 .", "12", "1@1 2@1 ", 3},
+	{"12 .", "12", "1@1 2@1 ", 3},       {"12.", "1", "1@0 1@1 2@0 2@200 ", 50},
 };
 
 START_TEST(an_id_waits_in_a_table_that_passes_its_rows_on)
 {
 	add_table("first", relays[_i].first);
 	add_table("last", relays[_i].last);
+	arrival.plan->arrives[0].role = strchr(relays[_i].first, '.') ? STAGE_PASSES_ON
+								      : STAGE_KEEPS;
 	drain = drain_of("-aa");
 	assert_waits(relays[_i].seconds);
 	assert_rows(relays[_i].rows);

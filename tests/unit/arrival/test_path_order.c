@@ -18,7 +18,8 @@ static void add_topic(struct path_survey *s, const char *name, uint64_t ms,
 
 static void add_table(struct path_survey *s, const char *name, struct surveyed_place p)
 {
-	p.plan = (struct stage_plan){.kind = STAGE_TABLE, .target = xstrdup(name)};
+	p.plan = (struct stage_plan){
+		.kind = STAGE_TABLE, .target = xstrdup(name), .role = p.plan.role};
 	s->at[s->len++] = p;
 }
 
@@ -35,14 +36,14 @@ START_TEST(each_place_follows_what_it_waits_for)
 	add_table(&s, "outbox",
 		  (struct surveyed_place){.delayed_topics = 3,
 					  .delays_responses = true,
-					  .is_emptied = true});
-	add_table(&s, "inbox", (struct surveyed_place){.is_emptied = true});
+					  .plan.role = STAGE_PASSES_ON});
+	add_table(&s, "inbox", (struct surveyed_place){.plan.role = STAGE_PASSES_ON});
 	*GROW(w.arrives, w.n_arrives) = (struct stage_plan){.kind = STAGE_URL};
 	path_survey_arrange(&s, &w);
 	text = path_text(&w);
 	ck_assert_str_eq(
 		text,
-		"api → table outbox → topic orders → billing → topic bills → mailer → table mails; "
+		"api → table outbox (passes on) → topic orders → billing → topic bills → mailer → table mails; "
 		"topic orders → billing → table invoices; topic bills → mailer → url");
 	free(text);
 	for (size_t i = 0; i < w.n_arrives; i++)

@@ -38,11 +38,11 @@ static void survey_add(const struct seen_place *p)
 	*to = (struct surveyed_place){
 		.plan = {.kind = p->ms ? STAGE_TOPIC : STAGE_TABLE,
 			 .target = xasprintf("%c", 'a' + (int)survey.len),
-			 .by = xstrdup_or_null(p->by)},
+			 .by = xstrdup_or_null(p->by),
+			 .role = p->is_emptied ? STAGE_PASSES_ON : STAGE_UNDECIDED},
 		.sum_ms = p->ms,
 		.delayed_topics = p->delayed_topics,
-		.delays_responses = p->delays_responses,
-		.is_emptied = p->is_emptied};
+		.delays_responses = p->delays_responses};
 	for (const char *r = p->readers; *r; r++)
 		text_list_add(&to->readers, (char[]){*r, 0});
 	survey.len++;
@@ -81,9 +81,9 @@ static const struct {
 	 "topic a → topic b; topic a → table c"},
 	{{TOPIC(1, "X", "Y"), TABLE(0, true, false)}, "X → topic a; X → table b"},
 	{{TOPIC(1, NULL, ""), TABLE(1, true, true), TABLE(1, true, false)},
-	 "table b → topic a; table c"},
+	 "table b (passes on) → topic a; table c"},
 	{{TOPIC(1, NULL, ""), TABLE(1, true, false), TABLE(1, true, true)},
-	 "table b; table c → topic a"},
+	 "table b; table c (passes on) → topic a"},
 };
 
 START_TEST(a_place_follows_the_latest_one_that_can_feed_it)

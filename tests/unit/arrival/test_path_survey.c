@@ -60,7 +60,7 @@ START_TEST(a_place_has_every_accepted_id_and_is_due_the_fewest_copies)
 	arrival_send(tables[_i].sent);
 	assert_finds(tables[_i].found, tables[_i].warning);
 	ck_assert_int_eq(t->holds, (int)survey.len);
-	ck_assert(!survey.len || !survey.at[0].is_emptied);
+	ck_assert(!survey.len || survey.at[0].plan.role == STAGE_KEEPS);
 }
 END_TEST
 
@@ -117,6 +117,7 @@ START_TEST(a_table_whose_rows_come_and_go_before_any_fault_is_on_the_path)
 	arrival_send("aa");
 	(void)arrival_rows("rows", "1 .");
 	assert_finds("rows 1", NULL);
+	ck_assert_int_eq(survey.at[0].plan.role, STAGE_PASSES_ON);
 }
 END_TEST
 
@@ -205,6 +206,22 @@ START_TEST(a_topic_waits_for_a_table_unless_it_gets_an_id_during_the_hold)
 }
 END_TEST
 
+START_TEST(a_table_is_of_the_only_service_that_waited_for_it)
+{
+	struct surveyed_place *own = survey_add(STAGE_TABLE, "a"),
+			      *shared = survey_add(STAGE_TABLE, "b"),
+			      *idle = survey_add(STAGE_TABLE, "c");
+
+	text_list_add(&own->writers, "10.0.0.2");
+	text_list_add(&shared->writers, "10.0.0.2");
+	text_list_add(&shared->writers, "10.0.0.21");
+	path_survey_name_writer(&survey, "audit", "10.0.0.21");
+	path_survey_name_writer(&survey, "billing", "10.1.0.9 10.0.0.2");
+	ck_assert_str_eq(own->plan.by, "billing");
+	ck_assert(!shared->plan.by && !idle->plan.by);
+}
+END_TEST
+
 static Suite *path_survey_suite(void)
 {
 	Suite *s = suite_create("arrival/path_survey");
@@ -212,6 +229,7 @@ static Suite *path_survey_suite(void)
 
 	tcase_add_checked_fixture(tc, setup, teardown);
 	tcase_set_timeout(tc, 60);
+	tcase_add_test(tc, a_table_is_of_the_only_service_that_waited_for_it);
 	tcase_add_loop_test(tc,
 			    a_place_has_every_accepted_id_and_is_due_the_fewest_copies, 0,
 			    ARRAY_LEN(tables));

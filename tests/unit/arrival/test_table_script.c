@@ -1,25 +1,47 @@
-/* Which rows say that their request has failed. */
+/* What the server is asked for in a large table. */
 #include "arrival/table_script.h"
 #include "unit.h"
 
-START_TEST(a_status_is_a_whole_column)
+static const struct {
+	enum id_form form;
+	const char *assigned, *type, *keys, *part;
+} filters[] = {
+	{ID_TEXT, NULL, "text",
+	 "between 'kc5f3a9c01w02n00000000' and 'kc5f3a9c01w02n99999999'", "5f3a9c01"},
+	{ID_UUID, NULL, "uuid",
+	 "between '5f3a9c01-6b63-4002-8000-000000000000' and '5f3a9c01-6b63-4002-8000-000099999999'",
+	 "5f3a9c01"},
+	{ID_NUMBER, NULL, "number", "between '7765450200000000' and '7765450299999999'",
+	 "77654502"},
+	{ID_TEXT, "ORD-20270101-1", "text", "in ( 'ORD-20270101-1')", ""},
+	{ID_TEXT, "0f8fad5b-d9cb-469f-a165-70867728950e", "uuid",
+	 "in ( '0f8fad5b-d9cb-469f-a165-70867728950e')", ""},
+	{ID_TEXT, "17", "", "", ""},
+};
+
+START_TEST(a_filter_finds_every_id)
 {
-	ck_assert(row_marks_failure("7\tkc1\tSEND_FAILED"));
-	ck_assert(row_marks_failure("\t\tcancelled\t\\N"));
-	ck_assert(!row_marks_failure("7\tkc1\tPENDING"));
-	ck_assert(!row_marks_failure("7\t{\"error\":null}\tno error"));
-	ck_assert(!row_marks_failure(""));
-	ck_assert(row_marks_failure("FAILED_AND_OF_31_CHARACTERS_ALL"));
-	ck_assert(!row_marks_failure("FAILED_AND_OF_32_CHARACTERS_LONG"));
+	struct assigned_ids assigned = {0};
+	struct table_filter got;
+
+	if (filters[_i].assigned)
+		assigned_ids_add(&assigned, filters[_i].assigned, 0);
+	got = table_filter_make(&(struct id_series){filters[_i].form, 0x5f3a9c01, 2},
+				&assigned);
+	ck_assert_str_eq(got.form, filters[_i].type);
+	ck_assert_str_eq(got.keys, filters[_i].keys);
+	ck_assert_str_eq(got.part, filters[_i].part);
+	free(got.keys);
+	assigned_ids_release(&assigned);
 }
 END_TEST
 
 static Suite *table_script_suite(void)
 {
 	Suite *s = suite_create("arrival/table_script");
-	TCase *tc = tcase_create("core");
+	TCase *tc = tcase_create("all");
 
-	tcase_add_test(tc, a_status_is_a_whole_column);
+	tcase_add_loop_test(tc, a_filter_finds_every_id, 0, ARRAY_LEN(filters));
 	suite_add_tcase(s, tc);
 	return s;
 }

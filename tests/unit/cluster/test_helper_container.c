@@ -259,12 +259,27 @@ START_TEST(a_command_that_a_signal_ended_early_is_no_failure)
 }
 END_TEST
 
+START_TEST(an_old_busybox_gets_a_timeout_that_it_knows)
+{
+	static const char words[] =
+		"\2\0\0\0\0\0\0\057timeout: unrecognized option: k\nBusyBox v1.34.1";
+
+	exec_says(words, sizeof(words) - 1, "{\"Running\":false,\"ExitCode\":1}");
+	exec_says(both, sizeof(both) - 1, "{\"Running\":false,\"ExitCode\":0}");
+	ck_assert_msg(exec(NS_PER_S) == 0, "%s", canned.err.msg);
+	ck_assert_str_eq(strbuf_text(&out), "badhello");
+	ck_assert_ptr_nonnull(
+		strstr(canned_request(3), "[\"timeout\",\"-s\",\"KILL\",\"1\",\"ls\""));
+}
+END_TEST
+
 static Suite *cluster_help_suite(void)
 {
 	Suite *s = suite_create("cluster/helper_container");
 	TCase *tc = tcase_create("canned");
 
 	tcase_add_checked_fixture(tc, set_up, tear_down);
+	tcase_add_test(tc, an_old_busybox_gets_a_timeout_that_it_knows);
 	tcase_add_test(tc, a_helper_returns_its_exit_code_and_both_outputs);
 	tcase_add_test(
 		tc,

@@ -97,6 +97,11 @@ static const char *const mistakes[][2] = {
 	{HTTP "arrives: [url: 'http://localhost/{uuid}']", "must list all ids"},
 	{HTTP "arrives: [topic: t], drain_timeout: 30s",
 	 "must be longer than 'drain_quiet' (60s)"},
+	{HTTP "dead_letters: []", "'dead_letters' needs 'arrives'"},
+	{HTTP "arrives: [topic: t], dead_letters: [d]", "must be a mapping"},
+	{HTTP "arrives: [topic: t], dead_letters: [{topic: d, times: 2}]",
+	 "not for dead letters"},
+	{HTTP "arrives: [{topic: t, role: outbox}]", "passes-on"},
 	{HTTP "drain_quiet: 5s", "'drain_quiet' needs 'arrives'"},
 };
 
@@ -107,12 +112,31 @@ START_TEST(mistakes_are_named)
 }
 END_TEST
 
+START_TEST(roles_can_be_given)
+{
+	const struct workload_plan *w;
+
+	ck_assert_int_eq(
+		read_workload(
+			HTTP
+			"arrives: [{table: o, in: db, role: passes-on}, {topic: t, group: g, by: b}], dead_letters: [topic: d]"),
+		0);
+	w = s.plan.workloads;
+	ck_assert(w->arrives[0].role == STAGE_PASSES_ON && w->arrives[0].is_role_given);
+	ck_assert(w->arrives[1].role == STAGE_UNDECIDED && !w->arrives[1].is_role_given);
+	ck_assert_str_eq(w->arrives[1].group, "g");
+	ck_assert_str_eq(w->arrives[1].by, "b");
+	ck_assert(w->names_dead_letters && w->n_dead_letters == 1);
+}
+END_TEST
+
 static Suite *scenario_workload_ids_suite(void)
 {
 	Suite *all = suite_create("scenario/workload_ids");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_checked_fixture(tc, NULL, tear_down);
+	tcase_add_test(tc, roles_can_be_given);
 	tcase_add_test(tc, stages_are_read_in_turn);
 	tcase_add_test(tc, a_header_may_be_a_secret);
 	tcase_add_test(tc, a_service_must_exist);

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "expect/verdict.h"
 #include "report/sections/application_story.h"
+#include "report/sections/coverage_story.h"
 #include "unit.h"
 
 #define AT(s) ((int64_t)((s)*1000) * NS_PER_MS)
@@ -178,6 +179,9 @@ static bool story_has(const char *part)
 	bool has;
 
 	sentences_append_lines(story_application(&f), &text);
+	find_coverage(&f);
+	sentences_append_lines(story_coverage(&f, false), &text);
+	coverage_release(&f);
 	sentences_append_lines(story_findings(&f, &(struct verdicts){0}), &text);
 	has = strstr(strbuf_text(&text), part) != NULL;
 	strbuf_release(&text);
@@ -678,12 +682,60 @@ START_TEST(duplicates_that_a_later_stage_removes_are_a_risk)
 }
 END_TEST
 
+START_TEST(records_are_counted_as_their_requests)
+{
+	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 2};
+	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
+	struct arrival_stage_finding found = {.lost = 56, .lost_copies = 112};
+	struct arrival_finding ids = {.stages = &found, .tally.lost = 56};
+	struct client_damage lost = {{.kind = DAMAGE_LOST, .records = 48},
+				     .topic = orders};
+
+	clients[0].acks = USED_ACKS_1;
+	clients[0].damages = &lost;
+	clients[0].n_damages = 1;
+	clients[0].records.lost = 48;
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	run.header.plan.n_workloads = f.n_arrivals = 1;
+	assert_problems("api: unchecked-send acks-1");
+	ck_assert(story_has("24 lost by api: acks=1"));
+	ck_assert(story_has("32 lost by api: result of send not checked"));
+}
+END_TEST
+
+START_TEST(a_reader_that_passes_the_poison_record_on_is_not_stuck)
+{
+	static char kind[] = "poison";
+	struct outage stall = {.from_latest_ns = AT(139), .open = true};
+	struct watch_finding group = {.name = worker,
+				      .is_group = true,
+				      .unended = &stall,
+				      .end_lag = 20,
+				      .end_partition_lag = 20};
+	struct client_group member = {.name = worker};
+	struct captured_client *reader = add_client(api);
+
+	add_action(kind, &kafka1, 138);
+	f.actions[1].is_fault = reader->fetches = true;
+	reader->groups = &member;
+	f.watches = &group;
+	reader->n_groups = f.n_watches = 1;
+	clients[0].has_passed_poison_on = _i;
+	assert_problems(_i ? "" : "api: poison?");
+	ck_assert(!story_has("no commit shows"));
+}
+END_TEST
+
 static Suite *application_suite(void)
 {
 	Suite *s = suite_create("analyse/application/application");
 	TCase *t = tcase_create("clients");
 
 	tcase_add_checked_fixture(t, begin, end);
+	tcase_add_test(t, records_are_counted_as_their_requests);
+	tcase_add_loop_test(t, a_reader_that_passes_the_poison_record_on_is_not_stuck, 0,
+			    2);
 	tcase_add_test(t, a_client_that_pauses_and_returns_passes);
 	tcase_add_test(t, a_client_that_waits_in_vain_never_came_back);
 	tcase_add_test(t, a_service_that_did_not_run_is_no_pass_unless_ignored);

@@ -317,14 +317,16 @@ END_TEST
 
 START_TEST(requests_without_ids_are_said_to_be_unchecked)
 {
-	struct message remark;
-
 	(void)fake_asker(&k, "others", OPERATION_COMMAND, "");
 	request(1000, OUTCOME_ACKED, 1, 1);
 	(void)judge_drained();
-	remark = arrival_unchecked_remark(&k.findings);
-	ck_assert_ptr_nonnull(strstr(remark.en, "requests of others was not checked"));
-	message_release(&remark);
+	ck_assert_ptr_nonnull(
+		strstr(verdicts.sentence.en,
+		       "not checked: what became of the requests of others"));
+	verdicts_release(&verdicts);
+	verdicts_make(&verdicts, &k.findings, JUDGE_COMPLETE);
+	ck_assert_int_eq(verdicts.overall, VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdicts.expect_result[0].code, CODE_INCOMPLETE);
 }
 END_TEST
 
@@ -418,6 +420,10 @@ static void topic_beside_was_read(bool is_complete)
 
 START_TEST(a_dead_letter_is_set_aside_but_another_branch_excuses_nothing)
 {
+	k.run.header.plan.watch.all_groups = true;
+	offset_was_seen(NULL, 1, 0);
+	offset_was_seen("worker", 0, 0);
+	offset_was_seen("worker", 1, 1000);
 	request(1000, OUTCOME_ACKED, 1, 1);
 	request(21000, OUTCOME_ACKED, 1, 0);
 	row_at(1, ARRIVED_BESIDE);
@@ -452,13 +458,24 @@ static void put_table_first(void)
 	params_set(fake_expect(&k, "dual_writes", -1), "at_most", "0", 0);
 }
 
-START_TEST(a_table_loses_nothing_only_if_it_is_emptied)
+static const struct {
+	enum stage_role role;
+	uint32_t has_first;
+	enum verdict verdict;
+} tables[] = {
+	{STAGE_PASSES_ON, 0, VERDICT_PASS},         {STAGE_PASSES_ON, 1, VERDICT_PASS},
+	{STAGE_KEEPS, 0, VERDICT_INCONCLUSIVE},     {STAGE_KEEPS, 1, VERDICT_FAIL},
+	{STAGE_UNDECIDED, 0, VERDICT_INCONCLUSIVE}, {STAGE_UNDECIDED, 1, VERDICT_FAIL}};
+
+START_TEST(a_table_loses_nothing_only_by_its_role)
 {
 	put_table_first();
-	request(1000, OUTCOME_ACKED, (uint32_t)_i, 1);
+	k.run.header.plan.workloads[users].arrives[0].role = tables[_i].role;
+	request(1000, OUTCOME_ACKED, tables[_i].has_first, 1);
 	request(21000, OUTCOME_ACKED, 0, 1);
-	ck_assert_uint_eq(judge_drained()->tally.lost, (unsigned)_i);
-	ck_assert_int_eq(verdicts.overall, _i ? VERDICT_FAIL : VERDICT_PASS);
+	ck_assert_uint_eq(judge_drained()->tally.lost,
+			  tables[_i].verdict == VERDICT_FAIL);
+	ck_assert_int_eq(verdicts.overall, tables[_i].verdict);
 }
 END_TEST
 
@@ -516,12 +533,50 @@ START_TEST(an_application_that_fails_most_requests_is_not_drawn_as_working)
 }
 END_TEST
 
+START_TEST(a_store_that_is_not_searched_is_named_and_dual_writes_do_not_hold)
+{
+	topology_add_aux_service(&k.run.header.topology, "mongo")->is_store = true;
+	params_set(fake_expect(&k, "dual_writes", -1), "at_most", "0", 0);
+	request(1000, OUTCOME_ACKED, 1, 1);
+	request(21000, OUTCOME_REJECTED, 0, 0);
+	(void)judge_drained();
+	ck_assert_int_eq(verdicts.overall, VERDICT_PASS);
+	ck_assert_ptr_nonnull(strstr(
+		verdicts.sentence.en,
+		"2 expectations hold; `dual_writes` had nothing to judge; not checked: the data in mongo"));
+}
+END_TEST
+
+START_TEST(results_count_for_one_of_two_groups_only_if_the_stage_names_it)
+{
+	static const char *const said[] = {
+		"up to topic orders; not checked: what group audit does with the records, what group billing does",
+		"up to topic orders; not checked: what group billing does with the records, the "};
+
+	k.run.header.plan.workloads[users].arrives[1].group = _i ? xstrdup("audit")
+								 : NULL;
+	k.run.header.plan.watch.all_groups = true;
+	for (int64_t i = 0; i < 2; i++) {
+		offset_was_seen(NULL, i, 1000 * i);
+		offset_was_seen("audit", i, 1000 * i + 1);
+		offset_was_seen("billing", i, 1000 * i + 2);
+	}
+	request(1000, OUTCOME_ACKED, 1, 1);
+	(void)judge_drained();
+	ck_assert_msg(strstr(verdicts.sentence.en, said[_i]), "%s", verdicts.sentence.en);
+}
+END_TEST
+
 static Suite *analyse_arrivals_suite(void)
 {
 	Suite *s = suite_create("analyse/application/arrivals");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_add_test(tc,
+		       a_store_that_is_not_searched_is_named_and_dual_writes_do_not_hold);
+	tcase_add_loop_test(
+		tc, results_count_for_one_of_two_groups_only_if_the_stage_names_it, 0, 2);
 	tcase_add_test(tc, an_application_that_keeps_all_passes_without_a_producer);
 	tcase_add_test(tc, a_loss_has_its_stage_and_its_fault);
 	tcase_add_loop_test(tc, duplicates_behind_a_topic_belong_to_the_end_of_its_reader,
@@ -549,7 +604,8 @@ static Suite *analyse_arrivals_suite(void)
 		tc, a_dead_letter_is_set_aside_but_another_branch_excuses_nothing, 0, 2);
 	tcase_add_loop_test(tc, an_id_that_may_be_on_its_way_is_neither_lost_nor_a_pass,
 			    0, 2);
-	tcase_add_loop_test(tc, a_table_loses_nothing_only_if_it_is_emptied, 0, 2);
+	tcase_add_loop_test(tc, a_table_loses_nothing_only_by_its_role, 0,
+			    ARRAY_LEN(tables));
 	tcase_add_loop_test(tc, a_failed_request_is_everywhere_or_nowhere, 0, 4);
 	tcase_add_test(tc,
 		       an_application_that_fails_most_requests_is_not_drawn_as_working);

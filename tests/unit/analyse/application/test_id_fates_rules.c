@@ -217,6 +217,8 @@ START_TEST(a_topic_that_gets_ids_which_arrive_has_no_dead_letters)
 	FATE("10", "found, set aside");
 	is.beside[2] = 1;
 	is.counts[2][1] = 0;
+	FATE("00", "unverified");
+	is.side.dead_letters = 1;
 	FATE("00", "found, set aside");
 }
 END_TEST
@@ -226,7 +228,6 @@ START_TEST(a_dead_letter_excuses_only_its_writer)
 	path("kt", "-a");
 	is.beside[0] = 1;
 	is.stages[1].by = is.clients[0].service = app;
-	FATE("10", "lost at b");
 	text_list_add(&is.clients[1].topics_written, side);
 	FATE("10", "found, set aside");
 	is.clients[1].program = side;
@@ -234,7 +235,7 @@ START_TEST(a_dead_letter_excuses_only_its_writer)
 	is.clients[1].service = app;
 	FATE("10", "found, set aside");
 	is.f.capture = NULL;
-	FATE("10", "lost at b");
+	FATE("10", "unverified");
 }
 END_TEST
 
@@ -259,7 +260,7 @@ START_TEST(an_id_is_lost_at_the_first_stage_that_is_known_to_lack_it)
 	FATE("1101", "lost at c");
 	for (size_t i = 0; i < 4; i++)
 		ck_assert(is.found[i].found == (i != 2) && is.found[i].lost == (i == 2));
-	FATE("1000", "lost at b");
+	FATE("1000", "lost at b at d");
 	is.found[1].is_observed = false;
 	FATE("1011", "unverified");
 	FATE("1001", "lost at c");

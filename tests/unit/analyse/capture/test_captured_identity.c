@@ -1,6 +1,7 @@
 /* The program, library and name of a captured client. */
 #include "capture_kit.h"
 
+#include "analyse/application/application.h"
 #include "base/mem.h"
 #include "capture/decoder_parts.h"
 
@@ -126,11 +127,43 @@ START_TEST(names_have_no_uuids_and_differ)
 }
 END_TEST
 
+START_TEST(a_connection_without_a_response_belongs_to_the_only_writer)
+{
+	struct traffic_connection from = {
+		.node = 1, .origin = TRAFFIC_FROM_MACHINE, .is_start_seen = true};
+
+	for (int i = 0; i < 2; i++) {
+		struct kit_connection *c = kit_connect_from(&from, "", i ? 31000 : 0);
+
+		c->acks = 0;
+		kit_produce(c, i ? "b" : "a", i ? 59900 : 1000);
+		from.is_start_seen = false;
+	}
+	kit_log(0, "a b");
+	ck_assert_uint_eq(kit_analyse()->n_clients, 1);
+	ck_assert_int_eq(captured.run.findings.application->clients[0].comeback,
+			 COMEBACK_YES);
+}
+END_TEST
+
+START_TEST(a_refused_batch_of_one_record_reaches_the_application)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	kit_produce(c, _i ? "a" : "a b", 1000);
+	kit_answer(c, REFUSED_AS_TOO_LARGE, -1, 1005);
+	ck_assert_int_eq(kit_analyse()->clients[0].has_refused_record, _i);
+}
+END_TEST
+
 static Suite *captured_identity_suite(void)
 {
 	Suite *s = suite_create("analyse/capture/captured_identity");
 	TCase *tc = capture_case(s, "identity");
 
+	tcase_add_test(tc, a_connection_without_a_response_belongs_to_the_only_writer);
+	tcase_add_loop_test(tc, a_refused_batch_of_one_record_reaches_the_application, 0,
+			    2);
 	tcase_add_loop_test(tc, programs_are_told_apart_unless_that_is_ambiguous, 0,
 			    ARRAY_LEN(programs));
 	tcase_add_loop_test(tc, a_library_is_inferred_also_behind_a_forwarder, 0,

@@ -338,7 +338,7 @@ START_TEST(without_a_read_back_nothing_is_verified)
 }
 END_TEST
 
-START_TEST(acks_0_is_not_observed)
+START_TEST(with_acks_0_a_missing_record_is_lost)
 {
 	struct kit_connection *c = kit_connect("p", 0);
 
@@ -346,8 +346,9 @@ START_TEST(acks_0_is_not_observed)
 	kit_produce(c, "a b", 1000);
 	kit_produce(c, "a", 2000);
 	kit_log(0, "a a");
-	kit_expect("0 0 0 inconclusive inconclusive");
+	kit_expect("0 0 0 fail inconclusive");
 	ck_assert_uint_eq(first_records()->abandoned, 1);
+	ck_assert_str_eq(captured.verdicts.sentence.en, "at least 1 record lost");
 }
 END_TEST
 
@@ -609,7 +610,7 @@ static Suite *captured_records_suite(void)
 	tcase_add_test(tc,
 		       a_first_copy_that_may_have_been_removed_leaves_duplicates_open);
 	tcase_add_test(tc, without_a_read_back_nothing_is_verified);
-	tcase_add_test(tc, acks_0_is_not_observed);
+	tcase_add_test(tc, with_acks_0_a_missing_record_is_lost);
 	tcase_add_loop_test(tc, only_a_committed_transaction_acknowledges_its_records, 0,
 			    2);
 	tcase_add_loop_test(tc, an_incomplete_capture_never_passes, 0,

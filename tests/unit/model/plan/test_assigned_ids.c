@@ -20,6 +20,9 @@ static const struct {
 	 "65f1c0ffee0123456789abcdB",
 	 2},
 	{"65f1c0ffee0123456789abc", 0},
+	{"order ORD-20270101-123.", 16},
+	{"ORD-20270101-1,ORD-20270101-12", 4 + 8},
+	{"ORD-20270101-19", 0},
 };
 
 static void on_found(void *arg, uint32_t seq)
@@ -34,6 +37,9 @@ START_TEST(an_assigned_id_is_found)
 
 	assigned_ids_add(&all, "65f1c0ffee0123456789abcd", 2);
 	assigned_ids_add(&all, "17", 1);
+	assigned_ids_add(&all, "ORD-20270101-1", 4);
+	assigned_ids_add(&all, "ORD-20270101-12", 8);
+	assigned_ids_add(&all, "ORD-20270101-123", 16);
 	assigned_ids_sort(&all);
 	assigned_ids_search(&all, searches[_i].bytes, strlen(searches[_i].bytes),
 			    on_found, &found);

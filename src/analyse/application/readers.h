@@ -1,0 +1,41 @@
+/*
+ * readers.h - those who read the application's topics, and whether ids show what each of them makes of the records.
+ *
+ * The results of one reader say nothing about another one. Rules: docs/reference/coverage.md.
+ * Pure. Owner: the caller frees `at`; the rest is borrowed from the findings. Threads: any. Fails: never.
+ */
+#ifndef ANALYSE_APPLICATION_READERS_H
+#define ANALYSE_APPLICATION_READERS_H
+
+#include "analyse/application/application.h"
+
+/* A group, or a client that reads without one. */
+struct topic_reader {
+	/* NULL: it has none */
+	const char *group;
+	/* the client, or a member of the group; NULL: the capture has none */
+	const struct captured_client *seen;
+	const struct text_list *topics;
+	/* One of these had records other than its own retries. */
+	bool has_work;
+	/* A stage that has its results may be in a database that was made to fail. */
+	bool has_store;
+	/* The first such topic for which no stage has its results; NULL: there is none. */
+	const char *unfollowed;
+	/* A stage behind that topic may have its results, or those of another reader. */
+	bool is_confused;
+};
+
+struct topic_readers {
+	struct topic_reader *at;
+	size_t len;
+};
+
+/* Without those under `ignore`. After find_arrivals(). */
+struct topic_readers findings_readers(const struct findings *f);
+
+bool reader_has_client(const struct topic_reader *r, const struct captured_client *c);
+/* Do the `group` and `by` of a stage allow that this client has put the ids there? */
+bool stage_may_be_of(const struct stage_plan *s, const struct captured_client *c);
+
+#endif

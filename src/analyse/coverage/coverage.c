@@ -1,0 +1,167 @@
+#include "analyse/coverage/coverage.h"
+
+#include "analyse/application/application.h"
+#include "base/mem.h"
+
+struct coverage_item *coverage_add(struct coverage *c, enum covered_kind kind,
+				   const char *name, struct message what)
+{
+	struct coverage_item *x = GROW(c->items, c->len);
+
+	*x = (struct coverage_item){
+		.kind = kind, .name = xstrdup_or_null(name), .what = what};
+	return x;
+}
+
+void coverage_leave_out(struct coverage_item *x, struct message why, struct message how)
+{
+	x->state = COVERAGE_NOT_CHECKED;
+	x->why = why;
+	x->how = how;
+}
+
+/* These texts have their reasons in them. */
+static void cover_cluster(const struct findings *f, struct coverage *c)
+{
+	if (f->end_ns > f->begin_ns && !partitions_were_observed(f))
+		coverage_add(c, COVERED_CLUSTER, NULL, MESSAGE_PLAIN(UNKNOWN_PARTITIONS))
+			->state = COVERAGE_NOT_CHECKED;
+	for (size_t i = 0; i < f->design.n_unknown; i++)
+		coverage_add(c, COVERED_CLUSTER, NULL,
+			     message_copy(&f->design.unknown[i]))
+			->state = COVERAGE_NOT_CHECKED;
+}
+
+static void cover_bug(const struct checklist_item *bug, struct coverage *c)
+{
+	struct coverage_item *x = coverage_add(
+		c, COVERED_BUG, problem_kind_name(bug->kind), message_copy(&bug->name));
+	struct message clients = MESSAGE_NONE;
+
+	x->state = bug->hint.en ? COVERAGE_NOT_TRIED : COVERAGE_CHECKED;
+	x->why = message_copy(&bug->hint);
+	for (size_t i = 0; i < bug->n_untried_clients; i++)
+		message_append(&clients, ", ", message_copy(&bug->untried_clients[i]));
+	if (clients.en)
+		x->what = MESSAGE(UNTRIED_FOR, x->what, clients);
+}
+
+/* What follows the last stage is said by the items of its readers. */
+static void cover_application(const struct application *a, struct coverage *c)
+{
+	for (size_t i = 0; i < a->n_checklist; i++)
+		cover_bug(&a->checklist[i], c);
+	for (size_t i = 0; i < a->n_unseen; i++) {
+		enum msg_id id = a->unseen[i].id;
+
+		if (id == MSG_APP_UNSEEN_SLOW || id == MSG_APP_UNSEEN_LONGER)
+			coverage_add(c, COVERED_FAULT, NULL, message_copy(&a->unseen[i]))
+				->state = COVERAGE_NOT_TRIED;
+		else if (id != MSG_APP_UNSEEN_AFTER)
+			coverage_add(c, COVERED_APPLICATION, NULL,
+				     message_copy(&a->unseen[i]))
+				->state = COVERAGE_NOT_SEEN;
+	}
+}
+
+void find_coverage(struct findings *f)
+{
+	struct coverage *c = f->coverage = xcalloc(1, sizeof(*c));
+
+	if (!f->cluster_too_small && !findings_idle_ns(f)) {
+		cover_readers(f, c);
+		cover_stores(f, c);
+		cover_producers(f, c);
+	}
+	cover_topics(f, c);
+	cover_cluster(f, c);
+	if (f->application && !findings_idle_ns(f))
+		cover_application(f->application, c);
+}
+
+void coverage_release(struct findings *f)
+{
+	struct coverage *c = f->coverage;
+
+	if (!c)
+		return;
+	for (size_t i = 0; i < c->len; i++) {
+		free(c->items[i].name);
+		message_release(&c->items[i].what);
+		message_release(&c->items[i].why);
+		message_release(&c->items[i].how);
+	}
+	text_list_release(&c->last_topics);
+	free(c->items);
+	free(c);
+	f->coverage = NULL;
+}
+
+/* ---- views ---- */
+
+const struct coverage_item *coverage_next(const struct findings *f,
+					  enum coverage_state state,
+					  const struct coverage_item *after)
+{
+	const struct coverage *c = f->coverage;
+
+	for (size_t i = c && after ? (size_t)(after - c->items) + 1 : 0; c && i < c->len;
+	     i++)
+		if (c->items[i].state == state)
+			return &c->items[i];
+	return NULL;
+}
+
+static bool coverage_items_are_alike(const struct coverage_item *a,
+				     const struct coverage_item *b)
+{
+	return (a->what.id == MSG_UNCHECKED_TOPICS || a->what.id == MSG_COVERED_ROWS) &&
+	       a->what.id == b->what.id && a->state == b->state &&
+	       (!a->how.en || strcmp(a->how.en, b->how.en) == 0);
+}
+
+struct message coverage_what(const struct findings *f, const struct coverage_item *x)
+{
+	const struct coverage *c = f->coverage;
+	struct text_list names = {0};
+	struct message m;
+
+	if (x > c->items && coverage_items_are_alike(x - 1, x))
+		return MESSAGE_NONE;
+	for (const struct coverage_item *next = x;
+	     next < c->items + c->len && coverage_items_are_alike(x, next); next++)
+		text_list_add(&names, next->name);
+	if (!names.len)
+		return message_copy(&x->what);
+	m = message_of_names(&names);
+	m = x->what.id == MSG_COVERED_ROWS
+		    ? MESSAGE(COVERED_ROWS, m, message_number(names.len))
+		    : MESSAGE(UNCHECKED_TOPICS, m);
+	text_list_release(&names);
+	return m;
+}
+
+struct message coverage_unchecked(const struct findings *f, size_t most)
+{
+	struct message all = MESSAGE_NONE;
+	size_t n = 0;
+
+	for (const struct coverage_item *x = NULL;
+	     (x = coverage_next(f, COVERAGE_NOT_CHECKED, x));) {
+		struct message what = coverage_what(f, x);
+
+		if (what.en && n++ < most)
+			message_append(&all, ", ", what);
+		else
+			message_release(&what);
+	}
+	return n > most ? MESSAGE(COVERAGE_MORE, all, message_number(n - most)) : all;
+}
+
+struct message coverage_boundary(const struct findings *f)
+{
+	if (!f->coverage || !f->coverage->last_topics.len)
+		return MESSAGE_NONE;
+	return MESSAGE(COVERAGE_UP_TO, message_of_names(&f->coverage->last_topics),
+		       message_number(f->coverage->last_topics.len));
+}

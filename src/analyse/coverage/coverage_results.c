@@ -1,0 +1,168 @@
+/* coverage_results.c - the items of the account for those who read records, and for the stores of their results. */
+#include "analyse/coverage/coverage.h"
+
+#include "analyse/application/arrivals.h"
+#include "analyse/application/readers.h"
+#include "base/str.h"
+
+/* ---- readers ---- */
+
+static void coverage_end_at(struct coverage *c, const char *topic)
+{
+	if (!text_list_has(&c->last_topics, topic))
+		text_list_add(&c->last_topics, topic);
+}
+
+static void cover_reader(const struct findings *f, const struct topic_reader *r,
+			 struct coverage *c)
+{
+	struct message who = r->group ? MESSAGE(COVERED_GROUP, message_text(r->group))
+				      : message_copy(&r->seen->name);
+	struct coverage_item *x = coverage_add(c, COVERED_GROUP,
+					       r->group ? r->group : r->seen->name.en,
+					       MESSAGE(COVERED_READER, who));
+	bool has_ids = r->unfollowed &&
+		       plan_follows_ids_in(&f->run->header.plan, r->unfollowed);
+
+	if (!r->unfollowed)
+		return;
+	if (r->is_confused)
+		coverage_leave_out(x,
+				   MESSAGE(UNCHECKED_WHOSE, message_text(r->unfollowed)),
+				   MESSAGE_PLAIN(INCLUDE_GROUP));
+	else if (has_ids)
+		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NO_RESULTS),
+				   MESSAGE_PLAIN(INCLUDE_RESULTS));
+	else
+		coverage_leave_out(x,
+				   MESSAGE(UNCHECKED_NO_IDS, message_text(r->unfollowed)),
+				   MESSAGE_PLAIN(INCLUDE_IDS));
+	if (has_ids)
+		coverage_end_at(c, r->unfollowed);
+}
+
+void cover_readers(const struct findings *f, struct coverage *c)
+{
+	const struct plan *p = &f->run->header.plan;
+	struct topic_readers all = findings_readers(f);
+
+	for (size_t i = 0; i < all.len; i++)
+		if (all.at[i].has_work)
+			cover_reader(f, &all.at[i], c);
+	free(all.at);
+	for (size_t i = 0; i < p->n_workloads; i++) {
+		const struct workload_plan *w = &p->workloads[i];
+
+		if (w->kind == WORKLOAD_CONSUME)
+			(void)coverage_add(
+				c, COVERED_GROUP, w->name,
+				MESSAGE(COVERED_RECEIVED, message_text(w->name)));
+		for (size_t k = 0; k < w->n_arrives; k++)
+			if (w->arrives[k].kind == STAGE_TOPIC && stage_is_last(w, k))
+				coverage_end_at(c, w->arrives[k].target);
+	}
+}
+
+/* ---- stores ---- */
+
+/* With `table` NULL: anything in the service. A command reads the tables that it names. */
+static bool stage_reads(const struct stage_plan *s, const char *service,
+			const struct fact *table)
+{
+	if (!s->service || strcmp(s->service, service) != 0)
+		return false;
+	if (!table || s->kind != STAGE_TABLE)
+		return !table || str_mentions(s->target, fact_value(table, "table"));
+	return strcmp(s->target +
+			      (str_starts(s->target, "public.") ? strlen("public.") : 0),
+		      fact_value(table, "table")) == 0 &&
+	       (!s->database || strcmp(s->database, fact_value(table, "database")) == 0);
+}
+
+static bool plan_reads_store(const struct plan *p, const char *service,
+			     const struct fact *table)
+{
+	bool does = false;
+
+	for (size_t i = 0; i < p->n_workloads; i++) {
+		const struct workload_plan *w = &p->workloads[i];
+
+		for (size_t k = 0; k < w->n_arrives; k++)
+			does |= stage_reads(&w->arrives[k], service, table);
+		for (size_t k = 0; k < w->n_dead_letters; k++)
+			does |= stage_reads(&w->dead_letters[k], service, table);
+	}
+	return does;
+}
+
+/* Returns whether the run has recorded which of its tables were written to. */
+static bool cover_tables(const struct findings *f, const char *service,
+			 struct coverage *c)
+{
+	bool is_listed = false;
+
+	for (size_t i = 0; i < f->run->timeline.len; i++) {
+		const struct fact *fact = &f->run->timeline.at[i].fact;
+		const char *table = fact_value(fact, "table");
+
+		if (strcmp(fact_value(fact, "service"), service) != 0)
+			continue;
+		is_listed |= fact_id(fact) == FACT_TABLES_LISTED;
+		if (fact_id(fact) == FACT_TABLE_WRITTEN &&
+		    !plan_reads_store(&f->run->header.plan, service, fact))
+			coverage_leave_out(
+				coverage_add(c, COVERED_STORE, table,
+					     MESSAGE(COVERED_ROWS, message_text(table),
+						     message_number(1))),
+				MESSAGE_PLAIN(UNCHECKED_OFF_PATH),
+				MESSAGE(INCLUDE_COMMAND, message_text(service)));
+	}
+	return is_listed;
+}
+
+/* Earlier versions have recorded only the fault. */
+static bool node_is_store(const struct findings *f, const struct node *n)
+{
+	return n->is_store || service_was_made_to_fail(f, n->id);
+}
+
+static void cover_stages(const struct findings *f, const struct arrival_finding *ids,
+			 struct coverage *c)
+{
+	const struct workload_plan *w = &f->run->header.plan.workloads[ids->workload];
+
+	for (size_t i = 0; i < w->n_arrives; i++) {
+		const struct stage_plan *s = &w->arrives[i];
+		struct coverage_item *x = coverage_add(
+			c, s->kind == STAGE_TOPIC ? COVERED_TOPIC : COVERED_STORE,
+			s->kind == STAGE_TOPIC || s->kind == STAGE_TABLE ? s->target
+									 : s->service,
+			arrival_stage_name(w, i));
+
+		if (!ids->stages[i].is_observed && !ids->stages[i].is_emptied)
+			coverage_leave_out(x, message_copy(&ids->doubt), MESSAGE_NONE);
+	}
+}
+
+void cover_stores(const struct findings *f, struct coverage *c)
+{
+	const struct run_header *h = &f->run->header;
+
+	for (size_t i = 0; i < f->n_arrivals; i++)
+		cover_stages(f, &f->arrivals[i], c);
+	for (size_t i = 0;
+	     (f->application || f->n_arrivals) && i < h->topology.n_aux_services; i++) {
+		const struct node *n = &h->topology.aux_services[i];
+
+		if (n->left_out || plan_ignores(&h->plan, n->name) ||
+		    cover_tables(f, n->name, c) || !node_is_store(f, n) ||
+		    plan_reads_store(&h->plan, n->name, NULL))
+			continue;
+		coverage_leave_out(
+			coverage_add(c, COVERED_STORE, n->name,
+				     MESSAGE(COVERED_DATA, message_text(n->name))),
+			MESSAGE_PLAIN(UNCHECKED_UNSEARCHED),
+			f->n_arrivals ? MESSAGE(INCLUDE_COMMAND, message_text(n->name))
+				      : MESSAGE_PLAIN(INCLUDE_IDS));
+	}
+}

@@ -1,0 +1,20 @@
+/*
+ * service_kind.h - what a service beside Kafka is, mostly by the name of its image.
+ *
+ * Pure. Threads: any. Fails: never.
+ */
+#ifndef NODES_SERVICE_KIND_H
+#define NODES_SERVICE_KIND_H
+
+#include "compose/service.h"
+
+bool service_is_database(const struct service *s);
+/* That, a cache or an index. */
+bool service_is_store(const struct compose *c, const struct service *s);
+bool service_is_awaited_to_end(const struct compose *c, const struct service *s);
+
+bool service_is_kafka_ui(const struct service *s);
+/* That, a registry or a monitor. */
+bool service_is_tool(const struct service *s);
+
+#endif

@@ -1,0 +1,110 @@
+#!/bin/bash
+# On PostgreSQL and MariaDB: large tables, binary UUIDs and unusual logins are read, each reader and branch is judged by
+# itself, and a PASS names what it does not cover. The workers' logs are the truth. CASES chooses some.
+# Covers: src/arrival/table_ src/arrival/stage_roles src/run/run_tables src/fault/database_login tests/data/applications/stores/
+set -uo pipefail
+# shellcheck source=tests/live/lib.sh
+. "$(dirname "$0")/../lib.sh"
+# shellcheck source=tests/live/application/frameworks_lib.sh
+. "$here/frameworks_lib.sh"
+# shellcheck source=tests/live/application/stores_lib.sh
+. "$here/stores_lib.sh"
+
+kept_name() { echo "stores-$1"; }
+
+check_stores() { record "$name" check_project "$name" --compose kafka.yaml --compose services.yaml --body '{uuid}' "$@"; }
+fail_databases() { run "$name" "$work/$name-project/databases.yaml"; }
+
+problems() { field "$name" '" ".join(sorted({c["name"] + ":" + p["kind"] for c in r["application"]["clients"] for p in c["problems"] if p["risk"] == '"$1"'}))'; }
+says() { grep -qE -- "$1" <(tr -s ' \n' ' ' <"$work/$name.out") || is 1 0 "$name"; }
+given_up() { grep -ho "gave up $1 .*" "$work/$name"/logs/{first,second}.log | sort -u | wc -l; }
+
+loses_as_logged() {
+	local lost
+	lost=$(field "$name" "[s['lost'] for s in r['arrivals'][0]['stages'] if s['name'] == 'table $1'][0]")
+	echo "# $1: $lost lost, $(given_up "$1") logged"
+	[ "$lost" -gt 0 ] && [ "$lost" = "$(given_up "$1")" ] && says "\\(table $1\\)"
+}
+
+second_group() {
+	INVOICES=80000 live prepare_stores "$name" 'worker.py billing retry invoices' 'worker.py shipping drop отправки'
+	check_stores --topic orders
+	check "the second of two groups that drops records fails" is $rc 1 "$name"
+	check "it alone is blamed: $(problems False)" test "$(problems False)" = second:skipped-after-error
+	check "for what it has logged" loses_as_logged отправки
+	check "both groups are checked" test "$(field "$name" '[x["state"] for x in r["coverage"] if x["kind"] == "group"]')" = "['checked', 'checked']"
+	live check "the path has writers and roles" grep -q 'first → table invoices (keeps); topic orders → second → table отправки (keeps)' "$work/$name.err"
+	live check "the saved scenario is valid" "$KCHAOS" validate -q "$work/$name-project/kchaos-check.yaml"
+}
+
+branches() {
+	local table
+	INVOICES=80000 EVENTS=12000 SHIPMENTS=25000 LETTERS=25000 live prepare_stores "$name" \
+		'worker.py billing drop invoices documents events' 'worker.py shipping drop отправки letters'
+	fail_databases
+	check "readers that drop records fail, whatever their tables are like" is $rc 1 "$name"
+	for table in invoices documents events отправки letters; do check "$table is counted by itself" loses_as_logged $table; done
+	check "a request counts once" says "FAIL $(grep -h 'gave up' "$work/$name"/logs/{first,second}.log | awk '{ print $NF }' | sort -u | wc -l) of"
+}
+
+unseen_reader() {
+	live prepare_stores "$name" 'worker.py billing retry invoices totals' 'worker.py audit drop nothing'
+	fail_databases
+	check "a reader without results does not fail the run" is $rc 0 "$name"
+	check "the verdict names it, and the table without ids" \
+		says 'PASS up to topic orders; not checked: what group audit does with the records, the rows in table totals;'
+	check "the other reader does not vouch for it" says 'skipped after errors \(for second\)'
+	cp -R "$work/$name" "$work/complete"
+	"$KCHAOS" analyse --complete "$work/complete" >"$work/complete.out" 2>"$work/complete.err"
+	check "--complete makes it inconclusive" is $? 4 complete
+}
+
+dead_letters() {
+	live prepare_stores "$name" 'worker.py billing set-aside invoices' 'worker.py alerts drop nothing'
+	live sed -i 's/^    find_path:/    dead_letters: [topic: orders-failed, topic: never-made]\n&/' "$work/$name-project/databases.yaml"
+	fail_databases
+	check "dead letters that the scenario names pass" is $rc 0 "$name"
+	check "and are counted" says " $(given_up invoices) set aside in orders-failed"
+	check "the capture has seen the poison record go there" python3 -c \
+		'import sys; sys.exit(not any(flags & 4 for flags in open(sys.argv[1], "rb").read()[16 + 75::76]))' "$work/$name/capture/writes"
+}
+
+emptied() {
+	live prepare_stores "$name" 'worker.py billing retry invoices' 'worker.py shipping retry отправки' RANDOM_ROOT=yes FORGETS=/var/lib/mysql
+	check_stores --topic orders
+	check "a database that comes back empty fails" is $rc 1 "$name"
+	check "it is blamed, and not its client: $(problems False)" test "$(problems False)" = mariadb:emptied-store
+}
+
+two_records() {
+	live prepare_stores "$name" 'api.py twice' 'worker.py billing retry invoices'
+	check_stores --url http://first:8080/ --skip database,poison
+	check "two careless records for each request fail" is $rc 1 "$name"
+	check "identical copies are a warning" grep -q first:identical-copies <(problems True)
+	check "the findings count requests, and add up" test "$(field "$name" 'r["arrivals"][0]["lost"]')" = \
+		"$(field "$name" 'sum(p["count"] for c in r["application"]["clients"] for p in c["problems"] if p["kind"] in ("acks-1", "unchecked-send"))')"
+	check "no record counts beside its request" says 'FAIL [0-9]+ of [0-9]+ accepted requests lost ✗'
+	live check "the path has the copies" grep -q 'topic orders ×2' "$work/$name.err"
+}
+
+prepare_tls() {
+	local login='"security.protocol": "SASL_SSL", "sasl.mechanism": "PLAIN", "sasl.username": "alice", "sasl.password": "alice-secret"'
+	prepare_stores "$name" 'api.py careful' 'worker.py billing retry invoices' \
+		"KAFKA={\"bootstrap.servers\": \"kafka1,kafka2,kafka3\", $login, \"ssl.ca.location\": \"/app/security/ca.pem\", \"ssl.endpoint.identification.algorithm\": \"none\"}"
+	cp -R "$top/tests/replay/security" "$here/../start/secured-start.sh" "$work/$name-project"
+	sed 's,\.\./\.\./replay/,./,; s/^  TZ: UTC/  KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n  KAFKA_MIN_INSYNC_REPLICAS: 2/' \
+		"$here/../start/secured.yaml" >"$work/$name-project/kafka.yaml"
+}
+
+tls() {
+	live prepare_tls
+	check_stores --url http://first:8080/
+	check "with TLS, ids alone give a pass" is $rc 0 "$name"
+	check "which names what TLS hides" says 'PASS .*recovered. had nothing to judge.*not checked: .*TLS traffic'
+}
+
+cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,tls}
+for name in ${cases//,/ }; do
+	"${name//-/_}"
+	live check "$name: nothing is left" nothing_left
+done

@@ -1,0 +1,13 @@
+# stores_lib.sh - the application of tests/data/applications/stores. Sourced after lib.sh.
+# shellcheck shell=bash disable=SC2154
+
+# prepare_stores NAME FIRST SECOND [VARIABLE=VALUE...] : makes $work/NAME-project. INVOICES, EVENTS, SHIPMENTS and
+# LETTERS are the KiB that these tables have at the start.
+prepare_stores() {
+	local applications=$top/tests/data/applications to=$work/$1-project libraries table
+	"$top/compose/image/helper.sh" && "$applications/databases.sh" && "$applications/image.sh" &&
+		libraries=$("$applications/libraries.sh" "${LIBRARIES:-}" stores) || exit 3
+	cp -R "$applications/stores" "$to"
+	for table in INVOICES EVENTS SHIPMENTS LETTERS; do sed -i "s/@$table@/${!table:-1}/" "$to"/*.sql; done
+	printf '%s\n' "LIBRARIES=$libraries" "FIRST=$2" "SECOND=$3" 'KAFKA={}' "${@:4}" >"$to/.env"
+}
