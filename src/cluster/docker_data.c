@@ -252,8 +252,13 @@ static int hand_over_dir(struct docker_cluster *d, struct engine *en,
 	if (!*to->user || strcmp(old->user, to->user) == 0)
 		return 0;
 	rc = node_disk_find(en, d->base.topology.project, to, dir, &disk, e);
-	if (rc == 0 && disk.is_ours)
+	if (rc == 0 && disk.is_ours) {
+		log_warning(
+			CODE_WARNING, "cluster",
+			"the new image runs as user '%s', so kchaos gives %s to that user; Docker Compose does not, so do that yourself when you upgrade",
+			to->user, dir);
 		rc = change_owner(d, en, to, dir, e);
+	}
 	node_disk_release(&disk);
 	return rc;
 }

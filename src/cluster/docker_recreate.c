@@ -3,6 +3,7 @@
  * from the Compose file, with the volumes and log directories of the old one. Docker can change neither in an
  * existing container. The old one is removed last.
  */
+#include "base/log.h"
 #include "base/mem.h"
 #include "cluster/cpu_priority.h"
 #include "cluster/docker_data.h"
@@ -157,8 +158,11 @@ static int successor_init(struct successor *next, struct docker_cluster *d,
 			log_dirs_change(&next->dirs, &change->settings, e) < 0))
 		return -1;
 	pair_list_copy(&settings, &change->settings);
-	if (is_node)
-		log_dirs_pin(&next->dirs, s, &settings);
+	if (is_node && log_dirs_pin(&next->dirs, s, &settings) && change->image)
+		log_warning(
+			CODE_WARNING, "cluster",
+			"kchaos sets log.dirs=%s for the new image of %s, which may have another default; set it in the Compose file before you upgrade",
+			pair_list_get(&settings, "log.dirs"), n->name);
 	rc = changed_service_init(&next->changed, s, &settings, e);
 	pair_list_release(&settings);
 	return rc;

@@ -114,13 +114,15 @@ void log_dirs_expected(const struct service *s, struct text_list *out)
 }
 
 /* A properties file means the same in every image, and apache/kafka drops its defaults at the first variable. */
-void log_dirs_pin(const struct log_dirs *l, const struct service *s,
+bool log_dirs_pin(const struct log_dirs *l, const struct service *s,
 		  struct pair_list *settings)
 {
 	struct strbuf list = STRBUF_INIT;
 	struct log_dirs own = {0};
+	bool is_new = false;
 
 	if (log_dirs_of_service(s, &own)) {
+		is_new = !own.logs.len && !pair_list_get(settings, "log.dirs");
 		for (size_t i = 0; i < l->logs.len; i++)
 			strbuf_addf(&list, "%s%s", i ? "," : "", l->logs.items[i]);
 		pair_list_set(settings, "log.dirs", strbuf_text(&list));
@@ -129,6 +131,7 @@ void log_dirs_pin(const struct log_dirs *l, const struct service *s,
 	}
 	log_dirs_release(&own);
 	strbuf_release(&list);
+	return is_new;
 }
 
 /* ---- by asking the node; what it does not answer stays as it is ---- */

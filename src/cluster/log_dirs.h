@@ -29,8 +29,9 @@ void log_dirs_all(const struct log_dirs *l, struct text_list *out); /* each once
 /* Where a service may keep its data, before it exists: by its settings, else the defaults of all images. */
 void log_dirs_expected(const struct service *s, struct text_list *out);
 
-/* Adds the settings that the service needs to use these directories with any image. */
-void log_dirs_pin(const struct log_dirs *l, const struct service *s,
+/* Adds the settings that the service needs to use these directories with any image.
+ * Returns whether the service had left them to its image. */
+bool log_dirs_pin(const struct log_dirs *l, const struct service *s,
 		  struct pair_list *settings);
 
 /* Fails if they are unknown. `out` is to be released in any case. */
