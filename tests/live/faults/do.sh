@@ -139,6 +139,7 @@ part_others() {
 		configure --topic orders --config '{"segment.ms": 777777}'
 		add-partitions --topic orders --to 3
 		move --partition orders/0 --to "kafka1, kafka3, kafka2"
+		move --partition orders/0 --to "kafka1, kafka3, kafka2"
 		elect --type preferred --topic orders
 		poison orders
 		refuse-writes orders
