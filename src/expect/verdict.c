@@ -321,7 +321,7 @@ static size_t verdicts_count_idle(const struct verdicts *v)
 static struct message sentence_of_held(const struct verdicts *v)
 {
 	size_t held = v->len - verdicts_count_idle(v);
-	struct message m;
+	struct message m, idle = MESSAGE_NONE;
 
 	if (verdicts_count_close(v))
 		m = MESSAGE(SENTENCE_CLOSE, message_number(held),
@@ -335,9 +335,10 @@ static struct message sentence_of_held(const struct verdicts *v)
 			      : MESSAGE(SENTENCE_ALL, message_number(held));
 	for (size_t i = 0; i < v->len; i++)
 		if (v->expect_result[i].is_idle)
-			m = MESSAGE(COVERAGE_IDLE, m,
-				    message_text(v->expect_result[i].expect->kind));
-	return m;
+			message_append(
+				&idle, ", ",
+				message_textf("`%s`", v->expect_result[i].expect->kind));
+	return idle.en ? MESSAGE(COVERAGE_IDLE, m, idle) : m;
 }
 
 /* None: everything was checked. */

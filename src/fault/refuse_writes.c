@@ -82,7 +82,7 @@ static int refuse_fail_no_topic(unsigned kinds, struct err *e)
 			"the application writes only in transactions or with Kafka Streams");
 	return err_set(e, CODE_NO_EFFECT, "%s",
 		       kinds ? "the application writes only with Kafka Connect"
-			     : "the application has written to none of its topics");
+			     : "the application was not seen to write to a topic");
 }
 
 static int refuse_default_topics(const struct plan *plan, const struct live_traffic *t,

@@ -99,7 +99,7 @@ static int application_find_parts(const struct action_ctx *ctx,
 	if (rc == 0 && !out->services.len && !out->programs.len)
 		return err_set(
 			e, CODE_NO_EFFECT,
-			"no program or client service of the application is running");
+			"no program or service of the application is known to be a running client");
 	return rc;
 }
 

@@ -14,8 +14,8 @@
 	  "{0} и ещё {1}") \
 	X(COVERAGE_HOW, "to include it, {0}", \
 	  "чтобы проверить, {0}") \
-	X(COVERAGE_IDLE, "{0}; `{1}` had nothing to judge", \
-	  "{0}; для `{1}` нечего было оценивать") \
+	X(COVERAGE_IDLE, "{0}; {1} had nothing to judge", \
+	  "{0}; для {1} нечего было оценивать") \
 	X(COVERAGE_NOT_JUDGED, "not judged", \
 	  "не оценивалось") \
 	X(UNTRIED_FOR, "{0} (for {1})", \
@@ -64,6 +64,8 @@
 	  "укажите в сценарии `group` для этапа с результатами") \
 	X(INCLUDE_RESULTS, "name their place with --arrives", \
 	  "укажите их место через --arrives") \
+	X(INCLUDE_STAGE, "add a command or URL that lists the ids to `arrives` in the scenario", \
+	  "добавьте в `arrives` сценария команду или URL, которые выводят идентификаторы") \
 	X(INCLUDE_IDS, "send requests with ids, by --url or --topic", \
 	  "отправляйте запросы с идентификаторами через --url или --topic") \
 	X(INCLUDE_COMMAND, "print the ids with `--arrives {0}:COMMAND`", \
@@ -74,7 +76,7 @@
 	  "задайте auto.offset.reset=earliest") \
 	X(INCLUDE_POISONED, "use `--skip poison`", \
 	  "укажите `--skip poison`") \
-	X(INCLUDE_PLAINTEXT, "give it a listener without TLS", \
+	X(INCLUDE_PLAINTEXT, "connect it without TLS", \
 	  "подключите его без TLS") \
 	X(INCLUDE_CAPTURE, "use --capture", \
 	  "укажите --capture") \

@@ -14,6 +14,8 @@ static const struct recorded_row {
 	{"no consumer group reads a topic", "ни одна группа консьюмеров не читает топиков"},
 	{"the application writes only in transactions or with Kafka Streams", "приложение пишет только в транзакциях или через Kafka Streams"},
 	{"the application writes only with Kafka Connect", "приложение пишет только через Kafka Connect"},
+	{"the application was not seen to write to a topic", "не видно, чтобы приложение писало в топики"},
+	{"no program or service of the application is known to be a running client", "среди программ и сервисов приложения не видно работающих клиентов"},
 	{"the application has written to none of its topics", "приложение не писало в свои топики"},
 	{"no program or client service of the application is running", "ни одна программа и ни один сервис приложения не работают"},
 	{"the broker listened before tcpdump had started", "брокер начал принимать соединения раньше, чем начался захват"},

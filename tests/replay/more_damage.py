@@ -19,7 +19,6 @@ import kept
 from check import check as check_independently
 from recording import ACKED, Recording
 
-HEADER = 16
 NAMES = ("failed-{}", "{}-parking", "{}.dlq", "{}-dlt", "outbox-{}")
 SOURCES = ("watched.jsonl", "capture", "engine.jsonl", "observer.jsonl", "logs", "snapshots.jsonl")
 
@@ -30,11 +29,12 @@ class Ledger(NamedTuple):
     path: str
     layout: str
     place: slice
+    header: int = 16
 
 
 IDS = Ledger("settle/arrived", "<IIHH", slice(2, 4))
 RECORDS = Ledger("settle/found", "<qIHHH", slice(3, 5))
-CAPTURED = Ledger("capture/stored", "<qQqIiB", slice(3, 5))
+CAPTURED = Ledger("capture/stored", "<qQqIiB", slice(3, 5), 0)
 
 
 def replace(path, data):
@@ -45,7 +45,7 @@ def replace(path, data):
 
 def rows_of(run, ledger):
     path = run / ledger.path
-    return list(struct.iter_unpack(ledger.layout, path.read_bytes()[HEADER:])) if path.exists() else []
+    return list(struct.iter_unpack(ledger.layout, path.read_bytes()[ledger.header:])) if path.exists() else []
 
 
 def edit_rows(run, ledger, place, first, last, copies):
@@ -54,7 +54,7 @@ def edit_rows(run, ledger, place, first, last, copies):
         n = copies if row[ledger.place] == place and first <= row[0] <= last else 1
         rows += [(row[0], n * row[1], *row[2:])] if ledger is IDS and n else [row] * n
     path = run / ledger.path
-    replace(path, path.read_bytes()[:HEADER] + b"".join(struct.pack(ledger.layout, *row) for row in rows))
+    replace(path, path.read_bytes()[:ledger.header] + b"".join(struct.pack(ledger.layout, *row) for row in rows))
 
 
 def rename(run, old, new):
@@ -159,6 +159,8 @@ CASES = (
     ("design-dead-letters", [drop(100, 0), (rename, "orders-retry", "failed-orders-retry")], "fail"),
     ("design-dead-letters", [drop(100, 0), (rename, "orders-retry", "parking-dlt")], "fail"),
     ("design-dead-letters", [drop(100, 0), (take_away, "watched.jsonl")], "fail"),
+    ("design-marked-letters", [drop(100, 0), (rename, "orders-dlt", "rejects")], "pass"),
+    ("design-marked-letters", [drop(101, 0), (rename, "orders-retry", "failed-orders-dlt")], "fail"),
     ("stores-unseen-reader", [drop(1, 0)], "fail"),
     ("stores-unseen-reader", [drop(1, 0, 20)], "fail"),
     ("stores-dead-letters", [(edit_plan, {"names_dead_letters": False, "dead_letters": []})], "inconclusive"),

@@ -43,6 +43,18 @@ static struct application_client *application_waiting_writer(
 	return waiting;
 }
 
+/* Without an outbox, a writer that accepts requests while Kafka is away does not wait for its sends. */
+static void writer_note_buffering(const struct workload_plan *w,
+				  struct application_client *c)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (stage_may_be_outbox(w, i))
+			return;
+	for (size_t i = 0; i < c->n_problems; i++)
+		c->problems[i].has_usual_fix &= c->problems[i].kind !=
+						PROBLEM_UNCHECKED_SEND;
+}
+
 static void workload_judge_buffering(const struct findings *f, size_t workload,
 				     const struct records *requests,
 				     struct application *a)
@@ -60,9 +72,10 @@ static void workload_judge_buffering(const struct findings *f, size_t workload,
 		n += c != NULL;
 		writer = writer ? writer : c;
 	}
-	if (!writer || n < BUFFERED_LEAST ||
-	    (ids &&
-	     (arrival_lost(f, ids, false) || client_was_killed_in_hang(f, writer))))
+	if (!writer || n < BUFFERED_LEAST)
+		return;
+	writer_note_buffering(&f->run->header.plan.workloads[workload], writer);
+	if (ids && (arrival_lost(f, ids, false) || client_was_killed_in_hang(f, writer)))
 		return;
 	a->buffered = MESSAGE(APP_BUFFERED, message_number(n),
 			      ids ? MESSAGE_PLAIN(APP_BUFFERED_NOT_KILLED)

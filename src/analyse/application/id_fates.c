@@ -135,9 +135,8 @@ static bool request_precedes_reader(const struct id_lookup *t,
 	return !t->purged_ns[stage] && r->sent_ns - NS_PER_S < readers_started_ns(t->f);
 }
 
-/* The stage had ids before the first fault, and now has none that is as old as this one, or as that fault. */
-static bool request_was_wiped(const struct id_lookup *t, const struct scheduled_record *r,
-			      size_t stage)
+bool request_was_wiped(const struct id_lookup *t, const struct scheduled_record *r,
+		       size_t stage)
 {
 	const struct stage_plan *s = &t->plan->arrives[stage];
 

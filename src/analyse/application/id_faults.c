@@ -89,6 +89,24 @@ static bool action_reaches_reader(const struct findings *f,
 	return true;
 }
 
+/* The first fault that hit the service of a stage after the request; -1: none did. */
+static int stage_next_fault(const struct id_lookup *t, const struct scheduled_record *r,
+			    size_t stage)
+{
+	const char *service = t->plan->arrives[stage].service;
+	const struct node *n = service ? topology_any_by_name(&t->f->run->header.topology,
+							      service)
+				       : NULL;
+
+	for (size_t i = 0; n && i < t->f->n_actions; i++) {
+		const struct action_finding *a = &t->f->actions[i];
+
+		if (a->is_fault && ids_has(&a->nodes, n->id) && a->done_ns > r->sent_ns)
+			return (int)i;
+	}
+	return -1;
+}
+
 /* Behind a topic, errors of the reader's work come first, then its end. Of other faults, an earlier one counts however
  * long ago it ended, because an application may never recover. */
 static struct blame request_find_fault(const struct id_lookup *t,
@@ -99,6 +117,9 @@ static struct blame request_find_fault(const struct id_lookup *t,
 				 r->done_ns == NEVER ? r->sent_ns : r->done_ns};
 	int source = stage_source(t->plan, stage);
 
+	if (kind == DAMAGE_LOST && request_was_wiped(t, r, stage) &&
+	    stage_next_fault(t, r, stage) >= 0)
+		return (struct blame){stage_next_fault(t, r, stage), false};
 	if (source != FROM_REQUEST) {
 		struct stage_source reader = {t->plan->arrives[source].target,
 					      ns_max(t->plan->every_ns, 1)};

@@ -82,6 +82,9 @@ enum id_fate {
 
 /* Was it accepted so long before the first fault that it has arrived by then? */
 bool request_is_undisturbed(const struct id_lookup *t, const struct scheduled_record *r);
+/* The stage had ids before the first fault, and now has none that is as old as this one, or as that fault. */
+bool request_was_wiped(const struct id_lookup *t, const struct scheduled_record *r,
+		       size_t stage);
 
 /* id_dead_letters.c. First which places have dead letters; then whether they have this id. FATE_LOST: they do not. */
 void lookup_find_dead_letters(struct id_lookup *t);

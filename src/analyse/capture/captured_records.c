@@ -386,7 +386,9 @@ static void sends_find_returns(const struct sends *sends, const struct findings 
 {
 	int64_t down_ns = INT64_MAX;
 
-	for (size_t i = 0; i < f->n_actions; i++) {
+	for (size_t i = 0;
+	     i < f->n_actions && !(f->actions[i].traits & ACTION_RESTARTS_APPLICATION);
+	     i++) {
 		const struct action_finding *a = &f->actions[i];
 
 		if (action_effect(a->kind) == ACTION_TAKES_DOWN && a->nodes.len &&

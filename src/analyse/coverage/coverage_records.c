@@ -55,15 +55,26 @@ static void cover_workload(const struct findings *f, size_t workload, struct cov
 		cover_requests(w, s.ids, c);
 }
 
-static void cover_captured(const struct capture_findings *all, struct coverage *c)
+/* With TLS the clients of kchaos cannot be told from others on this machine. */
+static bool client_is_likely_kchaos(const struct findings *f,
+				    const struct captured_client *seen)
 {
+	return !seen->client_id && !seen->service && !seen->address &&
+	       !f->run->header.plan.n_programs && f->capture->n_clients > 1;
+}
+
+static void cover_captured(const struct findings *f, struct coverage *c)
+{
+	const struct capture_findings *all = f->capture;
+
 	for (size_t i = 0; i < all->n_clients; i++) {
 		const struct captured_client *seen = &all->clients[i];
 		bool has_tls = seen->n_unobserved &&
 			       seen->unobserved[0].id == MSG_UNSEEN_TLS;
 		struct coverage_item *x;
 
-		if (seen->is_unjudged || !(seen->produces || has_tls))
+		if (seen->is_unjudged ||
+		    !(seen->produces || (has_tls && !client_is_likely_kchaos(f, seen))))
 			continue;
 		x = coverage_add(
 			c, COVERED_PRODUCER, seen->name.en,
@@ -86,7 +97,7 @@ void cover_producers(const struct findings *f, struct coverage *c)
 	for (size_t i = 0; i < p->n_workloads; i++)
 		cover_workload(f, i, c);
 	if (f->capture)
-		cover_captured(f->capture, c);
+		cover_captured(f, c);
 	for (size_t i = 0; !f->capture && !f->n_arrivals && i < p->n_programs; i++)
 		if (p->programs[i].program_role != PROGRAM_CONSUMER)
 			coverage_leave_out(coverage_add_producer(c, p->programs[i].name),

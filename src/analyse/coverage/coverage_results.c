@@ -5,6 +5,15 @@
 #include "analyse/application/readers.h"
 #include "base/str.h"
 
+/* With --arrives, `check` searches no tables, so those that it has found would be left out instead. */
+static struct message coverage_how_to_add(const struct findings *f, const char *service)
+{
+	if (plan_has_table_in(&f->run->header.plan, NULL))
+		return MESSAGE_PLAIN(INCLUDE_STAGE);
+	return service ? MESSAGE(INCLUDE_COMMAND, message_text(service))
+		       : MESSAGE_PLAIN(INCLUDE_RESULTS);
+}
+
 /* ---- readers ---- */
 
 static void coverage_end_at(struct coverage *c, const char *topic)
@@ -32,7 +41,7 @@ static void cover_reader(const struct findings *f, const struct topic_reader *r,
 				   MESSAGE_PLAIN(INCLUDE_GROUP));
 	else if (has_ids)
 		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NO_RESULTS),
-				   MESSAGE_PLAIN(INCLUDE_RESULTS));
+				   coverage_how_to_add(f, NULL));
 	else
 		coverage_leave_out(x,
 				   MESSAGE(UNCHECKED_NO_IDS, message_text(r->unfollowed)),
@@ -115,7 +124,7 @@ static bool cover_tables(const struct findings *f, const char *service,
 					     MESSAGE(COVERED_ROWS, message_text(table),
 						     message_number(1))),
 				MESSAGE_PLAIN(UNCHECKED_OFF_PATH),
-				MESSAGE(INCLUDE_COMMAND, message_text(service)));
+				coverage_how_to_add(f, service));
 	}
 	return is_listed;
 }
@@ -162,7 +171,7 @@ void cover_stores(const struct findings *f, struct coverage *c)
 			coverage_add(c, COVERED_STORE, n->name,
 				     MESSAGE(COVERED_DATA, message_text(n->name))),
 			MESSAGE_PLAIN(UNCHECKED_UNSEARCHED),
-			f->n_arrivals ? MESSAGE(INCLUDE_COMMAND, message_text(n->name))
+			f->n_arrivals ? coverage_how_to_add(f, n->name)
 				      : MESSAGE_PLAIN(INCLUDE_IDS));
 	}
 }

@@ -66,7 +66,7 @@ dead_letters() {
 	check "dead letters that the scenario names pass" is $rc 0 "$name"
 	check "and are counted" says " $(given_up invoices) set aside in orders-failed"
 	check "the capture has seen the poison record go there" python3 -c \
-		'import sys; sys.exit(not any(flags & 4 for flags in open(sys.argv[1], "rb").read()[16 + 75::76]))' "$work/$name/capture/writes"
+		'import sys; sys.exit(not any(flags & 4 for flags in open(sys.argv[1], "rb").read()[75::76]))' "$work/$name/capture/writes"
 }
 
 emptied() {
@@ -74,6 +74,7 @@ emptied() {
 	check_stores --topic orders
 	check "a database that comes back empty fails" is $rc 1 "$name"
 	check "it is blamed, and not its client: $(problems False)" test "$(problems False)" = mariadb:emptied-store
+	check "with the fault that emptied it" says "lost in 'database fails' not"
 }
 
 two_records() {
@@ -84,6 +85,7 @@ two_records() {
 	check "the findings count requests, and add up" test "$(field "$name" 'r["arrivals"][0]["lost"]')" = \
 		"$(field "$name" 'sum(p["count"] for c in r["application"]["clients"] for p in c["problems"] if p["kind"] in ("acks-1", "unchecked-send"))')"
 	check "no record counts beside its request" says 'FAIL [0-9]+ of [0-9]+ accepted requests lost ✗'
+	check "the fix is to wait for the result" says 'Fix: report success only after the result'
 	live check "the path has the copies" grep -q 'topic orders ×2' "$work/$name.err"
 }
 
