@@ -12,6 +12,8 @@
 	  "до {1:топика|топиков|топиков} {0}") \
 	X(COVERAGE_MORE, "{0}, and {1} more", \
 	  "{0} и ещё {1}") \
+	X(COVERAGE_AND, "{0}, and {1}", \
+	  "{0}, а также {1}") \
 	X(COVERAGE_HOW, "to include it, {0}", \
 	  "чтобы проверить, {0}") \
 	X(COVERAGE_IDLE, "{0}; {1} had nothing to judge", \

@@ -117,7 +117,7 @@ static void stage_fill_role(const struct params *p, struct stage_plan *s)
 }
 
 /* A list of the workload that is being read. */
-struct stage_list {
+struct stages_being_read {
 	const char *what;
 	struct stage_plan **at;
 	size_t *len;
@@ -125,7 +125,7 @@ struct stage_list {
 };
 
 static void stage_fill(struct build *b, const struct ynode *map, const struct params *p,
-		       const struct stage_list *to)
+		       const struct stages_being_read *to)
 {
 	int64_t before = (int64_t)*to->len, after = params_num(p, "after", before);
 	struct stage_plan *s = GROW(*to->at, *to->len);
@@ -161,7 +161,7 @@ static void stage_fill(struct build *b, const struct ynode *map, const struct pa
 }
 
 static void stage_read_item(struct build *b, const struct ynode *map,
-			    const struct stage_list *to)
+			    const struct stages_being_read *to)
 {
 	const char *what = to->what;
 	struct params p = {0};
@@ -176,7 +176,7 @@ static void stage_read_item(struct build *b, const struct ynode *map,
 }
 
 static void stages_read(struct build *b, const struct ynode *list,
-			const struct stage_list *to)
+			const struct stages_being_read *to)
 {
 	if (list && read_count(b, list, STAGES_MAX, "stages"))
 		yaml_foreach (e, list)
@@ -190,8 +190,9 @@ static void request_read_dead_letters(struct build *b, const struct ynode *list,
 
 	w->names_dead_letters = list != NULL;
 	stages_read(b, list,
-		    &(struct stage_list){"a place of 'dead_letters'", &w->dead_letters,
-					 &w->n_dead_letters, w->id_form});
+		    &(struct stages_being_read){"a place of 'dead_letters'",
+						&w->dead_letters, &w->n_dead_letters,
+						w->id_form});
 	yaml_foreach (e, list)
 		for (size_t i = 0; i < ARRAY_LEN(of_path); i++)
 			if (ynode_get(e->value, of_path[i]))
@@ -234,8 +235,8 @@ static void request_read_stages(struct build *b, const struct ynode *map,
 			     : w->ask == OPERATION_RECORD ? "'key', 'headers' or 'body'"
 							  : "'command'");
 	stages_read(b, list,
-		    &(struct stage_list){"a stage of 'arrives'", &w->arrives,
-					 &w->n_arrives, w->id_form});
+		    &(struct stages_being_read){"a stage of 'arrives'", &w->arrives,
+						&w->n_arrives, w->id_form});
 	request_read_dead_letters(b, ynode_get(map, "dead_letters"), w);
 	request_read_drain(b, map, p, w);
 }

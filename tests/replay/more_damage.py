@@ -48,13 +48,29 @@ def rows_of(run, ledger):
     return list(struct.iter_unpack(ledger.layout, path.read_bytes()[ledger.header:])) if path.exists() else []
 
 
+def copies_of(row, ledger, n):
+    """In a log that has lost a record, another one has its offset."""
+    if ledger is IDS and n:
+        return [(row[0], n * row[1], *row[2:])]
+    return [(row[0], 0, *row[2:])] if ledger is CAPTURED and not n else [row] * n
+
+
+def count_as_foreign(run, place, records):
+    """Otherwise the missing rows would be taken for a file that was cut off."""
+    topic = json.loads((run / "run.json").read_bytes())["plan"]["topics"][place[1]]["name"]
+    events = [json.loads(line) for line in (run / "events.jsonl").read_bytes().splitlines()]
+    for event in events:
+        if event["event"] == "settled" and (event["partition"], event["topic"]) == (place[0], topic):
+            event["foreign"] += records
+    replace(run / "events.jsonl", "".join(json.dumps(event) + "\n" for event in events).encode())
+
+
 def edit_rows(run, ledger, place, first, last, copies):
-    rows = []
-    for row in rows_of(run, ledger):
-        n = copies if row[ledger.place] == place and first <= row[0] <= last else 1
-        rows += [(row[0], n * row[1], *row[2:])] if ledger is IDS and n else [row] * n
-    path = run / ledger.path
-    replace(path, path.read_bytes()[:ledger.header] + b"".join(struct.pack(ledger.layout, *row) for row in rows))
+    old, path = rows_of(run, ledger), run / ledger.path
+    new = [edited for row in old for edited in copies_of(row, ledger, copies if row[ledger.place] == place and first <= row[0] <= last else 1)]
+    replace(path, path.read_bytes()[:ledger.header] + b"".join(struct.pack(ledger.layout, *row) for row in new))
+    if ledger is RECORDS and len(new) < len(old):
+        count_as_foreign(run, place, len(old) - len(new))
 
 
 def rename(run, old, new):

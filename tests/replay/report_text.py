@@ -94,6 +94,7 @@ def own_names(run, described, results):
     for client in (results.get("capture") or {}).get("clients", []):
         names |= {client["name"], client["client_id"], client["library"], client["library_version"], *client["topics_written"],
                   *client["topics_read"], *(group["name"] for group in client["groups"])}
+    names |= {x["name"] for x in results["coverage"] if x["kind"] == "store"}
     names |= {text for x in results["exits"] for text in (x["cause"], *x["log"])}
     for path in Path(run).glob("events.jsonl"):
         names |= set(re.findall(r'"event":"arrival".*?"text":"([^"]*)', path.read_text(encoding="utf-8")))

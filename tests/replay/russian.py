@@ -76,7 +76,8 @@ def complaints_about(text, allowed):
 
 def check_run(run, allowed):
     header = give_russian_texts(run)
-    names = [os.path.basename(run), *own_names(run, kept.report(run.name, "describe"), kept.results(run.name))]
+    # A service may be called "kafka".
+    names = ["kafka-reassign-partitions.sh", os.path.basename(run), *own_names(run, kept.report(run.name, "describe"), kept.results(run.name))]
     # true, consumer: values of settings
     values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
     allowed = allowed | values | {"true", "false"}

@@ -27,7 +27,7 @@ KEYWORD = re.compile(r"^ *\+[\d.]+ s  (rate|loss|cpu|corrupt|configure|elect|rep
 
 SENTENCES = {
     "shop-fails": [r"FAIL 852 of 1807 accepted requests lost, 3 duplicated ✗ 814 lost by api: .* ✗ 38 lost .* ✗ 3 dup"],
-    "shop-correct": [r"not tried commit before .* not seen what becomes .* hold; 6 of 10 checks ran.* instead of the file's Kafka"],
+    "shop-correct": [r"not tried commit before .* PASS +up to topic orders; not checked: what group packing .* hold; 6 of 10 checks ran.* instead of the file's Kafka"],
     "slow-follower": [r"network of kafka\d limited to \d+ KiB/s"],
     "slow-network": [r"\d+ % of the packets of kafka\d dropped"],
     "cpu-starved-broker": [r"kafka\d limited to 0\.\d+ CPU"],
@@ -90,7 +90,8 @@ def check_application(results: dict, lines: list[str]) -> Iterator[str]:
     for word in ("lost", "duplicated"):
         total = sum(map(int, re.findall(rf"(\d+) (?:of \d+ )?(?:[a-z]+ )*{word}", sentence)))
         parts = [int(n) for n in re.findall(rf"✗ (\d+) {word}", text)]
-        if total != sum(parts):
+        # A request may be lost on several branches, which the findings then name.
+        if total != sum(parts) and not (re.search(r"\((table|topic) ", text) and max(parts, default=0) <= total < sum(parts)):
             yield f"{parts} {word} do not add up to {total}"
     if " lost" in sentence and "lost in '" not in text:
         yield "the losses name no phase"

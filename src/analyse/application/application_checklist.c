@@ -203,7 +203,7 @@ static bool bug_is_listed(const struct findings *f, enum problem_kind kind)
 struct client_trial {
 	const struct findings *f;
 	const struct application *a;
-	struct topic_readers readers;
+	struct application_readers readers;
 	/* It was captured. */
 	const struct application_client *c;
 };
@@ -261,7 +261,7 @@ static enum msg_id client_trial_of_results(const struct client_trial *t, bool ne
 	enum msg_id why = NOT_ITS;
 
 	for (size_t i = 0; i < t->readers.len; i++) {
-		const struct topic_reader *r = &t->readers.at[i];
+		const struct application_reader *r = &t->readers.at[i];
 
 		if (!r->has_work || !reader_has_client(r, t->c->seen))
 			continue;

@@ -550,6 +550,7 @@ static bool client_is_back_by_records(const struct findings *f,
 {
 	return c->seen && c->seen->first_success_ns == NEVER && !c->seen->fetches &&
 	       c->seen->stored_again_ns &&
+	       c->seen->last_request_ns > client_restarted_ns(f, c) &&
 	       c->seen->stored_again_ns <
 		       client_next_touched_ns(f, c, f->actions[0].requested_ns);
 }

@@ -147,7 +147,7 @@ static enum truth place_is_written_by(const struct findings *f, const char *plac
 }
 
 /* The service or program that puts the ids there; NULL: unknown. */
-static const char *stage_origin(const struct findings *f, const struct stage_plan *s)
+static const char *stage_writer_name(const struct findings *f, const struct stage_plan *s)
 {
 	for (size_t i = 0; s->group && f->capture && i < f->capture->n_clients; i++)
 		if (captured_is_member(&f->capture->clients[i], s->group))
@@ -184,7 +184,7 @@ static enum id_fate lookup_letter_among(const struct id_lookup *t, uint32_t seq,
 					size_t stage, uint64_t places)
 {
 	int source = stage_source(t->plan, stage);
-	const char *origin = stage_origin(t->f, &t->plan->arrives[stage]);
+	const char *origin = stage_writer_name(t->f, &t->plan->arrives[stage]);
 	size_t letters = 0, own = 0, lacking = 0, groups;
 
 	for (size_t i = 0; i < TOPICS_BESIDE_MAX; i++) {

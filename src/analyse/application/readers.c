@@ -6,7 +6,8 @@
 #include "base/truth.h"
 #include "model/run/client_habits.h"
 
-bool reader_has_client(const struct topic_reader *r, const struct captured_client *c)
+bool reader_has_client(const struct application_reader *r,
+		       const struct captured_client *c)
 {
 	return r->group ? captured_is_member(c, r->group) : r->seen == c;
 }
@@ -18,12 +19,13 @@ bool stage_may_be_of(const struct stage_plan *s, const struct captured_client *c
 	return !s->by || !client_origin(c) || strcmp(s->by, client_origin(c)) == 0;
 }
 
-static void readers_add_client(struct topic_readers *all, const struct captured_client *c)
+static void readers_add_client(struct application_readers *all,
+			       const struct captured_client *c)
 {
 	bool is_known = false;
 
 	for (size_t i = 0; i < all->len; i++) {
-		struct topic_reader *r = &all->at[i];
+		struct application_reader *r = &all->at[i];
 
 		if (r->group ? !reader_has_client(r, c)
 			     : r->seen->n_groups != c->n_groups ||
@@ -33,7 +35,7 @@ static void readers_add_client(struct topic_readers *all, const struct captured_
 		is_known = true;
 	}
 	if (!is_known && c->topics_read.len)
-		*GROW(all->at, all->len) = (struct topic_reader){
+		*GROW(all->at, all->len) = (struct application_reader){
 			.group = c->n_groups ? c->groups[0].name : NULL,
 			.seen = c,
 			.topics = &c->topics_read};
@@ -45,7 +47,7 @@ struct topic_writers {
 };
 
 static struct topic_writers reader_count_writers(const struct findings *f,
-						 const struct topic_reader *r,
+						 const struct application_reader *r,
 						 const char *topic)
 {
 	struct topic_writers n = {0};
@@ -61,8 +63,8 @@ static struct topic_writers reader_count_writers(const struct findings *f,
 }
 
 /* What a reader writes for itself only during faults are retries and dead letters. */
-static bool reader_has_work_in(const struct findings *f, const struct topic_reader *r,
-			       const char *topic)
+static bool reader_has_work_in(const struct findings *f,
+			       const struct application_reader *r, const char *topic)
 {
 	const struct watch_finding *w = findings_watch(f, topic, false);
 
@@ -73,7 +75,7 @@ static bool reader_has_work_in(const struct findings *f, const struct topic_read
 }
 
 /* A path without a topic ends with the results of a reader of any topic. */
-static bool reader_may_feed(const struct findings *f, const struct topic_reader *r,
+static bool reader_may_feed(const struct findings *f, const struct application_reader *r,
 			    const struct workload_plan *w, size_t stage)
 {
 	const struct stage_plan *s = &w->arrives[stage];
@@ -104,9 +106,10 @@ static bool stage_may_have_failed(const struct findings *f, const struct stage_p
 }
 
 /* Is a stage of these ids known to have what `r` makes of the topic? Unknown: it may have another reader's results. */
-static enum truth reader_follow(const struct findings *f, const struct topic_readers *all,
-				struct topic_reader *r, const struct arrival_finding *ids,
-				const char *topic)
+static enum truth reader_follow(const struct findings *f,
+				const struct application_readers *all,
+				struct application_reader *r,
+				const struct arrival_finding *ids, const char *topic)
 {
 	const struct workload_plan *w = &f->run->header.plan.workloads[ids->workload];
 	enum truth has = TRUTH_NO;
@@ -127,8 +130,8 @@ static enum truth reader_follow(const struct findings *f, const struct topic_rea
 	return has;
 }
 
-static void reader_judge(const struct findings *f, const struct topic_readers *all,
-			 struct topic_reader *r)
+static void reader_judge(const struct findings *f, const struct application_readers *all,
+			 struct application_reader *r)
 {
 	for (size_t i = 0; i < r->topics->len && !r->unfollowed; i++) {
 		const char *topic = r->topics->items[i];
@@ -145,16 +148,16 @@ static void reader_judge(const struct findings *f, const struct topic_readers *a
 	}
 }
 
-struct topic_readers findings_readers(const struct findings *f)
+struct application_readers findings_readers(const struct findings *f)
 {
-	struct topic_readers all = {0};
+	struct application_readers all = {0};
 
 	for (size_t i = 0; i < f->n_watches; i++) {
 		const struct watch_finding *g = &f->watches[i];
 
 		if (g->is_group && g->is_active && g->topics.len &&
 		    !(f->capture && group_is_ignored(f, g->name)))
-			*GROW(all.at, all.len) = (struct topic_reader){
+			*GROW(all.at, all.len) = (struct application_reader){
 				.group = g->name, .topics = &g->topics};
 	}
 	for (size_t i = 0; f->capture && i < f->capture->n_clients; i++)

@@ -10,7 +10,7 @@
 #include "analyse/application/application.h"
 
 /* A group, or a client that reads without one. */
-struct topic_reader {
+struct application_reader {
 	/* NULL: it has none */
 	const char *group;
 	/* the client, or a member of the group; NULL: the capture has none */
@@ -26,15 +26,16 @@ struct topic_reader {
 	bool is_confused;
 };
 
-struct topic_readers {
-	struct topic_reader *at;
+struct application_readers {
+	struct application_reader *at;
 	size_t len;
 };
 
 /* Without those under `ignore`. After find_arrivals(). */
-struct topic_readers findings_readers(const struct findings *f);
+struct application_readers findings_readers(const struct findings *f);
 
-bool reader_has_client(const struct topic_reader *r, const struct captured_client *c);
+bool reader_has_client(const struct application_reader *r,
+		       const struct captured_client *c);
 /* Do the `group` and `by` of a stage allow that this client has put the ids there? */
 bool stage_may_be_of(const struct stage_plan *s, const struct captured_client *c);
 

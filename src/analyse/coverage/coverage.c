@@ -143,19 +143,25 @@ struct message coverage_what(const struct findings *f, const struct coverage_ite
 
 struct message coverage_unchecked(const struct findings *f, size_t most)
 {
-	struct message all = MESSAGE_NONE;
+	struct message all = MESSAGE_NONE, last = MESSAGE_NONE;
 	size_t n = 0;
 
 	for (const struct coverage_item *x = NULL;
 	     (x = coverage_next(f, COVERAGE_NOT_CHECKED, x));) {
 		struct message what = coverage_what(f, x);
 
-		if (what.en && n++ < most)
-			message_append(&all, ", ", what);
-		else
+		if (!what.en || n++ >= most) {
 			message_release(&what);
+			continue;
+		}
+		if (last.en)
+			message_append(&all, ", ", last);
+		last = what;
 	}
-	return n > most ? MESSAGE(COVERAGE_MORE, all, message_number(n - most)) : all;
+	if (n <= most)
+		return all.en ? MESSAGE(COVERAGE_AND, all, last) : last;
+	message_append(&all, ", ", last);
+	return MESSAGE(COVERAGE_MORE, all, message_number(n - most));
 }
 
 struct message coverage_boundary(const struct findings *f)

@@ -22,7 +22,7 @@ static void coverage_end_at(struct coverage *c, const char *topic)
 		text_list_add(&c->last_topics, topic);
 }
 
-static void cover_reader(const struct findings *f, const struct topic_reader *r,
+static void cover_reader(const struct findings *f, const struct application_reader *r,
 			 struct coverage *c)
 {
 	struct message who = r->group ? MESSAGE(COVERED_GROUP, message_text(r->group))
@@ -53,7 +53,7 @@ static void cover_reader(const struct findings *f, const struct topic_reader *r,
 void cover_readers(const struct findings *f, struct coverage *c)
 {
 	const struct plan *p = &f->run->header.plan;
-	struct topic_readers all = findings_readers(f);
+	struct application_readers all = findings_readers(f);
 
 	for (size_t i = 0; i < all.len; i++)
 		if (all.at[i].has_work)

@@ -140,7 +140,7 @@ static void junit_append_case(struct junit *j, const struct suite *s,
 	verdict_append_lines(s->run, x, &lines);
 	verdict_append_line(x, &line);
 	if (x->is_idle)
-		xml_tag(j->out, "      <skipped message=\"%s\"/>\n", x->observed.en);
+		strbuf_addstr(j->out, "      <skipped/>\n");
 	xml_tag(j->out, "      <%s", element);
 	if (x->verdict != VERDICT_PASS)
 		xml_tag(j->out, " type=\"%s\" message=\"%s\"",

@@ -199,7 +199,7 @@ static void lessons_of_application(struct writer *w)
 	w_section(w, SECTION_APPLICATION, DETAIL_FULL);
 	if (w->tree->len == application_at)
 		tree_cut(w->tree, findings_at);
-	else
+	if (w->tree->len > findings_at || w->is_verbose)
 		w_section(w, SECTION_COVERAGE, DETAIL_SUMMARY);
 }
 

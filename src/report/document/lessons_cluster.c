@@ -58,8 +58,11 @@ static void lesson_of_unchecked(struct writer *w)
 {
 	struct message unchecked = coverage_unchecked(w->f, SIZE_MAX);
 
-	if (unchecked.en)
+	/* An application has the whole account. */
+	if (unchecked.en && !subject_of_capture(w->f).application)
 		w_item(w, MSG_C_NOT_CHECKED, VALUES(w_take(w, unchecked)));
+	else
+		message_release(&unchecked);
 }
 
 void lessons_of_whole_cluster(struct writer *w)

@@ -102,9 +102,10 @@ def grouped(sends: list[Send], key: Callable[[Send], Hashable]) -> list[list[Sen
 
 
 def is_one_record(sends: list[Send]) -> bool:
-    """Each send follows one that had ended without an acknowledgement."""
+    """Each send follows one that had ended without an acknowledgement. Another producer id may be a new process."""
     return all(
         a.write.acks != 0 and not a.is_acknowledged and a.write.done <= b.write.sent
+        and a.write.producer_id == b.write.producer_id
         for a, b in pairwise(sends)
     )
 

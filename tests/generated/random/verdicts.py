@@ -288,7 +288,7 @@ class Expectation:
         return allowed
 
     def leaves_tls_to_ids(self) -> bool:
-        return bool(self.ids and self.facts.captured and self.facts.captured.misses_only_tls())
+        return bool(self.facts.ids and self.facts.captured and self.facts.captured.misses_only_tls())
 
     def lacks_service(self) -> bool:
         """A service did not run, and the scenario does not ignore it."""

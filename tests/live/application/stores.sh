@@ -52,7 +52,7 @@ unseen_reader() {
 	fail_databases
 	check "a reader without results does not fail the run" is $rc 0 "$name"
 	check "the verdict names it, and the table without ids" \
-		says 'PASS up to topic orders; not checked: what group audit does with the records, the rows in table totals;'
+		says 'PASS up to topic orders; not checked: what group audit does with the records, and the rows in table totals;'
 	check "the other reader does not vouch for it" says 'skipped after errors \(for second\)'
 	cp -R "$work/$name" "$work/complete"
 	"$KCHAOS" analyse --complete "$work/complete" >"$work/complete.out" 2>"$work/complete.err"
@@ -102,7 +102,7 @@ tls() {
 	live prepare_tls
 	check_stores --url http://first:8080/
 	check "with TLS, ids alone give a pass" is $rc 0 "$name"
-	check "which names what TLS hides" says 'PASS .*recovered. had nothing to judge.*not checked: .*TLS traffic'
+	check "which names what TLS hides" says 'PASS .*recovered.* had nothing to judge.*not checked: .*TLS traffic'
 }
 
 cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,tls}
