@@ -27,9 +27,8 @@ static void readers_add_client(struct application_readers *all,
 	for (size_t i = 0; i < all->len; i++) {
 		struct application_reader *r = &all->at[i];
 
-		if (r->group ? !reader_has_client(r, c)
-			     : r->seen->n_groups != c->n_groups ||
-				       !client_does_work_of(c, r->seen))
+		if (!reader_has_client(r, c) && (r->group || !r->seen || c->n_groups ||
+						 !client_does_work_of(c, r->seen)))
 			continue;
 		r->seen = r->seen ? r->seen : c;
 		is_known = true;

@@ -185,9 +185,10 @@ static struct doubt client_doubt(const struct captured_client *seen,
 struct doubt subject_doubt(const struct findings *f, const struct subject *s,
 			   enum damage_kind kind)
 {
+	if (s->source == SOURCE_CAPTURE && findings_leave_tls_to_ids(f))
+		return (struct doubt){0};
 	if (s->source == SOURCE_CAPTURE)
-		return findings_leave_tls_to_ids(f) ? (struct doubt){0}
-						    : capture_doubt(f->capture, kind);
+		return capture_doubt(f->capture, kind);
 	if (s->client)
 		return client_doubt(s->client->seen, kind);
 	if (s->source != SOURCE_IDS)

@@ -131,10 +131,6 @@ struct captured_client {
 	bool is_transactional;
 	/* It commits the offsets of its input in its transactions. */
 	bool commits_in_transactions;
-	/* Kafka has acknowledged its copy of a poison record. */
-	bool has_passed_poison_on;
-	/* `refuse-writes` has hit a batch of one record, which no client can split and send again. */
-	bool has_refused_record;
 	/* of its first transaction; NULL: none, or not recorded */
 	char *transactional_id;
 	struct text_list topics_written, topics_read;
@@ -177,6 +173,10 @@ struct captured_client {
 	bool is_lost_open, is_duplicated_open;
 	/* Some of its traffic was not read, so its pauses and returns may be wrong. */
 	bool is_partly_seen;
+	/* Kafka has acknowledged its copy of a poison record. */
+	bool has_passed_poison_on;
+	/* `refuse-writes` has hit a batch of one record, which no client can split and send again. */
+	bool has_refused_record;
 };
 
 struct capture_findings {
