@@ -23,12 +23,15 @@ static uint32_t place_whole_from(const struct place *p, int times,
 
 	if (first == sent->len)
 		return UINT32_MAX;
-	for (size_t seq = 0; seq < sent->len; seq++)
-		if (p->reader.counts[seq] < (uint32_t)times &&
-		    (seq < first ||
-		     (sent->at[seq].is_accepted &&
-		      sent->at[seq].sent_ns < sent->at[first].sent_ns + NS_PER_S)))
+	for (size_t seq = 0; seq < sent->len; seq++) {
+		bool is_early = seq < first ||
+				(sent->at[seq].is_accepted &&
+				 sent->at[seq].sent_ns <
+					 sent->at[first].sent_ns + NS_PER_S);
+
+		if (is_early && p->reader.counts[seq] < (uint32_t)times)
 			from = seq + 1;
+	}
 	return (uint32_t)from;
 }
 
