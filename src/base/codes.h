@@ -118,6 +118,9 @@ enum code_kind {
 	X(NOT_EXTERNAL, 252, USAGE, "an external cluster cannot do this")                    \
 	X(FAULTS_NOT_ALLOWED, 253, USAGE,                                                    \
 	  "faults on an external cluster need your permission")                              \
+	X(CLUSTER_DEGRADED, 254, USAGE,                                                      \
+	  "faults on a degraded cluster need your permission")                               \
+	X(CANARY_UNFIT, 255, WARNING, "the topic of kchaos does not fit the cluster")        \
 	/* Compose file */                                                                   \
 	X(COMPOSE_MISSING, 301, MISTAKE, "the Compose file cannot be found or read")         \
 	X(COMPOSE_UNSUPPORTED, 302, MISTAKE,                                                 \
@@ -359,7 +362,8 @@ enum code_kind {
 	X(UNTIL_NOT_MET, 979, CAVEAT, "a phase timed out waiting for its condition")         \
 	X(INCOMPLETE, 980, CAVEAT,                                                           \
 	  "something that took part in the run was not checked")                             \
-	X(ROLE_UNKNOWN, 981, CAVEAT, "it is not known whether a place may lack ids")
+	X(ROLE_UNKNOWN, 981, CAVEAT, "it is not known whether a place may lack ids")         \
+	X(NOT_RECOVERED_YET, 982, CAVEAT, "it is not known whether the cluster recovers")
 
 enum code {
 	CODE_NONE = 0,

@@ -190,6 +190,8 @@ const struct code_advice advice_files[] = {
 	 "Give the cluster three voters and three brokers. To measure a failure of the small cluster, use a scenario without `survives`."},
 	{CODE_CLUSTER_UNFIT, "The cluster has other numbers of nodes than the scenario's `needs`, so its steps and expectations would be wrong.", "Run the scenario that the message names, or write a new one with `kchaos init --compose FILE`."},
 	{CODE_NOT_EXTERNAL, "A cluster with `bootstrap` is reached only as a Kafka client, and through the commands under `commands`.", "Add the command that the message names, or remove the step. The action `command` with `undo` can inject any other fault."},
+	{CODE_CLUSTER_DEGRADED, "One more fault may stop writes that a healthy cluster would take.", "Repair the cluster, or add `--allow-degraded`."},
+	{CODE_CANARY_UNFIT, "The cluster refuses a setting of that topic, or to move its replicas.", "Allow Alter on the cluster, or use `--topic`."},
 	{CODE_FAULTS_NOT_ALLOWED, "The scenario stops or starts nodes of a cluster that others may be using.", "Make sure that the address and the commands are for the cluster that you mean. Then pass its id with `--allow-faults`."},
 {CODE_PROGRAM_ADDRESS, "The source of a program names ports of this machine, and the Compose file publishes none of them.", "Give the Compose file that the program was written for, or let it read `$KCHAOS_BOOTSTRAP`."},
 {CODE_CLIENT_SECRET,

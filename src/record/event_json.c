@@ -213,6 +213,13 @@ static const struct json_member group_rows[] = {
 	MEMBER_END};
 static const struct json_member watched_rows[] = {
 	AS("group", TEXT, name), MINE(TEXT, topic), MINE(BOOL, up), MEMBER_END};
+static const struct json_member health_rows[] = {AS("symptom", TEXT, name),
+						 MINE(TEXT, topic),
+						 MINE(IDS, ids),
+						 MASKED("text"),
+						 MINE(INT64, unsure_ns),
+						 AS("at_start", BOOL, up),
+						 MEMBER_END};
 static const struct json_member engine_rows[] = {
 	MINE(INT32, node),
 	AS("what", TEXT, name),
@@ -253,6 +260,7 @@ static const struct json_layout kinds[] = {
 	[EVENT_OFFSETS] = {sizeof(struct event), offsets_rows},
 	[EVENT_GROUP] = {sizeof(struct event), group_rows},
 	[EVENT_WATCHED] = {sizeof(struct event), watched_rows},
+	[EVENT_HEALTH] = {sizeof(struct event), health_rows},
 	[EVENT_ENGINE] = {sizeof(struct event), engine_rows},
 	[EVENT_HOST] = {sizeof(struct event), host_rows},
 	[EVENT_CLOCK] = {sizeof(struct event), clock_rows},

@@ -45,6 +45,7 @@ static const struct json_member topic_plan_rows[] = {
 	TOPIC(INT32, replication),
 	PARAMS_SHOWN(false, struct topic_plan, config, secret_shown_setting),
 	MEMBER_OPTIONAL(BOOL, struct topic_plan, existing),
+	MEMBER_OPTIONAL(BOOL, struct topic_plan, is_canary),
 	MEMBER_END};
 static const struct json_layout topic_layout = {sizeof(struct topic_plan),
 						topic_plan_rows};

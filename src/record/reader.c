@@ -21,9 +21,9 @@ enum { MAX_HEADER_BYTES = 64 * 1024 * 1024 };
 
 /* If events have equal times, those of the first streams come first, so that a cause is before
  * its observation. */
-static const char *const event_streams[] = {"events.jsonl",   "engine.jsonl",
-					    "observer.jsonl", "load.jsonl",
-					    "watched.jsonl",  "instrument.jsonl"};
+static const char *const event_streams[] = {
+	"events.jsonl",  "engine.jsonl", "observer.jsonl",  "load.jsonl",
+	"watched.jsonl", "health.jsonl", "instrument.jsonl"};
 
 bool run_dir_exists(const char *dir)
 {

@@ -70,6 +70,8 @@ struct findings {
 	struct cluster_design design;
 	/* analyse/application/application.h; NULL: the run had no capture */
 	struct application *application;
+	/* of an external cluster (model/run/health.h); NULL: the run has not recorded it */
+	struct health *health;
 	/* what was checked, and what was not (analyse/coverage/coverage.h) */
 	struct coverage *coverage;
 	/* no load ran and no fault was injected (model/plan/survival.h) */

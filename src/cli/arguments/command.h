@@ -78,10 +78,16 @@
 	  "run on the external cluster of this file, without Docker")                                         \
 	X(ALLOW_FAULTS, "allow-faults", 0, "ID",                                                              \
 	  "stop and start nodes of the external cluster that has this id")                                    \
+	X(ALLOW_DEGRADED, "allow-degraded", 0, NULL,                                                          \
+	  "do so although a node is down or a replica is out of sync")                                        \
+	X(RESTARTS, "restarts", 0, "N",                                                                       \
+	  "wait until so many brokers, or all, have restarted or are replaced")                               \
+	X(CALM, "calm", 0, "TIME",                                                                            \
+	  "end after so long without trouble (default 2s; with --restarts 30s)")                              \
 	X(FOR, "for", 0, "TIME",                                                                              \
 	  "measure for this time, or until the command ends if that is later")                                \
 	X(MAX_OUTAGE, "max-outage", 0, "TIME",                                                                \
-	  "fail if a partition is unavailable for longer (default 10s)")                                      \
+	  "fail if anything is unavailable for longer (default 10s)")                                         \
 	X(CAPTURE, "capture", 0, NULL,                                                                        \
 	  "observe all clients of the brokers by a passive capture")                                          \
 	X(NO_CPU_PRIORITY, "no-cpu-priority", 0, NULL,                                                        \

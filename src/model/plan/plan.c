@@ -117,6 +117,7 @@ void plan_release(struct plan *p)
 		free(p->topics[i].name);
 		params_release(&p->topics[i].config);
 		free(p->topics[i].start_offsets);
+		free(p->topics[i].placement);
 	}
 	for (size_t i = 0; i < p->n_workloads; i++)
 		workload_release(&p->workloads[i]);

@@ -26,6 +26,10 @@ struct topic_plan {
 	struct params config;
 	/* It is the user's: the run does not create, change or delete it. */
 	bool existing;
+	/* It only serves to measure an external cluster, so the run fits it to that cluster (health/canary.h). */
+	bool is_canary;
+	/* The replicas of each partition in turn, `replication` of them. Not recorded. NULL: Kafka places them. */
+	int32_t *placement;
 	/* Of an existing topic: for each partition, its end before the run wrote to it; and the
 	 * wall-clock time of this. Not recorded. NULL: all are 0. */
 	int64_t *start_offsets;

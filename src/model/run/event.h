@@ -52,6 +52,8 @@ enum { NO_NODE = -1, NO_PHASE = -1 };
 	X(OFFSETS, "offsets") /* topic, offsets: new ends, or with name: new commits of this group; unsure_ns: since they were last unchanged, up: they may be from before an outage */ \
 	X(GROUP, "group") /* name, node: its coordinator, text: its state, member: their number, clients */ \
 	X(WATCHED, "watched") /* name of a group, or topic; up: the brokers can be asked about it */ \
+	/* the health of an external cluster: health.jsonl */ \
+	X(HEALTH, "health") /* name: a symptom of health.h, topic, ids: all that have it now, text: the error; unsure_ns: since the look before; up: of the first look */ \
 	/* Docker: engine.jsonl */ \
 	X(ENGINE, "engine") /* node, name: Docker's word ("die", "pause"), exit_code, text */ \
 	X(HOST, "host") /* name: of the host, "" if there is only one daemon; up: it responds, text: why not, ids: its nodes */ \
