@@ -64,15 +64,15 @@ static enum query_result lookup_topic(struct node_query *a, struct queried_node 
 				      void *arg, UNUSED struct err *e)
 {
 	struct topic_lookup *q = arg;
-	struct strbuf body = STRBUF_INIT;
 	struct metadata_view v = {0};
 	struct text_list one = {0};
 	enum query_result got;
+	int rc;
 
 	text_list_add(&one, q->name);
-	metadata_request_of(&body, &one, q->may_create ? METADATA_CREATES : 0);
+	rc = node_query_metadata(a, n, &one, q->may_create ? METADATA_CREATES : 0, &v);
 	text_list_release(&one);
-	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
+	if (rc < 0)
 		return QUERY_TRY_NEXT;
 	got = lookup_read_topic(q, n, topic_list_find(&v.topics, q->name));
 	response_release(&metadata_response, &v);

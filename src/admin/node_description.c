@@ -72,11 +72,9 @@ static void description_set_topics(struct description *d, const struct topic_lis
 static bool description_query_metadata(struct description *d, struct node_query *a,
 				       struct queried_node *n)
 {
-	struct strbuf body = STRBUF_INIT;
 	struct metadata_view v = {0};
 
-	metadata_request_of(&body, query_observed_topics(a), 0);
-	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
+	if (node_query_metadata(a, n, query_observed_topics(a), 0, &v) < 0)
 		return false;
 	description_set_topics(d, &v.topics);
 	response_release(&metadata_response, &v);
@@ -151,6 +149,7 @@ void description_set_quorum(struct description *d, const struct quorum_view *v)
 /* ---- settings of several topics or a node: DescribeConfigs v4 ---- */
 
 enum config_owner_type { CONFIG_OWNER_TOPIC = 2, CONFIG_OWNER_BROKER = 4 };
+enum config_choice { CONFIGS_OF_BROKER, CONFIGS_OF_TOPIC, CONFIGS_MIN_ISR };
 
 struct config_owner {
 	int16_t error;
@@ -178,27 +177,32 @@ static const struct response config_owners_response = RESPONSE(
 	DESCRIBE_CONFIGS, config_owner_list, config_owners_fields);
 
 /* Nodes have hundreds of settings, and secrets among them. */
-static void put_setting_keys(struct strbuf *body)
+static void put_setting_keys(struct strbuf *body, enum config_choice choice)
 {
-	wire_put_count(body, SETTINGS_WITH_KEY);
-	for (enum setting_id id = 0; id < SETTINGS_WITH_KEY; id++)
-		wire_put_str(body, kafka_setting_rows[id].key);
+	if (choice == CONFIGS_OF_TOPIC) {
+		wire_put_null_array(body); /* all settings */
+	} else if (choice == CONFIGS_MIN_ISR) {
+		wire_put_count(body, 1);
+		wire_put_str(body, kafka_setting_rows[SETTING_MIN_ISR].key);
+	} else {
+		wire_put_count(body, SETTINGS_WITH_KEY);
+		for (enum setting_id id = 0; id < SETTINGS_WITH_KEY; id++)
+			wire_put_str(body, kafka_setting_rows[id].key);
+	}
 }
 
 static int node_query_configs(struct node_query *a, struct queried_node *n,
-			      enum config_owner_type type, const char *const *names,
+			      enum config_choice choice, const char *const *names,
 			      size_t n_names, struct config_owner_list *out)
 {
 	struct strbuf body = STRBUF_INIT;
 
 	wire_put_count(&body, n_names);
 	for (size_t i = 0; i < n_names; i++) {
-		wire_put_i8(&body, (int8_t)type);
+		wire_put_i8(&body, choice == CONFIGS_OF_BROKER ? CONFIG_OWNER_BROKER
+							       : CONFIG_OWNER_TOPIC);
 		wire_put_str(&body, names[i]);
-		if (type == CONFIG_OWNER_BROKER)
-			put_setting_keys(&body);
-		else
-			wire_put_null_array(&body); /* all settings */
+		put_setting_keys(&body, choice);
 		wire_put_no_tags(&body);
 	}
 	wire_put_bool(&body, false); /* synonyms */
@@ -240,7 +244,7 @@ bool described_node_query_configs(struct described_node *to, struct node_query *
 {
 	char *id = xasprintf("%d", to->id);
 	struct config_owner_list read = {0};
-	int rc = node_query_configs(a, n, CONFIG_OWNER_BROKER, (const char *[]){id}, 1,
+	int rc = node_query_configs(a, n, CONFIGS_OF_BROKER, (const char *[]){id}, 1,
 				    &read);
 
 	if (read.len == 1 && strcmp(read.owners->name, id) == 0)
@@ -262,8 +266,8 @@ static void description_set_configs(struct description *d,
 		t->configs_told = copy_configs(from, &t->configs, &t->n_configs);
 }
 
-bool description_query_configs(struct description *d, struct node_query *a,
-			       struct queried_node *n)
+static bool description_query_chosen(struct description *d, struct node_query *a,
+				     struct queried_node *n, enum config_choice choice)
 {
 	for (size_t at = 0;;) {
 		const char *names[TOPICS_AT_ONCE];
@@ -275,10 +279,22 @@ bool description_query_configs(struct description *d, struct node_query *a,
 				names[len++] = d->topics[at].name;
 		if (!len)
 			return true;
-		if (node_query_configs(a, n, CONFIG_OWNER_TOPIC, names, len, &read) < 0)
+		if (node_query_configs(a, n, choice, names, len, &read) < 0)
 			return false;
 		for (size_t i = 0; i < read.len; i++)
 			description_set_configs(d, &read.owners[i]);
 		response_release(&config_owners_response, &read);
 	}
+}
+
+bool description_query_configs(struct description *d, struct node_query *a,
+			       struct queried_node *n)
+{
+	return description_query_chosen(d, a, n, CONFIGS_OF_TOPIC);
+}
+
+bool description_query_min_isr(struct description *d, struct node_query *a,
+			       struct queried_node *n)
+{
+	return description_query_chosen(d, a, n, CONFIGS_MIN_ISR);
 }

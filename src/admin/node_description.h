@@ -24,6 +24,10 @@ bool description_query_topics(struct description *d, struct node_query *a,
 bool description_query_configs(struct description *d, struct node_query *a,
 			       struct queried_node *n);
 
+/* The same with min.insync.replicas only, which is a small part of the bytes. */
+bool description_query_min_isr(struct description *d, struct node_query *a,
+			       struct queried_node *n);
+
 /* The version of the node that `n` is connected to; this needs no request. */
 void described_node_set_version(struct described_node *to, const struct queried_node *n);
 

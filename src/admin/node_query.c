@@ -269,6 +269,16 @@ int node_query_read(struct node_query *a, struct queried_node *n,
 							   : node_query_reply(n, m, out);
 }
 
+int node_query_metadata(struct node_query *a, struct queried_node *n,
+			const struct text_list *topics, unsigned flags,
+			struct metadata_view *out)
+{
+	struct strbuf body = STRBUF_INIT;
+
+	metadata_request_of(&body, topics ? topics : &(struct text_list){0}, flags);
+	return node_query_read(a, n, &metadata_response, &body, out);
+}
+
 bool kafka_error_is_transient(int16_t error)
 {
 	switch (error) {

@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "cluster/cluster.h"
 #include "kafka/client/conn.h"
+#include "kafka/protocol/api_topics.h"
 
 /* One node, and its last error. */
 struct queried_node {
@@ -65,6 +66,11 @@ int node_query_exchange(struct node_query *a, struct queried_node *n, enum kapi 
 /* Sends `body`, waits, and reads the response. -1 and n->why. */
 int node_query_read(struct node_query *a, struct queried_node *n,
 		    const struct response *m, struct strbuf *body, void *out);
+
+/* No topics: all. The caller releases `out` as a metadata_response. -1 and n->why. */
+int node_query_metadata(struct node_query *a, struct queried_node *n,
+			const struct text_list *topics, unsigned flags,
+			struct metadata_view *out);
 
 /* The timeout within a request: a little less than the time that we wait for the response. */
 int32_t node_query_node_timeout_ms(const struct node_query *a);

@@ -23,7 +23,7 @@ static const struct response_field metadata_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
 	FIELD_LIST(metadata_view, brokers.rows, brokers.len, node_fields),
 	FIELD_OR_NULL(metadata_view, cluster_id),
-	FIELD_SKIP(INT32), /* "controller": a random broker in KRaft */
+	FIELD(metadata_view, controller_id),
 	FIELD_LIST(metadata_view, topics.rows, topics.len, topic_fields),
 	FIELD_END};
 const struct response metadata_response = RESPONSE(METADATA, metadata_view,

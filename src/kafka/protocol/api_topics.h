@@ -53,6 +53,8 @@ void topic_list_release(struct topic_list *l);
 struct metadata_view {
 	struct node_list brokers; /* unfenced ones only */
 	char *cluster_id;         /* or NULL */
+	/* With ZooKeeper: the controller. In KRaft: a random broker. -1: none. */
+	int32_t controller_id;
 	struct topic_list topics;
 };
 extern const struct response metadata_response;
