@@ -3,6 +3,7 @@
 
 #include "admin/node_query.h"
 #include "base/clock.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "cluster/cluster_ops.h"
 #include "kafka/protocol/api_groups.h"
@@ -382,7 +383,9 @@ static enum query_result groups_topic_query(struct node_query *a, struct queried
 	row = topic_list_find(&v.topics, GROUPS_TOPIC);
 	*out = row && row->error != KERR_UNKNOWN_TOPIC_OR_PARTITION;
 	/* Groups can be deleted without the right to see that topic. */
-	if (*out && row->error != KERR_TOPIC_AUTHORIZATION_FAILED)
+	if (metadata_is_blank(&v))
+		got = admin_check_error(n, KERR_BROKER_NOT_AVAILABLE, NULL, e);
+	else if (*out && row->error != KERR_TOPIC_AUTHORIZATION_FAILED)
 		got = admin_check_error(n, row->error, NULL, e);
 	response_release(&metadata_response, &v);
 	return got;
@@ -395,6 +398,13 @@ static enum query_result group_delete(struct node_query *a, struct queried_node 
 	struct strbuf body = STRBUF_INIT;
 	int16_t error = 0;
 
+	if (kconn_version(&n->conn, KAPI_DELETE_GROUPS, INT16_MAX) < 0) {
+		log_info(
+			"cluster",
+			"the broker cannot delete groups, so '%s' stays until its offsets expire",
+			q->name);
+		return QUERY_ANSWERED;
+	}
 	delete_groups_request(&body, q->name);
 	if (node_query_read(a, n, &delete_groups_response, &body, &error) < 0)
 		return QUERY_TRY_NEXT;
@@ -440,6 +450,7 @@ static int group_delete_until(struct cluster *c, struct admin_removal *q,
 						&why) == 0)
 			return 0;
 		if (why.kind == ERR_INTERRUPTED || why.code == CODE_KAFKA_REFUSED ||
+		    why.code == CODE_KAFKA_GARBLED ||
 		    timeout_ns - clock_now(&clock) < LEAST_NS) {
 			*e = why;
 			return -1;

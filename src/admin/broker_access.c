@@ -74,12 +74,8 @@ int query_quorum(struct node_query *a, struct quorum_view *v, struct err *e)
 int query_brokers(struct node_query *a, struct cluster_view *nodes, struct err *e)
 {
 	const struct kconn *c = &a->nodes->conn;
-	struct strbuf body = STRBUF_INIT;
 
-	describe_cluster_request(&body,
-				 kconn_version(c, KAPI_DESCRIBE_CLUSTER, INT16_MAX),
-				 ENDPOINT_BROKERS, true);
-	if (node_query_read(a, a->nodes, &describe_cluster_response, &body, nodes) < 0)
+	if (node_query_cluster(a, a->nodes, nodes) < 0)
 		return broker_access_fail(a, e);
 	if (nodes->error)
 		return err_set(

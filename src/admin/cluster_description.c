@@ -58,13 +58,11 @@ static bool description_query_brokers(struct description *d, struct node_query *
 				      struct queried_node *n)
 {
 	int version = kconn_version(&n->conn, KAPI_DESCRIBE_CLUSTER, INT16_MAX);
-	struct strbuf body = STRBUF_INIT;
 	struct cluster_view v = {0};
 	bool answered;
 
-	describe_cluster_request(&body, version, ENDPOINT_BROKERS, version >= 2);
-	answered = node_query_read(a, n, &describe_cluster_response, &body, &v) == 0 &&
-		   v.error == KERR_NONE;
+	answered = node_query_cluster(a, n, &v) == 0 && v.error == KERR_NONE &&
+		   (v.nodes.len || api_versions_have_quorum(&n->conn.versions));
 	if (answered)
 		put_registered(d, &v, version >= 2);
 	response_release(&describe_cluster_response, &v);

@@ -212,10 +212,9 @@ static int node_query_send(struct node_query *a, struct queried_node *n, enum ka
 	int version = kconn_version(&n->conn, api, row->max_version);
 	int64_t timeout = node_query_min_time(a->try_ns, time_left(a));
 
-	if (version < 0)
-		(void)snprintf(n->why, sizeof(n->why),
-			       "answers no version of %s that we speak (%d to %d)",
-			       row->name, row->min_version, row->max_version);
+	n->lacks_request = version < 0;
+	if (n->lacks_request)
+		kapi_explain_missing(n->why, sizeof(n->why), api);
 	else if (timeout > 0)
 		node_query_note_failure(n, kconn_send(&n->conn, api, version, body,
 						      clock_now(&a->clock), timeout));
@@ -276,7 +275,30 @@ int node_query_metadata(struct node_query *a, struct queried_node *n,
 	struct strbuf body = STRBUF_INIT;
 
 	metadata_request_of(&body, topics ? topics : &(struct text_list){0}, flags);
-	return node_query_read(a, n, &metadata_response, &body, out);
+	if (node_query_read(a, n, &metadata_response, &body, out) < 0)
+		return -1;
+	if (n->conn.versions.features_epoch >= 0 || !metadata_is_blank(out))
+		return 0;
+	response_release(&metadata_response, out);
+	(void)snprintf(n->why, sizeof(n->why), "has no metadata yet");
+	return -1;
+}
+
+int node_query_cluster(struct node_query *a, struct queried_node *n,
+		       struct cluster_view *out)
+{
+	int version = kconn_version(&n->conn, KAPI_DESCRIBE_CLUSTER, INT16_MAX);
+	struct strbuf body = STRBUF_INIT;
+	struct metadata_view v = {0};
+
+	if (version >= 0) {
+		describe_cluster_request(&body, version, ENDPOINT_BROKERS, true);
+		return node_query_read(a, n, &describe_cluster_response, &body, out);
+	}
+	if (node_query_metadata(a, n, NULL, METADATA_ONLY_NAMED, &v) < 0)
+		return -1;
+	metadata_into_cluster(&v, out);
+	return 0;
 }
 
 bool kafka_error_is_transient(int16_t error)
@@ -330,17 +352,37 @@ static int node_query_fail_unanswered(const struct node_query *a, const char *re
 		       DURATION_TEXT(a->timeout_ns), reasons);
 }
 
+/* One of the connected nodes, if all of them lack the request; else NULL. */
+static const struct queried_node *node_query_find_unfit(const struct node_query *a)
+{
+	const struct queried_node *unfit = NULL;
+
+	for (size_t i = 0; i < a->len; i++) {
+		if (a->nodes[i].conn.state != KCONN_READY)
+			continue;
+		if (!a->nodes[i].lacks_request)
+			return NULL;
+		unfit = &a->nodes[i];
+	}
+	return unfit;
+}
+
 static int node_query_rounds(struct node_query *a, node_query_fn *question, void *arg,
 			     struct strbuf *reasons, struct err *e)
 {
 	for (;;) {
 		int64_t left = time_left(a);
 		enum query_result got = node_query_try_each(a, question, arg, e);
+		const struct queried_node *unfit = node_query_find_unfit(a);
 
 		if (got != QUERY_TRY_NEXT)
 			return got == QUERY_ANSWERED ? 0 : -1;
 		if (node_query_is_cancelled(a))
 			return err_set(e, CODE_INTERRUPTED, "interrupted");
+		if (unfit)
+			return err_set(e, CODE_KAFKA_GARBLED, "%s:%u: %s",
+				       unfit->conn.host, (unsigned)unfit->conn.port,
+				       unfit->why);
 		/* A round that was short of time has "no reply within 9 ms" for the real reasons. */
 		if (!reasons->len || time_left(a) > left / 2) {
 			strbuf_clear(reasons);

@@ -22,7 +22,8 @@
 struct queried_node {
 	const struct node *node; /* NULL: not of a topology */
 	struct kconn conn;
-	char why[160]; /* why it has not answered; "" */
+	char why[160];      /* why it has not answered; "" */
+	bool lacks_request; /* it has no version of the last one */
 };
 
 struct node_query {
@@ -67,10 +68,15 @@ int node_query_exchange(struct node_query *a, struct queried_node *n, enum kapi 
 int node_query_read(struct node_query *a, struct queried_node *n,
 		    const struct response *m, struct strbuf *body, void *out);
 
-/* No topics: all. The caller releases `out` as a metadata_response. -1 and n->why. */
+/* No topics: all. The caller releases `out` as a metadata_response. -1 and n->why, also if the broker has
+ * just started and knows nothing yet. */
 int node_query_metadata(struct node_query *a, struct queried_node *n,
 			const struct text_list *topics, unsigned flags,
 			struct metadata_view *out);
+
+/* The brokers, by DescribeCluster or else by Metadata. The caller releases `out` as a describe_cluster_response. */
+int node_query_cluster(struct node_query *a, struct queried_node *n,
+		       struct cluster_view *out);
 
 /* The timeout within a request: a little less than the time that we wait for the response. */
 int32_t node_query_node_timeout_ms(const struct node_query *a);
@@ -92,7 +98,7 @@ typedef enum query_result node_query_fn(struct node_query *a, struct queried_nod
 					void *arg, struct err *e);
 
 /* Asks one node after the other until one has answered or refused, or time is over: then the error contains the
- * reason of each. */
+ * reason of each. Fails at once if all that respond lack the request. */
 int node_query_in_turn(struct node_query *a, node_query_fn *question, void *arg,
 		       struct err *e);
 

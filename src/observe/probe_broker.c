@@ -5,138 +5,8 @@
 #include "kafka/protocol/api_cluster.h"
 #include "kafka/protocol/api_topics.h"
 #include "model/cluster/address_book.h"
+#include "observe/partition_changes.h"
 #include "observe/topic_reports.h"
-
-/* ---- the partitions that a broker reports, and the changes since its last report ---- */
-
-struct partition_ref {
-	const struct topic_row *topic;
-	const struct partition_row *partition;
-};
-
-struct partitions {
-	struct topic_list list;
-	struct partition_ref *sorted; /* into `list`, by topic and number */
-	size_t len;
-};
-
-/* `now` NULL: the partition no longer exists. Borrowed for the call. */
-typedef void partition_change_fn(void *arg, const char *topic, int32_t partition,
-				 const struct partition_row *now);
-
-static int partition_ref_compare(const void *x, const void *y)
-{
-	const struct partition_ref *a = x, *b = y;
-	int order = strcmp(a->topic->name, b->topic->name);
-
-	if (order != 0)
-		return order;
-	return (a->partition->index > b->partition->index) -
-	       (a->partition->index < b->partition->index);
-}
-
-static size_t topic_list_count_partitions(const struct topic_list *list)
-{
-	size_t n = 0;
-
-	for (size_t t = 0; t < list->len; t++)
-		n += list->rows[t].n_partitions;
-	return n;
-}
-
-/* Topics without a name are unknown to the node. */
-static void add_refs(struct partitions *p)
-{
-	for (size_t t = 0; t < p->list.len; t++) {
-		const struct topic_row *topic = &p->list.rows[t];
-
-		for (size_t i = 0; topic->name && i < topic->n_partitions; i++)
-			p->sorted[p->len++] = (struct partition_ref){
-				topic, &topic->partitions[i]};
-	}
-}
-
-static void partitions_remove_duplicates(struct partitions *p)
-{
-	size_t kept = 0;
-
-	for (size_t i = 0; i < p->len; i++)
-		if (kept == 0 ||
-		    partition_ref_compare(&p->sorted[kept - 1], &p->sorted[i]) != 0)
-			p->sorted[kept++] = p->sorted[i];
-	p->len = kept;
-}
-
-/* Moves the content of `list` into `p` and leaves `list` empty. If a partition occurs twice, only the first one counts. */
-static void partitions_take(struct partitions *p, struct topic_list *list)
-{
-	*p = (struct partitions){.list = *list};
-	*list = (struct topic_list){0};
-	p->sorted = xcalloc(topic_list_count_partitions(&p->list), sizeof(*p->sorted));
-	add_refs(p);
-	if (p->len > 0)
-		qsort(p->sorted, p->len, sizeof(*p->sorted), partition_ref_compare);
-	partitions_remove_duplicates(p);
-}
-
-static void partitions_release(struct partitions *p)
-{
-	topic_list_release(&p->list);
-	free(p->sorted);
-	*p = (struct partitions){0};
-}
-
-static bool same_ids(const struct ids *a, const struct ids *b)
-{
-	return a->len == b->len &&
-	       (a->len == 0 || memcmp(a->id, b->id, a->len * sizeof(*a->id)) == 0);
-}
-
-/* The order within a list counts: the first replica is the preferred leader. */
-static bool partition_rows_are_equal(const struct partition_row *a,
-				     const struct partition_row *b)
-{
-	return a->leader == b->leader && a->epoch == b->epoch &&
-	       same_ids(&a->replicas, &b->replicas) && same_ids(&a->isr, &b->isr) &&
-	       same_ids(&a->elr, &b->elr);
-}
-
-static void partitions_report_removed(const struct partitions *before,
-				      const struct partitions *now,
-				      partition_change_fn *fn, void *arg)
-{
-	for (size_t b = 0, n = 0; b < before->len; b++) {
-		const struct partition_ref *old = &before->sorted[b];
-
-		while (n < now->len && partition_ref_compare(&now->sorted[n], old) < 0)
-			n++;
-		if (n == now->len || partition_ref_compare(&now->sorted[n], old) != 0)
-			fn(arg, old->topic->name, old->partition->index, NULL);
-	}
-}
-
-/* Calls `fn` for every partition that differs from `before` (`everything`: for all), then for those that no longer
- * exist. */
-static void partitions_compare(const struct partitions *before,
-			       const struct partitions *now, bool everything,
-			       partition_change_fn *fn, void *arg)
-{
-	for (size_t n = 0, b = 0; n < now->len; n++) {
-		const struct partition_ref *ref = &now->sorted[n];
-		bool known;
-
-		while (b < before->len &&
-		       partition_ref_compare(&before->sorted[b], ref) < 0)
-			b++;
-		known = b < before->len &&
-			partition_ref_compare(&before->sorted[b], ref) == 0;
-		if (everything || !known ||
-		    !partition_rows_are_equal(before->sorted[b].partition,
-					      ref->partition))
-			fn(arg, ref->topic->name, ref->partition->index, ref->partition);
-	}
-	partitions_report_removed(before, now, fn, arg);
-}
 
 /*
  * The last reported state of one broker. Its partitions are requested only when the offset of its metadata
@@ -147,7 +17,9 @@ struct broker_probe {
 	int64_t image; /* last received offset; -1: this broker does not report it */
 	int64_t image_reported; /* last reported offset; -1: none yet */
 	int64_t image_reported_ns;
+	bool has_offset; /* by its last response, also of an earlier connection */
 	bool wants_partitions;
+	int doubted_rounds;      /* in a row, see broker_probe_doubts() */
 	struct topic_list pages; /* pages received so far */
 	struct topic_cursor next;
 	struct partitions partitions;
@@ -242,6 +114,10 @@ static enum probe_reply versions_reply(struct probe *p, struct wire_reader *r,
 		t->wants_partitions = true;
 	}
 	t->image = v.features_epoch;
+	if (t->has_offset && t->image < 0)
+		t->image_reported =
+			0; /* back in ZooKeeper mode: its offset is withdrawn */
+	t->has_offset = t->image >= 0;
 	/* A new offset is reported together with the partitions. Otherwise the view would prefer this broker
 	 * before its partitions are known. */
 	if (!t->wants_partitions)
@@ -373,6 +249,22 @@ static void old_metadata_request(const struct probe *p, UNUSED int version,
 	metadata_request_of(body, &p->topology->observed_topics, 0);
 }
 
+/* A new ZooKeeper controller tells the brokers first, and the partitions later. So a broker that comes back without any
+ * must repeat that before it counts. */
+static bool broker_probe_doubts(struct broker_probe *t, const struct metadata_view *m)
+{
+	enum { DOUBTED_ROUNDS_MOST = 40 };
+	bool has_lost_all = t->reports_all && t->partitions.len &&
+			    !topic_list_count_partitions(&m->topics);
+
+	if (t->has_offset)
+		return false;
+	if (metadata_is_blank(m))
+		return true;
+	t->doubted_rounds = has_lost_all ? t->doubted_rounds + 1 : 0;
+	return has_lost_all && t->doubted_rounds <= DOUBTED_ROUNDS_MOST;
+}
+
 static enum probe_reply old_metadata_reply(struct probe *p, struct wire_reader *r,
 					   int64_t now_ns, struct err *e)
 {
@@ -380,7 +272,8 @@ static enum probe_reply old_metadata_reply(struct probe *p, struct wire_reader *
 
 	if (response_read(&metadata_response, r, &m, e) < 0)
 		return PROBE_REPLY_UNREADABLE;
-	broker_probe_update_partitions(p, &m.topics, now_ns);
+	if (!broker_probe_doubts(p->reported, &m))
+		broker_probe_update_partitions(p, &m.topics, now_ns);
 	response_release(&metadata_response, &m);
 	return PROBE_REPLY_DONE;
 }
@@ -424,30 +317,56 @@ static void broker_probe_update_registered(struct probe *p, struct ids *unfenced
 		broker_probe_report_registered(p, t, now_ns);
 }
 
-static enum probe_reply cluster_reply(struct probe *p, struct wire_reader *r,
-				      int64_t now_ns, struct err *e)
+/* Releases `c`. Outside KRaft, a broker that lists none has only just started. */
+static void broker_probe_take_cluster(struct probe *p, struct cluster_view *c,
+				      int64_t now_ns)
 {
 	struct broker_probe *t = p->reported;
 	struct ids unfenced = {0}, fenced = {0};
+
+	t->registered_due_ns = now_ns + p->pace.registered_every_ns;
+	if (c->error == KERR_NONE && (c->nodes.len || t->has_offset)) {
+		for (size_t i = 0; i < c->nodes.len; i++) {
+			const struct node_row *b = &c->nodes.rows[i];
+
+			ids_add(b->is_fenced ? &fenced : &unfenced, b->id);
+			if (p->topology->addresses && !b->is_fenced)
+				address_book_set(p->topology->addresses, b->id, b->host,
+						 b->port);
+		}
+		broker_probe_update_registered(p, &unfenced, &fenced, now_ns);
+	}
+	response_release(&describe_cluster_response, c);
+}
+
+static enum probe_reply cluster_reply(struct probe *p, struct wire_reader *r,
+				      int64_t now_ns, struct err *e)
+{
 	struct cluster_view c;
 
 	if (response_read(&describe_cluster_response, r, &c, e) < 0)
 		return PROBE_REPLY_UNREADABLE;
-	t->registered_due_ns = now_ns + p->pace.registered_every_ns;
-	for (size_t i = 0; i < c.nodes.len; i++)
-		ids_add(c.nodes.rows[i].is_fenced ? &fenced : &unfenced,
-			c.nodes.rows[i].id);
-	for (size_t i = 0; p->topology->addresses && i < c.nodes.len; i++)
-		if (!c.nodes.rows[i].is_fenced)
-			address_book_set(p->topology->addresses, c.nodes.rows[i].id,
-					 c.nodes.rows[i].host, c.nodes.rows[i].port);
-	if (c.error == KERR_NONE) {
-		broker_probe_update_registered(p, &unfenced, &fenced, now_ns);
-	} else {
-		ids_release(&unfenced);
-		ids_release(&fenced);
-	}
-	response_release(&describe_cluster_response, &c);
+	broker_probe_take_cluster(p, &c, now_ns);
+	return PROBE_REPLY_DONE;
+}
+
+/* For a broker without DescribeCluster; elsewhere cluster_reply() has set the next time. */
+static void old_cluster_request(UNUSED const struct probe *p, UNUSED int version,
+				struct strbuf *body)
+{
+	metadata_request_of(body, &(struct text_list){0}, METADATA_ONLY_NAMED);
+}
+
+static enum probe_reply old_cluster_reply(struct probe *p, struct wire_reader *r,
+					  int64_t now_ns, struct err *e)
+{
+	struct metadata_view m;
+	struct cluster_view c;
+
+	if (response_read(&metadata_response, r, &m, e) < 0)
+		return PROBE_REPLY_UNREADABLE;
+	metadata_into_cluster(&m, &c);
+	broker_probe_take_cluster(p, &c, now_ns);
 	return PROBE_REPLY_DONE;
 }
 
@@ -475,13 +394,14 @@ static enum probe_reply earliest_reply(struct probe *p, struct wire_reader *r,
 }
 
 static const struct probe_request probe_requests[] = {
-	{KAPI_API_VERSIONS, 3, 3, NULL, versions_request, versions_reply},
+	{KAPI_API_VERSIONS, 0, 3, NULL, versions_request, versions_reply},
 	{KAPI_DESCRIBE_TOPIC_PARTITIONS, 0, 0, wants_partitions, page_request,
 	 page_reply},
-	{KAPI_METADATA, 12, 12, wants_partitions, old_metadata_request,
+	{KAPI_METADATA, 4, 12, wants_partitions, old_metadata_request,
 	 old_metadata_reply},
 	{KAPI_DESCRIBE_CLUSTER, 0, 2, wants_registered, cluster_request, cluster_reply},
-	{KAPI_LIST_OFFSETS, 7, 7, wants_log_starts, earliest_request, earliest_reply},
+	{KAPI_METADATA, 4, 12, wants_registered, old_cluster_request, old_cluster_reply},
+	{KAPI_LIST_OFFSETS, 2, 7, wants_log_starts, earliest_request, earliest_reply},
 };
 
 const struct probe_ops broker_probe_ops = {

@@ -71,16 +71,16 @@ static int version_of(const struct kconn *c, enum kapi api, struct err *e)
 {
 	const struct kapi_row *row = kapi_row(api);
 	int version = kconn_version(c, api, row->max_version);
+	char why[sizeof(c->why)];
 
 	if (c->state != KCONN_READY)
 		return err_set(e, CODE_KAFKA_UNREACHABLE, "%s:%u: not connected", c->host,
 			       (unsigned)c->port);
 	if (version >= 0)
 		return version;
-	return err_set(e, CODE_KAFKA_GARBLED,
-		       "%s:%u: answers no version of %s that we speak (%d to %d)",
-		       c->host, (unsigned)c->port, row->name, row->min_version,
-		       row->max_version);
+	kapi_explain_missing(why, sizeof(why), api);
+	return err_set(e, CODE_KAFKA_GARBLED, "%s:%u: %s", c->host, (unsigned)c->port,
+		       why);
 }
 
 /* As kcall(), with the newest version that both sides support, reading the response into `out`. Releases `body`. */

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/os.h"
+#include "kafka/protocol/older_request.h"
 #include "model/cluster/address_book.h"
 
 #include <arpa/inet.h>
@@ -186,6 +187,10 @@ static enum kconn_event flush(struct kconn *c)
 enum kconn_event kconn_start_request(struct kconn *c, enum kapi api, int version,
 				     const struct strbuf *body)
 {
+	struct strbuf older = STRBUF_INIT;
+
+	if (older_request_write(&older, api, version, body))
+		body = &older;
 	c->request = (struct wire_request){
 		.api = api,
 		.version = version,
@@ -196,6 +201,7 @@ enum kconn_event kconn_start_request(struct kconn *c, enum kapi api, int version
 	strbuf_clear(&c->out);
 	c->sent = 0;
 	wire_put_request(&c->out, &c->request, body);
+	strbuf_release(&older);
 	return flush(c);
 }
 

@@ -152,7 +152,8 @@ enum kconn_event kconn_ready(struct kconn *c, short revents, int64_t now_ns);
 /* The best version of `api` both sides speak, not above wanted_max; -1: none. */
 int kconn_version(const struct kconn *c, enum kapi api, int wanted_max);
 
-/* Sends a request; FAILED at once or NOTHING. Must be READY. `body` is copied. */
+/* Sends a request; FAILED at once or NOTHING. Must be READY. `body` is copied, and converted to `version`
+ * (kafka/protocol/older_request.h). */
 enum kconn_event kconn_send(struct kconn *c, enum kapi api, int version,
 			    const struct strbuf *body, int64_t now_ns,
 			    int64_t timeout_ns);

@@ -108,7 +108,7 @@ static enum kconn_event send_message(struct kconn *c, struct strbuf *message)
 	c->login->round++;
 	clock_start(&c->login->session);
 	sasl_authenticate_request(&body, message);
-	got = kconn_start_request(c, KAPI_SASL_AUTHENTICATE, 2, &body);
+	got = kconn_start_request(c, KAPI_SASL_AUTHENTICATE, 1, &body);
 	if (message->buf)
 		mem_wipe(message->buf, message->cap);
 	mem_wipe(body.buf, body.cap);

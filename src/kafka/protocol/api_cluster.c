@@ -49,7 +49,27 @@ int api_versions_read(struct api_versions *out, struct wire_reader *r, struct er
 	if (wire_get_i16(&ahead) == KERR_UNSUPPORTED_VERSION)
 		r->version =
 			0; /* this response has the oldest form, whatever was requested */
-	return response_read(&api_versions_response, r, out, e);
+	if (response_read(&api_versions_response, r, out, e) < 0)
+		return -1;
+	if (!api_versions_have_quorum(out) ||
+	    (out->n_features && api_versions_feature(out, "metadata.version") < 0))
+		out->features_epoch = -1; /* it only counts changes of features */
+	return 0;
+}
+
+bool api_versions_have_quorum(const struct api_versions *v)
+{
+	return api_versions_best(v, KAPI_DESCRIBE_QUORUM, INT16_MAX) >= 0;
+}
+
+bool api_versions_show_zookeeper(const struct api_versions *v)
+{
+	enum { LEADER_AND_ISR = 4 };
+
+	for (size_t i = 0; i < v->n_ranges; i++)
+		if (v->ranges[i].api == LEADER_AND_ISR)
+			return !api_versions_have_quorum(v);
+	return false;
 }
 
 static int api_version_min(int a, int b)

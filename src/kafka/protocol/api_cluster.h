@@ -25,7 +25,7 @@ struct api_versions {
 	struct api_range *ranges;
 	size_t n_ranges;
 	/* Of a broker: the offset of the metadata that it has applied, so it shows outdated metadata even without a
-	 * controller. Of a controller: the last change of a feature. -1: not reported. */
+	 * controller. Of a controller: the last change of a feature. -1: not reported, or no node of KRaft. */
 	int64_t features_epoch;
 	/* finalized ones; v3 lacks those whose minimum is 0 */
 	struct api_feature *features;
@@ -42,6 +42,10 @@ int api_versions_read(struct api_versions *out, struct wire_reader *r, struct er
 
 /* The newest version that both sides support, at most `wanted_max`; -1: none. */
 int api_versions_best(const struct api_versions *v, enum kapi api, int wanted_max);
+
+/* Can the node describe a quorum? Does it run in ZooKeeper mode? Other implementations may do neither. */
+bool api_versions_have_quorum(const struct api_versions *v);
+bool api_versions_show_zookeeper(const struct api_versions *v);
 
 /* The level of the finalized feature `name`; -1: unknown. */
 int api_versions_feature(const struct api_versions *v, const char *name);

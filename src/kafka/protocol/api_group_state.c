@@ -7,8 +7,8 @@
 static const struct response_field group_offset_fields[] = {
 	FIELD(offset_row, partition),
 	FIELD(offset_row, offset),
-	FIELD_SKIP(INT32), /* leader epoch */
-	FIELD_SKIP(TEXT),  /* metadata */
+	FIELD_SKIP_SINCE(5, INT32), /* leader epoch */
+	FIELD_SKIP(TEXT),           /* metadata */
 	FIELD(offset_row, error),
 	FIELD_END};
 static const struct response_field group_topic_fields[] = {

@@ -15,9 +15,17 @@ static const struct response_field coordinator_fields[] = {
 	FIELD(coordinator_view, error),
 	FIELD_OR_NULL(coordinator_view, message),
 	FIELD_END};
+static const struct response_field old_coordinator_fields[] = {
+	FIELD(coordinator_view, error),
+	FIELD_OR_NULL(coordinator_view, message),
+	FIELD(coordinator_view, node),
+	FIELD_SKIP(TEXT),  /* host */
+	FIELD_SKIP(INT32), /* port */
+	FIELD_END};
 static const struct response_field find_coordinator_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
-	FIELD_ONE(coordinator_fields), FIELD_END};
+	FIELD_VERSIONS(1, 3, old_coordinator_fields),
+	FIELD_ONE_SINCE(4, coordinator_fields), FIELD_END};
 
 static void coordinator_view_check(void *read, UNUSED struct wire_reader *r)
 {
@@ -73,10 +81,11 @@ void delete_groups_request(struct strbuf *body, const char *group)
 
 /* ---- JoinGroup, SyncGroup, LeaveGroup ---- */
 
-static const struct response_field member_fields[] = {FIELD_SKIP(TEXT), /* name */
-						      FIELD_SKIP(TEXT), /* instance */
-						      FIELD_SKIP(TEXT), /* metadata */
-						      FIELD_END};
+static const struct response_field member_fields[] = {
+	FIELD_SKIP(TEXT),          /* name */
+	FIELD_SKIP_SINCE(5, TEXT), /* instance */
+	FIELD_SKIP(BYTES),         /* metadata */
+	FIELD_END};
 static const struct response_field join_group_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
 	FIELD(joined, error),
@@ -110,8 +119,8 @@ void join_group_request(struct strbuf *body, const struct join *j)
 }
 
 static const struct response_field sync_group_fields[] = {
-	FIELD_SKIP(INT32),                          /* throttle time */
-	FIELD(error_only, error), FIELD_SKIP(TEXT), /* assignment */
+	FIELD_SKIP(INT32),                           /* throttle time */
+	FIELD(error_only, error), FIELD_SKIP(BYTES), /* assignment */
 	FIELD_END};
 const struct response sync_group_response = RESPONSE(SYNC_GROUP, error_only,
 						     sync_group_fields);
@@ -136,7 +145,8 @@ static const struct response_field left_member_fields[] = {
 	FIELD(error_only, error), FIELD_END};
 static const struct response_field leave_group_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
-	FIELD(error_only, error), FIELD_AT_MOST_ONE(left_member_fields), FIELD_END};
+	FIELD(error_only, error), FIELD_AT_MOST_ONE_SINCE(3, left_member_fields),
+	FIELD_END};
 const struct response leave_group_response = RESPONSE(LEAVE_GROUP, error_only,
 						      leave_group_fields);
 
@@ -183,8 +193,8 @@ void offset_commit_request(struct strbuf *body, const struct commit *c)
 static const struct response_field committed_partition_fields[] = {
 	FIELD(committed, partition),
 	FIELD(committed, offset),
-	FIELD_SKIP(INT32), /* leader epoch */
-	FIELD_SKIP(TEXT),  /* metadata */
+	FIELD_SKIP_SINCE(5, INT32), /* leader epoch */
+	FIELD_SKIP(TEXT),           /* metadata */
 	FIELD(committed, error),
 	FIELD_END};
 static const struct response_field committed_topic_fields[] = {

@@ -1,6 +1,6 @@
 /*
- * api_groups.h - consumer groups: FindCoordinator v4, DeleteGroups v2, JoinGroup v6, SyncGroup v4, LeaveGroup v4,
- * OffsetCommit v8, OffsetFetch v7. All but the first are for the coordinator of the group, others respond with
+ * api_groups.h - consumer groups: FindCoordinator, DeleteGroups, JoinGroup, SyncGroup, LeaveGroup,
+ * OffsetCommit, OffsetFetch. All but the first are for the coordinator of the group, others respond with
  * NOT_COORDINATOR.
  *
  * Owner, threads, failures: response.h. Responses without a struct of their own are read into an int16_t: the error.

@@ -5,29 +5,31 @@
 static const struct kapi_row apis[] = {
 	/* Fetch only as the read-only quorum probe, which needs topic ids: v13. */
 	{"Fetch", KAPI_FETCH, 12, 13, 13},
-	{"ListOffsets", KAPI_LIST_OFFSETS, 6, 7, 7},
-	{"Metadata", KAPI_METADATA, 9, 12, 12},
-	{"OffsetCommit", KAPI_OFFSET_COMMIT, 8, 8, 8},
-	{"OffsetFetch", KAPI_OFFSET_FETCH, 6, 7, 7},
-	{"FindCoordinator", KAPI_FIND_COORDINATOR, 3, 4, 4},
-	{"JoinGroup", KAPI_JOIN_GROUP, 6, 6, 6},
-	{"LeaveGroup", KAPI_LEAVE_GROUP, 4, 4, 4},
-	{"SyncGroup", KAPI_SYNC_GROUP, 4, 4, 4},
+	{"ListOffsets", KAPI_LIST_OFFSETS, 6, 2, 7},
+	/* Before v4, asking for a topic may create it. */
+	{"Metadata", KAPI_METADATA, 9, 4, 12},
+	{"OffsetCommit", KAPI_OFFSET_COMMIT, 8, 3, 8},
+	{"OffsetFetch", KAPI_OFFSET_FETCH, 6, 3, 7},
+	{"FindCoordinator", KAPI_FIND_COORDINATOR, 3, 1, 4},
+	{"JoinGroup", KAPI_JOIN_GROUP, 6, 2, 6},
+	{"LeaveGroup", KAPI_LEAVE_GROUP, 4, 1, 4},
+	{"SyncGroup", KAPI_SYNC_GROUP, 4, 1, 4},
 	{"DescribeGroups", KAPI_DESCRIBE_GROUPS, 5, 5, 5},
-	{"ListGroups", KAPI_LIST_GROUPS, 3, 3, 3},
+	{"ListGroups", KAPI_LIST_GROUPS, 3, 1, 3},
 	/* Never flexible. */
 	{"SaslHandshake", KAPI_SASL_HANDSHAKE, INT16_MAX, 1, 1},
 	{"ApiVersions", KAPI_API_VERSIONS, 3, 0, 3},
-	{"CreateTopics", KAPI_CREATE_TOPICS, 5, 5, 7},
-	{"DeleteTopics", KAPI_DELETE_TOPICS, 4, 6, 6},
-	{"DescribeAcls", KAPI_DESCRIBE_ACLS, 2, 2, 3},
-	{"DescribeConfigs", KAPI_DESCRIBE_CONFIGS, 4, 4, 4},
-	{"DescribeLogDirs", KAPI_DESCRIBE_LOG_DIRS, 2, 2, 4},
-	{"SaslAuthenticate", KAPI_SASL_AUTHENTICATE, 2, 2, 2},
+	{"CreateTopics", KAPI_CREATE_TOPICS, 5, 2, 7},
+	{"DeleteTopics", KAPI_DELETE_TOPICS, 4, 1, 6},
+	{"DescribeAcls", KAPI_DESCRIBE_ACLS, 2, 1, 3},
+	{"DescribeConfigs", KAPI_DESCRIBE_CONFIGS, 4, 1, 4},
+	{"DescribeLogDirs", KAPI_DESCRIBE_LOG_DIRS, 2, 0, 4},
+	/* Sent before the versions are known, so in the one that most brokers have. */
+	{"SaslAuthenticate", KAPI_SASL_AUTHENTICATE, 2, 1, 1},
 	{"CreatePartitions", KAPI_CREATE_PARTITIONS, 2, 2, 3},
-	{"DeleteGroups", KAPI_DELETE_GROUPS, 2, 2, 2},
+	{"DeleteGroups", KAPI_DELETE_GROUPS, 2, 0, 2},
 	{"ElectLeaders", KAPI_ELECT_LEADERS, 2, 2, 2},
-	{"IncrementalAlterConfigs", KAPI_INCREMENTAL_ALTER_CONFIGS, 1, 1, 1},
+	{"IncrementalAlterConfigs", KAPI_INCREMENTAL_ALTER_CONFIGS, 1, 0, 1},
 	{"AlterPartitionReassignments", KAPI_ALTER_PARTITION_REASSIGNMENTS, 0, 0, 0},
 	{"ListPartitionReassignments", KAPI_LIST_PARTITION_REASSIGNMENTS, 0, 0, 0},
 	{"DescribeClientQuotas", KAPI_DESCRIBE_CLIENT_QUOTAS, 1, 1, 1},
@@ -51,6 +53,18 @@ const struct kapi_row *kapi_row(enum kapi api)
 		if (apis[i].api == api)
 			return &apis[i];
 	abort(); /* a defect of kchaos */
+}
+
+void kapi_explain_missing(char *buf, size_t cap, enum kapi api)
+{
+	const struct kapi_row *row = kapi_row(api);
+
+	(void)snprintf(
+		buf, cap, "lacks the request %s (versions %d to %d); %s", row->name,
+		row->min_version, row->max_version,
+		api > KAPI_DESCRIBE_PRODUCERS || api == KAPI_DESCRIBE_QUORUM
+			? "it needs a recent Kafka in KRaft mode"
+			: "kchaos supports Kafka 2.8 or later, and brokers with its requests");
 }
 
 char *kerr_text(char *buf, size_t cap, int code)

@@ -60,6 +60,9 @@ struct kapi_row {
 /* The row of `api`; every enum value has one. */
 const struct kapi_row *kapi_row(enum kapi api);
 
+/* Why a node without a common version cannot be asked, and what is supported. */
+void kapi_explain_missing(char *buf, size_t cap, enum kapi api);
+
 /* Error codes that a probe must distinguish; all others only need a name. */
 enum {
 	KERR_NONE = 0,
@@ -79,7 +82,11 @@ enum {
 	KERR_UNSUPPORTED_VERSION = 35,
 	KERR_TOPIC_ALREADY_EXISTS = 36,
 	KERR_INVALID_REPLICATION_FACTOR = 38,
+	KERR_INVALID_REPLICA_ASSIGNMENT = 39,
+	KERR_INVALID_CONFIG = 40,
 	KERR_NOT_CONTROLLER = 41,
+	KERR_INVALID_REQUEST = 42,
+	KERR_POLICY_VIOLATION = 44,
 	KERR_SECURITY_DISABLED = 54,
 	KERR_SASL_AUTHENTICATION_FAILED = 58,
 	KERR_NON_EMPTY_GROUP = 68,

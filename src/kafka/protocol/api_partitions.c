@@ -140,7 +140,7 @@ static const struct response_field offset_fields[] = {
 	FIELD(offset_row, error),
 	FIELD_SKIP(INT64), /* timestamp */
 	FIELD(offset_row, offset),
-	FIELD_SKIP(INT32), /* leader epoch */
+	FIELD_SKIP_SINCE(4, INT32), /* leader epoch */
 	FIELD_END};
 static const struct response_field offset_topic_fields[] = {
 	FIELD(offset_topic, name), FIELD_LIST(offset_topic, rows, n_rows, offset_fields),

@@ -1,5 +1,7 @@
 #include "kafka/protocol/api_sasl.h"
 
+#include "base/mem.h"
+
 void sasl_handshake_request(struct strbuf *body, const char *mechanism)
 {
 	wire_put_str16(body, mechanism);
@@ -36,21 +38,21 @@ void sasl_handshake_release(struct sasl_handshake *h)
 
 void sasl_authenticate_request(struct strbuf *body, const struct strbuf *message)
 {
-	wire_put_count(body, message->len);
+	wire_put_i32(body, (int32_t)message->len);
 	strbuf_add(body, message->buf, message->len);
-	wire_put_no_tags(body);
 }
 
 int sasl_authenticate_decode(struct sasl_answer *out, struct wire_reader *r,
 			     struct err *e)
 {
-	struct sasl_answer a = {.error = wire_get_i16(r),
-				.message = wire_get_nullable_str(r)};
+	struct sasl_answer a = {.error = wire_get_i16(r)};
+	int16_t len = wire_get_i16(r);
+	const uint8_t *text = len < 0 ? NULL : wire_get_bytes(r, (size_t)len);
 
-	a.len = wire_get_count(r, 1);
+	a.message = text ? xstrndup((const char *)text, (size_t)len) : NULL;
+	a.len = wire_get_count32(r, 1);
 	a.bytes = wire_get_bytes(r, a.len);
 	a.session_ms = wire_get_i64(r);
-	wire_skip_tags(r);
 	if (wire_done(r, KAPI_SASL_AUTHENTICATE, e) < 0) {
 		sasl_answer_release(&a);
 		return -1;

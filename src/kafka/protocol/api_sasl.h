@@ -1,5 +1,5 @@
 /*
- * api_sasl.h - SaslHandshake v1 and SaslAuthenticate v2: which mechanism a client logs in with, and the
+ * api_sasl.h - SaslHandshake v1 and SaslAuthenticate v1: which mechanism a client logs in with, and the
  * mechanism's own messages. They come before any other request of a connection that needs a login.
  *
  * Owner, threads, fails: as api_cluster.h.

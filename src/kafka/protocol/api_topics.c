@@ -5,35 +5,72 @@
 
 /* ---- Metadata, DescribeTopicPartitions ---- */
 
-#define PARTITION_FIELDS                                                   \
-	FIELD(partition_row, error), FIELD(partition_row, index),          \
-		FIELD(partition_row, leader), FIELD(partition_row, epoch), \
+/* The numbers are the first versions with these fields. */
+#define PARTITION_FIELDS(epoch_since)                             \
+	FIELD(partition_row, error), FIELD(partition_row, index), \
+		FIELD(partition_row, leader),                     \
+		FIELD_SINCE(epoch_since, partition_row, epoch),   \
 		FIELD(partition_row, replicas), FIELD(partition_row, isr)
-#define TOPIC_FIELDS(partitions_fields)                                             \
-	FIELD(topic_row, error), FIELD_AS(FIELD_TEXT_OR_EMPTY, 0, topic_row, name), \
-		FIELD(topic_row, id), FIELD(topic_row, is_internal),                \
-		FIELD_LIST(topic_row, partitions, n_partitions, partitions_fields), \
-		FIELD(topic_row, operations)
+#define TOPIC_FIELDS(partitions_fields, id_since, operations_since)                  \
+	FIELD(topic_row, error), FIELD_AS(FIELD_TEXT_OR_EMPTY, 0, topic_row, name),  \
+		FIELD_SINCE(id_since, topic_row, id), FIELD(topic_row, is_internal), \
+		FIELD_LIST(topic_row, partitions, n_partitions, partitions_fields),  \
+		FIELD_SINCE(operations_since, topic_row, operations)
 
 static const struct response_field partition_fields[] = {
-	PARTITION_FIELDS, FIELD(partition_row, offline), FIELD_END};
-static const struct response_field topic_fields[] = {TOPIC_FIELDS(partition_fields),
-						     FIELD_END};
+	PARTITION_FIELDS(7), FIELD_SINCE(5, partition_row, offline), FIELD_END};
+static const struct response_field topic_fields[] = {
+	TOPIC_FIELDS(partition_fields, 10, 8), FIELD_END};
+static const struct response_field cluster_operations_fields[] = {FIELD_SKIP(INT32),
+								  FIELD_END};
 static const struct response_field metadata_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
 	FIELD_LIST(metadata_view, brokers.rows, brokers.len, node_fields),
 	FIELD_OR_NULL(metadata_view, cluster_id),
 	FIELD(metadata_view, controller_id),
 	FIELD_LIST(metadata_view, topics.rows, topics.len, topic_fields),
+	FIELD_VERSIONS(8, 10, cluster_operations_fields),
 	FIELD_END};
-const struct response metadata_response = RESPONSE(METADATA, metadata_view,
-						   metadata_fields);
+
+/* Marks what an old version lacks as unknown. */
+static void metadata_view_check(void *read, struct wire_reader *r)
+{
+	struct metadata_view *v = read;
+
+	for (size_t i = 0; r->version < 8 && i < v->topics.len; i++) {
+		struct topic_row *t = &v->topics.rows[i];
+
+		t->operations = INT32_MIN;
+		for (size_t k = 0; r->version < 7 && k < t->n_partitions; k++)
+			t->partitions[k].epoch = -1;
+	}
+}
+
+const struct response metadata_response = {.api = KAPI_METADATA,
+					   .bytes = sizeof(struct metadata_view),
+					   .fields = metadata_fields,
+					   .check = metadata_view_check};
+
+bool metadata_is_blank(const struct metadata_view *v)
+{
+	return !v->brokers.len && v->controller_id < 0;
+}
+
+void metadata_into_cluster(struct metadata_view *v, struct cluster_view *out)
+{
+	*out = (struct cluster_view){
+		.cluster_id = xstrdup(v->cluster_id ? v->cluster_id : "unnamed"),
+		.controller_id = v->controller_id,
+		.nodes = v->brokers};
+	v->brokers = (struct node_list){0};
+	response_release(&metadata_response, v);
+}
 
 static const struct response_field described_partition_fields[] = {
-	PARTITION_FIELDS, FIELD(partition_row, elr), FIELD(partition_row, last_known_elr),
-	FIELD(partition_row, offline), FIELD_END};
+	PARTITION_FIELDS(0), FIELD(partition_row, elr),
+	FIELD(partition_row, last_known_elr), FIELD(partition_row, offline), FIELD_END};
 static const struct response_field described_topic_fields[] = {
-	TOPIC_FIELDS(described_partition_fields), FIELD_END};
+	TOPIC_FIELDS(described_partition_fields, 0, 0), FIELD_END};
 static const struct response_field cursor_fields[] = {
 	FIELD(topic_cursor, topic), FIELD(topic_cursor, partition), FIELD_END};
 static const struct response_field topic_page_fields[] = {
@@ -46,7 +83,7 @@ const struct response describe_topic_partitions_response = RESPONSE(
 void metadata_request_of(struct strbuf *body, const struct text_list *topics,
 			 unsigned flags)
 {
-	if (topics->len)
+	if (topics->len || (flags & METADATA_ONLY_NAMED))
 		wire_put_count(body, topics->len);
 	else
 		wire_put_null_array(body);
@@ -169,9 +206,9 @@ static const struct response_field created_fields[] = {
 	FIELD_SKIP_SINCE(7, UUID), /* id */
 	FIELD(change_result, error),
 	FIELD_OR_NULL(change_result, message),
-	FIELD_SKIP(INT32), /* partitions */
-	FIELD_SKIP(INT16), /* replicas */
-	FIELD_SKIP_LIST(0, created_setting_fields),
+	FIELD_SKIP_SINCE(5, INT32), /* partitions */
+	FIELD_SKIP_SINCE(5, INT16), /* replicas */
+	FIELD_SKIP_LIST(5, created_setting_fields),
 	FIELD_END};
 static const struct response_field create_topics_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
@@ -200,9 +237,10 @@ void create_topics_request(struct strbuf *body, const struct topic_plan *t,
 }
 
 static const struct response_field deleted_fields[] = {
-	FIELD_SKIP(TEXT), /* name */
-	FIELD_SKIP(UUID), /* id */
-	FIELD(change_result, error), FIELD_OR_NULL(change_result, message), FIELD_END};
+	FIELD_SKIP(TEXT),          /* name */
+	FIELD_SKIP_SINCE(6, UUID), /* id */
+	FIELD(change_result, error), FIELD_OR_NULL_SINCE(5, change_result, message),
+	FIELD_END};
 static const struct response_field delete_topics_fields[] = {
 	FIELD_SKIP(INT32), /* throttle time */
 	FIELD_ONE(deleted_fields), FIELD_END};
@@ -252,15 +290,16 @@ static const struct response_field synonym_fields[] = {FIELD_SKIP(TEXT), /* name
 						       FIELD_SKIP(TEXT), /* value */
 						       FIELD_SKIP(INT8), /* source */
 						       FIELD_END};
-const struct response_field config_row_fields[] = {FIELD(config_row, name),
-						   FIELD_OR_NULL(config_row, value),
-						   FIELD_SKIP(BOOL), /* read-only */
-						   FIELD(config_row, source),
-						   FIELD_SKIP(BOOL), /* sensitive */
-						   FIELD_SKIP_LIST(0, synonym_fields),
-						   FIELD_SKIP(INT8), /* type */
-						   FIELD_SKIP(TEXT), /* documentation */
-						   FIELD_END};
+const struct response_field config_row_fields[] = {
+	FIELD(config_row, name),
+	FIELD_OR_NULL(config_row, value),
+	FIELD_SKIP(BOOL), /* read-only */
+	FIELD(config_row, source),
+	FIELD_SKIP(BOOL), /* sensitive */
+	FIELD_SKIP_LIST(0, synonym_fields),
+	FIELD_SKIP_SINCE(3, INT8), /* type */
+	FIELD_SKIP_SINCE(3, TEXT), /* documentation */
+	FIELD_END};
 static const struct response_field configs_of_topic_fields[] = {
 	FIELD(config_view, error),
 	FIELD_OR_NULL(config_view, message),

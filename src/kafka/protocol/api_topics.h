@@ -15,12 +15,12 @@
 #include "base/lists.h"
 #include "kafka/protocol/api_cluster.h"
 
-/* ---- Metadata v12, DescribeTopicPartitions v0 ---- */
+/* ---- Metadata v4-12, DescribeTopicPartitions v0 ---- */
 
 struct partition_row {
 	int32_t index;
 	int32_t leader; /* -1: none */
-	int32_t epoch;
+	int32_t epoch;  /* -1: not told */
 	int16_t error; /* Metadata: LEADER_NOT_AVAILABLE without a leader; the other: always 0 */
 	struct ids replicas; /* the first one is the preferred leader */
 	struct ids isr;
@@ -31,8 +31,8 @@ struct partition_row {
 
 struct topic_row {
 	int16_t error;
-	char *name; /* "": unknown to the node */
-	struct wire_uuid id;
+	char *name;          /* "": unknown to the node */
+	struct wire_uuid id; /* zero: not told */
 	bool is_internal;
 	/* What the user may do, as bits by the codes of ACL operations; INT32_MIN: not told. */
 	int32_t operations;
@@ -59,9 +59,18 @@ struct metadata_view {
 };
 extern const struct response metadata_response;
 
+/* With ZooKeeper, a broker that has just started responds before the controller has told it anything. */
+bool metadata_is_blank(const struct metadata_view *v);
+/* What DescribeCluster would report, without fenced brokers. Releases `v`. */
+void metadata_into_cluster(struct metadata_view *v, struct cluster_view *out);
+
 /* `topic` NULL: all. Never creates one. */
 void metadata_request(struct strbuf *body, const char *topic);
-enum { METADATA_CREATES = 1 << 0, METADATA_WITH_OPERATIONS = 1 << 1 };
+enum {
+	METADATA_CREATES = 1 << 0,
+	METADATA_WITH_OPERATIONS = 1 << 1,
+	METADATA_ONLY_NAMED = 1 << 2, /* no topics: none */
+};
 /* No topics: all. */
 void metadata_request_of(struct strbuf *body, const struct text_list *topics,
 			 unsigned flags);
@@ -145,7 +154,7 @@ void alter_configs_request(struct strbuf *body, const char *topic, const char *k
 			   const char *value);
 extern const struct response alter_configs_response; /* struct change_result */
 
-/* ---- DescribeAcls v2-3 ---- */
+/* ---- DescribeAcls v1-3 ---- */
 
 /* The rules for one topic. Only the error is kept: SECURITY_DISABLED without an authorizer. */
 void describe_acls_request(struct strbuf *body, const char *topic);

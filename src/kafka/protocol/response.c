@@ -8,11 +8,15 @@ static const uint8_t least_bytes[] = {
 	[FIELD_INT32] = 4,       [FIELD_INT64] = 8,        [FIELD_UUID] = 16,
 	[FIELD_TEXT] = 1,        [FIELD_TEXT_OR_NULL] = 1, [FIELD_TEXT_OR_EMPTY] = 1,
 	[FIELD_IDS] = 1,         [FIELD_LIST_OF] = 1,      [FIELD_ONE_OF] = 1,
-	[FIELD_ONE_OR_NONE] = 1, [FIELD_PART_OR_NULL] = 1, [FIELD_TAG_OF] = 0};
+	[FIELD_ONE_OR_NONE] = 1, [FIELD_PART_OR_NULL] = 1, [FIELD_BYTES] = 1,
+	[FIELD_SPAN] = 0,        [FIELD_TAG_OF] = 0};
 
 /* NOLINTBEGIN(misc-no-recursion): as deep as the const tables */
 static void response_read_struct(const struct response_field *f, struct wire_reader *r,
 				 char *to);
+static const struct response_field *response_read_members(const struct response_field *f,
+							  struct wire_reader *r,
+							  char *to);
 
 static size_t response_read_count(const struct response_field *items,
 				  struct wire_reader *r)
@@ -51,6 +55,9 @@ static void response_read_items(const struct response_field *f, struct wire_read
 
 	if (f->type == FIELD_LIST_OF) {
 		response_read_list(f, r, to);
+	} else if (f->type == FIELD_SPAN) {
+		if ((size_t)r->version <= f->len_at)
+			(void)response_read_members(f->items, r, to);
 	} else if (f->type == FIELD_PART_OR_NULL) {
 		if (wire_get_i8(r) >= 0)
 			response_read_struct(f->items, r, to + f->at);
@@ -62,16 +69,34 @@ static void response_read_items(const struct response_field *f, struct wire_read
 	}
 }
 
+/* The length of a text or of bytes; negative: null. */
+static int64_t response_read_length(enum response_field_type type, struct wire_reader *r)
+{
+	if (r->is_flexible)
+		return (int64_t)wire_get_uvarint(r) - 1;
+	return type == FIELD_BYTES ? wire_get_i32(r) : wire_get_i16(r);
+}
+
+static void response_read_ids(struct wire_reader *r, struct ids *to)
+{
+	size_t n = r->is_flexible ? wire_get_count(r, sizeof(int32_t))
+				  : wire_get_count32(r, sizeof(int32_t));
+
+	for (; n > 0; n--)
+		ids_add(to, wire_get_i32(r));
+}
+
 static void response_read_text(enum response_field_type type, struct wire_reader *r,
 			       char **to)
 {
+	int64_t len = response_read_length(type, r);
+	const uint8_t *bytes = len < 0 ? NULL : wire_get_bytes(r, (size_t)len);
 	char *text;
 
-	if (!to) {
-		wire_skip_bytes(r);
+	if (!to)
 		return;
-	}
-	text = type == FIELD_TEXT ? wire_get_str(r) : wire_get_nullable_str(r);
+	text = bytes ? xstrndup((const char *)bytes, (size_t)len) : NULL;
+	r->bad = r->bad || (!text && type == FIELD_TEXT);
 	if (!text && type == FIELD_TEXT_OR_EMPTY)
 		text = xstrdup("");
 	if (*to && **to) {
@@ -107,11 +132,13 @@ static void response_read_field(const struct response_field *f, struct wire_read
 	case FIELD_INT32: *(int32_t *)at = wire_get_i32(r); break;
 	case FIELD_INT64: *(int64_t *)at = wire_get_i64(r); break;
 	case FIELD_UUID: *(struct wire_uuid *)at = wire_get_uuid(r); break;
+	case FIELD_BYTES:
 	case FIELD_TEXT:
 	case FIELD_TEXT_OR_NULL:
 	case FIELD_TEXT_OR_EMPTY: response_read_text(f->type, r, member); break;
-	case FIELD_IDS: wire_get_ids(at, r); break;
+	case FIELD_IDS: response_read_ids(r, at); break;
 	case FIELD_LIST_OF:
+	case FIELD_SPAN:
 	case FIELD_ONE_OF:
 	case FIELD_ONE_OR_NONE:
 	case FIELD_PART_OR_NULL: response_read_items(f, r, member ? to : NULL); break;

@@ -28,7 +28,8 @@ enum response_field_type {
 	FIELD_INT32,
 	FIELD_INT64,
 	FIELD_UUID,
-	FIELD_TEXT, /* or bytes, which can only be skipped */
+	FIELD_BYTES, /* can only be skipped */
+	FIELD_TEXT,
 	FIELD_TEXT_OR_NULL,
 	FIELD_TEXT_OR_EMPTY, /* null is stored as "" */
 	FIELD_IDS,           /* a list of int32 */
@@ -37,6 +38,7 @@ enum response_field_type {
 	FIELD_ONE_OF,      /* a list with exactly one item */
 	FIELD_ONE_OR_NONE, /* a list with at most one */
 	FIELD_PART_OR_NULL,
+	FIELD_SPAN,   /* fields of the versions from `since` to `len_at` */
 	FIELD_TAG_OF, /* a tagged field; `since` is its number. At the end of a table */
 };
 
@@ -77,10 +79,15 @@ struct response_field {
 	FIELD_ROW(FIELD_LIST_OF, version, offsetof(struct type, member),           \
 		  offsetof(struct type, len), sizeof(*((struct type *)0)->member), \
 		  fields)
-#define FIELD_ONE(fields)         FIELD_ROW(FIELD_ONE_OF, 0, 0, 0, 0, fields)
-#define FIELD_AT_MOST_ONE(fields) FIELD_ROW(FIELD_ONE_OR_NONE, 0, 0, 0, 0, fields)
+#define FIELD_ONE(fields)                FIELD_ROW(FIELD_ONE_OF, 0, 0, 0, 0, fields)
+#define FIELD_AT_MOST_ONE(fields)        FIELD_ROW(FIELD_ONE_OR_NONE, 0, 0, 0, 0, fields)
+#define FIELD_ONE_SINCE(version, fields) FIELD_ROW(FIELD_ONE_OF, version, 0, 0, 0, fields)
+#define FIELD_AT_MOST_ONE_SINCE(version, fields) \
+	FIELD_ROW(FIELD_ONE_OR_NONE, version, 0, 0, 0, fields)
 #define FIELD_PART(type, member, fields) \
 	FIELD_ROW(FIELD_PART_OR_NULL, 0, offsetof(struct type, member), 0, 0, fields)
+#define FIELD_VERSIONS(first, last, fields) \
+	FIELD_ROW(FIELD_SPAN, first, 0, last, 0, fields)
 #define FIELD_TAG(number, fields) FIELD_ROW(FIELD_TAG_OF, number, 0, 0, 0, fields)
 #define FIELD_END                 FIELD_ROW(FIELD_NONE, 0, 0, 0, 0, NULL)
 

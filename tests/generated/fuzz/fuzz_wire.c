@@ -87,6 +87,21 @@ static int read_message(const struct response *m, struct wire_reader *r, int ver
 	return rc;
 }
 
+/* Reads it as each version, and returns the result of `first`. */
+static int read_versions(const struct response *m, struct wire_reader *r, int first,
+			 struct err *e)
+{
+	const struct kapi_row *row = kapi_row(m->api);
+
+	for (int v = 0; v <= row->max_version - row->min_version; v++) {
+		struct wire_reader again = *r;
+
+		if (v != first)
+			(void)read_message(m, &again, v, &(struct err){0});
+	}
+	return read_message(m, r, first, e);
+}
+
 static int handshake(struct wire_reader *r, struct err *e)
 {
 	struct sasl_handshake h = {0};
@@ -127,7 +142,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	i = (data[0] & 0x3f) % (ARRAY_LEN(messages) + 3);
 	r = wire_reader_of(data + 1, size - 1);
 	if (i < ARRAY_LEN(messages))
-		rc = read_message(messages[i], &r, data[0] >> 6, &e);
+		rc = read_versions(messages[i], &r, data[0] >> 6, &e);
 	else if (i == ARRAY_LEN(messages) + 2)
 		rc = described(descriptions[data[0] >> 6], &r, &e);
 	else

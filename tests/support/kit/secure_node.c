@@ -128,10 +128,10 @@ static void answer_login(const struct peer *p, const struct wire_request *q, int
 	struct strbuf body = STRBUF_INIT;
 
 	wire_put_i16(&body, (int16_t)error);
-	wire_put_str(&body, error ? "Authentication failed: a secret" : NULL);
-	wire_put_str(&body, text); /* bytes have the same form */
+	wire_put_str16(&body, error ? "Authentication failed: a secret" : NULL);
+	wire_put_i32(&body, (int32_t)strlen(text));
+	strbuf_addstr(&body, text);
 	wire_put_i64(&body, p->node->session_ms);
-	wire_put_no_tags(&body);
 	answer(p, q, &body);
 }
 
@@ -237,7 +237,7 @@ static bool log_in(struct peer *p)
 
 		ok = read_request(p, &q, &body);
 		r = wire_reader_of(body.buf, body.len);
-		n = wire_get_count(&r, 1);
+		n = wire_get_count32(&r, 1);
 		strbuf_clear(&message);
 		strbuf_add(&message, r.bytes + r.at, n);
 		if (ok && is_plain)
