@@ -152,7 +152,9 @@ static enum query_result lookup_group_everywhere(struct node_query *a,
 	metadata_request(&body, GROUPS_TOPIC);
 	if (node_query_read(a, n, &metadata_response, &body, &v) < 0)
 		return QUERY_TRY_NEXT;
-	if (v.brokers.len == 0)
+	if (metadata_is_blank(&v))
+		rc = err_set(&why, CODE_KAFKA_NO_ANSWER, "has no metadata yet");
+	else if (v.brokers.len == 0)
 		rc = err_set(&why, CODE_TOPIC_NOT_MADE, "the cluster reports no broker");
 	for (size_t i = 0; rc == 0 && !q->exists && i < v.brokers.len; i++)
 		rc = lookup_group_at(a, n, &v.brokers.rows[i], q, &why);
@@ -201,8 +203,10 @@ static enum query_result create_topic_at(struct node_query *a, struct queried_no
 		q->may_be_ours = true;
 		return QUERY_TRY_NEXT;
 	}
+	/* In KRaft, a controller may resign after it has written the topic. With ZooKeeper, the other brokers do nothing. */
 	q->may_be_ours |= r.error == KERR_REQUEST_TIMED_OUT ||
-			  r.error == KERR_NOT_CONTROLLER;
+			  (r.error == KERR_NOT_CONTROLLER &&
+			   !api_versions_show_zookeeper(&n->conn.versions));
 	q->existed = r.error == KERR_TOPIC_ALREADY_EXISTS && !q->may_be_ours;
 	if (r.error == KERR_TOPIC_ALREADY_EXISTS)
 		got = QUERY_ANSWERED;

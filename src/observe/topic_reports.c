@@ -17,11 +17,21 @@ void topic_list_drop_probes(struct topic_list *list)
 	topic_list_release(&dropped);
 }
 
+static bool topic_row_has_id(const struct topic_row *t)
+{
+	static const struct wire_uuid none;
+
+	return memcmp(&t->id, &none, sizeof(none)) != 0;
+}
+
+/* Without an id, a late report of a topic cannot be told from a new topic of the same name. */
 static void topic_report(const struct probe *p, const struct topic_row *t,
 			 size_t partitions, int64_t now_ns)
 {
 	struct event ev = EVENT(TOPIC, now_ns);
 
+	if (!topic_row_has_id(t))
+		return;
 	ev.node = p->node;
 	ev.topic = t->name;
 	ev.name = wire_uuid_text(t->id);
@@ -40,6 +50,10 @@ static const struct topic_row *topic_list_find_same(const struct topic_list *lis
 					       ? &list->rows[index]
 					       : topic_list_find(list, t->name);
 
+	/* An upgrade gives ids to existing topics. */
+	if (same && same->n_partitions &&
+	    !(topic_row_has_id(same) && topic_row_has_id(t)))
+		return same;
 	return same && memcmp(&same->id, &t->id, sizeof(t->id)) == 0 ? same : NULL;
 }
 

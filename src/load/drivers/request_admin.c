@@ -6,12 +6,13 @@
  */
 #include "base/log.h"
 #include "load/drivers/request.h"
+#include "model/kafka/kafka_error.h"
 
 /* It has no effect on a topic without records. The values count up from Kafka's default. */
 #define PROBED_SETTING "delete.retention.ms"
 enum { PROBED_DEFAULT = 86400000 };
 
-enum { PROBE_REPLICAS = 3, POLICY_VIOLATION = 44 };
+enum { PROBE_REPLICAS = 3 };
 
 /* The time limit of the broker is a little shorter than that of kchaos, so that its response still arrives. */
 static int32_t broker_timeout_ms(const struct request_client *a, int64_t until_ns)
@@ -110,7 +111,8 @@ static bool request_write_metadata(struct request_client *a, struct kconn *c,
 	if (request_write_setting(a, c, until_ns, out))
 		return true;
 	if (a->count == 0 && (out->error == KERR_TOPIC_AUTHORIZATION_FAILED ||
-			      out->error == POLICY_VIOLATION)) {
+			      out->error == KERR_POLICY_VIOLATION ||
+			      out->error == CLIENT_ERR_UNSUPPORTED)) {
 		log_info(
 			"load",
 			"workload '%s' may not change settings of topic '%s' (%s); its requests need the active controller, but write nothing",
@@ -121,27 +123,45 @@ static bool request_write_metadata(struct request_client *a, struct kconn *c,
 	       request_create_topic(a, c, until_ns, out);
 }
 
+/* With ZooKeeper, brokers do not forward changes, so each is tried until one is the controller. */
+static bool request_missed_controller(const struct kconn *c,
+				      const struct request_result *out)
+{
+	return out->error == KERR_NOT_CONTROLLER &&
+	       !api_versions_have_quorum(&c->versions);
+}
+
 void request_admin(struct request_client *a, int64_t until_ns, struct request_result *out)
 {
-	struct kconn *c = request_connect_any(a, until_ns, out);
+	for (size_t i = 0; i < a->n_conns; i++) {
+		struct kconn *c = request_connect_any(a, until_ns, out);
 
-	if (c && !request_write_metadata(a, c, until_ns, out))
+		if (!c || request_write_metadata(a, c, until_ns, out))
+			return;
 		request_next_broker(a);
+		if (!request_missed_controller(c, out))
+			return;
+	}
 }
 
 void request_admin_clean_up(struct request_client *a)
 {
 	int64_t until = control_now(a->control) + REQUEST_CLEAN_UP_NS;
 	struct request_result none = {.offset = -1};
-	struct strbuf body = STRBUF_INIT;
-	struct kconn *c;
 
 	a->is_final = true;
-	c = request_connect_any(a, until, &none);
-	if (!c)
-		return;
-	delete_topics_request(&body, a->own, broker_timeout_ms(a, until));
-	/* else it is removed with the cluster, or by the journal of an adopted one */
-	(void)request_change(a, c, &delete_topics_response, &body, KERR_NONE, until,
-			     &none);
+	/* If this fails, it is removed with the cluster, or by the journal of an adopted one. */
+	for (size_t i = 0; i < a->n_conns; i++) {
+		struct kconn *c = request_connect_any(a, until, &none);
+		struct strbuf body = STRBUF_INIT;
+
+		if (!c)
+			return;
+		delete_topics_request(&body, a->own, broker_timeout_ms(a, until));
+		(void)request_change(a, c, &delete_topics_response, &body, KERR_NONE,
+				     until, &none);
+		if (!request_missed_controller(c, &none))
+			return;
+		request_next_broker(a);
+	}
 }

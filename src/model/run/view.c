@@ -225,6 +225,45 @@ static void apply_metadata(struct node_view *n, const struct event *ev)
 	n->metadata_offset = ev->offset;
 }
 
+/* When a change that `n` has just reported was first seen at any broker; INT64_MIN: it is outdated. */
+static int64_t view_first_seen_ns(const struct node_view *reference,
+				  const struct node_view *n, const struct event *ev)
+{
+	const struct partition_view *known;
+
+	if (!reference || reference == n)
+		return ev->at_ns;
+	known = partition_views_find(&reference->partitions, ev->topic, ev->partition);
+	if (!known)
+		return ev->replicas.len ? ev->at_ns : INT64_MIN;
+	if (ev->replicas.len && ev->epoch < known->epoch)
+		return INT64_MIN;
+	return ev->epoch == known->epoch && ev->leader == known->leader &&
+			       ids_same(&ev->isr, &known->isr) &&
+			       ids_same(&ev->replicas, &known->replicas)
+		       ? known->since_ns
+		       : ev->at_ns;
+}
+
+/* Only KRaft has metadata offsets. Any other broker is as recent as the latest change that it knows, whose time is kept
+ * in metadata_moved_ns. */
+static void apply_partition(const struct view *v, struct node_view *n,
+			    const struct event *ev)
+{
+	uint64_t before = n->partitions.changes;
+	int64_t seen_ns;
+
+	if (n->metadata_offset >= 0) {
+		partition_views_apply(&n->partitions, ev);
+		return;
+	}
+	seen_ns = view_first_seen_ns(view_reference_broker(v), n, ev);
+	partition_views_apply(&n->partitions, ev);
+	if (!before ||
+	    (n->partitions.changes != before && seen_ns > n->metadata_moved_ns))
+		n->metadata_moved_ns = seen_ns;
+}
+
 void view_apply(struct view *v, const struct event *ev)
 {
 	struct node_view *n = view_node(v, ev->node);
@@ -249,7 +288,7 @@ void view_apply(struct view *v, const struct event *ev)
 		n->reported_leader = ev->leader;
 		n->reported_epoch = ev->epoch;
 		break;
-	case EVENT_PARTITION: partition_views_apply(&n->partitions, ev); break;
+	case EVENT_PARTITION: apply_partition(v, n, ev); break;
 	case EVENT_REGISTERED: apply_registered(n, ev); break;
 	case EVENT_METADATA: apply_metadata(n, ev); break;
 	case EVENT_ENGINE:
@@ -268,6 +307,16 @@ bool view_is_fresh(const struct view *v, const struct node_view *n, enum side si
 	return !v->is_live || n->asked_ns[side] > v->acted_ns;
 }
 
+static bool view_prefers(const struct view *v, const struct node_view *n,
+			 const struct node_view *to)
+{
+	if (n->metadata_offset != to->metadata_offset)
+		return n->metadata_offset > to->metadata_offset;
+	if (n->metadata_offset < 0 && n->metadata_moved_ns != to->metadata_moved_ns)
+		return n->metadata_moved_ns > to->metadata_moved_ns;
+	return !view_is_fresh(v, to, SIDE_BROKER);
+}
+
 static const struct node_view *freshest(const struct view *v, bool must_answer)
 {
 	const struct node_view *best = NULL;
@@ -278,10 +327,7 @@ static const struct node_view *freshest(const struct view *v, bool must_answer)
 		if (!(n->roles & ROLE_BROKER) ||
 		    (must_answer && !n->answers[SIDE_BROKER]))
 			continue;
-		if (n->partitions.len &&
-		    (!best || n->metadata_offset > best->metadata_offset ||
-		     (n->metadata_offset == best->metadata_offset &&
-		      !view_is_fresh(v, best, SIDE_BROKER))))
+		if (n->partitions.len && (!best || view_prefers(v, n, best)))
 			best = n;
 	}
 	return best;

@@ -111,7 +111,8 @@ static bool view_has_unseen_controller(const struct view *v,
 {
 	for (const struct node_view *n = v->nodes;
 	     v->is_quorum_relayed && leader && n < v->nodes + v->len; n++)
-		if (n->metadata_moved_ns > leader->followed_ns + NS_PER_S &&
+		if (n->metadata_offset >= 0 &&
+		    n->metadata_moved_ns > leader->followed_ns + NS_PER_S &&
 		    now_ns - n->metadata_moved_ns <= CLAIM_HOLDS_NS)
 			return true;
 	return false;

@@ -155,17 +155,26 @@ static int query_settled_quorum(struct node_query *a, struct quorum_view *v,
 	return 0;
 }
 
-static const char *quorum_remedy(const struct node_query *a, const struct quorum_view *v)
+static const char *quorum_remedy(const struct quorum_view *v)
 {
 	if (v->error == KERR_CLUSTER_AUTHORIZATION_FAILED)
 		return "allow the user Describe on the cluster: kafka-acls --add "
 		       "--allow-principal User:NAME --operation Describe --cluster";
-	if (a->nodes->conn.state == KCONN_READY &&
-	    kconn_version(&a->nodes->conn, KAPI_DESCRIBE_QUORUM, INT16_MAX) < 0)
-		return "this broker cannot tell it; for an answer about the topics alone: "
-		       "kafka-topics --describe ... | kchaos what-if -";
 	return "a broker responds only while there is an active controller; see that a "
 	       "majority of the controllers runs, and ask again";
+}
+
+static void live_state_leave_out_quorum(struct cluster_state *s,
+					const struct api_versions *v)
+{
+	s->evidence.leaves_out_quorum = true;
+	s->evidence.brokers_do_not_vote = api_versions_show_zookeeper(v);
+	if (s->evidence.brokers_do_not_vote)
+		cluster_state_assume(s, "ZooKeeper is available");
+	else
+		cluster_state_explain(
+			s, MISSING_QUORUM, "the broker lacks the request DescribeQuorum",
+			"name the brokers that are also controllers with --voters");
 }
 
 /* On a connection of its own: without a controller, the broker keeps the request for a minute.
@@ -179,10 +188,12 @@ static int live_state_read_quorum(struct cluster_state *s, const struct broker_a
 	int rc = broker_access_open(&a, at, e);
 
 	*high_watermark = -1;
-	if (rc == 0 && query_settled_quorum(&a, &v, high_watermark, &why) == 0)
+	if (rc == 0 && !api_versions_have_quorum(&a.nodes->conn.versions))
+		live_state_leave_out_quorum(s, &a.nodes->conn.versions);
+	else if (rc == 0 && query_settled_quorum(&a, &v, high_watermark, &why) == 0)
 		description_set_quorum(&s->now, &v);
 	else if (rc == 0)
-		cluster_state_explain(s, MISSING_QUORUM, why.msg, quorum_remedy(&a, &v));
+		cluster_state_explain(s, MISSING_QUORUM, why.msg, quorum_remedy(&v));
 	response_release(&describe_quorum_response, &v);
 	node_query_release(&a);
 	return rc;
