@@ -188,6 +188,7 @@ struct topic_creation {
 	/* a request without a definite answer may have created it */
 	bool may_be_ours;
 	bool existed;
+	int16_t error; /* of the last response */
 };
 
 static enum query_result create_topic_at(struct node_query *a, struct queried_node *n,
@@ -207,6 +208,7 @@ static enum query_result create_topic_at(struct node_query *a, struct queried_no
 	q->may_be_ours |= r.error == KERR_REQUEST_TIMED_OUT ||
 			  (r.error == KERR_NOT_CONTROLLER &&
 			   !api_versions_show_zookeeper(&n->conn.versions));
+	q->error = r.error;
 	q->existed = r.error == KERR_TOPIC_ALREADY_EXISTS && !q->may_be_ours;
 	if (r.error == KERR_TOPIC_ALREADY_EXISTS)
 		got = QUERY_ANSWERED;
@@ -221,6 +223,65 @@ static enum query_result create_topic_at(struct node_query *a, struct queried_no
 					e);
 	response_release(&create_topics_response, &r);
 	return got;
+}
+
+/* Leaves out the next thing that `error` may be about, and names it; NULL: there is none. */
+static const char *canary_ask_for_less(struct topic_plan *t, int16_t error)
+{
+	static const char min_isr[] = "min.insync.replicas";
+	bool may_be_config = error == KERR_POLICY_VIOLATION ||
+			     error == KERR_INVALID_CONFIG ||
+			     error == KERR_INVALID_REQUEST;
+
+	if (may_be_config && params_get(&t->config, min_isr)) {
+		params_remove(&t->config, min_isr);
+		return min_isr;
+	}
+	if (may_be_config && t->config.len) {
+		params_release(&t->config);
+		return "any setting";
+	}
+	if (!t->placement || !(may_be_config || error == KERR_INVALID_REPLICA_ASSIGNMENT))
+		return NULL;
+	t->placement = NULL;
+	return "a choice of brokers";
+}
+
+static int create_canary(struct cluster *c, struct topic_creation *q, int64_t timeout_ns,
+			 struct err *e)
+{
+	const struct topic_plan *wanted = q->topic;
+	struct topic_plan t = *wanted;
+	struct strbuf without = STRBUF_INIT;
+	struct err why = {0}, refusal = {0};
+	const char *less;
+	int rc;
+
+	t.config = (struct params){0};
+	for (size_t i = 0; i < wanted->config.len; i++)
+		params_set(&t.config, wanted->config.item[i].name,
+			   wanted->config.item[i].text, 0);
+	q->topic = &t;
+	while ((rc = ask_brokers(c, timeout_ns, create_topic_at, q, &why)) < 0 &&
+	       (less = canary_ask_for_less(&t, q->error))) {
+		strbuf_addf(&without, "%s%s", without.len ? " or " : "", less);
+		refusal = why;
+		why = (struct err){0};
+		q->error = KERR_NONE;
+	}
+	q->topic = wanted;
+	if (rc < 0)
+		(void)err_set(e, why.code, "%s%s", why.msg,
+			      why.kind == ERR_INTERRUPTED
+				      ? ""
+				      : "; name an existing topic with --topic");
+	else if (without.len)
+		log_warning(CODE_CANARY_UNFIT, "load",
+			    "topic '%s' was created without %s, because %s", t.name,
+			    strbuf_text(&without), refusal.msg);
+	params_release(&t.config);
+	strbuf_release(&without);
+	return rc;
 }
 
 static int await_leaders(struct cluster *c, const struct topic_plan *t,
@@ -246,7 +307,9 @@ int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t time
 
 		if (t->existing)
 			continue;
-		if (ask_brokers(c, timeout_ns, create_topic_at, &q, e) < 0)
+		if ((t->is_canary
+			     ? create_canary(c, &q, timeout_ns, e)
+			     : ask_brokers(c, timeout_ns, create_topic_at, &q, e)) < 0)
 			return err_wrap(e, "cannot create topic '%s'", t->name);
 		if (q.existed && out_foreign) {
 			*out_foreign = t->name;

@@ -216,14 +216,30 @@ static const struct response_field create_topics_fields[] = {
 const struct response create_topics_response = RESPONSE(CREATE_TOPICS, change_result,
 							create_topics_fields);
 
+/* Kafka takes either the numbers of partitions and replicas, or the replicas themselves. */
+static void put_placement(struct strbuf *body, const struct topic_plan *t)
+{
+	const int32_t *next = t->placement;
+	int placed = next ? t->partitions : 0;
+
+	wire_put_i32(body, next ? -1 : t->partitions);
+	wire_put_i16(body, (int16_t)(next ? -1 : t->replication));
+	wire_put_count(body, (size_t)placed);
+	for (int p = 0; p < placed; p++) {
+		wire_put_i32(body, p);
+		wire_put_count(body, (size_t)t->replication);
+		for (int i = 0; i < t->replication; i++)
+			wire_put_i32(body, *next++);
+		wire_put_no_tags(body);
+	}
+}
+
 void create_topics_request(struct strbuf *body, const struct topic_plan *t,
 			   int32_t timeout_ms)
 {
 	wire_put_count(body, 1);
 	wire_put_str(body, t->name);
-	wire_put_i32(body, t->partitions);
-	wire_put_i16(body, (int16_t)t->replication);
-	wire_put_count(body, 0); /* assignments */
+	put_placement(body, t);
 	wire_put_count(body, t->config.len);
 	for (size_t i = 0; i < t->config.len; i++) {
 		wire_put_str(body, t->config.item[i].name);
