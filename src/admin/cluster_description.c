@@ -13,11 +13,13 @@ struct description_query {
 	struct description *out;
 };
 
-/* The description has the nodes in the order of the topology. */
+/* The description has the nodes in the order of the topology. NULL: a broker that has joined since. */
 static struct described_node *description_node(struct description_query *l,
 					       const struct queried_node *n)
 {
-	return &l->out->nodes[n->node - cluster_topology(l->cluster)->nodes];
+	size_t i = topology_index(cluster_topology(l->cluster), n->node->id);
+
+	return i < l->out->n_nodes ? &l->out->nodes[i] : NULL;
 }
 
 /* Limits the time for one question, so that some is left for the others. */
@@ -77,9 +79,12 @@ static void description_query_disks(struct description_query *l, struct node_que
 		l->out->topics_hidden = true;
 	else
 		description_query_log_dirs(l->out, a);
-	for (size_t i = 0; i < a->len; i++)
-		if (*a->nodes[i].why)
-			description_node(l, &a->nodes[i])->why = xstrdup(a->nodes[i].why);
+	for (size_t i = 0; i < a->len; i++) {
+		struct described_node *row = description_node(l, &a->nodes[i]);
+
+		if (row && *a->nodes[i].why)
+			row->why = xstrdup(a->nodes[i].why);
+	}
 }
 
 /* ---- settings of the nodes ---- */
@@ -91,7 +96,7 @@ static void description_query_settings(struct description_query *l, struct node_
 		struct queried_node *n = &a->nodes[i];
 		struct described_node *row = description_node(l, n);
 
-		if (n->conn.state != KCONN_READY ||
+		if (n->conn.state != KCONN_READY || !row ||
 		    row->is_broker != (a->side == SIDE_BROKER))
 			continue;
 		described_node_set_version(row, n);
@@ -112,9 +117,11 @@ static void quorum_query_controllers(struct description_query *l)
 	describe_quorum_request(&body);
 	asked = node_query_all(&a, KAPI_DESCRIBE_QUORUM, &body);
 	for (size_t i = 0; i < a.len; i++) {
+		struct described_node *row = description_node(l, &a.nodes[i]);
 		struct quorum_view v = {0};
 
-		description_node(l, &a.nodes[i])->controller_answers = asked[i];
+		if (row)
+			row->controller_answers = asked[i];
 		if (asked[i] &&
 		    node_query_reply(&a.nodes[i], &describe_quorum_response, &v) == 0)
 			description_set_quorum(l->out, &v);
@@ -188,9 +195,12 @@ static void broker_side(struct description_query *l)
 
 	node_query_init(&a, l->cluster, SIDE_BROKER, NULL, l->timeout_ns);
 	node_query_open(&a);
-	for (size_t i = 0; i < a.len; i++)
-		description_node(l, &a.nodes[i])->broker_answers =
-			a.nodes[i].conn.state == KCONN_READY;
+	for (size_t i = 0; i < a.len; i++) {
+		struct described_node *row = description_node(l, &a.nodes[i]);
+
+		if (row)
+			row->broker_answers = a.nodes[i].conn.state == KCONN_READY;
+	}
 	description_query_first(l, &a, description_query_topics);
 	description_query_first(l, &a, description_query_brokers);
 	description_query_first(l, &a, description_query_configs);

@@ -15,6 +15,19 @@ enum {
 
 /* ---- life cycle ---- */
 
+static void node_query_add_joined(struct node_query *a, const struct topology *t,
+				  const struct ids *only)
+{
+	topology_add_brokers(&a->book, t->addresses, topology_protocol(t));
+	for (size_t i = 0; i < a->book.len; i++) {
+		const struct node *n = &a->book.nodes[i],
+				  *known = topology_by_id(t, n->id);
+
+		if (!(known && known->broker.host) && (!only || ids_has(only, n->id)))
+			node_query_add(a, n);
+	}
+}
+
 void node_query_init(struct node_query *a, struct cluster *c, enum side side,
 		     const struct ids *only, int64_t timeout_ns)
 {
@@ -36,6 +49,8 @@ void node_query_init(struct node_query *a, struct cluster *c, enum side side,
 		if ((n->roles & role) && at->host && (!only || ids_has(only, n->id)))
 			node_query_add(a, n);
 	}
+	if (side == SIDE_BROKER && t->addresses)
+		node_query_add_joined(a, t, only);
 }
 
 void node_query_add(struct node_query *a, const struct node *n)
@@ -72,6 +87,7 @@ void node_query_release(struct node_query *a)
 	for (size_t i = 0; i < a->len; i++)
 		kconn_release(&a->nodes[i].conn);
 	free(a->nodes);
+	topology_release(&a->book);
 	*a = (struct node_query){0};
 }
 

@@ -34,9 +34,11 @@ struct node_query {
 	enum side side;
 	struct queried_node *nodes;
 	size_t len;
+	struct topology book; /* owns the nodes of brokers that have joined */
 };
 
-/* The nodes with that side whose address is known, or of them only those in `only`. */
+/* The nodes with that side whose address is known, or of them only those in `only`. Brokers that have joined an
+ * external cluster are included, so a node need not be one of the topology. */
 void node_query_init(struct node_query *a, struct cluster *c, enum side side,
 		     const struct ids *only /* or NULL */, int64_t timeout_ns);
 /* Also asks `n`, which is borrowed and need not be of the topology, with the cluster's login. */

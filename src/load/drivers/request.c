@@ -19,6 +19,20 @@ static void add_conns(struct request_client *a, int place)
 			add_conn(a, &t->nodes[i]);
 }
 
+static void add_joined_conns(struct request_client *a)
+{
+	const struct topology *t = a->control->topology;
+	struct topology all = {0};
+
+	if (!t->addresses)
+		return;
+	topology_add_brokers(&all, t->addresses, topology_protocol(t));
+	for (size_t i = 0; i < all.len; i++)
+		if (!request_conn_to(a, all.nodes[i].id))
+			add_conn(a, &all.nodes[i]);
+	topology_release(&all);
+}
+
 void request_client_open(struct request_client *a, struct control *control,
 			 const struct workload_plan *plan, int place)
 {
@@ -138,6 +152,8 @@ void request_run(struct request_client *a, int32_t partition, int64_t until_ns,
 {
 	*out = (struct request_result){
 		.outcome = OUTCOME_UNKNOWN, .offset = -1, .done_ns = NEVER};
+	if (a->plan->ask == OPERATION_ADMIN || a->plan->ask == OPERATION_GROUP)
+		add_joined_conns(a);
 	if (a->plan->ask == OPERATION_NEW_CLIENT)
 		request_new_client(a, partition, until_ns, out);
 	else if (a->plan->ask == OPERATION_ADMIN)

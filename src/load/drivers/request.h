@@ -71,9 +71,9 @@ struct request_client {
 	struct strbuf refusal;
 	/* http: a request only connects, and fails. The first one that finds the port open clears this. */
 	bool awaits_port;
-	/* group: the member that has not left, or NULL; and one of `conns`, to its coordinator */
+	/* group: the member that has not left, or NULL; and its coordinator */
 	char *member;
-	struct kconn *coordinator;
+	int32_t coordinator;
 	/* group: a member does not leave, so that the next one does not join an empty group */
 	bool member_stays;
 };
@@ -106,6 +106,8 @@ bool request_exchange(struct request_client *a, struct kconn *c, enum kapi api,
 /* Connects to the first broker that can be reached, beginning with a->at. NULL: none. */
 struct kconn *request_connect_any(struct request_client *a, int64_t until_ns,
 				  struct request_result *out);
+/* The connection to that broker; NULL: its address is unknown. */
+struct kconn *request_conn_to(const struct request_client *a, int32_t id);
 /* The next request starts with another broker. */
 void request_next_broker(struct request_client *a);
 

@@ -52,18 +52,6 @@ static int32_t request_find_coordinator(struct request_client *a, int64_t until_
 	return node;
 }
 
-/* The connection to that node, by its address; NULL: the address is unknown. */
-static struct kconn *conn_to(const struct request_client *a, int32_t id)
-{
-	const struct node *n = topology_by_id(a->control->topology, id);
-
-	for (size_t i = 0; n && n->broker.host && i < a->n_conns; i++)
-		if (a->conns[i].port == n->broker.port &&
-		    strcmp(a->conns[i].host, n->broker.host) == 0)
-			return &a->conns[i];
-	return NULL;
-}
-
 /* Sends a request to the coordinator; releases `body`. */
 static bool group_member_request(struct group_member *m, enum kapi api,
 				 struct strbuf *body, struct wire_reader *r)
@@ -196,13 +184,14 @@ static int64_t group_initial_delay_ms(struct request_client *a, struct kconn *c,
 
 void request_group_leave(struct request_client *a)
 {
+	struct kconn *c = request_conn_to(a, a->coordinator);
 	struct request_result none = {.offset = -1};
 	struct strbuf body = STRBUF_INIT;
 	struct wire_reader r;
 
-	if (a->member && a->coordinator->state == KCONN_READY) {
+	if (a->member && c && c->state == KCONN_READY) {
 		leave_group_request(&body, a->own, a->member);
-		(void)request_exchange(a, a->coordinator, KAPI_LEAVE_GROUP, &body,
+		(void)request_exchange(a, c, KAPI_LEAVE_GROUP, &body,
 				       control_now(a->control) + REQUEST_CLEAN_UP_NS, &r,
 				       &none);
 	}
@@ -219,7 +208,7 @@ static void group_member_end(struct group_member *m, int32_t node, int64_t begin
 		return;
 	free(a->member);
 	a->member = xstrdup(m->joined.member);
-	a->coordinator = m->conn;
+	a->coordinator = node;
 	if (!a->member_stays && m->out->outcome == OUTCOME_ACKED &&
 	    m->out->done_ns - begin_ns > 2 * (REBALANCE_MS * NS_PER_MS))
 		a->member_stays = group_initial_delay_ms(a, m->conn, node) > REBALANCE_MS;
@@ -230,8 +219,10 @@ static void group_member_end(struct group_member *m, int32_t node, int64_t begin
 void request_group(struct request_client *a, int64_t until_ns, struct request_result *out)
 {
 	int32_t node = request_find_coordinator(a, until_ns, out);
-	struct group_member m = {
-		.ask = a, .conn = conn_to(a, node), .until_ns = until_ns, .out = out};
+	struct group_member m = {.ask = a,
+				 .conn = request_conn_to(a, node),
+				 .until_ns = until_ns,
+				 .out = out};
 	int64_t offset = a->count++, begin_ns = control_now(a->control);
 
 	if (node < 0)

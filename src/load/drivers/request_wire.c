@@ -104,6 +104,14 @@ void request_fail_unreadable(struct kconn *c, struct request_result *out)
 	out->error = CLIENT_ERR_BAD_MSG;
 }
 
+struct kconn *request_conn_to(const struct request_client *a, int32_t id)
+{
+	for (size_t i = 0; i < a->n_conns; i++)
+		if (a->conns[i].node == id)
+			return &a->conns[i];
+	return NULL;
+}
+
 void request_next_broker(struct request_client *a)
 {
 	a->at = (a->at + 1) % a->n_conns;

@@ -238,6 +238,25 @@ static int address_advertised_port(const struct address *a)
 	return a->advertised_host ? a->advertised_port : a->port;
 }
 
+/* Brokers that have joined an external cluster, or have moved. */
+static void add_new_servers(struct strbuf *out, const struct topology *t,
+			    const struct ids *only)
+{
+	struct ids all = {0};
+
+	address_book_ids(t->addresses, &all);
+	for (size_t i = 0; i < all.len; i++) {
+		int port = 0;
+		char *host = address_book_get(t->addresses, all.id[i], &port);
+
+		if (host && !topology_advertised_at(t, host, port) &&
+		    (!only || !only->len || ids_has(only, all.id[i])))
+			add_server(out, host, port);
+		free(host);
+	}
+	ids_release(&all);
+}
+
 char *topology_advertised_bootstrap(const struct topology *t, const struct ids *only)
 {
 	struct strbuf b = STRBUF_INIT;
@@ -251,6 +270,8 @@ char *topology_advertised_bootstrap(const struct topology *t, const struct ids *
 			add_server(&b, address_advertised_host(at),
 				   address_advertised_port(at));
 	}
+	if (t->addresses)
+		add_new_servers(&b, t, only);
 	/* All brokers may have moved. */
 	if (t->servers && !(only && only->len))
 		strbuf_addf(&b, ",%s", t->servers);
