@@ -3,6 +3,7 @@
 
 #include "analyse/application/subject.h"
 #include "base/mem.h"
+#include "model/run/health.h"
 
 /* clang-format off */
 const struct advice_row advice_rows[ADVICE_KINDS] = {
@@ -73,6 +74,7 @@ static const struct advice_lookup {
 	{"skipped", advise_on_skips, MSG_LOOK_AT_RECORDS},
 	{"isr_changes", advise_on_isr_churn, MSG_LOOK_AT_PARTITIONS},
 	{"survives", NULL, MSG_COUNT},
+	{HEALTHY, advise_on_health, MSG_LOOK_AT_REPORT},
 	{"command", NULL, MSG_LOOK_AT_COMMAND},
 	{"exited", advise_on_exits, MSG_LOOK_AT_LOGS},
 	/* all others */
@@ -264,6 +266,20 @@ static bool advise_on_lost_voter(struct advice_search *s)
 	return n != NULL;
 }
 
+/* Nobody gains by a change of a topic that kchaos has deleted. */
+static void advice_drop_canary(struct advice_search *s)
+{
+	const struct topic_plan *canary = plan_canary(s->plan);
+	size_t kept = 0;
+
+	for (size_t i = 0; i < s->found.len; i++)
+		if (canary && strstr(s->found.at[i].text.en, canary->name))
+			next_step_release(&s->found.at[i]);
+		else
+			s->found.at[kept++] = s->found.at[i];
+	s->found.len = kept;
+}
+
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)
 {
 	const struct expect_plan *x = j->expect;
@@ -285,6 +301,7 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 					f->phases[x->phase].end_ns};
 	if (lookup->search)
 		lookup->search(&s);
+	advice_drop_canary(&s);
 	if (application_explains(f, x))
 		return s.found;
 	advise_on_ids(&s);

@@ -96,6 +96,7 @@ struct message remedy_for_no_leader(const struct advice_search *s, const char *t
 void advise_on_leaders(struct advice_search *s);
 
 /* cluster.c */
+void advise_on_health(struct advice_search *s);
 void advise_on_exits(struct advice_search *s);
 void advise_on_replica_states(struct advice_search *s);
 void advise_on_majority(struct advice_search *s);

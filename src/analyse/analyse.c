@@ -5,6 +5,7 @@
 #include "analyse/application/programs.h"
 #include "analyse/application/stalls.h"
 #include "analyse/capture/captured_clients.h"
+#include "analyse/cluster/ailments.h"
 #include "analyse/cluster/clocks.h"
 #include "analyse/cluster/lapsed_fault.h"
 #include "analyse/cluster/steps.h"
@@ -53,6 +54,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 		return err_wrap(e, "cannot analyse '%s'",
 				run->dir ? run->dir : "the run");
 	find_phases(f);
+	find_health(f);
 	find_actions(f);
 	find_exits(f);
 	find_lapsed_fault(f);
@@ -171,6 +173,9 @@ void findings_release(struct findings *f)
 	partition_outages_release(&f->partition_outages);
 	cluster_design_release(&f->design);
 	changes_release(&f->changes);
+	if (f->health)
+		health_release(f->health);
+	free(f->health);
 	free(f->skips);
 	free(f->phases);
 	free(f->workloads);

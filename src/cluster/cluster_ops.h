@@ -84,6 +84,7 @@ struct cluster {
 		int port;
 	} * required; /* of cluster_require_service() */
 	size_t n_required;
+	int64_t deletion_ns; /* how long to try to delete a topic or group; 0: the usual time */
 	bool wants_all_services;
 	bool is_adopted;
 	bool uses_log_volumes;

@@ -508,3 +508,17 @@ struct message evaluation_limits(const struct evaluation *j,
 	return least ? MESSAGE(AT_LEAST, value(evaluation_num(j, "at_least")))
 		     : MESSAGE(AT_MOST, value(evaluation_num(j, "at_most")));
 }
+
+struct caveat *evaluation_long_gap_caveat(const struct evaluation *j, int64_t limit_ns)
+{
+	for (size_t i = 0; i < j->f->n_gaps; i++) {
+		const struct span *g = &j->f->gaps[i];
+		int64_t length = g->to_ns - g->from_ns;
+
+		if (g->to_ns > j->from_ns && g->from_ns < j->to_ns && length > limit_ns)
+			return caveat_new(
+				CODE_OBSERVER_GAP,
+				MESSAGE(MONITORING_GAP, message_duration(length)));
+	}
+	return NULL;
+}

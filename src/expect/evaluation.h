@@ -196,6 +196,8 @@ int64_t evaluation_nodes_down(const struct evaluation *j, unsigned roles, int64_
 
 /* An observer's gap that could hide what is judged here, as a doubt, or NULL. */
 struct caveat *evaluation_gap_caveat(const struct evaluation *j);
+/* The same for one anywhere in the scope that could hide an outage over the limit. */
+struct caveat *evaluation_long_gap_caveat(const struct evaluation *j, int64_t limit_ns);
 
 /* The families: each sets `expected` (caller releases) and adds its readings. */
 typedef void family_fn(struct evaluation *j, struct message *expected);
@@ -204,7 +206,7 @@ family_fn evaluate_availability, evaluate_outage, evaluate_latency, evaluate_thr
 	evaluate_stale_controller, evaluate_isr, evaluate_leaders, evaluate_count,
 	evaluate_replicas, evaluate_group, evaluate_lag, evaluate_rejected;
 family_fn evaluate_stalled, evaluate_group_lag, evaluate_skipped, evaluate_isr_changes;
-family_fn evaluate_partitions, evaluate_survives, evaluate_recovered,
+family_fn evaluate_partitions, evaluate_survives, evaluate_healthy, evaluate_recovered,
 	evaluate_dual_writes, evaluate_command;
 
 #endif

@@ -1,4 +1,6 @@
 /* outage - the longest outage of a single partition. */
+#include "analyse/cluster/ailments.h"
+#include "base/mem.h"
 #include "expect/busy.h"
 #include "model/plan/action.h"
 
@@ -204,6 +206,24 @@ static void outage_check_limit(struct evaluation *j, const struct target *t,
 	evaluation_add(j, &r);
 }
 
+/* The same without the outages that only a canary had. The caller frees its windows. */
+static struct workload_finding outage_without_canary(const struct evaluation *j,
+						     const struct target *t)
+{
+	struct workload_finding w = *t->finding;
+
+	w.windows = xcalloc(w.n_windows + 1, sizeof(*w.windows));
+	w.n_windows = 0;
+	for (size_t i = 0; i < t->finding->n_windows; i++) {
+		const struct window *x = &t->finding->windows[i];
+
+		if (!canary_explains(j->f, t->plan->topic, x->partition,
+				     outage_span(&x->outage)))
+			w.windows[w.n_windows++] = *x;
+	}
+	return w;
+}
+
 static struct message outage_seconds(int64_t ns)
 {
 	return message_units("%.2f s", ns_to_s(ns));
@@ -223,9 +243,13 @@ void evaluate_outage(struct evaluation *j, struct message *expected)
 			      : evaluation_limits(j, outage_seconds),
 		evaluation_subject(j));
 	for (size_t i = 0; i < n; i++) {
+		struct workload_finding judged = outage_without_canary(j, &t[i]);
+
+		t[i].finding = &judged;
 		if (most)
 			outage_check_limit(j, &t[i], "at_most", true);
 		if (least)
 			outage_check_limit(j, &t[i], "at_least", false);
+		free(judged.windows);
 	}
 }

@@ -33,22 +33,6 @@ static struct partition_sum partitions_out(const struct evaluation *j,
 	return sum;
 }
 
-/* The whole scope is judged, so a gap before its last action can hide an outage, too. */
-static struct caveat *partitions_gap_caveat(const struct evaluation *j)
-{
-	for (size_t i = 0; i < j->f->n_gaps; i++) {
-		const struct span *g = &j->f->gaps[i];
-		int64_t length = g->to_ns - g->from_ns;
-
-		if (g->to_ns > j->from_ns && g->from_ns < j->to_ns &&
-		    length > partitions_within_ns(j))
-			return caveat_new(
-				CODE_OBSERVER_GAP,
-				MESSAGE(MONITORING_GAP, message_duration(length)));
-	}
-	return NULL;
-}
-
 /* More partitions than `limit` may have stayed in `state`: why this is not known. Else NULL. */
 static struct caveat *partitions_caveat(const struct evaluation *j,
 					enum partition_state state,
@@ -90,7 +74,7 @@ static void partitions_add_limit(struct evaluation *j, const char *key,
 		.caveat = evaluation_gap_caveat(j)};
 
 	if (!r.caveat && sum.partitions <= limit)
-		r.caveat = partitions_gap_caveat(j);
+		r.caveat = evaluation_long_gap_caveat(j, partitions_within_ns(j));
 	if (!r.caveat && sum.partitions <= limit)
 		r.caveat = partitions_caveat(j, state, maybe, limit);
 	if (measured_value_fails(&r))

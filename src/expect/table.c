@@ -147,6 +147,14 @@ static const struct field partitions[] = {
 	FIELD_END,
 };
 
+static const struct field healthy[] = {
+	{"outage", FIELD_DURATION, 0, "10s", NULL,
+	 "longest time without a partition, commits, new connections or the quorum"},
+	{"ignore", FIELD_TEXT, 0, NULL, NULL,
+	 "patterns of topics not to judge, with commas"},
+	FIELD_END,
+};
+
 static const struct field survives[] = {
 	{"loss_of", FIELD_CHOICE, FIELD_REQUIRED, NULL, "any-node",
 	 "any-node: each broker and each controller, one at a time"},
@@ -357,6 +365,14 @@ const struct expect_row expect_rows[] = {
 	 .fields = survives,
 	 .shorthand = "loss_of",
 	 .example = "survives: any-node"},
+	{.name = "healthy",
+	 .harm = HARM_NO_RECOVERY,
+	 .bound = BOUND_NONE,
+	 .help = "a whole external cluster stays available, and ends as healthy as it began",
+	 .scope = EXPECT_IN_RUN,
+	 .fields = healthy,
+	 .shorthand = "outage",
+	 .example = "healthy: 10s"},
 	{.name = "lost",
 	 .harm = HARM_LOSS,
 	 .bound = BOUND_COUNT,

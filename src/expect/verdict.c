@@ -2,6 +2,7 @@
 
 #include "analyse/application/application.h"
 #include "analyse/application/subject.h"
+#include "analyse/cluster/ailments.h"
 #include "analyse/cluster/machine.h"
 #include "analyse/coverage/coverage.h"
 #include "analyse/findings/phase_name.h"
@@ -53,6 +54,7 @@ static const struct family {
 	{"leaders", evaluate_leaders, false, NO_PARTS},
 	{"partitions", evaluate_partitions, false, BY_TIME},
 	{"survives", evaluate_survives, true, NO_PARTS},
+	{HEALTHY, evaluate_healthy, true, NO_PARTS},
 	{"lost", evaluate_count, true, NO_PARTS},
 	{"duplicated", evaluate_count, true, NO_PARTS},
 	{"reordered", evaluate_count, true, NO_PARTS},
@@ -230,6 +232,21 @@ static bool is_failure_under_any_load(const struct expect_plan *x, enum verdict 
 		 strcmp(x->kind, "exited") == 0 || strcmp(x->kind, "command") == 0));
 }
 
+/* Records that stayed behind on removed brokers say nothing about the cluster. The account names them. */
+static void evaluation_excuse_canary(struct evaluation *j)
+{
+	if (j->verdict != VERDICT_INCONCLUSIVE || j->plan->n_topics != 1 ||
+	    !canary_is_stranded(j->f) ||
+	    (strcmp(j->x->kind, "lost") != 0 && strcmp(j->x->kind, "skipped") != 0))
+		return;
+	caveat_free(j->caveat);
+	message_release(&j->observed);
+	j->caveat = NULL;
+	j->observed = MESSAGE_PLAIN(HEALTH_CANARY_OUT);
+	j->verdict = VERDICT_PASS;
+	j->is_idle = true;
+}
+
 static void evaluate_expectation(struct expect_result *out, const struct findings *f,
 				 const struct expect_plan *x, bool strict)
 {
@@ -246,6 +263,7 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 	}
 	out->expect = x;
 	evaluate_family(&j, out);
+	evaluation_excuse_canary(&j);
 	if (f->cluster_too_small && !is_design_failure(x, j.verdict))
 		verdict_set_inconclusive(
 			&j, caveat_new(CODE_NOT_RUN, MESSAGE_PLAIN(CLUSTER_TOO_SMALL)));
@@ -358,6 +376,8 @@ static struct message sentence_of_pass(const struct verdicts *v, const struct fi
 
 	if (!has_boundary)
 		m = sentence_of_held(v);
+	if (f->health)
+		message_append(&m, "; ", health_turnover_text(f->health));
 	if (unchecked.en)
 		message_append(&m, "; ", unchecked);
 	if (has_boundary)

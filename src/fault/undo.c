@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "cluster/cluster_ops.h"
 #include "fault/disk.h"
 #include "fault/net.h"
 
@@ -218,11 +219,13 @@ static int undo_delete_created(struct undo_job *job, delete_fn *delete, const ch
 			       struct err *e)
 {
 	const char *name = job->undo_entry->detail;
+	int64_t timeout_ns = job->cluster->deletion_ns ? job->cluster->deletion_ns
+						       : DELETE_NS;
 	bool is_there = false, was_there = false;
 
 	if (undo_cluster_is_there(job, &is_there, e) < 0)
 		return -1;
-	if (is_there && delete (job->cluster, name, DELETE_NS, &was_there, e) < 0)
+	if (is_there && delete (job->cluster, name, timeout_ns, &was_there, e) < 0)
 		return -1;
 	if (was_there)
 		undo_append_text(job, "%s '%s' deleted", what, name);

@@ -372,6 +372,7 @@ const struct code_advice advice_files[] = {
 	{CODE_INCOMPLETE,
 	 "With `--complete`, a run passes only if each producer, group, topic and store that took part was checked.",
 	 "`kchaos report` says for each one why it was not checked, and how to include it."},
+	{CODE_NOT_RECOVERED_YET, "The run ended while the cluster was less healthy than at the start, or a broker is gone whose replicas are hidden.", "Wait longer with `--wait`, or allow Describe on the cluster and all topics."},
 	{CODE_ROLE_UNKNOWN,
 	 "Ids are missing. That is right if a table is an outbox, or if a topic holds dead letters, but nothing in the run proves it.",
 	 "Say it in the scenario: give the stage a `role`, or list the places under `dead_letters`."},

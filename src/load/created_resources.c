@@ -1,6 +1,7 @@
 #include "load/created_resources.h"
 
 #include "base/mem.h"
+#include "model/run/health.h"
 
 static bool created_resources_include(const struct created_resources *l, bool is_group,
 				      const char *name)
@@ -50,6 +51,9 @@ static void created_resources_add_copier(struct created_resources *l,
 
 void created_resources_of_plan(const struct plan *plan, struct created_resources *out)
 {
+	if (plan_health(plan))
+		*GROW(out->items, out->len) = (struct created_resource){
+			.name = plan_commit_group(plan), .is_group = true};
 	for (size_t i = 0; i < plan->n_workloads; i++) {
 		const struct workload_plan *w = &plan->workloads[i];
 

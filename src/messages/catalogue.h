@@ -30,6 +30,7 @@
 #include "messages/exits.h"
 #include "messages/expected.h"
 #include "messages/findings.h"
+#include "messages/health.h"
 #include "messages/page.h"
 #include "messages/peculiarities.h"
 #include "messages/programs.h"
@@ -63,6 +64,7 @@
 	TIMELINE_PHRASES(X)    \
 	PAGE_PHRASES(X)        \
 	COVERAGE_PHRASES(X)    \
+	HEALTH_PHRASES(X)      \
 	EXPECTED_PHRASES(X)    \
 	CLIENT_PHRASES(X)
 

@@ -3,6 +3,7 @@
 #include "admin/new_topics.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "cluster/cluster_ops.h"
 #include "cluster/project.h"
 #include "external/access.h"
 #include "external/saved.h"
@@ -146,6 +147,18 @@ static void adopt_remove_leftovers(struct running_scenario *r)
 			    e.msg, r->topology->project);
 }
 
+static int adopt_prepare_external(struct running_scenario *r, struct err *e)
+{
+	if (r->ending == ENDING_UNREACHABLE)
+		return err_set(
+			e, CODE_KAFKA_UNREACHABLE,
+			"no broker takes a new connection, so the topics and groups of the run stay");
+	if (r->ending == ENDING_BROKEN)
+		r->cluster->deletion_ns = 4 * NS_PER_S;
+	/* A tunnel or a name may lead to another cluster by now, with topics of the same names. */
+	return external_check_identity(r->topology, e);
+}
+
 int running_restore_adopted(struct running_scenario *r, struct err *e)
 {
 	const char *project = r->topology->project;
@@ -153,9 +166,7 @@ int running_restore_adopted(struct running_scenario *r, struct err *e)
 	int rc;
 
 	running_stage(r, "restoring the original state of %s '%s'", kind, project);
-	/* A tunnel or a name may lead to another cluster by now, with topics of the same names. */
-	rc = topology_is_external(r->topology) ? external_check_identity(r->topology, e)
-					       : 0;
+	rc = topology_is_external(r->topology) ? adopt_prepare_external(r, e) : 0;
 	if (rc == 0)
 		rc = heal_and_restore(r->cluster, r->journal, running_log_heal, r, e);
 	cluster_unlock(r->cluster); /* or project_sweep() would remove the lock, too */

@@ -17,12 +17,17 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "fault/known_faults.h"
+#include "model/run/health.h"
 #include "model/run/watched.h"
+#include "run/run_health.h"
 
 /* A greater delay of an action is noted. */
 #define LATE_NS (100 * NS_PER_MS)
 
 #define ANSWERS_NS (1500 * NS_PER_MS)
+
+/* What a condition gets after SIGTERM. Kubernetes kills after 30 s. */
+#define FINISH_NS (3 * NS_PER_S)
 
 struct action_task {
 	struct action_ctx ctx;
@@ -136,19 +141,31 @@ static void action_task_init(struct action_task *t, struct running_scenario *r, 
 				     .copy_traffic = running_copy_traffic};
 }
 
+/* From such a phase on, the run only watches, so that a signal need not discard the verdict. */
+static bool phase_may_finish(const struct running_scenario *r)
+{
+	const struct phase_plan *ph = &r->plan->phases[r->phase];
+
+	return ph->is_interruptible && running_has_acted(r) &&
+	       (!ph->n_actions || (ph->n_actions == 1 && !ph->actions->at_ns &&
+				   strcmp(ph->actions->kind, "maintenance") == 0));
+}
+
 /* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */
 static int phase_run_action(struct running_scenario *r, int phase, int action,
 			    struct err *e)
 {
+	atomic_bool *cancel = phase_may_finish(r) ? &r->signals.must_finish : &r->cancel;
 	struct action_task t;
 	int rc;
 
 	action_task_init(&t, r, phase, action);
+	t.ctx.cancel = cancel;
 	running_note_action(r, t.plan);
 	if (action_traits(t.plan->kind) & ACTION_POISONS &&
 	    running_save_arrivals(r, e) < 0)
 		return -1;
-	rc = running_call(r, phase_action_thread, &t, &r->cancel, e);
+	rc = running_call(r, phase_action_thread, &t, cancel, e);
 	if (t.rc < 0)
 		log_warning(CODE_ACTION_FAILED, "run",
 			    "action '%s': %s; the run cannot pass", t.plan->kind,
@@ -160,8 +177,10 @@ static int phase_run_action(struct running_scenario *r, int phase, int action,
 }
 
 static bool until_holds(struct running_scenario *r, const struct until_plan *u,
-			struct strbuf *seen)
+			int64_t since_ns, struct strbuf *seen)
 {
+	if (health_is_condition(u->kind))
+		return running_health_holds(r, u, since_ns, seen);
 	if (strcmp(u->kind, "written") == 0) /* no state of the cluster */
 		return load_written(r->load, u->want, seen);
 	if (strcmp(u->kind, "served") == 0)
@@ -175,17 +194,63 @@ static bool until_holds(struct running_scenario *r, const struct until_plan *u,
 	return running_holds(r, u->kind, u->want, seen);
 }
 
+static bool phase_is_ended_by_signal(const struct running_scenario *r)
+{
+	return atomic_load(&r->signals.has_ended_phase) ||
+	       atomic_load(&r->signals.must_finish);
+}
+
 static int phase_wait_time(struct running_scenario *r, int64_t end_ns, struct err *e)
 {
 	const int64_t step_ns = 200 * NS_PER_MS;
 
-	while (atomic_load(&r->signals.may_end_phase) &&
-	       clock_now(&r->clock) + step_ns < end_ns)
+	while ((atomic_load(&r->signals.may_end_phase) ||
+		atomic_load(&r->signals.may_finish)) &&
+	       !phase_is_ended_by_signal(r) && clock_now(&r->clock) + step_ns < end_ns)
 		if (running_wait_until(r, clock_now(&r->clock) + step_ns, e) < 0)
 			return -1;
-	return atomic_load(&r->signals.has_ended_phase)
-		       ? 0
-		       : running_wait_until(r, end_ns, e);
+	return phase_is_ended_by_signal(r) ? 0 : running_wait_until(r, end_ns, e);
+}
+
+static void phase_note_timeout(struct running_scenario *r, const struct phase_plan *ph,
+			       const char *seen)
+{
+	log_warning(CODE_PHASE_IN_VAIN, "run",
+		    "phase '%s': the condition was not met within %g s: %s", ph->name,
+		    ns_to_s(ph->until.timeout_ns), seen);
+	running_note_timeout(r);
+	if (until_is_assumed(&ph->until))
+		deviation_note(&r->deviation, "wait");
+}
+
+static int phase_wait_condition(struct running_scenario *r, const struct phase_plan *ph,
+				int64_t deadline, enum fact_id *why, struct err *e)
+{
+	int64_t since_ns = clock_now(&r->clock);
+	struct strbuf seen = STRBUF_INIT;
+	int rc = 0;
+
+	*why = FACT_UNTIL;
+	while (rc == 0 && *why == FACT_UNTIL &&
+	       !until_holds(r, &ph->until, since_ns, &seen)) {
+		int64_t now_ns = clock_now(&r->clock);
+
+		if (now_ns >= deadline) {
+			*why = FACT_TIMEOUT;
+			phase_note_timeout(r, ph, strbuf_text(&seen));
+		} else if (running_health_gives_up(r, &ph->until, since_ns)) {
+			*why = FACT_GIVEN_UP;
+		} else if (atomic_load(&r->signals.must_finish) &&
+			   now_ns - since_ns > FINISH_NS) {
+			*why = FACT_CUT_SHORT;
+		} else {
+			running_tell_wait(r, strbuf_text(&seen), deadline);
+			rc = running_wait_until(r, now_ns + 50 * NS_PER_MS, e);
+		}
+		strbuf_clear(&seen);
+	}
+	strbuf_release(&seen);
+	return rc;
 }
 
 /* Waits for the phase's end: its time, or its condition. *why: how it ended. */
@@ -193,7 +258,6 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 			  enum fact_id *why, struct err *e)
 {
 	int64_t deadline = r->phase_begin_ns + ph->until.timeout_ns;
-	struct strbuf seen = STRBUF_INIT;
 
 	if (ph->settles) {
 		if (running_await_failover(r, ph, e) < 0)
@@ -201,10 +265,13 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 		deadline = clock_now(&r->clock) + ph->until.timeout_ns;
 	}
 	if (!ph->until.kind) {
-		*why = FACT_TIME;
-		return phase_wait_time(r, r->phase_begin_ns + ph->for_ns, e);
+		int rc = phase_wait_time(r, r->phase_begin_ns + ph->for_ns, e);
+
+		*why = !ph->is_interruptible && phase_is_ended_by_signal(r)
+			       ? FACT_CUT_SHORT
+			       : FACT_TIME;
+		return rc;
 	}
-	*why = FACT_UNTIL;
 	load_watch_served(r->load);
 	running_begin_traffic_wait(r);
 	/* Slow brokers must not use up the time of the clients. */
@@ -215,27 +282,7 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 	/* The actions may have used up the time, and their effect has yet to be asked for. */
 	if (ph->n_actions && deadline < clock_now(&r->clock))
 		deadline = clock_now(&r->clock) + ANSWERS_NS;
-	while (!until_holds(r, &ph->until, &seen)) {
-		if (clock_now(&r->clock) >= deadline) {
-			log_warning(
-				CODE_PHASE_IN_VAIN, "run",
-				"phase '%s': the condition was not met within %g s: %s",
-				ph->name, ns_to_s(ph->until.timeout_ns),
-				strbuf_text(&seen));
-			*why = FACT_TIMEOUT;
-			running_note_timeout(r);
-			if (until_is_assumed(&ph->until))
-				deviation_note(&r->deviation, "wait");
-			break;
-		}
-		strbuf_clear(&seen);
-		if (running_wait_until(r, clock_now(&r->clock) + 50 * NS_PER_MS, e) < 0) {
-			strbuf_release(&seen);
-			return -1;
-		}
-	}
-	strbuf_release(&seen);
-	return 0;
+	return phase_wait_condition(r, ph, deadline, why, e);
 }
 
 static void phase_record_begin(struct running_scenario *r, int phase)
@@ -329,6 +376,8 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 		return -1;
 	atomic_store(&r->signals.may_end_phase, ph->is_interruptible);
 	r->phase = phase;
+	if (phase_may_finish(r) && !atomic_load(&r->signals.must_finish))
+		atomic_store(&r->signals.may_finish, true);
 	atomic_store(&r->next_action, (int)ph->n_actions);
 	r->stage = ph->name;
 	r->phase_begin_ns = clock_now(&r->clock);

@@ -75,6 +75,7 @@ static int replicas_wait_in_sync(struct running_scenario *r, int64_t at_most_ns,
 		if ((now >= deadline || now - hopeful_ns >= STAYS_DOWN_NS) &&
 		    !running_holds(r, "isr", "full", missing))
 			return 0;
+		running_tell_wait(r, "not all replicas are in sync", deadline);
 		if (running_wait_until(r, clock_now(&r->clock) + POLL_NS, e) < 0)
 			return -1;
 	}

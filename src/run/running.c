@@ -42,6 +42,24 @@ void running_stage(struct running_scenario *r, const char *fmt, ...)
 	va_end(ap);
 	running_stage_at(r, clock_now(&r->clock), strbuf_text(&text));
 	strbuf_release(&text);
+	r->told_ns = clock_now(&r->clock);
+}
+
+void running_tell_wait(struct running_scenario *r, const char *state, int64_t until_ns)
+{
+	int64_t now_ns = clock_now(&r->clock);
+
+	if (topology_is_external(r->topology) && now_ns - r->told_ns >= 10 * NS_PER_S)
+		running_stage(r, "waiting, at most %.0f s more: %s",
+			      ns_to_s(until_ns - now_ns), state);
+}
+
+bool running_has_acted(const struct running_scenario *r)
+{
+	for (size_t i = (size_t)r->phase + 1; i < r->plan->n_phases; i++)
+		if (r->plan->phases[i].n_actions)
+			return false;
+	return true;
 }
 
 void running_event(struct running_scenario *r, const struct event *ev)

@@ -32,6 +32,18 @@
 #include "run/watchdog.h"
 #include "selector/condition.h"
 
+/* What the clean-up can expect of the cluster. Each later one waits less. */
+enum run_ending {
+	ENDING_USUAL,
+	/* The phases have waited for the replicas. */
+	ENDING_RECOVERED,
+	/* After SIGTERM, or with a canary that cannot be read. */
+	ENDING_HURRIED,
+	/* An outage lasts, so the run cannot pass. */
+	ENDING_BROKEN,
+	ENDING_UNREACHABLE,
+};
+
 struct running_scenario {
 	/* changed by workload_setup.c only, before the load starts */
 	struct plan *plan;
@@ -51,6 +63,7 @@ struct running_scenario {
 	struct instrument *instrument;
 	struct snapshots *snapshots;
 	struct run_capture *capture; /* run_capture.h; NULL: none */
+	struct run_health *health;   /* run_health.h; NULL: none */
 	struct load *load;
 	/* the user's groups and topics, and their state when the current wait began */
 	struct offset_watch *offsets;
@@ -85,6 +98,9 @@ struct running_scenario {
 	/* progress, for the live display */
 	const char *stage;
 	int phase;
+	enum run_ending ending;
+	int64_t readback_until_ns;
+	int64_t told_ns; /* of the last running_stage() */
 	int64_t phase_begin_ns, phase_end_ns;
 	struct workload_status *workloads;
 	/* for each workload: its number of successful records one second ago */
@@ -100,6 +116,10 @@ struct running_scenario {
 
 /* A line of the live display, and of kchaos.log. */
 void running_stage(struct running_scenario *r, const char *fmt, ...) PRINTF_LIKE(2, 3);
+/* On an external cluster, where waits are long: such a line if there was none for a while. */
+void running_tell_wait(struct running_scenario *r, const char *state, int64_t until_ns);
+/* Has no later phase an action? */
+bool running_has_acted(const struct running_scenario *r);
 void running_event(struct running_scenario *r, const struct event *ev);
 void running_milestone(struct running_scenario *r, const char *text); /* event RUN */
 /* Both take the fact. The second also shows it at once. */

@@ -12,6 +12,7 @@
 #include "model/plan/survival.h"
 #include "model/run/coordinator.h"
 #include "run/run_capture.h"
+#include "run/run_health.h"
 #include "run/services.h"
 
 #include <inttypes.h>
@@ -206,9 +207,10 @@ static int setup_cluster(struct running_scenario *r, struct service_watch *servi
 		return -1;
 	if (setup_await_ready(r, services, e) < 0)
 		return -1;
-	running_stage(r, "%zu node%s ready after %.1f s", r->topology->len,
-		      r->topology->len == 1 ? "" : "s",
-		      ns_to_s(clock_now(&r->clock) - before));
+	running_stage(
+		r, "%s ready after %.1f s",
+		COUNTED(r->topology->len - cluster_absent_nodes(r->cluster)->len, "node"),
+		ns_to_s(clock_now(&r->clock) - before));
 	running_milestone(r, "ready");
 	return 0;
 }
@@ -278,7 +280,8 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 	size_t n = r->plan->n_workloads + r->plan->n_programs;
 
 	if (running_raise_topics(r, e) < 0 || running_find_existing_topics(r, e) < 0 ||
-	    setup_create_topics(r, e) < 0 || running_create_program_topics(r, e) < 0 ||
+	    running_survey_health(r, e) < 0 || setup_create_topics(r, e) < 0 ||
+	    running_create_program_topics(r, e) < 0 ||
 	    running_prepare_workloads(r, e) < 0) {
 		struct err ended = {0};
 
@@ -349,7 +352,7 @@ static void setup_remark_leaders(struct running_scenario *r)
 	struct ids leaders = {0};
 	struct view view;
 
-	if (!topology_is_external(t) || r->plan->n_topics != 1 ||
+	if (!topology_is_external(t) || r->plan->n_topics != 1 || topic->placement ||
 	    (size_t)topic->partitions < topology_brokers(t))
 		return;
 	observer_view(r->observer, &view);
@@ -394,5 +397,7 @@ int running_setup(struct running_scenario *r, struct err *e)
 		return -1;
 	setup_remark_groups(r);
 	setup_remark_leaders(r);
-	return r->is_overloaded ? 0 : running_begin_in_sync(r, e);
+	if (r->is_overloaded)
+		return 0;
+	return running_begin_in_sync(r, e) < 0 ? -1 : running_begin_health(r, e);
 }

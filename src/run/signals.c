@@ -48,6 +48,10 @@ static void *signals_thread(void *arg)
 			atomic_store(&s->has_ended_phase, true);
 			continue;
 		}
+		if (number != SIGHUP && atomic_exchange(&s->may_finish, false)) {
+			atomic_store(&s->must_finish, true);
+			continue;
+		}
 		atomic_store(&s->last, number);
 		if (atomic_fetch_add(&s->count, 1) > 0)
 			signals_exit_now(s);

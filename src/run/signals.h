@@ -29,6 +29,8 @@ struct signals {
 	atomic_bool ending;
 	/* While the first is set, one Ctrl-C only sets the second, and is not counted. */
 	atomic_bool may_end_phase, has_ended_phase;
+	/* Likewise for one more Ctrl-C, or SIGTERM: the run cuts its waits short, and still gives a verdict. */
+	atomic_bool may_finish, must_finish;
 };
 
 int signals_begin(struct signals *s, void (*wake)(void *arg), void *arg, struct err *e);

@@ -16,11 +16,20 @@
 #include "load/readback.h"
 #include "model/run/view_answers.h"
 #include "run/run_capture.h"
+#include "run/run_health.h"
 
 #define DRAIN_NS        (30 * NS_PER_S)
 #define HOSTS_NS        (60 * NS_PER_S)
 #define READBACK_MAX_NS (300 * NS_PER_S)
-#define DRIFT_NS        (5 * NS_PER_MS)
+/* instead of each longer wait, from ENDING_HURRIED on */
+#define HURRIED_NS (5 * NS_PER_S)
+#define DRIFT_NS   (5 * NS_PER_MS)
+
+static int64_t teardown_deadline(const struct running_scenario *r, int64_t usual_ns)
+{
+	return clock_now(&r->clock) +
+	       (r->ending >= ENDING_HURRIED ? HURRIED_NS : usual_ns);
+}
 
 /* Reverts all faults. Errors are logged, and these faults stay in the journal. */
 static int undo_everything(struct running_scenario *r, struct err *e)
@@ -43,6 +52,7 @@ static bool teardown_readback_progress(void *arg,
 	struct running_scenario *r = arg;
 
 	r->stage = "verifying the records";
+	running_tell_wait(r, r->stage, r->readback_until_ns);
 	return running_may_continue(r);
 }
 
@@ -84,12 +94,13 @@ static int teardown_read_back(struct running_scenario *r, struct err *e)
 				 .events = r->events,
 				 .run_id = r->header.run_id,
 				 .tool_firsts = load_tool_firsts(r->load),
-				 .until_ns = clock_now(&r->clock) + READBACK_MAX_NS,
+				 .until_ns = teardown_deadline(r, READBACK_MAX_NS),
 				 .progress = teardown_readback_progress,
 				 .on_event = teardown_forward_event,
 				 .arg = r};
 	int rc;
 
+	r->readback_until_ns = s.until_ns;
 	running_stage(r, "verifying the records");
 	running_milestone(r, "drained");
 	observer_view(r->observer, &view);
@@ -155,7 +166,7 @@ static int wait_for_replicas(struct running_scenario *r, bool is_healed, struct 
 				     : engine_watch_list_unresponsive(r->engine);
 
 	if (!unresponsive)
-		return running_end_in_sync(r, e);
+		return r->ending == ENDING_USUAL ? running_end_in_sync(r, e) : 0;
 	log_warning(
 		CODE_ISR_INCOMPLETE, "run",
 		"not all faults could be reverted, because %s does not respond; the verification starts nevertheless",
@@ -182,6 +193,11 @@ static void start_clients(struct running_scenario *r)
 /* Asks Docker, because the event of a start that has just been made may be outstanding. */
 static bool teardown_has_no_broker(struct running_scenario *r)
 {
+	if (r->ending == ENDING_UNREACHABLE)
+		return true;
+	/* It may be one that has joined. */
+	if (topology_is_external(r->topology) && view_freshest(&r->view) != NO_NODE)
+		return false;
 	for (size_t i = 0; i < r->topology->len; i++) {
 		const struct node *n = &r->topology->nodes[i];
 		struct err unknown = {0};
@@ -197,7 +213,9 @@ static bool teardown_has_no_broker(struct running_scenario *r)
 /* No response can come, and nothing can be read. */
 static int teardown_without_brokers(struct running_scenario *r)
 {
-	running_announce(r, FACT_PLAIN(NO_BROKER_LEFT));
+	running_announce(r, r->ending == ENDING_UNREACHABLE
+				    ? FACT_PLAIN(NO_BROKER_REACHED)
+				    : FACT_PLAIN(NO_BROKER_LEFT));
 	(void)load_drain(r->load, clock_now(&r->clock));
 	running_milestone(r, "not settled");
 	return 0;
@@ -218,7 +236,7 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 		return teardown_without_brokers(r);
 	start_clients(r);
 	running_stage(r, "waiting for the last responses");
-	given_up = load_drain(r->load, clock_now(&r->clock) + DRAIN_NS);
+	given_up = load_drain(r->load, teardown_deadline(r, DRAIN_NS));
 	if (given_up > 0)
 		log_warning(
 			CODE_UNANSWERED, "run",
@@ -343,6 +361,11 @@ static int teardown_cluster(struct running_scenario *r, struct err *e)
 	if (running_restore_adopted(r, e) == 0)
 		return 0;
 	log_failure(e->code, "run", "%s", e->msg);
+	/* A pipeline must learn that the cluster is broken, and not that a topic is left. */
+	if (r->ending >= ENDING_BROKEN) {
+		*e = (struct err){0};
+		return 0;
+	}
 	return -1;
 }
 
@@ -374,6 +397,9 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 	snapshots_end(r->snapshots);
 	r->snapshots = NULL;
 	atomic_store(&r->cancel, true);
+	running_end_health(r);
+	if (atomic_load(&r->signals.must_finish) && r->ending < ENDING_HURRIED)
+		r->ending = ENDING_HURRIED;
 	/* from here on, calls are not interrupted */
 	cluster_set_cancel(r->cluster, NULL);
 	if (!failed && !r->is_overloaded && !r->is_too_small &&

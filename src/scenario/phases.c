@@ -108,8 +108,9 @@ static bool read_load_condition(struct build *b, const struct ynode *map,
 				const struct params *p, bool is_phase,
 				const char **out_kind, const char **out_want)
 {
-	static const char *const kinds[] = {"written", "traffic", "caught_up", "clients",
-					    "served"};
+	static const char *const kinds[] = {"written", "traffic", "caught_up",
+					    "clients", "served",  "restarted",
+					    "healthy"};
 
 	for (size_t i = 0; i < ARRAY_LEN(kinds); i++) {
 		const char *want = params_text(p, kinds[i], NULL);
@@ -149,7 +150,7 @@ void read_until(struct build *b, const struct ynode *map, struct until_plan *u,
 	if (read_fields(b, map, until_fields, until_bounds, "'until'", &p) &&
 	    read_one_of(
 		    b, map, map,
-		    "isr|quorum|leaders|nodes|written|traffic|caught_up|clients|served",
+		    "isr|quorum|leaders|nodes|written|traffic|caught_up|clients|served|restarted|healthy",
 		    "'until'") &&
 	    read_load_condition(b, map, &p, is_phase, &kind, &want) &&
 	    read_condition(b, map, &p, &kind, &want)) {

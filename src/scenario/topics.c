@@ -69,6 +69,7 @@ static void scenario_read_topic(struct build *b, const struct yentry *e)
 	scenario_check_name(b, e->key, name, "a topic's name", TOPIC_NAME_MAX);
 	read_fields(b, e->value, topic_fields, topic_bounds, what, &p);
 	t->existing = params_num(&p, "existing", 0);
+	t->is_canary = params_num(&p, "canary", 0);
 	if (t->existing)
 		refuse_keys_of_new_topic(b, e->value);
 	else

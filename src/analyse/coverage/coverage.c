@@ -74,7 +74,10 @@ void find_coverage(struct findings *f)
 		cover_producers(f, c);
 	}
 	cover_topics(f, c);
-	cover_cluster(f, c);
+	if (f->health)
+		cover_health(f, c);
+	else
+		cover_cluster(f, c);
 	if (f->application && !findings_idle_ns(f))
 		cover_application(f->application, c);
 }

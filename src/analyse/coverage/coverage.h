@@ -73,6 +73,7 @@ void coverage_leave_out(struct coverage_item *x, struct message why, struct mess
 void cover_readers(const struct findings *f, struct coverage *c);
 void cover_stores(const struct findings *f, struct coverage *c);
 void cover_producers(const struct findings *f, struct coverage *c);
+void cover_health(const struct findings *f, struct coverage *c);
 void cover_topics(const struct findings *f, struct coverage *c);
 
 #endif

@@ -13,7 +13,7 @@ const struct command commands[] = {
 	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for a minute or two, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --header and --arrives."},
 	{"watch", "SERVERS [-- COMMAND]", "measure any cluster during a maintenance", 1,
 	 SIZE_MAX, command_watch,
-	 "It writes and reads a topic of its own while COMMAND runs, or for --for, or until Ctrl-C. It needs no Docker, and leaves its scenario in kchaos-watch.yaml."},
+	 "It judges partitions, commits, connections, quorum and a topic of its own while COMMAND runs, or for --for, or until Ctrl-C. It needs no Docker, and leaves its scenario in kchaos-watch.yaml."},
 	{"init", "[DIR]", "create a scenario from a template", 0, 1, command_init,
 	 "It also writes a Compose file if there is none."},
 	{"validate", "FILE...", "check scenario files; does not require Docker", 1,

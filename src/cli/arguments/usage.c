@@ -89,7 +89,7 @@ static const struct command_usage command_usages[] = {
 		      {OPTION_RESTARTS, NULL},
 		      {OPTION_CALM, NULL},
 		      {OPTION_WAIT,
-		       "longest wait for recovery (default 10m) and for restarts (2h)"},
+		       "longest wait for recovery (default 10m; with --restarts 2h)"},
 		      {OPTION_IGNORE, "patterns of topics not to judge, with commas"},
 		      {OPTION_TOPIC, "write into this existing topic, and create none"},
 		      {OPTION_STRICT, NULL},

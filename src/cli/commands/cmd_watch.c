@@ -1,4 +1,5 @@
 /* cmd_watch.c - `kchaos watch`: writes the scenario for a maintenance of an external cluster, and runs it. */
+#include "admin/admin.h"
 #include "base/mem.h"
 #include "base/rng.h"
 #include "base/shell_word.h"
@@ -24,15 +25,25 @@ static int watch_check_duration(const struct cli *cli, enum option option, struc
 		cli_options[option].name, text);
 }
 
+static const char *watch_option(const struct cli *cli, enum option option,
+				const char *otherwise)
+{
+	return cli->value[option] ? cli->value[option] : otherwise;
+}
+
 static int watch_check_arguments(const struct cli *cli, struct err *e)
 {
+	static const enum option times[] = {OPTION_FOR, OPTION_MAX_OUTAGE, OPTION_CALM,
+					    OPTION_WAIT};
+
 	if (cli->n_args != cli->n_after_dashes + 1)
 		return err_set(
 			e, CODE_OPTION_VALUE,
 			"write the servers as one word, and '--' before a command: kchaos watch HOST:PORT,HOST:PORT -- COMMAND");
-	return watch_check_duration(cli, OPTION_FOR, e) < 0
-		       ? -1
-		       : watch_check_duration(cli, OPTION_MAX_OUTAGE, e);
+	for (size_t i = 0; i < ARRAY_LEN(times); i++)
+		if (watch_check_duration(cli, times[i], e) < 0)
+			return -1;
+	return 0;
 }
 
 static size_t watch_count_brokers(const struct cluster *c, const char *rack)
@@ -62,31 +73,66 @@ static size_t watch_count_partitions(const struct cluster *c)
 	return brokers;
 }
 
-/* Records of a partition are too far apart to share a batch, so lingering would only cost a wake-up each. */
-static void watch_add_load(const struct cluster *c, struct strbuf *out)
+static int watch_check_restarts(const struct cli *cli, const struct cluster *c,
+				struct err *e)
 {
-	size_t brokers = watch_count_brokers(c, NULL),
-	       partitions = watch_count_partitions(c);
-	/* With one of three brokers down, the next one must hurt as it does the usual topics. */
-	int min_isr = brokers > 1 && topology_brokers(cluster_topology(c)) >=
-					      USUAL_REPLICAS
-			      ? 2
-			      : 1;
+	const char *text = watch_option(cli, OPTION_RESTARTS, "all");
+	size_t brokers = watch_count_brokers(c, NULL);
+	int64_t n = 0;
+
+	if (strcmp(text, "all") == 0 ||
+	    (str_to_int(text, &n) && n > 0 && (size_t)n <= brokers))
+		return 0;
+	return err_set(
+		e, CODE_OPTION_VALUE,
+		"option '--restarts' takes all, or a number of brokers from 1 to %zu, not '%.100s'",
+		brokers, text);
+}
+
+/* It survives the restart of one broker. With one of three down, the next one hurts as it does the usual topics. */
+static void watch_add_canary(const struct cluster *c, struct strbuf *out)
+{
+	size_t brokers = watch_count_brokers(c, NULL);
 
 	strbuf_addf(
 		out,
-		"prefix: kchaos-%06x-\n"
-		"topics:\n"
-		"  watch:\n"
+		"watch:\n"
+		"    canary: true\n"
 		"    partitions: %zu\n"
 		"    replication: %zu\n"
-		"    config: {min.insync.replicas: %d, cleanup.policy: delete, retention.ms: 172800000}\n"
+		"    config: {min.insync.replicas: %d, cleanup.policy: delete, retention.ms: 172800000}\n",
+		watch_count_partitions(c),
+		brokers < USUAL_REPLICAS ? brokers : USUAL_REPLICAS,
+		brokers < USUAL_REPLICAS ? 1 : 2);
+}
+
+/* Records of a partition are too far apart to share a batch, so lingering would only cost a wake-up each. */
+static int watch_add_load(const struct cli *cli, struct cluster *c, struct strbuf *out,
+			  struct err *e)
+{
+	const char *existing = cli->value[OPTION_TOPIC];
+	int32_t partitions = (int32_t)watch_count_partitions(c);
+	struct strbuf topic = STRBUF_INIT;
+
+	if (existing &&
+	    admin_count_partitions(c, existing, 10 * NS_PER_S, &partitions, e) < 0)
+		return err_wrap(e, "'--topic' needs a topic that exists");
+	yaml_add_literal(&topic, existing ? existing : "watch");
+	strbuf_addf(out, "prefix: kchaos-%06x-\ntopics:\n  ",
+		    (unsigned)(rng_fresh_seed() & 0xffffff));
+	if (existing)
+		strbuf_addf(out, "%s: {existing: true}\n", strbuf_text(&topic));
+	else
+		watch_add_canary(c, out);
+	strbuf_addf(
+		out,
 		"workloads:\n"
-		"  writer: {produce: watch, rate: %zu/s, acks: all, idempotent: true, config: {linger.ms: 0}}\n"
-		"  reader: {consume: watch, group: watch}\n",
-		(unsigned)(rng_fresh_seed() & 0xffffff), partitions,
-		brokers < USUAL_REPLICAS ? brokers : USUAL_REPLICAS, min_isr,
-		RECORDS_PER_PARTITION * partitions);
+		"  writer: {produce: %s, rate: %d/s, acks: all, idempotent: true, config: {linger.ms: 0}}\n"
+		"  reader: {consume: %s, group: watch}\n",
+		strbuf_text(&topic), RECORDS_PER_PARTITION * (int)partitions,
+		strbuf_text(&topic));
+	strbuf_release(&topic);
+	return 0;
 }
 
 /* One that seems to hold a secret is passed in a variable, whose value is written nowhere. */
@@ -107,7 +153,8 @@ static void watch_add_command(const char *command, struct strbuf *out)
 
 static void watch_add_phases(const struct cli *cli, struct strbuf *out)
 {
-	const char *least = cli->n_after_dashes ? "1s" : "24h";
+	const char *restarts = cli->value[OPTION_RESTARTS];
+	const char *least = cli->n_after_dashes || restarts ? "1s" : "24h";
 	struct strbuf command = STRBUF_INIT;
 
 	for (size_t i = 1; i < cli->n_args; i++) {
@@ -123,22 +170,27 @@ static void watch_add_phases(const struct cli *cli, struct strbuf *out)
 	} else {
 		strbuf_addstr(out, "  - name: watching");
 	}
+	strbuf_addf(out, "\n    for: %s\n    interruptible: true\n",
+		    watch_option(cli, OPTION_FOR, least));
+	if (restarts)
+		strbuf_addf(
+			out,
+			"  - name: restarts\n    until: {restarted: %s, timeout: %s}\n",
+			restarts, watch_option(cli, OPTION_WAIT, "2h"));
 	strbuf_addf(out,
-		    "\n    for: %s\n"
-		    "    interruptible: true\n"
 		    "  - name: recovery\n"
-		    "    until: {isr: full, timeout: 10m}\n"
+		    "    until: {healthy: %s, timeout: %s}\n"
 		    "  - name: after\n"
 		    "    until: {served: all, timeout: 2m}\n",
-		    cli->value[OPTION_FOR] ? cli->value[OPTION_FOR] : least);
+		    watch_option(cli, OPTION_CALM, restarts ? "30s" : "2s"),
+		    watch_option(cli, OPTION_WAIT, restarts ? "2h" : "10m"));
 	strbuf_release(&command);
 }
 
-static void watch_add_scenario(const struct cli *cli, const struct cluster *c,
-			       struct strbuf *out)
+static int watch_add_scenario(const struct cli *cli, struct cluster *c,
+			      struct strbuf *out, struct err *e)
 {
-	const char *limit = cli->value[OPTION_MAX_OUTAGE] ? cli->value[OPTION_MAX_OUTAGE]
-							  : "10s";
+	const char *limit = watch_option(cli, OPTION_MAX_OUTAGE, "10s");
 
 	strbuf_addstr(out, "name: watch\ncluster:\n  bootstrap: ");
 	yaml_add_literal(out, cli->args[0]);
@@ -147,15 +199,22 @@ static void watch_add_scenario(const struct cli *cli, const struct cluster *c,
 		yaml_add_literal(out, cli->value[OPTION_CLIENT_CONFIG]);
 	}
 	strbuf_addch(out, '\n');
-	watch_add_load(c, out);
+	if (watch_check_restarts(cli, c, e) < 0 || watch_add_load(cli, c, out, e) < 0)
+		return -1;
 	watch_add_phases(cli, out);
+	strbuf_addf(out, "expect:\n  - healthy:\n      outage: %s\n", limit);
+	if (cli->value[OPTION_IGNORE]) {
+		strbuf_addstr(out, "      ignore: ");
+		yaml_add_literal(out, cli->value[OPTION_IGNORE]);
+		strbuf_addch(out, '\n');
+	}
 	strbuf_addf(out,
-		    "expect:\n"
 		    "  - outage: {workload: writer, at_most: %s}\n"
 		    "  - outage: {workload: reader, at_most: %s}\n"
 		    "  - lost: 0\n"
 		    "  - skipped: 0\n",
 		    limit, limit);
+	return 0;
 }
 
 /* Returns its path. */
@@ -169,8 +228,7 @@ static char *watch_write_scenario(const struct cli *cli, struct strbuf *sealed,
 	struct strbuf text = STRBUF_INIT;
 	char *path = NULL;
 
-	if (c) {
-		watch_add_scenario(cli, c, &text);
+	if (c && watch_add_scenario(cli, c, &text, e) == 0) {
 		written_scenario_seal("watch", strbuf_text(&text), sealed);
 		path = written_scenario_save(cli, "kchaos-watch", strbuf_text(&text), e);
 	}

@@ -7,6 +7,7 @@
 #include "cli/open/plan_options.h"
 #include "cli/open/project.h"
 #include "fault/action.h"
+#include "health/survey.h"
 #include "kafka/oauth/renewal.h"
 #include "kafka/oauth/token.h"
 
@@ -51,8 +52,23 @@ static void external_announce(const struct topology *t)
 		      DURATION_TEXT(t->round_trip_ns));
 	if (!topology_voters(t))
 		(void)fputs(
-			"its quorum is not observed: that needs the ACL Describe on the cluster, and brokers that tell it\n",
+			"its voters are not observed: that needs KRaft, the ACL Describe on the cluster, and brokers that tell them\n",
 			stderr);
+}
+
+static int external_refuse_degraded(const struct plan *plan,
+				    const struct action_plan *fault, struct err *e)
+{
+	struct health_survey s;
+	int rc = health_survey_read(&s, plan, e);
+
+	if (rc == 0 && s.degraded.len)
+		rc = err_set(
+			e, CODE_CLUSTER_DEGRADED,
+			"action '%s' would hit a cluster that is degraded already (%s); repair it, or add --allow-degraded",
+			fault->kind, strbuf_text(&s.degraded));
+	health_survey_release(&s);
+	return rc;
 }
 
 int external_confirm(const struct cli *cli, const struct plan *plan,
@@ -75,7 +91,9 @@ int external_confirm(const struct cli *cli, const struct plan *plan,
 			e, CODE_FAULTS_NOT_ALLOWED,
 			"action '%s' would hit the cluster at %s; if that is what you want, add --allow-faults=%s",
 			fault->kind, t->servers, id);
-	return 0;
+	return fault && !cli->count[OPTION_ALLOW_DEGRADED]
+		       ? external_refuse_degraded(plan, fault, e)
+		       : 0;
 }
 
 struct credentials_place external_credentials_place(const struct cli *cli,

@@ -118,6 +118,7 @@ enum phase_end phase_end_from(const struct fact *why)
 		    {FACT_TIMEOUT, PHASE_END_TIMEOUT},
 		    {FACT_LEFT_OUT, PHASE_END_LEFT_OUT},
 		    {FACT_INTERRUPTED, PHASE_END_INTERRUPTED},
+		    {FACT_CUT_SHORT, PHASE_END_INTERRUPTED},
 		    {FACT_CLUSTER_REMOVED, PHASE_END_INTERRUPTED}};
 
 	for (size_t i = 0; i < ARRAY_LEN(ends); i++)

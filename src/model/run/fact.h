@@ -30,6 +30,8 @@
 	  "строк лога контроллеров нет ни в логах контейнеров, ни в {path}; для apache/kafka 3.x уберите {logger} из {variable}") \
 	X(NO_BROKER_LEFT, "no_broker_left", "all brokers have exited, so no record is read back", \
 	  "все брокеры завершились, поэтому контрольного чтения не будет") \
+	X(NO_BROKER_REACHED, "no_broker_reached", "no broker takes a new connection, so no record is read back", \
+	  "ни один брокер не принимает новых подключений, поэтому контрольного чтения не будет") \
 	X(REPLICAS_NOT_COMPARED, "replicas_not_compared", "the replicas were not compared: {error}", \
 	  "реплики не сравнивались: {error}") \
 	X(LATENCY_UNSTABLE, "latency_unstable", "the latency of the load was not stable after {seconds} s; the first phase starts nevertheless", \
@@ -80,7 +82,7 @@
 	X(UNTIL, "until", "until", NULL) \
 	X(TIMEOUT, "timeout", "timeout", NULL) \
 	X(CUT_SHORT, "cut_short", "cut short by a signal", NULL) \
-	X(GIVEN_UP, "given_up", "the cluster has already failed", NULL) \
+	X(GIVEN_UP, "given_up", "given up", NULL) \
 	X(INTERRUPTED, "interrupted", "interrupted", NULL) \
 	X(CLUSTER_REMOVED, "cluster_removed", "interrupted: the cluster was removed from outside", NULL) \
 	X(LEFT_OUT, "left_out", "left out: {why}", NULL) \

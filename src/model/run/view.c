@@ -107,7 +107,7 @@ struct node_view *view_node(const struct view *v, int32_t id)
 
 static void apply_reach(struct node_view *n, const struct event *ev)
 {
-	if (n->answers[ev->side] != ev->up)
+	if (n->answers[ev->side] != ev->up || !n->answers_since[ev->side])
 		n->answers_since[ev->side] = ev->at_ns;
 	n->answers[ev->side] = ev->up;
 	n->refuses[ev->side] = !ev->up && (fact_id(&ev->fact) == FACT_REFUSED ||

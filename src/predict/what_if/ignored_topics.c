@@ -32,6 +32,20 @@ void ignored_topics_find(struct ignored_topics *out, const struct description *d
 	free(copy);
 }
 
+bool ignored_topics_match(const char *patterns, const char *topic)
+{
+	struct described_topic one = {.name = xstrdup(topic)};
+	struct ignored_topics found;
+	bool matches;
+
+	ignored_topics_find(&found, &(struct description){.topics = &one, .n_topics = 1},
+			    patterns);
+	matches = found.topics.len > 0;
+	ignored_topics_release(&found);
+	free(one.name);
+	return matches;
+}
+
 void ignored_topics_warn(const struct ignored_topics *t)
 {
 	for (size_t i = 0; i < t->unmatched.len; i++)

@@ -22,6 +22,7 @@ struct ignored_topics {
 /* `patterns` are names with commas between them, in which '*' and '?' are wildcards. */
 void ignored_topics_find(struct ignored_topics *out, const struct description *d,
 			 const char *patterns);
+bool ignored_topics_match(const char *patterns, const char *topic);
 void ignored_topics_warn(const struct ignored_topics *t);
 void ignored_topics_release(struct ignored_topics *t);
 

@@ -77,7 +77,8 @@ extern const struct json_table replacement_table, replacement_change_table;
 json_t *replacement_json(const void *context, const void *replacement);
 
 /* results_coverage.c */
-extern const struct json_table coverage_item_table;
+extern const struct json_table coverage_item_table, episode_table;
+json_t *episodes_json(const void *context, const void *findings);
 json_t *coverage_json(const void *context, const void *findings);
 
 #endif

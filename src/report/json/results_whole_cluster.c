@@ -121,6 +121,8 @@ static const struct json_row whole_cluster_rows[] = {
 	 VALUE_LIST(struct findings, design.weaknesses, design.n_weaknesses,
 		    &weakness_table),
 	 NULL},
+	{"health", VALUE_MADE("[episode]", episodes_json),
+	 "with the expectation `healthy`"},
 	{"not_checked", VALUE_MADE("[s]", not_checked_json), "the wording may change"},
 	JSON_ROW_END,
 };

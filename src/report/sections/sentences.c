@@ -587,7 +587,8 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 				verdict_print_load(&p, i);
 		verdict_print_windows(&p);
 	}
-	if (strcmp(x->kind, "survives") == 0 || strcmp(x->kind, "partitions") == 0)
+	if (strcmp(x->kind, "survives") == 0 || strcmp(x->kind, "partitions") == 0 ||
+	    strcmp(x->kind, "healthy") == 0)
 		sentences_append_lines(story_whole_cluster(&t->f), out);
 	if (strcmp(x->kind, "lost") == 0)
 		for (struct subject s = {0}; subject_next_of(&t->f, SOURCE_LEDGER, &s);)

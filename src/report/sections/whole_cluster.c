@@ -1,5 +1,6 @@
 #include "report/sections/whole_cluster.h"
 
+#include "analyse/cluster/ailments.h"
 #include "report/sections/arrival_story.h"
 #include "report/sections/capture_story.h"
 
@@ -83,10 +84,42 @@ int64_t longest_failover_ns(const struct findings *f)
 	return longest_ns;
 }
 
+/* Shorter ones are changes of leader or coordinator, seen by one look. */
+#define HEALTH_TOLD_NS (2500 * NS_PER_MS)
+
+static struct sentences story_health(const struct findings *f)
+{
+	const struct topology *t = &f->run->header.topology;
+	const int64_t limit_ns = health_limit_ns(plan_health(&f->run->header.plan));
+	struct sentences all = {0};
+
+	sentences_add(&all, 0, health_start_text(f->health, t));
+	sentences_add(&all, 0, health_fragile_text(f->health, t));
+	for (enum symptom s = 0; symptom_weight(s) != WEIGHT_NOTE; s++) {
+		const struct episode_filter which = episodes_of_run(
+			f,
+			symptom_weight(s) == WEIGHT_OUTAGE ? EPISODES_NEW
+							   : EPISODES_NEW | EPISODES_OPEN,
+			ns_min(HEALTH_TOLD_NS, limit_ns));
+		struct ailment a = ailment_of(&which, s);
+
+		if (a.longest && !ailment_repeats_offline(&which, &a))
+			sentences_add(&all, a.ns > limit_ns ? SENTENCE_BAD : 0,
+				      MESSAGE(HEALTH_FROM, ailment_sentence(&a),
+					      message_units("%+.1f s",
+							    ns_to_s(a.longest->from_ns -
+								    f->begin_ns))));
+		ailment_release(&a);
+	}
+	return all;
+}
+
 static struct sentences story_partitions(const struct findings *f, bool is_brief)
 {
 	struct sentences all = {0};
 
+	if (f->health)
+		return story_health(f);
 	sentences_add(
 		&all, SENTENCE_BAD,
 		partitions_that_stayed(f, PARTITION_OFFLINE, PARTITION_STATES, is_brief));
@@ -160,6 +193,8 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 	struct sentences all = has_partitions ? story_partitions(f, true)
 					      : (struct sentences){0};
 
+	if (f->health)
+		return all;
 	if (all.len == 1 && all.at->text.id == MSG_NONE_STAYED_OUT &&
 	    !pass_rests_on(v, "partitions"))
 		sentences_release(&all);

@@ -5,6 +5,7 @@
  */
 #include "check_findings.h"
 
+#include "model/run/health.h"
 #include "record/ledger_file.h"
 #include "record/upgrade.h"
 #include "scenario/scenario.h"
@@ -248,6 +249,14 @@ static void fill(struct event *ev, struct bytes *in)
 		ev->name = word(in);
 		ev->member = small(in, 5);
 		ev->clients = text(in);
+		break;
+	case EVENT_HEALTH:
+		ev->name = xstrdup(
+			symptom_name((enum symptom)(take_byte(in) % SYMPTOM_COUNT)));
+		ev->topic = text(in);
+		ev->ids = ids(in);
+		ev->up = take_byte(in) % 2;
+		ev->unsure_ns = step(in, take_byte(in));
 		break;
 	case EVENT_WATCHED:
 		ev->name = text(in);

@@ -1,0 +1,81 @@
+/* healthy - nothing in an external cluster becomes unavailable for long, and the cluster recovers. */
+#include "analyse/cluster/ailments.h"
+#include "expect/evaluation.h"
+
+/* With a larger error bar, a length that is close to the limit decides nothing. */
+#define ROUGH_NS (2500 * NS_PER_MS)
+
+static struct measured_value healthy_reading(const struct ailment *a, int64_t limit_ns)
+{
+	struct measured_value r = {
+		.value = (double)a->ns, .limit = (double)limit_ns, .at_most = true};
+
+	if (!a->longest) {
+		r.observed = MESSAGE_PLAIN(HEALTH_FINE);
+		return r;
+	}
+	r.bar = (double)a->longest->bar_ns;
+	r.observed = ailment_sentence(a);
+	r.brief = symptom_weight(a->longest->symptom) == WEIGHT_OUTAGE
+			  ? MESSAGE(FAILED_LIMIT, ailment_sentence(a),
+				    message_units("%g s", ns_to_s(limit_ns)))
+			  : MESSAGE(HEALTH_NOT_RECOVERED, ailment_sentence(a));
+	if (a->longest->bar_ns > ROUGH_NS && llabs(a->ns - limit_ns) < a->longest->bar_ns)
+		r.caveat = caveat_new(CODE_WITHIN_BAR,
+				      MESSAGE(STORY_WHY, ailment_sentence(a),
+					      MESSAGE_PLAIN(WITHIN_BAR)));
+	return r;
+}
+
+/* Why no failure is not yet a pass; or NULL. */
+static struct caveat *healthy_doubt(const struct evaluation *j, int64_t limit_ns)
+{
+	const struct episode_filter open = episodes_of_run(
+					    j->f, EPISODES_NEW | EPISODES_OPEN, -1),
+				    lasting = episodes_of_run(j->f, 0, limit_ns);
+	struct ailment blind = ailment_of(&lasting, SYMPTOM_NO_METADATA);
+	struct message left = ailments_text(&open, WEIGHT_DOUBT);
+	struct caveat *doubt = evaluation_scope_caveat(j);
+
+	if (!doubt && left.en)
+		doubt = caveat_new(CODE_NOT_RECOVERED_YET,
+				   MESSAGE(HEALTH_NOT_YET, message_copy(&left)));
+	if (!doubt && blind.longest)
+		doubt = caveat_new(CODE_NOT_OBSERVED, ailment_sentence(&blind));
+	message_release(&left);
+	ailment_release(&blind);
+	return doubt ? doubt : evaluation_long_gap_caveat(j, limit_ns);
+}
+
+static void healthy_add(struct evaluation *j, struct ailment a, int64_t limit_ns)
+{
+	struct measured_value r = healthy_reading(&a, limit_ns);
+
+	evaluation_add(j, &r);
+	ailment_release(&a);
+}
+
+/* A failure stands, however the maintenance ended. The first one is the cause of the others. */
+void evaluate_healthy(struct evaluation *j, struct message *expected)
+{
+	const int64_t limit_ns = health_limit_ns(&j->x->params);
+	const struct episode_filter all = episodes_of_run(j->f, EPISODES_NEW, -1);
+	struct caveat *doubt;
+
+	*expected = MESSAGE(HEALTH_EXPECTED, message_duration(limit_ns));
+	if (!j->f->health) {
+		doubt = evaluation_scope_caveat(j);
+		evaluation_add_caveat(j,
+				      doubt ? doubt
+					    : caveat_new(CODE_NOT_OBSERVED,
+							 MESSAGE_PLAIN(NO_MONITORING)));
+		return;
+	}
+	healthy_add(j, health_failure(j->f, limit_ns), limit_ns);
+	for (enum symptom s = 0;
+	     j->verdict != VERDICT_FAIL && symptom_weight(s) == WEIGHT_OUTAGE; s++)
+		healthy_add(j, ailment_of(&all, s), limit_ns);
+	doubt = healthy_doubt(j, limit_ns);
+	if (doubt)
+		evaluation_add_caveat(j, doubt);
+}

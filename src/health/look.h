@@ -1,0 +1,83 @@
+/*
+ * look.h - one look at one side of a cluster's health. Private to health/.
+ *
+ * A check gets what the others have found, asks the brokers, and notes all its symptoms that are there now. The monitor
+ * turns the differences into events. Each check has its own thread and state, so that no timeout delays another one.
+ * Fails: never; a missing answer is a result.
+ */
+#ifndef HEALTH_LOOK_H
+#define HEALTH_LOOK_H
+
+#include "admin/node_query.h"
+#include "model/run/health.h"
+#include "model/run/view.h"
+
+/* How long a client waits for a connection or a small response. */
+#define LOOK_ANSWER_NS (2 * NS_PER_S)
+
+/* Which brokers have replicas. */
+struct holdings {
+	/* of visible topics other than the canary */
+	struct ids holders;
+	/* They had some, and have none now. While topics are hidden, the canary's count here. */
+	struct ids drained;
+};
+
+struct look {
+	/* ---- given ---- */
+	struct cluster *cluster;
+	const struct plan *plan;
+	struct view view;
+	/* Renewed by the check of the partitions. */
+	struct holdings holdings;
+	int64_t now_ns;
+	bool hides_topics;
+	/* Somebody waits for a whole look. */
+	bool is_wanted;
+
+	/* ---- found ---- */
+	/* It has left something out, so no wait ends by it. */
+	bool is_partial;
+	/* The SYMPTOM_BITs that it has decided. The others stay as they were. */
+	unsigned decided;
+	struct health seen;
+	/* from its start to that of the next one; a second unless the check changes it */
+	int64_t pause_ns;
+};
+
+struct cluster_check {
+	/* of its state, which begins zeroed */
+	size_t bytes;
+	void (*look)(struct look *l, void *state);
+	void (*release)(void *state); /* or NULL */
+};
+extern const struct cluster_check check_of_partitions, check_of_members, check_of_brokers,
+	check_of_bootstrap, check_of_commits, check_of_quorum;
+
+void holdings_copy(struct holdings *to,
+		   const struct holdings *from); /* releases `to` first */
+void holdings_release(struct holdings *h);
+void look_release(struct look *l);
+
+/* The brokers that the cluster tells its clients about. */
+const struct ids *look_listed(const struct look *l);
+/* Does it respond to the observer? */
+bool look_answers(const struct look *l, int32_t broker);
+/* Is it known to have no replicas? */
+bool look_is_empty(const struct look *l, int32_t broker);
+/* The first listed broker from index `turn` on that responds and has current metadata. NO_NODE: none. */
+int32_t look_choose_broker(const struct look *l, size_t turn);
+
+/* A connection to one broker that stays open between looks. Zeroed: none yet. */
+struct broker_link {
+	struct node_query query;
+	/* for look_choose_broker(); each failure raises it */
+	size_t turn;
+	int32_t broker;
+};
+typedef int link_request_fn(struct node_query *a, struct queried_node *n, void *arg);
+/* Returns NULL, or why there is no response; borrowed until the next call. */
+const char *broker_link_ask(struct broker_link *k, const struct look *l, int32_t broker,
+			    link_request_fn *request, void *arg);
+
+#endif
