@@ -271,7 +271,7 @@ static int create_canary(struct cluster *c, struct topic_creation *q, int64_t ti
 	}
 	q->topic = wanted;
 	if (rc < 0)
-		(void)err_set(e, why.code, "%s%s", why.msg,
+		(void)err_set(e, (int)why.code, "%s%s", why.msg,
 			      why.kind == ERR_INTERRUPTED
 				      ? ""
 				      : "; name an existing topic with --topic");

@@ -174,7 +174,8 @@ static void live_state_leave_out_quorum(struct cluster_state *s,
 	else
 		cluster_state_explain(
 			s, MISSING_QUORUM, "the broker lacks the request DescribeQuorum",
-			"name the brokers that are also controllers with --voters");
+			"state the voters for saved output: kafka-topics --describe ... | "
+			"kchaos what-if - --voters IDS");
 }
 
 /* On a connection of its own: without a controller, the broker keeps the request for a minute.

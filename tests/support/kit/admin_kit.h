@@ -44,6 +44,8 @@ struct says {
 	int16_t elected[2];   /* what becomes of the elections of t/0 and t/1 */
 	/* of the node, whose controller listener is called C; NULL: not reported */
 	const char *listeners;
+	/* Writes the reply to ApiVersions; NULL: that of a recent node. */
+	void (*own_versions)(struct strbuf *b);
 	/* Writes the reply instead, in the listener's thread, if it returns true. */
 	bool (*own_reply)(struct strbuf *b, int api);
 };

@@ -358,7 +358,10 @@ static void put_groups(struct strbuf *b, const struct says *s, int16_t error)
 void admin_kit_reply(struct strbuf *b, int api, const struct says *s, int16_t error)
 {
 	if (api == KAPI_API_VERSIONS) {
-		put_versions(b, s);
+		if (s->own_versions)
+			s->own_versions(b);
+		else
+			put_versions(b, s);
 		return;
 	}
 	if (s->own_reply && s->own_reply(b, api))

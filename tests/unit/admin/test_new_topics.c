@@ -2,13 +2,13 @@
 #include "admin/new_topics.h"
 #include "admin_kit.h"
 #include "base/mem.h"
-#include "kafka/protocol/api_key.h"
+#include "cluster/cluster_ops.h"
+#include "kafka/protocol/wire.h"
+#include "model/cluster/address_book.h"
 #include "unit.h"
 
 #define PATIENCE (20 * NS_PER_S)
 #define SHORT    (1500 * NS_PER_MS)
-
-enum { INVALID_CONFIG = 40 };
 
 static struct admin_kit *kit;
 static struct plan plan;
@@ -65,7 +65,7 @@ END_TEST
 START_TEST(settings_are_sent_and_a_refusal_has_the_words_of_the_broker)
 {
 	params_set(&plan.topics[0].config, "a", "b", 0);
-	broker(1)->uncreated = INVALID_CONFIG;
+	broker(1)->uncreated = KERR_INVALID_CONFIG;
 	broker(1)->message = "Unknown topic config name: a";
 	ck_assert_int_eq(create(PATIENCE), -1);
 	check_failure(CODE_TOPIC_NOT_MADE, "Unknown topic config name: a");
@@ -195,6 +195,68 @@ START_TEST(a_quota_of_the_controller_is_waited_for)
 }
 END_TEST
 
+START_TEST(a_refused_canary_asks_for_less)
+{
+	plan.topics->is_canary = true;
+	params_set(&plan.topics->config, "min.insync.replicas", "2", 0);
+	params_set(&plan.topics->config, "a", "b", 0);
+	broker(1)->error = KERR_POLICY_VIOLATION;
+	broker(1)->error_times = 2;
+	ck_assert_msg(create(PATIENCE) == 0, "%s", why.msg);
+	ck_assert_uint_eq(admin_kit_asked(kit, 1, SIDE_BROKER, KAPI_CREATE_TOPICS), 3);
+	broker(1)->error_times = 0;
+	plan.topics->placement = xcalloc(4, sizeof(int32_t));
+	ck_assert_int_eq(create(PATIENCE), -1);
+	check_failure(CODE_TOPIC_NOT_MADE, "--topic");
+	ck_assert_uint_eq(admin_kit_asked(kit, 1, SIDE_BROKER, KAPI_CREATE_TOPICS),
+			  3 + 4);
+}
+END_TEST
+
+/* LeaderAndIsr and CreateTopics only. */
+static void reply_as_with_zookeeper(struct strbuf *b)
+{
+	static const uint8_t versions[] = {0,  0, 3, 0, 4, 0, 0, 0, 5, 0, 0,
+					   19, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0};
+
+	strbuf_add(b, versions, sizeof(versions));
+}
+
+START_TEST(with_zookeeper_only_the_controller_may_have_created_it)
+{
+	broker(1)->own_versions = broker(2)->own_versions = reply_as_with_zookeeper;
+	broker(1)->uncreated = KERR_NOT_CONTROLLER;
+	broker(2)->uncreated = KERR_TOPIC_ALREADY_EXISTS;
+	ck_assert_int_eq(create(PATIENCE), -1);
+	ck_assert_pstr_eq(foreign, "t");
+}
+END_TEST
+
+START_TEST(a_missing_request_is_not_waited_for)
+{
+	broker(1)->own_versions = broker(2)->own_versions = reply_as_with_zookeeper;
+	ck_assert_int_eq(create(NS_PER_HOUR), -1);
+	check_failure(CODE_TOPIC_NOT_MADE, "Kafka 2.8 or later");
+}
+END_TEST
+
+START_TEST(a_broker_that_has_joined_is_asked)
+{
+	struct topology *t = &admin_kit_cluster(kit)->topology;
+	char *servers;
+
+	t->addresses = address_book_new();
+	address_book_set(t->addresses, 9, "127.0.0.1", t->nodes[1].broker.port);
+	t->nodes[1].broker.port = t->nodes[0].broker.port;
+	broker(1)->uncreated = KERR_NOT_CONTROLLER;
+	ck_assert_msg(create(PATIENCE) == 0, "%s", why.msg);
+	servers = topology_advertised_bootstrap(
+		t, &(struct ids){.id = (int32_t[]){9}, .len = 1});
+	ck_assert_ptr_nonnull(strstr(servers, "127.0.0.1:"));
+	free(servers);
+}
+END_TEST
+
 static Suite *suite(void)
 {
 	Suite *s = suite_create("admin/new_topics");
@@ -217,6 +279,10 @@ static Suite *suite(void)
 		       a_broker_outside_the_topology_is_asked_at_its_advertised_address);
 	tcase_add_test(tc, the_brokers_are_listed_again_when_one_does_not_answer);
 	tcase_add_test(tc, a_quota_of_the_controller_is_waited_for);
+	tcase_add_test(tc, a_refused_canary_asks_for_less);
+	tcase_add_test(tc, with_zookeeper_only_the_controller_may_have_created_it);
+	tcase_add_test(tc, a_missing_request_is_not_waited_for);
+	tcase_add_test(tc, a_broker_that_has_joined_is_asked);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -3,7 +3,7 @@
 #include "await.h"
 #include "base/mem.h"
 #include "fake_node.h"
-#include "kafka/protocol/api_key.h"
+#include "kafka/protocol/wire.h"
 #include "record_kit.h"
 #include "unit.h"
 
@@ -631,6 +631,43 @@ START_TEST(our_own_stall_is_a_gap_and_no_burst_of_polls_follows)
 }
 END_TEST
 
+/* It has only Metadata and ApiVersions, and its features stay in epoch 0. With an id it has just started. */
+static bool reply_as_old_broker(struct strbuf *b, int32_t id, int api,
+				UNUSED struct wire_reader *r)
+{
+	static const uint8_t versions[] = {0,  0, 3, 0, 3, 0, 0, 0, 11, 0, 0,
+					   18, 0, 0, 0, 3, 0, 0, 0, 0,  0, 1,
+					   1,  8, 0, 0, 0, 0, 0, 0, 0,  0};
+	static const uint8_t blank[] = {0, 0, 0, 0, 1, 0, 255, 255, 255, 255, 1, 0};
+
+	if (api == KAPI_API_VERSIONS)
+		strbuf_add(b, versions, sizeof(versions));
+	else if (id)
+		strbuf_add(b, blank, sizeof(blank));
+	return b->len > 0;
+}
+
+START_TEST(a_broker_outside_kraft_is_read_each_round_and_its_start_deletes_nothing)
+{
+	struct fake_words says = leading;
+	struct rig *r;
+
+	says.own_reply = reply_as_old_broker;
+	r = rig_new(&says);
+	rig_await_asked(r, KAPI_METADATA, 4);
+	r->says.partition[0].n_isr = 2;
+	rig_say(r);
+	rig_await_asked(r, KAPI_METADATA, 4);
+	r->says.id = 1;
+	rig_say(r);
+	rig_await_asked(r, KAPI_METADATA, 4);
+	rig_read(r);
+	ck_assert_uint_eq(count_of(r, EVENT_PARTITION), 2 + 1);
+	ck_assert_uint_eq(count_of(r, EVENT_TOPIC), 1);
+	rig_free(r);
+}
+END_TEST
+
 static Suite *observer_suite(void)
 {
 	Suite *s = suite_create("observe/observer");
@@ -667,6 +704,9 @@ static Suite *observer_suite(void)
 	tcase_add_test(metadata, the_image_is_reported_before_its_contents);
 	tcase_add_test(metadata, a_fenced_broker_is_reported);
 	tcase_add_test(metadata, a_snapshot_reports_everything_again);
+	tcase_add_test(
+		metadata,
+		a_broker_outside_kraft_is_read_each_round_and_its_start_deletes_nothing);
 	suite_add_tcase(s, metadata);
 	tcase_set_timeout(dies, 30);
 	tcase_set_tags(dies, "dies"); /* stops its process: needs fork */

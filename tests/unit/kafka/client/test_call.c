@@ -54,7 +54,7 @@ START_TEST(a_call_the_node_does_not_speak_is_not_sent)
 	kconn_init(&c, "127.0.0.1", n.port, "kchaos");
 	ck_assert_int_eq(kcall_open(&c, PATIENCE_MS, &e), 0);
 	ck_assert_int_eq(kcall_quorum_view(&c, &v, PATIENCE_MS, &e), -1);
-	ck_assert_ptr_nonnull(strstr(e.msg, "answers no version of DescribeQuorum"));
+	ck_assert_ptr_nonnull(strstr(e.msg, "lacks the request DescribeQuorum"));
 	kconn_close(&c);
 	ck_assert_int_eq(kcall_quorum_view(&c, &v, PATIENCE_MS, &closed), -1);
 	ck_assert_ptr_nonnull(strstr(closed.msg, "not connected"));

@@ -22,11 +22,11 @@ static int read_versions(struct wire_reader *r, struct err *e)
 	r->version = 3;
 	rc = api_versions_read(&v, r, e);
 	if (rc == 0) {
-		ck_assert_int_eq(v.features_epoch, 4711);
+		ck_assert_int_eq(v.features_epoch, -1); /* no node of KRaft */
 		ck_assert_int_eq(api_versions_feature(&v, "mv"), 30);
 		ck_assert_int_eq(api_versions_feature(&v, "kraft.version"), -1);
 		ck_assert_int_eq(api_versions_best(&v, KAPI_METADATA, 13), 12);
-		ck_assert_int_eq(api_versions_best(&v, KAPI_METADATA, 11), -1);
+		ck_assert_int_eq(api_versions_best(&v, KAPI_METADATA, 3), -1);
 		ck_assert_int_eq(api_versions_best(&v, KAPI_FETCH, 13), -1);
 	}
 	response_release(&api_versions_response, &v);

@@ -270,6 +270,21 @@ START_TEST(a_deleted_partition_is_gone_from_the_view)
 }
 END_TEST
 
+START_TEST(without_offsets_the_broker_with_the_latest_change_counts)
+{
+	tell_broker(1, -1, 1);
+	tell_broker(2, -1, 1);
+	tell_partition(100, 2, 0, 2, "23");
+	ck_assert_int_eq(view_freshest(&kit_view), 2);
+	tell_partition(200, 2, 1, 2, "23");
+	tell_partition(250, 1, 0, 1, "123"); /* repeated for a snapshot */
+	tell_partition(300, 1, 0, 2, "23");  /* late */
+	ck_assert_int_eq(view_freshest(&kit_view), 2);
+	tell_partition(400, 1, 0, 2, "123");
+	ck_assert_int_eq(view_freshest(&kit_view), 1);
+}
+END_TEST
+
 static Suite *view_brokers_suite(void)
 {
 	Suite *s = suite_create("model/run/view_brokers");
@@ -286,6 +301,7 @@ static Suite *view_brokers_suite(void)
 	tcase_add_test(tc, time_does_not_go_back);
 	tcase_add_test(tc, a_copy_shares_nothing_with_its_original);
 	tcase_add_test(tc, a_copy_can_be_told_more);
+	tcase_add_test(tc, without_offsets_the_broker_with_the_latest_change_counts);
 	suite_add_tcase(s, tc);
 	return s;
 }
