@@ -214,19 +214,17 @@ START_TEST(a_refused_canary_asks_for_less)
 END_TEST
 
 /* LeaderAndIsr and CreateTopics only. */
-static bool reply_as_with_zookeeper(struct strbuf *b, int api)
+static void reply_as_with_zookeeper(struct strbuf *b)
 {
 	static const uint8_t versions[] = {0,  0, 3, 0, 4, 0, 0, 0, 5, 0, 0,
 					   19, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0};
 
-	if (api == KAPI_API_VERSIONS)
-		strbuf_add(b, versions, sizeof(versions));
-	return api == KAPI_API_VERSIONS;
+	strbuf_add(b, versions, sizeof(versions));
 }
 
 START_TEST(with_zookeeper_only_the_controller_may_have_created_it)
 {
-	broker(1)->own_reply = broker(2)->own_reply = reply_as_with_zookeeper;
+	broker(1)->own_versions = broker(2)->own_versions = reply_as_with_zookeeper;
 	broker(1)->uncreated = KERR_NOT_CONTROLLER;
 	broker(2)->uncreated = KERR_TOPIC_ALREADY_EXISTS;
 	ck_assert_int_eq(create(PATIENCE), -1);
@@ -236,7 +234,7 @@ END_TEST
 
 START_TEST(a_missing_request_is_not_waited_for)
 {
-	broker(1)->own_reply = broker(2)->own_reply = reply_as_with_zookeeper;
+	broker(1)->own_versions = broker(2)->own_versions = reply_as_with_zookeeper;
 	ck_assert_int_eq(create(NS_PER_HOUR), -1);
 	check_failure(CODE_TOPIC_NOT_MADE, "Kafka 2.8 or later");
 }
