@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "kafka/security/jaas.h"
+#include "kafka/security/oauth_config.h"
 
 #include <strings.h>
 
@@ -28,6 +29,7 @@ static const char *mechanism_of(const char *module)
 		{"ScramLoginModule", "SCRAM-SHA-512"},
 		{"Krb5LoginModule", "GSSAPI"},
 		{"OAuthBearerLoginModule", "OAUTHBEARER"},
+		{"IAMLoginModule", "AWS_MSK_IAM"},
 	};
 
 	for (size_t i = 0; i < ARRAY_LEN(rows); i++)
@@ -53,6 +55,13 @@ static const char *mechanism_in_key(const char *key)
 
 static int refuse_mechanism(const char *property, const char *name, struct err *e)
 {
+	if (strcasecmp(name, "AWS_MSK_IAM") == 0)
+		return err_set(
+			e, CODE_CLIENT_SECURITY,
+			"%s: kchaos cannot authenticate with AWS_MSK_IAM, but MSK also takes IAM "
+			"tokens: set sasl.mechanism=OAUTHBEARER, and call AWS's signer in " OAUTH_COMMAND_KEY
+			"; see docs/guides/authentication.md",
+			property);
 	return err_set(
 		e, CODE_CLIENT_SECURITY,
 		"%s: kchaos cannot authenticate with %.64s, only with " MECHANISMS

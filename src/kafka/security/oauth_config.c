@@ -132,6 +132,48 @@ static int oauth_read_trust(struct oauth_reader *r, struct oauth_config *c, stru
 	return rc;
 }
 
+/* With these, the client that the file is for gets its token in another way, or as another user. */
+static const struct {
+	const char *name;
+	const char *harmless[3]; /* ends of values that change nothing */
+} other_grants[] = {
+	{"oauth.password.grant.username", {NULL}},
+	{"oauth.refresh.token", {NULL}},
+	{"oauth.refresh.token.location", {NULL}},
+	{"oauth.access.token", {NULL}},
+	{"oauth.access.token.location", {NULL}},
+	{"oauth.client.assertion", {NULL}},
+	{"oauth.client.assertion.location", {NULL}},
+	{"oauth.client.credentials.grant.type", {"client_credentials"}},
+	{"sasl.oauthbearer.grant.type", {"client_credentials"}},
+	{"sasl.oauthbearer.assertion.file", {NULL}},
+	{"sasl.oauthbearer.assertion.private.key.file", {NULL}},
+	{"sasl.oauthbearer.assertion.private.key.pem", {NULL}},
+	{"sasl.oauthbearer.metadata.authentication.type", {"none"}},
+	{"sasl.oauthbearer.jwt.retriever.class",
+	 {".DefaultJwtRetriever", ".ClientCredentialsJwtRetriever"}},
+};
+
+static int oauth_check_grant(const struct oauth_reader *r, struct err *e)
+{
+	for (size_t i = 0; i < ARRAY_LEN(other_grants); i++) {
+		const char *name = other_grants[i].name;
+		const char *value = oauth_value(r, &(struct oauth_names){{name}, {name}});
+
+		for (const char *const *end = other_grants[i].harmless; value && *end;
+		     end++)
+			if (str_ends(value, *end))
+				value = NULL;
+		if (value)
+			return err_set(
+				e, CODE_CLIENT_SECURITY,
+				"%s is not supported: only the grant client_credentials with a "
+				"secret is built in; get the token with " OAUTH_COMMAND_KEY,
+				name);
+	}
+	return 0;
+}
+
 static int oauth_read_endpoint(struct oauth_reader *r, const char *url,
 			       struct oauth_config *c, struct err *e)
 {
@@ -142,6 +184,8 @@ static int oauth_read_endpoint(struct oauth_reader *r, const char *url,
 		return err_set(e, CODE_CLIENT_SECURITY,
 			       OAUTH_URL_KEY
 			       " must begin with https://, http:// or file:");
+	if (oauth_check_grant(r, e) < 0)
+		return -1;
 	c->url = xstrdup(url);
 	c->client_id = xstrdup_or_null(oauth_value(r, &id_names));
 	c->client_secret = xstrdup_or_null(oauth_value(r, &secret_names));

@@ -72,6 +72,8 @@ static const struct {
 			"sasl.oauthbearer.client.credentials.client.secret=hidden/1\n"
 			"sasl.oauthbearer.header.urlencode=true",
 	 "b3BzOmhpZGRlbiUyRjE=", "", ""},
+	{ENDPOINT CLIENT "sasl.oauthbearer.grant.type=client_credentials",
+	 "b3BzOmhpZGRlbi8x", "", ""},
 	/* librdkafka */
 	{"sasl.mechanisms=oauthbearer\nsasl.oauthbearer.method=oidc\n" ENDPOINT
 	 "sasl.oauthbearer.client.id=ops\nsasl.oauthbearer.client.secret=hidden/1\n"
@@ -136,6 +138,7 @@ END_TEST
 
 static const char *const other_sources[] = {
 	COMMAND "cat token",
+	COMMAND "cat token\n" ENDPOINT JAAS "oauth.refresh.token=x;",
 	COMMAND "echo '" GRANTED "'",
 	COMMAND "cat token\n" ENDPOINT CLIENT,
 	OAUTH "sasl.oauthbearer.token.endpoint.url=file:token",
@@ -150,6 +153,27 @@ START_TEST(a_token_comes_from_a_command_or_a_file_beside_the_configuration)
 	ck_assert_str_eq(client.oauth_message, MESSAGE "\001");
 	ck_assert_uint_eq(fake_web_count(web), 0);
 	free(path);
+}
+END_TEST
+
+#define STRIMZI ENDPOINT JAAS "oauth.client.id=ops oauth.client.secret=hidden "
+
+static const char *const unsupported_grants[] = {
+	STRIMZI "oauth.password.grant.username=u oauth.password.grant.password=hidden;",
+	STRIMZI "oauth.refresh.token=hidden;",
+	STRIMZI "oauth.access.token=hidden;",
+	STRIMZI "oauth.client.assertion=hidden;",
+	ENDPOINT CLIENT
+	"sasl.oauthbearer.grant.type=urn:ietf:params:oauth:grant-type:jwt-bearer",
+	ENDPOINT CLIENT "sasl.oauthbearer.jwt.retriever.class=a.JwtBearerJwtRetriever",
+};
+
+START_TEST(another_grant_is_refused_before_any_request)
+{
+	ck_assert_int_eq(log_in_with(unsupported_grants[_i]), -1);
+	ck_assert_msg(strstr(e.msg, "token.command") && !strstr(e.msg, "hidden"), "%s",
+		      e.msg);
+	ck_assert_uint_eq(fake_web_count(web), 0);
 }
 END_TEST
 
@@ -284,6 +308,8 @@ static Suite *token_suite(void)
 	tcase_add_loop_test(
 		tc, a_token_comes_from_a_command_or_a_file_beside_the_configuration, 0,
 		(int)ARRAY_LEN(other_sources));
+	tcase_add_loop_test(tc, another_grant_is_refused_before_any_request, 0,
+			    ARRAY_LEN(unsupported_grants));
 	tcase_add_loop_test(tc, other_logins_need_no_token, 0, 2);
 	tcase_add_loop_test(tc, a_failure_has_its_cause_and_no_secret, 0,
 			    (int)ARRAY_LEN(failures));

@@ -140,7 +140,11 @@ static const struct {
 	 "com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true;",
 	 "cannot authenticate with GSSAPI"},
 	{"security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER", "with OAUTHBEARER"},
-	{"security.protocol=SASL_SSL\nsasl.mechanism=AWS_MSK_IAM", "| kchaos what-if -"},
+	{"security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI", "| kchaos what-if -"},
+	{"security.protocol=SASL_SSL\nsasl.mechanism=AWS_MSK_IAM",
+	 "signer in sasl.oauthbearer.token.command"},
+	{"security.protocol=SASL_SSL\nsasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;",
+	 "signer in sasl.oauthbearer.token.command"},
 	{"security.protocol=SSL\nssl.truststore.location=/no/such/file", "/no/such/file"},
 	{"security.protocol=SSL\nssl.truststore.location=" SECURITY_FOLDER
 	 "trust.p12\nssl.truststore.password=hidden",
