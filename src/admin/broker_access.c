@@ -1,7 +1,7 @@
 #include "admin/broker_access.h"
 
 #include "base/mem.h"
-#include "base/str.h"
+#include "base/server_list.h"
 #include "model/kafka/kafka_error.h"
 
 int broker_access_fail(const struct node_query *a, struct err *e)
@@ -24,40 +24,31 @@ void broker_access_add(struct node_query *a, const struct broker_access *at,
 		kconn_secure(c, at->protocol, at->host, at->security);
 }
 
+/* A TLS port closes the connection, or sends an alert. */
+static bool broker_access_may_need_tls(const struct broker_access *at,
+				       const struct kconn *c)
+{
+	return !security_has_tls(at->protocol) && c->state != KCONN_READY &&
+	       c->failed_in == KCONN_NEGOTIATING &&
+	       (c->reason == KCONN_NOT_SERVED || c->reason == KCONN_TLS_FAILED);
+}
+
 int broker_access_open(struct node_query *a, const struct broker_access *at,
 		       struct err *e)
 {
 	node_query_init_addresses(a, at->timeout_ns);
 	broker_access_add(a, at, NULL);
 	node_query_open(a);
+	if (broker_access_may_need_tls(at, &a->nodes->conn)) {
+		struct err cause = {0};
+
+		(void)broker_access_fail(a, &cause);
+		return err_set(e, (int)cause.code,
+			       "%s; for a port with TLS, give --client-config a file "
+			       "with security.protocol=SSL or SASL_SSL",
+			       cause.msg);
+	}
 	return a->nodes->conn.state == KCONN_READY ? 0 : broker_access_fail(a, e);
-}
-
-/* "host:9092" or "[::1]:9092", with spaces around it. Returns the host; caller frees. */
-static char *server_parse(const char *text, size_t len, int *port, struct err *e)
-{
-	char *host, *colon;
-	int64_t n = 0;
-
-	for (; len && *text == ' '; len--)
-		text++;
-	while (len && text[len - 1] == ' ')
-		len--;
-	host = xstrndup(text, len);
-	colon = strrchr(host, ':');
-	if (!colon || colon == host || !str_to_int(colon + 1, &n) || n < 1 || n > 65535) {
-		(void)err_set(e, CODE_OPTION_VALUE,
-			      "'%.100s' is no bootstrap server; write HOST:PORT", host);
-		free(host);
-		return NULL;
-	}
-	*port = (int)n;
-	*colon = '\0';
-	if (*host == '[' && colon[-1] == ']') {
-		colon[-1] = '\0';
-		memmove(host, host + 1, strlen(host));
-	}
-	return host;
 }
 
 int query_quorum(struct node_query *a, struct quorum_view *v, struct err *e)
@@ -96,18 +87,19 @@ int servers_try_each(const char *servers, struct broker_access like, server_fn *
 		     void *arg, struct err *e)
 {
 	struct err last = {0};
-	int rc;
+	struct server_list list;
+	int rc = -1;
 
-	do {
-		size_t len = strcspn(servers, ",");
-		char *host;
-
+	if (server_list_parse(servers, &list, e) < 0)
+		return -1;
+	for (size_t i = 0; rc < 0 && i < list.len && last.code != CODE_CLUSTER_UNFIT;
+	     i++) {
 		last = (struct err){0};
-		like.host = host = server_parse(servers, len, &like.port, &last);
-		rc = host ? fn(arg, &like, &last) : -1;
-		free(host);
-		servers += len + (servers[len] == ',');
-	} while (rc < 0 && *servers && last.code != CODE_CLUSTER_UNFIT);
+		like.host = list.items[i].host;
+		like.port = list.items[i].port;
+		rc = fn(arg, &like, &last);
+	}
+	server_list_release(&list);
 	if (rc < 0)
 		*e = last;
 	return rc;

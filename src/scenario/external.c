@@ -1,5 +1,6 @@
 /* external.c - a cluster that is given by its bootstrap servers, and what a scenario cannot ask of it. */
 #include "base/mem.h"
+#include "base/server_list.h"
 #include "base/str.h"
 #include "base/word_list.h"
 #include "fault/action.h"
@@ -30,6 +31,19 @@ static void read_node_commands(struct build *b, const struct ynode *map)
 	params_release(&p);
 }
 
+static void read_external_servers(struct build *b, const struct ynode *at,
+				  const char *text)
+{
+	struct server_list list;
+	struct err e = {0};
+
+	if (server_list_parse(text, &list, &e) < 0)
+		diags_report(b->diags, CODE_WRONG_SHAPE, at, "%s, or several with commas",
+			     e.msg);
+	server_list_release(&list);
+	b->plan->external.servers = server_list_normalise(text);
+}
+
 void read_external_cluster(struct build *b, const struct ynode *cluster,
 			   const struct params *p)
 {
@@ -42,10 +56,8 @@ void read_external_cluster(struct build *b, const struct ynode *cluster,
 				     "'commands' is for a cluster with 'bootstrap'");
 		return;
 	}
-	b->plan->external.servers = xstrdup(params_text(p, "bootstrap", ""));
-	if (!strchr(b->plan->external.servers, ':'))
-		diags_report(b->diags, CODE_WRONG_SHAPE, ynode_key(cluster, "bootstrap"),
-			     "'bootstrap' must be HOST:PORT, or several with commas");
+	read_external_servers(b, ynode_key(cluster, "bootstrap"),
+			      params_text(p, "bootstrap", ""));
 	read_node_commands(b, ynode_get(cluster, "commands"));
 	yaml_foreach (e, cluster)
 		if (!word_list_has("bootstrap commands client needs variables",

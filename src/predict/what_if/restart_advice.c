@@ -1,6 +1,7 @@
 #include "predict/what_if/restart_advice.h"
 
 #include "base/mem.h"
+#include "base/server_list.h"
 #include "base/shell_word.h"
 #include "model/cluster/topology.h"
 #include "predict/node_names.h"
@@ -163,8 +164,12 @@ static void blocking_text(const struct restart_advice *advice, struct strbuf *ou
 static void tool_command(const char *tool, const struct restart_advice *advice,
 			 struct strbuf *out)
 {
+	char *servers = server_list_normalise(advice->servers ? advice->servers
+							      : "HOST:PORT");
+
 	strbuf_addf(out, "%s --bootstrap-server ", tool);
-	shell_append_quoted(out, advice->servers ? advice->servers : "HOST:PORT");
+	shell_append_quoted(out, servers);
+	free(servers);
 	if (!advice->client_config)
 		return;
 	strbuf_addstr(out, " --command-config ");

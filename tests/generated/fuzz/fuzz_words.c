@@ -10,6 +10,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/properties.h"
+#include "base/server_list.h"
 #include "base/str.h"
 #include "cluster/docker_cluster.h"
 #include "compose/build.h"
@@ -330,10 +331,19 @@ static void scripts(const char *text, UNUSED size_t n)
 	script_source_release(&source);
 }
 
+static void bootstrap_lists(const char *text, UNUSED size_t n)
+{
+	char *once = server_list_normalise(text), *twice = server_list_normalise(once);
+
+	MUST(strcmp(once, twice) == 0);
+	free(once);
+	free(twice);
+}
+
 static words_fn *const readers[] = {
 	units,      compose_units, instants,      stamps,      rows,    dotenv,
 	addresses,  ports,         causes,        values,      volumes, quorums,
-	properties, dockerfiles,   dockerignores, request_ids, scripts};
+	properties, dockerfiles,   dockerignores, request_ids, scripts, bootstrap_lists};
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -54,6 +54,25 @@ START_TEST(what_it_cannot_do_is_refused)
 }
 END_TEST
 
+START_TEST(servers_are_read_as_the_run_reads_them)
+{
+	char *text = xasprintf(
+		"name: x\ncluster:\n  bootstrap: >\n    SASL_SSL://a:1,\n    b:%s\n"
+		"topics: {t: {}}\nworkloads: {w: {produce: t}}\n"
+		"phases: [{name: p, for: 10s}]\n",
+		_i ? "x" : "2");
+	struct scenario_source source = {
+		.path = "x.yaml", .text = text, .len = strlen(text)};
+
+	ck_assert_int_eq(scenario_parse(&s, &source, &d), -_i);
+	if (_i)
+		ck_assert_int_eq(d.list[0].code, CODE_WRONG_SHAPE);
+	else
+		ck_assert_str_eq(s.plan.external.servers, "a:1,b:2");
+	free(text);
+}
+END_TEST
+
 START_TEST(distance_changes_only_limits_that_the_file_leaves_open)
 {
 	ck_assert_int_eq(read_external_with("stop: a $$KCHAOS_NODE_ID, start: b",
@@ -74,6 +93,7 @@ static Suite *scenario_external_suite(void)
 	tcase_add_checked_fixture(tc, NULL, tear_down);
 	tcase_add_loop_test(tc, what_it_cannot_do_is_refused, 0, ARRAY_LEN(impossible));
 	tcase_add_test(tc, distance_changes_only_limits_that_the_file_leaves_open);
+	tcase_add_loop_test(tc, servers_are_read_as_the_run_reads_them, 0, 2);
 	suite_add_tcase(suite, tc);
 	return suite;
 }

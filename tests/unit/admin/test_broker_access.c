@@ -1,0 +1,65 @@
+/* The first connection to bootstrap servers. */
+#include "admin/broker_access.h"
+
+#include "base/mem.h"
+#include "node.h"
+#include "unit.h"
+
+static int open_and_close(UNUSED void *arg, const struct broker_access *at, struct err *e)
+{
+	struct node_query a;
+	int rc = broker_access_open(&a, at, e);
+
+	node_query_release(&a);
+	return rc;
+}
+
+static int try_server_that(behave_fn *behave, struct err *e)
+{
+	struct broker_access like = {.protocol = SECURITY_PLAINTEXT,
+				     .timeout_ns = 3 * NS_PER_S};
+	struct listening_node n;
+	char *servers;
+	int rc;
+
+	node_start(&n, behave);
+	servers = xasprintf(" PLAINTEXT://127.0.0.1:%d\n", (int)n.port);
+	rc = servers_try_each(servers, like, open_and_close, NULL, e);
+	node_stop(&n);
+	free(servers);
+	return rc;
+}
+
+START_TEST(a_server_with_protocol_and_line_end_is_reached)
+{
+	struct err e = {0};
+
+	ck_assert_msg(try_server_that(node_answer_all, &e) == 0, "%s", e.msg);
+}
+END_TEST
+
+static behave_fn *const like_tls_ports[] = {node_hang_up, node_reset};
+
+START_TEST(a_port_that_rejects_plain_text_suggests_tls)
+{
+	struct err e = {0};
+
+	ck_assert_int_eq(try_server_that(like_tls_ports[_i], &e), -1);
+	ck_assert_msg(strstr(e.msg, "TLS") && strstr(e.msg, "--client-config"), "%s",
+		      e.msg);
+}
+END_TEST
+
+static Suite *broker_access_suite(void)
+{
+	Suite *s = suite_create("admin/broker_access");
+	TCase *tc = tcase_create("open");
+
+	tcase_add_test(tc, a_server_with_protocol_and_line_end_is_reached);
+	tcase_add_loop_test(tc, a_port_that_rejects_plain_text_suggests_tls, 0,
+			    ARRAY_LEN(like_tls_ports));
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(broker_access_suite)
