@@ -18,7 +18,7 @@ struct fixture_setup {
 
 struct fixture_row {
 	const char *name;
-	const char *fixture, *example;
+	const char *fixture, *example; /* the example uses the fixture */
 	/* the first one is written unless the project has any of them */
 	struct fixture_setup setups[3];
 	/* what the user's own such file needs */
@@ -45,7 +45,7 @@ static const struct fixture_row fixture_rows[] = {
 	 "  org.junit.jupiter:junit-jupiter\n"
 	 "  com.fasterxml.jackson.core:jackson-databind\n"
 	 "  org.apache.kafka:kafka-clients\n"},
-	{"kubernetes", "cluster.yaml", NULL, {{NULL, CLUSTER_NEXT}}, NULL},
+	{"kubernetes", "delete-pod.sh", "cluster.yaml", {{NULL, CLUSTER_NEXT}}, NULL},
 	{"systemd", "cluster.yaml", NULL, {{NULL, CLUSTER_NEXT}}, NULL},
 };
 
@@ -70,7 +70,7 @@ static int fixture_check_options(const struct cli *cli, const struct fixture_row
 		    i != OPTION_VERBOSE)
 			return err_set(
 				e, CODE_OPTIONS_TOGETHER,
-				row->example
+				row->addition
 					? "with template '%s' the tests choose their cluster: omit --%s, and see docs/guides/own-tests.md"
 					: "template '%s' is for a cluster that runs already: omit --%s",
 				cli->value[OPTION_TEMPLATE], cli_options[i].name);
@@ -162,7 +162,8 @@ static int fixture_copy(const struct cli *cli, const struct fixture_row *row,
 	const char *files[FIXTURE_FILES] = {row->fixture, row->example,
 					    row->setups[0].file};
 	struct strbuf texts[FIXTURE_FILES] = {STRBUF_INIT, STRBUF_INIT, STRBUF_INIT};
-	size_t n = !row->example ? 1 : FIXTURE_FILES - (size_t)(own != NULL);
+	size_t n = !row->example ? 1
+				 : FIXTURE_FILES - (size_t)(own || !row->setups[0].file);
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < n; i++)
