@@ -11,6 +11,7 @@
 #	CLASSPATH='FOLDER/streams/*'            those of frameworks/streams/pom.xml; needs Maven
 #	PYTHONPATH=FOLDER/pytest                pytest and pytest-xdist, and the set python
 #	CLASSPATH='FOLDER/junit/*'              those of src/fixtures/junit/pom.xml; needs Maven
+#	PYTHONPATH=FOLDER/msk                   AWS's signer of tokens for MSK
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 top=$(cd "$here/../../.." && pwd)
@@ -23,6 +24,8 @@ pip_install() { python3 -m pip install -q --disable-pip-version-check --no-warn-
 python_libraries() { pip_install "$1" --no-deps "${python_packages[@]}"; }
 
 pytest_libraries() { pip_install "$1" "${pytest_packages[@]}" "${python_packages[@]}"; }
+
+msk_libraries() { pip_install "$1" aws-msk-iam-sasl-signer-python==1.0.2; }
 
 node_libraries() { npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$1" $node_package; }
 
