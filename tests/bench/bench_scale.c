@@ -2,9 +2,8 @@
  * bench_scale.c - what kchaos costs at a size that no machine here could run: its observer, its recorder and its
  * workloads, each told apart, against nodes that only speak the protocol.
  *
- *     bench_scale NODES PARTITIONS WORKLOADS SECONDS DIR [external | plain PACED_LOOP]
+ *     bench_scale NODES PARTITIONS WORKLOADS SECONDS DIR [plain PACED_LOOP]
  *
- * `external`: with the queries and the load of `kchaos watch`.
  * `plain`: instead of kchaos, paced_loop.c writes the same load to the same brokers, and prints its figures.
  * The nodes (tests/support/kit/fake_node.c) and the brokers that the workloads write to (librdkafka's mock cluster) are
  * processes of their own, so none of what they cost is counted. Metadata moves twice a second as in an idle
@@ -45,8 +44,6 @@ struct size {
 
 struct bench {
 	struct size size;
-	bool is_external;
-	int rate;
 	struct plan plan;
 	struct topology nodes;   /* what the observer asks */
 	struct topology brokers; /* what the workloads write to */
@@ -266,7 +263,7 @@ static void make_plan(struct bench *b)
 					 .replication = 3};
 		*w = (struct workload_plan){.name = xasprintf("writer-%02d", i),
 					    .topic = topic_name(i),
-					    .rate_mps = b->rate * INT64_C(1000),
+					    .rate_mps = RATE_PER_WORKLOAD * INT64_C(1000),
 					    .value = VALUE_SIZE,
 					    .value_bytes = VALUE_BYTES,
 					    .acks = ACKS_ALL,
@@ -401,7 +398,7 @@ static void idle(struct bench *b)
 	to = cost_now(b);
 	seconds = now_s(b) - began;
 	(void)printf("%d nodes, %d partitions, %d workloads of %d/s\n", b->size.nodes,
-		     b->size.partitions, b->size.workloads, b->rate);
+		     b->size.partitions, b->size.workloads, RATE_PER_WORKLOAD);
 	share("  watching: observer", from.observer, to.observer, seconds);
 	share(", recorder", from.recorder, to.recorder, seconds);
 	share(", display", from.display, to.display, seconds);
@@ -574,8 +571,7 @@ int main(int argc, char **argv)
 	struct err e = {0};
 	bool is_plain = argc == ARGUMENTS + 2 && strcmp(argv[ARGUMENTS], "plain") == 0;
 
-	b.is_external = argc == ARGUMENTS + 1 && strcmp(argv[ARGUMENTS], "external") == 0;
-	if (argc != ARGUMENTS && !b.is_external && !is_plain) {
+	if (argc != ARGUMENTS && !is_plain) {
 		(void)fprintf(
 			stderr,
 			"usage: bench_scale NODES PARTITIONS WORKLOADS SECONDS DIR\n");
@@ -587,8 +583,6 @@ int main(int argc, char **argv)
 	if (is_plain)
 		become_plain_loop(&b.size, argv[ARGUMENTS + 1]);
 	(void)setvbuf(stdout, NULL, _IOLBF, 0);
-	b.rate = b.is_external ? 10 * b.size.partitions : RATE_PER_WORKLOAD;
-	b.nodes.servers = b.is_external ? xstrdup("simulated") : NULL;
 	begin(&b, argv);
 	idle(&b);
 	boundary(&b);

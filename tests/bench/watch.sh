@@ -1,48 +1,114 @@
 #!/bin/bash
-# What `kchaos watch` costs on three brokers, over STEADY_S seconds, and on 30 simulated ones; and the analysis of
-# that run when LONG_S seconds are added to it.
-# Exit code 1: too much CPU time beside a plain librdkafka loop that writes as many records, over 60 MiB, or its
-# memory grows.
+# What `kchaos watch` costs over STEADY_S seconds. PART chooses one of:
+#	real       three brokers; and the analysis of that run when LONG_S seconds are added to it
+#	simulated  30 brokers with TOPICS (5000) topics of 10 partitions and 3 replicas
+# Exit code 1: too much CPU time beside a plain librdkafka loop that writes as many records, or too much memory or
+# traffic. The limits on those ratios stand for 5 % and 20 % of a core on the machine of docs/explanation/performance.md.
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
 # shellcheck source=tests/bench/ratios.sh
 . "$here/ratios.sh"
-# shellcheck source=tests/live/external/processes_lib.sh
-. "$top/tests/live/external/processes_lib.sh"
+# shellcheck source=tests/live/external/other_broker_lib.sh
+. "$top/tests/live/external/other_broker_lib.sh"
 BUILD=${BUILD:-$top/build/release}
-readonly rate=30 bytes=100 seconds=${STEADY_S:-60} long=${LONG_S:-86400}
+readonly bytes=100 seconds=${STEADY_S:-60} long=${LONG_S:-86400} topics=${TOPICS:-5000}
+readonly quarter=$((seconds / 4))
 
 ticks() { awk '{ print $14 + $15 }' "/proc/$pid/stat"; }
 kib() { awk '/^VmRSS/ { print $2 }' "/proc/$pid/status"; }
+wire_bytes() { "${http_get[@]}" "$control/bytes"; }
 
-live nodes_up
-"$BUILD/topic" "$bootstrap" create plain 3 3 || exit 3
-measure_in_background run 'Ctrl-C ends it' watch "$bootstrap"
-"$BUILD/paced_loop" "$bootstrap" $rate $bytes "$seconds" plain >"$work/loop" &
-loop=$!
-before=$(ticks) memory=()
-for _ in 1 2 3 4; do
-	sleep $((seconds / 4))
-	memory+=("$(kib)")
-done
-percent=$(awk "BEGIN { printf(\"%.2f\", ($(ticks) - $before) * 100 / $(getconf CLK_TCK) / $seconds) }")
-wait $loop
-kill -INT $pid
-# The analysis comes last.
-while now=$(awk '/^VmHWM/ { print $2 }' "/proc/$pid/status" 2>/dev/null) && [ -n "$now" ]; do
-	peak=$now
-	sleep 0.02
-done
-wait $pid
-rc=$?
-passes
-nodes down
-echo "watch of 3 brokers: $percent % of a core; KiB after each quarter of $seconds s: ${memory[*]}; at most ${peak:=0}, with the analysis"
-judge "its % of a core" "the plain loop" 3.5 <(echo "$percent $(cut -d' ' -f1 "$work/loop")")
-"$top/tests/support/tools/lengthen_watch.py" "$work/run" "$long" >/dev/null || exit 3
-began=$SECONDS
-analysis=$("$top/tests/support/tools/peak_memory.py" "$KCHAOS" analyse -q "$work/run") || exit 3
-echo "its analysis with $long s more: $analysis KiB, $((SECONDS - began)) s"
-"$BUILD/bench_scale" 30 30 1 $((seconds < 10 ? seconds : 10)) "$work/simulated" external || exit 3
-((peak < 60 * 1024 && analysis <= peak && memory[3] - memory[0] < 1024))
+# below WHAT FIGURE LIMIT
+below() {
+	(($2 < $3)) && return
+	echo "$1: $2 is not below $3  NOT OK"
+	failed=1
+}
+
+begin_watch() {
+	measure_in_background "$1" 'Ctrl-C ends it' watch "$bootstrap"
+	kill -0 "$pid" 2>/dev/null || is 3 0 "$1" || exit 3
+}
+
+# measure_beside_loop BOOTSTRAP RATE TOPIC : sets percent and memory
+measure_beside_loop() {
+	local before
+	"$BUILD/paced_loop" "$1" "$2" $bytes "$seconds" "$3" >"$work/loop" &
+	loop=$!
+	before=$(ticks) memory=()
+	for _ in 1 2 3 4; do
+		sleep $quarter
+		memory+=("$(kib)")
+	done
+	percent=$(awk "BEGIN { printf(\"%.2f\", ($(ticks) - $before) * 100 / $(getconf CLK_TCK) / (4 * $quarter)) }")
+}
+
+# Sets peak, which includes the analysis.
+end_watch() {
+	local now
+	wait "$loop"
+	kill -INT "$pid"
+	peak=0
+	while now=$(awk '/^VmHWM/ { print $2 }' "/proc/$pid/status" 2>/dev/null) && [ -n "$now" ]; do
+		peak=$now
+		sleep 0.02
+	done
+	wait "$pid"
+	rc=$?
+	passes
+}
+
+# judge_watch CLUSTER PERCENT RATIO MIB
+judge_watch() {
+	local side=under
+	((${percent%.*} < $2)) || side=OVER
+	echo "watch of $1: $percent % of a core, $side the budget of $2 %;" \
+		"KiB after each quarter of $seconds s: ${memory[*]}; at most $peak, with the analysis"
+	judge "its % of a core" "the plain loop" "$3" <(echo "$percent $(cut -d' ' -f1 "$work/loop")")
+	below "its KiB" "$peak" $(($4 * 1024))
+}
+
+real() {
+	local began analysis
+	live nodes_up
+	"$BUILD/topic" "$bootstrap" create plain 3 3 || exit 3
+	begin_watch run
+	measure_beside_loop "$bootstrap" 30 plain
+	end_watch
+	nodes down
+	judge_watch "3 brokers" 5 4.8 60
+	below "its growth in KiB" $((memory[3] - memory[0])) 1024
+	"$top/tests/support/tools/lengthen_watch.py" "$work/run" "$long" >/dev/null || exit 3
+	began=$SECONDS
+	analysis=$("$top/tests/support/tools/peak_memory.py" "$KCHAOS" analyse -q "$work/run") || exit 3
+	echo "its analysis with $long s more: $analysis KiB, $((SECONDS - began)) s"
+	below "the KiB of that analysis" "$analysis" $((peak + 1))
+}
+
+simulated() {
+	local plain first last traffic
+	# The loop has brokers of its own, so that its bytes are not counted.
+	other_broker_up -brokers 30 -topics 1 -partitions 30
+	plain=$bootstrap
+	other_broker_up -brokers 30 -topics "$topics" -partitions 10
+	begin_watch simulated
+	first=$(wire_bytes) || exit 3
+	measure_beside_loop "$plain" 300 topic-0
+	last=$(wire_bytes) || exit 3
+	end_watch
+	judge_watch "30 simulated brokers with $((topics * 10)) partitions" 20 4 150
+	traffic=$(((last - first) / (4 * quarter)))
+	echo "its traffic in both directions: $traffic bytes/s"
+	below "its bytes/s" $traffic $((1024 * 1024))
+}
+
+case ${PART:-} in
+real) real ;;
+simulated) simulated ;;
+'')
+	real
+	simulated
+	;;
+*) echo "PART is real or simulated" >&2 && exit 2 ;;
+esac
