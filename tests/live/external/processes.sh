@@ -1,9 +1,11 @@
 #!/bin/bash
-# Three combined Kafka nodes (1 to 3) as Java processes on 127.0.0.1, with all their state in DIR.
+# Kafka nodes as Java processes on 127.0.0.1, with all their state in DIR.
 #
 #	processes.sh DIR COMMAND
 #
-#	up [sasl]           starts a new cluster and waits for it; writes DIR/bootstrap and DIR/cluster-id
+#	up [sasl]           starts three combined nodes (1 to 3) and waits for them; writes DIR/bootstrap and DIR/cluster-id
+#	dedicated N         the same for N brokers and a controller (9); also writes DIR/bootstrap-tls and DIR/tls.properties
+#	zookeeper VERSION   the same for three brokers of an older Kafka and a ZooKeeper (0)
 #	down                kills all nodes; their files stay
 #	start ID            returns at once; does nothing if the node runs
 #	ready ID...         waits until the nodes have started
@@ -12,6 +14,10 @@
 #	move ID             gives a stopped node a new client port
 #	wipe ID             gives a stopped node an empty disk
 #	add ID              starts a new node that is only a broker, and waits for it
+#	new ID [ROLE]       creates a node and does not start it
+#	remove ID           kills a node and deletes its files
+#	set ID KEY=VALUE... changes settings, from the node's next start
+#	role ID ROLE        changes the role, from the node's next start; processes_settings.sh has the roles
 #	tool CLASS ARGS...  runs a tool of Kafka, such as TopicCommand, as a super user
 #	token SECONDS       prints an unsecured JWT for guest
 #
@@ -21,13 +27,13 @@ set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 top=$(cd "$here/../../.." && pwd)
-version=$(<"$top/compose/image/VERSION")
-readonly here top version
-readonly jars=${LIBRARIES:-$top/build/libraries}/kafka-$version
-readonly logging=-Dlog4j2.configurationFile=$top/compose/image/config
-readonly jvm=(java -Xms256m -Xmx256m -Xmn20m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData
-	-Duser.timezone=UTC -cp "$jars/*")
-readonly voters=(1 2 3) password=guest-secret patience=60
+dir=$(realpath -m "${1:?usage: processes.sh DIR COMMAND}")
+libraries=$(realpath -m "${LIBRARIES:-$top/build/libraries}")
+readonly here top dir libraries password=guest-secret patience=60
+# shellcheck source=tests/live/external/processes_java.sh
+. "$here/processes_java.sh"
+# shellcheck source=tests/live/external/processes_settings.sh
+. "$here/processes_settings.sh"
 
 fail() {
 	echo "processes: $*" >&2
@@ -43,25 +49,23 @@ await() {
 	done
 }
 
-get_jars() {
-	local image part=$jars.$$
-	[ ! -d "$jars" ] || return 0
-	image=$(KAFKA_IMAGE='' "$top/compose/image/get.sh" --print)
-	mkdir -p "$part"
-	if docker run --rm --network none --entrypoint tar "$image" -C /opt/kafka/libs -chf - . | tar -C "$part" -xof -; then
-		mv -T "$part" "$jars" 2>/dev/null || true # another test may have been quicker
-	fi
-	rm -rf "$part"
-	[ -d "$jars" ] || fail "cannot copy the jars from $image"
-}
-
-run_class() { "${jvm[@]}" "$logging/tools-log4j2.yaml" "$@"; }
-
 base64url() { base64 -w 0 | tr '+/' '-_' | tr -d =; }
 
 nodes() { compgen -G "$dir/node-*" | sed 's/.*-//' | sort -n || true; }
 
-is_voter() { [[ " ${voters[*]} " == *" $1 "* ]]; }
+role() { cat "$dir/node-$1/role"; }
+
+is_voter() { [[ $(role "$1") == *controller ]]; }
+
+is_broker() { [[ $(role "$1") == *broker* ]]; }
+
+# those PREDICATE : the ids of such nodes
+those() {
+	local id
+	for id in $(nodes); do
+		if "$1" "$id"; then echo "$id"; fi
+	done
+}
 
 must_exist() { [ -d "$dir/node-${1:-}" ] || fail "there is no node \"${1:-}\" in $dir"; }
 
@@ -77,65 +81,45 @@ new_address() {
 	echo "127.0.0.1:$port"
 }
 
-# address ID client|internal|controller
+# address ID client|tls|internal|controller
 address() { cat "$dir/node-$1/$2"; }
 
-write_bootstrap() { cat "$dir"/node-*/client | paste -sd , >"$dir/bootstrap"; }
-
-quorum() {
+broker_addresses() {
 	local id
-	for id in "${voters[@]}"; do echo "$id@$(address "$id" controller)"; done | paste -sd ,
+	for id in $(those is_broker); do address "$id" "$1"; done | paste -sd ,
 }
 
-sasl_settings() {
-	local prefix=listener.name.client package=org.apache.kafka.common.security
-	cat <<-EOF
-		sasl.enabled.mechanisms=PLAIN,OAUTHBEARER
-		$prefix.plain.sasl.jaas.config=$package.plain.PlainLoginModule required user_guest="$password";
-		$prefix.oauthbearer.sasl.jaas.config=$package.oauthbearer.OAuthBearerLoginModule required;
-		connections.max.reauth.ms=10000
-		authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-		super.users=User:ANONYMOUS
-	EOF
+write_bootstrap() {
+	broker_addresses client >"$dir/bootstrap"
+	broker_addresses internal >"$dir/bootstrap-internal"
+	[ ! -e "$dir/tls.properties" ] || broker_addresses tls >"$dir/bootstrap-tls"
 }
 
-guest_settings() {
-	printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN sasl.username=guest "sasl.password=$password"
-}
-
-node_settings() {
-	local id=$1 roles=broker protocol=PLAINTEXT listeners
-	listeners="CLIENT://$(address "$id" client),PLAINTEXT://$(address "$id" internal)"
-	if is_voter "$id"; then
-		roles+=,controller
-		listeners+=",CONTROLLER://$(address "$id" controller)"
-	fi
-	if [ -e "$dir/guest.properties" ]; then
-		protocol=SASL_PLAINTEXT
-		sasl_settings
-	fi
-	cat "$here/server.properties" - <<-EOF
-		node.id=$id
-		process.roles=$roles
-		controller.quorum.voters=$(quorum)
-		listeners=$listeners
-		listener.security.protocol.map=CLIENT:$protocol,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
-		log.dirs=$dir/node-$id/data
-	EOF
-}
-
+# create ID ROLE
 create() {
 	local listener
 	mkdir "$dir/node-$1"
-	for listener in client internal controller; do new_address >"$dir/node-$1/$listener"; done
+	echo "$2" >"$dir/node-$1/role"
+	touch "$dir/node-$1/settings"
+	for listener in client tls internal controller; do new_address >"$dir/node-$1/$listener"; done
 }
 
 configure() { node_settings "$1" >"$dir/node-$1/server.properties"; }
 
-format() {
+format_voter() {
 	local output
 	output=$(run_class kafka.tools.StorageTool format "--cluster-id=$(<"$dir/cluster-id")" \
 		-c "$dir/node-$1/server.properties" 2>&1) || fail "cannot format the disk of node $1: $output"
+}
+
+# A broker's disk needs one file, which is not worth the start of a JVM.
+format() {
+	if is_voter "$1"; then
+		format_voter "$1"
+	elif [ "$(role "$1")" = broker ]; then
+		mkdir "$dir/node-$1/data"
+		printf '%s\n' version=1 "node.id=$1" "cluster.id=$(<"$dir/cluster-id")" >"$dir/node-$1/data/meta.properties"
+	fi
 }
 
 # birth PID : when a living process began, which tells it from a later one with its id.
@@ -151,19 +135,20 @@ has_started() {
 		tail -n 20 "$dir/node-$1/log" >&2
 		fail "node $1 has ended"
 	fi
-	grep -q 'Kafka Server started' "$dir/node-$1/log"
+	grep -qE 'Kafka Server started|KafkaServer id=[0-9]+\] started|binding to port' "$dir/node-$1/log"
 }
 
 # become_node FOLDER : keeps none of the caller's pipes, locks and ignored signals
 become_node() {
-	local fd
+	local fd class=kafka.Kafka
+	[ "$(<"$1/role")" != zookeeper ] || class=org.apache.zookeeper.server.ZooKeeperServerMain
+	[[ ! $archive || -e $archive ]] || jvm+=("-XX:DumpLoadedClassList=$1/classes")
 	for fd in /proc/self/fd/*; do
 		fd=${fd##*/}
 		[ "$fd" -le 2 ] || exec {fd}>&-
 	done
 	cd "$1"
-	exec setsid env --default-signal "${jvm[@]}" "$logging/log4j2.yaml" "-Dkafka.logs.dir=$1/logs" \
-		kafka.Kafka "$1/server.properties"
+	exec setsid env --default-signal "${jvm[@]}" "$(logging)" "-Dkafka.logs.dir=$1/logs" "$class" "$1/server.properties"
 }
 
 # end_node SIGNAL ID
@@ -205,25 +190,75 @@ do_down() {
 	for id in $(nodes); do do_kill "$id"; done
 }
 
-do_up() {
+# begin_cluster [VERSION]
+begin_cluster() {
 	local id
-	[ "${1:-sasl}" = sasl ] || fail "usage: up [sasl]"
 	for id in $(nodes); do must_be_stopped "$id"; done
-	get_jars
 	mkdir -p "$dir"
-	rm -rf "$dir"/node-* "$dir"/{bootstrap,guest.properties}
-	[ -z "${1:-}" ] || guest_settings >"$dir/guest.properties"
+	rm -rf "$dir"/node-* "$dir"/{bootstrap*,guest.properties,tls.properties,version,quick}
+	[ -z "${1:-}" ] || echo "$1" >"$dir/version"
 	echo "test$(head -c 13 /dev/urandom | base64url)" >"$dir/cluster-id"
+}
+
+# start_cluster ID... : in this order
+start_cluster() {
+	local id
+	choose_java
+	get_jars
 	trap do_down EXIT
-	for id in "${voters[@]}"; do create "$id"; done
-	for id in "${voters[@]}"; do
+	for id in "$@"; do
 		configure "$id"
 		format "$id"
 		do_start "$id"
 	done
-	do_ready "${voters[@]}"
+	do_ready "$@"
+	archive_classes "$dir/node-1/classes"
 	write_bootstrap
 	trap - EXIT
+}
+
+do_up() {
+	local id
+	[ "${1:-sasl}" = sasl ] || fail "usage: up [sasl]"
+	begin_cluster
+	[ -z "${1:-}" ] || guest_settings >"$dir/guest.properties"
+	for id in 1 2 3; do create "$id" broker,controller; done
+	start_cluster 1 2 3
+}
+
+do_dedicated() {
+	local id ids
+	[[ ${1:-} == [1-8] ]] || fail "usage: dedicated BROKERS"
+	mapfile -t ids < <(seq "$1")
+	begin_cluster
+	touch "$dir/quick"
+	write_certificates
+	create 9 controller
+	for id in "${ids[@]}"; do create "$id" broker; done
+	for id in $(nodes); do
+		[ "$1" -ge 3 ] || do_set "$id" {default,offsets.topic}".replication.factor=$1"
+	done
+	start_cluster 9 "${ids[@]}"
+}
+
+do_zookeeper() {
+	local id
+	begin_cluster "${1:?usage: zookeeper VERSION}"
+	touch "$dir/quick"
+	create 0 zookeeper
+	for id in 1 2 3; do create "$id" zookeeper-broker; done
+	start_cluster 0 1 2 3
+	sed -n 's/^cluster.id=//p' "$dir/node-1/data/meta.properties" >"$dir/cluster-id"
+}
+
+do_set() {
+	printf '%s\n' "${@:2}" >>"$dir/node-$1/settings"
+	configure "$1"
+}
+
+do_role() {
+	echo "$2" >"$dir/node-$1/role"
+	configure "$1"
 }
 
 do_move() {
@@ -239,14 +274,24 @@ do_wipe() {
 	format "$1"
 }
 
-do_add() {
-	must_exist "${voters[0]}"
-	[[ ${1:-} =~ ^[0-9]+$ && ! -e $dir/node-$1 ]] || fail "add needs a number that no node has"
-	create "$1"
+do_new() {
+	[ -n "$(nodes)" ] || fail "there is no cluster in $dir"
+	[[ ${1:-} =~ ^[0-9]+$ && ! -e $dir/node-$1 ]] || fail "a new node needs a number that no node has"
+	create "$1" "${2:-broker}"
 	configure "$1"
 	format "$1"
+	write_bootstrap
+}
+
+do_add() {
+	do_new "${1:-}"
 	do_start "$1"
 	do_ready "$1"
+}
+
+do_remove() {
+	do_kill "$1"
+	rm -rf "$dir/node-$1"
 	write_bootstrap
 }
 
@@ -259,7 +304,7 @@ do_tool() {
 	ReassignPartitionsCommand) class=org.apache.kafka.tools.reassign.$class ;;
 	*) class=org.apache.kafka.tools.$class ;;
 	esac
-	for id in $(nodes); do
+	for id in $(those is_broker); do
 		if do_runs "$id"; then servers+=,$(address "$id" internal); fi
 	done
 	[ -n "$servers" ] || fail "no node runs"
@@ -274,6 +319,6 @@ do_token() {
 }
 
 declare -F "do_${2:-}" >/dev/null || fail "usage: processes.sh DIR $(declare -F | sed -n 's/.* do_//p' | paste -sd '|')"
-dir=$(realpath -m "$1")
-case $2 in start | ready | stop | kill | runs | move | wipe) must_exist "${3:-}" ;; esac
+choose_java
+case $2 in start | ready | stop | kill | runs | move | wipe | remove | set | role) must_exist "${3:-}" ;; esac
 "do_$2" "${@:3}"
