@@ -6,7 +6,7 @@
 #include "health/known_topics.h"
 
 /* The part of the budget in docs/guides/any-cluster.md that grows with other people's partitions. */
-enum { METADATA_BYTES_PER_S = 512 * 1024 };
+enum { METADATA_BYTES_PER_S = 640 * 1024 };
 
 struct partition_readings {
 	struct broker_link link;
@@ -25,11 +25,6 @@ static int partitions_read(struct node_query *a, struct queried_node *n, void *a
 	a->try_ns += s->topics.has_started ? s->cost_ns : 30 * NS_PER_S;
 	if (node_query_metadata(a, n, &(struct text_list){0}, 0, &s->now) < 0)
 		return -1;
-	/* With ZooKeeper, a broker that starts responds before the controller has told it anything. */
-	if (metadata_is_blank(&s->now)) {
-		(void)snprintf(n->why, sizeof(n->why), "the broker has no metadata");
-		return -1;
-	}
 	s->cost_ns = (int64_t)kconn_reply(&n->conn).len * NS_PER_S / METADATA_BYTES_PER_S;
 	described_node_set_version(&broker, n);
 	s->topics.kafka_version = broker.kafka_version;

@@ -161,6 +161,15 @@ static void observer_handle_wakeup(struct observer *o)
 			probe_forget(&o->probes[i]);
 }
 
+/* The run's topic grows with the brokers, and each of them is asked about it. */
+static int64_t observer_slowdown(const struct topology *t)
+{
+	enum { BROKERS_AT_FULL_PACE = 10, SLOWEST = 4 };
+	size_t times = 1 + topology_brokers(t) / (BROKERS_AT_FULL_PACE + 1);
+
+	return times < SLOWEST ? (int64_t)times : SLOWEST;
+}
+
 static struct probe *observer_add_probe(struct observer *o, const struct node *n,
 					enum side side, bool is_relay)
 {
@@ -170,6 +179,8 @@ static struct probe *observer_add_probe(struct observer *o, const struct node *n
 	p->side = side;
 	p->is_relay = is_relay;
 	p->pace = o->pace;
+	if (topology_is_external(o->topology) && !is_relay)
+		p->pace.every_ns *= observer_slowdown(o->topology);
 	p->publish = is_relay ? quorum_relay_take : observer_publish;
 	p->arg = is_relay ? (void *)&o->relay : o;
 	probe_init(p, o->topology, n);

@@ -178,6 +178,7 @@ static int setup_cluster(struct running_scenario *r, struct service_watch *servi
 			 struct err *e)
 {
 	int64_t before = clock_now(&r->clock);
+	size_t up = r->topology->len - cluster_absent_nodes(r->cluster)->len;
 	bool adopts = cluster_is_adopted(r->cluster);
 	char *dir = realpath(r->opts->dir, NULL); /* for messages of other processes */
 	int rc = cluster_lock(r->cluster, dir ? dir : r->opts->dir, false, e);
@@ -207,10 +208,8 @@ static int setup_cluster(struct running_scenario *r, struct service_watch *servi
 		return -1;
 	if (setup_await_ready(r, services, e) < 0)
 		return -1;
-	running_stage(
-		r, "%s ready after %.1f s",
-		COUNTED(r->topology->len - cluster_absent_nodes(r->cluster)->len, "node"),
-		ns_to_s(clock_now(&r->clock) - before));
+	running_stage(r, "%zu node%s ready after %.1f s", up, up == 1 ? "" : "s",
+		      ns_to_s(clock_now(&r->clock) - before));
 	running_milestone(r, "ready");
 	return 0;
 }

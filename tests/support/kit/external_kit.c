@@ -13,7 +13,7 @@ struct site_says site_says;
 struct site site;
 
 static char *first_folder;
-static atomic_int coordinator_queries;
+static atomic_int coordinator_queries, quorum_queries;
 
 /* ---- replies ---- */
 
@@ -85,7 +85,7 @@ static void put_cluster(struct strbuf *b)
 
 static void put_fetcher(struct strbuf *b, int32_t id, bool has_stopped)
 {
-	int64_t ms = 1790000000000 -
+	int64_t ms = 1790000000000 + 300 * (int64_t)quorum_queries -
 		     (has_stopped || site_says.node[id].has_stopped_fetching ? 60000 : 0);
 
 	put_replica(b, id, (struct wire_uuid){{has_stopped}}, 100, ms, ms);
@@ -106,6 +106,7 @@ static void put_listener(struct strbuf *b, int32_t id, const char *host)
 
 static void put_quorum(struct strbuf *b)
 {
+	quorum_queries++;
 	wire_put_i16(b, 0);
 	wire_put_str(b, NULL);
 	wire_put_count(b, 1);

@@ -40,9 +40,13 @@ static void write_scenario(const char *action)
 	free(text);
 }
 
+static bool allows_degraded = true;
+
 static int open_allowing(const char *id)
 {
-	struct cli cli = {.count[OPTION_QUIET] = 1, .value[OPTION_ALLOW_FAULTS] = id};
+	struct cli cli = {.count[OPTION_QUIET] = 1,
+			  .count[OPTION_ALLOW_DEGRADED] = allows_degraded,
+			  .value[OPTION_ALLOW_FAULTS] = id};
 	struct diags d = DIAGS_INIT;
 	struct scenario s = {0};
 	struct opened o = {0};
@@ -240,11 +244,30 @@ START_TEST(a_run_that_lives_is_not_reverted)
 }
 END_TEST
 
+START_TEST(faults_on_a_degraded_cluster_need_another_word)
+{
+	site_says.node[2].is_fenced = _i == 0;
+	site_says.node[_i == 0 ? 2 : SITE_CONTROLLER].has_stopped_fetching = true;
+	site_says.leader = 1;
+	write_scenario("stop: kafka1");
+	SITE_OK(open_allowing("ours"));
+	allows_degraded = false;
+	SITE_FAILS(open_allowing("ours"), CODE_CLUSTER_DEGRADED, "--allow-degraded");
+	write_scenario("note: hello");
+	SITE_OK(open_allowing(NULL));
+	site_says.node[2].is_fenced = false;
+	site_says.node[_i == 0 ? 2 : SITE_CONTROLLER].has_stopped_fetching = false;
+	write_scenario("stop: kafka1");
+	SITE_OK(open_allowing("ours"));
+}
+END_TEST
+
 static Suite *cli_open_external_suite(void)
 {
 	Suite *s = suite_create("cli/open/external");
 	TCase *tc = site_case(s);
 
+	tcase_add_loop_test(tc, faults_on_a_degraded_cluster_need_another_word, 0, 2);
 	tcase_add_loop_test(tc, faults_need_the_id_of_this_cluster, 0,
 			    ARRAY_LEN(actions));
 	tcase_add_test(tc, the_cluster_is_named_unless_the_output_is_for_programs);
