@@ -71,10 +71,12 @@ ASSETS  := build/page/assets.c
 BUILDID := build/build_id.c
 LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS) $(BUILDID)
 ALLTEST := $(call below,tests/unit tests/support/kit,*.c)
-# tests_with PATTERN : the kit, and the tests of each module that has the pattern in a source or a test
-tests_with = $(filter tests/support/% $(shell grep -rlE '$(1)' src tests/unit | sed -E 's,^(src|tests/unit)/([^/]*).*,tests/unit/\2/%,' | sort -u),$(ALLTEST))
-# These two builds differ from the others only where there are threads, or calls of base/os.h.
-TESTSRC := $(if $(filter tsan,$(MODE)),$(call tests_with,pthread_|atomic_|fake_node),$(if $(PORTABLE),$(call tests_with,base/os\.h),$(ALLTEST)))
+# tests_with IN_SOURCE,IN_TEST : the kit, the tests of each folder with the first pattern in a source, and those with the second
+tests_with = $(sort $(filter tests/support/%,$(ALLTEST)) $(shell grep -lE '$(2)' $(ALLTEST)) \
+             $(wildcard $(patsubst src/%,tests/unit/%*.c,$(dir $(shell grep -rlE '$(1)' src)))))
+THREADED := pthread_|atomic_|fake_(node|web)|secure_node|mock_cluster|(load|external|arrival)_kit
+# These two builds differ from the others only where threads run, or base/os.h is called.
+TESTSRC := $(if $(filter tsan,$(MODE)),$(call tests_with,pthread_create,$(THREADED)),$(if $(PORTABLE),$(call tests_with,base/os\.h,base/os\.h),$(ALLTEST)))
 FUZZSRC := $(sort $(wildcard tests/generated/fuzz/fuzz_*.c))
 FUZZKIT := $(filter-out $(FUZZSRC),$(sort $(wildcard tests/generated/fuzz/*.c)))
 BENCHES := $(addprefix $(BUILD)/,bench_analyse bench_ids bench_load bench_scale paced_loop plain_loop topic)

@@ -34,6 +34,7 @@ static struct caveat *healthy_doubt(const struct evaluation *j, int64_t limit_ns
 					    j->f, EPISODES_NEW | EPISODES_OPEN, -1),
 				    lasting = episodes_of_run(j->f, 0, limit_ns);
 	struct ailment blind = ailment_of(&lasting, SYMPTOM_NO_METADATA);
+	struct ailment gone = ailment_of(&open, SYMPTOM_GONE);
 	struct message left = ailments_text(&open, WEIGHT_DOUBT);
 	struct caveat *doubt = evaluation_scope_caveat(j);
 
@@ -42,6 +43,12 @@ static struct caveat *healthy_doubt(const struct evaluation *j, int64_t limit_ns
 				   MESSAGE(HEALTH_NOT_YET, message_copy(&left)));
 	if (!doubt && blind.longest)
 		doubt = caveat_new(CODE_NOT_OBSERVED, ailment_sentence(&blind));
+	if (!doubt && gone.longest)
+		doubt = caveat_new(CODE_NOT_RECOVERED_YET,
+				   MESSAGE(HEALTH_WAS_DELETED,
+					   message_of_names(&gone.subjects),
+					   message_number(gone.count)));
+	ailment_release(&gone);
 	message_release(&left);
 	ailment_release(&blind);
 	return doubt ? doubt : evaluation_long_gap_caveat(j, limit_ns);

@@ -150,6 +150,8 @@ static const struct field partitions[] = {
 static const struct field healthy[] = {
 	{"outage", FIELD_DURATION, 0, "10s", NULL,
 	 "longest time without a partition, commits, new connections or the quorum"},
+	{"leaving", FIELD_TEXT, 0, NULL, NULL,
+	 "ids of brokers that are to be removed, with commas"},
 	{"ignore", FIELD_TEXT, 0, NULL, NULL,
 	 "patterns of topics not to judge, with commas"},
 	FIELD_END,

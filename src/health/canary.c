@@ -31,12 +31,14 @@ static struct ids canary_order(const struct topology *t, const struct ids *usabl
 	return order;
 }
 
-static void canary_assign(struct topic_plan *t, const struct topology *cluster,
-			  const struct ids *usable)
+void canary_place(struct topic_plan *t, const struct topology *cluster,
+		  const struct ids *usable)
 {
 	size_t n = (size_t)t->replication < usable->len ? (size_t)t->replication
 							: usable->len;
 
+	if (!n || usable->len == topology_brokers(cluster))
+		return;
 	if (n < (size_t)t->replication && params_get(&t->config, "min.insync.replicas"))
 		params_set(&t->config, "min.insync.replicas", "1", 1);
 	t->replication = (int)n;
@@ -48,21 +50,6 @@ static void canary_assign(struct topic_plan *t, const struct topology *cluster,
 			t->placement[p * n + i] = order.id[i];
 		ids_release(&order);
 	}
-}
-
-void canary_place(struct topic_plan *t, const struct topology *cluster,
-		  const struct ids *down, const struct ids *holders)
-{
-	struct ids usable = {0};
-
-	for (size_t i = 0; i < cluster->len; i++)
-		if (ids_has(holders, cluster->nodes[i].id) &&
-		    !ids_has(down, cluster->nodes[i].id))
-			ids_add(&usable, cluster->nodes[i].id);
-	/* With fewer, the cluster is nearly empty and not drained. Kafka would also use brokers that are down. */
-	if (usable.len >= 2 && usable.len < topology_brokers(cluster))
-		canary_assign(t, cluster, &usable);
-	ids_release(&usable);
 }
 
 struct ids canary_move(const struct ids *replicas, int32_t partition,

@@ -10,9 +10,9 @@
 #include "model/cluster/topology.h"
 #include "model/plan/plan.h"
 
-/* Before it is created. `holders` have replicas of other topics. If all running brokers do, Kafka places it. */
+/* Before it is created. If all brokers are `usable`, or none, Kafka places it. */
 void canary_place(struct topic_plan *t, const struct topology *cluster,
-		  const struct ids *down, const struct ids *holders);
+		  const struct ids *usable);
 
 /* New replicas for a partition: brokers of `usable` take the places of the `drained`. Empty: it stays. Caller releases. */
 struct ids canary_move(const struct ids *replicas, int32_t partition,

@@ -7,7 +7,8 @@
 #include "health/look.h"
 #include "model/cluster/address_book.h"
 
-#define CONNECT_EVERY_NS (2 * NS_PER_S)
+#define CONNECT_EVERY_NS  (2 * NS_PER_S)
+#define CONNECT_RAREST_NS (6 * NS_PER_S)
 /* A handshake is costly on both sides, and providers limit their number. */
 #define NS_PER_CONNECTION (200 * NS_PER_MS)
 /* A login may take a broker seconds. */
@@ -23,11 +24,12 @@ struct broker_tries {
 
 static void brokers_note_failure(struct look *l, const struct queried_node *n)
 {
+	bool is_idle = look_is_empty(l, n->node->id) ||
+		       ids_has(&l->holdings.resigned, n->node->id);
 	char *address = xasprintf("%s:%u", n->conn.host, (unsigned)n->conn.port);
 
-	health_note(&l->seen,
-		    look_is_empty(l, n->node->id) ? SYMPTOM_EMPTY_BROKER : SYMPTOM_BROKER,
-		    address, n->node->id, n->why);
+	health_note(&l->seen, is_idle ? SYMPTOM_EMPTY_BROKER : SYMPTOM_BROKER, address,
+		    n->node->id, n->why);
 	free(address);
 }
 
@@ -58,6 +60,7 @@ static void brokers_look(struct look *l, void *state)
 	int64_t every_ns = (int64_t)listed->len * NS_PER_CONNECTION;
 	struct ids tried = {0};
 
+	every_ns = every_ns < CONNECT_RAREST_NS ? every_ns : CONNECT_RAREST_NS;
 	l->is_partial = !l->is_wanted && l->now_ns < s->all_due_ns;
 	if (!l->is_partial)
 		s->all_due_ns = l->now_ns + (every_ns > CONNECT_EVERY_NS
@@ -86,6 +89,8 @@ const struct cluster_check check_of_brokers = {sizeof(struct broker_tries), brok
 
 struct bootstrap_try {
 	const struct look *look;
+	/* at the last server; or NO_NODE */
+	int32_t broker;
 	bool has_current_server;
 };
 
@@ -94,22 +99,24 @@ static bool host_is_this_machine(const char *host)
 	return strcmp(host, "localhost") == 0 || strcmp(host, "127.0.0.1") == 0;
 }
 
-static bool server_is_drained_broker(const struct look *l, const struct broker_access *at)
+/* NO_NODE: no broker advertises it. */
+static int32_t broker_at_server(const struct look *l, const struct broker_access *at)
 {
-	bool is = false;
+	int32_t found = NO_NODE;
 
-	for (size_t i = 0; i < l->view.len && !is; i++) {
+	for (size_t i = 0; i < l->view.len; i++) {
 		int32_t id = l->view.nodes[i].id;
 		int port = 0;
 		char *host = address_book_get(cluster_topology(l->cluster)->addresses, id,
 					      &port);
 
-		is = host && port == at->port && look_is_empty(l, id) &&
-		     (strcmp(host, at->host) == 0 ||
-		      (host_is_this_machine(host) && host_is_this_machine(at->host)));
+		if (host && port == at->port &&
+		    (strcmp(host, at->host) == 0 ||
+		     (host_is_this_machine(host) && host_is_this_machine(at->host))))
+			found = id;
 		free(host);
 	}
-	return is;
+	return found;
 }
 
 static int bootstrap_try_server(void *arg, const struct broker_access *at, struct err *e)
@@ -118,7 +125,9 @@ static int bootstrap_try_server(void *arg, const struct broker_access *at, struc
 
 	if (cluster_is_cancelled(b->look->cluster))
 		return 0;
-	b->has_current_server |= !server_is_drained_broker(b->look, at);
+	b->broker = broker_at_server(b->look, at);
+	b->has_current_server |= b->broker == NO_NODE ||
+				 !look_is_empty(b->look, b->broker);
 	return external_ask_server(cluster_topology(b->look->cluster), at, e);
 }
 
@@ -129,10 +138,11 @@ static void bootstrap_look(struct look *l, UNUSED void *state)
 		.protocol = topology_protocol(t),
 		.security = &t->security,
 		.timeout_ns = topology_allow_distance(t, LOGIN_NS)};
-	struct bootstrap_try b = {.look = l};
+	struct bootstrap_try b = {.look = l, .broker = NO_NODE};
 	struct err why = {0};
 
-	l->decided = SYMPTOM_BIT(BOOTSTRAP) | SYMPTOM_BIT(OLD_BOOTSTRAP);
+	l->decided = SYMPTOM_BIT(BOOTSTRAP) | SYMPTOM_BIT(OLD_BOOTSTRAP) |
+		     SYMPTOM_BIT(FRAGILE_BOOTSTRAP);
 	if (servers_try_each(t->servers, like, bootstrap_try_server, &b, &why) == 0)
 		l->pause_ns = CONNECT_EVERY_NS;
 	else
@@ -140,6 +150,8 @@ static void bootstrap_look(struct look *l, UNUSED void *state)
 			    b.has_current_server ? SYMPTOM_BOOTSTRAP
 						 : SYMPTOM_OLD_BOOTSTRAP,
 			    t->servers, 0, why.msg);
+	if (b.broker != NO_NODE && !strchr(t->servers, ','))
+		health_note(&l->seen, SYMPTOM_FRAGILE_BOOTSTRAP, "", 0, NULL);
 }
 
 const struct cluster_check check_of_bootstrap = {1, bootstrap_look, NULL};

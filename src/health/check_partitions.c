@@ -22,7 +22,7 @@ static int partitions_read(struct node_query *a, struct queried_node *n, void *a
 	struct partition_readings *s = arg;
 	struct described_node broker = {0};
 
-	a->try_ns += s->topics.has_started ? s->cost_ns : 30 * NS_PER_S;
+	a->try_ns += s->cost_ns;
 	if (node_query_metadata(a, n, &(struct text_list){0}, 0, &s->now) < 0)
 		return -1;
 	s->cost_ns = (int64_t)kconn_reply(&n->conn).len * NS_PER_S / METADATA_BYTES_PER_S;
@@ -90,6 +90,7 @@ static void partitions_look(struct look *l, void *state)
 	if (why) {
 		health_note(&l->seen, SYMPTOM_NO_METADATA, "", 0, why);
 	} else {
+		s->topics.rereads_all = l->is_wanted;
 		known_topics_update(&s->topics, &s->now.topics,
 				    params_text(plan_health(l->plan), "ignore", ""));
 		(void)broker_link_ask(&s->link, l, broker, partitions_read_minimums,

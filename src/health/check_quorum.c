@@ -10,11 +10,13 @@
 
 /* So many looks in a row with new metadata show that it moves by itself. */
 enum { STEADY_MOVES = 3 };
+/* After so many missing reports of a quorum that works, no wait is for one. */
+enum { MISSED_REPORTS_MOST = 15 };
 
 struct quorum_signs {
 	struct broker_link link;
 	int64_t offset;
-	int moves;
+	int moves, missed_reports;
 	bool has_reported, is_denied;
 };
 
@@ -109,6 +111,9 @@ static void quorum_look(struct look *l, void *state)
 		return;
 	moves = quorum_by_metadata(l, s);
 	reports = quorum_by_report(l, s, broker);
+	s->missed_reports = l->is_partial && moves == TRUTH_YES ? s->missed_reports + 1
+								: 0;
+	s->has_reported &= s->missed_reports < MISSED_REPORTS_MOST;
 	if (moves == TRUTH_UNKNOWN && reports == TRUTH_UNKNOWN)
 		health_note(&l->seen, SYMPTOM_HIDDEN_QUORUM, "", 0, NULL);
 	else if (moves != TRUTH_YES && reports != TRUTH_YES)

@@ -5,6 +5,8 @@
 #include "model/plan/probe_topic.h"
 #include "predict/what_if/ignored_topics.h"
 
+#include <fnmatch.h>
+
 /* With ZooKeeper, each topic's settings cost the broker a read there. A refusal is a line in its log. */
 enum { SETTINGS_PER_LOOK = 200, REFUSALS_MOST = 3 };
 
@@ -65,7 +67,6 @@ void known_topics_update(struct known_topics *k, struct topic_list *reading,
 	free(k->at);
 	k->at = all;
 	k->len = len;
-	k->has_started = true;
 }
 
 void known_topics_release(struct known_topics *k)
@@ -74,6 +75,7 @@ void known_topics_release(struct known_topics *k)
 		known_topic_release(&k->at[i]);
 	free(k->at);
 	ids_release(&k->former_holders);
+	ids_release(&k->lagging_at_start);
 }
 
 /* ---- min.insync.replicas ---- */
@@ -84,7 +86,8 @@ void known_topics_due(struct known_topics *k, struct description *out)
 		k->turn = 0;
 	for (size_t i = 0; i < k->len; i++) {
 		const struct topic_health *t = &k->at[i];
-		bool has_turn = i >= k->turn && i < k->turn + SETTINGS_PER_LOOK;
+		bool has_turn = k->rereads_all ||
+				(i >= k->turn && i < k->turn + SETTINGS_PER_LOOK);
 
 		if (t->now && !t->is_ignored &&
 		    (t->min_isr ? has_turn : t->times_asked < REFUSALS_MOST))
@@ -121,18 +124,19 @@ static enum serving known_partition_serving(const struct ids *silent,
 	return partition_serving(f);
 }
 
-/* New replicas of a reassignment do not make the ISR smaller. */
-static void known_note_replicas(struct health *seen, const struct topic_health *t,
+/* New replicas of a reassignment do not make the ISR smaller. Kafka puts new partitions also on brokers that are down. */
+static void known_note_replicas(const struct known_topics *k, struct health *seen,
+				const struct topic_health *t,
 				const struct partition_row *p)
 {
-	bool is_worse = (size_t)p->index >= t->partitions_at_start ||
-			p->isr.len < (size_t)t->isr_at_start[p->index];
+	bool is_new = (size_t)p->index >= t->partitions_at_start;
 
 	for (size_t i = 0; p->isr.len < p->replicas.len && i < p->replicas.len; i++) {
 		if (ids_has(&p->isr, p->replicas.id[i]))
 			continue;
 		health_note(seen, SYMPTOM_UNDER_REPLICATED, "", p->replicas.id[i], NULL);
-		if (is_worse)
+		if (is_new ? !ids_has(&k->lagging_at_start, p->replicas.id[i])
+			   : p->isr.len < (size_t)t->isr_at_start[p->index])
 			health_note(seen, SYMPTOM_LAGGING, "", p->replicas.id[i], NULL);
 	}
 }
@@ -140,7 +144,8 @@ static void known_note_replicas(struct health *seen, const struct topic_health *
 static void known_judge_topic(const struct known_topics *k, const struct topic_health *t,
 			      const struct ids *silent, struct health *seen)
 {
-	if (t->is_ignored || !t->now) {
+	if (t->is_ignored || !t->now ||
+	    (t->partitions_at_start && !t->now->n_partitions)) {
 		health_note(seen, t->is_ignored ? SYMPTOM_IGNORED : SYMPTOM_GONE, t->name,
 			    0, NULL);
 		return;
@@ -157,8 +162,27 @@ static void known_judge_topic(const struct known_topics *k, const struct topic_h
 			health_note(seen, SYMPTOM_OFFLINE, t->name, p->index, NULL);
 		if (s != SERVING_ALL)
 			health_note(seen, SYMPTOM_UNWRITABLE, t->name, p->index, NULL);
-		known_note_replicas(seen, t, p);
+		known_note_replicas(k, seen, t, p);
 	}
+}
+
+/* Those of another kchaos come and go. */
+static bool topic_is_of_kchaos(const char *name)
+{
+	return topic_name_is_probe(name) || fnmatch("kchaos-?*-watch", name, 0) == 0;
+}
+
+static bool known_judges_users_topic(const struct known_topics *k,
+				     const struct topic_health *canary)
+{
+	for (size_t i = 0; i < k->len; i++) {
+		const struct topic_health *t = &k->at[i];
+
+		if (t != canary && t->now && !t->now->is_internal && !t->is_ignored &&
+		    !topic_is_of_kchaos(t->name))
+			return true;
+	}
+	return false;
 }
 
 /* Where other topics cannot be judged, the canary stands for them. */
@@ -167,7 +191,7 @@ static void known_judge_canary(const struct known_topics *k, const struct topic_
 {
 	bool stands_in = l->hides_topics ||
 			 health_has(&l->seen, SYMPTOM_HIDDEN_MIN_ISR) ||
-			 !l->holdings.holders.len;
+			 !known_judges_users_topic(k, t);
 
 	for (size_t i = 0; t->now && i < t->now->n_partitions; i++) {
 		const struct partition_row *p = &t->now->partitions[i];
@@ -178,7 +202,7 @@ static void known_judge_canary(const struct known_topics *k, const struct topic_
 			all_answer &= look_answers(l, p->replicas.id[r]);
 		}
 		if (stands_in && all_answer)
-			known_note_replicas(&l->seen, t, p);
+			known_note_replicas(k, &l->seen, t, p);
 		if ((!stands_in || has_drained) &&
 		    known_partition_serving(
 			    &(struct ids){0}, p,
@@ -209,6 +233,22 @@ static void known_find_drained(struct known_topics *k, const struct topic_health
 	ids_release(&used);
 }
 
+static void known_find_resigned(const struct known_topics *k,
+				const struct topic_health *canary, struct holdings *h)
+{
+	ids_copy(&h->resigned, &h->holders);
+	known_add_holders(canary, &h->resigned);
+	for (size_t i = 0; i < k->len && h->resigned.len; i++) {
+		const struct topic_row *t = k->at[i].is_ignored && &k->at[i] != canary
+						    ? NULL
+						    : k->at[i].now;
+
+		for (size_t p = 0; t && p < t->n_partitions; p++)
+			for (size_t r = 0; r < t->partitions[p].isr.len; r++)
+				ids_remove(&h->resigned, t->partitions[p].isr.id[r]);
+	}
+}
+
 void known_topics_judge(struct known_topics *k, struct look *l)
 {
 	const struct topic_plan *own = plan_canary(l->plan);
@@ -225,14 +265,19 @@ void known_topics_judge(struct known_topics *k, struct look *l)
 
 		if (own && strcmp(t->name, own->name) == 0) {
 			canary = t;
-		} else if (!topic_name_is_probe(t->name)) {
+		} else if (!topic_is_of_kchaos(t->name)) {
 			known_add_holders(t, &l->holdings.holders);
 			known_judge_topic(k, t, &silent, &l->seen);
 		}
 	}
 	known_find_drained(k, canary, l);
+	known_find_resigned(k, canary, &l->holdings);
 	if (canary)
 		known_judge_canary(k, canary, l);
+	if (!k->has_started)
+		ids_copy(&k->lagging_at_start,
+			 health_ids(&l->seen, SYMPTOM_UNDER_REPLICATED, ""));
+	k->has_started = true;
 	ids_release(&silent);
 	l->decided |= SYMPTOM_BIT(OFFLINE) | SYMPTOM_BIT(UNWRITABLE) |
 		      SYMPTOM_BIT(LAGGING) | SYMPTOM_BIT(UNDER_REPLICATED) |

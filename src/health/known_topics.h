@@ -30,11 +30,12 @@ struct known_topics {
 	size_t len;
 	/* the brokers that have had a replica */
 	struct ids former_holders;
+	struct ids lagging_at_start;
 	/* the next one whose minimum is read again */
 	size_t turn;
 	/* as in described_node */
 	int32_t kafka_version;
-	bool has_started;
+	bool has_started, rereads_all;
 };
 
 /* Sorts `reading`, which is borrowed until known_topics_judge() has returned. */

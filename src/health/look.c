@@ -2,11 +2,14 @@
 
 /* Metadata moves twice a second. A broker that stays behind for longer is cut off from the controller. */
 #define STALE_NS (3 * NS_PER_S)
+/* What the first look misses would count as new later. */
+#define FIRST_ANSWER_NS (10 * NS_PER_S)
 
 void holdings_release(struct holdings *h)
 {
 	ids_release(&h->holders);
 	ids_release(&h->drained);
+	ids_release(&h->resigned);
 }
 
 void holdings_copy(struct holdings *to, const struct holdings *from)
@@ -14,6 +17,7 @@ void holdings_copy(struct holdings *to, const struct holdings *from)
 	holdings_release(to);
 	ids_copy(&to->holders, &from->holders);
 	ids_copy(&to->drained, &from->drained);
+	ids_copy(&to->resigned, &from->resigned);
 }
 
 void look_release(struct look *l)
@@ -40,8 +44,9 @@ bool look_answers(const struct look *l, int32_t broker)
 
 bool look_is_empty(const struct look *l, int32_t broker)
 {
-	return l->hides_topics ? ids_has(&l->holdings.drained, broker)
-			       : !ids_has(&l->holdings.holders, broker);
+	if (l->hides_topics && !plan_says_leaving(l->plan, broker))
+		return ids_has(&l->holdings.drained, broker);
+	return !ids_has(&l->holdings.holders, broker);
 }
 
 int32_t look_choose_broker(const struct look *l, size_t turn)
@@ -61,12 +66,14 @@ int32_t look_choose_broker(const struct look *l, size_t turn)
 	return view_freshest(&l->view);
 }
 
-static int broker_link_try(struct broker_link *k, link_request_fn *request, void *arg)
+static int broker_link_try(struct broker_link *k, const struct look *l,
+			   link_request_fn *request, void *arg)
 {
 	struct node_query *a = &k->query;
 
 	a->open_ns = a->try_ns = topology_allow_distance(cluster_topology(a->cluster),
-							 LOOK_ANSWER_NS);
+							 l->is_first ? FIRST_ANSWER_NS
+								     : LOOK_ANSWER_NS);
 	node_query_open(a);
 	return a->nodes->conn.state == KCONN_READY ? request(a, a->nodes, arg) : -1;
 }
@@ -87,11 +94,11 @@ const char *broker_link_ask(struct broker_link *k, const struct look *l, int32_t
 		return "no broker responds";
 	c = &k->query.nodes->conn;
 	was_open = c->state == KCONN_READY;
-	if (broker_link_try(k, request, arg) == 0)
+	if (broker_link_try(k, l, request, arg) == 0)
 		return NULL;
 	/* A broker closes a connection whose login has expired when the next request comes. */
 	if (was_open && (c->reason == KCONN_HUNG_UP || c->reason == KCONN_RESET) &&
-	    broker_link_try(k, request, arg) == 0)
+	    broker_link_try(k, l, request, arg) == 0)
 		return NULL;
 	k->turn++;
 	return k->query.nodes->why;

@@ -21,6 +21,8 @@ struct holdings {
 	struct ids holders;
 	/* They had some, and have none now. While topics are hidden, the canary's count here. */
 	struct ids drained;
+	/* They have some, but none in sync. With ZooKeeper, a broker stays listed like this while it shuts down. */
+	struct ids resigned;
 };
 
 struct look {
@@ -32,6 +34,8 @@ struct look {
 	struct holdings holdings;
 	int64_t now_ns;
 	bool hides_topics;
+	/* What it finds is the state at the start. */
+	bool is_first;
 	/* Somebody waits for a whole look. */
 	bool is_wanted;
 
@@ -63,7 +67,7 @@ void look_release(struct look *l);
 const struct ids *look_listed(const struct look *l);
 /* Does it respond to the observer? */
 bool look_answers(const struct look *l, int32_t broker);
-/* Is it known to have no replicas? */
+/* Is it known to have no replicas? For hidden topics, the word of the user counts. */
 bool look_is_empty(const struct look *l, int32_t broker);
 /* The first listed broker from index `turn` on that responds and has current metadata. NO_NODE: none. */
 int32_t look_choose_broker(const struct look *l, size_t turn);

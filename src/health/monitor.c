@@ -94,6 +94,7 @@ static void check_runner_look(struct check_runner *r)
 			 .plan = m->job.plan,
 			 .now_ns = clock_now(m->job.clock),
 			 .hides_topics = health_has(&m->health, SYMPTOM_HIDDEN_TOPICS),
+			 .is_first = r->looked_ns == NEVER,
 			 .is_wanted = r->whole_ns < m->wanted_ns,
 			 .pause_ns = NS_PER_S};
 

@@ -243,7 +243,7 @@ const struct code_advice advice_world[] = {
 	 "`kchaos explain NAME_OF_THE_ERROR` describes its effect and its solution."},
 	{CODE_KAFKA_GARBLED,
 	 "A response or a log segment is truncated or has an unknown format: this version of kchaos does not support this version of Kafka, or another program uses the port.",
-	 "Check the image and the port; the default image (apache/kafka) is supported."},
+	 "Check the port. Containers need Kafka 3.3 or later, other clusters 2.8."},
 	{CODE_TOPIC_DIFFERS,
 	 "The topic remains from an earlier run, whose data is in a directory beside the Compose file or in a volume, or another user created it. Its partitions differ from the scenario.",
 	 "Empty the data directories of the nodes, or use `kchaos down PROJECT` without `--keep-volumes`; or choose another name for the topic."},

@@ -26,6 +26,12 @@
 	  "ни один брокер не сообщал о партициях") \
 	X(HEALTH_DOWN, "{0} down", \
 	  "не работает {0}") \
+	X(HEALTH_ONE_SERVER, "the bootstrap address, which is one broker", \
+	  "начальный адрес, в котором один брокер") \
+	X(HEALTH_WAS_DELETED, "{1:topic|topics} {0} disappeared; if that is intended, use `--ignore`", \
+	  "{1:исчез топик|исчезли топики|исчезли топики} {0}; если так задумано, укажите `--ignore`") \
+	X(LANE_WHOLE_CLUSTER, "whole cluster", \
+	  "весь кластер") \
 	X(HEALTH_FOR, "{0} for {1}", \
 	  "{0} в течение {1}") \
 	X(HEALTH_TO_END, "{0} for {1}, until the end", \

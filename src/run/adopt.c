@@ -153,7 +153,7 @@ static int adopt_prepare_external(struct running_scenario *r, struct err *e)
 		return err_set(
 			e, CODE_KAFKA_UNREACHABLE,
 			"no broker takes a new connection, so the topics and groups of the run stay");
-	if (r->ending == ENDING_BROKEN)
+	if (r->ending == ENDING_BROKEN || atomic_load(&r->signals.must_finish))
 		r->cluster->deletion_ns = 4 * NS_PER_S;
 	/* A tunnel or a name may lead to another cluster by now, with topics of the same names. */
 	return external_check_identity(r->topology, e);

@@ -146,9 +146,9 @@ static bool phase_may_finish(const struct running_scenario *r)
 {
 	const struct phase_plan *ph = &r->plan->phases[r->phase];
 
-	return ph->is_interruptible && running_has_acted(r) &&
-	       (!ph->n_actions || (ph->n_actions == 1 && !ph->actions->at_ns &&
-				   strcmp(ph->actions->kind, "maintenance") == 0));
+	return ph->is_interruptible && plan_only_watches(r->plan) &&
+	       running_has_acted(r) &&
+	       (!ph->n_actions || (ph->n_actions == 1 && !ph->actions->at_ns));
 }
 
 /* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */

@@ -16,6 +16,26 @@ struct run_health {
 	bool has_given_up;
 };
 
+/* A cluster with fewer holders is nearly empty, and not drained. */
+static void running_place_canary(const struct running_scenario *r,
+				 struct topic_plan *canary, const struct health_survey *s)
+{
+	bool shows_drained = !health_has(&s->notes, SYMPTOM_HIDDEN_TOPICS) &&
+			     s->holders.len >= 2;
+	struct ids usable = {0};
+
+	for (size_t i = 0; i < r->topology->len; i++) {
+		const struct node *n = &r->topology->nodes[i];
+
+		if (n->roles & ROLE_BROKER && !cluster_is_absent(r->cluster, n) &&
+		    !plan_says_leaving(r->plan, n->id) &&
+		    (!shows_drained || ids_has(&s->holders, n->id)))
+			ids_add(&usable, n->id);
+	}
+	canary_place(canary, r->topology, &usable);
+	ids_release(&usable);
+}
+
 int running_survey_health(struct running_scenario *r, struct err *e)
 {
 	struct topic_plan *canary = plan_canary(r->plan);
@@ -26,9 +46,8 @@ int running_survey_health(struct running_scenario *r, struct err *e)
 	running_stage(r, "reading the state of the cluster");
 	if (health_survey_read(&r->health->survey, r->plan, e) < 0)
 		return -1;
-	if (canary && !health_has(&r->health->survey.notes, SYMPTOM_HIDDEN_TOPICS))
-		canary_place(canary, r->topology, cluster_absent_nodes(r->cluster),
-			     &r->health->survey.holders);
+	if (canary)
+		running_place_canary(r, canary, &r->health->survey);
 	return 0;
 }
 
@@ -154,11 +173,6 @@ static bool health_reaches_broker(const struct health *h)
 	return reaches;
 }
 
-static bool action_is_not_maintenance(const struct action_plan *a)
-{
-	return strcmp(a->kind, "maintenance") != 0;
-}
-
 static enum run_ending health_ending(const struct health *h)
 {
 	if (health_out_since(h) != INT64_MAX)
@@ -173,7 +187,7 @@ void running_end_health(struct running_scenario *r)
 	if (!x)
 		return;
 	/* What the run itself has stopped is started again, however the cluster looks. */
-	if (x->monitor && !plan_first_action(r->plan, action_is_not_maintenance)) {
+	if (x->monitor && plan_only_watches(r->plan)) {
 		r->ending = health_ending(health_monitor_lock(x->monitor));
 		health_monitor_unlock(x->monitor);
 	}

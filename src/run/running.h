@@ -99,8 +99,8 @@ struct running_scenario {
 	const char *stage;
 	int phase;
 	enum run_ending ending;
-	int64_t readback_until_ns;
-	int64_t told_ns; /* of the last running_stage() */
+	int64_t *readback_until_ns; /* while the records are read back */
+	int64_t told_ns;            /* of the last running_stage() */
 	int64_t phase_begin_ns, phase_end_ns;
 	struct workload_status *workloads;
 	/* for each workload: its number of successful records one second ago */

@@ -27,8 +27,10 @@
 
 static int64_t teardown_deadline(const struct running_scenario *r, int64_t usual_ns)
 {
-	return clock_now(&r->clock) +
-	       (r->ending >= ENDING_HURRIED ? HURRIED_NS : usual_ns);
+	bool hurries = r->ending >= ENDING_HURRIED ||
+		       atomic_load(&r->signals.must_finish);
+
+	return clock_now(&r->clock) + (hurries ? HURRIED_NS : usual_ns);
 }
 
 /* Reverts all faults. Errors are logged, and these faults stay in the journal. */
@@ -52,7 +54,9 @@ static bool teardown_readback_progress(void *arg,
 	struct running_scenario *r = arg;
 
 	r->stage = "verifying the records";
-	running_tell_wait(r, r->stage, r->readback_until_ns);
+	if (teardown_deadline(r, READBACK_MAX_NS) < *r->readback_until_ns)
+		*r->readback_until_ns = teardown_deadline(r, READBACK_MAX_NS);
+	running_tell_wait(r, r->stage, *r->readback_until_ns);
 	return running_may_continue(r);
 }
 
@@ -100,12 +104,13 @@ static int teardown_read_back(struct running_scenario *r, struct err *e)
 				 .arg = r};
 	int rc;
 
-	r->readback_until_ns = s.until_ns;
+	r->readback_until_ns = &s.until_ns;
 	running_stage(r, "verifying the records");
 	running_milestone(r, "drained");
 	observer_view(r->observer, &view);
 	teardown_note_vanished(r, &view);
 	rc = running_reason(r, readback_run(&s, &complete, e), e);
+	r->readback_until_ns = NULL;
 	view_release(&view);
 	if (rc == 0)
 		running_milestone(r, complete ? "settled" : "not settled");

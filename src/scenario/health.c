@@ -25,6 +25,17 @@ static void check_restarted(struct build *b, const struct ynode *at)
 			at->text);
 }
 
+static void check_leaving(struct build *b, const struct ynode *at)
+{
+	struct ids ids = {0};
+
+	if (ynode_is_scalar(at) && !ids_from_text(at->text, strlen(at->text), 0, &ids))
+		diags_report(b->diags, CODE_WRONG_VALUE, at,
+			     "'leaving' must be ids of brokers such as 4,5, not '%.40s'",
+			     at->text);
+	ids_release(&ids);
+}
+
 static void check_healthy(struct build *b, const struct ynode *key, bool is_first)
 {
 	if (!is_first)
@@ -45,8 +56,11 @@ void check_health_keys(struct build *b, const struct ynode *root)
 	size_t n = 0;
 
 	yaml_foreach (e, ynode_get(root, "expect"))
-		if (ynode_key(e->value, HEALTHY))
+		if (ynode_key(e->value, HEALTHY)) {
 			check_healthy(b, ynode_key(e->value, HEALTHY), n++ == 0);
+			check_leaving(b,
+				      ynode_get(ynode_get(e->value, HEALTHY), "leaving"));
+		}
 	if (!n && plan_health(b->plan))
 		check_healthy(b, ynode_key(root, "expect"), true);
 	yaml_foreach (e, plan_canary(b->plan) ? ynode_get(root, "topics") : NULL)

@@ -129,8 +129,9 @@ static struct message ailment_what(const struct ailment *a)
 		return MESSAGE(HEALTH_MISSING, message_of_names(&a->nodes));
 	if (s == SYMPTOM_NO_METADATA)
 		return MESSAGE_PLAIN(HEALTH_NO_METADATA);
-	return s == SYMPTOM_DOWN ? MESSAGE(HEALTH_DOWN, message_of_names(&a->nodes))
-				 : MESSAGE(HEALTH_LAGGING, message_of_names(&a->nodes));
+	return s == SYMPTOM_DOWN || s == SYMPTOM_STOPPED
+		       ? MESSAGE(HEALTH_DOWN, message_of_names(&a->nodes))
+		       : MESSAGE(HEALTH_LAGGING, message_of_names(&a->nodes));
 }
 
 struct message ailment_sentence(const struct ailment *a)
@@ -182,6 +183,8 @@ struct message health_fragile_text(const struct health *h, const struct topology
 
 	if (health_has(h, SYMPTOM_FRAGILE_QUORUM))
 		message_append(&all, "; ", MESSAGE_PLAIN(HEALTH_THE_QUORUM));
+	if (health_has(h, SYMPTOM_FRAGILE_BOOTSTRAP))
+		message_append(&all, "; ", MESSAGE_PLAIN(HEALTH_ONE_SERVER));
 	ailment_release(&topics);
 	return all.en ? MESSAGE(HEALTH_FRAGILE, all) : all;
 }
@@ -203,6 +206,30 @@ struct message health_turnover_text(const struct health *h)
 	if (health_has(h, SYMPTOM_OLD_BOOTSTRAP))
 		message_append(&m, "; ", MESSAGE_PLAIN(HEALTH_OLD_BOOTSTRAP));
 	return m;
+}
+
+/* One look may see a mere change of leader or coordinator. */
+int64_t health_told_ns(const struct findings *f)
+{
+	return ns_min(2600 * NS_PER_MS,
+		      health_limit_ns(plan_health(&f->run->header.plan)));
+}
+
+struct spans health_outage_spans(const struct findings *f)
+{
+	const struct episode_filter told = episodes_of_run(f, 0, health_told_ns(f));
+	struct spans all = {0};
+
+	for (size_t i = 0; i < f->health->len; i++) {
+		const struct episode *x = &f->health->episodes[i];
+
+		if (symptom_weight(x->symptom) == WEIGHT_OUTAGE &&
+		    episode_is_meant(&told, x))
+			*GROW(all.at, all.len) = (struct span){
+				x->from_ns, x->from_ns + episode_ns(x, f->end_ns)};
+	}
+	spans_join(&all);
+	return all;
 }
 
 /* ---- rules of the verdict ---- */
@@ -255,7 +282,9 @@ bool canary_explains(const struct findings *f, const char *topic, int32_t partit
 						   x->is_open ? f->end_ns
 							      : x->to_ns + x->bar_ns})));
 	}
-	return covered_ns > 0 && covered_ns >= span_ns(outage) / 2;
+	return covered_ns > 0 &&
+	       span_ns(outage) - covered_ns <=
+		       health_limit_ns(plan_health(&f->run->header.plan));
 }
 
 bool canary_is_stranded(const struct findings *f)

@@ -57,9 +57,14 @@ struct message health_fragile_text(const struct health *h, const struct topology
 /* "2 of 3 brokers restarted, 1 joined" */
 struct message health_turnover_text(const struct health *h);
 
+/* Reports leave out shorter episodes. */
+int64_t health_told_ns(const struct findings *f);
+/* The times with a longer outage of any kind, joined. The caller frees `at`. */
+struct spans health_outage_spans(const struct findings *f);
+
 /* What makes `healthy` fail: an outage over the limit, or what a wait for recovery has not seen end. */
 struct ailment health_failure(const struct findings *f, int64_t limit_ns);
-/* Is this outage of a partition mostly the canary's own lack of replicas? */
+/* Would this outage of a partition be within the limit but for the canary's own lack of replicas? */
 bool canary_explains(const struct findings *f, const char *topic, int32_t partition,
 		     struct span outage);
 /* Could its records not be read at the end, for the same reason? */

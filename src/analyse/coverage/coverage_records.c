@@ -210,7 +210,7 @@ void cover_topics(const struct findings *f, struct coverage *c)
 					  coverage_add(c, COVERED_TOPIC, NULL,
 						       MESSAGE(UNCHECKED_FOREIGN,
 							       message_number(foreign))));
-	for (size_t i = 0; i < others->len; i++)
+	for (size_t i = 0; !f->health && i < others->len; i++)
 		if (!topic_is_checked(f, others->items[i]) &&
 		    topic_may_have_got_records(f, others->items[i]))
 			coverage_leave_to_capture(

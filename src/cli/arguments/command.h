@@ -82,6 +82,7 @@
 	  "do so although a node is down or a replica is out of sync")                                        \
 	X(RESTARTS, "restarts", 0, "N",                                                                       \
 	  "wait until so many brokers, or all, have restarted or are replaced")                               \
+	X(LEAVING, "leaving", 0, "IDS", "brokers that are to be removed, with commas")                        \
 	X(CALM, "calm", 0, "TIME",                                                                            \
 	  "end after so long without trouble (default 2s; with --restarts 30s)")                              \
 	X(FOR, "for", 0, "TIME",                                                                              \

@@ -20,10 +20,10 @@ static const bool options_of_all[OPTION_COUNT] = {[OPTION_HELP] = true,
 
 /* Their values are lists with commas. */
 static const bool options_with_lists[OPTION_COUNT] = {
-	[OPTION_STOP] = true,        [OPTION_THEN] = true,    [OPTION_IGNORE] = true,
-	[OPTION_FAULTS] = true,      [OPTION_PROFILE] = true, [OPTION_KAFKA] = true,
-	[OPTION_DATABASE] = true,    [OPTION_SKIP] = true,    [OPTION_VOTERS] = true,
-	[OPTION_CREATE_TOPIC] = true};
+	[OPTION_STOP] = true,         [OPTION_THEN] = true,    [OPTION_IGNORE] = true,
+	[OPTION_FAULTS] = true,       [OPTION_PROFILE] = true, [OPTION_KAFKA] = true,
+	[OPTION_DATABASE] = true,     [OPTION_SKIP] = true,    [OPTION_VOTERS] = true,
+	[OPTION_CREATE_TOPIC] = true, [OPTION_LEAVING] = true};
 
 char *cli_option_usage(size_t option)
 {

@@ -88,6 +88,7 @@ static const struct command_usage command_usages[] = {
 		      {OPTION_MAX_OUTAGE, NULL},
 		      {OPTION_RESTARTS, NULL},
 		      {OPTION_CALM, NULL},
+		      {OPTION_LEAVING, NULL},
 		      {OPTION_WAIT,
 		       "longest wait for recovery (default 10m; with --restarts 2h)"},
 		      {OPTION_IGNORE, "patterns of topics not to judge, with commas"},

@@ -151,6 +151,31 @@ static void watch_add_command(const char *command, struct strbuf *out)
 	yaml_add_literal(out, command);
 }
 
+static void watch_add_waits(const struct cli *cli, struct strbuf *out)
+{
+	enum { PHASE_MOST_S = 24 * 3600 };
+	const char *restarts = cli->value[OPTION_RESTARTS];
+	const char *calm = watch_option(cli, OPTION_CALM, restarts ? "30s" : "2s");
+	const char *wait = watch_option(cli, OPTION_WAIT, restarts ? "2h" : "10m");
+	int64_t calm_ns = 0, wait_ns = 0;
+	int seconds;
+
+	(void)str_to_duration(calm, &calm_ns); /* both were checked */
+	(void)str_to_duration(wait, &wait_ns);
+	seconds = (int)((calm_ns + wait_ns + NS_PER_S - 1) / NS_PER_S);
+	if (restarts)
+		strbuf_addf(
+			out,
+			"  - name: restarts\n    until: {restarted: %s, timeout: %s}\n",
+			restarts, wait);
+	strbuf_addf(out,
+		    "  - name: recovery\n"
+		    "    until: {healthy: %s, timeout: %ds}\n"
+		    "  - name: after\n"
+		    "    until: {served: all, timeout: 2m}\n",
+		    calm, seconds < PHASE_MOST_S ? seconds : PHASE_MOST_S);
+}
+
 static void watch_add_phases(const struct cli *cli, struct strbuf *out)
 {
 	const char *restarts = cli->value[OPTION_RESTARTS];
@@ -172,19 +197,17 @@ static void watch_add_phases(const struct cli *cli, struct strbuf *out)
 	}
 	strbuf_addf(out, "\n    for: %s\n    interruptible: true\n",
 		    watch_option(cli, OPTION_FOR, least));
-	if (restarts)
-		strbuf_addf(
-			out,
-			"  - name: restarts\n    until: {restarted: %s, timeout: %s}\n",
-			restarts, watch_option(cli, OPTION_WAIT, "2h"));
-	strbuf_addf(out,
-		    "  - name: recovery\n"
-		    "    until: {healthy: %s, timeout: %s}\n"
-		    "  - name: after\n"
-		    "    until: {served: all, timeout: 2m}\n",
-		    watch_option(cli, OPTION_CALM, restarts ? "30s" : "2s"),
-		    watch_option(cli, OPTION_WAIT, restarts ? "2h" : "10m"));
+	watch_add_waits(cli, out);
 	strbuf_release(&command);
+}
+
+static void watch_add_list(const struct cli *cli, enum option option, struct strbuf *out)
+{
+	if (!cli->value[option])
+		return;
+	strbuf_addf(out, "      %s: ", cli_options[option].name);
+	yaml_add_literal(out, cli->value[option]);
+	strbuf_addch(out, '\n');
 }
 
 static int watch_add_scenario(const struct cli *cli, struct cluster *c,
@@ -203,11 +226,8 @@ static int watch_add_scenario(const struct cli *cli, struct cluster *c,
 		return -1;
 	watch_add_phases(cli, out);
 	strbuf_addf(out, "expect:\n  - healthy:\n      outage: %s\n", limit);
-	if (cli->value[OPTION_IGNORE]) {
-		strbuf_addstr(out, "      ignore: ");
-		yaml_add_literal(out, cli->value[OPTION_IGNORE]);
-		strbuf_addch(out, '\n');
-	}
+	watch_add_list(cli, OPTION_IGNORE, out);
+	watch_add_list(cli, OPTION_LEAVING, out);
 	strbuf_addf(out,
 		    "  - outage: {workload: writer, at_most: %s}\n"
 		    "  - outage: {workload: reader, at_most: %s}\n"

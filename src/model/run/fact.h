@@ -81,8 +81,8 @@
 	X(TIME, "time", "time", NULL) \
 	X(UNTIL, "until", "until", NULL) \
 	X(TIMEOUT, "timeout", "timeout", NULL) \
-	X(CUT_SHORT, "cut_short", "cut short by a signal", NULL) \
-	X(GIVEN_UP, "given_up", "given up", NULL) \
+	X(CUT_SHORT, "cut_short", "cut short by a signal", "прервана сигналом") \
+	X(GIVEN_UP, "given_up", "given up", "ожидание прекращено") \
 	X(INTERRUPTED, "interrupted", "interrupted", NULL) \
 	X(CLUSTER_REMOVED, "cluster_removed", "interrupted: the cluster was removed from outside", NULL) \
 	X(LEFT_OUT, "left_out", "left out: {why}", NULL) \

@@ -207,13 +207,17 @@ int64_t health_out_since(const struct health *h)
 
 struct turnover health_turnover(const struct health *h)
 {
-	struct ids first = {0}, all = {0}, returned = {0};
+	struct ids first = {0}, known = {0}, all = {0}, returned = {0};
 	struct turnover t = {0};
 
 	for (size_t i = 0; i < h->len; i++) {
 		const struct episode *x = &h->episodes[i];
 
-		if (x->symptom == SYMPTOM_RUNNING)
+		if (x->symptom != SYMPTOM_RUNNING && x->symptom != SYMPTOM_DOWN)
+			continue;
+		if (x->was_at_start)
+			ids_add_once(&known, x->id);
+		if (x->was_at_start || x->symptom == SYMPTOM_RUNNING)
 			ids_add_once(&all, x->id);
 		if (x->symptom == SYMPTOM_RUNNING && x->was_at_start)
 			ids_add_once(&first, x->id);
@@ -227,7 +231,8 @@ struct turnover health_turnover(const struct health *h)
 		else
 			t.restarted += ids_has(&returned, first.id[i]);
 	t.at_start = first.len;
-	t.joined = all.len - first.len;
+	t.joined = all.len - known.len;
+	ids_release(&known);
 	ids_release(&first);
 	ids_release(&all);
 	ids_release(&returned);
@@ -247,6 +252,28 @@ const struct params *plan_health(const struct plan *p)
 int64_t health_limit_ns(const struct params *healthy)
 {
 	return params_num(healthy, "outage", 10 * NS_PER_S);
+}
+
+bool plan_says_leaving(const struct plan *p, int32_t broker)
+{
+	const struct params *healthy = plan_health(p);
+	const char *text = healthy ? params_text(healthy, "leaving", "") : "";
+	struct ids leaving = {0};
+	bool is = ids_from_text(text, strlen(text), 0, &leaving) &&
+		  ids_has(&leaving, broker);
+
+	ids_release(&leaving);
+	return is;
+}
+
+static bool action_is_not_maintenance(const struct action_plan *a)
+{
+	return strcmp(a->kind, "maintenance") != 0;
+}
+
+bool plan_only_watches(const struct plan *p)
+{
+	return p->external.servers && !plan_first_action(p, action_is_not_maintenance);
 }
 
 char *plan_commit_group(const struct plan *p)

@@ -29,7 +29,8 @@ enum symptom_weight {
 	X(OFFLINE, "offline", OUTAGE) /* topic; partitions */ \
 	X(UNWRITABLE, "unwritable", OUTAGE) /* the same, offline ones included */ \
 	X(COMMITS, "commits", OUTAGE) \
-	X(EMPTY_BROKER, "empty-broker", DEGRADED) /* as BROKER, of one without replicas */ \
+	X(STOPPED, "stopped", DEGRADED) /* brokers with replicas that ran at the start, and are down */ \
+	X(EMPTY_BROKER, "empty-broker", DEGRADED) /* as BROKER, of one that is in no ISR */ \
 	X(LAGGING, "lagging", DEGRADED) /* brokers that an ISR lacks which is smaller than at the start */ \
 	X(VOTER, "voter", DEGRADED) /* voters that do not follow */ \
 	X(MISSING, "missing", DOUBT) /* brokers that are down, and may have replicas of hidden topics */ \
@@ -42,6 +43,7 @@ enum symptom_weight {
 	X(CANARY, "canary", NOTE) /* as UNWRITABLE, of a canary, while all other topics are judged */ \
 	X(FRAGILE, "fragile", NOTE) /* a topic that cannot survive a restart */ \
 	X(FRAGILE_QUORUM, "fragile-quorum", NOTE) \
+	X(FRAGILE_BOOTSTRAP, "fragile-bootstrap", NOTE) /* it is the address of one broker */ \
 	X(IGNORED, "ignored", NOTE) /* topic */ \
 	X(GONE, "gone", NOTE) /* a topic that was there at the start */ \
 	X(HIDDEN_TOPICS, "hidden-topics", NOTE) \
@@ -126,6 +128,10 @@ struct turnover health_turnover(const struct health *h);
 /* The values of its expectation `healthy`; NULL: it has none, and the health is not recorded. */
 const struct params *plan_health(const struct plan *p);
 int64_t health_limit_ns(const struct params *healthy);
+/* Has the user said that this broker is to be removed? */
+bool plan_says_leaving(const struct plan *p, int32_t broker);
+/* Are all its actions maintenances, so that the run has nothing to revert? */
+bool plan_only_watches(const struct plan *p);
 /* The group whose commits are tried. Caller frees. */
 char *plan_commit_group(const struct plan *p);
 /* The first topic with `canary: true`; or NULL. */

@@ -24,7 +24,7 @@ static size_t programs_count(const struct findings *f)
 
 size_t watch_rows_count(const struct findings *f)
 {
-	size_t n = programs_count(f);
+	size_t n = programs_count(f) + (f->health != NULL);
 
 	for (struct subject s = {0}; watch_next_shown(f, &s);)
 		n++;

@@ -18,9 +18,9 @@ struct sentences story_watches_within(const struct findings *f, struct span with
 /* Only what a reader of the verdict must know. */
 struct sentences story_watch_troubles(const struct findings *f);
 
-/* The rows ROW_YOURS are the programs, and then the groups and topics in which something happened. */
+/* The rows ROW_YOURS are the programs, the groups and topics in which something happened, and the health of the cluster. */
 size_t watch_rows_count(const struct findings *f);
-/* False: it is the program of this index. */
+/* False: it is no group or topic. */
 bool watch_of_row(const struct findings *f, size_t index, struct subject *out);
 
 /* The longest stall in some phases. A wait at their end that is still of the usual length belongs to what follows. */

@@ -84,9 +84,6 @@ int64_t longest_failover_ns(const struct findings *f)
 	return longest_ns;
 }
 
-/* Shorter ones are changes of leader or coordinator, seen by one look. */
-#define HEALTH_TOLD_NS (2500 * NS_PER_MS)
-
 static struct sentences story_health(const struct findings *f)
 {
 	const struct topology *t = &f->run->header.topology;
@@ -100,7 +97,7 @@ static struct sentences story_health(const struct findings *f)
 			f,
 			symptom_weight(s) == WEIGHT_OUTAGE ? EPISODES_NEW
 							   : EPISODES_NEW | EPISODES_OPEN,
-			ns_min(HEALTH_TOLD_NS, limit_ns));
+			health_told_ns(f));
 		struct ailment a = ailment_of(&which, s);
 
 		if (a.longest && !ailment_repeats_offline(&which, &a))

@@ -40,7 +40,8 @@ static size_t short_label_width(const struct text *t)
 	}
 	for (size_t i = 0; i < watch_rows_count(t->f) && i < SCREEN_WORKLOADS; i++) {
 		struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
-		size_t width = layout_width(r.what.en) + 1 + layout_width(r.name);
+		size_t width = layout_width(r.what.en) +
+			       (r.name ? 1 + layout_width(r.name) : 0);
 
 		widest = width > widest ? width : widest;
 		timeline_row_release(&r);

@@ -2,6 +2,7 @@
 #include "report/timeline/your_rows.h"
 
 #include "analyse/application/programs.h"
+#include "analyse/cluster/ailments.h"
 #include "base/mem.h"
 #include "model/run/watched.h"
 #include "report/sections/watch_story.h"
@@ -113,6 +114,25 @@ static void row_add_moving(struct timeline_row *r, const struct findings *f,
 	}
 }
 
+static void row_of_health(struct timeline_row *r, const struct findings *f)
+{
+	const struct legend_key fine = {LOOK_FINE, MSG_STATE_SERVED},
+				out = {LOOK_PARTLY, MSG_STATE_PARTLY};
+	struct spans all = health_outage_spans(f);
+	int64_t from_ns = f->begin_ns;
+
+	r->what = MESSAGE_PLAIN(LANE_WHOLE_CLUSTER);
+	for (size_t i = 0; i < all.len; i++) {
+		row_add_state(r, f, (struct span){from_ns, all.at[i].from_ns}, fine, "",
+			      MESSAGE_NONE);
+		row_add_state(r, f, all.at[i], out, " ",
+			      message_units("%.1f s", ns_to_s(span_ns(all.at[i]))));
+		from_ns = all.at[i].to_ns;
+	}
+	row_add_state(r, f, (struct span){from_ns, f->end_ns}, fine, "", MESSAGE_NONE);
+	free(all.at);
+}
+
 void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index)
 {
 	const struct watch_finding *w;
@@ -120,6 +140,10 @@ void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index
 	int64_t from_ns = f->begin_ns;
 	struct subject of;
 
+	if (f->health && index + 1 == watch_rows_count(f)) {
+		row_of_health(r, f);
+		return;
+	}
 	if (!watch_of_row(f, index, &of)) {
 		row_of_program(r, f, &f->programs[index]);
 		return;

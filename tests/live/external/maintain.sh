@@ -57,6 +57,16 @@ certify() {
 	for id in 1 2 3; do admin configure $id listener.name.tls.ssl.keystore.location "$PWD/kafka/$1.pem"; done
 }
 
+# freeze ID SECONDS : as a snapshot of its virtual machine does
+freeze() {
+	kill -STOP "$(<"kafka/node-$1/pid")"
+	sleep "$2"
+	kill -CONT "$(<"kafka/node-$1/pid")"
+}
+
+# limit_connections ID N
+limit_connections() { admin configure "$1" listener.name.client.max.connections "$2"; }
+
 end_balancer() { kill "$(<balancer.pid)"; }
 
 # detach 'STEPS' : returns at once, as a provider's API does

@@ -87,13 +87,12 @@ case_degraded() {
 	live check "$name: faults need --allow-degraded" refuses_faults
 	maintenance 'start 3; in_sync; restart 2'
 	verdict PASS
-	says 'kafka3 (is|was) (already )?down'
+	says 'at the start: kafka3 down'
 }
 
 case_balancer() {
 	cluster dedicated 3
 	through_balancer
-	recovery=3
 	maintenance 'end_balancer; sleep 5'
 	verdict FAIL bootstrap
 	says 'no new client could connect to the bootstrap address.*refused'
@@ -103,7 +102,6 @@ case_balancer() {
 case_keystores() {
 	cluster dedicated 3
 	over_tls
-	recovery=3
 	maintenance 'certify untrusted; sleep 5'
 	verdict FAIL bootstrap brokers
 	says 'no new client could connect to.*certificate'
@@ -121,7 +119,6 @@ case_scale_in() {
 
 case_scale_out() {
 	cluster dedicated 3
-	recovery=3
 	maintenance 'add_unreachable 5; admin place 5,1,2 orders; sleep 5'
 	verdict FAIL writes brokers
 	says "no new client could connect to kafka5.*$(seen advertised)"
@@ -129,7 +126,6 @@ case_scale_out() {
 
 case_no_controller() {
 	cluster dedicated 3
-	recovery=3
 	maintenance 'stop 9; sleep 5'
 	verdict FAIL creation
 	says 'no active controller'
@@ -175,6 +171,50 @@ case_old_kafka() {
 	maintenance 'restart 2'
 	verdict PASS
 	invents_nothing
+}
+
+case_raised_minimum() {
+	cluster dedicated 3
+	maintenance 'admin configure payments min.insync.replicas 3; outage 2'
+	verdict FAIL writes
+	says 'partitions of payments took no writes'
+	steps 'admin configure payments min.insync.replicas 2'
+}
+
+case_frozen() {
+	cluster dedicated 3
+	maintenance 'freeze 2 8'
+	verdict FAIL writes
+}
+
+case_connection_limit() {
+	cluster dedicated 3
+	maintenance 'limit_connections 2 0; sleep 12; limit_connections 2 1000'
+	verdict FAIL brokers
+	says 'no new client could connect to kafka2'
+}
+
+case_tls_roll() {
+	cluster dedicated 3
+	over_tls
+	maintenance 'certify trusted; detach "restart 1; restart 2; restart 3"' --restarts all --calm 2s
+	verdict PASS
+	says '3 of 3 brokers restarted'
+}
+
+case_housekeeping() {
+	cluster dedicated 3
+	maintenance 'admin create scratch; admin place 3,1 orders; sleep 3; place_all 2,3,1; admin configure payments retention.ms 3600000'
+	verdict PASS
+}
+
+# As Strimzi does, the operator removes a broker only when it has no replica.
+case_drained() {
+	cluster dedicated 3
+	steps 'add 4; admin place 4,1,2 orders'
+	maintenance 'place_all 1,2,3; sleep 4; admin hosted 4 >seen/topics; nodes kill 4; sleep 6'
+	verdict PASS brokers
+	check "$name: its own topic has left the broker" test -z "$(seen topics)"
 }
 
 cases=${CASES:-$(sed -n 's/^case_\(.*\)() {$/\1/p' "$0" | tr _ -)}

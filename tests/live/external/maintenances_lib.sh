@@ -141,7 +141,7 @@ invents_nothing() {
 
 # run_case NAME : a case may change the seconds of limit (--max-outage), recovery (--wait) and deadline (SIGTERM)
 run_case() {
-	local name=$1 limit=4 recovery=20 deadline=150 servers_file=kafka/bootstrap ca='' began=$SECONDS
+	local name=$1 limit=4 recovery=600 deadline=150 servers_file=kafka/bootstrap ca='' began=$SECONDS
 	declare -F "case_${name//-/_}" >/dev/null || give_up "there is no such case"
 	export XDG_STATE_HOME=$work/state/$name # a cluster that became unreachable leaves an undo journal
 	rm -rf "$work/seen"

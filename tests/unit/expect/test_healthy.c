@@ -110,7 +110,7 @@ START_TEST(partitions_that_take_turns_do_not_add_up)
 }
 END_TEST
 
-static const char *const degraded[] = {"lagging", "voter", "empty-broker"};
+static const char *const degraded[] = {"stopped", "lagging", "voter", "empty-broker"};
 
 START_TEST(what_a_wait_has_not_seen_end_fails)
 {
@@ -173,11 +173,19 @@ START_TEST(only_the_canarys_own_lack_of_replicas_is_excused)
 }
 END_TEST
 
+START_TEST(a_topic_that_disappears_is_no_pass)
+{
+	symptom("gone", "orders", "0", 11000, TO_END);
+	watch_gives(VERDICT_INCONCLUSIVE, "topic orders disappeared");
+}
+END_TEST
+
 static Suite *healthy_suite(void)
 {
 	Suite *s = suite_create("expect/healthy");
 	TCase *tc = verdict_case(s, "healthy");
 
+	tcase_add_test(tc, a_topic_that_disappears_is_no_pass);
 	tcase_add_loop_test(tc, an_outage_over_the_limit_fails, 0, ARRAY_LEN(outages));
 	tcase_add_loop_test(tc, two_short_outages_pass, 0, ARRAY_LEN(outages));
 	tcase_add_loop_test(tc, what_was_broken_before_is_named_and_not_judged, 0,

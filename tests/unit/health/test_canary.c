@@ -6,19 +6,19 @@
 #include "view_kit.h"
 
 static const struct {
-	const char *racks, *holders, *down, *placement;
+	const char *racks, *holders, *placement;
 } places[] = {
-	{"aaaa", "1234", "", ""},
-	{"aaaa", "", "", ""},
-	{"aaaa", "123", "", "1,2,3,2,3,1"},
-	{"aaa", "123", "3", "1,2,2,1"},
-	{"aabbccc", "123456", "", "1,3,5,2,3,5"},
+	{"aaaa", "1234", ""},
+	{"aaaa", "", ""},
+	{"aaaa", "123", "1,2,3,2,3,1"},
+	{"aaa", "12", "1,2,2,1"},
+	{"aabbccc", "123456", "1,3,5,2,3,5"},
 };
 
 START_TEST(it_is_placed_beside_other_replicas)
 {
 	struct topic_plan t = {.partitions = 2, .replication = 3};
-	struct ids holders = {0}, down = {0};
+	struct ids holders = {0};
 	struct topology cluster = {0};
 	struct strbuf text = STRBUF_INIT;
 
@@ -28,9 +28,8 @@ START_TEST(it_is_placed_beside_other_replicas)
 			.roles = ROLE_BROKER,
 			.rack = xstrndup(places[_i].racks + i, 1)};
 	ids_of(&holders, places[_i].holders);
-	ids_of(&down, places[_i].down);
 	params_set(&t.config, "min.insync.replicas", "2", 2);
-	canary_place(&t, &cluster, &down, &holders);
+	canary_place(&t, &cluster, &holders);
 	ids_text(&(struct ids){t.placement, t.placement ? 2 * (size_t)t.replication : 0},
 		 &text);
 	ck_assert_str_eq(strbuf_text(&text), places[_i].placement);
@@ -39,7 +38,6 @@ START_TEST(it_is_placed_beside_other_replicas)
 	free(t.placement);
 	params_release(&t.config);
 	ids_release(&holders);
-	ids_release(&down);
 	topology_release(&cluster);
 	strbuf_release(&text);
 }

@@ -68,6 +68,7 @@ START_TEST(a_restart_hits_topics_without_a_spare_replica)
 	topic("one", "2", "");
 	topic("two", "12", "1");
 	shows("offline one/0;unwritable one/0;unwritable two/0;lagging /2;under-replicated /2;");
+	ck_assert(ids_has(&look.holdings.resigned, 2) && look.holdings.resigned.len == 1);
 }
 END_TEST
 
@@ -76,7 +77,8 @@ START_TEST(an_old_gap_and_a_reassignment_are_not_worse)
 	topic("a", "123", "12");
 	shows("under-replicated /3;");
 	topic("a", "1234", "123");
-	shows("under-replicated /4;");
+	topic("new", "123", "12");
+	shows("under-replicated /4,3;");
 }
 END_TEST
 
@@ -130,12 +132,21 @@ START_TEST(a_broker_with_only_the_canary_is_drained_unless_topics_are_hidden)
 }
 END_TEST
 
+START_TEST(the_canary_stands_for_ignored_topics)
+{
+	topic("x", "123", "1");
+	topic("own", "123", "1");
+	shows("ignored x/0;");
+}
+END_TEST
+
 static Suite *known_topics_suite(void)
 {
 	Suite *s = suite_create("health/known_topics");
 	TCase *tc = tcase_create("readings");
 
 	tcase_add_checked_fixture(tc, NULL, release_all);
+	tcase_add_test(tc, the_canary_stands_for_ignored_topics);
 	tcase_add_test(tc, a_restart_hits_topics_without_a_spare_replica);
 	tcase_add_test(tc, an_old_gap_and_a_reassignment_are_not_worse);
 	tcase_add_test(tc, a_new_topic_is_judged_and_only_an_old_one_is_missed);

@@ -5,7 +5,8 @@
 #include "external_kit.h"
 #include "view_kit.h"
 
-static struct look look;
+static struct plan plan;
+static struct look look = {.plan = &plan};
 static const struct cluster_check *used;
 static void *state;
 
@@ -25,6 +26,7 @@ static void end_look(void)
 		used->release(state);
 	free(state);
 	look_release(&look);
+	plan_release(&plan);
 	view_kit_end();
 }
 
@@ -86,9 +88,13 @@ START_TEST(a_broker_is_removed_only_if_it_is_known_to_be_empty)
 	finds(&check_of_members, "down 4;running 1,2,3;removed 4;");
 	look.hides_topics = true;
 	finds(&check_of_members, "missing 4;down 4;running 1,2,3;");
-	look.hides_topics = false;
+	GROW(plan.expects, plan.n_expects)->kind = xstrdup(HEALTHY);
+	params_set(&plan.expects->params, "leaving", "2,4", 0);
+	finds(&check_of_members, "down 4;running 1,2,3;removed 4;");
 	ids_of(&look.holdings.holders, "47");
 	finds(&check_of_members, "down 4,7;running 1,2,3;");
+	view_node(&kit_view, 2)->refuses[SIDE_BROKER] = true;
+	finds(&check_of_members, "stopped 2;down 2,4,7;running 1,3;");
 }
 END_TEST
 
@@ -119,12 +125,21 @@ START_TEST(without_a_report_only_metadata_that_moved_can_stand_still)
 }
 END_TEST
 
+START_TEST(a_listed_broker_that_has_left_every_isr_may_be_closed)
+{
+	ids_of(&look.holdings.resigned, "2");
+	site_mood(2, FAKE_REFUSES);
+	finds(&check_of_brokers, "empty-broker 2;");
+}
+END_TEST
+
 static Suite *look_suite(void)
 {
 	Suite *s = suite_create("health/look");
 	TCase *tc = site_case(s);
 
 	tcase_add_checked_fixture(tc, begin_look, end_look);
+	tcase_add_test(tc, a_listed_broker_that_has_left_every_isr_may_be_closed);
 	tcase_add_test(tc, each_listed_broker_must_take_a_new_connection);
 	tcase_add_test(tc, the_bootstrap_address_may_die_only_with_drained_brokers);
 	tcase_add_test(tc, the_bootstrap_address_must_lead_to_the_same_cluster);

@@ -1,3 +1,4 @@
+#include "await.h"
 #include "run/signals.h"
 #include "unit.h"
 
@@ -175,12 +176,25 @@ START_TEST(ending_does_not_hang_where_sigterm_is_ignored)
 }
 END_TEST
 
+START_TEST(one_signal_only_hurries_a_run_that_may_finish)
+{
+	atomic_store(&s.may_finish, true);
+	ck_assert_int_eq(kill(getpid(), numbers[_i]), 0);
+	AWAIT(atomic_load(&s.must_finish));
+	ck_assert(!signals_seen(&s));
+	ck_assert_int_eq(kill(getpid(), numbers[_i]), 0);
+	wait_for(&bell);
+	ck_assert(signals_seen(&s));
+}
+END_TEST
+
 static Suite *signals_suite(void)
 {
 	Suite *suite = suite_create("run/signals");
 	TCase *tc = tcase_create("core"), *forks = tcase_create("forks");
 
 	tcase_add_checked_fixture(tc, begin, end);
+	tcase_add_loop_test(tc, one_signal_only_hurries_a_run_that_may_finish, 0, 2);
 	tcase_add_loop_test(tc, the_first_signal_is_a_request_and_wakes_who_waits, 0,
 			    (int)(sizeof(numbers) / sizeof(numbers[0])));
 	tcase_add_test(tc, before_any_signal_none_is_seen);

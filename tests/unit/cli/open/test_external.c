@@ -99,14 +99,14 @@ START_TEST(the_cluster_is_named_unless_the_output_is_for_programs)
 
 	ck_assert(announces(&plain, "cluster ours at") &&
 		  announces(&plain, "3 brokers,"));
-	ck_assert(!announces(&plain, "quorum is not observed"));
+	ck_assert(!announces(&plain, "voters are not observed"));
 	ck_assert(!announces(&(struct cli){.count[OPTION_QUIET] = 1}, "cluster"));
 	ck_assert(!announces(&(struct cli){.count[OPTION_JSON] = 1}, "cluster"));
 	site_says.leader = 0;
 	site_says.node[2].is_unlisted = site_says.node[3].is_unlisted = true;
 	site_open();
 	ck_assert(announces(&plain, "1 broker,") &&
-		  announces(&plain, "quorum is not observed"));
+		  announces(&plain, "voters are not observed"));
 }
 END_TEST
 
