@@ -11,8 +11,6 @@
 #define CONNECT_RAREST_NS (6 * NS_PER_S)
 /* A handshake is costly on both sides, and providers limit their number. */
 #define NS_PER_CONNECTION (200 * NS_PER_MS)
-/* A login may take a broker seconds. */
-#define LOGIN_NS (4 * NS_PER_S)
 
 /* ---- each broker ---- */
 
@@ -39,7 +37,7 @@ static void brokers_connect(struct look *l, const struct ids *brokers,
 	struct node_query a;
 
 	node_query_init(&a, l->cluster, SIDE_BROKER, brokers, SPAN_MOST);
-	a.open_ns = topology_allow_distance(cluster_topology(l->cluster), LOGIN_NS);
+	a.open_ns = topology_allow_distance(cluster_topology(l->cluster), LOOK_LOGIN_NS);
 	node_query_open(&a);
 	for (size_t i = 0; i < a.len; i++) {
 		const struct queried_node *n = &a.nodes[i];
@@ -137,7 +135,7 @@ static void bootstrap_look(struct look *l, UNUSED void *state)
 	const struct broker_access like = {
 		.protocol = topology_protocol(t),
 		.security = &t->security,
-		.timeout_ns = topology_allow_distance(t, LOGIN_NS)};
+		.timeout_ns = topology_allow_distance(t, LOOK_LOGIN_NS)};
 	struct bootstrap_try b = {.look = l, .broker = NO_NODE};
 	struct err why = {0};
 

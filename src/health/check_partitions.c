@@ -6,7 +6,7 @@
 #include "health/known_topics.h"
 
 /* The part of the budget in docs/guides/any-cluster.md that grows with other people's partitions. */
-enum { METADATA_BYTES_PER_S = 640 * 1024 };
+enum { METADATA_BYTES_PER_S = 512 * 1024 };
 
 struct partition_readings {
 	struct broker_link link;

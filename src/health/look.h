@@ -14,6 +14,8 @@
 
 /* How long a client waits for a connection or a small response. */
 #define LOOK_ANSWER_NS (2 * NS_PER_S)
+/* The same where new connections are judged, because a login may take a broker seconds. */
+#define LOOK_LOGIN_NS (4 * NS_PER_S)
 
 /* Which brokers have replicas. */
 struct holdings {

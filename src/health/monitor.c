@@ -19,7 +19,7 @@ struct check_runner {
 	pthread_t thread;
 	/* when its last look began, and its last whole one; NEVER: none yet */
 	int64_t looked_ns, whole_ns;
-	int64_t due_ns;
+	int64_t ended_ns, due_ns;
 	bool has_thread;
 };
 
@@ -61,13 +61,13 @@ static void monitor_record_row(struct health_monitor *m, struct event ev,
 	free(ev.name);
 }
 
-static void monitor_record(struct health_monitor *m, const struct look *l,
-			   int64_t before_ns)
+/* A request that hangs shows trouble until it returns, so an end lies between the ends of two looks. */
+static void monitor_record_ends(struct health_monitor *m, const struct look *l,
+				int64_t before_ns)
 {
-	struct event ev = EVENT(HEALTH, l->now_ns);
+	struct event ev = EVENT(HEALTH, clock_now(m->job.clock));
 
-	ev.up = before_ns == NEVER;
-	ev.unsure_ns = ev.up ? 0 : l->now_ns - before_ns;
+	ev.unsure_ns = ev.at_ns - before_ns;
 	for (size_t i = 0; i < m->health.n_rows; i++) {
 		const struct symptom_row *old = &m->health.rows[i];
 
@@ -77,6 +77,15 @@ static void monitor_record(struct health_monitor *m, const struct look *l,
 					   (struct symptom_row){.symptom = old->symptom,
 								.subject = old->subject});
 	}
+}
+
+static void monitor_record(struct health_monitor *m, const struct look *l,
+			   int64_t before_ns)
+{
+	struct event ev = EVENT(HEALTH, l->now_ns);
+
+	ev.up = before_ns == NEVER;
+	ev.unsure_ns = ev.up ? 0 : l->now_ns - before_ns;
 	for (size_t i = 0; i < l->seen.n_rows; i++) {
 		const struct symptom_row *row = &l->seen.rows[i];
 
@@ -103,8 +112,14 @@ static void check_runner_look(struct check_runner *r)
 	observer_view(m->job.observer, &l.view);
 	r->check->look(&l, r->state);
 	(void)health_monitor_lock(m);
-	if (!cluster_is_cancelled(l.cluster))
+	if (!cluster_is_cancelled(l.cluster)) {
 		monitor_record(m, &l, r->looked_ns);
+		monitor_record_ends(m, &l, r->ended_ns);
+	}
+	/* In a longer look, kchaos itself may have stood still. */
+	r->ended_ns = clock_now(m->job.clock);
+	if (r->ended_ns > l.now_ns + LOOK_LOGIN_NS)
+		r->ended_ns = l.now_ns + LOOK_LOGIN_NS;
 	if (r->check == &check_of_partitions)
 		holdings_copy(&m->holdings, &l.holdings);
 	r->looked_ns = l.now_ns;

@@ -3,7 +3,7 @@
 #	real       three brokers; and the analysis of that run when LONG_S seconds are added to it
 #	simulated  30 brokers with TOPICS (5000) topics of 10 partitions and 3 replicas
 # Exit code 1: too much CPU time beside a plain librdkafka loop that writes as many records, or too much memory or
-# traffic. The limits on those ratios stand for 5 % and 20 % of a core on the machine of docs/explanation/performance.md.
+# traffic. The limits on those ratios keep it under 5 % and 20 % of a core on the machine of docs/explanation/performance.md.
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../live/lib.sh"
@@ -77,7 +77,7 @@ real() {
 	measure_beside_loop "$bootstrap" 30 plain
 	end_watch
 	nodes down
-	judge_watch "3 brokers" 5 4.8 60
+	judge_watch "3 brokers" 5 3.5 60
 	below "its growth in KiB" $((memory[3] - memory[0])) 1024
 	"$top/tests/support/tools/lengthen_watch.py" "$work/run" "$long" >/dev/null || exit 3
 	began=$SECONDS
@@ -97,7 +97,7 @@ simulated() {
 	measure_beside_loop "$plain" 300 topic-0
 	last=$(wire_bytes) || exit 3
 	end_watch
-	judge_watch "30 simulated brokers with $((topics * 10)) partitions" 20 4 150
+	judge_watch "30 simulated brokers with $((topics * 10)) partitions" 20 3.2 150
 	traffic=$(((last - first) / (4 * quarter)))
 	echo "its traffic in both directions: $traffic bytes/s"
 	below "its bytes/s" $traffic $((1024 * 1024))

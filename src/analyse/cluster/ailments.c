@@ -263,6 +263,12 @@ struct ailment health_failure(const struct findings *f, int64_t limit_ns)
 	return ailment_first(&which, WEIGHT_DEGRADED);
 }
 
+static struct span episode_widest(const struct episode *x, int64_t end_ns)
+{
+	return (struct span){x->from_ns - x->bar_ns,
+			     x->is_open ? end_ns : x->to_ns + x->bar_ns};
+}
+
 bool canary_explains(const struct findings *f, const char *topic, int32_t partition,
 		     struct span outage)
 {
@@ -274,13 +280,8 @@ bool canary_explains(const struct findings *f, const char *topic, int32_t partit
 
 		if (x->symptom == SYMPTOM_CANARY && x->id == partition &&
 		    strcmp(x->subject, topic) == 0)
-			covered_ns += ns_max(
-				0, span_ns(span_within(
-					   outage,
-					   (struct span){
-						   x->from_ns - x->bar_ns,
-						   x->is_open ? f->end_ns
-							      : x->to_ns + x->bar_ns})));
+			covered_ns += span_ns(
+				span_within(outage, episode_widest(x, f->end_ns)));
 	}
 	return covered_ns > 0 &&
 	       span_ns(outage) - covered_ns <=

@@ -28,7 +28,7 @@ passes
 check "the token was renewed" test "$(wc -l <fetches)" -ge 6
 check "no client was locked out" lacks grep -q AUTHENTICATION token/kchaos.log
 check "it is written nowhere" lacks grep -rq eyJ token token.out token.err
-check "the voters are not observed" grep -q 'quorum is not observed' token.err
+check "the voters are not observed" grep -q 'voters are not observed' token.err
 
 cat cluster.yaml - >loss.yaml <<YAML
 name: loss

@@ -189,7 +189,7 @@ case_frozen() {
 
 case_connection_limit() {
 	cluster dedicated 3
-	maintenance 'limit_connections 2 0; sleep 12; limit_connections 2 1000'
+	maintenance 'limit_connections 2 1; sleep 12; limit_connections 2 1000'
 	verdict FAIL brokers
 	says 'no new client could connect to kafka2'
 }

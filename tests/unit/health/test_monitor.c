@@ -23,6 +23,11 @@ static void start_monitor(void)
 	struct err e = {0};
 
 	mock_start(&mock, 3);
+	/* The last versions before the flexible ones, which the mock ends with a byte too many. */
+	(void)rd_kafka_mock_set_apiversion(mock.cluster, KAPI_METADATA, 0, 8);
+	(void)rd_kafka_mock_set_apiversion(mock.cluster, KAPI_FIND_COORDINATOR, 0, 2);
+	(void)rd_kafka_mock_set_apiversion(mock.cluster, KAPI_OFFSET_COMMIT, 0, 7);
+	(void)rd_kafka_mock_set_apiversion(mock.cluster, KAPI_LIST_OFFSETS, 0, 3);
 	mock_topic(&mock, "orders", 2);
 	plan.external.servers = xstrdup(mock.bootstrap);
 	GROW(plan.topics, plan.n_topics)->name = xstrdup("orders");

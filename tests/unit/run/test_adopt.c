@@ -51,7 +51,7 @@ END_TEST
 
 START_TEST(nothing_is_created_that_could_not_be_deleted)
 {
-	site_says.operations = 0;
+	site_says.operations = 1 << 8; /* Describe */
 	SITE_FAILS(create_and_revert(), CODE_ACL_MISSING, "on topic 'a'");
 	ck_assert_str_eq(site_changes(), "delete group g;");
 }

@@ -62,7 +62,6 @@ END_TEST
 START_TEST(every_example_of_an_expectation_is_valid)
 {
 	static const char head[] = "name: x\n"
-				   "cluster: {compose: c.yaml}\n"
 				   "topics: {payments: {}, copies: {}}\n"
 				   "workloads:\n"
 				   "  checkout: {produce: payments, rate: 200/s}\n"
@@ -70,9 +69,11 @@ START_TEST(every_example_of_an_expectation_is_valid)
 				   "  ledger: {consume: payments, group: ledger}\n";
 	const struct expect_row *row = &expect_rows[_i];
 	bool in_phase = row->scope & EXPECT_IN_PHASE;
-	char *text = xasprintf("%sphases: [{name: p, for: 1s%s[%s]%s\n", head,
-			       in_phase ? ", expect: " : "}]\nexpect: ", row->example,
-			       in_phase ? "}]" : "");
+	char *text = xasprintf(
+		"%scluster: {%s}\nphases: [{name: p, for: 1s%s[%s]%s\n", head,
+		strcmp(row->name, "healthy") == 0 ? "bootstrap: a:1" : "compose: c.yaml",
+		in_phase ? ", expect: " : "}]\nexpect: ", row->example,
+		in_phase ? "}]" : "");
 	struct strbuf why = STRBUF_INIT;
 
 	ck_assert_msg(is_valid(text, strlen(text), &why), "%s", strbuf_text(&why));
