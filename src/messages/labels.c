@@ -39,6 +39,8 @@ static const struct {
 	{"until", "по условию"},
 	{"timeout", "по тайм-ауту"},
 	{"left out", "пропущена"},
+	{"given up", "ожидание прекращено"},
+	{"cut short by a signal", "прервана сигналом"},
 	{"interrupted", "прервана"},
 	{"interrupted: the cluster was removed from outside",
 	 "прервана: кластер удалён извне"},

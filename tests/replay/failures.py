@@ -31,6 +31,7 @@ CASES: list[tuple[str, str | None, str, str | None, str]] = [
     ("leaders", "topic=payments are=preferred", "minority-outage", "one node down", "4 of 6"),
     ("partitions", "offline=0 within=5s", "planted", None, "9 partitions offline"),
     ("survives", "loss_of=any-node", "planted", None, "single"),
+    ("healthy", None, "live-watch-topics-down", None, "3 partitions of orders offline"),
     ("exited", "at_most=0", "broker-exits", None, "kafka"),
     ("lost", "at_most=0", "acks1-loss", None, "400 acknowledged records lost"),
     ("duplicated", "at_most=0", "split-brain", None, "1 records duplicated"),

@@ -10,9 +10,11 @@ import tempfile
 from pathlib import Path
 
 import kept
+import kept_sample
 
 SECOND = 10**9
 OF_CONTROLLERS = ("claim", "belief")
+JUDGED_BY_ANSWERS = {"quorum", "controller_changes", "stale_controller", "isr", "isr_changes", "leaders", "partitions", "survives"}
 
 
 class Event(dict):
@@ -99,7 +101,11 @@ def check(holds, text):
     print(f"{'ok' if holds else 'not ok'} - {text}")
 
 
-for run in kept.runs("en.json"):
+def rests_on_answers(run):
+    return any(x["kind"] in JUDGED_BY_ANSWERS for x in kept.results(run.name)["expectations"])
+
+
+for run in [run for run in kept.runs("en.json") if run.name in kept_sample.names() or rests_on_answers(run)]:
     seen = read(run / "observer.jsonl") if (run / "observer.jsonl").exists() else []
     tried = [(edit, flips(run, edited)) for edit in edits(run, seen) if (edited := disturb(seen, *edit))]
     for edit, flipped in tried:

@@ -480,7 +480,7 @@ class Expectation:
         failed = [e for e in self.run.events("action", step="failed") if e["phase"] in phases]
         if self.phase < 0:
             whys = [why for why in whys if not str(why).startswith("left out: ")]
-        return bool(failed) or any(why not in ("time", "until", "timeout") for why in whys)
+        return bool(failed) or any(why not in ("time", "until", "timeout", "given up") for why in whys)
 
     def is_generator_late(self) -> bool:
         return any(
