@@ -1,5 +1,7 @@
 #include "health/survey.h"
 
+#include "base/clock.h"
+#include "base/log.h"
 #include "predict/input/live_state.h"
 #include "predict/simulation/forecast.h"
 #include "predict/what_if/ignored_topics.h"
@@ -65,6 +67,7 @@ void health_survey_of(struct health_survey *out, const struct cluster_state *sta
 	if (!state->evidence.has_all_topics)
 		health_note(&out->notes, SYMPTOM_HIDDEN_TOPICS, "", 0, NULL);
 	survey_tell_degraded(out, &w, state->evidence.has_all_topics);
+	out->may_catch_up = w.not_in_sync > 0;
 	what_if_release(&w);
 	ignored_topics_release(&left_out);
 }
@@ -81,6 +84,24 @@ int health_survey_read(struct health_survey *out, const struct plan *plan, struc
 	health_survey_of(out, &state, healthy ? params_text(healthy, "ignore", "") : "");
 	cluster_state_release(&state);
 	return 0;
+}
+
+int health_survey_read_settled(struct health_survey *out, const struct plan *plan,
+			       struct err *e)
+{
+	int rc = health_survey_read(out, plan, e);
+	struct clock clock;
+
+	if (out->may_catch_up)
+		log_info("cluster", "waiting, at most 10 s: %s",
+			 strbuf_text(&out->degraded));
+	for (clock_start(&clock);
+	     out->may_catch_up && clock_now(&clock) < 10 * NS_PER_S;) {
+		health_survey_release(out);
+		clock_sleep_until(&clock, clock_now(&clock) + NS_PER_S);
+		rc = health_survey_read(out, plan, e);
+	}
+	return rc;
 }
 
 void health_survey_release(struct health_survey *s)

@@ -16,9 +16,14 @@ struct health_survey {
 	struct ids holders;
 	/* what is wrong now, on one line; empty: nothing */
 	struct strbuf degraded;
+	/* Replicas are out of sync, as they are for a while after any start. */
+	bool may_catch_up;
 };
 
 int health_survey_read(struct health_survey *out, const struct plan *plan, struct err *e);
+/* The same, but replicas get 10 s to catch up. */
+int health_survey_read_settled(struct health_survey *out, const struct plan *plan,
+			       struct err *e);
 /* `ignored`: patterns of topics. */
 void health_survey_of(struct health_survey *out, const struct cluster_state *state,
 		      const char *ignored);

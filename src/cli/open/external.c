@@ -60,7 +60,7 @@ static int external_refuse_degraded(const struct plan *plan,
 				    const struct action_plan *fault, struct err *e)
 {
 	struct health_survey s;
-	int rc = health_survey_read(&s, plan, e);
+	int rc = health_survey_read_settled(&s, plan, e);
 
 	if (rc == 0 && s.degraded.len)
 		rc = err_set(
