@@ -234,6 +234,8 @@ void read_external_cluster(struct build *b, const struct ynode *cluster,
 			   const struct params *p);
 void check_external_action(struct build *b, const struct ynode *at,
 			   const struct ynode *map, const struct action_plan *a);
+extern const struct field accept_fields[];
+void read_accepted(struct build *b, const struct ynode *list);
 void check_health_keys(struct build *b, const struct ynode *root);
 void check_external_workloads(struct build *b, const struct ynode *root);
 /* Before variables are replaced. */

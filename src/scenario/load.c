@@ -198,6 +198,7 @@ static void read_top(struct build *b, struct scenario *s, const struct ynode *ro
 	check_late_workloads(b, ynode_get(root, "workloads"));
 	read_expects(b, ynode_get(root, "expect"), -1);
 	check_health_keys(b, root);
+	read_accepted(b, ynode_get(root, "accept"));
 	read_questions(b, ynode_get(root, "questions"));
 }
 

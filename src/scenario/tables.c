@@ -22,6 +22,8 @@ const struct field scenario_fields[] = {
 	 "what your application promises; at-least-once: ids that a reader processes again are a warning, and do not count for `duplicated`"},
 	{"ignore", FIELD_LIST, 0, NULL, NULL,
 	 "services that are no part of the application: their clients are not judged, awaited or restarted"},
+	{"accept", FIELD_LIST, 0, NULL, NULL,
+	 "known bugs of your application: they are shown, but do not fail the run"},
 	{"prefix", FIELD_TEXT, 0, NULL, NULL,
 	 "text before the names of the new topics that kchaos writes to, and of its groups; it keeps them apart from your programs'"},
 	{"topics", FIELD_MAP, 0, NULL, NULL,
@@ -34,6 +36,15 @@ const struct field scenario_fields[] = {
 	{"expect", FIELD_LIST, 0, NULL, NULL, "expectations about the whole run"},
 	{"questions", FIELD_LIST, 0, NULL, NULL,
 	 "questions that the written report answers, in order"},
+	FIELD_END,
+};
+
+const struct field accept_fields[] = {
+	{"finding", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
+	 "its kind, such as dual-write"},
+	{"service", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
+	 "the name under which it is listed"},
+	{"reason", FIELD_TEXT, 0, NULL, NULL, "for the reports"},
 	FIELD_END,
 };
 
@@ -423,6 +434,7 @@ const struct scenario_table scenario_tables[] = {
 	 until_fields},
 	{"phases[].do[].storm.of[]", "additional keys of an action in a storm",
 	 random_fault_fields},
+	{"accept[]", "a known bug", accept_fields},
 	{"questions[]", "a question that the written report answers", question_fields},
 	{"TEXT IN TWO LANGUAGES",
 	 "a title, a description, the name of a phase or a question", prose_fields},

@@ -153,6 +153,12 @@ void plan_release(struct plan *p)
 	text_list_release(&p->more_compose);
 	free(p->image);
 	free(p->options);
+	for (size_t i = 0; i < p->n_accepted; i++) {
+		free(p->accepted[i].kind);
+		free(p->accepted[i].service);
+		free(p->accepted[i].reason);
+	}
+	free(p->accepted);
 	free(p->ignored);
 	free(p->prefix);
 	replace_plan_release(&p->replace);

@@ -317,6 +317,16 @@ struct question_plan {
 	int line;
 };
 
+/* A known bug of the application, which is shown but fails nothing. */
+struct accepted_finding {
+	/* as in results.json */
+	char *kind;
+	/* the service or program, or the topic under which the finding is listed */
+	char *service;
+	/* the user's words; NULL: none */
+	char *reason;
+};
+
 enum node_command { NODE_STOP, NODE_KILL, NODE_START, NODE_COMMANDS };
 
 /* A cluster that is known only by its bootstrap servers. Not recorded. */
@@ -369,6 +379,8 @@ struct plan {
 	char *prefix;
 	/* services that are not judged, with spaces between them; NULL: none */
 	char *ignored;
+	struct accepted_finding *accepted;
+	size_t n_accepted;
 	struct topic_plan *topics;
 	size_t n_topics;
 	struct workload_plan *workloads;
