@@ -4,6 +4,7 @@
  */
 #include "analyse/application/subject.h"
 #include "analyse/findings/phase_name.h"
+#include "expect/accepted.h"
 #include "expect/evaluation.h"
 
 struct count_texts {
@@ -260,6 +261,15 @@ static struct message count_lost_brief(const struct evaluation *j, uint64_t lost
 		       : m;
 }
 
+/* No finding is about the records of kchaos' own producers. */
+static bool count_is_accepted(const struct evaluation *j, const struct count_row *row,
+			      const struct count_totals *own)
+{
+	return (row->texts.observed == MSG_LOST ||
+		row->texts.observed == MSG_DUPLICATED) &&
+	       !own->value && findings_accept_damage(j->f, count_damage_kind(row));
+}
+
 /* A count that was observed is certain: a caveat only means that there may be more. But the rows of the last records are
  * missing after an interrupted run, so these are unaccounted for. */
 static void count_check_limit(struct evaluation *j, const struct count_row *row,
@@ -274,6 +284,10 @@ static void count_check_limit(struct evaluation *j, const struct count_row *row,
 				   .at_most = at_most,
 				   .observed = sum.text};
 
+	if (at_most && is_reached && count_is_accepted(j, row, s)) {
+		evaluation_accept(j, &r);
+		is_reached = false;
+	}
 	if (row->texts.observed == MSG_LOST)
 		r.brief = count_lost_brief(j, sum.value);
 	if (row->texts.observed == MSG_DUPLICATED)

@@ -1,5 +1,6 @@
 /* dual_writes - requests that were not accepted, and have left a trace at only some of their stages. */
 #include "analyse/application/subject.h"
+#include "expect/accepted.h"
 #include "expect/evaluation.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
@@ -58,6 +59,8 @@ void evaluate_dual_writes(struct evaluation *j, struct message *expected)
 				     : MESSAGE_PLAIN(DUAL_WRITES_ONE_PLACE);
 	else
 		r.observed = MESSAGE(DUAL_WRITES_SEEN, message_number(n));
+	if (r.value > r.limit && findings_accept_problems(j->f, j->x->kind))
+		evaluation_accept(j, &r);
 	if (r.value <= r.limit)
 		r.caveat = doubt.code ? caveat_new(doubt.code, message_copy(&doubt.text))
 				      : evaluation_scope_caveat(j);

@@ -19,8 +19,8 @@ struct evaluation {
 	const struct plan *plan;
 	const struct expect_plan *x;
 	bool strict;
-	/* Set by a family; as expect_result.is_idle. */
-	bool is_idle;
+	/* Set by a family; as in expect_result. */
+	bool is_idle, is_accepted;
 	int64_t from_ns, to_ns; /* the phase, or the measurement */
 
 	/* the worst reading so far */

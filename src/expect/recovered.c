@@ -1,5 +1,6 @@
 /* recovered - every client of the user's application came back, and nothing of it crashed. */
 #include "analyse/application/subject.h"
+#include "expect/accepted.h"
 #include "expect/evaluation.h"
 #include "expect/left_out.h"
 
@@ -64,9 +65,11 @@ void evaluate_recovered(struct evaluation *j, struct message *expected)
 	}
 	if (!r.observed.en)
 		r.observed = MESSAGE(RECOVERED_ALL, message_number(back));
+	if (findings_accept_absences(j->f))
+		evaluation_accept(j, &r);
 	if (r.value < 1)
 		r.caveat = recovered_caveat(j, back);
-	j->is_idle = r.caveat && r.caveat->code == CODE_NOT_CAPTURED &&
+	j->is_idle = !j->is_accepted && r.caveat && r.caveat->code == CODE_NOT_CAPTURED &&
 		     recovery_is_left_to_ids(j->f);
 	if (j->is_idle) {
 		caveat_free(r.caveat);

@@ -8,6 +8,7 @@
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "expect/accepted.h"
 #include "expect/doubts.h"
 #include "expect/headline.h"
 #include "expect/left_out.h"
@@ -208,7 +209,8 @@ static void evaluate_family(struct evaluation *j, struct expect_result *out)
 	if (!j->any)
 		evaluation_add_caveat(j, caveat_new(CODE_NOT_MEASURED,
 						    MESSAGE_PLAIN(NO_WORKLOAD_MATCHES)));
-	caveat = family->own_caveats ? NULL : evaluation_course_caveat(j);
+	caveat = family->own_caveats ? evaluation_accepted_caveat(j)
+				     : evaluation_course_caveat(j);
 	if (!caveat && j->verdict == VERDICT_PASS && j->x->phase >= 0)
 		caveat = evaluation_until_caveat(j->f, (size_t)j->x->phase);
 	if (caveat && evaluation_take_early_failure(j, family))
@@ -267,7 +269,7 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 	if (f->cluster_too_small && !is_design_failure(x, j.verdict))
 		verdict_set_inconclusive(
 			&j, caveat_new(CODE_NOT_RUN, MESSAGE_PLAIN(CLUSTER_TOO_SMALL)));
-	if (f->overloaded && j.verdict != VERDICT_PASS &&
+	if (f->overloaded && (j.verdict != VERDICT_PASS || j.is_accepted) &&
 	    !is_failure_under_any_load(x, j.verdict))
 		verdict_set_inconclusive(
 			&j,
@@ -278,6 +280,7 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 	out->verdict = j.verdict;
 	out->close = j.close;
 	out->is_idle = j.is_idle && j.verdict == VERDICT_PASS;
+	out->is_accepted = j.is_accepted && j.verdict == VERDICT_PASS;
 	out->observed = j.observed;
 	out->output = j.output;
 	out->brief = j.brief;
@@ -341,7 +344,11 @@ static struct message sentence_of_held(const struct verdicts *v)
 	size_t held = v->len - verdicts_count_idle(v);
 	struct message m, idle = MESSAGE_NONE;
 
-	if (verdicts_count_close(v))
+	for (size_t i = 0; i < v->len; i++)
+		held -= v->expect_result[i].is_accepted;
+	if (!held)
+		m = MESSAGE_PLAIN(ACCEPTED_ONLY);
+	else if (verdicts_count_close(v))
 		m = MESSAGE(SENTENCE_CLOSE, message_number(held),
 			    message_number(verdicts_count_close(v)));
 	else if (held < v->len)
@@ -458,7 +465,9 @@ static void sentence_add_checklist(struct message *sentence, const struct findin
 	if (!a)
 		return;
 	for (struct subject s = {0}; subject_next_client(f, &s);)
-		warnings += s.client->n_problems;
+		for (size_t i = 0; i < s.client->n_problems; i++)
+			warnings += !problem_acceptance(f, s.client,
+							&s.client->problems[i]);
 	for (size_t i = 0; i < a->n_checklist; i++)
 		untried += a->checklist[i].state == BUG_NOT_TRIED;
 	if (warnings)
@@ -601,7 +610,7 @@ static void require_actions(struct verdicts *v, const struct findings *f, unsign
 		struct expect_result *j = &v->expect_result[i];
 
 		j->verdict = VERDICT_INCONCLUSIVE;
-		j->is_idle = false;
+		j->is_idle = j->is_accepted = false;
 		j->code = caveat->code;
 		message_release(&j->why);
 		j->why = message_copy(&caveat->text);
@@ -625,6 +634,7 @@ void verdicts_make(struct verdicts *v, const struct findings *f, unsigned rigour
 			     ? VERDICT_INCONCLUSIVE
 			     : VERDICT_PASS;
 	v->sentence = sentence_of(v, f);
+	sentence_add_accepted(&v->sentence, f);
 	remark_add_until(v, f);
 	remark_add_noise(v, f);
 	if (v->overall == VERDICT_PASS)

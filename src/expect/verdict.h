@@ -20,6 +20,8 @@ struct expect_result {
 	bool close; /* within its error bar of the limit */
 	/* It had nothing to judge: it fails nothing, but does not count as held. */
 	bool is_idle;
+	/* Only accepted findings violate it: it passes, but does not count as held either. */
+	bool is_accepted;
 	struct message expected; /* "longest outage at most 5.00 s (produce)" */
 	struct message observed; /* "0.41 s ±0.02 (checkout, payments/3, at +10.31 s)" */
 	struct message why;      /* inconclusive: the reason; else none */

@@ -15,6 +15,7 @@
 
 #include "base/lang.h"
 #include "base/strbuf.h"
+#include "messages/accepted.h"
 #include "messages/advice.h"
 #include "messages/application.h"
 #include "messages/arrivals.h"
@@ -59,6 +60,7 @@
 	EXIT_PHRASES(X)        \
 	PROGRAM_PHRASES(X)     \
 	APPLICATION_PHRASES(X) \
+	ACCEPTED_PHRASES(X)    \
 	PECULIAR_PHRASES(X)    \
 	ADVICE_PHRASES(X)      \
 	TIMELINE_PHRASES(X)    \

@@ -266,6 +266,14 @@ static const struct json_member replacement_rows[] = {
 static const struct json_layout replacement_layout = {sizeof(struct replacement),
 						      replacement_rows};
 
+static const struct json_member accepted_rows[] = {
+	MEMBER_AS("finding", TEXT, struct accepted_finding, kind),
+	MEMBER(TEXT, struct accepted_finding, service),
+	TEXT_SHOWN("reason", true, struct accepted_finding, reason, secret_as_written),
+	MEMBER_END};
+static const struct json_layout accepted_layout = {sizeof(struct accepted_finding),
+						   accepted_rows};
+
 #define PLAN(kind, member)       MEMBER(kind, struct plan, member)
 #define PLAN_LIST(member, shape) LIST_OF(#member, struct plan, member, n_##member, shape)
 static const struct json_member plan_rows[] = {
@@ -280,6 +288,8 @@ static const struct json_member plan_rows[] = {
 	MEMBER_OPTIONAL(BOOL, struct plan, capture),
 	MEMBER_OPTIONAL(BOOL, struct plan, allows_redelivery),
 	MEMBER_OPTIONAL(TEXT, struct plan, ignored),
+	MEMBER_ROW("accept", SOME_LIST, true, offsetof(struct plan, accepted),
+		   offsetof(struct plan, n_accepted), &accepted_layout, NULL),
 	PLAN_LIST(topics, &topic_layout),
 	PLAN_LIST(workloads, &workload_layout),
 	LIST_OPTIONAL("programs", struct plan, programs, n_programs, &program_layout),

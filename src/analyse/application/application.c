@@ -1,5 +1,6 @@
 #include "analyse/application/application.h"
 
+#include "analyse/application/acceptance.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "model/plan/program.h"
@@ -27,6 +28,11 @@ const char *problem_expectation(enum problem_kind kind)
 	return problem_rows[kind].expectation;
 }
 
+bool problem_fails(const struct client_problem *p, const char *expectation)
+{
+	return !p->is_risk && strcmp(problem_expectation(p->kind), expectation) == 0;
+}
+
 enum comeback captured_client_comeback(const struct findings *f,
 				       const struct captured_client *c)
 {
@@ -42,9 +48,7 @@ bool application_explains(const struct findings *f, const struct expect_plan *x)
 		const struct application_client *c = &f->application->clients[i];
 
 		for (size_t k = 0; k < c->n_problems; k++)
-			if (!c->problems[k].is_risk &&
-			    strcmp(problem_expectation(c->problems[k].kind), x->kind) ==
-				    0)
+			if (problem_fails(&c->problems[k], x->kind))
 				return true;
 	}
 	return false;
@@ -344,6 +348,7 @@ void find_application(struct findings *f, const struct records *records)
 			application_add_untried(f, a, a->clients[i].seen);
 	application_add_left_out(f, a);
 	application_add_limits(f, a);
+	find_acceptances(f, a);
 }
 
 void application_release(struct findings *f)
@@ -373,6 +378,7 @@ void application_release(struct findings *f)
 		free(a->checklist[i].untried_clients);
 	}
 	message_release(&a->buffered);
+	free(a->acceptances);
 	free(a->checklist);
 	free(a->clients);
 	free(a->unseen);

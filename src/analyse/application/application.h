@@ -56,6 +56,14 @@ struct client_problem {
 	struct message place;
 };
 
+/* Is it more than a warning, and about this kind of expectation? */
+bool problem_fails(const struct client_problem *p, const char *expectation);
+
+static inline const char *damage_expectation(enum damage_kind kind)
+{
+	return kind == DAMAGE_LOST ? "lost" : "duplicated";
+}
+
 enum framework {
 	FRAMEWORK_UNKNOWN,
 	FRAMEWORK_SPRING,
@@ -105,7 +113,24 @@ struct checklist_item {
 	size_t n_untried_clients;
 };
 
+enum acceptance_state {
+	ACCEPTANCE_FOUND,
+	ACCEPTANCE_NOT_FOUND,
+	ACCEPTANCE_NOT_TRIED,
+	ACCEPTANCE_NO_CLIENT
+};
+
+/* What became of an item of `accept`. Its texts are the plan's. */
+struct acceptance {
+	struct accepted_finding of;
+	enum acceptance_state state;
+};
+
 struct application {
+	struct acceptance *acceptances;
+	size_t n_acceptances;
+	/* The ids that no problem explains, summed over the stages. */
+	uint64_t untraced_lost, untraced_duplicated;
 	/* the known bugs; empty in a run without faults */
 	struct checklist_item *checklist;
 	size_t n_checklist;
@@ -117,6 +142,12 @@ struct application {
 	struct message *unseen;
 	size_t n_unseen;
 };
+
+static inline uint64_t application_untraced(const struct application *a,
+					    enum damage_kind kind)
+{
+	return kind == DAMAGE_LOST ? a->untraced_lost : a->untraced_duplicated;
+}
 
 /* A step of findings_make(). Sets f->application if the run had a capture. `records`: of each workload. */
 struct records;
@@ -170,6 +201,8 @@ void find_poisoned_readers(const struct findings *f, struct application *a);
 bool client_sets_poison_aside(const struct findings *f,
 			      const struct captured_client *seen);
 void find_checklist(const struct findings *f, struct application *a);
+/* Would the run have shown it in each client of that service? */
+bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x);
 void find_client_returns(const struct findings *f, struct application *a);
 void find_frameworks(const struct findings *f, struct application *a);
 /* After find_client_returns(). */

@@ -1,4 +1,5 @@
 /* application_buffered.c - requests that the application accepted while none of its records reached Kafka. */
+#include "analyse/application/acceptance.h"
 #include "analyse/application/application_times.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/common/records.h"
@@ -55,6 +56,16 @@ static void writer_note_buffering(const struct workload_plan *w,
 						PROBLEM_UNCHECKED_SEND;
 }
 
+/* Losses make the question needless, unless they are accepted as another bug. */
+static bool losses_outweigh_buffering(const struct findings *f,
+				      const struct arrival_finding *ids,
+				      const struct application_client *writer)
+{
+	return arrival_lost(f, ids, false) &&
+	       (client_has_problem(writer, PROBLEM_UNCHECKED_SEND) ||
+		!findings_accept_problems(f, "lost"));
+}
+
 static void workload_judge_buffering(const struct findings *f, size_t workload,
 				     const struct records *requests,
 				     struct application *a)
@@ -75,7 +86,8 @@ static void workload_judge_buffering(const struct findings *f, size_t workload,
 	if (!writer || n < BUFFERED_LEAST)
 		return;
 	writer_note_buffering(&f->run->header.plan.workloads[workload], writer);
-	if (ids && (arrival_lost(f, ids, false) || client_was_killed_in_hang(f, writer)))
+	if (ids && (losses_outweigh_buffering(f, ids, writer) ||
+		    client_was_killed_in_hang(f, writer)))
 		return;
 	a->buffered = MESSAGE(APP_BUFFERED, message_number(n),
 			      ids ? MESSAGE_PLAIN(APP_BUFFERED_NOT_KILLED)

@@ -1,4 +1,5 @@
 /* application_checklist.c - for each known bug and client: was it found, not found, or not tried? */
+#include "analyse/application/acceptance.h"
 #include "analyse/application/application_times.h"
 #include "analyse/application/poisoned.h"
 #include "analyse/application/readers.h"
@@ -386,16 +387,23 @@ static enum msg_id checklist_try_clients(struct checklist_item *item,
 	return first == TRIED && !is_any_tried ? MSG_TRY_UNCLEAR : first;
 }
 
+static enum msg_id bug_trial_of_run(const struct known_bug *bug,
+				    const struct client_trial *t)
+{
+	const struct findings *f = t->f;
+
+	if (!f->run->ended || !f->phases[f->run->header.plan.n_phases - 1].ended)
+		return MSG_TRY_UNCLEAR;
+	return bug->trial ? bug->trial(f, t->a) : TRIED;
+}
+
 static struct checklist_item checklist_item_make(const struct known_bug *bug,
 						 const struct client_trial *t)
 {
-	const struct findings *f = t->f;
 	struct checklist_item item = {.kind = bug->kind,
 				      .name = message_make(bug->name, NULL)};
-	enum msg_id why = bug->trial ? bug->trial(f, t->a) : TRIED;
+	enum msg_id why = bug_trial_of_run(bug, t);
 
-	if (!f->run->ended || !f->phases[f->run->header.plan.n_phases - 1].ended)
-		why = MSG_TRY_UNCLEAR;
 	if (why == TRIED && bug->of_client)
 		why = checklist_try_clients(&item, bug, t);
 	item.state = why == TRIED ? BUG_NOT_FOUND : BUG_NOT_TRIED;
@@ -416,4 +424,35 @@ void find_checklist(const struct findings *f, struct application *a)
 			*GROW(a->checklist,
 			      a->n_checklist) = checklist_item_make(&known_bugs[i], &t);
 	free(t.readers.at);
+}
+
+static bool bug_was_tried_in(const struct known_bug *bug, const struct client_trial *t,
+			     const char *service)
+{
+	bool any = !bug->of_client;
+
+	if (bug_trial_of_run(bug, t) != TRIED)
+		return false;
+	for (size_t i = 0; bug->of_client && i < t->a->n_clients; i++) {
+		enum msg_id why = bug_trial_of_client(bug, *t, i);
+
+		if (why == NOT_ITS || !client_is_called(&t->a->clients[i], service))
+			continue;
+		if (why != TRIED)
+			return false;
+		any = true;
+	}
+	return any;
+}
+
+bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x)
+{
+	struct client_trial t = {f, f->application, findings_readers(f), NULL};
+	bool was = false;
+
+	for (size_t i = 0; f->n_actions && i < ARRAY_LEN(known_bugs); i++)
+		if (strcmp(problem_kind_name(known_bugs[i].kind), x->kind) == 0)
+			was = bug_was_tried_in(&known_bugs[i], &t, x->service);
+	free(t.readers.at);
+	return was;
 }

@@ -431,18 +431,64 @@ static void hop_judge(struct hop *h)
 			h->a, MESSAGE(APP_UNSEEN_AFTER, arrival_stage_name(h->w, h->to)));
 }
 
+/* The records and ids that have been put down to a client so far. */
+static uint64_t application_traced(const struct application *a, enum damage_kind kind)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < a->n_clients; i++) {
+		const struct application_client *c = &a->clients[i];
+
+		n += kind == DAMAGE_LOST ? c->lost_unseen : 0;
+		for (size_t k = 0; k < c->n_problems; k++)
+			if (strcmp(problem_expectation(c->problems[k].kind),
+				   damage_expectation(kind)) == 0)
+				n += c->problems[k].count;
+	}
+	return n;
+}
+
+/* At-least-once delivery allows those that begin outside Kafka, unless every id has them. */
+static bool hop_duplicates_may_count(const struct hop *h)
+{
+	return h->ids->tally.duplicated > h->ids->redelivered &&
+	       (!h->f->run->header.plan.allows_redelivery ||
+		h->w->arrives[h->to].kind == STAGE_TOPIC ||
+		!stage_surplus(h->ids, h->to));
+}
+
+/* Judges it, and counts the damage that neither its problems nor the capture of its writers explain. */
+static void hop_account(struct hop *h)
+{
+	const struct arrival_stage_finding *stage = &h->ids->stages[h->to];
+	const struct topic_users *u = &h->writers;
+	int parent = stage_parent(h->w, h->to);
+	uint64_t lost = application_traced(h->a, DAMAGE_LOST);
+	uint64_t doubled = application_traced(h->a, DAMAGE_DUPLICATED);
+
+	hop_judge(h);
+	lost = application_traced(h->a, DAMAGE_LOST) - lost +
+	       stage_requests_of(stage, u->acks == USED_ACKS_0 ? u->abandoned : u->lost);
+	doubled = application_traced(h->a, DAMAGE_DUPLICATED) - doubled + u->duplicated +
+		  (parent == FROM_REQUEST ? 0 : h->ids->stages[parent].duplicated);
+	if (stage->lost > lost)
+		h->a->untraced_lost += stage->lost - lost;
+	if (stage->duplicated > doubled && hop_duplicates_may_count(h))
+		h->a->untraced_duplicated += stage->duplicated - doubled;
+}
+
 static void ids_judge(const struct findings *f, struct application *a,
 		      const struct arrival_finding *ids)
 {
 	const struct workload_plan *w = &f->run->header.plan.workloads[ids->workload];
 
 	for (size_t s = 0; s < w->n_arrives; s++)
-		hop_judge(&(struct hop){.f = f,
-					.a = a,
-					.w = w,
-					.ids = ids,
-					.to = s,
-					.source = stage_source(w, s)});
+		hop_account(&(struct hop){.f = f,
+					  .a = a,
+					  .w = w,
+					  .ids = ids,
+					  .to = s,
+					  .source = stage_source(w, s)});
 	if (!path_first_topic(w) && ids->redelivered)
 		client_add_problem(
 			application_entry(a, arrival_stage_name(w, w->n_arrives - 1)),

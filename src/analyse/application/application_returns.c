@@ -1,6 +1,7 @@
 /* application_returns.c - whether the application's clients came back, and if not, why. */
 #include "analyse/application/application_times.h"
 
+#include "analyse/application/acceptance.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/poisoned.h"
 #include "analyse/application/stalls.h"
@@ -462,6 +463,29 @@ static bool exit_is_restart_after_refusal(const struct findings *f,
 	       exit_is_during(f, x, ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES);
 }
 
+static bool exit_is_early(const struct findings *f, const struct exit_finding *x)
+{
+	return !f->n_actions || x->at_ns < f->actions[0].requested_ns;
+}
+
+static bool exit_is_crash(const struct findings *f, const struct application_client *c,
+			  const struct exit_finding *x)
+{
+	return !exit_is_early(f, x) && !x->from_outside &&
+	       (c->seen || exit_mentions_kafka(x) || exit_is_restart_after_refusal(f, x));
+}
+
+/* An accepted exit must hide neither one of the other kind, nor one that is final. */
+static bool problem_may_stand_for(const struct findings *f,
+				  const struct application_client *c,
+				  const struct client_problem *p,
+				  const struct exit_finding *x)
+{
+	return !problem_acceptance(f, c, p) ||
+	       (x->started_ns != NEVER &&
+		exit_is_crash(f, c, x) == (p->kind == PROBLEM_CRASH));
+}
+
 /* One exit of a process is named; a second one only if the first is a mere warning and the second is not. */
 static bool client_has_exit_like(const struct findings *f,
 				 const struct application_client *c,
@@ -470,6 +494,7 @@ static bool client_has_exit_like(const struct findings *f,
 	for (size_t i = 0; i < c->n_problems; i++)
 		if ((c->problems[i].kind == PROBLEM_CRASH ||
 		     c->problems[i].kind == PROBLEM_EXIT) &&
+		    problem_may_stand_for(f, c, &c->problems[i], x) &&
 		    (!c->problems[i].is_risk || exit_is_restart_after_refusal(f, x)))
 			return true;
 	return false;
@@ -481,7 +506,7 @@ static void client_add_exit(const struct findings *f, struct application_client 
 {
 	struct message m = MESSAGE(EXIT_AT, exit_message(f, x),
 				   message_when(f, x->at_ns));
-	bool is_early = !f->n_actions || x->at_ns < f->actions[0].requested_ns;
+	bool is_early = exit_is_early(f, x);
 
 	if (x->cause)
 		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, message_text(x->cause)));

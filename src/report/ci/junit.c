@@ -46,7 +46,7 @@ static void junit_count_verdict(struct junit_counts *t, enum verdict v)
 static void junit_count_result(struct junit_counts *t, const struct expect_result *x)
 {
 	junit_count_verdict(t, x->verdict);
-	t->skipped += x->is_idle;
+	t->skipped += x->is_idle || x->is_accepted;
 }
 
 /* Of a phase, or of the whole run. */
@@ -139,7 +139,7 @@ static void junit_append_case(struct junit *j, const struct suite *s,
 		   x->expect->line);
 	verdict_append_lines(s->run, x, &lines);
 	verdict_append_line(x, &line);
-	if (x->is_idle)
+	if (x->is_idle || x->is_accepted)
 		strbuf_addstr(j->out, "      <skipped/>\n");
 	xml_tag(j->out, "      <%s", element);
 	if (x->verdict != VERDICT_PASS)

@@ -106,6 +106,8 @@ static void tap_append_point(const struct report_request *t, const struct loaded
 		strbuf_addstr(out, ", inconclusive");
 	if (j->is_idle)
 		strbuf_addstr(out, " # SKIP nothing to judge");
+	if (j->is_accepted)
+		strbuf_addstr(out, " # SKIP known and accepted");
 	strbuf_addch(out, '\n');
 	tap_append_diagnostics(run, j, out);
 }
@@ -147,6 +149,17 @@ static void tap_append_comments(struct sentences all, struct strbuf *out)
 	sentences_release(&all);
 }
 
+static void tap_append_accepted(const struct loaded_run *run, struct strbuf *out)
+{
+	struct sentences verdict = {0};
+
+	if (!run->f.run->header.plan.n_accepted)
+		return;
+	sentences_add(&verdict, 0, message_copy(&run->v.sentence));
+	tap_append_comments(verdict, out);
+	tap_append_comments(story_findings(&run->f, &run->v), out);
+}
+
 int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct err *e)
 {
 	size_t n = 0, number = 0;
@@ -159,6 +172,7 @@ int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct
 
 		for (size_t k = 0; k < run->v.len; k++)
 			tap_append_point(t, run, &run->v.expect_result[k], ++number, out);
+		tap_append_accepted(run, out);
 		tap_append_comments(story_replacement_of(&run->f, false), out);
 		tap_append_comments(story_coverage(&run->f, false), out);
 		if (run->v.len == 0)

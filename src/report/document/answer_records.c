@@ -197,10 +197,11 @@ void answer_expectations(struct writer *w, const struct answer_query *q)
 		if (!is_asked(q, j->expect->phase))
 			continue;
 		n++;
-		held += j->verdict == VERDICT_PASS;
+		held += j->verdict == VERDICT_PASS && !j->is_accepted;
 		w_item(w, MSG_A_EXPECT_ROW,
 		       VALUES(w_quote(w, j->expect->text),
-			      w_take(w, sentence_verdict(j->verdict)),
+			      w_take(w, j->is_accepted ? MESSAGE_PLAIN(ACCEPTED_TITLE)
+						       : sentence_verdict(j->verdict)),
 			      w_message(w, &j->observed)));
 	}
 	w_say(w, n ? MSG_A_EXPECT : MSG_A_EXPECT_NONE,

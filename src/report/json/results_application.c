@@ -2,6 +2,7 @@
 #include "report/json/results.h"
 
 #include "advice/libraries.h"
+#include "analyse/application/acceptance.h"
 #include "analyse/application/stalls.h"
 #include "report/sections/application_story.h"
 
@@ -10,6 +11,7 @@ struct advised_problem {
 	struct client_problem problem;
 	const char *kind;
 	struct message change;
+	bool is_accepted;
 };
 
 static const struct json_row client_problem_rows[] = {
@@ -17,6 +19,7 @@ static const struct json_row client_problem_rows[] = {
 	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, unchecked-write, emptied-store, identical-copies, dual-write, no-failover, poison or processed-twice"},
 	{"risk", VALUE_AT(struct advised_problem, problem.is_risk),
 	 "a warning: the client's settings allow it but it did not happen, or it fails no expectation"},
+	{"accepted", VALUE_AT(struct advised_problem, is_accepted), NULL},
 	{"count", VALUE_AT(struct advised_problem, problem.count),
 	 "records or ids; 0 if it is not about them"},
 	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},
@@ -29,13 +32,15 @@ const struct json_table client_problem_table = {.name = "client_problem",
 
 static json_t *client_problems_json(const void *context, const void *client)
 {
+	const struct findings *f = &((const struct results *)context)->f;
 	const struct application_client *c = client;
 	json_t *list = json_array();
 
 	for (size_t i = 0; i < c->n_problems; i++) {
 		const struct client_problem *p = &c->problems[i];
 		struct advised_problem row = {*p, problem_kind_name(p->kind),
-					      library_advice(c, p)};
+					      library_advice(c, p),
+					      problem_acceptance(f, c, p) != NULL};
 
 		value_push(list, json_table_object(&client_problem_table, &row, context));
 		message_release(&row.change);
@@ -107,6 +112,27 @@ static const struct json_row checklist_rows[] = {
 const struct json_table checklist_item_table = {.name = "checklist_item",
 						.rows = checklist_rows};
 
+static json_t *acceptance_state_json(UNUSED const void *context, const void *state)
+{
+	static const char *const names[] = {[ACCEPTANCE_FOUND] = "found",
+					    [ACCEPTANCE_NOT_FOUND] = "not-found",
+					    [ACCEPTANCE_NOT_TRIED] = "not-tried",
+					    [ACCEPTANCE_NO_CLIENT] = "no-client"};
+
+	return value_text(names[*(const enum acceptance_state *)state]);
+}
+
+static const struct json_row acceptance_rows[] = {
+	{"finding", VALUE_AT(struct acceptance, of.kind), NULL},
+	{"service", VALUE_AT(struct acceptance, of.service), NULL},
+	{"reason", VALUE_OR_NULL(struct acceptance, of.reason), NULL},
+	{"state", VALUE_BY(struct acceptance, state, "s", acceptance_state_json),
+	 "found, not-found, not-tried or no-client"},
+	JSON_ROW_END,
+};
+const struct json_table acceptance_table = {.name = "acceptance",
+					    .rows = acceptance_rows};
+
 static const struct json_row application_rows[] = {
 	{"clients",
 	 VALUE_LIST(struct application, clients, n_clients, &application_client_table),
@@ -114,6 +140,9 @@ static const struct json_row application_rows[] = {
 	{"checklist",
 	 VALUE_LIST(struct application, checklist, n_checklist, &checklist_item_table),
 	 "the known bugs; empty in a run without faults"},
+	{"accept",
+	 VALUE_LIST(struct application, acceptances, n_acceptances, &acceptance_table),
+	 NULL},
 	{"not_seen", VALUE_MESSAGES(struct application, unseen, n_unseen),
 	 "what the run could not show"},
 	JSON_ROW_END,

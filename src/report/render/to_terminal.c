@@ -87,11 +87,12 @@ static void terminal_table(const struct terminal *t, const struct table *styled,
 	table_print(&table, indent, t->width, t->out);
 }
 
-static void terminal_code(const struct terminal *t, const char *lines, size_t indent)
+static void terminal_code(const struct terminal *t, const struct block *b, size_t indent)
 {
-	while (*lines) {
+	indent = b->number ? 0 : indent;
+	for (const char *lines = b->text; *lines;) {
 		size_t n = strcspn(lines, "\n");
-		char *line = xasprintf("| %.*s", (int)n, lines);
+		char *line = xasprintf("%s%.*s", b->number ? "" : "| ", (int)n, lines);
 
 		strbuf_addf(t->out, "%*s", (int)indent, "");
 		layout_wrap(t->out, line, indent, indent + STEP, t->width);
@@ -120,7 +121,7 @@ static void terminal_block(const struct terminal *t, size_t i)
 				      indent + STEP);
 		terminal_table(t, &b->table, b->number ? indent + STEP : indent);
 		break;
-	case BLOCK_CODE: terminal_code(t, b->text, indent); break;
+	case BLOCK_CODE: terminal_code(t, b, indent); break;
 	case BLOCK_FIGURE:
 	case BLOCK_PART: break;
 	case BLOCK_RAW:

@@ -26,7 +26,8 @@ enum block_kind {
 	/* `note` names it; with `number` 1 that is its caption, else only screen readers get it. If the first column is
 	 * aligned 'v', its cells are verdicts: a sign and a word, in the colour of the row. */
 	BLOCK_TABLE,
-	/* Lines of a file or of a program's output, each with its line end. They have no styles. */
+	/* Lines of a file or of a program's output, each with its line end. They have no styles. With `number` 1
+	 * they are to be pasted, and have no margin on a terminal. */
 	BLOCK_CODE,
 	/* A picture at the address `note`; the text describes it. */
 	BLOCK_FIGURE,

@@ -58,7 +58,7 @@ static void expectation_add_narrow_row(const struct report *r, struct table *t,
 
 	if (j->output)
 		message_append(&both, "\n", message_text(j->output));
-	if (j->is_idle)
+	if (j->is_idle || j->is_accepted)
 		table_add(t, "-");
 	else
 		table_add(t, "%s%s%s", colour, verdict_mark(j->verdict), colour);
@@ -91,6 +91,8 @@ static void expectation_add_row(const struct report *r, struct table *t,
 
 	if (j->is_idle)
 		report_add_cell(r, t, MESSAGE_PLAIN(COVERAGE_NOT_JUDGED));
+	else if (j->is_accepted)
+		report_add_cell(r, t, MESSAGE_PLAIN(ACCEPTED_TITLE));
 	else if (r->detail == DETAIL_FULL)
 		table_add(t, "%s%s %s%s", colour, verdict_mark(j->verdict),
 			  phrase_template(verdict_title(j->verdict), r->lang), colour);
@@ -117,7 +119,7 @@ static struct table expectations_table(const struct report *r)
 
 static enum verdict result_shown_as(const struct expect_result *j)
 {
-	return j->is_idle ? VERDICT_INCONCLUSIVE : j->verdict;
+	return j->is_idle || j->is_accepted ? VERDICT_INCONCLUSIVE : j->verdict;
 }
 
 /* The results from `first` to before `last`, in the order failed, inconclusive, passed. */

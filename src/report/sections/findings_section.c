@@ -3,6 +3,7 @@
 
 #include "advice/advice.h"
 #include "advice/libraries.h"
+#include "analyse/application/acceptance.h"
 #include "analyse/cluster/peculiarities.h"
 #include "base/mem.h"
 #include "expect/headline.h"
@@ -44,6 +45,8 @@ static struct ranked_findings findings_ranked(const struct findings *f,
 						 : 1 + failure_rank(problem_expectation(
 							       p->kind));
 
+			if (!p->is_risk && problem_acceptance(f, s.client, p))
+				rank = SIZE_MAX - 1;
 			ranked_insert(&all, (struct ranked_finding){s.client, p, NULL,
 								    rank, p->count});
 		}
@@ -94,9 +97,11 @@ static struct message problem_cause(const struct application_client *c,
 	return message_copy(&p->text);
 }
 
-static void story_add_problem(struct sentences *all, const struct application_client *c,
+static void story_add_problem(struct sentences *all, const struct findings *f,
+			      const struct application_client *c,
 			      const struct client_problem *p)
 {
+	const struct accepted_finding *accepted = problem_acceptance(f, c, p);
 	struct message m = message_copy(&c->name);
 
 	if (!p->count)
@@ -108,32 +113,72 @@ static void story_add_problem(struct sentences *all, const struct application_cl
 			    problem_cause(c, p));
 	if (p->place.en)
 		message_append(&m, "", MESSAGE(ABOUT, message_copy(&p->place)));
-	sentences_add(all, p->is_risk ? 0 : SENTENCE_BAD,
-		      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
+	if (accepted && accepted->reason)
+		m = MESSAGE(ACCEPTED_REASON, m, message_text(accepted->reason));
+	if (accepted)
+		sentences_add(all, 0, MESSAGE(ACCEPTED_BUG, m));
+	else
+		sentences_add(all, p->is_risk ? 0 : SENTENCE_BAD,
+			      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
 	story_add_fix(all, library_advice(c, p));
 }
 
+static void story_add_unused_acceptances(struct sentences *all, const struct findings *f)
+{
+	static const enum msg_id texts[] = {
+		[ACCEPTANCE_NOT_FOUND] = MSG_ACCEPTED_NOT_FOUND,
+		[ACCEPTANCE_NOT_TRIED] = MSG_ACCEPTED_NOT_TRIED,
+		[ACCEPTANCE_NO_CLIENT] = MSG_ACCEPTED_NO_CLIENT};
+	const struct application *a = subject_of_capture(f).application;
+
+	for (size_t i = 0; a && !findings_idle_ns(f) && i < a->n_acceptances; i++) {
+		const struct acceptance *x = &a->acceptances[i];
+
+		if (x->state != ACCEPTANCE_FOUND)
+			sentences_add(
+				all, 0,
+				message_make(texts[x->state],
+					     (struct message[]){acceptance_name(&x->of),
+								MESSAGE_NONE}));
+	}
+}
+
 /* ---- expectations ---- */
+
+/* Of a count that has failed although all its problems are accepted, and add up to it. */
+static uint64_t failure_unaccepted(const struct findings *f, enum damage_kind kind)
+{
+	struct subject own = subject_of_producers(f, NULL);
+
+	if (!findings_accept_problems(f, damage_expectation(kind)))
+		return 0;
+	return subject_damaged(f, &own, kind) +
+	       application_untraced(subject_of_capture(f).application, kind);
+}
 
 /* What the problems of clients leave of its count, so that the findings add up to it; or none. */
 static struct message failure_rest(const struct findings *f,
 				   const struct ranked_findings *ranked,
 				   const struct ranked_finding *x)
 {
-	uint64_t traced = 0, total = (uint64_t)x->result->value;
+	uint64_t traced = 0, rest, total = (uint64_t)x->result->value;
 	const bool is_loss = strcmp(x->result->expect->kind, "lost") == 0;
 	const struct tally own = subject_of_producers(f, NULL).tally;
 	struct message n;
 
 	for (size_t i = 0; i < ranked->len; i++)
-		traced += ranked->at[i].rank == x->rank ? ranked->at[i].count : 0;
-	if (!traced || traced >= total)
+		if (ranked->at[i].problem &&
+		    problem_fails(ranked->at[i].problem, x->result->expect->kind))
+			traced += ranked->at[i].count;
+	rest = traced < total
+		       ? total - traced
+		       : failure_unaccepted(f, is_loss ? DAMAGE_LOST : DAMAGE_DUPLICATED);
+	if (!traced || !rest)
 		return MESSAGE_NONE;
-	n = message_number(total - traced);
+	n = message_number(rest);
 	n = is_loss ? MESSAGE(APP_LOST, n) : MESSAGE(APP_DOUBLED, n);
-	return total - traced == (is_loss ? own.lost : own.duplicated)
-		       ? MESSAGE(FOUND_OWN, n)
-		       : MESSAGE(FOUND_REST, n);
+	return rest == (is_loss ? own.lost : own.duplicated) ? MESSAGE(FOUND_OWN, n)
+							     : MESSAGE(FOUND_REST, n);
 }
 
 /* A fix that stands above is not repeated. Returns how many the failure has. */
@@ -219,7 +264,7 @@ struct sentences story_findings(const struct findings *f, const struct verdicts 
 		struct message m = MESSAGE_NONE;
 
 		if (x->problem) {
-			story_add_problem(&all, x->client, x->problem);
+			story_add_problem(&all, f, x->client, x->problem);
 			continue;
 		}
 		if (application_explains(f, x->result->expect))
@@ -230,6 +275,7 @@ struct sentences story_findings(const struct findings *f, const struct verdicts 
 		if (!story_add_steps(&all, f, x->result, &told) && m.id == MSG_FOUND_REST)
 			story_add_fix(&all, MESSAGE_PLAIN(FIX_REST));
 	}
+	story_add_unused_acceptances(&all, f);
 	if (!v->fix.en)
 		story_add_peculiarities(&all, f, &told);
 	for (size_t i = 0; i < v->len; i++)

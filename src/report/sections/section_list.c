@@ -216,6 +216,8 @@ static void section_coverage(const struct report *r)
 static void section_application(const struct report *r)
 {
 	report_add(r, story_application(r->f), STYLE_BAD);
+	if (r->detail == DETAIL_FULL)
+		section_accept(r);
 }
 
 /* ---- the list ---- */

@@ -30,7 +30,8 @@ static struct loss_limits loss_limits_of(const struct verdicts *v, const char *w
 		if (strcmp(x->kind, "lost") != 0 ||
 		    strcmp(params_text(&x->params, "workload", workload), workload) != 0)
 			continue;
-		l.all_hold &= v->expect_result[i].verdict == VERDICT_PASS;
+		l.all_hold &= v->expect_result[i].verdict == VERDICT_PASS &&
+			      !v->expect_result[i].is_accepted;
 		l.is_meant |= params_num(&x->params, "at_least", 0) > 0;
 		if (at_most >= 0 && (l.at_most < 0 || at_most < l.at_most))
 			l.at_most = at_most;

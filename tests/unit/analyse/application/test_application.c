@@ -1,5 +1,6 @@
 /* What is said about the clients of an application, and what is not said without evidence. */
 #include "advice/libraries.h"
+#include "analyse/application/acceptance.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/stalls.h"
 #include "analyse/application/subject.h"
@@ -727,6 +728,113 @@ START_TEST(a_reader_that_passes_the_poison_record_on_is_not_stuck)
 }
 END_TEST
 
+/* ---- accepted findings ---- */
+
+static void accept_finding(enum problem_kind kind, char *service)
+{
+	static struct accepted_finding item;
+	static char name[32];
+
+	(void)snprintf(name, sizeof(name), "%s", problem_kind_name(kind));
+	item.kind = name;
+	item.service = service;
+	run.header.plan.accepted = &item;
+	run.header.plan.n_accepted = 1;
+}
+
+START_TEST(an_accepted_crash_passes_only_if_the_rest_was_seen)
+{
+	add_exit(28, 1, "KafkaTimeoutError");
+	exit_found.started_ns = _i ? AT(29) : NEVER;
+	accept_finding(PROBLEM_CRASH, api);
+	assert_problems("api: crash");
+	assert_recovered(_i ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
+	f.exits_observed = false;
+	assert_recovered(VERDICT_INCONCLUSIVE);
+	accept_finding(PROBLEM_CRASH, worker);
+	assert_recovered(VERDICT_FAIL);
+	accept_finding(PROBLEM_EXIT, api);
+	assert_recovered(VERDICT_FAIL);
+}
+END_TEST
+
+START_TEST(an_accepted_exit_hides_no_later_one)
+{
+	static struct exit_finding both[2];
+
+	add_exit(_i ? 25 : 12, 1, "KafkaTimeoutError");
+	both[0] = both[1] = exit_found;
+	both[0].started_ns = both[0].at_ns + AT(1);
+	both[1].at_ns = AT(30);
+	both[1].started_ns = _i ? NEVER : AT(31);
+	f.exits = both;
+	f.n_exits = 2;
+	accept_finding(_i ? PROBLEM_CRASH : PROBLEM_EXIT, api);
+	assert_problems(_i ? "api: crash crash" : "api: exit crash");
+	assert_recovered(_i ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
+}
+END_TEST
+
+/* The second branch has lost some of the same ids, so the total is that of the finding. */
+START_TEST(an_accepted_loss_explains_no_other_branch)
+{
+	struct stage_plan stages[] = {
+		{.kind = STAGE_TOPIC, .target = orders},
+		{.kind = STAGE_COMMAND, .target = worker, .skips = 1}};
+	struct workload_plan requests = {.name = api, .arrives = stages, .n_arrives = 2};
+	struct arrival_stage_finding found[] = {{.lost = 20}, {.lost = _i == 1 ? 5 : 0}};
+	struct arrival_finding ids = {.stages = found, .tally.lost = _i == 2 ? 21 : 20};
+
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	run.header.plan.n_workloads = f.n_arrivals = 1;
+	accept_finding(PROBLEM_UNCHECKED_SEND, api);
+	assert_problems("api: unchecked-send");
+	ck_assert_int_eq(findings_accept_damage(&f, DAMAGE_LOST), _i == 0);
+}
+END_TEST
+
+START_TEST(accepted_losses_bring_back_the_doubt_about_buffered_requests)
+{
+	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders};
+	struct workload_plan users = {.name = api,
+				      .kind = WORKLOAD_REQUEST,
+				      .ask = OPERATION_HTTP,
+				      .arrives = &stage,
+				      .n_arrives = 1};
+	struct arrival_stage_finding found = {.lost = 5};
+	struct arrival_finding ids = {.stages = &found, .tally.lost = 5};
+	struct client_damage lost = {{.kind = DAMAGE_LOST, .records = 5},
+				     .topic = orders};
+	struct scheduled_record requests[10];
+
+	for (int i = 0; i < 10; i++)
+		requests[i] = (struct scheduled_record){.sent_ns = AT(25 + i),
+							.done_ns = AT(25.01 + i),
+							.outcome = OUTCOME_ACKED};
+	sent = (struct records){.items = requests, .len = 10};
+	clients[0].acks = USED_ACKS_1;
+	clients[0].damages = &lost;
+	clients[0].records.lost = 5;
+	run.header.plan.workloads = &users;
+	f.arrivals = &ids;
+	run.header.plan.n_workloads = f.n_arrivals = clients[0].n_damages = 1;
+	add_pause(20, 40, true);
+	accept_finding(PROBLEM_ACKS, _i ? api : worker);
+	assert_problems(_i ? "api: acks-1 unchecked-send?" : "api: acks-1");
+	sent = (struct records){0};
+}
+END_TEST
+
+static void add_acceptance_tests(TCase *t)
+{
+	tcase_add_loop_test(t, an_accepted_crash_passes_only_if_the_rest_was_seen, 0, 2);
+	tcase_add_loop_test(t, an_accepted_exit_hides_no_later_one, 0, 2);
+	tcase_add_loop_test(t, an_accepted_loss_explains_no_other_branch, 0, 3);
+	tcase_add_loop_test(
+		t, accepted_losses_bring_back_the_doubt_about_buffered_requests, 0, 2);
+}
+
 static Suite *application_suite(void)
 {
 	Suite *s = suite_create("analyse/application/application");
@@ -779,6 +887,7 @@ static Suite *application_suite(void)
 	tcase_add_loop_test(t, only_a_reader_dies_of_a_poison_record, 0, 2);
 	tcase_add_loop_test(t, requests_that_are_accepted_during_an_outage_are_a_warning,
 			    0, 2);
+	add_acceptance_tests(t);
 	suite_add_tcase(s, t);
 	return s;
 }

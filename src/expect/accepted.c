@@ -1,0 +1,43 @@
+#include "expect/accepted.h"
+
+void finding_kinds_list(struct text_list *out)
+{
+#define PROBLEM_NAME(id, name, expectation) text_list_add(out, name);
+	PROBLEM_KINDS(PROBLEM_NAME)
+#undef PROBLEM_NAME
+}
+
+void evaluation_accept(struct evaluation *j, struct measured_value *r)
+{
+	j->is_accepted = true;
+	r->value = r->limit;
+	r->observed = MESSAGE(ACCEPTED_BUG, r->observed);
+}
+
+struct caveat *evaluation_accepted_caveat(const struct evaluation *j)
+{
+	struct doubt d = {0};
+
+	if (j->is_accepted && j->verdict != VERDICT_FAIL)
+		d = findings_acceptance_doubt(j->f, j->x->kind);
+	return d.code ? caveat_new(d.code, d.text) : NULL;
+}
+
+void sentence_add_accepted(struct message *sentence, const struct findings *f)
+{
+	const struct application *a = subject_of_capture(f).application;
+	struct message names = MESSAGE_NONE;
+	size_t unused = 0;
+
+	for (size_t i = 0; a && !findings_idle_ns(f) && i < a->n_acceptances; i++)
+		if (a->acceptances[i].state == ACCEPTANCE_FOUND)
+			message_append(&names, ", ",
+				       acceptance_name(&a->acceptances[i].of));
+		else
+			unused++;
+	if (names.en)
+		message_append(sentence, "; ", MESSAGE(ACCEPTED_BUG, names));
+	if (unused)
+		message_append(sentence, "; ",
+			       MESSAGE(ACCEPTED_UNUSED, message_number(unused)));
+}
