@@ -261,7 +261,10 @@ static bool is_profile_active(const struct compose_reader *r, const char *profil
 	const char *active = compose_variable(r->compose, "COMPOSE_PROFILES");
 	size_t n = strlen(profile);
 
-	while (active && *active) {
+	/* Compose splits an empty list into one profile without a name. */
+	if (!active || !*active)
+		return n == 0;
+	while (*active) {
 		size_t len = strcspn(active, ",");
 
 		if ((len == 1 && *active == '*') ||
@@ -281,7 +284,12 @@ void read_profiles(struct compose_reader *r, struct service *s, const struct yno
 		for (size_t i = 0; i < profiles.len; i++)
 			if (is_profile_active(r, profiles.items[i]))
 				s->is_off = false;
-		if (s->is_off)
+		if (s->is_off && !*profiles.items[0])
+			diags_report(
+				r->diags, CODE_COMPOSE_LEFT_OUT, v,
+				"service '%s' is left out: its empty profile is active only if no other is",
+				s->name);
+		else if (s->is_off)
 			diags_report(
 				r->diags, CODE_COMPOSE_LEFT_OUT, v,
 				"service '%s' is left out: its profile is not active; --profile %s starts it",

@@ -17,16 +17,33 @@ static char project_lower(char c)
 	return (char)tolower((unsigned char)c);
 }
 
-/* What Compose makes of a folder's name: lower case, letters, digits, '_' and '-'. */
-static char *project_from_dir(const char *dir)
+/* What Compose makes of `name`, or of a folder's: lower case, letters, digits, '_' and '-'. */
+static char *project_normalised(const char *name)
 {
-	const char *slash = strrchr(dir, '/');
 	struct strbuf out = STRBUF_INIT;
 
-	for (const char *p = slash ? slash + 1 : dir; *p; p++)
+	for (const char *p = name; *p; p++)
 		if (fits_name(*p, out.len == 0))
 			strbuf_addch(&out, project_lower(*p));
 	return strbuf_detach(&out);
+}
+
+static char *project_from_dir(const char *dir)
+{
+	const char *slash = strrchr(dir, '/');
+
+	return project_normalised(slash ? slash + 1 : dir);
+}
+
+/* A name of which nothing would be left stays as it is, to be reported. */
+static char *project_from_file(const char *name)
+{
+	char *project = project_normalised(name);
+
+	if (*project)
+		return project;
+	free(project);
+	return xstrdup(name);
 }
 
 static bool is_project_name(const char *name)
@@ -52,7 +69,10 @@ void compose_name_project(struct compose *c, const struct ynode *at,
 	else
 		name = at && (wanted || compose_check_scalar(at, "name", d)) ? at->text
 									     : NULL;
-	c->own_project = name ? xstrdup(name) : project_from_dir(c->dir);
+	if (name)
+		c->own_project = at ? project_from_file(name) : xstrdup(name);
+	else
+		c->own_project = project_from_dir(c->dir);
 	if (wanted) {
 		name = wanted;
 		at = NULL;

@@ -318,20 +318,27 @@ static void default_listeners(struct kafka_node *n)
 	}
 }
 
+/* They may have any setting of a broker, from an env file that all services share. */
+static bool service_is_never_node(const struct service *s)
+{
+	return service_is_excluded(s) || start_command_is_client(s) ||
+	       old_kind_of(s) == OLD_ZOOKEEPER;
+}
+
 bool kafka_node_is(const struct service *s)
 {
 	struct settings settings = {0};
 	bool found;
 
-	if (service_is_excluded(s) || start_command_is_client(s))
+	if (service_is_never_node(s))
 		return false;
 	settings_read(s, &settings, NULL);
-	/* Applications, set-up services and ZooKeeper may share the last two. */
+	/* Applications and set-up services may share the last two. */
 	found = settings_find(&settings, "process.roles") ||
 		settings_find(&settings, "node.id") ||
 		((settings_find(&settings, "broker.id") ||
 		  settings_find(&settings, "zookeeper.connect")) &&
-		 old_kind_of(s) != OLD_NONE && old_kind_of(s) != OLD_ZOOKEEPER);
+		 old_kind_of(s) != OLD_NONE);
 	settings_release(&settings);
 	return found;
 }
@@ -360,7 +367,7 @@ int kafka_node_read(const struct service *s, bool alone, struct kafka_node *out,
 	int rc = 0;
 
 	*out = (struct kafka_node){.service = s, .controller_names = ""};
-	if (service_is_excluded(s) || start_command_is_client(s))
+	if (service_is_never_node(s))
 		return 0;
 	settings_read(s, &out->settings, d);
 	if (alone)

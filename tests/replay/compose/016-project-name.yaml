@@ -1,3 +1,3 @@
-name: My Cluster
+name: __________
 services:
   web: {image: nginx}

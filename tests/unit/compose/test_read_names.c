@@ -15,6 +15,26 @@ START_TEST(a_project_without_a_name_is_called_after_its_folder)
 }
 END_TEST
 
+START_TEST(the_name_in_the_file_is_normalised)
+{
+	compose_kit_load("name: _My.Shop v-2\nservices:\n" COMPOSE_NODE, NULL);
+	ck_assert_str_eq(compose_project(compose), "myshopv-2");
+}
+END_TEST
+
+START_TEST(an_empty_profile_is_active_if_no_other_is)
+{
+	const struct service *app;
+
+	ck_assert_int_eq(setenv("COMPOSE_PROFILES", _i ? "tools" : "", 1), 0);
+	compose_kit_load("services:\n" COMPOSE_NODE
+			 "  app: {image: app, profiles: ['${OFF:-}']}\n",
+			 NULL);
+	app = compose_service(compose, "app");
+	ck_assert_int_eq(!app || app->is_off, _i);
+}
+END_TEST
+
 START_TEST(the_environment_names_the_project_before_the_file_does)
 {
 	ck_assert_int_eq(setenv("COMPOSE_PROJECT_NAME", "outer", 1), 0);
@@ -131,6 +151,8 @@ static Suite *compose_names_suite(void)
 
 	tcase_add_checked_fixture(tc, compose_kit_open, compose_kit_close);
 	tcase_add_test(tc, a_project_without_a_name_is_called_after_its_folder);
+	tcase_add_test(tc, the_name_in_the_file_is_normalised);
+	tcase_add_loop_test(tc, an_empty_profile_is_active_if_no_other_is, 0, 2);
 	tcase_add_test(tc, the_environment_names_the_project_before_the_file_does);
 	tcase_add_test(tc, the_caller_names_the_project_before_all_others);
 	tcase_add_test(tc, variables_of_the_caller_beat_the_environment);

@@ -191,6 +191,23 @@ START_TEST(a_voter_is_found_by_each_name_and_address_of_its_container)
 }
 END_TEST
 
+static const char *const shared_settings[] = {"KAFKA_ZOOKEEPER_CONNECT=zk:2181",
+					      "KAFKA_NODE_ID=1",
+					      "KAFKA_PROCESS_ROLES=broker"};
+
+START_TEST(zookeeper_is_no_node_whatever_settings_it_shares)
+{
+	char *text = xasprintf("services:\n" COMPOSE_NODE
+			       "  zk: {image: zookeeper, environment: ['%s']}\n",
+			       shared_settings[_i]);
+	const struct service *zk = compose_service(compose_kit_load(text, NULL), "zk");
+
+	ck_assert(!kafka_node_is(zk));
+	ck_assert_int_eq(kafka_node_read(zk, false, &node, &diags), 0);
+	free(text);
+}
+END_TEST
+
 static Suite *kafka_node_suite(void)
 {
 	Suite *s = suite_create("nodes/kafka_node");
@@ -206,6 +223,8 @@ static Suite *kafka_node_suite(void)
 	tcase_add_test(tc, without_a_map_a_listener_is_called_by_its_protocol);
 	tcase_add_test(tc, an_image_of_ones_own_has_the_rest_from_kafkas_own_files);
 	tcase_add_test(tc, a_voter_is_found_by_each_name_and_address_of_its_container);
+	tcase_add_loop_test(tc, zookeeper_is_no_node_whatever_settings_it_shares, 0,
+			    ARRAY_LEN(shared_settings));
 	suite_add_tcase(s, tc);
 	return s;
 }
