@@ -25,6 +25,8 @@ struct data_place {
 	char *user;   /* a running container that has it mounted, or NULL */
 	char *volume; /* of the run */
 	bool starts_empty;
+	/* It does, because its data works only on a disk that ignores letter case. */
+	bool needs_its_disk;
 };
 
 struct own_data {

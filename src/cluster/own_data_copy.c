@@ -5,14 +5,18 @@
 
 enum {
 	COPY_TOO_LARGE = 70,
+	COPY_NEEDS_ITS_DISK = 71,
 	COPY_LACKS_TOOLS = 127,
 	COPY_POLL_MS = 200,
 	COPY_MAX_MS = 15 * 60 * 1000
 };
 
+#define NEEDS_ITS_DISK "MySQL can open it only on a disk that ignores letter case"
+
 /*
  * Copies /from to /to, but for the content of the folders that are its arguments. It needs only what busybox has.
  * Docker Desktop shows a host's files as those of any user that looks, so the copy is given to the service's user.
+ * DATA has a folder on each line. MySQL 8 notes lower_case_table_names=2 there, which it refuses on a volume.
  */
 static const char copy_script[] =
 	"for tool in cp du stat chown chmod mkdir; do command -v $tool >/dev/null || exit 127; done\n"
@@ -32,6 +36,9 @@ static const char copy_script[] =
 	"}\n"
 	"if [ -e /from ]; then\n"
 	"  [ -d /from ] || { echo it is no folder; exit 1; }\n"
+	"  printf %s \"${DATA:-}\" | while IFS= read -r path; do\n"
+	"    if grep -qs 'LCTN=2;' \"/from$path/mysql.ibd\"; then exit 71; fi\n"
+	"  done\n"
 	"  kib=0\n"
 	"  whole() { n=$(du -sk \"$1\"); kib=$((kib + ${n%%[!0-9]*})); [ $kib -le $MAX_KIB ] || exit 70; }\n"
 	"  walk /from \"$@\"\n"
@@ -46,6 +53,16 @@ struct data_copy {
 	struct data_place *place;
 	const char *owner;
 };
+
+static char *data_folders_variable(const struct data_place *p)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	strbuf_addstr(&text, "DATA=");
+	for (size_t i = 0; !p->starts_empty && i < p->folders.len; i++)
+		strbuf_addf(&text, "%s\n", p->folders.items[i]);
+	return strbuf_detach(&text);
+}
 
 static void data_copy_spec(const struct data_copy *c, const char *image,
 			   struct container_spec *s)
@@ -65,6 +82,7 @@ static void data_copy_spec(const struct data_copy *c, const char *image,
 		text_list_copy(&s->entrypoint, &p->folders);
 	text_list_take(&s->env, xasprintf("MAX_KIB=%d", DATA_COPY_MAX_GIB * 1024 * 1024));
 	text_list_take(&s->env, xasprintf("OWNER=%s", c->owner));
+	text_list_take(&s->env, data_folders_variable(p));
 	text_list_add(&s->health.test, "NONE");
 	/* With SELinux, the user's files keep their labels. */
 	text_list_add(&s->security_opt, "label=disable");
@@ -149,6 +167,8 @@ static int data_copy_failed(const struct data_copy *c, const char *id, int code,
 	if (code == COPY_TOO_LARGE)
 		return err_set(e, CODE_DATA_NOT_COPIED, "it has more than %d GiB",
 			       DATA_COPY_MAX_GIB);
+	if (code == COPY_NEEDS_ITS_DISK)
+		return err_set(e, CODE_DATA_NOT_COPIED, NEEDS_ITS_DISK);
 	(void)container_logs(c->engine, id, &(struct logs_query){.tail = 1},
 			     log_line_append, &log, &unread);
 	(void)err_set(e, CODE_DATA_NOT_COPIED, "exit code %d: %.*s", code,
@@ -187,8 +207,19 @@ static const struct service *kafka_service_beside(const struct compose *c,
 	return s;
 }
 
+/* The folders of one service fit only each other. */
+static bool data_place_is_alone(const struct own_data *d, const struct data_place *p)
+{
+	for (size_t i = 0; i < d->len; i++)
+		if (&d->places[i] != p && d->places[i].service == p->service &&
+		    d->places[i].folders.len)
+			return false;
+	return true;
+}
+
 /* In the service's image, which knows the name of its user; without a shell there, in Kafka's. */
-static int data_place_fill(struct startup *u, struct data_place *p, struct err *e)
+static int data_place_fill(struct startup *u, const struct own_data *d,
+			   struct data_place *p, struct err *e)
 {
 	struct data_copy c = {u, startup_engine(u, p->service), p, p->service->spec.user};
 	struct image image = {0};
@@ -207,6 +238,11 @@ static int data_place_fill(struct startup *u, struct data_place *p, struct err *
 				   &code, &why);
 	}
 	image_release(&image);
+	if (code == COPY_NEEDS_ITS_DISK && !p->starts_empty &&
+	    data_place_is_alone(d, p)) {
+		p->starts_empty = p->needs_its_disk = true;
+		return data_place_fill(u, d, p, e);
+	}
 	if (rc < 0 && why.kind == ERR_INTERRUPTED)
 		*e = why;
 	else if (rc < 0)
@@ -248,6 +284,8 @@ static void own_data_describe(const struct own_data *d, size_t outcome,
 		strbuf_addf(out, " %s (%s", p->shown, p->service->name);
 		if (p->user)
 			strbuf_addf(out, ", in use by container %s", p->user);
+		if (p->needs_its_disk)
+			strbuf_addstr(out, ", " NEEDS_ITS_DISK);
 		strbuf_addch(out, ')');
 	}
 }
@@ -258,7 +296,7 @@ int own_data_fill(struct startup *u, struct own_data *d, struct err *e)
 	int rc = 0;
 
 	for (size_t i = 0; i < d->len; i++)
-		if (d->places[i].volume && data_place_fill(u, &d->places[i], e) < 0)
+		if (d->places[i].volume && data_place_fill(u, d, &d->places[i], e) < 0)
 			return -1;
 	for (size_t i = 0; i < ARRAY_LEN(data_outcomes); i++)
 		own_data_describe(d, i, &line);

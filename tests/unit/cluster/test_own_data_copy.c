@@ -101,7 +101,7 @@ START_TEST(the_original_is_only_read)
 	assert_member(0, "Mounts", originals[_i].mounts);
 	assert_member(0, "Binds", "");
 	assert_member(0, "NetworkMode", "none");
-	assert_member(0, "Env", "[MAX_KIB=4194304,OWNER=]");
+	assert_member(0, "Env", "[MAX_KIB=4194304,OWNER=,DATA=\\n]");
 	ck_assert_uint_eq(json_array_size(member(0, "Entrypoint")), 4);
 	ck_assert_uint_eq(removed, 1);
 }
@@ -122,8 +122,8 @@ START_TEST(the_copy_belongs_to_the_user_of_the_service_or_else_of_its_image)
 	data_kit_load(DB "  db2: {image: postgres, user: me, volumes: [./b:" DATA_PG
 			 "]}\n");
 	ck_assert_int_eq(fill(DATA_COPY), 0);
-	assert_member(0, "Env", "[MAX_KIB=4194304,OWNER=70]");
-	assert_member(1, "Env", "[MAX_KIB=4194304,OWNER=me]");
+	assert_member(0, "Env", "[MAX_KIB=4194304,OWNER=70,DATA=\\n]");
+	assert_member(1, "Env", "[MAX_KIB=4194304,OWNER=me,DATA=\\n]");
 }
 END_TEST
 
@@ -137,6 +137,20 @@ START_TEST(a_folder_that_does_not_exist_is_not_created)
 	assert_member(1, "Mounts", "[" TO "]");
 	ck_assert_str_eq(strbuf_text(&data_kit.reported),
 			 "your data: the run has empty volumes instead of ./pg (db)");
+}
+END_TEST
+
+START_TEST(data_that_needs_its_disk_is_left_out_unless_other_data_belongs_to_it)
+{
+	reply_once(WAIT, 200, "{\"StatusCode\":71}");
+	data_kit_load(
+		_i ? "  db: {image: mysql, volumes: [./a:/var/lib/mysql, ./b:/bitnami/mysql/data]}\n"
+		   : "  db: {image: mysql, volumes: [./a:/var/lib/mysql]}\n");
+	ck_assert_int_eq(fill(DATA_COPY), -_i);
+	ck_assert_ptr_nonnull(
+		strstr(_i ? data_kit.err.msg : strbuf_text(&data_kit.reported),
+		       "a disk that ignores letter case"));
+	ck_assert_uint_eq(json_array_size(member(1, "Entrypoint")), _i ? 0 : 5);
 }
 END_TEST
 
@@ -272,6 +286,9 @@ static Suite *own_data_copy_suite(void)
 			    ARRAY_LEN(late));
 	tcase_add_loop_test(tc, one_line_says_what_happens_to_each_place, 0,
 			    ARRAY_LEN(lines));
+	tcase_add_loop_test(
+		tc, data_that_needs_its_disk_is_left_out_unless_other_data_belongs_to_it,
+		0, 2);
 	suite_add_tcase(s, tc);
 	return s;
 }
