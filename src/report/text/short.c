@@ -12,7 +12,7 @@ enum { PASS_LINES = 38, PASS_LINES_MOST = 46, LEAST_OUTAGES = 2, LEAST_OF_CLIENT
 enum { CHECK_LINES = 33, CHECK_CLIENTS = 3, CLIENT_LINES = 4 };
 
 /* What a screen may do without. Of two sets, the larger number is the better one. */
-enum { WITH_CLUSTER = 1, WITH_CLIENTS = 2, WITH_TIMELINE = 4 };
+enum { WITH_CLUSTER = 1, WITH_CLIENTS = 2, WITH_TIMELINE = 4, WITH_PATH = 8 };
 
 struct screen {
 	const char *dir;
@@ -93,6 +93,8 @@ static void short_print_body(const struct text *t, const struct screen *s)
 		short_print_timeline(t, s->with & WITH_CLUSTER);
 	if (s->with & WITH_CLIENTS)
 		short_print_clients(t);
+	if (s->is_check && s->with & WITH_PATH)
+		short_print_paths(t);
 	short_print_sections(t, s->is_terse);
 	short_print_coverage(t);
 	short_print_notes(t);
@@ -182,7 +184,7 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	const struct report r = short_report(&t, &tree);
 	struct screen s = {style->dir,
 			   report_is_about_application(&r),
-			   WITH_TIMELINE | WITH_CLIENTS | WITH_CLUSTER,
+			   WITH_PATH | WITH_TIMELINE | WITH_CLIENTS | WITH_CLUSTER,
 			   story_findings(f, v),
 			   0,
 			   STORY_OUTAGES,

@@ -16,6 +16,18 @@ static void short_print_entry(const struct text *t, const char *label, struct me
 	message_release(&m);
 }
 
+void short_print_paths(const struct text *t)
+{
+	for (struct subject s = {0};
+	     !findings_idle_ns(t->f) && subject_next_of(t->f, SOURCE_IDS, &s);) {
+		char *path = path_text(&t->plan->workloads[s.workload]);
+
+		if (*path)
+			short_print_entry(t, "path", message_text(path));
+		free(path);
+	}
+}
+
 void short_print_clients(const struct text *t)
 {
 	size_t n = 0;
