@@ -1,4 +1,5 @@
 #include "advice/libraries.h"
+#include "base/str.h"
 #include "model/run/client_habits.h"
 
 /* Code and settings, which are the same in each language. Each has cured a program, in cures.sh or frameworks.sh of
@@ -88,6 +89,16 @@ static const struct library_words streams_words = {
 		"(Kafka Streams 3: default.deserialization.exception.handler)",
 	.exactly_once = "processing.guarantee=exactly_once_v2"};
 
+#define NESTJS_OPTIONS                                            \
+	.acks = "options: {send: {acks: -1}}",                    \
+	.idempotence = "options: {producer: {idempotent: true}}", \
+	.bootstrap = "options: {client: {brokers}}"
+
+/* It runs the handlers, and sends their replies by itself. */
+static const struct library_words nestjs_server_words = {
+	NESTJS_OPTIONS, .commit = "async handle() { await work() }",
+	.skipped = "throw new KafkaRetriableException(...)"};
+
 /* Those of Quarkus and NestJS are from their manuals. */
 static const struct library_words framework_words[] = {
 	[FRAMEWORK_SPRING] =
@@ -117,21 +128,25 @@ static const struct library_words framework_words[] = {
 			 "mp.messaging.incoming.CHANNEL.failure-strategy=dead-letter-queue",
 		 .poison =
 			 "mp.messaging.incoming.CHANNEL.fail-on-deserialization-failure=false"},
-	[FRAMEWORK_NESTJS] =
-		{.acks = "options: {send: {acks: -1}}",
-		 .idempotence = "options: {producer: {idempotent: true}}",
-		 .result = "await lastValueFrom(client.emit(...))",
-		 .commit = "@EventPattern(...) async handle() { await work() }",
-		 .errors = "try { await lastValueFrom(client.emit(...)) } catch",
-		 .bootstrap = "options: {client: {brokers}}",
-		 .skipped = "throw new KafkaRetriableException(...)"},
+	[FRAMEWORK_NESTJS] = {NESTJS_OPTIONS, .result = "await lastValueFrom(...)",
+			      .errors = "try { await lastValueFrom(...) } catch"},
 };
+
+/* NestJS gives these endings to the ids of its clients. Any other one may be the application's own KafkaJS. */
+static bool client_id_ends(const struct captured_client *c, const char *end)
+{
+	return c && c->client_id && str_ends(c->client_id, end);
+}
 
 static const struct library_words *library_words_of(const struct captured_client *c,
 						    enum framework framework)
 {
 	if (c && client_id_is_streams(c->client_id))
 		return &streams_words;
+	if (framework == FRAMEWORK_NESTJS && client_id_ends(c, "-server"))
+		return &nestjs_server_words;
+	if (framework == FRAMEWORK_NESTJS && !client_id_ends(c, "-client"))
+		return &library_words[FAMILY_KAFKAJS];
 	if (framework != FRAMEWORK_UNKNOWN)
 		return &framework_words[framework];
 	if (!c || c->family != FAMILY_LIBRDKAFKA)

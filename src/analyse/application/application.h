@@ -11,6 +11,7 @@
 
 #include "analyse/application/comeback.h"
 #include "analyse/capture/captured_clients.h"
+#include "base/truth.h"
 
 /* With its name in results.json, and the expectation that it fails. */
 #define PROBLEM_KINDS(X)                               \
@@ -197,9 +198,13 @@ bool findings_have_action(const struct findings *f, unsigned trait);
 void find_buffered_requests(const struct findings *f, const struct records *records,
 			    struct application *a);
 void find_poisoned_readers(const struct findings *f, struct application *a);
-/* Has its process written a poison record to another topic? */
-bool client_sets_poison_aside(const struct findings *f,
-			      const struct captured_client *seen);
+/* The client of its process that has written a poison record to another topic, or NULL. */
+const struct captured_client *poison_writer_beside(const struct findings *f,
+						   const struct captured_client *seen);
+/* Is that the work of this group, which has lag? It is put down to another group of the process that has none. */
+enum truth group_sets_poison_aside(const struct findings *f,
+				   const struct captured_client *member,
+				   const struct watch_finding *g);
 void find_checklist(const struct findings *f, struct application *a);
 /* Would the run have shown it in each client of that service? */
 bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x);

@@ -290,16 +290,17 @@ static enum msg_id client_trial_of_poison(const struct client_trial *t)
 {
 	if (!t->c->seen->fetches)
 		return NOT_ITS;
-	if (client_sets_poison_aside(t->f, t->c->seen))
-		return TRIED;
 	for (size_t i = 0; i < t->f->n_watches; i++) {
 		const struct watch_finding *g = &t->f->watches[i];
 
 		if (g->is_group && g->drained != WATCH_YES &&
-		    client_is_member(t->c, g->name))
+		    client_is_member(t->c, g->name) &&
+		    group_sets_poison_aside(t->f, t->c->seen, g) != TRUTH_YES)
 			return MSG_TRY_NO_COMMIT;
 	}
-	return t->c->seen->n_groups ? TRIED : MSG_TRY_POISON;
+	return t->c->seen->n_groups || poison_writer_beside(t->f, t->c->seen)
+		       ? TRIED
+		       : MSG_TRY_POISON;
 }
 
 static enum msg_id client_trial_of_bootstrap(const struct client_trial *t)

@@ -7,14 +7,56 @@
 /* Longer than the longest usual fetch, which is kafka-go's. */
 #define READER_SILENCE_NS (10 * NS_PER_S)
 
-bool client_sets_poison_aside(const struct findings *f,
-			      const struct captured_client *seen)
+const struct captured_client *poison_writer_beside(const struct findings *f,
+						   const struct captured_client *seen)
 {
 	for (size_t i = 0; i < f->capture->n_clients; i++)
 		if (f->capture->clients[i].has_passed_poison_on &&
 		    clients_share_origin(&f->capture->clients[i], seen))
+			return &f->capture->clients[i];
+	return NULL;
+}
+
+/* May `g` be the reader of the retries or dead letters of `other`? */
+static bool group_follows(const struct captured_client *writer,
+			  const struct watch_finding *g,
+			  const struct watch_finding *other)
+{
+	for (size_t i = 0; i < g->topics.len; i++)
+		if (text_list_has(&other->topics, g->topics.items[i]) ||
+		    !text_list_has(&writer->topics_written, g->topics.items[i]))
+			return false;
+	return true;
+}
+
+static bool group_runs_beside(const struct findings *f, const struct watch_finding *g,
+			      const struct captured_client *writer)
+{
+	for (size_t i = 0; g->is_group && i < f->capture->n_clients; i++)
+		if (clients_share_origin(&f->capture->clients[i], writer) &&
+		    captured_is_member(&f->capture->clients[i], g->name))
 			return true;
 	return false;
+}
+
+enum truth group_sets_poison_aside(const struct findings *f,
+				   const struct captured_client *member,
+				   const struct watch_finding *g)
+{
+	const struct captured_client *writer = poison_writer_beside(f, member);
+	enum truth does = writer ? TRUTH_YES : TRUTH_NO;
+
+	for (size_t i = 0; writer && does != TRUTH_NO && i < f->n_watches; i++) {
+		const struct watch_finding *other = &f->watches[i];
+
+		if (other != g && group_runs_beside(f, other, writer) &&
+		    !group_follows(writer, other, g))
+			does = other->drained == WATCH_YES &&
+					       !group_follows(writer, g, other)
+				       ? TRUTH_NO
+				       : TRUTH_UNKNOWN;
+	}
+	return does;
 }
 
 /* A group that commits rarely shows no stall in time, but its member stops to fetch. A reader that skips a record
@@ -25,7 +67,7 @@ static bool reader_is_stuck(const struct findings *f, const struct application_c
 	int64_t end_ns = run_mark_ns(f, g->stopped_program ? MARK_STOPPING : MARK_READ);
 
 	if (!client_is_member(c, g->name) || !group_stops_at_poison(f, g) ||
-	    client_sets_poison_aside(f, c->seen))
+	    group_sets_poison_aside(f, c->seen, g) != TRUTH_NO)
 		return false;
 	return (g->unended && g->end_partition_lag > 1) ||
 	       (end_ns != NEVER && c->seen->last_success_ns < end_ns - READER_SILENCE_NS);

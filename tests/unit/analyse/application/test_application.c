@@ -728,6 +728,52 @@ START_TEST(a_reader_that_passes_the_poison_record_on_is_not_stuck)
 }
 END_TEST
 
+/* The other group has got past it; has lag, too; only reads what the process has set aside. */
+START_TEST(a_group_that_sets_poison_aside_hides_no_stuck_one)
+{
+	static char kind[] = "poison";
+	struct outage stall = {.from_latest_ns = AT(139), .open = true};
+	struct watch_finding groups[] = {{.name = worker,
+					  .is_group = true,
+					  .topics = {other_topics, 1},
+					  .drained = WATCH_NO,
+					  .unended = &stall,
+					  .end_lag = 20,
+					  .end_partition_lag = 20},
+					 {.name = api,
+					  .is_group = true,
+					  .topics = {_i == 2 ? topics : other_topics, 1},
+					  .drained = _i == 1 ? WATCH_NO : WATCH_YES}};
+	struct client_group members[] = {{.name = worker}, {.name = api}};
+	struct captured_client *reader = add_client(api);
+
+	add_action(kind, &kafka1, 138);
+	f.actions[1].is_fault = reader->fetches = clients[0].has_passed_poison_on = true;
+	reader->groups = members;
+	f.watches = groups;
+	reader->n_groups = f.n_watches = 2;
+	assert_problems(_i ? "" : "api: poison?");
+	ck_assert_int_eq(story_has("no commit shows"), _i == 1);
+}
+END_TEST
+
+START_TEST(nestjs_is_told_only_calls_that_its_client_makes)
+{
+	static char ids[][16] = {"users-client", "users-server", "users"};
+	static const char *const words[] = {"lastValueFrom(...)",
+					    "handle errors of Kafka", "producer.send"};
+	struct message m;
+
+	clients[0].family = FAMILY_KAFKAJS;
+	clients[0].client_id = ids[_i];
+	m = library_advice(&(struct application_client){.seen = clients,
+							.framework = FRAMEWORK_NESTJS},
+			   &(struct client_problem){.kind = PROBLEM_CRASH});
+	ck_assert_msg(strstr(m.en, words[_i]), "%s", m.en);
+	message_release(&m);
+}
+END_TEST
+
 /* ---- accepted findings ---- */
 
 static void accept_finding(enum problem_kind kind, char *service)
@@ -887,6 +933,8 @@ static Suite *application_suite(void)
 	tcase_add_loop_test(t, only_a_reader_dies_of_a_poison_record, 0, 2);
 	tcase_add_loop_test(t, requests_that_are_accepted_during_an_outage_are_a_warning,
 			    0, 2);
+	tcase_add_loop_test(t, a_group_that_sets_poison_aside_hides_no_stuck_one, 0, 3);
+	tcase_add_loop_test(t, nestjs_is_told_only_calls_that_its_client_makes, 0, 3);
 	add_acceptance_tests(t);
 	suite_add_tcase(s, t);
 	return s;
