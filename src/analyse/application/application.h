@@ -11,6 +11,7 @@
 
 #include "analyse/application/comeback.h"
 #include "analyse/capture/captured_clients.h"
+#include "base/truth.h"
 
 /* With its name in results.json, and the expectation that it fails. */
 #define PROBLEM_KINDS(X)                               \
@@ -55,6 +56,14 @@ struct client_problem {
 	/* On a path with branches: the stage that has the damage; else none. */
 	struct message place;
 };
+
+/* Is it more than a warning, and about this kind of expectation? */
+bool problem_fails(const struct client_problem *p, const char *expectation);
+
+static inline const char *damage_expectation(enum damage_kind kind)
+{
+	return kind == DAMAGE_LOST ? "lost" : "duplicated";
+}
 
 enum framework {
 	FRAMEWORK_UNKNOWN,
@@ -105,7 +114,24 @@ struct checklist_item {
 	size_t n_untried_clients;
 };
 
+enum acceptance_state {
+	ACCEPTANCE_FOUND,
+	ACCEPTANCE_NOT_FOUND,
+	ACCEPTANCE_NOT_TRIED,
+	ACCEPTANCE_NO_CLIENT
+};
+
+/* What became of an item of `accept`. Its texts are the plan's. */
+struct acceptance {
+	struct accepted_finding of;
+	enum acceptance_state state;
+};
+
 struct application {
+	struct acceptance *acceptances;
+	size_t n_acceptances;
+	/* The ids that no problem explains, summed over the stages. */
+	uint64_t untraced_lost, untraced_duplicated;
 	/* the known bugs; empty in a run without faults */
 	struct checklist_item *checklist;
 	size_t n_checklist;
@@ -117,6 +143,12 @@ struct application {
 	struct message *unseen;
 	size_t n_unseen;
 };
+
+static inline uint64_t application_untraced(const struct application *a,
+					    enum damage_kind kind)
+{
+	return kind == DAMAGE_LOST ? a->untraced_lost : a->untraced_duplicated;
+}
 
 /* A step of findings_make(). Sets f->application if the run had a capture. `records`: of each workload. */
 struct records;
@@ -166,10 +198,16 @@ bool findings_have_action(const struct findings *f, unsigned trait);
 void find_buffered_requests(const struct findings *f, const struct records *records,
 			    struct application *a);
 void find_poisoned_readers(const struct findings *f, struct application *a);
-/* Has its process written a poison record to another topic? */
-bool client_sets_poison_aside(const struct findings *f,
-			      const struct captured_client *seen);
+/* The client of its process that has written a poison record to another topic, or NULL. */
+const struct captured_client *poison_writer_beside(const struct findings *f,
+						   const struct captured_client *seen);
+/* Is that the work of this group, which has lag? It is put down to another group of the process that has none. */
+enum truth group_sets_poison_aside(const struct findings *f,
+				   const struct captured_client *member,
+				   const struct watch_finding *g);
 void find_checklist(const struct findings *f, struct application *a);
+/* Would the run have shown it in each client of that service? */
+bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x);
 void find_client_returns(const struct findings *f, struct application *a);
 void find_frameworks(const struct findings *f, struct application *a);
 /* After find_client_returns(). */
