@@ -88,6 +88,7 @@ static const struct json_member stage_rows[] = {
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, is_role_given),
 	MEMBER_OPTIONAL(UINT32, struct stage_plan, whole_from),
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, has_identical_copies),
+	MEMBER_OPTIONAL(BOOL, struct stage_plan, is_unplaced),
 	MEMBER_END};
 static const struct json_layout stage_layout = {sizeof(struct stage_plan), stage_rows};
 

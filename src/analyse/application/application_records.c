@@ -418,7 +418,7 @@ static void hop_judge(struct hop *h)
 		hop_judge_readers(h, writer, lost);
 	else if (lost && !path_first_topic(h->w))
 		application_add_unseen(h->a, MESSAGE_PLAIN(APP_UNSEEN_WHERE));
-	else if (lost && to->kind == STAGE_TABLE)
+	else if (lost && to->kind == STAGE_TABLE && !to->is_unplaced)
 		client_add_problem(
 			path_entry(h->a, h->w), PROBLEM_UNCHECKED_WRITE, lost,
 			MESSAGE(APP_UNCHECKED_WRITE, arrival_stage_name(h->w, h->to)));

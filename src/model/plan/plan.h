@@ -129,6 +129,8 @@ struct stage_plan {
 	/* The run has found it, but `skips` or `times` are not fit for a scenario. Not recorded. */
 	bool is_unsure;
 	bool is_role_given;
+	/* Nothing shows whether a reader writes it, or the service that takes the requests. It follows the request. */
+	bool is_unplaced;
 	/* Before the first fault, most ids were there in several records or rows with the same bytes. */
 	bool has_identical_copies;
 	/* for reports; NULL: none */

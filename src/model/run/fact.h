@@ -50,6 +50,7 @@
 	  "{node} не лидер ни одной партиции прогона, поэтому его клиенты не измеряются") \
 	/* notes for the account of what was checked */ \
 	X(TABLES_LISTED, "tables_listed", "the tables of {service} were listed", NULL) \
+	X(TABLE_TRANSIENT, "table_transient", "table {table} of database {database} in {service} does not keep its rows ({why})", NULL) \
 	X(TABLE_WRITTEN, "table_written", "table {table} of database {database} in {service} was written to", NULL) \
 	/* a client cannot go on */ \
 	X(FATAL_SAME_ID, "fatal_same_id", "fatal: {error}; replaced the producer by one with the same transactional id", \
